@@ -72,7 +72,8 @@ export class History {
       const step = from.at(-1) ?? { operations: [] };
       if (step.operations.length === 0) changed = await request();
       for (let i = 0; i < step.operations.length; i += maxOperations) {
-        if (await request(step.operations.slice(i, i + maxOperations))) changed = true;
+        const accepted = await request(step.operations.slice(i, i + maxOperations));
+        changed ||= accepted;
       }
       from.pop();
       if (changed) to.push(step);

@@ -172,7 +172,8 @@ export class DocumentSync {
       return;
     }
     if ("rewrite" in next) {
-      if (edit.allowance-- > 0) this.change(() => outbox.rename(next.rewrite));
+      edit.allowance--;
+      if (edit.allowance >= 0) this.change(() => outbox.rename(next.rewrite));
       else this.refuse(edit);
       return;
     }
@@ -180,8 +181,9 @@ export class DocumentSync {
     const signature = JSON.stringify(fields);
     const attempts = edit.attempts.get(signature) ?? 0;
     edit.attempts.set(signature, (attempts + 1) % (maxAttempts + 1));
+    if (!guarded.has(next.fields.op)) edit.allowance--;
     if (attempts === maxAttempts) this.refuse(edit, next);
-    else if (!guarded.has(next.fields.op) && edit.allowance-- <= 0) this.refuse(edit);
+    else if (edit.allowance < 0) this.refuse(edit);
     else await this.send(edit, next, fields);
   }
 

@@ -102,7 +102,7 @@ class Play {
   async act(action) {
     const {user, name} = action;
     clock.now += 5000;
-    if (action.toggles && !this.offline.delete(user)) this.offline.add(user);
+    if (action.toggles) this.offline[this.offline.has(user) ? 'delete' : 'add'](user);
     if (action.twin !== undefined) return this.twins(action);
     if (commands[name].run) {
       await this.setSlow(user, action.slow);

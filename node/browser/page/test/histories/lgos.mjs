@@ -17,7 +17,8 @@ class User {
     const client = {
       read: async (request, fields) => call(who, request, fields),
       write: async (request, fields) => {
-        if (++writes > maxWrites) throw new Error('the editor keeps writing');
+        writes++;
+        if (writes > maxWrites) throw new Error('the editor keeps writing');
         const body = call(who, request, fields);
         if (this.#replies) await new Promise(resume => this.#replies.push(resume));
         return {body};

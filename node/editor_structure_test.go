@@ -194,6 +194,17 @@ func TestConcurrentChangesOfStructure(t *testing.T) {
 	}
 }
 
+func TestSameInsertionAfterABlockThatOneUserHasFilled(t *testing.T) {
+	w := newWriters(t)
+	w.create(paragraph("a"))
+	w.do(ann, "insert", "a", as("paragraph"))
+	w.sync()
+	w.append(ann, "_", "x")
+	w.do(ann, "insert", "x", as("paragraph"))
+	w.do(bob, "insert", "_", as("paragraph"))
+	w.shows("a x _")
+}
+
 func TestBlocksKeepTheirIdentity(t *testing.T) {
 	w := newWriters(t)
 	w.create(paragraph("a"), paragraph("b"), paragraph("c"))

@@ -23,7 +23,7 @@ func (x *inspection) checkSplits() {
 			continue
 		}
 		other := first[gap{e.left, e.right}]
-		if other == nil || d.hasMerge(x.families, e.block) {
+		if other == nil || other.host == e.host || d.hasMerge(x.families, e.block) {
 			first[gap{e.left, e.right}] = e
 			continue
 		}

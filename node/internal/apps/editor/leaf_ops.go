@@ -20,16 +20,13 @@ func (e *blockEdit) signature(parts ...any) []byte {
 	return sum[:16]
 }
 
-// leafAt names a leaf by its number for a signature, or the document beyond either end. An empty leaf is named by the
-// signature of its creation, so that two users who repeat each other's insertions go on making equal ones.
+// leafAt names a leaf by its number for a signature, or the document beyond either end. A leaf whose creation has a
+// signature is named by that, so that two users who repeat each other's insertions go on making equal ones.
 func (e *blockEdit) leafAt(i int) any {
 	if i < 0 || i >= len(e.tree.Leaves) {
 		return e.document
 	}
 	leaf := e.tree.Leaves[i]
-	if leaf.Text != "" {
-		return leaf.ID
-	}
 	for _, r := range e.history.Recorded {
 		for _, c := range r.Changes {
 			if r.ID == leaf.ID.Op() && c.Action == document.Create && len(c.Data) > 0 {

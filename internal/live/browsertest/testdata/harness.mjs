@@ -17,7 +17,7 @@ const root = fileURLToPath(new URL('../../../../', import.meta.url));
 const {chromium} = createRequire(import.meta.url)(root + 'third_party/playwright-core/index.js');
 
 /** For anything to happen, in milliseconds. It allows for a machine that is very busy. */
-export const deadline = Number(process.env.PAGE_DEADLINE ?? 180_000);
+export const deadline = 180_000;
 
 export const chromiumArgs = [
   // WebRTC on loopback, with no ICE server.

@@ -134,7 +134,9 @@ func containerOf(path []block) string {
 
 func (c *content) add(n given, path []block) {
 	node, valid := typed(n.Type, n.attrs())
-	if c.invalid = c.invalid || !valid || !allows(containerOf(path), n.Type) || len(path) > c.maxNesting || n.Text != "" || len(n.Marks) > 0; c.invalid {
+	fits := allows(containerOf(path), n.Type) && len(path) <= c.maxNesting
+	c.invalid = c.invalid || !valid || !fits || n.Text != "" || len(n.Marks) > 0
+	if c.invalid {
 		return
 	}
 	l, start := leaf{block: block{kind: n.Type, node: node, token: new(bool)}, path: path}, len(c.leaves)

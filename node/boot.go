@@ -53,7 +53,9 @@ func (n *Node) createLayers(in *step.Boot, spaces []op.SpaceID, contacts []overl
 		Author: computeAuthor{n}, Verdicts: n.rights, Cache: n.journal, Limits: &n.tasks,
 		Models: n.cfg.Models, Profile: n.cfg.Profile, Jobs: n.cfg.Jobs, Patience: taskTimeout, Tries: timing.TaskTries,
 		Schema: n.cfg.Kernel.Schema, Secret: n.keys.device.Seed(), Damaged: n.journal.Damaged,
+		Read: n.readSealed,
 	})
+	n.unreadByCompute = map[*journal.Log][]uint32{}
 	n.compute.Boot(op.KeyOf(n.keys.device))
 
 	n.overlay = n.newOverlay(in, spaces, contacts)

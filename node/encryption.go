@@ -83,6 +83,7 @@ func (n *Node) rebuildSealedGraphs() {
 			g.Apply(e.Op, *k.Log.Author(e), n.isVoid(k.Log, e.Index))
 			n.applyPlaintext(k, e)
 		}
+		n.onKeysChanged(k.Log)
 		n.changed()
 	}
 }
@@ -90,7 +91,10 @@ func (n *Node) rebuildSealedGraphs() {
 // may reports whether a user is authorized for the operations that will be signed for a draft. In a sealed space these
 // are a sealed operation and its key shares.
 func (n *Node) may(l *journal.Log, user op.Key, d *op.Draft) bool {
-	if module.Sealed(l) && op.Sealable(d.Kind) {
+	if module.Sealed(l) && op.SealsArgs(d.Kind) && !n.rights.May(l, user, d) {
+		return false
+	}
+	if module.Sealed(l) && n.canSeal(d.Kind) {
 		return n.rights.May(l, user, &op.Draft{Kind: op.Sealed}) && n.rights.May(l, user, &op.Draft{Kind: op.KeysShare})
 	}
 	return n.rights.May(l, user, d)
@@ -101,11 +105,11 @@ func (n *Node) may(l *journal.Log, user op.Key, d *op.Draft) bool {
 func (n *Node) seal(l *journal.Log, d *op.Draft) (*op.Draft, error) {
 	k := n.keyring(l)
 	switch {
-	case !module.Sealed(l), op.OfRights(d.Kind), d.Kind == op.KeysShare, d.Kind == op.Place:
+	case !module.Sealed(l), n.staysPlain(d.Kind):
 		return d, nil
 	case k == nil:
 		return nil, step.DenyUnsupported.Errorf("this node's release does not support sealed spaces")
-	case !op.Sealable(d.Kind):
+	case !n.canSeal(d.Kind):
 		return nil, step.DenyUnsupported.Errorf("the space is sealed, and %s cannot be encrypted", d.Kind)
 	case n.keys.identity == nil:
 		return nil, journal.ErrNobody

@@ -1,8 +1,11 @@
 package node
 
 import (
+	"crypto/cipher"
+
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -47,4 +50,14 @@ func (in Insides) Seal(l *journal.Log, d op.Draft, out *step.Effects) (op.Draft,
 	}
 	shares, sealed, err := k.Seal(&d, op.KeyOf(in.node.keys.device), nil, out)
 	return sealed, err == nil && len(shares) == 0
+}
+
+// TaskCipher returns the cipher with which the node's user, as a worker, talks to a requester in a sealed space. It
+// returns nil if the user lacks a key.
+func (in Insides) TaskCipher(l *journal.Log, requester op.Key, epochs []byte) cipher.AEAD {
+	c := tasks.NewChannel(tasksHost{in.node}, l, requester, in.node.keys.Identity(), epochs)
+	if c == nil {
+		return nil
+	}
+	return c
 }

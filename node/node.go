@@ -138,6 +138,8 @@ type Node struct {
 	agents  agents.Agents
 	work    moduleWork
 
+	unreadByCompute map[*journal.Log][]uint32 // sealed entries that may be about tasks, in log order
+
 	// Client requests.
 	routerSlot
 	instances     module.Instances

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"crypto/ed25519"
 	"time"
 
@@ -16,7 +17,7 @@ import (
 func (n *Node) bootTasks(in *step.Boot) {
 	n.tasks.Boot(tasks.Config{
 		Host: tasksHost{n}, Local: n.newGraphWorker(in.Entropy), Journal: n.journal, Overlay: n.overlay, Compute: n.compute,
-		Kernels: n.cfg.Kernels, Self: n.cfg.Self, Profile: n.cfg.Profile, Entropy: in.Entropy,
+		Kernels: n.cfg.Kernels, Self: n.cfg.Self, Profile: n.cfg.Profile, Entropy: in.Entropy, Schema: n.cfg.Kernel.Schema,
 	})
 }
 
@@ -25,6 +26,7 @@ func (n *Node) newGraphWorker(entropy [32]byte) tasks.Local {
 	return graphtask.New(graphtask.Config{
 		Store: n.cfg.Store, Router: module.RouterOf(n), Schema: n.cfg.Kernel.Schema, Salt: entropy,
 		Current: n.asHost().Graph, Charge: func(d time.Duration) { n.out.Cost += d },
+		Held: tasksHost{n}.HeldEpochs, Read: n.readSealed,
 	})
 }
 
@@ -44,4 +46,20 @@ func (h tasksHost) May(l *journal.Log, identity op.Key, kind string) bool {
 
 func (h tasksHost) Sign(l *journal.Log, d op.Draft, request uint64) error {
 	return h.n.author(l.ID, &d, request)
+}
+
+func (h tasksHost) HeldEpochs(l *journal.Log) tasks.Epochs {
+	k := h.n.keyring(l)
+	if k == nil {
+		return nil
+	}
+	return tasks.JoinEpochs(k.Held(h.n.out))
+}
+
+func (h tasksHost) EpochKeys(l *journal.Log, epochs []op.Epoch) (keys []byte, all bool) {
+	k := h.n.keyring(l)
+	if k == nil {
+		return nil, false
+	}
+	return k.Keys(epochs, cmp.Or(h.n.out, new(step.Effects))) // a Byzantine wrapper asks between steps
 }

@@ -95,8 +95,5 @@ func (n *Node) apply(e *journal.Entry, out *step.Effects) {
 		note.Op, note.Text = e.Op.ID, e.Op.Kind
 	}
 	n.unseal(log, e)
-	n.compute.Applied(log, e, out)
-	if n.cfg.Kernel.Known(e.Op) {
-		n.tasks.Applied(log, e)
-	}
+	n.applyToCompute(log, e, out)
 }

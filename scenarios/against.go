@@ -11,6 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/remedy"
@@ -206,8 +207,13 @@ func (b *builder) needsNewer(scripts []sim.Script) map[sim.HostID]string {
 		}
 	}
 	if r.Has(checkers.SignInPanics) {
-		for _, h := range b.sealedSharedDevices() {
+		for _, h := range b.sealedHostsOf(workload.SwitchesUsers) {
 			needs[h] = cmp.Or(needs[h], r.Name+" panics when users take turns in a sealed space")
+		}
+	}
+	if r.Schema < op.SealedComputeSchema {
+		for _, h := range b.sealedHostsOf(workload.RunsTasks) {
+			lacks(h, "tasks in sealed spaces")
 		}
 	}
 	for _, s := range scripts {
@@ -219,6 +225,8 @@ func (b *builder) needsNewer(scripts []sim.Script) map[sim.HostID]string {
 		switch {
 		case schema > r.Schema:
 			lacks(s.Host, feature)
+		case r.Schema < op.SealedComputeSchema && script.RunsTasks(step.Step) && b.inSealedSpace(s.Host):
+			lacks(s.Host, "tasks in sealed spaces")
 		case script.ExpectsCode(step.Step) && r.Has(checkers.NoDenialCodes):
 			lacks(s.Host, "the denial codes that steps expect")
 		}
@@ -230,18 +238,23 @@ func (b *builder) needsNewer(scripts []sim.Script) map[sim.HostID]string {
 	return needs
 }
 
-// sealedSharedDevices returns the hosts of sealed spaces on which clients sign in as several users.
-func (b *builder) sealedSharedDevices() (hosts []sim.HostID) {
-	spaces := spec.ScriptEnv(&b.scenario).Spaces
-	sealed := func(k int) bool { return spaces[k].Sealed }
+// sealedHostsOf returns the hosts of sealed spaces that have clients of some workloads.
+func (b *builder) sealedHostsOf(matches func(workload.Spec) bool) (hosts []sim.HostID) {
 	for i, w := range b.scenario.Work {
 		for _, s := range b.drawn.byWorkload[i] {
-			if workload.SwitchesUsers(w.Spec) && slices.ContainsFunc(b.layout.hosts[s.Host-1].spaces, sealed) {
+			if matches(w.Spec) && b.inSealedSpace(s.Host) {
 				hosts = append(hosts, s.Host)
 			}
 		}
 	}
 	return hosts
+}
+
+// inSealedSpace reports whether a host replicates a sealed space.
+func (b *builder) inSealedSpace(h sim.HostID) bool {
+	return slices.ContainsFunc(b.scenario.Charters, func(c Charter) bool {
+		return c.Sealed != "" && slices.Contains(b.layout.hosts[h-1].spaces, slices.Index(b.scenario.Spaces, c.Space))
+	})
 }
 
 // addMix describes the mix in a record. A run in which no host ran the build says nothing about it, and is vacuous.

@@ -1,9 +1,9 @@
 about: A compute task in a sealed space is signed unencrypted.
 file: node/encryption.go
 find: |-
-  d.Kind == op.Place:
+  n.staysPlain(d.Kind):
 replace: |-
-  d.Kind == op.Place, d.Kind == op.ComputeTask:
+  n.staysPlain(d.Kind), d.Kind == op.ComputeTask:
 scenario: late-sign-in
 nodes: 30
 caught_by: confidentiality

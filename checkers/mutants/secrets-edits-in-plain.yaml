@@ -1,9 +1,9 @@
 about: Edits of messages are not sealed.
 file: node/encryption.go
 find: |-
-  d.Kind == op.Place:
+  n.staysPlain(d.Kind):
 replace: |-
-  d.Kind == op.Place, d.Kind == op.EditMessage:
+  n.staysPlain(d.Kind), d.Kind == op.EditMessage:
 scenario: sealed-day
 nodes: 30
 caught_by: confidentiality

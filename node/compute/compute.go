@@ -45,6 +45,10 @@ type Config struct {
 	Schema  uint64     // the highest schema that the node's release knows; they need 3
 	Secret  []byte     // known only to this device, and the same in each of its boots
 	Damaged func() int // how many damaged records the disk had at boot; may be nil
+
+	// Read returns a sealed operation with its plaintext body, or nil if the signed-in user cannot read it. Applied gets
+	// such operations in that form. Read may be nil if no space is sealed.
+	Read func(*journal.Log, *journal.Entry) *op.Operation
 }
 
 // Compute is the compute layer of one node.
@@ -107,7 +111,7 @@ func (c *Compute) Said(o *op.Operation) {
 func (c *Compute) spaceOf(l *journal.Log) *spaceState {
 	p, ok := c.spaces[l]
 	if !ok {
-		p = &spaceState{log: l, tasks: map[op.ID]*task{}}
+		p = &spaceState{log: l, read: c.cfg.Read, tasks: map[op.ID]*task{}}
 		c.spaces[l] = p
 		c.order = append(c.order, p)
 	}
@@ -216,6 +220,9 @@ func (c *Compute) Failed(request uint64) {
 
 // author signs an operation about a task and reports whether it could. A task has one such operation in flight at a time.
 func (c *Compute) author(t *task, d op.Draft) bool {
+	if t.locked() {
+		return false
+	}
 	c.serial++
 	d.About = append([]op.ID{t.id}, d.About...)
 	id, err := c.cfg.Author.Author(t.space.log.ID, d, idPrefix|c.serial)

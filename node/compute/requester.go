@@ -70,11 +70,15 @@ func (c *Compute) onAccepted(t *task, output []byte, out *step.Effects) {
 	}
 	c.commitDone(t)
 	c.dirty = true
-	if out == nil {
+	sealed := t.space.log.Op(t.entry).Kind == op.Sealed
+	if out == nil || sealed && t.request == 0 && t.commitOp.IsZero() { // a sealed log is replayed at the sign-in
 		return
 	}
 	n := out.Note(step.NoteSettled)
-	n.Op, n.Data = t.id, output
+	n.Op = t.id
+	if !sealed {
+		n.Data = output
+	}
 	if t.request != 0 {
 		out.Reply(t.request, step.Shown, codec.Encode(map[string]any{"task": t.id[:], "output": output}))
 	}
@@ -88,7 +92,7 @@ func (c *Compute) onTimeout(t *task, now step.Now, out *step.Effects) {
 	if t.round != nil && !t.round.closed {
 		c.lowerWanted(t)
 	}
-	if t.commitRequest != 0 || c.tryAccept(t) || t.idleTimeouts >= c.cfg.Tries {
+	if t.commitRequest != 0 || t.locked() || c.tryAccept(t) || t.idleTimeouts >= c.cfg.Tries {
 		return
 	}
 	all := t.space.offers.candidates(t.space.log, c.device, c.effective(t.space))

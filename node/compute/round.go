@@ -124,7 +124,7 @@ func containsID(ascending []op.ID, id op.ID) bool {
 // countedCommitment returns the commitment of a device that the close names, or nil.
 func (t *task) countedCommitment(device op.Key) *journal.Entry {
 	for _, i := range t.round.commitments {
-		if e := t.space.log.Entries[i]; e.Op.Device == device && containsID(t.round.named, e.Op.ID) {
+		if e := t.space.entry(i); e.Op.Device == device && containsID(t.round.named, e.Op.ID) {
 			return e
 		}
 	}

@@ -54,6 +54,6 @@ func (c *Compute) Consents(l *journal.Log, device op.Key) bool {
 }
 
 func (c *Compute) withinLimits(t *task) bool {
-	a, _ := op.TaskOf(t.space.log.Entries[t.entry].Op.Args)
+	a, _ := op.TaskOf(t.space.entry(t.entry).Op.Args)
 	return c.cfg.Limits.Allows(t.space.log, a.Kernel)
 }

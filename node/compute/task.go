@@ -25,6 +25,7 @@ func validTask(t *op.Task) bool {
 // spaceState is this node's compute state in one space.
 type spaceState struct {
 	log         *journal.Log
+	read        func(*journal.Log, *journal.Entry) *op.Operation // Config.Read
 	offers      offers
 	tasks       map[op.ID]*task // submitted by this node, or assigned to it
 	offered     bool            // this device has made an offer here at some time
@@ -80,7 +81,7 @@ func (t *task) quorumOutput(void func(entry uint32) bool) (output []byte, ids []
 	}
 	results := make([]*journal.Entry, 0, len(t.results))
 	for _, r := range t.results {
-		if e := t.space.log.Entries[r]; t.committedInTime(e, void) && t.winners[e.Op.Device] && !void(r) {
+		if e := t.space.entry(r); t.committedInTime(e, void) && t.winners[e.Op.Device] && !void(r) {
 			results = append(results, e)
 		}
 	}

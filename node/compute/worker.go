@@ -31,6 +31,7 @@ func (c *Compute) onExtend(p *spaceState, e *journal.Entry, a *op.Extension) {
 	if !ok || !p.offered || f.Op.Device != e.Op.Device || e.Op.Device == c.device || !p.log.Before(f.Index, e.Index) {
 		return
 	}
+	f = p.entry(f.Index)
 	if _, ok := c.taskOf(f.Op); ok {
 		c.assign(p, f, e, a.Workers)
 	}
@@ -44,6 +45,7 @@ func (c *Compute) onExtend(p *spaceState, e *journal.Entry, a *op.Extension) {
 func (c *Compute) replayDecisions(t *task, extension *journal.Entry) {
 	l := t.space.log
 	for _, e := range l.Entries[t.entry+1 : extension.Index] {
+		e = t.space.entry(e.Index)
 		if decides(e.Op, t.id) {
 			c.Applied(l, e, nil)
 		}
@@ -155,11 +157,11 @@ func (c *Compute) startQueued(out *step.Effects) {
 			room = int(l)
 		}
 		room -= c.cfg.Limits.Running()
-		if !t.space.consent || len(c.jobs) >= room || !c.withinLimits(t) {
+		if !t.space.consent || len(c.jobs) >= room || t.locked() || !c.withinLimits(t) {
 			keep = append(keep, t)
 			continue
 		}
-		a, _ := op.TaskOf(t.space.log.Entries[t.entry].Op.Args)
+		a, _ := op.TaskOf(t.space.entry(t.entry).Op.Args)
 		c.cfg.Limits.Started()
 		c.serial++
 		t.work = running

@@ -51,6 +51,15 @@ func Sealable(kind string) bool {
 	return k.Sealable
 }
 
+// SealedComputeSchema is the schema from which on nodes run tasks in sealed spaces.
+const SealedComputeSchema = 5
+
+// SealsArgs reports whether a kind is about a task, and is encrypted in a sealed space although it changes no graph.
+func SealsArgs(kind string) bool {
+	k, _ := kinds.Lookup(kind)
+	return k.SealsArgs
+}
+
 // Knows reports whether a kernel that supports schemas up to the given one applies the operation. A kernel stores and
 // forwards the operations that it does not know.
 func (o *Operation) Knows(schema uint64) bool {

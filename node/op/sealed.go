@@ -110,9 +110,18 @@ func (o *Operation) Unsealed(body []byte) (*Operation, error) {
 	if why := u.decodeBody(u.Body); why != "" {
 		return nil, malformed("body: " + why)
 	}
-	if !Sealable(u.Kind) {
+	if !Sealable(u.Kind) && (!SealsArgs(u.Kind) || len(u.Mutations) > 0) { // older releases would not apply those
 		return nil, malformed("body: a kind that is never sealed")
 	}
 	u.Schema, _ = SchemaOf(u.Kind)
 	return u, nil
+}
+
+// TaskNamedBy returns the public task that an extension, a result, an acceptance or a step of commit-reveal is about.
+func TaskNamedBy(o *Operation) (task ID, ok bool) {
+	switch o.Kind {
+	case ComputeExtend, ComputeResult, ComputeAccept, ComputeCommitment, ComputeClose, ComputeReveal:
+		ok = readArgs(o.Args, 1, func(_ uint64, r *reader) { r.fixed(task[:]) })
+	}
+	return task, ok
 }

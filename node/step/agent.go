@@ -5,5 +5,5 @@ package step
 const (
 	AgentStarted = "started" // N: the run_agent request. Data: the run's id, 8 bytes, big-endian
 	AgentRequest = "request" // the node serves a request for an agent, and replies as to a client. N: its id. Data: its body
-	AgentTask    = "task"    // a step or an inference is the private task Op. N: its id as a job. Data: its input
+	AgentTask    = "task"    // a step or an inference is the private task Op. N: its id as a job. Data: its input, encrypted in a sealed space
 )

@@ -35,7 +35,7 @@ const (
 	NoteTaken
 	// NoteResult: this node signed a result for the task Op.
 	NoteResult
-	// NoteSettled: the requester accepted a result for the task Op. Data: the output.
+	// NoteSettled: the requester accepted a result for the task Op. Data: the output, unless the space is sealed.
 	NoteSettled
 	// NoteConsent: the user allows (N = 1) or forbids (N = 0) other nodes' tasks on this host.
 	NoteConsent

@@ -28,13 +28,12 @@ type Compute struct {
 	Withdraw float64       `yaml:"withdraw,omitempty"` // fraction of consents withdrawn in the second half of the run; some are given again
 	Late     time.Duration `yaml:"late,omitempty"`     // delay between a worker's restart and its user's sign-in
 	Once     bool          `yaml:"once,omitempty"`     // users do not repeat their consent after a restart
+	Canaries bool          `yaml:"canaries,omitempty"` // the inputs of prefixsum.u32 and chat.classify hold 32 random letters, which the confidentiality checker searches for
 
 	CommitReveal bool `yaml:"commit_reveal,omitempty"` // workers commit to their results before any is shown; needs release 3 and at least 2 × Quorum − 1 Workers
 }
 
 func (*Compute) Kind() string { return "compute" }
-
-func (*Compute) needsPlaintext() {}
 
 func (c *Compute) needs() (string, uint8) {
 	if c.CommitReveal {
@@ -152,6 +151,9 @@ func (c *Compute) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		if c.CommitReveal {
 			x.Args = append(x.Args, sim.Arg{Name: "commit_reveal", Value: "yes"})
 		}
+		if c.Canaries {
+			x.Args = append(x.Args, sim.Arg{Name: "canaries", Value: "yes"})
+		}
 		scripts = append(scripts, x)
 	}
 	return scripts, nil
@@ -198,7 +200,8 @@ func (c *computeClient) Wake(_ step.Now, h *sim.Hands) {
 	}
 	for ; due > 0; due-- {
 		if c.kernel != "" {
-			task := map[string]any{"kernel": c.kernel, "input": c.input, "quorum": c.quorum, "workers": c.workers}
+			input := withCanary(c.kernel, c.input, c.canary(h))
+			task := map[string]any{"kernel": c.kernel, "input": input, "quorum": c.quorum, "workers": c.workers}
 			if c.commitReveal {
 				task["commit_reveal"] = true
 			}

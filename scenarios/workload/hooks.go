@@ -61,6 +61,17 @@ func RunsAgents(s Spec) bool {
 	return ok && w.Agents && !slices.Equal(w.Apps, []string{"ingest"}) || s.Kind() == "agents"
 }
 
+// RunsTasks reports whether a workload's clients submit public or private tasks, or offer to work on them.
+func RunsTasks(s Spec) bool {
+	switch w := s.(type) {
+	case *Tasks, *Compute:
+		return true
+	case *Agents:
+		return w.Verify != ""
+	}
+	return false
+}
+
 // SwitchesUsers reports whether a workload's clients sign in as several users on one host.
 func SwitchesUsers(s Spec) bool {
 	w, ok := s.(shared)

@@ -22,7 +22,7 @@ type Readers struct {
 	Operations int           `yaml:"operations"`         // total number of operations; each looks for new channels to watch
 	Late       time.Duration `yaml:"late,omitempty"`     // delay between a restart and the sign-in
 	Visitors   []string      `yaml:"visitors,omitempty"` // groups whose users take turns with the host's user, one turn per operation
-	Tasks      bool          `yaml:"tasks,omitempty"`    // each operation also submits a compute task, which a sealed space must deny
+	Tasks      bool          `yaml:"tasks,omitempty"`    // each operation also submits a public compute task with an empty input, which has no result
 }
 
 // watchedBeforeSignIn is a ledger count.

@@ -37,6 +37,7 @@ type Tasks struct {
 	Retries    *int          `yaml:"retries,omitempty"`    // failed attempts that a task survives; absent means 8
 	Devices    []string      `yaml:"devices,omitempty"`    // device profiles that may run the tasks; empty means all
 	Cancel     float64       `yaml:"cancel,omitempty"`     // fraction of tasks cancelled within 300 ms of their submission
+	Canaries   bool          `yaml:"canaries,omitempty"`   // the inputs of prefixsum.u32 and of the jobs on texts hold 32 random letters, which the confidentiality checker searches for
 
 	Share    float64         `yaml:"share,omitempty"`    // fraction of its time for which a worker may compute; 0 means 1
 	Hours    []time.Duration `yaml:"hours,omitempty"`    // start and end of the workers' hours, as times of the UTC day; a run starts at 8h. Empty means always
@@ -67,8 +68,6 @@ const (
 )
 
 func (*Tasks) Kind() string { return "tasks" }
-
-func (*Tasks) needsPlaintext() {}
 
 func (t *Tasks) optional() bool { return t.Optional }
 

@@ -73,6 +73,9 @@ func (t *Tasks) requestArgs() []sim.Arg {
 	}
 	list.addWords("devices", t.Devices...)
 	list.addNumber("cancel", t.Cancel)
+	if t.Canaries {
+		list.addWords("canaries", "yes")
+	}
 	return list
 }
 
@@ -157,6 +160,7 @@ func (c *requesterClient) Wake(_ step.Now, h *sim.Hands) {
 
 func (c *requesterClient) submit(h *sim.Hands, at time.Duration) {
 	name, input, r := c.source.taskAt(at)
+	input = withCanary(name, input, c.canary(h))
 	fields := maps.Clone(c.fields)
 	fields["name"] = name
 	verify := "quorum"

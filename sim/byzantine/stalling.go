@@ -77,7 +77,7 @@ func (s *staller) effect(l *wrapper, e step.Effect, out *step.Effects) bool {
 	}
 	action, previous := s.plans[key], s.previous
 	if m.Type == "result" {
-		s.previous = openTaskFrame(bytes.Clone(e.(*step.Send).Bytes))
+		s.previous, _ = l.taskOn(conn, bytes.Clone(e.(*step.Send).Bytes))
 	}
 	switch {
 	case action == unsignedResult && m.Type == "result":

@@ -1,6 +1,7 @@
 package byzantine
 
 import (
+	"crypto/cipher"
 	"crypto/ed25519"
 	"crypto/sha256"
 	"encoding/binary"
@@ -51,7 +52,8 @@ func (c taskClaim) signedBy(device ed25519.PrivateKey, space op.SpaceID) taskCla
 
 // taskMessage is a frame of a private task. The strategies encode it themselves, so that they can send what no node would.
 type taskMessage struct {
-	space op.SpaceID
+	space  op.SpaceID
+	cipher cipher.AEAD // of its attempt in a sealed space
 
 	Type     string     `cbor:"type"`
 	ID       uint64     `cbor:"id"` // of the attempt
@@ -70,6 +72,8 @@ type taskMessage struct {
 	Reason   string     `cbor:"reason,omitempty"`
 	Claim    *taskClaim `cbor:"claim,omitempty"`
 	Proof    [][]byte   `cbor:"proof,omitempty"`
+	Box      []byte     `cbor:"box,omitempty"`    // the encrypted message, in a sealed space
+	Epochs   []byte     `cbor:"epochs,omitempty"` // beside the box of an assignment
 }
 
 // openTaskFrame returns the message in a frame, or nil if the frame is of another class.
@@ -87,7 +91,37 @@ func openTaskFrame(b []byte) *taskMessage {
 
 func (m *taskMessage) frame() []byte {
 	body := canonical(m)
+	if m.cipher != nil && m.Type != "decline" {
+		nonce := hashOf(body)[:m.cipher.NonceSize()]
+		box := m.cipher.Seal(slices.Clone(nonce), nonce, body, m.context())
+		body = canonical(&taskMessage{Type: m.Type, ID: m.ID, Box: box})
+	}
 	return append(binary.AppendUvarint(append([]byte(taskFramePrefix), m.space[:]...), uint64(len(body))), body...)
+}
+
+// context returns the associated data of the message's box.
+func (m *taskMessage) context() []byte { return binary.BigEndian.AppendUint64([]byte(m.Type), m.ID) }
+
+// decrypted returns the message in a box, or nil unless it belongs to an attempt on which the node works.
+func (l *wrapper) decrypted(outer *taskMessage, key attemptKey) *taskMessage {
+	in := l.node.Insides()
+	log := in.Journal.Log(outer.space)
+	if outer.Type == "assign" && log != nil && len(outer.User) == len(op.Key{}) {
+		if l.taskCiphers == nil {
+			l.taskCiphers = map[attemptKey]cipher.AEAD{}
+		}
+		l.taskCiphers[key] = in.TaskCipher(log, op.Key(outer.User), outer.Epochs)
+	}
+	c := l.taskCiphers[key]
+	if c == nil || len(outer.Box) < c.NonceSize() {
+		return nil
+	}
+	m := &taskMessage{space: outer.space, cipher: c}
+	plain, err := c.Open(nil, outer.Box[:c.NonceSize()], outer.Box[c.NonceSize():], outer.context())
+	if err != nil || cbor.Unmarshal(plain, m) != nil {
+		return nil
+	}
+	return m
 }
 
 // send sends the message as a Byzantine action of the given kind.
@@ -121,9 +155,14 @@ func (l *wrapper) sentTask(e step.Effect) (*taskMessage, attemptKey, step.Conn) 
 func (l *wrapper) taskOn(c step.Conn, frame []byte) (*taskMessage, attemptKey) {
 	if m := openTaskFrame(frame); m != nil {
 		for _, link := range l.node.Insides().Links {
-			if link.Conn == c {
-				return m, attemptKey{link.Peer, m.ID}
+			if link.Conn != c {
+				continue
 			}
+			key := attemptKey{link.Peer, m.ID}
+			if m.Box != nil {
+				m = l.decrypted(m, key)
+			}
+			return m, key
 		}
 	}
 	return nil, attemptKey{}

@@ -1,6 +1,7 @@
 package byzantine
 
 import (
+	"crypto/cipher"
 	"crypto/ed25519"
 	"encoding/binary"
 	"iter"
@@ -42,6 +43,8 @@ type wrapper struct {
 	lastIncarnation uint64               // of the last chain that the strategy started
 	rounds          int                  // rounds so far in this boot
 	scanned         map[*journal.Log]int // entries that newEntries has yielded
+
+	taskCiphers map[attemptKey]cipher.AEAD // of the attempts that it was given in sealed spaces
 }
 
 // strategyTimer starts the range of timer ids reserved for strategies, which the node never sees.

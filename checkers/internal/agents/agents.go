@@ -112,7 +112,7 @@ func (c *Checker) onNote(e *sim.Event, n *step.Note) {
 	case n.Kind == step.NoteTask && (n.Text == step.TaskSettled || n.Text == step.TaskFailed):
 		if r := c.byTask[n.Op]; r != nil && r.Host == e.Host && r.Life == e.Life {
 			delete(c.byTask, n.Op)
-			c.onResult(e, r, n.Data, n.Text == step.TaskSettled)
+			c.onResult(e, r, c.TaskNoteData(r.Space, r.Identity, n.Op, n.Data), n.Text == step.TaskSettled)
 			r.waiting.task = true // until its commit
 		}
 	case n.Kind != step.NoteAgent:
@@ -125,11 +125,12 @@ func (c *Checker) onNote(e *sim.Event, n *step.Note) {
 		c.onRequest(e, c.runOf(e, uint64(n.N)), c.RequestByID[model.RequestID{Host: e.Host, ID: uint64(n.N)}])
 	case n.Text == step.AgentTask:
 		r, name := c.runOf(e, uint64(n.N)), stepJob
-		if r.last != nil && r.last.Action == "infer" && !r.served && c.inference(r).matches(n.Data) {
+		input := c.TaskNoteData(r.Space, r.Identity, n.Op, n.Data)
+		if r.last != nil && r.last.Action == "infer" && !r.served && c.inference(r).matches(input) {
 			name = c.inference(r).Model
 		}
 		c.byTask[n.Op] = r
-		c.onJob(e, r, name, n.Data, true)
+		c.onJob(e, r, name, input, true)
 	}
 }
 

@@ -72,6 +72,9 @@ func (d *taskLiveness) checkIdleWorkers(t *model.Operation) bool {
 		case d.idle.begun[k] || d.signed[taskDevice{t.ID, device}]:
 			p.Check()
 			continue
+		case !d.readsTask(k.host, t, learned):
+			p.Skip(skipNoKey)
+			continue
 		case !d.stable(k.host, offer.At) || d.bootedAt[k.host] > learned:
 			p.Skip(skipUnstable)
 			continue

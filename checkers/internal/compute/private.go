@@ -31,6 +31,8 @@ type privateTasks struct {
 	firstBlamed map[verdictKey]time.Duration // when a host first convicted an identity
 	suspects    []suspectStart
 	deaths      []death
+	channels    map[channelID]*channel
+	sealedSends []sealedSend
 	repeated    map[decode.Key]bool // inputs of more than one task
 	rates       rateTests
 	modelFiles  []modelFile
@@ -139,15 +141,24 @@ func (v *privateTasks) onFrame(e *sim.Event, conn step.Conn, frame []byte) {
 	if !h.up || int(conn) >= len(h.peers) {
 		return
 	}
-	space, m, ok := decode.OpenTaskFrame(v.CBOR, frame)
-	if peer := h.peers[conn]; !ok || peer == 0 || v.SpaceByID[space] == nil {
+	space, outer, ok := decode.OpenTaskFrame(v.CBOR, frame)
+	peer := h.peers[conn]
+	s := v.SpaceByID[space]
+	if !ok || peer == 0 || s == nil {
 		return
-	} else if e.Kind == sim.OnSend {
-		v.requesterSent(e, h, &m)
-		v.workerSent(e, h, peer, &m)
-	} else {
-		v.requesterReceived(e, h, peer, &m)
-		v.workerReceived(e, h, conn, space, &m)
+	}
+	m := &outer
+	if s.Sealed() {
+		m = v.unseal(e, s, peer, m)
+	}
+	switch {
+	case m == nil:
+	case e.Kind == sim.OnSend:
+		v.requesterSent(e, h, m)
+		v.workerSent(e, h, peer, m)
+	default:
+		v.requesterReceived(e, h, peer, m)
+		v.workerReceived(e, h, conn, space, m)
 	}
 }
 
@@ -230,6 +241,7 @@ func (v *privateTasks) onNote(e *sim.Event, h *taskHost, n *step.Note) {
 // tasks and a summary, which is empty if the run had no private tasks.
 func (v *privateTasks) finish(end sim.End) (tasks int, summary string) {
 	v.checkRequesterRights()
+	v.checkSealedSends()
 	v.checkConvictions(end)
 	if len(v.order) == 0 {
 		return 0, ""

@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -60,6 +61,10 @@ func (v *privateTasks) onEvidenceApplied(e *sim.Event, h *taskHost, o *model.Ope
 	x, ok := v.openEvidence(o)
 	s := v.SpaceByID[decode.ToKey(o.Header.Space)]
 	if !ok || !o.Honest || s == nil || v.rosterOf(s).unsure(o.Signer) {
+		return
+	}
+	if !v.ReadsOnArrival(v.Truth.Host(e.Host).Identity, o) || o.Sealed != nil && truth.SchemaIn(v.Truth.Host(e.Host), e.Life) < model.SealedComputeSchema {
+		v.p.evidenceBinds.Skip(skipNoKey)
 		return
 	}
 	own := o.Host == e.Host && o.Signer == v.Truth.Host(e.Host).Identity && !v.MayHaveLostDisk(e.Host, o.At)

@@ -30,6 +30,7 @@ const graphFoldBudget = 1 << 18
 type graphInput struct {
 	Version [][]byte        `cbor:"version,omitempty"`
 	Schema  uint8           `cbor:"schema,omitempty"`
+	Epochs  []byte          `cbor:"epochs,omitempty"` // the joined names of the key epochs with which a sealed space is read
 	Query   string          `cbor:"query,omitempty"`
 	Type    string          `cbor:"type,omitempty"`
 	Prop    string          `cbor:"prop,omitempty"`
@@ -66,7 +67,9 @@ func (v *privateTasks) graphReference(s *model.Space, name string, input []byte)
 		return nil, false
 	}
 	v.folded += len(past.Ops)
-	state := past.StateOf(in.Schema, past.VoidIDs())
+	pinned, _ := s.NamedEpochs(in.Epochs)
+	unread := slices.DeleteFunc(slices.Clone(s.Epochs), func(e *model.KeyEpoch) bool { return slices.Contains(pinned, e) })
+	state := past.StateOf(in.Schema, past.VoidIDs(), unread...)
 	if past.Fold(state) != nil {
 		return nil, false
 	}
@@ -144,9 +147,32 @@ func (v *privateTasks) checkPinnedInput(t *task) {
 	}
 	slices.SortFunc(want.Version, bytes.Compare)
 	want.Version, want.Schema = slices.CompactFunc(want.Version, bytes.Equal), truth.SchemaIn(v.Truth.Host(t.host), t.request.Life)
-	if p.Check(); v.CBOR.Unmarshal(pinned, &got) != nil || !bytes.Equal(decode.Encode(got), decode.Encode(want)) {
+	err := v.CBOR.Unmarshal(pinned, &got)
+	want.Epochs = got.Epochs
+	v.checkPinnedEpochs(t, pinned)
+	if p.Check(); err != nil || !bytes.Equal(decode.Encode(got), decode.Encode(want)) {
 		p.Fail(t.violation(t.at).Want("%s", model.DiagnoseCBOR(decode.Encode(want))).Got("%s", model.DiagnoseCBOR(pinned)),
 			"host %d gave out task %s with an input or a version other than its client had asked for", t.host, t)
+	}
+}
+
+// checkPinnedEpochs checks that a requester asked for all of a sealed version that its user can read. That it asks for
+// no more is a matter of confidentiality.
+func (v *privateTasks) checkPinnedEpochs(t *task, input []byte) {
+	if !t.space.Sealed() {
+		return
+	}
+	in, past := v.decodeGraphInput(t.space, input)
+	pinned, known := t.space.NamedEpochs(in.Epochs)
+	if past == nil || !known {
+		return
+	}
+	for _, o := range past.Ops {
+		if o.Sealed != nil && !slices.Contains(pinned, o.Sealed.Epoch) && v.CanRead(past.Members, t.user, o) {
+			v.p.graphVersion.Fail(t.violation(t.at).Ops(o.ID),
+				"host %d gave out task %s without the key epoch of operation %s, which its user can read", t.host, t, o)
+			return
+		}
 	}
 }
 

@@ -268,6 +268,9 @@ func (v *privateTasks) willing(host sim.HostID, t *task, since time.Duration) bo
 		request.At > since || len(list) != 1 || h.terms[t.space.ID][len(h.terms[t.space.ID])-1].At > since {
 		return false
 	}
+	if t.space.Sealed() && !v.unlocks(host, t, since) {
+		return false
+	}
 	terms := list[0]
 	return terms.Share == 100 && terms.Hours == nil && terms.Battery == 0 && terms.AllowsKind(t.info.Kind) &&
 		v.Truth.Host(host).Device != "" && !r.unsure(t.user) && !r.unsure(v.Truth.Host(host).Identity) && !r.granted

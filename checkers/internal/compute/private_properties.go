@@ -8,7 +8,7 @@ type privateProperties struct {
 	disputeRefereed, cheaterConvicted, noFalseConviction, evidencePublished, evidenceBinds  *report.Property
 	convictedNotDrawn, resultsRevisited, eligibleWorker, freshProbe                         *report.Property
 	consent, userLimits, timeShare, requesterRight, noWorkAfterEnd, noPoisonedCache         *report.Property
-	graphVersion, graphAnswer                                                               *report.Property
+	graphVersion, graphAnswer, membersOnly                                                  *report.Property
 	taskEnds, justifiedFailure, outcomeShown                                                *report.Property
 	priorityOrder, workerLoad, executionBound, auditCost, bisectionRounds                   *report.Property
 	refereeOneStep, transferResumes                                                         *report.Property
@@ -64,6 +64,8 @@ func declarePrivateProperties(t *report.Table) privateProperties {
 			"A query, index or view task is given out for the version that its client named, or else for all that its node had."),
 		graphAnswer: t.Safety("task-graph-answer",
 			"An honest worker's query result, index or view follows from the causal past of the pinned version alone."),
+		membersOnly: t.Safety("task-members-only",
+			"In a sealed space, a task's messages are encrypted for one other member, and none goes to a member whose removal the sender knows."),
 		taskEnds: t.Liveness("task-ends",
 			"An acknowledged private task has a result or has failed by its deadline, also if its requester restarts."),
 		justifiedFailure: t.Liveness("task-justified-failure",

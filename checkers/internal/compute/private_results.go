@@ -52,7 +52,8 @@ func (s *settlement) violation(others ...sim.HostID) report.Violation {
 // onSettled records a result, and runs the checks that depend on what the requester knows at that moment.
 func (v *privateTasks) onSettled(e *sim.Event, h *taskHost, t *task, n *step.Note) {
 	s := &settlement{
-		task: t, at: e.Key.At, event: e.ID(), life: e.Life, job: t.job, output: bytes.Clone(n.Data), checked: int(n.N),
+		task: t, at: e.Key.At, event: e.ID(), life: e.Life, job: t.job, checked: int(n.N),
+		output:   bytes.Clone(v.TaskNoteData(t.space.ID, t.user, t.id, n.Data)),
 		supports: t.supports, attempts: t.attempts, round: t.taskRound,
 	}
 	if t.last == nil {

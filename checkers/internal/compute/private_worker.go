@@ -271,8 +271,7 @@ func (v *privateTasks) checkRequesterRights() {
 			p.Fail(x.at, "host %d ran a job for user %s of host %d, who never had the right to submit tasks", x.worker, decode.ShortID(x.user), x.requester)
 		case r == nil:
 			p.Check()
-		case r.Rights == nil || v.rosterOf(x.space).unsure(r.Signer) || x.space.HasScopedGrant(x.user) ||
-			slices.ContainsFunc(x.space.Grants[x.user], func(g *model.RightsOp) bool { return !r.RightsPast.Has(g.Number) }):
+		case !v.removes(x.space, r, x.user):
 			p.Skip("revocation may not bind")
 		default:
 			p.Check()

@@ -99,5 +99,6 @@ const (
 	skipVoidOffer = "offer invalidated"
 	skipFault     = "fault open"
 	skipOldNode   = "release without commit-reveal"
+	skipNoKey     = "user may lack the key"
 	skipUnable    = "worker unable or unwilling"
 )

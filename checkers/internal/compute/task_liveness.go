@@ -11,6 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -85,6 +86,17 @@ func (d *taskLiveness) mayWrite(identity decode.Key) bool {
 	return d.authz.RoleIn(d.authz.RightsOps)(identity) >= model.RoleMember
 }
 
+// readsTask reports whether a host has been able to read an operation of a public task since a time, if it had it then.
+// In a sealed space that takes a release that can, and a user who is signed in and has the key.
+func (c *Checker) readsTask(h sim.HostID, o *model.Operation, since time.Duration) bool {
+	if o.Sealed == nil {
+		return true
+	}
+	state, user := &c.private.hosts[h], c.Truth.Host(h).Identity
+	return truth.SchemaIn(c.Truth.Host(h), state.life) >= model.SealedComputeSchema &&
+		c.SignedIn[h] == user && state.signedInAt <= since && c.ReadsOnArrival(user, o)
+}
+
 // taskViolation starts a violation that concerns a task, its requester and some workers.
 func taskViolation(t *model.Operation, workers ...sim.HostID) report.Violation {
 	return report.At(t.At, append([]sim.HostID{t.Host}, workers...)...).Ops(t.ID)
@@ -105,6 +117,8 @@ func (d *taskLiveness) openTaskExcuse(t *model.Operation, ta *model.TaskArgs) st
 		return skipUnstable
 	case !d.knowsTask(t.Host, t):
 		return skipOldNode
+	case !d.readsTask(t.Host, t, d.end.At-d.Truth.Node.Patience):
+		return skipNoKey
 	case !d.due(t):
 		return skipNotDue
 	case !d.mayWrite(t.Author):
@@ -203,6 +217,8 @@ func (d *taskLiveness) checkWorkersResponded(t *model.Operation, asked []*model.
 			excuse = skipUnstable
 		case !d.knowsTask(h, t):
 			excuse = skipOldNode
+		case slices.ContainsFunc(asked, func(o *model.Operation) bool { return !d.readsTask(h, o, d.end.At-d.Truth.Node.Patience) }):
+			excuse = skipNoKey
 		case d.jobFailed[h] || d.shared[h] || d.running[h] > 0 || !d.mayWrite(offers[0].Author) || !d.willing(h):
 			excuse = skipUnable
 		default:

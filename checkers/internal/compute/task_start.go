@@ -85,7 +85,7 @@ func (c *Checker) recordTriggers(e *sim.Event) {
 			}
 		case "compute.offer":
 			p.any = p.any || o.Host == e.Host
-		case "rights.grant", "rights.revoke", model.DelegateKind, model.RecallKind, model.TimeKind, model.EpochKind:
+		case "rights.grant", "rights.revoke", model.DelegateKind, model.RecallKind, model.TimeKind, model.EpochKind, "keys.share":
 			p.any = true
 		}
 	}
@@ -146,6 +146,10 @@ func (c *Checker) recordWork(e *sim.Event, task decode.Key) {
 	p := &c.triggers[e.Host]
 	if p.accepted[task] == nil {
 		c.props.noWorkAfterAcceptance.Check()
+		return
+	}
+	if !c.ReadsOnArrival(c.SignedIn[e.Host], p.accepted[task]) {
+		c.props.noWorkAfterAcceptance.Skip(skipNoKey)
 		return
 	}
 	work := lateWork{at: e.Key.At, event: e.ID(), host: e.Host, task: task, accepted: p.accepted[task]}

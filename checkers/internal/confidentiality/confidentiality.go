@@ -14,8 +14,8 @@ import (
 // Checker verifies sealed spaces in two ways (SEC-1; I22).
 //
 // It searches for secrets: no canary of a text and no private or data key is in anything that an honest host sends,
-// stores, notes or computes on, nor in memory that the hosts of one process share, and a canary is shown only to holders
-// of its key. This covers beacons, relays and signaling services too, which have only what was sent to them.
+// stores or notes, nor in memory that the hosts of one process share, and a canary is shown only to holders of its key
+// and their compute devices. This covers beacons, relays and signaling services too, which have only what was sent to them.
 //
 // It also follows who was given which key: only members, no removed member for later writes, and every member.
 type Checker struct {
@@ -81,11 +81,7 @@ func (c *Checker) Observe(e *sim.Event) {
 	case *step.Commit:
 		c.checkRecords(e, x.Put)
 	case *step.Run:
-		if model.OfAgent(x.ID) || model.OfModule(x.ID) { // the user's own job, on the user's own device, is shown what the user is
-			c.checkReply(e, x.Input)
-		} else {
-			c.checkNoLeak(c.props.noLeakInOutput, e, "a job's input", x.Input)
-		}
+		c.checkReply(e, x.Input) // the device of a host may be shown what its user may
 	case *step.Note:
 		c.trackEpochKey(c.LastNotedOp)
 		if model.AgentRequest(e) == nil { // that note stands for a request, which may be in plaintext

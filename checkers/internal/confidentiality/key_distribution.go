@@ -27,6 +27,7 @@ func (c *Checker) checkOperations(s *model.Space) {
 					"operations %s and %s were sealed with the same key and nonce", earlier, o)
 			}
 			byNonce[nonce] = o
+		case o.Kind == "compute.offer" || o.Kind == model.TermsKind: // they tell of a device, and of no task
 		case o.Rights == nil && o.Kind != model.PlaceKind:
 			c.props.sealedWrites.Check()
 			c.props.sealedWrites.Fail(report.At(o.At, o.Host).Ops(o.ID),

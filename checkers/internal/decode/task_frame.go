@@ -1,6 +1,10 @@
 package decode
 
-import "github.com/fxamacker/cbor/v2"
+import (
+	"encoding/binary"
+
+	"github.com/fxamacker/cbor/v2"
+)
 
 // TaskClass is the class of the frames that carry private tasks.
 const TaskClass = 44
@@ -44,6 +48,24 @@ type TaskMessage struct {
 	Reason   string   `cbor:"reason"`
 	Claim    *Claim   `cbor:"claim"`
 	Proof    [][]byte `cbor:"proof"`
+	Lease    int64    `cbor:"lease"` // milliseconds
+
+	// In a sealed space, Box holds the encrypted message. An assignment names the two identities and the key epochs.
+	Box    []byte `cbor:"box"`
+	Worker []byte `cbor:"worker"`
+	Epochs []byte `cbor:"epochs"`
+}
+
+// Context returns the associated data of the message's box.
+func (m *TaskMessage) Context() []byte { return binary.BigEndian.AppendUint64([]byte(m.Type), m.ID) }
+
+// FromRequester reports whether messages of this type go from a requester to a worker.
+func (m *TaskMessage) FromRequester() bool {
+	switch m.Type {
+	case "assign", "cancel", "input", "want-output", "bisect", "open":
+		return true
+	}
+	return false
 }
 
 // IsTaskFrame reports whether a frame belongs to a private task.

@@ -33,7 +33,7 @@ type GrantUse struct {
 }
 
 func useOf(o *Operation) GrantUse {
-	return GrantUse{write: o, Computes: strings.HasPrefix(o.Kind, "compute.")}
+	return GrantUse{write: o, Computes: o.Sealed == nil && strings.HasPrefix(o.Kind, "compute.")} // admission cannot see into a box
 }
 
 // appliesTo reports whether a rights operation is in the set and can count against a use.

@@ -155,9 +155,9 @@ func (b *History) unseal(o *Operation) {
 		len(inside.Mutations) > MaxMutations || b.bodyError(plain, &inside) != "" {
 		return
 	}
-	if kind := b.Vocabulary.Kinds[inside.Kind]; kind.Sealable {
+	if kind := b.Vocabulary.Kinds[inside.Kind]; kind.Sealable || kind.SealsArgs && len(inside.Mutations) == 0 {
 		x.Opened, o.Kind, o.Header.Schema = true, inside.Kind, uint64(kind.Schema)
-		o.RawBody, o.Args, o.Reading = decode.NumberedFields(plain), inside.Args, nil
+		o.RawBody, o.Args, o.Reading = decode.NumberedFields(plain), decode.NumberedFields(inside.Args), nil
 	}
 }
 

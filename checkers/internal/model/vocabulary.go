@@ -18,6 +18,8 @@ type Vocabulary struct {
 type Kind struct {
 	Schema   uint8 // the schema that introduced it
 	Sealable bool  // it is encrypted in a sealed space
+
+	SealsArgs bool // it changes no graph, but is about a task, and so is encrypted there from SealedComputeSchema on
 }
 
 // RequestTraits are the parts of a request's description that all checkers share.

@@ -88,9 +88,24 @@
 - defence: In a sealed space, every write to the graph is encrypted.
   file: node/encryption.go
   mutants: [secrets-edits-in-plain]
-- defence: In a sealed space, a kind that cannot be encrypted is denied.
+- defence: In a sealed space, the operations of public tasks are encrypted.
   file: node/encryption.go
   mutants: [sealed-tasks-in-plain]
+- defence: In a sealed space, the messages of a private task are encrypted, and none goes to a removed member.
+  file: node/internal/tasks/sealing.go
+  mutants: [sealed-task-results-in-plain, sealed-task-for-removed-worker]
+- defence: In a sealed space, a requester encrypts the records of its tasks.
+  file: node/internal/tasks/store_sealed.go
+  mutants: [sealed-task-stored-in-plain]
+- defence: A graph job decrypts only the key epochs that its requester has.
+  file: node/internal/graphtask/sealed.go
+  mutants: [sealed-task-reads-all-keys]
+- defence: A worker refuses a graph job that pins other key epochs than those of its channel.
+  file: node/internal/tasks/execution.go
+  untested: No strategy asks for a graph job with keys that it lacks.
+- defence: A sealed operation of a task counts only if its author may compute, which a delegate may not.
+  file: node/sealed_compute.go
+  untested: No strategy signs sealed results under its delegates' keys.
 - defence: A release without encryption signs nothing in a sealed space.
   file: node/encryption.go
   untested: A scenario that puts release 1 in a sealed space is rejected as invalid.

@@ -51,5 +51,5 @@ func (r *run) submit(name string, input []byte, done func(output []byte, err err
 		r.resume = func() { done(nil, err) }
 		return
 	}
-	r.note(step.AgentTask, r.current(), input).Op = id
+	r.note(step.AgentTask, r.current(), r.host.Tasks().NoteData(r.log, id, input)).Op = id
 }

@@ -86,8 +86,8 @@ func runAgent(h Host, request module.Request) error {
 	switch a.host = h; {
 	case err != nil:
 		return request.Wrap(err)
-	case r.Verify != "" && module.Sealed(r.log):
-		return step.DenyUnsupported.Errorf("the space is sealed, so its agents run only on this device: leave out verify")
+	case r.Verify != "" && module.Sealed(r.log) && h.Schema() < op.SealedComputeSchema:
+		return step.DenyUnsupported.Errorf("this release runs the agents of a sealed space only on this device: leave out verify")
 	case r.user == op.Key{}:
 		return journal.ErrNobody
 	case len(a.runs) >= maxRuns:

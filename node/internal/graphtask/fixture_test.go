@@ -139,7 +139,7 @@ func (s *space) replica(ops ...*op.Operation) *replica {
 
 func (r *replica) receive(ops ...*op.Operation) {
 	for _, o := range ops {
-		r.admit(o)
+		r.admit(o, nil)
 	}
 }
 

@@ -4,6 +4,7 @@
 // The requester pins a version into the input. The output is a function of that input alone, because a worker whose
 // result differs is convicted. It is computed on the state of exactly the version's causal past: rights, equivocations
 // and domain rules are judged within that past, whatever the worker has seen since and whoever is signed in there.
+// In a sealed space the input also pins the keys with which that past is read.
 package graphtask
 
 import (
@@ -54,6 +55,10 @@ type Config struct {
 
 	Current func(*journal.Log) *graph.Graph // the state of all operations of a log
 	Charge  func(time.Duration)             // adds to the virtual CPU time of the current step
+
+	// For sealed spaces.
+	Held func(*journal.Log) tasks.Epochs                  // the key epochs of the signed-in user
+	Read func(*journal.Log, *journal.Entry) *op.Operation // decrypts an operation for that user, or returns nil
 }
 
 // Worker implements tasks.Local for one node. It keeps the last past version that it built.
@@ -98,6 +103,8 @@ func (w *Worker) Prepare(log *journal.Log, name string, input []byte) ([]byte, e
 	switch {
 	case j.Schema != 0:
 		return nil, fmt.Errorf("%s: leave out schema, which the node sets", name)
+	case j.Epochs != nil:
+		return nil, fmt.Errorf("%s: leave out epochs, which the node sets", name)
 	case j.Version != nil:
 		version = j.heads
 	}
@@ -109,6 +116,9 @@ func (w *Worker) Prepare(log *journal.Log, name string, input []byte) ([]byte, e
 	j.Schema, j.Version = w.cfg.Schema, make([][]byte, len(version))
 	for i := range version {
 		j.Version[i] = version[i][:]
+	}
+	if module.Sealed(log) {
+		j.Epochs = w.cfg.Held(log)
 	}
 	return codec.Encode(&j.input), nil
 }
@@ -129,7 +139,11 @@ func (w *Worker) Do(log *journal.Log, name string, input []byte) ([]byte, error)
 	if err := w.checkVersion(log, name, j.heads); err != nil {
 		return nil, err
 	}
-	result, err := j.compute(w.stateAt(log, j.heads, j.Schema))
+	epochs, wellFormed := j.Epochs.Split()
+	if !wellFormed || len(epochs) > 0 && !module.Sealed(log) {
+		return nil, fmt.Errorf("%s: epochs must list at most %d key epochs of a sealed space", name, tasks.MaxEpochs)
+	}
+	result, err := j.compute(w.stateAt(log, j.heads, j.Schema, epochs))
 	if err != nil {
 		return nil, err
 	}

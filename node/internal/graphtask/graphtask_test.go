@@ -209,15 +209,12 @@ func TestDenials(t *testing.T) {
 		{View, fields{"view": "send_message"}, step.DenyInvalid, "want one of list_channels, view_chat"},
 		{View, fields{"view": "view_chat"}, step.DenyInvalid, "channel must be an element id"},
 		{View, fields{"view": "view_chat", "args": fields{"channel": elementOf(ops[0]), "subscribe": true}}, step.DenyInvalid, "unknown field"},
+		{Index, fields{"epochs": make([]byte, 32)}, step.DenyInvalid, "leave out epochs"},
 		{"graph.other", fields{}, step.DenyUnsupported, "no such job"},
 	} {
 		if _, err := r.Prepare(r.log, c.name, encode(c.input)); codeOf(err) != c.code || err != nil && !strings.Contains(err.Error(), c.says) {
 			t.Errorf("%s of %.80v: %v (%s), want %q (%s)", c.name, c.input, err, codeOf(err), c.says, c.code)
 		}
-	}
-	sealed := newSpace(t, op.Charter{Secrecy: op.Plain + 1}).replica()
-	if _, err := sealed.Prepare(sealed.log, Index, nil); codeOf(err) != step.DenyUnsupported {
-		t.Errorf("in a sealed space: %v, want a denial as unsupported", err)
 	}
 }
 
@@ -293,7 +290,7 @@ func BenchmarkReplay(b *testing.B) {
 	r := s.replica(ops...)
 	for b.Loop() {
 		r.last = nil
-		r.stateAt(r.log, versionOf(ops[1000]), testSchema)
+		r.stateAt(r.log, versionOf(ops[1000]), testSchema, nil)
 	}
 	b.ReportMetric(float64(r.cost)/float64(b.N), "virtual-ns/op")
 }

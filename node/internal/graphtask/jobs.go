@@ -12,6 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -21,6 +22,8 @@ import (
 type input struct {
 	Version [][]byte `cbor:"version,omitempty"` // ids of operations; Prepare sorts them
 	Schema  uint64   `cbor:"schema,omitempty"`  // operations of later schemas have no effect, so that releases agree
+
+	Epochs tasks.Epochs `cbor:"epochs,omitempty"` // in a sealed space: operations under other keys have no effect
 
 	Query string `cbor:"query,omitempty"` // graph.query
 
@@ -104,14 +107,12 @@ func decodeVersion(version [][]byte) (heads []op.ID, err error) {
 
 // plan validates the fields of one job and returns its computation.
 func (w *Worker) plan(log *journal.Log, name string, in *input) (computation, error) {
-	switch {
-	case module.Sealed(log): // the state depends on the keys that a node has
-		return nil, step.DenyUnsupported.Errorf("the space is sealed")
-	case name == Query:
+	switch name {
+	case Query:
 		return w.planQuery(in)
-	case name == Index:
+	case Index:
 		return func(g *graph.Graph) (map[string]any, error) { return w.buildIndex(g, in.Type, in.Prop) }, nil
-	case name == View:
+	case View:
 		return w.planView(log, in)
 	}
 	return nil, step.DenyUnsupported.Errorf("there is no such job")

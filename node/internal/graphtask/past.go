@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/enforce"
 	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
@@ -20,6 +21,8 @@ import (
 type pastState struct {
 	source   *journal.Log // the node's replica
 	schema   uint64
+	epochs   []op.Epoch  // under which it decrypts operations
+	readable readableLog // log, with those operations
 	journal  *journal.Journal
 	log      *journal.Log
 	rights   *rights.Rights
@@ -29,23 +32,27 @@ type pastState struct {
 }
 
 // stateAt returns the state of a version that the log has. It is valid until the next call or the log's next change.
-func (w *Worker) stateAt(log *journal.Log, version []op.ID, schema uint64) *graph.Graph {
-	if schema == w.cfg.Schema && slices.Equal(version, log.Heads()) {
+func (w *Worker) stateAt(log *journal.Log, version []op.ID, schema uint64, epochs []op.Epoch) *graph.Graph {
+	if !module.Sealed(log) && schema == w.cfg.Schema && slices.Equal(version, log.Heads()) {
 		return w.cfg.Current(log)
 	}
 	p := w.last
+	if p != nil && !slices.Equal(p.epochs, epochs) {
+		p = nil
+	}
 	if p != nil && p.source == log && p.schema == schema && slices.Equal(version, p.log.Heads()) {
 		return p.graph
 	}
 	if p == nil || p.source != log || p.schema != schema || !p.precedes(version) {
 		p = w.newPastState(log, schema)
+		p.epochs = epochs
 		w.last = p
 	}
 	w.cfg.Charge(op.CostLookup * time.Duration(log.Count()))
 	for e := range log.Past(version) {
 		if !p.log.Has(e.Op) {
 			w.cfg.Charge(costReplay + costMutation*time.Duration(len(e.Op.Mutations)))
-			p.admit(e.Op)
+			p.admit(e.Op, w.decrypt(log, e, epochs))
 		}
 	}
 	return p.graph
@@ -60,10 +67,11 @@ func (w *Worker) newPastState(source *journal.Log, schema uint64) *pastState {
 		panic(err) // the node's own journal accepted this genesis
 	}
 	known := func(o *op.Operation) bool { return o.Knows(schema) }
-	p.graph = graph.Over(p.log, known)
+	p.readable = readableLog{p.log, map[uint32]*op.Operation{}}
+	p.graph = graph.Over(p.readable, known)
 	p.graph.ReadThrough(w.cfg.Router.Lenses(schema), lens.OrderOf(p.log))
 	p.graph.ReadAs(schema)
-	p.enforcer = enforce.New(w.cfg.Router.Rules(), enforce.Space{Log: p.log, Plain: p.log, Rights: p.rights, Known: known})
+	p.enforcer = enforce.New(w.cfg.Router.Rules(), enforce.Space{Log: p.log, Plain: p.readable, Rights: p.rights, Known: known})
 	p.apply(p.journal.Boot(&step.Boot{Entropy: w.cfg.Salt}, &p.discard)[0])
 	return p
 }
@@ -76,11 +84,14 @@ func (p *pastState) precedes(version []op.ID) bool {
 	})
 }
 
-// admit adds an operation of the node's replica, whose parents it has.
-func (p *pastState) admit(o *op.Operation) {
+// admit adds an operation of the node's replica, whose parents it has. plain is its decrypted form, or nil.
+func (p *pastState) admit(o, plain *op.Operation) {
 	admitted := p.journal.ReceiveOpened(p.log, 0, o, &p.discard)
 	if len(admitted) != 1 {
 		panic("graphtask: an admitted operation is refused within its own causal past")
+	}
+	if plain != nil {
+		p.readable.plain[admitted[0].Index] = plain
 	}
 	p.apply(admitted[0])
 }
@@ -97,7 +108,7 @@ func (p *pastState) apply(e *journal.Entry) {
 			p.graph.Revive(x.Op, *p.log.Author(x))
 		}
 	}
-	p.graph.Apply(e.Op, *p.log.Author(e), p.isVoid(e))
+	p.graph.Apply(p.readable.Op(e.Index), *p.log.Author(e), p.isVoid(e))
 }
 
 func (p *pastState) isVoid(e *journal.Entry) bool {

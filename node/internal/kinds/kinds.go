@@ -15,6 +15,9 @@ type Kind struct {
 	// Sealable is set for kinds that only change the graph, which are encrypted in a sealed space (SEC-1). What every
 	// replica must read, above all the rights, is never sealed.
 	Sealable bool
+	// SealsArgs is set for kinds that change no graph, but whose arguments tell of a task's input or output. Node release
+	// 5 encrypts them in a sealed space. Older releases refuse to sign them there, and cannot read them.
+	SealsArgs bool
 }
 
 // table has a row for each kind, by name. It is never modified.
@@ -35,20 +38,20 @@ var table = map[string]Kind{
 
 	// Compute.
 	"compute.offer":  {Schema: 1},
-	"compute.task":   {Schema: 1},
-	"compute.extend": {Schema: 1},
-	"compute.result": {Schema: 1},
-	"compute.accept": {Schema: 1},
+	"compute.task":   {Schema: 1, SealsArgs: true},
+	"compute.extend": {Schema: 1, SealsArgs: true},
+	"compute.result": {Schema: 1, SealsArgs: true},
+	"compute.accept": {Schema: 1, SealsArgs: true},
 
 	// Private tasks.
 	"compute.terms":    {Schema: 3},
-	"compute.evidence": {Schema: 3},
+	"compute.evidence": {Schema: 3, SealsArgs: true},
 
 	// Tasks with commit-reveal.
-	"compute.blind_task": {Schema: 3},
-	"compute.commitment": {Schema: 3},
-	"compute.close":      {Schema: 3},
-	"compute.reveal":     {Schema: 3},
+	"compute.blind_task": {Schema: 3, SealsArgs: true},
+	"compute.commitment": {Schema: 3, SealsArgs: true},
+	"compute.close":      {Schema: 3, SealsArgs: true},
+	"compute.reveal":     {Schema: 3, SealsArgs: true},
 
 	// Direct edits of the graph.
 	"graph.edit":     {Schema: 1, Sealable: true},

@@ -40,6 +40,9 @@ type assignment struct {
 	lease    time.Duration
 	expires  time.Duration
 
+	channel *Channel // to the requester, in a sealed space
+	reader  op.Key   // in a sealed space, the user for whom the job was decrypted
+
 	input    *download
 	states   [][]byte // the input once it has arrived, then the state after each step
 	running  bool
@@ -62,8 +65,11 @@ func (ts *Tasks) findAssignment(s *space, peer step.Addr, id uint64) *assignment
 }
 
 func (ts *Tasks) reply(a *assignment, m message) {
+	if ts.requesterRemoved(a) {
+		m = message{Type: msgDecline, Reason: declineRights}
+	}
 	m.ID = a.id
-	ts.send(a.conn, a.space, &m)
+	ts.send(a.conn, a.space, a.channel, &m)
 }
 
 // onAssign queues a job, or declines it. A repeated assignment means that the requester has lost a link.
@@ -77,8 +83,18 @@ func (ts *Tasks) onAssign(s *space, l *overlay.Link, m *message) {
 		}
 		return
 	}
+	var channel *Channel
+	if s.sealed {
+		c, plain, reason := ts.openAssignment(s, m)
+		if reason != "" {
+			ts.send(l.Conn, s, nil, &message{Type: msgDecline, ID: m.ID, Reason: reason})
+			return
+		}
+		channel = c
+		m = plain
+	}
 	a := &assignment{
-		space: s, peer: l.Peer, conn: l.Conn, id: m.ID, user: m.User, job: m.Job,
+		space: s, peer: l.Peer, conn: l.Conn, id: m.ID, user: m.User, job: m.Job, channel: channel, reader: ts.user(),
 		priority: min(m.Priority, maxPriority), lease: min(milliseconds(m.Lease), maxLease<<maxLeaseDoublings),
 	}
 	if reason := ts.admission(a, m); reason != "" {
@@ -127,6 +143,8 @@ func (ts *Tasks) refusal(a *assignment) string {
 		return declineLimits
 	case !ts.cfg.Host.May(s.log, a.user, op.ComputeTask):
 		return declineRights
+	case ts.locked(a):
+		return declineKeys
 	}
 	return ""
 }
@@ -190,8 +208,12 @@ func (ts *Tasks) fromRequester(s *space, l *overlay.Link, m *message) {
 	a := ts.findAssignment(s, l.Peer, m.ID)
 	if a == nil {
 		if m.Type != msgCancel && m.Type != msgInput {
-			ts.send(l.Conn, s, &message{Type: msgDecline, ID: m.ID, Reason: declineUnknown})
+			ts.send(l.Conn, s, nil, &message{Type: msgDecline, ID: m.ID, Reason: declineUnknown})
 		}
+		return
+	}
+	m = ts.unwrap(s, a.channel, m)
+	if m == nil {
 		return
 	}
 	a.conn = l.Conn

@@ -21,6 +21,8 @@ type attempt struct {
 	input  []byte
 	known  *knownAnswer // for a spot check
 
+	channel *Channel // in a sealed space; nil if a key is missing
+
 	question *message  // what the worker has yet to answer; nil if nothing
 	conn     step.Conn // on which it was sent
 	lease    time.Duration
@@ -45,17 +47,37 @@ func (ts *Tasks) launch(a *attempt, event string) {
 	n.N = int64(a.id)
 	w := a.worker
 	if w == nil {
-		ts.enqueue(&assignment{space: t.space, id: a.id, job: a.job, priority: uint8(t.spec.Priority), states: [][]byte{a.input}})
+		ts.enqueue(&assignment{
+			space: t.space, id: a.id, job: a.job, priority: uint8(t.spec.Priority), states: [][]byte{a.input}, reader: t.user,
+		})
 		return
 	}
 	if n.Peer = w.terms.Addr; w.passOf != t.user {
 		w.passOf, w.pass = t.user, ts.sign(ts.cfg.Host.UserKey(), passText(t.space, w.op.Device))
+	}
+	if t.space.sealed {
+		a.channel = ts.newChannel(t.space, t.user, w.owner.identity, a.epochs())
 	}
 	a.lease = milliseconds(t.spec.Lease) << min(t.failures, maxLeaseDoublings)
 	ts.ask(a, message{
 		Type: msgAssign, To: w.op.Device, User: t.user, Pass: w.pass, Job: a.job, Data: inline(a.input),
 		Priority: uint8(t.spec.Priority), Lease: uint32(a.lease / time.Millisecond),
 	})
+}
+
+// epochs returns the key epochs from which the job derives. A spot check repeats the job of an earlier task.
+func (a *attempt) epochs() Epochs {
+	if a.known != nil {
+		return a.known.ruling.task.epochs
+	}
+	return a.task.epochs
+}
+
+// tell sends a message to an attempt's worker.
+func (ts *Tasks) tell(a *attempt, m *message) {
+	if !hasContent(m.Type) || !ts.workerRemoved(a) {
+		ts.send(a.conn, a.task.space, a.channel, m)
+	}
 }
 
 // ask sends a worker a question, which it must answer within the lease.
@@ -89,7 +111,7 @@ func (ts *Tasks) connect(a *attempt) {
 	l := ts.cfg.Overlay.Await(a.worker.terms.Addr, ts.out)
 	if l != nil && l.Version >= wire.V3 && l.Open(a.task.space.log.ID) && (a.conn == 0 || ts.cfg.Overlay.Link(a.conn) == nil) {
 		a.conn = l.Conn
-		ts.send(a.conn, a.task.space, a.question)
+		ts.tell(a, a.question)
 	}
 }
 
@@ -98,6 +120,8 @@ func (ts *Tasks) checkAttempts() {
 	for _, a := range slices.Clone(ts.awaited) {
 		switch {
 		case a.question == nil: // ended with another attempt's dispute
+		case ts.workerRemoved(a):
+			ts.fail(a, false)
 		case ts.now.Mono >= a.expires:
 			a.worker.retryAt, a.worker.silent = ts.now.Mono+timing.TaskSilent, true
 			ts.fail(a, true)
@@ -124,7 +148,7 @@ func (ts *Tasks) release(a *attempt) {
 			ts.forget(own)
 		}
 	} else if a.claim == nil || a.claim.needsRelease() {
-		ts.send(a.conn, a.task.space, &message{Type: msgCancel, ID: a.id})
+		ts.tell(a, &message{Type: msgCancel, ID: a.id})
 	}
 }
 
@@ -156,7 +180,8 @@ func (ts *Tasks) reject(a *attempt) {
 
 // fromWorker handles a message about an attempt.
 func (ts *Tasks) fromWorker(a *attempt, m *message) {
-	if a.question == nil {
+	m = ts.unwrap(a.task.space, a.channel, m)
+	if a.question == nil || m == nil {
 		return
 	}
 	a.worker.silent = false
@@ -172,7 +197,7 @@ func (ts *Tasks) fromWorker(a *attempt, m *message) {
 			a.expires = ts.now.Mono + a.lease
 		}
 		if chunk != nil {
-			ts.send(a.conn, a.task.space, &message{Type: msgInput, ID: a.id, Offset: m.Offset, Data: chunk})
+			ts.tell(a, &message{Type: msgInput, ID: a.id, Offset: m.Offset, Data: chunk})
 		}
 	case m.Type == msgResult && asked == msgAssign:
 		ts.onResult(a, m)
@@ -215,7 +240,7 @@ func (ts *Tasks) continueDownload(a *attempt) {
 	switch d := a.download; {
 	case !d.ended():
 		d.pull(func(offset uint32) {
-			ts.send(a.conn, a.task.space, &message{Type: msgWantOutput, ID: a.id, Hash: d.hash, Offset: offset})
+			ts.tell(a, &message{Type: msgWantOutput, ID: a.id, Hash: d.hash, Offset: offset})
 		})
 	case !ts.intact(d):
 		ts.reject(a)

@@ -48,8 +48,8 @@ func (ts *Tasks) readDirectory(s *space) {
 	if s.directory == nil {
 		s.directory = &directory{byIdentity: map[op.Key]*owner{}, byDevice: map[op.Key]*worker{}}
 	}
-	for _, i := range s.unread {
-		if e := s.log.Entries[i]; e.Op.Kind == op.ComputeTerms {
+	for _, e := range s.unread {
+		if e.Op.Kind == op.ComputeTerms {
 			ts.onTerms(s, e)
 		} else {
 			ts.onEvidence(s, e.Op)

@@ -1,6 +1,7 @@
 package tasks
 
 import (
+	"bytes"
 	"errors"
 	"slices"
 
@@ -11,7 +12,7 @@ import (
 func (ts *Tasks) startJobs() {
 	ts.awaitsOps = false
 	for _, a := range slices.Clone(ts.queue) {
-		if a.running {
+		if a.running || a.peer == 0 && ts.locked(a) {
 			continue
 		}
 		if a.peer != 0 {
@@ -58,6 +59,10 @@ func (ts *Tasks) runOnDevice(a *assignment) {
 
 // runLocally computes a job from the replica, within the step. Its length is the CPU time that it charges.
 func (ts *Tasks) runLocally(a *assignment) {
+	if a.channel != nil && !bytes.Equal(ts.cfg.Local.Epochs(a.states[0]), a.channel.Epochs) {
+		ts.decline(a, declineKeys) // the requester has not shown that it may read what it asks for
+		return
+	}
 	before := ts.out.Cost
 	output, err := ts.cfg.Local.Do(a.space.log, a.job.Name, a.states[0])
 	if errors.Is(err, ErrNotYet) {

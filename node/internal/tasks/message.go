@@ -45,6 +45,7 @@ const (
 	declineUnknown = "unknown" // it is another device, or does not know the job or the attempt
 	declineModel   = "model"   // it could not get the model
 	declineFailed  = "failed"  // the job failed
+	declineKeys    = "keys"    // in a sealed space: its user is not signed in, or lacks a key
 )
 
 // message is the body of a task frame. Each type uses a few of the fields.
@@ -70,6 +71,11 @@ type message struct {
 	Node  uint32 `cbor:"node,omitempty"` // of a Merkle tree
 	Step  uint32 `cbor:"step,omitempty"`
 	Proof []hash `cbor:"proof,omitempty"`
+
+	// In a sealed space, Box holds the encrypted message. Beside it an assignment has User and the other two.
+	Box    []byte `cbor:"box,omitempty"`
+	Worker hash   `cbor:"worker,omitzero"` // the worker's identity
+	Epochs Epochs `cbor:"epochs,omitempty"`
 }
 
 // job says what to compute. It is all that a worker learns of a task: not the strategy, nor who else has the job.
@@ -137,10 +143,19 @@ func (ts *Tasks) decode(b []byte, into any) bool {
 }
 
 // send sends a message if the connection is still open. The requester repeats its last question on a new one.
-func (ts *Tasks) send(c step.Conn, s *space, m *message) {
-	if l := ts.cfg.Overlay.Link(c); l != nil {
-		ts.cfg.Overlay.Send(l, step.Reliable, &wire.Task{Space: s.log.ID, Body: ts.encode(m)}, ts.out)
+// In a sealed space, content goes through a channel or not at all.
+func (ts *Tasks) send(c step.Conn, s *space, channel *Channel, m *message) {
+	l := ts.cfg.Overlay.Link(c)
+	if l == nil {
+		return
 	}
+	if s.sealed && hasContent(m.Type) {
+		if channel == nil {
+			return
+		}
+		m = ts.envelope(channel, m)
+	}
+	ts.cfg.Overlay.Send(l, step.Reliable, &wire.Task{Space: s.log.ID, Body: ts.encode(m)}, ts.out)
 }
 
 // Frame handles a task frame. It returns false if the frame is malformed.

@@ -33,6 +33,7 @@ type taskRecord struct {
 	Number uint64 `cbor:"number"`
 	Due    int64  `cbor:"due"`
 	Spec   Spec   `cbor:"spec"`
+	Epochs Epochs `cbor:"epochs,omitempty"`
 }
 
 // status is the part of a task that changes, and its second record.
@@ -57,6 +58,9 @@ type store struct {
 	commits    []commit // in flight, in order
 	unsaved    []*task  // their status could not be committed
 	saveAt     time.Duration
+
+	lockedRecords []lockedRecord // of sealed spaces, sorted by key
+	withheld      []*task        // their outputs wait for their user to sign in again
 }
 
 // change is a new state of a task, which its watcher learns when the disk has answered.
@@ -76,7 +80,10 @@ type commit struct {
 func recordKey(id ID) string { return recordPrefix + hex.EncodeToString(id[:]) }
 
 func (ts *Tasks) record(key string, content any) step.Record {
-	b := ts.encode(content)
+	return ts.checksummed(key, ts.encode(content))
+}
+
+func (ts *Tasks) checksummed(key string, b []byte) step.Record {
 	sum := ts.hashOf(append([]byte(key), b...))
 	return step.Record{Key: key, Value: append(sum[:], b...)}
 }
@@ -94,7 +101,9 @@ func (ts *Tasks) readRecord(r step.Record, into any) bool {
 // create commits a new task. It starts when the commit has succeeded.
 func (ts *Tasks) create(t *task) {
 	c := commit{id: ts.nextID(), created: t}
-	r := ts.record(recordKey(t.id), &taskRecord{Space: t.space.log.ID, User: t.user, Number: t.number, Due: t.Due, Spec: t.spec})
+	r := ts.recordOf(t, "", &taskRecord{
+		Space: t.space.log.ID, User: t.user, Number: t.number, Due: t.Due, Spec: t.spec, Epochs: t.epochs,
+	})
 	ts.out.Commit(c.id, true, []step.Record{r}, nil)
 	ts.cfg.Journal.Track(c.id)
 	ts.commits = append(ts.commits, c)
@@ -116,7 +125,7 @@ func (ts *Tasks) saveStatuses() {
 	for _, x := range c.changes {
 		if t := x.task; !saved[t] && ts.tasks[t.id] == t {
 			saved[t] = true
-			puts = append(puts, ts.record(recordKey(t.id)+statusSuffix, &t.status))
+			puts = append(puts, ts.recordOf(t, statusSuffix, &t.status))
 		}
 	}
 	ts.out.Commit(c.id, true, puts, c.deletes)
@@ -149,7 +158,7 @@ func (ts *Tasks) Committed(in *step.Committed) {
 			x.stored(err)
 		}
 		if x.update.State != "" {
-			x.task.show(x.update)
+			ts.show(x.task, x.update)
 		}
 	}
 }
@@ -157,17 +166,18 @@ func (ts *Tasks) Committed(in *step.Committed) {
 func (ts *Tasks) onCreated(t *task, err error) {
 	if ts.creating--; err != nil {
 		ts.note(step.TaskFailed, t.id).Data = []byte(step.DenyStorage)
-		t.show(Update{Task: t.id, State: Failed, Err: err})
+		ts.show(t, Update{Task: t.id, State: Failed, Err: err})
 		return
 	}
 	ts.tasks[t.id] = t
 	ts.readDirectory(t.space)
 	ts.begin(t)
-	t.show(t.update())
+	ts.show(t, t.update())
 }
 
-func (t *task) show(u Update) {
-	if t.shown = u; t.watch != nil {
+func (ts *Tasks) show(t *task, u Update) {
+	t.shown = u
+	if t.watch != nil && !ts.withholds(t) {
 		t.watch(u)
 	}
 }
@@ -193,7 +203,7 @@ func (ts *Tasks) keep(t *task) {
 		old := ts.kept[0]
 		ts.kept[0], ts.kept, ts.keptBytes = nil, ts.kept[1:], ts.keptBytes-old.bytes()
 		delete(ts.tasks, old.id)
-		ts.deletes = append(ts.deletes, recordKey(old.id), recordKey(old.id)+statusSuffix)
+		ts.deletes = append(ts.deletes, old.key(), old.key()+statusSuffix)
 	}
 }
 
@@ -203,7 +213,16 @@ func (ts *Tasks) unkeep(t *task) {
 
 // Restore reads the tasks from the disk, whose records are sorted by key. A task with a damaged status runs again, and
 // one that is itself damaged is lost. Tasks of unknown spaces or jobs stay on the disk for a release that knows them.
+// Those of sealed spaces wait for KeysChanged.
 func (ts *Tasks) Restore(disk []step.Record) {
+	ts.restore(disk, false)
+	if ts.cfg.Schema >= op.SealedComputeSchema {
+		ts.holdSealed(disk)
+	}
+}
+
+// restore resumes the tasks of plain spaces, or the decrypted ones of sealed spaces.
+func (ts *Tasks) restore(disk []step.Record, sealed bool) {
 	var all []*task
 	for i, r := range disk {
 		name, ours := strings.CutPrefix(r.Key, recordPrefix)
@@ -219,7 +238,11 @@ func (ts *Tasks) Restore(disk []step.Record) {
 		if info, _ := ts.kernel(rec.Spec.Name); log == nil || info.Kind == "" || rec.Spec.Audit == nil || rec.Spec.Retries == nil {
 			continue
 		}
+		if ts.spaceOf(log).sealed != sealed {
+			continue
+		}
 		t := ts.newTask(ID(id), ts.spaceOf(log), rec.User, rec.Number, rec.Spec)
+		t.epochs = rec.Epochs
 		if i+1 == len(disk) || disk[i+1].Key != r.Key+statusSuffix || !ts.readRecord(disk[i+1], &t.status) {
 			t.status = status{State: Pending, Due: rec.Due}
 		}
@@ -238,5 +261,9 @@ func (ts *Tasks) Restore(disk []step.Record) {
 	}
 	for _, t := range all {
 		ts.readDirectory(t.space)
+		convicted := func(worker op.Key) bool { return t.space.ownerOf(worker).convicted }
+		if sealed && slices.ContainsFunc(t.Workers, convicted) { // the evidence was read before the task could be
+			ts.reopen(t)
+		}
 	}
 }

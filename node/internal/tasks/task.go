@@ -2,6 +2,7 @@ package tasks
 
 import (
 	"cmp"
+	"crypto/cipher"
 	"encoding/binary"
 	"slices"
 	"time"
@@ -67,6 +68,8 @@ type task struct {
 	spec   Spec
 	kernel step.KernelInfo
 	job    job
+	epochs Epochs      // in a sealed space, those from which its input or output derives
+	vault  cipher.AEAD // in a sealed space, for its records and notes
 	status
 	deadline time.Duration
 
@@ -81,6 +84,8 @@ type task struct {
 
 	shown Update // the last update that has reached the disk
 	watch func(Update)
+
+	hasClient bool // watch replies to a client
 }
 
 func (t *task) isOpen() bool { return t.State == Pending || t.State == Revisiting }
@@ -91,11 +96,12 @@ func (t *task) involves(o *owner) bool {
 }
 
 // Submit validates a task and commits it. watch is told of every change, from Pending on, once that is on the disk.
+// The input may hold whatever the user can read, so in a sealed space only workers who can read as much get it.
 func (ts *Tasks) Submit(l *journal.Log, spec Spec, watch func(Update)) (ID, error) {
 	return ts.SubmitFor(0, l, spec, watch)
 }
 
-// SubmitFor is Submit on behalf of a client's request.
+// SubmitFor is Submit on behalf of a client's request. The input that a client gives may go to any member.
 func (ts *Tasks) SubmitFor(request uint64, l *journal.Log, spec Spec, watch func(Update)) (id ID, err error) {
 	info, local := ts.kernel(spec.Name)
 	if err := cmp.Or(spec.complete(info), ts.maySubmit(l)); err != nil {
@@ -106,10 +112,19 @@ func (ts *Tasks) SubmitFor(request uint64, l *journal.Log, spec Spec, watch func
 			return id, err
 		}
 	}
+	var epochs Epochs
+	if local || request == 0 {
+		epochs = ts.cfg.Host.HeldEpochs(l)
+	}
+	if _, fits := epochs.Split(); !fits {
+		return id, step.DenyLimit.Errorf("a task can read at most %d key epochs", MaxEpochs)
+	}
 	for i := 0; i < len(id); i += 8 {
 		binary.BigEndian.PutUint64(id[i:], ts.rand().Uint64())
 	}
 	t := ts.newTask(id, ts.spaceOf(l), ts.user(), ts.nextNumber, spec)
+	t.epochs = epochs
+	t.hasClient = request != 0
 	t.watch = watch
 	ts.setDeadline(t, Pending)
 	n := ts.note(step.TaskSubmitted, id)
@@ -120,8 +135,8 @@ func (ts *Tasks) SubmitFor(request uint64, l *journal.Log, spec Spec, watch func
 
 func (ts *Tasks) maySubmit(l *journal.Log) error {
 	switch user := ts.user(); {
-	case module.Sealed(l):
-		return step.DenyUnsupported.Errorf("the space is sealed, and tasks cannot be encrypted")
+	case module.Sealed(l) && ts.cfg.Schema < op.SealedComputeSchema:
+		return step.DenyUnsupported.Errorf("this node's release runs no tasks in sealed spaces")
 	case user == op.Key{}:
 		return journal.ErrNobody
 	case !ts.cfg.Host.May(l, user, op.ComputeTask):
@@ -140,6 +155,7 @@ func (ts *Tasks) newTask(id ID, s *space, user op.Key, number uint64, spec Spec)
 	ts.out.Cost += op.HashCost(len(spec.Input))
 	t := &task{id: id, space: s, user: user, number: number, spec: spec, job: newJob(spec.Name, spec.Input, spec.Steps)}
 	t.kernel, _ = ts.kernel(spec.Name)
+	t.vault = ts.vault(s)
 	return t
 }
 
@@ -179,6 +195,7 @@ func (ts *Tasks) find(l *journal.Log, id ID) (*task, error) {
 func (ts *Tasks) Watch(l *journal.Log, id ID, watch func(Update)) error {
 	t, err := ts.find(l, id)
 	if err == nil {
+		t.hasClient = true
 		t.watch = watch
 		watch(t.shown)
 	}
@@ -239,7 +256,8 @@ func (ts *Tasks) settle(t *task, output []byte, checked uint8, support ...*attem
 		}
 	}
 	n := ts.note(step.TaskSettled, t.id)
-	n.N, n.Data = int64(checked), output
+	n.N = int64(checked)
+	n.Data = ts.noteData(t.vault, t.id, output)
 	ts.end(t)
 }
 

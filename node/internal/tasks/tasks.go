@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/compute"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -33,6 +34,10 @@ type Host interface {
 	May(l *journal.Log, identity op.Key, kind string) bool
 	// Sign signs and commits an operation. If the commit fails, Failed is called with the request id.
 	Sign(l *journal.Log, d op.Draft, request uint64) error
+	// HeldEpochs returns the key epochs under which the signed-in user can read operations. A plain space has none.
+	HeldEpochs(l *journal.Log) Epochs
+	// EpochKeys returns the data keys of some epochs, joined, and whether the signed-in user has them all.
+	EpochKeys(l *journal.Log, epochs []op.Epoch) (keys []byte, all bool)
 }
 
 // Local computes the jobs that need the node's replica rather than its compute device.
@@ -43,6 +48,10 @@ type Local interface {
 	Prepare(l *journal.Log, name string, input []byte) ([]byte, error)
 	// Do computes a job. It returns ErrNotYet while the replica lacks operations that the input refers to.
 	Do(l *journal.Log, name string, input []byte) ([]byte, error)
+	// Epochs returns the key epochs whose operations a job decrypts, given its input for workers.
+	Epochs(input []byte) Epochs
+	// Forget drops what has been decrypted of a space.
+	Forget(l *journal.Log)
 }
 
 // ErrNotYet means that a local job must wait for operations.
@@ -59,6 +68,7 @@ type Config struct {
 	Self    step.Addr                  // 0 if unknown; the node then cannot be a worker
 	Profile string                     // of the compute device; "" if there is none
 	Entropy [32]byte
+	Schema  uint64 // of the node's release
 }
 
 // Tasks is the layer of one node. The zero value is ready for Boot.
@@ -82,7 +92,8 @@ type Tasks struct {
 // space is the layer's state in one space.
 type space struct {
 	log    *journal.Log
-	unread []uint32 // entries with terms or evidence, which only a requester reads
+	sealed bool
+	unread []*journal.Entry // entries with terms or evidence, which only a requester reads
 
 	own        *Terms // this device's terms; nil if it has none
 	ownOp      *op.Operation
@@ -126,7 +137,7 @@ func (ts *Tasks) spaceOf(l *journal.Log) *space {
 			return s
 		}
 	}
-	s := &space{log: l}
+	s := &space{log: l, sealed: module.Sealed(l)}
 	ts.spaces = append(ts.spaces, s)
 	return s
 }
@@ -151,7 +162,8 @@ func (ts *Tasks) kernel(name string) (info step.KernelInfo, local bool) {
 	return ts.cfg.Kernels[name], false
 }
 
-// Applied takes an admitted operation of a kind that the node's release knows.
+// Applied takes an admitted operation of a kind that the node's release knows. Sealed evidence comes with its
+// plaintext body.
 func (ts *Tasks) Applied(l *journal.Log, e *journal.Entry) {
 	ts.dirty = ts.dirty || ts.awaitsOps
 	if e.Op.Kind != op.ComputeTerms && e.Op.Kind != op.ComputeEvidence {
@@ -161,7 +173,7 @@ func (ts *Tasks) Applied(l *journal.Log, e *journal.Entry) {
 	if e.Op.Kind == op.ComputeTerms && e.Op.Device == ts.device() {
 		ts.onOwnTerms(s, e.Op)
 	}
-	s.unread = append(s.unread, e.Index)
+	s.unread = append(s.unread, e)
 	if s.directory != nil {
 		ts.readDirectory(s)
 	}

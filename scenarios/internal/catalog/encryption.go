@@ -12,7 +12,7 @@ import (
 func encryptionTopic() Topic {
 	return Topic{"Encrypted spaces", []Entry{
 		newestOnly(sealedDay()), newestOnly(evictions()), newestOnly(paywall()), newestOnly(thieves()),
-		newestOnly(sealedForks()), newestOnly(lateSignIn()),
+		newestOnly(sealedForks()), newestOnly(lateSignIn()), newestOnly(sealedTasks()), newestOnly(sealedGraphTasks()),
 	}}
 }
 

@@ -48,6 +48,12 @@ func ExpectsCode(s Step) bool {
 	})
 }
 
+// RunsTasks reports whether a step submits a public or private task, or offers to work on such tasks.
+func RunsTasks(s Step) bool {
+	return slices.Contains([]string{"consent", "set_terms", "submit_task", "run_task"}, s.Do) ||
+		s.Do == "run_agent" && s.With["verify"] != nil
+}
+
 // Witnesses returns, for each assertion about a view that another build lacks, one host of each group that it names, or
 // one of all its hosts. If those can be read, no assertion is left unchecked.
 func Witnesses(env *Env, assertions []Assertion, lacks func(view string) bool) (witnesses []sim.HostID) {

@@ -18,7 +18,7 @@ func TestKindsAgreeWithNode(t *testing.T) {
 	compareNames(t, "kind", nodetest.Kinds(), slices.Sorted(maps.Keys(kinds)))
 	for _, name := range nodetest.Kinds() {
 		schema, _ := op.SchemaOf(name)
-		inNode := model.Kind{Schema: uint8(schema), Sealable: op.Sealable(name)}
+		inNode := model.Kind{Schema: uint8(schema), Sealable: op.Sealable(name), SealsArgs: op.SealsArgs(name)}
 		if kind, described := kinds[name]; described && kind != inNode {
 			t.Errorf("kind %s is %+v in the node and %+v in the checkers", name, inNode, kind)
 		}

@@ -69,8 +69,8 @@ func agentCanRun(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (string,
 		return "verify is not a strategy for agents", false
 	case o.Offload != "" && (o.Verify == "" || o.Offload != "all" && o.Offload != "inference"):
 		return "offload is unknown, or comes without verify", false
-	case o.Verify != "" && f.SpaceByID[r.Space].Sealed():
-		return "the space is sealed, so workers must not see the agent's steps", false
+	case o.Verify != "" && refusesSealed(f, r):
+		return sealedSpace, false
 	}
 	const maxRuns = 16 // at once
 	return "", runs[key] <= maxRuns

@@ -16,15 +16,15 @@ func Compute() apps.App {
 		Name: "compute",
 		Kinds: map[string]model.Kind{
 			"compute.offer":  {Schema: 1},
-			"compute.task":   {Schema: 1},
-			"compute.extend": {Schema: 1},
-			"compute.result": {Schema: 1},
-			"compute.accept": {Schema: 1},
+			"compute.task":   {Schema: 1, SealsArgs: true},
+			"compute.extend": {Schema: 1, SealsArgs: true},
+			"compute.result": {Schema: 1, SealsArgs: true},
+			"compute.accept": {Schema: 1, SealsArgs: true},
 
-			"compute.blind_task": {Schema: 3},
-			"compute.commitment": {Schema: 3},
-			"compute.close":      {Schema: 3},
-			"compute.reveal":     {Schema: 3},
+			"compute.blind_task": {Schema: 3, SealsArgs: true},
+			"compute.commitment": {Schema: 3, SealsArgs: true},
+			"compute.close":      {Schema: 3, SealsArgs: true},
+			"compute.reveal":     {Schema: 3, SealsArgs: true},
 		},
 		Requests: map[string]apps.Request{
 			"consent": {
@@ -35,7 +35,8 @@ func Compute() apps.App {
 					Optional: apps.Fields{"max": apps.IntRange(0, math.MaxInt64)},
 					Strict:   true,
 				},
-				Writes: apps.Arguments("on", "max"),
+				Precondition: consentCanBeGiven,
+				Writes:       apps.Arguments("on", "max"),
 			},
 			"submit_task": {
 				About: "Submits a compute task to the space's workers.",
@@ -59,9 +60,17 @@ func Compute() apps.App {
 	}
 }
 
-// taskCanRun requires a task to have enough workers for its quorum, and a space that is not sealed.
+// consentCanBeGiven requires a release that computes in the space.
+func consentCanBeGiven(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (string, bool) {
+	if refusesSealed(f, r) {
+		return sealedSpace, false
+	}
+	return "", true
+}
+
+// taskCanRun requires a task to have enough workers for its quorum, and a release that can run it.
 func taskCanRun(f *apps.Facts, r *model.Request, args *model.RequestArgs) (string, bool) {
-	if f.SpaceByID[r.Space].Sealed() {
+	if refusesSealed(f, r) {
 		return sealedSpace, false
 	}
 	if args.Workers < args.Quorum {

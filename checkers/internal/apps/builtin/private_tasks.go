@@ -11,6 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -27,7 +28,7 @@ func PrivateTasks() apps.App {
 		Meanings: apps.Meanings{"task": "the task's id, from the first reply to run_task"},
 		Kinds: map[string]model.Kind{
 			model.TermsKind:    {Schema: 3},
-			model.EvidenceKind: {Schema: 3},
+			model.EvidenceKind: {Schema: 3, SealsArgs: true},
 		},
 		Requests: map[string]apps.Request{
 			"set_terms": {
@@ -116,10 +117,15 @@ func hoursOfDay(raw cbor.RawMessage) string {
 	return ""
 }
 
-const sealedSpace = "a task cannot be encrypted, and the space is sealed"
+const sealedSpace = "the host's release runs no tasks in sealed spaces"
+
+// refusesSealed reports whether a request is for a sealed space, at a host whose release cannot encrypt tasks.
+func refusesSealed(f *apps.Facts, r *model.Request) bool {
+	return f.SpaceByID[r.Space].Sealed() && truth.SchemaIn(f.Truth.Host(r.Host), r.Life) < model.SealedComputeSchema
+}
 
 func termsCanBeSet(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (string, bool) {
-	if f.SpaceByID[r.Space].Sealed() {
+	if refusesSealed(f, r) {
 		return sealedSpace, false
 	}
 	terms, ok := f.RequestedTerms(r)
@@ -156,7 +162,7 @@ func statesTerms(w *apps.Write) (why, skip string) {
 
 // privateTaskCanRun requires a task's fields to fit each other and the job that it names.
 func privateTaskCanRun(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (string, bool) {
-	if f.SpaceByID[r.Space].Sealed() {
+	if refusesSealed(f, r) {
 		return sealedSpace, false
 	}
 	spec, ok := f.TaskSpecOf(r.Body)

@@ -26,7 +26,7 @@ func TestScale(t *testing.T) {
 }
 
 func TestNeedsPlaintext(t *testing.T) {
-	for kind, want := range map[string]bool{"compute": true, "quorum": true, "across": true, "queries": false, "chat": false} {
+	for kind, want := range map[string]bool{"compute": false, "quorum": true, "across": true, "queries": false, "chat": false} {
 		if got := NeedsPlaintext(NewSpec(kind)); got != want {
 			t.Errorf("%s: got %t, want %t", kind, got, want)
 		}

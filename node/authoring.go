@@ -37,7 +37,11 @@ func (n *Node) sign(version []op.ID, space op.SpaceID, d *op.Draft, request uint
 			return op.ID{}, step.DenyAppRule.Errorf("%s", v)
 		}
 	}
-	d, err := n.seal(n.journal.Log(space), d)
+	scope, err := n.scopeOfWrite(n.journal.Log(space), d, request)
+	if err != nil {
+		return op.ID{}, err
+	}
+	d, err = n.seal(n.journal.Log(space), d, scope)
 	if err != nil {
 		return op.ID{}, err
 	}
@@ -99,6 +103,9 @@ func (n *Node) onCommitted(in *step.Committed) {
 	}
 	n.replica.Strict(strict, n.out)
 	n.tasks.Committed(in)
+	for _, s := range saved {
+		n.welcome(s.Entry)
+	}
 	for _, next := range resume {
 		next()
 	}

@@ -10,15 +10,27 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// bootKeyrings creates a keyring for each sealed space (SEC-1). The journal must be loaded. A kernel that does not know
-// sealed operations has no keyrings, and signs no such operations.
+// bootKeyrings creates a keyring for each space that may have encrypted operations (SEC-1): for each sealed one and, in a
+// release with private operations, for all. The journal must be loaded. A kernel that does not know sealed operations has no
+// keyrings, and signs no such operations.
 func (n *Node) bootKeyrings(entropy [32]byte) {
-	schema, _ := op.SchemaOf(op.Sealed)
 	for _, l := range n.journal.Logs() {
-		if module.Sealed(l) && n.cfg.Kernel.Schema >= schema {
-			n.keyrings = append(n.keyrings, secrets.New(l, n.rights, entropy))
+		private := n.supports(op.Private)
+		if !private && !(module.Sealed(l) && n.supports(op.Sealed)) {
+			continue
 		}
+		k := secrets.New(l, n.rights, entropy)
+		if private {
+			k.UseScopes(func(scope op.Scope) secrets.Audience { return n.privacy(l).Audience(scope) })
+		}
+		n.keyrings = append(n.keyrings, k)
 	}
+}
+
+// supports reports whether the node's release knows a kind of operation.
+func (n *Node) supports(kind string) bool {
+	schema, _ := op.SchemaOf(kind)
+	return n.cfg.Kernel.Schema >= schema
 }
 
 // keyring returns the keyring of a log, or nil.
@@ -57,6 +69,7 @@ func (n *Node) unseal(l *journal.Log, e *journal.Entry) {
 		n.scheduleKeySharing(k)
 	}
 	n.applyPlaintext(k, e)
+	n.noteRoomChange(k, e)
 }
 
 // applyPlaintext applies the body of a sealed operation to the graph, if the keyring can decrypt it.
@@ -68,10 +81,12 @@ func (n *Node) applyPlaintext(k *secrets.Keyring, e *journal.Entry) {
 }
 
 // rebuildSealedGraphs runs at the end of every step. A graph needs operations in causal order, so it is rebuilt when
-// other operations become readable: a key arrives late, or another user signs in.
+// other operations become readable: a key arrives late, or another user signs in. Private operations need no rebuild.
 func (n *Node) rebuildSealedGraphs() {
 	for _, k := range n.keyrings {
+		late := k.Late()
 		if !k.Changed() {
+			n.applyLate(k, late)
 			continue
 		}
 		g := n.graphs[k.Log]
@@ -100,12 +115,12 @@ func (n *Node) may(l *journal.Log, user op.Key, d *op.Draft) bool {
 	return n.rights.May(l, user, d)
 }
 
-// seal returns what to sign for a draft: the draft itself, or in a sealed space its encrypted form. It first signs the
-// key shares that readers will need.
-func (n *Node) seal(l *journal.Log, d *op.Draft) (*op.Draft, error) {
+// seal returns what to sign for a draft: the draft itself, or in a sealed space or a scope its encrypted form. It first
+// signs the key shares that readers will need.
+func (n *Node) seal(l *journal.Log, d *op.Draft, scope op.Scope) (*op.Draft, error) {
 	k := n.keyring(l)
 	switch {
-	case !module.Sealed(l), n.staysPlain(d.Kind):
+	case !module.Sealed(l) && scope.IsZero(), n.staysPlain(d.Kind):
 		return d, nil
 	case k == nil:
 		return nil, step.DenyUnsupported.Errorf("this node's release does not support sealed spaces")
@@ -114,7 +129,8 @@ func (n *Node) seal(l *journal.Log, d *op.Draft) (*op.Draft, error) {
 	case n.keys.identity == nil:
 		return nil, journal.ErrNobody
 	}
-	shares, box, err := k.Seal(d, op.KeyOf(n.keys.device), n.journal.Pending(l), n.out)
+	track := secrets.Track{Scope: scope, Lasting: d.Lasting(func(id op.ID) string { return n.plaintext(l, id).Kind })}
+	shares, box, err := k.SealOn(track, d, op.KeyOf(n.keys.device), n.journal.Pending(l), n.out)
 	if err != nil {
 		return nil, err
 	}
@@ -134,7 +150,7 @@ func (n *Node) signShares(l *journal.Log, shares []op.Draft) error {
 // ones. Shares that this node cannot sign are left to other members.
 func (n *Node) rekey(l *journal.Log) {
 	if k := n.keyring(l); k != nil {
-		_ = n.signShares(l, k.Owed(n.journal.Pending(l), n.out))
+		_ = n.signShares(l, k.OwedIn(n.sharesUnasked(l), n.journal.Pending(l), n.out))
 		_ = n.signShares(l, k.Rotate(n.journal.Pending(l), n.out))
 	}
 }
@@ -142,7 +158,7 @@ func (n *Node) rekey(l *journal.Log) {
 // scheduleKeySharing schedules shareKeys, if a user is signed in.
 func (n *Node) scheduleKeySharing(keyrings ...*secrets.Keyring) {
 	for _, k := range keyrings {
-		if n.keys.identity != nil {
+		if n.keys.identity != nil && (module.Sealed(k.Log) || k.Forwards()) {
 			n.scheduler.Soon(shareKeys, k.Delay(), n.out)
 		}
 	}
@@ -152,7 +168,7 @@ func (n *Node) scheduleKeySharing(keyrings ...*secrets.Keyring) {
 func (n *Node) shareKeys() {
 	for _, k := range n.keyrings {
 		if n.rights.Role(k.Log, n.keys.Identity()) >= op.Member {
-			_ = n.signShares(k.Log, k.Owed(n.journal.Pending(k.Log), n.out))
+			_ = n.signShares(k.Log, k.OwedIn(n.sharesUnasked(k.Log), n.journal.Pending(k.Log), n.out))
 		}
 	}
 }

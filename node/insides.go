@@ -45,7 +45,7 @@ func (in Insides) Graph(l *journal.Log) *graph.Graph { return in.node.graphs[l] 
 // the members do not share a key for that yet.
 func (in Insides) Seal(l *journal.Log, d op.Draft, out *step.Effects) (op.Draft, bool) {
 	k := in.node.keyring(l)
-	if k == nil || in.node.keys.identity == nil {
+	if k == nil || !module.Sealed(l) || in.node.keys.identity == nil {
 		return d, !module.Sealed(l)
 	}
 	shares, sealed, err := k.Seal(&d, op.KeyOf(in.node.keys.device), nil, out)

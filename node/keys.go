@@ -86,7 +86,7 @@ func (n *Node) signIn(seed []byte) {
 	previous := n.keys.Identity()
 	n.keys.signIn(seed)
 	for _, k := range n.keyrings {
-		if n.keys.Identity() != previous {
+		if n.keys.Identity() != previous && k.HoldsPlaintext() {
 			n.graphs[k.Log].Clear() // it reads the plaintext that SignIn forgets; rebuildSealedGraphs fills it again
 		}
 		k.SignIn(n.keys.identity)

@@ -109,7 +109,7 @@ type Node struct {
 	// Keys and rights.
 	keys         keys
 	keyUnsaved   bool               // the commit of the device key failed
-	keyrings     []*secrets.Keyring // one for each sealed space
+	keyrings     []*secrets.Keyring // see bootKeyrings
 	rights       *rights.Rights
 	nextAttestAt time.Duration // a timekeeper does not attest earlier, since its disk may fail each attempt
 

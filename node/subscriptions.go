@@ -73,7 +73,7 @@ func (n *Node) subscribeOps(request uint64, log *journal.Log, match func(*op.Ope
 		unseen := append(encrypted, log.Entries[next:]...)
 		next, encrypted = log.Count(), nil
 		for _, e := range unseen {
-			if o := n.decrypted(log).Op(e.Index); o.Kind == op.Sealed && module.Sealed(log) {
+			if o := n.decrypted(log).Op(e.Index); o.Kind == op.Sealed && module.Sealed(log) || o.Kind == op.Private && n.supports(op.Private) {
 				encrypted = append(encrypted, e)
 			} else if match(o) {
 				matched = append(matched, e)

@@ -50,6 +50,39 @@ func TestPromisesOfApplications(t *testing.T) {
 	}
 }
 
+// TestPrivateRooms runs stories in which outsiders look for a room's messages.
+func TestPrivateRooms(t *testing.T) {
+	story := promiseStory(t, "private-room")
+	passStory(t, story, scenarios.Settings{})
+	passStory(t, story, scenarios.Settings{Set: map[string]string{"sealed": "shared"}})
+	passStory(t, promiseStory(t, "private-room-task"), scenarios.Settings{})
+
+	steps, _, _ := strings.Cut(story, "\nassert:")
+	old := passStory(t, strings.Replace(steps, "role: owner", "role: owner, build: v0.2", 1), scenarios.Settings{})
+	verdict, _ := old.Record.Verdict("confidentiality")
+	if len(verdict.Known) != 1 || verdict.Known[0].First.Property != "confidentiality/room-writes-encrypted" {
+		t.Errorf("known defects of v0.2: %v, want its plaintext writes", verdict.Known)
+	}
+}
+
+// TestNewcomerTakesPart also has the other members, and then the newcomer, on v0.2. Those must keep earlier messages secret.
+func TestNewcomerTakesPart(t *testing.T) {
+	story := promiseStory(t, "newcomer")
+	passStory(t, story, scenarios.Settings{})
+
+	withOld := strings.Replace(story, "count: 2, role: member", "count: 1, role: member, build: v0.2", 1)
+	withOld = strings.Replace(withOld, "  - {by: ann, do: grant", "  - {by: rest, do: send_message, with: {channel: $hall, text: old}}\n  - {by: ann, do: grant", 1)
+	passStory(t, withOld, scenarios.Settings{})
+
+	var kept []string
+	for _, line := range strings.Split(strings.Replace(story, "name: new, count: 1", "name: new, count: 1, build: v0.2", 1), "\n") {
+		if !strings.Contains(line, "view_room") { // v0.2 cannot read a closed room
+			kept = append(kept, line)
+		}
+	}
+	passStory(t, strings.Join(kept, "\n"), scenarios.Settings{})
+}
+
 func TestTypingDoesNotEmptyTheHub(t *testing.T) {
 	story := `duration: 12s
 groups:

@@ -17,9 +17,23 @@ func editsDocuments(s sim.Script) bool {
 		step, _ := script.ParseStep(s) // a malformed one is reported when its client is made
 		return step.Do == "apply_block_op" || step.Do == "suggest_block_op"
 	case "apps":
-		return !slices.ContainsFunc(s.Args, func(a sim.Arg) bool {
-			return a.Name == "apps" && a.Value != "" && !slices.Contains(strings.Fields(a.Value), "editor")
-		})
+		return worksIn(s, "editor")
 	}
 	return false
+}
+
+// usesRooms reports whether a client may create a room.
+func usesRooms(s sim.Script) bool {
+	if s.Kind == script.StepKind {
+		step, _ := script.ParseStep(s)
+		return step.Do == "create_room"
+	}
+	return s.Kind == "apps" && worksIn(s, "messenger")
+}
+
+// worksIn reports whether a client of the workload "apps" uses an application.
+func worksIn(s sim.Script, app string) bool {
+	return !slices.ContainsFunc(s.Args, func(a sim.Arg) bool {
+		return a.Name == "apps" && a.Value != "" && !slices.Contains(strings.Fields(a.Value), app)
+	})
 }

@@ -1,9 +1,9 @@
 about: A node decrypts an operation that also has unencrypted mutations.
 file: node/op/sealed.go
 find: |-
-  o.Kind == Sealed && len(o.Mutations) == 0 &&
+  if o.Kind != Sealed && o.Kind != Private || len(o.Mutations) > 0 {
 replace: |-
-  o.Kind == Sealed &&
+  if o.Kind != Sealed && o.Kind != Private {
 scenario: thieves
 nodes: 30
 opens_to: thief

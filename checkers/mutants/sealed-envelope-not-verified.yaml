@@ -1,7 +1,7 @@
 about: A node takes any key in an envelope for the key of its epoch.
 file: node/rights/secrets/envelope.go
 find: |-
-  || (*dataKey)(key).epoch() != epoch {
+  || (*dataKey)(key).epoch() != id.name {
 replace: |-
   {
 scenario: thieves

@@ -1,9 +1,9 @@
 about: New members are given the old keys even if history is not shared.
 file: node/rights/secrets/rotation.go
 find: |-
-  if k.secrecy() != op.SharedHistory {
+  return k.secrecy() != op.JoinedHistory || key.lasting()
 replace: |-
-  if k.secrecy() == op.Plain {
+  return true
 scenario: evictions
 nodes: 30
 caught_by: confidentiality

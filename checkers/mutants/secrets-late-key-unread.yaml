@@ -1,9 +1,9 @@
 about: Operations that arrived before their key are never decrypted.
 file: node/rights/secrets/keyring.go
 find: |-
-  len(x.boxes) > 0 && x.key == nil
+  len(x.boxes) == 0 || x.key != nil
 replace: |-
-  len(x.boxes) < 0 && x.key == nil
+  s.Scope.IsZero() || len(x.boxes) == 0 || x.key != nil
 scenario: evictions
 nodes: 30
 caught_by: convergence

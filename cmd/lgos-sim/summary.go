@@ -32,7 +32,7 @@ var properties = map[string]string{
 	"signaling":       "connection offers arrive unaltered",
 	"availability":    "requests are served when a quorum is reachable",
 	"linearizability": "quorum reads and writes are linearizable",
-	"confidentiality": "sealed data is readable only by members",
+	"confidentiality": "encrypted data is readable only by members",
 	"intent":          "documents show what their users meant",
 	"steps":           "the scenario's steps are answered as expected",
 	"assertions":      "the scenario's assertions hold",

@@ -40,6 +40,7 @@ type Graph struct {
 	state    encoding // the last result of Inspect
 	outdated bitset   // elements changed since then; empty before the first Inspect
 	secret   bool     // the state must not be interned
+	private  bool     // a private operation was applied
 
 	revised []uint32 // operations that lost or regained their effect, in order; see Revisions
 	clears  int      // calls of Clear
@@ -106,6 +107,10 @@ func (g *Graph) Apply(o *op.Operation, author op.Key, void bool) {
 	if void {
 		g.void.add(n)
 	}
+	if !o.Scope.IsZero() {
+		g.private = true
+		g.Conceal()
+	}
 	implicit := !void && n < maxImplicitOps && g.allowsImplicit(o)
 	for i := range o.Mutations {
 		m := &o.Mutations[i]
@@ -139,6 +144,9 @@ func (g *Graph) ApplyPart(o *op.Operation, author op.Key, void bool, within func
 }
 
 func (g *Graph) projects(o *op.Operation) bool { return len(o.Mutations) > 0 && o.Known && g.known(o) }
+
+// HasPrivate reports whether the state includes a private operation, which other members of the space may not read.
+func (g *Graph) HasPrivate() bool { return g.private }
 
 // Has reports whether an operation was applied, even if it is invalidated.
 func (g *Graph) Has(id op.ID) bool {

@@ -10,6 +10,12 @@ func (g *Graph) Effective(number uint32) *op.Operation {
 	return g.log.Op(number)
 }
 
+// ApplyLate is Apply for an operation that has become readable after later ones were applied. Revisions reports it.
+func (g *Graph) ApplyLate(o *op.Operation, author op.Key, void bool) {
+	g.Apply(o, author, void)
+	g.revised = append(g.revised, g.number(o))
+}
+
 // Revisions lets an index of operations follow invalidation. It keeps a reader's position; the zero value is at the start.
 type Revisions struct {
 	graph        *Graph

@@ -74,7 +74,7 @@ func sortAndHash(ops []Authored, lenses lens.Set) [32]byte {
 
 // Save returns a snapshot of a graph that has applied exactly the causal closure of heads. It holds the full-text index
 // and the texts with at least minLen visible characters, and is nil if there is neither. It costs O(n log n) in the
-// number of operations.
+// number of operations. It leaves out private operations, and the index if that has their words.
 func (g *Graph) Save(heads []op.ID, minLen int) []byte {
 	s := snapshot{Heads: heads}
 	var texts []*crdt.Text
@@ -87,12 +87,13 @@ func (g *Graph) Save(heads []op.ID, minLen int) []byte {
 			}
 		}
 	}
-	if len(texts) == 0 && g.fullText == nil {
+	withIndex := g.fullText != nil && !g.private
+	if len(texts) == 0 && !withIndex {
 		return nil
 	}
 	var ops []Authored
 	for n := range uint32(64 * len(g.applied[0])) {
-		if g.applied.has(n) {
+		if g.applied.has(n) && g.log.Op(n).Scope.IsZero() {
 			ops = append(ops, Authored{Op: g.log.Op(n)})
 		}
 	}
@@ -107,7 +108,7 @@ func (g *Graph) Save(heads []op.ID, minLen int) []byte {
 		s.Texts[i].save(t, ranks)
 	}
 	s.Texts = slices.DeleteFunc(s.Texts, func(t savedText) bool { return t.State == nil })
-	if g.fullText != nil {
+	if withIndex {
 		s.Index = g.saveIndex(ranks)
 	}
 	b, err := cbor.Marshal(&s)

@@ -30,6 +30,8 @@ const (
 	Place          = "replica.place"  // names the beacons that store the space; it changes no graph
 	KeysShare      = "keys.share"     // the key of an epoch, for some members of a sealed space
 	Sealed         = "sealed"         // an operation of another kind, encrypted under such a key
+	KeysPrivate    = "keys.private"   // like KeysShare, for the members of a scope, in any space
+	Private        = "private"        // like Sealed, under such a key
 )
 
 // Kinds of private tasks, which belong to schema 3.

@@ -123,6 +123,7 @@ type Operation struct {
 	Charter   Charter      // of a valid genesis
 	Known     bool         // all mutation codes are known
 	Fault     string       // why the body is invalid for its kind; empty if it is valid
+	Scope     Scope        // of the decrypted copy of a private operation; otherwise zero
 }
 
 // IsGenesis reports whether o is the first operation of a space, whose arguments hash to the space's id.

@@ -12,7 +12,7 @@ type Secrecy uint8
 const (
 	Plain         Secrecy = iota
 	SharedHistory         // sealed: a member can read everything that was ever written
-	JoinedHistory         // sealed: a member can read what was written by authors who knew of the membership
+	JoinedHistory         // sealed: a member can read what was written by authors who knew of the membership, and all lasting operations
 )
 
 func (s Secrecy) String() string {
@@ -28,11 +28,24 @@ const EnvelopeBytes = 32 + 32 + 48
 // MaxEnvelopes is how many envelopes fit in one operation.
 const MaxEnvelopes = 512
 
-// Share holds the arguments of a keys.share operation: the key of an epoch, encrypted for each of some identities.
+// Share holds the arguments of a keys.share or keys.private operation: the key of an epoch, encrypted for each of some identities.
 type Share struct {
 	Epoch     Epoch
 	Envelopes []byte // sorted by recipient
 	Begins    bool   // the author has just generated the key
+
+	// Lasting, with Begins, marks a key for lasting operations. Its encoding hides the beginning from release 4, which
+	// therefore reads under the key but never writes messages under it.
+	Lasting bool
+	Scope   Scope // zero for a key of the whole space
+}
+
+// Kind returns the kind of operation that carries the share.
+func (s *Share) Kind() string {
+	if s.Scope.IsZero() {
+		return KeysShare
+	}
+	return KeysPrivate
 }
 
 // Len returns the number of envelopes.
@@ -53,13 +66,26 @@ func (s *Share) For(who Key) []byte {
 // Args returns the canonical encoding.
 func (s *Share) Args() []byte {
 	b := appendBytes([]byte{majorMap<<5 | 3, 0}, s.Epoch[:])
-	return appendBool(append(appendBytes(append(b, 1), s.Envelopes), 2), s.Begins)
+	b = appendBytes(append(b, 1), s.Envelopes)
+	b = appendBool(append(b, 2), s.Begins && !s.Lasting)
+	if !s.Scope.IsZero() {
+		b[0]++
+		b = appendBytes(append(b, 3), s.Scope[:])
+	}
+	if s.Begins && s.Lasting {
+		b[0]++
+		b = appendBool(append(b, 4), true)
+	}
+	return b
 }
 
-// ShareOf decodes a keys.share operation. A malformed one is not rejected but has no effect, because older kernels admit
-// it whatever it holds.
+// ShareOf decodes a keys.share or keys.private operation. A malformed one is not rejected but has no effect, because older
+// kernels admit it whatever it holds.
 func ShareOf(o *Operation) (s Share, ok bool) {
-	ok = o.Kind == KeysShare && readArgs(o.Args, 3, func(key uint64, r *reader) {
+	if o.Kind != KeysShare && o.Kind != KeysPrivate {
+		return s, false
+	}
+	ok = readOptional(o.Args, 3, 5, func(key uint64, r *reader) {
 		switch key {
 		case 0:
 			r.fixed(s.Epoch[:])
@@ -67,30 +93,54 @@ func ShareOf(o *Operation) (s Share, ok bool) {
 			s.Envelopes = r.bytes()
 		case 2:
 			s.Begins = r.bool()
+		case 3:
+			s.Scope = readScope(r, o.Kind == KeysPrivate)
+		case 4: // release 4 accepts any value here
+			s.Lasting = bytes.Equal(r.raw(), appendBool(nil, true))
 		}
 	})
+	s.Begins = s.Begins || s.Lasting
+	ok = ok && s.Kind() == o.Kind
 	for i := 1; i < s.Len(); i++ {
 		ok = ok && s.To(i-1).Compare(s.To(i)) < 0
 	}
 	return s, ok && len(s.Envelopes)%EnvelopeBytes == 0
 }
 
-// Box holds the arguments of a Sealed operation: the encrypted body of another operation.
+// Box holds the arguments of a Sealed or Private operation: the encrypted body of another operation.
 type Box struct {
 	Epoch      Epoch
 	Nonce      [12]byte
 	Ciphertext []byte
+	Scope      Scope // zero for the whole space
+}
+
+// Kind returns the kind of operation that carries the box.
+func (x *Box) Kind() string {
+	if x.Scope.IsZero() {
+		return Sealed
+	}
+	return Private
 }
 
 // Args returns the canonical encoding.
 func (x *Box) Args() []byte {
 	b := appendBytes([]byte{majorMap<<5 | 3, 0}, x.Epoch[:])
-	return appendBytes(append(appendBytes(append(b, 1), x.Nonce[:]), 2), x.Ciphertext)
+	b = appendBytes(append(b, 1), x.Nonce[:])
+	b = appendBytes(append(b, 2), x.Ciphertext)
+	if !x.Scope.IsZero() {
+		b[0]++
+		b = appendBytes(append(b, 3), x.Scope[:])
+	}
+	return b
 }
 
-// BoxOf decodes a Sealed operation. One that is malformed, or has mutations besides its box, has no valid box.
+// BoxOf decodes a Sealed or Private operation. One that is malformed, or has mutations besides its box, has no valid box.
 func BoxOf(o *Operation) (x Box, ok bool) {
-	ok = o.Kind == Sealed && len(o.Mutations) == 0 && readArgs(o.Args, 3, func(key uint64, r *reader) {
+	if o.Kind != Sealed && o.Kind != Private || len(o.Mutations) > 0 {
+		return x, false
+	}
+	ok = readOptional(o.Args, 3, 4, func(key uint64, r *reader) {
 		switch key {
 		case 0:
 			r.fixed(x.Epoch[:])
@@ -98,9 +148,11 @@ func BoxOf(o *Operation) (x Box, ok bool) {
 			r.fixed(x.Nonce[:])
 		case 2:
 			x.Ciphertext = r.bytes()
+		case 3:
+			x.Scope = readScope(r, o.Kind == Private)
 		}
 	})
-	return x, ok
+	return x, ok && x.Kind() == o.Kind
 }
 
 // Unsealed returns a copy of the operation with its decrypted body. The copy is for one node's graph and must never enter

@@ -15,6 +15,7 @@ const (
 	DenyNotSignedIn DenialCode = "not-signed-in" // the request needs a user
 	DenyRights      DenialCode = "rights"        // the user's role, grants or quota do not cover the request
 	DenyAppRule     DenialCode = "app-rule"      // a rule of the application or module forbids the request
+	DenyPrivate     DenialCode = "private"       // the request would write into a closed room from outside, or take its content out
 	DenyLimit       DenialCode = "limit"         // the node is at one of its limits, such as that on subscriptions
 	DenyStorage     DenialCode = "storage"       // the disk did not store the operation
 	DenyDiskFormat  DenialCode = "disk-format"   // a later release wrote the disk, and the node has not opened it

@@ -1,5 +1,5 @@
-# A private room. Eve is a member of the space but not of the room: Messenger shows her nothing, and she gets neither the
-# file nor the call. A query still finds the message, because a room hides nothing at rest.
+# A private room. Eve is a member of the space but not of the room: she can neither read nor write there, and gets neither the
+# file nor the call. Not even a query finds the message, because she lacks its key.
 about: Ann and Bob talk, share a file and call each other in a private room, which Eve cannot enter.
 duration: 25s
 groups:
@@ -15,7 +15,7 @@ steps:
   - {by: bob, do: register_device, with: {name: phone}}
   - {by: eve, do: register_device, with: {name: laptop}}
   - {by: bob, do: send_message, with: {channel: $channel, text: book the venue}, as: message}
-  - {by: eve, do: send_message, with: {channel: $channel, text: let me in}}  # chat accepts it, and the room ignores it
+  - {by: eve, do: send_message, with: {channel: $channel, text: let me in}, reply: private}
   - {by: eve, do: add_room_member, with: {room: $room, user: $eve}, reply: app-rule}
   - {by: ann, do: offer_file, with: {room: $room, name: agenda, data: 6167656e646120666f72204d6f6e646179}, as: file}
   - {by: ann, do: start_call, with: {room: $room, title: Kick-off}, as: call}
@@ -23,7 +23,7 @@ steps:
   - {by: eve, do: fetch_file, with: {file: $file}, reply: not-found}
   - {by: ann, do: join_call, with: {call: $call}}
   - {by: bob, do: join_call, with: {call: $call}}
-  - {by: eve, do: join_call, with: {call: $call}, reply: app-rule}
+  - {by: eve, do: join_call, with: {call: $call}, reply: not-found}
   - {by: bob, do: listen, with: {call: $call}}
   - {by: ann, do: speak, with: {call: $call, audio: 68656c6c6f20426f622c20697420697320416e6e}}
   - {by: bob, do: leave_call, with: {call: $call}}
@@ -35,6 +35,6 @@ assert:
   - {groups: [ann, bob], view: view_call, with: {call: $call}, field: history.event, equals: [join, join, leave]}
   - {groups: [eve], view: view_rooms, field: total, equals: 0}
   - {groups: [eve], view: view_rooms, field: search.hits.count, equals: 0}
-  - {groups: [eve], query: Message, field: text, contains: book the venue}
+  - {groups: [eve], query: 'Message | count', equals: 0}
   - {metric: files fetched, equals: 1}
   - {metric: voice frames heard, equals: 1}

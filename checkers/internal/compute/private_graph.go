@@ -168,7 +168,7 @@ func (v *privateTasks) checkPinnedEpochs(t *task, input []byte) {
 		return
 	}
 	for _, o := range past.Ops {
-		if o.Sealed != nil && !slices.Contains(pinned, o.Sealed.Epoch) && v.CanRead(past.Members, t.user, o) {
+		if o.Sealed != nil && !o.Private() && !slices.Contains(pinned, o.Sealed.Epoch) && v.CanRead(past.Members, t.user, o) {
 			v.p.graphVersion.Fail(t.violation(t.at).Ops(o.ID),
 				"host %d gave out task %s without the key epoch of operation %s, which its user can read", t.host, t, o)
 			return

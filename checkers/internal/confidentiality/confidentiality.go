@@ -1,4 +1,4 @@
-// Package confidentiality checks that the content and keys of sealed spaces reach only those entitled to them.
+// Package confidentiality checks that the content and keys of sealed spaces and closed rooms reach only those entitled to them.
 package confidentiality
 
 import (
@@ -18,6 +18,8 @@ import (
 // and their compute devices. This covers beacons, relays and signaling services too, which have only what was sent to them.
 //
 // It also follows who was given which key: only members, no removed member for later writes, and every member.
+//
+// It does the same for private and team rooms, in any space.
 type Checker struct {
 	report.Builder
 	*model.History
@@ -32,6 +34,7 @@ type Checker struct {
 	canaries, envelopes, sealed int
 	withheld, readable          int // pairs of a sealed operation and a removed identity, or a replica with its key
 
+	rooms  rooms
 	frames decode.Reassembler
 }
 
@@ -40,6 +43,7 @@ func New(h *model.History) *Checker {
 	c := &Checker{
 		Builder: report.Builder{CheckerName: "confidentiality"}, History: h,
 		trackedEpochs: map[*model.KeyEpoch]bool{}, deviceKeys: map[string]bool{}, disclosed: map[disclosure]bool{},
+		rooms: newRooms(),
 	}
 	c.props = report.Declare(&c.Builder, declareProperties)
 	return c
@@ -84,11 +88,15 @@ func (c *Checker) Observe(e *sim.Event) {
 		c.checkReply(e, x.Input) // the device of a host may be shown what its user may
 	case *step.Note:
 		c.trackEpochKey(c.LastNotedOp)
+		if x.Kind == step.NoteAuthored {
+			c.followRooms(c.LastNotedOp)
+		}
 		if model.AgentRequest(e) == nil { // that note stands for a request, which may be in plaintext
 			c.checkNoLeak(c.props.noLeakInOutput, e, "a note", x.Data, []byte(x.Text))
 		}
 	case *step.Reply:
 		c.checkReply(e, x.Body)
+		c.followRoomReply(e, x)
 	}
 }
 
@@ -100,9 +108,9 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	last := c.TakeSnapshot(end.At, end.View, true)
 	union, epochs := c.HonestUnion(last), 0
 	for _, s := range c.Spaces {
+		epochs += len(s.Epochs)
+		c.checkOperations(s)
 		if s.Sealed() {
-			epochs += len(s.Epochs)
-			c.checkOperations(s)
 			c.checkKeyDelivery(s, union[s.Number], last, end.Cut != "")
 		}
 	}
@@ -123,5 +131,6 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	c.props.noLeakInMemory.Check()
 	c.checkSharedStore(end.At)
 	c.checkSharedStates(last, end.View)
+	c.checkRooms(last, union, end.Cut != "")
 	return c.Build(end, summary)
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 )
 
-// checkOperations checks the key shares and the writes that honest hosts signed in a sealed space.
+// checkOperations checks the key shares and the writes that honest hosts signed in a space.
 func (c *Checker) checkOperations(s *model.Space) {
 	byNonce := map[string]*model.Operation{}
 	for _, o := range s.Ops {
@@ -28,7 +28,7 @@ func (c *Checker) checkOperations(s *model.Space) {
 			}
 			byNonce[nonce] = o
 		case o.Kind == "compute.offer" || o.Kind == model.TermsKind: // they tell of a device, and of no task
-		case o.Rights == nil && o.Kind != model.PlaceKind:
+		case s.Sealed() && o.Rights == nil && o.Kind != model.PlaceKind:
 			c.props.sealedWrites.Check()
 			c.props.sealedWrites.Fail(report.At(o.At, o.Host).Ops(o.ID),
 				"host %d signed operation %s (%s) of a sealed space without sealing it", o.Host, o, o.Kind)
@@ -63,7 +63,7 @@ func (c *Checker) checkShare(o *model.Operation) {
 
 // checkSealed checks that a sealed operation can be decrypted, and who holds its key. An identity without a role in the
 // operation's causal past may hold the key only if all of these are true:
-//   - the space shares its history with later members;
+//   - the space shares its history with later members, or the operation is lasting;
 //   - the operation's author did not know of the share;
 //   - the share's author knew of every loss of that role that the operation's author knew of.
 func (c *Checker) checkSealed(o *model.Operation) {
@@ -100,7 +100,7 @@ func (c *Checker) checkSealed(o *model.Operation) {
 			if role(holder) > 0 {
 				continue
 			}
-			if missedRemoval(share, o, past, holder) || past.Has(share.Index) || s.RightsOps[0].Secrecy == model.JoinedHistory {
+			if missedRemoval(share, o, past, holder) || past.Has(share.Index) || s.RightsOps[0].Secrecy == model.JoinedHistory && !c.lasting(o) {
 				c.props.keyRotation.Fail(report.At(o.At, o.Host).Ops(o.ID, share.ID),
 					"host %d sealed operation %s (%s) under epoch %s, whose key %s holds through operation %s without a role",
 					o.Host, o, o.Kind, decode.ShortID(epoch.Name), decode.ShortID(holder), share)
@@ -149,12 +149,13 @@ func (c *Checker) checkKeyDelivery(s *model.Space, union container.Bitset, last 
 	available := map[*model.KeyEpoch]bool{}
 	for _, epoch := range s.Epochs {
 		available[epoch] = slices.ContainsFunc(readers, func(k model.Replica) bool {
-			return roleNow(c.SignedIn[k.Host]) >= model.RoleMember && c.HasEpochKey(k.Set.Members, c.SignedIn[k.Host], epoch)
+			forwards := s.RightsOps[0].Secrecy == model.SharedHistory || k.Schema >= model.PrivateSchema
+			return forwards && roleNow(c.SignedIn[k.Host]) >= model.RoleMember && c.HasEpochKey(k.Set.Members, c.SignedIn[k.Host], epoch)
 		})
 	}
 	prop, secrecy := c.props.keyDelivery, s.RightsOps[0].Secrecy
 	for _, o := range s.Ops {
-		if !o.Honest || o.Sealed == nil || !union.Has(o.Index) || authz.IsVoid(o) {
+		if !o.Honest || o.Sealed == nil || o.Private() || !union.Has(o.Index) || authz.IsVoid(o) {
 			continue
 		}
 		if cutShort {
@@ -164,6 +165,10 @@ func (c *Checker) checkKeyDelivery(s *model.Space, union container.Bitset, last 
 		roleThen, epoch := s.Authorize(o.RightsPast, s.Forks(union)).RoleIn(o.RightsPast), o.Sealed.Epoch
 		for _, k := range readers {
 			reader := c.Truth.Host(k.Host).Identity
+			if secrecy == model.JoinedHistory && roleThen(reader) == 0 && c.lasting(o) {
+				c.checkNewcomer(o, k, union, last, available[epoch])
+				continue
+			}
 			switch {
 			case c.HasEpochKey(union, reader, epoch):
 				c.readable++
@@ -171,9 +176,9 @@ func (c *Checker) checkKeyDelivery(s *model.Space, union container.Bitset, last 
 			case slices.ContainsFunc(epoch.Shares, func(x *model.Operation) bool {
 				return !x.Honest && x.Index >= 0 && !authz.IsVoid(x) && x.KeyShare.Envelopes[reader] != nil
 			}):
-				prop.Skip("bad envelope from a Byzantine host")
-			case secrecy == model.SharedHistory && !available[epoch]:
-				prop.Skip("no member with the key is up")
+				prop.Skip(skipBadEnvelope)
+			case (secrecy == model.SharedHistory || c.lasting(o)) && !available[epoch]:
+				prop.Skip(skipNoKeyHolder)
 			case secrecy == model.SharedHistory, secrecy == model.JoinedHistory && roleThen(reader) > 0:
 				prop.Check()
 				prop.Fail(report.At(last.At, k.Host).Ops(o.ID),

@@ -39,16 +39,35 @@ func (c *Checker) trackEpochKey(o *model.Operation) {
 	}
 }
 
-// trackCanaries starts searching for the canaries of a request to a sealed space.
+// trackCanaries starts searching for the canaries of a request to a sealed space or a closed room.
 func (c *Checker) trackCanaries(r *model.Request) {
-	if s := c.SpaceByID[r.Space]; s != nil && s.Sealed() {
-		for _, rest := range bytes.Split(r.Body, []byte(canaryMark))[1:] {
-			if len(rest) >= 32 {
-				c.canaries++
-				name := fmt.Sprintf("the text of request %d (%s) of host %d", r.ID, r.Kind, r.Host)
-				c.scanner.add(&secret{name: name, owner: r.Host, request: r}, rest[:32])
+	s := c.SpaceByID[r.Space]
+	if s == nil {
+		return
+	}
+	write := c.roomWriteOf(r)
+	if !s.Sealed() && write == nil {
+		return
+	}
+	for _, rest := range bytes.Split(r.Body, []byte(canaryMark))[1:] {
+		if len(rest) >= 32 {
+			c.canaries++
+			name := fmt.Sprintf("the text of request %d (%s) of host %d", r.ID, r.Kind, r.Host)
+			c.scanner.add(&secret{name: name, owner: r.Host, request: r, write: write, plainSpace: !s.Sealed()}, rest[:32])
+			if write != nil {
+				write.hasCanary = true
 			}
 		}
+	}
+}
+
+// failLeak reports that a secret was found, or keeps that for the end if only a room protects the secret.
+func (c *Checker) failLeak(prop *report.Property, s *secret, where report.Violation, format string, args ...any) {
+	if !s.plainSpace {
+		prop.Fail(where, format, args...)
+	} else if s.write.leak == "" {
+		s.write.leak = fmt.Sprintf(format, args...)
+		s.write.leakedAt = where
 	}
 }
 
@@ -67,7 +86,7 @@ func (c *Checker) checkNoLeak(prop *report.Property, e *sim.Event, place string,
 	prop.Check()
 	for _, b := range parts {
 		c.scanner.search(b, func(s *secret, form string) {
-			prop.Fail(s.leakedBy(e.Host, e.Key.At).Event(e.ID()), "host %d put %s into %s, %s", e.Host, s.name, place, form)
+			c.failLeak(prop, s, s.leakedBy(e.Host, e.Key.At).Event(e.ID()), "host %d put %s into %s, %s", e.Host, s.name, place, form)
 		})
 	}
 }
@@ -102,7 +121,11 @@ func (c *Checker) checkDisclosures() {
 	prop := c.props.shownToKeyHolders
 	for _, d := range c.disclosures {
 		o := c.Ops[d.request.Op]
+		if d.write != nil {
+			d.write.shownTo = append(d.write.shownTo, d)
+		}
 		switch {
+		case d.plainSpace:
 		case d.reader == d.request.Identity:
 			prop.Check()
 		case d.request.Kind == "run_task": // it is no operation; the compute checker follows who was removed when
@@ -132,7 +155,7 @@ func (c *Checker) checkSharedStore(at time.Duration) {
 	}
 	for b := range c.Truth.Stored {
 		c.scanner.search(b, func(s *secret, form string) {
-			c.props.noLeakInMemory.Fail(s.leakedBy(0, at), "the store that all hosts share held %s, %s", s.name, form)
+			c.failLeak(c.props.noLeakInMemory, s, s.leakedBy(0, at), "the store that all hosts share held %s, %s", s.name, form)
 		})
 	}
 }
@@ -142,13 +165,13 @@ func (c *Checker) checkSharedStore(at time.Duration) {
 func (c *Checker) checkSharedStates(last *model.Snapshot, v sim.View) {
 	holders := map[*byte]int{}
 	for _, k := range last.Replicas {
-		if !k.Space.Sealed() {
+		if len(k.Space.Epochs) == 0 {
 			continue
 		}
 		if state, _ := model.InspectSpace(v, k.Host, step.InspectState, k.Space.ID); len(state) > 0 {
 			if holders[&state[0]]++; holders[&state[0]] == 2 {
 				c.scanner.search(state, func(s *secret, form string) {
-					c.props.noLeakInMemory.Fail(s.leakedBy(k.Host, last.At),
+					c.failLeak(c.props.noLeakInMemory, s, s.leakedBy(k.Host, last.At),
 						"host %d kept %s in a state that it shares with other hosts, %s", k.Host, s.name, form)
 				})
 			}

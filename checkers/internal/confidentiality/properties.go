@@ -7,6 +7,8 @@ type properties struct {
 	noLeakInOutput, noLeakOnDisk, noLeakInMemory, noKeysInReplies, shownToKeyHolders *report.Property
 	sealedWrites, uniqueNonces, decryptableWrites                                    *report.Property
 	keysForMembers, validEnvelopes, keyRotation, keyDelivery                         *report.Property
+	newcomersTakePart                                                                *report.Property
+	roomSecrets, roomWritesEncrypted, roomKeys, roomHistory, roomMembersWrite        *report.Property
 }
 
 func declareProperties(t *report.Table) properties {
@@ -35,5 +37,17 @@ func declareProperties(t *report.Table) properties {
 			"A node never seals an operation with a key that a removed or not yet entitled identity holds."),
 		keyDelivery: t.Liveness("key-delivery",
 			"At the end, every member has the key of each operation that it is entitled to read."),
+		newcomersTakePart: t.Liveness("newcomers-take-part",
+			"At the end, every member of a space with secret history can read its channels, rooms, documents, goals and courses."),
+		roomSecrets: t.Safety("room-secrets",
+			"A text written in a private or team room is in no packet, note, job or disk record, and is shown to no outsider."),
+		roomWritesEncrypted: t.Safety("room-writes-encrypted",
+			"What a user writes in a private or team room, or saves of a search, is encrypted under a key of its own."),
+		roomKeys: t.Safety("room-keys",
+			"Nobody gets the key of a write in a room who was never added to it, or whom the writer knew to be removed."),
+		roomHistory: t.Liveness("room-history",
+			"At the end, every member of a private or team room can read what was written there."),
+		roomMembersWrite: t.Safety("room-members-write",
+			"A user who was shown to be a member of a room, and was not removed, is not denied as an outsider."),
 	}
 }

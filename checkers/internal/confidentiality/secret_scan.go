@@ -18,6 +18,10 @@ type secret struct {
 	name    string         // for messages
 	owner   sim.HostID     // the host whose key or text it is; 0 for the key of an epoch
 	request *model.Request // the request that wrote a canary; nil for a key
+
+	// For a text in a closed room. Whether its writer knew of the room is decided at the end.
+	write      *roomWrite
+	plainSpace bool // only the room protects it
 }
 
 // pattern is one encoding of a secret.

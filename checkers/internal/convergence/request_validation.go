@@ -162,6 +162,10 @@ func (v *requestValidator) checkValidRequest(r *model.Request, signed *model.Ope
 		p.Skip("denied for lack of rights")
 		return
 	}
+	if r.DenialCode == step.DenyPrivate {
+		p.Skip("denied for a closed room") // the confidentiality checker verifies that
+		return
+	}
 	v.valid++
 	if r.FirstStatus == step.Denied && signed != nil {
 		p.Skip(skipDiskFault)

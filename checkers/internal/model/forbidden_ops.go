@@ -2,7 +2,6 @@ package model
 
 import (
 	"math"
-	"slices"
 
 	"github.com/fxamacker/cbor/v2"
 
@@ -76,7 +75,7 @@ func (k *OpSet) Forbidden(s *ReferenceState) []ForbiddenOp {
 	s.RulesApplied = true
 	v := k.Space.vocabulary
 	applies := func(o *Operation) bool {
-		return v.Projects(o, s.schema) && (o.Sealed == nil || !slices.Contains(s.unread, o.Sealed.Epoch)) && len(o.Changes()) > 0
+		return v.Projects(o, s.schema) && s.reads(o) && len(o.Changes()) > 0
 	}
 	find := func(id decode.Key) *Operation {
 		if o := k.Space.byID[id]; o != nil && k.Members.Has(o.Index) && applies(o) {

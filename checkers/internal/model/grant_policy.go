@@ -176,7 +176,9 @@ func (b *History) parent(by *Operation, e decode.ElementID) decode.ElementID {
 // permits reports whether the terms' policy allows an operation.
 func (t *GrantTerms) permits(o *Operation) bool {
 	kind := o.Kind
-	if o.Sealed != nil {
+	if o.Private() {
+		kind = privateKind
+	} else if o.Sealed != nil {
 		kind = sealedKind
 	}
 	clauses := slices.DeleteFunc(slices.Clone(t.Policy), func(c policyClause) bool {

@@ -21,6 +21,9 @@ import (
 const (
 	shareKind  = "keys.share"
 	sealedKind = "sealed"
+
+	privateShareKind = "keys.private" // these two are for a scope, in any space
+	privateKind      = "private"
 )
 
 // Secrecy modes as the genesis encodes them: a new member reads either the whole history or only what follows its
@@ -36,7 +39,8 @@ const envelopeBytes = 32 + 32 + 32 + 16
 // KeyEpoch is one data key of a space.
 type KeyEpoch struct {
 	Name   decode.Key
-	Key    []byte // nil until an envelope has yielded it
+	Scope  decode.ElementID // a room, or a user's identity and a last byte; zero for the whole space
+	Key    []byte           // nil until an envelope has yielded it
 	Shares []*Operation
 }
 
@@ -54,15 +58,16 @@ type SealedBody struct {
 	Epoch             *KeyEpoch
 	Nonce, ciphertext []byte
 	tried, Opened     bool
+	inScope           *bool // see staysInScope; nil until then
 }
 
 // Sealed reports whether the space is end-to-end encrypted.
 func (s *Space) Sealed() bool { return len(s.RightsOps) > 0 && s.RightsOps[0].Secrecy != 0 }
 
-func (s *Space) epoch(name decode.Key) *KeyEpoch {
-	i := slices.IndexFunc(s.Epochs, func(e *KeyEpoch) bool { return e.Name == name })
+func (s *Space) epoch(scope decode.ElementID, name decode.Key) *KeyEpoch {
+	i := slices.IndexFunc(s.Epochs, func(e *KeyEpoch) bool { return e.Name == name && e.Scope == scope })
 	if i < 0 {
-		i, s.Epochs = len(s.Epochs), append(s.Epochs, &KeyEpoch{Name: name})
+		i, s.Epochs = len(s.Epochs), append(s.Epochs, &KeyEpoch{Name: name, Scope: scope})
 	}
 	return s.Epochs[i]
 }
@@ -70,7 +75,8 @@ func (s *Space) epoch(name decode.Key) *KeyEpoch {
 // decodeKeyFields sets KeyShare or Sealed of a newly learned operation. A malformed one gets neither.
 func (b *History) decodeKeyFields(o *Operation) {
 	s := b.SpaceByID[decode.ToKey(o.Header.Space)]
-	if s == nil || !s.Sealed() || o.RefuseReason != "" || o.Kind != shareKind && o.Kind != sealedKind {
+	private := o.Kind == privateShareKind || o.Kind == privateKind
+	if s == nil || o.RefuseReason != "" || !private && !(s.Sealed() && (o.Kind == shareKind || o.Kind == sealedKind)) {
 		return
 	}
 	var args map[any]cbor.RawMessage
@@ -81,10 +87,18 @@ func (b *History) decodeKeyFields(o *Operation) {
 	if b.CBOR.Unmarshal(o.Args, &args) != nil || !part(0, &name) || len(name) != len(decode.Key{}) || !part(1, &first) {
 		return
 	}
-	if o.Kind == sealedKind {
+	var scope decode.ElementID
+	if private {
+		var named []byte
+		if !part(3, &named) || len(named) != len(scope) || decode.ElementID(named) == scope {
+			return
+		}
+		scope = decode.ElementID(named)
+	}
+	if o.Kind == sealedKind || o.Kind == privateKind {
 		var outside body
 		if part(2, &second) && len(first) == 12 && b.CBOR.Unmarshal(o.RawBody, &outside) == nil && len(outside.Mutations) == 0 {
-			o.Sealed = &SealedBody{Epoch: s.epoch(decode.Key(name)), Nonce: first, ciphertext: second}
+			o.Sealed = &SealedBody{Epoch: s.epoch(scope, decode.Key(name)), Nonce: first, ciphertext: second}
 			b.unseal(o)
 		}
 		return
@@ -93,14 +107,15 @@ func (b *History) decodeKeyFields(o *Operation) {
 	if len(flag) != 1 || flag[0]&^1 != 0xf4 || len(first)%envelopeBytes != 0 {
 		return
 	}
-	x := &keyShare{Begins: flag[0] == 0xf5, Envelopes: map[decode.Key][]byte{}, opens: map[decode.Key]bool{}}
+	beginsLasting := bytes.Equal(args[uint64(4)], []byte{0xf5})
+	x := &keyShare{Begins: flag[0] == 0xf5 || beginsLasting, Envelopes: map[decode.Key][]byte{}, opens: map[decode.Key]bool{}}
 	for e := range slices.Chunk(first, envelopeBytes) {
 		if n := len(x.To); n > 0 && bytes.Compare(x.To[n-1][:], e[:32]) >= 0 {
 			return
 		}
 		x.To, x.Envelopes[decode.Key(e)] = append(x.To, decode.Key(e)), e[32:]
 	}
-	o.KeyShare, x.Epoch = x, s.epoch(decode.Key(name))
+	o.KeyShare, x.Epoch = x, s.epoch(scope, decode.Key(name))
 	x.Epoch.Shares = append(x.Epoch.Shares, o)
 	for i := 0; i < len(x.To) && x.Epoch.Key == nil; i++ {
 		b.ShareGivesKey(o, x.To[i])
@@ -119,6 +134,9 @@ func (b *History) ShareGivesKey(o *Operation, who decode.Key) bool {
 		panic(err)
 	}
 	info := slices.Concat([]byte("lgos-envelope-1"), o.Header.Space, x.Epoch.Name[:])
+	if x.Epoch.Private() {
+		info = append(info, x.Epoch.Scope[:]...)
+	}
 	data, err := hpke.Open(private, hpke.HKDFSHA256(), hpke.AES128GCM(), info, x.Envelopes[who])
 	x.opens[who] = err == nil && sha256.Sum256(append([]byte("lgos-epoch-1"), data...)) == x.Epoch.Name
 	if x.opens[who] {

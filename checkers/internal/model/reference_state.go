@@ -41,6 +41,9 @@ func (k *OpSet) StateOf(schema uint8, void []byte, unread ...*KeyEpoch) *Referen
 // StateFor is StateOf for the hosts of a release, which may be a released build without domain rules.
 func (k *OpSet) StateFor(r truth.Release, void []byte, unread ...*KeyEpoch) *ReferenceState {
 	schema, noRules := r.Schema, r.Has(truth.NoDomainRules)
+	if schema < PrivateSchema { // these hosts share one state, whatever keys their users were given
+		unread = slices.DeleteFunc(slices.Clone(unread), (*KeyEpoch).Private)
+	}
 	for _, s := range k.states {
 		if s.schema == schema && s.noRules == noRules && bytes.Equal(s.void, void) && slices.Equal(s.unread, unread) {
 			return s
@@ -86,8 +89,7 @@ func (k *OpSet) SpecOps(s *ReferenceState) (ops []spec.Op, effective []*Operatio
 	schemaOf := k.Space.vocabulary.SchemaOf
 	ops = make([]spec.Op, 0, len(k.Ops))
 	for _, o := range k.Ops {
-		if schemaOf(o.Kind) == 0 || uint64(schemaOf(o.Kind)) != o.Header.Schema ||
-			o.Sealed != nil && slices.Contains(s.unread, o.Sealed.Epoch) {
+		if schemaOf(o.Kind) == 0 || uint64(schemaOf(o.Kind)) != o.Header.Schema || !s.reads(o) {
 			continue
 		}
 		x := o.ToSpec()

@@ -70,7 +70,7 @@ func (b *History) ChannelKey(s *Space, requester, worker decode.Key, epochs []by
 // NamedEpochs returns the epochs whose names are joined in a list, and whether all of them are known.
 func (s *Space) NamedEpochs(list []byte) (named []*KeyEpoch, known bool) {
 	for name := range slices.Chunk(list, len(decode.Key{})) {
-		i := slices.IndexFunc(s.Epochs, func(e *KeyEpoch) bool { return e.Name == decode.ToKey(name) })
+		i := slices.IndexFunc(s.Epochs, func(e *KeyEpoch) bool { return e.Name == decode.ToKey(name) && !e.Private() })
 		if i < 0 {
 			return nil, false
 		}

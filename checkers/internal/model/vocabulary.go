@@ -42,5 +42,5 @@ func (v *Vocabulary) SchemaOf(kind string) uint8 { return v.Kinds[kind].Schema }
 // applies one whose header names another schema than its kind has.
 func (v *Vocabulary) Projects(o *Operation, schema uint8) bool {
 	s := v.SchemaOf(o.Kind)
-	return s != 0 && s <= schema && uint64(s) == o.Header.Schema
+	return s != 0 && s <= schema && uint64(s) == o.Header.Schema && (schema >= PrivateSchema || !o.Private())
 }

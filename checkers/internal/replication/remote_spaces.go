@@ -234,7 +234,7 @@ func (a *Availability) checkQuery(x *attempt, q *views.Query, parts []*model.OpS
 	var whole views.Graph
 	for _, k := range parts {
 		k.Authz = k.Space.AuthorizeSet(k.Members)
-		st := k.StateFor(truth.ReleaseIn(a.Truth.Host(x.Host), x.Life), k.VoidIDs())
+		st := k.StateFor(truth.ReleaseIn(a.Truth.Host(x.Host), x.Life), k.VoidIDs(), k.Space.PrivateEpochs()...)
 		if k.Fold(st) != nil {
 			a.props.correctQueries.Skip("no reference state")
 			return // the convergence checker reports that

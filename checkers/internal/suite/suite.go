@@ -43,7 +43,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 		{authz.NewAgreement(history), true},
 		{authz.NewFraming(history), true},
 		{authz.NewEvidence(history), index.HasEquivocator()},
-		{confidentiality.New(history), slices.ContainsFunc(history.Spaces, (*model.Space).Sealed)},
+		{confidentiality.New(history), t.UsesRooms || slices.ContainsFunc(history.Spaces, (*model.Space).Sealed)},
 		{compute.New(history).WithApps(catalog), true},
 		{delivery.New(history), true},
 		{durability.New(history), true},

@@ -20,6 +20,8 @@ const (
 	DeletionsSpread    Gap = "deletions-spread"
 	FalseNotifications Gap = "false-notifications"
 	GhostsInCalls      Gap = "ghosts-in-calls"
+	RoomsInPlaintext   Gap = "rooms-in-plaintext"
+	NewcomersLockedOut Gap = "newcomers-locked-out"
 	EditsLoseIntent    Gap = "edits-lose-intent"
 )
 
@@ -130,6 +132,18 @@ func ReleaseGaps() []KnownGap {
 			What:       "joins calls without a lease, and lists a participant who has crashed for good",
 			Properties: []string{"convergence/call-no-ghosts"},
 			Instead:    "It lists a participant until a leave or a removal.",
+		},
+		{
+			Gap: RoomsInPlaintext, Build: v02, FixedIn: afterV02,
+			What:       "writes into private and team rooms in a form that every member of the space can read",
+			Properties: []string{"confidentiality/room-writes-encrypted"},
+			Instead:    "Messenger's own views hide the room from non-members.",
+		},
+		{
+			Gap: NewcomersLockedOut, Build: v02, FixedIn: afterV02,
+			What:       "hides the channels, rooms, documents, goals and courses that it writes from later members under `sealed: joined`",
+			Properties: []string{"confidentiality/newcomers-take-part"},
+			Instead:    "The members of its time can read them.",
 		},
 		runsSettledTasks(v01),
 		runsSettledTasks(v02),

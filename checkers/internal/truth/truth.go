@@ -26,6 +26,7 @@ type Truth struct {
 	End    time.Duration // of the plan
 	Wall0  time.Duration // what a correct wall clock shows at the start
 
+	UsesRooms      bool // some client may create a room
 	EditsDocuments bool // some client may edit the blocks of a document
 
 	Unvetted bool // the anchors of invitations are random; otherwise each has two honest ones

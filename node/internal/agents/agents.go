@@ -34,6 +34,8 @@ type Host interface {
 	NamedAgent(name string) (hash [32]byte, known bool)
 	// IsModel reports whether a job is an inference.
 	IsModel(name string) bool
+	// ScopeOf returns the scope of an element that a private operation created, if the user can read it, or else zero.
+	ScopeOf(*journal.Log, op.Element) op.Scope
 }
 
 // maxRuns limits a node's concurrent runs.
@@ -72,8 +74,9 @@ type run struct {
 	step             agent.Step
 	outcome          agent.Outcome // the latest
 	calls, proposals int
-	answered         int      // bytes
-	signed           [][]byte // the ids of its operations
+	answered         int        // bytes
+	signed           [][]byte   // the ids of its operations
+	scopesRead       []op.Scope // of the private elements that its queries named or showed
 
 	onJob   func(*step.JobDone)
 	onReply func(*step.Reply)

@@ -54,7 +54,13 @@ func (r *run) forward(call []byte, allowed []string) error {
 		return step.DenyRights.Errorf("the user has no role in this space")
 	}
 	request := &step.Request{ID: r.current(), Body: codec.Encode(fields)}
-	r.onReply = r.onAnswer
+	r.onReply = func(reply *step.Reply) {
+		if reply.Status == step.Shown {
+			r.noteScopes(request.Body)
+			r.noteScopes(reply.Body)
+		}
+		r.onAnswer(reply)
+	}
 	r.note(step.AgentRequest, request.ID, request.Body)
 	r.host.Serve(request)
 	return nil

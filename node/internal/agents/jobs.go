@@ -10,6 +10,10 @@ import (
 
 // compute has a job computed, by workers or by the host's own device, and calls done in a later Flush.
 func (r *run) compute(name string, input []byte, onWorkers bool, done func(output []byte, err error)) {
+	if onWorkers && len(r.scopesRead) > 0 {
+		r.resume = func() { done(nil, errPrivateJob()) }
+		return
+	}
 	if onWorkers {
 		r.submit(name, input, done)
 		return

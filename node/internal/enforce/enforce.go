@@ -100,7 +100,8 @@ func (f *entryFacts) Lookup(id op.ID) (w module.Write, applies bool) {
 	if stored {
 		w, applies = (*Enforcer)(f).write(index)
 	}
-	if !applies && (!stored || index > f.current) { // a later entry may not have been decrypted yet
+	// A later entry may not have been decrypted yet, and the key of a private one may come at any time.
+	if !applies && (!stored || index > f.current || f.space.Plain.Op(index).Kind == op.Private) {
 		f.waiting[id] = insert(f.waiting[id], f.current)
 	}
 	return w, applies

@@ -33,7 +33,7 @@ type pastState struct {
 
 // stateAt returns the state of a version that the log has. It is valid until the next call or the log's next change.
 func (w *Worker) stateAt(log *journal.Log, version []op.ID, schema uint64, epochs []op.Epoch) *graph.Graph {
-	if !module.Sealed(log) && schema == w.cfg.Schema && slices.Equal(version, log.Heads()) {
+	if !module.Sealed(log) && schema == w.cfg.Schema && slices.Equal(version, log.Heads()) && !w.cfg.Current(log).HasPrivate() {
 		return w.cfg.Current(log)
 	}
 	p := w.last

@@ -42,10 +42,11 @@ func (l readableLog) Op(number uint32) *op.Operation {
 	return l.Log.Op(number)
 }
 
-// decrypt returns the plaintext of an entry of the node's replica, or nil unless it is sealed under a pinned epoch.
+// decrypt returns the plaintext of an entry of the node's replica, or nil unless it is sealed under a pinned epoch
+// of the whole space.
 func (w *Worker) decrypt(log *journal.Log, e *journal.Entry, epochs []op.Epoch) *op.Operation {
 	box, sealed := op.BoxOf(e.Op)
-	if !sealed || !slices.Contains(epochs, box.Epoch) {
+	if !sealed || !box.Scope.IsZero() || !slices.Contains(epochs, box.Epoch) {
 		return nil
 	}
 	return w.cfg.Read(log, e)

@@ -35,6 +35,8 @@ var table = map[string]Kind{
 	"replica.place": {Schema: 2},
 	"keys.share":    {Schema: 2},
 	"sealed":        {Schema: 2},
+	"keys.private":  {Schema: 5},
+	"private":       {Schema: 5},
 
 	// Compute.
 	"compute.offer":  {Schema: 1},

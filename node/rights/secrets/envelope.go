@@ -29,6 +29,14 @@ type dataKey [32]byte
 
 func (k *dataKey) epoch() op.Epoch { return sha256.Sum256(append([]byte("lgos-epoch-1"), k[:]...)) }
 
+// lastingMark ends each key for lasting operations, which leaves 192 random bits. The mark is in the key, and not in its
+// shares, so that nobody can have members forward a key for messages by calling it lasting.
+const lastingMark = "lasting1"
+
+func (k *dataKey) lasting() bool { return string(k[len(k)-len(lastingMark):]) == lastingMark }
+
+func (k *dataKey) markLasting() { copy(k[len(k)-len(lastingMark):], lastingMark) }
+
 func (k *dataKey) aead() cipher.AEAD {
 	block, err := aes.NewCipher(k[:])
 	if err != nil {
@@ -45,10 +53,19 @@ func (k *dataKey) aead() cipher.AEAD {
 // set, the first draft is marked as beginning the epoch. An identity that is not a curve point, or has small order,
 // gets an envelope of zeros.
 func Shares(space op.SpaceID, key [32]byte, to []op.Key, begins bool, random io.Reader) (drafts []op.Draft) {
-	epoch := (*dataKey)(&key).epoch()
-	info := envelopeInfo(space, epoch)
+	return SharesIn(space, op.Scope{}, key, to, begins, random)
+}
+
+// SharesIn is Shares for the key of any scope.
+func SharesIn(space op.SpaceID, scope op.Scope, secret [32]byte, to []op.Key, begins bool, random io.Reader) (drafts []op.Draft) {
+	key := (*dataKey)(&secret)
+	id := epochID{scope, key.epoch()}
+	info := envelopeInfo(space, id)
 	for batch := range slices.Chunk(to, op.MaxEnvelopes) {
-		s := op.Share{Epoch: epoch, Begins: begins && drafts == nil, Envelopes: make([]byte, len(batch)*op.EnvelopeBytes)}
+		s := op.Share{
+			Epoch: id.name, Scope: scope, Begins: begins && drafts == nil, Lasting: key.lasting(),
+			Envelopes: make([]byte, len(batch)*op.EnvelopeBytes),
+		}
 		for i, who := range batch {
 			envelope := s.Envelopes[i*op.EnvelopeBytes:]
 			copy(envelope, who[:])
@@ -56,22 +73,27 @@ func Shares(space op.SpaceID, key [32]byte, to []op.Key, begins bool, random io.
 				copy(envelope[len(who):], wrap(point.BytesMontgomery(), info, nil, key[:], random))
 			}
 		}
-		drafts = append(drafts, op.Draft{Kind: op.KeysShare, Args: s.Args()})
+		drafts = append(drafts, op.Draft{Kind: s.Kind(), Args: s.Args()})
 	}
 	return drafts
 }
 
 // openEnvelope returns the data key in an envelope, or nil if it cannot be opened or is not the epoch's key.
-func openEnvelope(private kem.PrivateKey, space op.SpaceID, epoch op.Epoch, envelope []byte) *dataKey {
-	key := unwrap(private, envelopeInfo(space, epoch), nil, envelope)
-	if len(key) != len(dataKey{}) || (*dataKey)(key).epoch() != epoch {
+func openEnvelope(private kem.PrivateKey, space op.SpaceID, id epochID, envelope []byte) *dataKey {
+	key := unwrap(private, envelopeInfo(space, id), nil, envelope)
+	if len(key) != len(dataKey{}) || (*dataKey)(key).epoch() != id.name {
 		return nil
 	}
 	return (*dataKey)(key)
 }
 
-func envelopeInfo(space op.SpaceID, epoch op.Epoch) []byte {
-	return slices.Concat([]byte("lgos-envelope-1"), space[:], epoch[:])
+// envelopeInfo binds an envelope to its scope, so that a copy of it gives no key in another.
+func envelopeInfo(space op.SpaceID, id epochID) []byte {
+	info := slices.Concat([]byte("lgos-envelope-1"), space[:], id.name[:])
+	if id.scope.IsZero() {
+		return info
+	}
+	return append(info, id.scope[:]...)
 }
 
 // boxAAD returns the associated data that binds a box to its space and signer, so that no device can present another's

@@ -83,14 +83,15 @@ func TestEnvelopes(t *testing.T) {
 		s := shareOf(t, Shares(space, key, people(n), true, rand.NewChaCha8(key))[0])
 		me := person(rapid.IntRange(0, n-1).Draw(t, "reader"))
 		envelope, private := s.For(op.KeyOf(me)), exchangeKey(me)
-		if got := openEnvelope(private, space, s.Epoch, envelope); got == nil || *got != key {
+		if got := openEnvelope(private, space, epochID{name: s.Epoch}, envelope); got == nil || *got != key {
 			t.Fatalf("she finds %x", got)
 		}
 		bent := bytes.Clone(envelope)
 		bent[rapid.IntRange(0, len(bent)-1).Draw(t, "byte")] ^= 1 << rapid.IntRange(0, 7).Draw(t, "bit")
 		for i, got := range []*dataKey{
-			openEnvelope(exchangeKey(person(n)), space, s.Epoch, envelope), openEnvelope(private, op.SpaceID{1: 1}, s.Epoch, envelope),
-			openEnvelope(private, space, op.Epoch{}, envelope), openEnvelope(private, space, s.Epoch, bent),
+			openEnvelope(exchangeKey(person(n)), space, epochID{name: s.Epoch}, envelope), openEnvelope(private, op.SpaceID{1: 1}, epochID{name: s.Epoch}, envelope),
+			openEnvelope(private, space, epochID{}, envelope), openEnvelope(private, space, epochID{op.Scope{1}, s.Epoch}, envelope),
+			openEnvelope(private, space, epochID{name: s.Epoch}, bent),
 		} {
 			if got != nil {
 				t.Errorf("case %d opens", i)
@@ -106,8 +107,8 @@ func TestEnvelopes(t *testing.T) {
 func TestAnotherKey(t *testing.T) {
 	me, named, other := exchangeKey(person(0)), dataKey{1}, dataKey{2}
 	public, _ := me.Public().MarshalBinary()
-	envelope := wrap(public, envelopeInfo(op.SpaceID{}, named.epoch()), nil, other[:], rand.NewChaCha8(other))
-	if len(envelope) == 0 || openEnvelope(me, op.SpaceID{}, named.epoch(), envelope) != nil {
+	envelope := wrap(public, envelopeInfo(op.SpaceID{}, epochID{name: named.epoch()}), nil, other[:], rand.NewChaCha8(other))
+	if len(envelope) == 0 || openEnvelope(me, op.SpaceID{}, epochID{name: named.epoch()}, envelope) != nil {
 		t.Error("a key is taken for that of another epoch")
 	}
 }
@@ -150,7 +151,7 @@ func FuzzSealed(f *testing.F) {
 					t.Errorf("envelope %d is not found", i)
 				}
 			}
-			if got := openEnvelope(private, op.SpaceID{}, s.Epoch, s.For(op.KeyOf(me))); got != nil && *got != key {
+			if got := openEnvelope(private, op.SpaceID{}, epochID{name: s.Epoch}, s.For(op.KeyOf(me))); got != nil && *got != key {
 				t.Errorf("it gives the key %x", got)
 			}
 		}

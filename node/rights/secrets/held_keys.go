@@ -7,10 +7,10 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// Held returns the epochs under which the signed-in user can read some operation, ascending.
+// Held returns the epochs of the whole space under which the signed-in user can read some operation, ascending.
 func (k *Keyring) Held(out *step.Effects) (held []op.Epoch) {
 	for _, e := range k.order {
-		if len(e.boxes) > 0 && k.key(e, out) != nil {
+		if e.scope.IsZero() && len(e.boxes) > 0 && k.key(e, out) != nil {
 			held = append(held, e.name)
 		}
 	}
@@ -22,7 +22,7 @@ func (k *Keyring) Held(out *step.Effects) (held []op.Epoch) {
 // under a key derived from these is open only to those who can read every one of the epochs.
 func (k *Keyring) Keys(names []op.Epoch, out *step.Effects) (keys []byte, all bool) {
 	for _, name := range names {
-		e := k.epochs[name]
+		e := k.epochs[epochID{name: name}]
 		if e == nil || k.key(e, out) == nil {
 			return nil, false
 		}

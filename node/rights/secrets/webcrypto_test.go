@@ -40,7 +40,7 @@ func TestWebCrypto(t *testing.T) {
 	next := op.AppendHeader(nil, &h)
 	given, _ := json.Marshal(map[string][]byte{
 		"seed": me.Seed(), "identity": public[:], "header": ours[0], "signature": ours[2], "next": next,
-		"info": envelopeInfo(space, share.Epoch), "envelope": share.For(public),
+		"info": envelopeInfo(space, epochID{name: share.Epoch}), "envelope": share.For(public),
 		"nonce": nonce[:], "data": boxAAD(space, public), "box": key.aead().Seal(nil, nonce[:], body, boxAAD(space, public)),
 	})
 	library, _ := filepath.Abs("../../../third_party/playwright-core/index.js")

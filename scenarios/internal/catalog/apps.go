@@ -38,7 +38,7 @@ func appDay(name, about, app string, moves int) Scenario {
 		byzantineCount("member", 1, &byzantine.RuleBreaker{App: app}),
 	}
 	s.Work = []Work{
-		{Spec: &workload.Apps{Groups: []string{"owners", "people", "remote", "temps", "guests"}, Apps: []string{app}, Operations: moves, Users: 24, Agents: hasAgent, Claim: true}},
+		{Spec: &workload.Apps{Groups: []string{"owners", "people", "remote", "temps", "guests"}, Apps: []string{app}, Operations: moves, Users: 24, Agents: hasAgent, Claim: true, Canaries: app == "messenger"}},
 		{Spec: &workload.Apps{Groups: []string{"liars"}, Apps: []string{app}, Operations: moves / 8}},
 		{Spec: &workload.Chat{Groups: []string{"owners", "old", "former"}, Operations: 16, Channels: 2}},
 		{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"temps"}, Changes: 3, Revoke: 1, Return: 0.5}},
@@ -69,7 +69,7 @@ func allAppsDay() Scenario {
 		breakers = append(breakers, app+"-breaker")
 		s.Groups = append(s.Groups, Group{Name: app + "-breaker", Count: 1, Kernel: wire.Newest, Role: "member", Liar: &Liar{Spec: &byzantine.RuleBreaker{App: app}}})
 	}
-	s.Work[0].Spec = &workload.Apps{Groups: []string{"owners", "people", "remote", "temps", "guests"}, Operations: 240, Users: 12, Agents: true}
+	s.Work[0].Spec = &workload.Apps{Groups: []string{"owners", "people", "remote", "temps", "guests"}, Operations: 240, Users: 12, Agents: true, Canaries: true}
 	s.Work[1].Spec = &workload.Apps{Groups: breakers, Operations: 21}
 	return s
 }

@@ -13,6 +13,7 @@ func encryptionTopic() Topic {
 	return Topic{"Encrypted spaces", []Entry{
 		newestOnly(sealedDay()), newestOnly(evictions()), newestOnly(paywall()), newestOnly(thieves()),
 		newestOnly(sealedForks()), newestOnly(lateSignIn()), newestOnly(sealedTasks()), newestOnly(sealedGraphTasks()),
+		newestOnly(lateMembers()),
 	}}
 }
 
@@ -110,5 +111,21 @@ func lateSignIn() Scenario {
 		{Spec: &workload.Readers{Groups: []string{"hosts"}, Operations: 40, Visitors: []string{"strangers"}}},
 	}
 	s.Faults = []Fault{{Spec: &fault.TabCrashSpec{Who: fault.Who{Groups: []string{"readers"}}, When: between(10*time.Second, 12*time.Second), Times: 1, Restart: restart(200*time.Millisecond, time.Second)}}}
+	return s
+}
+
+// lateMembers covers SEC-1, APP, I22.
+func lateMembers() Scenario {
+	s := base("late-members", "Users join a space with secret history. They must take part in its channels, rooms, documents, goals and courses.")
+	s.Nodes, s.Duration, s.Sample = 8, 16*time.Second, 8*time.Second
+	s.Charters = []Charter{{Space: "project", Sealed: "joined"}}
+	s.Groups = []Group{owners(), {Name: "people", Role: "member"}, {Name: "newcomers", Count: 3}}
+	s.Work = []Work{
+		{Spec: &workload.Apps{
+			Groups: []string{"owners", "people", "newcomers"}, Apps: []string{"chat", "editor", "messenger", "goals", "learn"},
+			Operations: 80, Canaries: true,
+		}},
+		{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"newcomers"}, Changes: 5, Revoke: 0.2}},
+	}
 	return s
 }

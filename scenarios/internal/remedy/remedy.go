@@ -66,7 +66,7 @@ func checkers() []entry {
 		{names("agreement"), "no honest replica could be compared with another", "add honest hosts that share a space"},
 		{names("evidence"), "no honest replica held both sides of a fork",
 			"name the Byzantine group in a workload's groups, and raise operations"},
-		{names("confidentiality"), "nothing was written to a sealed space", "add a workload or a step that writes to it"},
+		{names("confidentiality"), "nothing was written to a sealed space or a private room", "add a workload or a step that writes to one"},
 		{names("compute"), "no worker took a task",
 			"give a group a device and make it the workload's lenders or workers, and submit tasks well before the end"},
 		{names("delivery"), "no request was answered and no operation was delivered",

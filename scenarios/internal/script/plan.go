@@ -27,12 +27,13 @@ type Planned struct {
 }
 
 // Scripts returns the client scripts of valid steps. If there are any, every honest host with a role in a sealed space
-// signs in too.
+// signs in too, and so does every one with a role if a step creates a room: only its members can decrypt it.
 func Scripts(env *Env, steps []Step) (scripts []sim.Script, err error) {
+	hasRooms := slices.ContainsFunc(steps, func(s Step) bool { return s.Do == "create_room" })
 	for i := range env.Hosts {
 		h := &env.Hosts[i]
 		sealed := slices.ContainsFunc(env.Spaces, func(s Space) bool { return s.Sealed && slices.Contains(h.Spaces, s.Name) })
-		if len(steps) > 0 && sealed && h.Honest && h.HasRole && !h.Absent {
+		if len(steps) > 0 && (sealed || hasRooms) && h.Honest && h.HasRole && !h.Absent {
 			scripts = append(scripts, sim.Script{Host: h.ID, Kind: SessionKind})
 		}
 	}

@@ -30,7 +30,7 @@ func Replies() []string {
 func denialCodes() (list []string) {
 	for _, code := range []step.DenialCode{
 		step.DenyInvalid, step.DenyUnsupported, step.DenyNotFound, step.DenyNoChange, step.DenyNotSignedIn, step.DenyRights,
-		step.DenyAppRule, step.DenyLimit, step.DenyStorage, step.DenyDiskFormat, step.DenyNoQuorum, step.DenyDeadline,
+		step.DenyAppRule, step.DenyPrivate, step.DenyLimit, step.DenyStorage, step.DenyDiskFormat, step.DenyNoQuorum, step.DenyDeadline,
 		step.DenyCancelled, step.DenyOutdated, step.DenyInternal,
 	} {
 		list = append(list, string(code))

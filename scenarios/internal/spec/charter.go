@@ -79,3 +79,20 @@ func (s *Scenario) checkCharters() error {
 func IsFullBeaconGroup(s *Scenario, name string) bool {
 	return slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Name == name && g.Beacon && !g.Keeper })
 }
+
+// setSealed gives every space one mode of secrecy.
+func setSealed(s *Scenario, v string) error {
+	if v != "off" && !slices.Contains(Secrecies()[1:], v) {
+		return fmt.Errorf("%q must be shared, joined or off", v)
+	}
+	s.Charters = slices.Clone(s.Charters)
+	for _, space := range s.Spaces {
+		if !slices.ContainsFunc(s.Charters, func(c Charter) bool { return c.Space == space }) {
+			s.Charters = append(s.Charters, Charter{Space: space})
+		}
+	}
+	for i := range s.Charters {
+		s.Charters[i].Sealed = strings.TrimSuffix(v, "off")
+	}
+	return nil
+}

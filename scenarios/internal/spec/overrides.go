@@ -82,6 +82,7 @@ func keys(s *Scenario) []key {
 	add("kernel", "node release for groups that do not specify one", Release(s, Group{}), setRelease)
 	add("page", "records in a page of the disk at boot, from node release 4 on", Page(s.Node), setPage)
 	add("loss", "fraction of packets that the network drops", s.Network.Loss, setLoss)
+	add("sealed", "shared or joined: seal every space in that mode; off: seal none", "as in the charters", setSealed)
 	if s.hasByzantine() {
 		add("liars", "off: run the same workload with every Byzantine node made honest", "on", setByzantine)
 	}

@@ -23,6 +23,8 @@ func MissingSubject(s *Scenario, checker string) string {
 		return "the scenario only reads"
 	case !writes && len(s.Steps) > 0 && checker == "confidentiality":
 		return "the scenario only reads"
+	case checker == "confidentiality" && !slices.ContainsFunc(s.Charters, func(c Charter) bool { return c.Sealed != "" }):
+		return "no space is sealed, and nothing was written in a closed room"
 	case checker == "compute" && !has("compute", "submit_task") && !has("tasks", "run_task"):
 		return "the scenario submits no compute tasks"
 	case checker == "compatibility" && startsUniform(s):

@@ -36,6 +36,8 @@ func Rights() apps.App {
 			"rights.epoch":    {Schema: 1},
 			"keys.share":      {Schema: 2},
 			"sealed":          {Schema: 2},
+			"keys.private":    {Schema: 5},
+			"private":         {Schema: 5},
 		},
 		Requests: map[string]apps.Request{
 			"grant": {

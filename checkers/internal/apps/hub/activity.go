@@ -92,7 +92,7 @@ func activityOf(s *apps.Scene) *activity {
 	for _, e := range slices.Backward(digests) {
 		if len(a.digests) < 24 && container.CountFunc(a.digests, func(d *digest) bool { return d.op.Author == e.op.Author }) < 8 {
 			d := &digest{element: e, past: e.op.Space.PastOf(e.op)}
-			covered := a.filter(func(x *event) bool { return d.past.Has(x.op.Index) })
+			covered := a.filter(func(x *event) bool { return x.public() && d.past.Has(x.op.Index) })
 			d.total, d.exact = len(covered), bytes.Equal(e.initial("totals"), apps.EncodeView(totalsOf(covered)))
 			a.digests = append(a.digests, d)
 		}
@@ -291,9 +291,12 @@ func (a *activity) filter(keep func(*event) bool) []*event {
 	return slices.DeleteFunc(slices.Clone(a.events), func(e *event) bool { return !keep(e) })
 }
 
+// public reports whether all members of the space can see an event. Totals and digests count only those.
+func (e *event) public() bool { return !e.op.Private() && !e.subject.op.Private() }
+
 func totalsOf(events []*event) map[string]int {
 	totals := map[string]int{}
-	for _, e := range events {
+	for _, e := range apps.Where(events, (*event).public) {
 		totals[apps.AppOf(e.subject.Name)+"/"+e.name]++
 	}
 	return totals
@@ -301,10 +304,11 @@ func totalsOf(events []*event) map[string]int {
 
 // needsNoDigest says why a further digest would be of no use, or returns "".
 func (a *activity) needsNoDigest() string {
-	if len(a.events) == 0 {
+	public := len(a.filter((*event).public))
+	if public == 0 {
 		return "there is no activity"
 	}
-	if slices.ContainsFunc(a.digests, func(d *digest) bool { return d.exact && d.total == len(a.events) }) {
+	if slices.ContainsFunc(a.digests, func(d *digest) bool { return d.exact && d.total == public }) {
 		return "another digest covers all activity"
 	}
 	return ""

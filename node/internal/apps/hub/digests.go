@@ -19,10 +19,14 @@ const (
 	maxDigestsByAuthor = 8
 )
 
-// totals counts events by "application/event". It has no zero entries, so equal totals have equal encodings.
+// totals counts events by "application/event". It has no zero entries, so equal totals have equal encodings. It leaves
+// out private events, which beacons and other members cannot count.
 type totals map[string]int
 
 func (t totals) add(e *event, n int) {
+	if e.private {
+		return
+	}
 	key := kit.AppOf(e.subjectType) + "/" + e.kind.String()
 	if t[key] += n; t[key] == 0 {
 		delete(t, key)
@@ -149,11 +153,13 @@ func (x *index) outside(set opSet, n int) iter.Seq[*event] {
 	}
 }
 
-// covered reports whether the first n operations have no events, or an exact digest follows them all.
+// covered reports whether the first n operations have no public events, or an exact digest follows them all.
 func (x *index) covered(s *kit.Space, n int) bool {
 	holdsAll := func(past opSet) bool {
-		for range x.outside(past, n) {
-			return false
+		for e := range x.outside(past, n) {
+			if !e.private {
+				return false
+			}
 		}
 		return true
 	}

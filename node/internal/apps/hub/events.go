@@ -55,6 +55,7 @@ type event struct {
 	subjectType     string
 	detail          string
 	count           int
+	private         bool // a private operation made it or its subject
 
 	mentionsUser, underUsers bool // whether its operation mentions the signed-in user; whether that user created a part of the path
 }
@@ -158,6 +159,7 @@ func (d *derivation) add(m *op.Mutation, kind eventKind, subject op.Element, det
 	if !isSubject(made) {
 		return e
 	}
+	e.private = !d.op.Scope.IsZero() || !o.Scope.IsZero()
 	e.subjectType, d.events = made.Type, append(d.events, e)
 	for made != nil && made.Code == op.CreateNode && len(e.path) <= maxAncestors {
 		e.path, e.underUsers = append(e.path, made.Element), e.underUsers || *d.authorOf(o) == d.user

@@ -26,8 +26,8 @@ func (s *Space) AllOut(from op.Element, relation string) (edges []Edge) {
 	return edges
 }
 
-// initialText returns the last text that the creation of a live or deleted element wrote to a register, or "".
-func (s *Space) initialText(e op.Element, prop string) (text string) {
+// InitialText returns the last text that the creation of a live or deleted element wrote to a register, or "".
+func (s *Space) InitialText(e op.Element, prop string) (text string) {
 	v, _ := s.find(e)
 	for _, m := range v.Created.Mutations {
 		if m.Code == op.Register && m.Element == e && m.Prop == prop {

@@ -99,7 +99,7 @@ func (s *Space) Hints(e op.Element) (hints []Object) {
 	seen := map[string]bool{}
 	for _, hint := range slices.Backward(s.hintsEver(e)) {
 		if s.TypeOf(hint) == "" {
-			seen[s.initialText(hint, "kind")] = true
+			seen[s.InitialText(hint, "kind")] = true
 		} else if kind := s.Text(hint, "kind"); !seen[kind] {
 			seen[kind] = true
 			hints = append(hints, Object{"hint": hint, "kind": kind, "author": s.Creator(hint), "value": s.Register(hint, "value")})

@@ -46,28 +46,52 @@ type roster struct {
 	creator op.Key                // always a member
 	changes map[op.Key][]position // alternately an addition and a removal
 	members []op.Key              // the current ones: the creator, then in order of their first addition
+	log     []membershipChange    // the changes that took effect, in order
+}
+
+// membershipChange is an addition to a room, or a removal.
+type membershipChange struct {
+	position
+	user op.Key
+	add  bool
 }
 
 // rosterOf returns the roster of a live room.
 func rosterOf(s *kit.Space, room op.Element) *roster {
-	return kit.Memo(s, "roster", room, func() *roster {
-		r := &roster{room: room, kind: s.OneOf(room, "kind", private, team, guild), creator: s.Creator(room), changes: map[op.Key][]position{}}
-		r.members = []op.Key{r.creator}
-		for _, e := range children(s, room, inRoom, membershipType) {
-			key, add := kit.Decode[[]byte](s, e, "user"), kit.Decode[bool](s, e, "member")
-			if len(key) != len(op.Key{}) {
-				continue
-			}
-			if user := op.Key(key); r.permits(s.Creator(e), user, add) && r.has(user) != add {
-				if r.changes[user] == nil {
-					r.members = append(r.members, user)
-				}
-				r.changes[user] = append(r.changes[user], positionOf(s, e))
-			}
+	return kit.Memo(s, "roster", room, func() *roster { return readRoster(s, room) })
+}
+
+func readRoster(s *kit.Space, room op.Element) *roster {
+	r := newRoster(room, s.OneOf(room, "kind", private, team, guild), s.Creator(room))
+	r.replay(s, children(s, room, inRoom, membershipType))
+	return r
+}
+
+func newRoster(room op.Element, kind string, creator op.Key) *roster {
+	return &roster{room: room, kind: kind, creator: creator, changes: map[op.Key][]position{}, members: []op.Key{creator}}
+}
+
+// replay applies RoomMembership vertices, which must be in order of creation.
+func (r *roster) replay(s *kit.Space, memberships []op.Element) {
+	for _, e := range memberships {
+		key := kit.Decode[[]byte](s, e, "user")
+		if len(key) == len(op.Key{}) {
+			r.apply(s.Creator(e), membershipChange{positionOf(s, e), op.Key(key), kit.Decode[bool](s, e, "member")})
 		}
-		r.members = slices.DeleteFunc(r.members, func(user op.Key) bool { return !r.has(user) })
-		return r
-	})
+	}
+	r.members = slices.DeleteFunc(r.members, func(user op.Key) bool { return !r.has(user) })
+}
+
+// apply makes a change if its author is entitled to it.
+func (r *roster) apply(author op.Key, c membershipChange) {
+	if !r.permits(author, c.user, c.add) || r.has(c.user) == c.add {
+		return
+	}
+	if !slices.Contains(r.members, c.user) {
+		r.members = append(r.members, c.user)
+	}
+	r.changes[c.user] = append(r.changes[c.user], c.position)
+	r.log = append(r.log, c)
 }
 
 // has reports whether a user is a member.

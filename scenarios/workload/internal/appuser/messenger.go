@@ -90,7 +90,7 @@ func (u *roomUser) enter(s *Session, room []byte) {
 		if !v.Bool("found") {
 			s.Count(closedRoomSeen)
 		} else if s.Rand().IntN(3) == 0 {
-			u.say(s, v.Bytes("channel")) // chat accepts it, but the room must not show it
+			u.say(s, v.Bytes("channel")) // in a guild, chat accepts it, but the room must not show it
 		}
 		s.Write("add_room_member", Fields{"room": room, "user": s.Me}, func([]byte) { u.act(s, v) })
 	})

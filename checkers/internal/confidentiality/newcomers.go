@@ -1,0 +1,73 @@
+package confidentiality
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+)
+
+// aboutSharedWork reports whether a request is about something in which a later member must be able to take part. It goes
+// by the last word of the request's name. Messages, files, comments, hints and learners' answers are not among these.
+func aboutSharedWork(request string) bool {
+	if request == "submit_assignment" || request == "complete_lesson" {
+		return false
+	}
+	nouns := strings.Fields(`channel project link feed room member device call
+		document op edit blocks section suggestion branch version
+		goal milestone task from event resource dependency
+		course module lesson assignment prerequisite
+		profile space policy role plan subscription`)
+	return request == "ingest_file" || slices.Contains(nouns, request[strings.LastIndexByte(request, '_')+1:])
+}
+
+// lasting reports whether later members may read an operation under `sealed: joined`: it is about shared work, or it is a
+// direct edit that only changes elements of such work.
+func (c *Checker) lasting(o *model.Operation) bool {
+	if o.Kind != "graph.edit" {
+		return aboutSharedWork(o.Kind)
+	}
+	return !slices.ContainsFunc(o.Changes(), func(x model.Change) bool {
+		origin := c.Ops[decode.Key(x.Element[:32])]
+		return origin == nil || !aboutSharedWork(origin.Kind)
+	})
+}
+
+// checkNewcomer checks that a member who joined after a lasting operation has its key at the end. available says whether a
+// member who could pass the key on is up.
+func (c *Checker) checkNewcomer(o *model.Operation, k model.Replica, union container.Bitset, last *model.Snapshot, available bool) {
+	prop, reader := c.props.newcomersTakePart, c.Truth.Host(k.Host).Identity
+	known, checked := apps.Promised(c.Truth.Host(o.Host), o.Life, truth.NewcomersLockedOut)
+	switch {
+	case c.HasEpochKey(union, reader, o.Sealed.Epoch):
+		prop.Check()
+	case !checked:
+		prop.Skip(apps.SkipNotPromised)
+	case hasBadEnvelope(o.Sealed.Epoch, reader):
+		prop.Skip(skipBadEnvelope)
+	case !available:
+		prop.Skip(skipNoKeyHolder)
+	default:
+		prop.Check()
+		prop.Fail(report.At(last.At, k.Host, o.Host).Ops(o.ID).Known(known),
+			"%s at host %d joined after operation %s (%s), and at the end still cannot read it", decode.ShortID(reader), k.Host, o, o.Kind)
+	}
+}
+
+// Reasons to skip the delivery of a key.
+const (
+	skipBadEnvelope = "bad envelope from a Byzantine host"
+	skipNoKeyHolder = "no member with the key is up"
+)
+
+// hasBadEnvelope reports whether a Byzantine host claims to have given a key to a reader, who lacks it.
+func hasBadEnvelope(epoch *model.KeyEpoch, reader decode.Key) bool {
+	return slices.ContainsFunc(epoch.Shares, func(x *model.Operation) bool {
+		return !x.Honest && x.Index >= 0 && x.KeyShare.Envelopes[reader] != nil
+	})
+}

@@ -1,0 +1,57 @@
+package model
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+)
+
+// PrivateSchema is the schema that introduced private operations, which only the members of a scope can read.
+const PrivateSchema = 5
+
+// Private reports whether the key is that of a scope, and not of the whole space.
+func (e *KeyEpoch) Private() bool { return e.Scope != decode.ElementID{} }
+
+// Private reports whether the operation is encrypted for a scope.
+func (o *Operation) Private() bool { return o.Sealed != nil && o.Sealed.Epoch.Private() }
+
+// PrivateEpochs returns the keys of all scopes. A state without them is the one that all members of the space share.
+func (s *Space) PrivateEpochs() []*KeyEpoch {
+	return slices.DeleteFunc(slices.Clone(s.Epochs), func(e *KeyEpoch) bool { return !e.Private() })
+}
+
+// reads reports whether the hosts of a state can read an admitted operation.
+func (s *ReferenceState) reads(o *Operation) bool {
+	if o.Sealed == nil {
+		return true
+	}
+	return !slices.Contains(s.unread, o.Sealed.Epoch) && (!o.Private() || s.schema >= PrivateSchema && o.staysInScope())
+}
+
+// staysInScope reports whether a private operation leaves alone what the whole space shares. Nobody reads one that does not.
+func (o *Operation) staysInScope() bool {
+	types := []string{
+		"Thread", "Message", "Mention", "Attachment", "CallSession", "MediaStream", "CallLeave", "SharedFile", "FileCopy",
+		"RoomSearch", "Reference", "Hint",
+	}
+	inside := func(e decode.ElementID) bool {
+		x := o.Space.byID[decode.Key(e[:32])]
+		return x == o || x != nil && x.Private() && x.Sealed.Epoch.Scope == o.Sealed.Epoch.Scope && o.Space.PastOf(o).Has(x.Index)
+	}
+	escapes := func(c Change) bool {
+		switch c.Code {
+		case CreateNode:
+			return !slices.Contains(types, c.Name)
+		case CreateRelation:
+			return !inside(c.From)
+		case MoveRelation:
+			return !inside(c.Element) || !inside(c.From)
+		}
+		return c.Code == EditText || c.Code > MoveRelation || !inside(c.Element)
+	}
+	if o.Sealed.inScope == nil {
+		stays := len(o.Changes()) > 0 && !slices.ContainsFunc(o.Changes(), escapes)
+		o.Sealed.inScope = &stays
+	}
+	return *o.Sealed.inScope
+}

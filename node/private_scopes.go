@@ -1,0 +1,115 @@
+package node
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/messenger"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/rights/secrets"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// privacy returns the closed rooms of a space, as the node's next operation will find them.
+func (n *Node) privacy(l *journal.Log) messenger.Privacy {
+	return messenger.Privacy{Space: kit.Read(n.asHost(), l), Pending: n.pending(l)}
+}
+
+// plaintext returns an operation of a log as the user reads it, or an empty operation if the log lacks it.
+func (n *Node) plaintext(l *journal.Log, id op.ID) *op.Operation {
+	index, stored := l.Number(id)
+	if !stored {
+		return &op.Operation{}
+	}
+	return n.decrypted(l).Op(index)
+}
+
+// ScopeOf implements agents.Host.
+func (h host) ScopeOf(l *journal.Log, e op.Element) op.Scope { return h.n.plaintext(l, e.Op()).Scope }
+
+// scopeOfWrite returns the scope to which a draft is confined, or zero if the whole space may read it.
+func (n *Node) scopeOfWrite(l *journal.Log, d *op.Draft, request uint64) (op.Scope, error) {
+	me := n.keys.Identity()
+	if !n.supports(op.Private) || len(d.Mutations) == 0 || me == (op.Key{}) {
+		return op.Scope{}, nil
+	}
+	scope, err := n.scopeOfDraft(l, d)
+	if err != nil {
+		return scope, err
+	}
+	if slices.ContainsFunc(n.agents.ScopesRead(request), func(read op.Scope) bool { return read != scope }) {
+		scope = op.ScopeOfUser(me)
+		if d.Kind != "post_hint" && d.Kind != "save_room_search" {
+			return scope, step.DenyPrivate.Errorf("the agent has read a closed room, so elsewhere it may only post hints for its user")
+		}
+	}
+	if !scope.IsZero() && !(n.rights.May(l, me, &op.Draft{Kind: op.Private}) && n.rights.May(l, me, &op.Draft{Kind: op.KeysPrivate})) {
+		return scope, step.DenyPrivate.Errorf("this write must be encrypted, and your grant's policy needs a clause with only the kinds %s and %s",
+			op.Private, op.KeysPrivate)
+	}
+	return scope, nil
+}
+
+// scopeOfDraft returns the scope that follows from a draft's mutations. A change of a private element stays in that element's
+// scope. New elements join the closed room that they lead into, unless they are of a type that the whole space shares.
+func (n *Node) scopeOfDraft(l *journal.Log, d *op.Draft) (scope op.Scope, err error) {
+	for i := 0; i < len(d.Mutations) && scope.IsZero(); i++ {
+		scope = n.plaintext(l, d.Mutations[i].Subject().Op()).Scope
+	}
+	confined := op.Confined(d.Mutations, op.ID{}, func(id op.ID) bool { return !scope.IsZero() && n.plaintext(l, id).Scope == scope })
+	switch {
+	case !scope.IsZero() && !confined:
+		return scope, step.DenyPrivate.Errorf("one write cannot change both what is in a closed room and what is outside it")
+	case scope.IsZero() && confined:
+		return n.privacy(l).ScopeOf(d), nil
+	}
+	return scope, nil
+}
+
+// applyLate applies the private operations whose keys have come after them.
+func (n *Node) applyLate(k *secrets.Keyring, indices []uint32) {
+	for _, index := range indices {
+		e := k.Log.Entry(index)
+		o := k.Read(e, n.out)
+		if o == nil {
+			continue
+		}
+		n.out.Cost += op.CostAdmit
+		n.updateEffect(k.Log, n.enforcers[k.Log].Admitted(e))
+		n.graphs[k.Log].ApplyLate(o, *k.Log.Author(e), n.isVoid(k.Log, index))
+	}
+	if len(indices) > 0 {
+		n.changed()
+	}
+}
+
+// noteRoomChange has the members of a room pass on its keys, in case the author of an addition cannot.
+func (n *Node) noteRoomChange(k *secrets.Keyring, e *journal.Entry) {
+	if k.Forwards() && messenger.ChangesAudience(k.Op(e.Index)) {
+		n.scheduleKeySharing(k)
+	}
+}
+
+// welcome gives a room's keys to the member that one of the node's own operations has added, once that is saved.
+func (n *Node) welcome(e *journal.Entry) {
+	k := n.keyring(n.journal.Log(e.Op.Space))
+	if k == nil || !messenger.ChangesAudience(k.Op(e.Index)) {
+		return
+	}
+	room := messenger.RoomOfChange(k.Op(e.Index))
+	owed := k.OwedIn(func(scope op.Scope) bool { return scope == room }, n.journal.Pending(k.Log), n.out)
+	_ = n.signShares(k.Log, owed) // as in rekey
+}
+
+// sharesUnasked returns the scopes whose keys the node passes on without a request of its user. Under a quota those are only
+// the whole space and the user's own rooms: else anyone could spend the user's quota by adding members to a room.
+func (n *Node) sharesUnasked(l *journal.Log) func(op.Scope) bool {
+	return func(scope op.Scope) bool {
+		if scope.IsZero() || l.Op(0).Charter.Quota == 0 {
+			return true
+		}
+		creation, known := l.Get(op.Element(scope).Op())
+		return known && *l.Author(creation) == n.keys.Identity()
+	}
+}

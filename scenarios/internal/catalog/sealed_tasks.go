@@ -38,7 +38,7 @@ func sealedTasks() Scenario {
 // sealedGraphTasks has newcomers, who can read only part of the space, both ask for graph tasks and offer to work.
 // It covers TASK-1, TASK-5, SEC-1, I22.
 func sealedGraphTasks() Scenario {
-	s := taskBase("sealed-graph-tasks", "Workers compute queries, indexes, views and agents of a sealed space that newcomers join. Neither as a requester nor as a worker may a newcomer learn an earlier message.", 2, 4)
+	s := taskBase("sealed-graph-tasks", "Workers run graph tasks and agents of a sealed space that newcomers join. Neither as a requester nor as a worker may a newcomer learn an earlier message.", 2, 4)
 	s.Nodes, s.Duration = 14, 24*time.Second
 	s.Charters = []Charter{{Space: s.Spaces[0], Sealed: "joined"}}
 	s = withGroups(s, Group{Name: "newcomers", Count: 3, Device: "laptop"})

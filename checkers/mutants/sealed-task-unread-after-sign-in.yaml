@@ -3,6 +3,6 @@ file: node/sealed_compute.go
 find: "\tn.unreadByCompute[l] = slices.DeleteFunc(n.unreadByCompute[l], func(i uint32) bool {\n\t\treturn "
 replace: "\tn.unreadByCompute[l] = slices.DeleteFunc(n.unreadByCompute[l], func(i uint32) bool {\n\t\treturn i > 0 || "
 scenario: checkers/mutants/scenarios/sealed-task-users.yaml
-caught_by: compute
-property: compute/worker-responds
+caught_by: steps
+says: no-quorum
 silent: [policy, agreement, durability]

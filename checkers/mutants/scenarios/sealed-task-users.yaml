@@ -23,10 +23,12 @@ steps:
   - {at: 16s, by: ann, do: run_task, with: {name: graph.index, quorum: 2, deadline: 3s}, reply: deadline}
   - {at: 20s, by: ann, do: run_task, with: {name: graph.index, quorum: 1}, as: whole}
   - {at: 26s, by: ann, do: search_index, with: {index: $whole.output, words: hello}, as: found}
-  # Cat is drawn while her tab is down, and is removed before it is back.
+  # Cat is drawn while her tab is down, and is removed before it is back. Ann restarts, so that she has no stale link.
   - {at: 27s, by: cat, do: consent, with: {on: true}}
   - {by: cat, do: set_terms}
   - {at: 30s, by: cat, do: crash}
+  - {at: 30s, by: ann, do: crash}
+  - {at: 30.2s, by: ann, do: restart}
   - {at: 31s, by: ann, do: run_task, with: {name: chat.classify, input: ["canary:catwasremovedbeforeshegotthisjob"], quorum: 3, deadline: 9s}, reply: deadline}
   - {at: 32s, by: ann, do: revoke, with: {who: [cat]}}
   - {at: 33s, by: cat, do: restart}

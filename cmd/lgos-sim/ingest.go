@@ -31,6 +31,7 @@ Exit codes: 0 parsed; 1 refused; 3 usage error, or the file cannot be read.`,
 			}
 			r, out := scenarios.Ingest(file), cmd.OutOrStdout()
 			if asJSON {
+				r.ImageData = nil
 				encoder := json.NewEncoder(out)
 				encoder.SetEscapeHTML(false)
 				encoder.SetIndent("", "  ")

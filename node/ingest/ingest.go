@@ -25,6 +25,9 @@ const (
 	MaxDepth  = 10      // containers around a block: a quote is one, a list two and a table three
 	MaxResult = 8 << 20 // with all attributes
 
+	MaxImageData  = 8 << 20 // the images that are kept, each with ImageOverhead
+	ImageOverhead = 64
+
 	MaxAddress = 1000 // a longer one is left out
 	MaxLabel   = 200  // a title or an image's description is cut
 	MaxSpan    = 1000 // the columns or rows of a cell
@@ -70,6 +73,9 @@ type Result struct {
 	Images  []Image  `json:"images,omitempty"` // those that the file contains
 	Notes   []string `json:"notes,omitempty"`  // on what was guessed or left out
 	Fuel    uint64   `json:"fuel"`             // used
+
+	// ImageData has the bytes of each of Images. They are empty for one that did not fit in MaxImageData.
+	ImageData [][]byte `json:"image_data,omitempty"`
 }
 
 // Node is a node of ProseMirror JSON, in the editor's schema. Each heading at the top level begins a section.
@@ -100,7 +106,7 @@ type Attrs struct {
 	Alt      string `json:"alt,omitempty"`
 }
 
-// Image describes an image. Its bytes stay in the file.
+// Image describes an image.
 type Image struct {
 	Src  string `json:"src"`  // HashPrefix and its SHA-256 in hexadecimal
 	Type string `json:"type"` // a media type

@@ -47,9 +47,10 @@ func New(newEngine func(sandbox.Profile) *sandbox.Engine) *Parsers {
 // NewWith is New for a build that leaves the modules out. compile returns PDFium for the profile of a library, and
 // otherwise the module in the folder guest.
 func NewWith(compile func(sandbox.Profile) (*sandbox.Program, error)) *Parsers {
+	const output = ingest.MaxResult + ingest.MaxImageData
 	lazily := func(library bool) func() *sandbox.Program {
 		return sync.OnceValue(func() *sandbox.Program {
-			p, err := compile(sandbox.Profile{Memory: ingest.MaxMemory, Output: ingest.MaxResult, Trusted: true, Library: library})
+			p, err := compile(sandbox.Profile{Memory: ingest.MaxMemory, Output: output, Trusted: true, Library: library})
 			if err != nil {
 				panic("the module of a parser is refused: " + err.Error())
 			}
@@ -104,7 +105,7 @@ func (p *Parsers) parseMarkup(format string, file []byte) *ingest.Result {
 // conclude returns a parser's result, or the refusal for the limit or the trap that stopped it.
 func conclude(format string, r *ingest.Result, o *agent.Outcome) *ingest.Result {
 	switch {
-	case o.Action == agent.Finish && len(r.Encode()) <= ingest.MaxResult:
+	case o.Action == agent.Finish && sizeWithoutImages(*r) <= ingest.MaxResult:
 	case o.Action == agent.Finish, o.Failure == agent.TooLarge:
 		r = refuse(format, ingest.TooLarge, "its blocks and their attributes have over %d MiB", ingest.MaxResult>>20)
 	case o.Failure == agent.OutOfFuel:
@@ -120,6 +121,11 @@ func conclude(format string, r *ingest.Result, o *agent.Outcome) *ingest.Result 
 		r.Format = ""
 	}
 	return r
+}
+
+func sizeWithoutImages(r ingest.Result) int {
+	r.ImageData = nil
+	return len(r.Encode())
 }
 
 func refuse(format string, reason ingest.Reason, why string, args ...any) *ingest.Result {

@@ -16,6 +16,7 @@ import (
 type Document struct {
 	result      ingest.Result
 	nodes, text int
+	imageData   int
 	images      map[string]bool
 }
 
@@ -91,8 +92,20 @@ func (d *Document) Embed(data []byte, mediaType string) (src string) {
 	if !d.images[src] {
 		d.images[src] = true
 		d.result.Images = append(d.result.Images, ingest.Image{Src: src, Type: Clip(mediaType, ingest.MaxLabel), Size: len(data)})
+		d.keepImage(data)
 	}
 	return src
+}
+
+func (d *Document) keepImage(data []byte) {
+	size := len(data) + ingest.ImageOverhead
+	if d.imageData+size > ingest.MaxImageData {
+		d.Note("images beyond " + strconv.Itoa(ingest.MaxImageData>>20) + " MiB in all were not kept; the document has only their hashes")
+		data = nil
+		size = 0
+	}
+	d.imageData += size
+	d.result.ImageData = append(d.result.ImageData, append([]byte{}, data...))
 }
 
 // Address returns the target of a link or an image, or "" if it is unsafe or too long. Nothing is ever fetched.

@@ -22,6 +22,7 @@ func parse(args guest.Map) (any, error) {
 	}
 	return object("format", r.Format, "title", r.Title, "content", node(r.Content),
 		"notes", list(r.Notes, func(note string) any { return note }),
+		"image_data", list(r.ImageData, func(data []byte) any { return data }),
 		"images", list(r.Images, func(i ingest.Image) any { return guest.Map{"src": i.Src, "type": i.Type, "size": i.Size} })), nil
 }
 

@@ -41,10 +41,12 @@ func (n *Node) sign(version []op.ID, space op.SpaceID, d *op.Draft, request uint
 	if err != nil {
 		return op.ID{}, err
 	}
+	enclosure := d.Enclosure
 	d, err = n.seal(n.journal.Log(space), d, scope)
 	if err != nil {
 		return op.ID{}, err
 	}
+	d.Enclosure = enclosure
 	if n.keyUnsaved {
 		n.saveDeviceKey(false) // the operation's strict commit follows and covers it
 	}
@@ -83,6 +85,9 @@ func (n *Node) onCommitted(in *step.Committed) {
 		}
 		n.replica.Saved(space, s.Entry, s.Request, n.now.Mono, n.out)
 		n.gossip.Push(space, []*journal.Entry{s.Entry}, 0, n.out)
+		if s.Enclosure != nil {
+			s.Enclosure.Saved(s.Entry.Op.ID)
+		}
 	}
 	for _, request := range failed {
 		n.tasks.Signed(request, false)
@@ -103,6 +108,7 @@ func (n *Node) onCommitted(in *step.Committed) {
 	}
 	n.replica.Strict(strict, n.out)
 	n.tasks.Committed(in)
+	n.content.Committed(in)
 	for _, s := range saved {
 		n.welcome(s.Entry)
 	}
@@ -111,9 +117,13 @@ func (n *Node) onCommitted(in *step.Committed) {
 	}
 }
 
-// onDurable tells the client that its operation has enough receipts.
+// onDurable tells the client that its operation has enough receipts, once the content that it published has them too.
 func (n *Node) onDurable(request uint64, id op.ID) {
-	if !compute.Mine(request) {
-		n.reply(request, step.Durable, map[string]any{"op": id[:]})
+	if compute.Mine(request) {
+		return
 	}
+	n.content.WhenDurable(id, func() {
+		n.reply(request, step.Durable, map[string]any{"op": id[:]})
+		n.work.partDurable(id)
+	})
 }

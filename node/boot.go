@@ -67,6 +67,7 @@ func (n *Node) createLayers(in *step.Boot, spaces []op.SpaceID, contacts []overl
 	n.agents.Boot(in.Entropy)
 	n.work.boot(in.Entropy)
 	n.direct = directState{entropy: in.Entropy}
+	n.bootContent()
 
 	if keyIsNew {
 		n.saveDeviceKey(true)
@@ -118,6 +119,7 @@ func (n *Node) finishBoot(in *step.Boot, spaces []op.SpaceID) {
 	if schema, _ := op.SchemaOf(op.ComputeTerms); n.cfg.Kernel.Schema >= schema {
 		n.tasks.Restore(in.Disk)
 	}
+	n.content.Restore(in.Disk)
 	n.resumeReceipts(n.journal.Undurable(n.out))
 	n.peers.Restore(in.Disk, spaces, n.overlay, n.membership().Cycle)
 	n.scheduler.Every(compareHeads, n.cfg.Period, n.out)

@@ -77,6 +77,7 @@ func (n *Node) applyPlaintext(k *secrets.Keyring, e *journal.Entry) {
 	if o := k.Read(e, n.out); o != nil {
 		n.updateEffect(k.Log, n.enforcers[k.Log].Admitted(e))
 		n.graphs[k.Log].Apply(o, *k.Log.Author(e), n.isVoid(k.Log, e.Index))
+		n.content.Decrypted(k.Log, o)
 	}
 }
 

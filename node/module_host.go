@@ -13,6 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/sessionapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/storageapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/taskapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/content"
 	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
@@ -35,6 +36,7 @@ func (n *Node) asHost() interface {
 	module.Rosters
 	module.Worker
 	module.Network
+	content.Provider
 	sessionapi.Host
 	graphapi.Host
 	rightsapi.Host

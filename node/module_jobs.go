@@ -15,6 +15,7 @@ type moduleWork struct {
 	lastJob uint64
 	jobs    map[uint64]func([]byte, error) // by the job's id
 	parts   map[uint64]func(op.ID, error)  // by the request's id
+	durable map[op.ID]func()
 }
 
 // boot prepares the ids of jobs, whose top byte is 'J'. They must differ from those of earlier boots.
@@ -62,4 +63,21 @@ func (w *moduleWork) takePart(request uint64) func(op.ID, error) {
 	saved := w.parts[request]
 	delete(w.parts, request)
 	return saved
+}
+
+// OnDurable implements module.Worker.
+func (h host) OnDurable(id op.ID, then func()) {
+	if h.n.work.durable == nil {
+		h.n.work.durable = map[op.ID]func(){}
+	}
+	h.n.work.durable[id] = then
+}
+
+// partDurable calls the function that waits for an operation to become durable, if there is one.
+func (w *moduleWork) partDurable(id op.ID) {
+	then := w.durable[id]
+	delete(w.durable, id)
+	if then != nil {
+		then()
+	}
 }

@@ -4,6 +4,8 @@ import (
 	"crypto/sha256"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/content"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -55,13 +57,23 @@ func (n *Node) reachDirect(peer step.Addr) *overlay.Link {
 	return n.overlay.Await(peer, n.out)
 }
 
-// onDirect passes a direct frame to its module. A topic without a handler is no error: the module may not have been used
-// since the boot, or belong to a later release.
+// onDirect passes a direct frame to the content store or to its module. A topic without a handler is no error: the module
+// may not have been used since the boot, or belong to a later release.
 func (n *Node) onDirect(l *overlay.Link, f *wire.Direct) {
-	log := n.journal.Log(f.Space)
+	log, topic := n.journal.Log(f.Space), string(f.Topic)
 	if log == nil || !l.Open(f.Space) {
 		n.drop(l, "a direct frame about a space that the link does not share", 0)
-	} else if handle := n.direct.handlers[string(f.Topic)]; handle != nil {
+		return
+	}
+	if topic == content.Topic {
+		n.content.OnFrame(l.Peer, log, f.Body)
+		return
+	}
+	if n.direct.handlers[topic] == nil {
+		module.RouterOf(n).Wake(topic, n.asHost(), &n.instances, n.cfg.Kernel.Max)
+	}
+	handle := n.direct.handlers[topic]
+	if handle != nil {
 		handle(log, f.Body)
 	}
 }

@@ -39,6 +39,7 @@ func modules() []module.Module {
 		// Applications.
 		chat.Module(),
 		chat.InboxModule(),
+		chat.AttachmentModule(),
 		goals.Module(),
 		learn.Module(),
 		editor.Module(),
@@ -47,6 +48,7 @@ func modules() []module.Module {
 		hub.Module(),
 		subscriptionapp.Module(),
 		ingestion.Module(),
+		ingestion.ImageModule(),
 		messenger.Module(),
 		messenger.MediaModule(),
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/agents"
 	"github.com/lifegraph-os/lgos-sim/node/internal/consent"
+	"github.com/lifegraph-os/lgos-sim/node/internal/content"
 	"github.com/lifegraph-os/lgos-sim/node/internal/enforce"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/peerstore"
@@ -118,6 +119,7 @@ type Node struct {
 	journal      *journal.Journal
 	graphs       map[*journal.Log]*graph.Graph
 	enforcers    map[*journal.Log]*enforce.Enforcer
+	content      *content.Store
 	snapshotSize map[*journal.Log]int // how many operations the last snapshot of a graph covers
 
 	// Network.

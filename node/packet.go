@@ -83,6 +83,7 @@ func (n *Node) onHello(l *overlay.Link, h *wire.Hello) {
 		n.sendHeads(l)
 		n.replica.Opened(l, n.out)
 		n.tasks.LinkOpened(l.Peer)
+		n.content.LinkOpened(l.Peer)
 	}
 	if !opened || n.overlay.Lacks() { // the peer may replicate other spaces than expected
 		n.scheduler.Soon(maintainLinks, n.overlay.Wait(), n.out)

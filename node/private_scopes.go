@@ -78,6 +78,7 @@ func (n *Node) applyLate(k *secrets.Keyring, indices []uint32) {
 		n.out.Cost += op.CostAdmit
 		n.updateEffect(k.Log, n.enforcers[k.Log].Admitted(e))
 		n.graphs[k.Log].ApplyLate(o, *k.Log.Author(e), n.isVoid(k.Log, index))
+		n.content.Decrypted(k.Log, o)
 	}
 	if len(indices) > 0 {
 		n.changed()

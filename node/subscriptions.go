@@ -23,6 +23,7 @@ const maxSubscriptions = 256
 // burst of operations into one update.
 func (n *Node) changed() {
 	n.scheduleCaches()
+	n.content.Changed()
 	if len(n.subscriptions) > 0 || len(n.listeners) > 0 {
 		n.scheduler.Soon(refreshViews, viewDelay, n.out)
 	}

@@ -41,6 +41,9 @@ type pendingOp struct {
 	request uint64
 	record  uint32
 	failed  bool
+
+	enclosure op.Enclosure
+	enclosed  []step.Record // its records
 }
 
 // Author signs the next operation of the local chain and commits it strictly. Its parents are the current heads and the
@@ -91,7 +94,10 @@ func (j *Journal) AuthorAt(version []op.ID, space op.SpaceID, d *op.Draft, reque
 		return op.ID{}, err
 	}
 	w.seq, w.last, w.clock = h.Seq, o.ID, h.Clock
-	p := &pendingOp{log: l, op: o, request: request}
+	p := &pendingOp{log: l, op: o, request: request, enclosure: d.Enclosure}
+	if d.Enclosure != nil {
+		p.enclosed = d.Enclosure.Records(o.ID)
+	}
 	w.pending = append(w.pending, p)
 	n := out.Note(step.NoteAuthored)
 	n.Op, n.N, n.Data = o.ID, int64(request), o.Bytes

@@ -72,7 +72,21 @@ func (j *Journal) Cache(name string, value []byte, out *step.Effects) {
 	}
 	record := slices.Concat(value, cacheChecksum(key, value, out))
 	j.caches.sizes[key] = len(key) + len(record)
+	for i := range j.disk.inFlight {
+		if j.disk.inFlight[i].dropsCache == key { // the new record will outlive that deletion
+			j.disk.inFlight[i].dropsCache = ""
+		}
+	}
 	j.disk.commit(commit{}, false, []step.Record{{Key: key, Value: record}}, nil, out)
+}
+
+// DropCache deletes the cache of a name, if there is one.
+func (j *Journal) DropCache(name string, out *step.Effects) {
+	key := cachePrefix + name
+	delete(j.caches.found, key)
+	if j.caches.sizes[key] > 0 {
+		j.disk.commit(commit{hint: true, dropsCache: key}, false, nil, []string{key}, out)
+	}
 }
 
 func cacheChecksum(key string, value []byte, out *step.Effects) []byte {

@@ -83,9 +83,10 @@ type commit struct {
 	id          uint64
 	entries     []entryWrite
 	local       *pendingOp
-	lastTry     bool // if it is refused, its local operation fails
-	dropsCaches bool // it deletes all caches
-	hint        bool // it holds only records of WriteHints, or is known through Track
+	lastTry     bool   // if it is refused, its local operation fails
+	dropsCaches bool   // it deletes all caches
+	dropsCache  string // the key of the one cache that it deletes
+	hint        bool   // it holds only records of WriteHints, or is known through Track
 	moved       []moved
 	packs       map[uint32]int // for a compaction: disk.packs before it
 	packDeletes int            // number of pack deletions issued up to and including this commit
@@ -185,6 +186,7 @@ func (d *disk) issue(c commit, deletes []string, strict bool, out *step.Effects)
 	if c.local != nil {
 		c.local.record = d.nextRecord() | 1
 		put = append(put, step.Record{Key: recordKey(c.local.log.ID, c.local.record), Value: c.local.op.Bytes})
+		put = append(put, c.local.enclosed...)
 	}
 	if d.writtenMark != d.durableMark {
 		d.writtenMark = d.durableMark
@@ -229,8 +231,9 @@ func recordKey(space op.SpaceID, number uint32) string {
 
 // Saved is a local operation that is strictly committed and admitted, with the request that it was signed for.
 type Saved struct {
-	Entry   *Entry
-	Request uint64
+	Entry     *Entry
+	Request   uint64
+	Enclosure op.Enclosure // of its draft
 }
 
 // markSynced records that a strict commit completed, so everything written before it survives power loss. It returns
@@ -316,6 +319,7 @@ func (j *Journal) handleCommitted(in *step.Committed, out *step.Effects) (own []
 	if len(d.unwritten) == 0 || len(c.entries) > 0 && c.id > commitTag|d.failedAt { // a commit issued before the failure proves nothing
 		d.failedAt = 0
 	}
+	delete(j.caches.sizes, c.dropsCache)
 	if c.dropsCaches {
 		clear(j.caches.sizes)
 		out.Note(step.NoteCache).Text = step.CacheShed
@@ -341,7 +345,7 @@ func (j *Journal) handleCommitted(in *step.Committed, out *step.Effects) (own []
 	if e == nil {
 		return nil, j.failCommit(c, at, false), strict
 	}
-	return []Saved{{e, c.local.request}}, nil, strict
+	return []Saved{{e, c.local.request, c.local.enclosure}}, nil, strict
 }
 
 // Older reports whether a local entry was saved before another.

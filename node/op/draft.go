@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // Draft is the body of an operation that is not yet signed. Elements from Own, and anchors with a zero operation, refer
@@ -15,6 +17,15 @@ type Draft struct {
 	Mutations []Mutation      // only Code and the fields that it uses; Index and Offset are ignored
 	Args      cbor.RawMessage // canonical; nil if none
 	About     []ID            // operations that Args refers to
+	Enclosure Enclosure       // may be nil
+}
+
+// Enclosure is data outside an operation that reaches its author's disk in the same commit, or not at all.
+type Enclosure interface {
+	// Records returns the records for an operation that has just been signed.
+	Records(ID) []step.Record
+	// Saved is called once they are committed, and the operation is applied.
+	Saved(ID)
 }
 
 // Named returns the operations that the draft refers to and therefore depends on, ascending.

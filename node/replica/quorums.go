@@ -94,6 +94,19 @@ func (q *Quorums) space(id op.SpaceID) *space {
 	return nil
 }
 
+// Placements returns the active placements of a space, oldest first. There are none if it has no beacons.
+func (q *Quorums) Placements(id op.SpaceID) (all []Placement) {
+	s := q.space(id)
+	if s == nil {
+		return nil
+	}
+	s.update(q.host.Owner)
+	for _, p := range s.active {
+		all = append(all, p.Placement)
+	}
+	return all
+}
+
 // Read finds the operations on an element. It is linearizable with all other reads and with writes acknowledged as
 // durable (REP-5). This node has the operations when show is called. If no quorum answers in time, unknown is called
 // instead.

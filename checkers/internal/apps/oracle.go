@@ -21,6 +21,7 @@ type Oracle struct {
 	OnState   func(*State)                                             // once for each distinct state that is compared with a reference state
 	Finish    func(f *Facts, end sim.End)
 
+	OnAnyReply    func(e *sim.Event, r *model.Request, reply *step.Reply)        // for the requests of all applications
 	OnDirectFrame func(e *sim.Event, channel step.Channel, f decode.DirectFrame) // that an honest host sends
 
 	// DiffSubscription says how r.LastView differs from the view of the replica's reference state, or returns "". The

@@ -95,6 +95,12 @@ func (c *Checker) onReply(e *sim.Event, reply *step.Reply) {
 	if hook := c.oracles[row.App].OnReply; hook != nil {
 		hook(e, r, reply)
 	}
+	for i := range c.oracles {
+		hook := c.oracles[i].OnAnyReply
+		if hook != nil {
+			hook(e, r, reply)
+		}
+	}
 	if c.projections[row.App] != nil {
 		c.recordAppReply(e, r, reply, row.ReadOnly)
 		c.recordShownRole(e, r, reply)

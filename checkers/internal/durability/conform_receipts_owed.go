@@ -31,6 +31,8 @@ type hostState struct {
 	otherCommitAt time.Duration // when it last committed its device key or its user's consent to compute
 	caches        caches
 	budget        budgetState
+	content       []contentCommit
+	contentSample contentSample
 	owed          []owedReceipt
 	dueCount      int              // how many of owed are due
 	found         container.Bitset // operations on its disk at boot; the checker does not see when they are applied again

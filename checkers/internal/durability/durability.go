@@ -30,6 +30,7 @@ type Checker struct {
 	byTail         map[uint64]*trackedOp       // by the operation's last 8 bytes, which belong to its signature
 	packed         map[decode.Key][]*trackedOp // the contents of the packs read so far, by SHA-256
 	honestReplicas map[decode.Key]int          // by space
+	contentBytes   map[contentCopy]int         // that strict commits have written
 
 	// By host.
 	disks               []*commits
@@ -63,7 +64,7 @@ func New(b *model.History) *Checker {
 	d := &Checker{
 		Builder: report.Builder{CheckerName: "durability"}, History: b,
 		tracked: map[decode.Key]*trackedOp{}, byTail: map[uint64]*trackedOp{}, packed: map[decode.Key][]*trackedOp{},
-		honestReplicas: map[decode.Key]int{}, cacheEvents: map[string]int{},
+		honestReplicas: map[decode.Key]int{}, cacheEvents: map[string]int{}, contentBytes: map[contentCopy]int{},
 		disks: make([]*commits, hosts), peers: make([]peerState, hosts), hosts: make([]hostState, hosts),
 		quorate: make([][]quorateOp, hosts), appliedAt: make([]time.Duration, hosts), quotas: make([]quotaState, hosts),
 		crashedAt: map[sim.HostID]time.Duration{}, bootedAt: map[sim.HostID]time.Duration{},
@@ -116,9 +117,11 @@ func (d *Checker) Observe(e *sim.Event) {
 		d.onNote(e, e.Effect.(*step.Note))
 	case sim.OnCommit:
 		d.commit(e, e.Effect.(*step.Commit))
+		d.onContentCommit(e, e.Effect.(*step.Commit))
 	case sim.OnCommitted:
 		d.budgetCommitted(e, e.Input.(*step.Committed))
 		d.committed(e, e.Input.(*step.Committed))
+		d.onContentCommitted(e, e.Input.(*step.Committed))
 	case sim.OnConnDown:
 		c := e.Input.(*step.ConnDown).Conn
 		d.cancelOwed(e.Host, "connection closed", func(x *owedReceipt) bool { return x.conn == c })
@@ -151,6 +154,7 @@ func (d *Checker) Observe(e *sim.Event) {
 		d.checkPendingCount(e, out)
 		d.checkBudgetView(e, out)
 		d.checkDiskFullDenial(e, out)
+		d.checkContentReply(e, out)
 	case sim.OnUnissued:
 		d.unissued++
 	}
@@ -353,6 +357,9 @@ func (d *Checker) checkRequests() (issued, done int, times []time.Duration) {
 		case r.FirstStatus == step.Denied || r.FirstStatus == step.Shown:
 			continue
 		case r.FirstStatus == step.Accepted && r.Op == (decode.Key{}):
+			continue
+		case r.DurableAt == 0 && r.ContentBytes > 0:
+			d.props.durableShare.Skip(skipContent)
 			continue
 		case r.DurableAt == 0 && !d.canBeDurable(r.Space):
 			d.props.durableShare.Skip(skipTooFewHosts)

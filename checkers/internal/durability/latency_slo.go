@@ -72,6 +72,10 @@ func (d *Checker) latencyClasses(end sim.End) [3]latencyClass {
 			d.props.durableLatency.Skip(skipTooFewHosts)
 			continue
 		}
+		if r.ContentBytes > 0 {
+			d.props.durableLatency.Skip(skipContent)
+			continue
+		}
 		if d.PlacementsInForce(r.Host, r.Space) != nil {
 			continue // the availability checker times writes to beacons
 		}

@@ -12,6 +12,7 @@ type properties struct {
 	receiptRequests, commitOnRequest, receiptOnCommit, ackOnLastReceipt, batchFlush        *report.Property
 	writeRetry, strictRetry, separateRetry, cachesEvictedFirst                             *report.Property
 	reserveForOwnWrites, withinBudget, budgetUsed, budgetView, noEvictionChurn             *report.Property
+	contentOnDisk, contentBudget                                                           *report.Property
 }
 
 func declareProperties(t *report.Table) properties {
@@ -46,6 +47,10 @@ func declareProperties(t *report.Table) properties {
 			"The retirement of old beacons causally follows every operation that was durable before the move began."),
 		validReplacement: t.Safety("valid-replacement",
 			"An automatic replacement swaps only silent beacons for spares, and keeps the quorum's size."),
+		contentOnDisk: t.Safety("content-on-disk",
+			"A file or attachment is accepted only once it is strictly on its author's disk, and durable only once it is on enough others."),
+		contentBudget: t.Safety("content-budget",
+			"A node stores files only within its storage budget, and denies one for storage only if it does not fit."),
 		durableShare: t.Liveness("durable-share",
 			"The share of write requests that the scenario requires becomes durable."),
 		durableLatency: t.Liveness("durable-latency",

@@ -25,7 +25,7 @@ type quotaState struct {
 	squeezed   bool          // the quota once fell so far that the usage reached into its last quarter
 	squeezedAt time.Duration // the latest such time, or a later boot before it had recovered, or one after an upgrade
 	own        []ownWrite    // the successful ones, while the quota was known
-	ownTotal   int64         // the bytes of the user's operations and tasks that it ever began to write
+	ownTotal   int64         // the bytes of the user's operations and tasks, and of the content, that it ever began to write
 	freed      bool          // a commit that only deletes records other than caches has succeeded
 	freedAt    time.Duration
 }
@@ -98,14 +98,15 @@ func (d *Checker) budgetCommit(e *sim.Event, c *step.Commit, ops []*trackedOp) {
 	for i := range c.Put {
 		r := &c.Put[i]
 		size := int64(len(r.Key) + len(r.Value))
-		if strings.HasPrefix(r.Key, "task/") {
+		_, _, isContent := decode.ContentKey(r.Key)
+		if isContent || strings.HasPrefix(r.Key, "task/") {
 			q.ownTotal += size
 		}
 		if q.Quota == 0 {
 			continue
 		}
 		x.bytes += size
-		if p := d.opInValue(r.Value); p != nil && p.op.Host == e.Host ||
+		if p := d.opInValue(r.Value); isContent || p != nil && p.op.Host == e.Host ||
 			p == nil && !decode.IsCacheKey(r.Key) && (len(r.Value) == 0 || r.Value[0] != model.PackMarker) {
 			x.own += size
 		}
@@ -206,6 +207,7 @@ func (d *Checker) checkReserve(e *sim.Event, r *model.Request, reclaim time.Dura
 		recent += w.bytes
 	}
 	promised := q.ownTotal
+	recent += int64(r.ContentBytes)
 	for _, p := range d.authored {
 		if _, asked := p.asked[e.Host]; asked && p.safe.Has(int(e.Host)) {
 			promised += int64(len(p.op.Bytes))
@@ -268,6 +270,7 @@ func (d *Checker) sampleBudgets(at time.Duration, v sim.View) {
 				victim = r.Key
 			}
 		}
+		d.sampleContent(at, h, v.Disk(h))
 		budget := q.Quota * 5 / 8
 		if used <= budget {
 			victim = ""

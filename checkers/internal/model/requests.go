@@ -51,6 +51,7 @@ type Request struct {
 	HostDownAt    time.Duration // the first time that it did
 	Op            decode.Key
 	DurableAt     time.Duration // 0 until it is durable
+	ContentBytes  int           // of the data that it gives to a content store; it is durable only once that is
 	Event         string
 
 	// Applied, for a graph task, returns the operations that the host had applied at the request, or nil if some are not
@@ -96,6 +97,7 @@ func (b *History) onRequest(e *sim.Event, in *step.Request) {
 		}
 	}
 	r.Traits = b.Vocabulary.Requests[r.Kind]
+	r.ContentBytes = b.contentBytes(r)
 	r.Watched = r.Traits.Subscribes != nil && r.Traits.Subscribes(b.CBOR, in.Body)
 	if r.Kind == "watch_text" {
 		var view struct {
@@ -121,6 +123,22 @@ func (b *History) onRequest(e *sim.Event, in *step.Request) {
 		b.RequestByID[r.RequestID], r.Index = r, len(b.Requests)
 		b.Requests = append(b.Requests, r)
 	}
+}
+
+// ContentSchema is the schema, and the protocol, from which nodes have a content store.
+const ContentSchema = 5
+
+func (b *History) contentBytes(r *Request) int {
+	if r.Kind != "offer_file" && r.Kind != "add_attachment" || truth.SchemaIn(b.Truth.Host(r.Host), r.Life) < ContentSchema {
+		return 0
+	}
+	var fields struct {
+		Data []byte `cbor:"data"`
+	}
+	if b.CBOR.Unmarshal(r.Body, &fields) != nil {
+		return 0
+	}
+	return len(fields.Data)
 }
 
 func (b *History) onReply(e *sim.Event, out *step.Reply) {

@@ -116,6 +116,10 @@ func (a *Availability) Verdict(end sim.End) sim.Verdict {
 	for _, x := range a.attempts {
 		due := x.At + a.Truth.Node.Round
 		late := due + a.Truth.Node.Round/8
+		if x.ContentBytes > 0 {
+			a.skip(x, "durability waits for content")
+			continue
+		}
 		if x.served == 0 && x.HostDown && x.HostDownAt <= late {
 			a.skip(x, skipHostDown)
 			continue

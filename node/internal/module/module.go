@@ -45,6 +45,7 @@ type Module struct {
 	Rules       []Rule      // an application's domain rules, which every replica enforces
 	Lenses      []lens.Lens // the changes of its graph format since its first schema
 	Views       Views       // those of its requests that a task of the kind "view" may ask for
+	WakesOn     string      // a topic whose direct frames create its instance, as its first request does
 
 	// Mode is how its requests are decoded, apart from those in Lenient. A new module leaves it at codec.Strict.
 	Mode codec.Mode

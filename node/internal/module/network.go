@@ -34,3 +34,13 @@ func StatefulOn[H, T any](name string, newInstance func(H) T, handlers Handlers[
 	m.runsOn = func(h Host) bool { _, ok := h.(H); return ok }
 	return m
 }
+
+// Wake creates the instance of the module that wakes on a topic, if a node with a newest protocol has one.
+func (r *Router) Wake(topic string, h Host, instances *Instances, protocol uint8) {
+	for i := range r.modules {
+		m := &r.modules[i]
+		if topic != "" && m.WakesOn == topic && protocol >= m.MinProtocol {
+			instances.of(m, i, h)
+		}
+	}
+}

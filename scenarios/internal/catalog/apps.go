@@ -15,6 +15,7 @@ func appsTopic() Topic {
 		newestOnly(inboxDay()), newestOnly(hubDay()), newestOnly(editorDay()), newestOnly(messengerDay()),
 		newestOnly(goalsDay()), newestOnly(learnDay()), newestOnly(subscriptionDay()), newestOnly(ingestDay()),
 		newestOnly(linksDay()), newestOnly(allAppsDay()), newestOnly(sharedDocument()),
+		newestOnly(filesDay()), newestOnly(filesReleased()),
 	}}
 }
 

@@ -19,7 +19,9 @@ const (
 
 // isLongWork reports whether a request starts or follows long work.
 func isLongWork(request string) bool {
-	return slices.Contains([]string{"run_agent", "ingest_file", "fetch_file", runTask, submitTask, taskStatus}, request)
+	return slices.Contains([]string{
+		"run_agent", "ingest_file", "fetch_file", "fetch_attachment", "fetch_image", runTask, submitTask, taskStatus,
+	}, request)
 }
 
 // progress is what a reply says about long work.

@@ -7,6 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/chat"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/common"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/editor"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/files"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/goals"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/hub"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/ingestion"
@@ -42,6 +43,7 @@ func Catalog(extra ...apps.App) *apps.Catalog {
 		ingestion.App(),
 		messenger.App(),
 		messenger.Media(),
+		files.App(),
 	}, extra...)...)
 }
 

@@ -4,15 +4,10 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
-
-	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
-
-const maxFileSize = 1 << 50
 
 // Inbox describes what schema 4 adds to chat: attachments, read and unread, projects, and the views by channel,
 // participant and project.
@@ -35,22 +30,7 @@ func Inbox() apps.App {
 			"ChatProject":    {Permissions: immutable(apps.By(responsible), "name"), Relations: leads("project_of", "Channel")},
 		},
 		Writes: map[string]apps.WriteSpec{
-			"add_attachment": {
-				About: "Attaches a file to a message, by its hash. Only the message's author may. Needs release 4.",
-				Meanings: apps.Meanings{
-					"hash":       "the SHA-256 of the content",
-					"media_type": "such as image/png",
-					"name":       "the file's name",
-					"size":       "in bytes",
-				},
-				Required: apps.Fields{
-					"message": apps.ElementID, "name": apps.TextOf(1, maxName), "media_type": mediaType,
-					"size": apps.IntRange(0, maxFileSize), "hash": apps.BytesOf(32),
-				},
-				Names:  map[string][]string{"message": {"Message"}},
-				Denial: func(s *apps.Scene, f apps.Values) string { return s.Forbids(model.ItsCreator, f.Element("message")) },
-				Says:   apps.Creates("Attachment", file, apps.Mutation{model.CreateRelation, "attached_to", 0, apps.Field("message")}),
-			},
+			"add_attachment": addAttachment(),
 			"remove_attachment": apps.Deletion("attachment", responsible, "Attachment").Described(
 				"Removes an attachment. Its creator and admins may.", apps.Meanings{"attachment": "the attachment"}),
 			"mark_chat_read": {
@@ -122,14 +102,6 @@ func Inbox() apps.App {
 		},
 		Invariants: inboxInvariants(),
 	}.App()
-}
-
-func mediaType(raw cbor.RawMessage) string {
-	text := apps.As[string](raw)
-	if slash := strings.IndexByte(text, '/'); slash < 1 || slash == len(text)-1 || len(text) > 255 {
-		return "is not a media type, such as image/png"
-	}
-	return ""
 }
 
 // toMark returns the unread messages that a mark_chat_read request is about. found is false if its through is elsewhere.

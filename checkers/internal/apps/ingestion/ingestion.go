@@ -14,6 +14,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -33,11 +34,12 @@ func App() apps.App {
 		Requests: map[string]apps.Request{kind: {
 			About: "Parses an HTML, DOCX or PDF file on the host's device, and writes it as a Document. Needs release 4.",
 			Meanings: apps.Meanings{
-				"file": "the file's content; a client may also give it as bytes",
-				"name": "the title of a document whose file has none",
+				"durable": "give the last reply only once the document and its images are durable; needs release 5",
+				"file":    "the file's content; a client may also give it as bytes",
+				"name":    "the title of a document whose file has none",
 			},
 			Schema: apps.Schema{
-				Required: apps.Fields{"file": bytesOrText}, Optional: apps.Fields{"name": apps.TextOf(1, 200)},
+				Required: apps.Fields{"file": bytesOrText}, Optional: apps.Fields{"name": apps.TextOf(1, 200), "durable": apps.Boolean},
 				Strict: true, ExactCase: true,
 			},
 			MinSchema: apps.AppSchema, Precondition: withinLimit,
@@ -62,6 +64,9 @@ type boot struct {
 }
 
 func withinLimit(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
+	if apps.As[apps.Values](r.Body).Has("durable") && truth.SchemaIn(f.Truth.Host(r.Host), r.Life) < model.ContentSchema {
+		return "the host's release cannot wait for durability", false
+	}
 	count := apps.StateOf[map[boot]int](f)
 	count[boot{r.Host, r.Life}]++
 	return "", count[boot{r.Host, r.Life}] <= maxOpen
@@ -72,6 +77,7 @@ type parsed struct {
 	Refusal *struct{ Reason string }
 	Title   string
 	Content *node
+	Images  []struct{}
 }
 
 // ingestion is what the oracle knows of one request.
@@ -83,6 +89,8 @@ type ingestion struct {
 	signed              []*model.Operation
 	ended               bool
 }
+
+func (x *ingestion) hasImages() bool { return x.parsed != nil && len(x.parsed.Images) > 0 }
 
 type oracle struct {
 	*model.History
@@ -193,7 +201,9 @@ func (o *oracle) mayFail(x *ingestion, reason string) bool {
 		return o.SignedIn[x.Host] != x.Identity
 	case string(step.DenyStorage):
 		_, refused := o.CommitRefusedAt[x.Host]
-		return refused || o.LeftOffDisk[x.Host]
+		return refused || o.LeftOffDisk[x.Host] || x.hasImages() && o.Truth.UnderFault(x.Host, x.At, truth.Forever, "full-disk")
+	case string(step.DenyLimit): // of a user's content
+		return x.hasImages()
 	case string(step.DenyRights):
 		s := o.SpaceByID[x.Space]
 		alwaysWriter := len(s.RightsOps) > 0 && s.RightsOps[0].Roles[x.Identity] >= model.RoleMember
@@ -207,7 +217,12 @@ func (o *oracle) mayFail(x *ingestion, reason string) bool {
 func (o *oracle) compareHosts(where report.Violation, x *ingestion, state string) {
 	form := []byte(state)
 	for _, signed := range x.signed {
-		form = append(form, signed.RawBody...)
+		var body struct { // without its arguments, which have the random key of the images
+			Mutations cbor.RawMessage `cbor:"1,keyasint"`
+		}
+		if o.CBOR.Unmarshal(signed.RawBody, &body) == nil {
+			form = append(form, body.Mutations...)
+		}
 	}
 	for i, signed := range x.signed {
 		form = bytes.ReplaceAll(form, signed.ID[:], decode.Encode(i))
@@ -231,6 +246,8 @@ func (o *oracle) finish(_ *apps.Facts, end sim.End) {
 			o.ends.Skip(apps.SkipRunCut)
 		case x.jobStarted && !x.jobDone:
 			o.ends.Skip("still computing")
+		case len(x.signed) > 0 && apps.As[apps.Values](x.Body).Bool("durable"):
+			o.ends.Skip("waits for durability") // see file-becomes-durable
 		default:
 			o.ends.Check()
 			o.ends.Fail(apps.OnRequest(end.At, x.Request), "host %d never ended request %d (%s), made at %v", x.Host, x.ID, kind, x.At)

@@ -1,8 +1,6 @@
 package messenger
 
 import (
-	"bytes"
-	"crypto/sha256"
 	"slices"
 	"time"
 
@@ -27,7 +25,7 @@ func Media() apps.App {
 	}
 	return apps.App{Name: "media", NewOracle: newMediaOracle, Requests: map[string]apps.Request{
 		"fetch_file": request(apps.Fields{"file": apps.ElementID}).Described(
-			"Fetches a file in chunks from the devices that hold it, or resumes that.", apps.Meanings{"file": "the file"}),
+			"Fetches a file in chunks from the hosts that hold it, or resumes that.", apps.Meanings{"file": "the file"}),
 		"speak": request(apps.Fields{"call": apps.ElementID, "audio": nonEmptyBytes(500 * frameBytes)}).Described(
 			"Sends audio to a call's other participants, 60 bytes every 20 ms.",
 			apps.Meanings{"audio": "the coded audio, up to ten seconds", "call": "the call"}),
@@ -41,10 +39,9 @@ func Media() apps.App {
 // begins with the elements of its sender and its receiver.
 type mediaOracle struct {
 	apps.Env
-	intact, confined, encrypted, audience, pacing, faithful, figures *report.Property
+	confined, encrypted, audience, pacing, faithful, figures *report.Property
 
 	secrets map[sim.HostID]map[secret]bool // pieces of the audio and the files that each host's clients gave it or got
-	fetched []fetched
 	cases   []sceneCase
 	sampler map[string]*container.Sampler
 
@@ -56,13 +53,6 @@ type mediaOracle struct {
 
 // secret is a piece of plaintext that is long enough not to occur by chance.
 type secret [16]byte
-
-// fetched is a file that a client received.
-type fetched struct {
-	*model.Request
-	at  time.Duration
-	sum [sha256.Size]byte
-}
 
 // sceneCase is a claim about a host's state at some moment, which is checked at the end.
 type sceneCase struct {
@@ -77,8 +67,7 @@ type sceneCase struct {
 func newMediaOracle(env apps.Env, t *report.Table) apps.Oracle {
 	o := &mediaOracle{
 		Env:       env,
-		intact:    t.Safety("file-integrity", "A fetched file is the one that was offered."),
-		confined:  t.Safety("file-access", "A file's chunks pass only between the devices of users who may read a room with a file."),
+		confined:  t.Safety("file-access", "A file's plaintext reaches only the devices and clients of users who may read a room with a file."),
 		encrypted: t.Safety("media-encrypted", "No direct frame contains voice or a file's content in plaintext."),
 		audience:  t.Safety("voice-audience", "Voice is sent only between a call's participants, and only a participant hears it."),
 		pacing:    t.Safety("voice-pacing", "The frames of a stream are sent on the unreliable channel, at least 20 ms apart."),
@@ -91,12 +80,12 @@ func newMediaOracle(env apps.Env, t *report.Table) apps.Oracle {
 	return apps.Oracle{OnReply: o.onReply, OnApplied: o.onApplied, OnDirectFrame: o.onFrame, Finish: o.finish}
 }
 
-// onApplied learns the content of a file when the host that offers it applies the offer.
+// onApplied learns the content of a file or an attachment when its host applies the operation.
 func (o *mediaOracle) onApplied(h sim.HostID, op *model.Operation, _ time.Duration) {
 	if op == nil || !op.Honest || op.Host != h {
 		return
 	}
-	if r := o.RequestOf(op); r != nil && r.Kind == "offer_file" {
+	if r := o.RequestOf(op); r != nil && (r.Kind == "offer_file" || r.Kind == "add_attachment") {
 		o.guard(h, dataOf(r), chunkBytes)
 	}
 }
@@ -129,7 +118,6 @@ func (o *mediaOracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply)
 	case got.Text("state") == "done":
 		data, file := apps.As[[]byte](got["data"]), apps.As[apps.Values](r.Body).Element("file")
 		o.guard(r.Host, data, chunkBytes)
-		o.fetched = append(o.fetched, fetched{r, e.Key.At, sha256.Sum256(data)})
 		o.expect(o.confined, e, r.Space, "gave its client a file of a room that the user may not read",
 			func(s *apps.Scene) bool { return s.Role != 0 && shows(s, file, "SharedFile") })
 	}
@@ -137,7 +125,7 @@ func (o *mediaOracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply)
 
 func (o *mediaOracle) onFrame(e *sim.Event, channel step.Channel, f decode.DirectFrame) {
 	const idBytes, searched = len(apps.ID{}), 256 // a frame's payload begins within its first bytes
-	if len(f.Body) < 2*idBytes || f.Topic != "voice" && f.Topic != "file" {
+	if len(f.Body) < 2*idBytes || f.Topic != "voice" && f.Topic != "file" && f.Topic != "content" {
 		return
 	}
 	o.encrypted.Check()
@@ -150,7 +138,7 @@ func (o *mediaOracle) onFrame(e *sim.Event, channel step.Channel, f decode.Direc
 	from, to := apps.ID(f.Body), apps.ID(f.Body[idBytes:])
 	if f.Topic == "voice" {
 		o.onVoiceFrame(e, channel, f.Space, from, to)
-	} else if len(f.Body) > searched { // longer than any request
+	} else if f.Topic == "file" && len(f.Body) > searched { // longer than any request
 		o.expect(o.confined, e, f.Space, "sent a chunk to a device whose user may not read any file that it holds",
 			func(s *apps.Scene) bool { return mayReceiveChunk(s, from, to) })
 	}
@@ -188,30 +176,5 @@ func (o *mediaOracle) finish(*apps.Facts, sim.End) {
 			x.property.Fail(x.where, "host %d %s", x.host, x.complaint)
 		}
 	}
-	for _, x := range o.fetched {
-		o.checkFile(x)
-	}
-	if len(o.fetched) > 0 {
-		o.Metric("files fetched", float64(len(o.fetched)), "")
-	}
 	o.addVoiceMetrics()
-}
-
-// checkFile compares a fetched file with what its author's client offered or, for a Byzantine author, with the announced hash.
-func (o *mediaOracle) checkFile(x fetched) {
-	file := apps.As[apps.Values](x.Body).Element("file")
-	op := o.Ops[apps.CreatorOf(file[:])]
-	if op == nil {
-		o.intact.Skip(apps.SkipUnknownOps)
-		return
-	}
-	same := slices.ContainsFunc(op.Changes(), func(c model.Change) bool {
-		return c.Element == file && c.Name == "hash" && bytes.Equal(apps.As[[]byte](c.Value), x.sum[:])
-	})
-	if offer := o.RequestOf(op); op.Honest && offer != nil {
-		same = sha256.Sum256(dataOf(offer)) == x.sum
-	}
-	if o.intact.Check(); !same {
-		o.intact.Fail(apps.OnRequest(x.at, x.Request).Ops(op.ID), "host %d gave request %d other bytes than were offered as file %.6x", x.Host, x.ID, file)
-	}
 }

@@ -161,13 +161,13 @@ func writes() map[string]apps.WriteSpec {
 			Says:     apps.Creates("CallLeave", nil, to("in_call", "call")),
 		},
 		"offer_file": {
-			About:    "Announces a file in a room by its hashes, and serves it from this device.",
+			About:    "Shares a file in a room. From release 5 on it is stored on this device, and replicated until it is durable.",
 			Meanings: apps.Meanings{"data": "the content, up to 2,000,000 bytes", "name": "name of the file"},
 			Required: apps.Fields{"room": id, "name": title, "data": nonEmptyBytes(maxFileBytes)}, Names: room,
 			Denial: notMember, Effect: fileOffered,
 		},
 		"keep_file": {
-			About:    "Announces that this device serves a file that it has fetched.",
+			About:    "Announces that this device serves a file that it has fetched, and keeps that from being evicted.",
 			Required: apps.Fields{"file": id}, Names: names("file", "SharedFile"), Effect: onOwnDevice,
 			Denial: func(s *apps.Scene, f apps.Values) string {
 				r, counts := roomOf(s, f.Element("file"))

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/content"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -14,6 +15,8 @@ import (
 // Host is what the module needs from the node.
 type Host interface {
 	module.Replier
+	content.Provider
+	Schema() uint64
 	Journal() *journal.Journal
 	Rights() *rights.Rights
 	Store() *op.Store
@@ -48,6 +51,9 @@ func viewStorage(h Host, r module.Request) error {
 		"bytes":      usage.Journal,
 		"cached":     usage.Caches,
 		"full":       usage.Full,
+	}
+	if h.Schema() >= content.Schema {
+		view["content"] = h.Content().Usage(log)
 	}
 	if b, known := j.Budget(); known { // these cover all spaces
 		view["quota"], view["budget"], view["used"], view["reclaiming"] = b.Quota, b.Limit, b.Used, b.Reclaiming

@@ -1,10 +1,8 @@
 package chat
 
 import (
-	"crypto/sha256"
 	"errors"
 	"math"
-	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/node/app/chat"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
@@ -51,10 +49,7 @@ func InboxModule() module.Module {
 		Name:  "chat",
 		Types: types(),
 		Writes: map[string]kit.Write{
-			"add_attachment": {Draft: addAttachment, Fields: kit.Fields{
-				"message": message, "name": kit.Text(1, maxName), "size": kit.Int(0, maxSize), "hash": kit.Bytes(sha256.Size, sha256.Size),
-				"media_type": kit.Custom("a type and a subtype, such as image/png, of at most 255 bytes", isMediaType),
-			}},
+			"add_attachment":      {Draft: addAttachment, Fields: attachmentFields()},
 			"remove_attachment":   kit.Deletion("attachment", attachmentType),
 			"mark_chat_read":      {Draft: markRead, Fields: kit.Fields{"channel": channel, "thread": thread, "through": message.Optional()}},
 			"mark_chat_unread":    {Draft: markUnread, Fields: kit.Fields{"message": message}},
@@ -91,21 +86,6 @@ func types() []kit.Type {
 			Registers: kit.Registers(kit.AtCreation(), "name"),
 		},
 	}
-}
-
-func isMediaType(text string) bool {
-	kind, subtype, _ := strings.Cut(text, "/")
-	return kind != "" && subtype != "" && len(text) <= maxMediaType
-}
-
-func addAttachment(s *kit.Space, a kit.Args, d *kit.Draft) error {
-	if s.Creator(a.Element("message")) != s.Me {
-		return step.DenyAppRule.Errorf("only the author of a message can attach a file to it")
-	}
-	attachment := d.Create(attachmentType)
-	d.SetGiven(attachment, a, "name", "media_type", "size", "hash")
-	d.Relate(attachment, attachedTo, a.Element("message"))
-	return nil
 }
 
 func markRead(s *kit.Space, a kit.Args, d *kit.Draft) error {

@@ -10,6 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/ingest"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/content"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -21,6 +22,7 @@ import (
 type Host interface {
 	module.Host
 	module.Worker
+	content.Provider
 }
 
 // kind names the request and its operations.
@@ -48,16 +50,24 @@ type ingestion struct {
 	request module.Request
 	user    op.Key
 	name    string
+	durable bool // the last reply waits until all that was written is durable
 
 	result *ingest.Result
 	writer *document.Writer
 	signed [][]byte
+
+	undurable int        // of signed, if durable is set
+	last      kit.Object // the reply that waits for them
 }
 
 func (in *instance) ingestFile(r module.Request) error {
 	// A file that is too large is refused by the job, like one past any other limit.
 	file := kit.Custom("a string of bytes, or a text", func(v any) bool { return bytesOf(v) != nil })
-	a, err := kit.Fields{"file": file, "name": kit.Text(1, document.MaxTitle).Optional()}.Parse(r)
+	fields := kit.Fields{"file": file, "name": kit.Text(1, document.MaxTitle).Optional()}
+	if in.host.Schema() >= content.Schema {
+		fields["durable"] = kit.Bool().Optional()
+	}
+	a, err := fields.Parse(r)
 	switch {
 	case err != nil:
 		return err
@@ -67,7 +77,7 @@ func (in *instance) ingestFile(r module.Request) error {
 		return step.DenyLimit.Errorf("this node is already ingesting %d files", maxOpen)
 	}
 	in.open++
-	x := &ingestion{instance: in, request: r, user: in.host.Identity(), name: a.Text("name"), signed: [][]byte{}}
+	x := &ingestion{instance: in, request: r, user: in.host.Identity(), name: a.Text("name"), durable: a.Bool("durable"), signed: [][]byte{}}
 	in.host.Show(r.ID, kit.Object{"state": "running"})
 	in.host.RunJob(ingest.Job, bytesOf(a["file"]), x.onParsed)
 	return nil
@@ -92,16 +102,16 @@ func (x *ingestion) onParsed(output []byte, err error) {
 		x.end(kit.Object{"state": "refused", "reason": x.result.Refusal.Reason, "why": x.result.Refusal.Why})
 		return
 	}
-	var content document.Node
+	var blocks document.Node
 	if err == nil {
 		encoded, _ := json.Marshal(x.result.Content) // it was decoded from JSON
-		content, err = document.Parse(encoded)
+		blocks, err = document.Parse(encoded)
 	}
 	if err != nil {
 		x.fail("compute", "the file was not parsed: "+err.Error())
 		return
 	}
-	x.writer = document.NewWriter(cmp.Or(x.result.Title, x.name, "Untitled"), content)
+	x.writer = document.NewWriter(cmp.Or(x.result.Title, x.name, "Untitled"), blocks)
 	x.signNext()
 }
 
@@ -112,8 +122,34 @@ func (x *ingestion) signNext() {
 	}
 	d := op.Draft{Kind: kind}
 	x.writer.Fill(&d)
-	if err := x.host.AuthorPart(x.request, d, x.onSaved); err != nil {
+	err := x.publishImages(&d)
+	if err == nil {
+		err = x.host.AuthorPart(x.request, d, x.onSaved)
+	}
+	if err != nil {
 		x.onSaved(op.ID{}, err)
+	}
+}
+
+// publishImages makes the images the content of a draft, if that is the first.
+func (x *ingestion) publishImages(d *op.Draft) error {
+	if len(x.signed) > 0 || x.host.Schema() < content.Schema {
+		return nil
+	}
+	packed := packImages(x.result.ImageData)
+	if len(packed) > content.MaxSize { // only a faulty device exceeds ingest.MaxImageData
+		return step.DenyLimit.Errorf("the images have over %d MiB", content.MaxSize>>20)
+	}
+	if packed == nil {
+		return nil
+	}
+	return x.host.Content().Publish(x.request.Log, d, packed)
+}
+
+func (x *ingestion) onDurable() {
+	x.undurable--
+	if x.undurable == 0 && x.last != nil {
+		x.host.Show(x.request.ID, x.last)
 	}
 }
 
@@ -127,6 +163,10 @@ func (x *ingestion) onSaved(id op.ID, err error) {
 		return
 	}
 	x.signed = append(x.signed, id[:])
+	if x.durable {
+		x.undurable++
+		x.host.OnDurable(id, x.onDurable)
+	}
 	if x.writer.Signed(id); !x.writer.Done() {
 		x.signNext()
 		return
@@ -149,5 +189,9 @@ func (x *ingestion) fail(reason, why string) {
 func (x *ingestion) end(reply kit.Object) {
 	x.open--
 	reply["ops"] = x.signed
+	if x.undurable > 0 && reply["state"] == "done" {
+		x.last = reply
+		return
+	}
 	x.host.Show(x.request.ID, reply)
 }

@@ -1,20 +1,19 @@
 package messenger
 
 import (
-	"bytes"
 	"crypto/sha256"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/content"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/op"
-	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // Limits of files, in bytes.
 const (
-	chunkSize   = 16 << 10
+	chunkSize   = content.ChunkSize
 	maxFileSize = 2_000_000 // the hashes of its chunks fit in one register
-	maxStored   = 16 << 20  // for all files of a node; the least recently used go first
 )
 
 // manifest is what the graph says of a file's content.
@@ -46,6 +45,24 @@ func manifestOf(s *kit.Space, e op.Element) *manifest {
 
 func (f *manifest) count() int { return (f.size + chunkSize - 1) / chunkSize }
 
+// matches reports whether a chunk is the one that the manifest names.
+func (f *manifest) matches(index int, chunk []byte) bool {
+	sum := sha256.Sum256(chunk)
+	return index < f.count() && string(sum[:]) == f.chunks[index*sha256.Size:][:sha256.Size]
+}
+
+// localRef returns the reference of a file that release 4 offers or holds.
+func (f *manifest) localRef() content.Ref { return content.LocalRef([]byte(f.chunks), f.size) }
+
+// refOf returns the reference to a file's content.
+func refOf(s *kit.Space, file op.Element, f *manifest) content.Ref {
+	ref, ok := s.Content(file)
+	if !ok {
+		return f.localRef()
+	}
+	return ref
+}
+
 // holdersOf returns the devices of members that have announced a copy of a file, oldest first.
 func holdersOf(s *kit.Space, r *roster, file op.Element) (holders []endpoint) {
 	seen := map[op.Element]bool{}
@@ -55,69 +72,6 @@ func holdersOf(s *kit.Space, r *roster, file op.Element) (holders []endpoint) {
 		}
 	}
 	return holders
-}
-
-// blob holds the verified chunks of a file for one user, so that another who signs in cannot get them by naming their hashes.
-type blob struct {
-	manifest
-	user  op.Key
-	parts [][]byte // nil where a chunk is missing
-	held  int
-}
-
-// put adds a chunk, and reports whether it is the one that the manifest names.
-func (b *blob) put(index int, chunk []byte) bool {
-	sum := sha256.Sum256(chunk)
-	if index >= len(b.parts) || len(chunk) != min(chunkSize, b.size-index*chunkSize) ||
-		string(sum[:]) != b.chunks[index*sha256.Size:][:sha256.Size] {
-		return false
-	}
-	if b.parts[index] == nil {
-		b.parts[index] = chunk
-		b.held++
-	}
-	return true
-}
-
-func (b *blob) complete() bool { return b.held == len(b.parts) }
-
-// content returns the file, or nil if the chunks do not add up to its hash.
-func (b *blob) content() []byte {
-	data := bytes.Join(b.parts, nil)
-	if sha256.Sum256(data) != b.hash {
-		return nil
-	}
-	return data
-}
-
-// store holds a node's whole and partial files in memory, the most recently used last.
-type store []*blob
-
-// find returns a user's blob of a file, or nil.
-func (st *store) find(user op.Key, f manifest) *blob {
-	i := slices.IndexFunc(*st, func(b *blob) bool { return b.user == user && b.manifest == f })
-	if i < 0 {
-		return nil
-	}
-	b := (*st)[i]
-	*st = append(slices.Delete(*st, i, i+1), b)
-	return b
-}
-
-// open is like find, but adds an empty blob if there is none. Each counts with its full size, and at least as one chunk.
-func (st *store) open(user op.Key, f manifest) *blob {
-	if b := st.find(user, f); b != nil {
-		return b
-	}
-	b, total := &blob{manifest: f, user: user, parts: make([][]byte, f.count())}, 0
-	*st = append(*st, b)
-	for i := len(*st) - 1; i >= 0; i-- {
-		if total += max((*st)[i].size, chunkSize); total > maxStored {
-			*st = slices.Delete(*st, 0, i+1)
-			break
-		}
-	}
-	return b
 }
 
 // offerFile announces a file and this device's copy of it.
@@ -131,20 +85,45 @@ func (m *media) offerFile(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	}
 	data := a.Bytes("data")
 	chargeBytes(2*len(data), m.host.Effects())
-	b := m.store.open(s.Me, describe(data))
-	b.parts, b.held = slices.Collect(slices.Chunk(data, chunkSize)), b.count()
+	f := describe(data)
 
 	file := d.Create(fileType)
 	d.SetGiven(file, a, "name")
-	d.Set(file, "size", b.size)
-	d.Set(file, "hash", b.hash)
-	d.Set(file, "chunks", []byte(b.chunks))
+	d.Set(file, "size", f.size)
+	d.Set(file, "hash", f.hash)
+	d.Set(file, "chunks", []byte(f.chunks))
 	d.Relate(file, inRoom, a.Element("room"))
 	announceCopy(d, file, device)
+	if s.Schema() >= content.Schema {
+		return d.Publish(data)
+	}
+	_, log := s.Log()
+	m.host.Content().Remember(log, &d.Draft, f.localRef(), data)
 	return nil
 }
 
-// keepFile announces that this device serves a file that it has fetched.
+// fetchFile replies at once that the download runs, and later with its result.
+func (m *media) fetchFile(s *kit.Space, a kit.Args, r module.Request) error {
+	file := a.Element("file")
+	f := manifestOf(s, file)
+	if f == nil || s.Role == op.None || readable(s, file, fileType) == nil {
+		return r.Wrap(errNoAccess("file"))
+	}
+	self, err := m.thisDevice(s)
+	if err != nil {
+		return r.Wrap(err)
+	}
+	return r.Wrap(m.host.Content().Fetch(content.Fetch{
+		Request: r, Op: file.Op(), Ref: refOf(s, file, f), Relay: m.relay(r.Log, self, file, f),
+		Allowed: func() bool {
+			s := kit.Read(m.host, r.Log)
+			return s.Role != op.None && readable(s, file, fileType) != nil && s.TypeOf(self.element) == deviceType
+		},
+		Extract: func(whole content.File) ([]byte, error) { return whole.Verified(0, f.size, f.hash[:]), nil },
+	}))
+}
+
+// keepFile announces that this device serves a file that it has fetched, and pins its copy.
 func (m *media) keepFile(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	file := a.Element("file")
 	r, f := readable(s, file, fileType), manifestOf(s, file)
@@ -158,11 +137,9 @@ func (m *media) keepFile(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	if err != nil {
 		return err
 	}
-	if b := m.store.find(s.Me, *f); b == nil || !b.complete() {
-		return step.DenyUnsupported.Errorf("this node does not have the file: get it with fetch_file")
-	}
 	announceCopy(d, file, device)
-	return nil
+	_, log := s.Log()
+	return m.host.Content().Keep(log, &d.Draft, file.Op(), refOf(s, file, f))
 }
 
 func announceCopy(d *kit.Draft, file op.Element, device endpoint) {

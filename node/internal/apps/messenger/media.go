@@ -4,6 +4,7 @@ import (
 	"crypto/ecdh"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/content"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -17,23 +18,20 @@ type host interface {
 	module.Host
 	module.Clock
 	module.Network
+	content.Provider
 	Rights() *rights.Rights
 	// AuthorUnasked is Author without a request or replies.
 	AuthorUnasked(*journal.Log, op.Draft) error
 }
 
-// media holds one node's calls and files. All of it is lost at a restart.
+// media holds one node's calls, which are lost at a restart. Its files are in the content store.
 type media struct {
 	host   host
 	crypto *crypto
 
-	renewing  map[callID]bool // the calls with a renewal timer, and whether the user has joined since it was set
-	sessions  []*session
-	spoken    uint32 // frames of all sessions; a new one counts on from here, in case it resumes a stream
-	store     store
-	downloads []*download
-	uploads   []upload // chunks that wait for their link
-	ticking   bool     // a timer is set for the downloads and uploads
+	renewing map[callID]bool // the calls with a renewal timer, and whether the user has joined since it was set
+	sessions []*session
+	spoken   uint32 // frames of all sessions; a new one counts on from here, in case it resumes a stream
 }
 
 // MediaModule returns the module of the requests that need the node's keys or direct frames.
@@ -49,6 +47,7 @@ func MediaModule() module.Module {
 		"listen":          handler(kit.Fields{"call": call}, (*media).listen),
 	})
 	m.MinProtocol = wire.V4
+	m.WakesOn = fileTopic // a restarted node serves its files before any request
 	return m
 }
 

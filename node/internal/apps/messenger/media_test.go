@@ -1,7 +1,6 @@
 package messenger
 
 import (
-	"bytes"
 	"math"
 	"testing"
 
@@ -32,33 +31,6 @@ func TestJitterApproachesTheVariationOfDelays(t *testing.T) {
 	}
 	if j := r.jitterMicros(); j < 4998 || j > 5000 {
 		t.Errorf("jitter is %d µs, want 5000", j)
-	}
-}
-
-func TestBlobTakesOnlyAnnouncedChunks(t *testing.T) {
-	data := append(bytes.Repeat([]byte{1}, chunkSize), 2, 3)
-	b := new(store).open(op.Key{}, describe(data))
-	if b.put(1, []byte{2, 4}) || b.put(0, data[chunkSize:]) || b.put(2, nil) || b.put(255, data[:chunkSize]) || b.held != 0 {
-		t.Fatal("took a wrong chunk")
-	}
-	first, repeated := b.put(1, data[chunkSize:]), b.put(1, data[chunkSize:])
-	if !first || !repeated || b.complete() || !b.put(0, data[:chunkSize]) || !bytes.Equal(b.content(), data) {
-		t.Fatal("did not put the file together")
-	}
-	if b.hash[0]++; b.content() != nil {
-		t.Error("gave chunks that do not add up to the announced hash")
-	}
-}
-
-func TestStoreEvictsTheLeastRecentlyUsed(t *testing.T) {
-	var st store
-	file := func(n int) manifest { return manifest{size: maxFileSize, hash: [32]byte{byte(n)}} }
-	for n := range maxStored/maxFileSize + 1 {
-		st.open(op.Key{}, file(n))
-		st.find(op.Key{}, file(0))
-	}
-	if st.find(op.Key{}, file(0)) == nil || st.find(op.Key{}, file(1)) != nil || st.find(op.Key{1}, file(0)) != nil {
-		t.Error("want file 0 kept for its user alone, and file 1 evicted")
 	}
 }
 

@@ -5,6 +5,8 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 const (
@@ -12,6 +14,7 @@ const (
 	chatMentionsSeen    = "chat channels seen with unread mentions"
 	chatLateSeen        = "unread chat messages seen before read ones"
 	chatAttachmentsSeen = "chat attachments seen"
+	chatAttachmentsRead = "chat attachments fetched"
 	chatHintsSeen       = "chat summaries seen"
 	chatTriaged         = "chat channels triaged"
 )
@@ -79,12 +82,40 @@ func chatSend(s *Session, place Fields, mention []byte, attach bool) {
 	})
 }
 
+// chatAttach attaches a file with its data or, as a client of release 4 does, only by its hash.
 func chatAttach(s *Session, message []byte) {
-	size := s.Rand().IntN(1 << 20)
-	hash := sha256.Sum256(fmt.Append(nil, size))
-	s.Write("add_attachment", Fields{
-		"message": message, "name": "notes.pdf" + s.Canary(), "media_type": "application/pdf", "size": size, "hash": hash[:],
-	}, nil)
+	fields := Fields{"message": message, "name": "notes.pdf" + s.Canary(), "media_type": "application/pdf"}
+	byHash := func() {
+		size := s.Rand().IntN(1 << 20)
+		hash := sha256.Sum256(fmt.Append(nil, size))
+		fields["size"] = size
+		fields["hash"] = hash[:]
+		s.Write("add_attachment", fields, nil)
+	}
+	if s.Rand().IntN(4) == 0 {
+		byHash()
+		return
+	}
+	fields["data"] = fileData(s, 40_000)
+	s.Request("add_attachment", fields, func(r *step.Reply) bool {
+		if r.Status == step.Denied {
+			delete(fields, "data")
+			byHash()
+		}
+		return true
+	})
+}
+
+// chatOpenAttachment fetches one of the attachments of some messages, if they have any.
+func chatOpenAttachment(s *Session, messages []View) {
+	var all []View
+	for _, m := range messages {
+		all = append(all, m.Maps("attachments")...)
+	}
+	file, ok := Pick(s, all)
+	if ok {
+		fetchContent(s, "fetch_attachment", Fields{"attachment": file.Bytes("attachment")}, func() { s.Count(chatAttachmentsRead) })
+	}
 }
 
 // visit reads a channel, writes in it, and does one more thing.
@@ -121,6 +152,9 @@ func (u *chatUser) visit(s *Session, v View) {
 	}
 	if ok {
 		chatActOn(s, v, m)
+	}
+	if s.Rand().IntN(2) == 0 {
+		chatOpenAttachment(s, messages)
 	}
 	if s.Rand().IntN(2) == 0 {
 		chatBrowse(s, v, m, place())

@@ -3,6 +3,7 @@ package appuser
 import (
 	"archive/zip"
 	"bytes"
+	"crypto/sha256"
 	"fmt"
 	"strings"
 
@@ -12,6 +13,7 @@ import (
 const (
 	filesIngested = "files ingested"
 	longIngested  = "files ingested in several operations"
+	imagesFetched = "images fetched"
 	filesRefused  = "files refused"
 )
 
@@ -27,6 +29,8 @@ func ingestRoutine() Routine {
 			if s.Agents && files < maxFiles && s.Now() < s.Calm() {
 				files++
 				ingestMove(s)
+			} else {
+				s.Find(func(document []byte) { showImage(s, document) }, "Document")
 			}
 		}
 	}, AgentClaims: []string{filesIngested, filesRefused}}
@@ -37,6 +41,9 @@ func ingestMove(s *Session) {
 	fields := Fields{"file": file, "name": name}
 	if s.Rand().IntN(16) == 0 {
 		fields["name"] = "" // to be denied
+	}
+	if s.Rand().IntN(4) == 0 {
+		fields["durable"] = true // denied before release 5
 	}
 	s.Request("ingest_file", fields, func(r *step.Reply) bool {
 		switch result := Decode(r.Body); result.Text("state") {
@@ -49,10 +56,20 @@ func ingestMove(s *Session) {
 				s.Count(longIngested)
 			}
 			s.Read("view_document", Fields{"document": result.Bytes("document")}, func(View) {}) // for the editor's oracle
+			showImage(s, result.Bytes("document"))
+			if s.Now() >= s.Calm() {
+				break
+			}
 			s.Link(result.Bytes("document"), "see also", "Channel", "Task", "Course")
 		}
 		return true
 	})
+}
+
+// showImage fetches the image that the sample page has. For any other document that is denied.
+func showImage(s *Session, document []byte) {
+	src := fmt.Sprintf("sha256:%x", sha256.Sum256([]byte("sketch")))
+	fetchContent(s, "fetch_image", Fields{"document": document, "src": src}, func() { s.Count(imagesFetched) })
 }
 
 // sampleFile returns one of eight files. The last three must be refused.

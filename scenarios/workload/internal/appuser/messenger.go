@@ -148,18 +148,15 @@ func (u *roomUser) say(s *Session, channel []byte) {
 }
 
 func (u *roomUser) offer(s *Session, room []byte) {
-	s.Write("offer_file", Fields{"room": room, "name": "notes" + s.Canary(), "data": randomMedia(s, 1+s.Rand().IntN(90_000))}, nil)
+	s.Write("offer_file", Fields{"room": room, "name": "notes" + s.Canary(), "data": fileData(s, 90_000)}, nil)
 }
 
 func (u *roomUser) fetch(s *Session, file []byte) {
-	s.Request("fetch_file", Fields{"file": file}, func(r *step.Reply) bool {
-		state := Decode(r.Body).Text("state")
-		if state == "done" {
-			if s.Count(filesReceived); s.Now() < s.Calm() {
-				s.Write("keep_file", Fields{"file": file}, nil)
-			}
+	fetchContent(s, "fetch_file", Fields{"file": file}, func() {
+		s.Count(filesReceived)
+		if s.Now() < s.Calm() && s.Rand().IntN(3) > 0 {
+			s.Write("keep_file", Fields{"file": file}, nil)
 		}
-		return state != "running"
 	})
 }
 

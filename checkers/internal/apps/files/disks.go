@@ -1,0 +1,208 @@
+package files
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// The contract, stated apart from the node's.
+const (
+	retention = 5 * time.Minute
+	quota     = 64 << 20 // below it, no host may decline content for a limit
+)
+
+// ending is the state of a run's content at its end.
+type ending struct {
+	*oracle
+	facts          *apps.Facts
+	end            sim.End
+	stored, cached map[copyOf]int // bytes on the disks
+	overQuota      bool
+}
+
+type copyOf struct {
+	op   decode.Key
+	host sim.HostID
+}
+
+// checkStorage checks what must hold of all content at the end.
+func (o *oracle) checkStorage(f *apps.Facts, end sim.End) {
+	e := &ending{oracle: o, facts: f, end: end, stored: map[copyOf]int{}, cached: map[copyOf]int{}}
+	total := 0
+	for _, u := range o.uploads {
+		total += max(u.size, 16<<10)
+	}
+	e.overQuota = total > quota
+	for i := range o.Truth.Hosts {
+		h := sim.HostID(i + 1)
+		for _, r := range end.View.Disk(h) {
+			key, isCache := strings.CutPrefix(r.Key, "cache/")
+			op, isBlock, ok := decode.ContentKey(key)
+			if ok && isCache {
+				e.cached[copyOf{op, h}] += len(r.Value)
+			} else if isBlock {
+				e.stored[copyOf{op, h}] += len(r.Value)
+			}
+		}
+	}
+	for _, r := range o.awaiting {
+		e.checkBecameDurable(r, 8<<20, false)
+	}
+	for _, u := range o.uploads {
+		switch {
+		case !o.persistent(u.Request):
+			o.becomesDurable.Skip(apps.SkipNotPromised)
+		case mayBeGone(f, u, end.At):
+			e.checkReleased(u)
+		case u.durableAt > 0:
+			e.checkBecameDurable(u.Request, u.size, true)
+			e.checkCopies(u)
+		case u.Kind != "ingest_file":
+			e.checkBecameDurable(u.Request, u.size, false)
+		}
+	}
+}
+
+// keeps reports whether a host must take the content that it is offered.
+func (e *ending) keeps(h sim.HostID) bool {
+	t := e.Truth
+	return t.Host(h).Honest && e.hasStore(h) && e.end.View.Up(h) && !t.UnderFault(h, 0, e.end.At, "full-disk", "bad-disk") && !e.overQuota
+}
+
+// settled returns when the last fault that begins before a time plus a span has been over for long enough, or that time.
+func (e *ending) settled(at, span time.Duration) time.Duration {
+	for _, w := range e.Truth.Faults {
+		if w.Begin <= at+span && w.End > at {
+			return e.settled(w.End, span)
+		}
+	}
+	return at
+}
+
+func (e *ending) checkBecameDurable(r *model.Request, size int, reported bool) {
+	p, t := e.becomesDurable, e.Truth
+	span := t.Liveness() + e.transferTime(size)
+	switch {
+	case reported:
+		p.Check()
+	case r.HostDown:
+		p.Skip("host down")
+	case e.end.Cut != "" || e.settled(r.At, span)+span > e.end.At:
+		p.Skip("not due by the end")
+	case !e.hasKeepers(r):
+		p.Skip("too few hosts that keep content")
+	default:
+		p.Check()
+		p.Fail(apps.OnRequest(e.end.At, r), "host %d never reported request %d (%s) as durable, which was made at %v", r.Host, r.ID, r.Kind, r.At)
+	}
+}
+
+// hasKeepers reports whether a request's host is sure to find enough hosts that keep its content.
+func (e *ending) hasKeepers(r *model.Request) bool {
+	t := e.Truth
+	placements := e.PlacementsInForce(r.Host, r.Space)
+	if len(placements) > 0 {
+		return !slices.ContainsFunc(placements, func(p *model.PlacementProposal) bool { return !truth.QuorumMet(&p.Placement, e.keeps) })
+	}
+	able, others := 0, 0
+	for i := range t.Hosts {
+		h := sim.HostID(i + 1)
+		switch {
+		case h == r.Host || !slices.Contains(t.Hosts[i].Spaces, [32]byte(r.Space)):
+		case e.keeps(h):
+			able++
+		default:
+			others++
+		}
+	}
+	return t.Links == nil && able >= t.Receipts && others <= t.Views.Active-t.Receipts
+}
+
+// checkCopies checks where durable content is.
+func (e *ending) checkCopies(u *upload) {
+	p, t := e.copies, e.Truth
+	has := func(h sim.HostID) bool { return e.stored[copyOf{u.op.ID, h}] >= u.size }
+	mayLack := func(h sim.HostID) bool { return !t.Host(h).Honest || e.MayHaveLostDisk(h, u.At) }
+	where := report.At(e.end.At, u.Host).Ops(u.op.ID)
+	p.Check()
+	if !has(u.Host) && !mayLack(u.Host) {
+		p.Fail(where, "host %d no longer has the content of its request %d (%s) on its disk", u.Host, u.ID, u.Kind)
+	}
+	keepers, w := e.keepersOf(u)
+	copies := container.CountFunc(keepers, func(h sim.HostID) bool { return h != u.Host && (has(h) || mayLack(h)) })
+	if copies < w {
+		p.Fail(where.Want("%d", w).Got("%d", copies), "too few hosts have the durable content of request %d (%s) of host %d", u.ID, u.Kind, u.Host)
+	}
+	span := t.Liveness() + e.transferTime(u.size)
+	source := slices.ContainsFunc(keepers, func(h sim.HostID) bool { return has(h) && e.keeps(h) })
+	if t.Spaces[u.op.Space.Number].Acks == 0 || !source || e.end.Cut != "" || t.Calm+span > e.end.At+e.transferTime(0) {
+		return
+	}
+	for _, h := range keepers {
+		placed := slices.ContainsFunc(e.PlacementsInForce(h, u.Space), func(x *model.PlacementProposal) bool { return slices.Contains(x.Beacons, h) })
+		if placed && e.keeps(h) && !has(h) {
+			p.Fail(report.At(e.end.At, h).Ops(u.op.ID), "beacon %d lacks the durable content of request %d (%s) of host %d", h, u.ID, u.Kind, u.Host)
+		}
+	}
+}
+
+// checkReleased checks that deleted content has left the disks of the hosts that can know of the deletion.
+func (e *ending) checkReleased(u *upload) {
+	p, t := e.released, e.Truth
+	var deletion *model.Operation
+	for _, element := range u.elements {
+		for _, d := range e.facts.Deletions[element] {
+			if deletion == nil && d.Honest && d.Admitted && !e.facts.MayLackEffect(d, e.end.At) {
+				deletion = d
+			}
+		}
+	}
+	span := t.Liveness() + retention
+	switch {
+	case deletion == nil || e.facts.MayLackEffect(u.op, e.end.At):
+		p.Skip(apps.SkipMaybeVoid)
+		return
+	case e.end.Cut != "" || t.HasClockFaults() || e.settled(max(deletion.At, u.At), span)+span > e.end.At:
+		p.Skip("not due by the end")
+		return
+	}
+	for i := range t.Hosts {
+		h := sim.HostID(i + 1)
+		left := e.stored[copyOf{u.op.ID, h}] + e.cached[copyOf{u.op.ID, h}]
+		if !t.Hosts[i].Honest || !e.hasStore(h) || !e.end.View.Up(h) || !slices.Contains(t.Hosts[i].Spaces, [32]byte(u.Space)) {
+			continue
+		}
+		if u.op.Sealed != nil && !e.isTold(h, u, deletion) {
+			p.Skip("the host may be unable to read the deletion")
+			continue
+		}
+		p.Check()
+		if left > 0 {
+			p.Fail(report.At(e.end.At, h).Ops(u.op.ID, deletion.ID).Want("0 bytes").Got("%d", left),
+				"host %d still has the content of request %d (%s) of host %d, which was deleted at %v", h, u.ID, u.Kind, u.Host, deletion.At)
+		}
+	}
+}
+
+// isTold reports whether a host must learn of the deletion of content even if it cannot read that: the user who deleted it
+// is still there to tell it, and it keeps the content for others.
+func (e *ending) isTold(h sim.HostID, u *upload, deletion *model.Operation) bool {
+	t, by := e.Truth, deletion.Host
+	if !e.hasStore(by) || !e.end.View.Up(by) || e.SignedIn[by] != deletion.Author || len(u.op.Space.Revokes[deletion.Author]) > 0 {
+		return false
+	}
+	if h == by || t.Host(h).Beacon {
+		return true
+	}
+	user := slices.ContainsFunc(u.holders, func(x holder) bool { return x.Host == h }) || e.cached[copyOf{u.op.ID, h}] > 0
+	return !user && !t.Disturbed(0, e.end.At)
+}

@@ -1,0 +1,208 @@
+package files
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// longestFetch is how long a fetch may run once faults have ended, apart from the time that its bytes take.
+const longestFetch = 30 * time.Second
+
+// transferTime bounds the time that some bytes take between two hosts: at least 64 KiB pass in each round trip, or second.
+func (o *oracle) transferTime(size int) time.Duration {
+	return time.Duration(1+size>>16) * max(2*o.Truth.Net.Latency, time.Second)
+}
+
+// checkIntegrity compares fetched data with what its author's client gave or, for a Byzantine author and for an image, with
+// the hash that names it.
+func (o *oracle) checkIntegrity(x *fetch) {
+	op := o.Ops[apps.CreatorOf(x.element[:])]
+	if op == nil {
+		o.intact.Skip(apps.SkipUnknownOps)
+		return
+	}
+	var same bool
+	given := o.RequestOf(op)
+	switch {
+	case x.Kind == "fetch_image":
+		same = bytes.Equal(hashIn(apps.As[apps.Values](x.Body).Text("src")), x.sum[:])
+	case op.Honest && given != nil:
+		same = sha256.Sum256(dataOf(given)) == x.sum
+	default:
+		same = slices.ContainsFunc(op.Changes(), func(c model.Change) bool {
+			return c.Element == x.element && c.Name == "hash" && bytes.Equal(apps.As[[]byte](c.Value), x.sum[:])
+		})
+	}
+	o.intact.Check()
+	if !same {
+		o.intact.Fail(apps.OnRequest(x.endedAt, x.Request).Ops(op.ID),
+			"host %d gave request %d (%s) other bytes than were given for %.6x", x.Host, x.ID, x.Kind, x.element)
+	}
+}
+
+// checkOutcome checks that a fetch ended, and failed only if nobody had to serve it.
+func (o *oracle) checkOutcome(f *apps.Facts, x *fetch, end sim.End) {
+	u, excuse := o.byOp[apps.CreatorOf(x.element[:])], ""
+	switch {
+	case u == nil:
+		excuse = "no honest client was told that the content is stored"
+	case x.endedAt == 0:
+		o.checkUnfinished(x, u, end)
+		return
+	case x.Kind == "fetch_image" && !slices.Contains(u.images, apps.As[apps.Values](x.Body).Text("src")):
+		excuse = "no such image"
+	case !x.done && mayBeGone(f, u, x.endedAt):
+		excuse = "deleted meanwhile"
+	case strings.Contains(x.why, "withdrawn") && o.accessMayChange(x.Space, x.endedAt):
+		excuse = "the user's access may have ended"
+	}
+	if excuse != "" {
+		o.served.Skip(excuse)
+		return
+	}
+	where := apps.OnRequest(x.endedAt, x.Request).Ops(u.op.ID).Want("done").Got("failed: %s", x.why)
+	i := slices.IndexFunc(u.holders, func(h holder) bool { return o.serves(h, u, x) })
+	if i >= 0 {
+		o.served.Check()
+		if !x.done {
+			o.served.Fail(where, "host %d gave up request %d (%s) after %v, although host %d has held the content since %v and was reachable",
+				x.Host, x.ID, x.Kind, x.endedAt-x.At, u.holders[i].Host, u.holders[i].since)
+		}
+	} else {
+		o.served.Skip("no known holder was reachable")
+	}
+	o.checkKept(where, x, u)
+}
+
+func (o *oracle) checkUnfinished(x *fetch, u *upload, end sim.End) {
+	switch {
+	case x.HostDown:
+		o.served.Skip("host down")
+	case end.At < max(x.At, o.Truth.Calm)+longestFetch+o.transferTime(u.size):
+		o.served.Skip("not due by the end")
+	default:
+		o.served.Check()
+		o.served.Fail(apps.OnRequest(end.At, x.Request), "host %d never ended request %d (%s), made at %v", x.Host, x.ID, x.Kind, x.At)
+	}
+}
+
+// mayBeGone reports whether some host may have seen content deleted, or its operation invalidated, by a time.
+func mayBeGone(f *apps.Facts, u *upload, by time.Duration) bool {
+	return f.MayLackEffect(u.op, by) || slices.ContainsFunc(u.elements, func(e apps.ID) bool {
+		return slices.ContainsFunc(f.Deletions[e], func(d *model.Operation) bool { return !d.Honest || d.At <= by })
+	})
+}
+
+// accessMayChange reports whether a user of a space may have lost a role, a room or a device, or signed out, by a time.
+func (o *oracle) accessMayChange(space [32]byte, by time.Duration) bool {
+	if o.HasByzantine || o.SpaceByID[space].MayHaveVoidOps() {
+		return true
+	}
+	return slices.ContainsFunc(o.Requests, func(r *model.Request) bool {
+		otherUser := r.Kind == "sign_in" && r.Identity != o.Truth.Host(r.Host).Identity
+		return r.At <= by && (otherUser || slices.Contains([]string{"revoke", "remove_room_member", "remove_device"}, r.Kind))
+	})
+}
+
+// reachable reports whether a host was honest, up and within reach of a fetch's host for as long as that ran.
+func (o *oracle) reachable(h sim.HostID, x *fetch) bool {
+	const probeDelay = 2 * time.Second
+	t := o.Truth
+	if h == x.Host {
+		return true
+	}
+	if len(t.Signals.Services) > 0 && (truth.LacksRelay(&t.Signals) || t.Disturbed(x.At-t.Settle(), x.endedAt)) {
+		return false
+	}
+	return t.Reachable(h, x.Host, x.At, x.endedAt) && t.UndisturbedSince(h, x.Host, x.At, x.endedAt) == x.At &&
+		t.RoundFits(h, x.Host, 2, probeDelay)
+}
+
+// hasStore reports whether every release that a host may run has a content store.
+func (o *oracle) hasStore(h sim.HostID) bool {
+	return truth.AlwaysSpeaks(o.Truth.Host(h), model.ContentSchema)
+}
+
+// serves reports whether a holder had to serve a fetch.
+func (o *oracle) serves(h holder, u *upload, x *fetch) bool {
+	sameBoot := !h.HostDown || h.HostDownAt > x.endedAt
+	onDisk := o.persistent(h.Request) && o.hasStore(h.Host) && !o.MayHaveLostDisk(h.Host, h.At)
+	if h.since > x.At || !sameBoot && !onDisk || !o.reachable(h.Host, x) {
+		return false
+	}
+	isAuthor, byStores := h.Request == u.Request, o.persistent(u.Request) && o.persistent(h.Request) && o.persistent(x.Request)
+	if isAuthor && byStores {
+		return true
+	}
+	// Otherwise both ends must know of each other's devices, and the holder's user must be signed in.
+	known := x.At - o.Truth.Spread()
+	return h.since <= known && !o.Truth.Disturbed(known, x.At) && !o.accessMayChange(x.Space, x.endedAt) &&
+		(byStores || o.signedIn(h, x.At) && !o.hasRequest(x.Host, "register_device", known, x.At))
+}
+
+// signedIn reports whether a holder's user was signed in on its host at a time.
+func (o *oracle) signedIn(h holder, at time.Duration) bool {
+	return slices.ContainsFunc(o.Requests, func(r *model.Request) bool {
+		return r.Host == h.Host && r.Kind == "sign_in" && r.At <= at && (!r.HostDown || r.HostDownAt > at)
+	})
+}
+
+func (o *oracle) hasRequest(h sim.HostID, kind string, from, to time.Duration) bool {
+	return slices.ContainsFunc(o.Requests, func(r *model.Request) bool { return r.Host == h && r.Kind == kind && from <= r.At && r.At <= to })
+}
+
+// checkKept checks a fetch of durable content. A client is not told which hosts keep it, so any w of them may be the ones.
+func (o *oracle) checkKept(where report.Violation, x *fetch, u *upload) {
+	if u.durableAt == 0 || u.durableAt > x.At {
+		return
+	}
+	if !o.persistent(x.Request) {
+		o.kept.Skip(apps.SkipNotPromised)
+		return
+	}
+	failed := func(h sim.HostID) bool {
+		return h != u.Host && (!o.Truth.Host(h).Honest || !o.hasStore(h) || o.MayHaveLostDisk(h, u.At) || !o.reachable(h, x))
+	}
+	keepers, w := o.keepersOf(u)
+	if container.CountFunc(keepers, failed) >= w {
+		o.kept.Skip("too many hosts out of reach")
+		return
+	}
+	o.kept.Check()
+	if !x.done {
+		o.kept.Fail(where, "host %d could not serve request %d (%s), although host %d reported the content as durable at %v",
+			x.Host, x.ID, x.Kind, u.Host, u.durableAt)
+	}
+}
+
+// keepersOf returns the hosts from which durable content may have its receipts, and the least number of those.
+func (o *oracle) keepersOf(u *upload) (hosts []sim.HostID, w int) {
+	space := &o.Truth.Spaces[o.SpaceByID[u.Space].Number]
+	if space.Acks == 0 {
+		for i := range o.Truth.Hosts {
+			if slices.Contains(o.Truth.Hosts[i].Spaces, [32]byte(u.Space)) {
+				hosts = append(hosts, sim.HostID(i+1))
+			}
+		}
+		return hosts, o.Truth.Receipts
+	}
+	hosts, w = slices.Clone(space.Beacons), space.Acks
+	for _, p := range o.PlacementProposals {
+		if p.Acks > 0 && p.Op.Space == u.op.Space {
+			hosts = append(hosts, p.Beacons...)
+			w = min(w, p.Acks)
+		}
+	}
+	slices.Sort(hosts)
+	return slices.Compact(hosts), w
+}

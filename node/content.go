@@ -1,0 +1,45 @@
+package node
+
+import (
+	"crypto/ed25519"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/content"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/replica"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// bootContent creates the store of files, attachments and images.
+func (n *Node) bootContent() {
+	n.content = content.New(content.Config{Host: contentHost{host{n}}, Receipts: n.cfg.Receipts, Beacon: n.cfg.Replication.Beacon != 0})
+}
+
+// Content implements content.Provider.
+func (h host) Content() *content.Store { return h.n.content }
+
+// contentHost implements content.Host. Modules do not get it, since it signs with the node's keys.
+type contentHost struct{ host }
+
+func (h contentHost) SignAsDevice(message []byte) []byte {
+	return ed25519.Sign(h.n.keys.device, message)
+}
+func (h contentHost) SignAsUser(message []byte) []byte {
+	return ed25519.Sign(h.n.keys.identity, message)
+}
+
+func (h contentHost) Placements(log *journal.Log) []replica.Placement {
+	return h.n.quorums.Placements(log.ID)
+}
+
+func (h contentHost) Acquaintances(log *journal.Log) []step.Addr { return h.n.overlay.Holders(log.ID) }
+
+func (h contentHost) ContentNeighbours(log *journal.Log) (peers []step.Addr) {
+	for _, l := range h.n.overlay.Links() {
+		if l.Version >= wire.V5 && l.First(log.ID) && !slices.Contains(peers, l.Peer) {
+			peers = append(peers, l.Peer)
+		}
+	}
+	return peers
+}

@@ -1,0 +1,21 @@
+package kit
+
+import (
+	"github.com/lifegraph-os/lgos-sim/node/internal/content"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// Publish makes data the content of the vertex that the draft's first mutation creates. Call it last, and only from
+// content.Schema on. The error is a denial.
+func (d *Draft) Publish(data []byte) error {
+	return d.space.host.(content.Provider).Content().Publish(d.space.log, &d.Draft, data)
+}
+
+// Content returns the reference to a vertex's content. ok is false if it has none, or the node's release cannot use it.
+func (s *Space) Content(e op.Element) (ref content.Ref, ok bool) {
+	v, found := s.find(e)
+	if !found || e.Index() != 0 || s.Schema() < content.Schema {
+		return ref, false
+	}
+	return content.RefOf(v.Created)
+}

@@ -1,0 +1,329 @@
+package content
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// Limits and timeouts of a download. It is idle from its start or its last new block.
+const (
+	window     = 4 // chunks that are requested and have not arrived
+	maxUsed    = 4 // sources that it uses at a time, since each needs a link
+	maxProbed  = 24
+	maxSources = 64
+
+	widenAfter   = time.Second      // when idle for this long, it probes maxProbed stores, and not maxUsed
+	chunkTimeout = 2 * time.Second  // then a chunk is requested again. When idle for this long, it seeks, and uses relays
+	stallTimeout = 10 * time.Second // when idle for this long, it fails once every source has had its turn
+)
+
+// download gets the missing blocks of an item, for clients or in order to keep it for other hosts.
+type download struct {
+	item    *item
+	fetches []*Fetch
+	keeping bool
+	running bool // otherwise it waits for startPulls
+
+	operations int    // the length of the log for which the fetches were last reviewed,
+	user       op.Key // and the user
+	sources    []*source
+	relaying   bool
+	inFlight   []chunkRequest
+	progressAt time.Duration
+	seekAt     time.Duration
+
+	resumed, retried, rejected int
+}
+
+// source is a holder as one download sees it. A store is probed by a request for block 0, and used once it has answered.
+type source struct {
+	Holder
+	has      bool // it is a store that has answered, or a relay that has not said otherwise
+	banned   bool // it sent a wrong block
+	supplied bool
+	probeAt  time.Duration
+
+	blockedSince time.Duration // when a request could first not be sent to it; 0 if the last one was
+	failedAt     time.Duration // when it last let a request time out; 0 if it has supplied a chunk since
+}
+
+type chunkRequest struct {
+	index int
+	from  *source
+	at    time.Duration
+}
+
+// downloadOf returns the download of an item, which it adds if there is none.
+func (s *Store) downloadOf(it *item) *download {
+	if it.download == nil {
+		it.download = &download{item: it, resumed: it.held}
+		s.downloads = append(s.downloads, it.download)
+	}
+	return it.download
+}
+
+// start runs the download, with all of its time ahead.
+func (d *download) start(now time.Duration) {
+	d.running = true
+	d.progressAt = now
+}
+
+func (d *download) find(h Holder) *source {
+	i := slices.IndexFunc(d.sources, func(x *source) bool { return x.Holder == h })
+	if i < 0 {
+		return nil
+	}
+	return d.sources[i]
+}
+
+// add returns the source of a holder, which it adds if necessary. It returns nil if there are too many of its sort.
+func (d *download) add(h Holder) *source {
+	x := d.find(h)
+	alike := 0
+	for _, other := range d.sources {
+		if other.relayed() == h.relayed() {
+			alike++
+		}
+	}
+	if x == nil && alike < maxSources {
+		x = &source{Holder: h, has: h.relayed()}
+		d.sources = append(d.sources, x)
+	}
+	return x
+}
+
+func (s *Store) addStore(d *download, peer step.Addr) {
+	if peer != 0 && peer != s.Host.Address() {
+		d.add(Holder{Addr: peer})
+	}
+}
+
+func (d *download) relay() *Relay {
+	if len(d.fetches) == 0 {
+		return nil
+	}
+	return d.fetches[0].Relay
+}
+
+// local reports whether only relays have the content.
+func (d *download) local() bool { return len(d.fetches) > 0 && d.fetches[0].Ref.local() }
+
+// usable reports whether chunks may be requested from a source.
+func (d *download) usable(x *source) bool {
+	return x.has && !x.banned && (!x.relayed() || d.relaying && d.relay() != nil)
+}
+
+// advance ends a download, or sends the requests that are due.
+func (s *Store) advance(d *download) {
+	it, now := d.item, s.Host.Now()
+	if it.download != d || !d.running {
+		return
+	}
+	s.reviewFetches(d)
+	it.verify(s.Host.Effects())
+	idle := now - d.progressAt
+	d.relaying = d.relaying || d.local() || idle >= chunkTimeout
+	untried := func(x *source) bool { return d.usable(x) && x.failedAt <= d.progressAt }
+	switch {
+	case len(d.fetches) == 0 && !d.keeping:
+		s.end(d)
+	case it.complete():
+		s.finish(d)
+	case idle >= stallTimeout && !slices.ContainsFunc(d.sources, untried):
+		for _, f := range d.fetches {
+			s.reply(d, f, nil, unavailable())
+		}
+		s.end(d)
+		s.stopKeeping(it)
+	default:
+		d.expire(now)
+		s.probe(d, idle)
+		s.requestChunks(d)
+		s.scheduleTick()
+	}
+}
+
+func (s *Store) end(d *download) {
+	d.item.download = nil
+	s.downloads = slices.DeleteFunc(s.downloads, func(x *download) bool { return x == d })
+	s.trimCache()
+}
+
+// finish ends a download that has all chunks.
+func (s *Store) finish(d *download) {
+	it := d.item
+	if it.list == nil {
+		it.deriveList(s.Host.Effects())
+	}
+	s.answer(d)
+	if !it.complete() || d.keeping && len(it.keys) == 0 && !s.makeRoom(it.Claim.size(), false) {
+		s.stopKeeping(it)
+	}
+	if it.complete() && it.held > d.resumed && len(d.fetches) > 0 {
+		s.writeCache(it)
+	}
+	s.end(d)
+	s.flush(it)
+}
+
+// probe asks stores whether they have the content, and more of them the longer the download is idle.
+func (s *Store) probe(d *download, idle time.Duration) {
+	if d.local() {
+		return
+	}
+	now, left := s.Host.Now(), maxUsed
+	if idle >= widenAfter {
+		left = maxProbed
+	} else if slices.ContainsFunc(d.sources, d.usable) {
+		return
+	}
+	for _, x := range d.sources {
+		if x.relayed() || x.has || x.banned || left == 0 {
+			continue
+		}
+		left--
+		if now >= x.probeAt && s.want(d, x, 0) {
+			x.probeAt = now + chunkTimeout
+		}
+	}
+	if idle >= chunkTimeout && now >= d.seekAt && len(d.fetches) > 0 {
+		d.seekAt = now + seekInterval
+		s.beginSeek(d.item)
+	}
+}
+
+// want requests a block, and reports whether it could.
+func (s *Store) want(d *download, x *source, number int) bool {
+	if x.relayed() {
+		return d.relay().Ask(x.Holder, number-1)
+	}
+	return s.Host.SendDirect(x.Addr, d.item.log, Topic, step.Reliable, frame(wantBlock, d.item.op, uint16(number)))
+}
+
+// expire forgets the requests that are settled or overdue.
+func (d *download) expire(now time.Duration) {
+	d.inFlight = slices.DeleteFunc(d.inFlight, func(q chunkRequest) bool {
+		if d.item.chunks[q.index] != nil {
+			return true
+		}
+		overdue := !d.usable(q.from) || now >= q.at+chunkTimeout
+		if overdue {
+			d.retried++
+			d.demote(q.from, now)
+		}
+		return overdue
+	})
+}
+
+// demote puts a source that has failed last.
+func (d *download) demote(x *source, now time.Duration) {
+	x.failedAt = now
+	x.blockedSince = 0
+	i := slices.Index(d.sources, x)
+	if i >= 0 {
+		d.sources = append(slices.Delete(d.sources, i, i+1), x)
+	}
+}
+
+// preferred returns the first usable sources that have not failed or, if there are none, of those that have.
+func (d *download) preferred() []*source {
+	usable := slices.DeleteFunc(slices.Clone(d.sources), func(x *source) bool { return !d.usable(x) })
+	if slices.ContainsFunc(usable, func(x *source) bool { return x.failedAt == 0 }) {
+		usable = slices.DeleteFunc(usable, func(x *source) bool { return x.failedAt != 0 })
+	}
+	return usable[:min(len(usable), maxUsed)]
+}
+
+// requestChunks spreads the missing chunks over the preferred sources that can be reached now.
+func (s *Store) requestChunks(d *download) {
+	now, chunks, sources := s.Host.Now(), d.item.chunks, d.preferred()
+	for index, turn := 0, d.item.held; index < len(chunks) && len(d.inFlight) < window && len(sources) > 0; {
+		if chunks[index] != nil || slices.ContainsFunc(d.inFlight, func(q chunkRequest) bool { return q.index == index }) {
+			index++
+			continue
+		}
+		i := turn % len(sources)
+		if sources[0].failedAt != 0 { // each must have its turn before the download fails
+			i = len(d.inFlight) % len(sources)
+		}
+		x := sources[i]
+		if s.want(d, x, index+1) {
+			d.inFlight = append(d.inFlight, chunkRequest{index, x, now})
+			x.blockedSince = 0
+			turn++
+			continue
+		}
+		sources = slices.Delete(sources, i, i+1)
+		if x.blockedSince == 0 {
+			x.blockedSince = now
+		} else if now >= x.blockedSince+chunkTimeout {
+			d.demote(x, now)
+		}
+	}
+}
+
+// onBlock takes a block from a peer's store.
+func (s *Store) onBlock(peer step.Addr, it *item, number int, block []byte) {
+	if number == 0 && it.released && it.Notice != nil {
+		s.send(peer, it.log, frame(pleaseRelease, it.op, it.Notice))
+	}
+	d := it.download
+	if d == nil || d.local() {
+		return
+	}
+	if number > 0 {
+		x := d.find(Holder{Addr: peer})
+		if x != nil && it.list != nil {
+			s.onChunk(d, x, number-1, block)
+		}
+		return
+	}
+	x := d.add(Holder{Addr: peer})
+	if x == nil || x.banned {
+		return
+	}
+	s.Host.Effects().Cost += op.HashCost(len(block))
+	if !it.isList(block) {
+		s.reject(d, x)
+		return
+	}
+	x.has = true
+	if it.list == nil {
+		it.list = block
+		d.progressAt = s.Host.Now()
+	}
+	s.advance(d)
+}
+
+func (s *Store) onChunk(d *download, x *source, index int, chunk []byte) {
+	s.Host.Effects().Cost += op.HashCost(len(chunk))
+	before := d.item.held
+	if !d.item.put(index, chunk) {
+		s.reject(d, x)
+		return
+	}
+	if d.item.held > before {
+		x.supplied = true
+		x.failedAt = 0
+		d.progressAt = s.Host.Now()
+	}
+	s.advance(d)
+}
+
+func (s *Store) reject(d *download, x *source) {
+	x.banned = true
+	d.rejected++
+	s.advance(d)
+}
+
+// onLacking takes note that a holder does not have the content. A store is probed again, since it may be getting it.
+func (s *Store) onLacking(d *download, h Holder) {
+	x := d.find(h)
+	if x != nil {
+		x.has = false
+		s.advance(d)
+	}
+}

@@ -1,0 +1,191 @@
+package content
+
+import (
+	"encoding/binary"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// Topic is that of the direct frames between stores.
+const Topic = "content"
+
+// A frame is its kind, the id of an operation and the fields of its kind. Numbers are big-endian.
+type frameKind uint8
+
+const (
+	wantBlock     frameKind = iota + 1 // a block's number, in 2 bytes
+	hereIs                             // the same, and the block. Block 0 also says that the sender has the whole content
+	lacking                            // the sender does not have the whole content
+	seeking                            // a seek
+	pleaseKeep                         // a claim
+	kept                               // a receipt: the content is strictly on the sender's disk
+	declined                           // the sender will not keep it
+	pleaseRelease                      // a notice
+	releaseNoted                       // the signature of the notice
+)
+
+const frameHeader = 1 + len(op.ID{})
+
+// frame encodes a frame. Its fields must be of fixed sizes, or byte slices.
+func frame(kind frameKind, id op.ID, fields ...any) []byte {
+	b := append([]byte{byte(kind)}, id[:]...)
+	for _, field := range fields {
+		var err error
+		b, err = binary.Append(b, binary.BigEndian, field)
+		if err != nil {
+			panic(err)
+		}
+	}
+	return b
+}
+
+// decodeFields decodes fields that must take all of some bytes.
+func decodeFields[T any](b []byte) (fields T, ok bool) {
+	n, err := binary.Decode(b, binary.BigEndian, &fields)
+	return fields, err == nil && n == len(b)
+}
+
+// OnFrame takes a frame of Topic from a peer. It ignores one that is malformed.
+func (s *Store) OnFrame(peer step.Addr, log *journal.Log, body []byte) {
+	if !s.persistent() || len(body) < frameHeader {
+		return
+	}
+	id, rest := op.ID(body[1:]), body[frameHeader:]
+	it := s.find(log, id)
+	switch frameKind(body[0]) {
+	case wantBlock:
+		number, ok := decodeFields[uint16](rest)
+		if ok {
+			s.onWant(peer, log, id, int(number))
+		}
+	case hereIs:
+		if it != nil && len(rest) > 2 {
+			s.onBlock(peer, it, int(binary.BigEndian.Uint16(rest)), rest[2:])
+		}
+	case lacking:
+		if it != nil && it.download != nil {
+			s.onLacking(it.download, Holder{Addr: peer})
+		}
+	case seeking:
+		x, ok := decodeFields[seek](rest)
+		if ok {
+			s.onSeek(peer, log, id, x)
+		}
+	case pleaseKeep:
+		c, ok := decodeFields[claim](rest)
+		if ok {
+			s.onClaim(peer, log, id, c)
+		}
+	case kept:
+		if it != nil {
+			s.onReceipt(peer, it)
+		}
+	case declined:
+		if it != nil {
+			s.onDeclined(peer, it)
+		}
+	case pleaseRelease:
+		n, ok := decodeFields[notice](rest)
+		if ok {
+			s.onNotice(peer, log, id, n)
+		}
+	case releaseNoted:
+		if it != nil {
+			s.onNoticeNoted(peer, it, rest)
+		}
+	}
+}
+
+// Limits on frames that wait for their link.
+const (
+	maxOutbox        = 256
+	maxOutboxPerPeer = window * maxFetched
+)
+
+// outgoing is a frame that waits for a link, or for its credit.
+type outgoing struct {
+	peer    step.Addr
+	log     *journal.Log
+	topic   string
+	body    []byte
+	allowed func() bool // nil stands for true
+	at      time.Duration
+}
+
+// Send sends a direct frame, or keeps trying for the time in which its receiver would ask again, as long as allowed holds.
+// It reports false if too many frames wait already.
+func (s *Store) Send(peer step.Addr, log *journal.Log, topic string, body []byte, allowed func() bool) bool {
+	if s.Host.SendDirect(peer, log, topic, step.Reliable, body) {
+		return true
+	}
+	waiting := 0
+	for _, x := range s.outbox {
+		if x.peer == peer {
+			waiting++
+		}
+	}
+	if len(s.outbox) >= maxOutbox || waiting >= maxOutboxPerPeer {
+		return false
+	}
+	s.outbox = append(s.outbox, outgoing{peer, log, topic, body, allowed, s.Host.Now()})
+	s.scheduleTick()
+	return true
+}
+
+func (s *Store) send(peer step.Addr, log *journal.Log, body []byte) bool {
+	return s.Send(peer, log, Topic, body, nil)
+}
+
+// transferTick is the interval at which downloads and waiting frames are tried again.
+const transferTick = 50 * time.Millisecond
+
+func (s *Store) scheduleTick() {
+	if s.ticking || len(s.downloads)+len(s.outbox)+len(s.early) == 0 {
+		return
+	}
+	s.ticking = true
+	s.Host.After(transferTick, func() {
+		s.ticking = false
+		s.flushOutbox()
+		s.retryEarly()
+		s.startPulls()
+		for _, d := range slices.Clone(s.downloads) {
+			s.advance(d)
+		}
+		s.scheduleTick()
+	})
+}
+
+func (s *Store) flushOutbox() {
+	s.outbox = slices.DeleteFunc(s.outbox, func(x outgoing) bool {
+		if s.Host.Now() >= x.at+chunkTimeout || x.allowed != nil && !x.allowed() {
+			return true
+		}
+		return s.Host.SendDirect(x.peer, x.log, x.topic, step.Reliable, x.body)
+	})
+}
+
+// onWant answers a request for a block. Anyone who replicates the space may have ciphertext.
+func (s *Store) onWant(peer step.Addr, log *journal.Log, id op.ID, number int) {
+	it := s.find(log, id)
+	if it == nil || !s.serves(it) || number > len(it.chunks) {
+		s.send(peer, log, frame(lacking, id))
+		return
+	}
+	it.heardFrom(peer, s.Host.Now())
+	block := it.list
+	if number > 0 {
+		block = it.chunks[number-1]
+	}
+	s.send(peer, log, frame(hereIs, id, uint16(number), block))
+}
+
+// serves reports whether the node gives an item's blocks to others.
+func (s *Store) serves(it *item) bool {
+	it.verify(s.Host.Effects())
+	return it.complete() && !it.unchecked && !it.released
+}

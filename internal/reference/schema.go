@@ -77,7 +77,12 @@ func addRequests(mapping object, key string, requests Entries) {
 	for _, e := range requests {
 		cases = append(cases, object{"if": has(key, e.Name), "then": object{"properties": object{"with": object{"$ref": "#/definitions/" + Request + "." + e.Name}}}})
 	}
-	mapping["if"], mapping["else"] = has("unchecked", true), object{"properties": object{key: object{"enum": requests.Names()}}, "allOf": cases}
+	names := requests.Names()
+	if key == "do" {
+		names = append(names, "crash", "restart", "cut", "heal") // the steps that are faults
+	}
+	mapping["if"] = has("unchecked", true)
+	mapping["else"] = object{"properties": object{key: object{"enum": names}}, "allOf": cases}
 }
 
 // has matches a mapping in which a key has a value.

@@ -85,6 +85,10 @@ func (n *Node) openSpaces() (spaces []op.SpaceID, contacts []overlay.Contact) {
 		if err != nil && !errors.Is(err, journal.ErrTwice) { // two users may send invitations to the same space
 			panic(err) // an invalid genesis operation is a configuration error
 		}
+		genesis, _ := n.cfg.Store.Open(s.Genesis) // Found has opened it
+		if genesis.Charter.Version > n.cfg.Kernel.Charter() {
+			panic(journal.ErrGenesis) // as in the real code of that release
+		}
 		for _, c := range s.Contacts {
 			contacts = append(contacts, overlay.Contact{Peer: c, Spaces: []op.SpaceID{log.ID}})
 		}

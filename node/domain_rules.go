@@ -19,6 +19,7 @@ func (n *Node) isVoid(l *journal.Log, index uint32) bool {
 // updateEffect tells the graph of the entries that may have lost or regained their effect. They may include the one being
 // applied, because a snapshot may already contain it.
 func (n *Node) updateEffect(log *journal.Log, changed []uint32) {
+	n.effectChanges += uint64(len(changed))
 	for _, i := range changed {
 		if g, x := n.graphs[log], log.Entry(i); n.isVoid(log, i) {
 			g.SetVoid(x.Op)

@@ -92,6 +92,7 @@ func (n *Node) rebuildSealedGraphs() {
 		}
 		g := n.graphs[k.Log]
 		g.Clear()
+		n.effectChanges++
 		n.enforcers[k.Log] = n.newEnforcer(k.Log)
 		for _, e := range k.Log.Entries {
 			n.out.Cost += op.CostAdmit

@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/agents"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/computeapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/graphapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/recoveryapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/remoteapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/rightsapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/sessionapi"
@@ -40,6 +41,7 @@ func (n *Node) asHost() interface {
 	sessionapi.Host
 	graphapi.Host
 	rightsapi.Host
+	recoveryapi.Host
 	storageapi.Host
 	remoteapi.Host
 	computeapi.Host

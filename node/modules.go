@@ -4,6 +4,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/agents"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/computeapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/graphapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/recoveryapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/remoteapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/rightsapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/sessionapi"
@@ -28,6 +29,8 @@ func modules() []module.Module {
 		sessionapi.Module(),
 		graphapi.Module(),
 		rightsapi.Module(),
+		rightsapi.DemotionModule(),
+		recoveryapi.Module(),
 		storageapi.Module(),
 		remoteapi.Module(),
 		computeapi.Module(),

@@ -122,6 +122,8 @@ type Node struct {
 	content      *content.Store
 	snapshotSize map[*journal.Log]int // how many operations the last snapshot of a graph covers
 
+	effectChanges uint64 // how often an operation has lost or regained its effect, or older ones have become readable
+
 	// Network.
 	overlay    *overlay.Overlay
 	peers      peerstore.Store

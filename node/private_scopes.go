@@ -81,6 +81,7 @@ func (n *Node) applyLate(k *secrets.Keyring, indices []uint32) {
 		n.content.Decrypted(k.Log, o)
 	}
 	if len(indices) > 0 {
+		n.effectChanges++
 		n.changed()
 	}
 }
@@ -103,11 +104,12 @@ func (n *Node) welcome(e *journal.Entry) {
 	_ = n.signShares(k.Log, owed) // as in rekey
 }
 
-// sharesUnasked returns the scopes whose keys the node passes on without a request of its user. Under a quota those are only
-// the whole space and the user's own rooms: else anyone could spend the user's quota by adding members to a room.
+// sharesUnasked returns the scopes whose keys the node passes on without a request of its user. Where shares cost quota, those
+// are only the whole space and the user's own rooms: else anyone could spend the user's quota by adding members to a room.
 func (n *Node) sharesUnasked(l *journal.Log) func(op.Scope) bool {
 	return func(scope op.Scope) bool {
-		if scope.IsZero() || l.Op(0).Charter.Quota == 0 {
+		charter := l.Op(0).Charter
+		if scope.IsZero() || charter.Quota == 0 || charter.Version != op.CharterV1 {
 			return true
 		}
 		creation, known := l.Get(op.Element(scope).Op())

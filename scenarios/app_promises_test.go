@@ -103,3 +103,12 @@ steps:
 	}
 	passStory(t, story, scenarios.Settings{})
 }
+
+// TestRightsInPrivateRooms runs stories in which a room's messages are invalidated, and in which they meet a quota.
+func TestRightsInPrivateRooms(t *testing.T) {
+	for _, name := range []string{"room-message-recovered", "room-quota"} {
+		story := promiseStory(t, name)
+		passStory(t, story, scenarios.Settings{})
+		passStory(t, story, scenarios.Settings{Set: map[string]string{"sealed": "shared"}})
+	}
+}

@@ -107,7 +107,11 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) 
 	if err := b.openRollout(seed); err != nil {
 		return nil, err
 	}
-	if b.layout, err = newLayout(&s, nodes, seed, func() error { return checkStop(&set) }); err != nil {
+	charter, err := b.newestCharter()
+	if err != nil {
+		return nil, err
+	}
+	if b.layout, err = newLayout(&s, nodes, charter, seed, func() error { return checkStop(&set) }); err != nil {
 		return nil, err
 	}
 	for i := range b.layout.hosts { // only now is the release of compiled code known

@@ -49,7 +49,7 @@ type layout struct {
 const maxRoles = 1500
 
 // newLayout assigns groups and identities to hosts and hosts to spaces, and creates the spaces.
-func newLayout(s *Scenario, nodes int, seed sim.Seed, stopped func() error) (*layout, error) {
+func newLayout(s *Scenario, nodes int, charter op.CharterVersion, seed sim.Seed, stopped func() error) (*layout, error) {
 	sizes, err := groupSizes(s, nodes)
 	if err != nil {
 		return nil, err
@@ -95,7 +95,7 @@ func newLayout(s *Scenario, nodes int, seed sim.Seed, stopped func() error) (*la
 			return nil, err
 		}
 		c.spaces[k].name = s.Spaces[k]
-		if err := c.createSpace(k, charterOf(s, c, k), r); err != nil {
+		if err := c.createSpace(k, charterOf(s, c, k, charter), r); err != nil {
 			return nil, err
 		}
 	}

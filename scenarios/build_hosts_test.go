@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -26,7 +27,7 @@ var sizesTried = []int{60, 1000, 3000}
 // neither loses nor duplicates a contact.
 func TestBefriend(t *testing.T) {
 	s := builtin("withholders")
-	c, err := newLayout(&s, 60, 1, goOn)
+	c, err := newLayout(&s, 60, op.CharterV2, 1, goOn)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -66,7 +67,7 @@ const mainLiars = 12
 func TestPandemonium(t *testing.T) {
 	s := builtin("pandemonium")
 	for _, nodes := range []int{100, 1000} {
-		c, err := newLayout(&s, nodes, 1, goOn)
+		c, err := newLayout(&s, nodes, op.CharterV2, 1, goOn)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -84,7 +85,7 @@ func TestPandemonium(t *testing.T) {
 func TestMainCast(t *testing.T) {
 	s := builtin("all-at-once")
 	for _, nodes := range sizesTried {
-		c, err := newLayout(&s, nodes, 1, goOn)
+		c, err := newLayout(&s, nodes, op.CharterV2, 1, goOn)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -110,7 +111,7 @@ func TestDealt(t *testing.T) {
 	slow.Skip(t)
 	for _, s := range All() {
 		for seed := range sim.Seed(5) {
-			c, err := newLayout(&s, 60, seed, goOn)
+			c, err := newLayout(&s, 60, op.CharterV2, seed, goOn)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -178,7 +179,7 @@ func TestLiarsAreDrawn(t *testing.T) {
 }
 
 func drawnOf(t *testing.T, s *Scenario, spec *workload.Compute, nodes int, seed sim.Seed) {
-	c, err := newLayout(s, nodes, seed, goOn)
+	c, err := newLayout(s, nodes, op.CharterV2, seed, goOn)
 	if err != nil {
 		t.Fatal(err)
 	}

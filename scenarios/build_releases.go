@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
@@ -55,6 +56,9 @@ func (b *builder) openBuild(name, folder string) (*release, error) {
 func (b *builder) checkRunnable(r *release) error {
 	if spec.TopologyOf(&b.scenario) != "" && r.findsOwnPeers() {
 		return fmt.Errorf("build %s cannot keep to a fixed topology", r.Name)
+	}
+	if r.knowsOnlyFirstCharter() && slices.ContainsFunc(b.scenario.Charters, spec.NeedsSecondVersion) {
+		return fmt.Errorf("build %s cannot open a space whose charter has version 2", r.Name)
 	}
 	return b.checkSettings(r)
 }

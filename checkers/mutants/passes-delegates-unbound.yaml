@@ -1,7 +1,7 @@
 about: A delegate is not bound by its issuer's policy.
 file: node/rights/delegation.go
-find: "own >= c.role || s.hasScopedGrant(p.author, c)"
-replace: "own >= c.role || len(s.identities[p.author].scopedGrants) > 0"
+find: "s.holds(p.author, c)"
+replace: "(s.hasPlainGrant(p.author, c) || len(s.identities[p.author].scopedGrants) > 0)"
 scenario: poachers
 nodes: 30
 opens_to: poacher

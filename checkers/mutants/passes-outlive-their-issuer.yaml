@@ -1,7 +1,7 @@
 about: A delegate keeps its rights when its issuer is removed.
 file: node/rights/delegation.go
-find: "own, _ := s.role(p.author, c.past, c.resolution)"
-replace: "own, _ := s.role(p.author, s.sets.all[p.past], c.resolution)"
+find: "s.holds(p.author, c)"
+replace: "(s.roleAt(p.author, p.past) >= c.role || s.holds(p.author, c))"
 scenario: proxies
 nodes: 30
 caught_by: policy

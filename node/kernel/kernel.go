@@ -31,6 +31,14 @@ func (v Version) DiskFormat() uint8 {
 	return 1
 }
 
+// Charter returns the newest charter version that the release knows.
+func (v Version) Charter() op.CharterVersion {
+	if v.Max >= wire.V5 {
+		return op.CharterV2
+	}
+	return op.CharterV1
+}
+
 // Hello returns the handshake frame, which advertises the supported versions and the given spaces.
 func (v Version) Hello(spaces []op.SpaceID) *wire.Hello {
 	return &wire.Hello{Min: v.Min, Max: v.Max, Spaces: wire.IDsOf(spaces...)}

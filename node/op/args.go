@@ -31,7 +31,23 @@ type Charter struct {
 	Quota      uint64 // bytes that an identity may write, and again in each epoch; 0 is unlimited
 
 	Timekeepers []Key // ascending; scoped grants expire by the median of their clocks
+
+	Version CharterVersion
 }
+
+// CharterVersion selects the rules of node/rights for a space. A node refuses the genesis of a version that it does not
+// know, so nodes never apply different rules to one space.
+type CharterVersion uint8
+
+const (
+	// CharterV1 is the version that every node release knows. Its genesis states no version.
+	CharterV1 CharterVersion = iota
+	// CharterV2 adds demotions, renewals that cover concurrent writes, and quotas in sealed spaces.
+	CharterV2
+)
+
+// Number returns the version as a genesis and a scenario state it, counted from 1.
+func (v CharterVersion) Number() uint8 { return uint8(v) + 1 }
 
 // Resolver selects how a cycle of revocations that would invalidate each other is settled. See node/rights.
 type Resolver uint8
@@ -52,8 +68,8 @@ type Membership struct {
 	Role     Role
 }
 
-// Change holds the arguments of a rights.grant or rights.delegate or, if Role is None, of a rights.revoke or
-// rights.recall.
+// Change holds the arguments of a rights.grant, rights.delegate, rights.revoke or rights.recall. In the last two, Role
+// and Terms are what remains of the rights: see RemainderOf.
 type Change struct {
 	Who   []Key // ascending
 	Role  Role  // at most Member in a delegation or with terms
@@ -103,7 +119,11 @@ func (f *Founding) Args() []byte {
 		b = appendBytes(append(b, majorArray<<5|2), f.Members[i].Identity[:])
 		b = append(b, byte(f.Members[i].Role))
 	}
-	if f.Resolver != StrongRemoval || f.Delegation {
+	if f.Version != CharterV1 { // older nodes ignore an unknown key, but refuse a third element here
+		b[0]++
+		b = appendBool(append(b, 3, majorArray<<5|3, byte(f.Resolver)), f.Delegation)
+		b = appendHead(b, majorUint, uint64(f.Version.Number()))
+	} else if f.Resolver != StrongRemoval || f.Delegation {
 		b[0]++
 		b = appendBool(append(b, 3, majorArray<<5|2, byte(f.Resolver)), f.Delegation)
 	}
@@ -208,11 +228,7 @@ func FoundingOf(args []byte) (f Founding, ok bool) {
 				f.Members = append(f.Members, m)
 			}
 		case 3:
-			r.expectArray(2)
-			resolver := r.uint()
-			if f.Resolver, f.Delegation = Resolver(resolver), r.bool(); resolver > uint64(Power) {
-				r.fail("no such resolver")
-			}
+			r.governance(&f.Charter)
 		case 4:
 			secrecy := r.uint()
 			if f.Secrecy = Secrecy(secrecy); secrecy > uint64(JoinedHistory) {
@@ -221,12 +237,33 @@ func FoundingOf(args []byte) (f Founding, ok bool) {
 		case 5:
 			f.Timekeepers = r.keys()
 		case 6:
-			if f.Quota = r.uint(); f.Quota != 0 && f.Secrecy != Plain { // an attacker could use up members' quotas by making them share keys
-				r.fail("both secrecy and a quota")
-			}
+			f.Quota = r.uint()
 		}
 	})
-	return f, ok
+	// The first version charges key shares, so an attacker could use up members' quotas by making them share keys.
+	return f, ok && (f.Quota == 0 || f.Secrecy == Plain || f.Version != CharterV1)
+}
+
+// governance decodes the resolver, the delegation flag and, unless it is the first, the version.
+func (r *reader) governance(c *Charter) {
+	elements := r.array()
+	if elements != 2 && elements != 3 {
+		r.fail("a charter has two or three elements")
+		return
+	}
+	resolver := r.uint()
+	if resolver > uint64(Power) {
+		r.fail("no such resolver")
+	}
+	c.Resolver = Resolver(resolver)
+	c.Delegation = r.bool()
+	if elements == 3 {
+		c.Version = CharterV2
+		version := r.uint()
+		if version != uint64(CharterV2.Number()) {
+			r.fail("no such charter version")
+		}
+	}
 }
 
 // ChangeOf decodes the arguments of a rights.grant, rights.revoke, rights.delegate or rights.recall.
@@ -246,6 +283,17 @@ func ChangeOf(kind string, args []byte) (c Change, ok bool) {
 		}
 	})
 	return c, ok && len(c.Who) > 0 && (kind != RightsDelegate || len(c.Who) <= MaxDelegates) && (c.Role <= Member || kind == RightsGrant && c.Terms.IsZero())
+}
+
+// RemainderOf decodes what a rights.revoke or a rights.recall leaves to those that it names, from CharterV2 on: at most
+// a role, on terms. Both are encoded as in a grant. Unless they are valid and the role is at most Member, nothing
+// remains, and the role is None.
+func RemainderOf(args []byte) (Role, Terms) {
+	c, ok := ChangeOf(RightsGrant, args)
+	if !ok || c.Role > Member {
+		return None, Terms{}
+	}
+	return c.Role, c.Terms
 }
 
 // OfferOf decodes the arguments of a compute.offer.

@@ -16,10 +16,12 @@ type opSummary struct {
 	roles   []Role   // one for each target, in a grant or a genesis
 	clock   uint64   // clock and id order rights operations
 	id      op.ID
-	terms   op.Terms        // of a grant or a delegation
+	keeps   Role            // of a revoke or a recall: the highest role that remains; at most Member
+	terms   op.Terms        // of a grant or a delegation, or of what remains after a revoke or a recall
+	free    bool            // a write that no quota counts
 	tick    op.Tick         // the attested time or the new epoch
 	spent   uint64          // under a quota: bytes of the earlier writes in its chain
-	write   func() *op.Deed // the write as a policy sees it; set if its author has a scoped grant
+	write   func() *op.Deed // the write as a policy sees it; set if its author is scoped
 }
 
 // rightsOp is an admitted rights operation.
@@ -36,11 +38,15 @@ type identity struct {
 	key                   op.Key
 	founder               Role        // its role in the genesis
 	grants                []roleGrant // grants without terms that name it
-	revokes               []uint32
-	scopedGrants, recalls []uint32 // rights operations that name it
-	delegates             []uint32 // identities to which it has delegated
-	chains                []uint32 // chains that contain its evaluated operations
+	revokes               []uint32    // including demotions
+	demoted               bool        // one of revokes is a demotion
+	scopedGrants, recalls []uint32    // rights operations that name it
+	delegates             []uint32    // identities to which it has delegated
+	chains                []uint32    // chains that contain its evaluated operations
 }
+
+// scoped reports whether the identity's right to write can depend on more than its role in the write's past.
+func (p *identity) scoped() bool { return len(p.scopedGrants) > 0 || p.demoted }
 
 // roleGrant is a role and the number of the rights operation that grants it.
 type roleGrant struct {
@@ -67,7 +73,7 @@ type space struct {
 	runs        runs
 	rightsOps   []rightsOp
 	ticks       []uint32   // rights operations that attest a time or begin an epoch
-	timed       []uint32   // scoped grants that a tick may end
+	timed       []uint32   // rights operations with terms that a tick may end
 	identities  []identity // by identity number
 	roleCache   map[uint64]Role
 	resolutions map[uint32]*resolution // by set handle, each over that set alone
@@ -108,6 +114,7 @@ func (s *space) add(o *opSummary) {
 				p.founder = o.roles[j]
 			case o.kind == kindRevoke:
 				p.revokes = append(p.revokes, i)
+				p.demoted = p.demoted || o.keeps != None
 			case o.kind == kindRecall:
 				p.recalls = append(p.recalls, i)
 			case o.kind == kindGrant && o.terms.IsZero():
@@ -147,7 +154,7 @@ func (s *space) may(past uint32, o *opSummary) bool {
 	if !o.terms.IsZero() && (o.terms.Until != 0 && s.charter.Timekeepers == nil || s.expired(&o.terms, s.claimIn(past, None))) {
 		return false // the grant could never expire, or already has
 	}
-	if o.kind == kindWrite && s.hasQuota(o.author) && o.spent >= s.allowance(past) || o.kind == kindDelegate && role < s.requiredRole(kindDelegate, o.highestRole()) {
+	if o.kind == kindWrite && !o.free && s.hasQuota(o.author) && o.spent >= s.allowance(past) || o.kind == kindDelegate && role < s.requiredRole(kindDelegate, o.highestRole()) {
 		return false
 	}
 	switch o.kind {
@@ -187,38 +194,41 @@ func (s *space) roleAt(x, set uint32) Role {
 	return r
 }
 
-// role returns the highest role of x from the valid grants in a set that survive the set's revokes of x. While the
-// resolution is incomplete, only a lower and an upper bound are known.
+// role returns the highest role without terms that the valid grants in a set give x, and that survives the set's revokes
+// of x. While the resolution is incomplete, only a lower and an upper bound are known.
 func (s *space) role(x uint32, set bitset, v *resolution) (least, most Role) {
 	if int(x) >= len(s.identities) {
 		return None, None
 	}
-	count := func(role Role, t ternary) {
-		if t != no {
-			most = max(most, role)
-		}
-		if t == yes {
-			least = role
+	count := func(granted Role, valid ternary, past bitset) {
+		for role := granted; role > least && valid != no; role-- {
+			t := min(valid, s.survives(x, role, set, past, v))
+			if t != no {
+				most = max(most, role)
+			}
+			if t == yes {
+				least = role
+			}
 		}
 	}
 	p := &s.identities[x]
 	if set.has(0) {
-		count(p.founder, s.survives(x, set, nil, v))
+		count(p.founder, yes, nil)
 	}
 	for _, g := range p.grants {
 		if g.role > least && set.has(g.op) {
-			count(g.role, min(v.valid(g.op), s.survives(x, set, s.sets.all[s.rightsOps[g.op].past], v)))
+			count(g.role, v.valid(g.op), s.sets.all[s.rightsOps[g.op].past])
 		}
 	}
 	return least, most
 }
 
-// survives reports whether a grant to x with the given past survives the revokes in a set, that is, whether it follows
-// every effective revoke of x. A revoke wins over a concurrent grant.
-func (s *space) survives(x uint32, set, past bitset, v *resolution) ternary {
+// survives reports whether a role from a grant to x with the given past survives the revokes in a set, that is, whether
+// the grant follows every effective revoke of x that takes this role. A revoke wins over a concurrent grant.
+func (s *space) survives(x uint32, role Role, set, past bitset, v *resolution) ternary {
 	t := yes
 	for _, r := range slices.Backward(s.identities[x].revokes) { // the last one usually decides
-		if set.has(r) && !past.has(r) {
+		if set.has(r) && !past.has(r) && !s.rightsOps[r].spares(role) {
 			if t = min(t, yes-v.effective(removal{r, x})); t == no {
 				break
 			}
@@ -226,6 +236,9 @@ func (s *space) survives(x uint32, set, past bitset, v *resolution) ternary {
 	}
 	return t
 }
+
+// spares reports whether a revoke leaves a role in place without any terms.
+func (r *rightsOp) spares(role Role) bool { return r.keeps >= role && r.terms.IsZero() }
 
 // resolutionOf returns the resolution over the given set of rights operations alone.
 func (s *space) resolutionOf(set uint32) *resolution {

@@ -17,7 +17,7 @@ import (
 // operation therefore counts as written in time only if a majority of timekeepers had it before they attested the
 // expiry time, whatever its author's clock says (I21).
 
-// claim is a query: does an identity hold this role through its scoped grants?
+// claim is a query: does an identity hold this role, on whatever terms?
 type claim struct {
 	role       Role
 	past       bitset // rights operations that may give the role
@@ -27,6 +27,7 @@ type claim struct {
 	deed         func() *op.Deed              // the write that policies must permit; nil skips policies
 	followsWrite func(r *rightsOp) bool       // whether r follows the write and so cannot affect it; may be nil
 	endsPending  func(*rightsOp, uint32) bool // whether a pending operation ends a holder's grant; may be nil
+	blame        func(Reason, uint32)         // is told of the rights operations that defeat a grant; may be nil
 	visited      bitset
 	cachedDeed   *op.Deed // the result of deed
 }
@@ -36,30 +37,67 @@ func (s *space) claimIn(set uint32, role Role) *claim {
 	return &claim{role: role, past: s.sets.all[set], all: s.sets.all[set], resolution: s.resolutionOf(set)}
 }
 
-// hasScopedGrant reports whether x has a scoped grant that satisfies the claim. It searches the delegation graph depth first.
-func (s *space) hasScopedGrant(x uint32, c *claim) bool {
-	if int(x) >= len(s.identities) || len(s.identities[x].scopedGrants) == 0 || c.visited.has(x) {
-		return false
+// holds reports whether any grant or delegation to x satisfies the claim.
+func (s *space) holds(x uint32, c *claim) bool {
+	return s.hasPlainGrant(x, c) || s.hasScopedGrant(x, c)
+}
+
+// hasPlainGrant reports whether the genesis or a grant without terms gives x what is claimed.
+func (s *space) hasPlainGrant(x uint32, c *claim) bool {
+	p := &s.identities[x]
+	if p.founder >= c.role && s.outlasts(x, 0, c) {
+		return true
 	}
-	c.visited.set(x)
-	return slices.ContainsFunc(s.identities[x].scopedGrants, func(k uint32) bool {
-		p := &s.rightsOps[k]
-		if !c.past.has(k) || p.roles[0] < c.role || c.resolution.valid(k) != yes || s.survives(x, c.past, s.sets.all[p.past], c.resolution) != yes ||
-			s.expired(&p.terms, c) || c.endsPending != nil && c.endsPending(p, x) || !c.permits(p) {
-			return false
-		}
-		if p.kind == kindGrant {
-			return true
-		}
-		if s.recalled(k, x, c) || s.revokedOutsidePast(p.author, c) {
-			return false
-		}
-		own, _ := s.role(p.author, c.past, c.resolution)
-		return own >= c.role || s.hasScopedGrant(p.author, c)
+	return slices.ContainsFunc(p.grants, func(g roleGrant) bool {
+		return c.past.has(g.op) && g.role >= c.role && c.valid(g.op) && s.outlasts(x, g.op, c)
 	})
 }
 
-// permits reports whether scoped grant p allows the claim's write. Delegations never allow compute operations: a quorum
+// hasScopedGrant reports whether x has a scoped grant that satisfies the claim, or the remainder of a grant after a
+// demotion. It searches the delegation graph depth first.
+func (s *space) hasScopedGrant(x uint32, c *claim) bool {
+	if int(x) >= len(s.identities) || !s.identities[x].scoped() || c.visited.has(x) {
+		return false
+	}
+	c.visited.set(x)
+	if s.identities[x].demoted && s.hasPlainGrant(x, c) {
+		return true
+	}
+	return slices.ContainsFunc(s.identities[x].scopedGrants, func(k uint32) bool {
+		p := &s.rightsOps[k]
+		if !c.past.has(k) || p.roles[0] < c.role || !c.permits(p) || !c.valid(k) || !s.outlasts(x, k, c) || !s.current(p, x, c) {
+			return false
+		}
+		return p.kind == kindGrant || !s.recalled(k, x, c) && s.holds(p.author, c)
+	})
+}
+
+// valid reports whether a grant or a delegation is valid.
+func (c *claim) valid(grant uint32) bool {
+	valid := c.resolution.valid(grant) == yes
+	if !valid {
+		c.defeatedBy(GrantInvalidated, grant)
+	}
+	return valid
+}
+
+func (c *claim) defeatedBy(reason Reason, rightsOps ...uint32) {
+	if c.blame == nil {
+		return
+	}
+	for _, k := range rightsOps {
+		c.blame(reason, k)
+	}
+}
+
+// current reports whether the terms of a rights operation still apply to holder x.
+func (s *space) current(p *rightsOp, x uint32, c *claim) bool {
+	ticks := s.expiryTicks(&p.terms, c)
+	c.defeatedBy(Expired, ticks...)
+	return ticks == nil && (c.endsPending == nil || !c.endsPending(p, x))
+}
+
+// permits reports whether the terms of p allow the claim's write. Delegations never allow compute operations: a quorum
 // counts identities, and anyone can delegate to any number of them.
 func (c *claim) permits(p *rightsOp) bool {
 	if c.deed == nil {
@@ -69,7 +107,7 @@ func (c *claim) permits(p *rightsOp) bool {
 		c.cachedDeed = c.deed()
 	}
 	d := c.cachedDeed
-	return (p.kind == kindGrant || !strings.HasPrefix(d.Kind, "compute.")) && (p.terms.Policy == nil || p.terms.Policy.Permits(d))
+	return (p.kind != kindDelegate || !strings.HasPrefix(d.Kind, "compute.")) && (p.terms.Policy == nil || p.terms.Policy.Permits(d))
 }
 
 // countsAgainst reports whether rights operation k can end the right that is claimed.
@@ -77,16 +115,18 @@ func (s *space) countsAgainst(k uint32, c *claim) bool {
 	return c.all.has(k) && (c.past.has(k) || c.followsWrite == nil || !c.followsWrite(&s.rightsOps[k]))
 }
 
-// revokedOutsidePast reports whether an effective revoke of x, outside the claim's past, counts against the claim.
-func (s *space) revokedOutsidePast(x uint32, c *claim) bool {
-	return slices.ContainsFunc(s.identities[x].revokes, func(r uint32) bool {
-		return !c.past.has(r) && c.resolution.effective(removal{r, x}) == yes && s.countsAgainst(r, c)
+// outlasts reports whether a grant to x still satisfies the claim after the effective revokes of x that it does not follow.
+func (s *space) outlasts(x, grant uint32, c *claim) bool {
+	past := s.sets.all[s.rightsOps[grant].past]
+	return !slices.ContainsFunc(s.identities[x].revokes, func(r uint32) bool {
+		return !past.has(r) && c.resolution.effective(removal{r, x}) == yes && s.withdraws(r, x, c)
 	})
 }
 
-// recalled reports whether the issuer of a delegation to x has recalled it. A recall wins over a concurrent delegation.
+// recalled reports whether the issuer of a delegation to x has recalled what is claimed. A recall wins over a concurrent
+// delegation.
 func (s *space) recalled(grant, x uint32, c *claim) bool {
-	return slices.ContainsFunc(s.identities[x].recalls, func(r uint32) bool { return s.recallTargets(r, grant) && s.countsAgainst(r, c) })
+	return slices.ContainsFunc(s.identities[x].recalls, func(r uint32) bool { return s.recallTargets(r, grant) && s.withdraws(r, x, c) })
 }
 
 // recallTargets reports whether a recall applies to a scoped grant, given that both name the same holder.
@@ -109,6 +149,9 @@ func (s *space) expired(t *op.Terms, c *claim) bool { return s.expiryTicks(t, c)
 
 // expiryTicks returns the first ticks that prove that the terms have expired, or nil if they have not.
 func (s *space) expiryTicks(t *op.Terms, c *claim) (ticks []uint32) {
+	if t.Until == 0 && t.Epoch == 0 {
+		return nil
+	}
 	for _, k := range s.ticks {
 		switch r := &s.rightsOps[k]; {
 		case !r.reaches(t) || !s.countsAgainst(k, c):
@@ -156,7 +199,7 @@ func (s *space) withDelegates(identities []uint32) []uint32 {
 	return all
 }
 
-// expiringHolders returns the holders of the scoped grants that a tick may end.
+// expiringHolders returns the identities whose rights a tick may end.
 func (s *space) expiringHolders(tick *rightsOp) (identities []uint32) {
 	for _, k := range s.timed {
 		if p := &s.rightsOps[k]; tick.reaches(&p.terms) {

@@ -23,7 +23,8 @@ func Grant(who []op.Key, role Role) op.Draft {
 // Revoke drafts an operation that revokes all roles.
 func Revoke(who []op.Key) op.Draft { return Change(op.RightsRevoke, op.Change{Who: who}) }
 
-// Change drafts a grant, revoke, delegation or recall. c.Who may be in any order.
+// Change drafts a grant, revoke, delegation or recall. c.Who may be in any order. With a role, a revoke is a demotion and
+// a recall a narrowing, which need op.CharterV2.
 func Change(kind string, c op.Change) op.Draft {
 	c.Who = slices.Compact(slices.SortedFunc(slices.Values(c.Who), op.Key.Compare))
 	return op.Draft{Kind: kind, Args: c.Args()}

@@ -128,7 +128,8 @@ func (s *space) voidOnArrival(i uint32, o *opInfo, before precedes) bool {
 	p := s.identity(o.author)
 	past := s.sets.all[o.set]
 	for _, r := range p.revokes {
-		if s.rightsOps[r].at < i && !past.has(r) && s.effect.resolution.effective(removal{r, o.author}) == yes { // the revoke arrived earlier, so it is concurrent
+		concurrent := s.rightsOps[r].at < i && !past.has(r) // it arrived earlier, so it cannot follow the write
+		if concurrent && s.rightsOps[r].keeps == None && s.effect.resolution.effective(removal{r, o.author}) == yes {
 			return true
 		}
 	}
@@ -153,8 +154,11 @@ func (s *space) reevaluate(counted bitset, before precedes) {
 		case kindGrant, kindDelegate:
 			if counted.has(k) && was.valid(k) != f.resolution.valid(k) {
 				for _, x := range s.withDelegates(r.targets) {
-					s.reviewWrites(x, func(i uint32) bool { return i < r.at }, before)
+					s.reviewWrites(x, func(i uint32) bool { return i < r.at && !s.renewable(x) }, before)
 				}
+			}
+			if !counted.has(k) {
+				s.reviewRenewed(k, before)
 			}
 			f.mark(r.at, f.resolution.valid(k) == no)
 		case kindRevoke:
@@ -188,8 +192,13 @@ func (s *space) reviewEnded(r *rightsOp, identities []uint32, before precedes) {
 // reviewWrites re-evaluates the writes of x, walking each of its chains backward to the first unaffected operation. A
 // revoke therefore costs in proportion to what it voids.
 func (s *space) reviewWrites(x uint32, unaffected func(i uint32) bool, before precedes) {
+	s.review(x, s.writesOf(x, unaffected), before)
+}
+
+// writesOf returns the writes of x that are neither in a fork nor over the quota, from the end of each chain back to its
+// last unaffected operation.
+func (s *space) writesOf(x uint32, unaffected func(i uint32) bool) (writes []uint32) {
 	f, p := &s.effect, s.identity(x)
-	var writes []uint32
 	for _, n := range p.chains {
 		c := &f.chains[n]
 		line := c.line
@@ -205,8 +214,14 @@ func (s *space) reviewWrites(x uint32, unaffected func(i uint32) bool, before pr
 			}
 		}
 	}
+	return writes
+}
+
+// review re-evaluates some results of writesOf.
+func (s *space) review(x uint32, writes []uint32, before precedes) {
+	f, p := &s.effect, s.identity(x)
 	for _, r := range p.revokes { // one revoke at a time, because ancestor queries are cheapest in that order
-		if !s.sets.all[f.all].has(r) || f.resolution.effective(removal{r, x}) == no {
+		if !s.sets.all[f.all].has(r) || s.rightsOps[r].keeps != None || f.resolution.effective(removal{r, x}) == no {
 			continue
 		}
 		writes = slices.DeleteFunc(writes, func(i uint32) bool {
@@ -224,7 +239,7 @@ func (s *space) reviewWrites(x uint32, unaffected func(i uint32) bool, before pr
 }
 
 // unauthorized reports whether, under the current resolution, neither the author's role in the write's causal past nor
-// a scoped grant allows the write.
+// a scoped grant allows the write. Its callers have dealt with the concurrent revokes that leave nothing.
 func (s *space) unauthorized(i uint32, o *opInfo, before precedes) bool {
 	key := uint64(o.set)<<32 | uint64(o.author)
 	role, ok := s.effect.roleMemo[key]
@@ -232,14 +247,20 @@ func (s *space) unauthorized(i uint32, o *opInfo, before precedes) bool {
 		role, _ = s.role(o.author, s.sets.all[o.set], s.effect.resolution)
 		s.effect.roleMemo[key] = role
 	}
-	if role >= Member {
+	if role >= Member && !s.identities[o.author].demoted {
 		return false
 	}
+	c := s.claimFor(i, o, before)
+	return !s.hasScopedGrant(o.author, &c) && !s.renewed(o.author, &c)
+}
+
+// claimFor returns the claim that an evaluated write needs.
+func (s *space) claimFor(i uint32, o *opInfo, before precedes) claim {
 	c := s.claimNow()
 	c.role, c.past = Member, s.sets.all[o.set]
 	c.deed = func() *op.Deed { return s.source.deed(i) }
 	c.followsWrite = func(r *rightsOp) bool { return r.at > i && before(i, r.at) }
-	return !s.hasScopedGrant(o.author, &c)
+	return c
 }
 
 // claimNow returns a claim based on all evaluated operations.

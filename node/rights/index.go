@@ -68,7 +68,7 @@ func (b *index) catchUp() {
 		}
 		b.add(s)
 		if b.charter.Quota != 0 {
-			b.spent = append(b.spent, s.spent+cost(e.Op))
+			b.spent = append(b.spent, s.spent+b.cost(e.Op))
 		}
 		if int(e.Chain) == len(b.authors) {
 			b.authors = append(b.authors, s.author)
@@ -83,6 +83,7 @@ func (b *index) summarize(e *journal.Entry) *opSummary {
 	s := &b.scratch
 	b.authorized = nil
 	*s = opSummary{parents: b.log.AppendCauses(s.parents[:0], e), clock: e.Op.Clock, id: e.Op.ID}
+	s.free = b.isFree(e.Op.Kind, e.Op.Mutations)
 	if e.Op.Seq > 1 {
 		for _, c := range s.parents {
 			if b.log.Entries[c].Op.ID == e.Op.Prev {
@@ -146,6 +147,9 @@ func (b *index) parseArgs(s *opSummary, kind string, args []byte) (ok bool) {
 			return false
 		}
 		s.kind, s.terms = opKindOf(kind), c.Terms
+		if c.Role == None && b.charter.Version != op.CharterV1 {
+			s.keeps, s.terms = op.RemainderOf(args)
+		}
 		for _, k := range c.Who {
 			s.targets = append(s.targets, b.identityNumber(k))
 			if s.kind == kindGrant || s.kind == kindDelegate {

@@ -23,7 +23,11 @@ func (r *Rights) Roles(l *journal.Log, author op.Key, pending []*op.Operation) m
 		change, _ := op.ChangeOf(o.Kind, o.Args)
 		for _, who := range change.Who {
 			if o.Kind == op.RightsRevoke {
-				delete(roles, who)
+				keeps, terms := op.RemainderOf(o.Args)
+				roles[who] = min(roles[who], keeps)
+				if roles[who] == None || mayEnd(pending[i+1:], author, heldGrant{terms: &terms}) {
+					delete(roles, who)
+				}
 			} else if !b.expired(&change.Terms, &c) && !mayEnd(pending[i:], author, heldGrant{o.Kind == op.RightsDelegate, author, who, &change.Terms}) {
 				roles[who] = max(roles[who], change.Role)
 			}
@@ -48,7 +52,8 @@ func mayEnd(by []*op.Operation, author op.Key, p heldGrant) bool {
 			return (&opSummary{kind: opKindOf(o.Kind), tick: tick}).reaches(p.terms)
 		case op.RightsRevoke, op.RightsRecall:
 			c, _ := op.ChangeOf(o.Kind, o.Args)
-			return p.delegated && (o.Kind == op.RightsRevoke && slices.Contains(c.Who, p.issuer) || o.Kind == op.RightsRecall && p.issuer == author && slices.Contains(c.Who, p.holder))
+			keeps, _ := op.RemainderOf(o.Args)
+			return p.delegated && keeps == None && (o.Kind == op.RightsRevoke && slices.Contains(c.Who, p.issuer) || o.Kind == op.RightsRecall && p.issuer == author && slices.Contains(c.Who, p.holder))
 		}
 		return false
 	})
@@ -56,7 +61,7 @@ func mayEnd(by []*op.Operation, author op.Key, p heldGrant) bool {
 
 // Endings returns entries that together show every right that has ended, ignoring forks: the revokes that take effect
 // and, for each valid scoped grant, the first operations that end it. Their number is bounded by the grants, however
-// many recalls and ticks are signed.
+// many recalls and ticks are signed. A demotion counts too, since it voids an admin's concurrent grants.
 func (r *Rights) Endings(l *journal.Log) (entries []uint32) {
 	b := r.indexOf(l)
 	c := b.claimNow()
@@ -66,14 +71,16 @@ func (r *Rights) Endings(l *journal.Log) (entries []uint32) {
 		case b.effect.voided.has(p.at), p.kind == kindDelegate && b.roleBy(p.author, c) == None: // else a removed member could continue through sock puppets
 		case p.kind == kindRevoke:
 			ops = append(ops, k)
+			ops = append(ops, b.expiryTicks(&p.terms, &c)...)
 		case p.kind == kindDelegate:
 			for _, x := range p.targets {
 				recalls := b.identities[x].recalls
-				if i := slices.IndexFunc(recalls, func(r uint32) bool { return b.recallTargets(r, k) }); i >= 0 {
+				if i := slices.IndexFunc(recalls, func(r uint32) bool { return b.recallTargets(r, k) && b.rightsOps[r].keeps == None }); i >= 0 {
 					ops = append(ops, recalls[i])
 				}
+				_, narrowed := b.remainder(x, k, None)
+				ops = append(ops, b.expiryTicks(&narrowed, &c)...)
 			}
-			fallthrough
 		case !p.terms.IsZero():
 			ops = append(ops, b.expiryTicks(&p.terms, &c)...)
 		}

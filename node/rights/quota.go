@@ -12,14 +12,23 @@ import (
 // have spent its allowance. New chains are free, however, and admission cannot see concurrent ones. So a write is also
 // void if all of its author's earlier writes in (clock, id) order, void or not, have spent the allowance. Further
 // operations never undo that.
+//
+// From op.CharterV2 on, the key shares of a sealed space and of private rooms are free. Others decide how many a member must
+// sign, and so could spend its quota. A share with mutations is charged like any write, so the quota still bounds the graph.
 
 // cost returns the bytes that an operation is charged. It is a function of the id, which fixes header and body, since
 // all signatures have the same length.
-func cost(o *op.Operation) uint64 {
-	if o.IsRights() {
+func (s *space) cost(o *op.Operation) uint64 {
+	if o.IsRights() || s.isFree(o.Kind, o.Mutations) {
 		return 0
 	}
 	return uint64(len(o.Bytes))
+}
+
+// isFree reports whether a write is exempt from the quota.
+func (s *space) isFree(kind string, mutations []op.Mutation) bool {
+	isShare := kind == op.KeysPrivate || kind == op.KeysShare && s.charter.Secrecy != op.Plain
+	return isShare && s.charter.Version != op.CharterV1 && len(mutations) == 0
 }
 
 // hasQuota reports whether an identity is subject to a quota.
@@ -62,8 +71,11 @@ func (s *space) account(x uint32) account {
 // charge adds a write to its author's account and voids the writes that then exceed their allowance.
 func (s *space) charge(i uint32, o *opInfo) {
 	f, write := &s.effect, s.source.operation(i)
+	if s.isFree(write.Kind, write.Mutations) {
+		return
+	}
 	f.accounts = grow(f.accounts, o.author)
-	f.accounts[o.author].insert(charge{write, i, uint32(cost(write)), s.allowance(o.set)}, func(at uint32) {
+	f.accounts[o.author].insert(charge{write, i, uint32(s.cost(write)), s.allowance(o.set)}, func(at uint32) {
 		f.overQuota.set(at)
 		f.mark(at, true)
 	})
@@ -98,8 +110,8 @@ func (r *Rights) Affords(l *journal.Log, e *journal.Entry, pending []*op.Operati
 	defer b.rollback()
 	var pendingBytes uint64
 	for _, o := range pending {
-		pendingBytes += cost(o)
+		pendingBytes += b.cost(o)
 	}
 	s := b.summarize(e)
-	return !b.hasQuota(s.author) || b.account(s.author).fits(e.Op, b.allowance(b.past(s.parents)), pendingBytes)
+	return s.free || !b.hasQuota(s.author) || b.account(s.author).fits(e.Op, b.allowance(b.past(s.parents)), pendingBytes)
 }

@@ -95,7 +95,7 @@ func (a account) fits(w *op.Operation, allowance, more uint64) bool {
 	if before >= allowance {
 		return false
 	}
-	before += cost(w)
+	before += uint64(len(w.Bytes))
 	for _, p := range append(account{newPage(a[k].charges[n:])}, a[k+1:]...) {
 		if before >= p.headroom {
 			return false

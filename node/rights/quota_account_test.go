@@ -21,7 +21,7 @@ func TestAccountEqualsOneRow(t *testing.T) {
 		w := &op.Operation{Bytes: make([]byte, 1+random.IntN(9))}
 		w.Clock = random.Uint64N(100)
 		binary.BigEndian.PutUint64(w.ID[:], random.Uint64())
-		e := charge{w, i, uint32(cost(w)), 1000 * (1 + random.Uint64N(4))}
+		e := charge{w, i, uint32(len(w.Bytes)), 1000 * (1 + random.Uint64N(4))}
 		n := 0
 		for n < len(row) && !row[n].follows(w) {
 			n++
@@ -34,7 +34,7 @@ func TestAccountEqualsOneRow(t *testing.T) {
 				beyond.set(x.at)
 				want = append(want, x.at)
 			}
-			before += cost(x.op)
+			before += uint64(len(x.op.Bytes))
 		}
 		fits := a.fits(w, e.allowance, 0)
 		a.insert(e, func(at uint32) { got = append(got, at) })

@@ -84,15 +84,21 @@ func (s *space) entitled(i uint32, v *resolution) ternary {
 	return no
 }
 
-// unopposed reports whether the set has no effective revoke of the author that is concurrent with operation i.
+// unopposed reports whether the set has no effective revoke of the author that opposes operation i.
 func (s *space) unopposed(i uint32, set bitset, v *resolution) ternary {
 	t, author := yes, s.rightsOps[i].author
 	for _, r := range s.identity(author).revokes {
-		if set.has(r) && s.concurrent(r, i) {
+		if set.has(r) && s.opposes(r, i) {
 			t = min(t, yes-v.effective(removal{r, author}))
 		}
 	}
 	return t
+}
+
+// opposes reports whether a revoke, if effective, voids rights operation i of its target. A demotion spares the
+// delegations that need no admin, since they allow only what their issuer may still do.
+func (s *space) opposes(revoke, i uint32) bool {
+	return s.concurrent(revoke, i) && (s.rightsOps[revoke].keeps == None || s.rightsOps[i].requiredRole > Member)
 }
 
 func (s *space) concurrent(a, b uint32) bool {
@@ -104,7 +110,7 @@ func (s *space) dependencies(i uint32, set bitset, v *resolution) (ops []uint32)
 	r := &s.rightsOps[i]
 	p, past, roleUndecided := s.identity(r.author), s.sets.all[r.past], s.entitled(i, v) == maybe
 	for _, k := range p.revokes {
-		if set.has(k) && v.effective(removal{k, r.author}) == maybe && (s.concurrent(k, i) || roleUndecided && past.has(k)) {
+		if set.has(k) && v.effective(removal{k, r.author}) == maybe && (s.opposes(k, i) || roleUndecided && past.has(k)) {
 			ops = append(ops, k)
 		}
 	}

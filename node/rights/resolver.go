@@ -28,7 +28,7 @@ func (s *space) resolve(cycle []uint32, set bitset, v *resolution) {
 	for _, i := range cycle {
 		target := s.rightsOps[i].author
 		for _, r := range s.identity(target).revokes {
-			if x := (removal{r, target}); set.has(r) && s.concurrent(r, i) && v.effective(x) == maybe {
+			if x := (removal{r, target}); set.has(r) && s.opposes(r, i) && v.effective(x) == maybe {
 				conflicts = append(conflicts, conflict{x, i})
 			}
 		}
@@ -69,11 +69,11 @@ func (s *space) rank(i uint32) rank {
 	}
 	p, past, v := s.identity(r.author), s.sets.all[r.past], s.resolutionOf(r.past)
 	best := rank{math.MaxUint64, math.MaxUint32}
-	if p.founder >= Admin && s.survives(r.author, past, nil, v) == yes {
+	if p.founder >= Admin && s.survives(r.author, Admin, past, nil, v) == yes {
 		best = rank{s.rightsOps[0].clock, uint32(1 + Owner - p.founder)}
 	}
 	for _, g := range p.grants {
-		if x := &s.rightsOps[g.op]; g.role == Admin && past.has(g.op) && min(v.valid(g.op), s.survives(r.author, past, s.sets.all[x.past], v)) == yes {
+		if x := &s.rightsOps[g.op]; g.role == Admin && past.has(g.op) && min(v.valid(g.op), s.survives(r.author, Admin, past, s.sets.all[x.past], v)) == yes {
 			best = rank{min(best.since, x.clock), min(best.depth, s.rank(g.op).depth+1)}
 		}
 	}

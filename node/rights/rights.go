@@ -9,7 +9,9 @@
 // again as the set grows. The space's resolver settles revokes that would void each other (resolver.go). A fork voids
 // operations but does not prevent their admission.
 //
-// Scoped, delegated and expiring rights build on this (delegation.go). A quota affects both decisions (quota.go).
+// Scoped, delegated and expiring rights build on this (delegation.go). So do demotions and renewals, with which a space
+// of op.CharterV2 keeps what its author was allowed to write throughout (continuity.go). A quota affects both decisions
+// (quota.go).
 package rights
 
 import (
@@ -50,7 +52,7 @@ func (r *Rights) Judge(l *journal.Log, e *journal.Entry) string {
 	}
 	b.beginTrial()
 	s := b.summarize(e)
-	if len(b.identities[s.author].scopedGrants) > 0 && !o.IsRights() {
+	if b.identities[s.author].scoped() && !o.IsRights() {
 		s.write = func() *op.Deed { return o.Deed(b.lookupInPast(s.parents...)) }
 	}
 	switch {
@@ -98,11 +100,16 @@ func (r *Rights) Role(l *journal.Log, identity op.Key) Role {
 }
 
 // AuthorRole returns the role that an evaluated entry's author has by the grants in the entry's causal past. Only those
-// count that take effect given all evaluated operations, and scoped grants do not.
+// count that take effect given all evaluated operations, and scoped grants do not. A concurrent demotion
+// lowers the role.
 func (r *Rights) AuthorRole(l *journal.Log, index uint32) Role {
 	b := r.indexOf(l)
 	o := b.opInfo(index)
 	role, _ := b.role(o.author, b.sets.all[o.set], b.effect.resolution)
+	demotion := b.concurrentDemotion(index)
+	if demotion != nil {
+		role = min(role, demotion.keeps)
+	}
 	return role
 }
 
@@ -161,8 +168,8 @@ func (r *Rights) May(l *journal.Log, identity op.Key, d *op.Draft) bool {
 	b.catchUp()
 	b.beginTrial()
 	defer b.rollback()
-	s := &opSummary{author: b.identityNumber(identity)}
-	if !b.parseArgs(s, d.Kind, d.Args) || s.kind == kindWrite && b.exhausted(s.author) {
+	s := &opSummary{author: b.identityNumber(identity), free: b.isFree(d.Kind, d.Mutations)}
+	if !b.parseArgs(s, d.Kind, d.Args) || s.kind == kindWrite && !s.free && b.exhausted(s.author) {
 		return false
 	}
 	if s.kind == kindWrite {

@@ -19,8 +19,8 @@ func (r *Rights) Roster(l *journal.Log) Roster { return Roster{r.indexOf(l)} }
 type Holding struct {
 	Op     *op.Operation
 	Issuer op.Key
-	Role   Role // of a delegation: at most its issuer's
-	Terms  op.Terms
+	Role   Role     // of a delegation: at most its issuer's
+	Terms  op.Terms // after demotions or narrowings: the earliest ends, and the newest policy
 }
 
 // Revision returns a number that changes whenever an answer of the roster may have changed.
@@ -52,34 +52,34 @@ func (r Roster) Epoch() (epoch uint64) {
 func (r Roster) Holdings(identity op.Key) (all []Holding) {
 	b := r.index
 	now := b.claimNow()
-	add := func(k uint32, role Role) {
-		if p := &b.rightsOps[k]; role != None {
-			all = append(all, Holding{b.log.Op(p.at), b.identities[p.author].key, role, p.terms})
-		}
-	}
 	x, numbered := b.identityNumbers[identity]
-	if !numbered || b.survives(x, now.all, nil, now.resolution) == yes {
-		add(0, b.founderRole(identity))
-	}
 	if !numbered {
-		return all
-	}
-	stands := func(k uint32) bool {
-		p := &b.rightsOps[k]
-		return now.all.has(k) && now.resolution.valid(k) == yes && !b.expired(&p.terms, &now) &&
-			b.survives(x, now.all, b.sets.all[p.past], now.resolution) == yes
-	}
-	for _, g := range b.identities[x].grants {
-		if stands(g.op) {
-			add(g.op, g.role)
+		genesis := &b.rightsOps[0]
+		role := b.founderRole(identity)
+		if role == None {
+			return nil
 		}
+		return []Holding{{Op: b.log.Op(genesis.at), Issuer: b.identities[genesis.author].key, Role: role}}
+	}
+	add := func(k uint32, granted Role) {
+		p := &b.rightsOps[k]
+		if !now.all.has(k) || now.resolution.valid(k) != yes {
+			return
+		}
+		role, terms := b.remainder(x, k, granted)
+		if role != None && !b.expired(&terms, &now) {
+			all = append(all, Holding{b.log.Op(p.at), b.identities[p.author].key, role, terms})
+		}
+	}
+	add(0, b.founderRole(identity))
+	for _, g := range b.identities[x].grants {
+		add(g.op, g.role)
 	}
 	for _, k := range b.identities[x].scopedGrants {
-		switch p := &b.rightsOps[k]; {
-		case !stands(k):
-		case p.kind == kindGrant:
+		p := &b.rightsOps[k]
+		if p.kind == kindGrant {
 			add(k, p.roles[0])
-		case !b.recalled(k, x, &now):
+		} else {
 			add(k, min(p.roles[0], b.roleNow(p.author)))
 		}
 	}

@@ -208,6 +208,13 @@ func (g *stage) told(cmd string, arg func(string) string) op.Draft {
 	return Change("rights."+cmd, c)
 }
 
+func (g *stage) describe(c Cause) string {
+	if c.Op == nil {
+		return string(c.Reason)
+	}
+	return string(c.Reason) + " " + g.names[c.Op.ID]
+}
+
 // roles returns a player's roles through the library's encoder, bypassing any cache.
 func (g *stage) roles(p *player) []byte {
 	roles := map[cbor.ByteString]Role{}
@@ -240,6 +247,9 @@ func TestStories(t *testing.T) {
 			switch d.Cmd {
 			case "space":
 				charter := op.Charter{Delegation: d.HasArg("delegation")}
+				if arg("version") == "2" {
+					charter.Version = op.CharterV2
+				}
 				d.MaybeScanArgs(t, "quota", &charter.Quota)
 				for d.HasArg("resolver") && charter.Resolver.String() != arg("resolver") {
 					charter.Resolver++
@@ -295,6 +305,13 @@ func TestStories(t *testing.T) {
 					a := g.players[0]
 					if !slices.Equal(p.rights.Void(p.log), a.rights.Void(a.log)) || string(p.rights.Inspect(p.log)) != string(a.rights.Inspect(a.log)) {
 						said = append(said, p.name+" differs from "+a.name)
+					}
+				}
+			case "why":
+				p := g.player(arg("at"))
+				for _, e := range p.log.Entries {
+					if p.rights.IsVoid(p.log, e.Index) {
+						said = append(said, g.names[e.Op.ID]+": "+g.describe(p.rights.CauseOf(p.log, e.Index)))
 					}
 				}
 			case "show":

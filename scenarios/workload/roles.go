@@ -21,6 +21,8 @@ type Roles struct {
 	Of      []string `yaml:"of"`               // groups whose users gain and lose roles
 	Changes int      `yaml:"changes"`          // total number of grants and revocations
 	Revoke  float64  `yaml:"revoke,omitempty"` // fraction of changes that are revocations; the rest are grants
+	Demote  float64  `yaml:"demote,omitempty"` // fraction of revocations that are demotions instead: of an admin to member, of a member to guest or to a policy
+	Watch   bool     `yaml:"watch,omitempty"`  // the users of `of` subscribe to their invalidated writes
 	Return  float64  `yaml:"return,omitempty"` // fraction of revocations after which the revoker restores the role
 	Heirs   []string `yaml:"heirs,omitempty"`  // a user whose role is restored then makes a user of these groups a member
 	Admins  bool     `yaml:"admins,omitempty"` // the run is invalid unless an admin is revoked
@@ -47,6 +49,9 @@ func (w *Roles) Claims() []string {
 	}
 	if w.Revoke == 1 && w.Return == 1 {
 		claims = append(claims, RolesReturned)
+	}
+	if w.Demote > 0 {
+		claims = append(claims, rightsLowered)
 	}
 	if w.Beyond {
 		claims = append(claims, OutOfReach)
@@ -78,7 +83,13 @@ func (w *Roles) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	if w.Return < 0 || w.Return > 1 {
 		return nil, fmt.Errorf("return: %v is not a fraction in 0..1", w.Return)
 	}
+	if !(w.Demote >= 0 && w.Demote <= 1) {
+		return nil, fmt.Errorf("demote: %v is not a fraction in 0..1", w.Demote)
+	}
 	var scripts []sim.Script
+	if w.Watch {
+		scripts = watchLosses(of)
+	}
 	for n := range w.Changes {
 		if err := env.poll(n); err != nil {
 			return nil, err
@@ -95,6 +106,10 @@ func (w *Roles) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 			do = "revoke"
 		}
 		at := firstOpTime + time.Duration(r.Int64N(int64(max(env.Duration-firstOpTime, 1))))
+		if w.Demote > 0 && do == "revoke" && r.Float64() < w.Demote {
+			scripts = append(scripts, demotion(s, space, target, at, r))
+			continue
+		}
 		scripts = append(scripts, roleChange(s, space, do, target, at, 0))
 		if w.Return > 0 && do == "revoke" && r.Float64() < w.Return {
 			at = later(at, env.Duration, r)
@@ -169,8 +184,14 @@ func newRolesClient(a args) (sim.Person, error) {
 		return nil, err
 	}
 	do := strings.TrimSpace(a.text("do"))
-	if do != "grant" && do != "revoke" {
-		return nil, fmt.Errorf("do: %q is neither grant nor revoke", do)
+	switch do {
+	case "demote":
+		return newDemotionClient(u, target, a)
+	case lossView:
+		return &lossWatcher{user: u}, nil
+	case "grant", "revoke":
+	default:
+		return nil, fmt.Errorf("do: %q is not one of grant, revoke, demote, %s", do, lossView)
 	}
 	p := &rolesClient{user: u, do: do, target: target[:], was: a.text("was"), beyond: a.text("beyond") != ""}
 	if a.text("back") != "" {

@@ -12,6 +12,7 @@ import (
 
 // Glutton is a member that tries to exceed a space's quota. It keeps writing after its chain has spent the quota,
 // delegates to a sock puppet, and then starts many new chains, every other one back-dated to the genesis (SEC-2; I16).
+// In a sealed space it passes its writes off as key shares, which no quota counts.
 type Glutton struct{}
 
 func (*Glutton) Kind() string { return "glutton" }
@@ -36,6 +37,10 @@ func (glutton) after(l *wrapper, in step.Input, out *step.Effects) {
 	for _, log := range l.node.Insides().Journal.Logs() {
 		write := func(p *chainSigner, kind string, parents ...op.ID) {
 			x := p.draft(draftVertex("flotsam", kind), parents...)
+			if log.Op(0).Charter.Secrecy != op.Plain {
+				x.draft.Kind = op.KeysShare
+				x.header.Schema = x.draft.Schema()
+			}
 			x.padTo(int(min(max(log.Op(0).Charter.Quota/2, 1<<10), op.MaxBytes)))
 			p.publish(kind, x, out)
 		}

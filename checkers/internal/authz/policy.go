@@ -26,6 +26,7 @@ type Policy struct {
 	*model.History
 	props    policyProperties
 	requests requestChecker
+	watches  map[model.RequestID][]byte // the last reply to each view_invalidated
 
 	refused     map[decode.Key]*refusal // by the hash of the bytes
 	misdirected map[decode.Key]bool     // likewise: refusals that may concern only the frame
@@ -43,6 +44,7 @@ func NewPolicy(h *model.History) *Policy {
 		Builder: report.Builder{CheckerName: "policy"}, History: h,
 		refused: map[decode.Key]*refusal{}, misdirected: map[decode.Key]bool{},
 		decided: map[decode.Key]bool{}, undecidable: map[decode.Key]bool{},
+		watches: map[model.RequestID][]byte{},
 	}
 	p.props = report.Declare(&p.Builder, declarePolicyProperties)
 	p.requests = newRequestChecker(&p.props)
@@ -70,6 +72,7 @@ func (p *Policy) Observe(e *sim.Event) {
 	case sim.OnRequest:
 		p.onRequest(e.Host, e.Input.(*step.Request))
 	case sim.OnReply:
+		p.recordLossView(e)
 		if reply := e.Effect.(*step.Reply); reply.Status == step.Denied && p.Truth.Host(e.Host).Honest {
 			p.denied++
 			if r := p.RequestByID[model.RequestID{Host: e.Host, ID: reply.Request}]; r != nil {
@@ -137,6 +140,8 @@ func (p *Policy) Verdict(end sim.End) sim.Verdict {
 	p.Metric("acceptances held to what the host knew", float64(p.requests.acceptancesChecked), "")
 	p.Metric("denials of which too little is known", float64(p.requests.denialsSkipped), "")
 	union := p.HonestUnion(p.TakeSnapshot(end.At, end.View, true))
+	p.checkAllowedWork(end, union)
+	p.checkLossReports(end)
 	details := p.measureRevocations(union) + p.checkScopedGrants(end.At, union) + p.measureQuotas(union)
 	return p.Build(end, report.Counts(p.admitted, "admitted operations checked", p.invalidationLists, "invalidation lists",
 		p.roleTables, "role tables", p.refusals, "refusals")+details)

@@ -22,6 +22,7 @@ type policyProperties struct {
 	permittedCreation, permittedChange, permittedDeletion                             *report.Property
 	justifiedDenial, authorizedAcceptance, validOwnHeaders                            *report.Property
 	grantExpiry, truthfulTime                                                         *report.Property
+	allowedWorkKept, lossesReported, lossesWatched                                    *report.Property
 	signedInAuthor, stableDeviceKey                                                   *report.Property
 }
 
@@ -61,6 +62,12 @@ func declarePolicyProperties(t *report.Table) policyProperties {
 			"A time-limited grant expires on time if most timekeepers are honest and their clocks are right."),
 		truthfulTime: t.Safety("truthful-time",
 			"An honest timekeeper with a correct clock never attests a time more than a second ahead."),
+		allowedWorkKept: t.Safety("allowed-work-kept",
+			"No node invalidates a write that the accepted grants, demotions and renewals permitted until the end of the run."),
+		lossesReported: t.Safety("losses-reported",
+			"At the end, a node shows its user exactly their writes that lost their effect, each with a true reason and its content."),
+		lossesWatched: t.Liveness("losses-watched",
+			"A subscription to a user's invalidated writes ends up showing what a new request would."),
 		signedInAuthor: t.Safety("signed-in-author",
 			"A node signs operations only in the name of the identity that is signed in."),
 		stableDeviceKey: t.Safety("stable-device-key",

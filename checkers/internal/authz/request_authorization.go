@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
@@ -78,7 +77,7 @@ func (c *requestChecker) onRequest(r *model.Request, s *model.Space) {
 
 // onSigned records an operation that an honest host signed. It counts against a quota before it is on the disk.
 func (c *requestChecker) onSigned(o *model.Operation, s *model.Space) {
-	if s != nil && s.Quota > 0 && !strings.HasPrefix(o.Kind, "rights.") {
+	if s != nil && s.Quota > 0 && s.Charges(o) {
 		key := replicaKey{o.Host, s}
 		c.signed[key] = append(c.signed[key], o)
 	}

@@ -21,7 +21,7 @@ func (p *Policy) measureRevocations(union []container.Bitset) (summary string) {
 		for _, i := range union[n].Members() {
 			if o := s.Ops[i]; o.Rights != nil && o.Rights.Revoke && authz.IsVoid(o) {
 				invalidated++
-			} else if strictest.IsVoid(o) && !authz.IsVoid(o) {
+			} else if strictest.IsVoid(o) && !authz.IsVoid(o) && !authz.KeptByRenewal(o) {
 				spared++
 			}
 		}

@@ -143,8 +143,8 @@ func (c *Checker) checkRoomHistory(s *spaceAtEnd, w *roomWrite) {
 	}
 	available := slices.ContainsFunc(members, func(k model.Replica) bool {
 		user := c.SignedIn[k.Host]
-		return k.Schema >= model.PrivateSchema && role(user) >= model.RoleMember && !s.HasScopedGrant(user) && s.Quota == 0 &&
-			c.HasEpochKey(k.Set.Members, user, epoch)
+		return k.Schema >= model.PrivateSchema && role(user) >= model.RoleMember && !s.HasScopedGrant(user) &&
+			(s.Quota == 0 || s.KeepsAllowedWork()) && c.HasEpochKey(k.Set.Members, user, epoch)
 	})
 	for _, k := range members {
 		user := c.SignedIn[k.Host]

@@ -49,7 +49,7 @@ func (c *Checker) onRequest(e *sim.Event, in *step.Request) {
 		user.memory = map[*document]*memory{}
 		user.user = string(fields["seed"])
 		return
-	case "grant", "revoke", "delegate", "recall", "begin_epoch":
+	case "grant", "revoke", "demote", "delegate", "recall", "narrow", "begin_epoch":
 		c.rightsChanged[fields.Identity("space")] = true
 		return
 	case "apply_block_op", "suggest_block_op":

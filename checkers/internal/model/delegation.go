@@ -30,40 +30,47 @@ type GrantUse struct {
 	write    *Operation // or nil; policies must permit it, and rights operations after it do not affect it
 	Computes bool       // a compute operation, which no delegate may write
 	Wary     bool       // assume that no policy permits it
+
+	asOf *RightsOp // if not nil, only the endings in its causal past count
 }
 
 func useOf(o *Operation) GrantUse {
-	return GrantUse{write: o, Computes: o.Sealed == nil && strings.HasPrefix(o.Kind, "compute.")} // admission cannot see into a box
+	return GrantUse{write: o, Computes: o.Computes()}
 }
+
+// Computes reports whether the operation is of a compute kind, as far as admission sees: it cannot look into a box.
+func (o *Operation) Computes() bool { return o.Sealed == nil && strings.HasPrefix(o.Kind, "compute.") }
 
 // appliesTo reports whether a rights operation is in the set and can count against a use.
 func (v *AuthzResult) appliesTo(r *RightsOp, u GrantUse) bool {
+	if u.asOf != nil && !u.asOf.Op.RightsPast.Has(r.Number) {
+		return false
+	}
 	return v.RightsOps.Has(r.Number) && (u.write == nil || u.write.Index < 0 || !r.past.Has(u.write.Index))
 }
 
-// scopedRoles returns the roles that the scoped grants in a causal past give for a use. It propagates them along
-// delegations to a fixpoint.
+// scopedRoles returns the roles that the scoped grants in a causal past give for a use, and those that demotions leave.
+// It propagates them along delegations to a fixpoint.
 func (v *AuthzResult) scopedRoles(past container.Bitset, u GrantUse) map[decode.Key]int {
-	roles, granted := map[decode.Key]int{}, v.Granted(past)
+	roles := map[decode.Key]int{}
+	for _, who := range v.space.demoted {
+		roles[who] = v.ownRole(who, past, u)
+	}
 	for changed := true; changed; {
 		changed = false
 		for _, p := range v.space.ScopedGrants {
-			if !past.Has(p.Number) || v.Expired(&p.Terms, u) || u.Wary && len(p.Terms.Policy) > 0 ||
-				u.write != nil && !p.Terms.permits(u.write) {
+			if !past.Has(p.Number) || !v.termsAllow(&p.Terms, u) || p.Kind == DelegateKind && u.Computes {
 				continue
 			}
-			issuer, delegated := p.Op.Author, p.Kind == DelegateKind
-			role := p.Roles[p.Named[0]]
-			if delegated {
-				role = min(role, max(granted(issuer), roles[issuer]))
-			}
-			revokesIssuer := func(r *RightsOp) bool { return !past.Has(r.Number) && v.appliesTo(r, u) && v.binds(r, issuer) }
-			if delegated && (u.Computes || u.write != nil && slices.ContainsFunc(v.space.Revokes[issuer], revokesIssuer)) {
-				continue
+			most := RoleMember
+			if p.Kind == DelegateKind {
+				most = max(v.ownRole(p.Op.Author, past, u), roles[p.Op.Author])
 			}
 			for _, who := range p.Named {
-				if role > roles[who] && v.grantHolds(p, who, past) && !(delegated && v.recalled(p, who, u)) {
-					roles[who], changed = role, true
+				role := min(most, v.roleLeft(p, who, past, u))
+				if role > roles[who] {
+					roles[who] = role
+					changed = true
 				}
 			}
 		}
@@ -71,27 +78,67 @@ func (v *AuthzResult) scopedRoles(past container.Bitset, u GrantUse) map[decode.
 	return roles
 }
 
+// ownRole returns the role for a use that is left of an identity's grants without terms in a causal past.
+func (v *AuthzResult) ownRole(who decode.Key, past container.Bitset, u GrantUse) (role int) {
+	for _, g := range v.space.Grants[who] {
+		role = max(role, v.roleLeft(g, who, past, u))
+	}
+	return role
+}
+
+// termsAllow reports whether terms have not ended for a use, and their policy permits it.
+func (v *AuthzResult) termsAllow(t *GrantTerms, u GrantUse) bool {
+	return !v.Expired(t, u) && !(u.Wary && len(t.Policy) > 0) && (u.write == nil || t.Permits(u.write))
+}
+
+// roleLeft returns what its withdrawals leave, for a use, of the role that a grant or a delegation in a causal past gives
+// an identity. It ignores the terms of the grant itself, and the rights of a delegation's issuer.
+func (v *AuthzResult) roleLeft(p *RightsOp, who decode.Key, past container.Bitset, u GrantUse) int {
+	if !past.Has(p.Number) || !v.standing.Has(p.Number) {
+		return 0
+	}
+	role := p.Roles[who]
+	for _, r := range v.withdrawals(p, who, past, u) {
+		if !v.termsAllow(&r.Remainder.Terms, u) {
+			return 0
+		}
+		role = min(role, r.Remainder.Role)
+	}
+	return role
+}
+
+// withdrawals returns the binding revocations of an identity, and the recalls by a delegation's issuer, that count
+// against a use of a grant. None affects a grant that follows it. Without a write, only the revocations in a causal past
+// count.
+func (v *AuthzResult) withdrawals(p *RightsOp, who decode.Key, past container.Bitset, u GrantUse) (all []*RightsOp) {
+	counts := func(r *RightsOp) bool { return !p.Op.RightsPast.Has(r.Number) && v.appliesTo(r, u) }
+	for _, r := range v.space.Revokes[who] {
+		if (u.write != nil || past.Has(r.Number)) && counts(r) && v.binds(r, who) {
+			all = append(all, r)
+		}
+	}
+	if p.Kind != DelegateKind {
+		return all
+	}
+	for _, r := range v.space.endings {
+		if r.Kind == RecallKind && r.Op.Author == p.Op.Author && slices.Contains(r.Named, who) && counts(r) {
+			all = append(all, r)
+		}
+	}
+	return all
+}
+
 // RoleBy returns the role that one grant or delegation gives an identity over the whole set, or 0. role gives the roles
 // over that set.
 func (v *AuthzResult) RoleBy(p *RightsOp, who decode.Key, role func(decode.Key) int) int {
-	switch {
-	case p.Roles[who] == 0 || !v.grantHolds(p, who, v.RightsOps) || v.Expired(&p.Terms, GrantUse{}):
-		return 0
-	case p.Kind != DelegateKind:
-		return p.Roles[who]
-	case v.recalled(p, who, GrantUse{}):
+	if p.Roles[who] == 0 || v.Expired(&p.Terms, GrantUse{}) {
 		return 0
 	}
-	return min(p.Roles[who], role(p.Op.Author))
-}
-
-// recalled reports whether the issuer of a delegation recalled it from an identity. A recall does not affect a
-// delegation that follows it.
-func (v *AuthzResult) recalled(p *RightsOp, who decode.Key, u GrantUse) bool {
-	return slices.ContainsFunc(v.space.endings, func(r *RightsOp) bool {
-		return r.Kind == RecallKind && r.Op.Author == p.Op.Author && slices.Contains(r.Named, who) &&
-			!p.Op.RightsPast.Has(r.Number) && v.appliesTo(r, u)
-	})
+	left := v.roleLeft(p, who, v.RightsOps, GrantUse{})
+	if p.Kind == DelegateKind {
+		return min(left, role(p.Op.Author))
+	}
+	return left
 }
 
 // Expired reports whether terms have ended for a use, by the newest epoch or by the median of the timekeepers' latest
@@ -118,5 +165,8 @@ func (v *AuthzResult) Expired(t *GrantTerms, u GrantUse) bool {
 
 // Moot reports whether the terms of a rights operation can never end, or have already ended.
 func (v *AuthzResult) Moot(r *RightsOp) bool {
-	return r != nil && (r.Terms.Until > 0 && len(v.space.RightsOps[0].Timekeepers) == 0 || v.Expired(&r.Terms, GrantUse{}))
+	moot := func(t *GrantTerms) bool {
+		return t.Until > 0 && len(v.space.RightsOps[0].Timekeepers) == 0 || v.Expired(t, GrantUse{})
+	}
+	return r != nil && (moot(&r.Terms) || moot(&r.Remainder.Terms))
 }

@@ -87,7 +87,7 @@ func (k *OpSet) Forbidden(s *ReferenceState) []ForbiddenOp {
 		if !applies(o) {
 			continue
 		}
-		role := func() int { return k.Authz.Granted(o.RightsPast)(o.Author) }
+		role := func() int { return k.Authz.AuthorRole(o) }
 		if breaches := v.Breaches(Proposal{o.ID, o.Author, o.Kind, o.Changes(), role}, find); breaches != nil {
 			s.forbidden = append(s.forbidden, ForbiddenOp{o, breaches})
 		}

@@ -173,8 +173,15 @@ func (b *History) parent(by *Operation, e decode.ElementID) decode.ElementID {
 	return decode.ElementID{}
 }
 
-// permits reports whether the terms' policy allows an operation.
-func (t *GrantTerms) permits(o *Operation) bool {
+// Permits reports whether the terms' policy allows an operation.
+func (t *GrantTerms) Permits(o *Operation) bool {
+	if len(t.Policy) == 0 {
+		return true
+	}
+	if !o.hasScopes {
+		o.scopes = o.Space.history.scopesOf(o)
+		o.hasScopes = true
+	}
 	kind := o.Kind
 	if o.Private() {
 		kind = privateKind
@@ -185,8 +192,8 @@ func (t *GrantTerms) permits(o *Operation) bool {
 		return len(c.Kinds) > 0 && !slices.Contains(c.Kinds, kind)
 	})
 	kindsOnly := func(c policyClause) bool { return c.covers(mutationScope{ancestry: [][]decode.ElementID{nil}}) }
-	if len(t.Policy) == 0 || len(o.scopes) == 0 {
-		return len(t.Policy) == 0 || slices.ContainsFunc(clauses, kindsOnly)
+	if len(o.scopes) == 0 {
+		return slices.ContainsFunc(clauses, kindsOnly)
 	}
 	return !slices.ContainsFunc(o.scopes, func(x mutationScope) bool {
 		return !slices.ContainsFunc(clauses, func(c policyClause) bool { return !kindsOnly(c) && c.covers(x) })

@@ -74,13 +74,16 @@ func FuzzQuota(f *testing.F) {
 	})
 }
 
-// TestSealedQuota checks that neither the node nor the model accepts a genesis with both secrecy and a quota.
+// TestSealedQuota checks that the node and the model accept a genesis with both secrecy and a quota only under the second
+// charter version, and no genesis of a later version.
 func TestSealedQuota(t *testing.T) {
-	args := (&op.Founding{Members: []op.Membership{{Role: op.Owner}}, Charter: op.Charter{Secrecy: op.SharedHistory, Quota: 1}}).Args()
-	if _, ok := op.FoundingOf(args); ok {
-		t.Error("the node takes it")
-	}
-	if _, err := newTestHistory(&truth.Truth{}).DecodeRightsOp(&Operation{Kind: op.SpaceCreate, Args: args}); err == nil {
-		t.Error("the judge takes it")
+	for version, want := range map[op.CharterVersion]bool{op.CharterV1: false, op.CharterV2: true, op.CharterV2 + 1: false} {
+		charter := op.Charter{Secrecy: op.SharedHistory, Quota: 1, Version: version}
+		args := (&op.Founding{Members: []op.Membership{{Role: op.Owner}}, Charter: charter}).Args()
+		_, node := op.FoundingOf(args)
+		_, err := newTestHistory(&truth.Truth{}).DecodeRightsOp(&Operation{Kind: op.SpaceCreate, Args: args})
+		if node != want || (err == nil) != want {
+			t.Errorf("version %d: the node accepts it: %v; the model says: %v", version.Number(), node, err)
+		}
 	}
 }

@@ -85,6 +85,7 @@ func NewHistory(t *truth.Truth, v Vocabulary) *History {
 	for i, s := range t.Spaces {
 		sp := newSpace(s.ID, i)
 		sp.vocabulary = &b.Vocabulary
+		sp.history = b
 		b.Spaces = append(b.Spaces, sp)
 		b.SpaceByID[s.ID] = sp
 		if g := b.Learn(s.Genesis); g != nil {

@@ -74,8 +74,9 @@ type Operation struct {
 	Parents    []*Operation
 	RightsPast container.Bitset // the rights operations in its causal past, by number
 	Rights     *RightsOp        // if it is a rights operation
-	scopes     []mutationScope  // of a write whose author has a scoped grant
-	Referenced []*Operation     // the operations that it refers to, once checked to be in its causal past
+	scopes     []mutationScope  // set when a policy is first applied to it
+	hasScopes  bool
+	Referenced []*Operation // the operations that it refers to, once checked to be in its causal past
 
 	Admitted     bool          // some honest host admitted it
 	AdmittedAt   time.Duration // of the first snapshot that showed it

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
@@ -13,6 +14,19 @@ import (
 // HasQuota reports whether a quota applies to an identity. Owners are exempt.
 func (s *Space) HasQuota(who decode.Key) bool {
 	return s.Quota > 0 && s.RightsOps[0].Roles[who] < RoleOwner
+}
+
+// Charges reports whether an operation counts against its author's quota, if it has one. Rights operations do not, nor,
+// under a charter of version 2, do key shares without mutations.
+func (s *Space) Charges(o *Operation) bool {
+	isShare := o.Kind == privateShareKind || s.Sealed() && o.Kind == shareKind
+	freeShare := isShare && s.KeepsAllowedWork() && !s.history.hasMutations(o)
+	return !strings.HasPrefix(o.Kind, "rights.") && o.Kind != "space.create" && !freeShare
+}
+
+func (b *History) hasMutations(o *Operation) bool {
+	var inside body
+	return b.CBOR.Unmarshal(o.RawBody, &inside) != nil || len(inside.Mutations) > 0
 }
 
 // addsQuota reports whether a rights operation delegates the right to write under a quota. Each delegate gets a quota
@@ -39,12 +53,12 @@ func (s *Space) Allowance(rightsOps container.Bitset) uint64 {
 
 // chainOverQuota reports whether the earlier writes of an operation's chain have used up its allowance.
 func (s *Space) chainOverQuota(o *Operation) bool {
-	if o.Rights != nil || !s.HasQuota(o.Author) {
+	if !s.HasQuota(o.Author) || !s.Charges(o) {
 		return false
 	}
 	spent := 0
 	for x := o; x.Header.Seq > 1; {
-		if x = x.Parents[0]; x.Rights == nil {
+		if x = x.Parents[0]; s.Charges(x) {
 			spent += len(x.Bytes)
 		}
 	}
@@ -57,7 +71,7 @@ func (s *Space) Charged(members container.Bitset) (writes []*Operation) {
 		return nil
 	}
 	for _, i := range members.Members() {
-		if o := s.Ops[i]; o.Rights == nil && s.HasQuota(o.Author) {
+		if o := s.Ops[i]; s.HasQuota(o.Author) && s.Charges(o) {
 			writes = append(writes, o)
 		}
 	}

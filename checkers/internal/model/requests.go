@@ -74,7 +74,7 @@ func (b *History) onRequest(e *sim.Event, in *step.Request) {
 		b.signIn(e.Host, in.Body)
 	}
 	r.Identity = b.SignedIn[e.Host]
-	if slices.Contains([]string{"grant", "revoke", "delegate", "recall", "begin_epoch"}, r.Kind) {
+	if slices.Contains([]string{"grant", "revoke", "demote", "delegate", "recall", "narrow", "begin_epoch"}, r.Kind) {
 		var change struct {
 			Who    [][]byte `cbor:"who"`
 			Role   int      `cbor:"role"`
@@ -232,6 +232,12 @@ func (r *Request) RightsChange() *RightsOp {
 	}
 	if len(r.Named) == 0 {
 		return nil
+	}
+	switch r.Kind {
+	case "demote":
+		return &RightsOp{Kind: "rights.revoke", Named: r.Named, Remainder: Remainder{r.Role, r.Terms}}
+	case "narrow":
+		return &RightsOp{Kind: RecallKind, Named: r.Named, Remainder: Remainder{r.Role, r.Terms}}
 	}
 	c := &RightsOp{Kind: "rights." + r.Kind, Named: r.Named, Roles: map[decode.Key]int{}, Terms: r.Terms}
 	for _, x := range r.Named {

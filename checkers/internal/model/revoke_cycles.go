@@ -30,10 +30,10 @@ func (v *AuthzResult) resolve(low, high *AuthzResult) {
 			if _, resolved := v.resolutions[removal{by, o.Author}]; resolved || !undecided(by) {
 				continue
 			}
-			if by.concurrentWith(o) {
+			if by.opposes(o) {
 				conflicts[int64(r.Number)] = append(conflicts[int64(r.Number)], MutualRevocation{by, r})
 			}
-			if by.concurrentWith(o) || roleInDoubt && o.RightsPast.Has(by.Number) {
+			if by.opposes(o) || roleInDoubt && o.RightsPast.Has(by.Number) {
 				depend(r, by)
 			}
 		}
@@ -90,7 +90,7 @@ func (r *RightsOp) adminGrants() (grants []*RightsOp) {
 	o := r.Op
 	then := o.Space.Authorize(o.RightsPast, nil)
 	for _, g := range o.Space.Grants[o.Author] {
-		if g.Roles[o.Author] >= RoleAdmin && then.grantHolds(g, o.Author, o.RightsPast) {
+		if then.plainRole(g, o.Author, o.RightsPast) >= RoleAdmin {
 			grants = append(grants, g)
 		}
 	}

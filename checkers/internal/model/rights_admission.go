@@ -31,10 +31,26 @@ const (
 
 // charter is the governance rules that the genesis sets.
 type charter struct {
-	_          struct{} `cbor:",toarray"`
 	Resolver   int
 	Delegation bool // admins may grant and revoke the admin role
+	Second     bool // it has version 2
 }
+
+// decodeCharter decodes the array of a resolver, the delegation flag and, unless it is 1, the version.
+func (b *History) decodeCharter(parts []cbor.RawMessage) (c charter, err error) {
+	switch {
+	case parts == nil:
+		return c, nil
+	case len(parts) == 3 && bytes.Equal(parts[2], []byte{2}):
+		c.Second = true
+	case len(parts) != 2:
+		return c, fmt.Errorf("the charter is of an unknown version")
+	}
+	return c, cmp.Or(b.CBOR.Unmarshal(parts[0], &c.Resolver), b.CBOR.Unmarshal(parts[1], &c.Delegation))
+}
+
+// KeepsAllowedWork reports whether the space's charter has version 2, and with it demotions and renewals.
+func (s *Space) KeepsAllowedWork() bool { return len(s.RightsOps) > 0 && s.RightsOps[0].Charter.Second }
 
 // maxManagedRole returns the highest role that an admin or an owner may grant and revoke.
 func (s *Space) maxManagedRole(own int) int {
@@ -53,6 +69,7 @@ type RightsOp struct {
 	Tick        uint64       // a time or an epoch
 	Timekeepers []decode.Key // of the genesis
 	Revoke      bool
+	Remainder   Remainder // of a revocation or a recall
 	Genesis     bool
 	Charter     charter            // of the genesis
 	Secrecy     int                // likewise
@@ -82,10 +99,10 @@ func (b *History) DecodeRightsOp(o *Operation) (*RightsOp, error) {
 				Identity []byte
 				Role     int
 			} `cbor:"2,keyasint"`
-			Charter charter         `cbor:"3,keyasint"`
-			Secrecy int             `cbor:"4,keyasint"`
-			Keepers []decode.Key    `cbor:"5,keyasint"`
-			Quota   cbor.RawMessage `cbor:"6,keyasint"`
+			Charter []cbor.RawMessage `cbor:"3,keyasint"`
+			Secrecy int               `cbor:"4,keyasint"`
+			Keepers []decode.Key      `cbor:"5,keyasint"`
+			Quota   cbor.RawMessage   `cbor:"6,keyasint"`
 		}
 		if err := b.CBOR.Unmarshal(o.Args, &a); err != nil {
 			return nil, err
@@ -93,10 +110,14 @@ func (b *History) DecodeRightsOp(o *Operation) (*RightsOp, error) {
 		if a.Quota != nil && (a.Quota[0]>>5 != 0 || b.CBOR.Unmarshal(a.Quota, &r.quota) != nil) {
 			return nil, fmt.Errorf("the quota is not an unsigned integer")
 		}
-		if r.quota != 0 && a.Secrecy != 0 {
-			return nil, fmt.Errorf("a sealed space has a quota")
+		rules, err := b.decodeCharter(a.Charter)
+		if err != nil {
+			return nil, err
 		}
-		r.Genesis, r.Charter, r.Secrecy, r.Timekeepers = true, a.Charter, a.Secrecy, a.Keepers
+		if r.quota != 0 && a.Secrecy != 0 && !rules.Second {
+			return nil, fmt.Errorf("a sealed space has a quota and a charter of version 1")
+		}
+		r.Genesis, r.Charter, r.Secrecy, r.Timekeepers = true, rules, a.Secrecy, a.Keepers
 		for _, p := range a.People {
 			if err := name(p.Identity, p.Role); err != nil {
 				return nil, err
@@ -117,9 +138,11 @@ func (b *History) DecodeRightsOp(o *Operation) (*RightsOp, error) {
 		var who [][]byte
 		var role int
 		read(0, &who)
-		if r.Revoke = o.Kind == "rights.revoke"; !r.Revoke && o.Kind != RecallKind { // for those, a role is an unknown key
+		if r.Revoke = o.Kind == "rights.revoke"; !r.Revoke && o.Kind != RecallKind {
 			read(1, &role)
 			read(2, &r.Terms)
+		} else if o.Space != nil && o.Space.KeepsAllowedWork() {
+			r.Remainder = b.decodeRemainder(args[uint64(1)], args[uint64(2)])
 		}
 		if r.isScoped() && role > RoleMember || o.Kind == DelegateKind && len(who) > MaxDelegates {
 			return nil, fmt.Errorf("a scoped grant gives a role above member, or a delegation names too many identities")
@@ -202,7 +225,7 @@ func (b *History) admit(o *Operation) (reason, detail string) {
 	}
 	then, wanted := s.Authorize(o.RightsPast, nil), GrantUse{}
 	if o.Rights == nil && s.HasScopedGrant(o.Author) {
-		o.scopes, wanted = b.scopesOf(o), useOf(o)
+		wanted = useOf(o)
 	}
 	if then.Moot(o.Rights) {
 		return step.RefuseRights, "its terms would never end, or have ended"

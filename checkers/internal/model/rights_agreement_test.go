@@ -36,17 +36,20 @@ type founding struct {
 	withQuota *founding // the same with a quota
 }
 
-func clubs(t testing.TB) (all []*founding) {
-	for n := range 9 {
-		c := newClub(t, n, 0)
-		c.withQuota = newClub(t, n, 4)
-		all = append(all, c)
+// clubs returns nine foundings for each charter version.
+func clubs(t testing.TB, versions ...op.CharterVersion) (all []*founding) {
+	for _, version := range versions {
+		for n := range 9 {
+			c := newClub(t, n, 0, version)
+			c.withQuota = newClub(t, n, 4, version)
+			all = append(all, c)
+		}
 	}
 	return all
 }
 
-func newClub(t testing.TB, n int, quota uint64) *founding {
-	c := &founding{charter: op.Charter{Resolver: op.Resolver(n % 3), Delegation: n >= 3, Quota: quota}, store: op.NewStore(1 << 20)}
+func newClub(t testing.TB, n int, quota uint64, version op.CharterVersion) *founding {
+	c := &founding{charter: op.Charter{Resolver: op.Resolver(n % 3), Delegation: n >= 3, Quota: quota, Version: version}, store: op.NewStore(1 << 20)}
 	f := op.Founding{Charter: c.charter}
 	for i, role := range []op.Role{op.Owner, op.Admin, op.Admin, op.Admin, op.Member, op.None, op.None} {
 		if c.people = append(c.people, optest.PublicKey(optest.KeyFromName(fmt.Sprint(n, i)))); role != op.None {
@@ -85,7 +88,8 @@ func (c *founding) begin(fired func(string)) *randomHistory {
 // their chains. One history in four is about scoped grants, and starts with a node and a scoped grant for each
 // stranger; a third of these have a quota.
 func (c *founding) draw(draw func(n int) int, fired func(string)) *randomHistory {
-	lends := draw(4) == 3
+	second := c.charter.Version == op.CharterV2
+	lends := draw(4) == 3 || second && draw(2) == 1
 	if lends && draw(3) == 2 {
 		c = c.withQuota
 	}
@@ -137,6 +141,9 @@ func (c *founding) draw(draw func(n int) int, fired func(string)) *randomHistory
 		}
 		if lends && draw(6) > 0 {
 			d = h.scopedStep(who, draw)
+		}
+		if second {
+			d = h.soften(d, who, lends, draw)
 		}
 		o := h.write(c.people[who], d, prev, causes)
 		if refused[branch][who] = o == nil; o != nil {
@@ -301,12 +308,22 @@ func (h *randomHistory) compare(draw func(n int) int) error {
 				return fmt.Errorf("of %d operations %s (%s) is void for the judge: %v, for the node: %v", log.Count(), x, x.Kind, v.IsVoid(x), void[x.ID])
 			}
 		}
+		for _, e := range log.Entries {
+			x := h.book.Ops[e.Op.ID]
+			if x.Rights == nil && int(judge.AuthorRole(log, e.Index)) != v.AuthorRole(x) {
+				return fmt.Errorf("of %d operations the author of %s is %s for the model, %s for the node",
+					log.Count(), x, RoleName(v.AuthorRole(x)), judge.AuthorRole(log, e.Index))
+			}
+		}
 		if got := judge.Inspect(log)[1:]; !bytes.Equal(got, v.EncodeRoles()) {
 			return fmt.Errorf("of %d operations the roles are %x for the judge, %x for the node", log.Count(), v.EncodeRoles(), got)
 		}
 	}
 	if log.Count() != len(h.admitted) {
 		return fmt.Errorf("the node admits %d operations, the model %d", log.Count(), len(h.admitted))
+	}
+	if h.charter.Version == op.CharterV2 {
+		return h.compareContinuity(s.AuthorizeSet(members), judge, log)
 	}
 	h.count(s.AuthorizeSet(members))
 	return nil
@@ -384,7 +401,7 @@ func scopedGrantRule(v *AuthzResult, o *Operation) string {
 		return w.roleSuffices(o)
 	}
 	under := func(p *RightsOp) bool {
-		return p.Roles[o.Author] > 0 && o.RightsPast.Has(p.Number) && len(p.Terms.Policy) == 1 && p.Terms.Policy[0].root() != decode.ElementID{} && p.Terms.permits(o)
+		return p.Roles[o.Author] > 0 && o.RightsPast.Has(p.Number) && len(p.Terms.Policy) == 1 && p.Terms.Policy[0].root() != decode.ElementID{} && p.Terms.Permits(o)
 	}
 	switch {
 	case v.roleSuffices(o) && slices.ContainsFunc(v.space.ScopedGrants, under):
@@ -406,7 +423,7 @@ func scopedGrantRule(v *AuthzResult, o *Operation) string {
 // TestAgreement compares node/rights with the model (I13, I16, I18-I20), and requires each rule of each resolver to
 // fire at least once in a thousand histories. make soak runs a million.
 func TestAgreement(t *testing.T) {
-	all, fired := clubs(t), map[string]*[3]int{}
+	all, fired := clubs(t, op.CharterV1), map[string]*[3]int{}
 	for n := range *histories {
 		c, draw := all[n%len(all)], rand.New(rand.NewPCG(uint64(n), 0)).IntN
 		h := c.draw(draw, func(rule string) {
@@ -441,7 +458,7 @@ func TestAgreement(t *testing.T) {
 // TestAgreementOnPuppets covers a history that is generated too rarely: under a quota, a delegation falls with the
 // grant that made its issuer an admin.
 func TestAgreementOnPuppets(t *testing.T) {
-	h := newClub(t, 3, 4).begin(func(string) {})
+	h := newClub(t, 3, 4, op.CharterV1).begin(func(string) {})
 	next := func(who int, d op.Draft) *op.Operation {
 		return h.write(h.people[who], d, nil, h.admitted[len(h.admitted)-1:])
 	}
@@ -461,7 +478,7 @@ func TestAgreementOnPuppets(t *testing.T) {
 func FuzzAgreement(f *testing.F) {
 	f.Add([]byte{})
 	f.Add([]byte{4, 3, 0, 1, 2, 3, 4, 5, 6, 7})
-	all := clubs(f)
+	all := clubs(f, op.CharterV1, op.CharterV2)
 	f.Fuzz(func(t *testing.T, dice []byte) {
 		rest := rand.New(rand.NewPCG(1, 1))
 		draw := func(n int) int {
@@ -479,7 +496,7 @@ func FuzzAgreement(f *testing.F) {
 
 // TestAgreementShrunk is TestAgreement under rapid, which shrinks a failing history.
 func TestAgreementShrunk(t *testing.T) {
-	all := clubs(t)
+	all := clubs(t, op.CharterV1, op.CharterV2)
 	rapid.Check(t, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }
 		if err := all[draw(len(all))].draw(draw, func(string) {}).compare(draw); err != nil {

@@ -17,6 +17,7 @@ type AuthzResult struct {
 	standing     container.Bitset          // the rights operations that take effect
 	binding      container.Bitset          // the revocations among these bind, unless resolutions says otherwise
 	resolutions  map[removal]bool
+	noRenewals   bool                 // see Strictest
 	Cycles       [][]MutualRevocation // that the resolver broke
 	memo         []int8               // by operation: 0 not computed yet, 1 takes effect, -1 invalidated
 	encodedRoles []byte               // nil until EncodeRoles is called
@@ -92,11 +93,12 @@ func (v *AuthzResult) assuming(binding container.Bitset) *AuthzResult {
 	return w
 }
 
-// Strictest returns the result if every revocation were binding. What takes effect in it does so in every subset of the
-// set, and therefore did at every host.
+// Strictest returns the result if every revocation were binding and no renewal had arrived. What takes effect in it does
+// so in every subset of the set, and therefore did at every host.
 func (v *AuthzResult) Strictest() *AuthzResult {
 	w := (&AuthzResult{space: v.space, RightsOps: v.RightsOps, forks: v.forks}).assuming(v.RightsOps)
 	w.OverQuota = v.OverQuota
+	w.noRenewals = true
 	return w
 }
 
@@ -137,11 +139,17 @@ func (v *AuthzResult) Forked(o *Operation) bool {
 	return forked && o.Header.Seq >= seq
 }
 
-// concurrentlyRevoked reports whether a revocation that is concurrent with an operation binds its author.
+// concurrentlyRevoked reports whether a revocation that opposes an operation binds its author.
 func (v *AuthzResult) concurrentlyRevoked(o *Operation) bool {
 	return slices.ContainsFunc(v.space.Revokes[o.Author], func(r *RightsOp) bool {
-		return r.concurrentWith(o) && v.binds(r, o.Author)
+		return r.opposes(o) && v.binds(r, o.Author)
 	})
+}
+
+// opposes reports whether a revocation, if binding, invalidates an operation of its target whatever the operation says.
+// A demotion does that only to what needs an admin.
+func (r *RightsOp) opposes(o *Operation) bool {
+	return r.concurrentWith(o) && (r.Remainder.Role == 0 || o.requiredRole() >= RoleAdmin)
 }
 
 // concurrentWith reports whether neither of a rights operation and an operation is in the other's causal past.
@@ -152,8 +160,10 @@ func (r *RightsOp) concurrentWith(o *Operation) bool {
 // roleSuffices reports whether the author's role in an operation's causal past allows it. The roles of the identities
 // that it names were checked at admission.
 func (v *AuthzResult) roleSuffices(o *Operation) bool {
-	return v.Granted(o.RightsPast)(o.Author) >= o.requiredRole() ||
-		o.Rights == nil && v.space.HasScopedGrant(o.Author) && v.scopedRoles(o.RightsPast, useOf(o))[o.Author] >= RoleMember
+	if o.Rights == nil && (v.space.HasScopedGrant(o.Author) || slices.Contains(v.space.demoted, o.Author)) {
+		return v.allows(o.RightsPast, useOf(o)) || v.renewalAllows(o)
+	}
+	return v.Granted(o.RightsPast)(o.Author) >= o.requiredRole()
 }
 
 // requiredRole returns the lowest role that may write an admissible operation.
@@ -187,23 +197,31 @@ func (v *AuthzResult) Granted(past container.Bitset) func(decode.Key) int {
 	return func(who decode.Key) int {
 		best := 0
 		for _, g := range v.space.Grants[who] {
-			if g.Roles[who] > best && v.grantHolds(g, who, past) {
-				best = g.Roles[who]
+			if g.Roles[who] > best {
+				best = max(best, v.plainRole(g, who, past))
 			}
 		}
 		return best
 	}
 }
 
-// grantHolds reports whether a grant of a causal past stands and follows every binding revocation of an identity in
-// that past. A concurrent revocation wins.
-func (v *AuthzResult) grantHolds(g *RightsOp, who decode.Key, past container.Bitset) bool {
+// plainRole returns the role without terms that a grant of a causal past gives an identity, after the binding
+// revocations in that past that it does not follow. A concurrent revocation wins.
+func (v *AuthzResult) plainRole(g *RightsOp, who decode.Key, past container.Bitset) int {
 	if !past.Has(g.Number) || !v.standing.Has(g.Number) {
-		return false
+		return 0
 	}
-	return !slices.ContainsFunc(v.space.Revokes[who], func(r *RightsOp) bool {
-		return past.Has(r.Number) && !g.Op.RightsPast.Has(r.Number) && v.binds(r, who)
-	})
+	role := g.Roles[who]
+	for _, r := range v.space.Revokes[who] {
+		switch {
+		case !past.Has(r.Number) || g.Op.RightsPast.Has(r.Number) || !v.binds(r, who):
+		case r.Remainder.Terms.Narrow():
+			return 0
+		default:
+			role = min(role, r.Remainder.Role)
+		}
+	}
+	return role
 }
 
 // EncodeRoles returns the roles over the whole set, encoded like the answer to step.InspectRights.

@@ -11,6 +11,7 @@ import (
 // Space indexes the admissible operations of one space, whichever hosts have them.
 type Space struct {
 	vocabulary *Vocabulary
+	history    *History
 
 	ID           decode.Key
 	Number       int
@@ -21,8 +22,9 @@ type Space struct {
 	RightsOps    []*RightsOp
 	Grants       map[decode.Key][]*RightsOp
 	Revokes      map[decode.Key][]*RightsOp
-	ScopedGrants []*RightsOp // these are not in Grants
-	endings      []*RightsOp // recalls, times and epochs
+	ScopedGrants []*RightsOp  // these are not in Grants
+	demoted      []decode.Key // those that a revocation with a remainder names
+	endings      []*RightsOp  // recalls, times and epochs
 	authzCache   map[string]*AuthzResult
 	seqs         map[ChainSeq]*Operation
 	ForkedSeqs   []*forkedChain
@@ -85,12 +87,16 @@ func (s *Space) indexRightsOp(r *RightsOp) {
 	}
 	for _, who := range r.Named {
 		by[who] = append(by[who], r)
+		if r.Remainder.Role > 0 && !slices.Contains(s.demoted, who) {
+			s.demoted = append(s.demoted, who)
+		}
 	}
 }
 
-// HasScopedGrant reports whether an identity was ever given a scoped grant.
+// HasScopedGrant reports whether an identity was ever given a scoped grant, or demoted to a role on terms.
 func (s *Space) HasScopedGrant(who decode.Key) bool {
-	return slices.ContainsFunc(s.ScopedGrants, func(r *RightsOp) bool { return r.Roles[who] > 0 })
+	return slices.ContainsFunc(s.ScopedGrants, func(r *RightsOp) bool { return r.Roles[who] > 0 }) ||
+		slices.ContainsFunc(s.Revokes[who], func(r *RightsOp) bool { return r.Remainder.Terms.Narrow() })
 }
 
 // Identities returns every identity that was ever given a role, ascending.

@@ -13,7 +13,7 @@ func encryptionTopic() Topic {
 	return Topic{"Encrypted spaces", []Entry{
 		newestOnly(sealedDay()), newestOnly(evictions()), newestOnly(paywall()), newestOnly(thieves()),
 		newestOnly(sealedForks()), newestOnly(lateSignIn()), newestOnly(sealedTasks()), newestOnly(sealedGraphTasks()),
-		newestOnly(lateMembers()),
+		newestOnly(lateMembers()), newestOnly(sealedQuotas()),
 	}}
 }
 
@@ -126,6 +126,23 @@ func lateMembers() Scenario {
 			Operations: 80, Canaries: true,
 		}},
 		{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"newcomers"}, Changes: 5, Revoke: 0.2}},
+	}
+	return s
+}
+
+// sealedQuotas has admins whose key shares alone exceed the quota.
+// It covers SEC-1, SEC-2, I16, I22.
+func sealedQuotas() Scenario {
+	s := sealedSpaces("sealed-quotas", "Sealed spaces have write quotas and change their members. Key shares must cost no quota, and a Byzantine member must not pass writes off as key shares.")
+	s.Nodes, s.Duration = 20, 12*time.Second
+	for i := range s.Charters {
+		s.Charters[i].Quota = 4 << 10
+	}
+	s.Groups = append(s.Groups, Group{Name: "admins", Count: 2, Role: "admin", All: true}, byzantineCount("member", 2, &byzantine.Glutton{}))
+	s.Work = []Work{
+		{Spec: &workload.Chat{Groups: []string{"owners", "people", "admins"}, Operations: 100, Watch: true, Canaries: true}},
+		{Spec: &workload.Roles{By: []string{"admins"}, Of: []string{"people"}, Changes: 8, Revoke: 1, Demote: 0.5, Return: 0.5}},
+		{Spec: &workload.Roles{By: []string{"admins"}, Of: []string{"strangers"}, Changes: 10, Revoke: 0.3}},
 	}
 	return s
 }

@@ -14,6 +14,7 @@ func rolesTopic() Topic {
 		portable(rolesChange()), portable(revoked()), portable(purge()), portable(comebacks()),
 		portable(coAuthors()), portable(demoted()), portable(overreach()), portable(sharedDevices()),
 		newestOnly(duels()), newestOnly(coup()), newestOnly(subscriptions()), newestOnly(proxies()),
+		newestOnly(demotions()), newestOnly(renewals()),
 	}}
 }
 
@@ -224,5 +225,40 @@ func proxies() Scenario {
 		Work{Spec: &workload.Passes{By: []string{"drawers"}, To: []string{"holders", "teams"}, Lend: true, Rotated: 0.4}},
 		Work{Spec: &workload.Passes{By: []string{"teams"}, To: []string{"holders", "teams"}, Lend: true, Policies: true, Rotated: 0.3}},
 		Work{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"drawers"}, Changes: 3, Revoke: 1, Return: 0.5}})
+	return s
+}
+
+// demotions has admins and members work in all applications behind a partition, while owners lower or end their roles.
+// It covers SEC-1, APP, APP-SUB, I19.
+func demotions() Scenario {
+	s := base("demotions", "Admins and members are demoted or removed behind a partition. What their remaining rights permit must stay, and they must be told of the rest.")
+	s.Nodes, s.Duration, s.Sample = 16, 16*time.Second, 4*time.Second
+	s.Groups = append(s.Groups, Group{Name: "admins", Count: 4, Role: "admin"}, Group{Name: "remote", Count: 4, Role: "member"}, Group{Name: "guests", Count: 2, Role: "guest"})
+	s.Work = []Work{
+		{Spec: &workload.Apps{Groups: []string{"owners", "admins", "remote"}, Operations: 160, Users: 10}},
+		{Spec: &workload.Chat{Groups: []string{"owners", "admins", "remote", "guests"}, Operations: 60, Channels: 2}},
+		{Spec: &workload.Roles{By: []string{"admins"}, Of: []string{"guests"}, Changes: 4}},
+		{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"admins"}, Changes: 6, Revoke: 1, Demote: 1, Watch: true}},
+		{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"remote"}, Changes: 5, Revoke: 1, Demote: 0.7, Watch: true}},
+	}
+	cutOff := fault.Who{Groups: []string{"admins", "remote", "guests"}}
+	s.Faults = []Fault{{Spec: &fault.PartitionSpec{Who: cutOff, When: between(4*time.Second, 14*time.Second)}}}
+	return s
+}
+
+// renewals cuts the holders of grants and delegations off from the timekeepers and the issuers.
+// It covers APP-SUB, I21.
+func renewals() Scenario {
+	s := withGrantHolders("renewals", "Subscribers and delegates write offline while their rights are renewed, narrowed or left to expire. A renewal without a gap must keep their writes.")
+	s.Nodes, s.Duration = 24, 20*time.Second
+	s.Groups = append(s.Groups, Group{Name: "drawers", Count: 2, Role: "member"}, Group{Name: "proxies", Count: 4})
+	s = withGrants(withTimekeepers(s, nil), workload.Passes{Timed: 0.5, Epochs: 0.5, Renewed: 0.7, Watch: true}, "holders")
+	s.Work = append(s.Work,
+		Work{Spec: &workload.Passes{By: []string{"drawers"}, To: []string{"proxies"}, Lend: true, Timed: 0.5, Renewed: 0.7, Narrowed: 0.5, Watch: true}},
+		Work{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"holders"}, Changes: 4}}, // some follow a gap
+		Work{Spec: &workload.Chat{Groups: []string{"proxies"}, Operations: 40}},
+		Work{Spec: &workload.Graph{Groups: []string{"proxies"}, Operations: 30}})
+	cutOff := fault.Who{Groups: []string{"holders", "proxies"}}
+	s.Faults = []Fault{{Spec: &fault.PartitionSpec{Who: cutOff, When: between(7*time.Second, 18*time.Second)}}}
 	return s
 }

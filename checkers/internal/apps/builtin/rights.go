@@ -72,6 +72,29 @@ func Rights() apps.App {
 				Schema: apps.Schema{Required: apps.Fields{"who": apps.KeyList(1, math.MaxInt)}},
 				Writes: rightsChange,
 			},
+			"demote": lowering(terms).Described(
+				"Lowers users' rights to at most a role, on terms. Their concurrent writes stay if that permits them. "+
+					"It needs a charter of version 2.",
+				apps.Meanings{"role": "guest or member, or 1 or 2"}),
+			"narrow": lowering(terms).Described(
+				"Lowers the requester's delegations to users to at most a role, on terms. Their concurrent writes stay if "+
+					"that permits them. It needs a charter of version 2.",
+				apps.Meanings{"role": "guest or member, or 1 or 2"}),
+			"view_invalidated": {
+				About: "Shows the user's own writes that have lost their effect, with the reasons and their content. " +
+					"It needs no role.",
+				Meanings: apps.Meanings{
+					"subscribe": "whether to show the view again whenever it changes",
+					"offset":    "how many of the newest writes and texts to skip",
+					"limit":     "how many writes and texts to show; the default is 50",
+				},
+				RequestTraits: model.RequestTraits{ReadOnly: true},
+				MinSchema:     apps.PromiseSchema,
+				Schema: apps.Schema{
+					Optional: apps.Fields{"subscribe": apps.Boolean, "offset": apps.IntRange(0, math.MaxUint32), "limit": apps.IntRange(1, 200)},
+					Strict:   true, ExactCase: true,
+				},
+			},
 			"begin_epoch": {
 				About:    "Begins an epoch, which ends the grants that expire with it.",
 				Meanings: apps.Meanings{"epoch": "number of the epoch"},
@@ -79,6 +102,25 @@ func Rights() apps.App {
 				Writes:   apps.Arguments("epoch"),
 			},
 		},
+	}
+}
+
+// lowering describes a request that withdraws rights but for a remainder.
+func lowering(terms apps.Fields) apps.Request {
+	return apps.Request{
+		MinSchema: apps.PromiseSchema,
+		Schema: apps.Schema{
+			Required: apps.Fields{"who": apps.KeyList(1, math.MaxInt), "role": apps.IntRange(model.RoleGuest, model.RoleMember)},
+			Optional: terms,
+			Strict:   true, ExactCase: true,
+		},
+		Precondition: func(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
+			if !f.SpaceByID[r.Space].KeepsAllowedWork() {
+				return "the space's charter has version 1", false
+			}
+			return "", true
+		},
+		Writes: rightsChange,
 	}
 }
 
@@ -109,7 +151,9 @@ func rightsChange(w *apps.Write) (why, skip string) {
 func rightsMismatch(r *model.Request, o *model.Operation) string {
 	named := slices.Clone(r.Named)
 	slices.SortFunc(named, func(x, y decode.Key) int { return bytes.Compare(x[:], y[:]) })
-	if o.Rights == nil || o.Kind != "rights."+r.Kind || !slices.Equal(o.Rights.Named, slices.Compact(named)) ||
+	want := r.RightsChange()
+	if want == nil || o.Rights == nil || o.Kind != want.Kind || !slices.Equal(o.Rights.Named, slices.Compact(named)) ||
+		o.Rights.Remainder.Role != want.Remainder.Role || !o.Rights.Remainder.Terms.Equal(&want.Remainder.Terms) ||
 		!o.Rights.Revoke && !o.Rights.EndsGrants() && (o.Rights.Roles[named[0]] != r.Role || !o.Rights.Terms.Equal(&r.Terms)) {
 		return "it names other identities, another role or other terms"
 	}

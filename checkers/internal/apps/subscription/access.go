@@ -26,14 +26,15 @@ func accessIn(s *apps.Scene) access {
 // grant is a rights operation, and the role that it gives one user now.
 type grant struct {
 	*model.RightsOp
-	role int
+	role  int
+	Terms model.GrantTerms // what demotions have left of the operation's
 }
 
 // grants returns those that hold for a user, newest first.
 func (a access) grants(user decode.Key) (all []grant) {
 	for _, r := range a.space.RightsOps {
 		if role := a.authz.RoleBy(r, user, a.role); role > 0 {
-			all = append(all, grant{r, role})
+			all = append(all, grant{r, role, a.authz.TermsLeft(r, user)})
 		}
 	}
 	slices.SortFunc(all, func(x, y grant) int {

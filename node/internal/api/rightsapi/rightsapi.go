@@ -11,6 +11,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // Host is what the module needs from the node.
@@ -32,6 +34,33 @@ func Module() module.Module {
 	m.Mode = codec.AnyCase // grant and delegate deny unknown keys: a misspelt condition must not be taken for none
 	m.Lenient = map[string][]string{"revoke": {"who"}, "recall": {"who"}, "begin_epoch": {"epoch"}}
 	return m
+}
+
+// DemotionModule returns the module of the requests that lower rights without ending them.
+func DemotionModule() module.Module {
+	m := module.Stateless("demotion", module.Handlers[Host]{
+		"demote": lower(op.RightsRevoke),
+		"narrow": lower(op.RightsRecall),
+	})
+	m.MinProtocol = wire.V5
+	return m
+}
+
+// lower returns the handler of a revoke or a recall that leaves a role in place.
+func lower(kind string) func(Host, module.Request) error {
+	return func(h Host, r module.Request) error {
+		draft := change(func(f *rightsFields) (op.Draft, error) {
+			switch {
+			case r.Log.Op(0).Charter.Version == op.CharterV1:
+				return op.Draft{}, step.DenyUnsupported.Errorf("the space's charter has version 1, which can only end rights")
+			case f.Role != uint8(op.Guest) && f.Role != uint8(op.Member):
+				return op.Draft{}, fmt.Errorf("role %d is not guest (1) or member (2)", f.Role)
+			}
+			c, err := f.roleChange()
+			return rights.Change(kind, c), err
+		})
+		return draft.serve(h, r)
+	}
 }
 
 // rightsFields holds the fields of all rights requests.

@@ -86,7 +86,7 @@ func (s *Server) revoked(identity op.Key) bool {
 		}
 		if o, err := op.NewStore(2 * op.MaxBytes).Open(b[1:]); err == nil && o.Kind == op.RightsRevoke {
 			change, _ := op.ChangeOf(o.Kind, o.Args)
-			for _, who := range change.Who {
+			for _, who := range change.Who { // a demotion counts too, or a link would undo it
 				s.removed[who] = true
 			}
 		}

@@ -71,7 +71,7 @@ func openKeys(dir, name string) (k *keys, founded bool, err error) {
 	rand.Read(k.Secret)
 	owner := [32]byte(k.derive("owner"))
 	// Nobody signs in as the owner, so admins must be able to remove admins.
-	founding := op.Founding{Name: name, Nonce: [16]byte(k.derive("nonce")), Charter: op.Charter{Delegation: true}}
+	founding := op.Founding{Name: name, Nonce: [16]byte(k.derive("nonce")), Charter: op.Charter{Delegation: true, Version: op.CharterV2}}
 	founding.Members = []op.Membership{{Identity: k.publicKey("owner"), Role: op.Owner}}
 	k.Genesis = rights.Genesis(founding, owner, [32]byte(k.derive("founding device")), 1)
 	if err := k.check(); err != nil {

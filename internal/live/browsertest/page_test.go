@@ -9,7 +9,8 @@ import (
 	"testing"
 )
 
-// TestPage has two users type in one paragraph at once, move tasks, import files, change a role and write markup as text.
+// TestPage has two users type in one paragraph at once, move tasks, import files, change roles, recover invalidated text and
+// write markup as text.
 func TestPage(t *testing.T) {
 	prepare(t)
 	if err := runMake("web"); err != nil { // an import needs the jobs

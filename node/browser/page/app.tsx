@@ -11,6 +11,7 @@ import { Import } from "./sections/import.tsx";
 import { Members } from "./sections/members.tsx";
 import { Settings } from "./sections/settings.tsx";
 import { explain, problem, routeTo, type Space, SpaceContext, useReply, useRoute, useSpace, useStatus, useView } from "./state.ts";
+import { UndoneNotice } from "./undone.tsx";
 import type { Role, Views } from "./views.ts";
 import { Avatar, Empty, IconButton } from "./widgets.tsx";
 
@@ -52,6 +53,7 @@ function Running({ client, status }: { client: Client; status: Status }) {
       <div class="shell">
         <Sidebar title={access.space.title || client.spaceName} status={status} />
         <main>{content}</main>
+        <UndoneNotice client={client} />
         <Problem />
       </div>
     </SpaceContext.Provider>

@@ -5,6 +5,7 @@ import { hex } from "./bytes.ts";
 import { Icon } from "./icons.tsx";
 import { Recordings } from "./sections/settings.tsx";
 import { explain } from "./state.ts";
+import { Undone } from "./undone.tsx";
 import { count } from "./widgets.tsx";
 
 function Screen({ title, busy, children }: { title: string; busy?: boolean; children?: ComponentChildren }) {
@@ -113,6 +114,7 @@ export function NoRole({ client, status }: { client: Client; status: Status }) {
     <Screen title="You have no role in this space">
       <p>If you have just joined, the space opens as soon as a beacon has sent your role. If you were removed, an admin can add you again by this key:</p>
       <code class="key">{hex(client.identity)}</code>
+      <Undone client={client} nameOf={(user) => `User ${hex(user.subarray(0, 3))}`} />
       <Connection status={status} />
     </Screen>
   );

@@ -77,7 +77,18 @@ export interface Activity {
   project: Summary;
 }
 
+/** Why a write has lost its effect, and who caused that. */
+export interface Loss {
+  reason: string;
+  by: Uint8Array | null;
+}
+
 export interface Views {
+  view_invalidated: {
+    count: number;
+    writes: (Loss & { op: Uint8Array; changes: { property?: string; value?: unknown }[] })[];
+    texts: (Loss & { passages: string[] })[];
+  };
   view_access: { space: { title: string }; members: Member[]; member_count: number };
   view_inbox: { unread: number; channels: Channel[] };
   view_channel: { found: false } | (Channel & { found: true; participant_count: number; messages: Message[] });

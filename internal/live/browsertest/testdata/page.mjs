@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {join} from 'node:path';
-import {Profile, ready, startLive, test, until} from './harness.mjs';
+import {Profile, ready, setOffline, startLive, test, until} from './harness.mjs';
 
 const find = (scope, role, name) => scope.getByRole(role, {name, exact: true});
 const go = (page, section) => find(find(page, 'navigation', 'Sections'), 'link', section).click();
@@ -137,6 +137,23 @@ async function importFiles(ann, bob) {
   }
 }
 
+/** Has a user write a document offline, and reconnects after something else has happened. */
+async function writeOffline(page, title, text, meanwhile) {
+  await go(page, 'Documents');
+  await setOffline(page, true);
+  await enter(page, 'New document', title);
+  await until('the new document is open', async () => await editor(page).textContent() === '');
+  await editor(page).and(page.locator('[contenteditable=true]')).click();
+  await page.keyboard.type(text);
+  await until('the node has the text', () => page.evaluate(async wanted => {
+    const {documents} = await globalThis.lgos.read('view_documents');
+    const {document} = documents.find(x => x.title === wanted.title);
+    return (await globalThis.lgos.read('view_document', {document})).blocks[0].text === wanted.text;
+  }, {title, text}));
+  await meanwhile();
+  await setOffline(page, false);
+}
+
 async function roles(ann, bob) {
   const assign = role => find(ann, 'combobox', `Role of ${markup}`).selectOption(role);
   await go(ann, 'Members');
@@ -145,9 +162,26 @@ async function roles(ann, bob) {
   await assign('admin');
   await go(bob, 'Members');
   await find(bob, 'combobox', 'Role of Ann').waitFor();
-  await find(ann, 'button', `Remove ${markup}`).click();
+
+  // Bob writes offline while Ann makes him a member, and again while she removes him.
+  await writeOffline(bob, 'Kept', 'Allowed throughout', async () => {
+    await assign('member');
+    await until('Ann has demoted Bob', async () => await find(ann, 'combobox', `Role of ${markup}`).inputValue() === 'member');
+  });
+  await bob.locator('.me').getByText('member').waitFor();
+  await go(ann, 'Documents');
+  await find(ann, 'link', 'Kept').click();
+  await editor(ann).getByText('Allowed throughout').waitFor();
+  await go(ann, 'Members');
+  await writeOffline(bob, 'Lost', 'Too late', async () => {
+    await find(ann, 'button', `Remove ${markup}`).click();
+    await find(ann, 'button', `Remove ${markup}`).waitFor({state: 'detached'});
+  });
   await find(bob, 'heading', 'You have no role in this space').waitFor();
+  assert.equal(await find(bob, 'textbox', 'Your text').inputValue(), 'Lost\nToo late');
   await enter(ann, 'Key of a removed member', await bob.locator('.key').textContent());
+  await find(bob, 'link', 'See why, and copy your text').click();
+  await find(bob, 'region', 'Undone changes').getByText('Ann took away the role').waitFor();
   await find(bob, 'textbox', 'Your name').waitFor();
 }
 

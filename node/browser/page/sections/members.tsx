@@ -1,6 +1,8 @@
 import { useState } from "preact/hooks";
+import { Denial } from "../../src/client.ts";
 import { clip, hex } from "../bytes.ts";
-import { useSpace, useWrite } from "../state.ts";
+import { report, useSpace, useWrite } from "../state.ts";
+import { Undone } from "../undone.tsx";
 import type { Member } from "../views.ts";
 import { Avatar, count, IconButton, Sheet } from "../widgets.tsx";
 
@@ -10,9 +12,10 @@ const grantable = ["guest", "member", "admin"];
 const maxName = 100;
 
 export function Members() {
-  const { members, memberCount, canWrite, isAdmin, isMe, role } = useSpace();
+  const { client, members, memberCount, canWrite, isAdmin, isMe, nameOf, role } = useSpace();
   return (
     <Sheet title="Members" about="Guests read. Members also write. Admins also decide who has which role.">
+      <Undone client={client} nameOf={nameOf} />
       {canWrite && <Profile name={members.find(({ user }) => isMe(user))?.name ?? ""} />}
       <div class="heading">
         <h2>{role === "guest" ? "Guests see only themselves" : count(memberCount, "member")}</h2>
@@ -52,19 +55,32 @@ function Profile({ name }: { name: string }) {
 }
 
 function Row({ member: { user, role, about, manageable } }: { member: Member }) {
-  const { nameOf, isMe } = useSpace();
+  const { client, nameOf, isMe } = useSpace();
   const write = useWrite();
   const name = nameOf(user);
   const undone = "Their changes that have not reached you yet will be undone.";
+  const assign = (action: string, wanted: string) => write(action, "grant", { who: [user], role: grantable.indexOf(wanted) + 1 });
+  // A space that an earlier release founded has no demotions. The highest grant counts, so it needs a revocation first.
+  const removeAndAssign = async (wanted: string) => {
+    if (!confirm(`This space can lower a role only by ending it first. Make ${name} a ${wanted}? ${undone}`)) return;
+    const revoked = await write(`change the role of ${name}`, "revoke", { who: [user] });
+    if (revoked) await assign(`make ${name} a ${wanted}, who now has no role`, wanted);
+  };
+  const demote = async (wanted: string) => {
+    const lost = wanted === "guest" ? undone : "What they wrote stays, but what they did as an admin will be undone unless it has reached you.";
+    if (!confirm(`Make ${name} a ${wanted}? ${lost}`)) return;
+    try {
+      await client.write("demote", { who: [user], role: grantable.indexOf(wanted) + 1 });
+    } catch (error) {
+      if (error instanceof Denial && error.code === "unsupported") await removeAndAssign(wanted);
+      else report(`change the role of ${name}`, error);
+    }
+  };
   const change = async (select: HTMLSelectElement) => {
     const wanted = select.value;
     select.value = role; // until the view says otherwise
-    // The highest grant counts, so a lower role needs a revocation first.
-    const lowers = grantable.indexOf(wanted) < grantable.indexOf(role);
-    if (lowers && !confirm(`Make ${name} a ${wanted}? ${undone}`)) return;
-    if (lowers && !(await write(`change the role of ${name}`, "revoke", { who: [user] }))) return;
-    const action = lowers ? `make ${name} a ${wanted}, who now has no role` : `change the role of ${name}`;
-    await write(action, "grant", { who: [user], role: grantable.indexOf(wanted) + 1 });
+    if (grantable.indexOf(wanted) < grantable.indexOf(role)) await demote(wanted);
+    else await assign(`change the role of ${name}`, wanted);
   };
   const remove = () => {
     if (confirm(`Remove ${name} from this space? ${undone}`)) void write(`remove ${name}`, "revoke", { who: [user] });

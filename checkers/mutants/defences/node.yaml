@@ -360,6 +360,18 @@
 - defence: Writes take effect again when the revocation of their author is invalidated.
   file: node/rights/effect.go
   mutants: [rights-lapsed-revoke-not-reviewed, rights-void-revoke-strikes-late-writes]
+- defence: A demoted admin cannot grant or revoke by back-dating.
+  file: node/rights/resolution.go
+  mutants: [rights-demoted-admin-still-grants]
+- defence: A demotion or a narrowing invalidates the concurrent writes that it does not permit.
+  file: node/rights/continuity.go
+  mutants: [rights-narrowing-ignores-policy]
+- defence: A grant that follows the end of a right restores no write.
+  file: node/rights/continuity.go
+  mutants: [rights-renewal-bridges-a-gap]
+- defence: Key shares spend no quota, unless they have mutations.
+  file: node/rights/quota.go
+  mutants: [quota-key-shares-charged, quota-room-keys-charged, quota-writes-pass-as-key-shares]
 - defence: A removed admin cannot retaliate by back-dating.
   file: node/rights/resolution.go
   mutants: [rights-revokes-always-bind, rights-decree-for-all-named]

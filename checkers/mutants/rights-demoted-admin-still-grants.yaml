@@ -1,0 +1,7 @@
+about: What an admin grants or revokes concurrently with its demotion takes effect.
+file: node/rights/resolution.go
+find: "s.rightsOps[i].requiredRole > Member"
+replace: "s.rightsOps[i].requiredRole > Admin"
+scenario: demotions
+caught_by: policy
+property: policy/complete-invalidation

@@ -4,4 +4,5 @@ find: "By: b.identities[r.author].key"
 replace: "By: b.identities[0].key"
 scenario: renewals
 caught_by: policy
+silent: [no-framing, durability]
 property: policy/losses-reported

@@ -5,4 +5,5 @@ replace: "Plain: log"
 scenario: checkers/mutants/scenarios/room-message-recovered.yaml
 seeds: 1
 caught_by: policy
+silent: [no-framing, durability]
 property: policy/losses-reported

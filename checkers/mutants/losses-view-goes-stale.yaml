@@ -4,4 +4,5 @@ find: "stale = now != l.basis"
 replace: "stale = now.user != l.basis.user"
 scenario: renewals
 caught_by: policy
+silent: [no-framing, durability]
 property: policy/losses-watched

@@ -4,4 +4,5 @@ find: "Value: m.Value, "
 replace: ""
 scenario: renewals
 caught_by: policy
+silent: [no-framing, durability]
 property: policy/losses-reported

@@ -4,4 +4,5 @@ find: "s.charter.Secrecy != op.Plain"
 replace: "s.charter.Secrecy == op.Plain"
 scenario: sealed-quotas
 caught_by: policy
+silent: [no-framing, durability]
 property: policy/justified-refusal

@@ -5,4 +5,5 @@ replace: ""
 scenario: checkers/mutants/scenarios/room-quota.yaml
 seeds: 1
 caught_by: policy
+silent: [no-framing, durability]
 property: policy/justified-denial

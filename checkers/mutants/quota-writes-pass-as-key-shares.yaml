@@ -4,4 +4,5 @@ find: " && len(mutations) == 0"
 replace: ""
 scenario: sealed-quotas
 caught_by: policy
+silent: [no-framing, durability]
 property: policy/authorized-admission

@@ -4,4 +4,5 @@ find: "s.rightsOps[i].requiredRole > Member"
 replace: "s.rightsOps[i].requiredRole > Admin"
 scenario: demotions
 caught_by: policy
+silent: [no-framing, durability]
 property: policy/complete-invalidation

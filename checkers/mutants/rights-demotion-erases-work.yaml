@@ -4,4 +4,5 @@ find: "if r.keeps < c.role || !c.permits(r) {"
 replace: "if r.keeps < c.role || !c.permits(r) || !c.past.has(k) {"
 scenario: demotions
 caught_by: policy
+silent: [no-framing, durability]
 property: policy/allowed-work-kept

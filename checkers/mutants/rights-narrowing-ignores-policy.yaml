@@ -4,4 +4,5 @@ find: "r.keeps < c.role || !c.permits(r)"
 replace: "r.keeps < c.role || c.past.has(k) && !c.permits(r)"
 scenario: renewals
 caught_by: policy
+silent: [no-framing, durability]
 property: policy/complete-invalidation

@@ -4,4 +4,5 @@ find: "then.all = endings"
 replace: "then.all = nil"
 scenario: renewals
 caught_by: policy
+silent: [no-framing, durability]
 property: policy/complete-invalidation

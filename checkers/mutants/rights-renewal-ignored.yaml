@@ -4,4 +4,5 @@ find: "!slices.ContainsFunc(late, known.has) && s.heldGiven(x, known, c)"
 replace: "len(known) == 0"
 scenario: renewals
 caught_by: policy
+silent: [no-framing, durability]
 property: policy/allowed-work-kept

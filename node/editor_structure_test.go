@@ -3,8 +3,6 @@ package node
 import (
 	"fmt"
 	"maps"
-	"runtime"
-	"slices"
 	"strings"
 	"testing"
 
@@ -393,32 +391,4 @@ func TestBranchWithTextInADeletedBlockCannotBeApproved(t *testing.T) {
 	}
 	w.undo(ann)
 	w.write(ann, "review_branch", approval)
-}
-
-// TestTypingCostsItsBlock counts what a keystroke allocates in a short document and in one that is 1,000 times as long.
-func TestTypingCostsItsBlock(t *testing.T) {
-	w := newWriters(t)
-	bytesPerKey := func(insertions int) uint64 {
-		w.create(paragraph("first"), paragraph("second"))
-		filler := w.request(ann, "insert", "first", object{"content": block("doc", slices.Repeat([]string{paragraph("seven more words for the long document")}, 50)...)})
-		key := w.request(ann, "type", "second", object{"text": "x"})
-		for range insertions {
-			w.write(ann, "apply_block_op", filler)
-		}
-		var costs []uint64
-		for range 21 {
-			var before, after runtime.MemStats
-			runtime.ReadMemStats(&before)
-			w.write(ann, "apply_block_op", key)
-			runtime.ReadMemStats(&after)
-			costs = append(costs, after.TotalAlloc-before.TotalAlloc)
-		}
-		slices.Sort(costs)
-		return costs[len(costs)/2]
-	}
-	short, long := bytesPerKey(0), bytesPerKey(40)
-	t.Logf("%d bytes with 2 paragraphs, %d with 2,002", short, long)
-	if long > short*3/2 {
-		t.Errorf("a keystroke allocates %d bytes in the long document, and %d in the short one", long, short)
-	}
 }

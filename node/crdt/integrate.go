@@ -23,7 +23,9 @@ func (t *Text) insert(at editRef, e *op.TextEdit) {
 			if p.offset+k > 0 {
 				last = t.waits.list(&o.op.ID, p.offset+k)
 			}
+			before := len(ready)
 			ready = t.waits.release(ready, last, base+char(k))
+			t.released += uint32(len(ready) - before)
 		}
 	}
 }

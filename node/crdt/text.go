@@ -37,6 +37,7 @@ type Text struct {
 	chain        uint32 // chain of the last operation applied
 	children     children
 	waits        waitList             // insertions that wait for an origin
+	released     uint32               // see Released
 	earlyDeletes map[op.ID][]deletion // by target operation, if some of its characters were missing
 	marks        []writeRef           // effective marks, ascending
 	writes       uint32               // number of effective writes
@@ -243,16 +244,23 @@ func substring(s string, size, from, n uint32) string {
 	if len(s) == int(size) {
 		return s[from : from+n]
 	}
-	for ; from > 0; from-- {
-		_, w := utf8.DecodeRuneInString(s)
-		s = s[w:]
+	s = s[runeBytes(s, from):]
+	return s[:runeBytes(s, n)]
+}
+
+// runeBytes returns the size of the first n runes of a string. It passes over ASCII eight bytes at a time.
+func runeBytes(s string, n uint32) (size int) {
+	for n > 0 {
+		if n >= 8 && len(s)-size >= 8 && binary.LittleEndian.Uint64([]byte(s[size:size+8]))&0x8080808080808080 == 0 {
+			size += 8
+			n -= 8
+			continue
+		}
+		_, w := utf8.DecodeRuneInString(s[size:])
+		size += w
+		n--
 	}
-	end := 0
-	for ; n > 0; n-- {
-		_, w := utf8.DecodeRuneInString(s[end:])
-		end += w
-	}
-	return s[:end]
+	return size
 }
 
 // find returns the number of an operation that wrote to this text.

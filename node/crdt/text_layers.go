@@ -77,22 +77,10 @@ func (t *Text) Revealing(cursors []Cursor, use func()) {
 // Slice returns the visible characters from one position up to another. Beside O(log n), it costs their number and
 // that of the hidden runs between them.
 func (t *Text) Slice(from, to int) string {
-	if from >= to {
-		return ""
-	}
 	var b strings.Builder
-	c, n := t.at(uint32(from)), uint32(to-from)
-	for r := t.runOf[c]; ; c = t.runs[r].start {
-		if t.runs[r].hidden() == 0 {
-			took := min(n, uint32(t.runs[r].end()-c)+1)
-			t.read(c, took, func(s string) { b.WriteString(s) })
-			n -= took
-		}
-		if n == 0 {
-			return b.String()
-		}
-		r = t.next(r)
-	}
+	b.Grow(max(0, to-from))
+	t.eachVisible(from, to, func(c char, n uint32) { t.read(c, n, func(s string) { b.WriteString(s) }) })
+	return b.String()
 }
 
 // Gap returns the anchors on both sides of the hidden characters at a position. first follows the visible character

@@ -20,14 +20,50 @@ type Marked struct {
 // Marks returns the marked ranges, ascending by (from, to, name). As in Peritext (Litt et al., "Peritext: A CRDT for
 // Collaborative Rich Text Editing", 2022), a mark is anchored to characters, and where marks of the same name overlap
 // the last writer wins. A mark is ignored until its anchors have arrived.
-func (t *Text) Marks() []Marked {
+func (t *Text) Marks() []Marked { return t.MarksOf(t.marks) }
+
+// MarkSet is some of the writes of a text's marks.
+type MarkSet []writeRef
+
+// AllMarks returns the effective writes of marks. The result is valid until the text changes.
+func (t *Text) AllMarks() MarkSet { return t.marks }
+
+// MarksOver returns the effective writes of marks that can cover a character from one rank to another, including those
+// that are inserted between them later.
+func (t *Text) MarksOver(from, to uint32) (over MarkSet) {
+	for _, m := range t.marks {
+		first, last, anchored := t.Covered(&m.mutation().Edits[0])
+		if anchored && first <= to && from <= last {
+			over = append(over, m)
+		}
+	}
+	return over
+}
+
+// Unanchored returns those of some marks that wait for a character.
+func (t *Text) Unanchored(marks MarkSet) (waiting MarkSet) {
+	arrived := func(a *op.Anchor) bool { return a.Nil || t.charOf(&op.Anchor{Op: a.Op, Offset: a.Offset / 2}) != 0 }
+	for _, m := range marks {
+		bounds := &m.mutation().Edits[0]
+		if !arrived(&bounds.Left) || !arrived(&bounds.Right) {
+			waiting = append(waiting, m)
+		}
+	}
+	return waiting
+}
+
+// MarksOf is like Marks, as if the text had no other marks than some.
+func (t *Text) MarksOf(marks MarkSet) []Marked {
+	if len(marks) == 0 {
+		return nil
+	}
 	type edge struct {
 		at uint32
 		writeRef
 		ends bool
 	}
 	edges := map[string][]edge{}
-	for _, m := range t.marks {
+	for _, m := range marks {
 		x := m.mutation()
 		from, here := t.boundPosition(&x.Edits[0].Left, 0)
 		to, there := t.boundPosition(&x.Edits[0].Right, t.visible())

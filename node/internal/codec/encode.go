@@ -20,6 +20,24 @@ func Encode(value any) []byte { return must(encoder.Marshal(value)) }
 // EncodeNilAsEmpty is like Encode, but encodes a nil slice or map as an empty one instead of null.
 func EncodeNilAsEmpty(value any) []byte { return must(viewEncoder.Marshal(value)) }
 
+// List returns the CBOR of a list of items that are encoded. Unlike Encode, it does not parse them again.
+func List(items []cbor.RawMessage) cbor.RawMessage {
+	head := Encode(len(items))
+	head[0] |= majorArray
+	size := len(head)
+	for _, item := range items {
+		size += len(item)
+	}
+	list := append(make([]byte, 0, size), head...)
+	for _, item := range items {
+		list = append(list, item...)
+	}
+	return list
+}
+
+// majorArray turns the first byte of an unsigned integer into that of a list of so many items.
+const majorArray = 4 << 5
+
 func must[T any](value T, err error) T {
 	if err != nil {
 		panic(err)

@@ -21,6 +21,7 @@ type replica struct {
 	store *op.Store
 	last  op.Header
 	count int
+	log   []*op.Operation
 }
 
 func newReplica() *replica {
@@ -42,6 +43,7 @@ func (r *replica) commit(t testing.TB, d *op.Draft) op.ID {
 	r.Apply(o, op.Key{}, false)
 	r.last.Prev = o.ID
 	r.count++
+	r.log = append(r.log, o)
 	return o.ID
 }
 

@@ -20,6 +20,7 @@ package document
 import (
 	"crypto/sha256"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/fxamacker/cbor/v2"
 
@@ -46,6 +47,8 @@ const (
 	// firstMarker is the marker of the vertex that an operation's first mutation creates. The 256 markers are private-use
 	// characters of plane 15.
 	firstMarker = 0xF0000
+	// markerPrefix begins the UTF-8 of every marker.
+	markerPrefix = "\xf3\xb0"
 	// Terminator is the character that ends a leaf, and is deleted at once.
 	Terminator = " "
 	// MaxTitle is the most bytes of a title.
@@ -60,6 +63,9 @@ func IsMarker(r rune) bool { return firstMarker <= r && r < firstMarker+op.MaxMu
 
 // Plain replaces the characters that are reserved for markers, and invalid UTF-8, with U+FFFD.
 func Plain(text string) string {
+	if !strings.Contains(text, markerPrefix) && utf8.ValidString(text) {
+		return text
+	}
 	return strings.Map(func(r rune) rune {
 		if IsMarker(r) {
 			return '\uFFFD'

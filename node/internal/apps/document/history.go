@@ -24,6 +24,8 @@ type Line struct {
 	Saw func(later, earlier op.ID) bool
 	// Next is an Undo or a Redo that counts as if it followed all operations. It may be zero.
 	Next Change
+	// Cache is that of the document. Without one, each layout has its own.
+	Cache *Cache
 }
 
 // Recorded is an operation with its changes.
@@ -55,6 +57,9 @@ func compareOps(a, b *op.Operation) int {
 // ReadHistory reads the changes of a line.
 func ReadHistory(source Source, line Line) *History {
 	h := &History{Line: line, hidden: map[op.ID]bool{}, toggles: map[op.ID]toggle{}}
+	if h.Cache == nil {
+		h.Cache = new(Cache)
+	}
 	for _, id := range line.Hidden {
 		h.hidden[id] = true
 	}
@@ -64,7 +69,7 @@ func ReadHistory(source Source, line Line) *History {
 	var last *op.Operation
 	source(line.Document).Adders(line.Document, LongMarks, func(o *op.Operation, _ cbor.RawMessage) bool {
 		if o != last && h.counts(o.ID) {
-			h.Recorded = append(h.Recorded, Recorded{o, ChangesOf(o, line.Document)})
+			h.Recorded = append(h.Recorded, Recorded{o, h.Cache.changesOf(o, line.Document)})
 		}
 		last = o
 		return true

@@ -22,6 +22,7 @@ type Layout struct {
 	elements map[op.Element]*element
 	markers  map[op.ID][]*segment // by their operation
 	hidden   []crdt.Cursor        // the markers of segments that are deleted in the body
+	missing  map[op.ID]bool       // the operations in which it has looked for a block in vain
 }
 
 // element is a block of a layout.
@@ -91,7 +92,8 @@ func NewLayout(source Source, line Line) *Layout {
 		return l
 	}
 	l.root = &element{id: line.Document, Type: Doc}
-	f := &folder{Layout: l, reader: newReader(source, line.Document, maxOrigins), twins: map[string]*creation{}}
+	f := &folder{Layout: l, reader: newReader(source, l.Line, maxOrigins), twins: map[string]*creation{}}
+	l.missing = f.reader.missing
 	l.WithBody(source, func(body *crdt.Text) {
 		for _, marker := range f.namedMarkers() {
 			after, arrived := body.Position(marker)
@@ -108,20 +110,17 @@ func NewLayout(source Source, line Line) *Layout {
 // namedMarkers returns the markers that begin a segment even if they are deleted: those that changes name, and those of
 // operations that are recorded or undone.
 func (f *folder) namedMarkers() (markers []crdt.Cursor) {
-	type inserted map[op.Element]crdt.Cursor
-	byOp, named := map[op.ID]inserted{}, map[op.Element]bool{}
+	named := map[*vertex]bool{}
 	name := func(id op.Element) {
 		v := f.vertex(id)
-		if named[id] || v == nil || !f.counts(id.Op()) {
+		if v == nil || named[v] || !f.counts(id.Op()) {
 			return
 		}
-		named[id] = true
-		if byOp[id.Op()] == nil {
-			byOp[id.Op()] = markersOf(v.created, f.Document)
-		}
-		cursor, isLeaf := byOp[id.Op()][id]
-		if isLeaf {
-			markers = append(markers, cursor)
+		named[v] = true
+		all := f.Cache.markersOf(v.created, f.Document)
+		i := slices.IndexFunc(all, func(m marker) bool { return m.index == id.Index() })
+		if i >= 0 {
+			markers = append(markers, crdt.CursorAfter(op.Anchor{Op: id.Op(), Offset: all[i].offset}))
 		}
 	}
 	nameCreated := func(o *op.Operation) {
@@ -134,8 +133,10 @@ func (f *folder) namedMarkers() (markers []crdt.Cursor) {
 	for _, r := range f.Recorded {
 		nameCreated(r.Operation)
 		for _, c := range r.Changes {
-			for _, id := range slices.Concat(c.Blocks, c.Seen, []op.Element{c.To}) {
-				name(id)
+			for _, ids := range [...][]op.Element{c.Blocks, c.Seen, {c.To}} {
+				for _, id := range ids {
+					name(id)
+				}
 			}
 		}
 	}
@@ -148,17 +149,23 @@ func (f *folder) namedMarkers() (markers []crdt.Cursor) {
 	return markers
 }
 
+// marker is a marker that an operation inserts.
+type marker struct {
+	index  uint8 // of the mutation that it names
+	offset uint32
+}
+
 // markersOf returns the first marker that an operation inserts into a document for each id.
-func markersOf(o *op.Operation, document op.Element) map[op.Element]crdt.Cursor {
-	markers := map[op.Element]crdt.Cursor{}
+func markersOf(o *op.Operation, document op.Element) (markers []marker) {
+	var seen [op.MaxMutations]bool
 	for _, e := range EditsOf(o, document) {
 		offset := e.Offset
 		for _, c := range e.Text {
-			cursor := crdt.CursorAfter(op.Anchor{Op: o.ID, Offset: offset})
-			offset++
-			if IsMarker(c) && markers[markedBy(cursor, c)] == (crdt.Cursor{}) {
-				markers[markedBy(cursor, c)] = cursor
+			if IsMarker(c) && !seen[c-firstMarker] {
+				seen[c-firstMarker] = true
+				markers = append(markers, marker{uint8(c - firstMarker), offset})
 			}
+			offset++
 		}
 	}
 	return markers
@@ -212,13 +219,18 @@ func (l *Layout) addSegment(s *segment) {
 	l.segments = append(l.segments, s)
 }
 
-// Survives reports whether the layout is still that of its line after another operation, provided that this neither makes
-// nor accepts a proposal.
-func (l *Layout) Survives(o *op.Operation) bool {
+// released returns how many insertions into the body have stopped waiting. They may have markers.
+func (l *Layout) released(source Source) (n uint32) {
+	source(l.Document).WithText(l.Document, Body, nil, func(body *crdt.Text) { n = body.Released() })
+	return n
+}
+
+// survives reports whether the layout is still that of its line after another operation of the line, provided that it has
+// not looked for a block of that.
+func (l *Layout) survives(o *op.Operation) bool {
 	for i := range o.Mutations {
 		m := &o.Mutations[i]
-		if m.Code == op.SetAdd && m.Element == l.Document && isChange(m.Value) ||
-			m.Code == op.CreateNode && (m.Type == BlockType || m.Type == SectionType) {
+		if m.Code == op.SetAdd && m.Element == l.Document && isChange(m.Value) {
 			return false
 		}
 	}

@@ -14,15 +14,24 @@ type reading struct {
 	used map[*creation]bool
 }
 
-// WithTree calls use with the line's blocks and its text, which use must not keep. In that text the marker of every segment
-// is visible, so an edit that is drafted there stays within its segment.
-func (l *Layout) WithTree(source Source, use func(*Tree, *crdt.Text)) {
+// WithText calls use with the line's text, which use must not keep. In that text the marker of every segment is visible, so an
+// edit that is drafted there stays within its segment.
+func (l *Layout) WithText(source Source, use func(*crdt.Text)) {
 	l.WithBody(source, func(body *crdt.Text) {
-		body.Revealing(l.hidden, func() {
-			t := l.tree(source, body)
-			format(source, t, body)
-			use(t, body)
-		})
+		body.Revealing(l.hidden, func() { use(body) })
+	})
+}
+
+// WithTree is like WithText, and also passes the line's blocks, which use may change.
+func (l *Layout) WithTree(source Source, use func(*Tree, *crdt.Text)) {
+	l.WithText(source, func(body *crdt.Text) {
+		t := l.tree(source, body)
+		f := newFormatter(source, l.Document, body)
+		f.use(body.Marks())
+		for _, leaf := range t.Leaves {
+			f.fill(leaf)
+		}
+		use(t, body)
 	})
 }
 
@@ -30,8 +39,9 @@ func (l *Layout) tree(source Source, body *crdt.Text) *Tree {
 	if l.Schema >= ChangesSchema {
 		return arrange(reading{l, body, map[*creation]bool{}})
 	}
-	r := newReader(source, l.Document, NestingIn(l.Schema))
+	r := newReader(source, l.Line, NestingIn(l.Schema))
 	r.scan(body)
+	l.missing = r.missing
 	return r.Tree
 }
 
@@ -97,7 +107,7 @@ func (r reading) leaf(e *element) *Block {
 }
 
 func (r reading) describe(s *segment) *Segment {
-	x := &Segment{ID: s.own.id, Visible: s.index > 0 && !s.isHidden, Origin: s.own.origin.id, Next: r.Document}
+	x := &Segment{ID: s.own.id, Visible: s.index > 0 && !s.isHidden, Origin: s.own.origin.id, Next: r.Document, cursor: s.cursor}
 	x.From, x.To = r.bounds(s)
 	_, x.End = r.bounds(r.segments[r.endOfOverflow(s)-1])
 	if s.index+1 < len(r.segments) {

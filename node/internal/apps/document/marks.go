@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"slices"
 	"sort"
-	"strings"
 
 	"github.com/fxamacker/cbor/v2"
 
@@ -14,39 +13,63 @@ import (
 
 // formatter cuts the text of leaves into spans with equal marks.
 type formatter struct {
-	source     Source
-	document   op.Element
-	characters []rune
-	ranges     [][]crdt.Marked            // by type of mark; those of one type are disjoint and ascending
-	long       map[string]cbor.RawMessage // the long values by hash; nil until one is needed
+	source   Source
+	document op.Element
+	body     *crdt.Text
+	ranges   [][]crdt.Marked            // by type of mark; those of one type are disjoint and ascending
+	long     map[string]cbor.RawMessage // the long values by hash; nil until one is needed
 }
 
-// format gives each leaf of a tree its text and its spans.
-func format(source Source, t *Tree, body *crdt.Text) {
+// newFormatter returns a formatter that knows no marks.
+func newFormatter(source Source, document op.Element, body *crdt.Text) *formatter {
+	return &formatter{source: source, document: document, body: body}
+}
+
+// use sets the marks for the next leaves.
+func (f *formatter) use(marks []crdt.Marked) {
 	types := MarkTypes()
-	f := formatter{source: source, document: t.Root.ID, characters: []rune(Plain(body.String())), ranges: make([][]crdt.Marked, len(types))}
-	for _, m := range body.Marks() {
+	f.ranges = make([][]crdt.Marked, len(types))
+	for _, m := range marks {
 		i := slices.Index(types, m.Name)
 		if i >= 0 {
 			f.ranges[i] = append(f.ranges[i], m)
 		}
 	}
-	for _, leaf := range t.Leaves {
-		var text strings.Builder
-		for _, r := range leaf.Runs {
-			for from := r.From; from < r.To; {
-				s, to := f.spanAt(from, r.To)
-				leaf.spans = append(leaf.spans, s)
-				text.WriteString(s.text)
-				from = to
+}
+
+// fill gives a leaf its text and its spans.
+func (f *formatter) fill(leaf *Block) {
+	leaf.Text = ""
+	leaf.spans = nil
+	for _, r := range leaf.Runs {
+		text := Plain(f.body.Slice(r.From, r.To))
+		leaf.Text += text
+		for from := r.From; from < r.To; {
+			marks, to := f.marksAt(from, r.To)
+			size := len(text)
+			if to < r.To {
+				size = runeBytes(text, to-from)
 			}
+			leaf.spans = append(leaf.spans, span{text[:size], marks})
+			text = text[size:]
+			from = to
 		}
-		leaf.Text = text.String()
 	}
 }
 
-// spanAt returns the longest span from a position that ends at a limit or before, and its end.
-func (f *formatter) spanAt(from, to int) (span, int) {
+// runeBytes returns the size of the first n characters of a text.
+func runeBytes(text string, n int) int {
+	for size := range text {
+		if n == 0 {
+			return size
+		}
+		n--
+	}
+	return len(text)
+}
+
+// marksAt returns the marks at a position, and up to where they stay the same, which is at a limit or before.
+func (f *formatter) marksAt(from, to int) ([]Mark, int) {
 	var marks []Mark
 	for _, ranges := range f.ranges {
 		i := sort.Search(len(ranges), func(i int) bool { return ranges[i].To > from })
@@ -59,7 +82,7 @@ func (f *formatter) spanAt(from, to int) (span, int) {
 			marks = append(marks, Mark{ranges[i].Name, decodeAttrs(ranges[i].Name, f.value(ranges[i].Value))})
 		}
 	}
-	return span{string(f.characters[from:to]), marks}, to
+	return marks, to
 }
 
 // value replaces the hash of a long value with that value.

@@ -72,6 +72,10 @@ type span struct {
 	marks []Mark
 }
 
+func (s span) equal(other span) bool {
+	return s.text == other.text && slices.EqualFunc(s.marks, other.marks, Mark.equal)
+}
+
 // inline returns the content of a text block as TipTap has it: a code block has no marks, the mark code hides the others,
 // neighbours with equal marks are one node, and outside a code block a newline is a hard break.
 func inline(blockType string, spans []span) (content []Node) {
@@ -109,8 +113,11 @@ func inline(blockType string, spans []span) (content []Node) {
 
 // filled returns a container's content with the empty paragraph that the schema may require at its start.
 func filled(container string, content []Node) []Node {
-	if MayContain(container, Paragraph) && (len(content) == 0 || container == ListItem && content[0].Type != Paragraph) {
+	if len(content) == 0 && MayContain(container, Paragraph) || len(content) > 0 && needsFiller(container, content[0].Type) {
 		return slices.Insert(content, 0, Node{Type: Paragraph})
 	}
 	return content
 }
+
+// needsFiller reports whether the schema requires a paragraph before the first block of a container.
+func needsFiller(container, first string) bool { return container == ListItem && first != Paragraph }

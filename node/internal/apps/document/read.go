@@ -2,6 +2,8 @@ package document
 
 import (
 	"slices"
+	"strings"
+	"unicode/utf8"
 
 	"github.com/fxamacker/cbor/v2"
 
@@ -23,11 +25,12 @@ type reader struct {
 	*Tree
 	source   Source
 	maxDepth int
-	vertices map[op.Element]*vertex
+	cache    *Cache
+	missing  map[op.ID]bool // the operations in which it has found no vertex that it looked for
 }
 
-func newReader(source Source, document op.Element, maxDepth int) *reader {
-	return &reader{Tree: newTree(document), source: source, maxDepth: maxDepth, vertices: map[op.Element]*vertex{}}
+func newReader(source Source, line Line, maxDepth int) *reader {
+	return &reader{Tree: newTree(line.Document), source: source, maxDepth: maxDepth, cache: line.Cache, missing: map[op.ID]bool{}}
 }
 
 // scan fills in the tree, without the texts. Containers are in the order of their first leaves.
@@ -36,18 +39,30 @@ func (r *reader) scan(body *crdt.Text) {
 		r.addLeaf(r.lead(), nil, 0)
 	}
 	position := 0
-	for _, c := range body.String() {
-		position++
-		if IsMarker(c) && r.addMarked(body.Cursor(uint32(position)), c, position) {
-			continue
-		}
-		if position == 1 {
+	addText := func(n int) {
+		if position == 0 {
 			r.addLeaf(r.lead(), nil, 0)
 		}
+		position += n
 		leaf := r.Leaves[len(r.Leaves)-1]
 		leaf.Runs[0].To = position
 		leaf.Segments[0].To = position
 		leaf.Segments[0].End = position
+	}
+	for rest := body.String(); rest != ""; {
+		text, _, _ := strings.Cut(rest, markerPrefix)
+		if text != "" {
+			addText(utf8.RuneCountInString(text))
+			rest = rest[len(text):]
+			continue
+		}
+		c, size := utf8.DecodeRuneInString(rest)
+		rest = rest[size:]
+		if IsMarker(c) && r.addMarked(body.Cursor(uint32(position+1)), c, position+1) {
+			position++
+		} else {
+			addText(1)
+		}
 	}
 }
 
@@ -75,10 +90,9 @@ func markedBy(cursor crdt.Cursor, marker rune) op.Element {
 
 // vertex returns a block's vertex, or nil if it is not visible or not as CreateBlock writes it.
 func (r *reader) vertex(id op.Element) *vertex {
-	v, known := r.vertices[id]
-	if !known {
-		v = readVertex(r.source, id)
-		r.vertices[id] = v
+	v := r.cache.vertex(r.source, id)
+	if v == nil {
+		r.missing[id.Op()] = true
 	}
 	return v
 }
@@ -110,6 +124,9 @@ func isOfFormat(o *op.Operation) bool {
 
 // decodeAttrs returns stored attributes in normal form, with defaults for what is invalid.
 func decodeAttrs(of string, stored cbor.RawMessage) Attrs {
+	if attributes(of) == nil {
+		return nil
+	}
 	var given Attrs
 	if len(stored) == 0 || cbor.Unmarshal(stored, &given) != nil {
 		given = nil

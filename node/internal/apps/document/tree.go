@@ -3,6 +3,7 @@ package document
 import (
 	"crypto/sha256"
 
+	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -29,6 +30,12 @@ type Block struct {
 	Misplaced            bool
 
 	spans []span
+
+	// Only the blocks of a LiveTree have these.
+	names   []byte        // CharactersOf a leaf
+	edited  bool          // it is in LiveTree.edited
+	marks   *crdt.MarkSet // that can cover a leaf; nil until it is edited
+	derived derived
 }
 
 // Run is a range of the body.
@@ -46,6 +53,8 @@ type Segment struct {
 	Origin   op.Element // the container in which it was created
 	Previous op.Element // the segment before it in the body, not counting deleted ones
 	Next     op.Element // the segment after it, or the document
+
+	cursor crdt.Cursor // of its marker; zero in schema 4
 }
 
 // Tree is a document that was read. Whatever was written to the graph, it is valid in TipTap's schema, and has no
@@ -117,13 +126,15 @@ func (b *Block) Node() Node {
 	}
 	for _, child := range b.Children {
 		n.Content = append(n.Content, child.Node())
-		if child.Text != "" && !HoldsText(child.Type) && child.Type != TableRow {
+		if child.hasStrayText() {
 			n.Content = append(n.Content, child.strayText())
 		}
 	}
 	n.Content = filled(b.Type, n.Content)
 	return n
 }
+
+func (b *Block) hasStrayText() bool { return b.Text != "" && !HoldsText(b.Type) && b.Type != TableRow }
 
 // strayText returns the paragraph for text that a concurrent edit left in a leaf that holds none.
 func (b *Block) strayText() Node { return Node{Type: Paragraph, Content: inline(Paragraph, b.spans)} }

@@ -128,7 +128,7 @@ func applyTo(s *kit.Space, a kit.Args, d *kit.Draft, l line) error {
 func edit(s *kit.Space, a kit.Args, d *kit.Draft, l line, onlyText bool, draft func(*blockEdit) error) (err error) {
 	e := &blockEdit{line: l, space: s, args: a, draft: d}
 	e.records = slices.Contains(laterOps(), a.Text("op")) || mayRecord(s, d.Kind, l.document)
-	layout, id := l.layoutToEdit(s), op.Element(a.Bytes("block"))
+	layout, id := l.layout(s), op.Element(a.Bytes("block"))
 	e.history = layout.History
 	run := func(block *document.Block, body *crdt.Text) {
 		e.block = block

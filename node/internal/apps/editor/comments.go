@@ -25,6 +25,10 @@ func locate(body *crdt.Text, cursor []byte) (document.Run, bool) {
 
 // in returns the part of a leaf's text that is quoted. A leaf that has both ends may consist of distant parts of the body.
 func (q quotation) in(leaf *document.Block) string {
+	begin, end := min(q.first.From, q.last.From), max(q.first.To, q.last.To)
+	if !slices.ContainsFunc(leaf.Runs, func(r document.Run) bool { return r.From <= end && begin <= r.To }) {
+		return ""
+	}
 	var quoted []rune
 	text, offset := []rune(leaf.Text), 0
 	from, to := -1, -1
@@ -48,25 +52,71 @@ func (q quotation) in(leaf *document.Block) string {
 }
 
 // commentCard shows a comment with what is left of the text that it is about, and the block in which that begins.
-func commentCard(s *kit.Space, x snapshot, comment op.Element) kit.Object {
-	card := kit.Object{
-		"comment": comment, "author": s.Creator(comment), "text": s.Text(comment, "text"),
-		"resolved": kit.Decode[bool](s, comment, "resolved"), "block": nil,
+type commentCard struct {
+	Comment  op.Element  `cbor:"comment"`
+	Author   op.Key      `cbor:"author"`
+	Text     string      `cbor:"text"`
+	Resolved bool        `cbor:"resolved"`
+	Block    *op.Element `cbor:"block"`
+	Quote    string      `cbor:"quote"`
+}
+
+// commentCards shows some comments in a line.
+func commentCards(s *kit.Space, x snapshot, comments []op.Element) (cards []commentCard) {
+	if len(comments) == 0 {
+		return nil
 	}
+	x.layout.WithText(s.Graph, func(body *crdt.Text) {
+		for _, e := range comments {
+			c := commentOf(s, e)
+			card := commentCard{Comment: e, Author: c.author, Text: c.text, Resolved: c.resolved}
+			first, known := locate(body, c.from)
+			last, alsoKnown := locate(body, c.to)
+			if known && alsoKnown {
+				card.Block, card.Quote = x.quote(quotation{first, last})
+			}
+			cards = append(cards, card)
+		}
+	})
+	return cards
+}
+
+// storedComment is what the graph has of a comment.
+type storedComment struct {
+	author   op.Key
+	text     string
+	resolved bool
+	from, to []byte
+}
+
+func commentOf(s *kit.Space, e op.Element) *storedComment {
+	return kit.Memo(s, "comment", e, func() *storedComment {
+		return &storedComment{
+			author: s.Creator(e), text: s.Text(e, "text"), resolved: kit.Decode[bool](s, e, "resolved"),
+			from: kit.Decode[[]byte](s, e, "from"), to: kit.Decode[[]byte](s, e, "to"),
+		}
+	})
+}
+
+// quote returns the block in which what is left of a quotation begins, or nil, and the start of that text.
+func (x snapshot) quote(about quotation) (block *op.Element, text string) {
 	var quoted []string
-	about, known := x.commented[comment]
+	size := 0
 	for _, leaf := range x.quotedLeaves(about) {
 		part := about.in(leaf)
-		if !known || part == "" {
+		if part == "" {
 			continue
 		}
+		if block == nil {
+			block = &leaf.ID
+		}
 		quoted = append(quoted, part)
-		if len(quoted) == 1 {
-			card["block"] = leaf.ID
+		size += len(part)
+		if size >= document.MaxTitle {
+			break
 		}
 	}
-	card["quote"] = document.AsTitle(strings.Join(quoted, "\n"))
-	return card
+	return block, document.AsTitle(strings.Join(quoted, "\n"))
 }
 
 // quotedLeaves returns the leaf that has both ends of a quotation, or else all leaves.

@@ -18,7 +18,7 @@ func compareVersions(s *kit.Space, a kit.Args) kit.Object {
 		changes = append(changes, kit.Object{"block": b.ID, "type": b.Type, "change": change, "before": before, "after": after})
 	}
 	if fromExists && toExists {
-		before, after := from.snapshot(s), to.snapshot(s)
+		before, after := from.snapshot(s, true), to.snapshot(s, true)
 		for _, leaf := range before.Leaves {
 			if !leaf.Placeholder && after.Find(leaf.ID) == nil {
 				note(leaf, "removed", leaf.Text, "")

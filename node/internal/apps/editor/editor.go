@@ -133,8 +133,10 @@ func writes() map[string]kit.Write {
 func views() map[string]kit.View {
 	doc, line, limit, flag := kit.Element(), kit.Element().Optional(), kit.Int(1, 1000).Optional(), kit.Bool().Optional()
 	return map[string]kit.View{
+		"view_document": {
+			Fields: kit.Fields{"document": doc, "as_of": line, "limit": limit, "characters": flag, "starts": flag}, Render: viewDocument,
+		},
 		"view_documents":        {Fields: kit.Fields{"limit": limit}, Render: viewDocuments},
-		"view_document":         {Fields: kit.Fields{"document": doc, "as_of": line, "limit": limit, "characters": flag}, Render: viewDocument},
 		"get_document_subgraph": {Fields: kit.Fields{"document": doc}, Render: documentSubgraph},
 		"compare_versions":      {Fields: kit.Fields{"document": doc, "from": line, "to": line}, Render: compareVersions},
 	}

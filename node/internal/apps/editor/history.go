@@ -94,6 +94,11 @@ func isEdit(o *op.Operation, doc op.Element) bool {
 	return o.Kind == "apply_block_op" && !relates(o, changeTo) && slices.ContainsFunc(o.Mutations, func(m op.Mutation) bool { return m.Element == doc })
 }
 
+// relates reports whether an operation creates a relation of a type.
+func relates(o *op.Operation, relation string) bool {
+	return slices.ContainsFunc(o.Mutations, func(m op.Mutation) bool { return m.Code == op.CreateRelation && m.Type == relation })
+}
+
 // namedEdits returns those of the request, which must be the user's own.
 func namedEdits(s *kit.Space, a kit.Args) (edits []op.ID, err error) {
 	host, log := s.Log()

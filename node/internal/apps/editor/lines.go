@@ -3,7 +3,6 @@ package editor
 import (
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -77,7 +76,7 @@ func (l line) describe(s *kit.Space) document.Line {
 
 // describeAsOf is describe for the line as it was in the causal past of an operation, unless that is zero.
 func (l line) describeAsOf(s *kit.Space, asOf op.ID) document.Line {
-	described := document.Line{Document: l.document, Schema: s.Schema()}
+	described := document.Line{Document: l.document, Schema: s.Schema(), Cache: &open(s, l.document).cache}
 	if !asOf.IsZero() {
 		described.Excludes = func(id op.ID) bool { return !s.InPastOf(id, asOf) }
 	}
@@ -104,29 +103,39 @@ func (l line) describeAsOf(s *kit.Space, asOf op.ID) document.Line {
 	return described
 }
 
+// shown returns what is kept of a line, and the function that describes the line. The main line follows the log. Any other is
+// read again after each change of its document.
+func (l line) shown(s *kit.Space) (*shownLine, func() document.Line) {
+	if l.id == l.document || l.id.Op().IsZero() { // a suggestion that is being drafted has no changes yet
+		return &open(s, l.document).main, func() document.Line { return mainLine(l.document).describe(s) }
+	}
+	describe := func() document.Line { return l.describe(s) }
+	return kit.Memo(s, "line", l.id, func() *shownLine {
+		x := new(shownLine)
+		x.Layout(s.Graph, describe)
+		if s.Schema() < document.ChangesSchema { // there the tree reads the vertices, on which this memo must depend
+			x.Read(s.Graph, describe, true)
+		}
+		return x
+	}), describe
+}
+
 // layout returns the structure of a line.
 func (l line) layout(s *kit.Space) *document.Layout {
-	return kit.Memo(s, "layout", l.id, func() *document.Layout { return document.NewLayout(s.Graph, l.describe(s)) })
+	x, describe := l.shown(s)
+	return x.Layout(s.Graph, describe)
 }
 
-// snapshot is the state of a line.
+// snapshot is the state of a line. It is valid during the current step.
 type snapshot struct {
 	*document.Tree
-	commented map[op.Element]quotation // by comment
+	layout *document.Layout
+	cards  *blockCards
 }
 
-func (l line) snapshot(s *kit.Space) snapshot {
-	return kit.Memo(s, "snapshot", l.id, func() (x snapshot) {
-		l.layout(s).WithTree(s.Graph, func(tree *document.Tree, body *crdt.Text) {
-			x = snapshot{tree, map[op.Element]quotation{}}
-			for _, comment := range s.Sources(l.document, commentOn, commentType) {
-				first, known := locate(body, kit.Decode[[]byte](s, comment, "from"))
-				last, alsoKnown := locate(body, kit.Decode[[]byte](s, comment, "to"))
-				if known && alsoKnown {
-					x.commented[comment] = quotation{first, last}
-				}
-			}
-		})
-		return x
-	})
+// snapshot reads a line. Unless formatted is set, only the types and the texts of its blocks may be used.
+func (l line) snapshot(s *kit.Space, formatted bool) snapshot {
+	x, describe := l.shown(s)
+	tree := x.Read(s.Graph, describe, formatted)
+	return snapshot{tree, x.Layout(s.Graph, describe), &x.cards}
 }

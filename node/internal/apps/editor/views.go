@@ -2,57 +2,78 @@ package editor
 
 import (
 	"cmp"
-	"strings"
 
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
 const defaultLimit = 50
 
-// newest renders the last elements of a list, as many as the request's limit.
-func newest[T any](a kit.Args, all []op.Element, render func(op.Element) T) (shown []T) {
-	for _, e := range all[max(0, len(all)-int(cmp.Or(a.Int("limit"), defaultLimit))):] {
-		shown = append(shown, render(e))
-	}
-	return shown
+// newest returns the last elements of a list, as many as the request's limit.
+func newest(a kit.Args, all []op.Element) []op.Element {
+	return all[max(0, len(all)-int(cmp.Or(a.Int("limit"), defaultLimit))):]
 }
 
-// header returns what the cards of documents, proposals and versions share.
-func header(s *kit.Space, key string, e op.Element) kit.Object {
-	return kit.Object{key: e, "title": s.Text(e, "title"), "author": s.Creator(e)}
+// cardsOf returns the list of some elements' cards, which it keeps encoded.
+func cardsOf[T any](s *kit.Space, name string, all []op.Element, render func(*kit.Space, op.Element) T) cbor.RawMessage {
+	return codec.List(kit.Each(all, func(e op.Element) cbor.RawMessage {
+		return kit.Memo(s, name, e, func() cbor.RawMessage { return s.Encode(render(s, e)) })
+	}))
 }
+
+// header is what the cards of documents, proposals and versions share.
+type header struct {
+	Title  string `cbor:"title"`
+	Author op.Key `cbor:"author"`
+}
+
+func headerOf(s *kit.Space, e op.Element) header { return header{s.Text(e, "title"), s.Creator(e)} }
 
 func viewDocuments(s *kit.Space, a kit.Args) kit.Object {
 	all := s.All(document.DocumentType)
-	return kit.Object{"total": len(all), "documents": newest(a, all, func(doc op.Element) cbor.RawMessage {
-		return s.Card("document", doc, func() kit.Object { return documentCard(s, doc) })
-	})}
+	return kit.Object{"total": len(all), "documents": cardsOf(s, "document", newest(a, all), documentCardOf)}
 }
 
-func documentCard(s *kit.Space, doc op.Element) kit.Object {
-	var words, comments int
-	for _, leaf := range mainLine(doc).snapshot(s).Leaves {
-		words += len(strings.Fields(leaf.Text))
+type documentCard struct {
+	Document op.Element `cbor:"document"`
+	header
+	Words           int `cbor:"words"`
+	OpenComments    int `cbor:"open_comments"`
+	OpenSuggestions int `cbor:"open_suggestions"`
+	OpenBranches    int `cbor:"open_branches"`
+	Links           any `cbor:"links"`
+	Hints           any `cbor:"hints"`
+}
+
+func documentCardOf(s *kit.Space, doc op.Element) documentCard {
+	card := documentCard{Document: doc, header: headerOf(s, doc), Links: s.Links(doc), Hints: s.Hints(doc)}
+	for _, leaf := range mainLine(doc).snapshot(s, false).Leaves {
+		card.Words += leaf.Words()
 	}
 	for _, comment := range s.Sources(doc, commentOn, commentType) {
-		if !kit.Decode[bool](s, comment, "resolved") {
-			comments++
+		if !commentOf(s, comment).resolved {
+			card.OpenComments++
 		}
 	}
-	open := map[string]int{}
 	for _, proposal := range s.Sources(doc, proposalFor, suggestionType, branchType) {
-		if status(s, proposal) == statusOpen {
-			open[s.TypeOf(proposal)]++
+		switch {
+		case !isOpen(s, proposal):
+		case s.TypeOf(proposal) == branchType:
+			card.OpenBranches++
+		default:
+			card.OpenSuggestions++
 		}
 	}
-	card := header(s, "document", doc)
-	card["words"], card["open_comments"], card["open_suggestions"], card["open_branches"] = words, comments, open[suggestionType], open[branchType]
-	card["links"], card["hints"] = s.Links(doc), s.Hints(doc)
 	return card
+}
+
+// isOpen is faster than status, since it need not find the rivals of an accepted suggestion.
+func isOpen(s *kit.Space, proposal op.Element) bool {
+	return len(s.Out(proposal, acceptedIn, document.DocumentType))+len(s.Out(proposal, rejectedIn, document.DocumentType)) == 0
 }
 
 func viewDocument(s *kit.Space, a kit.Args) kit.Object {
@@ -60,78 +81,92 @@ func viewDocument(s *kit.Space, a kit.Args) kit.Object {
 	if !ok {
 		return kit.Object{"document": l.document, "exists": false}
 	}
-	doc, x := l.document, l.snapshot(s)
-	var blocks, sections []kit.Object
-	var characters map[op.Element][]byte
-	if a.Bool("characters") {
-		characters = l.characters(s)
+	doc, x := l.document, l.snapshot(s, true)
+	attached := func(relation, vertexType string) []op.Element { return newest(a, s.Sources(doc, relation, vertexType)) }
+	return kit.Object{
+		"document": doc, "exists": true, "title": s.Text(doc, "title"), "author": s.Creator(doc),
+		"links": s.Links(doc), "hints": s.Hints(doc),
+		"content":     x.Root.Encoded(),
+		"blocks":      x.cards.render(s, x.Tree, cardFormOf(a)),
+		"sections":    sectionCards(s, x.Tree),
+		"comments":    commentCards(s, x, attached(commentOn, commentType)),
+		"suggestions": cardsOf(s, "suggestion", attached(proposalFor, suggestionType), suggestionCardOf),
+		"branches":    cardsOf(s, "branch", attached(proposalFor, branchType), branchCardOf),
+		"versions":    cardsOf(s, "version", attached(versionOf, versionType), versionCardOf),
 	}
-	starts := startsOf(s, x.Tree)
-	x.Root.Walk(func(b *document.Block) {
-		card := kit.Object{"block": b.ID, "type": b.Type, "parent": b.Parent.ID, "text": b.Text, "links": s.Links(b.ID)}
-		if characters != nil {
-			card["characters"], card["start"] = characters[b.ID], starts[b]
+}
+
+type sectionCard struct {
+	Section op.Element `cbor:"section"`
+	Title   string     `cbor:"title"`
+	Level   any        `cbor:"level"`
+	Locks   []lockCard `cbor:"locks"` // the first holds, and the others were taken concurrently
+}
+
+type lockCard struct {
+	Lock   op.Element `cbor:"lock"`
+	Holder op.Key     `cbor:"holder"`
+}
+
+func sectionCards(s *kit.Space, t *document.Tree) (cards []sectionCard) {
+	t.Root.Walk(func(b *document.Block) {
+		if b.Type != document.Heading {
+			return
 		}
-		if b.Placeholder {
-			card["placeholder"] = true
+		card := sectionCard{Section: b.ID, Title: b.Text, Level: b.Attrs["level"]}
+		section, _ := sectionOf(s, b)
+		for _, lock := range s.Sources(section, lockOn, lockType) {
+			card.Locks = append(card.Locks, lockCard{lock, s.Creator(lock)})
 		}
-		blocks = append(blocks, card)
-		if b.Type == document.Heading {
-			section, _ := sectionOf(s, b)
-			sections = append(sections, kit.Object{"section": b.ID, "title": b.Text, "level": b.Attrs["level"], "locks": locks(s, section)})
-		}
+		cards = append(cards, card)
 	})
-	proposals := func(key, proposalType string) []cbor.RawMessage {
-		return newest(a, s.Sources(doc, proposalFor, proposalType), func(e op.Element) cbor.RawMessage {
-			return s.Card(key, e, func() kit.Object { return proposalCard(s, key, e) })
-		})
-	}
-	view := header(s, "document", doc)
-	view["exists"], view["content"], view["blocks"], view["sections"] = true, x.Root.Node(), blocks, sections
-	view["comments"] = newest(a, s.Sources(doc, commentOn, commentType), func(e op.Element) kit.Object { return commentCard(s, x, e) })
-	view["suggestions"], view["branches"] = proposals("suggestion", suggestionType), proposals("branch", branchType)
-	view["versions"] = newest(a, s.Sources(doc, versionOf, versionType), func(e op.Element) kit.Object { return header(s, "version", e) })
-	view["links"], view["hints"] = s.Links(doc), s.Hints(doc)
-	return view
+	return cards
 }
 
-// startsOf returns where each leaf's text starts in the order that a merge follows, counting one character between leaves.
-func startsOf(s *kit.Space, t *document.Tree) map[*document.Block]int {
-	starts, position := map[*document.Block]int{}, 1
-	for _, leaf := range t.Leaves {
-		if s.Schema() < document.ChangesSchema {
-			position = leaf.Runs[0].From
-		}
-		starts[leaf] = position
-		position += leaf.Length() + 1
-	}
-	return starts
+type versionCard struct {
+	Version op.Element `cbor:"version"`
+	header
 }
 
-// locks returns those of a section. The first holds, and the others were taken concurrently.
-func locks(s *kit.Space, section op.Element) (all []kit.Object) {
-	for _, lock := range s.Sources(section, lockOn, lockType) {
-		all = append(all, kit.Object{"lock": lock, "holder": s.Creator(lock)})
-	}
-	return all
+func versionCardOf(s *kit.Space, e op.Element) versionCard { return versionCard{e, headerOf(s, e)} }
+
+type suggestionCard struct {
+	Suggestion op.Element `cbor:"suggestion"`
+	header
+	Status string `cbor:"status"`
 }
 
-func proposalCard(s *kit.Space, key string, proposal op.Element) kit.Object {
-	card := header(s, key, proposal)
-	if card["status"] = status(s, proposal); key != "branch" {
-		return card
-	}
-	changes, unmerged := s.Out(proposal, changeTo, document.DocumentType), 0
-	for _, c := range changes {
+func suggestionCardOf(s *kit.Space, e op.Element) suggestionCard {
+	return suggestionCard{e, headerOf(s, e), status(s, e)}
+}
+
+type branchCard struct {
+	Branch op.Element `cbor:"branch"`
+	header
+	Status   string       `cbor:"status"`
+	Changes  int          `cbor:"changes"`
+	Unmerged int          `cbor:"unmerged"`
+	Reviews  []reviewCard `cbor:"reviews"`
+}
+
+type reviewCard struct {
+	Review  op.Element `cbor:"review"`
+	Author  op.Key     `cbor:"author"`
+	Verdict string     `cbor:"verdict"`
+	Text    string     `cbor:"text"`
+}
+
+func branchCardOf(s *kit.Space, branch op.Element) branchCard {
+	card := branchCard{Branch: branch, header: headerOf(s, branch), Status: status(s, branch)}
+	for _, c := range s.Out(branch, changeTo, document.DocumentType) {
+		card.Changes++
 		if len(changeOf(s, c.Relation).acceptances) == 0 {
-			unmerged++
+			card.Unmerged++
 		}
 	}
-	var reviews []kit.Object
-	for _, r := range standingReviews(s, proposal) {
-		reviews = append(reviews, kit.Object{"review": r, "author": s.Creator(r), "verdict": verdict(s, r), "text": s.Text(r, "text")})
+	for _, r := range standingReviews(s, branch) {
+		card.Reviews = append(card.Reviews, reviewCard{r, s.Creator(r), verdict(s, r), s.Text(r, "text")})
 	}
-	card["changes"], card["unmerged"], card["reviews"] = len(changes), unmerged, reviews
 	return card
 }
 
@@ -145,7 +180,7 @@ func documentSubgraph(s *kit.Space, a kit.Args) kit.Object {
 			vertices = append(vertices, kit.Object{"vertex": e, "type": vertexType, "text": text})
 			relations = append(relations, kit.Object{"from": e, "type": relation, "to": to})
 		}
-		mainLine(doc).snapshot(s).Root.Walk(func(b *document.Block) {
+		mainLine(doc).snapshot(s, false).Root.Walk(func(b *document.Block) {
 			if b.Placeholder {
 				return
 			}

@@ -182,6 +182,10 @@ func (s *Space) Log() (module.Host, *journal.Log) {
 	return s.host, s.log
 }
 
+// Unrecorded returns the graph and the number of operations in the log, and records nothing. It is for an Index, which says
+// itself what has changed.
+func (s *Space) Unrecorded() (g *graph.Graph, operations int) { return s.graph, s.log.Count() }
+
 // Schema returns the highest schema that the node's release knows.
 func (s *Space) Schema() uint64 { return s.host.Schema() }
 

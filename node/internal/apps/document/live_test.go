@@ -1,0 +1,92 @@
+package document
+
+import (
+	"bytes"
+	"math/rand/v2"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/node/crdt"
+	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// scrawl commits an edit of a body that ignores the borders of blocks, as a Byzantine author may.
+func (r *replica) scrawl(t *testing.T, random *rand.Rand, document op.Element) {
+	var d op.Draft
+	r.WithText(document, Body, nil, func(body *crdt.Text) {
+		at := random.IntN(body.Len())
+		n := 1 + random.IntN(min(body.Len()-at, []int{2, 2, 2, 90}[random.IntN(4)]))
+		m := op.Mutation{Code: op.Text, Element: document, Prop: Body}
+		var err error
+		switch choice := random.IntN(12); {
+		case choice < 5:
+			m.Edits, err = body.Edit(nil, []crdt.Patch{{Pos: at, Insert: "aж c"}})
+		case choice < 7:
+			m.Edits, err = body.Edit(nil, []crdt.Patch{{Pos: at, Del: min(n, 3)}})
+		case choice < 8:
+			leaf := CreateBlock(&d, Paragraph, nil, document, "")
+			m.Edits, err = body.Edit(nil, []crdt.Patch{{Pos: at, Insert: Marker(leaf)}})
+		default:
+			mark := Mark{Type: Link, Attrs: Attrs{"href": strings.Repeat("x", 1+op.MaxMark*random.IntN(2))}}
+			m.Code = op.TextMark
+			m.Key = mark.Type
+			m.Value = codec.Encode(nil)
+			if choice > 8 {
+				m.Value = MarkValue(&d, document, mark)
+			}
+			m.Edits = make([]op.TextEdit, 1)
+			m.Edits[0], err = body.Mark(at, n, choice%2 == 0)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		d.Add(m)
+	})
+	r.commit(t, &d)
+}
+
+// TestLiveTreeEqualsTreeFromScratch also applies operations before those that they refer to.
+func TestLiveTreeEqualsTreeFromScratch(t *testing.T) {
+	for seed := range uint64(40) {
+		random, author := rand.New(rand.NewPCG(seed, 0)), newReplica()
+		paragraphs := slices.Repeat([]Node{NewParagraph("a few words")}, 12)
+		document := author.write(t, NewBlock(Doc, append(paragraphs, NewBlock(Blockquote, NewParagraph("quoted")))...))
+		for range 50 {
+			author.scrawl(t, random, document)
+		}
+		later := author.log[1:]
+		for range seed % 4 * 5 {
+			i, k := random.IntN(len(later)), random.IntN(len(later))
+			later[i], later[k] = later[k], later[i]
+		}
+
+		g := newReplica().Graph
+		source := func(op.Element) *graph.Graph { return g }
+		describe := func() Line { return Line{Document: document, Schema: ChangesSchema - seed/4%5/4} }
+		var live LiveTree
+		for i, o := range author.log {
+			g.Apply(o, op.Key{}, false)
+			live.Follow(source, o)
+			if random.IntN(3) == 0 {
+				continue
+			}
+			got := live.Read(source, describe, true)
+			NewLayout(source, describe()).WithTree(source, func(want *Tree, body *crdt.Text) {
+				if !bytes.Equal(got.Root.Encoded(), codec.EncodeNilAsEmpty(want.Root.Node())) {
+					t.Fatalf("seed %d, operation %d: the content is\n%v, want\n%v", seed, i, got.Root.Node(), want.Root.Node())
+				}
+				for k, leaf := range got.Leaves {
+					other := want.Leaves[k]
+					if !reflect.DeepEqual(leaf.Runs, other.Runs) || !bytes.Equal(leaf.Characters(), CharactersOf(body, other)) ||
+						leaf.Words() != len(strings.Fields(other.Text)) {
+						t.Fatalf("seed %d, operation %d: leaf %d is %+v, want %+v", seed, i, k, leaf, other)
+					}
+				}
+			})
+		}
+	}
+}

@@ -1,0 +1,158 @@
+package editor
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// openDocument is what a node keeps of a document that it has read or edited.
+type openDocument struct {
+	id    op.Element
+	cache document.Cache
+	main  shownLine
+}
+
+// shownLine is the tree of a line, and the cards of its blocks.
+type shownLine struct {
+	document.LiveTree
+	cards blockCards
+}
+
+// openDocuments follows the log, so that an operation costs a document only what it has changed there. Unlike memos, it also
+// serves a node without subscriptions.
+type openDocuments struct {
+	all       []*openDocument
+	byID      map[op.Element]*openDocument
+	revisions graph.Revisions
+	followed  int // operations of the log
+}
+
+// follower is the Index through which openDocuments invalidates memos. Its parts are the documents.
+type follower struct{}
+
+func (*follower) Build(*kit.Space) {}
+
+func (*follower) Update(s *kit.Space, _ []op.Element) { followLog(s) }
+
+// open returns the state of a live document, and records that the caller depends on it.
+func open(s *kit.Space, doc op.Element) *openDocument {
+	kit.IndexOf[follower](s)
+	x := followLog(s)
+	s.Graph(doc)
+	s.Use(doc)
+	if x.byID[doc] == nil {
+		x.byID[doc] = &openDocument{id: doc}
+		x.all = append(x.all, x.byID[doc])
+	}
+	return x.byID[doc]
+}
+
+// followLog brings the open documents up to date.
+func followLog(s *kit.Space) *openDocuments {
+	x := kit.State[openDocuments](s, "open documents")
+	g, operations := s.Unrecorded()
+	revised, reset := x.revisions.Take(g)
+	if reset || len(revised) > 0 {
+		for _, d := range x.all {
+			s.Touch(d.id)
+		}
+		x.all = nil
+		x.byID = map[op.Element]*openDocument{}
+	}
+	for ; len(x.all) > 0 && x.followed < operations; x.followed++ {
+		o := g.Effective(uint32(x.followed))
+		if o != nil {
+			x.follow(s, g, o)
+		}
+	}
+	x.followed = operations
+	return x
+}
+
+func (x *openDocuments) follow(s *kit.Space, g *graph.Graph, o *op.Operation) {
+	var edited []*openDocument
+	createsBlocks := false
+	for i := range o.Mutations {
+		m := &o.Mutations[i]
+		switch m.Code {
+		case op.Text, op.TextMark, op.SetAdd:
+			d := x.byID[m.Element]
+			if d != nil && !slices.Contains(edited, d) {
+				edited = append(edited, d)
+			}
+		case op.CreateNode:
+			createsBlocks = createsBlocks || m.Type == document.BlockType || m.Type == document.SectionType
+			x.followProposals(s, g, m)
+		case op.CreateRelation, op.Delete, op.Move:
+			x.followProposals(s, g, m)
+		}
+	}
+	for i := 0; createsBlocks && i < len(x.all); i++ {
+		if x.all[i].main.Awaits(o.ID) {
+			x.invalidate(s, x.all[i].id)
+		}
+	}
+	for _, d := range edited {
+		d.main.Follow(func(op.Element) *graph.Graph { return g }, o)
+	}
+}
+
+// followProposals handles a mutation that may change what line.describe returns.
+func (x *openDocuments) followProposals(s *kit.Space, g *graph.Graph, m *op.Mutation) {
+	elementType := m.Type
+	if m.Code == op.Delete || m.Code == op.Move {
+		v, _ := g.Get(m.Element)
+		elementType = v.Type
+	}
+	switch elementType {
+	case changeTo, acceptedIn:
+		x.followRelation(s, g, m)
+	case branchType, suggestionType: // it may arrive after its acceptance
+		if len(g.Outgoing(m.Element, acceptedIn)) > 0 {
+			x.invalidateAll(s)
+		}
+	case document.DocumentType:
+		if len(g.Incoming(m.Element, acceptedIn)) > 0 {
+			x.invalidateAll(s)
+		}
+		if m.Code == op.Delete && x.byID[m.Element] != nil {
+			delete(x.byID, m.Element)
+			x.all = slices.DeleteFunc(x.all, func(d *openDocument) bool { return d.id == m.Element })
+		}
+	}
+}
+
+// followRelation handles a mutation of a relation changeTo or acceptedIn.
+func (x *openDocuments) followRelation(s *kit.Space, g *graph.Graph, m *op.Mutation) {
+	switch {
+	case m.Code != op.CreateRelation:
+		x.invalidateAll(s)
+	case m.Type == acceptedIn:
+		x.invalidate(s, m.To)
+		for _, relation := range g.Outgoing(m.From, changeTo) {
+			edge, _ := g.Get(relation)
+			x.invalidate(s, edge.To)
+		}
+	case x.byID[m.To] != nil && m.From != m.To: // no acceptance so far has this change in its past
+		x.byID[m.To].main.Hide(m.Element.Op())
+	default:
+		x.invalidate(s, m.To)
+	}
+}
+
+func (x *openDocuments) invalidate(s *kit.Space, doc op.Element) {
+	if x.byID[doc] != nil {
+		x.byID[doc].main.Invalidate()
+		s.Touch(doc)
+	}
+}
+
+func (x *openDocuments) invalidateAll(s *kit.Space) {
+	for _, d := range x.all {
+		x.invalidate(s, d.id)
+	}
+}

@@ -84,6 +84,24 @@ func (o *oracle) checkOutcome(f *apps.Facts, x *fetch, end sim.End) {
 	o.checkKept(where, x, u)
 }
 
+// checkLimit checks a fetch that was denied for a limit against the fetches that its host has begun and not ended.
+func (o *oracle) checkLimit(at time.Duration, r *model.Request) {
+	const maxPieces, maxRequests = 4, 64
+	others, requests := map[apps.ID]bool{}, 0
+	for _, x := range o.fetches {
+		if x.Host == r.Host && x.Life == r.Life && x.endedAt == 0 {
+			others[x.element] = true
+			requests++
+		}
+	}
+	delete(others, fetchedBy(r))
+	o.served.Check()
+	if len(others) < maxPieces && requests < maxRequests {
+		o.served.Fail(apps.OnRequest(at, r), "host %d denied request %d (%s) for a limit, although it was fetching only %d other files for %d requests",
+			r.Host, r.ID, r.Kind, len(others), requests)
+	}
+}
+
 func (o *oracle) checkUnfinished(x *fetch, u *upload, end sim.End) {
 	switch {
 	case x.HostDown:
@@ -116,7 +134,7 @@ func (o *oracle) accessMayChange(space [32]byte, by time.Duration) bool {
 
 // reachable reports whether a host was honest, up and within reach of a fetch's host for as long as that ran.
 func (o *oracle) reachable(h sim.HostID, x *fetch) bool {
-	const probeDelay = 2 * time.Second
+	const allowed = 8 * time.Second // a fetch asks every holder within 2 s, and fails after 10 s without progress
 	t := o.Truth
 	if h == x.Host {
 		return true
@@ -125,7 +143,7 @@ func (o *oracle) reachable(h sim.HostID, x *fetch) bool {
 		return false
 	}
 	return t.Reachable(h, x.Host, x.At, x.endedAt) && t.UndisturbedSince(h, x.Host, x.At, x.endedAt) == x.At &&
-		t.RoundFits(h, x.Host, 2, probeDelay)
+		t.RoundFits(h, x.Host, 1, t.Node.Round-allowed)
 }
 
 // hasStore reports whether every release that a host may run has a content store.

@@ -108,7 +108,7 @@ func newOracle(env apps.Env, t *report.Table) apps.Oracle {
 		kept: t.Liveness("file-kept",
 			"Content that was reported durable can be fetched without its author, while fewer than w of the hosts that may keep it are out of reach."),
 		served: t.Liveness("file-fetch-served",
-			"A fetch ends, and does not fail while an honest host that accepted the content, or a keep_file of it, is reachable."),
+			"A fetch ends, is not denied for a limit that it is within, and does not fail while an honest host that accepted the content, or a keep_file of it, is reachable."),
 		becomesDurable: t.Liveness("file-becomes-durable",
 			"Once faults have ended, a writer whose node has stayed up is told that its content is durable."),
 		copies: t.Liveness("file-copies",
@@ -134,6 +134,9 @@ func (o *oracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply) {
 	case "fetch_file", "fetch_attachment", "fetch_image":
 		if reply.Status == step.Shown {
 			o.onFetched(at, r, apps.As[apps.Values](reply.Body))
+		}
+		if reply.Status == step.Denied && r.DenialCode == step.DenyLimit {
+			o.checkLimit(at, r)
 		}
 	}
 }
@@ -196,11 +199,16 @@ func (o *oracle) onIngested(at time.Duration, r *model.Request, got apps.Values)
 	}
 }
 
+// fetchedBy returns the element whose content a request fetches.
+func fetchedBy(r *model.Request) apps.ID {
+	field := map[string]string{"fetch_file": "file", "fetch_attachment": "attachment", "fetch_image": "document"}[r.Kind]
+	return apps.As[apps.Values](r.Body).Element(field)
+}
+
 func (o *oracle) onFetched(at time.Duration, r *model.Request, got apps.Values) {
 	x := o.byRequest[r]
 	if x == nil {
-		field := map[string]string{"fetch_file": "file", "fetch_attachment": "attachment", "fetch_image": "document"}[r.Kind]
-		x = &fetch{Request: r, element: apps.As[apps.Values](r.Body).Element(field)}
+		x = &fetch{Request: r, element: fetchedBy(r)}
 		o.byRequest[r] = x
 		o.fetches = append(o.fetches, x)
 	}

@@ -31,17 +31,25 @@ type openDocuments struct {
 	followed  int // operations of the log
 }
 
-// follower is the Index through which openDocuments invalidates memos. Its parts are the documents.
-type follower struct{}
+// follower is the Index through which openDocuments invalidates memos. Its parts are the documents. The editor's modules may
+// share it, and each has its own openDocuments.
+type follower struct{ all []*openDocuments }
 
 func (*follower) Build(*kit.Space) {}
 
-func (*follower) Update(s *kit.Space, _ []op.Element) { followLog(s) }
+func (f *follower) Update(s *kit.Space, _ []op.Element) {
+	for _, x := range f.all {
+		x.followLog(s)
+	}
+}
 
 // open returns the state of a live document, and records that the caller depends on it.
 func open(s *kit.Space, doc op.Element) *openDocument {
-	kit.IndexOf[follower](s)
-	x := followLog(s)
+	x, f := kit.State[openDocuments](s, "open documents"), kit.IndexOf[follower](s)
+	if !slices.Contains(f.all, x) {
+		f.all = append(f.all, x)
+	}
+	x.followLog(s)
 	s.Graph(doc)
 	s.Use(doc)
 	if x.byID[doc] == nil {
@@ -52,8 +60,7 @@ func open(s *kit.Space, doc op.Element) *openDocument {
 }
 
 // followLog brings the open documents up to date.
-func followLog(s *kit.Space) *openDocuments {
-	x := kit.State[openDocuments](s, "open documents")
+func (x *openDocuments) followLog(s *kit.Space) {
 	g, operations := s.Unrecorded()
 	revised, reset := x.revisions.Take(g)
 	if reset || len(revised) > 0 {
@@ -70,7 +77,6 @@ func followLog(s *kit.Space) *openDocuments {
 		}
 	}
 	x.followed = operations
-	return x
 }
 
 func (x *openDocuments) follow(s *kit.Space, g *graph.Graph, o *op.Operation) {

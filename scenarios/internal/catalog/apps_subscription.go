@@ -1,6 +1,8 @@
 package catalog
 
 import (
+	"slices"
+
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 )
@@ -11,6 +13,9 @@ import (
 func subscriptionDay() Scenario {
 	s := appDay("subscription-day", "Admins sell plans and give temporary access. Its end must show at once in every application.", "subscription", 48)
 	s.Groups = append(s.Groups, Group{Name: "admins", Count: 1, Kernel: wire.Newest, Role: "admin"}, Group{Name: "subscribers", Count: 4, Kernel: wire.Newest})
+	// The first release refuses the marks that a subscriber writes under a policy, which the second admits.
+	old := slices.IndexFunc(s.Groups, func(g Group) bool { return g.Build == firstRelease })
+	s.Groups[old].Build = secondRelease
 	s = withTimekeepers(s, nil)
 	s.Nodes += 5
 	s.Work[0].Spec.(*workload.Apps).Claim = false // the next workload has the admins, and makes the claims

@@ -5,4 +5,4 @@ replace: "s.charter.Secrecy == op.Plain"
 scenario: sealed-quotas
 caught_by: policy
 silent: [no-framing, durability]
-property: policy/justified-refusal
+property: policy/justified-denial

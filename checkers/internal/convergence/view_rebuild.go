@@ -52,9 +52,12 @@ func (c *Checker) checkSampledViews(s *model.Snapshot, v sim.View) {
 			// A sign-in changes what the host may read in a sealed space, and the applications' views in any space. They
 			// follow within the refresh delay.
 			settled := signedInAt[k.Host]+model.ViewRefreshDelay <= s.At
+			// A sample in the middle of a step sees operations whose application has not been reported yet.
+			reported := c.applied.count(k.Host, k.Space.ID) >= k.Set.Size()
+			quiet := reported && c.lastAppliedAt[k.Host]+model.ViewRefreshDelay <= s.At
 			current := func(r *model.Request) bool {
 				if c.projectionOf(r) != nil { // most operations leave such a view as it is, so it gets no reply
-					return settled && (r.OpsKnown == k.Set.Size() || c.lastAppliedAt[k.Host]+model.ViewRefreshDelay <= s.At)
+					return settled && (r.OpsKnown == k.Set.Size() || quiet)
 				}
 				return (settled || !k.Space.Sealed()) && r.OpsKnown == k.Set.Size()
 			}

@@ -139,13 +139,32 @@ func (c *Checker) checkDisclosures() {
 			prop.Skip("sealed operation unknown")
 		default:
 			prop.Check()
-			givesKey := func(share *model.Operation) bool { return c.ShareGivesKey(share, d.reader) }
-			if !slices.ContainsFunc(o.Sealed.Epoch.Shares, givesKey) {
+			if !c.wasGivenKey(d.reader, o) && !c.wasQuotedTo(d, o) {
 				prop.Fail(d.leakedBy(d.host, o.At).Event(d.request.Event),
 					"host %d showed %s to %s, which was never given its key", d.host, d.name, decode.ShortID(d.reader))
 			}
 		}
 	}
+}
+
+// wasGivenKey reports whether an identity was given the key of a sealed operation.
+func (c *Checker) wasGivenKey(reader decode.Key, o *model.Operation) bool {
+	return slices.ContainsFunc(o.Sealed.Epoch.Shares, func(share *model.Operation) bool { return c.ShareGivesKey(share, reader) })
+}
+
+// wasQuotedTo reports whether the agent of a user who may read a canary has repeated it in a write that the reader may read,
+// as a summary does after a newcomer has joined. Agents may not quote out of a closed room.
+func (c *Checker) wasQuotedTo(d disclosure, source *model.Operation) bool {
+	if d.write != nil {
+		return false
+	}
+	quoted := false
+	for _, o := range c.SpaceByID[d.request.Space].Ops {
+		if o.Honest && model.OfAgent(o.Request) && o.Sealed != nil && c.wasGivenKey(o.Signer, source) && c.wasGivenKey(d.reader, o) {
+			c.scanner.search(o.RawBody, func(s *secret, _ string) { quoted = quoted || s == d.secret })
+		}
+	}
+	return quoted
 }
 
 // checkSharedStore searches the table of decoded operations, which all honest hosts share whether or not they have a key.

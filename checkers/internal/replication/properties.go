@@ -47,7 +47,7 @@ func declareAvailability(t *report.Table) availabilityProperties {
 		migrationCompletes: t.Liveness("migration-completes",
 			"At the end, no node still depends on beacons that were to be replaced."),
 		queriesAccepted: t.Liveness("queries-accepted",
-			"A node does not deny a well-formed query across spaces that it may read."),
+			"A node does not deny a well-formed query or other view across spaces that it may read."),
 		remoteFetch: t.Liveness("remote-fetch",
 			"A view across spaces is served fresh if replicas of each space are reachable."),
 		priorityReplication: t.Liveness("priority-replication",

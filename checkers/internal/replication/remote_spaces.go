@@ -63,11 +63,8 @@ func (a *Availability) checkViewAcross(x *attempt, due time.Duration) (spaces []
 	}
 	q, isQuery := views.ParseQuery(asked.Query)
 	isQuery = isQuery && asked.View == "query"
-	if isQuery && x.FirstStatus != 0 && a.canFetch(x, asked.Spaces) {
-		if a.props.queriesAccepted.Check(); x.FirstStatus == step.Denied {
-			a.props.queriesAccepted.Fail(x.violation(x.RepliedAt),
-				"host %d denied request %d, a well-formed query across spaces that it may read", x.Host, x.ID)
-		}
+	if x.FirstStatus != 0 && a.canFetch(x, asked.Spaces) {
+		a.checkAccepted(x, isQuery, asked.Spaces)
 	}
 	if x.FirstStatus != step.Shown {
 		return nil
@@ -112,6 +109,23 @@ func (a *Availability) checkViewAcross(x *attempt, due time.Duration) (spaces []
 		a.checkQuery(x, q, parts, asked.Priority)
 	}
 	return spaces
+}
+
+// checkAccepted checks that a view across spaces that a host can fetch is not denied. A view other than a well-formed
+// query may be invalid, or name an element that does not exist.
+func (a *Availability) checkAccepted(x *attempt, isQuery bool, spaces []decode.Key) {
+	p, denied := a.props.queriesAccepted, x.FirstStatus == step.Denied
+	switch {
+	case slices.ContainsFunc(spaces, func(id decode.Key) bool { return a.SpaceByID[id].Sealed() }):
+		p.Skip("sealed space")
+	case denied && !isQuery && (x.DenialCode == step.DenyInvalid || x.DenialCode == step.DenyNotFound || x.DenialCode == ""):
+		p.Skip("the view may be invalid, or its element absent")
+	default:
+		p.Check()
+		if denied {
+			p.Fail(x.violation(x.RepliedAt), "host %d denied request %d, a well-formed view across spaces that it may read", x.Host, x.ID)
+		}
+	}
 }
 
 // canFetch reports whether a host is able to fetch the given spaces, and has hosts to fetch them from.

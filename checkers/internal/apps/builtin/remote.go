@@ -56,6 +56,9 @@ func Remote() apps.App {
 
 // hasBeacons allows a quorum read if the space has beacons and the host speaks their protocol.
 func hasBeacons(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (string, bool) {
+	if r.Kind == "view_quorum" && f.SpaceByID[r.Space].Sealed() {
+		return "beacons cannot read the elements of a sealed space", false
+	}
 	return "", f.Truth.Spaces[f.SpaceByID[r.Space].Number].Acks > 0 && truth.Speaks(f.Truth.Host(r.Host), 3, r.Life)
 }
 

@@ -8,6 +8,7 @@
 package compute
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"time"
@@ -59,6 +60,7 @@ type Compute struct {
 	order        []*spaceState // in order of first use
 	queue        []*task       // waiting to run
 	unpublished  []*task       // with a result that could not be signed or committed
+	retries      []*task       // whose job or download has failed
 	jobs         map[uint64]*task
 	committing   map[uint64]*task  // by request id: tasks with an operation being committed
 	answered     map[op.ID]bool    // tasks that this device has answered or closed, though the log may not show it yet
@@ -261,6 +263,7 @@ func (c *Compute) Flush(now step.Now, out *step.Effects) {
 		c.reoffer(p, now.Mono)
 	}
 	c.revealHeld(out)
+	c.retryJobs(now.Mono)
 	c.armTimer(now, out)
 	c.noteConsent(out)
 	c.startQueued(out)
@@ -285,6 +288,9 @@ func (c *Compute) armTimer(now step.Now, out *step.Effects) {
 		if t.idleTimeouts < c.cfg.Tries && (next == 0 || t.deadline < next) {
 			next = t.deadline
 		}
+	}
+	for _, t := range c.retries {
+		next = min(cmp.Or(next, t.retryAt), t.retryAt)
 	}
 	if next == 0 && (len(c.unpublished) > 0 || slices.ContainsFunc(c.order, c.offerSuperseded)) {
 		next = now.Mono + c.cfg.Patience

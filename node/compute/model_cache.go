@@ -27,12 +27,14 @@ func (c *Compute) start(job uint64, t *task, a *op.Task, out *step.Effects) {
 }
 
 // onModelFetched accepts a task's model and puts the task at the front of the queue. If the file is wrong or missing,
-// the task gets no result.
+// it is fetched again later.
 func (c *Compute) onModelFetched(t *task, file []byte, out *step.Effects) {
 	kernel := t.missingModel
 	c.StoreModel(kernel, file, out)
 	if t.missingModel, t.work = "", finished; c.models[kernel] != nil {
 		t.work, c.queue = waiting, append([]*task{t}, c.queue...)
+	} else {
+		c.retryLater(t)
 	}
 }
 

@@ -42,14 +42,16 @@ type task struct {
 	space         *spaceState
 	id            op.ID
 	entry         uint32
-	closed        bool      // an accepted result is in the log
-	commitRequest uint64    // request id of an operation about it that is being committed; 0 if none
-	commitOp      op.ID     // that operation
-	work          workState // on a worker
-	output        []byte    // on a worker, once computed
-	missingModel  string    // on a worker: the compute kernel whose model its job is fetching
-	idleTimeouts  int       // timeouts that passed with no workers left to ask
-	round         *round    // nil without commit-reveal
+	closed        bool          // an accepted result is in the log
+	commitRequest uint64        // request id of an operation about it that is being committed; 0 if none
+	commitOp      op.ID         // that operation
+	work          workState     // on a worker
+	output        []byte        // on a worker, once computed
+	missingModel  string        // on a worker: the compute kernel whose model its job is fetching
+	failures      int           // on a worker: of its job or that download
+	retryAt       time.Duration // when it runs again after a failure; 0 until the wait is started
+	idleTimeouts  int           // timeouts that passed with no workers left to ask
+	round         *round        // nil without commit-reveal
 
 	mine     bool   // this node is the requester; the remaining fields apply only then
 	request  uint64 // of the waiting client; 0 after a reboot

@@ -173,7 +173,7 @@ func (c *Compute) startQueued(out *step.Effects) {
 	c.queue = keep
 }
 
-// JobDone signs the result of a job. A job that failed, or whose output is too long, has no result.
+// JobDone signs the result of a job. A job that failed is retried, and one whose output is too long has no result.
 func (c *Compute) JobDone(in *step.JobDone, out *step.Effects) {
 	t := c.jobs[in.ID]
 	if t == nil {
@@ -192,6 +192,9 @@ func (c *Compute) JobDone(in *step.JobDone, out *step.Effects) {
 		return
 	}
 	t.work = finished
+	if in.Err != "" {
+		c.retryLater(t)
+	}
 	if in.Err != "" || len(in.Out) > MaxOutput || t.closed {
 		return
 	}

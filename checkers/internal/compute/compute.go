@@ -40,6 +40,7 @@ type Checker struct {
 	lateWork  []lateWork
 	unchecked []taskStart // starts of tasks that were not known then
 	idle      idleTracker
+	served    servedTracker
 	private   *privateTasks
 	shared    []bool // by host: private jobs or the user's terms may delay its public tasks
 
@@ -121,6 +122,7 @@ func (c *Checker) Observe(e *sim.Event) {
 	}
 	c.recordProgress(e)
 	c.recordTriggers(e)
+	c.trackServed(e)
 	c.checkModels(e)
 	switch e.Kind {
 	case sim.OnRequest:
@@ -336,7 +338,7 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	if end.Cut != "" {
 		p := &c.props
 		for _, liveness := range []*report.Property{
-			p.workerResponds, p.quorumAccepted, p.allWorkersAsked, p.resultShown, p.failureReported,
+			p.workerResponds, p.quorumAccepted, p.allWorkersAsked, p.resultShown, p.failureReported, p.served,
 		} {
 			liveness.SkipN(skipCutShort, tasks)
 		}

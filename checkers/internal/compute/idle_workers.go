@@ -78,7 +78,7 @@ func (d *taskLiveness) checkIdleWorkers(t *model.Operation) bool {
 		case !d.stable(k.host, offer.At) || d.bootedAt[k.host] > learned:
 			p.Skip(skipUnstable)
 			continue
-		case d.jobFailed[k.host] || d.shared[k.host] || d.idle.everWithdrew[user] ||
+		case d.jobFailed[k.host] || d.served.failures[k] > 0 || d.shared[k.host] || d.idle.everWithdrew[user] ||
 			request == nil || request.FirstStatus != step.Accepted || !d.mayWrite(offer.Author) || d.losesRights[offer.Author]:
 			p.Skip(skipUnable)
 			continue

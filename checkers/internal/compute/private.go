@@ -1,6 +1,7 @@
 package compute
 
 import (
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
@@ -31,6 +32,7 @@ type privateTasks struct {
 	firstBlamed map[verdictKey]time.Duration // when a host first convicted an identity
 	suspects    []suspectStart
 	deaths      []death
+	refusals    []refusal
 	channels    map[channelID]*channel
 	sealedSends []sealedSend
 	repeated    map[decode.Key]bool // inputs of more than one task
@@ -63,8 +65,8 @@ type taskHost struct {
 // thisBoot is the part of a taskHost that a restart clears.
 type thisBoot struct {
 	peers      []sim.HostID     // by connection
-	applied    container.Bitset // the offers and terms that it has applied, by Operation.Number
-	learnedAt  time.Duration    // when it applied the last of them
+	applied    container.Bitset // the operations that it has applied, by Operation.Number
+	learnedAt  time.Duration    // when it applied the last offer or terms
 	signedInAt time.Duration
 	power      *powerStatus
 
@@ -81,6 +83,7 @@ type thisBoot struct {
 	manyTransfers bool                   // it may have given up some of these for others
 
 	worker
+	server
 }
 
 // spaceIdentity is an identity in one space.
@@ -125,6 +128,8 @@ func (v *privateTasks) observeLink(e *sim.Event) {
 		}
 	case sim.OnConnDown, sim.OnClose:
 		if h, conn := &v.hosts[e.Host], decode.EndedConn(e); int(conn) < len(h.peers) {
+			v.checkNotIdle(e.Host, e.Key.At)
+			h.serving = slices.DeleteFunc(h.serving, func(s *service) bool { return s.conn == conn }) // no answer can be seen
 			h.peers[conn] = 0
 			h.dropQueued(conn)
 		}
@@ -151,12 +156,15 @@ func (v *privateTasks) onFrame(e *sim.Event, conn step.Conn, frame []byte) {
 	if s.Sealed() {
 		m = v.unseal(e, s, peer, m)
 	}
-	switch {
-	case m == nil:
-	case e.Kind == sim.OnSend:
+	if m == nil {
+		return
+	}
+	v.checkNotIdle(e.Host, e.Key.At)
+	v.countFrame(e, conn, peer, m)
+	if e.Kind == sim.OnSend {
 		v.requesterSent(e, h, m)
 		v.workerSent(e, h, peer, m)
-	default:
+	} else {
 		v.requesterReceived(e, h, peer, m)
 		v.workerReceived(e, h, conn, space, m)
 	}
@@ -195,6 +203,7 @@ func (v *privateTasks) onRestart(e *sim.Event, h *taskHost) {
 	for _, t := range h.openTasks() {
 		v.interrupt(t)
 	}
+	v.checkNotIdle(e.Host, e.Key.At)
 	t := v.Truth.Host(e.Host)
 	h.thisBoot = thisBoot{signedInAt: truth.Forever}
 	h.up, h.life = e.Kind == sim.OnBoot && t.Honest && truth.SchemaIn(t, e.Life) >= 3, e.Life
@@ -216,7 +225,14 @@ func (v *privateTasks) onRequest(h *taskHost, r *model.Request) {
 }
 
 func (v *privateTasks) onNote(e *sim.Event, h *taskHost, n *step.Note) {
-	switch o := v.LastNotedOp; {
+	o := v.LastNotedOp
+	if n.Kind == step.NoteApplied && o != nil {
+		h.applied.Add(o.Number)
+		for _, s := range h.serving {
+			v.noteReady(h, s, e.Key.At)
+		}
+	}
+	switch {
 	case n.Kind == step.NoteTask && n.Text == step.TaskStarted:
 		v.onStarted(e, h, n)
 	case n.Kind == step.NoteTask && n.Text == step.TaskConvicted:
@@ -228,7 +244,6 @@ func (v *privateTasks) onNote(e *sim.Event, h *taskHost, n *step.Note) {
 		v.onPublicStart(e, h, o)
 	case n.Kind != step.NoteApplied:
 	case o.Kind == "compute.offer" || o.Kind == model.TermsKind:
-		h.applied.Add(o.Number)
 		h.learnedAt = e.Key.At
 	case o.Kind == model.EvidenceKind:
 		v.onEvidenceApplied(e, h, o)
@@ -242,6 +257,10 @@ func (v *privateTasks) onNote(e *sim.Event, h *taskHost, n *step.Note) {
 func (v *privateTasks) finish(end sim.End) (tasks int, summary string) {
 	v.checkRequesterRights()
 	v.checkSealedSends()
+	v.checkRefusals()
+	for host := range v.hosts {
+		v.checkNotIdle(sim.HostID(host), end.At)
+	}
 	v.checkConvictions(end)
 	if len(v.order) == 0 {
 		return 0, ""
@@ -264,6 +283,11 @@ func (v *privateTasks) finish(end sim.End) (tasks int, summary string) {
 		switch t.state {
 		case taskOpen:
 			v.rates.endRound(t, false)
+			for _, a := range t.attempts[t.first:] {
+				if !a.cancelled {
+					v.checkNotStuck(a, end.At)
+				}
+			}
 		case taskFailed:
 			failed++
 		case taskSettled:

@@ -26,8 +26,8 @@ type transferKey struct {
 	hash decode.Key
 }
 
-// undisturbed reports whether nobody cheated or failed in a round: its hosts were honest and agreed, none declined, and
-// no lease can have expired.
+// undisturbed reports whether nobody cheated or failed in a round: its hosts were honest and agreed, none declined, each
+// confirmed its job in time, and no lease can have expired.
 func (v *privateTasks) undisturbed(s *settlement) bool {
 	attempts := s.attempts[s.round.first:]
 	if s.round.interrupted || len(attempts) == 0 || v.hosts[s.task.host].failed {
@@ -49,6 +49,7 @@ func (v *privateTasks) undisturbed(s *settlement) bool {
 			}
 		}
 		return a.peer != 0 && !v.Truth.Host(a.peer).Honest || a.declined != "" || answeredAt >= a.at+s.task.lease() ||
+			a.confirmedLate(s.at) ||
 			a.peer != 0 && (v.Truth.Disturbed(a.at, s.at) || a.task.space.Sealed() && v.rosterOf(a.task.space).unsure(v.Truth.Host(a.peer).Identity))
 	})
 }

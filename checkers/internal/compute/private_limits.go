@@ -40,6 +40,7 @@ type job struct {
 	share    int // the most that the user may have allowed when it started
 	attempt  *attempt
 	assigned *assigned
+	serves   *attempt      // like attempt, but also set for a download
 	fetches  []byte        // the hash, if it fetches a model
 	from, to time.Duration // by the host's monotonic clock
 }
@@ -130,10 +131,26 @@ func (v *privateTasks) onPublicStart(e *sim.Event, h *taskHost, t *model.Operati
 	}
 }
 
+// takesSlot reports whether a job is for a public or private task, and not for the host's own user.
+func takesSlot(job uint64) bool { return !model.OfAgent(job) && !model.OfModule(job) }
+
+// unlimited reports whether terms allow work at any time.
+func unlimited(t *model.Terms) bool { return t.Share == 100 && t.Hours == nil && t.Battery == 0 }
+
 func (v *privateTasks) onRun(e *sim.Event, h *taskHost, run *step.Run) {
 	j, private := h.starting, decode.IsTaskID(run.ID)
-	if h.starting = nil; run.Kernel == step.Fetch {
-		put(&h.jobs, run.ID, &job{fetches: bytes.Clone(run.Input)})
+	h.starting = nil
+	if takesSlot(run.ID) {
+		v.checkNotIdle(e.Host, e.Key.At)
+		h.running++
+	}
+	var serves *attempt
+	if j != nil {
+		serves = j.attempt
+		j.serves = serves
+	}
+	if run.Kernel == step.Fetch {
+		put(&h.jobs, run.ID, &job{fetches: bytes.Clone(run.Input), serves: serves})
 		return
 	}
 	if j == nil {
@@ -190,10 +207,15 @@ func (v *privateTasks) checkSlots(e *sim.Event, h *taskHost, j *job) {
 const shareSlack = 100 * time.Microsecond
 
 func (v *privateTasks) onJobDone(e *sim.Event, h *taskHost, done *step.JobDone) {
+	if takesSlot(done.ID) {
+		h.running--
+		h.workedAt = e.Key.At
+	}
 	j := h.jobs[done.ID]
 	if j == nil {
 		return
 	}
+	v.onServiceJobDone(h, j, done)
 	delete(h.jobs, done.ID)
 	h.failed = h.failed || done.Err != ""
 	j.to, h.activeAt = e.Now.Mono, e.Key.At

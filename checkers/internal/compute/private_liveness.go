@@ -18,10 +18,11 @@ const slack = truth.TimerSlack
 
 // death is a task's failure that nothing but an invalid input can justify.
 type death struct {
-	task *task
-	job  jobID
-	at   report.Violation
-	why  string
+	property *report.Property
+	task     *task
+	job      jobID
+	at       report.Violation
+	why      string
 }
 
 // taskReply is the body of a reply about a task.
@@ -234,6 +235,11 @@ func (v *privateTasks) checkOutcomeShown(t *task, end sim.End) {
 func (v *privateTasks) checkFailure(e *sim.Event, h *taskHost, t *task) {
 	p, now := v.p.justifiedFailure, e.Key.At
 	at := t.violation(now).Event(e.ID())
+	if t.spec == nil {
+		v.p.served.Skip(skipNoSpec)
+	} else if t.code == step.DenyDeadline || t.code == step.DenyNoQuorum {
+		v.checkServed(h, t, at, now)
+	}
 	switch {
 	case t.spec == nil:
 		p.Skip(skipNoSpec)
@@ -262,18 +268,20 @@ func (v *privateTasks) checkFailure(e *sim.Event, h *taskHost, t *task) {
 
 // willing reports whether an honest host has been able and allowed to work on a task, without limits, since a time.
 func (v *privateTasks) willing(host sim.HostID, t *task, since time.Duration) bool {
+	r := v.rosterOf(t.space)
+	return v.offers(host, t, since) && !v.hosts[host].failed && (!t.space.Sealed() || v.unlocks(host, t, since)) &&
+		r.mayCompute(t.user) && r.mayCompute(v.Truth.Host(host).Identity)
+}
+
+// offers reports whether an honest host has been up, with a device and its user's consent and without limits, since a time.
+func (v *privateTasks) offers(host sim.HostID, t *task, since time.Duration) bool {
 	h, request := &v.hosts[host], v.lastConsent[hostSpace{host, t.space.ID}]
-	list, r := v.termsInForce(host, t.space.ID), v.rosterOf(t.space)
-	if !h.up || h.failed || v.bootedAt[host] > since || request == nil || !request.On || request.FirstStatus != step.Accepted ||
+	list := v.termsInForce(host, t.space.ID)
+	if !h.up || v.bootedAt[host] > since || request == nil || !request.On || request.FirstStatus != step.Accepted ||
 		request.At > since || len(list) != 1 || h.terms[t.space.ID][len(h.terms[t.space.ID])-1].At > since {
 		return false
 	}
-	if t.space.Sealed() && !v.unlocks(host, t, since) {
-		return false
-	}
-	terms := list[0]
-	return terms.Share == 100 && terms.Hours == nil && terms.Battery == 0 && terms.AllowsKind(t.info.Kind) &&
-		v.Truth.Host(host).Device != "" && !r.unsure(t.user) && !r.unsure(v.Truth.Host(host).Identity) && !r.granted
+	return unlimited(list[0]) && list[0].AllowsKind(t.info.Kind) && v.Truth.Host(host).Device != ""
 }
 
 // checkRetriesUsed checks that a task ran out of retries through attempts that may fail: not those that reached a
@@ -293,7 +301,7 @@ func (v *privateTasks) checkRetriesUsed(t *task, at report.Violation, now time.D
 		v.p.justifiedFailure.Check()
 		return
 	}
-	v.deaths = append(v.deaths, death{t, t.job, at.Want("more than %d", t.spec.Retries).Got("%d", excused),
+	v.deaths = append(v.deaths, death{v.p.justifiedFailure, t, t.job, at.Want("more than %d", t.spec.Retries).Got("%d", excused),
 		"ran out of retries, although too few of its attempts had a reason to fail"})
 }
 
@@ -331,13 +339,13 @@ func (v *privateTasks) checkNotStalled(h *taskHost, t *task, at report.Violation
 		p.Skip(skipFewWorkers)
 		return
 	}
-	v.deaths = append(v.deaths, death{t, t.job, at, "was left without a result, although enough honest, willing workers were free"})
+	v.deaths = append(v.deaths, death{p, t, t.job, at, "was left without a result, although enough honest, willing workers were free"})
 }
 
 // checkDeaths reports the suspicious failures of tasks that have an output.
 func (v *privateTasks) checkDeaths() {
-	p := v.p.justifiedFailure
 	for _, d := range v.deaths {
+		p := d.property
 		if v.expected(d.task.space, d.job).err != nil {
 			p.Skip("task has no valid output")
 			continue

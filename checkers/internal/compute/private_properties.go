@@ -10,6 +10,7 @@ type privateProperties struct {
 	consent, userLimits, timeShare, requesterRight, noWorkAfterEnd, noPoisonedCache         *report.Property
 	graphVersion, graphAnswer, membersOnly                                                  *report.Property
 	taskEnds, justifiedFailure, outcomeShown                                                *report.Property
+	served, workerServes, downloadCompletes                                                 *report.Property
 	priorityOrder, workerLoad, executionBound, auditCost, bisectionRounds                   *report.Property
 	refereeOneStep, transferResumes                                                         *report.Property
 }
@@ -70,6 +71,12 @@ func declarePrivateProperties(t *report.Table) privateProperties {
 			"An acknowledged private task has a result or has failed by its deadline, also if its requester restarts."),
 		justifiedFailure: t.Liveness("task-justified-failure",
 			"A private task fails only for its stated cause, and not while enough honest, willing workers are within reach."),
+		served: t.Liveness("task-served",
+			"A private task does not fail if enough honest, willing workers are in reach, and its deadline and retries allow for asking each other worker once."),
+		workerServes: t.Liveness("task-worker-serves",
+			"A willing worker neither declines a private job without cause, nor stays idle for a second while it has all that the job needs."),
+		downloadCompletes: t.Liveness("task-download-completes",
+			"The download of a private job's input, output or model goes on while its source is honest and connected."),
 		outcomeShown: t.Liveness("task-outcome-shown",
 			"A client that follows a private task is shown what its node settled, and a restart does not take that back."),
 		priorityOrder: t.Conformance("task-priority-order",

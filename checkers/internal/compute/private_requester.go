@@ -82,6 +82,9 @@ type attempt struct {
 	declined  string // the reason
 	cancelled bool
 	started   int // steps
+
+	traffic         traffic
+	inputStuckAfter time.Duration // while its worker pulls the input: when it may drop the job for lack of progress; else 0
 }
 
 // result is a claim that a requester received.
@@ -139,7 +142,8 @@ func (t *task) lease() time.Duration {
 func (a *attempt) awaited(now time.Duration) bool {
 	t := a.task
 	wanted := t.state == taskOpen && a.at >= t.began || a.role == step.TaskProbed
-	return wanted && !a.cancelled && a.declined == "" && len(a.results) == 0 && now < a.at+t.lease()
+	replaceable := a.traffic.heardAt == 0 && a.confirmedLate(now)
+	return wanted && !replaceable && !a.cancelled && a.declined == "" && len(a.results) == 0 && now < a.at+t.lease()
 }
 
 // openTasks lists a host's unfinished tasks in the order of their submission.
@@ -164,6 +168,7 @@ func (v *privateTasks) onTaskNote(e *sim.Event, h *taskHost, n *step.Note) {
 	case step.TaskSupported:
 		t.supports = append(t.supports, support{sim.HostOf(n.Peer), decode.ToKey(n.Data)})
 	case step.TaskSettled:
+		v.p.served.Check()
 		v.onSettled(e, h, t, n)
 		v.endRound(e, h, t, taskSettled)
 	case step.TaskFailed:

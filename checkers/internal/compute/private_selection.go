@@ -83,6 +83,17 @@ func (r *roster) unsure(identity decode.Key) bool {
 	return r.revoked[identity] || r.mayBeVoid[identity]
 }
 
+// mayCompute reports whether every host knows that an identity may submit tasks and give results. A quota may have run
+// out.
+func (r *roster) mayCompute(identity decode.Key) bool {
+	if len(r.space.RightsOps) == 0 {
+		return false
+	}
+	genesis := r.space.RightsOps[0]
+	role := genesis.Roles[identity]
+	return role >= model.RoleMember && !r.unsure(identity) && (r.space.Quota == 0 || role == model.RoleOwner)
+}
+
 // sureAdmin reports whether every host knows an identity to be an admin or an owner.
 func (r *roster) sureAdmin(identity decode.Key) bool {
 	return len(r.space.RightsOps) > 0 && r.space.RightsOps[0].Roles[identity] >= model.RoleAdmin && !r.unsure(identity)

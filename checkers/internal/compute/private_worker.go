@@ -61,12 +61,16 @@ type suspectStart struct {
 func (v *privateTasks) workerReceived(e *sim.Event, h *taskHost, conn step.Conn, space decode.Key, m *decode.TaskMessage) {
 	k := assignKey{h.peers[conn], m.ID}
 	x := h.assigned[k]
+	if s := h.serviceOf(k); s != nil && m.Type == "input" {
+		v.onInput(e, h, s, m)
+	}
 	switch {
 	case m.Type == "assign":
 		v.onAssign(e, h, conn, v.SpaceByID[space], m)
 	case x == nil:
 	case m.Type == "cancel":
 		x.cancelled = true
+		h.endService(k)
 		h.dequeue(x)
 	case m.Type == "input" && x.attempt != nil:
 		v.checkChunk(e, h, transferKey{x.attempt.task, k.requester, x.job.input}, x.size, m)
@@ -86,6 +90,7 @@ func (v *privateTasks) onAssign(e *sim.Event, h *taskHost, conn step.Conn, s *mo
 		x.badPass = !ed25519.Verify(x.user[:], slices.Concat([]byte("lgos-task-pass-1"), s.ID[:], m.To), m.Pass)
 	}
 	x.revocation = h.revoked[spaceIdentity{s.ID, x.user}]
+	v.beginService(e, h, k, x, m, h.assigned[k] != nil)
 	switch old := h.assigned[k]; {
 	case old == nil:
 		if x.attempt != nil && uint64(len(m.Data)) == m.Job.Size && !model.IsGraphKind(v.kernelInfo(x.job.name).Kind) {
@@ -112,10 +117,18 @@ func (w *worker) dropQueued(conn step.Conn) {
 }
 
 func (v *privateTasks) workerSent(e *sim.Event, h *taskHost, peer sim.HostID, m *decode.TaskMessage) {
-	x := h.assigned[assignKey{peer, m.ID}]
+	k := assignKey{peer, m.ID}
+	x, s := h.assigned[k], h.serviceOf(k)
+	if s != nil && m.Type == "want-input" {
+		v.onInput(e, h, s, m)
+	}
 	if x == nil || m.Type != "decline" && m.Type != "result" {
 		return
 	}
+	if s != nil {
+		v.checkAnswer(e, h, s, m)
+	}
+	h.endService(k)
 	if h.dequeue(x); m.Type == "decline" {
 		x.declined = true
 		return
@@ -139,6 +152,8 @@ func (v *privateTasks) onStarted(e *sim.Event, h *taskHost, n *step.Note) {
 		h.starting = j
 	} else {
 		v.countStep(e, j)
+		v.checkNotIdle(e.Host, e.Key.At)
+		h.workedAt = e.Key.At
 	}
 	if j.own {
 		return

@@ -7,7 +7,7 @@ type properties struct {
 	correctResult, validAcceptance, resultQuorum, selectedQuorum, validResult          *report.Property
 	selectedWorkers, singleResult, consent, withdrawalHonoured, jobLimit, correctModel *report.Property
 	consentHonoured, workerResponds, quorumAccepted, allWorkersAsked, resultShown      *report.Property
-	failureReported, validTask                                                         *report.Property
+	failureReported, validTask, served                                                 *report.Property
 	promptStart, noIdleWorker, noWorkAfterAcceptance, modelCached, promptAcceptance    *report.Property
 	revealAfterClose, committedInTime, bindingCommitment, freshSalt, validClose        *report.Property
 	spareCommitments, roundClosed                                                      *report.Property
@@ -69,6 +69,8 @@ func declareProperties(t *report.Table) properties {
 			"A waiting client is shown the output that its node accepted."),
 		failureReported: public.Liveness("failure-reported",
 			"A waiting client is told when no worker is left to ask."),
+		served: public.Liveness("served",
+			"A client is not told that its task has no quorum while enough honest, willing workers have had the time, also after a failed job or download."),
 		promptStart: public.Conformance("prompt-start",
 			"A worker starts a task in the step in which the task arrives or becomes able to run."),
 		noIdleWorker: public.Conformance("no-idle-worker",
@@ -99,6 +101,7 @@ const (
 	skipVoidOffer = "offer invalidated"
 	skipFault     = "fault open"
 	skipOldNode   = "release without commit-reveal"
+	skipRights    = "rights may be lacking"
 	skipNoKey     = "user may lack the key"
 	skipUnable    = "worker unable or unwilling"
 )

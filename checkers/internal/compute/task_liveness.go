@@ -221,9 +221,11 @@ func (d *taskLiveness) checkWorkersResponded(t *model.Operation, asked []*model.
 			excuse = skipNoKey
 		case d.jobFailed[h] || d.shared[h] || d.running[h] > 0 || !d.mayWrite(offers[0].Author) || !d.willing(h):
 			excuse = skipUnable
+		case d.served.failures[assignment{h, t.ID}] >= owedTries:
+			excuse = skipUnable
 		default:
 			p.Check()
-			return d.fail(p, taskViolation(t, h), t,
+			return d.fail(p, taskViolation(t, h).Known(d.gaveUp(h, t)), t,
 				"got no %s from selected device %s of host %d, which had consent and was idle", what, decode.ShortID(device), h)
 		}
 	}
@@ -266,7 +268,7 @@ func (d *taskLiveness) checkTasks(members container.Bitset) {
 		} else {
 			ok = d.checkOpenTask(t)
 		}
-		if ok && d.checkSpareCommitments(t) && d.checkRetries(t, d.extensions(t, members)) {
+		if d.checkServed(t, accepted[t.ID] != nil) && ok && d.checkSpareCommitments(t) && d.checkRetries(t, d.extensions(t, members)) {
 			d.checkIdleWorkers(t)
 		}
 	}

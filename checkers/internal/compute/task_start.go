@@ -133,6 +133,10 @@ func (c *Checker) checkPromptStart(e *sim.Event, task decode.Key) {
 		c.props.promptStart.Skip("private jobs or the user's terms")
 		return
 	}
+	if c.served.failures[assignment{e.Host, task}] > 0 {
+		c.props.promptStart.Skip("retry after a failure")
+		return
+	}
 	c.props.promptStart.Check()
 	if p := c.triggers[e.Host]; !p.any && !slices.Contains(p.tasks, task) {
 		c.props.promptStart.Fail(report.On(e, e.Host).Ops(task),

@@ -23,6 +23,9 @@ const (
 	RoomsInPlaintext   Gap = "rooms-in-plaintext"
 	NewcomersLockedOut Gap = "newcomers-locked-out"
 	EditsLoseIntent    Gap = "edits-lose-intent"
+
+	GivesUpTasks         Gap = "gives-up-tasks"
+	RedrawsFailedWorkers Gap = "redraws-failed-workers"
 )
 
 // The names of the releases.
@@ -147,6 +150,14 @@ func ReleaseGaps() []KnownGap {
 		},
 		runsSettledTasks(v01),
 		runsSettledTasks(v02),
+		givesUpTasks(v01),
+		givesUpTasks(v02),
+		{
+			Gap: RedrawsFailedWorkers, Build: v02, FixedIn: afterV02,
+			What:       "spends a private task's time and retries on workers that are down or have already failed it",
+			Properties: []string{"compute/task-served"},
+			Instead:    "It draws another worker whenever a lease ends, until the deadline or the last retry.",
+		},
 		{
 			Gap: EditsLoseIntent, Build: v02, FixedIn: afterV02,
 			What: "misplaces text when a document's structure changes, and accepts outdated proposals",
@@ -165,6 +176,15 @@ func runsSettledTasks(build string) KnownGap {
 		What:       "runs a public task if the extension that selects it arrives after the task's acceptance",
 		Properties: []string{"compute/no-work-after-acceptance"},
 		Instead:    "It stops at an acceptance that arrives after it was selected.",
+	}
+}
+
+func givesUpTasks(build string) KnownGap {
+	return KnownGap{
+		Gap: GivesUpTasks, Build: build, FixedIn: afterV02,
+		What:       "never repeats a failed job or download for a public task",
+		Properties: []string{"compute/served", "compute/worker-responds"},
+		Instead:    "It answers every task whose job succeeds at the first try.",
 	}
 }
 

@@ -80,6 +80,8 @@ func (ts *Tasks) onAssign(s *space, l *overlay.Link, m *message) {
 		} else if a.input != nil {
 			a.input.rewind()
 			ts.loadInput(a)
+		} else {
+			ts.confirm(a, l)
 		}
 		return
 	}
@@ -108,6 +110,7 @@ func (ts *Tasks) onAssign(s *space, l *overlay.Link, m *message) {
 		}
 	}
 	ts.enqueue(a)
+	ts.confirm(a, l)
 	ts.loadInput(a)
 }
 

@@ -30,6 +30,8 @@ type attempt struct {
 	upload   upload
 	download *download // of the output, or of the state that a dispute needs
 
+	confirmBy time.Duration // when it is replaced unless its worker has shown a sign of life; 0 if it is not
+
 	claim    *claim
 	output   []byte
 	answered bool
@@ -58,6 +60,7 @@ func (ts *Tasks) launch(a *attempt, event string) {
 	if t.space.sealed {
 		a.channel = ts.newChannel(t.space, t.user, w.owner.identity, a.epochs())
 	}
+	ts.expectConfirmation(a)
 	a.lease = milliseconds(t.spec.Lease) << min(t.failures, maxLeaseDoublings)
 	ts.ask(a, message{
 		Type: msgAssign, To: w.op.Device, User: t.user, Pass: w.pass, Job: a.job, Data: inline(a.input),
@@ -110,6 +113,11 @@ func (ts *Tasks) stopWaiting(a *attempt) {
 func (ts *Tasks) connect(a *attempt) {
 	l := ts.cfg.Overlay.Await(a.worker.terms.Addr, ts.out)
 	if l != nil && l.Version >= wire.V3 && l.Open(a.task.space.log.ID) && (a.conn == 0 || ts.cfg.Overlay.Link(a.conn) == nil) {
+		if l.Version < wire.V5 { // older workers confirm nothing
+			a.confirmBy = 0
+		} else if a.conn == 0 && a.confirmBy != 0 {
+			ts.expectConfirmation(a)
+		}
 		a.conn = l.Conn
 		ts.tell(a, a.question)
 	}
@@ -125,6 +133,8 @@ func (ts *Tasks) checkAttempts() {
 		case ts.now.Mono >= a.expires:
 			a.worker.retryAt, a.worker.silent = ts.now.Mono+timing.TaskSilent, true
 			ts.fail(a, true)
+		case ts.outOfReach(a):
+			ts.replace(a)
 		default:
 			ts.connect(a)
 		}
@@ -160,6 +170,9 @@ func (ts *Tasks) fail(a *attempt, counts bool) {
 	case a == t.referee:
 		t.referee = nil
 	case slices.Contains(t.attempts, a):
+		if !slices.Contains(t.tried, a.worker.owner) {
+			t.tried = append(t.tried, a.worker.owner)
+		}
 		if t.attempts = without(t.attempts, a); t.dispute != nil && t.dispute.sideOf(a) != nil {
 			ts.dropDispute(t)
 		}
@@ -185,6 +198,7 @@ func (ts *Tasks) fromWorker(a *attempt, m *message) {
 		return
 	}
 	a.worker.silent = false
+	a.confirmBy = 0
 	switch asked := a.question.Type; {
 	case m.Type == msgDecline:
 		if a.worker.retryAt = ts.now.Mono + timing.TaskDeclined; m.Reason == declineBusy {

@@ -128,9 +128,27 @@ func (ts *Tasks) pick(workers []*worker) *worker {
 	return workers[ts.rand().IntN(len(workers))]
 }
 
-// drawWorker draws uniformly among the eligible users, or returns nil. A few blind draws usually spare it the scan.
+// drawWorker draws a worker for a task, or returns nil. A user who has failed the task gets it again only if nobody else
+// is eligible. Otherwise a few dead or hostile workers could use up all its retries.
 func (ts *Tasks) drawWorker(t *task) *worker {
+	w := ts.drawUntried(t)
+	if w == nil && len(t.tried) > 0 {
+		w = ts.drawAmong(t, t.tried)
+	}
+	return w
+}
+
+// drawUntried draws among the users who have not failed a task.
+func (ts *Tasks) drawUntried(t *task) *worker {
 	owners := t.space.owners
+	if len(t.tried) > 0 {
+		owners = slices.DeleteFunc(slices.Clone(owners), func(o *owner) bool { return slices.Contains(t.tried, o) })
+	}
+	return ts.drawAmong(t, owners)
+}
+
+// drawAmong draws uniformly among the eligible users, or returns nil. A few blind draws usually spare it the scan.
+func (ts *Tasks) drawAmong(t *task, owners []*owner) *worker {
 	for range min(len(owners), 4) {
 		if w := ts.eligibleDevice(t, owners[ts.rand().IntN(len(owners))]); w != nil {
 			return w

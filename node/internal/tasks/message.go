@@ -29,6 +29,7 @@ const (
 // Message types from a worker.
 const (
 	msgDecline   = "decline"
+	msgTaken     = "taken" // from release 5 on: the job is queued
 	msgResult    = "result"
 	msgWantInput = "want-input"
 	msgOutput    = "output"
@@ -171,9 +172,11 @@ func (ts *Tasks) Frame(l *overlay.Link, f *wire.Task) bool {
 		ts.onAssign(ts.spaceOf(log), l, &m)
 	case msgCancel, msgInput, msgWantOutput, msgBisect, msgOpen:
 		ts.fromRequester(ts.spaceOf(log), l, &m)
-	case msgDecline, msgResult, msgWantInput, msgOutput, msgHalves, msgOpened:
+	case msgDecline, msgTaken, msgResult, msgWantInput, msgOutput, msgHalves, msgOpened:
 		if a := ts.attempts[m.ID]; a != nil && a.worker != nil && a.worker.terms.Addr == l.Peer && a.task.space.log == log {
 			ts.fromWorker(a, &m)
+		} else {
+			ts.onLateSign(l.Peer, m.ID)
 		}
 	default:
 		return false

@@ -54,6 +54,7 @@ type requesterState struct {
 	canDispatch bool    // a waiting task may have become able to start
 	attempts    map[uint64]*attempt
 	awaited     []*attempt // an answer is due
+	replaced    []*attempt // the latest whose workers were out of reach
 	busyWorkers int
 	unpublished []*unpublished
 	store
@@ -74,11 +75,13 @@ type task struct {
 	deadline time.Duration
 
 	attempts     []*attempt // of workers, except those that failed
+	tried        []*owner   // the users of the attempts that failed, each once
 	referee      *attempt
 	dispute      *dispute
 	failures     uint32
 	wantsWorkers int
 	wantsReferee bool
+	slowLinks    bool // a worker that it replaced was alive
 	isTouched    bool
 	isWaiting    bool
 
@@ -168,6 +171,8 @@ func (ts *Tasks) setDeadline(t *task, state string) {
 // begin starts work on a task that is new, resumed or revisited.
 func (ts *Tasks) begin(t *task) {
 	t.failures = 0
+	t.tried = nil
+	t.slowLinks = false
 	ts.open = append(ts.open, t)
 	ts.touch(t)
 	ts.wake(t.deadline)
@@ -267,6 +272,7 @@ func (ts *Tasks) end(t *task) {
 		ts.release(a)
 	}
 	ts.dropDispute(t)
+	ts.replaced = slices.DeleteFunc(ts.replaced, func(a *attempt) bool { return a.task == t })
 	t.attempts, t.wantsWorkers, t.wantsReferee = nil, 0, false
 	ts.open = without(ts.open, t)
 	ts.keep(t)

@@ -181,6 +181,7 @@ func (ts *Tasks) Applied(l *journal.Log, e *journal.Entry) {
 
 // LinkOpened must be called when the handshake with a peer completes.
 func (ts *Tasks) LinkOpened(peer step.Addr) {
+	ts.onLateSign(peer, 0)
 	for _, a := range ts.awaited {
 		if a.worker != nil && a.worker.terms.Addr == peer {
 			ts.connect(a)

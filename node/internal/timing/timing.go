@@ -64,6 +64,7 @@ const (
 // Private tasks.
 const (
 	TaskLease    = 10 * time.Second       // for a worker to answer or make progress, by default
+	TaskReach    = 3 * time.Second        // for a link to a worker, and then its first message, before another takes its place
 	TaskTick     = 250 * time.Millisecond // between two checks of leases and links
 	TaskBusy     = time.Second            // a worker whose queue was full is not drawn for this long,
 	TaskDeclined = 5 * time.Second        // one that declined for another reason for this long,

@@ -17,7 +17,7 @@ func privateTaskEntries() []Entry {
 		newestOnly(rareCheats()), newestOnly(cheatingClique()), newestOnly(spotChecks()), newestOnly(validatedTasks()),
 		newestOnly(bisection()), newestOnly(falseEvidence()), newestOnly(freeloaders()), newestOnly(lostGPUs()),
 		newestOnly(poisonedModels()), newestOnly(taskCrashes()), newestOnly(largeInputs()), newestOnly(workerLimits()),
-		newestOnly(mixedTasks()),
+		newestOnly(mixedTasks()), newestOnly(cancelledTasks()), newestOnly(absentWorkers()), newestOnly(passingFailures()),
 	}
 }
 
@@ -214,4 +214,43 @@ func mixedTasks() Scenario {
 	s = withGroups(s, validatorGroup(1), Group{Name: "old", Count: 5, Kernel: 1, Role: "member", Device: "laptop"}, byzantineWorkers("cheaters", 2, &byzantine.Cheater{After: 4}))
 	s.Work = []Work{{Spec: &workload.Compute{Lenders: []string{"workers", "old"}, Givers: []string{"people", "requesters"}, Tasks: 12}}}
 	return withTasks(s, &workload.Tasks{Workers: []string{"workers", "cheaters"}, Validators: []string{"validators"}, Tasks: 60, Verify: []string{"quorum", "validator"}})
+}
+
+// cancelledTasks has slow devices, on which most cancellations find a job running.
+// It covers TASK-1, I24.
+func cancelledTasks() Scenario {
+	s := taskBase("cancelled-tasks", "Users cancel half of their tasks in the middle of a job. The workers must take the next ones.", 2, 3)
+	s.Nodes, s.Duration, s.Groups[3].Device = 10, 20*time.Second, "phone"
+	return withTasks(s, &workload.Tasks{Workers: []string{"workers"}, Tasks: 40, Size: 48, Steps: 64, Cancel: 0.5})
+}
+
+// absentWorkers has tasks with fewer retries than there are bad workers to draw, and a deadline of three leases.
+// It covers TASK-1, I24.
+func absentWorkers() Scenario {
+	s := taskBase("absent-workers", "Most workers have closed their tabs or lost their GPUs. Every task must still reach the one that is left.", 2, 1)
+	s.Nodes, s.Duration = 12, 90*time.Second
+	s = withGroups(s, Group{Name: "absent", Count: 3, Role: "member", Device: "laptop"}, Group{Name: "broken", Count: 2, Role: "member", Device: "laptop"})
+	s.Faults = []Fault{
+		{Spec: &fault.TabCrashSpec{Who: fault.Who{Groups: []string{"absent"}}, When: between(5*time.Second, 87*time.Second), Restart: restart(80*time.Second, 81*time.Second)}},
+		{Spec: &fault.GPULossSpec{Who: fault.Who{Groups: []string{"broken"}}, When: between(5*time.Second, s.Duration)}},
+	}
+	return withTasks(s, &workload.Tasks{
+		Workers: []string{"workers", "absent", "broken"}, Tasks: 30, Kernels: []string{gpu.PrefixSum}, Quorum: 1, Retries: new(2), Deadline: 30 * time.Second,
+	})
+}
+
+// passingFailures has as many workers as the quorum, so that none can stand in for another.
+// It covers TASK-1, TASK-4.
+func passingFailures() Scenario {
+	s := taskBase("passing-failures", "For a few seconds one worker gets an altered model and the other has no GPU. The public tasks of that time must still settle.", 2, 1)
+	s.Nodes, s.Duration = 10, 14*time.Second
+	s = withGroups(s, Group{Name: "poisoned", Count: 1, Role: "member", Device: "laptop"})
+	s.Faults = []Fault{
+		{Spec: &fault.PoisonedModelSpec{Who: fault.Who{Groups: []string{"poisoned"}}, When: between(0, 10*time.Second)}},
+		{Spec: &fault.GPULossSpec{Who: fault.Who{Groups: []string{"workers"}}, When: between(10*time.Second, 13*time.Second)}},
+	}
+	s.Work = []Work{{Spec: &workload.Compute{
+		Lenders: []string{"workers", "poisoned"}, Givers: []string{"requesters"}, Tasks: 12, Workers: 2, Kernels: []string{gpu.Classify},
+	}}}
+	return s
 }

@@ -1,0 +1,205 @@
+package compute
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// A worker may call itself busy with this many unanswered jobs, or with this many bytes of their states.
+const (
+	busyJobs  = 8
+	busyBytes = 64 << 20
+)
+
+// server is what an honest host owes to requesters during one boot.
+type server struct {
+	serving    []*service
+	unanswered map[assignKey]uint64 // the jobs of all requesters, with the bytes of their states
+	owedBytes  uint64               // the sum of those
+	running    int                  // jobs and downloads of private and public tasks on its device
+	workedAt   time.Duration        // when it last finished one, or computed a graph job
+}
+
+// service is a job that an honest worker has from an honest requester, until it answers or may forget it.
+type service struct {
+	*attempt
+	key    assignKey
+	conn   step.Conn
+	epochs []byte
+
+	lease, expires time.Duration
+	size, arrived  uint64        // of the input; arrived <= size
+	pulling        bool          // it has asked for a chunk
+	missing        []decode.Key  // of a graph job: the heads of its version that the worker has not applied
+	readyAt        time.Duration // since when it has all that the job needs; truth.Forever until then
+
+	fetchFailed, fetched, jobFailed bool
+}
+
+// refusal is a decline that only a loss of rights can justify, which is known at the end.
+type refusal struct {
+	*attempt
+	at     report.Violation
+	reason string
+}
+
+func (h *taskHost) serviceOf(k assignKey) *service {
+	i := slices.IndexFunc(h.serving, func(s *service) bool { return s.key == k })
+	if i < 0 {
+		return nil
+	}
+	return h.serving[i]
+}
+
+// beginService records an assignment. A repeated one changes nothing for a worker that still has the job.
+func (v *privateTasks) beginService(e *sim.Event, h *taskHost, k assignKey, x *assigned, m *decode.TaskMessage, repeated bool) {
+	_, owed := h.unanswered[k]
+	if !owed {
+		states := min(m.Job.Size, busyBytes) * uint64(x.job.steps+1)
+		put(&h.unanswered, k, states)
+		h.owedBytes += states
+	}
+	if repeated || x.attempt == nil {
+		return
+	}
+	s := &service{attempt: x.attempt, key: k, conn: x.conn, epochs: m.Epochs, size: m.Job.Size, readyAt: truth.Forever}
+	s.lease = time.Duration(m.Lease) * time.Millisecond
+	s.expires = e.Key.At + s.lease
+	s.arrived = uint64(len(m.Data))
+	var in graphInput
+	if model.IsGraphKind(v.kernelInfo(x.job.name).Kind) {
+		s.missing = []decode.Key{{}} // for ever, unless the version is known
+		if v.CBOR.Unmarshal(m.Data, &in) == nil {
+			s.missing = nil
+		}
+	}
+	for _, head := range in.Version {
+		s.missing = append(s.missing, decode.ToKey(head))
+	}
+	h.serving = append(h.serving, s)
+	v.noteReady(h, s, e.Key.At)
+}
+
+// noteReady records when a worker first has a job's whole input and, for a graph job, its version.
+func (v *privateTasks) noteReady(h *taskHost, s *service, now time.Duration) {
+	s.missing = slices.DeleteFunc(s.missing, func(id decode.Key) bool { return v.Ops[id] != nil && h.applied.Has(v.Ops[id].Number) })
+	if s.arrived == s.size && len(s.missing) == 0 {
+		s.readyAt = min(s.readyAt, now)
+	}
+}
+
+// endService records that a worker has answered an attempt, or has been told to drop it.
+func (h *taskHost) endService(k assignKey) {
+	h.owedBytes -= h.unanswered[k]
+	delete(h.unanswered, k)
+	h.serving = slices.DeleteFunc(h.serving, func(s *service) bool { return s.key == k })
+}
+
+// onServiceJobDone records the outcome of a job or a download on a host's device.
+func (v *privateTasks) onServiceJobDone(h *taskHost, j *job, done *step.JobDone) {
+	i := slices.IndexFunc(h.serving, func(s *service) bool { return s.attempt == j.serves })
+	if i < 0 {
+		return
+	}
+	s := h.serving[i]
+	if j.fetches == nil {
+		grew := s.job.steps > 1 && uint64(len(done.Out)) > s.size
+		s.jobFailed = s.jobFailed || done.Err != "" || len(done.Out) > model.MaxTaskInput || grew
+		return
+	}
+	hash := sha256.Sum256(done.Out)
+	s.fetched = done.Err == "" && bytes.Equal(hash[:], j.fetches)
+	s.fetchFailed = !s.fetched
+}
+
+// checkNotIdle checks that a host has not been idle while it had all that a job needs. It must be called before each
+// event that ends such a time.
+func (v *privateTasks) checkNotIdle(host sim.HostID, now time.Duration) {
+	h := &v.hosts[host]
+	h.serving = slices.DeleteFunc(h.serving, func(s *service) bool {
+		p, t := v.p.workerServes, s.task
+		from, until := max(s.readyAt, h.workedAt), min(now, s.expires)
+		rests := func(r *termsRequest) bool { return r.terms.Share < 100 }
+		switch {
+		case h.running > 0 || from == truth.Forever || until-from < slack:
+			if now >= s.expires {
+				p.Skip("lease ended while the worker was busy or waiting for data")
+			}
+			return now >= s.expires
+		case slices.ContainsFunc(h.terms[t.space.ID], rests):
+			p.Skip("the user's share may impose a rest")
+		default:
+			p.Check()
+			p.Fail(t.violation(from, host).Want("at once").Got("not in %v", until-from),
+				"host %d had a whole job of task %s of host %d and nothing else to do, and neither ran it, answered nor declined", host, t, t.host)
+		}
+		return true
+	})
+}
+
+// checkAnswer checks a worker's result or decline.
+func (v *privateTasks) checkAnswer(e *sim.Event, h *taskHost, s *service, m *decode.TaskMessage) {
+	p, t := v.p.workerServes, s.task
+	at := t.violation(e.Key.At, e.Host).Event(e.ID())
+	if s.fetched || m.Reason == "model" && !s.fetchFailed {
+		v.p.downloadCompletes.Check()
+	}
+	switch {
+	case m.Type == "result", m.Reason == "model" && s.fetchFailed, m.Reason == "failed" && s.jobFailed:
+		p.Check()
+	case m.Reason == "busy" && (len(h.unanswered) > busyJobs || h.owedBytes > busyBytes):
+		p.Check()
+	case m.Reason == "model":
+		v.p.downloadCompletes.Fail(at, "host %d declined task %s of host %d for lack of its model, although no download had failed", e.Host, t, t.host)
+	case m.Reason == "failed" && model.IsGraphKind(v.kernelInfo(s.job.name).Kind): // task-graph-answer has the reference
+	case !v.owes(e.Host, s, e.Key.At):
+		p.Skip(skipUnable)
+	default:
+		v.refusals = append(v.refusals, refusal{s.attempt, at, m.Reason})
+	}
+}
+
+// owes reports whether a host certainly may and can do a job now, apart from rights.
+func (v *privateTasks) owes(host sim.HostID, s *service, now time.Duration) bool {
+	h, t := &v.hosts[host], s.task
+	if !v.offers(host, t, now) || v.lastConsent[hostSpace{host, t.space.ID}].Life != h.life ||
+		!truth.ReleaseIn(v.Truth.Host(host), h.life).Current || v.MayHaveLostDisk(host, 0) || v.rosterOf(t.space).borrowed[host] {
+		return false
+	}
+	if !v.termsInForce(host, t.space.ID)[0].AllowsKind(v.kernelInfo(s.job.name).Kind) {
+		return false // a probe, or a task that the node submitted
+	}
+	if !t.space.Sealed() {
+		return true
+	}
+	user := v.Truth.Host(host).Identity
+	lacks := func(e *model.KeyEpoch) bool {
+		return !slices.ContainsFunc(e.Shares, func(o *model.Operation) bool { return h.applied.Has(o.Number) && v.ShareGivesKey(o, user) })
+	}
+	epochs, known := t.space.NamedEpochs(s.epochs)
+	return v.SignedIn[host] == user && known && !slices.ContainsFunc(epochs, lacks)
+}
+
+// checkRefusals reports the declines that no loss of rights explains.
+func (v *privateTasks) checkRefusals() {
+	p := v.p.workerServes
+	for _, x := range v.refusals {
+		t := x.task
+		r := v.rosterOf(t.space)
+		if !r.mayCompute(t.user) || !r.mayCompute(v.Truth.Host(x.peer).Identity) {
+			p.Skip(skipRights)
+			continue
+		}
+		p.Check()
+		p.Fail(x.at, "host %d declined task %s of host %d as %q, although it was willing and able", x.peer, t, t.host, x.reason)
+	}
+}

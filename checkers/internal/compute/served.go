@@ -1,0 +1,225 @@
+package compute
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// owedTries is how often a worker must try a job that keeps failing, or the download of its model.
+const owedTries = 3
+
+// servedTracker records what decides whether a public task that was denied could have been served.
+type servedTracker struct {
+	asks     map[decode.Key][]*model.Operation // by task: its extensions and closes
+	heardAt  map[assignment]time.Duration      // by host and id: when it first applied a task, an extension or a close
+	answers  map[answerKey]*model.Operation    // the first that each honest worker signed
+	runs     map[model.RequestID]publicRun     // by host and job
+	failures map[assignment]int                // of jobs and downloads
+	denials  map[decode.Key]*denial            // by task
+}
+
+// answerKey identifies a worker's commitment to a task, or else its result or reveal.
+type answerKey struct {
+	assignment
+	commitment bool
+}
+
+// publicRun is a job for a public task.
+type publicRun struct {
+	task    decode.Key
+	fetches []byte // the hash, if it fetches a model
+}
+
+// denial is the state of the workers when a client was told that its task has no quorum.
+type denial struct {
+	at     time.Duration
+	closed bool
+	able   []ableWorker
+}
+
+// ableWorker is a willing worker that had answered the requester, or that had the time and did not answer.
+type ableWorker struct {
+	host   sim.HostID
+	offer  decode.Key
+	answer *model.Operation // nil if there is none
+	known  *truth.KnownGap  // the defect of its release that explains that
+}
+
+// trackServed records an event of an honest host that does not concern a private job.
+func (c *Checker) trackServed(e *sim.Event) {
+	s := &c.served
+	switch e.Kind {
+	case sim.OnRun:
+		run := e.Effect.(*step.Run)
+		job := publicRun{task: c.idle.taken.task}
+		if run.Kernel == step.Fetch {
+			job.fetches = bytes.Clone(run.Input)
+		}
+		put(&s.runs, model.RequestID{Host: e.Host, ID: run.ID}, job)
+	case sim.OnJobDone:
+		done := e.Input.(*step.JobDone)
+		id := model.RequestID{Host: e.Host, ID: done.ID}
+		job, k := s.runs[id], assignment{e.Host, s.runs[id].task}
+		delete(s.runs, id)
+		if done.Err != "" || job.fetches != nil && sha256.Sum256(done.Out) != decode.ToKey(job.fetches) {
+			put(&s.failures, k, s.failures[k]+1)
+		}
+	case sim.OnNote:
+		c.trackTaskOp(e, e.Effect.(*step.Note), c.LastNotedOp)
+	case sim.OnReply:
+		out := e.Effect.(*step.Reply)
+		r := c.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
+		if out.Status == step.Denied && r != nil && r.Kind == "submit_task" && c.Ops[r.Op] != nil {
+			c.onDenied(c.Ops[r.Op], e.Key.At)
+		}
+	}
+}
+
+func (c *Checker) trackTaskOp(e *sim.Event, n *step.Note, o *model.Operation) {
+	s := &c.served
+	if o == nil || n.Kind != step.NoteApplied && n.Kind != step.NoteAuthored {
+		return
+	}
+	asks := o.Kind == "compute.extend" || o.Kind == closeKind
+	if n.Kind == step.NoteApplied {
+		if asks || isTask(o) {
+			if s.heardAt == nil {
+				s.heardAt = map[assignment]time.Duration{}
+			}
+			container.KeepEarliest(s.heardAt, assignment{e.Host, o.ID}, e.Key.At)
+		}
+		return
+	}
+	if !asks && o.Kind != "compute.result" && o.Kind != revealKind && o.Kind != commitmentKind {
+		return
+	}
+	a, _ := model.DecodeArgs[namesTask](c.CBOR, o)
+	task := decode.ToKey(a.Task)
+	k := answerKey{assignment{e.Host, task}, o.Kind == commitmentKind}
+	if asks {
+		put(&s.asks, task, append(s.asks[task], o))
+	} else if s.answers[k] == nil {
+		put(&s.answers, k, o)
+	}
+}
+
+// onDenied records which workers could have served a task until now.
+func (c *Checker) onDenied(t *model.Operation, now time.Duration) {
+	s := &c.served
+	if s.denials[t.ID] != nil {
+		return
+	}
+	x := &denial{at: now, closed: slices.ContainsFunc(s.asks[t.ID], func(o *model.Operation) bool { return o.Kind == closeKind })}
+	put(&s.denials, t.ID, x)
+	for i := range c.Truth.Hosts {
+		host := sim.HostID(i + 1)
+		consent := c.lastConsent[hostSpace{host, decode.ToKey(t.Header.Space)}]
+		if host == t.Host || consent == nil || !consent.On || consent.FirstStatus != step.Accepted {
+			continue
+		}
+		k := assignment{host, t.ID}
+		w := ableWorker{host: host, offer: consent.Op, answer: s.answers[answerKey{k, isBlind(t) && !x.closed}]}
+		w.known = c.gaveUp(host, t)
+		arrived := w.answer != nil && c.arrivedAt[w.answer.ID] > 0
+		if arrived || w.answer == nil && c.hadTime(host, consent, t, now) {
+			x.able = append(x.able, w)
+		}
+	}
+}
+
+// gaveUp returns the known defect that explains why a host did not try a task again after a failure, or nil.
+func (c *Checker) gaveUp(host sim.HostID, t *model.Operation) *truth.KnownGap {
+	if c.served.failures[assignment{host, t.ID}] == 0 {
+		return nil
+	}
+	return truth.GapIn(c.Truth.Host(host), c.Lives[host], truth.GivesUpTasks)
+}
+
+// hadTime reports whether a worker has known all about a task, and has been idle, in order and without limits, for the
+// last two timeouts.
+func (c *Checker) hadTime(host sim.HostID, consent *model.Request, t *model.Operation, now time.Duration) bool {
+	h, since := &c.private.hosts[host], now-2*c.Truth.Node.Patience
+	late := func(o *model.Operation) bool {
+		at, heard := c.served.heardAt[assignment{host, o.ID}]
+		return !heard || at > since || !c.readsTask(host, o, since)
+	}
+	limited := func(r *termsRequest) bool { return !unlimited(&r.terms) || r.terms.Kinds != nil }
+	switch {
+	case !h.up || consent.Life != h.life || c.SignedIn[host] != consent.Identity || h.signedInAt > since:
+		return false
+	case h.running > 0 || h.workedAt > since || slices.ContainsFunc(h.terms[consent.Space], limited):
+		return false
+	case late(t) || slices.ContainsFunc(c.served.asks[t.ID], late) || !c.knowsTask(host, t):
+		return false
+	}
+	return c.served.failures[assignment{host, t.ID}] < owedTries && !c.MayHaveLostDisk(host, 0) && c.Truth.Host(host).Device != "" &&
+		!c.Truth.UnderFault(host, since, now, "gpu-loss", "poisoned-model", "bad-hosting", "full-disk", "hidden-tab", "frozen-tab")
+}
+
+// checkServed checks that a task was not denied while a quorum of workers could have served it. An acceptance that
+// comes after the denial does not help the client.
+func (d *taskLiveness) checkServed(t *model.Operation, accepted bool) bool {
+	p, x := d.props.served, d.served.denials[t.ID]
+	if x == nil {
+		if accepted {
+			p.Check()
+		}
+		return true
+	}
+	ta, _ := model.DecodeArgs[model.TaskArgs](d.CBOR, t)
+	want, roster := d.reference(ta.Kernel, ta.Input), d.private.rosterOf(d.space)
+	switch {
+	case want.err != nil || len(want.out) > maxOutput:
+		p.Skip("task has no valid output")
+		return true
+	case d.voidOffer || !roster.mayCompute(t.Author):
+		p.Skip(skipRights)
+		return true
+	}
+	var able []sim.HostID
+	var known *truth.KnownGap
+	identities := map[decode.Key]bool{}
+	for _, w := range x.able {
+		offer := d.Ops[w.offer]
+		if offer == nil || offer.Index < 0 || !d.space.PastOf(t).Has(offer.Index) || !roster.mayCompute(offer.Author) ||
+			identities[offer.Author] || !d.wouldCount(t, x, w, offer, want.out) {
+			continue
+		}
+		identities[offer.Author] = true
+		able = append(able, w.host)
+		if w.known != nil {
+			known = w.known
+		}
+	}
+	if uint64(len(able)) < ta.Quorum {
+		p.Skip("too few willing workers that had the time")
+		return true
+	}
+	p.Check()
+	return d.fail(p, taskViolation(t, able...).Known(known), t,
+		"was denied at %v, although %d honest workers had answered or were idle and willing, and its quorum is %d", x.at, len(able), ta.Quorum)
+}
+
+// wouldCount reports whether a worker's answer, or the one that it owes, is a vote for the right output.
+func (d *taskLiveness) wouldCount(t *model.Operation, x *denial, w ableWorker, offer *model.Operation, want []byte) bool {
+	if x.closed {
+		round := d.roundOf(t, d.members)
+		if !round.closed() || round.commitmentOf(offer.Chain.Device) == nil {
+			return false
+		}
+	}
+	if w.answer == nil || w.answer.Kind == commitmentKind {
+		return true
+	}
+	a, _ := model.DecodeArgs[model.ResultArgs](d.CBOR, w.answer)
+	return bytes.Equal(a.Output, want) // devices may round differently
+}

@@ -12,6 +12,9 @@ find: |2-
   		return
   	}
   	t.work = finished
+  	if in.Err != "" {
+  		c.retryLater(t)
+  	}
   	if in.Err != "" || len(in.Out) > MaxOutput || t.closed {
   		return
   	}
@@ -30,6 +33,9 @@ replace: |2-
   		return
   	}
   	t.work = finished
+  	if in.Err != "" {
+  		c.retryLater(t)
+  	}
   	if in.Err != "" || len(in.Out) > MaxOutput || t.closed {
   		return
   	}

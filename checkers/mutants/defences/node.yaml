@@ -655,6 +655,15 @@
 - defence: A silent worker's lease expires.
   file: node/internal/tasks/attempt.go
   mutants: [tasks-lease-lasts-an-hour]
+- defence: A worker that does not confirm its job is replaced, at no cost in retries.
+  file: node/internal/tasks/reach.go
+  mutants: [tasks-wait-for-absent-worker]
+- defence: A task is not given again to a worker that has failed it, while others are eligible.
+  file: node/internal/tasks/directory.go
+  mutants: [tasks-failed-worker-redrawn]
+- defence: A worker repeats a failed job or download for a public task.
+  file: node/compute/retry.go
+  mutants: [compute-failed-job-not-retried, compute-model-not-fetched-again]
 - defence: A result must be the worker's signed claim about the attempt's job.
   file: node/internal/tasks/attempt.go
   mutants: [tasks-claim-of-any-job, tasks-claim-with-any-signature]

@@ -49,7 +49,10 @@ func mix(input []byte) []byte {
 	return out
 }
 
-func newTaskStage(t testing.TB, workers int) *taskStage {
+// newTaskStage returns a stage of the first node release that has private tasks.
+func newTaskStage(t testing.TB, workers int) *taskStage { return newTaskStageOf(t, 3, workers) }
+
+func newTaskStageOf(t testing.TB, release uint8, workers int) *taskStage {
 	founders := []string{"val:owner", "req:member"}
 	for i := range workers {
 		founders = append(founders, fmt.Sprintf("w%d:member", i))
@@ -57,7 +60,7 @@ func newTaskStage(t testing.TB, workers int) *taskStage {
 	g := &taskStage{stage: newStage(t, founders...), replies: map[uint64][]taskReply{}, runs: map[*peer]int{}, notes: map[string]int{}, serial: 10}
 	g.intercept = g.onEffect
 	join := func(name, profile string, contacts ...string) *peer {
-		p := g.add(name, 3, contacts...)
+		p := g.add(name, release, contacts...)
 		p.cfg.Self, p.cfg.Profile = p.addr, profile
 		p.cfg.Kernels = map[string]step.KernelInfo{
 			"mix":   {Kind: step.KindKernel, Compare: step.CompareExact, Iterable: true},

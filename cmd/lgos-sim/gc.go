@@ -15,9 +15,10 @@ import (
 const smallRunNodes = 200
 
 const (
-	gcHeadroom   = 1 << 30 // the most garbage between two collections, in bytes, until minGCPercent allows more
-	minGCPercent = 40      // for a large heap, where memory runs out before time does
-	gcInterval   = 200 * time.Millisecond
+	smallHeadroom = 384 << 20 // the most garbage between two collections while that is more than the live heap
+	gcHeadroom    = 1 << 30   // the most garbage between two collections, in bytes, until minGCPercent allows more
+	minGCPercent  = 40        // for a large heap, where memory runs out before time does
+	gcInterval    = 200 * time.Millisecond
 )
 
 // firstGCPercent returns the collector's target for the jobs while their heap is small.
@@ -68,5 +69,7 @@ func paceGC(first int, stop <-chan struct{}) {
 
 // gcPercent returns how far a live heap may grow before the next collection, in percent. It is at most first.
 func gcPercent(first int, live uint64) int {
-	return int(min(max(100*gcHeadroom/max(live, 1), minGCPercent), uint64(first)))
+	live = max(live, 1)
+	garbage := min(max(live, smallHeadroom), gcHeadroom)
+	return int(min(max(100*garbage/live, minGCPercent), uint64(first)))
 }

@@ -31,10 +31,17 @@ type pattern struct {
 	bytes []byte
 }
 
-// scanner finds secrets in bytes: raw, in hex or in base64, and any of these inside a gzip or zlib stream. A filter with
-// one bit per hash of a pattern's first 8 bytes rejects most positions at once.
+// alignment is a pattern, and the offset of a word in it.
+type alignment struct {
+	*pattern
+	offset int
+}
+
+// scanner finds secrets in bytes: raw, in hex or in base64, and any of these inside a gzip or zlib stream. It looks only
+// at aligned words, of which every occurrence contains one that begins in its first 8 bytes. A filter with one bit per hash
+// of such a word rejects most at once.
 type scanner struct {
-	patterns map[uint64][]pattern // by their first 8 bytes
+	patterns map[uint64][]alignment // by the word
 	filter   []uint64
 	inflater io.ReadCloser
 
@@ -42,7 +49,8 @@ type scanner struct {
 }
 
 const (
-	filterBits  = 20
+	filterBits  = 21
+	wordSize    = 8
 	maxInflated = 1 << 20
 	maxNesting  = 2 // of compressed streams
 )
@@ -52,13 +60,16 @@ func filterBit(prefix uint64) uint64 { return prefix * 0x9e3779b97f4a7c15 >> (64
 // add starts searching for a secret.
 func (t *scanner) add(s *secret, value []byte) {
 	if t.filter == nil {
-		t.patterns, t.filter = map[uint64][]pattern{}, make([]uint64, 1<<filterBits/64)
+		t.patterns, t.filter = map[uint64][]alignment{}, make([]uint64, 1<<filterBits/64)
 	}
 	t.secrets++
 	addPattern := func(form, text string) {
-		prefix := binary.LittleEndian.Uint64([]byte(text))
-		t.patterns[prefix] = append(t.patterns[prefix], pattern{s, form, []byte(text)})
-		t.filter[filterBit(prefix)/64] |= 1 << (filterBit(prefix) % 64)
+		p := &pattern{s, form, []byte(text)}
+		for offset := range wordSize {
+			word := binary.LittleEndian.Uint64(p.bytes[offset:])
+			t.patterns[word] = append(t.patterns[word], alignment{p, offset})
+			t.filter[filterBit(word)/64] |= 1 << (filterBit(word) % 64)
+		}
 	}
 	addPattern("unencoded", string(value))
 	addPattern("in hex", hex.EncodeToString(value))
@@ -78,19 +89,39 @@ func (t *scanner) search(b []byte, found func(s *secret, form string)) {
 // scan searches b. Nesting has one ", compressed" for each stream that b came out of.
 func (t *scanner) scan(b []byte, nesting string, found func(*secret, string)) {
 	const compressed = ", compressed"
-	for i := 0; i+8 <= len(b) && t.filter != nil; i++ {
-		prefix := binary.LittleEndian.Uint64(b[i:])
-		if bit := filterBit(prefix); t.filter[bit/64]>>(bit%64)&1 != 0 {
-			for _, s := range t.patterns[prefix] {
-				if bytes.HasPrefix(b[i:], s.bytes) {
-					found(s.secret, s.form+nesting)
-				}
+	if t.filter == nil {
+		return
+	}
+	for i := 0; i+wordSize <= len(b); i += wordSize {
+		word := binary.LittleEndian.Uint64(b[i:])
+		if bit := filterBit(word); t.filter[bit/64]>>(bit%64)&1 == 0 {
+			continue
+		}
+		for _, a := range t.patterns[word] {
+			if a.offset <= i && bytes.HasPrefix(b[i-a.offset:], a.bytes) {
+				found(a.secret, a.form+nesting)
 			}
 		}
-		if n := streamHeaderLen(b[i:]); n > 0 && len(nesting) < maxNesting*len(compressed) {
-			t.scan(t.inflate(b[i+n:]), nesting+compressed, found)
+	}
+	if len(nesting) == maxNesting*len(compressed) {
+		return
+	}
+	for _, first := range [...]byte{0x78, 0x1f} {
+		for rest := cutBefore(b, first); len(rest) >= wordSize; rest = cutBefore(rest[1:], first) {
+			if n := streamHeaderLen(rest); n > 0 {
+				t.scan(t.inflate(rest[n:]), nesting+compressed, found)
+			}
 		}
 	}
+}
+
+// cutBefore returns the part of b that begins at the first occurrence of a byte, or nil.
+func cutBefore(b []byte, first byte) []byte {
+	at := bytes.IndexByte(b, first)
+	if at < 0 {
+		return nil
+	}
+	return b[at:]
 }
 
 // streamHeaderLen returns the header length if b starts a zlib stream (RFC 1950) or a gzip stream without optional

@@ -39,9 +39,10 @@ func errNotAView() error {
 
 // readOnlyHost is a host that collects replies, and refuses to write or to subscribe.
 type readOnlyHost struct {
-	n    *Node
-	user op.Key
-	out  step.Effects
+	n      *Node
+	user   op.Key
+	out    step.Effects
+	shared any
 }
 
 func (h *readOnlyHost) Identity() op.Key                    { return h.user }
@@ -52,6 +53,7 @@ func (h *readOnlyHost) RefreshWithin(time.Duration)         {}
 func (h *readOnlyHost) Graph(log *journal.Log) *graph.Graph { return host{h.n}.Graph(log) }
 func (h *readOnlyHost) Effects() *step.Effects              { return &h.out }
 func (h *readOnlyHost) OnChange(func(*step.Effects))        {}
+func (h *readOnlyHost) Shared() *any                        { return &h.shared }
 
 // Pending returns nothing: only writes depend on pending operations, and decrypting them would cost the node time.
 func (h *readOnlyHost) Pending(*journal.Log) []*op.Operation { return nil }

@@ -63,6 +63,7 @@ func (h host) Author(r module.Request, d op.Draft) error { return h.n.author(r.L
 func (h host) Show(request uint64, view any)             { h.n.show(request, view) }
 func (h host) Deny(request uint64, reason error)         { h.n.deny(request, reason) }
 func (h host) OnChange(refresh func(*step.Effects))      { h.n.listeners = append(h.n.listeners, refresh) }
+func (h host) Shared() *any                              { return &h.n.appsShared }
 func (h host) Effects() *step.Effects                    { return h.n.out }
 
 func (h host) Subscribe(request uint64, render func() (any, bool)) error {

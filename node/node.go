@@ -152,6 +152,7 @@ type Node struct {
 	moduleTimers  []moduleTimer // by time
 	direct        directState
 	listeners     []func(*step.Effects) // see module.Host.OnChange
+	appsShared    any                   // see module.Host.Shared
 }
 
 // New returns a node that has not booted.

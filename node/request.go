@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/fxamacker/cbor/v2"
+
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
@@ -67,5 +69,9 @@ func (n *Node) reply(request uint64, s step.Status, body any) {
 	if request == replica.Unasked || tasks.Mine(request) {
 		return
 	}
-	n.out.Reply(request, s, codec.Encode(body))
+	encoded, isEncoded := body.(cbor.RawMessage)
+	if !isEncoded || len(encoded) == 0 {
+		encoded = codec.Encode(body)
+	}
+	n.out.Reply(request, s, encoded)
 }

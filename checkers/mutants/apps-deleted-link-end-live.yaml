@@ -1,7 +1,7 @@
 about: A link shows an end that was deleted as live.
 file: node/internal/apps/kit/links.go
-find: "summary[\"state\"] = \"deleted\""
-replace: "summary[\"state\"] = \"live\""
+find: "d.State = \"deleted\""
+replace: "d.State = \"live\""
 scenario: links-day
 nodes: 16
 caught_by: convergence

@@ -1,5 +1,5 @@
 about: The applications show their content to a user whose role has ended.
-file: node/internal/apps/kit/app.go
+file: node/internal/apps/kit/view.go
 find: "if s.Role != op.None {"
 replace: "if s.Role >= op.None {"
 scenario: subscription-day

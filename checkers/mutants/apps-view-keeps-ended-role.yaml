@@ -1,5 +1,5 @@
 about: A subscribed view is not shown again when its user's role ends.
-file: node/internal/apps/kit/app.go
+file: node/internal/apps/kit/view.go
 find: "changed := !bytes.Equal(view, shown)"
 replace: "changed := !bytes.Equal(view, shown) && (shown == nil || s.Role != op.None)"
 scenario: subscription-day

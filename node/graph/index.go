@@ -2,6 +2,7 @@ package graph
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 	"sort"
 	"strings"
@@ -60,14 +61,38 @@ func (g *Graph) Outgoing(e op.Element, relation string) []op.Element {
 func (l links) incoming() []uint32 { return l.in }
 func (l links) outgoing() []uint32 { return l.out }
 
+// Ends is like Outgoing or Incoming, but copies nothing. It yields the far end of each relation, and the relation.
+func (g *Graph) Ends(e op.Element, relation string, outgoing bool) iter.Seq2[*op.Element, *op.Element] {
+	return func(yield func(far, relation *op.Element) bool) {
+		side := links.incoming
+		if outgoing {
+			side = links.outgoing
+		}
+		for _, r := range g.relations(e, relation, side) {
+			_, made := g.origin(r)
+			far, to := g.stateOf(r).endpoints(made)
+			if outgoing {
+				far = to
+			}
+			if !yield(far, &made.Element) {
+				return
+			}
+		}
+	}
+}
+
 func (g *Graph) linked(id op.Element, relation string, side func(links) []uint32) []op.Element {
+	return g.ids(g.relations(id, relation, side))
+}
+
+func (g *Graph) relations(id op.Element, relation string, side func(links) []uint32) []uint32 {
 	e, ok := g.find(&id)
 	if _, known := g.symbols[relation]; !ok || !known {
 		return nil
 	}
 	all := side(g.links(e))
 	from := sort.Search(len(all), func(i int) bool { return g.typeOf(all[i]) >= relation })
-	return g.ids(g.leading(all[from:], relation))
+	return g.leading(all[from:], relation)
 }
 
 // leading returns the prefix of the sorted relations that has the given type. None may have a lesser type.

@@ -81,7 +81,7 @@ func (s Status) String() string {
 	return [...]string{"none", "accepted", "durable", "shown", "denied"}[min(int(s), 4)]
 }
 
-// Reply is a response to a Request.
+// Reply is a response to a Request. Its body must not be modified.
 type Reply struct {
 	Request uint64
 	Status  Status

@@ -16,7 +16,7 @@ type effectiveKey struct{}
 func Effective(g *views.Graph) []*model.Operation {
 	ops, cached := g.Rendered[effectiveKey{}].([]*model.Operation)
 	if !cached {
-		_, ops = g.Set.SpecOps(g.State)
+		ops = g.Set.Effective(g.State)
 		slices.SortFunc(ops, func(a, b *model.Operation) int {
 			return cmp.Or(cmp.Compare(a.Header.Clock, b.Header.Clock), bytes.Compare(a.ID[:], b.ID[:]))
 		})
@@ -40,14 +40,9 @@ func (s *Scene) IfNotDeleted(vertexType string) *Scene {
 	}
 	set := s.Graph.Set
 	state := set.StateWithout(s.Graph.State, deletions)
-	graph, cached := state.Graph.(*views.Graph)
-	if !cached {
-		err := set.Fold(state)
-		if err != nil {
-			return nil
-		}
-		graph = views.NewGraph(s.History, set, state.Want)
-		state.Graph, graph.State = graph, state
+	graph, err := views.GraphOf(s.History, set, state)
+	if err != nil {
+		return nil
 	}
 	return NewScene(s.History, graph, s.User)
 }

@@ -44,7 +44,7 @@ func MentionEdits(g *views.Graph, message ID) []MentionEdit {
 // EditedMentions returns the users that a message mentions in a graph's schema. ok is false if they are those with which
 // it was sent.
 func EditedMentions(g *views.Graph, message ID) (users []decode.Key, ok bool) {
-	if g.State == nil || g.State.Schema() < PromiseSchema {
+	if g.State.Schema() < PromiseSchema {
 		return nil, false
 	}
 	for _, edit := range MentionEdits(g, message) {

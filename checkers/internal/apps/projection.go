@@ -62,7 +62,7 @@ func (w WriteSpec) Described(about string, meanings Meanings) WriteSpec {
 	return w
 }
 
-// ViewSpec describes a request that reads. The field "subscribe" and the reply's "role" are added.
+// ViewSpec describes a request that reads. The fields "subscribe" and "patches" and the reply's "role" are added.
 type ViewSpec struct {
 	About     string // see Request for these three
 	Meanings  Meanings
@@ -119,15 +119,18 @@ func (p Projection) App() App {
 	}
 	for _, name := range slices.Sorted(maps.Keys(p.Views)) {
 		v := p.Views[name]
-		optional := Fields{"subscribe": Boolean}
+		optional := Fields{"subscribe": Boolean, "patches": Boolean}
 		maps.Copy(optional, v.Optional)
-		meanings := Meanings{"subscribe": "show the view again after every change"}
+		meanings := Meanings{
+			"subscribe": "show the view again after every change",
+			"patches":   "with subscribe, from node release 5 on: after the first reply, send only the edits of the view",
+		}
 		maps.Copy(meanings, v.Meanings)
 		app.Requests[name] = Request{
 			About: v.About, Meanings: meanings, ForAgents: v.ForAgents,
-			RequestTraits: model.RequestTraits{ReadOnly: true, Subscribes: subscribes},
+			RequestTraits: model.RequestTraits{ReadOnly: true, Subscribes: subscribes, MayPatch: true},
 			Schema:        Schema{Required: v.Required, Optional: optional, Strict: true, ExactCase: true},
-			MinSchema:     max(AppSchema, v.Since), Precondition: withinViewLimit,
+			MinSchema:     max(AppSchema, v.Since), Precondition: viewPrecondition,
 		}
 	}
 	return app
@@ -138,7 +141,21 @@ func subscribes(mode cbor.DecMode, body []byte) bool {
 	return mode.Unmarshal(body, &f) == nil && f.Bool("subscribe")
 }
 
-// withinViewLimit is the precondition of a view. The limit on subscriptions is shared with some built-in requests, so only
+// patchSchema is the schema of the first release that sends patches.
+const patchSchema = 5
+
+func viewPrecondition(f *Facts, r *model.Request, args *model.RequestArgs) (why string, allowed bool) {
+	fields := As[Values](r.Body)
+	switch {
+	case fields.Has("patches") && truth.SchemaIn(f.Truth.Host(r.Host), r.Life) < patchSchema:
+		return "the host's release sends no patches", false
+	case fields.Bool("patches") && !r.Watched:
+		return "it asks for patches without subscribing", false
+	}
+	return withinViewLimit(f, r, args)
+}
+
+// withinViewLimit decides whether a view must be accepted. The limit on subscriptions is shared with some built-in requests, so only
 // a host that is far from it must accept another.
 func withinViewLimit(f *Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
 	count, k := StateOf[map[subscriberKey]int](f), subscriberKey{r.Host, r.Life, "application views"}

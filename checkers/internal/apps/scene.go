@@ -3,7 +3,6 @@ package apps
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
@@ -181,18 +180,21 @@ func (s *Scene) SectionOf(heading ID) ID {
 
 // AppOf returns the application that shows a type, or "".
 func AppOf(vertexType string) string {
-	for _, line := range []string{
-		"chat Channel Thread Message Mention Attachment",
-		"hub ActivityItem Notification Feed Digest",
-		"editor Document Section Block Comment Suggestion",
-		"messenger Room CallSession MediaStream",
-		"goals Goal Milestone Task Event Resource",
-		"learn Course Module Lesson Assignment ProgressRecord",
-		"subscription UserIdentity Space Role Policy Plan Subscription",
-	} {
-		if words := strings.Fields(line); slices.Contains(words[1:], vertexType) {
-			return words[0]
-		}
+	switch vertexType {
+	case "Channel", "Thread", "Message", "Mention", "Attachment":
+		return "chat"
+	case "ActivityItem", "Notification", "Feed", "Digest":
+		return "hub"
+	case "Document", "Section", "Block", "Comment", "Suggestion":
+		return "editor"
+	case "Room", "CallSession", "MediaStream":
+		return "messenger"
+	case "Goal", "Milestone", "Task", "Event", "Resource":
+		return "goals"
+	case "Course", "Module", "Lesson", "Assignment", "ProgressRecord":
+		return "learn"
+	case "UserIdentity", "Space", "Role", "Policy", "Plan", "Subscription":
+		return "subscription"
 	}
 	return ""
 }

@@ -84,7 +84,8 @@ func (s *Fixture) Honest(h sim.HostID, name, arg string) []byte {
 			s.T.Fatal(err)
 		}
 		if name == step.InspectIndex {
-			return views.NewGraph(s.Oracle, k, st.Want).Index
+			graph, _ := views.GraphOf(s.Oracle, k, st) // it has been folded
+			return graph.Index()
 		}
 		return st.Want
 	}

@@ -70,11 +70,10 @@ func (v *privateTasks) graphReference(s *model.Space, name string, input []byte)
 	pinned, _ := s.NamedEpochs(in.Epochs)
 	unread := slices.DeleteFunc(slices.Clone(s.Epochs), func(e *model.KeyEpoch) bool { return slices.Contains(pinned, e) })
 	state := past.StateOf(in.Schema, past.VoidIDs(), unread...)
-	if past.Fold(state) != nil {
+	graph, err := views.GraphOf(v.History, past, state)
+	if err != nil {
 		return nil, false
 	}
-	graph := views.NewGraph(v.History, past, state.Want)
-	graph.State = state
 	fields := v.graphResult(graph, name, &in)
 	if fields == nil {
 		return nil, false

@@ -28,6 +28,7 @@ type Checker struct {
 	projections []*apps.ProjectionOracle // likewise; nil for the applications that are not declared as projections
 	appSamples  map[string]*appSample    // by kind of request
 	roles       roleFreshness
+	patches     viewPatches
 
 	bootedAt      map[sim.HostID]time.Duration
 	lastAppliedAt []time.Duration // by host
@@ -165,6 +166,7 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	stable := c.checkStability()
 	c.checkQueryResults()
 	c.checkAppSamples()
+	c.patches.finish(end)
 	c.checkRoleFreshness(end)
 	c.checkTextEdits()
 	c.checkRequests(end)

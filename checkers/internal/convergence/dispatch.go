@@ -17,6 +17,7 @@ func (c *Checker) startOracles(t *report.Table) {
 	common := t.Topic("all applications")
 	shared := apps.DeclareSharedProperties(common)
 	c.roles = newRoleFreshness(common)
+	c.patches = newViewPatches(common)
 	for i := range c.oracles {
 		own := t.Topic(c.catalog.Apps[i].Name)
 		if newOracle := c.catalog.Apps[i].NewOracle; newOracle != nil {
@@ -91,6 +92,9 @@ func (c *Checker) onReply(e *sim.Event, reply *step.Reply) {
 	}
 	if r.Watched || r.WatchedUntilEnd() {
 		r.OpsKnown = c.applied.count(r.Host, r.Space)
+	}
+	if r.Traits.MayPatch && r.Watched && reply.Status == step.Shown {
+		reply = c.patches.onShown(e, r, reply)
 	}
 	if hook := c.oracles[row.App].OnReply; hook != nil {
 		hook(e, r, reply)

@@ -94,13 +94,9 @@ func (c *Checker) graphAt(r *model.Request, user decode.Key, applied appliedSnap
 	}
 	set = *last
 	state := set.StateFor(truth.ReleaseIn(c.Truth.Host(r.Host), r.Life), set.VoidIDs(), c.UnreadableEpochs(set, user)...)
-	graph, cached := state.Graph.(*views.Graph)
-	if !cached {
-		if err := set.Fold(state); err != nil {
-			return nil, skipNotFolded // Checker.fold reports such sets
-		}
-		graph = views.NewGraph(c.History, set, state.Want)
-		state.Graph, graph.State = graph, state
+	graph, err := views.GraphOf(c.History, set, state)
+	if err != nil {
+		return nil, skipNotFolded // Checker.fold reports such sets
 	}
 	return graph, ""
 }

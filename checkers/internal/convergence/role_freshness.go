@@ -77,22 +77,20 @@ func (c *Checker) recordPossibleRoleChange(e *sim.Event, id decode.Key, o *model
 
 // recordShownRole records the role that a reply to an application's request states, if it is a subscribed view.
 func (c *Checker) recordShownRole(e *sim.Event, r *model.Request, reply *step.Reply) {
-	var view struct {
-		Role string `cbor:"role"`
-	}
-	if !r.Watched || reply.Status != step.Shown || c.WideCBOR.Unmarshal(reply.Body, &view) != nil {
+	if !r.Watched || reply.Status != step.Shown {
 		return
 	}
+	role := apps.As[string](decode.Field(c.WideCBOR, reply.Body, "role"))
 	open := c.roleWatches(e)
 	i := slices.IndexFunc(open, func(w *roleWatch) bool { return w.space == r.Space })
 	if i < 0 {
 		w := &roleWatch{replicaID: replicaID{e.Host, r.Space}, user: c.SignedIn[e.Host], start: c.applied.snapshot(e.Host, r.Space)}
 		i, c.roles.open[e.Host], c.roles.all = len(open), append(open, w), append(c.roles.all, w)
 	}
-	w, shown := c.roles.open[e.Host][i], timed[string]{e.Key.At, view.Role}
+	w, shown := c.roles.open[e.Host][i], timed[string]{e.Key.At, role}
 	if k := slices.IndexFunc(w.views, func(v *shownRoles) bool { return v.Request == r }); k < 0 {
 		w.views = append(w.views, &shownRoles{r, []timed[string]{shown}})
-	} else if v := w.views[k]; v.roles[len(v.roles)-1].value != view.Role {
+	} else if v := w.views[k]; v.roles[len(v.roles)-1].value != role {
 		v.roles = append(v.roles, shown)
 	}
 }

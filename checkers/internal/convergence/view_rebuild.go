@@ -107,10 +107,10 @@ func (c *Checker) checkViews(at time.Duration, k model.Replica, subscriptions []
 	}
 	index, _ := model.InspectSpace(v, k.Host, step.InspectIndex, k.Space.ID)
 	c.count.indexes++
-	if c.props.indexMatchesState.Check(); !bytes.Equal(index, graph.Index) {
+	if c.props.indexMatchesState.Check(); !bytes.Equal(index, graph.Index()) {
 		c.props.indexMatchesState.Fail(report.At(at, k.Host).Space(k.Space.ID),
 			"host %d had an index of space %s that does not match its state: %s",
-			k.Host, decode.ShortID(k.Space.ID), report.Diff(graph.Index, index))
+			k.Host, decode.ShortID(k.Space.ID), report.Diff(graph.Index(), index))
 	}
 	for _, r := range subscriptions {
 		c.count.subscriptions++
@@ -160,11 +160,7 @@ func (c *Checker) referenceGraph(k model.Replica, v sim.View) (graph *views.Grap
 	if state.Want == nil {
 		return nil, skipNotFolded
 	}
-	graph, cached := state.Graph.(*views.Graph)
-	if !cached {
-		graph = views.NewGraph(c.History, k.Set, state.Want)
-		state.Graph, graph.State = graph, state
-	}
+	graph, _ = views.GraphOf(c.History, k.Set, state) // it has been folded
 	graph.IgnoresDeleted = k.Release.Has(truth.NoDeletedView)
 	return graph, ""
 }

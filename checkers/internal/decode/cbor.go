@@ -57,3 +57,30 @@ func Encode(v any) []byte {
 	}
 	return b
 }
+
+// Field returns the value of a key in a map of fewer than 256 keys, or nil. It reads no further than that value, so it is cheap
+// for an early key of a large view.
+func Field(mode cbor.DecMode, encoded []byte, key string) (value cbor.RawMessage) {
+	const emptyMap, longMap = 0xa0, 0xb8 // the second is followed by a byte with the number of keys
+	if len(encoded) < 2 || encoded[0] < emptyMap || encoded[0] > longMap {
+		return nil
+	}
+	keys, rest := encoded[0]-emptyMap, encoded[1:]
+	if encoded[0] == longMap {
+		keys, rest = encoded[1], encoded[2:]
+	}
+	for range keys {
+		var name string
+		after, err := mode.UnmarshalFirst(rest, &name)
+		if err == nil {
+			rest, err = mode.UnmarshalFirst(after, &value)
+		}
+		if err != nil {
+			return nil
+		}
+		if name == key {
+			return value
+		}
+	}
+	return nil
+}

@@ -7,6 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -24,6 +25,7 @@ type request struct {
 	basis    *view // what its host showed just before, and still held when it arrived; may be nil
 	edit     *edit // if it changes content
 
+	patched    []byte // the sum of the replies, if it subscribes with patches
 	denied     bool
 	acceptedAt int // the number of requests before its acceptance; 0 until then
 }
@@ -132,6 +134,14 @@ func (c *Checker) onAccepted(r *request, prefix decode.Key) {
 }
 
 func (c *Checker) onView(e *sim.Event, r *request, reply *step.Reply) {
+	body := reply.Body
+	if r.fields.Bool("patches") {
+		sum, err := replycbor.NextView(r.patched, body)
+		if err != nil {
+			return // convergence/app-patches reports it
+		}
+		r.patched, body = sum, sum
+	}
 	d := c.byID[r.fields.Element("document")]
 	if d == nil {
 		c.props.typedOnce.Skip(skipUnknownOrigin)
@@ -141,7 +151,7 @@ func (c *Checker) onView(e *sim.Event, r *request, reply *step.Reply) {
 	if r.fields.Has("as_of") {
 		line = r.fields.Element("as_of")
 	}
-	v := decodeView(d, line, reply.Body)
+	v := decodeView(d, line, body)
 	if v == nil {
 		return
 	}

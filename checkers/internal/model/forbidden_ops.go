@@ -2,6 +2,7 @@ package model
 
 import (
 	"math"
+	"slices"
 
 	"github.com/fxamacker/cbor/v2"
 
@@ -16,10 +17,10 @@ type ForbiddenOp struct {
 
 // Changes returns the mutations of an operation, or none if no release applies it.
 func (o *Operation) Changes() []Change {
-	reading := o.ToSpec().Reading
-	if o.changesOf == reading { // decryption replaces the reading
+	if o.Reading != nil && o.changesOf == o.Reading { // decryption replaces the reading
 		return o.changes
 	}
+	reading := o.ToSpec().Reading
 	o.changes, o.changesOf = nil, reading
 	var body struct {
 		Mutations [][]cbor.RawMessage `cbor:"1,keyasint"`
@@ -73,26 +74,64 @@ func (k *OpSet) Forbidden(s *ReferenceState) []ForbiddenOp {
 		return s.forbidden
 	}
 	s.RulesApplied = true
-	v := k.Space.vocabulary
-	applies := func(o *Operation) bool {
-		return v.Projects(o, s.schema) && s.reads(o) && len(o.Changes()) > 0
-	}
-	find := func(id decode.Key) *Operation {
-		if o := k.Space.byID[id]; o != nil && k.Members.Has(o.Index) && applies(o) {
-			return o
-		}
-		return nil
-	}
 	for _, o := range k.Ops {
-		if !applies(o) {
+		if !k.applies(s, o) {
 			continue
 		}
-		role := func() int { return k.Authz.AuthorRole(o) }
-		if breaches := v.Breaches(Proposal{o.ID, o.Author, o.Kind, o.Changes(), role}, find); breaches != nil {
+		breaches := k.breaches(s, o)
+		if breaches != nil {
 			s.forbidden = append(s.forbidden, ForbiddenOp{o, breaches})
 		}
 	}
 	return s.forbidden
+}
+
+// applies reports whether an operation, which may be nil, is in the set and has mutations that the hosts of a state apply.
+func (k *OpSet) applies(s *ReferenceState, o *Operation) bool {
+	if o == nil || !k.Members.Has(o.Index) {
+		return false
+	}
+	f := k.Space.factsOf(o)
+	return f.schema != 0 && f.schema <= s.schema && len(f.written) > 0 && (s.schema >= PrivateSchema || !o.Private()) && s.reads(o)
+}
+
+// ruleVerdict is what the rules say about an operation in every state that gives the same answers to their questions.
+type ruleVerdict struct {
+	found, absent []*Operation // those that the rules looked for
+	role          int          // of the author; -1 if they did not ask
+	breaches      []Breach
+}
+
+// breaches applies the rules to an operation, unless an earlier verdict holds in the state.
+func (k *OpSet) breaches(s *ReferenceState, o *Operation) []Breach {
+	role := func() int { return k.Authz.AuthorRole(o) }
+	applies := func(x *Operation) bool { return k.applies(s, x) }
+	for _, v := range o.facts.rules {
+		missing := slices.ContainsFunc(v.found, func(x *Operation) bool { return !applies(x) })
+		if !missing && !slices.ContainsFunc(v.absent, applies) && (v.role < 0 || v.role == role()) {
+			return v.breaches
+		}
+	}
+	v, lasts := ruleVerdict{role: -1}, true
+	askRole := func() int {
+		v.role = role()
+		return v.role
+	}
+	v.breaches = k.Space.vocabulary.Breaches(Proposal{o.ID, o.Author, o.Kind, o.Changes(), askRole}, func(id decode.Key) *Operation {
+		x := k.Space.byID[id]
+		if !applies(x) {
+			v.absent, lasts = append(v.absent, x), lasts && x != nil // an unknown operation may yet be learned
+			return nil
+		}
+		if !slices.Contains(v.found, x) {
+			v.found = append(v.found, x)
+		}
+		return x
+	})
+	if lasts {
+		o.facts.rules = append(o.facts.rules, v)
+	}
+	return v.breaches
 }
 
 // BreachesAtBest returns the mutations of a proposal that are forbidden given all operations of the space, even if its

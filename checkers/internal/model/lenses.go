@@ -58,9 +58,9 @@ func CompareWriters(a, b *Operation) int {
 	return cmp.Or(cmp.Compare(a.Header.Clock, b.Header.Clock), bytes.Compare(a.ID[:], b.ID[:]))
 }
 
-// applyLenses fills in s.Edited and s.Merged, and returns the state that the specs folded as the lenses of s show it.
-// effective lists the operations that took effect in it.
-func (k *OpSet) applyLenses(s *ReferenceState, state []byte, effective []*Operation) ([]byte, error) {
+// applyLenses fills in s.Edited and s.Merged, and replaces the versions that the lenses of s show differently. effective lists
+// the operations that took effect on elements with a lens.
+func (k *OpSet) applyLenses(s *ReferenceState, versions []*ElementVersion, effective []*Operation) error {
 	s.Edited, s.Merged = nil, nil
 	slices.SortFunc(effective, CompareWriters)
 	lenses := k.Space.vocabulary.Lenses
@@ -82,10 +82,15 @@ func (k *OpSet) applyLenses(s *ReferenceState, state []byte, effective []*Operat
 			}
 		}
 	}
-	if len(s.Merged) == 0 {
-		return state, nil
+	for _, r := range s.Merged {
+		number, _ := k.Space.ElementNumber(r.Element)
+		merged, err := withNewValue(versions[number], r)
+		if err != nil {
+			return err
+		}
+		versions[number] = merged
 	}
-	return withNewValues(state, s.Merged)
+	return nil
 }
 
 // registersOf returns the written registers that a lens covers, of the live elements that some operations create. The
@@ -165,27 +170,12 @@ func idOfEncoded(element cbor.RawMessage) (id decode.ElementID) {
 	return id
 }
 
-// withNewValues returns a canonical state with the New values of some of its registers.
-func withNewValues(state []byte, registers []*Register) ([]byte, error) {
-	wanted := map[decode.ElementID]bool{}
-	for _, r := range registers {
-		wanted[r.Element] = true
+// withNewValue returns a version of an element with the New value of one of its registers.
+func withNewValue(v *ElementVersion, r *Register) (*ElementVersion, error) {
+	var e StateElement
+	if v == nil || decode.NewDecMode(64, maxStateElements).Unmarshal(v.Encoded, &e) != nil || !bytes.Equal(e.Props[r.Prop]["register"], r.Old) {
+		return nil, fmt.Errorf("the lenses and the specs disagree on the last write to %q of element %.6x", r.Prop, r.Element)
 	}
-	elements, encoded, err := DecodeElements(state, wanted)
-	if err != nil {
-		return nil, err
-	}
-	for _, r := range registers {
-		e := elements[r.Element]
-		if e == nil || !bytes.Equal(e.Props[r.Prop]["register"], r.Old) {
-			return nil, fmt.Errorf("the lenses and the specs disagree on the last write to %q of element %.6x", r.Prop, r.Element)
-		}
-		e.Props[r.Prop]["register"] = r.New
-	}
-	for i, raw := range encoded {
-		if e := elements[idOfEncoded(raw)]; e != nil {
-			encoded[i] = decode.Encode(e)
-		}
-	}
-	return decode.Encode(encoded), nil
+	e.Props[r.Prop]["register"] = r.New
+	return &ElementVersion{Number: v.Number, Encoded: decode.Encode(&e)}, nil
 }

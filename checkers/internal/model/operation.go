@@ -61,6 +61,7 @@ type Operation struct {
 	Resolved     bool          // its ancestors are known, and the fields derived from them are set
 	Reading      *spec.Reading // of RawBody; nil until it is folded
 	changes      []Change      // see Changes
+	facts        *opFacts      // see Space.factsOf
 	changesOf    *spec.Reading // the Reading at the time when changes were decoded
 
 	Sealed   *SealedBody // if it is sealed; once it is decrypted, Kind, Header.Schema, Args and RawBody are the plaintext's

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
@@ -22,14 +23,15 @@ type ReferenceState struct {
 	Got       []byte      // the answer of FirstHost, the first host that was asked
 	FirstHost sim.HostID
 
-	// Fold sets these two.
-	Edited []*Register // the edited registers that have a lens in any schema
-	Merged []*Register // the registers whose value a lens of this schema has changed
+	// Fold and FoldElements set these three.
+	Elements []*ElementVersion // by Space.ElementNumber; nil for one that is not visible
+	Edited   []*Register       // the edited registers that have a lens in any schema
+	Merged   []*Register       // the registers whose value a lens of this schema has changed
 
 	RulesApplied bool // Forbidden has computed its result
 	forbidden    []ForbiddenOp
 
-	Graph any // the *views.Graph of Want, cached here to be freed with the set; nil until a checker needs it
+	Graph any // its *views.Graph, cached here to be freed with the set; nil until a checker needs it
 }
 
 // StateOf returns the reference state for a schema, the invalidated ids and the unreadable epochs, creating it if
@@ -77,39 +79,80 @@ func (o *Operation) ToSpec() spec.Op {
 // Schema returns the highest schema whose operations the state applies.
 func (s *ReferenceState) Schema() uint8 { return s.schema }
 
-// SpecOps returns the operations that the specs fold for a state, and those among them that take effect.
-func (k *OpSet) SpecOps(s *ReferenceState) (ops []spec.Op, effective []*Operation) {
-	void := map[decode.Key]bool{}
+// foldedOps returns the operations that the specs fold for a state. One that breaks a domain rule counts as invalidated.
+func (k *OpSet) foldedOps(s *ReferenceState) []foldedOp {
+	var void container.Bitset
 	for i := 0; i+32 <= len(s.void); i += 32 {
-		void[decode.Key(s.void[i:])] = true
+		o := k.Space.byID[decode.Key(s.void[i:])]
+		if o != nil {
+			void.Add(o.Index)
+		}
 	}
 	for _, o := range k.Forbidden(s) {
-		void[o.ID] = true
+		void.Add(o.Index)
 	}
-	schemaOf := k.Space.vocabulary.SchemaOf
-	ops = make([]spec.Op, 0, len(k.Ops))
+	ops := make([]foldedOp, 0, len(k.Ops))
 	for _, o := range k.Ops {
-		if schemaOf(o.Kind) == 0 || uint64(schemaOf(o.Kind)) != o.Header.Schema || !s.reads(o) {
-			continue
-		}
-		x := o.ToSpec()
-		x.Void = void[o.ID]
-		ops = append(ops, x)
-		if !x.Void && schemaOf(o.Kind) <= s.schema {
-			effective = append(effective, o)
+		if k.Space.factsOf(o).schema != 0 && s.reads(o) {
+			ops = append(ops, foldedOp{o, void.Has(o.Index)})
 		}
 	}
-	return ops, effective
+	return ops
 }
 
-// Fold computes the canonical state by the specs and the lenses of its schema. An operation that breaks a domain rule counts as invalidated.
+func (s *ReferenceState) takesEffect(o foldedOp) bool { return !o.void && o.facts.schema <= s.schema }
+
+// SpecOps returns the operations that the specs fold for one element of a state.
+func (k *OpSet) SpecOps(s *ReferenceState, element decode.ElementID) (ops []spec.Op) {
+	folded := k.foldedOps(s)
+	number, known := k.Space.ElementNumber(element)
+	for _, o := range folded {
+		if known && slices.Contains(o.facts.written, number) {
+			ops = append(ops, o.toSpec())
+		}
+	}
+	return ops
+}
+
+// Effective returns the operations that take effect in a state.
+func (k *OpSet) Effective(s *ReferenceState) (effective []*Operation) {
+	for _, o := range k.foldedOps(s) {
+		if s.takesEffect(o) {
+			effective = append(effective, o.Operation)
+		}
+	}
+	return effective
+}
+
+// Fold computes the canonical state by the specs and the lenses of its schema.
 func (k *OpSet) Fold(s *ReferenceState) error {
-	ops, effective := k.SpecOps(s)
+	err := k.FoldElements(s)
+	if err == nil {
+		s.Want = k.Space.elements.encode(s.Elements)
+	}
+	return err
+}
+
+// FoldElements is Fold, but does not join the elements into Want.
+func (k *OpSet) FoldElements(s *ReferenceState) error {
+	if s.Elements != nil {
+		return nil
+	}
+	ops, store := k.foldedOps(s), &k.Space.elements
 	schemaOf := k.Space.vocabulary.SchemaOf
-	want, err := spec.State(ops, func(kind string) bool { n := schemaOf(kind); return n != 0 && n <= s.schema })
+	versions, err := store.versions(ops, s.schema, func(kind string) bool { n := schemaOf(kind); return n != 0 && n <= s.schema })
 	if err != nil {
 		return fmt.Errorf("the specs cannot fold the set: %w", err)
 	}
-	s.Want, err = k.applyLenses(s, want, effective)
+	var lensed []*Operation
+	for _, o := range ops {
+		if s.takesEffect(o) && slices.ContainsFunc(o.facts.written, func(n int) bool { return store.elements[n].lensed }) {
+			lensed = append(lensed, o.Operation)
+		}
+	}
+	err = k.applyLenses(s, versions, lensed)
+	if err == nil {
+		s.Elements = versions
+	}
 	return err
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -37,7 +38,9 @@ type Request struct {
 	Terms         GrantTerms
 	Version       []decode.Key // the version that a text edit applies to; nil if it names none
 	Watched       bool         // the view is a subscription
-	LastView      []byte       // the last view of a subscription
+	Patched       bool         // the subscription's replies after the first are patches
+	LastView      []byte       // the last view of a subscription, with its patches applied
+	PatchError    error        // why a patch did not apply
 	Text          PropertyRef  // of a watch_text
 	TextViews     [][]byte     // every view of that text, in order
 	OpsKnown      int          // how many operations of the space the host had at its last view
@@ -99,6 +102,12 @@ func (b *History) onRequest(e *sim.Event, in *step.Request) {
 	r.Traits = b.Vocabulary.Requests[r.Kind]
 	r.ContentBytes = b.contentBytes(r)
 	r.Watched = r.Traits.Subscribes != nil && r.Traits.Subscribes(b.CBOR, in.Body)
+	if r.Watched {
+		var subscription struct {
+			Patches bool `cbor:"patches"`
+		}
+		r.Patched = r.Traits.MayPatch && b.CBOR.Unmarshal(in.Body, &subscription) == nil && subscription.Patches
+	}
 	if r.Kind == "watch_text" {
 		var view struct {
 			Element []byte `cbor:"element"`
@@ -163,7 +172,7 @@ func (b *History) onReply(e *sim.Event, out *step.Reply) {
 		}
 	}
 	if out.Status == step.Shown && r.Watched {
-		r.LastView = append(r.LastView[:0], out.Body...) // a copy, in case the node reuses its buffer
+		r.show(out.Body)
 	}
 	if out.Status == step.Shown && r.Kind == "watch_text" {
 		r.TextViews = append(r.TextViews, bytes.Clone(out.Body))
@@ -173,13 +182,29 @@ func (b *History) onReply(e *sim.Event, out *step.Reply) {
 	}
 }
 
+// show records a reply to a subscription.
+func (r *Request) show(body []byte) {
+	if !r.Patched {
+		r.LastView = body
+		return
+	}
+	view, err := replycbor.NextView(r.LastView, body)
+	if err != nil {
+		r.PatchError = err
+		return
+	}
+	r.LastView = view
+}
+
 // replyError returns a clause that says how a reply contradicts the earlier ones, or "". A write is reported accepted
 // once and then durable once, and both replies name its operation. A denial is the only reply, except for a task, whose
 // workers may still answer after the node has given up on them.
 func (b *History) replyError(r *Request, out *step.Reply) string {
 	replied := func(s step.Status) bool { return r.statuses&(1<<s) != 0 }
-	_, named := b.repliedOp(out.Body)
-	writes := out.Status == step.Accepted || out.Status == step.Durable
+	writes, named := out.Status == step.Accepted || out.Status == step.Durable, false
+	if writes {
+		_, named = b.repliedOp(out.Body)
+	}
 	switch {
 	case r == nil:
 		return "which no client made"

@@ -12,6 +12,8 @@ import (
 type Space struct {
 	vocabulary *Vocabulary
 	history    *History
+	elements   elementStore
+	Catalog    any // the index that package views keeps of all versions of the elements
 
 	ID           decode.Key
 	Number       int

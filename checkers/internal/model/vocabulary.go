@@ -24,6 +24,7 @@ type Kind struct {
 
 // RequestTraits are the parts of a request's description that all checkers share.
 type RequestTraits struct {
+	MayPatch bool // it takes the field "patches"
 	ReadOnly bool // the host signs no operation for it
 	Remote   bool // other hosts take part in answering it
 

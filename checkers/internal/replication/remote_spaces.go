@@ -245,24 +245,24 @@ func (a *Availability) checkComplete(x *attempt, k *model.OpSet, excused func(ha
 // checkQuery recomputes a query from the reference state of each space. With priority it uses only the elements of the
 // priority types.
 func (a *Availability) checkQuery(x *attempt, q *views.Query, parts []*model.OpSet, priority bool) {
-	var whole views.Graph
+	var elements []*views.Element
 	for _, k := range parts {
 		k.Authz = k.Space.AuthorizeSet(k.Members)
 		st := k.StateFor(truth.ReleaseIn(a.Truth.Host(x.Host), x.Life), k.VoidIDs(), k.Space.PrivateEpochs()...)
-		if k.Fold(st) != nil {
+		graph, err := views.GraphOf(a.History, k, st)
+		if err != nil {
 			a.props.correctQueries.Skip("no reference state")
 			return // the convergence checker reports that
 		}
-		for _, f := range views.NewGraph(a.History, k, st.Want).Elements {
+		for _, f := range graph.Elements() {
 			if types := a.Truth.Spaces[k.Space.Number].Priority.Types; !priority || types == nil || slices.Contains(types, f.Kind) {
-				whole.Elements = append(whole.Elements, f)
+				elements = append(elements, f)
 			}
 		}
 	}
-	slices.SortFunc(whole.Elements, (*views.Element).Compare)
 	a.props.correctQueries.Check()
 	a.remote.compared++
-	if want := decode.Encode(whole.Evaluate(q)); !bytes.Equal(x.answer.View, want) {
+	if want := decode.Encode(views.Union(elements).Evaluate(q)); !bytes.Equal(x.answer.View, want) {
 		a.props.correctQueries.Fail(x.violation(x.RepliedAt).
 			Want("%s", views.FormatResult(a.History, want)).Got("%s", views.FormatResult(a.History, x.answer.View)),
 			"host %d answered request %d, a query across %d spaces, with a wrong result", x.Host, x.ID, len(parts))

@@ -4,7 +4,7 @@ package views
 import (
 	"bytes"
 	"cmp"
-	"fmt"
+	"iter"
 	"maps"
 	"slices"
 	"strings"
@@ -15,29 +15,35 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
-// Element is a live element of a state.
+// Element is a version of an element. The graphs of a space share it.
 type Element struct {
 	id       decode.ElementID
 	creator  *model.Operation
 	Kind     string
 	from, to decode.ElementID // of a relation
-	props    map[string]map[string]cbor.RawMessage
+	deleted  bool
+	props    []property // in canonical order
 	meta     map[string]cbor.RawMessage
+}
+
+// property is the value of a property in one value type.
+type property struct {
+	name, valueType string
+	value           cbor.RawMessage
 }
 
 // Graph is a state, indexed for views. Its lists are in order of creation, by (clock, id).
 type Graph struct {
 	Set                *model.OpSet          // from which the state follows
-	State              *model.ReferenceState // of that set; nil unless the graph is that of a request
-	Elements           []*Element
-	live               map[decode.ElementID]*Element
-	deleted            map[decode.ElementID]bool
-	byType             map[string][]decode.ElementID
-	out, in            map[Adjacency][]decode.ElementID
-	HasByzantineAuthor bool        // so a value may have been written in another user's name
-	IgnoresDeleted     bool        // views are those of a released build that does not look whether their subject is deleted
-	Index              []byte      // the expected reply to step.InspectIndex
-	Rendered           map[any]any // views that oracles have cached, by a key type of their own
+	State              *model.ReferenceState // of that set
+	HasByzantineAuthor bool                  // so a value may have been written in another user's name
+	IgnoresDeleted     bool                  // views are those of a released build that does not look whether their subject is deleted
+	Rendered           map[any]any           // views that oracles have cached, by a key type of their own
+
+	catalog  *catalog
+	elements []*Element // nil until Elements
+	byType   map[string][]decode.ElementID
+	index    []byte // nil until Index
 }
 
 // Adjacency names the relations of one type that lead from an element, or to it.
@@ -46,98 +52,152 @@ type Adjacency struct {
 	Kind    string
 }
 
-// NewGraph decodes and indexes the canonical state of a set of operations.
-func NewGraph(h *model.History, set *model.OpSet, state []byte) *Graph {
-	g := &Graph{
-		Set:      set,
-		live:     map[decode.ElementID]*Element{},
-		deleted:  map[decode.ElementID]bool{},
-		byType:   map[string][]decode.ElementID{},
-		out:      map[Adjacency][]decode.ElementID{},
-		in:       map[Adjacency][]decode.ElementID{},
-		Rendered: map[any]any{},
+// GraphOf returns the graph of a reference state of a set. It fails if the specs reject the set.
+func GraphOf(h *model.History, set *model.OpSet, state *model.ReferenceState) (*Graph, error) {
+	g, cached := state.Graph.(*Graph)
+	if cached {
+		return g, nil
 	}
-	var entries []struct {
-		_        struct{} `cbor:",toarray"`
-		ID       []byte
-		Type     string
-		From, To []byte
-		Deleted  bool
-		Props    map[string]map[string]cbor.RawMessage
-		Meta     map[string]cbor.RawMessage
+	err := set.FoldElements(state)
+	if err != nil {
+		return nil, err
 	}
-	if err := h.WideCBOR.Unmarshal(state, &entries); err != nil {
-		panic(fmt.Sprintf("checkers: the specs' state is unreadable: %v", err))
-	}
-	for i := range entries {
-		if e := &entries[i]; !e.Deleted {
-			el := &Element{id: decode.ElementID(e.ID), Kind: e.Type, props: e.Props, meta: e.Meta}
-			el.creator = h.Ops[decode.ToKey(e.ID[:32])]
-			if e.From != nil {
-				el.from, el.to = decode.ElementID(e.From), decode.ElementID(e.To)
-			}
-			g.live[el.id] = el
-			g.Elements = append(g.Elements, el)
-		} else {
-			g.deleted[decode.ElementID(e.ID)] = true
+	g = &Graph{Set: set, State: state, Rendered: map[any]any{}, catalog: catalogOf(set.Space), byType: map[string][]decode.ElementID{}}
+	for _, v := range state.Elements {
+		if v != nil && v.Decoded == nil {
+			g.catalog.add(h, v)
 		}
 	}
-	slices.SortFunc(g.Elements, (*Element).Compare)
-	for _, el := range g.Elements {
-		g.byType[el.Kind] = append(g.byType[el.Kind], el.id)
-		if el.from != (decode.ElementID{}) {
-			out, in := Adjacency{el.from, el.Kind}, Adjacency{el.to, el.Kind}
-			g.out[out], g.in[in] = append(g.out[out], el.id), append(g.in[in], el.id)
-		}
-	}
+	var last decode.Key
 	for _, o := range set.Ops {
-		g.HasByzantineAuthor = g.HasByzantineAuthor || !h.Identities[o.Author]
+		if o.Author != last && !g.HasByzantineAuthor {
+			g.HasByzantineAuthor, last = !h.Identities[o.Author], o.Author
+		}
 	}
-	types := [][]any{}
-	for _, t := range slices.Sorted(maps.Keys(g.byType)) {
-		types = append(types, []any{t, g.byType[t]})
+	state.Graph = g
+	return g, nil
+}
+
+// Union returns a graph that has some elements of any spaces. It only answers queries.
+func Union(elements []*Element) *Graph {
+	sorted := append([]*Element{}, elements...)
+	slices.SortFunc(sorted, (*Element).Compare)
+	return &Graph{elements: sorted}
+}
+
+// at returns the version of the element with a number, or nil if that is not visible.
+func (g *Graph) at(number int) *Element {
+	if number >= len(g.State.Elements) || g.State.Elements[number] == nil {
+		return nil
 	}
-	g.Index = decode.Encode([]any{types, sortedAdjacency(g.out), sortedAdjacency(g.in)})
-	return g
+	return g.State.Elements[number].Decoded.(*Element)
+}
+
+func (g *Graph) find(id decode.ElementID) *Element {
+	number, known := g.Set.Space.ElementNumber(id)
+	if !known {
+		return nil
+	}
+	return g.at(number)
+}
+
+// live returns a live element, or nil.
+func (g *Graph) live(id decode.ElementID) *Element {
+	el := g.find(id)
+	if el == nil || el.deleted {
+		return nil
+	}
+	return el
+}
+
+// Elements returns the live elements.
+func (g *Graph) Elements() []*Element {
+	if g.elements == nil {
+		g.elements = slices.AppendSeq([]*Element{}, g.liveAmong(&g.catalog.all))
+	}
+	return g.elements
+}
+
+// liveAmong iterates over the live elements of a list of the catalog.
+func (g *Graph) liveAmong(list *candidates) iter.Seq[*Element] {
+	return func(yield func(*Element) bool) {
+		for _, c := range list.sorted() {
+			el := g.at(c.number)
+			if el != nil && !el.deleted && !yield(el) {
+				return
+			}
+		}
+	}
 }
 
 // Deleted reports whether an element was deleted.
-func (g *Graph) Deleted(id decode.ElementID) bool { return g.deleted[id] }
+func (g *Graph) Deleted(id decode.ElementID) bool {
+	el := g.find(id)
+	return el != nil && el.deleted
+}
 
 // ByType returns the live elements of a type.
-func (g *Graph) ByType(kind string) []decode.ElementID { return g.byType[kind] }
+func (g *Graph) ByType(kind string) []decode.ElementID {
+	ids, known := g.byType[kind]
+	if !known {
+		for el := range g.liveAmong(g.catalog.byType[kind]) {
+			ids = append(ids, el.id)
+		}
+		g.byType[kind] = ids
+	}
+	return ids
+}
 
 // Outgoing returns the live relations of a type that lead from an element.
-func (g *Graph) Outgoing(from decode.ElementID, kind string) []decode.ElementID {
-	return g.out[Adjacency{from, kind}]
+func (g *Graph) Outgoing(from decode.ElementID, kind string) (ids []decode.ElementID) {
+	for el := range g.liveAmong(g.catalog.out[Adjacency{from, kind}]) {
+		if el.from == from {
+			ids = append(ids, el.id)
+		}
+	}
+	return ids
 }
 
 // Incoming returns the live relations of a type that lead to an element.
-func (g *Graph) Incoming(to decode.ElementID, kind string) []decode.ElementID {
-	return g.in[Adjacency{to, kind}]
+func (g *Graph) Incoming(to decode.ElementID, kind string) (ids []decode.ElementID) {
+	for el := range g.liveAmong(g.catalog.in[Adjacency{to, kind}]) {
+		if el.to == to {
+			ids = append(ids, el.id)
+		}
+	}
+	return ids
 }
 
 // Type returns the type of a live element, or "", and whether it is a relation.
 func (g *Graph) Type(id decode.ElementID) (kind string, relation bool) {
-	if el := g.live[id]; el != nil {
+	if el := g.live(id); el != nil {
 		return el.Kind, el.from != decode.ElementID{}
 	}
 	return "", false
 }
 
 // Source returns the element that a live relation leads from.
-func (g *Graph) Source(relation decode.ElementID) decode.ElementID { return g.live[relation].from }
+func (g *Graph) Source(relation decode.ElementID) decode.ElementID { return g.live(relation).from }
 
 // Target returns the element that a live relation leads to.
-func (g *Graph) Target(relation decode.ElementID) decode.ElementID { return g.live[relation].to }
+func (g *Graph) Target(relation decode.ElementID) decode.ElementID { return g.live(relation).to }
 
 // Creator returns the operation that created a live element.
-func (g *Graph) Creator(id decode.ElementID) *model.Operation { return g.live[id].creator }
+func (g *Graph) Creator(id decode.ElementID) *model.Operation { return g.live(id).creator }
 
 // Value returns a property's value of one type, or nil if it has none.
 func (g *Graph) Value(id decode.ElementID, prop, valueType string) cbor.RawMessage {
-	if el := g.live[id]; el != nil {
-		return el.props[prop][valueType]
+	if el := g.live(id); el != nil {
+		return el.value(prop, valueType)
+	}
+	return nil
+}
+
+func (el *Element) value(prop, valueType string) cbor.RawMessage {
+	for _, p := range el.props {
+		if p.name == prop && p.valueType == valueType {
+			return p.value
+		}
 	}
 	return nil
 }
@@ -155,13 +215,55 @@ func (el *Element) Compare(o *Element) int {
 	return cmp.Or(cmp.Compare(el.creator.Header.Clock, o.creator.Header.Clock), bytes.Compare(el.id[:], o.id[:]))
 }
 
-// sortedAdjacency lists relations as the index does: by element, then by type.
-func sortedAdjacency(relations map[Adjacency][]decode.ElementID) [][]any {
-	list := [][]any{}
-	for _, x := range slices.SortedFunc(maps.Keys(relations), func(x, g Adjacency) int {
-		return cmp.Or(bytes.Compare(x.Element[:], g.Element[:]), strings.Compare(x.Kind, g.Kind))
-	}) {
-		list = append(list, []any{x.Element, x.Kind, relations[x]})
+// Index returns the expected reply to step.InspectIndex.
+func (g *Graph) Index() []byte {
+	if g.index != nil {
+		return g.index
 	}
-	return list
+	byType := map[string][][]byte{}
+	var out, in []end
+	for _, el := range g.Elements() {
+		byType[el.Kind] = append(byType[el.Kind], el.id[:])
+		if el.from != (decode.ElementID{}) {
+			out, in = append(out, end{&el.from, el}), append(in, end{&el.to, el})
+		}
+	}
+	types := [][]any{}
+	for _, t := range slices.Sorted(maps.Keys(byType)) {
+		types = append(types, []any{t, byType[t]})
+	}
+	g.index = decode.Encode([]any{types, adjacencyRows(out), adjacencyRows(in)})
+	return g.index
+}
+
+// end is one end of a relation.
+type end struct {
+	at       *decode.ElementID
+	relation *Element
+}
+
+type adjacencyRow struct {
+	_         struct{} `cbor:",toarray"`
+	Element   []byte
+	Kind      string
+	Relations [][]byte
+}
+
+// adjacencyRows lists relations as the index does: by element, then by type, then by creation.
+func adjacencyRows(ends []end) []adjacencyRow {
+	slices.SortFunc(ends, func(a, b end) int {
+		if *a.at != *b.at {
+			return bytes.Compare(a.at[:], b.at[:])
+		}
+		return cmp.Or(strings.Compare(a.relation.Kind, b.relation.Kind), a.relation.Compare(b.relation))
+	})
+	rows := []adjacencyRow{}
+	for i, e := range ends {
+		if i == 0 || *ends[i-1].at != *e.at || ends[i-1].relation.Kind != e.relation.Kind {
+			rows = append(rows, adjacencyRow{Element: e.at[:], Kind: e.relation.Kind})
+		}
+		row := &rows[len(rows)-1]
+		row.Relations = append(row.Relations, e.relation.id[:])
+	}
+	return rows
 }

@@ -30,7 +30,7 @@ func (g *Graph) Evaluate(q *Query) any {
 			reachable = g.traverse(found, s)
 		}
 		found = nil
-		for _, el := range g.Elements {
+		for _, el := range g.Elements() {
 			if (i == 0 || reachable[el.id]) && el.matches(s) {
 				found = append(found, el)
 			}
@@ -59,7 +59,7 @@ func (g *Graph) traverse(from []*Element, s *traversalStep) map[decode.ElementID
 	}
 	for n := 0; n < s.maxHops && len(frontier) > 0; n++ {
 		next := map[decode.ElementID]bool{}
-		for _, r := range g.Elements {
+		for _, r := range g.Elements() {
 			if r.from == (decode.ElementID{}) || s.relation != "" && s.relation != r.Kind {
 				continue
 			}
@@ -173,11 +173,9 @@ func Words(text string) (all []string) {
 
 // values returns the values of a property, or of all properties if prop is "". Collections are flattened.
 func (el *Element) values(prop string) (all []cbor.RawMessage) {
-	for _, name := range canonicalKeys(el.props) {
-		if prop == "" || prop == name {
-			for _, kind := range canonicalKeys(el.props[name]) {
-				all = append(all, valuesIn(kind, el.props[name][kind])...)
-			}
+	for _, p := range el.props {
+		if prop == "" || prop == p.name {
+			all = append(all, valuesIn(p.valueType, p.value)...)
 		}
 	}
 	for _, name := range canonicalKeys(el.meta) {

@@ -31,7 +31,7 @@ func TestParseQueryRejects(t *testing.T) {
 func FuzzParseQuery(f *testing.F) {
 	f.Add(`Channel[name="the yard"] <-in_channel:2 Message[votes>1.5,"a b"] | sum votes`)
 	f.Add(`#00ff[*@"the yard"] <->*:2 * | first 3`)
-	g := &Graph{Elements: []*Element{{Kind: "note", meta: map[string]cbor.RawMessage{"colour": {0x61, 'a'}}}}}
+	g := &Graph{elements: []*Element{{Kind: "note", meta: map[string]cbor.RawMessage{"colour": {0x61, 'a'}}}}}
 	f.Fuzz(func(t *testing.T, text string) {
 		if q, ok := ParseQuery(text); ok {
 			g.Evaluate(q)

@@ -28,7 +28,7 @@ type Postings struct {
 func (g *Graph) WordIndex(kind, prop string) *WordIndex {
 	x := &WordIndex{Elements: [][]byte{}, Words: []Postings{}}
 	counts := map[string]map[uint32]uint32{} // by word, then by position
-	for _, el := range g.Elements {
+	for _, el := range g.Elements() {
 		if kind != "" && kind != el.Kind {
 			continue
 		}

@@ -148,6 +148,20 @@ func (r *Reading) Idle() bool {
 	return r.err != nil || r.mutationErr != nil || slices.ContainsFunc(r.mutations, mutation.isUnknown)
 }
 
+// Written returns the elements that the operation creates or changes, each once. An idle one has none.
+func (r *Reading) Written() (ids [][33]byte) {
+	if r.Idle() {
+		return nil
+	}
+	for i := range r.mutations {
+		id := [33]byte(r.mutations[i].ref)
+		if !slices.Contains(ids, id) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
 // Names calls f for each operation that the mutations refer to: creators of elements, additions that are removed, and
 // inserters of characters. character is true for the last of these.
 func (r *Reading) Names(f func(id [32]byte, character bool)) {

@@ -30,6 +30,20 @@ type Op struct {
 // of operations, not on their order or on duplicates. An operation with an unknown kind or an unknown mutation code
 // contributes nothing.
 func State(ops []Op, known func(kind string) bool) ([]byte, error) {
+	entries, err := Entries(ops, known, func([33]byte) bool { return true })
+	if err != nil {
+		return nil, err
+	}
+	state := []cbor.RawMessage{}
+	for _, id := range slices.SortedFunc(maps.Keys(entries), func(a, b [33]byte) int { return bytes.Compare(a[:], b[:]) }) {
+		state = append(state, entries[id])
+	}
+	return encode(state)
+}
+
+// Entries returns the entries that State has for some elements, by id. An entry depends only on the operations that write
+// to its element; see Reading.Written.
+func Entries(ops []Op, known func(kind string) bool, wanted func(id [33]byte) bool) (map[[33]byte][]byte, error) {
 	space := map[elementID]*element{}
 	at := func(id elementID) *element {
 		if space[id] == nil {
@@ -47,6 +61,9 @@ func State(ops []Op, known func(kind string) bool) ([]byte, error) {
 		}
 		for i := range mutations {
 			m := &mutations[i]
+			if !wanted(m.ref) {
+				continue
+			}
 			e, w := at(m.ref), write{o, m}
 			switch m.code {
 			case createNode, createRelation:
@@ -72,14 +89,20 @@ func State(ops []Op, known func(kind string) bool) ([]byte, error) {
 			}
 		}
 	}
-	state := []any{}
+	entries := map[[33]byte][]byte{}
 	ids := slices.SortedFunc(maps.Keys(space), func(a, b elementID) int { return bytes.Compare(a[:], b[:]) })
 	for _, id := range ids {
-		if e := space[id]; e.create != nil && !e.create.op.Void {
-			state = append(state, e.value())
+		e := space[id]
+		if e.create == nil || e.create.op.Void {
+			continue
 		}
+		entry, err := encode(e.value())
+		if err != nil {
+			return nil, err
+		}
+		entries[id] = entry
 	}
-	return encode(state)
+	return entries, nil
 }
 
 // Text returns an element's text after a set of operations of known kinds.
@@ -204,10 +227,8 @@ func sortedUnique(ops []Op) []*Op {
 	return slices.CompactFunc(all, func(a, b *Op) bool { return a.ID == b.ID })
 }
 
+var mode, _ = cbor.CoreDetEncOptions().EncMode() // its options are valid
+
 func encode(v any) ([]byte, error) {
-	mode, err := cbor.CoreDetEncOptions().EncMode()
-	if err != nil {
-		return nil, err
-	}
 	return mode.Marshal(v)
 }

@@ -1,6 +1,10 @@
 package codec
 
-import "github.com/fxamacker/cbor/v2"
+import (
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/node/crdt"
+)
 
 var (
 	encoder     = newEncoder(cbor.NilContainerAsNull)
@@ -22,8 +26,7 @@ func EncodeNilAsEmpty(value any) []byte { return must(viewEncoder.Marshal(value)
 
 // List returns the CBOR of a list of items that are encoded. Unlike Encode, it does not parse them again.
 func List(items []cbor.RawMessage) cbor.RawMessage {
-	head := Encode(len(items))
-	head[0] |= majorArray
+	head := crdt.AppendHead(nil, majorArray, uint64(len(items)))
 	size := len(head)
 	for _, item := range items {
 		size += len(item)
@@ -34,9 +37,6 @@ func List(items []cbor.RawMessage) cbor.RawMessage {
 	}
 	return list
 }
-
-// majorArray turns the first byte of an unsigned integer into that of a list of so many items.
-const majorArray = 4 << 5
 
 func must[T any](value T, err error) T {
 	if err != nil {

@@ -24,6 +24,8 @@ type Host interface {
 	OnChange(refresh func(*step.Effects))
 	// RefreshWithin has the subscriptions rendered again within a time, even if no space changes.
 	RefreshWithin(time.Duration)
+	// Shared returns the place in which package kit keeps what all applications share, until the node restarts.
+	Shared() *any
 	// Effects returns the effects of the current step, which must not be kept beyond it.
 	Effects() *step.Effects
 }

@@ -87,6 +87,9 @@ type textEdit struct {
 
 // editsOf returns an operation's edits of a document's body. The first of an insertion is its own first character.
 func editsOf(o *model.Operation, document apps.ID) (edits []textEdit) {
+	if !writesTo(o, document) {
+		return nil
+	}
 	var body struct {
 		Mutations [][]cbor.RawMessage `cbor:"1,keyasint"`
 	}
@@ -161,11 +164,12 @@ func newHistory(s *apps.Scene, document, line apps.ID, past map[*model.Operation
 		h.proposals[o] = proposal
 		h.pending[o] = h.pending[o] || proposal != line && (!accepted[proposal][o] || h.losers[proposal])
 	}
-	_, effective := s.Graph.Set.SpecOps(s.Graph.State)
-	h.effective = slices.DeleteFunc(effective, func(o *model.Operation) bool { return !h.counts(o) })
-	slices.SortFunc(h.effective, compareOps)
+	h.effective = apps.Where(apps.Effective(s.Graph), h.counts)
 	for i := 0; hasChanges(s) && i < len(h.effective); i++ {
 		o := h.effective[i]
+		if !writesTo(o, document) {
+			continue
+		}
 		h.changes[o] = changesOf(o, document)
 		for _, c := range h.changes[o] {
 			for k := 0; (c.action == undo || c.action == redo) && k < len(c.blocks); k++ {
@@ -174,6 +178,16 @@ func newHistory(s *apps.Scene, document, line apps.ID, past map[*model.Operation
 		}
 	}
 	return h
+}
+
+func writesTo(o *model.Operation, e apps.ID) bool {
+	changes := o.Changes()
+	for i := range changes {
+		if changes[i].Element == e {
+			return true
+		}
+	}
+	return false
 }
 
 func (h *history) creatorOf(id apps.ID) *model.Operation {
@@ -186,10 +200,10 @@ func (h *history) counts(o *model.Operation) bool {
 
 func (h *history) isUndone(o *model.Operation) bool { return o != nil && h.toggles[o].undoes }
 
-// specOps returns the operations for the specs, with those that do not count invalidated.
+// specOps returns the operations on the document for the specs, with those that do not count invalidated.
 func (h *history) specOps() []spec.Op {
 	s := h.scene
-	ops, _ := s.Graph.Set.SpecOps(s.Graph.State)
+	ops := s.Graph.Set.SpecOps(s.Graph.State, h.document)
 	ops = slices.DeleteFunc(ops, func(x spec.Op) bool { return s.History.Vocabulary.SchemaOf(s.History.Ops[x.ID].Kind) > s.Schema() })
 	for i := range ops {
 		o := s.History.Ops[ops[i].ID]
@@ -242,6 +256,9 @@ func (h *history) namedMarkers() map[cursor]rune {
 	}
 	for i := 0; len(named) > 0 && i < len(h.effective); i++ {
 		o, found := h.effective[i], map[rune]bool{}
+		if !writesTo(o, h.document) {
+			continue
+		}
 		_, _, createsFirst := blockOf(h.scene, model.ElementOf(o, 0))
 		for _, e := range editsOf(o, h.document) {
 			for k, value := range e.text {

@@ -25,7 +25,7 @@ type event struct {
 
 // element is one that an effective operation of the applications created. It may have been deleted since.
 type element struct {
-	model.Change
+	*model.Change
 	op *model.Operation
 
 	path []*element // see activity.path; nil until then
@@ -46,25 +46,55 @@ type digest struct {
 // activity is all that Hub derives from a scene.
 type activity struct {
 	*apps.Scene
-	effective map[decode.Key]bool
-	elements  map[apps.ID]*element
-	events    []*event  // newest first
-	digests   []*digest // those that count, newest first
-	read      map[apps.ID]bool
+	*spaceActivity
+	read map[apps.ID]bool
 }
 
-type activityKey struct{ user decode.Key }
+// spaceActivity is the part that is the same for all users.
+type spaceActivity struct {
+	effective map[decode.Key]bool
+	elements  map[apps.ID]*element
+	events    []*event   // newest first
+	digests   []*digest  // those that count, newest first
+	marks     []*element // the vertices with which users have marked notifications as read
+	listed    []*event   // the events, condensed
+	totals    map[string]int
+}
+
+// activityKey is the key of a user's activity among a graph's cached views, and spaceActivityKey that of the shared part.
+type (
+	activityKey      struct{ user decode.Key }
+	spaceActivityKey struct{}
+)
 
 func activityOf(s *apps.Scene) *activity {
 	if a, cached := s.Graph.Rendered[activityKey{s.User}].(*activity); cached {
 		return a
 	}
-	a := &activity{Scene: s, effective: map[decode.Key]bool{}, elements: map[apps.ID]*element{}, read: map[apps.ID]bool{}}
-	s.Graph.Rendered[activityKey{s.User}] = a
-	ops := apps.Effective(s.Graph)
+	a := &activity{Scene: s, read: map[apps.ID]bool{}}
+	a.spaceActivity, _ = s.Graph.Rendered[spaceActivityKey{}].(*spaceActivity)
+	if a.spaceActivity == nil {
+		a.derive()
+	}
+	s.Graph.Rendered[activityKey{s.User}], s.Graph.Rendered[spaceActivityKey{}] = a, a.spaceActivity
+	for _, mark := range apps.Where(a.marks, func(e *element) bool { return e.op.Author == s.User }) {
+		for _, id := range apps.As[[][]byte](mark.initial("items")) {
+			if len(id) == len(apps.ID{}) {
+				a.read[apps.ID(id)] = true
+			}
+		}
+	}
+	return a
+}
+
+// derive computes the part that is the same for all users.
+func (a *activity) derive() {
+	a.spaceActivity = &spaceActivity{effective: map[decode.Key]bool{}, elements: map[apps.ID]*element{}}
+	ops := apps.Effective(a.Graph)
 	for _, o := range ops {
 		a.effective[o.ID] = true
-		for _, c := range o.Changes() {
+		for i := range o.Changes() {
+			c := &o.Changes()[i]
 			ofChat := slices.Contains([]string{"Channel", "Thread", "Message", "in_channel", "in_thread"}, c.Name)
 			if c.Code <= model.CreateRelation && (ofChat || o.Header.Schema >= apps.AppSchema) {
 				a.elements[c.Element] = &element{Change: c, op: o}
@@ -79,16 +109,13 @@ func activityOf(s *apps.Scene) *activity {
 			case e == nil || e.Code != model.CreateNode:
 			case e.Name == "Digest":
 				digests = append(digests, e)
-			case e.Name == "Notification" && o.Author == s.User:
-				for _, id := range apps.As[[][]byte](e.initial("items")) {
-					if len(id) == len(apps.ID{}) {
-						a.read[apps.ID(id)] = true
-					}
-				}
+			case e.Name == "Notification":
+				a.marks = append(a.marks, e)
 			}
 		}
 	}
 	slices.Reverse(a.events)
+	a.listed, a.totals = a.condensed(a.events), totalsOf(a.events)
 	for _, e := range slices.Backward(digests) {
 		if len(a.digests) < 24 && container.CountFunc(a.digests, func(d *digest) bool { return d.op.Author == e.op.Author }) < 8 {
 			d := &digest{element: e, past: e.op.Space.PastOf(e.op)}
@@ -97,7 +124,6 @@ func activityOf(s *apps.Scene) *activity {
 			a.digests = append(a.digests, d)
 		}
 	}
-	return a
 }
 
 // eventsOf returns the events of an operation, in the order of its mutations.
@@ -175,7 +201,11 @@ func (e *element) end(relation string) apps.ID { return cmp.Or(e.ends(relation).
 // parent returns the vertex under which an element is filed, or nil.
 func (a *activity) parent(e *element) *element {
 	candidates := slices.Concat(e.ends("in_thread"), e.ends("part_of"), e.ends(""))
-	for _, c := range a.History.PropertyChanges(e.op) {
+	var changes []model.PropertyChange
+	if slices.ContainsFunc(e.op.Changes(), func(c model.Change) bool { return c.Code == model.MoveBranch }) {
+		changes = a.History.PropertyChanges(e.op)
+	}
+	for _, c := range changes {
 		if c.Code == model.MoveBranch && bytes.Equal(c.Rest[0], decode.Encode(e.Element[32])) { // an own element is given by its index
 			candidates = append(candidates, c.Element)
 		}
@@ -220,7 +250,7 @@ func (a *activity) mentionsUser(e *event) bool {
 
 func (a *activity) sentWithMention(message *element) bool {
 	return message.Name == "Message" && slices.ContainsFunc(message.op.Changes(), func(c model.Change) bool {
-		mention := element{Change: c, op: message.op}
+		mention := element{Change: &c, op: message.op}
 		return c.Code == model.CreateNode && c.Name == "Mention" && bytes.Equal(mention.initial("who"), decode.Encode(a.User[:]))
 	})
 }
@@ -265,7 +295,9 @@ func (a *activity) condensed(events []*event) []*event {
 	return apps.Where(events, func(e *event) bool {
 		key, ok := seriesOf(e.op.Author, e.name, e.subject.Name, e.detail, e.subject.Element, a.project(e))
 		repeats := ok && seen[key] && a.Schema() >= apps.PromiseSchema
-		seen[key] = true
+		if ok {
+			seen[key] = true
+		}
 		return !repeats
 	})
 }
@@ -295,9 +327,20 @@ func (a *activity) filter(keep func(*event) bool) []*event {
 func (e *event) public() bool { return !e.op.Private() && !e.subject.op.Private() }
 
 func totalsOf(events []*event) map[string]int {
-	totals := map[string]int{}
-	for _, e := range apps.Where(events, (*event).public) {
-		totals[apps.AppOf(e.subject.Name)+"/"+e.name]++
+	type class struct{ vertexType, name string }
+	var classes []class
+	counts, totals := map[class]int{}, map[string]int{}
+	for _, e := range events {
+		if e.public() {
+			c := class{e.subject.Name, e.name}
+			if counts[c] == 0 {
+				classes = append(classes, c)
+			}
+			counts[c]++
+		}
+	}
+	for _, c := range classes {
+		totals[apps.AppOf(c.vertexType)+"/"+c.name] += counts[c]
 	}
 	return totals
 }

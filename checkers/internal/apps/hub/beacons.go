@@ -81,11 +81,10 @@ func (c *beaconOracle) sceneOf(set *model.OpSet, user decode.Key, schema uint8) 
 		return nil
 	}
 	state := set.StateOf(schema, set.VoidIDs(), c.UnreadableEpochs(set, user)...)
-	if state.Want == nil && set.Fold(state) != nil {
+	graph, err := views.GraphOf(c.History, set, state)
+	if err != nil {
 		return nil
 	}
-	graph := views.NewGraph(c.History, set, state.Want)
-	graph.State = state
 	return apps.NewScene(c.History, graph, user)
 }
 
@@ -120,7 +119,7 @@ func misstates(o *model.Operation, s *apps.Scene) string {
 	if len(changes) != 2 || changes[0].Code != model.CreateNode || changes[0].Name != "Digest" {
 		return "that is not just the creation of a Digest"
 	}
-	if got := (&element{Change: changes[0], op: o}).initial("totals"); !bytes.Equal(got, want) {
+	if got := (&element{Change: &changes[0], op: o}).initial("totals"); !bytes.Equal(got, want) {
 		return fmt.Sprintf("it states %s, and its past holds %s", model.DiagnoseCBOR(got), model.DiagnoseCBOR(want))
 	}
 	return ""

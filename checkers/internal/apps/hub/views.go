@@ -92,7 +92,7 @@ func (a *activity) notifications(n int) []*event {
 func (a *activity) selected(view string, f apps.Values) []*event {
 	feed := f.Element("feed")
 	if view == "view_hub" {
-		return a.condensed(a.events)
+		return a.listed
 	} else if !isVisible(a.Scene, feed) {
 		return nil
 	}
@@ -123,7 +123,7 @@ func viewHub(s *apps.Scene, f apps.Values) apps.Object {
 		n["reason"], n["read"] = a.reason(e, followed), a.read[e.id]
 		shown = append(shown, n)
 	}
-	view["totals"], view["feeds"], view["notifications"] = totalsOf(a.events), feeds, shown
+	view["totals"], view["feeds"], view["notifications"] = a.totals, feeds, shown
 	view["unread"] = container.CountFunc(all, func(e *event) bool { return !a.read[e.id] })
 	return view
 }

@@ -98,9 +98,9 @@ func (p project) object() kit.Object { return kit.Object{"goal": orNull(p.goal),
 
 // channelProject returns the live goal with the newest link from a channel, or else the name that the channel was given.
 func channelProject(s *kit.Space, channel op.Element) project {
-	for _, link := range slices.Backward(s.Links(channel)) {
-		if link["direction"] == "out" && link["type"] == "Goal" {
-			return project{link["element"].(op.Element), link["title"].(string)}
+	for _, link := range slices.Backward(s.ListLinks(channel)) {
+		if link.Direction == "out" && link.Type == "Goal" {
+			return project{link.Element, link.Title}
 		}
 	}
 	return project{name: projectName(s, channel)}

@@ -54,7 +54,6 @@ func postHint(_ *kit.Space, a kit.Args, d *kit.Draft) error {
 // viewLinks shows the summary of any element, with its links and hints.
 func viewLinks(s *kit.Space, a kit.Args) kit.Object {
 	e := a.Element("element")
-	view := s.Summary(e)
-	view["links"], view["hints"] = s.Links(e), s.Hints(e)
-	return view
+	d := s.Describe(e)
+	return kit.Object{"element": e, "state": d.State, "type": d.Type, "app": d.App, "title": d.Title, "links": s.Links(e), "hints": s.Hints(e)}
 }

@@ -78,7 +78,8 @@ type plan struct {
 
 func readPlan(s *kit.Space) *plan {
 	return kit.Memo(s, "plan", op.Element{}, func() *plan {
-		p := &plan{DAG: s.DAG(s.All(taskType), dependsOn), parts: map[op.Element][]int{}, owned: map[op.Element][]int{}}
+		dependencies := kit.Memo(s, "dependencies", op.Element{}, func() *kit.DAG { return s.DAG(s.All(taskType), dependsOn) })
+		p := &plan{DAG: dependencies, parts: map[op.Element][]int{}, owned: map[op.Element][]int{}}
 		for i, e := range p.Vertices {
 			t := readTask(s, e)
 			p.tasks, p.all = append(p.tasks, t), append(p.all, i)

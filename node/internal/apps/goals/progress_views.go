@@ -34,8 +34,7 @@ func viewProgress(s *kit.Space, a kit.Args) kit.Object {
 func (c *schedule) goal(s *kit.Space, e op.Element) kit.Object {
 	return kit.Object{
 		"goal": e, "title": s.Text(e, "title"), "priority": s.Int(e, "priority", 0, maxPriority), "progress": c.progress(s, e),
-		"links": kit.Memo(s, "links", e, func() []kit.Object { return s.Links(e) }),
-		"hints": kit.Memo(s, "hints", e, func() []kit.Object { return s.Hints(e) }),
+		"links": s.Links(e), "hints": s.Hints(e),
 	}
 }
 

@@ -39,7 +39,10 @@ type position struct {
 }
 
 func (p position) compare(q position) int {
-	return cmp.Or(cmp.Compare(p.clock, q.clock), p.id.Compare(q.id))
+	if p.clock != q.clock {
+		return cmp.Compare(p.clock, q.clock)
+	}
+	return p.id.Compare(q.id)
 }
 
 // event is an ActivityItem.
@@ -58,6 +61,26 @@ type event struct {
 	private         bool // a private operation made it or its subject
 
 	mentionsUser, underUsers bool // whether its operation mentions the signed-in user; whether that user created a part of the path
+
+	// The index sets the rest.
+	own    bool // the user is the author
+	read   bool // when index.readChanges was readAt
+	readAt int
+	series *series // nil if it stands alone
+	groups eventGroups
+
+	shown, notified kit.Slot[cbor.RawMessage]
+	notifiedAs      notice // what notified says
+}
+
+func (e *event) after(other *event) bool {
+	return e.clock > other.clock || e.clock == other.clock && e.id.Compare(other.id) > 0
+}
+
+// release frees an event's memos.
+func (e *event) release() {
+	e.shown.Release()
+	e.notified.Release()
 }
 
 // derivation turns one effective operation into events. They depend only on operations, and on which of those take effect,

@@ -103,27 +103,59 @@ func listedFeeds(s *kit.Space) []*feed {
 	})
 }
 
-// notifications returns the n newest events of other users that concern the user, newest first. From kit.PromiseSchema on,
-// unread mentions take precedence over newer events.
-func notifications(s *kit.Space, x *index, n int) []*event {
-	topics := []topic{{class: mentioningUser}, {class: underUser}}
-	for _, f := range listedFeeds(s) {
-		if f.belongsTo(s.Me) {
-			topics = append(topics, f.followedTopics()...)
-		}
+// notifications holds the newest events of other users that concern the user, and the unread mentions among all such events.
+// Both lists are newest first.
+type notifications struct {
+	events, mentions []*event
+
+	// They were selected from these topics, at these counts of the index.
+	topics               []topic
+	changes, readChanges int
+}
+
+// holdFor reports whether selecting the notifications again would give the same.
+func (n *notifications) holdFor(x *index, topics []topic) bool {
+	if n.readChanges != x.readChanges || n.changes < x.messageChanged || !slices.Equal(n.topics, topics) {
+		return false
 	}
+	return !slices.ContainsFunc(topics, func(t topic) bool { return x.postings[t] != nil && x.postings[t].changed > n.changes })
+}
+
+func notificationsOf(s *kit.Space, x *index) *notifications {
+	topics := kit.Memo(s, "notified topics", op.Element{}, func() []topic {
+		all := []topic{{class: mentioningUser}, {class: underUser}}
+		for _, f := range listedFeeds(s) {
+			if f.belongsTo(s.Me) {
+				all = append(all, f.followedTopics()...)
+			}
+		}
+		return all
+	})
+	n := &x.notified
+	if n.holdFor(x, topics) {
+		return n
+	}
+	*n = notifications{topics: topics, changes: x.changes, readChanges: x.readChanges}
 	sel := selection{topics: topics, kinds: allKinds(), onlyOthers: true}
-	events := x.newest(sel, n)
-	if s.Schema() < kit.PromiseSchema {
-		return events
+	n.events = x.newest(sel, maxItems)
+	if s.Schema() >= kit.PromiseSchema {
+		sel.topics, sel.onlyUnread = topics[:1], true
+		n.mentions = x.newest(sel, maxItems)
 	}
-	sel.topics, sel.onlyUnread = topics[:1], true
-	chosen := x.newest(sel, n)
-	for _, e := range events {
-		if len(chosen) < n && !slices.Contains(chosen, e) {
-			chosen = append(chosen, e)
+	return n
+}
+
+// first returns up to some number of notifications, newest first. Unread mentions take precedence over newer events.
+func (n *notifications) first(limit int) []*event {
+	mentions := n.mentions[:min(len(n.mentions), limit)]
+	chosen, room := make([]*event, 0, limit), limit-len(mentions)
+	for _, e := range n.events {
+		for len(mentions) > 0 && mentions[0].after(e) {
+			chosen, mentions = append(chosen, mentions[0]), mentions[1:]
+		}
+		if room > 0 && (len(mentions) == 0 || mentions[0] != e) {
+			chosen, room = append(chosen, e), room-1
 		}
 	}
-	slices.SortFunc(chosen, func(a, b *event) int { return b.compare(a.position) })
-	return chosen
+	return append(chosen, mentions...)
 }

@@ -124,7 +124,7 @@ func unfollow(s *kit.Space, a kit.Args, d *kit.Draft) error {
 func markRead(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	x, given := indexOf(s), kit.Get[[][]byte](a, "items")
 	var items []op.Element
-	for _, e := range notifications(s, x, maxItems) {
+	for _, e := range notificationsOf(s, x).first(maxItems) {
 		named := slices.ContainsFunc(given, func(id []byte) bool { return op.Element(id) == e.id })
 		if x.read[e.id] == 0 && (named || !a.Has("items")) {
 			items = append(items, e.id)

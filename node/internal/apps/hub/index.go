@@ -19,12 +19,19 @@ type index struct {
 	user      op.Key
 	revisions graph.Revisions
 
-	entries    []*entry           // by the operations' numbers; nil for one that contributes nothing
-	dependents map[op.ID][]uint32 // the operations whose events were derived with regard to this one, ascending
-	postings   map[posting][]*event
-	series     map[series][]*event // oldest first
-	totals     totals
-	read       map[op.Element]int // how many of the user's marks name an event
+	entries        []*entry           // by the operations' numbers; nil for one that contributes nothing
+	dependents     map[op.ID][]uint32 // the operations whose events were derived with regard to this one, ascending
+	postings       map[topic]*postings
+	series         map[seriesKey]*series
+	groups         groups
+	selections     int // so far; see postings.selectedIn
+	totals         totals
+	read           map[op.Element]int // how many of the user's marks name an event
+	readChanges    int                // how often read has changed
+	changes        int                // how often an event was added or removed
+	messageChanged int                // the last of those changes that may have begun or ended a mention
+	notified       notifications      // the last result of notificationsOf
+	rendered       []*event           // in the order in which their memos were computed
 	digestIndex
 }
 
@@ -52,12 +59,19 @@ const (
 	underElement
 )
 
-// posting names a list of events, oldest first. The lists are split by all that a selection can filter, so that it seldom has
-// to pass over an event.
-type posting struct {
-	topic
-	kind eventKind
-	own  bool // the user is the author
+// postings lists the events of a topic, oldest first. The lists are split by all that a selection can filter, so that it
+// seldom has to pass over an event.
+type postings struct {
+	others, own [eventKinds][]*event // by whether the user is the author
+	changed     int                  // the last of index.changes that was posted here
+	selectedIn  int                  // the number of the last selection that had the topic
+}
+
+func (p *postings) listOf(e *event) *[]*event {
+	if e.own {
+		return &p.own[e.kind]
+	}
+	return &p.others[e.kind]
 }
 
 // indexOf returns the index of a space, up to date.
@@ -72,9 +86,10 @@ func (x *index) update(log *journal.Log, g *graph.Graph, user op.Key) {
 	revised, reset := x.revisions.Take(g)
 	if reset || x.user != user {
 		revised = nil
+		x.trimRendered(0)
 		*x = index{
 			log: log, graph: g, user: user, revisions: x.revisions,
-			dependents: map[op.ID][]uint32{}, postings: map[posting][]*event{}, series: map[series][]*event{},
+			dependents: map[op.ID][]uint32{}, postings: map[topic]*postings{}, series: map[seriesKey]*series{},
 			totals: totals{}, read: map[op.Element]int{},
 		}
 	}
@@ -89,11 +104,25 @@ func (x *index) update(log *journal.Log, g *graph.Graph, user op.Key) {
 		due = append(append(due, n), x.dependents[log.Op(n).ID]...) // a Byzantine author may refer to what arrives later
 		x.entries = append(x.entries, nil)
 	}
+	if len(due) > 0 {
+		x.trimRendered(maxRendered)
+	}
 	slices.Sort(due)
 	for _, n := range slices.Compact(due) {
 		x.account(x.entries[n], -1)
 		x.entries[n] = x.entryOf(n)
 		x.account(x.entries[n], +1)
+	}
+}
+
+// maxRendered is how many events keep their encodings.
+const maxRendered = 256
+
+// trimRendered frees the memos of all but the n events that were rendered last.
+func (x *index) trimRendered(n int) {
+	for len(x.rendered) > n {
+		x.rendered[0].release()
+		x.rendered = x.rendered[1:]
 	}
 }
 
@@ -147,18 +176,41 @@ func (x *index) account(e *entry, sign int) {
 		return
 	}
 	for _, ev := range e.events {
+		x.changes++
+		if ev.kind == nodeUpdated && ev.subjectType == "Message" {
+			x.messageChanged = x.changes
+		}
+		if sign > 0 {
+			ev.own, ev.series, ev.groups = *ev.author == x.user, x.seriesOf(ev), x.groups.of(ev)
+		} else {
+			ev.release()
+		}
 		for _, t := range ev.topics() {
-			x.post(ev, posting{t, ev.kind, *ev.author == x.user}, sign)
+			if x.postings[t] == nil {
+				x.postings[t] = &postings{}
+			}
+			p := x.postings[t]
+			p.post(ev, sign)
+			p.changed = x.changes
 		}
 		x.totals.add(ev, sign)
 		x.recount(ev, sign)
 	}
 	for _, id := range e.read {
 		x.read[id] += sign
+		x.readChanges++
 	}
 	for _, d := range e.digests {
 		x.digests, x.stale = edit(x.digests, d, sign), true
 	}
+}
+
+// isRead reports whether the user has marked an event as read.
+func (x *index) isRead(e *event) bool {
+	if e.readAt != x.readChanges {
+		e.read, e.readAt = x.read[e.id] > 0, x.readChanges
+	}
+	return e.read
 }
 
 func (e *event) topics() []topic {
@@ -192,60 +244,4 @@ func edit[T positioned](list []T, item T, sign int) []T {
 		return slices.Delete(list, i, i+1)
 	}
 	return slices.Insert(list, i, item)
-}
-
-// selection describes the events of a feed, or the notifications.
-type selection struct {
-	topics     []topic
-	kinds      []eventKind
-	onlyOthers bool
-	onlyUnread bool
-	before     *position // nil for no bound
-}
-
-func allKinds() []eventKind {
-	return []eventKind{nodeCreated, nodeUpdated, relationCreated, agentEvent}
-}
-
-// newest returns up to n selected events, newest first, by merging the ends of their postings.
-func (x *index) newest(sel selection, n int) (events []*event) {
-	var lists [][]*event
-	for _, t := range sel.topics {
-		for _, kind := range sel.kinds {
-			lists = append(lists, x.postings[posting{t, kind, false}])
-			if !sel.onlyOthers {
-				lists = append(lists, x.postings[posting{t, kind, true}])
-			}
-		}
-	}
-	for i := 0; sel.before != nil && i < len(lists); i++ {
-		lists[i] = lists[i][:search(lists[i], *sel.before)]
-	}
-	last := func(list []*event) *event { return list[len(list)-1] }
-	for len(events) < n {
-		if lists = slices.DeleteFunc(lists, func(list []*event) bool { return len(list) == 0 }); len(lists) == 0 {
-			break
-		}
-		next := last(slices.MaxFunc(lists, func(a, b []*event) int { return last(a).compare(last(b).position) }))
-		if x.selects(sel, next) {
-			events = append(events, next)
-		}
-		for i, list := range lists {
-			if last(list) == next { // an event may be in several of the lists
-				lists[i] = list[:len(list)-1]
-			}
-		}
-	}
-	return events
-}
-
-// selects reports whether a selection has an event that one of its postings lists.
-func (x *index) selects(sel selection, e *event) bool {
-	if sel.onlyUnread && x.read[e.id] > 0 {
-		return false
-	}
-	if e.mentionsUser && !x.isMention(e) {
-		return slices.ContainsFunc(e.topics(), func(t topic) bool { return t.class != mentioningUser && slices.Contains(sel.topics, t) })
-	}
-	return !x.superseded(e, sel.topics)
 }

@@ -7,42 +7,66 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// series names the edits in a posting that one user made to one thing, such as the keystrokes in a document. From
+// seriesKey names the edits that one user made to one thing, such as the keystrokes in a document. From
 // kit.PromiseSchema on, a selection has only the newest event of each series.
-type series struct {
-	posting
+type seriesKey struct {
+	kind   eventKind
 	author op.Key
 	about  op.Element
 	detail string
 }
 
-// seriesOf returns an event's series in a posting. ok is false for an event that stands alone.
-func (x *index) seriesOf(e *event, p posting) (_ series, ok bool) {
-	switch {
-	case x.graph.Schema() < kit.PromiseSchema || e.kind != nodeCreated && e.kind != nodeUpdated:
-		return series{}, false
-	case e.subjectType == "Block" || e.subjectType == "Section":
-		return series{posting: p, author: *e.author, about: e.project}, true
-	}
-	return series{p, *e.author, e.path[0], e.detail}, e.kind == nodeUpdated && e.subjectType != "Message"
+// series holds those edits, for each topic that has had one.
+type series []seriesPart
+
+type seriesPart struct {
+	topic  *postings
+	events []*event // oldest first
 }
 
-// post adds an event to a posting if sign is +1, and removes it if sign is -1. A posting lists only the newest event of a
-// series, so that no selection has to pass over the others.
-func (x *index) post(e *event, p posting, sign int) {
-	key, ok := x.seriesOf(e, p)
-	if !ok {
-		x.postings[p] = edit(x.postings[p], e, sign)
+// seriesOf returns an event's series, or nil if it stands alone.
+func (x *index) seriesOf(e *event) *series {
+	key := seriesKey{e.kind, *e.author, e.path[0], e.detail}
+	switch {
+	case x.graph.Schema() < kit.PromiseSchema || e.kind != nodeCreated && e.kind != nodeUpdated:
+		return nil
+	case e.subjectType == "Block" || e.subjectType == "Section":
+		key.about, key.detail = e.project, ""
+	case e.kind != nodeUpdated || e.subjectType == "Message":
+		return nil
+	}
+	if x.series[key] == nil {
+		x.series[key] = &series{}
+	}
+	return x.series[key]
+}
+
+func (s *series) partIn(topic *postings) *seriesPart {
+	at := slices.IndexFunc(*s, func(part seriesPart) bool { return part.topic == topic })
+	if at < 0 {
+		at = len(*s)
+		*s = append(*s, seriesPart{topic: topic})
+	}
+	return &(*s)[at]
+}
+
+// post adds an event if sign is +1, and removes it if sign is -1. Postings list only the newest event of a series, so that
+// no selection has to pass over the others.
+func (p *postings) post(e *event, sign int) {
+	list := p.listOf(e)
+	if e.series == nil {
+		*list = edit(*list, e, sign)
 		return
 	}
-	before := newestOf(x.series[key])
-	x.series[key] = edit(x.series[key], e, sign)
-	after := newestOf(x.series[key])
+	part := e.series.partIn(p)
+	before := newestOf(part.events)
+	part.events = edit(part.events, e, sign)
+	after := newestOf(part.events)
 	if before != nil && before != after {
-		x.postings[p] = edit(x.postings[p], before, -1)
+		*list = edit(*list, before, -1)
 	}
 	if after != nil && before != after {
-		x.postings[p] = edit(x.postings[p], after, +1)
+		*list = edit(*list, after, +1)
 	}
 }
 
@@ -54,11 +78,12 @@ func newestOf(list []*event) *event {
 	return list[len(list)-1]
 }
 
-// superseded reports whether any of some topics has a newer event of the same series.
-func (x *index) superseded(e *event, topics []topic) bool {
-	return slices.ContainsFunc(topics, func(t topic) bool {
-		key, ok := x.seriesOf(e, posting{t, e.kind, *e.author == x.user})
-		newest := newestOf(x.series[key])
-		return ok && newest != nil && newest.compare(e.position) > 0
+// superseded reports whether a topic of the selection with a number has a newer event of the same series.
+func (e *event) superseded(selection int) bool {
+	if e.series == nil || newestOf((*e.series)[0].events) == e { // the first topic is everything
+		return false
+	}
+	return slices.ContainsFunc(*e.series, func(part seriesPart) bool {
+		return part.topic.selectedIn == selection && len(part.events) > 0 && newestOf(part.events).after(e)
 	})
 }

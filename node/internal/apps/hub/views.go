@@ -13,29 +13,33 @@ import (
 func viewHub(s *kit.Space, a kit.Args) kit.Object {
 	x, limit := indexOf(s), limitOf(a)
 	view := activity(s, x, x.newest(selection{topics: []topic{{class: everything}}, kinds: allKinds()}, window), limit)
-	var feeds, shown []kit.Object
-	for _, f := range listedFeeds(s) {
-		feeds = append(feeds, kit.Object{"feed": summary(s, f.id), "scope": f.scope, "creator": f.creator})
-	}
+	all := notificationsOf(s, x)
 	unread := 0
-	for _, e := range notifications(s, x, maxItems) {
-		if x.read[e.id] == 0 {
+	for _, e := range all.first(maxItems) {
+		if !x.isRead(e) {
 			unread++
 		}
 	}
-	for _, e := range notifications(s, x, limit) {
-		n := item(s, e)
-		n["reason"], n["read"] = x.reason(e), x.read[e.id] > 0
-		shown = append(shown, n)
-	}
-	view["totals"], view["feeds"], view["notifications"], view["unread"] = x.totals, feeds, shown, unread
+	view["notifications"] = kit.Each(all.first(limit), func(e *event) cbor.RawMessage { return x.notification(s, e) })
+	view["totals"], view["feeds"], view["unread"] = map[string]int(x.totals), feedList(s), unread
 	return view
+}
+
+func feedList(s *kit.Space) cbor.RawMessage {
+	type row struct {
+		Feed    cbor.RawMessage `cbor:"feed"`
+		Scope   string          `cbor:"scope"`
+		Creator op.Key          `cbor:"creator"`
+	}
+	return kit.Memo(s, "feed list", op.Element{}, func() cbor.RawMessage {
+		return s.Encode(kit.Each(listedFeeds(s), func(f *feed) row { return row{s.Summary(f.id), f.scope, f.creator} }))
+	})
 }
 
 func viewFeed(s *kit.Space, a kit.Args) kit.Object {
 	e := a.Element("feed")
 	if s.TypeOf(e) != feedType || !feedOf(s, e).shownTo(s.Me) {
-		return kit.Object{"feed": summary(s, e), "visible": false}
+		return kit.Object{"feed": s.Summary(e), "visible": false}
 	}
 	x, f := indexOf(s), feedOf(s, e)
 	sel := f.selection()
@@ -51,10 +55,10 @@ func viewFeed(s *kit.Space, a kit.Args) kit.Object {
 	}
 	var followed []cbor.RawMessage
 	for _, target := range f.follows {
-		followed = append(followed, summary(s, target))
+		followed = append(followed, s.Summary(target))
 	}
 	view := activity(s, x, x.newest(sel, window), limitOf(a))
-	view["feed"], view["visible"], view["links"], view["hints"] = summary(s, e), true, s.Links(e), s.Hints(e)
+	view["feed"], view["visible"], view["links"], view["hints"] = s.Summary(e), true, s.Links(e), s.Hints(e)
 	view["scope"], view["creator"], view["members"] = f.scope, f.creator, f.members
 	view["events"], view["follows"], view["digest_seconds"] = kinds, followed, f.seconds
 	return view
@@ -62,20 +66,53 @@ func viewFeed(s *kit.Space, a kit.Args) kit.Object {
 
 func limitOf(a kit.Args) int { return int(cmp.Or(a.Int("limit"), defaultItems)) }
 
-func summary(s *kit.Space, e op.Element) cbor.RawMessage {
-	return s.Card("summary", e, func() kit.Object { return s.Summary(e) })
+// item is an event as views show it.
+type item struct {
+	Item    op.Element      `cbor:"item"`
+	Event   string          `cbor:"event"`
+	Kind    string          `cbor:"kind"`
+	Author  op.Key          `cbor:"author"`
+	Clock   uint64          `cbor:"clock"`
+	Time    int64           `cbor:"time"`
+	Detail  string          `cbor:"detail"`
+	Count   int             `cbor:"count"`
+	App     string          `cbor:"app"`
+	Type    string          `cbor:"type"`
+	Subject cbor.RawMessage `cbor:"subject"`
+	Project cbor.RawMessage `cbor:"project"`
+	Target  cbor.RawMessage `cbor:"target"` // null unless a relation was created
 }
 
-func item(s *kit.Space, e *event) kit.Object {
-	var target any
+func (x *index) itemOf(s *kit.Space, e *event) *item {
+	x.rendered = append(x.rendered, e)
+	shown := &item{
+		Item: e.id, Event: e.kind.String(), Kind: e.op.Kind, Author: *e.author, Clock: e.clock, Time: e.op.WallMS,
+		Detail: e.detail, Count: e.count, App: kit.AppOf(e.subjectType), Type: e.subjectType,
+		Subject: s.Summary(e.path[0]), Project: s.Summary(e.project),
+	}
 	if e.kind == relationCreated {
-		target = summary(s, e.target)
+		shown.Target = s.Summary(e.target)
 	}
-	return kit.Object{
-		"item": e.id, "event": e.kind.String(), "kind": e.op.Kind, "author": *e.author, "clock": e.clock, "time": e.op.WallMS,
-		"detail": e.detail, "count": e.count, "app": kit.AppOf(e.subjectType), "type": e.subjectType,
-		"subject": summary(s, e.path[0]), "project": summary(s, e.project), "target": target,
+	return shown
+}
+
+// notice is what a notification adds to an item.
+type notice struct {
+	Reason string `cbor:"reason"`
+	Read   bool   `cbor:"read"`
+}
+
+func (x *index) notification(s *kit.Space, e *event) cbor.RawMessage {
+	type notification struct {
+		item
+		notice
 	}
+	now := notice{x.reason(e), x.isRead(e)}
+	if e.notifiedAs != now {
+		e.notifiedAs = now
+		e.notified.Release()
+	}
+	return e.notified.Get(s, func() cbor.RawMessage { return s.Encode(&notification{*x.itemOf(s, e), now}) })
 }
 
 // reason says why an event is among the notifications.
@@ -89,47 +126,66 @@ func (x *index) reason(e *event) string {
 	return "followed"
 }
 
+// The rows of the groups and priorities.
+type (
+	projectRow struct {
+		Project cbor.RawMessage `cbor:"project"`
+		Count   int             `cbor:"count"`
+	}
+	typeRow struct {
+		App   string `cbor:"app"`
+		Type  string `cbor:"type"`
+		Count int    `cbor:"count"`
+	}
+	agentRow struct {
+		Author op.Key `cbor:"author"`
+		Agent  string `cbor:"agent"`
+		Count  int    `cbor:"count"`
+	}
+	priorityRow struct {
+		Subject cbor.RawMessage `cbor:"subject"`
+		Score   int             `cbor:"score"`
+	}
+)
+
 // activity renders the first page of some events, newest first, with their groups, digests and priorities.
 func activity(s *kit.Space, x *index, events []*event, limit int) kit.Object {
-	type agent struct {
-		author op.Key
-		name   string
-	}
-	var (
-		items              []kit.Object
-		projects, subjects ranking[op.Element]
-		types              ranking[string]
-		agents             ranking[agent]
-	)
+	items := kit.Each(events[:min(len(events), limit)], func(e *event) cbor.RawMessage {
+		return e.shown.Get(s, func() cbor.RawMessage { return s.Encode(x.itemOf(s, e)) })
+	})
+	var projects, subjects ranking[op.Element]
+	var types ranking[string]
+	var agents ranking[agent]
 	digests, pending, ages := periods(x.recentDigests(s), events)
 	for i, e := range events {
-		if i < limit {
-			items = append(items, item(s, e))
-		}
-		by := agent{author: *e.author}
-		if e.kind == agentEvent {
-			by.name = e.detail
-		}
-		projects.add(e.project, 1)
-		types.add(e.subjectType, 1)
-		agents.add(by, 1)
-		if s.TypeOf(e.path[0]) != "" {
-			subjects.add(e.path[0], x.score(e, ages[i]))
-		}
+		projects.add(e.groups.project, 1)
+		types.add(e.groups.kind, 1)
+		agents.add(e.groups.agent, 1)
+		subjects.add(e.groups.subject, x.score(e, int(ages[i])))
 	}
+	live := func(e op.Element) bool { return s.TypeOf(e) != "" }
 	return kit.Object{
 		"items": items, "more": len(events) > limit, "digests": digests, "pending": pending,
-		"by_project": projects.top(func(e op.Element, n int) kit.Object { return kit.Object{"project": summary(s, e), "count": n} }),
-		"by_type":    types.top(func(t string, n int) kit.Object { return kit.Object{"app": kit.AppOf(t), "type": t, "count": n} }),
-		"by_agent":   agents.top(func(a agent, n int) kit.Object { return kit.Object{"author": a.author, "agent": a.name, "count": n} }),
-		"priorities": subjects.top(func(e op.Element, n int) kit.Object { return kit.Object{"subject": summary(s, e), "score": n} }),
+		"by_project": top(projects, nil, func(e op.Element, n int) projectRow { return projectRow{s.Summary(e), n} }),
+		"by_type":    top(types, nil, func(t string, n int) typeRow { return typeRow{kit.AppOf(t), t, n} }),
+		"by_agent":   top(agents, nil, func(a agent, n int) agentRow { return agentRow{a.author, a.name, n} }),
+		"priorities": top(subjects, live, func(e op.Element, n int) priorityRow { return priorityRow{s.Summary(e), n} }),
 	}
+}
+
+type digestRow struct {
+	Digest op.Element `cbor:"digest"`
+	Author op.Key     `cbor:"author"`
+	Clock  uint64     `cbor:"clock"`
+	Exact  bool       `cbor:"exact"`
+	Total  int        `cbor:"total"`
+	Events int        `cbor:"events"`
 }
 
 // periods assigns each event to the oldest exact digest that follows it. It returns the digests as views show them, the number
 // of events that none covers, and for each event the number of periods that have ended since.
-func periods(digests []*digest, events []*event) (shown []kit.Object, pending int, ages []int) {
-	ages, pending = make([]int, len(events)), len(events)
+func periods(digests []*digest, events []*event) (shown []digestRow, pending int, ages [window]int8) {
+	shown, pending = make([]digestRow, 0, len(digests)), len(events)
 	for _, d := range digests {
 		covers := 0
 		for i, e := range events {
@@ -137,13 +193,13 @@ func periods(digests []*digest, events []*event) (shown []kit.Object, pending in
 				ages[i], covers = -1, covers+1
 			}
 		}
-		for i := 0; covers > 0 && i < len(ages); i++ {
+		for i := 0; covers > 0 && i < len(events); i++ {
 			if ages[i] != 0 {
 				ages[i] = max(ages[i], 0) + 1
 			}
 		}
 		pending -= covers
-		shown = append(shown, kit.Object{"digest": d.id, "author": d.author, "clock": d.clock, "exact": d.exact, "total": d.total, "events": covers})
+		shown = append(shown, digestRow{d.id, d.author, d.clock, d.exact, d.total, covers})
 	}
 	slices.Reverse(shown)
 	return shown, pending, ages
@@ -157,29 +213,4 @@ func (x *index) score(e *event, age int) int {
 		weight *= 2
 	}
 	return weight >> min(age, maxHalvings)
-}
-
-// ranking sums numbers by key.
-type ranking[K comparable] struct {
-	keys []K // in the order of their first appearance, which breaks ties
-	sums map[K]int
-}
-
-func (r *ranking[K]) add(key K, n int) {
-	if r.sums == nil {
-		r.sums = map[K]int{}
-	}
-	if _, seen := r.sums[key]; !seen {
-		r.keys = append(r.keys, key)
-	}
-	r.sums[key] += n
-}
-
-// top renders the keys with the largest sums.
-func (r *ranking[K]) top(render func(K, int) kit.Object) (rows []kit.Object) {
-	slices.SortStableFunc(r.keys, func(a, b K) int { return cmp.Compare(r.sums[b], r.sums[a]) })
-	for _, key := range r.keys[:min(len(r.keys), maxGroups)] {
-		rows = append(rows, render(key, r.sums[key]))
-	}
-	return rows
 }

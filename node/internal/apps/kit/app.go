@@ -5,12 +5,10 @@
 package kit
 
 import (
-	"bytes"
 	"maps"
 	"slices"
 
-	"github.com/fxamacker/cbor/v2"
-
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -43,14 +41,6 @@ type Write struct {
 	Draft func(s *Space, a Args, d *Draft) error
 }
 
-// View is a request that reads. Every view also takes the field "subscribe", and its reply also has "role". A user without a
-// role gets nothing else.
-type View struct {
-	Fields Fields
-	// Render must be a function of what it reads through s. The elements that the fields name may be absent.
-	Render func(s *Space, a Args) Object
-}
-
 // Object is a view or a part of one. A nil slice in it is encoded as an empty list.
 type Object = map[string]any
 
@@ -61,13 +51,9 @@ func (app App) Module() module.Module {
 		handlers[name] = app.Writes[name].serve
 	}
 	for _, name := range slices.Sorted(maps.Keys(app.Views)) {
-		v := app.Views[name]
-		fields := Fields{"subscribe": Bool().Optional()}
-		maps.Copy(fields, v.Fields)
-		v.Fields = fields
-		handlers[name] = v.serve
+		handlers[name] = app.Views[name].handler()
 	}
-	m := module.Stateful(app.Name, newInstance, handlers)
+	m := module.Stateful(app.Name, func(h module.Host) *instance { return newInstance(h, app.Name) }, handlers)
 	m.MinProtocol = max(wire.V4, app.Since)
 	if app.Service != nil {
 		m = module.WithService(m, func(in *instance, h module.ServiceHost) { app.Service(Service{h, in}) })
@@ -81,24 +67,59 @@ func (app App) Module() module.Module {
 // instance is an application on one node.
 type instance struct {
 	host   module.Host
-	caches map[*journal.Log]*cache // of the spaces that have a subscription
+	app    string
+	shared *shared
 	states map[stateKey]any
 }
 
-func newInstance(h module.Host) *instance {
-	return &instance{host: h, caches: map[*journal.Log]*cache{}}
+// shared is what the applications of one node share.
+type shared struct {
+	caches  map[*journal.Log]*cache // of the spaces that have a subscription
+	encoder codec.ViewEncoder
 }
 
-// Read returns a space as the signed-in user sees it now, for a module that is not declared as an App. It has no cache.
-func Read(h module.Host, log *journal.Log) *Space { return newInstance(h).space(log) }
-
-// space returns a space as the signed-in user sees it now. The result is valid during the current step.
-func (in *instance) space(log *journal.Log) *Space {
-	h := in.host
-	s := &Space{Me: h.Identity(), Role: h.Role(log), host: h, log: log, graph: h.Graph(log), cache: in.caches[log]}
-	if s.instance = in; s.cache != nil {
-		s.cache.update(s)
+func newInstance(h module.Host, app string) *instance {
+	place := h.Shared()
+	if *place == nil {
+		*place = &shared{caches: map[*journal.Log]*cache{}}
 	}
+	return &instance{host: h, app: app, shared: (*place).(*shared)}
+}
+
+// Read returns a space as the signed-in user sees it now, for a module that is not declared as an App. It has no cache, so
+// it may be called while the graph is being changed.
+func Read(h module.Host, log *journal.Log) *Space { return newInstance(h, "").uncachedSpace(log) }
+
+// ReadCached is Read with the memos of an application, for a module that reads after every change.
+func ReadCached(h module.Host, log *journal.Log, app string) *Space {
+	return newInstance(h, app).cachedSpace(log)
+}
+
+func (in *instance) uncachedSpace(log *journal.Log) *Space {
+	h := in.host
+	return &Space{Me: h.Identity(), Role: h.Role(log), host: h, log: log, graph: h.Graph(log), instance: in}
+}
+
+// space returns a space as the signed-in user sees it now. The result is valid until the graph changes.
+func (in *instance) space(log *journal.Log) *Space {
+	if in.shared.caches[log] == nil {
+		return in.uncachedSpace(log)
+	}
+	return in.cachedSpace(log)
+}
+
+// cachedSpace is space, but starts a cache if there is none.
+func (in *instance) cachedSpace(log *journal.Log) *Space {
+	s, c := in.uncachedSpace(log), in.shared.caches[log]
+	if c == nil || c.graph != s.graph || c.user != s.Me || c.role != s.Role {
+		if c != nil {
+			c.graph.Unsubscribe(c.watch)
+		}
+		c = newCache(s)
+		in.shared.caches[log] = c
+	}
+	s.cache, s.scope = c, c.scopeOf(in.app)
+	c.update(s)
 	return s
 }
 
@@ -116,40 +137,6 @@ func (w Write) serve(in *instance, r module.Request) error {
 		return r.Wrap(err)
 	}
 	return in.host.Author(r, d.Draft)
-}
-
-func (v View) serve(in *instance, r module.Request) error {
-	a, err := v.Fields.Parse(r)
-	if err != nil {
-		return err
-	}
-	if !a.Bool("subscribe") {
-		in.host.Show(r.ID, v.encode(in.space(r.Log), a))
-		return nil
-	}
-	key := string(r.Body)
-	var shown cbor.RawMessage
-	return r.Wrap(in.host.Subscribe(r.ID, func() (any, bool) {
-		if in.caches[r.Log] == nil {
-			in.caches[r.Log] = &cache{}
-		}
-		s := in.space(r.Log)
-		view := Memo(s, key, op.Element{}, func() cbor.RawMessage { return v.encode(s, a) })
-		s.cache.awaitDeadline(s)
-		changed := !bytes.Equal(view, shown)
-		shown = view
-		return view, changed
-	}))
-}
-
-// encode renders the view for the signed-in user.
-func (v View) encode(s *Space, a Args) cbor.RawMessage {
-	view := Object{}
-	if s.Role != op.None {
-		maps.Copy(view, v.Render(s, a))
-	}
-	view["role"] = RoleName(s.Role)
-	return s.Encode(view)
 }
 
 // RoleName returns the name by which views show a role.

@@ -17,10 +17,12 @@ type deadlines struct {
 // rendered again when it does.
 func (s *Space) Passed(unixMS int64) bool {
 	passed := s.host.Wall().Milliseconds() >= unixMS
-	c := s.cache
-	c.read(source{clock: true})
+	c := s.scope
+	if c == nil {
+		return passed
+	}
+	s.cache.read(&c.clock)
 	switch {
-	case c == nil:
 	case passed:
 		c.deadlines.passed = max(c.deadlines.passed, unixMS)
 	case c.deadlines.pending == 0 || unixMS < c.deadlines.pending:
@@ -30,19 +32,19 @@ func (s *Space) Passed(unixMS int64) bool {
 }
 
 // updateClock invalidates the memos that have read the clock, if it has crossed one of their deadlines.
-func (c *cache) updateClock(s *Space) {
+func (c *scope) updateClock(s *Space) {
 	if c.deadlines == (deadlines{}) {
 		return
 	}
 	now := s.host.Wall().Milliseconds()
 	if now < c.deadlines.passed || c.deadlines.pending != 0 && now >= c.deadlines.pending {
 		c.deadlines = deadlines{}
-		c.invalidate(source{clock: true})
+		c.clock.invalidate()
 	}
 }
 
 // awaitDeadline has the subscriptions rendered again at the next deadline that they have asked about.
-func (c *cache) awaitDeadline(s *Space) {
+func (c *scope) awaitDeadline(s *Space) {
 	if c.deadlines.pending != 0 {
 		left := min(c.deadlines.pending-s.host.Wall().Milliseconds(), maxClockWait.Milliseconds())
 		s.host.RefreshWithin(time.Duration(left) * time.Millisecond)

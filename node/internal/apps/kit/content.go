@@ -13,9 +13,9 @@ func (d *Draft) Publish(data []byte) error {
 
 // Content returns the reference to a vertex's content. ok is false if it has none, or the node's release cannot use it.
 func (s *Space) Content(e op.Element) (ref content.Ref, ok bool) {
-	v, found := s.find(e)
-	if !found || e.Index() != 0 || s.Schema() < content.Schema {
+	created := s.Creation(e)
+	if created == nil || e.Index() != 0 || s.Schema() < content.Schema {
 		return ref, false
 	}
-	return content.RefOf(v.Created)
+	return content.RefOf(created)
 }

@@ -11,24 +11,18 @@ import (
 
 // WasA reports whether an element is a deleted vertex of a type.
 func (s *Space) WasA(e op.Element, vertexType string) bool {
-	v, ok := s.find(e)
-	return ok && v.Deleted && !v.Relation && v.Type == vertexType
+	t := s.statusOf(e)
+	return t.deleted && !t.relation && t.kind == vertexType
 }
 
 // AllOut is like Out, but also has the relations to vertices that are not live.
-func (s *Space) AllOut(from op.Element, relation string) (edges []Edge) {
-	for _, r := range s.Graph(from).Outgoing(from, relation) {
-		v, ok := s.find(r)
-		if ok {
-			edges = append(edges, Edge{r, v.To})
-		}
-	}
-	return edges
+func (s *Space) AllOut(from op.Element, relation string) []Edge {
+	return s.allEdges(from, relation, outgoing)
 }
 
 // InitialText returns the last text that the creation of a live or deleted element wrote to a register, or "".
 func (s *Space) InitialText(e op.Element, prop string) (text string) {
-	v, _ := s.find(e)
+	v, _ := s.Graph(e).Get(e)
 	for _, m := range v.Created.Mutations {
 		if m.Code == op.Register && m.Element == e && m.Prop == prop {
 			text = ""
@@ -45,7 +39,7 @@ func RestrictedDeletion(field, vertexType, remedy string, dependents func(*Space
 		others := dependents(s, a.Element(field))
 		if len(others) > 0 && s.Schema() >= PromiseSchema {
 			return step.DenyAppRule.Errorf("the %s is still needed by the %s %q; %s",
-				field, strings.ToLower(s.TypeOf(others[0])), s.Summary(others[0])["title"], remedy)
+				field, strings.ToLower(s.TypeOf(others[0])), s.Describe(others[0]).Title, remedy)
 		}
 		d.Delete(a.Element(field))
 		return nil

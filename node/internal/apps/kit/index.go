@@ -35,11 +35,19 @@ func IndexOf[T any, P interface {
 }
 
 // Use records that the caller depends on the part of an index that is about an element.
-func (s *Space) Use(part op.Element) { s.cache.read(source{element: part, indexed: true}) }
+func (s *Space) Use(part op.Element) {
+	if s.cache != nil {
+		s.cache.read(&s.cache.element(&part).coarseCells().indexed)
+	}
+}
 
 // Touch reports a change of that part.
 func (s *Space) Touch(part op.Element) {
-	if s.cache != nil {
-		s.cache.invalidate(source{element: part, indexed: true})
+	if s.cache == nil {
+		return
+	}
+	x := s.cache.find(&part)
+	if x != nil && x.coarse != nil {
+		x.coarse.indexed.invalidate()
 	}
 }

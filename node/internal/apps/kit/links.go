@@ -3,6 +3,8 @@ package kit
 import (
 	"slices"
 
+	"github.com/fxamacker/cbor/v2"
+
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -40,49 +42,69 @@ func AppOf(vertexType string) string {
 // maxTitle is the number of characters of a title that a summary shows.
 const maxTitle = 80
 
-// Summary describes an element of any application as {element, state, type, app, title}. The state is live, deleted, or
-// missing if this replica does not show its creation. The title is the first of the registers title, name and text that
-// has one.
-func (s *Space) Summary(e op.Element) Object {
-	summary := Object{"element": e, "state": "missing", "type": "", "app": "", "title": ""}
-	v, ok := s.find(e)
-	switch {
-	case !ok || v.Relation:
-	case v.Deleted:
-		summary["state"] = "deleted"
+// Description describes an element of any application.
+type Description struct {
+	Element op.Element `cbor:"element"`
+	State   string     `cbor:"state"` // live, deleted, or missing if this replica does not show its creation
+	Type    string     `cbor:"type"`
+	App     string     `cbor:"app"`
+	Title   string     `cbor:"title"` // the first of the registers title, name and text that has one
+}
+
+// Describe describes an element.
+func (s *Space) Describe(e op.Element) Description {
+	d := Description{Element: e, State: "missing"}
+	switch t := s.statusOf(e); {
+	case t.created == nil || t.relation:
+	case t.deleted:
+		d.State = "deleted"
 	default:
-		summary["state"], summary["type"], summary["app"] = "live", v.Type, AppOf(v.Type)
+		d.State, d.Type, d.App = "live", t.kind, AppOf(t.kind)
 		for _, prop := range []string{"title", "name", "text"} {
 			if title := []rune(s.Text(e, prop)); len(title) > 0 {
-				summary["title"] = string(title[:min(len(title), maxTitle)])
+				d.Title = string(title[:min(len(title), maxTitle)])
 				break
 			}
 		}
 	}
-	return summary
+	return d
 }
 
-// Links returns the links from an element and then those to it. Each is the Summary of the other end, with reference,
-// direction (out or in) and label. A link stays when its other end is gone, and says so.
-func (s *Space) Links(e op.Element) (links []Object) {
+// Summary returns the encoded Description of an element.
+func (s *Space) Summary(e op.Element) cbor.RawMessage {
+	return sharedCard(s, "summary", e, func() Description { return s.Describe(e) })
+}
+
+// Link is a link as one of its ends shows it. It describes the other end.
+type Link struct {
+	Description
+	Reference op.Element `cbor:"reference"`
+	Direction string     `cbor:"direction"` // out or in
+	Label     string     `cbor:"label"`
+}
+
+// ListLinks returns the links from an element and then those to it. A link stays when its other end is gone, and says so.
+func (s *Space) ListLinks(e op.Element) (links []Link) {
 	for _, side := range [][3]string{{"out", LinkFrom, LinkTo}, {"in", LinkTo, LinkFrom}} {
 		for _, reference := range s.Sources(e, side[1], Reference) {
-			link := s.Summary(s.end(reference, side[2]))
-			link["reference"], link["direction"], link["label"] = reference, side[0], s.Text(reference, "label")
-			links = append(links, link)
+			links = append(links, Link{s.Describe(s.end(reference, side[2])), reference, side[0], s.Text(reference, "label")})
 		}
 	}
 	return links
 }
 
+// Links returns the encoded ListLinks.
+func (s *Space) Links(e op.Element) cbor.RawMessage {
+	return sharedCard(s, "links", e, func() []Link { return s.ListLinks(e) })
+}
+
 // end returns the element at one end of a reference, whether or not it is live. It is zero if there is none.
 func (s *Space) end(reference op.Element, relation string) op.Element {
-	for _, r := range s.Graph(reference).Outgoing(reference, relation) {
-		if v, ok := s.find(r); ok {
-			return v.To
-		}
+	edges := s.AllOut(reference, relation)
+	if len(edges) == 0 {
+		return op.Element{}
 	}
-	return op.Element{}
+	return edges[0].Vertex
 }
 
 // Link links two elements.
@@ -93,29 +115,35 @@ func (d *Draft) Link(from, to op.Element, label string) {
 	d.Relate(reference, LinkTo, to)
 }
 
-// Hints returns the newest hint of each kind about an element, newest first, as {hint, kind, author, value}. From
-// PromiseSchema on, a dismissed hint still hides the older ones of its kind.
-func (s *Space) Hints(e op.Element) (hints []Object) {
-	seen := map[string]bool{}
-	for _, hint := range slices.Backward(s.hintsEver(e)) {
-		if s.TypeOf(hint) == "" {
-			seen[s.InitialText(hint, "kind")] = true
-		} else if kind := s.Text(hint, "kind"); !seen[kind] {
-			seen[kind] = true
-			hints = append(hints, Object{"hint": hint, "kind": kind, "author": s.Creator(hint), "value": s.Register(hint, "value")})
+// shownHint is a hint as views show it.
+type shownHint struct {
+	Hint   op.Element      `cbor:"hint"`
+	Kind   string          `cbor:"kind"`
+	Author op.Key          `cbor:"author"`
+	Value  cbor.RawMessage `cbor:"value"`
+}
+
+// Hints returns the encoded list of the newest hint of each kind about an element, newest first. From PromiseSchema on, a
+// dismissed hint still hides the older ones of its kind.
+func (s *Space) Hints(e op.Element) cbor.RawMessage {
+	return sharedCard(s, "hints", e, func() (hints []shownHint) {
+		seen := map[string]bool{}
+		for _, hint := range slices.Backward(s.hintsEver(e)) {
+			if s.TypeOf(hint) == "" {
+				seen[s.InitialText(hint, "kind")] = true
+			} else if kind := s.Text(hint, "kind"); !seen[kind] {
+				seen[kind] = true
+				hints = append(hints, shownHint{hint, kind, s.Creator(hint), s.Register(hint, "value")})
+			}
 		}
-	}
-	return hints
+		return hints
+	})
 }
 
 // hintsEver returns the hints about an element, oldest first, and from PromiseSchema on the dismissed ones among them.
 func (s *Space) hintsEver(e op.Element) []op.Element {
-	var edges []Edge
-	for _, r := range s.Graph(e).Incoming(e, About) {
-		v, ok := s.find(r)
-		if ok && (s.TypeOf(v.From) == Hint || s.WasA(v.From, Hint) && s.Schema() >= PromiseSchema) {
-			edges = append(edges, Edge{r, v.From})
-		}
-	}
-	return vertices(edges)
+	return vertices(slices.DeleteFunc(s.allEdges(e, About, incoming), func(x Edge) bool {
+		dismissed := s.WasA(x.Vertex, Hint) && s.Schema() >= PromiseSchema
+		return s.TypeOf(x.Vertex) != Hint && !dismissed
+	}))
 }

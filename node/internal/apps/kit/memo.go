@@ -3,7 +3,6 @@ package kit
 import (
 	"github.com/fxamacker/cbor/v2"
 
-	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -12,24 +11,10 @@ import (
 // identify the value within the application, so compute must depend on nothing else. The caller must not modify the value,
 // and memos must not depend on each other in a cycle.
 func Memo[T any](s *Space, name string, e op.Element, compute func() T) T {
-	c := s.cache
-	if c == nil {
+	if s.cache == nil {
 		return compute()
 	}
-	id := source{memo: name, element: e}
-	c.read(id)
-	m := c.memos[id]
-	if m == nil {
-		m = &memo{id: id, reads: map[source]bool{}}
-		c.memos[id] = m
-	}
-	if m.value == nil {
-		outer := c.computing
-		c.computing = m
-		value := compute()
-		m.value, c.computing = &value, outer
-	}
-	return *m.value.(*T)
+	return valueOf(s.cache, s.cache.memo(s.scope, name, e), compute)
 }
 
 // Card is Memo for a part of a view, which it keeps encoded.
@@ -37,97 +22,115 @@ func (s *Space) Card(name string, e op.Element, render func() Object) cbor.RawMe
 	return Memo(s, name, e, func() cbor.RawMessage { return s.Encode(render()) })
 }
 
-// source is something that a memo can read: an element, the list of a type, the rights, the clock, another memo, or a part
-// of an Index. The zero source is the whole space.
+// sharedCard is Card for a value that is the same in all applications.
+func sharedCard[T any](s *Space, name string, e op.Element, render func() T) cbor.RawMessage {
+	compute := func() cbor.RawMessage { return s.Encode(render()) }
+	if s.cache == nil {
+		return compute()
+	}
+	return valueOf(s.cache, s.cache.memo(nil, name, e), compute)
+}
+
+// Slot is a memo that the caller stores, for a value that belongs to something other than an element. The zero value is
+// empty.
+type Slot[T any] struct {
+	cache *cache
+	memo  *memo
+}
+
+// Get is Memo for the slot's value.
+func (slot *Slot[T]) Get(s *Space, compute func() T) T {
+	if s.cache == nil {
+		return compute()
+	}
+	if slot.cache != s.cache {
+		*slot = Slot[T]{s.cache, &memo{}}
+	}
+	return valueOf(s.cache, slot.memo, compute)
+}
+
+// Release empties a slot, so that the space forgets it. The memos that have read it are computed again.
+func (slot *Slot[T]) Release() {
+	if slot.memo != nil {
+		slot.memo.invalidate()
+		slot.memo.truncate(0)
+	}
+	*slot = Slot[T]{}
+}
+
+// cell is something that a memo can read, such as one register, one list of relations, or another memo.
+type cell struct {
+	readers []reading
+}
+
+// reading is the entry with an index in a memo's sources.
+type reading struct {
+	memo  *memo
+	index int32
+}
+
+// source is the entry with an index in a cell's readers. Each side knows its place in the other, to be removed at once.
 type source struct {
-	element    op.Element
-	vertexType string
-	memo       string
-	rights     bool
-	clock      bool
-	indexed    bool
+	cell  *cell
+	index int32
 }
 
 type memo struct {
-	id    source
-	value any             // a pointer; nil if it must be computed
-	reads map[source]bool // the sources among whose readers it is
+	cell
+	value   any      // a pointer; nil if it must be computed
+	sources []source // of its last computation, in order
+	reread  int      // how many of them the current computation has read
 }
 
-// cache holds one application's memos for one space.
-type cache struct {
-	graph *graph.Graph
-	watch *graph.Watch
-	// The memos are valid for this user and role, and for the log up to this length.
-	user       op.Key
-	role       op.Role
-	operations int
-	revision   uint64 // of the rights, if a memo has read them
-	deadlines  deadlines
-
-	memos     map[source]*memo
-	readers   map[source][]*memo
-	types     []string // whose lists have been read
-	indexes   []Index
-	computing *memo
+// valueOf returns a memo's value, and computes it if necessary.
+func valueOf[T any](c *cache, m *memo, compute func() T) T {
+	c.read(&m.cell)
+	if m.value == nil {
+		outer := c.computing
+		c.computing, m.reread = m, 0
+		c.computed++
+		value := compute()
+		m.truncate(m.reread)
+		m.value, c.computing = &value, outer
+	}
+	return *m.value.(*T)
 }
 
-// read records that the memo which is being computed depends on a source.
-func (c *cache) read(from source) {
-	if c == nil || c.computing == nil || c.computing.reads[from] {
-		return
-	}
-	c.computing.reads[from] = true
-	if _, known := c.readers[from]; !known && from.vertexType != "" {
-		c.types = append(c.types, from.vertexType)
-	}
-	c.readers[from] = append(c.readers[from], c.computing)
-}
-
-// invalidate drops the values of the memos that depend on a source.
-func (c *cache) invalidate(changed source) {
-	readers := c.readers[changed]
-	if len(readers) == 0 {
-		return
-	}
-	c.readers[changed] = nil
-	for _, m := range readers {
-		delete(m.reads, changed)
-		m.value = nil
-		c.invalidate(m.id)
+// read records that the memo which is being computed depends on a cell. Most computations read what the last one did, and
+// then nothing needs to change.
+func (c *cache) read(from *cell) {
+	m := c.computing
+	switch {
+	case m == nil || m.reread > 0 && m.sources[m.reread-1].cell == from:
+	case m.reread < len(m.sources) && m.sources[m.reread].cell == from:
+		m.reread++
+	default:
+		m.truncate(m.reread)
+		m.sources = append(m.sources, source{from, int32(len(from.readers))})
+		from.readers = append(from.readers, reading{m, int32(m.reread)})
+		m.reread++
 	}
 }
 
-// update invalidates what has changed since the last call.
-func (c *cache) update(s *Space) {
-	s.graph.Drain()
-	if c.graph != s.graph || c.user != s.Me || c.role != s.Role {
-		if c.graph != nil {
-			c.graph.Unsubscribe(c.watch)
-		}
-		*c = cache{
-			graph: s.graph, watch: s.graph.Subscribe(nil, nil), user: s.Me, role: s.Role,
-			memos: map[source]*memo{}, readers: map[source][]*memo{},
-		}
+// truncate drops all but the first n sources of a memo.
+func (m *memo) truncate(n int) {
+	for len(m.sources) > n {
+		s := m.sources[len(m.sources)-1]
+		last := len(s.cell.readers) - 1
+		moved := s.cell.readers[last]
+		s.cell.readers[s.index] = moved
+		moved.memo.sources[moved.index].index = s.index
+		s.cell.readers = s.cell.readers[:last]
+		m.sources = m.sources[:len(m.sources)-1]
 	}
-	c.updateRights(s)
-	c.updateClock(s)
-	changed := c.watch.Take()
-	if len(changed) > 0 || c.operations != s.log.Count() {
-		c.operations = s.log.Count()
-		c.invalidate(source{})
-	}
-	for _, index := range c.indexes {
-		index.Update(s, changed)
-	}
-	for _, e := range changed {
-		c.invalidate(source{element: e})
-		if v, visible := s.graph.Get(e); visible {
-			c.invalidate(source{vertexType: v.Type})
-			continue
-		}
-		for _, t := range c.types { // its creation may have been invalidated, and its type is no longer known
-			c.invalidate(source{vertexType: t})
+}
+
+// invalidate drops the values of the memos that depend on a cell.
+func (c *cell) invalidate() {
+	for _, r := range c.readers {
+		if r.memo.value != nil {
+			r.memo.value = nil
+			r.memo.invalidate()
 		}
 	}
 }

@@ -18,11 +18,13 @@ import (
 // graphHost is a host that has only a graph, to which one chain of operations is applied.
 type graphHost struct {
 	module.Host
-	graph *graph.Graph
-	store *op.Store
-	ops   []*op.Operation
+	graph  *graph.Graph
+	store  *op.Store
+	ops    []*op.Operation
+	shared any
 }
 
+func (h *graphHost) Shared() *any                    { return &h.shared }
 func (h *graphHost) Identity() op.Key                { return op.Key{1} }
 func (h *graphHost) Role(*journal.Log) op.Role       { return op.Member }
 func (h *graphHost) Graph(*journal.Log) *graph.Graph { return h.graph }
@@ -62,7 +64,7 @@ func TestMemosEqualFreshResults(t *testing.T) {
 					}
 					var parts []cbor.RawMessage
 					for _, e := range s.Sources(goal, "part_of") {
-						parts = append(parts, s.Card("part", e, func() Object { return s.Summary(e) }))
+						parts = append(parts, s.Summary(e))
 					}
 					return Object{"title": s.Text(goal, "title"), "parts": parts, "in": s.Targets(goal, "part_of", "Goal"), "links": s.Links(goal)}
 				}))
@@ -73,8 +75,7 @@ func TestMemosEqualFreshResults(t *testing.T) {
 	for seed := range uint64(12) {
 		r, log := rand.New(rand.NewPCG(seed, 0)), &journal.Log{}
 		h := &graphHost{graph: graph.New(func(*op.Operation) bool { return true }), store: op.NewStore(1 << 20)}
-		in := newInstance(h)
-		in.caches[log] = &cache{}
+		in := newInstance(h, "test")
 		var vertices, elements []op.Element
 		var void []*op.Operation
 		pick := func(from []op.Element) op.Element { return from[r.IntN(len(from))] }
@@ -109,7 +110,7 @@ func TestMemosEqualFreshResults(t *testing.T) {
 			if r.IntN(3) == 0 {
 				continue
 			}
-			if got, want := render(in.space(log)), render(Read(h, log)); !bytes.Equal(got, want) {
+			if got, want := render(in.cachedSpace(log)), render(Read(h, log)); !bytes.Equal(got, want) {
 				t.Fatalf("seed %d, step %d: the memoized view is\n%x, want\n%x", seed, i, got, want)
 			}
 		}

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/fxamacker/cbor/v2"
+
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -58,7 +60,7 @@ func (r Record) AddWrites(writes map[string]Write) {
 }
 
 // SummaryOrNull returns the Summary of an element, or nil for the zero one.
-func (s *Space) SummaryOrNull(e op.Element) any {
+func (s *Space) SummaryOrNull(e op.Element) cbor.RawMessage {
 	if e == (op.Element{}) {
 		return nil
 	}

@@ -7,9 +7,9 @@ import (
 
 // Roster returns the rights of all users, and records that the caller depends on them.
 func (s *Space) Roster() rights.Roster {
-	s.cache.read(source{rights: true})
 	roster := s.host.(module.Rosters).Roster(s.log)
 	if s.cache != nil {
+		s.cache.read(&s.cache.rights)
 		s.cache.revision = roster.Revision()
 	}
 	return roster
@@ -17,7 +17,7 @@ func (s *Space) Roster() rights.Roster {
 
 // updateRights invalidates the memos that have read an earlier revision of the rights.
 func (c *cache) updateRights(s *Space) {
-	if from := (source{rights: true}); len(c.readers[from]) > 0 && c.revision != s.host.(module.Rosters).Roster(s.log).Revision() {
-		c.invalidate(from)
+	if len(c.rights.readers) > 0 && c.revision != s.host.(module.Rosters).Roster(s.log).Revision() {
+		c.rights.invalidate()
 	}
 }

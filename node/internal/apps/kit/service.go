@@ -12,12 +12,7 @@ type Service struct {
 }
 
 // Space returns a space as the server sees it now, whatever its role. It keeps memos as if the space had a subscription.
-func (v Service) Space(log *journal.Log) *Space {
-	if v.instance.caches[log] == nil {
-		v.instance.caches[log] = &cache{}
-	}
-	return v.instance.space(log)
-}
+func (v Service) Space(log *journal.Log) *Space { return v.instance.cachedSpace(log) }
 
 type stateKey struct {
 	log  *journal.Log

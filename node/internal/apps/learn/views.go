@@ -111,9 +111,7 @@ func (p *progress) lesson(s *kit.Space, i int) kit.Object {
 
 // described adds an element's title, links and hints to its view.
 func described(s *kit.Space, e op.Element, view kit.Object) kit.Object {
-	maps.Copy(view, kit.Memo(s, "description", e, func() kit.Object {
-		return kit.Object{"title": s.Text(e, "title"), "links": s.Encode(s.Links(e)), "hints": s.Encode(s.Hints(e))}
-	}))
+	view["title"], view["links"], view["hints"] = s.Text(e, "title"), s.Links(e), s.Hints(e)
 	return view
 }
 

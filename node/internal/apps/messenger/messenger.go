@@ -79,6 +79,8 @@ func types() []kit.Type {
 	}
 }
 
+const appName = "messenger"
+
 // Module returns the module of the requests that need only the graph.
 func Module() module.Module {
 	room, call, count := kit.Element(roomType), kit.Element(callType), kit.Int(1, maxListed).Optional()
@@ -86,7 +88,7 @@ func Module() module.Module {
 		return len(ids) <= maxHits && len(elementsOf(ids)) == len(ids)
 	})
 	return kit.App{
-		Name: "messenger", Types: types(),
+		Name: appName, Types: types(),
 		Writes: map[string]kit.Write{
 			"create_room": {
 				Fields: kit.Fields{"title": titleField(), "kind": kit.OneOf(private, team, guild), "channel": kit.Element(channelType)},

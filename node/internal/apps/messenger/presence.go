@@ -28,8 +28,7 @@ type joinArgs struct {
 // expired reports whether a stream's lease has run out. A stream of an older release has none.
 func expired(s *kit.Space, stream op.Element) bool {
 	var first joinArgs
-	v, _ := s.Graph(stream).Get(stream)
-	if s.Schema() < kit.PromiseSchema || cbor.Unmarshal(v.Created.Args, &first) != nil || first.PresentUntil <= 0 {
+	if s.Schema() < kit.PromiseSchema || cbor.Unmarshal(s.Creation(stream).Args, &first) != nil || first.PresentUntil <= 0 {
 		return false
 	}
 	until := kit.Decode[int64](s, stream, presentUntil)

@@ -122,17 +122,23 @@ func (r *roster) permits(author, user op.Key, add bool) bool {
 
 // contents returns the calls or the files that members have put into a room.
 func (r *roster) contents(s *kit.Space, vertexType string) []op.Element {
-	return slices.DeleteFunc(children(s, r.room, inRoom, vertexType), func(e op.Element) bool { return !r.counts(s, e) })
+	return slices.Clone(kit.Memo(s, vertexType, r.room, func() []op.Element {
+		r := rosterOf(s, r.room) // inside the memo, which depends on it
+		return slices.DeleteFunc(children(s, r.room, inRoom, vertexType), func(e op.Element) bool { return !r.counts(s, e) })
+	}))
 }
 
 // roomOfChannel returns the room whose conversation a channel is: the oldest by the channel's creator that names it.
 func roomOfChannel(s *kit.Space, channel op.Element) (op.Element, bool) {
-	for _, room := range children(s, channel, talksIn, roomType) {
-		if s.Creator(room) == s.Creator(channel) {
-			return room, true
+	room := kit.Memo(s, "room of channel", channel, func() op.Element {
+		for _, room := range children(s, channel, talksIn, roomType) {
+			if s.Creator(room) == s.Creator(channel) {
+				return room
+			}
 		}
-	}
-	return op.Element{}, false
+		return op.Element{}
+	})
+	return room, room != op.Element{}
 }
 
 // channelOf returns the channel of a room, unless that is deleted or belongs to another room.

@@ -24,8 +24,10 @@ func cards(s *kit.Space, name string, all []op.Element, render func(*kit.Space, 
 }
 
 // linksOf returns an element's links, without those into rooms that the user may not read.
-func linksOf(s *kit.Space, e op.Element) []kit.Object {
-	return slices.DeleteFunc(s.Links(e), func(link kit.Object) bool { return hidden(s, link["element"].(op.Element)) })
+func linksOf(s *kit.Space, e op.Element) cbor.RawMessage {
+	return kit.Memo(s, "links", e, func() cbor.RawMessage {
+		return s.Encode(slices.DeleteFunc(s.ListLinks(e), func(link kit.Link) bool { return hidden(s, link.Element) }))
+	})
 }
 
 // viewRooms lists the user's rooms and then the others that are not private, each newest first.

@@ -53,7 +53,7 @@ type speaker struct {
 // participants returns the user's stream in a call and those of the others. It fails unless the user takes part from this
 // node, and joined since its boot.
 func (m *media) participants(log *journal.Log, call op.Element) (self endpoint, others []endpoint, ok bool) {
-	s := kit.Read(m.host, log)
+	s := kit.ReadCached(m.host, log, appName)
 	r := readable(s, call, callType)
 	if r == nil {
 		return self, nil, false

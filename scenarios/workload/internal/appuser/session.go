@@ -144,7 +144,20 @@ func (s *Session) Watch(do string, fields Fields, then func(View)) {
 			}
 			return false
 		})
+		if s.Rand().IntN(patchedOneIn) == 0 {
+			s.watchPatches(do, subscribing)
+		}
 	}
+}
+
+// patchedOneIn says how many of the watched views also have a subscription with patches.
+const patchedOneIn = 16
+
+// watchPatches subscribes to a view a second time, with patches, for the checkers to compare. Older releases deny it.
+func (s *Session) watchPatches(do string, subscribing Fields) {
+	fields := maps.Clone(subscribing)
+	fields["patches"] = true
+	s.Request(do, fields, func(r *step.Reply) bool { return r.Status != step.Shown })
 }
 
 // Find calls then with a random vertex of one of some types, of any application, if the node has one.

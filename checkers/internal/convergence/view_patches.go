@@ -1,0 +1,96 @@
+package convergence
+
+import (
+	"bytes"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// viewPatches checks subscriptions with patches against their twins: earlier subscriptions to the same whole view, in the
+// same boot. A node updates subscriptions in the order of their requests.
+type viewPatches struct {
+	property *report.Property
+	whole    map[twinKey]*model.Request
+	pairs    []*patchedView
+	byID     map[model.RequestID]*patchedView
+}
+
+type twinKey struct {
+	host   sim.HostID
+	life   uint32
+	fields string
+}
+
+// patchedView is a subscription with patches, and its twin or nil.
+type patchedView struct {
+	*model.Request
+	twin      *model.Request
+	firstTwin []byte // what the twin showed when the subscription began, until it shows something else
+}
+
+func newViewPatches(t *report.Table) viewPatches {
+	return viewPatches{
+		property: t.Safety("app-patches", "The patches of a subscription add up to the view that a subscription without patches shows."),
+		whole:    map[twinKey]*model.Request{}, byID: map[model.RequestID]*patchedView{},
+	}
+}
+
+// onShown follows a reply to a subscription of an application, and returns the reply with the whole view.
+func (v *viewPatches) onShown(e *sim.Event, r *model.Request, reply *step.Reply) *step.Reply {
+	p, known := v.byID[r.RequestID]
+	if !known {
+		v.begin(r)
+		return reply
+	}
+	if p == nil {
+		return reply
+	}
+	switch {
+	case r.PatchError != nil:
+		v.property.Check()
+		v.property.Fail(apps.OnRequest(e.Key.At, r), "host %d sent a patch for request %d (%s) that does not apply: %v", r.Host, r.ID, r.Kind, r.PatchError)
+	case p.twin == nil:
+		v.property.Skip("no subscription to the whole view; the sum is compared with a rebuilt view instead")
+	default:
+		p.firstTwin = nil
+		v.compare(apps.OnRequest(e.Key.At, r), p)
+	}
+	return &step.Reply{Request: reply.Request, Status: reply.Status, Body: r.LastView}
+}
+
+func (v *viewPatches) begin(r *model.Request) {
+	fields := apps.As[apps.Values](r.Body)
+	delete(fields, "patches")
+	key := twinKey{r.Host, r.Life, string(apps.EncodeView(fields))}
+	if !r.Patched {
+		v.whole[key], v.byID[r.RequestID] = r, nil
+		return
+	}
+	p := &patchedView{Request: r, twin: v.whole[key]}
+	v.byID[r.RequestID] = p
+	if p.twin != nil {
+		p.firstTwin = p.twin.LastView
+		v.pairs = append(v.pairs, p)
+	}
+}
+
+// finish finds patches that never came. A twin that has shown nothing new may have been one update behind from the start.
+func (v *viewPatches) finish(end sim.End) {
+	for _, p := range v.pairs {
+		if !bytes.Equal(p.firstTwin, p.twin.LastView) {
+			v.compare(apps.OnRequest(end.At, p.Request), p)
+		}
+	}
+}
+
+func (v *viewPatches) compare(where report.Violation, p *patchedView) {
+	v.property.Check()
+	if !bytes.Equal(p.LastView, p.twin.LastView) {
+		v.property.Fail(where, "host %d sent patches for request %d (%s) that do not add up to the view of request %d: %s",
+			p.Host, p.ID, p.Kind, p.twin.ID, report.Diff(p.twin.LastView, p.LastView))
+	}
+}

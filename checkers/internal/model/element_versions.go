@@ -1,0 +1,194 @@
+package model
+
+import (
+	"bytes"
+	"encoding/binary"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
+)
+
+// maxVersions is how many versions of one element are kept for later states.
+const maxVersions = 16
+
+// elementStore lets the reference states of a space share their work. An element's entry in the state depends only on the
+// operations that write to it, and on which of those are invalidated. So the specs fold it once for each such combination.
+type elementStore struct {
+	numbers  map[decode.ElementID]int
+	elements []*storedElement // by number
+	sorted   []*storedElement // by id; it lacks the newest until Fold needs them
+	writers  []writers        // by number, of the state that is being folded
+	folded   int              // versions so far
+}
+
+type storedElement struct {
+	id       decode.ElementID
+	number   int
+	lensed   bool // its type has a lens
+	versions []*ElementVersion
+}
+
+// writers identifies a set of operations and the invalidated ones among them, by a sum of parts of their ids.
+type writers [2]uint64
+
+func (w *writers) add(o *Operation, void bool) {
+	part := o.ID[:16]
+	if void {
+		part = o.ID[16:]
+	}
+	w[0] += binary.LittleEndian.Uint64(part)
+	w[1] += binary.LittleEndian.Uint64(part[8:])
+}
+
+// ElementVersion is an element as some operations leave it.
+type ElementVersion struct {
+	Number  int    // of the element in its space
+	Encoded []byte // its entry in the canonical state; nil if it is not visible
+	Decoded any    // the *views.Element of the entry; nil until a checker needs it
+	writers writers
+}
+
+// opFacts is what every fold needs to know about an operation.
+type opFacts struct {
+	reading *spec.Reading // from which the rest follows; decryption replaces it
+	schema  uint8         // of its kind; 0 if no release applies it
+	idle    bool
+	written []int // the numbers of its elements
+	rules   []ruleVerdict
+}
+
+// factsOf returns the facts of an operation of the space.
+func (s *Space) factsOf(o *Operation) *opFacts {
+	if o.facts != nil && o.facts.reading == o.Reading {
+		return o.facts
+	}
+	reading := o.ToSpec().Reading
+	f := &opFacts{reading: reading, schema: s.vocabulary.SchemaOf(o.Kind), idle: reading.Idle()}
+	if uint64(f.schema) != o.Header.Schema {
+		f.schema = 0
+	}
+	for _, id := range reading.Written() {
+		f.written = append(f.written, s.elements.numberOf(id))
+	}
+	for _, x := range o.Changes() {
+		if x.Code <= CreateRelation && slices.ContainsFunc(s.vocabulary.Lenses, func(l Lens) bool { return l.Type == x.Name }) {
+			number := s.elements.numberOf(x.Element)
+			s.elements.elements[number].lensed = true
+		}
+	}
+	o.facts = f
+	return f
+}
+
+func (t *elementStore) numberOf(id decode.ElementID) int {
+	number, known := t.numbers[id]
+	if known {
+		return number
+	}
+	if t.numbers == nil {
+		t.numbers = map[decode.ElementID]int{}
+	}
+	number = len(t.elements)
+	t.numbers[id] = number
+	t.elements = append(t.elements, &storedElement{id: id, number: number})
+	return number
+}
+
+// ElementNumber returns the index of an element in ReferenceState.Elements. A state may have fewer elements.
+func (s *Space) ElementNumber(id decode.ElementID) (number int, known bool) {
+	number, known = s.elements.numbers[id]
+	return number, known
+}
+
+// VersionsFolded returns how many entries of elements the specs have computed for the space.
+func (s *Space) VersionsFolded() int { return s.elements.folded }
+
+// foldedOp is an operation that the specs fold for a state.
+type foldedOp struct {
+	*Operation
+	void bool
+}
+
+func (o foldedOp) toSpec() spec.Op {
+	x := o.ToSpec()
+	x.Void = o.void
+	return x
+}
+
+// versions returns the versions of the elements after some operations, by number. It has nil for those that are not visible.
+func (t *elementStore) versions(ops []foldedOp, schema uint8, known func(kind string) bool) ([]*ElementVersion, error) {
+	t.writers = append(t.writers[:0], make([]writers, len(t.elements))...)
+	for _, o := range ops {
+		if o.facts.schema <= schema {
+			for _, n := range o.facts.written {
+				t.writers[n].add(o.Operation, o.void)
+			}
+		}
+	}
+	versions, missing := make([]*ElementVersion, len(t.elements)), map[[33]byte]bool{}
+	for n, w := range t.writers {
+		if w == (writers{}) {
+			continue
+		}
+		versions[n] = t.elements[n].find(w)
+		if versions[n] == nil {
+			missing[t.elements[n].id] = true
+		}
+	}
+	var needed []spec.Op
+	for _, o := range ops {
+		if o.facts.idle || slices.ContainsFunc(o.facts.written, func(n int) bool { return versions[n] == nil }) { // idle ones may be errors
+			needed = append(needed, o.toSpec())
+		}
+	}
+	entries, err := spec.Entries(needed, known, func(id [33]byte) bool { return missing[id] })
+	if err != nil {
+		return nil, err
+	}
+	for n, w := range t.writers {
+		if versions[n] == nil && w != (writers{}) {
+			versions[n] = &ElementVersion{Number: n, Encoded: entries[t.elements[n].id], writers: w}
+			t.elements[n].keep(versions[n])
+			t.folded++
+		}
+		if versions[n] != nil && versions[n].Encoded == nil {
+			versions[n] = nil
+		}
+	}
+	return versions, nil
+}
+
+func (e *storedElement) find(w writers) *ElementVersion {
+	for _, v := range slices.Backward(e.versions) {
+		if v.writers == w {
+			return v
+		}
+	}
+	return nil
+}
+
+func (e *storedElement) keep(v *ElementVersion) {
+	if len(e.versions) == maxVersions {
+		e.versions = slices.Delete(e.versions, 0, 1)
+	}
+	e.versions = append(e.versions, v)
+}
+
+// encode returns the canonical state that has some versions.
+func (t *elementStore) encode(versions []*ElementVersion) []byte {
+	if len(t.sorted) < len(t.elements) {
+		t.sorted = append(t.sorted, t.elements[len(t.sorted):]...)
+		slices.SortFunc(t.sorted, func(a, b *storedElement) int { return bytes.Compare(a.id[:], b.id[:]) })
+	}
+	entries := [][]byte{nil}
+	for _, e := range t.sorted {
+		if e.number < len(versions) && versions[e.number] != nil {
+			entries = append(entries, versions[e.number].Encoded)
+		}
+	}
+	const majorArray = 4 << 5
+	entries[0] = decode.Encode(len(entries) - 1)
+	entries[0][0] |= majorArray
+	return bytes.Join(entries, nil)
+}

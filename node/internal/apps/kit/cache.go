@@ -1,0 +1,157 @@
+package kit
+
+import (
+	"github.com/lifegraph-os/lgos-sim/node/crdt"
+	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// cache holds what the applications of one node have read from one space, and their memos. It is valid for one graph, user
+// and role.
+type cache struct {
+	graph *graph.Graph
+	watch *graph.Watch
+	user  op.Key
+	role  op.Role
+
+	elements []*element
+	table    crdt.Table // of the elements, by id
+	last     *element   // the one that was found last
+	types    map[string]*typeList
+	scopes   []*scope
+	indexes  []Index
+
+	log        cell // changes with every operation
+	operations int
+	rights     cell
+	revision   uint64 // of the rights, if a memo has read them
+
+	computing *memo
+	computed  int // memos so far
+}
+
+// scope is one application's part of a cache.
+type scope struct {
+	app       string
+	memos     map[string]*memo // those about no element
+	clock     cell
+	deadlines deadlines
+}
+
+// namedMemo is a memo about an element.
+type namedMemo struct {
+	scope *scope // nil if all applications share it
+	name  string
+	memo  *memo
+}
+
+// typeList caches Space.All.
+type typeList struct {
+	cell
+	valid    bool
+	vertices []op.Element
+}
+
+func newCache(s *Space) *cache {
+	return &cache{graph: s.graph, watch: s.graph.Subscribe(nil, nil), user: s.Me, role: s.Role, types: map[string]*typeList{}}
+}
+
+func (c *cache) scopeOf(app string) *scope {
+	for _, x := range c.scopes {
+		if x.app == app {
+			return x
+		}
+	}
+	x := &scope{app: app, memos: map[string]*memo{}}
+	c.scopes = append(c.scopes, x)
+	return x
+}
+
+func hashOf(id *op.Element) uint64 { return crdt.Hash((*[32]byte)(id[:32])) + uint64(id.Index()) }
+
+// find returns what is cached about an element, or nil.
+func (c *cache) find(id *op.Element) *element {
+	if c.last != nil && c.last.id == *id {
+		return c.last
+	}
+	at, found := c.table.Find(hashOf(id), func(at uint32) bool { return c.elements[at].id == *id })
+	if !found {
+		return nil
+	}
+	c.last = c.elements[at]
+	return c.last
+}
+
+// element is find, but adds an element that is not cached.
+func (c *cache) element(id *op.Element) *element {
+	x := c.find(id)
+	if x == nil {
+		x = &element{id: *id, status: statusOf(c.graph, id)}
+		c.table.Add(hashOf(id), func(at uint32) uint64 { return hashOf(&c.elements[at].id) })
+		c.elements = append(c.elements, x)
+	}
+	return x
+}
+
+func (c *cache) memo(owner *scope, name string, e op.Element) *memo {
+	if owner != nil && e == (op.Element{}) {
+		if owner.memos[name] == nil {
+			owner.memos[name] = &memo{}
+		}
+		return owner.memos[name]
+	}
+	x := c.element(&e)
+	for _, m := range x.memos {
+		if m.scope == owner && m.name == name {
+			return m.memo
+		}
+	}
+	m := &memo{}
+	x.memos = append(x.memos, namedMemo{owner, name, m})
+	return m
+}
+
+// update invalidates what has changed since the last call.
+func (c *cache) update(s *Space) {
+	c.graph.Drain()
+	c.updateRights(s)
+	s.scope.updateClock(s)
+	changed := c.watch.Take()
+	if len(changed) > 0 || c.operations != s.log.Count() {
+		c.operations = s.log.Count()
+		c.log.invalidate()
+	}
+	for i := range changed {
+		c.refresh(&changed[i])
+	}
+	if len(changed) > 0 {
+		for _, index := range c.indexes {
+			index.Update(s, changed)
+		}
+	}
+}
+
+// refresh compares what is cached about an element with the graph. Only the readers of a part that differs are invalidated.
+func (c *cache) refresh(id *op.Element) {
+	now := statusOf(c.graph, id)
+	x := c.find(id)
+	if x == nil { // so no list has it
+		c.invalidateType(now.liveType())
+		return
+	}
+	if before := x.status; before != now {
+		x.status = now
+		x.statusCell.invalidate()
+		c.invalidateType(before.liveType())
+		c.invalidateType(now.liveType())
+	}
+	x.refreshParts(c)
+}
+
+func (c *cache) invalidateType(vertexType string) {
+	list := c.types[vertexType]
+	if list != nil {
+		list.valid = false
+		list.invalidate()
+	}
+}

@@ -57,7 +57,7 @@ func (b *RuleBreaker) Lies() (all []string) {
 }
 
 func (b *RuleBreaker) Seat(inner func(uint32) *node.Node, env Env) func(uint32) sim.Process {
-	return wrapNode(inner, env, func() strategy { return ruleBreaker{spec: b} })
+	return wrapNode(inner, env, func() strategy { return &ruleBreaker{spec: b} })
 }
 
 // The names of the actions.
@@ -67,16 +67,24 @@ const (
 	probe         = "least that a rule demands"
 )
 
+// After a right has ended, a sealed space has no key until somebody writes. A round that finds none is repeated.
+const (
+	keyRetryDelay = 500 * time.Millisecond
+	maxKeyRetries = 20
+)
+
 type ruleBreaker struct {
 	honest
-	spec *RuleBreaker
+	spec    *RuleBreaker
+	retries int // at most maxKeyRetries
 }
 
-func (b ruleBreaker) after(l *wrapper, in step.Input, out *step.Effects) {
+func (b *ruleBreaker) after(l *wrapper, in step.Input, out *step.Effects) {
 	if !l.roundDue(in, 6*time.Second, 2, out) {
 		return
 	}
 	insides := l.node.Insides()
+	attacked, lacksKey := false, false
 	for _, log := range insides.Journal.Logs() {
 		signer, parents := l.newSigner(log), log.Heads()
 		if (l.rounds+l.env.groupIndex())%2 == 0 {
@@ -84,11 +92,20 @@ func (b ruleBreaker) after(l *wrapper, in step.Input, out *step.Effects) {
 		}
 		plan := attackPlan{insides: insides, log: log, graph: insides.Graph(log), self: l.identity()}
 		for _, a := range plan.attacks(b.spec) {
-			if d, ok := insides.Seal(log, a.draft, out); ok {
-				signer.publish(a.name, signer.draft(d, parents...), out)
-				parents = nil
+			d, ok := insides.Seal(log, a.draft, out)
+			if !ok {
+				lacksKey = true
+				continue
 			}
+			signer.publish(a.name, signer.draft(d, parents...), out)
+			parents = nil
+			attacked = true
 		}
+	}
+	if lacksKey && !attacked && b.retries < maxKeyRetries {
+		b.retries++
+		l.rounds--
+		out.SetTimer(strategyTimer, keyRetryDelay)
 	}
 }
 

@@ -85,7 +85,8 @@ func typeOf(validate Validator) FieldType {
 		})
 	}
 	key, element := make([]byte, len(decode.Key{})), make([]byte, len(decode.ElementID{}))
-	text := accepts("a", "Message", "text/plain") || strings.HasPrefix(validate(decode.Encode("")), notAmong)
+	image := "sha256:" + strings.Repeat("0", 64)
+	text := accepts("a", "Message", "text/plain", image) || strings.HasPrefix(validate(decode.Encode("")), notAmong)
 	switch {
 	case text && accepts(true):
 		return FieldAny

@@ -16,12 +16,15 @@ steps:
   - {by: ann, do: offer_file, with: {room: $room, name: agenda, data: {path: offices.csv}}, as: agenda, reply: durable}
   - {by: ann, do: offer_file, with: {room: $room, name: budget, data: 62756467657420666f7220746865207472697020}, as: budget, reply: durable}
   - {by: old, do: offer_file, with: {room: $room, name: minutes, data: 6d696e75746573206f66204d6f6e646179}, as: minutes}
-  - {at: 12s, by: ann, do: crash, with: {power: true}}
+  - {by: ann, do: send_message, with: {channel: $channel, text: the route}, as: message}
+  - {by: ann, do: add_attachment, with: {message: $message, name: route, media_type: text/plain, data: 6e6f72746820747261696c}, as: route, reply: durable}
+  - {at: 17s, by: ann, do: crash, with: {power: true}}
   - {by: ann, do: restart}
-  - {at: 45s, by: old, do: fetch_file, with: {file: $agenda}}
+  - {at: 50s, by: old, do: fetch_file, with: {file: $agenda}}
   - {by: bob, do: fetch_file, with: {file: $minutes}, as: fetched}
   - {at: 60s, by: ann, do: crash}
   - {at: 80s, by: bob, do: fetch_file, with: {file: $budget}}
+  - {by: bob, do: fetch_attachment, with: {attachment: $route}}
 assert:
   - {step: fetched, field: data, equals: minutes of Monday}
-  - {metric: files fetched, equals: 3}
+  - {metric: files fetched, equals: 4}

@@ -33,7 +33,7 @@ func withFiles(name, about string, moves int) Scenario {
 
 // filesDay covers NODE-4, REP-3, APP-MESSENGER, APP-CHAT.
 func filesDay() Scenario {
-	s := withFiles("files-day", "Users share files while authors leave, phones fill up and a beacon loses its disk. Durable files must stay.", 140)
+	s := withFiles("files-day", "Users share files, which must stay. Authors leave, phones fill up and a beacon loses its disk.", 140)
 	s.Duration, s.Sample = 40*time.Second, 5*time.Second
 	s.Faults = []Fault{
 		powerOff(15*time.Second, s.Duration, "leavers"),

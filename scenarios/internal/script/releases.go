@@ -15,8 +15,11 @@ func MinSchema(request string) uint8 { return requestNamed(request).MinSchema }
 // firstBlockOps are the values of op that schema 4 has.
 var firstBlockOps = []string{"insert", "delete", "split", "merge", "annotate", "type"}
 
-// laterFieldsSchema is the schema that added the other values of op, and the mentions of an edit.
+// laterFieldsSchema is the schema that added the other values of op, and laterFields.
 const laterFieldsSchema = 5
+
+// laterFields has the field that was added to a request of schema 4.
+var laterFields = map[string]string{"edit_message": "mentions", "add_attachment": "data", "ingest_file": "durable"}
 
 // Needs returns the newest feature that a step uses, and the schema from which nodes have it.
 func Needs(s Step) (feature string, schema uint8) {
@@ -26,8 +29,9 @@ func Needs(s Step) (feature string, schema uint8) {
 	if editsBlock && !strings.HasPrefix(op, "$") && op != "" && !slices.Contains(firstBlockOps, op) {
 		return "the block operation " + op, laterFieldsSchema
 	}
-	if request.Name == "edit_message" && s.With["mentions"] != nil {
-		return "the field mentions of edit_message", laterFieldsSchema
+	field, extended := laterFields[request.Name]
+	if extended && s.With[field] != nil {
+		return "the field " + field + " of " + request.Name, laterFieldsSchema
 	}
 	return "the request " + s.Do, request.MinSchema
 }

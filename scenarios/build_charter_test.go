@@ -19,7 +19,14 @@ func TestBadCharters(t *testing.T) {
 			s.Groups = append(s.Groups, beacons("keepers", 1))
 			s.Charters[0].Quota, s.Groups[len(s.Groups)-1].Keeper = 1, true
 		},
-		"charters[0].quota: key shares": func(s *Scenario) { s.Charters[0].Quota, s.Charters[0].Sealed = 1, "shared" },
+		"charters[0].quota: under version 1, key shares": func(s *Scenario) {
+			s.Charters[0] = Charter{Space: s.Charters[0].Space, Quota: 1, Sealed: "shared", Version: 1}
+		},
+		"charters[0].version: there is no version 3": func(s *Scenario) { s.Charters[0].Version = 3 },
+		"knows only version 1": func(s *Scenario) {
+			s.Charters[0].Version = 2
+			s.Groups[1].Kernel = 4
+		},
 		"deputies:": func(s *Scenario) {
 			s.Work[0] = Work{Spec: &workload.Duels{Among: []string{"admins"}, Deputies: []string{"nobody"}}}
 		},

@@ -62,12 +62,18 @@ func walk(raw cbor.RawMessage, visit func(Values)) {
 	}
 }
 
-// EncodeView returns the deterministic CBOR of an expected view.
-func EncodeView(view any) cbor.RawMessage {
+var viewEncoder = newViewEncoder()
+
+func newViewEncoder() cbor.EncMode {
 	options := cbor.CoreDetEncOptions()
 	options.NilContainers = cbor.NilContainerAsEmpty
 	mode, _ := options.EncMode() // the options are valid
-	b, err := mode.Marshal(view)
+	return mode
+}
+
+// EncodeView returns the deterministic CBOR of an expected view.
+func EncodeView(view any) cbor.RawMessage {
+	b, err := viewEncoder.Marshal(view)
 	if err != nil {
 		panic(err)
 	}

@@ -16,8 +16,8 @@ import (
 
 // Each case of an application needs a state of its own, so a run checks an evenly spaced sample of each kind of request.
 const (
-	maxAppCases = 32     // that are kept for one kind
-	maxAppWork  = 60_000 // the operations in the states of all cases that are checked
+	maxAppCases = 64      // that are kept for one kind
+	maxAppWork  = 120_000 // the operations in the states of all cases that are checked
 )
 
 // appCase is a view that a host showed, or its decision on a write, with the operations that it had applied by then.

@@ -32,13 +32,22 @@ type place struct {
 
 // decodeView reads a reply to view_document. It returns nil if that shows no document.
 func decodeView(d *document, line id, body []byte) *view {
-	reply := apps.As[apps.Values](body)
-	if !reply.Bool("exists") {
+	reply := apps.As[struct {
+		Exists bool `cbor:"exists"`
+		Blocks []struct {
+			Block       id     `cbor:"block"`
+			Parent      id     `cbor:"parent"`
+			Type        string `cbor:"type"`
+			Text        string `cbor:"text"`
+			Placeholder bool   `cbor:"placeholder"`
+		} `cbor:"blocks"`
+	}](body)
+	if !reply.Exists {
 		return nil
 	}
-	v := &view{document: d, line: line, byID: map[id]*block{}, places: map[rune]place{}, counts: map[rune]int{}}
-	for _, b := range reply.Maps("blocks") {
-		v.blocks = append(v.blocks, block{b.Element("block"), b.Element("parent"), b.Text("type"), []rune(b.Text("text")), b.Bool("placeholder")})
+	v := &view{document: d, line: line, byID: make(map[id]*block, len(reply.Blocks)), places: map[rune]place{}, counts: map[rune]int{}}
+	for _, b := range reply.Blocks {
+		v.blocks = append(v.blocks, block{b.Block, b.Parent, b.Type, []rune(b.Text), b.Placeholder})
 	}
 	for i := range v.blocks {
 		b := &v.blocks[i]
@@ -49,9 +58,25 @@ func decodeView(d *document, line id, body []byte) *view {
 		}
 	}
 	if slices.ContainsFunc(v.blocks, func(b block) bool { return b.kind == "table" }) {
-		reply.Map("content").Walk(func(node apps.Values) { v.spans = v.spans || node.Int("colspan") > 1 || node.Int("rowspan") > 1 })
+		v.spans = apps.As[struct {
+			Content spanNode `cbor:"content"`
+		}](body).Content.spans()
 	}
 	return v
+}
+
+// spanNode is a node of a view's content, with the spans that it has as a cell.
+type spanNode struct {
+	Attrs struct {
+		Colspan int64 `cbor:"colspan"`
+		Rowspan int64 `cbor:"rowspan"`
+	} `cbor:"attrs"`
+	Content []spanNode `cbor:"content"`
+}
+
+// spans reports whether a cell in the node spans several rows or columns.
+func (n spanNode) spans() bool {
+	return n.Attrs.Colspan > 1 || n.Attrs.Rowspan > 1 || slices.ContainsFunc(n.Content, spanNode.spans)
 }
 
 func holdsText(kind string) bool {

@@ -19,7 +19,6 @@ type elementStore struct {
 	elements []*storedElement // by number
 	sorted   []*storedElement // by id; it lacks the newest until Fold needs them
 	writers  []writers        // by number, of the state that is being folded
-	folded   int              // versions so far
 }
 
 type storedElement struct {
@@ -101,9 +100,6 @@ func (s *Space) ElementNumber(id decode.ElementID) (number int, known bool) {
 	return number, known
 }
 
-// VersionsFolded returns how many entries of elements the specs have computed for the space.
-func (s *Space) VersionsFolded() int { return s.elements.folded }
-
 // foldedOp is an operation that the specs fold for a state.
 type foldedOp struct {
 	*Operation
@@ -150,7 +146,6 @@ func (t *elementStore) versions(ops []foldedOp, schema uint8, known func(kind st
 		if versions[n] == nil && w != (writers{}) {
 			versions[n] = &ElementVersion{Number: n, Encoded: entries[t.elements[n].id], writers: w}
 			t.elements[n].keep(versions[n])
-			t.folded++
 		}
 		if versions[n] != nil && versions[n].Encoded == nil {
 			versions[n] = nil

@@ -140,10 +140,18 @@ func (b *History) referenced(o *Operation, raw cbor.RawMessage) decode.ElementID
 	return decode.ReferencedElement(raw)
 }
 
+// creatorMutations is Mutations for an operation that is not sealed, and that the ancestries of many others pass through.
+func (b *History) creatorMutations(o *Operation) []mutation {
+	if o.mutations == nil {
+		o.mutations = b.Mutations(o)
+	}
+	return o.mutations
+}
+
 // findCreation returns the mutation with which an operation, which may be nil, created an element.
 func (b *History) findCreation(by *Operation, e decode.ElementID) (mutation, bool) {
 	if by != nil {
-		for _, m := range b.Mutations(by) {
+		for _, m := range b.creatorMutations(by) {
 			if m.Code <= CreateRelation && ElementOf(by, m.Index) == e {
 				return m, true
 			}
@@ -162,7 +170,7 @@ func (b *History) parent(by *Operation, e decode.ElementID) decode.ElementID {
 	if made.Code == CreateRelation {
 		return b.referenced(by, made.Parts[2])
 	}
-	for _, m := range b.Mutations(by) {
+	for _, m := range b.creatorMutations(by) {
 		for end := 2; end <= 3 && m.Code == CreateRelation; end++ {
 			other := b.referenced(by, m.Parts[5-end])
 			if b.referenced(by, m.Parts[end]) == e && (decode.Key(other[:32]) != by.ID || other[32] < e[32]) {

@@ -77,6 +77,7 @@ type Operation struct {
 	Rights     *RightsOp        // if it is a rights operation
 	scopes     []mutationScope  // set when a policy is first applied to it
 	hasScopes  bool
+	mutations  []mutation   // see creatorMutations
 	Referenced []*Operation // the operations that it refers to, once checked to be in its causal past
 
 	Admitted     bool          // some honest host admitted it

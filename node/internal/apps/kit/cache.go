@@ -27,7 +27,6 @@ type cache struct {
 	revision   uint64 // of the rights, if a memo has read them
 
 	computing *memo
-	computed  int // memos so far
 }
 
 // scope is one application's part of a cache.

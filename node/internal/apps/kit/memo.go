@@ -88,7 +88,6 @@ func valueOf[T any](c *cache, m *memo, compute func() T) T {
 	if m.value == nil {
 		outer := c.computing
 		c.computing, m.reread = m, 0
-		c.computed++
 		value := compute()
 		m.truncate(m.reread)
 		m.value, c.computing = &value, outer

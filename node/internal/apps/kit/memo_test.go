@@ -119,3 +119,48 @@ func TestMemosEqualFreshResults(t *testing.T) {
 		t.Errorf("%d of %d cards were computed again, want some and at most half", computed, shown)
 	}
 }
+
+func TestMemoWakesOnlyForWhatItRead(t *testing.T) {
+	log := &journal.Log{}
+	h := &graphHost{graph: graph.New(func(*op.Operation) bool { return true }), store: op.NewStore(1 << 20)}
+	write := func(fill func(*Draft)) op.Element {
+		d := Read(h, log).NewDraft("add_link")
+		fill(d)
+		return h.apply(t, d)
+	}
+	goal, task := write(func(d *Draft) { d.Create("Goal") }), write(func(d *Draft) { d.Create("Task") })
+	in := newInstance(h, "test")
+	woken := func() (names []string) {
+		s := in.cachedSpace(log)
+		for name, read := range map[string]func(){
+			"title": func() { s.Text(goal, "title") }, "parts": func() { s.Sources(goal, PartOf) }, "goals": func() { s.All("Goal") },
+		} {
+			Memo(s, name, goal, func() bool {
+				read()
+				names = append(names, name)
+				return true
+			})
+		}
+		return names
+	}
+	woken()
+	for i, c := range []struct {
+		fill func(*Draft)
+		want []string
+	}{
+		{func(d *Draft) { d.Set(goal, "title", "a") }, []string{"title"}},
+		{func(d *Draft) { d.Set(goal, "title", "a") }, nil},
+		{func(d *Draft) { d.Set(goal, "priority", 1) }, nil},
+		{func(d *Draft) { d.Relate(task, PartOf, goal) }, []string{"parts"}},
+		{func(d *Draft) { d.Relate(task, "other", goal) }, nil},
+		{func(d *Draft) { d.Set(task, "title", "b") }, nil},
+		{func(d *Draft) { d.Delete(task) }, []string{"parts"}},
+		{func(d *Draft) { d.Create("Goal") }, []string{"goals"}},
+	} {
+		write(c.fill)
+		got := woken()
+		if !slices.Equal(got, c.want) {
+			t.Errorf("write %d woke %v, want %v", i, got, c.want)
+		}
+	}
+}

@@ -121,7 +121,13 @@ func (c *cache) update(s *Space) {
 		c.log.invalidate()
 	}
 	for i := range changed {
-		c.refresh(&changed[i])
+		c.refreshStatus(&changed[i])
+	}
+	for i := range changed { // afterwards, since it may cache a new element, which would then seem unchanged
+		x := c.find(&changed[i])
+		if x != nil {
+			x.refreshParts(c)
+		}
 	}
 	if len(changed) > 0 {
 		for _, index := range c.indexes {
@@ -130,8 +136,8 @@ func (c *cache) update(s *Space) {
 	}
 }
 
-// refresh compares what is cached about an element with the graph. Only the readers of a part that differs are invalidated.
-func (c *cache) refresh(id *op.Element) {
+// refreshStatus compares an element's status with the graph.
+func (c *cache) refreshStatus(id *op.Element) {
 	now := statusOf(c.graph, id)
 	x := c.find(id)
 	if x == nil { // so no list has it
@@ -144,7 +150,6 @@ func (c *cache) refresh(id *op.Element) {
 		c.invalidateType(before.liveType())
 		c.invalidateType(now.liveType())
 	}
-	x.refreshParts(c)
 }
 
 func (c *cache) invalidateType(vertexType string) {

@@ -141,7 +141,7 @@ func TestMemoWakesOnlyForWhatItRead(t *testing.T) {
 				return true
 			})
 		}
-		return names
+		return slices.Sorted(slices.Values(names))
 	}
 	woken()
 	for i, c := range []struct {
@@ -156,6 +156,10 @@ func TestMemoWakesOnlyForWhatItRead(t *testing.T) {
 		{func(d *Draft) { d.Set(task, "title", "b") }, nil},
 		{func(d *Draft) { d.Delete(task) }, []string{"parts"}},
 		{func(d *Draft) { d.Create("Goal") }, []string{"goals"}},
+		{func(d *Draft) { // the goal's relations lead to the new vertex before that is reported itself
+			d.Set(goal, "priority", 2)
+			d.Relate(d.Create("Goal"), PartOf, goal)
+		}, []string{"goals", "parts"}},
 	} {
 		write(c.fill)
 		got := woken()

@@ -28,6 +28,7 @@ type Effect struct {
 	Plain     graph.Log         // the operations, decrypted where the node has read them
 	Forbidden func(uint32) bool // whether an entry breaks a domain rule
 	Changes   uint64            // grows whenever an entry loses or regains its effect, or older ones become readable
+	IsMarker  func(rune) bool   // whether a character of a text stands for the beginning of a block
 }
 
 // Limits of the field "limit".

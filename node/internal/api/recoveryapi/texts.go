@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -26,6 +25,7 @@ type typedText struct {
 	rank       int          // its position among all entries
 	starts     []*character // an empty one before each passage
 	characters map[op.Anchor]*character
+	isMarker   func(rune) bool
 }
 
 // character is an element of a passage's doubly linked list.
@@ -37,10 +37,10 @@ type character struct {
 
 // reassemble replays the text edits of some entries, which must be in causal order. It returns the texts of which
 // something is left, the last edited first.
-func reassemble(log graph.Log, entries []uint32) (texts []*typedText) {
+func reassemble(effect Effect, entries []uint32) (texts []*typedText) {
 	byID := map[textID]*typedText{}
 	for rank, i := range entries {
-		o := log.Op(i)
+		o := effect.Plain.Op(i)
 		for k := range o.Mutations {
 			m := &o.Mutations[k]
 			if m.Code != op.Text {
@@ -49,7 +49,7 @@ func reassemble(log graph.Log, entries []uint32) (texts []*typedText) {
 			id := textID{m.Element, m.Prop}
 			t := byID[id]
 			if t == nil {
-				t = &typedText{textID: id, characters: map[op.Anchor]*character{}}
+				t = &typedText{textID: id, isMarker: effect.IsMarker, characters: map[op.Anchor]*character{}}
 				byID[id] = t
 				texts = append(texts, t)
 			}
@@ -110,13 +110,17 @@ func (t *typedText) remove(at op.Anchor, n uint32) {
 	}
 }
 
-// passages returns those that are not empty, in the order in which they were begun.
+// passages returns those that are not empty, in the order in which they were begun. Blocks are separated by newlines.
 func (t *typedText) passages() (all []string) {
 	for _, start := range t.starts {
 		var passage strings.Builder
 		for c := start.next; c != nil; c = c.next {
-			if !c.deleted {
+			switch {
+			case c.deleted:
+			case !t.isMarker(c.value):
 				passage.WriteRune(c.value)
+			case passage.Len() > 0:
+				passage.WriteByte('\n')
 			}
 		}
 		if passage.Len() > 0 {

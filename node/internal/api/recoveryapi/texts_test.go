@@ -27,7 +27,7 @@ func TestPassagesReadAsTyped(t *testing.T) {
 			}
 			return cells[i].id
 		}
-		text := &typedText{characters: map[op.Anchor]*character{}}
+		text := &typedText{isMarker: isPilcrow, characters: map[op.Anchor]*character{}}
 		for n := range rapid.IntRange(0, 30).Draw(t, "edits") {
 			by := op.ID{byte(n + 1)}
 			at := rapid.IntRange(0, len(cells)).Draw(t, "position")
@@ -56,4 +56,17 @@ func TestPassagesReadAsTyped(t *testing.T) {
 			t.Fatalf("the passages are %q, want %q", got, want)
 		}
 	})
+}
+
+func isPilcrow(r rune) bool { return r == '¶' }
+
+func TestMarkersBecomeNewlines(t *testing.T) {
+	text := &typedText{isMarker: isPilcrow, characters: map[op.Anchor]*character{}}
+	for i, typed := range []string{"¶One¶Two", "¶"} {
+		text.apply(op.ID{byte(i + 1)}, op.TextEdit{Insert: true, Left: op.Anchor{Nil: true}, Right: op.Anchor{Nil: true}, Text: typed})
+	}
+	got, want := text.passages(), []string{"One\nTwo"}
+	if !slices.Equal(got, want) {
+		t.Errorf("the passages are %q, want %q", got, want)
+	}
 }

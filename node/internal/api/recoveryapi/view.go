@@ -71,7 +71,7 @@ func (l *losses) render(w window) view {
 		x, y := l.log.Op(a), l.log.Op(b)
 		return cmp.Or(cmp.Compare(x.Clock, y.Clock), x.ID.Compare(y.ID))
 	})
-	texts := reassemble(effect.Plain, order)
+	texts := reassemble(effect, order)
 	slices.Reverse(order)
 	v := view{Role: l.host.Role(l.log).String(), Count: len(order), TextCount: len(texts)}
 	for _, i := range cut(order, w) {

@@ -1,10 +1,6 @@
 package codec
 
-import (
-	"github.com/fxamacker/cbor/v2"
-
-	"github.com/lifegraph-os/lgos-sim/node/crdt"
-)
+import "github.com/fxamacker/cbor/v2"
 
 var (
 	encoder     = newEncoder(cbor.NilContainerAsNull)
@@ -23,20 +19,6 @@ func Encode(value any) []byte { return must(encoder.Marshal(value)) }
 
 // EncodeNilAsEmpty is like Encode, but encodes a nil slice or map as an empty one instead of null.
 func EncodeNilAsEmpty(value any) []byte { return must(viewEncoder.Marshal(value)) }
-
-// List returns the CBOR of a list of items that are encoded. Unlike Encode, it does not parse them again.
-func List(items []cbor.RawMessage) cbor.RawMessage {
-	head := crdt.AppendHead(nil, majorArray, uint64(len(items)))
-	size := len(head)
-	for _, item := range items {
-		size += len(item)
-	}
-	list := append(make([]byte, 0, size), head...)
-	for _, item := range items {
-		list = append(list, item...)
-	}
-	return list
-}
 
 func must[T any](value T, err error) T {
 	if err != nil {

@@ -44,33 +44,40 @@ func (b *Block) Words() int {
 	return b.derived.words
 }
 
-// encodedContainer is a Node whose content is encoded.
-type encodedContainer struct {
-	Type    string          `json:"type"`
-	Attrs   Attrs           `json:"attrs,omitempty"`
-	Content cbor.RawMessage `json:"content"`
+// EncodedContainer is the Node of a container, whose content is encoded.
+type EncodedContainer struct {
+	Type    string            `cbor:"type"`
+	Attrs   *Attrs            `cbor:"attrs,omitempty"`
+	Content []cbor.RawMessage `cbor:"content"`
 }
 
-// Encoded returns the CBOR of the block's Node.
-func (b *Block) Encoded() cbor.RawMessage {
-	if b.derived.encoded != nil {
-		return b.derived.encoded
+// Container returns the Node of a block that has children. It encodes only those that have changed.
+func (b *Block) Container() EncodedContainer {
+	c := EncodedContainer{Type: b.Type, Content: make([]cbor.RawMessage, 0, len(b.Children)+1)}
+	if len(b.Attrs) > 0 {
+		c.Attrs = &b.Attrs
 	}
-	if len(b.Children) == 0 {
-		b.derived.encoded = codec.EncodeNilAsEmpty(b.Node())
-		return b.derived.encoded
-	}
-	content := make([]cbor.RawMessage, 0, len(b.Children)+1)
 	if needsFiller(b.Type, b.Children[0].Type) {
-		content = append(content, codec.Encode(Node{Type: Paragraph}))
+		c.Content = append(c.Content, codec.Encode(Node{Type: Paragraph}))
 	}
 	for _, child := range b.Children {
-		content = append(content, child.Encoded())
+		c.Content = append(c.Content, child.encoded())
 		if child.hasStrayText() {
-			content = append(content, codec.EncodeNilAsEmpty(child.strayText()))
+			c.Content = append(c.Content, codec.EncodeNilAsEmpty(child.strayText()))
 		}
 	}
-	b.derived.encoded = codec.EncodeNilAsEmpty(encodedContainer{b.Type, b.Attrs, codec.List(content)})
+	return c
+}
+
+// encoded returns the CBOR of the block's Node.
+func (b *Block) encoded() cbor.RawMessage {
+	switch {
+	case b.derived.encoded != nil:
+	case len(b.Children) == 0:
+		b.derived.encoded = codec.EncodeNilAsEmpty(b.Node())
+	default:
+		b.derived.encoded = codec.EncodeNilAsEmpty(b.Container())
+	}
 	return b.derived.encoded
 }
 

@@ -76,7 +76,7 @@ func TestLiveTreeEqualsTreeFromScratch(t *testing.T) {
 			}
 			got := live.Read(source, describe, true)
 			NewLayout(source, describe()).WithTree(source, func(want *Tree, body *crdt.Text) {
-				if !bytes.Equal(got.Root.Encoded(), codec.EncodeNilAsEmpty(want.Root.Node())) {
+				if !bytes.Equal(codec.EncodeNilAsEmpty(got.Root.Container()), codec.EncodeNilAsEmpty(want.Root.Node())) {
 					t.Fatalf("seed %d, operation %d: the content is\n%v, want\n%v", seed, i, got.Root.Node(), want.Root.Node())
 				}
 				for k, leaf := range got.Leaves {

@@ -7,7 +7,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
-	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -58,8 +57,8 @@ type blockCards [cardForms]struct {
 	cards []encodedCard
 }
 
-// render returns the list of the cards. It encodes only those that have changed.
-func (c *blockCards) render(s *kit.Space, t *document.Tree, form cardForm) cbor.RawMessage {
+// render returns the cards. It encodes only those that have changed.
+func (c *blockCards) render(s *kit.Space, t *document.Tree, form cardForm) []cbor.RawMessage {
 	kept := &c[form]
 	if kept.tree != t {
 		kept.tree = t
@@ -73,13 +72,13 @@ func (c *blockCards) render(s *kit.Space, t *document.Tree, form cardForm) cbor.
 			start = startOf(s, b, position)
 			position = start + b.Length() + 1
 		}
-		card, links := &kept.cards[len(list)], linksOf(s, b.ID)
+		card, links := &kept.cards[len(list)], s.Links(b.ID)
 		if card.revision != b.Revision() || card.parent != b.Parent.ID || card.start != start || !bytes.Equal(card.links, links) {
 			*card = encodedCard{b.ID, b.Parent.ID, b.Revision(), start, links, encodeCard(s, b, form, start, links)}
 		}
 		list = append(list, card.encoded)
 	})
-	return codec.List(list)
+	return list
 }
 
 // rearranged returns the cards in the order of another tree. A new block has a zero card.
@@ -117,8 +116,4 @@ func encodeCard(s *kit.Space, b *document.Block, form cardForm, start int, links
 		card.Start = &start
 	}
 	return s.Encode(card)
-}
-
-func linksOf(s *kit.Space, e op.Element) cbor.RawMessage {
-	return kit.Memo(s, "links", e, func() cbor.RawMessage { return s.Encode(s.Links(e)) })
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
-	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -18,11 +17,11 @@ func newest(a kit.Args, all []op.Element) []op.Element {
 	return all[max(0, len(all)-int(cmp.Or(a.Int("limit"), defaultLimit))):]
 }
 
-// cardsOf returns the list of some elements' cards, which it keeps encoded.
-func cardsOf[T any](s *kit.Space, name string, all []op.Element, render func(*kit.Space, op.Element) T) cbor.RawMessage {
-	return codec.List(kit.Each(all, func(e op.Element) cbor.RawMessage {
+// cardsOf returns some elements' cards, which it keeps encoded.
+func cardsOf[T any](s *kit.Space, name string, all []op.Element, render func(*kit.Space, op.Element) T) []cbor.RawMessage {
+	return kit.Each(all, func(e op.Element) cbor.RawMessage {
 		return kit.Memo(s, name, e, func() cbor.RawMessage { return s.Encode(render(s, e)) })
-	}))
+	})
 }
 
 // header is what the cards of documents, proposals and versions share.
@@ -41,12 +40,12 @@ func viewDocuments(s *kit.Space, a kit.Args) kit.Object {
 type documentCard struct {
 	Document op.Element `cbor:"document"`
 	header
-	Words           int `cbor:"words"`
-	OpenComments    int `cbor:"open_comments"`
-	OpenSuggestions int `cbor:"open_suggestions"`
-	OpenBranches    int `cbor:"open_branches"`
-	Links           any `cbor:"links"`
-	Hints           any `cbor:"hints"`
+	Words           int             `cbor:"words"`
+	OpenComments    int             `cbor:"open_comments"`
+	OpenSuggestions int             `cbor:"open_suggestions"`
+	OpenBranches    int             `cbor:"open_branches"`
+	Links           cbor.RawMessage `cbor:"links"`
+	Hints           cbor.RawMessage `cbor:"hints"`
 }
 
 func documentCardOf(s *kit.Space, doc op.Element) documentCard {
@@ -86,7 +85,7 @@ func viewDocument(s *kit.Space, a kit.Args) kit.Object {
 	return kit.Object{
 		"document": doc, "exists": true, "title": s.Text(doc, "title"), "author": s.Creator(doc),
 		"links": s.Links(doc), "hints": s.Hints(doc),
-		"content":     x.Root.Encoded(),
+		"content":     x.Root.Container(),
 		"blocks":      x.cards.render(s, x.Tree, cardFormOf(a)),
 		"sections":    sectionCards(s, x.Tree),
 		"comments":    commentCards(s, x, attached(commentOn, commentType)),

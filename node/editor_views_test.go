@@ -198,3 +198,16 @@ func TestViewsOfDocumentsEqualThoseFromScratch(t *testing.T) {
 		}
 	}
 }
+
+func TestDeniedSuggestionLeavesNothingToTheNext(t *testing.T) {
+	w := newWriters(t)
+	w.peers[0].ask(firstWatched, "view_documents", object{"subscribe": true})
+	w.create(paragraph("first"))
+	denied := w.on(0, 0, "type", object{"title": "s", "at": 99, "text": "x"})
+	w.create(paragraph("second"))
+	_, denial := w.try(0, "suggest_block_op", denied)
+	if denial == nil {
+		t.Fatal("a position beyond the text was accepted")
+	}
+	w.write(0, "suggest_block_op", w.on(0, 0, "type", object{"title": "s", "text": "x"}))
+}

@@ -85,6 +85,7 @@ func (h host) Undurable(space op.SpaceID) int { return h.n.replica.Undurable(spa
 func (h host) Rules() *module.RuleSet         { return module.RouterOf(h.n).Rules() }
 func (h host) Lenses() lens.Set               { return h.n.lenses() }
 func (h host) SignIn(seed []byte)             { h.n.signIn(seed) }
+func (h host) RefreshViews()                  { h.n.refreshViews() }
 func (h host) Rekey(log *journal.Log)         { h.n.rekey(log) }
 func (h host) PersistConsent()                { h.n.consent.Persist(h.n.journal, h.n.compute, h.n.out) }
 

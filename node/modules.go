@@ -27,6 +27,7 @@ import (
 func modules() []module.Module {
 	return []module.Module{
 		sessionapi.Module(),
+		sessionapi.RefreshModule(),
 		graphapi.Module(),
 		rightsapi.Module(),
 		rightsapi.DemotionModule(),

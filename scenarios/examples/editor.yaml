@@ -20,6 +20,24 @@ steps:
   - {at: 17s, by: bob, do: merge_branch, with: {branch: $testing}, reply: invalid}  # nobody has approved it
   - {at: 18s, by: ann, do: review_branch, with: {branch: $testing, verdict: approve}}
   - {at: 19s, by: ann, do: merge_branch, with: {branch: $testing}}
+  # One request is about several blocks. $notes.2, .5 and .8 are paragraphs, and .14 is the item of a list.
+  - at: 10s
+    by: ann
+    do: create_document
+    as: notes
+    with:
+      title: Notes
+      content: >-
+        {"type":"doc","content":[{"type":"paragraph","content":[{"type":"text","text":"one"}]},{"type":"paragraph"},
+        {"type":"paragraph","content":[{"type":"text","text":"two"}]},{"type":"bulletList","content":[{"type":"listItem"}]}]}
+  - {at: 11s, by: ann, do: apply_block_op, with: {document: $notes, block: $notes.2, last: $notes.8, op: annotate, at: 1, length: 2, mark: bold}}
+  - {at: 11500ms, by: ann, do: apply_block_op, with: {document: $notes, block: $notes.8, last: $notes.2, op: annotate, length: 1, mark: bold}, reply: invalid}
+  - {at: 12s, by: ann, do: apply_block_op, with: {document: $notes, block: $notes.2, last: $notes.14, op: delete}, reply: invalid}  # no sibling
+  - {at: 12500ms, by: ann, do: apply_block_op, with: {document: $notes, block: $notes.2, last: $notes.5, op: delete}}
+  - at: 13s
+    by: ann
+    do: apply_block_op
+    with: {document: $notes, block: $notes.14, op: insert, content: '{"type":"bulletList","content":[{"type":"listItem"},{"type":"listItem"}]}'}
 assert:
   # Bob's text and his comment follow the split that he had not seen.
   - {at: 18s, groups: [ann, bob], view: view_document, with: {document: $plan}, field: blocks.text, equals: [Build, Ship it]}
@@ -27,3 +45,5 @@ assert:
   - {groups: [ann, bob], view: view_document, with: {document: $plan}, field: blocks.text, equals: [Build and test, Ship it]}
   - {groups: [ann, bob], view: view_document, with: {document: $plan, as_of: $draft}, field: blocks.text, equals: [Build, Ship it]}
   - {groups: [ann, bob], view: compare_versions, with: {document: $plan, from: $draft}, field: changes.change, equals: edited}
+  - {groups: [ann, bob], view: view_document, with: {document: $notes}, field: blocks.type,
+     equals: [paragraph, bulletList, listItem, paragraph, listItem, paragraph, listItem, paragraph]}

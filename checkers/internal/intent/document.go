@@ -49,6 +49,9 @@ type edit struct {
 	left, right rune   // beside the typed text or the split; 0 at an end of the block
 	into        id     // the block into which a merge went; zero if that is not known
 
+	// For a deletion with the field last: the blocks from its block up to that one, or nil if they are not known.
+	deleted []id
+
 	seen *view // the main line as its host showed it last; may be nil
 }
 
@@ -56,6 +59,8 @@ type edit struct {
 func (e *edit) mayCount() bool { return !e.denied && (e.proposal == nil || e.proposal.mayBeAccepted()) }
 
 func (e *edit) changesText() bool { return e.op == "type" || e.op == "split" || e.op == "merge" }
+
+func (e *edit) deletesSeveral() bool { return e.op == "delete" && e.fields.Has("last") }
 
 func (e *edit) inserts() bool { return e.op == "insert" || e.op == "insert_column" }
 
@@ -85,6 +90,9 @@ func (c *Checker) addEdit(r *request) {
 		before := r.basis.textBefore(e.block)
 		if before != nil && e.op == "merge" && !d.hasUnansweredBlocks(r) {
 			e.into = before.id
+		}
+		if e.deletesSeveral() && !d.hasUnansweredBlocks(r) {
+			e.deleted = r.basis.between(e.block, f.Element("last"))
 		}
 	} else if !d.mayHaveChanged(e.block, func(other *edit) bool { return other.mayCount() || !other.denied && other.proposal == e.proposal }) {
 		text, e.known = d.texts[e.block]

@@ -152,7 +152,7 @@ func (d *document) changedOnlyWholeLines(table id) bool {
 		if d.shown[e.block] && !d.mayContain(table, func(b id) bool { return b == e.block }) {
 			continue
 		}
-		if e.seen == nil || e.seen.byID[e.block] == nil || e.proposal != nil || e.acceptedAt == 0 {
+		if e.seen == nil || e.seen.byID[e.block] == nil || e.proposal != nil || e.acceptedAt == 0 || e.deletesSeveral() {
 			return false
 		}
 		b, grid := e.seen.byID[e.block], e.seen.grid(table)

@@ -281,6 +281,8 @@ func (x *inspection) mayBeDeleted(token rune) bool {
 			return slices.Contains(e.removed, token)
 		case e.op == "type":
 			return e.fields.Int("length") > 0 && mayHold(e.block)
+		case e.deletesSeveral():
+			return e.deleted == nil || slices.ContainsFunc(e.deleted, func(b id) bool { return mayHold(b) || d.mayContain(b, mayHold) })
 		case e.op == "delete_column":
 			return !d.shown[e.block] || slices.ContainsFunc(d.blocks, func(cell id) bool {
 				return d.columns.of(cell) == d.columns.of(e.block) && d.mayContain(cell, mayHold)

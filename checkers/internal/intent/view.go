@@ -30,6 +30,16 @@ type place struct {
 	index int
 }
 
+// between returns the blocks from one up to another in reading order, or nil if the view lacks one.
+func (v *view) between(first, last id) (ids []id) {
+	from := slices.IndexFunc(v.blocks, func(b block) bool { return b.id == first })
+	to := slices.IndexFunc(v.blocks, func(b block) bool { return b.id == last })
+	for i := from; from >= 0 && i <= to; i++ {
+		ids = append(ids, v.blocks[i].id)
+	}
+	return ids
+}
+
 // decodeView reads a reply to view_document. It returns nil if that shows no document.
 func decodeView(d *document, line id, body []byte) *view {
 	reply := apps.As[struct {

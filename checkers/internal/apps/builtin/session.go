@@ -6,7 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
-// Session describes signing in.
+// Session describes signing in, and refreshing subscriptions.
 func Session() apps.App {
 	return apps.App{
 		Name: "session",
@@ -17,6 +17,12 @@ func Session() apps.App {
 				Meanings:      apps.Meanings{"seed": "the user who signs in, as a group of one host or a host number"},
 				RequestTraits: model.RequestTraits{ReadOnly: true},
 				Schema:        apps.Schema{Required: apps.Fields{"seed": apps.BytesOf(32)}},
+			},
+			"refresh_views": {
+				About:         "Sends every subscription what has changed, without the usual delay, and then replies. Needs release 5.",
+				RequestTraits: model.RequestTraits{ReadOnly: true},
+				MinSchema:     5,
+				Schema:        apps.Schema{Strict: true},
 			},
 		},
 	}

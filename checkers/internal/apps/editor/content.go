@@ -31,7 +31,11 @@ func parseContent(s *apps.Scene, text string, path []block, needsDoc bool) (leav
 		return nil, "its content is no ProseMirror JSON"
 	}
 	c := content{maxNesting: nestingIn(s)}
-	if root.Type != "doc" {
+	if hasChanges(s) && among(root.Type, "bulletList orderedList") && among(containerOf(path), "bulletList orderedList") {
+		_, valid := typed(root.Type, root.attrs())
+		c.invalid = !valid || root.Text != "" || len(root.Marks) > 0
+		c.addAll(root.Type, root.Content, path)
+	} else if root.Type != "doc" {
 		c.add(root, path)
 	} else {
 		c.invalid = root.Text != "" || len(root.Marks)+len(root.Attrs) > 0 ||

@@ -140,13 +140,20 @@ func perform(s *apps.Scene, leaves []leaf, f apps.Values) (_ []leaf, why string)
 		if id == document && len(l.chars) == 0 {
 			return nil, "the document is empty"
 		}
-		return slices.DeleteFunc(leaves, func(l leaf) bool { return l.within(id) }), ""
+		r := newRestructuring(s, leaves, f)
+		if !r.extend() {
+			return nil, refused
+		}
+		return slices.Delete(leaves, r.first, r.end), ""
 	case "merge":
 		if l.id != id || id == document || i == 0 || !isTextBlock(l.kind) || !isTextBlock(leaves[i-1].kind) || l.cell() != leaves[i-1].cell() {
 			return nil, "its block cannot be merged"
 		}
 		leaves[i-1].chars = slices.Concat(leaves[i-1].chars, l.chars)
 		return slices.Delete(leaves, i, i+1), ""
+	}
+	if f.Text("op") == "annotate" && f.Has("last") {
+		return leaves, annotateSeveral(leaves[i:], f)
 	}
 	at, end, why := rangeIn(*l, f)
 	switch {
@@ -224,6 +231,29 @@ func annotate(l *leaf, at, end int, f apps.Values) (why string) {
 		l.chars[i].marks = marks
 	}
 	return ""
+}
+
+// annotateSeveral marks the paragraphs and headings from a position in the first of some leaves to one in the request's last.
+func annotateSeveral(leaves []leaf, f apps.Values) (why string) {
+	takesMarks := func(l leaf) bool { return among(l.kind, "paragraph heading") && !l.placeholder }
+	last := slices.IndexFunc(leaves, func(l leaf) bool { return l.id == f.Element("last") })
+	if last < 1 || leaves[0].id != f.Element("block") || !takesMarks(leaves[0]) || !takesMarks(leaves[last]) ||
+		f.Int("at") > int64(len(leaves[0].chars)) || f.Int("length") > int64(len(leaves[last].chars)) {
+		return "its blocks have no such range of text"
+	}
+	why = "it marks nothing"
+	for i := range leaves[:last+1] {
+		at, end := 0, len(leaves[i].chars)
+		if i == 0 {
+			at = int(f.Int("at"))
+		} else if i == last {
+			end = int(f.Int("length"))
+		}
+		if takesMarks(leaves[i]) && at < end {
+			why = annotate(&leaves[i], at, end, f)
+		}
+	}
+	return why
 }
 
 // commentedText returns the text that a new comment is about, or "".

@@ -78,12 +78,16 @@ type restructuring struct {
 	around []block // the block's containers
 }
 
+func newRestructuring(s *apps.Scene, leaves []leaf, f apps.Values) *restructuring {
+	x, _ := find(leaves, f.Element("block"))
+	return &restructuring{x, s, leaves, f, leaves[x.first].at(x.depth), slices.Clip(leaves[x.first].path[:x.depth])}
+}
+
 const refused = "it does not fit its blocks"
 
 // restructured returns the leaves after a request, or why it must be denied.
 func restructured(s *apps.Scene, leaves []leaf, f apps.Values) (_ []leaf, why string) {
-	x, _ := find(leaves, f.Element("block"))
-	r := &restructuring{x, s, leaves, f, leaves[x.first].at(x.depth), slices.Clip(leaves[x.first].path[:x.depth])}
+	r := newRestructuring(s, leaves, f)
 	ok := map[string]func() bool{
 		"retype": r.retype, "wrap": r.wrap, "unwrap": r.unwrap, "indent": r.indent, "outdent": r.outdent, "reparent": r.reparent,
 		"move": r.move, "insert_column": r.insertColumn, "delete_column": r.deleteColumn,

@@ -1,4 +1,5 @@
-// Package sessionapi handles sign_in, with which a user gives the node an identity key to sign with.
+// Package sessionapi handles sign_in, with which a user gives the node an identity key to sign with, and
+// refresh_views.
 package sessionapi
 
 import (

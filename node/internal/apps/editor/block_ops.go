@@ -120,7 +120,7 @@ func applyTo(s *kit.Space, a kit.Args, d *kit.Draft, l line) error {
 	if s.Schema() < document.ChangesSchema && (slices.Contains(laterOps(), name) || a.Has("last") || a.Has("to")) {
 		return fmt.Errorf("last, to and the ops %s need node release 5", strings.Join(laterOps(), ", "))
 	}
-	return edit(s, a, d, l, name == "type" || name == "annotate", (*blockEdit).apply)
+	return edit(s, a, d, l, name == "type" || name == "annotate" && !a.Has("last"), (*blockEdit).apply)
 }
 
 // edit finds the request's block in a line, and lets a function draft the operation. If that needs only the block's text,
@@ -173,12 +173,23 @@ func (e *blockEdit) record(c document.Change) { e.changes = append(e.changes, c)
 
 func errNoChange() error { return step.DenyNoChange.Errorf("this changes nothing") }
 
-// leaves returns those of the block, without placeholders.
-func (e *blockEdit) leaves() []*document.Block {
+// namedLeaves returns those of the block or, if an annotation or a deletion has the field last, of all blocks up to that. It leaves
+// out placeholders.
+func (e *blockEdit) namedLeaves() ([]*document.Block, error) {
 	if e.tree == nil {
-		return []*document.Block{e.block}
+		return []*document.Block{e.block}, nil
 	}
-	return e.leavesOf(e.block)
+	name := e.args.Text("op")
+	if !e.args.Has("last") || name != "annotate" && name != "delete" {
+		return e.leavesOf(e.block), nil
+	}
+	last, err := e.find("last")
+	if err != nil {
+		return nil, err
+	}
+	all, inLast := e.tree.Leaves, last.Leaves()
+	from, to := slices.Index(all, e.block.Leaves()[0]), slices.Index(all, inLast[len(inLast)-1])
+	return slices.DeleteFunc(slices.Clone(all[from:max(from, to+1)]), func(b *document.Block) bool { return b.Placeholder }), nil
 }
 
 func (e *blockEdit) leavesOf(container *document.Block) []*document.Block {

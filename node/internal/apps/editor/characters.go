@@ -14,8 +14,12 @@ func (e *blockEdit) checkExpected() error {
 	if !e.args.Has("expect") {
 		return nil
 	}
+	leaves, err := e.namedLeaves()
+	if err != nil {
+		return err
+	}
 	var runs []byte
-	for _, leaf := range e.leaves() {
+	for _, leaf := range leaves {
 		runs = append(runs, document.CharactersOf(e.body, leaf)...)
 	}
 	if !bytes.Equal(e.args.Bytes("expect"), runs) {

@@ -88,7 +88,8 @@ func (e *blockEdit) insertedBlocks(parent *document.Block) ([]document.Node, err
 		return nil, fmt.Errorf("content: %w", err)
 	}
 	blocks := []document.Node{content}
-	if content.Type == document.Doc {
+	isItems := document.IsList(content.Type) && document.IsList(parent.Type) && e.space.Schema() >= document.ChangesSchema
+	if content.Type == document.Doc || isItems {
 		blocks = content.Content
 	}
 	return blocks, e.checkContent(parent, blocks)
@@ -151,7 +152,11 @@ func (e *blockEdit) delete() error {
 	if e.block.ID == e.document && e.block.Text == "" {
 		return errNoChange()
 	}
-	return e.remove(e.block)
+	blocks, err := e.siblings()
+	if err != nil {
+		return err
+	}
+	return e.remove(blocks...)
 }
 
 // remove deletes blocks with all that they contain. It also deletes their characters, for the nodes of schema 4.

@@ -61,8 +61,44 @@ func replacement(position int, deleted []document.Run, typed string) []crdt.Patc
 	return patches
 }
 
+// markedRuns returns the ranges of the body that an annotation is about. None spans two leaves, since it would also cover the blocks
+// that others insert between them.
+func (e *blockEdit) markedRuns() (runs []document.Run, err error) {
+	if !e.args.Has("last") {
+		runs, err = e.nonEmptyRange()
+		return acrossMarkers(runs), err
+	}
+	leaves, err := e.namedLeaves()
+	if err != nil {
+		return nil, err
+	}
+	takesMarks := func(b *document.Block) bool { return b.Type == document.Paragraph || b.Type == document.Heading }
+	last, _ := e.find("last")
+	if len(leaves) < 2 || !takesMarks(e.block) || !takesMarks(last) || last.Placeholder {
+		return nil, errors.New("block must be a paragraph or a heading, and last a later one")
+	}
+	at, length := int(e.args.Int("at")), int(e.args.Int("length"))
+	if at > e.block.Length() || length > last.Length() {
+		return nil, fmt.Errorf("at must be within the block's %d characters, and length within the %d of last", e.block.Length(), last.Length())
+	}
+	for _, leaf := range leaves {
+		end := leaf.Length()
+		if leaf == last {
+			end = length
+		}
+		if takesMarks(leaf) {
+			runs = append(runs, acrossMarkers(leaf.Range(at, end-at))...)
+		}
+		at = 0
+	}
+	if len(runs) == 0 {
+		return nil, errors.New("the range from block to last must have a character")
+	}
+	return runs, nil
+}
+
 func (e *blockEdit) annotate() error {
-	runs, err := e.nonEmptyRange()
+	runs, err := e.markedRuns()
 	if err != nil {
 		return err
 	}
@@ -80,7 +116,7 @@ func (e *blockEdit) annotate() error {
 	if !remove {
 		value, bounds = document.MarkValue(&e.draft.Draft, e.document, mark), e.body.Mark
 	}
-	for _, r := range acrossMarkers(runs) {
+	for _, r := range runs {
 		span, err := bounds(r.From, r.To-r.From, name != document.Link)
 		if err != nil {
 			return err

@@ -117,23 +117,42 @@ func editorBlockOp(s *Session, v View) Fields {
 	case choice < 5:
 		mark, _ := Pick(s, []string{"bold", "bold", "italic", "code", "link", "strike", "underline"})
 		f["op"], f["mark"], f["remove"], f["href"] = "annotate", mark, s.Rand().IntN(4) == 0, editorURL(s)
+		if f["at"].(int)%3 == 0 && block.Text("text") != "" {
+			f["last"], f["length"] = block.Bytes("block"), 1
+		}
 	case choice < 7:
 		f["op"] = "split"
 	case choice < 8:
 		f["op"] = "merge"
 	case choice < 9:
 		f["op"], f["block"] = "delete", block.Bytes("block")
+		next, ok := nextSibling(v, block)
+		if ok && f["at"].(int)%3 == 0 {
+			f["last"] = next.Bytes("block")
+		}
 	default:
 		content := editorBlock(s)
 		switch kind := block.Text("type"); kind {
 		case "listItem", "tableCell", "tableHeader":
 			content = editorNode(kind, editorParagraph(s))
+			if kind == "listItem" && f["at"].(int)%2 == 0 {
+				content = editorNode("bulletList", content, editorNode(kind))
+			}
 		case "tableRow":
 			content = editorNode(kind, editorNode("tableCell", editorParagraph(s)), editorNode("tableCell"))
 		}
 		f["op"], f["block"], f["content"], f["before"] = "insert", block.Bytes("block"), editorJSON(content), s.Rand().IntN(4) == 0
 	}
 	return f
+}
+
+func nextSibling(v View, block View) (View, bool) {
+	siblings := slices.DeleteFunc(v.Maps("blocks"), func(b View) bool { return !bytes.Equal(b.Bytes("parent"), block.Bytes("parent")) })
+	i := slices.IndexFunc(siblings, func(b View) bool { return bytes.Equal(b.Bytes("block"), block.Bytes("block")) })
+	if i < 0 || i+1 == len(siblings) {
+		return nil, false
+	}
+	return siblings[i+1], true
 }
 
 // editorOpen returns the oldest open proposal of a list or, rarely, any of them.

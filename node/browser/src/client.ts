@@ -47,7 +47,7 @@ export interface Client {
   /** Resolves with the first reply whose `state` is not "running". */
   read(request: string, fields?: Fields): Promise<Fields>;
   write(request: string, fields: Fields): Promise<Accepted>;
-  /** Shows a view now and after every change, until the returned function is called. */
+  /** Shows a view now and after every change, until the returned function is called. `show` must not modify it. */
   subscribe(view: string, fields: Fields, show: (body: Fields) => void, denied?: (denial: Denial) => void): () => void;
   /** Calls `show` now and after every change. */
   watchStatus(show: (status: Status) => void): () => void;

@@ -2,11 +2,15 @@
 
 import { type Bytes, toHex } from "./bytes.ts";
 import { type Accepted, Denial, type Fields } from "./client.ts";
+import { applyPatch, type Edit } from "./patches.ts";
 import { type EffectOf, ReplyStatus } from "./step.ts";
 import { decodeFields, encodeFields } from "./values.ts";
 
 /** Views whose replies each add to those before. Every other reply replaces the last. */
 const incrementalViews = new Set(["watch_text"]);
+
+/** Views that are large and change with every keystroke. Their subscriptions get patches. */
+const patchedViews = new Set(["view_document", "view_documents"]);
 
 /** How often the node is asked about the writes of earlier boots, while some are not durable. */
 const storagePollMs = 500;
@@ -29,7 +33,8 @@ interface Subscriber {
 /** The node cannot end a subscription, so equal ones share one, which stays until the node stops. */
 interface SharedView {
   subscribers: Set<Subscriber>;
-  shown: Bytes[];
+  /** Subscribers share these, and must not modify them. */
+  shown: Fields[];
 }
 
 export class Requests {
@@ -48,8 +53,15 @@ export class Requests {
     private readonly onUndurable: (count: number) => void,
   ) {}
 
-  /** Resolves with the first reply, unless that only says that the work is running. */
+  /** A view that has a subscription with patches is not sent again: that is brought up to date. */
   read(request: string, fields: Fields = {}): Promise<Fields> {
+    const view = patchedViews.has(request) ? this.views.get(toHex(this.encodeSubscription(request, fields))) : undefined;
+    if (!view?.shown.length) return this.ask(request, fields);
+    return this.ask("refresh_views").then(() => view.shown.at(0) ?? this.ask(request, fields));
+  }
+
+  /** Resolves with the first reply, unless that only says that the work is running. */
+  private ask(request: string, fields: Fields = {}): Promise<Fields> {
     return new Promise((resolve, reject) => {
       const reply = (_: number, bytes: Bytes) => {
         const body = decodeFields(bytes);
@@ -90,25 +102,29 @@ export class Requests {
   }
 
   subscribe(name: string, fields: Fields, subscriber: Subscriber): () => void {
-    const body = this.encode(name, { ...fields, subscribe: true });
+    const body = this.encodeSubscription(name, fields);
     const key = toHex(body);
     const known = this.views.get(key);
     const view = known ?? { subscribers: new Set(), shown: [] };
     view.subscribers.add(subscriber);
-    for (const bytes of view.shown) show(view, subscriber, bytes);
+    for (const shown of view.shown) show(view, subscriber, shown);
     if (!known) {
       this.views.set(key, view);
       this.add({
         body,
         sent: false,
         reply: (_, bytes) => {
-          if (incrementalViews.has(name)) view.shown.push(bytes);
-          else view.shown = [bytes];
-          view.subscribers.forEach((s) => show(view, s, bytes));
+          const reply = decodeFields(bytes);
+          const before = patchedViews.has(name) ? view.shown.at(0) : undefined;
+          const shown = before ? applyPatch(before, reply.patch as unknown as Edit[]) : reply;
+          if (incrementalViews.has(name)) view.shown.push(shown);
+          else view.shown = [shown];
+          view.subscribers.forEach((s) => show(view, s, shown));
           return true;
         },
         deny: (denial) => {
           this.views.delete(key);
+          view.shown = [];
           view.subscribers.forEach((s) => queueMicrotask(() => view.subscribers.has(s) && s.denied?.(denial)));
         },
         restart: () => (view.shown = []),
@@ -186,6 +202,10 @@ export class Requests {
     return encodeFields({ ...fields, do: request, space: this.space });
   }
 
+  private encodeSubscription(name: string, fields: Fields): Bytes {
+    return this.encode(name, { ...fields, subscribe: true, patches: patchedViews.has(name) || undefined });
+  }
+
   private add(request: Pending): void {
     if (this.refusal) return request.deny(this.refusal);
     this.pending.set(++this.lastID, request);
@@ -200,17 +220,8 @@ export class Requests {
 }
 
 /** Calls a subscriber after the node's step, so that it can neither interrupt nor break the driver. */
-function show(view: SharedView, subscriber: Subscriber, bytes: Bytes): void {
-  queueMicrotask(() => {
-    if (!view.subscribers.has(subscriber)) return;
-    let body: Fields;
-    try {
-      body = decodeFields(bytes);
-    } catch (error) {
-      return subscriber.denied?.(unreadable(error));
-    }
-    subscriber.show(body);
-  });
+function show(view: SharedView, subscriber: Subscriber, body: Fields): void {
+  queueMicrotask(() => view.subscribers.has(subscriber) && subscriber.show(body));
 }
 
 const unreadable = (error: unknown) => new Denial("internal", `The node's reply cannot be read: ${String(error)}`);

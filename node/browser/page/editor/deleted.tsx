@@ -4,6 +4,7 @@ import { hex } from "../bytes.ts";
 import { report, useSpace, useWrite } from "../state.ts";
 import type { Deletion } from "../views.ts";
 import { count } from "../widgets.tsx";
+import { viewFields } from "./stored.ts";
 
 const maxShown = 300;
 
@@ -22,7 +23,7 @@ export function DeletedBlocks({ document }: { document: Uint8Array }) {
   useEffect(() => {
     const show = (body: Fields) => setDeletions(body.deletions as unknown as Deletion[] | undefined);
     const load = () => void client.read("view_deleted_blocks", { document, limit: 50 }).then(show, (error) => report("list the deleted blocks", error));
-    return client.subscribe("view_document", { document, characters: true }, load);
+    return client.subscribe("view_document", viewFields(document), load);
   }, []);
   if (!deletions) return null;
   if (deletions.length === 0) return <p class="deleted muted">No blocks have been deleted from this document.</p>;

@@ -60,6 +60,10 @@ export function identifyContainers(local: Leaf[], remote: Leaf[], known: Set<Key
 
 /** Pairs the containers of two documents that have the same leaves and the same shape. */
 export function identifyByShape(local: Leaf[], stored: Leaf[]): Map<Key, Key> {
-  const pairs = local.flatMap((leaf, i) => leaf.path.map((block, depth) => [block.key, stored[i].path[depth].key] as const));
-  return new Map(pairs.filter(([a, b]) => a !== b));
+  const keys = new Map<Key, Key>();
+  local.forEach(({ path }, i) => {
+    if (path === stored[i].path) return;
+    path.forEach(({ key }, depth) => key !== stored[i].path[depth].key && keys.set(key, stored[i].path[depth].key));
+  });
+  return keys;
 }

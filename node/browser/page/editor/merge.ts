@@ -1,8 +1,8 @@
 // Combines the edits that the node does not have yet with the node's new state.
 import { withColumnsAligned } from "./grid.ts";
 import {
-  type Block, type Char, holdsText, isTablePart, type Key, keysOf, type Leaf, markNames, type Marks, movedLeaves, newBlockKey,
-  noMarks, sameChars, sameMarks, sameMarkup, sharedDepth,
+  type Block, type Char, editedLeaves, holdsText, isTablePart, type Key, keysOf, type Leaf, markNames, type Marks, movedLeaves,
+  newBlockKey, noMarks, sameChars, sameMarks, sameMarkup, sharedDepth,
 } from "./model.ts";
 
 /** Three versions of a document, without fillers. */
@@ -18,8 +18,22 @@ export interface Versions {
 }
 
 /** Returns `remote` with the changes that lead from `base` to `local`. */
-export function merge(versions: Versions): Leaf[] {
-  // A text that neither side has changed is merged as its first character, so that a keystroke does not cost all others.
+export const merge = (versions: Versions): Leaf[] => mergeTyping(versions) ?? mergeAll(versions);
+
+/** Merges only the edited leaves, if both sides have changed nothing but characters. */
+function mergeTyping({ base, local, remote, sent }: Versions): Leaf[] | undefined {
+  const edited = editedLeaves(base, local, remote);
+  if (!edited) return undefined;
+  const only = (leaves: Leaf[]) => edited.map((i) => ({ ...leaves[i], path: [] }));
+  const texts = mergeAll({ base: only(base), local: only(local), remote: only(remote), sent });
+  if (texts.length !== edited.length) return undefined;
+  const merged = remote.slice();
+  edited.forEach((i, n) => (merged[i] = { ...remote[i], chars: texts[n].chars }));
+  return merged;
+}
+
+function mergeAll(versions: Versions): Leaf[] {
+  // A text that neither side has changed is merged as its first character, so that Enter does not cost all characters.
   const intact = intactTexts(versions);
   const abridged = (leaf: Leaf) => (intact.has(leaf.chars.at(0)?.key) ? { ...leaf, chars: leaf.chars.slice(0, 1) } : leaf);
   const whole = (leaf: Leaf) => {

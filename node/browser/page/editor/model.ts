@@ -62,8 +62,9 @@ export function kindOf(block: Block): string {
 /** Reports whether two blocks have the same type and attributes. */
 export function sameMarkup(a: Block, b: Block): boolean {
   if (a.type !== b.type) return false;
+  if (a.attrs === b.attrs) return true;
   const same = (name: string) => JSON.stringify(a.attrs?.[name] ?? null) === JSON.stringify(b.attrs?.[name] ?? null);
-  return a.attrs === b.attrs || Object.keys({ ...a.attrs, ...b.attrs }).every(same);
+  return Object.keys({ ...a.attrs, ...b.attrs }).every(same);
 }
 
 /** Returns the number of containers that two paths have in common. */
@@ -78,6 +79,29 @@ export const sameMarks = (a: Marks, b: Marks): boolean => a === b || markNames.e
 export const sameChar = (a: Char, b: Char): boolean => a.key === b.key && a.text === b.text && sameMarks(a.marks, b.marks);
 
 export const sameChars = (a: Char[], b: Char[]): boolean => a === b || (a.length === b.length && a.every((char, i) => sameChar(char, b[i])));
+
+const sameBlock = (a: Block, b: Block) => a === b || (a.key === b.key && sameMarkup(a, b));
+
+/** Reports whether two leaves differ at most in their characters. */
+export const sameFrame = (a: Leaf, b: Leaf): boolean =>
+  sameBlock(a, b) && (a.path === b.path || (a.path.length === b.path.length && a.path.every((block, i) => sameBlock(block, b.path[i]))));
+
+/**
+ * Returns the indexes of the leaves whose characters differ among some versions of a document, provided that nothing else does.
+ * That is so while users type. The versions share the other leaves, so this reads none of their characters.
+ */
+export function editedLeaves(first: Leaf[], ...others: Leaf[][]): number[] | undefined {
+  if (others.some((leaves) => leaves.length !== first.length)) return undefined;
+  const edited: number[] = [];
+  for (let i = 0; i < first.length; i++) {
+    for (const leaves of others) {
+      if (leaves[i] === first[i]) continue;
+      if (!sameFrame(leaves[i], first[i]) || leaves[i].joined !== first[i].joined) return undefined;
+      if (edited.at(-1) !== i && !sameChars(leaves[i].chars, first[i].chars)) edited.push(i);
+    }
+  }
+  return edited;
+}
 
 export function marksOf(list: readonly { name: string; href: unknown }[]): Marks {
   if (list.length === 0) return noMarks;
@@ -102,7 +126,8 @@ export const withoutFillers = (leaves: Leaf[]): Leaf[] => leaves.filter((leaf) =
 export function withFillers(leaves: Leaf[]): Leaf[] {
   const filled: Leaf[] = [];
   for (const leaf of leaves) {
-    for (const [depth, block] of leaf.path.entries()) {
+    for (let depth = 0; depth < leaf.path.length; depth++) {
+      const block = leaf.path[depth];
       const opens = block.type === "listItem" && filled.at(-1)?.path[depth]?.key !== block.key;
       if (opens && (leaf.path[depth + 1] ?? leaf).type !== "paragraph") filled.push(filler(leaf.path.slice(0, depth + 1)));
     }
@@ -128,14 +153,29 @@ export function keysOf(leaves: Leaf[]): Set<Key> {
   return keys;
 }
 
-/** Replaces keys. A block's new key must be a text, and a character's a number. */
+/** Whether a text has characters that the node lacks. Texts are never modified. */
+const unsentTexts = new WeakMap<Char[], boolean>();
+
+function hasUnsent(chars: Char[]): boolean {
+  const known = unsentTexts.get(chars);
+  if (known !== undefined) return known;
+  const found = chars.some(({ key }) => key < 0);
+  unsentTexts.set(chars, found);
+  return found;
+}
+
+/** Replaces keys, and keeps the leaves that have none of them. A block's new key must be a text, and a character's a number. */
 export function rename(leaves: Leaf[], keys: ReadonlyMap<Key, Key>): Leaf[] {
   if (keys.size === 0) return leaves;
-  const renamed = <T extends Block | Char>(x: T): T => (keys.has(x.key) ? { ...x, key: keys.get(x.key) } : x);
+  const isNamed = ({ key }: Block | Char) => keys.has(key);
+  const renamed = <T extends Block | Char>(x: T): T => (isNamed(x) ? { ...x, key: keys.get(x.key) } : x);
+  const namesStored = [...keys.keys()].some((key) => typeof key === "number" && key >= 0);
   return leaves.map((leaf) => {
     const joined = leaf.joined && String(keys.get(leaf.joined) ?? leaf.joined);
-    const chars = leaf.chars.some(({ key }) => keys.has(key)) ? leaf.chars.map(renamed) : leaf.chars;
-    return { ...renamed(leaf), path: leaf.path.map(renamed), chars, joined };
+    const chars = (namesStored || hasUnsent(leaf.chars)) && leaf.chars.some(isNamed) ? leaf.chars.map(renamed) : leaf.chars;
+    const path = leaf.path.some(isNamed) ? leaf.path.map(renamed) : leaf.path;
+    const same = !isNamed(leaf) && path === leaf.path && chars === leaf.chars && joined === leaf.joined;
+    return same ? leaf : { ...renamed(leaf), path, chars, joined };
   });
 }
 

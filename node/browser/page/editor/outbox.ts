@@ -4,7 +4,7 @@ import { identifyCells } from "./grid.ts";
 import type { Direction, Step } from "./history.ts";
 import { identifyContainers, identifyLeaves } from "./identify.ts";
 import { merge } from "./merge.ts";
-import { blockKeysOf, type Key, type Leaf, rename } from "./model.ts";
+import { blockKeysOf, editedLeaves, type Key, type Leaf, rename } from "./model.ts";
 
 export interface Edit {
   /** The document after it, without fillers. */
@@ -16,7 +16,7 @@ export interface Edit {
   attempts: Map<string, number>;
   /** How many more changes of structure it may take. It is far more than any edit needs, and ends a plan that runs in circles. */
   allowance: number;
-  /** The leaves of an insertion that the node has refused. */
+  /** The blocks of a request about several that the node has refused. */
   suspects: Set<Key>;
 }
 
@@ -56,16 +56,18 @@ export class Outbox {
     for (let i = first; i <= edits.length; i++) {
       // After the last edit, only the keys of the editor's leaves are brought up to date.
       const local = () => edits.at(i)?.leaves ?? base;
-      const inRemote = blockKeysOf(remote);
       const adopt = (keys: Map<Key, Key>) => {
         base = rename(base, keys);
         sent = sent.map((key) => keys.get(key) ?? key);
         this.rename(keys, i);
       };
-      const known = () => blockKeysOf([...base, ...local()]);
-      adopt(identifyCells(local(), remote, known(), inRemote));
-      adopt(identifyLeaves(base, remote, known(), inRemote));
-      adopt(identifyContainers([...local(), ...base], remote, known()));
+      if (!editedLeaves(base, local(), remote)) {
+        const inRemote = blockKeysOf(remote);
+        const known = () => blockKeysOf([...base, ...local()]);
+        adopt(identifyCells(local(), remote, known(), inRemote));
+        adopt(identifyLeaves(base, remote, known(), inRemote));
+        adopt(identifyContainers([...local(), ...base], remote, known()));
+      }
       if (i === edits.length) return;
       remote = merge({ base, local: local(), remote, sent });
       base = local();

@@ -1,25 +1,39 @@
 // Changes an editor's document to other leaves in small steps, and keeps the selection with its characters.
 import { Fragment, type Node, Slice } from "@tiptap/pm/model";
-import { type EditorState, TextSelection, type Transaction } from "@tiptap/pm/state";
+import { type EditorState, type Selection, TextSelection, type Transaction } from "@tiptap/pm/state";
 import { ReplaceStep } from "@tiptap/pm/transform";
-import { type Char, inlineJSON, type Key, type Leaf, sameChar, sameChars, sameMarkup, toJSON, toTrees, type Tree } from "./model.ts";
-import { leafNodes, leavesOf, withLeaves } from "./track.ts";
+import { leafIndex, leavesAt } from "./leaves.ts";
+import {
+  type Block, type Char, editedLeaves, inlineJSON, type Key, type Leaf, sameChar, sameChars, sameMarkup, toJSON, toTrees, type Tree,
+} from "./model.ts";
+import { leavesOf, withLeaves } from "./track.ts";
 
 /** `old` has the editor's leaves, with the keys that they have in `leaves`. */
 export function patch(state: EditorState, leaves: Leaf[], old = leavesOf(state)): Transaction {
   const { tr, selection, storedMarks } = state;
-  patchBlocks(tr, state.doc, 0, toTrees(old), toTrees(leaves));
+  const edited = editedLeaves(old, leaves);
+  if (edited) patchTexts(tr, old, leaves);
+  else patchBlocks(tr, state.doc, 0, toTrees(old), toTrees(leaves));
   if (tr.docChanged && selection instanceof TextSelection) {
-    const before = spans(state.doc, old);
-    const after = new Map(spans(tr.doc, leaves).map((span) => [span.key, span]));
-    const follow = (pos: number) => {
-      const startsRange = pos < selection.to;
-      return tr.doc.resolve(relocate(pos, before, after, startsRange) ?? tr.mapping.map(pos, -1));
-    };
-    tr.setSelection(TextSelection.between(follow(selection.anchor), follow(selection.head)));
+    tr.setSelection(followed(selection, tr, old, leaves, edited));
     if (storedMarks) tr.setStoredMarks(storedMarks);
   }
   return withLeaves(tr, leaves);
+}
+
+/** Returns the selection with the same characters after a transaction from `old` to `leaves`. `edited` is from editedLeaves. */
+function followed(selection: TextSelection, tr: Transaction, old: Leaf[], leaves: Leaf[], edited?: number[]): Selection {
+  const selected = [selection.$anchor, selection.$head].map(leafIndex);
+  const relevant = edited && [...new Set([...edited, ...selected])].filter((i) => i < old.length).sort((a, b) => a - b);
+  const texts = new Set(edited ? [] : leaves.map((leaf) => leaf.chars));
+  const intact = new Set(old.filter((leaf, i) => texts.has(leaf.chars) && !selected.includes(i)).map((leaf) => leaf.chars));
+  const before = spans(tr.before, old, relevant ?? [...old.keys()], intact);
+  const after = new Map(spans(tr.doc, leaves, relevant ?? [...leaves.keys()], intact).map((span) => [span.key, span]));
+  const follow = (pos: number) => {
+    const startsRange = pos < selection.to;
+    return tr.doc.resolve(relocate(pos, before, after, startsRange) ?? tr.mapping.map(pos, -1));
+  };
+  return TextSelection.between(follow(selection.anchor), follow(selection.head));
 }
 
 /** Where a character, or the opening of a leaf, lies in a document. */
@@ -31,12 +45,17 @@ interface Span {
   to: number;
 }
 
-function spans(doc: Node, leaves: Leaf[]): Span[] {
-  return leafNodes(doc).flatMap(({ pos }, i) => {
+/** Returns the spans of the leaves with some indexes. An intact text is one span, since a caret can only move to its end. */
+function spans(doc: Node, leaves: Leaf[], indexes: number[], intact: Set<Char[]>): Span[] {
+  const all: Span[] = [];
+  leavesAt(doc, indexes).forEach(({ node, pos }, i) => {
+    const { key, chars } = leaves[indexes[i]];
     let to = pos + 1;
-    const opening = { key: leaves[i].key, leaf: pos, from: pos, to };
-    return [opening, ...leaves[i].chars.map(({ key, text }) => ({ key, leaf: pos, from: to, to: (to += text.length) }))];
+    all.push({ key, leaf: pos, from: pos, to });
+    if (!intact.has(chars)) chars.forEach(({ key, text }) => all.push({ key, leaf: pos, from: to, to: (to += text.length) }));
+    else if (chars.length > 0) all.push({ key: chars[0].key, leaf: pos, from: to, to: to + node.content.size });
   });
+  return all;
 }
 
 /** A caret stays behind its left neighbour, so that what others type at the same place does not split the user's word. */
@@ -85,6 +104,17 @@ function replaceWith(tr: Transaction, from: number, to: number, json: unknown[])
   tr.step(new ReplaceStep(from, to, new Slice(Fragment.fromArray(nodes), 0, 0)));
 }
 
+/** Patches a document in which only characters differ. */
+function patchTexts(tr: Transaction, old: Leaf[], now: Leaf[]): void {
+  const replaced: number[] = [];
+  now.forEach((leaf, i) => leaf !== old[i] && replaced.push(i));
+  replaced.reverse();
+  leavesAt(tr.before, replaced).forEach(({ node, pos }, n) => {
+    const leaf = now[replaced[n]];
+    patchChars(tr, pos + 1, withRawNewlines(node, old[replaced[n]].chars), leaf, leaf.chars);
+  });
+}
+
 function patchBlocks(tr: Transaction, parent: Node, start: number, old: Tree[], now: Tree[]): void {
   const at = offsets(start, parent.children.map((child) => child.nodeSize));
   align(
@@ -95,7 +125,7 @@ function patchBlocks(tr: Transaction, parent: Node, start: number, old: Tree[], 
     (from, to, trees) => replaceWith(tr, at[from], at[to], trees.map(toJSON)),
     (i, tree) => {
       if (tree.children.length > 0) patchBlocks(tr, parent.child(i), at[i] + 1, old[i].children, tree.children);
-      else patchChars(tr, at[i] + 1, withRawNewlines(parent.child(i), old[i].chars), tree);
+      else patchChars(tr, at[i] + 1, withRawNewlines(parent.child(i), old[i].chars), tree.block, tree.chars);
     },
   );
 }
@@ -106,7 +136,7 @@ function withRawNewlines(node: Node, chars: Char[]): Char[] {
   return chars.map((char) => (char.text === "\n" ? { ...char, text: "\r" } : char));
 }
 
-function patchChars(tr: Transaction, start: number, old: Char[], { block, chars }: Tree): void {
+function patchChars(tr: Transaction, start: number, old: Char[], block: Block, chars: Char[]): void {
   if (sameChars(old, chars)) return;
   const at = offsets(start, old.map((char) => char.text.length));
   align(old, chars, (char) => char.key, sameChar, (from, to, added) => replaceWith(tr, at[from], at[to], inlineJSON(block, added)));

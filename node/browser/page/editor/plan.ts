@@ -3,10 +3,11 @@
 import type { JSONContent } from "@tiptap/core";
 import { utf8Length } from "../bytes.ts";
 import { columnsOf, gridsOf, matchColumns, reseatCells } from "./grid.ts";
+import { editMarks } from "./marks.ts";
 import { pathAfter } from "./merge.ts";
 import {
-  type Block, cellOf, holdsText, isCell, isTablePart, type Key, keysOf, type Leaf, markNames, movedLeaves, newBlockKey, sameChars,
-  sameMarkup, toJSON, toTrees, type Tree,
+  type Block, cellOf, editedLeaves, holdsText, isCell, isTablePart, type Key, keysOf, type Leaf, movedLeaves, newBlockKey, sameChars,
+  sameMarkup, sharedDepth, toJSON, toTrees, type Tree,
 } from "./model.ts";
 import { type Request, type Rewrite, rewrite } from "./request.ts";
 import { restructure, retype } from "./restructure.ts";
@@ -16,9 +17,15 @@ import { isStray, unmarkedKey } from "./stored.ts";
 const maxBytes = 16 << 10;
 const maxWeight = 220;
 const maxTyped = maxBytes / 4;
+/** With these, a deletion fits in one operation. A run is characters that one operation has inserted together. */
+const maxDeletedLeaves = 100;
+const maxDeletedRuns = 800;
 
 /** `suspects` has the keys of leaves of which the node has refused one. They are sent one by one, and their text separately. */
 export function plan(base: Leaf[], local: Leaf[], suspects: ReadonlySet<Key> = new Set()): Request | Rewrite | undefined {
+  const edited = editedLeaves(base, local);
+  if (edited) return editLeaves(base, local, edited, suspects);
+
   const reseated = reseatCells(base, local);
   if (reseated.size > 0) return { rewrite: reseated };
   const displaced = displacedKeys(base, local);
@@ -33,18 +40,26 @@ export function plan(base: Leaf[], local: Leaf[], suspects: ReadonlySet<Key> = n
 
   const kept = new Set(local.map((leaf) => leaf.key));
   const removed = base.findIndex((leaf) => !kept.has(leaf.key));
-  if (removed >= 0) return removeBlock(base, local, removed);
+  if (removed >= 0) return removeBlock(base, local, removed, suspects);
 
-  for (const [i, leaf] of local.entries()) {
+  return editLeaves(base, local, local.keys(), suspects) ?? restructure(base, local);
+}
+
+/** Edits the first leaf, of those with some indexes, that differs in its text or its markup. */
+function editLeaves(base: Leaf[], local: Leaf[], indexes: Iterable<number>, suspects: ReadonlySet<Key>): Request | Rewrite | undefined {
+  for (const i of indexes) {
     const old = base[i];
+    const leaf = local[i];
     if (sameChars(old.chars, leaf.chars) && sameMarkup(old, leaf)) continue;
-    const step = editText(old, leaf) ?? (sameMarkup(old, leaf) ? editMarks(old, leaf) : { ...retype(old, leaf), creates: realized(old) });
+    const step = editText(old, leaf) ?? (sameMarkup(old, leaf) ? editMarks(base, local, i, suspects) : { ...retype(old, leaf), creates: realized(old) });
     if (step) return step;
   }
-  return restructure(base, local);
+  return undefined;
 }
 
 const charKeys = (leaves: Leaf[]): number[] => leaves.flatMap((leaf) => leaf.chars.map((char) => char.key));
+
+const textsOf = (leaves: Leaf[]) => new Map(leaves.map(({ key, chars }) => [key, chars]));
 
 /** Returns the keys of the blocks that the editor has in another table, row or cell than the node, and of their characters. */
 function displacedKeys(base: Leaf[], local: Leaf[]): Key[] {
@@ -133,9 +148,11 @@ function moveBlock(base: Leaf[], local: Leaf[], moved: Set<string>): Request | R
 /** Adds the editor's leaf at `index`, which is the first that the node lacks. */
 function addBlocks(base: Leaf[], local: Leaf[], index: number, suspects: ReadonlySet<Key>): Request | Rewrite {
   const places = new Map<Key | undefined, { leaf: number; after: number }>();
+  const texts = textsOf(local);
   base.forEach(({ key, chars }, leaf) => {
     places.set(key, { leaf, after: 0 });
-    chars.forEach((char, i) => places.set(char.key, { leaf, after: i + 1 }));
+    const isNear = texts.get(key) !== chars || key === local[index - 1]?.key; // no other text can border on the new leaves
+    if (isNear) chars.forEach((char, i) => places.set(char.key, { leaf, after: i + 1 }));
   });
   const isStored = (x: { key: Key }) => places.has(x.key);
 
@@ -217,9 +234,11 @@ function simplified(leaves: Leaf[], key: string): Leaf[] {
   });
 }
 
-/** A doc cannot hold items, rows or cells, so these go one at a time. */
-const contentOf = (trees: Tree[]): string =>
-  JSON.stringify(trees.length === 1 ? toJSON(trees[0]) : { type: "doc", content: trees.map(toJSON) });
+/** Several blocks go in a doc, and several items in a list. Rows and cells go one at a time. */
+function contentOf(trees: Tree[]): string {
+  if (trees.length === 1) return JSON.stringify(toJSON(trees[0]));
+  return JSON.stringify({ type: trees[0].block.type === "listItem" ? "bulletList" : "doc", content: trees.map(toJSON) });
+}
 
 function weight({ type, marks, content = [] }: JSONContent): number {
   const own = type === "text" || type === "hardBreak" ? 2 * (marks?.length ?? 0) : 4;
@@ -227,13 +246,15 @@ function weight({ type, marks, content = [] }: JSONContent): number {
 }
 
 function fits(trees: Tree[]): boolean {
-  if (trees.length > 1 && ["listItem", "tableRow", "tableCell", "tableHeader"].includes(trees[0].block.type)) return false;
+  if (trees.length > 1 && (trees[0].block.type === "tableRow" || isCell(trees[0].block))) return false;
   return weight({ content: trees.map(toJSON) }) <= maxWeight && utf8Length(contentOf(trees)) <= maxBytes;
 }
 
 /** Removes the stored leaf at `index`, which is the first that the editor lacks. */
-function removeBlock(base: Leaf[], local: Leaf[], index: number): Request | Rewrite {
-  const inLocal = keysOf(local);
+function removeBlock(base: Leaf[], local: Leaf[], index: number, suspects: ReadonlySet<Key>): Request | Rewrite {
+  const texts = textsOf(base);
+  // The characters of a leaf that is as it was cannot be those of a removed one.
+  const inLocal = keysOf(local.map((leaf) => (texts.get(leaf.key) === leaf.chars && !isStray(leaf) ? { ...leaf, chars: [] } : leaf)));
   const keptOf = (leaves: Leaf[]) => [...leaves.map((leaf) => leaf.key), ...charKeys(leaves)].filter((key) => inLocal.has(key));
   const on = (block: Block, op: string, action: string): Request => ({ blocks: { block: block.key }, fields: { op }, action });
   const leaf = base[index];
@@ -252,7 +273,24 @@ function removeBlock(base: Leaf[], local: Leaf[], index: number): Request | Rewr
   const rest = table && gridsOf(local).get(table.block.key);
   const column = columnsOf(table).get(whole.key) ?? 0;
   if (table && rest && matchColumns(table, rest)[column] === undefined) return on(whole, "delete_column", "delete the column");
-  return on(whole, "delete", "delete this block");
+  const covers = isCell(whole) || suspects.has(whole.key) ? [] : goneSiblings(base, index, depth < 0 ? leaf.path.length : depth, inLocal);
+  if (covers.length < 2) return on(whole, "delete", "delete this block");
+  return { blocks: { block: whole.key, last: covers.at(-1) }, covers, fields: { op: "delete" }, action: "delete these blocks" };
+}
+
+/** Returns the keys of the siblings at a depth, from the leaf at `index` on, of which the editor has nothing and that fit in a request. */
+function goneSiblings(base: Leaf[], index: number, depth: number, inLocal: Set<Key>): string[] {
+  const siblingAt = (i: number) => (sharedDepth(base[i]?.path, base[index].path) >= depth ? (base[i]?.path[depth] ?? base[i])?.key : undefined);
+  const keys: string[] = [];
+  let runs = 0;
+  for (let i = index, key = siblingAt(i); key !== undefined; i++, key = siblingAt(i)) {
+    const leaf = base[i];
+    runs += leaf.chars.filter((char, n) => char.key - 1 !== leaf.chars[n - 1]?.key).length;
+    const isKept = [...leaf.path.slice(depth), leaf, ...leaf.chars].some((x) => inLocal.has(x.key));
+    if (isKept || isStray(base[i + 1]) || i - index === maxDeletedLeaves || runs > maxDeletedRuns) break;
+    if (siblingAt(i + 1) !== key) keys.push(key);
+  }
+  return keys;
 }
 
 function editText(old: Leaf, leaf: Leaf): Request | Rewrite | undefined {
@@ -271,27 +309,4 @@ function editText(old: Leaf, leaf: Leaf): Request | Rewrite | undefined {
   const chars = leaf.chars.slice(at, at + count);
   const fields = { op: "type", at, length, text: chars.map((char) => char.text).join("") };
   return { blocks: { block: old.key }, fields, action: "save this text", creates: [{ ...old, chars }] };
-}
-
-/** Removes marks before it adds any, since the node would only hide them under `code`. */
-function editMarks(old: Leaf, { chars }: Leaf): Request | undefined {
-  for (const remove of [true, false]) {
-    for (const mark of markNames) {
-      const differs = (i: number) => chars[i].marks[mark] !== old.chars[i].marks[mark];
-      const at = chars.findIndex((char, i) => differs(i) && (char.marks[mark] === undefined) === remove);
-      if (at < 0) continue;
-      const value = chars[at].marks[mark];
-      let end = at + 1;
-      while (end < chars.length && differs(end) && chars[end].marks[mark] === value) end++;
-      const fields = { op: "annotate", at, length: end - at, mark, remove, ...(mark === "link" && !remove && { href: value }) };
-      const restored = chars.map((char, i) => (at <= i && i < end ? { ...char, marks: { ...char.marks, [mark]: old.chars[i].marks[mark] } } : char));
-      return {
-        blocks: { block: old.key },
-        fields,
-        action: mark === "link" && !remove ? "add the link" : "format this text",
-        without: (local) => local.map((leaf) => (leaf.key === old.key ? { ...leaf, chars: restored } : leaf)),
-      };
-    }
-  }
-  return undefined;
 }

@@ -8,6 +8,8 @@ export interface Request {
   fields: Fields & { op: string };
   /** Completes "Could not", should the node refuse. */
   action: string;
+  /** If it is about several blocks, their keys. Should the node refuse, they are sent one by one. */
+  covers?: string[];
   /** The characters that it creates, in their leaves. It also creates those of their blocks that the node lacks. */
   creates?: Leaf[];
   /** The keys of the editor's blocks whose markup or containers it may change on the way to those in the editor. */

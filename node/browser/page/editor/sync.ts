@@ -9,7 +9,7 @@ import { type Edit, Outbox } from "./outbox.ts";
 import { patch } from "./patch.ts";
 import { plan } from "./plan.ts";
 import { documentKey, type Request } from "./request.ts";
-import { type Address, createdBy, type DocumentView, readView } from "./stored.ts";
+import { charactersOf, createdBy, type DocumentView, readView, type Stored, viewFields } from "./stored.ts";
 import { givenLeaves, leavesOf } from "./track.ts";
 
 /** An editor with the tracking plugin. */
@@ -46,8 +46,10 @@ const refusals = new Set(["not-found", "invalid", "no-change", "app-rule", "limi
 
 export class DocumentSync {
   private readonly outbox = new Outbox();
-  /** Of the blocks in the outbox's base. There are none until the document has loaded. */
-  private addresses?: Map<string, Address>;
+  /** What the outbox's base was read from. There is none until the document has loaded. */
+  private stored?: Stored;
+  /** The subscription's last view. */
+  private pushed?: Fields;
   /** A view that arrived while no request was under way. */
   private arrived?: DocumentView;
   private outdated = false;
@@ -67,8 +69,9 @@ export class DocumentSync {
   ) {
     this.unsubscribe = client.subscribe(
       "view_document",
-      { document, characters: true },
+      viewFields(document),
       (body) => {
+        this.pushed = body;
         // During a request, a view may or may not include it.
         if (this.running) this.outdated = true;
         else this.arrived = body as unknown as DocumentView;
@@ -142,11 +145,13 @@ export class DocumentSync {
       if (this.arrived) this.receive(this.arrived);
       if (this.outdated) {
         this.outdated = false;
-        this.arrived = (await this.client.read("view_document", { document: this.document, characters: true })) as unknown as DocumentView;
+        const view = await this.client.read("view_document", viewFields(this.document));
+        if (view === this.pushed) this.outdated = false;
+        this.arrived = view as unknown as DocumentView;
         await this.surface.settled();
         this.receive(this.arrived);
       }
-      const entry = this.problem === undefined && this.addresses ? this.outbox.entries.at(0) : undefined;
+      const entry = this.problem === undefined && this.stored ? this.outbox.entries.at(0) : undefined;
       if (typeof entry === "string") {
         await this.sendTravel(entry);
       } else if (entry) {
@@ -187,10 +192,10 @@ export class DocumentSync {
     else await this.send(edit, next, fields);
   }
 
-  private fieldsOf({ blocks, fields }: Request): Fields {
-    const id = (key: string) => (key === documentKey ? this.document : this.addresses?.get(key)?.block);
+  private fieldsOf({ blocks, fields, covers = [blocks.block] }: Request): Fields {
+    const id = (key: string) => (key === documentKey ? this.document : this.stored?.blocks.get(key)?.listed.block);
     const ids = Object.fromEntries(Object.entries(blocks).map(([name, key]) => [name, id(key)]));
-    const guard = guarded.has(fields.op) && { expect: this.addresses?.get(blocks.block)?.expect };
+    const guard = guarded.has(fields.op) && { expect: charactersOf(this.stored, covers) };
     return { document: this.document, ...ids, ...guard, ...fields };
   }
 
@@ -226,9 +231,9 @@ export class DocumentSync {
 
   /** Takes back as little of an edit as the node demands. Later edits keep their text. */
   private refuse(edit: Edit, request?: Request): void {
-    const inserted = request?.fields.op === "insert" ? (request.creates ?? []) : [];
-    if (inserted.some(({ key }) => !edit.suspects.has(key))) {
-      for (const { key } of inserted) edit.suspects.add(key);
+    const batch = (request?.fields.op === "insert" ? request.creates?.map(({ key }) => key) : request?.covers) ?? [];
+    if (batch.some((key) => !edit.suspects.has(key))) {
+      for (const key of batch) edit.suspects.add(key);
       return;
     }
     this.change(() => this.replace(edit, request?.without?.(edit.leaves) ?? this.outbox.base));
@@ -248,28 +253,31 @@ export class DocumentSync {
     this.arrived = undefined;
     this.accepted = undefined;
     if (!view.exists) {
-      this.addresses = undefined;
+      this.stored = undefined;
       outbox.entries.length = 0;
       return;
     }
-    const { leaves: remote, addresses } = readView(view);
+    const stored = readView(view, this.stored);
+    const remote = stored.leaves;
     const before = this.surface.state().doc;
     this.change(() => {
-      const sent = typeof accepted === "object" ? this.adoptCreated(accepted.request, accepted.op, remote) : [];
+      const sent = typeof accepted === "object" ? this.adoptCreated(accepted.request, accepted.op, stored) : [];
       outbox.rebase(outbox.base, remote, 0, sent);
       outbox.base = remote;
-      this.addresses = addresses;
+      this.stored = stored;
     });
     if (typeof accepted === "string" && outbox.entries.length === 0) this.showChange(before);
   }
 
   /** Gives what a request has created the node's keys, and returns the keys of all that it has created or rearranged. */
-  private adoptCreated({ creates = [], rearranges = [] }: Request, op: Uint8Array, remote: Leaf[]): Key[] {
-    const stored = blockKeysOf([...remote, ...this.outbox.base.filter((leaf) => !leaf.placeholder)]);
-    const isNew = (key: Key) => !stored.has(key);
-    const keys = identifyCreated(creates, isNew, remote, createdBy(op));
+  private adoptCreated({ creates = [], rearranges = [] }: Request, op: Uint8Array, { leaves, blocks }: Stored): Key[] {
+    const { base } = this.outbox;
+    const inBase = blockKeysOf(base.filter((leaf) => !leaf.placeholder));
+    const isNew = (key: Key) => typeof key === "number" || !(inBase.has(key) || blocks.has(key));
+    const unchanged = new Set(base);
+    const keys = identifyCreated(creates, isNew, leaves.filter((leaf) => !unchanged.has(leaf)), createdBy(op));
     this.outbox.rename(keys);
-    this.outbox.base = rename(this.outbox.base, keys);
+    this.outbox.base = rename(base, keys);
     const created = creates.flatMap((leaf) => [leaf, ...leaf.chars]).map(({ key }) => key);
     return [...created.filter(isNew), ...rearranges].map((key) => keys.get(key) ?? key);
   }
@@ -293,6 +301,6 @@ export class DocumentSync {
 
   private report(): void {
     if (this.problem !== undefined) this.listener.show({ phase: "blocked", problem: this.problem });
-    else this.listener.show({ phase: this.addresses ? "sent" : "loading" });
+    else this.listener.show({ phase: this.stored ? "sent" : "loading" });
   }
 }

@@ -1,33 +1,11 @@
 // Follows the keys of blocks and characters through ProseMirror's transactions.
 import type { Node } from "@tiptap/pm/model";
 import { type EditorState, Plugin, PluginKey, TextSelection, type Transaction } from "@tiptap/pm/state";
-import { Mapping } from "@tiptap/pm/transform";
+import { AddMarkStep, Mapping, RemoveMarkStep, ReplaceStep } from "@tiptap/pm/transform";
+import { isContainer, leafAround, leafIndex, leafNodes, type Placed, type PlacedLeaf } from "./leaves.ts";
 import {
-  type Block, cellOf, type Char, filler, holdsText, isCell, isFiller, kindOf, type Leaf, marksOf, newBlockKey, newCharKey,
+  type Block, cellOf, type Char, filler, holdsText, isCell, isFiller, kindOf, type Leaf, marksOf, newBlockKey, newCharKey, sameFrame,
 } from "./model.ts";
-
-interface Placed {
-  node: Node;
-  pos: number;
-}
-
-type PlacedLeaf = Placed & { path: Placed[] };
-
-/** Returns the leaves of a ProseMirror document in reading order, each with its containers. */
-export function leafNodes(doc: Node): PlacedLeaf[] {
-  const found: PlacedLeaf[] = [];
-  const visit = (parent: Node, start: number, path: Placed[]) => {
-    parent.forEach((node, offset) => {
-      const pos = start + offset;
-      if (isContainer(node)) visit(node, pos + 1, [...path, { node, pos }]);
-      else found.push({ node, pos, path });
-    });
-  };
-  visit(doc, 0, []);
-  return found;
-}
-
-const isContainer = (node: Node) => !node.isTextblock && node.childCount > 0;
 
 const kindOfNode = (node: Node) => `${kindOf({ key: "", type: node.type.name })} ${isContainer(node)}`;
 
@@ -48,17 +26,18 @@ class Tracker {
   private readonly survivors = new Map<number, Char>();
   /** The old leaves that have a surviving character, and the position of the first. */
   private readonly firstSurvivors = new Map<Origin, number>();
-  private readonly placed: PlacedLeaf[];
 
+  /** `leaves` were at `before`, and have become those at `placed`. The transaction has changed no others. */
   constructor(
     private readonly tr: Transaction,
     leaves: Leaf[],
+    before: PlacedLeaf[],
+    private readonly placed: PlacedLeaf[],
   ) {
-    leafNodes(tr.before).forEach((leaf, i) => {
+    before.forEach((leaf, i) => {
       const blocks = [...leaves[i].path, leaves[i]];
       [...leaf.path, leaf].forEach(({ node, pos }, depth) => this.old.set(pos, { node, pos, block: blocks[depth], parent: leaf.path[depth - 1]?.pos }));
     });
-    this.placed = leafNodes(tr.doc);
     for (const leaf of this.placed) for (const { node, pos } of [...leaf.path, leaf]) this.nodes.set(pos, node);
     // A mapping without mirrors: text that is deleted and restored is new to the node.
     const mapping = new Mapping(tr.mapping.maps.slice());
@@ -184,7 +163,11 @@ class Tracker {
       blocks.set(pos, block);
       return block;
     };
-    return this.placed.map((leaf) => ({ ...blockAt(leaf), path: leaf.path.map(blockAt), chars: this.charsOf(leaf) }));
+    return this.placed.map((placed) => {
+      const leaf = { ...blockAt(placed), path: placed.path.map(blockAt), chars: this.charsOf(placed) };
+      const old = this.origins.get(placed.pos)?.block;
+      return old && "chars" in old && old.chars === leaf.chars && !old.joined && sameFrame(old, leaf) ? old : leaf;
+    });
   }
 
   private charsOf({ node, pos }: Placed): Char[] {
@@ -248,9 +231,33 @@ function withUsedFillers(leaves: Leaf[]): Leaf[] {
   });
 }
 
+/** Returns the start of the text block within which all steps of a transaction stay, if there is one. */
+function editedText({ steps, docs }: Transaction): number | undefined {
+  const starts = steps.map((step, i) => {
+    const inline = step instanceof ReplaceStep && (step.slice.content.firstChild?.isInline ?? true);
+    if (!inline && !(step instanceof AddMarkStep || step instanceof RemoveMarkStep)) return undefined;
+    const $from = docs[i].resolve(step.from);
+    return $from.parent.isTextblock && step.to <= $from.end() ? $from.start() : undefined;
+  });
+  return starts.every((start) => start === starts[0]) ? starts[0] : undefined;
+}
+
+/** Follows a transaction within one text block, and reads no other. */
+function trackTyping(tr: Transaction, leaves: Leaf[]): Leaf[] | undefined {
+  const start = editedText(tr);
+  if (start === undefined) return undefined;
+  const $start = tr.before.resolve(start);
+  const index = leafIndex($start);
+  if (isFiller(leaves[index])) return undefined;
+  const tracker = new Tracker(tr, [leaves[index]], [leafAround($start)], [leafAround(tr.doc.resolve(start))]);
+  return leaves.with(index, tracker.leaves()[0]);
+}
+
 /** A selected block is deleted, and never joined. */
 function track(tr: Transaction, before: Leaf[], { selection }: EditorState): Leaf[] {
-  const tracker = new Tracker(tr, before);
+  const typed = trackTyping(tr, before);
+  if (typed) return typed;
+  const tracker = new Tracker(tr, before, leafNodes(tr.before), leafNodes(tr.doc));
   return withUsedFillers(withJoin(before, tracker.leaves(), selection instanceof TextSelection ? tracker.caretLeaf() : -1));
 }
 

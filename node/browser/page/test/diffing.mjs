@@ -5,11 +5,13 @@ import {getSchema} from '@tiptap/core';
 import {joinBackward, setBlockType, splitBlock, toggleMark} from '@tiptap/pm/commands';
 import {liftListItem, sinkListItem, wrapInList} from '@tiptap/pm/schema-list';
 import {EditorState, TextSelection} from '@tiptap/pm/state';
+import {applyPatch} from '../../src/patches.ts';
 import {clip} from '../bytes.ts';
 import {extensions} from '../editor/extensions.ts';
 import {merge as mergeVersions} from '../editor/merge.ts';
 import {patch} from '../editor/patch.ts';
 import {plan} from '../editor/plan.ts';
+import {DocumentSync} from '../editor/sync.ts';
 import {leavesOf, trackingPlugin} from '../editor/track.ts';
 import {isSafeLink, splitLinks} from '../links.ts';
 
@@ -153,6 +155,70 @@ test('a caret at the start of a block goes with its text when others split the b
   const state = stateOf([paragraph('p', chars('a', 1))], 1);
   assert.equal(patch(state, [paragraph('p', chars('R', 8)), paragraph('q', chars('a', 1))]).selection.head, 4);
 });
+
+test('a patch changes a copy, which shares all other parts', () => {
+  const view = {list: [{a: 1}, {a: 2}, {a: 3}], map: {kept: [], gone: 1}};
+  const before = structuredClone(view);
+  const patched = applyPatch(view, [
+    {path: ['list'], at: 0, delete: 1, insert: ['x', 'y']}, {path: ['list', 2, 'a'], value: 5},
+    {path: ['map', 'gone'], remove: true}, {path: ['map', '__proto__'], value: {polluted: true}},
+  ]);
+  assert.equal(JSON.stringify(patched), '{"list":["x","y",{"a":5},{"a":3}],"map":{"kept":[],"__proto__":{"polluted":true}}}');
+  assert.deepEqual(view, before);
+  assert.ok(patched.list[3] === view.list[2] && patched.map.kept === view.map.kept);
+  assert.deepEqual(applyPatch(view, [{path: [], value: {role: 'none'}}]), {role: 'none'});
+  assert.throws(() => applyPatch(view, [{path: ['list', 7, 'a'], value: 1}]), /no list or map/);
+  assert.throws(() => applyPatch(view, [{path: ['list'], at: 2, delete: 2, insert: []}]), /lacks/);
+});
+
+/** Returns how often typing a letter, and receiving one, read a character or an inline node of the other paragraphs. */
+async function readsOfOtherParagraphs(count) {
+  const id = n => Uint8Array.of(n >> 8, n, 0, 0, 0, 0, 0, 0);
+  const run = (op, length) => [...id(op), 0, 0, 0, 0, 0, 0, 0, length];
+  let reads = 0, show, state = EditorState.create({schema, plugins: [trackingPlugin()]}), operations = count;
+  const counted = (object, name) => {
+    const value = object[name];
+    return Object.defineProperty(object, name, {enumerable: true, get: () => (reads++, value)});
+  };
+  let view = {
+    exists: true,
+    document: id(0xffff),
+    content: {type: 'doc', content: Array.from({length: count}, () => ({type: 'paragraph', content: [{type: 'text', text: 'some words'}]}))},
+    blocks: Array.from({length: count}, (_, i) => ({block: id(i), type: 'paragraph', text: 'some words', characters: Uint8Array.from(run(i, 10))})),
+  };
+  /** Appends a letter to the first paragraph, as the node would. */
+  const append = letter => {
+    const {text, characters} = view.blocks[0];
+    operations++;
+    view = applyPatch(view, [
+      {path: ['blocks', 0, 'text'], value: text + letter}, {path: ['content', 'content', 0, 'content', 0, 'text'], value: text + letter},
+      {path: ['blocks', 0, 'characters'], value: Uint8Array.from([...characters, ...run(operations, 1)])},
+    ]);
+    return {body: {op: id(operations)}};
+  };
+  const client = {read: async () => view, write: async (_, {text}) => append(text), subscribe: (_view, _fields, to) => { show = to; }};
+  const surface = {state: () => state, apply: tr => { state = state.apply(tr); }, settled: async () => {}};
+  const sync = new DocumentSync(client, view.document, surface, {show() {}, refused: assert.fail});
+  const round = async () => {
+    const tr = state.tr.insertText('a', state.doc.firstChild.nodeSize - 1);
+    surface.apply(tr);
+    sync.observe(tr);
+    await sync.idle();
+    append('b');
+    show(view);
+    await sync.idle();
+  };
+  show(view);
+  await sync.idle();
+  await round();
+  for (const {content} of view.content.content.slice(1)) counted(content[0], 'text');
+  for (const {chars} of leavesOf(state).slice(1)) chars.forEach(char => counted(char, 'key'));
+  await round();
+  assert.equal(state.doc.firstChild.textContent, 'some wordsabab');
+  return reads;
+}
+
+test('a keystroke reads no text of other paragraphs', async () => assert.equal(await readsOfOtherParagraphs(50), 0));
 
 test('only http, https and mailto are links', () => {
   for (const href of ['https://example.org', 'HTTP://example.org', 'mailto:a@example.org']) assert.ok(isSafeLink(href), href);

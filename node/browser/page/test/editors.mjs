@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import {setImmediate as turn} from 'node:timers/promises';
 import {getSchema} from '@tiptap/core';
 import {joinBackward, lift, setBlockType, splitBlock, toggleMark, wrapIn} from '@tiptap/pm/commands';
+import {Fragment, Slice} from '@tiptap/pm/model';
 import {liftListItem, sinkListItem, splitListItem, wrapInList} from '@tiptap/pm/schema-list';
 import {EditorState, TextSelection} from '@tiptap/pm/state';
 import {addColumnAfter, addColumnBefore, addRowAfter, deleteColumn, deleteRow, setCellAttr, toggleHeaderCell} from '@tiptap/pm/tables';
@@ -212,6 +213,8 @@ async function alone() {
   for (const want of recent.slice(1)) await travel('redo', want);
 }
 
+const requests = () => Object.values(counts).reduce((sum, n) => sum + n, 0);
+
 /** A change of more blocks than one request takes needs few requests. */
 async function longList() {
   const run = await open(1, p('')), [user] = run.users;
@@ -219,12 +222,33 @@ async function longList() {
   await converge(run);
   await user.run(edit(tr => tr.setSelection(TextSelection.create(tr.doc, 1, tr.doc.content.size - 1))));
   for (const command of [wrapInList(nodes.bulletList), liftListItem(nodes.listItem)]) {
-    const requests = () => Object.values(counts).reduce((sum, n) => sum + n);
     const before = requests();
     await user.run(command);
     const want = user.state.doc;
     assertSame(await converge(run), want);
     assert.ok(requests() - before <= 8, `${requests() - before} requests`);
+  }
+}
+
+/** Pasting, formatting and deleting hundreds of blocks take a request for each few dozen. */
+async function largeChanges() {
+  const run = await open(1, p('start end')), [user] = run.users;
+  const line = i => nodes.paragraph.create(null, [schema.text(`line ${i} `), schema.text('b', [marks.bold.create()])]);
+  const blocks = [...times(120, line), nodes.codeBlock.create(null, schema.text('code')), table(), nodes.bulletList.create(null, times(120, i => item(`${i}`))), p('last')];
+  const inner = tr => [3, tr.doc.content.size - 3];
+  const changes = {
+    paste: [14, tr => tr.replace(7, 7, new Slice(Fragment.from(blocks), 1, 1))],
+    bold: [3, tr => tr.addMark(...inner(tr), marks.bold.create())],
+    link: [3, tr => tr.addMark(...inner(tr), marks.link.create({href: `https://example.org/${'x'.repeat(220)}`}))],
+    unbold: [3, tr => tr.removeMark(...inner(tr), marks.bold)],
+    delete: [8, tr => tr.delete(...inner(tr))],
+  };
+  for (const [name, [most, change]] of Object.entries(changes)) {
+    const before = requests();
+    await user.run(edit(change));
+    const want = user.state.doc;
+    assertSame(await converge(run), want);
+    assert.ok(requests() - before <= most, `${name} takes ${requests() - before} requests, want at most ${most}`);
   }
 }
 
@@ -308,7 +332,7 @@ const attempt = (name, play) => play().catch(error => {
   process.exitCode = 1;
 });
 
-for (const play of [paste, longList, displacedCells, refused, burst]) await attempt(play.name, play);
+for (const play of [paste, longList, largeChanges, displacedCells, refused, burst]) await attempt(play.name, play);
 for (let n = 1; n <= Number(process.argv[2]); n++) {
   for (const [name, play] of Object.entries({alone, onePlace, keeping: () => together(true), deleting: () => together(false)})) {
     seed = n * 7919;

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Fetches the TipTap editor and jsdom, in which TestDocumentsInTipTap loads documents, and Yjs with y-prosemirror, on which
-# TestPageHistories plays histories, into third_party/tiptap, which git ignores. node/testdata/tiptap pins their versions.
+# TestPageHistories plays histories and BenchmarkKeystroke types, into third_party/tiptap, which git ignores.
+# node/testdata/tiptap pins their versions.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 folder=third_party/tiptap

@@ -4,6 +4,7 @@ find: "if !slices.ContainsFunc(standingReviews(s, proposal), sawAll) {"
 replace: "if !slices.ContainsFunc(standingReviews(s, proposal), sawAll) && false {"
 scenario: shared-document
 nodes: 8
+seeds: 8
 caught_by: intent
 property: intent/approved-only
 silent: [policy, agreement, delivery, durability]

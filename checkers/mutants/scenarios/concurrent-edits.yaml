@@ -17,6 +17,7 @@ steps:
         - {type: paragraph, content: [{type: text, text: kept}]}
         - {type: paragraph, content: [{type: text, text: gone}]}
         - {type: table, content: [{type: tableRow, content: [{type: tableCell}, {type: tableCell}]}]}
+        - {type: paragraph, content: [{type: text, text: UV}]}
     as: d
   - {by: ann, do: view_document, with: {document: $d}, as: v}
   - {by: bob, do: suggest_block_op, with: {document: $d, block: $v.blocks.0.block, title: more, op: type, at: 4, length: 2, text: "25"}, as: more}
@@ -30,6 +31,10 @@ steps:
     by: bob
     do: apply_block_op
     with: {document: $d, block: $v.blocks.4.block, op: insert, content: {type: tableRow, content: [{type: tableCell}, {type: tableCell}]}}
+  - {at: 8500ms, by: ann, do: view_document, with: {document: $d}}
+  - {at: 8500ms, by: bob, do: view_document, with: {document: $d}}
+  - {at: 8500ms, by: ann, do: apply_block_op, with: {document: $d, block: $v.blocks.9.block, op: split, at: 1}}
+  - {at: 8500ms, by: bob, do: apply_block_op, with: {document: $d, block: $v.blocks.9.block, op: split, at: 1}}
   - {at: 9s, by: bob, do: view_document, with: {document: $d}}
   - {at: 15s, by: cat, do: apply_block_op, with: {document: $d, block: $v.blocks.0.block, op: type, text: c}}
   - {by: ann, do: apply_block_op, with: {document: $d, block: $v.blocks.0.block, op: type, text: A}}

@@ -249,7 +249,7 @@ func demotions() Scenario {
 // renewals cuts the holders of grants and delegations off from the timekeepers and the issuers.
 // It covers APP-SUB, I21.
 func renewals() Scenario {
-	s := withGrantHolders("renewals", "Subscribers and delegates write offline while their rights are renewed, narrowed or left to expire. A renewal without a gap must keep their writes.")
+	s := withGrantHolders("renewals", "Users write offline while their rights are renewed or expire. They are subscribers and delegates, and some rights are narrowed. A renewal without a gap must keep their writes.")
 	s.Nodes, s.Duration = 24, 20*time.Second
 	s.Groups = append(s.Groups, Group{Name: "drawers", Count: 2, Role: "member"}, Group{Name: "proxies", Count: 4})
 	s = withGrants(withTimekeepers(s, nil), workload.Passes{Timed: 0.5, Epochs: 0.5, Renewed: 0.7, Watch: true}, "holders")

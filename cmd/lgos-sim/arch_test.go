@@ -38,7 +38,7 @@ var checkerLayers = []string{"container", "decode", "truth", "report", "model", 
 // checkerRows are the rows for checkers/internal. A package there without a row of its own is a checker family.
 func checkerRows() (rows []row) {
 	const dir = "checkers/internal"
-	may := []string{"=sim", "node/step", spec, "=gpu"}
+	may := []string{"=sim", "node/step", spec, "=gpu", "internal/replycbor"}
 	for _, l := range checkerLayers {
 		rows = append(rows, row{dir + "/" + l, "a shared package knows only those before it, and never the code under test", slices.Clone(may)})
 		may = append(may, dir+"/"+l)
@@ -67,7 +67,7 @@ func table() []row {
 		{"node/launcher", "it wraps a node of any release, and knows only its handshake and the format of its disk", []string{"node/step", "node/wire", "=node/journal", "node/launcher"}},
 		{"node/browser", "it drives a node that internal/live configures and records", []string{"node/step", "node/browser", "internal/live/setup", "internal/live/recording"}},
 		{"node/internal/timing", "it is below every layer", nil},
-		{"node/internal/codec", "it is below every layer", nil},
+		{"node/internal/codec", "it knows only ids and the heads of CBOR", []string{"node/op", "=node/crdt"}},
 		{"node/internal/kinds", "it is below node/op", nil},
 		{"node/internal/module", "it is below every application", []string{"node/step", "node/op", "node/journal", "node/graph", "node/rights", "node/internal/lens", "node/internal/codec"}},
 		{"node/internal/apps", "an application reads and writes the graph through the kit, and never uses another application",
@@ -201,6 +201,8 @@ func constants() map[string]string {
 		"node/internal/codec.encoder":         "likewise",
 		"node/internal/codec.viewEncoder":     "likewise",
 		"checkers/internal/apps.replyDecoder": "likewise",
+		"checkers/internal/apps.viewEncoder":  "likewise",
+		"node/crdt/spec.mode":                 "likewise",
 		"planted.listed":                      "what the planted sources use",
 	}
 }

@@ -70,9 +70,7 @@ func (e *ViewEncoder) append(b []byte, value any) []byte {
 
 func appendMap[V any](b []byte, object map[string]V, appendValue func([]byte, V) []byte) []byte {
 	b = crdt.AppendHead(b, majorMap, uint64(len(object)))
-	keys := slices.AppendSeq(make([]string, 0, 24), maps.Keys(object))
-	slices.SortFunc(keys, compareKeys)
-	for _, key := range keys {
+	for _, key := range slices.SortedFunc(maps.Keys(object), compareKeys) {
 		b = appendValue(appendText(b, key), object[key])
 	}
 	return b

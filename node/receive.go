@@ -58,6 +58,7 @@ func (n *Node) receive(log *journal.Log, l *overlay.Link, ops [][]byte, isRespon
 	if l != nil {
 		peer = l.Peer
 	}
+	n.cfg.Store.Preload(ops)
 	for _, b := range ops {
 		for _, e := range n.journal.ReceiveFor(log, peer, b, n.out) {
 			n.apply(e, n.out)

@@ -84,7 +84,9 @@ func (j *Journal) Scan(records []step.Record, out *step.Effects) {
 	}
 	j.caches.load(records)
 	maps.Copy(s.verified, j.loadVerified(out)) // its key sorts before those of the packs
-	for _, r := range d.readPage(records) {
+	records = d.readPage(records)
+	j.preload(records)
+	for _, r := range records {
 		if r.Key == markKey && len(r.Value) == 8 {
 			if m := binary.BigEndian.Uint64(r.Value); m == encodeMark(uint32(m)) { // otherwise all receipts are requested again
 				d.writtenMark = uint32(m)
@@ -136,6 +138,20 @@ func (j *Journal) Scan(records []step.Record, out *step.Effects) {
 			}
 		}
 	}
+}
+
+// preload announces a page's single operations to the store. read announces those of each pack.
+func (j *Journal) preload(records []step.Record) {
+	if !j.store.Preloads() {
+		return
+	}
+	var single [][]byte
+	for _, r := range records {
+		if strings.HasPrefix(r.Key, recordPrefix) && !op.IsPack(r.Value) {
+			single = append(single, r.Value)
+		}
+	}
+	j.store.Preload(single)
 }
 
 // Settle follows the last Scan. It admits the genesis operations, and plans the commit that sets damaged records aside
@@ -215,6 +231,9 @@ func (j *Journal) read(value []byte, space string, verified map[checksum]bool, o
 		open, cost = j.store.Reopen, op.CostRecover
 	}
 	loose, damaged := op.Loose([][]byte{value})
+	if !verified[sum] && len(loose) > 1 {
+		j.store.Preload(loose)
+	}
 	for _, b := range loose {
 		out.Cost += cost + op.HashCost(len(b))
 		if o, err := open(b); err == nil && hex.EncodeToString(o.Space[:4]) == space {

@@ -20,6 +20,14 @@ const inHeader = "header: "
 
 func malformed(detail string) *Refusal { return &Refusal{step.RefuseMalformed, detail} }
 
+func badSignature() *Refusal {
+	return &Refusal{step.RefuseSignature, "the device's signature does not verify"}
+}
+
+func badCertificate() *Refusal {
+	return &Refusal{step.RefuseSignature, "the identity's certificate does not verify"}
+}
+
 // decode decodes and verifies an operation, and retains b. If signer is not nil, it has just signed b, so its signature
 // is not checked. If certs is nil, no signature is checked.
 func decode(b []byte, signer *Key, certs *certificates) (*Operation, *Refusal) {
@@ -68,10 +76,10 @@ func split(b []byte) (header, body, sig []byte, _ *Refusal) {
 func (o *Operation) verify(header, sig []byte, signer *Key, certs *certificates) (*Operation, *Refusal) {
 	justSigned := signer != nil && *signer == o.Device
 	if !justSigned && !ed25519.Verify(o.Device[:], append([]byte(signPrefix), header...), sig) {
-		return nil, &Refusal{step.RefuseSignature, "the device's signature does not verify"}
+		return nil, badSignature()
 	}
 	if o.Seq == 1 && !certs.verify(&o.Header) {
-		return nil, &Refusal{step.RefuseSignature, "the identity's certificate does not verify"}
+		return nil, badCertificate()
 	}
 	return o, nil
 }

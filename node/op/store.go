@@ -31,6 +31,8 @@ type Store struct {
 	serials uint32
 	parent  *Store // consulted before decoding but never filled; usually nil
 	scratch []byte // see WithScratch; nil while it is in use
+
+	verifier Verifier // see VerifyWith; usually nil
 }
 
 type genCache struct {
@@ -95,7 +97,12 @@ func (s *Store) Beside(maxBytes int) *Store {
 
 // Open decodes and verifies an operation. The error is a *Refusal, for a malformed operation or a bad signature. Open
 // may keep a copy of b.
-func (s *Store) Open(b []byte) (*Operation, error) { return s.open(b, nil) }
+func (s *Store) Open(b []byte) (*Operation, error) {
+	if s.verifier != nil {
+		s.preload([][]byte{b})
+	}
+	return s.open(b, nil)
+}
 
 // Reopen is like Open for bytes that the caller knows to be verified. The store does not trust that claim: it does not
 // cache the result.
@@ -135,21 +142,28 @@ func (s *Store) open(b []byte, signer *Key) (*Operation, error) {
 	if e == nil {
 		e = &cacheEntry{bytes: bytes.Clone(b)}
 		e.op, e.refusal = decode(e.bytes, signer, &s.certs)
-		s.mu.Lock()
-		if other := s.find(h, b); other != nil { // another goroutine was faster
-			e = other
-		} else if e.op != nil {
-			e.op.Serial = s.serial()
-			s.valid.add(h, e)
-		} else {
-			s.invalid.add(h, e)
-		}
-		s.mu.Unlock()
+		e = s.insert(h, e)
 	}
 	if e.refusal != nil {
 		return nil, e.refusal
 	}
 	return e.op, nil
+}
+
+// insert caches a new entry and returns it, or returns the one that the store has got for its bytes meanwhile.
+func (s *Store) insert(h uint64, e *cacheEntry) *cacheEntry {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if other := s.find(h, e.bytes); other != nil {
+		return other
+	}
+	if e.op != nil {
+		e.op.Serial = s.serial()
+		s.valid.add(h, e)
+	} else {
+		s.invalid.add(h, e)
+	}
+	return e
 }
 
 // Pack is the function Pack, shared among all users of the store that pack the same operations. The result is held

@@ -42,7 +42,8 @@ bundle() {
 }
 
 build_page() {
-  bundle --alias:go-wasm-exec="$go_runtime" --define:LGOS_COMMIT="\"$commit\"" --outdir=$out app=$source/page/main.ts
+  bundle --alias:go-wasm-exec="$go_runtime" --define:LGOS_COMMIT="\"$commit\"" --outdir=$out \
+    app=$source/page/main.ts node=$source/src/worker/main.ts
   cp $source/page/index.html $out/
 }
 

@@ -37,7 +37,7 @@ func TestDownloadSize(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, name := range []string{"index.html", "app.js", "app.css", "node.wasm"} {
+	for _, name := range []string{"index.html", "app.js", "app.css", "node.js", "node.wasm"} {
 		if sizes[name] == 0 {
 			t.Errorf("bin/web/%s is missing or empty", name)
 		}

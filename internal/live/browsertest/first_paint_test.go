@@ -10,23 +10,16 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/live"
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
+	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
 // BenchmarkFirstPaint reports how long after the start of its navigation a tab shows the newest message of a space of 10,000
-// operations: at its first visit, when it fetches and verifies them all; at its second, when it verifies and packs them;
-// and at a later one. The browser is closed in between.
+// operations: at its first visit, when it fetches and verifies them all; at its second, when it packs them; and at a later
+// one. The browser is closed in between.
 func BenchmarkFirstPaint(b *testing.B) {
-	prepare(b)
-	s, err := live.Start(live.Options{
-		NodeOptions: live.NodeOptions{Data: b.TempDir(), Log: func(line string) { b.Log(line) }},
-		Listen:      "127.0.0.1:0", Assets: filepath.Join(root, "bin", "web"),
-	})
-	if err != nil {
-		b.Fatal(err)
-	}
-	defer s.Close()
-	newest := fillSpace(b, s, 10_000)
+	s := startServer(b)
+	newest, _ := fillSpace(b, s, 10_000)
 	for b.Loop() {
 		_, stdout := run(b, "first-paint.mjs", s.Link(s.MemberToken), newest)
 		var metrics map[string]float64
@@ -40,8 +33,22 @@ func BenchmarkFirstPaint(b *testing.B) {
 	b.ReportMetric(0, "ns/op")
 }
 
-// fillSpace writes messages to a new channel from a native node, and returns the text of the last.
-func fillSpace(b *testing.B, s *live.Server, messages int) (newest string) {
+// startServer serves the page and a new space until the test ends.
+func startServer(t testing.TB) *live.Server {
+	prepare(t)
+	s, err := live.Start(live.Options{
+		NodeOptions: live.NodeOptions{Data: t.TempDir(), Log: func(line string) { t.Log(line) }},
+		Listen:      "127.0.0.1:0", Assets: filepath.Join(root, "bin", "web"),
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { s.Close() })
+	return s
+}
+
+// fillSpace writes messages to a new channel from a native node, and returns the text of the last and the node's admission.
+func fillSpace(b testing.TB, s *live.Server, messages int) (newest string, _ setup.Admission) {
 	check := func(err error) {
 		if b.Helper(); err != nil {
 			b.Fatal(err)
@@ -49,9 +56,9 @@ func fillSpace(b *testing.B, s *live.Server, messages int) (newest string) {
 	}
 	ctx, seed := b.Context(), bytes.Repeat([]byte{1}, ed25519.SeedSize)
 	identity := op.KeyOf(ed25519.NewKeyFromSeed(seed))
-	setup, err := native.Join(ctx, s.URL, s.AdminToken, identity, bytes.Repeat([]byte{2}, ed25519.SeedSize))
+	joined, err := native.Join(ctx, s.URL, s.AdminToken, identity, bytes.Repeat([]byte{2}, ed25519.SeedSize))
 	check(err)
-	n, err := native.Open(native.Options{Setup: setup, Store: filepath.Join(b.TempDir(), "writer.db"), Server: s.URL, Loopback: true})
+	n, err := native.Open(native.Options{Setup: joined, Store: filepath.Join(b.TempDir(), "writer.db"), Server: s.URL, Loopback: true})
 	check(err)
 	defer n.Close()
 	check(n.SignIn(ctx, seed))
@@ -67,5 +74,5 @@ func fillSpace(b *testing.B, s *live.Server, messages int) (newest string) {
 			check(w.Durable(ctx))
 		}
 	}
-	return newest
+	return newest, joined.Admission
 }

@@ -11,6 +11,7 @@ func diskCases() []testCase {
 	return []testCase{
 		{name: "commit-order", run: commitOrder},
 		{name: "deletes-before-puts", run: deletesBeforePuts},
+		{name: "many-deletes", run: manyDeletes},
 		{name: "key-order", run: keyOrder},
 		{name: "paging", run: paging},
 		{name: "paged-boot", run: pagedBoot},
@@ -72,6 +73,26 @@ func deletesBeforePuts(f *fixture) {
 	h.expect("committed 1", "committed 2")
 	h.do(&step.Read{ID: 1})
 	h.expect("loaded 1: a=new c=2 empty=")
+}
+
+// manyDeletes deletes runs of neighbours, as a compaction does. The records between and around them must stay.
+func manyDeletes(f *fixture) {
+	h := f.boot(first)
+	puts, deletes := []string{"a=1", "k050+=2", "k051+=3", "k199+=4"}, []string{"k100=new", "k120+missing"}
+	for i := range 200 {
+		puts = append(puts, fmt.Sprintf("k%03d=old", i))
+		deletes = append(deletes, fmt.Sprintf("k%03d", 199-i))
+	}
+	h.do(commit(1, puts...))
+	h.expect("committed 1")
+	h.do(&step.Read{ID: 1})
+	if got := len(take[*step.Loaded](h).Records); got != len(puts) {
+		f.Fatalf("a read without a limit left records out (want %d, got %d)", len(puts), got)
+	}
+	h.do(commit(2, deletes...))
+	h.expect("committed 2")
+	h.do(&step.Read{ID: 2})
+	h.expect("loaded 2: a=1 k050+=2 k051+=3 k100=new k199+=4")
 }
 
 // keyOrder has keys that UTF-16 would order differently: there U+1F600 comes before U+FF21.

@@ -60,6 +60,9 @@ func appendFrame(b, content []byte) []byte {
 	return check(append(b, content...), len(b))
 }
 
+// EndMark returns the bytes that mark an orderly end. They may follow the header or any result.
+func EndMark() []byte { return appendFrame(nil, nil) }
+
 func appendInput(b []byte, t *sim.Taken) []byte {
 	b = binary.AppendVarint(binary.AppendVarint(b, int64(t.Now.Mono)), int64(t.Now.Wall))
 	return sim.AppendInput(binary.AppendUvarint(b, uint64(t.Next)), t.In)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 	"github.com/lifegraph-os/lgos-sim/node"
+	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -39,10 +40,17 @@ func (p *Panic) Error() string { return "the node panicked: " + p.Message }
 // build's commit, and one Write before and one after each step. A later Write that fails stops the recording, but not the
 // node; see Err.
 func New(s *setup.Setup, commit string, w io.Writer) (*Node, error) {
+	return NewVerifying(s, commit, w, nil)
+}
+
+// NewVerifying is like New for a node that has the signatures of operations verified by v, unless that is nil. A replay
+// does without v, since its verdicts are those of crypto/ed25519.
+func NewVerifying(s *setup.Setup, commit string, w io.Writer, v op.Verifier) (*Node, error) {
 	cfg, err := s.Config()
 	if err != nil {
 		return nil, err
 	}
+	cfg.Store.VerifyWith(v)
 	n := Wrap(node.New(cfg))
 	if w != nil {
 		err = n.record(Header{Commit: commit, Target: runtime.GOOS + "/" + runtime.GOARCH, Setup: *s}, w)
@@ -83,6 +91,9 @@ func (n *Node) Accept() step.Conn {
 	n.next++
 	return n.next - 1
 }
+
+// NextConn returns the number that the next connection gets, whether it is accepted or dialed.
+func (n *Node) NextConn() step.Conn { return n.next }
 
 // Step gives the node an input, and returns effects that are valid until the next call. The first input, and no other,
 // must be a Boot. The node keeps the input's byte slices. The error is a *Panic unless that order was broken.
@@ -134,7 +145,7 @@ func (n *Node) Err() error { return n.stopped }
 // Close marks the orderly end of the recording, and returns Err. It does not close the writer.
 func (n *Node) Close() error {
 	if n.w != nil {
-		n.write(appendFrame(nil, nil))
+		n.write(EndMark())
 		n.w = nil
 	}
 	return n.stopped

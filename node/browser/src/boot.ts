@@ -3,13 +3,12 @@
 import { createRunner } from "../jobs/runner.ts";
 import { toBase64 } from "./bytes.ts";
 import { Driver, type DriverOptions } from "./driver.ts";
+import type { NodeWorker } from "./node-worker.ts";
 import type { Admission, Seeds } from "./profile.ts";
 import { Recorder } from "./recordings.ts";
-import type { Input } from "./step.ts";
-import type { Wasm } from "./wasm.ts";
 
 export interface BootOptions extends Pick<DriverOptions, "database" | "onReply" | "onFailure" | "onConnections"> {
-  wasm: Wasm;
+  worker: NodeWorker;
   admission: Admission;
   seeds: Seeds;
   record: boolean;
@@ -22,23 +21,24 @@ export interface Boot {
 }
 
 export async function boot(options: BootOptions): Promise<Boot> {
-  const { wasm, admission, seeds, record, onRecording } = options;
-  const runner = createRunner();
-  const node = wasm.open({ ...admission, ...runner.abilities, address_seed: toBase64(seeds.address) }, record);
-
+  const { worker, admission, seeds, record, onRecording } = options;
   const stopped = (why?: unknown) => {
     if (why !== undefined) console.warn("The recording has stopped:", why);
     onRecording(false);
   };
+  const runner = createRunner();
   let recorder: Recorder | undefined;
+  const setup = { ...admission, ...runner.abilities, address_seed: toBase64(seeds.address) };
+  const node = await worker.open(setup, record ? (bytes, problem) => recorder?.add(bytes, problem) : undefined);
   const release = () => {
     runner.close();
-    const rest = node.close();
-    recorder?.end(rest);
+    node.close();
+    recorder?.end(node.endMark);
   };
   if (record) {
     try {
-      recorder = await Recorder.begin(() => node.takeRecorded(), stopped);
+      recorder = await Recorder.begin(stopped);
+      recorder.add(node.header);
       onRecording(true);
     } catch (why) {
       release();
@@ -47,14 +47,10 @@ export async function boot(options: BootOptions): Promise<Boot> {
     }
   }
 
-  const step = (input: Input) => {
-    recorder?.schedule();
-    return node.step(input);
-  };
   try {
     const driver = await Driver.open({
       ...options,
-      process: { ...node, step },
+      process: node,
       iceServers: admission.ice_servers ?? [],
       signaling: { url: new URL("signal", location.href).href.replace(/^http/, "ws"), greet: (nonce) => node.proof(nonce) },
       run: ({ kernel, input, model }) => runner.run({ kernel, input, model: model.length > 0 ? model : null }),

@@ -3,7 +3,8 @@
 
 import type { Bytes } from "./bytes.ts";
 import { completionOf, isQuotaError, openDatabase, resultOf } from "./idb.ts";
-import { CommitError, type DiskRecord, type EffectOf, type Emit, type Estimate, type Page } from "./step.ts";
+import { deleteKeys, Pager } from "./records.ts";
+import { CommitError, type DiskRecord, type EffectOf, type Emit, type Estimate, type Input, type Page } from "./step.ts";
 
 type Commit = EffectOf<"Commit">;
 type Read = EffectOf<"Read">;
@@ -16,6 +17,7 @@ const barrierKey = "barrier"; // written so that a strict transaction without re
 export class Disk {
   private readonly queue: (Commit | Read)[] = []; // the first is in progress
   private readonly aborted = new WeakSet<Commit | Read>();
+  private readonly pager = new Pager();
   private broken = false;
   private closed = false;
   private unsynced = true; // relaxed transactions, also of an earlier boot, may not be safe from power loss yet
@@ -61,26 +63,12 @@ export class Disk {
   }
 
   /** Returns the leading records from `start` on that have a prefix and fit a limit, and whether it left any out. */
-  page(prefix: Bytes, start: Bytes, limit: Page): Promise<{ records: DiskRecord[]; more: boolean }> {
-    const from = IDBKeyRange.lowerBound(indexedDB.cmp(prefix, start) > 0 ? prefix : start);
-    const request = this.database.transaction(records).objectStore(records).openCursor(from);
-    const page: DiskRecord[] = [];
-    let size = 0;
-    return new Promise((resolve, reject) => {
-      request.onerror = () => reject(new Error(`The disk cannot be read: ${String(request.error)}`));
-      request.onsuccess = () => {
-        const cursor = request.result;
-        if (!cursor) return resolve({ records: page, more: false });
-        const key = new Uint8Array(cursor.key as ArrayBuffer);
-        if (!prefix.every((byte, i) => key[i] === byte)) return resolve({ records: page, more: false });
-        const value = cursor.value as Bytes;
-        size += key.length + value.length;
-        const full = (limit.records > 0 && page.length >= limit.records) || (limit.bytes > 0 && size > limit.bytes);
-        if (full && page.length > 0) return resolve({ records: page, more: true });
-        page.push({ key, value });
-        cursor.continue();
-      };
-    });
+  async page(prefix: Bytes, start: Bytes, limit: Page): Promise<{ records: DiskRecord[]; more: boolean }> {
+    try {
+      return await this.pager.page(this.database.transaction(records).objectStore(records), prefix, start, limit);
+    } catch (cause) {
+      throw new Error(`The disk cannot be read: ${String(cause)}`, { cause });
+    }
   }
 
   private async work(): Promise<void> {
@@ -92,12 +80,22 @@ export class Disk {
       } else {
         const err = await this.commit(effect);
         const storage = await estimate();
-        // The cascade covers every commit that is issued before the process learns of the failure.
-        if (err !== CommitError.None) this.queue.forEach((e) => this.aborted.add(e));
-        this.emit({ kind: "Committed", id: effect.id, strict: effect.strict, err, storage });
+        const result: Input = { kind: "Committed", id: effect.id, strict: effect.strict, err, storage };
+        if (err === CommitError.None) this.emit(result);
+        else await this.reportFailure(result);
       }
       this.queue.shift();
     }
+  }
+
+  /** Aborts every commit that is issued before the process learns of a failure, also by steps that are still to run. */
+  private reportFailure(result: Input): Promise<void> {
+    return new Promise((resolve) => {
+      this.emit(result, () => {
+        this.queue.forEach((e) => this.aborted.add(e));
+        resolve();
+      });
+    });
   }
 
   private async commit(commit: Commit): Promise<number> {
@@ -112,11 +110,8 @@ export class Disk {
       owner.onsuccess = () => {
         if ((owner.result ?? 0) !== this.storedLife) transaction.abort(); // another tab has taken over
       };
-      const store = transaction.objectStore(records);
-      for (const key of commit.delete) store.delete(key);
-      for (const { key, value } of commit.put) store.put(unshared(value), key);
       if (empty) transaction.objectStore(meta).put(0, barrierKey);
-      await completionOf(transaction);
+      await Promise.all([completionOf(transaction), write(transaction, commit)]);
       this.unsynced = !commit.strict;
       return CommitError.None;
     } catch (error) {
@@ -124,6 +119,18 @@ export class Disk {
       this.broken = true;
       return CommitError.DiskFailed;
     }
+  }
+}
+
+/** Issues the requests of a commit: all of them, or the transaction is aborted. */
+async function write(transaction: IDBTransaction, commit: Commit): Promise<void> {
+  const store = transaction.objectStore(records);
+  try {
+    await deleteKeys(store, commit.delete);
+    for (const { key, value } of commit.put) store.put(unshared(value), key);
+  } catch (error) {
+    transaction.abort(); // it throws if the transaction has already been aborted, which is a failure too
+    throw error;
   }
 }
 

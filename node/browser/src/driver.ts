@@ -1,4 +1,5 @@
-// Runs one boot of a process in a tab: it gives the process one input at a time, and carries out its effects.
+// Runs one boot of a process in a tab: it gives the process one input at a time, and carries out its effects. A step
+// is asynchronous. What happens meanwhile waits in the inbox, where the step's effects can still cancel it.
 
 import { type Bytes, randomBytes } from "./bytes.ts";
 import { Disk, estimate } from "./disk.ts";
@@ -17,11 +18,17 @@ export interface DriverOptions extends NetworkOptions {
   onFailure: (error: unknown) => void;
 }
 
+interface Waiting {
+  input: Input;
+  taken?: () => void;
+}
+
 export class Driver {
   private disk!: Disk;
   private readonly network: Network;
   private readonly timers = new Timers((input) => this.deliver(input));
-  private inbox: Input[] = []; // inputs that arose during a step, or while the process was opening
+  private inbox: Waiting[] = []; // inputs that arose during a step, or while the process was opening
+  private readonly afterStep: (() => void)[] = [];
   private stepping = false;
   private closed = false;
   /** Set during a paged boot. Its commits wait, so that its reads see the disk as it was at boot. */
@@ -32,6 +39,7 @@ export class Driver {
       options,
       (input) => this.deliver(input),
       () => options.process.accept(),
+      (action) => (this.stepping ? this.afterStep.push(action) : action()),
     );
   }
 
@@ -57,7 +65,7 @@ export class Driver {
   private async boot(): Promise<void> {
     this.disk = await Disk.open(
       this.options.database,
-      (input) => this.deliver(input),
+      (input, taken) => this.deliver(input, taken),
       (error) => this.fail(error),
     );
     try {
@@ -78,13 +86,20 @@ export class Driver {
     this.options.onFailure(error);
   }
 
-  private deliver(input: Input): void {
+  private deliver(input: Input, taken?: () => void): void {
     if (this.closed) return;
-    this.inbox.push(input);
-    if (this.stepping) return;
+    this.inbox.push({ input, taken });
+    if (!this.stepping) void this.work();
+  }
+
+  private async work(): Promise<void> {
     this.stepping = true;
     try {
-      for (let next = this.takeInput(); next; next = this.takeInput()) this.step(next);
+      for (let next = this.takeInput(); next; next = this.takeInput()) {
+        next.taken?.();
+        await this.step(next.input);
+        while (this.afterStep.length > 0 && !this.closed) this.afterStep.shift()?.();
+      }
     } catch (error) {
       this.fail(error);
     } finally {
@@ -92,14 +107,14 @@ export class Driver {
     }
   }
 
-  private takeInput(): Input | undefined {
-    const index = this.opening ? this.inbox.findIndex(({ kind }) => kind === "Boot" || kind === "Loaded") : 0;
+  private takeInput(): Waiting | undefined {
+    const index = this.opening ? this.inbox.findIndex(({ input }) => input.kind === "Boot" || input.kind === "Loaded") : 0;
     return this.closed || index < 0 ? undefined : this.inbox.splice(index, 1)[0];
   }
 
-  private step(input: Input): void {
+  private async step(input: Input): Promise<void> {
     if (this.opening && input.kind === "Loaded") this.opening.reads--;
-    for (const effect of this.options.process.step(input)) {
+    for (const effect of await this.options.process.step(input)) {
       if (!this.closed) this.execute(effect);
     }
     if (this.opening?.reads === 0) {
@@ -117,10 +132,10 @@ export class Driver {
       case "Send":
         return this.network.send(effect);
       case "Close":
-        this.inbox = this.inbox.filter((input) => connOf(input) !== effect.conn);
+        this.inbox = this.inbox.filter(({ input }) => connOf(input) !== effect.conn);
         return this.network.hangUp(effect.conn);
       case "SetTimer":
-        this.inbox = this.inbox.filter((input) => input.kind !== "Timer" || input.id !== effect.id);
+        this.inbox = this.inbox.filter(({ input }) => input.kind !== "Timer" || input.id !== effect.id);
         return this.timers.set(effect.id, effect.after);
       case "Commit":
         return this.opening ? void this.opening.commits.push(effect) : this.disk.submit(effect);

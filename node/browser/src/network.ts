@@ -35,6 +35,8 @@ export class Network {
     private readonly options: NetworkOptions,
     private readonly emit: Emit,
     private readonly accept: () => number,
+    /** Runs actions in order, each at a time when no step is in progress. */
+    private readonly betweenSteps: (action: () => void) => void,
   ) {}
 
   dial({ conn, peer, negotiate }: EffectOf<"Dial">): void {
@@ -111,20 +113,24 @@ export class Network {
   }
 
   private listener(end: Endpoint): Listener {
+    // A step in progress may be taking numbers for its dials, so an accepted connection waits for its own.
+    const report = (event: () => void) => (end.conn ? event() : this.betweenSteps(event));
+    const up = () => {
+      end.conn ||= this.accept();
+      end.open = true;
+      this.numbered.set(end.conn, end);
+      this.reportConnections();
+      this.emit({ kind: "ConnUp", conn: end.conn, peer: end.peer, dialed: end.dialed });
+    };
+    const down = (reason: number) => {
+      this.forget(end);
+      if (end.conn) this.emit({ kind: "ConnDown", conn: end.conn, reason });
+    };
     return {
-      up: () => {
-        end.conn ||= this.accept();
-        end.open = true;
-        this.numbered.set(end.conn, end);
-        this.reportConnections();
-        this.emit({ kind: "ConnUp", conn: end.conn, peer: end.peer, dialed: end.dialed });
-      },
-      packet: (channel, bytes) => this.emit({ kind: "Packet", conn: end.conn, channel, bytes }),
-      drained: () => this.emit({ kind: "Drained", conn: end.conn }),
-      down: (reason) => {
-        this.forget(end);
-        if (end.conn) this.emit({ kind: "ConnDown", conn: end.conn, reason });
-      },
+      up: () => report(up),
+      packet: (channel, bytes) => report(() => this.emit({ kind: "Packet", conn: end.conn, channel, bytes })),
+      drained: () => report(() => this.emit({ kind: "Drained", conn: end.conn })),
+      down: (reason) => report(() => down(reason)),
     };
   }
 

@@ -1,6 +1,6 @@
 // Recordings of a profile's boots. Each is appended in chunks, so that a killed tab leaves a prefix, which replays.
 
-import type { Bytes } from "./bytes.ts";
+import { type Bytes, concat } from "./bytes.ts";
 import { completionOf, openDatabase, resultOf } from "./idb.ts";
 
 const lives = "lives"; // the time of each boot, by its number
@@ -14,6 +14,7 @@ const chunksOf = (first: number, last: number) => IDBKeyRange.bound([first], [la
 
 export class Recorder {
   private next = 0;
+  private readonly unwritten: Bytes[] = [];
   private timer?: number;
   private writing = false;
   private ended = false;
@@ -22,12 +23,11 @@ export class Recorder {
   private constructor(
     private readonly database: IDBDatabase,
     private readonly life: number,
-    private readonly take: () => Bytes,
     private readonly onStop: (error?: unknown) => void,
   ) {}
 
-  /** Begins a recording. `take` returns its new bytes, and `onStop` is called if it fails or is deleted. */
-  static async begin(take: () => Bytes, onStop: (error?: unknown) => void): Promise<Recorder> {
+  /** Begins a recording. `onStop` is called if it fails or is deleted. */
+  static async begin(onStop: (error?: unknown) => void): Promise<Recorder> {
     const database = await open();
     const transaction = database.transaction([lives, chunks], "readwrite");
     const life = Number((await resultOf(transaction.objectStore(lives).getAllKeys())).at(-1) ?? 0) + 1;
@@ -37,30 +37,36 @@ export class Recorder {
       transaction.objectStore(chunks).delete(chunksOf(0, life - maxLives));
     }
     await completionOf(transaction);
-    return new Recorder(database, life, take, onStop);
+    return new Recorder(database, life, onStop);
   }
 
-  /** Says that there are new bytes. */
-  schedule(): void {
-    if (!this.ended) this.timer ??= setTimeout(() => this.flush(), flushDelay);
+  /** Takes new bytes. With a `problem` they are the last. */
+  add(bytes: Bytes, problem?: string): void {
+    if (this.ended || this.stopped) return;
+    this.unwritten.push(bytes);
+    if (problem === undefined) return this.schedule();
+    this.end(new Uint8Array());
+    this.stop(new Error(problem));
   }
 
   /** Stores the last bytes. */
   end(rest: Bytes): void {
+    if (this.ended) return;
     this.ended = true;
     clearTimeout(this.timer);
-    void this.append(rest);
+    this.unwritten.push(rest);
+    void this.append(concat(this.unwritten.splice(0)));
     this.database.close();
+  }
+
+  private schedule(): void {
+    this.timer ??= setTimeout(() => this.flush(), flushDelay);
   }
 
   private flush(): void {
     this.timer = undefined;
     if (this.writing) return this.schedule();
-    try {
-      void this.append(this.take()); // also once it has stopped, so that the node's buffer does not grow
-    } catch (error) {
-      this.stop(error);
-    }
+    void this.append(concat(this.unwritten.splice(0)));
   }
 
   private async append(chunk: Bytes): Promise<void> {

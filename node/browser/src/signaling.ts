@@ -11,7 +11,7 @@ const pollInterval = 50; // in milliseconds; a WebSocket has no event for a buff
 export interface Signaling {
   url: string;
   /** Returns the reply to the service's nonce: address, address key, certificate and signature. */
-  greet(nonce: Bytes): Bytes;
+  greet(nonce: Bytes): Promise<Bytes>;
 }
 
 export class ServiceConnection extends Connection {
@@ -37,7 +37,10 @@ export class ServiceConnection extends Connection {
       this.received(Channel.Reliable, bytes);
     } else if (!this.greeted && bytes.length === nonceBytes) {
       this.greeted = true;
-      this.socket.send(this.signaling.greet(bytes));
+      this.signaling.greet(bytes).then(
+        (proof) => this.transmit(Channel.Reliable, proof),
+        () => this.end(DownReason.Refused),
+      );
     } else if (this.greeted && bytes.length === 1 && bytes[0] === welcome) {
       this.opened();
     } else {

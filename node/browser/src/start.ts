@@ -2,9 +2,9 @@
 
 import type { Client } from "./client.ts";
 import { forgetInvitation, InvalidInvitation, invitation, join } from "./join.ts";
+import { NodeWorker } from "./node-worker.ts";
 import { Profile } from "./profile.ts";
 import { Tab } from "./tab.ts";
-import { Wasm } from "./wasm.ts";
 
 class NoInvitation extends Error {
   override name = "NoInvitation";
@@ -25,10 +25,12 @@ export async function start(): Promise<Client> {
   if (!admission && token === undefined) {
     throw new NoInvitation("This browser has not joined a space. Open the invitation link that lgos-sim live printed.");
   }
-  const [wasm, seeds] = await Promise.all([Wasm.load(new URL("node.wasm", location.href)), profile.seeds()]);
+  const worker = new NodeWorker(new URL("node.js", location.href));
+  const seeds = await profile.seeds();
+  const identity = await worker.publicKey(seeds.identity);
   if (!admission || token !== undefined) {
     try {
-      admission = await join(token ?? "", wasm.publicKey(seeds.identity), wasm.publicKey(seeds.address));
+      admission = await join(token ?? "", identity, await worker.publicKey(seeds.address));
     } catch (error) {
       if (error instanceof InvalidInvitation) forgetInvitation(); // so that a reload returns to the earlier space
       throw error;
@@ -37,7 +39,7 @@ export async function start(): Promise<Client> {
     forgetInvitation();
     void navigator.storage.persist().catch(() => false); // if the browser agrees, it does not evict the keys
   }
-  const client = new Tab(wasm, profile, seeds, admission);
+  const client = new Tab(worker, identity, profile, seeds, admission);
   Object.assign(globalThis, { lgos: client });
   return client;
 }

@@ -57,15 +57,15 @@ export type Effect =
 
 export type EffectOf<Kind extends Effect["kind"]> = Extract<Effect, { kind: Kind }>;
 
-/** Takes an input for the process. */
-export type Emit = (input: Input) => void;
+/** Takes an input for the process. `taken` is called once the effects of all earlier steps have been carried out. */
+export type Emit = (input: Input, taken?: () => void) => void;
 
 /** One boot of a state machine: the node, or a test's stand-in for it. */
 export interface Process {
   /** The limit on the disk in Boot. */
   readonly firstPage: Page;
-  /** Throws if the process has crashed. */
-  step(input: Input): Effect[];
-  /** Numbers an accepted connection, from the counter that also numbers the process's dials. */
+  /** Rejects if the process has crashed. The next step waits for this one. */
+  step(input: Input): Promise<Effect[]>;
+  /** Numbers an accepted connection, from the counter that also numbers the process's dials. Not during a step. */
   accept(): number;
 }

@@ -4,16 +4,15 @@ import { type Boot, boot } from "./boot.ts";
 import { fromBase64, toHex } from "./bytes.ts";
 import { type Accepted, type Client, Denial, type Fields, type Status } from "./client.ts";
 import { StoreLock } from "./lock.ts";
+import type { NodeWorker } from "./node-worker.ts";
 import type { Admission, Profile, Seeds } from "./profile.ts";
 import { deleteRecordings, listRecordings } from "./recordings.ts";
 import { Requests } from "./requests.ts";
 import { service } from "./step.ts";
-import type { Wasm } from "./wasm.ts";
 
 const stopped = { signaling: false, beacon: false, peers: 0, pending: 0, recording: false };
 
 export class Tab implements Client {
-  readonly identity: Uint8Array;
   readonly spaceName: string;
   private readonly store: string; // names the database and its lock
   private readonly requests: Requests;
@@ -25,13 +24,13 @@ export class Tab implements Client {
   private starting = Promise.resolve();
 
   constructor(
-    private readonly wasm: Wasm,
+    private readonly worker: NodeWorker,
+    readonly identity: Uint8Array,
     private readonly profile: Profile,
     private readonly seeds: Seeds,
     private readonly admission: Admission,
   ) {
     const space = fromBase64(admission.space);
-    this.identity = wasm.publicKey(seeds.identity);
     this.spaceName = admission.name;
     this.store = `lgos-node-${toHex(space)}`;
     this.requests = new Requests(space, (pending) => this.update({ pending }));
@@ -92,9 +91,9 @@ export class Tab implements Client {
     if (epoch !== this.epoch) return;
     const update = (change: Partial<Status>) => epoch === this.epoch && this.update(change);
     update({ phase: "starting" });
-    const { wasm, admission, seeds } = this;
+    const { worker, admission, seeds } = this;
     const booted = await boot({
-      wasm,
+      worker,
       admission,
       seeds,
       record,

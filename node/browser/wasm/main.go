@@ -1,7 +1,7 @@
 //go:build js
 
-// Command wasm is the node for a browser. It sets the global lgosNode to the functions that src/wasm.ts declares, and runs
-// one boot at a time.
+// Command wasm is the node for a browser. It sets the global lgosNode of its worker to the functions that
+// src/worker/wasm.ts declares, and runs one boot at a time. The caller must let a step end before it calls anything else.
 package main
 
 import (
@@ -9,62 +9,107 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"runtime"
 	"syscall/js"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/live/recording"
 	"github.com/lifegraph-os/lgos-sim/node/browser/internal/bridge"
+	"github.com/lifegraph-os/lgos-sim/node/browser/internal/signatures"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 var uint8Array = js.Global().Get("Uint8Array")
 
+// object is what js.ValueOf turns into an object.
+type object = map[string]any
+
+// ballastBytes count as live memory, so that the collector does not run again and again while a boot fills a small heap.
+// They are never touched. The garbage that they allow adds at most as much to the tab's memory.
+const ballastBytes = 48 << 20
+
 func main() {
+	defer runtime.KeepAlive(make([]byte, ballastBytes))
 	var boot *bridge.Boot
-	ofBoot := func(f func(args []js.Value) (any, error)) js.Func {
+	ofBoot := func(f func(args []js.Value) any) js.Func {
 		return export(func(args []js.Value) (any, error) {
 			if boot == nil {
 				return nil, errors.New("no node is open")
 			}
-			return f(args)
+			return f(args), nil
 		})
 	}
-	js.Global().Set("lgosNode", map[string]any{
+	steps := make(chan []js.Value, 1)
+	js.Global().Set("lgosNode", object{
 		"publicKey": export(publicKey),
 		"open": export(func(args []js.Value) (_ any, err error) {
-			if boot, err = bridge.Open(args[0].String(), args[1].String(), args[2].Bool()); err != nil {
+			verifier := signatures.New(webCrypto(args[4]), goBytes(args[3]))
+			boot, err = bridge.Open(args[0].String(), args[1].String(), args[2].Bool(), verifier)
+			if err != nil {
 				return nil, err
 			}
-			page := boot.FirstPage()
-			return map[string]any{"records": page.Records, "bytes": page.Bytes}, nil
+			return opened(boot)
 		}),
-		"step": ofBoot(func(args []js.Value) (any, error) {
-			mono := time.Duration(math.Round(args[0].Float() * float64(time.Millisecond)))
-			wall := time.Duration(args[1].Float()) * time.Millisecond
-			return boot.Step(step.Now{Mono: mono, Wall: wall}, goBytes(args[2]))
+		"step": ofBoot(func(args []js.Value) any {
+			steps <- args
+			return nil
 		}),
-		"proof":        ofBoot(func(args []js.Value) (any, error) { return boot.Proof(goBytes(args[0])), nil }),
-		"accept":       ofBoot(func([]js.Value) (any, error) { return uint32(boot.Accept()), nil }),
-		"takeRecorded": ofBoot(func([]js.Value) (any, error) { return boot.TakeRecorded() }),
-		"close": ofBoot(func([]js.Value) (any, error) {
-			rest := boot.Close()
+		"proof": ofBoot(func(args []js.Value) any { return jsBytes(boot.Proof(goBytes(args[0]))) }),
+		"close": ofBoot(func([]js.Value) any {
 			boot = nil
-			return rest, nil
+			return nil
+		}),
+		"signatures": ofBoot(func([]js.Value) any { // for the console and for tests
+			counts := boot.Signatures()
+			return object{"remembered": counts.Remembered, "webCrypto": counts.WebCrypto, "wasm": counts.Wasm}
 		}),
 	})
-	select {}
+	// A step may wait for Web Crypto, which a function that JavaScript has called cannot do.
+	for args := range steps {
+		args[4].Invoke(takeStep(boot, args))
+	}
 }
 
-// export makes a function for JavaScript that returns bytes as a Uint8Array, and an error as an Error.
+// opened returns an Opened of src/worker/protocol.ts.
+func opened(boot *bridge.Boot) (object, error) {
+	page := boot.FirstPage()
+	header, err := boot.TakeRecorded()
+	return object{
+		"firstPage": object{"records": page.Records, "bytes": page.Bytes},
+		"nextConn":  uint32(boot.NextConn()),
+		"header":    jsBytes(header),
+		"endMark":   jsBytes(recording.EndMark()),
+	}, err
+}
+
+// takeStep returns a GoStepped of src/worker/wasm.ts.
+func takeStep(boot *bridge.Boot, args []js.Value) object {
+	mono := time.Duration(math.Round(args[0].Float() * float64(time.Millisecond)))
+	wall := time.Duration(args[1].Float()) * time.Millisecond
+	boot.Accept(args[3].Int())
+	effects, crash := boot.Step(step.Now{Mono: mono, Wall: wall}, goBytes(args[2]))
+	recorded, problem := boot.TakeRecorded()
+	result := object{
+		"effects":  jsBytes(effects),
+		"nextConn": uint32(boot.NextConn()),
+		"recorded": jsBytes(recorded),
+		"verified": jsBytes(boot.TakeVerified()),
+	}
+	if crash != nil {
+		result["crash"] = crash.Error()
+	}
+	if problem != nil {
+		result["recordingProblem"] = problem.Error()
+	}
+	return result
+}
+
+// export makes a function for JavaScript that returns an error as an Error.
 func export(f func(args []js.Value) (any, error)) js.Func {
 	return js.FuncOf(func(_ js.Value, args []js.Value) any {
 		result, err := f(args)
 		if err != nil {
 			return js.Global().Get("Error").New(err.Error())
-		}
-		if b, ok := result.([]byte); ok {
-			array := uint8Array.New(len(b))
-			js.CopyBytesToJS(array, b)
-			return array
 		}
 		return result
 	})
@@ -75,11 +120,17 @@ func publicKey(args []js.Value) (any, error) {
 	if len(seed) != ed25519.SeedSize {
 		return nil, fmt.Errorf("a stored key has %d bytes, want %d; clear this site's data", len(seed), ed25519.SeedSize)
 	}
-	return []byte(ed25519.NewKeyFromSeed(seed).Public().(ed25519.PublicKey)), nil
+	return jsBytes(ed25519.NewKeyFromSeed(seed).Public().(ed25519.PublicKey)), nil
 }
 
 func goBytes(array js.Value) []byte {
 	b := make([]byte, array.Length())
 	js.CopyBytesToGo(b, array)
 	return b
+}
+
+func jsBytes(b []byte) js.Value {
+	array := uint8Array.New(len(b))
+	js.CopyBytesToJS(array, b)
+	return array
 }

@@ -34,13 +34,15 @@ function toGo(name, value) {
 
 let driver;
 let script;
-let requested;
+const requested = []; // the scripts of the requests that wait
 let nextConn = 1;
 
-function step(input) {
-  if (input.kind === "Request") script = requested;
+// A step takes time, as in the node's worker, so that events also come during one.
+async function step(input) {
+  if (input.kind === "Request") script = requested.shift();
   else globalThis.report(JSON.stringify({ Kind: input.kind, Fields: input }, toGo));
   const effects = script.shift() ?? [];
+  await new Promise((resolve) => setTimeout(resolve, 1));
   for (const effect of effects) if (effect.kind === "Dial") nextConn = effect.conn + 1;
   return effects;
 }
@@ -58,6 +60,6 @@ globalThis.boot = async (json) => {
 };
 
 globalThis.run = (json) => {
-  requested = toScript(JSON.parse(json));
+  requested.push(toScript(JSON.parse(json)));
   driver.request(1n, new Uint8Array());
 };

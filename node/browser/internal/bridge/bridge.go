@@ -13,6 +13,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/recording"
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
+	"github.com/lifegraph-os/lgos-sim/node/browser/internal/signatures"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -20,21 +21,22 @@ import (
 type Boot struct {
 	setup    setup.Setup
 	node     *recording.Node
+	verifier *signatures.Verifier
 	recorded bytes.Buffer // since the last TakeRecorded
 	decoder  cbor.DecMode
 	encoder  cbor.EncMode
 }
 
 // Open returns a node that awaits its Boot input. Its setup is a setup.Setup in JSON.
-func Open(setupJSON, commit string, record bool) (*Boot, error) {
-	b := &Boot{}
+func Open(setupJSON, commit string, record bool, verifier *signatures.Verifier) (*Boot, error) {
+	b := &Boot{verifier: verifier}
 	var w io.Writer
 	if record {
 		w = &b.recorded
 	}
 	err := json.Unmarshal([]byte(setupJSON), &b.setup)
 	if err == nil {
-		b.node, err = recording.New(&b.setup, commit, w)
+		b.node, err = recording.NewVerifying(&b.setup, commit, w, verifier)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("the stored setup is invalid (%w); open an invitation link again", err)
@@ -55,8 +57,15 @@ func (b *Boot) FirstPage() step.Page { return b.node.FirstPage() }
 // Proof answers the nonce of the signaling service.
 func (b *Boot) Proof(nonce []byte) []byte { return b.setup.Proof(nonce) }
 
-// Accept returns the number for an accepted connection.
-func (b *Boot) Accept() step.Conn { return b.node.Accept() }
+// Accept uses up the numbers of that many accepted connections.
+func (b *Boot) Accept(count int) {
+	for range count {
+		b.node.Accept()
+	}
+}
+
+// NextConn returns the number that the next connection gets.
+func (b *Boot) NextConn() step.Conn { return b.node.NextConn() }
 
 // Step takes an encoded input and returns the encoded list of its effects, without the notes. The error of a panic has the
 // stack after its first line.
@@ -88,18 +97,22 @@ func (b *Boot) decode(encoded []byte) (step.Input, error) {
 	return m.input()
 }
 
-// TakeRecorded returns what has been recorded since the last call. Once nothing is left, it returns why the recording
-// stopped, if it has.
+// TakeRecorded returns what has been recorded since the last call, and why the recording has stopped, if it has. The
+// driver itself appends recording.EndMark, because a tab that closes cannot wait for its worker.
 func (b *Boot) TakeRecorded() ([]byte, error) {
 	taken := b.recorded.Bytes()
-	if b.recorded = (bytes.Buffer{}); len(taken) == 0 {
-		return nil, b.node.Err()
-	}
-	return taken, nil
+	b.recorded = bytes.Buffer{}
+	return taken, b.node.Err()
 }
 
-// Close marks the orderly end of the recording, and returns what has not been taken of it.
-func (b *Boot) Close() []byte {
-	_ = b.node.Close() // a recording that stopped early still replays
-	return b.recorded.Bytes()
+// TakeVerified returns the digests of signatures for the next boot; see signatures.Verifier.Take. It returns none until
+// the node has read its disk, so that a boot that ends earlier leaves those of the boot before it.
+func (b *Boot) TakeVerified() []byte {
+	if b.node.Opening() {
+		return nil
+	}
+	return b.verifier.Take()
 }
+
+// Signatures returns where this boot's signatures were verified.
+func (b *Boot) Signatures() signatures.Counts { return b.verifier.Counts }

@@ -5,6 +5,7 @@ import (
 	"crypto/ed25519"
 	"encoding/json"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/recording"
 	"github.com/lifegraph-os/lgos-sim/internal/live/recording/recordingtest"
+	"github.com/lifegraph-os/lgos-sim/node/browser/internal/signatures"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -31,7 +33,7 @@ func open(t testing.TB, record bool) *Boot {
 	if err != nil {
 		t.Fatal(err)
 	}
-	b, err := Open(string(setup), "0123abc", record)
+	b, err := Open(string(setup), "0123abc", record, signatures.New(nil, nil))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -87,18 +89,22 @@ func TestRecordingInChunks(t *testing.T) {
 	if _, err := b.Step(step.Now{Mono: time.Second}, encode(t, fields{"kind": "Request", "id": 1, "body": signIn})); err != nil {
 		t.Fatal(err)
 	}
-	r, err := recording.Replay(bytes.NewReader(append(first, b.Close()...)), recording.Options{})
+	second, err := b.TakeRecorded()
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := recording.Replay(bytes.NewReader(slices.Concat(first, second, recording.EndMark())), recording.Options{})
 	if err != nil || r.Differs != nil || r.Steps != 2 || r.End != recording.Closed || r.Commit != "0123abc" {
 		t.Errorf("replayed as %+v, %v", r, err)
 	}
-	if rest := open(t, false).Close(); len(rest) > 0 {
+	if rest, _ := open(t, false).TakeRecorded(); len(rest) > 0 {
 		t.Errorf("%d bytes were recorded although recording is off", len(rest))
 	}
 }
 
 func TestBadInput(t *testing.T) {
 	for _, setup := range []string{"", "{}", `{"address": -1}`} {
-		if _, err := Open(setup, "", false); err == nil || !strings.Contains(err.Error(), "open an invitation link again") {
+		if _, err := Open(setup, "", false, signatures.New(nil, nil)); err == nil || !strings.Contains(err.Error(), "open an invitation link again") {
 			t.Errorf("the setup %q: %v", setup, err)
 		}
 	}

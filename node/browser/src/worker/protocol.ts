@@ -1,0 +1,44 @@
+// The calls from the page to the node's worker. The worker carries them out one at a time, and answers each, in order.
+
+import type { Bytes } from "../bytes.ts";
+import type { Effect, Input, Page } from "../step.ts";
+
+export interface Calls {
+  /** Ed25519, which not every browser has in Web Crypto. */
+  publicKey(seed: Bytes): Bytes;
+  /** Creates a node from a setup.Setup in JSON, in place of the previous one. */
+  open(setup: string, record: boolean): Promise<Opened>;
+  /** `accepted` is the number of connections that the driver has numbered since the last step. */
+  step(input: Input, accepted: number): Promise<Stepped>;
+  /** Answers the nonce of the signaling service. */
+  proof(nonce: Bytes): Bytes;
+  /** Frees the node. */
+  close(): void;
+}
+
+export interface Opened {
+  firstPage: Page;
+  nextConn: number;
+  /** What a recording begins and ends with. */
+  header: Bytes;
+  endMark: Bytes;
+}
+
+export interface Stepped {
+  effects: Effect[];
+  /** Why the node takes no further input. */
+  crash?: string;
+  /** The number that the next connection gets. */
+  nextConn: number;
+  /** What this step adds to the recording. */
+  recorded: Bytes;
+  /** Why the recording has stopped. */
+  recordingProblem?: string;
+}
+
+export interface Call<Name extends keyof Calls = keyof Calls> {
+  name: Name;
+  args: Parameters<Calls[Name]>;
+}
+
+export type Answer = { result: unknown } | { error: string };

@@ -124,6 +124,15 @@ func paging(f *fixture) {
 		h.do(&step.Read{ID: uint64(i), Prefix: "p", Start: c.start, Limit: c.limit})
 		h.expect(fmt.Sprintf("loaded %d:%s", i, c.want))
 	}
+
+	// A driver that reads ahead must not miss a commit between two pages.
+	two := step.Page{Records: 2}
+	h.do(&step.Read{ID: 10, Prefix: "p", Limit: two})
+	h.expect("loaded 10: p1=1 p2=2 and more")
+	h.do(commit(2, "p3=changed"))
+	h.expect("committed 2")
+	h.do(&step.Read{ID: 11, Prefix: "p", Start: "p2\x00", Limit: two})
+	h.expect("loaded 11: p3=changed p4=4")
 }
 
 // pagedBoot checks that an opening process gets only its pages, and that they do not show its own commit.

@@ -1,10 +1,10 @@
 // The disk of node/step on IndexedDB. It runs one transaction at a time, because IndexedDB does not abort the
 // transactions behind one that fails. Keys are binary, since strings would sort by UTF-16.
 
-import type { Bytes } from "./bytes.ts";
+import { type Bytes, concat, toHex } from "./bytes.ts";
 import { completionOf, isQuotaError, openDatabase, resultOf } from "./idb.ts";
-import { deleteKeys, Pager } from "./records.ts";
-import { CommitError, type DiskRecord, type EffectOf, type Emit, type Estimate, type Input, type Page } from "./step.ts";
+import { deleteKeys, type Loaded, Pager } from "./records.ts";
+import { CommitError, type EffectOf, type Emit, type Estimate, type Input, type Page } from "./step.ts";
 
 type Commit = EffectOf<"Commit">;
 type Read = EffectOf<"Read">;
@@ -18,6 +18,7 @@ export class Disk {
   private readonly queue: (Commit | Read)[] = []; // the first is in progress
   private readonly aborted = new WeakSet<Commit | Read>();
   private readonly pager = new Pager();
+  private ahead?: { request: string; page: Promise<Loaded> }; // no commit has begun since it was read
   private broken = false;
   private closed = false;
   private unsynced = true; // relaxed transactions, also of an earlier boot, may not be safe from power loss yet
@@ -63,7 +64,24 @@ export class Disk {
   }
 
   /** Returns the leading records from `start` on that have a prefix and fit a limit, and whether it left any out. */
-  async page(prefix: Bytes, start: Bytes, limit: Page): Promise<{ records: DiskRecord[]; more: boolean }> {
+  page(prefix: Bytes, start: Bytes, limit: Page): Promise<Loaded> {
+    const { ahead } = this;
+    this.ahead = undefined;
+    const page = ahead?.request === describe(prefix, start, limit) ? ahead.page : this.read(prefix, start, limit);
+    return page.then((loaded) => {
+      if (loaded.more && !this.closed) this.readAhead(prefix, loaded, limit);
+      return loaded;
+    });
+  }
+
+  /** Reads the page that the process will most likely ask for next, while it works on this one. */
+  private readAhead(prefix: Bytes, { records }: Loaded, limit: Page): void {
+    const start = concat([records[records.length - 1].key, new Uint8Array(1)]);
+    this.ahead = { request: describe(prefix, start, limit), page: this.read(prefix, start, limit) };
+    this.ahead.page.catch(() => {}); // a failure counts only if the page is asked for
+  }
+
+  private async read(prefix: Bytes, start: Bytes, limit: Page): Promise<Loaded> {
     try {
       return await this.pager.page(this.database.transaction(records).objectStore(records), prefix, start, limit);
     } catch (cause) {
@@ -99,6 +117,7 @@ export class Disk {
   }
 
   private async commit(commit: Commit): Promise<number> {
+    this.ahead = undefined;
     if (this.broken) return CommitError.DiskFailed;
     if (this.aborted.has(commit)) return CommitError.Aborted;
     const empty = commit.put.length === 0 && commit.delete.length === 0;
@@ -121,6 +140,8 @@ export class Disk {
     }
   }
 }
+
+const describe = (prefix: Bytes, start: Bytes, limit: Page) => [toHex(prefix), toHex(start), limit.records, limit.bytes].join();
 
 /** Issues the requests of a commit: all of them, or the transaction is aborted. */
 async function write(transaction: IDBTransaction, commit: Commit): Promise<void> {

@@ -7,12 +7,17 @@ import type { DiskRecord, Page } from "./step.ts";
 const maxBatch = 1024; // records in one request
 const minRangeDeletion = 64; // fewer keys are deleted one by one
 
+export interface Loaded {
+  records: DiskRecord[];
+  more: boolean;
+}
+
 /** Reads pages. The sizes of records are not known beforehand, so it sizes each request by the records of the last. */
 export class Pager {
   private batch = 4;
 
   /** Returns the leading records from `start` on that have a prefix and fit a limit, and whether it left any out. */
-  async page(store: IDBObjectStore, prefix: Bytes, start: Bytes, limit: Page): Promise<{ records: DiskRecord[]; more: boolean }> {
+  async page(store: IDBObjectStore, prefix: Bytes, start: Bytes, limit: Page): Promise<Loaded> {
     const maxRecords = limit.records || Infinity;
     const maxBytes = limit.bytes || Infinity;
     const records: DiskRecord[] = [];

@@ -52,21 +52,24 @@ await test(async () => {
   await importEdgeCases(page);
   await saveRecordings({profile, page}, ['reloaded', 'open']);
 
-  // A browser without Ed25519, which has also lost the digests and the node's disk.
-  await profile.context.route('**/node.js', async route => {
-    const response = await route.fetch();
-    const unsupported = 'crypto.subtle.importKey = () => Promise.reject(new DOMException("", "NotSupportedError"));';
-    await route.fulfill({contentType: 'text/javascript', body: unsupported + await response.text()});
-  });
+  // A browser without Ed25519, which has also lost the digests and the node's disk. The first tab holds the store's lock
+  // until the worker of the second has been changed.
   await page.goto(new URL('/app.css', link).href);
   await page.evaluate(async () => {
     for (const {name} of await indexedDB.databases()) {
-      if (name !== 'lgos-profile') await new Promise(deleted => { indexedDB.deleteDatabase(name).onsuccess = deleted; });
+      if (name === 'lgos-profile') continue;
+      await new Promise(deleted => { indexedDB.deleteDatabase(name).onsuccess = deleted; });
+      await new Promise(held => { navigator.locks.request(name, () => new Promise(() => held())); });
     }
   });
-  await page.goto(new URL(link).origin);
-  const fallback = await visited(page);
+  const other = await profile.open(new URL(link).origin);
+  await other.getByRole('button', {name: 'Use it here'}).waitFor();
+  await other.workers()[0].evaluate(() => {
+    crypto.subtle.importKey = () => Promise.reject(new DOMException('Unrecognized name', 'NotSupportedError'));
+  });
+  await page.close();
+  const fallback = await visited(other);
   assert.ok(fallback.wasm > messages && fallback.webCrypto === 0, `without Ed25519: ${JSON.stringify(fallback)}`);
 
-  console.log(JSON.stringify(await askWebCrypto(page)));
+  console.log(JSON.stringify(await askWebCrypto(other)));
 });

@@ -34,8 +34,9 @@ type pull struct {
 func (x *pull) small() bool { return x.claim.Count < x.count+pushOps && x.received < pushOps }
 
 // startPull pulls what a neighbour claims, and no more than it had at the time, since later operations are still being
-// broadcast. A node that is far behind pulls everything: that broadcast will not reach it, and each further pull would
-// cost a round trip per hop.
+// broadcast. A node that is far behind pulls up to as much again: that broadcast will not reach it, and each further pull
+// would cost a round trip per hop. Without a limit, a pull that was held up on a lossy link would bring all that others have
+// supplied meanwhile.
 func (s *spaceSync) startPull(p *partner) {
 	if p.sketch == nil {
 		p.sketch = &setdiff.Sketch{Salt: s.random.Uint64()}
@@ -50,7 +51,8 @@ func (s *spaceSync) startPull(p *partner) {
 	s.claimants = slices.DeleteFunc(s.claimants, func(q *partner) bool { return q == p })
 	f := wire.Pull{Session: x.Session, Upto: x.claim.Count, Count: x.count, Salt: p.sketch.Salt, Gently: s.now < s.slowStartUntil}
 	if s.now < s.urgentUntil || x.claim.Count >= x.count+pushOps {
-		f.Upto = uncounted
+		ahead := max(int64(x.claim.Count)-int64(x.count), pushOps)
+		f.Upto = uint32(min(int64(x.claim.Count)+ahead, uncounted))
 	}
 	if heads := s.log.Heads(); len(heads) <= wire.MaxPullHeads {
 		f.Heads = wire.IDsOf(heads...)

@@ -1,8 +1,6 @@
 package editor
 
 import (
-	"bytes"
-	"cmp"
 	"slices"
 
 	"github.com/fxamacker/cbor/v2"
@@ -143,10 +141,6 @@ type history struct {
 type toggle struct {
 	by     *model.Operation // nil for one that is only imagined
 	undoes bool
-}
-
-func compareOps(a, b *model.Operation) int {
-	return cmp.Or(cmp.Compare(a.Header.Clock, b.Header.Clock), bytes.Compare(a.ID[:], b.ID[:]))
 }
 
 func newHistory(s *apps.Scene, document, line apps.ID, past map[*model.Operation]bool) *history {

@@ -10,7 +10,7 @@ import (
 
 func disksTopic() Topic {
 	return Topic{"Disks and backups", []Entry{
-		portable(lostDisk()), portable(fullDisk()), portable(cramped()), portable(badDisk()),
+		portable(lostDisk()), portable(fullDisk()), portable(soleAuthor()), portable(cramped()), portable(badDisk()),
 		portable(tornRecords()), portable(wornDisk()), portable(wornCaches()), portable(fourReceipts()),
 		portable(backups()), portable(readBack()),
 	}}
@@ -42,6 +42,17 @@ func fullDisk() Scenario {
 		{Spec: &fault.FullDiskSpec{Who: fault.Who{Share: 0.3}, When: between(6*time.Second, 30*time.Second), Spells: fault.Spells{Count: 3, Length: 7 * time.Second}, Room: 3000}},
 		{Spec: &fault.TabCrashSpec{Who: fault.Who{Share: 0.3}, When: between(8*time.Second, 26*time.Second), Restart: restart(500*time.Millisecond, 2*time.Second)}},
 	}
+	return s
+}
+
+// soleAuthor fills the disk of the only host that writes, which therefore has nothing to evict.
+// It covers NODE-4.
+func soleAuthor() Scenario {
+	s := base("sole-author", "The only author's disk is full for a while. It has nothing of others to evict, so it must deny writes until it has room.")
+	s.Nodes, s.Duration = 12, 15*time.Second
+	s.Groups = []Group{{Name: "author", Count: 1, Role: "owner"}, {Name: "people", Role: "member"}}
+	s.Work = []Work{{Spec: &workload.Graph{Groups: []string{"author"}, Operations: 60}}}
+	s.Faults = []Fault{{Spec: &fault.FullDiskSpec{Who: fault.Who{Groups: []string{"author"}}, When: between(6*time.Second, 10*time.Second)}}}
 	return s
 }
 

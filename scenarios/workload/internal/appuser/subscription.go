@@ -148,7 +148,11 @@ func launchPlan(s *Session, v View) {
 			} else {
 				plan["epochs"] = 1 + s.Rand().IntN(2)
 			}
-			s.Write("define_plan", plan, nil)
+			s.Write("define_plan", plan, func([]byte) {
+				if s.Rand().IntN(2) == 0 {
+					s.Write("delete_role", Fields{"role": id}, nil) // must be denied, since the plan offers it
+				}
+			})
 		})
 	}
 	limit := func(name string, clauses ...Fields) {

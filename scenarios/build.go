@@ -148,6 +148,7 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) 
 		plan = &p
 	}
 	b.truth.EditsDocuments = slices.ContainsFunc(plan.Scripts, editsDocuments)
+	b.truth.NoPrivateTasks = !slices.ContainsFunc(plan.Scripts, mayRunTasks)
 	b.truth.UsesRooms = slices.ContainsFunc(plan.Scripts, usesRooms)
 	b.truth.Faults, b.truth.Calm, b.truth.End = plan.Faults, plan.Calm, plan.End
 	if b.truth.Cuts, b.truth.Reach, err = b.cuts(plan.Faults); err != nil {

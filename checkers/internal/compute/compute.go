@@ -100,7 +100,7 @@ func (c *Checker) Name() string { return c.CheckerName }
 // Wants implements sim.Checker.
 func (c *Checker) Wants() sim.Kinds {
 	kinds := c.History.WantedEvents() | sim.OnRun | sim.OnJobDone | sim.OnLoaded
-	if c.Truth.ProtocolInUse(3) {
+	if c.Truth.ProtocolInUse(3) && (!c.Truth.NoPrivateTasks || c.HasByzantine) {
 		kinds |= linkEvents
 	}
 	return kinds

@@ -26,6 +26,7 @@ type Truth struct {
 	End    time.Duration // of the plan
 	Wall0  time.Duration // what a correct wall clock shows at the start
 
+	NoPrivateTasks bool // no client starts a private task or an agent
 	UsesRooms      bool // some client may create a room
 	EditsDocuments bool // some client may edit the blocks of a document
 

@@ -139,6 +139,12 @@ func (h *history) read() state {
 	all, _, _ := spec.Layout(ops, document, "body")
 	values, named, hidden := []rune(text), h.namedMarkers(), map[cursor]bool{}
 	x := state{leaves: []leaf{{block: newBlock(document, "paragraph", nil), runs: [][2]int{{0, 0}}}}, places: map[cursor][2]int{{}: {}}, history: h}
+	attrs := make([]apps.Object, len(marks))
+	for k, m := range marks {
+		if slices.Contains(markNames(), m.Name) {
+			attrs[k], _ = typed(m.Name, markAttrs(s, document, m.Value))
+		}
+	}
 	position := 0
 	for _, c := range all {
 		at, i := cursorOf(c.Op, c.Offset), len(x.visible)
@@ -165,9 +171,9 @@ func (h *history) read() state {
 			value = '\uFFFD'
 		}
 		character := char{value, position - 1, s.History.Ops[c.Op], map[string]apps.Object{}}
-		for _, m := range marks {
+		for k, m := range marks {
 			if m.From <= i && i < m.To && slices.Contains(markNames(), m.Name) {
-				character.marks[m.Name], _ = typed(m.Name, markAttrs(s, document, m.Value))
+				character.marks[m.Name] = attrs[k]
 			}
 		}
 		last := &x.leaves[len(x.leaves)-1]

@@ -31,6 +31,11 @@ func usesRooms(s sim.Script) bool {
 	return s.Kind == "apps" && worksIn(s, "messenger")
 }
 
+// mayRunTasks reports whether a client may start a private task or an agent. An unknown kind of client may.
+func mayRunTasks(s sim.Script) bool {
+	return !slices.Contains([]string{"chat", "graph", "compute", "roles", "quorum", "across", "passes", "typing", "outline", "broadcasts"}, s.Kind)
+}
+
 // worksIn reports whether a client of the workload "apps" uses an application.
 func worksIn(s sim.Script, app string) bool {
 	return !slices.ContainsFunc(s.Args, func(a sim.Arg) bool {

@@ -15,7 +15,7 @@ import (
 const smallRunNodes = 200
 
 const (
-	smallHeadroom = 384 << 20 // the most garbage between two collections while that is more than the live heap
+	smallHeadroom = 256 << 20 // the most garbage between two collections while that is more than the live heap
 	gcHeadroom    = 1 << 30   // the most garbage between two collections, in bytes, until minGCPercent allows more
 	minGCPercent  = 40        // for a large heap, where memory runs out before time does
 	gcInterval    = 200 * time.Millisecond

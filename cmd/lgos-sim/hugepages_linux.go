@@ -11,7 +11,7 @@ import (
 const (
 	hugePage     = 2 << 20
 	madvCollapse = 25      // since Linux 6.1
-	hugeHeap     = 1 << 28 // of live objects; smaller heaps showed no gain
+	hugeHeap     = 1 << 28 // smaller heaps showed no gain
 )
 
 // useHugePages asks Linux to back a large heap with transparent huge pages, for the life of the process. Many systems
@@ -20,16 +20,16 @@ const (
 func useHugePages() {
 	tick := time.NewTicker(time.Second)
 	anchor := reflect.ValueOf(tick).Pointer() &^ (hugePage - 1)
-	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+	target := []metrics.Sample{{Name: "/gc/gogc:percent"}}
 	for range tick.C {
-		metrics.Read(live)
-		if live[0].Value.Uint64() < hugeHeap {
+		metrics.Read(target)
+		if target[0].Value.Uint64() > 100 { // most of the heap is garbage, as in a small run
 			continue
 		}
 		var m runtime.MemStats
 		runtime.ReadMemStats(&m)
 		reach := uintptr(m.HeapSys) &^ (hugePage - 1)
-		for page := anchor - min(anchor, reach); page < anchor+reach; page += hugePage {
+		for page := anchor - min(anchor, reach); reach >= hugeHeap && page < anchor+reach; page += hugePage {
 			_, _, _ = syscall.Syscall(syscall.SYS_MADVISE, page, hugePage, madvCollapse) // a failure only costs speed
 		}
 	}

@@ -47,27 +47,27 @@ func (p position) compare(q position) int {
 
 // event is an ActivityItem.
 type event struct {
+	// Each view reads these for a hundred events, so they share a cache line.
+	groups       eventGroups
+	series       *series // nil if it stands alone
+	number       uint32  // of the operation in the log
+	kind         eventKind
+	mentionsUser bool // its operation mentions the signed-in user
+	hasNewer     bool // in its series
+	read         bool // when index.readChanges was readAt
+	readAt       int
 	position
-	kind   eventKind
-	op     *op.Operation
-	number uint32 // of the operation in the log
-	author *op.Key
 
+	op              *op.Operation
+	author          *op.Key
 	path            []op.Element // the subject, and then what it is filed under
 	project, target op.Element
 	subjectType     string
 	detail          string
 	count           int
 	private         bool // a private operation made it or its subject
-
-	mentionsUser, underUsers bool // whether its operation mentions the signed-in user; whether that user created a part of the path
-
-	// The index sets the rest.
-	own    bool // the user is the author
-	read   bool // when index.readChanges was readAt
-	readAt int
-	series *series // nil if it stands alone
-	groups eventGroups
+	own             bool // the user is the author
+	underUsers      bool // the user created a part of the path
 
 	shown, notified kit.Slot[cbor.RawMessage]
 	notifiedAs      notice // what notified says

@@ -62,6 +62,15 @@ func (p *postings) post(e *event, sign int) {
 	before := newestOf(part.events)
 	part.events = edit(part.events, e, sign)
 	after := newestOf(part.events)
+	if part == &(*e.series)[0] { // the first topic is everything
+		e.hasNewer = true
+		if before != nil {
+			before.hasNewer = true
+		}
+		if after != nil {
+			after.hasNewer = false
+		}
+	}
 	if before != nil && before != after {
 		*list = edit(*list, before, -1)
 	}
@@ -80,7 +89,7 @@ func newestOf(list []*event) *event {
 
 // superseded reports whether a topic of the selection with a number has a newer event of the same series.
 func (e *event) superseded(selection int) bool {
-	if e.series == nil || newestOf((*e.series)[0].events) == e { // the first topic is everything
+	if !e.hasNewer {
 		return false
 	}
 	return slices.ContainsFunc(*e.series, func(part seriesPart) bool {

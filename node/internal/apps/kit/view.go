@@ -48,11 +48,12 @@ func (v View) handler() func(*instance, module.Request) error {
 }
 
 func (v View) subscribe(in *instance, r module.Request, a Args) error {
-	key, patches := string(r.Body), a.Bool("patches")
+	patches := a.Bool("patches")
+	var current Slot[cbor.RawMessage]
 	var shown cbor.RawMessage
 	return in.host.Subscribe(r.ID, func() (any, bool) {
 		s := in.cachedSpace(r.Log)
-		view := Memo(s, key, op.Element{}, func() cbor.RawMessage { return v.encode(s, a) })
+		view := current.Get(s, func() cbor.RawMessage { return v.encode(s, a) })
 		s.scope.awaitDeadline(s)
 		before := shown
 		changed := !bytes.Equal(view, shown)

@@ -7,6 +7,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
 // TestPage has two users type in one paragraph at once, move tasks, import files, change roles, recover invalidated text and
@@ -27,7 +29,10 @@ func TestPage(t *testing.T) {
 
 // TestEditing has two users change a document's structure at once, undo, make edits that the node refuses, leave and
 // reload with edits that no beacon has, paste styled HTML and restore deleted blocks.
-func TestEditing(t *testing.T) { run(t, "editing.mjs") }
+func TestEditing(t *testing.T) {
+	slow.Skip(t)
+	run(t, "editing.mjs")
+}
 
 func docxOf(t *testing.T, text string) []byte {
 	var file bytes.Buffer

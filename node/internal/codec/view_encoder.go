@@ -27,6 +27,7 @@ const (
 // to the library. The zero value is ready for use.
 type ViewEncoder struct {
 	buffer []byte
+	keys   []string // of the maps that are being appended, outermost first
 	plans  map[reflect.Type]plan
 }
 
@@ -60,19 +61,24 @@ func (e *ViewEncoder) append(b []byte, value any) []byte {
 		}
 		return b
 	case map[string]any:
-		return appendMap(b, v, e.append)
+		return appendMap(e, b, v, e.append)
 	case map[string]int:
-		return appendMap(b, v, func(b []byte, n int) []byte { return appendInt(b, int64(n)) })
+		return appendMap(e, b, v, func(b []byte, n int) []byte { return appendInt(b, int64(n)) })
 	}
 	v := reflect.ValueOf(value)
 	return e.planOf(v.Type())(b, v)
 }
 
-func appendMap[V any](b []byte, object map[string]V, appendValue func([]byte, V) []byte) []byte {
+func appendMap[V any](e *ViewEncoder, b []byte, object map[string]V, appendValue func([]byte, V) []byte) []byte {
 	b = crdt.AppendHead(b, majorMap, uint64(len(object)))
-	for _, key := range slices.SortedFunc(maps.Keys(object), compareKeys) {
+	outer := len(e.keys)
+	e.keys = slices.AppendSeq(e.keys, maps.Keys(object))
+	keys := e.keys[outer:]
+	slices.SortFunc(keys, compareKeys)
+	for _, key := range keys {
 		b = appendValue(appendText(b, key), object[key])
 	}
+	e.keys = e.keys[:outer]
 	return b
 }
 

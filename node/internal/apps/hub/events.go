@@ -45,17 +45,31 @@ func (p position) compare(q position) int {
 	return p.id.Compare(q.id)
 }
 
-// event is an ActivityItem.
-type event struct {
-	// Each view reads these for a hundred events, so they share a cache line.
+// brief is the part of an event that goes into groups, digests and priorities.
+type brief struct {
 	groups       eventGroups
-	series       *series // nil if it stands alone
-	number       uint32  // of the operation in the log
+	number       uint32 // of the operation in the log
 	kind         eventKind
 	mentionsUser bool // its operation mentions the signed-in user
-	hasNewer     bool // in its series
-	read         bool // when index.readChanges was readAt
-	readAt       int
+}
+
+// row is an event in a list. A view reads a hundred of them, and need not follow their pointers.
+type row struct {
+	brief
+	event *event
+}
+
+func rowOf(e *event) row { return row{e.brief, e} }
+
+func (r row) at() position { return r.event.position }
+
+// event is an ActivityItem.
+type event struct {
+	brief
+	series   *series // nil if it stands alone
+	hasNewer bool    // in its series
+	read     bool    // when index.readChanges was readAt
+	readAt   int
 	position
 
 	op              *op.Operation
@@ -175,8 +189,8 @@ func (d *derivation) update(m *op.Mutation) {
 // add returns the event of a mutation, and keeps it if the element is a subject.
 func (d *derivation) add(m *op.Mutation, kind eventKind, subject op.Element, detail string) *event {
 	e := &event{
-		position: position{d.op.Clock, op.ElementOf(d.op.ID, m.Index)}, kind: kind, detail: detail, count: 1,
-		op: d.op, number: d.number, author: d.authorOf(d.op),
+		position: position{d.op.Clock, op.ElementOf(d.op.ID, m.Index)}, brief: brief{number: d.number, kind: kind}, detail: detail, count: 1,
+		op: d.op, author: d.authorOf(d.op),
 	}
 	o, made := d.origin(subject)
 	if !isSubject(made) {

@@ -107,6 +107,7 @@ func listedFeeds(s *kit.Space) []*feed {
 // Both lists are newest first.
 type notifications struct {
 	events, mentions []*event
+	unread           int // among the first maxItems
 
 	// They were selected from these topics, at these counts of the index.
 	topics               []topic
@@ -141,6 +142,11 @@ func notificationsOf(s *kit.Space, x *index) *notifications {
 	if s.Schema() >= kit.PromiseSchema {
 		sel.topics, sel.onlyUnread = topics[:1], true
 		n.mentions = x.newest(sel, maxItems)
+	}
+	for _, e := range n.first(maxItems) {
+		if !x.isRead(e) {
+			n.unread++
+		}
 	}
 	return n
 }

@@ -6,11 +6,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// groups holds the keys by which views group events. An event points to its groups, so ranking them needs no lookups.
+// groups numbers the keys by which views group events, so that ranking them needs no lookups.
 type groups struct {
-	projects, subjects map[op.Element]*group[op.Element]
-	types              map[string]*group[string]
-	agents             map[agent]*group[agent]
+	elements numbering[op.Element]
+	types    numbering[string]
+	agents   numbering[agent]
 }
 
 // agent is an author, with the kind of hint for an agent's event.
@@ -19,70 +19,79 @@ type agent struct {
 	name   string
 }
 
-type eventGroups struct {
-	project, subject *group[op.Element]
-	kind             *group[string]
-	agent            *group[agent]
-}
-
-type group[K comparable] struct {
-	key    K
-	ranked bool // the current ranking has it
-	sum    int  // in that ranking
-	next   *group[K]
-}
+// eventGroups holds the numbers of an event's groups.
+type eventGroups struct{ project, subject, kind, agent uint32 }
 
 func (g *groups) of(e *event) eventGroups {
 	by := agent{author: *e.author}
 	if e.kind == agentEvent {
 		by.name = e.detail
 	}
-	return eventGroups{groupOf(&g.projects, e.project), groupOf(&g.subjects, e.path[0]), groupOf(&g.types, e.subjectType), groupOf(&g.agents, by)}
+	return eventGroups{g.elements.of(e.project), g.elements.of(e.path[0]), g.types.of(e.subjectType), g.agents.of(by)}
 }
 
-func groupOf[K comparable](all *map[K]*group[K], key K) *group[K] {
-	if *all == nil {
-		*all = map[K]*group[K]{}
-	}
-	if (*all)[key] == nil {
-		(*all)[key] = &group[K]{key: key}
-	}
-	return (*all)[key]
+// numbering gives keys the numbers 0, 1, 2, …
+type numbering[K comparable] struct {
+	numbers map[K]uint32
+	keys    []K
 }
 
-// ranking lists groups in the order of their first appearance, which breaks ties. Only one may use a group at a time.
-type ranking[K comparable] struct{ first, last *group[K] }
-
-func (r *ranking[K]) add(g *group[K], n int) {
-	if !g.ranked {
-		g.ranked, g.sum, g.next = true, 0, nil
-		if r.first == nil {
-			r.first = g
-		} else {
-			r.last.next = g
-		}
-		r.last = g
+func (n *numbering[K]) of(key K) uint32 {
+	number, known := n.numbers[key]
+	if known {
+		return number
 	}
-	g.sum += n
+	if n.numbers == nil {
+		n.numbers = map[K]uint32{}
+	}
+	number = uint32(len(n.keys))
+	n.numbers[key] = number
+	n.keys = append(n.keys, key)
+	return number
 }
 
-// top ends a ranking, and renders the groups with the largest sums that keep accepts. A nil keep accepts all.
-func top[K comparable, Row any](r ranking[K], keep func(K) bool, render func(key K, sum int) Row) []Row {
-	best := make([]*group[K], 0, maxGroups+1)
-	for g := r.first; g != nil; g = g.next {
-		g.ranked = false
-		at := len(best)
-		for at > 0 && best[at-1].sum < g.sum {
-			at--
-		}
-		if at < maxGroups && (keep == nil || keep(g.key)) {
-			best = slices.Insert(best, at, g)
-			best = best[:min(len(best), maxGroups)]
-		}
+// ranking sums over the groups of up to window events. It lists them in the order of their first appearance, which breaks ties.
+type ranking struct {
+	slots  [2 * window]uint8 // a hash table of the places in groups, from 1
+	groups [window]groupSum
+	count  uint8
+}
+
+type groupSum struct {
+	number uint32
+	sum    int32
+}
+
+func (r *ranking) add(group uint32, n int) {
+	at := int(group % uint32(len(r.slots)))
+	for r.slots[at] != 0 && r.groups[r.slots[at]-1].number != group {
+		at = (at + 1) % len(r.slots)
 	}
-	rows := make([]Row, len(best))
-	for i, g := range best {
-		rows[i] = render(g.key, g.sum)
+	if r.slots[at] == 0 {
+		r.groups[r.count].number = group
+		r.count++
+		r.slots[at] = r.count
+	}
+	r.groups[r.slots[at]-1].sum += int32(n)
+}
+
+// top renders the groups with the largest sums that keep accepts. A nil keep accepts all.
+func top[K comparable, Row any](r *ranking, keys *numbering[K], keep func(K) bool, render func(key K, sum int) Row) []Row {
+	rows := make([]Row, 0, maxGroups)
+	rest := r.groups[:r.count]
+	for len(rest) > 0 && len(rows) < maxGroups {
+		at := 0
+		for i := range rest {
+			if rest[i].sum > rest[at].sum {
+				at = i
+			}
+		}
+		best := rest[at]
+		rest = slices.Delete(rest, at, at+1)
+		key := keys.keys[best.number]
+		if keep == nil || keep(key) {
+			rows = append(rows, render(key, int(best.sum)))
+		}
 	}
 	return rows
 }

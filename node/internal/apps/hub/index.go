@@ -31,6 +31,7 @@ type index struct {
 	changes        int                // how often an event was added or removed
 	messageChanged int                // the last of those changes that may have begun or ended a mention
 	notified       notifications      // the last result of notificationsOf
+	window         []row              // the last result of newestOfAll
 	rendered       []*event           // in the order in which their memos were computed
 	digestIndex
 }
@@ -63,15 +64,22 @@ const (
 // seldom has to pass over an event.
 type postings struct {
 	others, own [eventKinds][]*event // by whether the user is the author
-	changed     int                  // the last of index.changes that was posted here
-	selectedIn  int                  // the number of the last selection that had the topic
+	timeline    []row                // all of those lists in one, if hasTimeline
+	hasTimeline bool
+	changed     int // the last of index.changes that was posted here
+	selectedIn  int // the number of the last selection that had the topic
 }
 
-func (p *postings) listOf(e *event) *[]*event {
+// list adds an event to the lists if sign is +1, and removes it if sign is -1.
+func (p *postings) list(e *event, sign int) {
+	lists := &p.others
 	if e.own {
-		return &p.own[e.kind]
+		lists = &p.own
 	}
-	return &p.others[e.kind]
+	lists[e.kind] = edit(lists[e.kind], e, sign)
+	if p.hasTimeline {
+		p.timeline = edit(p.timeline, rowOf(e), sign)
+	}
 }
 
 // indexOf returns the index of a space, up to date.
@@ -187,7 +195,7 @@ func (x *index) account(e *entry, sign int) {
 		}
 		for _, t := range ev.topics() {
 			if x.postings[t] == nil {
-				x.postings[t] = &postings{}
+				x.postings[t] = &postings{hasTimeline: t.class == everything}
 			}
 			p := x.postings[t]
 			p.post(ev, sign)
@@ -233,8 +241,12 @@ func (p position) at() position { return p }
 
 // search returns the number of items of a sorted list that come before a position.
 func search[T positioned](list []T, p position) int {
-	i, _ := slices.BinarySearchFunc(list, p, func(item T, p position) int { return item.at().compare(p) })
-	return i
+	from := len(list) // most positions are near the end
+	for step := 1; from > 0 && list[from-1].at().compare(p) >= 0; step *= 4 {
+		from = max(0, from-step)
+	}
+	i, _ := slices.BinarySearchFunc(list[from:], p, func(item T, p position) int { return item.at().compare(p) })
+	return from + i
 }
 
 // edit inserts an item in a sorted list, or removes it if sign is negative.

@@ -43,6 +43,17 @@ func (x *index) newest(sel selection, n int) (events []*event) {
 	return events
 }
 
+// newestOfAll returns the newest events of the space, newest first. The result is valid until the next call.
+func (x *index) newestOfAll() []row {
+	all := x.postings[topic{class: everything}]
+	if all == nil {
+		return nil
+	}
+	x.window = append(x.window[:0], all.timeline[max(0, len(all.timeline)-window):]...)
+	slices.Reverse(x.window)
+	return x.window
+}
+
 // merge holds lists of events, ascending by their last events. None is empty.
 type merge [][]*event
 

@@ -53,9 +53,8 @@ func (s *series) partIn(topic *postings) *seriesPart {
 // post adds an event if sign is +1, and removes it if sign is -1. Postings list only the newest event of a series, so that
 // no selection has to pass over the others.
 func (p *postings) post(e *event, sign int) {
-	list := p.listOf(e)
 	if e.series == nil {
-		*list = edit(*list, e, sign)
+		p.list(e, sign)
 		return
 	}
 	part := e.series.partIn(p)
@@ -72,10 +71,10 @@ func (p *postings) post(e *event, sign int) {
 		}
 	}
 	if before != nil && before != after {
-		*list = edit(*list, before, -1)
+		p.list(before, -1)
 	}
 	if after != nil && before != after {
-		*list = edit(*list, after, +1)
+		p.list(after, +1)
 	}
 }
 

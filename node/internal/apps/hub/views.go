@@ -12,27 +12,21 @@ import (
 
 func viewHub(s *kit.Space, a kit.Args) kit.Object {
 	x, limit := indexOf(s), limitOf(a)
-	view := activity(s, x, x.newest(selection{topics: []topic{{class: everything}}, kinds: allKinds()}, window), limit)
+	view := activity(s, x, x.newestOfAll(), limit)
 	all := notificationsOf(s, x)
-	unread := 0
-	for _, e := range all.first(maxItems) {
-		if !x.isRead(e) {
-			unread++
-		}
-	}
 	view["notifications"] = kit.Each(all.first(limit), func(e *event) cbor.RawMessage { return x.notification(s, e) })
-	view["totals"], view["feeds"], view["unread"] = map[string]int(x.totals), feedList(s), unread
+	view["totals"], view["feeds"], view["unread"] = map[string]int(x.totals), feedList(s), all.unread
 	return view
 }
 
 func feedList(s *kit.Space) cbor.RawMessage {
-	type row struct {
+	type feedRow struct {
 		Feed    cbor.RawMessage `cbor:"feed"`
 		Scope   string          `cbor:"scope"`
 		Creator op.Key          `cbor:"creator"`
 	}
 	return kit.Memo(s, "feed list", op.Element{}, func() cbor.RawMessage {
-		return s.Encode(kit.Each(listedFeeds(s), func(f *feed) row { return row{s.Summary(f.id), f.scope, f.creator} }))
+		return s.Encode(kit.Each(listedFeeds(s), func(f *feed) feedRow { return feedRow{s.Summary(f.id), f.scope, f.creator} }))
 	})
 }
 
@@ -57,7 +51,7 @@ func viewFeed(s *kit.Space, a kit.Args) kit.Object {
 	for _, target := range f.follows {
 		followed = append(followed, s.Summary(target))
 	}
-	view := activity(s, x, x.newest(sel, window), limitOf(a))
+	view := activity(s, x, kit.Each(x.newest(sel, window), rowOf), limitOf(a))
 	view["feed"], view["visible"], view["links"], view["hints"] = s.Summary(e), true, s.Links(e), s.Hints(e)
 	view["scope"], view["creator"], view["members"] = f.scope, f.creator, f.members
 	view["events"], view["follows"], view["digest_seconds"] = kinds, followed, f.seconds
@@ -149,13 +143,11 @@ type (
 )
 
 // activity renders the first page of some events, newest first, with their groups, digests and priorities.
-func activity(s *kit.Space, x *index, events []*event, limit int) kit.Object {
-	items := kit.Each(events[:min(len(events), limit)], func(e *event) cbor.RawMessage {
-		return e.shown.Get(s, func() cbor.RawMessage { return s.Encode(x.itemOf(s, e)) })
+func activity(s *kit.Space, x *index, events []row, limit int) kit.Object {
+	items := kit.Each(events[:min(len(events), limit)], func(r row) cbor.RawMessage {
+		return r.event.shown.Get(s, func() cbor.RawMessage { return s.Encode(x.itemOf(s, r.event)) })
 	})
-	var projects, subjects ranking[op.Element]
-	var types ranking[string]
-	var agents ranking[agent]
+	var projects, subjects, types, agents ranking
 	digests, pending, ages := periods(x.recentDigests(s), events)
 	for i, e := range events {
 		projects.add(e.groups.project, 1)
@@ -166,10 +158,10 @@ func activity(s *kit.Space, x *index, events []*event, limit int) kit.Object {
 	live := func(e op.Element) bool { return s.TypeOf(e) != "" }
 	return kit.Object{
 		"items": items, "more": len(events) > limit, "digests": digests, "pending": pending,
-		"by_project": top(projects, nil, func(e op.Element, n int) projectRow { return projectRow{s.Summary(e), n} }),
-		"by_type":    top(types, nil, func(t string, n int) typeRow { return typeRow{kit.AppOf(t), t, n} }),
-		"by_agent":   top(agents, nil, func(a agent, n int) agentRow { return agentRow{a.author, a.name, n} }),
-		"priorities": top(subjects, live, func(e op.Element, n int) priorityRow { return priorityRow{s.Summary(e), n} }),
+		"by_project": top(&projects, &x.groups.elements, nil, func(e op.Element, n int) projectRow { return projectRow{s.Summary(e), n} }),
+		"by_type":    top(&types, &x.groups.types, nil, func(t string, n int) typeRow { return typeRow{kit.AppOf(t), t, n} }),
+		"by_agent":   top(&agents, &x.groups.agents, nil, func(a agent, n int) agentRow { return agentRow{a.author, a.name, n} }),
+		"priorities": top(&subjects, &x.groups.elements, live, func(e op.Element, n int) priorityRow { return priorityRow{s.Summary(e), n} }),
 	}
 }
 
@@ -184,7 +176,7 @@ type digestRow struct {
 
 // periods assigns each event to the oldest exact digest that follows it. It returns the digests as views show them, the number
 // of events that none covers, and for each event the number of periods that have ended since.
-func periods(digests []*digest, events []*event) (shown []digestRow, pending int, ages [window]int8) {
+func periods(digests []*digest, events []row) (shown []digestRow, pending int, ages [window]int8) {
 	shown, pending = make([]digestRow, 0, len(digests)), len(events)
 	for _, d := range digests {
 		covers := 0
@@ -206,10 +198,10 @@ func periods(digests []*digest, events []*event) (shown []digestRow, pending int
 }
 
 // score returns what an event of some age adds to its subject's priority.
-func (x *index) score(e *event, age int) int {
+func (x *index) score(e row, age int) int {
 	const maxHalvings = 4
 	weight := [eventKinds]int{nodeCreated: 64, agentEvent: 48, relationCreated: 32, nodeUpdated: 16}[e.kind]
-	if x.isMention(e) {
+	if e.mentionsUser && x.isMention(e.event) {
 		weight *= 2
 	}
 	return weight >> min(age, maxHalvings)

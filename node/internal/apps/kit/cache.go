@@ -66,7 +66,11 @@ func (c *cache) scopeOf(app string) *scope {
 	return x
 }
 
-func hashOf(id *op.Element) uint64 { return crdt.Hash((*[32]byte)(id[:32])) + uint64(id.Index()) }
+// hashOf spreads the elements of one operation, so that the table can tell them apart without reading them.
+func hashOf(id *op.Element) uint64 {
+	const golden = 0x9e3779b97f4a7c15
+	return crdt.Hash((*[32]byte)(id[:32])) + uint64(id.Index())*golden
+}
 
 // find returns what is cached about an element, or nil.
 func (c *cache) find(id *op.Element) *element {

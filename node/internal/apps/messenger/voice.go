@@ -54,11 +54,14 @@ type speaker struct {
 // node, and joined since its boot.
 func (m *media) participants(log *journal.Log, call op.Element) (self endpoint, others []endpoint, ok bool) {
 	s := kit.ReadCached(m.host, log, appName)
-	r := readable(s, call, callType)
-	if r == nil {
-		return self, nil, false
-	}
-	for _, p := range replayCall(s, r.room, call).audience {
+	audience := kit.Memo(s, "audience", call, func() []endpoint {
+		r := readable(s, call, callType)
+		if r == nil {
+			return nil
+		}
+		return replayCall(s, r.room, call).audience
+	})
+	for _, p := range audience {
 		switch {
 		case !m.hasRole(log, p.user):
 		case p.user != s.Me:

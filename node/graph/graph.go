@@ -42,8 +42,9 @@ type Graph struct {
 	secret   bool     // the state must not be interned
 	private  bool     // a private operation was applied
 
-	revised []uint32 // operations that lost or regained their effect, in order; see Revisions
-	clears  int      // calls of Clear
+	revised   []uint32 // operations that lost or regained their effect, in order; see Revisions
+	clears    int      // calls of Clear
+	deletions int      // that have taken effect
 
 	changed      []uint32 // elements changed since the last Drain
 	changedSet   bitset   // the same, as a set
@@ -165,6 +166,7 @@ func (g *Graph) apply(w crdt.Write, author op.Key) {
 	switch m.Code {
 	case op.CreateNode, op.CreateRelation:
 		x.create = o
+		g.deletions += int(x.deletes)
 		g.visible++
 		if x.ends != nil {
 			x.ends.Apply(w)
@@ -172,6 +174,7 @@ func (g *Graph) apply(w crdt.Write, author op.Key) {
 		g.reindex(e)
 	case op.Delete:
 		x.deletes++
+		g.deletions++
 		g.reindex(e)
 	case op.Move:
 		if x.ends == nil {

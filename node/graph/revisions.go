@@ -32,3 +32,12 @@ func (r *Revisions) Take(g *Graph) (revised []uint32, reset bool) {
 	*r = Revisions{g, g.clears, len(g.revised)}
 	return revised, reset
 }
+
+// Removals is a point in the history of a graph. As long as it stays the same, no element is deleted or ceases to be visible.
+type Removals struct {
+	graph                      *Graph
+	clears, deletions, revised int
+}
+
+// Removals returns the current point.
+func (g *Graph) Removals() Removals { return Removals{g, g.clears, g.deletions, len(g.revised)} }

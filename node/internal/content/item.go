@@ -48,11 +48,12 @@ type item struct {
 	whenDurable []func()
 
 	// Release.
-	concealed     bool // the node has read its Ref, which other hosts may be unable to
-	seenLive      bool // in this boot
-	released      bool
-	releasedSince time.Duration
-	informed      []step.Addr // they have acknowledged head.Notice in this boot
+	concealed            bool // the node has read its Ref, which other hosts may be unable to
+	seenLive             bool // in this boot
+	vertex, announcement liveVertex
+	released             bool
+	releasedSince        time.Duration
+	informed             []step.Addr // they have acknowledged head.Notice in this boot
 }
 
 // unused reports whether the item can be forgotten.

@@ -76,6 +76,25 @@ func stewardOf(log *journal.Log, containers []op.Element) op.Key {
 	return op.Key{}
 }
 
+// liveVertex remembers when an operation's first vertex was last seen live.
+type liveVertex struct {
+	op op.ID
+	at graph.Removals
+}
+
+// deletedIn is the function of that name, but reads the graph only if something may have been removed.
+func (v *liveVertex) deletedIn(g *graph.Graph, id op.ID) (deleted, visible bool) {
+	now := liveVertex{id, g.Removals()}
+	if *v == now {
+		return false, true
+	}
+	deleted, visible = deletedIn(g, id)
+	if visible && !deleted {
+		*v = now
+	}
+	return deleted, visible
+}
+
 // deletedIn reports whether an operation's first vertex, or a container of that, is deleted. visible is false if the graph
 // does not show that vertex.
 func deletedIn(g *graph.Graph, id op.ID) (deleted, visible bool) {
@@ -108,7 +127,7 @@ func (s *Store) holds(it *item, n *notice, views voidViews) bool {
 // graph takes precedence over a notice.
 func (s *Store) review(it *item, views voidViews) {
 	g := s.Host.Graph(it.log)
-	deleted, visible := deletedIn(g, it.op)
+	deleted, visible := it.vertex.deletedIn(g, it.op)
 	if it.Notice != nil && (visible && !deleted || !s.holds(it, it.Notice, views)) {
 		it.setNotice(nil)
 	}
@@ -120,10 +139,12 @@ func (s *Store) review(it *item, views voidViews) {
 	void := known && it.Pins&own == 0 && s.Host.Rights().IsVoid(it.log, entry.Index) // its author's copy may be needed again
 	s.setReleased(it, deleted || void || it.Notice != nil)
 
-	withdrawn, _ := deletedIn(g, it.Announcement)
-	if withdrawn && !it.released && it.Pins&announced != 0 {
-		it.Pins &^= announced
-		it.dirty = true
+	if !it.released && it.Pins&announced != 0 {
+		withdrawn, _ := it.announcement.deletedIn(g, it.Announcement)
+		if withdrawn {
+			it.Pins &^= announced
+			it.dirty = true
+		}
 	}
 	if !it.released {
 		return

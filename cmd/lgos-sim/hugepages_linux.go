@@ -1,8 +1,10 @@
 package main
 
 import (
+	"math/bits"
 	"reflect"
 	"runtime"
+	"runtime/debug"
 	"runtime/metrics"
 	"syscall"
 	"time"
@@ -10,14 +12,39 @@ import (
 
 const (
 	hugePage     = 2 << 20
-	madvCollapse = 25      // since Linux 6.1
-	hugeHeap     = 1 << 28 // smaller heaps showed no gain
+	hugeReserve  = 1 << 30
+	madvCollapse = 25 // since Linux 6.1
 )
 
-// useHugePages asks Linux to back a large heap with transparent huge pages, for the life of the process. Many systems
-// provide them only on request, and in a large run nearly every event misses the TLB. Go maps its heap in adjacent
-// pieces, so once a second this advises the range of one heap size on either side of a known heap object.
+// useHugePages asks Linux to back the heap with transparent huge pages, for the life of the process. Many systems
+// provide them only on request, and in a run with a large state nearly every event misses the TLB. A failure only costs speed.
 func useHugePages() {
+	reserveHugePages()
+	go collapseLargeHeap()
+}
+
+// reserveHugePages grows the heap without touching it, and asks for huge pages in that range. The runtime uses the range
+// before it maps another.
+func reserveHugePages() {
+	if bits.UintSize < 64 || !canMap(hugeReserve+hugeReserve/2) {
+		return
+	}
+	_ = syscall.Madvise(make([]byte, hugeReserve), syscall.MADV_HUGEPAGE)
+	debug.FreeOSMemory()
+}
+
+// canMap reports whether the process may map some bytes. The runtime would end it if it may not.
+func canMap(size int) bool {
+	mapped, err := syscall.Mmap(-1, 0, size, syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_PRIVATE|syscall.MAP_ANON)
+	if err != nil {
+		return false
+	}
+	return syscall.Munmap(mapped) == nil
+}
+
+// collapseLargeHeap has a heap that outgrows the reserve copied into huge pages. Go maps its heap in adjacent pieces, so
+// once a second this advises the range of one heap size on either side of a known heap object.
+func collapseLargeHeap() {
 	tick := time.NewTicker(time.Second)
 	anchor := reflect.ValueOf(tick).Pointer() &^ (hugePage - 1)
 	target := []metrics.Sample{{Name: "/gc/gogc:percent"}}
@@ -28,9 +55,12 @@ func useHugePages() {
 		}
 		var m runtime.MemStats
 		runtime.ReadMemStats(&m)
+		if m.HeapSys-m.HeapReleased <= hugeReserve {
+			continue
+		}
 		reach := uintptr(m.HeapSys) &^ (hugePage - 1)
-		for page := anchor - min(anchor, reach); reach >= hugeHeap && page < anchor+reach; page += hugePage {
-			_, _, _ = syscall.Syscall(syscall.SYS_MADVISE, page, hugePage, madvCollapse) // a failure only costs speed
+		for page := anchor - min(anchor, reach); page < anchor+reach; page += hugePage {
+			_, _, _ = syscall.Syscall(syscall.SYS_MADVISE, page, hugePage, madvCollapse)
 		}
 	}
 }

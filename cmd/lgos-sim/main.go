@@ -42,7 +42,7 @@ func main() {
 		<-ctx.Done()
 		stop()
 	}()
-	go useHugePages()
+	useHugePages()
 	wasmnode.Notice = func(line string) { fmt.Fprintln(os.Stderr, "lgos-sim:", line) }
 	os.Exit(execute(ctx, os.Args[1:], os.Stdout, os.Stderr))
 }

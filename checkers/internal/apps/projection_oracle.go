@@ -48,6 +48,37 @@ func (p *Projection) NewChecks(h *model.History, shared SharedProperties, t *rep
 
 // CheckView checks a reply to a view that was shown in a scene.
 func (o *ProjectionOracle) CheckView(at time.Duration, r *model.Request, s *Scene, reply []byte) {
+	o.checkView(at, r, s, reply, o.rebuild(r, s))
+}
+
+// CheckRecentView is CheckView for a view that may have been rendered in any of some scenes. It judges the view in the first
+// scene that gives it, or else in the first of all.
+func (o *ProjectionOracle) CheckRecentView(at time.Duration, r *model.Request, scenes []func() *Scene, reply []byte) {
+	timeInDoubt := false
+	for _, scene := range scenes {
+		s := scene()
+		want := o.rebuild(r, s)
+		if bytes.Equal(want, reply) {
+			o.checkView(at, r, s, reply, want)
+			return
+		}
+		timeInDoubt = timeInDoubt || s.timeInDoubt
+	}
+	s := scenes[0]()
+	s.timeInDoubt = timeInDoubt
+	o.CheckView(at, r, s, reply)
+}
+
+// rebuild returns the view that a request must show in a scene.
+func (o *ProjectionOracle) rebuild(r *model.Request, s *Scene) []byte {
+	view := Object{"role": RoleName(s.Role)}
+	if s.Role != 0 {
+		maps.Copy(view, o.spec.Views[r.Kind].Render(s, As[Values](r.Body)))
+	}
+	return EncodeView(view)
+}
+
+func (o *ProjectionOracle) checkView(at time.Duration, r *model.Request, s *Scene, reply, want []byte) {
 	var got Values
 	f, where := As[Values](r.Body), OnRequest(at, r).Space(r.Space)
 	if o.history.WideCBOR.Unmarshal(reply, &got) != nil {
@@ -69,9 +100,6 @@ func (o *ProjectionOracle) CheckView(at time.Duration, r *model.Request, s *Scen
 		}
 		o.checkInvariant(i, r, where, func() string { return x.Check(s, r.Kind, f, got) })
 	}
-	view := Object{"role": role}
-	maps.Copy(view, o.spec.Views[r.Kind].Render(s, f))
-	want := EncodeView(view)
 	if bytes.Equal(want, reply) {
 		o.shared.links.CheckN(bytes.Count(reply, []byte("\x67element"))) // the rebuilt view has the right states
 		o.Views.Check()

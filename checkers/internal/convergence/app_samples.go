@@ -88,20 +88,25 @@ func (s *appSample) halve() {
 	s.kept = slices.Delete(s.kept, half, len(s.kept))
 }
 
-// thinAppSamples halves the largest samples until the work fits in maxAppWork, or each kind has one case left.
+// isMinimal reports whether a sample is too small to be halved: it has one write, or up to three views.
+func (s *appSample) isMinimal() bool {
+	return len(s.kept) <= 1 || s.kept[0].view != nil && len(s.kept) <= 3
+}
+
+// thinAppSamples halves the largest samples until the work fits in maxAppWork, or all are minimal.
 func thinAppSamples(samples []*appSample) {
-	for len(samples) > 0 {
+	for {
 		work := 0
 		for _, s := range samples {
 			for i := range s.kept {
 				work += s.kept[i].applied.numbers.Count()
 			}
 		}
-		largest := slices.MaxFunc(samples, func(a, b *appSample) int { return cmp.Compare(len(a.kept), len(b.kept)) })
-		if work <= maxAppWork || len(largest.kept) <= 1 {
+		large := slices.DeleteFunc(slices.Clone(samples), (*appSample).isMinimal)
+		if work <= maxAppWork || len(large) == 0 {
 			return
 		}
-		largest.halve()
+		slices.MaxFunc(large, func(a, b *appSample) int { return cmp.Compare(len(a.kept), len(b.kept)) }).halve()
 	}
 }
 

@@ -32,6 +32,7 @@ type Checker struct {
 
 	bootedAt      map[sim.HostID]time.Duration
 	lastAppliedAt []time.Duration // by host
+	recent        [][]recentOp    // by host
 	wallOffset    []time.Duration // by host: its wall clock minus the simulated time, at its last event
 	lastSampleAt  time.Duration
 	rotation      int // which replica comes first at the next sample
@@ -78,6 +79,7 @@ func New(h *model.History, catalog *apps.Catalog) *Checker {
 		bootedAt:       map[sim.HostID]time.Duration{},
 		wallOffset:     make([]time.Duration, len(h.Truth.Hosts)+1),
 		lastAppliedAt:  make([]time.Duration, len(h.Truth.Hosts)+1),
+		recent:         make([][]recentOp, len(h.Truth.Hosts)+1),
 		applied:        newAppliedOps(),
 		invalidChecked: map[decode.Key]bool{},
 		latestSaved:    map[replicaID]savedOp{},
@@ -125,6 +127,7 @@ func (c *Checker) Observe(e *sim.Event) {
 		case step.NoteApplied:
 			o := c.LastNotedOp
 			c.lastAppliedAt[e.Host] = e.Key.At
+			c.recordRecent(e, o)
 			c.onApplied(e, o)
 			c.applied.add(e.Host, n.Op, o)
 			c.recordPossibleRoleChange(e, n.Op, o)

@@ -25,7 +25,7 @@ func (c *Checker) checkFinalViews(s *model.Snapshot, end sim.End) {
 	for _, k := range s.Replicas {
 		due := subscriptions[replicaID{k.Host, k.Space.ID}]
 		if c.lastAppliedAt[k.Host]+model.ViewRefreshDelay > end.At {
-			c.skipSubscriptions(due, skipNotRefreshed)
+			c.checkRecentViews(s.At, k, due, end.View)
 			due = nil
 		}
 		c.checkViews(s.At, k, due, end.View)

@@ -86,7 +86,7 @@ func (b *History) scopesOf(o *Operation) (all []mutationScope) {
 	if o.ToSpec().Reading.Idle() {
 		return []mutationScope{{ancestry: [][]decode.ElementID{nil}}}
 	}
-	past := CausalClosure(slices.DeleteFunc(slices.Clone(o.Parents), func(c *Operation) bool { return c.Space != o.Space })...)
+	past := o.Space.PastOf(o)
 	creator := func(e decode.ElementID) *Operation {
 		x := b.Ops[decode.Key(e[:32])]
 		if x == o || x != nil && x.Space == o.Space && x.Index >= 0 && x.Sealed == nil && past.Has(x.Index) {

@@ -124,8 +124,11 @@ func (o *presenceOracle) checkOwnJoin(call apps.Values, e *sim.Event, where repo
 
 // endsWith reports whether a later request ends a join's presence on its own host.
 func (j *join) endsWith(r *model.Request) bool {
+	if r.Host != j.Host {
+		return false
+	}
 	leaves := r.Kind == "leave_call" && apps.As[apps.Values](r.Body).Element("call") == j.call
-	return r.Host == j.Host && (leaves || r.Kind == "sign_in" && r.Index > j.Index)
+	return leaves || r.Kind == "sign_in" && r.Index > j.Index
 }
 
 func (o *presenceOracle) finish(_ *apps.Facts, end sim.End) {

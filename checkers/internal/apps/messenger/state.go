@@ -9,7 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 )
 
-// Nothing here is indexed: each question about a room replays its memberships from the start.
+// Each question about a room replays its memberships from the start.
 
 func precedes(s *apps.Scene, a, b apps.ID) bool {
 	return s.Clock(a) < s.Clock(b) || s.Clock(a) == s.Clock(b) && string(a[:]) < string(b[:])
@@ -53,11 +53,24 @@ func entitled(s *apps.Scene, room apps.ID, members []decode.Key, author, user de
 	return allowed && user != s.Creator(room)
 }
 
+// membershipsKey is the key of a room's memberships in a graph's cache.
+type membershipsKey apps.ID
+
+// membershipsOf returns the changes of a room's members, oldest first.
+func membershipsOf(s *apps.Scene, room apps.ID) []apps.ID {
+	all, cached := s.Graph.Rendered[membershipsKey(room)].([]apps.ID)
+	if !cached {
+		all = under(s, room, "in_room", "RoomMembership")
+		s.Graph.Rendered[membershipsKey(room)] = all
+	}
+	return all
+}
+
 // membersBefore returns a room's members when an element was created or, for the zero element, now.
 func membersBefore(s *apps.Scene, room, e apps.ID) []decode.Key {
 	members := []decode.Key{s.Creator(room)}
 	everAdded := slices.Clone(members)
-	for _, change := range under(s, room, "in_room", "RoomMembership") {
+	for _, change := range membershipsOf(s, room) {
 		key, add := bytesAt(s, change, "user"), apps.As[bool](s.Graph.Register(change, "member"))
 		if len(key) != 32 || e != (apps.ID{}) && !precedes(s, change, e) || !entitled(s, room, members, s.Creator(change), decode.Key(key), add) {
 			continue

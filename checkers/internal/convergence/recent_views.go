@@ -1,0 +1,82 @@
+package convergence
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Some runs never become quiet, since the participants of a call keep renewing their leases. The last view of a subscription
+// must then be that of one of the states which its host had during the last model.ViewRefreshDelay.
+
+// maxRecentStates is the most states of that period on which a view is tried.
+const maxRecentStates = 16
+
+// recentOp is an operation that a host has applied.
+type recentOp struct {
+	at time.Duration
+	op *model.Operation // nil if the history did not know it
+}
+
+// recordRecent keeps the operations that a host has applied within the refresh delay.
+func (c *Checker) recordRecent(e *sim.Event, o *model.Operation) {
+	recent := c.recent[e.Host]
+	for len(recent) > 0 && recent[0].at+model.ViewRefreshDelay <= e.Key.At {
+		recent = recent[1:]
+	}
+	c.recent[e.Host] = append(recent, recentOp{e.Key.At, o})
+}
+
+// recentStates returns what a replica had applied during the refresh delay before a time, newest first. It returns nil if
+// that is not known, or if there are too many states.
+func (c *Checker) recentStates(k model.Replica, at time.Duration) []appliedSnapshot {
+	states := []appliedSnapshot{c.applied.snapshot(k.Host, k.Space.ID)}
+	for _, x := range slices.Backward(c.recent[k.Host]) {
+		switch {
+		case x.at+model.ViewRefreshDelay <= at:
+			return states
+		case x.op == nil || len(states) == maxRecentStates:
+			return nil
+		case x.op.Space == k.Space:
+			before := states[len(states)-1]
+			before.numbers = slices.Clone(before.numbers)
+			before.numbers.Remove(x.op.Number)
+			states = append(states, before)
+		}
+	}
+	return states
+}
+
+// checkRecentViews checks the subscriptions of a replica whose views need not show its newest operations yet.
+func (c *Checker) checkRecentViews(at time.Duration, k model.Replica, subscriptions []*model.Request, v sim.View) {
+	newest, _ := c.referenceGraph(k, v)
+	states := c.recentStates(k, at)
+	if newest == nil || states == nil || len(states[0].unknown) > 0 || c.applied.count(k.Host, k.Space.ID) < k.Set.Size() {
+		c.skipSubscriptions(subscriptions, skipNotRefreshed)
+		return
+	}
+	scenes := []func() *apps.Scene{func() *apps.Scene { return c.subscriberScene(at, k.Host, newest) }}
+	for _, applied := range states[1:] {
+		var graph *views.Graph // built when a view first needs it
+		scenes = append(scenes, func() *apps.Scene {
+			if graph == nil {
+				graph, _ = c.graphAt(subscriptions[0], c.SignedIn[k.Host], applied, new(*model.OpSet))
+			}
+			return c.subscriberScene(at, k.Host, cmp.Or(graph, newest))
+		})
+	}
+	for _, r := range subscriptions {
+		oracle := c.projectionOf(r)
+		if oracle == nil {
+			c.subscriptionRule(r).Skip(skipNotRefreshed)
+			continue
+		}
+		c.count.subscriptions++
+		oracle.CheckRecentView(at, r, scenes, r.LastView)
+	}
+}

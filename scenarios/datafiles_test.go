@@ -130,6 +130,23 @@ func TestAReleasedPlanKeepsItsGuessOfTheUnit(t *testing.T) {
 	}
 }
 
+// TestAPlanKeepsTheUnitOfItsGraph covers the plans of v0.2, which guessed the unit of a GML file and recorded the guess.
+func TestAPlanKeepsTheUnitOfItsGraph(t *testing.T) {
+	const graph = `graph [ node [id 0] edge [source 0 target 0 latency "2"] ]`
+	s := loadFrom(t, folderWith(t, map[string]string{"s.yaml": lanScenario, "lan.tsv": graph}))
+	p, err := NewPlan(s, Settings{Seed: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if p.Scenario.Network.Unit != "s" {
+		t.Errorf("a new plan records the unit %q, want s", p.Scenario.Network.Unit)
+	}
+	p.Scenario.Network.Unit = "ms"
+	if got := leastLatency(t, s, p); got != 2*time.Millisecond {
+		t.Errorf("the least latency is %v, want the plan's 2ms", got)
+	}
+}
+
 func TestLatencyFileMistakesNameTheirLine(t *testing.T) {
 	for network, want := range map[string]string{
 		"{file: lam.tsv}":                 "s.yaml:2: network.file: cannot open lam.tsv: file does not exist (did you mean lan.tsv?)",

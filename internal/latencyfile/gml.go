@@ -87,7 +87,7 @@ func (m *measurements) addEdges(graph *value) error {
 			}
 		}
 		latency := edge.field("latency")
-		if isMissing(latency) {
+		if isGap(latency) {
 			return fmt.Errorf("line %d: the edge has no latency; add one, as in latency \"10 ms\"", edge.line)
 		}
 		if m.add(ends[0], ends[1], edge.line, latency); !directed {

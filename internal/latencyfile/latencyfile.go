@@ -38,7 +38,7 @@ const (
 
 // Options holds what the scenario says about a file.
 type Options struct {
-	Unit  string // of numbers without one: s, ms or us; if empty, the file's heading decides, or else the median
+	Unit  string // of numbers without one: s, ms or us; if empty, the file's heading decides, or else its format or the median
 	Times string // RoundTrip or OneWay; if empty, the file's heading decides, or else its format
 
 	// FirstGuess guesses a unit as netsim.ReadMatrix does, for plans that do not record theirs.
@@ -110,6 +110,7 @@ type measurements struct {
 	cells    []cell
 	headings []string // titles and column names, which may state the unit
 	graph    bool     // the cells are edges, and latencies are those of the shortest paths
+	samples  bool     // a direction may have several cells, whose median is its latency
 	notes    []string
 }
 
@@ -141,7 +142,7 @@ func (m *measurements) site(name string, line int) (int, error) {
 }
 
 func (m *measurements) add(from, to, line int, text string) {
-	if !isMissing(text) {
+	if !isGap(text) {
 		m.cells = append(m.cells, cell{int32(from), int32(to), int32(line), text})
 	}
 }

@@ -49,6 +49,16 @@ var forms = map[string]string{
 	"pairs without header": "a b 25,0\na c 80\nb c 61,0\n",
 	"pairs, more columns":  "Probes\nloss;Destination;Source;one_way_us\n0;b;a;12500\n0;c;a;40000\n1;c;b;30500\n",
 	"pairs, spellings":     "from,to,,latency\n,,,(s)\na,b,,n/a\nA,b.,,0.025\nｃ,a,,0.08\nb,c,,０.061\n",
+	"gaps of -1":           "Offices\na -1 25 -1.0\nb -1 -1 −1\nc 80 61 -1 ms\n",
+	"gaps in pairs":        "a;b;-1,00\nb;a;25\na;c;80\nb;c;61\n",
+	"columns of ping":      "src,dst,time,min,avg,max,mdev\na,b,09:00,20,25,90,1\na,c,09:00,70,80,99,2\nb,c,09:00,60,61,62,1\nc,b,09:00,-1,-1,-1,-1\n",
+	"named statistics":     "from to rtt_min_us rtt_avg_us rtt_max_us\na b 1 25000 90000\na c 1 80000 90000\nb c 1 61000 90000\n",
+	"median and mean":      "from,to,Mean (ms),Median (ms),p99 (ms)\na,b,31,25,99\na,c,82,80,99\nb,c,70,61,99\n",
+	"latency and its kin":  "from,to,minLatency,latency,latency_stddev\na,b,1,25,2\na,c,1,80,2\nb,c,1,61,2\n",
+	"a count of pings":     "from,to,ping_count,avg\na,b,10,25\na,c,10,80\nb,c,10,61\n",
+	"repeated samples":     "from,to,rtt\na,b,25\na,c,70\nb,c,61\na,b,900\na,c,90\nb,c,-1\na,b,25\nb,c,0\n",
+	"JSON samples":         `[{"src": "a", "dst": "b", "min": 1, "avg": 24}, {"src": "a", "dst": "b", "avg": 26}, {"src": "a", "dst": "c", "avg": 80}, {"src": "b", "dst": "c", "avg": 61}]`,
+	"GML without units":    `graph [ node [ id 0 label "a" ] node [ id 1 label "b" ] node [ id 2 label "c" ] edge [ source 0 target 1 latency "0.0125" ] edge [ source 1 target 2 latency 0.0305 ] edge [ source 0 target 2 latency "40 ms" ] ]`,
 	"pasted JSON":          "```json\n// probes\n{\"a\": {\"a\": NaN, \"b\": 25, \"c\": 80}, \"b\": {\"c\": 61}}\n```\n",
 	"nested JSON":          `{"data": {"b": {"a": 25, "c": 61.0}, "a": {"a": null, "c": "80"}}, "date": "today"}`,
 	"bare JSON":            `{"a": {"b": 25, "c": 80}, "b": {"c": 61}, "c": {}}`,
@@ -77,6 +87,8 @@ func TestEveryFormGivesTheSameSites(t *testing.T) {
 	}
 }
 
+const bareGML = `graph [ node [id 0] node [id 1] edge [source 0 target 1 latency "2"] ]`
+
 func TestUnitsAndTimes(t *testing.T) {
 	for _, c := range []struct {
 		text string
@@ -94,6 +106,11 @@ func TestUnitsAndTimes(t *testing.T) {
 		{"Latency in US regions\n,NA,EU\nNA,0,90\nEU,90,0", Options{}, 45 * time.Millisecond, "ms is assumed"},
 		{"RTT (ms)\n0,4\n4,0", Options{Unit: "s"}, 2 * time.Second, "its heading says ms"},
 		{"a,b,10\na,c,30\n", Options{Unit: "ms"}, 5 * time.Millisecond, `such as "b" and "c"`},
+		{"from,to,min,avg,max\na,b,2,4,9", Options{Unit: "ms"}, 2 * time.Millisecond, `the column "avg"`},
+		{"from,to,rtt\na,b,2\na,b,6\nb,a,50", Options{Unit: "ms"}, 2 * time.Millisecond, `several samples for 1 of its directions, such as from "a" to "b"`},
+		{"0 -1 9\n4 0 9\n9 9 0", Options{Unit: "ms"}, 2 * time.Millisecond, ""},
+		{bareGML, Options{}, 2 * time.Second, "in seconds, as Shadow does"},
+		{bareGML, Options{Unit: "ms", Times: OneWay, FirstGuess: true}, 2 * time.Millisecond, ""}, // as a plan of v0.2 records it
 		{"a;b;1,250\nb;a;0,5\n", Options{Unit: "ms", Times: OneWay}, 1250 * time.Microsecond, ""},
 		{`graph [ directed 1 node [id 0] node [id 1] node [id 2] edge [source 0 target 1 latency "9 ms" packet_loss 0.1]
 			edge [source 0 target 2 latency "2 ms"] edge [source 2 target 1 latency "3 ms"] edge [source 1 target 0 latency "1 ms"] ]`,
@@ -130,7 +147,7 @@ var mistakes = map[string]string{
 	"from,to,rtt\na,b,#DIV/0!\na,c,5\nb,c,6": `line 2, from "a" to "b"`,
 	"a,b,slow\na,c,5\nb,c,6":                 `line 1, from "a" to "b"`,
 	",2,5\n,,8\n,,":                          "must be square",
-	"0 -1\n5 0":                              "is negative",
+	"0 -2\n5 0":                              "is negative",
 	"0 0\n0 0":                               "no measurement between",
 	"0;1,250\n1,250;0":                       "may separate decimals or thousands",
 	"0;1.250\n2,5;0":                         "ambiguous in a file with decimal commas",
@@ -142,13 +159,17 @@ var mistakes = map[string]string{
 	",a,a\na,0,1\na,1,0":                     "named twice",
 	"1,2,30\n1,3,40\n2,3,50\n3,4,60":         "add the header from,to,latency",
 	"from,to,min,max\na,b,1,2":               `any of the columns "min", "max"`,
-	"from,to,rtt\na,b,1\na,b,2":              `line 3, from "a" to "b": "2" contradicts "1" on line 2`,
-	`{"a": {"b": 1, "b": 2}}`:                "contradicts",
-	"{\"a\": {\n\"b\": 1,}}":                 "line 2: invalid JSON",
-	`{"a": {"b": 1}`:                         "before its last bracket",
-	`{"p50": {"a": {"b": 1}}, "p90": {"a": {"b": 2}}}`:                          `both "p50" and "p90"`,
-	strings.Repeat("[", 40):                                                     "nested deeper than 32",
-	"graph [" + strings.Repeat("a [", 40):                                       "nested deeper than 32",
+	",a,b\na,0,1\na,0,2":                     `line 3, from "a" to "b": "2" contradicts "1" on line 2`,
+	"0 -1\n-1 0":                             "no measurement between",
+	"from,to,avg_up,avg_down\na,b,1,2":       `any of the columns "avg_up", "avg_down"`,
+	"from,to,ping_count,loss\na,b,10,2":      "could be in any of the columns",
+	"graph [ node [id 0] node [id 1] edge [source 0 target 1 latency -1] ]": "has no latency",
+	`{"a": {"b": 1, "b": 2}}`:                          "contradicts",
+	"{\"a\": {\n\"b\": 1,}}":                           "line 2: invalid JSON",
+	`{"a": {"b": 1}`:                                   "before its last bracket",
+	`{"p50": {"a": {"b": 1}}, "p90": {"a": {"b": 2}}}`: `both "p50" and "p90"`,
+	strings.Repeat("[", 40):                            "nested deeper than 32",
+	"graph [" + strings.Repeat("a [", 40):              "nested deeper than 32",
 	"graph [ node [id 0] node [id 1]\nedge [source 0 target 2 latency 1] ]":     `line 2: the edge's target "2" is not`,
 	"graph [ node [id 0] node [id 1] edge [source 0 target 1] ]":                "has no latency",
 	"graph [ node [id 0] node [id 1] edge [source 0 target 1 latency 1 ms] ]":   "needs quotes",

@@ -195,7 +195,7 @@ func (l *layout) takeHeader(r row) bool {
 
 func (l *layout) hasEmptyDiagonal() bool {
 	for i, r := range l.body {
-		if digits, _ := splitUnit(row{cells: l.values(r)}.at(i)); !isMissing(digits) && strings.Trim(digits, "0.,") != "" {
+		if digits, _ := splitUnit(row{cells: l.values(r)}.at(i)); !isGap(digits) && strings.Trim(digits, "0.,") != "" {
 			return false
 		}
 	}

@@ -52,6 +52,18 @@ func isMissing(text string) bool {
 	return false
 }
 
+var minusOne = regexp.MustCompile(`^[-−]1([.,]0*)?$`)
+
+// isGap reports whether a cell in the place of a latency holds no measurement. Tools that can only write numbers write -1,
+// which counts as a number while the layout of a table is being found.
+func isGap(text string) bool {
+	if !strings.HasPrefix(text, "-1") && !strings.HasPrefix(text, "−1") {
+		return isMissing(text)
+	}
+	digits, _ := splitUnit(text)
+	return minusOne.MatchString(digits)
+}
+
 // splitUnit separates a cell's digits from its unit, if it has one.
 func splitUnit(text string) (digits, unit string) {
 	digits = strings.TrimRightFunc(text, unicode.IsLetter)
@@ -129,7 +141,7 @@ func (d decimalMarks) parse(digits string) (float64, error) {
 	v, err := strconv.ParseFloat(strings.Replace(s, ",", ".", 1), 64)
 	switch {
 	case v < 0 || strings.HasPrefix(s, "−"):
-		return 0, fmt.Errorf("%s is negative; leave a cell empty if it was not measured", quote(digits))
+		return 0, fmt.Errorf("%s is negative; leave a cell empty, or write -1, if it was not measured", quote(digits))
 	case err != nil && !errors.Is(err, strconv.ErrRange), v != v:
 		return 0, fmt.Errorf("%s is not a time such as 12.5 or 12.5 ms; leave a cell empty if it was not measured", quote(digits))
 	}

@@ -2,16 +2,7 @@ package latencyfile
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
-	"strings"
-)
-
-// Names of the columns of a list of pairs.
-var (
-	fromColumn    = regexp.MustCompile(`(?i)^(from|source|src|origin)([-_ ]?(site|region|city|node|host|name|id))?$`)
-	toColumn      = regexp.MustCompile(`(?i)^(to|target|dst|dest|destination)([-_ ]?(site|region|city|node|host|name|id))?$`)
-	latencyColumn = regexp.MustCompile(`(?i)latency|rtt|ping|delay|round[-_ ]?trip|one[-_ ]?way|^(ms|us|s)$`)
 )
 
 // maxTitleRows is the number of rows among which the header of a list is looked for.
@@ -19,13 +10,13 @@ const maxTitleRows = 100
 
 // readPairs reads rows of the form from, to, latency. It returns nil if the table is not of that form.
 func readPairs(rows []row) (*measurements, error) {
-	m := &measurements{labelled: true}
+	m := &measurements{labelled: true, samples: true}
 	for i, r := range rows[:min(len(rows), maxTitleRows)] {
 		from, to := slices.IndexFunc(r.cells, fromColumn.MatchString), slices.IndexFunc(r.cells, toColumn.MatchString)
 		fits := func(next row) bool { return looksLikePair(next, r, from, to) }
 		isSentence := to == from+2 && i+1 < len(rows) && isHeaderAt(rows, i+1) // "from here to there", split at its spaces
 		if from >= 0 && to >= 0 && !isSentence && slices.ContainsFunc(rows[i+1:], fits) {
-			value, err := findLatencyColumn(r, from, to)
+			value, err := m.findLatencyColumn(r, from, to)
 			if err != nil {
 				return nil, err
 			}
@@ -74,33 +65,6 @@ func mostAre(rows []row, match func(row) bool) bool {
 		}
 	}
 	return 2*n > len(rows)
-}
-
-// findLatencyColumn returns the only column beside from and to, or else the only one that is named like a latency.
-func findLatencyColumn(header row, from, to int) (int, error) {
-	var others, named []int
-	for i, name := range header.cells {
-		if i != from && i != to && name != "" {
-			if others = append(others, i); latencyColumn.MatchString(name) {
-				named = append(named, i)
-			}
-		}
-	}
-	if len(named) > 0 {
-		others = named
-	}
-	switch len(others) {
-	case 0:
-		return 0, fmt.Errorf("line %d: the header names no column for the latency", header.line)
-	case 1:
-		return others[0], nil
-	}
-	var names []string
-	for _, i := range others[:min(len(others), 10)] {
-		names = append(names, quote(header.cells[i]))
-	}
-	return 0, fmt.Errorf("line %d: the latency could be in any of the columns %s; name one of them latency, and no other like it",
-		header.line, strings.Join(names, ", "))
 }
 
 func (m *measurements) addPairs(rows []row, header row, from, to, value int) error {

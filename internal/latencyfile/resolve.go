@@ -71,7 +71,7 @@ func (m *measurements) latencies(o Options, f *File) ([]time.Duration, error) {
 			if firstBare < 0 {
 				firstBare = i
 			}
-			if c.from != c.to || m.graph {
+			if c.from != c.to {
 				bare = append(bare, v)
 			}
 		}
@@ -79,6 +79,10 @@ func (m *measurements) latencies(o Options, f *File) ([]time.Duration, error) {
 	if firstBare >= 0 {
 		stated := statedUnit(m.headings)
 		switch f.Unit = cmp.Or(o.Unit, stated); {
+		case f.Unit == "" && m.graph:
+			f.Unit = "s"
+			m.notes = append(m.notes, fmt.Sprintf("a latency without a unit, such as %s on line %d, is read in seconds, as Shadow does; "+
+				"add its unit, or set unit: under network", quote(m.cells[firstBare].text), m.cells[firstBare].line))
 		case f.Unit == "" && withUnit >= 0:
 			return nil, m.errorAt(m.cells[firstBare], "%s has no unit, but others such as %s do; add one, or set network.unit",
 				quote(m.cells[firstBare].text), quote(m.cells[withUnit].text))
@@ -127,18 +131,52 @@ func newMatrix(k int) [][]time.Duration {
 	return rows
 }
 
-// matrix arranges the cells' latencies. A missing one is taken from the opposite direction, or else is the median.
-func (m *measurements) matrix(latencies []time.Duration) ([][]time.Duration, error) {
+// arrange returns the latency of each direction, or 0 if it has none. Of several samples it takes the median.
+func (m *measurements) arrange(latencies []time.Duration) ([][]time.Duration, error) {
 	rows := newMatrix(len(m.names))
-	var measured []time.Duration
+	repeated := map[[2]int32][]time.Duration{}
+	var example *cell // the first that differs from an earlier sample
 	for i, c := range m.cells {
-		switch at, d := &rows[c.from][c.to], latencies[i]; {
-		case d == 0 || *at == d:
-		case *at != 0:
-			first := m.cells[slices.IndexFunc(m.cells, func(o cell) bool { return o.from == c.from && o.to == c.to })]
-			return nil, m.errorAt(c, "%s contradicts %s on line %d; keep one measurement for each direction", quote(c.text), quote(first.text), first.line)
-		default:
-			if *at = d; c.from != c.to {
+		first, d := rows[c.from][c.to], latencies[i]
+		switch {
+		case d == 0:
+		case first == 0:
+			rows[c.from][c.to] = d
+		case m.samples:
+			direction := [2]int32{c.from, c.to}
+			repeated[direction] = append(repeated[direction], d)
+			if example == nil && d != first {
+				example = &m.cells[i]
+			}
+		case d != first:
+			earlier := m.cells[slices.IndexFunc(m.cells, func(o cell) bool { return o.from == c.from && o.to == c.to })]
+			return nil, m.errorAt(c, "%s contradicts %s on line %d; keep one measurement for each direction, or list the samples as from,to,latency",
+				quote(c.text), quote(earlier.text), earlier.line)
+		}
+	}
+	for direction, later := range repeated {
+		at := &rows[direction[0]][direction[1]]
+		samples := append(later, *at)
+		slices.Sort(samples)
+		*at = (samples[(len(samples)-1)/2] + samples[len(samples)/2]) / 2
+	}
+	if example != nil {
+		m.notes = append(m.notes, fmt.Sprintf("it has several samples for %d of its directions, such as from %s to %s; each gets the median of its samples",
+			len(repeated), quote(m.names[example.from]), quote(m.names[example.to])))
+	}
+	return rows, nil
+}
+
+// matrix completes the cells' latencies. A missing one is taken from the opposite direction, or else is the median.
+func (m *measurements) matrix(latencies []time.Duration) ([][]time.Duration, error) {
+	rows, err := m.arrange(latencies)
+	if err != nil {
+		return nil, err
+	}
+	var measured []time.Duration
+	for i, row := range rows {
+		for j, d := range row {
+			if i != j && d != 0 {
 				measured = append(measured, d)
 			}
 		}

@@ -127,7 +127,7 @@ type Network struct {
 	Kind      string        `yaml:"kind"`                // source of the base latencies: regions, fixed, lognormal or matrix
 	Latency   time.Duration `yaml:"latency,omitempty"`   // for fixed: one-way latency
 	File      string        `yaml:"file,omitempty"`      // for matrix: a file of measured latencies, as a matrix, a list of pairs, nested JSON or a GML graph
-	Unit      string        `yaml:"unit,omitempty"`      // for matrix, the unit of numbers that have none: s, ms, us or ns; empty means the one that the file states, or else a guess, which is printed
+	Unit      string        `yaml:"unit,omitempty"`      // for matrix, the unit of numbers that have none: s, ms, us or ns; empty means the one that the file states, or else s for GML and a printed guess for the rest
 	Times     string        `yaml:"times,omitempty"`     // for matrix, what the file measures: round-trip or one-way; empty means what the file states, or else round-trip, but one-way for GML
 	Jitter    float64       `yaml:"jitter,omitempty"`    // a uniform random delay of up to this fraction of the latency is added
 	Loss      float64       `yaml:"loss,omitempty"`      // fraction of packets that are lost

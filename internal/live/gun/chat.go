@@ -13,6 +13,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 const textKey = "text"
@@ -21,6 +22,7 @@ const textKey = "text"
 type chat struct {
 	channels map[string]*channel // by key in chatSoul
 	messages map[string]*message // by id in hexadecimal
+	original float64             // the state of a field that has its first value: originalState, or 0 if that is uncertain
 }
 
 type channel struct {
@@ -46,8 +48,11 @@ type message struct {
 	Text            register
 	Edited          bool
 
-	soul   string
-	thread any // its title, or nil
+	soul      string
+	inThread  bool
+	thread    any     // its title, or nil
+	original  float64 // as in chat
+	keyReused bool    // another message may have had its key
 }
 
 // vertex returns the fields of a message. One that is deleted or unknown has only a text of null.
@@ -55,10 +60,18 @@ func (m *message) vertex() vertex {
 	if m == nil {
 		return vertex{textKey: {}}
 	}
-	return vertex{
-		textKey: {value: m.Text.text}, "author": {value: hex.EncodeToString(m.Author)}, "clock": {value: float64(m.Clock)},
-		"edited": {value: m.Edited}, "thread": {value: m.thread},
+	v := vertex{
+		textKey: {value: m.Text.text}, "edited": {value: m.Edited}, "thread": {value: m.thread},
+		"author": {hex.EncodeToString(m.Author), m.original}, "clock": {float64(m.Clock), m.original},
 	}
+	if !m.Edited {
+		v[textKey] = field{m.Text.text, m.original}
+		v["edited"] = field{false, m.original}
+	}
+	if !m.inThread {
+		v["thread"] = field{nil, m.original}
+	}
+	return v
 }
 
 // channelKey escapes the characters of a channel's name that have a meaning in souls.
@@ -79,6 +92,14 @@ func (s *space) loadChat() (*chat, error) {
 		return nil, err
 	}
 	c := &chat{channels: map[string]*channel{}, messages: map[string]*message{}}
+	// When an edit or a deletion is invalidated, a field returns to its first value, which must then replace a later one.
+	if len(s.node.InspectSpace(step.InspectVoid)) == 0 {
+		c.original = originalState
+	}
+	keyUses := map[string]int{}
+	for _, b := range bound.byMessage {
+		keyUses[b.Key]++
+	}
 	for _, id := range ids {
 		name, messages, err := s.viewChannel(id)
 		if err != nil {
@@ -97,6 +118,8 @@ func (s *space) loadChat() (*chat, error) {
 			if !ok || !bytes.Equal(m.Author, s.identity[:]) || bound.bySoul[b.Soul] != id || ch.messages[b.Key] != nil || kindOf(b.Key) == messageKind {
 				b = binding{Key: messagePrefix + id, Soul: messagePrefix + id}
 			}
+			m.original = c.original
+			m.keyReused = keyUses[b.Key] > 1
 			m.soul, c.messages[id], ch.messages[b.Key] = b.Soul, m, m
 		}
 	}
@@ -119,6 +142,7 @@ func (s *space) viewChannel(id []byte) (name string, messages []*message, err er
 	}
 	for _, t := range view.Threads {
 		for _, m := range t.Messages {
+			m.inThread = true
 			m.thread = t.Title.text
 		}
 		view.Messages = append(view.Messages, t.Messages...)
@@ -133,12 +157,16 @@ func (c *chat) read(soul string) vertex {
 	switch kindOf(soul) {
 	case chatKind:
 		for key := range c.channels {
-			v[key] = field{value: link(channelPrefix + key)}
+			v[key] = field{link(channelPrefix + key), c.original}
 		}
 	case channelKind:
 		if ch := c.channels[strings.TrimPrefix(soul, channelPrefix)]; ch != nil {
 			for key, m := range ch.messages {
-				v[key] = field{value: link(m.soul)}
+				f := field{value: link(m.soul)}
+				if !m.keyReused {
+					f.state = c.original
+				}
+				v[key] = f
 			}
 		}
 	case messageKind:

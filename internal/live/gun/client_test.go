@@ -5,6 +5,9 @@ package gun_test
 import (
 	"bufio"
 	"bytes"
+	"errors"
+	"net"
+	"net/http"
 	"reflect"
 	"strings"
 	"testing"
@@ -113,31 +116,83 @@ func testChat(t *testing.T, a *admin, writer, reader *realClient, gateway op.Key
 	return channel
 }
 
+// runExample starts the example of the manual, and returns a function that waits until it prints a line.
+func runExample(t *testing.T, url string) (awaitLine func(string)) {
+	_, out := launch(t, "example.cjs", url)
+	lines := bufio.NewScanner(out)
+	return func(want string) {
+		t.Helper()
+		defer time.AfterFunc(patience, func() { out.Close() }).Stop()
+		for lines.Text() != want {
+			if !lines.Scan() {
+				t.Fatalf("the example has not printed %q", want)
+			}
+		}
+	}
+}
+
+// TestExampleReconnects keeps the server away until the one retry that the package makes by itself has failed.
+func TestExampleReconnects(t *testing.T) {
+	t.Parallel()
+	o := options(t.TempDir())
+	s := start(t, o)
+	awaitLine := runExample(t, s.GunURL)
+	awaitLine("durable")
+	check(t, s.Close())
+
+	o.Listen = strings.TrimPrefix(s.LocalURL, "http://")
+	listener, err := net.Listen("tcp", o.Listen)
+	check(t, err)
+	defer time.AfterFunc(patience, func() { listener.Close() }).Stop()
+	retry, err := listener.Accept()
+	check(t, err)
+	_, err = http.ReadRequest(bufio.NewReader(retry))
+	check(t, errors.Join(err, retry.Close(), listener.Close()))
+
+	s = start(t, o)
+	connect(t, s.GunURL).call("set", object{"text": "back again"}, "lgos", "chat", "general").acknowledged()
+	awaitLine(s.GunIdentity.String() + " back again")
+}
+
+// TestLocalStoreIsNotDurable has the package's default store, which acknowledges every put, beside the gateway.
+func TestLocalStoreIsNotDurable(t *testing.T) {
+	t.Parallel()
+	c := connect(t, start(t, options(t.TempDir())).GunURL, "browser")
+	refused := c.call("put", object{"text": strings.Repeat("x", 5000)}, "long")
+	stored := c.call("put", object{"text": "x"}, "short")
+	local := func(b callback) bool { return b.OK && !b.Durable }
+	refused.await("the local store's ok", local)
+	refused.await("the gateway's error", func(b callback) bool { return strings.Contains(b.Err, "the limit is 4000") })
+	stored.await("the local store's ok", local)
+	stored.await("the gateway's ok", func(b callback) bool { return b.Durable })
+}
+
 // TestExampleAndRestarts runs the example of the manual. It then writes while the beacon is away, and restarts the server
 // after the gateway's removal.
 func TestExampleAndRestarts(t *testing.T) {
 	t.Parallel()
 	o := options(t.TempDir())
 	s := start(t, o)
-	_, out := launch(t, "example.cjs", s.GunURL)
-	defer time.AfterFunc(patience, func() { out.Close() }).Stop()
-	for lines := bufio.NewScanner(out); lines.Text() != s.GunIdentity.String()+" hello"; {
-		if !lines.Scan() {
-			t.Fatal("the example has not printed its message")
-		}
-	}
+	awaitLine := runExample(t, s.GunURL)
+	awaitLine(s.GunIdentity.String() + " hello")
 	check(t, s.Close())
 
 	alone := o
 	alone.NoBeacon = true
 	s = start(t, alone)
 	conn, _ := dial(t, s.GunURL, "")
-	conn.expect(putOf("waiting", "k", "1", 1), "not durable yet")
+	conn.send(putOf("waiting", "k", "1", 1))
+	conn.expect(putOf("waiting", "k", "1", 1), "not durable yet") // it signs nothing, but relies on the first
+	if got := conn.reply(); !strings.Contains(got, "not durable yet") {
+		t.Errorf("without a beacon, a put gets %s", got)
+	}
 	check(t, s.Close())
 
 	s = start(t, o)
 	a := join(t, s)
 	a.find(`GunNode[soul="waiting"]`)
+	conn, _ = dial(t, s.GunURL, "")
+	conn.expect(putOf("waiting", "k", "1", 1), `"durable":true`)
 	a.write("revoke", object{"who": [][]byte{s.GunIdentity[:]}})
 	check(t, s.Close())
 

@@ -127,6 +127,7 @@ type callback struct {
 	Value     any
 	Missing   bool
 	OK        bool
+	Durable   bool
 	Err, Code string
 }
 
@@ -141,7 +142,7 @@ type realClient struct {
 }
 
 // launch runs a script of testdata with the real package until the test ends.
-func launch(t *testing.T, name, url string) (io.Writer, io.ReadCloser) {
+func launch(t *testing.T, name string, args ...string) (io.Writer, io.ReadCloser) {
 	t.Helper()
 	library, err := filepath.Abs("../../../third_party/gun")
 	check(t, err)
@@ -151,7 +152,7 @@ func launch(t *testing.T, name, url string) (io.Writer, io.ReadCloser) {
 			t.Fatalf("run scripts/gun.sh, which fetches the package: %v", err)
 		}
 	}
-	cmd := exec.CommandContext(t.Context(), "node", "--experimental-websocket", "--no-warnings", script, library, url)
+	cmd := exec.CommandContext(t.Context(), "node", append([]string{"--experimental-websocket", "--no-warnings", script, library}, args...)...)
 	cmd.Stderr = os.Stderr
 	in, err := cmd.StdinPipe()
 	check(t, err)
@@ -162,9 +163,9 @@ func launch(t *testing.T, name, url string) (io.Writer, io.ReadCloser) {
 	return in, out
 }
 
-func connect(t *testing.T, url string) *realClient {
+func connect(t *testing.T, args ...string) *realClient {
 	t.Helper()
-	in, out := launch(t, "client.cjs", url)
+	in, out := launch(t, "client.cjs", args...)
 	c := &realClient{t: t, in: in, callbacks: map[int][]callback{}}
 	go func() {
 		for d := json.NewDecoder(out); ; {
@@ -214,7 +215,7 @@ func (s stream) first() callback {
 
 func (s stream) acknowledged() {
 	s.t.Helper()
-	if b := s.first(); !b.OK {
+	if b := s.first(); !b.Durable {
 		s.t.Fatalf("the write was refused: %s", b.Err)
 	}
 }

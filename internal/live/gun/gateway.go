@@ -44,8 +44,10 @@ type Gateway struct {
 	mu            sync.Mutex // guards the rest, and orders all requests to the node
 	space         *space
 	subscriptions map[string]*subscription
-	heads         []byte // of the node, when it was last asked
-	unpublished   bool   // they have changed since all subscriptions were read
+	idle          idleSouls
+	heads         []byte  // of the node, when it was last asked
+	changedAt     float64 // the state at which they were found changed; no change of the graph is later
+	unpublished   bool    // they have changed since all subscriptions were read
 	writeRate     *rate.Limiter
 	awaited       int
 	messages      uint64

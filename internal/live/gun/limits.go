@@ -21,6 +21,7 @@ const (
 	maxClientSouls = 8192
 	maxSouls       = 32768    // that all clients together subscribe to
 	maxBacklog     = 16 << 20 // bytes that a client has not read yet
+	maxIdleBytes   = 32 << 20 // of souls that no client subscribes to any more
 	maxParked      = 256      // puts of a client that wait for a message's text
 	maxAwaited     = 1024     // puts that wait for the beacons
 )
@@ -35,6 +36,7 @@ const (
 // Timeouts. GUN's client gives up on an acknowledgement after 9 seconds.
 const (
 	pollEvery   = 25 * time.Millisecond
+	storagePoll = 250 * time.Millisecond
 	parkFor     = 2 * time.Second
 	durableWait = 8 * time.Second
 	pingEvery   = 30 * time.Second

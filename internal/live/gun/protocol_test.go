@@ -94,7 +94,7 @@ func TestProtocol(t *testing.T) {
 		}
 	}
 	s, _ := dial(t, server.GunURL, server.URL)
-	const ok = `"ok":{"":1}`
+	const ok = `"ok":{"":1,"durable":true}`
 	now, long := time.Now().UnixMilli(), strings.Repeat("k", 1024)
 	for _, c := range [][2]string{
 		{`{"#":"h","dam":"?"}`, `"pid"`},

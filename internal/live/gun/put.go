@@ -4,6 +4,7 @@ package gun
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"slices"
 	"time"
@@ -87,16 +88,24 @@ func (g *Gateway) retry(c *client, p *put, last bool) {
 	}
 }
 
+// durable is the ok of an acknowledgement. A client's own store also answers with {"": 1}, but never with more.
+var durable = json.RawMessage(`{"":1,"durable":true}`)
+
 // finish refuses a put, or acknowledges it once its operations are durable.
 func (g *Gateway) finish(c *client, p *put, err error) {
 	if err != nil {
+		g.correct(c, p.graph)
 		g.refuse(c, p.id, err)
 		return
 	}
 	g.awaited++
+	signed := g.space.signed
 	go func() {
 		ctx, cancel := context.WithTimeout(g.ctx, durableWait)
 		defer cancel()
+		if len(p.writes) == 0 {
+			err = g.awaitEarlier(ctx, signed)
+		}
 		for i := 0; i < len(p.writes) && err == nil; i++ {
 			err = p.writes[i].Durable(ctx)
 		}
@@ -105,9 +114,52 @@ func (g *Gateway) finish(c *client, p *put, err error) {
 		if g.awaited--; err != nil {
 			g.refuse(c, p.id, errors.New("not durable yet: the gateway has signed and saved the write, but no beacon has confirmed it"))
 		} else if p.id != "" {
-			c.send(g.encode(map[string]any{"ok": map[string]int{"": 1}}, p.id))
+			c.send(g.encode(map[string]any{"ok": durable}, p.id))
 		}
 	}()
+}
+
+// awaitEarlier waits until the gateway's operations are durable, up to the moment at which it had signed so many. A put
+// that changes nothing relies on them: it may repeat one that was not durable yet, also from before a restart. They become
+// durable in order.
+func (g *Gateway) awaitEarlier(ctx context.Context, signed int) error {
+	for {
+		g.mu.Lock()
+		later := g.space.signed - signed
+		g.mu.Unlock()
+		var storage struct{ Undurable int }
+		err := g.space.node.Read(ctx, "view_storage", nil, &storage)
+		if err != nil || storage.Undurable <= later {
+			return err
+		}
+		if !sleep(ctx, storagePoll) {
+			return ctx.Err()
+		}
+	}
+}
+
+// correct replaces the values that a refused put has left in its client's copy of chat or of the root. They have a later
+// state than the true ones, so the client would keep them for ever.
+func (g *Gateway) correct(c *client, refused graph) {
+	for _, soul := range sortedKeys(refused) {
+		if kindOf(soul) == freeKind {
+			_, bound, _ := g.space.boundMessage(soul)
+			if !bound {
+				continue
+			}
+		}
+		actual, _ := g.space.read(soul) // without a role there is nothing to show
+		wrong := vertex{}
+		for key, f := range refused[soul] {
+			right, has := actual[key]
+			if has && right.value != f.value {
+				wrong[key] = field{right.value, f.state + tick}
+			}
+		}
+		for _, m := range putMessages(soul, wrong) {
+			c.send(g.encode(m, ""))
+		}
+	}
 }
 
 // refuse sends an error: as the reply to a message, or as a complaint about the connection if there is no id.

@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
@@ -65,6 +64,8 @@ type space struct {
 	role     *op.Role
 	chat     *chat
 	bindings *bindings
+
+	signed int // operations since the gateway's start
 }
 
 // forget must be called when the graph has changed.
@@ -77,7 +78,7 @@ func (s *space) ownRole() op.Role {
 	return *s.role
 }
 
-// read returns a soul's fields. Only free souls have states.
+// read returns a soul's fields. A state is stored with a free soul's field, or is originalState, or is unknown.
 func (s *space) read(soul string) (vertex, error) {
 	if s.ownRole() == op.None {
 		return nil, errNoRole
@@ -100,7 +101,7 @@ func (s *space) read(soul string) (vertex, error) {
 func (s *space) root() vertex {
 	return vertex{
 		"name": {value: s.name}, "gateway": {value: s.identity.String()}, "role": {value: s.ownRole().String()},
-		"chat": {value: link(chatSoul)},
+		"chat": {link(chatSoul), originalState},
 	}
 }
 
@@ -111,10 +112,20 @@ func (s *space) readFree(soul string) (vertex, error) {
 		return nil, err
 	}
 	m, bound, err := s.boundMessage(soul)
-	if bound {
-		maps.Copy(v, m.vertex())
+	if !bound {
+		return v, err
 	}
-	return v, err
+	for key, f := range m.vertex() {
+		stored, has := v[key]
+		if has && f.state > 0 { // the client that sent the message has the stored field
+			f.state = stored.state
+			if f.value != stored.value && stored.state > 0 {
+				f.state += tick
+			}
+		}
+		v[key] = f
+	}
+	return v, nil
 }
 
 // update is the progress of one put.
@@ -168,6 +179,7 @@ func (u *update) write(request string, fields native.Fields) ([]byte, error) {
 		return nil, err
 	}
 	u.forget()
+	u.signed++
 	u.writes = append(u.writes, w)
 	return new(op.ElementOf(w.Op, 0))[:], nil
 }

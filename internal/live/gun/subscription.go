@@ -18,8 +18,12 @@ type subscription struct {
 // tick is the least difference between two states of a field.
 const tick = 0.001
 
+// originalState is the state of a field of chat that has never changed. Operations carry no time of day, and a client holds
+// back a field that is dated after its own clock, so the state precedes every clock and every change.
+const originalState = 1
+
 // advance makes a vertex the shown one, and returns the fields that changed. A client takes a field only with a greater
-// state than it has, so a change without one gets the present time. A field that is gone becomes null.
+// state than it has, so a change without one gets now, which must not precede the change. A field that is gone becomes null.
 func (s *subscription) advance(v vertex, now float64) vertex {
 	changed := vertex{}
 	show := func(key string, f field) {
@@ -44,12 +48,12 @@ func (s *subscription) advance(v vertex, now float64) vertex {
 }
 
 // publish reads a soul and sends what has changed to its subscribers.
-func (g *Gateway) publish(soul string, s *subscription) error {
+func (g *Gateway) publish(soul string, s *subscription, now float64) error {
 	v, err := g.space.read(soul)
 	if err != nil {
 		return err
 	}
-	for _, m := range putMessages(soul, s.advance(v, stateOf(time.Now()))) {
+	for _, m := range putMessages(soul, s.advance(v, now)) {
 		b := g.encode(m, "")
 		for c := range s.clients {
 			c.send(b)
@@ -67,9 +71,10 @@ func (g *Gateway) get(c *client, id string, q *lookup) error {
 	case s == nil && len(g.subscriptions) >= maxSouls:
 		return step.DenyLimit.Errorf("the gateway's clients subscribe to %d souls already", maxSouls)
 	case s == nil:
-		s = &subscription{clients: map[*client]bool{}, shown: vertex{}}
+		s = &subscription{clients: map[*client]bool{}, shown: g.idle.take(q.soul)}
 	}
-	if err := g.publish(q.soul, s); err != nil {
+	err := g.publish(q.soul, s, g.changedAt)
+	if err != nil {
 		return err
 	}
 	g.subscriptions[q.soul], s.clients[c], c.souls[q.soul] = s, true, true
@@ -95,6 +100,7 @@ func (g *Gateway) unsubscribe(c *client) {
 		s := g.subscriptions[soul]
 		if delete(s.clients, c); len(s.clients) == 0 {
 			delete(g.subscriptions, soul)
+			g.idle.keep(soul, s.shown)
 		}
 	}
 }
@@ -103,6 +109,7 @@ func (g *Gateway) unsubscribe(c *client) {
 func (g *Gateway) catchUp() {
 	if heads := g.space.node.InspectSpace(step.InspectHeads); !bytes.Equal(heads, g.heads) {
 		g.heads, g.unpublished = heads, true
+		g.changedAt = stateOf(time.Now())
 		g.space.forget()
 	}
 }
@@ -113,10 +120,8 @@ func (g *Gateway) watch() {
 	for rest := pollEvery; sleep(g.ctx, rest); {
 		g.mu.Lock()
 		began := time.Now()
-		if len(g.subscriptions) > 0 {
-			g.catchUp()
-			g.publishAll()
-		}
+		g.catchUp()
+		g.publishAll()
 		rest = max(pollEvery, time.Since(began))
 		g.mu.Unlock()
 	}
@@ -129,6 +134,6 @@ func (g *Gateway) publishAll() {
 	g.unpublished = false
 	for soul, s := range g.subscriptions {
 		// A read fails without a role, or if an element goes between two requests. The next change repeats it.
-		_ = g.publish(soul, s)
+		_ = g.publish(soul, s, stateOf(time.Now()))
 	}
 }

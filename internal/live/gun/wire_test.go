@@ -122,6 +122,17 @@ func TestStatesOnlyRise(t *testing.T) {
 	}
 }
 
+func TestIdleSoulsAreBounded(t *testing.T) {
+	var idle idleSouls
+	large := vertex{"k": {strings.Repeat("x", maxIdleBytes/3), 1}}
+	for _, soul := range []string{"a", "b", "c", "d"} {
+		idle.keep(soul, large)
+	}
+	if len(idle.take("a"))+len(idle.take("b")) > 0 || len(idle.take("c"))+len(idle.take("d")) != 2 || idle.bytes != 0 {
+		t.Errorf("want only the last two souls kept; %d bytes are left", idle.bytes)
+	}
+}
+
 func TestLimitsOfAClient(t *testing.T) {
 	c := &client{souls: map[string]bool{}, queued: make(chan struct{}, 1)}
 	c.ctx, c.cancel = context.WithCancel(t.Context())

@@ -40,10 +40,10 @@ await test(async () => {
 
   const answer = '<b>hello</b> from gun.js';
   const acks = await app.evaluate(text => Promise.all([
-    new Promise(done => globalThis.gun.get('lamp').put({lit: false}, ack => done(ack.err ?? 'ok'))),
-    new Promise(done => globalThis.channel.set({text}, ack => done(ack.err ?? 'ok'))),
+    new Promise(done => globalThis.gun.get('lamp').put({lit: false}, ack => done(ack.err ?? ack.ok.durable))),
+    new Promise(done => globalThis.channel.set({text}, ack => done(ack.err ?? ack.ok.durable))),
   ]), answer);
-  assert.deepEqual(acks, ['ok', 'ok']);
+  assert.deepEqual(acks, [true, true]);
   const shown = () => tab.getByRole('log', {name: 'Messages'}).locator('.message-text').allTextContents();
   await until('the tab shows the answer', async () => (await shown()).length === 2);
   assert.deepEqual(await shown(), ['hello from a tab', answer]);

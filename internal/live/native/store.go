@@ -8,7 +8,9 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"regexp"
 	"runtime/debug"
+	"syscall"
 	"time"
 
 	bolt "go.etcd.io/bbolt"
@@ -38,8 +40,10 @@ type store struct {
 func openStore(path string) (*store, error) {
 	s := &store{path: path}
 	var file *os.File
+	isNew := false
 	options := &bolt.Options{Timeout: lockWait, OpenFile: func(name string, flag int, mode os.FileMode) (f *os.File, err error) {
 		file, err = os.OpenFile(name, flag, mode)
+		isNew = isEmpty(name)
 		return file, err
 	}}
 	err := survive(func() (err error) {
@@ -59,13 +63,38 @@ func openStore(path string) (*store, error) {
 	} else if file != nil {
 		file.Close() // after a panic bbolt has left it open
 	}
-	if errors.Is(err, bolterrors.ErrTimeout) {
-		return nil, fmt.Errorf("%s is in use by another process: stop that one first", path)
+	if isNew && s.db == nil && outOfSpace(err) {
+		os.Truncate(path, 0) // the next start would take a part of the first pages for a damaged store
 	}
-	if _, ofSystem := errors.AsType[*fs.PathError](err); ofSystem {
-		return nil, err
+	return nil, s.explain(err)
+}
+
+func isEmpty(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.Size() == 0
+}
+
+// explain returns the error for a store that could not be opened. Only what the system does not answer for is damage.
+func (s *store) explain(err error) error {
+	switch {
+	case errors.Is(err, bolterrors.ErrTimeout):
+		return fmt.Errorf("%s is in use by another process: stop that one first", s.path)
+	case outOfSpace(err):
+		return fmt.Errorf("%s has no space to grow (%w): free some, or raise the quota, and start again", s.path, err)
+	case ofSystem(err):
+		return fmt.Errorf("cannot open %s: %w", s.path, err)
 	}
-	return nil, s.damaged(err)
+	return s.damaged(err)
+}
+
+// flattenedErrors matches the errors of the system that bbolt passes on as text, without wrapping them.
+var flattenedErrors = regexp.MustCompile(`^(file resize|file sync|mmap allocate|mlock/munlock) error: |^madvise: `)
+
+// ofSystem reports whether a system call has failed, as for lack of memory, of locks or of permission.
+func ofSystem(err error) bool {
+	_, hasNumber := errors.AsType[syscall.Errno](err)
+	_, hasPath := errors.AsType[*fs.PathError](err)
+	return hasNumber || hasPath || flattenedErrors.MatchString(err.Error())
 }
 
 func (s *store) damaged(err error) error {

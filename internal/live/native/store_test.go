@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"strings"
+	"syscall"
 	"testing"
 
 	bolt "go.etcd.io/bbolt"
@@ -96,6 +97,18 @@ func TestDamagedStoreIsRefused(t *testing.T) {
 		}
 		if after, _ := os.ReadFile(path); !bytes.Equal(after, content) {
 			t.Errorf("%s: the file was changed", name)
+		}
+	}
+}
+
+// TestSystemErrorsAreNotDamage has the errors of flock, mmap and fsync in the forms in which bbolt returns them.
+func TestSystemErrorsAreNotDamage(t *testing.T) {
+	s := &store{path: "node.db"}
+	for _, err := range []error{
+		syscall.ENOLCK, syscall.ENOMEM, fmt.Errorf("mmap allocate error: %s", syscall.ENOMEM), fmt.Errorf("file sync error: %s", syscall.EIO),
+	} {
+		if got := s.explain(err).Error(); got != "cannot open node.db: "+err.Error() {
+			t.Errorf("%v is explained as: %s", err, got)
 		}
 	}
 }

@@ -29,9 +29,15 @@ func runWithModule(t *testing.T, write func(file string)) (*Outcome, error) {
 }
 
 func TestOwnAgent(t *testing.T) {
-	slow.Skip(t) // it builds and compiles a Go module
+	slow.Skip(t) // it builds and compiles Go modules
+	for _, folder := range []string{"agent", "template-agent"} {
+		t.Run(folder, func(t *testing.T) { testOwnAgent(t, "./testdata/"+folder) })
+	}
+}
+
+func testOwnAgent(t *testing.T, source string) {
 	o, err := runWithModule(t, func(file string) {
-		cmd := exec.Command("go", "build", "-trimpath", "-buildmode=c-shared", "-o", file, "./testdata/agent")
+		cmd := exec.Command("go", "build", "-trimpath", "-buildmode=c-shared", "-o", file, source)
 		cmd.Env = append(os.Environ(), "GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0")
 		if out, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("%v\n%s", err, out)

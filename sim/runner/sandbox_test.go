@@ -57,7 +57,7 @@ func TestHostileAgentsAreContained(t *testing.T) {
 		{"deep-recursion", 100_000, agent.TooDeep, "1000 deep"},
 		{"wild-pointer", 100_000, agent.Trapped, "outside the memory"},
 		{"huge-output", 100_000, agent.TooLarge, "65537 bytes"},
-		{"socket", 100_000, agent.BadModule, `imports "wasi_snapshot_preview1.sock_shutdown"`},
+		{"socket", 100_000, agent.BadModule, `imports "wasi_snapshot_preview1.sock_connect"`},
 		{"future-format", 100_000, agent.BadModule, `agent format "2", and this release runs only format 1`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -132,7 +132,7 @@ func TestMeteringIsOutOfReach(t *testing.T) {
 	for name, module := range map[string][]byte{
 		"the fuel":        assemble(hostile.Code{0x42, 1, 0x24, 0}),
 		"the saved depth": assemble(hostile.Code{0x41, 0, 0x21, 1}),
-		"a table":         assemble(hostile.Code{0xfc, 16, 0, 0x1a}),
+		"a table":         assemble(hostile.Code{0x00, 0xfc, 15, 0, 0x1a}),
 		"SIMD":            assemble(hostile.Code{0x41, 0, 0xfd, 17, 0x1a}),
 		"a huge vector":   append(assemble(), 11, 5, 0xff, 0xff, 0xff, 0xff, 0x0f),
 	} {

@@ -153,6 +153,8 @@ func testTabAgents(b *tab) {
 		"all memory":        {assemble(hostile.Drop(hostile.Grow(agent.MaxMemory>>16 - 1))), ""},
 		"one page more":     {assemble(hostile.Drop(hostile.Grow(agent.MaxMemory >> 16))), agent.OutOfMemory},
 		"wide frames":       {assemble(hostile.Drop(wide)), agent.TooDeep},
+		"a typed select":    {assemble(zero, far, zero, hostile.Code{0x1c, 1, 0x7f, 0x1a}), ""},
+		"a call that fails": {hostile.Source{Import: "wasi_snapshot_preview1.fd_tell", Body: hostile.Call(hostile.Finish, zero, hostile.Call(hostile.Extra, zero, zero))}.Assemble(), ""},
 		"a type error":      {assemble(hostile.Code{0x6a}), agent.BadModule},
 		"a mistyped import": {hostile.Source{Import: "wasi_snapshot_preview1.proc_exit"}.Assemble(), agent.BadModule},
 	} {

@@ -139,7 +139,7 @@ func (in *browserInstance) call(name string, args []int32) (float64, error) {
 	return 0, errUndecided
 }
 
-// hostCall serves the running instance's import with the given index. No host function has more than four parameters. It
+// hostCall serves the running instance's import with the given index. No host function reads more than four parameters. It
 // returns the i32 result, or -1 if the instance must be unwound.
 //
 //lint:ignore U1000 the worker calls it

@@ -103,8 +103,8 @@ const (
 	unsupported   = 58
 )
 
-// hostFunctions lists all that a module may import. The WASI functions are those without which the runtimes of Go, C
-// and Rust do not start. None of them reaches anything outside the execution.
+// hostFunctions lists all that a module may import. It has every call of WASI preview 1, because a language's library
+// links calls that the program never makes. None of them reaches anything outside the execution.
 var hostFunctions = sync.OnceValue(func() []hostFunction {
 	const lgos, wasi = "lgos", "wasi_snapshot_preview1"
 	returns := func(errno uint64) func(*execution, []uint64) uint64 {
@@ -124,11 +124,14 @@ var hostFunctions = sync.OnceValue(func() []hostFunction {
 		{wasi, "environ_sizes_get", "ii:i", noStrings},
 		{wasi, "environ_get", "ii:i", returns(success)},
 		{wasi, "clock_time_get", "iIi:i", clockTime},
+		{wasi, "clock_res_get", "ii:i", clockResolution},
 		{wasi, "poll_oneoff", "iiii:i", sleep},
 		{wasi, "sched_yield", ":i", returns(success)},
 		{wasi, "random_get", "ii:i", randomBytes},
 		{wasi, "proc_exit", "i:", exit},
+		{wasi, "proc_raise", "i:i", returns(unsupported)},
 		{wasi, "fd_write", "iiii:i", writeLog},
+
 		{wasi, "fd_read", "iiii:i", returns(badDescriptor)},
 		{wasi, "fd_seek", "iIii:i", returns(badDescriptor)},
 		{wasi, "fd_close", "i:i", returns(badDescriptor)},
@@ -137,6 +140,32 @@ var hostFunctions = sync.OnceValue(func() []hostFunction {
 		{wasi, "fd_filestat_get", "ii:i", returns(badDescriptor)},
 		{wasi, "fd_prestat_get", "ii:i", returns(badDescriptor)},
 		{wasi, "fd_prestat_dir_name", "iii:i", returns(badDescriptor)},
+		{wasi, "fd_advise", "iIIi:i", returns(badDescriptor)},
+		{wasi, "fd_allocate", "iII:i", returns(badDescriptor)},
+		{wasi, "fd_datasync", "i:i", returns(badDescriptor)},
+		{wasi, "fd_fdstat_set_rights", "iII:i", returns(badDescriptor)},
+		{wasi, "fd_filestat_set_size", "iI:i", returns(badDescriptor)},
+		{wasi, "fd_filestat_set_times", "iIIi:i", returns(badDescriptor)},
+		{wasi, "fd_pread", "iiiIi:i", returns(badDescriptor)},
+		{wasi, "fd_pwrite", "iiiIi:i", returns(badDescriptor)},
+		{wasi, "fd_readdir", "iiiIi:i", returns(badDescriptor)},
+		{wasi, "fd_renumber", "ii:i", returns(badDescriptor)},
+		{wasi, "fd_sync", "i:i", returns(badDescriptor)},
+		{wasi, "fd_tell", "ii:i", returns(badDescriptor)},
+		{wasi, "path_create_directory", "iii:i", returns(badDescriptor)},
+		{wasi, "path_filestat_get", "iiiii:i", returns(badDescriptor)},
+		{wasi, "path_filestat_set_times", "iiiiIIi:i", returns(badDescriptor)},
+		{wasi, "path_link", "iiiiiii:i", returns(badDescriptor)},
+		{wasi, "path_open", "iiiiiIIii:i", returns(badDescriptor)},
+		{wasi, "path_readlink", "iiiiii:i", returns(badDescriptor)},
+		{wasi, "path_remove_directory", "iii:i", returns(badDescriptor)},
+		{wasi, "path_rename", "iiiiii:i", returns(badDescriptor)},
+		{wasi, "path_symlink", "iiiii:i", returns(badDescriptor)},
+		{wasi, "path_unlink_file", "iii:i", returns(badDescriptor)},
+		{wasi, "sock_accept", "iii:i", returns(badDescriptor)},
+		{wasi, "sock_recv", "iiiiii:i", returns(badDescriptor)},
+		{wasi, "sock_send", "iiiii:i", returns(badDescriptor)},
+		{wasi, "sock_shutdown", "ii:i", returns(badDescriptor)},
 	}
 })
 
@@ -170,6 +199,12 @@ func noStrings(x *execution, p []uint64) uint64 {
 // refuses a clock at zero.
 func clockTime(x *execution, p []uint64) uint64 {
 	x.store(p[2], binary.LittleEndian.AppendUint64(nil, 1e9+x.slept))
+	return success
+}
+
+// clockResolution reports one nanosecond for every clock.
+func clockResolution(x *execution, p []uint64) uint64 {
+	x.store(p[1], binary.LittleEndian.AppendUint64(nil, 1))
 	return success
 }
 

@@ -25,14 +25,12 @@ func importsOf(compiled wazero.CompiledModule) (functions []hostFunction) {
 }
 
 // importOf returns the function behind an import. Only a trusted module has imports beyond hostFunctions, and those have
-// no fixed signature. Among them the calls of WASI, which concern files, fail, and any other ends the execution.
+// no fixed signature. A call of one ends the execution, except for Emscripten's notice that the memory has grown.
 func importOf(module, name string) hostFunction {
 	h := hostFunction{module: module, name: name}
 	switch i := slices.IndexFunc(hostFunctions(), func(f hostFunction) bool { return f.module == module && f.name == name }); {
 	case i >= 0:
 		h = hostFunctions()[i]
-	case module == "wasi_snapshot_preview1":
-		h.do = func(*execution, []uint64) uint64 { return badDescriptor }
 	case name == "emscripten_notify_memory_growth":
 		h.do = func(*execution, []uint64) uint64 { return 0 }
 	default:

@@ -24,6 +24,7 @@ const (
 	opCallIndirect = 0x11
 	opDrop         = 0x1a
 	opSelect       = 0x1b
+	opTypedSelect  = 0x1c
 	opLocalGet     = 0x20
 	opLocalSet     = 0x21
 	opLocalTee     = 0x22
@@ -63,6 +64,8 @@ const (
 	opDataDrop       = 9
 	opMemoryCopy     = 10
 	opMemoryFill     = 11
+	opElemDrop       = 13
+	opTableSize      = 16
 )
 
 // An instruction costs one unit of fuel, and a call one more for each local variable. Work on memory costs by length.
@@ -146,7 +149,7 @@ func (m *meter) instruction() {
 	case op == opCall, op == opCallIndirect:
 		m.local(opLocalGet, depthLocal)
 		m.global(opGlobalSet, depthGlobal)
-	case op == opPrefixed && sub >= opMemoryInit && sub != opDataDrop:
+	case op == opPrefixed && (sub == opMemoryInit || sub == opMemoryCopy || sub == opMemoryFill):
 		m.chargeOperand(opI64ShrU, logBytesPerFuel)
 	}
 	if op == opMemoryGrow {
@@ -204,6 +207,8 @@ func (m *meter) immediates(op byte) (sub uint32) {
 		m.take(4)
 	case op == opF64Const:
 		m.take(8)
+	case op == opTypedSelect && m.selectsNumber():
+		m.take(2)
 	case op == opPrefixed:
 		return m.prefixed()
 	case op == opVector && m.library:
@@ -215,6 +220,11 @@ func (m *meter) immediates(op byte) (sub uint32) {
 	return 0
 }
 
+// selectsNumber reports whether a list of exactly one numeric type follows.
+func (m *meter) selectsNumber() bool {
+	return len(m.rest) >= 2 && m.rest[0] == 1 && isNumberType(m.rest[1])
+}
+
 func (m *meter) prefixed() uint32 {
 	sub := m.u32()
 	switch {
@@ -222,7 +232,7 @@ func (m *meter) prefixed() uint32 {
 	case sub == opMemoryInit, sub == opMemoryCopy:
 		m.u32()
 		m.u32()
-	case sub == opDataDrop, sub == opMemoryFill:
+	case sub == opDataDrop, sub == opMemoryFill, sub == opElemDrop, sub == opTableSize:
 		m.u32()
 	default:
 		m.fail("it uses the instruction 0xfc %d; agents cannot change tables", sub)

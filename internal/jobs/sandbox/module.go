@@ -35,7 +35,8 @@ const (
 // Limits on a module's structure, which bound what the engine allocates for it.
 const (
 	pageSize     = 64 << 10
-	maxItems     = 1 << 17 // of a section, a table or a br_table
+	maxItems     = 1 << 17 // of a section, a br_table, all tables, or all segments that fill no table
+	maxTables    = 16
 	maxParams    = 64
 	maxResults   = 16
 	maxLocals    = 4096
@@ -170,7 +171,11 @@ func (w *rewriter) section(id byte, r *reader) []byte {
 	case functionSection:
 		r.each(maxItems, "functions", func() { w.functions = append(w.functions, r.index(uint32(len(w.params)), "type")) })
 	case tableSection:
-		r.each(1, "tables", func() { r.byte(); limits(r, maxItems, "table entries") })
+		room := uint32(maxItems)
+		r.each(maxTables, "tables", func() {
+			r.byte()
+			room -= limits(r, room, "table entries")
+		})
 	case memorySection:
 		w.hasMemory = r.each(1, "memories", func() { limits(r, w.pages(), "pages of memory") }) == 1
 	case tagSection:
@@ -185,7 +190,8 @@ func (w *rewriter) section(id byte, r *reader) []byte {
 	case startSection:
 		r.fail("it has a start function; export it as _initialize instead")
 	case elementSection:
-		r.each(maxItems, "element segments", func() { elementSegment(r) })
+		room := uint32(maxItems)
+		r.each(maxItems, "element segments", func() { room -= elementSegment(r, room) })
 	case dataCountSection:
 		r.atMost(maxItems, "data segments")
 	case codeSection:
@@ -241,15 +247,17 @@ func (w *rewriter) export(name string, global uint32) []byte {
 	return binary.AppendUvarint(append(append([]byte{byte(len(name))}, name...), kindGlobal), uint64(w.globals+global))
 }
 
-// limits reads the initial and the optional greatest size of a table or a memory.
-func limits(r *reader, most uint32, what string) {
+// limits reads the initial and the optional greatest size of a table or a memory, and returns the former.
+func limits(r *reader, most uint32, what string) uint32 {
 	flags := r.byte()
 	if flags > 1 {
 		r.fail("it uses shared or 64-bit memory")
 	}
-	if r.atMost(most, what); flags == 1 {
+	initial := r.atMost(most, what)
+	if flags == 1 {
 		r.u32()
 	}
+	return initial
 }
 
 // constant reads a constant expression, which must be a number.
@@ -271,19 +279,43 @@ func constant(r *reader) {
 	}
 }
 
-func elementSegment(r *reader) {
-	if r.u32() != 0 {
+// The modes of segments. Later ones hold expressions, which compute references.
+const (
+	activeSegment = iota
+	passiveSegment
+	indexedSegment // active, with the index of its table or memory
+	declarativeSegment
+)
+
+// elementSegment reads a list of functions. If that fills no table, each instance may keep it: then it must fit in room,
+// and its length is returned.
+func elementSegment(r *reader, room uint32) (kept uint32) {
+	function := func() { r.u32() }
+	switch r.u32() {
+	case activeSegment:
+		constant(r)
+	case indexedSegment:
+		r.u32()
+		constant(r)
+		r.byte() // the kind of the elements
+	case passiveSegment, declarativeSegment:
+		r.byte()
+		return r.each(room, "elements", function)
+	default:
 		r.fail("an element segment is not an active list of functions")
 	}
-	constant(r)
-	r.each(maxItems, "elements", func() { r.u32() })
+	r.each(maxItems, "elements", function)
+	return 0
 }
 
 func dataSegment(r *reader) {
-	const active, passive = 0, 1
-	if mode := r.u32(); mode == active {
+	mode := r.u32()
+	if mode == indexedSegment && r.u32() == 0 {
+		mode = activeSegment
+	}
+	if mode == activeSegment {
 		constant(r)
-	} else if mode != passive {
+	} else if mode != passiveSegment {
 		r.fail("a data segment names a memory")
 	}
 	r.bytes()

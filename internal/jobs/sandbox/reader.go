@@ -96,9 +96,11 @@ const (
 	typeF64 = 0x7c
 )
 
+func isNumberType(t byte) bool { return t >= typeF64 && t <= typeI32 }
+
 func (r *reader) valueType() byte {
 	t := r.byte()
-	if t < typeF64 || t > typeI32 {
+	if !isNumberType(t) {
 		r.fail("it uses the type %#x; agents have only i32, i64, f32 and f64", t)
 	}
 	return t

@@ -28,7 +28,7 @@ func Modules() map[string][]byte {
 		"wild-pointer":   {Body: Call(Log, Const(page-1), Const(2))},
 		"huge-output":    {Body: slices.Concat(Drop(Grow(1)), Call(Finish, Const(0), Const(page+1)))},
 		"log-flood":      {Body: Forever(Call(Log, Const(0), Const(1000)))},
-		"socket":         {Import: "wasi_snapshot_preview1.sock_shutdown", Body: Drop(Call(Extra, Const(3), Const(0)))},
+		"socket":         {Import: "wasi_snapshot_preview1.sock_connect", Body: Drop(Call(Extra, Const(3), Const(0)))}, // beyond WASI
 		"future-format":  {Entry: "lgos_agent_2"},
 		"query":          {Body: relay(Query)},
 		"propose":        {Body: relay(Propose)},

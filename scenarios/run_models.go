@@ -61,11 +61,14 @@ func (b *builder) infer(job string, input []byte) ([]byte, error) {
 			}
 		}
 	})
-	return models.Do(ctx, models.Options{Downloading: func(m modelstore.Model, f modelstore.File) {
-		if say := b.settings.Downloading; say != nil {
+	say := b.settings.Downloading
+	observer := modelstore.Observer{Notice: say, Transfer: b.settings.Transfer}
+	if say != nil {
+		observer.Downloading = func(m modelstore.Model, f modelstore.File) {
 			say(fmt.Sprintf("downloading %s of %s (%s)", f.Path, m.Name, results.Bytes(uint64(f.Size))))
 		}
-	}}, job, input)
+	}
+	return models.Do(ctx, models.Options{Observer: observer}, job, input)
 }
 
 // referenceDevice marks the jobs of a plan file that the checkers asked for. No device profile has this name.

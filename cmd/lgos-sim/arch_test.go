@@ -97,6 +97,7 @@ func table() []row {
 		{"internal/wasmnode", "it wraps a node of any revision, and knows no harness", []string{"internal/wasmnode", "node"}},
 		{"internal/jobs", "real tabs run it, so it knows the contract of agents and no simulator", []string{"internal/jobs", "=node/agent"}},
 		{"internal/modelstore", "it knows files and hashes alone", []string{"internal/modelstore"}},
+		{"internal/modelstore/fetch", "it runs before the command is built", []string{"internal/modelstore", "internal/meter"}},
 		{"internal/models", "it runs jobs and knows no simulator", []string{"gpu", "internal/modelstore"}},
 		{"cmd/lgos-sim", "the command is thin", []string{"scenarios", "=sim", "results", "gpu", "internal"}},
 		{"node", "it wires its layers and knows no harness", []string{"node"}},

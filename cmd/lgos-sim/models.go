@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/meter"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
 	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
 	"github.com/lifegraph-os/lgos-sim/internal/textfile"
@@ -33,7 +34,7 @@ func newModels() *cobra.Command {
 		Short: "List, download and try the pretrained models of inference tasks",
 		Long: `List the pretrained models behind the jobs text.embed and text.generate, and check their files
 against the pinned hashes. A model is downloaded from Hugging Face when it is first needed.
-HF_ENDPOINT names a mirror, and HF_HUB_OFFLINE=1 forbids downloads.`,
+HF_ENDPOINT names a mirror, HF_TOKEN is sent to the hub, and HF_HUB_OFFLINE=1 forbids downloads.`,
 		Example: `  lgos-sim models fetch text.embed
   lgos-sim models search "the tests are failing" messages.txt
   lgos-sim models generate "The build is broken, so we"`,
@@ -110,7 +111,7 @@ func (f *modelFlags) fetch(cmd *cobra.Command, names []string) error {
 	if err != nil {
 		return err
 	}
-	store.Downloading = f.options(cmd).Downloading
+	store.Observer = downloadObserver(cmd)
 	for _, m := range wanted {
 		if err := store.Fetch(cmd.Context(), m); err != nil {
 			return err
@@ -121,8 +122,13 @@ func (f *modelFlags) fetch(cmd *cobra.Command, names []string) error {
 }
 
 func (f *modelFlags) options(cmd *cobra.Command) models.Options {
-	return models.Options{Folder: f.folder, Downloading: func(m modelstore.Model, file modelstore.File) {
-		fmt.Fprintf(cmd.ErrOrStderr(), "downloading %s of %s (%s)\n", file.Path, m.Name, results.Bytes(uint64(file.Size)))
+	return models.Options{Folder: f.folder, Observer: downloadObserver(cmd)}
+}
+
+func downloadObserver(cmd *cobra.Command) modelstore.Observer {
+	out := meter.NewTransferLog(cmd.ErrOrStderr())
+	return modelstore.Observer{Notice: out.Notice, Transfer: out.Transfer, Downloading: func(m modelstore.Model, f modelstore.File) {
+		out.Notice(fmt.Sprintf("downloading %s of %s (%s)", f.Path, m.Name, results.Bytes(uint64(f.Size))))
 	}}
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/meter"
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -108,8 +109,8 @@ func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
 	case f.host.number != 0:
 		return f.replayHost(cmd, t, set)
 	}
-	m := newMeter(cmd.OutOrStdout(), 5*time.Second)
-	update, end := m.Start(arg)
+	m := meter.New(cmd.OutOrStdout(), 5*time.Second)
+	update, end := showRun(m, arg)
 	set.Progress = update
 	o, err := t.run(set)
 	end()

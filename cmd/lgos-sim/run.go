@@ -17,6 +17,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/meter"
 	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -140,11 +141,11 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 	}
 	defer tuneGC(f.firstGCPercent(jobs), set.Limits.MaxMem)()
 	set.Stop = interrupted(cmd.Context())
-	every := firstProgress
+	every := meter.FirstLine
 	if several {
 		every = 0
 	}
-	m := newMeter(cmd.OutOrStdout(), every)
+	m := meter.New(cmd.OutOrStdout(), every)
 	p := printerOf(cmd)
 	p.Writer = m
 	if !several {
@@ -157,6 +158,7 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 		set.Say = func(missing string) { once.Do(func() { p.row("note    ", fallbackNote(missing)) }) }
 	}
 	set.Downloading = func(notice string) { p.row("note    ", notice) }
+	set.Transfer = meter.Transfers(m)
 	finished := f.runJobs(cmd.Context(), jobs, set, m, func(j job, o *scenarios.Outcome) jobResult { return f.save(j, o, out, several) }, func(d jobResult) {
 		if several && d.record != nil {
 			p.line(d.record, d.replay)
@@ -311,7 +313,7 @@ func interrupted(ctx context.Context) func() string {
 
 // runJobs runs the jobs in parallel and passes the results to say in job order. After an error in a scenario or a
 // setting, or after a hang, it starts no more jobs, but finishes the running ones.
-func (f *runFlags) runJobs(ctx context.Context, jobs []job, set scenarios.Settings, m meter, save func(job, *scenarios.Outcome) jobResult, say func(jobResult)) []jobResult {
+func (f *runFlags) runJobs(ctx context.Context, jobs []job, set scenarios.Settings, m meter.Meter, save func(job, *scenarios.Outcome) jobResult, say func(jobResult)) []jobResult {
 	workers := f.jobs
 	if workers <= 0 {
 		workers = runtime.GOMAXPROCS(0)
@@ -353,13 +355,13 @@ func (f *runFlags) runJobs(ctx context.Context, jobs []job, set scenarios.Settin
 	return finished
 }
 
-func (f *runFlags) runJob(j job, set scenarios.Settings, m meter, save func(job, *scenarios.Outcome) jobResult) (d jobResult) {
+func (f *runFlags) runJob(j job, set scenarios.Settings, m meter.Meter, save func(job, *scenarios.Outcome) jobResult) (d jobResult) {
 	defer func() {
 		if r := recover(); r != nil {
 			d = jobResult{err: fmt.Errorf("%s@%d: the simulator itself panicked: %v\n%s", j.scenario.Name, j.seed, r, debug.Stack())}
 		}
 	}()
-	update, end := m.Start(fmt.Sprintf("%s@%d", j.scenario.Name, j.seed))
+	update, end := showRun(m, fmt.Sprintf("%s@%d", j.scenario.Name, j.seed))
 	defer end()
 	set.Seed, set.Progress, set.Set = j.seed, update, maps.Clone(set.Set)
 	set.Nodes = cmp.Or(j.nodes, set.Nodes)

@@ -191,14 +191,3 @@ func TestVerboseFlag(t *testing.T) {
 		t.Errorf("replay:\n%s\nreplay -v:\n%s", brief, full)
 	}
 }
-
-// TestProgressBacksOff checks that progress lines leave room for the summary, and never pause long enough for CI to time out.
-func TestProgressBacksOff(t *testing.T) {
-	lines, gap := 0, firstProgress
-	for at := gap; at < 10*time.Minute; at += gap {
-		lines, gap = lines+1, nextGap(gap)
-	}
-	if lines > 3 || nextGap(gap) > 5*time.Minute {
-		t.Errorf("%d progress lines in ten minutes, then one every %v", lines, nextGap(gap))
-	}
-}

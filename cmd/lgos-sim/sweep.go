@@ -18,6 +18,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/meter"
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -114,7 +115,7 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 	if err := outputFolder("out", f.out, []string{search.HistoryName}, append(flagInputs(cmd), args...)); err != nil {
 		return err
 	}
-	p.Writer = &plainMeter{w: p.Writer} // it serializes writes: workers report problems concurrently
+	p.Writer = meter.Plain(p.Writer, 0) // it serializes writes: workers report problems concurrently
 	o.Say = func(what string) { p.row("note    ", what) }
 	if o.Crew, err = f.workerPool(o.Say); err != nil {
 		return err

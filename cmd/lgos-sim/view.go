@@ -17,6 +17,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/meter"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/view"
 )
@@ -117,9 +118,9 @@ func (f *replayFlags) viewerOf(cmd *cobra.Command, arg string) (func() (*view.Vi
 	}
 	return func() (*view.Viewer, error) {
 		set.Stop = interrupted(cmd.Context())
-		m := newMeter(cmd.OutOrStdout(), 5*time.Second)
+		m := meter.New(cmd.OutOrStdout(), 5*time.Second)
 		defer m.Close()
-		update, end := m.Start(arg)
+		update, end := showRun(m, arg)
 		defer end()
 		set.Progress = update
 		return view.Open(arg, t.run, set)

@@ -22,6 +22,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/lifegraph-os/lgos-sim/internal/meter"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
@@ -101,7 +102,7 @@ func (f *workerFlags) run(cmd *cobra.Command) error {
 		f.jobs = runtime.GOMAXPROCS(0)
 	}
 	p := newPrinter(cmd.OutOrStdout())
-	p.Writer = &plainMeter{w: p.Writer}
+	p.Writer = meter.Plain(p.Writer, 0)
 	if f.jobs > 1 {
 		return fleet.RunWorkers(cmd.Context(), fleet.Options{
 			Link: f.link, Jobs: f.jobs, Say: func(what string) { p.row(fleet.NotePrefix, what) },

@@ -15,8 +15,8 @@ import (
 
 // Options says where models come from. The zero value follows the environment.
 type Options struct {
-	Folder      string                                  // replaces $LGOS_MODELS and the cache folder
-	Downloading func(modelstore.Model, modelstore.File) // called before a download; may be nil
+	Folder   string              // replaces $LGOS_MODELS and the cache folder
+	Observer modelstore.Observer // of downloads
 }
 
 // Do runs a text job, and loads its model if this process has not done so. A *gpu.InputError is the same on every machine.
@@ -84,7 +84,7 @@ func load(ctx context.Context, opts Options, job string) (model, error) {
 	if err != nil {
 		return nil, err
 	}
-	store.Downloading = opts.Downloading
+	store.Observer = opts.Observer
 	key := [2]string{store.Folder, job}
 	loaded.Lock()
 	defer loaded.Unlock()

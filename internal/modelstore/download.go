@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"net/http"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -20,108 +19,189 @@ import (
 )
 
 const (
-	attempts      = 3
-	lockPoll      = 20 * time.Millisecond
-	partialPrefix = ".partial-"
+	attempts = 3 // that fail in a row without getting further
+	maxWaits = 6 // the same, if the hub says each time when to come back
+	maxWait  = 10 * time.Minute
+	lockPoll = 20 * time.Millisecond
 )
+
+// transientError is a failure after which another request may succeed.
+type transientError struct {
+	error
+	wait time.Duration // as the server says; 0 if it does not
+}
 
 // download gets a file from the hub. The file appears under its name only when it is complete and verified.
 func (s *Store) download(ctx context.Context, m Model, f File) error {
-	hub, err := url.Parse(s.Endpoint)
-	if err != nil || hub.Host == "" || hub.Scheme != "http" && hub.Scheme != "https" {
-		return errors.New("HF_ENDPOINT is not an address that starts with http:// or https://")
+	hub, err := newHubClient(s.Endpoint, s.token)
+	if err != nil {
+		return err
 	}
-	source, path := hub.JoinPath(m.Name, "resolve", m.Revision, f.Path), s.Path(m, f)
+	path := s.Path(m, f)
 	dir := filepath.Dir(path)
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	err = os.MkdirAll(dir, 0o755)
+	if err != nil {
 		return err
 	}
 	// The lock only saves work, so a file system without locks does no harm.
 	lock := flock.New(filepath.Join(dir, ".lock"), flock.SetPermissions(0o666))
-	if locked, _ := lock.TryLockContext(ctx, lockPoll); locked {
+	locked, err := lock.TryLock()
+	if !locked && err == nil {
+		s.notice("waiting for another process that downloads " + m.Name)
+		locked, _ = lock.TryLockContext(ctx, lockPoll)
+	}
+	if locked {
 		defer lock.Unlock()
 		if s.read(m, f, io.Discard) == nil { // another process has just downloaded it
 			return nil
 		}
-		removePartial(dir)
+		removeStalePartials(dir, m)
 	}
-	if s.Downloading != nil {
-		s.Downloading(m, f)
+	if ctx.Err() != nil {
+		return context.Cause(ctx)
 	}
-	for n := 1; ; n++ {
-		transient, err := s.attempt(ctx, source, path, f)
-		if ctx.Err() != nil {
-			return context.Cause(ctx)
+	part, err := openPartial(dir, f, locked)
+	if err != nil {
+		return err
+	}
+	defer part.close()
+	if s.Observer.Downloading != nil {
+		s.Observer.Downloading(m, f)
+	}
+	if s.Observer.Transfer != nil {
+		update, done := s.Observer.Transfer(f.Path, f.Size)
+		defer done()
+		part.progress = update
+		update(part.size)
+	}
+	t := &transfer{store: s, hub: hub, source: hub.locate(m, f), file: f, part: part}
+	err = t.run(ctx)
+	switch {
+	case err == nil:
+		return part.rename(path)
+	case ctx.Err() != nil:
+		return context.Cause(ctx)
+	}
+	return fmt.Errorf("%s: %s", t.source.Redacted(), s.redact(err.Error()))
+}
+
+func (s *Store) notice(line string) {
+	if s.Observer.Notice != nil {
+		s.Observer.Notice(s.redact(line))
+	}
+}
+
+// redact removes the token from a text that may quote the server.
+func (s *Store) redact(text string) string {
+	if s.token == "" {
+		return text
+	}
+	return strings.ReplaceAll(text, s.token, "[HF_TOKEN]")
+}
+
+// transfer is the download of one file.
+type transfer struct {
+	store  *Store
+	hub    *hubClient
+	source *url.URL
+	file   File
+	part   *partial
+}
+
+// run makes requests until the partial file is the right file.
+func (t *transfer) run(ctx context.Context) error {
+	furthest := t.part.size
+	failures, waits := 0, 0
+	for {
+		err := t.attempt(ctx)
+		failure, transient := errors.AsType[transientError](err)
+		if !transient || ctx.Err() != nil {
+			return err
 		}
-		if err == nil {
-			return nil
+		pause := t.store.Backoff
+		switch {
+		case t.part.size > furthest:
+			furthest = t.part.size
+			failures, waits = 0, 0
+		case failure.wait > maxWait:
+			return fmt.Errorf("%w; the server asks for a pause of over %v", err, maxWait)
+		case failure.wait > 0:
+			waits++
+			pause = failure.wait
+		default:
+			failures++
 		}
-		if !transient || n == attempts {
-			return fmt.Errorf("%s: %w", source.Redacted(), err)
+		if failures == attempts || waits == maxWaits {
+			return err
 		}
+		t.store.notice(fmt.Sprintf("%s: %v; trying again in %v", t.file.Path, err, pause))
 		select {
 		case <-ctx.Done():
-		case <-time.After(s.Backoff):
+			return context.Cause(ctx)
+		case <-time.After(pause):
 		}
 	}
 }
 
-// removePartial removes what killed downloads have left in a folder.
-func removePartial(dir string) {
-	entries, _ := os.ReadDir(dir)
-	for _, e := range entries {
-		if strings.HasPrefix(e.Name(), partialPrefix) {
-			os.Remove(filepath.Join(dir, e.Name()))
+// attempt gets what the partial file lacks, and verifies the whole.
+func (t *transfer) attempt(ctx context.Context) error {
+	resumed := t.part.size > 0
+	if t.part.size < t.file.Size {
+		err := t.request(ctx)
+		if err != nil {
+			return err
 		}
 	}
+	err := t.part.verify(t.file)
+	if !errors.Is(err, ErrDamaged) {
+		return err
+	}
+	if resumed {
+		return t.restart(fmt.Errorf("the resumed download %w", err))
+	}
+	return cmp.Or(t.part.clear(), fmt.Errorf("the response %w", err))
 }
 
-// attempt makes one request, and reports whether its failure may pass. The default client honours HTTPS_PROXY and NO_PROXY.
-func (s *Store) attempt(ctx context.Context, source *url.URL, path string, f File) (transient bool, err error) {
+// restart discards the partial file, so that the next attempt asks for the whole file.
+func (t *transfer) restart(why error) error {
+	return cmp.Or(t.part.clear(), error(transientError{error: why}))
+}
+
+// request makes one request, and appends its body to the partial file.
+func (t *transfer) request(ctx context.Context) error {
+	timeout := t.store.Timeout
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	stall := time.AfterFunc(s.Timeout, func() {
-		cancel(fmt.Errorf("nothing arrived for %v (HF_HUB_DOWNLOAD_TIMEOUT)", s.Timeout))
+	stall := time.AfterFunc(timeout, func() {
+		cancel(fmt.Errorf("nothing arrived for %v (HF_HUB_DOWNLOAD_TIMEOUT)", timeout))
 	})
 	defer stall.Stop()
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, source.String(), nil)
-	if err != nil {
-		return false, err
+	body, err := t.hub.get(ctx, t.source, t.part.size, t.store.notice)
+	if errors.Is(err, errRange) {
+		return t.restart(err)
 	}
-	response, err := http.DefaultClient.Do(request)
-	if err != nil {
-		return true, cmp.Or(context.Cause(ctx), errors.Unwrap(err), err) // the outer error only repeats the address
-	}
-	defer response.Body.Close()
-	if code := response.StatusCode; code != http.StatusOK {
-		return code >= 500 || code == http.StatusTooManyRequests, fmt.Errorf("status %d %s", code, http.StatusText(code))
-	}
-	err = writeVerified(path, f, notifyingReader{response.Body, func() { stall.Reset(s.Timeout) }})
-	if errors.Is(err, ErrDamaged) {
-		return false, fmt.Errorf("the response %w", err)
-	}
-	if _, local := errors.AsType[*fs.PathError](err); local || err == nil {
-		return false, err
-	}
-	return true, cmp.Or(context.Cause(ctx), err)
-}
-
-// writeVerified writes r to a temporary file, and renames that to path if it is the right file.
-func writeVerified(path string, f File, r io.Reader) error {
-	temp, err := os.CreateTemp(filepath.Dir(path), partialPrefix)
 	if err != nil {
 		return err
 	}
-	defer os.Remove(temp.Name())
-	defer temp.Close()
-	if err := f.copy(temp, r); err != nil {
+	defer body.Close()
+	if body.start == 0 {
+		err = t.part.clear()
+	}
+	if err != nil {
 		return err
 	}
-	temp.Chmod(0o644) // for a shared folder; some file systems have no modes
-	if err := cmp.Or(temp.Sync(), temp.Close()); err != nil {
+	watched := notifyingReader{body, func() { stall.Reset(timeout) }}
+	_, err = io.Copy(t.part, io.LimitReader(watched, t.file.Size+1-body.start))
+	_, local := errors.AsType[*fs.PathError](err)
+	switch {
+	case local:
 		return err
+	case err != nil:
+		return transientError{error: cmp.Or(context.Cause(ctx), err)}
+	case t.part.size < t.file.Size && body.mayBeShort:
+		return transientError{error: fmt.Errorf("the response ends at byte %d of %d", t.part.size, t.file.Size)}
 	}
-	return os.Rename(temp.Name(), path)
+	return nil
 }
 
 // notifyingReader calls progress after every read.

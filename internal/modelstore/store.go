@@ -29,13 +29,23 @@ type Store struct {
 	Offline  bool          // never download
 	Timeout  time.Duration // a download fails when nothing has arrived for this long
 	Backoff  time.Duration // the pause before a failed download is tried again
+	Observer Observer
 
-	// Downloading, unless nil, is called before a file is downloaded.
+	token string // for the hub alone; it must appear in no message
+}
+
+// Observer is told about downloads. Any of its functions may be nil.
+type Observer struct {
+	// Downloading is called before a file is downloaded.
 	Downloading func(Model, File)
+	// Notice receives a line that says why a download waits or starts again.
+	Notice func(string)
+	// Transfer starts a display of progress. update receives the bytes that the store has, and done ends the display.
+	Transfer func(name string, size int64) (update func(have int64), done func())
 }
 
 // FromEnvironment returns the store in folder or, if that is empty, in $LGOS_MODELS or the user's cache folder. It reads
-// HF_ENDPOINT, HF_HUB_OFFLINE and HF_HUB_DOWNLOAD_TIMEOUT as Hugging Face's own client does.
+// HF_ENDPOINT, HF_TOKEN, HF_HUB_OFFLINE and HF_HUB_DOWNLOAD_TIMEOUT as Hugging Face's own client does.
 func FromEnvironment(folder string) (*Store, error) {
 	s := &Store{
 		Folder:   cmp.Or(folder, os.Getenv(FolderVariable)),
@@ -43,6 +53,7 @@ func FromEnvironment(folder string) (*Store, error) {
 		Offline:  slices.Contains([]string{"1", "ON", "YES", "TRUE"}, strings.ToUpper(os.Getenv("HF_HUB_OFFLINE"))),
 		Timeout:  30 * time.Second,
 		Backoff:  2 * time.Second,
+		token:    strings.TrimSpace(os.Getenv("HF_TOKEN")),
 	}
 	if text := os.Getenv("HF_HUB_DOWNLOAD_TIMEOUT"); text != "" {
 		seconds, err := strconv.ParseUint(text, 10, 32)

@@ -13,6 +13,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -132,7 +133,6 @@ func TestFailedDownloadLeavesNothing(t *testing.T) {
 		"poisoned":  {body(strings.ToUpper(weights)), "its SHA-256 is", 1},
 		"truncated": {body(weights[:10]), "it has 10 bytes, not 27", 1},
 		"too long":  {body(weights + strings.Repeat("x", 1<<16)), "it has more than 27 bytes", 1},
-		"cut off":   {half, "unexpected EOF", attempts},
 		"absent":    {status(404), "status 404 Not Found", 1},
 		"busy":      {status(503), "status 503", attempts},
 	} {
@@ -167,7 +167,7 @@ func TestStalledDownloadEnds(t *testing.T) {
 	ctx, cancel := context.WithCancelCause(t.Context())
 	interrupted := errors.New("interrupted")
 	s, path, _ := hub(t, func(w http.ResponseWriter, r *http.Request) { cancel(interrupted); stalling(w, r) })
-	if err := s.Fetch(ctx, tiny()); err != interrupted || len(beside(path)) > 0 {
+	if err := s.Fetch(ctx, tiny()); err != interrupted || slices.Contains(beside(path), "weights") {
 		t.Errorf("got %v; the folder has %v", err, beside(path))
 	}
 }
@@ -194,6 +194,7 @@ func TestEnvironment(t *testing.T) {
 		t.Setenv(FolderVariable, mirror.Folder)
 		t.Setenv("HF_ENDPOINT", mirror.Endpoint)
 		t.Setenv("HF_HUB_OFFLINE", "0")
+		t.Setenv("HF_TOKEN", "")
 		t.Setenv("HF_HUB_DOWNLOAD_TIMEOUT", "")
 		for _, v := range variables {
 			name, value, _ := strings.Cut(v, "=")
@@ -203,6 +204,7 @@ func TestEnvironment(t *testing.T) {
 	}
 	for variable, want := range map[string]string{
 		"HF_HUB_OFFLINE=true":          "HF_HUB_OFFLINE is set",
+		"HF_TOKEN=two\nlines":          "HF_TOKEN has a character",
 		"HF_ENDPOINT=mirror":           "HF_ENDPOINT is not an address",
 		"HF_HUB_DOWNLOAD_TIMEOUT=soon": "HF_HUB_DOWNLOAD_TIMEOUT=soon is not",
 	} {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 
+	"github.com/lifegraph-os/lgos-sim/internal/meter"
 	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
 )
 
@@ -22,7 +23,11 @@ func fetch(names []string) error {
 	if err != nil {
 		return err
 	}
-	store.Downloading = func(m modelstore.Model, f modelstore.File) { fmt.Printf("setup: fetching %s of %s\n", f.Path, m.Name) }
+	out := meter.NewTransferLog(os.Stdout)
+	say := func(line string) { out.Notice("setup: " + line) }
+	store.Observer = modelstore.Observer{Notice: say, Transfer: out.Transfer, Downloading: func(m modelstore.Model, f modelstore.File) {
+		say(fmt.Sprintf("fetching %s of %s", f.Path, m.Name))
+	}}
 	for _, name := range names {
 		m, err := modelstore.Find(name)
 		if err != nil {

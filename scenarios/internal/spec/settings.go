@@ -46,8 +46,10 @@ type Settings struct {
 
 	// Say receives a one-line notice when the run falls back to something else, with the reason.
 	Say func(string)
-	// Downloading receives a one-line notice before the run downloads a file of a pretrained model.
+	// Downloading receives a one-line notice before the run downloads a file of a pretrained model, and when that download waits.
 	Downloading func(string)
+	// Transfer starts a display of such a download. update receives the bytes so far, and done ends the display.
+	Transfer func(name string, size int64) (update func(have int64), done func())
 	// Seat can replace a host's process with a custom one. If the returned seat's Liar is not empty, checkers expect
 	// nothing of that host.
 	Seat func(h sim.HostID, s sim.Seat) sim.Seat

@@ -1,22 +1,23 @@
-//go:build !js && !wasip1
+//go:build !wasm
 
-package main
+package meter
 
 import (
 	"io"
+	"os"
 	"sync"
 	"time"
 
 	"github.com/vbauerster/mpb/v8"
 	"github.com/vbauerster/mpb/v8/decor"
-
-	"github.com/lifegraph-os/lgos-sim/sim"
+	"golang.org/x/term"
 )
 
-// newMeter draws bars on a terminal.
-func newMeter(w io.Writer, every time.Duration) meter {
-	if !isTerminal(w) {
-		return &plainMeter{w: w, every: every}
+// New returns a meter that draws bars on a terminal, and otherwise Plain.
+func New(w io.Writer, first time.Duration) Meter {
+	file, isFile := w.(*os.File)
+	if !isFile || !term.IsTerminal(int(file.Fd())) {
+		return Plain(w, first)
 	}
 	return &barMeter{w: w, bars: mpb.New(mpb.WithOutput(w), mpb.WithWidth(18), mpb.WithRefreshRate(200*time.Millisecond))}
 }
@@ -37,23 +38,22 @@ func (m *barMeter) Write(b []byte) (int, error) {
 	return m.bars.Write(b)
 }
 
-func (m *barMeter) Start(name string) (func(sim.Progress), func()) {
-	s := progressClock{time.Now()}
+func (m *barMeter) Start(name string) (func(Progress), func()) {
 	var mu sync.Mutex
-	var last sim.Progress
+	last := Progress{Text: func() string { return "" }}
 	bar := m.bars.New(0, mpb.BarStyle().Lbound("").Rbound("").Filler("━").Tip("━").Padding("─"), mpb.BarRemoveOnComplete(),
 		mpb.PrependDecorators(decor.Name(name+" ")),
 		mpb.AppendDecorators(decor.Any(func(decor.Statistics) string {
 			mu.Lock()
 			defer mu.Unlock()
-			return " " + s.text(last)
+			return " " + last.Text()
 		})))
-	return func(p sim.Progress) {
+	return func(p Progress) {
 			mu.Lock()
 			last = p
 			mu.Unlock()
-			bar.SetTotal(int64(p.End), false)
-			bar.SetCurrent(min(int64(p.At), int64(p.End)-1))
+			bar.SetTotal(p.Total, false)
+			bar.SetCurrent(min(p.Done, p.Total-1))
 		}, func() {
 			bar.SetTotal(-1, true)
 			bar.Abort(true)

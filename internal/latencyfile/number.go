@@ -52,7 +52,7 @@ func isMissing(text string) bool {
 	return false
 }
 
-var minusOne = regexp.MustCompile(`^[-−]1([.,]0*)?$`)
+var minusOne = regexp.MustCompile(`^[-−]1([.,]0*)?([eE][-+]?0+)?$`)
 
 // isGap reports whether a cell in the place of a latency holds no measurement. Tools that can only write numbers write -1,
 // which counts as a number while the layout of a table is being found.

@@ -3,6 +3,7 @@ package latencyfile
 import (
 	"fmt"
 	"slices"
+	"strings"
 )
 
 // maxTitleRows is the number of rows among which the header of a list is looked for.
@@ -70,8 +71,9 @@ func mostAre(rows []row, match func(row) bool) bool {
 func (m *measurements) addPairs(rows []row, header row, from, to, value int) error {
 	for i, r := range rows {
 		isFootnote := i == len(rows)-1 && len(r.cells) == 1
+		isFiller := strings.Trim(r.at(from)+r.at(to), "-–—") == "" && isMissing(r.at(value))
 		switch {
-		case r.isComment() || isFootnote || r.at(from) == "" && r.at(to) == "" && isMissing(r.at(value)) || slices.Equal(r.cells, header.cells):
+		case r.isComment() || isFootnote || isFiller || slices.Equal(r.cells, header.cells):
 			continue
 		case len(r.cells) > len(header.cells):
 			return fmt.Errorf("line %d: %d cells, but there are %d columns; put quotes around a name or a number that contains the separator",

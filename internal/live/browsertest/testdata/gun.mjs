@@ -1,7 +1,7 @@
 // A user chats on the page, and the real gun.js answers from a page of another origin, through the gateway.
 import assert from 'node:assert/strict';
 import {once} from 'node:events';
-import {existsSync} from 'node:fs';
+import {existsSync, readFileSync} from 'node:fs';
 import {createServer} from 'node:http';
 import {fileURLToPath} from 'node:url';
 import {Profile, ready, startLive, test, until} from './harness.mjs';
@@ -59,4 +59,33 @@ await test(async () => {
   });
   assert.equal(stored, false);
   await until('gun.js sees the lamp lit', () => app.evaluate(() => globalThis.lit));
+
+  // With the default options the local store answers too, and only the gateway says durable.
+  const answers = await app.evaluate(url => {
+    const gun = globalThis.Gun({peers: [url], lack: 180_000});
+    const put = text => new Promise(done => {
+      const got = [];
+      gun.get(`text of ${text.length}`).put({text}, ack => {
+        got.push(ack.err ? 'refused' : ack.ok.durable ? 'durable' : 'local');
+        if (got.length === 2) done(got.sort());
+      }, {acks: 1});
+    });
+    return Promise.all([put('x'), put('x'.repeat(5000))]);
+  }, url);
+  assert.deepEqual(answers, [['durable', 'local'], ['local', 'refused']]);
+  await app.close();
+
+  // The manual's example outlasts a restart that takes more than the package's one retry.
+  const example = readFileSync(new URL('../../gun/testdata/example.cjs', import.meta.url), 'utf8');
+  const page = await ann.open(origin);
+  const printed = [];
+  page.on('console', message => printed.push(message.text()));
+  await page.addScriptTag({path: library});
+  await page.addScriptTag({content: `const url = ${JSON.stringify(url)}\n${example.slice(example.indexOf('const gun'))}`});
+  await until('the example has written', () => printed.includes('durable'));
+  await live.kill();
+  await until('the example has retried twice', () => printed.filter(line => line.startsWith('WebSocket connection to')).length >= 2);
+  await live.restart();
+  await enter('Message', 'after the restart');
+  await until('the example is back', () => printed.some(line => line.endsWith(' after the restart')));
 });

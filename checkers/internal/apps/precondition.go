@@ -89,3 +89,20 @@ func (f *Facts) elementIsLive(r *model.Request, e decode.ElementID, kind string)
 	since, shown := f.Shown.firstShown[shownElement{r.Host, r.Life, e}]
 	return "", len(f.DeletionsFor(r, e)) == 0 && (shown && since <= r.Index || f.OwnEarlierWrite(x.Op, r))
 }
+
+// FarFromViewLimit counts a subscription to a view, and reports whether it must be accepted. All views share the limit with
+// some built-in requests, so only a host that is far from it must accept another.
+func FarFromViewLimit(f *Facts, r *model.Request) bool {
+	count, k := StateOf[map[subscriberKey]int](f), subscriberKey{r.Host, r.Life, "views"}
+	count[k]++
+	return count[k] <= MaxSubscriptions/2
+}
+
+// ViewSubscriptionLimit is SubscriptionLimit for a view. It is exact on a host that subscribes to no other kind of view.
+func ViewSubscriptionLimit(f *Facts, r *model.Request, args *model.RequestArgs) (why string, allowed bool) {
+	far := FarFromViewLimit(f, r)
+	why, allowed = SubscriptionLimit(f, r, args)
+	count := StateOf[map[subscriberKey]int](f)
+	alone := count[subscriberKey{r.Host, r.Life, r.Kind}] == count[subscriberKey{r.Host, r.Life, "views"}]
+	return why, allowed && (far || alone)
+}

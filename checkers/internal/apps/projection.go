@@ -144,7 +144,7 @@ func subscribes(mode cbor.DecMode, body []byte) bool {
 // patchSchema is the schema of the first release that sends patches.
 const patchSchema = 5
 
-func viewPrecondition(f *Facts, r *model.Request, args *model.RequestArgs) (why string, allowed bool) {
+func viewPrecondition(f *Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
 	fields := As[Values](r.Body)
 	switch {
 	case fields.Has("patches") && truth.SchemaIn(f.Truth.Host(r.Host), r.Life) < patchSchema:
@@ -152,17 +152,7 @@ func viewPrecondition(f *Facts, r *model.Request, args *model.RequestArgs) (why 
 	case fields.Bool("patches") && !r.Watched:
 		return "it asks for patches without subscribing", false
 	}
-	return withinViewLimit(f, r, args)
-}
-
-// withinViewLimit decides whether a view must be accepted. The limit on subscriptions is shared with some built-in requests, so only
-// a host that is far from it must accept another.
-func withinViewLimit(f *Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
-	count, k := StateOf[map[subscriberKey]int](f), subscriberKey{r.Host, r.Life, "application views"}
-	if r.Watched {
-		count[k]++
-	}
-	return "", !r.Watched || count[k] <= MaxSubscriptions/2
+	return "", !r.Watched || FarFromViewLimit(f, r)
 }
 
 // notAmong begins the complaint of OneOf.

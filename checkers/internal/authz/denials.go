@@ -1,6 +1,7 @@
 package authz
 
 import (
+	"cmp"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -33,7 +34,7 @@ func (p *Policy) checkDenials() {
 // whose rights it would change count with the highest role that they were ever granted. It counts no case, because
 // requestChecker has counted each of these denials.
 func (p *Policy) checkFounderDenial(r *model.Request, s *model.Space) {
-	identity := p.Truth.Host(r.Host).Identity
+	identity := cmp.Or(r.Identity, p.Truth.Host(r.Host).Identity) // another user may have signed in
 	ownRole := s.RightsOps[0].Roles[identity]
 	if ownRole < model.RoleMember || len(s.Revokes[identity]) > 0 || r.Terms.Narrow() && r.Kind != "begin_epoch" ||
 		r.RightsChange() == nil && s.HasQuota(identity) {

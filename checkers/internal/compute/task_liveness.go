@@ -83,7 +83,8 @@ func (d *taskLiveness) due(o *model.Operation) bool {
 
 // mayWrite reports whether an identity has the right to write at the end.
 func (d *taskLiveness) mayWrite(identity decode.Key) bool {
-	return d.authz.RoleIn(d.authz.RightsOps)(identity) >= model.RoleMember
+	spent := d.space.HasQuota(identity) && d.authz.QuotaSpent[identity] >= d.space.Allowance(d.authz.RightsOps)
+	return !spent && d.authz.RoleIn(d.authz.RightsOps)(identity) >= model.RoleMember
 }
 
 // readsTask reports whether a host has been able to read an operation of a public task since a time, if it had it then.

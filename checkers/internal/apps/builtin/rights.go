@@ -42,12 +42,18 @@ func Rights() apps.App {
 		Requests: map[string]apps.Request{
 			"grant": {
 				About:    "Gives users a role.",
-				Meanings: apps.Meanings{"role": "guest, member or admin, or 1 to 3"},
+				Meanings: apps.Meanings{"role": "guest, member or admin, or 1 to 3; an admin gets no until, epoch or policy"},
 				Schema: apps.Schema{
 					Required: apps.Fields{"who": apps.KeyList(1, math.MaxInt),
 						"role": apps.IntRange(model.RoleGuest, model.RoleAdmin)},
 					Optional: terms,
 					Strict:   true,
+				},
+				Precondition: func(_ *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
+					if r.Role == model.RoleAdmin && r.Terms.Narrow() {
+						return "the role of an admin has no terms", false
+					}
+					return "", true
 				},
 				Writes: rightsChange,
 			},
@@ -90,6 +96,9 @@ func Rights() apps.App {
 				},
 				RequestTraits: model.RequestTraits{ReadOnly: true},
 				MinSchema:     apps.PromiseSchema,
+				Precondition: func(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
+					return "", !apps.As[apps.Values](r.Body).Bool("subscribe") || apps.FarFromViewLimit(f, r)
+				},
 				Schema: apps.Schema{
 					Optional: apps.Fields{"subscribe": apps.Boolean, "offset": apps.IntRange(0, math.MaxUint32), "limit": apps.IntRange(1, 200)},
 					Strict:   true, ExactCase: true,

@@ -43,7 +43,7 @@ func viewPrecondition(f *apps.Facts, r *model.Request, args *model.RequestArgs) 
 	if !args.Subscribe {
 		return "", true
 	}
-	return apps.SubscriptionLimit(f, r, args)
+	return apps.ViewSubscriptionLimit(f, r, args)
 }
 
 // mayEditMessage is mayChangeMessage for an edit, whose mentions need schema 5.

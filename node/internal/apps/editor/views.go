@@ -180,12 +180,11 @@ func documentSubgraph(s *kit.Space, a kit.Args) kit.Object {
 			relations = append(relations, kit.Object{"from": e, "type": relation, "to": to})
 		}
 		mainLine(doc).snapshot(s, false).Root.Walk(func(b *document.Block) {
-			if b.Placeholder {
-				return
-			}
-			if b.Type == document.Heading {
+			switch {
+			case b.Placeholder, b.ID == doc: // the root and the text before the first block are the document's own vertex
+			case b.Type == document.Heading:
 				add(b.ID, document.SectionType, b.Text, document.BlockOf, b.Parent.ID)
-			} else if b.ID != doc {
+			default:
 				add(b.ID, document.BlockType, b.Text, document.BlockOf, b.Parent.ID)
 			}
 		})

@@ -159,6 +159,7 @@ func exceptions() []exception {
 		{"sim/watchdog_other.go", "*", "the clock of the watchdog"},
 		{"node/browser", "*", "it is the environment of a node in a tab"},
 		{"node/op/store.go", "sync", "one table serves the workers of several worlds"},
+		{"node/internal/codec/view_encoder.go", "maps", "it sorts the keys in a buffer of its own, which spares an allocation for each map"},
 	}
 }
 

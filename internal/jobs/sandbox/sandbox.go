@@ -179,6 +179,9 @@ func (c wazeroCode) close() { _ = c.compiled.Close(context.Background()) }
 
 func (c wazeroCode) instantiate(x *execution) (instance, error) {
 	ctx := context.WithValue(context.Background(), executionKey{}, x)
+	if x != nil && x.profile.Trusted {
+		ctx = withMappedMemory(ctx)
+	}
 	module, err := c.runtime.InstantiateModule(ctx, c.compiled, wazero.NewModuleConfig().WithName("").WithStartFunctions())
 	if err != nil {
 		return nil, err

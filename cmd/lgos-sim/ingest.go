@@ -87,7 +87,7 @@ func formatBlocks(parent *scenarios.IngestedNode, between string) string {
 		if parent.Type == "bulletList" {
 			text = indented("- ", "  ", text)
 		} else if parent.Type == "orderedList" {
-			number := fmt.Sprintf("%d. ", parent.Attrs.Start+i)
+			number := parent.Attrs.Label(parent.Attrs.Start+i) + ". "
 			text = indented(number, strings.Repeat(" ", len(number)), text)
 		}
 		blocks = append(blocks, text)

@@ -22,7 +22,7 @@ export default defineConfig(
     "scenarios/view/page/view.js",
     "scenarios/view/testdata/apps.mjs",
     "scenarios/view/testdata/page.mjs",
-    "sim/runner/internal/parsers/testdata/readers/read.mjs",
+    "internal/jobs/parsers/testdata/readers/read.mjs",
   ]),
   js.configs.recommended,
   {

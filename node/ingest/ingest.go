@@ -10,20 +10,24 @@ import (
 // Job is the name of the job. Its input is a file, and its output an encoded Result.
 const Job = "ingest.parse"
 
-// Limits. Sizes are in bytes.
+// Limits. Sizes are in bytes. A later release may raise one.
 const (
-	MaxFile     = 8 << 20
-	MaxUnpacked = 32 << 20 // the parts of a DOCX that are read
-	MaxNesting  = 128      // of the elements of HTML and XML
-	MaxPages    = 1000
+	MaxFile     = 32 << 20
+	MaxUnpacked = 128 << 20 // the parts of a DOCX that are read
+	MaxElements = 5_000_000 // of the XML in those parts
+	MaxTags     = 1_000_000 // of HTML, with their attributes
+	MaxNesting  = 128       // of the elements of XML; deeper HTML is flattened
+	MaxPages    = 2000
+	MaxLines    = 1_000_000 // of a PDF, counting each cell and each change of font in a line
 
-	MaxMemory = 256 << 20
-	MaxFuel   = 8_000_000_000 // about one unit for each instruction
+	// These stop files that are made to be costly. They suffice for a document that reaches the limits of size.
+	MaxMemory = 640 << 20
+	MaxFuel   = 200_000_000_000 // about one unit for each instruction
 
-	MaxText   = 1 << 20
-	MaxNodes  = 50_000  // blocks, line breaks and runs of text
-	MaxDepth  = 10      // containers around a block: a quote is one, a list two and a table three
-	MaxResult = 8 << 20 // with all attributes
+	MaxText   = 16 << 20
+	MaxNodes  = 400_000  // blocks, line breaks and runs of text
+	MaxDepth  = 10       // containers around a block: a quote is one, a list two and a table three. Deeper ones are flattened
+	MaxResult = 64 << 20 // with all attributes
 
 	MaxImageData  = 8 << 20 // the images that are kept, each with ImageOverhead
 	ImageOverhead = 64
@@ -97,6 +101,7 @@ type Mark struct {
 type Attrs struct {
 	Level    int    `json:"level,omitempty"`
 	Start    int    `json:"start,omitempty"`
+	Type     string `json:"type,omitempty"` // of an ordered list: a, A, i or I, or empty for digits
 	Colspan  int    `json:"colspan,omitempty"`
 	Rowspan  int    `json:"rowspan,omitempty"`
 	Language string `json:"language,omitempty"`

@@ -5,9 +5,9 @@ package runner
 import (
 	"encoding/hex"
 
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/parsers"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/sandbox"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/worker"
-	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/parsers"
 )
 
 // A build for a tab embeds no module: it downloads each when a job first needs it, and runs it on the browser's engine.

@@ -21,6 +21,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/parsers/samples"
 	livejobs "github.com/lifegraph-os/lgos-sim/internal/live/jobs"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
 	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
@@ -31,7 +32,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/agents"
 	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/hostile"
-	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/parsers/samples"
 )
 
 // TestTab runs each kind of job through node/browser/jobs in Chromium, and compares it with the native runner.
@@ -86,7 +86,8 @@ func testTabFiles(b *tab) {
 	lines := strings.Repeat("(The ridge is mapped, and the rope is long enough for it.) Tj 0 -2 Td ", 300)
 	check("a long PDF", samples.PDFOf("BT /R 1.5 Tf 72 700 Td "+lines+"ET"), "")
 	check("the deepest HTML", bytes.Repeat([]byte("<div>"), ingest.MaxNesting-2), "")
-	check("deeper HTML", bytes.Repeat([]byte("<div>"), 10_000), ingest.TooDeep)
+	check("deeper HTML", bytes.Repeat([]byte("<div>"), 2000), "")
+	check("HTML that cannot be flattened", bytes.Repeat([]byte("<sub>"), 2000), ingest.TooDeep)
 	check("no bytes", nil, ingest.Truncated)
 	check("half a DOCX", samples.DOCX()[:700], ingest.Truncated)
 	check("a damaged PDF", []byte("%PDF-1.4\nnothing\n%%EOF"), ingest.Damaged)

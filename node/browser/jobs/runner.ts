@@ -28,11 +28,12 @@ export interface Options extends Partial<Limits> {
   folder?: string;
 }
 
-export function createRunner({ folder = "/jobs/", stallSeconds = 120, idleSeconds = 120 }: Options = {}): Runner {
+export function createRunner({ folder = "/jobs/", stallSeconds, idleSeconds = 120 }: Options = {}): Runner {
   const script = new URL(folder + "worker.js", location.href);
-  const lane = () => new Lane(script, { stallSeconds, idleSeconds });
+  const lane = (usualStall = 120) => new Lane(script, { stallSeconds: stallSeconds ?? usualStall, idleSeconds });
   // Each kind of job has its own worker, so that importing a file never waits for a model.
-  const files = lane(), agents = lane(), models = lane(), kernels = lane();
+  // A parser reports no progress, and a book may take it minutes.
+  const files = lane(900), agents = lane(), models = lane(), kernels = lane();
   const laneOf = (kernel: string): Lane => {
     if (kernel === "ingest.parse") return files;
     if (kernel === "agent.step") return agents;

@@ -1,5 +1,6 @@
 // Package ingestion checks ingest_file (INGEST-1). It takes the parser's output from the host's job, and compares the last
-// reply and the signed operations with it. The parsers themselves are tested against other readers, in sim/runner.
+// reply and the signed operations with it. The parsers themselves are tested against other readers, in
+// internal/jobs/parsers.
 package ingestion
 
 import (

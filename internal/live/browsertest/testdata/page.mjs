@@ -125,10 +125,10 @@ async function importFiles(ann, bob) {
   await go(ann, 'Import');
   await ann.getByLabel('Files to import').setInputFiles([
     file('page.html', Buffer.from('<html><p>From <b>HTML</b><script>alert(1)</script></p></html>')), file('letter.docx'), file('paper.pdf'),
-    file('huge.pdf', Buffer.alloc((8 << 20) + 1)), file('plain.pdf', Buffer.from('plain text')),
+    file('huge.pdf', Buffer.alloc((32 << 20) + 1)), file('plain.pdf', Buffer.from('plain text')),
   ]);
   await find(ann, 'list', 'Imports').getByText('Not imported: it is not HTML, DOCX or PDF').waitFor();
-  await find(ann, 'list', 'Imports').getByText('Not imported: the file is larger than 8 MiB').waitFor();
+  await find(ann, 'list', 'Imports').getByText('Not imported: the file is larger than 32 MiB').waitFor();
   assert.equal(await find(ann, 'link', 'Open').count(), 3);
   await go(bob, 'Documents');
   for (const [title, text] of [['page', 'From HTML'], ['letter', 'From a DOCX'], ['paper', 'From a PDF']]) {

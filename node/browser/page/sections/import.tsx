@@ -6,7 +6,7 @@ import { explain, routeTo, Shared, useSpace } from "../state.ts";
 import { Empty, maxTitle, Sheet } from "../widgets.tsx";
 
 /** The parsers' limit. A larger file is not even read. */
-const maxBytes = 8 << 20;
+const maxBytes = 32 << 20;
 
 /** The last reply to `ingest_file`, or the wait for it. */
 type Outcome =
@@ -16,14 +16,14 @@ type Outcome =
 
 const imports = new Shared<{ file: File; outcome: Outcome }[]>([]);
 
-/** Files go one at a time, since a parser takes up to 256 MiB. */
+/** Files go one at a time, since a parser takes up to 640 MiB. */
 let queue = Promise.resolve();
 
 function enqueue(client: Client, file: File): void {
   const note = (outcome: Outcome) => imports.update((all) => all.map((entry) => (entry.file === file ? { file, outcome } : entry)));
   imports.update((all) => [{ file, outcome: { state: "waiting" } }, ...all]);
   queue = queue.then(async () => {
-    if (file.size > maxBytes) return note({ state: "refused", why: "the file is larger than 8 MiB" });
+    if (file.size > maxBytes) return note({ state: "refused", why: "the file is larger than 32 MiB" });
     note({ state: "running" });
     try {
       const name = clip(file.name.replace(/(?<=.)\.\w+$/, ""), maxTitle);
@@ -57,7 +57,7 @@ export function Import() {
         >
           <Icon name="import" />
           <strong>Drop files here, or choose them</strong>
-          <span class="muted">HTML, DOCX or PDF, up to 8 MiB each</span>
+          <span class="muted">HTML, DOCX or PDF, up to 32 MiB each</span>
           <input
             class="visually-hidden"
             type="file"

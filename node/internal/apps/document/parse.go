@@ -34,11 +34,19 @@ var ErrLimit = errors.New("beyond the limit")
 //   - An empty container, and a list item that starts with another node, get an empty paragraph.
 //   - Inline content is arranged as described at inline, and passed through Plain.
 func Parse(data []byte) (Node, error) {
-	n, err := ParseBlock(data)
-	if err == nil && n.Type != Doc {
-		return Node{}, fmt.Errorf("the root must be a doc, but is a %s", n.Type)
+	n, err := decodeJSON(data)
+	if err != nil {
+		return Node{}, err
 	}
-	return n, err
+	return Normalize(n)
+}
+
+// Normalize is Parse for a document that is decoded already, and of any size.
+func Normalize(n Node) (Node, error) {
+	if n.Type != Doc {
+		return Node{}, fmt.Errorf("the root must be a doc, but is a %.40s", n.Type)
+	}
+	return normalize(n, 0)
 }
 
 // ParseBlock is like Parse, but the root may also be any block.

@@ -4,7 +4,6 @@ package ingestion
 
 import (
 	"cmp"
-	"encoding/json"
 	"errors"
 
 	"github.com/lifegraph-os/lgos-sim/node/ingest"
@@ -104,8 +103,8 @@ func (x *ingestion) onParsed(output []byte, err error) {
 	}
 	var blocks document.Node
 	if err == nil {
-		encoded, _ := json.Marshal(x.result.Content) // it was decoded from JSON
-		blocks, err = document.Parse(encoded)
+		blocks, err = document.Normalize(convert(x.result.Content))
+		x.result.Content = nil // a book's takes much memory
 	}
 	if err != nil {
 		x.fail("compute", "the file was not parsed: "+err.Error())

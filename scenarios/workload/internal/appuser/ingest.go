@@ -89,7 +89,7 @@ func sampleFile(n int, secret string) (name string, file []byte) {
 	case 6:
 		return "cut.docx", sampleDOCX(3, secret)[:200]
 	}
-	return "deep.html", []byte(strings.Repeat("<blockquote>", 12) + "Too deep")
+	return "stock.csv", []byte("item,count\nrope,3\n")
 }
 
 // sampleDOCX returns a document whose sections have a heading and a paragraph each. It is not compressed, so its bytes do not

@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-//go:generate go run ./build
+//go:generate go run ../../../../internal/jobs/build
 
 //go:embed *.wasm.gz
 var files embed.FS

@@ -37,12 +37,20 @@ func difference(want, got []leaf) string {
 		return fmt.Sprintf("that leaves %d leaf blocks instead of %d", len(got), len(want))
 	}
 	same := func(w, g block) bool {
-		return (w.id == apps.ID{} || isDerived(w.id) || w.id == g.id) && bytes.Equal(apps.EncodeView(w.node), apps.EncodeView(g.node))
+		// Cells that users added to one column at once are shown as one, with the id of the first that still has a block.
+		sameCell := isCell(w.kind) && w.column != apps.ID{} && w.column == g.column
+		return (w.id == apps.ID{} || isDerived(w.id) || w.id == g.id || sameCell) && bytes.Equal(apps.EncodeView(w.node), apps.EncodeView(g.node))
 	}
 	for i, w := range want {
 		g := got[i]
-		if !same(w.block, g.block) || !slices.EqualFunc(w.path, g.path, same) || w.text() != g.text() {
+		if !same(w.block, g.block) || len(w.path) != len(g.path) || w.text() != g.text() {
 			return fmt.Sprintf("that leaves the %s %.60q at depth %d instead of the %s %.60q at depth %d", g.kind, g.text(), len(g.path), w.kind, w.text(), len(w.path))
+		}
+		for depth, container := range w.path {
+			if !same(container, g.path[depth]) {
+				return fmt.Sprintf("that leaves the %s %.60q in the %s %.6x instead of the %s %.6x, at depth %d",
+					g.kind, g.text(), g.path[depth].kind, g.path[depth].id, container.kind, container.id, depth)
+			}
 		}
 		if i > 0 && sharedDepth(want[i-1], w) != sharedDepth(got[i-1], g) {
 			return fmt.Sprintf("that leaves the %s %.60q in %d containers of the leaf before it, instead of %d",

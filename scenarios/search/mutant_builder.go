@@ -47,7 +47,7 @@ func newMutantBuilder(ctx context.Context) (*mutantBuilder, error) {
 		return nil, fmt.Errorf("mutants are built from the source: run this within the module")
 	}
 	temp, err := os.MkdirTemp("", "lgos-mutants-")
-	bounds := limits{events: 20_000_000, cpu: 10 * time.Minute, memory: 16 << 10}
+	bounds := limits{events: 20_000_000, cpu: 10 * time.Minute, memory: 20 << 10} // compiled nodes reserve far more than they touch
 	return &mutantBuilder{ctx: ctx, root: filepath.Dir(mod), temp: temp, limits: bounds}, err
 }
 

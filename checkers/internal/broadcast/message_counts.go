@@ -77,6 +77,8 @@ func (c *Conservation) whyUnpredictable(b *broadcast, end time.Duration) string 
 		return skipUnfinished
 	case b.sent != b.payloads || !c.undisturbed(b, finished):
 		return skipDisturbed
+	case c.Truth.Disturbed(finished, finished+c.Truth.Node.StepCPU): // a step's packets leave once its CPU time has passed
+		return skipDisturbed
 	case !b.tree.spans:
 		return skipNoTree
 	case b.blocked:

@@ -191,6 +191,10 @@ type Fault struct {
 	Effects []Count   `json:"effects,omitempty"` // what the ledger attributed to it; absent if it had no effect
 }
 
+// TriggerArg is the name of the last of Fault.Args if the fault has a trigger, which the value describes. If that fired,
+// Begin and End are the times that the fault had in the run.
+const TriggerArg = "trigger"
+
 // Count is a named counter.
 type Count struct {
 	Name string `json:"name"`           // what was counted

@@ -15,6 +15,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/trigger"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/runner"
@@ -51,6 +52,7 @@ type builder struct {
 	script   *script.Run // nil without steps and assertions
 
 	distribution *distribution // nil without a rollout
+	rehearsal    *sim.Ledger   // nil unless the plan has triggers, and has been rehearsed
 
 	webRTC    *sim.WebRTC // nil without signaling
 	signaling overlay.Signaling
@@ -60,6 +62,11 @@ type builder struct {
 
 // prepare turns a scenario into a simulator configuration. It generates a plan unless it is given one.
 func prepare(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) (*builder, error) {
+	return prepareRehearsed(s, set, plan, jobs, nil)
+}
+
+// prepareRehearsed is prepare for a run whose triggers fire as in the ledger of its rehearsal, which may be nil.
+func prepareRehearsed(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, rehearsal *sim.Ledger) (*builder, error) {
 	s, err := spec.Apply(s, set.Set)
 	if err != nil {
 		return nil, err
@@ -70,7 +77,7 @@ func prepare(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) (*b
 	if err := spec.CheckExtensions(spec.ExtensionsOf(&s)); err != nil {
 		return nil, err
 	}
-	b, err := newBuilder(s, set, plan, jobs)
+	b, err := newBuilder(s, set, plan, jobs, rehearsal)
 	if err != nil {
 		return nil, spec.Blame(&s, err)
 	}
@@ -78,7 +85,7 @@ func prepare(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) (*b
 }
 
 // newBuilder is prepare after the overrides. Its errors start with the field that they are about.
-func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) (_ *builder, err error) {
+func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, rehearsal *sim.Ledger) (_ *builder, err error) {
 	if err := spec.CheckBounds(&s); err != nil {
 		return nil, err
 	}
@@ -97,7 +104,7 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) 
 	fitTraces(&s, data)
 	nodes := cmp.Or(set.Nodes, s.Nodes)
 	seed := sim.Seed(set.Seed)
-	b := &builder{scenario: s, settings: set, data: data}
+	b := &builder{scenario: s, settings: set, data: data, rehearsal: rehearsal}
 	if b.policy, err = spec.BroadcastPolicy(&s, set.Strategies); err != nil {
 		return nil, err
 	}
@@ -150,8 +157,12 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) 
 	b.truth.EditsDocuments = slices.ContainsFunc(plan.Scripts, editsDocuments)
 	b.truth.NoPrivateTasks = !slices.ContainsFunc(plan.Scripts, mayRunTasks)
 	b.truth.UsesRooms = slices.ContainsFunc(plan.Scripts, usesRooms)
-	b.truth.Faults, b.truth.Calm, b.truth.End = plan.Faults, plan.Calm, plan.End
-	if b.truth.Cuts, b.truth.Reach, err = b.cuts(plan.Faults); err != nil {
+	err = checkTriggers(plan.Faults)
+	if err != nil {
+		return nil, fmt.Errorf("plan: %w", err)
+	}
+	b.truth.Faults, b.truth.Calm, b.truth.End = timedWindows(plan.Faults, rehearsal), plan.Calm, plan.End
+	if b.truth.Cuts, b.truth.Reach, err = b.cuts(b.truth.Faults); err != nil {
 		return nil, err
 	}
 	if err := b.publish(plan); err != nil {
@@ -162,7 +173,7 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult) 
 		Catalog:  sim.Catalog{Person: b.newClient, Fault: b.faultOf},
 		Checkers: checkers.All(b.truth),
 		WebRTC:   b.webRTC,
-		Classify: wire.Class, Classes: classes(),
+		Classify: wire.Class, Classes: classes(), Label: trigger.Label,
 		Record: set.Record, Tape: set.Tape, Until: set.Until, Progress: set.Progress, Stop: set.Stop, Poison: set.Poison,
 		MaxEvents: set.Limits.MaxEvents, Workers: set.Workers, ConcurrentCheckers: set.ConcurrentCheckers,
 	}

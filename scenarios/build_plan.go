@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -29,7 +30,9 @@ func (b *builder) plan(seed sim.Seed, net *netsim.Network) (sim.Plan, error) {
 		}
 	}
 	for i, f := range s.Faults {
-		windows, err := f.Windows(fault.DrawEnv{Hosts: len(b.layout.hosts), Calm: s.Duration, Groups: groups, Site: net.Site}, seed.Stream(fmt.Sprintf("fault/%d", i)))
+		env := fault.DrawEnv{Hosts: len(b.layout.hosts), Calm: s.Duration, Groups: groups, Site: net.Site}
+		windows, err := fault.Windows(f.Spec, env, seed.Stream(fmt.Sprintf("fault/%d", i)))
+		err = cmp.Or(err, checkTriggers(windows))
 		if err != nil {
 			errs = append(errs, fmt.Errorf("faults[%d] (%s): %w", i, f.Kind(), err))
 		}

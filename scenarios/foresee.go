@@ -71,7 +71,7 @@ func (b *builder) idleFault(kind string) string {
 		return "the scenario runs no compute jobs"
 	case kind == "nat-rebinding" && b.scenario.Network.NAT == netsim.NATShares{}:
 		return "no host is behind a NAT"
-	case kind == "newer-disk" && !slices.ContainsFunc(windows, func(w sim.Window) bool { return w.Begin > 0 }):
+	case kind == "newer-disk" && !slices.ContainsFunc(windows, func(w sim.Window) bool { return w.Begin > 0 || isTriggered(w) }):
 		return "it begins before the hosts have booted"
 	}
 	return ""

@@ -1,6 +1,8 @@
 package scenarios
 
 import (
+	"time"
+
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -10,6 +12,7 @@ import (
 type Stage struct {
 	Hosts  []StageHost // host h is Hosts[h-1]
 	Spaces []StageSpace
+	Wall0  time.Duration // what a correct clock shows at the start, since 1970
 	seats  []sim.Seat
 }
 
@@ -36,7 +39,7 @@ func (p *PlanFile) Stage() (*Stage, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Stage{seats: b.config.Seats}
+	s := &Stage{Wall0: wall0, seats: b.config.Seats}
 	for i := range b.layout.hosts {
 		m := &b.layout.hosts[i]
 		s.Hosts = append(s.Hosts, StageHost{Group: m.group.Name, Role: m.group.Role, Liar: strategyOf(m.group), Device: m.group.Device, Site: b.config.Net.Site(m.host),

@@ -61,7 +61,7 @@ func dryRun(s Scenario) error {
 	if s.Nodes > maxDryRun {
 		return nil
 	}
-	_, err := newBuilder(s, Settings{Seed: 1}, nil, nil)
+	_, err := newBuilder(s, Settings{Seed: 1}, nil, nil, nil)
 	return err
 }
 

@@ -60,6 +60,10 @@ func (b *builder) record(res *sim.Result, m meter) results.Record {
 		for _, a := range b.config.Plan.Faults[c.Cause-1].Args {
 			f.Args = append(f.Args, results.Setting{Name: a.Name, Value: a.Value})
 		}
+		trigger := b.config.Plan.Faults[c.Cause-1].Trigger
+		if trigger != nil {
+			f.Args = append(f.Args, results.Setting{Name: results.TriggerArg, Value: trigger.String()})
+		}
 		r.Faults = append(r.Faults, f)
 	}
 	r.Ledger, r.Traffic = ledger(res.Ledger), traffic(res.Ledger)

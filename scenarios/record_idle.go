@@ -36,6 +36,10 @@ func (b *builder) idleParts(res *sim.Result, verdicts []results.Verdict) (idle [
 	if res.Problem.Code == sim.IdleFault {
 		for kind := range strings.SplitSeq(res.Problem.Subject, ", ") {
 			cause, fix := remedy.Fault(kind)
+			trigger := b.neverTriggered(kind, res.Ledger)
+			if trigger != nil {
+				cause, fix = fmt.Sprintf("it was to begin %v, which never came", trigger), remedy.Trigger
+			}
 			add(results.IdleFault, kind, fmt.Sprintf("no effect at all: %s, because %s", kind, cause), fix)
 		}
 	}

@@ -45,16 +45,9 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	if err != nil {
 		return nil, err
 	}
-	if p != nil {
-		for _, file := range slices.Sorted(maps.Keys(p.Data)) {
-			sum := p.Data[file]
-			if _, err := b.data.open(file); err != nil {
-				return nil, fmt.Errorf("data of the plan: %w", err)
-			}
-			if b.data.hashes[file] != sum {
-				return nil, fmt.Errorf("data of the plan: %s is not the file that the run read (SHA-256 %s, expected %s)", file, b.data.hashes[file], sum)
-			}
-		}
+	err = b.checkData(p)
+	if err != nil {
+		return nil, err
 	}
 	kind := set.Device
 	if kind == "" {
@@ -66,19 +59,37 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	}
 	defer dev.Close()
 	compute := runner.New(dev)
-	refs := b.useRunner(compute)
-	b.hostAgents(compute)
-	if b.config.HangLimit, err = hangLimit(set.Limits); err != nil {
-		return nil, err
-	}
-	w, err := sim.New(b.simConfig())
+	refs, err := b.equip(compute)
 	if err != nil {
 		return nil, err
 	}
-	if set.Ready != nil {
-		set.Ready(len(b.config.Seats))
+	var w *sim.World
+	var res *sim.Result
+	if slices.ContainsFunc(b.config.Plan.Faults, isTriggered) {
+		w, res, err = b.rehearse()
+		if err != nil {
+			return nil, err
+		}
 	}
-	res := w.Run()
+	if res != nil && res.Problem.Code != sim.Hung { // a rehearsal that hangs stands for the run
+		b, err = prepareRehearsed(s, set, plan, slices.Concat(jobs, res.Jobs), res.Ledger)
+		if err == nil {
+			err = b.checkData(p)
+		}
+		if err != nil {
+			return nil, err
+		}
+		refs, err = b.equip(compute)
+		if err != nil {
+			return nil, err
+		}
+	}
+	if res == nil || b.rehearsal != nil {
+		w, res, err = b.execute()
+		if err != nil {
+			return nil, err
+		}
+	}
 	if err := compute.Err(); err != nil {
 		return nil, noModel{err}
 	}
@@ -104,6 +115,44 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	sum := sha256.Sum256(text)
 	out.Record.Plan = results.File{Name: "plan.yaml", SHA256: hex.EncodeToString(sum[:])}
 	return out, nil
+}
+
+// checkData opens the data files of a plan, which may be nil, and compares their hashes with those that it records.
+func (b *builder) checkData(p *PlanFile) error {
+	if p == nil {
+		return nil
+	}
+	for _, file := range slices.Sorted(maps.Keys(p.Data)) {
+		sum := p.Data[file]
+		if _, err := b.data.open(file); err != nil {
+			return fmt.Errorf("data of the plan: %w", err)
+		}
+		if b.data.hashes[file] != sum {
+			return fmt.Errorf("data of the plan: %s is not the file that the run read (SHA-256 %s, expected %s)", file, b.data.hashes[file], sum)
+		}
+	}
+	return nil
+}
+
+// equip gives a prepared run its compute runner and its watchdog's limit.
+func (b *builder) equip(compute *runner.Runner) (refs *references, err error) {
+	refs = b.useRunner(compute)
+	b.hostAgents(compute)
+	b.config.HangLimit, err = hangLimit(b.settings.Limits)
+	return refs, err
+}
+
+// execute runs the simulator.
+func (b *builder) execute() (*sim.World, *sim.Result, error) {
+	w, err := sim.New(b.simConfig())
+	if err != nil {
+		return nil, nil, err
+	}
+	if b.settings.Ready != nil {
+		b.settings.Ready(len(b.config.Seats))
+	}
+	res := w.Run()
+	return w, res, b.checkRehearsal(res)
 }
 
 // Expected reports whether a run had the outcome that its scenario expects, with the reason.

@@ -7,6 +7,7 @@ import (
 	"encoding/hex"
 	"fmt"
 	"io"
+	"math/bits"
 	"slices"
 	"strconv"
 	"strings"
@@ -38,11 +39,8 @@ type Tracer struct {
 	err        error
 }
 
-// eventKinds returns the names of the event kinds, in the order of the bits of sim.Kinds.
-func eventKinds() []string {
-	return []string{"boot", "conn-up", "conn-down", "packet", "drained", "timer", "request", "committed", "loaded", "job-done", "dial", "close", "send",
-		"set-timer", "commit", "read", "run", "reply", "note", "crash", "unissued", "panic", "fault", "describe"}
-}
+// eventKinds returns the names of the event kinds that a trace shows, in the order of the bits of sim.Kinds.
+func eventKinds() []string { return sim.EventNames()[:bits.TrailingZeros64(uint64(sim.OnDescribed))] }
 
 // Only restricts the trace to these kinds: names of inputs and effects (packet, send, …) or of notes (applied, refused,
 // …).

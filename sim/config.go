@@ -29,6 +29,11 @@ type Config struct {
 	Classify func(b []byte) uint8
 	Classes  []string
 
+	// Label returns the label of an event's Input or Effect, which Trigger.Of selects. If it is nil, no event has one.
+	Label func(e *Event) string
+	// UntilTriggered ends the run once every trigger has fired or expired. It needs the sequential engine.
+	UntilTriggered bool
+
 	Record     []HostID // hosts whose inputs are recorded
 	Tape       Tape     // receives the inputs of all hosts not in Record; may be nil
 	KeepEvents int      // maximum number of per-event hashes kept for finding the first divergence
@@ -149,6 +154,9 @@ func (c *Config) check() error {
 	if c.Workers > 0 && c.Tape != nil {
 		return fmt.Errorf("sim: Tape requires Workers 0, because it receives all hosts' inputs in order")
 	}
+	if c.Workers > 0 && c.UntilTriggered {
+		return fmt.Errorf("sim: UntilTriggered requires Workers 0")
+	}
 	if c.Perturb.From < 0 {
 		return fmt.Errorf("sim: Perturb.From %v is negative", c.Perturb.From)
 	}
@@ -184,6 +192,16 @@ func (p *Plan) check(hosts int) error {
 	for i, f := range p.Faults {
 		if f.Begin < 0 || f.End < f.Begin || f.Begin >= p.Calm {
 			return fmt.Errorf("sim: Plan.Faults[%d]: %s from %v to %v must be a valid window that begins before the quiescent period at %v", i, f.Kind, f.Begin, f.End, p.Calm)
+		}
+		if f.Trigger == nil {
+			continue
+		}
+		if f.Begin == f.End {
+			return fmt.Errorf("sim: Plan.Faults[%d] (%s): a trigger needs a period in which to count events", i, f.Kind)
+		}
+		err := f.Trigger.Check(hosts)
+		if err != nil {
+			return fmt.Errorf("sim: Plan.Faults[%d] (%s): trigger: %w", i, f.Kind, err)
 		}
 	}
 	return nil

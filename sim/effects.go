@@ -17,9 +17,6 @@ func (w *World) applyEffects(id HostID, h *host, out *step.Effects, key Key) {
 	if h.byzantine {
 		w.tagByzantine(out.List)
 	}
-	if h.recorded && torn {
-		h.extra.tape.Cut(id, limit)
-	}
 	observed := w.wants >= OnDial
 	if observed {
 		w.ev = Event{Key: key, Host: id, Life: h.life, Now: w.nowAt(h)}
@@ -28,6 +25,9 @@ func (w *World) applyEffects(id HostID, h *host, out *step.Effects, key Key) {
 		w.prefetchConns(h)
 	}
 	for i, f := range out.List[:limit] {
+		if h.watched && !w.countBetweenEffects(h, out.List, i) {
+			return
+		}
 		if s, ok := f.(*step.Send); ok {
 			ref := w.payloads.intern(s.Bytes, w.cfg.Classify, len(w.cfg.Classes))
 			h.sum.mixPacket(codeSend, s.Conn, s.Channel, w.payloads.list[ref].hash)
@@ -52,13 +52,18 @@ func (w *World) applyEffects(id HostID, h *host, out *step.Effects, key Key) {
 		}
 		w.applyEffect(id, h, f)
 	}
+	if h.watched && !w.countBetweenEffects(h, out.List[:limit], limit) {
+		return
+	}
 	if torn {
 		t := h.extra.tear
 		h.tearNext = false
 		before := w.cause
 		w.cause = t.cause
 		w.Count("torn steps", 1)
+		h.extra.stepCut = &stepCut{executed: limit}
 		w.crash(id, h, TabCrash, key)
+		h.extra.stepCut = nil
 		at := saturatingAdd(w.now, max(0, t.restart))
 		w.inOrder(func(root *World) { root.scheduleGlobal(entry{at: at, kind: evBoot, to: uint32(id)}) })
 		w.cause = before

@@ -36,6 +36,10 @@ type faultWindow struct {
 	active bool
 	ended  bool
 
+	armed   bool  // its trigger is counting events; once that has fired, Window has the actual times and no trigger
+	counted Kinds // the kind of those events
+	seen    int   // how many there were; below Trigger.Nth while armed
+
 	affected []HostID
 }
 
@@ -54,6 +58,9 @@ func (w *World) initFaults() error {
 			if hosts, err := netsim.ParseHosts(a.Value); slices.Contains([]string{"hosts", "from", "to"}, a.Name) && err == nil && int(hosts.Max()) > len(w.cfg.Seats) {
 				return fmt.Errorf("sim: Plan.Faults[%d] (%s): %s: there is no host %d", i, f.Kind, a.Name, hosts.Max())
 			}
+		}
+		if f.Trigger != nil {
+			w.undecided++
 		}
 		name := f.line()
 		nth[name]++
@@ -239,10 +246,10 @@ func (w *World) handleGlobal(e *entry) {
 			w.watchdog.beat()
 		}
 	case evFaultBegin:
-		f := &w.windows[e.arg]
-		w.withCause(int(e.arg), "begins", func() { f.active = true; f.fault.Begin(w) })
-		if f.Begin == f.Window.End {
-			w.endWindow(int(e.arg))
+		if w.windows[e.arg].Trigger != nil {
+			w.armTrigger(int(e.arg))
+		} else {
+			w.beginWindow(int(e.arg))
 		}
 	case evFaultEnd:
 		w.endWindow(int(e.arg))
@@ -275,8 +282,19 @@ func (w *World) withCause(i int, what string, call func()) {
 	w.cause = 0
 }
 
+func (w *World) beginWindow(i int) {
+	f := &w.windows[i]
+	w.withCause(i, "begins", func() { f.active = true; f.fault.Begin(w) })
+	if f.Begin == f.End {
+		w.endWindow(i)
+	}
+}
+
 func (w *World) endWindow(i int) {
 	f := &w.windows[i]
+	if f.armed {
+		w.disarmTrigger(i)
+	}
 	if !f.active {
 		return
 	}

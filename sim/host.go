@@ -21,6 +21,7 @@ type host struct {
 	tearNext  bool // the next step will be torn
 	recorded  bool // its inputs go to a Tape
 	opening   bool // its process is reading its disk in pages, and gets no other input
+	watched   bool // an armed trigger counts its events
 
 	nextConn step.Conn     // number of the next connection
 	opens    uint32        // number of open connections
@@ -56,7 +57,9 @@ type hostExtra struct {
 	jobsDoneAt time.Duration // when the runner will have finished all jobs
 	device     deviceFaults
 	tear       tornStep
-	crashCause int // cause of the latest crash
+	triggers   []int    // the armed windows that count its events
+	stepCut    *stepCut // set while a fault acts in the middle of one of its steps
+	crashCause int      // cause of the latest crash
 	tab        tab
 	rearms     rearms
 	offers     []acceptedOffer
@@ -75,6 +78,9 @@ type tornStep struct {
 	restart time.Duration
 	cut     uint64 // random value that selects the prefix
 }
+
+// stepCut is the point in a step at which a crash would cut it short.
+type stepCut struct{ executed int } // effects
 
 // deferredStep holds a step's effects until its CPU time has elapsed.
 type deferredStep struct {

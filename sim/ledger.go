@@ -70,8 +70,9 @@ func (c *ClassCount) checkConservation() string {
 type CauseCount struct {
 	Cause      int // position in the plan, from 1
 	Kind       string
-	Begin, End time.Duration
+	Begin, End time.Duration // as planned, unless Triggered
 	Counts     map[string]int64
+	Triggered  bool // the window has a trigger, which fired at Begin
 }
 
 // Total returns the sum of all counts. 0 means that the window had no effect.

@@ -55,6 +55,8 @@ func (w *World) crash(id HostID, h *host, mode CrashMode, key Key) {
 	if h.recorded {
 		if h.extra.deferred != nil {
 			h.extra.tape.Cut(id, 0)
+		} else if h.extra.stepCut != nil {
+			h.extra.tape.Cut(id, h.extra.stepCut.executed)
 		}
 		h.extra.tape.Crash(id, key, mode)
 	}

@@ -18,6 +18,7 @@ type engine struct {
 	lookahead    time.Duration
 	last         Key      // last key of the current window; later events wait
 	fastRestarts []HostID // hosts armed for a torn step that would reboot within the lookahead
+	triggered    bool     // a trigger has fired, and may have queued an earlier global event
 	parallel     bool     // the previous window was large enough to run in parallel
 	feed         checkerFeed
 }
@@ -73,7 +74,7 @@ func (g *engine) run() {
 	}
 }
 
-// runUntil runs windows until no host has an event up to key. It reports whether the run continues.
+// runUntil runs windows until no host has an event up to key. It returns false if the run ends or a trigger fires first.
 func (g *engine) runUntil(key Key) bool {
 	for !g.w.done {
 		start := int64(math.MaxInt64)
@@ -88,7 +89,11 @@ func (g *engine) runUntil(key Key) bool {
 		}
 		g.exchange()
 		g.fastRestarts = slices.DeleteFunc(g.fastRestarts, func(h HostID) bool { return !g.w.hosts[h].tearNext })
-		if len(g.fastRestarts) > 0 && g.runOneEvent() {
+		if (len(g.fastRestarts) > 0 || g.w.armed > 0) && g.runOneEvent() {
+			if g.triggered {
+				g.triggered = false
+				return false
+			}
 			continue
 		}
 		if g.runWindow(); g.last == key {

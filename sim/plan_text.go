@@ -3,10 +3,14 @@ package sim
 import (
 	"bufio"
 	"bytes"
+	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/lifegraph-os/lgos-sim/netsim"
 )
 
 // MarshalText formats a plan with one item per line: calm, end, and then the samples, scripts and faults in order.
@@ -27,7 +31,67 @@ func (p Plan) MarshalText() ([]byte, error) {
 
 // line formats a fault window as a line of a plan.
 func (f Window) line() string {
-	return fmt.Sprintf("fault %s %v %v%s", quote(f.Kind), f.Begin, f.End, formatArgs(f.Args))
+	return fmt.Sprintf("fault %s %v %v%s%s", quote(f.Kind), f.Begin, f.End, formatArgs(f.Args), formatTrigger(f.Trigger))
+}
+
+// formatTrigger formats the end of a fault's line, as in " after send of=receipt nth=3 on=2 for=1s".
+func formatTrigger(t *Trigger) string {
+	if t == nil {
+		return ""
+	}
+	args := []Arg{{"of", t.Of}, {"nth", strconv.Itoa(t.Nth)}, {"on", t.Hosts.String()}, {"for", t.Length.String()}}
+	if t.Of == "" {
+		args = args[1:]
+	}
+	return " " + t.side() + " " + quote(t.Event) + formatArgs(args)
+}
+
+// cutTrigger splits the trigger, if there is one, off the words of a fault's line.
+func cutTrigger(words []token) (rest []token, t *Trigger, err error) {
+	const fixed = 4 // "fault", the kind and two times
+	at := slices.IndexFunc(words[min(fixed, len(words)):], func(w token) bool {
+		return w.value == nil && (w.name == "after" || w.name == "before")
+	})
+	if at < 0 {
+		return words, nil, nil
+	}
+	rest, words = words[:fixed+at], words[fixed+at:]
+	if len(words) < 2 || words[1].value != nil {
+		return nil, nil, fmt.Errorf("fault: an event must follow %q", words[0].name)
+	}
+	t = &Trigger{Event: words[1].name, Before: words[0].name == "before"}
+	given := map[string]bool{}
+	for _, w := range words[2:] {
+		if w.value == nil || given[w.name] {
+			return nil, nil, fmt.Errorf("fault: unexpected %q in the trigger", w.name)
+		}
+		given[w.name] = true
+		err = t.set(w.name, *w.value)
+		if err != nil {
+			return nil, nil, fmt.Errorf("fault: trigger: %s: %w", w.name, err)
+		}
+	}
+	if !given["nth"] || !given["on"] || !given["for"] {
+		return nil, nil, errors.New("fault: a trigger needs nth, on and for")
+	}
+	return rest, t, nil
+}
+
+// set parses one argument of a trigger.
+func (t *Trigger) set(name, value string) (err error) {
+	switch name {
+	case "of":
+		t.Of = value
+	case "nth":
+		t.Nth, err = strconv.Atoi(value)
+	case "on":
+		t.Hosts, err = netsim.ParseHosts(value)
+	case "for":
+		t.Length, err = time.ParseDuration(value)
+	default:
+		err = errors.New("a trigger has only of, nth, on and for")
+	}
+	return err
 }
 
 func formatArgs(args []Arg) string {
@@ -131,6 +195,11 @@ func (p *Plan) parseLine(line string) error {
 		}
 		p.Scripts = append(p.Scripts, Script{HostID(host), words[2].name, args(3)})
 	case "fault":
+		var trigger *Trigger
+		words, trigger, err = cutTrigger(words)
+		if err != nil {
+			return err
+		}
 		if err := plain(4); err != nil {
 			return err
 		}
@@ -142,7 +211,7 @@ func (p *Plan) parseLine(line string) error {
 		if err != nil {
 			return err
 		}
-		p.Faults = append(p.Faults, Window{words[1].name, begin, end, args(4)})
+		p.Faults = append(p.Faults, Window{Kind: words[1].name, Begin: begin, End: end, Args: args(4), Trigger: trigger})
 	default:
 		return fmt.Errorf("%q is not one of calm, end, sample, script, fault", words[0].name)
 	}

@@ -239,8 +239,12 @@ func (w *World) step(id HostID, h *host, in step.Input, key Key, now step.Now, k
 	if h.opening {
 		h.continueOpening(out)
 	}
+	if h.watched && !w.countEvent(h, Event{Index: -1, Kind: kind, Input: in}, false) {
+		out.Reset()
+		return
+	}
 	if out.Cost > 0 {
-		h.busyUntil = w.now + out.Cost
+		h.busyUntil = max(h.busyUntil, w.now+out.Cost) // a triggered fault may have frozen the tab
 		if len(out.List) > 0 {
 			h.busy = true
 			h.ensureExtra().deferred = &deferredStep{out, key}

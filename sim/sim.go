@@ -121,6 +121,7 @@ type Window struct {
 	Kind       string
 	Begin, End time.Duration
 	Args       []Arg
+	Trigger    *Trigger // if not nil, the fault waits for an event between Begin and End
 }
 
 // Catalog builds clients and faults from their descriptions in a plan. Errors name the invalid argument.

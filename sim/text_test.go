@@ -17,7 +17,7 @@ func drawPlan(t *rapid.T) Plan {
 	for range rapid.IntRange(0, 3).Draw(t, "n") {
 		p.Samples = append(p.Samples, at.Draw(t, "sample"))
 		p.Scripts = append(p.Scripts, Script{HostID(rapid.Uint32().Draw(t, "host")), word.Draw(t, "kind"), args.Draw(t, "args")})
-		p.Faults = append(p.Faults, Window{word.Draw(t, "kind"), at.Draw(t, "begin"), at.Draw(t, "end"), args.Draw(t, "args")})
+		p.Faults = append(p.Faults, Window{Kind: word.Draw(t, "kind"), Begin: at.Draw(t, "begin"), End: at.Draw(t, "end"), Args: args.Draw(t, "args")})
 	}
 	return p
 }
@@ -79,6 +79,7 @@ func TestPlanErrorsNameTheLine(t *testing.T) {
 
 func FuzzPlan(f *testing.F) {
 	f.Add("calm 40s\nend 1m0s\nsample 10s\nscript 17 writer every=2s text=\"hello there\"\nfault partition 1s 4s hosts=1..30\n")
+	f.Add("fault tab-crash 0s 9s hosts=2 after note of=disk/migrating nth=2 on=2-3 for=1s\n")
 	f.Add("fault \"\\x00\" -1ns 2562047h47m16.854775807s \"a b\"=\"\"")
 	f.Fuzz(func(t *testing.T, text string) {
 		var p, again Plan

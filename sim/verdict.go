@@ -100,6 +100,7 @@ const (
 	Late      Symptom = "late"       // Ops[0] reached Hosts[0] after Deadline
 	SlowReply Symptom = "slow-reply" // Hosts[0] answered Request late or never
 	Diverged  Symptom = "diverged"   // the state of Space at Hosts[0] is not what its operations yield
+	Stale     Symptom = "stale"      // Hosts[0] had applied Ops[0], and its latest reply to Request does not reflect that
 	Shortfall Symptom = "shortfall"  // too small a share of the requests became durable; no single step is at fault
 )
 

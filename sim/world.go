@@ -41,6 +41,8 @@ type World struct {
 	clients         []*Hands
 	windows         []faultWindow
 	cause           int // the fault window whose method is running, from 1; 0 if none
+	armed           int // windows whose triggers are counting events; kept by the root
+	undecided       int // windows whose triggers have neither fired nor expired; at least armed
 	jobs            map[string]*job
 
 	out         *step.Effects // effects of the current step

@@ -44,7 +44,8 @@ func (w *storyBuilder) begin() time.Duration {
 	return begin
 }
 
-// faults returns up to four fault windows that had an effect, overlap the story and concern its hosts.
+// faults returns up to four fault windows that had an effect, overlap the story and concern its hosts. A triggered
+// fault was aimed at something, so it counts even if it ended earlier.
 func (w *storyBuilder) faults(r *Report) (out []faultWindow) {
 	begin := w.begin()
 	wholeRun := isScripted(w.s.checker) && len(w.hosts) == 0 // a threshold on a metric
@@ -55,12 +56,18 @@ func (w *storyBuilder) faults(r *Report) (out []faultWindow) {
 		f := &w.x.rec.Faults[i]
 		a, b := time.Duration(f.Begin), time.Duration(f.End)
 		did := slices.ContainsFunc(f.Effects, func(c results.Count) bool { return c.N > 0 })
-		if !did || b < begin || a > w.until() || len(out) == 4 {
+		triggered := slices.ContainsFunc(f.Args, func(arg results.Setting) bool { return arg.Name == results.TriggerArg })
+		if !did || b < begin && !triggered || a > w.until() || len(out) == 4 {
 			continue
 		}
 		concerns, all := false, true
 		var args []string
+		var trigger string
 		for _, arg := range f.Args {
+			if arg.Name == results.TriggerArg {
+				trigger = "; triggered " + arg.Value
+				continue
+			}
 			args = append(args, arg.Name+" "+arg.Value)
 			set, err := netsim.ParseHosts(arg.Value)
 			if err != nil || arg.Name != "hosts" && arg.Name != "from" && arg.Name != "to" {
@@ -70,7 +77,7 @@ func (w *storyBuilder) faults(r *Report) (out []faultWindow) {
 			concerns = concerns || slices.ContainsFunc(w.hosts, set.Has)
 		}
 		if concerns || all || wholeRun {
-			out = append(out, faultWindow{f.Kind, a, b, clip(strings.Join(args, ", "), 60)})
+			out = append(out, faultWindow{f.Kind, a, b, clip(strings.Join(args, ", "), 60) + trigger})
 		}
 	}
 	return out

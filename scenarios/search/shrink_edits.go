@@ -52,9 +52,10 @@ func keepHosts(p *scenarios.PlanFile, hosts, servers netsim.HostSet) *scenarios.
 	q.Settings.Hosts = hosts
 	q.Plan.Scripts = slices.DeleteFunc(slices.Clone(p.Plan.Scripts), func(s sim.Script) bool { return !hosts.Has(s.Host) })
 	q.Plan.Faults = slices.DeleteFunc(slices.Clone(p.Plan.Faults), func(w sim.Window) bool {
-		return slices.ContainsFunc(w.Args, func(a sim.Arg) bool {
+		gone := func(set netsim.HostSet) bool { return hosts.Without(set).Len() == hosts.Len() }
+		return w.Trigger != nil && gone(w.Trigger.Hosts) || slices.ContainsFunc(w.Args, func(a sim.Arg) bool {
 			set, ok := hostsOf(a)
-			return ok && hosts.Without(set).Len() == hosts.Len()
+			return ok && gone(set)
 		})
 	})
 	return dropBrokenTrace(p, &q)

@@ -176,8 +176,22 @@ func simplerSetups(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 	return list
 }
 
-// shorterWindows returns plans with one fault window halved from either end, or without the removed hosts in its
-// arguments.
+// simplerTriggers returns triggers that make a window's fault begin at an earlier event, or last half as long.
+func simplerTriggers(w sim.Window) (list []sim.Trigger) {
+	if w.Trigger == nil {
+		return nil
+	}
+	first, earlier, shorter := *w.Trigger, *w.Trigger, *w.Trigger
+	first.Nth = 1
+	earlier.Nth = max(1, earlier.Nth/2)
+	if shorter.Length > time.Second {
+		shorter.Length = (min(shorter.Length, w.End-w.Begin) / 2).Truncate(time.Millisecond)
+	}
+	return []sim.Trigger{first, earlier, shorter}
+}
+
+// shorterWindows returns plans with one fault window halved from either end, with a simpler trigger, or without the removed
+// hosts in its arguments.
 func shorterWindows(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 	edit := func(i int, change func(w *sim.Window)) {
 		q := *p
@@ -186,6 +200,9 @@ func shorterWindows(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 		list = append(list, &q)
 	}
 	for i, w := range p.Plan.Faults {
+		for _, t := range simplerTriggers(w) {
+			edit(i, func(w *sim.Window) { w.Trigger = &t })
+		}
 		if length := (w.End - w.Begin).Truncate(time.Millisecond); length > time.Second {
 			edit(i, func(w *sim.Window) { w.End = w.Begin + length/2 })
 			edit(i, func(w *sim.Window) { w.Begin = w.End - length/2 })

@@ -80,9 +80,12 @@ func (a *args) duration(name string) time.Duration {
 }
 
 // Hosts returns the window's "hosts" argument. It is empty for partitions, which have "from" and "to" instead.
-func Hosts(w sim.Window) (hosts netsim.HostSet) {
+func Hosts(w sim.Window) netsim.HostSet { return hostsNamed(w, "hosts") }
+
+// hostsNamed returns an argument of a window that is a set of hosts, or the empty set.
+func hostsNamed(w sim.Window, name string) (hosts netsim.HostSet) {
 	for _, a := range w.Args {
-		if a.Name == "hosts" {
+		if a.Name == name {
 			hosts, _ = netsim.ParseHosts(a.Value)
 		}
 	}

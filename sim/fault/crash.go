@@ -1,6 +1,7 @@
 package fault
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"time"
@@ -81,7 +82,7 @@ func (s *PowerLossSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error)
 	if s.Times < 0 || s.Times > maxWindows {
 		return nil, fmt.Errorf("times: %d is not in 0..%d", s.Times, maxWindows)
 	}
-	if err := checkSampleCount("times", s.Times, env); err != nil {
+	if err := cmp.Or(checkSampleCount("times", s.Times, env), s.checkOnce("times", s.Times)); err != nil {
 		return nil, err
 	}
 	var out []sim.Window
@@ -91,7 +92,7 @@ func (s *PowerLossSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error)
 			return nil, err
 		}
 		begin, down := netsim.Between(r, s.Begin, s.End-s.Restart.longest()+1), s.Restart.sample(r)
-		out = append(out, window(When{begin, begin + down}, newCrashFault(kindPowerLoss, hosts)))
+		out = append(out, window(When{Begin: begin, End: begin + down}, newCrashFault(kindPowerLoss, hosts)))
 	}
 	return out, nil
 }
@@ -102,7 +103,7 @@ func perHostWindows(env DrawEnv, r *rand.Rand, who Who, when When, times int, lo
 	if err := when.check(env); err != nil {
 		return nil, err
 	}
-	if err := check(when); err != nil {
+	if err := cmp.Or(check(when), when.checkOnce("times", times)); err != nil {
 		return nil, err
 	}
 	hosts, err := who.selectHosts(env, r)
@@ -126,7 +127,7 @@ func perHostWindows(env DrawEnv, r *rand.Rand, who Who, when When, times int, lo
 			from := when.Begin + time.Duration(i)*part
 			begin := netsim.Between(r, from, from+part-longest+1)
 			f, length := newFault(netsim.Hosts(h))
-			out = append(out, window(When{begin, begin + length}, f))
+			out = append(out, window(When{Begin: begin, End: begin + length}, f))
 		}
 	}
 	return out, nil

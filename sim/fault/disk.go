@@ -59,7 +59,7 @@ func (s *LostDiskSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) 
 	case s.AtOnce < 0 || atOnce > eligible.Len():
 		return nil, fmt.Errorf("at_once: %d is not in 0..%d", s.AtOnce, eligible.Len())
 	}
-	if err := cmp.Or(s.Restart.check(s.When), checkSampleCount("times", s.Times, env)); err != nil {
+	if err := cmp.Or(s.Restart.check(s.When), checkSampleCount("times", s.Times, env), s.checkOnce("times", s.Times)); err != nil {
 		return nil, err
 	}
 	if time.Duration(times) > (s.End-s.Begin)/s.Restart.longest() {

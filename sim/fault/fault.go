@@ -17,7 +17,7 @@ import (
 // Spec is a scenario's description of one kind of fault. Implementations are structs of plain fields with yaml tags.
 type Spec interface {
 	Kind() string
-	// Windows generates the fault windows. Errors name the invalid field.
+	// Windows generates the fault windows, to which the function Windows adds any trigger. Errors name the invalid field.
 	Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error)
 }
 
@@ -135,6 +135,8 @@ func sampleHosts(of netsim.HostSet, n int, r *rand.Rand) netsim.HostSet {
 type When struct {
 	Begin time.Duration `yaml:"begin"` // start of the period in which the fault occurs
 	End   time.Duration `yaml:"end"`   // end of that period, within the scenario's duration
+
+	Trigger *Trigger `yaml:"trigger,omitempty"` // makes the fault begin at an event in that period, instead of a time
 }
 
 func (w When) check(env DrawEnv) error {
@@ -160,7 +162,12 @@ func (s Spells) sample(w When, env DrawEnv, r *rand.Rand) ([]When, error) {
 	if err := w.check(env); err != nil {
 		return nil, err
 	}
+	if w.Trigger != nil && s.Count == 0 && s.Length != 0 {
+		s.Count = 1
+	}
 	switch {
+	case s.Count > 1 && w.Trigger != nil:
+		return nil, w.checkOnce("count", s.Count)
 	case s.Count == 0 && s.Length == 0:
 		return []When{w}, nil
 	case s.Count < 1 || s.Count > maxWindows:
@@ -174,7 +181,7 @@ func (s Spells) sample(w When, env DrawEnv, r *rand.Rand) ([]When, error) {
 	for i := range s.Count {
 		from := w.Begin + time.Duration(i)*part
 		begin := netsim.Between(r, from, from+part-s.Length+1)
-		out = append(out, When{begin, begin + s.Length})
+		out = append(out, When{Begin: begin, End: begin + s.Length})
 	}
 	return out, nil
 }

@@ -164,7 +164,7 @@ func TestSharesOfHosts(t *testing.T) {
 
 func TestLostDisksAreFewAtOnce(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		s := &LostDiskSpec{When: When{time.Second, 9 * time.Second}, Times: rapid.IntRange(1, 8).Draw(t, "times"), AtOnce: rapid.IntRange(1, 3).Draw(t, "at once"),
+		s := &LostDiskSpec{When: When{Begin: time.Second, End: 9 * time.Second}, Times: rapid.IntRange(1, 8).Draw(t, "times"), AtOnce: rapid.IntRange(1, 3).Draw(t, "at once"),
 			Restart: Restart{Least: 100 * time.Millisecond, Most: time.Second}}
 		ws, err := s.Windows(env(), stream(rapid.Uint64().Draw(t, "seed")))
 		if err != nil || len(ws) != s.Times {

@@ -177,7 +177,7 @@ func (s *ClosedTabSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error)
 				break
 			}
 			reopen := min(at+s.Restart.sample(tabRand), s.End)
-			out = append(out, window(When{at, reopen}, newCrashFault(kindClosedTab, netsim.Hosts(h))))
+			out = append(out, window(When{Begin: at, End: reopen}, newCrashFault(kindClosedTab, netsim.Hosts(h))))
 			if at = reopen; len(out) > maxWindows {
 				return nil, fmt.Errorf("scale: %v between %v and %v exceeds the limit of %d windows", scale, s.Begin, s.End, maxWindows)
 			}

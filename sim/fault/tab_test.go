@@ -38,7 +38,7 @@ func TestSessionsAreWeibull(t *testing.T) {
 // TestTabsLiveApart checks that extra sessions of one tab do not shift the sessions of another.
 func TestTabsLiveApart(t *testing.T) {
 	draw := func(hosts netsim.HostSet) []sim.Window {
-		s := &ClosedTabSpec{Who: Who{Hosts: hosts}, When: When{0, 10 * time.Second}, Scale: time.Second, Restart: Restart{Least: time.Second}}
+		s := &ClosedTabSpec{Who: Who{Hosts: hosts}, When: When{Begin: 0, End: 10 * time.Second}, Scale: time.Second, Restart: Restart{Least: time.Second}}
 		all, err := s.Windows(env(), stream(1))
 		if err != nil {
 			t.Fatal(err)

@@ -9,8 +9,9 @@ const (
 	Script   = "correct the steps or assertions so that each can be checked; run -v shows what was skipped"
 	Workload = "give the workload more operations or a longer duration, shorten the faults, " +
 		"or add a workload that writes what it reads"
-	Trace = "raise the trace's near, or lower its concurrent"
-	Mix   = "raise --against-share or --nodes, or run this scenario without --against"
+	Trace   = "raise the trace's near, or lower its concurrent"
+	Trigger = "lower nth or widen the fault's period; trace shows the events that the host has"
+	Mix     = "raise --against-share or --nodes, or run this scenario without --against"
 )
 
 // entry is the advice for one or more names.

@@ -51,7 +51,7 @@ type Settings struct {
 	// Transfer starts a display of such a download. update receives the bytes so far, and done ends the display.
 	Transfer func(name string, size int64) (update func(have int64), done func())
 	// Seat can replace a host's process with a custom one. If the returned seat's Liar is not empty, checkers expect
-	// nothing of that host.
+	// nothing of that host. It is called a second time if the plan has a triggered fault, for the run after its rehearsal.
 	Seat func(h sim.HostID, s sim.Seat) sim.Seat
 }
 

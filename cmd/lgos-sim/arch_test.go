@@ -198,16 +198,20 @@ var bannedMethods = []struct {
 // them is checked.
 func constants() map[string]string {
 	return map[string]string{
-		"node/step.noteNames":                 "names of constants, indexed by them",
-		"node.router":                         "all nodes share it; it is immutable",
-		"node/internal/kinds.table":           "it is read for every operation that a node applies",
-		"node/internal/codec.decoders":        "modes are immutable, and built once",
-		"node/internal/codec.encoder":         "likewise",
-		"node/internal/codec.viewEncoder":     "likewise",
-		"checkers/internal/apps.replyDecoder": "likewise",
-		"checkers/internal/apps.viewEncoder":  "likewise",
-		"node/crdt/spec.mode":                 "likewise",
-		"planted.listed":                      "what the planted sources use",
+		"node/step.noteNames":                  "names of constants, indexed by them",
+		"node.router":                          "all nodes share it; it is immutable",
+		"node/internal/kinds.table":            "it is read for every operation that a node applies",
+		"node/internal/codec.decoders":         "modes are immutable, and built once",
+		"node/internal/codec.encoder":          "likewise",
+		"node/internal/codec.viewEncoder":      "likewise",
+		"checkers/internal/apps.replyDecoder":  "likewise",
+		"checkers/internal/apps.viewEncoder":   "likewise",
+		"checkers/internal/model.diagnoser":    "likewise",
+		"checkers/internal/model.elementInHex": "likewise",
+		"checkers/internal/model.longHex":      "likewise",
+		"checkers/internal/model.escapedRune":  "likewise",
+		"node/crdt/spec.mode":                  "likewise",
+		"planted.listed":                       "what the planted sources use",
 	}
 }
 

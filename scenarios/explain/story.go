@@ -46,6 +46,7 @@ type storyBuilder struct {
 	lines []Line
 	hosts []sim.HostID // the hosts that take part
 	wrong int32
+	view  *mark // the reply that the violation is about, if that is a view
 
 	missing bool // the wrong step is an omission: something should have followed it
 }
@@ -62,8 +63,9 @@ func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 	if len(s.hosts) > 0 {
 		w.hosts = append(w.hosts, s.hosts[0])
 	}
-	if wrong >= 0 && len(s.ops) == 0 {
-		w.addCausalChain(wrong)
+	w.focusOnView()
+	if w.wrong >= 0 && len(s.ops) == 0 {
+		w.addCausalChain(w.wrong)
 	}
 	if w.wrong < 0 && len(s.ops) > 0 && !w.s.isMissing() { // it was signed at the time of the violation, so signing is the wrong step
 		if a, ok := t.authored[s.ops[0].id]; ok && t.steps[a.step].at == int64(s.at) {
@@ -74,7 +76,12 @@ func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 	for i := range s.ops {
 		w.addOperation(i)
 	}
-	if (s.isMissing() && w.wrong < 0 || s.isLate()) && w.explainCatchUp() {
+	if w.view != nil {
+		w.addChangeOfUser()
+	}
+	if w.view != nil && s.isStale() {
+		w.addMissedOperation()
+	} else if (s.isMissing() && w.wrong < 0 || s.isLate()) && w.explainCatchUp() {
 		w.missing = true
 	} else if w.wrong >= 0 {
 		w.markWrongStep()
@@ -122,6 +129,9 @@ func (w *storyBuilder) addRequest() {
 			w.involve(m.host)
 			w.add(Line{At: m.at, Host: m.host, Text: fmt.Sprintf("receives client request %d (%s)", w.s.request&0xffffffff, m.text), step: m.step})
 		case markReply:
+			if w.view != nil && m != w.view && m.text == w.view.text {
+				continue
+			}
 			l := Line{At: m.at, Host: m.host, Text: "replies to the client: " + m.text, step: m.step, rank: 1, order: 3}
 			if p := w.t.steps[m.step]; p.from >= 0 {
 				l.From = []sim.HostID{sim.HostID(w.t.steps[p.from].host)}
@@ -187,7 +197,7 @@ func (w *storyBuilder) trigger(p *stepRecord) string {
 // markWrongStep marks the line of the first wrong step, and adds one if there is none.
 func (w *storyBuilder) markWrongStep() {
 	p := &w.t.steps[w.wrong]
-	late := w.s.symptom == results.SlowReply
+	late := w.s.symptom == results.SlowReply || w.view != nil
 	for order := 2; order >= 1 && !late; order-- { // prefer what the host reported over what it received
 		for i := range w.lines {
 			if l := &w.lines[i]; l.step == w.wrong && l.Host == sim.HostID(p.host) && l.order == order && !l.context {

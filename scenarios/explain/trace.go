@@ -38,6 +38,8 @@ type trace struct {
 type clientRequest struct {
 	host     sim.HostID
 	id       uint64
+	body     []byte
+	step     int32
 	op       op.ID // that the first reply names
 	accepted time.Duration
 	durable  time.Duration // 0 if it was never reported durable
@@ -218,7 +220,7 @@ func (t *trace) onInput(e *sim.Event, h *hostState) {
 	case *step.Packet:
 		r.from = t.onPacket(e.Key, e.Host, i, x.Bytes)
 	case *step.Request:
-		t.requests = append(t.requests, clientRequest{host: e.Host, id: x.ID})
+		t.requests = append(t.requests, clientRequest{host: e.Host, id: x.ID, body: x.Body, step: i})
 		if t.subject.request == x.ID && t.subject.requestHost == e.Host {
 			t.addMark(mark{what: markRequest, at: e.Key.At, step: i, host: e.Host, op: -1, text: requestName(x.Body)})
 		}

@@ -86,6 +86,11 @@ func (o *ProjectionOracle) checkView(at time.Duration, r *model.Request, s *Scen
 	}
 	role := RoleName(s.Role)
 	if o.shared.roles.Check(); got.Text("role") != role || s.Role == 0 && len(got) > 1 {
+		where = Blame(o.shared.roles, where, func() *model.Operation {
+			return s.Missed(func(earlier *Scene) bool {
+				return RoleName(earlier.Role) != got.Text("role") || earlier.Role == 0 && len(got) > 1
+			})
+		})
 		o.shared.roles.Fail(where.Want("role %s", role).Got("role %s and %d other fields", got.Text("role"), len(got)-1),
 			"host %d showed %s for request %d without regard to the user's role", r.Host, r.Kind, r.ID)
 		return
@@ -94,11 +99,13 @@ func (o *ProjectionOracle) checkView(at time.Duration, r *model.Request, s *Scen
 		o.Views.Check() // there is nothing more to it
 		return
 	}
+	render := func(s *Scene) []byte { return o.rebuild(r, s) }
+	missed := func() *model.Operation { return s.MissedIn(reply, render) }
 	for i, x := range o.spec.Invariants {
 		if !slices.Contains(x.Views, r.Kind) {
 			continue
 		}
-		o.checkInvariant(i, r, where, func() string { return x.Check(s, r.Kind, f, got) })
+		o.checkInvariant(i, r, where, missed, func() string { return x.Check(s, r.Kind, f, got) })
 	}
 	if bytes.Equal(want, reply) {
 		o.shared.links.CheckN(bytes.Count(reply, []byte("\x67element"))) // the rebuilt view has the right states
@@ -112,14 +119,14 @@ func (o *ProjectionOracle) checkView(at time.Duration, r *model.Request, s *Scen
 	got.Walk(func(part Values) {
 		if e := part.Element("element"); part.Has("element") && part.Has("state") {
 			if o.shared.links.Check(); part.Text("state") != s.State(e) {
-				o.shared.links.Fail(where.Want("%s", s.State(e)).Got("%s", part.Text("state")),
+				o.shared.links.Fail(Blame(o.shared.links, where, missed).Want("%s", s.State(e)).Got("%s", part.Text("state")),
 					"host %d showed element %.6x in the wrong state in %s for request %d", r.Host, e, r.Kind, r.ID)
 			}
 		}
 	})
 	path, wanted, shown := firstDifference(r.Kind, want, reply)
 	o.Views.Check()
-	o.Views.Fail(where.Want("%s", wanted).Got("%s", shown),
+	o.Views.Fail(Blame(o.Views, where, missed).Want("%s", wanted).Got("%s", shown),
 		"host %d showed %s for request %d, which does not follow from its %d operations", r.Host, path, r.ID, len(s.Graph.Set.Ops))
 }
 

@@ -22,7 +22,8 @@ func Promised(h *truth.Host, life uint32, gap truth.Gap) (known *truth.KnownGap,
 }
 
 // checkInvariant checks the i-th invariant for a request. broken says how it is broken, after "host N ", or returns "".
-func (o *ProjectionOracle) checkInvariant(i int, r *model.Request, where report.Violation, broken func() string) {
+// missed is as for Blame, or nil if the request is no view.
+func (o *ProjectionOracle) checkInvariant(i int, r *model.Request, where report.Violation, missed func() *model.Operation, broken func() string) {
 	p := o.invariants[i]
 	known, checked := Promised(o.history.Truth.Host(r.Host), r.Life, o.spec.Invariants[i].Gap)
 	if !checked {
@@ -31,6 +32,9 @@ func (o *ProjectionOracle) checkInvariant(i int, r *model.Request, where report.
 	}
 	p.Check()
 	why := broken()
+	if why != "" && missed != nil && known == nil {
+		where = Blame(p, where, missed)
+	}
 	if why != "" {
 		p.Fail(where.Known(known), "host %d %s (request %d, %s)", r.Host, why, r.ID, r.Kind)
 	}
@@ -45,7 +49,7 @@ func (o *ProjectionOracle) checkWriteInvariants(r *model.Request, s *Scene, acce
 		}
 		why := x.Broken(s, As[Values](r.Body))
 		mustDeny = mustDeny || why != "" && s.Schema() >= PromiseSchema
-		o.checkInvariant(i, r, OnRequest(r.At, r).Space(r.Space), func() string {
+		o.checkInvariant(i, r, OnRequest(r.At, r).Space(r.Space), nil, func() string {
 			if !accepted || why == "" {
 				return ""
 			}

@@ -94,22 +94,18 @@ func firstDifference(path string, want, got cbor.RawMessage) (_, _, _ string) {
 	case want[0]>>5 == majorArray:
 		a, b := As[[]cbor.RawMessage](want), As[[]cbor.RawMessage](got)
 		if len(a) != len(b) {
-			return path, fmt.Sprintf("%d items", len(a)), fmt.Sprintf("%d items", len(b))
+			return path, describeList(a, b), describeList(b, a)
 		}
 		for i := range a {
 			if !bytes.Equal(a[i], b[i]) {
 				return firstDifference(fmt.Sprintf("%s[%d]", path, i), a[i], b[i])
 			}
 		}
+	case want[0]>>5 == majorText:
+		wanted, shown := describeTexts(As[string](want), As[string](got))
+		return path, wanted, shown
 	}
-	return path, diagnose(want), diagnose(got)
-}
-
-func diagnose(raw cbor.RawMessage) string {
-	if raw == nil {
-		return "nothing"
-	}
-	return model.DiagnoseCBOR(raw)
+	return path, model.DiagnoseCBOR(want), model.DiagnoseCBOR(got)
 }
 
 func quoted(words []string) string { return `"` + strings.Join(words, `", "`) + `"` }

@@ -44,7 +44,7 @@ func (c *Checker) checkCursors(x *propertyAccess) {
 			want = decode.Encode(at)
 		}
 		if got := decode.Encode(reply.Positions[i]); !bytes.Equal(got, want) {
-			p.Fail(withValues(apps.OnRequest(x.at, x.Request), want, got),
+			p.Fail(apps.WithDifference(apps.OnRequest(x.at, x.Request), want, got),
 				"host %d answered request %d (%s) with the wrong position for a cursor", x.Host, x.ID, x.Kind)
 			return
 		}

@@ -37,7 +37,7 @@ func (c *Checker) checkMark(x *propertyAccess) {
 		got = rich[1]
 	}
 	if !bytes.Equal(got, want) {
-		p.Fail(withValues(apps.OnRequest(x.at, x.Request), want, got),
+		p.Fail(apps.WithDifference(apps.OnRequest(x.at, x.Request), want, got),
 			"host %d signed a mark that differs from request %d (%s)", x.Host, x.ID, x.Kind)
 	}
 }

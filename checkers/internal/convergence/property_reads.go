@@ -229,7 +229,7 @@ func (c *Checker) checkPropertyRead(x *propertyAccess) {
 		if want = text; x.Kind == "view_blocks" {
 			want = c.specBlocks(text, marks)
 		} else if !bytes.Equal(reply["marks"], marks) {
-			p.Fail(withValues(apps.OnRequest(x.at, x.Request), marks, reply["marks"]),
+			p.Fail(apps.WithDifference(apps.OnRequest(x.at, x.Request), marks, reply["marks"]),
 				"host %d answered request %d (%s) with marks that differ from its state", x.Host, x.ID, x.Kind)
 			return
 		}
@@ -238,14 +238,13 @@ func (c *Checker) checkPropertyRead(x *propertyAccess) {
 		return // null stands for an empty value
 	}
 	if !bytes.Equal(reply[field], want) {
-		p.Fail(withValues(apps.OnRequest(x.at, x.Request), want, reply[field]),
+		isWrong := func(edits []*model.Operation) bool {
+			return !bytes.Equal(c.specValue(x, valueType, edits), reply[field])
+		}
+		missed := func() *model.Operation { return apps.MissedAmong(x.edits, isWrong) }
+		p.Fail(apps.WithDifference(apps.Blame(p, apps.OnRequest(x.at, x.Request), missed), want, reply[field]),
 			"host %d answered request %d (%s) with a value that differs from its state", x.Host, x.ID, x.Kind)
 	}
-}
-
-// withValues adds the expected and the observed CBOR value to a violation.
-func withValues(v report.Violation, want, got []byte) report.Violation {
-	return v.Want("%s", model.DiagnoseCBOR(want)).Got("%s", model.DiagnoseCBOR(got))
 }
 
 // specBlocks splits a marked text into blocks, by the specs.

@@ -73,7 +73,9 @@ func (c *Checker) checkQueryResults() {
 		p.Check()
 		c.count.queries++
 		if want := decode.Encode(graph.Evaluate(q)); !bytes.Equal(x.reply, want) {
-			p.Fail(apps.OnRequest(x.at, x.Request).
+			render := func(s *apps.Scene) []byte { return decode.Encode(s.Graph.Evaluate(q)) }
+			missed := func() *model.Operation { return apps.NewScene(c.History, graph, x.Identity).MissedIn(x.reply, render) }
+			p.Fail(apps.Blame(p, apps.OnRequest(x.at, x.Request), missed).
 				Want("%s", views.FormatResult(c.History, want)).Got("%s", views.FormatResult(c.History, x.reply)),
 				"host %d answered query %s of request %d with a result that does not follow from its %d operations",
 				x.Host, args.Query, x.ID, len(last.Ops))

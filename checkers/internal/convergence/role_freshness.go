@@ -179,7 +179,7 @@ func (c *Checker) checkRoleShown(w *roleWatch, x timed[roleChange], due time.Dur
 			}
 		}
 		if p.Check(); got != want {
-			p.Fail(apps.OnRequest(due, v.Request).Space(w.space).Ops(x.value.by.ID).Want("role %s within %v", want, model.ViewRefreshDelay).Got("role %s", got),
+			p.Fail(apps.OnRequest(due, v.Request).Space(w.space).Ops(x.value.by.ID).Stale().Want("role %s within %v", want, model.ViewRefreshDelay).Got("role %s", got),
 				"host %d applied operation %s at %v, which changed its user's role, and did not refresh %s for request %d",
 				w.host, x.value.by, x.at, v.Kind, v.ID)
 		}

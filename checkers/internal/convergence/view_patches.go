@@ -90,7 +90,7 @@ func (v *viewPatches) finish(end sim.End) {
 func (v *viewPatches) compare(where report.Violation, p *patchedView) {
 	v.property.Check()
 	if !bytes.Equal(p.LastView, p.twin.LastView) {
-		v.property.Fail(where, "host %d sent patches for request %d (%s) that do not add up to the view of request %d: %s",
-			p.Host, p.ID, p.Kind, p.twin.ID, report.Diff(p.twin.LastView, p.LastView))
+		v.property.Fail(apps.WithDifference(where, p.twin.LastView, p.LastView),
+			"host %d sent patches for request %d (%s) that do not add up to the view of request %d", p.Host, p.ID, p.Kind, p.twin.ID)
 	}
 }

@@ -127,7 +127,9 @@ func (c *Checker) checkViews(at time.Duration, k model.Replica, subscriptions []
 			continue
 		}
 		if why := c.oracleOf(r).DiffSubscription(r, graph); why != "" {
-			p.Fail(apps.OnRequest(at, r), "host %d %s", k.Host, why)
+			isWrong := func(s *apps.Scene) bool { return c.oracleOf(r).DiffSubscription(r, s.Graph) != "" }
+			missed := func() *model.Operation { return c.subscriberScene(at, k.Host, graph).Missed(isWrong) }
+			p.Fail(apps.Blame(p, apps.OnRequest(at, r), missed), "host %d %s", k.Host, why)
 		}
 	}
 	return true

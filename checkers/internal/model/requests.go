@@ -5,8 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/fxamacker/cbor/v2"
-
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
@@ -269,15 +267,6 @@ func (r *Request) RightsChange() *RightsOp {
 		c.Roles[x] = r.Role
 	}
 	return c
-}
-
-// DiagnoseCBOR renders a short CBOR value for a message.
-func DiagnoseCBOR(part cbor.RawMessage) string {
-	s, err := cbor.Diagnose(part)
-	if err != nil || len(s) > 80 {
-		return "something else"
-	}
-	return s
 }
 
 // ViewRefreshDelay bounds the time until an applied operation appears in a host's views. Subscribed views are rendered

@@ -133,6 +133,9 @@ func (p *Property) SkipN(reason string, n int) {
 	}
 }
 
+// IsViolated reports whether the property already has its first violation.
+func (p *Property) IsViolated() bool { return p.result.Violated > 0 }
+
 // Fail records a violation; the format says what happened. A property keeps its first violation and counts the rest.
 func (p *Property) Fail(v Violation, format string, args ...any) {
 	if v.known != nil && slices.Contains(v.known.Properties, p.result.ID) {

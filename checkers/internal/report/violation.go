@@ -103,6 +103,12 @@ func (v Violation) Diverged() Violation {
 	return v
 }
 
+// Stale says that the first host had applied the first operation, and that its latest reply to the request does not reflect it.
+func (v Violation) Stale() Violation {
+	v.fields.Symptom = sim.Stale
+	return v
+}
+
 // Shortfall says that too few requests became durable within a time of their acceptance, or by the end if within is 0.
 // faultFree says that only requests that no fault disturbed were counted.
 func (v Violation) Shortfall(within time.Duration, faultFree bool) Violation {

@@ -65,13 +65,16 @@ func (c *client) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	if r.Request != c.request {
 		return
 	}
+	c.receive(reply{h.Time(), r.Status, bytes.Clone(r.Body)})
+}
+
+func (c *client) receive(r reply) {
 	c.received++
-	received := reply{h.Time(), r.Status, bytes.Clone(r.Body)}
-	if c.reply(r.Status) == nil {
-		c.replies = append(c.replies, received)
+	if c.reply(r.status) == nil {
+		c.replies = append(c.replies, r)
 	}
-	if r.Status == step.Shown {
-		c.latest = received
+	if r.status == step.Shown {
+		c.latest = r
 	}
 }
 

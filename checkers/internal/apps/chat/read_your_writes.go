@@ -88,7 +88,7 @@ func (c *oracle) checkReadYourWrites(f *apps.Facts) {
 			p.Skip(skipDeleted)
 		default:
 			p.Check()
-			p.Fail(apps.OnRequest(m.at, m.view.Request).Ops(o.ID),
+			p.Fail(apps.OnRequest(m.at, m.view.Request).Ops(o.ID).Stale(),
 				"host %d showed channel %.6x for request %d without message %s, which it had accepted and nobody deleted",
 				m.view.Host, m.view.Channel, m.view.ID, o)
 		}

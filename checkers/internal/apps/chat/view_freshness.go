@@ -103,7 +103,7 @@ func (c *oracle) checkViewFreshness(f *apps.Facts, end sim.End) {
 			p.Skip(skipDeleted)
 		default:
 			p.Check()
-			p.Fail(apps.OnRequest(u.endedAt, r.Request).Ops(u.message.ID).
+			p.Fail(apps.OnRequest(u.endedAt, r.Request).Ops(u.message.ID).Stale().
 				Want("a new view within %v", model.ViewRefreshDelay).Got("none for %v", u.endedAt-u.appliedAt),
 				"host %d applied message %s at %v and did not refresh channel %.6x for request %d",
 				r.Host, u.message, u.appliedAt, r.Channel, r.ID)

@@ -1,0 +1,112 @@
+package explain
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// isStale reports whether a reply fails to reflect an operation that its host had applied.
+func (s *subject) isStale() bool { return s.symptom == results.Stale && len(s.ops) > 0 }
+
+// lastView returns the last view that answered the subject's request by the time of the violation, or nil.
+func (w *storyBuilder) lastView() (last *mark) {
+	for i := range w.t.marks {
+		m := &w.t.marks[i]
+		if m.what == markReply && m.text == step.Shown.String() && w.t.steps[m.step].at <= int64(w.s.at) {
+			last = m
+		}
+	}
+	return last
+}
+
+// focusOnView makes the last view of a subscription the wrong step, in place of the request, and leaves out the other
+// views. If that view is older than an operation that it must reflect, the wrong step is the one that applied the operation.
+func (w *storyBuilder) focusOnView() {
+	last := w.lastView()
+	if last == nil || w.wrong < 0 || w.t.steps[w.wrong].kind != kindBit(sim.OnRequest) {
+		return
+	}
+	w.view = last
+	w.wrong = last.step
+	if !w.s.isStale() {
+		return
+	}
+	for _, a := range w.t.applied {
+		p := &w.t.steps[a.step]
+		if a.id == w.s.ops[0].id && sim.HostID(p.host) == w.s.requestHost && p.at <= int64(w.s.at) {
+			w.wrong = max(w.wrong, a.step)
+		}
+	}
+}
+
+// addMissedOperation adds the request that caused the operation which a view misses, and marks where the view goes wrong.
+func (w *storyBuilder) addMissedOperation() {
+	author, known := w.t.authored[w.s.ops[0].id]
+	if known {
+		w.addClientRequest(author.host, author.request)
+	}
+	host := w.s.requestHost
+	if w.wrong == w.view.step {
+		text := "shows a view that does not reflect " + w.opName(0)
+		w.lines = slices.DeleteFunc(w.lines, func(l Line) bool { return l.step == w.wrong && l.order == 3 })
+		w.add(Line{At: w.view.at, Host: host, Text: text, Wrong: true, step: w.wrong, order: 3})
+		return
+	}
+	w.missing = true
+	text := fmt.Sprintf("has applied %s, and shows no view that reflects it", w.opName(0))
+	w.add(Line{At: w.stepAt(), Host: host, Text: text, Wrong: true, Lacks: true, step: w.wrong, order: 4})
+}
+
+// addClientRequest adds a request with its fields, unless it is unknown.
+func (w *storyBuilder) addClientRequest(host sim.HostID, id uint64) {
+	i := slices.IndexFunc(w.t.requests, func(r clientRequest) bool { return r.host == host && r.id == id })
+	if i < 0 {
+		return
+	}
+	r := &w.t.requests[i]
+	w.add(Line{At: time.Duration(w.t.steps[r.step].at), Host: host, Text: "receives the client request " + w.describeRequest(r.body), step: r.step, context: true})
+}
+
+func (w *storyBuilder) describeRequest(body []byte) string {
+	stage, err := w.x.plan.Stage()
+	if err != nil {
+		return requestName(body)
+	}
+	users := map[[32]byte]string{}
+	for i, h := range stage.Hosts {
+		users[h.Identity] = fmt.Sprintf("the user of host %d", i+1)
+	}
+	return script.DescribeRequest(body, users)
+}
+
+// addChangeOfUser adds the last sign-in before a wrong view that changed the host's user, if there is one in that boot.
+func (w *storyBuilder) addChangeOfUser() {
+	var signedIn, change *clientRequest
+	booted := int32(0)
+	for _, m := range w.t.marks {
+		if m.what == markBoot && m.host == w.s.requestHost && m.step < w.wrong {
+			booted = m.step
+		}
+	}
+	for i := range w.t.requests {
+		r := &w.t.requests[i]
+		if r.host != w.s.requestHost || r.step < booted || r.step > w.wrong || requestName(r.body) != "sign_in" {
+			continue
+		}
+		if signedIn != nil && !bytes.Equal(script.SeedOf(r.body), script.SeedOf(signedIn.body)) {
+			change = r
+		}
+		signedIn = r
+	}
+	if change != nil {
+		text := "changes its user: " + w.describeRequest(change.body)
+		w.add(Line{At: time.Duration(w.t.steps[change.step].at), Host: change.host, Text: text, step: change.step, context: true})
+	}
+}

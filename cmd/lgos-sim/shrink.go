@@ -3,34 +3,32 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
-	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
-	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
 // shrunkName is what a shrunk plan is called beside the record of its run.
 const shrunkName = "shrunk.yaml"
 
+// storyName is what its story is called beside it.
+const storyName = "story.yaml"
+
 type shrinkFlags struct {
 	search.Shrinking
-	nodes     int
-	set       []string
+	replay    replayFlags
 	out, json string
-	against   againstFlags
+	story     bool
 }
 
 func newShrink() *cobra.Command {
-	f := &shrinkFlags{}
+	f := &shrinkFlags{replay: replayFlags{device: "cpu"}}
 	cmd := &cobra.Command{
 		Use:   "shrink RUN",
 		Short: "Reduce a failing run to a small plan that still fails",
@@ -39,12 +37,16 @@ shortens its fault windows and simplifies its network. It keeps a change if the 
 still violated. The result is a plan that replay and explain accept. It is called fragile unless it
 also fails with 3 other network seeds.
 
+--story also writes the remaining requests as a scenario with steps, beside the plan. It fails in
+the same way, and is meant to be read, and kept as a test.
+
 RUN is a record, its folder, a plan, or NAME@SEED. Ctrl-C keeps the smallest plan so far.
-Exit codes: 0 shrunk; 2 the run does not fail, or fails differently than recorded; 3 usage or setup
-error.`,
+Exit codes: 0 shrunk; 2 the run does not fail, or fails differently than recorded, or no story fails
+as it does; 3 usage or setup error.`,
 		Example: `  lgos-sim shrink results/runs/partition-heal-7
   lgos-sim shrink partition-heal@7 --nodes 60 --checker durability --out small.yaml
-  lgos-sim replay small.yaml`,
+  lgos-sim replay small.yaml
+  lgos-sim shrink results/runs/hub-day-3 --story`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args[0]) },
 	}
@@ -54,43 +56,26 @@ error.`,
 	fs.StringVar(&f.Checker, "checker", "", "preserve the failure of `CHECKER`, or of a property (default: the first)")
 	fs.StringVar(&f.out, "out", "", "write the plan to `FILE` (default: "+shrunkName+" beside the record or plan,\nor in "+runsDir+"/NAME-SEED)")
 	fs.StringVar(&f.json, "json", "", "also write the reason, sizes and run counts to `FILE` as JSON")
-	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes, for NAME@SEED")
-	fs.StringArrayVar(&f.set, "set", nil, "scenario setting as `KEY=VALUE`, for NAME@SEED")
-	f.against.add(fs)
+	fs.BoolVar(&f.story, "story", false, "also write the requests as a scenario with steps, to "+storyName)
+	f.replay.addForSeed(fs)
 	return cmd
 }
 
 func (f *shrinkFlags) run(cmd *cobra.Command, arg string) error {
-	t, err := findRun(arg)
-	if err != nil {
-		return err
-	}
-	set, err := (&replayFlags{nodes: f.nodes, set: f.set, against: f.against, device: "cpu"}).settings(t)
-	if err != nil {
-		return err
-	}
 	if f.Tries <= 0 {
 		return fmt.Errorf("--tries %d: give the maximum number of runs, such as 200", f.Tries)
 	}
-	if t.plan == nil {
-		set.Seed = t.seed
-		if t.plan, err = scenarios.NewPlan(t.scenario, set); err != nil {
-			return err
-		}
+	t, err := f.replay.findPlan(arg)
+	if err != nil {
+		return err
 	}
-	name := fmt.Sprintf("%s-%d", t.plan.Scenario.Name, t.plan.Settings.Seed)
-	if f.out == "" && t.dir != "" {
-		f.out = filepath.Join(t.dir, shrunkName)
-	} else if f.out == "" {
-		f.out = filepath.Join(runsDir, name, shrunkName)
-	}
+	f.out = cmp.Or(f.out, filepath.Join(t.folder(), shrunkName))
 	w := cmd.OutOrStdout()
+	status := newStatusLine(w)
 	f.Context, f.Was = cmd.Context(), t.record
-	f.Say = shrinkProgress(cmd)
+	f.Say = func(s search.Step) { status.show(fmt.Sprintf("try %d · %v · %s", s.Tries, s.Size, s.Doing)) }
 	s, err := search.Shrink(t.plan, f.Shrinking)
-	if isTerminal(w) {
-		fmt.Fprint(w, "\r\x1b[K")
-	}
+	status.clear()
 	switch {
 	case errors.Is(err, search.ErrNotFailing):
 		return exit{exitNotGreen, err.Error()}
@@ -124,28 +109,27 @@ func (f *shrinkFlags) run(cmd *cobra.Command, arg string) error {
 		p.row("stable  ", s.Luck())
 	}
 	fmt.Fprintln(p, "replay  lgos-sim replay "+shell.Path(f.out))
-	return nil
+	if !f.story {
+		return nil
+	}
+	file := unusedName(filepath.Join(filepath.Dir(f.out), storyName), append(runInputs(arg, t), f.out, f.json))
+	return f.writeStory(p, status, s, file)
 }
 
-func writeInto(file string, b []byte) error {
-	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
+func (f *shrinkFlags) writeStory(p *printer, status *statusLine, s *search.Shrunk, file string) error {
+	story, err := search.WriteStory(s, f.Shrinking)
+	status.clear()
+	if errors.Is(err, search.ErrNoStory) {
+		return exit{exitNotGreen, err.Error()}
+	}
+	if err != nil {
 		return err
 	}
-	return results.WriteFile(file, b)
-}
-
-// shrinkProgress is one line that is written over on a terminal; elsewhere a line now and then.
-func shrinkProgress(cmd *cobra.Command) func(search.Step) {
-	w := cmd.OutOrStdout()
-	terminal, next := isTerminal(w), time.Now().Add(5*time.Second)
-	return func(s search.Step) {
-		text := fmt.Sprintf("try %d · %s · %s", s.Tries, s.Size.String(), s.Doing)
-		switch {
-		case terminal:
-			fmt.Fprintf(w, "\r\x1b[K%.98s", text)
-		case time.Now().After(next):
-			next = time.Now().Add(5 * time.Second)
-			fmt.Fprintln(w, "  "+strings.TrimSpace(text))
-		}
+	err = writeInto(file, story.Text)
+	if err != nil {
+		return err
 	}
+	p.row("story   ", fmt.Sprintf("%s; fails in the same way with %d of the first %d seeds", plural(story.Steps, "step"), story.Failing, story.Seeds))
+	fmt.Fprintf(p, "run     lgos-sim run %s --seed %d\n", shell.Path(file), story.Seed)
+	return nil
 }

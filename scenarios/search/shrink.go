@@ -99,6 +99,7 @@ func Shrink(p *scenarios.PlanFile, o Shrinking) (*Shrunk, error) {
 	if err != nil {
 		return nil, err
 	}
+	s.out.kind = s.kind
 	s.out.Kind, s.out.Before = s.kind.String(), sizeOf(p)
 	if !s.adopt("confirming the failure", p) {
 		if o.Context.Err() != nil {
@@ -189,33 +190,15 @@ func (s *shrinker) chooseFailure(r *results.Record) error {
 	return nil
 }
 
-// run executes a plan and returns its record. The run may end once the checker named by enough has failed. A panic of
-// the simulator counts as a failure, like that of a node.
-func (s *shrinker) run(ctx context.Context, p *scenarios.PlanFile, enough string) (r *results.Record, err error) {
-	defer func() {
-		if x := recover(); x != nil {
-			r = PanicRecord(fmt.Sprintf("the simulator panicked: %v", x))
-		}
-	}()
+// run executes a plan and returns its record. The run may end once the checker named by enough has failed.
+func (s *shrinker) run(ctx context.Context, p *scenarios.PlanFile, enough string) (*results.Record, error) {
 	set := s.o.Base
-	set.Enough, set.Limits.MaxEvents, set.Progress = enough, s.maxEvents, nil
-	set.Stop = func() string {
-		if ctx.Err() != nil {
-			return "interrupted"
-		}
-		return ""
-	}
-	if s.o.Run != nil {
-		return s.o.Run(ctx, p, set)
-	}
-	o, err := p.Run(set)
-	if err != nil {
-		return nil, err
-	}
-	if o.Record.Problem.Hung() {
+	set.Enough, set.Limits.MaxEvents = enough, s.maxEvents
+	r, err := runCandidate(ctx, p, set, s.o.Run)
+	if err == nil && s.o.Run == nil && r.Problem.Hung() {
 		s.stop()
 	}
-	return &o.Record, nil
+	return r, err
 }
 
 // adopt runs one candidate and keeps it if it still fails.
@@ -340,9 +323,7 @@ func (s *shrinker) tryOtherSeeds() {
 	s.reportProgress()
 	held := make([]bool, otherSeeds)
 	parallel(otherSeeds, s.o.Jobs, func(i int) {
-		p := *s.cur
-		p.Settings.Luck ^= uint64(i+1) << 32
-		p.Scenario.Network.Jitter = max(p.Scenario.Network.Jitter, minJitter)
+		p := withOtherLuck(*s.cur, i+1)
 		held[i] = s.stillFails(s.o.Context, &p)
 	})
 	if s.o.Context.Err() != nil {
@@ -354,6 +335,13 @@ func (s *shrinker) tryOtherSeeds() {
 			s.out.Failing++
 		}
 	}
+}
+
+// withOtherLuck returns a plan with its n-th other network seed, counted from 1.
+func withOtherLuck(p scenarios.PlanFile, n int) scenarios.PlanFile {
+	p.Settings.Luck ^= uint64(n) << 32
+	p.Scenario.Network.Jitter = max(p.Scenario.Network.Jitter, minJitter)
+	return p
 }
 
 // keyOf returns the hash of a plan's canonical text.

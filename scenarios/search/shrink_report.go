@@ -37,6 +37,8 @@ type Shrunk struct {
 
 	Plan   *scenarios.PlanFile `json:"-"`
 	Record *results.Record     `json:"-"` // of the run of Plan
+
+	kind Kind
 }
 
 // Fragile reports whether the plan passes, or fails in another way, with some other network seed.

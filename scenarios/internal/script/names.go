@@ -131,11 +131,22 @@ func (r resolver) resolve(ref reference) (any, error) {
 	return append(slices.Clone(res.op), byte(index)), nil
 }
 
-// expand resolves all references in a value. Two dollar signs at the start of a text stand for one.
+// bytesPrefix begins bytes in hexadecimal, in a place that could also hold a text.
+const bytesPrefix = "$0x"
+
+func isBytesLiteral(v any) bool {
+	text, _ := v.(string)
+	return strings.HasPrefix(text, bytesPrefix)
+}
+
+// expand resolves all references and bytes in a value. Two dollar signs at the start of a text stand for one.
 func (r resolver) expand(v any) (any, error) {
 	return mapLeaves(v, func(leaf any) (any, error) {
 		if ref, ok := parseReference(leaf); ok {
 			return r.resolve(ref)
+		}
+		if isBytesLiteral(leaf) {
+			return parseHex(leaf.(string)[1:])
 		}
 		if text, ok := leaf.(string); ok && strings.HasPrefix(text, "$$") {
 			return text[1:], nil

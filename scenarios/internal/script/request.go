@@ -130,6 +130,8 @@ func (r resolver) convert(f checkers.FieldInfo, v any) (any, error) {
 	mapping, isMapping := v.(map[string]any)
 	_, isList := v.([]any)
 	switch {
+	case isBytesLiteral(v):
+		return r.expand(v)
 	case isFile && takesFile(f):
 		return r.fileContent(f, path)
 	case f.Name == "content" && f.Type == checkers.FieldText:

@@ -1,0 +1,161 @@
+//go:build !lean
+
+package main
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/lifegraph-os/lgos-sim/internal/shell"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/search"
+)
+
+type exploreFlags struct {
+	search.Exploring
+	replay replayFlags
+	hosts  []string
+	out    string
+}
+
+func newExplore() *cobra.Command {
+	f := &exploreFlags{replay: replayFlags{device: "cpu"}}
+	cmd := &cobra.Command{
+		Use:   "explore RUN",
+		Short: "Try a crash after every effect of a small run, and a cut at every message",
+		Long: `explore repeats a passing run once for each point at which one more fault can begin. It crashes a
+tab after each of its effects, cuts the power wherever that loses more, and cuts a host off just
+before each of its messages. It reports how many points it tried, and writes a plan for each
+property that is violated.
+
+Each point costs a whole run, so use 3 to 5 hosts and a few requests, and narrow the search with
+--host, --from and --to. Only the checkers and invariant assertions count, not the replies to steps.
+
+RUN is a record, its folder, a plan, or NAME@SEED. Exit codes: 0 no point fails; 1 one does; 2 the
+run itself fails or has no points, or a try was undecided or interrupted; 3 usage or setup error.`,
+		Example: `  lgos-sim explore story.yaml@1
+  lgos-sim explore story.yaml@1 --host bob --from 5s --to 6s --faults power-loss
+  lgos-sim explore calm-day@1 --nodes 5 --tries 100`,
+		Args: cobra.ExactArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args[0]) },
+	}
+	fs := cmd.Flags()
+	fs.StringSliceVar(&f.Faults, "faults", nil, "`KINDS` of fault to try: tab-crash, power-loss, partition, partial-partition\n(default: the first three)")
+	fs.StringSliceVar(&f.hosts, "host", nil, "try only the events of these `HOSTS` or groups (default: all honest hosts)")
+	fs.DurationVar(&f.From, "from", 0, "try only events from this virtual time on")
+	fs.DurationVar(&f.To, "to", 0, "try only events before this virtual time (default: the quiescent period)")
+	fs.DurationVar(&f.Down, "down", search.DefaultDown, "how long a crashed host stays down")
+	fs.DurationVar(&f.Cut, "cut", search.DefaultCut, "how long a cut lasts")
+	fs.IntVar(&f.Tries, "tries", 0, "most points for each kind of fault, evenly spaced; 0 is all")
+	fs.IntVarP(&f.Jobs, "jobs", "j", 0, "parallel runs; 0 is one per core. The result does not depend on it")
+	fs.StringVar(&f.out, "out", "", "`FOLDER` for the failing plans (default: beside the record or plan,\nor "+runsDir+"/NAME-SEED)")
+	f.replay.addForSeed(fs)
+	return cmd
+}
+
+func (f *exploreFlags) run(cmd *cobra.Command, arg string) error {
+	t, err := f.replay.findPlan(arg)
+	if err != nil {
+		return err
+	}
+	f.Hosts, err = t.parseHosts("--host", f.hosts, scenarios.Settings{})
+	if err != nil {
+		return err
+	}
+	folder := cmp.Or(f.out, t.folder())
+	err = outputFolder("out", folder, nil, nil)
+	if err != nil {
+		return err
+	}
+	status := newStatusLine(cmd.OutOrStdout())
+	f.Context = cmd.Context()
+	f.Say = func(fault string, tried, of int) { status.show(fmt.Sprintf("%s · point %d of %d", fault, tried, of)) }
+	explored, err := search.Explore(t.plan, f.Exploring)
+	status.clear()
+	if errors.Is(err, search.ErrNothingToExplore) {
+		return exit{exitNotGreen, err.Error()}
+	}
+	if err != nil {
+		return err
+	}
+	p := newPrinter(cmd.OutOrStdout())
+	tried, points, undecided := 0, 0, 0
+	for i, fault := range explored.Faults {
+		p.row([]string{"tried   ", "        "}[min(i, 1)], describeExplored(fault))
+		tried += fault.Tried
+		points += fault.Points
+		undecided += fault.Undecided
+	}
+	inputs := runInputs(arg, t)
+	for i := range explored.Findings {
+		file := unusedName(filepath.Join(folder, fmt.Sprintf("explored-%d.yaml", i+1)), inputs)
+		err = reportPointFailure(p, &explored.Findings[i], arg, file)
+		if err != nil {
+			return err
+		}
+	}
+	switch {
+	case len(explored.Findings) > 0:
+		return exit{code: exitFail}
+	case cmd.Context().Err() != nil || undecided > 0:
+		p.row("unknown ", fmt.Sprintf("no failure, but only %d of %s were decided", tried-undecided, plural(points, "point")))
+		return exit{code: exitNotGreen}
+	case explored.Complete():
+		p.row("pass    ", "no failure at any of the "+plural(points, "point"))
+	default:
+		p.row("pass    ", fmt.Sprintf("no failure at %d of the %s; --tries left out the others", tried, plural(points, "point")))
+	}
+	return nil
+}
+
+// describeExplored says how often a kind of fault was tried, and with what results.
+func describeExplored(f search.ExploredFault) string {
+	text := fmt.Sprintf("%s at %d of %s", f.Kind, f.Tried, plural(f.Points, "point"))
+	switch f.Kind {
+	case "tab-crash":
+		text += ", which cover " + plural(f.Effects, "effect")
+	case "power-loss":
+		text += " with unflushed commits"
+	default:
+		text += ", one for each message"
+	}
+	var outcomes []string
+	add := func(n int, what string) {
+		if n > 0 {
+			outcomes = append(outcomes, fmt.Sprintf("%d %s", n, what))
+		}
+	}
+	add(f.Failed, "failed")
+	add(f.Idle, "without effect")
+	add(f.Undecided, "undecided")
+	if len(outcomes) > 0 {
+		text += ": " + strings.Join(outcomes, ", ")
+	}
+	return text
+}
+
+// reportPointFailure writes the plan of a failure, and prints it with its first point.
+func reportPointFailure(p *printer, f *search.PointFailure, of, file string) error {
+	where := fmt.Sprintf("%s %v, at %v", f.Window.Kind, f.Window.Trigger, f.At)
+	plan, err := f.Plan.Bytes()
+	if err != nil {
+		return err
+	}
+	comment := fmt.Sprintf("# Found by exploring %q. The last fault makes it fail with %s.\n", of, f.Kind)
+	err = writeInto(file, append([]byte(comment), plan...))
+	if err != nil {
+		return err
+	}
+	p.row("fail    ", f.Why)
+	if f.Points > 1 {
+		where += "; and " + plural(f.Points-1, "more point")
+	}
+	p.row("  point ", where)
+	fmt.Fprintln(p, "replay  lgos-sim replay "+shell.Path(file))
+	return nil
+}

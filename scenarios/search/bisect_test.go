@@ -1,0 +1,108 @@
+package search
+
+import (
+	"errors"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
+)
+
+// TestBisectFindsTheFirstBadCommit searches histories in which any commits must be skipped.
+func TestBisectFindsTheFirstBadCommit(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		skipped := rapid.SliceOfN(rapid.Bool(), 2, 40).Draw(t, "skipped")
+		broken := rapid.IntRange(0, len(skipped)).Draw(t, "broken")
+		tried := map[int]bool{}
+		found, err := bisect(len(skipped), func(i int) (TriedCommit, error) {
+			if tried[i] {
+				t.Fatalf("commit %d is tried twice", i)
+			}
+			tried[i] = true
+			c := TriedCommit{Hash: strconv.Itoa(i), Verdict: GoodCommit}
+			if skipped[i] {
+				c.Verdict = SkippedCommit
+			} else if i >= broken {
+				c.Verdict = BadCommit
+			}
+			return c, nil
+		})
+		first := slices.Index(skipped[broken:], false)
+		if first < 0 || broken+first == 0 {
+			if !errors.Is(err, ErrNothingToBisect) {
+				t.Fatalf("want nothing to bisect, got %+v, %v", found, err)
+			}
+			return
+		}
+		first += broken
+		candidates := 0
+		for candidates < first && skipped[first-candidates-1] {
+			candidates++
+		}
+		if err != nil || found.First.Hash != strconv.Itoa(first) || len(found.Skipped) != candidates {
+			t.Fatalf("want commit %d after %d skipped ones, got %+v, %v", first, candidates, found, err)
+		}
+		if !slices.Contains(skipped, true) && len(tried) > 8 {
+			t.Fatalf("%d tries for %d commits", len(tried), len(skipped))
+		}
+	})
+}
+
+// TestBisectARepository compiles the nodes of a small history: a good commit, one that does not compile, its repair, a change
+// outside the node, and a bug.
+func TestBisectARepository(t *testing.T) {
+	slow.Skip(t)
+	root, _ := filepath.Abs("../..")
+	p := planOfFile(t, "testdata/crash-after-confirming-a-task.yaml")
+	mutant, err := ReadMutant(filepath.Join(root, "checkers/mutants/task-not-resumed.yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(t.TempDir())
+	shell := func(script string) {
+		out, err := exec.Command("sh", "-ec", script, "sh", root).CombinedOutput()
+		if err != nil {
+			t.Fatalf("%s: %v\n%s", script, err, out)
+		}
+	}
+	commit := func(subject string) {
+		shell("git add -A; git -c user.name=test -c user.email=test@example.com -c commit.gpgsign=false commit -qm " + subject)
+	}
+	shell(`git init -q; tar -C "$1" --exclude node/browser -c go.mod go.sum node internal/wasmnode/abi internal/wasmnode/guest | tar -x`)
+	commit("good")
+	shell("echo 'package node; var _ = missing' > node/broken.go")
+	commit("broken")
+	shell("rm node/broken.go")
+	commit("repaired")
+	shell("echo text > README.md")
+	commit("docs")
+	source, err := os.ReadFile(mutant.File)
+	if err == nil {
+		err = os.WriteFile(mutant.File, []byte(strings.Replace(string(source), mutant.Find, mutant.Replace, 1)), 0o644)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	commit("bug")
+
+	var tried []string
+	found, err := Bisect(p, Bisecting{Good: "HEAD~4", Say: func(c TriedCommit) {
+		t.Logf("%+v", c)
+		tried = append(tried, c.Subject+" is "+string(c.Verdict))
+	}})
+	want := []string{"bug is bad", "broken is skipped", "repaired is good"}
+	if err != nil || found.First.Subject != "bug" || len(found.Skipped) > 0 || !slices.Equal(tried, want) {
+		t.Errorf("want the commit bug after %q, got %+v after %q: %v", want, found, tried, err)
+	}
+	_, err = Bisect(p, Bisecting{Good: "HEAD", Bad: "HEAD~1"})
+	if err == nil || !strings.Contains(err.Error(), "not an ancestor") {
+		t.Errorf("want a reversed range to be refused, got %v", err)
+	}
+}

@@ -1,0 +1,349 @@
+package search
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// ErrNoStory means that no scenario with steps was found that fails as a plan does.
+var ErrNoStory = errors.New("there is no story")
+
+// Story is a scenario file whose steps make the requests of a failing plan, and which fails in the same way.
+type Story struct {
+	Text  []byte
+	Why   string // how its run fails
+	Seed  uint64 // the lowest with which it does
+	Steps int
+
+	Seeds, Failing int // it was run with the seeds from 1 to Seeds, and fails with Failing of them
+}
+
+const (
+	storySeeds   = 24 // in which a failure is sought, since a story has other identities than its plan
+	checkedSeeds = 4
+)
+
+// draft is a story before it is printed.
+type draft struct {
+	scenario scenarios.Scenario // without faults
+	windows  []sim.Window       // with the hosts of the plan
+	marked   int                // index of the step that the violation is about, or -1
+}
+
+// storyWriter holds the simplest failing draft so far.
+type storyWriter struct {
+	o      Shrinking
+	kind   Kind
+	cast   *cast
+	cur    draft
+	seed   uint64
+	tries  int
+	events uint64 // limit of each run
+}
+
+// WriteStory turns a shrunk plan into a scenario with steps. It records the requests that the clients make, replaces their ids
+// with names, and removes the steps and faults that the failure does not need. It uses the Context, Tries, Base and Say of o.
+func WriteStory(shrunk *Shrunk, o Shrinking) (*Story, error) {
+	if o.Context == nil {
+		o.Context = context.Background()
+	}
+	o.Tries = cmp.Or(o.Tries, shrinkRuns)
+	w := &storyWriter{o: o, kind: shrunk.kind, events: cmp.Or(shrunk.Plan.Bound, max(8*shrunk.Record.Events, 1<<20))}
+	omitted, err := w.transcribe(shrunk.Plan)
+	if err != nil {
+		return nil, err
+	}
+	err = w.findSeed(omitted)
+	if err != nil {
+		return nil, err
+	}
+	if !w.kind.Scripted() { // a step or an assertion is easily made to fail by changing what it is about
+		w.removeSteps()
+		w.simplify()
+		w.expectReplies()
+	}
+	return w.finish()
+}
+
+// transcribe runs the plan for the first draft, and returns the number of requests that no step can make.
+func (w *storyWriter) transcribe(p *scenarios.PlanFile) (omitted int, err error) {
+	w.cast, err = newCast(p)
+	if err != nil {
+		return 0, err
+	}
+	transcript := &script.Transcript{}
+	set := w.o.Base
+	set.Observe, set.Limits.MaxEvents = transcript, w.events
+	_, err = runCandidate(w.o.Context, p, set, nil)
+	if err != nil {
+		return 0, err
+	}
+	s, err := w.withCharterVersion(p).Scenario.Under(p.Settings)
+	if err != nil {
+		return 0, err
+	}
+	s = w.cast.apply(s)
+	s.About, s.Work, s.Faults, s.Expect, s.Published = "", nil, nil, nil, nil
+	s.Waive = slices.DeleteFunc(slices.Clone(s.Waive), func(x scenarios.Waiver) bool { return x.Property == "" })
+	s.Duration = p.Plan.End // clients may go on into the quiescent period
+	s.Steps, omitted = transcript.Steps(w.cast.env(&s), &p.Plan)
+	if len(s.Steps) == 0 { // a scenario needs one
+		s.Steps = []scenarios.Step{w.firstSignIn(&s)}
+	}
+	if len(s.Steps) > script.MaxSteps {
+		return 0, fmt.Errorf("%w: the plan makes %d requests, and a scenario may have %d steps", ErrNoStory, len(s.Steps), script.MaxSteps)
+	}
+	s.Duration = max(p.Plan.Calm, s.Steps[len(s.Steps)-1].At+time.Millisecond)
+	w.cur = draft{scenario: s, windows: slices.Clone(p.Plan.Faults), marked: -1}
+	for i := range w.cur.windows {
+		w.cur.windows[i].End = min(w.cur.windows[i].End, p.Plan.Calm)
+	}
+	return omitted, nil
+}
+
+// withCharterVersion makes a plan state the first version of charters if it has that, since the older node that it is due to
+// may be absent from the story.
+func (w *storyWriter) withCharterVersion(p *scenarios.PlanFile) *scenarios.PlanFile {
+	first := withFirstCharters(p)
+	stage, err := first.Stage()
+	if err == nil && slices.Equal(stage.Spaces, w.cast.stage.Spaces) {
+		return first
+	}
+	return p
+}
+
+// firstSignIn returns a step that only signs in a user, an honest one if possible.
+func (w *storyWriter) firstSignIn(s *scenarios.Scenario) scenarios.Step {
+	i := slices.IndexFunc(s.Groups, func(g scenarios.Group) bool { return g.Liar == nil && !spec.Nodeless(&g) })
+	name := s.Groups[max(i, 0)].Name
+	return scenarios.Step{At: time.Second, By: name, Do: "sign_in", With: map[string]any{"seed": name}, Reply: []string{script.AnyReply}}
+}
+
+// text prints a draft.
+func (w *storyWriter) text(d draft) ([]byte, error) {
+	s := d.scenario
+	for _, window := range d.windows {
+		f, err := faultOf(window, w.cast.groupsOf)
+		if err != nil {
+			return nil, err
+		}
+		s.Faults = append(s.Faults, f)
+	}
+	s.Steps = script.WithReadableNames(s.Steps, spec.GroupNames(&s))
+	return storyText(s, d.marked)
+}
+
+// read returns the scenario of a draft, through its text, so that what is checked is what the user gets. An early draft may
+// be too long for a file, and then gets its steps afterwards.
+func (w *storyWriter) read(d draft) (scenarios.Scenario, error) {
+	text, err := w.text(d)
+	if err != nil {
+		return scenarios.Scenario{}, err
+	}
+	if len(text) <= spec.MaxFile {
+		return scenarios.Parse("story.yaml", text)
+	}
+	steps := d.scenario.Steps
+	if len(steps) == 1 {
+		return scenarios.Scenario{}, errTooLong
+	}
+	d.scenario.Steps = []scenarios.Step{w.firstSignIn(&d.scenario)}
+	s, err := w.read(d)
+	s.Steps = steps
+	return spec.WithoutSource(s), err
+}
+
+var errTooLong = fmt.Errorf("it would have over %d bytes, the limit for a scenario", spec.MaxFile)
+
+func (w *storyWriter) run(d draft, seed uint64) (*scenarios.PlanFile, *results.Record, error) {
+	s, err := w.read(d)
+	if err != nil {
+		return nil, nil, err
+	}
+	p, err := scenarios.NewPlan(s, scenarios.Settings{Seed: seed})
+	if err != nil {
+		return nil, nil, err
+	}
+	w.tries++
+	if w.o.Say != nil {
+		w.o.Say(Step{"writing the story", w.tries, sizeOf(p)})
+	}
+	set := w.o.Base
+	set.Limits.MaxEvents = w.events
+	r, err := runCandidate(w.o.Context, p, set, nil)
+	return p, r, err
+}
+
+// failure returns how a run shows the failure, and whether it does. The property of a step is named after its line, which
+// differs in the story.
+func (w *storyWriter) failure(r *results.Record) (Kind, bool) {
+	for _, k := range Failures(r) {
+		if k == w.kind || k.Checker == script.StepsChecker && w.kind.Checker == k.Checker {
+			return k, true
+		}
+	}
+	_, violated := r.Failure(w.kind.Reason)
+	return w.kind, w.kind.Reason != "" && violated
+}
+
+func (w *storyWriter) fails(d draft, seed uint64) (bool, error) {
+	_, r, err := w.run(d, seed)
+	if err != nil {
+		return false, err
+	}
+	_, failed := w.failure(r)
+	return failed, nil
+}
+
+// findSeed finds a seed with which the first draft fails.
+func (w *storyWriter) findSeed(omitted int) error {
+	var last error
+	for w.seed = 1; w.seed <= storySeeds && w.o.Context.Err() == nil; w.seed++ {
+		var failed bool
+		failed, last = w.fails(w.cur, w.seed)
+		if failed {
+			return nil
+		}
+	}
+	switch {
+	case w.o.Context.Err() != nil:
+		return fmt.Errorf("%w: interrupted", ErrNoStory)
+	case last != nil:
+		return fmt.Errorf("%w: the requests make no valid scenario: %w", ErrNoStory, last)
+	}
+	why := "it may depend on exact times or ids, or its checker may need the workload"
+	if omitted > 0 {
+		why = fmt.Sprintf("no step can make %d of the requests", omitted)
+	}
+	return fmt.Errorf("%w: as steps, the requests do not fail with %s for any seed up to %d; %s", ErrNoStory, w.kind, storySeeds, why)
+}
+
+// adopt keeps a draft if it still fails.
+func (w *storyWriter) adopt(d draft) bool {
+	failed, _ := w.fails(d, w.seed) // an invalid draft does not
+	if failed {
+		w.cur = d
+	}
+	return failed
+}
+
+// exhausted reports whether the search for fewer steps and fields must end.
+func (w *storyWriter) exhausted() bool { return w.tries >= w.o.Tries || w.o.Context.Err() != nil }
+
+// removeSteps applies delta debugging to the steps and the faults.
+func (w *storyWriter) removeSteps() {
+	from := w.cur
+	steps := from.scenario.Steps
+	tried := map[string]bool{}
+	minimize(len(steps)+len(from.windows), func(parts [][]int) (int, bool) {
+		for i, kept := range parts {
+			if w.exhausted() {
+				return -1, false
+			}
+			d := from
+			d.scenario.Steps = script.KeepSteps(steps, func(k int) bool { return slices.Contains(kept, k) })
+			d.windows = nil
+			for _, k := range kept {
+				if k >= len(steps) {
+					d.windows = append(d.windows, from.windows[k-len(steps)])
+				}
+			}
+			if len(d.scenario.Steps) == 0 {
+				d.scenario.Steps = []scenarios.Step{w.firstSignIn(&d.scenario)}
+			}
+			text, _ := w.text(d)
+			failed, known := tried[string(text)]
+			if !known {
+				failed = w.adopt(d)
+				tried[string(text)] = failed
+			}
+			if failed {
+				return i, true
+			}
+		}
+		return -1, true
+	})
+}
+
+// expectReplies makes the steps that succeed expect it, so that the story cannot decay into one in which nothing happens. A
+// write that the violation is about may be denied once the bug is fixed.
+func (w *storyWriter) expectReplies() {
+	d := w.cur
+	d.scenario.Steps = slices.Clone(d.scenario.Steps)
+	for i := range d.scenario.Steps {
+		d.scenario.Steps[i].Reply = nil
+	}
+	p, r, err := w.run(d, w.seed)
+	if err != nil || r.Cut != "" {
+		return
+	}
+	failed, client := failedSteps(r), int(w.kind.violation(r).Request>>32)-1
+	for i, step := range script.StepsOf(&p.Plan) {
+		if client == len(p.Plan.Scripts)-len(d.scenario.Steps)+i { // steps are the last scripts
+			d.marked = i
+		}
+		if slices.Contains(failed, script.StepsChecker+"/"+step.Label) || d.marked == i && script.Writes(step.Step) {
+			d.scenario.Steps[i].Reply = []string{script.AnyReply}
+		}
+	}
+	w.adopt(d)
+}
+
+// finish prepares the story to pass once its bug is fixed, and tries other seeds.
+func (w *storyWriter) finish() (*Story, error) {
+	s := &w.cur.scenario
+	disturbed := len(w.cur.windows) > 0 || slices.ContainsFunc(s.Groups, func(g scenarios.Group) bool { return g.Liar != nil })
+	if s.Durable == noShare && !disturbed {
+		s.Durable, s.DurableWhy = 0, ""
+	}
+	w.o.Context = context.WithoutCancel(w.o.Context) // after Ctrl-C the story so far is still checked
+	story := &Story{Steps: len(s.Steps), Seeds: max(checkedSeeds, int(w.seed))}
+	for seed := range uint64(story.Seeds) {
+		_, r, err := w.run(w.cur, seed+1)
+		if err != nil {
+			continue
+		}
+		w.waiveIdleCheckers(r)
+		kind, failed := w.failure(r)
+		if failed && story.Failing == 0 {
+			story.Seed, story.Why = seed+1, kind.Why(r)
+		}
+		if failed {
+			story.Failing++
+		}
+	}
+	if story.Failing == 0 {
+		return nil, fmt.Errorf("%w: a second run does not repeat the failure", ErrNoStory)
+	}
+	text, err := w.text(w.cur)
+	if err != nil {
+		return nil, err
+	}
+	var comment strings.Builder
+	wrap(&comment, "# ", fmt.Sprintf("Until its bug is fixed, this fails with seed %d: %s", story.Seed, story.Why))
+	story.Text = append([]byte(comment.String()), text...)
+	if len(story.Text) > spec.MaxFile {
+		return nil, fmt.Errorf("%w: %w", ErrNoStory, errTooLong)
+	}
+	return story, nil
+}
+
+func (w *storyWriter) waiveIdleCheckers(r *results.Record) {
+	s := &w.cur.scenario
+	for _, v := range r.Verdicts {
+		if v.Outcome == results.Vacuous && v.Waived == "" {
+			s.Waive = append(s.Waive, scenarios.Waiver{Checker: v.Checker, Why: "the story has only what its failure needs"})
+		}
+	}
+}

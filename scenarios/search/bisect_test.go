@@ -2,6 +2,7 @@ package search
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -13,6 +14,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
 // TestBisectFindsTheFirstBadCommit searches histories in which any commits must be skipped.
@@ -104,5 +106,31 @@ func TestBisectARepository(t *testing.T) {
 	_, err = Bisect(p, Bisecting{Good: "HEAD", Bad: "HEAD~1"})
 	if err == nil || !strings.Contains(err.Error(), "not an ancestor") {
 		t.Errorf("want a reversed range to be refused, got %v", err)
+	}
+}
+
+// TestBisectSkipsWhatCannotRunThePlan tries the released nodes, which need no compilation.
+func TestBisectSkipsWhatCannotRunThePlan(t *testing.T) {
+	slow.Skip(t)
+	task := planOfFile(t, "testdata/crash-after-confirming-a-task.yaml")
+	const chat = "{nodes: 3, duration: 6s, work: [{kind: chat, operations: 4}], node: {kernel: %d}}"
+	for _, c := range []struct {
+		plan            *scenarios.PlanFile
+		property, build string
+		want            CommitVerdict
+		why             string
+	}{
+		{task, "compute/task-ends", "v0.1", SkippedCommit, "run_task"},
+		{task, "compute/task-ends", "v0.2", GoodCommit, ""},
+		{planOfText(t, fmt.Sprintf(chat, 5)), "convergence/acknowledged-writes", "v0.2", SkippedCommit, "charters"},
+		{planOfText(t, fmt.Sprintf(chat, 4)), "convergence/acknowledged-writes", "v0.2", GoodCommit, ""},
+		{planOfText(t, fmt.Sprintf(chat, 4)), "convergence/goals-views", "v0.2", SkippedCommit, "no case"},
+	} {
+		checker, _, _ := strings.Cut(c.property, "/")
+		trial := &buildTrial{o: &Bisecting{Context: t.Context()}, plan: c.plan, kind: Kind{checker, c.property}}
+		verdict, why := trial.try(c.build)
+		if verdict != c.want || !strings.Contains(why, c.why) {
+			t.Errorf("%s on %s: want %s with %q, got %s: %s", c.property, c.build, c.want, c.why, verdict, why)
+		}
 	}
 }

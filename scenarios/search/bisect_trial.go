@@ -72,7 +72,7 @@ func (t *buildTrial) run(p *scenarios.PlanFile) (*results.Record, map[string]boo
 func (t *buildTrial) try(build string) (CommitVerdict, string) {
 	_, _, err := scenarios.PinBuild(build)
 	if err != nil {
-		return SkippedCommit, firstLines(err)
+		return SkippedCommit, strings.TrimPrefix(firstLines(err), "build "+build+": ")
 	}
 	p, err := t.planFor(build)
 	if err != nil {
@@ -224,7 +224,9 @@ func (r *refusals) Observe(e *sim.Event) {
 	if reply.Status != step.Denied || cbor.Unmarshal(reply.Body, &denial) != nil {
 		return
 	}
-	if denial.Code == step.DenyUnsupported || strings.Contains(denial.Why, "unknown field") {
+	// An unknown field has no code of its own, and v0.1 has no codes at all.
+	unknown := strings.Contains(denial.Why, "unknown field") || strings.Contains(denial.Why, "there is no request")
+	if denial.Code == step.DenyUnsupported || unknown {
 		r.refused[r.names[reply.Request]] = true
 	}
 }

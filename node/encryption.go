@@ -108,6 +108,9 @@ func (n *Node) rebuildSealedGraphs() {
 // may reports whether a user is authorized for the operations that will be signed for a draft. In a sealed space these
 // are a sealed operation and its key shares.
 func (n *Node) may(l *journal.Log, user op.Key, d *op.Draft) bool {
+	if n.rights.PendingForbids(l, user, n.journal.Pending(l), d) {
+		return false
+	}
 	if module.Sealed(l) && op.SealsArgs(d.Kind) && !n.rights.May(l, user, d) {
 		return false
 	}

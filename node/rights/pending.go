@@ -1,0 +1,40 @@
+package rights
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// PendingForbids reports whether a draft that May allows would be refused because of the node's own operations that are still
+// being committed, which it will follow. They may begin the epoch with which its grant ends, or revoke its author.
+func (r *Rights) PendingForbids(l *journal.Log, author op.Key, pending []*op.Operation, d *op.Draft) bool {
+	if len(pending) == 0 {
+		return false
+	}
+	least := Member
+	switch d.Kind {
+	case op.RightsGrant, op.RightsDelegate:
+		change, _ := op.ChangeOf(d.Kind, d.Args)
+		if mayEnd(pending, author, heldGrant{terms: &change.Terms}) {
+			return true
+		}
+		least = Admin
+		if d.Kind == op.RightsDelegate {
+			least = change.Role
+		}
+	case op.RightsRevoke:
+		least = Admin
+	case op.RightsRecall:
+		least = Guest
+	}
+	revokesAuthor := func(o *op.Operation) bool {
+		if o.Kind != op.RightsRevoke {
+			return false
+		}
+		change, _ := op.ChangeOf(o.Kind, o.Args)
+		return slices.Contains(change.Who, author)
+	}
+	return slices.ContainsFunc(pending, revokesAuthor) && r.Roles(l, author, pending)[author] < least
+}

@@ -83,7 +83,7 @@ func (d *taskLiveness) due(o *model.Operation) bool {
 
 // mayWrite reports whether an identity has the right to write at the end.
 func (d *taskLiveness) mayWrite(identity decode.Key) bool {
-	spent := d.space.HasQuota(identity) && d.authz.QuotaSpent[identity] >= d.space.Allowance(d.authz.RightsOps)
+	spent := d.space.HasQuota(identity) && d.space.AuthorizeSet(d.members).QuotaSpent[identity] >= d.space.Allowance(d.authz.RightsOps)
 	return !spent && d.authz.RoleIn(d.authz.RightsOps)(identity) >= model.RoleMember
 }
 

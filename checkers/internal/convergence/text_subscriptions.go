@@ -21,7 +21,7 @@ func (c *Checker) editsByText(set *model.OpSet) map[model.PropertyRef][]*model.O
 // edit must be delivered once, after those that it follows (NODE-1, NODE-3). A Byzantine operation may be read in more
 // than one way, so it may or may not count as an edit. The results describe the first difference and list the
 // operations involved; why is "" if there is none.
-func (c *Checker) diffTextUpdates(r *model.Request, edits []*model.Operation) (why string, ops [][32]byte) {
+func (c *Checker) diffTextUpdates(r *model.Request, edits []*model.Operation, state *model.ReferenceState) (why string, ops [][32]byte) {
 	position := map[decode.Key]int{}
 	for _, body := range r.TextViews {
 		var update struct {
@@ -52,7 +52,7 @@ func (c *Checker) diffTextUpdates(r *model.Request, edits []*model.Operation) (w
 	previous := map[decode.ChainID]*model.Operation{}
 	for _, o := range edits {
 		at, delivered := position[o.ID]
-		if !delivered && o.Honest {
+		if !delivered && o.Honest && state.Reads(o) {
 			return fmt.Sprintf("operation %s was not delivered", o), [][32]byte{o.ID}
 		} else if !delivered {
 			continue

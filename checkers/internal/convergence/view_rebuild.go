@@ -120,7 +120,7 @@ func (c *Checker) checkViews(at time.Duration, k model.Replica, subscriptions []
 		}
 		p := c.subscriptionRule(r)
 		if p.Check(); r.Kind == "watch_text" {
-			if why, ops := c.diffTextUpdates(r, c.editsByText(k.Set)[r.Text]); why != "" {
+			if why, ops := c.diffTextUpdates(r, c.editsByText(k.Set)[r.Text], graph.State); why != "" {
 				p.Fail(apps.OnRequest(at, r).Ops(ops...), "host %d sent wrong updates of text %q of element %.6x for request %d: %s",
 					k.Host, r.Text.Prop, r.Text.Element, r.ID, why)
 			}

@@ -28,6 +28,9 @@ func (s *ReferenceState) reads(o *Operation) bool {
 	return !slices.Contains(s.unread, o.Sealed.Epoch) && (!o.Private() || s.schema >= PrivateSchema && o.staysInScope())
 }
 
+// Reads is reads, for the checkers.
+func (s *ReferenceState) Reads(o *Operation) bool { return s.reads(o) }
+
 // staysInScope reports whether a private operation leaves alone what the whole space shares. Nobody reads one that does not.
 func (o *Operation) staysInScope() bool {
 	types := []string{

@@ -3,7 +3,10 @@ package compute
 
 import (
 	"fmt"
+	"maps"
 	"math"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
@@ -185,7 +188,7 @@ func (c *Checker) note(e *sim.Event, n *step.Note) {
 // onConsentRequest records that a user gives or withdraws consent.
 func (c *Checker) onConsentRequest(h sim.HostID, in *step.Request, life uint32) {
 	r := c.RequestByID[model.RequestID{Host: h, ID: in.ID}]
-	if r == nil || r.Kind != "consent" || r.Life != life {
+	if r == nil || r.Kind != "consent" || r.Life != life || !c.isWellFormedConsent(r) {
 		return
 	}
 	k := hostSpace{h, r.Space}
@@ -200,6 +203,28 @@ func (c *Checker) onConsentRequest(h sim.HostID, in *step.Request, life uint32) 
 		c.consents[k] = withdrew
 		c.idle.everWithdrew[k] = true
 	}
+}
+
+// isWellFormedConsent reports whether a request has the fields of a consent and no others. A host must deny any other, and keep
+// the consent that it has.
+func (c *Checker) isWellFormedConsent(r *model.Request) bool {
+	var fields map[string]any
+	if c.CBOR.Unmarshal(r.Body, &fields) != nil {
+		return false
+	}
+	hasOn := false
+	for _, name := range slices.Sorted(maps.Keys(fields)) {
+		_, isBool := fields[name].(bool)
+		_, isCount := fields[name].(uint64)
+		switch lower := strings.ToLower(name); {
+		case lower == "on" && isBool:
+			hasOn = true
+		case lower == "max" && isCount, lower == "do", lower == "space":
+		default:
+			return false
+		}
+	}
+	return hasOn
 }
 
 // onConsentReply makes a withdrawal permanent once the host has acknowledged it.

@@ -77,6 +77,9 @@ func (c *Checker) baseEdits(o *model.Operation, edits []*model.Operation) (base 
 		if !x.Honest {
 			return nil, "text has Byzantine edits"
 		}
+		if x.Sealed != nil && mayLackKeys(o.Space, o.Author) {
+			return nil, "its user may be unable to read earlier edits"
+		}
 		maybeVoid := c.invalidations.MayBeVoid(x, o.At)
 		if maybeVoid && r.Version != nil {
 			return nil, skipMaybeVoid
@@ -89,6 +92,11 @@ func (c *Checker) baseEdits(o *model.Operation, edits []*model.Operation) (base 
 		base = append(base, edit)
 	}
 	return base, ""
+}
+
+// mayLackKeys reports whether a user has not been a member of a space throughout.
+func mayLackKeys(s *model.Space, user decode.Key) bool {
+	return s.RightsOps[0].Roles[user] == 0 || len(s.Revokes[user]) > 0
 }
 
 // checkTextEdit compares the effect of an edit on its base text with the effect of the requested patches.

@@ -13,9 +13,9 @@ import (
 )
 
 // aboutSharedWork reports whether a request is about something in which a later member must be able to take part. It goes
-// by the last word of the request's name. Messages, files, comments, hints and learners' answers are not among these.
+// by the last word of the request's name. Messages, files, comments, hints, learners' answers and compute tasks are not among these.
 func aboutSharedWork(request string) bool {
-	if request == "submit_assignment" || request == "complete_lesson" {
+	if request == "submit_assignment" || request == "complete_lesson" || strings.HasPrefix(request, "compute.") {
 		return false
 	}
 	nouns := strings.Fields(`channel project link feed room member device call

@@ -31,6 +31,8 @@ type FieldInfo struct {
 	Required bool
 	Check    func(cbor.RawMessage) string // says what is wrong with a value, as in "is not a text", or returns ""
 	About    string                       // its meaning
+	Types    []string                     // of the vertices that an element may be, if the request says
+	Choices  []string                     // the only words that a text, or the items of a list, may be; nil if any will do
 }
 
 // FieldType is the type of a request's field, in words.
@@ -58,6 +60,9 @@ func (c *Catalog) Describe() (list []RequestInfo) {
 			fields := append(describeFields(r.Schema.Required, true), describeFields(r.Schema.Optional, false)...)
 			for i, f := range fields {
 				fields[i].About = cmp.Or(r.Meanings[f.Name], app.Meanings[f.Name])
+				if app.Projection != nil {
+					fields[i].Types = app.Projection.Writes[name].Names[f.Name]
+				}
 			}
 			list = append(list, RequestInfo{
 				Name: name, App: app.Name, About: r.About, Fields: fields,
@@ -70,9 +75,20 @@ func (c *Catalog) Describe() (list []RequestInfo) {
 
 func describeFields(fields Fields, required bool) (list []FieldInfo) {
 	for _, name := range slices.Sorted(maps.Keys(fields)) {
-		list = append(list, FieldInfo{Name: name, Type: typeOf(fields[name]), Required: required, Check: fields[name]})
+		list = append(list, FieldInfo{Name: name, Type: typeOf(fields[name]), Required: required, Check: fields[name], Choices: choicesOf(fields[name])})
 	}
 	return list
+}
+
+// choicesOf finds the words of a validator that OneOf has made, or of a list of those, in its complaint.
+func choicesOf(validate Validator) (words []string) {
+	_, among, _ := strings.Cut(validate(decode.Encode(""))+validate(decode.Encode([]string{""})), notAmong)
+	for i, part := range strings.Split(among, `"`) {
+		if i%2 == 1 && !slices.Contains(words, part) {
+			words = append(words, part)
+		}
+	}
+	return words
 }
 
 // typeOf finds a field's type from the sample values that its validator accepts, so that a table states each field

@@ -16,7 +16,7 @@ func editsDocuments(s sim.Script) bool {
 	case script.StepKind:
 		step, _ := script.ParseStep(s) // a malformed one is reported when its client is made
 		return step.Do == "apply_block_op" || step.Do == "suggest_block_op"
-	case "apps":
+	case "apps", "collisions":
 		return worksIn(s, "editor")
 	}
 	return false
@@ -28,7 +28,7 @@ func usesRooms(s sim.Script) bool {
 		step, _ := script.ParseStep(s)
 		return step.Do == "create_room"
 	}
-	return s.Kind == "apps" && worksIn(s, "messenger")
+	return (s.Kind == "apps" || s.Kind == "collisions") && worksIn(s, "messenger")
 }
 
 // mayRunTasks reports whether a client may start a private task or an agent. An unknown kind of client may.
@@ -36,7 +36,7 @@ func mayRunTasks(s sim.Script) bool {
 	return !slices.Contains([]string{"chat", "graph", "compute", "roles", "quorum", "across", "passes", "typing", "outline", "broadcasts"}, s.Kind)
 }
 
-// worksIn reports whether a client of the workload "apps" uses an application.
+// worksIn reports whether a client of the workload "apps" or "collisions" uses an application.
 func worksIn(s sim.Script, app string) bool {
 	return !slices.ContainsFunc(s.Args, func(a sim.Arg) bool {
 		return a.Name == "apps" && a.Value != "" && !slices.Contains(strings.Fields(a.Value), app)

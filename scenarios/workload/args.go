@@ -88,3 +88,15 @@ func script(s Seat, kind string, space [32]byte, more ...sim.Arg) sim.Script {
 		{Name: "space", Value: hex.EncodeToString(space[:])},
 	}, more...)}
 }
+
+// keys reads a list of 32-byte values in hexadecimal.
+func (a args) keys(name string) (all [][]byte, err error) {
+	for text := range strings.FieldsSeq(a.text(name)) {
+		key, err := hex.DecodeString(text)
+		if err != nil || len(key) != 32 {
+			return nil, fmt.Errorf("%s: %q is not 32 bytes in hexadecimal", name, text)
+		}
+		all = append(all, key)
+	}
+	return all, nil
+}

@@ -57,8 +57,13 @@ func Needs(s Spec) (feature string, schema uint8) {
 
 // RunsAgents reports whether a workload's clients start agents.
 func RunsAgents(s Spec) bool {
-	w, ok := s.(*Apps)
-	return ok && w.Agents && !slices.Equal(w.Apps, []string{"ingest"}) || s.Kind() == "agents"
+	switch w := s.(type) {
+	case *Apps:
+		return w.Agents && !slices.Equal(w.Apps, []string{"ingest"})
+	case *Collisions:
+		return w.uses("agents")
+	}
+	return s.Kind() == "agents"
 }
 
 // RunsTasks reports whether a workload's clients submit public or private tasks, or offer to work on them.
@@ -68,6 +73,8 @@ func RunsTasks(s Spec) bool {
 		return true
 	case *Agents:
 		return w.Verify != ""
+	case *Collisions:
+		return w.uses("compute") || w.uses("tasks")
 	}
 	return false
 }

@@ -164,6 +164,7 @@ func kinds() []kind {
 		{"edits", func() Spec { return &Edits{} }, newEditsClient},
 		{"apps", func() Spec { return &Apps{} }, newAppsClient},
 		{"coediting", func() Spec { return &Coediting{} }, newCoeditingClient},
+		{"collisions", func() Spec { return &Collisions{} }, newCollisionsClient},
 	}
 }
 

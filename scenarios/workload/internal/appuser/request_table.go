@@ -1,0 +1,76 @@
+package appuser
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/lifegraph-os/lgos-sim/checkers"
+)
+
+// request is a row of the request tables.
+type request = checkers.RequestInfo
+
+// requests returns the requests that a Collider may make. Each field that names an element has its Types. The names of
+// applications have no spaces.
+var requests = sync.OnceValue(func() []request {
+	all := slices.DeleteFunc(checkers.Requests(), func(r request) bool {
+		return r.Name == "sign_in" || r.Name == "place_space" // these need a user's secret, and hosts that are beacons
+	})
+	declared := map[[2]string][]string{} // by application and field
+	for _, r := range all {
+		for _, f := range r.Fields {
+			key := [2]string{r.App, f.Name}
+			declared[key] = append(declared[key], f.Types...)
+		}
+	}
+	for i, r := range all {
+		all[i].App = strings.ReplaceAll(r.App, " ", "-")
+		for k, f := range r.Fields {
+			if f.Type != checkers.FieldElement || f.Types != nil {
+				continue
+			}
+			// Rows that do not say, as those of views, go by other fields of the same name, and then by the name itself.
+			types := append([]string{strings.ToUpper(f.Name[:1]) + f.Name[1:]}, declared[[2]string{r.App, f.Name}]...)
+			slices.Sort(types)
+			r.Fields[k].Types = slices.Compact(types)
+		}
+	}
+	return all
+})
+
+// Applications lists the sections of the request tables.
+func Applications() (apps []string) {
+	for _, r := range requests() {
+		apps = append(apps, r.App)
+	}
+	return slices.Compact(apps)
+}
+
+// requestsOf returns the requests of some applications, or of all if none is named. If those need an element that only
+// another application creates, as a room needs a channel, it adds the requests that are named after its creation.
+func requestsOf(apps []string) (own []request) {
+	creations := map[string]bool{}
+	for _, r := range requests() {
+		if len(apps) > 0 && !slices.Contains(apps, r.App) {
+			continue
+		}
+		own = append(own, r)
+		for _, f := range r.Fields {
+			for _, t := range f.Types {
+				creations["create_"+strings.ToLower(t)] = true
+			}
+		}
+	}
+	for _, r := range requests() {
+		if len(apps) > 0 && !slices.Contains(apps, r.App) && creations[r.Name] {
+			own = append(own, r)
+		}
+	}
+	return own
+}
+
+// hasField reports whether a request has a field of some name.
+func hasField(r request, name string) bool {
+	return slices.ContainsFunc(r.Fields, func(f checkers.FieldInfo) bool { return f.Name == name })
+}

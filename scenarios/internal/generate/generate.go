@@ -1,0 +1,191 @@
+// Package generate is version 2 of the generator of random scenarios. It combines every kind of workload, fault and
+// Byzantine strategy with charters, beacons, signaling, old releases and rollouts. It first chooses which of them occur at
+// all (swarm testing, Groce et al. 2012). Each kind then chooses its own fields and says what it needs; see package needs.
+package generate
+
+import (
+	"reflect"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/internal/needs"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
+)
+
+// Omission is a kind that is never generated.
+type Omission struct{ Kind, Why string }
+
+// NeverGenerated lists the kinds that generated scenarios omit.
+func NeverGenerated() []Omission {
+	return []Omission{
+		{"trace", "it replays a recorded file, over latencies that must fit the recording"},
+	}
+}
+
+// generated returns some kinds without those that are never generated.
+func generated(kinds []string) []string {
+	return slices.DeleteFunc(kinds, func(kind string) bool {
+		return slices.ContainsFunc(NeverGenerated(), func(o Omission) bool { return o.Kind == kind })
+	})
+}
+
+// draft is a scenario in the making.
+type draft struct {
+	*needs.Run
+	strategy byzantine.Spec // nil if all hosts are honest
+	faults   []fault.Spec
+	work     []workload.Spec
+	old      oldHosts
+}
+
+func newDraft(d needs.Dice) *draft {
+	x := &draft{Run: &needs.Run{Dice: d, People: 2}}
+	x.Duration = time.Duration(d.Int("duration", 8, 16)) * time.Second
+	return x
+}
+
+// Scenario generates a scenario. It lasts for 8 to 16 s and has 3 to 8 hosts, unless its kinds need more.
+func Scenario(d needs.Dice) spec.Scenario {
+	x := newDraft(d)
+	for _, s := range settings() {
+		if x.OneIn(string(s.feature), s.oneIn) {
+			x.try(func(x *draft) { x.addSetting(s.feature) })
+		}
+	}
+	if x.Int("Byzantine", 1, 5) > 3 {
+		x.try(func(x *draft) { x.addStrategy(needs.Pick(d, "strategy", generated(byzantine.Kinds())...)) })
+	}
+	for range needs.Pick(d, "faults", 0, 1, 1, 2, 2, 3, 4) {
+		x.try(func(x *draft) { x.addFault(pickFault(d)) })
+	}
+	x.addRequiredWork()
+	if x.Int("collisions", 1, 5) > 2 {
+		x.try(func(x *draft) { x.addWork((&workload.Collisions{}).Kind()) })
+	}
+	for range d.Int("workloads", 0, 2) {
+		x.try(func(x *draft) { x.addWork(needs.Pick(d, "workload", generated(workload.Kinds())...)) })
+	}
+	if !x.hasWrites() {
+		x.addWork(needs.Pick(d, "writes", steadyWriters()...))
+	}
+	return x.scenario()
+}
+
+// steadyWriters lists workloads that write throughout any run. Each run has one, so that its faults have something to disturb.
+func steadyWriters() []string { return []string{"chat", "graph", "apps"} }
+
+func (x *draft) hasWrites() bool {
+	return slices.ContainsFunc(x.work, func(w workload.Spec) bool { return slices.Contains(steadyWriters(), w.Kind()) })
+}
+
+// pickFault returns a kind of fault. A third are crashes and cuts, which every protocol must survive.
+func pickFault(d needs.Dice) string {
+	if d.Int("common fault", 0, 2) == 0 {
+		return needs.Pick(d, "fault", (&fault.TabCrashSpec{}).Kind(), (&fault.PartitionSpec{}).Kind(), (&fault.OfflineSpec{}).Kind())
+	}
+	return needs.Pick(d, "fault", generated(fault.Kinds())...)
+}
+
+func (x *draft) clone() *draft {
+	return &draft{x.Clone(), x.strategy, slices.Clone(x.faults), slices.Clone(x.work), x.old}
+}
+
+// try makes an addition unless it, or a workload that it needs, conflicts with what there is.
+func (x *draft) try(add func(*draft)) (added bool) {
+	with := x.clone()
+	add(with)
+	whole := with.clone()
+	whole.addRequiredWork()
+	if whole.conflicts() {
+		return false
+	}
+	with.Features, with.Excluded = whole.Features, whole.Excluded
+	*x = *with
+	return true
+}
+
+func (x *draft) conflicts() bool {
+	hasOldHosts := x.Has(needs.OldRelease) || x.Has(needs.Rollout)
+	return x.Conflicts() || hasOldHosts && x.Has(needs.Sealed) && x.Has(needs.Quota) // that needs a charter of version 2
+}
+
+// generate lets a spec choose its fields, if it has any to choose.
+func (x *draft) generate(spec any) {
+	g, ok := spec.(needs.Generator)
+	if ok {
+		g.Generate(x.Run)
+	}
+}
+
+func (x *draft) addStrategy(kind string) {
+	x.Attackers = &needs.Group{Name: "liars", Role: "member", Count: 1}
+	x.strategy = byzantine.NewSpec(kind)
+	x.generate(x.strategy)
+}
+
+func (x *draft) addFault(kind string) {
+	const shortest = 1500 * time.Millisecond // nodes are silent for up to a second
+	f := fault.NewSpec(kind)
+	who := fault.Who{Share: x.Percent("share", 20, 60)}
+	if x.OneIn("one group", 3) {
+		who = fault.Who{Groups: []string{needs.Pick(x, "group", needs.Owners, needs.People)}}
+	}
+	when := fault.When{Begin: x.Time("begin", 0, x.Duration-shortest)}
+	when.End = x.Time("end", when.Begin+shortest, x.Duration)
+	setField(f, "Who", who)
+	setField(f, "When", when)
+	setField(f, "Restart", fault.Restart{Least: 50 * time.Millisecond, Most: x.Time("restart", 100*time.Millisecond, time.Second)})
+	x.generate(f)
+	x.faults = append(x.faults, f)
+}
+
+// addWork adds a workload, unless there is one of its kind, and then those that it needs.
+func (x *draft) addWork(kind string) {
+	x.RequireWork(kind)
+	x.addRequiredWork()
+}
+
+// maxVariants is how often a required workload may choose its fields, to find some that fit the run.
+const maxVariants = 16
+
+func (x *draft) addRequiredWork() {
+	for len(x.work) < len(x.Work) {
+		with := x.withNextWork()
+		for tries := 1; with.conflicts() && tries < maxVariants; tries++ {
+			with = x.withNextWork()
+		}
+		*x = *with
+	}
+}
+
+// withNextWork returns a copy with the first required workload that the draft lacks.
+func (x *draft) withNextWork() *draft {
+	with := x.clone()
+	w := workload.NewSpec(x.Work[len(x.work)])
+	setField(w, "Groups", with.Hosts(needs.Writers))
+	workload.Scale(w, func(int) int { return x.Int("size", 20, 60) })
+	with.generate(w)
+	with.work = append(with.work, w)
+	return with
+}
+
+// setField sets a field of a spec, if it has one of that name and type.
+func setField(spec any, name string, value any) {
+	field := reflect.ValueOf(spec).Elem().FieldByName(name)
+	if field.IsValid() && field.Type() == reflect.TypeOf(value) {
+		field.Set(reflect.ValueOf(value))
+	}
+}
+
+// Fault generates a fault that any generated scenario of some duration can take, or returns nil if the one that it chose needs more.
+func Fault(d needs.Dice, duration time.Duration) fault.Spec {
+	x := &draft{Run: &needs.Run{Dice: d, Duration: duration}}
+	x.addFault(pickFault(d))
+	if len(x.Features)+len(x.Groups)+len(x.Work) > 0 || x.Duration > duration {
+		return nil
+	}
+	return x.faults[0]
+}

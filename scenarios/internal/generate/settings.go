@@ -1,0 +1,197 @@
+package generate
+
+import (
+	"strconv"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/internal/needs"
+	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
+	"github.com/lifegraph-os/lgos-sim/sim"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
+)
+
+// setting is a feature that some runs have although no kind needs it.
+type setting struct {
+	feature needs.Feature
+	oneIn   int
+}
+
+func settings() []setting {
+	return []setting{
+		{needs.Sealed, 4}, {needs.Delegation, 6}, {needs.Quota, 25}, {needs.TwoSpaces, 10}, {needs.Beacons, 8},
+		{needs.Signaling, 12}, {needs.Bandwidth, 6}, {needs.Fused, 8}, {needs.OldRelease, 5}, {needs.Rollout, 14},
+	}
+}
+
+// oldHosts describes the hosts that begin or end with an old release.
+type oldHosts struct {
+	kernel uint8
+	build  string // real code of that release, or ""
+}
+
+func (x *draft) addSetting(feature needs.Feature) {
+	x.Require(feature)
+	if feature != needs.OldRelease {
+		return
+	}
+	// Real code costs about ten times as much, so it is rarer.
+	x.old = needs.Pick(x, "release", oldHosts{1, ""}, oldHosts{2, ""}, oldHosts{3, ""}, oldHosts{3, ""}, oldHosts{4, ""}, oldHosts{4, ""},
+		oldHosts{3, "v0.1"}, oldHosts{4, "v0.2"})
+	if x.old.kernel < wire.V3 {
+		x.Exclude(needs.Signaling)
+	}
+	if x.old.kernel < wire.V2 {
+		x.Exclude(needs.Sealed)
+	}
+}
+
+// The names of the spaces.
+const mainSpace, secondSpace = "project", "lobby"
+
+func (x *draft) network() spec.Network {
+	n := spec.Network{Kind: needs.Pick(x, "network", "regions", "fixed", "lognormal")}
+	n.Jitter = x.Percent("jitter", 0, 40)
+	n.Loss = x.Percent("loss", 0, 2)
+	n.Bandwidth = x.Has(needs.Bandwidth)
+	if n.Bandwidth || x.Has(needs.Signaling) { // over the slowest lognormal links, a relayed connection always times out
+		n.Kind = "regions"
+	}
+	if n.Kind == "fixed" {
+		n.Latency = x.Time("latency", time.Millisecond, 200*time.Millisecond)
+	}
+	return n
+}
+
+func (x *draft) supplyCharters(s *spec.Scenario) {
+	c := spec.Charter{Delegation: x.Has(needs.Delegation)}
+	if c.Delegation {
+		c.Resolver = needs.Pick(x, "resolver", spec.Resolvers()...)
+	}
+	if x.Has(needs.Sealed) {
+		c.Sealed = needs.Pick(x, "secrecy", spec.Secrecies()[1:]...)
+	}
+	if x.Has(needs.Quota) {
+		c.Quota = uint64(x.Int("quota", 4, 16)) << 10
+	}
+	if x.Has(needs.Timekeepers) {
+		c.Timekeepers = x.beaconGroups()
+	}
+	for _, space := range s.Spaces {
+		c.Space = space
+		s.Charters = append(s.Charters, c)
+	}
+}
+
+// beaconGroups returns the groups on which the main space is placed.
+func (x *draft) beaconGroups() []string {
+	if x.Attackers != nil && x.Attackers.Seat == needs.Beacon {
+		return []string{needs.BeaconGroup, x.Attackers.Name}
+	}
+	return []string{needs.BeaconGroup}
+}
+
+// supplyBeacons places the main space on one or three honest beacons. Any two quorums share an honest one.
+func (x *draft) supplyBeacons(s *spec.Scenario) {
+	on := x.beaconGroups()
+	g := spec.Group{Name: needs.BeaconGroup, Count: 3, Beacon: true, All: true}
+	if len(on) == 1 && x.OneIn("one beacon", 3) {
+		g.Count = 1
+	}
+	if x.OneIn("services", 3) {
+		g.Service, g.Role = true, "member"
+	}
+	s.Groups = append(s.Groups, g)
+	if x.Has(needs.Beacons) {
+		s.Placements = []spec.Placement{{Space: mainSpace, On: on, Beacons: g.Count + len(on) - 1}}
+	}
+}
+
+func (x *draft) supplySignaling(s *spec.Scenario) {
+	s.Network.NAT = netsim.NATShares{FullCone: 0.2, Restricted: 0.2, PortRestricted: 0.3, Symmetric: 0.2, UDPBlocked: 0.1}
+	s.Node.Strangers = x.OneIn("strangers", 4)
+	s.Groups = append(s.Groups, spec.Group{Name: "signaling", Count: 1, Signaling: true}, spec.Group{Name: "relays", Count: 1, Relay: &sim.Relay{}})
+}
+
+// supplyOldHosts adds hosts that stay with an old release, or that restart with the newest, or go back from it.
+func (x *draft) supplyOldHosts(s *spec.Scenario) {
+	g := x.group(needs.Group{Name: "old", Role: "member", Count: x.Int("old hosts", 1, 2), Parts: []needs.Part{needs.Writers}})
+	old, newest := x.old.build, strconv.Itoa(wire.Newest)
+	if old == "" {
+		old = strconv.Itoa(int(x.old.kernel))
+		g.Kernel = x.old.kernel
+	}
+	g.Build = x.old.build
+	switch x.Int("releases", 0, 3) {
+	case 1:
+		g.Later = []string{newest}
+	case 2:
+		g.Later = []string{newest, old, newest}
+		s.Node.RollbackWindow = needs.Pick(x, "rollback window", 0, 0, 3*time.Second)
+	}
+	s.Groups = append(s.Groups, g)
+	if g.Later != nil {
+		x.restart(s, g.Name, 4*time.Second, len(g.Later))
+	}
+}
+
+// supplyRollout adds hosts with launchers, and a developer who publishes the newest release and may think again.
+func (x *draft) supplyRollout(s *spec.Scenario) {
+	g := x.group(needs.Group{Name: needs.Deployed, Role: "member", Count: 3, Parts: []needs.Part{needs.Writers}})
+	g.Kernel = needs.Pick[uint8](x, "deployed release", wire.V3, wire.V4)
+	newest := strconv.Itoa(wire.Newest)
+	s.Groups = append(s.Groups, g)
+	s.Rollout = &spec.Rollout{Groups: []string{g.Name}, Check: time.Second}
+	publish := func(p spec.Publication) { s.Rollout.Publish = append(s.Rollout.Publish, p) }
+	if x.Has(needs.RotatedKey) || x.OneIn("rotation", 4) {
+		publish(spec.Publication{At: time.Second, RotateKey: true})
+	}
+	percent := needs.Pick(x, "cohort", 50, 100, 100)
+	publish(spec.Publication{At: x.Time("release", 2*time.Second, 3*time.Second), Release: newest, Percent: percent})
+	later := x.Time("second publication", 4*time.Second, x.Duration-2*time.Second)
+	switch x.Int("second thoughts", 0, 6) {
+	case 1:
+		publish(spec.Publication{At: later, Halt: true})
+	case 2:
+		publish(spec.Publication{At: later, Rollback: strconv.Itoa(int(g.Kernel))})
+	case 3:
+		publish(spec.Publication{At: later, Withdraw: newest})
+	case 4:
+		if percent == 100 && len(x.faults) == 0 && x.strategy == nil && !x.Has(needs.OldRelease) { // the checkers take a host that stays below it for down
+			publish(spec.Publication{At: later, Minimum: wire.Newest, Grace: x.Time("grace", time.Second, 6*time.Second)})
+			x.restart(s, g.Name, x.Duration-time.Second, 1)
+			return
+		}
+	case 5:
+		publish(spec.Publication{At: later, Percent: 100})
+	}
+	if x.Has(needs.PeerUpdates) {
+		s.Faults = append(s.Faults, spec.Fault{Spec: &fault.BadHostingSpec{
+			Who: fault.Who{Groups: s.Rollout.Groups}, When: fault.When{End: x.Duration * 3 / 4}, Serves: fault.ServesPoisonedArtefact,
+		}})
+	}
+	x.restart(s, g.Name, 4*time.Second, x.Int("restarts", 1, 2))
+}
+
+// restart reloads the tabs of a group, between a time and the end.
+func (x *draft) restart(s *spec.Scenario, group string, from time.Duration, times int) {
+	s.Faults = append(s.Faults, spec.Fault{Spec: &fault.TabCrashSpec{
+		Who: fault.Who{Groups: []string{group}}, When: fault.When{Begin: from, End: x.Duration}, Times: times,
+		Restart: fault.Restart{Least: 50 * time.Millisecond, Most: 400 * time.Millisecond},
+	}})
+}
+
+// supplyRestored wipes the disk of the restorers while they are cut off, so that only a file can bring their space back.
+func (x *draft) supplyRestored(s *spec.Scenario) {
+	group, at := []string{needs.Restorers}, x.Duration*3/5
+	s.Faults = append(s.Faults,
+		spec.Fault{Spec: &fault.OfflineSpec{Who: fault.Who{Groups: group}, When: fault.When{Begin: at, End: x.Duration}}},
+		spec.Fault{Spec: &fault.LostDiskSpec{
+			Groups: group, When: fault.When{Begin: at, End: at + time.Second}, Restart: fault.Restart{Least: 100 * time.Millisecond},
+		}},
+		spec.Fault{Spec: &fault.TabCrashSpec{ // the file may be cut short, so there are further attempts
+			Who: fault.Who{Groups: group}, When: fault.When{Begin: at + 2*time.Second, End: x.Duration - time.Second}, Times: 2,
+			Restart: fault.Restart{Least: 100 * time.Millisecond},
+		}})
+}

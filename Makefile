@@ -101,7 +101,7 @@ soak: build ## every scenario at 60 nodes over SEEDS=1..50, DRAWS=200 generated 
 mutants: build ## build every mutant; the checker named in its file must catch it (SHARE=n: every n-th)
 	scripts/mutants.sh 0/$(or $(SHARE),1)
 
-coverage: ## what all scenarios reach of the node, function by function; a package under 80 percent fails
+coverage: ## what all scenarios, and generated runs alone, reach of the node; a package under 80 percent fails
 	scripts/coverage.sh 80 --seeds 1..2
 
 operators: build ## make SAMPLE=200 random edits in each package of the node; tests or scenarios must catch most

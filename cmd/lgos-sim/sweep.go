@@ -35,6 +35,7 @@ type sweepFlags struct {
 	span            time.Duration
 	jobs, nodes     int
 	maxNodes        int
+	generator       int
 	strict          bool
 	set             []string
 	out, only       string
@@ -66,9 +67,10 @@ an external server, which lgos-sim worker can join from any number of machines. 
 results do not depend on the number of workers.
 
 Exit codes: 0 no finding; 1 a failure; 2 interrupted, a finding that is not a failure, or a coverage
-goal that a generated sweep of 600 runs or more never reached.`,
+goal that a generated sweep of 600 runs or more never reached (20,000 with --generator 2).`,
 		Example: `  lgos-sim sweep --for 10m
   lgos-sim sweep partition-heal crash-storm --seeds 500 --nodes 60 --jobs 2
+  lgos-sim sweep --generator 2 --for 10m
   lgos-sim sweep --seed 1 --only 17+203
   lgos-sim sweep --for 8h --ahead 256 --nats tls://nats.example:4222 --creds sweep.creds
   lgos-sim sweep --history`,
@@ -81,6 +83,7 @@ goal that a generated sweep of 600 runs or more never reached.`,
 	fs.IntVarP(&f.jobs, "jobs", "j", 0, "local worker processes (default: one per core, or none with --nats)")
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes (default: random, or the scenario's)")
 	fs.IntVar(&f.maxNodes, "max-nodes", 0, "run larger scenarios with this many nodes, if they allow it")
+	fs.IntVar(&f.generator, "generator", 0, "`VERSION` of the generator: 1 (the default), or 2 for the whole product")
 	fs.BoolVar(&f.strict, "strict", false, strictUsage)
 	fs.StringArrayVar(&f.set, "set", nil, "override a setting of the scenarios, as `KEY=VALUE`")
 	f.against.add(fs)
@@ -156,7 +159,7 @@ func (f *sweepFlags) options(stderr io.Writer, args []string) (o search.SweepOpt
 		o.Runs = 200
 	}
 	o.Resume, o.Strict = f.resume, f.strict
-	o.Swarm = search.Swarm{Seed: f.seed, Nodes: f.nodes, MaxNodes: f.maxNodes}
+	o.Swarm = search.Swarm{Seed: f.seed, Nodes: f.nodes, MaxNodes: f.maxNodes, Generator: f.generator}
 	if o.Against.SHA256, err = f.against.pin(); err != nil {
 		return o, nil, err
 	}
@@ -177,6 +180,10 @@ func (f *sweepFlags) check(named bool) error {
 		return fmt.Errorf("--jobs %d is negative", f.jobs)
 	case f.ahead < 0:
 		return fmt.Errorf("--ahead %d is negative", f.ahead)
+	case f.generator < 0 || f.generator > search.NewestGenerator:
+		return fmt.Errorf("--generator %d: give a version from 1 to %d", f.generator, search.NewestGenerator)
+	case f.generator != 0 && named:
+		return fmt.Errorf("--generator: named scenarios are not generated; remove the flag or the names")
 	case f.span < 0:
 		return fmt.Errorf("--for %v: give a time such as 10m", f.span)
 	case !(f.fresh >= 0 && f.fresh <= 1) || !(f.repeat >= 0 && f.repeat <= 1):
@@ -233,6 +240,9 @@ func (f *sweepFlags) addBases(stderr io.Writer, w *search.Swarm, args []string) 
 func (f *sweepFlags) replayArgs(args []string, r search.Recipe) []string {
 	line := append([]string{"sweep"}, args...)
 	line = append(line, "--seed", strconv.FormatUint(f.seed, 10))
+	if f.generator > 1 {
+		line = append(line, "--generator", strconv.Itoa(f.generator))
+	}
 	if f.nodes != 0 {
 		line = append(line, "--nodes", strconv.Itoa(f.nodes))
 	}
@@ -315,9 +325,13 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 		case len(missing) > 0 && judged:
 			text += "; never: " + strings.Join(missing, ", ")
 		case len(missing) > 0:
-			text += fmt.Sprintf("; all are required from %d runs on", search.EnoughRuns)
+			text += fmt.Sprintf("; all are required from %d runs on", s.EnoughRuns())
 		}
 		p.row("goals   ", text)
+	}
+	err := f.reportReach(p, &s)
+	if err != nil {
+		return err
 	}
 	if n := s.Runs - s.Resumed; n > 0 && s.CPU > 0 {
 		outside, observer, pairs := s.Overhead()

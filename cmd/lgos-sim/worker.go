@@ -190,7 +190,7 @@ func repeatRemoteRun(ctx context.Context, d fleet.Draws, r search.Recipe) (strin
 		return "", err
 	}
 	defer os.RemoveAll(dir)
-	f := sweepFlags{seed: d.Seed, nodes: d.Nodes, maxNodes: d.MaxNodes, against: againstFlags{d.Against.Build, d.Against.Share}}
+	f := sweepFlags{seed: d.Seed, nodes: d.Nodes, maxNodes: d.MaxNodes, generator: d.Generator, against: againstFlags{d.Against.Build, d.Against.Share}}
 	for _, key := range slices.Sorted(maps.Keys(d.Set)) {
 		f.set = append(f.set, key+"="+d.Set[key])
 	}

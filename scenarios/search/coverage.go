@@ -26,6 +26,8 @@ type behaviour struct {
 	open    [maxFaultKinds]int
 	mask    uint32
 	faults  []string
+
+	requests servedRequests
 }
 
 // hostState is the observer's state for one host.
@@ -37,7 +39,7 @@ type hostState struct {
 
 const (
 	maxMoments    = 96 // distinct moments; any further ones share the last index
-	maxFaultKinds = 24 // further kinds are not tracked
+	maxFaultKinds = 32 // further kinds are not tracked
 )
 
 func newBehaviour(faults []string) *behaviour {
@@ -64,7 +66,7 @@ func (b *behaviour) moment(name string) int {
 
 func (b *behaviour) Name() string { return "behaviour" }
 func (b *behaviour) Wants() sim.Kinds {
-	return sim.OnNote | sim.OnBoot | sim.OnCrash | sim.OnFault | sim.OnUnissued
+	return sim.OnNote | sim.OnBoot | sim.OnCrash | sim.OnFault | sim.OnUnissued | sim.OnRequest | sim.OnReply
 }
 func (b *behaviour) Sample(time.Duration, sim.View)  {}
 func (b *behaviour) Verdict(sim.End) (v sim.Verdict) { return sim.Verdict{Checker: b.Name()} }
@@ -80,6 +82,8 @@ func (b *behaviour) Observe(e *sim.Event) {
 	}
 	h := &b.hosts[e.Host]
 	switch e.Kind {
+	case sim.OnRequest, sim.OnReply:
+		b.requests.observe(e)
 	case sim.OnNote:
 		b.count(h, b.note(h, e.Effect.(*step.Note)))
 	case sim.OnBoot:
@@ -182,7 +186,7 @@ func (b *behaviour) features(o *scenarios.Outcome) []string {
 			}
 		}
 	}
-	for _, m := range sometimes() {
+	for _, m := range sometimes(nil) {
 		if m.seen(b, o) {
 			out = append(out, momentPrefix+m.name)
 		}
@@ -227,6 +231,7 @@ func match(x, name string) bool {
 type corpus struct {
 	known   map[uint32]int // number of runs with each feature
 	entries []*corpusEntry
+	pairs   map[uint32]bool // the features that are pairs of settings and kinds. Most runs have a new one, which makes none novel
 }
 
 // corpusEntry is a recipe worth mutating.
@@ -236,13 +241,19 @@ type corpusEntry struct {
 	chosen      int
 }
 
-func newCorpus() *corpus { return &corpus{known: map[uint32]int{}} }
+func newCorpus() *corpus {
+	c := &corpus{known: map[uint32]int{}, pairs: map[uint32]bool{}}
+	for _, name := range possiblePairs() {
+		c.pairs[sign(pairPrefix+name)] = true
+	}
+	return c
+}
 
 // feed adds a run and returns how many of its features were new.
 func (c *corpus) feed(r Recipe, features []uint32) int {
 	var newFeatures []uint32
 	for _, f := range features {
-		if c.known[f] == 0 {
+		if c.known[f] == 0 && !c.pairs[f] {
 			newFeatures = append(newFeatures, f)
 		}
 		c.known[f]++

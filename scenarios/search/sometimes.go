@@ -5,6 +5,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/generate"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
@@ -12,7 +13,7 @@ import (
 // momentPrefix marks the features that are coverage goals.
 const momentPrefix = "sometimes: "
 
-// EnoughRuns is the number of runs after which a sweep of random scenarios must have reached every coverage goal. The
+// EnoughRuns is the number of runs after which a sweep of generator 1 must have reached every coverage goal. The
 // rarest goal, a replayer in two spaces, occurs in 1 of 42 generated scenarios, and over half of the runs are newly
 // generated, so 600 runs miss it about once in 4,000 sweeps.
 const EnoughRuns = 600
@@ -24,8 +25,8 @@ type moment struct {
 }
 
 // sometimes lists the coverage goals of a sweep of random scenarios: each fault kind has an effect, each Byzantine
-// action is performed, and nodes reach certain notable states.
-func sometimes() []moment {
+// action is performed, and nodes reach certain notable states. It leaves out some kinds.
+func sometimes(omitted []string) []moment {
 	var all []moment
 	add := func(name string, seen func(*behaviour, *scenarios.Outcome) bool) {
 		all = append(all, moment{name, seen})
@@ -37,7 +38,7 @@ func sometimes() []moment {
 		add(name, func(b *behaviour, _ *scenarios.Outcome) bool { return b.occurrences(what) > 0 })
 	}
 	for _, kind := range fault.Kinds() {
-		if slices.Contains(neverGenerated(), kind) {
+		if slices.Contains(omitted, kind) {
 			continue
 		}
 		add("fault "+kind+" has an effect", func(_ *behaviour, o *scenarios.Outcome) bool {
@@ -46,7 +47,7 @@ func sometimes() []moment {
 	}
 	declared := map[string]bool{} // several strategies can share an action
 	for _, kind := range byzantine.Kinds() {
-		if slices.Contains(neverGenerated(), kind) {
+		if slices.Contains(omitted, kind) {
 			continue
 		}
 		for _, lie := range byzantine.NewSpec(kind).Lies() {
@@ -73,11 +74,14 @@ func sometimes() []moment {
 	return all
 }
 
-// neverGenerated lists the faults and strategies that random scenarios omit. Colluders and copiers can defeat a quorum,
-// which rightly fails the run. Hidden, frozen and closed tabs take minutes to have an effect, and the other strategies need a
-// charter, servers, many nodes or every application's elements, so
-// they have their own scenarios. So have hold, newer-disk and all that needs private tasks or a rollout, so that a recipe keeps naming the same run.
-func neverGenerated() []string {
+// omittedKinds lists the kinds that the swarm's generator never chooses.
+func (w *Swarm) omittedKinds() (kinds []string) {
+	if w.generatesAll() {
+		for _, o := range generate.NeverGenerated() {
+			kinds = append(kinds, o.Kind)
+		}
+		return kinds
+	}
 	return []string{
 		(&fault.HiddenTabSpec{}).Kind(), (&fault.FrozenTabSpec{}).Kind(), (&fault.ClosedTabSpec{}).Kind(), (&fault.NewerDiskSpec{}).Kind(),
 		(&fault.HoldSpec{}).Kind(), (&fault.GPULossSpec{}).Kind(), (&fault.PoisonedModelSpec{}).Kind(), (&fault.BadHostingSpec{}).Kind(),

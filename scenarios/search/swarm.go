@@ -3,7 +3,6 @@ package search
 import (
 	"cmp"
 	"fmt"
-	"math/rand/v2"
 	"reflect"
 	"slices"
 	"strconv"
@@ -11,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/generate"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -49,14 +49,11 @@ const (
 )
 
 // stream is a sweep's source of random choices.
-type stream struct{ *rand.Rand }
+type stream struct{ generate.Stream }
 
-func (d stream) Int(_ string, least, most int) int {
-	if most <= least {
-		return least
-	}
-	return least + d.IntN(most-least+1)
-}
+// NewestGenerator is the newest version of the generator of scenarios. Version 1 generates chat and edits of the
+// graph on 8 to 60 hosts. Version 2 generates small runs of the whole product.
+const NewestGenerator = 2
 
 // Swarm turns recipes into runs. Without Bases it generates random scenarios; otherwise it cycles through Bases, with a
 // new seed each time. The result depends only on its fields and the recipe.
@@ -71,7 +68,12 @@ type Swarm struct {
 	MaxNodes int
 
 	Against Against
+
+	Generator int // the version that generates scenarios if there are no Bases; 0 means 1
 }
+
+// generatesAll reports whether the scenarios come from version 2 of the generator.
+func (w *Swarm) generatesAll() bool { return len(w.Bases) == 0 && w.Generator >= 2 }
 
 // Make returns the run for a recipe. plain is true for an unmutated base scenario. If the run differs from its base in
 // more than its seeds, the settings let only the checkers and the invariant assertions count.
@@ -87,12 +89,16 @@ func (w *Swarm) make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, v 
 	d := w.streamFor("draw", r[0])
 	set = scenarios.Settings{Seed: d.seed(), Nodes: w.Nodes, Set: w.Set, NoHashes: true}
 	v.generated = len(w.Bases) == 0
-	if v.generated {
+	switch {
+	case w.generatesAll():
+		s = generate.Scenario(d)
+		set.Nodes = max(set.Nodes, s.Nodes)
+	case v.generated:
 		s = scenarios.Draw(d)
 		if set.Nodes == 0 {
 			set.Nodes = d.Int("nodes", minHosts, maxHosts)
 		}
-	} else {
+	default:
 		s, err = w.Bases[r[0]%len(w.Bases)]()
 		if err != nil {
 			return s, set, v, err
@@ -107,7 +113,9 @@ func (w *Swarm) make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, v 
 			v.mutated = v.mutated || changed
 		}
 	}
-	if v.mutated {
+	if v.mutated && w.generatesAll() {
+		generate.RelaxDurability(&s)
+	} else if v.mutated {
 		relaxDurability(&s, v.generated)
 	}
 	if !v.asWritten() {
@@ -118,7 +126,7 @@ func (w *Swarm) make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, v 
 }
 
 func (w *Swarm) streamFor(what string, n int) stream {
-	return stream{sim.Seed(w.Seed).Stream(fmt.Sprintf("sweep/%s/%d", what, n))}
+	return stream{generate.Stream{Rand: sim.Seed(w.Seed).Stream(fmt.Sprintf("sweep/%s/%d", what, n))}}
 }
 
 // seed returns a random seed small enough for any JSON or SQL reader to represent exactly.
@@ -150,7 +158,9 @@ func (w *Swarm) mutate(d stream, s *scenarios.Scenario, set *scenarios.Settings)
 		return faults > 0 && shiftFault(d, s.Faults[d.IntN(faults)].Spec, s.Duration, set.Nodes)
 	case 7:
 		nodes := set.Nodes
-		if w.Nodes == 0 && !spec.HasFixedSize(s) {
+		if w.Nodes == 0 && w.generatesAll() {
+			set.Nodes = s.Nodes + d.Int("more nodes", 0, 4)
+		} else if w.Nodes == 0 && !spec.HasFixedSize(s) {
 			most := min(cmp.Or(w.MaxNodes, maxHosts), maxHosts)
 			set.Nodes = d.Int("nodes", min(minHosts, most), most)
 		}
@@ -168,7 +178,15 @@ const maxFaults = 8
 
 // addFault adds a random fault. It adds no second lost disk, which could exceed what durability tolerates.
 func (w *Swarm) addFault(d stream, s *scenarios.Scenario, hosts int) {
-	f := scenarios.DrawFault(d, s.Duration)
+	var f scenarios.Fault
+	if w.generatesAll() {
+		f.Spec = generate.Fault(d, s.Duration)
+	} else {
+		f = scenarios.DrawFault(d, s.Duration)
+	}
+	if f.Spec == nil {
+		return
+	}
 	lost := f.Kind() == (&fault.LostDiskSpec{}).Kind()
 	if len(s.Faults) >= maxFaults || !faultFits(f.Spec, s.Duration, hosts) ||
 		lost && slices.ContainsFunc(s.Faults, func(o scenarios.Fault) bool { return o.Kind() == f.Kind() }) {
@@ -199,7 +217,7 @@ func shiftFault(d stream, f fault.Spec, calm time.Duration, hosts int) bool {
 
 // faultFits reports whether windows can be generated for a fault.
 func faultFits(f fault.Spec, calm time.Duration, hosts int) bool {
-	_, err := f.Windows(fault.DrawEnv{Hosts: hosts, Calm: calm}, sim.Seed(1).Stream("fits"))
+	_, err := fault.Windows(f, fault.DrawEnv{Hosts: hosts, Calm: calm}, sim.Seed(1).Stream("fits"))
 	return err == nil
 }
 

@@ -329,19 +329,26 @@ func (w *sweep) key() SweepKey {
 	if w.Against.Build != "" {
 		k.Names = append(k.Names, w.Against.key())
 	}
+	if w.generatesAll() {
+		k.Names = append(k.Names, secondGenerator)
+	}
 	if len(w.Bases) == 0 {
 		k.Names = append([]string{"drawn"}, k.Names...)
 	}
 	return k
 }
 
+// secondGenerator is in the key of a sweep that uses version 2 of the generator.
+const secondGenerator = "generator=2"
+
 // finish completes and stores the summary.
 func (w *sweep) finish() {
 	w.measure()
 	w.sum.Interrupted = w.ctx.Err() != nil
-	for _, m := range sometimes() {
+	for _, m := range sometimes(w.omittedKinds()) {
 		w.sum.Moments = append(w.sum.Moments, Moment{m.name, w.corpus.known[sign(momentPrefix+m.name)]})
 	}
+	w.sum.Reach = w.corpus.reach()
 	if err := w.history.end(w.sum); err != nil && w.err == nil {
 		w.err = err
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"time"
 
@@ -137,7 +138,8 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 	g := rec.Grade()
 	run.Outcome, run.Digest, run.Events, run.Virtual = g.Outcome, rec.Digest, rec.Events, time.Duration(rec.Virtual)
 	if run.hung = rec.Problem.Hung(); !run.hung {
-		run.Names = seen.features(o)
+		run.Names = append(seen.features(o), reached(&s, rec, &seen.requests)...)
+		slices.Sort(run.Names)
 	}
 	run.Features = signs(run.Names)
 	run.Data = rec.Data

@@ -67,6 +67,7 @@ type SweepSummary struct {
 	Corpus      int // recipes that produced new features
 	Mutants     int // runs that were mutated
 	Moments     []Moment
+	Reach       []Reach
 	Bases       []BaseTally // by index of Swarm.Bases
 	LeftOut     LeftOut
 	Jobs        int
@@ -141,7 +142,15 @@ func (s *SweepSummary) Missing() (names []string, judged bool) {
 			names = append(names, m.Name)
 		}
 	}
-	return names, s.Key.drawn() && s.Runs >= EnoughRuns
+	return names, s.Key.drawn() && s.Runs >= s.EnoughRuns()
+}
+
+// EnoughRuns returns the number of runs after which a generated sweep must have reached every coverage goal.
+func (s *SweepSummary) EnoughRuns() int {
+	if slices.Contains(s.Key.Names, secondGenerator) {
+		return 20_000 // the rarest variant of a strategy is in 1 of 900 generated scenarios
+	}
+	return EnoughRuns
 }
 
 // Outcome returns the worst outcome of any finding. A missed coverage goal makes the sweep vacuous, and a scenario

@@ -181,7 +181,7 @@ func TestMoments(t *testing.T) {
 		t.Error("held against a sweep over one scenario")
 	}
 	names := map[string]bool{}
-	for _, m := range sometimes() {
+	for _, m := range sometimes(nil) {
 		if names[m.name] {
 			t.Errorf("%s is declared twice", m.name)
 		}

@@ -121,7 +121,7 @@ func (f *Fleet) claimLeadership(ctx context.Context, o *search.SweepOptions) err
 	if err := f.conn.flush(ctx); err != nil {
 		return err
 	}
-	s := spec{Build: f.Build(), Session: f.session, Lead: processName(), Draws: Draws{Seed: o.Seed, Nodes: o.Nodes, Set: o.Set, Against: o.Against}, Limits: o.Limits, Repeat: o.Repeat, AckWait: f.AckWait, Tries: f.Tries}
+	s := spec{Build: f.Build(), Session: f.session, Lead: processName(), Draws: Draws{Seed: o.Seed, Nodes: o.Nodes, Set: o.Set, Against: o.Against, Generator: o.Generator}, Limits: o.Limits, Repeat: o.Repeat, AckWait: f.AckWait, Tries: f.Tries}
 	s.Draws.MaxNodes, s.Strict = o.MaxNodes, o.Strict
 	for _, base := range o.Bases {
 		b, err := base()

@@ -25,11 +25,12 @@ type Draws struct {
 	Against   search.Against    `json:"against,omitzero"`
 	Lines     []search.Lines    `json:"lines,omitempty"` // by index of Scenarios
 	MaxNodes  int               `json:"max_nodes,omitempty"`
+	Generator int               `json:"generator,omitempty"`
 }
 
 // swarm returns the equivalent search.Swarm.
 func (d *Draws) swarm() search.Swarm {
-	w := search.Swarm{Seed: d.Seed, Nodes: d.Nodes, Set: d.Set, Against: d.Against, MaxNodes: d.MaxNodes}
+	w := search.Swarm{Seed: d.Seed, Nodes: d.Nodes, Set: d.Set, Against: d.Against, MaxNodes: d.MaxNodes, Generator: d.Generator}
 	for i, text := range d.Scenarios {
 		base := search.BaseText{YAML: text}
 		if i < len(d.Lines) {

@@ -3,7 +3,7 @@ file: node/overlay/connection_pool.go
 find: "slices.Contains(o.pinned, l.Peer) || o.isAnchor(l.Peer)"
 replace: "slices.Contains(o.pinned, l.Peer) || o.isAnchor(l.Peer) && len(l.active) > 0"
 scenario: eclipse-one
-nodes: 70
+nodes: 69
 opens_to: eclipser
 caught_by: delivery
 silent: [policy, no-framing]

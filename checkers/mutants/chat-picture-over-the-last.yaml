@@ -4,8 +4,6 @@ find: |2-
   	b := make([]byte, 0, size)
 replace: |2-
   	b := slices.Grow(cv.shown[:0], size+512) // the rendering before is not needed any more
-scenario: households
-set: {kernel: 2}
+scenario: checkers/mutants/scenarios/same-length-edit.yaml
 caught_by: convergence
 silent: [policy, durability]
-seeds: 16

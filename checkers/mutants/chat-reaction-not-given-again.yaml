@@ -5,3 +5,4 @@ replace: "if value == nil || bytes.Equal(a.mutation().Value, value) {"
 scenario: clumsy
 caught_by: convergence
 silent: [policy, compute, delivery, durability]
+seeds: 8

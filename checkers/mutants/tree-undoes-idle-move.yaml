@@ -3,5 +3,6 @@ file: node/crdt/tree.go
 find: "x := &t.log[t.applied]; !x.skipped {"
 replace: "x := &t.log[t.applied]; x.child != 0 {"
 scenario: knots
+nodes: 7
 caught_by: convergence
 silent: [policy, compute, delivery, durability]

@@ -73,7 +73,7 @@ func (v *viewPatches) begin(r *model.Request) {
 	p := &patchedView{Request: r, twin: v.whole[key]}
 	v.byID[r.RequestID] = p
 	if p.twin != nil {
-		p.firstTwin = p.twin.LastView
+		p.firstTwin = bytes.Clone(p.twin.LastView)
 		v.pairs = append(v.pairs, p)
 	}
 }

@@ -183,7 +183,7 @@ func (b *History) onReply(e *sim.Event, out *step.Reply) {
 // show records a reply to a subscription.
 func (r *Request) show(body []byte) {
 	if !r.Patched {
-		r.LastView = body
+		r.LastView = append(r.LastView[:0], body...) // a copy, in case the node reuses its buffer
 		return
 	}
 	view, err := replycbor.NextView(r.LastView, body)

@@ -43,6 +43,9 @@ type stepTime struct{ recorded, at time.Duration }
 // followUp is the time within which a request is taken to depend on its host's previous one.
 const followUp = 50 * time.Millisecond
 
+// commitMargin is how much later than in the recorded run a write may be accepted, since it may wait for another commit.
+const commitMargin = 10 * time.Millisecond
+
 // stepResolution is the precision of a transcribed step's time.
 const stepResolution = time.Millisecond
 
@@ -119,7 +122,9 @@ func (x *transcriber) addResult(c *client, s *Step) {
 	sourceOf := func(r *reply) source { return source{"$" + s.As, r.at + delay + stepResolution, delay} }
 	op, shown := c.operation(), c.reply(step.Shown)
 	if op != nil {
-		x.ops[[keyBytes]byte(op)] = sourceOf(c.reply(step.Accepted))
+		written := sourceOf(c.reply(step.Accepted))
+		written.known += commitMargin
+		x.ops[[keyBytes]byte(op)] = written
 	}
 	if shown != nil && (op == nil || isLongWork(s.Do)) {
 		view, _ := decodeValue(shown.body)

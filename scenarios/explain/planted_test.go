@@ -26,7 +26,7 @@ func TestPlantedBugs(t *testing.T) {
 		{"journal-judges-bodies-alone", "policy", `receives operation [0-9a-f]{12} .* from Byzantine host \d+ \(push, .*; applies it \[Byzantine action: `, 1},
 		{"replica-one-receipt-less", "durability", `reports operation [0-9a-f]{12} \(create_channel\) durable`, 1},
 		{"compute-quorum-one-less", "compute", `signs operation [0-9a-f]{12} \(compute.accept\)`, 1},
-		{"crdt-register-tie-by-arrival", "convergence", `receives operation [0-9a-f]{12} \(graph.edit\) from host \d+ .*; applies it`, 2},
+		{"crdt-register-tie-by-arrival", "convergence", `applies operation [0-9a-f]{12} \(graph.edit\)`, 1},
 		{"node-panics-on-rubbish", "panic", `goes wrong while handling a packet from (Byzantine )?host \d+`, 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {

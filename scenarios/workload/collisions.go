@@ -16,7 +16,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Collisions has users make any request of the request tables, on the same few elements, so that they collide (APP, VM-3).
+// Collisions has users make any request of the request tables, on the same few elements, so that they collide (VM-3).
 // A move is a request alone, twice, followed by one that may undo it and then repeated, or in a burst. One move in four
 // is made by all users at the same instant. Only hosts that run node release 4 get a client.
 type Collisions struct {

@@ -25,9 +25,12 @@ const root = "../../.."
 func readerFiles(t *testing.T) (files []string) {
 	folder := t.TempDir()
 	for name, file := range map[string][]byte{"own.html": []byte(samples.HTML), "own.docx": samples.DOCX(), "own.pdf": samples.PDFOf(samples.PlainPage)} {
-		if files = append(files, filepath.Join(folder, name)); os.WriteFile(filepath.Join(folder, name), file, 0o644) != nil {
-			t.Fatal("cannot write", name)
+		written := filepath.Join(folder, name)
+		err := os.WriteFile(written, file, 0o644)
+		if err != nil {
+			t.Fatal(err)
 		}
+		files = append(files, written)
 	}
 	data, _ := filepath.Abs(cmp.Or(os.Getenv("LGOS_DATA"), root+"/../shared/data"))
 	others, _ := filepath.Glob(filepath.Join(data, "documents", "*.*"))
@@ -36,7 +39,8 @@ func readerFiles(t *testing.T) (files []string) {
 	} else if len(others) == 0 {
 		t.Log("no LGOS_DATA: only the project's own samples are compared")
 	}
-	if files = append(files, others...); os.Getenv("BROWSER") == "off" {
+	files = append(files, others...)
+	if os.Getenv("BROWSER") == "off" {
 		t.Log("BROWSER=off: HTML is not compared with Chromium")
 		files = slices.DeleteFunc(files, func(file string) bool { return filepath.Ext(file) == ".html" })
 	}

@@ -51,8 +51,8 @@ func (o *ProjectionOracle) CheckView(at time.Duration, r *model.Request, s *Scen
 	o.checkView(at, r, s, reply, o.rebuild(r, s))
 }
 
-// CheckRecentView is CheckView for a view that may have been rendered in any of some scenes. It judges the view in the first
-// scene that gives it, or else in the first of all.
+// CheckRecentView is CheckView for a view that may have been rendered in any of several scenes. It checks the view against the
+// first scene whose rebuilt view equals it. If none does, it reports the difference from the first scene.
 func (o *ProjectionOracle) CheckRecentView(at time.Duration, r *model.Request, scenes []func() *Scene, reply []byte) {
 	timeInDoubt := false
 	for _, scene := range scenes {

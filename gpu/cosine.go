@@ -92,6 +92,16 @@ func dotInLanes(a, b []float32) float32 {
 	return ((s[0] + s[4]) + (s[2] + s[6])) + ((s[1] + s[5]) + (s[3] + s[7]))
 }
 
+// score returns the cosine of the query, whose squared length is qq, and vector i.
+func (in CosineInput) score(i int, qq float32) float32 {
+	v := in.Vectors[i*in.Dim : (i+1)*in.Dim]
+	qv := dotInLanes(in.Query, v)
+	if qv == 0 {
+		return 0
+	}
+	return qv / float32(math.Sqrt(float64(qq*dotInLanes(v, v))))
+}
+
 func cosineTopK() Kernel {
 	return Kernel{
 		Name: CosineTopK,
@@ -111,10 +121,7 @@ func cosineTopK() Kernel {
 			qq := dotInLanes(in.Query, in.Query)
 			score, order := make([]float32, in.N), make([]uint32, in.N)
 			for i := range in.N {
-				v := in.Vectors[i*in.Dim : (i+1)*in.Dim]
-				if qv := dotInLanes(in.Query, v); qv != 0 {
-					score[i] = qv / float32(math.Sqrt(float64(qq*dotInLanes(v, v))))
-				}
+				score[i] = in.score(i, qq)
 				order[i] = uint32(i)
 			}
 			slices.SortFunc(order, func(a, b uint32) int { return cmp.Or(cmp.Compare(score[b], score[a]), cmp.Compare(a, b)) })
@@ -127,6 +134,7 @@ func cosineTopK() Kernel {
 		Lower:   lowerCosineTopK,
 		Random:  randomCosineTopK,
 		Compare: Exact(),
+		Close:   closeMatches,
 	}
 }
 

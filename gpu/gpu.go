@@ -20,7 +20,7 @@ type Kernel struct {
 	Name   string
 	About  string // one line: what it computes, and its input and output layout
 	Unit   string // the unit in which work is counted
-	Floats bool   // uses floating point, so a device that rounds differently must not run it
+	Floats bool   // uses floating point, so a device that rounds differently gives other bits
 	Model  []byte // the ONNX model that it uses, or nil
 
 	// Work validates an input and returns the amount of work, which depends only on the input.
@@ -33,6 +33,9 @@ type Kernel struct {
 	Random func(r *rand.Rand, size int) []byte
 
 	Compare Comparator
+	// Close reports whether got differs from the Reference's output want by no more than the rounding that WGSL allows: fused
+	// multiply-adds, regrouped sums and any rounding mode. It is set exactly if Floats is.
+	Close func(input, got, want []byte) bool
 }
 
 // Comparator decides whether two outputs of a kernel are equivalent.

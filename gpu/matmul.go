@@ -107,6 +107,7 @@ func matMul() Kernel {
 			return EncodeMatMul(m, k, n, func() float32 { return float32(r.Float64()*4 - 2) })
 		},
 		Compare: Exact(),
+		Close:   closeProducts,
 	}
 }
 

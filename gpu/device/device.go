@@ -1,10 +1,12 @@
 // Package device runs compute kernels: on the CPU, on a GPU through WebGPU in a child process, and through ONNX
-// Runtime. WebGPU and ONNX Runtime may run a kernel only after a self-test has matched its Reference bit for bit.
+// Runtime. WebGPU and ONNX Runtime may run a kernel only after a self-test has matched its Reference bit for bit or, for a
+// caller that accepts it, within the rounding that WGSL allows.
 package device
 
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
@@ -41,6 +43,7 @@ type Info struct {
 	Note     string `json:"note,omitempty"`      // which devices were unavailable, and why
 	Usable   bool   `json:"usable"`
 	Software bool   `json:"software,omitempty"` // the WebGPU adapter is a software renderer, which computes on the CPU
+	Inexact  bool   `json:"inexact,omitempty"`  // its floating-point kernels are only close to their references; see Options.Tolerant
 }
 
 func (i Info) String() string {
@@ -57,6 +60,10 @@ type Options struct {
 	Env     []string     // extra environment variables for the worker
 	Library string       // path of ONNX Runtime's shared library; defaults to $LGOS_ORT, then to standard locations
 	Say     func(string) // receives a one-line notice about unavailable devices; may be nil
+
+	// Tolerant lets a GPU that rounds differently run the floating-point kernels. Its outputs then depend on the device, so
+	// a simulation never sets it.
+	Tolerant bool
 }
 
 // ErrNotBuilt means that this build does not support the requested kind of device.
@@ -148,6 +155,7 @@ func (t *composite) Info() Info {
 	}
 	most.Adapter = strings.Join(append([]string{most.Adapter}, others...), " + ")
 	most.Note = t.note
+	most.Inexact = slices.ContainsFunc(t.members, func(d Device) bool { return d.Info().Inexact })
 	return most
 }
 

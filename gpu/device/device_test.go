@@ -78,7 +78,7 @@ func agree(t *testing.T, d Device, rounds int) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				if !k.Compare.Same(got, want) {
+				if !matches(d.Info().Inexact, k, input, got, want) {
 					t.Fatalf("size %d: the output differs from the Reference's", size)
 				}
 			}
@@ -95,8 +95,16 @@ func TestCPUAgreesWithReference(t *testing.T) {
 	}
 }
 
+// regroupingEnvVar makes the worker regroup the sums of the floating-point shaders, as WGSL allows. All
+// tests must pass with it set.
+const regroupingEnvVar = "LGOS_TEST_REGROUPING"
+
+// Hardware may round differently. A software renderer is known not to, so there the shaders must keep the reference's order.
 func TestWebGPUAgreesWithReference(t *testing.T) {
-	d := needs(t, OpenWebGPU, Options{})
+	d := needs(t, OpenWebGPU, Options{Tolerant: true})
+	if d.Info().Software && d.Info().Inexact && os.Getenv(regroupingEnvVar) == "" {
+		t.Errorf("%s: %s", d.Info(), d.Info().SelfTest)
+	}
 	for _, k := range gpu.All() {
 		if !d.Has(k.Name) {
 			t.Errorf("%s may not run %s: %s", d.Info(), k.Name, d.Info().SelfTest)
@@ -206,9 +214,9 @@ func TestSelfTestCatchesAWrongShader(t *testing.T) {
 func TestNoJobIsLostWhenTheWorkerDies(t *testing.T) {
 	d := needs(t, OpenWebGPU, Options{})
 	w := d.(*testedDevice).Device.(*webgpu)
-	k := byName(t, gpu.MatMul)
+	k := byName(t, gpu.MatMulInt8)
 	input := k.Random(rand.New(rand.NewPCG(3, 3)), 200000)
-	want, err := NewCPU().Do(gpu.MatMul, input)
+	want, err := NewCPU().Do(k.Name, input)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -219,7 +227,7 @@ func TestNoJobIsLostWhenTheWorkerDies(t *testing.T) {
 		case 5: // the worker is idle
 			w.worker.cmd.Process.Kill()
 		}
-		if got, err := d.Do(gpu.MatMul, input); err != nil || !bytes.Equal(got, want) {
+		if got, err := d.Do(k.Name, input); err != nil || !bytes.Equal(got, want) {
 			t.Errorf("job %d: lost or changed: %v", i, err)
 		}
 	}
@@ -289,7 +297,7 @@ func TestBenchHasARowForEveryDevice(t *testing.T) {
 	if gpuOff() {
 		t.Skip("switched off by GPU=off")
 	}
-	rows, missing, err := Bench(self(Options{}), 0)
+	rows, missing, err := Bench(self(Options{Tolerant: true}), 0)
 	if err != nil || len(missing) > 0 {
 		t.Fatal(err, missing)
 	}

@@ -15,7 +15,7 @@ import (
 // The worker repeats the job's pass more and more often, until one job outlasts the library's own 5 s wait.
 func TestLongJobIsComplete(t *testing.T) {
 	slow.Skip(t) // it keeps the GPU busy for more than 5 s
-	d := needs(t, OpenWebGPU, Options{Env: []string{"LGOS_TEST_WORKER=ever-longer"}})
+	d := needs(t, OpenWebGPU, Options{Tolerant: true, Env: []string{"LGOS_TEST_WORKER=ever-longer"}})
 	draw := rand.New(rand.NewPCG(5, 5))
 	input := gpu.EncodeMatMul(512, 512, 512, func() float32 { return draw.Float32() + 1 })
 	want, err := NewCPU().Do(gpu.MatMul, input)
@@ -26,7 +26,7 @@ func TestLongJobIsComplete(t *testing.T) {
 		began := time.Now()
 		got, err := d.Do(gpu.MatMul, input)
 		took = time.Since(began)
-		if err != nil || !bytes.Equal(got, want) {
+		if err != nil || !matches(d.Info().Inexact, byName(t, gpu.MatMul), input, got, want) {
 			t.Fatalf("after %v: error %v, %d of %d bytes are zero", took, err, bytes.Count(got, []byte{0}), len(want))
 		}
 	}

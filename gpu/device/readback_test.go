@@ -44,7 +44,7 @@ func faultyDriver(fault string, real driver) driver {
 
 // With drops-job the map succeeds on a buffer that was never written, as it does after the library's wait timed out.
 func TestUnreadableResultRestartsTheWorker(t *testing.T) {
-	k := byName(t, gpu.MatMul)
+	k := byName(t, gpu.MatMulInt8)
 	input := k.Random(rand.New(rand.NewPCG(6, 6)), 100)
 	want, _, _ := k.Reference(input)
 	for _, fault := range []string{"drops-job", "fails-map"} {
@@ -74,7 +74,12 @@ func TestUnreadableResultRestartsTheWorker(t *testing.T) {
 // The shader drops the first addition of a sum, like a compiler that folds 0 + x to x. Only a sum of negative zeros differs.
 func TestSelfTestCatchesALostZeroSign(t *testing.T) {
 	d := needs(t, OpenWebGPU, Options{Env: []string{"LGOS_TEST_WORKER=wrong-zeros"}})
-	if report := d.Info().SelfTest; d.Has(gpu.MatMul) || !d.Has(gpu.Histogram) || !strings.Contains(report, "signed zeros") {
+	report := d.Info().SelfTest
+	caught := strings.Contains(report, "signed zeros")
+	if !caught { // a GPU that rounds differently already differs on the random inputs
+		caught = needs(t, OpenWebGPU, Options{Tolerant: true}).Info().Inexact
+	}
+	if d.Has(gpu.MatMul) || !d.Has(gpu.Histogram) || !caught {
 		t.Errorf("self-test: %s", report)
 	}
 }

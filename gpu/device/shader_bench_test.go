@@ -3,7 +3,6 @@
 package device
 
 import (
-	"bytes"
 	_ "embed"
 	"math/rand/v2"
 	"testing"
@@ -31,12 +30,12 @@ func lowerReleasedMatMul(input []byte) (*gpu.Program, error) {
 }
 
 // BenchmarkMatMulShader times whole jobs of 1024³ with the shader of commit 4c0cc62 and with the present one, in turns.
-// Both must give the Reference's bits.
+// Both must give the Reference's result.
 func BenchmarkMatMulShader(b *testing.B) {
 	const side = 1024
 	r := rand.New(rand.NewPCG(1, 1))
 	input := gpu.EncodeMatMul(side, side, side, func() float32 { return r.Float32() - 0.5 })
-	devices := []Device{needs(b, OpenWebGPU, Options{Env: []string{"LGOS_TEST_WORKER=released-matmul"}}), needs(b, OpenWebGPU, Options{})}
+	devices := []Device{needs(b, OpenWebGPU, Options{Tolerant: true, Env: []string{"LGOS_TEST_WORKER=released-matmul"}}), needs(b, OpenWebGPU, Options{Tolerant: true})}
 	want, work, _ := byName(b, gpu.MatMul).Reference(input)
 	var took [2]time.Duration
 	for b.Loop() {
@@ -44,7 +43,7 @@ func BenchmarkMatMulShader(b *testing.B) {
 			began := time.Now()
 			got, err := d.Do(gpu.MatMul, input)
 			took[i] += time.Since(began)
-			if err != nil || !bytes.Equal(got, want) {
+			if err != nil || !matches(d.Info().Inexact, byName(b, gpu.MatMul), input, got, want) {
 				b.Fatalf("shader %d differs from the Reference (error: %v)", i, err)
 			}
 		}

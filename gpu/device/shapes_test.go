@@ -99,11 +99,13 @@ func shapedInputs(t testing.TB) (list []shapedInput) {
 
 func agreeOnShapes(t *testing.T, d Device) {
 	for _, c := range shapedInputs(t) {
-		want, _, err := byName(t, c.kernel).Reference(c.input)
+		k := byName(t, c.kernel)
+		want, _, err := k.Reference(c.input)
 		if err != nil {
 			t.Fatalf("%s: %v", c.name, err)
 		}
-		if got, err := d.Do(c.kernel, c.input); err != nil || !bytes.Equal(got, want) {
+		got, err := d.Do(c.kernel, c.input)
+		if err != nil || !matches(d.Info().Inexact, k, c.input, got, want) {
 			t.Errorf("%s, %s: the output differs from the Reference's (error: %v)", c.kernel, c.name, err)
 		}
 	}
@@ -119,6 +121,6 @@ func TestSourceNeedsOnlyStorageBuffers(t *testing.T) {
 		}
 	}
 	if !testing.Short() { // it compiles every shader again
-		agreeOnShapes(t, needs(t, OpenWebGPU, Options{Env: []string{"LGOS_TEST_WORKER=plain-source"}}))
+		agreeOnShapes(t, needs(t, OpenWebGPU, Options{Tolerant: true, Env: []string{"LGOS_TEST_WORKER=plain-source"}}))
 	}
 }

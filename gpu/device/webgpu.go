@@ -32,6 +32,9 @@ func OpenWebGPU(opts Options) (Device, error) {
 	if err := w.start(); err != nil {
 		return nil, err
 	}
+	if opts.Tolerant {
+		return SelfTestedTolerantly(w)
+	}
 	return withSelfTest(w)
 }
 

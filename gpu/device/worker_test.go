@@ -13,6 +13,9 @@ import (
 // testWorker runs a GPU worker with one injected bug, or with other shaders.
 func testWorker(fault string) error {
 	kernels := gpu.All()
+	if os.Getenv(regroupingEnvVar) != "" {
+		regroup(kernels)
+	}
 	for i, k := range kernels {
 		plant := func(old, new string) {
 			kernels[i].Lower = func(input []byte) (*gpu.Program, error) {
@@ -50,7 +53,7 @@ func testWorker(fault string) error {
 			}
 		case fault == "released-matmul" && k.Name == gpu.MatMul:
 			kernels[i].Lower = lowerReleasedMatMul
-		case fault == "dies-of-big-jobs":
+		case fault == "dies-of-big-jobs" && k.Name == gpu.PrefixSum:
 			kernels[i].Lower = func(input []byte) (*gpu.Program, error) {
 				if len(input) > 100000 {
 					os.Stderr.WriteString("dying of a big job\n")
@@ -61,4 +64,22 @@ func testWorker(fault string) error {
 		}
 	}
 	return serve(os.Stdin, os.Stdout, kernels, func(d driver) driver { return faultyDriver(fault, d) })
+}
+
+// regroup changes the order of the sums in the floating-point shaders.
+func regroup(kernels []gpu.Kernel) {
+	order := strings.NewReplacer(
+		"(s.x + s.z) + (s.y + s.w)", "((s.x + s.y) + s.z) + s.w",
+		"for (var k = 0u; k < params.k; k++) {\n        let x = a[start + k];",
+		"for (var k = params.k - 1u; k < params.k; k--) {\n        let x = a[start + k];")
+	for i, k := range kernels {
+		kernels[i].Lower = func(input []byte) (*gpu.Program, error) {
+			p, err := k.Lower(input)
+			if err == nil && k.Floats {
+				p.Source = order.Replace(p.Source)
+				p.UniformSource = order.Replace(p.UniformSource)
+			}
+			return p, err
+		}
+	}
 }

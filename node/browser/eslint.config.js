@@ -7,7 +7,6 @@ import typescript from "typescript-eslint";
 export default defineConfig(
   // These files are older than the check.
   globalIgnores([
-    "gpu/device/testdata/webgpu.js",
     "node/crdt/testdata/marks.mjs",
     "node/rights/secrets/testdata/webcrypto.js",
     "node/testdata/tiptap/edit.mjs",

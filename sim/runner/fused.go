@@ -23,15 +23,22 @@ const (
 type Fused struct {
 	runner  *Runner
 	kernels map[string]step.KernelInfo
+	asTab   bool // jobs have noise only where MayRound allows it
 }
 
 // NewFused returns a device that adds rounding noise to the results of r.
-func NewFused(r *Runner) *Fused { return &Fused{r, Kernels()} }
+func NewFused(r *Runner) *Fused { return &Fused{runner: r, kernels: Kernels()} }
+
+// NewFusedTab is like NewFused, but spares the jobs that a tab with such a GPU gives to its CPU.
+func NewFusedTab(r *Runner) *Fused { return &Fused{runner: r, kernels: Kernels(), asTab: true} }
 
 // Do computes a job, like Runner.Do.
 func (f *Fused) Do(job *step.Run) (out []byte, work uint64, exact bool, err error) {
 	if out, work, exact, err = f.runner.Do(job); err != nil {
 		return out, work, exact, err
+	}
+	if f.asTab && !MayRound(job.Kernel, job.Input) {
+		return out, work, exact, nil
 	}
 	switch f.kernels[job.Kernel].Compare {
 	case step.CompareTolerance:

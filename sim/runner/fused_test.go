@@ -9,6 +9,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
+	"github.com/lifegraph-os/lgos-sim/node/compute"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -48,5 +49,44 @@ func TestFusedStaysWithinTheTolerance(t *testing.T) {
 	}
 	if differing < 30 || reordered == 0 {
 		t.Errorf("%d of 40 outputs differ, and %d entries changed places", differing, reordered)
+	}
+}
+
+// rounding is a device whose floating-point results differ from the reference's in the last place.
+type rounding struct{ device.Device }
+
+func (r rounding) Do(kernel string, input []byte) ([]byte, error) {
+	out, err := r.Device.Do(kernel, input)
+	if err == nil && (kernel == gpu.MatMul || kernel == gpu.CosineTopK) {
+		out[len(out)-4] ^= 1
+	}
+	return out, err
+}
+
+// A GPU that rounds differently gets only the jobs that no task compares byte for byte. The simulated one spares the same.
+func TestAnInexactDeviceGetsOnlyJobsWithATolerance(t *testing.T) {
+	if maxPublicInput != compute.MaxInput {
+		t.Fatalf("a public task's input has up to %d bytes, not %d", compute.MaxInput, maxPublicInput)
+	}
+	d, err := device.SelfTestedTolerantly(rounding{device.NewCPU()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		kernel  string
+		size    int
+		rounded bool
+	}{{gpu.CosineTopK, 20_000, true}, {gpu.CosineTopK, 8000, false}, {gpu.MatMul, 100_000, false}, {gpu.PrefixSum, 20_000, false}} {
+		k, _ := gpu.Find(c.kernel)
+		job := &step.Run{Kernel: c.kernel, Input: k.Random(rand.New(rand.NewPCG(1, 2)), c.size)}
+		want, _, _ := k.Reference(job.Input)
+		got, _, exact, err := New(d).Do(job)
+		if err != nil || bytes.Equal(got, want) == c.rounded || exact == c.rounded {
+			t.Errorf("%+v: equal bits %t, called exact %t, error %v", c, bytes.Equal(got, want), exact, err)
+		}
+		got, _, _, err = NewFusedTab(New(device.NewCPU())).Do(job)
+		if err != nil || bytes.Equal(got, want) == c.rounded {
+			t.Errorf("%+v, simulated: equal bits %t, error %v", c, bytes.Equal(got, want), err)
+		}
 	}
 }

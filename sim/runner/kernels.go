@@ -17,7 +17,7 @@ func Kernels() map[string]step.KernelInfo {
 		switch k.Name {
 		case gpu.PageRankStep:
 			info.Iterable = true
-		case gpu.CosineTopK: // a Runner's devices are bit-exact, but a user's GPU may fuse multiply-adds
+		case gpu.CosineTopK: // a simulation's devices are bit-exact, but a tab's GPU may fuse multiply-adds
 			info.Compare, info.Tolerance = step.CompareTopK, gpu.CosineTolerance
 		}
 		table[k.Name] = info
@@ -26,4 +26,13 @@ func Kernels() map[string]step.KernelInfo {
 	// Rounding can decide a near tie between two tokens, and the texts then have nothing in common from there on.
 	table[gpu.TextGenerate] = step.KernelInfo{Kind: step.KindInference, Compare: step.CompareExact, Unstable: true}
 	return table
+}
+
+// maxPublicInput is the largest input of a public task. Its workers' results are compared byte for byte, whatever the job.
+const maxPublicInput = 32 << 10
+
+// MayRound reports whether a device that rounds differently from the reference may run a floating-point kernel on this
+// input. A job does not say which task it is for, so one that is small enough for a public task must be exact.
+func MayRound(kernel string, input []byte) bool {
+	return len(input) > maxPublicInput && Kernels()[kernel].Tolerance > 0
 }

@@ -92,8 +92,10 @@ func (r *Runner) Do(job *step.Run) (out []byte, work uint64, exact bool, err err
 		return nil, 0, true, err
 	}
 	res := r.entry(job)
-	res.once.Do(func() { res.out, res.err = r.compute(job.Kernel, job.Input) })
-	return res.out, work, k.Compare.Name == gpu.Exact().Name, res.err
+	rounds := k.Floats && r.device.Info().Inexact
+	mayRound := rounds && MayRound(job.Kernel, job.Input)
+	res.once.Do(func() { res.out, res.err = r.compute(job.Kernel, job.Input, rounds && !mayRound) })
+	return res.out, work, k.Compare.Name == gpu.Exact().Name && !mayRound, res.err
 }
 
 // entry returns a job's cache entry, creating it if necessary.
@@ -122,17 +124,21 @@ func (r *Runner) entry(job *step.Run) *result {
 // entrySize estimates the memory of a cache entry: the key, and an output of similar length.
 func entrySize(key string) int { return 2*len(key) + 200 }
 
-// compute runs a job on the device and falls back to the CPU, so that a GPU failure cannot change the simulation.
-func (r *Runner) compute(kernel string, input []byte) ([]byte, error) {
+// compute runs a job on the device and falls back to the CPU, so that a GPU failure cannot change the simulation. It also
+// falls back if the device's rounding is unfit for the job.
+func (r *Runner) compute(kernel string, input []byte, unfit bool) ([]byte, error) {
 	var deviceErr error
-	if r.device.Has(kernel) {
+	switch {
+	case !r.device.Has(kernel):
+		deviceErr = fmt.Errorf("%s does not run %s", r.device.Info(), kernel)
+	case unfit:
+		deviceErr = fmt.Errorf("%s rounds differently, and this job of %s must be exact", r.device.Info(), kernel)
+	default:
 		out, err := r.device.Do(kernel, input)
 		if err == nil {
 			return out, nil
 		}
 		deviceErr = err
-	} else {
-		deviceErr = fmt.Errorf("%s does not run %s", r.device.Info(), kernel)
 	}
 	r.count(func(s *Stats) {
 		s.FellBack++

@@ -230,7 +230,12 @@ func testTabKernels(b *tab, want string) {
 			list = append(list, step.Run{Kernel: k.Name, Input: k.Random(r, size), Model: k.Model})
 		}
 		for i, got := range b.runAll(list...) {
-			if out, work, _ := k.Reference(list[i].Input); !bytes.Equal(got.Out, out) || got.Work != work || got.Device != want {
+			input := list[i].Input
+			out, work, _ := k.Reference(input)
+			right := bytes.Equal(got.Out, out) || k.Floats && MayRound(k.Name, input) && k.Close(input, got.Out, out)
+			// A GPU that rounds differently leaves the other floating-point jobs to the CPU.
+			placed := got.Device == want || k.Floats && !MayRound(k.Name, input) && got.Device == device.CPU
+			if !right || !placed || got.Work != work {
 				b.Errorf("%s, input %d: on %q, work %d, error %q; want the reference's output on %q, work %d",
 					k.Name, i, got.Device, got.Work, got.Err, want, work)
 			}

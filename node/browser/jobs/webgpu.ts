@@ -17,6 +17,8 @@ export class Adapter {
 
   private constructor(
     readonly name: string,
+    /** It computes on the CPU. */
+    readonly software: boolean,
     private readonly device: GPUDevice,
   ) {}
 
@@ -24,7 +26,9 @@ export class Adapter {
   static async open(): Promise<Adapter> {
     const adapter = "gpu" in navigator ? await navigator.gpu.requestAdapter() : null;
     if (!adapter) throw new Error("the browser offers no adapter");
-    return new Adapter(`${adapter.info.vendor} ${adapter.info.architecture}`, await adapter.requestDevice());
+    const { vendor, architecture, isFallbackAdapter } = adapter.info;
+    const software = isFallbackAdapter || /swiftshader|software|llvmpipe|warp/i.test(architecture);
+    return new Adapter(`${vendor} ${architecture}`, software, await adapter.requestDevice());
   }
 
   /** Rejects after any error of the device. On a lost device, mapping the result fails. */

@@ -18,7 +18,7 @@ func openWebGPU() (device.Device, error) {
 	if err != nil {
 		return nil, err
 	}
-	return device.SelfTested(webGPU{adapter.String()})
+	return device.SelfTestedTolerantly(webGPU{adapter.String()})
 }
 
 func (w webGPU) Info() device.Info { return device.Info{Kind: device.WebGPU, Adapter: w.adapter} }

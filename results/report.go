@@ -22,6 +22,9 @@ const (
 //go:embed report.html
 var reportHTML string
 
+// StyleSheet returns the report's CSS, for other pages that should look like it. It has light and dark colours.
+func StyleSheet() template.CSS { return template.CSS(reportCSS) }
+
 //go:embed report.css
 var reportCSS string
 
@@ -49,7 +52,7 @@ func WriteReport(w io.Writer, records []*Record) error {
 			return Amount(d.At(q), d.Unit)
 		},
 		"short": func(s string) string { return s[:min(len(s), 12)] },
-		"css":   func() template.CSS { return template.CSS(reportCSS) },
+		"css":   StyleSheet,
 		"inc":   func(i int) int { return i + 1 },
 		"level": func() int { // of the headings within a run
 			if len(records) == 1 {

@@ -170,7 +170,7 @@ func ParseBaselines(file string, b []byte) (*Baselines, error) {
 }
 
 // Benchmarks lists the benchmarks that can have baselines.
-func Benchmarks() []string { return []string{"engine", "gossip", "gpu", "crdt", "tasks"} }
+func Benchmarks() []string { return []string{"engine", "gossip", "gpu", "crdt", "tasks", "scale"} }
 
 var commitForm = regexp.MustCompile(`^([0-9a-f]{7,64})?$`)
 

@@ -18,7 +18,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/trigger"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
-	"github.com/lifegraph-os/lgos-sim/sim/runner"
 )
 
 // Parameters of every run, which scenarios cannot change.
@@ -44,6 +43,7 @@ type builder struct {
 	topology topology      // nil if nodes find their own peers
 	data     *dataFiles
 	latency  *latencyfile.File // nil if the network has no file
+	measured []*measuredDevice // the device profiles from files
 	policy   gossip.Policy
 	config   sim.Config
 	truth    *checkers.Truth
@@ -100,7 +100,7 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 			s.Work[i].Spec = &resolved
 		}
 	}
-	data := &dataFiles{folder: s.DataFolder, stored: spec.StoredData(&s), typed: set.Set["trace"]}
+	data := &dataFiles{folder: s.DataFolder, stored: spec.StoredData(&s), typed: []string{set.Set["trace"], set.Set["device"]}}
 	fitTraces(&s, data)
 	nodes := cmp.Or(set.Nodes, s.Nodes)
 	seed := sim.Seed(set.Seed)
@@ -135,6 +135,10 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 		return nil, err
 	}
 	if err := b.readLatencies(plan != nil); err != nil {
+		return nil, err
+	}
+	err = b.readDevices()
+	if err != nil {
 		return nil, err
 	}
 	net, err := b.network(nodes)
@@ -206,17 +210,6 @@ func classes() []string {
 		names = append(names, wire.ClassName(c))
 	}
 	return names
-}
-
-// deviceProfiles returns the compute devices by name: the time for a thousand units of work, and the time to start a job.
-func deviceProfiles(r *runner.Runner) map[string]sim.Device {
-	return map[string]sim.Device{
-		"desktop": {Runner: r, PerWork: 2 * time.Microsecond, Start: 2 * time.Millisecond},
-		"laptop":  {Runner: r, PerWork: 5 * time.Microsecond, Start: 4 * time.Millisecond},
-		"phone":   {Runner: r, PerWork: 25 * time.Microsecond, Start: 10 * time.Millisecond},
-		"fused":   {Runner: runner.NewFused(r), PerWork: 5 * time.Microsecond, Start: 4 * time.Millisecond},
-		"hidden":  {Runner: r, PerWork: 25 * time.Microsecond, Start: time.Second}, // browsers throttle a background tab's timers to one a second
-	}
 }
 
 // diskProfile returns the simulator's default disk with the scenario's overrides.

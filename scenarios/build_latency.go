@@ -44,6 +44,9 @@ func (b *builder) dataWarnings() (warnings []string) {
 	if b.latency != nil && spec.Source(&b.scenario) == nil {
 		warnings = append(warnings, b.latency.Notes...)
 	}
+	for _, m := range b.measured {
+		warnings = append(warnings, m.warnings()...)
+	}
 	for _, name := range b.data.names {
 		if len(b.data.bytes[name]) > maxStoredFile {
 			warnings = append(warnings, fmt.Sprintf("%s has over %d MiB, so the plan holds no copy of it: keep the file for a replay, or gzip it", name, maxStoredFile>>20))

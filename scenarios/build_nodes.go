@@ -4,6 +4,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/internal/deviceprofile"
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -28,7 +29,7 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 		m := &b.layout.hosts[i]
 		cfg := node.Config{
 			Store: b.store, Models: models, Signaling: b.signaling, StaticPeers: b.topology != nil,
-			Kernels: kernels, Agents: agents, Self: sim.AddrOf(m.host), Profile: m.group.Device, Page: b.scenario.Node.Page,
+			Kernels: kernels, Agents: agents, Self: sim.AddrOf(m.host), Profile: deviceprofile.Name(m.group.Device), Page: b.scenario.Node.Page,
 			Membership: overlay.Membership(spec.MembershipOf(b.scenario.Node)),
 			Fanout:     spec.Fanout(b.scenario.Node), Period: spec.GossipPeriod(b.scenario.Node), Heads: headComparisons, Receipts: b.scenario.Node.Quorum(), Jobs: jobs, Index: m.group.Index,
 		}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/internal/deviceprofile"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
@@ -21,7 +22,7 @@ func (b *builder) groundTruth(net *netsim.Network, seats []sim.Seat) *checkers.T
 		h := checkers.Host{Honest: seats[i].Liar == "", Liar: seats[i].Liar, Identity: m.identity, Seed: m.seed}
 		b.addReleaseTruth(&h, m)
 		b.addLauncherTruth(&h, m)
-		h.Device = m.group.Device
+		h.Device = deviceprofile.Name(m.group.Device)
 		for _, k := range m.spaces {
 			if m.absent {
 				break

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/deviceprofile"
 	"github.com/lifegraph-os/lgos-sim/internal/suggest"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
@@ -21,7 +22,7 @@ import (
 type dataFiles struct {
 	folder string            // see Scenario.DataFolder
 	stored map[string][]byte // the files that the run's plan holds
-	typed  string            // a file named on the command line, which is relative to the working directory
+	typed  []string          // files named on the command line, which are relative to the working directory
 
 	names  []string
 	hashes map[string]string
@@ -74,7 +75,7 @@ func exists(file string) bool {
 // name, in the data directory.
 func (d *dataFiles) find(name string) (string, error) {
 	paths := []string{name}
-	if d.folder != "" && !filepath.IsAbs(name) && name != d.typed {
+	if d.folder != "" && !filepath.IsAbs(name) && !slices.Contains(d.typed, name) {
 		paths = []string{filepath.Join(d.folder, filepath.FromSlash(strings.ReplaceAll(name, `\`, "/"))), name}
 	}
 	tried := strings.Join(paths, ", ")
@@ -166,6 +167,11 @@ func withDataFolder(s Scenario, path string) Scenario {
 			names = append(names, t.File)
 		} else if a, ok := w.Spec.(*workload.Agents); ok {
 			names = append(names, a.File)
+		}
+	}
+	for _, g := range s.Groups {
+		if deviceprofile.IsFile(g.Device) {
+			names = append(names, g.Device)
 		}
 	}
 	isRelative := func(name string) bool {

@@ -25,7 +25,7 @@ import (
 // useRunner gives the hosts' jobs to r, and the checkers their reference outputs. The run ends early once r lacks a model.
 func (b *builder) useRunner(r *runner.Runner) *references {
 	r.Infer = b.infer
-	b.config.Devices = deviceProfiles(r)
+	b.config.Devices = b.devices(r)
 	stop := b.config.Stop
 	b.config.Stop = func() string {
 		if r.Err() != nil {

@@ -53,8 +53,7 @@ func (w *World) runJob(id HostID, h *host, r *step.Run) {
 	if !j.exact {
 		w.inOrder(j.record)
 	}
-	took := device.Start + time.Duration(j.work/1000)*device.PerWork + time.Duration(j.work%1000)*device.PerWork/1000
-	x.jobsDoneAt = max(x.jobsDoneAt, w.now) + took
+	x.jobsDoneAt = max(x.jobsDoneAt, w.now) + device.time(r.Kernel, j.work)
 	done := attachment{id: r.ID, body: j.out, work: j.work, text: j.err}
 	if r.Kernel == step.Fetch {
 		done.body = w.poisonIfFaulty(x, done.body)
@@ -62,6 +61,17 @@ func (w *World) runJob(id HostID, h *host, r *step.Run) {
 		done.seq = x.device.start()
 	}
 	w.jobDone(id, h, x.jobsDoneAt, done)
+}
+
+// time returns how long the device takes for a job.
+func (d Device) time(kernel string, work uint64) time.Duration {
+	if d.Times != nil {
+		took, known := d.Times.Time(kernel, work)
+		if known {
+			return took
+		}
+	}
+	return d.Start + time.Duration(work/1000)*d.PerWork + time.Duration(work%1000)*d.PerWork/1000
 }
 
 // record adds the job to Result.Jobs, unless it is already there.

@@ -94,6 +94,13 @@ type Device struct {
 	Runner  Runner
 	PerWork time.Duration // per thousand units of work
 	Start   time.Duration // per job
+	Times   JobTimes      // replaces both for the jobs that it knows; may be nil
+}
+
+// JobTimes gives the virtual time of a job, or false if it has none for that compute kernel. The time must depend only on
+// the arguments. The parallel engine calls it concurrently.
+type JobTimes interface {
+	Time(kernel string, work uint64) (time.Duration, bool)
 }
 
 // Plan describes everything that will be done to the system, and is fixed before the run. It is pure data: kinds by

@@ -27,10 +27,10 @@ type benchTable interface {
 func newBench() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "bench",
-		Short: "Benchmark the engine, broadcast, CRDTs, compute devices or task verification",
+		Short: "Benchmark the engine, broadcast, CRDTs, compute devices, task verification or scaling",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) > 0 {
-				return fmt.Errorf("bench %s: there is no such benchmark; there are engine, gossip, crdt, gpu and tasks", args[0])
+				return fmt.Errorf("bench %s: there is no such benchmark; there are engine, gossip, crdt, gpu, tasks and scale", args[0])
 			}
 			return cmd.Help()
 		},
@@ -75,7 +75,7 @@ func newBench() *cobra.Command {
 	types.Flags().StringSliceVar(&crdt.Conformance, "conformance", nil, "exit 1 unless the traces in `FILE` produce their recorded texts")
 	types.Flags().BoolVar(&crdt.Node, "node", false, "also time whole nodes, and measure the memory of 1,000 replicas")
 	types.Flags().StringVar(&crdt.Peers, "peers", "", "also time Yjs, Loro and Automerge from `FOLDER` (see scripts/peers.sh)")
-	cmd.AddCommand(engine, newBenchGossip(), types, newBenchGPU(), newBenchTasks())
+	cmd.AddCommand(engine, newBenchGossip(), types, newBenchGPU(), newBenchTasks(), newBenchScale())
 	return cmd
 }
 
@@ -138,7 +138,7 @@ func benchCommand(name, short string, check func() error, measure func(ctx conte
 				err = check()
 			}
 			if err == nil {
-				err = outputFiles(cmd, flagInputs(cmd, "peers", "trace", "conformance"), "json", "csv", "plot", "save")
+				err = outputFiles(cmd, flagInputs(cmd, "peers", "trace", "conformance"), "json", "csv", "plot", "save", "save-profile")
 			}
 			if err != nil {
 				return err

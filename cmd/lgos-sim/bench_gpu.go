@@ -3,29 +3,97 @@
 package main
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/gpu/device"
+	"github.com/lifegraph-os/lgos-sim/internal/deviceprofile"
 	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
 )
 
+// gpuFlags are the flags of bench gpu.
+type gpuFlags struct {
+	bench.GPUOptions
+	profile, plot string
+}
+
 func newBenchGPU() *cobra.Command {
-	var kernels []string
-	cmd := benchCommand("gpu", "Time every compute kernel on every device, beside gonum and ONNX Runtime", func() error {
-		for _, name := range kernels {
-			if _, ok := gpu.Find(name); !ok {
-				return fmt.Errorf("--kernel %s: there is no such kernel; there are %s", name, strings.Join(gpu.Names(), ", "))
-			}
-		}
-		return nil
-	}, func(_ context.Context, say func(string)) (benchTable, error) {
-		progress := func(r bench.GPURow) { say(fmt.Sprintf("%s of %d on %s", r.Kernel, r.Size, r.Device)) }
-		return bench.GPU(bench.GPUOptions{Kernels: kernels, Progress: progress})
-	})
-	cmd.Flags().StringSliceVar(&kernels, "kernel", nil, "time only these kernels, as in matmul.f32,bfs.u32")
+	var f gpuFlags
+	cmd := benchCommand("gpu", "Time the compute kernels on this machine's devices, and save a device profile", f.check, f.measure)
+	cmd.Example = "  lgos-sim bench gpu --kernel matmul.f32 --size 512,32768,2097152 --browser --plot gpu.svg\n" +
+		"  lgos-sim bench gpu --device webgpu --save-profile my-gpu.yaml\n" +
+		"  lgos-sim run bisection --set device=my-gpu.yaml"
+	cmd.Long = cmd.Short + ".\nWithout --device it times all that are available, the reference, gonum and ONNX Runtime.\n" +
+		"A profile is that of the first --device, or else of the browser."
+	flags := cmd.Flags()
+	flags.StringSliceVar(&f.Kernels, "kernel", nil, "time only these kernels, as in matmul.f32,bfs.u32")
+	flags.StringSliceVar(&f.Devices, "device", nil, "time only these: "+strings.Join(bench.GPUDevices(), ", "))
+	flags.IntSliceVar(&f.Sizes, "size", nil, "numbers in an input, or messages for chat.classify")
+	flags.BoolVar(&f.Browser, "browser", false, "also time the shaders in headless Chromium")
+	flags.StringVar(&f.profile, "save-profile", "", "save the times in `FILE`, for the key device of a scenario")
+	flags.StringVar(&f.plot, "plot", "", "plot time against work to `FILE`, .svg or .png")
 	return cmd
+}
+
+func (f *gpuFlags) check() error {
+	for _, name := range f.Kernels {
+		if !slices.Contains(gpu.Names(), name) {
+			return fmt.Errorf("--kernel %s: there is no such kernel; there are %s", name, strings.Join(gpu.Names(), ", "))
+		}
+	}
+	for _, name := range f.Devices {
+		if !slices.Contains(bench.GPUDevices(), name) {
+			return fmt.Errorf("--device %s: there is no such device; there are %s", name, strings.Join(bench.GPUDevices(), ", "))
+		}
+	}
+	switch {
+	case f.profile == "":
+	case !deviceprofile.IsFile(f.profile) || strings.HasSuffix(strings.ToLower(f.profile), ".json"):
+		return fmt.Errorf("--save-profile %s: give a file that ends in .yaml", f.profile)
+	case len(f.Devices) == 0 && !f.Browser:
+		return errors.New("--save-profile needs the device to describe: give --device webgpu, --device cpu or --browser")
+	}
+	if len(f.Sizes) > maxSizes {
+		return fmt.Errorf("--size: give at most %d sizes", maxSizes)
+	}
+	return cmp.Or(checkPlotFile(f.plot), eachWithin("--size", f.Sizes, 1, bench.MaxGPUSize))
+}
+
+// maxSizes keeps a profile of all kernels within deviceprofile.MaxPoints.
+const maxSizes = 64
+
+func (f *gpuFlags) measure(ctx context.Context, say func(string)) (benchTable, error) {
+	o := f.GPUOptions
+	o.Context = ctx
+	o.Progress = func(r bench.GPURow) { say(fmt.Sprintf("%s of %d on %s", r.Kernel, r.Size, r.Device)) }
+	if f.profile != "" {
+		if len(o.Devices) == 0 {
+			o.Devices = []string{bench.Browser}
+		}
+		o.Devices = append(slices.Clone(o.Devices), device.CPU) // it runs the jobs that the device may not
+		if len(o.Sizes) == 0 {
+			o.Sizes = bench.ProfileSizes()
+		}
+	}
+	t, err := bench.GPU(o)
+	if err != nil {
+		return t, err
+	}
+	if f.profile != "" {
+		text, err := t.Profile(o.Devices[0])
+		if err == nil {
+			err = writeInFolder(f.profile, text)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("--save-profile %s: %w", f.profile, err)
+		}
+	}
+	return t, writePlot(f.plot, t.Plot)
 }

@@ -47,7 +47,7 @@ func (f *benchRounds) enabled(cmd *cobra.Command) (bool, error) {
 			return false, fmt.Errorf("--%s is empty: give a file", name)
 		}
 	}
-	for _, name := range []string{"json", "csv", "plot", "peers"} {
+	for _, name := range []string{"json", "csv", "plot", "peers", "save-profile"} {
 		if is && cmd.Flags().Changed(name) {
 			return false, fmt.Errorf("--%s cannot be combined with --save or --compare", name)
 		}
@@ -205,7 +205,7 @@ func (f *benchRounds) resolveOther(ctx context.Context, dir string, c *results.C
 
 // forwardedFlags returns the flags that select what is measured, as arguments for the child process.
 func forwardedFlags(cmd *cobra.Command) (args []string) {
-	for _, name := range []string{"hosts", "load", "nodes", "loss", "seed", "strategy", "set", "fail", "paper", "degree", "repeat", "kernel"} {
+	for _, name := range []string{"hosts", "load", "nodes", "loss", "seed", "strategy", "set", "fail", "paper", "degree", "repeat", "kernel", "device", "size", "browser", "check", "target"} {
 		flag := cmd.Flag(name)
 		if flag == nil || !flag.Changed {
 			continue

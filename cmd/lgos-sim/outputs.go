@@ -125,13 +125,14 @@ func runInputs(arg string, t *target) []string {
 	return inputs
 }
 
-// flagInputs returns the values of flags that name input files, and the file of --set trace=FILE.
+// flagInputs returns the values of flags that name input files, and the files of --set trace=FILE and --set device=FILE.
 func flagInputs(cmd *cobra.Command, flags ...string) (inputs []string) {
 	for _, name := range flags {
 		inputs = append(inputs, flagValues(cmd, name)...)
 	}
 	for _, setting := range flagValues(cmd, "set") {
-		if file, ok := strings.CutPrefix(setting, "trace="); ok {
+		key, file, _ := strings.Cut(setting, "=")
+		if key == "trace" || key == "device" {
 			inputs = append(inputs, file)
 		}
 	}

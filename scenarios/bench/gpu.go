@@ -3,13 +3,16 @@ package bench
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"fmt"
 	"runtime"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
+	"github.com/lifegraph-os/lgos-sim/sim/runner"
 )
 
 // GPUOptions configures GPU.
@@ -17,6 +20,14 @@ type GPUOptions struct {
 	Least    time.Duration // minimum time for which a row repeats its kernel; 0 means 300 ms
 	Progress func(GPURow)  // called after each row
 	Kernels  []string      // the kernels to time; none means all
+
+	// Devices are the only ones to time, of GPUDevices. None means all native ones that are available, beside the reference
+	// and the libraries.
+	Devices []string
+	Browser bool  // also time the device Browser
+	Sizes   []int // numbers in an input, or messages, each lowered to a kernel's limit; none means the customary jobs
+
+	Context context.Context // cancelling it ends the benchmark with an error; may be nil
 }
 
 const (
@@ -30,7 +41,8 @@ const (
 // GPU times every compute kernel on the reference and on each available device, and compares their outputs. It also times
 // gonum and ONNX Runtime where they have the operation. It changes GOMAXPROCS while it times a row on one core.
 func GPU(o GPUOptions) (GPUTable, error) {
-	b := gpuBench{GPUOptions: o, devices: []device.Device{device.NewCPU()}}
+	b := gpuBench{GPUOptions: o}
+	b.Context = cmp.Or(o.Context, context.Background())
 	b.Least = cmp.Or(o.Least, 300*time.Millisecond)
 	b.table = GPUTable{Go: runtime.Version(), Arch: runtime.GOOS + "/" + runtime.GOARCH, Cores: runtime.GOMAXPROCS(0)}
 	for _, name := range o.Kernels {
@@ -38,27 +50,35 @@ func GPU(o GPUOptions) (GPUTable, error) {
 			return b.table, fmt.Errorf("bench: there is no kernel %q", name)
 		}
 	}
-	for _, try := range []struct {
-		kind string
-		open func(device.Options) (device.Device, error)
-	}{{device.WebGPU, device.OpenWebGPU}, {device.ONNX, device.OpenONNX}} {
-		d, err := try.open(device.Options{})
-		if err != nil {
-			b.table.Missing = append(b.table.Missing, try.kind)
-			continue
+	defer func() {
+		for _, d := range b.devices {
+			d.Close()
 		}
-		defer d.Close()
-		b.devices = append(b.devices, d)
+	}()
+	err := b.openDevices()
+	if err != nil {
+		return b.table, err
 	}
 	for _, k := range gpu.All() {
 		if len(o.Kernels) > 0 && !slices.Contains(o.Kernels, k.Name) {
 			continue
 		}
-		for _, job := range gpuJobs(k) {
-			if err := b.run(k, job); err != nil {
+		jobs := sizedJobs(k, o.Sizes)
+		if len(o.Sizes) == 0 {
+			jobs = gpuJobs(k)
+		}
+		for _, job := range jobs {
+			err = b.Context.Err()
+			if err == nil {
+				err = b.run(k, job)
+			}
+			if err != nil {
 				return b.table, fmt.Errorf("bench: %s: %w", k.Name, err)
 			}
 		}
+	}
+	if len(b.table.Rows) == 0 {
+		return b.table, fmt.Errorf("bench: %s may run none of these kernels", strings.Join(o.Devices, ", "))
 	}
 	return b.table, nil
 }
@@ -75,17 +95,14 @@ func (b *gpuBench) run(k gpu.Kernel, job gpuJob) error {
 	if err != nil {
 		return err
 	}
-	blank := GPURow{Kernel: k.Name, Size: job.size, Shape: shapeOf(k.Name, job.input), Work: work, Unit: k.Unit}
+	blank := GPURow{Kernel: k.Name, Size: job.size, Shape: shapeOf(k.Name, job.input), Work: work, Unit: k.Unit, Sized: job.sized}
 	firstRow, firstPeer := len(b.table.Rows), len(b.table.Peers)
 
-	var want []byte
-	row := blank
-	row.Device, row.Equal = reference, true
-	if err := row.time(b.Least, false, func() (err error) { want, _, err = k.Reference(job.input); return err }); err != nil {
+	want, err := b.timeReference(k, job.input, blank)
+	if err != nil {
 		return err
 	}
 	moved := len(job.input) + len(want)
-	b.add(&b.table.Rows, k, moved, row)
 
 	for _, d := range b.devices {
 		info := d.Info()
@@ -95,10 +112,14 @@ func (b *gpuBench) run(k gpu.Kernel, job gpuJob) error {
 			}
 			row, got := blank, []byte(nil)
 			row.Device, row.Adapter, row.Backend, row.Software = info.Kind, info.Adapter, info.Backend, info.Software
-			if err := row.time(b.Least, single, func() (err error) { got, err = d.Do(k.Name, job.input); return err }); err != nil {
+			own, _ := d.(clocked)
+			err := row.time(b.Least, single, own.clock, func() (err error) { got, err = d.Do(k.Name, job.input); return err })
+			if err != nil {
 				return fmt.Errorf("%s: %w", row.Device, err)
 			}
 			row.Equal = bytes.Equal(got, want)
+			row.Close = !row.Equal && info.Inexact && k.Floats && k.Close(job.input, got, want)
+			row.Declined = info.Inexact && k.Floats && !runner.MayRound(k.Name, job.input)
 			b.add(&b.table.Rows, k, moved, row)
 		}
 	}
@@ -117,7 +138,29 @@ func (b *gpuBench) run(k gpu.Kernel, job gpuJob) error {
 	return nil
 }
 
+// timeReference returns the right output of a job. It adds the reference's row, unless the options name the devices.
+func (b *gpuBench) timeReference(k gpu.Kernel, input []byte, row GPURow) (want []byte, err error) {
+	compute := func() (err error) {
+		want, _, err = k.Reference(input)
+		return err
+	}
+	if len(b.Devices) > 0 {
+		err = compute()
+		return want, err
+	}
+	row.Device = reference
+	row.Equal = true
+	err = row.time(b.Least, false, nil, compute)
+	if err == nil {
+		b.add(&b.table.Rows, k, len(input)+len(want), row)
+	}
+	return want, err
+}
+
 func (b *gpuBench) libraries(single bool) []library {
+	if len(b.Devices) > 0 {
+		return nil
+	}
 	if slices.Contains(b.table.Missing, device.ONNX) {
 		return []library{gonumLibrary()}
 	}
@@ -142,7 +185,7 @@ func (b *gpuBench) timePeer(row *GPURow, l library, single bool, input, want []b
 	if p.release != nil {
 		defer p.release()
 	}
-	if err := row.time(b.Least, single, p.run); err != nil {
+	if err := row.time(b.Least, single, nil, p.run); err != nil {
 		return false, err
 	}
 	got := p.output()
@@ -194,10 +237,13 @@ func setRatios(rows, peers []GPURow) {
 }
 
 // time runs a job once to warm up, then at least three times and for at least the given time. If single is set, it limits
-// Go to one core and reads the process's CPU time, to which other processes add nothing.
-func (r *GPURow) time(least time.Duration, single bool, job func() error) error {
-	begun := time.Now()
-	clock := func() time.Duration { return time.Since(begun) }
+// Go to one core and reads the process's CPU time, to which other processes add nothing. Otherwise it reads the
+// given clock, or wall time if that is nil.
+func (r *GPURow) time(least time.Duration, single bool, clock func() time.Duration, job func() error) error {
+	if clock == nil {
+		begun := time.Now()
+		clock = func() time.Duration { return time.Since(begun) }
+	}
 	runtime.GC() // so that this row does not pay for the garbage of the one before
 	if single {
 		defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
@@ -15,6 +16,7 @@ type gpuJob struct {
 	size    int // about how many numbers or messages it has; it names the job's rows in baselines
 	input   []byte
 	perCore bool // the CPU and the libraries are also timed on one core
+	sized   bool // it is one of sizedJobs
 }
 
 // coreLimits lists, for each way in which the job is timed, whether that is on one core.
@@ -43,26 +45,86 @@ func randomJob(k gpu.Kernel, which int) gpuJob {
 func gpuJobs(k gpu.Kernel) []gpuJob {
 	jobs := []gpuJob{randomJob(k, 0), randomJob(k, 1)}
 	r := rand.New(rand.NewPCG(2, 8))
-	floats := func(input []byte, n int) []byte {
-		for range n {
-			input = binary.LittleEndian.AppendUint32(input, math.Float32bits(float32(r.IntN(1<<20)-1<<19)/(1<<19)))
-		}
-		return input
-	}
-	const side, embeddings, dim = 1024, 4096, 384
+	floats := func(input []byte, n int) []byte { return appendFloats(input, n, r) }
+	const side, embeddings, dim = 1024, 4096, embeddingSize
 	switch k.Name {
 	case gpu.MatMul:
-		jobs = append(jobs, gpuJob{2 * side * side, floats(encode([]uint32{side, side, side}), 2*side*side), true})
+		jobs = append(jobs, gpuJob{size: 2 * side * side, input: floats(encode([]uint32{side, side, side}), 2*side*side), perCore: true})
 	case gpu.MatMulInt8:
 		input := encode([]uint32{side, side, side})
 		for range 2 * side * side {
 			input = append(input, byte(r.Uint32()))
 		}
-		jobs = append(jobs, gpuJob{2 * side * side, input, true})
+		jobs = append(jobs, gpuJob{size: 2 * side * side, input: input, perCore: true})
 	case gpu.CosineTopK:
-		jobs = append(jobs, gpuJob{embeddings * dim, floats(encode([]uint32{embeddings, dim, 10}), (embeddings+1)*dim), true})
+		jobs = append(jobs, gpuJob{size: embeddings * dim, input: floats(encode([]uint32{embeddings, dim, 10}), (embeddings+1)*dim), perCore: true})
 	}
 	return jobs
+}
+
+// embeddingSize is the length of a vector of text.embed.
+const embeddingSize = 384
+
+// appendFloats appends n random numbers from -1 to 1.
+func appendFloats(input []byte, n int, r *rand.Rand) []byte {
+	for range n {
+		input = binary.LittleEndian.AppendUint32(input, math.Float32bits(float32(r.IntN(1<<20)-1<<19)/(1<<19)))
+	}
+	return input
+}
+
+// MaxGPUSize is the largest of GPUOptions.Sizes: the numbers in two matrices of 1,024 by 1,024.
+const MaxGPUSize = 1 << 21
+
+// largestSize returns the size of a kernel's largest input.
+func largestSize(kernel string) int {
+	switch kernel {
+	case gpu.MatMul, gpu.MatMulInt8, gpu.CosineTopK:
+		return MaxGPUSize
+	case gpu.Classify:
+		return 256
+	}
+	return 1 << 20
+}
+
+// sizedJobs returns a job for each distinct size, in ascending order.
+func sizedJobs(k gpu.Kernel, sizes []int) (jobs []gpuJob) {
+	for _, size := range slices.Sorted(slices.Values(sizes)) {
+		size = min(max(size, 1), largestSize(k.Name))
+		if len(jobs) == 0 || jobs[len(jobs)-1].size != size {
+			jobs = append(jobs, gpuJob{size: size, input: regularInput(k, size), sized: true})
+		}
+	}
+	return jobs
+}
+
+// regularInput returns an input whose shape changes smoothly with its size, so that its times lie on a curve: square
+// matrices, vectors like embeddings, and a fixed depth or number of rounds. Saved baselines hold the times of these inputs.
+func regularInput(k gpu.Kernel, size int) []byte {
+	r := rand.New(rand.NewPCG(3, 8))
+	side := max(int(math.Sqrt(float64(size/2))), 1)
+	square := encode([]uint32{uint32(side), uint32(side), uint32(side)})
+	switch k.Name {
+	case gpu.MatMul:
+		return appendFloats(square, 2*side*side, r)
+	case gpu.MatMulInt8:
+		for range 2 * side * side {
+			square = append(square, byte(r.Uint32()))
+		}
+		return square
+	case gpu.CosineTopK:
+		dim := min(side, embeddingSize)
+		n := max(size/dim-1, 1)
+		return appendFloats(encode([]uint32{uint32(n), uint32(dim), uint32(min(n, 10))}), (n+1)*dim, r)
+	}
+	input := k.Random(r, size)
+	switch k.Name {
+	case gpu.BFS:
+		binary.LittleEndian.PutUint32(input[12:], 8) // the depth
+	case gpu.PageRank:
+		binary.LittleEndian.PutUint32(input[8:], 10) // the rounds
+	}
+	return input
 }
 
 // shapeOf describes the dimensions of a valid input. It is empty where the job's size says it all.

@@ -31,6 +31,10 @@ type GPURow struct {
 	RateUnit  string  `json:"rate_unit,omitempty"` // GFLOP/s, GOP/s or GB/s
 	VsGonum   float64 `json:"vs_gonum,omitempty"`  // gonum's median time divided by this row's
 	VsONNX    float64 `json:"vs_onnx,omitempty"`   // ONNX Runtime's median time divided by this row's
+
+	Sized    bool `json:"sized,omitempty"`    // the input is that of --size, and not the customary one of that size
+	Close    bool `json:"close,omitempty"`    // a device's output is not equal, but differs only by rounding
+	Declined bool `json:"declined,omitempty"` // the device rounds differently, so a node would give this job to its CPU
 }
 
 func (r GPURow) single() bool { return strings.HasSuffix(r.Device, oneCore) }
@@ -52,7 +56,9 @@ func (t GPUTable) String() string {
 	const columns = "%-16s %10s %10s %5s %8s %-7s %9s %9s  %s\n"
 	line := func(r GPURow, unequal string) {
 		bits := "equal"
-		if !r.Equal {
+		if r.Close {
+			bits = "close"
+		} else if !r.Equal {
 			bits = unequal
 		}
 		fmt.Fprintf(&b, columns, "    "+r.Device, significant(1e3*r.Median), significant(1e3*r.Least), fmt.Sprint(r.Runs),
@@ -106,6 +112,12 @@ func (t GPUTable) notes() (notes []string) {
 		add(note)
 		if r.Software {
 			add(r.Device + " is a software renderer: it runs on the CPU, so its rows say nothing about a real GPU")
+		}
+		if r.Declined || r.Close {
+			add(r.Device + " rounds differently: of its float jobs, a tab gives it only cosine.topk above 32 KiB")
+		}
+		if r.Device == Browser {
+			add("browser rows are timed in the page; lowering a job is added at its native speed")
 		}
 	}
 	for _, kind := range t.Missing {

@@ -13,6 +13,8 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
+	"github.com/lifegraph-os/lgos-sim/internal/deviceprofile"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
 // smallGPUBench times each kernel's smallest job, also on one core, without WebGPU.
@@ -136,5 +138,101 @@ func TestGPUTableNamesSoftwareRenderersAndMissingDevices(t *testing.T) {
 			t.Errorf("want both notes: %t, got:\n%s", want, text)
 		}
 		table.Rows[0].Software, table.Missing = true, []string{device.ONNX}
+	}
+}
+
+// rounding is a GPU whose floating-point results differ from the reference's in the last place.
+type rounding struct{ device.Device }
+
+func (rounding) Info() device.Info { return device.Info{Kind: device.WebGPU, Adapter: "stand-in"} }
+
+func (r rounding) Do(kernel string, input []byte) ([]byte, error) {
+	out, err := r.Device.Do(kernel, input)
+	if err == nil && (kernel == gpu.MatMul || kernel == gpu.CosineTopK) {
+		out[len(out)-4] ^= 1
+	}
+	return out, err
+}
+
+// A GPU that rounds differently is timed on every kernel, but its profile has the CPU's time where a node would use that.
+func TestProfileOfAGPUThatRoundsDifferently(t *testing.T) {
+	d, err := device.SelfTestedTolerantly(rounding{device.NewCPU()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	b := &gpuBench{GPUOptions: GPUOptions{Least: time.Nanosecond, Devices: []string{device.WebGPU}}, devices: []device.Device{d, device.NewCPU()}}
+	for _, name := range []string{gpu.MatMul, gpu.CosineTopK, gpu.PrefixSum} {
+		k, _ := gpu.Find(name)
+		for _, job := range sizedJobs(k, []int{20_000, 100, 100}) {
+			err := b.run(k, job)
+			if err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	text := b.table.String()
+	if strings.Count(text, " close\n") != 4 || strings.Contains(text, "DIFFER") || len(b.table.Rows) != 12 || len(b.table.Peers) != 0 {
+		t.Errorf("want 12 rows, of which 4 are close:\n%s", text)
+	}
+	file, err := b.table.Profile(device.WebGPU)
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := deviceprofile.Parse("saved", file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, x := range p.Points {
+		got = append(got, x.Kernel+" "+x.Device)
+	}
+	want := []string{"cosine.topk cpu", "cosine.topk webgpu", "matmul.f32 cpu", "matmul.f32 cpu", "prefixsum.u32 webgpu", "prefixsum.u32 webgpu"}
+	if !slices.Equal(got, want) || !p.Inexact {
+		t.Errorf("want an inexact profile with %q:\n%s", want, file)
+	}
+	svg, err := b.table.Plot("svg")
+	if err != nil || !strings.Contains(string(svg), gpu.CosineTopK) {
+		t.Errorf("the plot lacks a kernel (error: %v)", err)
+	}
+	b.table.Rows[0].Close, b.table.Rows[0].Declined = false, false
+	_, err = b.table.Profile(device.WebGPU)
+	if err == nil {
+		t.Error("a device with a wrong result got a profile")
+	}
+}
+
+// Every size gives a valid input, up to the largest that the kernel takes.
+func TestSizedJobsAreValid(t *testing.T) {
+	for _, k := range gpu.All() {
+		var work uint64
+		for _, job := range sizedJobs(k, []int{1, 2, 3, 777, MaxGPUSize}) {
+			var err error
+			work, err = k.Work(job.input)
+			if err != nil {
+				t.Errorf("%s of size %d: %v", k.Name, job.size, err)
+			}
+		}
+		if k.Name == gpu.MatMul && work != 1<<30 {
+			t.Errorf("the largest product has %d multiply-adds", work)
+		}
+	}
+}
+
+func TestGPUInABrowser(t *testing.T) {
+	if os.Getenv("BROWSER") == "off" || os.Getenv("GPU") == "off" {
+		t.Skip("BROWSER=off or GPU=off: nothing is timed in Chromium")
+	}
+	slow.Skip(t)
+	table, err := GPU(GPUOptions{Devices: []string{Browser}, Sizes: []int{500}, Least: time.Nanosecond})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, r := range table.Rows {
+		if r.Device != Browser || r.Median <= 0 || !r.Equal && !r.Close {
+			t.Errorf("%+v", r)
+		}
+	}
+	if len(table.Rows) != len(gpu.All()) {
+		t.Errorf("want a row for each kernel:\n%s", table)
 	}
 }

@@ -88,6 +88,9 @@ func (t *CRDTTable) measures() (out []results.Measure) {
 func (t *GPUTable) measures() (out []results.Measure) {
 	for _, r := range t.Rows {
 		name, equal := fmt.Sprintf("%s/%d/%s/", r.Kernel, r.Size, r.Device), 0.0
+		if r.Sized { // another input than the customary one of that size
+			name = fmt.Sprintf("%s/size %d/%s/", r.Kernel, r.Size, r.Device)
+		}
 		if r.Equal {
 			equal = 1
 		}

@@ -127,6 +127,8 @@ func Measures(benchmark string, b []byte) ([]results.Measure, error) {
 		table = new(GPUTable)
 	case "tasks":
 		table = new(TasksTable)
+	case "scale":
+		table = new(ScaleTable)
 	case "crdt":
 		table = new(CRDTTable)
 	default:

@@ -103,12 +103,17 @@ func TestCommentsAgreeWithTheCode(t *testing.T) {
 		}
 	}
 	for key, want := range map[string][]string{
-		"groups.role": spec.Roles(), "groups.device": spec.Devices(), "network.kind": spec.NetworkKinds(),
+		"groups.role": spec.Roles(), "network.kind": spec.NetworkKinds(),
 		"network.unit": latencyfile.Units(), "network.times": spec.LatencyTimes(),
 		"charters.resolver": spec.Resolvers(), "charters.sealed": spec.Secrecies()[1:],
 	} {
 		if got := strings.Fields(fields[key].Choices); !slices.Equal(got, want) {
 			t.Errorf("%s: the comment lists %v, the code %v", key, got, want)
+		}
+	}
+	for _, device := range spec.Devices() {
+		if !strings.Contains(fields["groups.device"].About, device) {
+			t.Errorf("groups.device: the comment lacks %s", device)
 		}
 	}
 	broadcast, views := spec.BroadcastFigures(spec.Node{}), spec.MembershipOf(spec.Node{})

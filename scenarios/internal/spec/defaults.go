@@ -85,5 +85,5 @@ func Roles() []string { return []string{"guest", "member", "admin", "owner"} }
 // NetworkKinds returns the values of Network.Kind.
 func NetworkKinds() []string { return []string{"regions", "fixed", "lognormal", "matrix"} }
 
-// Devices returns the values of Group.Device.
+// Devices returns the built-in values of Group.Device.
 func Devices() []string { return []string{"desktop", "laptop", "phone", "hidden", "fused"} }

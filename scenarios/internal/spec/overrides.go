@@ -83,6 +83,9 @@ func keys(s *Scenario) []key {
 	add("page", "records in a page of the disk at boot, from node release 4 on", Page(s.Node), setPage)
 	add("loss", "fraction of packets that the network drops", s.Network.Loss, setLoss)
 	add("sealed", "shared or joined: seal every space in that mode; off: seal none", "as in the charters", setSealed)
+	if s.hasDevices() {
+		add("device", "compute device of the groups that have one: a built-in profile, or a file from bench gpu", "as in the groups", setDevice)
+	}
 	if s.hasByzantine() {
 		add("liars", "off: run the same workload with every Byzantine node made honest", "on", setByzantine)
 	}

@@ -94,9 +94,7 @@ func (s *Scenario) checkGroups() error {
 		if g.Role != "" && !slices.Contains(Roles(), g.Role) {
 			errs = append(errs, NotOneOf(at+".role", g.Role, Roles()))
 		}
-		if g.Device != "" && !slices.Contains(Devices(), g.Device) {
-			errs = append(errs, NotOneOf(at+".device", g.Device, Devices()))
-		}
+		errs = append(errs, checkDevice(at+".device", g.Device))
 		errs = append(errs, s.checkSpaceNames(at+".beside", g.Beside), s.checkSpaceNames(at+".spaces", g.Spaces))
 		if g.Count == 0 && g.Share == 0 {
 			unsized++

@@ -1,0 +1,49 @@
+package bench
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/gpu/device"
+	"github.com/lifegraph-os/lgos-sim/internal/deviceprofile"
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+)
+
+// ProfileSizes returns the GPUOptions.Sizes that cover every job: powers of eight, up to the largest input.
+func ProfileSizes() []int {
+	return []int{1, 1 << 3, 1 << 6, 1 << 9, 1 << 12, 1 << 15, 1 << 18, MaxGPUSize}
+}
+
+// Profile returns the file of a device profile, for the device of a scenario's group. A job that a node would not give to
+// that kind of device gets the time of the table's CPU.
+func (t GPUTable) Profile(kind string) ([]byte, error) {
+	own := slices.IndexFunc(t.Rows, func(r GPURow) bool { return r.Device == kind })
+	if own < 0 {
+		return nil, fmt.Errorf("the device %s ran none of these kernels", kind)
+	}
+	model, _, _ := describeMachine()
+	p := deviceprofile.Profile{
+		Adapter: t.Rows[own].Adapter, Software: t.Rows[own].Software,
+		Machine: model + ", " + plural.Count(t.Cores, "core"), Commit: scenarios.Build().Commit,
+	}
+	runs := func(r GPURow) bool { return r.Device == kind && !r.Declined }
+	for _, r := range t.Rows {
+		sameWork := func(x GPURow) bool { return x.Kernel == r.Kernel && x.Work == r.Work }
+		standsIn := r.Device == device.CPU && !slices.ContainsFunc(t.Rows, func(x GPURow) bool { return sameWork(x) && runs(x) })
+		listed := slices.ContainsFunc(p.Points, func(x deviceprofile.Point) bool { return x.Kernel == r.Kernel && x.Work == r.Work })
+		if listed || r.Work == 0 || !runs(r) && !standsIn {
+			continue
+		}
+		if !r.Equal && !r.Close {
+			return nil, fmt.Errorf("%s gave a wrong result for %s", r.Device, r.Kernel)
+		}
+		p.Inexact = p.Inexact || r.Close
+		took := max(time.Duration(r.Median*float64(time.Second)), 1) // a coarse clock may not have advanced
+		p.Points = append(p.Points, deviceprofile.Point{Kernel: r.Kernel, Work: r.Work, Time: took, Device: r.Device})
+	}
+	text := p.Bytes()
+	_, err := deviceprofile.Parse("the profile", text)
+	return text, err
+}

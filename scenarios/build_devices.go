@@ -1,0 +1,99 @@
+package scenarios
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/internal/deviceprofile"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+	"github.com/lifegraph-os/lgos-sim/sim/runner"
+)
+
+// devices returns the compute devices by the names that groups use. A built-in one has a time for a thousand units of work,
+// and a time to start a job.
+func (b *builder) devices(r *runner.Runner) map[string]sim.Device {
+	all := map[string]sim.Device{
+		"desktop": {Runner: r, PerWork: 2 * time.Microsecond, Start: 2 * time.Millisecond},
+		"laptop":  {Runner: r, PerWork: 5 * time.Microsecond, Start: 4 * time.Millisecond},
+		"phone":   {Runner: r, PerWork: 25 * time.Microsecond, Start: 10 * time.Millisecond},
+		"fused":   {Runner: runner.NewFused(r), PerWork: 5 * time.Microsecond, Start: 4 * time.Millisecond},
+		"hidden":  {Runner: r, PerWork: 25 * time.Microsecond, Start: time.Second}, // browsers throttle a background tab's timers to one a second
+	}
+	for _, m := range b.measured {
+		d := all[unmeasuredDevice]
+		d.Times = m
+		if m.profile.Inexact {
+			d.Runner = runner.NewFusedTab(r)
+		}
+		all[m.file] = d
+	}
+	return all
+}
+
+// unmeasuredDevice gives the times of the jobs that a profile's file lacks.
+const unmeasuredDevice = "desktop"
+
+// measuredDevice is a profile from a file. It remembers for which jobs of the run the file had no measurement.
+type measuredDevice struct {
+	file    string
+	profile *deviceprofile.Profile
+
+	lock       sync.Mutex // the parallel engine's workers share the device
+	unmeasured map[string]bool
+	larger     map[string]bool
+}
+
+// readDevices reads the profiles that groups name, as data files, so that the plan holds a copy of each.
+func (b *builder) readDevices() error {
+	for i, g := range b.scenario.Groups {
+		if !deviceprofile.IsFile(g.Device) || slices.ContainsFunc(b.measured, func(m *measuredDevice) bool { return m.file == g.Device }) {
+			continue
+		}
+		text, err := b.data.open(g.Device)
+		if err != nil {
+			return fmt.Errorf("groups[%d].device: %w", i, err)
+		}
+		p, err := deviceprofile.Parse(g.Device, text)
+		if err != nil {
+			return fmt.Errorf("groups[%d].device: cannot read the profile: %w", i, err)
+		}
+		b.measured = append(b.measured, &measuredDevice{file: g.Device, profile: p, unmeasured: map[string]bool{}, larger: map[string]bool{}})
+	}
+	return nil
+}
+
+// Time implements sim.JobTimes.
+func (m *measuredDevice) Time(kernel string, work uint64) (time.Duration, bool) {
+	took, basis := m.profile.Time(kernel, work)
+	m.lock.Lock()
+	defer m.lock.Unlock()
+	switch {
+	case basis == deviceprofile.Extrapolated:
+		m.larger[kernel] = true
+	case basis == deviceprofile.Unmeasured && kernel != step.Fetch && work > 0: // neither a download nor a refused job
+		m.unmeasured[kernel] = true
+	}
+	return took, basis != deviceprofile.Unmeasured
+}
+
+// warnings says where the run's times do not rest on a measurement of real hardware.
+func (m *measuredDevice) warnings() (list []string) {
+	m.lock.Lock()
+	defer m.lock.Unlock()
+	names := func(set map[string]bool) string { return strings.Join(slices.Sorted(maps.Keys(set)), ", ") }
+	if m.profile.Software {
+		list = append(list, m.file+" was measured on a software renderer, and says nothing about a real GPU")
+	}
+	if len(m.unmeasured) > 0 {
+		list = append(list, fmt.Sprintf("%s has no times for %s: those jobs took as long as on the device %s", m.file, names(m.unmeasured), unmeasuredDevice))
+	}
+	if len(m.larger) > 0 {
+		list = append(list, fmt.Sprintf("%s has only smaller jobs of %s: their times were scaled up; measure a larger --size", m.file, names(m.larger)))
+	}
+	return list
+}

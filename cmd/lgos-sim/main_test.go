@@ -350,7 +350,10 @@ func TestMistakes(t *testing.T) {
 		{"mutants --auto node/op --sample 0", "--sample 0"}, {"mutants --auto ../x", `package "../x": name a folder within the module`}, {"mutants --auto node/none", "there are no Go files in node/none"},
 		{"mutants --auto node/kernel --explained /nowhere", "/nowhere"}, {"mutants . x", `"x" is one folder too many`}, {"mutants /nowhere", `there is no folder "/nowhere"`}, {"run calm-day --max-wall soon", "--max-wall soon is not a time such as 30s"},
 		{"bench gpu --kernel matmul", "there are matmul.f32, prefixsum.u32"},
-		{"bench nosuch", "there are engine, gossip, crdt, gpu and tasks"},
+		{"bench nosuch", "there are engine, gossip, crdt, gpu, tasks and scale"},
+		{"bench gpu --device tpu", "there are cpu, webgpu, onnx, browser"}, {"bench gpu --size 0", "--size"},
+		{"bench gpu --save-profile g.yaml", "needs the device to describe"}, {"bench gpu --device cpu --save-profile g", "ends in .yaml"},
+		{"bench scale --nodes 100,200", "at least 3 different sizes"}, {"trend", "name the folders"}, {"trend . --last 0", "--last 0"},
 		{"bench tasks --strategy vote", "there are quorum-2, quorum-3"}, {"bench tasks --cheat 0", "--cheat 0: give a fraction"}, {"bench tasks --byzantine 0.99", "leaves 1 of 100 workers honest"}, {"bench engine --hosts 0", "--hosts 0 is not in 17.."}, {"bench engine --hosts 20,x", "--hosts 20,x is not a whole number"},
 		{"bench gossip --strategy shout", "is not one of flood, gossipsub, plumtree"}, {"bench gossip --set 4,6", "write KEY=A,B"}, {"bench gossip --set fanout=4,x", "--set fanout"},
 		{"bench gossip --fail 1", "--fail 1: give a fraction"}, {"bench gossip --csv --json", "give one"}, {"run calm-day --set strategy=flood --set kernel=2", "set kernel to 3"},
@@ -382,7 +385,7 @@ func TestMistakes(t *testing.T) {
 func TestWidth(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "run")
 	texts := []string{must(t, "list", "-v"), must(t, "version"), must(t, "help"), must(t, "run", "crash-storm", "--nodes", "12", "--device", "cpu", "--out", dir), must(t, "replay", dir, "-v")}
-	for _, name := range []string{"list", "describe", "run", "trace", "twice", "devices", "models", "sweep", "bench", "bench engine", "bench gossip", "bench crdt", "bench gpu"} {
+	for _, name := range []string{"list", "describe", "run", "trace", "twice", "devices", "models", "sweep", "bench", "bench engine", "bench gossip", "bench crdt", "bench gpu", "bench scale", "trend"} {
 		texts = append(texts, must(t, append(strings.Fields(name), "--help")...))
 	}
 	for _, text := range texts {

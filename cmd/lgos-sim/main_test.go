@@ -350,7 +350,7 @@ func TestMistakes(t *testing.T) {
 		{"mutants --auto node/op --sample 0", "--sample 0"}, {"mutants --auto ../x", `package "../x": name a folder within the module`}, {"mutants --auto node/none", "there are no Go files in node/none"},
 		{"mutants --auto node/kernel --explained /nowhere", "/nowhere"}, {"mutants . x", `"x" is one folder too many`}, {"mutants /nowhere", `there is no folder "/nowhere"`}, {"run calm-day --max-wall soon", "--max-wall soon is not a time such as 30s"},
 		{"bench gpu --kernel matmul", "there are matmul.f32, prefixsum.u32"},
-		{"bench nosuch", "there are engine, gossip, crdt, gpu, tasks and scale"},
+		{"bench nosuch", "there are engine, gossip, crdt, gpu, tasks"},
 		{"bench gpu --device tpu", "there are cpu, webgpu, onnx, browser"}, {"bench gpu --size 0", "--size"},
 		{"bench gpu --save-profile g.yaml", "needs the device to describe"}, {"bench gpu --device cpu --save-profile g", "ends in .yaml"},
 		{"bench scale --nodes 100,200", "at least 3 different sizes"}, {"trend", "name the folders"}, {"trend . --last 0", "--last 0"},

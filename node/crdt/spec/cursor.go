@@ -13,7 +13,7 @@ func Cursors(ops []Op, element [33]byte, prop string) (at [][36]byte, positions 
 	}
 	at, positions = [][36]byte{{}}, map[[36]byte]int{{}: 0}
 	foldCharacters(writes).each(func(c *char) {
-		cursor := [36]byte(binary.BigEndian.AppendUint32(c.op.ID[:], uint32(c.offset)))
+		cursor := [36]byte(binary.BigEndian.AppendUint32(c.op.ID[:], c.offset))
 		if !c.deleted && !c.op.Void {
 			at = append(at, cursor)
 		}

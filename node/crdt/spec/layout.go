@@ -37,8 +37,8 @@ func Layout(ops []Op, element [33]byte, prop string) (chars []Character, marks [
 	}
 	index := map[charID]int{}
 	foldCharacters(writes).each(func(c *char) {
-		index[charID{c.op.ID, c.offset}] = len(chars)
-		chars = append(chars, Character{c.op.ID, c.offset, c.deleted || c.op.Void})
+		index[c.id()] = len(chars)
+		chars = append(chars, Character{c.op.ID, uint64(c.offset), c.deleted || c.op.Void})
 	})
 	position := func(b *bound, none int) int {
 		if b == nil {

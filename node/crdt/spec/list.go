@@ -47,7 +47,7 @@ func items(writes []write) (list []dot, values map[dot][]write) {
 		}
 	}
 	treeOf(writes).each(func(c *char) {
-		if d, is := at[charID{c.op.ID, c.offset}]; is {
+		if d, is := at[c.id()]; is {
 			list = append(list, d)
 		}
 	})

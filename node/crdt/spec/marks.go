@@ -37,34 +37,21 @@ func (t *tree) marks(writes []write) []any {
 	if len(writes) == 0 {
 		return nil
 	}
-	positions, visible := map[*char]int{}, []*char{} // each character's position; the visible characters
-	t.each(func(c *char) {
-		positions[c] = len(visible)
-		if !c.deleted && !c.op.Void {
-			visible = append(visible, c)
-		}
-	})
-	position := func(b *bound, none int) int {
-		if b == nil {
-			return none
-		}
-		c := t.chars[b.at]
-		if c == nil {
-			return -1
-		}
-		if b.after && !c.deleted && !c.op.Void {
-			return positions[c] + 1
-		}
-		return positions[c]
+	spans := t.spansOf(writes)
+	var cuts []int // the same marks cover all characters between two of these
+	for _, s := range spans {
+		cuts = append(cuts, s.from, s.to)
 	}
-	within := make([]map[string][]write, len(visible))
-	for _, w := range writes {
-		from, to := position(w.mutation.bounds[0], 0), position(w.mutation.bounds[1], len(visible))
-		for i := from; from >= 0 && i < to; i++ {
+	slices.Sort(cuts)
+	cuts = slices.Compact(cuts)
+	within := make([]map[string][]write, len(cuts))
+	for _, s := range spans {
+		first, _ := slices.BinarySearch(cuts, s.from)
+		for i := first; cuts[i] < s.to; i++ {
 			if within[i] == nil {
 				within[i] = map[string][]write{}
 			}
-			within[i][w.mutation.key] = append(within[i][w.mutation.key], w)
+			within[i][s.mutation.key] = append(within[i][s.mutation.key], s.write)
 		}
 	}
 	type marked struct {
@@ -77,10 +64,10 @@ func (t *tree) marks(writes []write) []any {
 	for i := range within {
 		for _, name := range slices.Sorted(maps.Keys(within[i])) {
 			value := last(within[i][name]).mutation.value
-			if m := latest[name]; m != nil && m.to == i && bytes.Equal(m.value, value) {
-				m.to++
+			if m := latest[name]; m != nil && m.to == cuts[i] && bytes.Equal(m.value, value) {
+				m.to = cuts[i+1]
 			} else if !bytes.Equal(value, []byte{null}) {
-				latest[name] = &marked{i, i + 1, name, value}
+				latest[name] = &marked{cuts[i], cuts[i+1], name, value}
 				all = append(all, latest[name])
 			}
 		}
@@ -93,4 +80,51 @@ func (t *tree) marks(writes []write) []any {
 		list = append(list, []any{m.from, m.to, m.name, m.value})
 	}
 	return list
+}
+
+// span is a mark with the visible characters that it covers, from < to.
+type span struct {
+	write
+	from, to int
+}
+
+// spansOf places marks. It leaves out those that lack an anchor, or cover no visible character.
+func (t *tree) spansOf(marks []write) (spans []span) {
+	positions := map[*char]int{} // the number of visible characters before each anchor
+	for _, w := range marks {
+		for _, b := range w.mutation.bounds {
+			if b != nil {
+				positions[t.find(b.at)] = 0
+			}
+		}
+	}
+	visible := 0
+	t.each(func(c *char) {
+		if _, isAnchor := positions[c]; isAnchor {
+			positions[c] = visible
+		}
+		if !c.deleted && !c.op.Void {
+			visible++
+		}
+	})
+	position := func(b *bound, none int) int {
+		if b == nil {
+			return none
+		}
+		c := t.find(b.at)
+		if c == nil {
+			return -1
+		}
+		if b.after && !c.deleted && !c.op.Void {
+			return positions[c] + 1
+		}
+		return positions[c]
+	}
+	for _, w := range marks {
+		s := span{w, position(w.mutation.bounds[0], 0), position(w.mutation.bounds[1], visible)}
+		if 0 <= s.from && s.from < s.to {
+			spans = append(spans, s)
+		}
+	}
+	return spans
 }

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"fmt"
 	"math"
+	"runtime"
+	"strings"
 	"testing"
 
 	"github.com/fxamacker/cbor/v2"
@@ -114,6 +116,33 @@ func TestStateBad(t *testing.T) {
 		if _, err := State([]Op{o(t, 1, 1, "edit", m)}, func(string) bool { return true }); err == nil {
 			t.Errorf("mutation %v: no error", m)
 		}
+	}
+}
+
+// TestMemoryOfALongText bounds what folding a marked text allocates, since a checker folds whole books.
+func TestMemoryOfALongText(t *testing.T) {
+	const parts, length, maxPerCharacter = 100, 2000, 130
+	ops := []Op{o(t, 1, 1, "edit", list{0, "n"})}
+	var left any
+	for i := range parts {
+		x := Op{ID: [32]byte{2, byte(i)}, Seq: uint64(i), Clock: uint64(i) + 2}
+		x.Body, _ = encode(map[int]any{0: "edit", 1: list{
+			list{editText, in(1, 0), "p", list{list{0, left, nil, strings.Repeat("a", length)}}},
+			list{markText, in(1, 0), "p", "bold", true, 0, length},
+		}})
+		left = list{x.ID[:], length - 1}
+		ops = append(ops, x)
+	}
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	ranges, err := Marks(ops, [33]byte(in(1, 0)), "p")
+	runtime.ReadMemStats(&after)
+	if err != nil || len(ranges) != parts {
+		t.Fatalf("got %d ranges and the error %v, want %d ranges", len(ranges), err, parts)
+	}
+	got := (after.TotalAlloc - before.TotalAlloc) / (parts * length)
+	if got > maxPerCharacter {
+		t.Errorf("a character takes %d bytes, want at most %d", got, maxPerCharacter)
 	}
 }
 

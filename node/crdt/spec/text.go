@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 )
 
 // foldText specifies FugueMax (Weidner, Kleppmann: "The Art of the Fugue: Minimizing Interleaving in Collaborative Text
@@ -40,7 +41,7 @@ func foldCharacters(writes []write) *tree {
 
 // treeOf applies all insertions, effective or not.
 func treeOf(writes []write) *tree {
-	t := &tree{chars: map[charID]*char{}, waiting: map[charID][]insertion{}, ends: map[[32]byte]uint64{}}
+	t := &tree{chars: map[[32]byte][]*char{}, waiting: map[charID][]insertion{}}
 	for _, w := range writes {
 		for _, e := range w.mutation.edits {
 			if e.insert && e.text != "" {
@@ -56,30 +57,41 @@ type insertion struct {
 	edit edit
 }
 
-type side int
+type side uint8
 
 const (
 	left side = iota
 	right
 )
 
+// char is kept small, since a book has millions.
 type char struct {
 	op          *Op
-	offset      uint64
-	rune        rune
 	left, right *char // its origins; the root is the start, and nil the end
 	parent      *char
+	children    []*char // the left ones, then the right ones
+	offset      uint32
+	rune        rune
+	depth       int32
 	side        side
-	children    [2][]*char
-	depth       int
 	deleted     bool
 }
 
+func (c *char) id() charID { return charID{c.op.ID, uint64(c.offset)} }
+
 type tree struct {
 	root    char
-	chars   map[charID]*char
+	chars   map[[32]byte][]*char   // by operation and offset; nil at an offset that is not in the tree
 	waiting map[charID][]insertion // by the missing character
-	ends    map[[32]byte]uint64    // each operation's greatest offset plus one
+}
+
+// find returns a character, or nil if it is not in the tree.
+func (t *tree) find(id charID) *char {
+	chars := t.chars[id.op]
+	if id.offset >= uint64(len(chars)) {
+		return nil
+	}
+	return chars[id.offset]
 }
 
 // insert adds an insertion to the tree, and then those that waited for it. The first character has the edit's origins.
@@ -89,29 +101,32 @@ func (t *tree) insert(first insertion) {
 		o, e := queue[0].op, queue[0].edit
 		l, r := &t.root, (*char)(nil)
 		if e.left != nil {
-			if l = t.chars[*e.left]; l == nil {
+			l = t.find(*e.left)
+			if l == nil {
 				t.waiting[*e.left] = append(t.waiting[*e.left], queue[0])
 				continue
 			}
 		}
 		if e.right != nil {
-			if r = t.chars[*e.right]; r == nil {
+			r = t.find(*e.right)
+			if r == nil {
 				t.waiting[*e.right] = append(t.waiting[*e.right], queue[0])
 				continue
 			}
 		}
-		offset := e.offset
-		for _, ru := range e.text {
-			c := &char{op: o, offset: offset, rune: ru, left: l, right: r}
+		added := make([]char, utf8.RuneCountInString(e.text))
+		byOffset := t.chars[o.ID]
+		byOffset = append(byOffset, make([]*char, max(int(e.offset)+len(added)-len(byOffset), 0))...)
+		t.chars[o.ID] = byOffset
+		for i, ru := range []rune(e.text) {
+			c := &added[i]
+			*c = char{op: o, offset: uint32(e.offset) + uint32(i), rune: ru, left: l, right: r}
 			t.place(c)
-			id := charID{o.ID, offset}
-			t.chars[id] = c
-			queue = append(queue, t.waiting[id]...)
-			delete(t.waiting, id)
+			byOffset[c.offset] = c
+			queue = append(queue, t.waiting[c.id()]...)
+			delete(t.waiting, c.id())
 			l = c
-			offset++
 		}
-		t.ends[o.ID] = max(t.ends[o.ID], offset)
 	}
 }
 
@@ -121,12 +136,15 @@ func (t *tree) place(c *char) {
 		c.parent, c.side = c.right, left
 	}
 	c.depth = c.parent.depth + 1
-	siblings := &c.parent.children[c.side]
+	siblings := &c.parent.children
 	at, _ := slices.BinarySearchFunc(*siblings, c, compareSiblings)
 	*siblings = slices.Insert(*siblings, at, c)
 }
 
 func compareSiblings(a, b *char) int {
+	if a.side != b.side {
+		return cmp.Compare(a.side, b.side)
+	}
 	if a.side == right && a.right != b.right {
 		if a.right == nil || b.right != nil && before(b.right, a.right) {
 			return -1
@@ -153,16 +171,14 @@ func before(a, b *char) bool {
 	for x.parent != y.parent {
 		x, y = x.parent, y.parent
 	}
-	if x.side != y.side {
-		return x.side == left
-	}
-	siblings := x.parent.children[x.side]
+	siblings := x.parent.children
 	return slices.Index(siblings, x) < slices.Index(siblings, y)
 }
 
 func (t *tree) delete(at charID, n uint64) {
-	for n = min(n, t.ends[at.op]); n > 0; n-- {
-		if c := t.chars[at]; c != nil {
+	for n = min(n, uint64(len(t.chars[at.op]))); n > 0; n-- {
+		c := t.find(at)
+		if c != nil {
 			c.deleted = true
 		}
 		at.offset++
@@ -186,21 +202,25 @@ func (t *tree) each(f func(*char)) {
 		c     *char
 		again bool // its left children have been visited
 	}
-	for stack := []visit{{&t.root, false}}; len(stack) > 0; {
+	stack := []visit{{&t.root, false}}
+	push := func(parent *char, s side) {
+		for _, c := range slices.Backward(parent.children) {
+			if c.side == s {
+				stack = append(stack, visit{c, false})
+			}
+		}
+	}
+	for len(stack) > 0 {
 		v := stack[len(stack)-1]
 		stack = stack[:len(stack)-1]
 		if !v.again {
 			stack = append(stack, visit{v.c, true})
-			for _, l := range slices.Backward(v.c.children[left]) {
-				stack = append(stack, visit{l, false})
-			}
+			push(v.c, left)
 			continue
 		}
 		if v.c != &t.root {
 			f(v.c)
 		}
-		for _, r := range slices.Backward(v.c.children[right]) {
-			stack = append(stack, visit{r, false})
-		}
+		push(v.c, right)
 	}
 }

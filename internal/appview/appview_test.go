@@ -247,6 +247,21 @@ func valueOf(t *testing.T, v any) Value {
 }
 
 // TestDocument checks that links and images are shown and not followed, and that a comment's quotation is marked across marks.
+func TestListKeepsItsNumbers(t *testing.T) {
+	type m = map[string]any
+	item := m{"type": "listItem", "content": []m{{"type": "paragraph", "content": []m{{"type": "text", "text": "x"}}}}}
+	list := documentOf(valueOf(t, m{"type": "orderedList", "attrs": m{"start": 4, "type": "I"}, "content": []m{item, item}}))
+	var text, html strings.Builder
+	textWriter{out: &text}.node(*list, "")
+	page, err := pageTemplate().Clone()
+	if err == nil {
+		err = page.ExecuteTemplate(&html, "node", list)
+	}
+	if err != nil || text.String() != "IV. x\nV. x\n" || !strings.Contains(html.String(), `<ol start="4" type="I">`) {
+		t.Errorf("got %q and %q with the error %v, want the numbers IV and V", &text, &html, err)
+	}
+}
+
 func TestDocument(t *testing.T) {
 	type m = map[string]any
 	link := []m{{"type": "link", "attrs": m{"href": "javascript:x()"}}, {"type": hostile}}

@@ -2,9 +2,10 @@ package appview
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/node/ingest"
 )
 
 // Node is a node of a document. Its type and marks are ProseMirror's; the renderers show an unknown one as its content.
@@ -13,6 +14,8 @@ type Node struct {
 	Text     string // of a text, or the description of an image
 	Address  string // of a link or an image. It is shown, never followed
 	Level    int    // of a heading, 1 to 6
+	Start    int    // of an ordered list
+	Counting string // of an ordered list: a, A, i or I, or empty for digits
 	Marks    []string
 	Columns  int // that a cell spans
 	Rows     int
@@ -21,6 +24,9 @@ type Node struct {
 
 // maxNodes limits the nodes of a document that a page shows.
 const maxNodes = 20000
+
+// maxStart is the editor's limit on the first number of a list.
+const maxStart = 1_000_000_000
 
 // documentOf converts ProseMirror JSON.
 func documentOf(content Value) *Node {
@@ -32,6 +38,13 @@ func documentOf(content Value) *Node {
 		n := Node{
 			Type: v.text("type"), Text: cmp.Or(v.text("text"), attrs.text("alt"), attrs.text("label"), attrs.text("title")),
 			Address: attrs.text("src"), Level: within("level", 6), Columns: within("colspan", 64), Rows: within("rowspan", 64),
+		}
+		n.Start = 1
+		if attrs.get("start").v != nil {
+			n.Start = int(min(max(attrs.int("start"), -maxStart), maxStart))
+		}
+		if slices.Contains([]string{"a", "A", "i", "I"}, attrs.text("type")) {
+			n.Counting = attrs.text("type")
 		}
 		for _, mark := range first(v.list("marks")) {
 			n.Marks = append(n.Marks, markClass(mark.text("type")))
@@ -146,7 +159,8 @@ func (w textWriter) node(n Node, prefix string) {
 			w.wrap(prefix, n.Text)
 		}
 		for i, child := range n.Children {
-			w.node(child, prefix+map[string]string{"bulletList": "- ", "orderedList": fmt.Sprint(i+1, ". "), "blockquote": "> "}[n.Type])
+			label := ingest.Attrs{Type: n.Counting}.Label(n.Start + i)
+			w.node(child, prefix+map[string]string{"bulletList": "- ", "orderedList": label + ". ", "blockquote": "> "}[n.Type])
 			prefix = indent
 		}
 	}

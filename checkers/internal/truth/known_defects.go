@@ -23,6 +23,8 @@ const (
 	RoomsInPlaintext   Gap = "rooms-in-plaintext"
 	NewcomersLockedOut Gap = "newcomers-locked-out"
 	EditsLoseIntent    Gap = "edits-lose-intent"
+	DropsListTypes     Gap = "drops-list-types"
+	FailsLongImports   Gap = "fails-long-imports"
 
 	GivesUpTasks         Gap = "gives-up-tasks"
 	RedrawsFailedWorkers Gap = "redraws-failed-workers"
@@ -166,6 +168,18 @@ func ReleaseGaps() []KnownGap {
 				"intent/cells-under-columns", "intent/approved-only", "intent/rival-suggestions",
 			},
 			Instead: "It neither loses nor repeats text, and shows no deleted text.",
+		},
+		{
+			Gap: DropsListTypes, Build: v02, FixedIn: afterV02,
+			What:       "imports a list that counts in letters or Roman numerals as one in digits",
+			Properties: []string{"convergence/ingest-whole-document"},
+			Instead:    "It keeps all blocks and text, and makes the same document of such a file as other hosts of its build.",
+		},
+		{
+			Gap: FailsLongImports, Build: v02, FixedIn: afterV02,
+			What:       "fails to import a file whose parsed content has over 16 MiB as JSON",
+			Properties: []string{"convergence/ingest-ends"},
+			Instead:    "It imports every smaller one.",
 		},
 	}
 }

@@ -12,11 +12,13 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // node is a node of ProseMirror JSON.
 type node struct {
 	Type, Text string
+	Attrs      struct{ Type string } // of an ordered list
 	Content    []*node
 }
 
@@ -24,11 +26,19 @@ type node struct {
 type outline struct {
 	title  string
 	blocks []string
+	lists  []string // the type of each ordered list that does not count in digits
 	text   strings.Builder
 }
 
 // marker stands for any of the 256 characters that begin a leaf in a document's body.
 const marker, markers = "\U000F0000", `[\x{F0000}-\x{F00FF}]`
+
+func (l *outline) addBlock(blockType, listType string) {
+	l.blocks = append(l.blocks, blockType)
+	if listType != "" {
+		l.lists = append(l.lists, fmt.Sprintf("%s at block %d", listType, len(l.blocks)))
+	}
+}
 
 func (want *outline) add(nodes []*node, reserved *regexp.Regexp) {
 	for _, n := range nodes {
@@ -38,7 +48,8 @@ func (want *outline) add(nodes []*node, reserved *regexp.Regexp) {
 		case "hardBreak":
 			want.text.WriteString("\n")
 		default:
-			if want.blocks = append(want.blocks, n.Type); len(n.Content) == 0 || n.Content[0].Type == "text" {
+			want.addBlock(n.Type, n.Attrs.Type)
+			if len(n.Content) == 0 || n.Content[0].Type == "text" {
 				want.text.WriteString(marker)
 			}
 			want.add(n.Content, reserved)
@@ -53,7 +64,8 @@ func (got *outline) read(h *model.History, o *model.Operation, document decode.E
 		case c.Code == model.SetRegister && c.Prop == "title" && c.Element == document:
 			got.title = apps.As[string](c.Rest[0])
 		case c.Code == model.SetRegister && c.Prop == "node":
-			got.blocks = append(got.blocks, apps.As[apps.Values](c.Rest[0]).Text("type"))
+			block := apps.As[apps.Values](c.Rest[0])
+			got.addBlock(block.Text("type"), block.Map("attrs").Text("type"))
 		case c.Code == model.EditText && c.Prop == "body" && c.Element == document:
 			for _, edit := range apps.As[[][]cbor.RawMessage](c.Rest[0]) {
 				for _, part := range edit {
@@ -65,15 +77,17 @@ func (got *outline) read(h *model.History, o *model.Operation, document decode.E
 }
 
 // mismatch says how the operations and the reply of a finished ingestion differ from the parsed file, or returns "".
-func (o *oracle) mismatch(x *ingestion, reply apps.Values) string {
+// known is the defect of the host's release that explains it.
+func (o *oracle) mismatch(x *ingestion, reply apps.Values) (why string, known *truth.KnownGap) {
 	listed := apps.As[[]decode.Key](reply["ops"])
 	if len(listed) == 0 || !slices.EqualFunc(listed, x.signed, func(id decode.Key, o *model.Operation) bool { return id == o.ID }) {
-		return "its reply does not list exactly those"
+		return "its reply does not list exactly those", nil
 	}
 	document, leafStart := model.ElementOf(x.signed[0], 0), regexp.MustCompile(" ?"+markers)
 	var want, got outline
 	want.title = cmp.Or(x.parsed.Title, string(x.name), "Untitled")
-	if want.add(x.parsed.Content.Content, regexp.MustCompile(markers)); len(want.blocks) == 0 {
+	want.add(x.parsed.Content.Content, regexp.MustCompile(markers))
+	if len(want.blocks) == 0 {
 		want.add([]*node{{Type: "paragraph"}}, nil)
 	}
 	for _, signed := range x.signed {
@@ -81,13 +95,18 @@ func (o *oracle) mismatch(x *ingestion, reply apps.Values) string {
 	}
 	switch {
 	case reply.Element("document") != document:
-		return "its reply names another document"
+		return "its reply names another document", nil
 	case got.title != want.title:
-		return fmt.Sprintf("the title is %q, not %q", got.title, want.title)
+		return fmt.Sprintf("the title is %q, not %q", got.title, want.title), nil
 	case !slices.Equal(got.blocks, want.blocks):
-		return fmt.Sprintf("their %d blocks are not the %d of the file", len(got.blocks), len(want.blocks))
+		return fmt.Sprintf("their %d blocks are not the %d of the file", len(got.blocks), len(want.blocks)), nil
 	case got.text.String() != want.text.String():
-		return fmt.Sprintf("their text of %d bytes is not the file's of %d", got.text.Len(), want.text.Len())
+		return fmt.Sprintf("their text of %d bytes is not the file's of %d", got.text.Len(), want.text.Len()), nil
+	case !slices.Equal(got.lists, want.lists):
+		if len(got.lists) == 0 {
+			known = truth.GapIn(o.Truth.Host(x.Host), x.Life, truth.DropsListTypes)
+		}
+		return fmt.Sprintf("their lists have the types %.200q, not %.200q", strings.Join(got.lists, ", "), strings.Join(want.lists, ", ")), known
 	}
-	return ""
+	return "", nil
 }

@@ -25,6 +25,8 @@ const (
 	kind    = "ingest_file"
 	job     = "ingest.parse"
 	maxOpen = 16
+
+	maxOldContent = 16 << 20 // bytes of JSON; see truth.FailsLongImports
 )
 
 // App describes the request.
@@ -87,6 +89,7 @@ type ingestion struct {
 	file, name          []byte
 	jobStarted, jobDone bool
 	parsed              *parsed // nil if the job failed
+	isLong              bool    // the parsed content has over maxOldContent bytes
 	signed              []*model.Operation
 	ended               bool
 }
@@ -100,7 +103,7 @@ type oracle struct {
 	all       []*ingestion
 	byRequest map[model.RequestID]*ingestion
 	byJob     map[model.RequestID]*ingestion
-	outcomes  map[decode.Key]outcome // the first, by the hash of a file and its name
+	outcomes  map[decode.Key]outcome // the first, by the hash of a file, its name and a known defect
 }
 
 // outcome is what a host made of a file.
@@ -114,7 +117,7 @@ func newOracle(env apps.Env, t *report.Table) apps.Oracle {
 		History: env.History,
 		same:    t.Safety("ingest-same-document", "The same file gives the same mutations, or the same refusal, on every host."),
 		faithful: t.Safety("ingest-whole-document",
-			"The operations of an ingested file hold its title, all its blocks and all its text, and the last reply lists them."),
+			"The operations of an ingested file hold its title, all its blocks, the types of its lists and all its text, and the last reply lists them."),
 		refusals:  t.Safety("ingest-refusals", "A file is refused exactly if its parser refuses it, with that reason, and then nothing is written."),
 		ends:      t.Liveness("ingest-ends", "Every ingestion ends with a document, a refusal or a failure that has a cause, unless its host goes down."),
 		byRequest: map[model.RequestID]*ingestion{}, byJob: map[model.RequestID]*ingestion{}, outcomes: map[decode.Key]outcome{},
@@ -133,11 +136,22 @@ func (o *oracle) onJob(e *sim.Event) {
 		}
 	} else if done, ok := e.Input.(*step.JobDone); ok && e.Kind == sim.OnJobDone {
 		if x := o.byJob[model.RequestID{Host: e.Host, ID: done.ID}]; x != nil {
-			if x.jobDone = true; done.Err != "" || json.Unmarshal(done.Out, &x.parsed) != nil {
+			x.jobDone = true
+			if done.Err != "" || json.Unmarshal(done.Out, &x.parsed) != nil {
 				x.parsed = nil
 			}
+			x.isLong = hasLongContent(done.Out)
 		}
 	}
+}
+
+func hasLongContent(output []byte) bool {
+	if len(output) <= maxOldContent {
+		return false
+	}
+	var result struct{ Content json.RawMessage }
+	err := json.Unmarshal(output, &result)
+	return err == nil && len(result.Content) > maxOldContent
 }
 
 func (o *oracle) onSigned(e *sim.Event, r *model.Request, signed *model.Operation) {
@@ -163,8 +177,13 @@ func (o *oracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply) {
 		}
 	}
 	where, state := apps.OnRequest(e.Key.At, r), got.Text("state")
-	if o.ends.Check(); x.ended || state != "done" && state != "refused" && !(state == "failed" && o.mayFail(x, got.Text("reason"))) {
-		o.ends.Fail(where, "host %d ended request %d (%s) twice, or without a cause: %s %s: %s",
+	o.ends.Check()
+	if x.ended || state != "done" && state != "refused" && !(state == "failed" && o.mayFail(x, got.Text("reason"))) {
+		var known *truth.KnownGap
+		if !x.ended && x.isLong && got.Text("reason") == "compute" {
+			known = truth.GapIn(o.Truth.Host(r.Host), r.Life, truth.FailsLongImports)
+		}
+		o.ends.Fail(where.Known(known), "host %d ended request %d (%s) twice, or without a cause: %s %s: %s",
 			r.Host, r.ID, kind, state, got.Text("reason"), got.Text("why"))
 	}
 	if x.ended = true; state != "done" && state != "refused" {
@@ -183,13 +202,18 @@ func (o *oracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply) {
 		o.refusals.Fail(where.Want("%s", want).Got("%s", state), "host %d ended request %d (%s) against its parser's result", r.Host, r.ID, kind)
 		return
 	}
+	var defect truth.Gap
 	if state == "done" {
 		o.faithful.Check()
-		if why := o.mismatch(x, got); why != "" {
-			o.faithful.Fail(where, "host %d finished request %d (%s) in %d operations, but %s", r.Host, r.ID, kind, len(x.signed), why)
+		why, known := o.mismatch(x, got)
+		if why != "" {
+			o.faithful.Fail(where.Known(known), "host %d finished request %d (%s) in %d operations, but %s", r.Host, r.ID, kind, len(x.signed), why)
+		}
+		if known != nil {
+			defect = known.Gap
 		}
 	}
-	o.compareHosts(where, x, state)
+	o.compareHosts(where, x, state, defect)
 }
 
 // mayFail reports whether an ingestion may fail for a reason. Rights are decided later than the request arrives, so
@@ -214,8 +238,8 @@ func (o *oracle) mayFail(x *ingestion, reason string) bool {
 }
 
 // compareHosts compares an outcome with the first one for the same file. Operations refer to earlier ones by id, which it
-// replaces by their number.
-func (o *oracle) compareHosts(where report.Violation, x *ingestion, state string) {
+// replaces by their number. An outcome that shows a known defect is compared only with others that show it.
+func (o *oracle) compareHosts(where report.Violation, x *ingestion, state string, defect truth.Gap) {
 	form := []byte(state)
 	for _, signed := range x.signed {
 		var body struct { // without its arguments, which have the random key of the images
@@ -228,7 +252,7 @@ func (o *oracle) compareHosts(where report.Violation, x *ingestion, state string
 	for i, signed := range x.signed {
 		form = bytes.ReplaceAll(form, signed.ID[:], decode.Encode(i))
 	}
-	key, own := decode.Key(sha256.Sum256(decode.Encode([][]byte{x.name, x.file}))), outcome{x.Host, sha256.Sum256(form)}
+	key, own := decode.Key(sha256.Sum256(decode.Encode([][]byte{x.name, x.file, []byte(defect)}))), outcome{x.Host, sha256.Sum256(form)}
 	first, seen := o.outcomes[key]
 	if !seen {
 		o.outcomes[key] = own

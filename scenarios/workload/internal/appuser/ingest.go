@@ -75,7 +75,7 @@ func showImage(s *Session, document []byte) {
 // sampleFile returns one of eight files. The last three must be refused.
 func sampleFile(n int, secret string) (name string, file []byte) {
 	page := `<!doctype html><html><title>Field notes</title><h1>Survey</h1><p>The <b>north</b> trail is <a href="https://example.org/map">` +
-		`mapped</a>.` + secret + `<h2>Gear</h2><ul><li>Rope<ol><li>30 m</ol><li>Lamp</ul><table><tr><th colspan=2>Day<tr><td>1<td>Ridge</table>` +
+		`mapped</a>.` + secret + `<h2>Gear</h2><ul><li>Rope<ol type=a><li>30 m</ol><li>Lamp</ul><table><tr><th colspan=2>Day<tr><td>1<td>Ridge</table>` +
 		`<img alt=sketch src="data:image/png;base64,c2tldGNo"></html>`
 	switch n {
 	case 0, 1:

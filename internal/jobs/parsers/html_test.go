@@ -1,6 +1,7 @@
 package parsers
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -73,8 +74,25 @@ var htmlCases = []reading{
 		"1↵2↵↵↵↵3↵0↵10³↵↵4", "flattened"},
 }
 
+var generatedCases = []reading{
+	{"a sign and a unit", `<style>.debt::before {content:"\2212 "} .debt:AFTER {content:' E;U!' "R"}</style><p><b class=debt>40</b>`, "−40 E;U!R", ""},
+	{"an attribute", `<style>td::before {content:attr(data-label)": "}</style><table><tr><td data-label=Net>10</table>`, "{Net: 10}", ""},
+	{"the cascade of content", `<style>p::after {content:"!"} .calm::after {content:none} .gone::after {display:none}</style>` +
+		"<p>a<p class=calm>b<p class=gone>c", "a! ¶ b ¶ c", ""},
+	{"content in an item", `<style>li::before {content:"\0025cf  "} .done::before {content:"✓ "}</style><ul><li>a<li class=done>b</ul>`, "[- a ¶ - ✓ b]", ""},
+	{"raised content", `<style>i::after {content:"3"; vertical-align:super}</style><p><i>10</i>`, "10³", "superscripts"},
+	{"other quotation marks", `<style>q::before {content:"«"} q::after {content:close-quote}</style><p><q>a</q>`, "«a”", ""},
+	{"content that only clears floats", `<style>div::after {content:""; display:table}</style><div>a</div>`, "a", ""},
+	{"an icon", `<style>i::before {content:"\f00c"}</style><p><i></i>a`, "a", "drawings"},
+	{"content from a variable", `<style>p::before {content:var(--sign)}</style><p>1`, "1", "not applied"},
+	{"content for some windows", `<style>@media (max-width:9em) {p::before {content:"-"}}</style><p>1`, "1", "not applied"},
+	{"content under a pseudo-class", `<style>p:last-child::before {content:"-"}</style><p>1`, "1", "not applied"},
+	{"content of a row", `<style>tr::before {content:"x"}</style><table><tr><td>1</table>`, "{1}", "not applied"},
+	{"a marker", `<style>li::marker {content:"§"}</style><ol><li>a</ol>`, "[1. a]", "not applied"},
+}
+
 func TestHTML(t *testing.T) {
-	for _, c := range htmlCases {
+	for _, c := range slices.Concat(htmlCases, generatedCases) {
 		c.check(t, markup.Parse([]byte(c.source)))
 	}
 }

@@ -61,7 +61,7 @@ func TestLimitsOfSizeAreTheRealOnes(t *testing.T) {
 	const tags = ingest.MaxTags/paragraphs - 1
 	paragraph := "<p>" + text + strings.Repeat("<i> </i>", tags)
 	paragraph += strings.Repeat(" ", ingest.MaxFile/paragraphs-len(paragraph))
-	html := []byte(strings.Repeat(paragraph, paragraphs))
+	html := []byte("<body text=gray><p>" + text + strings.Repeat(paragraph, paragraphs-1)) // each element inherits the colour
 
 	const elements = ingest.MaxElements/paragraphs - 6
 	paragraph = samples.Paragraph("", text)
@@ -75,6 +75,39 @@ func TestLimitsOfSizeAreTheRealOnes(t *testing.T) {
 			t.Errorf("%s gives %.300s", r.Format, r.Encode())
 		}
 		t.Logf("%s of %d bytes takes %d units of fuel", r.Format, len(file), r.Fuel)
+	}
+}
+
+// TestLimitsRefuseEarly gives the sandbox files that are past one limit, and far too little fuel to parse them.
+func TestLimitsRefuseEarly(t *testing.T) {
+	slow.Skip(t)
+	const fuel = 5_000_000_000
+	hurried := *sandboxed
+	hurried.Fuel = fuel
+	repeat := func(s string, n int) []byte { return bytes.Repeat([]byte(s), n) }
+	words := strings.Repeat("word ", 20)
+	picture := samples.Zip(
+		"word/document.xml", "this is not read",
+		"word/_rels/document.xml.rels", `<Relationships><Relationship Id="i" Type="x/image" Target="a.png"/></Relationships>`,
+		"word/a.png", strings.Repeat(" ", ingest.MaxUnpacked),
+	)
+	for _, c := range []struct {
+		want string
+		file []byte
+	}{
+		{"MiB of text", repeat(`<p class="a>b">`+words, ingest.MaxText/(len(words)-1)+1)},
+		{"blocks and runs", repeat("<p>"+words[:40], ingest.MaxNodes/2+1)},
+		{"blocks and runs", append([]byte("<table>"), repeat("<tr><td>1<td>2", ingest.MaxNodes/7+1)...)},
+		{"MiB of text", samples.DOCXOf(strings.Repeat(samples.Paragraph("", strings.Repeat(words, 10)), ingest.MaxText/len(words)/5))},
+		{"blocks and runs", samples.DOCXOf(strings.Repeat(samples.Paragraph("", "x"), 3*ingest.MaxNodes))},
+		{"elements of XML", samples.DOCXOf(strings.Repeat("<a/>", 6*ingest.MaxElements))},
+		{"unpacks", picture},
+	} {
+		r := hurried.Parse(c.file)
+		if reasonOf(r) != ingest.TooLarge || !strings.Contains(r.Refusal.Why, c.want) {
+			t.Errorf("%.20q… gives %.300s, want a refusal for its %s", c.file, r.Encode(), c.want)
+		}
+		t.Logf("%s is refused for its %s after %d units of fuel", r.Format, c.want, r.Fuel)
 	}
 }
 

@@ -168,7 +168,9 @@ func TestFuelIsExact(t *testing.T) {
 func TestInterpreterAgrees(t *testing.T) {
 	slow.Skip(t)
 	interpreted := New(sandbox.Profile.NewInterpreter)
-	for _, file := range [][]byte{[]byte(samples.HTML), samples.DOCX(), samples.PDFOf(samples.PlainPage + samples.ListAndTable + samples.Picture)} {
+	const rendered = "60 290 100 25 re f 1 g BT /R 10 Tf 72 300 Td (shown) Tj 0 -50 Td (hidden) Tj ET"
+	page := samples.PlainPage + samples.ListAndTable + samples.Picture + rendered
+	for _, file := range [][]byte{[]byte(samples.HTML), samples.DOCX(), samples.PDFOf(page)} {
 		if got, want := interpreted.Parse(file).Encode(), sandboxed.Parse(file).Encode(); !bytes.Equal(got, want) {
 			t.Errorf("the interpreter gives\n%s\nand the compiler\n%s", got, want)
 		}
@@ -181,10 +183,10 @@ func FuzzMarkup(f *testing.F) {
 	f.Add([]byte(samples.HTML), false)
 	f.Add(samples.DOCX(), false)
 	f.Add([]byte(samples.Body()), true)
-	for _, c := range htmlCases {
+	for _, c := range slices.Concat(htmlCases, generatedCases, hiddenHTML) {
 		f.Add([]byte(c.source), false)
 	}
-	for _, c := range docxCases {
+	for _, c := range slices.Concat(docxCases, hiddenDOCX) {
 		f.Add([]byte(c.source), true)
 	}
 	const blocks = "paragraph heading codeBlock image horizontalRule blockquote bulletList orderedList table"

@@ -30,8 +30,6 @@ func TestPDF(t *testing.T) {
 		{"a hyphen before a name", textLines("the anti-", "Nazi league"), "the anti-Nazi league", ""},
 		{"a range", textLines("on the pages 10-", "20"), "on the pages 10-20", ""},
 		{"a page number after a hyphen", textLines("the recon-") + "BT /R 10 Tf 300 40 Td (12) Tj ET", "the recon- ¶ 12", ""},
-		{"invisible text", textLines("shown") + "BT /R 10 Tf 3 Tr 72 600 Td (key) Tj ET", "shown", "hidden"},
-		{"recognized text", samples.Picture + "BT /R 10 Tf 3 Tr 72 600 Td (scan) Tj ET", "scan ¶ image<>", "invisible"},
 		{"a drawing", textLines("a") + "0 0 m " + strings.Repeat("9 9 l 5 0 l ", 10) + "S", "a", "drawings"},
 	} {
 		c.check(t, sandboxed.Parse(samples.PDF{Pages: []string{c.source}}.Bytes()))
@@ -60,6 +58,8 @@ func TestPDFForms(t *testing.T) {
 		{"a choice", widget + "/FT/Ch/Ff 131072/T(a)/Opt[[(1)(ten)][(2)(twenty)]]/V(2)", "Amount: twenty EUR", "form"},
 		{"a password", widget + "/FT/Tx/Ff 8192/T(a)/V(secret)", "Amount: EUR", "passwords"},
 		{"a hidden field", widget + "/FT/Tx/F 2/T(a)/V(secret)", "Amount: EUR", "hidden"},
+		{"a field off the page", "/Subtype/Widget/Rect[720 696 760 712]/FT/Tx/T(a)/V(secret)", "Amount: EUR", "hidden"},
+		{"a field in a layer", widget + "/FT/Tx/OC<</Type/OCG>>/T(a)/V(4200)", "Amount: 4200 EUR", "may conceal"},
 		{"a field on no line", "/Subtype/Widget/Rect[72 740 160 756]/FT/Tx/T(a)/V(Lakeside)", "Lakeside ¶ Amount: EUR", "form"},
 		{"typed text", "/Subtype/FreeText/Rect[120 696 160 712]/Contents(4200)", "Amount: 4200 EUR", "form"},
 		{"a comment", "/Subtype/Text/Rect[120 696 160 712]/Contents(why?)", "Amount: EUR", "comments"},

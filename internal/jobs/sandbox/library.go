@@ -92,3 +92,6 @@ func (l *Library) Store(at int32, data []byte) { l.x.store(uint64(at), data) }
 
 // Charge counts work that the caller does for the library.
 func (l *Library) Charge(fuel int) { l.x.charge(uint64(fuel)) }
+
+// FuelLeft returns the fuel that is not used yet.
+func (l *Library) FuelLeft() uint64 { return l.x.module.global(fuelGlobal) }

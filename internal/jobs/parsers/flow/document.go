@@ -172,10 +172,15 @@ func (d *Document) Address(url string) string {
 // Node returns a new node.
 func (d *Document) Node(nodeType string, content ...*ingest.Node) *ingest.Node {
 	d.nodes++
-	if d.nodes > ingest.MaxNodes {
+	CheckNodes(d.nodes)
+	return &ingest.Node{Type: nodeType, Content: content}
+}
+
+// CheckNodes refuses a file that has too many nodes.
+func CheckNodes(count int) {
+	if count > ingest.MaxNodes {
 		Refuse(ingest.TooLarge, "it has over "+strconv.Itoa(ingest.MaxNodes)+" blocks and runs of text")
 	}
-	return &ingest.Node{Type: nodeType, Content: content}
 }
 
 func (d *Document) countText(bytes int) {

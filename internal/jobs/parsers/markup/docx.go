@@ -3,6 +3,7 @@ package markup
 import (
 	"cmp"
 	"strings"
+	"sync"
 
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/parsers/flow"
 	"github.com/lifegraph-os/lgos-sim/node/ingest"
@@ -17,11 +18,21 @@ type docx struct {
 	links     relations // of the part that is being converted
 	table     *style    // of the innermost table
 
+	palette    palette
+	ground     ground      // of the innermost cell or text box, or of the page
+	pageSize   int         // see pageSizeOf
+	hasPageArt func() bool // see findPageArt
+
 	notes  map[string]note   // by kind and id
 	cited  []note            // in the order of their first references
 	images map[string]string // the address of each part that was embedded
 	fields []field           // those that are open, from the outermost on
-	boxes  []element         // text boxes, which follow their paragraph
+	boxes  []textBox         // they follow their paragraph
+}
+
+type textBox struct {
+	content element
+	ground  ground
 }
 
 // note is a footnote or an endnote.
@@ -37,11 +48,15 @@ func parseDOCX(d *flow.Document, body *flow.Flow, file []byte) {
 	a := openArchive(file)
 	top := a.relationsOf("")
 	main := cmp.Or(top.byType["officeDocument"].target, "word/document.xml")
-	content := a.parse(main).child("body")
+	links := a.relationsOf(main)
+	a.checkUnpacked(main, links)
+	document := a.parse(main)
+	content := document.child("body")
 	if !content.exists() {
 		flow.Refuse(ingest.Unsupported, "it is a ZIP archive, but not a Word document")
 	}
-	x := &docx{Document: d, archive: a, links: a.relationsOf(main), table: &style{}, notes: map[string]note{}, images: map[string]string{}}
+	x := &docx{Document: d, archive: a, links: links, table: &style{}, notes: map[string]note{}, images: map[string]string{}}
+	x.readPage(document)
 	partOf := func(kind string) string { return cmp.Or(x.links.byType[kind].target, "word/"+kind+".xml") }
 	x.styles = newStyles(a.parse(partOf("styles")))
 	x.numbering = newNumbering(d, a.parse(partOf("numbering")), x.styles)
@@ -66,6 +81,20 @@ func parseDOCX(d *flow.Document, body *flow.Flow, file []byte) {
 	if x.inInstruction() {
 		d.Note("the text after a field that never ends was left out")
 	}
+}
+
+// readPage reads what lies behind all text. Word shows a page's colour only with some settings, and does not print it.
+func (x *docx) readPage(document element) {
+	links := x.links
+	x.palette = palette{}
+	x.pageSize = pageSizeOf(document.child("body"))
+	x.hasPageArt = sync.OnceValue(func() bool { return x.findPageArt(document, links) })
+	x.ground.color = flow.White
+	color, valid := x.palette.parse(document.child("background").attribute("color"))
+	if valid {
+		x.ground.color = color.Over(flow.White)
+	}
+	x.ground.unknown = x.ground.color != flow.White || document.child("background").first().exists()
 }
 
 // isWrapper reports whether an element stands for its children, wherever it is.
@@ -142,7 +171,7 @@ func (x *docx) addBlock(f *flow.Flow, e element) {
 	case "altChunk":
 		f.Note("documents inside the document were left out")
 	default:
-		x.addInline(f, e, x.defaults.apply(look{}))
+		x.addInline(f, e, x.defaults.apply(look{ink: &ink{}, ground: x.ground}))
 		x.endParagraph(f)
 	}
 }
@@ -176,7 +205,7 @@ func (x *docx) showsRun(parent element, inherited look) bool {
 
 // lookOf returns what the runs of a paragraph inherit. Bold and italic are left out, since they would mark every heading.
 func (x *docx) lookOf(p element) look {
-	l := x.paragraphStyle(p).run.apply(x.table.run.apply(x.defaults.apply(look{})))
+	l := x.paragraphStyle(p).run.apply(x.table.run.apply(x.defaults.apply(look{ink: &ink{}, ground: x.groundOf(p)})))
 	l.Style = flow.Style{Strike: l.Strike, Script: l.Script}
 	return l
 }
@@ -212,8 +241,11 @@ func (x *docx) endParagraph(f *flow.Flow) {
 	f.Heading = 0
 	boxes, fields := x.boxes, x.fields
 	x.boxes, x.fields = nil, nil
+	outer := x.ground
 	for _, box := range boxes {
-		x.addBlocks(f, box)
+		x.ground = box.ground
+		x.addBlocks(f, box.content)
 	}
+	x.ground = outer
 	x.fields = fields
 }

@@ -3,6 +3,7 @@ package markup
 import (
 	"cmp"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/parsers/flow"
@@ -12,22 +13,23 @@ import (
 // addDrawing converts the pictures and text boxes of a drawing or an embedded object.
 func (x *docx) addDrawing(f *flow.Flow, e element) {
 	f.Separate()
-	if !x.addShapes(f, e, "") {
+	if !x.addShapes(f, e, "", ground{backdrop: backdrop{color: flow.White, unknown: true}}) { // a shape has its own fill
 		f.Note(flow.NoteDrawings)
 	}
 }
 
 // addShapes reports whether it has found anything that it knows.
-func (x *docx) addShapes(f *flow.Flow, e element, alt string) (found bool) {
+func (x *docx) addShapes(f *flow.Flow, e element, alt string, g ground) (found bool) {
 	properties := e.child("docPr")
 	alt = cmp.Or(properties.attribute("descr"), e.attribute("alt"), alt)
-	if properties.attribute("hidden") == "1" || properties.attribute("hidden") == "true" {
+	if isHiddenShape(e) {
 		f.Note(flow.NoteHidden)
 		return true
 	}
+	g = x.boxGround(g, e)
 	switch e.name() {
 	case "txbxContent":
-		x.boxes = append(x.boxes, e)
+		x.boxes = append(x.boxes, textBox{e, g})
 	case "blip", "imagedata":
 		x.addPicture(f, e, alt)
 	case "textpath": // WordArt
@@ -40,14 +42,20 @@ func (x *docx) addShapes(f *flow.Flow, e element, alt string) (found bool) {
 	case "t":
 		f.Apart(e.text(), flow.Style{})
 	case "AlternateContent":
-		return x.addShapes(f, alternative(e), alt)
+		return x.addShapes(f, alternative(e), alt, g)
 	default:
 		for c := e.first(); c.exists(); c = c.next() {
-			found = x.addShapes(f, c, alt) || found
+			found = x.addShapes(f, c, alt, g) || found
 		}
 		return found
 	}
 	return true
+}
+
+// isHiddenShape knows the properties of DrawingML, and the style of VML.
+func isHiddenShape(e element) bool {
+	hidden := e.child("docPr").attribute("hidden")
+	return hidden == "1" || hidden == "true" || slices.ContainsFunc(declarationsOf(e.attribute("style")), removes)
 }
 
 func (x *docx) addPicture(f *flow.Flow, e element, alt string) {
@@ -61,7 +69,8 @@ func (x *docx) imageOf(f *flow.Flow, r relation) string {
 		return f.Address(r.target)
 	}
 	if x.images[r.target] == "" {
-		if data := x.read(r.target); data != nil {
+		data := x.read(r.target, nil)
+		if data != nil {
 			x.images[r.target] = f.Embed(data, mediaTypeOf(r.target))
 		} else {
 			f.Note(noteLostImage)

@@ -111,11 +111,11 @@ func (x *docx) addLeaf(f *flow.Flow, e element, l look) (known bool) {
 	case "br", "cr":
 		f.Break()
 	case "noBreakHyphen":
-		f.Text("\u2011", l.Style)
+		x.addSeen(f, "\u2011", &l)
 	case "softHyphen":
 		f.Text("\u00ad", l.Style)
 	case "sym":
-		f.Text(string(x.symbolOf(e)), l.Style)
+		x.addSeen(f, string(x.symbolOf(e)), &l)
 	case "commentReference":
 		f.Note("comments were left out")
 	case "footnoteReference", "endnoteReference":
@@ -140,7 +140,7 @@ func (x *docx) addText(f *flow.Flow, text string, l look) {
 	if l.symbol {
 		text = strings.Map(fromSymbolFont, text)
 	}
-	f.Text(strings.ReplaceAll(text, "\n", " "), l.Style)
+	x.addSeen(f, strings.ReplaceAll(text, "\n", " "), &l)
 }
 
 // cite adds the number of a note, which the list at the end of the document has.

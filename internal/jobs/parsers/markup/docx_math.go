@@ -38,6 +38,8 @@ func (x *docx) mathRun(run element, l look) (text string) {
 			l = x.runLook(e, l)
 		case l.hidden:
 			x.Note(flow.NoteHidden)
+		case !x.Admit(x.sightOf(&l)):
+			text += " "
 		case e.name() == "sym":
 			text += string(x.symbolOf(e))
 		case e.name() == "br":

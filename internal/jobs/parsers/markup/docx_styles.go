@@ -12,10 +12,15 @@ type look struct {
 	flow.Style
 	hidden bool
 	symbol bool // its font is Symbol
+	*ink
+	ground ground
 }
 
 // runProperties holds the properties of runs that a style or a run states. The others are absent.
-type runProperties struct{ bold, italic, strike, doubleStrike, underline, vanish, align, fonts element }
+type runProperties struct {
+	bold, italic, strike, doubleStrike, underline, vanish, align, fonts element
+	ink                                                                 ink
+}
 
 // read replaces the properties that an element rPr states.
 func (p *runProperties) read(properties element) {
@@ -37,6 +42,8 @@ func (p *runProperties) read(properties element) {
 			p.align = e
 		case "rFonts":
 			p.fonts = e
+		default:
+			p.ink.read(e)
 		}
 	}
 }
@@ -70,6 +77,7 @@ func (p *runProperties) apply(l look) look {
 		l.symbol = font == "Symbol"
 	}
 	l.hidden = l.hidden || p.vanish.isOn()
+	l.ink = p.ink.over(l.ink)
 	return l
 }
 
@@ -78,6 +86,8 @@ type style struct {
 	// name is in lower case and without spaces. Unlike its id, the name of a built-in style is the same in every language.
 	name          string
 	run           runProperties
+	layout        paragraphLayout
+	shades        bool // some cells of its tables
 	outline       string
 	list, level   string
 	listDefinedBy string // the id of the style that names the list
@@ -138,6 +148,8 @@ func (st *style) inherit(definition element) {
 		st.run.underline = element{}
 	}
 	paragraph := definition.child("pPr")
+	st.layout.read(paragraph)
+	st.shades = st.shades || shadesCells(definition)
 	st.outline = cmp.Or(paragraph.value("outlineLvl"), st.outline)
 	st.level = cmp.Or(paragraph.value("numPr", "ilvl"), st.level)
 	list := paragraph.value("numPr", "numId")

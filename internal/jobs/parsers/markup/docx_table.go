@@ -8,6 +8,7 @@ import (
 func (x *docx) addTable(f *flow.Flow, table element) {
 	outer := x.table
 	x.table = x.styleOf(table.value("tblPr", "tblStyle"))
+	around, base := x.ground, x.tableGround(table)
 	var rows [][]*flow.Cell
 	var above map[int]*flow.Cell
 	for _, row := range x.collect(nil, table, func(name string) bool { return name == "tr" }) {
@@ -18,17 +19,20 @@ func (x *docx) addTable(f *flow.Flow, table element) {
 			x.Note(flow.NoteHidden)
 		default:
 			var cells []*flow.Cell
-			cells, above = x.cellsOf(row, above)
+			g := x.shade(base, row.child("tblPrEx", "shd"))
+			g.displaced = g.displaced || isFlat(properties.child("trHeight"), "hRule", "val")
+			cells, above = x.cellsOf(row, g, above)
 			rows = append(rows, cells)
 		}
 	}
 	x.table = outer
+	x.ground = around
 	f.Table(rows)
 }
 
 // cellsOf returns the cells that begin in a row, and all that it has by their first columns. A cell that spans rows is
 // stored as one cell in each, of which the later ones continue it. Columns that the row skips become empty cells.
-func (x *docx) cellsOf(row element, above map[int]*flow.Cell) (cells []*flow.Cell, byColumn map[int]*flow.Cell) {
+func (x *docx) cellsOf(row element, g ground, above map[int]*flow.Cell) (cells []*flow.Cell, byColumn map[int]*flow.Cell) {
 	properties := row.child("trPr")
 	skip := func(property string) {
 		for range min(number(properties.value(property)), ingest.MaxSpan) {
@@ -51,6 +55,7 @@ func (x *docx) cellsOf(row element, above map[int]*flow.Cell) (cells []*flow.Cel
 			c.Columns = max(number(own.value("gridSpan")), 1)
 			cells = append(cells, c)
 		}
+		x.ground = x.shade(g, own.child("shd"))
 		x.addBlocks(c.Flow, e)
 		c.Rows++
 		byColumn[column] = c

@@ -16,6 +16,9 @@ type page struct {
 	sheet *styleSheet
 	base  string // the address that links are relative to
 
+	painted    []painted // the element that was visited last, after those around it
+	hasScripts bool
+
 	current appearance // of the element whose converter is called; valid until that converts a child
 }
 
@@ -29,8 +32,9 @@ func parseHTML(d *flow.Document, body *flow.Flow, file []byte) {
 	}
 	checkSize(text)
 	checkComplete(d, text)
-	root := parseTree(d, text)
+	root, flattened := parseTree(d, text)
 	p := &page{Document: d, sheet: newStyleSheet(d)}
+	p.sheet.isIncomplete = flattened // backgrounds may be lost
 	p.readMetadata(root)
 	p.addChildren(body, root, flow.Style{})
 }
@@ -39,7 +43,15 @@ func parseHTML(d *flow.Document, body *flow.Flow, file []byte) {
 func (p *page) readMetadata(root *html.Node) {
 	hasTitle := false
 	walk(root, func(n *html.Node) bool {
+		style := textOf(n, "style")
+		if !p.sheet.hasLayers && mayLayer(style) {
+			p.sheet.noteLayers(declarationsOf(style))
+		}
 		switch n.DataAtom {
+		case atom.Script:
+			p.hasScripts = p.hasScripts || !strings.Contains(textOf(n, "type"), "json")
+		case atom.Meta:
+			p.sheet.hasLayers = p.sheet.hasLayers || textOf(n, "name") == "color-scheme" // the page itself may be dark
 		case atom.Title:
 			if !hasTitle && n.Namespace == "" {
 				p.SetTitle(allText(n))
@@ -56,6 +68,12 @@ func (p *page) readMetadata(root *html.Node) {
 		}
 		return true
 	})
+}
+
+// mayLayer spares most attributes style from being parsed twice.
+func mayLayer(style string) bool {
+	style = strings.ToLower(style)
+	return strings.Contains(style, "position") || strings.Contains(style, ":-") || strings.Contains(style, " -")
 }
 
 // isUnseen reports whether an element's content is no part of what any reader is shown.
@@ -98,8 +116,9 @@ func (p *page) shows(n *html.Node) bool {
 		return false
 	}
 	p.current = p.sheet.appearanceOf(n)
+	isConcealed := !p.current.hidden && p.conceals(n, &p.current)
 	switch {
-	case p.current.hidden:
+	case p.current.hidden, isConcealed:
 		if n.FirstChild != nil {
 			p.Note(flow.NoteHidden)
 		}
@@ -111,6 +130,7 @@ func (p *page) shows(n *html.Node) bool {
 	if attachShadow(n) {
 		p.Note(flow.NoteHidden)
 	}
+	p.generate(n)
 	return true
 }
 
@@ -123,7 +143,7 @@ func (p *page) addChildren(f *flow.Flow, parent *html.Node, style flow.Style) {
 // addNode is small because it recurses, and the sandbox counts a large function as several levels.
 func (p *page) addNode(f *flow.Flow, n *html.Node, style flow.Style) {
 	if n.Type == html.TextNode {
-		f.Words(n.Data, style)
+		p.addText(f, n, style)
 		return
 	}
 	convert := p.enter(f, n, &style)
@@ -132,16 +152,24 @@ func (p *page) addNode(f *flow.Flow, n *html.Node, style flow.Style) {
 	}
 }
 
+func (p *page) addText(f *flow.Flow, n *html.Node, style flow.Style) {
+	if p.admits(n.Parent, n.Data) {
+		f.Words(n.Data, style)
+	} else {
+		f.Separate() // it takes room
+	}
+}
+
 // enter returns the converter of an element, or nil if it shows nothing, and changes the style to that of its content.
 func (p *page) enter(f *flow.Flow, n *html.Node, style *flow.Style) converter {
 	if !p.shows(n) {
-		if mediaNote(n) != "" || p.current.values[visibility] != "" { // it takes room
+		if mediaNote(n) != "" || p.current.takesRoom() {
 			f.Separate()
 		}
 		return nil
 	}
 	*style = p.current.style(p.styleOf(n, *style))
-	if isInline(n.DataAtom) {
+	if isInline(n.DataAtom) || n.DataAtom == atom.Q && isGenerated(n.FirstChild) { // that replaces its quotation marks
 		return p.inlineConverter(n, style)
 	}
 	return converterOf(n.DataAtom)

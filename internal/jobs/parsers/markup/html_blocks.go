@@ -23,10 +23,13 @@ func (p *page) addCode(f *flow.Flow, n *html.Node, _ flow.Style) {
 // appendCode appends the text in an element with all its white space. A block of code can hold nothing else.
 func (p *page) appendCode(text []byte, parent *html.Node) []byte {
 	for n := parent.FirstChild; n != nil; n = n.NextSibling {
-		if n.Type == html.TextNode {
+		switch {
+		case n.Type == html.TextNode && p.admits(parent, n.Data):
 			text = append(text, n.Data...)
-		} else if p.shows(n) {
+		case p.shows(n):
 			text = p.appendCodeElement(text, n)
+		case n.Type == html.TextNode, p.current.takesRoom():
+			text = append(text, ' ')
 		}
 	}
 	return text
@@ -89,7 +92,9 @@ func (p *page) markerOf(n *html.Node, m flow.Marker) flow.Marker {
 			m.Ordered = false
 		case "inside", "outside", "inherit":
 		default:
-			if m.Ordered {
+			if strings.ContainsAny(word[:1], `"'`) {
+				p.Note(noteRules)
+			} else if m.Ordered {
 				p.Note(noteDigits)
 			}
 		}
@@ -101,7 +106,7 @@ func (p *page) markerOf(n *html.Node, m flow.Marker) flow.Marker {
 func (p *page) itemsOf(nodes []*html.Node, list *html.Node) []*html.Node {
 	for n := list.FirstChild; n != nil; n = n.NextSibling {
 		first := n.FirstChild
-		for first != nil && first.Type != html.ElementNode {
+		for first != nil && (first.Type != html.ElementNode || isGenerated(first)) {
 			first = first.NextSibling
 		}
 		isWrapper := first != nil && first.DataAtom == atom.Li && (isInline(n.DataAtom) || n.DataAtom == atom.Div || n.DataAtom == 0)
@@ -220,7 +225,7 @@ func (p *page) cellsOf(row *html.Node, style flow.Style) (cells []*flow.Cell) {
 
 // newCell returns the cell for a node, or nil if that takes no place in its row. An invisible one does.
 func (p *page) newCell(n *html.Node) *flow.Cell {
-	if n.DataAtom != atom.Td && n.DataAtom != atom.Th || !p.shows(n) && p.current.values[visibility] != "hidden" {
+	if n.DataAtom != atom.Td && n.DataAtom != atom.Th || !p.shows(n) && p.current.hidden && p.current.values[visibility] != "hidden" {
 		return nil
 	}
 	c := p.NewCell()

@@ -3,7 +3,6 @@ package markup
 import (
 	"bytes"
 	"slices"
-	"strconv"
 	"strings"
 
 	"golang.org/x/net/html"
@@ -12,25 +11,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/parsers/flow"
 	"github.com/lifegraph-os/lgos-sim/node/ingest"
 )
-
-// checkSize refuses a text with too many tags and attributes, before they take any memory. It counts each < before a
-// letter, and each = between that and the next >.
-func checkSize(text []byte) {
-	count, inTag := 0, false
-	for i, c := range text {
-		switch {
-		case c > '>' || c < '<':
-		case c == '>':
-			inTag = false
-		case c == '=' && inTag, c == '<' && i+1 < len(text) && text[i+1]|0x20 >= 'a' && text[i+1]|0x20 <= 'z':
-			inTag = true
-			count++
-		}
-	}
-	if count > ingest.MaxTags {
-		flow.Refuse(ingest.TooLarge, "it has over "+strconv.Itoa(ingest.MaxTags)+" tags and attributes")
-	}
-}
 
 // hasEnd reports whether a text has </html> or </body>.
 func hasEnd(text []byte) bool {

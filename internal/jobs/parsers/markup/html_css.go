@@ -12,49 +12,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/parsers/flow"
 )
 
-// The properties of CSS that change what a text says, or its marks.
-const (
-	display = iota
-	visibility
-	verticalAlign
-	listStyle
-	fontWeight
-	fontStyle
-	textDecoration
-	properties
-)
-
-func propertyNamed(name string) int {
-	switch name {
-	case "list-style":
-		return listStyle
-	case "text-decoration-line":
-		return textDecoration
-	}
-	return slices.Index([]string{"display", "visibility", "vertical-align", "list-style-type", "font-weight", "font-style", "text-decoration"}, name)
-}
-
-type declaration struct {
-	property  int
-	value     string
-	important bool
-}
-
-// declarationsOf returns the declarations in a block that concern the properties above.
-func declarationsOf(block string) (all []declaration) {
-	for text := range strings.SplitSeq(block, ";") {
-		name, value, _ := strings.Cut(text, ":")
-		property := propertyNamed(strings.ToLower(strings.TrimSpace(name)))
-		if property >= 0 {
-			value, _, important := strings.Cut(strings.ToLower(value), "!")
-			all = append(all, declaration{property, strings.TrimSpace(value), important})
-		}
-	}
-	return all
-}
-
 type rule struct {
-	selector     cascadia.Sel
+	selector     cascadia.Sel // nil for all elements under the rule's key
+	specificity  cascadia.Specificity
 	declarations []declaration
 	order        int
 }
@@ -62,11 +22,21 @@ type rule struct {
 // styleSheet holds the rules of a page's style elements.
 type styleSheet struct {
 	*flow.Document
-	byKey   map[string][]*rule // by a class, the id or the type of the elements that they select; under "" if there is none
+	palette palette
+	byKey   map[ruleKey][]*rule
 	rules   int
 	matches int // attempted so far
 
-	hasCounters bool // a rule generates numbers
+	hasCounters  bool // a rule generates numbers
+	hasContent   bool // a rule generates text
+	hasLayers    bool // something may be placed behind another element's text
+	isIncomplete bool // rules are missing, which may reveal any text
+}
+
+// ruleKey finds the rules that may concern an element.
+type ruleKey struct {
+	subject string // a class, the id or the type of the elements that they select, or ""
+	pseudo  string // pseudoBefore, pseudoAfter, or "" for the element itself
 }
 
 // maxMatches keeps the work linear for a page with many rules that all concern many elements.
@@ -75,7 +45,7 @@ const maxMatches = 5_000_000
 const noteRules = "some rules of its style sheets were not applied, so text that they hide or add may differ"
 
 func newStyleSheet(d *flow.Document) *styleSheet {
-	return &styleSheet{Document: d, byKey: map[string][]*rule{}}
+	return &styleSheet{Document: d, palette: palette{}, byKey: map[ruleKey][]*rule{}}
 }
 
 // read adds the rules of an element, if it is a style sheet for screens.
@@ -86,11 +56,17 @@ func (s *styleSheet) read(n *html.Node) {
 	case n.DataAtom == atom.Style:
 		s.add(allText(n), !isEveryScreen(media))
 	case n.DataAtom == atom.Link && strings.Contains(strings.ToLower(textOf(n, "rel")), "stylesheet"):
-		s.Note(noteOuterSheets)
+		s.lack(noteOuterSheets)
 	}
 }
 
-const noteOuterSheets = "style sheets outside the file were not fetched, so text that they hide was kept"
+const noteOuterSheets = "style sheets outside the file were not fetched, so text that they hide was kept, and text that they add is missing"
+
+// lack notes that some rules are not known.
+func (s *styleSheet) lack(note string) {
+	s.Note(note)
+	s.isIncomplete = true
+}
 
 func isEveryScreen(media string) bool {
 	return media == "" || media == "all" || media == "screen" || media == "only screen"
@@ -109,13 +85,15 @@ func (s *styleSheet) add(css string, conditional bool) {
 		css = css[end+1:]
 		conditional = groups[len(groups)-1]
 		media, isMedia := strings.CutPrefix(strings.ToLower(prelude), "@media")
-		switch media = strings.TrimSpace(media); {
+		media = strings.TrimSpace(media)
+		switch {
 		case sign == '}':
 			groups = groups[:max(len(groups)-1, 1)]
 		case strings.HasPrefix(prelude, "@import"):
-			s.Note(noteOuterSheets)
+			s.lack(noteOuterSheets)
 		case sign == ';':
-		case isMedia && media != "print", strings.HasPrefix(prelude, "@supports"):
+		case isMedia && media != "print", strings.HasPrefix(prelude, "@supports"), strings.HasPrefix(prelude, "@container"),
+			strings.HasPrefix(prelude, "@scope"):
 			groups = append(groups, conditional || !isMedia || !isEveryScreen(media))
 		case strings.HasPrefix(prelude, "@layer"):
 			groups = append(groups, conditional)
@@ -164,31 +142,115 @@ func indexOutside(css, signs string) int {
 	return len(css)
 }
 
+// removes reports whether a declaration takes an element out of sight, whatever else applies to it.
+func removes(d declaration) bool {
+	return d.property == display && d.value == "none" || d.property == visibility && (d.value == "hidden" || d.value == "collapse")
+}
+
+// addsText reports whether a declaration may generate more than white space.
+func addsText(d declaration) bool {
+	return d.property == content && strings.Trim(d.value, `"' `) != ""
+}
+
+func decidesSight(d declaration) bool { return d.property >= color }
+
+// noteLayers records whether declarations may put an element behind another one.
+func (s *styleSheet) noteLayers(declarations []declaration) {
+	for _, d := range declarations {
+		isShift := d.property >= left && d.property <= marginTop && strings.HasPrefix(d.value, "-")
+		s.hasLayers = s.hasLayers || isShift || d.property == position && (d.value == "absolute" || d.value == "fixed")
+	}
+}
+
+// variation stands for declarations that decide the sight, but may not apply.
+var variation = declaration{property: varies, value: "yes"}
+
 func (s *styleSheet) addRule(selectors, block string, conditional bool) {
 	declarations := declarationsOf(block)
-	hides := func(d declaration) bool {
-		return d.property == display && d.value == "none" || d.property == visibility && d.value != "visible"
-	}
-	if conditional {
-		declarations = slices.DeleteFunc(declarations, func(d declaration) bool { return d.property > visibility || hides(d) })
+	s.noteLayers(declarations)
+	if indexOutside(block, "{") < len(block) { // nested rules
+		s.lack(noteRules)
 	}
 	if strings.Contains(block, "counter(") || strings.Contains(block, "counters(") {
 		s.Note("numbers that its style sheets generate were left out, or replaced by those of a plain list")
 		s.hasCounters = true
 	}
+	if conditional {
+		declarations = s.unconditional(declarations)
+	}
 	for len(declarations) > 0 && selectors != "" {
 		end := indexOutside(selectors, ",")
-		text := strings.TrimSpace(selectors[:end])
+		s.addSelector(strings.TrimSpace(selectors[:end]), declarations)
 		selectors = selectors[min(end+1, len(selectors)):]
-		selector := compile(text)
-		if selector != nil {
-			key := keyOf(text)
-			s.byKey[key] = append(s.byKey[key], &rule{selector, declarations, s.rules})
-			s.rules++
-		} else if slices.ContainsFunc(declarations, hides) {
+	}
+}
+
+// unconditional returns what can be applied of a conditional rule.
+func (s *styleSheet) unconditional(declarations []declaration) (kept []declaration) {
+	for _, d := range declarations {
+		switch {
+		case addsText(d):
 			s.Note(noteRules)
+		case decidesSight(d):
+			kept = append(kept, variation)
+		case d.property <= visibility && !removes(d):
+			kept = append(kept, d)
 		}
 	}
+	return slices.Compact(kept)
+}
+
+func (s *styleSheet) addSelector(text string, declarations []declaration) {
+	text, pseudo := cutPseudoElement(text)
+	r := &rule{selector: compile(text), declarations: declarations, order: s.rules}
+	if r.selector != nil {
+		r.specificity = r.selector.Specificity()
+		s.hasContent = s.hasContent || pseudo != "" && slices.ContainsFunc(declarations, func(d declaration) bool { return d.property == content })
+	} else {
+		r.declarations = s.skip(text, declarations)
+	}
+	if len(r.declarations) == 0 {
+		return
+	}
+	key := ruleKey{keyOf(text), pseudo}
+	s.byKey[key] = append(s.byKey[key], r)
+	s.rules++
+}
+
+// skip notes a rule whose selector is not applied, and returns a variation if it may decide the sight of a page at rest.
+func (s *styleSheet) skip(selector string, declarations []declaration) []declaration {
+	if slices.ContainsFunc(declarations, removes) || slices.ContainsFunc(declarations, addsText) {
+		s.Note(noteRules)
+	}
+	for _, passing := range []string{":hover", ":focus", ":active", "::selection", "::placeholder", "::-", "::marker"} {
+		if strings.Contains(selector, passing) && !strings.Contains(selector, ":not(") {
+			return nil
+		}
+	}
+	a := s.cascade([]*rule{{declarations: declarations}}, "")
+	if !a.hasPaint {
+		return nil
+	}
+	if s.mayConceal(&html.Node{DataAtom: atom.Div}, &a) {
+		s.Note(noteRules)
+	}
+	return []declaration{variation}
+}
+
+// cutPseudoElement splits ::before or ::after, in either spelling, from a selector.
+func cutPseudoElement(selector string) (rest, pseudo string) {
+	for _, name := range [...]string{pseudoBefore, pseudoAfter} {
+		start := len(selector) - len(name[1:])
+		if start < 0 || !strings.EqualFold(selector[start:], name[1:]) {
+			continue
+		}
+		rest = strings.TrimSuffix(selector[:start], ":")
+		if rest == "" || strings.ContainsAny(rest[len(rest)-1:], " \t\r\n>+") {
+			rest += "*"
+		}
+		return rest, name
+	}
+	return selector, ""
 }
 
 // compile returns a selector, or nil if it has a pseudo-class or the combinator ~, whose cost grows with the page.
@@ -206,13 +268,17 @@ func compile(text string) cascadia.Sel {
 
 // keyOf returns .class, #id or the type that every element has which a selector matches, or "".
 func keyOf(selector string) string {
+	const combinators = " \t\r\n>+~"
 	if strings.Contains(selector, `\`) {
 		return ""
 	}
-	for end := indexOutside(selector, " \t\r\n>+"); end < len(selector); end = indexOutside(selector, " \t\r\n>+") {
+	for end := indexOutside(selector, combinators); end < len(selector); end = indexOutside(selector, combinators) {
 		selector = selector[end+1:]
 	}
-	selector, _, _ = strings.Cut(selector, "[")
+	if selector == ":root" {
+		return "html"
+	}
+	selector = selector[:indexOutside(selector, "[:")]
 	start := strings.LastIndexAny(selector, ".#")
 	if start >= 0 {
 		return selector[start:]
@@ -222,47 +288,66 @@ func keyOf(selector string) string {
 
 // appearance holds what CSS and attributes say about an element itself. A property that nothing sets is empty.
 type appearance struct {
-	values [properties]string
-	hidden bool
+	values   [properties]string
+	hasPaint bool // some of them decide the sight
+	hidden   bool
 }
 
-func (s *styleSheet) appearanceOf(n *html.Node) (a appearance) {
+func (a *appearance) isRemoved() bool {
+	return removes(declaration{property: display, value: a.values[display]}) || removes(declaration{property: visibility, value: a.values[visibility]})
+}
+
+// takesRoom reports whether an element that is not shown may still keep its place.
+func (a *appearance) takesRoom() bool {
+	return a.values[visibility] != "" || !a.hidden && a.hasPaint
+}
+
+// cascade applies rules, from the weakest on, and then an attribute style.
+func (s *styleSheet) cascade(rules []*rule, style string) (a appearance) {
 	var important [properties]bool
 	apply := func(declarations []declaration) {
 		for _, d := range declarations {
 			if d.important || !important[d.property] {
 				a.values[d.property] = d.value
+				a.hasPaint = a.hasPaint || decidesSight(d)
 				important[d.property] = d.important
 			}
 		}
 	}
-	for _, r := range s.rulesFor(n) {
+	for _, r := range rules {
 		apply(r.declarations)
 	}
-	if textOf(n, "style") != "" {
-		apply(declarationsOf(withoutComments(textOf(n, "style"))))
+	if style != "" {
+		apply(declarationsOf(withoutComments(style)))
 	}
+	return a
+}
+
+func (s *styleSheet) appearanceOf(n *html.Node) appearance {
+	if isGenerated(n) {
+		return s.cascade(s.rulesFor(n.Parent, n.Data), "")
+	}
+	a := s.cascade(s.rulesFor(n, ""), textOf(n, "style"))
 	isCollapsed := strings.EqualFold(textOf(n, "hidden"), "until-found") // like <details>, it opens for a reader
-	a.hidden = has(n, "hidden") && !isCollapsed || n.DataAtom == atom.Dialog && !has(n, "open") ||
-		a.values[display] == "none" || a.values[visibility] == "hidden" || a.values[visibility] == "collapse"
+	a.hidden = has(n, "hidden") && !isCollapsed || n.DataAtom == atom.Dialog && !has(n, "open") || a.isRemoved()
 	a.hidden = a.hidden && n.DataAtom != atom.Html && n.DataAtom != atom.Body // a script would reveal those
 	return a
 }
 
-// rulesFor returns the rules that select an element, from the weakest on.
-func (s *styleSheet) rulesFor(n *html.Node) (found []*rule) {
+// rulesFor returns the rules that select an element or one of its pseudo-elements, from the weakest on.
+func (s *styleSheet) rulesFor(n *html.Node, pseudo string) (found []*rule) {
 	if s.rules == 0 {
 		return nil
 	}
-	try := func(key string) {
-		rules := s.byKey[key]
+	try := func(subject string) {
+		rules := s.byKey[ruleKey{subject, pseudo}]
 		if s.matches+len(rules) > maxMatches {
-			s.Note(noteRules)
+			s.lack(noteRules)
 			return
 		}
 		s.matches += len(rules)
 		for _, r := range rules {
-			if r.selector.Match(n) {
+			if r.selector == nil || r.selector.Match(n) {
 				found = append(found, r)
 			}
 		}
@@ -274,8 +359,7 @@ func (s *styleSheet) rulesFor(n *html.Node) (found []*rule) {
 		try("." + class)
 	}
 	slices.SortFunc(found, func(a, b *rule) int {
-		x, y := a.selector.Specificity(), b.selector.Specificity()
-		return cmp.Or(slices.Compare(x[:], y[:]), a.order-b.order)
+		return cmp.Or(slices.Compare(a.specificity[:], b.specificity[:]), a.order-b.order)
 	})
 	return found
 }

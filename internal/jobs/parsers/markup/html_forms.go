@@ -12,6 +12,10 @@ import (
 
 // addControl adds the value that a control of a form shows.
 func (p *page) addControl(f *flow.Flow, n *html.Node, style flow.Style) {
+	if !p.admits(n, textOf(n, "value")+allText(n)) {
+		f.Separate()
+		return
+	}
 	switch n.DataAtom {
 	case atom.Input:
 		f.Apart(p.valueOf(n), style)

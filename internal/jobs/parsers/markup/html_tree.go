@@ -12,7 +12,7 @@ import (
 )
 
 // parseTree returns a tree of at most ingest.MaxNesting levels.
-func parseTree(d *flow.Document, text []byte) *html.Node {
+func parseTree(d *flow.Document, text []byte) (root *html.Node, flattened bool) {
 	parse := func(text []byte) *html.Node {
 		root, err := html.ParseWithOptions(bytes.NewReader(text), html.ParseOptionEnableScripting(false))
 		if err != nil || exceeds(root, ingest.MaxNesting) { // reading from memory fails only at the parser's limit on nesting
@@ -20,15 +20,16 @@ func parseTree(d *flow.Document, text []byte) *html.Node {
 		}
 		return root
 	}
-	root := parse(text)
-	if root == nil {
+	root = parse(text)
+	flattened = root == nil
+	if flattened {
 		d.Note(flow.NoteFlattened)
 		root = parse(flatten(d, text))
 	}
 	if root == nil {
 		refuseNesting()
 	}
-	return root
+	return root, flattened
 }
 
 // exceeds reports whether a node has elements over some levels below it.
@@ -88,7 +89,7 @@ func nodeOf(t html.Token) *html.Node {
 func (x *flattener) begin(n *html.Node, offset int) {
 	e := openElement{name: n.Data, levels: 1, closing: "</" + n.Data + ">"}
 	isDeep := x.levels >= flatLevels
-	isHidden := isDeep && x.sheet.appearanceOf(n).hidden
+	isHidden := isDeep && x.isHidden(n)
 	switch n.DataAtom {
 	case atom.Area, atom.Base, atom.Br, atom.Col, atom.Embed, atom.Hr, atom.Img, atom.Input, atom.Link, atom.Meta, atom.Param,
 		atom.Source, atom.Track, atom.Wbr, atom.P, atom.Option, atom.Optgroup, atom.Rt, atom.Rp, atom.Html, atom.Head, atom.Body:
@@ -116,6 +117,15 @@ func (x *flattener) begin(n *html.Node, offset int) {
 	x.open = append(x.open, e)
 	x.counts[e.name]++
 	x.levels += e.levels
+}
+
+// isHidden reports whether an element is hidden. If only its colour, size or position may conceal it, it notes that.
+func (x *flattener) isHidden(n *html.Node) bool {
+	a := x.sheet.appearanceOf(n)
+	if !a.hidden && x.sheet.mayConceal(n, &a) {
+		x.sheet.Admit(flow.Doubtful)
+	}
+	return a.hidden
 }
 
 // mustStay reports whether the text in an element means something else without it.

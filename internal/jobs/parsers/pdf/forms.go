@@ -15,9 +15,8 @@ type value struct {
 }
 
 // readValues returns the values on a page, and reports its other annotations.
-func (r *reader) readValues(page int32, upright turn) (values []value) {
+func (r *reader) readValues(page int32, bounds box, upright turn) (values []value) {
 	const linkType, freeTextType, popupType, widgetType = 2, 3, 16, 20
-	const hiddenFlags = 1<<1 | 1<<5
 	for i := range r.Call("FPDFPage_GetAnnotCount", page) {
 		annotation := r.Call("FPDFPage_GetAnnot", page, i)
 		var text string
@@ -31,15 +30,29 @@ func (r *reader) readValues(page int32, upright turn) (values []value) {
 			r.Note("comments, stamps and other annotations were left out")
 		}
 		text = strings.Join(strings.Fields(text), " ")
-		if text != "" && r.Call("FPDFAnnot_GetFlags", annotation)&hiddenFlags != 0 {
-			r.Note(flow.NoteHidden)
-		} else if text != "" && r.Call("FPDFAnnot_GetRect", annotation, r.scratch) != 0 {
-			r.Note("the values of its form were placed by their positions on the page")
-			values = append(values, newValue(text, upright.box(r.box()), upright))
+		if text != "" && r.Call("FPDFAnnot_GetRect", annotation, r.scratch) != 0 {
+			b := r.box()
+			if r.Admit(r.sightOfValue(annotation, b, bounds)) {
+				r.Note("the values of its form were placed by their positions on the page")
+				values = append(values, newValue(text, upright.box(b), upright))
+			}
 		}
 		r.Call("FPDFPage_CloseAnnot", annotation)
 	}
 	return values
+}
+
+// sightOfValue returns the sight of an annotation, given its box and the page's.
+func (r *reader) sightOfValue(annotation int32, b, page box) flow.Sight {
+	const hiddenFlags = 1<<1 | 1<<5
+	extent := min(b.right-b.left, b.top-b.bottom)
+	switch {
+	case r.Call("FPDFAnnot_GetFlags", annotation)&hiddenFlags != 0, !b.overlaps(page), extent < leastPainted:
+		return flow.Hidden
+	case r.Call("FPDFAnnot_HasKey", annotation, r.name("OC")) != 0, extent < leastLegible: // its layer may be off
+		return flow.Doubtful
+	}
+	return flow.Seen
 }
 
 func newValue(text string, b box, upright turn) value {

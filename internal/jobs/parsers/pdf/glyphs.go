@@ -17,7 +17,11 @@ type font struct {
 	face
 	size, baseline int
 	turn           turn
-	invisible      bool
+
+	object, mode int32 // the text object, and its render mode
+	order        int   // of that among the objects of the page
+	suspicion    suspicion
+	embedded     bool // the file has the shapes of the letters
 }
 
 type face struct{ bold, italic bool }
@@ -31,6 +35,10 @@ type glyph struct {
 	font        *font
 	link        string
 
+	onPage box // in the page's own coordinates; if its font is suspect, only around its ink
+	extent int // the longer side of its cell
+	sight  flow.Sight
+
 	afterSpace bool // in the order of the glyphs around it
 	afterBreak bool // PDFium takes it for the start of a line
 	isSpace    bool // only on pages with right-to-left text, until inVisualOrder
@@ -43,14 +51,16 @@ const fuelPerGlyph = 500
 type textPage struct {
 	*reader
 	text  int32
+	scene *scene
 	links []link
 	fonts map[int32]*font // by text object
 	faces map[int32]face  // by PDFium's font
 }
 
 // readGlyphs returns the glyphs of a page in PDFium's order.
-func (r *reader) readGlyphs(page int32, links []link) []glyph {
-	p := &textPage{reader: r, text: r.Call("FPDFText_LoadPage", page), links: links, fonts: map[int32]*font{}, faces: map[int32]face{}}
+func (r *reader) readGlyphs(page int32, s *scene, links []link) []glyph {
+	p := &textPage{reader: r, scene: s, links: links, fonts: map[int32]*font{}, faces: map[int32]face{}}
+	p.text = r.Call("FPDFText_LoadPage", page)
 	if p.text == 0 {
 		flow.Refuse(ingest.Damaged, "PDFium cannot read the text of a page")
 	}
@@ -120,15 +130,20 @@ func (p *textPage) readGlyph(index int32, char rune) glyph {
 	p.Call("FPDFText_GetLooseCharBox", p.text, index, p.scratch)
 	onPage := p.box()
 	b := f.turn.box(onPage)
-	return glyph{
+	g := glyph{
 		text: string(char), char: char, left: b.left, right: b.right, font: f,
 		link: p.linkAt(onPage, p.links), isSpace: unicode.IsSpace(char),
+		onPage: onPage, extent: max(b.right-b.left, b.top-b.bottom),
 	}
+	if f.suspicion.suspect {
+		p.Call("FPDFText_GetCharBox", p.text, index, p.scratch, p.scratch+8, p.scratch+16, p.scratch+24)
+		g.onPage = spanning(length(p.double(0)), length(p.double(2)), length(p.double(1)), length(p.double(3)))
+	}
+	return g
 }
 
 // readFont describes a text object, given one of its characters.
 func (p *textPage) readFont(object, index int32) *font {
-	const invisibleMode = 3
 	size := p.CallFloat("FPDFText_GetFontSize", p.text, index)
 	p.Call("FPDFText_GetMatrix", p.text, index, p.scratch)
 	a, b, c, d := size*p.float(0), size*p.float(1), p.float(2), p.float(3)
@@ -143,11 +158,15 @@ func (p *textPage) readFont(object, index int32) *font {
 	}
 	p.Call("FPDFText_GetCharOrigin", p.text, index, p.scratch, p.scratch+8)
 	_, f.baseline = f.turn.point(length(p.double(0)), length(p.double(1)))
-	f.invisible = p.Call("FPDFTextObj_GetTextRenderMode", object) == invisibleMode
+	f.object = object
+	f.order = p.scene.texts[object].order
+	f.mode = p.Call("FPDFTextObj_GetTextRenderMode", object)
+	f.suspicion = p.suspicionOf(p.scene, object)
 	if p.Call("FPDFText_HasUnicodeMapError", p.text, index) == 1 {
 		p.Note("some fonts do not identify their characters, so the text in them may be wrong")
 	}
 	handle := p.Call("FPDFTextObj_GetFont", object)
+	f.embedded = f.suspicion.suspect && p.Call("FPDFFont_GetIsEmbedded", handle) == 1
 	known, seen := p.faces[handle]
 	if !seen {
 		known = p.readFace(index)

@@ -18,22 +18,27 @@ func (r *reader) readPage(number int32) (all []*line, isScan bool) {
 	}
 	links := r.readLinks(page)
 	upright := turn(r.Call("FPDFPage_GetRotation", page) & 3)
-	glyphs := r.readGlyphs(page, links)
+	s := r.readScene(page)
+	read := func() []glyph {
+		r.Call("FPDFPage_SetRotation", page, int32(upright))
+		return r.readGlyphs(page, s, links)
+	}
+	glyphs := read()
 	t := prevailingTurn(glyphs, upright)
 	if t != upright { // PDFium orders the parts of a line as the page is displayed
 		upright = t
-		r.Call("FPDFPage_SetRotation", page, int32(t))
-		glyphs = r.readGlyphs(page, links)
+		glyphs = read()
 	}
 	floating := r.readImages("FPDFPage", page, upright, nil, 0)
-	hasImages := len(floating) > 0
-	rows := rowsOf(r.visible(glyphs, hasImages))
-	isScan = hasImages && len(rows) == 0
+	r.noteFlatText(s, glyphs)
+	glyphs = r.visible(page, s, glyphs, maxRounds, read)
+	rows := rowsOf(glyphs)
+	isScan = len(floating) > 0 && len(rows) == 0
 	rightToLeft := isRightToLeft(glyphs)
 	for i, row := range rows {
 		rows[i] = inVisualOrder(row, rightToLeft)
 	}
-	for _, value := range r.readValues(page, upright) {
+	for _, value := range r.readValues(page, s.bounds, upright) {
 		if !r.insert(rows, value) {
 			floating = append(floating, r.newLine(number, []glyph{value.glyph}, rightToLeft))
 		}
@@ -63,20 +68,6 @@ func prevailingTurn(glyphs []glyph, own turn) turn {
 		}
 	}
 	return own
-}
-
-// visible drops the glyphs that are not painted, unless the page has images: character recognition puts its text so.
-func (r *reader) visible(glyphs []glyph, hasImages bool) []glyph {
-	isInvisible := func(g glyph) bool { return g.font.invisible }
-	switch {
-	case !slices.ContainsFunc(glyphs, isInvisible):
-		return glyphs
-	case hasImages:
-		r.Note("invisible text on pages with images was kept, since character recognition writes such text")
-		return glyphs
-	}
-	r.Note(flow.NoteHidden)
-	return slices.DeleteFunc(slices.Clone(glyphs), isInvisible)
 }
 
 type link struct {
@@ -109,11 +100,10 @@ func (r *reader) linkAt(b box, links []link) string {
 	return ""
 }
 
-// readImages returns the images of a page or of a form, which is a group of objects. An image's bytes are those of its
+// readImages returns the images of a page or of a form. An image's bytes are those of its
 // stream, not decoded, so that only a JPEG is a file of its own. One in a form takes the form's place on the page.
 func (r *reader) readImages(kind string, parent int32, upright turn, top *int, depth int) (images []*line) {
-	const pathObject, imageObject, formObject = 2, 3, 5
-	const maxForms, maxRuleSegments, fuelPerByte = 64, 16, 10
+	const maxRuleSegments, fuelPerByte = 16, 10
 	for i := range r.Call(kind+"_CountObjects", parent) {
 		object := r.Call(kind+"_GetObject", parent, i)
 		objectType, y := r.Call("FPDFPageObj_GetType", object), top
@@ -127,7 +117,7 @@ func (r *reader) readImages(kind string, parent int32, upright turn, top *int, d
 			r.Call("FPDFPageObj_GetBounds", object, r.scratch, r.scratch+4, r.scratch+8, r.scratch+12)
 			y = new(upright.box(r.box()).top)
 		}
-		if objectType == formObject && depth < maxForms { // PDFium reads no deeper ones
+		if objectType == formObject && depth < maxForms {
 			images = append(images, r.readImages("FPDFFormObj", object, upright, y, depth+1)...)
 			continue
 		}

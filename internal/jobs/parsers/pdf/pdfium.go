@@ -32,7 +32,8 @@ type reader struct {
 	form    int32 // PDFium's environment for forms, from the first field on
 	scratch int32 // the address of scratchSize bytes for results
 
-	bytesOfText, lines int // so far
+	bytesOfText, lines int    // so far
+	renderFuel         uint64 // used by probe
 }
 
 const scratchSize = 4096

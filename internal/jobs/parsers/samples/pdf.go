@@ -17,12 +17,14 @@ const (
 
 // PDF describes a file. Its pages have the fonts /R, /B (bold) and /U, and the image /I.
 type PDF struct {
-	Pages    []string // their contents
-	Filter   string   // the entry of contents that a filter has encoded
-	Entries  string   // of each page
-	Catalog  string   // further entries of that
-	Objects  []string // further ones, numbered from FirstObject on
-	Alphabet []rune   // what the glyphs of /U stand for
+	Pages     []string // their contents
+	Filter    string   // the entry of contents that a filter has encoded
+	Entries   string   // of each page
+	Catalog   string   // further entries of that
+	Resources string   // further entries of those
+	XObjects  string   // further entries of those
+	Objects   []string // further ones, numbered from FirstObject on
+	Alphabet  []rune   // what the glyphs of /U stand for
 }
 
 // FirstObject is the number of the first of PDF.Objects.
@@ -73,7 +75,8 @@ func (p PDF) Bytes() []byte {
 	}
 	objects := append([]string{
 		"<</Type/Catalog/Pages 2 0 R" + p.Catalog + ">>", "",
-		"<</XObject<</I 4 0 R>>/Font<</R" + font("Helvetica", "") + "/B" + font("Helvetica-Bold", "") + "/U" + font("Helvetica", "/ToUnicode 5 0 R") + ">>>>",
+		"<<" + p.Resources + "/XObject<</I 4 0 R" + p.XObjects + ">>/Font<</R" + font("Helvetica", "") +
+			"/B" + font("Helvetica-Bold", "") + "/U" + font("Helvetica", "/ToUnicode 5 0 R") + ">>>>",
 		stream("/Subtype/Image/Width 3/Height 2/ColorSpace/DeviceGray/BitsPerComponent 8", "sketch"), p.toUnicode(),
 	}, p.Objects...)
 	var kids, file, table strings.Builder

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"bytes"
 	"fmt"
 	"maps"
 	"strings"
@@ -293,6 +294,23 @@ func TestRestoredHeadingCanBeLocked(t *testing.T) {
 	w.do(ann, "delete", "a", nil)
 	w.undo(ann)
 	w.write(ann, "lock_logical_section", object{"section": w.named(ann, "a")})
+}
+
+// The paragraph that is left when all blocks are deleted has the document's id.
+func TestSubgraphListsTheDocumentOnce(t *testing.T) {
+	w := newWriters(t)
+	w.create(paragraph("gone"))
+	w.do(ann, "delete", "gone", nil)
+	w.append(ann, "_", "a")
+	w.do(ann, "retype", "a", as("heading"))
+	if !bytes.Equal(w.named(ann, "a").([]byte), w.document) || w.shown(ann) != "h(a)" {
+		t.Fatalf("want a heading with the document's id, got %s with %x", w.shown(ann), w.named(ann, "a"))
+	}
+	w.peers[ann].ask(3, "get_document_subgraph", object{"document": w.document})
+	_, graph := w.reply(w.peers[ann])
+	if len(graph["vertices"].([]any)) != 1 || len(graph["relations"].([]any)) != 0 {
+		t.Errorf("want only the document's vertex, got the vertices %v and the relations %v", graph["vertices"], graph["relations"])
+	}
 }
 
 func TestTextInADeletedBlockCanBeRecovered(t *testing.T) {

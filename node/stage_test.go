@@ -85,6 +85,11 @@ type stage struct {
 
 // newStage founds a space. Each founder is given as "name:role".
 func newStage(t testing.TB, founders ...string) *stage {
+	return newStageWith(t, op.Charter{}, founders...)
+}
+
+// newStageWith is newStage for a space with a charter.
+func newStageWith(t testing.TB, charter op.Charter, founders ...string) *stage {
 	g := &stage{t: t, store: op.NewStore(8 << 20), names: map[op.ID]string{}, ids: map[string]op.ID{}}
 	roles := map[string]op.Role{"guest": op.Guest, "member": op.Member, "admin": op.Admin, "owner": op.Owner}
 	var members []op.Membership
@@ -96,7 +101,7 @@ func newStage(t testing.TB, founders ...string) *stage {
 			owner = name
 		}
 	}
-	g.genesis = rights.Genesis(op.Founding{Name: "test", Nonce: [16]byte{1}, Members: members}, seedOf(owner), [32]byte{1}, 1)
+	g.genesis = rights.Genesis(op.Founding{Name: "test", Nonce: [16]byte{1}, Members: members, Charter: charter}, seedOf(owner), [32]byte{1}, 1)
 	o, err := g.store.Open(g.genesis)
 	if err != nil {
 		t.Fatal(err)

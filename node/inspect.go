@@ -11,6 +11,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/graphapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -19,6 +20,9 @@ import (
 // Inspect answers a query from a checker or a tool, or returns nil if the query is invalid or names nothing that the node
 // has. It changes nothing that a peer or a client could observe.
 func (n *Node) Inspect(query string) []byte {
+	if query == step.InspectLimits {
+		return append([]byte{step.InspectLayout}, codec.Encode(n.cfg.Kernel.Limits())...)
+	}
 	if n.journal == nil || n.opening != nil {
 		return nil
 	}

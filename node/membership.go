@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"math/rand/v2"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -13,8 +14,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// browserDegree caps a node's default number of links from kernel 3 on, at half of what Chromium allows a tab.
-const browserDegree = 250
+// browserDegree caps a node's default number of links from kernel 3 on. Chromium allows a tab 500.
+const browserDegree = limits.TabLinks
 
 // membership returns the node's membership parameters, with HyParView's view sizes as defaults. Kernels before 3 have
 // no membership protocol.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -19,9 +20,9 @@ import (
 //
 // Until the last step, the node emits only reads and notes. A crash before that leaves the disk as it was.
 const (
-	defaultPage    = 512 // records
-	bytesPerRecord = 256 // of a page's limit on bytes
-	opsPerRecord   = 4   // of a slice's limit on operations
+	defaultPage    = limits.BootPage // records
+	bytesPerRecord = 256             // of a page's limit on bytes
+	opsPerRecord   = 4               // of a slice's limit on operations
 	openingRead    = uint64('O') << 56
 )
 

@@ -1,12 +1,13 @@
 package node
 
 import (
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 )
 
 // maxReceiptsPerPush limits the operations of one push that get receipts. An honest author asks for one at a time.
-const maxReceiptsPerPush = 64
+const maxReceiptsPerPush = limits.ReceiptsPerPush
 
 // issueReceipts sends, or records as owed, a receipt for each requested operation. A receipt needs a strict commit, so
 // it starts one at once for those operations, and for newly admitted ones whose receipts were already owed.

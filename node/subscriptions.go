@@ -3,6 +3,7 @@ package node
 import (
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -17,7 +18,7 @@ type subscription struct {
 
 // maxSubscriptions limits a node's subscriptions, because each one examines every new operation. Those that a module
 // manages itself, as chat does, are not counted.
-const maxSubscriptions = 256
+const maxSubscriptions = limits.Subscriptions
 
 // changed schedules the work that follows a change of a space: updating views and writing caches. The delay turns a
 // burst of operations into one update.

@@ -68,18 +68,19 @@ func table() []row {
 		{"node/launcher", "it wraps a node of any release, and knows only its handshake and the format of its disk", []string{"node/step", "node/wire", "=node/journal", "node/launcher"}},
 		{"node/browser", "it drives a node that internal/live configures and records", []string{"node/step", "node/op", "node/browser", "internal/live/setup", "internal/live/recording"}},
 		{"node/internal/timing", "it is below every layer", nil},
+		{"node/internal/limits", "it is below every layer", []string{"node/internal/timing"}},
 		{"node/internal/codec", "it knows only ids and the heads of CBOR", []string{"node/op", "=node/crdt"}},
 		{"node/internal/kinds", "it is below node/op", nil},
 		{"node/internal/module", "it is below every application", []string{"node/step", "node/op", "node/journal", "node/graph", "node/rights", "node/internal/lens", "node/internal/codec"}},
 		{"node/internal/apps", "an application reads and writes the graph through the kit, and never uses another application",
 			[]string{"node/step", "node/op", "node/wire", "node/crdt", "node/journal", "node/graph", "node/rights", "node/agent", "node/ingest",
-				"node/internal/module", "node/internal/codec", "node/internal/timing", "node/internal/apps/kit", "node/internal/mention", "node/internal/apps/document",
+				"node/internal/module", "node/internal/codec", "node/internal/timing", "node/internal/limits", "node/internal/apps/kit", "node/internal/mention", "node/internal/apps/document",
 				"node/internal/content"}},
 		{"node/internal/apps/chat", "it is an application whose older half is node/app/chat, and never uses another application",
 			[]string{"node/step", "node/op", "node/journal", "node/graph", "node/app/chat", "node/internal/module", "node/internal/lens",
-				"node/internal/apps/kit", "node/internal/api/graphapi", "node/internal/mention", "node/internal/content", "node/wire"}},
+				"node/internal/apps/kit", "node/internal/api/graphapi", "node/internal/mention", "node/internal/content", "node/internal/limits", "node/wire"}},
 		{"node/internal/content", "it is below every application", []string{"node/step", "node/op", "node/journal", "node/graph", "node/rights",
-			"node/replica", "node/internal/module", "node/internal/codec", "node/internal/timing"}},
+			"node/replica", "node/internal/module", "node/internal/codec", "node/internal/timing", "node/internal/limits"}},
 		{"node/internal/mention", "it is below Chat and Hub", []string{"node/op", "node/graph", "node/internal/codec"}},
 		{"node/internal/lens", "it is below the graph", []string{"node/op", "node/crdt", "node/journal", "node/internal/lens"}},
 		{spec, "a spec is written apart from what it judges", []string{spec}},
@@ -106,7 +107,7 @@ func table() []row {
 		{"node", "it wires its layers and knows no harness", []string{"node"}},
 	}
 	for i, l := range layers {
-		r := row{"node/" + l, "a layer knows only those before it; it declares an interface for a later one", []string{"node/step", "node/wire", "node/op", "node/internal/timing", "node/" + l}}
+		r := row{"node/" + l, "a layer knows only those before it; it declares an interface for a later one", []string{"node/step", "node/wire", "node/op", "node/internal/timing", "node/internal/limits", "node/" + l}}
 		for _, earlier := range layers[:i] {
 			r.may = append(r.may, "node/"+earlier)
 		}

@@ -14,6 +14,11 @@ import (
 // movingConstants name the newest version of something or count a list that grows, so their values are meant to change. They must still exist.
 var movingConstants = []string{"node/step.NoteKinds", "node/wire.Newest", "results.BaselineVersion", "results.SchemaVersion"}
 
+// tunableLimits are exported limits that the node declares to the checkers. They may be retuned.
+var tunableLimits = []string{
+	"node/journal.MaxWaiting", "node/journal.MaxWaitingBytes", "node/overlay.SideLinks", "node/launcher.ServeRate", "node/launcher.PeerTimeout",
+}
+
 // risingLimits are limits on input. Raising one keeps all that a release accepted, so their values may grow, but never shrink.
 var risingLimits = []string{
 	"node/ingest.MaxFile", "node/ingest.MaxUnpacked", "node/ingest.MaxPages", "node/ingest.MaxMemory", "node/ingest.MaxFuel",
@@ -51,7 +56,8 @@ func TestReleaseAPI(t *testing.T) {
 		}
 		breaks = slices.DeleteFunc(breaks, func(message string) bool {
 			name, change, _ := strings.Cut(message, ": value changed")
-			return slices.Contains(movingConstants, name) || slices.Contains(risingLimits, name) && isRaised(change)
+			return slices.Contains(movingConstants, name) || slices.Contains(tunableLimits, name) ||
+				slices.Contains(risingLimits, name) && isRaised(change)
 		})
 		if len(breaks) > 0 {
 			t.Errorf("Go programs written against release %s no longer work (see docs/reference/compatibility.md):\n%s", filepath.Base(dir), strings.Join(breaks, "\n"))

@@ -33,8 +33,9 @@ type Build struct {
 	embedded bool
 	byCommit *Build // of a build in Releases: the same module under its abbreviated commit
 
-	read func() ([]byte, error)
-	load func() (*module, error)
+	limits func() map[string]int
+	read   func() ([]byte, error)
+	load   func() (*module, error)
 }
 
 func newBuild(name string, m Manifest, read func() ([]byte, error)) *Build {
@@ -46,6 +47,7 @@ func newBuild(name string, m Manifest, read func() ([]byte, error)) *Build {
 		}
 		return loadModule(module)
 	})
+	b.limits = sync.OnceValue(b.askLimits)
 	return b
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -28,7 +29,7 @@ const (
 	syncOps         = 256 // in the response to a Summary, which is one frame
 	syncBytes       = 64 << 10
 	packOps         = op.MaxPack // the same, if the response is a pack
-	packBytes       = 144 << 10
+	packBytes       = limits.CatchUpBytes
 	wantGap         = 8 // from this difference in operation counts, compare chains instead of heads
 	syncTimeout     = timing.CatchUp
 	maxSyncDuration = 10 * syncTimeout // the same, while a neighbour keeps delivering only a little

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
@@ -31,7 +32,7 @@ const (
 	publishThreshold       = -50
 	graylistThreshold      = -80 // its control frames are ignored; operations are self-certifying
 
-	maxRetained = 64 // negative records kept for disconnected peers (I16)
+	maxRetained = limits.RetainedScores // negative records kept for disconnected peers (I16)
 )
 
 // scores holds a node's scores for its peers in one space. A negative score outlives the connection.

@@ -3,6 +3,7 @@ package gossip
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
@@ -16,8 +17,8 @@ const (
 )
 
 const (
-	smallBytes = 1 << 10   // an operation up to this size is small
-	maxQueued  = 256 << 10 // bytes of operations queued for one peer (I16)
+	smallBytes = limits.SmallOpBytes // an operation up to this size is small
+	maxQueued  = limits.OutboxBytes  // bytes of operations queued for one peer (I16)
 )
 
 // outbox queues data for a peer until the end of the step, so that it can share frames, and until the link has credit.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
@@ -37,7 +38,7 @@ type leader struct {
 }
 
 // maxLeaders is reached only by ids that were brute-forced to ascend. Of n random ids, about ln n are kept.
-const maxLeaders = 32
+const maxLeaders = limits.TreeLeaders
 
 // Spread implements Strategy.
 func (s *Plumtree) Spread(t *Topic, r *Rumour) {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
@@ -28,8 +29,8 @@ type treeRebuild struct {
 }
 
 const (
-	maxWaves             = 16 // a node forwards about ln n of n concurrent rebuilds; a Byzantine node could go on forever
-	rebuildQuietTimeouts = 3  // timeouts after a rebuild in which duplicates, caused by the two trees, prune nothing
+	maxWaves             = limits.RebuildWaves // a node forwards about ln n of n concurrent rebuilds; a Byzantine node could go on forever
+	rebuildQuietTimeouts = 3                   // timeouts after a rebuild in which duplicates, caused by the two trees, prune nothing
 )
 
 // within reports whether the last rebuild arrived less than d ago.

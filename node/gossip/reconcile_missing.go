@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -76,7 +77,7 @@ func (s *spaceSync) requestParents(l *overlay.Link, ids []op.ID) {
 
 // maxWanted limits the operations that wait for one link's credit (I16). The requester finds the rest through
 // frontiers.
-const maxWanted = 4 * wire.MaxIDs
+const maxWanted = limits.WantedOps
 
 // onWant handles a request by id. The request is not repeated, so operations are queued if the link has no credit. The
 // peer must pull whatever exceeds its quota.

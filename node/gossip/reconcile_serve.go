@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/gossip/setdiff"
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -12,8 +13,8 @@ import (
 )
 
 const (
-	packsPerResume    = 4  // frames of operations sent before the requester must send Resume
-	maxPullsPerWindow = 16 // pulls served to one neighbour per syncTimeout
+	packsPerResume    = 4                  // frames of operations sent before the requester must send Resume
+	maxPullsPerWindow = limits.PullsServed // pulls served to one neighbour per syncTimeout
 
 	slowStartBytes = 768 // operation bytes in the first frame in slow start; each later frame may be a quarter larger
 )

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/gossip/setdiff"
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -16,8 +17,8 @@ import (
 )
 
 const (
-	idlePeriods  = 20 // between comparisons with a neighbour that has the same operations
-	sweepPeriods = 8  // the state of a closed link is dropped within this many periods
+	idlePeriods  = limits.IdlePeriods // between comparisons with a neighbour that has the same operations
+	sweepPeriods = 8                  // the state of a closed link is dropped within this many periods
 )
 
 // Reconciler fetches the operations that broadcast did not deliver, on a node of release 3 (VM-6, VM-7, I11).

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -13,8 +14,8 @@ import (
 )
 
 const (
-	maxAwaited      = 1024        // pending announcements per peer (I16); reconciliation finds the rest
-	suspicionPeriod = time.Minute // after a peer withheld an operation that it had announced
+	maxAwaited      = limits.Announcements // pending announcements per peer (I16); reconciliation finds the rest
+	suspicionPeriod = time.Minute          // after a peer withheld an operation that it had announced
 )
 
 // Topic is the broadcast in one space, as its strategy sees it.

@@ -4,18 +4,19 @@ import (
 	"container/heap"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // Limits of the causal buffer, per space and per sending peer.
 const (
-	MaxWaiting      = 4096
-	MaxWaitingBytes = 4 << 20
-	maxShares       = 8   // all peers together may use this multiple of the limits
-	maxMissing      = 256 // ids that one call of Missing returns
-	deepGap         = 2   // depth from which a gap is too long to fetch parent by parent
-	missingOpBytes  = 128 // memory charged per missing parent, on top of the waiting operation
+	MaxWaiting      = limits.WaitingOps
+	MaxWaitingBytes = limits.WaitingBytes
+	maxShares       = limits.WaitingShares // all peers together may use this multiple of the limits
+	maxMissing      = 256                  // ids that one call of Missing returns
+	deepGap         = 2                    // depth from which a gap is too long to fetch parent by parent
+	missingOpBytes  = 128                  // memory charged per missing parent, on top of the waiting operation
 )
 
 // buffer is the causal buffer of one space: it holds operations until their parents arrive. n operations in any order

@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/journal/internal/layout"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -36,7 +37,7 @@ const (
 	keyBytes     = len(recordPrefix) + 8 + 1 + 10
 	badPrefix    = "bad/"
 	markKey      = "durable"
-	maxBad       = 64
+	maxBad       = limits.DamagedRecords
 	maxUnsynced  = 1024              // operations that a power loss may take; beyond that, commits are strict
 	commitTag    = uint64('J') << 56 // top byte of the journal's commit ids
 )

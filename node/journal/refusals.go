@@ -1,9 +1,12 @@
 package journal
 
-import "github.com/lifegraph-os/lgos-sim/node/op"
+import (
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
 
 // maxRefused is the maximum number of refusals remembered per space.
-const maxRefused = 4096
+const maxRefused = limits.RefusedOps
 
 // refusals remembers, by id, the opened operations that were refused. Their signatures and hashes are valid, so the id
 // determines everything that the decision depended on. Bytes that fail to open are remembered only by op.Store, in

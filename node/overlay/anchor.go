@@ -4,12 +4,13 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // Anchor limits.
 const (
-	maxAnchors         = 12               // over all spaces
+	maxAnchors         = limits.Anchors   // over all spaces
 	anchorDialInterval = 15 * time.Second // between dials of one anchor, after a burst of two
 )
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -12,15 +13,15 @@ import (
 // SideLinks is the number of a node's links that no active view may claim. They are for beacons, anchors, pending
 // requests and peers on older releases. A node has fewer only if it has so many spaces that views of three would not
 // fit otherwise.
-const SideLinks = 40
+const SideLinks = limits.SideLinks
 
 // Link limits under membership.
 const (
 	idleTimeoutOutbound = 10 * time.Second // the dialling end closes an unused link after this long
 	idleTimeoutInbound  = 3 * time.Minute  // the other end waits longer: a hidden tab's timers may be a minute late
 	probeTimeout        = timing.ProbeTimeout
-	frameInterval       = 200 * time.Microsecond // a peer may send 5,000 frames per second,
-	frameBurst          = 20_000                 // in bursts of this size, as when a frozen tab resumes
+	frameInterval       = time.Second / limits.FrameRate // a peer may send frames at this interval,
+	frameBurst          = limits.FrameBurst              // in bursts of this size, as when a frozen tab resumes
 )
 
 // Dialer opens and closes connections.

@@ -1,12 +1,13 @@
 package overlay
 
 import (
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // maxReassemblyBytes limits the unfinished frames of all links together (I16). Each link has at most one.
-const maxReassemblyBytes = 8 << 20
+const maxReassemblyBytes = limits.ReassemblyBytes
 
 // mustFragment reports whether a frame is too long for one message on the link.
 func (l *Link) mustFragment(frame []byte) bool {

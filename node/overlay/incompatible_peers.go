@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
@@ -15,7 +16,7 @@ import (
 const (
 	incompatibleDelayMin = 5 * time.Second
 	incompatibleDelayMax = 30 * time.Second
-	maxIncompatible      = 256 // peers remembered (I16)
+	maxIncompatible      = limits.IncompatiblePeers // peers remembered (I16)
 )
 
 // incompatiblePeer is a peer whose last Hello offered no protocol that this node accepts.

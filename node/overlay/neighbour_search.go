@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
@@ -13,7 +14,7 @@ const (
 	requestGrace      = 2 * time.Second  // an older request no longer counts as filling a slot
 	requestTimeout    = 45 * time.Second // a request is abandoned after this long
 	localLimitPause   = 2 * time.Second  // between searches while this host can open no connection
-	maxLost           = 3                // silent peers remembered
+	maxLost           = limits.LostPeers // silent peers remembered
 	maxRetryLostDelay = 15 * time.Second // maximum delay between attempts to reach a silent peer
 )
 

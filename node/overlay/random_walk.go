@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
@@ -15,8 +16,8 @@ const (
 	sampleActive  = 3 // ka
 	samplePassive = 4 // kp
 
-	vacancyWalk      = 30  // hops in search of a free slot: as many peers as the paper would dial
-	maxWalksPerCycle = 100 // accepted from one neighbour
+	vacancyWalk      = 30                   // hops in search of a free slot: as many peers as the paper would dial
+	maxWalksPerCycle = limits.WalksPerCycle // accepted from one neighbour
 )
 
 // announce starts a random walk with a joining node's address at each other neighbour.

@@ -5,16 +5,17 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // Budget limits.
 const (
-	wantByteCost       = time.Microsecond // a peer may request one megabyte of operations per second by id,
-	wantBurst          = 4 * time.Second  // in bursts of up to four megabytes
-	directByteCost     = time.Microsecond // a peer is sent one megabyte of direct frames per second,
-	directBurst        = time.Second      // in bursts of up to one megabyte
-	maxRetainedBudgets = 64               // budgets kept for disconnected peers (I16)
+	wantByteCost       = time.Second / limits.WantRate // of operations that a peer requests by id
+	wantBurst          = limits.WantBurst * wantByteCost
+	directByteCost     = time.Second / limits.DirectRate // of direct frames that a peer is sent
+	directBurst        = limits.DirectBurst * directByteCost
+	maxRetainedBudgets = limits.RetainedBudgets // budgets kept for disconnected peers (I16)
 )
 
 // budget holds a peer's rate limiters. All links to the peer share it and it outlives them, so reconnecting resets

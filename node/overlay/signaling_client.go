@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -66,8 +67,8 @@ const (
 	redialMax     = timing.SignalRedialMax
 
 	// Limits on the offers answered per renewInterval. Each answer occupies a connection in the browser for a while.
-	maxAnswersPerPeer = 8
-	maxAnsweredPeers  = 256
+	maxAnswersPerPeer = limits.SignalAnswers
+	maxAnsweredPeers  = limits.SignalCallers
 
 	// Signals are relayed to a neighbour in a burst of maxAnsweredPeers, then at this interval. The neighbour would
 	// disconnect a node that relayed a flood.

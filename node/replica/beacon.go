@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -52,8 +53,8 @@ type pendingAsk struct {
 }
 
 const (
-	maxPendingAsks = 256       // per connection
-	intactRecord   = "beacon/" // plus a space id: this disk has everything that the beacon acknowledged in it
+	maxPendingAsks = limits.BeaconQuestions // per connection
+	intactRecord   = "beacon/"              // plus a space id: this disk has everything that the beacon acknowledged in it
 	intactCommit   = uint64('B') << 56
 )
 

@@ -5,13 +5,14 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // maxWrites bounds the concurrent write rounds per space. Operations saved meanwhile are batched into the next round.
-const maxWrites = 16
+const maxWrites = limits.QuorumWrites
 
 // enqueue queues an own operation for its space's beacons, and reports whether the space has any.
 func (q *Quorums) enqueue(p *pendingWrite) bool {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -22,7 +23,7 @@ const (
 )
 
 // maxReads bounds the client requests that are waiting. Beyond it, the outcome is reported as unknown at once.
-const maxReads = 64
+const maxReads = limits.RemoteReads
 
 // Unasked is the request id of an operation that this layer signs on its own initiative.
 const Unasked = uint64('P') << 56

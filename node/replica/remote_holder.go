@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -33,7 +34,7 @@ type unconfirmedOp struct {
 }
 
 // maxUnconfirmedBytes bounds the unconfirmed operations per holder, since their rights have not been checked.
-const maxUnconfirmedBytes = 16 << 20
+const maxUnconfirmedBytes = limits.UnconfirmedBytes
 
 func newHolderFetch(addr step.Addr) *holderFetch {
 	return &holderFetch{addr: addr, asking: true, moreAt: never, endedAt: never, currentAt: never, sent: map[op.ID]*op.Operation{}}

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -46,7 +47,7 @@ type owedReceipt struct {
 }
 
 // maxOwedReceipts bounds the receipts owed on one connection. Further requests are dropped; honest authors repeat them.
-const maxOwedReceipts = 256
+const maxOwedReceipts = limits.OwedReceipts
 
 // Replica tracks the receipts that this node is waiting for and those that it owes.
 type Replica struct {

@@ -48,6 +48,9 @@ const (
 	// the first digits of the space as .SPACE if each space has its own line. Otherwise, where there is a queue per
 	// peer, connection or space, the line describes the fullest.
 	InspectQueues = "queues"
+	// InspectLimits: the tunable limits of this node release, as a CBOR map from name to value. A node answers it even before
+	// it has booted.
+	InspectLimits = "limits"
 	// InspectVersion: the highest protocol version and the highest schema version of this node release, one byte each.
 	InspectVersion = "version"
 	// InspectFrame BYTES: how this node release reads a frame, as a CBOR map. Class is the name of its class. Fields is a

@@ -10,13 +10,14 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/mention"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // maxWatched limits a node's chat subscriptions.
-const maxWatched = 256
+const maxWatched = limits.Subscriptions
 
 // View replies with the view of a channel. If the request subscribes, Flush replies again after every change.
 func (c *Chat) View(s *Scene, body []byte, request uint64, out *step.Effects) error {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 	"github.com/lifegraph-os/lgos-sim/node/compute"
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
@@ -39,7 +40,7 @@ type Host interface {
 }
 
 // maxRuns limits a node's concurrent runs.
-const maxRuns = 16
+const maxRuns = limits.AgentRuns
 
 // Agents holds a node's runs.
 type Agents struct {

@@ -3,6 +3,7 @@ package content
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -45,8 +46,8 @@ func (h Holder) relayed() bool { return h.Device != op.Element{} }
 
 // Limits on a node's fetches.
 const (
-	maxFetched = 4  // pieces of content
-	maxFetches = 64 // requests, since many may be for the images in one piece
+	maxFetched = limits.FetchedFiles  // pieces of content
+	maxFetches = limits.FetchRequests // requests, since many may be for the images in one piece
 )
 
 // failure is why a fetch has failed.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -12,10 +13,10 @@ import (
 
 // Limits of a worker (I16).
 const (
-	maxQueued        = 64 // jobs of others
-	maxQueuedPerUser = 16
-	maxAnswered      = 64        // finished jobs, kept for downloads, bisections and lost replies
-	maxMemory        = 128 << 20 // of the queued and of the finished jobs, each
+	maxQueued        = limits.QueuedJobs // jobs of others
+	maxQueuedPerUser = limits.QueuedJobsPerUser
+	maxAnswered      = limits.AnsweredJobs // finished jobs, kept for downloads, bisections and lost replies
+	maxMemory        = limits.JobBytes     // of the queued and of the finished jobs, each
 	maxPasses        = 64
 )
 

@@ -4,14 +4,15 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
 // Limits on what a requester has under way.
 const (
-	maxLoad        = 8  // unanswered attempts at one worker
-	maxBusyWorkers = 24 // no further task starts while this many workers have attempts, since each needs a link
+	maxLoad        = limits.WorkerLoad  // unanswered attempts at one worker
+	maxBusyWorkers = limits.BusyWorkers // no further task starts while this many workers have attempts, since each needs a link
 )
 
 // directory is what a requester knows about the workers of a space.

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -22,8 +23,8 @@ const (
 
 // Finished tasks are kept within these limits, so that their results can be revisited. The oldest go first.
 const (
-	maxKept      = 1 << 16
-	maxKeptBytes = 32 << 20
+	maxKept      = limits.KeptTasks
+	maxKeptBytes = limits.KeptTaskBytes
 )
 
 // taskRecord is the first record of a task.

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -14,7 +15,7 @@ import (
 )
 
 // maxOpen is the number of open tasks beyond which a node refuses new ones.
-const maxOpen = 4096
+const maxOpen = limits.OpenTasks
 
 // ID identifies a task. Only its requester knows it.
 type ID = [32]byte

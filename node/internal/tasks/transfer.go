@@ -3,14 +3,15 @@ package tasks
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // Bytes that do not fit into one message are named by their hash, and the receiver pulls them in chunks.
 const (
 	chunkSize   = 16 << 10
-	window      = 4 * chunkSize // bytes that have been requested and have not arrived
-	maxPartials = 4
+	window      = limits.TransferWindow * chunkSize // bytes that have been requested and have not arrived
+	maxPartials = limits.PartialTransfers
 )
 
 // inline returns the bytes if they travel inside the message that names them, and otherwise nil.

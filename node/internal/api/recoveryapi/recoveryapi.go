@@ -10,6 +10,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
@@ -33,7 +34,7 @@ type Effect struct {
 
 // Limits of the field "limit".
 const (
-	defaultLimit = 50
+	defaultLimit = limits.PageItems
 	maxLimit     = 200
 )
 

@@ -7,11 +7,12 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
 // maxPreview is the number of characters that a channel's card shows of its latest message.
-const maxPreview = 80
+const maxPreview = limits.PreviewLength
 
 // orNull returns an element, or nil if it is zero.
 func orNull(e op.Element) any {

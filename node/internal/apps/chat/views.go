@@ -8,13 +8,14 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
 const (
-	defaultListed   = 50  // without limit or last
-	maxThreads      = 100 // that the view of a channel lists
-	maxParticipants = 100
+	defaultListed   = limits.PageItems      // without limit or last
+	maxThreads      = limits.ChannelThreads // that the view of a channel lists
+	maxParticipants = limits.ChannelAuthors
 )
 
 func listed(a kit.Args, field string) int { return cmp.Or(int(a.Int(field)), defaultListed) }

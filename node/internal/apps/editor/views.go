@@ -7,10 +7,11 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-const defaultLimit = 50
+const defaultLimit = limits.PageItems
 
 // newest returns the last elements of a list, as many as the request's limit.
 func newest(a kit.Args, all []op.Element) []op.Element {

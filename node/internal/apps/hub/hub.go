@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -25,12 +26,12 @@ const (
 const (
 	maxMembers       = 32
 	maxFollows       = 32
-	maxListedFeeds   = 8 // of the user's own, and of others
+	maxListedFeeds   = limits.HubFeeds // of the user's own, and of others
 	maxDigestSeconds = 24 * 60 * 60
-	defaultItems     = 20
-	maxItems         = 100 // of a page, and of the notifications, whose ids must fit in one register
-	window           = 128 // the events over which groups and priorities are computed
-	maxGroups        = 8
+	defaultItems     = limits.HubItems
+	maxItems         = 100              // of a page, and of the notifications, whose ids must fit in one register
+	window           = limits.HubWindow // the events over which groups and priorities are computed
+	maxGroups        = limits.HubGroups
 )
 
 // Module returns the module.

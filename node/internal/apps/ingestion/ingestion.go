@@ -10,6 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/internal/content"
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -28,7 +29,7 @@ type Host interface {
 const kind = "ingest_file"
 
 // maxOpen limits the files that a node works on at once.
-const maxOpen = 16
+const maxOpen = limits.Ingestions
 
 // Module returns the module.
 func Module() module.Module {

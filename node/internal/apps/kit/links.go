@@ -5,6 +5,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -40,7 +41,7 @@ func AppOf(vertexType string) string {
 }
 
 // maxTitle is the number of characters of a title that a summary shows.
-const maxTitle = 80
+const maxTitle = limits.TitleLength
 
 // Description describes an element of any application.
 type Description struct {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -74,7 +75,7 @@ func listLimit(a Args) int {
 	if a.Has("limit") {
 		return int(a.Int("limit"))
 	}
-	return 50
+	return limits.PageItems
 }
 
 // Leading returns as many of the first items of a list as ListLimit allows.

@@ -6,6 +6,7 @@ package messenger
 
 import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -49,7 +50,7 @@ const (
 	maxParticipants = 8 // each sends its voice to all others
 	maxHits         = 16
 	maxListed       = 1000
-	defaultListed   = 50
+	defaultListed   = limits.PageItems
 )
 
 func titleField() kit.Field { return kit.Text(1, 200) }

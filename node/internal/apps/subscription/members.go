@@ -7,12 +7,13 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
 )
 
 // maxGrants is how many of a member's grants a view shows. Any member can delegate any number of times.
-const maxGrants = 16
+const maxGrants = limits.MemberGrants
 
 // profiles returns each user's newest profile.
 func profiles(s *kit.Space) map[op.Key]op.Element {

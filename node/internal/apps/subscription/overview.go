@@ -8,6 +8,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -47,7 +48,7 @@ func viewAccess(s *kit.Space, a kit.Args) kit.Object {
 	}
 }
 
-const defaultLimit = 50
+const defaultLimit = limits.PageItems
 
 // cards renders as many items as a view's limit allows.
 func cards[T any](s *kit.Space, a kit.Args, items iter.Seq2[int, T], card func(*kit.Space, T) cbor.RawMessage) (all []cbor.RawMessage) {

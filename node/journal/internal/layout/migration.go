@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -13,9 +14,9 @@ import (
 // and only in format 2 afterwards (contract). It keeps no progress on the disk. What is left follows from the records that
 // a boot finds, and each step is one transaction, so the migration can stop anywhere and never copies a record twice.
 const (
-	stepRecords = 32        // records that one step copies, at most
-	stepBytes   = 256 << 10 // their size; a single record may exceed it
-	stepDeletes = 256       // format 1 copies that one step deletes, at most
+	stepRecords = limits.MigrationRecords // records that one step copies, at most
+	stepBytes   = 256 << 10               // their size; a single record may exceed it
+	stepDeletes = 256                     // format 1 copies that one step deletes, at most
 
 	maxSaveInterval = time.Minute // between two writes of the window's running time
 )

@@ -16,6 +16,16 @@ type Host = truth.Host
 // Release describes the code that a host runs in one boot.
 type Release = truth.Release
 
+// Limits holds the tunable limits that one build of the node declares.
+type Limits = truth.Limits
+
+// DeclareLimits returns the limits of a build that declares some values by name. The others are those of v0.2.
+func DeclareLimits(values map[string]int) *Limits { return truth.DeclareLimits(values) }
+
+// SetLimits makes some limits those of this build, and fills in the figures of t that follow from them. It needs t.Views.Active
+// and t.Views.Passive.
+func SetLimits(t *Truth, l *Limits) { truth.SetLimits(t, l) }
+
 // Gap names something that a released build lacks or gets wrong. See Release.Has.
 type Gap = truth.Gap
 

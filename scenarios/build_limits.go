@@ -10,8 +10,8 @@ import (
 )
 
 // addLimits fills in the parameters from which the checkers compute deadlines and bounds. They come from the scenario, the
-// simulator's defaults and the timing that the node release declares. Caps on memory and connections are stated here and
-// not read from the node, so that raising one there fails the bounds checker.
+// simulator's defaults and the timing and the limits that the node declares. The numbers here are the protocol's, those of
+// releases 1 and 2, or ceilings that no node declares.
 func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 	s, timing := &b.scenario, spec.Timing()
 	longest := maxLatency(net, len(b.layout.hosts))
@@ -27,7 +27,7 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 		DownMax: 30 * time.Second,
 	}
 	m := spec.MembershipOf(s.Node)
-	t.Views = checkers.ViewFigures{Active: m.Active, Passive: m.Passive, Cycle: m.Cycle, Answer: timing.ProbeTimeout, Walks: 100, Degree: 250, Side: 40}
+	t.Views = checkers.ViewFigures{Active: m.Active, Passive: m.Passive, Cycle: m.Cycle, Answer: timing.ProbeTimeout}
 	t.Net.Between = func(a, b netsim.HostID) time.Duration {
 		return time.Duration((1+s.Network.Jitter)*float64(max(net.Latency(a, b), net.Latency(b, a)))) + queue
 	}
@@ -45,20 +45,17 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 		BatchFlush:   timing.Flush,
 		Retry:        timing.Retry,
 		CatchUp:      timing.CatchUp,
-		Pulls:        checkers.PullFigures{Cells: 8192, Rounds: 40, Served: 16, Idle: 20},
-		Answer:       144 << 10,
+		Pulls:        checkers.PullFigures{Cells: 8192, Rounds: 40},
 		Repair:       repairDelay(spec.Fanout(s.Node), net.MinLatency()),
 		Diameter:     diameter(len(b.layout.hosts)),
 		DiskStrict:   diskProfile(s.Disk).Strict + 50*time.Millisecond,
 		StepCPU:      20 * time.Millisecond,
-		Waiting:      4096,
 		Timers:       24,
-		Debts:        256,
 		Patience:     timing.TaskTimeout,
 		Tries:        timing.TaskTries,
 		Jobs:         jobs,
 	}
-	t.Node.Queues = queueLimits(t)
+	b.addDeclaredLimits(t)
 	if page := spec.Page(s.Node); b.settings.Seat == nil { // a user's wrapper need not forward sim.Pager
 		t.Node.Boot = checkers.BootFigures{
 			Records: page, Bytes: 256 * page, Slice: 4 * page,
@@ -71,47 +68,14 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 	}
 }
 
-// queueLimits returns the limits of the queues that a node keeps on behalf of others (I16).
-func queueLimits(t *checkers.Truth) map[string]int {
-	const shares, share = 8, 4 << 20 // of the causal buffer: the number of peers that can fill their share, and its size in bytes
-	return map[string]int{
-		"journal.waiting":               shares * t.Node.Waiting,
-		"journal.waiting-bytes":         shares * share,
-		"journal.share-bytes":           share,
-		"journal.share-evicted":         t.Node.Waiting,
-		"journal.refused":               4096,
-		"overlay.passive":               t.Views.Passive,
-		"overlay.requests":              3 * max(3, t.Views.Active),
-		"overlay.legacy-inbound":        t.Views.Side / 2,
-		"overlay.suggested":             t.Views.Passive / 4,
-		"overlay.lost":                  3,
-		"overlay.anchors":               12,
-		"overlay.budgets":               64,
-		"overlay.incompatible":          256,
-		"overlay.reassembly-bytes":      8 << 20,
-		"overlay.link-reassembly-bytes": 1 << 20,
-		"signaling.callers":             256,
-		"signaling.answers":             8,
-		"broadcast.outbox-bytes":        256 << 10,
-		"broadcast.announcements":       1024,
-		"broadcast.awaited":             1024,
-		"broadcast.doubts":              64,
-		"broadcast.leaders":             32,
-		"broadcast.scores":              64,
-		"reconcile.wanted":              1024,
-		"reconcile.cells":               t.Node.Pulls.Cells,
-		"replica.debts":                 t.Node.Debts,
-		"quorum.writes":                 16,
-		"tasks.kept":                    1 << 16,
-		"tasks.assigned":                64,
-		"tasks.answered":                64,
-		"tasks.partial":                 4,
-		"beacon.questions":              256,
-		"shelf.loans":                   64,
-		"shelf.unconfirmed-bytes":       16 << 20,
-		"shelf.copies-with-orphans":     0,
-		"lender.orders":                 2,
-		"node.views":                    256,
+// addDeclaredLimits tells the checkers the limits that each build of the run declares.
+func (b *builder) addDeclaredLimits(t *checkers.Truth) {
+	checkers.SetLimits(t, checkers.DeclareLimits(spec.DeclaredLimits()))
+	t.CompiledLimits = map[string]*checkers.Limits{}
+	for _, r := range b.releases() {
+		if r.build != nil {
+			t.CompiledLimits[r.Name] = checkers.DeclareLimits(r.build.Limits())
+		}
 	}
 }
 

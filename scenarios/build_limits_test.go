@@ -21,7 +21,9 @@ func TestEachCapIsJudged(t *testing.T) {
 			}
 		}
 	}
-	for name := range queueLimits(&checkers.Truth{}) {
+	var truth checkers.Truth
+	checkers.SetLimits(&truth, nil)
+	for name := range truth.Node.Queues {
 		if !told["most in "+name] {
 			t.Errorf("no node told of %s", name)
 		}

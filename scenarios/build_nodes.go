@@ -24,12 +24,13 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 	pools := b.layout.contactPools(b.scenario.Node.Contacts)
 	adv := newAdversary(b.layout, seed)
 	window := b.rollbackWindow()
+	page := spec.Page(b.scenario.Node) // also for a compiled build with another default
 	private := b.settings.Set["store"] == "private"
 	for i := range b.layout.hosts {
 		m := &b.layout.hosts[i]
 		cfg := node.Config{
 			Store: b.store, Models: models, Signaling: b.signaling, StaticPeers: b.topology != nil,
-			Kernels: kernels, Agents: agents, Self: sim.AddrOf(m.host), Profile: deviceprofile.Name(m.group.Device), Page: b.scenario.Node.Page,
+			Kernels: kernels, Agents: agents, Self: sim.AddrOf(m.host), Profile: deviceprofile.Name(m.group.Device), Page: page,
 			Membership: overlay.Membership(spec.MembershipOf(b.scenario.Node)),
 			Fanout:     spec.Fanout(b.scenario.Node), Period: spec.GossipPeriod(b.scenario.Node), Heads: headComparisons, Receipts: b.scenario.Node.Quorum(), Jobs: jobs, Index: m.group.Index,
 		}

@@ -15,11 +15,7 @@ func (b *builder) openCompiled(name, folder string) (*wasmnode.Build, error) {
 
 // compiledBuilds lists the compiled builds of the run, each once.
 func (b *builder) compiledBuilds() (list []results.NodeBuild) {
-	all := append(slices.Concat(b.paths...), b.published()...)
-	if b.mix != nil {
-		all = append(all, b.mix.release)
-	}
-	for _, r := range all {
+	for _, r := range b.releases() {
 		if r.build != nil && !slices.ContainsFunc(list, func(x results.NodeBuild) bool { return x.Name == r.source }) {
 			list = append(list, results.NodeBuild{Name: r.source, Commit: r.build.Commit, SHA256: r.build.SHA256})
 		}

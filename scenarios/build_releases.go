@@ -123,6 +123,15 @@ func (b *builder) openReleases() error {
 	return nil
 }
 
+// releases returns every release that a host of the run may start, some of them repeatedly.
+func (b *builder) releases() []*release {
+	all := append(slices.Concat(b.paths...), b.published()...)
+	if b.mix != nil {
+		all = append(all, b.mix.release)
+	}
+	return all
+}
+
 // addReleaseTruth tells the checkers which releases a host runs.
 func (b *builder) addReleaseTruth(h *checkers.Host, m *hostInfo) {
 	path := b.pathOf(m)

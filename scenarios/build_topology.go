@@ -17,7 +17,6 @@ import (
 const (
 	maxTopologyHosts = 1000 // in one space; deadlines grow with the longest path
 	maxLinks         = 99   // of a host in one space: an active view has at most 100 slots, and keeps one free
-	maxViewSlots     = 210  // of a host in all its spaces
 )
 
 // topology holds the fixed links of each space, in the order of layout.spaces.
@@ -189,6 +188,8 @@ func (b *builder) fitNodesToTopology(key string) error {
 			receipts = honest
 		}
 	}
+	limits := spec.DeclaredLimits()
+	maxViewSlots := limits["overlay.links"] - limits["overlay.side-links"] // of a host in all its spaces
 	switch {
 	case (most+1)*spaces > maxViewSlots:
 		return fmt.Errorf("%s: %d links in each of %d spaces exceed the %d connections of a node; use fewer links or spaces", key, most, spaces, maxViewSlots)

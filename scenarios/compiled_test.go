@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"maps"
 	"path/filepath"
 	"slices"
 	"testing"
@@ -8,6 +9,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/internal/wasmnode"
+	"github.com/lifegraph-os/lgos-sim/node/kernel"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
@@ -25,6 +27,18 @@ func withBuild(s Scenario, build string) Scenario {
 		}
 	}
 	return s
+}
+
+func TestCompiledNodesDeclareTheirLimits(t *testing.T) {
+	slow.Skip(t) // each new commit must be compiled first
+	own, err := wasmnode.Open(workingTree, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := kernel.Release(wire.Newest).Limits()
+	if !maps.Equal(own.Limits(), want) {
+		t.Errorf("the compiled node declares %v, want %v", own.Limits(), want)
+	}
 }
 
 // The adapter, the compiler and the runtime must not change what a node does.

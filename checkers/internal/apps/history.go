@@ -44,7 +44,9 @@ func (s *Scene) IfNotDeleted(vertexType string) *Scene {
 	if err != nil {
 		return nil
 	}
-	return NewScene(s.History, graph, s.User)
+	intact := NewScene(s.History, graph, s.User)
+	intact.Limits = s.Limits
+	return intact
 }
 
 // DeletedType returns the type of a deleted vertex, or "".

@@ -92,6 +92,7 @@ func (s *Scene) withOnly(ops []*model.Operation) *Scene {
 	graph.IgnoresDeleted = s.Graph.IgnoresDeleted
 	earlier := NewScene(s.History, graph, s.User)
 	earlier.Wall = s.Wall
+	earlier.Limits = s.Limits
 	return earlier
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -24,9 +25,6 @@ func StateOf[M ~map[K]V, K comparable, V any](f *Facts) M {
 	return m
 }
 
-// MaxSubscriptions is how many subscriptions to texts a node accepts, and how many to views.
-const MaxSubscriptions = 256
-
 // subscriberKey names the subscriptions of one kind during one boot of a host.
 type subscriberKey struct {
 	host sim.HostID
@@ -37,8 +35,10 @@ type subscriberKey struct {
 // SubscriptionLimit is the precondition of a request that subscribes.
 func SubscriptionLimit(f *Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
 	count, k := StateOf[map[subscriberKey]int](f), subscriberKey{r.Host, r.Life, r.Kind}
-	if count[k]++; count[k] > MaxSubscriptions {
-		return fmt.Sprintf("the host already has %d such subscriptions", MaxSubscriptions), false
+	most := f.Truth.Limit(r.Host, r.Life, truth.Subscriptions)
+	count[k]++
+	if count[k] > most {
+		return fmt.Sprintf("the host already has %d such subscriptions", most), false
 	}
 	return "", true
 }
@@ -95,7 +95,7 @@ func (f *Facts) elementIsLive(r *model.Request, e decode.ElementID, kind string)
 func FarFromViewLimit(f *Facts, r *model.Request) bool {
 	count, k := StateOf[map[subscriberKey]int](f), subscriberKey{r.Host, r.Life, "views"}
 	count[k]++
-	return count[k] <= MaxSubscriptions/2
+	return count[k] <= f.Truth.Limit(r.Host, r.Life, truth.Subscriptions)/2
 }
 
 // ViewSubscriptionLimit is SubscriptionLimit for a view. It is exact on a host that subscribes to no other kind of view.

@@ -28,6 +28,9 @@ type Projection struct {
 	Invariants []Invariant
 	Meanings   Meanings // see App
 
+	// Conceals reports whether no view may tell the user of a live element. It guards the fields that a reply adds; nil stands for false.
+	Conceals func(s *Scene, e ID) bool
+
 	NewOracle func(Env, *report.Table) Oracle // for further checks; may be nil
 }
 
@@ -71,6 +74,10 @@ type ViewSpec struct {
 
 	Required, Optional Fields
 	Render             func(s *Scene, f Values) Object // for a user who has a role; should be naive
+
+	// Conditional lists the paths of the keys that Render sets only in some states, such as blocks[].placeholder, so that one in
+	// the wrong state does not pass as an added field. Parts that are Exact, and views that withhold their subject, need none.
+	Conditional []string
 }
 
 // Invariant is a promise about the replies to some views. It is checked before they are compared with Render, so that a

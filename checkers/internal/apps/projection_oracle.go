@@ -48,7 +48,7 @@ func (p *Projection) NewChecks(h *model.History, shared SharedProperties, t *rep
 
 // CheckView checks a reply to a view that was shown in a scene.
 func (o *ProjectionOracle) CheckView(at time.Duration, r *model.Request, s *Scene, reply []byte) {
-	o.checkView(at, r, s, reply, o.rebuild(r, s))
+	o.checkView(at, r, s, reply, o.rebuild(r, s, reply))
 }
 
 // CheckRecentView is CheckView for a view that may have been rendered in any of several scenes. It checks the view against the
@@ -57,8 +57,8 @@ func (o *ProjectionOracle) CheckRecentView(at time.Duration, r *model.Request, s
 	timeInDoubt := false
 	for _, scene := range scenes {
 		s := scene()
-		want := o.rebuild(r, s)
-		if bytes.Equal(want, reply) {
+		want := o.rebuild(r, s, reply)
+		if bytes.Equal(want.fitted, reply) {
 			o.checkView(at, r, s, reply, want)
 			return
 		}
@@ -69,16 +69,24 @@ func (o *ProjectionOracle) CheckRecentView(at time.Duration, r *model.Request, s
 	o.CheckView(at, r, s, reply)
 }
 
-// rebuild returns the view that a request must show in a scene.
-func (o *ProjectionOracle) rebuild(r *model.Request, s *Scene) []byte {
-	view := Object{"role": RoleName(s.Role)}
-	if s.Role != 0 {
-		maps.Copy(view, o.spec.Views[r.Kind].Render(s, As[Values](r.Body)))
-	}
-	return EncodeView(view)
+// expectedView is the view that a request must show in a scene.
+type expectedView struct {
+	view   Object
+	fitted []byte // to the reply
+	added  []AddedField
 }
 
-func (o *ProjectionOracle) checkView(at time.Duration, r *model.Request, s *Scene, reply, want []byte) {
+func (o *ProjectionOracle) rebuild(r *model.Request, s *Scene, reply []byte) expectedView {
+	spec, view := o.spec.Views[r.Kind], Object{"role": RoleName(s.Role)}
+	s.Limits = o.history.Truth.LimitsIn(r.Host, r.Life)
+	if s.Role != 0 {
+		maps.Copy(view, spec.Render(s, As[Values](r.Body)))
+	}
+	fitted, added := Fit(view, reply, spec.Conditional...)
+	return expectedView{view, fitted, added}
+}
+
+func (o *ProjectionOracle) checkView(at time.Duration, r *model.Request, s *Scene, reply []byte, want expectedView) {
 	var got Values
 	f, where := As[Values](r.Body), OnRequest(at, r).Space(r.Space)
 	if o.history.WideCBOR.Unmarshal(reply, &got) != nil {
@@ -99,7 +107,7 @@ func (o *ProjectionOracle) checkView(at time.Duration, r *model.Request, s *Scen
 		o.Views.Check() // there is nothing more to it
 		return
 	}
-	render := func(s *Scene) []byte { return o.rebuild(r, s) }
+	render := func(s *Scene) []byte { return o.rebuild(r, s, reply).fitted }
 	missed := func() *model.Operation { return s.MissedIn(reply, render) }
 	for i, x := range o.spec.Invariants {
 		if !slices.Contains(x.Views, r.Kind) {
@@ -107,9 +115,10 @@ func (o *ProjectionOracle) checkView(at time.Duration, r *model.Request, s *Scen
 		}
 		o.checkInvariant(i, r, where, missed, func() string { return x.Check(s, r.Kind, f, got) })
 	}
-	if bytes.Equal(want, reply) {
+	if bytes.Equal(want.fitted, reply) {
 		o.shared.links.CheckN(bytes.Count(reply, []byte("\x67element"))) // the rebuilt view has the right states
 		o.Views.Check()
+		o.checkAdded(where, r, s, want)
 		return
 	}
 	if s.timeInDoubt {
@@ -124,7 +133,7 @@ func (o *ProjectionOracle) checkView(at time.Duration, r *model.Request, s *Scen
 			}
 		}
 	})
-	path, wanted, shown := firstDifference(r.Kind, want, reply)
+	path, wanted, shown := firstDifference(r.Kind, want.fitted, reply)
 	o.Views.Check()
 	o.Views.Fail(Blame(o.Views, where, missed).Want("%s", wanted).Got("%s", shown),
 		"host %d showed %s for request %d, which does not follow from its %d operations", r.Host, path, r.ID, len(s.Graph.Set.Ops))
@@ -134,6 +143,7 @@ func (o *ProjectionOracle) checkView(at time.Duration, r *model.Request, s *Scen
 // returns the scene with that operation, or the reason why it is not known.
 func (o *ProjectionOracle) CheckWrite(r *model.Request, s *Scene, signed *model.Operation, after func() (*Scene, string)) {
 	w, f, where := o.spec.Writes[r.Kind], As[Values](r.Body), OnRequest(r.At, r).Space(r.Space)
+	s.Limits = o.history.Truth.LimitsIn(r.Host, r.Life)
 	why := w.denial(s, f)
 	breaksPromise := why == "" && o.checkWriteInvariants(r, s, signed != nil)
 	switch {
@@ -158,6 +168,7 @@ func (o *ProjectionOracle) CheckWrite(r *model.Request, s *Scene, signed *model.
 			o.Requests.Skip(skip)
 			return
 		}
+		result.Limits = s.Limits
 		o.Requests.Check()
 		if why := w.Effect(s, result, f, signed); why != "" {
 			o.Requests.Fail(where.Ops(signed.ID), "host %d signed operation %s for request %d (%s), but %s", r.Host, signed, r.ID, r.Kind, why)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // Record describes a type of vertex whose registers users set directly. Any writer creates one, and its creator or an admin
@@ -107,17 +108,23 @@ func (s *Scene) SummaryOrNull(e ID) any {
 // ListLimit accepts the field "limit" of a view, which bounds each of its lists.
 func ListLimit() Validator { return IntRange(1, 1000) }
 
-// Leading returns as many of the first items of a list as ListLimit allows, 50 by default.
-func Leading[T any](f Values, list []T) []T {
-	limit := int64(50)
-	if f.Has("limit") {
-		limit = f.Int("limit")
+// PageLength returns how many items a list of a view has at most: the number in a field of the request, or else the host's default.
+func (s *Scene) PageLength(f Values, field string) int {
+	if !f.Has(field) {
+		return s.Limit(truth.PageItems)
 	}
-	return list[:min(int64(len(list)), limit)]
+	return int(f.Int(field))
+}
+
+// Leading returns as many of the first items of a list as the field "limit" allows.
+func Leading[T any](s *Scene, f Values, list []T) []T {
+	return list[:min(len(list), s.PageLength(f, "limit"))]
 }
 
 // Trailing is like Leading for the last items.
-func Trailing[T any](f Values, list []T) []T { return list[len(list)-len(Leading(f, list)):] }
+func Trailing[T any](s *Scene, f Values, list []T) []T {
+	return list[len(list)-len(Leading(s, f, list)):]
+}
 
 // Where returns a new list of the items that meet a condition.
 func Where[T any](list []T, meets func(T) bool) []T {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 )
 
@@ -19,7 +20,8 @@ type Scene struct {
 	History *model.History
 	Graph   *views.Graph
 	User    decode.Key
-	Role    int // the user's; 0 for none
+	Role    int           // the user's; 0 for none
+	Limits  *truth.Limits // of the host's build, in the scene of a request
 
 	// Wall is the host's wall clock when it rendered a view or decided a write, to within WallError.
 	Wall, WallError time.Duration
@@ -42,6 +44,9 @@ func NewScene(h *model.History, g *views.Graph, user decode.Key) *Scene {
 
 // Schema returns the highest schema that the host knows. It is only for the scene of a request.
 func (s *Scene) Schema() uint8 { return s.Graph.State.Schema() }
+
+// Limit returns a limit of the host's build. It is only for the scene of a request.
+func (s *Scene) Limit(limit truth.Limit) int { return truth.LimitOf(s.Limits, limit) }
 
 // RoleOf returns a user's role, or 0.
 func (s *Scene) RoleOf(user decode.Key) int {
@@ -218,7 +223,7 @@ func (s *Scene) Summary(e ID) Object {
 			title = []rune(text)
 		}
 	}
-	return Object{"element": e, "state": s.State(e), "type": s.Type(e), "app": AppOf(s.Type(e)), "title": string(title[:min(len(title), 80)])}
+	return Object{"element": e, "state": s.State(e), "type": s.Type(e), "app": AppOf(s.Type(e)), "title": string(title[:min(len(title), s.Limit(truth.TitleLength))])}
 }
 
 // Links returns the links from an element and those to it.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -102,7 +103,7 @@ func (c *Conservation) checkPriority(e *sim.Event, l *outLink, b *broadcast) {
 	at, priority := e.Key.At, largePriority
 	if strings.HasPrefix(b.op.Kind, "rights.") {
 		priority = rightsPriority
-	} else if len(b.op.Bytes) <= c.Truth.Broadcast.Small {
+	} else if len(b.op.Bytes) <= c.Truth.Limit(e.Host, e.Life, truth.SmallOpBytes) {
 		priority = smallPriority
 	}
 	c.Checked++

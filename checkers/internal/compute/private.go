@@ -53,6 +53,7 @@ type taskHost struct {
 	thisBoot
 	up     bool
 	life   uint32
+	limits *truth.Limits                  // of the build of its last boot
 	open   map[*task]int                  // its unfinished tasks, with their numbers
 	terms  map[decode.Key][]*termsRequest // by space, in the order of the requests
 	kept   int                            // bytes of its finished tasks
@@ -60,6 +61,16 @@ type taskHost struct {
 	failed bool // a job has failed on its device
 
 	accepted map[spaceIdentity]int // an upper bound on the results of a worker that it accepted in a row
+}
+
+func (h *taskHost) limit(limit truth.Limit) int { return truth.LimitOf(h.limits, limit) }
+
+// crowded reports whether so many attempts are open that the host need start no further task.
+func (h *taskHost) crowded() bool { return h.loaded >= h.limit(truth.BusyWorkers) }
+
+// keepsMany reports whether the host has so many finished tasks that it may forget some.
+func (h *taskHost) keepsMany() bool {
+	return h.ended > h.limit(truth.KeptTasks) || h.kept > h.limit(truth.KeptTaskBytes)/2
 }
 
 // thisBoot is the part of a taskHost that a restart clears.
@@ -206,6 +217,9 @@ func (v *privateTasks) onRestart(e *sim.Event, h *taskHost) {
 	v.checkNotIdle(e.Host, e.Key.At)
 	t := v.Truth.Host(e.Host)
 	h.thisBoot = thisBoot{signedInAt: truth.Forever}
+	if e.Kind == sim.OnBoot {
+		h.limits = v.Truth.LimitsIn(e.Host, e.Life)
+	}
 	h.up, h.life = e.Kind == sim.OnBoot && t.Honest && truth.SchemaIn(t, e.Life) >= 3, e.Life
 }
 

@@ -41,12 +41,6 @@ type evidence struct {
 	Step    uint64       `cbor:"step"`
 }
 
-// What a requester keeps of its finished tasks for revisits.
-const (
-	maxKeptTasks = 65536
-	maxKeptBytes = 32 << 20
-)
-
 func (v *privateTasks) openEvidence(o *model.Operation) (x *evidence, ok bool) {
 	x = &evidence{op: o}
 	return x, v.CBOR.Unmarshal(v.NamedArgs(o), x) == nil
@@ -150,7 +144,7 @@ func (v *privateTasks) checkStanding(t *task, end sim.End) {
 		p.Skip(skipUnstable)
 	case t.last.life != h.life && !t.promised:
 		p.Skip("result lost in a crash")
-	case h.ended > maxKeptTasks || h.kept > maxKeptBytes/2:
+	case h.keepsMany():
 		p.Skip("task may be forgotten")
 	default:
 		v.checkSupportsTrusted(h, t.last, end.At-slack)

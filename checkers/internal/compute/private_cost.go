@@ -8,16 +8,13 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Transfers of inputs and outputs.
-const (
-	chunkBytes  = 16 << 10
-	windowBytes = 4 * chunkBytes
-	maxPartials = 4 // unfinished transfers that a host keeps for later attempts
-)
+// chunkBytes is the size of the chunks of inputs and outputs.
+const chunkBytes = 16 << 10
 
 // transferKey identifies, at its receiver, the transfer of one input or output.
 type transferKey struct {
@@ -104,6 +101,7 @@ func (v *privateTasks) checkChunk(e *sim.Event, h *taskHost, k transferKey, size
 		return
 	}
 	p, arrived, end := v.p.transferResumes, h.transfers[k], m.Offset+uint64(len(m.Data))
+	windowBytes := uint64(h.limit(truth.TransferWindow)) * chunkBytes
 	switch {
 	case m.Offset+windowBytes >= arrived:
 		p.Check()
@@ -122,6 +120,6 @@ func (v *privateTasks) checkChunk(e *sim.Event, h *taskHost, k transferKey, size
 		delete(h.transfers, k)
 	default:
 		put(&h.transfers, k, max(arrived, end))
-		h.manyTransfers = h.manyTransfers || len(h.transfers) > maxPartials
+		h.manyTransfers = h.manyTransfers || len(h.transfers) > h.limit(truth.PartialTransfers)
 	}
 }

@@ -138,7 +138,7 @@ func (v *privateTasks) checkDenial(h *taskHost, t *task, r *model.Request, code 
 }
 
 func (v *privateTasks) mayBeForgotten(h *taskHost, t *task) bool {
-	return v.MayHaveLostDisk(t.host, t.at) || t.state != taskOpen && (h.ended > maxKeptTasks || h.kept > maxKeptBytes/2)
+	return v.MayHaveLostDisk(t.host, t.at) || t.state != taskOpen && h.keepsMany()
 }
 
 // checkOutcomeKept checks a task that had ended before its requester restarted, and is open again.
@@ -319,7 +319,7 @@ func (v *privateTasks) checkNotStalled(h *taskHost, t *task, at report.Violation
 		}
 	}
 	since := t.activeAt + wait + slack
-	if since+slack > now || h.loaded >= maxBusyWorkers || h.crowdedAt > now-slack || !v.attended(t, now-2*slack) {
+	if since+slack > now || h.crowded() || h.crowdedAt > now-slack || !v.attended(t, now-2*slack) {
 		p.Skip("work in progress")
 		return
 	}

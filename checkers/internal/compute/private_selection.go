@@ -7,15 +7,9 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
-)
-
-// Limits of a requester's selection.
-const (
-	maxOpenAttempts = 8                // with one worker
-	maxBusyWorkers  = 24               // no new task starts while this many have attempts
-	maxBackoff      = 10 * time.Second // after a decline or an expired lease
 )
 
 // roster lists the honest devices of a space that have offered to work.
@@ -167,7 +161,7 @@ func (v *privateTasks) pool(h *taskHost, t *task, since, now time.Duration) (poo
 		}
 		terms, who := &c.terms[len(c.terms)-1], spaceIdentity{t.space.ID, c.identity}
 		equipped := terms.Profile != "" || model.IsGraphKind(t.info.Kind)
-		if equipped && !terms.Validator && t.fits(terms, false) && h.convicted[who] == nil && h.relations[who].free(since, now) {
+		if equipped && !terms.Validator && t.fits(terms, false) && h.convicted[who] == nil && h.relations[who].free(since, now, h.limit(truth.WorkerLoad)) {
 			pool, taken[c.identity] = append(pool, c), true
 		}
 	}
@@ -175,8 +169,8 @@ func (v *privateTasks) pool(h *taskHost, t *task, since, now time.Duration) (poo
 }
 
 // free reports whether neither load nor a back-off has kept the requester from drawing the identity since a time.
-func (r *relation) free(since, now time.Duration) bool {
-	return r == nil || len(r.open) < maxOpenAttempts && r.avoided < since && r.fullAt <= since &&
+func (r *relation) free(since, now time.Duration, maxLoad int) bool {
+	return r == nil || len(r.open) < maxLoad && r.avoided < since && r.fullAt <= since &&
 		!slices.ContainsFunc(r.open, func(a *attempt) bool { return now >= a.at+a.task.lease() })
 }
 
@@ -195,13 +189,13 @@ func (v *privateTasks) closeAttempt(h *taskHost, a *attempt, now time.Duration) 
 	}
 	r := v.relationOf(h, a)
 	if a.declined != "" || now >= a.at+a.task.lease() {
-		r.avoided = now + maxBackoff + slack
+		r.avoided = now + truth.DelayOf(h.limits, truth.WorkerBackoffMS) + slack
 	}
 	if i := slices.Index(r.open, a); i >= 0 {
-		if len(r.open) >= maxOpenAttempts {
+		if len(r.open) >= h.limit(truth.WorkerLoad) {
 			r.fullAt = now
 		}
-		if h.loaded >= maxBusyWorkers {
+		if h.crowded() {
 			h.crowdedAt = now
 		}
 		r.open, h.loaded, h.unloadedAt = slices.Delete(r.open, i, i+1), h.loaded-1, now
@@ -231,7 +225,7 @@ func (v *privateTasks) checkDraw(e *sim.Event, h *taskHost, a *attempt) {
 			load++
 		}
 	}
-	if v.p.workerLoad.Check(); load >= maxOpenAttempts {
+	if v.p.workerLoad.Check(); load >= h.limit(truth.WorkerLoad) {
 		v.p.workerLoad.Fail(t.violation(a.at, a.peer).Event(e.ID()),
 			"host %d gave task %s to host %d, which had %d of its attempts open", t.host, t, a.peer, load)
 	}

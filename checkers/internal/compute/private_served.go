@@ -51,7 +51,7 @@ func (v *privateTasks) checkServed(h *taskHost, t *task, at report.Violation, no
 	case v.timersUnreliable(t, now):
 		p.Skip(skipFault)
 		return
-	case since >= now || !v.attended(t, since) || h.loaded >= maxBusyWorkers:
+	case since >= now || !v.attended(t, since) || h.crowded():
 		p.Skip("requester signed out, crowded or still learning of workers")
 		return
 	case !quorum && (t.results > 0 || !v.refereesItself(t)):

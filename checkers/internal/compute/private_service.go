@@ -14,11 +14,13 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// A worker may call itself busy with this many unanswered jobs, or with this many bytes of their states.
-const (
-	busyJobs  = 8
-	busyBytes = 64 << 20
-)
+// busyBytes returns how many bytes of the states of unanswered jobs allow a worker to call itself busy.
+func (h *taskHost) busyBytes() uint64 { return uint64(h.limit(truth.JobBytes)) / 2 }
+
+// mayBeBusy reports whether a worker is at least halfway to one of its limits on unanswered jobs.
+func (h *taskHost) mayBeBusy() bool {
+	return len(h.unanswered) > min(h.limit(truth.QueuedJobsPerUser), h.limit(truth.QueuedJobs))/2 || h.owedBytes > h.busyBytes()
+}
 
 // server is what an honest host owes to requesters during one boot.
 type server struct {
@@ -64,7 +66,7 @@ func (h *taskHost) serviceOf(k assignKey) *service {
 func (v *privateTasks) beginService(e *sim.Event, h *taskHost, k assignKey, x *assigned, m *decode.TaskMessage, repeated bool) {
 	_, owed := h.unanswered[k]
 	if !owed {
-		states := min(m.Job.Size, busyBytes) * uint64(x.job.steps+1)
+		states := min(m.Job.Size, h.busyBytes()) * uint64(x.job.steps+1)
 		put(&h.unanswered, k, states)
 		h.owedBytes += states
 	}
@@ -156,7 +158,7 @@ func (v *privateTasks) checkAnswer(e *sim.Event, h *taskHost, s *service, m *dec
 	switch {
 	case m.Type == "result", m.Reason == "model" && s.fetchFailed, m.Reason == "failed" && s.jobFailed:
 		p.Check()
-	case m.Reason == "busy" && (len(h.unanswered) > busyJobs || h.owedBytes > busyBytes):
+	case m.Reason == "busy" && h.mayBeBusy():
 		p.Check()
 	case m.Reason == "model":
 		v.p.downloadCompletes.Fail(at, "host %d declined task %s of host %d for lack of its model, although no download had failed", e.Host, t, t.host)

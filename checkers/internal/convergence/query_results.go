@@ -72,7 +72,8 @@ func (c *Checker) checkQueryResults() {
 		}
 		p.Check()
 		c.count.queries++
-		if want := decode.Encode(graph.Evaluate(q)); !bytes.Equal(x.reply, want) {
+		want := apps.FitResult(p, x.Kind, decode.Encode(graph.Evaluate(q)), x.reply)
+		if !bytes.Equal(x.reply, want) {
 			render := func(s *apps.Scene) []byte { return decode.Encode(s.Graph.Evaluate(q)) }
 			missed := func() *model.Operation { return apps.NewScene(c.History, graph, x.Identity).MissedIn(x.reply, render) }
 			p.Fail(apps.Blame(p, apps.OnRequest(x.at, x.Request), missed).

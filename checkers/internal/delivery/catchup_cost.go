@@ -6,6 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -106,7 +107,8 @@ func (d *Checker) checkCatchUpCost() {
 			continue
 		}
 		d.props.catchUpCost.Check()
-		if limit := c.missed.Bytes + c.requested.Bytes + d.Truth.Node.Dials*d.Truth.Node.Answer; c.duplicates.Bytes > limit {
+		limit := c.missed.Bytes + c.requested.Bytes + d.Truth.Node.Dials*d.Truth.GreatestLimit(truth.CatchUpBytes) // of any supplier
+		if c.duplicates.Bytes > limit {
 			v := report.At(c.lastAt, sim.HostID(h)).Event(c.lastEvent)
 			d.props.catchUpCost.Fail(v.Want("at most %d bytes", limit).Got("%d", c.duplicates.Bytes),
 				"host %d was sent %d old operations that it already had, after it missed %d (%d bytes) and requested %d bytes by id",

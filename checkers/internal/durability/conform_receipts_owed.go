@@ -70,7 +70,7 @@ func (d *Checker) onReceiptRequest(e *sim.Event) {
 			slices.ContainsFunc(k.owed, func(x owedReceipt) bool { return x.tracked == p && x.conn == in.Conn }) {
 			continue
 		}
-		if owedOn(k.owed, in.Conn) >= d.Truth.Node.Debts {
+		if owedOn(k.owed, in.Conn) >= d.Truth.Limit(e.Host, e.Life, truth.OwedReceipts) {
 			d.props.receiptOnCommit.Skip("too many receipts owed")
 			continue // a host may drop the request, and is asked again
 		}

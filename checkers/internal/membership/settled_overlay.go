@@ -98,7 +98,9 @@ func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []s
 		}
 		n, _ := o.hosts[h].degree(space)
 		active, passive, withViews = active+n, passive+known, withViews+1
-		slots += min(views.Active, (views.Degree-views.Side)/len(o.truth.Host(h).Spaces), len(hosts)-1)
+		links, _ := o.truth.LimitRange(h, truth.TabLinks)
+		_, side := o.truth.LimitRange(h, truth.SideLinks)
+		slots += min(views.Active, (links-side)/len(o.truth.Host(h).Spaces), len(hosts)-1)
 	}
 	if withViews == 0 {
 		return

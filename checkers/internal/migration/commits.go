@@ -9,13 +9,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 const (
-	maxStepRecords = 32
-
 	skipHarmed  = "disk damaged or lost"
 	skipEvicted = "node evicted operations"
 )
@@ -120,7 +119,9 @@ func (c *Checker) checkCopies(e *sim.Event, h *host, copied []migrated) {
 	if c.migrated += fresh; fresh == 0 {
 		return
 	}
-	if c.props.boundedSteps.Check(); fresh > maxStepRecords {
+	_, maxStepRecords := c.Truth.LimitRange(h.id, truth.MigrationRecords)
+	c.props.boundedSteps.Check()
+	if fresh > maxStepRecords {
 		c.props.boundedSteps.Fail(report.On(e, h.id).Want("at most %d", maxStepRecords).Got("%d", fresh), "host %d migrated too many records in one commit", h.id)
 	}
 }

@@ -14,9 +14,8 @@ import (
 
 // What the docs promise of a migration's pace.
 const (
-	stepTime     = 100 * time.Millisecond // between two steps
-	saveInterval = time.Minute            // the node records its running time this often, or eight times in the window
-	flushTime    = 5 * time.Second        // a power loss takes the relaxed commits of so long
+	saveInterval = time.Minute     // the node records its running time this often, or eight times in the window
+	flushTime    = 5 * time.Second // a power loss takes the relaxed commits of so long
 )
 
 // running returns for how long releases of format 2 have run on a host's disk.
@@ -92,7 +91,10 @@ func (c *Checker) checkCompletion(at time.Duration, h *host, d *disk) {
 		return
 	}
 	p := c.props.completion
-	steps := time.Duration(len(d.records)/maxStepRecords + 16) // steps grow again after a full disk
+	stepRecords, _ := c.Truth.LimitRange(h.id, truth.MigrationRecords)
+	_, stepMS := c.Truth.LimitRange(h.id, truth.MigrationStepMS)
+	stepTime := time.Duration(stepMS) * time.Millisecond
+	steps := time.Duration(len(d.records)/stepRecords + 16) // steps grow again after a full disk
 	needs := steps*(stepTime+c.Truth.Node.DiskStrict) + c.Truth.Node.Retry + truth.TimerSlack
 	switch {
 	case at-max(h.bootedAt, c.CommitRefusedAt[h.id].At) < needs:

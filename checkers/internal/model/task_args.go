@@ -21,7 +21,6 @@ const (
 const (
 	MaxTaskInput  = 8 << 20
 	MaxTaskStates = 32 << 20 // steps times the size of the input
-	MaxOpenTasks  = 4096
 	SecondsPerDay = 86400
 )
 

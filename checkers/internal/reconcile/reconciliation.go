@@ -339,7 +339,8 @@ func (r *Checker) Verdict(end sim.End) sim.Verdict {
 
 // checkHeadsSent checks that a neighbour was sent the host's heads in the quiescent period at the end of the run.
 func (r *Checker) checkHeadsSent(h sim.HostID, l *link, conns int, end sim.End) {
-	cycle := time.Duration(r.Truth.Node.Pulls.Idle+conns+1) * r.Truth.Node.GossipPeriod * 11 / 10
+	_, idle := r.Truth.LimitRange(h, truth.IdlePeriods)
+	cycle := time.Duration(idle+conns+1) * r.Truth.Node.GossipPeriod * 11 / 10
 	switch p := r.props.headsRoundRobin; {
 	case !l.neighbour:
 	case end.Cut != "":

@@ -7,6 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -212,7 +213,8 @@ func (r *Checker) checkSupplierFrame(e *sim.Event, h *hostState, l *link, class 
 		r.props.servesHonestPulls.Check()
 	}
 	r.props.pullRate.Check()
-	if limit := limits.Served * r.rateWindows(s, e.Key.At); s.served > limit {
+	limit := r.Truth.Limit(e.Host, e.Life, truth.PullsServed) * r.rateWindows(s, e.Key.At)
+	if s.served > limit {
 		r.props.pullRate.Fail(report.On(e, e.Host, l.peer).Want("at most %d", limit).Got("%d", s.served),
 			"host %d served too many pulls by host %d within %v", e.Host, l.peer, e.Key.At-s.since)
 	}
@@ -222,7 +224,7 @@ func (r *Checker) checkSupplierFrame(e *sim.Event, h *hostState, l *link, class 
 func (r *Checker) checkRefusal(e *sim.Event, l *link) {
 	s, p := l.supply, r.props.servesHonestPulls
 	s.open = false
-	switch limit := r.Truth.Node.Pulls.Served; {
+	switch limit := r.Truth.Limit(e.Host, e.Life, truth.PullsServed); {
 	case !s.known:
 		r.skipUnknown(p, l)
 	case s.pulls > limit:

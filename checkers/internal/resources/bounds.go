@@ -37,18 +37,21 @@ type Bounds struct {
 
 // usage is the resources that a host has taken since its last boot.
 type usage struct {
-	tracked  bool
-	boot     *bootState // nil once the boot is over
-	newest   sim.HostID // the peer that connected in the last step, in which the host may have closed another connection
-	pipes    container.ConnTable[pipe]
-	timers   []step.TimerID
-	from     map[sim.HostID]int        // connections that each peer opened
-	waiting  map[decode.Key]sim.HostID // buffered operations, with the peer that sent each
-	shares   map[sim.HostID]int        // buffered operations by peer
-	walk     step.Conn                 // the connection on which a walk arrived in the step walked
-	walked   sim.Key
-	lastPush pushReceipts
-	lastConn step.Conn // carried the last packet
+	tracked   bool
+	life      uint32
+	limits    *truth.Limits // of its build
+	queueCaps map[string]int
+	boot      *bootState // nil once the boot is over
+	newest    sim.HostID // the peer that connected in the last step, in which the host may have closed another connection
+	pipes     container.ConnTable[pipe]
+	timers    []step.TimerID
+	from      map[sim.HostID]int        // connections that each peer opened
+	waiting   map[decode.Key]sim.HostID // buffered operations, with the peer that sent each
+	shares    map[sim.HostID]int        // buffered operations by peer
+	walk      step.Conn                 // the connection on which a walk arrived in the step walked
+	walked    sim.Key
+	lastPush  pushReceipts
+	lastConn  step.Conn // carried the last packet
 
 	walksUsed map[sim.HostID]time.Duration // pipe.walks of the connections that have closed
 	crowded   time.Duration                // until when the host may have forgotten some of these
@@ -85,6 +88,11 @@ func NewBounds(t *truth.Truth) *Bounds {
 	return b
 }
 
+// limit returns a limit of the build that runs on the tracked host of an event.
+func (b *Bounds) limit(e *sim.Event, limit truth.Limit) int {
+	return truth.LimitOf(b.hosts[e.Host].limits, limit)
+}
+
 // Name implements sim.Checker.
 func (b *Bounds) Name() string { return b.CheckerName }
 
@@ -107,6 +115,9 @@ func (b *Bounds) Observe(e *sim.Event) {
 		if t := b.truth.Host(e.Host); e.Kind == sim.OnBoot && t.Honest && truth.Speaks(t, 3, e.Life) {
 			*h = usage{tracked: true, from: map[sim.HostID]int{}, shares: map[sim.HostID]int{}}
 			h.walksUsed, h.dials = map[sim.HostID]time.Duration{}, map[sim.HostID]int{}
+			h.life = e.Life
+			h.limits = b.truth.LimitsIn(e.Host, e.Life)
+			h.queueCaps = b.truth.QueueCaps(e.Host, e.Life)
 			b.checkDamagedRecords(e)
 			b.beginBoot(e, h)
 		}
@@ -204,8 +215,10 @@ func release(held map[sim.HostID]int, peer sim.HostID) {
 // checkConnections checks a host's connections after a step in which one came up.
 func (b *Bounds) checkConnections(e *sim.Event, h *usage) {
 	t, views := b.truth.Host(e.Host), &b.truth.Views
+	side, links := b.truth.Limit(e.Host, h.life, truth.SideLinks), b.truth.Limit(e.Host, h.life, truth.TabLinks)
+	most := cmp.Or(t.Degree, min(side+views.Active*len(t.Spaces), links)) + len(b.truth.Signals.Services)
 	b.props.connections.Check()
-	if most := cmp.Or(t.Degree, min(views.Side+views.Active*len(t.Spaces), views.Degree)) + len(b.truth.Signals.Services); h.pipes.Len > most {
+	if h.pipes.Len > most {
 		b.props.connections.Fail(report.At(e.Key.At, e.Host).Want("at most %d", most).Got("%d", h.pipes.Len),
 			"host %d kept too many connections", e.Host)
 	}
@@ -263,9 +276,11 @@ func (b *Bounds) onSend(e *sim.Event, h *usage, out *step.Send) {
 		b.walks++
 		b.props.walkRate.Check()
 		l := cmp.Or(h.pipes.Get(h.walk), &pipe{}) // one that this step closed brings no more
-		if l.walks = max(l.walks, at) + views.Cycle/time.Duration(views.Walks); l.walks > at+2*views.Cycle {
+		walks := b.truth.Limit(e.Host, h.life, truth.WalksPerCycle)
+		l.walks = max(l.walks, at) + views.Cycle/time.Duration(walks)
+		if l.walks > at+2*views.Cycle {
 			b.props.walkRate.Fail(report.On(e, e.Host, e.Key.Src),
-				"host %d forwarded more than %d random walks of host %d in a cycle", e.Host, views.Walks, e.Key.Src)
+				"host %d forwarded more than %d random walks of host %d in a cycle", e.Host, walks, e.Key.Src)
 		}
 	}
 }
@@ -306,7 +321,8 @@ func (b *Bounds) onNote(e *sim.Event, h *usage, n *step.Note) {
 		h.shares[peer]++
 		b.waiting = max(b.waiting, h.shares[peer])
 		b.props.causalBuffer.Check()
-		if most := b.truth.Node.Waiting * len(b.truth.Host(e.Host).Spaces); h.shares[peer] > most {
+		most := b.truth.Limit(e.Host, h.life, truth.WaitingOps) * len(b.truth.Host(e.Host).Spaces)
+		if h.shares[peer] > most {
 			b.props.causalBuffer.Fail(report.On(e, e.Host, peer).Want("at most %d", most).Got("%d", h.shares[peer]),
 				"host %d buffered too many operations from host %d that lack their causal parents", e.Host, peer)
 		}
@@ -317,7 +333,7 @@ func (b *Bounds) onNote(e *sim.Event, h *usage, n *step.Note) {
 func (b *Bounds) Sample(at time.Duration, v sim.View) {
 	for h := range b.hosts {
 		if b.hosts[h].tracked {
-			b.checkQueues(at, sim.HostID(h), v.Inspect(sim.HostID(h), step.InspectQueues))
+			b.checkQueues(at, sim.HostID(h), b.hosts[h].queueCaps, v.Inspect(sim.HostID(h), step.InspectQueues))
 		}
 	}
 }
@@ -331,6 +347,7 @@ func (b *Bounds) Verdict(end sim.End) sim.Verdict {
 	}
 	b.Sample(end.At, end.View)
 	b.checkDeclaredTiming(end.At)
+	b.checkDeclaredLimits(end.At)
 	b.endBoots(end)
 	b.Metric("most connections of a host", float64(b.conns), "")
 	b.Metric("most unconfirmed on a connection", float64(b.bytes), "B")

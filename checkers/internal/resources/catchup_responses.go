@@ -7,6 +7,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -40,7 +41,8 @@ func (b *Bounds) checkCatchUpResponse(e *sim.Event, l *pipe, frame []byte) {
 			"host %d answered a summary of host %d without send credit", e.Host, peer)
 	}
 	b.props.responseSize.Check()
-	if most := b.truth.Node.Answer + framingBytes; len(frame) > most {
+	most := b.truth.Limit(e.Host, e.Life, truth.CatchUpBytes) + framingBytes
+	if len(frame) > most {
 		b.props.responseSize.Fail(report.On(e, e.Host, peer).Want("at most %d", most).Got("%d", len(frame)),
 			"host %d answered a summary of host %d with too many bytes", e.Host, peer)
 	}

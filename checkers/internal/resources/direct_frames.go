@@ -3,19 +3,17 @@ package resources
 import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Ceilings on the direct frames of one connection. The rate lies above the node's own limit, to allow for a fast clock.
-const (
-	directBytesPerSecond, directByteBurst = 1_200_000, 1_500_000
-	maxDirectBody                         = 32 << 10
-)
+const maxDirectBody = 32 << 10
 
 // checkDirectFrame checks a direct frame before it is counted among a connection's unsent bytes.
 func (b *Bounds) checkDirectFrame(e *sim.Event, l *pipe, frame []byte) {
 	p, why := b.props.directFrames, ""
+	directBytesPerSecond, directByteBurst := allowedRate(b.limit(e, truth.DirectRate)), b.limit(e, truth.DirectBurst)*3/2
 	switch body := decode.OpenDirectFrame(frame).Body; {
 	case l.protocol < 4:
 		why = "on a link without protocol 4"

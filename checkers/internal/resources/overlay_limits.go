@@ -5,14 +5,14 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 const (
 	neighbourClass    = 8
-	evictionsPerCycle = 8  // in each space: twice the node's own limit
-	rememberedPeers   = 32 // disconnected peers whose limits a node must keep: half of its own cap
+	evictionsPerCycle = 8 // in each space: twice the node's own limit
 )
 
 // offer is the range of protocols in a peer's handshake.
@@ -51,13 +51,13 @@ func (b *Bounds) checkEviction(e *sim.Event, h *usage, n *step.Note) {
 }
 
 // retainWalks remembers how much of its rate of walks the peer of a closed connection has used, since reconnecting must
-// not renew it. That does not hold while more peers have left than a node remembers.
+// not renew it. That does not hold while more peers have left than half of those that a node remembers.
 func (h *usage) retainWalks(l *pipe, at, cycle time.Duration) {
 	maps.DeleteFunc(h.walksUsed, func(_ sim.HostID, until time.Duration) bool { return until <= at })
 	if l.walks > at {
 		h.walksUsed[l.rates.peer] = max(h.walksUsed[l.rates.peer], l.walks)
 	}
-	if len(h.walksUsed) > rememberedPeers {
+	if len(h.walksUsed) > truth.LimitOf(h.limits, truth.RetainedBudgets)/2 {
 		h.crowded = at + 2*cycle
 	}
 }

@@ -5,17 +5,17 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Ceilings on what one connection can make a host do. They lie above the node's own limits, to allow for a fast clock
-// and for a busy host that handles packets later than they arrive.
-const (
-	framesPerSecond, frameBurst       = 6_000, 25_000
-	wantBytesPerSecond, wantByteBurst = 1_200_000, 5_000_000
-	relayedPerSecond, relayedBurst    = 100, 512
-	rebuildsPerSecond, rebuildBurst   = 2, 32 // for each space
-)
+// The rates that are checked lie above those that the node declares, to allow for a fast clock and for a busy host that handles
+// packets later than they arrive.
+func allowedRate(declared int) int  { return declared * 6 / 5 }
+func allowedBurst(declared int) int { return declared * 5 / 4 }
+
+// rebuildsPerSecond is the ceiling on the tree rebuilds that a host sends a peer in each space.
+const rebuildsPerSecond = 2
 
 // Classes of the frames whose rate is limited.
 const (
@@ -48,6 +48,7 @@ func (b *Bounds) checkReceiveRate(e *sim.Event, r *peerRates, frame []byte) {
 	if class, _ := decode.OpenV3Frame(frame); class == iWantClass || decode.FrameKind(frame) == decode.WantFrame {
 		r.wantStep = e.Key
 	}
+	framesPerSecond, frameBurst := allowedRate(b.limit(e, truth.FrameRate)), allowedBurst(b.limit(e, truth.FrameBurst))
 	b.props.frameRate.Check()
 	if r.frames.exceeds(e.Key.At, 1, framesPerSecond, frameBurst) {
 		r.frames = 0
@@ -63,6 +64,7 @@ func (b *Bounds) checkSendRates(e *sim.Event, r *peerRates, frame []byte) {
 	class, f := decode.OpenV3Frame(frame)
 	switch at := e.Key.At; {
 	case r.wantStep == e.Key && (class == gossipClass || decode.FrameKind(frame) == decode.PushFrame):
+		wantBytesPerSecond, wantByteBurst := allowedRate(b.limit(e, truth.WantRate)), allowedBurst(b.limit(e, truth.WantBurst))
 		b.props.wantRate.Check()
 		if r.wantBytes.exceeds(at, len(frame), wantBytesPerSecond, wantByteBurst) {
 			b.props.wantRate.Fail(report.On(e, e.Host, r.peer),
@@ -71,6 +73,7 @@ func (b *Bounds) checkSendRates(e *sim.Event, r *peerRates, frame []byte) {
 		}
 	case class == surveyClass:
 		spaces := max(1, len(b.truth.Host(e.Host).Spaces))
+		rebuildBurst := 2 * b.limit(e, truth.RebuildWaves)
 		b.props.rebuildRate.Check()
 		if r.rebuilds.exceeds(at, 1, spaces*rebuildsPerSecond, spaces*rebuildBurst) {
 			b.props.rebuildRate.Fail(report.On(e, e.Host, r.peer),
@@ -78,6 +81,8 @@ func (b *Bounds) checkSendRates(e *sim.Event, r *peerRates, frame []byte) {
 				e.Host, r.peer, rebuildsPerSecond, rebuildBurst)
 		}
 	case class == signalClass && f.Number(0) == 1 && len(b.truth.Host(e.Host).Spaces) > 0: // relayed, and not by a service
+		relayedBurst := 2 * b.limit(e, truth.SignalCallers)
+		relayedPerSecond := relayedBurst * 100 / 512 // a burst in about five seconds
 		b.props.relayRate.Check()
 		if r.relayed.exceeds(at, 1, relayedPerSecond, relayedBurst) {
 			b.props.relayRate.Fail(report.On(e, e.Host, r.peer),

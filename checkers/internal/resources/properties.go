@@ -13,6 +13,7 @@ type properties struct {
 	messageSize, highestProtocol                      *report.Property
 	responseCredit, responseSize, responseRepeats     *report.Property
 	pageSize, bootReads, bootStep, bootTime           *report.Property
+	declaredLimits                                    *report.Property
 	queueLengths, knownQueues, declaredTiming         *report.Property
 }
 
@@ -74,5 +75,7 @@ func declareProperties(t *report.Table) properties {
 			"A node reports a length for each internal queue, and caps only queues whose cap the scenario knows."),
 		declaredTiming: t.Safety("declared-timing",
 			"The timeouts and delays that the node release declares, from which deadlines are derived, are below fixed ceilings."),
+		declaredLimits: t.Safety("declared-limits",
+			"The queue sizes, rates and page sizes that each build declares, by which it is checked, are between fixed floors and ceilings."),
 	}
 }

@@ -4,13 +4,9 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
-)
-
-const (
-	maxReceiptsPerPush = 64
-	maxDamagedRecords  = 64
 )
 
 // pushReceipts counts the receipts that a host gave in the step in which it received a push.
@@ -26,7 +22,9 @@ func (b *Bounds) checkReceipts(e *sim.Event, p *pushReceipts, n *step.Note) {
 		return
 	}
 	b.props.receiptsPerPush.Check()
-	if p.count++; p.count == maxReceiptsPerPush+1 {
+	maxReceiptsPerPush := b.limit(e, truth.ReceiptsPerPush)
+	p.count++
+	if p.count == maxReceiptsPerPush+1 {
 		b.props.receiptsPerPush.Fail(report.On(e, e.Host, e.Key.Src),
 			"host %d answered one push of host %d with more than %d receipts", e.Host, e.Key.Src, maxReceiptsPerPush)
 	}
@@ -45,6 +43,7 @@ func (b *Bounds) checkDamagedRecords(e *sim.Event) {
 		}
 	}
 	b.props.damagedRecords.Check()
+	maxDamagedRecords := b.limit(e, truth.DamagedRecords)
 	if kept > maxDamagedRecords {
 		b.props.damagedRecords.Fail(report.On(e, e.Host).Want("at most %d", maxDamagedRecords).Got("%d", kept),
 			"host %d kept too many damaged records on its disk", e.Host)

@@ -113,7 +113,8 @@ func (c *Checker) checkPeerSupply(at time.Duration, h *host, artefact bool) {
 // one chunk for each of the peer's other neighbours.
 func (c *Checker) peerDeadline(h, peer *host, since time.Duration, chunks int) time.Duration {
 	net, n := &c.truth.Net, time.Duration(chunks)
-	each := 2*(net.Latency+c.truth.Node.StepCPU) + time.Duration(peer.links.Len)*chunkBytes*time.Second/serveRate
+	serveRate, peerTimeout := truth.LimitOf(c.truth.Limits, truth.ServeRate), truth.DelayOf(c.truth.Limits, truth.PeerTimeoutMS)
+	each := 2*(net.Latency+c.truth.Node.StepCPU) + time.Duration(peer.links.Len)*chunkBytes*time.Second/time.Duration(serveRate)
 	limit := c.staticDeadline() + n*each + time.Duration(truth.MaxResends(net, 2*chunks))*min(net.RTO, peerTimeout)
 	for _, other := range slices.Sorted(maps.Keys(h.askedAt)) {
 		if other != peer.id && h.askedAt[other] > since-peerTimeout {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -19,12 +20,10 @@ const (
 	chunkFrame
 )
 
-// The limits that launchers promise their peers.
+// The limits of the launchers' protocol.
 const (
-	maxFrame    = 64 << 10
-	chunkBytes  = 16 << 10
-	serveRate   = 256 << 10 // bytes a second
-	peerTimeout = 3 * time.Second
+	maxFrame   = 64 << 10
+	chunkBytes = 16 << 10
 )
 
 // link is an open connection.
@@ -71,10 +70,11 @@ func (c *Checker) checkFrame(e *sim.Event, h *host, l *link, frame []byte) {
 	}
 	switch frame[1] {
 	case manifestFrame, chunkFrame:
+		serveRate := truth.LimitOf(c.truth.Limits, truth.ServeRate) // every launcher is this build's
 		if h.servedTo > at+time.Millisecond {
 			p.Fail(report.On(e, e.Host, l.peer), "the launcher of host %d served its peers faster than %d bytes a second", e.Host, serveRate)
 		}
-		h.servedTo = max(h.servedTo, at) + time.Duration(len(frame))*time.Second/serveRate
+		h.servedTo = max(h.servedTo, at) + time.Duration(len(frame))*time.Second/time.Duration(serveRate)
 	case wantManifestFrame, wantChunkFrame:
 		if h.askedAt[l.peer] = at; len(h.poisoners) > 0 {
 			c.props.poisonerAvoided.Check()

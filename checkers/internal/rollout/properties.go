@@ -52,7 +52,7 @@ func declareProperties(t *report.Table) properties {
 		peerSupply: t.Liveness("peer-supply",
 			"A host gets a newer manifest and its artefact from a connected peer that has them, whatever the static host does."),
 		peerLimits: t.Conformance("peer-limits",
-			"A launcher sends frames only to nodes, none above 64 KiB, and serves at most 256 KiB a second."),
+			"A launcher sends frames only to nodes, none above 64 KiB, and serves no faster than the rate that it declares."),
 		poisonerAvoided: t.Conformance("poisoner-avoided",
 			"A launcher asks nothing more of a peer that has served a false artefact, and blames no honest peer."),
 	}

@@ -14,7 +14,7 @@ import (
 
 // Truth is the ground truth: what the builder of a scenario knows and no node does. It says which hosts are honest,
 // which identities they have, and the parameters from which checkers compute every bound. Of the node's code they
-// take only the timing that its release declares.
+// take only the timing and the limits that it declares.
 type Truth struct {
 	Hosts  []Host // host h is Hosts[h-1]
 	Spaces []Space
@@ -47,6 +47,9 @@ type Truth struct {
 	Net   NetFigures
 	Node  NodeFigures
 	Views ViewFigures
+
+	Limits         *Limits            // of this build; see SetLimits
+	CompiledLimits map[string]*Limits // of every compiled build in the run, by Release.Name
 
 	Signals SignalFigures
 	Rollout Rollout

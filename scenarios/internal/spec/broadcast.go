@@ -28,7 +28,7 @@ func (n Node) strategy() string { return cmp.Or(n.Strategy, "plumtree") }
 
 // BroadcastFigures returns the broadcast parameters with the defaults filled in.
 func BroadcastFigures(n Node) checkers.BroadcastFigures {
-	f := checkers.BroadcastFigures{Strategy: n.strategy(), Timeout: cmp.Or(n.Broadcast.Timeout, Timing().AnnounceTimeout), Small: 1 << 10}
+	f := checkers.BroadcastFigures{Strategy: n.strategy(), Timeout: cmp.Or(n.Broadcast.Timeout, Timing().AnnounceTimeout), Small: DeclaredLimits()["broadcast.small-bytes"]}
 	if !n.Broadcast.Unbatched {
 		f.Batch = cmp.Or(n.Broadcast.Batch, Timing().AnnounceBatch)
 	}

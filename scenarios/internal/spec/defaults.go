@@ -2,10 +2,12 @@ package spec
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/kernel"
+	"github.com/lifegraph-os/lgos-sim/node/launcher"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
@@ -41,6 +43,13 @@ func Fanout(n Node) int {
 
 // Timing returns the timing parameters that the node declares. The harness repeats none of them.
 func Timing() kernel.Timing { return kernel.Release(3).Timing() }
+
+// DeclaredLimits returns the tunable limits that this build's node and launcher declare, by name. The harness repeats none of them.
+func DeclaredLimits() map[string]int {
+	all := kernel.Release(wire.Newest).Limits()
+	maps.Copy(all, launcher.Limits())
+	return all
+}
 
 // GossipPeriod returns n.Gossip or its default.
 func GossipPeriod(n Node) time.Duration {

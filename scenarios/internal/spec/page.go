@@ -9,13 +9,12 @@ import (
 // Limits of Node.Page. With smaller pages, a boot would spend far longer waiting for reads than verifying, and the
 // checkers' deadlines do not allow for that.
 const (
-	defaultPage = 512
-	minPage     = 16
-	maxPage     = 1 << 16
+	minPage = 16
+	maxPage = 1 << 16
 )
 
 // Page returns the number of records in a page of the disk at boot.
-func Page(n Node) int { return cmp.Or(n.Page, defaultPage) }
+func Page(n Node) int { return cmp.Or(n.Page, DeclaredLimits()["boot.page"]) }
 
 func setPage(s *Scenario, v string) error {
 	n, err := strconv.Atoi(v)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -72,6 +73,5 @@ func agentCanRun(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (string,
 	case o.Verify != "" && refusesSealed(f, r):
 		return sealedSpace, false
 	}
-	const maxRuns = 16 // at once
-	return "", runs[key] <= maxRuns
+	return "", runs[key] <= f.Truth.Limit(r.Host, r.Life, truth.AgentRuns)
 }

@@ -73,7 +73,8 @@ func newSearchOracle(env apps.Env, t *report.Table) apps.Oracle {
 			return
 		}
 		p.Check()
-		if want := decode.Encode(map[string]any{"elements": index.Search(words)}); !bytes.Equal(reply.Body, want) {
+		want := apps.FitResult(p, r.Kind, decode.Encode(map[string]any{"elements": index.Search(words)}), reply.Body)
+		if !bytes.Equal(reply.Body, want) {
 			p.Fail(apps.OnRequest(e.Key.At, r).
 				Want("%s", views.FormatResult(env.History, want)).Got("%s", views.FormatResult(env.History, reply.Body)),
 				"host %d answered the search for %q of request %d with a result that does not follow from the index", r.Host, words, r.ID)

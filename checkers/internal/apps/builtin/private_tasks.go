@@ -181,7 +181,7 @@ func privateTaskCanRun(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (s
 	switch {
 	case model.IsGraphKind(info.Kind): // its input must make sense to the replica
 	case r.DenialCode == step.DenyStorage && r.CommitRefused:
-	case r.DenialCode == step.DenyLimit && submitted[r.Host] > model.MaxOpenTasks:
+	case r.DenialCode == step.DenyLimit && submitted[r.Host] > f.Truth.Limit(r.Host, r.Life, truth.OpenTasks):
 	default:
 		return "", true
 	}

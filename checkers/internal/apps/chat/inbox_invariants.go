@@ -108,7 +108,7 @@ func checkEditedMentions(s *apps.Scene, _ string, _, got apps.Values) string {
 
 func checkListed(s *apps.Scene, view string, f, got apps.Values) string {
 	var want []post
-	switch last := lengthOf(f, "last"); view {
+	switch last := s.PageLength(f, "last"); view {
 	case "view_channel":
 		want, _ = page(s, f)
 	case "view_chat_project":

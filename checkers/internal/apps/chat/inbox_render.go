@@ -8,15 +8,8 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
-
-// lengthOf returns the field limit or last.
-func lengthOf(f apps.Values, field string) int {
-	if !f.Has(field) {
-		return 50
-	}
-	return int(f.Int(field))
-}
 
 func head[T any](list []T, n int) []T { return list[:min(len(list), n)] }
 func tail[T any](list []T, n int) []T { return list[len(list)-min(len(list), n):] }
@@ -73,7 +66,7 @@ func renderChannelCard(s *apps.Scene, channel apps.ID) apps.Object {
 		card["project"] = apps.Object{"goal": idOrNull(p.goal), "name": p.name}
 	}
 	for _, p := range tail(all, 1) {
-		text := string(head([]rune(s.Text(p.id, "text")), 80))
+		text := string(head([]rune(s.Text(p.id, "text")), s.Limit(truth.PreviewLength)))
 		card["latest"] = apps.Object{"message": p.id, "author": p.author, "clock": s.Clock(p.id), "text": text}
 	}
 	return withUnread(s, all, card)
@@ -98,7 +91,7 @@ func viewInbox(s *apps.Scene, f apps.Values) apps.Object {
 		}
 	}
 	return withUnread(s, inAny(scan(s), channels), apps.Object{
-		"channel_count": len(channels), "channels": renderChannelCards(s, head(channels, lengthOf(f, "limit"))), "projects": projects,
+		"channel_count": len(channels), "channels": renderChannelCards(s, head(channels, s.PageLength(f, "limit"))), "projects": projects,
 	})
 }
 
@@ -114,7 +107,7 @@ func page(s *apps.Scene, f apps.Values) (listed []post, found bool) {
 		return nil, false
 	}
 	all := within(scan(s), channel, thread)
-	return tail(head(all, max(len(all)-int(f.Int("skip")), 0)), lengthOf(f, "last")), true
+	return tail(head(all, max(len(all)-int(f.Int("skip")), 0)), s.PageLength(f, "last")), true
 }
 
 func viewChannel(s *apps.Scene, f apps.Values) apps.Object {
@@ -125,7 +118,7 @@ func viewChannel(s *apps.Scene, f apps.Values) apps.Object {
 	}
 	all := within(scan(s), channel, apps.ID{})
 	var threads, participants []apps.Object
-	for _, t := range tail(threadsOf(s, channel), 100) {
+	for _, t := range tail(threadsOf(s, channel), s.Limit(truth.ChannelThreads)) {
 		inside := within(all, channel, t)
 		threads = append(threads, withUnread(s, inside, apps.Object{
 			"thread": t, "title": s.Text(t, "title"), "count": len(inside), "links": s.Links(t), "hints": s.Hints(t),
@@ -141,7 +134,7 @@ func viewChannel(s *apps.Scene, f apps.Values) apps.Object {
 	}
 	view := renderChannelCard(s, channel)
 	view["found"], view["links"], view["threads"], view["messages"] = true, s.Links(channel), threads, renderPosts(s, listed)
-	view["participants"], view["participant_count"] = head(participants, 100), len(participants)
+	view["participants"], view["participant_count"] = head(participants, s.Limit(truth.ChannelAuthors)), len(participants)
 	return view
 }
 
@@ -162,7 +155,7 @@ func viewParticipant(s *apps.Scene, f apps.Values) apps.Object {
 			channels = append(channels, apps.Object{"channel": e, "name": s.Text(e, "name"), "sent": by, "mentioned": about})
 		}
 	}
-	last := lengthOf(f, "last")
+	last := s.PageLength(f, "last")
 	return apps.Object{"who": who, "channels": channels, "sent": renderPosts(s, tail(sent, last)), "mentioned": renderPosts(s, tail(mentioned, last))}
 }
 
@@ -180,5 +173,5 @@ func projectChannels(s *apps.Scene, f apps.Values) (channels []apps.ID) {
 func viewProject(s *apps.Scene, f apps.Values) apps.Object {
 	channels := projectChannels(s, f)
 	all := inAny(scan(s), channels)
-	return withUnread(s, all, apps.Object{"channels": renderChannelCards(s, channels), "messages": renderPosts(s, tail(all, lengthOf(f, "last")))})
+	return withUnread(s, all, apps.Object{"channels": renderChannelCards(s, channels), "messages": renderPosts(s, tail(all, s.PageLength(f, "last")))})
 }

@@ -52,6 +52,7 @@ func App() apps.App {
 				},
 				ForAgents: true,
 				Required:  document, Optional: apps.Fields{"as_of": line, "limit": limit}, Render: viewDocument,
+				Conditional: []string{"blocks[].placeholder", "blocks[].characters", "blocks[].start"},
 			},
 			"get_document_subgraph": {
 				About:     "Shows the vertices and relations of a document's main line.",

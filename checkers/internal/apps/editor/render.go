@@ -60,10 +60,7 @@ func reviewsOf(s *apps.Scene, branch apps.ID) (reviews []apps.Object) {
 
 // cards returns those of the newest elements of a list. more may add to each.
 func cards(s *apps.Scene, f apps.Values, key string, all []apps.ID, more func(apps.ID, apps.Object)) (shown []apps.Object) {
-	limit := 50
-	if f.Has("limit") {
-		limit = int(f.Int("limit"))
-	}
+	limit := s.PageLength(f, "limit")
 	for i, e := range all {
 		if len(all)-i <= limit {
 			card := apps.Object{key: e, "title": s.Text(e, "title"), "author": s.Creator(e)}
@@ -119,7 +116,7 @@ func viewDocument(s *apps.Scene, f apps.Values) apps.Object {
 	})
 	return apps.Object{
 		"document": e, "exists": true, "title": s.Text(e, "title"), "author": s.Creator(e), "links": s.Links(e), "hints": s.Hints(e),
-		"content": x.content(), "blocks": blocks, "sections": sections,
+		"content": apps.Exact(x.content()), "blocks": blocks, "sections": sections,
 		"comments": cards(s, f, "comment", s.Sources(e, "comment_on", "Comment"), func(c apps.ID, card apps.Object) {
 			delete(card, "title")
 			card["text"], card["resolved"] = s.Text(c, "text"), resolved(s, c)
@@ -222,7 +219,7 @@ func subgraph(s *apps.Scene, f apps.Values) apps.Object {
 			}
 		}
 	}
-	return apps.Object{"document": e, "exists": s.Is(e, "Document"), "vertices": vertices, "relations": relations}
+	return apps.Object{"document": e, "exists": s.Is(e, "Document"), "vertices": apps.Unordered(vertices), "relations": apps.Unordered(relations)}
 }
 
 func comparison(s *apps.Scene, f apps.Values) apps.Object {

@@ -1,7 +1,6 @@
 package editor
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/fxamacker/cbor/v2"
@@ -117,7 +116,7 @@ func viewDeletedBlocks(s *apps.Scene, f apps.Values) apps.Object {
 	}
 	leaves := imagined.read().leaves
 	var cards []apps.Object
-	for _, o := range deletions[max(0, len(deletions)-int(cmp.Or(f.Int("limit"), 50))):] {
+	for _, o := range deletions[max(0, len(deletions)-s.PageLength(f, "limit")):] {
 		var blocks []apps.Object
 		listed := map[int]bool{-1: true}
 		for _, id := range h.deletedBy(o) {

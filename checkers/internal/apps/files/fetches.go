@@ -86,7 +86,7 @@ func (o *oracle) checkOutcome(f *apps.Facts, x *fetch, end sim.End) {
 
 // checkLimit checks a fetch that was denied for a limit against the fetches that its host has begun and not ended.
 func (o *oracle) checkLimit(at time.Duration, r *model.Request) {
-	const maxPieces, maxRequests = 4, 64
+	maxPieces, maxRequests := o.Truth.Limit(r.Host, r.Life, truth.FetchedFiles), o.Truth.Limit(r.Host, r.Life, truth.FetchRequests)
 	others, requests := map[apps.ID]bool{}, 0
 	for _, x := range o.fetches {
 		if x.Host == r.Host && x.Life == r.Life && x.endedAt == 0 {

@@ -91,7 +91,7 @@ func checkLoad(p project, got apps.Values) string {
 		for _, period := range periods {
 			area += period.Int("tasks") * (period.Int("finish") - period.Int("start"))
 		}
-		hasAll := len(apps.Leading(p.request, append(periods, nil))) > len(periods) // the limit has room for one more
+		hasAll := len(apps.Leading(p.Scene, p.request, append(periods, nil))) > len(periods) // the limit has room for one more
 		if r.Int("work") != want || area > want || hasAll && area != want {
 			return fmt.Sprintf("showed a load of %d days for resource %.6x, whose open tasks take %d", area, r.Element("resource"), want)
 		}

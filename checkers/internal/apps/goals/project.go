@@ -143,14 +143,15 @@ func (p project) tail(task apps.ID, scope []apps.ID) int64 {
 	return longest
 }
 
-// chainTo returns the critical path that ends on a day with the oldest possible of some open tasks.
-func (p project) chainTo(day int64, tasks []apps.ID) []apps.ID {
-	for _, t := range tasks {
-		if p.finish(t) == day {
-			return append(p.chainTo(p.start(t), p.blockers(t)), t)
-		}
+// chainTo returns a critical path that ends on a day with one of some open tasks. Where several tasks would do, it takes a
+// preferred one, or else the first.
+func (p project) chainTo(day int64, tasks, preferred []apps.ID) []apps.ID {
+	ending := apps.Where(tasks, func(t apps.ID) bool { return p.finish(t) == day })
+	if len(ending) == 0 {
+		return nil
 	}
-	return nil
+	t := ending[max(0, slices.IndexFunc(ending, func(t apps.ID) bool { return slices.Contains(preferred, t) }))]
+	return append(p.chainTo(p.start(t), p.blockers(t), preferred), t)
 }
 
 func (p project) layer(task apps.ID) int64 {

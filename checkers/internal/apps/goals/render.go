@@ -4,12 +4,13 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/fxamacker/cbor/v2"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 )
 
 // list renders the newest of some elements.
 func (p project) list(all []apps.ID, render func(apps.ID) apps.Object) (list []apps.Object) {
-	for _, e := range apps.Trailing(p.request, all) {
+	for _, e := range apps.Trailing(p.Scene, p.request, all) {
 		list = append(list, render(e))
 	}
 	return list
@@ -94,7 +95,7 @@ func (p project) kanban() apps.Object {
 		// Subtracting 1 makes "no deadline" the largest unsigned number.
 		slices.SortStableFunc(tasks, func(a, b apps.ID) int { return cmp.Compare(uint64(p.deadline(a)-1), uint64(p.deadline(b)-1)) })
 		slices.SortStableFunc(tasks, func(a, b apps.ID) int { return cmp.Compare(p.priority(b), p.priority(a)) })
-		columns = append(columns, apps.Object{"name": name, "count": len(tasks), "cards": p.list(apps.Leading(p.request, tasks), p.card)})
+		columns = append(columns, apps.Object{"name": name, "count": len(tasks), "cards": p.list(apps.Leading(p.Scene, p.request, tasks), p.card)})
 	}
 	return apps.Object{"columns": columns}
 }
@@ -115,27 +116,34 @@ func (p project) timeline() apps.Object {
 	span := func(t apps.ID) apps.Object {
 		return apps.Object{"task": t, "title": p.Text(t, "title"), "start": p.start(t), "finish": p.finish(t)}
 	}
-	var path []apps.Object
 	end := p.end(open)
-	for _, t := range p.chainTo(end, open) {
-		path = append(path, span(t))
+	pathNear := func(got cbor.RawMessage) any {
+		var preferred []apps.ID
+		var path []apps.Object
+		for _, step := range apps.As[[]apps.Values](got) {
+			preferred = append(preferred, step.Element("task"))
+		}
+		for _, t := range p.chainTo(end, open, preferred) {
+			path = append(path, span(t))
+		}
+		return path
 	}
-	slices.SortStableFunc(open, func(a, b apps.ID) int { return cmp.Compare(p.start(a), p.start(b)) })
-	bars := p.list(apps.Leading(p.request, open), func(t apps.ID) apps.Object {
+	byStart := func(a, b apps.ID) int { return cmp.Compare(p.start(a), p.start(b)) }
+	bars := apps.Ranked(open, p.PageLength(p.request, "limit"), byStart, func(t apps.ID) apps.Object {
 		bar := span(t)
 		bar["slack"], bar["deadline"] = end-p.finish(t)-p.tail(t, open), p.deadline(t)
 		bar["late"] = p.deadline(t) != 0 && p.deadline(t) < p.finish(t)
 		return bar
 	})
 	return apps.Object{
-		"today": p.request.Int("today"), "finish": end, "critical_path": path, "bars": bars,
+		"today": p.request.Int("today"), "finish": end, "critical_path": apps.Choice{Usual: pathNear(nil), Closest: pathNear}, "bars": bars,
 		"milestones": p.milestones(), "events": p.list(apps.Where(p.All("Event"), p.isPlanned), p.event),
 	}
 }
 
 func (p project) diagram() apps.Object {
 	var nodes, edges []apps.Object
-	inside := apps.Trailing(p.request, p.scope())
+	inside := apps.Trailing(p.Scene, p.request, p.scope())
 	shown := slices.Clone(inside)
 	for _, x := range apps.Where(p.arcs, func(x apps.Arc) bool { return slices.Contains(inside, x.From) }) {
 		edges = append(edges, apps.Object{"task": x.From, "depends_on": x.To, "suspended": x.Suspended})
@@ -174,7 +182,7 @@ func (p project) load() apps.Object {
 			}
 		}
 		view["tasks"], view["work"], view["peak"] = len(open), p.work(open), peak
-		view["overloaded_days"], view["load"] = overloaded, apps.Leading(p.request, periods)
+		view["overloaded_days"], view["load"] = overloaded, apps.Leading(p.Scene, p.request, periods)
 		return view
 	})}
 }

@@ -42,7 +42,7 @@ func eachEventOnce(s *apps.Scene, view string, f, got apps.Values) string {
 			return fmt.Sprintf("showed event %.6x, whose operation has no effect", id)
 		}
 	}
-	for _, e := range first(a.selected(view, f), limitOf(f)) {
+	for _, e := range first(a.selected(view, f), limitOf(s, f)) {
 		if n := container.CountFunc(items, func(item apps.Values) bool { return item.Element("item") == e.id }); n != 1 {
 			return fmt.Sprintf("showed the %s event of operation %s %d times", e.name, e.op, n)
 		}
@@ -75,7 +75,7 @@ func notifiesOfMentions(s *apps.Scene, _ string, f, got apps.Values) string {
 			shown = append(shown, n.Map("subject").Element("element"))
 		}
 	}
-	want = first(want, limitOf(f))
+	want = first(want, limitOf(s, f))
 	if !slices.Equal(shown, want) {
 		return fmt.Sprintf("showed unread mentions in the messages %.6x, not in %.6x", shown, want)
 	}
@@ -106,7 +106,7 @@ func digestsAreDisjoint(s *apps.Scene, view string, f, got apps.Values) string {
 		}
 		counted += shown.Int("events")
 	}
-	if want := len(first(a.selected(view, f), window)); counted != int64(want) || got.Int("pending") < 0 {
+	if want := len(first(a.selected(view, f), a.Limit(truth.HubWindow))); counted != int64(want) || got.Int("pending") < 0 {
 		return fmt.Sprintf("counted %d events in digests and %d as pending, but there are %d", counted-got.Int("pending"), got.Int("pending"), want)
 	}
 	return ""

@@ -8,17 +8,19 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 const (
 	maxFollows       = 32
-	window           = 128
 	maxNotifications = 100
 )
 
 func first[T any](list []T, n int) []T { return list[:min(len(list), n)] }
 
-func limitOf(f apps.Values) int { return int(cmp.Or(f.Int("limit"), 20)) }
+func limitOf(s *apps.Scene, f apps.Values) int {
+	return cmp.Or(int(f.Int("limit")), s.Limit(truth.HubItems))
+}
 
 func scopeOf(s *apps.Scene, feed apps.ID) string {
 	return s.OneOf(feed, "scope", "personal", "team", "guild")
@@ -65,7 +67,7 @@ func listedFeeds(s *apps.Scene) (listed []apps.ID) {
 	for _, own := range []bool{true, false} {
 		feeds := slices.DeleteFunc(s.All("Feed"), func(e apps.ID) bool { return !isVisible(s, e) || (s.Creator(e) == s.User) != own })
 		slices.Reverse(feeds)
-		listed = append(listed, first(feeds, 8)...)
+		listed = append(listed, first(feeds, s.Limit(truth.HubFeeds))...)
 	}
 	return listed
 }
@@ -113,12 +115,12 @@ func (a *activity) selected(view string, f apps.Values) []*event {
 
 func viewHub(s *apps.Scene, f apps.Values) apps.Object {
 	a := activityOf(s)
-	view, all, followed := a.page(a.selected("view_hub", f), limitOf(f)), a.notifications(maxNotifications), a.followedByUser()
+	view, all, followed := a.page(a.selected("view_hub", f), limitOf(s, f)), a.notifications(maxNotifications), a.followedByUser()
 	var feeds, shown []apps.Object
 	for _, feed := range listedFeeds(s) {
 		feeds = append(feeds, apps.Object{"feed": s.Summary(feed), "scope": scopeOf(s, feed), "creator": s.Creator(feed)})
 	}
-	for _, e := range a.notifications(limitOf(f)) {
+	for _, e := range a.notifications(limitOf(s, f)) {
 		n := a.item(e)
 		n["reason"], n["read"] = a.reason(e, followed), a.read[e.id]
 		shown = append(shown, n)
@@ -138,7 +140,7 @@ func viewFeed(s *apps.Scene, f apps.Values) apps.Object {
 		follows = append(follows, s.Summary(e))
 	}
 	a := activityOf(s)
-	view := a.page(a.selected("view_feed", f), limitOf(f))
+	view := a.page(a.selected("view_feed", f), limitOf(s, f))
 	view["feed"], view["visible"], view["scope"], view["creator"] = s.Summary(feed), true, scopeOf(s, feed), s.Creator(feed)
 	view["members"], view["events"], view["digest_seconds"] = membersOf(s, feed), filterOf(s, feed), digestSeconds(s, feed)
 	view["follows"], view["links"], view["hints"] = follows, s.Links(feed), s.Hints(feed)
@@ -173,7 +175,7 @@ func (a *activity) page(events []*event, limit int) apps.Object {
 	for _, e := range first(events, limit) {
 		items = append(items, a.item(e))
 	}
-	recent := first(events, window)
+	recent := first(events, a.Limit(truth.HubWindow))
 	inPeriod := func(i int) int { return container.CountFunc(recent, func(e *event) bool { return a.period(e) == i }) }
 	var ends []int // the digests that end a period
 	for i, d := range a.digests {
@@ -199,19 +201,20 @@ func (a *activity) page(events []*event, limit int) apps.Object {
 	live := slices.DeleteFunc(slices.Clone(recent), func(e *event) bool { return !a.Is(e.subject.Element) })
 	return apps.Object{
 		"items": items, "more": len(events) > limit, "digests": digests, "pending": inPeriod(-1),
-		"by_project": groups(recent, "count", one, func(e *event) apps.Object { return apps.Object{"project": a.Summary(a.project(e))} }),
-		"by_type": groups(recent, "count", one, func(e *event) apps.Object {
+		"by_project": a.groups(recent, "count", one, func(e *event) apps.Object { return apps.Object{"project": a.Summary(a.project(e))} }),
+		"by_type": a.groups(recent, "count", one, func(e *event) apps.Object {
 			return apps.Object{"app": apps.AppOf(e.subject.Name), "type": e.subject.Name}
 		}),
-		"by_agent": groups(recent, "count", one, func(e *event) apps.Object {
+		"by_agent": a.groups(recent, "count", one, func(e *event) apps.Object {
 			return apps.Object{"author": e.op.Author, "agent": map[string]string{"agent_event": e.detail}[e.name]}
 		}),
-		"priorities": groups(live, "score", score, func(e *event) apps.Object { return apps.Object{"subject": a.Summary(e.subject.Element)} }),
+		"priorities": a.groups(live, "score", score, func(e *event) apps.Object { return apps.Object{"subject": a.Summary(e.subject.Element)} }),
 	}
 }
 
-// groups merges the equal rows of some events, sums their weights in a field, and returns the 8 heaviest.
-func groups(events []*event, field string, weight func(*event) int, rowOf func(*event) apps.Object) (rows []apps.Object) {
+// groups merges the equal rows of some events, sums their weights in a field, and expects the heaviest.
+func (a *activity) groups(events []*event, field string, weight func(*event) int, rowOf func(*event) apps.Object) apps.Choice {
+	var rows []apps.Object
 	var keys []string
 	for _, e := range events {
 		row := rowOf(e)
@@ -223,6 +226,6 @@ func groups(events []*event, field string, weight func(*event) int, rowOf func(*
 		row = rows[slices.Index(keys, key)]
 		row[field] = row[field].(int) + weight(e)
 	}
-	slices.SortStableFunc(rows, func(a, b apps.Object) int { return b[field].(int) - a[field].(int) })
-	return first(rows, 8)
+	heavierFirst := func(x, y apps.Object) int { return y[field].(int) - x[field].(int) }
+	return apps.Ranked(rows, a.Limit(truth.HubGroups), heavierFirst, func(row apps.Object) apps.Object { return row })
 }

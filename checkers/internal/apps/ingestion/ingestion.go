@@ -22,9 +22,8 @@ import (
 
 // The contract, stated apart from the node's.
 const (
-	kind    = "ingest_file"
-	job     = "ingest.parse"
-	maxOpen = 16
+	kind = "ingest_file"
+	job  = "ingest.parse"
 
 	maxOldContent = 16 << 20 // bytes of JSON; see truth.FailsLongImports
 )
@@ -72,7 +71,7 @@ func withinLimit(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why str
 	}
 	count := apps.StateOf[map[boot]int](f)
 	count[boot{r.Host, r.Life}]++
-	return "", count[boot{r.Host, r.Life}] <= maxOpen
+	return "", count[boot{r.Host, r.Life}] <= f.Truth.Limit(r.Host, r.Life, truth.Ingestions)
 }
 
 // parsed is the output of a job.

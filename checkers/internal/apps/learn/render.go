@@ -11,7 +11,7 @@ import (
 func viewCourses(s *apps.Scene, f apps.Values) apps.Object {
 	var courses []apps.Object
 	u := viewed(s, f)
-	for _, e := range apps.Trailing(f, s.All("Course")) {
+	for _, e := range apps.Trailing(s, f, s.All("Course")) {
 		courses = append(courses, u.course(e))
 	}
 	return apps.Object{"courses": courses, "count": len(s.All("Course"))}
@@ -39,7 +39,7 @@ func viewLesson(s *apps.Scene, f apps.Values) apps.Object {
 		return apps.Object{"lesson": nil, "submissions": []any{}}
 	}
 	own := apps.Where(u.submissions(e), func(x apps.Object) bool { return x["learner"] == u.id })
-	return apps.Object{"lesson": u.lesson(e), "submissions": apps.Trailing(f, own)}
+	return apps.Object{"lesson": u.lesson(e), "submissions": apps.Trailing(s, f, own)}
 }
 
 func viewGradebook(s *apps.Scene, f apps.Values) apps.Object {
@@ -55,11 +55,11 @@ func viewGradebook(s *apps.Scene, f apps.Values) apps.Object {
 		}
 	}
 	slices.SortFunc(ids, func(a, b decode.Key) int { return bytes.Compare(a[:], b[:]) })
-	for _, id := range apps.Leading(f, slices.Compact(ids)) {
+	for _, id := range apps.Leading(s, f, slices.Compact(ids)) {
 		learners = append(learners, apps.Object{"learner": id, "standing": c.student(id).standing(course)})
 	}
 	pending := apps.Where(c.submissions(lessons...), func(x apps.Object) bool { return x["score"] == nil })
-	return apps.Object{"learners": learners, "pending": apps.Leading(f, pending)}
+	return apps.Object{"learners": learners, "pending": apps.Leading(s, f, pending)}
 }
 
 // submissions renders all answers to the assignments of some lessons, oldest first.

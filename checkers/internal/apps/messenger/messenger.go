@@ -23,7 +23,7 @@ const (
 func App() apps.App {
 	last := apps.Fields{"last": apps.IntRange(1, 1000)}
 	app := apps.Projection{
-		Name: "messenger", Types: rules(), Writes: writes(), Invariants: invariants(), NewOracle: newPresenceOracle,
+		Name: "messenger", Types: rules(), Writes: writes(), Invariants: invariants(), NewOracle: newPresenceOracle, Conceals: concealed,
 		Meanings: apps.Meanings{
 			"room": "the room",
 			"call": "the call",

@@ -7,14 +7,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 )
 
-func howMany(f apps.Values, field string) int {
-	if !f.Has(field) {
-		return 50
-	}
-	return int(f.Int(field))
+func tail[T any](s *apps.Scene, all []T, f apps.Values) []T {
+	return all[len(all)-min(len(all), s.PageLength(f, "last")):]
 }
-
-func tail[T any](all []T, f apps.Values) []T { return all[len(all)-min(len(all), howMany(f, "last")):] }
 
 func each(s *apps.Scene, all []apps.ID, render func(*apps.Scene, apps.ID) apps.Object) (list []apps.Object) {
 	for _, e := range all {
@@ -41,7 +36,7 @@ func viewRooms(s *apps.Scene, f apps.Values) apps.Object {
 			devices = append(devices, apps.Object{"device": d, "name": s.Text(d, "name"), "address": addressOf(s, d)})
 		}
 	}
-	view := apps.Object{"rooms": each(s, rooms[:min(len(rooms), howMany(f, "limit"))], roomEntry), "total": len(rooms), "devices": devices, "search": nil}
+	view := apps.Object{"rooms": each(s, rooms[:min(len(rooms), s.PageLength(f, "limit"))], roomEntry), "total": len(rooms), "devices": devices, "search": nil}
 	for _, e := range s.All("RoomSearch") {
 		if s.Creator(e) == s.User {
 			view["search"] = searchEntry(s, e)
@@ -82,7 +77,7 @@ func roomEntry(s *apps.Scene, room apps.ID) apps.Object {
 }
 
 func viewRoomMessages(s *apps.Scene, f apps.Values) apps.Object {
-	return apps.Object{"messages": each(s, tail(contents(s, "Message", ownRooms(s)...), f), excerpt)}
+	return apps.Object{"messages": each(s, tail(s, contents(s, "Message", ownRooms(s)...), f), excerpt)}
 }
 
 func viewRoom(s *apps.Scene, f apps.Values) apps.Object {
@@ -92,9 +87,9 @@ func viewRoom(s *apps.Scene, f apps.Values) apps.Object {
 	}
 	view := roomEntry(s, room)
 	files := slices.DeleteFunc(contents(s, "SharedFile", room), func(e apps.ID) bool { return sizeOf(s, e) == 0 })
-	view["found"], view["members"], view["links"], view["hints"] = true, tail(membersOf(s, room), f), visibleLinks(s, room), s.Hints(room)
-	view["messages"] = each(s, tail(contents(s, "Message", room), f), messageEntry)
-	view["calls"], view["files"] = each(s, tail(contents(s, "CallSession", room), f), callEntry), each(s, tail(files, f), fileEntry)
+	view["found"], view["members"], view["links"], view["hints"] = true, tail(s, membersOf(s, room), f), visibleLinks(s, room), s.Hints(room)
+	view["messages"] = each(s, tail(s, contents(s, "Message", room), f), messageEntry)
+	view["calls"], view["files"] = each(s, tail(s, contents(s, "CallSession", room), f), callEntry), each(s, tail(s, files, f), fileEntry)
 	return view
 }
 
@@ -140,7 +135,7 @@ func viewCall(s *apps.Scene, f apps.Values) apps.Object {
 	}
 	view := callEntry(s, call)
 	view["room"] = placeOf(s, call)
-	view["found"], view["history"], view["hints"] = true, each(s, tail(callHistory(s, call), f), historyEntry), s.Hints(call)
+	view["found"], view["history"], view["hints"] = true, each(s, tail(s, callHistory(s, call), f), historyEntry), s.Hints(call)
 	return view
 }
 
@@ -193,7 +188,7 @@ func checkHistory(s *apps.Scene, _ string, f, got apps.Values) string {
 	if !got.Bool("found") || !shows(s, f.Element("call"), "CallSession") {
 		return ""
 	}
-	want := each(s, tail(callHistory(s, f.Element("call")), f), historyEntry)
-	return unless(string(apps.EncodeView(want)) == string(got["history"]),
+	want := each(s, tail(s, callHistory(s, f.Element("call")), f), historyEntry)
+	return unless(apps.Matches(want, got["history"]),
 		fmt.Sprintf("showed a history of %d events that is not the call's %d latest joins and leaves", len(got.Maps("history")), len(want)))
 }

@@ -61,9 +61,9 @@ func (a access) mayRevoke(user decode.Key) bool {
 // confides reports whether the viewer may see a user's grants and subscriptions.
 func (a access) confides(user decode.Key) bool { return user == a.User || a.Role >= model.RoleAdmin }
 
-func (g grant) clauses() (all []apps.Object) {
+func (g grant) clauses() (all []apps.Exact) {
 	for _, c := range g.Terms.Policy {
-		clause := apps.Object{}
+		clause := apps.Exact{}
 		for i, names := range [][]string{c.Kinds, c.Types, c.Fields} {
 			if len(names) > 0 {
 				clause[[]string{"kinds", "types", "fields"}[i]] = names

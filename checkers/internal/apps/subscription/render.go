@@ -1,12 +1,12 @@
 package subscription
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 func viewAccess(s *apps.Scene, f apps.Values) apps.Object {
@@ -17,9 +17,9 @@ func viewAccess(s *apps.Scene, f apps.Values) apps.Object {
 			"id": nullable(space), "title": s.Text(space, "title"), "description": s.Text(space, "description"),
 			"epoch": a.epoch(), "timekeepers": len(genesis.Timekeepers), "sealed": genesis.Secrecy != 0,
 		},
-		"me": a.member(s.User), "members": first(f, members, a.member), "member_count": len(members),
-		"policies": newest(f, s.All("Policy"), a.policy), "roles": newest(f, s.All("Role"), a.namedRole),
-		"plans": newest(f, s.All("Plan"), a.plan), "subscriptions": newest(f, a.records(), a.subscription),
+		"me": a.member(s.User), "members": first(s, f, members, a.member), "member_count": len(members),
+		"policies": newest(s, f, s.All("Policy"), a.policy), "roles": newest(s, f, s.All("Role"), a.namedRole),
+		"plans": newest(s, f, s.All("Plan"), a.plan), "subscriptions": newest(s, f, a.records(), a.subscription),
 	}
 }
 
@@ -31,13 +31,13 @@ func viewMembers(s *apps.Scene, f apps.Values) apps.Object {
 			selected = append(selected, user)
 		}
 	}
-	return apps.Object{"members": first(f, selected[min(len(selected), int(f.Int("offset"))):], a.member), "member_count": len(selected)}
+	return apps.Object{"members": first(s, f, selected[min(len(selected), int(f.Int("offset"))):], a.member), "member_count": len(selected)}
 }
 
 func viewPlan(s *apps.Scene, f apps.Values) apps.Object {
 	a, plan, view := accessIn(s), f.Element("plan"), apps.Object{"plan": nil, "sales": nil}
 	sold := slices.DeleteFunc(a.records(), func(e apps.ID) bool { return !s.Is(plan, "Plan") || planOf(s, e) != plan })
-	if view["subscriptions"] = newest(f, sold, a.subscription); s.Is(plan, "Plan") {
+	if view["subscriptions"] = newest(s, f, sold, a.subscription); s.Is(plan, "Plan") {
 		view["plan"] = a.plan(plan)
 	}
 	var holders []decode.Key
@@ -79,7 +79,7 @@ func (a access) lastingRole(user decode.Key) (role int) {
 func (a access) member(user decode.Key) apps.Object {
 	var grants []apps.Object
 	for _, g := range a.grants(user) {
-		if a.confides(user) && len(grants) < 16 {
+		if a.confides(user) && len(grants) < a.Limit(truth.MemberGrants) {
 			grants = append(grants, a.grant(g))
 		}
 	}
@@ -116,7 +116,7 @@ func (a access) namedRole(e apps.ID) apps.Object {
 		"links": a.Links(e), "hints": a.Hints(e),
 	}
 	if fields := roleFields(a.Scene, e); fields != nil {
-		card["grant"] = fields
+		card["grant"] = apps.Exact(fields)
 	}
 	return card
 }
@@ -132,9 +132,10 @@ func (a access) plan(e apps.ID) apps.Object {
 		"role_name": a.Text(role, "name"), "grant": nil, "links": a.Links(e), "hints": a.Hints(e),
 	}
 	if fields := planFields(a.Scene, e); fields != nil && (ms > 0 || a.epoch() <= maxEnd) {
-		if card["grant"] = fields; epochs > 0 {
+		if epochs > 0 {
 			fields["epoch"] = a.epoch() + epochs
 		}
+		card["grant"] = apps.Exact(fields)
 	}
 	return card
 }
@@ -172,23 +173,25 @@ func (a access) subscription(e apps.ID) apps.Object {
 	field, end := periodOf(s, plan, g.RightsOp)
 	if renew := planFields(s, plan); renew != nil && last(series) == e && end > 0 && end <= maxEnd {
 		ms, epochs := period(s, plan)
-		card["renew"], renew["who"], renew[field] = renew, []decode.Key{holder}, end+ms+epochs
+		renew["who"] = []decode.Key{holder}
+		renew[field] = end + ms + epochs
+		card["renew"] = apps.Exact(renew)
 	}
 	return card
 }
 
 // first renders the first items of a list, up to a view's limit.
-func first[T any](f apps.Values, items []T, render func(T) apps.Object) (all []apps.Object) {
-	for _, item := range items[:min(len(items), int(cmp.Or(f.Int("limit"), 50)))] {
+func first[T any](s *apps.Scene, f apps.Values, items []T, render func(T) apps.Object) (all []apps.Object) {
+	for _, item := range items[:min(len(items), s.PageLength(f, "limit"))] {
 		all = append(all, render(item))
 	}
 	return all
 }
 
-func newest(f apps.Values, items []apps.ID, render func(apps.ID) apps.Object) []apps.Object {
+func newest(s *apps.Scene, f apps.Values, items []apps.ID, render func(apps.ID) apps.Object) []apps.Object {
 	items = slices.Clone(items)
 	slices.Reverse(items)
-	return first(f, items, render)
+	return first(s, f, items, render)
 }
 
 func nullable(e apps.ID) any {

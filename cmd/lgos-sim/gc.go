@@ -15,10 +15,10 @@ import (
 const smallRunNodes = 200
 
 const (
-	smallHeadroom = 256 << 20 // the most garbage between two collections while that is more than 3/4 of the live heap
-	gcHeadroom    = 1 << 30   // the most garbage between two collections, in bytes, until minGCPercent allows more
-	minGCPercent  = 40        // for a large heap, where memory runs out before time does
-	gcInterval    = 200 * time.Millisecond
+	smallHeap    = 480 << 20 // the size to which a heap may grow, while that leaves more garbage than 3/4 of what is live
+	gcHeadroom   = 1 << 30   // the most garbage between two collections, in bytes, until minGCPercent allows more
+	minGCPercent = 40        // for a large heap, where memory runs out before time does
+	gcInterval   = 200 * time.Millisecond
 )
 
 // firstGCPercent returns the collector's target for the jobs while their heap is small.
@@ -70,6 +70,6 @@ func paceGC(first int, stop <-chan struct{}) {
 // gcPercent returns how far a live heap may grow before the next collection, in percent. It is at most first.
 func gcPercent(first int, live uint64) int {
 	live = max(live, 1)
-	garbage := min(max(live*3/4, smallHeadroom), gcHeadroom)
+	garbage := min(max(live*3/4, smallHeap-min(live, smallHeap)), gcHeadroom)
 	return int(min(max(100*garbage/live, minGCPercent), uint64(first)))
 }

@@ -39,10 +39,11 @@ type alignment struct {
 
 // scanner finds secrets in bytes: raw, in hex or in base64, and any of these inside a gzip or zlib stream. It looks only
 // at aligned words, of which every occurrence contains one that begins in its first 8 bytes. A filter with one bit per hash
-// of such a word rejects most at once.
+// of such a word rejects most at once. A coarse one, which stays in the processor's cache, is asked first.
 type scanner struct {
 	patterns map[uint64][]alignment // by the word
 	filter   []uint64
+	coarse   [1 << coarseBits / 64]uint64 // one bit for several of the filter
 	inflater io.ReadCloser
 
 	secrets, searched, inflated int // the last two in bytes
@@ -50,6 +51,7 @@ type scanner struct {
 
 const (
 	filterBits  = 21
+	coarseBits  = 17
 	wordSize    = 8
 	maxInflated = 1 << 20
 	maxNesting  = 2 // of compressed streams
@@ -68,7 +70,10 @@ func (t *scanner) add(s *secret, value []byte) {
 		for offset := range wordSize {
 			word := binary.LittleEndian.Uint64(p.bytes[offset:])
 			t.patterns[word] = append(t.patterns[word], alignment{p, offset})
-			t.filter[filterBit(word)/64] |= 1 << (filterBit(word) % 64)
+			bit := filterBit(word)
+			t.filter[bit/64] |= 1 << (bit % 64)
+			bit >>= filterBits - coarseBits
+			t.coarse[bit/64] |= 1 << (bit % 64)
 		}
 	}
 	addPattern("unencoded", string(value))
@@ -94,7 +99,9 @@ func (t *scanner) scan(b []byte, nesting string, found func(*secret, string)) {
 	}
 	for i := 0; i+wordSize <= len(b); i += wordSize {
 		word := binary.LittleEndian.Uint64(b[i:])
-		if bit := filterBit(word); t.filter[bit/64]>>(bit%64)&1 == 0 {
+		bit := filterBit(word)
+		coarse := bit >> (filterBits - coarseBits)
+		if t.coarse[coarse/64]>>(coarse%64)&1 == 0 || t.filter[bit/64]>>(bit%64)&1 == 0 {
 			continue
 		}
 		for _, a := range t.patterns[word] {

@@ -14,6 +14,7 @@ type document struct {
 
 	edits        []*edit
 	toggles      []*toggle
+	lastTexts    map[id][]rune        // of each block, as holders has last taken it in
 	holders      map[rune]id          // the block in which each character was first shown in the main line
 	columns      *families            // cells that were shown in one column
 	typedBy      map[rune][]*edit     // once for each time that an edit types the character
@@ -30,7 +31,8 @@ type document struct {
 
 func newDocument(e id, space decode.Key) *document {
 	return &document{
-		holders: map[rune]id{}, kinds: map[id]string{}, placeholders: map[id]bool{}, columns: &families{next: map[id]id{}},
+		holders: map[rune]id{}, lastTexts: map[id][]rune{},
+		kinds: map[id]string{}, placeholders: map[id]bool{}, columns: &families{next: map[id]id{}},
 		id: e, space: space, typedBy: map[rune][]*edit{}, creators: map[decode.Key]*edit{},
 		firstIn: map[id]*view{}, shown: map[id]bool{}, parents: map[id][]id{}, texts: map[id][]rune{}, tables: map[id]*table{},
 	}
@@ -179,8 +181,11 @@ func (d *document) learnBlocks(v *view) {
 		if v.line == d.id && d.firstIn[b.id] == nil {
 			d.firstIn[b.id] = v
 		}
-		for i := 0; v.line == d.id && i < len(b.text); i++ {
-			d.holders[b.text[i]] = cmp.Or(d.holders[b.text[i]], b.id)
+		if v.line == d.id && !slices.Equal(d.lastTexts[b.id], b.text) {
+			d.lastTexts[b.id] = b.text
+			for _, character := range b.text {
+				d.holders[character] = cmp.Or(d.holders[character], b.id)
+			}
 		}
 		if b.kind == "table" {
 			d.learnColumns(v.grid(b.id))

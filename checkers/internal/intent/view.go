@@ -2,6 +2,7 @@ package intent
 
 import (
 	"slices"
+	"unicode/utf8"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 )
@@ -30,6 +31,31 @@ type place struct {
 	index int
 }
 
+// index finds the view's blocks and characters. Most characters are ASCII, and those are counted in an array first.
+func (v *view) index() {
+	var places [utf8.RuneSelf]place
+	var counts [utf8.RuneSelf]int
+	for i := range v.blocks {
+		b := &v.blocks[i]
+		v.byID[b.id] = b
+		for k, character := range b.text {
+			if character < utf8.RuneSelf {
+				places[character] = place{b, k}
+				counts[character]++
+			} else {
+				v.places[character] = place{b, k}
+				v.counts[character]++
+			}
+		}
+	}
+	for character, count := range counts {
+		if count > 0 {
+			v.places[rune(character)] = places[character]
+			v.counts[rune(character)] = count
+		}
+	}
+}
+
 // between returns the blocks from one up to another in reading order, or nil if the view lacks one.
 func (v *view) between(first, last id) (ids []id) {
 	from := slices.IndexFunc(v.blocks, func(b block) bool { return b.id == first })
@@ -56,17 +82,11 @@ func decodeView(d *document, line id, body []byte) *view {
 		return nil
 	}
 	v := &view{document: d, line: line, byID: make(map[id]*block, len(reply.Blocks)), places: map[rune]place{}, counts: map[rune]int{}}
+	v.blocks = make([]block, 0, len(reply.Blocks))
 	for _, b := range reply.Blocks {
 		v.blocks = append(v.blocks, block{b.Block, b.Parent, b.Type, []rune(b.Text), b.Placeholder})
 	}
-	for i := range v.blocks {
-		b := &v.blocks[i]
-		v.byID[b.id] = b
-		for k, character := range b.text {
-			v.places[character] = place{b, k}
-			v.counts[character]++
-		}
-	}
+	v.index()
 	if slices.ContainsFunc(v.blocks, func(b block) bool { return b.kind == "table" }) {
 		v.spans = apps.As[struct {
 			Content spanNode `cbor:"content"`

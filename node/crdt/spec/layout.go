@@ -38,7 +38,7 @@ func Layout(ops []Op, element [33]byte, prop string) (chars []Character, marks [
 	index := map[charID]int{}
 	foldCharacters(writes).each(func(c *char) {
 		index[c.id()] = len(chars)
-		chars = append(chars, Character{c.op.ID, uint64(c.offset), c.deleted || c.op.Void})
+		chars = append(chars, c.character())
 	})
 	position := func(b *bound, none int) int {
 		if b == nil {
@@ -61,4 +61,28 @@ func Layout(ops []Op, element [33]byte, prop string) (chars []Character, marks [
 		}
 	}
 	return chars, slices.DeleteFunc(marks, func(m Mark) bool { return m.From < 0 || m.To < 0 }), nil
+}
+
+func (c *char) character() Character {
+	return Character{c.op.ID, uint64(c.offset), c.deleted || c.op.Void}
+}
+
+// RichText is what Text and Marks return, and the characters that Layout returns.
+type RichText struct {
+	Text       string
+	Marks      []Range
+	Characters []Character
+}
+
+// Rich returns all three from one fold of an element's text.
+func Rich(ops []Op, element [33]byte, prop string) (rich RichText, err error) {
+	writes, err := writesTo(ops, element, prop, editText)
+	if err != nil {
+		return rich, err
+	}
+	t := foldCharacters(writes)
+	rich.Text = t.text()
+	t.each(func(c *char) { rich.Characters = append(rich.Characters, c.character()) })
+	rich.Marks, err = t.ranges(writes)
+	return rich, err
 }

@@ -21,7 +21,12 @@ func Marks(ops []Op, element [33]byte, prop string) (ranges []Range, err error) 
 	if err != nil {
 		return nil, err
 	}
-	encoded, err := encode(foldCharacters(writes).marks(effective(writes)))
+	return foldCharacters(writes).ranges(writes)
+}
+
+// ranges is marks, decoded.
+func (t *tree) ranges(writes []write) (ranges []Range, err error) {
+	encoded, err := encode(t.marks(effective(writes)))
 	if err == nil {
 		err = cbor.Unmarshal(encoded, &ranges)
 	}

@@ -35,8 +35,14 @@ type ViewEncoder struct {
 type plan func(b []byte, v reflect.Value) []byte
 
 // Encode returns the encoding of a value.
-func (e *ViewEncoder) Encode(value any) []byte {
+func (e *ViewEncoder) Encode(value any) []byte { return e.EncodeAgain(value, nil) }
+
+// EncodeAgain is Encode, but returns an earlier encoding instead of a copy of it.
+func (e *ViewEncoder) EncodeAgain(value any, earlier []byte) []byte {
 	e.buffer = e.append(e.buffer[:0], value)
+	if bytes.Equal(e.buffer, earlier) {
+		return earlier
+	}
 	return bytes.Clone(e.buffer)
 }
 

@@ -133,10 +133,8 @@ func rebuildWithin(s *apps.Scene, document, line apps.ID, past map[*model.Operat
 // folded the same operations before, so they give no error.
 func (h *history) read() state {
 	s, document := h.scene, h.document
-	ops := h.specOps()
-	text, _ := spec.Text(ops, document, "body")
-	marks, _ := spec.Marks(ops, document, "body")
-	all, _, _ := spec.Layout(ops, document, "body")
+	body, _ := spec.Rich(h.specOps(), document, "body")
+	text, marks, all := body.Text, body.Marks, body.Characters
 	values, named, hidden := []rune(text), h.namedMarkers(), map[cursor]bool{}
 	x := state{leaves: []leaf{{block: newBlock(document, "paragraph", nil), runs: [][2]int{{0, 0}}}}, places: map[cursor][2]int{{}: {}}, history: h}
 	attrs := make([]apps.Object, len(marks))

@@ -35,10 +35,15 @@ func (s *Space) DAG(vertices []op.Element, relation string) *DAG {
 		clock uint64
 	}
 	var all []dated
+	name := "arcs of " + relation
 	for i, e := range vertices {
 		g.Index[e] = i
-		for _, x := range Memo(s, "arcs of "+relation, e, func() []Edge { return s.Out(e, relation) }) {
-			all = append(all, dated{x, i, s.Clock(x.Relation)})
+		arcs := Memo(s, name, e, func() []dated {
+			return Each(s.Out(e, relation), func(x Edge) dated { return dated{Edge: x, clock: s.Clock(x.Relation)} })
+		})
+		for _, x := range arcs {
+			x.from = i
+			all = append(all, x)
 		}
 	}
 	slices.SortFunc(all, func(a, b dated) int { return cmp.Or(cmp.Compare(a.clock, b.clock), a.Relation.Compare(b.Relation)) })

@@ -42,7 +42,7 @@ func (v View) handler() func(*instance, module.Request) error {
 		case a.Bool("patches"):
 			return r.Wrap(errors.New("patches needs subscribe: true"))
 		}
-		in.host.Show(r.ID, v.encode(in.space(r.Log), a))
+		in.host.Show(r.ID, v.encode(in.space(r.Log), a, nil))
 		return nil
 	}
 }
@@ -53,7 +53,7 @@ func (v View) subscribe(in *instance, r module.Request, a Args) error {
 	var shown cbor.RawMessage
 	return in.host.Subscribe(r.ID, func() (any, bool) {
 		s := in.cachedSpace(r.Log)
-		view := current.Get(s, func() cbor.RawMessage { return v.encode(s, a) })
+		view := current.Get(s, func() cbor.RawMessage { return v.encode(s, a, shown) })
 		s.scope.awaitDeadline(s)
 		before := shown
 		changed := !bytes.Equal(view, shown)
@@ -68,12 +68,12 @@ func (v View) subscribe(in *instance, r module.Request, a Args) error {
 	})
 }
 
-// encode renders the view for the signed-in user.
-func (v View) encode(s *Space, a Args) cbor.RawMessage {
+// encode renders the view for the signed-in user. If that is as it was shown, it returns the same bytes.
+func (v View) encode(s *Space, a Args, shown cbor.RawMessage) cbor.RawMessage {
 	view := Object{}
 	if s.Role != op.None {
 		maps.Copy(view, v.Render(s, a))
 	}
 	view["role"] = RoleName(s.Role)
-	return s.Encode(view)
+	return s.instance.shared.encoder.EncodeAgain(view, shown)
 }

@@ -5,8 +5,14 @@ import "github.com/lifegraph-os/lgos-sim/node/op"
 // A character's rank is the number of characters before it, hidden ones included. Insertions change ranks, but never their
 // order. So a reader that keeps parts of a text can find those that an edit has touched, whatever is hidden.
 
-// Rank returns the rank of the character that a cursor names, which must have arrived.
-func (t *Text) Rank(c Cursor) uint32 { return t.rank(t.charOf(c.anchor())) }
+// Rank returns the rank of the character that a cursor names, or 0 if the text lacks it, as that of a deleted element does.
+func (t *Text) Rank(c Cursor) uint32 {
+	named := t.charOf(c.anchor())
+	if named == 0 {
+		return 0
+	}
+	return t.rank(named)
+}
 
 // Touched calls f with the first and the last rank of each run of the characters that an operation's edit inserts or deletes,
 // as far as they have arrived.

@@ -90,3 +90,26 @@ func TestLiveTreeEqualsTreeFromScratch(t *testing.T) {
 		}
 	}
 }
+
+func TestLiveTreeFollowsMarkInDeletedDocument(t *testing.T) {
+	r := newReplica()
+	document := r.write(t, NewBlock(Doc, NewParagraph("one"), NewParagraph("two")))
+	source := func(op.Element) *graph.Graph { return r.Graph }
+	var live LiveTree
+	live.Read(source, func() Line { return Line{Document: document, Schema: ChangesSchema} }, true)
+	var deletion, mark op.Draft
+	r.WithText(document, Body, nil, func(body *crdt.Text) {
+		bounds, err := body.Mark(1, 2, false)
+		if err != nil {
+			t.Fatal(err)
+		}
+		mark.Add(op.Mutation{Code: op.TextMark, Element: document, Prop: Body, Key: Link, Value: codec.Encode(nil), Edits: []op.TextEdit{bounds}})
+	})
+	deletion.Add(op.Mutation{Code: op.Delete, Element: document})
+	r.commit(t, &deletion)
+	r.commit(t, &mark)
+	live.Follow(source, r.log[len(r.log)-1])
+	if live.current {
+		t.Error("the tree counts as current, although its text is gone")
+	}
+}

@@ -34,7 +34,6 @@ type beaconSpace struct {
 	persisted int // length of the prefix of the log that is strictly on disk
 	elements  map[op.Element]wire.IDs
 
-	intact         bool          // the beacon has lost nothing that it acknowledged
 	recoverAt      time.Duration // if not intact: when it may query the other beacons
 	recoveryTarget int           // the log size that covers their answers; 0 until they have answered
 }

@@ -97,7 +97,7 @@ func (r *round) agrees(v *vote) bool {
 	return v.answered && !v.more && v.epoch == r.space.epoch && len(v.unknown) == 0 && len(v.named) == len(r.set)
 }
 
-// quorum returns the intact beacons that agree, and reports whether they form a quorum in every placement. For heads a
+// quorum returns the other intact beacons that agree, and reports whether they form a quorum in every placement. For heads a
 // majority is enough, since it intersects every other quorum. So are all beacons, intact or not, since nobody is then
 // left that knows more.
 func (r *round) quorum(self step.Addr) (by []step.Addr, enough bool) {
@@ -109,8 +109,12 @@ func (r *round) quorum(self step.Addr) (by []step.Addr, enough bool) {
 			}
 		}
 	}
+	holders := by
+	if r.topic == wire.TopicOps && r.space.intact { // a beacon's own write is on its disk
+		holders = append(slices.Clip(by), self)
+	}
 	for _, p := range r.space.active {
-		n, agree := len(p.Beacons), countIn(p.Beacons, by)
+		n, agree := len(p.Beacons), countIn(p.Beacons, holders)
 		if headsQuorum := r.topic == wire.TopicHeads && (agree > n/2 || countIn(p.Beacons, responded) == n); !headsQuorum && agree < p.Acks {
 			return nil, false
 		}

@@ -70,6 +70,7 @@ type space struct {
 	nextRetireAt  time.Duration // no other retirement starts before this time
 	nextCompareAt map[step.Addr]time.Duration
 	detector      *failureDetector // nil if there are no spare beacons
+	intact        bool             // this node is a beacon, and has lost nothing that it acknowledged
 }
 
 // NewQuorums returns a Quorums with no spaces.

@@ -21,8 +21,12 @@ func (d *Checker) atBeacons(p *trackedOp) bool {
 func (d *Checker) checkBeaconQuorum(at time.Duration, p *trackedOp) int {
 	least := d.Truth.Receipts
 	for i, x := range d.PlacementsInForce(p.op.Host, decode.ToKey(p.op.Header.Space)) {
-		if i == 0 || x.Acks < least {
-			least = x.Acks
+		needed := x.Acks
+		if slices.Contains(x.Beacons, p.op.Host) { // its own copy is one of the quorum
+			needed--
+		}
+		if i == 0 || needed < least {
+			least = needed
 		}
 		d.props.beaconQuorum.Check()
 		if !truth.QuorumMet(&x.Placement, func(h sim.HostID) bool {

@@ -321,6 +321,7 @@ func (w *World) failPanic(id HostID, event, why string) {
 	if site != "" {
 		why += " (" + site + ")"
 	}
+	why += panicStack()
 	w.fail(Problem{Code: Panicked, Subject: site, Host: id, Event: event}, why)
 }
 

@@ -81,6 +81,18 @@ func isStandard(function string) bool {
 // callerStack formats the stack of the process, client or fault that has called into the simulator, if any.
 func callerStack() string { return formatStack(goroutines(false)[0].callee()) }
 
+// panicStack formats the frames that have led to the current panic, on lines of their own.
+func panicStack() string {
+	frames := goroutines(false)[0].callee()
+	for len(frames) > 0 && (frames[0].function == "panic" || strings.HasPrefix(frames[0].function, "runtime.")) {
+		frames = frames[1:]
+	}
+	if len(frames) == 0 {
+		return ""
+	}
+	return "\n" + formatStack(frames)
+}
+
 // formatStack returns a line for each frame. It leaves out addresses and arguments, which differ between runs.
 func formatStack(frames []frame) string {
 	var lines []string

@@ -48,6 +48,8 @@ const (
 	LongJobs       Feature = "jobs of many steps"
 	Inference      Feature = "inference jobs"
 	LostDisk       Feature = "lost disk"
+	DeviceJobs     Feature = "jobs that run on a device"
+	WillingWorkers Feature = "workers that always take jobs"
 )
 
 // Part is a set of groups that do the same. Its name can stand in any list of groups.

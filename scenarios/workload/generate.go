@@ -134,7 +134,7 @@ func (w *Duels) Generate(r *needs.Run) {
 
 // Generate implements needs.Generator.
 func (w *Passes) Generate(r *needs.Run) {
-	r.Add(needs.Group{Name: "holders", Count: r.Int("holders", 1, 3), Parts: []needs.Part{needs.Writers, needs.Holders}})
+	r.Add(needs.Group{Name: "holders", Count: r.Int("holders", 2, 3), Parts: []needs.Part{needs.Writers, needs.Holders}})
 	r.RequireWork(needs.Pick(r, "written", "chat", "graph"))
 	r.Last(12 * time.Second)
 	w.By = []string{needs.Owners}
@@ -171,7 +171,8 @@ func (m *Move) Generate(r *needs.Run) {
 	r.Require(needs.Beacons)
 	m.By = []string{needs.Owners}
 	m.To = r.Add(needs.Group{Name: "spares", Count: needs.Pick(r, "spares", 1, 3), Seat: needs.Spare})
-	m.At = r.Time("move", 3*time.Second, r.Duration-2*time.Second)
+	r.Last(14 * time.Second)
+	m.At = r.Time("move", 3*time.Second, r.Duration/2)
 }
 
 // Generate implements needs.Generator.
@@ -195,8 +196,12 @@ func (c *Compute) Generate(r *needs.Run) {
 	c.Givers = r.Hosts(needs.Requesters)
 	c.Tasks = r.Int("tasks", 4, 12)
 	c.Spoilt = r.Maybe("spoilt", 4, 10, 40)
-	c.Withdraw = r.Maybe("withdraw", 4, 60, 100)
-	c.Once = r.OneIn("once", 4)
+	if r.Has(needs.WillingWorkers) {
+		c.Tasks += 4
+	} else {
+		c.Withdraw = r.Maybe("withdraw", 4, 60, 100)
+		c.Once = r.OneIn("once", 4)
+	}
 	c.Canaries = r.Has(needs.Sealed)
 	if r.AttackersPlay(needs.Workers) {
 		c.Workers = 4
@@ -217,9 +222,11 @@ func (t *Tasks) Generate(r *needs.Run) {
 	t.Priorities = needs.Some(r, "priorities", 3, 0, 4, 9)
 	t.Verify = needs.Some(r, "strategies", 3, "quorum", "adaptive", "spot-check", "validator")
 	t.Share = r.Maybe("share", 5, 25, 75)
-	t.Battery = r.Maybe("battery", 6, 20, 60)
-	t.Withdraw = r.Maybe("withdraw", 6, 40, 60)
-	t.Once = r.OneIn("once", 5)
+	if !r.Has(needs.WillingWorkers) {
+		t.Battery = r.Maybe("battery", 5, 20, 60)
+		t.Withdraw = r.Maybe("withdraw", 5, 40, 60)
+		t.Once = r.OneIn("once", 5)
+	}
 	t.Canaries = r.Has(needs.Sealed)
 	t.generateJobs(r)
 	if r.Has(needs.Referees) {
@@ -282,7 +289,7 @@ func (t *Tasks) generateJobs(r *needs.Run) {
 		t.Size, t.Steps = 48, needs.Pick(r, "steps", 8, 64)
 		t.Verify = append(t.Verify, "bisection")
 		t.Cancel = r.Maybe("cancel", 2, 30, 50)
-	case choice == 3:
+	case choice == 3 && !r.Has(needs.DeviceJobs):
 		r.RequireWork("chat")
 		t.Kernels = []string{"graph.query", "graph.index", "graph.view"}
 		t.Verify = needs.Some(r, "strategies", 2, "quorum", "adaptive")

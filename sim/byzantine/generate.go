@@ -303,7 +303,7 @@ func (*Staller) Generate(r *needs.Run) {
 // Generate implements needs.Generator.
 func (*FalseAccuser) Generate(r *needs.Run) {
 	r.RequireWork("tasks")
-	r.Require(needs.Referees)
+	r.Require(needs.Referees, needs.DeviceJobs, needs.WillingWorkers)
 	r.Last(20 * time.Second)
 	r.Attackers.Parts = []needs.Part{needs.Requesters}
 }
@@ -336,6 +336,7 @@ func letAttackersWrite(r *needs.Run) {
 // lendAttackers makes them workers of a kind of workload.
 func lendAttackers(r *needs.Run, kind string) {
 	r.RequireWork(kind)
+	r.Require(needs.WillingWorkers)
 	r.Attackers.Parts = []needs.Part{needs.Workers}
 }
 

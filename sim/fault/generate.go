@@ -18,7 +18,7 @@ func (s *OneWaySpec) Generate(r *needs.Run) {
 // Generate implements needs.Generator.
 func (s *PartialSpec) Generate(r *needs.Run) {
 	s.Who = Who{Share: r.Percent("share", 15, 35)}
-	s.Other = r.Percent("other", 30, 50)
+	s.Other = r.Percent("other", 40, 60)
 }
 
 // Generate implements needs.Generator.
@@ -82,7 +82,7 @@ func (s *LostDiskSpec) Generate(r *needs.Run) {
 func (s *FullDiskSpec) Generate(r *needs.Run) {
 	s.When = longPeriod(r)
 	s.Who = Who{Groups: []string{needs.Pick(r, "full", needs.Owners, needs.People)}}
-	s.Room = max(0, r.Int("room", -3000, 2000))
+	s.Room = max(0, r.Int("room", -3000, 1000))
 	s.Reported = r.OneIn("reported", 2)
 	if r.OneIn("reclaim", 3) {
 		s.Reclaim = r.Time("reclaim", time.Second, 8*time.Second)
@@ -145,7 +145,7 @@ func (s *RebindSpec) Generate(r *needs.Run) {
 // Generate implements needs.Generator.
 func (s *GPULossSpec) Generate(r *needs.Run) {
 	s.Who, s.When = unluckyWorker(r)
-	s.Begin = r.Time("begin", 4*time.Second, 7*time.Second)
+	s.Begin = r.Time("begin", 3*time.Second, 6*time.Second)
 }
 
 // Generate implements needs.Generator.
@@ -173,11 +173,12 @@ func (s *LateTabSpec) Generate(r *needs.Run) {
 	s.Who = Who{Groups: r.Add(needs.Group{Name: "latecomers", Role: "member", Count: 1, Parts: []needs.Part{needs.Writers}})}
 }
 
-// unluckyWorker returns one more worker, and a period in which most tasks arrive.
+// unluckyWorker returns two more workers, and a period in which most tasks arrive.
 func unluckyWorker(r *needs.Run) (Who, When) {
 	r.RequireWork("tasks")
+	r.Require(needs.DeviceJobs, needs.WillingWorkers)
 	r.Last(16 * time.Second)
-	group := r.Add(needs.Group{Name: "unlucky", Role: "member", Count: 1, Parts: []needs.Part{needs.Workers}})
+	group := r.Add(needs.Group{Name: "unlucky", Role: "member", Count: 2, Parts: []needs.Part{needs.Workers}})
 	return Who{Groups: group}, When{End: r.Duration - r.Time("end", time.Second, 4*time.Second)}
 }
 

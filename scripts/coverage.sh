@@ -13,7 +13,7 @@ mkdir "$dir/counts" "$dir/generated"
 # The main package writes the counters at exit, so it must be instrumented too.
 CGO_ENABLED=0 go build -cover -covermode=atomic -coverpkg=./node/...,./cmd/lgos-sim -o "$dir/lgos-sim" ./cmd/lgos-sim
 GOCOVERDIR=$dir/counts SIM=$dir/lgos-sim scripts/each.sh run 60 --device cpu --out "$dir/runs" "$@" >"$dir/log" || { tail -n 20 "$dir/log"; exit 1; }
-GOCOVERDIR=$dir/generated "$dir/lgos-sim" sweep --generator 2 --for "${SWEEP_FOR:-10m}" --jobs 2 --repeat 0 --out "$dir/sweep" >"$dir/log" || { tail -n 20 "$dir/log"; exit 1; }
+GOCOVERDIR=$dir/generated "$dir/lgos-sim" sweep --for "${SWEEP_FOR:-10m}" --jobs 2 --repeat 0 --out "$dir/sweep" >"$dir/log" || { tail -n 20 "$dir/log"; exit 1; }
 go tool covdata textfmt -i "$dir/generated" -o "$dir/generated.profile"
 awk '/lgos-sim\/node\// && !/node\/browser/ { all += $2; if ($3 > 0) reached += $2 }
   END { printf "sweep   %6.1f %%  of the %d statements of node/, by generated runs alone\n", 100 * reached / all, all }' "$dir/generated.profile"

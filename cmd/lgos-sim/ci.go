@@ -76,7 +76,7 @@ a vacuous or invalid run; 3 usage or setup error.`,
 	fs.DurationVar(&f.Budget, "budget", 0, "total wall-clock time (default: 10m, or no limit with --seeds)")
 	fs.IntVar(&f.Runs, "seeds", 0, "number of sweep runs, and the most for scenarios with more seeds;\n0 leaves it to the budget")
 	fs.IntVarP(&f.Jobs, "jobs", "j", 0, "parallel runs; 0 is one per core")
-	fs.IntVar(&f.Nodes, "nodes", 0, "the most nodes of a scenario (default 60), and the nodes of a\ngenerated run (default: random)")
+	fs.IntVar(&f.Nodes, "nodes", 0, "the most nodes of a scenario (default 60), and the fewest of a\ngenerated run (default: random)")
 	fs.StringVar(&f.shard, "shard", "", "do only part `I/N` of the plans, scenarios and --seeds; I is 1 to N")
 	fs.BoolVar(&f.Strict, "strict", false, strictUsage)
 	f.against.add(fs)
@@ -196,7 +196,7 @@ func (f *ciFlags) sweep(seed uint64) *sweepFlags {
 	if f.Own {
 		return &sweepFlags{seed: seed, maxNodes: cmp.Or(f.Nodes, ci.SmallNodes), against: f.against, strict: f.Strict}
 	}
-	return &sweepFlags{seed: seed, nodes: f.Nodes, against: f.against}
+	return &sweepFlags{seed: seed, nodes: f.Nodes, generator: search.NewestGenerator, against: f.against}
 }
 
 // loadSources reads the named scenarios, files and folders, and prints their warnings. The error has the mistakes of all.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -16,6 +17,7 @@ import (
 func newMutants() *cobra.Command {
 	var file string
 	var shrink, auto bool
+	var generated search.GeneratedOptions
 	var o search.Options
 	var a search.AutoOptions
 	cmd := &cobra.Command{
@@ -25,9 +27,12 @@ func newMutants() *cobra.Command {
 mutant's scenario. The predicted checker must fail, and those listed as silent must not. An edit
 with "caught_by: nothing" is harmless: all its runs must pass.
 
+With --generated, ignore the mutants' scenarios, and count those that a sweep of generated runs kills.
+
 With --auto, generate mutants of the given packages (node/op …) instead, with the mutation operators
 of gremlins. A seeded sample of them is tested by the package's unit tests, then by scenarios.`,
 		Example: "  lgos-sim mutants checkers/mutants --share 3/13 --against checkers/mutants/detections.json\n" +
+			"  lgos-sim mutants checkers/mutants --in node/launcher --generated 130 --score 80\n" +
 			"  lgos-sim mutants --auto node/op node/crdt --sample 200 --seed 1 --score 85",
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -40,12 +45,17 @@ of gremlins. A seeded sample of them is tested by the package's unit tests, then
 			}
 			var r report
 			var err error
-			if auto {
+			switch {
+			case auto:
 				a.Context, a.Jobs, a.Say = o.Context, o.Jobs, o.Say
 				var x search.AutoReport
 				x, err = search.AutoMutants(args, a)
 				r = &x
-			} else {
+			case generated.Runs > 0:
+				generated.Seed = a.Seed
+				generated.Score = a.Score
+				r, err = search.GeneratedMutants(args[0], o, generated)
+			default:
 				r, err = mutantsReport(args[0], o, shrink)
 			}
 			if err != nil {
@@ -72,6 +82,8 @@ of gremlins. A seeded sample of them is tested by the package's unit tests, then
 	}
 	fs := cmd.Flags()
 	fs.StringSliceVar(&o.Only, "only", nil, "run only the mutants with these `NAMES`")
+	fs.StringSliceVar(&o.In, "in", nil, "run only the mutants of these `PATHS`, files or folders")
+	fs.IntVar(&generated.Runs, "generated", 0, "test each mutant with up to `N` generated runs, not its scenario")
 	fs.StringVar(&o.Share, "share", "", "run every n-th mutant by name, from the i-th, as `I/N`")
 	fs.IntVarP(&o.Jobs, "jobs", "j", 0, "number of parallel jobs (default: one per core)")
 	fs.BoolVar(&shrink, "shrink", false, "shrink each failing run, and check that it passes unmutated")
@@ -81,9 +93,9 @@ of gremlins. A seeded sample of them is tested by the package's unit tests, then
 	fs.StringVar(&file, "json", "", "also write the report to `FILE`")
 	fs.BoolVar(&auto, "auto", false, "generate mutants with mutation operators")
 	fs.IntVar(&a.Sample, "sample", 200, "with --auto: test up to `N` edits per package")
-	fs.Uint64Var(&a.Seed, "seed", 1, "with --auto: seed of the sample")
+	fs.Uint64Var(&a.Seed, "seed", 1, "with --auto or --generated: seed of the sample or the sweep")
 	fs.IntVar(&a.Seeds, "seeds", 2, "with --auto: run every scenario at seeds 1..`N`")
-	fs.Float64Var(&a.Score, "score", 100, "with --auto: lowest passing score of a package, in `PERCENT`")
+	fs.Float64Var(&a.Score, "score", 100, "with --auto or --generated: lowest passing score, in `PERCENT`")
 	fs.BoolVar(&a.SkipTests, "skip-tests", false, "with --auto: skip the unit tests")
 	fs.BoolVar(&a.DryRun, "dry-run", false, "with --auto: print the sampled edits, and test none")
 	fs.StringVar(&a.Explained, "explained", "", "with --auto: `FILE` of equivalent mutants, with reasons")
@@ -93,16 +105,9 @@ of gremlins. A seeded sample of them is tested by the package's unit tests, then
 
 // checkMutants validates the arguments and flags.
 func checkMutants(cmd *cobra.Command, args []string, auto bool, o search.Options, a search.AutoOptions) error {
-	of := map[bool][]string{
-		true:  {"only", "share", "shrink", "baseline", "against", "keep"},
-		false: {"sample", "seed", "seeds", "score", "skip-tests", "dry-run", "explained", "history"},
-	}
-	for _, name := range of[auto] {
-		if cmd.Flags().Changed(name) && auto {
-			return fmt.Errorf("--%s cannot be combined with --auto", name)
-		} else if cmd.Flags().Changed(name) {
-			return fmt.Errorf("--%s needs --auto", name)
-		}
+	err := checkMutantMode(cmd, auto)
+	if err != nil {
+		return err
 	}
 	switch info, err := os.Stat(args[0]); {
 	case o.Jobs < 0:
@@ -111,12 +116,37 @@ func checkMutants(cmd *cobra.Command, args []string, auto bool, o search.Options
 		return fmt.Errorf("--sample %d: give at least 1", a.Sample)
 	case auto && (a.Seeds < 1 || a.Seeds > 100):
 		return fmt.Errorf("--seeds %d is not in 1..100", a.Seeds)
-	case auto && !(a.Score >= 0 && a.Score <= 100):
+	case !(a.Score >= 0 && a.Score <= 100):
 		return fmt.Errorf("--score %v is not in 0..100", a.Score)
 	case !auto && len(args) > 1:
 		return fmt.Errorf("%q is one folder too many; packages need --auto", args[1])
 	case !auto && (err != nil || !info.IsDir()):
 		return fmt.Errorf("there is no folder %q", args[0])
+	}
+	return nil
+}
+
+// checkMutantMode refuses the flags that belong to another way of testing.
+func checkMutantMode(cmd *cobra.Command, auto bool) error {
+	runs, _ := cmd.Flags().GetInt("generated")
+	generated := cmd.Flags().Changed("generated")
+	if generated && runs < 1 {
+		return fmt.Errorf("--generated %d: give at least 1", runs)
+	}
+	for _, rule := range []struct {
+		applies bool
+		flags   []string
+		mistake string
+	}{
+		{auto, []string{"only", "in", "share", "shrink", "baseline", "against", "keep", "generated"}, "cannot be combined with --auto"},
+		{generated, []string{"shrink", "baseline", "against", "keep"}, "cannot be combined with --generated"},
+		{!auto, []string{"sample", "seeds", "skip-tests", "dry-run", "explained", "history"}, "needs --auto"},
+		{!auto && !generated, []string{"seed", "score"}, "needs --auto or --generated"},
+	} {
+		i := slices.IndexFunc(rule.flags, cmd.Flags().Changed)
+		if rule.applies && i >= 0 {
+			return fmt.Errorf("--%s %s", rule.flags[i], rule.mistake)
+		}
 	}
 	return nil
 }

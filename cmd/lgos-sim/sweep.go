@@ -3,13 +3,10 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"io"
-	"maps"
 	"os"
-	"path/filepath"
 	"runtime/debug"
 	"slices"
 	"strconv"
@@ -30,20 +27,20 @@ import (
 const sweepDir = runsDir + "/sweep"
 
 type sweepFlags struct {
-	seed            uint64
-	runs            int
-	span            time.Duration
-	jobs, nodes     int
-	maxNodes        int
-	generator       int
-	strict          bool
-	set             []string
-	out, only       string
-	fresh, repeat   float64
-	resume, history bool
-	link            fleet.Link
-	replicas, ahead int
-	against         againstFlags
+	seed             uint64
+	runs             int
+	span             time.Duration
+	jobs, nodes      int
+	maxNodes         int
+	generator        int
+	strict, failFast bool
+	set              []string
+	out, only        string
+	fresh, repeat    float64
+	resume, history  bool
+	link             fleet.Link
+	replicas, ahead  int
+	against          againstFlags
 }
 
 func newSweep() *cobra.Command {
@@ -52,7 +49,7 @@ func newSweep() *cobra.Command {
 		Use:   "sweep [NAME|FILE|FOLDER…]",
 		Short: "Search for failures with generated and mutated scenarios",
 		Long: `Run one simulation after another, and save the plan of each that fails. Without a name, every
-scenario is generated at random: its faults, Byzantine nodes, workloads, node releases and size.
+scenario is generated at random: its workloads, faults, Byzantine nodes, charter, releases and size.
 With names, those scenarios run in turn with new seeds. A run that shows new behaviour is mutated
 later: its faults, size, workload, network or network seed are changed. If more than its seeds
 differs from the scenario, only the checkers and the assertions with invariant: true count.
@@ -67,11 +64,11 @@ an external server, which lgos-sim worker can join from any number of machines. 
 results do not depend on the number of workers.
 
 Exit codes: 0 no finding; 1 a failure; 2 interrupted, a finding that is not a failure, or a coverage
-goal that a generated sweep of 600 runs or more never reached (20,000 with --generator 2).`,
+goal that a generated sweep of 20,000 runs or more never reached (600 with --generator 1).`,
 		Example: `  lgos-sim sweep --for 10m
   lgos-sim sweep partition-heal crash-storm --seeds 500 --nodes 60 --jobs 2
-  lgos-sim sweep --generator 2 --for 10m
-  lgos-sim sweep --seed 1 --only 17+203
+  lgos-sim sweep --for 1h --fail-fast
+  lgos-sim sweep --seed 1 --generator 2 --only 17+203
   lgos-sim sweep --for 8h --ahead 256 --nats tls://nats.example:4222 --creds sweep.creds
   lgos-sim sweep --history`,
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args) },
@@ -83,7 +80,8 @@ goal that a generated sweep of 600 runs or more never reached (20,000 with --gen
 	fs.IntVarP(&f.jobs, "jobs", "j", 0, "local worker processes (default: one per core, or none with --nats)")
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes (default: random, or the scenario's)")
 	fs.IntVar(&f.maxNodes, "max-nodes", 0, "run larger scenarios with this many nodes, if they allow it")
-	fs.IntVar(&f.generator, "generator", 0, "`VERSION` of the generator: 1 (the default), or 2 for the whole product")
+	fs.IntVar(&f.generator, "generator", 0, "`VERSION` of the generator (default: 2, or 1 with --only)")
+	fs.BoolVar(&f.failFast, "fail-fast", false, "stop at the first run that fails")
 	fs.BoolVar(&f.strict, "strict", false, strictUsage)
 	fs.StringArrayVar(&f.set, "set", nil, "override a setting of the scenarios, as `KEY=VALUE`")
 	f.against.add(fs)
@@ -133,7 +131,14 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 	}
 	o.Again = func(ctx context.Context, r search.Recipe) (string, error) { return f.repeatInSubprocess(ctx, args, r) }
 	o.Warn = func(scenario, warning string) { p.row("warning ", scenario+": "+warning) }
-	o.Found = func(r search.SweepRun) { f.printFinding(p, r, args) }
+	ctx, stop := context.WithCancel(cmd.Context())
+	defer stop()
+	o.Found = func(r search.SweepRun) {
+		f.printFinding(p, r, args)
+		if f.failFast && r.Outcome == results.Fail {
+			stop()
+		}
+	}
 	lastProgress := time.Now()
 	o.Tick = func(s search.SweepSummary) {
 		if time.Since(lastProgress) > 20*time.Second {
@@ -141,7 +146,7 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 			fmt.Fprintf(p, "        %s runs: %s; %s seeds per CPU-hour\n", results.Integer(uint64(s.Runs)), s.TallyText(), short(s.PerCPUHour()))
 		}
 	}
-	s, err := search.Sweep(cmd.Context(), o)
+	s, err := search.Sweep(ctx, o)
 	if err != nil {
 		return err
 	}
@@ -153,6 +158,9 @@ func (f *sweepFlags) options(stderr io.Writer, args []string) (o search.SweepOpt
 	err = f.check(len(args) > 0)
 	if err != nil {
 		return o, nil, err
+	}
+	if f.generator == 0 && len(args) == 0 && f.only == "" { // the recipes that releases have printed name no generator
+		f.generator = search.NewestGenerator
 	}
 	o = search.SweepOptions{Fresh: f.fresh, Runs: f.runs, For: f.span, Jobs: f.jobs, Ahead: f.ahead, Out: f.out, Repeat: f.repeat}
 	if o.Runs == 0 && o.For == 0 {
@@ -286,122 +294,4 @@ func (f *sweepFlags) repeatInSubprocess(ctx context.Context, args []string, r se
 		return "", err
 	}
 	return search.DigestOf(ctx, self, f.replayArgs(args, r)...)
-}
-
-// printFinding prints a finding and the command that replays it.
-func (f *sweepFlags) printFinding(p *printer, r search.SweepRun, args []string) {
-	fmt.Fprintf(p, "%s run %-5d %s nodes %d  %s\n", p.mark(r.Outcome, 7), r.Number, fmt.Sprintf("%s@%d", r.Scenario, r.Seed), r.Nodes, r.Recipe)
-	p.row("        ", results.Attribute(r.Checker, r.Why))
-	replay := "lgos-sim " + shell.Join(f.replayArgs(args, r.Recipe))
-	if r.Dir != "" {
-		replay = "lgos-sim replay " + shell.Path(filepath.Join(r.Dir, results.PlanName))
-	}
-	fmt.Fprintln(p, "        replay  "+replay)
-}
-
-func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) error {
-	if s.Resumed > 0 {
-		p.row("resumed ", fmt.Sprintf("%d runs were already finished", s.Resumed))
-	}
-	missing, judged := s.Missing()
-	seen := len(s.Moments) - len(missing)
-	worst := s.Outcome()
-	for _, m := range s.Moments {
-		if len(args) == 0 {
-			fmt.Fprintf(p, "  seen  %6d  %s\n", m.Seen, m.Name)
-		}
-	}
-	for _, sort := range slices.Sorted(maps.Keys(s.Sorts)) {
-		r := s.First[sort]
-		why, _, _ := strings.Cut(r.Why, "\n") // a stack trace may follow
-		p.row(fmt.Sprintf("  finding %6s  ", fmt.Sprintf("×%d", s.Sorts[sort])), fmt.Sprintf("%s %s: %s; first: lgos-sim %s", r.Outcome, r.Checker, why, shell.Join(f.replayArgs(args, r.Recipe))))
-	}
-	f.printBases(p, &s, args)
-	p.row(p.mark(worst, 8), fmt.Sprintf("%s runs: %s", results.Integer(uint64(s.Runs)), s.TallyText()))
-	p.row("search  ", fmt.Sprintf("%s behaviour features, %d runs found a new one, %d were mutated; %d repeated in a second process", results.Integer(uint64(s.Features)), s.Corpus, s.Mutants, s.Repeated))
-	if len(args) == 0 {
-		text := fmt.Sprintf("%d of %d coverage goals were reached", seen, len(s.Moments))
-		switch {
-		case len(missing) > 0 && judged:
-			text += "; never: " + strings.Join(missing, ", ")
-		case len(missing) > 0:
-			text += fmt.Sprintf("; all are required from %d runs on", s.EnoughRuns())
-		}
-		p.row("goals   ", text)
-	}
-	err := f.reportReach(p, &s)
-	if err != nil {
-		return err
-	}
-	if n := s.Runs - s.Resumed; n > 0 && s.CPU > 0 {
-		outside, observer, pairs := s.Overhead()
-		cost := fmt.Sprintf("%s, %d workers, %s of CPU: %s seeds per CPU-hour, %s per hour", results.Span(results.Seconds(s.Wall)), s.Jobs, results.Span(results.Seconds(s.CPU)),
-			results.Integer(uint64(s.PerCPUHour())), results.Integer(uint64(float64(n)/s.Wall.Hours())))
-		p.row("cost    ", fmt.Sprintf("%s; overhead: %.1f %% between runs, %.1f %% within them (median of %d pairs)", cost, 100*outside, 100*observer, pairs))
-	}
-	if file := filepath.Join(f.out, search.HistoryName); exists(file) {
-		fmt.Fprintln(p, "history "+file)
-	}
-	switch {
-	case s.Interrupted && worst != results.Fail:
-		return exit{exitNotGreen, "interrupted: repeat the command to resume"}
-	case worst != results.Pass:
-		return exit{code: worst.ExitCode()}
-	}
-	return nil
-}
-
-// printBases prints what the runs of named scenarios left out, and which had nothing to test.
-func (f *sweepFlags) printBases(p *printer, s *search.SweepSummary, args []string) {
-	if s.LeftOut.Runs > 0 {
-		p.row("varied  ", s.LeftOut.String())
-	}
-	idle := s.IdleText()
-	if idle != "" {
-		p.row("idle    ", idle)
-	}
-	for i := range s.Bases {
-		part, runs := s.Bases[i].Problem()
-		if runs == "" {
-			continue
-		}
-		r := part.First
-		p.row(p.mark(r.Outcome, 8), fmt.Sprintf("%s, in %s: %s", r.Scenario, runs, r.Why))
-		fmt.Fprintln(p, "        replay  lgos-sim "+shell.Join(f.replayArgs(args, r.Recipe)))
-	}
-}
-
-// printHistory prints the stored sweeps of this commit.
-func (f *sweepFlags) printHistory(p *printer) error {
-	all, err := search.ReadHistory(f.out)
-	if err != nil {
-		return err
-	}
-	commit := search.Commit()
-	shown := 0
-	for _, s := range all {
-		if s.Commit != commit {
-			continue
-		}
-		shown++
-		text := fmt.Sprintf("%s  seed %d of %s: %d runs", s.Started.Format(time.DateTime), s.Seed, s.Draws, s.Runs)
-		if s.Tally != "" {
-			text += ": " + s.Tally
-		}
-		if s.Features > 0 {
-			text += fmt.Sprintf("; %s features", results.Integer(uint64(s.Features)))
-		}
-		if s.CPU > 0 {
-			text += "; " + results.Span(results.Seconds(s.CPU)) + " of CPU"
-		}
-		p.row("sweep   ", text+"; build "+s.Build)
-		for _, example := range s.Examples {
-			p.row("  finding ", example)
-		}
-		if len(s.Unseen) > 0 {
-			p.row("  never ", strings.Join(s.Unseen, ", "))
-		}
-	}
-	fmt.Fprintf(p, "%d sweeps of commit %s, %d of others\n", shown, cmp.Or(commit, "unknown"), len(all)-shown)
-	return nil
 }

@@ -74,6 +74,12 @@ func (e MutantEdit) check() (field, why string) {
 	return "", ""
 }
 
+// isIn reports whether the mutant's file is a given one, or in a given folder.
+func (m *Mutant) isIn(path string) bool {
+	path = filepath.ToSlash(filepath.Clean(path))
+	return m.File == path || strings.HasPrefix(m.File, path+"/")
+}
+
 // edits returns all edits of the mutant, in order.
 func (m *Mutant) edits() []MutantEdit {
 	return append([]MutantEdit{{m.File, m.Find, m.Replace}}, m.Also...)

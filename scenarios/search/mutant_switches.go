@@ -44,7 +44,7 @@ func (w *mutantBuilder) activating(name string) *mutantBuilder {
 
 // buildSwitched builds one binary with as many of the mutants as possible, and returns their names. The others, among
 // them any that does not compile, need a build of their own.
-func (w *mutantBuilder) buildSwitched(list []Mutant) (names map[string]bool, err error) {
+func (w *mutantBuilder) buildSwitched(list []Mutant, tags ...string) (names map[string]bool, err error) {
 	var variants []functionVariant
 	for i := range list {
 		if !w.suiting(list[i]).cgo {
@@ -63,7 +63,7 @@ func (w *mutantBuilder) buildSwitched(list []Mutant) (names map[string]bool, err
 		if err != nil {
 			return nil, err
 		}
-		why, err := w.build(w.switchedBinary(), "", files, Lean)
+		why, err := w.build(w.switchedBinary(), "", files, tags...)
 		if why == "" {
 			return names, err
 		}

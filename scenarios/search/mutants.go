@@ -24,6 +24,7 @@ import (
 type Options struct {
 	Context  context.Context // cancels the run; may be nil
 	Only     []string        // mutant names; empty means all
+	In       []string        // only the mutants of these files and folders; empty means all
 	Share    string          // i/n: every n-th mutant by name, starting at i mod n
 	Jobs     int             // parallel jobs; 0 means one per core
 	Baseline bool            // first check that the unmutated binary passes every run
@@ -57,7 +58,7 @@ func Mutants(dir string, opts Options) (Report, error) {
 		say = func(string) {}
 	}
 	r := Report{Dir: dir, Checkers: append(Judges(), Ledger, Panic), LeftOut: leftOut}
-	if w.switched, err = w.buildSwitched(list); err != nil && opts.Context.Err() == nil {
+	if w.switched, err = w.buildSwitched(list, Lean); err != nil && opts.Context.Err() == nil {
 		return r, err
 	}
 	if opts.Baseline {
@@ -85,7 +86,7 @@ func Mutants(dir string, opts Options) (Report, error) {
 		r.Against, r.Missing = kept.compare(r.Mutants)
 	}
 	if opts.Keep != "" && r.ExitCode() == 0 {
-		return r, saveDetections(opts.Keep, r.Mutants, len(opts.Only) == 0 && opts.Share == "" && len(leftOut) == 0)
+		return r, saveDetections(opts.Keep, r.Mutants, len(opts.Only)+len(opts.In) == 0 && opts.Share == "" && len(leftOut) == 0)
 	}
 	return r, nil
 }
@@ -108,7 +109,7 @@ func Folder(dir string) ([]Mutant, error) {
 	return list, errors.Join(errs...)
 }
 
-// selectMutants applies Options.Only and Options.Share.
+// selectMutants applies Options.Only, Options.In and then Options.Share.
 func selectMutants(list []Mutant, opts Options) ([]Mutant, error) {
 	if len(opts.Only) > 0 {
 		for _, name := range opts.Only {
@@ -117,6 +118,14 @@ func selectMutants(list []Mutant, opts Options) ([]Mutant, error) {
 			}
 		}
 		list = slices.DeleteFunc(list, func(m Mutant) bool { return !slices.Contains(opts.Only, m.Name) })
+	}
+	for _, path := range opts.In {
+		if !slices.ContainsFunc(list, func(m Mutant) bool { return m.isIn(path) }) {
+			return nil, fmt.Errorf("no mutant edits a file in %q: give a path from the module's root, such as node/launcher", path)
+		}
+	}
+	if len(opts.In) > 0 {
+		list = slices.DeleteFunc(list, func(m Mutant) bool { return !slices.ContainsFunc(opts.In, m.isIn) })
 	}
 	if opts.Share == "" {
 		return list, nil
@@ -158,7 +167,7 @@ func (w *mutantBuilder) testMutant(m *Mutant) (f Fate) {
 		binary, w = w.switchedBinary(), w.activating(m.Name)
 	} else {
 		defer os.Remove(binary)
-		if f.Status, f.Why = w.buildAlone(binary, m); f.Status != "" {
+		if f.Status, f.Why = w.buildAlone(binary, m, Lean); f.Status != "" {
 			return f
 		}
 	}
@@ -189,14 +198,14 @@ func (w *mutantBuilder) testMutant(m *Mutant) (f Fate) {
 }
 
 // buildAlone builds a binary with one mutant. It returns a status only if that fails.
-func (w *mutantBuilder) buildAlone(binary string, m *Mutant) (_ Status, why string) {
+func (w *mutantBuilder) buildAlone(binary string, m *Mutant, tags ...string) (_ Status, why string) {
 	sources, why := m.apply(w.root)
 	if why != "" {
 		return Stale, why
 	}
 	builder := w.suiting(*m)
 	builder.discard = true
-	why, err := builder.build(binary, m.Name, sources, Lean)
+	why, err := builder.build(binary, m.Name, sources, tags...)
 	switch {
 	case err != nil:
 		return Undone, err.Error()

@@ -18,7 +18,7 @@ const grace = 30 * time.Second
 // sweepPhase is the Phase of findings from the sweep.
 const sweepPhase = "the sweep"
 
-// drawnName is the name of the scenarios that the sweep generates.
+// drawnName is the name by which a known failure refers to the scenarios that the sweep generates.
 const drawnName = "drawn"
 
 // freshShare is the share of the sweep's runs that are generated rather than mutated, as in lgos-sim sweep.
@@ -111,6 +111,7 @@ func (r *runner) swarm() (search.Swarm, error) {
 	w := search.Swarm{Seed: r.report.sweepSeed(), Against: r.Against}
 	if !r.Own {
 		w.Nodes = r.Nodes
+		w.Generator = search.NewestGenerator
 		return w, nil
 	}
 	w.MaxNodes = r.report.Nodes
@@ -131,6 +132,9 @@ func (r *runner) sweepFound(s search.SweepRun) error {
 	f := &Find{Outcome: s.Outcome, Phase: sweepPhase, Run: fmt.Sprintf("%s@%d", s.Scenario, s.Seed), Why: s.Why, Runs: r.started + s.Number + 1}
 	if r.Line != nil {
 		f.Line = r.Line(r.report.sweepSeed(), s.Recipe)
+	}
+	if !r.Own {
+		s.Scenario = drawnName
 	}
 	kinds := []search.Kind{withOutcome(s.Kind(), s.Outcome)}
 	if s.Dir == "" || s.Checker == "determinism" { // it was not saved because its kind is frequent, or only its repetition differs

@@ -1,0 +1,135 @@
+//go:build !lean
+
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/internal/shell"
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/search"
+)
+
+// printFinding prints a finding and the command that replays it.
+func (f *sweepFlags) printFinding(p *printer, r search.SweepRun, args []string) {
+	fmt.Fprintf(p, "%s run %-5d %s nodes %d  %s\n", p.mark(r.Outcome, 7), r.Number, fmt.Sprintf("%s@%d", r.Scenario, r.Seed), r.Nodes, r.Recipe)
+	p.row("        ", results.Attribute(r.Checker, r.Why))
+	replay := "lgos-sim " + shell.Join(f.replayArgs(args, r.Recipe))
+	if r.Dir != "" {
+		replay = "lgos-sim replay " + shell.Path(filepath.Join(r.Dir, results.PlanName))
+	}
+	fmt.Fprintln(p, "        replay  "+replay)
+}
+
+func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) error {
+	if s.Resumed > 0 {
+		p.row("resumed ", fmt.Sprintf("%d runs were already finished", s.Resumed))
+	}
+	missing, judged := s.Missing()
+	seen := len(s.Moments) - len(missing)
+	worst := s.Outcome()
+	for _, m := range s.Moments {
+		if len(args) == 0 {
+			fmt.Fprintf(p, "  seen  %6d  %s\n", m.Seen, m.Name)
+		}
+	}
+	for _, sort := range slices.Sorted(maps.Keys(s.Sorts)) {
+		r := s.First[sort]
+		why, _, _ := strings.Cut(r.Why, "\n") // a stack trace may follow
+		p.row(fmt.Sprintf("  finding %6s  ", fmt.Sprintf("×%d", s.Sorts[sort])), fmt.Sprintf("%s %s: %s; first: lgos-sim %s", r.Outcome, r.Checker, why, shell.Join(f.replayArgs(args, r.Recipe))))
+	}
+	f.printBases(p, &s, args)
+	p.row(p.mark(worst, 8), fmt.Sprintf("%s runs: %s", results.Integer(uint64(s.Runs)), s.TallyText()))
+	p.row("search  ", fmt.Sprintf("%s behaviour features, %d runs found a new one, %d were mutated; %d repeated in a second process", results.Integer(uint64(s.Features)), s.Corpus, s.Mutants, s.Repeated))
+	if len(args) == 0 {
+		text := fmt.Sprintf("%d of %d coverage goals were reached", seen, len(s.Moments))
+		switch {
+		case len(missing) > 0 && judged:
+			text += "; never: " + strings.Join(missing, ", ")
+		case len(missing) > 0:
+			text += fmt.Sprintf("; all are required from %d runs on", s.EnoughRuns())
+		}
+		p.row("goals   ", text)
+	}
+	err := f.reportReach(p, &s)
+	if err != nil {
+		return err
+	}
+	if n := s.Runs - s.Resumed; n > 0 && s.CPU > 0 {
+		outside, observer, pairs := s.Overhead()
+		cost := fmt.Sprintf("%s, %d workers, %s of CPU: %s seeds per CPU-hour, %s per hour", results.Span(results.Seconds(s.Wall)), s.Jobs, results.Span(results.Seconds(s.CPU)),
+			results.Integer(uint64(s.PerCPUHour())), results.Integer(uint64(float64(n)/s.Wall.Hours())))
+		p.row("cost    ", fmt.Sprintf("%s; overhead: %.1f %% between runs, %.1f %% within them (median of %d pairs)", cost, 100*outside, 100*observer, pairs))
+	}
+	if file := filepath.Join(f.out, search.HistoryName); exists(file) {
+		fmt.Fprintln(p, "history "+file)
+	}
+	switch {
+	case s.Interrupted && worst != results.Fail:
+		return exit{exitNotGreen, "interrupted: repeat the command to resume"}
+	case worst != results.Pass:
+		return exit{code: worst.ExitCode()}
+	}
+	return nil
+}
+
+// printBases prints what the runs of named scenarios left out, and which had nothing to test.
+func (f *sweepFlags) printBases(p *printer, s *search.SweepSummary, args []string) {
+	if s.LeftOut.Runs > 0 {
+		p.row("varied  ", s.LeftOut.String())
+	}
+	idle := s.IdleText()
+	if idle != "" {
+		p.row("idle    ", idle)
+	}
+	for i := range s.Bases {
+		part, runs := s.Bases[i].Problem()
+		if runs == "" {
+			continue
+		}
+		r := part.First
+		p.row(p.mark(r.Outcome, 8), fmt.Sprintf("%s, in %s: %s", r.Scenario, runs, r.Why))
+		fmt.Fprintln(p, "        replay  lgos-sim "+shell.Join(f.replayArgs(args, r.Recipe)))
+	}
+}
+
+// printHistory prints the stored sweeps of this commit.
+func (f *sweepFlags) printHistory(p *printer) error {
+	all, err := search.ReadHistory(f.out)
+	if err != nil {
+		return err
+	}
+	commit := search.Commit()
+	shown := 0
+	for _, s := range all {
+		if s.Commit != commit {
+			continue
+		}
+		shown++
+		text := fmt.Sprintf("%s  seed %d of %s: %d runs", s.Started.Format(time.DateTime), s.Seed, s.Draws, s.Runs)
+		if s.Tally != "" {
+			text += ": " + s.Tally
+		}
+		if s.Features > 0 {
+			text += fmt.Sprintf("; %s features", results.Integer(uint64(s.Features)))
+		}
+		if s.CPU > 0 {
+			text += "; " + results.Span(results.Seconds(s.CPU)) + " of CPU"
+		}
+		p.row("sweep   ", text+"; build "+s.Build)
+		for _, example := range s.Examples {
+			p.row("  finding ", example)
+		}
+		if len(s.Unseen) > 0 {
+			p.row("  never ", strings.Join(s.Unseen, ", "))
+		}
+	}
+	fmt.Fprintf(p, "%d sweeps of commit %s, %d of others\n", shown, cmp.Or(commit, "unknown"), len(all)-shown)
+	return nil
+}

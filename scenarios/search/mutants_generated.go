@@ -1,0 +1,194 @@
+package search
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/internal/filename"
+	"github.com/lifegraph-os/lgos-sim/results"
+)
+
+// GeneratedOptions configures GeneratedMutants.
+type GeneratedOptions struct {
+	Runs  int     // the most for one mutant
+	Seed  uint64  // of each mutant's sweep
+	Score float64 // the percentage of the mutants that must be killed
+}
+
+// GeneratedFate is the result of a sweep with one mutant.
+type GeneratedFate struct {
+	Name   string          `json:"name"`
+	Status Status          `json:"status"`
+	Run    int             `json:"run"` // the number of the run that killed it
+	Why    string          `json:"why"`
+	CPU    results.Seconds `json:"cpu_s"` // of the sweep
+}
+
+// GeneratedReport says which mutants generated runs have killed.
+type GeneratedReport struct {
+	Runs        int             `json:"runs"`
+	Seed        uint64          `json:"seed"`
+	Required    float64         `json:"required_percent"`
+	Mutants     []GeneratedFate `json:"mutants"`
+	Interrupted bool            `json:"interrupted"`
+}
+
+// GeneratedMutants measures the generator: it ignores each mutant's scenario, and sweeps until a run fails. That run must not
+// fail without the mutant. Harmless edits, and those that show only beside another build, are left out.
+func GeneratedMutants(dir string, opts Options, g GeneratedOptions) (*GeneratedReport, error) {
+	list, err := Folder(dir)
+	if err != nil {
+		return nil, err
+	}
+	list = slices.DeleteFunc(list, func(m Mutant) bool { return m.CaughtBy == harmless || m.Against != "" })
+	list, err = selectMutants(list, opts)
+	if err != nil {
+		return nil, err
+	}
+	if opts.Context == nil {
+		opts.Context = context.Background()
+	}
+	w, err := newMutantBuilder(opts.Context)
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(w.temp)
+	w.switched, err = w.buildSwitched(list)
+	if err != nil {
+		return nil, err
+	}
+	unmutated := w.switchedBinary()
+	if len(w.switched) == 0 {
+		unmutated, err = w.unmutatedBinary(nil)
+	}
+	if err != nil {
+		return nil, err
+	}
+	r := &GeneratedReport{Runs: g.Runs, Seed: g.Seed, Required: g.Score, Mutants: make([]GeneratedFate, len(list))}
+	parallel(len(list), opts.Jobs, func(i int) {
+		if opts.Say != nil {
+			opts.Say(list[i].Name)
+		}
+		r.Mutants[i] = w.sweepMutant(&list[i], unmutated, g)
+	})
+	r.Interrupted = opts.Context.Err() != nil
+	return r, nil
+}
+
+// sweepMutant builds a mutant, and sweeps with it.
+func (w *mutantBuilder) sweepMutant(m *Mutant, unmutated string, g GeneratedOptions) GeneratedFate {
+	f := GeneratedFate{Name: m.Name}
+	binary, mutated := w.switchedBinary(), w.activating(m.Name)
+	if !w.switched[m.Name] {
+		binary, mutated = filepath.Join(w.temp, m.Name), w
+		defer os.Remove(binary)
+		f.Status, f.Why = w.buildAlone(binary, m)
+		if f.Status != "" {
+			return f
+		}
+	}
+	out := filepath.Join(w.temp, m.Name+".sweep")
+	defer os.RemoveAll(out)
+	sweep := mutated.process(w.root, binary, "sweep", "--fail-fast", "--jobs", "1", "--repeat", "0", "--out", out,
+		"--seed", strconv.FormatUint(g.Seed, 10), "--seeds", strconv.Itoa(g.Runs))
+	f.CPU = results.Seconds(sweep.cpu)
+	failed, err := firstSavedFailure(out)
+	switch {
+	case w.ctx.Err() != nil:
+		f.Status, f.Why = Undone, "interrupted"
+	case err != nil:
+		f.Status, f.Why = Undone, err.Error()+": "+sweep.output
+	case failed == nil:
+		f.Status, f.Why = Survived, "no run failed"
+	default:
+		f.Status, f.Run, f.Why = Killed, failed.number, failed.why
+		control := w.run(unmutated, []string{"replay", filepath.Join(failed.dir, results.PlanName)})
+		if control.record == nil || control.record.Grade().Outcome == results.Fail {
+			f.Status, f.Why = Wrong, "the run fails without the mutant too: "+failed.why
+		}
+	}
+	return f
+}
+
+// savedFailure is a run that a sweep has saved.
+type savedFailure struct {
+	number   int
+	dir, why string
+}
+
+// firstSavedFailure returns the failed run with the lowest number in a sweep's folder, or nil.
+func firstSavedFailure(out string) (first *savedFailure, err error) {
+	_, err = os.Stat(filepath.Join(out, HistoryName))
+	if err != nil {
+		return nil, errors.New("the sweep did not begin")
+	}
+	dirs, err := filename.Glob(out, "*-*-*")
+	if err != nil {
+		return nil, err
+	}
+	for _, dir := range dirs {
+		record, err := results.Load(dir)
+		if err != nil {
+			return nil, err
+		}
+		number, _ := strconv.Atoi(dir[strings.LastIndex(dir, "-")+1:])
+		grade := record.Grade()
+		if grade.Outcome == results.Fail && (first == nil || number < first.number) {
+			first = &savedFailure{number, dir, results.Attribute(grade.Name, grade.Why)}
+		}
+	}
+	return first, nil
+}
+
+func (r *GeneratedReport) count(s Status) (n int) {
+	for _, f := range r.Mutants {
+		if f.Status == s {
+			n++
+		}
+	}
+	return n
+}
+
+// Score returns the percentage of the mutants that were killed.
+func (r *GeneratedReport) Score() float64 {
+	return 100 * float64(r.count(Killed)) / float64(max(1, len(r.Mutants)))
+}
+
+// ExitCode is 1 if the score is too low or a mutant could not be tested, and 2 if there is no score.
+func (r *GeneratedReport) ExitCode() int {
+	switch {
+	case r.Interrupted || len(r.Mutants) == 0:
+		return 2
+	case r.Score() < r.Required || r.count(Killed)+r.count(Survived) < len(r.Mutants):
+		return 1
+	}
+	return 0
+}
+
+// Text returns a line for each mutant, and the score.
+func (r *GeneratedReport) Text() string {
+	var b strings.Builder
+	for _, f := range r.Mutants {
+		why, _, _ := strings.Cut(f.Why, "\n") // a stack trace may follow
+		if f.Status == Killed {
+			why = fmt.Sprintf("run %d: %s", f.Run, why)
+		}
+		fmt.Fprintf(&b, "%-8s %-44s %8s  %.160s\n", f.Status, f.Name, results.Span(f.CPU), why)
+	}
+	fmt.Fprintf(&b, "%d of %d mutants (%.0f %%) were killed within %d generated runs of seed %d; %.0f %% are required\n",
+		r.count(Killed), len(r.Mutants), r.Score(), r.Runs, r.Seed, r.Required)
+	return b.String()
+}
+
+// JSON returns the report as indented JSON.
+func (r *GeneratedReport) JSON() ([]byte, error) {
+	b, err := json.MarshalIndent(r, "", "  ")
+	return append(b, '\n'), err
+}

@@ -27,6 +27,8 @@ const (
 	TwoSpaces   Feature = "two spaces"
 	Remote      Feature = "remote spaces"
 	Beacons     Feature = "beacons"
+	Spares      Feature = "spare beacons" // a beacon fails for long, and an owner replaces it
+	Keepers     Feature = "keepers"       // of the priority subgraph; needs Remote
 	Timekeepers Feature = "timekeepers"
 	Signaling   Feature = "signaling"
 	Bandwidth   Feature = "finite bandwidth"

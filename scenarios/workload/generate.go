@@ -140,6 +140,9 @@ func (w *Passes) Generate(r *needs.Run) {
 	w.By = []string{needs.Owners}
 	w.To = r.Hosts(needs.Holders)
 	w.Policies = r.Has(needs.Policies) || r.OneIn("policies", 3)
+	if w.Policies {
+		r.Exclude(needs.Keepers) // they lack the bodies that a policy is about
+	}
 	w.Watch = r.OneIn("watch", 2)
 	w.Lend = !r.AttackersPlay(needs.Holders) && r.OneIn("lend", 3)
 	if w.Lend {
@@ -184,6 +187,11 @@ func (a *Across) Generate(r *needs.Run) {
 		r.RequireWork("chat")
 	} else {
 		r.RequireWork("graph")
+	}
+	if r.OneIn("keepers", 2) {
+		r.Require(needs.Beacons, needs.Keepers)
+		r.Exclude(needs.Quota) // keepers lack the bodies that it counts
+		a.Priority = r.OneIn("priority", 2)
 	}
 	a.Groups = r.Add(needs.Group{Name: "visitors", Role: "member", Count: 2, Seat: needs.Visitor})
 	a.Operations = r.Int("operations", 15, 50)

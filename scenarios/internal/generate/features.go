@@ -28,6 +28,7 @@ func FeaturesOf(s *spec.Scenario) (features []string) {
 	}
 	add(needs.TwoSpaces, len(s.Spaces) > 1 && s.Node.Shelf == 0)
 	add(needs.Beacons, len(s.Placements) > 0)
+	add(needs.Spares, len(s.Placements) > 0 && len(s.Placements[0].Spares) > 0)
 	add(needs.Signaling, spec.Signaled(s))
 	add(needs.Bandwidth, s.Network.Bandwidth)
 	add(needs.Rollout, s.Rollout != nil)

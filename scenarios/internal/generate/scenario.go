@@ -17,13 +17,9 @@ func (x *draft) scenario() spec.Scenario {
 	s := spec.Scenario{Name: "generated", About: "A randomly generated scenario.", Duration: x.Duration, Spaces: []string{mainSpace}}
 	s.Sample = x.Duration / 4
 	s.Network = x.network()
-	s.Node.Strategy = needs.Pick(x, "broadcast", "", "", "", "", "flood", "gossipsub")
-	s.Node.Page = needs.Pick(x, "page", 0, 0, 16)
+	s.Node = x.node()
 	if x.Has(needs.TwoSpaces) || x.Has(needs.Remote) {
 		s.Spaces = append(s.Spaces, secondSpace)
-	}
-	if x.Has(needs.Remote) {
-		s.Node.Shelf = needs.Pick(x, "shelf", 24<<10, 1<<20)
 	}
 	x.supplyGroups(&s)
 	x.supplyCharters(&s)

@@ -20,7 +20,7 @@ type setting struct {
 
 func settings() []setting {
 	return []setting{
-		{needs.Sealed, 4}, {needs.Delegation, 6}, {needs.Quota, 25}, {needs.TwoSpaces, 10}, {needs.Beacons, 8},
+		{needs.Sealed, 4}, {needs.Delegation, 6}, {needs.Quota, 25}, {needs.TwoSpaces, 10}, {needs.Beacons, 8}, {needs.Spares, 30},
 		{needs.Signaling, 12}, {needs.Bandwidth, 6}, {needs.Fused, 8}, {needs.OldRelease, 5}, {needs.Rollout, 14},
 	}
 }
@@ -33,9 +33,16 @@ type oldHosts struct {
 
 func (x *draft) addSetting(feature needs.Feature) {
 	x.Require(feature)
-	if feature != needs.OldRelease {
-		return
+	switch feature {
+	case needs.Spares:
+		x.Require(needs.Beacons)
+		x.Last(30 * time.Second)
+	case needs.OldRelease:
+		x.chooseOldRelease()
 	}
+}
+
+func (x *draft) chooseOldRelease() {
 	// Real code costs about ten times as much, so it is rarer.
 	x.old = needs.Pick(x, "release", oldHosts{1, ""}, oldHosts{2, ""}, oldHosts{3, ""}, oldHosts{3, ""}, oldHosts{4, ""}, oldHosts{4, ""},
 		oldHosts{3, "v0.1"}, oldHosts{4, "v0.2"})
@@ -64,6 +71,20 @@ func (x *draft) network() spec.Network {
 	return n
 }
 
+// node returns the settings of the nodes. Most runs keep each default.
+func (x *draft) node() (n spec.Node) {
+	n.Strategy = needs.Pick(x, "broadcast", "", "", "", "", "flood", "gossipsub")
+	n.Page = needs.Pick(x, "page", 0, 0, 16)
+	n.Fanout = needs.Pick(x, "fanout", 0, 0, 0, 2)
+	if x.OneIn("dead contacts", 10) && !x.Has(needs.Signaling) {
+		n.Gone = x.Int("gone", 1, 2)
+	}
+	if x.Has(needs.Remote) {
+		n.Shelf = needs.Pick(x, "shelf", 24<<10, 1<<20)
+	}
+	return n
+}
+
 func (x *draft) supplyCharters(s *spec.Scenario) {
 	c := spec.Charter{Delegation: x.Has(needs.Delegation)}
 	if c.Delegation {
@@ -81,30 +102,6 @@ func (x *draft) supplyCharters(s *spec.Scenario) {
 	for _, space := range s.Spaces {
 		c.Space = space
 		s.Charters = append(s.Charters, c)
-	}
-}
-
-// beaconGroups returns the groups on which the main space is placed.
-func (x *draft) beaconGroups() []string {
-	if x.Attackers != nil && x.Attackers.Seat == needs.Beacon {
-		return []string{needs.BeaconGroup, x.Attackers.Name}
-	}
-	return []string{needs.BeaconGroup}
-}
-
-// supplyBeacons places the main space on one or three honest beacons. Any two quorums share an honest one.
-func (x *draft) supplyBeacons(s *spec.Scenario) {
-	on := x.beaconGroups()
-	g := spec.Group{Name: needs.BeaconGroup, Count: 3, Beacon: true, All: true}
-	if len(on) == 1 && x.OneIn("one beacon", 3) {
-		g.Count = 1
-	}
-	if x.OneIn("services", 3) {
-		g.Service, g.Role = true, "member"
-	}
-	s.Groups = append(s.Groups, g)
-	if x.Has(needs.Beacons) {
-		s.Placements = []spec.Placement{{Space: mainSpace, On: on, Beacons: g.Count + len(on) - 1}}
 	}
 }
 
@@ -158,11 +155,7 @@ func (x *draft) supplyRollout(s *spec.Scenario) {
 	case 3:
 		publish(spec.Publication{At: later, Withdraw: newest})
 	case 4:
-		if percent == 100 && len(x.faults) == 0 && x.strategy == nil && !x.Has(needs.OldRelease) { // the checkers take a host that stays below it for down
-			publish(spec.Publication{At: later, Minimum: wire.Newest, Grace: x.Time("grace", time.Second, 6*time.Second)})
-			x.restart(s, g.Name, x.Duration-time.Second, 1)
-			return
-		}
+		publish(spec.Publication{At: later, Minimum: wire.Newest, Grace: x.Time("grace", time.Second, 6*time.Second)})
 	case 5:
 		publish(spec.Publication{At: later, Percent: 100})
 	}

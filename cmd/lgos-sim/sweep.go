@@ -86,7 +86,7 @@ goal that a generated sweep of 20,000 runs or more never reached (600 with --gen
 	fs.StringArrayVar(&f.set, "set", nil, "override a setting of the scenarios, as `KEY=VALUE`")
 	f.against.add(fs)
 	fs.StringVar(&f.out, "out", sweepDir, "`FOLDER` for the history and findings")
-	fs.Float64Var(&f.fresh, "fresh", 0.5, "fraction of runs that are new rather than mutated")
+	fs.Float64Var(&f.fresh, "fresh", 0, "fraction of runs that are new rather than mutated\n(default: 0.9 with generator 2, otherwise 0.5)")
 	fs.Float64Var(&f.repeat, "repeat", 0.05, "fraction of runs repeated to check determinism")
 	fs.StringVar(&f.only, "only", "", "run only this `RECIPE` and print its result")
 	fs.BoolVar(&f.resume, "resume", false, "only resume: fail unless --out holds this sweep")
@@ -106,6 +106,9 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 	o, args, err := f.options(cmd.ErrOrStderr(), args)
 	if err != nil {
 		return err
+	}
+	if !cmd.Flags().Changed("fresh") {
+		o.Fresh = o.DefaultFresh()
 	}
 	if os.Getenv("GOGC") == "" {
 		defer debug.SetGCPercent(debug.SetGCPercent(scenarios.GCPercent))

@@ -16,6 +16,11 @@ type Dice interface {
 // such as the hosts and the period of a fault, are chosen already.
 type Generator interface{ Generate(r *Run) }
 
+// Weighted is a kind that reaches more of the node than most, and should be chosen more often.
+type Weighted interface {
+	Weight() int // relative to 1, which other kinds have
+}
+
 // Feature is something that a run may have.
 type Feature string
 
@@ -50,6 +55,7 @@ const (
 	LongJobs       Feature = "jobs of many steps"
 	Inference      Feature = "inference jobs"
 	LostDisk       Feature = "lost disk"
+	LargeQuorum    Feature = "quorums of three"
 	DeviceJobs     Feature = "jobs that run on a device"
 	WillingWorkers Feature = "workers that always take jobs"
 )

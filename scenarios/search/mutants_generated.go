@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -109,12 +110,22 @@ func (w *mutantBuilder) sweepMutant(m *Mutant, unmutated string, g GeneratedOpti
 		f.Status, f.Why = Survived, "no run failed"
 	default:
 		f.Status, f.Run, f.Why = Killed, failed.number, failed.why
-		control := w.run(unmutated, []string{"replay", filepath.Join(failed.dir, results.PlanName)})
-		if control.record == nil || control.record.Grade().Outcome == results.Fail {
+		if w.fails(unmutated, failed.dir) {
 			f.Status, f.Why = Wrong, "the run fails without the mutant too: "+failed.why
 		}
 	}
 	return f
+}
+
+// fails reports whether the plan of a saved run fails with a binary. It removes the record, with which replay would compare.
+func (w *mutantBuilder) fails(binary, dir string) bool {
+	err := os.Remove(filepath.Join(dir, results.RecordName))
+	if err != nil {
+		return true
+	}
+	err = w.process(w.root, binary, "replay", filepath.Join(dir, results.PlanName)).err
+	var ended *exec.ExitError
+	return err != nil && !(errors.As(err, &ended) && ended.ExitCode() == results.Invalid.ExitCode())
 }
 
 // savedFailure is a run that a sweep has saved.

@@ -75,6 +75,15 @@ type Swarm struct {
 // generatesAll reports whether the scenarios come from version 2 of the generator.
 func (w *Swarm) generatesAll() bool { return len(w.Bases) == 0 && w.Generator >= 2 }
 
+// DefaultFresh returns the share of runs that should be generated rather than mutated. Version 2 of the generator has so many
+// combinations that most new runs still show new behaviour.
+func (w *Swarm) DefaultFresh() float64 {
+	if w.generatesAll() {
+		return 0.9
+	}
+	return 0.5
+}
+
 // Make returns the run for a recipe. plain is true for an unmutated base scenario. If the run differs from its base in
 // more than its seeds, the settings let only the checkers and the invariant assertions count.
 func (w *Swarm) Make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, plain bool, err error) {

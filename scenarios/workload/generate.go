@@ -224,14 +224,15 @@ func (t *Tasks) Generate(r *needs.Run) {
 	t.Requesters = r.Hosts(needs.Requesters)
 	t.Validators = validators(r)
 	t.Tasks = r.Int("tasks", 16, 32) * int(r.Duration/(16*time.Second))
-	t.Burst = needs.Pick(r, "burst", 1, 1, 4)
+	t.Burst = needs.Pick(r, "burst", 1, 1, 4, 16)
+	t.Quorum = needs.Pick(r, "quorum", 0, 0, 3)
 	t.Deadline = time.Minute
 	t.Lease = needs.Pick(r, "lease", 0, 3*time.Second)
 	t.Priorities = needs.Some(r, "priorities", 3, 0, 4, 9)
 	t.Verify = needs.Some(r, "strategies", 3, "quorum", "adaptive", "spot-check", "validator")
 	t.Share = r.Maybe("share", 5, 25, 75)
 	if !r.Has(needs.WillingWorkers) {
-		t.Battery = r.Maybe("battery", 5, 20, 60)
+		t.Battery = r.Maybe("battery", 3, 30, 80)
 		t.Withdraw = r.Maybe("withdraw", 5, 40, 60)
 		t.Once = r.OneIn("once", 5)
 	}
@@ -239,6 +240,11 @@ func (t *Tasks) Generate(r *needs.Run) {
 	t.generateJobs(r)
 	if r.Has(needs.Referees) {
 		t.Verify = []string{"validator"}
+	} else if r.Has(needs.LargeQuorum) {
+		t.Verify, t.Quorum = []string{"quorum"}, 3
+	}
+	if t.Burst > 4 { // a backlog shows the order of the tasks
+		t.Priorities = []int{0, 4, 9}
 	}
 }
 
@@ -268,7 +274,10 @@ func (a *Apps) Generate(r *needs.Run) {
 		all = append(all, routine.App)
 	}
 	a.Apps = slices.Concat(r.Apps, needs.Some(r, "applications", 2, all...))
-	a.Operations = r.Int("moves", 30, 70)
+	a.Operations = r.Int("moves", 40, 70) * len(a.Apps)
+	if r.OneIn("long", 12) { // leases and deadlines run out
+		r.Last(4 * time.Minute)
+	}
 	a.Agents = slices.Contains(a.Apps, "ingest") || r.OneIn("agents", 5)
 	a.Canaries = r.Has(needs.Sealed)
 }
@@ -280,12 +289,24 @@ func (c *Coediting) Generate(r *needs.Run) {
 
 // Generate implements needs.Generator.
 func (c *Collisions) Generate(r *needs.Run) {
-	c.Apps = needs.Some(r, "applications", 3, appuser.Applications()...)
+	c.Apps = needs.Some(r, "applications", 3, appuser.ApplicationOfEachRequest()...)
 	c.Operations = r.Int("moves", 40, 120)
 	if r.OneIn("shared devices", 2) {
 		c.Shared = sharedDevices(r)
 	}
 }
+
+// Weight implements needs.Weighted.
+func (*Tasks) Weight() int { return 7 }
+
+// Weight implements needs.Weighted.
+func (*Apps) Weight() int { return 7 }
+
+// Weight implements needs.Weighted.
+func (*Coediting) Weight() int { return 2 }
+
+// Weight implements needs.Weighted.
+func (*Edits) Weight() int { return 2 }
 
 // generateJobs chooses what the tasks compute.
 func (t *Tasks) generateJobs(r *needs.Run) {
@@ -302,7 +323,7 @@ func (t *Tasks) generateJobs(r *needs.Run) {
 		t.Kernels = []string{"graph.query", "graph.index", "graph.view"}
 		t.Verify = needs.Some(r, "strategies", 2, "quorum", "adaptive")
 	case choice == 4:
-		t.Kernels, t.Size = []string{gpu.PrefixSum}, 5000 // several chunks
+		t.Kernels, t.Size = []string{gpu.PrefixSum}, needs.Pick(r, "size", 5000, 30000) // several chunks
 	}
 }
 

@@ -290,6 +290,12 @@ func (*Meddler) Generate(r *needs.Run) {
 func (s *Cheater) Generate(r *needs.Run) {
 	lendAttackers(r, "tasks")
 	s.After = r.Int("after", 0, 2)
+	s.Rate = r.Maybe("rate", 4, 50, 90)
+	s.Clique = r.OneIn("clique", 3)
+	if s.Clique {
+		r.Attackers.Count = 2
+		r.Require(needs.LargeQuorum)
+	}
 }
 
 // Generate implements needs.Generator.
@@ -316,6 +322,21 @@ func (s *Freeloader) Generate(r *needs.Run) {
 		r.Attackers.Role = "guest"
 	}
 }
+
+// Weight implements needs.Weighted.
+func (*Cheater) Weight() int { return 6 }
+
+// Weight implements needs.Weighted.
+func (*FalseAccuser) Weight() int { return 4 }
+
+// Weight implements needs.Weighted.
+func (*Staller) Weight() int { return 2 }
+
+// Weight implements needs.Weighted.
+func (*Poisoner) Weight() int { return 3 }
+
+// Weight implements needs.Weighted.
+func (*RuleBreaker) Weight() int { return 4 }
 
 func dismissAttackers(r *needs.Run) {
 	r.RequireWork("roles")

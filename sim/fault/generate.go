@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/needs"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -93,6 +94,11 @@ func (s *FullDiskSpec) Generate(r *needs.Run) {
 func (s *BadDiskSpec) Generate(r *needs.Run) {
 	s.When = laterHalf(r)
 	s.Records = r.Percent("records", 20, 60)
+	if r.Has(needs.Rollout) && r.OneIn("releases", 2) {
+		s.Who = Who{Groups: []string{needs.Deployed}}
+		s.Prefix = step.UpdateArtefactKey
+		s.Records = 1
+	}
 	s.Are = needs.Pick(r, "damage", "", "torn", "vanished")
 }
 
@@ -173,6 +179,15 @@ func (s *LateTabSpec) Generate(r *needs.Run) {
 	s.Who = Who{Groups: r.Add(needs.Group{Name: "latecomers", Role: "member", Count: 1, Parts: []needs.Part{needs.Writers}})}
 }
 
+// Weight implements needs.Weighted.
+func (*PowerLossSpec) Weight() int { return 3 }
+
+// Weight implements needs.Weighted.
+func (*BadDiskSpec) Weight() int { return 2 }
+
+// Weight implements needs.Weighted.
+func (*BadHostingSpec) Weight() int { return 2 }
+
 // unluckyWorker returns two more workers, and a period in which most tasks arrive.
 func unluckyWorker(r *needs.Run) (Who, When) {
 	r.RequireWork("tasks")
@@ -196,7 +211,7 @@ func laterHalf(r *needs.Run) When {
 
 // crashTimes returns a number of restarts that fit in a period, or sometimes one that an event triggers.
 func crashTimes(r *needs.Run, when When, restart Restart) (_ When, times int) {
-	if !r.OneIn("triggered", 4) {
+	if !r.OneIn("triggered", 3) {
 		return when, r.Int("times", 1, min(3, max(1, int((when.End-when.Begin)/(2*restart.Most)))))
 	}
 	when = longPeriod(r)

@@ -32,6 +32,20 @@ func generated(kinds []string) []string {
 	})
 }
 
+// pickKind returns one of the kinds that are generated, by their weights.
+func pickKind[Spec any](d needs.Dice, what string, kinds []string, newSpec func(kind string) Spec) string {
+	var lots []string
+	for _, kind := range generated(kinds) {
+		weight := 1
+		weighted, ok := any(newSpec(kind)).(needs.Weighted)
+		if ok {
+			weight = weighted.Weight()
+		}
+		lots = append(lots, slices.Repeat([]string{kind}, weight)...)
+	}
+	return needs.Pick(d, what, lots...)
+}
+
 // draft is a scenario in the making.
 type draft struct {
 	*needs.Run
@@ -56,7 +70,7 @@ func Scenario(d needs.Dice) spec.Scenario {
 		}
 	}
 	if x.Int("Byzantine", 1, 5) > 3 {
-		x.try(func(x *draft) { x.addStrategy(needs.Pick(d, "strategy", generated(byzantine.Kinds())...)) })
+		x.try(func(x *draft) { x.addStrategy(pickKind(d, "strategy", byzantine.Kinds(), byzantine.NewSpec)) })
 	}
 	for range needs.Pick(d, "faults", 0, 1, 1, 2, 2, 3, 4) {
 		x.try(func(x *draft) { x.addFault(pickFault(d)) })
@@ -66,7 +80,7 @@ func Scenario(d needs.Dice) spec.Scenario {
 		x.try(func(x *draft) { x.addWork((&workload.Collisions{}).Kind()) })
 	}
 	for range d.Int("workloads", 0, 2) {
-		x.try(func(x *draft) { x.addWork(needs.Pick(d, "workload", generated(workload.Kinds())...)) })
+		x.try(func(x *draft) { x.addWork(pickKind(d, "workload", workload.Kinds(), workload.NewSpec)) })
 	}
 	if !x.hasWrites() {
 		x.addWork(needs.Pick(d, "writes", steadyWriters()...))
@@ -86,7 +100,7 @@ func pickFault(d needs.Dice) string {
 	if d.Int("common fault", 0, 2) == 0 {
 		return needs.Pick(d, "fault", (&fault.TabCrashSpec{}).Kind(), (&fault.PartitionSpec{}).Kind(), (&fault.OfflineSpec{}).Kind())
 	}
-	return needs.Pick(d, "fault", generated(fault.Kinds())...)
+	return pickKind(d, "fault", fault.Kinds(), fault.NewSpec)
 }
 
 func (x *draft) clone() *draft {
@@ -133,6 +147,10 @@ func (x *draft) addFault(kind string) {
 	if x.OneIn("one group", 3) {
 		who = fault.Who{Groups: []string{needs.Pick(x, "group", needs.Owners, needs.People)}}
 	}
+	changing := x.changingGroups()
+	if len(changing) > 0 && x.OneIn("hosts that change their release", 2) {
+		who = fault.Who{Groups: changing}
+	}
 	when := fault.When{Begin: x.Time("begin", 0, x.Duration-shortest)}
 	when.End = x.Time("end", when.Begin+shortest, x.Duration)
 	setField(f, "Who", who)
@@ -140,6 +158,17 @@ func (x *draft) addFault(kind string) {
 	setField(f, "Restart", fault.Restart{Least: 50 * time.Millisecond, Most: x.Time("restart", 100*time.Millisecond, time.Second)})
 	x.generate(f)
 	x.faults = append(x.faults, f)
+}
+
+// changingGroups returns the groups of the run so far that may install another release or migrate their disks.
+func (x *draft) changingGroups() (groups []string) {
+	if x.Has(needs.Rollout) {
+		groups = append(groups, needs.Deployed)
+	}
+	if x.Has(needs.OldRelease) {
+		groups = append(groups, oldGroup)
+	}
+	return groups
 }
 
 // addWork adds a workload, unless there is one of its kind, and then those that it needs.

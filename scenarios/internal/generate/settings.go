@@ -21,9 +21,11 @@ type setting struct {
 func settings() []setting {
 	return []setting{
 		{needs.Sealed, 4}, {needs.Delegation, 6}, {needs.Quota, 25}, {needs.TwoSpaces, 10}, {needs.Beacons, 8}, {needs.Spares, 30},
-		{needs.Signaling, 12}, {needs.Bandwidth, 6}, {needs.Fused, 8}, {needs.OldRelease, 5}, {needs.Rollout, 14},
+		{needs.Signaling, 12}, {needs.Bandwidth, 6}, {needs.Fused, 8}, {needs.OldRelease, 5}, {needs.Rollout, 9},
 	}
 }
+
+const oldGroup = "old"
 
 // oldHosts describes the hosts that begin or end with an old release.
 type oldHosts struct {
@@ -37,6 +39,8 @@ func (x *draft) addSetting(feature needs.Feature) {
 	case needs.Spares:
 		x.Require(needs.Beacons)
 		x.Last(30 * time.Second)
+	case needs.Rollout:
+		x.Last(14 * time.Second)
 	case needs.OldRelease:
 		x.chooseOldRelease()
 	}
@@ -79,6 +83,9 @@ func (x *draft) node() (n spec.Node) {
 	if x.OneIn("dead contacts", 10) && !x.Has(needs.Signaling) {
 		n.Gone = x.Int("gone", 1, 2)
 	}
+	if len(x.changingGroups()) > 0 && x.OneIn("short rollback window", 2) {
+		n.RollbackWindow = x.Time("rollback window", 100*time.Millisecond, 3*time.Second)
+	}
 	if x.Has(needs.Remote) {
 		n.Shelf = needs.Pick(x, "shelf", 24<<10, 1<<20)
 	}
@@ -113,19 +120,18 @@ func (x *draft) supplySignaling(s *spec.Scenario) {
 
 // supplyOldHosts adds hosts that stay with an old release, or that restart with the newest, or go back from it.
 func (x *draft) supplyOldHosts(s *spec.Scenario) {
-	g := x.group(needs.Group{Name: "old", Role: "member", Count: x.Int("old hosts", 1, 2), Parts: []needs.Part{needs.Writers}})
+	g := x.group(needs.Group{Name: oldGroup, Role: "member", Count: x.Int("old hosts", 1, 2), Parts: []needs.Part{needs.Writers}})
 	old, newest := x.old.build, strconv.Itoa(wire.Newest)
 	if old == "" {
 		old = strconv.Itoa(int(x.old.kernel))
 		g.Kernel = x.old.kernel
 	}
 	g.Build = x.old.build
-	switch x.Int("releases", 0, 3) {
-	case 1:
+	switch x.Int("releases", 0, 4) {
+	case 1, 3:
 		g.Later = []string{newest}
 	case 2:
 		g.Later = []string{newest, old, newest}
-		s.Node.RollbackWindow = needs.Pick(x, "rollback window", 0, 0, 3*time.Second)
 	}
 	s.Groups = append(s.Groups, g)
 	if g.Later != nil {
@@ -140,6 +146,9 @@ func (x *draft) supplyRollout(s *spec.Scenario) {
 	newest := strconv.Itoa(wire.Newest)
 	s.Groups = append(s.Groups, g)
 	s.Rollout = &spec.Rollout{Groups: []string{g.Name}, Check: time.Second}
+	if x.OneIn("short expiry", 3) {
+		s.Rollout.Expiry = x.Time("expiry", 3*time.Second, 8*time.Second)
+	}
 	publish := func(p spec.Publication) { s.Rollout.Publish = append(s.Rollout.Publish, p) }
 	if x.Has(needs.RotatedKey) || x.OneIn("rotation", 4) {
 		publish(spec.Publication{At: time.Second, RotateKey: true})
@@ -147,10 +156,10 @@ func (x *draft) supplyRollout(s *spec.Scenario) {
 	percent := needs.Pick(x, "cohort", 50, 100, 100)
 	publish(spec.Publication{At: x.Time("release", 2*time.Second, 3*time.Second), Release: newest, Percent: percent})
 	later := x.Time("second publication", 4*time.Second, x.Duration-2*time.Second)
-	switch x.Int("second thoughts", 0, 6) {
+	switch x.Int("second thoughts", -1, 6) {
 	case 1:
 		publish(spec.Publication{At: later, Halt: true})
-	case 2:
+	case 2, 6:
 		publish(spec.Publication{At: later, Rollback: strconv.Itoa(int(g.Kernel))})
 	case 3:
 		publish(spec.Publication{At: later, Withdraw: newest})
@@ -164,7 +173,7 @@ func (x *draft) supplyRollout(s *spec.Scenario) {
 			Who: fault.Who{Groups: s.Rollout.Groups}, When: fault.When{End: x.Duration * 3 / 4}, Serves: fault.ServesPoisonedArtefact,
 		}})
 	}
-	x.restart(s, g.Name, 4*time.Second, x.Int("restarts", 1, 2))
+	x.restart(s, g.Name, 4*time.Second, x.Int("restarts", 1, 3))
 }
 
 // restart reloads the tabs of a group, between a time and the end.

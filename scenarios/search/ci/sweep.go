@@ -21,9 +21,6 @@ const sweepPhase = "the sweep"
 // drawnName is the name by which a known failure refers to the scenarios that the sweep generates.
 const drawnName = "drawn"
 
-// freshShare is the share of the sweep's runs that are generated rather than mutated, as in lgos-sim sweep.
-const freshShare = 0.5
-
 // sweep searches for the rest of the budget. It pauses while a finding is investigated.
 func (r *runner) sweep() error {
 	if r.ctx.Err() != nil {
@@ -59,7 +56,7 @@ func (r *runner) sweep() error {
 	defer cancel()
 	var wrong error
 	o := search.SweepOptions{
-		Swarm: swarm, Strict: r.Strict, Fresh: freshShare, Runs: r.Runs, Jobs: r.Jobs, Out: dir, Repeat: r.Repeat,
+		Swarm: swarm, Strict: r.Strict, Fresh: swarm.DefaultFresh(), Runs: r.Runs, Jobs: r.Jobs, Out: dir, Repeat: r.Repeat,
 		Limits: scenarios.Limits{MaxEvents: search.SweepEvents, MaxWall: r.time.runLimit(), MaxWallFailed: r.time.failedRunLimit()}, Say: r.Say,
 		Found: func(s search.SweepRun) {
 			if err := r.sweepFound(s); err != nil && wrong == nil {

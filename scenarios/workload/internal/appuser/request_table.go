@@ -40,11 +40,14 @@ var requests = sync.OnceValue(func() []request {
 })
 
 // Applications lists the sections of the request tables.
-func Applications() (apps []string) {
+func Applications() []string { return slices.Compact(ApplicationOfEachRequest()) }
+
+// ApplicationOfEachRequest is Applications, with each as often as it has requests.
+func ApplicationOfEachRequest() (apps []string) {
 	for _, r := range requests() {
 		apps = append(apps, r.App)
 	}
-	return slices.Compact(apps)
+	return apps
 }
 
 // requestsOf returns the requests of some applications, or of all if none is named. If those need an element that only

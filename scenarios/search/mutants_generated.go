@@ -119,7 +119,7 @@ func (w *mutantBuilder) sweepMutant(m *Mutant, unmutated string, g GeneratedOpti
 
 // fails reports whether the plan of a saved run fails with a binary. It removes the record, with which replay would compare.
 func (w *mutantBuilder) fails(binary, dir string) bool {
-	err := os.Remove(filepath.Join(dir, results.RecordName))
+	err := os.Remove(filepath.Join(dir, results.FileName))
 	if err != nil {
 		return true
 	}

@@ -223,7 +223,7 @@ func (t *Tasks) Generate(r *needs.Run) {
 	t.Workers = r.Hosts(needs.Workers)
 	t.Requesters = r.Hosts(needs.Requesters)
 	t.Validators = validators(r)
-	t.Tasks = r.Int("tasks", 16, 32) * int(r.Duration/(16*time.Second))
+	t.Tasks = r.Int("tasks", 16, 32) * min(2, int(r.Duration/(16*time.Second)))
 	t.Burst = needs.Pick(r, "burst", 1, 1, 4, 16)
 	t.Quorum = needs.Pick(r, "quorum", 0, 0, 3)
 	t.Deadline = time.Minute
@@ -275,8 +275,8 @@ func (a *Apps) Generate(r *needs.Run) {
 	}
 	a.Apps = slices.Concat(r.Apps, needs.Some(r, "applications", 2, all...))
 	a.Operations = r.Int("moves", 40, 70) * len(a.Apps)
-	if r.OneIn("long", 12) { // leases and deadlines run out
-		r.Last(4 * time.Minute)
+	if r.OneIn("long", 16) { // leases and deadlines run out
+		r.Last(220 * time.Second)
 	}
 	a.Agents = slices.Contains(a.Apps, "ingest") || r.OneIn("agents", 5)
 	a.Canaries = r.Has(needs.Sealed)

@@ -58,6 +58,8 @@ type KnownGap struct {
 	Properties []string // those that a defect may violate; none if no violation is excused
 	Instead    string   // what the build is held to
 	FixedIn    string   // the first release without it
+
+	Schema uint8 // if it is not 0, this build has it too as the node release with that schema, since the two must agree
 }
 
 // ReleaseGaps returns everything in which the checkers treat a released build differently. A row applies only to that
@@ -161,7 +163,7 @@ func ReleaseGaps() []KnownGap {
 			Instead:    "It draws another worker whenever a lease ends, until the deadline or the last retry.",
 		},
 		{
-			Gap: EditsLoseIntent, Build: v02, FixedIn: afterV02,
+			Gap: EditsLoseIntent, Build: v02, FixedIn: afterV02, Schema: v02Schema,
 			What: "misplaces text when a document's structure changes, and accepts outdated proposals",
 			Properties: []string{
 				"intent/untouched-blocks", "intent/typed-text-in-place", "intent/same-change-once", "intent/rectangular-tables",
@@ -202,18 +204,26 @@ func givesUpTasks(build string) KnownGap {
 	}
 }
 
+// v02Schema is the schema of v0.2 and of node release 4.
+const v02Schema = 4
+
 // GapOf returns the row of ReleaseGaps that gives a release a gap, or nil if it does not have it. The row names the
 // build as r does.
 func GapOf(r Release, g Gap) *KnownGap {
-	if !r.Compiled {
+	if !r.Compiled && r.Schema != v02Schema { // no other numbered release has any
 		return nil
 	}
 	rows := ReleaseGaps()
-	i := slices.IndexFunc(rows, func(k KnownGap) bool { return k.Gap == g && k.Build == ReleaseName(r.Name) })
+	i := slices.IndexFunc(rows, func(k KnownGap) bool {
+		return k.Gap == g && (r.Compiled && k.Build == ReleaseName(r.Name) || !r.Compiled && k.Schema == r.Schema)
+	})
 	if i < 0 {
 		return nil
 	}
 	rows[i].Build = r.Name
+	if !r.Compiled {
+		rows[i].Build = "release " + r.Name
+	}
 	return &rows[i]
 }
 

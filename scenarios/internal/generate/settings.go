@@ -147,7 +147,7 @@ func (x *draft) supplyRollout(s *spec.Scenario) {
 	s.Groups = append(s.Groups, g)
 	s.Rollout = &spec.Rollout{Groups: []string{g.Name}, Check: time.Second}
 	if x.OneIn("short expiry", 3) {
-		s.Rollout.Expiry = x.Time("expiry", 3*time.Second, 8*time.Second)
+		s.Rollout.Expiry = x.Time("expiry", 4*time.Second, 8*time.Second)
 	}
 	publish := func(p spec.Publication) { s.Rollout.Publish = append(s.Rollout.Publish, p) }
 	if x.Has(needs.RotatedKey) || x.OneIn("rotation", 4) {

@@ -32,7 +32,20 @@ type Config struct {
 	SiteBandwidth bool
 	Queue         int // uplink queue capacity in bytes, including the new packet; 0 means unlimited
 	Header        int // bytes added to each packet's Size on a link
+
+	// Congestion selects the simulator's model of a connection. With any but NoCongestion, messages travel in packets of at
+	// most SegmentBytes, and the headers of SCTP and DTLS are added to Header.
+	Congestion Congestion
 }
+
+// Congestion is a kind of congestion control.
+type Congestion uint8
+
+const (
+	NoCongestion       Congestion = iota // a message of any length is one packet, and is sent at once
+	SCTP                                 // as in RFC 4960
+	SCTPWithoutRestart                   // the same, but an idle connection keeps its window, as in pion
+)
 
 const (
 	minRate  = 1000 // minimum bandwidth in bit/s
@@ -72,6 +85,9 @@ type Network struct {
 	downlinks   []link
 	queue       int64
 	header      int64
+	congestion  Congestion
+	pairLimits  []pairLimit
+	pairs       []map[HostID]*link // by sender and receiver; nil without pairLimits
 
 	rules    int // number of slots in use
 	words    int // words per host in the from and to masks
@@ -84,6 +100,7 @@ type link struct {
 	free time.Duration // when all accepted packets have been transmitted
 	ps   uint64        // picoseconds per byte; 0 means unlimited
 	rate uint64        // the ps at which free was computed, which a rule may have overridden
+	idle time.Duration // of a downlink: unused time, in which the earlier segments of a message may have passed
 }
 
 type namedShare struct {
@@ -114,10 +131,12 @@ func (c *Config) check() error {
 		return errorf("JitterSigma %v is not in 0..5", c.JitterSigma)
 	case c.Hold < 0:
 		return errorf("Hold %v is negative", c.Hold)
-	case !(c.Up == 0 || c.Up >= minRate && c.Up <= 1e13):
-		return errorf("Up %v bit/s is not in %v..1e13", c.Up, minRate)
-	case !(c.Down == 0 || c.Down >= minRate && c.Down <= 1e13):
-		return errorf("Down %v bit/s is not in %v..1e13", c.Down, minRate)
+	case checkRate("Up", c.Up) != nil:
+		return checkRate("Up", c.Up)
+	case checkRate("Down", c.Down) != nil:
+		return checkRate("Down", c.Down)
+	case c.Congestion > SCTPWithoutRestart:
+		return errorf("Congestion %d is unknown", c.Congestion)
 	case c.SiteBandwidth && (c.Up != 0 || c.Down != 0 || c.Sites == nil || c.Sites.Up == nil):
 		return errorf("SiteBandwidth requires Sites.Up and Sites.Down, and Up and Down must be 0")
 	case c.Queue < 0 || c.Queue > maxQueue:
@@ -139,6 +158,10 @@ func New(c Config) (*Network, error) {
 		loss:   toProbability(c.Loss), dup: toProbability(c.Dup), corrupt: toProbability(c.Corrupt), reorder: toProbability(c.Reorder),
 		hold: int64(c.Hold), queue: int64(c.Queue), header: int64(c.Header),
 		uplinks: make([]link, c.Hosts+1), downlinks: make([]link, c.Hosts+1),
+	}
+	n.congestion = c.Congestion
+	if c.Congestion != NoCongestion {
+		n.header += segmentHeader
 	}
 	if n.hold == 0 {
 		n.hold = int64(50 * time.Millisecond)
@@ -331,13 +354,16 @@ func (n *Network) uplink(now time.Duration, p Packet, ps uint64) (time.Duration,
 		u.free = now + time.Duration(min(wait, uint64(maxDelay)))
 	}
 	u.rate = ps
-	start := max(now, u.free)
 	size := int64(p.Size) + n.header
-	if n.queue != 0 && int64(start-now)*1000 > (n.queue-size)*int64(ps) && start > now {
-		return 0, false
+	left, ok := n.serialise(u, now, size, ps)
+	if !ok || n.pairs == nil {
+		return left, ok
 	}
-	u.free = start + time.Duration(uint64(size)*ps/1000)
-	return u.free, true
+	pair := n.pair(p.From, p.To)
+	if pair.ps == 0 {
+		return left, true
+	}
+	return n.serialise(pair, left, size, pair.ps)
 }
 
 // Arrive passes a packet through the receiver's downlink and returns when its last byte is received. It must be called

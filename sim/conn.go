@@ -43,7 +43,8 @@ const (
 	slotIndex   = slotVisible - 1
 )
 
-// outbox is an endpoint's retransmission queue: a lost packet, and those queued behind it.
+// outbox is an endpoint's retransmission queue: a lost packet, and those queued behind it. With a stream, it holds the
+// messages that wait for the window too, and bytes counts only what has never been sent.
 type outbox struct {
 	list     []segment
 	bytes    int
@@ -52,6 +53,7 @@ type outbox struct {
 	retryGen uint32  // generation of the retry timer; a stale timer is ignored
 	peerDead bool    // the peer has crashed, which only a timeout will reveal
 	early    []entry // unreliable packets that arrived before the confirmation
+	stream   *stream // nil without congestion control
 }
 
 // segment is a packet of the reliable channel.
@@ -209,7 +211,11 @@ func (w *World) send(id HostID, h *host, s *step.Send, ref uint32, tag uint8) {
 		w.sendReliable(id, h, c, segment{ref, evSegment, tag})
 		return
 	}
-	w.transmitPlain(id, h, c, ref, tag)
+	if w.congestion == netsim.NoCongestion {
+		w.transmitPlain(id, h, c, ref, tag)
+	} else {
+		w.transmit(id, h, c, entry{kind: evPacket, arg: uint32(c.peerConn), life: c.peerLife, ref: ref, tag: tag}, false)
+	}
 	w.creditSent(id, h, c, len(s.Bytes))
 }
 

@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"time"
+
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -133,8 +135,8 @@ func (w *World) arrive(e *entry) {
 	id := HostID(e.to)
 	h := &w.hosts[id]
 	if w.downlinks && e.kind&pastDownlink == 0 {
-		a := netsim.Arrival{At: w.now, Size: int32(len(w.payloads.of(e).bytes))}
-		if at := w.net.Arrive(w.now, id, a); at > w.now {
+		at := w.passDownlink(id, len(w.payloads.of(e).bytes))
+		if at > w.now {
 			e.at, e.kind = int64(at), e.kind|pastDownlink
 			w.queue.push(e)
 			return
@@ -198,6 +200,14 @@ func (w *World) arrive(e *entry) {
 	default:
 		w.countDelivered(e)
 	}
+}
+
+// passDownlink queues a message on a host's downlink, and returns when it has passed.
+func (w *World) passDownlink(id HostID, size int) time.Duration {
+	if w.congestion != netsim.NoCongestion {
+		return w.net.ArriveSegments(w.now, id, size)
+	}
+	return w.net.Arrive(w.now, id, netsim.Arrival{At: w.now, Size: int32(size)})
 }
 
 // endpointTo returns the local endpoint that is connected to the given remote one, or nil.

@@ -112,7 +112,7 @@ func TestEnginesAgree(t *testing.T) {
 		s.hosts, s.size, s.end, s.poison = rapid.IntRange(2, 24).Draw(t, "more hosts"), min(s.size, 3000), 4*time.Second, true
 		s.faults = rapid.SliceOfN(rapid.SampledFrom(faults), 0, 8).Draw(t, "more faults")
 		if rapid.Bool().Draw(t, "ties") {
-			s.net = netsim.Config{Loss: s.net.Loss}
+			s.net = netsim.Config{Loss: s.net.Loss, Congestion: s.net.Congestion}
 		}
 		const far = 100 * time.Millisecond
 		near := rapid.SampledFrom([]time.Duration{far, far / 4, time.Millisecond, 1}).Draw(t, "least latency")

@@ -98,6 +98,10 @@ func (w *World) confirm(id HostID, h *host, c *conn) {
 		return
 	}
 	o.list = append([]segment{first}, o.list...)
+	if w.congestion != netsim.NoCongestion {
+		w.advanceStream(id, h, c)
+		return
+	}
 	o.since = int64(w.now)
 	w.flush(id, h, c)
 }

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -37,6 +38,9 @@ func (w *World) retry(id HostID, h *host, e *entry) (gaveUp bool) {
 	case connOpen, connClosing:
 		if o == nil || o.retryGen%retryDial != e.ref {
 			return false
+		}
+		if o.stream != nil {
+			return w.retryStream(id, h, c)
 		}
 		if int64(w.now)-o.since >= sendTimeout {
 			return true
@@ -101,6 +105,9 @@ func (w *World) sendReliable(id HostID, h *host, c *conn, p segment) {
 	o := c.out
 	if c.state == connDialing {
 		o = c.ensureOutbox()
+	} else if w.congestion != netsim.NoCongestion {
+		w.sendInWindow(id, h, c, p)
+		return
 	} else if o == nil || len(o.list) == 0 {
 		if w.trySend(id, h, c, p) {
 			w.releaseSegment(p)
@@ -121,6 +128,6 @@ func (w *World) creditSent(id HostID, h *host, c *conn, n int) {
 	for c.credit >= step.SendCredit && !c.peerDead() {
 		c.credit -= step.SendCredit
 		c.draining++
-		w.schedule(id, id, h.life, entry{at: int64(max(w.now, w.net.UplinkFree(id))), kind: evDrained, arg: uint32(c.own)})
+		w.schedule(id, id, h.life, entry{at: int64(max(w.now, w.net.PathFree(id, c.peer))), kind: evDrained, arg: uint32(c.own)})
 	}
 }

@@ -33,8 +33,14 @@ func (w *World) transmit(id HostID, h *host, c *conn, e entry, reliable bool) bo
 	body := w.payloads.of(&e)
 	size := len(body.bytes)
 	class := &w.ledger.Classes[body.class]
-	class.Sent.add(size)
-	w.buf = w.depart(h, c, netsim.Packet{From: id, To: c.peer, N: c.n, Size: size, Reliable: reliable})
+	if w.congestion == netsim.NoCongestion {
+		w.buf = w.depart(h, c, netsim.Packet{From: id, To: c.peer, N: c.n, Size: size, Reliable: reliable})
+	} else {
+		w.buf = w.departDatagram(id, h, c, e.ref, size)
+	}
+	if len(w.buf) > 0 {
+		class.Sent.add(size)
+	}
 	c.n++
 	e.src, e.to = uint32(id), uint32(c.peer)
 	arrives := false

@@ -27,10 +27,11 @@ type World struct {
 
 	pipeline *checkerPipeline // nil without Config.ConcurrentCheckers
 
-	downlinks bool   // some downlink has a bandwidth limit
-	cur       Key    // key of the current event
-	curHost   HostID // its host, or 0
-	watchdog  *watchdog
+	congestion netsim.Congestion
+	downlinks  bool   // some downlink has a bandwidth limit, or acknowledgements use a limited uplink
+	cur        Key    // key of the current event
+	curHost    HostID // its host, or 0
+	watchdog   *watchdog
 
 	payloads        payloads
 	keys            keyInterner
@@ -101,7 +102,8 @@ func New(cfg Config) (*World, error) {
 	}
 	w := &World{cfg: cfg, net: cfg.Net, controlClass: uint8(len(cfg.Classes)), out: &step.Effects{}, jobs: map[string]*job{}, result: &Result{}}
 	w.root, w.watchdog = w, &watchdog{}
-	w.downlinks = cfg.Net.Downlinks()
+	w.congestion = cfg.Net.Congestion()
+	w.downlinks = cfg.Net.Downlinks() || w.congestion != netsim.NoCongestion && cfg.Net.SlowestRate() > 0
 	w.payloads = newPayloads(w.controlClass)
 	w.hosts = make([]host, len(cfg.Seats)+1)
 	for i := range cfg.Seats {

@@ -1,0 +1,213 @@
+package sim
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/netsim"
+)
+
+// stream is the state of a reliable channel under netsim.Config.Congestion. Its messages are those of the outbox's list.
+// Each stays there until all its segments, and all earlier ones, are sure to arrive. Then its arrival is scheduled.
+type stream struct {
+	window
+	first  uint64 // number of the list's first message
+	sent   int    // messages of the list whose segments have all been sent once; sent <= len(list)
+	offset int    // bytes of the next message that have been sent
+	wakeAt int64  // of the pending retry timer; 0 if there is none
+}
+
+func (w *World) ensureStream(id HostID, c *conn) *stream {
+	o := c.ensureOutbox()
+	if o.stream == nil {
+		there, back := w.net.Latency(id, c.peer), w.net.Latency(c.peer, id)
+		if r := c.relayed(); r != nil {
+			there = w.net.Latency(id, r.Host) + w.net.Latency(r.Host, c.peer)
+			back = w.net.Latency(c.peer, r.Host) + w.net.Latency(r.Host, id)
+		}
+		o.stream = &stream{window: newWindow(there, back, w.congestion == netsim.SCTPWithoutRestart)}
+	}
+	return o.stream
+}
+
+// sendInWindow queues a message on an open reliable channel, and sends as much as the window allows. It takes ownership of
+// the payload reference.
+func (w *World) sendInWindow(id HostID, h *host, c *conn, p segment) {
+	s, o := w.ensureStream(id, c), c.out
+	if len(o.list) == 0 { // no timer has been taking the acknowledgements
+		for s.nextAck() <= int64(w.now) {
+			s.takeAck(false)
+		}
+		s.restartIfIdle(int64(w.now))
+	}
+	o.list = append(o.list, p)
+	o.bytes += len(w.payloads.list[p.ref].bytes)
+	w.advanceStream(id, h, c)
+}
+
+// retryStream handles a stream's timer, and reports whether the endpoint has timed out.
+func (w *World) retryStream(id HostID, h *host, c *conn) (gaveUp bool) {
+	o := c.out
+	o.stream.wakeAt = 0
+	if len(o.stream.holes) > 0 && int64(w.now)-o.since >= sendTimeout {
+		return true
+	}
+	w.advanceStream(id, h, c)
+	if c.state == connClosing && len(o.list) == 0 {
+		w.freeEndpoint(h, c)
+	}
+	return false
+}
+
+// advanceStream handles the losses and acknowledgements that are due, sends what they allow, and sets the timer.
+func (w *World) advanceStream(id HostID, h *host, c *conn) {
+	s, o, now := w.ensureStream(id, c), c.out, int64(w.now)
+	s.burstDue = 0
+	s.detect(now)
+	w.fillWindow(id, h, c)
+	for s.nextAck() <= now {
+		s.takeAck(s.sent < len(o.list))
+		w.fillWindow(id, h, c)
+	}
+	if len(o.list) == 0 {
+		return
+	}
+	at, queued := s.nextLoss()
+	if queued || s.sent < len(o.list) {
+		at = min(at, s.nextAck())
+	}
+	if len(s.holes) > 0 {
+		at = min(at, max(o.since+sendTimeout, now+1))
+	}
+	if s.wakeAt == 0 || at < s.wakeAt {
+		s.wakeAt = at
+		o.retryGen++
+		w.schedule(id, id, h.life, entry{at: at, kind: evRetry, arg: uint32(c.own), ref: o.retryGen % retryDial})
+	}
+}
+
+// fillWindow sends retransmissions and then new segments, while the window has room.
+func (w *World) fillWindow(id HostID, h *host, c *conn) {
+	o, s, now := c.out, c.out.stream, int64(w.now)
+	if !w.retransmit(id, h, c) {
+		return
+	}
+	for s.sent < len(o.list) {
+		p := o.list[s.sent]
+		size := len(w.payloads.list[p.ref].bytes)
+		bytes := segmentAt(size, s.offset)
+		if !s.fits(bytes) {
+			return
+		}
+		at, kept := w.departSegment(id, h, c, p, bytes)
+		if kept {
+			s.arrived(now, at, bytes, false)
+		} else {
+			if len(s.holes) == 0 {
+				o.since = now
+			}
+			s.lost(now, at, s.first+uint64(s.sent), bytes)
+		}
+		s.segments++
+		s.offset += bytes
+		o.bytes -= bytes
+		w.creditSent(id, h, c, bytes)
+		if s.offset == size {
+			s.sent++
+			s.offset = 0
+			w.scheduleComplete(id, h, c)
+		}
+	}
+}
+
+// retransmit sends the segments that are known to be lost, and reports whether the window had room for all.
+func (w *World) retransmit(id HostID, h *host, c *conn) bool {
+	o, s, now := c.out, c.out.stream, int64(w.now)
+	for i := 0; i < len(s.holes); {
+		x := s.holes[i]
+		if x.due != notDue {
+			i++
+			continue
+		}
+		if x.state == holeQueued && !s.fits(x.bytes) {
+			return false
+		}
+		at, kept := w.departSegment(id, h, c, o.list[x.message-s.first], x.bytes)
+		if !kept {
+			s.lostAgain(now, at, &s.holes[i])
+			continue
+		}
+		if i == 0 {
+			o.since = now
+		}
+		s.holes = slices.Delete(s.holes, i, i+1)
+		s.arrived(now, at, x.bytes, true)
+		w.scheduleComplete(id, h, c)
+	}
+	return true
+}
+
+// departSegment passes a segment of a message to the network. It returns when the segment has passed the receiver's
+// downlink or, if it is lost, when it has left the host.
+func (w *World) departSegment(id HostID, h *host, c *conn, of segment, bytes int) (at int64, kept bool) {
+	a := w.departPart(id, h, c, of.ref, bytes)
+	if a.Lost != netsim.Kept {
+		return int64(max(w.now, w.net.PathFree(id, c.peer))), false
+	}
+	return max(int64(a.At), c.out.stream.lastArrival) + int64(w.net.DownlinkTime(c.peer, bytes)), true
+}
+
+// departPart passes some bytes of a payload to the network, as a packet that is never duplicated or delivered corrupt. The
+// ledger counts it only if it is lost, since a message that arrives counts as one packet.
+func (w *World) departPart(id HostID, h *host, c *conn, ref uint32, bytes int) *netsim.Arrival {
+	w.buf = w.depart(h, c, netsim.Packet{From: id, To: c.peer, N: c.n, Size: bytes, Reliable: true})
+	c.n++
+	a := &w.buf[0]
+	if a.Bent != 0 || a.Cause != 0 {
+		w.countRuleEffects(a)
+	}
+	if a.Lost != netsim.Kept {
+		class := &w.ledger.Classes[w.payloads.list[ref].class]
+		class.Sent.add(bytes)
+		class.Lost[a.Lost].add(bytes)
+	}
+	return a
+}
+
+// scheduleComplete schedules the arrival of the messages that no hole holds up.
+func (w *World) scheduleComplete(id HostID, h *host, c *conn) {
+	o, s := c.out, c.out.stream
+	for s.sent > 0 && (len(s.holes) == 0 || s.holes[0].message > s.first) {
+		p := o.list[0]
+		o.list = popFront(o.list)
+		s.sent--
+		s.first++
+		body := &w.payloads.list[p.ref]
+		w.ledger.Classes[body.class].Sent.add(len(body.bytes))
+		c.lastAt = s.lastArrival
+		e := entry{at: s.lastArrival, src: uint32(id), n: h.n, to: uint32(c.peer), arg: uint32(c.peerConn), ref: p.ref, life: c.peerLife, kind: p.kind, tag: p.tag}
+		h.n++
+		w.enqueue(&e)
+	}
+}
+
+// departDatagram is depart for a message outside the reliable channel, under netsim.Config.Congestion. It does not wait for
+// the window, and arrives only if all its segments do. It returns no arrival if one before the last is lost.
+func (w *World) departDatagram(id HostID, h *host, c *conn, ref uint32, size int) []netsim.Arrival {
+	offset, whole, earlier := 0, true, time.Duration(0)
+	for ; size-offset > netsim.SegmentBytes; offset += netsim.SegmentBytes {
+		a := w.departPart(id, h, c, ref, netsim.SegmentBytes)
+		whole = whole && a.Lost == netsim.Kept
+		earlier = max(earlier, a.At) + w.net.DownlinkTime(c.peer, netsim.SegmentBytes)
+	}
+	if !whole {
+		w.departPart(id, h, c, ref, size-offset)
+		return w.buf[:0]
+	}
+	arrivals := w.depart(h, c, netsim.Packet{From: id, To: c.peer, N: c.n, Size: size - offset})
+	for i := range arrivals {
+		a := &arrivals[i]
+		a.At = max(a.At, earlier) + w.net.DownlinkTime(c.peer, size-offset)
+	}
+	return arrivals
+}

@@ -18,8 +18,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// caster is one node's Broadcast and a set of named operations. a to f are concurrent and ascend by id; "child" follows
-// "parent"; L1 to L9 have 40 kB each; "grant" changes a right. Any other name stands for an id that begins with it.
+// caster is one node's Broadcast and a set of named operations. a to f are concurrent and ascend by id; "child" and
+// "Lchild" follow "parent"; "Lchild" and L1 to L9 have 40 kB each; "grant" changes a right. Any other name stands for an id that begins with it.
 type caster struct {
 	*side
 	*Broadcast
@@ -60,6 +60,7 @@ func newCaster(s Strategy, peers int) *caster {
 		c.ops[name] = small[i]
 	}
 	c.ops["child"], c.ops["grant"] = sign(note(1), c.ops["parent"]), sign(rights.Grant([]op.Key{{1}}, op.Member), c.log.Op(0))
+	c.ops["Lchild"] = sign(note(40_000), c.ops["parent"])
 	c.fresh = func() *op.Operation { return sign(note(1), c.log.Op(0)) }
 	for _, l := range c.side.overlay.Links() {
 		l.Version = wire.V3

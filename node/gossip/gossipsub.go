@@ -29,6 +29,8 @@ const (
 // heartbeat (libp2p's gossipsub v1.1, with v1.2's IDONTWANT for large operations). It needs an active view of about
 // twice the mesh size. Peers from peer exchange only enter the passive view, since the overlay decides whom to dial.
 type GossipSub struct {
+	NoIDontWant bool // it sends no IDONTWANT, as v1.1
+
 	scores  scores
 	windows [gossipWindows][]wire.Mention // operations spread in each recent heartbeat interval
 	beats   int
@@ -38,17 +40,30 @@ type GossipSub struct {
 func (s *GossipSub) Spread(t *Topic, r *Rumour) {
 	s.windows[s.beats%gossipWindows] = append(s.windows[s.beats%gossipWindows], r.Mention())
 	s.scores.validated(t, r)
+	if r.From != nil && !r.waited {
+		s.decline(t, r)
+	}
 	for _, p := range t.Peers {
 		x := s.scores.of(p)
 		switch {
 		case p == r.From:
 			x.firstDeliveries++
-		case slices.ContainsFunc(x.unwanted[:], func(ids []wire.ShortID) bool { return slices.Contains(ids, r.ID) }):
+		case x.declined(r.ID):
 		case p.Eager, r.Hops == 0 && !r.Stray && x.value >= publishThreshold:
-			if r.From != nil && len(r.Entry.Op.Bytes) > smallBytes {
-				t.Send(p, &wire.IDontWant{Space: t.Space, ID: r.ID})
-			}
 			t.Push(p, r)
+		}
+	}
+}
+
+// decline sends IDONTWANT for a large operation to the mesh. It is called for the first copy, even if that cannot be
+// admitted yet. A peer that has declined the operation itself is told too, since its own copy may still be queued.
+func (s *GossipSub) decline(t *Topic, r *Rumour) {
+	if s.NoIDontWant || len(r.received.Bytes) <= smallBytes {
+		return
+	}
+	for _, p := range t.Peers {
+		if p.Eager && p != r.From {
+			t.Send(p, &wire.IDontWant{Space: t.Space, ID: r.ID})
 		}
 	}
 }
@@ -64,6 +79,8 @@ func (s *GossipSub) Hear(t *Topic, e Event) {
 		return
 	}
 	switch e.Kind {
+	case Buffered:
+		s.decline(t, t.rumours[e.ID])
 	case Duplicate:
 		s.scores.duplicate(t, p, e.ID)
 	case Invalid:

@@ -32,15 +32,22 @@ const (
 	publishThreshold       = -50
 	graylistThreshold      = -80 // its control frames are ignored; operations are self-certifying
 
-	maxRetained = limits.RetainedScores // negative records kept for disconnected peers (I16)
+	maxRetained = limits.RetainedScores // negative records kept for disconnected peers, and as many backoffs (I16)
 )
 
-// scores holds a node's scores for its peers in one space. A negative score outlives the connection.
+// scores holds a node's scores for its peers in one space. A negative score and a backoff outlive the connection.
 type scores struct {
 	all      []*score
 	traffic  float64    // decaying count of recent operations
 	recent   []delivery // oldest first
 	departed int        // scores of disconnected peers that the last heartbeat kept
+	backoffs []backoff  // of disconnected peers whose scores were dropped, oldest first; at most maxRetained
+}
+
+// backoff is the time until which a peer stays out of the mesh.
+type backoff struct {
+	peer  step.Addr
+	until time.Duration
 }
 
 // delivery is an operation whose delivery window may still be open.
@@ -71,8 +78,24 @@ func (s *scores) of(p *Peer) *score {
 			return x
 		}
 	}
-	s.all = append(s.all, &score{peer: p.Link.Peer})
-	return s.all[len(s.all)-1]
+	x := &score{peer: p.Link.Peer}
+	if i := slices.IndexFunc(s.backoffs, func(b backoff) bool { return b.peer == x.peer }); i >= 0 {
+		x.backoff = s.backoffs[i].until
+		s.backoffs = slices.Delete(s.backoffs, i, i+1)
+	}
+	s.all = append(s.all, x)
+	return x
+}
+
+// declined reports whether the peer has recently sent IDONTWANT for an operation.
+func (x *score) declined(id wire.ShortID) bool {
+	return slices.ContainsFunc(x.unwanted[:], func(ids []wire.ShortID) bool { return slices.Contains(ids, id) })
+}
+
+// pruneBackoffs drops the backoffs that no longer delay a graft, and the oldest of too many.
+func (s *scores) pruneBackoffs(t *Topic) {
+	s.backoffs = slices.DeleteFunc(s.backoffs, func(b backoff) bool { return b.until+t.Timeout() <= t.Now() })
+	s.backoffs = slices.Delete(s.backoffs, 0, max(0, len(s.backoffs)-maxRetained))
 }
 
 // validated opens an operation's delivery window, and credits the peers that have delivered it so far.
@@ -148,7 +171,11 @@ func (s *scores) refresh(t *Topic, window int) {
 		if i < 0 && !dropped {
 			s.departed++
 		}
+		if dropped && x.backoff != 0 {
+			s.backoffs = append(s.backoffs, backoff{x.peer, x.backoff})
+		}
 		return dropped
 	})
+	s.pruneBackoffs(t)
 	s.traffic *= decay
 }

@@ -18,7 +18,7 @@ func (b *Broadcast) Queues(report step.Gauge) {
 		case *Plumtree:
 			leaders = max(leaders, len(s.leaders))
 		case *GossipSub:
-			departed = max(departed, s.scores.departed)
+			departed = max(departed, s.scores.departed, len(s.scores.backoffs))
 		}
 		for _, p := range t.Peers {
 			bytes, haves, awaited = max(bytes, p.bytes), max(haves, len(p.haves)), max(awaited, p.awaited)

@@ -45,6 +45,7 @@ const (
 	Pruned                     // it sent Prune
 	Surveyed                   // it sent Survey
 	Sounded                    // it sent Sounding
+	Buffered                   // it sent the first copy of an operation, which must wait for its parents
 )
 
 // Peer is a neighbour in the active view of a space.
@@ -68,6 +69,7 @@ type Rumour struct {
 
 	received *op.Operation // nil while it is only announced
 	copies   []*Peer       // peers that sent it again while it waited for its parents
+	waited   bool          // it arrived before its parents
 	asked    *Peer         // the peer asked last
 	tried    int           // number of offers tried
 	due      time.Duration

@@ -170,7 +170,9 @@ func (t *Topic) onArrived(p *Peer, x wire.Payload) {
 			t.spread(r, e)
 			t.processAdmitted()
 		} else {
+			r.waited = true
 			t.await(r)
+			t.notify(Buffered, p, id)
 		}
 	}
 }

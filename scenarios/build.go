@@ -141,6 +141,9 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 	if err != nil {
 		return nil, err
 	}
+	if plan == nil {
+		b.recordDefaultRates()
+	}
 	net, err := b.network(nodes)
 	if err != nil {
 		return nil, err

@@ -6,7 +6,9 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // addLimits fills in the parameters from which the checkers compute deadlines and bounds. They come from the scenario, the
@@ -15,14 +17,14 @@ import (
 func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 	s, timing := &b.scenario, spec.Timing()
 	longest := maxLatency(net, len(b.layout.hosts))
-	queue := time.Duration(0)
-	if s.Network.Bandwidth {
-		queue = 200 * time.Millisecond // a connection's whole send credit on the slowest uplink of the matrix
+	queue, leastRTO := queueDelay(s, net), 200*time.Millisecond
+	if s.Network.Congestion {
+		leastRTO = sim.WindowRTO
 	}
 	t.Net = checkers.NetFigures{
 		Latency: longest + time.Duration(s.Network.Jitter*float64(longest)) + queue,
 		Loss:    s.Network.Loss,
-		RTO:     max(200*time.Millisecond, 2*2*longest),
+		RTO:     max(leastRTO, 2*2*longest),
 		DialMax: 10 * time.Second,
 		DownMax: 30 * time.Second,
 	}
@@ -66,6 +68,19 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 		t.Broadcast = spec.BroadcastFigures(s.Node)
 		t.Node.Repair = repairDelay(0, 0) + t.Broadcast.Timeout // a receipt request overtakes dependencies that travel along the tree, and the node waits for those
 	}
+}
+
+// queueDelay returns the time that a packet may spend in queues: that of a connection's whole send credit on the slowest
+// link, and at least 200 ms, which covers the regions.
+func queueDelay(s *Scenario, net *netsim.Network) time.Duration {
+	if !spec.HasRates(s) {
+		return 0
+	}
+	delay := 200 * time.Millisecond
+	if rate := net.SlowestRate(); rate > 0 {
+		delay = max(delay, time.Duration(8e9*step.SendCredit/rate))
+	}
+	return delay
 }
 
 // addDeclaredLimits tells the checkers the limits that each build of the run declares.

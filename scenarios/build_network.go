@@ -27,7 +27,7 @@ func (b *builder) network(nodes int) (*netsim.Network, error) {
 		if err := checkStop(&b.settings); err != nil {
 			return nil, err
 		}
-		net, err := newNetwork(&b.scenario.Network, nodes, seed, b.settings.Luck, b.latency)
+		net, err := newNetwork(&b.scenario, nodes, seed, b.settings.Luck, b.latency)
 		if err != nil {
 			return nil, fmt.Errorf("network: %w", err)
 		}
@@ -35,7 +35,7 @@ func (b *builder) network(nodes int) (*netsim.Network, error) {
 			return nil, err
 		}
 		if !slices.ContainsFunc(b.scenario.Work, func(w Work) bool { return b.writersOutOfRange(w, net) }) {
-			return net, nil
+			return net, b.setRates(net)
 		}
 		seed = r.Uint64()
 	}
@@ -49,24 +49,41 @@ func (b *builder) placeGroups(net *netsim.Network) error {
 		if g.Site == "" {
 			continue
 		}
-		sites := net.SiteNames()
-		site := yamlfile.Match(g.Site, sites)
-		switch {
-		case sites == nil || b.scenario.Network.Kind == "fixed":
-			errs = append(errs, fmt.Errorf("groups[%d].site: this network has no sites; use kind: regions, or kind: matrix with a file", i))
-		case site == "":
-			errs = append(errs, fmt.Errorf("groups[%d].site: %s", i, unknownSite(g.Site, sites)))
-		default:
-			var hosts netsim.HostSet
-			for k := range b.layout.hosts {
-				if m := &b.layout.hosts[k]; m.groupIndex == i {
-					hosts.Add(m.host)
-				}
-			}
-			errs = append(errs, net.Place(hosts, site))
+		site, err := b.findSite(net, g.Site)
+		if err != nil {
+			errs = append(errs, fmt.Errorf("groups[%d].site: %w", i, err))
+			continue
 		}
+		var hosts netsim.HostSet
+		for k := range b.layout.hosts {
+			if m := &b.layout.hosts[k]; m.groupIndex == i {
+				hosts.Add(m.host)
+			}
+		}
+		errs = append(errs, net.Place(hosts, site))
 	}
 	return errors.Join(errs...)
+}
+
+// sitesOf returns the sites that a scenario may name.
+func (b *builder) sitesOf(net *netsim.Network) []string {
+	if b.scenario.Network.Kind == "fixed" {
+		return nil
+	}
+	return net.SiteNames()
+}
+
+// findSite returns the network's spelling of a site.
+func (b *builder) findSite(net *netsim.Network, name string) (string, error) {
+	sites := b.sitesOf(net)
+	site := yamlfile.Match(name, sites)
+	switch {
+	case sites == nil:
+		return "", errors.New("this network has no sites; use kind: regions, or kind: matrix with a file")
+	case site == "":
+		return "", errors.New(unknownSite(name, sites))
+	}
+	return site, nil
 }
 
 // maxSitesListed limits the choices that an error lists.
@@ -117,7 +134,8 @@ func effectiveLatency(net *netsim.Network, x, y sim.HostID) time.Duration {
 	return d
 }
 
-func newNetwork(n *Network, hosts int, seed, luck uint64, measured *latencyfile.File) (*netsim.Network, error) {
+func newNetwork(s *Scenario, hosts int, seed, luck uint64, measured *latencyfile.File) (*netsim.Network, error) {
+	n := &s.Network
 	c := netsim.Config{Seed: seed, Luck: luck, Hosts: hosts, NAT: n.NAT, Jitter: n.Jitter, Loss: n.Loss, Dup: n.Duplicate, Reorder: n.Reorder}
 	switch n.Kind {
 	case "regions":
@@ -125,7 +143,7 @@ func newNetwork(n *Network, hosts int, seed, luck uint64, measured *latencyfile.
 	case "fixed":
 		c.Sites = netsim.Fixed(n.Latency)
 		if n.Bandwidth {
-			c.Up, c.Down = 20e6, 50e6
+			c.Up, c.Down = float64(spec.DefaultUp), float64(spec.DefaultDown)
 		}
 	case "lognormal":
 		c.Pairs = netsim.PersonalDevices()
@@ -138,8 +156,14 @@ func newNetwork(n *Network, hosts int, seed, luck uint64, measured *latencyfile.
 	default:
 		return nil, spec.NotOneOf("kind", n.Kind, spec.NetworkKinds())
 	}
-	if n.Bandwidth {
+	if spec.HasRates(s) || n.Congestion {
 		c.Queue, c.Header = 1<<20, 48
+	}
+	switch {
+	case n.Congestion && n.KeepWindow:
+		c.Congestion = netsim.SCTPWithoutRestart
+	case n.Congestion:
+		c.Congestion = netsim.SCTP
 	}
 	return netsim.New(c)
 }

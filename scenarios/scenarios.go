@@ -27,6 +27,10 @@ type (
 	Disk = spec.Disk
 	// Network configures the links between hosts.
 	Network = spec.Network
+	// Rate sets the rates of a site or a link.
+	Rate = spec.Rate
+	// BitRate is a data rate in bit/s.
+	BitRate = spec.BitRate
 	// Work wraps a workload.Spec.
 	Work = spec.Work
 	// Fault wraps a fault.Spec.

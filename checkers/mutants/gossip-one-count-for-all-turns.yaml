@@ -9,6 +9,6 @@ replace: |2-
   			l := links[int(g.turn)%len(links)]
 scenario: all-at-once
 nodes: 60
-set: {kernel: 2}
+set: {kernel: 2, bandwidth: "off"}
 caught_by: delivery
 silent: [convergence, policy, compute, durability]

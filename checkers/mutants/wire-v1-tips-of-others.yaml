@@ -6,5 +6,6 @@ replace: |-
   Chains: h.summary.Chains}
 scenario: all-at-once
 nodes: 60
+set: {bandwidth: "off"}
 caught_by: delivery
 silent: [policy]

@@ -8,6 +8,8 @@ duration: 30s  # virtual time; a quiet period follows, in which all nodes must c
 network:  # lgos-sim describe network
   kind: regions  # six regions of the world; or fixed, with latency: 40ms
   loss: 0.5%
+  bandwidth: true   # each region's rates; or your own, as in up: 5 Mbit/s
+  congestion: true  # SCTP's slow start and window
 
 groups:  # lgos-sim describe groups
   - {name: owners, count: 1, role: owner}  # every space needs an owner

@@ -66,6 +66,7 @@ func (m *measurements) addNodes(graph *value) (labels []string, err error) {
 			return nil, err
 		}
 		labels = append(labels, node.field("label"))
+		m.rates = append(m.rates, ratesOf(&node))
 	}
 	if len(labels) == 0 {
 		return nil, fmt.Errorf("line %d: the graph has no node", graph.line)

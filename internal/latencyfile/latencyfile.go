@@ -51,6 +51,8 @@ type File struct {
 	Unit  string   // in which numbers without one were read; empty if there are none
 	Times string   // RoundTrip or OneWay
 	Notes []string // what was assumed or ignored
+
+	Rates map[string]Rates // by the name of each site that has any
 }
 
 // Read reads a latency file, which may be gzipped. Errors give the line, counted from 1.
@@ -112,6 +114,7 @@ type measurements struct {
 	graph    bool     // the cells are edges, and latencies are those of the shortest paths
 	samples  bool     // a direction may have several cells, whose median is its latency
 	notes    []string
+	rates    []Rates // of a graph, by site
 }
 
 // cell is the latency from one site to another, as written.

@@ -35,6 +35,15 @@ func (m *measurements) resolve(o Options) (*File, error) {
 	}
 	m.fillDiagonal(oneWay)
 	f.Sites, f.Notes = m.sites(oneWay), m.notes
+	for i, r := range m.rates {
+		if r.up == "" && r.down == "" {
+			continue
+		}
+		if f.Rates == nil {
+			f.Rates = map[string]Rates{}
+		}
+		f.Rates[m.names[i]] = r
+	}
 	return f, nil
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -148,11 +149,14 @@ func simplerSetups(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 	}
 	edit(func(s *scenarios.Scenario) {
 		n := &s.Network
-		n.Jitter, n.Loss, n.Duplicate, n.Reorder, n.Bandwidth = 0, 0, 0, 0, false
+		n.Jitter, n.Loss, n.Duplicate, n.Reorder = 0, 0, 0, 0
+		n.Congestion, n.KeepWindow = false, false
+		spec.RemoveRates(s)
 	})
 	edit(func(s *scenarios.Scenario) { s.Network.Loss, s.Network.Duplicate, s.Network.Reorder = 0, 0, 0 })
 	edit(func(s *scenarios.Scenario) { s.Network.Jitter = 0 })
-	edit(func(s *scenarios.Scenario) { s.Network.Bandwidth = false })
+	edit(spec.RemoveRates)
+	edit(func(s *scenarios.Scenario) { s.Network.Congestion, s.Network.KeepWindow = false, false })
 	edit(func(s *scenarios.Scenario) {
 		for i := range s.Groups {
 			s.Groups[i].Kernel, s.Groups[i].Then = 0, 0

@@ -80,7 +80,8 @@ func (s *shrinker) withValidSteps(p *scenarios.PlanFile) *scenarios.PlanFile {
 // sameTiming reports whether two scenarios have the same latencies and node settings, on which the times and thresholds
 // of assertions depend.
 func sameTiming(a, b *scenarios.Scenario) bool {
-	return a.Network.Kind == b.Network.Kind && a.Network.Latency == b.Network.Latency && a.Node == b.Node && a.Disk == b.Disk
+	return a.Network.Kind == b.Network.Kind && a.Network.Latency == b.Network.Latency && a.Network.Congestion == b.Network.Congestion &&
+		a.Node == b.Node && a.Disk == b.Disk
 }
 
 // sameScriptFailure reports whether a run's step or assertion fails for the same reason as the original's: no other

@@ -179,7 +179,31 @@ func (c *cast) apply(s scenarios.Scenario) scenarios.Scenario {
 		}
 	}
 	s.Edges = c.edges(s.Edges)
+	s.Rates = c.rates(s.Rates)
 	return s
+}
+
+// rates returns the rates with the cast's groups at the ends of each link.
+func (c *cast) rates(former []scenarios.Rate) (rates []scenarios.Rate) {
+	end := func(name string) []string {
+		groups := c.renamed(name)
+		if len(groups) == 0 {
+			return []string{name} // a site
+		}
+		return groups
+	}
+	for _, r := range former {
+		if r.Site != "" {
+			rates = append(rates, r)
+			continue
+		}
+		for _, a := range end(r.Link[0]) {
+			for _, b := range end(r.Link[1]) {
+				rates = append(rates, scenarios.Rate{Link: []string{a, b}, Up: r.Up, Down: r.Down})
+			}
+		}
+	}
+	return rates
 }
 
 func (c *cast) edges(former [][]string) (edges [][]string) {

@@ -15,6 +15,8 @@ func (w *storyWriter) simplify() {
 	w.removeFields()
 	w.removeSteps()
 	w.roundTimes()
+	w.edit(func(s *scenarios.Scenario) { s.Rates = nil })
+	w.editGroups(func(g *scenarios.Group) { g.Up, g.Down = 0, 0 })
 	w.edit(func(s *scenarios.Scenario) { s.Network = scenarios.Network{Kind: "fixed", Latency: plainLatency} })
 	w.editGroups(func(g *scenarios.Group) { g.Site = "" })
 	w.editGroups(func(g *scenarios.Group) { g.Device, g.Index = "", false })

@@ -37,7 +37,7 @@ func allAtOnce() Scenario {
 	s := Scenario{
 		Name: "all-at-once", Nodes: 1000, Duration: 60 * time.Second, Sample: 10 * time.Second,
 		About:   "The main job: partitions, crashes, Byzantine nodes and version skew at once. It has three spaces, twelve Byzantine strategies, three old node releases, among them the real v0.2 and the real v0.1, which is being upgraded, lost disks, bad links and wrong clocks, while users work in all seven applications, tasks run under all five verification strategies and agents summarize threads.",
-		Network: Network{Kind: "regions", Jitter: 0.2, Loss: 0.005},
+		Network: Network{Kind: "regions", Jitter: 0.2, Loss: 0.005, Bandwidth: true, Congestion: true},
 		Spaces:  []string{"project", "guild", "town"},
 		Waive:   []Waiver{{Checker: "evidence", Why: "with a single equivocator, faults may hide every fork"}},
 	}

@@ -19,6 +19,8 @@ type Broadcast struct {
 	Unbatched  bool          `yaml:"unbatched,omitempty"`  // send announcements immediately instead
 	Threshold  int           `yaml:"threshold,omitempty"`  // for plumtree: hops that a link must save to enter the tree; 0 turns this off
 	Unsurveyed bool          `yaml:"unsurveyed,omitempty"` // for plumtree: do not rebuild a changed tree every minute
+
+	NoIDontWant bool `yaml:"no_idontwant,omitempty"` // for gossipsub: send no IDONTWANT for operations above 1 KiB, as in version 1.1
 }
 
 // Strategies maps the names that node.strategy accepts to constructors. A node calls one once for each of its spaces.
@@ -43,7 +45,7 @@ func BroadcastPolicy(s *Scenario, custom Strategies) (gossip.Policy, error) {
 	}
 	all := Strategies{
 		"flood":     func() gossip.Strategy { return gossip.Flood{} },
-		"gossipsub": func() gossip.Strategy { return new(gossip.GossipSub) },
+		"gossipsub": func() gossip.Strategy { return &gossip.GossipSub{NoIDontWant: n.Broadcast.NoIDontWant} },
 		"plumtree": func() gossip.Strategy {
 			return &gossip.Plumtree{Threshold: n.Broadcast.Threshold, Survey: rebuildEvery}
 		},

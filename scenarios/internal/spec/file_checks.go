@@ -69,9 +69,10 @@ func warnOfIgnored(s *Scenario, doc *yamlfile.Document) {
 	}
 	kind := s.Network.Kind
 	ignored("network.latency", kind == "fixed", "it applies only to kind: fixed, and this network is "+kind)
-	for _, key := range []string{"file", "unit", "times"} {
+	for _, key := range []string{"file", "unit", "times", "file_rates"} {
 		ignored("network."+key, kind == "matrix", "it applies only to kind: matrix, and this network is "+kind)
 	}
+	ignored("network.keep_window", s.Network.Congestion, "it applies only with congestion: true")
 	for i, g := range s.Groups {
 		at := itemPath("groups", i)
 		ignored(at+".later", len(g.Later) == 0 || HasFaults(s), "it applies after a restart, and the scenario has no fault that causes one")

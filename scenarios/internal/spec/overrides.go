@@ -82,6 +82,10 @@ func keys(s *Scenario) []key {
 	add("kernel", "node release for groups that do not specify one", Release(s, Group{}), setRelease)
 	add("page", "records in a page of the disk at boot, from node release 4 on", Page(s.Node), setPage)
 	add("loss", "fraction of packets that the network drops", s.Network.Loss, setLoss)
+	add("bandwidth", "on: the network's usual rates; a rate, or UP:DOWN, as in 2Mbit:20Mbit; off: no rates and no congestion control",
+		bandwidthSetting(s), setBandwidth)
+	add("congestion", "SCTP's congestion control: on, off, or keep-window, with which an idle connection keeps its window",
+		congestionSetting(&s.Network), setCongestion)
 	add("sealed", "shared or joined: seal every space in that mode; off: seal none", "as in the charters", setSealed)
 	if s.hasDevices() {
 		add("device", "compute device of the groups that have one: a built-in profile, or a file from bench gpu", "as in the groups", setDevice)
@@ -96,6 +100,8 @@ func keys(s *Scenario) []key {
 	if UsesBroadcast(s) {
 		add("threshold", "hops that a link must save to replace a link of the Plumtree tree; 0 turns this off",
 			s.Node.Broadcast.Threshold, setThreshold)
+		add("idontwant", "whether GossipSub sends IDONTWANT for operations above 1 KiB: true or false",
+			!s.Node.Broadcast.NoIDontWant, setIDontWant)
 		add("timeout", "how long a node waits for an announced operation before requesting it",
 			BroadcastFigures(s.Node).Timeout, setDuration(func(s *Scenario) *time.Duration { return &s.Node.Broadcast.Timeout }))
 	}
@@ -191,4 +197,10 @@ func setThreshold(s *Scenario, v string) (err error) {
 		return fmt.Errorf("%q is not a count", v)
 	}
 	return nil
+}
+
+func setIDontWant(s *Scenario, v string) error {
+	on, err := quantity.Bool(v)
+	s.Node.Broadcast.NoIDontWant = !on
+	return err
 }

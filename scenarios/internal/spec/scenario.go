@@ -50,6 +50,8 @@ type Scenario struct {
 	Topology string     `yaml:"topology,omitempty"` // the only links that honest nodes open: line, ring, star or edges; empty means edges if there are any, and otherwise that nodes find their own peers
 	Edges    [][]string `yaml:"edges,omitempty"`    // the links of the topology edges, as pairs of groups or host numbers
 
+	Rates []Rate `yaml:"rates,omitempty"` // the rates of single sites and links
+
 	DataFolder string `yaml:"data_folder,omitempty"` // where latency files and traces are looked for first; empty means the folder of the scenario's file
 
 	storedData   map[string][]byte  // the data files that its plan holds, by name; may be nil
@@ -78,6 +80,9 @@ type Group struct {
 	Beacon bool     `yaml:"beacon,omitempty"` // each host is an independently owned server on which its spaces can be placed
 	Keeper bool     `yaml:"keeper,omitempty"` // with Beacon: it stores only the priority subgraphs, and counts in no quorum
 	Liar   *Liar    `yaml:"liar,omitempty"`   // Byzantine strategy; nil means honest
+
+	Up   BitRate `yaml:"up,omitempty"`   // rate of each host's uplink, as in 2 Mbit/s; 0 means that of its site or the network
+	Down BitRate `yaml:"down,omitempty"` // rate of each host's downlink; 0 means that of its site or the network
 
 	Service bool `yaml:"service,omitempty"` // with Beacon: it signs Hub's digests without a client, under an identity of its own, and may have a role
 
@@ -133,7 +138,14 @@ type Network struct {
 	Loss      float64       `yaml:"loss,omitempty"`      // fraction of packets that are lost
 	Duplicate float64       `yaml:"duplicate,omitempty"` // fraction of packets that are duplicated
 	Reorder   float64       `yaml:"reorder,omitempty"`   // fraction of packets that are reordered
-	Bandwidth bool          `yaml:"bandwidth,omitempty"` // links have limited bandwidth, and queues
+	Bandwidth bool          `yaml:"bandwidth,omitempty"` // hosts have finite rates: those of their region or of their node in a GML file, or else 20 Mbit/s up and 50 down
+
+	Up        BitRate `yaml:"up,omitempty"`         // rate of every host's uplink, as in 5 Mbit/s; 0 means as Bandwidth says
+	Down      BitRate `yaml:"down,omitempty"`       // rate of every host's downlink; 0 means as Bandwidth says
+	FileRates bool    `yaml:"file_rates,omitempty"` // for matrix: hosts have the rates of their node in a GML file; Bandwidth implies it
+
+	Congestion bool `yaml:"congestion,omitempty"`  // connections have SCTP's congestion control, and lose segments rather than whole messages
+	KeepWindow bool `yaml:"keep_window,omitempty"` // with Congestion: an idle connection keeps its window, as in pion
 
 	NAT         netsim.NATShares `yaml:"nat,omitempty"`         // fractions of hosts behind each type of NAT; needs signaling
 	Connections int              `yaml:"connections,omitempty"` // needs signaling: connection limit of a browser; 0 means 500

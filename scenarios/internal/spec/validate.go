@@ -141,6 +141,7 @@ func CheckBounds(s *Scenario) error {
 		s.checkMembership(),
 		s.checkTopology(),
 		s.checkLatencyFile(),
+		s.checkRates(),
 		s.checkPublished(),
 		s.checkCharters(),
 		s.checkRollout(),

@@ -34,6 +34,11 @@ type call struct {
 	loss           float64 // in each direction, once the channel is open
 	messages, size int
 	every          time.Duration
+
+	transfer *transfer // if not nil, it replaces the rates and the messages, and its time is the only arrival
+	luck     uint64    // network seed
+
+	congestion netsim.Congestion // of the model
 }
 
 const (
@@ -50,7 +55,12 @@ type outcome struct {
 }
 
 func (c call) links() *netsim.Network {
-	n := must(netsim.New(netsim.Config{Seed: 1, Hosts: 3, Sites: netsim.Fixed(c.rtt / 2), Up: c.uplink, Queue: 1 << 20, Header: 48}))
+	cfg := netsim.Config{Seed: 1, Luck: c.luck, Hosts: 3, Sites: netsim.Fixed(c.rtt / 2), Up: c.uplink, Queue: 1 << 20, Header: 48}
+	cfg.Congestion = c.congestion
+	if c.transfer != nil {
+		cfg.Up, cfg.Down = 1e6*c.transfer.Up, 1e6*c.transfer.Down
+	}
+	n := must(netsim.New(cfg))
 	n.SetNAT(caller, c.from)
 	n.SetNAT(callee, c.to)
 	return n
@@ -60,10 +70,11 @@ func (c call) addLoss(n *netsim.Network) {
 	n.Add(1, netsim.Rule{From: netsim.Hosts(caller), To: netsim.Hosts(callee), Both: true, Loss: c.loss})
 }
 
-// When the simulated caller dials, and when it starts to send.
+// When the simulated caller dials, when it starts to send, and when the run ends.
 const (
-	dialAt = 5 * time.Second
-	sendAt = timeout
+	dialAt   = 5 * time.Second
+	sendAt   = timeout
+	modelEnd = 10 * time.Minute
 )
 
 // A call is also the fault that adds loss to its own link.
@@ -71,12 +82,11 @@ func (call) Name() string         { return "loss" }
 func (c call) Begin(w *sim.World) { c.addLoss(w.Net()) }
 func (call) End(*sim.World)       {}
 
-// model makes the call in the simulator, with the signaler and signaling service that scenarios use.
-func (c call) model(t *testing.T) outcome {
-	a, b := &tab{call: c, calls: true}, &tab{call: c}
+// config returns a simulation with the processes of the two ends.
+func (c call) config(a, b sim.Process) sim.Config {
 	cfg := sim.Config{
 		Net: c.links(), WebRTC: &sim.WebRTC{Servers: netsim.Hosts(server)},
-		Plan:    sim.Plan{Calm: time.Hour, End: time.Hour, Faults: []sim.Window{{Kind: c.Name(), Begin: sendAt, End: time.Hour}}},
+		Plan:    sim.Plan{Calm: modelEnd, End: modelEnd, Faults: []sim.Window{{Kind: c.Name(), Begin: sendAt, End: modelEnd}}},
 		Catalog: sim.Catalog{Fault: func(sim.Window) (sim.Fault, error) { return c, nil }},
 	}
 	for _, p := range []sim.Process{a, b, new(overlay.Service)} {
@@ -85,6 +95,13 @@ func (c call) model(t *testing.T) outcome {
 	if c.relay {
 		cfg.WebRTC.Relays = []sim.Relay{{Host: server}}
 	}
+	return cfg
+}
+
+// model makes the call in the simulator, with the signaler and signaling service that scenarios use.
+func (c call) model(t *testing.T) outcome {
+	a, b := &tab{call: c, calls: true}, &tab{call: c}
+	cfg := c.config(a, b)
 	r := must(sim.New(cfg)).Run()
 	if r.Broke != "" || len(b.arrivals) != c.messages {
 		t.Fatalf("%d of %d messages came; %s", len(b.arrivals), c.messages, r.Broke)

@@ -63,8 +63,10 @@ func (c call) pion(t *testing.T, hosts func(*testing.T, *pionnet.Internet) [3]tr
 		serveTURN(t, nets[server-1])
 		lineA, lineB := signaling(t, in)
 		a, b := c.browser(t, nets[caller-1], c.from, lineA), c.browser(t, nets[callee-1], c.to, lineB)
-		opened, arrived := make(chan struct{}), make(chan time.Time, c.messages)
+		opened, arrived := make(chan struct{}), make(chan time.Time, max(c.messages, maxTransferMessages))
+		accepted := make(chan *webrtc.DataChannel, 1)
 		b.OnDataChannel(func(d *webrtc.DataChannel) {
+			accepted <- d
 			d.OnMessage(func(webrtc.DataChannelMessage) { arrived <- time.Now() })
 		})
 		channel := must(a.CreateDataChannel("reliable", nil))
@@ -83,6 +85,10 @@ func (c call) pion(t *testing.T, hosts func(*testing.T, *pionnet.Internet) [3]tr
 			o.path = relayed
 		}
 		in.Change(c.addLoss)
+		if c.transfer != nil {
+			o.arrivals = []time.Duration{c.transfer.overPion(t, channel, <-accepted, arrived)}
+			return
+		}
 		began = time.Now()
 		for range c.messages {
 			check(channel.Send(make([]byte, c.size)))

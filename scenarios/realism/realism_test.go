@@ -79,29 +79,23 @@ func TestDescriptionSize(t *testing.T) {
 	within(t, "bytes", overlay.SDPBytes, float64(o.sdp), 0.75, 1.25)
 }
 
-// TestThroughput sends 960 kB over 2 Mbit/s and 100 ms. Model and pion agree up to 1 % loss. At 5 % they do not: the
-// model has no congestion window and loses a message of any length as one packet, while pion gets 0.02 to 1 Mbit/s
-// depending on its timeouts. There the model only must not be much slower.
+// TestThroughput sends 960 kB over 2 Mbit/s and 100 ms without loss, where even the model without congestion control must
+// agree with pion. TestTransferTimes covers the other model, and loss.
 func TestThroughput(t *testing.T) {
-	for _, row := range []struct {
-		size              int
-		loss, least, most float64
-	}{
-		{1000, 0, 1, 1.25}, {1000, 0.01, 0.75, 1.25}, {1000, 0.05, 0.3, math.Inf(1)},
-		{16000, 0, 1, 1.25}, {16000, 0.01, 0.75, 1.25}, {16000, 0.05, 1, math.Inf(1)},
-	} {
-		c := call{rtt: 100 * ms, uplink: 2e6, loss: row.loss, messages: 960_000 / row.size, size: row.size}
+	for _, size := range []int{1000, 16000} {
+		c := call{rtt: 100 * ms, uplink: 2e6, messages: 960_000 / size, size: size}
 		rate := func(o outcome) float64 { return float64(8*c.messages*c.size) / 1e6 / slices.Max(o.arrivals).Seconds() }
 		model, real := rate(c.model(t)), median(func() float64 { return rate(c.real(t)) })
-		t.Logf("messages of %d B, loss %v: model %.2f Mbit/s, pion %.2f", row.size, row.loss, model, real)
-		within(t, "Mbit/s", model, real, row.least, row.most)
+		t.Logf("messages of %d B: model %.2f Mbit/s, pion %.2f", size, model, real)
+		within(t, "Mbit/s", model, real, 1, 1.25)
 	}
 }
 
-// TestLossRecovery sends 20 short messages a second over 100 ms. The model retransmits after two round trips, much like
-// SCTP's fast retransmit. At 5 % loss SCTP often needs its one-second timeout, and the model is too fast.
+// TestLossRecovery sends 20 short messages a second over 100 ms, in both models. The one without congestion control
+// retransmits after two round trips, much like SCTP's fast retransmit. At 5 % loss SCTP often needs its one-second timeout,
+// and that model is too fast.
 func TestLossRecovery(t *testing.T) {
-	for _, row := range []struct{ loss, least, most float64 }{{0, 0.99, 1.01}, {0.01, 0.75, 1.25}, {0.05, 0.1, 1.25}} {
+	for _, row := range []struct{ loss, least, leastWithSCTP, most float64 }{{0, 0.99, 0.99, 1.01}, {0.01, 0.75, 0.75, 1.25}, {0.05, 0.1, 0.33, 1.25}} {
 		c := call{rtt: 100 * ms, loss: row.loss, messages: 1000, size: 300, every: 50 * ms}
 		delay := func(o outcome) (mean float64) {
 			for i, at := range o.arrivals {
@@ -110,8 +104,11 @@ func TestLossRecovery(t *testing.T) {
 			return mean
 		}
 		model, real := delay(c.model(t)), median(func() float64 { return delay(c.real(t)) })
-		t.Logf("loss %v: mean delay in the model %.0f ms, with pion %.0f", row.loss, model, real)
+		c.congestion = netsim.SCTP
+		sctp := delay(c.model(t))
+		t.Logf("loss %v: mean delay in the model %.0f ms, with congestion control %.0f, with pion %.0f", row.loss, model, sctp, real)
 		within(t, "ms", model, real, row.least, row.most)
+		within(t, "ms with congestion control", sctp, real, row.leastWithSCTP, row.most)
 	}
 }
 

@@ -22,6 +22,7 @@ type gossipFlags struct {
 	bench.GossipOptions
 	set, loss []string
 	plot      string
+	all       bool
 }
 
 func newBenchGossip() *cobra.Command {
@@ -29,7 +30,8 @@ func newBenchGossip() *cobra.Command {
 	cmd := benchCommand("gossip", "Compare broadcast strategies: reliability, redundancy, hops, latency, bytes", f.check, f.measure,
 		benchFormat{"csv", func(t benchTable) ([]byte, error) { return t.(bench.GossipTable).CSV() }})
 	cmd.Example = "  lgos-sim bench gossip --strategy plumtree,gossipsub --nodes 100 --degree 8,12,16 --repeat 10\n" +
-		"  lgos-sim bench gossip --strategy flood --nodes 1000 --fail 0.4,0.6 --plot failure.svg"
+		"  lgos-sim bench gossip --strategy flood --nodes 1000 --fail 0.4,0.6 --plot failure.svg\n" +
+		"  lgos-sim bench gossip --curve size --set bandwidth=5Mbit:20Mbit --plot size.svg"
 	flags := cmd.Flags()
 	flags.StringSliceVar(&f.Strategies, "strategy", nil, "strategies (default plumtree,gossipsub,flood)")
 	flags.IntSliceVar(&f.Nodes, "nodes", nil, "numbers of nodes (default 100,1000)")
@@ -40,6 +42,8 @@ func newBenchGossip() *cobra.Command {
 	flags.BoolVar(&f.Paper, "paper", false, "with --fail: use the setup of the HyParView paper")
 	flags.IntVar(&f.Repeat, "repeat", 1, "runs of each case, for confidence intervals")
 	flags.Uint64Var(&f.Seed, "seed", 1, "seed of the first run of each case")
+	flags.StringVar(&f.Curve, "curve", "", "measure delay against message size, or against load up to saturation: size or load")
+	flags.BoolVar(&f.all, "all", false, "also show the metrics that only explain others")
 	flags.StringVar(&f.plot, "plot", "", "plot the results to `FILE`, .svg or .png")
 	return cmd
 }
@@ -88,6 +92,7 @@ func (f *gossipFlags) measure(ctx context.Context, say func(string)) (benchTable
 	if err != nil {
 		return t, err
 	}
+	t.AllMetrics = f.all
 	return t, writePlot(f.plot, t.Plot)
 }
 
@@ -98,6 +103,22 @@ func degreeRemark(c *results.Comparison) string {
 		if slices.Contains(c.OnlyBefore, degree.ReplaceAllString(name, "/")) && degree.MatchString(name) {
 			return "rows that were measured at different degrees are not compared: " + c.Before + " has each strategy's own, " +
 				"as with --degree 0 or a single --strategy"
+		}
+	}
+	return ""
+}
+
+// modelRemark explains why gossip rows have no counterpart, if the other side has them on another network model.
+func modelRemark(c *results.Comparison) string {
+	model := regexp.MustCompile(`/network [^/]+/`)
+	before := map[string]bool{}
+	for _, name := range c.OnlyBefore {
+		before[model.ReplaceAllString(name, "/")] = true
+	}
+	for _, name := range c.OnlyAfter {
+		if before[model.ReplaceAllString(name, "/")] {
+			return "rows that were measured on different network models are not compared: use the same --set bandwidth and " +
+				"congestion as for " + c.Before + "; a baseline that names no network has bandwidth=off"
 		}
 	}
 	return ""

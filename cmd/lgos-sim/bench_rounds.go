@@ -4,6 +4,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -128,7 +129,7 @@ func (f *benchRounds) run(cmd *cobra.Command, benchmark string, say func(string)
 		before = rows[0]
 	}
 	err = c.Compare(before, now.Rows)
-	if remark := degreeRemark(&c); remark != "" {
+	if remark := cmp.Or(degreeRemark(&c), modelRemark(&c)); remark != "" {
 		if c.Remarks = append(c.Remarks, remark); err != nil {
 			err = fmt.Errorf("%w; %s", err, remark)
 		}

@@ -14,7 +14,8 @@ import (
 )
 
 // GossipOptions selects the cases to run: every combination of strategy, size, degree and settings (SIM-8). The zero value runs
-// the three built-in strategies once in steady-gossip, at 100 and 1,000 nodes.
+// the three built-in strategies once in steady-gossip, at 100 and 1,000 nodes. Except in the paper's setup, the network has
+// finite rates and congestion control, unless the settings bandwidth and congestion say otherwise.
 type GossipOptions struct {
 	Strategies []string
 	Own        scenarios.Strategies // custom strategies, which Strategies may name
@@ -27,6 +28,8 @@ type GossipOptions struct {
 	Repeat     int                 // runs per case, with consecutive seeds; 0 means 1
 	Progress   func(GossipRow)     // called after each run
 	Stop       func() string
+
+	Curve string // SizeCurve, LoadCurve or ""; the table then shows delay against that, by default at 100 nodes
 }
 
 // GossipCase is a configuration whose runs differ only in their seed.
@@ -36,6 +39,9 @@ type GossipCase struct {
 	Set      []string `json:"set,omitempty"` // as KEY=VALUE
 	Fail     float64  `json:"fail,omitempty"`
 	Degree   int      `json:"degree,omitempty"` // size of the active view; missing in the tables of older builds
+
+	Network string `json:"network,omitempty"` // in words
+	Model   string `json:"model,omitempty"`   // its rates and congestion control; empty if it has neither, as in older builds
 }
 
 // GossipRow is one run.
@@ -61,6 +67,11 @@ const drainTime = 15 * time.Second
 // Gossip measures how operations spread among whole nodes. All checkers run, and a violation is an error. Checks at the
 // end of the liveness phase are skipped.
 func Gossip(o GossipOptions) (t GossipTable, err error) {
+	o, err = o.withCurve()
+	if err != nil {
+		return t, err
+	}
+	t.Curve = o.Curve
 	cases := o.cases()
 	for i, c := range cases { // find configuration errors before running anything
 		if c.Degree == 0 {
@@ -68,11 +79,16 @@ func Gossip(o GossipOptions) (t GossipTable, err error) {
 				return t, err
 			}
 		}
-		if _, _, err := o.run(cases[i], o.Seed); err != nil {
+		s, _, err := o.run(cases[i], o.Seed)
+		if err != nil {
 			return t, err
 		}
+		cases[i].Network, cases[i].Model = describeNetwork(&s.Network), networkModel(&s.Network)
 	}
 	for _, c := range cases {
+		if t.pastSaturation(c) {
+			continue
+		}
 		first := len(t.Rows)
 		for i := range uint64(max(o.Repeat, 1)) {
 			r, err := o.measure(c, o.Seed+i)
@@ -172,6 +188,9 @@ func (o *GossipOptions) run(c GossipCase, seed uint64) (scenarios.Scenario, scen
 		set.Set[key] = value
 	}
 	set.Set["strategy"] = c.Strategy
+	if n := c.curveBroadcasts(); o.Curve != "" && n != "" && c.value("broadcasts") == "" {
+		set.Set["broadcasts"] = n
+	}
 	s, after := scenarios.SteadyGossip(), drainTime
 	if c.Fail != 0 {
 		s, after = scenarios.MassFailure(c.Fail), -1 // stop just before the failed hosts return
@@ -183,6 +202,7 @@ func (o *GossipOptions) run(c GossipCase, seed uint64) (scenarios.Scenario, scen
 		s.Groups[1].Count = maxWriters
 		s.Groups = append(s.Groups, scenarios.Group{Name: "readers"})
 	}
+	s.Network.Bandwidth, s.Network.Congestion = !o.Paper, !o.Paper
 	s.Node.Membership.Active = c.Degree
 	s, err := s.Under(set)
 	set.Until = &sim.Key{At: s.Duration + after}
@@ -214,7 +234,7 @@ func (o *GossipOptions) measure(c GossipCase, seed uint64) (GossipRow, error) {
 	}
 	if c.Fail == 0 {
 		take("reliability", "relative message redundancy", "last delivery hop", "copies per node and operation", "broadcasts held to their law")
-		row.Figures = slices.Concat(row.Figures, observer.latencies(out.World.Net()), observer.traffic())
+		row.Figures = slices.Concat(row.Figures, observer.latencies(out.World.Net(), set.Until.At), observer.traffic())
 		row.Figures = append(row.Figures, results.Metric{Name: "neighbours per node", Value: observer.degree(s.Duration)})
 		return row, nil
 	}

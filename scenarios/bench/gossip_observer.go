@@ -89,10 +89,15 @@ func (t *gossipObserver) degree(before time.Duration) float64 {
 	return float64(ends) / float64(len(hosts))
 }
 
+// deliveredMetric is the share of the steady state's operations that the other hosts have applied when the run ends.
+const deliveredMetric = "delivered"
+
 // latencies returns percentiles of delivery latency. It also compares the 99th with that of the shortest paths from the
-// same authors over the overlay at that time, without jitter, loss or processing time.
-func (t *gossipObserver) latencies(net *netsim.Network) (metrics []results.Metric) {
+// same authors over the overlay at that time, without jitter, loss or processing time. A delivery that is outstanding at
+// the end counts as made then, since leaving it out would make an overloaded strategy look fast.
+func (t *gossipObserver) latencies(net *netsim.Network, end time.Duration) (metrics []results.Metric) {
 	var took, shortest []float64
+	delivered := 0
 	overlay, changes := simple.NewWeightedDirectedGraph(0, math.Inf(1)), t.changes
 	for _, s := range t.steady() {
 		for ; len(changes) > 0 && changes[0].at <= s.at; changes = changes[1:] {
@@ -103,6 +108,10 @@ func (t *gossipObserver) latencies(net *netsim.Network) (metrics []results.Metri
 			}
 		}
 		took = append(took, s.took...)
+		delivered += len(s.took)
+		for range net.Hosts() - 1 - len(s.took) {
+			took = append(took, (end - s.at).Seconds())
+		}
 		paths := path.DijkstraFrom(simple.Node(s.host), overlay)
 		for h := range int64(net.Hosts()) {
 			if w := paths.WeightTo(h + 1); w > 0 && !math.IsInf(w, 1) {
@@ -118,7 +127,8 @@ func (t *gossipObserver) latencies(net *netsim.Network) (metrics []results.Metri
 	for _, p := range []float64{50, 90, 99} {
 		metrics = append(metrics, results.Metric{Name: fmt.Sprintf("delivery p%g", p), Value: stat.Quantile(p/100, stat.Empirical, took, nil), Unit: "s"})
 	}
-	return append(metrics, results.Metric{Name: "p99 over shortest paths", Value: metrics[2].Value / stat.Quantile(0.99, stat.Empirical, shortest, nil)})
+	return append(metrics, results.Metric{Name: "p99 over shortest paths", Value: metrics[2].Value / stat.Quantile(0.99, stat.Empirical, shortest, nil)},
+		results.Metric{Name: deliveredMetric, Value: 100 * float64(delivered) / float64(len(took)), Unit: "%"})
 }
 
 // kindOf returns the purpose of a frame class.

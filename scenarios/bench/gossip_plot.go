@@ -13,8 +13,11 @@ import (
 )
 
 // Plot draws one panel per metric, with the strategies' means and confidence intervals side by side for each setting.
-// The format is svg or png.
+// A table with a Curve is drawn as lines instead. The format is svg or png.
 func (t GossipTable) Plot(format string) ([]byte, error) {
+	if t.Curve != "" {
+		return t.plotCurves(format)
+	}
 	var strategies, settings []string
 	for _, c := range t.Cases {
 		if !slices.Contains(strategies, c.Strategy) {
@@ -25,7 +28,7 @@ func (t GossipTable) Plot(format string) ([]byte, error) {
 		}
 	}
 	const columns, height, head = 4, 180, 30
-	metrics := t.allMetrics()
+	metrics := t.shownMetrics()
 	tiles := draw.Tiles{Cols: columns, Rows: (len(metrics) + columns - 1) / columns, PadTop: head, PadLeft: 8, PadRight: 8, PadBottom: 8, PadX: 20, PadY: 16}
 	canvas, err := draw.NewFormattedCanvas(vg.Length(columns*max(220, 100+70*len(settings))), vg.Length(head+height*tiles.Rows), format)
 	if err != nil {

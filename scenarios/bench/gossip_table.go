@@ -19,6 +19,9 @@ import (
 type GossipTable struct {
 	Cases []GossipSummary `json:"cases"`
 	Rows  []GossipRow     `json:"rows"`
+	Curve string          `json:"curve,omitempty"` // as in GossipOptions
+
+	AllMetrics bool `json:"-"` // the text and the plot also show the metrics that only explain others; JSON and CSV always do
 }
 
 // GossipSummary summarizes the runs of one case.
@@ -104,12 +107,18 @@ func (e Estimate) text(runs int) string {
 	return text
 }
 
-// allMetrics returns each metric that any case reports, once.
-func (t GossipTable) allMetrics() []Estimate {
+// internal reports whether a metric only checks the benchmark or breaks down another.
+func (e Estimate) internal() bool {
+	return strings.HasPrefix(e.Name, "bytes of ") ||
+		slices.Contains([]string{"broadcasts held to their law", "neighbours per node", "p99 over shortest paths"}, e.Name)
+}
+
+// shownMetrics returns each metric that any case reports and that the text and the plot show, once.
+func (t GossipTable) shownMetrics() []Estimate {
 	var all GossipSummary
 	for _, c := range t.Cases {
 		for _, e := range c.Figures {
-			if all.Figure(e.Name).Runs == 0 {
+			if all.Figure(e.Name).Runs == 0 && (t.AllMetrics || !e.internal()) {
 				all.Figures = append(all.Figures, e)
 			}
 		}
@@ -117,8 +126,18 @@ func (t GossipTable) allMetrics() []Estimate {
 	return all.Figures
 }
 
-// String formats the table in at most 100 columns, three cases at a time.
+// String formats the table in at most 100 columns.
 func (t GossipTable) String() string {
+	const note = "means over runs ± 95 % confidence (in brackets: the number of runs, if not all report the metric);\n" +
+		"times and costs cover the later half of the operations\n"
+	if t.Curve != "" && !t.AllMetrics {
+		return t.networks() + t.curveText() + note
+	}
+	return t.networks() + t.columns() + note
+}
+
+// columns formats three cases at a time, with a line for each metric.
+func (t GossipTable) columns() string {
 	var b strings.Builder
 	for cases := range slices.Chunk(t.Cases, 3) {
 		line := func(title string, cell func(GossipSummary) string) {
@@ -136,12 +155,11 @@ func (t GossipTable) String() string {
 		for i := range cases[0].words() {
 			line("", func(c GossipSummary) string { return append(c.words(), "")[i] })
 		}
-		for _, e := range t.allMetrics() {
+		for _, e := range t.shownMetrics() {
 			line(e.title(), func(c GossipSummary) string { return c.Figure(e.Name).text(c.Runs) })
 		}
 		b.WriteByte('\n')
 	}
-	b.WriteString("means over runs ± 95 % confidence (in brackets: the number of runs, if not all report the metric);\ntimes and costs cover the later half of the operations\n")
 	return b.String()
 }
 
@@ -153,11 +171,11 @@ func (t GossipTable) JSON() ([]byte, error) {
 
 // CSV returns one line per case and metric.
 func (t GossipTable) CSV() ([]byte, error) {
-	lines := [][]string{{"strategy", "nodes", "set", "fail", "figure", "unit", "runs", "mean", "std_err", "margin", "degree"}}
+	lines := [][]string{{"strategy", "nodes", "set", "fail", "figure", "unit", "runs", "mean", "std_err", "margin", "degree", "model"}}
 	for _, c := range t.Cases {
 		for _, e := range c.Figures {
 			var line []string
-			for _, v := range []any{c.Strategy, c.Nodes, strings.Join(c.Set, " "), c.Fail, e.Name, e.Unit, e.Runs, e.Mean, e.StdErr, e.Margin, c.Degree} {
+			for _, v := range []any{c.Strategy, c.Nodes, strings.Join(c.Set, " "), c.Fail, e.Name, e.Unit, e.Runs, e.Mean, e.StdErr, e.Margin, c.Degree, c.Model} {
 				line = append(line, fmt.Sprint(v))
 			}
 			lines = append(lines, line)

@@ -67,7 +67,7 @@ func TestSteadyState(t *testing.T) {
 // TestEqualDegree checks that the strategies get the same number of neighbours, that the table says how many, and that a
 // row at another degree than the strategy's default does not have the name that it has in a baseline without degrees.
 func TestEqualDegree(t *testing.T) {
-	o := GossipOptions{Strategies: []string{"plumtree", "gossipsub"}, Nodes: []int{24}, Set: map[string][]string{"broadcasts": {"9"}}, Seed: 1}
+	o := GossipOptions{Strategies: []string{"plumtree", "gossipsub"}, Nodes: []int{24}, Set: map[string][]string{"broadcasts": {"9"}, "bandwidth": {"off"}}, Seed: 1}
 	table, err := Gossip(o)
 	if err != nil {
 		t.Fatal(err)
@@ -76,14 +76,9 @@ func TestEqualDegree(t *testing.T) {
 	if tree < 10 || math.Abs(tree-mesh) > 1 || strings.Count(table.String(), "degree 12") != 2 {
 		t.Errorf("want degree 12 for both:\n%s", table)
 	}
-	b, _ := table.JSON()
-	rows, err := Measures("gossip", b)
-	if err != nil {
-		t.Fatal(err)
-	}
 	names := map[string]bool{}
-	for _, r := range rows {
-		names[r.Name] = true
+	for _, name := range measureNames(t, table) {
+		names[name] = true
 	}
 	for name, want := range map[string]bool{
 		"plumtree/24 nodes/broadcasts=9/events": false, "plumtree/24 nodes/broadcasts=9/degree 12/events": true, "gossipsub/24 nodes/broadcasts=9/events": true,
@@ -159,5 +154,72 @@ func TestGossipTable(t *testing.T) {
 				t.Errorf("no %q in\n%s", want, text)
 			}
 		}
+	}
+}
+
+func measureNames(t *testing.T, table GossipTable) (names []string) {
+	b, _ := table.JSON()
+	rows, err := Measures("gossip", b)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, r := range rows {
+		names = append(names, r.Name)
+	}
+	return names
+}
+
+// TestNetworkModels checks that size costs time unless bandwidth is off, that the table says which network it is, and that
+// only rows without rates have the names of older baselines.
+func TestNetworkModels(t *testing.T) {
+	set := map[string][]string{"broadcasts": {"6"}, "bytes": {"0", "30000"}, "bandwidth": {"on", "off"}}
+	table, err := Gossip(GossipOptions{Strategies: []string{"flood"}, Nodes: []int{8}, Set: set, Curve: SizeCurve, Seed: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	median := func(i int) float64 { return table.Cases[i].Figure("delivery p50").Mean }
+	if median(1) < 3*median(0) || median(3) > 1.2*median(2) {
+		t.Errorf("want large messages slower only with rates:\n%s", table)
+	}
+	svg, err := table.Plot("svg")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for text, wants := range map[string][]string{
+		table.String(): {"20 Mbit/s up and 50 Mbit/s down, SCTP congestion control", "unlimited rates, no congestion control"},
+		string(svg):    {">bytes of padding<", ">30000<", "20:50 Mbit sctp<"},
+		strings.Join(measureNames(t, table), "\n"): {"every=1s/events", "every=1s/network 20:50 Mbit sctp/events"},
+	} {
+		for _, want := range wants {
+			if !strings.Contains(text, want) {
+				t.Errorf("no %q in\n%s", want, text)
+			}
+		}
+	}
+}
+
+// TestLoadCurve checks that the load doubles until the uplinks cannot carry it. Each of 6 hosts must receive every
+// operation of 128 kbit, so at 500 kbit/s they cannot pass more than 4.7 a second.
+func TestLoadCurve(t *testing.T) {
+	table, err := Gossip(GossipOptions{Strategies: []string{"plumtree"}, Nodes: []int{6}, Set: map[string][]string{"bandwidth": {"500kbit"}}, Curve: LoadCurve, Seed: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	last := table.Cases[len(table.Cases)-1].position(LoadCurve)
+	if last < 1 || last > 8 || strings.Count(table.String(), " saturated\n") != 1 {
+		t.Errorf("want one saturated point, at 1 to 8 broadcasts a second:\n%s", table)
+	}
+}
+
+// TestIDontWant checks that IDONTWANT saves copies of large operations.
+func TestIDontWant(t *testing.T) {
+	set := map[string][]string{"broadcasts": {"12"}, "bytes": {"16000"}, "every": {"1s"}, "idontwant": {"on", "off"}}
+	table, err := Gossip(GossipOptions{Strategies: []string{"gossipsub"}, Nodes: []int{24}, Set: set, Seed: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	copies := func(i int) float64 { return table.Cases[i].Figure("copies per node and operation").Mean }
+	if copies(0) > 0.9*copies(1) {
+		t.Errorf("want a tenth fewer copies:\n%s", table)
 	}
 }

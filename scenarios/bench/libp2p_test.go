@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"encoding/json"
 	"flag"
 	"fmt"
@@ -22,7 +23,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-var libp2pNodes = flag.Int("libp2p-nodes", 100, "number of nodes in BenchmarkGossipSubBesideLibp2p")
+var libp2pNodes = flag.Int("libp2p-nodes", 100, "number of nodes in the comparisons with go-libp2p-pubsub")
 
 const (
 	targetSpeedup   = 20              // of deliveries per CPU-second
@@ -45,9 +46,9 @@ func BenchmarkGossipSubBesideLibp2p(b *testing.B) {
 	defer debug.SetGCPercent(debug.SetGCPercent(scenarios.GCPercent))
 	var rows [4][]GossipRow
 	for seed := uint64(1); b.Loop(); seed++ {
-		w, shared := runWholeNodes(b, seed, "shared")
+		w, shared := runWholeNodes(b, seed, "store=shared", "bandwidth=off")
 		matched := peer.replay(b, w, true)
-		_, private := runWholeNodes(b, seed, "private")
+		_, private := runWholeNodes(b, seed, "store=private", "bandwidth=off")
 		defaults := peer.replay(b, w, false)
 		for i, r := range []GossipRow{shared, private, matched, defaults} {
 			rows[i] = append(rows[i], r)
@@ -76,10 +77,42 @@ func BenchmarkGossipSubBesideLibp2p(b *testing.B) {
 	b.ReportMetric(ratio(shared, matched, rateMetric), "times-libp2p")
 }
 
+// BenchmarkFiniteRatesAgainstLibp2p makes the same comparison at 20 Mbit/s up and 50 down, with one large operation a
+// second. QUIC starts with a window of 32 packets and keeps it while idle, so our nodes run with each kind of congestion
+// control. It fails only if a message is lost.
+func BenchmarkFiniteRatesAgainstLibp2p(b *testing.B) {
+	peer := buildLibp2pPeer(b)
+	sizes, controls := []string{"16000", "60000"}, []string{"on", "keep-window", "off"}
+	rows := make([][]GossipRow, len(sizes)*(len(controls)+1))
+	for seed := uint64(1); b.Loop(); seed++ {
+		var runs []GossipRow
+		for _, size := range sizes {
+			var recorded *replayWorkload
+			for _, control := range controls {
+				w, row := runWholeNodes(b, seed, "congestion="+control, "bytes="+size, "every=1s", "broadcasts=24")
+				row.Set = row.Set[:2]
+				runs, recorded = append(runs, row), cmp.Or(recorded, w)
+			}
+			row := peer.replay(b, recorded, true)
+			row.Set = append(row.Set, "bytes="+size)
+			runs = append(runs, row)
+		}
+		for i, r := range runs {
+			rows[i] = append(rows[i], r)
+		}
+	}
+	var table GossipTable
+	for _, runs := range rows {
+		table.Cases = append(table.Cases, summarise(runs))
+	}
+	fmt.Print("\n", table, "\n")
+	b.ReportMetric(0, "ns/op")
+}
+
 // runWholeNodes measures one run with all checkers, and returns it as a workload too. The network has neither loss nor
 // jitter, which would compare SCTP with QUIC instead of the two routers.
-func runWholeNodes(b *testing.B, seed uint64, store string) (*replayWorkload, GossipRow) {
-	c := GossipCase{Strategy: "gossipsub", Nodes: *libp2pNodes, Set: []string{"store=" + store}}
+func runWholeNodes(b *testing.B, seed uint64, settings ...string) (*replayWorkload, GossipRow) {
+	c := GossipCase{Strategy: "gossipsub", Nodes: *libp2pNodes, Set: settings}
 	s, set, err := new(GossipOptions).run(c, seed)
 	if err != nil {
 		b.Fatal(err)
@@ -101,6 +134,8 @@ func runWholeNodes(b *testing.B, seed uint64, store string) (*replayWorkload, Go
 		Seed: seed, Hosts: recorder.hosts, Links: recorder.links(out.World.Net(), set.Until.At), Messages: recorder.messages(),
 		Heartbeat: spec.GossipPeriod(s.Node), End: set.Until.At,
 	}
+	up, down := rates(&s.Network)
+	w.Up, w.Down = int(up), int(down)
 	for i, sent := range recorder.sent {
 		r.Delays, r.Bytes = append(r.Delays, sent.took), append(r.Bytes, w.Messages[i].Bytes)
 	}
@@ -111,6 +146,7 @@ func runWholeNodes(b *testing.B, seed uint64, store string) (*replayWorkload, Go
 		b.Fatal("the checker conservation reported no copies")
 	}
 	c.Strategy = "lgos-sim"
+	c.Set = slices.DeleteFunc(c.Set, func(pair string) bool { return pair == "bandwidth=off" })
 	return w, r.row(b, c, seed, v.Metrics[i].Value)
 }
 

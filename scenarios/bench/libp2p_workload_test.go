@@ -18,6 +18,7 @@ type (
 		Links          []replayLink
 		Messages       []replayMessage
 		Heartbeat, End time.Duration
+		Up, Down       int
 	}
 	replayHost struct {
 		Boot    time.Duration

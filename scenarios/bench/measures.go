@@ -48,13 +48,7 @@ func (t *Table) measures() (out []results.Measure) {
 // none. Only rows of equal degree thus have equal names.
 func (t *GossipTable) measures() (out []results.Measure) {
 	for _, r := range t.Rows {
-		if r.Degree == r.DefaultDegree {
-			r.Degree = 0
-		}
-		name := strings.Join(r.words(), "/") + "/"
-		if r.Seed != 1 {
-			name += fmt.Sprintf("seed %d/", r.Seed)
-		}
+		name := r.measureName()
 		out = append(out, noisy(results.Timed, name+"cpu", "s", r.CPU)...)
 		out = append(out, noisy(results.Timed, name+"wall", "s", r.Wall)...)
 		out = append(out, count(name+"events", "", "lower", float64(r.Events)))

@@ -3,6 +3,7 @@
 package gossipsub
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,8 +15,8 @@ import (
 	"github.com/marcopolo/simnet"
 )
 
-// bandwidth is high enough not to matter, since the recorded run has no limit.
-const bandwidth = 10_000 * simnet.Mibps
+// unlimited is a rate that is high enough not to matter.
+const unlimited = 10_000 * simnet.Mibps
 
 // maxLatency is that of the slowest link that is replayed. QUIC gives up a handshake after 5 s without a response.
 const maxLatency = 2490 * time.Millisecond
@@ -49,9 +50,12 @@ func newOverlay(w *Workload) (*overlay, error) {
 	o := &overlay{start: time.Now(), net: &simnet.Simnet{LatencyFunc: func(p *simnet.Packet) time.Duration {
 		return latency[pairOf(hostAt(p.From), hostAt(p.To))]
 	}}}
-	link := simnet.LinkSettings{BitsPerSecond: bandwidth}
+	links := simnet.NodeBiDiLinkSettings{
+		Uplink:   simnet.LinkSettings{BitsPerSecond: cmp.Or(w.Up, unlimited)},
+		Downlink: simnet.LinkSettings{BitsPerSecond: cmp.Or(w.Down, unlimited)},
+	}
 	for i := range w.Hosts {
-		h, err := newHost(o.net.NewEndpoint(addressOf(i), simnet.NodeBiDiLinkSettings{Downlink: link, Uplink: link}))
+		h, err := newHost(o.net.NewEndpoint(addressOf(i), links))
 		if err != nil {
 			return nil, fmt.Errorf("host %d: %w", i, err)
 		}

@@ -19,6 +19,7 @@ type Workload struct {
 	Messages  []Message // in order of time
 	Heartbeat time.Duration
 	End       time.Duration
+	Up, Down  int // rates of every host in bit/s; 0 means unlimited
 }
 
 // Host is one node of the recorded run.
@@ -54,6 +55,9 @@ type Result struct {
 func (w *Workload) Validate() error {
 	if len(w.Messages) == 0 || w.Heartbeat <= 0 {
 		return errors.New("workload: it needs messages and a heartbeat interval")
+	}
+	if w.Up < 0 || w.Down < 0 {
+		return errors.New("workload: a rate is negative")
 	}
 	unknown := func(h int) bool { return h < 0 || h >= len(w.Hosts) }
 	for i, h := range w.Hosts {

@@ -12,7 +12,7 @@ import (
 )
 
 // tiny is a benchmark that takes a fraction of a second.
-var tiny = []string{"bench", "gossip", "--nodes", "8", "--strategy", "flood", "--set", "broadcasts=9"}
+var tiny = []string{"bench", "gossip", "--nodes", "8", "--strategy", "flood", "--set", "broadcasts=9", "--set", "bandwidth=off"}
 
 // TestBenchCompare checks that a build compared with itself has the same counts, for every form of OTHER.
 func TestBenchCompare(t *testing.T) {
@@ -81,6 +81,10 @@ func TestBenchFailSlower(t *testing.T) {
 	code, out, errs = command(t, append(tiny, "--rounds", "5", "--compare", fast, "--fail-slower", "10%")...)
 	if code != exitUsage || !strings.Contains(errs, "give --rounds 6 or more") || out != "" {
 		t.Errorf("5 rounds: exit %d\n%s%s", code, out, errs)
+	}
+	code, out, errs = command(t, append(tiny, "--set", "congestion=on", "--rounds", "1", "--compare", fast)...)
+	if code != exitUsage || !strings.Contains(strings.Join(strings.Fields(errs), " "), "different network models are not compared") {
+		t.Errorf("another model: exit %d\n%s%s", code, out, errs)
 	}
 }
 

@@ -37,6 +37,7 @@ type pendingWrite struct {
 	askedAt    time.Duration
 	askedPeers []step.Addr // cleared once all neighbours have been asked
 	from       []step.Addr // the hosts that gave receipts, sorted
+	sent       []sentRequest
 }
 
 // owedReceipt is a receipt to be sent once the operation is strictly on disk.
@@ -60,11 +61,13 @@ type Replica struct {
 	turn    int
 	targets []*overlay.Link
 	quorums *Quorums // nil if no space has beacons
+
+	answered map[step.Conn]time.Duration // when the latest request that a connection has answered was first sent
 }
 
 // New returns the replication state of a node.
 func New(cfg Config, o *overlay.Overlay) *Replica {
-	return &Replica{cfg: cfg, overlay: o, own: map[op.ID]*pendingWrite{}}
+	return &Replica{cfg: cfg, overlay: o, own: map[op.ID]*pendingWrite{}, answered: map[step.Conn]time.Duration{}}
 }
 
 // Saved starts collecting receipts for an own operation.
@@ -137,6 +140,9 @@ func (r *Replica) ask(p *pendingWrite, now time.Duration, out *step.Effects) {
 }
 
 func (r *Replica) send(p *pendingWrite, out *step.Effects) {
+	for _, l := range r.targets {
+		r.noteSent(p, l)
+	}
 	if len(r.targets) > 0 {
 		r.overlay.Broadcast(r.targets, step.Reliable, &wire.Push{Space: p.space, Receipt: true, Ops: [][]byte{p.entry.Op.Bytes}}, out)
 	}
@@ -150,6 +156,9 @@ func (r *Replica) addTargets(p *pendingWrite, links []*overlay.Link) {
 	}
 	for i := range links {
 		l := links[(r.turn+i)%len(links)]
+		if r.seemsQueued(p, l) {
+			continue
+		}
 		_, has := slices.BinarySearch(p.from, l.Peer)
 		if !has && !slices.Contains(p.askedPeers, l.Peer) && l.First(p.space) && l.Roomy() && len(r.targets) < r.cfg.Receipts+r.cfg.Spare {
 			r.targets = append(r.targets, l)
@@ -212,6 +221,7 @@ func (r *Replica) Decline(id op.ID) {
 
 // ConnDown forgets the receipts owed on a closed connection.
 func (r *Replica) ConnDown(in *step.ConnDown) {
+	delete(r.answered, in.Conn)
 	r.owed = slices.DeleteFunc(r.owed, func(d owedReceipt) bool { return d.conn == in.Conn })
 }
 
@@ -264,6 +274,7 @@ func (r *Replica) Receipt(l *overlay.Link, f *wire.Receipt, durable func(request
 		if has {
 			continue
 		}
+		r.noteAnswered(p, l)
 		p.from = slices.Insert(p.from, i, l.Peer)
 		if len(p.from) < r.cfg.Receipts {
 			continue

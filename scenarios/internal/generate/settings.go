@@ -69,6 +69,7 @@ func (x *draft) network() spec.Network {
 	if n.Bandwidth || x.Has(needs.Signaling) { // over the slowest lognormal links, a relayed connection always times out
 		n.Kind = "regions"
 	}
+	n.Congestion = n.Kind != "lognormal" // over its round trips of seconds, slow start cannot carry the usual workloads in time
 	if n.Kind == "fixed" {
 		n.Latency = x.Time("latency", time.Millisecond, 200*time.Millisecond)
 	}

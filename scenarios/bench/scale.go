@@ -10,6 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // ScaleOptions configures Scale.
@@ -37,11 +38,12 @@ const (
 	scaleIdle        = 13 * time.Second // the start of the pause
 	scaleBegin       = 18 * time.Second
 	scaleWindow      = 4 * time.Second
-	scaleDrain       = 2 * time.Second // after the window, for the last writes to arrive
+	scaleDrain       = 2 * time.Second                         // after the window, for the last writes to arrive
+	scaleEnd         = scaleBegin + scaleWindow + 3*scaleDrain // the quiescent period after it would treble the cost
 )
 
-// Scale runs one space at several sizes, with all checkers. It fits a curve to each metric, compares the curves with a larger
-// run that had no part in the fits, and extrapolates them.
+// Scale runs one space at several sizes. It fits a curve to each metric, compares the curves with a larger run that had no part
+// in the fits, and extrapolates them. The checkers watch each run, but it ends before their final checks of liveness.
 func Scale(o ScaleOptions) (ScaleTable, error) {
 	sizes := slices.Compact(slices.Sorted(slices.Values(o.Nodes)))
 	if len(sizes) == 0 {
@@ -102,13 +104,14 @@ func (o *ScaleOptions) measure(nodes int) (ScaleRun, error) {
 	runtime.GC()
 	began := cpuTime()
 	observer := newScaleObserver(nodes)
-	out, err := scenarios.Run(scaleScenario(nodes), scenarios.Settings{Seed: o.Seed, Device: "cpu", NoHashes: true, Stop: o.Stop, Observe: observer})
+	set := scenarios.Settings{Seed: o.Seed, Device: "cpu", NoHashes: true, Stop: o.Stop, Observe: observer, Until: &sim.Key{At: scaleEnd}}
+	out, err := scenarios.Run(scaleScenario(nodes), set)
 	if err != nil {
 		return ScaleRun{}, fmt.Errorf("bench: %d nodes: %w", nodes, err)
 	}
 	r := &out.Record
 	g := r.Grade()
-	if g.Outcome == results.Fail || r.Cut != "" {
+	if g.Outcome == results.Fail || r.Problem.Panicked() || r.Problem.Hung() || o.Stop != nil && o.Stop() != "" {
 		return ScaleRun{}, fmt.Errorf("bench: %d nodes, seed %d: %s: %s: %s", nodes, o.Seed, g.Outcome, g.Name, g.Why)
 	}
 	run, err := observer.result()

@@ -137,6 +137,12 @@ func (s *scaleObserver) result() (ScaleRun, error) {
 	r.Delay = stat.Quantile(0.5, stat.Empirical, s.delays, nil)
 	r.SlowDelay = stat.Quantile(0.99, stat.Empirical, s.delays, nil)
 	r.Durable = stat.Quantile(0.5, stat.Empirical, s.durable, nil)
+	for _, w := range s.writes {
+		if w.saved >= scaleBegin {
+			r.Missing += len(hosts) - 1
+		}
+	}
+	r.Missing -= len(s.delays)
 	nodes, window := float64(len(hosts)), scaleWindow.Seconds()
 	for _, h := range hosts {
 		r.IdleBytes += float64(h.idle) / (scaleBegin - scaleIdle).Seconds() / nodes

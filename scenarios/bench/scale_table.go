@@ -29,6 +29,7 @@ type ScaleRun struct {
 	BeaconLinks float64 `json:"beacon_links_per_s"` // new connections of the beacon that has most
 	Rights      float64 `json:"rights_bytes"`       // of the genesis, which lists the members
 	Heads       float64 `json:"heads"`              // a host's largest frontier; the mean over the hosts
+	Missing     int     `json:"missing"`            // deliveries that had not happened at the end, and that the delays leave out
 	Events      uint64  `json:"events"`
 	Digest      string  `json:"digest"`
 	CPU         float64 `json:"cpu_s"`
@@ -172,6 +173,7 @@ func (t ScaleTable) String() string {
 	for _, m := range scaleMetrics(t.Runs[len(t.Runs)-1]) {
 		line(m.title(), m.of)
 	}
+	line("deliveries missing", func(r ScaleRun) float64 { return float64(r.Missing) })
 	line("CPU time of the run, s", func(r ScaleRun) float64 { return r.CPU })
 
 	fmt.Fprint(w, "\nfitted\tcurve\t")

@@ -57,6 +57,9 @@ func TestScaleMeasuresRealRuns(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, r := range table.Runs {
+		if r.Missing != 0 {
+			t.Errorf("%d nodes: %d deliveries are missing", r.Nodes, r.Missing)
+		}
 		for _, m := range scaleMetrics(r) {
 			if !(m.of(r) > 0) && m.Metric != "beacon links" { // so few members may all keep their links
 				t.Errorf("%d nodes: %s is %g", r.Nodes, m.Metric, m.of(r))

@@ -274,8 +274,8 @@ func (r *Replica) Receipt(l *overlay.Link, f *wire.Receipt, durable func(request
 		if has {
 			continue
 		}
-		r.noteAnswered(p, l)
 		p.from = slices.Insert(p.from, i, l.Peer)
+		r.noteAnswered(p, l)
 		if len(p.from) < r.cfg.Receipts {
 			continue
 		}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -52,6 +53,7 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 		Diameter:     diameter(len(b.layout.hosts)),
 		DiskStrict:   diskProfile(s.Disk).Strict + 50*time.Millisecond,
 		StepCPU:      20 * time.Millisecond,
+		OperationCPU: op.CostVerify + op.CostEnvelope,
 		Timers:       24,
 		Patience:     timing.TaskTimeout,
 		Tries:        timing.TaskTries,

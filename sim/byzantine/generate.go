@@ -310,7 +310,7 @@ func (*Staller) Generate(r *needs.Run) {
 func (*FalseAccuser) Generate(r *needs.Run) {
 	r.RequireWork("tasks")
 	r.Require(needs.Referees, needs.DeviceJobs, needs.WillingWorkers)
-	r.Last(20 * time.Second)
+	r.Last(28 * time.Second)
 	r.Attackers.Parts = []needs.Part{needs.Requesters}
 }
 

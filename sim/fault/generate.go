@@ -82,6 +82,7 @@ func (s *LostDiskSpec) Generate(r *needs.Run) {
 // Generate implements needs.Generator.
 func (s *FullDiskSpec) Generate(r *needs.Run) {
 	s.When = longPeriod(r)
+	s.Begin = max(s.Begin, r.Duration/4) // after the first grants, consents and tasks
 	s.Who = Who{Groups: []string{needs.Pick(r, "full", needs.Owners, needs.People)}}
 	s.Room = max(0, r.Int("room", -3000, 1000))
 	s.Reported = r.OneIn("reported", 2)

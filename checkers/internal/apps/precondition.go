@@ -43,6 +43,18 @@ func SubscriptionLimit(f *Facts, r *model.Request, _ *model.RequestArgs) (why st
 	return "", true
 }
 
+// TextSubscriptionLimit is SubscriptionLimit for watch_text, which counts towards the same limit as all views but view_chat.
+func TextSubscriptionLimit(f *Facts, r *model.Request, args *model.RequestArgs) (why string, allowed bool) {
+	why, allowed = SubscriptionLimit(f, r, args)
+	shared := subscriptionsOf(f, r, r.Kind) + subscriptionsOf(f, r, "views") - subscriptionsOf(f, r, "view_chat")
+	return why, allowed && shared <= f.Truth.Limit(r.Host, r.Life, truth.Subscriptions)
+}
+
+// subscriptionsOf returns how many subscriptions of a kind have been counted in the boot of a request.
+func subscriptionsOf(f *Facts, r *model.Request, kind string) int {
+	return StateOf[map[subscriberKey]int](f)[subscriberKey{r.Host, r.Life, kind}]
+}
+
 // Ref is an element that a request names.
 type Ref struct {
 	ID   []byte // nil if the request lacks the field
@@ -95,7 +107,7 @@ func (f *Facts) elementIsLive(r *model.Request, e decode.ElementID, kind string)
 func FarFromViewLimit(f *Facts, r *model.Request) bool {
 	count, k := StateOf[map[subscriberKey]int](f), subscriberKey{r.Host, r.Life, "views"}
 	count[k]++
-	return count[k] <= f.Truth.Limit(r.Host, r.Life, truth.Subscriptions)/2
+	return count[k]+subscriptionsOf(f, r, "watch_text") <= f.Truth.Limit(r.Host, r.Life, truth.Subscriptions)/2
 }
 
 // ViewSubscriptionLimit is SubscriptionLimit for a view. It is exact on a host that subscribes to no other kind of view.

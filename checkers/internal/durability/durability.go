@@ -40,6 +40,7 @@ type Checker struct {
 	quorate             [][]quorateOp                // in the host's last step
 	appliedAt           []time.Duration              // when the host last applied an operation
 	crashedAt, bootedAt map[sim.HostID]time.Duration // the latest of each
+	retired             container.Bitset             // see truth.Retirement
 
 	// Metrics.
 	unissued       int
@@ -131,6 +132,9 @@ func (d *Checker) Observe(e *sim.Event) {
 	case sim.OnCrash:
 		d.checkImportFlush(e.Host, e.Key.At, e.ID())
 		d.crashedAt[e.Host] = e.Key.At
+		if e.What == truth.Retirement {
+			d.retired.Add(int(e.Host))
+		}
 		d.props.receiptOnCommit.SkipN(skipHostDown, len(d.hosts[e.Host].owed))
 		d.props.commitOnRequest.SkipN(skipHostDown, len(d.hosts[e.Host].needStrict))
 		d.props.ackOnLastReceipt.SkipN(skipHostDown, len(d.quorate[e.Host]))

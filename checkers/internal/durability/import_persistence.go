@@ -85,7 +85,7 @@ func (d *Checker) checkImportFlush(h sim.HostID, now time.Duration, event string
 	k, n := &d.hosts[h].unflushed, &d.Truth.Node
 	switch {
 	case len(k.ops) == 0:
-	case now <= k.at+n.BatchFlush+n.StepCPU:
+	case now <= k.at+n.BatchFlush+n.StepCPU+time.Duration(len(k.ops))*n.OperationCPU:
 		d.props.importFlush.Check()
 	case d.Truth.Backgrounded(h, k.at, now):
 		d.props.importFlush.Skip(skipBackground)

@@ -9,6 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -57,6 +58,9 @@ func (d *Checker) checkDurable(e *sim.Event, n *step.Note, p *trackedOp) {
 		switch {
 		case !d.Truth.Host(h).Honest:
 			d.props.genuineReceipts.Skip("receipt of a Byzantine host")
+			p.holders = append(p.holders, receipt{host: h})
+		case given < 0 && d.retired.Has(int(h)):
+			d.props.genuineReceipts.Skip(truth.SkipRetired)
 			p.holders = append(p.holders, receipt{host: h})
 		case given < 0 && p.safe.Has(int(h)) && d.crashedAt[h] >= p.op.At: // it crashed between sending the receipt and noting it
 			d.props.genuineReceipts.Skip(skipHostDown)

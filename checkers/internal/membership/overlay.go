@@ -168,6 +168,10 @@ func (o *Overlay) onRemove(e *sim.Event, x viewEntry) {
 	h.entries = slices.DeleteFunc(h.entries, func(y viewEntry) bool { return y == x })
 	if reverse := o.hosts[x.peer].entry(x.space, e.Host); reverse != nil {
 		reverse.oneSided, reverse.peerCrashed = e.Key.At, e.Kind == sim.OnCrash
+		if reverse.peerCrashed && e.What == truth.Retirement {
+			o.props.failureDetection.Skip(truth.SkipRetired)
+			reverse.oneSided = 0
+		}
 	}
 }
 

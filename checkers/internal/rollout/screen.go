@@ -89,7 +89,7 @@ func (s *screen) retire(now time.Duration) {
 	for i := range s.hosts {
 		if h, id := &s.hosts[i], sim.HostID(i); h.life > 0 && !h.blocked && s.belowMinimum(id) {
 			if h.blocked = true; s.wants&sim.OnCrash != 0 {
-				s.Checker.Observe(&sim.Event{Key: sim.Key{At: at}, Index: -1, Kind: sim.OnCrash, Host: id, Life: h.life, What: sim.TabCrash.String()})
+				s.Checker.Observe(&sim.Event{Key: sim.Key{At: at}, Index: -1, Kind: sim.OnCrash, Host: id, Life: h.life, What: truth.Retirement})
 			}
 		}
 	}

@@ -32,6 +32,13 @@ type Launch struct {
 	Minimum uint8  // the node refuses links to releases below this
 }
 
+// Retirement is the What of the crash that checkers are shown for a host below the minimum version. The host goes on running,
+// and peers that started before the minimum was published keep their links to it.
+const Retirement = "retirement"
+
+// SkipRetired is the reason to skip a check that depends on what such a host does.
+const SkipRetired = "host below the minimum version"
+
 // MinimumCut is the kind of the entry in Truth.Faults that stands for the partition that a minimum version causes. The
 // plan has no such window.
 const MinimumCut = "minimum-version"

@@ -39,6 +39,8 @@ func (x *draft) addSetting(feature needs.Feature) {
 	case needs.Spares:
 		x.Require(needs.Beacons)
 		x.Last(30 * time.Second)
+	case needs.Signaling: // the first links take seconds
+		x.Last(22 * time.Second)
 	case needs.Rollout:
 		x.Last(14 * time.Second)
 	case needs.OldRelease:

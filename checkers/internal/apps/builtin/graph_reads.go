@@ -50,7 +50,7 @@ func graphReads() map[string]apps.Request {
 				Required: apps.Fields{"element": apps.ElementID},
 				Optional: apps.Fields{"prop": anyText},
 			},
-			Precondition: apps.SubscriptionLimit,
+			Precondition: apps.TextSubscriptionLimit,
 		},
 		"view_cursors": {
 			About: "Translates between positions in a text and stable cursors. It shows `cursors` and `positions`.",

@@ -174,8 +174,8 @@ func (m *Move) Generate(r *needs.Run) {
 	r.Require(needs.Beacons)
 	m.By = []string{needs.Owners}
 	m.To = r.Add(needs.Group{Name: "spares", Count: needs.Pick(r, "spares", 1, 3), Seat: needs.Spare})
-	r.Last(14 * time.Second)
-	m.At = r.Time("move", 3*time.Second, r.Duration/2)
+	r.Last(20 * time.Second)
+	m.At = r.Time("move", 2*time.Second, r.Duration/2)
 }
 
 // Generate implements needs.Generator.
@@ -224,7 +224,6 @@ func (t *Tasks) Generate(r *needs.Run) {
 	t.Requesters = r.Hosts(needs.Requesters)
 	t.Validators = validators(r)
 	t.Tasks = r.Int("tasks", 16, 32) * min(2, int(r.Duration/(16*time.Second)))
-	t.Burst = needs.Pick(r, "burst", 1, 1, 4, 16)
 	t.Quorum = needs.Pick(r, "quorum", 0, 0, 3)
 	t.Deadline = time.Minute
 	t.Lease = needs.Pick(r, "lease", 0, 3*time.Second)
@@ -232,6 +231,7 @@ func (t *Tasks) Generate(r *needs.Run) {
 	t.Verify = needs.Some(r, "strategies", 3, "quorum", "adaptive", "spot-check", "validator")
 	t.Share = r.Maybe("share", 5, 25, 75)
 	if !r.Has(needs.WillingWorkers) {
+		t.Burst = needs.Pick(r, "burst", 1, 1, 4, 8)
 		t.Battery = r.Maybe("battery", 3, 30, 80)
 		t.Withdraw = r.Maybe("withdraw", 5, 40, 60)
 		t.Once = r.OneIn("once", 5)
@@ -244,6 +244,7 @@ func (t *Tasks) Generate(r *needs.Run) {
 		t.Verify, t.Quorum = []string{"quorum"}, 3
 	}
 	if t.Burst > 4 { // a backlog shows the order of the tasks
+		t.Tasks += 2 * t.Burst
 		t.Priorities = []int{0, 4, 9}
 	}
 }

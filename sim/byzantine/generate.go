@@ -189,6 +189,7 @@ func (s *Boaster) Generate(r *needs.Run) {
 		s.Reconnect = true
 	case 2:
 		s.Trickle = true
+		r.Last(24 * time.Second)
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"time"
 )
 
 // workerProcesses supervises the workers on this machine. A worker that dies is restarted; one that exits cleanly has
@@ -117,13 +118,17 @@ func (c *workerProcesses) interrupt() {
 	}
 }
 
-// kill stops all workers immediately.
+// exitTime is how long a worker has to exit by itself, in which an instrumented build writes its coverage.
+const exitTime = time.Second
+
+// kill stops all workers, whatever they are doing.
 func (c *workerProcesses) kill() {
 	c.mu.Lock()
 	c.over = true
 	for cmd, in := range c.alive {
-		_ = cmd.Process.Kill() // it may have exited
 		in.Close()
+		force := time.AfterFunc(exitTime, func() { _ = cmd.Process.Kill() }) // it may have exited
+		defer force.Stop()
 	}
 	c.mu.Unlock()
 	c.wait.Wait()

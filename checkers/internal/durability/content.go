@@ -40,6 +40,12 @@ func (d *Checker) onContentCommit(e *sim.Event, c *step.Commit) {
 			x.bytes += len(c.Put[i].Value)
 		}
 	}
+	for _, key := range c.Delete {
+		op, isBlock, _ := decode.ContentKey(key)
+		if isBlock {
+			d.contentDeleted[contentCopy{op, e.Host}] = true
+		}
+	}
 	if c.Strict && x.bytes > 0 {
 		d.hosts[e.Host].content = append(d.hosts[e.Host].content, x)
 	}
@@ -72,8 +78,13 @@ func (d *Checker) checkContentReply(e *sim.Event, out *step.Reply) {
 			d.props.contentOnDisk.Fail(where.Ops(r.Op), "host %d accepted request %d (%s) before a strict commit covered its content", r.Host, r.ID, r.Kind)
 		}
 	case step.Durable:
+		replicated := d.contentIsReplicated(r, has)
+		if !replicated && d.contentDeleted[contentCopy{r.Op, r.Host}] {
+			d.props.contentOnDisk.Skip("content deleted before it was durable")
+			return
+		}
 		d.props.contentOnDisk.Check()
-		if !d.contentIsReplicated(r, has) {
+		if !replicated {
 			d.props.contentOnDisk.Fail(where.Ops(r.Op),
 				"host %d reported request %d (%s) as durable before enough other hosts had committed its content", r.Host, r.ID, r.Kind)
 		}

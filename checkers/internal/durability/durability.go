@@ -31,6 +31,7 @@ type Checker struct {
 	packed         map[decode.Key][]*trackedOp // the contents of the packs read so far, by SHA-256
 	honestReplicas map[decode.Key]int          // by space
 	contentBytes   map[contentCopy]int         // that strict commits have written
+	contentDeleted map[contentCopy]bool
 
 	// By host.
 	disks               []*commits
@@ -65,7 +66,7 @@ func New(b *model.History) *Checker {
 	d := &Checker{
 		Builder: report.Builder{CheckerName: "durability"}, History: b,
 		tracked: map[decode.Key]*trackedOp{}, byTail: map[uint64]*trackedOp{}, packed: map[decode.Key][]*trackedOp{},
-		honestReplicas: map[decode.Key]int{}, cacheEvents: map[string]int{}, contentBytes: map[contentCopy]int{},
+		honestReplicas: map[decode.Key]int{}, cacheEvents: map[string]int{}, contentBytes: map[contentCopy]int{}, contentDeleted: map[contentCopy]bool{},
 		disks: make([]*commits, hosts), peers: make([]peerState, hosts), hosts: make([]hostState, hosts),
 		quorate: make([][]quorateOp, hosts), appliedAt: make([]time.Duration, hosts), quotas: make([]quotaState, hosts),
 		crashedAt: map[sim.HostID]time.Duration{}, bootedAt: map[sim.HostID]time.Duration{},

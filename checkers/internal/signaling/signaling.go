@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -24,10 +25,11 @@ const (
 // browser is given a forged description (SEC-4), and that nodes reconnect to their services neither too soon nor too late.
 type Checker struct {
 	report.Builder
-	props properties
-	truth truth.Index
-	hosts []signaler                                  // by host
-	made  map[decode.SessionDescription]time.Duration // when an honest host last sent each
+	props   properties
+	truth   truth.Index
+	hosts   []signaler                                  // by host
+	made    map[decode.SessionDescription]time.Duration // when an honest host last sent each
+	retired container.Bitset                            // see truth.Retirement
 
 	setups                                                []time.Duration
 	offers, served, detoured, rescued, named, due, forged int
@@ -77,13 +79,19 @@ func (s *Checker) Name() string { return s.CheckerName }
 
 // Wants implements sim.Checker.
 func (s *Checker) Wants() sim.Kinds {
-	return sim.OnBoot | sim.OnDial | sim.OnDescribe | sim.OnDescribed | sim.OnConnUp | sim.OnConnDown | sim.OnClose |
+	return sim.OnBoot | sim.OnCrash | sim.OnDial | sim.OnDescribe | sim.OnDescribed | sim.OnConnUp | sim.OnConnDown | sim.OnClose |
 		sim.OnPacket | sim.OnSend | sim.OnCommit | sim.OnRun
 }
 
 // Observe implements sim.Checker.
 func (s *Checker) Observe(e *sim.Event) {
 	if e = s.frames.Whole(e); e == nil {
+		return
+	}
+	if e.Kind == sim.OnCrash {
+		if e.What == truth.Retirement {
+			s.retired.Add(int(e.Host))
+		}
 		return
 	}
 	h, serves := &s.hosts[e.Host], truth.IsHonestService(&s.truth.Signals, e.Host)

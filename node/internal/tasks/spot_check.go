@@ -15,11 +15,14 @@ type knownAnswer struct {
 	seenBy map[*owner]bool
 }
 
-// remember keeps a ruling as a known answer, which the workers of the given attempts have seen.
-func (d *directory) remember(ruling *attempt, seen []*attempt) {
+// remember keeps a ruling as a known answer, which the task's workers have seen, those that failed it too.
+func (d *directory) remember(ruling *attempt) {
 	k := &knownAnswer{ruling: ruling, seenBy: map[*owner]bool{}}
-	for _, a := range seen {
+	for _, a := range ruling.task.attempts {
 		k.seenBy[a.worker.owner] = true
+	}
+	for _, o := range ruling.task.tried {
+		k.seenBy[o] = true
 	}
 	if d.known = append(d.known, k); len(d.known) > maxKnown {
 		d.known = slices.Delete(d.known, 0, 1)

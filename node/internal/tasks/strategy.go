@@ -113,7 +113,7 @@ func (ts *Tasks) needAgreement(t *task, results []*attempt, quorum int) {
 func (ts *Tasks) applyRuling(t *task, results []*attempt) {
 	ruling := t.referee
 	if t.spec.Verify == SpotCheck {
-		t.space.remember(ruling, t.attempts)
+		t.space.remember(ruling)
 	}
 	ts.settle(t, ruling.output, byReferee)
 	for _, a := range results {

@@ -290,7 +290,11 @@ func (c *Coediting) Generate(r *needs.Run) {
 
 // Generate implements needs.Generator.
 func (c *Collisions) Generate(r *needs.Run) {
-	c.Apps = needs.Some(r, "applications", 3, appuser.ApplicationOfEachRequest()...)
+	c.Apps = needs.Some(r, "applications", 2, appuser.Applications()...)
+	larger := needs.Pick(r, "application", appuser.ApplicationOfEachRequest()...) // by its number of requests
+	if !slices.Contains(c.Apps, larger) {
+		c.Apps = append(c.Apps, larger)
+	}
 	c.Operations = r.Int("moves", 40, 120)
 	if r.OneIn("shared devices", 2) {
 		c.Shared = sharedDevices(r)

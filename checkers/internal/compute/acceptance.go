@@ -46,7 +46,8 @@ func (c *Checker) checkAcceptance(s *model.Space, authz *model.AuthzResult, o *m
 			return t.ID, false
 		}
 		ra, ok := model.DecodeArgs[model.ResultArgs](c.CBOR, r)
-		switch owner := c.DeviceOwner[r.Chain.Device]; {
+		owner := r.Author // its device may have other users later
+		switch {
 		case !ok || !isResultKind(r, t) || decode.ToKey(ra.Task) != t.ID:
 			fail(p.validAcceptance, at(r.ID, t.ID), "cited %s, which is not a result for task %s", r, t)
 		case !s.PastOf(r).Has(t.Index):

@@ -19,7 +19,7 @@ type quorateOp struct {
 // countReceipts records the receipts that reach an author which has not restarted since it saved the operation. A
 // receipt stays valid whatever happens to its sender, so receipts count the same whether they arrive together or apart.
 func (d *Checker) countReceipts(e *sim.Event, in *step.Packet) {
-	if !d.Truth.Host(e.Host).Honest {
+	if !d.Truth.Host(e.Host).Honest || !d.Truth.Host(e.Key.Src).Honest { // a Byzantine host's frame may be one to drop
 		return
 	}
 	f, _ := decode.OpenFrame(in.Bytes)

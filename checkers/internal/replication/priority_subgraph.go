@@ -114,11 +114,16 @@ func (a *Availability) priorityOps(s *model.Space) (priority container.Bitset) {
 		if strings.HasPrefix(o.Kind, "rights.") {
 			priority.Add(o.Index)
 		}
+		if o.Sealed != nil { // beacons cannot read its types
+			continue
+		}
 		for _, m := range a.Mutations(o) {
 			var kind string
 			if a.CBOR.Unmarshal(m.Parts[1], &kind) == nil && slices.Contains(a.Truth.Spaces[s.Number].Priority.Types, kind) {
 				for _, x := range changes[elementKey{s.ID, model.ElementOf(o, m.Index)}] {
-					priority.Add(x.Index)
+					if x.Sealed == nil {
+						priority.Add(x.Index)
+					}
 				}
 			}
 		}

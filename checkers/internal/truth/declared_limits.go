@@ -14,13 +14,14 @@ type Limit int
 // Limits holds what one build declares. A nil Limits is that of a build that declares nothing.
 type Limits struct {
 	declared [limitCount]int
-	unknown  int // declared names that the checkers do not know
+	checked  [limitCount]int // the declared values, brought within their floors and ceilings
+	unknown  int             // declared names that the checkers do not know
 }
 
 // DeclareLimits returns the limits of a build that declares some values by name.
 func DeclareLimits(values map[string]int) *Limits {
 	l := &Limits{unknown: len(values)}
-	for i, row := range limitRows {
+	for i, row := range limitRows() {
 		value, declared := values[row.name]
 		if declared {
 			l.unknown--
@@ -28,17 +29,17 @@ func DeclareLimits(values map[string]int) *Limits {
 			value = row.undeclared
 		}
 		l.declared[i] = value
+		l.checked[i] = min(max(value, row.floor), row.ceiling)
 	}
 	return l
 }
 
 // LimitOf returns the value by which to check a build: the declared one, brought within its floor and its ceiling.
 func LimitOf(l *Limits, limit Limit) int {
-	row := limitRows[limit]
 	if l == nil {
-		return row.undeclared
+		return limitRows()[limit].undeclared
 	}
-	return min(max(l.declared[limit], row.floor), row.ceiling)
+	return l.checked[limit]
 }
 
 // DelayOf is LimitOf for a limit in milliseconds.
@@ -57,7 +58,7 @@ func Declarations(l *Limits) (list []Declaration, unknown int) {
 	if l == nil {
 		return nil, 0
 	}
-	for i, row := range limitRows {
+	for i, row := range limitRows() {
 		list = append(list, Declaration{row.name, l.declared[i], row.floor, row.ceiling})
 	}
 	return list, l.unknown

@@ -4,7 +4,7 @@ import "testing"
 
 func TestLimitRows(t *testing.T) {
 	names := map[string]bool{"": true}
-	for i, row := range limitRows {
+	for i, row := range limitRows() {
 		if names[row.name] || row.floor < 1 || row.undeclared < row.floor || row.undeclared > row.ceiling {
 			t.Errorf("limit %d: %+v needs a name of its own, and 1 <= floor <= undeclared <= ceiling", i, row)
 		}
@@ -22,7 +22,7 @@ func TestHostsHaveTheLimitsOfTheirBuilds(t *testing.T) {
 		},
 	}}
 	SetLimits(x.Truth, DeclareLimits(map[string]int{"journal.waiting": 1000}))
-	for i, want := range []int{4096, limitRows[WaitingOps].ceiling, 1000} {
+	for i, want := range []int{4096, limitRows()[WaitingOps].ceiling, 1000} {
 		life := uint32(i + 1)
 		limit, capped := x.Limit(1, life, WaitingOps), x.QueueCaps(1, life)["journal.share-evicted"]
 		if limit != want || capped != want {
@@ -30,7 +30,7 @@ func TestHostsHaveTheLimitsOfTheirBuilds(t *testing.T) {
 		}
 	}
 	least, most := x.LimitRange(1, WaitingOps)
-	if least != 1000 || most != limitRows[WaitingOps].ceiling {
+	if least != 1000 || most != limitRows()[WaitingOps].ceiling {
 		t.Errorf("the limit ranges from %d to %d, want from 1000 to the ceiling", least, most)
 	}
 }

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"math"
 	"math/bits"
 	"time"
 
@@ -26,6 +27,7 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 		Latency: longest + time.Duration(s.Network.Jitter*float64(longest)) + queue,
 		Loss:    s.Network.Loss,
 		RTO:     max(leastRTO, 2*2*longest),
+		Backlog: backlogDelay(s, 2*longest),
 		DialMax: 10 * time.Second,
 		DownMax: 30 * time.Second,
 	}
@@ -141,4 +143,14 @@ func gossipRounds(fanout, receipts, n int) int {
 		rounds++
 	}
 	return max(2, rounds)
+}
+
+// backlogDelay returns how long a connection needs for its send credit with the window that its loss allows, which is
+// sqrt(1.5/loss) segments on average (Mathis et al. 1997).
+func backlogDelay(s *Scenario, roundTrip time.Duration) time.Duration {
+	if !s.Network.Congestion {
+		return 0
+	}
+	windows := float64(step.SendCredit) / netsim.SegmentBytes * math.Sqrt(s.Network.Loss/1.5)
+	return time.Duration(windows * float64(roundTrip))
 }

@@ -67,6 +67,7 @@ func (c *Checker) Observe(e *sim.Event) {
 	}
 	host := c.Truth.Host(e.Host)
 	if !host.Honest {
+		c.noteBetrayals(e)
 		return
 	}
 	switch x := e.Effect.(type) {

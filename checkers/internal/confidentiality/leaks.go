@@ -61,9 +61,20 @@ func (c *Checker) trackCanaries(r *model.Request) {
 	}
 }
 
+// noteBetrayals records the canaries that a Byzantine host sends in plaintext. Honest hosts cannot tell them from other bytes.
+// If one of those had leaked such a canary to it, that was reported before.
+func (c *Checker) noteBetrayals(e *sim.Event) {
+	sent, ok := e.Effect.(*step.Send)
+	if ok {
+		c.scanner.search(sent.Bytes, func(s *secret, _ string) { s.betrayed = s.request != nil })
+	}
+}
+
 // failLeak reports that a secret was found, or keeps that for the end if only a room protects the secret.
 func (c *Checker) failLeak(prop *report.Property, s *secret, where report.Violation, format string, args ...any) {
-	if !s.plainSpace {
+	if s.betrayed {
+		prop.Skip("published by a Byzantine member")
+	} else if !s.plainSpace {
 		prop.Fail(where, format, args...)
 	} else if s.write.leak == "" {
 		s.write.leak = fmt.Sprintf(format, args...)

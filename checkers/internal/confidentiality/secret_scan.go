@@ -15,9 +15,10 @@ import (
 
 // secret is 32 random bytes that must stay with those who may have them.
 type secret struct {
-	name    string         // for messages
-	owner   sim.HostID     // the host whose key or text it is; 0 for the key of an epoch
-	request *model.Request // the request that wrote a canary; nil for a key
+	name     string         // for messages
+	owner    sim.HostID     // the host whose key or text it is; 0 for the key of an epoch
+	request  *model.Request // the request that wrote a canary; nil for a key
+	betrayed bool           // a Byzantine host has sent the canary in plaintext
 
 	// For a text in a closed room. Whether its writer knew of the room is decided at the end.
 	write      *roomWrite

@@ -38,6 +38,7 @@ type Overlay struct {
 type hostState struct {
 	up       bool
 	hasViews bool // it runs release 3; in older releases every connection leads to a neighbour
+	retired  bool // see truth.Retirement
 	conns    []peerConn
 	entries  []viewEntry
 }
@@ -81,12 +82,8 @@ func (o *Overlay) Observe(e *sim.Event) {
 	h := &o.hosts[e.Host]
 	switch e.Kind {
 	case sim.OnNote:
-		if n := e.Effect.(*step.Note); n.Kind != step.NoteNeighbour || !o.truth.Host(e.Host).Honest {
-			return
-		} else if n.N > 0 {
-			o.onAdd(e, viewEntry{peerConn: peerConn{conn: step.Conn(n.N), peer: sim.HostOf(n.Peer)}, space: n.Op})
-		} else if entry := h.entry(n.Op, sim.HostOf(n.Peer)); entry != nil {
-			o.onRemove(e, *entry)
+		if o.truth.Host(e.Host).Honest {
+			o.onNote(e, h, e.Effect.(*step.Note))
 		}
 	case sim.OnBoot:
 		*h = hostState{up: true, hasViews: truth.Speaks(o.truth.Host(e.Host), 3, e.Life)}
@@ -95,12 +92,31 @@ func (o *Overlay) Observe(e *sim.Event) {
 			o.onRemove(e, h.entries[0])
 		}
 		h.up, h.conns = false, nil
+		h.retired = e.What == truth.Retirement
 	case sim.OnConnUp:
 		in := e.Input.(*step.ConnUp)
 		h.conns = append(h.conns, peerConn{in.Conn, sim.HostOf(in.Peer), o.hosts[sim.HostOf(in.Peer)].hasViews})
 	default:
 		ended := decode.EndedConn(e)
 		h.conns = slices.DeleteFunc(h.conns, func(c peerConn) bool { return c.conn == ended })
+	}
+}
+
+func (o *Overlay) onNote(e *sim.Event, h *hostState, n *step.Note) {
+	peer := sim.HostOf(n.Peer)
+	switch {
+	case n.Kind == step.NoteVersion && n.N < 3: // the peer may have restarted with a newer release since it dialled
+		for i := range slices.Backward(h.conns) {
+			if h.conns[i].peer == peer {
+				h.conns[i].peerHasViews = false
+				break
+			}
+		}
+	case n.Kind != step.NoteNeighbour:
+	case n.N > 0:
+		o.onAdd(e, viewEntry{peerConn: peerConn{conn: step.Conn(n.N), peer: peer}, space: n.Op})
+	case h.entry(n.Op, peer) != nil:
+		o.onRemove(e, *h.entry(n.Op, peer))
 	}
 }
 
@@ -168,10 +184,6 @@ func (o *Overlay) onRemove(e *sim.Event, x viewEntry) {
 	h.entries = slices.DeleteFunc(h.entries, func(y viewEntry) bool { return y == x })
 	if reverse := o.hosts[x.peer].entry(x.space, e.Host); reverse != nil {
 		reverse.oneSided, reverse.peerCrashed = e.Key.At, e.Kind == sim.OnCrash
-		if reverse.peerCrashed && e.What == truth.Retirement {
-			o.props.failureDetection.Skip(truth.SkipRetired)
-			reverse.oneSided = 0
-		}
 	}
 }
 
@@ -192,13 +204,15 @@ func (o *Overlay) checkSymmetry(h sim.HostID, x *viewEntry, at time.Duration) {
 		return
 	}
 	net, views := &o.truth.Net, &o.truth.Views
-	limit := 2*(net.Latency+o.truth.Node.StepCPU) + time.Duration(truth.MaxResends(net, 2))*net.RTO + truth.TimerSlack
+	limit := 2*(net.Latency+o.truth.Node.StepCPU) + time.Duration(truth.MaxResends(net, 2))*net.RTO + net.Backlog + truth.TimerSlack
 	if x.peerCrashed {
 		limit += views.Cycle + views.Answer
 	}
 	switch {
 	case age <= limit:
 		p.Check()
+	case o.hosts[x.peer].retired:
+		p.Skip(truth.SkipRetired)
 	case x.peerCrashed && o.truth.UnderFault(h, x.oneSided, at, "hidden-tab", "frozen-tab", "slow"):
 		p.Skip("background tab or slow host")
 	case x.peerCrashed && o.truth.Held(h, x.peer, x.oneSided, at):

@@ -127,6 +127,7 @@ type NetFigures struct {
 	Latency time.Duration // the greatest one-way latency of a packet, jitter and queueing included
 	Loss    float64       // the fraction of packets that the network loses without any fault
 	RTO     time.Duration // the longest retransmission timeout of a reliable channel
+	Backlog time.Duration // what congestion control adds to a frame that waits behind a connection's whole send credit
 	Setup   time.Duration // what signaling, ICE, DTLS and SCTP add to a dial
 	DialMax time.Duration // a dial times out after this long
 	DownMax time.Duration // a silent connection times out after this long

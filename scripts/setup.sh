@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the optional dependencies: Mesa's Vulkan driver and Chromium (with apt, only as root: it never uses sudo), and ONNX
+# Installs the optional dependencies: Mesa's Vulkan driver, Chromium and Python (with apt, only as root: it never uses sudo), and ONNX
 # Runtime and playwright-core (with npm, into third_party/, which git ignores), and the embedding model (from Hugging Face, into
 # the user's cache folder). It is quick when all are installed.
 #   scripts/setup.sh         if something cannot be installed, prints the command that would and exits 3
@@ -26,7 +26,7 @@ missing() {
     return
   fi
   echo "setup: no $1. To install it: $2" >&2
-  [ "$onnx_only" ] || echo "setup: or do without it: $switch=off make test" >&2
+  [ "$onnx_only" ] || [ -z "$switch" ] || echo "setup: or do without it: $switch=off make test" >&2
   exit 3
 }
 lacking=
@@ -133,6 +133,8 @@ else
   fi
 fi
 if [ ! "$soft" ]; then
+  switch=
+  command -v python3 >/dev/null || apt_install Python python3 "Python, for the example of an external node"
   switch=BROWSER
   if [ "${BROWSER:-}" = off ]; then
     echo "setup: BROWSER=off: no Chromium and no playwright-core are installed, and the test of the viewer's page is switched off"

@@ -26,7 +26,7 @@ run_make() { make --no-print-directory "$@"; }
 go_test() { go test -vet=off -timeout 60m $short ${TEST_FLAGS:-} "$@"; } # the stage lint runs vet
 
 # Each stage is a function.
-stage_setup() { scripts/setup.sh && scripts/gun.sh && scripts/peers.sh && scripts/tiptap.sh && scripts/readers.sh && install_page; }
+stage_setup() { scripts/setup.sh && scripts/external.sh && scripts/tiptap.sh && scripts/readers.sh && install_page; }
 install_page() { [ "${BROWSER:-}" = off ] || scripts/web.sh install >/dev/null; }
 stage_build() { run_make build; }
 

@@ -2,7 +2,7 @@
 # Builds the page and the node for a browser into bin/web, which lgos-sim live serves. It installs the npm packages that
 # node/browser pins, and rebuilds only what changed.
 #   scripts/web.sh          builds; with JOBS=off, without what a tab needs for file import, agents and computing
-#   scripts/web.sh check    runs tsc on node/browser, and ESLint on the repository's scripts
+#   scripts/web.sh check    runs tsc on node/browser and the external examples, and ESLint on the repository's scripts
 #   scripts/web.sh install  only installs the packages, and prints their folder
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -68,6 +68,7 @@ build() {
 
 lint() {
   "$modules/.bin/tsc" --strict --project $source
+  "$modules/.bin/tsc" --strict --project scenarios/examples/external --typeRoots "$modules/@types"
   "$modules/.bin/eslint" --config $source/eslint.config.js --max-warnings 0 --no-warn-ignored "$@"
 }
 
@@ -75,6 +76,7 @@ case "${1:-build}" in
   build) install_packages; build ;;
   check)
     install_packages
+    scripts/peers.sh # for the types of yjs
     mkdir -p $stamps
     mapfile -t files < <(git ls-files --cached --others --exclude-standard '*.ts' '*.tsx' '*.js' '*.mjs' '*.cjs')
     if_changed check "$(checksum $source scripts/web.sh "${files[@]}")" lint "${files[@]}"

@@ -48,6 +48,10 @@ export default defineConfig(
     languageOptions: { parserOptions: { project: "tsconfig.json", tsconfigRootDir: import.meta.dirname } },
   },
   {
+    files: ["scenarios/examples/external/**/*.ts"],
+    languageOptions: { parserOptions: { project: "../../scenarios/examples/external/tsconfig.json" } },
+  },
+  {
     // Tests run in Node.js, and pass functions to a page.
     files: ["**/*.mjs", "**/*.cjs", "**/*.js"],
     languageOptions: { globals: { ...globals.node, ...globals.browser } },

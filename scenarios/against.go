@@ -145,7 +145,7 @@ func (b *builder) runsDefault(m *hostInfo) bool {
 		return slices.Equal(spec.Builds(&b.scenario, g), spec.Builds(&b.scenario, other))
 	}
 	formerDefault := spec.Release(&b.scenario, Group{}) > wire.V4 && runsAs(Group{Kernel: wire.V4})
-	return !spec.HasLauncher(&b.scenario, g) && (runsAs(Group{}) || formerDefault)
+	return len(g.Command) == 0 && !spec.HasLauncher(&b.scenario, g) && (runsAs(Group{}) || formerDefault)
 }
 
 // portion returns a share of n: at least one and, unless the share is 1, not all of several.

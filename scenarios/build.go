@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
+	"github.com/lifegraph-os/lgos-sim/internal/external"
 	"github.com/lifegraph-os/lgos-sim/internal/latencyfile"
 	"github.com/lifegraph-os/lgos-sim/node/gossip"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -50,6 +52,9 @@ type builder struct {
 	store    *op.Store // shared by the honest hosts, unless each has its own
 	writers  []*workload.Writer
 	script   *script.Run // nil without steps and assertions
+
+	programs   []*external.Program // of external nodes; none is started before the run
+	clientLogs []*clientlog.Log    // of the clients that have been created
 
 	distribution *distribution // nil without a rollout
 	rehearsal    *sim.Ledger   // nil unless the plan has triggers, and has been rehearsed
@@ -164,6 +169,7 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 	b.truth.EditsDocuments = slices.ContainsFunc(plan.Scripts, editsDocuments)
 	b.truth.NoPrivateTasks = !slices.ContainsFunc(plan.Scripts, mayRunTasks)
 	b.truth.UsesRooms = slices.ContainsFunc(plan.Scripts, usesRooms)
+	b.addHistoryTruth(plan)
 	err = checkTriggers(plan.Faults)
 	if err != nil {
 		return nil, fmt.Errorf("plan: %w", err)
@@ -183,6 +189,9 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 		Classify: wire.Class, Classes: classes(), Label: trigger.Label,
 		Record: set.Record, Tape: set.Tape, Until: set.Until, Progress: set.Progress, Stop: set.Stop, Poison: set.Poison,
 		MaxEvents: set.Limits.MaxEvents, Workers: set.Workers, ConcurrentCheckers: set.ConcurrentCheckers,
+	}
+	if b.truth.External {
+		b.config.Classify, b.config.Classes = nil, nil
 	}
 	if set.NoHashes {
 		b.config.KeepEvents = 0

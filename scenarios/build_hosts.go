@@ -95,6 +95,9 @@ func newLayout(s *Scenario, nodes int, charter op.CharterVersion, seed sim.Seed,
 			return nil, err
 		}
 		c.spaces[k].name = s.Spaces[k]
+		if spec.External(s) {
+			continue // they have no genesis
+		}
 		if err := c.createSpace(k, charterOf(s, c, k, charter), r); err != nil {
 			return nil, err
 		}
@@ -255,6 +258,7 @@ func (c *layout) workloadHosts() map[string][]workload.Seat {
 			continue
 		}
 		seat := workload.Seat{Host: m.host, Seed: m.seed, Role: m.group.Role, Kernel: m.group.Kernel, Device: m.group.Device, Liar: strategyOf(m.group), Beacon: m.group.Beacon}
+		seat.External = len(m.group.Command) > 0
 		for _, k := range m.spaces {
 			seat.Spaces = append(seat.Spaces, c.spaces[k].id)
 		}

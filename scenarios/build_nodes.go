@@ -17,6 +17,9 @@ import (
 // newProcesses configures the process of every host: a node or a server, wrapped by its Byzantine strategy if it has one.
 func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 	b.store = op.NewStore(storeSize)
+	if spec.External(&b.scenario) {
+		return b.externalProcesses(seed)
+	}
 	byzantineStore := b.store.Beside(storeSize)
 	r := seed.Stream("contacts")
 	models, kernels := runner.Models(), runner.Kernels()

@@ -54,7 +54,7 @@ func (b *builder) plan(seed sim.Seed, net *netsim.Network) (sim.Plan, error) {
 		return p, err
 	}
 	b.truth.Faults, b.truth.Calm = p.Faults, p.Calm
-	p.End = p.Calm + max(minLiveness, b.truth.Liveness())
+	p.End = p.Calm + b.quiescence(&p)
 	if err := spec.CheckSamples(s, p.End); err != nil {
 		return p, err
 	}
@@ -99,6 +99,7 @@ func (b *builder) newClient(s sim.Script) (sim.Person, error) {
 		return b.script.NewClient(s)
 	}
 	p, err := b.clientOf(s)
+	b.keepHistory(p)
 	if w, ok := p.(*workload.Writer); ok && err == nil {
 		rec, err := b.data.recording(w.File)
 		if err != nil {

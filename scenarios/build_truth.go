@@ -23,6 +23,7 @@ func (b *builder) groundTruth(net *netsim.Network, seats []sim.Seat) *checkers.T
 		b.addReleaseTruth(&h, m)
 		b.addLauncherTruth(&h, m)
 		h.Device = deviceprofile.Name(m.group.Device)
+		h.Absent = m.absent
 		for _, k := range m.spaces {
 			if m.absent {
 				break

@@ -177,7 +177,7 @@ func withDataFolder(s Scenario, path string) Scenario {
 	isRelative := func(name string) bool {
 		return name != "" && name != best && name != generated && !filepath.IsAbs(name)
 	}
-	if !filepath.IsAbs(s.DataFolder) && slices.ContainsFunc(names, isRelative) {
+	if !filepath.IsAbs(s.DataFolder) && (slices.ContainsFunc(names, isRelative) || spec.External(&s)) {
 		s.DataFolder = filepath.Join(filepath.Dir(path), s.DataFolder)
 		if abs, err := filepath.Abs(s.DataFolder); err == nil {
 			s.DataFolder = abs

@@ -112,7 +112,7 @@ func forksUnasked(g Group) bool {
 
 // onlyEdits reports whether clients only read and write content: they run no jobs and change no rights.
 func (b *builder) onlyEdits() bool {
-	return b.worksOnly("chat", "edits", "typing", "graph", "outline", "broadcasts", "quorum", "trace")
+	return b.worksOnly("chat", "edits", "typing", "graph", "outline", "broadcasts", "quorum", "trace", "history")
 }
 
 // worksOnly reports whether the scenario has no steps, and workloads of no other kinds.

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"encoding/hex"
 	"fmt"
 	"io"
@@ -78,9 +79,11 @@ func LookWithBuilds(out io.Writer, v sim.View, h sim.HostID, builds []string) {
 // recorded one, the first event that differs.
 func (p *PlanFile) ReplayHost(rec *sim.Recording) (sim.HostDigest, string, error) {
 	b, err := prepare(p.Scenario, p.Settings, &p.Plan, p.Jobs)
+	err = cmp.Or(CheckExec(p.Scenario), err)
 	if err != nil {
 		return sim.HostDigest{}, "", err
 	}
+	defer b.closePrograms()
 	if rec.Host == 0 || int(rec.Host) > len(b.config.Seats) {
 		return sim.HostDigest{}, "", fmt.Errorf("the recording is of host %d, the plan has hosts 1..%d", rec.Host, len(b.config.Seats))
 	}

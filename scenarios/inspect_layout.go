@@ -13,7 +13,11 @@ type Stage struct {
 	Hosts  []StageHost // host h is Hosts[h-1]
 	Spaces []StageSpace
 	Wall0  time.Duration // what a correct clock shows at the start, since 1970
-	seats  []sim.Seat
+
+	// External says that the hosts run commands. Of the processes that New returns for a host, only the latest to boot can step.
+	External bool
+
+	seats []sim.Seat
 }
 
 // StageHost describes one host and its user.
@@ -39,7 +43,7 @@ func (p *PlanFile) Stage() (*Stage, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Stage{Wall0: wall0, seats: b.config.Seats}
+	s := &Stage{Wall0: wall0, External: spec.External(&b.scenario), seats: b.config.Seats}
 	for i := range b.layout.hosts {
 		m := &b.layout.hosts[i]
 		s.Hosts = append(s.Hosts, StageHost{Group: m.group.Name, Role: m.group.Role, Liar: strategyOf(m.group), Device: m.group.Device, Site: b.config.Net.Site(m.host),

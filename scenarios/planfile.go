@@ -179,7 +179,7 @@ func (p *PlanFile) Settled() (sim.Plan, error) {
 		return p.Plan, err
 	}
 	plan := p.Plan
-	plan.End = plan.Calm + max(minLiveness, b.truth.Liveness())
+	plan.End = plan.Calm + b.quiescence(&plan)
 	plan.Samples = slices.DeleteFunc(slices.Clone(plan.Samples), func(at time.Duration) bool { return at > plan.End })
 	return plan, nil
 }

@@ -23,7 +23,7 @@ func (b *builder) planScenario() Scenario {
 	files := maps.Clone(b.data.bytes)
 	delete(files, generated)
 	read := len(files)
-	if maps.DeleteFunc(files, func(_ string, content []byte) bool { return len(content) > maxStoredFile }); len(files) == read {
+	if maps.DeleteFunc(files, func(_ string, content []byte) bool { return len(content) > maxStoredFile }); len(files) == read && !spec.External(&s) {
 		s.DataFolder = ""
 	}
 	return spec.WithStoredData(s, files)

@@ -131,6 +131,8 @@ func (b *builder) participantCounts() []results.Count {
 		}
 		if g := b.layout.hosts[i].group; spec.Nodeless(g) {
 			kernels[serverProcess(g).Liar]++
+		} else if len(g.Command) > 0 {
+			kernels["external nodes"]++
 		} else if r := b.pathOf(&b.layout.hosts[i])[0]; r.Compiled {
 			kernels["build "+r.Name]++
 		} else {

@@ -41,6 +41,10 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	if p != nil {
 		plan, jobs, bound = &p.Plan, p.Jobs, p.Bound
 	}
+	err := CheckExec(s)
+	if err != nil {
+		return nil, err
+	}
 	b, err := prepare(s, set, plan, jobs)
 	if err != nil {
 		return nil, err
@@ -139,19 +143,16 @@ func (b *builder) equip(compute *runner.Runner) (refs *references, err error) {
 	refs = b.useRunner(compute)
 	b.hostAgents(compute)
 	b.config.HangLimit, err = hangLimit(b.settings.Limits)
+	b.limitPrograms()
 	return refs, err
 }
 
 // execute runs the simulator.
 func (b *builder) execute() (*sim.World, *sim.Result, error) {
-	w, err := sim.New(b.simConfig())
+	w, res, err := b.simulate(b.simConfig())
 	if err != nil {
 		return nil, nil, err
 	}
-	if b.settings.Ready != nil {
-		b.settings.Ready(len(b.config.Seats))
-	}
-	res := w.Run()
 	return w, res, b.checkRehearsal(res)
 }
 

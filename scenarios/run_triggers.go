@@ -31,11 +31,7 @@ func (b *builder) rehearse() (*sim.World, *sim.Result, error) {
 	c.Checkers, c.Record, c.Tape, c.Until, c.Progress = nil, nil, nil, nil, nil
 	c.KeepEvents, c.Workers, c.ConcurrentCheckers = 0, 0, false
 	c.UntilTriggered = true
-	w, err := sim.New(c)
-	if err != nil {
-		return nil, nil, err
-	}
-	return w, w.Run(), nil
+	return b.simulate(c)
 }
 
 // timedWindows returns the windows with the times that they had in a rehearsal, without those that were never triggered.

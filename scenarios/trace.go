@@ -28,6 +28,7 @@ type Tracer struct {
 	From, To time.Duration    // a To of 0 means until the end
 	Key      *sim.Key         // only this step
 	Last     func(*sim.Event) // called for every event that is printed
+	External bool             // the nodes are external: show the content of messages instead of their kinds
 
 	kinds      sim.Kinds
 	notes      []step.NoteKind
@@ -121,7 +122,7 @@ func (t *Tracer) Observe(e *sim.Event) {
 		t.Last(e)
 	}
 	if t.Out != nil && t.err == nil {
-		_, t.err = fmt.Fprintln(t.Out, TraceLine(e))
+		_, t.err = fmt.Fprintln(t.Out, t.Line(e))
 	}
 }
 

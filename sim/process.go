@@ -301,9 +301,18 @@ func (w *World) fail(p Problem, why string) {
 	w.stop("an invariant broke")
 }
 
+// Breach is the value with which a process that drives another program panics when that program breaks a rule. The run then
+// fails with the problem BrokenContract.
+type Breach struct {
+	Rule   string // the same for all breaches of one kind; only this enters the digest
+	Detail string // the whole message
+}
+
+func (b Breach) String() string { return b.Rule }
+
 // panicked ends the run after a process has panicked. The host stays down.
-func (w *World) panicked(what string) {
-	id := w.stepping
+func (w *World) panicked(value any) {
+	id, what := w.stepping, fmt.Sprint(value)
 	w.stepping = 0
 	h := &w.hosts[id]
 	h.up, h.opening = false, false
@@ -311,6 +320,11 @@ func (w *World) panicked(what string) {
 	w.ev = Event{Key: w.cur, Index: -1, Host: id, Life: h.life, Now: w.nowAt(h), What: what}
 	if w.wants&OnPanic != 0 {
 		w.observe(OnPanic)
+	}
+	if b, ok := value.(Breach); ok {
+		p := Problem{Code: BrokenContract, Subject: b.Rule, Host: id, Event: w.ev.ID()}
+		w.fail(p, fmt.Sprintf("host %d at %s: %s", id, p.Event, b.Detail))
+		return
 	}
 	w.failPanic(id, w.ev.ID(), fmt.Sprintf("host %d panicked at %s: %s", id, w.ev.ID(), what))
 }

@@ -239,7 +239,7 @@ func (w *World) enter(e *entry) {
 func (w *World) recoverProcess() {
 	if w.stepping != 0 {
 		if r := recover(); r != nil {
-			w.panicked(fmt.Sprint(r))
+			w.panicked(r)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -53,6 +54,7 @@ func (b BaseText) Parse() (scenarios.Scenario, error) {
 // lines of the file that the scenario was loaded from.
 func (w *Swarm) AddBase(s scenarios.Scenario) error {
 	_, err := scenarios.NewPlan(s, scenarios.Settings{Seed: 1, Nodes: w.NodesOf(s), Set: w.Set})
+	err = cmp.Or(err, scenarios.CheckExec(s))
 	if err != nil {
 		return err
 	}

@@ -58,6 +58,9 @@ func WriteStory(shrunk *Shrunk, o Shrinking) (*Story, error) {
 	if o.Context == nil {
 		o.Context = context.Background()
 	}
+	if scenarios.IsExternal(shrunk.Plan.Scenario) {
+		return nil, fmt.Errorf("%w: steps make LGOS's requests, which external nodes do not take", ErrNoStory)
+	}
 	o.Tries = cmp.Or(o.Tries, shrinkRuns)
 	w := &storyWriter{o: o, kind: shrunk.kind, events: cmp.Or(shrunk.Plan.Bound, max(8*shrunk.Record.Events, 1<<20))}
 	omitted, err := w.transcribe(shrunk.Plan)

@@ -125,7 +125,7 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 		run.Outcome, run.Checker, run.Why = results.Fail, Panic, err.Error()
 		run.Sort = groupKey(run.Outcome, Failures(PanicRecord(run.Why))[0])
 		return run, run.Took, away, nil
-	case err != nil && w.isPlain(r):
+	case err != nil && w.isPlain(r), errors.Is(err, scenarios.ErrExecNotAllowed):
 		return nil, run.Took, away, err
 	case err != nil: // a mutated scenario that cannot be built
 		run.Outcome, run.Checker, run.Why = results.Invalid, "run", err.Error()

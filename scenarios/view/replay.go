@@ -90,8 +90,9 @@ func (s *hostReplay) show(r *step.Reply, at time.Duration) {
 
 // replayCache holds replayed hosts, most recently used first.
 type replayCache struct {
-	list     []*hostReplay
-	replayed uint64 // total number of inputs replayed
+	list       []*hostReplay
+	replayed   uint64 // total number of inputs replayed
+	onePerHost bool   // a new replay of a host ends the others
 }
 
 // maxReplays limits the cache, because each entry is a whole node.
@@ -112,6 +113,7 @@ func (c *replayCache) get(x *index, h sim.HostID, n uint32, newProcess func(life
 		s = c.list[best]
 		c.list = slices.Delete(c.list, best, best+1)
 	} else {
+		c.list = slices.DeleteFunc(c.list, func(s *hostReplay) bool { return c.onePerHost && s.host == h })
 		s = &hostReplay{host: h, player: sim.NewPlayer(newProcess), n: boot - 1, index: x}
 	}
 	c.replayed += uint64(n - s.n)

@@ -84,6 +84,7 @@ func open(name string, run func(scenarios.Settings) (*scenarios.Outcome, error),
 		return nil, err
 	}
 	v.newProcess = v.stage.New
+	v.replays.onePerHost = v.stage.External
 	for i := range v.stage.Hosts {
 		v.hostByIdentity[v.stage.Hosts[i].Identity] = i + 1
 		v.builds = append(v.builds, o.Builds(sim.HostID(i+1)))

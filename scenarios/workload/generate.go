@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
 	"github.com/lifegraph-os/lgos-sim/internal/needs"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload/internal/appuser"
 )
@@ -167,6 +168,14 @@ func (q *Quorum) Generate(r *needs.Run) {
 	q.Groups = members()
 	q.Operations = r.Int("operations", 30, 100)
 	q.Reads = 0.6
+}
+
+// Generate implements needs.Generator.
+func (w *History) Generate(r *needs.Run) {
+	w.Groups = members()
+	w.Type = needs.Pick(r, "type", clientlog.Types()...)
+	w.Keys = r.Int("keys", 1, 3)
+	w.Operations = r.Int("operations", 30, 100)
 }
 
 // Generate implements needs.Generator.

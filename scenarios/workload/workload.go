@@ -73,6 +73,7 @@ type Env struct {
 	EarlyFault bool
 
 	taskInputs map[[32]byte]bool // hashes of the jobs of all tasks workloads so far
+	historyOps int               // of all history workloads so far
 }
 
 // poll calls Stop on every 64th iteration of a long loop.
@@ -130,6 +131,8 @@ type Seat struct {
 	Device string // compute device; empty if it has none
 	Liar   string
 	Beacon bool
+
+	External bool // it runs another program than an LGOS node
 }
 
 // kind pairs the constructor of a workload's spec with that of its client.
@@ -165,6 +168,7 @@ func kinds() []kind {
 		{"apps", func() Spec { return &Apps{} }, newAppsClient},
 		{"coediting", func() Spec { return &Coediting{} }, newCoeditingClient},
 		{"collisions", func() Spec { return &Collisions{} }, newCollisionsClient},
+		{"history", func() Spec { return &History{} }, newHistoryClient},
 	}
 }
 

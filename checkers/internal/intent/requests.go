@@ -46,13 +46,14 @@ func (c *Checker) onRequest(e *sim.Event, in *step.Request) {
 	r := &request{do: fields.Text("do"), fields: fields, host: e.Host, life: e.Life, user: user.user, number: c.requests, basis: user.current}
 	r.document = c.byID[fields.Element("document")]
 	user.current = nil
+	if apps.ChangesRights(r.do) {
+		c.rightsChanged[fields.Identity("space")] = true
+		return
+	}
 	switch r.do {
 	case "sign_in":
 		user.memory = map[*document]*memory{}
 		user.user = string(fields["seed"])
-		return
-	case "grant", "revoke", "demote", "delegate", "recall", "narrow", "begin_epoch":
-		c.rightsChanged[fields.Identity("space")] = true
 		return
 	case "apply_block_op", "suggest_block_op":
 		if r.document != nil {

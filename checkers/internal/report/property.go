@@ -29,6 +29,7 @@ type Property struct {
 	table  *Table
 	result sim.PropertyResult
 	first  sim.Violation
+	quiet  bool // see OnlyCount
 }
 
 // Declare gives a builder its properties. The function declares them in the table and returns them as the fields of a
@@ -133,6 +134,12 @@ func (p *Property) SkipN(reason string, n int) {
 	}
 }
 
+// OnlyCount makes the property's violations counted, but neither described nor failing. It must be called before the run.
+func (p *Property) OnlyCount(why string) {
+	p.result.Waived = why
+	p.quiet = true
+}
+
 // IsViolated reports whether the property already has its first violation.
 func (p *Property) IsViolated() bool { return p.result.Violated > 0 }
 
@@ -210,7 +217,7 @@ func (t *Table) fill(v *sim.Verdict) {
 		r.Checked = max(r.Checked, r.Violated) // a violation is a decided case even where nothing counted it
 		r.Skipped = slices.SortedFunc(slices.Values(r.Skipped), func(a, b sim.Skip) int { return cmp.Compare(a.Reason, b.Reason) })
 		v.Properties = append(v.Properties, r)
-		if r.Waived != "" && r.Violated > 0 {
+		if r.Waived != "" && r.Violated > 0 && !p.quiet {
 			v.Excused = append(v.Excused, p.first)
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/convergence"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/delivery"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/durability"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/history"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/intent"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/membership"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/migration"
@@ -35,6 +36,10 @@ type Candidate struct {
 
 // Candidates lists every checker. They share one history. A new checker is a package and a line here.
 func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
+	blackBox := Candidate{history.New(t), history.Applies(t)}
+	if t.External {
+		return []Candidate{blackBox}
+	}
 	history, overlay, index := model.NewHistory(t, catalog.Vocabulary), membership.NewOverlay(t), truth.Index{Truth: t}
 	return []Candidate{
 		{compat.New(history), compat.Applies(t)}, // first, so that a run is blamed on an incompatibility and not on its effects
@@ -59,6 +64,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 		{agents.New(history, catalog), t.Agents != nil},
 		{intent.New(t), intent.Applies(t)},
 		{migration.New(history), migration.Applies(t)},
+		blackBox,
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -29,6 +30,12 @@ type Truth struct {
 	NoPrivateTasks bool // no client starts a private task or an agent
 	UsesRooms      bool // some client may create a room
 	EditsDocuments bool // some client may edit the blocks of a document
+
+	External bool     // the hosts run other programs than LGOS nodes, so that only their clients' logs can be checked
+	Promises []string // the properties of the checker history that must hold
+
+	// ClientLogs returns the logs of the clients of the workload history, once the run is over. It is nil if there are none.
+	ClientLogs func() []*clientlog.Log
 
 	Unvetted bool // the anchors of invitations are random; otherwise each has two honest ones
 	Exposed  int  // honest hosts whose anchors in some space are all Byzantine
@@ -87,6 +94,7 @@ type Cut struct {
 // Host is the ground truth about one host.
 type Host struct {
 	Honest   bool
+	Absent   bool     // it takes no part, as in a shrunk plan; Liar is not empty
 	Nodeless bool     // a signaling service or a relay: neither Honest, which applies to nodes, nor Byzantine
 	Liar     string   // its Byzantine strategy; empty for an honest host
 	Identity [32]byte // its user's public key; zero if it has no user

@@ -3,6 +3,7 @@ package catalog
 import (
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
@@ -13,6 +14,7 @@ func editingTopic() Topic {
 		portable(crowd()), portable(drafting()), portable(documents()), portable(editingSprint()),
 		portable(shuffled()), newestOnly(twoWriters()), portable(knots()), portable(treeWars()), portable(chatDay()),
 		portable(refiled()), portable(seekers()), portable(clumsy()), portable(markBoundaries()),
+		newestOnly(guarantees()),
 	}}
 }
 
@@ -183,5 +185,21 @@ func clumsy() Scenario {
 	s.Nodes, s.Duration = 24, 20*time.Second
 	s.Groups = append(s.Groups, Group{Name: "clumsy", Count: 8, Role: "member"}, Group{Name: "clumsy-admins", Count: 2, Role: "admin"})
 	s.Work = append(s.Work, Work{Spec: &workload.Clumsy{Groups: []string{"clumsy", "clumsy-admins", "owners"}, Operations: 240}})
+	return s
+}
+
+// guarantees runs the workloads that external nodes take, through a partition, power losses and clock jumps.
+func guarantees() Scenario {
+	s := base("guarantees", "Clients check what they read from registers, sets, counters and texts.")
+	s.Nodes, s.Duration = 8, 16*time.Second
+	s.Work = nil
+	for _, dataType := range clientlog.Types() {
+		s.Work = append(s.Work, Work{Spec: &workload.History{Groups: []string{"owners", "people"}, Type: dataType, Operations: 120}})
+	}
+	s.Faults = []Fault{
+		{Spec: &fault.PartitionSpec{Who: fault.Who{Share: 0.4}, When: between(5*time.Second, 10*time.Second)}},
+		{Spec: &fault.PowerLossSpec{Who: fault.Who{Share: 0.3}, When: between(4*time.Second, 14*time.Second), Restart: restart(time.Second, 0)}},
+		{Spec: &fault.ClockJumpSpec{Who: fault.Who{Share: 0.3}, When: between(3*time.Second, 14*time.Second), Most: time.Minute, Back: 0.5}},
+	}
 	return s
 }

@@ -67,6 +67,9 @@ func warnOfIgnored(s *Scenario, doc *yamlfile.Document) {
 			doc.Warn(path, "ignored: %s", why)
 		}
 	}
+	keepsHistory := slices.ContainsFunc(s.Work, func(w Work) bool { return w.Spec != nil && w.Kind() == "history" })
+	ignored("promises", keepsHistory, "it applies only to the workload history")
+	ignored("node.kernel", !External(s), "it applies only to LGOS nodes")
 	kind := s.Network.Kind
 	ignored("network.latency", kind == "fixed", "it applies only to kind: fixed, and this network is "+kind)
 	for _, key := range []string{"file", "unit", "times", "file_rates"} {

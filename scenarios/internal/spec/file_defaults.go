@@ -47,8 +47,8 @@ func FileDefaults() []FileDefault {
 		{"", "", []string{"nodes"}, "the sum of the groups' counts, plus 19 if a group has no count", defaultNodeCount},
 		{"network", "", []string{"kind"}, "matrix if there is a file, fixed if there is a latency, otherwise regions", defaultNetworkKind},
 
-		{"work", "", []string{"groups", "givers", "writers", "requesters"}, "every honest group with the role member or above",
-			groups(func(g *Group) bool { return slices.Index(Roles(), g.Role) >= 1 })},
+		{"work", "", []string{"groups", "givers", "writers", "requesters"}, "every honest group with the role member or above, or with a command",
+			groups(func(g *Group) bool { return slices.Index(Roles(), g.Role) >= 1 || len(g.Command) > 0 })},
 		{"work", "", []string{"lenders"}, "every honest group with a device", groups(func(g *Group) bool { return g.Device != "" })},
 		{"work", "tasks", []string{"workers"}, "every honest group with a device, but the validators, unless another tasks workload has workers", defaultWorkers},
 		{"work", "", []string{"by"}, "every honest group of owners", groups(func(g *Group) bool { return g.Role == "owner" })},

@@ -105,6 +105,10 @@ func keys(s *Scenario) []key {
 		add("timeout", "how long a node waits for an announced operation before requesting it",
 			BroadcastFigures(s.Node).Timeout, setDuration(func(s *Scenario) *time.Duration { return &s.Node.Broadcast.Timeout }))
 	}
+	if External(s) {
+		general := []string{"duration", "sample", "fanout", "loss", "bandwidth", "congestion"}
+		all = slices.DeleteFunc(all, func(k key) bool { return !slices.Contains(general, k.Name) })
+	}
 	for _, o := range workload.Options(s.workloads()) {
 		add(o.Name, o.Doc, o.Default, func(s *Scenario, v string) error {
 			specs := s.workloads()

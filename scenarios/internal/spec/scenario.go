@@ -38,6 +38,10 @@ type Scenario struct {
 	// DurableWhy says why Durable is below the default. The durability checker's verdict shows it.
 	DurableWhy string `yaml:"durable_why,omitempty"`
 
+	// Promises lists the properties of the checker history that must hold: convergence, no-lost-write, no-invented-value,
+	// read-your-writes, monotonic-reads and linearizability. Empty means all but linearizability.
+	Promises []string `yaml:"promises,omitempty"`
+
 	Steps  []script.Step      `yaml:"steps,omitempty"`  // requests that named hosts make at fixed times
 	Assert []script.Assertion `yaml:"assert,omitempty"` // what must hold of the hosts' state and the run's metrics
 
@@ -52,7 +56,7 @@ type Scenario struct {
 
 	Rates []Rate `yaml:"rates,omitempty"` // the rates of single sites and links
 
-	DataFolder string `yaml:"data_folder,omitempty"` // where latency files and traces are looked for first; empty means the folder of the scenario's file
+	DataFolder string `yaml:"data_folder,omitempty"` // where latency files and traces are looked for first, and commands run; empty means the folder of the scenario's file
 
 	storedData   map[string][]byte  // the data files that its plan holds, by name; may be nil
 	pinnedBuilds map[string]string  // the SHA-256 of each compiled build, by name, if it comes from a plan
@@ -83,6 +87,8 @@ type Group struct {
 
 	Up   BitRate `yaml:"up,omitempty"`   // rate of each host's uplink, as in 2 Mbit/s; 0 means that of its site or the network
 	Down BitRate `yaml:"down,omitempty"` // rate of each host's downlink; 0 means that of its site or the network
+
+	Command []string `yaml:"command,omitempty"` // a program and its arguments: the hosts are external nodes, which it runs; needs --allow-exec
 
 	Service bool `yaml:"service,omitempty"` // with Beacon: it signs Hub's digests without a client, under an identity of its own, and may have a role
 

@@ -145,6 +145,8 @@ func CheckBounds(s *Scenario) error {
 		s.checkPublished(),
 		s.checkCharters(),
 		s.checkRollout(),
+		s.checkExternal(),
+		s.checkPromises(),
 		s.checkAttackTargets(),
 	}
 	if s.Node.Gossip != 0 {

@@ -42,6 +42,9 @@ func (r *runner) choose() {
 			continue
 		}
 		why := models.Missing(c.Scenario)
+		if scenarios.CheckExec(c.Scenario) != nil {
+			why = scenarios.ErrExecNotAllowed.Error()
+		}
 		if why != "" {
 			r.omit(c.Scenario.Name, why)
 			continue

@@ -1,0 +1,211 @@
+package external_test
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+func parse(t testing.TB, text string) scenarios.Scenario {
+	t.Helper()
+	s, err := scenarios.Parse("test.yaml", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// python returns the interpreter itself. python3 may be a version manager's script, which takes longer than a run.
+var python = sync.OnceValues(func() ([]byte, error) {
+	return exec.Command("python3", "-c", "import sys; print(sys.executable, end='')").Output()
+})
+
+// faulty returns a scenario of testdata/node.py with a fault, in which everything is promised.
+func faulty(t *testing.T, fault string, types ...string) scenarios.Scenario {
+	t.Helper()
+	node, err := filepath.Abs("testdata/node.py")
+	if err == nil {
+		_, err = os.ReadFile(node) // so that Go's test cache depends on it
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	interpreter, err := python()
+	if err != nil {
+		t.Fatalf("run scripts/setup.sh, which installs python3: %v", err)
+	}
+	text := fmt.Sprintf("nodes: 3\nduration: 8s\ngroups: [{name: peers, command: [%q, -S, %q, %s]}]\npromises: [%s]\nwork:\n",
+		interpreter, node, fault, strings.Join(clientlog.Promises(), ", "))
+	for _, dataType := range types {
+		text += "  - {kind: history, operations: 120, type: " + dataType + "}\n"
+	}
+	return parse(t, text)
+}
+
+func run(t testing.TB, s scenarios.Scenario, set scenarios.Settings) *scenarios.Outcome {
+	t.Helper()
+	revoke := scenarios.AllowExec()
+	defer revoke()
+	set.Seed = max(set.Seed, 1)
+	o, err := scenarios.Run(s, set)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return o
+}
+
+// violated returns the names of the properties that fail a run.
+func violated(r *results.Record) (names []string) {
+	v, _ := r.Verdict("history")
+	for _, x := range v.Violations {
+		names = append(names, strings.TrimPrefix(x.Property, "history/"))
+	}
+	return names
+}
+
+func TestEachPropertyCatchesItsFault(t *testing.T) {
+	const linear = "linearizability"
+	for _, c := range []struct {
+		fault         string
+		caught, maybe []string // maybe: the fault also breaks these, for some types
+		types         []string
+	}{
+		{fault: "none"},
+		{fault: "stale", caught: []string{linear}},
+		{fault: "isolated", caught: []string{"convergence", linear}, maybe: []string{"no-lost-write"}},
+		{fault: "forgets", caught: []string{"no-lost-write", linear}, maybe: []string{"read-your-writes", "monotonic-reads"}},
+		{fault: "lags", caught: []string{"read-your-writes", linear}},
+		{fault: "flaps", caught: []string{"monotonic-reads", linear}, maybe: []string{"read-your-writes"}},
+		{fault: "invents", caught: []string{"no-invented-value", linear}, maybe: []string{"no-lost-write", "read-your-writes", "monotonic-reads"}},
+		{fault: "mistypes", caught: []string{"no-invented-value"}, types: []string{"set"}},
+		{fault: "denies", caught: []string{"no-invented-value"}, types: []string{"register", "counter"}},
+		{fault: "ignores", caught: []string{"convergence"}, types: []string{"set"}},
+		{fault: "prepends", caught: []string{"read-your-writes", linear}, types: []string{"text"}},
+	} {
+		if c.types == nil {
+			c.types = clientlog.Types()
+		}
+		for _, dataType := range c.types {
+			r := &run(t, faulty(t, c.fault, dataType), scenarios.Settings{}).Record
+			got := slices.DeleteFunc(violated(r), func(name string) bool { return slices.Contains(c.maybe, name) })
+			slices.Sort(got)
+			slices.Sort(c.caught)
+			if !slices.Equal(got, c.caught) || (r.Outcome == results.Pass) != (len(c.caught) == 0) {
+				t.Errorf("%s on a %s: violates %v, want %v; %s: %s", c.fault, dataType, got, c.caught, r.Outcome, r.Why)
+			}
+		}
+	}
+}
+
+func TestOnlyPromisesFailARun(t *testing.T) {
+	s := faulty(t, "stale", "register")
+	s.Promises = nil
+	r := &run(t, s, scenarios.Settings{}).Record
+	v, _ := r.Verdict("history")
+	p, _ := v.Property("history/linearizability")
+	if r.Outcome != results.Pass || p.Violated == 0 {
+		t.Errorf("%s, and linearizability is %s; want a pass that counts the violation", r.Outcome, p.Counts())
+	}
+}
+
+func TestANodeThatDeniesEverythingDoesNotPass(t *testing.T) {
+	r := &run(t, faulty(t, "refuses", "set"), scenarios.Settings{}).Record
+	if r.Outcome != results.Vacuous {
+		t.Errorf("%s: %s; want vacuous", r.Outcome, r.Why)
+	}
+}
+
+func TestABrokenProcessEndsTheRun(t *testing.T) {
+	for fault, want := range map[string]string{"dies": "ended (exit status 7)", "hangs": "did not answer", "babbles": `"hello, world"`} {
+		limit := "1m"
+		if fault == "hangs" {
+			limit = "3s"
+		}
+		t.Setenv("LGOS_HANG_LIMIT", limit)
+		r := &run(t, faulty(t, fault, "set"), scenarios.Settings{}).Record
+		if r.Outcome != results.Fail || r.Problem.Code != string(sim.BrokenContract) || r.Problem.Host == 0 ||
+			!strings.Contains(r.Why, want) || !strings.Contains(r.Why, "last words") {
+			t.Errorf("%s: %s, %+v: %s", fault, r.Outcome, r.Problem, r.Why)
+		}
+	}
+}
+
+func TestNothingStartsWithoutPermission(t *testing.T) {
+	s := faulty(t, "isolated, mark", "set")
+	s.DataFolder = t.TempDir()
+	mark := filepath.Join(s.DataFolder, "started")
+	o := run(t, s, scenarios.Settings{Record: []sim.HostID{1}})
+	err := os.Remove(mark)
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan, err := scenarios.ReadPlan("plan", o.Plan)
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, runErr := scenarios.Run(s, scenarios.Settings{Seed: 1})
+	_, planErr := plan.Run(scenarios.Settings{})
+	_, _, hostErr := plan.ReplayHost(o.Result.Recordings[1])
+	for _, err := range []error{runErr, planErr, hostErr} {
+		if !errors.Is(err, scenarios.ErrExecNotAllowed) {
+			t.Errorf("got %v, want a refusal", err)
+		}
+	}
+	stage, err := plan.Stage()
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, _, _ = sim.ReplayHost(o.Result.Recordings[1], stage.New(1))
+	_, err = os.Stat(mark)
+	if err == nil {
+		t.Fatal("the command ran")
+	}
+	defer scenarios.AllowExec()()
+	digest, _, err := plan.ReplayHost(o.Result.Recordings[1])
+	if err != nil || digest != o.Result.Hosts[0] {
+		t.Errorf("with permission, the host replays to %v, want %v: %v", digest, o.Result.Hosts[0], err)
+	}
+}
+
+func TestCommandsAreNotGivenToAShell(t *testing.T) {
+	defer scenarios.AllowExec()()
+	s := faulty(t, "none", "set")
+	s.DataFolder = t.TempDir()
+	for _, command := range [][]string{{"touch started"}, {"echo", "$(touch started)", ">", "started"}} {
+		s.Groups[0].Command = command
+		_, err := scenarios.Run(s, scenarios.Settings{Seed: 1})
+		files, _ := os.ReadDir(s.DataFolder)
+		if err == nil || len(files) > 0 {
+			t.Errorf("%q left %v, with the error %v", command, files, err)
+		}
+	}
+}
+
+func TestMistakesOfAScenario(t *testing.T) {
+	const group, work = "groups: [{name: a, command: [x]}]\n", "work: [{kind: history, type: set}]\n"
+	for text, want := range map[string]string{
+		"groups: [{name: a, count: 1, command: [x]}, {name: b}]\n" + work: "cannot share a run",
+		"groups: [{name: a, command: [x], role: owner}]\n" + work:         "groups[0].role: it applies only to LGOS nodes",
+		"groups: [{name: a, command: ['']}]\n" + work:                     "give a program",
+		group + "work: [{kind: chat}]":                                    "take the workload history",
+		group + "work: [{kind: history, type: map}]":                      "is not one of register",
+		group + work + "promises: [convergance]":                          "convergence",
+		group + work + "node: {receipts: 1}":                              "node.receipts: it applies only",
+	} {
+		_, err := scenarios.Parse("test.yaml", []byte(text))
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s\ngot %v, want %q", text, err, want)
+		}
+	}
+}

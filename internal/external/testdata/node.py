@@ -1,0 +1,81 @@
+"""A store for all four types, with the fault that its argument names. Its hosts share one log of writes, so it needs no network."""
+import json
+import os
+import sys
+import time
+from fractions import Fraction
+
+fault = sys.argv[1]
+log = []
+reads = {}
+
+
+def visible(m):
+    """Returns the writes that a request sees."""
+    own = lambda w: w["host"] == m["host"]
+    old = lambda w: w["time"] < m["mono"] - 1000
+    sees = {
+        "stale": lambda w: own(w) or old(w),
+        "isolated": own,
+        "forgets": lambda w: m["mono"] < 20000 or w["number"] < 10,
+        "lags": old,
+        "flaps": lambda w: own(w) or old(w) or reads.get(m["host"], 0) % 2,
+    }.get(fault, lambda w: True)
+    return [w for w in log if w["key"] == m["body"]["key"] and sees(w)]
+
+
+def value(kind, writes):
+    if kind == "register":
+        return writes[-1]["value"] if writes else None
+    if kind == "counter":
+        return sum(w["value"] for w in writes)
+    if kind == "text":
+        return "".join(w["value"] for w in sorted(writes, key=lambda w: w["place"]))
+    removed = [w["value"] for w in writes if w["do"] == "remove"]
+    return [w["value"] for w in writes if w["value"] not in removed]
+
+
+def place(writes, at):
+    """Returns a position in a text that no other character has."""
+    places = [Fraction(0)] + sorted(w["place"] for w in writes)
+    before = places[min(0 if fault == "prepends" else at, len(writes))]
+    after = min([w["place"] for w in log if w["place"] > before] + [Fraction(1)])
+    return (before + after) / 2
+
+
+def serve(m):
+    body = m["body"]
+    if body["do"] == "read":
+        reads[m["host"]] = reads.get(m["host"], 0) + 1
+        shown = value(body["type"], visible(m))
+        if fault == "invents" and m["mono"] > 20000:
+            shown = {"register": 77777, "counter": 77777, "set": [77777], "text": "?"}[body["type"]]
+        return {"status": "shown", "value": {"wrong": "type"} if fault == "mistypes" else shown}
+    if fault != "refuses":
+        where = place(visible(m), body["at"]) if "at" in body else 0
+        log.append({**body, "host": m["host"], "time": m["mono"], "number": len(log), "place": where})
+    return {"status": "denied", "why": "no"} if fault in ("refuses", "denies") else {"status": "accepted"}
+
+
+def break_protocol():
+    print("last words", file=sys.stderr, flush=True)
+    if fault == "dies":
+        sys.exit(7)
+    if fault == "hangs":
+        time.sleep(600)
+    print("hello, world", flush=True)
+
+
+if "mark" in sys.argv:
+    open("started", "w").close()
+sys.stdin.readline()
+print(json.dumps({"protocol": 1}), flush=True)
+for line in sys.stdin:
+    m, effects = json.loads(line), []
+    if m["type"] == "request" and fault in ("dies", "hangs", "babbles"):
+        break_protocol()
+    if m["type"] == "request" and not (fault == "ignores" and m["mono"] > 20000):
+        effects.append({"type": "reply", "id": m["id"], **serve(m)})
+    if m["type"] == "boot" and m["host"] == 2 and fault == "random":
+        effects.append({"type": "commit", "id": 1, "put": {"nonce": os.urandom(16).hex()}})
+    print(json.dumps({"step": m["step"], "effects": effects}), flush=True)

@@ -1,0 +1,129 @@
+package scenarios
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/internal/external"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// ErrExecNotAllowed matches the error of a run whose scenario has a command, without AllowExec.
+var ErrExecNotAllowed = external.ErrNotAllowed
+
+// AllowExec lets all runs of this process start the commands that their scenarios and plans name, until revoke is called.
+// Such a command has the rights of this process. Reading, validating and planning a scenario never start one.
+func AllowExec() (revoke func()) { return external.Allow() }
+
+// CheckExec returns an error that matches ErrExecNotAllowed if a run of the scenario would start a command, and may not.
+func CheckExec(s Scenario) error {
+	if spec.External(&s) && !external.Allowed() {
+		return fmt.Errorf("scenario %s: %w", s.Name, ErrExecNotAllowed)
+	}
+	return nil
+}
+
+// IsExternal reports whether a scenario's hosts run commands instead of LGOS nodes.
+func IsExternal(s Scenario) bool { return spec.External(&s) }
+
+// externalProcesses is newProcesses for external nodes. Groups with the same command share a process.
+func (b *builder) externalProcesses(seed sim.Seed) (seats []sim.Seat) {
+	groups := map[string][]sim.HostID{}
+	for _, m := range b.layout.hosts {
+		if !m.absent {
+			groups[m.group.Name] = append(groups[m.group.Name], m.host)
+		}
+	}
+	links := b.externalLinks(seed)
+	for _, m := range b.layout.hosts {
+		if m.absent {
+			seats = append(seats, sim.Seat{Liar: absent, New: func(uint32) sim.Process { return idleProcess{} }})
+			continue
+		}
+		i := slices.IndexFunc(b.programs, func(p *external.Program) bool { return slices.Equal(p.Args, m.group.Command) })
+		if i < 0 {
+			i = len(b.programs)
+			b.programs = append(b.programs, &external.Program{Args: m.group.Command, Folder: b.scenario.DataFolder, Groups: groups, Timeout: sim.DefaultHangLimit})
+		}
+		program := b.programs[i]
+		seat := sim.Seat{New: func(uint32) sim.Process { return program.Node(m.host, links[m.host]) }}
+		if b.settings.Seat != nil {
+			seat = b.settings.Seat(m.host, seat)
+		}
+		seats = append(seats, seat)
+	}
+	return seats
+}
+
+// externalLinks returns the neighbours that external nodes are given: those of the topology, or else a connected random graph
+// in which a host has at most node.fanout of them, rounded up to an even number. If there are no more hosts, all are linked.
+func (b *builder) externalLinks(seed sim.Seed) linkGraph {
+	if b.topology != nil {
+		return b.topology[0]
+	}
+	g := linkGraph{}
+	present := b.layout.topologyOrder(0)
+	for _, h := range present {
+		g[h] = nil
+	}
+	fanout := spec.Fanout(b.scenario.Node)
+	if len(present) <= fanout+1 {
+		for _, x := range present {
+			for _, y := range present {
+				g.link(x, y)
+			}
+		}
+		return g
+	}
+	r := seed.Stream("neighbours")
+	for range (fanout + 1) / 2 {
+		ring := slices.DeleteFunc(r.Perm(len(b.layout.hosts)), func(i int) bool { return b.layout.hosts[i].absent })
+		for k, i := range ring {
+			g.link(sim.HostID(i+1), sim.HostID(ring[(k+1)%len(ring)]+1))
+		}
+	}
+	return g
+}
+
+// limitPrograms gives the hang limit to the external processes, which can be killed, and keeps the simulator's watchdog out
+// of their way.
+func (b *builder) limitPrograms() {
+	for _, p := range b.programs {
+		p.Timeout = b.config.HangLimit
+	}
+	if len(b.programs) > 0 && b.config.HangLimit > 0 {
+		b.config.HangLimit = 2*b.config.HangLimit + 5*time.Second
+	}
+}
+
+func (b *builder) closePrograms() {
+	for _, p := range b.programs {
+		p.Close()
+	}
+}
+
+// simulate runs a configuration, with the external processes that it needs.
+func (b *builder) simulate(c sim.Config) (_ *sim.World, res *sim.Result, _ error) {
+	w, err := sim.New(c)
+	if err != nil {
+		return nil, nil, err
+	}
+	defer func() {
+		if res == nil || res.Problem.Code != sim.Hung { // a stuck step holds its program
+			b.closePrograms()
+		}
+	}()
+	for _, p := range b.programs {
+		err := p.Start()
+		if err != nil {
+			return nil, nil, errors.Join(fmt.Errorf("scenario %s: its command cannot be used", b.scenario.Name), err)
+		}
+	}
+	if b.settings.Ready != nil && !c.UntilTriggered {
+		b.settings.Ready(len(c.Seats))
+	}
+	return w, w.Run(), nil
+}

@@ -1,0 +1,44 @@
+package scenarios
+
+import (
+	"fmt"
+
+	"github.com/lifegraph-os/lgos-sim/internal/cbortext"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// maxTraced is how many characters of an external node's message a trace shows.
+const maxTraced = 300
+
+// Line formats an event as the tracer prints it.
+func (t *Tracer) Line(e *sim.Event) string {
+	if t.External {
+		return sim.FormatEvent(e) + content(e)
+	}
+	return TraceLine(e)
+}
+
+// content returns the start of the packet, request or reply in an event, after a space, or else "".
+func content(e *sim.Event) string {
+	var item any = e.Effect
+	if e.Effect == nil {
+		item = e.Input
+	}
+	var body []byte
+	switch x := item.(type) {
+	case *step.Packet:
+		return fmt.Sprintf(" %#.*q", maxTraced, x.Bytes)
+	case *step.Send:
+		return fmt.Sprintf(" %#.*q", maxTraced, x.Bytes)
+	case *step.Request:
+		body = x.Body
+	case *step.Reply:
+		body = x.Body
+	}
+	text, err := cbortext.Diagnose(body)
+	if err != nil || text == "" {
+		return ""
+	}
+	return fmt.Sprintf(" %.*s", maxTraced, text)
+}

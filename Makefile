@@ -13,7 +13,7 @@ DATA  = $(or $(LGOS_DATA),../shared/data)
 # Without paths in the compiled packages, every checkout and every copy that a test builds share Go's build cache.
 export GOFLAGS := $(filter-out -trimpath,$(shell go env GOFLAGS)) -trimpath
 
-.PHONY: help run live web quick test test-all check check-format check-bench dist cross cross-js cross-wasip1 cross-386 cross-nocgo $(SYSTEMS:%=cross-%) sweep twice soak mutants coverage operators fuzz bench report setup build clean
+.PHONY: help run live web external compare quick test test-all check check-format check-bench dist cross cross-js cross-wasip1 cross-386 cross-nocgo $(SYSTEMS:%=cross-%) sweep twice soak mutants coverage operators fuzz bench report setup build clean
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "  make %-9s %s\n", $$1, $$2 }'
@@ -29,6 +29,12 @@ live: build web ## serve the page, signaling and a beacon on loopback, and print
 
 web: ## build the page and the node for a browser into bin/web
 	@scripts/web.sh
+
+external: ## build the adapter for JavaScript nodes, and the GUN and Yjs examples in scenarios/examples/external
+	@scripts/external.sh
+
+compare: build external ## run one workload with the same faults on LGOS, GUN and Yjs, without and with clock jumps
+	cd scenarios/examples/external && for scenario in compare.yaml compare-clocks.yaml; do $(CURDIR)/$(SIM) compare $$scenario gun.yaml yjs.yaml --seeds 1..3 --allow-exec || exit; echo; done
 
 quick test test-all mutants: export GOGC ?= 400
 

@@ -38,7 +38,7 @@ var checkerLayers = []string{"container", "decode", "truth", "report", "model", 
 // checkerRows are the rows for checkers/internal. A package there without a row of its own is a checker family.
 func checkerRows() (rows []row) {
 	const dir = "checkers/internal"
-	may := []string{"=sim", "node/step", spec, "=gpu", "internal/replycbor"}
+	may := []string{"=sim", "node/step", spec, "=gpu", "internal/replycbor", "internal/clientlog"}
 	for _, l := range checkerLayers {
 		rows = append(rows, row{dir + "/" + l, "a shared package knows only those before it, and never the code under test", slices.Clone(may)})
 		may = append(may, dir+"/"+l)
@@ -94,6 +94,8 @@ func table() []row {
 		{"internal", "it supports the tools and the project's own tests", []string{"checkers", "gpu", "netsim", "node", spec, "results", "scenarios", "sim", "internal"}},
 		{"internal/live", "real nodes run without the scenarios and the checkers",
 			[]string{"internal/live", "internal/diskimage", "internal/modelstore", "internal/replycbor", "node", "=sim"}},
+		{"internal/clientlog", "clients write it and a checker reads it", []string{"=sim"}},
+		{"internal/external", "it wraps any program, and knows no LGOS", []string{"=sim", "node/step", "internal/shell"}},
 		{"internal/needs", "it is below every kind of workload, fault and strategy", nil},
 		{"internal/replycbor", "internal/live uses it, so it knows only the limits of a reply", []string{"node/step"}},
 		{"internal/diskimage", "internal/live uses it, so it knows only the simulator's disks", []string{"=sim", "node/step"}},
@@ -129,6 +131,7 @@ func table() []row {
 
 // testsMay lists what tests may import beyond their package's row.
 var testsMay = []row{
+	{"internal/external", "its tests run whole scenarios", []string{"internal", "results", "scenarios"}},
 	{"node/crdt", "one conformance test holds every type to its spec", []string{spec}},
 	{"gpu/device", "the test in Chromium is too slow for every commit", []string{"internal/slow"}},
 	{"sim/runner", "some tests are too slow for every commit, and one serves models to a tab", []string{"internal/slow", "internal/live/jobs"}},

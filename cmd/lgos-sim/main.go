@@ -129,8 +129,9 @@ Exit codes: 0 pass; 1 fail; 2 vacuous, unknown or invalid; 3 usage or setup erro
 	root.SetVersionTemplate("{{.Version}}")
 	root.AddCommand(newList(), newDescribe(), withVerbose(newRun()), withVerbose(newReplay()), newTrace(), newQuery(), newShow(),
 		guarded(newExplain(), explainOutputs), newTwice(), newDevices(), newModels(), newVersion(), newGPUWorker())
-	root.AddCommand(newNew(), newCheck(), newSchema(), newCompile(), newIngest())
+	root.AddCommand(newNew(), newCheck(), newSchema(), newCompile(), newIngest(), withVerbose(newVerify()))
 	root.AddCommand(tools()...)
+	addAllowExec(root)
 	addCompletions(root)
 	useTypedValues(root)
 	return root

@@ -79,7 +79,7 @@ func (p *printer) run(r *results.Record, replay string) {
 	}
 	p.row("cost    ", cost(r, p.verbose))
 	p.row("digest  ", r.Digest)
-	fmt.Fprintln(p, "replay  "+replay)
+	fmt.Fprintln(p, "replay  "+withExec(replay))
 }
 
 // details prints every checker's counters and every fault kind's effects, failures first.
@@ -207,7 +207,7 @@ func (p *printer) line(r *results.Record, replay string) {
 			p.row(fmt.Sprintf("        %s ", p.mark(g.Outcome, 7)), results.Attribute(g.Name, g.Why))
 		}
 	}
-	fmt.Fprintln(p, "        replay  "+replay)
+	fmt.Fprintln(p, "        replay  "+withExec(replay))
 }
 
 // short formats a count with three significant digits and an SI prefix.

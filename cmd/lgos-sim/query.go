@@ -15,7 +15,8 @@ func newQuery() *cobra.Command {
 		Long: `query replays a run up to a given time and runs a query on one host's graph, in the language that
 clients and agents use. It prints the matching elements, or a number. It exits 1 if nothing matches.
 
-RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED.
+RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED. It may also be the
+recording of a real tab or beacon, or a folder of them, with the hosts that verify lists.
 
 A query starts with a selector:
   Message              elements of a type; * is any type
@@ -42,11 +43,11 @@ ordered by how often they contain the words, and all others by creation.`,
 			if err := scenarios.CheckQuery(args[1]); err != nil {
 				return err
 			}
-			o, err := f.runToMoment(cmd, args[0], cmd.ErrOrStderr())
+			run, err := f.runToMoment(cmd, args[0], cmd.ErrOrStderr())
 			if err != nil {
 				return err
 			}
-			found, err := scenarios.Query(cmd.OutOrStdout(), o.World, sim.HostID(f.inspected.number), args[1])
+			found, err := scenarios.Query(cmd.OutOrStdout(), run.world, sim.HostID(f.inspected.number), args[1])
 			if err == nil && found == 0 {
 				return exit{exitFail, "nothing matches"}
 			}

@@ -201,12 +201,17 @@ func firstDifference(p *printer, t *target, o *scenarios.Outcome) error {
 		p.row("differs ", "at an event whose hash "+hashesName+" does not keep")
 		return nil
 	}
+	p.row("differs ", describeDifference(h, max(old.Stride, o.Result.EventHashes.Stride)))
+	return nil
+}
+
+// describeDifference names the first event whose hash differs between two runs that kept every stride-th hash.
+func describeDifference(h sim.EventHash, stride uint64) string {
 	text := fmt.Sprintf("first at event %s of host %d", h.Key, h.Host)
-	if stride := max(old.Stride, o.Result.EventHashes.Stride); stride > 1 {
+	if stride > 1 {
 		text += fmt.Sprintf(", or in the %d before it", stride-1)
 	}
-	p.row("differs ", text)
-	return nil
+	return text
 }
 
 func describeCommit(b results.Build) string {
@@ -233,7 +238,7 @@ func (f *replayFlags) runUntil(cmd *cobra.Command, t *target, set scenarios.Sett
 		return fmt.Errorf("--until %s: there is no host %d; the run has %d", f.until, key.Src, n)
 	}
 	host := sim.HostID(f.host.number)
-	tracer := &scenarios.Tracer{Out: cmd.OutOrStdout(), Key: &key, Last: func(e *sim.Event) {
+	tracer := &scenarios.Tracer{Out: cmd.OutOrStdout(), Key: &key, External: t.external(), Last: func(e *sim.Event) {
 		if host == 0 {
 			host = e.Host
 		}

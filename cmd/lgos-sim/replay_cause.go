@@ -27,6 +27,11 @@ var (
 // printCause says why a replay differs from its record, and how to get the build that reproduces the record. flags are
 // those of the replay.
 func printCause(p *printer, t *target, changed string, flags ...string) {
+	if t.external() && changed == nodeChanged {
+		p.row("cause   ", "the external node's code or the simulator has changed since the record was written, or the node is "+
+			"nondeterministic, which lgos-sim twice would show.")
+		return
+	}
 	if t.record == nil {
 		p.row("cause   ", "no record says which build wrote the recording. If it was another build, "+changed+" since; "+
 			"if it was this one, the host is nondeterministic.")

@@ -195,6 +195,7 @@ func (f *runFlags) listJobs(stderr io.Writer, args []string) ([]job, error) {
 	if len(args) == 0 {
 		return nil, fmt.Errorf("no scenario given: give a name, a file or --all; lgos-sim list shows the names")
 	}
+	named := args
 	args, err := expandFolders(stderr, args)
 	if err != nil {
 		return nil, err
@@ -210,7 +211,10 @@ func (f *runFlags) listJobs(stderr io.Writer, args []string) ([]job, error) {
 		if err != nil {
 			return nil, err
 		}
-		err = reportWarnings(stderr, name, s, f.strict)
+		if !slices.Contains(named, arg) && leftOutForExec(stderr, name, s) {
+			continue
+		}
+		err = cmp.Or(scenarios.CheckExec(s), reportWarnings(stderr, name, s, f.strict))
 		if err != nil {
 			return nil, err
 		}
@@ -221,6 +225,9 @@ func (f *runFlags) listJobs(stderr io.Writer, args []string) ([]job, error) {
 		for _, j.seed = range seeds {
 			jobs = append(jobs, j)
 		}
+	}
+	if len(jobs) == 0 {
+		return nil, fmt.Errorf("every scenario of %s is left out", named[0])
 	}
 	return jobs, nil
 }

@@ -30,7 +30,8 @@ func newShow() *cobra.Command {
 		Long: `show replays a run up to a given time and prints what the user of one host sees in an application.
 Without --app it prints a line for each. It exits 1 if no host can show what was asked for.
 
-RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED.
+RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED. It may also be the
+recording of a real tab or beacon, or a folder of them, with the hosts that verify lists.
 
 The ids at the start of lines name elements. --element opens one, in whichever application shows it.
 --view prints one view as the node returns it; lgos-sim list requests has their names.`,
@@ -86,17 +87,13 @@ func (f *showFlags) show(cmd *cobra.Command, run string) error {
 	if err := f.check(); err != nil {
 		return err
 	}
-	o, err := f.runToMoment(cmd, run, io.Discard) // the heading names the host
+	shown, err := f.runToMoment(cmd, run, io.Discard) // the heading names the host
 	if err != nil {
 		return err
 	}
 	moment := "the end"
 	if cmd.Flags().Changed("at") {
 		moment = f.at.String()
-	}
-	shown, err := newShownRun(o)
-	if err != nil {
-		return err
 	}
 	hosts, err := shown.candidates(f.inspected)
 	if err != nil {

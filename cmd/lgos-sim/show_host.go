@@ -14,7 +14,7 @@ import (
 
 // shownRun is a run that was stopped at the moment to show.
 type shownRun struct {
-	world   *sim.World
+	world   sim.View
 	stage   *scenarios.Stage
 	clients map[sim.HostID]bool // the hosts that have a client
 }

@@ -108,7 +108,7 @@ func (f *shrinkFlags) run(cmd *cobra.Command, arg string) error {
 	} else {
 		p.row("stable  ", s.Luck())
 	}
-	fmt.Fprintln(p, "replay  lgos-sim replay "+shell.Path(f.out))
+	fmt.Fprintln(p, withExec("replay  lgos-sim replay "+shell.Path(f.out)))
 	if !f.story {
 		return nil
 	}

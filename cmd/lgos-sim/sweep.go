@@ -222,6 +222,9 @@ func (f *sweepFlags) addBases(stderr io.Writer, w *search.Swarm, args []string) 
 	var models scenarios.ModelCheck
 	var kept []string
 	for _, s := range sources {
+		if !slices.Contains(args, s.Arg) && f.only == "" && leftOutForExec(stderr, s.Arg, s.Scenario) {
+			continue
+		}
 		if !slices.Contains(args, s.Arg) && f.link.URL == "" && f.only == "" {
 			why := models.Missing(s.Scenario)
 			if why != "" {
@@ -267,6 +270,7 @@ func (f *sweepFlags) replayArgs(args []string, r search.Recipe) []string {
 		line = append(line, "--set", kv)
 	}
 	line = append(line, f.against.args()...)
+	line = append(line, execArgs()...)
 	return append(line, "--only", r.String())
 }
 

@@ -24,7 +24,7 @@ func (f *sweepFlags) printFinding(p *printer, r search.SweepRun, args []string) 
 	if r.Dir != "" {
 		replay = "lgos-sim replay " + shell.Path(filepath.Join(r.Dir, results.PlanName))
 	}
-	fmt.Fprintln(p, "        replay  "+replay)
+	fmt.Fprintln(p, "        replay  "+withExec(replay))
 }
 
 func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) error {

@@ -44,6 +44,11 @@ func (t *target) nodes(set scenarios.Settings) int {
 	return cmp.Or(set.Nodes, t.scenario.Nodes)
 }
 
+// external reports whether the target's hosts run commands.
+func (t *target) external() bool {
+	return scenarios.IsExternal(t.scenario) || t.plan != nil && scenarios.IsExternal(t.plan.Scenario)
+}
+
 // readFile reads a regular file. It refuses devices and pipes, which may never end.
 func readFile(name string) ([]byte, error) {
 	info, err := os.Stat(name)
@@ -151,7 +156,7 @@ func findRun(arg string) (*target, error) {
 		return findRecord(file)
 	}
 	if isRecording(arg) {
-		return nil, fmt.Errorf("%s is the recording of one real node, not a run: only replay and view read it", arg)
+		return nil, fmt.Errorf("%s is the recording of one real node, not a run: only replay, verify, view, query, show and trace read it", arg)
 	}
 	b, err := readFile(arg)
 	if err != nil {

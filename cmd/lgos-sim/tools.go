@@ -15,7 +15,7 @@ import (
 func tools() []*cobra.Command {
 	return append([]*cobra.Command{
 		withVerbose(newSweep()), newWorker(), guarded(newCI(), ciOutputs), guarded(newShrink(), shrinkOutputs), newView(),
-		guarded(newMutants(), mutantsOutputs), newBench(), newTrend(), newExplore(), newBisect(),
+		guarded(newMutants(), mutantsOutputs), newBench(), newTrend(), newCompare(), newExplore(), newBisect(),
 	}, liveCommands()...)
 }
 

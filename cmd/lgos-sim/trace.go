@@ -2,12 +2,14 @@ package main
 
 import (
 	"bufio"
+	"cmp"
 	"fmt"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/internal/idname"
+	"github.com/lifegraph-os/lgos-sim/internal/realrun"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -27,19 +29,12 @@ effect. Pass an event's id to replay --until to see the host's state at that poi
 
 Timers, commits, jobs and requests have numeric ids. Add --names to print their names instead.
 
-RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED.`,
+RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED. It may also be the
+recording of a real tab or beacon, or a folder of them, with the hosts that verify lists.`,
 		Example: `  lgos-sim trace partition-heal@7 --host 17 --from 35s --to 36s --names
   lgos-sim trace results/runs/partition-heal-7 --op 9f31a2c4 --kind packet,applied`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			t, err := findRun(args[0])
-			if err != nil {
-				return err
-			}
-			set, err := f.settings(t)
-			if err != nil {
-				return err
-			}
 			if from < 0 || to < 0 {
 				return fmt.Errorf("--from %v --to %v: virtual time begins at 0", from, to)
 			}
@@ -51,11 +46,7 @@ RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED.`,
 			var writeErr error
 			if names { // not the default, because builds are compared by their traces, line by line
 				tracer.Out = nil
-				tracer.Last = func(e *sim.Event) { _, writeErr = fmt.Fprintln(out, idname.Line(e, scenarios.TraceLine(e))) }
-			}
-			tracer.Hosts, err = t.parseHosts("--host", hosts, set)
-			if err != nil {
-				return err
+				tracer.Last = func(e *sim.Event) { _, writeErr = fmt.Fprintln(out, idname.Line(e, tracer.Line(e))) }
 			}
 			if err := tracer.Only(kinds); err != nil {
 				return err
@@ -65,15 +56,11 @@ RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED.`,
 					return err
 				}
 			}
-			stop := interrupted(cmd.Context())
-			set.Observe = tracer
-			set.Stop = func() string {
-				if tracer.Past() || writeErr != nil {
-					return "the trace is complete"
-				}
-				return stop()
+			play := func() error { return f.traceRun(cmd, args[0], hosts, tracer, func() bool { return writeErr != nil }) }
+			if namesRecordings(args[0]) {
+				play = func() error { return traceRecordings(cmd, args[0], hosts, tracer) }
 			}
-			if _, err := t.run(set); err != nil {
+			if err := play(); err != nil {
 				return err
 			}
 			if err := out.Flush(); err != nil {
@@ -97,4 +84,45 @@ RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED.`,
 	f.against.add(fs)
 	fs.StringArrayVar(&f.set, "set", nil, "change a setting, as `KEY=VALUE`, if RUN is NAME@SEED")
 	return cmd
+}
+
+// traceRun shows the events of a simulated run to a tracer, until that has seen enough or the output has failed.
+func (f *replayFlags) traceRun(cmd *cobra.Command, arg string, hosts []string, tracer *scenarios.Tracer, failed func() bool) error {
+	t, err := findRun(arg)
+	if err != nil {
+		return err
+	}
+	set, err := f.settings(t)
+	if err != nil {
+		return err
+	}
+	tracer.External = t.external()
+	tracer.Hosts, err = t.parseHosts("--host", hosts, set)
+	if err != nil {
+		return err
+	}
+	stop := interrupted(cmd.Context())
+	set.Observe = tracer
+	set.Stop = func() string {
+		if tracer.Past() || failed() {
+			return "the trace is complete"
+		}
+		return stop()
+	}
+	_, err = t.run(set)
+	return err
+}
+
+// traceRecordings shows the merged events of recordings to a tracer.
+func traceRecordings(cmd *cobra.Command, path string, hosts []string, tracer *scenarios.Tracer) error {
+	run, err := openRecordings(cmd, path)
+	if err != nil {
+		return err
+	}
+	tracer.Hosts, err = scenarios.ParseHosts("--host", hosts, len(run.Hosts))
+	if err != nil {
+		return err
+	}
+	_, err = run.Play(cmd.Context(), cmp.Or(tracer.To, realrun.Forever), tracer)
+	return replayError(cmd, err)
 }

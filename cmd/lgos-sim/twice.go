@@ -49,27 +49,30 @@ engine, and compare their digests, plans, counters and verdicts. Exits 1 if they
 			var failed error
 			for i, name := range args {
 				s, err := findScenario(name)
+				err = cmp.Or(err, scenarios.CheckExec(s))
 				if err != nil {
 					return err
 				}
 				flags := []string{"run", name, "--seed", strconv.FormatUint(seed, 10), "--nodes", strconv.Itoa(nodes), "--device", device}
-				flags = append(flags, against.args()...)
+				flags = slices.Concat(flags, against.args(), execArgs())
 				for _, kv := range set {
 					flags = append(flags, "--set", kv)
 				}
 				var records [2]*results.Record
+				var folders [2]string
 				var errs [2]error
 				var both sync.WaitGroup
 				for k := range records {
-					out, line := filepath.Join(dir, fmt.Sprintf("%d-%d", i, k)), append(slices.Clone(flags), "--workers", strconv.Itoa(k*workers))
-					both.Go(func() { records[k], errs[k] = runSubprocess(cmd.Context(), out, 1+k*max(1, workers-1), line) })
+					folders[k] = filepath.Join(dir, fmt.Sprintf("%d-%d", i, k))
+					line := append(slices.Clone(flags), "--workers", strconv.Itoa(k*workers))
+					both.Go(func() { records[k], errs[k] = runSubprocess(cmd.Context(), folders[k], 1+k*max(1, workers-1), line) })
 				}
 				both.Wait()
 				if err := cmp.Or(errs[:]...); err != nil {
 					return err
 				}
 				if why := recordDifference(records[0], records[1]); why != "" {
-					p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Fail, 7), s.Name), why)
+					p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Fail, 7), s.Name), why+firstDifferingStep(folders))
 					failed = exit{exitFail, "the two processes gave different results"}
 					continue
 				}
@@ -116,6 +119,21 @@ func runSubprocess(ctx context.Context, out string, procs int, flags []string) (
 		return nil, fmt.Errorf("%w\n%s", err, output.Bytes())
 	}
 	return results.Load(out)
+}
+
+// firstDifferingStep says, after a semicolon, where the events of two saved runs first differ. It returns "" if their hashes
+// do not show that.
+func firstDifferingStep(folders [2]string) string {
+	a, errA := loadHashes(folders[0])
+	b, errB := loadHashes(folders[1])
+	if errA != nil || errB != nil || len(a.List) == 0 || len(b.List) == 0 {
+		return ""
+	}
+	h, ok := a.FirstDifference(b)
+	if !ok {
+		return ""
+	}
+	return "; " + describeDifference(h, max(a.Stride, b.Stride))
 }
 
 // recordDifference describes the first difference between two records that must be equal, or returns "".

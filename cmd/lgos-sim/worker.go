@@ -178,7 +178,7 @@ func spawnWorker(env []string, more ...string) *exec.Cmd {
 	if err != nil {
 		self = os.Args[0]
 	}
-	c := exec.Command(self, append([]string{"worker", "--jobs", "1", "--child"}, more...)...)
+	c := exec.Command(self, slices.Concat([]string{"worker", "--jobs", "1", "--child"}, execArgs(), more)...)
 	c.Env = append(os.Environ(), env...)
 	return c
 }

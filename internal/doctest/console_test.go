@@ -26,6 +26,16 @@ func TestCommands(t *testing.T) {
 				}
 				dir = copyCheckout(t)
 			}
+			if p.path == "docs/guide/external.md" {
+				if testing.Short() {
+					t.Skip("-short: the page shrinks a run, which starts Python for each try; make test-all runs it")
+				}
+				const examples = "scenarios/examples/external"
+				err := os.CopyFS(filepath.Join(dir, examples), os.DirFS(filepath.Join(checkout(t), examples)))
+				if err != nil {
+					t.Fatal(err)
+				}
+			}
 			runConsoleBlocks(t, p, dir, binary)
 		})
 	}

@@ -50,6 +50,7 @@ func BenchmarkFiveTabs(b *testing.B) {
 		fmt.Printf("one-way latency %v; DTLS and SCTP add %.0f %% to what the tabs sent\n", latency,
 			100*(measured.TransportBytes/measured.ChannelBytes-1))
 		compare(b, recorded, simulated)
+		mustVerify(b, folder)
 	}
 }
 

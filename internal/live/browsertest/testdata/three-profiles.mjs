@@ -1,6 +1,6 @@
-// Three users chat and edit one document through the page. The Go test replays the recordings.
+// Three users chat and edit one document through the page. The Go test replays and checks the recordings.
 import assert from 'node:assert/strict';
-import {directlyConnected, Profile, recordingStored, saveRecordings, startLive, test, unoptimized, until} from './harness.mjs';
+import {directlyConnected, Profile, recordingStored, saveRecordings, setOffline, startLive, test, unoptimized, until} from './harness.mjs';
 
 /** A tab, used only as a person would use it. */
 class User {
@@ -62,7 +62,7 @@ const agree = (users, read, parts) => until(`all are shown ${parts.join(', ')}`,
 });
 
 await test(async () => {
-  const live = await startLive();
+  const live = await startLive({flags: ['--record', 'beacon']});
   const users = await all(['ann', 'bob', 'cy'], name => User.open(name, live.invite, {record: true}));
   const [ann, bob] = users;
 
@@ -82,6 +82,17 @@ await test(async () => {
   await ann.message(said.at(-1), 'sent');
   live.resume();
   await ann.message(said.at(-1), 'durable');
+
+  // A partition: Bob is cut off from the others and the server, and both sides write.
+  await setOffline(bob.page, true);
+  said.push('From the larger side', 'From Bob, cut off');
+  await ann.say(said.at(-2));
+  await bob.enter('Message', said.at(-1));
+  await bob.message(said.at(-1));
+  assert.ok(!(await bob.messages()).includes(said.at(-2)) && !(await ann.messages()).includes(said.at(-1)), 'the sides are apart');
+  await setOffline(bob.page, false);
+  await bob.message(said.at(-1), 'durable');
+  await agree(users, user => user.messages(), said);
 
   const typed = ['[Ann plans]', '[Bob builds]', '[Cy tests]'];
   await all(users, user => user.go('Documents'));

@@ -72,7 +72,7 @@ class User {
 }
 
 await test(async () => {
-  const live = await startLive();
+  const live = await startLive({flags: ['--record', 'beacon']});
   const users = await Promise.all(['ann', 'bob'].map(name => new User().join(name, live)));
   await ready(users[0].page);
   const channel = await createChannel(users[0].page, 'general');

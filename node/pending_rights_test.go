@@ -25,11 +25,12 @@ func TestPendingOperationsForbidLaterWrites(t *testing.T) {
 	}{
 		{"delegation that ends with the epoch", beginEpoch, request{"ann", "delegate", deskFields{"who": cat, "role": 2, "epoch": 1}}, step.DenyRights},
 		{"delegation that outlasts the epoch", beginEpoch, request{"ann", "delegate", deskFields{"who": cat, "role": 2, "epoch": 2}}, ""},
+		{"narrowing that ends with the epoch", beginEpoch, request{"ann", "narrow", deskFields{"who": cat, "role": 1, "epoch": 1}}, step.DenyRights},
 		{"write of an admin who removes itself", request{"bob", "revoke", deskFields{"who": bob}}, createChannel, step.DenyRights},
 		{"write of an admin who removes another user", request{"bob", "revoke", deskFields{"who": []op.Key{keyOf("dan")}}}, createChannel, ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			d := desk{newStageWith(t, op.Charter{Delegation: true}, "ann:owner", "bob:admin", "dan:member").add("desk", wire.Newest)}
+			d := desk{newStageWith(t, op.Charter{Delegation: true, Version: op.CharterV2}, "ann:owner", "bob:admin", "dan:member").add("desk", wire.Newest)}
 			d.boot()
 			before := d.log().Count()
 			d.signIn(c.pending.user)

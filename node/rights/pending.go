@@ -8,7 +8,7 @@ import (
 )
 
 // PendingForbids reports whether a draft that May allows would be refused because of the node's own operations that are still
-// being committed, which it will follow. They may begin the epoch with which its grant ends, or revoke its author.
+// being committed, which it will follow. They may begin the epoch with which its grant, or what it leaves of one, ends, or revoke its author.
 func (r *Rights) PendingForbids(l *journal.Log, author op.Key, pending []*op.Operation, d *op.Draft) bool {
 	if len(pending) == 0 {
 		return false
@@ -24,10 +24,15 @@ func (r *Rights) PendingForbids(l *journal.Log, author op.Key, pending []*op.Ope
 		if d.Kind == op.RightsDelegate {
 			least = change.Role
 		}
-	case op.RightsRevoke:
+	case op.RightsRevoke, op.RightsRecall:
+		_, kept := op.RemainderOf(d.Args)
+		if mayEnd(pending, author, heldGrant{terms: &kept}) {
+			return true
+		}
 		least = Admin
-	case op.RightsRecall:
-		least = Guest
+		if d.Kind == op.RightsRecall {
+			least = Guest
+		}
 	}
 	revokesAuthor := func(o *op.Operation) bool {
 		if o.Kind != op.RightsRevoke {

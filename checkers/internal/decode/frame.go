@@ -18,6 +18,9 @@ const (
 	V2KindOffset = 64
 )
 
+// PullClass is the class of the frame of version 3 that begins a pull.
+const PullClass = 25
+
 // Frame reads one frame between nodes. Version 1 has big-endian integers of fixed width; version 2 has unsigned
 // varints, and a hop count in a push. Truncated fields read as zero or nil.
 type Frame struct {

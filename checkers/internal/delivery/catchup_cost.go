@@ -24,6 +24,9 @@ type catchUpCost struct {
 	lastAt     time.Duration  // of the last response with a duplicate
 	lastEvent  string
 	lastWant   stepSpace
+
+	pulledAt  time.Duration // of its last pull, until a response arrives; then 0
+	abandoned int           // pulls that it gave up after a whole timeout without a response
 }
 
 // stepSpace identifies a want by the step that sent it and its space.
@@ -42,6 +45,19 @@ func (d *Checker) countIfMissed(e *sim.Event, t *trackedOp) {
 	if c := &d.costs[e.Host]; c.boot != e.Key && d.isOld(t, e.Key.At) {
 		c.missed.Add(t.op)
 	}
+}
+
+// countIfAbandons counts a pull that replaces one without a response. On a slow link, that response may still come.
+func (d *Checker) countIfAbandons(e *sim.Event, out *step.Send) {
+	class, _ := decode.OpenV3Frame(out.Bytes)
+	if class != decode.PullClass {
+		return
+	}
+	c := &d.costs[e.Host]
+	if c.pulledAt != 0 && e.Key.At >= c.pulledAt+d.Truth.Node.CatchUp {
+		c.abandoned++
+	}
+	c.pulledAt = e.Key.At
 }
 
 // onPush records the new and the duplicate operations in a response between honest hosts, before the receiver
@@ -76,6 +92,7 @@ func (d *Checker) onPush(e *sim.Event, in *step.Packet) {
 	}
 	if old > 0 {
 		c.responses++
+		c.pulledAt = 0
 	}
 	if old > 0 && duplicates == old {
 		c.useless++
@@ -88,7 +105,8 @@ func (d *Checker) onPush(e *sim.Event, in *step.Packet) {
 // checkCatchUpCost checks that the duplicates that each host was sent stay within the sum of:
 //   - what it missed: it catches up from one neighbour at a time and from another after a timeout, so that may come twice;
 //   - what it requested by id, each time: wants that queued up behind a partition are all served when it heals;
-//   - one full response from each neighbour that it dialled, which may be in flight when the host has everything.
+//   - one full response from each neighbour that it dialled, which may be in flight when the host has everything;
+//   - one full response for each pull that it abandoned.
 func (d *Checker) checkCatchUpCost() {
 	var total catchUpCost
 	for h := range d.costs {
@@ -107,7 +125,7 @@ func (d *Checker) checkCatchUpCost() {
 			continue
 		}
 		d.props.catchUpCost.Check()
-		limit := c.missed.Bytes + c.requested.Bytes + d.Truth.Node.Dials*d.Truth.GreatestLimit(truth.CatchUpBytes) // of any supplier
+		limit := c.missed.Bytes + c.requested.Bytes + (d.Truth.Node.Dials+c.abandoned)*d.Truth.GreatestLimit(truth.CatchUpBytes) // of any supplier
 		if c.duplicates.Bytes > limit {
 			v := report.At(c.lastAt, sim.HostID(h)).Event(c.lastEvent)
 			d.props.catchUpCost.Fail(v.Want("at most %d bytes", limit).Got("%d", c.duplicates.Bytes),

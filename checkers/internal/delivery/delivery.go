@@ -127,6 +127,7 @@ func (d *Checker) Observe(e *sim.Event) {
 		out := e.Effect.(*step.Send)
 		d.conns.hosts[e.Host].spend(out.Conn, d.frames.WireBytes(out))
 		d.onSend(e, out)
+		d.countIfAbandons(e, out)
 		return
 	case sim.OnDrained:
 		d.conns.hosts[e.Host].spend(e.Input.(*step.Drained).Conn, -step.SendCredit)

@@ -26,24 +26,25 @@ type Feature string
 
 // The features that the generator supplies.
 const (
-	Sealed      Feature = "sealed space"
-	Delegation  Feature = "admins appoint admins"
-	Quota       Feature = "quota"
-	TwoSpaces   Feature = "two spaces"
-	Remote      Feature = "remote spaces"
-	Beacons     Feature = "beacons"
-	Spares      Feature = "spare beacons" // a beacon fails for long, and an owner replaces it
-	Keepers     Feature = "keepers"       // of the priority subgraph; needs Remote
-	Timekeepers Feature = "timekeepers"
-	Signaling   Feature = "signaling"
-	Bandwidth   Feature = "finite bandwidth"
-	Fused       Feature = "devices that round differently"
-	SlowDevices Feature = "slow devices"
-	PeerUpdates Feature = "updates from peers" // the static host of the rollout serves no usable release at first
-	OldRelease  Feature = "old release"
-	Rollout     Feature = "rollout"
-	Restored    Feature = "restored disk" // the group Restorers loses its disk in mid-run
-	RotatedKey  Feature = "rotated signing key"
+	Sealed       Feature = "sealed space"
+	Delegation   Feature = "admins appoint admins"
+	Quota        Feature = "quota"
+	TwoSpaces    Feature = "two spaces"
+	Remote       Feature = "remote spaces"
+	Beacons      Feature = "beacons"
+	Spares       Feature = "spare beacons" // a beacon fails for long, and an owner replaces it
+	Keepers      Feature = "keepers"       // of the priority subgraph; needs Remote
+	Timekeepers  Feature = "timekeepers"
+	Signaling    Feature = "signaling"
+	Bandwidth    Feature = "finite bandwidth"
+	Fused        Feature = "devices that round differently"
+	SlowDevices  Feature = "slow devices"
+	PeerUpdates  Feature = "updates from peers" // the static host of the rollout serves no usable release at first
+	OldRelease   Feature = "old release"
+	EarlyRelease Feature = "release 2" // the old hosts run it for good; needs OldRelease
+	Rollout      Feature = "rollout"
+	Restored     Feature = "restored disk" // the group Restorers loses its disk in mid-run
+	RotatedKey   Feature = "rotated signing key"
 )
 
 // The features that one kind asks of another.

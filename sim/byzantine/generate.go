@@ -189,7 +189,8 @@ func (s *Boaster) Generate(r *needs.Run) {
 		s.Reconnect = true
 	case 2:
 		s.Trickle = true
-		r.Last(24 * time.Second)
+		r.Require(needs.OldRelease, needs.EarlyRelease)
+		r.Exclude(needs.Signaling)
 	}
 }
 
@@ -311,6 +312,7 @@ func (*Staller) Generate(r *needs.Run) {
 func (*FalseAccuser) Generate(r *needs.Run) {
 	r.RequireWork("tasks")
 	r.Require(needs.Referees, needs.DeviceJobs, needs.WillingWorkers)
+	r.Exclude(needs.Sealed) // it reads results from frames
 	r.Last(28 * time.Second)
 	r.Attackers.Parts = []needs.Part{needs.Requesters}
 }

@@ -124,6 +124,11 @@ func (x *draft) supplySignaling(s *spec.Scenario) {
 // supplyOldHosts adds hosts that stay with an old release, or that restart with the newest, or go back from it.
 func (x *draft) supplyOldHosts(s *spec.Scenario) {
 	g := x.group(needs.Group{Name: oldGroup, Role: "member", Count: x.Int("old hosts", 1, 2), Parts: []needs.Part{needs.Writers}})
+	if x.Has(needs.EarlyRelease) {
+		g.Kernel = wire.V2
+		s.Groups = append(s.Groups, g)
+		return
+	}
 	old, newest := x.old.build, strconv.Itoa(wire.Newest)
 	if old == "" {
 		old = strconv.Itoa(int(x.old.kernel))

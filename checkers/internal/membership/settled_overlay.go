@@ -70,6 +70,8 @@ func (o *Overlay) checkConnectivity(at time.Duration, space decode.Key, hosts, s
 	switch p := o.props.connectivity; {
 	case outside == 0:
 		p.Check()
+	case slices.ContainsFunc(o.hosts, func(h hostState) bool { return h.retired }): // the path may lead through one
+		p.Skip(truth.SkipRetired)
 	case hosts-size <= o.truth.Exposed: // the eclipse checker covers these
 		p.Skip("hosts with only Byzantine anchors")
 	default:

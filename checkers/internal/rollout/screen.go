@@ -53,11 +53,13 @@ func (s *screen) Observe(e *sim.Event) {
 		if launched := s.truth.Host(e.Host).Launched; launched != nil {
 			h.blocked, h.uncredited = launched(e.Life).File == nil, map[step.Conn]int{}
 		}
-		h.blocked = h.blocked || s.retired && s.belowMinimum(e.Host)
+		if !h.blocked && s.retired && s.belowMinimum(e.Host) {
+			s.showRetirement(e.Host, e.Key)
+		}
 	case sim.OnCrash:
 		h.life = 0
 	}
-	if h.blocked || h.hides(e) || s.wants&e.Kind == 0 {
+	if h.blocked && !signs(e) || h.hides(e) || s.wants&e.Kind == 0 {
 		return
 	}
 	switch in := e.Input.(type) {
@@ -88,11 +90,23 @@ func (s *screen) retire(now time.Duration) {
 	s.retired = true
 	for i := range s.hosts {
 		if h, id := &s.hosts[i], sim.HostID(i); h.life > 0 && !h.blocked && s.belowMinimum(id) {
-			if h.blocked = true; s.wants&sim.OnCrash != 0 {
-				s.Checker.Observe(&sim.Event{Key: sim.Key{At: at}, Index: -1, Kind: sim.OnCrash, Host: id, Life: h.life, What: truth.Retirement})
-			}
+			s.showRetirement(id, sim.Key{At: at})
 		}
 	}
+}
+
+func (s *screen) showRetirement(id sim.HostID, key sim.Key) {
+	h := &s.hosts[id]
+	h.blocked = true
+	if s.wants&sim.OnCrash != 0 {
+		s.Checker.Observe(&sim.Event{Key: key, Index: -1, Kind: sim.OnCrash, Host: id, Life: h.life, What: truth.Retirement})
+	}
+}
+
+// signs reports whether a node signs an operation. That of a retired host may still reach others, and is not invented.
+func signs(e *sim.Event) bool {
+	n, ok := e.Effect.(*step.Note)
+	return ok && n.Kind == step.NoteAuthored
 }
 
 // hides reports whether an event is the launcher's.

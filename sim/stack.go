@@ -87,7 +87,7 @@ func panicStack() string {
 	for len(frames) > 0 && (frames[0].function == "panic" || strings.HasPrefix(frames[0].function, "runtime.")) {
 		frames = frames[1:]
 	}
-	if len(frames) == 0 {
+	if len(frames) < 2 { // the message names the innermost
 		return ""
 	}
 	return "\n" + formatStack(frames)

@@ -42,7 +42,7 @@ func newBenchGossip() *cobra.Command {
 	flags.BoolVar(&f.Paper, "paper", false, "with --fail: use the setup of the HyParView paper")
 	flags.IntVar(&f.Repeat, "repeat", 1, "runs of each case, for confidence intervals")
 	flags.Uint64Var(&f.Seed, "seed", 1, "seed of the first run of each case")
-	flags.StringVar(&f.Curve, "curve", "", "measure delay against message size, or against load up to saturation: size or load")
+	flags.StringVar(&f.Curve, "curve", "", "measure delay against size, or against load up to saturation")
 	flags.BoolVar(&f.all, "all", false, "also show the metrics that only explain others")
 	flags.StringVar(&f.plot, "plot", "", "plot the results to `FILE`, .svg or .png")
 	return cmd

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -51,7 +52,9 @@ func TestSetup(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			for stub, text := range c.stubs {
+			stubs := map[string]string{"python3": ""}
+			maps.Copy(stubs, c.stubs)
+			for stub, text := range stubs {
 				if err := os.WriteFile(filepath.Join(bin, stub), []byte("#!"+filepath.Join(bin, "bash")+"\n"+text+"\n"), 0o755); err != nil {
 					t.Fatal(err)
 				}

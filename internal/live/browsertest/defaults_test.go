@@ -47,6 +47,9 @@ func TestSetupHasSimulatorDefaults(t *testing.T) {
 			t.Fatal(err)
 		}
 		config.Broadcast = gossip.DefaultPolicy() // which a node uses if it has none
+		if config.Page == 0 {                     // the simulator passes the default that the node declares
+			config.Page = int(simulated[s.Beacon].FieldByName("Page").Int())
+		}
 		for field, value := range reflect.ValueOf(config).Fields() {
 			got, want := describe(value), describe(simulated[s.Beacon].FieldByName(field.Name))
 			if got != want && !slices.Contains(ofHost, field.Name) {

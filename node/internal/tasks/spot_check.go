@@ -21,8 +21,8 @@ func (d *directory) remember(ruling *attempt) {
 	for _, a := range ruling.task.attempts {
 		k.seenBy[a.worker.owner] = true
 	}
-	for _, o := range ruling.task.tried {
-		k.seenBy[o] = true
+	for _, failed := range ruling.task.tried {
+		k.seenBy[failed] = true
 	}
 	if d.known = append(d.known, k); len(d.known) > maxKnown {
 		d.known = slices.Delete(d.known, 0, 1)

@@ -26,12 +26,14 @@ type replica struct {
 	life   uint32 // counted over the recorded boots, and at least the driver's count
 	player *sim.Player
 	disk   diskimage.Image
+	down   bool // its recording has ended, and the host boots again later
 }
 
 // Play replays the steps up to a time in their merged order, and returns the hosts as they are then. Observers see the events
 // with hosts' numbers in place of addresses, requests numbered across boots, a crash between two boots of a host, and a sample before that crash.
 func (r *Run) Play(ctx context.Context, until time.Duration, observers ...sim.Checker) (sim.View, error) {
 	w := &world{run: r, nodes: map[sim.HostID]*replica{}, observers: observers}
+	last := r.lastBeforeRestarts()
 	for _, m := range r.order {
 		if m.at.At > until {
 			break
@@ -43,8 +45,34 @@ func (r *Run) Play(ctx context.Context, until time.Duration, observers ...sim.Ch
 		if err != nil {
 			return nil, err
 		}
+		if last[m] {
+			w.crash(m)
+		}
 	}
 	return w, nil
+}
+
+// lastBeforeRestarts returns the last step of each boot that another of its host follows.
+func (r *Run) lastBeforeRestarts() map[*moment]bool {
+	last, previous := map[*moment]bool{}, map[sim.HostID]*moment{}
+	for _, m := range r.order {
+		before := previous[m.boot.Host]
+		if before != nil && before.boot != m.boot {
+			last[before] = true
+		}
+		previous[m.boot.Host] = m
+	}
+	return last
+}
+
+// crash ends a boot at its last recorded step. At any later time, a view that was about to be updated would seem stale.
+func (w *world) crash(m *moment) {
+	for _, o := range w.observers {
+		o.Sample(m.at.At, w)
+	}
+	n := w.nodes[m.boot.Host]
+	n.down = true
+	w.show(&sim.Event{Key: sim.Key{At: m.at.At}, Index: -1, Kind: sim.OnCrash, Host: m.boot.Host, Life: n.life, What: sim.TabCrash.String()})
 }
 
 func (w *world) step(m *moment) error {
@@ -75,10 +103,6 @@ func (w *world) boot(m *moment) error {
 	h, life := m.boot.Host, max(m.boot.Life, 1)
 	if earlier := w.nodes[h]; earlier != nil {
 		life = max(life, earlier.life+1)
-		for _, o := range w.observers {
-			o.Sample(m.at.At, w)
-		}
-		w.show(&sim.Event{Key: sim.Key{At: m.at.At}, Index: -1, Kind: sim.OnCrash, Host: h, Life: earlier.life, What: sim.TabCrash.String()})
 	}
 	player, err := m.boot.newPlayer()
 	w.nodes[h] = &replica{life: life, player: player}
@@ -164,7 +188,10 @@ func namesRequest(n *step.Note) bool {
 
 func (w *world) Hosts() int { return len(w.run.Hosts) }
 
-func (w *world) Up(h sim.HostID) bool { return w.nodes[h] != nil && w.nodes[h].player.Up() }
+func (w *world) Up(h sim.HostID) bool {
+	n := w.nodes[h]
+	return n != nil && !n.down && n.player.Up()
+}
 
 func (w *world) Liar(sim.HostID) bool { return false }
 

@@ -20,7 +20,7 @@ func runStages(t *testing.T, mode string, env ...string) (string, int) {
 	const standIn = "#!/usr/bin/env bash\nline=\"${0##*/} $*\"\necho \"$line\"\n[[ $line != *\"${BROKEN:-nothing}\"* ]]\n"
 	root := t.TempDir()
 	files := map[string]string{"scripts/test.sh": string(script)}
-	for _, name := range []string{"bin/go", "bin/make", "bin/lgos-sim", "scripts/setup.sh", "scripts/gun.sh", "scripts/external.sh", "scripts/peers.sh", "scripts/tiptap.sh", "scripts/readers.sh", "scripts/web.sh", "scripts/each.sh", "scripts/mutants.sh"} {
+	for _, name := range []string{"bin/go", "bin/make", "bin/lgos-sim", "scripts/setup.sh", "scripts/external.sh", "scripts/tiptap.sh", "scripts/readers.sh", "scripts/web.sh", "scripts/each.sh", "scripts/mutants.sh"} {
 		files[name] = standIn
 	}
 	for name, text := range files {
@@ -42,7 +42,7 @@ func runStages(t *testing.T, mode string, env ...string) (string, int) {
 func TestFailingStageFailsTheRun(t *testing.T) {
 	failedLine := regexp.MustCompile(`(?m)^FAIL +(\w+) +\d+ s`)
 	for _, c := range []struct{ modes, broken, stage string }{
-		{"quick short all", "gun.sh", "setup"},
+		{"quick short all", "external.sh", "setup"},
 		{"quick short all", "web.sh install", "setup"},
 		{"quick short all", "make --no-print-directory build", "build"},
 		{"quick short all", "directory check", "lint"},

@@ -23,7 +23,8 @@ func (b *builder) planScenario() Scenario {
 	files := maps.Clone(b.data.bytes)
 	delete(files, generated)
 	read := len(files)
-	if maps.DeleteFunc(files, func(_ string, content []byte) bool { return len(content) > maxStoredFile }); len(files) == read && !spec.External(&s) {
+	maps.DeleteFunc(files, func(_ string, content []byte) bool { return len(content) > maxStoredFile })
+	if len(files) == read && !spec.External(&s) {
 		s.DataFolder = ""
 	}
 	return spec.WithStoredData(s, files)

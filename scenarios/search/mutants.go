@@ -167,7 +167,8 @@ func (w *mutantBuilder) testMutant(m *Mutant) (f Fate) {
 		binary, w = w.switchedBinary(), w.activating(m.Name)
 	} else {
 		defer os.Remove(binary)
-		if f.Status, f.Why = w.buildAlone(binary, m, Lean); f.Status != "" {
+		f.Status, f.Why = w.buildAlone(binary, m, Lean)
+		if f.Status != "" {
 			return f
 		}
 	}

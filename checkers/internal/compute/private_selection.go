@@ -225,7 +225,8 @@ func (v *privateTasks) checkDraw(e *sim.Event, h *taskHost, a *attempt) {
 			load++
 		}
 	}
-	if v.p.workerLoad.Check(); load >= h.limit(truth.WorkerLoad) {
+	v.p.workerLoad.Check()
+	if load >= h.limit(truth.WorkerLoad) {
 		v.p.workerLoad.Fail(t.violation(a.at, a.peer).Event(e.ID()),
 			"host %d gave task %s to host %d, which had %d of its attempts open", t.host, t, a.peer, load)
 	}

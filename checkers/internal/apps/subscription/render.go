@@ -37,7 +37,8 @@ func viewMembers(s *apps.Scene, f apps.Values) apps.Object {
 func viewPlan(s *apps.Scene, f apps.Values) apps.Object {
 	a, plan, view := accessIn(s), f.Element("plan"), apps.Object{"plan": nil, "sales": nil}
 	sold := slices.DeleteFunc(a.records(), func(e apps.ID) bool { return !s.Is(plan, "Plan") || planOf(s, e) != plan })
-	if view["subscriptions"] = newest(s, f, sold, a.subscription); s.Is(plan, "Plan") {
+	view["subscriptions"] = newest(s, f, sold, a.subscription)
+	if s.Is(plan, "Plan") {
 		view["plan"] = a.plan(plan)
 	}
 	var holders []decode.Key

@@ -33,7 +33,7 @@ func (l *Launcher) choices() (list []Artefact) {
 		if m.Stable == (Hash{}) {
 			order[0] = bundled.Hash
 		}
-		if l.inCohort() {
+		if m.Candidate != (Hash{}) && l.inCohort() {
 			order = slices.Insert(order, 0, m.Candidate)
 		}
 	}
@@ -63,7 +63,7 @@ func (l *Launcher) mayRun(h Hash) bool {
 // that cannot go on with its release: a clock that runs far ahead must not lock its user out.
 func (l *Launcher) missing() *Artefact {
 	list := l.choices()
-	if len(list) == 0 || l.file(list[0].Hash) != nil {
+	if len(list) == 0 || l.stored(list[0].Hash) || l.file(list[0].Hash) != nil {
 		return nil
 	}
 	if l.expired() && !l.mustLeave() {

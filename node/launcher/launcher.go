@@ -11,6 +11,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -22,13 +23,16 @@ type Node interface {
 
 // Config is what ships with a launcher.
 type Config struct {
-	Root  [32]byte      // the developer's first public key
+	Root  [32]byte      // the developer's first public key, from which all rotations begin
 	Check time.Duration // the interval between two fetches of the manifest
 
 	Bundled     Artefact // the release that was installed with the launcher, and needs no manifest
-	BundledFile []byte
+	BundledFile []byte   // may be nil, and Bundled.Size then 0: that release is then not offered to peers
 
-	// Start returns the node in an artefact, which must refuse links to releases below minimum.
+	Skip []Hash // artefacts that the host has just failed to start. Load passes over them, and they stay on the disk
+
+	// Start returns the node in an artefact, which must refuse links to releases below minimum. For the bundled release it
+	// gets BundledFile, even if that is nil.
 	Start func(artefact []byte, minimum uint8) Node
 }
 
@@ -87,17 +91,47 @@ func (l *Launcher) Load(disk []step.Record) {
 	}
 	l.loaded = true
 	l.read(disk)
+	keepCurrent := false // it may be the only reason to keep an artefact that is skipped
 	for _, a := range l.choices() {
-		if file := l.file(a.Hash); file != nil {
-			minimum := l.minimum()
-			if minimum > a.Release {
-				minimum = 0 // an outdated node keeps the peers that still accept it, and may get its update from them
-			}
-			l.node, l.running = l.cfg.Start(file, minimum), a
-			l.dirty, l.current = l.dirty || l.current != a.Hash, a.Hash
-			return
+		if !l.stored(a.Hash) {
+			continue
+		}
+		if slices.Contains(l.cfg.Skip, a.Hash) {
+			keepCurrent = keepCurrent || a.Hash == l.current
+			continue
+		}
+		minimum := l.minimum()
+		if minimum > a.Release {
+			minimum = 0 // an outdated node keeps the peers that still accept it, and may get its update from them
+		}
+		l.node, l.running = l.cfg.Start(l.file(a.Hash), minimum), a
+		if !keepCurrent && l.current != a.Hash {
+			l.current = a.Hash
+			l.dirty = true
+		}
+		return
+	}
+}
+
+// Running returns the artefact that Load has started. It reports false if there is none.
+func (l *Launcher) Running() (Artefact, bool) { return l.running, l.running != Artefact{} }
+
+// Next returns the artefact that the next boot would start from what is on the disk now, whatever Config.Skip says. It
+// reports false if there is none, or before Load.
+func (l *Launcher) Next() (Artefact, bool) {
+	if !l.loaded {
+		return Artefact{}, false
+	}
+	next := Launcher{cfg: l.cfg, manifest: l.saved.manifest}
+	next.device = l.saved.device
+	next.current = l.saved.current
+	next.diskNeeds = journal.OldestReader(l.stamps)
+	for _, a := range next.choices() {
+		if l.stored(a.Hash) || slices.Contains(l.dropped, a.Hash) {
+			return a, true
 		}
 	}
+	return Artefact{}, false
 }
 
 // Step handles the launcher's own inputs, and passes all others to the node.

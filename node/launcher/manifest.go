@@ -52,7 +52,8 @@ type Artefact struct {
 	Withdrawn  bool   `cbor:"withdrawn"`
 }
 
-// Rotation replaces the signing key by Key. Both keys sign it.
+// Rotation replaces the signing key by Key, which signs it too. ByOld is the signature of the key that it replaces (see
+// Rotate), or that of the root key (see Appoint). The prefix of the signed text tells which.
 type Rotation struct {
 	_            struct{} `cbor:",toarray"`
 	Key          [ed25519.PublicKeySize]byte
@@ -72,6 +73,7 @@ type envelope struct {
 type signed struct {
 	Manifest
 	rotations []Rotation
+	appointed bool // the rotations are appointments
 	file      []byte
 }
 
@@ -100,24 +102,74 @@ func (m *signed) cost() time.Duration {
 }
 
 // continues reports whether m has every rotation that an earlier manifest has. Otherwise a retired key has signed m, or
-// one of its rotations.
+// one of its rotations. It compares keys and not signatures: the thief of a key can sign that key's rotation again, with
+// another nonce, and the genuine one would then never match.
 func (m *signed) continues(earlier *signed) bool {
-	return earlier == nil || len(m.rotations) >= len(earlier.rotations) && slices.Equal(m.rotations[:len(earlier.rotations)], earlier.rotations)
+	if earlier == nil || len(earlier.rotations) == 0 {
+		return true
+	}
+	sameKey := func(a, b Rotation) bool { return a.Key == b.Key }
+	return m.appointed == earlier.appointed &&
+		len(m.rotations) >= len(earlier.rotations) && slices.EqualFunc(m.rotations[:len(earlier.rotations)], earlier.rotations, sameKey)
 }
 
-func rotationText(index int, from, to []byte) []byte {
-	return slices.Concat([]byte("lgos-rotation-1"), []byte{byte(index)}, from, to)
+// The prefixes of the texts that the two kinds of rotation sign.
+const (
+	rotationPrefix    = "lgos-rotation-1"
+	appointmentPrefix = "lgos-appointment-1"
+)
+
+func rotationText(prefix string, index int, from, to []byte) []byte {
+	return slices.Concat([]byte(prefix), []byte{byte(index)}, from, to)
+}
+
+// signedBy reports whether a signer and the rotation's own key have signed a text.
+func (r *Rotation) signedBy(signer [32]byte, text []byte) bool {
+	return ed25519.Verify(signer[:], text, r.ByOld[:]) && ed25519.Verify(r.Key[:], text, r.ByNew[:])
+}
+
+// signingKey verifies rotations, and returns the key to which they lead. The first decides whether all are appointments.
+func signingKey(rotations []Rotation, root [32]byte) (key [32]byte, appointed bool, err error) {
+	key = root
+	for i, r := range rotations {
+		byRoot := (i == 0 || appointed) && r.signedBy(root, rotationText(appointmentPrefix, i, key[:], r.Key[:]))
+		switch {
+		case byRoot:
+			appointed = true
+		case appointed:
+			return key, false, fmt.Errorf("key rotation %d is not signed by the root key and the new key", i+1)
+		case !r.signedBy(key, rotationText(rotationPrefix, i, key[:], r.Key[:])):
+			return key, false, fmt.Errorf("key rotation %d is not signed by both keys", i+1)
+		}
+		key = r.Key
+	}
+	return key, appointed, nil
 }
 
 func manifestText(rotations int, body []byte) []byte {
 	return slices.Concat([]byte("lgos-manifest-1"), []byte{byte(rotations)}, body)
 }
 
-// Rotate returns the rotations extended by one from the key old to the key next.
+// Rotate returns the rotations extended by one from the key old to the key next. None of them may be an appointment.
 func Rotate(rotations []Rotation, old, next ed25519.PrivateKey) []Rotation {
+	return extend(rotations, rotationPrefix, old.Public().(ed25519.PublicKey), old, next)
+}
+
+// Appoint returns the rotations extended by an appointment, with which the root key makes next the signing key. All of them
+// must be appointments. The root key can then stay offline: the thief of a signing key cannot rotate it, and the next
+// appointment displaces him.
+func Appoint(rotations []Rotation, root, next ed25519.PrivateKey) []Rotation {
+	replaced := root.Public().(ed25519.PublicKey)
+	if len(rotations) > 0 {
+		replaced = rotations[len(rotations)-1].Key[:]
+	}
+	return extend(rotations, appointmentPrefix, replaced, root, next)
+}
+
+func extend(rotations []Rotation, prefix string, replaced ed25519.PublicKey, signer, next ed25519.PrivateKey) []Rotation {
 	key := next.Public().(ed25519.PublicKey)
-	text := rotationText(len(rotations), old.Public().(ed25519.PublicKey), key)
-	r := Rotation{Key: [32]byte(key), ByOld: [64]byte(ed25519.Sign(old, text)), ByNew: [64]byte(ed25519.Sign(next, text))}
+	text := rotationText(prefix, len(rotations), replaced, key)
+	r := Rotation{Key: [32]byte(key), ByOld: [64]byte(ed25519.Sign(signer, text)), ByNew: [64]byte(ed25519.Sign(next, text))}
 	return append(slices.Clip(rotations), r)
 }
 
@@ -125,6 +177,15 @@ func Rotate(rotations []Rotation, old, next ed25519.PrivateKey) []Rotation {
 func Sign(m *Manifest, rotations []Rotation, key ed25519.PrivateKey) []byte {
 	body := encode(m)
 	return encode(envelope{Rotations: rotations, Body: body, Signature: [64]byte(ed25519.Sign(key, manifestText(len(rotations), body)))})
+}
+
+// Open verifies a manifest's file against the root key, and returns the manifest and its rotations. It ignores the expiry.
+func Open(file []byte, root [32]byte) (Manifest, []Rotation, error) {
+	m, err := open(file, root)
+	if err != nil {
+		return Manifest{}, nil, err
+	}
+	return m.Manifest, m.rotations, nil
 }
 
 // open verifies a manifest's file against the root key, and decodes it.
@@ -136,18 +197,14 @@ func open(file []byte, root [32]byte) (*signed, error) {
 	if err := decode(file, &e); err != nil || !bytes.Equal(encode(e), file) {
 		return nil, errors.New("the manifest is malformed")
 	}
-	key := root
-	for i, r := range e.Rotations {
-		text := rotationText(i, key[:], r.Key[:])
-		if !ed25519.Verify(key[:], text, r.ByOld[:]) || !ed25519.Verify(r.Key[:], text, r.ByNew[:]) {
-			return nil, fmt.Errorf("key rotation %d is not signed by both keys", i+1)
-		}
-		key = r.Key
+	key, appointed, err := signingKey(e.Rotations, root)
+	if err != nil {
+		return nil, err
 	}
 	if !ed25519.Verify(key[:], manifestText(len(e.Rotations), e.Body), e.Signature[:]) {
 		return nil, errors.New("the manifest is not signed by the developer's key")
 	}
-	m := &signed{rotations: e.Rotations, file: file}
+	m := &signed{rotations: e.Rotations, appointed: appointed, file: file}
 	if err := decode(e.Body, &m.Manifest); err != nil {
 		return nil, fmt.Errorf("the manifest's body is malformed: %w", err)
 	}

@@ -41,6 +41,9 @@ func (l *Launcher) applyMinimum() {
 // user sign in and take their data out.
 func (l *Launcher) deny(in *step.Request) bool {
 	why := "every installed release is withdrawn or cannot read this device's data"
+	if len(l.cfg.Skip) > 0 {
+		why = "no installed release could be started"
+	}
 	if l.node != nil {
 		if !l.outdated || rescuesData(in.Body) {
 			return false

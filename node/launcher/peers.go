@@ -90,7 +90,7 @@ func (l *Launcher) have() []byte {
 	v := l.manifest.version()
 	f := Frame{Kind: Have, Rotations: v.rotations, Sequence: v.sequence}
 	for _, a := range l.choices() {
-		if l.stored(a.Hash) {
+		if l.stored(a.Hash) && l.file(a.Hash) != nil {
 			f.Offers = append(f.Offers, a.Hash)
 		}
 	}

@@ -21,10 +21,21 @@ type records struct {
 	diskNeeds uint8          // the oldest disk format that could read the node's records at boot
 	storage   step.Estimate  // the latest one
 
+	saved, saving smallRecords  // as the disk has them, and as the last commit of them has
+	dropped       []Hash        // the verified artefacts among the obsolete ones
+	stamps        []step.Record // the node's records under journal.FormatPrefix, as it has last written them
+
 	dirty      bool          // the manifest or current has changed since they were last committed
 	unsaved    *heldArtefact // verified, but not on the disk yet
 	committing bool
 	paused     bool // the disk has failed or lacks room, so no commit is tried until the next check
+}
+
+// smallRecords are the records from which a boot derives its choices.
+type smallRecords struct {
+	manifest *signed
+	device   []byte
+	current  Hash
 }
 
 type heldArtefact struct {
@@ -66,6 +77,19 @@ func (l *Launcher) read(disk []step.Record) {
 		}
 	}
 	l.dirty = len(l.obsolete) > 0 || l.manifest != nil && l.device == nil
+	l.saved = smallRecords{l.manifest, l.device, l.current}
+	l.followStamps(disk, nil)
+}
+
+// followStamps records a change of the node's records that say which releases can read its disk.
+func (l *Launcher) followStamps(put []step.Record, deleted []string) {
+	l.stamps = slices.DeleteFunc(l.stamps, func(r step.Record) bool { return slices.Contains(deleted, r.Key) })
+	for _, r := range put {
+		if strings.HasPrefix(r.Key, journal.FormatPrefix) {
+			l.stamps = slices.DeleteFunc(l.stamps, func(old step.Record) bool { return old.Key == r.Key })
+			l.stamps = append(l.stamps, r)
+		}
+	}
 }
 
 // stored reports whether the next boot will find an artefact.
@@ -118,11 +142,13 @@ func (l *Launcher) saveRecords() {
 			useless := !l.mayRun(a.Hash)
 			if useless {
 				l.obsolete = append(l.obsolete, artefactKey(a.Hash))
+				l.dropped = append(l.dropped, a.Hash)
 			}
 			return useless
 		})
 	}
 	l.out.Commit(recordsCommit, true, put, l.obsolete)
+	l.saving = smallRecords{l.manifest, l.device, l.current}
 	l.dirty = false
 }
 
@@ -142,7 +168,8 @@ func (l *Launcher) onCommitted(in *step.Committed) bool {
 	case in.ID == recordsCommit && l.paused:
 		l.dirty = true
 	case in.ID == recordsCommit:
-		l.obsolete = nil
+		l.obsolete, l.dropped = nil, nil
+		l.saved = l.saving
 	case !l.paused:
 		n := l.note(step.UpdateStaged)
 		n.Op, n.N, n.Peer = l.unsaved.Hash, int64(l.unsaved.Release), l.unsaved.from

@@ -43,7 +43,7 @@ func (l *Launcher) relay(in step.Input) {
 	}
 }
 
-// pass steps the node, and records what it does to its connections.
+// pass steps the node, and records what it does to its connections and to the format of its disk.
 func (l *Launcher) pass(in step.Input) {
 	if l.node == nil {
 		return
@@ -54,6 +54,8 @@ func (l *Launcher) pass(in step.Input) {
 		switch e := e.(type) {
 		case *step.Dial:
 			l.addLink(e.Conn, e.Peer)
+		case *step.Commit:
+			l.followStamps(e.Put, e.Delete)
 		case *step.Close:
 			l.removeLink(e.Conn)
 		case *step.Send:

@@ -51,6 +51,7 @@ func modules() []module.Module {
 		common.Module(),
 		hub.Module(),
 		subscriptionapp.Module(),
+		subscriptionapp.AdmissionModule(),
 		ingestion.Module(),
 		ingestion.ImageModule(),
 		messenger.Module(),

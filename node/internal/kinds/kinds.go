@@ -186,6 +186,9 @@ var table = map[string]Kind{
 	"retire_plan":         application(),
 	"record_subscription": application(),
 	"cancel_subscription": application(),
+	"create_invitation":   {Schema: 5, Sealable: true},
+	"withdraw_invitation": {Schema: 5, Sealable: true},
+	"use_invitation":      {Schema: 5, Sealable: true},
 
 	// Ingestion.
 	"ingest_file": application(),

@@ -26,7 +26,8 @@ func Lasting(name string) bool {
 		"add_prerequisite", "remove_prerequisite",
 
 		"set_profile", "delete_profile", "configure_space", "define_policy", "delete_policy", "define_role", "delete_role",
-		"define_plan", "update_plan", "retire_plan", "record_subscription", "cancel_subscription":
+		"define_plan", "update_plan", "retire_plan", "record_subscription", "cancel_subscription",
+		"create_invitation", "withdraw_invitation", "use_invitation":
 		return true
 	}
 	return false

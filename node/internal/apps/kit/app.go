@@ -12,6 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
@@ -25,7 +26,7 @@ const PromiseSchema = 5
 // App declares an application.
 type App struct {
 	Name   string
-	Since  uint8 // the node release that introduced its requests, if that is later than 4
+	Since  uint8 // the node release and the schema that introduced its requests and types, if that is later than 4
 	Types  []Type
 	Writes map[string]Write // by the name of the request, which is also the kind of its operation
 	Views  map[string]View
@@ -59,7 +60,7 @@ func (app App) Module() module.Module {
 		m = module.WithService(m, func(in *instance, h module.ServiceHost) { app.Service(Service{h, in}) })
 	}
 	for _, t := range app.Types {
-		m.Rules = append(m.Rules, t.rules()...)
+		m.Rules = append(m.Rules, t.rules(uint64(max(Schema, app.Since)))...)
 	}
 	return m
 }
@@ -133,11 +134,25 @@ func (w Write) serve(in *instance, r module.Request) error {
 		return r.Wrap(err)
 	}
 	d := s.NewDraft(r.Name)
-	if err := w.Draft(s, a, d); err != nil {
+	err = w.Draft(s, a, d)
+	_, isVerbatim := err.(verbatim)
+	switch {
+	case isVerbatim:
+		return err
+	case err != nil:
 		return r.Wrap(err)
 	}
 	return in.host.Author(r, d.Draft)
 }
+
+// Verbatim returns a denial for a Draft whose reason is the sentence alone, without the name of the request before it.
+func Verbatim(code step.DenialCode, sentence string) error {
+	return verbatim{&step.Denial{Code: code, Why: sentence}}
+}
+
+type verbatim struct{ *step.Denial }
+
+func (v verbatim) Unwrap() error { return v.Denial }
 
 // RoleName returns the name by which views show a role.
 func RoleName(r op.Role) string { return [...]string{"none", "guest", "member", "admin", "owner"}[r] }

@@ -46,9 +46,12 @@ func Admins() module.Who { return module.Who{Role: op.Admin} }
 // Registers returns a list with one group of registers.
 func Registers(by module.Who, names ...string) []Props { return []Props{{by, names}} }
 
-func (t Type) rules() (all []module.Rule) {
+func (t Type) rules(since uint64) (all []module.Rule) {
 	add := func(r module.Rule, code op.Code, by module.Who) {
-		if r.Codes, r.By, r.Since = []op.Code{code}, by, Schema; by != (module.Who{}) {
+		r.Codes = []op.Code{code}
+		r.By = by
+		r.Since = since
+		if by != (module.Who{}) {
 			all = append(all, r)
 		}
 	}
@@ -64,7 +67,8 @@ func (t Type) rules() (all []module.Rule) {
 		add(module.Rule{Type: r.Name, From: t.Name}, op.Delete, r.Delete)
 	}
 	for _, r := range t.Rules {
-		if r.Since = Schema; r.From == "" {
+		r.Since = since
+		if r.From == "" {
 			r.Type = t.Name
 		}
 		all = append(all, r)

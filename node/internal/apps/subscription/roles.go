@@ -15,6 +15,12 @@ import (
 // levels lists the roles that can be granted, from op.Guest up.
 func levels() []string { return []string{"guest", "member", "admin"} }
 
+// levelNamed returns the role that one of the levels names.
+func levelNamed(name string) op.Role { return op.Guest + op.Role(slices.Index(levels(), name)) }
+
+// levelOf returns the level of a role or an invitation. An unknown one counts as op.Guest.
+func levelOf(s *kit.Space, e op.Element) op.Role { return levelNamed(s.OneOf(e, "level", levels()...)) }
+
 // clause is a clause of a policy as requests and views have it. The fields are in the order of deterministic CBOR.
 type clause struct {
 	Kinds  []string `cbor:"kinds,omitempty"`
@@ -106,7 +112,7 @@ func (x scope) fields() kit.Object {
 // scopeOf returns what a live role gives.
 func scopeOf(s *kit.Space, role op.Element) scope {
 	return kit.Memo(s, "scope", role, func() scope {
-		x := scope{level: op.Guest + op.Role(slices.Index(levels(), s.OneOf(role, "level", levels()...)))}
+		x := scope{level: levelOf(s, role)}
 		policy, found := s.Target(role, limitedBy, policyType)
 		if found {
 			x.policy = parseClauses(s.Register(policy, "clauses"))

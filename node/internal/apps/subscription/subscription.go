@@ -4,8 +4,12 @@
 package subscription
 
 import (
+	"crypto/ed25519"
+
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // The types of vertex and relation.
@@ -17,6 +21,8 @@ const (
 	planType         = "Plan"
 	subscriptionType = "Subscription"
 	cancellationType = "Cancellation"
+	invitationType   = "Invitation"
+	useType          = "InvitationUse"
 
 	limitedBy    = "limited_by"
 	offers       = "offers"
@@ -30,6 +36,8 @@ const (
 	maxPeriodMS = 3660 * 24 * 3600 * 1000
 	maxEpochs   = 1000
 	maxListed   = 200
+	maxUses     = 1000
+	maxExpiry   = 1<<53 - 1 // Unix milliseconds; the greatest integer that JavaScript keeps exactly
 )
 
 // Module returns the module.
@@ -101,5 +109,47 @@ func types() []kit.Type {
 			Registers: append(kit.Registers(admins, "cancelled"), kit.Registers(fixed, "holder", "grant", "plan_name", "price", "currency")...),
 		},
 		{Name: cancellationType, Create: kit.Anyone(), Relations: relation(cancels, subscriptionType)},
+	}
+}
+
+// AdmissionModule returns the requests that node release 5 added: invitations, and the list of delegates.
+func AdmissionModule() module.Module {
+	key := kit.Bytes(ed25519.PublicKeySize, ed25519.PublicKeySize)
+	limit := kit.Int(1, maxListed).Optional()
+	return kit.App{
+		Name: "subscription", Since: wire.V5,
+		Types: invitationTypes(),
+		Writes: map[string]kit.Write{
+			"create_invitation": {
+				Fields: kit.Fields{
+					"key": key, "level": kit.OneOf(levels()...), "expires": kit.Int(1, maxExpiry), "uses": kit.Int(1, maxUses),
+					"note": kit.Text(0, 100).Optional(),
+				},
+				Draft: createInvitation,
+			},
+			"withdraw_invitation": {Fields: kit.Fields{"invitation": kit.Element(invitationType)}, Draft: withdrawInvitation},
+			"use_invitation": {
+				Fields: kit.Fields{
+					"key": key, "user": kit.Identity(), "signature": kit.Bytes(ed25519.SignatureSize, ed25519.SignatureSize),
+				},
+				Draft: useInvitation,
+			},
+		},
+		Views: map[string]kit.View{
+			"view_invitations": {Fields: kit.Fields{"limit": limit}, Render: viewInvitations},
+			"view_delegates":   {Fields: kit.Fields{"limit": limit}, Render: viewDelegates},
+		},
+	}.Module()
+}
+
+func invitationTypes() []kit.Type {
+	admins, fixed := kit.Admins(), kit.AtCreation()
+	withdrawal := module.Rule{Codes: []op.Code{op.Register}, Prop: "withdrawn", By: admins, Value: []byte{0xf5}} // only to true
+	return []kit.Type{
+		{
+			Name: invitationType, Create: admins, Rules: []module.Rule{withdrawal},
+			Registers: kit.Registers(fixed, "key", "level", "expires", "uses", "note"),
+		},
+		{Name: useType, Create: admins, Registers: kit.Registers(fixed, "key", "user")},
 	}
 }

@@ -1,0 +1,56 @@
+package subscription
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// delegate is a user to whom an issuer delegates a role.
+type delegate struct {
+	user, issuer op.Key
+	role         op.Role
+}
+
+// delegates returns each pair of a user and an issuer with a delegation that holds, and the highest role of their
+// delegations. They are sorted by issuer and then by user.
+func delegates(s *kit.Space) []delegate {
+	return kit.Memo(s, "delegates", op.Element{}, func() (all []delegate) {
+		roster := s.Roster()
+		for user := range roster.Members() {
+			for _, h := range roster.Holdings(user) {
+				if h.Op.Kind == op.RightsDelegate {
+					all = append(all, delegate{user, h.Issuer, h.Role})
+				}
+			}
+		}
+		slices.SortFunc(all, func(a, b delegate) int {
+			return cmp.Or(a.issuer.Compare(b.issuer), a.user.Compare(b.user), cmp.Compare(b.role, a.role))
+		})
+		return slices.CompactFunc(all, func(a, b delegate) bool { return a.user == b.user && a.issuer == b.issuer })
+	})
+}
+
+// shownDelegate is an item of view_delegates.
+type shownDelegate struct {
+	User   op.Key `cbor:"user"`
+	Issuer op.Key `cbor:"issuer"`
+	Role   string `cbor:"role"`
+}
+
+// viewDelegates lists the user's own delegations first, since any member can make enough to fill the limit.
+func viewDelegates(s *kit.Space, a kit.Args) kit.Object {
+	var own, others []shownDelegate
+	for _, d := range delegates(s) {
+		shown := shownDelegate{d.user, d.issuer, kit.RoleName(d.role)}
+		switch {
+		case d.user == s.Me || d.issuer == s.Me:
+			own = append(own, shown)
+		case s.Role >= op.Member:
+			others = append(others, shown)
+		}
+	}
+	return kit.Object{"delegates": kit.Leading(a, append(own, others...))}
+}

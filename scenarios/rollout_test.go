@@ -102,6 +102,7 @@ func TestRolloutScenariosAreNotVacuous(t *testing.T) {
 		"expired-manifest":  {"upgrades": {6, 12}},
 		"poisoned-artefact": {"artefacts refused": {13, 1e3}, "artefacts from peers": {1, 13}, "manifests refused": {13, 1e3}},
 		"rotated-key":       {"upgrades": {14, 16}, "manifests refused": {16, 1e3}},
+		"offline-key":       {"upgrades": {12, 12}, "manifests refused": {12, 1e3}, "artefacts staged": {24, 24}},
 		"minimum-version":   {"requests denied as outdated": {2, 1e3}, "links refused as outdated": {1, 1e4}, "upgrades": {15, 15}},
 		"update-from-peers": {"artefacts from peers": {12, 12}, "upgrades": {14, 14}},
 	}

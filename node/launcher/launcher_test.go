@@ -18,6 +18,7 @@ type fakeNode struct {
 	release, minimum uint8
 	boot             step.Boot
 	credit, backlog  int
+	put              []step.Record // what it commits in its next step
 }
 
 func (*fakeNode) Inspect(string) []byte { return nil }
@@ -31,6 +32,10 @@ func (n *fakeNode) Step(_ step.Now, in step.Input, out *step.Effects) {
 	case *step.Request:
 		out.Reply(in.ID, step.Shown, nil)
 	}
+	if n.put != nil {
+		out.Commit(1, true, n.put, nil)
+		n.put = nil
+	}
 	for n.backlog > 0 && n.credit > 0 {
 		size := min(n.backlog, 7000)
 		n.backlog, n.credit = n.backlog-size, n.credit-size
@@ -38,13 +43,14 @@ func (n *fakeNode) Step(_ step.Now, in step.Input, out *step.Effects) {
 	}
 }
 
-// host drives a launcher whose bundled release is 3. Commits succeed at once.
+// host drives a launcher whose bundled release is 3. Commits complete at once.
 type host struct {
 	*testing.T
 	*Launcher
 	inner    *fakeNode
 	clock    step.Now
 	estimate step.Estimate
+	full     bool // commits fail
 	disk     map[string][]byte
 	timers   map[step.TimerID]time.Duration
 	jobs     map[uint64]bool
@@ -53,13 +59,21 @@ type host struct {
 	reply    step.Reply
 }
 
-func boot(t *testing.T, disk map[string][]byte) *host {
+func boot(t *testing.T, disk map[string][]byte) *host { return bootWith(t, disk, func(*Config) {}) }
+
+// bootWith is boot with a changed configuration. A node that is started without a file has release 0.
+func bootWith(t *testing.T, disk map[string][]byte, change func(*Config)) *host {
 	h := &host{T: t, clock: step.Now{Wall: wall0}, disk: map[string][]byte{}, timers: map[step.TimerID]time.Duration{}, jobs: map[uint64]bool{}}
 	file, bundled := artefact(3)
-	h.Launcher = New(Config{Root: root(), Check: time.Minute, Bundled: bundled, BundledFile: file, Start: func(file []byte, minimum uint8) Node {
-		h.inner = &fakeNode{release: file[0], minimum: minimum}
+	cfg := Config{Root: root(), Check: time.Minute, Bundled: bundled, BundledFile: file, Start: func(file []byte, minimum uint8) Node {
+		h.inner = &fakeNode{minimum: minimum}
+		if file != nil {
+			h.inner.release = file[0]
+		}
 		return h.inner
-	}})
+	}}
+	change(&cfg)
+	h.Launcher = New(cfg)
 	in := &step.Boot{Life: 1}
 	for _, k := range slices.Sorted(maps.Keys(disk)) {
 		h.disk[k], in.Disk = disk[k], append(in.Disk, step.Record{Key: k, Value: disk[k]})
@@ -75,6 +89,10 @@ func (h *host) step(in step.Input) {
 	for _, e := range out.List {
 		switch e := e.(type) {
 		case *step.Commit:
+			if h.full {
+				done = append(done, &step.Committed{ID: e.ID, Err: step.QuotaExceeded})
+				continue
+			}
 			for _, k := range e.Delete {
 				delete(h.disk, k)
 			}

@@ -57,10 +57,16 @@ func (c *Checker) verify(file []byte) *manifest {
 	if c.cbor.Unmarshal(file, &envelope) != nil {
 		return nil
 	}
-	m, key := &manifest{}, c.truth.Rollout.Root[:]
+	root := c.truth.Rollout.Root[:]
+	m, key := &manifest{}, root
+	// If the first rotation is an appointment, the root key must sign them all. Otherwise each retired key signs one.
+	offline := len(envelope.Rotations) > 0 && rotates(envelope.Rotations[0], "lgos-appointment-1", 0, root, root)
 	for i, r := range envelope.Rotations {
-		text := slices.Concat([]byte("lgos-rotation-1"), []byte{byte(i)}, key, r[0])
-		if len(r[0]) != ed25519.PublicKeySize || !ed25519.Verify(key, text, r[1]) || !ed25519.Verify(r[0], text, r[2]) {
+		prefix, signer := "lgos-rotation-1", key
+		if offline {
+			prefix, signer = "lgos-appointment-1", root
+		}
+		if !rotates(r, prefix, i, key, signer) {
 			return nil
 		}
 		key, m.keys = r[0], append(m.keys, decode.ToKey(r[0]))
@@ -70,6 +76,12 @@ func (c *Checker) verify(file []byte) *manifest {
 		return nil
 	}
 	return m
+}
+
+// rotates reports whether a signer and the new key have signed the i-th rotation, which replaces the key old.
+func rotates(r [3][]byte, prefix string, i int, old, signer []byte) bool {
+	text := slices.Concat([]byte(prefix), []byte{byte(i)}, old, r[0])
+	return len(r[0]) == ed25519.PublicKeySize && ed25519.Verify(signer, text, r[1]) && ed25519.Verify(r[0], text, r[2])
 }
 
 // olderThan reports whether m precedes o. No manifest precedes every manifest.

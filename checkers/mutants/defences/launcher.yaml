@@ -6,6 +6,14 @@
   file: node/launcher/manifest.go
   mutants: [launcher-self-signed-rotation]
   test: TestRotation
+- defence: After an appointment, only the root key can replace the signing key.
+  file: node/launcher/manifest.go
+  mutants: [launcher-appointed-key-rotates]
+  test: TestAppointment
+- defence: Rotations are compared by their keys, since a thief can sign his key's rotation again.
+  file: node/launcher/manifest.go
+  untested: The simulated thief keeps the genuine signatures.
+  test: TestRotationSignedAgain
 - defence: A manifest must have every rotation that the host knows.
   file: node/launcher/manifest.go
   mutants: [launcher-follows-longer-chain]

@@ -105,6 +105,18 @@ func rotatedKey() Scenario {
 	return s
 }
 
+func offlineKey() Scenario {
+	s := withoutRealBuild(rolloutBase("offline-key", "A thief has the signing key and the static host, and hides the key's rotation. No host may follow his own rotation, and the offline root key must displace him on all.",
+		publication{At: 3 * time.Second, RotateKey: true}, publication{At: 4 * time.Second, Release: thisBuild}))
+	s.Rollout.OfflineKey = true
+	s.Faults = []Fault{
+		badHosting(fault.ServesHijackedRotation, 2*time.Second, 10*time.Second),
+		badHosting(fault.ServesRetiredKey, 9*time.Second, 15*time.Second),
+		restarts(22*time.Second, 30*time.Second, 1),
+	}
+	return s
+}
+
 func minimumVersion() Scenario {
 	s := rolloutBase("minimum-version", "This build becomes the minimum after a grace period, with wrong clocks. Hosts that have not restarted by then must tell their users why, and lose nothing. A host without a launcher is refused for good.",
 		publication{At: time.Second, Release: thisBuild}, publication{At: 4 * time.Second, Minimum: wire.Newest, Grace: 8 * time.Second})

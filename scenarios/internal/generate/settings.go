@@ -182,6 +182,7 @@ func (x *draft) supplyRollout(s *spec.Scenario) {
 		}})
 	}
 	x.restart(s, g.Name, 4*time.Second, x.Int("restarts", 1, 3))
+	s.Rollout.OfflineKey = x.OneIn("offline key", 2)
 }
 
 // restart reloads the tabs of a group, between a time and the end.

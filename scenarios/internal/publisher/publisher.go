@@ -73,7 +73,10 @@ func (p *Publisher) Root() [32]byte {
 // period ends, and one whenever the last has used up half its lifetime.
 func (p *Publisher) Publish(end time.Duration) error {
 	var e Edition
-	entries, key := p.rollout.Publish, p.key("developer", 0)
+	entries := p.rollout.Publish
+	if p.rollout.OfflineKey {
+		p.rotate(&e)
+	}
 	for at := time.Duration(0); at <= end; {
 		if len(p.Editions) == maxManifests {
 			return fmt.Errorf("rollout.expiry: with %v the run needs over %d manifests: raise it", p.rollout.Expiry, maxManifests)
@@ -84,11 +87,10 @@ func (p *Publisher) Publish(end time.Duration) error {
 		for ; len(entries) > 0 && entries[0].At == at; entries = entries[1:] {
 			p.apply(&e, entries[0])
 			if entries[0].RotateKey {
-				next := p.key("developer", len(e.rotations)+1)
-				e.rotations, key = launcher.Rotate(e.rotations, key, next), next
+				p.rotate(&e)
 			}
 		}
-		e.File = launcher.Sign(&e.Manifest, e.rotations, key)
+		e.File = launcher.Sign(&e.Manifest, e.rotations, p.key("developer", len(e.rotations)))
 		p.Editions = append(p.Editions, e)
 		at += p.rollout.Expiry / 2
 		if len(entries) > 0 {
@@ -99,6 +101,16 @@ func (p *Publisher) Publish(end time.Duration) error {
 		}
 	}
 	return nil
+}
+
+// rotate replaces the signing key by the developer's next key.
+func (p *Publisher) rotate(e *Edition) {
+	next := p.key("developer", len(e.rotations)+1)
+	if p.rollout.OfflineKey {
+		e.rotations = launcher.Appoint(e.rotations, p.key("developer", 0), next)
+	} else {
+		e.rotations = launcher.Rotate(e.rotations, p.key("developer", len(e.rotations)), next)
+	}
 }
 
 // endGrace puts an announced minimum into force if its time has come.

@@ -48,6 +48,7 @@ func (p *Publisher) editionAt(at time.Duration) *Edition {
 func (p *Publisher) serveManifest(at time.Duration, f sim.HostingFault) []byte {
 	e := p.editionAt(at)
 	rotations, retired := e.rotations, len(e.rotations)-1
+	stolen := retired > 0 || retired == 0 && !p.rollout.OfflineKey // a key has been retired, and it is not an offline one
 	switch {
 	case f.Serves == fault.ServesStaleManifest:
 		return p.editionAt(f.Since).File
@@ -55,12 +56,16 @@ func (p *Publisher) serveManifest(at time.Duration, f sim.HostingFault) []byte {
 		return launcher.Sign(p.forge(e), rotations, p.key("attacker", 0))
 	case f.Serves == fault.ServesForgedRotation:
 		attacker := p.key("attacker", 0)
-		// The rotation names the developer's public key as the old one, but the attacker's seed signs in its place.
+		// The rotation names the developer's public key as its signer, but the attacker's seed signs in its place.
+		if p.rollout.OfflineKey {
+			impostor := slices.Concat(attacker.Seed(), p.key("developer", 0)[ed25519.SeedSize:])
+			return launcher.Sign(p.forge(e), launcher.Appoint(rotations, impostor, attacker), attacker)
+		}
 		impostor := slices.Concat(attacker.Seed(), p.key("developer", len(rotations))[ed25519.SeedSize:])
 		return launcher.Sign(p.forge(e), launcher.Rotate(rotations, impostor, attacker), attacker)
-	case f.Serves == fault.ServesRetiredKey && retired >= 0:
+	case f.Serves == fault.ServesRetiredKey && stolen:
 		return launcher.Sign(p.forge(e), rotations[:retired], p.key("developer", retired))
-	case f.Serves == fault.ServesHijackedRotation && retired >= 0: // two rotations, so that it outranks the genuine manifest
+	case f.Serves == fault.ServesHijackedRotation && stolen: // two rotations, so that it outranks the genuine manifest
 		first, second := p.key("attacker", 0), p.key("attacker", 1)
 		rotations = launcher.Rotate(launcher.Rotate(rotations[:retired], p.key("developer", retired), first), first, second)
 		return launcher.Sign(p.forge(e), rotations, second)

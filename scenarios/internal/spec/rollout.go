@@ -21,6 +21,8 @@ type Rollout struct {
 	Expiry  time.Duration `yaml:"expiry,omitempty"` // lifetime of a manifest, after half of which the developer signs it again; 0 means 168h
 	Size    int           `yaml:"size,omitempty"`   // bytes of the file that stands in for each artefact; 0 means 40960
 	Publish []Publication `yaml:"publish"`          // what the developer publishes, in the order of time
+
+	OfflineKey bool `yaml:"offline_key,omitempty"` // the root key is never stolen and only appoints the signing keys, which then cannot rotate
 }
 
 // Publication is one change of the manifest. It may combine several keys.

@@ -49,8 +49,13 @@ func (d desk) do(user, do string, fields deskFields) op.Element {
 
 // forge imports an operation that no request would make.
 func (d desk) forge(user string, mutations ...op.Mutation) op.Element {
+	return d.forgeAs("define_role", user, mutations...)
+}
+
+// forgeAs is forge with a kind.
+func (d desk) forgeAs(kind, user string, mutations ...op.Mutation) op.Element {
 	n := d.log().Count()
-	o := d.g.signedBy(user, uint64(n), op.Draft{Kind: "define_role", Mutations: mutations}, d.log().Op(uint32(n-1)))
+	o := d.g.signedBy(user, uint64(n), op.Draft{Kind: kind, Mutations: mutations}, d.log().Op(uint32(n-1)))
 	d.node.out = &d.out
 	if d.node.asHost().Import(d.log(), [][]byte{o.Bytes}) != 1 {
 		d.g.t.Fatal("the forged operation was not admitted")

@@ -20,7 +20,7 @@ import (
 // release 4 get a client.
 type Apps struct {
 	Groups     []string `yaml:"groups"`             // groups whose hosts may have a client
-	Apps       []string `yaml:"apps,omitempty"`     // any of chat, hub, editor, messenger, goals, learn, subscription, ingest and links; empty means all
+	Apps       []string `yaml:"apps,omitempty"`     // any of chat, hub, editor, messenger, goals, learn, subscription, ingest, links and invitations; empty means all but invitations
 	Operations int      `yaml:"operations"`         // total number of moves, each of which makes a few requests
 	Users      int      `yaml:"users,omitempty"`    // number of clients, taken from the groups in turn; 0 means one on every host
 	Agents     bool     `yaml:"agents,omitempty"`   // users whose hosts have a device also run the applications' agents, and ingest files
@@ -55,7 +55,7 @@ func (a *Apps) Claims() (claims []string) {
 	return claims
 }
 
-// routinesOf returns the routines of some applications, or of all if none is named.
+// routinesOf returns the routines of some applications, or all that are not Explicit if none is named.
 func routinesOf(apps []string) ([]appuser.Routine, error) {
 	all := appuser.Routines()
 	var names []string
@@ -67,7 +67,8 @@ func routinesOf(apps []string) ([]appuser.Routine, error) {
 			return nil, fmt.Errorf("apps: there is no application %q; choose from %s", app, strings.Join(names, ", "))
 		}
 	}
-	return slices.DeleteFunc(all, func(r appuser.Routine) bool { return len(apps) > 0 && !slices.Contains(apps, r.App) }), nil
+	unwanted := func(r appuser.Routine) bool { return (len(apps) > 0 || r.Explicit) && !slices.Contains(apps, r.App) }
+	return slices.DeleteFunc(all, unwanted), nil
 }
 
 // acquaintances is how many other users each one knows.
@@ -153,7 +154,7 @@ func newAppsClient(a args) (sim.Person, error) {
 	u, err := newUser(a)
 	routines, unknown := routinesOf(strings.Fields(a.text("apps")))
 	c := &appsClient{user: u, routines: routines, about: appuser.User{
-		Me: identityOf(u.identity), Role: a.text("role"),
+		Me: identityOf(u.identity), Space: u.space[:], Role: a.text("role"),
 		First: a.text("first") == "true", Agents: a.text("agents") == "true", Byzantine: a.text("byzantine") == "true",
 	}}
 	for _, text := range strings.Fields(a.text("others")) {

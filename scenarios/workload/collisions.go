@@ -138,14 +138,15 @@ func newCollisionsClient(a args) (sim.Person, error) {
 	return c, cmp.Or(err, checkApplications(c.about.Apps))
 }
 
-func (c *collisionsClient) Wake(_ step.Now, h *sim.Hands) {
+func (c *collisionsClient) Wake(now step.Now, h *sim.Hands) {
 	c.hands = h
 	due := c.wake(h)
 	if c.boot != h.Life() || c.session == nil {
 		c.boot = h.Life()
-		c.session = appuser.NewSession(appuser.User{}, nil, c.send)
+		c.session = appuser.NewSession(appuser.User{Space: c.space[:]}, nil, c.send)
 		c.collider = appuser.NewCollider(c.about)
 	}
+	c.session.ClockOffset = now.Wall - h.Time()
 	for _, at := range c.times[c.next-due : c.next] {
 		r := h.Rand()
 		if slices.Contains(c.together, at) {

@@ -191,6 +191,9 @@ func (p *attackPlan) breakRule(rule int) {
 	if generic := kindFor(r.Codes[0]); r.Since > 0 || r.Kinds != nil && !slices.Contains(r.Kinds, generic) {
 		p.add(name, generic, p.conforming(rule, e)...)
 	}
+	if r.Since > applicationSchema { // an application's kind that is older than the type
+		p.add(name, applicationKind, p.conforming(rule, e)...)
+	}
 	if r.To != "" {
 		altered(kind, func(m *op.Mutation) { m.To = m.From })
 	}
@@ -220,7 +223,7 @@ func (p *attackPlan) evadeRule(rule int) {
 	}
 	generic := op.GraphEdit
 	if r.Since > 0 {
-		generic = applicationKind
+		generic = kindOfSchema(r.Since)
 	}
 	p.add(unlistedWrite, generic, op.Mutation{Code: op.Register, Element: e.ID, Prop: "author", Value: cborText("forged")})
 	p.add(unlistedWrite, generic, op.Mutation{Code: op.Metadata, Element: e.ID, Prop: "author", Value: cborText("forged")})
@@ -339,8 +342,20 @@ func (p *attackPlan) isOwn(id op.ID) bool {
 	return ok && *p.log.Author(e) == p.self
 }
 
-// applicationKind is a kind of schema 4. Any such kind may carry the mutations of every application.
-const applicationKind = "add_link"
+// applicationKind is a kind of applicationSchema, which introduced the applications.
+const (
+	applicationKind   = "add_link"
+	applicationSchema = 4
+)
+
+// kindOfSchema returns a kind of a schema. Any such kind may carry the mutations of every application's types up to that
+// schema.
+func kindOfSchema(schema uint64) string {
+	if schema > applicationSchema {
+		return "create_invitation"
+	}
+	return applicationKind
+}
 
 // kindOf returns a kind of operation that a rule permits.
 func (p *attackPlan) kindOf(rule int) string {
@@ -348,7 +363,7 @@ func (p *attackPlan) kindOf(rule int) string {
 	case r.Kinds != nil:
 		return r.Kinds[0]
 	case r.Since > 0:
-		return applicationKind
+		return kindOfSchema(r.Since)
 	default:
 		return kindFor(r.Codes[0])
 	}

@@ -2,6 +2,7 @@ package apps
 
 import (
 	"cmp"
+	"crypto/ed25519"
 	"maps"
 	"slices"
 	"strings"
@@ -118,7 +119,7 @@ func typeOf(validate Validator) FieldType {
 		return FieldList
 	case accepts([][]byte{key}):
 		return FieldIDs
-	case accepts(key, []byte{}):
+	case accepts(key, []byte{}, make([]byte, ed25519.SignatureSize)):
 		return FieldBytes
 	case accepts(element):
 		return FieldElement

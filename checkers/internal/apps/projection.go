@@ -22,7 +22,7 @@ const PromiseSchema = 5
 // checker evaluates these functions on states that it rebuilds from the operations that a host had applied.
 type Projection struct {
 	Name       string                       // of its properties, NAME-views and NAME-requests
-	Types      map[string]model.VertexRules // FromSchema is filled in
+	Types      map[string]model.VertexRules // FromSchema is at least AppSchema, and may be left out
 	Writes     map[string]WriteSpec         // by the name of the request, which is also the kind of its operation
 	Views      map[string]ViewSpec
 	Invariants []Invariant
@@ -108,7 +108,7 @@ func (p Projection) App() App {
 	}
 	for _, name := range slices.Sorted(maps.Keys(p.Types)) {
 		rules := p.Types[name]
-		rules.FromSchema = AppSchema
+		rules.FromSchema = max(AppSchema, rules.FromSchema)
 		app.Rules[name] = rules
 	}
 	for _, name := range slices.Sorted(maps.Keys(p.Writes)) {

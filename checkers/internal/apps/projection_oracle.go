@@ -144,6 +144,7 @@ func (o *ProjectionOracle) checkView(at time.Duration, r *model.Request, s *Scen
 func (o *ProjectionOracle) CheckWrite(r *model.Request, s *Scene, signed *model.Operation, after func() (*Scene, string)) {
 	w, f, where := o.spec.Writes[r.Kind], As[Values](r.Body), OnRequest(r.At, r).Space(r.Space)
 	s.Limits = o.history.Truth.LimitsIn(r.Host, r.Life)
+	s.write = r
 	why := w.denial(s, f)
 	breaksPromise := why == "" && o.checkWriteInvariants(r, s, signed != nil)
 	switch {

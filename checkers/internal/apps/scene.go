@@ -9,6 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // ID is the id of an element.
@@ -20,8 +21,9 @@ type Scene struct {
 	History *model.History
 	Graph   *views.Graph
 	User    decode.Key
-	Role    int           // the user's; 0 for none
-	Limits  *truth.Limits // of the host's build, in the scene of a request
+	Role    int            // the user's; 0 for none
+	Limits  *truth.Limits  // of the host's build, in the scene of a request
+	write   *model.Request // that the host decided in the scene, or nil
 
 	// Wall is the host's wall clock when it rendered a view or decided a write, to within WallError.
 	Wall, WallError time.Duration
@@ -33,6 +35,22 @@ func (s *Scene) Passed(unixMS int64) bool {
 	now, doubt := s.Wall.Milliseconds(), s.WallError.Milliseconds()
 	s.timeInDoubt = s.timeInDoubt || now-doubt < unixMS && unixMS <= now+doubt
 	return now >= unixMS
+}
+
+// Uncommitted returns the writes whose operations the host had signed, but not yet applied or given up, when it decided a
+// write. It is only for the scene of that write.
+func (s *Scene) Uncommitted() (all []*model.Request) {
+	r, set := s.write, s.Graph.Set
+	for _, o := range set.Space.Ops {
+		if !o.Honest || o.Host != r.Host || o.Life != r.Life || set.Members.Has(o.Index) {
+			continue
+		}
+		q := s.History.RequestOf(o)
+		if q != nil && q.Index < r.Index && (q.FirstStatus != step.Denied || q.RepliedAt > r.At) {
+			all = append(all, q)
+		}
+	}
+	return all
 }
 
 // NewScene returns the scene of a user.

@@ -22,7 +22,7 @@ func aboutSharedWork(request string) bool {
 		document op edit blocks section suggestion branch version
 		goal milestone task from event resource dependency
 		course module lesson assignment prerequisite
-		profile space policy role plan subscription`)
+		profile space policy role plan subscription invitation`)
 	return request == "ingest_file" || slices.Contains(nouns, request[strings.LastIndexByte(request, '_')+1:])
 }
 

@@ -697,3 +697,15 @@
 - defence: A job has one timer, which further requests do not postpone.
   file: node/kernel/scheduler.go
   mutants: [kernel-soon-is-late]
+- defence: An invitation admits only a user for whom its key has signed, until it expires.
+  file: node/internal/apps/subscription/invitations.go
+  mutants: [invitation-any-signature, invitation-never-expires]
+  test: node.TestInvitations
+- defence: Uses and withdrawals of an invitation count before they have reached the disk.
+  file: node/internal/apps/subscription/invitations.go
+  mutants: [invitation-forgets-pending-writes]
+  test: node.TestInvitations
+- defence: Not even an admin can undo the withdrawal of an invitation, or reset its uses.
+  file: node/internal/apps/subscription/subscription.go
+  untested: The Byzantine author in the scenarios is a member, who cannot write an invitation at all.
+  test: node.TestForgedInvitations

@@ -9,6 +9,7 @@ import (
 
 // subscriptionDay has admins sell access to users without a role, who work in all applications while it lasts. It ends by
 // the timekeepers, by an epoch or by a revocation. The admins and their customers are few, so that all know each other.
+// The admins also admit applicants by invitations.
 // It covers APP-SUB, I21.
 func subscriptionDay() Scenario {
 	s := appDay("subscription-day", "Admins sell plans and give temporary access. Its end must show at once in every application.", "subscription", 48)
@@ -21,6 +22,7 @@ func subscriptionDay() Scenario {
 	s.Work[0].Spec.(*workload.Apps).Claim = false // the next workload has the admins, and makes the claims
 	s.Work = append(s.Work,
 		Work{Spec: &workload.Apps{Groups: []string{"owners", "admins", "subscribers", "guests"}, Apps: []string{"subscription"}, Operations: 130, Claim: true}},
-		Work{Spec: &workload.Apps{Groups: []string{"owners", "subscribers"}, Operations: 80}})
+		Work{Spec: &workload.Apps{Groups: []string{"owners", "subscribers"}, Operations: 80}},
+		Work{Spec: &workload.Apps{Groups: []string{"owners", "admins", "guests"}, Apps: []string{"invitations"}, Operations: 60}})
 	return s
 }

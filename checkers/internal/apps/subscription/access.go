@@ -58,6 +58,13 @@ func (a access) mayRevoke(user decode.Key) bool {
 	return a.space.DenialReason(&model.Operation{Author: a.User}, revocation, a.role) == ""
 }
 
+// mayGrant reports whether the rights would admit a user's grant of a level to a stranger.
+func (a access) mayGrant(user decode.Key, level string) bool {
+	var stranger decode.Key
+	grant := &model.RightsOp{Kind: "rights.grant", Named: []decode.Key{stranger}, Roles: map[decode.Key]int{stranger: roleNamed(level)}}
+	return a.space.DenialReason(&model.Operation{Author: user}, grant, a.role) == ""
+}
+
 // confides reports whether the viewer may see a user's grants and subscriptions.
 func (a access) confides(user decode.Key) bool { return user == a.User || a.Role >= model.RoleAdmin }
 
@@ -87,7 +94,7 @@ func (g grant) fields() apps.Object {
 
 // roleFields returns the role and the policy with which a request grants a Role, or nil if it cannot be granted.
 func roleFields(s *apps.Scene, e apps.ID) apps.Object {
-	level := map[string]int{"guest": model.RoleGuest, "member": model.RoleMember, "admin": model.RoleAdmin}[levelOf(s, e)]
+	level := roleNamed(levelOf(s, e))
 	policy, found := s.Target(e, "limited_by", "Policy")
 	switch clauses := s.Graph.Register(policy, "clauses"); {
 	case !found && !apps.As[bool](s.Graph.Register(e, "limited")):
@@ -99,6 +106,10 @@ func roleFields(s *apps.Scene, e apps.ID) apps.Object {
 }
 
 func levelOf(s *apps.Scene, e apps.ID) string { return s.OneOf(e, "level", "guest", "member", "admin") }
+
+func roleNamed(level string) int {
+	return map[string]int{"guest": model.RoleGuest, "member": model.RoleMember, "admin": model.RoleAdmin}[level]
+}
 
 // planFields is like roleFields for a Plan.
 func planFields(s *apps.Scene, plan apps.ID) apps.Object {

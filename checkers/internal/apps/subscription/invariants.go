@@ -33,6 +33,10 @@ func invariants() []apps.Invariant {
 			Name: "access-offers-stay", Statement: "A role is not deleted while a plan offers it, nor a policy while a role has it.",
 			Writes: []string{"delete_role", "delete_policy"}, Broken: endsOffer, Gap: truth.DeletionsSpread,
 		},
+		{
+			Name: "invitation-terms", Statement: "A host accepts no use of an invitation that is forged, or that it knows to be withdrawn, expired, spent or without its creator's right.",
+			Writes: []string{"use_invitation"}, Broken: breaksTerms,
+		},
 	}
 }
 

@@ -1,6 +1,9 @@
 package subscription
 
 import (
+	"bytes"
+	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
@@ -53,6 +56,33 @@ func viewPlan(s *apps.Scene, f apps.Values) apps.Object {
 		view["sales"] = apps.Object{"subscribers": len(holders), "periods": len(sold), "revenue": revenue}
 	}
 	return view
+}
+
+func viewDelegates(s *apps.Scene, f apps.Values) apps.Object {
+	a := accessIn(s)
+	roles := map[[2]decode.Key]int{} // by issuer and user
+	for _, user := range a.space.Identities() {
+		for _, g := range a.grants(user) {
+			pair := [2]decode.Key{g.Op.Author, user}
+			if g.Kind == model.DelegateKind {
+				roles[pair] = max(roles[pair], g.role)
+			}
+		}
+	}
+	var own, others [][2]decode.Key
+	byIssuerAndUser := func(x, y [2]decode.Key) int {
+		return cmp.Or(bytes.Compare(x[0][:], y[0][:]), bytes.Compare(x[1][:], y[1][:]))
+	}
+	for _, pair := range slices.SortedFunc(maps.Keys(roles), byIssuerAndUser) {
+		if slices.Contains(pair[:], s.User) {
+			own = append(own, pair)
+		} else if s.Role > model.RoleGuest {
+			others = append(others, pair)
+		}
+	}
+	return apps.Object{"delegates": first(s, f, append(own, others...), func(pair [2]decode.Key) apps.Object {
+		return apps.Object{"issuer": pair[0], "user": pair[1], "role": apps.RoleName(roles[pair])}
+	})}
 }
 
 // members returns the users whom the viewer may see, from the owners down.

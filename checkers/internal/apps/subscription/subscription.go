@@ -3,6 +3,7 @@
 package subscription
 
 import (
+	"crypto/ed25519"
 	"slices"
 
 	"github.com/fxamacker/cbor/v2"
@@ -18,6 +19,8 @@ const (
 	maxPrice  = 1e9
 	maxPeriod = 3660 * 86_400_000 // milliseconds
 	maxEpochs = 1000
+	maxUses   = 1000
+	maxExpiry = 1<<53 - 1 // Unix milliseconds
 )
 
 // App describes the application.
@@ -48,6 +51,16 @@ func App() apps.App {
 				Meanings: apps.Meanings{"limit": "the most subscriptions; 50 if left out"},
 				Required: apps.Fields{"plan": apps.ElementID}, Optional: apps.Fields{"limit": limit}, Render: viewPlan,
 			},
+			"view_invitations": {
+				About:    "Shows an admin the invitations, newest first, with their users and states. Needs release 5.",
+				Meanings: apps.Meanings{"limit": "the most invitations, of which open ones are chosen first; 50 if left out"},
+				Since:    invitationSchema, Optional: apps.Fields{"limit": limit}, Render: viewInvitations,
+			},
+			"view_delegates": {
+				About:    "Shows who delegates a role to whom, the user's own delegations first. Needs release 5.",
+				Meanings: apps.Meanings{"limit": "the most delegates; 50 if left out"},
+				Since:    invitationSchema, Optional: apps.Fields{"limit": limit}, Render: viewDelegates,
+			},
 		},
 	}.App()
 }
@@ -61,6 +74,8 @@ func types() map[string]model.VertexRules {
 		return map[string]model.RelationRules{name: {Permissions: permits{Create: apps.By(model.CreatingOp)}, Target: target}}
 	}
 	anyone, admin := apps.By(model.AnyWriter), apps.By(admins)
+	invitationProps := fixed("key", "level", "expires", "uses", "note")
+	invitationProps["withdrawn"] = []model.Permit{{Who: admins, Codes: []uint64{model.SetRegister}, Equals: true}}
 	return map[string]model.VertexRules{
 		"UserIdentity": {Permissions: permits{Create: anyone, Delete: apps.By(creatorOrAdmin), Props: apps.Registers(nil, model.ItsCreator, "name", "about")}},
 		"Space":        {Permissions: permits{Create: admin, Props: apps.Registers(nil, admins, "title", "description")}},
@@ -74,7 +89,9 @@ func types() map[string]model.VertexRules {
 			Permissions: permits{Create: admin, Props: apps.Registers(fixed("holder", "grant", "plan_name", "price", "currency"), admins, "cancelled")},
 			Relations:   to("subscribes_to", "Plan"),
 		},
-		"Cancellation": {Permissions: permits{Create: anyone}, Relations: to("cancels", "Subscription")},
+		"Cancellation":  {Permissions: permits{Create: anyone}, Relations: to("cancels", "Subscription")},
+		"Invitation":    {Permissions: permits{Create: admin, Props: invitationProps}, FromSchema: invitationSchema},
+		"InvitationUse": {Permissions: permits{Create: admin, Props: fixed("key", "user")}, FromSchema: invitationSchema},
 	}
 }
 
@@ -154,6 +171,43 @@ func writes() map[string]apps.WriteSpec {
 			About:    "Stops the renewals of a subscription. Its holder and admins may.",
 			Meanings: apps.Meanings{"subscription": "the subscription"},
 			Required: apps.Fields{"subscription": id}, Names: names{"subscription": {"Subscription"}}, Denial: cancelDenial, Effect: cancellationCounts,
+		},
+		"create_invitation": {
+			About: "Records an invitation, whose link holds the seed of its key. Admins may, for a level that they may grant. Needs release 5.",
+			Meanings: apps.Meanings{
+				"expires": "the Unix time in milliseconds from which it is refused",
+				"key":     "the invitation's Ed25519 public key, which no other invitation may have",
+				"level":   "guest, member or admin",
+				"note":    "a remark for admins",
+				"uses":    "how many users may use it",
+			},
+			Since: invitationSchema,
+			Required: apps.Fields{
+				"key": apps.BytesOf(ed25519.PublicKeySize), "level": apps.OneOf("guest", "member", "admin"),
+				"expires": apps.IntRange(1, maxExpiry), "uses": apps.IntRange(1, maxUses),
+			},
+			Optional: apps.Fields{"note": apps.TextOf(0, 100)},
+			Denial:   invitingDenial, Says: apps.Creates("Invitation", []string{"key", "level", "expires", "uses", "note"}),
+		},
+		"withdraw_invitation": {
+			About:    "Withdraws an invitation for good. Its users keep their roles. Admins may. Needs release 5.",
+			Meanings: apps.Meanings{"invitation": "the invitation"},
+			Since:    invitationSchema,
+			Required: apps.Fields{"invitation": id}, Names: names{"invitation": {"Invitation"}}, Denial: withdrawalDenial,
+			Says: apps.Mutations(apps.Mutation{model.SetRegister, apps.Field("invitation"), "withdrawn", true}),
+		},
+		"use_invitation": {
+			About: "Records that a user takes one use of an invitation. It grants nothing. Admins may. Needs release 5.",
+			Meanings: apps.Meanings{
+				"key":       "the invitation's public key",
+				"signature": "by that key, of `lgos-invitation-1`, the space's id and the user",
+				"user":      "the applicant",
+			},
+			Since: invitationSchema,
+			Required: apps.Fields{
+				"key": apps.BytesOf(ed25519.PublicKeySize), "user": apps.Identity, "signature": apps.BytesOf(ed25519.SignatureSize),
+			},
+			Denial: useDenial, Says: apps.Creates("InvitationUse", []string{"key", "user"}),
 		},
 	}
 }

@@ -18,7 +18,8 @@ type ColliderConfig struct {
 	Seeds [][]byte // of the users who sign in on its host by turns; empty if there is only one
 }
 
-// Collider is a user who makes any request of the request tables, on a small pool of elements. It knows no application.
+// Collider is a user who makes any request of the request tables, on a small pool of elements. It knows no application,
+// apart from the keys and signatures of invitations, which no table can describe.
 type Collider struct {
 	ColliderConfig
 	rows          []request
@@ -82,7 +83,7 @@ func (c *Collider) choose(s *Session, r *rand.Rand, then func(call)) {
 	try = func(left int) {
 		row := c.rows[r.IntN(len(c.rows))]
 		c.lookFor(s, c.typesFor(r, row), func() {
-			fields, ok := c.fill(r, row, nil)
+			fields, ok := c.fill(r, row, invitationFields(s, r, row.Name))
 			switch {
 			case ok:
 				then(call{row, fields})

@@ -19,6 +19,7 @@ func TestKeysExist(t *testing.T) {
 	s.Faults = nil
 	s.Groups = s.Groups[:2]
 	s.Work = []scenarios.Work{{Spec: &workload.Apps{Groups: []string{"owners", "people"}, Operations: 250}}}
+	s.Work = append(s.Work, scenarios.Work{Spec: &workload.Apps{Groups: []string{"owners"}, Apps: []string{"invitations"}, Operations: 20}})
 	_, err := scenarios.Run(s, scenarios.Settings{Seed: 1, Device: "cpu"})
 	if err != nil {
 		t.Fatal(err)

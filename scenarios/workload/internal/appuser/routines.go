@@ -12,5 +12,6 @@ func Routines() []Routine {
 		linksRoutine(),
 		subscriptionRoutine(),
 		ingestRoutine(),
+		invitationsRoutine(),
 	}
 }

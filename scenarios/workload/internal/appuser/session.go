@@ -17,6 +17,8 @@ import (
 // Routine is how users behave in one application.
 type Routine struct {
 	App string
+	// Explicit leaves it out of a workload that names no application.
+	Explicit bool
 	// Claims names the counts that must not stay 0 in a run, and AgentClaims those in a run with agents.
 	Claims, AgentClaims []string
 	// New returns the function that makes one user's next move. It is called after each boot of the user's host.
@@ -29,6 +31,7 @@ type Fields = map[string]any
 // User describes a user to the routines.
 type User struct {
 	Me        []byte   // the identity
+	Space     []byte   // the id of the space in which it works
 	Others    [][]byte // a few other users of the workload in the same space, with or without a role
 	Role      string   // that the scenario gave; views have the current one
 	First     bool     // the first honest member among the space's users, who creates what all need

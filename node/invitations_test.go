@@ -111,7 +111,7 @@ func TestForgedInvitations(t *testing.T) {
 	creation := func(link string) []op.Mutation {
 		return []op.Mutation{
 			{Code: op.CreateNode, Type: "Invitation"},
-			set(op.Own(0), "key", keyOf(link)), set(op.Own(0), "uses", 9), set(op.Own(0), "expires", 1<<50),
+			set(op.Own(0), "key", keyOf(link)), set(op.Own(0), "uses", 9), set(op.Own(0), "expires", int64(1<<50)),
 		}
 	}
 	gone := d.do("ann", "create_invitation", inviting("gone", "member", 1))

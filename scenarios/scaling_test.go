@@ -51,6 +51,8 @@ func measure(t *testing.T, s Scenario, nodes int) runCounts {
 // bytes on the wire and the live memory at the end.
 func TestDoubling(t *testing.T) {
 	slow.Skip(t)
+	// A process keeps some things from its last run. Those of another test would count as memory that the first run has freed.
+	measure(t, chatting(2, 150, time.Minute), 40)
 	for _, kernel := range []uint8{2, 3} {
 		t.Run(fmt.Sprint("kernel ", kernel), func(t *testing.T) {
 			once := measure(t, chatting(kernel, 150, time.Minute), 40)

@@ -155,6 +155,9 @@ func TestDelegates(t *testing.T) {
 		for _, item := range answered(t, d.peer, step.Shown, "view_delegates", deskFields{"limit": limit})["delegates"].([]any) {
 			x := item.(map[any]any)
 			got = append(got, fmt.Sprint(name(x["issuer"]), " to ", name(x["user"]), " as ", x["role"]))
+			if x["sole"] == false {
+				got[len(got)-1] += ", besides other rights"
+			}
 		}
 		if !slices.Equal(got, want) {
 			t.Errorf("%s sees the delegates %q, want %q", user, got, want)
@@ -169,4 +172,6 @@ func TestDelegates(t *testing.T) {
 	expect("tablet", 9, "gus to tablet as guest")
 	d.do("eve", "recall", deskFields{"who": []op.Key{keyOf("phone")}})
 	expect("ann", 9, "gus to tablet as guest")
+	d.do("eve", "delegate", deskFields{"who": []op.Key{keyOf("gus")}, "role": op.Guest})
+	expect("eve", 1, "eve to gus as guest, besides other rights")
 }

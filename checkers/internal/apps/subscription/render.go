@@ -81,7 +81,11 @@ func viewDelegates(s *apps.Scene, f apps.Values) apps.Object {
 		}
 	}
 	return apps.Object{"delegates": first(s, f, append(own, others...), func(pair [2]decode.Key) apps.Object {
-		return apps.Object{"issuer": pair[0], "user": pair[1], "role": apps.RoleName(roles[pair])}
+		sole := true
+		for _, g := range a.grants(pair[1]) {
+			sole = sole && g.Kind == model.DelegateKind && g.Op.Author == pair[0]
+		}
+		return apps.Object{"issuer": pair[0], "user": pair[1], "role": apps.RoleName(roles[pair]), "sole": sole}
 	})}
 }
 

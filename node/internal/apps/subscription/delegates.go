@@ -12,6 +12,7 @@ import (
 type delegate struct {
 	user, issuer op.Key
 	role         op.Role
+	sole         bool // the user has no other right than the delegations of this issuer
 }
 
 // delegates returns each pair of a user and an issuer with a delegation that holds, and the highest role of their
@@ -20,9 +21,14 @@ func delegates(s *kit.Space) []delegate {
 	return kit.Memo(s, "delegates", op.Element{}, func() (all []delegate) {
 		roster := s.Roster()
 		for user := range roster.Members() {
-			for _, h := range roster.Holdings(user) {
+			holdings := roster.Holdings(user)
+			sole := true
+			for _, h := range holdings {
+				sole = sole && h.Op.Kind == op.RightsDelegate && h.Issuer == holdings[0].Issuer
+			}
+			for _, h := range holdings {
 				if h.Op.Kind == op.RightsDelegate {
-					all = append(all, delegate{user, h.Issuer, h.Role})
+					all = append(all, delegate{user, h.Issuer, h.Role, sole})
 				}
 			}
 		}
@@ -38,13 +44,14 @@ type shownDelegate struct {
 	User   op.Key `cbor:"user"`
 	Issuer op.Key `cbor:"issuer"`
 	Role   string `cbor:"role"`
+	Sole   bool   `cbor:"sole"`
 }
 
 // viewDelegates lists the user's own delegations first, since any member can make enough to fill the limit.
 func viewDelegates(s *kit.Space, a kit.Args) kit.Object {
 	var own, others []shownDelegate
 	for _, d := range delegates(s) {
-		shown := shownDelegate{d.user, d.issuer, kit.RoleName(d.role)}
+		shown := shownDelegate{d.user, d.issuer, kit.RoleName(d.role), d.sole}
 		switch {
 		case d.user == s.Me || d.issuer == s.Me:
 			own = append(own, shown)

@@ -24,8 +24,8 @@ run: ## simulate all-at-once at NODES=1000 and leave a report in results/runs/la
 	@$(MAKE) --no-print-directory --silent build
 	@$(SIM) run all-at-once --nodes $(NODES) --workers 2 --device auto --out results/runs/latest
 
-live: build web ## serve the page, signaling and a beacon on loopback, and print an invitation link (ARGS='--gun' adds flags)
-	$(SIM) live $(ARGS)
+live: build web ## serve an encrypted space on loopback, and print the link that founds it (ARGS='--gun' adds flags)
+	@scripts/live.sh $(ARGS)
 
 web: ## build the page and the node for a browser into bin/web
 	@scripts/web.sh

@@ -6,9 +6,11 @@ import (
 	"bufio"
 	"bytes"
 	"context"
+	"crypto/ed25519"
 	"io"
 	"net"
 	"net/http"
+	"net/url"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -36,6 +38,7 @@ func startServing(t *testing.T, args ...string) (rows map[string]string, interru
 		head, text, _ := strings.Cut(lines.Text(), " ")
 		rows[head] = strings.TrimSpace(text)
 	}
+	go io.Copy(io.Discard, output) // a founding prints more
 	return rows, func() {
 		t.Helper()
 		if cancel(); <-exited != exitPass {
@@ -55,7 +58,7 @@ func TestLiveAndBeacon(t *testing.T) {
 	assets := t.TempDir()
 	putFile(t, filepath.Join(assets, "index.html"), "the page")
 	putFile(t, filepath.Join(assets, "node.wasm"), "")
-	live := []string{"live", "--listen", "127.0.0.1:0", "--assets", assets}
+	live := []string{"live", "--listen", "127.0.0.1:0", "--assets", assets, "--udp", "127.0.0.1:0"}
 
 	first, interrupt := startServing(t, append(live, "--name", "Our team")...)
 	response, err := http.Get(first["invite"])
@@ -64,7 +67,8 @@ func TestLiveAndBeacon(t *testing.T) {
 	}
 	page, _ := io.ReadAll(response.Body)
 	response.Body.Close()
-	if interrupt(); string(page) != "the page" || first["space"] != "Our team, founded in lgos-data" || first["warning"] != "" {
+	if interrupt(); string(page) != "the page" || first["space"] != "Our team, founded in lgos-data" || first["warning"] != "" ||
+		!strings.Contains(first["plain"], "not encrypted") {
 		t.Errorf("the first start served %q and printed %q", page, first)
 	}
 
@@ -87,10 +91,51 @@ func TestLiveAndBeacon(t *testing.T) {
 		}
 	}
 	server, _, _ := strings.Cut(second["invite"], "/#")
-	_, interruptBeacon := startServing(t, "beacon", "--server", server)
+	_, interruptBeacon := startServing(t, "beacon", "--server", server, "--udp", "127.0.0.1:0")
 	if code, _, errs := command(t, "beacon", "--server", server); code != exitUsage || !strings.Contains(errs, "is in use") {
 		t.Errorf("a second beacon: exit %d: %s", code, errs)
 	}
 	interruptBeacon()
 	interrupt()
+}
+
+func TestSealedLiveAndBackup(t *testing.T) {
+	t.Chdir(t.TempDir())
+	putFile(t, "index.html", "the page")
+	putFile(t, "node.wasm", "")
+	live := []string{"live", "--listen", "127.0.0.1:0", "--assets", ".", "--udp", "127.0.0.1:0"}
+	first, interrupt := startServing(t, append(live, "--sealed", "--quota", "5MB", "--page", "https://static.test/lgos/")...)
+	fragment, isPage := strings.CutPrefix(first["admin"], "https://static.test/lgos/#")
+	link, err := url.ParseQuery(fragment)
+	if !isPage || err != nil || first["plain"] != "" {
+		t.Fatalf("the first start printed %q", first)
+	}
+	owner, err := native.Found(t.Context(), link.Get("at"), link.Get("join"), ed25519.NewKeyFromSeed(make([]byte, 32)), make([]byte, 32))
+	if err != nil || owner.Quota != 5e6 {
+		t.Fatalf("the admin link gave %+v and %v", owner, err)
+	}
+	for _, args := range [][]string{{"backup", "saved"}, {"restore", "saved", "--data", "restored"}} {
+		code, out, errs := command(t, args...)
+		if code != exitPass || !strings.Contains(out, "server.json, beacon.json, beacon.db") {
+			t.Errorf("%v: exit %d: %s%s", args, code, out, errs)
+		}
+	}
+	interrupt()
+
+	second, interrupt := startServing(t, append(live, "--data", "restored")...)
+	interrupt()
+	if !strings.Contains(second["space"], "encrypted, reopened") || second["admin"] != "" {
+		t.Errorf("the restored server printed %q", second)
+	}
+	for text, args := range map[string][]string{
+		"hand out the plaintext": append(live, "--gun"),
+		"write a size such as":   {"live", "--quota", "plenty"},
+		"serves nothing":         {"beacon", "--listen", "127.0.0.1:0"},
+		"give only one of":       {"publish", "--rollback", "--percent", "5"},
+	} {
+		code, _, errs := command(t, args...)
+		if code != exitUsage || !strings.Contains(strings.Join(strings.Fields(errs), " "), text) {
+			t.Errorf("%v: exit %d, want an error with %q: %s", args, code, text, errs)
+		}
+	}
 }

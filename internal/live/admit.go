@@ -19,14 +19,20 @@ import (
 
 // admit serves POST /join.
 func (s *Server) admit(ctx context.Context, r *setup.JoinRequest) (*setup.Admission, error) {
+	if s.keys == nil {
+		return nil, &server.Refusal{Why: "only the space's first server takes this link"}
+	}
 	var role op.Role
 	switch {
-	case subtle.ConstantTimeCompare([]byte(r.Token), []byte(s.MemberToken)) == 1:
+	case !s.Sealed && subtle.ConstantTimeCompare([]byte(r.Token), []byte(s.MemberToken)) == 1:
 		role = op.Member
 	case subtle.ConstantTimeCompare([]byte(r.Token), []byte(s.AdminToken)) == 1:
 		role = op.Admin
 	default:
 		return nil, &server.Refusal{Why: "this invitation link is not valid here: ask for a new one"}
+	}
+	if s.Sealed {
+		return nil, s.found(r)
 	}
 	select {
 	case <-s.ready:
@@ -40,8 +46,7 @@ func (s *Server) admit(ctx context.Context, r *setup.JoinRequest) (*setup.Admiss
 		}
 		return nil, err
 	}
-	key := op.Key(r.AddressKey)
-	return new(s.keys.admission(s.keys.addressOf(key), key, s.options.ICEServers)), nil
+	return s.admission(r.Identity, op.Key(r.AddressKey)), nil
 }
 
 // grant gives an identity at least a role, unless a revocation has ever named it. From then on only admins decide its role.
@@ -49,7 +54,8 @@ func (s *Server) admit(ctx context.Context, r *setup.JoinRequest) (*setup.Admiss
 func (s *Server) grant(ctx context.Context, identity op.Key, role op.Role) error {
 	s.granting.Lock()
 	defer s.granting.Unlock()
-	current := s.owner.Role(identity)
+	defer s.roles.forget()
+	current := s.node.Role(identity)
 	if current >= role {
 		return nil
 	}
@@ -60,11 +66,11 @@ func (s *Server) grant(ctx context.Context, identity op.Key, role op.Role) error
 		return nil
 	}
 	who := [][]byte{identity[:]}
-	if _, err := s.owner.Write(ctx, "grant", native.Fields{"who": who, "role": role}); err != nil || !s.revoked(identity) {
+	if _, err := s.node.Write(ctx, "grant", native.Fields{"who": who, "role": role}); err != nil || !s.revoked(identity) {
 		return err
 	}
 	// A revocation has arrived since the check. If it came before the grant was signed, the grant has undone it.
-	if _, err := s.owner.Write(ctx, "revoke", native.Fields{"who": who}); err != nil {
+	if _, err := s.node.Write(ctx, "revoke", native.Fields{"who": who}); err != nil {
 		return err
 	}
 	return &server.Refusal{Why: removedText}
@@ -75,12 +81,12 @@ const removedText = "you were removed from this space: only an admin can give yo
 // revoked reports whether the owner's node has a revocation of an identity. It reads only the operations that are new since
 // the last call.
 func (s *Server) revoked(identity op.Key) bool {
-	for id := range slices.Chunk(s.owner.InspectSpace(step.InspectOps), len(op.ID{})) {
+	for id := range slices.Chunk(s.node.InspectSpace(step.InspectOps), len(op.ID{})) {
 		if s.scanned[op.ID(id)] {
 			continue
 		}
 		s.scanned[op.ID(id)] = true
-		b := s.owner.Inspect(fmt.Sprintf("%s %x", step.InspectOp, id))
+		b := s.node.Inspect(fmt.Sprintf("%s %x", step.InspectOp, id))
 		if !bytes.Contains(b, []byte(op.RightsRevoke)) { // spares verifying the signatures of all others
 			continue
 		}

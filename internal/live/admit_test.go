@@ -37,18 +37,18 @@ func TestJoinIsIdempotent(t *testing.T) {
 		})
 	}
 	joins.Wait()
-	if n := operations(s.owner); n != 2 {
+	if n := operations(s.node); n != 2 {
 		t.Errorf("four joins left %d operations, want the genesis and one grant", n)
 	}
 	first, err := native.Join(contextOf(t), s.URL, s.AdminToken, ann.identity(), ann.seed("address"))
 	check(t, err)
 	second, err := native.Join(contextOf(t), s.URL, s.MemberToken, ann.identity(), ann.seed("address"))
 	check(t, err)
-	if role := s.owner.Role(ann.identity()); role != op.Admin || !reflect.DeepEqual(first, second) {
+	if role := s.node.Role(ann.identity()); role != op.Admin || !reflect.DeepEqual(first, second) {
 		t.Errorf("the admin link and then the member link gave the role %v and the setups\n%+v\n%+v", role, first, second)
 	}
 	expectError(t, user("bob").present(t, s.URL, s.MemberToken[1:]), "not valid here")
-	if n := operations(s.owner); n != 3 {
+	if n := operations(s.node); n != 3 {
 		t.Errorf("the space has %d operations, want 3", n)
 	}
 }
@@ -68,11 +68,11 @@ func TestJoinDoesNotUndoRevocation(t *testing.T) {
 		t.Errorf("a removed user's write ended with %v", err)
 	}
 	for range 2 {
-		before := operations(s.owner)
+		before := operations(s.node)
 		expectError(t, bob.present(t, s.URL, s.MemberToken), "you were removed")
 		expectError(t, bob.present(t, s.URL, s.AdminToken), "you were removed")
 		check(t, cy.present(t, s.URL, s.AdminToken))
-		if b, c := s.owner.Role(bob.identity()), s.owner.Role(cy.identity()); b != op.None || c != op.Guest || operations(s.owner) != before {
+		if b, c := s.node.Role(bob.identity()), s.node.Role(cy.identity()); b != op.None || c != op.Guest || operations(s.node) != before {
 			t.Errorf("after joining again the roles are %v and %v, want none and guest, and no new operation", b, c)
 		}
 		check(t, s.Close())
@@ -102,9 +102,9 @@ func TestGrantLosesToUnseenRevocation(t *testing.T) {
 		Bundle []byte `cbor:"bundle"`
 	}
 	check(t, admin.Read(contextOf(t), "export_space", nil, &export))
-	check(t, s.owner.Read(contextOf(t), "import_space", native.Fields{"bundle": export.Bundle}, nil))
-	if role := s.owner.Role(bob.identity()); role != op.None || operations(s.owner) != operations(admin)+1 {
-		t.Errorf("with the revocation back, the role is %v among %d operations", role, operations(s.owner))
+	check(t, s.node.Read(contextOf(t), "import_space", native.Fields{"bundle": export.Bundle}, nil))
+	if role := s.node.Role(bob.identity()); role != op.None || operations(s.node) != operations(admin)+1 {
+		t.Errorf("with the revocation back, the role is %v among %d operations", role, operations(s.node))
 	}
 }
 
@@ -119,7 +119,7 @@ func TestNewLinks(t *testing.T) {
 		expectError(t, user("bob").present(t, s.URL, old.MemberToken), "not valid here")
 		expectError(t, user("bob").present(t, s.URL, old.AdminToken), "not valid here")
 		check(t, user("cy").present(t, s.URL, s.MemberToken))
-		if s.owner.Role(user("ann").identity()) != op.Member {
+		if s.node.Role(user("ann").identity()) != op.Member {
 			t.Error("a member lost its role")
 		}
 		check(t, s.Close())

@@ -4,58 +4,117 @@ package live
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
-	"net/netip"
 	"net/url"
 	"os"
 	"path/filepath"
 	"reflect"
-	"strings"
+	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/keyfile"
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
+	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// NodeOptions are the options of a beacon, whether it runs alone or in a server.
-type NodeOptions struct {
-	Data       string       // the data folder
-	ICEServers []string     // see setup.ParseICEServer
-	Record     string       // see native.Options
-	Commit     string       // likewise
-	Log        func(string) // gets what an operator should know; may be nil
-}
-
-func (o *NodeOptions) log(line string) {
-	if o.Log != nil {
-		o.Log(line)
-	}
-}
-
-// beaconKeys is the content of beaconFile. It cannot grant a role or assign an address.
+// beaconKeys is the content of beaconFile. It can neither grant a role nor read a sealed space.
 type beaconKeys struct {
 	Format int `json:"format"`
 	setup.Setup
+	IssuerSecret secret `json:"issuer_secret,omitempty"` // with which a further server assigns addresses; the first beacon has none
 }
 
-// OpenBeacon runs the beacon of a data folder against the server at a URL. If that is on this host's loopback interface, so
-// is the beacon. Without ICE servers in the options, it uses those that the server last had.
+// BeaconFolder returns the folder in which the first server leaves the file of a further one. Those count from 1.
+func BeaconFolder(data string, server int) string {
+	return filepath.Join(data, fmt.Sprint("beacon-", server+1))
+}
+
+// IsFurtherBeacon reports whether a data folder is that of a further server, which StartBeacon runs, and OpenBeacon does not.
+func IsFurtherBeacon(data string) bool {
+	k, err := readBeaconKeys(data)
+	return err == nil && k.IssuerSecret != nil
+}
+
+// OpenBeacon runs the first beacon of a space alone, against the server at a URL. Without ICE servers in the options, it uses
+// those that the server last had.
 func OpenBeacon(o NodeOptions, server string) (*native.Node, error) {
 	u, err := parseServerURL(server)
 	if err != nil {
 		return nil, fmt.Errorf("--server %w", err)
 	}
-	return openBeacon(o, u.String(), isLoopback(u.Hostname()))
+	options, err := o.nodeOptions(isLoopback(u.Hostname()))
+	if err != nil {
+		return nil, err
+	}
+	options.Setup, err = beaconSetup(&o)
+	if err != nil {
+		return nil, err
+	}
+	options.Store, options.Server, options.Backups = filepath.Join(o.Data, beaconStore), u.String(), true
+	return native.Open(options)
 }
 
-func openBeacon(o NodeOptions, server string, loopback bool) (*native.Node, error) {
-	path, store := filepath.Join(o.Data, beaconFile), filepath.Join(o.Data, beaconStore)
-	k, err := readBeaconKeys(path)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("there is no %s: copy it from the data folder of `lgos-sim live`, or name that with --data", path)
+// StartBeacon runs a further server of a space: a beacon with a signaling service, which also admits members' new devices and
+// passes on applications. If firstServer is not empty, it replaces the URL that the first server had when it wrote the file.
+func StartBeacon(o Options, firstServer string) (*Server, error) {
+	return run(o, func(s *Server) error { return s.startFurther(firstServer) })
+}
+
+func (s *Server) startFurther(firstServer string) error {
+	o := &s.options
+	k, err := readBeaconKeys(o.Data)
+	if err != nil {
+		return err
 	}
+	s.service = k.Address - 1
+	servers := slices.Clone(k.Servers)
+	own := slices.IndexFunc(servers, func(x setup.Server) bool { return x.Service == s.service })
+	if k.IssuerSecret == nil || own < 1 {
+		return fmt.Errorf("%s is not the file of a further beacon", filepath.Join(o.Data, beaconFile))
+	}
+	if o.Listen == "" {
+		return fmt.Errorf("this beacon also serves signaling, at %s: name its address with --listen", servers[own].URL)
+	}
+	if firstServer != "" {
+		var u *url.URL
+		u, err = parseServerURL(firstServer)
+		if err != nil {
+			return fmt.Errorf("--server %w", err)
+		}
+		servers[0].URL = u.String()
+	}
+	o.URL = cmp.Or(o.URL, servers[own].URL)
+	if len(o.ICEServers) == 0 {
+		o.ICEServers = k.ICEServers
+	}
+	web, err := s.listen()
+	if err != nil {
+		return err
+	}
+	servers[own].URL = s.URL
+	space, err := newSpace(k.Genesis, k.IssuerSecret, servers)
+	if err != nil {
+		return err
+	}
+	s.Name, s.Sealed = space.Name, space.Secrecy != op.Plain
+	var origins []string
+	for _, x := range servers {
+		origins = append(origins, x.URL)
+	}
+	s.serve(web, space.issuer, origins)
+	node, err := beaconSetup(&o.NodeOptions)
+	if err != nil {
+		return err
+	}
+	return s.startNode(space, node, beaconStore, servers[0].URL)
+}
+
+// beaconSetup returns the setup for one boot of a data folder's beacon.
+func beaconSetup(o *NodeOptions) (*setup.Setup, error) {
+	k, err := readBeaconKeys(o.Data)
 	if err != nil {
 		return nil, err
 	}
@@ -65,68 +124,84 @@ func openBeacon(o NodeOptions, server string, loopback bool) (*native.Node, erro
 	}
 	// FirstStart lets a beacon trust an empty store. It is withdrawn before the beacon can acknowledge anything, so that it
 	// never vouches for a store that was lost later.
-	if _, err := os.Stat(store); err == nil {
+	store := filepath.Join(o.Data, beaconStore)
+	_, err = os.Stat(store)
+	if err == nil {
 		s.FirstStart = false
+	} else if k.IssuerSecret != nil && errors.Is(err, fs.ErrNotExist) {
+		o.log("this beacon starts empty, and counts once it has caught up with the others")
 	} else if !s.FirstStart && errors.Is(err, fs.ErrNotExist) {
 		o.log(store + " is missing: the beacon starts empty, and has only what its peers still hold")
 	}
-	if k.FirstStart {
-		k.FirstStart = false
-		if err := keyfile.Write(path, k); err != nil {
-			return nil, err
-		}
+	if !k.FirstStart {
+		return &s, nil
 	}
-	return o.open(&s, beaconStore, server, loopback)
+	k.FirstStart = false
+	return &s, keyfile.Write(filepath.Join(o.Data, beaconFile), k)
 }
 
-func (o *NodeOptions) open(s *setup.Setup, store, server string, loopback bool) (*native.Node, error) {
-	return native.Open(native.Options{
-		Setup: s, Store: filepath.Join(o.Data, store), Server: server, Loopback: loopback, Log: o.Log, Record: o.Record, Commit: o.Commit,
-	})
-}
-
-func readBeaconKeys(path string) (*beaconKeys, error) {
+func readBeaconKeys(dir string) (*beaconKeys, error) {
+	path := filepath.Join(dir, beaconFile)
 	k := new(beaconKeys)
-	return k, keyfile.Read(path, k, func() error {
-		if err := checkFormat(k.Format); err != nil {
+	err := keyfile.Read(path, k, k.check)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("there is no %s: copy it from the data folder of `lgos-sim live`, or name that with --data", path)
+	}
+	return k, err
+}
+
+func (k *beaconKeys) check() error {
+	err := checkFormat(k.Format)
+	switch {
+	case err != nil:
+		return err
+	case !k.Beacon:
+		return errors.New("it is not a beacon's setup")
+	case k.IssuerSecret != nil && !bytes.Equal(new(k.IssuerSecret.publicKey("issuer"))[:], k.Issuer):
+		return errors.New("issuer_secret: it is not that of issuer")
+	}
+	_, err = k.Config()
+	return err
+}
+
+// writeBeaconFiles brings the beaconFile of each server up to date with the first one's keys, URLs and ICE servers. That of a
+// further server never claims a first start, since an operator may copy it again to replace a beacon that is lost.
+func writeBeaconFiles(o *NodeOptions, k *keys, s *space, founded bool) error {
+	for server, address := range s.beacons() {
+		want := &beaconKeys{Format: k.Format, Setup: *k.ownSetup(s, address, o.ICEServers)}
+		if server > 0 || k.Sealed != nil {
+			want.Identity = k.identityOf(server)
+		}
+		dir := o.Data
+		if server == 0 {
+			want.FirstStart = founded
+		} else {
+			want.IssuerSecret = s.issuer
+			dir = BeaconFolder(o.Data, server)
+		}
+		err := writeBeaconFile(dir, want)
+		if err != nil {
 			return err
 		}
-		if !k.Beacon {
-			return errors.New("it is not a beacon's setup")
-		}
-		_, err := k.Config()
-		return err
-	})
+	}
+	return nil
 }
 
-// writeBeaconKeys brings beaconFile up to date with the server's keys and ICE servers.
-func writeBeaconKeys(o *NodeOptions, k *keys, founded bool) error {
-	path := filepath.Join(o.Data, beaconFile)
-	want := &beaconKeys{fileFormat, *k.ownSetup(beaconAddress, o.ICEServers)}
-	want.FirstStart = founded
-	if have, err := readBeaconKeys(path); err == nil {
+func writeBeaconFile(dir string, want *beaconKeys) error {
+	path := filepath.Join(dir, beaconFile)
+	have, err := readBeaconKeys(dir)
+	if err == nil {
 		if !bytes.Equal(have.Space, want.Space) {
 			return fmt.Errorf("%s belongs to another space than %s: give each space its own --data folder", path, serverFile)
 		}
-		if want.FirstStart = have.FirstStart; reflect.DeepEqual(have, want) {
+		want.FirstStart = have.FirstStart
+		if reflect.DeepEqual(have, want) {
 			return nil
 		}
 	}
-	return keyfile.Write(path, want)
-}
-
-// parseServerURL accepts the origin of a server.
-func parseServerURL(text string) (*url.URL, error) {
-	u, err := url.Parse(text)
-	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Hostname() == "" || u.User != nil ||
-		u.Path != "" && u.Path != "/" || u.RawQuery != "" || u.Fragment != "" {
-		return nil, fmt.Errorf("%q is not a URL such as http://127.0.0.1:8470 or https://example.org, without a path", text)
+	err = os.MkdirAll(dir, 0o700)
+	if err != nil {
+		return err
 	}
-	standardPort := map[string]string{"http": ":80", "https": ":443"}[u.Scheme] // browsers leave it out of Origin and Host
-	return &url.URL{Scheme: u.Scheme, Host: strings.TrimSuffix(u.Host, standardPort)}, nil
-}
-
-func isLoopback(host string) bool {
-	ip, err := netip.ParseAddr(host)
-	return host == "localhost" || err == nil && ip.Unmap().IsLoopback()
+	return keyfile.Write(path, want)
 }

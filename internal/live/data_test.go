@@ -24,6 +24,16 @@ func TestBadOptionsWriteNothing(t *testing.T) {
 		"without a path":        func(o *Options) { o.URL = "https://team.test/space" },
 		"needs credentials":     func(o *Options) { o.ICEServers = []string{"turn:127.0.0.1:3478"} },
 		"one line of text":      func(o *Options) { o.Name = "two\nlines" },
+		"not in 1..65535":       func(o *Options) { o.ICEServers = []string{"stun:127.0.0.1:347800"} },
+		"is not a port":         func(o *Options) { o.UDP = "localhost:8471" },
+		"--relay \"70000\"":     func(o *Options) { o.Relay = "70000" },
+		"is not an IP address":  func(o *Options) { o.PublicIP = "team.test" },
+		"need each other":       func(o *Options) { o.TLSCert = "cert.pem" },
+		"its key in PEM":        func(o *Options) { o.TLSCert, o.TLSKey = "cert.pem", "key.pem" },
+		"--page \"static\"":     func(o *Options) { o.Pages = []string{"static"} },
+		"would not hold":        func(o *Options) { o.Quota = 50 },
+		"one server twice":      func(o *Options) { o.BeaconURLs = []string{"https://b.test", "https://b.test:443/"} },
+		"hand out the plain":    func(o *Options) { o.Sealed, o.Gun = true, true },
 	} {
 		data := filepath.Join(t.TempDir(), "data")
 		o := optionsIn(data)
@@ -63,7 +73,7 @@ func TestDamagedDataFolder(t *testing.T) {
 	}{
 		{serverFile, nil, false, "server.json is missing, but beacon.json is there"},
 		{serverFile, replace("}", ""), false, "server.json cannot be used"},
-		{serverFile, replace(`"format": 1`, `"format": 2`), false, "it has format 2"},
+		{serverFile, replace(`"format": 2`, `"format": 3`), false, "it has format 3"},
 		{serverFile, replace(`"secret": "`, `"secret": "AAAB`), false, "secret: it did not found the space"},
 		{serverFile, replace(`"genesis": "`, `"genesis": "AAAA`), false, "genesis: "},
 		{beaconFile, func(string) string { return string(foreign) }, false, "belongs to another space"},
@@ -87,10 +97,18 @@ func TestDamagedDataFolder(t *testing.T) {
 		}
 		expectError(t, err, c.text)
 	}
-	o := optionsIn(original)
-	o.Name = "Another"
-	_, err = Start(o)
-	expectError(t, err, `is called "LifeGraph"`)
+	for text, change := range map[string]func(*Options){
+		`is called "LifeGraph"`:     func(o *Options) { o.Name = "Another" },
+		"is not encrypted":          func(o *Options) { o.Sealed = true },
+		"has that of 0 bytes":       func(o *Options) { o.Quota = minQuota },
+		"has no quota":              func(o *Options) { o.RenewQuota = true },
+		"has 0 further beacons for": func(o *Options) { o.BeaconURLs = []string{"http://127.0.0.1:1"} },
+	} {
+		o := optionsIn(original)
+		change(&o)
+		_, err = Start(o)
+		expectError(t, err, text)
+	}
 }
 
 // TestFirstStartAndRecordings reads from the beacon's recordings what it was told at each boot.
@@ -156,5 +174,5 @@ func TestBeaconAlone(t *testing.T) {
 	if !holds(beacon, w.Op) {
 		t.Error("the beacon lacks an operation that is durable")
 	}
-	awaitSameState(t, beacon, ann, s.owner)
+	awaitSameState(t, beacon, ann, s.node)
 }

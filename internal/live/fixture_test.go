@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
+	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -73,9 +74,15 @@ func (u user) present(t testing.TB, server, token string) error {
 // join returns the user's node with an empty store, once it knows its role.
 func (u user) join(t testing.TB, server, token string) *native.Node {
 	t.Helper()
-	ctx := contextOf(t)
-	s, err := native.Join(ctx, server, token, u.identity(), u.seed("address"))
+	s, err := native.Join(contextOf(t), server, token, u.identity(), u.seed("address"))
 	check(t, err)
+	return u.open(t, s, server)
+}
+
+// open is like join for a user who has a setup.
+func (u user) open(t testing.TB, s *setup.Setup, server string) *native.Node {
+	t.Helper()
+	ctx := contextOf(t)
 	n, err := native.Open(native.Options{Setup: s, Store: filepath.Join(t.TempDir(), "node.db"), Server: server, Loopback: true})
 	check(t, err)
 	t.Cleanup(func() { check(t, n.Close()) })

@@ -4,23 +4,18 @@ package live
 
 import (
 	"crypto/ed25519"
-	"crypto/hmac"
 	"crypto/rand"
-	"crypto/sha256"
 	"encoding/base64"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"io/fs"
-	"math"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/keyfile"
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 	"github.com/lifegraph-os/lgos-sim/node/op"
-	"github.com/lifegraph-os/lgos-sim/node/overlay"
-	"github.com/lifegraph-os/lgos-sim/node/rights"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -29,117 +24,133 @@ const (
 	serverFile   = "server.json"
 	beaconFile   = "beacon.json"
 	beaconStore  = "beacon.db"
-	ownerStore   = "owner.db" // of the node that grants roles when the beacon runs elsewhere
+	ownerStore   = "owner.db" // of the node that knows the roles when the beacon runs elsewhere
 	gatewayStore = "gun.db"
 	lockFile     = "server.lock"
 )
 
-const fileFormat = 1
-
-// Addresses below firstAssigned are the server's own.
-const (
-	beaconAddress step.Addr = setup.Service + 1 + iota
-	ownerAddress
-	gatewayAddress
-	firstAssigned = 16
-)
+// fileFormat is that of a new data folder. One of format 1 has none of the optional keys, and keeps its format.
+const fileFormat = 2
 
 // keys is the content of serverFile.
 type keys struct {
 	Format  int    `json:"format"`
-	Secret  []byte `json:"secret"` // from which all keys and tokens of the server derive
-	Genesis []byte `json:"genesis"`
-	Links   uint32 `json:"links"` // how often the invitation links have been replaced
+	Secret  secret `json:"secret"`  // from which all keys and tokens of the server derive
+	Genesis []byte `json:"genesis"` // nil until the owner has founded a sealed space
+	Links   uint32 `json:"links"`   // how often the invitation links have been replaced
 
-	name  string
-	space op.SpaceID
+	Sealed     *setup.Offer `json:"sealed,omitempty"`      // the space that the first admin founds, if the server does not
+	BeaconURLs []string     `json:"beacon_urls,omitempty"` // of the further servers
 }
 
-// openKeys reads a data folder's keys. If it has none, it founds a space with the given name.
-func openKeys(dir, name string) (k *keys, founded bool, err error) {
-	k = new(keys)
+// readKeys reads a data folder's keys. It returns nil if the folder is new.
+func readKeys(dir string) (*keys, error) {
+	k := new(keys)
 	path := filepath.Join(dir, serverFile)
-	if err := keyfile.Read(path, k, k.check); !errors.Is(err, fs.ErrNotExist) {
-		return k, false, err
+	err := keyfile.Read(path, k, k.check)
+	if !errors.Is(err, fs.ErrNotExist) {
+		return k, err
 	}
 	for _, other := range []string{beaconFile, beaconStore, ownerStore, gatewayStore} {
-		if _, err := os.Lstat(filepath.Join(dir, other)); err == nil {
-			return nil, false, fmt.Errorf("%s is missing, but %s is there: restore it, or choose another --data folder", path, other)
+		_, err := os.Lstat(filepath.Join(dir, other))
+		if err == nil {
+			return nil, fmt.Errorf("%s is missing, but %s is there: restore it, or choose another --data folder", path, other)
 		}
 	}
-	k = &keys{Format: fileFormat, Secret: make([]byte, 32)}
+	return nil, nil
+}
+
+// newKeys founds a space or, if it is to be sealed, prepares the offer from which a user will.
+func newKeys(name string, o *Options) (k *keys, err error) {
+	k = &keys{Format: fileFormat, Secret: make(secret, 32), BeaconURLs: o.BeaconURLs}
 	rand.Read(k.Secret)
-	owner := [32]byte(k.derive("owner"))
-	// Nobody signs in as the owner, so admins must be able to remove admins.
-	founding := op.Founding{Name: name, Nonce: [16]byte(k.derive("nonce")), Charter: op.Charter{Delegation: true, Version: op.CharterV2}}
-	founding.Members = []op.Membership{{Identity: k.publicKey("owner"), Role: op.Owner}}
-	k.Genesis = rights.Genesis(founding, owner, [32]byte(k.derive("founding device")), 1)
-	if err := k.check(); err != nil {
-		return nil, false, err
+	offer := &setup.Offer{Name: name, Nonce: k.Secret.derive("nonce")[:16], Quota: o.Quota}
+	if o.Sealed {
+		k.Sealed = offer
 	}
-	return k, true, k.save(dir)
+	for server := range 1 + len(k.BeaconURLs) {
+		timekeeper := op.KeyOf(ed25519.NewKeyFromSeed(k.identityOf(server)))
+		offer.Timekeepers = append(offer.Timekeepers, timekeeper[:])
+	}
+	if !o.Sealed {
+		k.Genesis, err = offer.Genesis(k.identityOf(0), op.Plain)
+	}
+	return k, err
 }
 
 func (k *keys) save(dir string) error { return keyfile.Write(filepath.Join(dir, serverFile), k) }
 
-// check verifies that the secret founded the space, and notes the space's name and id.
+// check verifies that the secret belongs to the space.
 func (k *keys) check() error {
-	if err := checkFormat(k.Format); err != nil {
+	err := checkFormat(k.Format)
+	switch {
+	case err != nil:
 		return err
+	case len(k.BeaconURLs) >= setup.MaxServers:
+		return fmt.Errorf("beacon_urls: %d, want fewer than %d", len(k.BeaconURLs), setup.MaxServers)
+	case k.Sealed != nil && !slices.Equal(k.Sealed.Nonce, k.Secret.derive("nonce")[:16]):
+		return errors.New("secret: it did not make the offer in sealed")
+	case k.Sealed != nil && k.Genesis == nil:
+		return nil
 	}
-	genesis, err := op.NewStore(2 * op.MaxBytes).Open(k.Genesis)
-	if err != nil {
-		return fmt.Errorf("genesis: %w", err)
-	}
-	founding, ok := op.FoundingOf(genesis.Args)
-	if !ok || len(founding.Members) != 1 || founding.Members[0].Identity != k.publicKey("owner") {
+	s, err := k.space("")
+	switch {
+	case err != nil:
+		return err
+	case k.Sealed != nil && len(s.Members) == 1:
+		return k.Sealed.CheckSealed(k.Genesis, s.Members[0].Identity)
+	case len(s.Members) != 1 || s.Members[0].Identity != k.Secret.publicKey("owner"):
 		return errors.New("secret: it did not found the space in genesis")
 	}
-	k.name, k.space = founding.Name, op.SpaceOf(genesis.Args)
 	return nil
 }
 
 func checkFormat(format int) error {
-	if format != fileFormat {
-		return fmt.Errorf("it has format %d, and this release reads format %d", format, fileFormat)
+	if format < 1 || format > fileFormat {
+		return fmt.Errorf("it has format %d, and this release reads formats 1 to %d", format, fileFormat)
 	}
 	return nil
 }
 
-// derive returns 32 secret bytes for a purpose.
-func (k *keys) derive(purpose string) []byte {
-	mac := hmac.New(sha256.New, k.Secret)
-	mac.Write([]byte("lgos-live-1 " + purpose))
-	return mac.Sum(nil)
+// identityOf returns the seed of the identity under which a server keeps time. That of the first also owns a space that is
+// not sealed.
+func (k *keys) identityOf(server int) []byte {
+	if server == 0 && k.Sealed == nil {
+		return k.Secret.derive("owner")
+	}
+	return k.Secret.derive(fmt.Sprint("timekeeper ", server))
 }
 
-func (k *keys) publicKey(purpose string) op.Key {
-	return op.KeyOf(ed25519.NewKeyFromSeed(k.derive(purpose)))
+// issuer returns the secret that all servers of the space have.
+func (k *keys) issuer() secret {
+	if len(k.BeaconURLs) == 0 {
+		return k.Secret
+	}
+	return k.Secret.derive("servers")
+}
+
+// space returns the founded space, whose first server has a URL.
+func (k *keys) space(url string) (*space, error) {
+	var servers []setup.Server
+	if len(k.BeaconURLs) > 0 {
+		for i, u := range slices.Concat([]string{url}, k.BeaconURLs) {
+			servers = append(servers, setup.Server{Service: serviceOf(i), URL: u})
+		}
+	}
+	return newSpace(k.Genesis, k.issuer(), servers)
 }
 
 // token returns the token of a role's invitation link.
 func (k *keys) token(role op.Role) string {
-	return base64.RawURLEncoding.EncodeToString(k.derive(fmt.Sprintf("token %d %d", role, k.Links))[:18])
+	return base64.RawURLEncoding.EncodeToString(k.Secret.derive(fmt.Sprintf("token %d %d", role, k.Links))[:18])
 }
 
-// addressOf assigns an address by a keyed hash. So the server needs no table, and nobody can search offline for a key that
-// takes another node's address.
-func (k *keys) addressOf(key op.Key) step.Addr {
-	hash := binary.BigEndian.Uint64(k.derive(fmt.Sprintf("address %x", key[:])))
-	return step.Addr(firstAssigned + hash%(math.MaxUint32-firstAssigned))
-}
-
-func (k *keys) admission(addr step.Addr, key op.Key, iceServers []string) setup.Admission {
-	issuer := ed25519.NewKeyFromSeed(k.derive("issuer"))
-	public := op.KeyOf(issuer)
-	return setup.Admission{
-		Name: k.name, Space: k.space[:], Genesis: k.Genesis, Beacons: []step.Addr{beaconAddress}, Address: addr,
-		Certificate: overlay.Certify(issuer, addr, key), Issuer: public[:], ICEServers: append([]string{}, iceServers...),
-	}
-}
-
-// ownSetup returns the setup of the node at one of the server's own addresses.
-func (k *keys) ownSetup(addr step.Addr, iceServers []string) *setup.Setup {
+// ownSetup returns the setup of the node at one of the servers' own addresses.
+func (k *keys) ownSetup(s *space, addr step.Addr, iceServers []string) *setup.Setup {
 	purpose := fmt.Sprintf("address key %d", addr)
-	return &setup.Setup{Admission: k.admission(addr, k.publicKey(purpose), iceServers), AddressSeed: k.derive(purpose), Beacon: addr == beaconAddress}
+	return &setup.Setup{
+		Admission:   s.admission(addr, k.Secret.publicKey(purpose), iceServers),
+		AddressSeed: k.Secret.derive(purpose),
+		Beacon:      slices.Contains(s.beacons(), addr),
+	}
 }

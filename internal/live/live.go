@@ -1,7 +1,7 @@
 //go:build !wasm
 
-// Package live runs one real space from a data folder: the HTTP server with the page and the signaling service, and the
-// beacon. Its subpackages are the parts.
+// Package live runs the servers of one real space, each from a data folder: the page, the signaling service, the beacon and a
+// relay. Its subpackages are the parts.
 package live
 
 import (
@@ -9,248 +9,270 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log"
-	"net"
 	"net/http"
+	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
-	"strings"
 	"sync"
-	"syscall"
 	"time"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/gofrs/flock"
-	"golang.org/x/net/netutil"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/gun"
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
+	"github.com/lifegraph-os/lgos-sim/internal/live/relay"
 	"github.com/lifegraph-os/lgos-sim/internal/live/server"
+	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// Options says where and how to serve a space.
-type Options struct {
-	NodeOptions
-	Listen   string // HOST:PORT
-	URL      string // the origin under which users reach the server, if that is not Listen
-	Assets   string // the folder of the built page; without it, only programs can join
-	Name     string // of a space that is founded; DefaultName if empty
-	NoBeacon bool   // the beacon runs elsewhere
-	NewLinks bool   // replace the invitation links
+const lockWait = 500 * time.Millisecond // the system may take a moment to release the lock of a killed process
 
-	Gun        bool     // serve the GUN gateway
-	GunOrigins []string // whose pages may use it, besides the server's own
-}
-
-// DefaultName is the name of a space that was given none.
-const DefaultName = "LifeGraph"
-
-const (
-	maxNameBytes    = 100
-	maxTCPConns     = 2048
-	lockWait        = 500 * time.Millisecond // the system may take a moment to release the lock of a killed process
-	shutdownTimeout = 2 * time.Second
-)
-
-// Server is a running space.
+// Server is a running server of a space.
 type Server struct {
-	URL                     string // for users
-	LocalURL                string // for programs on this host
-	Loopback                bool   // only this host can reach it
-	Name                    string // of the space
+	URL      string // for users
+	LocalURL string // for programs on this host, without TLS
+	Loopback bool   // only this host can reach it
+	Name     string // of the space
+	Sealed   bool
+
+	// Only the first server has the following.
 	Founded                 bool   // by this start
-	MemberToken, AdminToken string
+	AwaitsOwner             bool   // at this start, nobody had founded the sealed space yet
+	MemberToken, AdminToken string // a sealed space has only the second
+	BeaconURLs              []string
 	GunURL                  string // with its key; empty without a gateway
 	GunIdentity             op.Key
 
 	options Options
-	keys    *keys
+	keys    *keys     // nil on a further server
+	service step.Addr // its own
 	routes  *server.Server
-	closers []func() error // in the order of opening
+	relay   *relay.Relay // or nil
 	failed  chan error
 
-	// The node that is signed in as the owner, and grants roles: the beacon, or else a plain node.
-	owner    *native.Node
-	ready    chan struct{} // closed once it is signed in
+	closing sync.Mutex
+	closers []func() error // in the order of opening
+	closed  bool
+
+	// The node knows the roles: it is the beacon, or else a plain node. If the server owns the space, it also grants them.
+	space *space
+	node  *native.Node
+	ready chan struct{} // closed once those two are set
+	roles roleCache
+
 	granting sync.Mutex
 	scanned  map[op.ID]bool  // operations searched for revocations
 	removed  map[op.Key]bool // the identities that those name
 }
 
-// Start opens the space of a data folder, or founds one, and serves it.
-func Start(o Options) (*Server, error) {
+// Start opens the space of a data folder, or founds one, and serves it as its first server.
+func Start(o Options) (*Server, error) { return run(o, (*Server).start) }
+
+func run(o Options, start func(*Server) error) (*Server, error) {
 	s := &Server{
-		options: o, failed: make(chan error, 3), ready: make(chan struct{}), scanned: map[op.ID]bool{}, removed: map[op.Key]bool{},
+		options: o, service: setup.Service, failed: make(chan error, 1), ready: make(chan struct{}),
+		scanned: map[op.ID]bool{}, removed: map[op.Key]bool{},
 	}
-	if err := s.start(); err != nil {
+	err := start(s)
+	if err != nil {
 		s.Close()
 		return nil, err
 	}
 	return s, nil
 }
 
-// start checks the options and takes the port before it writes anything.
+// start checks the options and takes the ports before it writes anything.
 func (s *Server) start() error {
-	config, err := s.options.check()
+	o := &s.options
+	gunOrigins, err := o.gunOrigins()
+	err = cmp.Or(o.checkSpace(), err)
 	if err != nil {
 		return err
 	}
-	listener, err := s.listen(&config)
+	web, err := s.listen()
 	if err != nil {
 		return err
 	}
-	if err := s.openData(); err != nil {
-		listener.Close()
+	if slices.Contains(o.BeaconURLs, s.URL) {
+		return fmt.Errorf("--beacon-url %s is this server: name only the further ones", s.URL)
+	}
+	err = s.openData()
+	if err != nil {
 		return err
 	}
-	config.Issuer, config.Admit = s.keys.publicKey("issuer"), s.admit
-	s.serve(config, listener)
-	if err := s.startOwner(); err != nil || !s.options.Gun {
+	web.config.Origins = map[string][]string{gun.Path: gunOrigins}
+	s.serve(web, s.keys.issuer(), s.BeaconURLs)
+	if s.AwaitsOwner {
+		return nil
+	}
+	err = s.startSpace(s.Founded)
+	if err == nil && o.RenewQuota {
+		err = s.renewQuota()
+	}
+	if err != nil || !o.Gun {
 		return err
 	}
-	if err := s.startGateway(); err != nil {
+	err = s.startGateway()
+	if err != nil {
 		return fmt.Errorf("--gun: %w", err)
 	}
 	return nil
 }
 
-func (o *Options) check() (c server.Config, err error) {
-	if len(o.Name) > maxNameBytes || !utf8.ValidString(o.Name) || strings.ContainsFunc(o.Name, unicode.IsControl) {
-		return c, fmt.Errorf("--name must be one line of text, of at most %d bytes", maxNameBytes)
-	}
-	if _, err := native.ICEServers(o.ICEServers); err != nil {
-		return c, err
-	}
-	if o.URL != "" {
-		if c.Public, err = parseServerURL(o.URL); err != nil {
-			return c, fmt.Errorf("--url %w", err)
-		}
-	}
-	origins, err := o.gunOrigins()
+// lockData creates the data folder if it is missing, and keeps other servers out of it.
+func (s *Server) lockData() error {
+	dir := s.options.Data
+	err := os.MkdirAll(dir, 0o700)
 	if err != nil {
-		return c, err
+		return fmt.Errorf("--data %s cannot be a data folder: %w", dir, err)
 	}
-	c.Origins = map[string][]string{gun.Path: origins}
-	if o.Assets != "" {
-		c.Assets, err = server.OpenAssets(o.Assets)
-	}
-	return c, err
-}
-
-// listen takes the port and derives the server's URLs from it.
-func (s *Server) listen(c *server.Config) (net.Listener, error) {
-	address := s.options.Listen
-	name, _, err := net.SplitHostPort(address)
-	if err != nil {
-		return nil, fmt.Errorf("--listen %q is not an address such as 127.0.0.1:8470", address)
-	}
-	l, err := net.Listen("tcp", address)
-	if errors.Is(err, syscall.EADDRINUSE) {
-		return nil, fmt.Errorf("--listen %s: the port is in use. Stop the program that has it, or choose another port", address)
+	lock := flock.New(filepath.Join(dir, lockFile))
+	ctx, cancel := context.WithTimeout(context.Background(), lockWait)
+	defer cancel()
+	_, err = lock.TryLockContext(ctx, lockWait/10)
+	if errors.Is(err, context.DeadlineExceeded) {
+		return fmt.Errorf("--data %s is in use by another `lgos-sim live`: stop that one, or choose another folder", dir)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("--listen %s: %w", address, err)
+		return fmt.Errorf("--data %s cannot be locked: %w", dir, err)
 	}
-	bound := l.Addr().(*net.TCPAddr).AddrPort()
-	ip, port := bound.Addr().Unmap(), strconv.Itoa(int(bound.Port()))
-	if ip.IsUnspecified() {
-		name = "localhost"
-	}
-	c.Names = []string{name}
-	s.LocalURL = "http://" + net.JoinHostPort(name, port)
-	s.URL, s.Loopback = s.LocalURL, ip.IsLoopback()
-	if c.Public != nil {
-		s.URL, s.Loopback = c.Public.String(), s.Loopback && isLoopback(c.Public.Hostname())
-	}
-	return netutil.LimitListener(l, maxTCPConns), nil
+	s.onClose(lock.Close)
+	return nil
 }
 
 // openData locks the data folder and reads or creates its keys.
-func (s *Server) openData() (err error) {
+func (s *Server) openData() error {
 	o := &s.options
-	if err := os.MkdirAll(o.Data, 0o700); err != nil {
-		return fmt.Errorf("--data %s cannot be a data folder: %w", o.Data, err)
-	}
-	lock := flock.New(filepath.Join(o.Data, lockFile))
-	ctx, cancel := context.WithTimeout(context.Background(), lockWait)
-	defer cancel()
-	if _, err := lock.TryLockContext(ctx, lockWait/10); errors.Is(err, context.DeadlineExceeded) {
-		return fmt.Errorf("--data %s is in use by another `lgos-sim live`: stop that one, or choose another folder", o.Data)
-	} else if err != nil {
-		return fmt.Errorf("--data %s cannot be locked: %w", o.Data, err)
-	}
-	s.closers = append(s.closers, lock.Close)
-	if s.keys, s.Founded, err = openKeys(o.Data, cmp.Or(o.Name, DefaultName)); err != nil {
+	err := s.lockData()
+	if err != nil {
 		return err
 	}
-	if s.Name = s.keys.name; o.Name != "" && o.Name != s.Name {
-		return fmt.Errorf("--name %q: the space in %s is called %q for good. For a new space, choose another --data folder", o.Name, o.Data, s.Name)
-	}
-	if o.NewLinks {
-		s.keys.Links++
-		if err := s.keys.save(o.Data); err != nil {
-			return err
-		}
-	}
-	s.MemberToken, s.AdminToken = s.keys.token(op.Member), s.keys.token(op.Admin)
-	return writeBeaconKeys(&o.NodeOptions, s.keys, s.Founded)
-}
-
-func (s *Server) serve(c server.Config, l net.Listener) {
-	s.routes = server.New(c)
-	web := s.routes.HTTP()
-	web.ErrorLog = log.New(logWriter(s.options.log), "", 0)
-	go func() {
-		if err := web.Serve(l); !errors.Is(err, http.ErrServerClosed) {
-			s.failed <- err
-		}
-	}()
-	s.closers = append(s.closers, func() error {
-		s.routes.Close()
-		ctx, cancel := context.WithTimeout(context.Background(), shutdownTimeout)
-		defer cancel()
-		if web.Shutdown(ctx) != nil {
-			web.Close()
-		}
-		l.Close() // Serve may not have begun
-		return nil
-	})
-}
-
-type logWriter func(string)
-
-func (w logWriter) Write(line []byte) (int, error) {
-	w(strings.TrimSpace(string(line)))
-	return len(line), nil
-}
-
-func (s *Server) startOwner() (err error) {
-	if o := s.options.NodeOptions; s.options.NoBeacon {
-		s.owner, err = o.open(s.keys.ownSetup(ownerAddress, o.ICEServers), ownerStore, s.LocalURL, s.Loopback)
-	} else {
-		s.owner, err = openBeacon(o, s.LocalURL, s.Loopback)
+	k, err := readKeys(o.Data)
+	isNew := err == nil && k == nil
+	if isNew {
+		k, err = newKeys(cmp.Or(o.Name, DefaultName), o)
 	}
 	if err != nil {
 		return err
 	}
-	s.closers = append(s.closers, s.owner.Close)
-	if err := s.owner.SignIn(context.Background(), s.keys.derive("owner")); err != nil {
+	name, quota := k.charter()
+	err = o.agreeWith(k, name, quota)
+	if err != nil {
 		return err
 	}
+	moved := len(o.BeaconURLs) > 0 && !slices.Equal(o.BeaconURLs, k.BeaconURLs)
+	if moved {
+		k.BeaconURLs = o.BeaconURLs
+	}
+	if o.NewLinks {
+		k.Links++
+	}
+	s.keys, s.Name, s.BeaconURLs = k, name, k.BeaconURLs
+	s.Sealed = k.Sealed != nil
+	s.AwaitsOwner = k.Genesis == nil
+	s.Founded = isNew && !s.Sealed
+	s.AdminToken = k.token(op.Admin)
+	if !s.Sealed {
+		s.MemberToken = k.token(op.Member)
+	}
+	if isNew || moved || o.NewLinks {
+		return k.save(o.Data)
+	}
+	return nil
+}
+
+// charter returns the name and the quota of the space, whether it is founded or offered. The keys must be valid.
+func (k *keys) charter() (name string, quota uint64) {
+	if k.Sealed != nil {
+		return k.Sealed.Name, k.Sealed.Quota
+	}
+	s, _ := k.space("")
+	return s.Name, s.Quota
+}
+
+// startSpace writes the beacons' files, and starts the first server's node.
+func (s *Server) startSpace(founded bool) error {
+	o, k := &s.options, s.keys
+	space, err := k.space(s.URL)
+	if err != nil {
+		return err
+	}
+	err = writeBeaconFiles(&o.NodeOptions, k, space, founded)
+	if err != nil {
+		return err
+	}
+	own, store := k.ownSetup(space, ownerAddress, o.ICEServers), ownerStore
+	if !o.NoBeacon {
+		store = beaconStore
+		own, err = beaconSetup(&o.NodeOptions)
+	}
+	if err != nil {
+		return err
+	}
+	if !s.Sealed {
+		own.Identity, own.Aggregates = k.identityOf(0), true
+	}
+	return s.startNode(space, own, store, "")
+}
+
+// startNode runs the server's node, and then lets the routes use it. firstServer replaces that server's URL in the setup.
+func (s *Server) startNode(space *space, own *setup.Setup, store, firstServer string) error {
+	o, err := s.options.nodeOptions(s.Loopback)
+	if err != nil {
+		return err
+	}
+	o.Setup, o.Store, o.Backups = own, filepath.Join(s.options.Data, store), own.Beacon
+	o.Server, o.Servers = firstServer, []setup.Server{{Service: s.service, URL: s.LocalURL}}
+	if s.relay != nil {
+		o.Relay = s.ownRelay
+	}
+	n, err := native.Open(o)
+	if err != nil {
+		return err
+	}
+	s.onClose(n.Close)
+	s.space, s.node = space, n
 	close(s.ready)
-	go func() { s.failed <- s.owner.Err() }()
+	go func() { s.fail(n.Err()) }()
+	return nil
+}
+
+func (s *Server) isReady() bool {
+	select {
+	case <-s.ready:
+		return true
+	default:
+		return false
+	}
+}
+
+// renewQuota begins the next epoch, which gives everyone the allowance again.
+func (s *Server) renewQuota() error {
+	var view struct {
+		Space struct {
+			Epoch uint64 `cbor:"epoch"`
+		} `cbor:"space"`
+	}
+	err := s.node.Read(context.Background(), "view_access", native.Fields{"limit": 1}, &view)
+	if err == nil {
+		_, err = s.node.Write(context.Background(), "begin_epoch", native.Fields{"epoch": view.Space.Epoch + 1})
+	}
+	if err != nil {
+		return fmt.Errorf("--renew-quota: %w", err)
+	}
 	return nil
 }
 
 // Link returns the invitation link with a token. The token is in the fragment, which browsers send to no server.
-func (s *Server) Link(token string) string { return s.URL + "/#join=" + token }
-
-// Secret returns 32 secret bytes for a purpose, which are the same at every start.
-func (s *Server) Secret(purpose string) []byte { return s.keys.derive("extension " + purpose) }
+func (s *Server) Link(token string) string {
+	if len(s.options.Pages) > 0 {
+		return s.options.Pages[0] + "#join=" + token + "&at=" + url.QueryEscape(s.URL)
+	}
+	return s.URL + "/#join=" + token
+}
 
 // Handle adds a route behind the server's checks of host and origin.
 func (s *Server) Handle(pattern string, h http.Handler) { s.routes.Handle(pattern, h) }
@@ -265,11 +287,33 @@ func (s *Server) Wait(ctx context.Context) error {
 	}
 }
 
+// fail ends Wait, unless an earlier error does.
+func (s *Server) fail(err error) {
+	select {
+	case s.failed <- err:
+	default:
+	}
+}
+
+// onClose has Close call a function. A founding may end after Close, and the function is then called at once.
+func (s *Server) onClose(closer func() error) {
+	s.closing.Lock()
+	defer s.closing.Unlock()
+	if s.closed {
+		closer()
+		return
+	}
+	s.closers = append(s.closers, closer)
+}
+
 // Close stops the node and the server, and releases the data folder.
 func (s *Server) Close() (err error) {
-	for _, closer := range slices.Backward(s.closers) {
+	s.closing.Lock()
+	closers := s.closers
+	s.closers, s.closed = nil, true
+	s.closing.Unlock()
+	for _, closer := range slices.Backward(closers) {
 		err = errors.Join(err, closer())
 	}
-	s.closers = nil
 	return err
 }

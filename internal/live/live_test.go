@@ -49,13 +49,13 @@ func TestNodesConvergeThroughBeacon(t *testing.T) {
 	if err != complete {
 		t.Fatalf("the subscription ended with %v", err)
 	}
-	awaitSameState(t, append(nodes, s.owner)...)
+	awaitSameState(t, append(nodes, s.node)...)
 	for _, n := range nodes {
 		check(t, n.Close())
 	}
 
 	late := user("cy").join(t, s.URL, s.MemberToken)
-	awaitSameState(t, late, s.owner)
+	awaitSameState(t, late, s.node)
 	var v chatView
 	check(t, late.Read(contextOf(t), "view_chat", native.Fields{"channel": channel}, &v))
 	if len(v.Messages) != count {

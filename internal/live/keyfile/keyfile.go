@@ -2,10 +2,12 @@
 package keyfile
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -19,13 +21,19 @@ func Write(path string, value any) error {
 	if err != nil {
 		return err
 	}
+	return Replace(path, append(b, '\n'), 0o600)
+}
+
+// Replace replaces a file atomically.
+func Replace(path string, content []byte, mode os.FileMode) error {
 	f, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+"-*")
 	if err != nil {
 		return err
 	}
 	defer os.Remove(f.Name())
-	_, err = f.Write(append(b, '\n'))
-	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
+	_, err = f.Write(content)
+	err = errors.Join(err, f.Chmod(mode), f.Sync(), f.Close())
+	if err != nil {
 		return err
 	}
 	if err := os.Rename(f.Name(), path); err != nil {
@@ -34,8 +42,8 @@ func Write(path string, value any) error {
 	return SyncEntry(path)
 }
 
-// Read decodes a file into value, and then calls check. The error for a missing file is fs.ErrNotExist.
-func Read(path string, value any, check func() error) error {
+// Decode decodes a file into value, and then calls check. The error for a missing file is fs.ErrNotExist.
+func Decode(path string, value any, check func() error) error {
 	f, err := os.Open(path)
 	if err != nil {
 		return err
@@ -45,13 +53,21 @@ func Read(path string, value any, check func() error) error {
 	if err != nil {
 		return err
 	}
-	if err = json.Unmarshal(b, value); err == nil {
-		err = check()
-	}
+	err = json.Unmarshal(bytes.TrimPrefix(b, []byte("\ufeff")), value) // an editor may have added a byte order mark
 	if err != nil {
-		return fmt.Errorf("%s cannot be used (%w): restore it from a backup, or choose another --data folder", path, err)
+		return err
 	}
-	return nil
+	return check()
+}
+
+// Read is Decode for a file of a data folder, and says what to do about a damaged one.
+func Read(path string, value any, check func() error) error {
+	err := Decode(path, value, check)
+	_, ofSystem := errors.AsType[*fs.PathError](err)
+	if err == nil || ofSystem {
+		return err
+	}
+	return fmt.Errorf("%s cannot be used (%w): restore it from a backup, or choose another --data folder", path, err)
 }
 
 // SyncEntry makes a file's entry in its folder survive a power loss.

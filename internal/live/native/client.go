@@ -108,12 +108,14 @@ func (n *Node) Subscribe(ctx context.Context, name string, fields Fields, show f
 }
 
 // Role returns an identity's role, as far as the node knows.
-func (n *Node) Role(identity op.Key) op.Role {
-	var roles map[cbor.ByteString]op.Role
-	if b := n.InspectSpace(step.InspectRights); cbor.Unmarshal(b, &roles) != nil {
-		return op.None // the node has stopped
+func (n *Node) Role(identity op.Key) op.Role { return n.Roles()[identity] }
+
+// Roles returns all identities that have a role. It returns none if the node has stopped.
+func (n *Node) Roles() (roles map[op.Key]op.Role) {
+	if cbor.Unmarshal(n.InspectSpace(step.InspectRights), &roles) != nil {
+		return nil
 	}
-	return roles[cbor.ByteString(identity[:])]
+	return roles
 }
 
 // AwaitRole waits until the node knows of a role of the identity. After Join, the grant still has to arrive from a peer.

@@ -4,9 +4,8 @@ package native
 
 import (
 	"context"
+	"slices"
 	"time"
-
-	"github.com/pion/webrtc/v4"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 	"github.com/lifegraph-os/lgos-sim/internal/live/signaling"
@@ -19,16 +18,15 @@ const (
 	serviceSilence = 45 * time.Second // the service answers each registration, which a node renews every 10 s
 )
 
-// network holds the connections, to peers and to the signaling service.
+// network holds the connections, to peers and to the signaling services.
 type network struct {
-	api        *webrtc.API
-	iceServers []webrtc.ICEServer
+	transport
 
 	live      map[*conn]bool      // all that have not ended
 	conns     map[step.Conn]*conn // those that the process knows, until it has closed them or got their ConnDown
 	answering map[offer]*conn
 
-	serviceDown bool // the last dial of the service failed
+	serviceDown map[step.Addr]bool // the last dial of the service failed
 }
 
 // conn is one end of a connection.
@@ -52,13 +50,27 @@ type link interface {
 	send(step.Channel, []byte) error
 }
 
-func (w *network) init(o *Options) (err error) {
+func (w *network) init(o *Options) error {
 	w.live, w.conns, w.answering = map[*conn]bool{}, map[step.Conn]*conn{}, map[offer]*conn{}
-	w.api = newWebRTC(o.Loopback)
-	if o.Setup != nil {
-		w.iceServers, err = ICEServers(o.Setup.ICEServers)
+	w.serviceDown = map[step.Addr]bool{}
+	return w.transport.open(o)
+}
+
+// serviceURL returns the URL of the server whose signaling service has an address, or "" if the address is no service's.
+func (o *Options) serviceURL(a step.Addr) string {
+	if a == setup.Service && o.Server != "" {
+		return o.Server
 	}
-	return err
+	servers := o.Servers
+	if o.Setup != nil {
+		servers = slices.Concat(servers, o.Setup.Servers)
+	}
+	for _, s := range servers {
+		if s.Service == a {
+			return s.URL
+		}
+	}
+	return ""
 }
 
 func (n *Node) newConn(peer step.Addr) *conn {
@@ -72,7 +84,7 @@ func (n *Node) dial(d *step.Dial) {
 	c := n.newConn(d.Peer)
 	c.id, c.dialed, n.conns[d.Conn] = d.Conn, true, c
 	switch {
-	case d.Peer == setup.Service:
+	case n.options.serviceURL(d.Peer) != "":
 		n.workers.Go(func() { n.runService(c) })
 	case !d.Negotiate: // no peer has a public address
 		n.fail(c, step.Refused)
@@ -181,10 +193,10 @@ func (l serviceLink) send(_ step.Channel, b []byte) error {
 
 // runService dials the signaling service, and reads from it until the connection ends.
 func (n *Node) runService(c *conn) {
-	socket, err := signaling.Dial(c.ctx, n.options.Server, n.options.Setup)
+	socket, err := signaling.Dial(c.ctx, n.options.serviceURL(c.peer), n.options.Setup)
 	if err != nil {
 		n.postFor(c, func() {
-			n.reportService(err)
+			n.reportService(c.peer, err)
 			n.fail(c, step.Refused)
 		})
 		return
@@ -192,7 +204,7 @@ func (n *Node) runService(c *conn) {
 	context.AfterFunc(c.ctx, socket.Close)
 	go socket.Flush(func() { n.postFor(c, func() { n.drained(c) }) })
 	n.postFor(c, func() {
-		n.reportService(nil)
+		n.reportService(c.peer, nil)
 		n.opened(c, serviceLink{socket})
 	})
 	for {
@@ -210,13 +222,43 @@ func (n *Node) runService(c *conn) {
 	}
 }
 
-// reportService logs the outcome of dialing the service whenever it changes.
-func (n *Node) reportService(err error) {
+// reportService logs the outcome of dialing a service whenever it changes.
+func (n *Node) reportService(service step.Addr, err error) {
 	switch {
-	case err == nil && n.serviceDown:
-		n.logf("connected to the signaling service at %s", n.options.Server)
-	case err != nil && !n.serviceDown:
-		n.logf("no signaling service at %s, trying again: %v", n.options.Server, err)
+	case err == nil && n.serviceDown[service]:
+		n.logf("connected to the signaling service at %s", n.options.serviceURL(service))
+	case err != nil && !n.serviceDown[service]:
+		n.logf("no signaling service at %s, trying again: %v", n.options.serviceURL(service), err)
 	}
-	n.serviceDown = err != nil
+	n.serviceDown[service] = err != nil
+}
+
+// Status is what an operator watches.
+type Status struct {
+	Connected []step.Addr // the other ends of the open connections, services included
+	DiskFull  bool
+}
+
+// Status returns the node's status. It fails if the node has stopped, or is too busy to answer before ctx ends.
+func (n *Node) Status(ctx context.Context) (Status, error) {
+	answer := make(chan Status, 1)
+	go n.post(func() {
+		s := Status{DiskFull: n.full}
+		for c := range n.live {
+			if c.link != nil {
+				s.Connected = append(s.Connected, c.peer)
+			}
+		}
+		slices.Sort(s.Connected)
+		s.Connected = slices.Compact(s.Connected)
+		answer <- s
+	})
+	select {
+	case s := <-answer:
+		return s, nil
+	case <-n.done:
+		return Status{}, n.err
+	case <-ctx.Done():
+		return Status{}, ctx.Err()
+	}
 }

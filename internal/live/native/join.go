@@ -7,6 +7,7 @@ import (
 	"context"
 	"crypto/ed25519"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -16,41 +17,106 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-const maxAdmission = 256 << 10 // bytes of JSON
+const maxResponse = 256 << 10 // bytes of JSON
 
 // Join presents an invitation's token to a server, as a tab does, and returns the setup of a node with the given address
 // key. With the same arguments it returns the same setup.
 func Join(ctx context.Context, server, token string, identity op.Key, addressSeed []byte) (*setup.Setup, error) {
-	if len(addressSeed) != ed25519.SeedSize {
-		return nil, fmt.Errorf("the address seed has %d bytes, want %d", len(addressSeed), ed25519.SeedSize)
-	}
-	addressKey := op.KeyOf(ed25519.NewKeyFromSeed(addressSeed))
-	body, err := json.Marshal(setup.JoinRequest{Token: token, Identity: identity[:], AddressKey: addressKey[:]})
+	addressKey, err := publicKeyOf(addressSeed)
 	if err != nil {
 		return nil, err
 	}
-	request, err := http.NewRequestWithContext(ctx, http.MethodPost, strings.TrimSuffix(server, "/")+"/join", bytes.NewReader(body))
+	var a setup.Admission
+	pending, err := Post(ctx, server, "/join", setup.JoinRequest{Token: token, Identity: identity[:], AddressKey: addressKey}, &a)
 	if err != nil {
 		return nil, err
+	}
+	if pending {
+		return nil, errors.New("the space is sealed, and this link founds it: use Found")
+	}
+	return setupOf(server, a, addressSeed)
+}
+
+// Found founds the sealed space that a server offers to the holder of its admin link, and returns the setup of the owner's node.
+func Found(ctx context.Context, server, token string, owner ed25519.PrivateKey, addressSeed []byte) (*setup.Setup, error) {
+	addressKey, err := publicKeyOf(addressSeed)
+	if err != nil {
+		return nil, err
+	}
+	request := setup.JoinRequest{Token: token, Identity: owner.Public().(ed25519.PublicKey), AddressKey: addressKey}
+	var next setup.Pending
+	_, err = Post(ctx, server, "/join", request, &next)
+	if err == nil && next.Offer != nil {
+		request.Genesis, err = next.Offer.Genesis(owner.Seed(), op.SharedHistory)
+		if err == nil {
+			_, err = Post(ctx, server, "/join", request, &next)
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	return Enter(ctx, server, next.Space, owner, addressSeed, nil)
+}
+
+// Enter returns the setup of a node whose user has a role in a space, or gets one by an application. It waits for the decision
+// on that.
+func Enter(ctx context.Context, server string, space []byte, user ed25519.PrivateKey, addressSeed []byte, a *setup.Application) (*setup.Setup, error) {
+	addressKey, err := publicKeyOf(addressSeed)
+	if err != nil {
+		return nil, err
+	}
+	request := setup.AdmissionRequest{Member: setup.NewMember(user, space, addressKey), Application: a, Wait: true}
+	for {
+		var admission setup.Admission
+		pending, err := Post(ctx, server, "/admission", request, &admission)
+		if err != nil {
+			return nil, err
+		}
+		if !pending {
+			return setupOf(server, admission, addressSeed)
+		}
+	}
+}
+
+// Post sends a request to one of a server's routes, and decodes the response. It reports whether that is a setup.Pending.
+func Post(ctx context.Context, server, path string, body, result any) (pending bool, err error) {
+	encoded, err := json.Marshal(body)
+	if err != nil {
+		return false, err
+	}
+	request, err := http.NewRequestWithContext(ctx, http.MethodPost, strings.TrimSuffix(server, "/")+path, bytes.NewReader(encoded))
+	if err != nil {
+		return false, err
 	}
 	request.Header.Set("Content-Type", "application/json")
 	response, err := http.DefaultClient.Do(request)
 	if err != nil {
-		return nil, err
+		return false, err
 	}
 	defer response.Body.Close()
-	var reply struct {
-		setup.Admission
-		Error string `json:"error"`
+	decoder := json.NewDecoder(io.LimitReader(response.Body, maxResponse))
+	if response.StatusCode != http.StatusOK && response.StatusCode != http.StatusAccepted {
+		var refusal struct{ Error string }
+		decoder.Decode(&refusal) // the status stands alone if it has no reason
+		return false, fmt.Errorf("%s refused the request (%s): %s", server, response.Status, refusal.Error)
 	}
-	err = json.NewDecoder(io.LimitReader(response.Body, maxAdmission)).Decode(&reply)
-	if response.StatusCode != http.StatusOK {
-		return nil, fmt.Errorf("%s refused the invitation (%s): %s", server, response.Status, reply.Error)
+	err = decoder.Decode(result)
+	if err != nil {
+		return false, fmt.Errorf("%s sent an invalid response: %w", server, err)
 	}
-	s := &setup.Setup{Admission: reply.Admission, AddressSeed: addressSeed}
-	if err == nil {
-		_, err = s.Config()
+	return response.StatusCode == http.StatusAccepted, nil
+}
+
+func publicKeyOf(addressSeed []byte) ([]byte, error) {
+	if len(addressSeed) != ed25519.SeedSize {
+		return nil, fmt.Errorf("the address seed has %d bytes, want %d", len(addressSeed), ed25519.SeedSize)
 	}
+	return ed25519.NewKeyFromSeed(addressSeed).Public().(ed25519.PublicKey), nil
+}
+
+func setupOf(server string, a setup.Admission, addressSeed []byte) (*setup.Setup, error) {
+	s := &setup.Setup{Admission: a, AddressSeed: addressSeed}
+	_, err := s.Config()
 	if err != nil {
 		return nil, fmt.Errorf("%s sent an invalid admission: %w", server, err)
 	}

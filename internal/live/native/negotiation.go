@@ -3,29 +3,16 @@
 package native
 
 import (
-	"fmt"
-	"io"
-	"net"
 	"time"
 
-	"github.com/pion/ice/v4"
-	"github.com/pion/interceptor"
-	"github.com/pion/logging"
-	"github.com/pion/stun/v3"
 	"github.com/pion/webrtc/v4"
 
-	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 const (
 	gatherTimeout = 2 * time.Second  // after it, a description has the candidates found so far
 	openTimeout   = 15 * time.Second // from a dial or an offer to open channels
-
-	// A silent peer is disconnected and then failed after these times, as in Chromium.
-	iceDisconnected = 6 * time.Second
-	iceFailed       = 10 * time.Second
-	iceKeepalive    = 2 * time.Second
 )
 
 // offer identifies an offer that the node answers.
@@ -42,38 +29,6 @@ type negotiation struct {
 	offer       offer  // for an accepted one
 	localAnswer string // empty while candidates are gathered
 	answersDue  int    // Describe effects that wait for localAnswer
-}
-
-func newWebRTC(loopback bool) *webrtc.API {
-	e := webrtc.SettingEngine{LoggerFactory: &logging.DefaultLoggerFactory{Writer: io.Discard}}
-	e.SetICETimeouts(iceDisconnected, iceFailed, iceKeepalive)
-	e.SetSCTPMaxMessageSize(maxMessage)
-	e.SetIncludeLoopbackCandidate(true)
-	// A browser hides its addresses behind mDNS names. Its own checks reveal them as peer-reflexive candidates.
-	e.SetICEMulticastDNSMode(ice.MulticastDNSModeDisabled)
-	e.SetPrflxAcceptanceMinWait(0)
-	e.SetNetworkTypes([]webrtc.NetworkType{webrtc.NetworkTypeUDP4, webrtc.NetworkTypeUDP6})
-	if loopback {
-		e.SetNetworkTypes([]webrtc.NetworkType{webrtc.NetworkTypeUDP4})
-		e.SetIPFilter(net.IP.IsLoopback)
-	}
-	noMedia, noInterceptors := webrtc.WithMediaEngine(&webrtc.MediaEngine{}), webrtc.WithInterceptorRegistry(&interceptor.Registry{})
-	return webrtc.NewAPI(webrtc.WithSettingEngine(e), noMedia, noInterceptors)
-}
-
-// ICEServers checks and converts the ICE servers of a setup.
-func ICEServers(texts []string) (servers []webrtc.ICEServer, err error) {
-	for _, text := range texts {
-		s, err := setup.ParseICEServer(text)
-		if err == nil {
-			_, err = stun.ParseURI(s.URL)
-		}
-		if err != nil {
-			return nil, fmt.Errorf("ICE server %q: %w", text, err)
-		}
-		servers = append(servers, webrtc.ICEServer{URLs: []string{s.URL}, Username: s.Username, Credential: s.Password})
-	}
-	return servers, nil
 }
 
 func (n *Node) describe(d *step.Describe) {
@@ -114,6 +69,7 @@ func (n *Node) reportAnswer(c *conn) {
 }
 
 func (n *Node) described(c *conn, sdp string) {
+	n.checkGathering(sdp)
 	if c.dialed {
 		n.emit(&step.Described{Type: step.Offer, Peer: c.peer, Session: c.id, SDP: sdp})
 		return

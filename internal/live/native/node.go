@@ -11,6 +11,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"net/netip"
 	"os"
 	"sync"
 	"time"
@@ -23,12 +24,19 @@ import (
 
 // Options says what to run, and where.
 type Options struct {
-	Setup    *setup.Setup
-	Store    string       // the bbolt file, which is created if it is missing
-	Server   string       // the URL of the server with the signaling service
-	Loopback bool         // offer peers only the loopback address
-	Process  sim.Process  // nil means the node that Setup configures
-	Log      func(string) // gets what an operator should know; may be nil
+	Setup   *setup.Setup
+	Store   string       // the bbolt file, which is created if it is missing
+	Process sim.Process  // nil means the node that Setup configures
+	Log     func(string) // gets what an operator should know; may be nil
+	Backups bool         // let Snapshot copy the store while the node runs
+
+	Server  string         // the URL of the server with the first signaling service, unless it is that in Setup
+	Servers []setup.Server // likewise, of any service
+
+	UDP      netip.AddrPort  // without an address, all interfaces; without a port, one for each connection
+	Loopback bool            // without an address in UDP, offer peers only 127.0.0.1
+	PublicIP netip.Addr      // is offered too, for a host behind a NAT that keeps ports
+	Relay    func() []string // returns further ICE servers for a connection; may be nil
 
 	Record string // if set, the folder that gets a recording of this boot; it does not apply to a Process
 	Commit string // of this build, for the recording
@@ -73,6 +81,7 @@ func Open(o Options) (*Node, error) {
 	}
 	var err error
 	if n.store, err = openStore(o.Store); err != nil {
+		n.transport.close()
 		return nil, err
 	}
 	n.ctx, n.stop = context.WithCancelCause(context.Background())
@@ -84,6 +93,12 @@ func Open(o Options) (*Node, error) {
 	if n.ctx.Err() != nil {
 		n.shutDown()
 		return nil, n.err
+	}
+	if o.Backups {
+		err = n.serveSnapshots()
+	}
+	if err != nil {
+		n.logf("%s can be backed up only while its node is stopped: %v", o.Store, err)
 	}
 	go n.loop()
 	return n, nil
@@ -155,6 +170,7 @@ func (n *Node) shutDown() {
 	}
 	n.endRecording()
 	n.workers.Wait()
+	n.transport.close()
 	n.err = context.Cause(n.ctx)
 	if err := n.store.close(); err != nil && errors.Is(n.err, ErrClosed) {
 		n.err = err

@@ -39,7 +39,7 @@ type peer struct {
 }
 
 func (n *Node) newPeer(c *conn) (*peer, error) {
-	pc, err := n.api.NewPeerConnection(webrtc.Configuration{ICEServers: n.iceServers})
+	pc, err := n.newPeerConnection(c)
 	if err != nil {
 		return nil, err
 	}

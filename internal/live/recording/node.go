@@ -46,16 +46,34 @@ func New(s *setup.Setup, commit string, w io.Writer) (*Node, error) {
 // NewVerifying is like New for a node that has the signatures of operations verified by v, unless that is nil. A replay
 // does without v, since its verdicts are those of crypto/ed25519.
 func NewVerifying(s *setup.Setup, commit string, w io.Writer, v op.Verifier) (*Node, error) {
+	p, err := newProcess(s, v)
+	if err != nil {
+		return nil, err
+	}
+	n := Wrap(p)
+	if w != nil {
+		err = n.record(Header{Commit: commit, Target: runtime.GOOS + "/" + runtime.GOARCH, Setup: *s}, w)
+	}
+	return n, err
+}
+
+// newProcess returns the node that a setup configures, within its launcher if it has one.
+func newProcess(s *setup.Setup, v op.Verifier) (sim.Process, error) {
 	cfg, err := s.Config()
 	if err != nil {
 		return nil, err
 	}
 	cfg.Store.VerifyWith(v)
-	n := Wrap(node.New(cfg))
-	if w != nil {
-		err = n.record(Header{Commit: commit, Target: runtime.GOOS + "/" + runtime.GOARCH, Setup: *s}, w)
+	if s.Update != nil {
+		return s.Update.Launch(cfg)
 	}
-	return n, err
+	return node.New(cfg), nil
+}
+
+// Launcher returns the node's launcher, or nil if it has none.
+func (n *Node) Launcher() *setup.Launcher {
+	l, _ := n.process.Process.(*setup.Launcher)
+	return l
 }
 
 // Wrap returns any process as a Node that is not recorded.

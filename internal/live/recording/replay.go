@@ -6,7 +6,6 @@ import (
 	"io"
 
 	"github.com/lifegraph-os/lgos-sim/internal/diskimage"
-	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -51,13 +50,7 @@ func Replay(in io.Reader, o Options) (*Result, error) {
 }
 
 // NewProcess returns the recorded node before its boot.
-func (h *Header) NewProcess() (sim.Process, error) {
-	cfg, err := h.Setup.Config()
-	if err != nil {
-		return nil, err
-	}
-	return node.New(cfg), nil
-}
+func (h *Header) NewProcess() (sim.Process, error) { return newProcess(&h.Setup, nil) }
 
 func replay(r *reader, n *Node, o Options) (*Result, error) {
 	res := &Result{Header: r.header, Node: n, Digest: n.Digest()}

@@ -35,7 +35,7 @@ func TestJoinGuards(t *testing.T) {
 		{postJoin(s, joinBody("good", 31, 32)), 400, "identity has 31 bytes"},
 		{postJoin(s, joinBody("good", 32, 33)), 400, "address_key has 33 bytes"},
 		{postJoin(s, good+good), 400, "must be a JSON object"},
-		{postJoin(s, good+strings.Repeat(" ", maxJoinBytes)), 413, "at most 1024 bytes"},
+		{postJoin(s, good+strings.Repeat(" ", maxJoinBytes)), 413, "at most 4096 bytes"},
 		{postJoin(s, good, "Content-Type", "text/plain"), 415, "application/json"},
 		{ask(s, "GET", "/join", ""), 405, "needs POST"},
 	} {

@@ -24,6 +24,9 @@ type Limits struct {
 
 	Sockets, SocketsPerSource int           // signaling connections, with those in their handshake
 	Timeout                   time.Duration // to send a request, and to complete a handshake
+
+	Applications, ApplicationsPerSource int           // that wait for a member's decision
+	Wait                                time.Duration // after which a request that waits is answered, and must be repeated
 }
 
 // DefaultLimits leaves room for a beacon that answers all its clients at once, and for many tabs behind one address.
@@ -31,13 +34,18 @@ func DefaultLimits() Limits {
 	return Limits{
 		Joins: Rate{2, 64}, Handshakes: Rate{16, 256}, Messages: Rate{128, 1024}, Bytes: Rate{512 << 10, 4 << 20},
 		Sockets: 1024, SocketsPerSource: 256, Timeout: 10 * time.Second,
+		Applications: 256, ApplicationsPerSource: 32, Wait: 20 * time.Second,
 	}
 }
 
 const (
 	maxHeaderBytes = 16 << 10
-	maxJoinBytes   = 1 << 10
+	maxJoinBytes   = 4 << 10 // of a request's body
+	maxWhyBytes    = 300     // of the reason for a refusal
 	maxSources     = 1 << 14 // whose rates are remembered
+
+	applicationLifetime = 90 * time.Second // since its last request; a background tab may wake only once a minute
+	awaitPoll           = 200 * time.Millisecond
 )
 
 func (r Rate) limiter() *rate.Limiter { return rate.NewLimiter(rate.Limit(r.PerSecond), r.Burst) }

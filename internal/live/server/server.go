@@ -1,7 +1,7 @@
 //go:build !wasm
 
-// Package server is the HTTP side of a live space: the page's files, joining, and the signaling service. It stores
-// nothing.
+// Package server is the HTTP side of a live space: the page's files, joining, the applications that wait for a member, and the
+// signaling service. It stores nothing.
 package server
 
 import (
@@ -29,7 +29,13 @@ type Config struct {
 
 	Origins map[string][]string // by path: the foreign origins that may use it
 
-	// Admit checks a well-formed request's token and grants its role. A *Refusal goes to the client as it is.
+	// Pages are the origins of other hosts of the page, which may join and use the signaling service. AnyPage lets all do so.
+	Pages   []string
+	AnyPage bool
+
+	Space Space // nil serves no route of members
+
+	// Admit checks a well-formed request's token and grants its role. A *Refusal or a *Pending goes to the client as it is.
 	Admit func(context.Context, *setup.JoinRequest) (*setup.Admission, error)
 
 	Limits Limits // the zero value means DefaultLimits
@@ -44,12 +50,16 @@ type Server struct {
 	joins      *sourceRates
 	handshakes *sourceRates
 	sockets    *quota
+	mailbox    *mailbox
+	shared     map[string]bool // the paths that pages of other hosts may use
 }
 
-// contentPolicy lets the page run its own scripts, WebAssembly and workers, and load nothing from elsewhere. Inline
-// styles are allowed because the editor reads those of pasted HTML, in a detached document that inherits the policy.
+// contentPolicy lets the page run its own scripts, WebAssembly and workers, and load nothing from elsewhere. It may connect
+// to the servers of any space. Inline styles are allowed because the editor reads those of pasted HTML, in a detached
+// document that inherits the policy. index.html repeats it for static hosts.
 const contentPolicy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; " +
-	"style-src 'self' 'unsafe-inline'; img-src 'self' data: blob:; font-src 'self'; connect-src 'self'; base-uri 'none'; " +
+	"style-src 'self' 'unsafe-inline'; img-src 'self' data: blob:; font-src 'self'; " +
+	"connect-src 'self' https: wss: http://localhost:* ws://localhost:* http://127.0.0.1:* ws://127.0.0.1:*; base-uri 'none'; " +
 	"form-action 'none'; frame-ancestors 'none'"
 
 // New starts the signaling service. The caller must close the result.
@@ -61,8 +71,15 @@ func New(c Config) *Server {
 		config: c, mux: http.NewServeMux(), hub: newHub(),
 		joins: newSourceRates(c.Limits.Joins), handshakes: newSourceRates(c.Limits.Handshakes),
 		sockets: newQuota(c.Limits.Sockets, c.Limits.SocketsPerSource),
+		mailbox: &mailbox{limit: c.Limits.Applications, perSource: c.Limits.ApplicationsPerSource},
+		shared:  map[string]bool{signaling.Path: true},
 	}
-	s.mux.HandleFunc("/join", s.join)
+	s.handleJSON("/join", maxJoinBytes, s.join)
+	if c.Space != nil {
+		s.handleJSON("/admission", maxJoinBytes, s.admission)
+		s.handleJSON("/applicants", maxJoinBytes, s.applicants)
+		s.handleJSON("/refusal", maxJoinBytes, s.refusal)
+	}
 	s.mux.HandleFunc(signaling.Path, s.signal)
 	if c.Assets != nil {
 		s.mux.Handle("/", c.Assets)
@@ -89,11 +106,14 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h.Set("Cross-Origin-Opener-Policy", "same-origin")
 	h.Set("Cross-Origin-Embedder-Policy", "require-corp")
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
+	if s.shared[r.URL.Path] {
+		h.Set("Access-Control-Allow-Origin", "*") // also for a refusal, so that the page can show it
+	}
 	switch {
 	case !s.knowsHost(r.Host):
 		refuse(w, http.StatusForbidden, "the server does not answer under this host name: start it with --url")
-	case !s.allowsOrigin(r):
-		refuse(w, http.StatusForbidden, "the request comes from a page of another origin")
+	case !s.allowsOrigin(r) && !(s.shared[r.URL.Path] && r.Method == http.MethodOptions):
+		refuse(w, http.StatusForbidden, "the request comes from a page of another origin, which the server must name with --page")
 	default:
 		s.mux.ServeHTTP(w, r)
 	}
@@ -112,8 +132,15 @@ func (s *Server) knowsHost(host string) bool {
 // allowsOrigin accepts the server's own page, and programs other than browsers, which name no origin.
 func (s *Server) allowsOrigin(r *http.Request) bool {
 	origin, public := r.Header.Get("Origin"), s.config.Public
-	if slices.ContainsFunc(s.config.Origins[r.URL.Path], func(o string) bool { return strings.EqualFold(o, origin) }) {
+	isOrigin := func(o string) bool { return strings.EqualFold(o, origin) }
+	if slices.ContainsFunc(s.config.Origins[r.URL.Path], isOrigin) {
 		return true
+	}
+	if s.shared[r.URL.Path] && (s.config.AnyPage || slices.ContainsFunc(s.config.Pages, isOrigin)) {
+		return true
+	}
+	if r.TLS != nil {
+		return origin == "" || isOrigin("https://"+r.Host) || public != nil && isOrigin(public.String())
 	}
 	if public != nil && strings.EqualFold(r.Host, public.Host) && public.Scheme == "https" {
 		return origin == "" || strings.EqualFold(origin, "https://"+public.Host)

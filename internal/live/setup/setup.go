@@ -16,8 +16,17 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// Service is the address of the signaling service. A driver connects a Dial of it over WebSocket.
+// Service is the address of the first signaling service. A driver connects a Dial of a service over WebSocket.
 const Service step.Addr = 1
+
+// FirstAssigned is the lowest address that is not a server's own.
+const FirstAssigned step.Addr = 16
+
+// Server is one of a space's servers, each of which has a signaling service.
+type Server struct {
+	Service step.Addr `json:"service"`
+	URL     string    `json:"url"`
+}
 
 // Admission is what a server gives to a node that presents an invitation. In JSON, bytes are in base64.
 type Admission struct {
@@ -29,6 +38,22 @@ type Admission struct {
 	Certificate []byte      `json:"certificate"` // of that assignment
 	Issuer      []byte      `json:"issuer"`      // the public key that signs certificates
 	ICEServers  []string    `json:"ice_servers"` // see ParseICEServer
+
+	Servers []Server  `json:"servers,omitempty"` // all of them, if the space has more than one
+	From    step.Addr `json:"from,omitempty"`    // the service of the one that sent this, if that is not Service
+	Quota   uint64    `json:"quota,omitempty"`   // of the charter, for people
+}
+
+// Services returns the addresses of the space's signaling services.
+func (a *Admission) Services() []step.Addr {
+	if len(a.Servers) == 0 {
+		return []step.Addr{Service}
+	}
+	var all []step.Addr
+	for _, s := range a.Servers {
+		all = append(all, s.Service)
+	}
+	return all
 }
 
 // Setup is an admission with the node's own secrets and abilities.
@@ -39,6 +64,12 @@ type Setup struct {
 	Beacon     bool `json:"beacon,omitempty"`
 	FirstStart bool `json:"first_start,omitempty"` // the beacon has never served
 
+	// A server's node has the seed of an identity, under which it keeps time if the charter names that.
+	Identity   []byte `json:"identity,omitempty"`
+	Aggregates bool   `json:"aggregates,omitempty"` // it also runs the applications' services, such as the Hub's digests
+
+	Update *Update `json:"update,omitempty"` // the node runs within a launcher
+
 	// The jobs that the host can run. See node.Config.
 	Profile string                     `json:"profile,omitempty"`
 	Kernels map[string]step.KernelInfo `json:"kernels,omitempty"`
@@ -48,13 +79,16 @@ type Setup struct {
 
 // Config returns the configuration of a node of the newest release.
 func (s *Setup) Config() (node.Config, error) {
-	for _, f := range []struct {
-		name  string
-		value []byte
-	}{{"space", s.Space}, {"issuer", s.Issuer}, {"address_seed", s.AddressSeed}} {
-		if len(f.value) != 32 {
-			return node.Config{}, fmt.Errorf("%s: %d bytes, want 32", f.name, len(f.value))
-		}
+	fields := []field{{"space", s.Space}, {"issuer", s.Issuer}, {"address_seed", s.AddressSeed}}
+	if s.Identity != nil {
+		fields = append(fields, field{"identity", s.Identity})
+	}
+	err := checkKeys(fields...)
+	if err != nil {
+		return node.Config{}, err
+	}
+	if len(s.Servers) > MaxServers {
+		return node.Config{}, fmt.Errorf("servers: %d, want at most %d", len(s.Servers), MaxServers)
 	}
 	placement := replica.Placement{Beacons: s.Beacons, Acks: len(s.Beacons)/2 + 1}
 	if err := placement.Check(); err != nil {
@@ -70,7 +104,7 @@ func (s *Setup) Config() (node.Config, error) {
 		Fanout: fanout, Period: release.Timing().GossipPeriod, Heads: heads, Receipts: receipts, Jobs: jobs,
 		Membership: overlay.Membership{Active: activeView, Passive: passiveView, Cycle: release.Timing().ShuffleCycle}, RollbackWindow: -1,
 		Profile: s.Profile, Kernels: s.Kernels, Models: s.Models, Agents: s.Agents,
-		Signaling: overlay.Signaling{Services: []step.Addr{Service}, Address: overlay.Address{
+		Signaling: overlay.Signaling{Services: s.Services(), Address: overlay.Address{
 			Key: ed25519.NewKeyFromSeed(s.AddressSeed), Issuer: op.Key(s.Issuer), Self: s.Address, Certificate: s.Certificate,
 		}},
 		Replication: node.Replication{Placements: map[op.SpaceID]replica.Placement{op.SpaceID(s.Space): placement}},
@@ -78,16 +112,20 @@ func (s *Setup) Config() (node.Config, error) {
 	if s.Beacon {
 		cfg.Degree, cfg.Replication.Beacon, cfg.Replication.FirstStart = beaconDegree, s.Address, s.FirstStart
 	}
+	cfg.Timekeeper = s.Identity
+	if s.Aggregates {
+		cfg.ServiceIdentity = s.Identity
+	}
 	return cfg, nil
 }
 
 // checkSignatures verifies the genesis, on which a node would panic, and the certificate, without which no peer answers.
 func (s *Setup) checkSignatures() error {
-	genesis, err := op.NewStore(2 * op.MaxBytes).Open(s.Genesis)
+	genesis, err := OpenGenesis(s.Genesis)
 	if err != nil {
-		return fmt.Errorf("genesis: %w", err)
+		return err
 	}
-	if !genesis.IsGenesis() || genesis.Fault != "" || op.SpaceOf(genesis.Args) != op.SpaceID(s.Space) {
+	if op.SpaceOf(genesis.Args) != op.SpaceID(s.Space) {
 		return errors.New("genesis: it is not the first operation of the space")
 	}
 	if !overlay.Certified(op.Key(s.Issuer), s.Address, op.KeyOf(ed25519.NewKeyFromSeed(s.AddressSeed)), s.Certificate) {
@@ -95,6 +133,9 @@ func (s *Setup) checkSignatures() error {
 	}
 	return nil
 }
+
+// MaxServers limits the servers of a space. Each has a beacon and a signaling service.
+const MaxServers = 5
 
 const storeBytes = 64 << 20 // the cache of decoded operations
 
@@ -108,10 +149,3 @@ const (
 	jobs         = 2
 	beaconDegree = 1 << 16
 )
-
-// JoinRequest is the body of POST /join.
-type JoinRequest struct {
-	Token      string `json:"token"`
-	Identity   []byte `json:"identity"`    // the user's public key
-	AddressKey []byte `json:"address_key"` // the node's public key
-}

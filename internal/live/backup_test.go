@@ -1,0 +1,153 @@
+//go:build !wasm
+
+package live
+
+import (
+	"archive/tar"
+	"bytes"
+	"compress/gzip"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	bolt "go.etcd.io/bbolt"
+
+	"github.com/lifegraph-os/lgos-sim/internal/live/native"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// vouches reports whether a store claims to have all that its beacon ever acknowledged.
+func vouches(t testing.TB, data string) (found bool) {
+	t.Helper()
+	db, err := bolt.Open(filepath.Join(data, beaconStore), 0o600, &bolt.Options{ReadOnly: true})
+	check(t, err)
+	defer db.Close()
+	check(t, db.View(func(tx *bolt.Tx) error {
+		key, _ := tx.Bucket([]byte("records-1")).Cursor().Seek([]byte("kbeacon/"))
+		found = bytes.HasPrefix(key, []byte("kbeacon/"))
+		return nil
+	}))
+	return found
+}
+
+func TestBackupOfRunningBeacon(t *testing.T) {
+	t.Parallel()
+	s := start(t, optionsIn(filepath.Join(t.TempDir(), strings.Repeat("a long path ", 10)))) // longer than a socket's may be
+	ann := user("ann").join(t, s.URL, s.MemberToken)
+	channel := createChannel(t, ann)
+	durable := make(chan op.ID, 30)
+	go func() {
+		defer close(durable)
+		for i := range cap(durable) {
+			w, err := ann.Write(contextOf(t), "send_message", native.Fields{"channel": channel, "text": fmt.Sprint(i)})
+			if err == nil && w.Durable(contextOf(t)) == nil {
+				durable <- w.Op
+			}
+		}
+	}()
+	before := []op.ID{<-durable, <-durable, <-durable}
+	running, stopped := filepath.Join(t.TempDir(), "running"), filepath.Join(t.TempDir(), "stopped")
+	saved, err := Backup(s.options.Data, running)
+	check(t, err)
+	if !slices.Equal(saved, []string{serverFile, beaconFile, beaconStore}) {
+		t.Errorf("the backup has %v", saved)
+	}
+	all := slices.Clone(before)
+	for id := range durable {
+		all = append(all, id)
+	}
+	_, err = Backup(s.options.Data, running)
+	expectError(t, err, "exists: choose another name")
+	check(t, errors.Join(ann.Close(), s.Close()))
+	_, err = Backup(s.options.Data, stopped)
+	check(t, err)
+
+	for backup, want := range map[string][]op.ID{running: before, stopped: all} {
+		data := filepath.Join(t.TempDir(), "restored")
+		_, err = Restore(backup, data)
+		check(t, err)
+		if !vouches(t, s.options.Data) || vouches(t, data) {
+			t.Error("only the original store may vouch for all that its beacon has acknowledged")
+		}
+		restored := start(t, optionsIn(data))
+		if restored.MemberToken != s.MemberToken || slices.ContainsFunc(want, func(id op.ID) bool { return !holds(restored.node, id) }) {
+			t.Errorf("the server from %s has another link, or lacks one of %d durable operations", backup, len(want))
+		}
+		_, err = Restore(backup, data)
+		expectError(t, err, "is not empty")
+	}
+}
+
+// archiveOf returns a backup with entries that alternate between names and contents.
+func archiveOf(t testing.TB, entries ...string) []byte {
+	var b bytes.Buffer
+	packed := gzip.NewWriter(&b)
+	archive := tar.NewWriter(packed)
+	for entry := range slices.Chunk(entries, 2) {
+		check(t, archive.WriteHeader(&tar.Header{Name: entry[0], Size: int64(len(entry[1]))}))
+		_, err := archive.Write([]byte(entry[1]))
+		check(t, err)
+	}
+	check(t, errors.Join(archive.Close(), packed.Close()))
+	return b.Bytes()
+}
+
+// restoreBytes checks that a restore that fails leaves nothing behind.
+func restoreBytes(t testing.TB, content []byte) error {
+	t.Helper()
+	dir := t.TempDir()
+	backup, data := filepath.Join(dir, "backup"), filepath.Join(dir, "data")
+	check(t, os.WriteFile(backup, content, 0o600))
+	_, err := Restore(backup, data)
+	inside, _ := os.ReadDir(data)
+	beside, _ := os.ReadDir(dir)
+	if err != nil && len(inside) > 0 || len(beside) != 2 {
+		t.Errorf("after %v, the data folder has %v, and its parent %v", err, inside, beside)
+	}
+	return err
+}
+
+func TestBadBackups(t *testing.T) {
+	t.Parallel()
+	s := start(t, optionsIn(t.TempDir()))
+	path := filepath.Join(t.TempDir(), "backup")
+	_, err := Backup(s.options.Data, path)
+	check(t, err)
+	whole, err := os.ReadFile(path)
+	check(t, err)
+	keys, err := os.ReadFile(filepath.Join(s.options.Data, serverFile))
+	check(t, err)
+	for _, c := range []struct {
+		content []byte
+		text    string
+	}{
+		{nil, "not a file that `lgos-sim backup` wrote"},
+		{archiveOf(t, "notes.txt", "text"), "not a file that `lgos-sim backup` wrote"},
+		{archiveOf(t, formatEntry, "2\n"), `it has format "2"`},
+		{archiveOf(t, formatEntry, backupFormat), "it holds no keys"},
+		{archiveOf(t, formatEntry, backupFormat, "../outside", ""), `unexpected entry "../outside"`},
+		{archiveOf(t, formatEntry, backupFormat, serverFile, "{}"), "restored: server.json cannot be used"},
+		{archiveOf(t, formatEntry, backupFormat, serverFile, string(keys), beaconStore, "text"), "beacon.db is damaged"},
+		{whole[:len(whole)/2], "damaged or incomplete"},
+		{whole[:len(whole)-4], "damaged or incomplete"},
+	} {
+		expectError(t, restoreBytes(t, c.content), c.text)
+	}
+	_, err = Backup(t.TempDir(), filepath.Join(t.TempDir(), "backup"))
+	expectError(t, err, "name the data folder with --data")
+}
+
+func FuzzRestore(f *testing.F) {
+	f.Add(formatEntry, backupFormat, serverFile, `{"format": 2, "sealed": {}}`)
+	f.Add(formatEntry, backupFormat, beaconFile, `{"format": 2, "beacon": true, "issuer_secret": ""}`)
+	f.Fuzz(func(t *testing.T, first, format, name, content string) {
+		if strings.ContainsRune(first+name, 0) || strings.HasSuffix(first, "/") || strings.HasSuffix(name, "/") {
+			return // tar cannot write them
+		}
+		restoreBytes(t, archiveOf(t, first, format, name, content))
+	})
+}

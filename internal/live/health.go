@@ -1,0 +1,65 @@
+//go:build !wasm
+
+package live
+
+import (
+	"context"
+	"encoding/json"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
+)
+
+const (
+	healthPath    = "/health"
+	healthTimeout = 5 * time.Second
+)
+
+// health is the body of GET /health.
+type health struct {
+	Status string `json:"status"` // "ok" or "waiting", or with the status 503 "unresponsive" or "disk-full"
+
+	Peers            int `json:"peers"`             // the tabs and other clients to which the node has a connection
+	Beacons          int `json:"beacons"`           // of the space
+	ReachableBeacons int `json:"reachable_beacons"` // with the server's own; no write is durable without a majority
+}
+
+func (s *Server) health(w http.ResponseWriter, r *http.Request) {
+	ctx, cancel := context.WithTimeout(r.Context(), healthTimeout)
+	defer cancel()
+	h, working := s.checkHealth(ctx)
+	w.Header().Set("Content-Type", "application/json")
+	w.Header().Set("Cache-Control", "no-store")
+	if !working {
+		w.WriteHeader(http.StatusServiceUnavailable)
+	}
+	json.NewEncoder(w).Encode(h) // it fails only if the client has gone
+}
+
+func (s *Server) checkHealth(ctx context.Context) (h health, working bool) {
+	if !s.isReady() {
+		return health{Status: "waiting"}, true
+	}
+	status, err := s.node.Status(ctx)
+	if err != nil {
+		return health{Status: "unresponsive"}, false
+	}
+	beacons := s.space.beacons()
+	h = health{Status: "ok", Beacons: len(beacons)}
+	if !s.options.NoBeacon {
+		h.ReachableBeacons++
+	}
+	for _, peer := range status.Connected {
+		if peer >= setup.FirstAssigned {
+			h.Peers++
+		} else if slices.Contains(beacons, peer) {
+			h.ReachableBeacons++
+		}
+	}
+	if status.DiskFull {
+		h.Status = "disk-full"
+	}
+	return h, !status.DiskFull
+}

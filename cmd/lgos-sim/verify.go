@@ -126,7 +126,7 @@ func (p *printer) recordedVerdict(run *realrun.Run, v sim.Verdict) {
 	} else {
 		text = fmt.Sprintf("%s of %d of its %d properties that apply", plural(v.Checked, "check"), len(withCases), len(v.Properties))
 	}
-	p.row(fmt.Sprintf("  %s%-13s", head, v.Checker), text)
+	p.row(fmt.Sprintf("  %s%-16s", head, v.Checker), text)
 	for _, x := range v.Violations {
 		p.row("          ", printable(x.String()))
 		file, input, ok := run.Locate(x)

@@ -29,8 +29,9 @@ type Boot struct {
 	Life   uint32 // as the driver counted it
 	Panic  string // the message of a panic in its last step
 
-	index int // among its host's boots
-	steps []*moment
+	index      int    // among its host's boots
+	mergedLife uint32 // counted over the recorded boots, and at least the driver's count
+	steps      []*moment
 
 	// What a replay of it alone has shown.
 	disk     []step.Record // as the node read it while it opened
@@ -44,6 +45,7 @@ type Boot struct {
 	breaches []breach    // of the driver's contract
 	counts   struct{ commits, timers int }
 
+	blocked    bool // its launcher has started no node
 	pageFields bool // a request has one of the editor's fields for interactive clients
 }
 
@@ -94,6 +96,7 @@ func readBoot(file string, in io.Reader) (*Boot, error) {
 	if err != nil || len(b.steps) == 0 {
 		return b, err
 	}
+	b.user = b.Header.Setup.Identity
 	b.Life = b.steps[0].In.(*step.Boot).Life
 	player, err := b.newPlayer()
 	if err != nil {
@@ -235,6 +238,8 @@ func (s *survey) effect(m *moment, f step.Effect) {
 		switch f.Kind {
 		case step.NoteAuthored:
 			s.authored[f.Op] = m
+		case step.NoteUpdate:
+			s.blocked = s.blocked || f.Text == step.UpdateBlocked
 		case step.NoteApplied:
 			s.applied = append(s.applied, noted{f.Op, m})
 		case step.NoteSaved:

@@ -44,7 +44,7 @@ const (
 	whyDeadlines  = "deadlines need a known network and a quiescent end"
 	whyOneClock   = "it needs one clock for all hosts"
 	whyTraffic    = "it needs the whole network's traffic and timing"
-	whyNotOffered = "real nodes do not offer what it checks"
+	whyReleases   = "it needs to know every release that was built and published"
 	whyDevices    = "it needs to know each host's device and jobs"
 	whyWorkload   = "it needs the simulator's clients"
 	whyRights     = "it checks nothing after a change of rights, and each admission is one"
@@ -57,7 +57,7 @@ const (
 // whyNotChecker returns why a checker cannot apply to recordings, or "" if it can.
 func (r *Run) whyNotChecker(name string) string {
 	switch name {
-	case "convergence", "policy", "agreement", "no-framing", "durability":
+	case "convergence", "policy", "agreement", "no-framing", "durability", "confidentiality":
 		return ""
 	case "intent":
 		return whyRights
@@ -67,8 +67,8 @@ func (r *Run) whyNotChecker(name string) string {
 		return whyDevices
 	case "history", "evidence":
 		return whyWorkload
-	case "compatibility", "migration", "rollout", "confidentiality":
-		return whyNotOffered
+	case "compatibility", "migration", "rollout":
+		return whyReleases
 	}
 	return whyTraffic
 }
@@ -117,6 +117,9 @@ func (r *Run) Check(ctx context.Context) (_ *Report, err error) {
 	}
 	truth := r.truth()
 	running := slices.DeleteFunc(checkers.All(truth), func(c sim.Checker) bool { return r.whyNotChecker(c.Name()) != "" })
+	for i, c := range running {
+		running[i] = checkers.WithoutLaunchers(c, truth)
+	}
 	r.introduce(running, sim.HostID(len(truth.Hosts)))
 	view, err := r.Play(ctx, Forever, running...)
 	if err != nil {

@@ -23,7 +23,7 @@ type world struct {
 
 // replica is the latest boot of a host.
 type replica struct {
-	life   uint32 // counted over the recorded boots, and at least the driver's count
+	life   uint32
 	player *sim.Player
 	disk   diskimage.Image
 	down   bool // its recording has ended, and the host boots again later
@@ -100,12 +100,8 @@ func (w *world) step(m *moment) error {
 }
 
 func (w *world) boot(m *moment) error {
-	h, life := m.boot.Host, max(m.boot.Life, 1)
-	if earlier := w.nodes[h]; earlier != nil {
-		life = max(life, earlier.life+1)
-	}
 	player, err := m.boot.newPlayer()
-	w.nodes[h] = &replica{life: life, player: player}
+	w.nodes[m.boot.Host] = &replica{life: m.boot.mergedLife, player: player}
 	return err
 }
 

@@ -35,12 +35,13 @@ type Run struct {
 	unsigned  [][]byte // see findUnsigned
 }
 
-// Host is a node, or the signaling service.
+// Host is a node, or a signaling service.
 type Host struct {
 	ID      sim.HostID
 	Address step.Addr
 	Boots   []*Boot // in order; none if only its peers' recordings show it
 	Beacon  bool
+	Service bool
 	Gap     bool // it has made steps that no recording holds
 }
 
@@ -100,6 +101,9 @@ func Open(ctx context.Context, files []string) (*Run, error) {
 		for _, l := range b.links {
 			r.matchPackets(b, l)
 		}
+	}
+	for _, h := range r.Hosts {
+		h.Service = slices.Contains(r.Setup().Services(), h.Address)
 	}
 	r.matchOperations()
 	r.unsigned = r.findUnsigned()
@@ -179,9 +183,10 @@ func (h *Host) orderBoots() {
 	if len(slices.CompactFunc(slices.Clone(h.Boots), sameLife)) < len(h.Boots) {
 		slices.SortStableFunc(h.Boots, func(a, b *Boot) int { return cmp.Compare(a.wall(), b.wall()) })
 	}
-	last := uint32(0)
+	var last, merged uint32
 	for i, b := range h.Boots {
-		b.index = i
+		merged = max(merged+1, b.Life)
+		b.index, b.mergedLife = i, merged
 		h.Gap = h.Gap || b.Life != last+1 && b.Life != 1
 		last = b.Life
 	}

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
-	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -25,10 +24,20 @@ func (h *Host) user() (identity, seed [32]byte) {
 	return identity, seed
 }
 
+// launched returns what a host ran in a boot. Checkers need to know only whether that was a node at all.
+func (h *Host) launched(life uint32) checkers.Launch {
+	for _, b := range h.Boots {
+		if b.mergedLife == life && b.blocked {
+			return checkers.Launch{}
+		}
+	}
+	return checkers.Launch{File: []byte{}}
+}
+
 // Role names what a host is.
 func (h *Host) Role() string {
 	switch {
-	case h.Address == setup.Service:
+	case h.Service:
 		return "signaling service"
 	case h.Beacon:
 		return "beacon"
@@ -83,7 +92,11 @@ func (r *Run) truth() *checkers.Truth {
 	for _, h := range r.Hosts {
 		x := checkers.Host{Honest: len(h.Boots) > 0, Beacon: h.Beacon, Protocol: wire.Newest, Schema: wire.Newest}
 		x.Identity, x.Seed = h.user()
-		if h.Address != setup.Service {
+		x.Service = slices.ContainsFunc(h.Boots, func(b *Boot) bool { return b.Header.Setup.Aggregates })
+		if slices.ContainsFunc(h.Boots, func(b *Boot) bool { return b.Header.Setup.Update != nil }) {
+			x.Launched = h.launched
+		}
+		if !h.Service {
 			x.Spaces = [][32]byte{space.ID}
 		}
 		if !x.Honest {

@@ -9,7 +9,6 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/recording"
-	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -84,7 +83,7 @@ func (v *Viewer) stageRecording(r *recording.Result) {
 	}
 	for _, a := range v.index.peers.addresses {
 		peer := scenarios.StageHost{Group: fmt.Sprint("address ", a)}
-		if a == setup.Service {
+		if slices.Contains(s.Services(), a) {
 			peer.Role = "signaling service"
 		} else if slices.Contains(s.Beacons, a) {
 			peer.Role = "beacon"

@@ -19,6 +19,7 @@ mkdir "$temp/$name"
 go build -ldflags "-X github.com/lifegraph-os/lgos-sim/scenarios.Commit=$commit" -o "$temp/$name/" ./cmd/lgos-sim
 scripts/web.sh
 cp -R bin/web "$temp/$name/"
+rm -rf "$temp/$name/web/update" # releases that were published from this checkout
 cp README.md "$temp/$name/"
 [ ! -d docs ] || cp -R docs "$temp/$name/"
 

@@ -42,12 +42,20 @@ bundle() {
 }
 
 build_page() {
-  bundle --alias:go-wasm-exec="$go_runtime" --define:LGOS_COMMIT="\"$commit\"" --outdir=$out \
+  bundle --alias:go-wasm-exec="$go_runtime" --define:LGOS_COMMIT="\"$commit\"" --define:LGOS_NODE="$(<$out/node.json)" --outdir=$out \
     app=$source/page/main.ts node=$source/src/worker/main.ts
   cp $source/page/index.html $out/
+  bundle --define:LGOS_PAGE="\"$(checksum $out/{index.html,app.js,app.css,node.js,node.json} | tr ' ' -)\"" --outfile=$out/offline.js $source/src/offline.ts
 }
 
+describe_node() { go run -trimpath ./$source/internal/describe $out/node.wasm.gz >$out/node.json; }
+
 compress() { gzip -9 --no-name --stdout "$1" >"$1.gz.new" && mv "$1.gz.new" "$1.gz"; }
+
+compress_if_changed() {
+  [ -f "$1.gz" ] || rm -f "$stamps/${1//\//-}"
+  if_changed "${1//\//-}" "$(cksum <"$1")" compress "$1"
+}
 
 build() {
   local go_runtime commit sources file
@@ -58,11 +66,13 @@ build() {
   [ -z "$commit" ] || [ -z "$(git status --porcelain)" ] || commit+=-dirty
   sources=$(checksum $source scripts/web.sh "$go_runtime")
   GOOS=js GOARCH=wasm go build -trimpath -buildvcs=false -ldflags='-s -w' -o $out/node.wasm ./$source/wasm
-  if_changed page "$commit $sources" build_page
+  compress_if_changed $out/node.wasm
+  [ -s $out/node.json ] || rm -f $stamps/node
+  if_changed node "$(cksum <$out/node.wasm.gz)" describe_node
+  if_changed page "$commit $sources $(<$out/node.json)" build_page
   [ "${JOBS:-}" = off ] || scripts/web-jobs.sh $out/jobs $stamps/jobs
   find $out -type f \( -name '*.wasm' -o -name '*.js' -o -name '*.mjs' -o -name '*.css' \) | while read -r file; do
-    [ -f "$file.gz" ] || rm -f "$stamps/${file//\//-}"
-    if_changed "${file//\//-}" "$(cksum <"$file")" compress "$file"
+    compress_if_changed "$file"
   done
 }
 

@@ -1,5 +1,6 @@
 // Downloads modules and models, only ever from the server that the worker came from.
 
+import { cacheModelFile, modelCache } from "../src/quota.ts";
 import offered from "./abilities.json";
 import { progress } from "./report.ts";
 
@@ -74,21 +75,21 @@ export interface ModelFile {
 
 /** Returns a verified file of a model, from the browser's cache or else from the server. */
 export async function downloadModelFile(file: ModelFile): Promise<Bytes> {
-  const url = new URL("/models/" + file.sha256, location.href);
+  const url = new URL("../models/" + file.sha256, location.href);
   const verified = async (response: Response) => {
     const bytes = await readAll(file.name, response.body, file.size);
     if ((await sha256(bytes)) === file.sha256) return bytes;
     throw new Error(`${file.name} is damaged or is another file; on the server, run: lgos-sim models fetch`);
   };
   // The cache is a convenience: no failure of it fails a job.
-  const cache = await caches.open("lgos-models").catch(() => undefined);
+  const cache = await caches.open(modelCache).catch(() => undefined);
   const kept = await cache?.match(url).then((response) => response && verified(response)).catch(() => undefined);
   if (kept) return kept;
   const response = await get(url);
   if (!response.ok) throw new Error((await response.text()).trim().slice(0, 300) || `${url.href}: status ${response.status}`);
   const bytes = await verified(response);
-  // The cache shares its quota with the node's disk, which matters more.
+  // The cache shares its quota with the nodes' disks, which matter more.
   const { quota = 0, usage = 0 } = await navigator.storage.estimate().catch((): StorageEstimate => ({}));
-  if (bytes.length <= (quota - usage) / 4) await cache?.put(url, new Response(bytes)).catch(() => undefined);
+  if (cache && bytes.length <= (quota - usage) / 4) await cacheModelFile(cache, url, bytes).catch(() => undefined);
   return bytes;
 }

@@ -28,7 +28,7 @@ export interface Options extends Partial<Limits> {
   folder?: string;
 }
 
-export function createRunner({ folder = "/jobs/", stallSeconds, idleSeconds = 120 }: Options = {}): Runner {
+export function createRunner({ folder = "jobs/", stallSeconds, idleSeconds = 120 }: Options = {}): Runner {
   const script = new URL(folder + "worker.js", location.href);
   const lane = (usualStall = 120) => new Lane(script, { stallSeconds: stallSeconds ?? usualStall, idleSeconds });
   // Each kind of job has its own worker, so that importing a file never waits for a model.

@@ -2,7 +2,8 @@ import { useEffect, useErrorBoundary, useMemo, useState } from "preact/hooks";
 import type { Client, Status } from "../src/client.ts";
 import { hex } from "./bytes.ts";
 import { Icon } from "./icons.tsx";
-import { Connection, Elsewhere, Failed, Joining, NoRole, Starting } from "./screens.tsx";
+import { namer } from "./names.ts";
+import { Connection, Elsewhere, Failed, Joining, NoRole, Outdated, Starting, Unreachable } from "./screens.tsx";
 import { Chat } from "./sections/chat.tsx";
 import { Documents } from "./sections/documents.tsx";
 import { Goals } from "./sections/goals.tsx";
@@ -10,9 +11,11 @@ import { Hub } from "./sections/hub.tsx";
 import { Import } from "./sections/import.tsx";
 import { Members } from "./sections/members.tsx";
 import { Settings } from "./sections/settings.tsx";
+import { useKeyAtRisk } from "./settings/recovery.tsx";
+import { UpdateNotice } from "./settings/updates.tsx";
 import { explain, problem, routeTo, type Space, SpaceContext, useReply, useRoute, useSpace, useStatus, useView } from "./state.ts";
 import { UndoneNotice } from "./undone.tsx";
-import type { Role, Views } from "./views.ts";
+import type { Delegate, Role, Views } from "./views.ts";
 import { Avatar, Empty, IconButton } from "./widgets.tsx";
 
 const sections = [
@@ -25,6 +28,8 @@ const sections = [
   { name: "settings", label: "Settings", View: Settings },
 ] as const;
 
+const keyAtRisk = "This browser may delete your key. Save a recovery file.";
+
 /** How long a user without a role is taken to be joining. */
 const joiningMs = 10_000;
 
@@ -32,13 +37,15 @@ export function App({ client }: { client: Client }) {
   const status = useStatus(client);
   if (status?.phase === "running") return <Running client={client} status={status} />;
   if (status?.phase === "elsewhere") return <Elsewhere client={client} />;
+  if (status?.phase === "outdated") return <Outdated client={client} status={status} />;
   if (status?.phase === "failed") return <Failed client={client} why={status.problem ?? ""} />;
   return <Starting />;
 }
 
 function Running({ client, status }: { client: Client; status: Status }) {
   const access = useReply(client, "view_access", { limit: 200 });
-  const space = useMemo(() => (access && access.role !== "none" ? spaceOf(client, access) : undefined), [client, access]);
+  const delegates = useReply(client, "view_delegates", { limit: 200 })?.delegates;
+  const space = useMemo(() => (access && access.role !== "none" ? spaceOf(client, access, delegates) : undefined), [client, access, delegates]);
   const [joining, setJoining] = useState(true);
   useEffect(() => {
     const timer = setTimeout(() => setJoining(false), space ? 0 : joiningMs);
@@ -47,34 +54,37 @@ function Running({ client, status }: { client: Client; status: Status }) {
   // The same element again is not rendered again, so a change of the status costs little.
   const content = useMemo(() => <Section />, []);
   if (!access) return <Starting />;
-  if (!space) return joining ? <Joining client={client} status={status} /> : <NoRole client={client} status={status} />;
+  if (!space) {
+    const Waiting = joining ? Joining : status.beacon ? NoRole : Unreachable;
+    return <Waiting client={client} status={status} />;
+  }
   return (
     <SpaceContext.Provider value={space}>
       <div class="shell">
         <Sidebar title={access.space.title || client.spaceName} status={status} />
         <main>{content}</main>
         <UndoneNotice client={client} />
+        <UpdateNotice status={status} />
         <Problem />
       </div>
     </SpaceContext.Provider>
   );
 }
 
-function spaceOf(client: Client, { role, members, member_count }: Views["view_access"] & { role: Role }): Space {
+function spaceOf(client: Client, { role, space, members, member_count }: Views["view_access"] & { role: Role }, delegates: Delegate[] = []): Space {
   const me = hex(client.identity);
-  const byKey = new Map(members.map((member) => [hex(member.user), member]));
   return {
     client,
     role,
+    sealed: space.sealed,
+    epoch: Number(space.epoch),
     members,
     memberCount: member_count,
+    delegates,
     canWrite: role !== "guest",
     isAdmin: role === "admin" || role === "owner",
     isMe: (user) => hex(user) === me,
-    nameOf(user) {
-      const member = byKey.get(hex(user));
-      return member?.name.trim() || (member?.role === "owner" ? "Server" : `User ${hex(user.subarray(0, 3))}`);
-    },
+    nameOf: namer(members, delegates, space.sealed),
   };
 }
 
@@ -102,6 +112,7 @@ function Sidebar({ title, status }: { title: string; status: Status }) {
   useEffect(() => {
     document.title = `${unread > 0 ? `(${unread}) ` : ""}${current.label} · ${title}`;
   }, [unread, current, title]);
+  const atRisk = useKeyAtRisk(client);
   const unnamed = canWrite && members.some((member) => isMe(member.user) && member.name === "");
   return (
     <header class="sidebar">
@@ -115,12 +126,14 @@ function Sidebar({ title, status }: { title: string; status: Status }) {
             key={name}
             href={routeTo(name)}
             aria-label={label}
-            aria-description={name === "chat" && unread > 0 ? `${unread} unread` : undefined}
+            aria-description={name === "chat" && unread > 0 ? `${unread} unread` : name === "settings" && atRisk ? keyAtRisk : undefined}
+            title={name === "settings" && atRisk ? keyAtRisk : undefined}
             aria-current={name === current.name ? "page" : undefined}
           >
             <Icon name={name} />
             <span class="label">{label}</span>
             {name === "chat" && unread > 0 && <span class="badge">{unread}</span>}
+            {name === "settings" && atRisk && <span class="badge warn">!</span>}
           </a>
         ))}
       </nav>

@@ -1,7 +1,8 @@
 import { type ComponentChild, h, render } from "preact";
+import { Account } from "../src/account.ts";
 import { start } from "../src/start.ts";
 import { App } from "./app.tsx";
-import { StartFailure } from "./screens.tsx";
+import { AwaitingAdmission, StartFailure } from "./screens.tsx";
 import "./styles/base.css";
 import "./styles/shell.css";
 import "./styles/chat.css";
@@ -10,11 +11,24 @@ import "./styles/sections.css";
 
 function show(content: ComponentChild): void {
   const root = document.getElementById("app") ?? document.body;
+  render(null, root);
   root.replaceChildren();
   render(content, root);
 }
 
-start().then(
-  (client) => show(h(App, { client })),
-  (error: unknown) => show(h(StartFailure, { error })),
-);
+async function main(): Promise<void> {
+  let account: Account | undefined;
+  try {
+    account = await Account.open();
+    let shown = false;
+    const client = await start(account, (waiting) => {
+      if (!shown) show(h(AwaitingAdmission, { waiting }));
+      shown = true;
+    });
+    show(h(App, { client }));
+  } catch (error) {
+    show(h(StartFailure, { error, account }));
+  }
+}
+
+void main();

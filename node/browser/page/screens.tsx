@@ -1,9 +1,15 @@
 // What the page shows in place of the space.
 import type { ComponentChildren } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import type { Account } from "../src/account.ts";
 import type { Client, Status } from "../src/client.ts";
+import type { Waiting } from "../src/join.ts";
+import { forgetLink } from "../src/link.ts";
 import { hex } from "./bytes.ts";
 import { Icon } from "./icons.tsx";
-import { Recordings } from "./sections/settings.tsx";
+import { Restore } from "./settings/recovery.tsx";
+import { Recordings } from "./settings/recordings.tsx";
+import { Spaces } from "./settings/spaces.tsx";
 import { explain } from "./state.ts";
 import { Undone } from "./undone.tsx";
 import { count } from "./widgets.tsx";
@@ -24,14 +30,32 @@ const Reload = () => (
   </button>
 );
 
+const noWebRTC =
+  "The server answers, but this browser gets no WebRTC connection to a beacon. A firewall may block UDP, and Firefox needs a network even for a server on this computer. The server's operator can start it with --relay.";
+
+/** How long the first connection may take before the page says that there is none. */
+const connectingMs = 10_000;
+
+function useOverdue(connecting: boolean): boolean {
+  const [overdue, setOverdue] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setOverdue(connecting), connecting ? connectingMs : 0);
+    return () => clearTimeout(timer);
+  }, [connecting]);
+  return overdue;
+}
+
+function describeConnection({ quorum, beacon, peers, signaling }: Status, overdue: boolean): [tone: string, word: string, about: string] {
+  if (quorum) return ["good", "Connected", "Beacons keep what you write."];
+  if (beacon) return ["warn", "Too few beacons", "Others get what you write, but it is not durable until most beacons are in reach."];
+  if (peers > 0) return ["warn", "Peers only", "Others get what you write, but no beacon is in reach."];
+  if (signaling && overdue) return ["bad", "No beacon in reach", noWebRTC];
+  if (signaling) return ["warn", "Connecting", "What you write stays in this browser until a peer is found."];
+  return ["bad", "Offline", "What you write stays in this browser, and is sent when the connection returns."];
+}
+
 export function Connection({ status }: { status: Status }) {
-  const [tone, word, about] = status.beacon
-    ? ["good", "Connected", "A beacon keeps what you write."]
-    : status.peers > 0
-      ? ["warn", "Peers only", "Others get what you write, but no beacon is in reach."]
-      : status.signaling
-        ? ["warn", "Connecting", "What you write stays in this browser until a peer is found."]
-        : ["bad", "Offline", "What you write stays in this browser, and is sent when the connection returns."];
+  const [tone, word, about] = describeConnection(status, useOverdue(status.signaling && status.peers === 0));
   const details = [
     status.peers > 0 && count(status.peers, "peer"),
     status.pending > 0 && `${count(status.pending, "change")} to sync`,
@@ -55,14 +79,36 @@ export function Connection({ status }: { status: Status }) {
 
 export const Starting = () => <Screen title="Starting your node" busy />;
 
-export function StartFailure({ error }: { error: unknown }) {
-  if (error instanceof Error && error.name === "NoInvitation") {
+export function AwaitingAdmission({ waiting }: { waiting: Waiting }) {
+  const cancel = () => {
+    forgetLink();
+    location.reload();
+  };
+  return (
+    <Screen title={waiting === "admin" ? "Waiting for an admin" : "Waiting for your other device"} busy>
+      <p>
+        {waiting === "admin"
+          ? "You are let in as soon as an admin has the space open. Keep this page open, or open the link again later."
+          : "The tab in which you made this link lets this device in. It must be open and connected."}
+      </p>
+      <button onClick={cancel}>Cancel</button>
+    </Screen>
+  );
+}
+
+/** `account` is missing if the profile could not be opened. */
+export function StartFailure({ error, account }: { error: unknown; account?: Account }) {
+  if (error instanceof Error && error.name === "NoInvitation" && account) {
     return (
       <Screen title="You need an invitation">
         <p>This browser has not joined a space yet. Open the invitation link that you were given.</p>
         <p>
-          If you run the server, <code>lgos-sim live</code> printed the link when it started.
+          If you run the server, <code>lgos-sim live</code> printed a link when it started.
         </p>
+        <section class="panel">
+          <h2>Have you been here before?</h2>
+          <Restore account={account} />
+        </section>
       </Screen>
     );
   }
@@ -75,6 +121,27 @@ export function StartFailure({ error }: { error: unknown }) {
   );
 }
 
+/** For a user who cannot get to Settings. */
+function OtherSpaces({ client }: { client: Client }) {
+  return (
+    <details>
+      <summary>Your spaces</summary>
+      <Spaces client={client} />
+    </details>
+  );
+}
+
+export function Outdated({ client, status }: { client: Client; status: Status }) {
+  const ready = Boolean(status.release?.next);
+  return (
+    <Screen title={ready ? "An update is ready" : "Looking for an update"} busy={!ready}>
+      <p role="alert">No release in this browser may run. What you have saved stays here.</p>
+      <Reload />
+      <OtherSpaces client={client} />
+    </Screen>
+  );
+}
+
 export function Elsewhere({ client }: { client: Client }) {
   return (
     <Screen title="Open in another tab">
@@ -82,6 +149,7 @@ export function Elsewhere({ client }: { client: Client }) {
       <button class="primary" onClick={() => client.takeOver()}>
         Use it here
       </button>
+      <OtherSpaces client={client} />
     </Screen>
   );
 }
@@ -96,6 +164,7 @@ export function Failed({ client, why }: { client: Client; why: string }) {
         <summary>Record this failure</summary>
         <Recordings client={client} />
       </details>
+      <OtherSpaces client={client} />
     </Screen>
   );
 }
@@ -109,6 +178,18 @@ export function Joining({ client, status }: { client: Client; status: Status }) 
   );
 }
 
+/** A node that has no role and reaches no beacon may simply not know of its role. */
+export function Unreachable({ client, status }: { client: Client; status: Status }) {
+  return (
+    <Screen title={`No beacon of ${client.spaceName} is in reach`} busy>
+      <p role="alert">{status.signaling ? noWebRTC : "None of the space's servers answers. Check your connection, or ask whoever runs them."}</p>
+      <p>This tab keeps trying.</p>
+      <Connection status={status} />
+      <OtherSpaces client={client} />
+    </Screen>
+  );
+}
+
 export function NoRole({ client, status }: { client: Client; status: Status }) {
   return (
     <Screen title="You have no role in this space">
@@ -116,6 +197,7 @@ export function NoRole({ client, status }: { client: Client; status: Status }) {
       <code class="key">{hex(client.identity)}</code>
       <Undone client={client} nameOf={(user) => `User ${hex(user.subarray(0, 3))}`} />
       <Connection status={status} />
+      <OtherSpaces client={client} />
     </Screen>
   );
 }

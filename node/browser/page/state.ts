@@ -3,7 +3,7 @@ import { createContext } from "preact";
 import { useContext, useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { type Accepted, type Client, Denial, type Fields, type Status } from "../src/client.ts";
 import { hex } from "./bytes.ts";
-import type { Member, Role, Views } from "./views.ts";
+import type { Delegate, Member, Role, Views } from "./views.ts";
 
 /** A value that outlives the components that show it. */
 export class Shared<T> {
@@ -31,10 +31,14 @@ export class Shared<T> {
 export interface Space {
   client: Client;
   role: Role;
+  sealed: boolean;
+  epoch: number;
   canWrite: boolean;
   isAdmin: boolean;
   members: Member[];
   memberCount: number;
+  /** Keys that act for a member, such as its linked devices. */
+  delegates: Delegate[];
   isMe: (user: Uint8Array) => boolean;
   nameOf: (user: Uint8Array) => string;
 }

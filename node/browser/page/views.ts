@@ -10,6 +10,23 @@ export interface Member {
   manageable: boolean;
 }
 
+export interface Delegate {
+  user: Uint8Array;
+  issuer: Uint8Array;
+  sole: boolean;
+}
+
+export interface Invitation {
+  id: Uint8Array;
+  level: string;
+  expires: number | bigint;
+  uses: number;
+  note: string;
+  creator: Uint8Array;
+  users: Uint8Array[];
+  status: "open" | "withdrawn" | "spent" | "orphaned";
+}
+
 export interface Summary {
   element: Uint8Array;
   state: "live" | "deleted" | "missing";
@@ -89,7 +106,9 @@ export interface Views {
     writes: (Loss & { op: Uint8Array; changes: { property?: string; value?: unknown }[] })[];
     texts: (Loss & { passages: string[] })[];
   };
-  view_access: { space: { title: string }; members: Member[]; member_count: number };
+  view_access: { space: { title: string; sealed: boolean; epoch: number | bigint }; members: Member[]; member_count: number };
+  view_delegates: { delegates?: Delegate[] };
+  view_invitations: { invitations: Invitation[] };
   view_inbox: { unread: number; channels: Channel[] };
   view_channel: { found: false } | (Channel & { found: true; participant_count: number; messages: Message[] });
   view_documents: { documents: DocumentCard[] };

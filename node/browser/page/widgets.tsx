@@ -7,8 +7,36 @@ import { useSpace } from "./state.ts";
 
 export const count = (n: number, noun: string): string => `${n.toLocaleString("en")} ${noun}${n === 1 ? "" : "s"}`;
 
+export const size = (bytes: number): string => (bytes < 1e6 ? `${Math.ceil(bytes / 1e3)} kB` : `${(bytes / 1e6).toFixed(1)} MB`);
+
+/** Returns the handler of a form that the page submits itself. */
+export const submitTo = (action: () => Promise<unknown>) => (event: Event) => {
+  event.preventDefault();
+  void action();
+};
+
+/** A link that holds a secret, and that the page shows only once. */
+export function SecretLink({ label, link, children }: { label: string; link: string; children: ComponentChildren }) {
+  const [copied, setCopied] = useState<string>();
+  const copy = () => navigator.clipboard.writeText(link).then(() => setCopied(link), () => {}); // it can still be selected
+  return (
+    <>
+      <div class="field">
+        <label>
+          {label}
+          <input readOnly value={link} onFocus={(e) => e.currentTarget.select()} />
+        </label>
+        <button type="button" onClick={() => void copy()}>
+          {copied === link ? "Copied" : "Copy"}
+        </button>
+      </div>
+      <p class="muted">{children}</p>
+    </>
+  );
+}
+
 export function Avatar({ user }: { user: Uint8Array }) {
-  const initials = useSpace().nameOf(user).trim().split(/\s+/, 2).map((word) => [...word][0]);
+  const initials = useSpace().nameOf(user).replace(/ #\w+$|[()]/g, "").trim().split(/\s+/, 2).map((word) => [...word][0]);
   return (
     <span class="avatar" style={{ "--hue": Math.round((user[0] * 360) / 256) }} aria-hidden="true">
       {initials}

@@ -2,17 +2,25 @@
 
 import { createRunner } from "../jobs/runner.ts";
 import { toBase64 } from "./bytes.ts";
+import { readPrefixes } from "./disk.ts";
 import { Driver, type DriverOptions } from "./driver.ts";
 import type { NodeWorker } from "./node-worker.ts";
-import type { Admission, Seeds } from "./profile.ts";
+import type { Seeds } from "./profile.ts";
+import type { Admission } from "./protocol.ts";
 import { Recorder } from "./recordings.ts";
+import { download, type Update, updatePrefix } from "./releases.ts";
+import type { Servers } from "./servers.ts";
 
-export interface BootOptions extends Pick<DriverOptions, "database" | "onReply" | "onFailure" | "onConnections"> {
+export interface BootOptions extends Pick<DriverOptions, "database" | "wrapper" | "onReply" | "onUpdate" | "onFailure" | "onConnections"> {
   worker: NodeWorker;
   admission: Admission;
+  servers: Servers;
   seeds: Seeds;
+  update?: Update;
   record: boolean;
   onRecording: (on: boolean) => void;
+  /** Gets the hash of the published release that is about to start, if the bundled one is not. */
+  onRelease: (hash: string) => void;
 }
 
 export interface Boot {
@@ -20,15 +28,20 @@ export interface Boot {
   close(): void;
 }
 
+/** Begins the keys of the records that state a disk's format: journal.FormatPrefix. */
+const formatPrefix = "format/";
+
 export async function boot(options: BootOptions): Promise<Boot> {
-  const { worker, admission, seeds, record, onRecording } = options;
+  const { worker, admission, servers, seeds, update, record, onRecording } = options;
   const stopped = (why?: unknown) => {
     if (why !== undefined) console.warn("The recording has stopped:", why);
     onRecording(false);
   };
+  const chosen = update && (await worker.choose(update, await readPrefixes(options.database, [formatPrefix, updatePrefix])));
+  if (chosen !== undefined) options.onRelease(chosen);
   const runner = createRunner();
   let recorder: Recorder | undefined;
-  const setup = { ...admission, ...runner.abilities, address_seed: toBase64(seeds.address) };
+  const setup = { ...admission, ...runner.abilities, address_seed: toBase64(seeds.address), update };
   const node = await worker.open(setup, record ? (bytes, problem) => recorder?.add(bytes, problem) : undefined);
   const release = () => {
     runner.close();
@@ -47,14 +60,18 @@ export async function boot(options: BootOptions): Promise<Boot> {
     }
   }
 
+  const run: DriverOptions["run"] = async ({ kernel, input, model }) => {
+    const path = kernel === "fetch" ? new TextDecoder().decode(input) : "";
+    if (path.startsWith(updatePrefix)) return { out: await download(path), work: 0n, err: "" };
+    return runner.run({ kernel, input, model: model.length > 0 ? model : null });
+  };
+  const signaling: DriverOptions["signaling"] = (service) => {
+    const url = servers.urlOf(service);
+    return url === undefined ? undefined : { url: `${url.replace(/^http/, "ws")}/signal`, greet: (nonce) => node.proof(nonce) };
+  };
   try {
-    const driver = await Driver.open({
-      ...options,
-      process: node,
-      iceServers: admission.ice_servers ?? [],
-      signaling: { url: new URL("signal", location.href).href.replace(/^http/, "ws"), greet: (nonce) => node.proof(nonce) },
-      run: ({ kernel, input, model }) => runner.run({ kernel, input, model: model.length > 0 ? model : null }),
-    });
+    await servers.ready();
+    const driver = await Driver.open({ ...options, process: node, iceServers: () => servers.iceServers(), signaling, run });
     const close = () => {
       driver.close();
       release();

@@ -1,5 +1,9 @@
 // The interface between the page and the node that runs in its tab. The page keeps no data of its own.
 
+import type { Account } from "./account.ts";
+import type { Admitter } from "./admitter.ts";
+import type { Releases } from "./releases.ts";
+
 /** A CBOR value. Ids of elements and keys of users are bytes. Integers beyond 2^53 are bigints. */
 export type Value = null | boolean | number | bigint | string | Uint8Array | Value[] | Fields;
 export interface Fields {
@@ -27,23 +31,34 @@ export interface Accepted {
 }
 
 export interface Status {
-  /** `elsewhere`: another tab owns the store. `failed`: `problem` says why. */
-  phase: "starting" | "running" | "elsewhere" | "failed";
+  /** `elsewhere`: another tab owns the store. `outdated`: no release may run. For that and for `failed`, `problem` says why. */
+  phase: "starting" | "running" | "elsewhere" | "outdated" | "failed";
   problem?: string;
+  /** Whether a connection is open to some signaling service, to some beacon, and to enough beacons for a durable write. */
   signaling: boolean;
   beacon: boolean;
+  quorum: boolean;
   /** The other nodes, beacons included, to which a connection is open. */
   peers: number;
   /** Writes that are accepted and not known to be durable, those of earlier boots included. */
   pending: number;
   recording: boolean;
+  /** If the page has signed releases: the hashes of the one that runs and of the next boot's, and why a download was refused. */
+  release?: { running: string; next: string; problem: string };
 }
 
 /** Requests go to the tab's one space, as its signed-in user. They wait until the node runs, and reject with a Denial. */
 export interface Client {
   /** The user's identity key. */
   readonly identity: Uint8Array;
+  /** In base64. */
+  readonly spaceID: string;
   readonly spaceName: string;
+  /** The bytes that a user may write in each epoch, or 0 for any number. */
+  readonly quota: number;
+  readonly account: Account;
+  readonly admitter: Admitter;
+  readonly releases: Releases;
   /** Resolves with the first reply whose `state` is not "running". */
   read(request: string, fields?: Fields): Promise<Fields>;
   write(request: string, fields: Fields): Promise<Accepted>;

@@ -1,10 +1,13 @@
 // The disk of node/step on IndexedDB. It runs one transaction at a time, because IndexedDB does not abort the
 // transactions behind one that fails. Keys are binary, since strings would sort by UTF-16.
 
-import { type Bytes, concat, toHex } from "./bytes.ts";
+import { type Bytes, concat, toHex, utf8 } from "./bytes.ts";
+import { migrateDeviceKey, unwrapDeviceKey, wrapDeviceKey } from "./device-key.ts";
 import { completionOf, isQuotaError, openDatabase, resultOf } from "./idb.ts";
+import type { Wrapper } from "./keys.ts";
+import { estimate } from "./quota.ts";
 import { deleteKeys, type Loaded, Pager } from "./records.ts";
-import { CommitError, type EffectOf, type Emit, type Estimate, type Input, type Page } from "./step.ts";
+import { CommitError, type DiskRecord, type EffectOf, type Emit, type Input, type Page } from "./step.ts";
 
 type Commit = EffectOf<"Commit">;
 type Read = EffectOf<"Read">;
@@ -25,6 +28,7 @@ export class Disk {
 
   private constructor(
     private readonly database: IDBDatabase,
+    private readonly wrapper: Wrapper | undefined,
     /** The number of this boot, from 1. */
     readonly life: number,
     private readonly storedLife: number,
@@ -36,17 +40,18 @@ export class Disk {
    * Opens a database and counts a boot, which makes the commits of any earlier Disk on it fail. `fail` gets the error of a
    * read, for which node/step has no input.
    */
-  static async open(name: string, emit: Emit, fail: (error: unknown) => void): Promise<Disk> {
+  static async open(name: string, wrapper: Wrapper | undefined, emit: Emit, fail: (error: unknown) => void): Promise<Disk> {
     const database = await openDatabase(name, [records, meta]);
+    if (wrapper) await migrateDeviceKey(database, records, wrapper);
     const transaction = database.transaction(meta, "readwrite");
     const store = transaction.objectStore(meta);
     const previous = Number((await resultOf<unknown>(store.get(lifeKey))) ?? 0);
     store.put(previous + 1, lifeKey);
     try {
       await completionOf(transaction);
-      return new Disk(database, previous + 1, previous + 1, emit, fail);
+      return new Disk(database, wrapper, previous + 1, previous + 1, emit, fail);
     } catch (error) {
-      if (isQuotaError(error)) return new Disk(database, previous + 1, previous, emit, fail); // a full disk can be read
+      if (isQuotaError(error)) return new Disk(database, wrapper, previous + 1, previous, emit, fail); // a full disk can be read
       database.close();
       throw error;
     }
@@ -83,7 +88,8 @@ export class Disk {
 
   private async read(prefix: Bytes, start: Bytes, limit: Page): Promise<Loaded> {
     try {
-      return await this.pager.page(this.database.transaction(records).objectStore(records), prefix, start, limit);
+      const page = await this.pager.page(this.database.transaction(records).objectStore(records), prefix, start, limit);
+      return this.wrapper ? { ...page, records: await unwrapDeviceKey(page.records, this.wrapper) } : page;
     } catch (cause) {
       throw new Error(`The disk cannot be read: ${String(cause)}`, { cause });
     }
@@ -123,6 +129,7 @@ export class Disk {
     const empty = commit.put.length === 0 && commit.delete.length === 0;
     if (empty && !(commit.strict && this.unsynced)) return CommitError.None;
     try {
+      const put = this.wrapper ? await wrapDeviceKey(commit.put, this.wrapper) : commit.put;
       const durability = commit.strict ? "strict" : "relaxed";
       const transaction = this.database.transaction([records, meta], "readwrite", { durability });
       const owner = transaction.objectStore(meta).get(lifeKey);
@@ -130,7 +137,7 @@ export class Disk {
         if ((owner.result ?? 0) !== this.storedLife) transaction.abort(); // another tab has taken over
       };
       if (empty) transaction.objectStore(meta).put(0, barrierKey);
-      await Promise.all([completionOf(transaction), write(transaction, commit)]);
+      await Promise.all([completionOf(transaction), write(transaction, { ...commit, put })]);
       this.unsynced = !commit.strict;
       return CommitError.None;
     } catch (error) {
@@ -138,6 +145,18 @@ export class Disk {
       this.broken = true;
       return CommitError.DiskFailed;
     }
+  }
+}
+
+/** Returns the records under some prefixes, before a boot. */
+export async function readPrefixes(name: string, prefixes: string[]): Promise<DiskRecord[]> {
+  const database = await openDatabase(name, [records, meta]);
+  try {
+    const store = database.transaction(records).objectStore(records);
+    const pages = await Promise.all(prefixes.map((prefix) => new Pager().page(store, utf8(prefix), utf8(prefix), { records: 0, bytes: 0 })));
+    return pages.flatMap((page) => page.records);
+  } finally {
+    database.close();
   }
 }
 
@@ -157,19 +176,3 @@ async function write(transaction: IDBTransaction, commit: Commit): Promise<void>
 
 /** IndexedDB stores the whole buffer of a view. */
 const unshared = (bytes: Bytes): Bytes => (bytes.length === bytes.buffer.byteLength ? bytes : bytes.slice());
-
-/**
- * The most quota that the node is told of. Chromium hides the quota that it enforces, and reports the usage plus 10 GiB.
- * With that figure the node would keep no budget, and would take every growth of the usage for new room.
- */
-const maxQuota = 1 << 30;
-
-/** Returns the origin's quota and usage, or zeros if the browser does not say. */
-export async function estimate(): Promise<Estimate> {
-  try {
-    const { quota = 0, usage = 0 } = await navigator.storage.estimate();
-    return { quota: Math.min(Math.floor(quota), maxQuota), usage: Math.ceil(usage) };
-  } catch {
-    return { quota: 0, usage: 0 };
-  }
-}

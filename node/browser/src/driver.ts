@@ -2,8 +2,10 @@
 // is asynchronous. What happens meanwhile waits in the inbox, where the step's effects can still cancel it.
 
 import { type Bytes, randomBytes } from "./bytes.ts";
-import { Disk, estimate } from "./disk.ts";
+import { Disk } from "./disk.ts";
+import type { Wrapper } from "./keys.ts";
 import { Network, type NetworkOptions } from "./network.ts";
+import { estimate } from "./quota.ts";
 import { type Effect, type EffectOf, type Input, type Process, SDPType } from "./step.ts";
 import { Timers } from "./timers.ts";
 
@@ -11,9 +13,12 @@ export interface DriverOptions extends NetworkOptions {
   process: Process;
   /** The name of the IndexedDB database. */
   database: string;
+  /** Protects the device key in it. */
+  wrapper?: Wrapper;
   /** Computes a job. Without it every job fails. */
   run?: (job: EffectOf<"Run">) => Promise<{ out: Uint8Array; work: bigint; err: string }>;
   onReply: (reply: EffectOf<"Reply">) => void;
+  onUpdate?: (update: EffectOf<"Update">) => void;
   /** The process crashed, or its disk cannot be read. The driver has closed. */
   onFailure: (error: unknown) => void;
 }
@@ -65,6 +70,7 @@ export class Driver {
   private async boot(): Promise<void> {
     this.disk = await Disk.open(
       this.options.database,
+      this.options.wrapper,
       (input, taken) => this.deliver(input, taken),
       (error) => this.fail(error),
     );
@@ -146,6 +152,8 @@ export class Driver {
         return void this.run(effect);
       case "Reply":
         return this.options.onReply(effect);
+      case "Update":
+        return this.options.onUpdate?.(effect);
     }
   }
 

@@ -1,9 +1,13 @@
 // Promises for IndexedDB.
 
-/** Opens a database, and creates the stores if it is new. Keys are given with each record. */
-export async function openDatabase(name: string, stores: string[]): Promise<IDBDatabase> {
-  const request = indexedDB.open(name, 1);
-  request.onupgradeneeded = () => stores.forEach((store) => request.result.createObjectStore(store));
+/** Opens a database, and creates the stores that it lacks. Keys are given with each record. */
+export async function openDatabase(name: string, stores: string[], version = 1): Promise<IDBDatabase> {
+  const request = indexedDB.open(name, version);
+  request.onupgradeneeded = () => {
+    for (const store of stores) {
+      if (!request.result.objectStoreNames.contains(store)) request.result.createObjectStore(store);
+    }
+  };
   let database: IDBDatabase;
   try {
     database = await resultOf(request);

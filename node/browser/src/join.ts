@@ -1,46 +1,104 @@
-// Joining a space with the token of an invitation link.
+// Entering a space: by a link, or with an identity that has a role there.
 
-import { toBase64 } from "./bytes.ts";
-import type { Admission } from "./profile.ts";
+import { type Bytes, fromBase64, toBase64 } from "./bytes.ts";
+import { InvalidInvitation, type Link, type SecretLink, type TokenLink } from "./link.ts";
+import type { NodeWorker } from "./node-worker.ts";
+import type { Profile, Seeds, StoredSpace } from "./profile.ts";
+import { type Admission, type Application, checkAdmission, type Member, pageServer, type Pending, post, Refused, serversOf, sleep } from "./protocol.ts";
 
-/** Returns the token in the address bar. */
-export function invitation(): string | undefined {
-  return /^#join=(.*)$/.exec(location.hash)?.[1];
-}
+/** Who must come online before a link admits. */
+export type Waiting = "admin" | "device";
 
-/** Takes the token out of the address bar and of this entry of the tab's history. */
-export function forgetInvitation(): void {
-  if (invitation() !== undefined) history.replaceState(null, "", location.pathname + location.search);
-}
+type Entered = Pick<StoredSpace, "admission" | "servers">;
 
-/** The server will not take this token, however often it is asked. */
-export class InvalidInvitation extends Error {
-  override name = "InvalidInvitation";
-}
+const retryMs = 2_000;
 
-/** Presents a token and the profile's public keys. The same keys get the same admission again. */
-export async function join(token: string, identity: Uint8Array, addressKey: Uint8Array): Promise<Admission> {
-  let response: Response;
-  try {
-    response = await fetch("join", {
-      method: "POST",
-      headers: { "Content-Type": "application/json" },
-      body: JSON.stringify({ token, identity: toBase64(identity), address_key: toBase64(addressKey) }),
-    });
-  } catch (cause) {
-    throw new Error(`The server at ${location.host} cannot be reached. Reload the page to try again.`, { cause });
+export class Joiner {
+  constructor(
+    private readonly profile: Profile,
+    private readonly worker: NodeWorker,
+  ) {}
+
+  /** Joins the space of a link, and returns its id once the profile has it. The same link does the same again. */
+  async join(link: Link, onWaiting: (waiting: Waiting) => void): Promise<string> {
+    let entered: Entered;
+    try {
+      entered = link.kind === "join" ? await this.presentToken(link) : await this.apply(link, onWaiting);
+    } catch (error) {
+      if (!(error instanceof Refused)) throw error;
+      throw new InvalidInvitation(link.kind === "join" ? `The server refused the invitation: ${error.message}` : error.message, { cause: error });
+    }
+    const { space } = entered.admission;
+    await this.profile.updateSpace(space, (stored) => ({ ...stored, ...entered }));
+    return space;
   }
-  const reply = ((await response.json().catch(() => null)) ?? {}) as Partial<Admission> & { error?: string };
-  if (response.ok && isAdmission(reply)) return reply;
-  const why = reply.error ?? (response.ok ? "its reply is not an admission" : `status ${response.status}`);
-  if (response.status >= 400 && response.status < 500 && response.status !== 429) {
-    throw new InvalidInvitation(`The server refused the invitation: ${why}`);
+
+  async member(seeds: Seeds, space: Bytes): Promise<Member> {
+    return this.worker.member(seeds.identity, space, await this.worker.publicKey(seeds.address));
   }
-  throw new Error(`The server could not admit you (${why}). Reload the page to try again.`);
+
+  /**
+   * Asks all servers for an admission, and returns the first. With an application it waits for the decision, also while the
+   * servers are away, once one of them has taken it.
+   */
+  async enter(servers: string[], member: Member, application?: Application, onWaiting?: () => void): Promise<Entered> {
+    const decided = new AbortController();
+    let waiting = false;
+    let refusal: Refused | undefined;
+    const ask = async (server: string): Promise<Entered> => {
+      for (let wait = false; !decided.signal.aborted; wait = true) {
+        try {
+          const { pending, body } = await post<Admission>(server, "/admission", { ...member, application, wait }, decided.signal);
+          if (!pending) return enteredAt(server, checkAdmission(body, member.space));
+          waiting = true;
+          onWaiting?.();
+        } catch (error) {
+          if (error instanceof Refused) refusal ??= error;
+          if (error instanceof Refused && application) decided.abort();
+          if (error instanceof Refused || !waiting) throw error;
+          await sleep(retryMs);
+        }
+      }
+      throw new Error("Another server has answered.");
+    };
+    try {
+      return await Promise.any(servers.map(ask));
+    } catch (error) {
+      throw refusal ?? new Error(`${String((error as AggregateError).errors.map(messageOf).join(" "))} Try again later.`, { cause: error });
+    } finally {
+      decided.abort();
+    }
+  }
+
+  private async apply(link: SecretLink, onWaiting: (waiting: Waiting) => void): Promise<Entered> {
+    const stored = await this.profile.space(toBase64(link.space));
+    const member = await this.member(await this.profile.seeds(stored), link.space);
+    const application = await this.worker.application(link.seed, link.space, fromBase64(member.identity));
+    const device = link.kind === "device";
+    // Anyone can write a link, so one for a space that the profile has does not say where the user's proof goes.
+    const servers = stored ? stored.servers.map(({ url }) => url) : link.servers;
+    return this.enter(servers, member, { ...application, device }, () => onWaiting(device ? "device" : "admin"));
+  }
+
+  private async presentToken({ token, servers: [server] }: TokenLink): Promise<Entered> {
+    const atServer = (await this.profile.spaces()).findLast(({ servers }) => servers.some(({ url }) => url === server));
+    const seeds = await this.profile.seeds(atServer);
+    const [identity, address_key] = await Promise.all([seeds.identity, seeds.address].map(async (seed) => toBase64(await this.worker.publicKey(seed))));
+    const present = (genesis?: string) => post<Pending & Admission>(server, "/join", { token, identity, address_key, genesis });
+    let reply = await present();
+    if (reply.pending && reply.body.offer) reply = await present(toBase64(await this.worker.genesis(seeds.identity, reply.body.offer)));
+    const stored = await this.profile.space(reply.body.space);
+    if (stored && stored.admission.space !== atServer?.admission.space && server !== pageServer()) {
+      throw new InvalidInvitation(`This browser has that space already, and ${new URL(server).host} is not one of its servers.`);
+    }
+    const entered = reply.pending
+      ? await this.enter([server], await this.member(seeds, fromBase64(reply.body.space)))
+      : enteredAt(server, checkAdmission(reply.body));
+    if (!stored && atServer?.identity) await this.profile.updateSpace(entered.admission.space, () => ({ ...entered, identity: atServer.identity }));
+    return entered;
+  }
 }
 
-/** Checks the types. The node checks the values. */
-function isAdmission(reply: Partial<Admission>): reply is Admission {
-  const texts = [reply.name, reply.space, reply.genesis, reply.certificate, reply.issuer];
-  return texts.every((text) => typeof text === "string") && typeof reply.address === "number" && Array.isArray(reply.beacons);
-}
+const enteredAt = (server: string, admission: Admission): Entered => ({ admission, servers: serversOf(admission, server) });
+
+const messageOf = (error: unknown) => (error instanceof Error ? error.message : String(error));

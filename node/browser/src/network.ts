@@ -3,16 +3,16 @@
 import type { Connection, Listener } from "./connection.ts";
 import { Peer } from "./peer.ts";
 import { ServiceConnection, type Signaling } from "./signaling.ts";
-import { DownReason, type EffectOf, type Emit, SDPType, service } from "./step.ts";
+import { DownReason, type EffectOf, type Emit, SDPType } from "./step.ts";
 
 /** The limit on offers that are answered and not yet open. Chromium allows a page 500 peer connections in all. */
 const maxHalfOpen = 128;
 
 export interface NetworkOptions {
-  /** STUN and TURN URLs. Credentials come before the host: turn:USER:PASSWORD@HOST:PORT. */
-  iceServers: string[];
-  /** Without it, a Dial of the service is refused. */
-  signaling?: Signaling;
+  /** Returns STUN and TURN URLs for a new connection. Credentials come before the host: turn:USER:PASSWORD@HOST:PORT. */
+  iceServers?: () => string[];
+  /** Returns the signaling service at an address, if there is one. */
+  signaling?: (address: number) => Signaling | undefined;
   /** Gets the addresses at the other ends of the open connections, whenever they change. */
   onConnections?: (peers: number[]) => void;
 }
@@ -42,9 +42,9 @@ export class Network {
   dial({ conn, peer, negotiate }: EffectOf<"Dial">): void {
     const end: Endpoint = { conn, peer, dialed: true, open: false };
     const listener = this.listener(end);
-    const { signaling } = this.options;
+    const signaling = this.options.signaling?.(peer);
     this.numbered.set(conn, end);
-    if (peer === service && signaling) {
+    if (signaling) {
       end.connection = new ServiceConnection(signaling, listener);
       return;
     }
@@ -103,12 +103,11 @@ export class Network {
 
   /** Returns nothing if the browser allows no more peer connections. */
   private newPeer(listener: Listener): Peer | undefined {
-    const { iceServers } = this.options;
     try {
-      return new Peer(new RTCPeerConnection({ iceServers: iceServers.map(parseICEServer) }), listener);
+      return new Peer(newPeerConnection(this.options.iceServers?.() ?? []), listener);
     } catch (cause) {
-      if (cause instanceof DOMException && cause.name === "UnknownError") return undefined;
-      throw new Error(`WebRTC cannot be used (${String(cause)}). Check the server's STUN and TURN URLs.`, { cause });
+      if (isAtLimit(cause)) return undefined;
+      throw new Error(`WebRTC cannot be used (${String(cause)}). Check that this browser allows it.`, { cause });
     }
   }
 
@@ -142,6 +141,19 @@ export class Network {
 
   private reportConnections(): void {
     this.options.onConnections?.([...this.numbered.values()].filter((end) => end.open).map((end) => end.peer));
+  }
+}
+
+const isAtLimit = (error: unknown) => error instanceof DOMException && error.name === "UnknownError";
+
+/** An ICE server that the browser refuses must not stop the node, which may need none. */
+function newPeerConnection(iceServers: string[]): RTCPeerConnection {
+  try {
+    return new RTCPeerConnection({ iceServers: iceServers.map(parseICEServer) });
+  } catch (error) {
+    if (iceServers.length === 0 || isAtLimit(error)) throw error;
+    console.warn("The server's STUN and TURN URLs are left out:", error);
+    return new RTCPeerConnection();
   }
 }
 

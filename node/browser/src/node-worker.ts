@@ -28,9 +28,12 @@ export class NodeWorker {
     this.worker.onmessageerror = () => this.fail("an answer cannot be read");
   }
 
-  publicKey(seed: Bytes): Promise<Bytes> {
-    return this.call("publicKey", seed);
-  }
+  readonly publicKey: Calls["publicKey"] = (...args) => this.call("publicKey", ...args);
+  readonly member: Calls["member"] = (...args) => this.call("member", ...args);
+  readonly application: Calls["application"] = (...args) => this.call("application", ...args);
+  readonly checkApplication: Calls["checkApplication"] = (...args) => this.call("checkApplication", ...args);
+  readonly genesis: Calls["genesis"] = (...args) => this.call("genesis", ...args);
+  readonly choose: Calls["choose"] = (...args) => this.call("choose", ...args);
 
   /**
    * Creates a node from a setup.Setup. The previous one must be closed. With `record` it is recorded: that gets the bytes of

@@ -1,19 +1,9 @@
-// What a browser profile keeps beside the node's disk: its keys, its admission to a space, and its settings.
+// What a browser profile keeps beside the nodes' disks: its keys, its spaces, and its settings.
 
-import { type Bytes, randomBytes } from "./bytes.ts";
+import { type Bytes, concat, randomBytes } from "./bytes.ts";
 import { completionOf, openDatabase, resultOf } from "./idb.ts";
-
-/** setup.Admission, as the server sent it. Bytes are in base64. */
-export interface Admission {
-  name: string;
-  space: string;
-  genesis: string;
-  beacons: number[];
-  address: number;
-  certificate: string;
-  issuer: string;
-  ice_servers: string[] | null;
-}
+import { newWrappingKey, Wrapper } from "./keys.ts";
+import { type Admission, firstService, pageServer, type Server } from "./protocol.ts";
 
 /** The seeds of two Ed25519 keys: the user's, and the one that signs session descriptions. */
 export interface Seeds {
@@ -21,44 +11,118 @@ export interface Seeds {
   address: Bytes;
 }
 
-interface Entries {
-  seeds: Seeds;
+export interface StoredSpace {
   admission: Admission;
+  /** Where this profile reaches them, which need not be where the admission says. */
+  servers: Server[];
+  /** Wrapped. It comes from a recovery file, and takes the place of the profile's own identity in this space. */
+  identity?: Bytes;
+  /** Whether a recovery file has this space. */
+  recoverable?: boolean;
+}
+
+interface Entries {
+  wrappingKey: CryptoKey;
+  /** Both seeds, wrapped. */
+  keys: Bytes;
+  spaces: StoredSpace[];
+  /** The id of the space that a new tab opens. */
+  current: string;
+  /** The offline key of the page's releases, as this profile first saw it. */
+  releaseRoot: string;
   recording: boolean;
 }
 
+/** What version 1 had in place of the first four. */
+interface FirstEntries {
+  seeds: Seeds;
+  admission: Admission;
+}
+
+const name = "lgos-profile";
+const version = 2;
 const store = "entries";
+const seedBytes = 32;
 
 export class Profile {
-  private constructor(private readonly database: IDBDatabase) {}
+  private constructor(
+    private readonly entries: EntryStore,
+    readonly wrapper: Wrapper,
+  ) {}
 
+  /** Opens the profile. It creates the keys under a lock, so two tabs get the same. */
   static async open(): Promise<Profile> {
-    return new Profile(await openDatabase("lgos-profile", [store]));
+    const entries = new EntryStore(await openDatabase(name, [store], version));
+    const key = (await entries.get("wrappingKey")) ?? (await exclusively(() => initialize(entries)));
+    return new Profile(entries, new Wrapper(key));
   }
 
-  get<Name extends keyof Entries>(name: Name): Promise<Entries[Name] | undefined> {
-    return resultOf(this.database.transaction(store).objectStore(store).get(name) as IDBRequest<Entries[Name] | undefined>);
+  get<Name extends "current" | "releaseRoot" | "recording">(name: Name): Promise<Entries[Name] | undefined> {
+    return this.entries.get(name);
   }
 
-  set<Name extends keyof Entries>(name: Name, value: Entries[Name]): Promise<void> {
-    const transaction = this.write();
-    transaction.objectStore(store).put(value, name);
-    return completionOf(transaction);
+  set<Name extends "current" | "releaseRoot" | "recording">(name: Name, value: Entries[Name]): Promise<void> {
+    return this.entries.put({ [name]: value });
   }
 
-  /** Returns the seeds. It creates them in the transaction that finds none, so two tabs get the same. */
-  async seeds(): Promise<Seeds> {
-    const transaction = this.write();
-    let seeds = await resultOf(transaction.objectStore(store).get("seeds") as IDBRequest<Seeds | undefined>);
-    if (!seeds) {
-      seeds = { identity: randomBytes(32), address: randomBytes(32) };
-      transaction.objectStore(store).put(seeds, "seeds");
+  /** Returns the seeds that the profile uses in a space, or in a new one. */
+  async seeds(space?: StoredSpace): Promise<Seeds> {
+    try {
+      const both = await this.wrapper.unwrap((await this.entries.get("keys")) ?? new Uint8Array());
+      const identity = space?.identity ? await this.wrapper.unwrap(space.identity) : both.slice(0, seedBytes);
+      return { identity, address: both.slice(seedBytes) };
+    } catch (cause) {
+      throw new Error("This browser's keys are damaged. Clear the site's data, and restore them from a recovery file.", { cause });
     }
-    await completionOf(transaction);
-    return seeds;
   }
 
-  private write(): IDBTransaction {
-    return this.database.transaction(store, "readwrite", { durability: "strict" });
+  async spaces(): Promise<StoredSpace[]> {
+    return (await this.entries.get("spaces")) ?? [];
+  }
+
+  async space(id: string | undefined): Promise<StoredSpace | undefined> {
+    return (await this.spaces()).find(({ admission }) => admission.space === id);
+  }
+
+  /** Adds, changes or, if `change` returns nothing, removes a space. */
+  updateSpace(id: string, change: (stored?: StoredSpace) => StoredSpace | undefined): Promise<void> {
+    return exclusively(async () => {
+      const spaces = await this.spaces();
+      const index = spaces.findIndex(({ admission }) => admission.space === id);
+      const changed = change(spaces[index]);
+      spaces.splice(index < 0 ? spaces.length : index, 1, ...(changed ? [changed] : []));
+      await this.entries.put({ spaces });
+    });
+  }
+}
+
+/** A transaction cannot wait for Web Crypto, so changes that need it take a lock. */
+const exclusively = <T>(action: () => Promise<T>): Promise<T> => navigator.locks.request(name, action) as Promise<T>;
+
+/** Creates the keys, or takes over those of version 1 with its space. */
+async function initialize(entries: EntryStore): Promise<CryptoKey> {
+  const created = await entries.get("wrappingKey"); // by another tab
+  if (created) return created;
+  const wrappingKey = await newWrappingKey();
+  const seeds = (await entries.get("seeds")) ?? { identity: randomBytes(seedBytes), address: randomBytes(seedBytes) };
+  const keys = await new Wrapper(wrappingKey).wrap(concat([seeds.identity, seeds.address]));
+  const admission = await entries.get("admission");
+  const joined = admission && { spaces: [{ admission, servers: [{ service: firstService, url: pageServer() }] }], current: admission.space };
+  await entries.put({ wrappingKey, keys, ...joined }, ["seeds", "admission"]);
+  return wrappingKey;
+}
+
+class EntryStore {
+  constructor(private readonly database: IDBDatabase) {}
+
+  get<Name extends keyof (Entries & FirstEntries)>(name: Name): Promise<(Entries & FirstEntries)[Name] | undefined> {
+    return resultOf(this.database.transaction(store).objectStore(store).get(name) as IDBRequest<(Entries & FirstEntries)[Name] | undefined>);
+  }
+
+  put(entries: Partial<Entries>, deleted: (keyof FirstEntries)[] = []): Promise<void> {
+    const transaction = this.database.transaction(store, "readwrite", { durability: "strict" });
+    for (const [name, value] of Object.entries(entries)) transaction.objectStore(store).put(value, name);
+    for (const name of deleted) transaction.objectStore(store).delete(name);
+    return completionOf(transaction);
   }
 }

@@ -1,9 +1,12 @@
 // The page's entry to the driver.
 
+import type { Account } from "./account.ts";
+import { fromBase64 } from "./bytes.ts";
 import type { Client } from "./client.ts";
-import { forgetInvitation, InvalidInvitation, invitation, join } from "./join.ts";
-import { NodeWorker } from "./node-worker.ts";
-import { Profile } from "./profile.ts";
+import type { Waiting } from "./join.ts";
+import { forgetLink, InvalidInvitation, isLink, parseLink } from "./link.ts";
+import { Releases } from "./releases.ts";
+import { Servers } from "./servers.ts";
 import { Tab } from "./tab.ts";
 
 class NoInvitation extends Error {
@@ -11,35 +14,31 @@ class NoInvitation extends Error {
 }
 
 /**
- * Joins the space of the invitation in the address bar or, without one, returns to the space that this profile joined last.
- * It resolves before the node runs, and also if another tab owns the store. The client is also the global `lgos`.
+ * Joins the space of the link in the address bar or, without one, returns to the tab's space. It resolves before the node
+ * runs, and also if another tab owns the store. The client is also the global `lgos`.
  */
-export async function start(): Promise<Client> {
-  const token = invitation();
-  addEventListener("hashchange", () => invitation() !== undefined && location.reload()); // a link pasted into this tab
-  if (!isSecureContext) {
-    throw new Error(`Browsers do not allow Web Locks on ${location.origin}. Open the page over https, or on localhost.`);
-  }
-  const profile = await Profile.open();
-  let admission = await profile.get("admission");
-  if (!admission && token === undefined) {
-    throw new NoInvitation("This browser has not joined a space. Open the invitation link that lgos-sim live printed.");
-  }
-  const worker = new NodeWorker(new URL("node.js", location.href));
-  const seeds = await profile.seeds();
-  const identity = await worker.publicKey(seeds.identity);
-  if (!admission || token !== undefined) {
-    try {
-      admission = await join(token ?? "", identity, await worker.publicKey(seeds.address));
-    } catch (error) {
-      if (error instanceof InvalidInvitation) forgetInvitation(); // so that a reload returns to the earlier space
-      throw error;
-    }
-    await profile.set("admission", admission);
-    forgetInvitation();
-    void navigator.storage.persist().catch(() => false); // if the browser agrees, it does not evict the keys
-  }
-  const client = new Tab(worker, identity, profile, seeds, admission);
+export async function start(account: Account, onWaiting: (waiting: Waiting) => void): Promise<Client> {
+  addEventListener("hashchange", () => isLink(location.hash) && location.reload()); // a link pasted into this tab
+  const releases = new Releases(account.profile);
+  await followLink(account, onWaiting);
+  const stored = await account.current();
+  if (!stored) throw new NoInvitation("This browser has not joined a space. Open the invitation link that you were given.");
+  const seeds = await account.profile.seeds(stored);
+  const member = await account.joiner.member(seeds, fromBase64(stored.admission.space));
+  const client = new Tab(account, seeds, stored.admission, new Servers(account.profile, stored, member), releases);
   Object.assign(globalThis, { lgos: client });
   return client;
+}
+
+async function followLink(account: Account, onWaiting: (waiting: Waiting) => void): Promise<void> {
+  try {
+    const link = parseLink(location.hash);
+    if (!link) return;
+    await account.select(await account.joiner.join(link, onWaiting));
+  } catch (error) {
+    if (error instanceof InvalidInvitation) forgetLink(); // so that a reload returns to the earlier space
+    throw error;
+  }
+  forgetLink();
+  void account.persist();
 }

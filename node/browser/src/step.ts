@@ -11,9 +11,6 @@ export const ReplyStatus = { Accepted: 1, Durable: 2, Shown: 3, Denied: 4 } as c
 export const sendCredit = 64 << 10;
 export const sendLimit = 1 << 20;
 
-/** The address of the signaling service: setup.Service. */
-export const service = 1;
-
 export interface DiskRecord {
   key: Bytes;
   value: Bytes;
@@ -53,7 +50,9 @@ export type Effect =
   | { kind: "Commit"; id: bigint; strict: boolean; put: DiskRecord[]; delete: Bytes[] }
   | { kind: "Read"; id: bigint; prefix: Bytes; start: Bytes; limit: Page }
   | { kind: "Run"; id: bigint; kernel: string; input: Bytes; model: Bytes }
-  | { kind: "Reply"; request: bigint; status: number; body: Bytes };
+  | { kind: "Reply"; request: bigint; status: number; body: Bytes }
+  /** The launcher's state, in place of its notes: the hashes of the release that runs and of the next boot's, or "". */
+  | { kind: "Update"; running: string; next: string; problem: string };
 
 export type EffectOf<Kind extends Effect["kind"]> = Extract<Effect, { kind: Kind }>;
 

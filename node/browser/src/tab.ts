@@ -1,19 +1,26 @@
 // The Client of a tab. It runs the node while the tab owns the space's store.
 
+import { type Account, storeOf } from "./account.ts";
+import { Admitter } from "./admitter.ts";
 import { type Boot, boot } from "./boot.ts";
-import { fromBase64, toHex } from "./bytes.ts";
+import { fromBase64 } from "./bytes.ts";
 import { type Accepted, type Client, Denial, type Fields, type Status } from "./client.ts";
 import { StoreLock } from "./lock.ts";
-import type { NodeWorker } from "./node-worker.ts";
-import type { Admission, Profile, Seeds } from "./profile.ts";
+import type { Seeds } from "./profile.ts";
+import type { Admission } from "./protocol.ts";
 import { deleteRecordings, listRecordings } from "./recordings.ts";
+import { type Releases, setFailed } from "./releases.ts";
 import { Requests } from "./requests.ts";
-import { service } from "./step.ts";
+import type { Servers } from "./servers.ts";
 
-const stopped = { signaling: false, beacon: false, peers: 0, pending: 0, recording: false };
+const stopped = { signaling: false, beacon: false, quorum: false, peers: 0, pending: 0, recording: false };
 
 export class Tab implements Client {
+  readonly identity: Uint8Array;
+  readonly spaceID: string;
   readonly spaceName: string;
+  readonly quota: number;
+  readonly admitter: Admitter;
   private readonly store: string; // names the database and its lock
   private readonly requests: Requests;
   private readonly lock: StoreLock;
@@ -22,24 +29,32 @@ export class Tab implements Client {
   private running?: Boot;
   private epoch = 0; // counts the stops, so that a boot notices one that came while it was starting
   private starting = Promise.resolve();
+  private services = new Set<number>(); // those to which a connection is open
+  private onTrial?: string; // the published release that is starting
 
   constructor(
-    private readonly worker: NodeWorker,
-    readonly identity: Uint8Array,
-    private readonly profile: Profile,
+    readonly account: Account,
     private readonly seeds: Seeds,
     private readonly admission: Admission,
+    private readonly servers: Servers,
+    readonly releases: Releases,
   ) {
-    const space = fromBase64(admission.space);
+    this.identity = fromBase64(servers.member.identity);
+    this.spaceID = admission.space;
     this.spaceName = admission.name;
-    this.store = `lgos-node-${toHex(space)}`;
-    this.requests = new Requests(space, (pending) => this.update({ pending }));
+    this.quota = admission.quota ?? 0;
+    this.store = storeOf(admission.space);
+    this.requests = new Requests(fromBase64(admission.space), (pending) => this.update({ pending }));
+    this.admitter = new Admitter(this, account.worker, servers);
     this.lock = new StoreLock(this.store, {
       acquired: () => {
         const { epoch } = this;
         this.starting = this.starting.then(() => this.start(epoch)).catch((error) => this.fail(epoch, error));
       },
-      elsewhere: () => this.stop({ phase: "elsewhere" }),
+      elsewhere: () => {
+        this.setOnTrial(undefined);
+        this.stop({ phase: "elsewhere" });
+      },
     });
     addEventListener("pagehide", () => {
       this.stop({ phase: "starting" });
@@ -71,11 +86,11 @@ export class Tab implements Client {
   }
 
   setRecording(on: boolean): Promise<void> {
-    return this.profile.set("recording", on);
+    return this.account.profile.set("recording", on);
   }
 
   async willRecord(): Promise<boolean> {
-    return (await this.profile.get("recording")) ?? false;
+    return (await this.account.profile.get("recording")) ?? false;
   }
 
   recordings(): Promise<File[]> {
@@ -88,29 +103,54 @@ export class Tab implements Client {
 
   private async start(epoch: number): Promise<void> {
     const record = await this.willRecord();
+    if (!(await this.account.profile.space(this.spaceID))) return location.reload(); // it was removed from the profile
     if (epoch !== this.epoch) return;
     const update = (change: Partial<Status>) => epoch === this.epoch && this.update(change);
     update({ phase: "starting" });
-    const { worker, admission, seeds } = this;
+    const { account, admission, servers, seeds } = this;
     const booted = await boot({
-      worker,
+      worker: account.worker,
       admission,
+      servers,
       seeds,
       record,
+      update: await this.releases.update(),
       database: this.store,
+      wrapper: account.profile.wrapper,
       onReply: (reply) => this.requests.onReply(reply),
       onFailure: (error) => this.fail(epoch, error),
       onRecording: (recording) => update({ recording }),
-      onConnections: (addresses) => {
-        const peers = new Set(addresses);
-        const signaling = peers.delete(service);
-        update({ signaling, peers: peers.size, beacon: admission.beacons.some((beacon) => peers.has(beacon)) });
-      },
+      onRelease: (hash) => this.setOnTrial(hash),
+      onUpdate: ({ running, next, problem }) => update({ release: { running, next, problem } }),
+      onConnections: (addresses) => update(this.connectedTo(addresses)),
     });
     if (epoch !== this.epoch) return booted.close();
     this.running = booted;
-    await this.requests.attach((id, body) => booted.driver.request(id, body), seeds.identity);
+    try {
+      await this.requests.attach((id, body) => booted.driver.request(id, body), seeds.identity);
+    } catch (error) {
+      if (!(error instanceof Denial && error.code === "outdated")) throw error;
+      return void update({ phase: "outdated", problem: error.message }); // the launcher goes on looking for a release
+    }
+    this.setOnTrial(undefined);
     update({ phase: "running" });
+    void navigator.serviceWorker?.register("offline.js").catch(() => {}); // a private window may have none
+  }
+
+  private setOnTrial(hash: string | undefined): void {
+    if (this.onTrial !== undefined) setFailed(this.onTrial, false);
+    if (hash !== undefined) setFailed(hash, true);
+    this.onTrial = hash;
+  }
+
+  private connectedTo(addresses: number[]): Partial<Status> {
+    const { beacons } = this.admission;
+    const services = new Set(addresses.filter((address) => this.servers.urlOf(address) !== undefined));
+    // A server that is back may have been restarted with other ICE servers, and has other passwords for its relay.
+    for (const service of services) if (!this.services.has(service)) void this.servers.refresh(service);
+    this.services = services;
+    const reached = beacons.filter((beacon) => addresses.includes(beacon)).length;
+    return { signaling: services.size > 0, peers: new Set(addresses).size - services.size, beacon: reached > 0, quorum: reached > beacons.length / 2 };
   }
 
   private stop(status: Pick<Status, "phase" | "problem">): void {
@@ -125,6 +165,7 @@ export class Tab implements Client {
   private fail(epoch: number, error: unknown): void {
     if (epoch !== this.epoch) return;
     console.error(error);
+    if (this.onTrial !== undefined) return location.reload(); // the launcher then passes over that release
     const problem = error instanceof Error ? error.message.split("\n")[0] : String(error); // the rest is Go's stack
     this.requests.refuse(new Denial("interrupted", `The node has stopped: ${problem}`));
     this.lock.release();

@@ -5,9 +5,7 @@
 package main
 
 import (
-	"crypto/ed25519"
 	"errors"
-	"fmt"
 	"math"
 	"runtime"
 	"syscall/js"
@@ -41,7 +39,15 @@ func main() {
 	}
 	steps := make(chan []js.Value, 1)
 	js.Global().Set("lgosNode", object{
-		"publicKey": export(publicKey),
+		"version":     bridge.Version,
+		"publicKey":   exportBytes(func(args [][]byte) ([]byte, error) { return bridge.PublicKey(args[0]) }),
+		"member":      exportBytes(func(args [][]byte) ([]byte, error) { return bridge.Member(args[0], args[1], args[2]) }),
+		"application": exportBytes(func(args [][]byte) ([]byte, error) { return bridge.Application(args[0], args[1], args[2]) }),
+		"genesis":     exportBytes(func(args [][]byte) ([]byte, error) { return bridge.Genesis(args[0], args[1]) }),
+		"choose":      exportBytes(func(args [][]byte) ([]byte, error) { return bridge.Choose(args[0], args[1]) }),
+		"checkApplication": export(func(args []js.Value) (any, error) {
+			return bridge.CheckApplication(goBytes(args[0]), goBytes(args[1])), nil
+		}),
 		"open": export(func(args []js.Value) (_ any, err error) {
 			verifier := signatures.New(webCrypto(args[4]), goBytes(args[3]))
 			boot, err = bridge.Open(args[0].String(), args[1].String(), args[2].Bool(), verifier)
@@ -115,12 +121,16 @@ func export(f func(args []js.Value) (any, error)) js.Func {
 	})
 }
 
-func publicKey(args []js.Value) (any, error) {
-	seed := goBytes(args[0])
-	if len(seed) != ed25519.SeedSize {
-		return nil, fmt.Errorf("a stored key has %d bytes, want %d; clear this site's data", len(seed), ed25519.SeedSize)
-	}
-	return jsBytes(ed25519.NewKeyFromSeed(seed).Public().(ed25519.PublicKey)), nil
+// exportBytes is export for a function whose arguments and result are bytes.
+func exportBytes(f func(args [][]byte) ([]byte, error)) js.Func {
+	return export(func(args []js.Value) (any, error) {
+		converted := make([][]byte, len(args))
+		for i, arg := range args {
+			converted[i] = goBytes(arg)
+		}
+		result, err := f(converted)
+		return jsBytes(result), err
+	})
 }
 
 func goBytes(array js.Value) []byte {

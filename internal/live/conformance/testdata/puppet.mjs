@@ -53,7 +53,6 @@ globalThis.boot = async (json) => {
   driver = await Driver.open({
     process: { firstPage: page(spec.FirstPage), step, accept: () => nextConn++ },
     database: "conformance",
-    iceServers: [],
     onReply: () => {},
     onFailure: (error) => reportError(error),
   });

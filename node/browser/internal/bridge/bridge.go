@@ -23,6 +23,7 @@ type Boot struct {
 	node     *recording.Node
 	verifier *signatures.Verifier
 	recorded bytes.Buffer // since the last TakeRecorded
+	update   updateState
 	decoder  cbor.DecMode
 	encoder  cbor.EncMode
 }
@@ -85,6 +86,10 @@ func (b *Boot) Step(now step.Now, encoded []byte) ([]byte, error) {
 		if f := effectFields(e); f != nil {
 			list = append(list, f)
 		}
+	}
+	update := b.followUpdate(in, effects)
+	if update != nil {
+		list = append(list, update)
 	}
 	return b.encoder.Marshal(list)
 }

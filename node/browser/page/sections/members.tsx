@@ -1,20 +1,21 @@
 import { useState } from "preact/hooks";
+import { grantable } from "../../src/admitter.ts";
+import { fromHex } from "../../src/bytes.ts";
 import { Denial } from "../../src/client.ts";
 import { clip, hex } from "../bytes.ts";
 import { report, useSpace, useWrite } from "../state.ts";
 import { Undone } from "../undone.tsx";
 import type { Member } from "../views.ts";
-import { Avatar, count, IconButton, Sheet } from "../widgets.tsx";
-
-/** The roles that can be granted, in the order of their numbers from 1. */
-const grantable = ["guest", "member", "admin"];
+import { Avatar, count, IconButton, Sheet, size } from "../widgets.tsx";
+import { Invitations, isOpen, useInvitations } from "./invitations.tsx";
 
 const maxName = 100;
 
 export function Members() {
-  const { client, members, memberCount, canWrite, isAdmin, isMe, nameOf, role } = useSpace();
+  const { client, members, memberCount, canWrite, isAdmin, isMe, nameOf, role, sealed } = useSpace();
+  const secrecy = sealed ? "The space is encrypted: only they can read it." : "The space is not encrypted: its servers and removed members can read it.";
   return (
-    <Sheet title="Members" about="Guests read. Members also write. Admins also decide who has which role.">
+    <Sheet title="Members" about={`Guests read. Members also write. Admins also decide who has which role. ${secrecy}`}>
       <Undone client={client} nameOf={nameOf} />
       {canWrite && <Profile name={members.find(({ user }) => isMe(user))?.name ?? ""} />}
       <div class="heading">
@@ -26,7 +27,9 @@ export function Members() {
           <Row key={hex(member.user)} member={member} />
         ))}
       </ul>
+      {isAdmin && <Invitations />}
       {isAdmin && <AddByKey />}
+      {client.quota > 0 && <Quota />}
     </Sheet>
   );
 }
@@ -56,6 +59,7 @@ function Profile({ name }: { name: string }) {
 
 function Row({ member: { user, role, about, manageable } }: { member: Member }) {
   const { client, nameOf, isMe } = useSpace();
+  const invitations = useInvitations();
   const write = useWrite();
   const name = nameOf(user);
   const undone = "Their changes that have not reached you yet will be undone.";
@@ -82,8 +86,13 @@ function Row({ member: { user, role, about, manageable } }: { member: Member }) 
     if (grantable.indexOf(wanted) < grantable.indexOf(role)) await demote(wanted);
     else await assign(`change the role of ${name}`, wanted);
   };
-  const remove = () => {
-    if (confirm(`Remove ${name} from this space? ${undone}`)) void write(`remove ${name}`, "revoke", { who: [user] });
+  // With a link that still works, the user could come back under a new key.
+  const remove = async () => {
+    const known = invitations.filter((invitation) => isOpen(invitation) && invitation.users.some((other) => hex(other) === hex(user)));
+    const withdrawn = known.length > 0 ? " The invitation that they used will be withdrawn." : "";
+    if (!confirm(`Remove ${name} from this space? ${undone}${withdrawn}`)) return;
+    for (const { id } of known) await write("withdraw the invitation", "withdraw_invitation", { invitation: id });
+    await write(`remove ${name}`, "revoke", { who: [user] });
   };
   return (
     <li>
@@ -103,7 +112,7 @@ function Row({ member: { user, role, about, manageable } }: { member: Member }) 
               </option>
             ))}
           </select>
-          <IconButton icon="trash" label={`Remove ${name}`} onClick={remove} />
+          <IconButton icon="trash" label={`Remove ${name}`} onClick={() => void remove()} />
         </>
       ) : (
         <span class="role muted">{role}</span>
@@ -112,12 +121,27 @@ function Row({ member: { user, role, about, manageable } }: { member: Member }) 
   );
 }
 
+function Quota() {
+  const { client, role, epoch } = useSpace();
+  const write = useWrite();
+  return (
+    <section class="panel">
+      <h2>Quota</h2>
+      <p class="muted">Each user but the owner may write {size(client.quota * (epoch + 1))} in all.</p>
+      {role === "owner" && (
+        <p>
+          <button onClick={() => void write("raise the quota", "begin_epoch", { epoch: epoch + 1 })}>Allow {size(client.quota)} more</button>
+        </p>
+      )}
+    </section>
+  );
+}
+
 function AddByKey() {
   const write = useWrite();
   const [key, setKey] = useState("");
   const add = async () => {
-    const user = Uint8Array.from(key.match(/../g) ?? [], (pair) => parseInt(pair, 16));
-    if (await write("add the member", "grant", { who: [user], role: grantable.indexOf("member") + 1 })) setKey("");
+    if (await write("add the member", "grant", { who: [fromHex(key)], role: grantable.indexOf("member") + 1 })) setKey("");
   };
   return (
     <form

@@ -1,8 +1,10 @@
-import { useEffect, useState } from "preact/hooks";
-import type { Client } from "../../src/client.ts";
 import { hex } from "../bytes.ts";
-import { Icon } from "../icons.tsx";
-import { explain, useSpace, useStatus } from "../state.ts";
+import { Devices } from "../settings/devices.tsx";
+import { Recordings } from "../settings/recordings.tsx";
+import { Recovery, Restore } from "../settings/recovery.tsx";
+import { Spaces } from "../settings/spaces.tsx";
+import { Updates } from "../settings/updates.tsx";
+import { useSpace } from "../state.ts";
 import { Sheet } from "../widgets.tsx";
 
 export function Settings() {
@@ -11,82 +13,27 @@ export function Settings() {
     <Sheet title="Settings" about="These apply to this browser profile only.">
       <section class="panel">
         <h2>Your key</h2>
-        <p class="muted">Others know you by this public key. Its secret half is only in this browser: if you clear the site's data, you join as a new user.</p>
+        <p class="muted">Others know you by this public key. Its secret half is only in this browser, and in the recovery files that you save.</p>
         <code class="key">{hex(client.identity)}</code>
+        <Recovery client={client} />
       </section>
+      <section class="panel">
+        <h2>Devices</h2>
+        <Devices />
+      </section>
+      <section class="panel">
+        <h2>Spaces</h2>
+        <Spaces client={client} />
+        <details>
+          <summary>Add those of a recovery file</summary>
+          <Restore account={client.account} />
+        </details>
+      </section>
+      <Updates client={client} />
       <section class="panel">
         <h2>Recording</h2>
         <Recordings client={client} />
       </section>
     </Sheet>
-  );
-}
-
-const size = (bytes: number) => (bytes < 1e6 ? `${Math.ceil(bytes / 1e3)} kB` : `${(bytes / 1e6).toFixed(1)} MB`);
-
-export function Recordings({ client }: { client: Client }) {
-  const active = useStatus(client)?.recording ?? false;
-  const [wanted, setWanted] = useState(active);
-  const [lives, setLives] = useState<{ file: File; url: string }[]>([]);
-  const [failure, setFailure] = useState<string>();
-  const fail = (error: unknown) => setFailure(explain(error));
-
-  useEffect(() => {
-    client.willRecord().then(setWanted, fail);
-    client.recordings().then((files) => setLives(files.map((file) => ({ file, url: URL.createObjectURL(file) }))), fail);
-  }, [client]);
-  useEffect(() => () => lives.forEach(({ url }) => URL.revokeObjectURL(url)), [lives]);
-
-  const choose = (on: boolean) => {
-    setWanted(on);
-    client.setRecording(on).catch((error: unknown) => {
-      setWanted(!on);
-      fail(error);
-    });
-  };
-  const remove = () => {
-    if (confirm("Delete all recordings of this profile?")) client.deleteRecordings().then(() => setLives([]), fail);
-  };
-  return (
-    <div class="recordings">
-      <p class="muted">
-        A recording has every input of the node from its start until its tab closes. <code>lgos-sim replay</code> repeats it exactly.
-      </p>
-      <p class="notice" id="recording-warning">
-        A recording holds your secret keys and the plaintext of the space. Whoever gets one can read everything and act as you.
-      </p>
-      <label class="check">
-        <input type="checkbox" checked={wanted} aria-describedby="recording-warning" onChange={(e) => choose(e.currentTarget.checked)} />
-        Record this profile's tabs
-      </label>
-      {wanted !== active && (
-        <p>
-          Recording {wanted ? "starts" : "stops"} when the page is loaded again. <button onClick={() => location.reload()}>Reload now</button>
-        </p>
-      )}
-      {failure && (
-        <p class="error" role="alert">
-          {failure}
-        </p>
-      )}
-      <ul class="rows" aria-label="Recordings">
-        {lives.map(({ file, url }) => (
-          <li key={file.name}>
-            <Icon name="documents" />
-            <div>
-              <a href={url} download={file.name}>
-                {file.name}
-              </a>
-            </div>
-            <span class="muted">{size(file.size)}</span>
-          </li>
-        ))}
-      </ul>
-      {lives.length > 0 && (
-        <p>
-          <button onClick={remove}>Delete recordings</button>
-        </p>
-      )}
-    </div>
   );
 }

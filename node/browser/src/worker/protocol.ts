@@ -1,19 +1,27 @@
 // The calls from the page to the node's worker. The worker carries them out one at a time, and answers each, in order.
 
 import type { Bytes } from "../bytes.ts";
-import type { Effect, Input, Page } from "../step.ts";
+import type { Application, Member } from "../protocol.ts";
+import type { Update } from "../releases.ts";
+import type { DiskRecord, Effect, Input, Page } from "../step.ts";
 
 export interface Calls {
-  /** Ed25519, which not every browser has in Web Crypto. */
-  publicKey(seed: Bytes): Bytes;
+  /** Ed25519, which not every browser has in Web Crypto. ../../internal/bridge/keys.go has this and the next four. */
+  publicKey: (seed: Bytes) => Promise<Bytes>;
+  member: (identitySeed: Bytes, space: Bytes, addressKey: Bytes) => Promise<Member>;
+  application: (invitationSeed: Bytes, space: Bytes, identity: Bytes) => Promise<Application>;
+  checkApplication: (application: Application, space: Bytes) => Promise<boolean>;
+  genesis: (ownerSeed: Bytes, offer: object) => Promise<Bytes>;
+  /** Has the launcher choose the release that `open` starts. It returns its hash, or nothing for the bundled one. */
+  choose: (update: Update, records: DiskRecord[]) => Promise<string | undefined>;
   /** Creates a node from a setup.Setup in JSON, in place of the previous one. */
-  open(setup: string, record: boolean): Promise<Opened>;
+  open: (setup: string, record: boolean) => Promise<Opened>;
   /** `accepted` is the number of connections that the driver has numbered since the last step. */
-  step(input: Input, accepted: number): Promise<Stepped>;
-  /** Answers the nonce of the signaling service. */
-  proof(nonce: Bytes): Bytes;
+  step: (input: Input, accepted: number) => Promise<Stepped>;
+  /** Answers the nonce of a signaling service. */
+  proof: (nonce: Bytes) => Promise<Bytes>;
   /** Frees the node. */
-  close(): void;
+  close: () => Promise<void>;
 }
 
 export interface Opened {

@@ -2,9 +2,11 @@
 
 import "go-wasm-exec";
 import { decode, encode } from "cborg";
-import type { Bytes } from "../bytes.ts";
-import type { Effect, Input } from "../step.ts";
-import type { Calls, Opened, Stepped } from "./protocol.ts";
+import { type Bytes, utf8 } from "../bytes.ts";
+import type { Application, Member } from "../protocol.ts";
+import type { Update } from "../releases.ts";
+import type { DiskRecord, Effect, Input } from "../step.ts";
+import type { Opened, Stepped } from "./protocol.ts";
 import { VerifiedSignatures } from "./verified.ts";
 import { verifyBatch } from "./webcrypto.ts";
 
@@ -18,7 +20,13 @@ interface GoStepped extends Omit<Stepped, "effects"> {
 
 /** The functions of ../../wasm/main.go. Go cannot throw, so they return their errors. */
 interface Exports {
+  version: number;
   publicKey(seed: Bytes): Bytes | Error;
+  member(identitySeed: Bytes, space: Bytes, addressKey: Bytes): Bytes | Error;
+  application(invitationSeed: Bytes, space: Bytes, identity: Bytes): Bytes | Error;
+  checkApplication(application: Bytes, space: Bytes): boolean;
+  genesis(ownerSeed: Bytes, offer: Bytes): Bytes | Error;
+  choose(update: Bytes, records: Uint8Array): Bytes | Error;
   open(setup: string, commit: string, record: boolean, verified: Bytes, verify: Verify): Opened | Error;
   step(monoMs: number, wallMs: number, input: Uint8Array, accepted: number, done: (result: GoStepped) => void): null | Error;
   proof(nonce: Bytes): Bytes | Error;
@@ -30,33 +38,79 @@ function orThrow<T>(result: T | Error): T {
   return result;
 }
 
-export class Wasm implements Calls {
+/** bridge.Version. */
+const version = 1;
+
+const wasmType = "application/wasm";
+const asWasm = (body: ReadableStream | null) => new Response(body, { headers: { "Content-Type": wasmType } });
+
+const toJSON = (value: object) => utf8(JSON.stringify(value));
+const fromJSON = (bytes: Bytes): unknown => JSON.parse(new TextDecoder().decode(bytes));
+
+/** One instance. Its methods are those of Calls. */
+export class Wasm {
   private bootedAt?: number;
   private verified?: VerifiedSignatures;
 
   private constructor(private readonly go: Exports) {}
 
-  static async load(url: URL): Promise<Wasm> {
-    const go = new Go();
+  static async fetch(url: URL): Promise<Wasm> {
     try {
-      const { instance } = await WebAssembly.instantiateStreaming(fetch(url), go.importObject);
-      // It sets lgosNode before it first waits, and ends only by a fatal error, such as a lack of memory.
-      go.run(instance).then(() => reportError(new Error("Go's runtime has ended")), reportError);
+      const response = await fetch(url);
+      if (!response.ok) throw new Error(`status ${response.status}`);
+      return await Wasm.start(response.headers.get("Content-Type") === wasmType ? response : asWasm(response.body)); // not every static host knows it
     } catch (cause) {
       throw new Error(`${url.pathname} cannot be loaded (${String(cause)}). Reload the page.`, { cause });
     }
-    return new Wasm(Reflect.get(globalThis, "lgosNode") as Exports);
+  }
+
+  /** Starts a published release, which is gzipped. */
+  static unpack(artefact: Bytes): Promise<Wasm> {
+    return Wasm.start(asWasm(new Blob([artefact]).stream().pipeThrough(new DecompressionStream("gzip"))));
+  }
+
+  private static async start(source: Response): Promise<Wasm> {
+    const go = new Go();
+    const { instance } = await WebAssembly.instantiateStreaming(source, go.importObject);
+    Reflect.deleteProperty(globalThis, "lgosNode");
+    // It sets lgosNode before it first waits, and ends only by a fatal error, such as a lack of memory.
+    go.run(instance).then(() => reportError(new Error("Go's runtime has ended")), reportError);
+    const exports = Reflect.get(globalThis, "lgosNode") as Exports | undefined;
+    if (exports?.version !== version) throw new Error("the node does not fit this page's scripts");
+    return new Wasm(exports);
   }
 
   publicKey(seed: Bytes): Bytes {
     return orThrow(this.go.publicKey(seed));
   }
 
-  async open(setup: string, record: boolean): Promise<Opened> {
+  member(identitySeed: Bytes, space: Bytes, addressKey: Bytes): Member {
+    return fromJSON(orThrow(this.go.member(identitySeed, space, addressKey))) as Member;
+  }
+
+  application(invitationSeed: Bytes, space: Bytes, identity: Bytes): Application {
+    return fromJSON(orThrow(this.go.application(invitationSeed, space, identity))) as Application;
+  }
+
+  checkApplication(application: Application, space: Bytes): boolean {
+    return this.go.checkApplication(toJSON(application), space);
+  }
+
+  genesis(ownerSeed: Bytes, offer: object): Bytes {
+    return orThrow(this.go.genesis(ownerSeed, toJSON(offer)));
+  }
+
+  /** Returns the verified artefact to run, or nothing for the bundled one. */
+  choose(update: Update, records: DiskRecord[]): Bytes | undefined {
+    const artefact = orThrow(this.go.choose(toJSON(update), encode(records)));
+    return artefact.length > 0 ? artefact : undefined;
+  }
+
+  async open(setup: string, record: boolean, commit: string): Promise<Opened> {
     this.bootedAt = undefined;
     this.verified = new VerifiedSignatures();
     const verify: Verify = (batch, done) => void verifyBatch(batch).then(done).catch(reportError);
-    return orThrow(this.go.open(setup, LGOS_COMMIT, record, await this.verified.load(), verify));
+    return orThrow(this.go.open(setup, commit, record, await this.verified.load(), verify));
   }
 
   async step(input: Input, accepted: number): Promise<Stepped> {

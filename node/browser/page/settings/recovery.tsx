@@ -1,0 +1,139 @@
+// Saving a recovery file, restoring from one, and the warning that the browser may delete the key.
+import { useEffect, useState } from "preact/hooks";
+import type { Account } from "../../src/account.ts";
+import type { Client } from "../../src/client.ts";
+import { minPassphrase } from "../../src/recovery.ts";
+import { explain, Shared } from "../state.ts";
+import { submitTo } from "../widgets.tsx";
+
+interface Safety {
+  persisted: boolean;
+  recoverable: boolean;
+}
+
+const safety = new Shared<Safety | undefined>(undefined);
+
+async function checkSafety({ account, spaceID }: Client): Promise<void> {
+  const [persisted, spaces] = await Promise.all([account.persisted(), account.spaces()]);
+  safety.update(() => ({ persisted, recoverable: spaces.some(({ id, recoverable }) => id === spaceID && recoverable) }));
+}
+
+function useSafety(client: Client): Safety | undefined {
+  useEffect(() => void checkSafety(client), [client]);
+  return safety.use();
+}
+
+/** Reports whether the browser may delete the only copy of the user's key. */
+export function useKeyAtRisk(client: Client): boolean {
+  const known = useSafety(client);
+  return known !== undefined && !known.persisted && !known.recoverable;
+}
+
+function download(file: File): void {
+  const link = document.createElement("a");
+  link.href = URL.createObjectURL(file);
+  link.download = file.name;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+}
+
+export function Recovery({ client }: { client: Client }) {
+  const known = useSafety(client);
+  const [passphrase, setPassphrase] = useState("");
+  const [repeated, setRepeated] = useState("");
+  const [failure, setFailure] = useState<string>();
+  const [declined, setDeclined] = useState(false);
+  const save = async () => {
+    setFailure(undefined);
+    try {
+      if (passphrase !== repeated) throw new Error("The two passphrases differ.");
+      download(await client.account.saveRecovery(passphrase));
+      setPassphrase("");
+      setRepeated("");
+      await checkSafety(client);
+    } catch (error) {
+      setFailure(explain(error));
+    }
+  };
+  const askAgain = async () => {
+    setDeclined(!(await client.account.persist()));
+    await checkSafety(client);
+  };
+  return (
+    <>
+      {known?.persisted === false && (
+        <p class="notice" role="note">
+          This browser has not promised to keep this site's data, and may delete your key when space is short or after weeks without a visit.
+          {declined ? " It has declined again." : <button onClick={() => void askAgain()}>Ask it again</button>}
+        </p>
+      )}
+      <form class="field wrap" onSubmit={submitTo(save)}>
+        <label class="wide">
+          New passphrase
+          <input type="password" required minLength={minPassphrase} autocomplete="new-password" value={passphrase} onInput={(e) => setPassphrase(e.currentTarget.value)} />
+        </label>
+        <label class="wide">
+          The same again
+          <input type="password" required autocomplete="new-password" value={repeated} onInput={(e) => setRepeated(e.currentTarget.value)} />
+        </label>
+        <button class="primary">Save a recovery file</button>
+      </form>
+      {failure && (
+        <p class="error" role="alert">
+          {failure}
+        </p>
+      )}
+      <p class="muted">
+        {known?.recoverable ? "A recovery file has this space." : "No recovery file has this space yet."} With the file and its passphrase, any
+        browser becomes you in all your spaces.
+      </p>
+    </>
+  );
+}
+
+export function Restore({ account }: { account: Account }) {
+  const [file, setFile] = useState<File>();
+  const [passphrase, setPassphrase] = useState("");
+  const [busy, setBusy] = useState(false);
+  const [problems, setProblems] = useState<string[]>([]);
+  const [first, setFirst] = useState<string>();
+  const restore = async () => {
+    if (!file) return;
+    setBusy(true);
+    setProblems([]);
+    try {
+      const { restored, problems } = await account.restore(file, passphrase);
+      setProblems(problems);
+      if (problems.length === 0) await account.show(restored[0]);
+      else setFirst(restored.at(0));
+    } catch (error) {
+      setProblems([explain(error)]);
+    }
+    setBusy(false);
+  };
+  return (
+    <div class="stack">
+      <form class="field wrap" onSubmit={submitTo(restore)}>
+        <label class="wide">
+          Recovery file
+          <input type="file" required onChange={(e) => setFile(e.currentTarget.files?.[0])} />
+        </label>
+        <label class="wide">
+          Its passphrase
+          <input type="password" required autocomplete="current-password" value={passphrase} onInput={(e) => setPassphrase(e.currentTarget.value)} />
+        </label>
+        <button disabled={busy}>{busy ? "Restoring…" : "Restore"}</button>
+      </form>
+      {problems.map((problem) => (
+        <p key={problem} class="error" role="alert">
+          {problem}
+        </p>
+      ))}
+      {first !== undefined && (
+        <p>
+          The other spaces are restored. <button onClick={() => void account.show(first)}>Open them</button>
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,62 @@
+// The spaces of the profile. A tab shows one of them at a time.
+import { useEffect, useState } from "preact/hooks";
+import type { SpaceSummary } from "../../src/account.ts";
+import type { Client } from "../../src/client.ts";
+import { isLink } from "../../src/link.ts";
+import { explain } from "../state.ts";
+import { IconButton, submitTo } from "../widgets.tsx";
+
+/** Returns the fragment with which this page follows a link, which may lead to another host of the page. */
+function fragmentOf(text: string): string {
+  const url = URL.parse(text.trim());
+  if (!url || !isLink(url.hash)) throw new Error("That is not an invitation link. Paste all of it, with the part after the #.");
+  return new URLSearchParams(url.hash).has("at") ? url.hash : `${url.hash}&at=${encodeURIComponent(url.origin)}`;
+}
+
+export function Spaces({ client: { account, spaceID } }: { client: Client }) {
+  const [spaces, setSpaces] = useState<SpaceSummary[]>([]);
+  const [link, setLink] = useState("");
+  const [failure, setFailure] = useState<string>();
+  const fail = (error: unknown) => setFailure(explain(error));
+  const list = () => account.spaces().then(setSpaces, fail);
+  useEffect(() => void list(), [account]);
+  const forget = ({ id, name }: SpaceSummary) => {
+    const question = `Remove ${name} from this browser? Changes that no one else has yet are lost. To come back, you need a recovery file or an invitation.`;
+    if (confirm(question)) account.forget(id).then(list, fail);
+  };
+  const join = () => Promise.resolve().then(() => location.assign(fragmentOf(link))).catch(fail);
+  return (
+    <div class="stack">
+      <ul class="rows" aria-label="Spaces">
+        {spaces.map((space) => (
+          <li key={space.id}>
+            <div>
+              <strong>{space.name}</strong>
+              <p class="muted">{space.host}</p>
+            </div>
+            {space.id === spaceID ? (
+              <span class="chip">In this tab</span>
+            ) : (
+              <button aria-label={`Open ${space.name}`} onClick={() => void account.show(space.id).catch(fail)}>
+                Open
+              </button>
+            )}
+            <IconButton icon="trash" label={`Remove ${space.name} from this browser`} onClick={() => forget(space)} />
+          </li>
+        ))}
+      </ul>
+      <form class="field" onSubmit={submitTo(join)}>
+        <label>
+          Invitation to another space
+          <input required value={link} placeholder="Paste its link" onInput={(e) => setLink(e.currentTarget.value)} />
+        </label>
+        <button>Join</button>
+      </form>
+      {failure && (
+        <p class="error" role="alert">
+          {failure}
+        </p>
+      )}
+    </div>
+  );
+}

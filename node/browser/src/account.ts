@@ -1,0 +1,136 @@
+// What a user does with the profile as a whole, also while no node runs: its spaces, its recovery file and its storage.
+
+import { fromBase64, toBase64, toHex } from "./bytes.ts";
+import { Joiner } from "./join.ts";
+import { NodeWorker } from "./node-worker.ts";
+import { Profile, type StoredSpace } from "./profile.ts";
+import { type RecoveredSpace, readRecovery, writeRecovery } from "./recovery.ts";
+
+export interface SpaceSummary {
+  id: string;
+  name: string;
+  /** The host of its first server. */
+  host: string;
+  /** Whether a recovery file has it. */
+  recoverable: boolean;
+}
+
+/** The key in sessionStorage of the space that this tab shows. Other tabs may show others. */
+const tabSpaceKey = "lgos-space";
+
+/** Names the database of a space's node, and its lock. */
+export const storeOf = (space: string): string => `lgos-node-${toHex(fromBase64(space))}`;
+
+export class Account {
+  private startedWorker?: NodeWorker;
+
+  private constructor(readonly profile: Profile) {}
+
+  static async open(): Promise<Account> {
+    if (!isSecureContext) {
+      throw new Error(`Browsers do not allow Web Locks on ${location.origin}. Open the page over https, or on localhost.`);
+    }
+    return new Account(await Profile.open());
+  }
+
+  /** Its first use downloads the node. */
+  get worker(): NodeWorker {
+    return (this.startedWorker ??= new NodeWorker(new URL("node.js", location.href)));
+  }
+
+  get joiner(): Joiner {
+    return new Joiner(this.profile, this.worker);
+  }
+
+  async spaces(): Promise<SpaceSummary[]> {
+    return (await this.profile.spaces()).map(({ admission, servers, recoverable = false }) => (
+      { id: admission.space, name: admission.name, host: new URL(servers[0].url).host, recoverable }
+    ));
+  }
+
+  /** Returns the space that this tab shows, or else the one that a tab has opened last, or else any. */
+  async current(): Promise<StoredSpace | undefined> {
+    const spaces = await this.profile.spaces();
+    const withID = (id: string | null | undefined) => spaces.find(({ admission }) => admission.space === id);
+    const space = withID(sessionStorage.getItem(tabSpaceKey)) ?? withID(await this.profile.get("current")) ?? spaces.at(0);
+    if (space) sessionStorage.setItem(tabSpaceKey, space.admission.space);
+    return space;
+  }
+
+  async select(id: string): Promise<void> {
+    sessionStorage.setItem(tabSpaceKey, id);
+    await this.profile.set("current", id);
+  }
+
+  /** Loads the page again, with another space. */
+  async show(id: string): Promise<void> {
+    await this.select(id);
+    reloadAtStart();
+  }
+
+  /** Deletes this browser's copy of a space. The user keeps its role there. */
+  async forget(id: string): Promise<void> {
+    await this.profile.updateSpace(id, () => undefined);
+    await navigator.locks.request(storeOf(id), { steal: true }, () => {
+      indexedDB.deleteDatabase(storeOf(id)); // it ends once the tabs that have it open have let go
+    });
+    if (sessionStorage.getItem(tabSpaceKey) === id) reloadAtStart();
+  }
+
+  /** Returns a file with which another profile becomes this user in all of its spaces. */
+  async saveRecovery(passphrase: string): Promise<File> {
+    const spaces = await this.profile.spaces();
+    const describe = async (stored: StoredSpace): Promise<RecoveredSpace> => ({
+      name: stored.admission.name,
+      space: stored.admission.space,
+      identity: toBase64((await this.profile.seeds(stored)).identity),
+      servers: stored.servers.map(({ url }) => url),
+    });
+    const file = await writeRecovery(await Promise.all(spaces.map(describe)), passphrase);
+    for (const { admission } of spaces) await this.profile.updateSpace(admission.space, (stored) => stored && { ...stored, recoverable: true });
+    return file;
+  }
+
+  /** Enters the spaces of a recovery file. It returns the ids of those that it has entered, and why not the others. */
+  async restore(file: File, passphrase: string): Promise<{ restored: string[]; problems: string[] }> {
+    const restored: string[] = [];
+    const problems: string[] = [];
+    for (const space of await readRecovery(file, passphrase)) {
+      try {
+        await this.restoreSpace(space);
+        restored.push(space.space);
+      } catch (error) {
+        problems.push(`${space.name}: ${error instanceof Error ? error.message : String(error)}`);
+      }
+    }
+    if (restored.length > 0) void this.persist();
+    return { restored, problems };
+  }
+
+  private async restoreSpace({ space, identity, servers }: RecoveredSpace): Promise<void> {
+    const stored = await this.profile.space(space);
+    const own = await this.profile.seeds(stored);
+    if (stored && toBase64(own.identity) === identity) return;
+    if (stored) throw new Error("this browser is in it as another user. Remove it from this browser first, under Settings.");
+    const seeds = { identity: fromBase64(identity), address: own.address };
+    const entered = await this.joiner.enter(servers, await this.joiner.member(seeds, fromBase64(space)));
+    const wrapped = await this.profile.wrapper.wrap(seeds.identity);
+    await this.profile.updateSpace(space, () => ({ ...entered, identity: wrapped, recoverable: true }));
+  }
+
+  /** Reports whether the browser has promised not to evict the profile. */
+  persisted(): Promise<boolean> {
+    return navigator.storage.persisted().catch(() => false);
+  }
+
+  /** Asks for that promise. */
+  persist(): Promise<boolean> {
+    return navigator.storage.persist().catch(() => false);
+  }
+}
+
+/** The address may name an element of the space that the tab is leaving. */
+function reloadAtStart(): void {
+  history.replaceState(null, "", location.pathname + location.search);
+  location.reload();
+}

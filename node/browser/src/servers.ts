@@ -1,0 +1,75 @@
+// A running tab's view of its space's servers: where they are, and the ICE servers that they name now.
+
+import type { Profile, StoredSpace } from "./profile.ts";
+import { type Admission, checkAdmission, type Member, post, type Server, serversOf, sleep } from "./protocol.ts";
+
+/** A third of the time for which a relay's credentials are valid. */
+const refreshMs = 20 * 60_000;
+
+/** How long a boot waits for credentials to replace stored ones, which may have expired. */
+const bootWaitMs = 1_500;
+
+export class Servers {
+  private current: Server[];
+  private readonly iceByService = new Map<number, string[]>();
+  private readonly refreshed: Promise<unknown>;
+
+  constructor(
+    private readonly profile: Profile,
+    private readonly stored: StoredSpace,
+    readonly member: Member,
+  ) {
+    this.current = stored.servers;
+    this.refreshed = this.refreshAll();
+    setInterval(() => void this.refreshAll(), refreshMs);
+  }
+
+  get all(): readonly Server[] {
+    return this.current;
+  }
+
+  /** Returns the URL of the server whose signaling service has an address, if any has. */
+  urlOf(service: number): string | undefined {
+    return this.current.find((server) => server.service === service)?.url;
+  }
+
+  iceServers(): string[] {
+    if (this.iceByService.size === 0) return this.stored.admission.ice_servers ?? [];
+    return [...new Set([...this.iceByService.values()].flat())];
+  }
+
+  /** Resolves when a node can dial. */
+  async ready(): Promise<void> {
+    if (this.iceServers().length > 0) await Promise.race([this.refreshed, sleep(bootWaitMs)]);
+  }
+
+  /** Asks one server. If that fails or refuses, the tab goes on with what it has. */
+  async refresh(service: number): Promise<void> {
+    const url = this.urlOf(service);
+    if (url === undefined) return;
+    try {
+      const admission = checkAdmission((await post<Admission>(url, "/admission", this.member)).body, this.member.space);
+      this.iceByService.set(service, admission.ice_servers ?? []);
+      // Only the first server knows where the others have moved. Their addresses never change.
+      const moved = admission.from === undefined ? serversOf(admission, url) : [];
+      this.current = this.current.map((server) => moved.find((other) => other.service === server.service) ?? server);
+      await this.store();
+    } catch {
+      return;
+    }
+  }
+
+  private refreshAll(): Promise<unknown> {
+    return Promise.all(this.current.map(({ service }) => this.refresh(service)));
+  }
+
+  private async store(): Promise<void> {
+    const { admission, servers } = this.stored;
+    const ice_servers = this.iceServers();
+    if (JSON.stringify([ice_servers, this.current]) === JSON.stringify([admission.ice_servers ?? [], servers])) return;
+    await this.profile.updateSpace(
+      admission.space,
+      (stored) => stored && { ...stored, servers: this.current, admission: { ...stored.admission, ice_servers } },
+    );
+  }
+}

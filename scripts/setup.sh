@@ -3,18 +3,20 @@
 # Runtime and playwright-core (with npm, into third_party/, which git ignores), and the embedding model (from Hugging Face, into
 # the user's cache folder). It is quick when all are installed.
 #   scripts/setup.sh         if something cannot be installed, prints the command that would and exits 3
+#   scripts/setup.sh --all   also Firefox ESR, iproute2 and OpenSSL, for the slow tests of a real space
 #   scripts/setup.sh --soft  Vulkan and ONNX Runtime only; reports what is missing and continues, so runs fall back to the CPU
 #   scripts/setup.sh --onnx  ONNX Runtime only; exits 3 if it cannot be installed
 #   GPU=off, BROWSER=off     skips the GPU or the browser dependencies, and says so
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-soft= onnx_only=
+soft= onnx_only= all=
 case "${1:-}" in
   '') ;;
+  --all) all=1 ;;
   --soft) soft=1 ;;
   --onnx) onnx_only=1 ;;
-  *) echo "setup: unknown option $1; use --soft or --onnx" >&2; exit 3 ;;
+  *) echo "setup: unknown option $1; use --all, --soft or --onnx" >&2; exit 3 ;;
 esac
 
 # missing WHAT COMMAND reports what cannot be installed, and exits unless --soft was given. $switch=off would skip it.
@@ -114,6 +116,13 @@ setup_browser() {
   fi
 }
 
+# Firefox makes no WebRTC connection on loopback, so its tests run in network namespaces.
+setup_second_browser() {
+  command -v firefox-esr >/dev/null || apt_install "Firefox ESR" firefox-esr "Firefox ESR"
+  PATH=$PATH:/usr/sbin:/sbin command -v ip >/dev/null || apt_install "ip" iproute2 iproute2
+  command -v openssl >/dev/null || apt_install OpenSSL openssl OpenSSL
+}
+
 temp=$(mktemp -d)
 trap 'rm -rf "$temp"' EXIT
 if [ "$onnx_only" ]; then
@@ -141,6 +150,7 @@ if [ ! "$soft" ]; then
   else
     setup_browser
     there+=("Chromium and playwright-core $playwright")
+    [ -z "$all" ] || setup_second_browser
   fi
 fi
 [ "$soft" ] || [ "$lacking" ] || [ ${#there[@]} = 0 ] || { printf -v list '%s, ' "${there[@]}"; echo "setup: found ${list%, }"; }

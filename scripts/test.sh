@@ -15,8 +15,8 @@ esac
 for name in ${STAGES:-}; do
   [[ " $stages " == *" $name "* ]] || { echo "test: STAGES names '$name', which is not one of: $stages" >&2; exit 3; }
 done
-short=-short
-[ "$mode" != all ] || short=
+short=-short setup_flag=
+[ "$mode" != all ] || short= setup_flag=--all
 
 # Between them, these reach storage, NAT, beacons, encryption, compute, agents, rollouts and an application.
 sample='crash-storm nat-hell beacon-loss sealed-day lying-workers summaries rolling-upgrade goals-day'
@@ -26,7 +26,7 @@ run_make() { make --no-print-directory "$@"; }
 go_test() { go test -vet=off -timeout 60m $short ${TEST_FLAGS:-} "$@"; } # the stage lint runs vet
 
 # Each stage is a function.
-stage_setup() { scripts/setup.sh && scripts/external.sh && scripts/tiptap.sh && scripts/readers.sh && install_page; }
+stage_setup() { scripts/setup.sh $setup_flag && scripts/external.sh && scripts/tiptap.sh && scripts/readers.sh && install_page; }
 install_page() { [ "${BROWSER:-}" = off ] || scripts/web.sh install >/dev/null; }
 stage_build() { run_make build; }
 
@@ -94,7 +94,7 @@ stage_mutants() {
 
 # The beacon, the fleet and the parallel engine: the code that runs on several goroutines.
 stage_race() {
-  go_test -race ./internal/live ./internal/live/native ./internal/live/server ./internal/live/signaling ./scenarios/search/fleet &&
+  go_test -race ./internal/live ./internal/live/native ./internal/live/relay ./internal/live/server ./internal/live/signaling ./scenarios/search/fleet &&
     go_test -race -run 'Concurrent|Engines|Window|Worker' ./sim
 }
 

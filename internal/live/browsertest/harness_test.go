@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"sync"
 	"testing"
 )
@@ -68,11 +69,18 @@ func prepare(t testing.TB) {
 func run(t testing.TB, script string, args ...string) (folder string, stdout []byte) {
 	t.Helper()
 	prepare(t)
+	return runUnder(t, nil, script, args...)
+}
+
+// runUnder is run for a script that a command, such as env, starts.
+func runUnder(t testing.TB, command []string, script string, args ...string) (folder string, stdout []byte) {
+	t.Helper()
 	path, err := filepath.Abs(filepath.Join("testdata", script))
 	if err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.CommandContext(t.Context(), "node", append([]string{path}, args...)...)
+	command = slices.Concat(command, []string{"node", path}, args)
+	cmd := exec.CommandContext(t.Context(), command[0], command[1:]...)
 	var log bytes.Buffer
 	cmd.Dir, cmd.Stderr = t.TempDir(), &log
 	if stdout, err = cmd.Output(); err != nil {

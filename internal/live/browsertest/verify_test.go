@@ -23,7 +23,7 @@ func lgosSim(t testing.TB, args ...string) (int, string) {
 }
 
 // mustVerify applies the checkers to recordings. Those that every run of real nodes exercises must have had cases.
-func mustVerify(t testing.TB, paths ...string) {
+func mustVerify(t testing.TB, paths ...string) (output string) {
 	t.Helper()
 	code, out := lgosSim(t, append([]string{"verify"}, paths...)...)
 	for _, checker := range []string{"driver", "convergence", "policy", "durability"} {
@@ -31,6 +31,7 @@ func mustVerify(t testing.TB, paths ...string) {
 			t.Fatalf("verify: exit %d, want a pass of %s: %s", code, checker, out)
 		}
 	}
+	return out
 }
 
 // checkToolsReadRecordings reads the recordings of three-profiles.mjs, and checks parts of them.
@@ -85,7 +86,7 @@ func pageWith(t *testing.T, file, find, replace string) (assets string) {
 	if err != nil || strings.Count(string(text), find) != 1 {
 		t.Fatalf("%s must have %q once: %v", file, find, err)
 	}
-	out, err := exec.Command(filepath.Join(modules, ".bin", "esbuild"), "--bundle", "--format=esm", "--target=es2023", `--define:LGOS_COMMIT=""`,
+	out, err := exec.Command(filepath.Join(modules, ".bin", "esbuild"), "--bundle", "--format=esm", "--target=es2023", `--define:LGOS_COMMIT=""`, "--define:LGOS_NODE=null",
 		"--outdir="+assets, "app="+filepath.Join(source, "page", "main.ts")).CombinedOutput()
 	if err != nil {
 		t.Fatalf("esbuild: %v\n%s", err, out)

@@ -1,6 +1,12 @@
 // Copies the IndexedDB databases of a page's origin to JSON and back. The page must not have them open.
 
-/** Returns [{name, version, stores: {NAME: [[key, value]]}}] as JSON. Byte strings become {$bytes: BASE64}. */
+/** Runs in a page before its scripts, so that exportDatabases can copy the profile's wrapping key. */
+export function makeKeysExtractable() {
+  const generateKey = crypto.subtle.generateKey.bind(crypto.subtle);
+  crypto.subtle.generateKey = (algorithm, _, usages) => generateKey(algorithm, true, usages);
+}
+
+/** Returns [{name, version, stores: {NAME: [[key, value]]}}] as JSON. Byte strings become {$bytes: BASE64}, and keys {$key: JWK}. */
 export const exportDatabases = page => page.evaluate(async () => {
   const resultOf = request => new Promise((resolve, reject) => {
     request.onsuccess = () => resolve(request.result);
@@ -15,7 +21,8 @@ export const exportDatabases = page => page.evaluate(async () => {
         throw new Error(`${name}/${storeName} has a key path, a key generator or an index, which the export would lose`);
       }
       const [keys, values] = await Promise.all([store.getAllKeys(), store.getAll()].map(resultOf));
-      stores[storeName] = keys.map((key, i) => [key, values[i]]);
+      const plain = async value => value instanceof CryptoKey && value.extractable ? {$key: await crypto.subtle.exportKey('jwk', value)} : value;
+      stores[storeName] = await Promise.all(keys.map(async (key, i) => [key, await plain(values[i])]));
     }
     database.close();
     all.push({name, version, stores});
@@ -38,6 +45,9 @@ export const importDatabases = (page, json) => page.evaluate(async json => {
     return value;
   });
   for (const {name, version, stores} of all) {
+    for (const record of Object.values(stores).flat().filter(([, value]) => value?.$key)) {
+      record[1] = await crypto.subtle.importKey('jwk', record[1].$key, 'AES-GCM', false, ['encrypt', 'decrypt']);
+    }
     await new Promise((created, failed) => {
       const request = indexedDB.open(name, version);
       request.onupgradeneeded = () => {
@@ -51,3 +61,23 @@ export const importDatabases = (page, json) => page.evaluate(async json => {
     });
   }
 }, json);
+
+/** Returns how the profile keeps its secrets: whether any is plain or can be exported, and the lengths of the device keys' records. */
+export const secretsAtRest = page => page.evaluate(async () => {
+  const resultOf = request => new Promise(resolve => { request.onsuccess = () => resolve(request.result); });
+  const read = async (name, store, request) => {
+    const database = await resultOf(indexedDB.open(name));
+    const result = await resultOf(request(database.transaction(store).objectStore(store)));
+    database.close();
+    return result;
+  };
+  const disks = (await indexedDB.databases()).filter(({name}) => name.startsWith('lgos-node-'));
+  return {
+    hasPlainSeeds: (await read('lgos-profile', 'entries', store => store.getAllKeys())).includes('seeds'),
+    extractable: (await read('lgos-profile', 'entries', store => store.get('wrappingKey'))).extractable,
+    deviceKeyBytes: await Promise.all(disks.map(async ({name}) => (await read(name, 'records', store => store.get(new TextEncoder().encode('device')))).length)),
+  };
+});
+
+/** What secretsAtRest returns for one space. A wrapped seed has an IV and a tag. */
+export const wrapped = {hasPlainSeeds: false, extractable: false, deviceKeyBytes: [12 + 32 + 16]};

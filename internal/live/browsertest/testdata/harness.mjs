@@ -1,4 +1,4 @@
-// Starts lgos-sim live and Chromium profiles for a test. Their folders are in the working folder, and their processes end
+// Starts lgos-sim live and browser profiles for a test. Their folders are in the working folder, and their processes end
 // with the script.
 import assert from 'node:assert/strict';
 import {execFileSync, spawn} from 'node:child_process';
@@ -14,19 +14,25 @@ import {watchTransports} from './traffic.mjs';
 export {directlyConnected, setOffline, traffic} from './traffic.mjs';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
-const {chromium} = createRequire(import.meta.url)(root + 'third_party/playwright-core/index.js');
+const {chromium, _bidiFirefox: firefox} = createRequire(import.meta.url)(root + 'third_party/playwright-core/index.js');
+
+/** The folder with the command and the page: the checkout's, or that of an unpacked archive. */
+export const home = process.env.LGOS_HOME ?? root + 'bin';
+
+/** Whether the script has a network namespace of its own. Only there do servers and browsers keep their defaults for WebRTC. */
+export const isolated = process.env.LGOS_ISOLATED === '1';
 
 /** For anything to happen, in milliseconds. It allows for a machine that is very busy. */
-export const deadline = 180_000;
+export const deadline = Number(process.env.LGOS_DEADLINE ?? 180_000);
+
+const unusedFeatures = 'MediaRouter,Translate,OptimizationHints,WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,SpareRendererForSitePerProcess';
+const webRTCOnLoopback = ['--allow-loopback-in-peer-connection', '--use-fake-ui-for-media-stream', `--disable-features=WebRtcHideLocalIpsWithMdns,${unusedFeatures}`];
 
 export const chromiumArgs = [
-  // WebRTC on loopback, with no ICE server.
-  '--allow-loopback-in-peer-connection', '--use-fake-ui-for-media-stream',
-  '--disable-features=WebRtcHideLocalIpsWithMdns,MediaRouter,Translate,OptimizationHints,WebUIOmniboxPopup,' +
-    'WebUIOmniboxAimPopup,InitialWebUI,SpareRendererForSitePerProcess',
+  ...isolated ? [`--disable-features=${unusedFeatures}`] : webRTCOnLoopback,
   // No other host.
   '--disable-background-networking', '--disable-component-update', '--no-first-run',
-  '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
+  ...isolated ? [] : ['--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'],
   '--disable-dev-shm-usage', '--disable-gpu', '--disable-software-rasterizer',
 ];
 
@@ -64,8 +70,20 @@ export async function until(what, probe) {
   throw new Error(`timed out waiting until ${what}`, {cause});
 }
 
-/** Starts lgos-sim live on a free port. The result has `url`, the links `invite` and `admin`, and the `output` lines. */
-export async function startLive({flags = [], data = 'live'} = {}) {
+/** Has a process end with the script. */
+export function adopt(child) {
+  servers.add(child);
+  return child;
+}
+
+/** Runs a command of lgos-sim to its end, and returns its output. */
+export const lgosSim = (...args) => execFileSync(`${home}/lgos-sim`, args, {encoding: 'utf8'});
+
+/**
+ * Starts lgos-sim live, or another command that serves, by default on a free port. The result has `url`, the links `invite`
+ * and `admin` if the server has printed them, and the `output` lines.
+ */
+export async function startLive({command = 'live', flags = [], data = 'live', listen = '127.0.0.1:0'} = {}) {
   let child;
   const live = {
     output: [],
@@ -78,25 +96,30 @@ export async function startLive({flags = [], data = 'live'} = {}) {
       await exited;
     },
     /** Starts it again after `kill`, on the same port and data. */
-    restart: () => start(new URL(live.url).host),
+    restart: (newFlags = flags) => start(new URL(live.url).host, newFlags),
   };
-  async function start(listen) {
-    child = spawn(root + 'bin/lgos-sim', ['live', '--listen', listen, '--data', data, ...flags], {stdio: ['ignore', 'pipe', 'inherit']});
-    servers.add(child);
+  async function start(address, flags) {
+    const args = [command, '--listen', address, '--data', data, ...isolated ? [] : ['--udp', '127.0.0.1:0'], ...flags];
+    child = adopt(spawn(`${home}/lgos-sim`, args, {stdio: ['ignore', 'pipe', 'inherit']}));
     await new Promise((started, failed) => {
-      child.on('error', failed).on('exit', code => failed(new Error(`lgos-sim live exited with ${code}`)));
+      child.on('error', failed).on('exit', code => failed(new Error(`lgos-sim ${command} exited with ${code}`)));
       createInterface({input: child.stdout}).on('line', line => {
         live.output.push(line);
         const [, name, link] = /^(invite|admin) +(http\S+)/.exec(line) ?? [];
         if (name) live[name] = link;
-        if (name === 'admin') started();
+        if (line.startsWith('stop ')) started();
       });
     });
-    live.url = new URL(live.invite).origin;
+    const link = live.admin && new URL(live.admin);
+    live.url = link ? new URLSearchParams(link.hash).get('at') ?? link.origin : `http://${address}`;
   }
-  await start('127.0.0.1:0');
+  await start(listen, flags);
   return live;
 }
+
+const which = program => execFileSync('which', [program], {encoding: 'utf8'}).trim();
+
+const unreachable = /^(WebSocket connection to|Failed to load resource|Firefox can’t establish|The connection to ws)|CORS request did not succeed/;
 
 /** A browser with a profile of its own. Launching a name again reopens that profile. */
 export class Profile {
@@ -104,27 +127,23 @@ export class Profile {
   /** The paths that its pages have requested. */
   requested = [];
 
-  static async launch(name, {args = []} = {}) {
+  static async launch(name, {args = [], browser = 'chromium', executablePath = which(browser)} = {}) {
     const profile = new Profile();
     profile.name = name;
-    profile.context = await chromium.launchPersistentContext(resolve('profiles', name), {
-      executablePath: execFileSync('which', ['chromium'], {encoding: 'utf8'}).trim(),
-      args: [...chromiumArgs, ...args],
-      chromiumSandbox: false,
-      viewport: {width: 1024, height: 640},
-      reducedMotion: 'reduce',
-      timeout: deadline,
-    });
+    const options = {executablePath, viewport: {width: 1024, height: 640}, timeout: deadline};
+    profile.context = browser === 'chromium'
+      ? await chromium.launchPersistentContext(resolve('profiles', name), {...options, args: [...chromiumArgs, ...args], chromiumSandbox: false, reducedMotion: 'reduce'})
+      : await (await firefox.launch(options)).newContext(options); // the pinned playwright-core cannot open a lasting profile of Firefox
     profiles.add(profile);
     profile.context.setDefaultTimeout(deadline);
     profile.context.on('weberror', e => profile.problems.push(`${name}: ${e.error().stack}`));
     profile.context.on('console', message => {
-      const expected = /^(WebSocket connection to|Failed to load resource)/.test(message.text()); // the server is down, or refuses
+      const expected = unreachable.test(message.text()); // the server is down, or refuses
       if (['error', 'warning'].includes(message.type()) && !expected) profile.problems.push(`${name}: ${message.text()}`);
     });
     profile.context.on('request', request => {
       const url = new URL(request.url());
-      if (url.protocol.startsWith('http') && url.hostname !== '127.0.0.1') profile.problems.push(`${name}: requested ${url}`);
+      if (url.protocol.startsWith('http') && url.hostname !== '127.0.0.1' && !isolated) profile.problems.push(`${name}: requested ${url}`);
       profile.requested.push(url.pathname);
     });
     await profile.context.addInitScript(watchTransports);
@@ -135,7 +154,7 @@ export class Profile {
   async open(url, {record = false} = {}) {
     const page = this.context.pages().find(p => p.url() === 'about:blank') ?? await this.context.newPage();
     if (record) {
-      await page.goto(new URL('/app.css', url).href);
+      await page.goto(new URL('app.css', url).href);
       await page.evaluate(() => new Promise((stored, failed) => {
         const request = indexedDB.open('lgos-profile', 1);
         request.onupgradeneeded = () => request.result.createObjectStore('entries').put(true, 'recording');
@@ -161,8 +180,9 @@ export class Profile {
     return (await session.send('SystemInfo.getProcessInfo')).processInfo;
   }
 
-  close() {
-    return this.context.close();
+  async close() {
+    await this.context.close();
+    await this.context.browser().close();
   }
 
   async dump() {

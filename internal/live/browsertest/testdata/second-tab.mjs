@@ -90,7 +90,7 @@ await test(async () => {
   await second.evaluate(async () => {
     const database = await new Promise(opened => { indexedDB.open('lgos-profile').onsuccess = e => opened(e.target.result); });
     const entries = database.transaction('entries', 'readwrite').objectStore('entries');
-    entries.get('admission').onsuccess = e => entries.put({...e.target.result, issuer: ''}, 'admission');
+    entries.get('spaces').onsuccess = ({target: {result: [space]}}) => entries.put([{...space, admission: {...space.admission, issuer: ''}}], 'spaces');
     await new Promise(stored => { entries.transaction.oncomplete = stored; });
   });
   await second.reload();

@@ -2,12 +2,13 @@
 // tab's recording, and its profile. scripts/snapshot-release.sh runs it, and stored-profile.mjs opens the result.
 import {renameSync, rmSync, writeFileSync} from 'node:fs';
 import {createChannel, send} from './chat.mjs';
-import {exportDatabases} from './databases.mjs';
+import {exportDatabases, makeKeysExtractable} from './databases.mjs';
 import {Profile, ready, recordingStored, saveRecordings, startLive, test} from './harness.mjs';
 
 await test(async () => {
   const live = await startLive({flags: ['--name', 'Stored space']});
   const profile = await Profile.launch('ann');
+  await profile.context.addInitScript(makeKeysExtractable);
   const page = await profile.open(live.admin, {record: true});
   await ready(page);
 
@@ -31,5 +32,5 @@ await test(async () => {
 
   await live.kill();
   await profile.close();
-  for (const path of ['profiles', 'live/server.lock']) rmSync(path, {recursive: true});
+  for (const path of ['profiles', 'live/server.lock', 'live/beacon.db.sock']) rmSync(path, {recursive: true});
 });

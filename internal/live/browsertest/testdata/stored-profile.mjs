@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import {cpSync, readFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {send, texts} from './chat.mjs';
-import {importDatabases} from './databases.mjs';
+import {importDatabases, secretsAtRest, wrapped} from './databases.mjs';
 import {Profile, ready, startLive, test, unoptimized} from './harness.mjs';
 
 const files = process.argv[2];
@@ -31,4 +31,11 @@ await test(async () => {
   assert.ok(Buffer.from(first, 'base64').subarray(0, saved.length).equals(saved), 'the stored recording has changed');
 
   await send(page, stored.channel, 'Written after the upgrade');
+
+  // Its keys are wrapped now, and it is still the same user on the same device.
+  assert.deepEqual(await secretsAtRest(page), wrapped);
+  await page.reload();
+  await ready(page);
+  assert.equal(await page.evaluate(() => globalThis.lgos.identity.toHex()), stored.identity);
+  assert.equal(await page.evaluate(async () => (await globalThis.lgos.read('view_storage')).damaged), 0);
 });

@@ -1,65 +1,7 @@
 // Three users chat and edit one document through the page. The Go test replays and checks the recordings.
 import assert from 'node:assert/strict';
-import {directlyConnected, Profile, recordingStored, saveRecordings, setOffline, startLive, test, unoptimized, until} from './harness.mjs';
-
-/** A tab, used only as a person would use it. */
-class User {
-  static async open(name, url, options) {
-    const user = new User();
-    user.profile = await Profile.launch(name, unoptimized);
-    user.page = await user.profile.open(url, options);
-    return user;
-  }
-
-  role(role, name) {
-    return this.page.getByRole(role, {name, exact: true});
-  }
-
-  go(section) {
-    return this.role('navigation', 'Sections').getByRole('link', {name: section}).click();
-  }
-
-  async enter(field, text) {
-    await this.role('textbox', field).fill(text);
-    await this.role('textbox', field).press('Enter');
-  }
-
-  message(text, state) {
-    const article = this.role('log', 'Messages').locator(state ? `article[data-state=${state}]` : 'article');
-    return article.filter({has: this.page.getByText(text, {exact: true})}).waitFor();
-  }
-
-  async say(text, state = 'durable') {
-    await this.enter('Message', text);
-    await this.message(text, state);
-  }
-
-  messages() {
-    return this.role('log', 'Messages').locator('.message-text').allTextContents();
-  }
-
-  /** Types at the end of the document. */
-  async type(text) {
-    await this.role('textbox', 'Document text').click();
-    await this.page.keyboard.press('Control+End');
-    await this.page.keyboard.insertText(text);
-    await this.role('status', 'Save state').and(this.page.locator('[data-state=durable]')).waitFor();
-  }
-
-  document() {
-    return this.role('textbox', 'Document text').innerText();
-  }
-}
-
-const all = (users, action) => Promise.all(users.map(action));
-
-/** Waits until all users are shown the same, with each of the parts exactly once. */
-const agree = (users, read, parts) => until(`all are shown ${parts.join(', ')}`, async () => {
-  const shown = await all(users, read);
-  for (const one of shown) assert.deepEqual(one, shown[0]);
-  for (const part of parts) assert.equal(String(shown[0]).split(part).length, 2, `${part} once in ${shown[0]}`);
-  return shown[0];
-});
+import {directlyConnected, recordingStored, saveRecordings, setOffline, startLive, test, until} from './harness.mjs';
+import {agree, all, User} from './user.mjs';
 
 await test(async () => {
   const live = await startLive({flags: ['--record', 'beacon']});

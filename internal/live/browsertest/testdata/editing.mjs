@@ -220,8 +220,8 @@ const cases = {
       return globalThis.ran;
     });
     assert.equal(ran, undefined, 'an inline script ran');
-    await until('the policy has refused the script', () => problems.length > 0);
-    assert.match(problems.pop(), /script-src/);
+    await until("the server's policy and the page's have refused the script", () => problems.length === 2);
+    for (const problem of problems.splice(0)) assert.match(problem, /script-src/);
   },
 
   async deletedBlocksComeBack() {

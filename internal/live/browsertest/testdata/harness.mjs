@@ -119,7 +119,7 @@ export async function startLive({command = 'live', flags = [], data = 'live', li
 
 const which = program => execFileSync('which', [program], {encoding: 'utf8'}).trim();
 
-const unreachable = /^(WebSocket connection to|Failed to load resource|Firefox can’t establish|The connection to ws)|CORS request did not succeed/;
+const unreachable = /^(WebSocket connection to|Failed to load resource)|Firefox can’t establish|The connection to ws\S+ was interrupted|CORS request did not succeed/;
 
 /** A browser with a profile of its own. Launching a name again reopens that profile. */
 export class Profile {
@@ -136,7 +136,7 @@ export class Profile {
       : await (await firefox.launch(options)).newContext(options); // the pinned playwright-core cannot open a lasting profile of Firefox
     profiles.add(profile);
     profile.context.setDefaultTimeout(deadline);
-    profile.context.on('weberror', e => profile.problems.push(`${name}: ${e.error().stack}`));
+    profile.context.on('weberror', e => unreachable.test(e.error().stack) || profile.problems.push(`${name}: ${e.error().stack}`));
     profile.context.on('console', message => {
       const expected = unreachable.test(message.text()); // the server is down, or refuses
       if (['error', 'warning'].includes(message.type()) && !expected) profile.problems.push(`${name}: ${message.text()}`);

@@ -75,6 +75,9 @@ export class Recorder {
     try {
       const transaction = this.database.transaction(chunks, "readwrite", { durability: "relaxed" });
       const store = transaction.objectStore(chunks);
+      // Before the first await: while a dialog is open, Firefox completes transactions but resumes no function.
+      const completed = completionOf(transaction);
+      completed.catch(() => {}); // it is awaited below, unless a request fails first
       const key = [this.life, this.next++];
       store.put(chunk, key);
       if (this.ended) {
@@ -83,7 +86,7 @@ export class Recorder {
         store.delete(key); // the recording has been deleted, perhaps in another tab
         this.stop();
       }
-      await completionOf(transaction);
+      await completed;
     } catch (error) {
       this.stop(error);
     }

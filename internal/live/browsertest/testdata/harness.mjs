@@ -119,7 +119,7 @@ export async function startLive({command = 'live', flags = [], data = 'live', li
 
 const which = program => execFileSync('which', [program], {encoding: 'utf8'}).trim();
 
-const unreachable = /^(WebSocket connection to|Failed to load resource)|Firefox can’t establish|The connection to ws\S+ was interrupted|CORS request did not succeed/;
+const unreachable = /^(WebSocket connection to|Failed to load resource)|Firefox can’t establish|WebRTC: ICE failed|The connection to ws\S+ was interrupted|CORS request did not succeed/;
 
 /** A browser with a profile of its own. Launching a name again reopens that profile. */
 export class Profile {

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds dist/lgos-sim-VERSION-OS-ARCH.tar.gz for this machine, and its checksum file. The archive holds one folder with the
-# binary, the page (web/), ONNX Runtime and the manual. VERSION is the commit's tag, or the start of its hash.
+# binary, the page (web/), ONNX Runtime, a systemd unit and the manual. VERSION is the commit's tag, or the start of its hash.
 #   GPU=off   leaves ONNX Runtime out
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -20,7 +20,7 @@ go build -ldflags "-X github.com/lifegraph-os/lgos-sim/scenarios.Commit=$commit"
 scripts/web.sh
 cp -R bin/web "$temp/$name/"
 rm -rf "$temp/$name/web/update" # releases that were published from this checkout
-cp README.md "$temp/$name/"
+cp README.md scripts/lgos.service "$temp/$name/"
 [ ! -d docs ] || cp -R docs "$temp/$name/"
 
 # Only a native build with cgo can load this machine's library.

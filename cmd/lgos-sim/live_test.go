@@ -11,7 +11,9 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -136,6 +138,22 @@ func TestSealedLiveAndBackup(t *testing.T) {
 		code, _, errs := command(t, args...)
 		if code != exitUsage || !strings.Contains(strings.Join(strings.Fields(errs), " "), text) {
 			t.Errorf("%v: exit %d, want an error with %q: %s", args, code, text, errs)
+		}
+	}
+}
+
+func TestSystemdUnitHasFlagsOfLive(t *testing.T) {
+	unit, err := os.ReadFile("../../scripts/lgos.service")
+	if err != nil {
+		t.Fatal(err)
+	}
+	flags := regexp.MustCompile(` --([\w-]+)`).FindAllSubmatch(unit, -1)
+	if len(flags) == 0 {
+		t.Fatal("the unit has no flags")
+	}
+	for _, flag := range flags {
+		if newLive().Flag(string(flag[1])) == nil {
+			t.Errorf("live has no flag%s", flag[0])
 		}
 	}
 }

@@ -91,7 +91,8 @@ func TestDistScript(t *testing.T) {
 		root := t.TempDir()
 		writeScripts(t, root, map[string]string{
 			"scripts/dist.sh": string(script), "scripts/setup.sh": fmt.Sprintf("#!/bin/sh\nexit %d", c.setupExit),
-			"scripts/web.sh": "#!/bin/sh\nmkdir bin/web && : >bin/web/index.html", "README.md": "", "docs/guide/install.md": "", "third_party/ort/libonnxruntime.so.1": "",
+			"scripts/web.sh": "#!/bin/sh\nmkdir bin/web && : >bin/web/index.html", "README.md": "", "scripts/lgos.service": "",
+			"docs/guide/install.md": "", "third_party/ort/libonnxruntime.so.1": "",
 			"bin/git": "#!/bin/sh\ncase $1 in rev-parse) echo 0123456789abcdef ;; describe) exit 1 ;; esac",
 			"bin/go":  "#!/bin/sh\ncase $2 in *OS) echo linux ;; *ARCH) echo amd64 ;; CGO*) echo 1 ;; *) echo \"$3\" >\"$5/lgos-sim\" ;; esac",
 		})

@@ -42,5 +42,9 @@ await test(async () => {
   for (const user of [ann, bob]) await ann.role('list', 'Members').getByText(`nn #${(await user.identity()).slice(0, 6)}`).waitFor();
   await ann.role('list', 'Invitations').getByText('Used up').waitFor();
   await ann.look('members');
+  await bob.go('Chat');
+  await bob.say(`For @Ann #${(await ann.identity()).slice(0, 6)} alone`);
+  await ann.go('Chat');
+  await ann.page.locator('article.mentioned').waitFor();
   assert.ok(!readFileSync('live/beacon.db').includes('Hello from Bob'), 'the beacon has plaintext');
 });

@@ -158,7 +158,7 @@ function Entry({ message, continues, state }: { message: Message; continues: boo
 }
 
 function Composer({ channel, name, onSend }: { channel: Uint8Array; name: string; onSend: () => void }) {
-  const { members } = useSpace();
+  const { members, nameOf } = useSpace();
   const write = useWrite();
   const field = useRef<HTMLTextAreaElement>(null);
   const setDraft = (text: string) => {
@@ -173,8 +173,9 @@ function Composer({ channel, name, onSend }: { channel: Uint8Array; name: string
     if (utf8Length(text) > maxText) return report("send the message", `it has ${utf8Length(text)} bytes, and the limit is ${maxText}`);
     setDraft("");
     onSend();
-    const named = (name: string) => name !== "" && text.split(`@${name}`).slice(1).some((rest) => !/^[\p{L}\p{N}]/u.test(rest));
-    const mentions = members.filter((member) => named(member.name)).slice(0, maxMentions).map((member) => member.user);
+    // A name that several members have means all of them, unless the beginning of a key follows.
+    const named = (name: string) => name !== "" && text.split(`@${name}`).slice(1).some((rest) => !/^([\p{L}\p{N}]| #[0-9a-f]{6})/u.test(rest));
+    const mentions = members.filter((member) => named(member.name) || named(nameOf(member.user))).slice(0, maxMentions).map((member) => member.user);
     const accepted = await write("send the message", "send_message", { channel, text, ...(mentions.length > 0 && { mentions }) });
     if (!accepted) return setDraft([text, drafts.get(hex(channel))].filter(Boolean).join("\n"));
     const note = (state: "sent" | "durable") => deliveries.update((all) => ({ ...all, [hex(accepted.body.op as Uint8Array)]: state }));

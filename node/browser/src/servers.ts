@@ -1,10 +1,13 @@
 // A running tab's view of its space's servers: where they are, and the ICE servers that they name now.
 
 import type { Profile, StoredSpace } from "./profile.ts";
-import { type Admission, checkAdmission, type Member, post, type Server, serversOf, sleep } from "./protocol.ts";
+import { type Admission, checkAdmission, type Member, post, Refused, type Server, serversOf, sleep } from "./protocol.ts";
 
 /** A third of the time for which a relay's credentials are valid. */
 const refreshMs = 20 * 60_000;
+
+/** After a failure. A server that has just restarted may limit the rate at which all its tabs ask. */
+const retryMs = 5_000;
 
 /** How long a boot waits for credentials to replace stored ones, which may have expired. */
 const bootWaitMs = 1_500;
@@ -44,7 +47,7 @@ export class Servers {
   }
 
   /** Asks one server. If that fails or refuses, the tab goes on with what it has. */
-  async refresh(service: number): Promise<void> {
+  async refresh(service: number, retries = 0): Promise<void> {
     const url = this.urlOf(service);
     if (url === undefined) return;
     try {
@@ -54,8 +57,8 @@ export class Servers {
       const moved = admission.from === undefined ? serversOf(admission, url) : [];
       this.current = this.current.map((server) => moved.find((other) => other.service === server.service) ?? server);
       await this.store();
-    } catch {
-      return;
+    } catch (error) {
+      if (retries > 0 && !(error instanceof Refused)) setTimeout(() => void this.refresh(service, retries - 1), retryMs * (0.5 + Math.random()));
     }
   }
 

@@ -147,7 +147,7 @@ export class Tab implements Client {
     const { beacons } = this.admission;
     const services = new Set(addresses.filter((address) => this.servers.urlOf(address) !== undefined));
     // A server that is back may have been restarted with other ICE servers, and has other passwords for its relay.
-    for (const service of services) if (!this.services.has(service)) void this.servers.refresh(service);
+    for (const service of services) if (!this.services.has(service)) void this.servers.refresh(service, 10);
     this.services = services;
     const reached = beacons.filter((beacon) => addresses.includes(beacon)).length;
     return { signaling: services.size > 0, peers: new Set(addresses).size - services.size, beacon: reached > 0, quorum: reached > beacons.length / 2 };

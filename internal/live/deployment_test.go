@@ -86,13 +86,17 @@ func TestFixedUDPPort(t *testing.T) {
 	check(t, taken.Close())
 
 	o.Data, o.Record = t.TempDir(), t.TempDir()
+	o.PublicIP = "127.0.0.2"
 	s := start(t, o)
 	for _, u := range []user{"ann", "bob"} {
 		createChannel(t, u.join(t, s.URL, s.MemberToken))
 	}
 	check(t, s.Close())
-	if len(filesWith(t, o.Record, strings.Replace(o.UDP, ":", " ", 1)+" typ host")) != 1 {
-		t.Errorf("no description in the beacon's recording has the candidate %s", o.UDP)
+	for _, ip := range []string{"127.0.0.1", o.PublicIP} {
+		candidate := fmt.Sprintf("%s %d typ host", ip, taken.LocalAddr().(*net.UDPAddr).Port)
+		if len(filesWith(t, o.Record, candidate)) != 1 {
+			t.Errorf("no description in the beacon's recording has the candidate %s", candidate)
+		}
 	}
 	check(t, start(t, o).Close()) // the port was released
 }

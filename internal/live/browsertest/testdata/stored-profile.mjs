@@ -15,7 +15,8 @@ await test(async () => {
   const live = await startLive();
   const profile = await Profile.launch('ann', unoptimized);
   const page = await profile.open(live.url + '/app.css');
-  await importDatabases(page, JSON.stringify(stored.databases));
+  // A profile belongs to its origin, and names its server by that. This run has another port.
+  await importDatabases(page, JSON.stringify(stored.databases).replaceAll(/http:\/\/127\.0\.0\.1:\d+/g, live.url));
 
   await page.goto(live.url);
   await ready(page);

@@ -129,8 +129,13 @@ func (f *Facts) DeletedOrMoved(r *model.Request, o *model.Operation) bool {
 }
 
 // OwnEarlierWrite reports whether a request's host had accepted the operation from its client earlier in the same boot.
+// In a sealed space the same user must have written it, since another one on that host may lack its key.
 func (f *Facts) OwnEarlierWrite(o *model.Operation, r *model.Request) bool {
-	return o.Honest && AcceptedBefore(f.RequestOf(o), r)
+	if !o.Honest || !AcceptedBefore(f.RequestOf(o), r) {
+		return false
+	}
+	space := f.SpaceByID[r.Space]
+	return f.RequestOf(o).Identity == r.Identity || space == nil || !space.Sealed()
 }
 
 // AcceptedBefore reports whether r's host accepted q, which may be nil, before it received r in the same boot.

@@ -98,7 +98,7 @@ func (f *Facts) elementIsLive(r *model.Request, e decode.ElementID, kind string)
 			return fmt.Sprintf("element %.6x was already deleted by operation %s", e, o), false
 		}
 	}
-	since, shown := f.Shown.firstShown[shownElement{r.Host, r.Life, e}]
+	since, shown := f.Shown.firstShown[f.Shown.elementFor(r, e)]
 	return "", len(f.DeletionsFor(r, e)) == 0 && (shown && since <= r.Index || f.OwnEarlierWrite(x.Op, r))
 }
 

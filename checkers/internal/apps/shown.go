@@ -25,13 +25,23 @@ func NewShown(h *model.History) *Shown { return &Shown{h, map[shownElement]int{}
 type shownElement struct {
 	host    sim.HostID
 	boot    uint32
+	reader  decode.Key // in a sealed space, where another user of the host may lack the key; otherwise zero
 	element decode.ElementID
+}
+
+func (s *Shown) elementFor(r *model.Request, e decode.ElementID) shownElement {
+	shown := shownElement{host: r.Host, boot: r.Life, element: e}
+	space := s.history.SpaceByID[r.Space]
+	if space != nil && space.Sealed() {
+		shown.reader = r.Identity
+	}
+	return shown
 }
 
 // RecordElement records an element in the reply to a request.
 func (s *Shown) RecordElement(r *model.Request, id []byte) {
 	if len(id) == len(decode.ElementID{}) {
-		container.KeepEarliest(s.firstShown, shownElement{r.Host, r.Life, decode.ElementID(id)}, len(s.history.Requests))
+		container.KeepEarliest(s.firstShown, s.elementFor(r, decode.ElementID(id)), len(s.history.Requests))
 	}
 }
 

@@ -69,7 +69,8 @@ func TestLiveAndBeacon(t *testing.T) {
 	}
 	page, _ := io.ReadAll(response.Body)
 	response.Body.Close()
-	if interrupt(); string(page) != "the page" || first["space"] != "Our team, founded in lgos-data" || first["warning"] != "" ||
+	interrupt()
+	if string(page) != "the page" || first["space"] != "Our team, founded in lgos-data" || first["warning"] != "" ||
 		!strings.Contains(first["plain"], "not encrypted") {
 		t.Errorf("the first start served %q and printed %q", page, first)
 	}

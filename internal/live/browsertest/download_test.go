@@ -11,7 +11,7 @@ import (
 // maxDownload limits the bytes that a first visit downloads. TestThreeProfiles checks that it loads nothing below jobs/.
 const maxDownload = 5_000_000
 
-// TestDownloadSize adds up all files of the page as the server sends them: compressed, if there is a compressed copy.
+// TestDownloadSize adds up all files of the page as the server sends them to a browser: with Brotli, if there is such a copy.
 func TestDownloadSize(t *testing.T) {
 	prepare(t)
 	web := os.DirFS(filepath.Join(root, "bin", "web"))
@@ -23,14 +23,15 @@ func TestDownloadSize(t *testing.T) {
 		case err != nil || d.IsDir():
 			return err
 		}
-		if _, err := fs.Stat(web, name+".gz"); err == nil {
+		_, err = fs.Stat(web, strings.TrimSuffix(name, ".gz")+".br")
+		if err == nil {
 			return nil
 		}
 		info, err := d.Info()
 		if err != nil {
 			return err
 		}
-		sizes[strings.TrimSuffix(name, ".gz")] = info.Size()
+		sizes[strings.TrimSuffix(name, ".br")] = info.Size()
 		total += info.Size()
 		return nil
 	})

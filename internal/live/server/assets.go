@@ -53,7 +53,10 @@ func (a *Assets) open(name string) (*os.File, fs.FileInfo, error) {
 	return f, info, nil
 }
 
-// ServeHTTP sends a file, or its copy NAME.gz if the client takes gzip and the copy is not older.
+// codings are the compressed copies that a file may have, from the largest to the smallest.
+var codings = []struct{ name, suffix string }{{"gzip", ".gz"}, {"br", ".br"}}
+
+// ServeHTTP sends a file, or its copy NAME.br or NAME.gz if the client takes that coding and the copy is not older.
 func (a *Assets) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if r.Method != http.MethodGet && r.Method != http.MethodHead {
 		w.Header().Set("Allow", "GET, HEAD")
@@ -72,11 +75,16 @@ func (a *Assets) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	defer f.Close()
 	h := w.Header()
-	if packed, packedInfo, err := a.open(name + ".gz"); err == nil {
+	built := info.ModTime().Unix()
+	for _, coding := range codings {
+		packed, packedInfo, err := a.open(name + coding.suffix)
+		if err != nil {
+			continue
+		}
 		defer packed.Close()
-		if acceptsGzip(r) && packedInfo.ModTime().Unix() >= info.ModTime().Unix() {
+		if accepts(r, coding.name) && packedInfo.ModTime().Unix() >= built {
 			f, info = packed, packedInfo
-			h.Set("Content-Encoding", "gzip")
+			h.Set("Content-Encoding", coding.name)
 		}
 	}
 	h.Set("Content-Type", cmp.Or(contentTypes[path.Ext(name)], "application/octet-stream"))
@@ -86,10 +94,10 @@ func (a *Assets) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	http.ServeContent(w, r, "", info.ModTime(), f)
 }
 
-func acceptsGzip(r *http.Request) bool {
+func accepts(r *http.Request, wanted string) bool {
 	for coding := range strings.SplitSeq(r.Header.Get("Accept-Encoding"), ",") {
 		name, weight, _ := strings.Cut(strings.ReplaceAll(coding, " ", ""), ";q=")
-		if strings.EqualFold(name, "gzip") {
+		if strings.EqualFold(name, wanted) {
 			q, _ := strconv.ParseFloat(cmp.Or(weight, "1"), 64)
 			return q > 0
 		}

@@ -56,7 +56,7 @@ func TestAssets(t *testing.T) {
 		t.Errorf("without a page: %v", err)
 	}
 	check(t, os.MkdirAll(filepath.Join(dir, "jobs"), 0o700))
-	for _, name := range []string{"index.html", "node.wasm", "node.wasm.gz", "app.js", "app.js.gz", "jobs/ort.mjs", "jobs/x.wasm.gz", ".hidden", "../outside"} {
+	for _, name := range []string{"index.html", "node.wasm", "node.wasm.gz", "node.wasm.br", "app.js", "app.js.gz", "jobs/ort.mjs", "jobs/x.wasm.gz", ".hidden", "../outside"} {
 		check(t, os.WriteFile(filepath.Join(dir, name), []byte(name), 0o600))
 	}
 	check(t, os.Chtimes(filepath.Join(dir, "app.js.gz"), time.Time{}, time.Now().Add(-time.Hour)))
@@ -65,7 +65,8 @@ func TestAssets(t *testing.T) {
 	check(t, err)
 	for _, c := range []struct{ path, accept, file, kind, encoding string }{
 		{"/", "gzip", "index.html", "text/html; charset=utf-8", ""},
-		{"/node.wasm", "br, gzip", "node.wasm.gz", "application/wasm", "gzip"},
+		{"/node.wasm", "gzip, br", "node.wasm.br", "application/wasm", "br"},
+		{"/node.wasm", "br;q=0, gzip", "node.wasm.gz", "application/wasm", "gzip"},
 		{"/node.wasm", "gzip; q=0", "node.wasm", "application/wasm", ""},
 		{"/node.wasm", "", "node.wasm", "application/wasm", ""},
 		{"/app.js", "gzip", "app.js", "text/javascript; charset=utf-8", ""}, // its copy is stale

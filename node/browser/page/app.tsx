@@ -9,7 +9,9 @@ import { Documents } from "./sections/documents.tsx";
 import { Goals } from "./sections/goals.tsx";
 import { Hub } from "./sections/hub.tsx";
 import { Import } from "./sections/import.tsx";
+import { Learn } from "./sections/learn.tsx";
 import { Members } from "./sections/members.tsx";
+import { Messenger } from "./sections/messenger.tsx";
 import { Settings } from "./sections/settings.tsx";
 import { useKeyAtRisk } from "./settings/recovery.tsx";
 import { UpdateNotice } from "./settings/updates.tsx";
@@ -20,8 +22,10 @@ import { Avatar, Empty, IconButton } from "./widgets.tsx";
 
 const sections = [
   { name: "chat", label: "Chat", View: Chat },
+  { name: "messenger", label: "Messenger", View: Messenger },
   { name: "documents", label: "Documents", View: Documents },
   { name: "goals", label: "Goals", View: Goals },
+  { name: "learn", label: "Learn", View: Learn },
   { name: "hub", label: "Hub", View: Hub },
   { name: "members", label: "Members", View: Members },
   { name: "import", label: "Import", View: Import },

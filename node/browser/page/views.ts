@@ -34,6 +34,14 @@ export interface Summary {
   title: string;
 }
 
+/** An agent's output about an element. */
+export interface Hint {
+  hint: Uint8Array;
+  kind: string;
+  author: Uint8Array;
+  value: unknown;
+}
+
 export interface Channel {
   channel: Uint8Array;
   name: string;

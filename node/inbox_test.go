@@ -24,6 +24,13 @@ type inboxStage struct {
 }
 
 func newInboxStage(t *testing.T) *inboxStage {
+	c := newInboxStageOf(t, 4)
+	c.do(c.laptop, "view_channel", map[string]any{"channel": c.channel, "subscribe": true})
+	return c
+}
+
+// newInboxStageOf returns the stage on a node release, before bob watches anything.
+func newInboxStageOf(t *testing.T, release uint8) *inboxStage {
 	c := &inboxStage{stage: newStage(t, "ann:owner", "bob:member"), requests: 1}
 	c.intercept = func(p *peer, e step.Effect) bool {
 		if n, ok := e.(*step.Note); ok && n.Kind == step.NoteAuthored {
@@ -36,14 +43,13 @@ func newInboxStage(t *testing.T) *inboxStage {
 		}
 		return false
 	}
-	c.ann, c.laptop, c.phone = c.add("ann", 4), c.add("laptop", 4, "ann"), c.add("phone", 4, "ann")
+	c.ann, c.laptop, c.phone = c.add("ann", release), c.add("laptop", release, "ann"), c.add("phone", release, "ann")
 	for i, user := range []string{"ann", "bob", "bob"} {
 		c.peers[i].boot()
 		c.peers[i].signIn(user)
 	}
 	c.tick(time.Second)
 	c.channel = c.do(c.ann, "create_channel", map[string]any{"name": "hall"})
-	c.do(c.laptop, "view_channel", map[string]any{"channel": c.channel, "subscribe": true})
 	return c
 }
 

@@ -44,6 +44,7 @@ func modules() []module.Module {
 		chat.Module(),
 		chat.InboxModule(),
 		chat.AttachmentModule(),
+		chat.ContextModule(),
 		goals.Module(),
 		learn.Module(),
 		editor.Module(),

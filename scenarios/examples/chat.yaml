@@ -34,6 +34,8 @@ assert:
   - {at: 29s, groups: [ann], view: view_channel, with: {channel: $hall}, field: messages.2, contains: {text: any comments, unread: false}}
   - {groups: [ann], view: view_channel, with: {channel: $hall}, field: messages, contains: {text: anybody there, unread: true}}
   - {groups: [ann], view: view_chat_project, with: {name: launch}, field: unread, equals: 2}
+  - {groups: [ann], view: view_message, with: {message: $question, before: 1}, field: earlier, equals: 1}
+  - {groups: [ann], view: view_message, with: {message: $plan, after: 2}, field: messages, contains: {text: any comments}}
   # Ann's marker is hers alone.
   - {groups: [bob], view: view_inbox, field: unread, equals: 2}
   - {groups: [bob], view: view_chat_participant, with: {who: $cat}, field: sent.0.attachments.name, equals: plan.txt}

@@ -78,6 +78,17 @@ func Inbox() apps.App {
 				Required:  apps.Fields{"channel": apps.ElementID}, Render: viewChannel,
 				Optional: apps.Fields{"thread": apps.ElementID, "last": length, "skip": apps.IntRange(0, math.MaxInt32)},
 			},
+			"view_message": {
+				About: "Shows a message with its neighbours, and counts the `earlier` and `later` ones. Needs release 5.",
+				Meanings: apps.Meanings{
+					"after":  "how many later messages; none by default",
+					"before": "how many earlier messages; none by default",
+					"thread": "the message's thread, to list only the neighbours in it",
+				},
+				Since:    contextSchema,
+				Required: apps.Fields{"message": apps.ElementID}, Render: viewMessage,
+				Optional: apps.Fields{"thread": apps.ElementID, "before": apps.IntRange(0, 500), "after": apps.IntRange(0, 500)},
+			},
 			"view_chat_participant": {
 				About: "Shows the latest messages by a user and those that mention the user, across channels. " +
 					"Needs release 4.",

@@ -11,7 +11,7 @@ import (
 )
 
 func inboxInvariants() []apps.Invariant {
-	withMessages := []string{"view_channel", "view_chat_participant", "view_chat_project"}
+	withMessages := []string{"view_channel", "view_message", "view_chat_participant", "view_chat_project"}
 	return []apps.Invariant{
 		{
 			Name: "chat-unread-exact", Views: append([]string{"view_inbox"}, withMessages...), Check: checkUnread,
@@ -111,6 +111,8 @@ func checkListed(s *apps.Scene, view string, f, got apps.Values) string {
 	switch last := s.PageLength(f, "last"); view {
 	case "view_channel":
 		want, _ = page(s, f)
+	case "view_message":
+		want, _, _ = around(s, f)
 	case "view_chat_project":
 		want = tail(inAny(scan(s), projectChannels(s, f)), last)
 	case "view_chat_participant":

@@ -11,6 +11,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
+// contextSchema is the schema that added view_message and the time of a message.
+const contextSchema = 5
+
 func head[T any](list []T, n int) []T { return list[:min(len(list), n)] }
 func tail[T any](list []T, n int) []T { return list[len(list)-min(len(list), n):] }
 
@@ -30,11 +33,15 @@ func renderPosts(s *apps.Scene, all []post) (list []apps.Object) {
 				"size": s.Int(e, "size", 0, maxFileSize), "hash": apps.As[[]byte](s.Graph.Register(e, "hash")),
 			})
 		}
-		list = append(list, apps.Object{
+		card := apps.Object{
 			"message": p.id, "channel": p.channel, "thread": idOrNull(p.thread), "author": p.author, "clock": s.Clock(p.id),
 			"text": s.Text(p.id, "text"), "edited": apps.As[bool](s.Graph.Register(p.id, "edited")), "unread": p.unread,
 			"mentions": p.mentions, "reactions": renderReactions(s, p.id), "attachments": files, "links": s.Links(p.id), "hints": s.Hints(p.id),
-		})
+		}
+		if s.Schema() >= contextSchema {
+			card["time"] = s.Graph.Creator(p.id).Header.Wall
+		}
+		list = append(list, card)
 	}
 	return list
 }
@@ -136,6 +143,42 @@ func viewChannel(s *apps.Scene, f apps.Values) apps.Object {
 	view["found"], view["links"], view["threads"], view["messages"] = true, s.Links(channel), threads, renderPosts(s, listed)
 	view["participants"], view["participant_count"] = head(participants, s.Limit(truth.ChannelAuthors)), len(participants)
 	return view
+}
+
+// around returns the messages that view_message lists, or none if it does not find its message, and how many of the channel's or
+// thread's it leaves out on either side.
+func around(s *apps.Scene, f apps.Values) (listed []post, earlier, later int) {
+	isWanted := func(p post) bool { return p.id == f.Element("message") }
+	wanted := where(inAny(scan(s), s.All("Channel")), isWanted)
+	if len(wanted) == 0 || f.Has("thread") && !slices.Contains(threadsOf(s, wanted[0].channel), f.Element("thread")) {
+		return nil, 0, 0
+	}
+	all := within(scan(s), wanted[0].channel, f.Element("thread"))
+	at := slices.IndexFunc(all, isWanted)
+	if at < 0 {
+		return nil, 0, 0
+	}
+	for i, p := range all {
+		switch {
+		case int64(at-i) > f.Int("before"):
+			earlier++
+		case int64(i-at) > f.Int("after"):
+			later++
+		default:
+			listed = append(listed, p)
+		}
+	}
+	return listed, earlier, later
+}
+
+func viewMessage(s *apps.Scene, f apps.Values) apps.Object {
+	listed, earlier, later := around(s, f)
+	if len(listed) == 0 {
+		return apps.Object{"message": f.Element("message"), "found": false}
+	}
+	return apps.Object{
+		"message": f.Element("message"), "found": true, "messages": renderPosts(s, listed), "earlier": earlier, "later": later,
+	}
 }
 
 // involving returns the user of view_chat_participant, and the messages in live channels by and about that user.

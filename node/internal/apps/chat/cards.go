@@ -28,12 +28,16 @@ func messageCards(s *kit.Space, x *index, messages timeline) []cbor.RawMessage {
 		cards[i] = s.Card("message", listed.id, func() kit.Object {
 			s.Use(listed.id)
 			m := x.messages[listed.id]
-			return kit.Object{
+			card := kit.Object{
 				"message": m.id, "channel": m.channel, "thread": orNull(m.thread), "author": m.author, "clock": m.clock,
 				"text": s.Text(m.id, "text"), "edited": kit.Decode[bool](s, m.id, "edited"), "unread": m.isUnread(),
 				"mentions": m.mentioned, "reactions": reactions(s, m.id), "attachments": attachments(s, m),
 				"links": s.Links(m.id), "hints": s.Hints(m.id),
 			}
+			if s.Schema() >= timeSchema {
+				card["time"] = s.Creation(m.id).WallMS
+			}
+			return card
 		})
 	}
 	return cards

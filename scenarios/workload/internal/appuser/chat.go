@@ -229,6 +229,7 @@ func chatBrowse(s *Session, v, m View, place Fields) {
 	case choice == 0:
 		place["skip"], place["last"] = s.Rand().IntN(chatPage), chatPage
 		s.Read("view_channel", place, ignore)
+		chatLookAround(s, m)
 	case choice == 1 && m != nil:
 		s.Read("view_chat_participant", Fields{"who": m.Bytes("author"), "last": 4}, ignore)
 	case choice < 3:
@@ -244,4 +245,16 @@ func chatBrowse(s *Session, v, m View, place Fields) {
 	default:
 		s.Read("view_chat_project", Fields{"last": 6}, ignore)
 	}
+}
+
+// chatLookAround opens a message as the hit of a search does, in its thread if it has one. Older releases deny it. m may be nil.
+func chatLookAround(s *Session, m View) {
+	if m == nil {
+		return
+	}
+	fields := Fields{"message": m.Bytes("message"), "before": 2, "after": 1}
+	if m.Bytes("thread") != nil {
+		fields["thread"] = m.Bytes("thread")
+	}
+	s.Read("view_message", fields, func(View) {})
 }

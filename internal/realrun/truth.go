@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"crypto/ed25519"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
@@ -89,6 +90,10 @@ func (r *Run) truth() *checkers.Truth {
 	}
 	space.Acks = len(s.Beacons)/2 + 1
 	t := &checkers.Truth{Spaces: []checkers.Space{space}, Wall0: r.Wall0, Calm: r.End(), End: r.End(), RollbackWindow: -1}
+	t.Agents = map[string][32]byte{}
+	for _, b := range r.boots() {
+		maps.Copy(t.Agents, b.Header.Setup.Agents)
+	}
 	for _, h := range r.Hosts {
 		x := checkers.Host{Honest: len(h.Boots) > 0, Beacon: h.Beacon, Protocol: wire.Newest, Schema: wire.Newest}
 		x.Identity, x.Seed = h.user()

@@ -70,26 +70,6 @@ export interface Deletion {
   blocks: { text: string }[];
 }
 
-export interface Goal {
-  goal: Uint8Array;
-  title: string;
-  progress: { tasks: number; done: number };
-}
-
-export interface Card {
-  task: Uint8Array;
-  title: string;
-  priority: number;
-  blocked: boolean;
-  goal: Summary | null;
-}
-
-export interface Column {
-  name: "todo" | "planned" | "doing" | "done";
-  count: number;
-  cards: Card[];
-}
-
 export interface Activity {
   item: Uint8Array;
   event: "node_created" | "node_updated" | "relation_created" | "agent_event";
@@ -120,8 +100,6 @@ export interface Views {
   view_inbox: { unread: number; channels: Channel[] };
   view_channel: { found: false } | (Channel & { found: true; participant_count: number; messages: Message[] });
   view_documents: { documents: DocumentCard[] };
-  view_goals: { goals: Goal[]; tasks: number };
-  view_kanban: { columns: Column[] };
   view_hub: {
     items: Activity[];
     by_project: { project: Summary; count: number }[];

@@ -1,0 +1,27 @@
+package browsertest
+
+import (
+	"path/filepath"
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
+)
+
+// TestGoals has two users plan a goal: they edit one task at once, close a cycle online and offline, and use the timeline,
+// the dependency map, the dashboard and the forecast.
+func TestGoals(t *testing.T) {
+	slow.Skip(t)
+	runWithAgents(t, "goals.mjs")
+}
+
+// runWithAgents runs a script whose users start agents, and applies the checkers to its recordings.
+func runWithAgents(t *testing.T, script string) {
+	t.Helper()
+	prepare(t)
+	err := runMake("web")
+	if err != nil {
+		t.Fatal(err)
+	}
+	folder, _ := run(t, script)
+	mustVerify(t, folder, filepath.Join(folder, "beacon"))
+}

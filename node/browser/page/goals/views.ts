@@ -1,0 +1,122 @@
+// The views of Goals, which docs/lgos/apps/goals.md has in full. days.ts says how the page reads their day numbers.
+import type { Link } from "../records/links.tsx";
+import type { Hint, Summary } from "../views.ts";
+
+export interface Progress {
+  status: "planned" | "active" | "done";
+  tasks: number;
+  done: number;
+  work: number;
+  work_done: number;
+  percent: number;
+  deadline: number;
+  finish: number;
+  late: boolean;
+}
+
+export interface Goal {
+  goal: Uint8Array;
+  title: string;
+  priority: number;
+  progress: Progress;
+  links: Link[];
+  hints: Hint[];
+}
+
+export interface Milestone {
+  milestone: Uint8Array;
+  title: string;
+  progress: Progress;
+}
+
+export interface PlanEvent {
+  event: Uint8Array;
+  title: string;
+  start: number;
+  status: "planned" | "done";
+}
+
+export interface Resource {
+  resource: Uint8Array;
+  name: string;
+  capacity: number;
+}
+
+export interface Load extends Resource {
+  tasks: number;
+  work: number;
+  peak: number;
+  overloaded_days: number;
+}
+
+export type Status = "todo" | "doing" | "done";
+
+export interface Card {
+  task: Uint8Array;
+  title: string;
+  status: Status;
+  priority: number;
+  deadline: number;
+  estimate: number;
+  spent: number;
+  blocked: boolean;
+  goal: Summary | null;
+  part_of: Summary | null;
+  owner: Summary | null;
+  event: Summary | null;
+  links: Link[];
+  hints: Hint[];
+}
+
+export interface Column {
+  name: Status | "planned";
+  count: number;
+  cards: Card[];
+}
+
+export interface Span {
+  task: Uint8Array;
+  title: string;
+  start: number;
+  finish: number;
+}
+
+export interface Bar extends Span {
+  slack: number;
+  deadline: number;
+  late: boolean;
+}
+
+export interface Timeline {
+  today: number;
+  finish: number;
+  critical_path: Span[];
+  bars: Bar[];
+  milestones: Milestone[];
+  events: PlanEvent[];
+}
+
+export interface MapNode {
+  task: Uint8Array;
+  title: string;
+  status: Status;
+  layer: number;
+  outside: boolean;
+}
+
+export interface MapEdge {
+  task: Uint8Array;
+  depends_on: Uint8Array;
+  suspended: boolean;
+}
+
+declare module "../views.ts" {
+  interface Views {
+    view_goals: { goals: Goal[]; events: PlanEvent[]; resources: Resource[]; tasks: number; suspended: number };
+    view_progress: { milestones: Milestone[] };
+    view_kanban: { columns: Column[] };
+    view_timeline: Timeline;
+    view_dependencies: { nodes: MapNode[]; edges: MapEdge[] };
+    view_load: { resources: Load[] };
+  }
+}

@@ -1,0 +1,117 @@
+// A course: its lessons with the user's progress, and for its teacher the learners and the editor.
+import { useEffect, useRef, useState } from "preact/hooks";
+import { hex } from "../bytes.ts";
+import { Icon } from "../icons.tsx";
+import { Links } from "../records/links.tsx";
+import { Figure, Group, Switch } from "../records/parts.tsx";
+import { routeTo, useSpace, useView, useWrite } from "../state.ts";
+import { count, IconButton } from "../widgets.tsx";
+import { CourseEditor } from "./course-editor.tsx";
+import { Learners } from "./learners.tsx";
+import { describeLesson, NextStep, StateTag } from "./progress.tsx";
+import { type Lesson, lessonsOf, limit, type Syllabus } from "./views.ts";
+
+/** The courses whose teacher is editing them. Their lessons then open in the editor too. */
+export const beingEdited = new Set<string>();
+
+/** Returns the ref of a pane's heading, which takes the focus if that went with the link to the pane. */
+export function useArrival() {
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    if (document.activeElement === document.body) heading.current?.focus();
+  }, []);
+  return heading;
+}
+
+export function CoursePane({ syllabus }: { syllabus: Syllabus }) {
+  const { canWrite, isAdmin, isMe, nameOf } = useSpace();
+  const write = useWrite();
+  const heading = useArrival();
+  const { course, title, teacher } = syllabus.course;
+  const teaches = canWrite && isMe(teacher);
+  const remove = async () => {
+    if (!confirm(`Delete “${title}” for everyone, with its lessons and the learners' progress?`)) return;
+    const accepted = await write("delete the course", "delete_course", { course });
+    if (accepted) location.hash = routeTo("learn");
+  };
+  return (
+    <>
+      <div class="pane-header learn-header">
+        <h2 ref={heading} tabIndex={-1}>
+          {title || "Untitled"}
+        </h2>
+        <span class="muted">{isMe(teacher) ? "You teach it" : `By ${nameOf(teacher)}`}</span>
+        {(teaches || isAdmin) && <IconButton icon="trash" label="Delete course" onClick={() => void remove()} />}
+      </div>
+      {teaches ? <TeachersScreens syllabus={syllabus} /> : <Contents syllabus={syllabus} />}
+    </>
+  );
+}
+
+const screens = ["Lessons", "Learners", "Edit"] as const;
+
+function TeachersScreens({ syllabus }: { syllabus: Syllabus }) {
+  const id = hex(syllabus.course.course);
+  const gradebook = useView("view_gradebook", { course: syllabus.course.course, limit });
+  const [screen, setScreen] = useState<(typeof screens)[number]>(beingEdited.has(id) || syllabus.modules.length === 0 ? "Edit" : "Lessons");
+  useEffect(() => {
+    if (screen === "Edit") beingEdited.add(id);
+    else beingEdited.delete(id);
+  }, [screen]);
+  return (
+    <>
+      <Switch label="Screens" choices={screens} chosen={screen} choose={setScreen} badges={{ Learners: gradebook?.pending.length }} />
+      {screen === "Lessons" && <Contents syllabus={syllabus} />}
+      {screen === "Learners" && gradebook && <Learners syllabus={syllabus} gradebook={gradebook} />}
+      {screen === "Edit" && <CourseEditor syllabus={syllabus} />}
+    </>
+  );
+}
+
+function Contents({ syllabus }: { syllabus: Syllabus }) {
+  const { canWrite } = useSpace();
+  const { course, modules } = syllabus;
+  const { percent, completed, required, average, complete } = course.standing;
+  const left = lessonsOf(syllabus).filter(({ optional, studied }) => !optional && !studied);
+  return (
+    <div class="record-page">
+      <div>
+        {canWrite ? (
+          <dl class="record-figures">
+            <Figure label="Your progress" value={`${percent}%`} note={`${completed} of ${count(required, "required lesson")}`} tone={complete ? "good" : "plain"} />
+            <Figure label="Left to study" value={count(left.length, "lesson")} note={`${left.reduce((sum, { minutes }) => sum + minutes, 0)} min`} />
+            {average !== null && <Figure label="Average score" value={String(average)} note="Of 100" />}
+          </dl>
+        ) : (
+          <p class="muted">As a guest you can read the lessons, but your progress is not recorded.</p>
+        )}
+        <NextStep course={course} />
+        {modules.map(({ module, title, lessons }) => (
+          <Group key={hex(module)} title={title || "Untitled"}>
+            {lessons.length === 0 && <p class="muted">No lessons yet.</p>}
+            <ul class="rows">
+              {lessons.map((lesson) => (
+                <LessonRow key={hex(lesson.lesson)} lesson={lesson} />
+              ))}
+            </ul>
+          </Group>
+        ))}
+        <Links element={course.course} links={course.links} hints={course.hints} suggests={false} />
+      </div>
+    </div>
+  );
+}
+
+function LessonRow({ lesson }: { lesson: Lesson }) {
+  const { state } = lesson;
+  return (
+    <li>
+      <span class={`lesson-mark ${state}`}>{state === "complete" ? <Icon name="check" /> : state === "locked" && <Icon name="lock" />}</span>
+      <div>
+        <a href={routeTo("learn", lesson.lesson)}>{lesson.title || "Untitled"}</a>
+        <p class="muted">{describeLesson(lesson)}</p>
+      </div>
+      <StateTag state={state} />
+    </li>
+  );
+}

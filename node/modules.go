@@ -38,6 +38,7 @@ func modules() []module.Module {
 		graphtask.Module(),
 		taskapi.Module(),
 		taskapi.PowerModule(),
+		taskapi.OffersModule(),
 		agents.Module(),
 
 		// Applications.

@@ -52,6 +52,13 @@ func PrivateTasks() apps.App {
 				Precondition: termsCanBeSet,
 				Writes:       statesTerms,
 			},
+			"compute_status": {
+				About: "Shows the host's `consent` and terms, and as `workers` how many other users offer to run inference jobs. " +
+					"Needs release 5.",
+				RequestTraits: local,
+				Schema:        apps.Schema{Strict: true},
+				MinSchema:     5,
+			},
 			"power_status": {
 				About: "Reports the state of the device's battery.",
 				Meanings: apps.Meanings{

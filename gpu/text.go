@@ -14,7 +14,20 @@ const (
 	TextEmbed = "text.embed"
 	// TextGenerate takes the input of EncodePrompt, and returns the greedy continuation as UTF-8, without the prompt.
 	TextGenerate = "text.generate"
+	// TextEmbedMultilingual is like TextEmbed, with a model that maps about 50 languages into one space.
+	TextEmbedMultilingual = "text.embed.multilingual"
+	// TextInstruct takes the input of EncodePrompt, and returns a chat model's greedy answer as UTF-8. If the prompt has a
+	// zero byte, what follows that is the start of the answer, and the output continues it.
+	TextInstruct = "text.instruct"
 )
+
+// ModelJobs lists the jobs that run a pretrained model.
+func ModelJobs() []string {
+	return append([]string{TextEmbed, TextGenerate, TextEmbedMultilingual, TextInstruct}, SpeechJobs()...)
+}
+
+// Embeds reports whether a job returns embeddings.
+func Embeds(job string) bool { return job == TextEmbed || job == TextEmbedMultilingual }
 
 // Sizes and limits of the text jobs.
 const (
@@ -79,17 +92,31 @@ func DecodePrompt(input []byte) (newTokens int, prompt string, err error) {
 	return int(h[0]), string(rest), nil
 }
 
-// TextWork validates the input of a text job and returns the amount of work, which depends only on the input.
-func TextWork(job string, input []byte) (work uint64, err error) {
+// TextWork validates the input of one of the ModelJobs and returns the amount of work, which depends only on the input.
+func TextWork(job string, input []byte) (uint64, error) {
+	work, err := modelWork(job, input)
+	bad, invalid := errors.AsType[*InputError](err)
+	if invalid {
+		return 0, &InputError{job, bad.What}
+	}
+	if job == TextEmbedMultilingual || job == TextInstruct { // these models are twice as deep or as large
+		work *= 2
+	}
+	return work, err
+}
+
+func modelWork(job string, input []byte) (work uint64, err error) {
 	tokens := func(bytes int) uint64 { return uint64(bytes+bytesPerToken-1) / bytesPerToken }
 	switch job {
-	case TextEmbed:
+	case TextEmbed, TextEmbedMultilingual:
 		texts, err := DecodeTexts(input)
 		for _, text := range texts {
 			work += min(2+tokens(len(text)), EmbeddingTokens) * embedTokenWork // 2 tokens mark the start and the end
 		}
 		return work, err
-	case TextGenerate:
+	case SpeechTranslate, SpeechTranslateBase, SpeechTranslateSmall:
+		return speechWork(job, input)
+	case TextGenerate, TextInstruct:
 		n, prompt, err := DecodePrompt(input)
 		return tokens(len(prompt))*promptTokenWork + uint64(n)*newTokenWork, err
 	}

@@ -22,7 +22,7 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 	}
 	byzantineStore := b.store.Beside(storeSize)
 	r := seed.Stream("contacts")
-	models, kernels := runner.Models(), runner.Kernels()
+	models, kernels := modelHashes(&b.scenario), runner.Kernels()
 	agents := runner.Agents()
 	pools := b.layout.contactPools(b.scenario.Node.Contacts)
 	adv := newAdversary(b.layout, seed)

@@ -35,7 +35,7 @@ func (b *builder) groundTruth(net *netsim.Network, seats []sim.Seat) *checkers.T
 	for k := range b.layout.spaces {
 		t.Spaces = append(t.Spaces, checkers.Space{ID: b.layout.spaces[k].id, Genesis: b.layout.spaces[k].genesis})
 	}
-	t.Kernels, t.Models = jobTable(), runner.Models()
+	t.Kernels, t.Models = jobTable(), modelHashes(&b.scenario)
 	if runsAgents(&b.scenario) {
 		t.Agents = runner.Agents()
 	}

@@ -174,6 +174,9 @@ func withDataFolder(s Scenario, path string) Scenario {
 			names = append(names, g.Device)
 		}
 	}
+	if s.Embedding != nil {
+		names = append(names, s.Embedding.Folder)
+	}
 	isRelative := func(name string) bool {
 		return name != "" && name != best && name != generated && !filepath.IsAbs(name)
 	}

@@ -24,7 +24,7 @@ func (b *builder) planScenario() Scenario {
 	delete(files, generated)
 	read := len(files)
 	maps.DeleteFunc(files, func(_ string, content []byte) bool { return len(content) > maxStoredFile })
-	if len(files) == read && !spec.External(&s) {
+	if len(files) == read && !spec.External(&s) && (s.Embedding == nil || s.Embedding.Folder == "") {
 		s.DataFolder = ""
 	}
 	return spec.WithStoredData(s, files)

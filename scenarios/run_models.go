@@ -25,6 +25,7 @@ import (
 // useRunner gives the hosts' jobs to r, and the checkers their reference outputs. The run ends early once r lacks a model.
 func (b *builder) useRunner(r *runner.Runner) *references {
 	r.Infer = b.infer
+	r.Manifests = namedManifests(&b.scenario)
 	b.config.Devices = b.devices(r)
 	stop := b.config.Stop
 	b.config.Stop = func() string {
@@ -68,7 +69,7 @@ func (b *builder) infer(job string, input []byte) ([]byte, error) {
 			say(fmt.Sprintf("downloading %s of %s (%s)", f.Path, m.Name, results.Bytes(uint64(f.Size))))
 		}
 	}
-	return models.Do(ctx, models.Options{Observer: observer}, job, input)
+	return models.Do(ctx, models.Options{Observer: observer, Embedding: namedEmbedding(&b.scenario)}, job, input)
 }
 
 // referenceDevice marks the jobs of a plan file that the checkers asked for. No device profile has this name.
@@ -99,15 +100,15 @@ func (r *references) output(kernel string, input []byte) ([]byte, error) {
 		out, _, err := r.runner.Hosting.Step(input)
 		return out, err
 	}
-	m, ok := modelstore.ForJob(kernel)
-	if !ok {
+	if !slices.Contains(gpu.ModelJobs(), kernel) {
 		return nil, errors.New("there is no such kernel")
 	}
-	sum := sha256.Sum256(slices.Concat(input, m.Manifest()))
+	manifest := r.runner.Manifest(kernel)
+	sum := sha256.Sum256(slices.Concat(input, manifest))
 	key := referenceKey{kernel, [16]byte(sum[:])}
 	j, ok := r.stored[key]
 	if !ok {
-		out, work, _, err := r.runner.Do(&step.Run{Kernel: kernel, Input: input, Model: m.Manifest()})
+		out, work, _, err := r.runner.Do(&step.Run{Kernel: kernel, Input: input, Model: manifest})
 		if err != nil {
 			return nil, err
 		}

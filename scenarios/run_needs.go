@@ -31,6 +31,9 @@ func (c *ModelCheck) Missing(s Scenario) string {
 		c.missing = map[string]string{}
 	}
 	for _, job := range modelJobs(&s) {
+		if job == gpu.TextEmbed && s.Embedding != nil && models.RuledOut() == "" {
+			continue // the run finds or downloads the model that its scenario names
+		}
 		_, checked := c.missing[job]
 		if !checked {
 			c.missing[job] = models.Missing(job)
@@ -50,10 +53,10 @@ func modelJobs(s *Scenario) (jobs []string) {
 			jobs = append(jobs, w.Kernels...)
 		case *workload.Agents:
 			if len(w.Agents) == 0 && w.File == "" {
-				jobs = append(jobs, agentJob("summary", w.Args))
+				jobs = append(jobs, agentJobs("summary", w.Args)...)
 			}
 			for _, agent := range w.Agents {
-				jobs = append(jobs, agentJob(agent, w.Args))
+				jobs = append(jobs, agentJobs(agent, w.Args)...)
 			}
 		}
 	}
@@ -62,19 +65,25 @@ func modelJobs(s *Scenario) (jobs []string) {
 			kernel, _ := step.With["kernel"].(string)
 			agent, _ := step.With["agent"].(string)
 			args, _ := step.With["args"].(map[string]any)
-			jobs = append(jobs, kernel, agentJob(agent, args))
+			jobs = append(append(jobs, kernel), agentJobs(agent, args)...)
 		}
 	}
-	return slices.DeleteFunc(jobs, func(job string) bool { return job != gpu.TextEmbed && job != gpu.TextGenerate })
+	return slices.DeleteFunc(jobs, func(job string) bool { return !slices.Contains(gpu.ModelJobs(), job) })
 }
 
-// agentJob returns the job of a pretrained model that a built-in agent runs with these arguments, or "".
-func agentJob(agent string, args map[string]any) string {
+// agentJobs returns the jobs of pretrained models that a built-in agent may run with these arguments.
+func agentJobs(agent string, args map[string]any) []string {
 	switch {
+	case args["models"] == true && slices.Contains([]string{"search", "roomsearch", "linker"}, agent):
+		return []string{gpu.TextEmbedMultilingual}
+	case args["models"] == true && slices.Contains([]string{"writer", "course", "digest"}, agent):
+		return []string{gpu.TextInstruct}
+	case args["models"] == true && (agent == "triage" || agent == "summary"):
+		return []string{gpu.TextEmbedMultilingual, gpu.TextInstruct}
 	case agent == "search", agent == "roomsearch" && args["semantic"] == true:
-		return gpu.TextEmbed
+		return []string{gpu.TextEmbed}
 	case agent == "summary" && args["generate"] == true:
-		return gpu.TextGenerate
+		return []string{gpu.TextGenerate}
 	}
-	return ""
+	return nil
 }

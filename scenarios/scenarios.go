@@ -27,6 +27,8 @@ type (
 	Disk = spec.Disk
 	// Network configures the links between hosts.
 	Network = spec.Network
+	// Embedding names another model for the job text.embed.
+	Embedding = spec.Embedding
 	// Rate sets the rates of a site or a link.
 	Rate = spec.Rate
 	// BitRate is a data rate in bit/s.

@@ -3,7 +3,7 @@
 # Runtime and playwright-core (with npm, into third_party/, which git ignores), and the embedding model (from Hugging Face, into
 # the user's cache folder). It is quick when all are installed.
 #   scripts/setup.sh         if something cannot be installed, prints the command that would and exits 3
-#   scripts/setup.sh --all   also Firefox ESR, iproute2 and OpenSSL, for the slow tests of a real space
+#   scripts/setup.sh --all   also Firefox ESR, iproute2, OpenSSL and espeak-ng, for the slow tests of a real space and of speech
 #   scripts/setup.sh --soft  Vulkan and ONNX Runtime only; reports what is missing and continues, so runs fall back to the CPU
 #   scripts/setup.sh --onnx  ONNX Runtime only; exits 3 if it cannot be installed
 #   GPU=off, BROWSER=off     skips the GPU or the browser dependencies, and says so
@@ -139,6 +139,7 @@ else
   if [ ! "$soft" ]; then
     setup_model
     there+=("the embedding model")
+    [ -z "$all" ] || command -v espeak-ng >/dev/null || apt_install espeak-ng espeak-ng "espeak-ng, which gives Piper its phonemes"
   fi
 fi
 if [ ! "$soft" ]; then

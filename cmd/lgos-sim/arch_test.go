@@ -104,7 +104,8 @@ func table() []row {
 		{"internal/jobs/parsers", "real tabs run them, so they know the contract of ingestion and no simulator", []string{"internal/jobs", "node/agent", "node/ingest"}},
 		{"internal/modelstore", "it knows files and hashes alone", []string{"internal/modelstore"}},
 		{"internal/modelstore/fetch", "it runs before the command is built", []string{"internal/modelstore", "internal/meter"}},
-		{"internal/models", "it runs jobs and knows no simulator", []string{"gpu", "internal/modelstore"}},
+		{"internal/models", "it runs jobs and knows no simulator", []string{"gpu", "internal/modelstore", "internal/textfile", "internal/wav"}},
+		{"internal/wav", "it knows a file format alone", nil},
 		{"cmd/lgos-sim", "the command is thin", []string{"scenarios", "=sim", "results", "gpu", "internal"}},
 		{"node", "it wires its layers and knows no harness", []string{"node"}},
 	}
@@ -134,6 +135,7 @@ var testsMay = []row{
 	{"internal/external", "its tests run whole scenarios", []string{"internal", "results", "scenarios"}},
 	{"node/crdt", "one conformance test holds every type to its spec", []string{spec}},
 	{"gpu/device", "the test in Chromium is too slow for every commit", []string{"internal/slow"}},
+	{"internal/models", "some tests are too slow for every commit", []string{"internal/slow"}},
 	{"sim/runner", "some tests are too slow for every commit, and one serves models to a tab", []string{"internal/slow", "internal/live/jobs"}},
 	{"internal/jobs/parsers", "some tests are too slow for every commit", []string{"internal/slow"}},
 	{"internal/live", "tests compare real nodes with simulated ones", []string{"internal", "netsim", "results", "scenarios", "sim"}},

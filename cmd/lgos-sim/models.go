@@ -8,6 +8,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -23,8 +24,9 @@ import (
 
 // modelFlags are the flags of models and its subcommands.
 type modelFlags struct {
-	folder      string
-	top, tokens int
+	folder                 string
+	top, tokens            int
+	instruct, multilingual bool
 }
 
 func newModels() *cobra.Command {
@@ -32,12 +34,13 @@ func newModels() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "models",
 		Short: "List, download and try the pretrained models of inference tasks",
-		Long: `List the pretrained models behind the jobs text.embed and text.generate, and check their files
+		Long: `List the pretrained models of embedding, generation and speech, and check their files
 against the pinned hashes. A model is downloaded from Hugging Face when it is first needed.
 HF_ENDPOINT names a mirror, HF_TOKEN is sent to the hub, and HF_HUB_OFFLINE=1 forbids downloads.`,
 		Example: `  lgos-sim models fetch text.embed
   lgos-sim models search "the tests are failing" messages.txt
-  lgos-sim models generate "The build is broken, so we"`,
+  lgos-sim models generate "The build is broken, so we"
+  lgos-sim models translate speech.wav --out english.wav`,
 		Args: cobra.NoArgs,
 		RunE: f.list,
 	}
@@ -52,17 +55,21 @@ HF_ENDPOINT names a mirror, HF_TOKEN is sent to the hub, and HF_HUB_OFFLINE=1 fo
 		Args: argsBetween(1, 1, "one prompt, in quotes"), RunE: f.generate,
 	}
 	generate.Flags().IntVar(&f.tokens, "tokens", 32, "the most tokens to generate")
-	cmd.AddCommand(search, generate,
+	generate.Flags().BoolVar(&f.instruct, "instruct", false, "print the answer of the instruction-tuned model instead")
+	embed := &cobra.Command{
+		Use: "embed TEXT…", Short: "Print the embedding of each text as a JSON array on one line",
+		Args: argsBetween(1, models.MaxTexts, "one or more texts, each in quotes"), RunE: f.embed,
+	}
+	route := &cobra.Command{
+		Use: "route TEXT LABEL=DESCRIPTION…", Short: "Print the label whose description is closest in meaning to a text",
+		Args: argsBetween(2, models.MaxTexts, "a text and one or more LABEL=DESCRIPTION"), RunE: f.route,
+	}
+	for _, c := range []*cobra.Command{search, embed, route} {
+		c.Flags().BoolVar(&f.multilingual, "multilingual", false, "use the multilingual model instead of the English one")
+	}
+	cmd.AddCommand(search, generate, embed, route, newTranslate(f), newSpeak(f),
 		&cobra.Command{Use: "list", Short: "List the models, and check their files", Args: cobra.NoArgs, RunE: f.list},
-		&cobra.Command{Use: "fetch [MODEL…]", Short: "Download missing and damaged files, by default of every model", RunE: f.fetch},
-		&cobra.Command{
-			Use: "embed TEXT…", Short: "Print the embedding of each text as a JSON array on one line",
-			Args: argsBetween(1, models.MaxTexts, "one or more texts, each in quotes"), RunE: f.embed,
-		},
-		&cobra.Command{
-			Use: "route TEXT LABEL=DESCRIPTION…", Short: "Print the label whose description is closest in meaning to a text",
-			Args: argsBetween(2, models.MaxTexts, "a text and one or more LABEL=DESCRIPTION"), RunE: f.route,
-		})
+		&cobra.Command{Use: "fetch [MODEL…]", Short: "Download missing and damaged files, by default of all but the larger Whispers", RunE: f.fetch})
 	return cmd
 }
 
@@ -89,14 +96,16 @@ func (f *modelFlags) list(cmd *cobra.Command, _ []string) error {
 		case err != nil:
 			state, problems = "unusable", append(problems, err)
 		}
-		fmt.Fprintf(cmd.OutOrStdout(), "%-14s %-24s %8s  %s\n", m.Job, m.Name, results.Bytes(uint64(m.Size())), state)
+		fmt.Fprintf(cmd.OutOrStdout(), "%-23s %8s  %-14s  %s\n", m.Job, results.Bytes(uint64(m.Size())), state, m.Name)
 	}
 	fmt.Fprintf(cmd.OutOrStdout(), "\nfolder: %s\n", store.Folder)
 	return errors.Join(problems...)
 }
 
 func (f *modelFlags) fetch(cmd *cobra.Command, names []string) error {
-	wanted := modelstore.All()
+	wanted := slices.DeleteFunc(modelstore.All(), func(m modelstore.Model) bool {
+		return slices.Contains(gpu.SpeechJobs()[1:], m.Job)
+	})
 	if len(names) > 0 {
 		wanted = nil
 	}
@@ -136,6 +145,9 @@ func (f *modelFlags) embedder(cmd *cobra.Command) models.Embed {
 	return func(input []byte) ([]byte, error) {
 		if cmd.Context().Err() != nil {
 			return nil, exit{exitNotGreen, "interrupted"}
+		}
+		if f.multilingual {
+			return models.Do(cmd.Context(), f.options(cmd), gpu.TextEmbedMultilingual, input)
 		}
 		return models.Do(cmd.Context(), f.options(cmd), gpu.TextEmbed, input)
 	}
@@ -231,9 +243,13 @@ func (f *modelFlags) generate(cmd *cobra.Command, args []string) error {
 	if err := eachWithin("--tokens", []int{f.tokens}, 1, gpu.MaxNewTokens); err != nil {
 		return err
 	}
-	out, err := models.Do(cmd.Context(), f.options(cmd), gpu.TextGenerate, gpu.EncodePrompt(uint32(f.tokens), args[0]))
+	job, start := gpu.TextGenerate, args[0]
+	if f.instruct {
+		job, start = gpu.TextInstruct, ""
+	}
+	out, err := models.Do(cmd.Context(), f.options(cmd), job, gpu.EncodePrompt(uint32(f.tokens), args[0]))
 	if err == nil {
-		fmt.Fprintln(cmd.OutOrStdout(), strings.TrimRight(withoutControls(args[0]+string(out)), "\n"))
+		fmt.Fprintln(cmd.OutOrStdout(), strings.TrimRight(withoutControls(start+string(out)), "\n"))
 	}
 	return err
 }

@@ -130,7 +130,7 @@ func TestModelsCommand(t *testing.T) {
 
 func TestModelsCommandErrors(t *testing.T) {
 	store, m := modelstore.Store{Folder: withoutModels(t)}, modelstore.Embedding()
-	if got := must(t, "models"); strings.Count(got, "not downloaded") != 2 || !strings.Contains(got, store.Folder) {
+	if got := must(t, "models"); strings.Count(got, "not downloaded") != len(modelstore.All()) || !strings.Contains(got, store.Folder) {
 		t.Errorf("models printed\n%s", got)
 	}
 	path := store.Path(m, m.Files[0])
@@ -174,4 +174,60 @@ func TestRuledOut(t *testing.T) {
 	if err != nil || note.Len() == 0 || slices.ContainsFunc(jobs, func(j job) bool { return j.scenario.Name == "embeddings" }) {
 		t.Errorf("run --all has %d jobs (%v), and says %q", len(jobs), err, &note)
 	}
+}
+
+// TestNamedEmbeddingReplaysWithoutTheModel runs a scenario with a model from the hub, and then with the same in a folder.
+func TestNamedEmbeddingReplaysWithoutTheModel(t *testing.T) {
+	needModels(t)
+	slow.Skip(t)
+	store, err := modelstore.FromEnvironment("")
+	if err != nil {
+		t.Fatal(err)
+	}
+	m, dir := modelstore.Embedding(), t.TempDir()
+	write := func(name, embedding string) string {
+		const rest = `
+duration: 16s
+groups: [{name: ann, count: 1, role: owner}, {name: workers, count: 3, role: member, device: laptop}]
+work: [{kind: tasks, workers: [workers], requesters: [ann], tasks: 3, size: 2, kernels: [text.embed]}]
+`
+		path := filepath.Join(dir, name+".yaml")
+		err := os.WriteFile(path, []byte("embedding: "+embedding+rest), 0o644)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return path
+	}
+	must(t, "run", write("hub", "{pooling: cls, model: "+m.Name+"@"+m.Revision+"}"), "--device", "cpu", "--out", filepath.Join(dir, "hub"))
+	link := filepath.Join(dir, "my model")
+	err = os.Symlink(filepath.Join(store.Folder, "named", m.Revision, m.Name), link)
+	if err != nil {
+		t.Fatal(err)
+	}
+	folder := write("folder", "{folder: my model}")
+	must(t, "run", folder, "--device", "cpu", "--out", filepath.Join(dir, "folder"))
+
+	withoutModels(t)
+	os.Remove(link)
+	must(t, "replay", filepath.Join(dir, "hub"))
+	must(t, "replay", filepath.Join(dir, "folder"))
+	mustRefuse(t, []string{"run", folder, "--device", "cpu"}, "tokenizer.json", "layout of Transformers.js")
+	mustRefuse(t, []string{"check", write("both", "{model: a/b, folder: c}")}, "either model or folder")
+}
+
+func TestTranslateCommand(t *testing.T) {
+	needModels(t)
+	slow.Skip(t)
+	said, heard := filepath.Join(t.TempDir(), "said.wav"), filepath.Join(t.TempDir(), "heard.wav")
+	must(t, "models", "speak", "The report is ready.", "--out", said)
+	first := must(t, "models", "translate", said, "--out", heard)
+	second := must(t, "models", "translate", heard)
+	if !strings.Contains(first, "report is ready") || second != first {
+		t.Errorf("the speech gives %q, and the translation's speech %q", first, second)
+	}
+	mustRefuse(t, []string{"models", "translate", said, "--out", said}, "would replace the recording")
+	mustRefuse(t, []string{"models", "translate", said, "--model", "huge"}, "tiny, base or small")
+	mustRefuse(t, []string{"models", "translate", "models.go"}, "models.go: it is not a WAV file")
+	t.Setenv("PATH", "")
+	mustRefuse(t, []string{"models", "translate", said, "--out", heard}, "apt-get install espeak-ng")
 }

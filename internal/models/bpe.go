@@ -20,7 +20,8 @@ const wordPattern = `^(?:'s|'t|'re|'ve|'m|'ll|'d| ?\pL+| ?\pN+| ?[^\t-\r\x85\pZ\
 // ordinary text.
 type byteBPE struct {
 	words  *regexp.Regexp
-	single [256]int64 // the token of each byte
+	digits bool       // each digit is a word
+	single [256]int64 // the token of each byte, or -1
 	merges map[[2]int64]merge
 	bytes  []string // by token
 }
@@ -49,12 +50,19 @@ func newByteBPE(vocabulary, merges []byte) (*byteBPE, error) {
 	if err := json.Unmarshal(vocabulary, &ids); err != nil {
 		return nil, fmt.Errorf("vocab.json: %w", err)
 	}
+	return byteBPEOf(ids, strings.Split(string(merges), "\n"))
+}
+
+func byteBPEOf(ids map[string]int64, merges []string) (*byteBPE, error) {
 	t := &byteBPE{words: regexp.MustCompile(wordPattern), merges: make(map[[2]int64]merge, len(ids)), bytes: make([]string, len(ids))}
 	byteOf := map[rune]byte{}
 	for b, r := range byteRunes() {
 		id, ok := ids[string(r)]
-		if !ok {
+		if !ok && b >= ' ' && b <= '~' {
 			return nil, fmt.Errorf("vocab.json has no token for the byte %#02x", b)
+		}
+		if !ok { // SmolLM2 lacks some rare bytes, which its tokenizer drops
+			id = -1
 		}
 		t.single[b], byteOf[r] = id, byte(b)
 	}
@@ -72,7 +80,7 @@ func newByteBPE(vocabulary, merges []byte) (*byteBPE, error) {
 		}
 		t.bytes[id] = string(raw)
 	}
-	for i, line := range strings.Split(string(merges), "\n") {
+	for i, line := range merges {
 		if line == "" || i == 0 && strings.HasPrefix(line, "#version") {
 			continue
 		}
@@ -99,6 +107,9 @@ func (t *byteBPE) encode(text string) (tokens []int64) {
 // nextWord returns the first word of a text that is not empty. A run of white space leaves its last character to what
 // follows.
 func (t *byteBPE) nextWord(text string) string {
+	if t.digits {
+		text = untilDigit(text)
+	}
 	word := t.words.FindString(text)
 	if last, n := utf8.DecodeLastRuneInString(word); unicode.IsSpace(last) && n < len(word) && len(word) < len(text) {
 		return word[:len(word)-n]
@@ -106,11 +117,29 @@ func (t *byteBPE) nextWord(text string) string {
 	return word
 }
 
+// untilDigit returns the first character of a text if that is a digit, and otherwise all that precedes the first digit.
+func untilDigit(text string) string {
+	at := strings.IndexFunc(text, unicode.IsNumber)
+	switch at {
+	case -1:
+		return text
+	case 0:
+		_, size := utf8.DecodeRuneInString(text)
+		return text[:size]
+	default:
+		return text[:at]
+	}
+}
+
 // encodeWord starts from single bytes and applies the best rule, leftmost first, until none applies.
 func (t *byteBPE) encodeWord(word string) []int64 {
 	tokens := make([]int64, len(word))
 	for i := range tokens {
 		tokens[i] = t.single[word[i]]
+	}
+	tokens = slices.DeleteFunc(tokens, func(id int64) bool { return id < 0 })
+	if len(tokens) == 0 {
+		return nil
 	}
 	rank := func(i int) int { // of the rule that joins tokens i and i+1
 		if i+1 < len(tokens) {

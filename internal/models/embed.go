@@ -2,25 +2,34 @@ package models
 
 import (
 	"encoding/binary"
+	"fmt"
 	"math"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
-// embedder is all-MiniLM-L6-v2: a BERT encoder, the mean over the tokens, and scaling to unit length.
-type embedder struct {
-	tokenizer *wordPiece
-	run       Session
+// tokenizer splits a text into at most limit tokens, which include those that mark its start and its end.
+type tokenizer interface {
+	encode(text string, limit int) []int64
 }
 
-func newEmbedder(files map[string][]byte, newSession Runtime) (_ *embedder, err error) {
-	e := &embedder{}
-	if e.tokenizer, err = newWordPiece(files["vocab.txt"]); err != nil {
+// embedder is an encoder such as BERT, pooling over the tokens, and scaling to unit length.
+type embedder struct {
+	tokenizer tokenizer
+	tokens    int                                    // the most that it reads of a text
+	encode    func(tokens []int64) ([]Tensor, error) // the first output has the state of each token
+	firstOnly bool                                   // it takes the first token's state instead of the mean
+}
+
+// newEmbedder opens all-MiniLM-L6-v2.
+func newEmbedder(files map[string][]byte, runtime Runtime) (*embedder, error) {
+	tokenizer, err := newWordPiece(files["vocab.txt"])
+	if err != nil {
 		return nil, err
 	}
-	e.run, err = newSession(files["onnx/model.onnx"], []string{"input_ids", "attention_mask", "token_type_ids"}, []string{"last_hidden_state"})
-	return e, err
+	encode, err := openEncoder(files[onnxFile], runtime)
+	return &embedder{tokenizer: tokenizer, tokens: gpu.EmbeddingTokens, encode: encode}, err
 }
 
 // do runs each text alone, without padding, so that its embedding does not depend on the other texts of the job.
@@ -30,23 +39,31 @@ func (e *embedder) do(input []byte) (out []byte, _ error) {
 		return nil, err
 	}
 	for _, text := range texts {
-		tokens := e.tokenizer.encode(string(text), gpu.EmbeddingTokens)
-		n := len(tokens)
-		row := func(values []int64) Tensor { return Tensor{Shape: []int64{1, int64(n)}, Ints: values} }
-		states, err := e.run(row(tokens), row(slices.Repeat([]int64{1}, n)), row(make([]int64, n)))
+		tokens := e.tokenizer.encode(string(text), e.tokens)
+		outputs, err := e.encode(tokens)
 		if err != nil {
 			return nil, err
 		}
-		out = appendPooled(out, states[0].Floats)
+		states, shape := outputs[0].Floats, outputs[0].Shape
+		if len(shape) < 2 || len(states) == 0 || len(states) != len(tokens)*int(shape[len(shape)-1]) {
+			return nil, fmt.Errorf("the output for %d tokens has the shape %v, and so is not a state for each token", len(tokens), shape)
+		}
+		width := len(states) / len(tokens)
+		if e.firstOnly {
+			states = states[:width]
+		}
+		out = appendPooled(out, states, width)
 	}
 	return out, nil
 }
 
 // appendPooled appends the unit vector in the direction of the mean of the tokens' states.
-func appendPooled(out []byte, states []float32) []byte {
-	var sum [gpu.EmbeddingSize]float64
-	for i, v := range states {
-		sum[i%len(sum)] += float64(v)
+func appendPooled(out []byte, states []float32, width int) []byte {
+	sum := make([]float64, width)
+	for state := range slices.Chunk(states, width) {
+		for i, v := range state {
+			sum[i] += float64(v)
+		}
 	}
 	squares := 0.0
 	for _, v := range sum {

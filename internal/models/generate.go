@@ -1,29 +1,25 @@
 package models
 
 import (
-	"math"
 	"slices"
+	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
 // generator is distilgpt2 with greedy decoding.
 type generator struct {
+	*decoder
 	tokenizer *byteBPE
-	run       Session
 }
 
-func newGenerator(files map[string][]byte, newSession Runtime) (_ *generator, err error) {
-	g := &generator{}
-	if g.tokenizer, err = newByteBPE(files["vocab.json"], files["merges.txt"]); err != nil {
-		return nil, err
-	}
-	graph, err := gpt2Graph(files["model.safetensors"])
+func newGenerator(files map[string][]byte, runtime Runtime) (*generator, error) {
+	tokenizer, err := newByteBPE(files["vocab.json"], files["merges.txt"])
 	if err != nil {
 		return nil, err
 	}
-	g.run, err = newSession(graph.file(), graph.inputs, graph.outputs)
-	return g, err
+	d, err := newGPT2(files["model.safetensors"], runtime)
+	return &generator{d, tokenizer}, err
 }
 
 func (g *generator) do(input []byte) ([]byte, error) {
@@ -37,43 +33,61 @@ func (g *generator) do(input []byte) ([]byte, error) {
 
 // complete returns the likeliest next token up to n times, and stops before the token that ends a text. It drops the start
 // of a prompt that leaves no room for n tokens in the model's context.
-func (g *generator) complete(prompt []int64, n int) (generated []int64, _ error) {
-	next, cache := prompt[max(len(prompt)+n-gpt2Context, 0):], emptyCache()
-	for range n {
-		logits, err := g.step(next, cache)
-		if err != nil {
-			return nil, err
-		}
-		best := int64(slices.Index(logits, slices.Max(logits)))
-		if best == gpt2EndOfText || best < 0 { // no index if a logit is NaN
-			break
-		}
-		generated, next = append(generated, best), []int64{best}
-	}
-	return generated, nil
+func (g *generator) complete(prompt []int64, n int) ([]int64, error) {
+	return g.start().generate(lastTokens(prompt, gpt2Context-n), n, gpt2EndOfText, likeliest)
 }
 
-// emptyCache returns each layer's keys and values before the first token.
-func emptyCache() []Tensor {
-	return slices.Repeat([]Tensor{{Shape: []int64{gpt2Heads, 0, gpt2HeadSize}}}, 2*gpt2Layers)
+func lastTokens(tokens []int64, n int) []int64 { return tokens[max(len(tokens)-n, 0):] }
+
+// SmolLM2's chat template: the tokens around a turn, and the system message that it was tuned with.
+const (
+	turnStart     = 1
+	turnEnd       = 2
+	systemMessage = "You are a helpful AI assistant named SmolLM, trained by Hugging Face"
+	templateRoom  = 64 // tokens
+)
+
+// assistant is SmolLM2-135M-Instruct with greedy decoding.
+type assistant struct {
+	*decoder
+	tokenizer *byteBPE
 }
 
-// step adds tokens to the key-value cache, and returns the logits of the token after them.
-func (g *generator) step(tokens []int64, cache []Tensor) ([]float32, error) {
-	past, n := cache[0].Shape[1], int64(len(tokens))
-	positions, mask := make([]int64, n), make([]float32, n*(past+n))
-	for i := range n {
-		positions[i] = past + i
-		for later := past + i + 1; later < past+n; later++ {
-			mask[i*(past+n)+later] = -math.MaxFloat32
-		}
-	}
-	out, err := g.run(append([]Tensor{
-		{Shape: []int64{n}, Ints: tokens}, {Shape: []int64{n}, Ints: positions}, {Shape: []int64{n, past + n}, Floats: mask},
-	}, cache...)...)
+func newAssistant(files map[string][]byte, runtime Runtime) (*assistant, error) {
+	tokenizer, err := newByteBPE(files["vocab.json"], files["merges.txt"])
 	if err != nil {
 		return nil, err
 	}
-	copy(cache, out[1:])
-	return out[0].Floats, nil
+	tokenizer.digits = true
+	d, err := newLlama(files["model.safetensors"], runtime)
+	return &assistant{d, tokenizer}, err
+}
+
+func (a *assistant) do(input []byte) ([]byte, error) {
+	n, prompt, err := gpu.DecodePrompt(input)
+	if err != nil {
+		return nil, err
+	}
+	tokens, err := a.start().generate(a.chat(prompt, n), n, turnEnd, likeliest)
+	return []byte(a.tokenizer.decode(tokens)), err
+}
+
+// chat applies the chat template. If that would leave no room for n tokens, it drops the start of the user's message, and
+// then that of the answer.
+func (a *assistant) chat(prompt string, n int) []int64 {
+	message, begun, _ := strings.Cut(prompt, "\x00")
+	room := llamaContext - n - templateRoom
+	answer := a.turn("assistant", begun, room)
+	question := a.turn("user", message, max(room-len(answer), 0))
+	end := append([]int64{turnEnd}, a.tokenizer.encode("\n")...)
+	return slices.Concat(a.turn("system", systemMessage, room), end, question, end, answer)
+}
+
+// turn returns the start of a turn, with at most limit tokens of its text.
+func (a *assistant) turn(role, text string, limit int) []int64 {
+	tokens := a.tokenizer.encode(role + "\n" + text)
+	if len(tokens) > limit {
+		tokens = append(a.tokenizer.encode(role+"\n"), lastTokens(a.tokenizer.encode(text), limit)...)
+	}
+	return append([]int64{turnStart}, tokens...)
 }

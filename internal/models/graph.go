@@ -24,7 +24,28 @@ type graph struct {
 }
 
 // constant is a TensorProto up to its last field's content, and that content, which is not copied until the file is.
-type constant struct{ head, data []byte }
+type constant struct {
+	head, data []byte
+	narrow     bool // data is bf16, which the file holds as f32
+}
+
+func (c constant) size() int {
+	if c.narrow {
+		return len(c.head) + 2*len(c.data)
+	}
+	return len(c.head) + len(c.data)
+}
+
+func (c constant) appendTo(file []byte) []byte {
+	file = append(file, c.head...)
+	if !c.narrow {
+		return append(file, c.data...)
+	}
+	for i := 0; i+1 < len(c.data); i += 2 {
+		file = append(file, 0, 0, c.data[i], c.data[i+1]) // bf16 is the upper half of f32
+	}
+	return file
+}
 
 func numberField(field protowire.Number, v uint64) []byte {
 	return protowire.AppendVarint(protowire.AppendTag(nil, field, protowire.VarintType), v)
@@ -46,6 +67,11 @@ func textField(field protowire.Number, s string) []byte { return bytesField(fiel
 
 func intAttribute(name string, v uint64) []byte {
 	return bytesField(5, textField(1, name), numberField(3, v), numberField(20, 2))
+}
+
+func floatAttribute(name string, v float32) []byte {
+	value := protowire.AppendFixed32(protowire.AppendTag(nil, 2, protowire.Fixed32Type), math.Float32bits(v))
+	return bytesField(5, textField(1, name), value, numberField(20, 1))
 }
 
 func textAttribute(name, v string) []byte {
@@ -99,13 +125,18 @@ func (g *graph) opWith(operator string, attribute []byte, inputs ...string) stri
 }
 
 func (g *graph) constant(kind uint64, data []byte, shape ...uint64) string {
+	return g.addConstant(kind, constant{data: data}, shape)
+}
+
+func (g *graph) addConstant(kind uint64, c constant, shape []uint64) string {
 	var dims []byte
 	for _, d := range shape {
 		dims = append(dims, numberField(1, d)...)
 	}
 	name := g.newName()
-	head := slices.Concat(dims, numberField(2, kind), textField(8, name), fieldHead(9, len(data)))
-	g.constants = append(g.constants, constant{append(fieldHead(5, len(head)+len(data)), head...), data})
+	head := slices.Concat(dims, numberField(2, kind), textField(8, name), fieldHead(9, c.size()))
+	c.head = append(fieldHead(5, len(head)+c.size()), head...)
+	g.constants = append(g.constants, c)
 	return name
 }
 
@@ -117,20 +148,28 @@ func (g *graph) ints(values ...int64) string {
 	return g.constant(onnxInt64, data, uint64(len(values)))
 }
 
-func (g *graph) scalar(v float32) string {
-	return g.constant(onnxFloat, binary.LittleEndian.AppendUint32(nil, math.Float32bits(v)))
+func (g *graph) floats(values []float32, shape ...uint64) string {
+	var data []byte
+	for _, v := range values {
+		data = binary.LittleEndian.AppendUint32(data, math.Float32bits(v))
+	}
+	return g.constant(onnxFloat, data, shape...)
 }
+
+func (g *graph) scalar(v float32) string { return g.floats([]float32{v}) }
 
 // file encodes the graph as a ModelProto with IR version 9 and opset 20.
 func (g *graph) file() []byte {
-	parts := [][]byte{nil, textField(2, "lgos-sim"), g.fields} // the head is filled in below
+	fields := slices.Concat(textField(2, "lgos-sim"), g.fields)
+	length := len(fields)
 	for _, c := range g.constants {
-		parts = append(parts, c.head, c.data)
+		length += c.size()
 	}
-	length := 0
-	for _, p := range parts {
-		length += len(p)
+	head := slices.Concat(numberField(1, 9), bytesField(8, numberField(2, 20)), fieldHead(7, length))
+	file := make([]byte, 0, len(head)+length)
+	file = append(append(file, head...), fields...)
+	for _, c := range g.constants {
+		file = c.appendTo(file)
 	}
-	parts[0] = slices.Concat(numberField(1, 9), bytesField(8, numberField(2, 20)), fieldHead(7, length))
-	return slices.Concat(parts...)
+	return file
 }

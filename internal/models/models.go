@@ -1,5 +1,5 @@
-// Package models runs the pretrained language models behind the jobs text.embed and text.generate, on ONNX Runtime's CPU
-// provider, and builds semantic search and routing on the embeddings.
+// Package models runs the pretrained models behind the jobs of gpu.ModelJobs on ONNX Runtime. It also builds semantic search
+// and routing on the embeddings, and turns text into speech.
 package models
 
 import (
@@ -15,11 +15,12 @@ import (
 
 // Options says where models come from. The zero value follows the environment.
 type Options struct {
-	Folder   string              // replaces $LGOS_MODELS and the cache folder
-	Observer modelstore.Observer // of downloads
+	Folder    string              // replaces $LGOS_MODELS and the cache folder
+	Observer  modelstore.Observer // of downloads
+	Embedding *Embedding          // replaces the model of text.embed
 }
 
-// Do runs a text job, and loads its model if this process has not done so. A *gpu.InputError is the same on every machine.
+// Do runs one of the gpu.ModelJobs, and loads its model if this process has not done so. A *gpu.InputError is the same on every machine.
 // Any other error means that this machine cannot run the model, and says how to change that. ctx ends a download.
 func Do(ctx context.Context, opts Options, job string, input []byte) ([]byte, error) {
 	if _, err := gpu.TextWork(job, input); err != nil {
@@ -85,7 +86,11 @@ func load(ctx context.Context, opts Options, job string) (model, error) {
 		return nil, err
 	}
 	store.Observer = opts.Observer
+	named := job == gpu.TextEmbed && opts.Embedding != nil
 	key := [2]string{store.Folder, job}
+	if named {
+		key[1] = fmt.Sprint(*opts.Embedding)
+	}
 	loaded.Lock()
 	defer loaded.Unlock()
 	if m := loaded.models[key]; m != nil {
@@ -94,6 +99,23 @@ func load(ctx context.Context, opts Options, job string) (model, error) {
 	if err := device.LoadONNX(device.Options{}); err != nil { // before a download that would be in vain
 		return nil, fmt.Errorf("no ONNX Runtime: %w; lgos-sim devices shows how to install it", err)
 	}
+	var m model
+	if named {
+		m, err = opts.Embedding.load(ctx, store)
+	} else {
+		m, err = loadPinned(ctx, store, job)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if loaded.models == nil {
+		loaded.models = map[[2]string]model{}
+	}
+	loaded.models[key] = m
+	return m, nil
+}
+
+func loadPinned(ctx context.Context, store *modelstore.Store, job string) (model, error) {
 	source, _ := modelstore.ForJob(job)
 	files, err := store.Load(ctx, source)
 	if err != nil {
@@ -103,18 +125,23 @@ func load(ctx context.Context, opts Options, job string) (model, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", source.Name, err)
 	}
-	if loaded.models == nil {
-		loaded.models = map[[2]string]model{}
-	}
-	loaded.models[key] = m
 	return m, nil
 }
 
 func newModel(job string, files map[string][]byte, runtime Runtime) (model, error) {
-	if job == gpu.TextEmbed {
+	switch job {
+	case gpu.TextEmbed:
 		return newEmbedder(files, runtime)
+	case gpu.TextEmbedMultilingual:
+		return newMultilingualEmbedder(files, runtime)
+	case gpu.TextGenerate:
+		return newGenerator(files, runtime)
+	case gpu.TextInstruct:
+		return newAssistant(files, runtime)
+	case modelstore.Voice().Job:
+		return newVoice(files, runtime)
 	}
-	return newGenerator(files, runtime)
+	return newTranslator(files, runtime)
 }
 
 // Open returns the function that runs a text job on another build of ONNX Runtime. files has the verified contents of the

@@ -41,8 +41,8 @@ func needModel(t testing.TB, job string) model {
 	if why := RuledOut(); why != "" {
 		t.Skip(why)
 	}
-	if job == gpu.TextGenerate && testing.Short() {
-		t.Skip("the model has 354 MB; make test-all runs it")
+	if job != gpu.TextEmbed && testing.Short() {
+		t.Skip("the model is large; make test-all runs it")
 	}
 	m, err := load(t.Context(), Options{}, job)
 	if err != nil {
@@ -112,7 +112,7 @@ func TestCompletionsMatchPython(t *testing.T) {
 		if got, err := g.complete(tokens, int(want.NewTokens)); err != nil || numbers(got) != c.Generated {
 			t.Errorf("%q continues with the tokens %v (%v), want %s", c.Text, got, err, c.Generated)
 		}
-		logits, err := g.step(tokens, emptyCache())
+		logits, err := g.start().step(tokens)
 		if err != nil {
 			t.Fatal(err)
 		}

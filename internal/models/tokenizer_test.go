@@ -73,7 +73,7 @@ func FuzzByteBPE(f *testing.F) {
 	f.Add(smallBPE(), []byte(smallMerges), "aaa  ba's\n\n 12\u00a0🎉 ")
 	f.Fuzz(func(t *testing.T, vocabulary, merges []byte, text string) {
 		b, err := newByteBPE(vocabulary, merges)
-		if err != nil {
+		if err != nil || slices.Contains(b.single[:], -1) {
 			return
 		}
 		if got := b.decode(b.encode(text)); !utf8.ValidString(got) || utf8.ValidString(text) && got != text {
@@ -86,7 +86,7 @@ func FuzzTextInput(f *testing.F) {
 	f.Add(gpu.EncodeMessages("a", strings.Repeat("b", 9)))
 	f.Add(gpu.EncodePrompt(3, "é"))
 	f.Fuzz(func(t *testing.T, input []byte) {
-		for _, job := range []string{gpu.TextEmbed, gpu.TextGenerate} {
+		for _, job := range gpu.ModelJobs() {
 			work, err := gpu.TextWork(job, input)
 			if bad, ok := errors.AsType[*gpu.InputError](err); err != nil && (!ok || bad.Kernel != job) || err == nil && work == 0 {
 				t.Errorf("%s: work %d, %v", job, work, err)

@@ -38,7 +38,7 @@ func newWordPiece(vocabulary []byte) (*wordPiece, error) {
 // encode returns at most limit tokens, including those that mark the start and the end.
 func (w *wordPiece) encode(text string, limit int) []int64 {
 	tokens := []int64{w.start}
-	for word := range strings.FieldsSeq(normalize(text)) {
+	for _, word := range bertWords(bertNormalizer{true, true, true, true}.apply(text)) {
 		if tokens = w.appendWord(tokens, word); len(tokens) >= limit {
 			tokens = tokens[:limit-1]
 			break
@@ -69,38 +69,57 @@ func (w *wordPiece) appendWord(tokens []int64, word string) []int64 {
 	return tokens
 }
 
-// normalize drops control characters, invalid UTF-8 and accents, lower-cases, and puts spaces around punctuation and
-// Chinese characters, which are words by themselves.
-func normalize(text string) string {
-	text = strings.Map(func(r rune) rune {
+// bertNormalizer says what to do with a text before it is split into words.
+type bertNormalizer struct {
+	clean       bool // drop control characters and invalid UTF-8
+	chinese     bool // put spaces around Chinese characters, which are words by themselves
+	dropAccents bool
+	lowerCase   bool
+}
+
+func (n bertNormalizer) apply(text string) string {
+	var b strings.Builder
+	for _, r := range text {
 		switch {
-		case r == '\t' || r == '\n' || r == '\r':
-			return ' '
-		case r == utf8.RuneError || unicode.In(r, unicode.Cc, unicode.Cf, unicode.Co):
+		case n.clean && (r == '\t' || r == '\n' || r == '\r'):
+			b.WriteByte(' ')
+		case n.clean && (r == utf8.RuneError || unicode.In(r, unicode.Cc, unicode.Cf, unicode.Co)):
+		case n.chinese && isChinese(r): // decided before decomposition, which moves some characters between the blocks
+			b.WriteString(" " + string(r) + " ")
+		default:
+			b.WriteRune(r)
+		}
+	}
+	text = b.String()
+	if n.dropAccents {
+		text = withoutAccents(norm.NFD.String(text))
+	}
+	if n.lowerCase {
+		text = strings.ToLower(text)
+	}
+	return text
+}
+
+func withoutAccents(text string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.Is(unicode.Mn, r) {
 			return -1
 		}
 		return r
 	}, text)
+}
+
+// bertWords splits a text at white space. Each punctuation mark is a word by itself.
+func bertWords(text string) []string {
 	var b strings.Builder
 	for _, r := range text {
-		if isChinese(r) { // decided before decomposition, which moves some characters between the blocks
+		if unicode.IsPunct(r) || r < utf8.RuneSelf && unicode.IsSymbol(r) {
 			b.WriteString(" " + string(r) + " ")
 		} else {
 			b.WriteRune(r)
 		}
 	}
-	text = norm.NFD.String(b.String())
-	b.Reset()
-	for _, r := range text {
-		switch {
-		case unicode.Is(unicode.Mn, r):
-		case unicode.IsPunct(r) || r < utf8.RuneSelf && unicode.IsSymbol(r):
-			b.WriteString(" " + string(r) + " ")
-		default:
-			b.WriteRune(unicode.ToLower(r))
-		}
-	}
-	return b.String()
+	return strings.Fields(b.String())
 }
 
 // isChinese reports whether r is in one of the blocks of CJK ideographs that BERT knows.

@@ -12,7 +12,6 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
-	"strings"
 	"time"
 
 	"github.com/gofrs/flock"
@@ -89,14 +88,6 @@ func (s *Store) notice(line string) {
 	if s.Observer.Notice != nil {
 		s.Observer.Notice(s.redact(line))
 	}
-}
-
-// redact removes the token from a text that may quote the server.
-func (s *Store) redact(text string) string {
-	if s.token == "" {
-		return text
-	}
-	return strings.ReplaceAll(text, s.token, "[HF_TOKEN]")
 }
 
 // transfer is the download of one file.

@@ -11,3 +11,7 @@ import (
 func (*Store) download(context.Context, Model, File) error {
 	return errors.New("a build with -tags lean has no HTTP client")
 }
+
+func (s *Store) describe(ctx context.Context, m Model, _ string) (File, string, error) {
+	return File{}, "", s.download(ctx, m, File{})
+}

@@ -140,6 +140,9 @@ func (s *Store) read(m Model, f File, w io.Writer) error {
 	}
 	defer file.Close()
 	if err = f.copy(w, file); errors.Is(err, ErrDamaged) {
+		if m.Job == "" { // a model that the user named
+			return fmt.Errorf("%s %w. To replace it, delete it", path, err)
+		}
 		return fmt.Errorf("%s %w. To replace it: lgos-sim models fetch %s", path, err, m.Job)
 	}
 	return err
@@ -170,6 +173,9 @@ func (s *Store) get(ctx context.Context, m Model, f File) error {
 	}
 	if err == nil || ctx.Err() != nil && errors.Is(err, context.Cause(ctx)) {
 		return err
+	}
+	if m.Job == "" {
+		return fmt.Errorf("cannot download %s: %w", s.Path(m, f), err)
 	}
 	return fmt.Errorf("cannot download %s: %w. Run `lgos-sim models fetch %s` with access to Hugging Face or to a mirror in HF_ENDPOINT, or set %s to a folder that holds %s/%s",
 		s.Path(m, f), err, m.Job, FolderVariable, m.Name, f.Path)

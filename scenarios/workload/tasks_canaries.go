@@ -18,11 +18,11 @@ func withCanary(name string, input []byte, canary string) []byte {
 	}
 	count := le.Uint32(input)
 	switch name {
-	case gpu.Classify, gpu.TextEmbed: // one text more
+	case gpu.Classify, gpu.TextEmbed, gpu.TextEmbedMultilingual: // one text more
 		if count < maxTexts {
 			return slices.Concat(le.AppendUint32(nil, count+1), input[4:], gpu.EncodeMessages(canary)[4:])
 		}
-	case gpu.TextGenerate:
+	case gpu.TextGenerate, gpu.TextInstruct:
 		return slices.Concat(input, []byte(canary))
 	case gpu.PrefixSum:
 		return prefixSumWithCanary(input, canary)

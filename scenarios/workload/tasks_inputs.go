@@ -19,6 +19,7 @@ func inputGenerators() map[string]inputGenerator {
 	return map[string]inputGenerator{
 		graphQuery: randomQueryInput, graphIndex: randomIndexInput, graphView: randomViewInput,
 		gpu.TextEmbed: randomEmbedInput, gpu.TextGenerate: randomGenerateInput,
+		gpu.TextEmbedMultilingual: randomEmbedInput, gpu.TextInstruct: randomGenerateInput,
 	}
 }
 

@@ -22,9 +22,13 @@ func Kernels() map[string]step.KernelInfo {
 		}
 		table[k.Name] = info
 	}
-	table[gpu.TextEmbed] = step.KernelInfo{Kind: step.KindInference, Compare: step.CompareTolerance, Tolerance: gpu.EmbeddingTolerance}
-	// Rounding can decide a near tie between two tokens, and the texts then have nothing in common from there on.
-	table[gpu.TextGenerate] = step.KernelInfo{Kind: step.KindInference, Compare: step.CompareExact, Unstable: true}
+	for _, job := range gpu.ModelJobs() {
+		// Rounding can decide a near tie between two tokens, and the texts then have nothing in common from there on.
+		table[job] = step.KernelInfo{Kind: step.KindInference, Compare: step.CompareExact, Unstable: true}
+		if gpu.Embeds(job) {
+			table[job] = step.KernelInfo{Kind: step.KindInference, Compare: step.CompareTolerance, Tolerance: gpu.EmbeddingTolerance}
+		}
+	}
 	return table
 }
 

@@ -24,22 +24,33 @@ func Models() map[string][32]byte {
 			sums[k.Name] = sha256.Sum256(k.Model)
 		}
 	}
-	for _, m := range modelstore.All() {
+	for _, m := range modelstore.OfJobs() {
 		sums[m.Job] = sha256.Sum256(m.Manifest())
 	}
 	return sums
 }
 
+// Manifest returns what a node holds in place of the pretrained model of a job.
+func (r *Runner) Manifest(job string) []byte {
+	if r.Manifests[job] != nil {
+		return r.Manifests[job]
+	}
+	m, _ := modelstore.ForJob(job)
+	return m.Manifest()
+}
+
 // fetch returns the model with the given hash, and the work of downloading it.
-func fetch(hash []byte) ([]byte, uint64, error) {
+func (r *Runner) fetch(hash []byte) ([]byte, uint64, error) {
 	for _, k := range gpu.All() {
 		if sum := sha256.Sum256(k.Model); k.Model != nil && string(sum[:]) == string(hash) {
 			return k.Model, fetchWork * uint64(len(k.Model)), nil
 		}
 	}
-	for _, m := range modelstore.All() {
-		if sum := sha256.Sum256(m.Manifest()); string(sum[:]) == string(hash) {
-			return m.Manifest(), weightsFetchWork * uint64(m.Size()), nil
+	for _, m := range modelstore.OfJobs() {
+		manifest := r.Manifest(m.Job)
+		sum := sha256.Sum256(manifest)
+		if string(sum[:]) == string(hash) {
+			return manifest, weightsFetchWork * uint64(m.Size()), nil
 		}
 	}
 	return nil, 0, fmt.Errorf("no file with the hash %.32x is hosted", hash)

@@ -5,6 +5,7 @@ package runner
 import (
 	"bytes"
 	"fmt"
+	"slices"
 	"sync"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
@@ -21,8 +22,10 @@ const MaxRemembered = 256 << 20
 // Runner is a sim.Runner for the kernels of package gpu. It is safe for concurrent use by the workers of one
 // simulation.
 type Runner struct {
-	// Infer runs the text jobs, whatever the device. It may be replaced before the first job.
+	// Infer runs the jobs of pretrained models, whatever the device. It may be replaced before the first job.
 	Infer func(job string, input []byte) ([]byte, error)
+	// Manifests replaces the manifests of pretrained models, by job, for an Infer that runs other models.
+	Manifests map[string][]byte
 	// Hosting has the modules of agents, and computes their steps whatever the device.
 	Hosting AgentHosting
 
@@ -64,10 +67,10 @@ func New(d device.Device) *Runner {
 // reports it too. The output is shared and must not be modified.
 func (r *Runner) Do(job *step.Run) (out []byte, work uint64, exact bool, err error) {
 	if job.Kernel == step.Fetch {
-		out, work, err = fetch(job.Input)
+		out, work, err = r.fetch(job.Input)
 		return out, work, true, err
 	}
-	if job.Kernel == gpu.TextEmbed || job.Kernel == gpu.TextGenerate {
+	if slices.Contains(gpu.ModelJobs(), job.Kernel) {
 		return r.doText(job)
 	}
 	if job.Kernel == agent.StepJob {

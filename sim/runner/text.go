@@ -7,7 +7,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
-	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -18,7 +17,7 @@ func infer(job string, input []byte) ([]byte, error) {
 // doText runs a job of a pretrained model. Its output is inexact, so the simulator records it with the plan.
 func (r *Runner) doText(job *step.Run) (out []byte, work uint64, exact bool, err error) {
 	work, err = gpu.TextWork(job.Kernel, job.Input)
-	if m, _ := modelstore.ForJob(job.Kernel); err == nil && !bytes.Equal(job.Model, m.Manifest()) {
+	if err == nil && !bytes.Equal(job.Model, r.Manifest(job.Kernel)) {
 		err = &gpu.InputError{Kernel: job.Kernel, What: "the job does not bring its model"}
 	}
 	if err != nil {

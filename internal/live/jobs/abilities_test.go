@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
 	"github.com/lifegraph-os/lgos-sim/sim/runner"
 )
 
@@ -26,8 +27,25 @@ func TestAbilities(t *testing.T) {
 		}
 		return table
 	}
+	type download struct {
+		Name   string `json:"name"`
+		Size   int64  `json:"size"`
+		SHA256 string `json:"sha256"`
+	}
+	type model struct {
+		Name  string     `json:"name"`
+		Files []download `json:"files"`
+	}
+	pretrained := map[string]model{}
+	for _, m := range modelstore.OfJobs() {
+		var files []download
+		for _, f := range m.Files {
+			files = append(files, download{m.Name + "/" + f.Path, f.Size, f.SHA256})
+		}
+		pretrained[m.Job] = model{m.Name, files}
+	}
 	want, err := json.MarshalIndent(map[string]any{
-		"kernels": runner.Kernels(), "models": inHex(runner.Models()), "agents": inHex(runner.Agents()),
+		"kernels": runner.Kernels(), "models": inHex(runner.Models()), "agents": inHex(runner.Agents()), "pretrained": pretrained,
 	}, "", "  ")
 	if want = append(want, '\n'); err == nil && *update {
 		err = os.WriteFile(file, want, 0o644)

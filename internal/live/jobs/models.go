@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
 )
@@ -16,12 +17,20 @@ const ModelsPath = "/models/"
 // other file. The tab verifies the hashes. An error's body is a sentence for the user, and names no path of the server.
 func Models(store *modelstore.Store) http.Handler {
 	mux := http.NewServeMux()
-	for _, m := range modelstore.All() {
+	owners := map[modelstore.File][]modelstore.Model{} // the sizes of Whisper share files
+	for _, m := range modelstore.OfJobs() {
 		for _, f := range m.Files {
-			mux.HandleFunc("GET "+ModelsPath+f.SHA256, func(w http.ResponseWriter, r *http.Request) {
-				serveFile(w, r, store, m, f)
-			})
+			owners[f] = append(owners[f], m)
 		}
+	}
+	for f, models := range owners {
+		mux.HandleFunc("GET "+ModelsPath+f.SHA256, func(w http.ResponseWriter, r *http.Request) {
+			present := slices.IndexFunc(models, func(m modelstore.Model) bool {
+				_, err := os.Stat(store.Path(m, f))
+				return err == nil
+			})
+			serveFile(w, r, store, models[max(present, 0)], f)
+		})
 	}
 	return mux
 }

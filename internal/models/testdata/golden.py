@@ -1,9 +1,9 @@
-"""Writes golden.json: what the Python reference makes of the texts below.
+"""Writes golden.json: what the Python reference makes of the texts in texts.py.
 
     pip install torch==2.13.0 transformers==5.17.0 tokenizers==0.23.3
     python golden.py
 
-It runs the original PyTorch weights, so it shares no code and no ONNX file with lgos-sim. A model wrote the texts.
+It runs the original PyTorch weights, so it shares no code and no ONNX file with lgos-sim.
 """
 import base64
 import json
@@ -14,33 +14,11 @@ import torch
 import transformers
 from transformers import AutoModel, AutoModelForCausalLM, AutoTokenizer
 
+from texts import TEXTS
+
 EMBEDDING = "sentence-transformers/all-MiniLM-L6-v2", "1110a243fdf4706b3f48f1d95db1a4f5529b4d41"
 GENERATION = "distilbert/distilgpt2", "2290a62682d06624634c1f46a6ad5be0f47f38aa"
 NEW_TOKENS = 16
-
-TEXTS = [
-    "The build is broken again after last night's merge, so we",
-    "Could someone review my pull request before Friday? It only changes",
-    "Lunch is at 12:30; it costs $14.50, or €13,20 with a 10% discount.",
-    "I'm sure they've said we'll go, but she'd rather not. DON'T ask!",
-    "Unaffable electroencephalographers misconfigured the hyperparameters",
-    "func main() {\n\tfmt.Println(\"hi\")  // see https://example.org/a?b=1&c=2\n}\n\n",
-    "  spaces,\u00a0tabs\t\tand\u2003breaks \r\n zero\u200bwidth\u00adsoft\x07bell   ",
-    "Plain text may contain [SEP], [MASK] and <|endoftext|> too",
-    "Où est la crème brûlée que Zoë a préparée à Noël ? Je ne",
-    "Die Straßenbahn fährt heute wegen Überschwemmung nicht, und",
-    "¿Cuándo llegará el señor Muñoz? ¡Mañana, en el cafe\u0301!",
-    "İstanbul'da ışıklar söndü. ΟΔΥΣΣΕΥΣ έφτασε.",
-    "Сервер снова не отвечает, перезапустите его, пожалуйста.",
-    "今天的会议改到下午三点，请大家准时参加",
-    "明日のデプロイは延期になりました。ありがとうございます",
-    "내일 회의는 오전 열 시에 시작합니다",
-    "مرحبًا، هل يمكنك مساعدتي؟ שלום לכולם",
-    "नमस्ते, आज मौसम अच्छा है। Tiếng Việt rất đẹp. สวัสดีครับ",
-    "Shipped 🎉🚀 thanks 👍🏽 to the 👨‍👩‍👧 team ❤️ ½ ﬁne Ａ１ " + "x" * 101,
-    # Longer than the embedding model's 256 tokens, and than the 1,024 of the generator.
-    " ".join(f"{n}: {n * n % 97}, {n % 7};" for n in range(200)),
-]
 
 
 def load(kind, name, revision):

@@ -56,6 +56,8 @@ type Scenario struct {
 
 	Rates []Rate `yaml:"rates,omitempty"` // the rates of single sites and links
 
+	Embedding *Embedding `yaml:"embedding,omitempty"` // another model for the job text.embed
+
 	DataFolder string `yaml:"data_folder,omitempty"` // where latency files and traces are looked for first, and commands run; empty means the folder of the scenario's file
 
 	storedData   map[string][]byte  // the data files that its plan holds, by name; may be nil

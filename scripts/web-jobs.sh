@@ -27,6 +27,7 @@ GOOS=js GOARCH=wasm go build -tags tab,lean -trimpath -buildvcs=false -ldflags='
 pack "$work/runner.wasm" runner
 pack "$(go list -m -f '{{.Dir}}' github.com/klippa-app/go-pdfium)/webassembly/pdfium.wasm" pdfium
 pack "$modules/onnxruntime-web/dist/ort-wasm-simd-threaded.wasm" onnxruntime
+pack "$modules/onnxruntime-web/dist/ort-wasm-simd-threaded.asyncify.wasm" onnxruntime-webgpu
 publish internal/jobs/parsers/guest.wasm.gz markup.wasm.gz
 for agent in sim/runner/internal/agents/*.wasm.gz; do
   # The extra field of the gzip header is the module's SHA-256.

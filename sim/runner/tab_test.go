@@ -5,10 +5,8 @@ import (
 	"cmp"
 	"compress/zlib"
 	"crypto/sha256"
-	"encoding/binary"
 	"fmt"
 	"maps"
-	"math"
 	"math/rand/v2"
 	"net/http"
 	"os"
@@ -22,9 +20,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/parsers/samples"
-	livejobs "github.com/lifegraph-os/lgos-sim/internal/live/jobs"
-	"github.com/lifegraph-os/lgos-sim/internal/models"
-	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 	"github.com/lifegraph-os/lgos-sim/node/agent/guest"
@@ -34,7 +29,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/hostile"
 )
 
-// TestTab runs each kind of job through node/browser/jobs in Chromium, and compares it with the native runner.
+// TestTab runs each kind of job but those of pretrained models through node/browser/jobs in Chromium, and compares it with the native runner.
 func TestTab(t *testing.T) {
 	if os.Getenv("BROWSER") == "off" {
 		t.Skip("BROWSER=off: jobs are not run in Chromium")
@@ -51,14 +46,6 @@ func TestTab(t *testing.T) {
 		}
 		testTabKernels(openTab(t, folder, "--enable-unsafe-webgpu"), device.WebGPU)
 	})
-	for job, test := range map[string]func(*tab){gpu.TextEmbed: testTabEmbeddings, gpu.TextGenerate: testTabGeneration} {
-		t.Run(job, func(t *testing.T) {
-			if why := models.RuledOut(); why != "" {
-				t.Skip(why)
-			}
-			test(openTab(t, folder))
-		})
-	}
 }
 
 func parseJob(file []byte) step.Run { return step.Run{Kernel: ingest.Job, Input: file} }
@@ -247,53 +234,4 @@ func testTabKernels(b *tab, want string) {
 	hash := Models()[gpu.Classify]
 	b.agree("fetching a model", step.Run{Kernel: step.Fetch, Input: hash[:]})
 	b.agree("fetching nothing", step.Run{Kernel: step.Fetch, Input: make([]byte, 32)})
-}
-
-func testTabEmbeddings(b *tab) {
-	m, hash := modelstore.Embedding(), Models()[gpu.TextEmbed]
-	texts := []string{"The build is broken.", "", "Größe, Граф, 文書 and 🙂 [SEP]", strings.Repeat("a long text ", 300)}
-	job := step.Run{Kernel: gpu.TextEmbed, Input: gpu.EncodeMessages(texts...), Model: m.Manifest()}
-	want, work, _, err := b.native.Do(&job) // this also downloads the model for the server
-	if err != nil {
-		b.Fatal(err)
-	}
-	fetch, vocabulary := step.Run{Kernel: step.Fetch, Input: hash[:]}, livejobs.ModelsPath+m.Files[0].SHA256
-	b.override(vocabulary, livejobs.Models(&modelstore.Store{Folder: b.TempDir()}).ServeHTTP)
-	b.wantFailure(fetch, "the server does not have the model "+m.Name+"; on the server, run: lgos-sim models fetch text.embed")
-	b.override(vocabulary, func(w http.ResponseWriter, _ *http.Request) { w.Write(make([]byte, m.Files[0].Size)) })
-	b.wantFailure(job, "vocab.txt is damaged")
-	b.override(vocabulary, nil)
-	b.wantDownloads(strings.TrimSpace(strings.Repeat("worker.js runner "+m.Files[0].SHA256+" ", 2)))
-
-	b.agree("fetching the model", fetch)
-	b.wantDownloads("worker.js runner " + m.Files[0].SHA256 + " " + m.Files[1].SHA256 + " onnxruntime")
-	b.agree("invalid input", step.Run{Kernel: gpu.TextEmbed, Model: m.Manifest()})
-	got, worst := b.run(job), 0.0
-	if len(got.Out) != len(want) || got.Work != work {
-		b.Fatalf("%d bytes, work %d, error %q; want %d bytes, work %d", len(got.Out), got.Work, got.Err, len(want), work)
-	}
-	for i := 0; i < len(want); i += 4 {
-		component := func(out []byte) float64 { return float64(math.Float32frombits(binary.LittleEndian.Uint32(out[i:]))) }
-		worst = max(worst, math.Abs(component(got.Out)-component(want)))
-	}
-	if b.Logf("the components differ by at most %.2g", worst); !(worst <= gpu.EmbeddingTolerance/10) {
-		b.Errorf("a component differs by %g, want at most a tenth of the tolerance", worst)
-	}
-
-	b.options["idleSeconds"] = 100 // other options give another runner, whose worker finds the model in the cache
-	if again := b.run(job); !bytes.Equal(again.Out, got.Out) {
-		b.Errorf("another worker gives other embeddings, or the error %q", again.Err)
-	}
-	b.wantDownloads("worker.js runner onnxruntime")
-}
-
-func testTabGeneration(b *tab) {
-	job := step.Run{Kernel: gpu.TextGenerate, Model: modelstore.Generation().Manifest()}
-	for _, prompt := range []string{"The build is broken, so we", "Größe means"} {
-		job.Input = gpu.EncodePrompt(16, prompt)
-		if _, _, _, err := b.native.Do(&job); err != nil { // this also downloads the model for the server
-			b.Fatal(err)
-		}
-		b.Logf("%s… %q", prompt, b.agree(prompt, job).Out)
-	}
 }

@@ -1,7 +1,8 @@
-// Downloads modules and models, only ever from the server that the worker came from.
+// Downloads modules and models, only ever from the server that the page came from.
 
 import { cacheModelFile, modelCache } from "../src/quota.ts";
 import offered from "./abilities.json";
+import type { ModelFile } from "./models.ts";
 import { progress } from "./report.ts";
 
 type Bytes = Uint8Array<ArrayBuffer>;
@@ -17,8 +18,11 @@ async function get(url: URL): Promise<Response> {
   }
 }
 
+/** Is told how many bytes have arrived. It may throw, which ends the download. */
+type OnProgress = (bytes: number) => void;
+
 /** Reads a stream of at most `limit` bytes. */
-async function readAll(name: string, stream: ReadableStream<Bytes> | null | undefined, limit: number): Promise<Bytes> {
+async function readAll(name: string, stream: ReadableStream<Bytes> | null | undefined, limit: number, onProgress: OnProgress): Promise<Bytes> {
   const bytes = new Uint8Array(limit); // the system commits only the pages that are written
   let size = 0;
   try {
@@ -28,7 +32,7 @@ async function readAll(name: string, stream: ReadableStream<Bytes> | null | unde
           if (size + chunk.length > limit) throw new Error(`it has over ${limit} bytes`);
           bytes.set(chunk, size);
           size += chunk.length;
-          progress();
+          onProgress(size);
         },
       }),
     );
@@ -47,7 +51,7 @@ const moduleURL = (name: string) => new URL(`${name}.wasm.gz`, location.href);
 
 function unpack(response: Response): Promise<Bytes> {
   if (!response.ok) throw new Error(`${response.url}: status ${response.status}; on the server, run scripts/web.sh`);
-  return readAll(response.url, response.body?.pipeThrough(new DecompressionStream("gzip")), maxModule);
+  return readAll(response.url, response.body?.pipeThrough(new DecompressionStream("gzip")), maxModule, progress);
 }
 
 /** Returns a WebAssembly module from the worker's folder. */
@@ -66,18 +70,11 @@ export async function downloadAgent(hash: string): Promise<Bytes | null> {
   return module;
 }
 
-/** A modelstore.File. */
-export interface ModelFile {
-  name: string;
-  size: number;
-  sha256: string;
-}
-
-/** Returns a verified file of a model, from the browser's cache or else from the server. */
-export async function downloadModelFile(file: ModelFile): Promise<Bytes> {
-  const url = new URL("../models/" + file.sha256, location.href);
+/** Returns a verified file of a model, from the browser's cache or else from the server of the page at an address. */
+export async function downloadModelFile(file: ModelFile, page: URL, onProgress: OnProgress): Promise<Bytes> {
+  const url = new URL("models/" + file.sha256, page);
   const verified = async (response: Response) => {
-    const bytes = await readAll(file.name, response.body, file.size);
+    const bytes = await readAll(file.name, response.body, file.size, onProgress);
     if ((await sha256(bytes)) === file.sha256) return bytes;
     throw new Error(`${file.name} is damaged or is another file; on the server, run: lgos-sim models fetch`);
   };

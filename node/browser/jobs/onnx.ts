@@ -1,7 +1,20 @@
-// Runs ONNX graphs on ONNX Runtime Web's CPU provider. The other side is sim/runner/tab/models.go.
+// Runs ONNX graphs on ONNX Runtime Web. The other side is sim/runner/tab/models.go.
 
-import * as ort from "onnxruntime-web/wasm";
+import * as onCPU from "onnxruntime-web/wasm";
+import * as onGPU from "onnxruntime-web/webgpu";
 import { downloadModule } from "./download.ts";
+
+/** The runtime has two builds. That for WebGPU is twice as large, so a browser without an adapter does not download it. */
+const runtimes = {
+  cpu: { ort: onCPU, module: "onnxruntime", provider: "wasm" },
+  webgpu: { ort: onGPU, module: "onnxruntime-webgpu", provider: "webgpu" },
+};
+
+/** Rejects if the browser has no WebGPU adapter. */
+export async function checkModelGPU(): Promise<void> {
+  const adapter = "gpu" in navigator ? await navigator.gpu.requestAdapter() : null;
+  if (!adapter) throw new Error("the browser offers no adapter");
+}
 
 export interface Tensor {
   type: "float32" | "int64";
@@ -11,22 +24,26 @@ export interface Tensor {
 }
 
 export interface Session {
-  graph: ort.InferenceSession;
+  graph: onCPU.InferenceSession;
+  Tensor: typeof onCPU.Tensor;
   inputNames: string[];
   outputNames: string[];
 }
 
-export async function openSession(file: Uint8Array, inputNames: string[], outputNames: string[]): Promise<Session> {
+export async function openSession(device: keyof typeof runtimes, file: Uint8Array, inputNames: string[], outputNames: string[]): Promise<Session> {
+  const { ort, module, provider } = runtimes[device];
   ort.env.wasm.numThreads = 1; // as in the native runner
-  ort.env.wasm.wasmBinary ??= await downloadModule("onnxruntime");
-  return { graph: await ort.InferenceSession.create(file, { executionProviders: ["wasm"] }), inputNames, outputNames };
+  ort.env.wasm.wasmBinary ??= await downloadModule(module);
+  const errorsOnly = 3; // WebGPU leaves the operators on shapes to the CPU, and warns of it
+  const graph = await ort.InferenceSession.create(file, { executionProviders: [provider], logSeverityLevel: errorsOnly });
+  return { graph, Tensor: ort.Tensor, inputNames, outputNames };
 }
 
 /** Returns the outputs, which must all be f32. */
-export async function runSession({ graph, inputNames, outputNames }: Session, inputs: Tensor[]): Promise<Tensor[]> {
+export async function runSession({ graph, Tensor, inputNames, outputNames }: Session, inputs: Tensor[]): Promise<Tensor[]> {
   const feeds = inputs.map(({ type, shape, data }, i) => {
     const values = type === "int64" ? new BigInt64Array(data.buffer) : new Float32Array(data.buffer);
-    return [inputNames[i], new ort.Tensor(values, shape)] as const;
+    return [inputNames[i], new Tensor(values, shape)] as const;
   });
   const outputs = await graph.run(Object.fromEntries(feeds), outputNames);
   return outputNames.map((name) => {

@@ -3,6 +3,7 @@
 
 import offered from "./abilities.json";
 import { Lane, type Limits } from "./lane.ts";
+import { isAllowed, modelJobOf, pretrained } from "./models.ts";
 import type { Job, JobResult } from "./protocol.ts";
 
 export type { Job, JobResult };
@@ -26,23 +27,32 @@ export interface Runner {
 export interface Options extends Partial<Limits> {
   /** The folder of worker.js. */
   folder?: string;
+  /** Is told of each job that has ended. */
+  onResult?: (job: Job, result: JobResult) => void;
 }
 
-export function createRunner({ folder = "jobs/", stallSeconds, idleSeconds = 120 }: Options = {}): Runner {
+export function createRunner({ folder = "jobs/", stallSeconds, idleSeconds = 120, onResult }: Options = {}): Runner {
   const script = new URL(folder + "worker.js", location.href);
   const lane = (usualStall = 120) => new Lane(script, { stallSeconds: stallSeconds ?? usualStall, idleSeconds });
   // Each kind of job has its own worker, so that importing a file never waits for a model.
   // A parser reports no progress, and a book may take it minutes.
-  const files = lane(900), agents = lane(), models = lane(), kernels = lane();
-  const laneOf = (kernel: string): Lane => {
-    if (kernel === "ingest.parse") return files;
-    if (kernel === "agent.step") return agents;
-    return kernel === "fetch" || kernel.startsWith("text.") ? models : kernels;
+  const files = lane(900), agents = lane(), kernels = lane();
+  // So has each model: a worker can address 4 GiB, and frees its memory only by ending.
+  const models = new Map(Object.keys(pretrained).map((job) => [job, lane()]));
+  const run = async (job: Job): Promise<JobResult> => {
+    const model = modelJobOf(job);
+    if (model !== undefined && !isAllowed(model)) {
+      return { out: new Uint8Array(), work: 0n, err: `${job.kernel}: the user has not allowed the model ${pretrained[model]?.name}; see Settings` };
+    }
+    const usual = job.kernel === "ingest.parse" ? files : job.kernel === "agent.step" ? agents : kernels;
+    const result = await (models.get(model ?? "") ?? usual).run(job);
+    onResult?.(job, result);
+    return result;
   };
   return {
     abilities: { profile: "browser", kernels: offered.kernels, models: hashes(offered.models), agents: hashes(offered.agents) },
-    run: (job) => laneOf(job.kernel).run(job),
-    close: () => [files, agents, models, kernels].forEach((l) => l.close()),
+    run,
+    close: () => [files, agents, kernels, ...models.values()].forEach((l) => l.close()),
   };
 }
 

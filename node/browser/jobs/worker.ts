@@ -3,7 +3,8 @@
 
 import "go-wasm-exec";
 import { downloadAgent, downloadModelFile, downloadModule, isBuiltIn } from "./download.ts";
-import { openSession, runSession, type Session, type Tensor } from "./onnx.ts";
+import type { ModelFile } from "./models.ts";
+import { checkModelGPU, openSession, runSession, type Session, type Tensor } from "./onnx.ts";
 import type { Job } from "./protocol.ts";
 import { progress, report } from "./report.ts";
 import { createSandbox, type GoExports } from "./sandbox.ts";
@@ -37,9 +38,10 @@ const lgosJobs = {
   module: downloadModule,
   agent: downloadAgent,
   isBuiltIn,
-  modelFile: downloadModelFile,
+  modelFile: (file: ModelFile) => downloadModelFile(file, new URL("..", location.href), progress),
   openGPU: async () => (adapter = await Adapter.open()).name,
   runProgram: (program: Program) => adapter.run(program).finally(progress),
+  checkModelGPU,
   openSession,
   runSession: (session: Session, inputs: Tensor[]) => runSession(session, inputs).finally(progress),
 };

@@ -1,6 +1,7 @@
 import { type ComponentChild, h, render } from "preact";
 import { Account } from "../src/account.ts";
 import { start } from "../src/start.ts";
+import { reportPower } from "./agents/power.ts";
 import { App } from "./app.tsx";
 import { AwaitingAdmission, StartFailure } from "./screens.tsx";
 import "./styles/base.css";
@@ -26,6 +27,7 @@ async function main(): Promise<void> {
       shown = true;
     });
     show(h(App, { client }));
+    void reportPower(client);
   } catch (error) {
     show(h(StartFailure, { error, account }));
   }

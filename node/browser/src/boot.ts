@@ -1,5 +1,6 @@
 // One boot of a tab's node: the process, its driver, its jobs and its recorder.
 
+import { noteJob } from "../jobs/activity.ts";
 import { createRunner } from "../jobs/runner.ts";
 import { toBase64 } from "./bytes.ts";
 import { readPrefixes } from "./disk.ts";
@@ -39,7 +40,7 @@ export async function boot(options: BootOptions): Promise<Boot> {
   };
   const chosen = update && (await worker.choose(update, await readPrefixes(options.database, [formatPrefix, updatePrefix])));
   if (chosen !== undefined) options.onRelease(chosen);
-  const runner = createRunner();
+  const runner = createRunner({ onResult: noteJob });
   let recorder: Recorder | undefined;
   const setup = { ...admission, ...runner.abilities, address_seed: toBase64(seeds.address), update };
   const node = await worker.open(setup, record ? (bytes, problem) => recorder?.add(bytes, problem) : undefined);

@@ -47,12 +47,15 @@ func do(job *step.Run) map[string]any {
 	r := runner.New(d) // a new one, because a tab has no use for a cache of results
 	r.Infer = infer
 	out, work, _, err := r.Do(job)
-	for _, m := range modelstore.All() {
+	for _, m := range modelstore.OfJobs() {
 		if job.Kernel == step.Fetch && bytes.Equal(out, m.Manifest()) {
 			loadModel(m) // so that a node which cannot get the weights declines the task before it starts
 		}
 	}
 	result := map[string]any{"out": worker.Array(out), "work": strconv.FormatUint(work, 10), "err": "", "device": d.Info().Kind}
+	if loaded[job.Kernel] != nil {
+		result["device"] = loaded[job.Kernel].device
+	}
 	if err != nil {
 		result["err"] = err.Error()
 	}

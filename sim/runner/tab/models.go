@@ -3,48 +3,22 @@
 package main
 
 import (
-	"fmt"
 	"syscall/js"
 	"unsafe"
 
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/worker"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
-	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
 )
 
-// loaded has the models of this worker, by job.
-var loaded = map[string]func(input []byte) ([]byte, error){}
-
-// infer runs a text job whose input is valid.
-func infer(job string, input []byte) ([]byte, error) {
-	m, _ := modelstore.ForJob(job)
-	out, err := loadModel(m)(input)
-	if err != nil {
-		worker.Abandon(fmt.Errorf("ONNX Runtime: %w", err))
+// runtimeOn returns the models.Runtime of ONNX Runtime Web on a kind of device. The other side is node/browser/jobs/onnx.ts.
+func runtimeOn(device string) models.Runtime {
+	return func(file []byte, inputNames, outputNames []string) (models.Session, error) {
+		return newSession(device, file, inputNames, outputNames)
 	}
-	return out, nil
 }
 
-func loadModel(m modelstore.Model) func([]byte) ([]byte, error) {
-	if loaded[m.Job] == nil {
-		files := map[string][]byte{}
-		for _, f := range m.Files {
-			files[f.Path] = worker.Bytes(worker.MustAwait("modelFile", map[string]any{
-				"name": m.Name + "/" + f.Path, "size": f.Size, "sha256": f.SHA256,
-			}))
-		}
-		run, err := models.Open(m.Job, files, newSession)
-		if err != nil {
-			worker.Abandon(fmt.Errorf("%s: %w", m.Name, err))
-		}
-		loaded[m.Job] = run
-	}
-	return loaded[m.Job]
-}
-
-// newSession is the models.Runtime of ONNX Runtime Web. The other side is node/browser/jobs/onnx.ts.
-func newSession(file []byte, inputNames, outputNames []string) (models.Session, error) {
-	session, err := worker.Await("openSession", worker.Array(file), worker.List(inputNames), worker.List(outputNames))
+func newSession(device string, file []byte, inputNames, outputNames []string) (models.Session, error) {
+	session, err := worker.Await("openSession", device, worker.Array(file), worker.List(inputNames), worker.List(outputNames))
 	if err != nil {
 		return nil, err
 	}

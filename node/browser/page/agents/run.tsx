@@ -1,7 +1,37 @@
 import { useState } from "preact/hooks";
-import type { Fields } from "../../src/client.ts";
+import { isAllowed } from "../../jobs/models.ts";
+import type { Client, Fields } from "../../src/client.ts";
 import { Icon } from "../icons.tsx";
 import { report, useSpace } from "../state.ts";
+import { embeddingJob, instructionJob, obtainModels } from "./models.tsx";
+import { canOffload } from "./offload.ts";
+
+/** The jobs of the models that each agent can use. Without them it uses its heuristics. */
+const modelsOf: Record<string, string[] | undefined> = {
+  triage: [embeddingJob, instructionJob],
+  summary: [embeddingJob, instructionJob],
+  search: [embeddingJob],
+  linker: [embeddingJob],
+  roomsearch: [embeddingJob],
+  writer: [instructionJob],
+  course: [instructionJob],
+  digest: [instructionJob],
+};
+
+/** Loading a model and running it can take a slow device minutes. */
+const deadline = 600_000;
+
+/** Returns the fields of run_agent, or nothing if the user refuses a model that the run needs. */
+async function planRun(client: Client, agent: string, args: Fields): Promise<Fields | undefined> {
+  const usable = modelsOf[agent] ?? [];
+  // Rooms may be closed to the workers.
+  if (usable.includes(embeddingJob) && agent !== "roomsearch" && (await canOffload(client))) {
+    return { agent, args: { ...args, models: [embeddingJob] }, verify: "quorum", offload: "inference", deadline: deadline / 2 };
+  }
+  if (agent === "search" && !(await obtainModels([embeddingJob], "search by meaning"))) return undefined;
+  if (args.topic !== undefined && !(await obtainModels([instructionJob], "outline a course"))) return undefined;
+  return { agent, args: { ...args, models: usable.filter(isAllowed) }, deadline };
+}
 
 export interface AgentRun {
   running: boolean;
@@ -15,7 +45,10 @@ export function useAgent(agent: string): AgentRun {
   const run = async (action: string, args: Fields) => {
     setRunning(true);
     try {
-      const reply = await client.read("run_agent", { agent, args });
+      const request = await planRun(client, agent, args);
+      if (!request) return undefined;
+      const reply = await client.read("run_agent", request);
+      if (reply.failure === "deadline" && request.verify) throw new Error("too few of the members who lend their devices are online");
       if (reply.state !== "done") throw new Error(reply.why as string);
       return reply.output as Fields;
     } catch (error) {

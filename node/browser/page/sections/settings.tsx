@@ -1,5 +1,7 @@
 import { hex } from "../bytes.ts";
 import { Devices } from "../settings/devices.tsx";
+import { Lending } from "../settings/lending.tsx";
+import { Models } from "../settings/models.tsx";
 import { Recordings } from "../settings/recordings.tsx";
 import { Recovery, Restore } from "../settings/recovery.tsx";
 import { Spaces } from "../settings/spaces.tsx";
@@ -28,6 +30,14 @@ export function Settings() {
           <summary>Add those of a recovery file</summary>
           <Restore account={client.account} />
         </details>
+      </section>
+      <section class="panel">
+        <h2>Models</h2>
+        <Models />
+      </section>
+      <section class="panel">
+        <h2>Shared computing</h2>
+        <Lending />
       </section>
       <Updates client={client} />
       <section class="panel">

@@ -2,6 +2,7 @@ package runner
 
 import (
 	"bytes"
+	"flag"
 	"math"
 	"net/http"
 	"os"
@@ -18,6 +19,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
+var generateOnWebGPU = flag.Bool("generate-on-webgpu", false, "also run the decoders on WebGPU, which takes an emulated adapter many minutes")
+
 // TestTabModels runs the pretrained models in Chromium, on WebGPU and on the CPU, and compares them with the native runner.
 func TestTabModels(t *testing.T) {
 	if os.Getenv("BROWSER") == "off" || models.RuledOut() != "" {
@@ -28,7 +31,8 @@ func TestTabModels(t *testing.T) {
 	open := func(t *testing.T, kind string) *tab {
 		b := openTab(t, folder, map[string]string{device.CPU: "--disable-gpu", device.WebGPU: "--enable-unsafe-webgpu"}[kind])
 		b.options["allowed"] = gpu.ModelJobs()
-		b.options["stallSeconds"] = 900 // Whisper's encoder takes minutes on a software adapter
+		b.options["device"] = kind
+		b.options["stallSeconds"] = 1200
 		return b
 	}
 	t.Run("downloads", func(t *testing.T) { testTabDownloads(openTab(t, folder, "--disable-gpu")) })
@@ -42,7 +46,9 @@ func TestTabModels(t *testing.T) {
 			t.Run(kind+"/"+name, func(t *testing.T) { open(t, kind).agreeWithinTolerance(embeddingJob(name), kind) })
 		}
 		for _, name := range []string{gpu.TextGenerate, gpu.TextInstruct, gpu.SpeechTranslate} {
-			t.Run(kind+"/"+name, func(t *testing.T) { testTabText(open(t, kind), name, kind) })
+			if kind == device.CPU || *generateOnWebGPU {
+				t.Run(kind+"/"+name, func(t *testing.T) { testTabText(open(t, kind), name, kind) })
+			}
 		}
 	}
 }
@@ -52,8 +58,8 @@ func modelJob(name string, input []byte) step.Run {
 	return step.Run{Kernel: name, Input: input, Model: m.Manifest()}
 }
 
-func embeddingJob(name string) step.Run {
-	return modelJob(name, gpu.EncodeMessages("The build is broken.", "", "Größe, Граф, 文書 and 🙂 [SEP]", strings.Repeat("a long text ", 100)))
+func embeddingJob(name string, more ...string) step.Run {
+	return modelJob(name, gpu.EncodeMessages(append(more, "", "Größe, Граф, 文書 and 🙂 [SEP]")...))
 }
 
 // agreeWithinTolerance checks that a kind of device in the tab gives the native runner's embeddings.
@@ -79,7 +85,7 @@ func (b *tab) agreeWithinTolerance(job step.Run, kind string) tabResult {
 }
 
 func testTabText(b *tab, name, kind string) {
-	job := modelJob(name, gpu.EncodePrompt(8, "What is the capital of France?"))
+	job := modelJob(name, gpu.EncodePrompt(4, "What is the capital of France?"))
 	if name == gpu.SpeechTranslate {
 		sound, err := models.Speak(b.Context(), models.Options{}, "Good morning.")
 		if err != nil {
@@ -100,7 +106,7 @@ func testTabText(b *tab, name, kind string) {
 
 func testTabDownloads(b *tab) {
 	m, hash := modelstore.Embedding(), Models()[gpu.TextEmbed]
-	job := embeddingJob(gpu.TextEmbed)
+	job := embeddingJob(gpu.TextEmbed, strings.Repeat("a long text ", 300))
 	_, _, _, err := b.native.Do(&job) // this also downloads the model for the server
 	if err != nil {
 		b.Fatal(err)

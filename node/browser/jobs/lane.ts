@@ -13,11 +13,14 @@ export class Lane {
   private last: Promise<unknown> = Promise.resolve();
   private idle?: ReturnType<typeof setTimeout>;
   private abort?: (why: string) => void;
+  private name = "";
   private closed = false;
 
   constructor(
     private readonly script: URL,
     private readonly limits: Limits,
+    /** Returns the worker's name, which is its setting. A change starts a new worker. */
+    private readonly setting: () => string = () => "",
   ) {}
 
   run(job: Job): Promise<JobResult> {
@@ -49,7 +52,9 @@ export class Lane {
   private async execute(job: Job): Promise<JobResult> {
     if (this.closed) throw new Error("the runner is closed");
     clearTimeout(this.idle);
-    const worker = (this.worker ??= new Worker(this.script, { type: "module" }));
+    if (this.name !== this.setting()) this.stopWorker();
+    this.name = this.setting();
+    const worker = (this.worker ??= new Worker(this.script, { type: "module", name: this.name }));
     // The watchdog counts ticks instead of reading a clock, so that time in a frozen tab does not count.
     let stalled = 0;
     const watchdog = setInterval(() => {

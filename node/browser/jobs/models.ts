@@ -30,6 +30,13 @@ export function setAllowed(job: string, allowed: boolean): void {
   else localStorage.removeItem(key(job));
 }
 
+const deviceKey = "lgos-model-device";
+
+/** Where models run: "cpu", "webgpu", or "auto", which is WebGPU unless the adapter itself computes on the CPU. */
+export const modelDevice = (): string => localStorage.getItem(deviceKey) ?? "auto";
+
+export const setModelDevice = (device: string): void => localStorage.setItem(deviceKey, device);
+
 /** Returns the job whose pretrained model a job runs or fetches, if there is one. */
 export function modelJobOf({ kernel, input }: Job): string | undefined {
   const hash = kernel === "fetch" ? Array.from(input.subarray(0, 33), (b) => b.toString(16).padStart(2, "0")).join("") : undefined;

@@ -3,6 +3,7 @@
 import * as onCPU from "onnxruntime-web/wasm";
 import * as onGPU from "onnxruntime-web/webgpu";
 import { downloadModule } from "./download.ts";
+import { isSoftware, requestAdapter } from "./webgpu.ts";
 
 /** The runtime has two builds. That for WebGPU is twice as large, so a browser without an adapter does not download it. */
 const runtimes = {
@@ -10,10 +11,11 @@ const runtimes = {
   webgpu: { ort: onGPU, module: "onnxruntime-webgpu", provider: "webgpu" },
 };
 
-/** Rejects if the browser has no WebGPU adapter. */
+/** Rejects if models should not run on WebGPU. The worker's name is the user's choice: see modelDevice. */
 export async function checkModelGPU(): Promise<void> {
-  const adapter = "gpu" in navigator ? await navigator.gpu.requestAdapter() : null;
-  if (!adapter) throw new Error("the browser offers no adapter");
+  if (self.name === "cpu") throw new Error("the user has chosen the CPU");
+  const adapter = await requestAdapter();
+  if (self.name !== "webgpu" && isSoftware(adapter)) throw new Error("the adapter is emulated, and far slower than the CPU");
 }
 
 export interface Tensor {

@@ -3,7 +3,7 @@
 
 import offered from "./abilities.json";
 import { Lane, type Limits } from "./lane.ts";
-import { isAllowed, modelJobOf, pretrained } from "./models.ts";
+import { isAllowed, modelDevice, modelJobOf, pretrained } from "./models.ts";
 import type { Job, JobResult } from "./protocol.ts";
 
 export type { Job, JobResult };
@@ -33,12 +33,12 @@ export interface Options extends Partial<Limits> {
 
 export function createRunner({ folder = "jobs/", stallSeconds, idleSeconds = 120, onResult }: Options = {}): Runner {
   const script = new URL(folder + "worker.js", location.href);
-  const lane = (usualStall = 120) => new Lane(script, { stallSeconds: stallSeconds ?? usualStall, idleSeconds });
+  const lane = (usualStall = 120, setting?: () => string) => new Lane(script, { stallSeconds: stallSeconds ?? usualStall, idleSeconds }, setting);
   // Each kind of job has its own worker, so that importing a file never waits for a model.
   // A parser reports no progress, and a book may take it minutes.
   const files = lane(900), agents = lane(), kernels = lane();
   // So has each model: a worker can address 4 GiB, and frees its memory only by ending.
-  const models = new Map(Object.keys(pretrained).map((job) => [job, lane()]));
+  const models = new Map(Object.keys(pretrained).map((job) => [job, lane(undefined, modelDevice)]));
   const run = async (job: Job): Promise<JobResult> => {
     const model = modelJobOf(job);
     if (model !== undefined && !isAllowed(model)) {

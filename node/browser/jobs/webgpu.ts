@@ -11,6 +11,15 @@ export interface Program {
 
 const aligned = (size: number) => Math.max(4, Math.ceil(size / 4) * 4);
 
+export async function requestAdapter(): Promise<GPUAdapter> {
+  const adapter = "gpu" in navigator ? await navigator.gpu.requestAdapter() : null;
+  if (!adapter) throw new Error("the browser offers no adapter");
+  return adapter;
+}
+
+/** Reports whether an adapter computes on the CPU. */
+export const isSoftware = ({ info }: GPUAdapter): boolean => info.isFallbackAdapter || /swiftshader|software|llvmpipe|warp/i.test(info.architecture);
+
 export class Adapter {
   /** By source, and then by entry point. */
   private readonly shaders = new Map<string, { module: GPUShaderModule; pipelines: Map<string, GPUComputePipeline> }>();
@@ -24,11 +33,8 @@ export class Adapter {
 
   /** Asks for a device with the default limits, within which every program stays. */
   static async open(): Promise<Adapter> {
-    const adapter = "gpu" in navigator ? await navigator.gpu.requestAdapter() : null;
-    if (!adapter) throw new Error("the browser offers no adapter");
-    const { vendor, architecture, isFallbackAdapter } = adapter.info;
-    const software = isFallbackAdapter || /swiftshader|software|llvmpipe|warp/i.test(architecture);
-    return new Adapter(`${vendor} ${architecture}`, software, await adapter.requestDevice());
+    const adapter = await requestAdapter();
+    return new Adapter(`${adapter.info.vendor} ${adapter.info.architecture}`, isSoftware(adapter), await adapter.requestDevice());
   }
 
   /** Rejects after any error of the device. On a lost device, mapping the result fails. */

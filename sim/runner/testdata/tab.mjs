@@ -8,6 +8,7 @@ import { createInterface } from "node:readline";
 const [library, address, ...flags] = process.argv.slice(2);
 
 async function inPage({ options, jobs }) {
+  localStorage.setItem("lgos-model-device", options.device ?? "auto");
   for (const job of options.allowed ?? []) localStorage.setItem(`lgos-model-allowed ${job}`, "yes");
   const { createRunner } = await import("/runner.js");
   const runners = (globalThis.runners ??= {});

@@ -1,4 +1,4 @@
-import { pretrained } from "../../jobs/models.ts";
+import { modelDevice, pretrained, setModelDevice } from "../../jobs/models.ts";
 import { allowedModels, embeddingJob, instructionJob, modelSize, obtainModels, removeModel } from "../agents/models.tsx";
 import { report } from "../state.ts";
 import { size } from "../widgets.tsx";
@@ -40,6 +40,16 @@ export function Models() {
       <ul class="rows" aria-label="Models">
         {offered.map(row)}
       </ul>
+      <div class="field">
+        <label>
+          Run models on
+          <select value={modelDevice()} onChange={(e) => setModelDevice(e.currentTarget.value)}>
+            <option value="auto">The graphics card, if there is one</option>
+            <option value="webgpu">WebGPU, even if it is emulated</option>
+            <option value="cpu">The CPU</option>
+          </select>
+        </label>
+      </div>
       <details>
         <summary>Other models</summary>
         <ul class="rows" aria-label="Other models">

@@ -1,9 +1,9 @@
 import { useEffect, useErrorBoundary, useMemo, useState } from "preact/hooks";
 import type { Client, Status } from "../src/client.ts";
 import { hex } from "./bytes.ts";
-import { Icon } from "./icons.tsx";
+import { Locate } from "./elements.tsx";
 import { namer } from "./names.ts";
-import { Connection, Elsewhere, Failed, Joining, NoRole, Outdated, Starting, Unreachable } from "./screens.tsx";
+import { Elsewhere, Failed, Joining, NoRole, Outdated, Starting, Unreachable } from "./screens.tsx";
 import { Chat } from "./sections/chat.tsx";
 import { Documents } from "./sections/documents.tsx";
 import { Goals } from "./sections/goals.tsx";
@@ -13,26 +13,24 @@ import { Learn } from "./sections/learn.tsx";
 import { Members } from "./sections/members.tsx";
 import { Messenger } from "./sections/messenger.tsx";
 import { Settings } from "./sections/settings.tsx";
-import { useKeyAtRisk } from "./settings/recovery.tsx";
 import { UpdateNotice } from "./settings/updates.tsx";
-import { explain, problem, routeTo, type Space, SpaceContext, useReply, useRoute, useSpace, useStatus, useView } from "./state.ts";
+import { Sidebar } from "./sidebar.tsx";
+import { explain, problem, type Space, SpaceContext, useReply, useRoute, useStatus } from "./state.ts";
 import { UndoneNotice } from "./undone.tsx";
 import type { Delegate, Role, Views } from "./views.ts";
-import { Avatar, Empty, IconButton } from "./widgets.tsx";
+import { Empty, IconButton } from "./widgets.tsx";
 
 const sections = [
   { name: "chat", label: "Chat", View: Chat },
   { name: "messenger", label: "Messenger", View: Messenger },
   { name: "documents", label: "Documents", View: Documents },
   { name: "goals", label: "Goals", View: Goals },
-  { name: "learn", label: "Learn", View: Learn },
   { name: "hub", label: "Hub", View: Hub },
+  { name: "learn", label: "Learn", View: Learn },
   { name: "members", label: "Members", View: Members },
   { name: "import", label: "Import", View: Import },
   { name: "settings", label: "Settings", View: Settings },
 ] as const;
-
-const keyAtRisk = "This browser may delete your key. Save a recovery file.";
 
 /** How long a user without a role is taken to be joining. */
 const joiningMs = 10_000;
@@ -50,6 +48,7 @@ function Running({ client, status }: { client: Client; status: Status }) {
   const access = useReply(client, "view_access", { limit: 200 });
   const delegates = useReply(client, "view_delegates", { limit: 200 })?.delegates;
   const space = useMemo(() => (access && access.role !== "none" ? spaceOf(client, access, delegates) : undefined), [client, access, delegates]);
+  const { section } = useSection();
   const [joining, setJoining] = useState(true);
   useEffect(() => {
     const timer = setTimeout(() => setJoining(false), space ? 0 : joiningMs);
@@ -65,7 +64,7 @@ function Running({ client, status }: { client: Client; status: Status }) {
   return (
     <SpaceContext.Provider value={space}>
       <div class="shell">
-        <Sidebar title={access.space.title || client.spaceName} status={status} />
+        <Sidebar title={access.space.title || client.spaceName} status={status} sections={sections} current={section} />
         <main>{content}</main>
         <UndoneNotice client={client} />
         <UpdateNotice status={status} />
@@ -92,64 +91,23 @@ function spaceOf(client: Client, { role, space, members, member_count }: Views["
   };
 }
 
+/** `#/open/ELEMENT` has no section until it has led to one. */
 function useSection() {
   const [name, element] = useRoute();
-  return { section: sections.find((section) => section.name === name) ?? sections[0], element };
+  const section = name === "open" ? undefined : (sections.find((section) => section.name === name) ?? sections[0]);
+  return { section, element };
 }
 
 function Section() {
   const { section, element } = useSection();
   const [error, reset] = useErrorBoundary() as [unknown, () => void];
   useEffect(reset, [section, element]);
+  if (!section) return <Locate element={element} />;
   if (error === undefined) return <section.View element={element} />;
   return (
     <Empty icon={section.name} title="This could not be shown">
       {explain(error)}
     </Empty>
-  );
-}
-
-function Sidebar({ title, status }: { title: string; status: Status }) {
-  const { client, role, canWrite, members, isMe, nameOf } = useSpace();
-  const { section: current } = useSection();
-  const unread = useView("view_inbox", { limit: 1 })?.unread ?? 0;
-  useEffect(() => {
-    document.title = `${unread > 0 ? `(${unread}) ` : ""}${current.label} · ${title}`;
-  }, [unread, current, title]);
-  const atRisk = useKeyAtRisk(client);
-  const unnamed = canWrite && members.some((member) => isMe(member.user) && member.name === "");
-  return (
-    <header class="sidebar">
-      <div class="brand">
-        <Icon name="logo" />
-        <span>{title}</span>
-      </div>
-      <nav aria-label="Sections">
-        {sections.map(({ name, label }) => (
-          <a
-            key={name}
-            href={routeTo(name)}
-            aria-label={label}
-            aria-description={name === "chat" && unread > 0 ? `${unread} unread` : name === "settings" && atRisk ? keyAtRisk : undefined}
-            title={name === "settings" && atRisk ? keyAtRisk : undefined}
-            aria-current={name === current.name ? "page" : undefined}
-          >
-            <Icon name={name} />
-            <span class="label">{label}</span>
-            {name === "chat" && unread > 0 && <span class="badge">{unread}</span>}
-            {name === "settings" && atRisk && <span class="badge warn">!</span>}
-          </a>
-        ))}
-      </nav>
-      <a class="me" href={routeTo("members")}>
-        <Avatar user={client.identity} />
-        <span>
-          <strong>{nameOf(client.identity)}</strong>
-          {unnamed ? <small class="accent">Set your name</small> : <small class="role">{role}</small>}
-        </span>
-      </a>
-      <Connection status={status} />
-    </header>
   );
 }
 

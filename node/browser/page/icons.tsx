@@ -21,6 +21,8 @@ const paths = {
   microphone: "M12 3a3 3 0 0 1 3 3v5a3 3 0 0 1-6 0V6a3 3 0 0 1 3-3zM5 11a7 7 0 0 0 14 0M12 18v3",
   lock: "M5 11h14v10H5zM8 11V7a4 4 0 0 1 8 0v4",
   branch: "M7 3v18M17 4v4a5 5 0 0 1-5 5H7",
+  more: "M5 11a1 1 0 1 0 .01 0M12 11a1 1 0 1 0 .01 0M19 11a1 1 0 1 0 .01 0",
+  threads: "M4 5h16M7 9v7a2 2 0 0 0 2 2h2M7 11.5h4M14 11.5h6M14 18h6",
   plus: "M12 5v14M5 12h14",
   send: "M12 19V5M6 11l6-6 6 6",
   close: "M6 6l12 12M18 6 6 18",

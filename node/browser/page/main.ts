@@ -1,14 +1,15 @@
+// The shared styles come first, so that those of a section override them.
+import "./styles/base.css";
+import "./styles/shell.css";
+import "./styles/chat.css";
+import "./styles/documents.css";
+import "./styles/sections.css";
 import { type ComponentChild, h, render } from "preact";
 import { Account } from "../src/account.ts";
 import { start } from "../src/start.ts";
 import { reportPower } from "./agents/power.ts";
 import { App } from "./app.tsx";
 import { AwaitingAdmission, StartFailure } from "./screens.tsx";
-import "./styles/base.css";
-import "./styles/shell.css";
-import "./styles/chat.css";
-import "./styles/documents.css";
-import "./styles/sections.css";
 
 function show(content: ComponentChild): void {
   const root = document.getElementById("app") ?? document.body;

@@ -73,8 +73,8 @@ export function useView<V extends keyof Views>(view: V, fields: Fields = {}): Vi
   return body?.role === "none" ? undefined : body;
 }
 
-/** The part of the address after `#/`: a section, and an element in hexadecimal. */
-export function useRoute(): [section: string, element: string] {
+/** The part of the address after `#/`: a section, an element in hexadecimal, and something within that. */
+export function useRoute(): [section: string, element: string, detail: string] {
   const [hash, setHash] = useState(location.hash);
   useEffect(() => {
     const follow = () => setHash(location.hash);
@@ -82,11 +82,12 @@ export function useRoute(): [section: string, element: string] {
     addEventListener("hashchange", follow);
     return () => removeEventListener("hashchange", follow);
   }, []);
-  const [, section = "", element = ""] = hash.split("/");
-  return [section, element];
+  const [, section = "", element = "", detail = ""] = hash.split("/");
+  return [section, element, detail];
 }
 
-export const routeTo = (section: string, element?: Uint8Array): string => `#/${section}${element ? `/${hex(element)}` : ""}`;
+export const routeTo = (section: string, element?: Uint8Array, detail?: Uint8Array): string =>
+  ["#", section, element && hex(element), detail && hex(detail)].filter(Boolean).join("/");
 
 /** Why the user's last action failed. */
 export const problem = new Shared<string | undefined>(undefined);

@@ -2,17 +2,36 @@
 
 export type Role = "none" | "guest" | "member" | "admin" | "owner";
 
+/** A part of a policy. An absent list permits anything. */
+export type Clause = { kinds?: string[]; types?: string[]; fields?: string[]; under?: Uint8Array };
+
+/** A right that holds. `until` and `epoch` are 0 if it has no such end. */
+export interface Grant {
+  op: Uint8Array;
+  source: "genesis" | "grant" | "delegation";
+  issuer: Uint8Array;
+  role: Role;
+  until: number | bigint;
+  epoch: number | bigint;
+  policy: Clause[];
+  /** The name of a role with the same level and policy, or "". */
+  named: string;
+}
+
 export interface Member {
   user: Uint8Array;
   role: Role;
   name: string;
   about: string;
   manageable: boolean;
+  /** Empty unless the user is this member or an admin. */
+  grants: Grant[];
 }
 
 export interface Delegate {
   user: Uint8Array;
   issuer: Uint8Array;
+  role: Role;
   sole: boolean;
 }
 
@@ -70,18 +89,6 @@ export interface Deletion {
   blocks: { text: string }[];
 }
 
-export interface Activity {
-  item: Uint8Array;
-  event: "node_created" | "node_updated" | "relation_created" | "agent_event";
-  author: Uint8Array;
-  time: number | bigint;
-  detail: string;
-  count: number;
-  type: string;
-  subject: Summary;
-  project: Summary;
-}
-
 /** Why a write has lost its effect, and who caused that. */
 export interface Loss {
   reason: string;
@@ -98,12 +105,5 @@ export interface Views {
   view_delegates: { delegates?: Delegate[] };
   view_invitations: { invitations: Invitation[] };
   view_inbox: { unread: number; channels: Channel[] };
-  view_channel: { found: false } | (Channel & { found: true; participant_count: number; messages: Message[] });
   view_documents: { documents: DocumentCard[] };
-  view_hub: {
-    items: Activity[];
-    by_project: { project: Summary; count: number }[];
-    notifications: (Activity & { read: boolean })[];
-    unread: number;
-  };
 }

@@ -125,10 +125,23 @@ export function Split(props: { title: string; list: string; links: ComponentChil
   );
 }
 
-/** A section of one column. */
-export function Sheet({ title, about, children }: { title: string; about: string; children: ComponentChildren }) {
+/** Links to the parts of a section. The first part has the name "". */
+export function Tabs(props: { label: string; section: string; current: string; tabs: readonly { name: string; label: string }[] }) {
   return (
-    <div class="sheet">
+    <nav class="sheet-tabs" aria-label={props.label}>
+      {props.tabs.map(({ name, label }) => (
+        <a key={name} href={`#/${props.section}${name && `/${name}`}`} aria-current={name === props.current ? "page" : undefined}>
+          {label}
+        </a>
+      ))}
+    </nav>
+  );
+}
+
+/** A section of one column. */
+export function Sheet({ title, about, wide, children }: { title: string; about: string; wide?: boolean; children: ComponentChildren }) {
+  return (
+    <div class={wide ? "sheet wide" : "sheet"}>
       <div>
         <h1>{title}</h1>
         <p class="muted">{about}</p>

@@ -1,4 +1,4 @@
-// What the tests of Goals and Learn share: two named users, and the fields and screens of both sections.
+// What the tests of single sections share: two named users, and the page's fields and screens.
 import assert from 'node:assert/strict';
 import {ready, recordingStored, saveRecordings, startLive, until} from './harness.mjs';
 import {all, User} from './user.mjs';
@@ -53,7 +53,7 @@ export async function inspect(user, name) {
   await user.look(name);
   await page.setViewportSize({width: 375, height: 720});
   await page.emulateMedia({colorScheme: 'dark'});
-  const wide = await page.locator('html, .record-page, .plan-form, .gantt').evaluateAll(parts => (
+  const wide = await page.locator('html, .sheet, .messages, .chat-panel-body, .record-page, .plan-form, .gantt').evaluateAll(parts => (
     parts.filter(part => part.checkVisibility({visibilityProperty: true}) && part.scrollWidth > part.clientWidth).map(part => part.className)));
   await user.look(`${name}-phone`);
   assert.deepEqual(wide, [], `${name} scrolls sideways on a phone`);

@@ -16,8 +16,12 @@ export class User {
     return this.page.getByRole(role, {name, exact: true});
   }
 
-  go(section) {
-    return this.role('navigation', 'Sections').getByRole('link', {name: section}).click();
+  /** On a phone, some sections are behind "More". */
+  async go(section) {
+    const sections = this.role('navigation', 'Sections'), link = sections.getByRole('link', {name: section});
+    await sections.waitFor();
+    if (!await link.isVisible()) await sections.getByRole('button', {name: 'More'}).click();
+    await link.click();
   }
 
   async enter(field, text) {

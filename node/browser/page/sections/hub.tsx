@@ -1,124 +1,72 @@
-import { hex } from "../bytes.ts";
-import { routeTo, useSpace, useView, useWrite } from "../state.ts";
-import type { Activity, Summary } from "../views.ts";
-import { Avatar, Badge, count, Empty, Sheet } from "../widgets.tsx";
+import { useState } from "preact/hooks";
+import { Dashboard } from "../hub/dashboard.tsx";
+import { Feeds } from "../hub/feeds.tsx";
+import "../hub/hub.css";
+import { condensed, Items } from "../hub/items.tsx";
+import type { HubView } from "../hub/views.ts";
+import { useSpace, useView, useWrite } from "../state.ts";
+import { Badge, Sheet, Tabs } from "../widgets.tsx";
 
-const sectionOfType: Record<string, string | undefined> = { Channel: "chat", Document: "documents", Goal: "goals" };
+const tabs = [
+  { name: "", label: "Overview" },
+  { name: "feeds", label: "Feeds" },
+];
 
-const nouns: Record<string, string | undefined> = { UserIdentity: "profile", Section: "heading" };
+/** How many notifications and events show until the user asks for all. */
+const shownAtFirst = { notifications: 4, activity: 12 };
 
-const nounOf = (type: string) => nouns[type] ?? type.replace(/\B[A-Z]/g, " $&").toLowerCase();
-
-function linkTo({ element, type, state }: Summary): string | undefined {
-  const section = sectionOfType[type];
-  return state !== "live" ? undefined : section ? routeTo(section, element) : type === "Task" ? routeTo("goals") : undefined;
-}
-
-function Name({ of }: { of: Summary }) {
-  const href = linkTo(of);
-  const title = `${of.type === "Channel" ? "#" : ""}${of.title || "Untitled"}`;
-  return href ? <a href={href}>{title}</a> : <em>{title}</em>;
-}
-
-/** The node cuts a summary's title at this many characters. */
-const maxSummary = 80;
-
-const excerpt = ({ state, title }: Summary) => (state !== "live" ? "(deleted)" : [...title].length < maxSummary ? title : `${title}…`);
-
-/** Returns what was done, and to what if that still has a name. Typing makes blocks, but is an edit of their document. */
-function describe({ event, type, detail, count: n, subject, project }: Activity): [verb: string, object?: Summary] {
-  const noun = nounOf(type);
-  if (project.type === "Document" && (type === "Block" || type === "Section" || detail === "body")) return ["edited", project];
-  if (detail === "deleted") return [`deleted a ${noun}`];
-  if (type === "Message" && event === "node_created" && project.type === "Channel") return ["wrote in", project];
-  if (subject.state !== "live") return [`${event === "node_created" ? "created" : "changed"} a ${noun} that is now deleted`];
-  if (event === "node_created") return n > 1 ? [`added ${count(n, noun)} to`, project] : [`created the ${noun}`, subject];
-  if (event === "agent_event") return [`posted an agent's ${detail} about`, subject];
-  if (event === "relation_created") return [`linked the ${noun}`, subject];
-  return [detail === "status" ? `moved the ${noun}` : `changed the ${noun}`, subject];
-}
-
-/** Keeps the newest of each series of events that read the same, such as the keystrokes of several writers. */
-function condensed<T extends Activity>(items: T[]): T[] {
-  let series = new Set<string>();
-  let project = "";
-  return items.filter((item) => {
-    const [verb, object] = describe(item);
-    const line = [hex(item.author), verb, object && hex(object.element), verb === "wrote in" && hex(item.item)].join();
-    if (project !== hex(item.project.element)) [series, project] = [new Set(), hex(item.project.element)];
-    return !series.has(line) && series.add(line);
-  });
-}
-
-function When({ time }: { time: Activity["time"] }) {
-  const date = new Date(Number(time)); // by the author's clock, which may be anything
-  if (Number.isNaN(date.getTime())) return null;
-  const today = date.toDateString() === new Date().toDateString();
-  return <time dateTime={date.toISOString()}>{date.toLocaleString(undefined, today ? { timeStyle: "short" } : { dateStyle: "medium" })}</time>;
-}
-
-function Feed({ label, items }: { label: string; items: Activity[] }) {
-  const { nameOf } = useSpace();
+/** The element is a feed, or a tab. */
+export function Hub({ element }: { element: string }) {
+  const hub = useView("view_hub", { limit: 100 });
   return (
-    <ul class="rows" aria-label={label}>
-      {condensed(items).map((item) => {
-        const [verb, object] = describe(item);
-        return (
-          <li key={hex(item.item)}>
-            <Avatar user={item.author} />
-            <div>
-              <strong>{nameOf(item.author)}</strong> {verb} {object && <Name of={object} />}
-              {verb === "wrote in" && <p class="muted">{excerpt(item.subject)}</p>}
-            </div>
-            <When time={item.time} />
-          </li>
-        );
-      })}
-    </ul>
+    <Sheet title="Hub" about="What is happening in this space, and what needs you." wide>
+      <Tabs label="Parts of the Hub" section="hub" current={element && "feeds"} tabs={tabs} />
+      {hub && (element ? <Feeds hub={hub} element={element} /> : <Overview hub={hub} />)}
+    </Sheet>
   );
 }
 
-export function Hub() {
+function Overview({ hub }: { hub: HubView }) {
   const { canWrite } = useSpace();
   const write = useWrite();
-  const hub = useView("view_hub", { limit: 100 });
-  const unread = hub?.notifications.filter(({ read }) => !read) ?? [];
-  const projects = hub?.by_project.filter(({ project }) => project.state === "live" && sectionOfType[project.type]) ?? [];
+  const unread = condensed(hub.notifications.filter(({ read }) => !read));
+  const mentionsFirst = unread.toSorted((a, b) => Number(b.reason === "mention") - Number(a.reason === "mention"));
   return (
-    <Sheet title="Hub" about="What is happening across chat, documents and goals.">
-      {hub?.items.length === 0 && (
-        <Empty icon="hub" title="Nothing has happened yet">
-          Messages, edits and tasks appear here as people work.
-        </Empty>
-      )}
-      {projects.length > 0 && (
-        <ul class="projects" aria-label="Most active">
-          {projects.map(({ project, count: n }) => (
-            <li key={hex(project.element)}>
-              <Name of={project} /> <span class="muted">{count(n, "event")}</span>
-            </li>
-          ))}
-        </ul>
-      )}
+    <>
       {unread.length > 0 && (
         <>
           <div class="heading">
             <h2>
-              For you <Badge unread={condensed(unread).length} />
+              For you <Badge unread={unread.length} />
             </h2>
             {canWrite && <button onClick={() => void write("mark them as read", "mark_notifications_read", {})}>Mark all as read</button>}
           </div>
-          <Feed label="Notifications" items={unread} />
+          <Beginning label="Notifications" items={mentionsFirst} most={shownAtFirst.notifications} />
         </>
       )}
-      {hub && hub.items.length > 0 && (
-        <>
-          <div class="heading">
-            <h2>Recent activity</h2>
-          </div>
-          <Feed label="Activity" items={hub.items} />
-        </>
+      <h2 class="visually-hidden">Dashboard</h2>
+      <Dashboard hub={hub} />
+      <div class="heading">
+        <h2>Recent activity</h2>
+      </div>
+      {hub.items.length === 0 && <p class="muted">Messages, edits and tasks appear here as people work.</p>}
+      <Beginning label="Activity" items={condensed(hub.items)} most={shownAtFirst.activity} />
+    </>
+  );
+}
+
+function Beginning({ label, items, most }: { label: string; items: HubView["items"]; most: number }) {
+  const [all, setAll] = useState(false);
+  return (
+    <>
+      <Items label={label} items={all ? items : items.slice(0, most)} />
+      {items.length > most && (
+        <p class="buttons">
+          <button aria-expanded={all} onClick={() => setAll(!all)}>
+            {all ? "Show fewer" : `Show ${items.length - most} more`}
+          </button>
+        </p>
       )}
-    </Sheet>
+    </>
   );
 }

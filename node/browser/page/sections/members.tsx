@@ -3,19 +3,43 @@ import { grantable } from "../../src/admitter.ts";
 import { fromHex } from "../../src/bytes.ts";
 import { Denial } from "../../src/client.ts";
 import { clip, hex } from "../bytes.ts";
+import { AccessTerms } from "../members/access.tsx";
+import "../members/members.css";
+import { Plans } from "../members/plans.tsx";
+import { Roles } from "../members/roles.tsx";
+import { describeGrant, limitsOf } from "../members/terms.tsx";
+import { maxName, useAccess } from "../members/views.ts";
 import { report, useSpace, useWrite } from "../state.ts";
 import { Undone } from "../undone.tsx";
 import type { Member } from "../views.ts";
-import { Avatar, count, IconButton, Sheet, size } from "../widgets.tsx";
+import { Avatar, count, IconButton, Sheet, size, Tabs } from "../widgets.tsx";
 import { Invitations, isOpen, useInvitations } from "./invitations.tsx";
 
-const maxName = 100;
+const tabs = [
+  { name: "", label: "People", View: undefined },
+  { name: "roles", label: "Roles", View: Roles },
+  { name: "access", label: "Access", View: AccessTerms },
+  { name: "plans", label: "Plans", View: Plans },
+];
 
-export function Members() {
-  const { client, members, memberCount, canWrite, isAdmin, isMe, nameOf, role, sealed } = useSpace();
+/** The element is a tab. */
+export function Members({ element }: { element: string }) {
+  const { sealed } = useSpace();
+  const access = useAccess();
+  const tab = tabs.find(({ name }) => name === element) ?? tabs[0];
   const secrecy = sealed ? "The space is encrypted: only they can read it." : "The space is not encrypted: its servers and removed members can read it.";
   return (
     <Sheet title="Members" about={`Guests read. Members also write. Admins also decide who has which role. ${secrecy}`}>
+      <Tabs label="Parts of Members" section="members" current={tab.name} tabs={tabs} />
+      {tab.View ? <div class="members-terms">{access && <tab.View access={access} />}</div> : <People />}
+    </Sheet>
+  );
+}
+
+function People() {
+  const { client, members, memberCount, canWrite, isAdmin, isMe, nameOf, role } = useSpace();
+  return (
+    <>
       <Undone client={client} nameOf={nameOf} />
       {canWrite && <Profile name={members.find(({ user }) => isMe(user))?.name ?? ""} />}
       <div class="heading">
@@ -30,7 +54,7 @@ export function Members() {
       {isAdmin && <Invitations />}
       {isAdmin && <AddByKey />}
       {client.quota > 0 && <Quota />}
-    </Sheet>
+    </>
   );
 }
 
@@ -57,11 +81,13 @@ function Profile({ name }: { name: string }) {
   );
 }
 
-function Row({ member: { user, role, about, manageable } }: { member: Member }) {
+function Row({ member }: { member: Member }) {
+  const { user, role, about, manageable } = member;
   const { client, nameOf, isMe } = useSpace();
   const invitations = useInvitations();
   const write = useWrite();
   const name = nameOf(user);
+  const limits = [...new Set(limitsOf(member).map(describeGrant))];
   const undone = "Their changes that have not reached you yet will be undone.";
   const assign = (action: string, wanted: string) => write(action, "grant", { who: [user], role: grantable.indexOf(wanted) + 1 });
   // A space that an earlier release founded has no demotions. The highest grant counts, so it needs a revocation first.
@@ -102,6 +128,11 @@ function Row({ member: { user, role, about, manageable } }: { member: Member }) 
         <p class="muted">
           <code title={hex(user)}>{hex(user.subarray(0, 8))}</code> {about}
         </p>
+        {limits.length > 0 && (
+          <p>
+            <a href="#/members/access">{limits.join("; ")}</a>
+          </p>
+        )}
       </div>
       {manageable && !isMe(user) ? (
         <>

@@ -1,0 +1,166 @@
+// A message's files. Their names, types and sizes are their author's claims, so only the bytes decide what is shown inline.
+import { useEffect, useRef, useState } from "preact/hooks";
+import type { Client } from "../../src/client.ts";
+import { Icon } from "../icons.tsx";
+import { explain, report, useSpace, useWrite } from "../state.ts";
+import { IconButton, size } from "../widgets.tsx";
+import type { Attachment } from "./views.ts";
+
+/** The node's limit, in bytes. */
+export const maxAttachment = 8 << 20;
+
+/** A small file can claim a picture that takes gigabytes to decode. */
+const maxPixels = 50_000_000;
+
+/** The formats that cannot hold a script, by their first bytes. */
+const rasterFormats = [
+  { type: "image/png", start: /^\x89PNG\r\n/ },
+  { type: "image/jpeg", start: /^\xff\xd8\xff/ },
+  { type: "image/gif", start: /^GIF8[79]a/ },
+  { type: "image/webp", start: /^RIFF[^]{4}WEBP/ },
+];
+
+const failures = new Map([
+  ["unavailable", "no device that has it is in reach"],
+  ["withdrawn", "it was removed"],
+  ["corrupt", "its content is not what its author described"],
+]);
+
+async function fetchData(client: Client, { attachment }: Attachment): Promise<Uint8Array<ArrayBuffer>> {
+  const reply = await client.read("fetch_attachment", { attachment });
+  if (reply.state !== "done") throw new Error(failures.get(reply.reason as string) ?? (reply.why as string));
+  return reply.data as Uint8Array<ArrayBuffer>;
+}
+
+/** The node fetches four pieces at once. Previews take two places, so that a download finds one. */
+const lanes: Promise<unknown>[] = [Promise.resolve(), Promise.resolve()];
+
+function inTurn<T>(work: () => Promise<T>): Promise<T> {
+  const result = (lanes.shift() ?? Promise.resolve()).then(work);
+  lanes.push(result.catch(() => {}));
+  return result;
+}
+
+/** Returns the address of a picture, or nothing if the bytes are not one that is safe to show. */
+async function pictureOf(data: Uint8Array<ArrayBuffer>): Promise<string | undefined> {
+  const head = String.fromCharCode(...data.subarray(0, 12));
+  const format = rasterFormats.find(({ start }) => start.test(head));
+  if (!format) return undefined;
+  const image = new Image(); // outside the document, it reads only the size
+  const loaded = await new Promise<boolean>((resolve) => {
+    image.onload = () => resolve(true);
+    image.onerror = () => resolve(false);
+    image.src = URL.createObjectURL(new Blob([data], { type: format.type }));
+  });
+  if (loaded && image.naturalWidth * image.naturalHeight <= maxPixels) return image.src;
+  URL.revokeObjectURL(image.src);
+  return undefined;
+}
+
+/** Without the characters that reverse the text after them, which can disguise a program as a picture. */
+const shownName = ({ name }: Attachment) => name.replace(/[\p{Cc}\p{Bidi_Control}]/gu, "") || "file";
+
+type Picture = { state: "waiting" | "refused" } | { state: "shown"; url: string } | { state: "failed"; why: string };
+
+/** Fetches a picture once it comes into view. Its box has one height in all states, so the messages do not move. */
+function Preview({ file }: { file: Attachment }) {
+  const { client } = useSpace();
+  const box = useRef<HTMLDivElement>(null);
+  const [picture, setPicture] = useState<Picture>({ state: "waiting" });
+  const [attempt, setAttempt] = useState(0);
+  const [enlarged, setEnlarged] = useState(false);
+  useEffect(() => {
+    let left = false;
+    let url: string | undefined;
+    const release = () => url && URL.revokeObjectURL(url);
+    const load = async () => {
+      if (left) return;
+      url = await pictureOf(await fetchData(client, file));
+      if (left) release();
+      else setPicture(url ? { state: "shown", url } : { state: "refused" });
+    };
+    const observer = new IntersectionObserver((entries) => {
+      if (!entries.some((entry) => entry.isIntersecting)) return;
+      observer.disconnect();
+      inTurn(load).catch((error) => left || setPicture({ state: "failed", why: explain(error) }));
+    });
+    if (box.current) observer.observe(box.current);
+    return () => {
+      left = true;
+      observer.disconnect();
+      release();
+    };
+  }, [attempt]);
+  const retry = () => {
+    setPicture({ state: "waiting" });
+    setAttempt(attempt + 1);
+  };
+  if (picture.state === "refused") return null;
+  return (
+    <div class="attachment-preview" ref={box}>
+      {picture.state === "waiting" && <Icon name="image" />}
+      {picture.state === "failed" && (
+        <p>
+          No preview: {picture.why}. <button onClick={retry}>Try again</button>
+        </p>
+      )}
+      {picture.state === "shown" && (
+        <button title="Enlarge" onClick={() => setEnlarged(true)}>
+          <img src={picture.url} alt={shownName(file)} />
+        </button>
+      )}
+      {picture.state === "shown" && enlarged && (
+        <dialog
+          class="attachment-enlarged"
+          aria-label={shownName(file)}
+          ref={(dialog) => void Promise.resolve().then(() => dialog?.isConnected && dialog.showModal())}
+          onClose={() => setEnlarged(false)}
+          onKeyDown={(event) => event.stopPropagation()}
+          onClick={(event) => event.currentTarget.close()}
+        >
+          <img src={picture.url} alt={shownName(file)} />
+          <button>Close</button>
+        </dialog>
+      )}
+    </div>
+  );
+}
+
+export function AttachedFile({ file, removable }: { file: Attachment; removable: boolean }) {
+  const { client } = useSpace();
+  const write = useWrite();
+  const [fetching, setFetching] = useState(false);
+  const name = shownName(file);
+  const download = async () => {
+    setFetching(true);
+    try {
+      const link = document.createElement("a");
+      // Under the type that its author claims, the file could run as a page of this origin.
+      link.href = URL.createObjectURL(new Blob([await fetchData(client, file)], { type: "application/octet-stream" }));
+      link.download = name;
+      link.click();
+      setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+    } catch (error) {
+      report(`download ${name}`, error);
+    } finally {
+      setFetching(false);
+    }
+  };
+  const remove = () => {
+    if (confirm(`Remove ${name} for everyone?`)) void write("remove the file", "remove_attachment", { attachment: file.attachment });
+  };
+  const isPicture = rasterFormats.some(({ type }) => type === file.media_type) && file.size <= maxAttachment;
+  return (
+    <div class="attachment">
+      {isPicture && <Preview file={file} />}
+      <div class="attachment-name">
+        <button aria-label={`Download ${name}`} title="Download" aria-busy={fetching} onClick={() => fetching || void download()}>
+          {fetching ? <span class="spinner" /> : <Icon name="download" />}
+          <bdi class="label">{name}</bdi>
+          <small class="muted">{size(Number(file.size))}</small>
+        </button>
+        {removable && <IconButton icon="close" label={`Remove ${name}`} onClick={remove} />}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,166 @@
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { Hints } from "../agents/hints.tsx";
+import { hex } from "../bytes.ts";
+import { ElementLink, nounOf } from "../elements.tsx";
+import { Icon } from "../icons.tsx";
+import { same, useStable } from "../read.ts";
+import { routeTo, useSpace, useWrite } from "../state.ts";
+import { When } from "../times.tsx";
+import { Avatar, IconButton, Linked, submitTo } from "../widgets.tsx";
+import { AttachedFile } from "./attachments.tsx";
+import { type Delivery, textForFiles } from "./composer.tsx";
+import { ReactionPicker, Reactions } from "./reactions.tsx";
+import { fits, mentionsIn, submits } from "./text.ts";
+import { type ChatMessage, type Link, startedFrom } from "./views.ts";
+
+const maxLinks = 8;
+
+interface Props {
+  message: ChatMessage;
+  /** Whether it goes on from the message before it, and so needs no name. */
+  continues: boolean;
+  /** Whether a link or a search has led to it. */
+  target: boolean;
+  /** Whether the next row stands for the thread that answers it. */
+  threadFollows: boolean;
+  state?: Delivery;
+  /** Must stay the same function. Absent within a thread. */
+  startThread?: (from: ChatMessage) => void;
+}
+
+/** Renders a message again only if it has changed, so a new one costs the others one comparison each. */
+export function MessageRow(props: Props) {
+  const stable = useStable(props);
+  return useMemo(() => <Body {...stable} />, [stable]);
+}
+
+export const isAnswer = ({ type, direction, label }: Link): boolean => type === "Thread" && direction === "in" && label === startedFrom;
+
+function Body({ message, continues, target, threadFollows, state, startThread }: Props) {
+  const { nameOf, isMe, isAdmin, canWrite } = useSpace();
+  const write = useWrite();
+  const article = useRef<HTMLElement>(null);
+  const [reached, setReached] = useState(false); // its buttons are made once the pointer or the focus has been there
+  const [mode, setMode] = useState<"editing" | "reacting">();
+  const refocus = () => article.current?.focus({ preventScroll: true });
+  const finish = () => {
+    refocus();
+    setMode(undefined);
+  };
+  const remove = () => {
+    if (!confirm("Delete this message for everyone?")) return;
+    article.current?.parentElement?.focus();
+    void write("delete the message", "delete_message", { message: message.message });
+  };
+  const answer = message.links.find(isAnswer);
+  const reply = () => (answer ? location.assign(routeTo("chat", message.channel, answer.element)) : startThread?.(message));
+
+  const mine = isMe(message.author);
+  const removable = canWrite && (isAdmin || mine);
+  const onlyFiles = message.attachments.length > 0 && message.text === textForFiles(message.attachments.map(({ name }) => name));
+  const links = message.links.filter((link) => link.state === "live" && !(threadFollows && link === answer)).slice(0, maxLinks);
+  const delivery = state === "durable" ? "Durable: a beacon has stored it" : "Sent: saved in this browser, not yet on a beacon";
+  const classes = ["message", continues && "continues", message.mentions.some(isMe) && "mentioned", target && "target", threadFollows && "answered"];
+  return (
+    <article
+      ref={article}
+      class={classes.filter(Boolean).join(" ")}
+      data-state={state}
+      tabIndex={-1}
+      onPointerEnter={() => setReached(true)}
+      onFocusIn={() => setReached(true)}
+      onKeyDown={(event) => {
+        if (event.key !== "Escape" || !mode) return;
+        event.stopPropagation();
+        finish();
+      }}
+    >
+      {!continues && <Avatar user={message.author} />}
+      {reached && canWrite && mode !== "editing" && (
+        <span class="message-tools" role="group" aria-label="Actions">
+          <IconButton icon="smile" label="Add a reaction" onClick={() => setMode(mode ? undefined : "reacting")} />
+          {startThread && <IconButton icon="reply" label="Reply in a thread" onClick={reply} />}
+          {mine && <IconButton icon="edit" label="Edit message" onClick={() => setMode("editing")} />}
+          {removable && <IconButton icon="trash" label="Delete message" onClick={remove} />}
+        </span>
+      )}
+      <div>
+        <header>
+          <strong class={continues ? "visually-hidden" : undefined}>{nameOf(message.author)}</strong> <When time={message.time} dated />
+        </header>
+        {mode === "editing" ? (
+          <Editing message={message} finish={finish} />
+        ) : (
+          <>
+            <span class="message-text" hidden={onlyFiles}>
+              <Linked text={message.text} />
+            </span>
+            {message.edited && <small class="muted"> (edited)</small>}
+            {state && (
+              <span class={`delivery ${state}`} role="img" aria-label={delivery} title={delivery}>
+                <Icon name={state === "durable" ? "checks" : "check"} />
+              </span>
+            )}
+          </>
+        )}
+        {message.attachments.length > 0 && (
+          <div class="attachments">
+            {message.attachments.map((file) => (
+              <AttachedFile key={hex(file.attachment)} file={file} removable={removable} />
+            ))}
+          </div>
+        )}
+        {message.reactions.length > 0 && <Reactions message={message} refocus={refocus} />}
+        {mode === "reacting" && <ReactionPicker message={message} close={finish} />}
+        {links.map((link) => (
+          <p key={hex(link.reference)} class="message-link">
+            <span>{nounOf(link.type)}</span> <ElementLink to={link} />
+          </p>
+        ))}
+        <Hints hints={message.hints} compact />
+      </div>
+    </article>
+  );
+}
+
+function Editing({ message, finish }: { message: ChatMessage; finish: () => void }) {
+  const space = useSpace();
+  const write = useWrite();
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [text, setText] = useState(message.text);
+  useLayoutEffect(() => {
+    field.current?.focus();
+    field.current?.setSelectionRange(text.length, text.length);
+  }, []);
+  const save = async () => {
+    const wanted = text.trim();
+    if (wanted === message.text) return finish();
+    if (wanted === "" || !fits("edit the message", wanted)) return;
+    // Mentions that the text never named, or named by a former name, stay unless the edit changes whom it names.
+    const mentions = mentionsIn(wanted, space);
+    const changed = !same(mentions, mentionsIn(message.text, space));
+    const accepted = await write("edit the message", "edit_message", { message: message.message, text: wanted, ...(changed && { mentions }) });
+    if (accepted) finish();
+  };
+  return (
+    <form class="message-editing" onSubmit={submitTo(save)}>
+      <textarea
+        ref={field}
+        aria-label="Edited message"
+        value={text}
+        onInput={(event) => setText(event.currentTarget.value)}
+        onKeyDown={(event) => {
+          if (!submits(event)) return;
+          event.preventDefault();
+          void save();
+        }}
+      />
+      <button class="primary" disabled={text.trim() === ""}>
+        Save
+      </button>
+      <button type="button" onClick={finish}>
+        Cancel
+      </button>
+    </form>
+  );
+}

@@ -1,0 +1,113 @@
+// Links to the elements of any application. `#/open/ELEMENT` finds out which screen shows one, and goes there.
+import { useEffect, useState } from "preact/hooks";
+import { fromHex } from "../src/bytes.ts";
+import type { Client } from "../src/client.ts";
+import { isElementID, reach } from "./records/reads.ts";
+import { report, routeTo, useSpace } from "./state.ts";
+import type { Summary } from "./views.ts";
+import { Empty } from "./widgets.tsx";
+
+/** Where an element is shown: in a section, on the screen of the element itself or of the one to which a query's steps lead. */
+interface Home {
+  section: string;
+  steps?: string;
+  /** Whether that screen can point out the element. */
+  points?: boolean;
+}
+
+const inDocument: Home = { section: "documents", steps: "->block_of:64 Document" };
+
+const homes = new Map<string, Home>(
+  Object.entries({
+    Channel: { section: "chat" },
+    Thread: { section: "chat", steps: "->in_channel Channel", points: true },
+    Message: { section: "chat", steps: "->in_channel Channel", points: true },
+    Attachment: { section: "open", steps: "->attached_to Message" },
+    Room: { section: "messenger" },
+    CallSession: { section: "messenger", steps: "->in_room Room" },
+    MediaStream: { section: "messenger", steps: "->in_call CallSession ->in_room Room" },
+    Document: { section: "documents" },
+    Section: inDocument,
+    Block: inDocument,
+    Comment: { section: "documents", steps: "->comment_on Document" },
+    Suggestion: { section: "documents", steps: "->proposal_for Document" },
+    Goal: { section: "goals" },
+    Milestone: { section: "goals" },
+    Task: { section: "goals" },
+    Event: { section: "goals" },
+    Resource: { section: "goals" },
+    Course: { section: "learn" },
+    Module: { section: "learn" },
+    Lesson: { section: "learn" },
+    Assignment: { section: "learn" },
+    ProgressRecord: { section: "learn", steps: "<-completed_by * ->part_of:3 Course" },
+    Feed: { section: "hub" },
+  }),
+);
+
+/** The screens that list all elements of a type. */
+const lists = new Map(
+  Object.entries({
+    UserIdentity: "#/members",
+    Policy: "#/members/roles",
+    Role: "#/members/roles",
+    Plan: "#/members/plans",
+    Subscription: "#/members/plans",
+  }),
+);
+
+/** Returns the address of an element, if it is live and some screen shows it. */
+export function routeOf({ element, type, state }: Summary): string | undefined {
+  if (state !== "live") return undefined;
+  const home = homes.get(type);
+  return home ? routeTo(home.steps ? "open" : home.section, element) : lists.get(type);
+}
+
+const nouns = new Map(
+  Object.entries({ UserIdentity: "profile", Section: "heading", CallSession: "call", MediaStream: "call", ProgressRecord: "progress record" }),
+);
+
+export const nounOf = (type: string): string => nouns.get(type) ?? type.replace(/\B[A-Z]/g, " $&").toLowerCase();
+
+/** The node cuts a summary's title at this many characters. */
+const maxSummary = 80;
+
+export function titleOf({ state, type, title }: Summary): string {
+  if (state !== "live") return state === "deleted" ? "(deleted)" : "(not here)";
+  return `${type === "Channel" ? "#" : ""}${title || "Untitled"}${[...title].length < maxSummary ? "" : "…"}`;
+}
+
+export function ElementLink({ to }: { to: Summary }) {
+  const href = routeOf(to);
+  return href ? <a href={href}>{titleOf(to)}</a> : <em>{titleOf(to)}</em>;
+}
+
+async function locate(client: Client, id: string): Promise<string | undefined> {
+  if (!isElementID(id)) return undefined;
+  const element = fromHex(id);
+  const summary = (await client.read("view_links", { element })) as unknown as Summary;
+  const home = homes.get(summary.type);
+  if (!home?.steps) return routeOf(summary);
+  const owner = await reach(client, id, home.steps);
+  return owner && routeTo(home.section, owner, home.points ? element : undefined);
+}
+
+/** Replaces the address by that of an element. */
+export function Locate({ element }: { element: string }) {
+  const { client } = useSpace();
+  const [lost, setLost] = useState<string>();
+  useEffect(() => {
+    let left = false;
+    locate(client, element).then(
+      (route) => left || (route ? location.replace(route) : setLost(element)),
+      (error) => report("open that", error),
+    );
+    return () => (left = true);
+  }, [element]);
+  if (lost !== element) return null;
+  return (
+    <Empty icon="search" title="Not found">
+      That was deleted, or has not arrived yet.
+    </Empty>
+  );
+}

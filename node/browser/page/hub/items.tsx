@@ -1,0 +1,79 @@
+// Events as sentences.
+import { hex } from "../bytes.ts";
+import { ElementLink, nounOf, routeOf, titleOf } from "../elements.tsx";
+import { useSpace } from "../state.ts";
+import { When } from "../times.tsx";
+import type { Summary } from "../views.ts";
+import { Avatar, count } from "../widgets.tsx";
+import type { Item, Notification } from "./views.ts";
+
+const withArticle = (noun: string) => `${/^[aeiou]/.test(noun) ? "an" : "a"} ${noun}`;
+
+/** What creating some elements means, and whether the element or its project then follows. */
+const creations = new Map<string, [verb: string, of: "subject" | "project"]>([
+  ["Message", ["wrote in", "project"]],
+  ["Attachment", ["attached", "subject"]],
+  ["Thread", ["started the thread", "subject"]],
+  ["CallSession", ["started the call", "subject"]],
+  ["MediaStream", ["joined a call in", "project"]],
+  ["Comment", ["commented on", "project"]],
+  ["ProgressRecord", ["recorded progress in", "project"]],
+  ["Subscription", ["recorded a subscription to", "project"]],
+  ["UserIdentity", ["chose the name", "subject"]],
+]);
+
+/** Returns what was done, and to what if that still has a name. Typing makes blocks, but is an edit of their document. */
+function describe({ event, type, detail, count: n, subject, project }: Item): [verb: string, object?: Summary] {
+  const noun = nounOf(type);
+  if (project.type === "Document" && (type === "Block" || type === "Section" || detail === "body")) return ["edited", project];
+  if (event === "node_updated" && detail === "deleted") return [`deleted ${withArticle(noun)}`];
+  if (subject.state !== "live") return [`${event === "node_created" ? "created" : "changed"} ${withArticle(noun)} that is now deleted`];
+  if (event === "agent_event") return [`posted an agent's ${detail.slice(0, 40)} about`, subject];
+  if (event === "relation_created") return [`linked the ${noun}`, subject];
+  if (event === "node_updated" && type === "Message") return [detail === "reactions" ? "changed a reaction to" : "edited the message", subject];
+  if (event === "node_updated") return [detail === "status" ? `moved the ${noun}` : `changed the ${noun}`, subject];
+  if (n > 1) return [`added ${count(n, noun)} to`, project];
+  const [verb, of] = creations.get(type) ?? [`created the ${noun}`, "subject"];
+  return [verb, of === "project" ? project : subject];
+}
+
+/** Keeps the newest of each series of events that read the same, such as the keystrokes of several writers. */
+export function condensed<T extends Item>(items: T[]): T[] {
+  let series = new Set<string>();
+  let project = "";
+  return items.filter((item) => {
+    const [verb, object] = describe(item);
+    const line = [hex(item.author), verb, object && hex(object.element), verb === "wrote in" && hex(item.item)].join();
+    if (project !== hex(item.project.element)) [series, project] = [new Set(), hex(item.project.element)];
+    return !series.has(line) && series.add(line);
+  });
+}
+
+export function Items({ label, items }: { label: string; items: (Item | Notification)[] }) {
+  const { nameOf } = useSpace();
+  return (
+    <ul class="rows hub-items" aria-label={label}>
+      {items.map((item) => {
+        const [verb, object] = describe(item);
+        return (
+          <li key={hex(item.item)}>
+            <Avatar user={item.author} />
+            <div>
+              <strong>{nameOf(item.author)}</strong> {verb} {object && <ElementLink to={object} />}
+              {object && item.target?.state === "live" && <> to <ElementLink to={item.target} /></>}{" "}
+              {"reason" in item && item.reason === "mention" && <span class="chip priority-2">Mentions you</span>}
+              {verb === "wrote in" && (
+                <p>
+                  <a class="muted" href={routeOf(item.subject)}>
+                    {titleOf(item.subject)}
+                  </a>
+                </p>
+              )}
+            </div>
+            <When time={item.time} />
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

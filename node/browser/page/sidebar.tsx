@@ -1,0 +1,102 @@
+import type { ComponentChildren } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import type { Status } from "../src/client.ts";
+import { Icon, type IconName } from "./icons.tsx";
+import { Connection } from "./screens.tsx";
+import { useKeyAtRisk } from "./settings/recovery.tsx";
+import { routeTo, useSpace, useView } from "./state.ts";
+import { Avatar } from "./widgets.tsx";
+
+interface Entry {
+  name: IconName;
+  label: string;
+}
+
+/** How many sections a phone's bar shows. The others are behind "More". */
+const inBar = 5;
+
+const keyAtRisk = "This browser may delete your key. Save a recovery file.";
+
+export function Sidebar(props: { title: string; status: Status; sections: readonly Entry[]; current?: Entry }) {
+  const { title, status, sections, current } = props;
+  const { client, role, canWrite, members, isMe, nameOf } = useSpace();
+  const unread = useView("view_inbox", { limit: 1 })?.unread ?? 0;
+  useEffect(() => {
+    document.title = `${unread > 0 ? `(${unread}) ` : ""}${current ? `${current.label} · ` : ""}${title}`;
+  }, [unread, current, title]);
+  const atRisk = useKeyAtRisk(client);
+  const unnamed = canWrite && members.some((member) => isMe(member.user) && member.name === "");
+  const link = ({ name, label }: Entry) => (
+    <a
+      key={name}
+      href={routeTo(name)}
+      aria-label={label}
+      aria-description={name === "chat" && unread > 0 ? `${unread} unread` : name === "settings" && atRisk ? keyAtRisk : undefined}
+      title={name === "settings" && atRisk ? keyAtRisk : undefined}
+      aria-current={name === current?.name ? "page" : undefined}
+    >
+      <Icon name={name} />
+      <span class="label">{label}</span>
+      {name === "chat" && unread > 0 && <span class="badge">{unread}</span>}
+      {name === "settings" && atRisk && <span class="badge warn">!</span>}
+    </a>
+  );
+  const others = sections.slice(inBar);
+  return (
+    <header class="sidebar">
+      <div class="brand">
+        <Icon name="logo" />
+        <span>{title}</span>
+      </div>
+      <nav aria-label="Sections">
+        {sections.slice(0, inBar).map(link)}
+        <More hasCurrent={others.some((entry) => entry === current)} warning={atRisk ? keyAtRisk : undefined}>
+          {others.map(link)}
+        </More>
+      </nav>
+      <a class="me" href={routeTo("members")}>
+        <Avatar user={client.identity} />
+        <span>
+          <strong>{nameOf(client.identity)}</strong>
+          {unnamed ? <small class="accent">Set your name</small> : <small class="role">{role}</small>}
+        </span>
+      </a>
+      <Connection status={status} />
+    </header>
+  );
+}
+
+/** On a wide screen, only its links. On a phone, a button that shows them until the user chooses one or turns elsewhere. */
+function More(props: { hasCurrent: boolean; warning?: string; children: ComponentChildren }) {
+  const [open, setOpen] = useState(false);
+  const whole = useRef<HTMLDivElement>(null);
+  const button = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (!open) return;
+    const closeIfOutside = (event: Event) => whole.current?.contains(event.target as Node) || setOpen(false);
+    const listening = new AbortController();
+    for (const type of ["pointerdown", "focusin"]) addEventListener(type, closeIfOutside, { signal: listening.signal });
+    return () => listening.abort();
+  }, [open]);
+  const close = () => {
+    if (open) button.current?.focus();
+    setOpen(false);
+  };
+  return (
+    <div class="more" ref={whole} onKeyDown={(event) => event.key === "Escape" && close()}>
+      <button
+        ref={button}
+        class={props.hasCurrent ? "current" : undefined}
+        aria-label="More"
+        aria-description={props.warning}
+        aria-expanded={open}
+        onClick={() => setOpen(!open)}
+      >
+        <Icon name="more" />
+        <span class="label">More</span>
+        {props.warning && <span class="badge warn">!</span>}
+      </button>
+      <div onClick={close}>{props.children}</div>
+    </div>
+  );
+}

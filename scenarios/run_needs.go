@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/agents/assist"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
@@ -73,17 +74,22 @@ func modelJobs(s *Scenario) (jobs []string) {
 
 // agentJobs returns the jobs of pretrained models that a built-in agent may run with these arguments.
 func agentJobs(agent string, args map[string]any) []string {
+	allowed := assist.Allowed(args)
+	only := func(usable ...string) []string {
+		return slices.DeleteFunc(usable, func(job string) bool { return !slices.Contains(allowed, job) })
+	}
+	embeds := slices.Contains(allowed, gpu.TextEmbedMultilingual)
 	switch {
-	case args["models"] == true && slices.Contains([]string{"search", "roomsearch", "linker"}, agent):
-		return []string{gpu.TextEmbedMultilingual}
-	case args["models"] == true && slices.Contains([]string{"writer", "course", "digest"}, agent):
-		return []string{gpu.TextInstruct}
-	case args["models"] == true && (agent == "triage" || agent == "summary"):
-		return []string{gpu.TextEmbedMultilingual, gpu.TextInstruct}
+	case embeds && slices.Contains([]string{"search", "roomsearch", "linker"}, agent):
+		return only(gpu.TextEmbedMultilingual)
+	case slices.Contains([]string{"writer", "course", "digest"}, agent):
+		return only(gpu.TextInstruct)
+	case agent == "summary" && args["generate"] == true:
+		return append(only(gpu.TextEmbedMultilingual), gpu.TextGenerate)
+	case agent == "triage", agent == "summary":
+		return only(gpu.TextEmbedMultilingual, gpu.TextInstruct)
 	case agent == "search", agent == "roomsearch" && args["semantic"] == true:
 		return []string{gpu.TextEmbed}
-	case agent == "summary" && args["generate"] == true:
-		return []string{gpu.TextGenerate}
 	}
 	return nil
 }

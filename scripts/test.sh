@@ -55,7 +55,7 @@ stage_release() { go_test -count=1 ./internal/release/... && go_test -count=1 -r
 stage_docs() { go_test -count=1 ./internal/doctest; }
 
 stage_modules() {
-  go -C sim/runner/internal/agents run ../../../../internal/jobs/build -check && go -C internal/jobs/parsers run ../build -check
+  go -C internal/jobs/agents run ../build -check && go -C internal/jobs/parsers run ../build -check
 }
 
 stage_scenarios() {

@@ -29,7 +29,7 @@ pack "$(go list -m -f '{{.Dir}}' github.com/klippa-app/go-pdfium)/webassembly/pd
 pack "$modules/onnxruntime-web/dist/ort-wasm-simd-threaded.wasm" onnxruntime
 pack "$modules/onnxruntime-web/dist/ort-wasm-simd-threaded.asyncify.wasm" onnxruntime-webgpu
 publish internal/jobs/parsers/guest.wasm.gz markup.wasm.gz
-for agent in sim/runner/internal/agents/*.wasm.gz; do
+for agent in internal/jobs/agents/*.wasm.gz; do
   # The extra field of the gzip header is the module's SHA-256.
   publish "$agent" "agents/$(od -An -v -tx1 -j12 -N32 "$agent" | tr -d ' \n').wasm.gz"
 done

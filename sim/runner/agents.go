@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"sync"
 
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/agents"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/sandbox"
 	"github.com/lifegraph-os/lgos-sim/node/agent"
-	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/agents"
 	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/hostile"
 )
 

@@ -13,10 +13,10 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/agents"
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 	"github.com/lifegraph-os/lgos-sim/node/agent/guest"
-	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/agents"
 )
 
 // drive runs a built-in agent to its end. It answers queries with a view, and inferences with a function. It returns the
@@ -208,4 +208,34 @@ func FuzzGuestCBOR(f *testing.F) {
 			t.Fatalf("%x became %x", x, y)
 		}
 	})
+}
+
+// TestAgentsFallBack gives the agents models that fail. Each must still finish, and name the heuristic that it used.
+func TestAgentsFallBack(t *testing.T) {
+	slow.Skip(t) // it compiles several Go modules
+	failing := func(model string, input []byte) []byte {
+		if model == gpu.Classify {
+			return classify(model, input)
+		}
+		return nil
+	}
+	view := threadOf("The build is broken.", "Please fix the build.")
+	view["messages"] = view.Maps("threads")[0]["messages"]
+	view["goals"] = []any{guest.Map{"goal": []byte("g"), "title": "Fix the build"}, guest.Map{"goal": []byte("h"), "title": "A faster build"}}
+	view["exists"] = true
+	view["blocks"] = []any{guest.Map{"block": []byte("b"), "text": "The build is red. The build is"}}
+	args := guest.Map{
+		"models": true, "channel": []byte("c"), "thread": []byte("t"), "element": []byte("g"), "block": []byte("b"), "query": "fix", "phrase": "fix",
+	}
+	for name, wanted := range map[string][]string{
+		"triage": {"SumBasic", "perceptron", "frequent words"}, "summary": {"by TextRank"}, "search": {"BM25", "Please fix"},
+		"roomsearch": {"lexical", "Please fix"}, "linker": {"shared words", "A faster build"}, "writer": {"n-grams", "red."},
+	} {
+		_, o, _ := drive(t, name, args, view, failing)
+		for _, part := range wanted {
+			if o.Action != agent.Finish || !bytes.Contains(o.Data, []byte(part)) {
+				t.Errorf("%s: %s %q, want an output with %q", name, o.Action, o.Data, part)
+			}
+		}
+	}
 }

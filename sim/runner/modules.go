@@ -5,9 +5,9 @@ package runner
 import (
 	"sync"
 
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/agents"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/parsers"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/sandbox"
-	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/agents"
 )
 
 // All runs of a process share these. They load nothing before the first job.

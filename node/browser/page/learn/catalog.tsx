@@ -6,7 +6,7 @@ import { options } from "../records/fields.tsx";
 import { Group, Meter, Tag } from "../records/parts.tsx";
 import { routeTo, useSpace, useView } from "../state.ts";
 import type { DocumentCard } from "../views.ts";
-import { count, Empty } from "../widgets.tsx";
+import { count, Empty, maxTitle } from "../widgets.tsx";
 import { describeStanding, NextStep } from "./progress.tsx";
 import { type Course, limit } from "./views.ts";
 
@@ -32,6 +32,7 @@ export function Catalog({ courses }: { courses: Course[] }) {
             </ul>
           )}
           {canWrite && <FromDocument />}
+          {canWrite && <FromTopic />}
         </div>
       </div>
     </>
@@ -66,11 +67,25 @@ export function useDocumentChoice() {
   return { field, document: documents.find(({ document }) => hex(document) === choice)?.document };
 }
 
+function show(course: unknown): void {
+  if (course instanceof Uint8Array) location.hash = routeTo("learn", course);
+}
+
+function FromTopic() {
+  const [topic, setTopic] = useState("");
+  return (
+    <Group title="Draft an outline">
+      <p class="muted">A small language model names the lessons for a topic in English. You write their content.</p>
+      <div class="record-adder">
+        <input aria-label="Topic" placeholder="Topic" maxLength={maxTitle} value={topic} onInput={(event) => setTopic(event.currentTarget.value)} />
+        {topic.trim() && <AgentButton label="Draft the outline" agent="course" args={{ topic: topic.trim() }} done={({ course }) => show(course)} />}
+      </div>
+    </Group>
+  );
+}
+
 function FromDocument() {
   const { field, document } = useDocumentChoice();
-  const show = (course: unknown) => {
-    if (course instanceof Uint8Array) location.hash = routeTo("learn", course);
-  };
   return (
     <Group title="Make a course from a document">
       <p class="muted">An agent turns the document's headings into modules and lessons. You become the teacher, and can change them all.</p>

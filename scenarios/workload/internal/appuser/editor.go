@@ -58,7 +58,10 @@ func (u *editorUser) work(s *Session, v View) {
 	document := v.Bytes("document")
 	if block, ok := Pick(s, editorTextBlocks(v)); ok && s.Agents && !u.assisted {
 		u.assisted = true
-		s.RunAgent("writer", Fields{"document": document, "block": block.Bytes("block")}, func(View) { s.Count(editorAssisted) })
+		s.RunAgent("writer", Fields{"document": document, "block": block.Bytes("block")}, func(View) {
+			s.Count(editorAssisted)
+			s.RunAgent("linker", Fields{"element": document}, nil)
+		})
 	}
 	switch choice := s.Rand().IntN(44); {
 	case choice == 40:

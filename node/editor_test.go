@@ -200,6 +200,27 @@ func TestCharactersNameTextAndGuardEdits(t *testing.T) {
 	w.edit(0, 0, "delete", object{"expect": characters(0)})
 }
 
+// TestCommentsNameTheirEnds: the ends are those of the quoted text that is left, also after a split.
+func TestCommentsNameTheirEnds(t *testing.T) {
+	w := newWriters(t)
+	w.create(paragraph("ab ab ab"))
+	block := w.view(0, object{"characters": true})["blocks"].([]any)[0].(object)
+	comment := object{"document": w.document, "block": block["block"], "at": 3, "length": 4, "text": "why?", "expect": block["characters"]}
+	w.write(0, "add_comment", comment)
+	w.edit(0, 0, "type", object{"at": 3, "length": 1})
+	w.edit(0, 0, "split", object{"at": 4})
+	character := func(offset byte) []byte { return append(bytes.Clone(w.document[:8]), 0, 0, 0, offset, 0, 0, 0, 1) }
+	got, _ := w.view(0, object{"characters": true})["comments"].([]any)[0].(object)["ends"].([]byte)
+	want := slices.Concat(character(5), character(7))
+	if !bytes.Equal(got, want) {
+		t.Errorf("ends (want %x, got %x)", want, got)
+	}
+	_, denial := w.try(0, "add_comment", comment)
+	if !strings.Contains(fmt.Sprint(denial), "not-found") {
+		t.Errorf("a comment on changed characters (want not-found, got %v)", denial)
+	}
+}
+
 func TestMergeTakesOnlyTheChangesThatItFollows(t *testing.T) {
 	w := newWriters(t)
 	w.create(paragraph("base"))

@@ -10,6 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/sessionapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/storageapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/taskapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/carets"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/chat"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/common"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/editor"
@@ -50,6 +51,8 @@ func modules() []module.Module {
 		learn.Module(),
 		editor.Module(),
 		editor.HistoryModule(),
+		editor.ImageModule(),
+		carets.Module(),
 		common.Module(),
 		hub.Module(),
 		subscriptionapp.Module(),

@@ -19,7 +19,7 @@ func aboutSharedWork(request string) bool {
 		return false
 	}
 	nouns := strings.Fields(`channel project link feed room member device call
-		document op edit blocks section suggestion branch version
+		document op edit blocks section suggestion branch version image
 		goal milestone task from event resource dependency
 		course module lesson assignment prerequisite
 		profile space policy role plan subscription invitation`)

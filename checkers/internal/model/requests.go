@@ -136,7 +136,7 @@ func (b *History) onRequest(e *sim.Event, in *step.Request) {
 const ContentSchema = 5
 
 func (b *History) contentBytes(r *Request) int {
-	if r.Kind != "offer_file" && r.Kind != "add_attachment" || truth.SchemaIn(b.Truth.Host(r.Host), r.Life) < ContentSchema {
+	if !slices.Contains([]string{"offer_file", "add_attachment", "add_image"}, r.Kind) || truth.SchemaIn(b.Truth.Host(r.Host), r.Life) < ContentSchema {
 		return 0
 	}
 	var fields struct {

@@ -112,6 +112,7 @@ var table = map[string]Kind{
 	"undo_edit":              {Schema: 5, Sealable: true},
 	"redo_edit":              {Schema: 5, Sealable: true},
 	"restore_blocks":         {Schema: 5, Sealable: true},
+	"add_image":              {Schema: 5, Sealable: true},
 
 	// Messenger.
 	"create_room":        application(),

@@ -11,7 +11,7 @@ func Lasting(name string) bool {
 		"create_room", "rename_room", "delete_room", "add_room_member", "remove_room_member",
 		"register_device", "remove_device", "start_call", "join_call", "stay_in_call", "leave_call",
 
-		"create_document", "rename_document", "delete_document", "ingest_file",
+		"create_document", "rename_document", "delete_document", "ingest_file", "add_image",
 		"apply_block_op", "undo_edit", "redo_edit", "restore_blocks", "lock_logical_section", "unlock_logical_section",
 		"suggest_block_op", "accept_suggestion", "reject_suggestion",
 		"create_branch", "review_branch", "merge_branch", "reject_branch", "save_version",

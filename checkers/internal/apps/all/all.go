@@ -37,6 +37,7 @@ func Catalog(extra ...apps.App) *apps.Catalog {
 		goals.App(),
 		learn.App(),
 		editor.App(),
+		editor.Carets(),
 		common.App(),
 		hub.App(),
 		subscription.App(),

@@ -52,7 +52,7 @@ func App() apps.App {
 				},
 				ForAgents: true,
 				Required:  document, Optional: apps.Fields{"as_of": line, "limit": limit}, Render: viewDocument,
-				Conditional: []string{"blocks[].placeholder", "blocks[].characters", "blocks[].start"},
+				Conditional: []string{"blocks[].placeholder", "blocks[].characters", "blocks[].start", "comments[].ends"},
 			},
 			"get_document_subgraph": {
 				About:     "Shows the vertices and relations of a document's main line.",
@@ -104,7 +104,11 @@ func types() map[string]model.VertexRules {
 		"long_marks": {{Who: model.AnyWriter, Codes: []uint64{model.AddValue}}},
 	}
 	contained := relations{"block_of": to("", model.CreatingOp)}
+	image := vertex(0, fixed("hash"), relations{"image_of": to("Document", model.CreatingOp)})
+	image.FromSchema = model.ContentSchema
 	return map[string]model.VertexRules{
+		"DocumentImage": image,
+
 		"Document": vertex(creatorOrAdmin, apps.Registers(content, model.AnyWriter, "title"), nil),
 		"Section":  vertex(model.AnyWriter, apps.Registers(fixed("node"), model.AnyWriter, "title"), contained),
 		"Block":    vertex(0, fixed("node"), contained),
@@ -182,6 +186,7 @@ func writes() map[string]apps.WriteSpec {
 			Since:    changesSchema, Required: apps.Fields{"document": id, "edit": apps.BytesOf(32)}, Names: inDocument,
 			Denial: noDeletion, Effect: restored,
 		},
+		"add_image": addImage(),
 		"lock_logical_section": {
 			About:    "Shows others that the user works on a section. It prevents no edit.",
 			Meanings: apps.Meanings{"section": "the section"},

@@ -61,6 +61,8 @@ func (o *oracle) checkOutcome(f *apps.Facts, x *fetch, end sim.End) {
 		return
 	case x.Kind == "fetch_image" && !slices.Contains(u.images, apps.As[apps.Values](x.Body).Text("src")):
 		excuse = "no such image"
+	case u.Kind == "add_image" && !x.done && o.mayFetchAnother(x, u):
+		excuse = "the host may have taken the image from another operation"
 	case !x.done && mayBeGone(f, u, x.endedAt):
 		excuse = "deleted meanwhile"
 	case strings.Contains(x.why, "withdrawn") && o.accessMayChange(x.Space, x.endedAt):
@@ -84,6 +86,13 @@ func (o *oracle) checkOutcome(f *apps.Facts, x *fetch, end sim.End) {
 	o.checkKept(where, x, u)
 }
 
+// mayFetchAnother reports whether the host of a fetch may have looked for an added image elsewhere: in another addition of it, or
+// among the document's imported images while it lacked the addition.
+func (o *oracle) mayFetchAnother(x *fetch, u *upload) bool {
+	imported := o.byOp[apps.CreatorOf(u.elements[1][:])] != nil
+	return imported || len(o.additionsOf(x.Request)) > 1
+}
+
 // checkLimit checks a fetch that was denied for a limit against the fetches that its host has begun and not ended.
 func (o *oracle) checkLimit(at time.Duration, r *model.Request) {
 	maxPieces, maxRequests := o.Truth.Limit(r.Host, r.Life, truth.FetchedFiles), o.Truth.Limit(r.Host, r.Life, truth.FetchRequests)
@@ -94,7 +103,7 @@ func (o *oracle) checkLimit(at time.Duration, r *model.Request) {
 			requests++
 		}
 	}
-	delete(others, fetchedBy(r))
+	delete(others, o.fetchedBy(r))
 	o.served.Check()
 	if len(others) < maxPieces && requests < maxRequests {
 		o.served.Fail(apps.OnRequest(at, r), "host %d denied request %d (%s) for a limit, although it was fetching only %d other files for %d requests",

@@ -1,10 +1,11 @@
-// Package files checks the promises about the content of Messenger's files, of attachments and of imported images: that
+// Package files checks the promises about the content of Messenger's files, of attachments and of images: that
 // it is fetched as it was given, kept once it is durable, and released once it is deleted (NODE-4, REP-3).
 package files
 
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -35,7 +36,7 @@ func App() apps.App {
 		"fetch_attachment": request(apps.Fields{"attachment": apps.ElementID}).Described(
 			"Fetches the data of an attachment, or resumes that. Needs release 5.", apps.Meanings{"attachment": "the attachment"}),
 		"fetch_image": request(apps.Fields{"document": apps.ElementID, "src": imageAddress}).Described(
-			"Fetches an image of a document that ingest_file made. Needs release 5.",
+			"Fetches an image of a document, which ingest_file or add_image has stored. Needs release 5.",
 			apps.Meanings{"document": "the document", "src": "the image's address, sha256: and 64 hexadecimal digits"}),
 	}}
 }
@@ -61,9 +62,9 @@ func hashIn(src string) []byte {
 type upload struct {
 	*model.Request
 	op        *model.Operation
-	elements  []apps.ID // its own vertex, and the room or message that it is in
+	elements  []apps.ID // its own vertex, and the room, message or document that it is in
 	size      int       // a lower bound
-	images    []string  // of a document: the addresses of those that were kept
+	images    []string  // of an import or an added image: the addresses of those that were kept
 	durableAt time.Duration
 	holders   []holder
 }
@@ -123,7 +124,7 @@ func newOracle(env apps.Env, t *report.Table) apps.Oracle {
 func (o *oracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply) {
 	at := max(e.Key.At, 1)
 	switch r.Kind {
-	case "offer_file", "add_attachment":
+	case "offer_file", "add_attachment", "add_image":
 		o.onWrite(at, r, reply.Status)
 	case "keep_file":
 		if reply.Status == step.Accepted {
@@ -162,10 +163,13 @@ func (o *oracle) onWrite(at time.Duration, r *model.Request, status step.Status)
 		return
 	}
 	u, fields := o.add(at, r, r.Op, len(dataOf(r))), apps.As[apps.Values](r.Body)
-	for _, container := range []string{"room", "message"} {
+	for _, container := range []string{"room", "message", "document"} {
 		if u != nil && fields.Has(container) {
 			u.elements = append(u.elements, fields.Element(container))
 		}
+	}
+	if u != nil && r.Kind == "add_image" {
+		u.images = []string{fmt.Sprintf("sha256:%x", sha256.Sum256(dataOf(r)))}
 	}
 }
 
@@ -199,16 +203,31 @@ func (o *oracle) onIngested(at time.Duration, r *model.Request, got apps.Values)
 	}
 }
 
-// fetchedBy returns the element whose content a request fetches.
-func fetchedBy(r *model.Request) apps.ID {
+// fetchedBy returns the element whose content a request fetches. For an image that several users have added, that is the last.
+func (o *oracle) fetchedBy(r *model.Request) apps.ID {
 	field := map[string]string{"fetch_file": "file", "fetch_attachment": "attachment", "fetch_image": "document"}[r.Kind]
+	added := o.additionsOf(r)
+	if len(added) > 0 {
+		return added[len(added)-1].elements[0]
+	}
 	return apps.As[apps.Values](r.Body).Element(field)
+}
+
+// additionsOf returns the uploads by add_image of the image that a request fetches.
+func (o *oracle) additionsOf(r *model.Request) (all []*upload) {
+	fields := apps.As[apps.Values](r.Body)
+	for _, u := range o.uploads {
+		if u.Kind == "add_image" && u.images[0] == fields.Text("src") && u.elements[1] == fields.Element("document") {
+			all = append(all, u)
+		}
+	}
+	return all
 }
 
 func (o *oracle) onFetched(at time.Duration, r *model.Request, got apps.Values) {
 	x := o.byRequest[r]
 	if x == nil {
-		x = &fetch{Request: r, element: fetchedBy(r)}
+		x = &fetch{Request: r, element: o.fetchedBy(r)}
 		o.byRequest[r] = x
 		o.fetches = append(o.fetches, x)
 	}

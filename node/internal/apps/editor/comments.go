@@ -23,14 +23,13 @@ func locate(body *crdt.Text, cursor []byte) (document.Run, bool) {
 	return document.Run{From: int(body.Before(crdt.Cursor(cursor))), To: int(to)}, known
 }
 
-// in returns the part of a leaf's text that is quoted. A leaf that has both ends may consist of distant parts of the body.
-func (q quotation) in(leaf *document.Block) string {
+// in returns the parts of a leaf's text that are quoted. A leaf that has both ends may consist of distant parts of the body.
+func (q quotation) in(leaf *document.Block) (parts []span) {
 	begin, end := min(q.first.From, q.last.From), max(q.first.To, q.last.To)
 	if !slices.ContainsFunc(leaf.Runs, func(r document.Run) bool { return r.From <= end && begin <= r.To }) {
-		return ""
+		return nil
 	}
-	var quoted []rune
-	text, offset := []rune(leaf.Text), 0
+	offset := 0
 	from, to := -1, -1
 	for _, r := range leaf.Runs {
 		if from < 0 && r.From <= q.first.From && q.first.To <= r.To {
@@ -41,15 +40,21 @@ func (q quotation) in(leaf *document.Block) string {
 		}
 		start, end := max(q.first.From, r.From), min(q.last.To, r.To)
 		if start < end {
-			quoted = append(quoted, text[offset+start-r.From:offset+end-r.From]...)
+			parts = append(parts, span{offset + start - r.From, offset + end - r.From})
 		}
 		offset += r.To - r.From
 	}
-	if 0 <= from && from <= to {
-		return string(text[from:to])
+	switch {
+	case from < 0 || to < from:
+		return parts
+	case from == to:
+		return nil
 	}
-	return string(quoted)
+	return []span{{from, to}}
 }
+
+// span is a range of a leaf's text that is not empty.
+type span struct{ from, to int }
 
 // commentCard shows a comment with what is left of the text that it is about, and the block in which that begins.
 type commentCard struct {
@@ -59,10 +64,11 @@ type commentCard struct {
 	Resolved bool        `cbor:"resolved"`
 	Block    *op.Element `cbor:"block"`
 	Quote    string      `cbor:"quote"`
+	Ends     []byte      `cbor:"ends,omitempty"` // the identities of the first and the last character of that text
 }
 
 // commentCards shows some comments in a line.
-func commentCards(s *kit.Space, x snapshot, comments []op.Element) (cards []commentCard) {
+func commentCards(s *kit.Space, x snapshot, comments []op.Element, withEnds bool) (cards []commentCard) {
 	if len(comments) == 0 {
 		return nil
 	}
@@ -73,7 +79,10 @@ func commentCards(s *kit.Space, x snapshot, comments []op.Element) (cards []comm
 			first, known := locate(body, c.from)
 			last, alsoKnown := locate(body, c.to)
 			if known && alsoKnown {
-				card.Block, card.Quote = x.quote(quotation{first, last})
+				x.quote(&card, quotation{first, last}, body)
+			}
+			if !withEnds {
+				card.Ends = nil
 			}
 			cards = append(cards, card)
 		}
@@ -98,25 +107,27 @@ func commentOf(s *kit.Space, e op.Element) *storedComment {
 	})
 }
 
-// quote returns the block in which what is left of a quotation begins, or nil, and the start of that text.
-func (x snapshot) quote(about quotation) (block *op.Element, text string) {
+// quote fills in what is left of a quotation: the block in which it begins, the start of its text, and its ends.
+func (x snapshot) quote(card *commentCard, about quotation, body *crdt.Text) {
+	character := func(leaf *document.Block, at int) []byte {
+		return document.CharactersOf(body, &document.Block{Runs: leaf.Range(at, 1)})
+	}
 	var quoted []string
-	size := 0
+	var first []byte
 	for _, leaf := range x.quotedLeaves(about) {
-		part := about.in(leaf)
-		if part == "" {
+		parts := about.in(leaf)
+		if len(parts) == 0 {
 			continue
 		}
-		if block == nil {
-			block = &leaf.ID
+		if card.Block == nil {
+			card.Block = &leaf.ID
+			first = character(leaf, parts[0].from)
 		}
-		quoted = append(quoted, part)
-		size += len(part)
-		if size >= document.MaxTitle {
-			break
-		}
+		card.Ends = slices.Concat(first, character(leaf, parts[len(parts)-1].to-1))
+		text := []rune(leaf.Text)
+		quoted = append(quoted, strings.Join(kit.Each(parts, func(p span) string { return string(text[p.from:p.to]) }), ""))
 	}
-	return block, document.AsTitle(strings.Join(quoted, "\n"))
+	card.Quote = document.AsTitle(strings.Join(quoted, "\n"))
 }
 
 // quotedLeaves returns the leaf that has both ends of a quotation, or else all leaves.
@@ -134,6 +145,10 @@ func (x snapshot) quotedLeaves(q quotation) []*document.Block {
 
 func addComment(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	return edit(s, a, d, mainLine(a.Element("document")), true, func(e *blockEdit) error {
+		err := e.checkExpected()
+		if err != nil {
+			return err
+		}
 		runs, err := e.nonEmptyRange()
 		if err != nil {
 			return err

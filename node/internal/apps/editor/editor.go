@@ -84,13 +84,13 @@ func types() []kit.Type {
 func writes() map[string]kit.Write {
 	doc, title := kit.Element(document.DocumentType), kit.Text(1, document.MaxTitle)
 	block, position := kit.Bytes(len(op.Element{}), len(op.Element{})), kit.Int(0, 1<<30)
-	content := kit.Text(1, maxContentBytes).Optional()
+	content, expect := kit.Text(1, maxContentBytes).Optional(), kit.Bytes(0, maxExpectBytes).Optional()
 	blockOp := func(more kit.Fields) kit.Fields {
 		maps.Copy(more, kit.Fields{
 			"document": doc, "op": kit.OneOf(slices.Concat(firstOps(), laterOps())...), "block": block,
 			"last": block.Optional(), "to": block.Optional(),
 			"at": position.Optional(), "length": position.Optional(), "text": kit.Text(0, maxContentBytes).Optional(),
-			"content": content, "before": kit.Bool().Optional(),
+			"content": content, "before": kit.Bool().Optional(), "expect": expect,
 			"mark": kit.OneOf(document.MarkTypes()...).Optional(), "href": kit.Text(1, 2048).Optional(), "remove": kit.Bool().Optional(),
 		})
 		return more
@@ -100,17 +100,16 @@ func writes() map[string]kit.Write {
 		"rename_document": {Fields: kit.Fields{"document": doc, "title": title}, Draft: sets("document", "title")},
 		"delete_document": kit.Deletion("document", document.DocumentType),
 		"apply_block_op": {
-			Fields: blockOp(kit.Fields{
-				"branch": kit.Element(branchType).Optional(), "target": kit.Element().Optional(), "expect": kit.Bytes(0, maxExpectBytes).Optional(),
-			}),
-			Draft: applyBlockOp,
+			Fields: blockOp(kit.Fields{"branch": kit.Element(branchType).Optional(), "target": kit.Element().Optional()}),
+			Draft:  applyBlockOp,
 		},
 
 		"lock_logical_section":   {Fields: kit.Fields{"section": block}, Draft: lockSection},
 		"unlock_logical_section": kit.Deletion("lock", lockType),
 
 		"add_comment": {
-			Fields: kit.Fields{"document": doc, "block": block, "at": position, "length": position, "text": kit.Text(1, 2000)}, Draft: addComment,
+			Fields: kit.Fields{"document": doc, "block": block, "at": position, "length": position, "text": kit.Text(1, 2000), "expect": expect},
+			Draft:  addComment,
 		},
 		"resolve_comment": {Fields: kit.Fields{"comment": kit.Element(commentType), "resolved": kit.Bool()}, Draft: sets("comment", "resolved")},
 		"delete_comment":  kit.Deletion("comment", commentType),

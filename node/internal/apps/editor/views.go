@@ -89,7 +89,7 @@ func viewDocument(s *kit.Space, a kit.Args) kit.Object {
 		"content":     x.Root.Container(),
 		"blocks":      x.cards.render(s, x.Tree, cardFormOf(a)),
 		"sections":    sectionCards(s, x.Tree),
-		"comments":    commentCards(s, x, attached(commentOn, commentType)),
+		"comments":    commentCards(s, x, attached(commentOn, commentType), a.Bool("characters")),
 		"suggestions": cardsOf(s, "suggestion", attached(proposalFor, suggestionType), suggestionCardOf),
 		"branches":    cardsOf(s, "branch", attached(proposalFor, branchType), branchCardOf),
 		"versions":    cardsOf(s, "version", attached(versionOf, versionType), versionCardOf),

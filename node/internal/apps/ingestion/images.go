@@ -80,7 +80,7 @@ func hashOf(src string) []byte {
 	return hash
 }
 
-// ImageModule returns the module that fetches the images of ingested documents.
+// ImageModule returns the module that fetches the images of documents, whether they were imported or added.
 func ImageModule() module.Module {
 	m := module.Stateless("images", module.Handlers[Host]{"fetch_image": fetchImage})
 	m.MinProtocol = wire.V5
@@ -101,12 +101,20 @@ func fetchImage(h Host, r module.Request) error {
 	if !readable() {
 		return r.Wrap(step.DenyNotFound.Errorf("document is not one that you may read"))
 	}
-	ref, stored := kit.Read(h, r.Log).Content(doc)
-	if !stored {
-		return r.Wrap(step.DenyNotFound.Errorf("the document has no imported images"))
+	s, hash := kit.Read(h, r.Log), hashOf(a.Text("src"))
+	owner, added := document.AddedImage(s, doc, hash)
+	if !added {
+		owner = doc
 	}
-	return r.Wrap(h.Content().Fetch(content.Fetch{
-		Request: r, Op: doc.Op(), Ref: ref, Allowed: readable,
-		Extract: func(packed content.File) ([]byte, error) { return unpackImage(packed, hashOf(a.Text("src"))) },
-	}))
+	ref, stored := s.Content(owner)
+	if !stored {
+		return r.Wrap(step.DenyNotFound.Errorf("the document has no such image"))
+	}
+	extract := func(file content.File) ([]byte, error) {
+		if added {
+			return file.Verified(0, ref.Size, hash), nil
+		}
+		return unpackImage(file, hash)
+	}
+	return r.Wrap(h.Content().Fetch(content.Fetch{Request: r, Op: owner.Op(), Ref: ref, Allowed: readable, Extract: extract}))
 }

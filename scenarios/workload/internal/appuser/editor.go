@@ -2,11 +2,14 @@ package appuser
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 const (
@@ -24,7 +27,7 @@ func editorRoutine() Routine {
 	}
 }
 
-type editorUser struct{ assisted bool }
+type editorUser struct{ assisted, watchesCarets bool }
 
 func (u *editorUser) move(s *Session) {
 	s.Watch("view_documents", Fields{"limit": 6}, func(overview View) {
@@ -76,8 +79,10 @@ func (u *editorUser) work(s *Session, v View) {
 		editorBranch(s, v)
 	case choice < 31:
 		editorComment(s, v)
+		u.showPresence(s, v)
 	case choice < 34:
 		editorLock(s, v)
+		editorImage(s, v)
 	case choice < 38:
 		editorVersion(s, v)
 	case choice == 38:
@@ -246,6 +251,35 @@ func editorComment(s *Session, v View) {
 		f["resolved"] = true
 		s.Write("resolve_comment", f, nil)
 	}
+}
+
+// showPresence shares a caret, and follows those of the others. Releases before 5 deny both.
+func (u *editorUser) showPresence(s *Session, v View) {
+	if !u.watchesCarets {
+		u.watchesCarets = true
+		s.Request("view_carets", Fields{"subscribe": true}, func(r *step.Reply) bool { return r.Status != step.Shown })
+	}
+	s.Read("share_caret", Fields{"document": v.Bytes("document"), "caret": fmt.Sprint("at ", s.Now()) + s.Canary()}, func(View) {})
+}
+
+// editorImage fetches the image of a block that editorImage has added, or else adds one. Releases before 5 deny both.
+func editorImage(s *Session, v View) {
+	document := v.Bytes("document")
+	for _, block := range v.Map("content").Maps("content") {
+		if block.Map("attrs").Text("alt") == "photo" {
+			fetchContent(s, "fetch_image", Fields{"document": document, "src": block.Map("attrs").Text("src")}, func() { s.Count(imagesFetched) })
+			return
+		}
+	}
+	anchor, ok := Pick(s, v.Maps("blocks"))
+	if !ok {
+		return
+	}
+	data := fileData(s, 20_000)
+	s.Write("add_image", Fields{"document": document, "data": data}, func([]byte) {
+		image := editorWith(Fields{"src": fmt.Sprintf("sha256:%x", sha256.Sum256(data)), "alt": "photo"}, editorNode("image"))
+		s.Write("apply_block_op", Fields{"document": document, "block": anchor.Bytes("block"), "op": "insert", "content": editorJSON(image)}, nil)
+	})
 }
 
 func editorLock(s *Session, v View) {

@@ -1,0 +1,9 @@
+about: Another user's caret is shown as the viewer's own.
+file: node/internal/apps/carets/carets.go
+find: "shownCaret{r.user, doc, caret}"
+replace: "shownCaret{s.Me, doc, caret}"
+scenario: editor-day
+nodes: 24
+caught_by: convergence
+property: convergence/carets-as-shared
+silent: [policy, agreement, delivery, durability]

@@ -1,10 +1,8 @@
-import { useEffect, useState } from "preact/hooks";
-import type { Fields } from "../../src/client.ts";
 import { hex } from "../bytes.ts";
-import { report, useSpace, useWrite } from "../state.ts";
+import { useSpace, useWrite } from "../state.ts";
 import type { Deletion } from "../views.ts";
 import { count } from "../widgets.tsx";
-import { viewFields } from "./stored.ts";
+import { useFollowing } from "./workspace.ts";
 
 const maxShown = 300;
 
@@ -18,13 +16,8 @@ function excerpt({ blocks }: Deletion): string {
 export function DeletedBlocks({ document }: { document: Uint8Array }) {
   const { client, canWrite, nameOf } = useSpace();
   const write = useWrite();
-  const [deletions, setDeletions] = useState<Deletion[]>();
-  // A subscription of its own could not be ended, and would cost every later keystroke. So this follows the editor's.
-  useEffect(() => {
-    const show = (body: Fields) => setDeletions(body.deletions as unknown as Deletion[] | undefined);
-    const load = () => void client.read("view_deleted_blocks", { document, limit: 50 }).then(show, (error) => report("list the deleted blocks", error));
-    return client.subscribe("view_document", viewFields(document), load);
-  }, []);
+  const read = async () => (await client.read("view_deleted_blocks", { document, limit: 50 })).deletions as unknown as Deletion[] | undefined;
+  const deletions = useFollowing("list the deleted blocks", read, []);
   if (!deletions) return null;
   if (deletions.length === 0) return <p class="deleted muted">No blocks have been deleted from this document.</p>;
   return (

@@ -6,7 +6,7 @@ import { Selection } from "@tiptap/pm/state";
 import { StarterKit } from "@tiptap/starter-kit";
 import { isSafeLink } from "../links.ts";
 
-/** The graph has only an image's hash, so a labelled box stands for it. Nothing is fetched. */
+/** An image's address is its hash, so no HTML may load it. images.ts shows its content. */
 const ImageBox = Image.extend({
   parseHTML: () => [{ tag: 'div[role="img"][src^="sha256:"]' }],
   renderHTML({ node, HTMLAttributes }) {

@@ -1,11 +1,17 @@
 // The editors of this tab. One outlasts its section while it has edits that the node lacks, and its history until a reload.
 import { hex } from "../bytes.ts";
 import { explain, report, Shared } from "../state.ts";
+import { highlightPlugin } from "./highlights.ts";
 import { History } from "./history.ts";
+import { imagePlugin } from "./images.ts";
+import { type Line, lineClient } from "./lines.ts";
 import { type BoundEditor, createEditor } from "./surface.ts";
 import type { EditorClient, SaveState } from "./sync.ts";
 
 export interface Session extends BoundEditor {
+  key: string;
+  /** Its requests and views are those of the session's line. */
+  client: EditorClient;
   element: HTMLElement;
   save: Shared<SaveState>;
 }
@@ -21,8 +27,9 @@ function refused(action: string, why: unknown): void {
   report(action, explain(why).replace(/^href /, "its address ").replace(/^content(:| (?=would))\s*/, (_, colon) => (colon === ":" ? "" : "it ")));
 }
 
-export function openSession(client: EditorClient, id: Uint8Array): Session {
-  const key = hex(id);
+/** Without a line, the session edits the main one. */
+export function openSession(tab: EditorClient, id: Uint8Array, line?: Line): Session {
+  const key = hex(line?.id ?? id);
   const existing = sessions.get(key);
   if (existing) return existing;
   const history = histories.get(key) ?? new History();
@@ -36,18 +43,20 @@ export function openSession(client: EditorClient, id: Uint8Array): Session {
     else removeEventListener("beforeunload", warn);
     save.update(() => state);
   };
-  const session = { ...createEditor(element, client, id, { show, refused }, history), element, save };
+  const client = line ? lineClient(tab, id, line) : tab;
+  const session = { ...createEditor(element, client, id, { show, refused }, history), key, client, element, save };
+  session.editor.registerPlugin(highlightPlugin());
+  session.editor.registerPlugin(imagePlugin(session.editor, tab, id));
   sessions.set(key, session);
   return session;
 }
 
 /** Takes a session's editor off the page, and ends it once its edits are saved, unless it is shown again by then. */
-export async function leaveSession(id: Uint8Array, title: string): Promise<void> {
-  const key = hex(id);
-  const session = sessions.get(key);
-  session?.element.remove();
-  const problem = await session?.sync.idle();
-  if (!session || session.element.parentNode || sessions.get(key) !== session) return;
+export async function leaveSession(session: Session, title: string): Promise<void> {
+  const { key } = session;
+  session.element.remove();
+  const problem = await session.sync.idle();
+  if (session.element.parentNode || sessions.get(key) !== session) return;
   if (problem !== undefined) {
     report(`save your last changes to “${title}”, which wait in that document until you close this tab`, problem);
     return;

@@ -21,7 +21,7 @@ interface Listed {
 }
 
 /** Returns the fields of the editor's `view_document`. */
-export const viewFields = (document: Uint8Array): Fields => ({ document, characters: true, starts: false });
+export const viewFields = (document: Uint8Array): Fields => ({ document, characters: true, starts: false, limit: 1000 });
 
 /** A state of the document on the node. */
 export interface Stored {
@@ -68,7 +68,7 @@ function operationNumber(id: Uint8Array): number {
 /** An operation holds fewer characters than this. */
 const maxOffset = 1 << 17;
 
-function characterKeys(runs: Uint8Array): number[] {
+export function characterKeys(runs: Uint8Array): number[] {
   const keys: number[] = [];
   const numbers = new DataView(runs.buffer, runs.byteOffset, runs.length);
   for (let at = 0; at < runs.length; at += runBytes) {

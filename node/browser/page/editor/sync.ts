@@ -121,6 +121,11 @@ export class DocumentSync {
     return this.outbox.entries.length > 0 ? this.problem : undefined;
   }
 
+  /** Returns the fields with which a request refers to a block's text as the editor has it when it is idle. */
+  fieldsAbout(key: string): Fields {
+    return { document: this.document, block: this.stored?.blocks.get(key)?.listed.block, expect: charactersOf(this.stored, [key]) };
+  }
+
   close(): void {
     this.unsubscribe();
   }

@@ -1,16 +1,22 @@
 import type { ChainedCommands, Editor } from "@tiptap/core";
 import type { ComponentChild } from "preact";
 import { useEffect, useReducer } from "preact/hooks";
+import { clip } from "../bytes.ts";
 import { Icon } from "../icons.tsx";
 import { isSafeLink } from "../links.ts";
 import { report } from "../state.ts";
 import type { Direction } from "./history.ts";
-import type { DocumentSync } from "./sync.ts";
+import { chooseImages } from "./images.ts";
+import { beginDraft, useWorkspace, type Workspace } from "./workspace.ts";
 
 interface Tool {
   label: string;
   face: ComponentChild;
-  run: (chain: ChainedCommands, editor: Editor, sync: DocumentSync) => ChainedCommands;
+  run?: (chain: ChainedCommands, editor: Editor, workspace: Workspace) => ChainedCommands;
+  /** Takes the place of `run` in a tool that moves the focus out of the text. */
+  open?: (workspace: Workspace) => unknown;
+  /** Set if the node offers it only in the main line. */
+  mainOnly?: boolean;
   /** The arguments of `isActive`, for a tool that toggles. */
   active?: [name: string, attrs?: object];
 }
@@ -24,6 +30,11 @@ function editLink(chain: ChainedCommands, editor: Editor): ChainedCommands {
   return chain;
 }
 
+function describeImage(chain: ChainedCommands, editor: Editor): ChainedCommands {
+  const alt = prompt("Description of the image, for those who cannot see it", String(editor.getAttributes("image").alt ?? ""));
+  return alt === null ? chain : chain.updateAttributes("image", { alt: clip(alt.trim(), 2000) });
+}
+
 const heading = (level: 1 | 2 | 3): Tool => ({
   label: `Heading ${level}`,
   face: `H${level}`,
@@ -32,8 +43,8 @@ const heading = (level: 1 | 2 | 3): Tool => ({
 });
 
 function travel(direction: Direction): Tool["run"] {
-  return (chain, _editor, sync) => {
-    sync.travel(direction);
+  return (chain, _editor, { session }) => {
+    session.sync.travel(direction);
     return chain;
   };
 }
@@ -49,6 +60,11 @@ const groups: Tool[][] = [
     { label: "Link", face: <Icon name="link" />, run: editLink, active: ["link"] },
   ],
   [
+    { label: "Comment", face: <Icon name="chat" />, open: (workspace) => beginDraft(workspace, "Comments"), mainOnly: true },
+    { label: "Suggest a change", face: <Icon name="edit" />, open: (workspace) => beginDraft(workspace, "Suggestions"), mainOnly: true },
+    { label: "Insert image", face: <Icon name="image" />, open: ({ session, document }) => chooseImages(session.editor, session.client, document) },
+  ],
+  [
     { label: "Bulleted list", face: <Icon name="bullets" />, run: (c) => c.toggleBulletList(), active: ["bulletList"] },
     { label: "Numbered list", face: <Icon name="numbers" />, run: (c) => c.toggleOrderedList(), active: ["orderedList"] },
     { label: "Quote", face: <Icon name="quote" />, run: (c) => c.toggleBlockquote(), active: ["blockquote"] },
@@ -56,8 +72,8 @@ const groups: Tool[][] = [
     { label: "Insert table", face: <Icon name="table" />, run: (c) => c.insertTable({ rows: 3, cols: 3 }) },
   ],
   [
-    { label: "Undo", face: <Icon name="undo" />, run: travel("undo") },
-    { label: "Redo", face: <Icon name="redo" />, run: travel("redo") },
+    { label: "Undo", face: <Icon name="undo" />, run: travel("undo"), mainOnly: true },
+    { label: "Redo", face: <Icon name="redo" />, run: travel("redo"), mainOnly: true },
   ],
 ];
 
@@ -69,29 +85,33 @@ const tableTools: Tool[] = [
   { label: "Delete table", face: <Icon name="trash" />, run: (c) => c.deleteTable() },
 ];
 
-export function Toolbar({ editor, sync, enabled }: { editor: Editor; sync: DocumentSync; enabled: boolean }) {
+const imageTools: Tool[] = [{ label: "Describe image", face: "Describe", run: describeImage }];
+
+export function Toolbar({ enabled }: { enabled: boolean }) {
+  const workspace = useWorkspace();
+  const { editor } = workspace.session;
   const [, redraw] = useReducer<number, unknown>((n) => n + 1, 0);
   useEffect(() => {
     editor.on("transaction", redraw);
     return () => void editor.off("transaction", redraw);
   }, [editor]);
-  const button = ({ label, face, run, active }: Tool) => (
+  const button = ({ label, face, run, open, active, mainOnly }: Tool) => (
     <button
       key={label}
       class="icon-button"
       aria-label={label}
       title={label}
       aria-pressed={active && editor.isActive(...active)}
-      disabled={!enabled}
+      disabled={!enabled || (mainOnly && workspace.line !== undefined)}
       onMouseDown={(event) => event.preventDefault()} // the text keeps the focus
-      onClick={() => run(editor.chain().focus(), editor, sync).run()}
+      onClick={() => (run ? run(editor.chain().focus(), editor, workspace).run() : open?.(workspace))}
     >
       {face}
     </button>
   );
   return (
     <div class="toolbar" role="group" aria-label="Formatting">
-      {[...groups, ...(editor.isActive("table") ? [tableTools] : [])].map((tools, i) => (
+      {[...groups, ...(editor.isActive("table") ? [tableTools] : []), ...(editor.isActive("image") ? [imageTools] : [])].map((tools, i) => (
         <span key={i}>{tools.map(button)}</span>
       ))}
     </div>

@@ -1,0 +1,93 @@
+// What several panels are made of.
+import type { ComponentChildren } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { utf8Length } from "../../bytes.ts";
+import { report, useSpace } from "../../state.ts";
+import { beginDraft, type Draft, useWorkspace } from "../workspace.ts";
+
+/** The node's limit for comments and reviews, in bytes. */
+export const maxRemark = 2000;
+
+/** Keeps the focus in the panel when the control that has it is about to go. */
+export const focusPanel = (): void => document.getElementById("document-panel")?.focus({ preventScroll: true });
+
+interface TextFormProps {
+  label: string;
+  /** The word on its button. */
+  action: string;
+  initial?: string;
+  /** In bytes. */
+  most?: number;
+  /** By default, any text but a blank one may be sent. */
+  accepts?: (text: string) => boolean;
+  /** Resolves to whether the form is done. */
+  send: (text: string) => Promise<boolean>;
+  close: () => void;
+}
+
+/** A field that takes the focus. Enter sends it, Shift+Enter starts a line, and Escape closes it. */
+export function TextForm({ label, action, initial = "", most = maxRemark, accepts = (text) => text.trim() !== "", send, close }: TextFormProps) {
+  const [text, setText] = useState(initial);
+  const [sending, setSending] = useState(false);
+  const field = useRef<HTMLTextAreaElement>(null);
+  useEffect(() => {
+    field.current?.focus();
+    field.current?.select();
+  }, []);
+  const finish = () => {
+    focusPanel();
+    close();
+  };
+  const submit = async () => {
+    if (sending || !accepts(text)) return;
+    if (utf8Length(text) > most) return report("send this", `it has more than ${most.toLocaleString("en")} bytes`);
+    setSending(true);
+    const done = await send(text);
+    setSending(false);
+    if (done) finish();
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.isComposing || (event.key !== "Escape" && (event.key !== "Enter" || event.shiftKey))) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (event.key === "Escape") finish();
+    else void submit();
+  };
+  return (
+    <div class="text-form">
+      <textarea ref={field} rows={2} aria-label={label} placeholder={label} value={text} onInput={(e) => setText(e.currentTarget.value)} onKeyDown={onKeyDown} />
+      <div class="actions">
+        <button class="primary" disabled={!accepts(text)} onClick={() => void submit()}>
+          {action}
+        </button>
+        <button onClick={finish}>Cancel</button>
+      </div>
+    </div>
+  );
+}
+
+/** The button that begins a panel's draft, or the form for that. */
+export function Drafting({ panel, label, form }: { panel: Draft["panel"]; label: string; form: (draft: Draft, close: () => void) => ComponentChildren }) {
+  const workspace = useWorkspace();
+  const draft = workspace.draft.use();
+  if (!useSpace().canWrite) return null;
+  if (workspace.line) return <p class="muted">{panel} belong to the main text. Go back to it to add one.</p>;
+  if (draft?.panel !== panel) return <button onClick={() => void beginDraft(workspace, panel)}>{label}</button>;
+  return (
+    <div class="entry active" key={JSON.stringify(draft.passage)}>
+      {draft.text && <q>{draft.text}</q>}
+      {form(draft, () => workspace.draft.update(() => undefined))}
+    </div>
+  );
+}
+
+/** The entries that need nothing more, folded away. */
+export function Closed({ label, children }: { label: string; children: ComponentChildren[] }) {
+  if (children.length === 0) return null;
+  return (
+    <details>
+      <summary>{`${label} (${children.length})`}</summary>
+      {children}
+    </details>
+  );
+}

@@ -4,6 +4,8 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/models"
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
@@ -11,6 +13,24 @@ import (
 func TestChat(t *testing.T) {
 	slow.Skip(t)
 	runWithAgents(t, "chat-screen.mjs")
+}
+
+// TestChatSearchByMeaning has a user allow the multilingual model, and find another's message in another language.
+func TestChatSearchByMeaning(t *testing.T) {
+	slow.Skip(t)
+	if models.RuledOut() != "" {
+		t.Skip(models.RuledOut())
+	}
+	prepare(t)
+	code, out := lgosSim(t, "models", "fetch", gpu.TextEmbedMultilingual)
+	if code != 0 {
+		t.Fatal(out)
+	}
+	err := runMake("web")
+	if err != nil {
+		t.Fatal(err)
+	}
+	run(t, "chat-meaning.mjs")
 }
 
 // TestHub has a user follow the dashboard into every application while another works, and both keep a team's feed.

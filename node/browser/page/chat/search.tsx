@@ -1,6 +1,7 @@
 // Finds messages by their words, through the node's queries, or by their meaning, through the agent `search`.
 import { useRef, useState } from "preact/hooks";
 import type { Client } from "../../src/client.ts";
+import { decodeFields } from "../../src/values.ts";
 import { useAgent } from "../agents/run.tsx";
 import { hex } from "../bytes.ts";
 import { Icon } from "../icons.tsx";
@@ -25,6 +26,8 @@ const maxShown = 240;
 interface Results {
   /** Empty after a search by meaning. */
   words: string[];
+  /** How the hits are sorted, in words for the user. */
+  order: string;
   hits: ChatMessage[];
   /** The hits that are not read yet, best or newest first. */
   rest: Uint8Array[];
@@ -39,10 +42,10 @@ async function findByWords(client: Client, words: string[], channel: Uint8Array 
   return (elements as Uint8Array[]).toReversed();
 }
 
-async function readMore(client: Client, { words, hits, rest }: Results): Promise<Results> {
+async function readMore(client: Client, { words, order, hits, rest }: Results): Promise<Results> {
   const replies = await Promise.all(rest.slice(0, hitsAtOnce).map((message) => client.read("view_message", { message })));
   const found = (replies as unknown as MessageView[]).flatMap((reply) => (reply.found ? reply.messages : []));
-  return { words, hits: [...hits, ...found], rest: rest.slice(hitsAtOnce) };
+  return { words, order, hits: [...hits, ...found], rest: rest.slice(hitsAtOnce) };
 }
 
 interface Props {
@@ -77,16 +80,18 @@ export function Search({ channel, channels, close, leave }: Props) {
   };
   const byWords = async () => {
     const words = [...new Set(query.split(/\s+/))];
-    return { words, hits: [], rest: await findByWords(client, words, within) };
+    return { words, order: "newest first", hits: [], rest: await findByWords(client, words, within) };
   };
   const byMeaning = async () => {
     const output = await agent.run("search by meaning", { query, limit: maxByMeaning, ...(within && { channel: within }) });
-    const hits = (output?.hits ?? []) as { message: Uint8Array }[];
-    return output && { words: [], hits: [], rest: hits.map(({ message }) => message) };
+    if (!output) return undefined;
+    const { hits, method } = output instanceof Uint8Array ? decodeFields(output as Uint8Array<ArrayBuffer>) : output;
+    const order = method === "BM25" ? "by their words, since the model could not run" : "closest in meaning first";
+    return { words: [], order, hits: [], rest: (hits as { message: Uint8Array }[]).map(({ message }) => message) };
   };
 
   const total = results ? results.hits.length + results.rest.length : 0;
-  const order = total > 1 ? `, ${results?.words.length ? "newest" : "closest in meaning"} first` : "";
+  const order = total > 1 ? `, ${results?.order}` : "";
   const outcome = total === 0 ? "No message was found" : count(total, "message") + order;
   return (
     <Panel label="Search" title="Search" close={close}>

@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import { isAllowed } from "../../jobs/models.ts";
 import type { Client, Fields } from "../../src/client.ts";
+import { decodeFields } from "../../src/values.ts";
 import { Icon } from "../icons.tsx";
 import { report, useSpace } from "../state.ts";
 import { embeddingJob, instructionJob, obtainModels } from "./models.tsx";
@@ -50,7 +51,7 @@ export function useAgent(agent: string): AgentRun {
       const reply = await client.read("run_agent", request);
       if (reply.failure === "deadline" && request.verify) throw new Error("too few of the members who lend their devices are online");
       if (reply.state !== "done") throw new Error(reply.why as string);
-      return reply.output as Fields;
+      return decodeFields(reply.output as Uint8Array<ArrayBuffer>);
     } catch (error) {
       report(action, error);
       return undefined;

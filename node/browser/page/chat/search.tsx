@@ -1,7 +1,6 @@
 // Finds messages by their words, through the node's queries, or by their meaning, through the agent `search`.
 import { useRef, useState } from "preact/hooks";
 import type { Client } from "../../src/client.ts";
-import { decodeFields } from "../../src/values.ts";
 import { useAgent } from "../agents/run.tsx";
 import { hex } from "../bytes.ts";
 import { Icon } from "../icons.tsx";
@@ -85,7 +84,7 @@ export function Search({ channel, channels, close, leave }: Props) {
   const byMeaning = async () => {
     const output = await agent.run("search by meaning", { query, limit: maxByMeaning, ...(within && { channel: within }) });
     if (!output) return undefined;
-    const { hits, method } = output instanceof Uint8Array ? decodeFields(output as Uint8Array<ArrayBuffer>) : output;
+    const { hits, method } = output;
     const order = method === "BM25" ? "by their words, since the model could not run" : "closest in meaning first";
     return { words: [], order, hits: [], rest: (hits as { message: Uint8Array }[]).map(({ message }) => message) };
   };

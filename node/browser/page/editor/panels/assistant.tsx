@@ -1,6 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { Fields } from "../../../src/client.ts";
-import { decodeFields } from "../../../src/values.ts";
 import { Hints } from "../../agents/hints.tsx";
 import { AgentButton, useAgent } from "../../agents/run.tsx";
 import { Icon } from "../../icons.tsx";
@@ -18,16 +17,12 @@ export function useHints(): Hint[] {
   return useMemo(() => hints.filter(({ kind }) => kind !== "completion"), [hints]);
 }
 
-/** The node passes an agent's output on as CBOR. */
-const decoded = (output: Fields): Fields => (output instanceof Uint8Array ? decodeFields(output as Uint8Array<ArrayBuffer>) : output);
-
 export function Assistant() {
   const { canWrite } = useSpace();
   const { document, line } = useWorkspace();
   const hints = useHints();
   const links = usePart("links");
-  const openCourse = (output: Fields) => {
-    const { course } = decoded(output);
+  const openCourse = ({ course }: Fields) => {
     if (course instanceof Uint8Array) location.hash = routeTo("learn", course);
   };
   return (
@@ -72,7 +67,7 @@ function Continuation() {
     if (block === undefined || chars.length === 0) return report("continue writing", "put the caret into a paragraph that you have begun");
     const output = await run("continue writing", { document, block: sync.fieldsAbout(block).block });
     if (!output) return;
-    const { text } = (decoded(output).completion ?? {}) as { text?: unknown };
+    const { text } = (output.completion ?? {}) as { text?: unknown };
     const words = typeof text === "string" ? text.trimEnd() : "";
     const before = `${chars.length > context ? "…" : ""}${textOf(chars.slice(-context))}`;
     const needsSpace = /\S$/.test(before) && /^[^\s.,;:!?)]/.test(words);

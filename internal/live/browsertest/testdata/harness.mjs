@@ -127,12 +127,13 @@ export class Profile {
   /** The paths that its pages have requested. */
   requested = [];
 
-  static async launch(name, {args = [], browser = 'chromium', executablePath = which(browser)} = {}) {
+  static async launch(name, {args = [], webgpu = false, browser = 'chromium', executablePath = which(browser)} = {}) {
     const profile = new Profile();
     profile.name = name;
+    const usual = webgpu ? [...chromiumArgs.filter(arg => !/gpu|rasterizer/.test(arg)), '--enable-unsafe-webgpu'] : chromiumArgs;
     const options = {executablePath, viewport: {width: 1024, height: 640}, timeout: deadline};
     profile.context = browser === 'chromium'
-      ? await chromium.launchPersistentContext(resolve('profiles', name), {...options, args: [...chromiumArgs, ...args], chromiumSandbox: false, reducedMotion: 'reduce'})
+      ? await chromium.launchPersistentContext(resolve('profiles', name), {...options, args: [...usual, ...args], chromiumSandbox: false, reducedMotion: 'reduce'})
       : await (await firefox.launch(options)).newContext(options); // the pinned playwright-core cannot open a lasting profile of Firefox
     profiles.add(profile);
     profile.context.setDefaultTimeout(deadline);

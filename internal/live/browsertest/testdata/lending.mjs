@@ -10,7 +10,7 @@ const downloads = user => user.profile.requested.filter(path => path.startsWith(
 
 async function suggestLinks(ann, method) {
   await ann.go('Goals');
-  await ann.role('link', 'Fix the car').click();
+  await ann.role('link', 'Fix the car').first().click();
   await screen(ann, 'Dashboard');
   await ann.press('Suggest links');
   const card = ann.role('note', 'Suggested links');
@@ -38,10 +38,29 @@ async function lend(user, device) {
   await lends(user).check();
 }
 
+/** The user's own device classifies and searches across languages. */
+async function useOwnModel(user) {
+  await user.go('Chat');
+  await user.enter('New channel', 'food');
+  await user.page.getByRole('heading', {name: 'food'}).waitFor();
+  await user.enter('New channel', 'engineering');
+  await user.page.getByRole('heading', {name: 'engineering'}).waitFor();
+  for (const text of ['The build is broken after the merge.', 'Сборка падает после слияния веток.', 'Where shall we have lunch?']) await user.say(text);
+  await user.press('Summarize');
+  await user.page.getByRole('note').getByText("text: SumBasic's extract; classes: multilingual MiniLM").waitFor();
+  await user.role('note', 'Other channels').getByRole('link', {name: 'food'}).waitFor();
+  await inspect(user, 'lending-chat');
+  await user.press('Search');
+  await user.role('searchbox', 'Search messages').fill('где пообедать');
+  await user.press('By meaning');
+  await user.page.getByText('closest in meaning first').waitFor();
+  assert.match(await user.role('complementary', 'Search').getByRole('listitem').first().innerText(), /lunch/);
+}
+
 await test(async () => {
   const live = await startLive({flags: ['--record', 'beacon']});
-  const users = await all([['ann', live.admin, []], ['bob', live.invite, ['--enable-unsafe-webgpu']], ['cat', live.invite, []]],
-    ([name, link, args]) => User.open(name, link, {record: true, args}));
+  const users = await all([['ann', live.admin], ['bob', live.invite], ['cat', live.invite]],
+    ([name, link]) => User.open(name, link, {record: true, webgpu: name === 'bob'}));
   const [ann, bob, cat] = users;
   await all(users, user => ready(user.page));
   await ann.go('Goals');
@@ -65,6 +84,8 @@ await test(async () => {
   await jobs(bob).scrollIntoViewIfNeeded();
   await inspect(bob, 'lending-settings');
 
+  await useOwnModel(cat);
+  await cat.go('Settings');
   await lends(cat).uncheck();
   await cat.press('Remove Meaning');
   await cat.role('button', 'Get Meaning').waitFor();

@@ -19,6 +19,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/ingestion"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/learn"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/messenger"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/structure"
 	subscriptionapp "github.com/lifegraph-os/lgos-sim/node/internal/apps/subscription"
 	"github.com/lifegraph-os/lgos-sim/node/internal/graphtask"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
@@ -54,6 +55,7 @@ func modules() []module.Module {
 		editor.ImageModule(),
 		carets.Module(),
 		common.Module(),
+		structure.Module(),
 		hub.Module(),
 		subscriptionapp.Module(),
 		subscriptionapp.AdmissionModule(),

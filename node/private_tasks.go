@@ -5,6 +5,10 @@ import (
 	"crypto/ed25519"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/analysis"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/taskapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/goals"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/internal/graphtask"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
@@ -28,6 +32,11 @@ func (n *Node) newGraphWorker(entropy [32]byte) tasks.Local {
 		Current: n.asHost().Graph, Charge: func(d time.Duration) { n.out.Cost += d },
 		Held: tasksHost{n}.HeldEpochs, Read: n.readSealed,
 	})
+}
+
+// Analyze implements kit.Analyst.
+func (h host) Analyze(r module.Request, ask func() (analysis.Question, error)) error {
+	return taskapi.Analyze(h, r, ask)
 }
 
 // tasksHost implements tasks.Host.
@@ -62,4 +71,12 @@ func (h tasksHost) EpochKeys(l *journal.Log, epochs []op.Epoch) (keys []byte, al
 		return nil, false
 	}
 	return k.Keys(epochs, cmp.Or(h.n.out, new(step.Effects))) // a Byzantine wrapper asks between steps
+}
+
+func (h tasksHost) IsGoalsTask(l *journal.Log, e op.Element) bool {
+	return goals.IsTask(kit.Read(h.n.asHost(), l), e)
+}
+
+func (h tasksHost) Critical(l *journal.Log, today uint32) func(op.Element) bool {
+	return goals.Critical(kit.Read(h.n.asHost(), l), int64(today))
 }

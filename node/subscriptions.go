@@ -25,6 +25,7 @@ const maxSubscriptions = limits.Subscriptions
 func (n *Node) changed() {
 	n.scheduleCaches()
 	n.content.Changed()
+	n.tasks.SpacesChanged()
 	if len(n.subscriptions) > 0 || len(n.listeners) > 0 {
 		n.scheduler.Soon(refreshViews, viewDelay, n.out)
 	}

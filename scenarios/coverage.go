@@ -43,7 +43,7 @@ func (b *builder) stepWithDrawnWorkers() *script.Planned {
 		return nil
 	}
 	steps := script.StepsOf(&b.config.Plan)
-	i := slices.IndexFunc(steps, func(s script.Planned) bool { return s.Do == "run_task" })
+	i := slices.IndexFunc(steps, func(s script.Planned) bool { return script.SubmitsPrivateTask(s.Do) })
 	if i < 0 {
 		return nil
 	}

@@ -1,6 +1,6 @@
 about: A requester gives out its waiting tasks by age alone.
-file: node/internal/tasks/dispatch.go
-find: 'cmp.Compare(b.spec.Priority, a.spec.Priority), '
+file: node/internal/tasks/priority.go
+find: 'cmp.Compare(b.priority, a.priority), '
 replace: ''
 scenario: checkers/mutants/scenarios/task-backlog.yaml
 caught_by: compute

@@ -48,6 +48,13 @@ func (g *Graph) ByType(t string) []op.Element {
 	return g.ids(g.byType[s])
 }
 
+// All returns the live elements, in creation order.
+func (g *Graph) All() []op.Element {
+	all := slices.Concat(g.byType...)
+	slices.SortFunc(all, g.compareCreation)
+	return g.ids(all)
+}
+
 // Incoming returns an element's live incoming relations of a type, in creation order.
 func (g *Graph) Incoming(e op.Element, relation string) []op.Element {
 	return g.linked(e, relation, links.incoming)

@@ -338,6 +338,12 @@ func (t *Tasks) generateJobs(r *needs.Run) {
 		t.Verify = needs.Some(r, "strategies", 2, "quorum", "adaptive")
 	case choice == 4:
 		t.Kernels, t.Size = []string{gpu.PrefixSum}, needs.Pick(r, "size", 5000, 30000) // several chunks
+	case choice == 5:
+		r.RequireWork("apps")
+		r.Apps = append(slices.Clip(r.Apps), "goals", needs.Pick(r, "analysed", "hub", "messenger", "links"))
+		t.Kernels = needs.Some(r, "analyses", 4, Analyses()...)
+		t.Verify = append(t.Verify, "bisection")
+		t.Linked = r.Maybe("linked", 2, 40, 90)
 	}
 }
 

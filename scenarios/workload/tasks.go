@@ -22,7 +22,7 @@ type Tasks struct {
 	Tasks      int      `yaml:"tasks"`                // total number of tasks
 	Burst      int      `yaml:"burst,omitempty"`      // tasks that a requester submits within a few milliseconds; 0 means 1
 	Size       int      `yaml:"size,omitempty"`       // size of an input, in the compute kernel's own unit; 0 means 16
-	Kernels    []string `yaml:"kernels,omitempty"`    // jobs, of which each task takes one at random; empty means all built-in compute kernels that can run the steps
+	Kernels    []string `yaml:"kernels,omitempty"`    // jobs, or analyses such as analyze_ranks, of which each task takes one at random; empty means all built-in compute kernels that can run the steps
 
 	Verify     []string      `yaml:"verify,omitempty"`     // strategies, of which each task takes one at random: quorum, adaptive, spot-check, validator or bisection; empty means quorum
 	Quorum     int           `yaml:"quorum,omitempty"`     // agreeing results that the quorum strategy needs; 0 means 2
@@ -37,6 +37,7 @@ type Tasks struct {
 	Retries    *int          `yaml:"retries,omitempty"`    // failed attempts that a task survives; absent means 8
 	Devices    []string      `yaml:"devices,omitempty"`    // device profiles that may run the tasks; empty means all
 	Cancel     float64       `yaml:"cancel,omitempty"`     // fraction of tasks cancelled within 300 ms of their submission
+	Linked     float64       `yaml:"linked,omitempty"`     // fraction of tasks that are for a task of Goals, which their users also update; needs node release 5
 	Canaries   bool          `yaml:"canaries,omitempty"`   // the inputs of prefixsum.u32 and of the jobs on texts hold 32 random letters, which the confidentiality checker searches for
 
 	Share    float64         `yaml:"share,omitempty"`    // fraction of its time for which a worker may compute; 0 means 1
@@ -71,7 +72,12 @@ func (*Tasks) Kind() string { return "tasks" }
 
 func (t *Tasks) optional() bool { return t.Optional }
 
-func (*Tasks) needs() (string, uint8) { return "private tasks", 3 }
+func (t *Tasks) needs() (string, uint8) {
+	if t.Linked > 0 || slices.ContainsFunc(t.Kernels, isAnalysis) {
+		return "analyses and tasks for Goals", 5
+	}
+	return "private tasks", 3
+}
 
 func (t *Tasks) size() *int { return &t.Tasks }
 

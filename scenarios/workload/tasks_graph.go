@@ -78,7 +78,7 @@ func encodeInput(fields map[string]any) []byte {
 type graphTasks struct {
 	active   bool                      // the client has run a graph task
 	versions [][][]byte                // of verified results
-	listings map[uint64]func([][]byte) // by list_channels request: what to do with the channels
+	listings map[uint64]func([][]byte) // by request: what to do with the elements
 }
 
 // complete passes a generated input to run, at once unless it is for a view of a channel. A third of the graph tasks ask
@@ -98,22 +98,28 @@ func (g *graphTasks) complete(u *user, h *sim.Hands, name string, input []byte, 
 		run(encodeInput(fields))
 		return
 	}
-	id, issued := u.ask(h, "list_channels", nil)
+	g.list(u, h, "list_channels", nil, func(channels [][]byte) {
+		if args["channel"] = make([]byte, 33); len(channels) > 0 { // an unknown channel has an empty view
+			args["channel"] = channels[r.IntN(len(channels))]
+		}
+		run(encodeInput(fields))
+	})
+}
+
+// list sends a request that lists elements, and passes them to then.
+func (g *graphTasks) list(u *user, h *sim.Hands, do string, fields map[string]any, then func(elements [][]byte)) {
+	id, issued := u.ask(h, do, fields)
 	if !issued {
 		return
 	}
 	if g.listings == nil {
 		g.listings = map[uint64]func([][]byte){}
 	}
-	g.listings[id] = func(channels [][]byte) {
-		if args["channel"] = make([]byte, 33); len(channels) > 0 { // an unknown channel has an empty view
-			args["channel"] = channels[r.IntN(len(channels))]
-		}
-		run(encodeInput(fields))
-	}
+	g.listings[id] = then
+	g.active = true
 }
 
-// see handles a reply to the named request: it continues a task that waits for the channels, remembers the version of a
+// see handles a reply to the named request: it continues a task that waits for a list, remembers the version of a
 // result, and searches a new index.
 func (g *graphTasks) see(u *user, h *sim.Hands, request string, r *step.Reply) {
 	var reply struct {

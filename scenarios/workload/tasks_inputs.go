@@ -16,11 +16,15 @@ type inputGenerator func(r *rand.Rand, size int) []byte
 
 // inputGenerators lists, by name, the generators of the jobs that are not in gpu.All.
 func inputGenerators() map[string]inputGenerator {
-	return map[string]inputGenerator{
+	all := map[string]inputGenerator{
 		graphQuery: randomQueryInput, graphIndex: randomIndexInput, graphView: randomViewInput,
 		gpu.TextEmbed: randomEmbedInput, gpu.TextGenerate: randomGenerateInput,
 		gpu.TextEmbedMultilingual: randomEmbedInput, gpu.TextInstruct: randomGenerateInput,
 	}
+	for _, name := range Analyses() {
+		all[name] = analysisGenerator(name)
+	}
+	return all
 }
 
 // taskSource generates the tasks of one requester. A task depends only on the seed and on its time, so a plan holds no

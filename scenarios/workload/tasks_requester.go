@@ -28,6 +28,7 @@ func (t *Tasks) checkRequest() error {
 		checkNames("referee", strings.Fields(t.Referee), "auto", "none"),
 		checkNames("compare", strings.Fields(t.Compare), step.CompareExact, step.CompareTolerance, step.CompareTopK),
 		checkRange("quorum", t.Quorum, 16), checkRange("steps", t.Steps, 4096), checkFraction("cancel", t.Cancel),
+		checkFraction("linked", t.Linked),
 		checkDuration("deadline", t.Deadline, time.Millisecond, 24*time.Hour), checkDuration("lease", t.Lease, 100*time.Millisecond, 10*time.Minute),
 	}
 	if t.Audit != nil {
@@ -42,7 +43,8 @@ func (t *Tasks) checkRequest() error {
 	if !(t.Tolerance >= 0) || math.IsInf(t.Tolerance, 0) {
 		errs = append(errs, fmt.Errorf("tolerance: %v is not a finite number of at least 0", t.Tolerance))
 	}
-	if t.Steps < 2 && slices.Contains(t.Verify, "bisection") {
+	isJob := func(name string) bool { return !isAnalysis(name) }
+	if t.Steps < 2 && slices.Contains(t.Verify, "bisection") && slices.ContainsFunc(t.kernels(), isJob) {
 		errs = append(errs, fmt.Errorf("steps: bisection needs at least 2, as in steps: 64"))
 	}
 	for _, name := range t.Kernels {
@@ -73,6 +75,7 @@ func (t *Tasks) requestArgs() []sim.Arg {
 	}
 	list.addWords("devices", t.Devices...)
 	list.addNumber("cancel", t.Cancel)
+	list.addNumber("linked", t.Linked)
 	if t.Canaries {
 		list.addWords("canaries", "yes")
 	}
@@ -87,6 +90,7 @@ type requesterClient struct {
 	verify     []string
 	priorities []int
 	cancel     float64
+	linked     float64
 
 	signingIn bool                      // it has not acted since its last sign-in
 	tasks     []*requestedTask          // those that the node has stored, oldest first
@@ -125,6 +129,10 @@ func newRequesterClient(u user, a args) (_ sim.Person, err error) {
 		c.fields["devices"] = devices
 	}
 	if c.priorities, err = a.counts("priorities"); err != nil {
+		return nil, err
+	}
+	c.linked, err = a.share("linked")
+	if err != nil {
 		return nil, err
 	}
 	c.cancel, err = a.share("cancel")
@@ -184,11 +192,21 @@ func (c *requesterClient) submit(h *sim.Hands, at time.Duration) {
 	if r.Float64() < c.cancel {
 		t.cancelAfter = 1 + time.Duration(r.Int64N(int64(maxCancelDelay)))
 	}
-	c.graph.complete(&c.user, h, name, input, r, func(input []byte) {
-		fields["input"] = input
-		if id, issued := c.ask(h, "run_task", fields); issued {
+	send := func(do string) {
+		id, issued := c.ask(h, do, fields)
+		if issued {
 			c.watched[id] = t
 		}
+	}
+	c.link(h, fields, r, func() {
+		if isAnalysis(name) {
+			c.completeAnalysis(h, name, input, fields, r, send)
+			return
+		}
+		c.graph.complete(&c.user, h, name, input, r, func(input []byte) {
+			fields["input"] = input
+			send("run_task")
+		})
 	})
 }
 

@@ -25,6 +25,9 @@ type App struct {
 
 	Projection *Projection // if the application is declared as one
 
+	// Critical, in the one application that has goals, reports whether a task is on a critical path of its goal from a day on.
+	Critical func(s *Scene, task ID, today int64) bool
+
 	// NewOracle, if not nil, returns the checks of the application's views for one run. It declares their properties in
 	// the table of the convergence checker.
 	NewOracle func(Env, *report.Table) Oracle
@@ -44,6 +47,8 @@ type Request struct {
 	ByService    bool         // a host that runs services also signs its kind unasked, which the application's oracle checks
 	Check        Check        // for built-in requests; an application has an Oracle
 	Reads        ReadShape    // if Check is CheckPropertyRead
+
+	Analysis *Analysis // if it has workers run a graph kernel
 
 	// Render, for a request that a graph.view task may name, returns its reply in a state, given its valid fields.
 	Render func(g *views.Graph, mode cbor.DecMode, fields []byte) any
@@ -86,8 +91,9 @@ type ReadShape struct {
 // Catalog merges the tables of several applications.
 type Catalog struct {
 	model.Vocabulary
-	Apps []App
-	rows map[string]Row
+	Apps     []App
+	Critical func(s *Scene, task ID, today int64) bool // see App; nil if none has it
+	rows     map[string]Row
 }
 
 // Row is a request's description, with the index of its application in Catalog.Apps.
@@ -103,6 +109,9 @@ func NewCatalog(list ...App) *Catalog {
 	for i := range list {
 		app := &list[i]
 		c.Lenses = append(c.Lenses, app.Lenses...)
+		if app.Critical != nil {
+			c.Critical = app.Critical
+		}
 		for _, name := range slices.Sorted(maps.Keys(app.Kinds)) {
 			if _, taken := c.Kinds[name]; taken {
 				panic("checkers: " + app.Name + " describes kind " + name + " a second time")

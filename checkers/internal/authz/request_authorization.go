@@ -283,7 +283,7 @@ func allowsRequest(
 	if change == nil && s.HasQuota(identity) && spent >= s.Allowance(rightsOps) {
 		return false
 	}
-	computes := slices.Contains([]string{"consent", "submit_task", "set_terms", "run_task"}, r.Kind)
+	computes := r.Traits.RunsTask || slices.Contains([]string{"consent", "submit_task", "set_terms"}, r.Kind)
 	use := model.GrantUse{Wary: policiesForbid && change == nil, Computes: computes}
 	admission := s.Authorize(rightsOps, nil)
 	if admission.Moot(change) || s.DenialReason(o, change, admission.RoleFor(rightsOps, use)) != "" {

@@ -42,6 +42,11 @@ type privateTasks struct {
 	catalog     *apps.Catalog     // for the views that graph jobs name; may be nil
 	folded      int               // operations, for the references of graph jobs
 
+	inquiries []*inquiry
+	analysed  map[decode.Key]*task // by input: the first analysis that had it
+	starts    []linkedStart
+	unsampled int // further starts, beyond maxLinkedStarts
+
 	// Metrics.
 	executions   float64 // in whole tasks
 	mostRounds   int
@@ -86,6 +91,7 @@ type thisBoot struct {
 	convicted  map[spaceIdentity]*conviction
 	waiting    map[taskClass]*[10]int // acknowledged tasks without an attempt, by priority
 	watched    map[uint64]*task       // by request
+	inquiry    *inquiry               // the latest
 	loaded     int                    // attempts that are open at workers
 	crowdedAt  time.Duration          // when these were last so many that no new task may have been started
 	unloadedAt time.Duration          // when one of them last ended
@@ -236,6 +242,9 @@ func (v *privateTasks) onRequest(h *taskHost, r *model.Request) {
 	case "task_status", "cancel_task":
 		v.onTaskRequest(h, r)
 	}
+	if r.Traits.RunsTask {
+		v.onInquiry(r)
+	}
 }
 
 func (v *privateTasks) onNote(e *sim.Event, h *taskHost, n *step.Note) {
@@ -277,6 +286,7 @@ func (v *privateTasks) finish(end sim.End) (tasks int, summary string) {
 	}
 	v.checkConvictions(end)
 	if len(v.order) == 0 {
+		v.checkInquiries()
 		return 0, ""
 	}
 	accepted := 0
@@ -313,6 +323,8 @@ func (v *privateTasks) finish(end sim.End) (tasks int, summary string) {
 			revisited++
 		}
 	}
+	v.checkInquiries()
+	v.checkLinkedStarts()
 	v.checkDeaths()
 	v.checkRates(end)
 	convicted := map[decode.Key]bool{}

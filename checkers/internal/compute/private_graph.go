@@ -162,17 +162,26 @@ func (v *privateTasks) checkPinnedEpochs(t *task, input []byte) {
 		return
 	}
 	in, past := v.decodeGraphInput(t.space, input)
-	pinned, known := t.space.NamedEpochs(in.Epochs)
-	if past == nil || !known {
-		return
+	o := v.unpinnedOp(t, past, in.Epochs)
+	if o != nil {
+		v.p.graphVersion.Fail(t.violation(t.at).Ops(o.ID),
+			"host %d gave out task %s without the key epoch of operation %s, which its user can read", t.host, t, o)
 	}
-	for _, o := range past.Ops {
-		if o.Sealed != nil && !o.Private() && !slices.Contains(pinned, o.Sealed.Epoch) && v.CanRead(past.Members, t.user, o) {
-			v.p.graphVersion.Fail(t.violation(t.at).Ops(o.ID),
-				"host %d gave out task %s without the key epoch of operation %s, which its user can read", t.host, t, o)
-			return
+}
+
+// unpinnedOp returns an operation of a set that a task's user can read, but whose key epoch is not among some. It returns nil
+// if there is none, or if the set or an epoch is not known.
+func (v *privateTasks) unpinnedOp(t *task, set *model.OpSet, epochs []byte) *model.Operation {
+	pinned, known := t.space.NamedEpochs(epochs)
+	if set == nil || !known {
+		return nil
+	}
+	for _, o := range set.Ops {
+		if o.Sealed != nil && !o.Private() && !slices.Contains(pinned, o.Sealed.Epoch) && v.CanRead(set.Members, t.user, o) {
+			return o
 		}
 	}
+	return nil
 }
 
 // checkGraphAnswer checks an honest worker's result, or its claim that the job failed.

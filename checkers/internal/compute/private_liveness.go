@@ -5,6 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/fxamacker/cbor/v2"
+
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -30,6 +32,7 @@ type taskReply struct {
 	Task    []byte          `cbor:"task"`
 	State   string          `cbor:"state"`
 	Output  []byte          `cbor:"output"`
+	Result  cbor.RawMessage `cbor:"result"` // of an analysis, which has no output
 	Checked string          `cbor:"checked"`
 	Workers [][]byte        `cbor:"workers"`
 	Code    step.DenialCode `cbor:"code"`
@@ -101,12 +104,13 @@ func (v *privateTasks) onReply(e *sim.Event, h *taskHost, out *step.Reply) {
 // the task may have been reopened and even settled again.
 func (t *task) checkDone(r *model.Request, body *taskReply) string {
 	for _, s := range slices.Backward(t.settlements) {
-		same := bytes.Equal(s.output, body.Output) && len(s.supports) == len(body.Workers) &&
+		same := (t.isAnalysis() || bytes.Equal(s.output, body.Output)) && len(s.supports) == len(body.Workers) &&
 			slices.Index([]string{"none", "peers", "referee"}, body.Checked) == s.checked
 		for _, x := range s.supports {
 			same = same && slices.ContainsFunc(body.Workers, func(w []byte) bool { return decode.ToKey(w) == x.identity })
 		}
 		if same {
+			t.recordAnswer(s, body.Result)
 			if t.acknowledged = true; s == t.last && t.state == taskSettled {
 				t.promised, t.shown = true, t.shown || r == t.watcher
 			}
@@ -293,7 +297,7 @@ func (v *privateTasks) checkRetriesUsed(t *task, at report.Violation, now time.D
 		idle := len(w.jobs) == 0 && w.activeAt < a.at+t.lease()/2 && t.lease() > 4*v.crossing(t.host, a.peer)+2*slack
 		if a.peer == 0 || len(a.results) > 0 || !a.delivered || v.Truth.Disturbed(a.at-v.Truth.Net.DownMax, now) ||
 			!v.willing(a.peer, t, a.at) || model.IsGraphKind(t.info.Kind) ||
-			a.declined == "" && (!idle || len(v.inputs[a.job.input]) > chunkBytes) {
+			a.declined == "" && (!idle || len(v.inputs[a.job.input]) > chunkBytes || t.isAnalysis() && v.inputs[a.job.input] == nil) {
 			excused++
 		}
 	}

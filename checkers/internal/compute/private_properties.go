@@ -9,6 +9,7 @@ type privateProperties struct {
 	convictedNotDrawn, resultsRevisited, eligibleWorker, freshProbe                         *report.Property
 	consent, userLimits, timeShare, requesterRight, noWorkAfterEnd, noPoisonedCache         *report.Property
 	graphVersion, graphAnswer, membersOnly                                                  *report.Property
+	analysisAnswer, analysisInput, namedElements, criticalFirst                             *report.Property
 	taskEnds, justifiedFailure, outcomeShown                                                *report.Property
 	served, workerServes, downloadCompletes                                                 *report.Property
 	priorityOrder, workerLoad, executionBound, auditCost, bisectionRounds                   *report.Property
@@ -65,6 +66,14 @@ func declarePrivateProperties(t *report.Table) privateProperties {
 			"A query, index or view task is given out for the version that its client named, or else for all that its node had."),
 		graphAnswer: t.Safety("task-graph-answer",
 			"An honest worker's query result, index or view follows from the causal past of the pinned version alone."),
+		analysisAnswer: t.Safety("analysis-answer",
+			"An analysis shows the distances, groups or ranks that its user's graph had at the request, unless only Byzantine workers vouched."),
+		analysisInput: t.Safety("analysis-input",
+			"Workers of an analysis get nothing of a private room, and in a sealed space they need every key that its user has."),
+		namedElements: t.Safety("task-named-elements",
+			"An analysis, or a task for a task of Goals, is denied as not-found exactly if its user lacks an element that it names."),
+		criticalFirst: t.Safety("task-critical-first",
+			"A task goes before all others, at its requester and its workers, exactly while a day's delay of its task of Goals would delay that goal."),
 		membersOnly: t.Safety("task-members-only",
 			"In a sealed space, a task's messages are encrypted for one other member, and none goes to a member whose removal the sender knows."),
 		taskEnds: t.Liveness("task-ends",

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -24,6 +25,7 @@ type task struct {
 	user    decode.Key
 	request *model.Request  // nil if the node submitted it itself
 	spec    *model.TaskSpec // nil in the same case
+	inquiry *inquiry        // nil unless it is an analysis, or is for a task of Goals
 	job     jobID           // zero until it is known
 	info    step.KernelInfo
 	at      time.Duration
@@ -76,6 +78,10 @@ type attempt struct {
 	at     time.Duration
 	job    jobID      // from the frame; zero until that is sent
 	device decode.Key // the same
+
+	priority int    // the same
+	epochs   []byte // the same, in a sealed space
+	input    []byte // as far as it was sent in chunks, for an analysis
 
 	results   []*result
 	delivered bool
@@ -193,12 +199,16 @@ func (v *privateTasks) onSubmitted(e *sim.Event, h *taskHost, n *step.Note) {
 	if t.space == nil {
 		return
 	}
-	if r := v.RequestByID[model.RequestID{Host: e.Host, ID: uint64(n.N)}]; r != nil && r.Kind == "run_task" {
+	if r := v.RequestByID[model.RequestID{Host: e.Host, ID: uint64(n.N)}]; r != nil && r.Traits.RunsTask {
 		t.request, t.watcher = r, r
 		put(&h.watched, r.ID, t)
+		h.attachInquiry(t)
 		if spec, ok := v.TaskSpecOf(r.Body); ok {
+			if t.isAnalysis() {
+				t.inquiry.analysis.Complete(&spec, apps.As[apps.Values](r.Body))
+			}
 			t.spec, t.info = &spec, v.kernelInfo(spec.Name)
-			if !model.IsGraphKind(t.info.Kind) { // the node pins the version of a graph job, which changes its input
+			if !t.readsGraph() { // else the node makes or changes the input
 				t.job = jobID{spec.Name, sha256.Sum256(spec.Input), spec.Steps}
 				if _, seen := v.inputs[t.job.input]; seen {
 					v.repeated[t.job.input] = true
@@ -243,6 +253,7 @@ func (v *privateTasks) onAttempt(e *sim.Event, h *taskHost, t *task, n *step.Not
 	a := &attempt{task: t, role: n.Text, peer: sim.HostOf(n.Peer), life: e.Life, at: e.Key.At}
 	v.checkStillWanted(e, t, a)
 	v.checkPriority(e, h, t)
+	v.recordLinkedStart(e, h, a)
 	switch a.role {
 	case step.TaskAssigned:
 		v.checkDraw(e, h, a)
@@ -267,13 +278,18 @@ func (v *privateTasks) requesterSent(e *sim.Event, h *taskHost, m *decode.TaskMe
 	case m.Type == "cancel":
 		a.cancelled = true
 		v.closeAttempt(h, a, e.Key.At)
+	case m.Type == "input" && a.task.isAnalysis():
+		v.collectInput(a, m)
 	case m.Type == "assign" && a.job.name == "":
 		t := a.task
 		a.job, a.device = jobOf(&m.Job), decode.ToKey(m.To)
+		a.priority = m.Priority
+		a.epochs = m.Epochs
 		if v.inputs[a.job.input] == nil && uint64(len(m.Data)) == m.Job.Size {
 			v.inputs[a.job.input] = append([]byte{}, m.Data...)
 		}
-		if a.role == step.TaskAssigned && (t.spec == nil || model.IsGraphKind(t.info.Kind)) {
+		if a.role == step.TaskAssigned && (t.spec == nil || t.readsGraph()) {
+			v.noteAnalysisInput(t, a.job.input)
 			t.job, t.info = a.job, v.kernelInfo(a.job.name)
 		}
 		v.checkNotConvicted(e, h, a, v.DeviceOwner[a.device])

@@ -62,6 +62,9 @@ func (v *privateTasks) onSettled(e *sim.Event, h *taskHost, t *task, n *step.Not
 	}
 	t.settlements, t.last, t.supports = append(t.settlements, s), s, nil
 	h.kept += len(s.output) + len(v.inputs[t.job.input])
+	if t.isAnalysis() {
+		h.kept += legendPerOutputByte * len(s.output)
+	}
 	v.settlements = append(v.settlements, s)
 	v.checkSupportsTrusted(h, s, s.at)
 	v.checkAuditDecision(h, s)

@@ -118,6 +118,6 @@ func (v *privateTasks) unlocks(host sim.HostID, t *task, since time.Duration) bo
 	if v.SignedIn[host] != user || h.signedInAt > since || truth.SchemaIn(v.Truth.Host(host), h.life) < model.SealedComputeSchema {
 		return false
 	}
-	fromGraph := t.request == nil || model.IsGraphKind(t.info.Kind)
+	fromGraph := t.request == nil || t.readsGraph()
 	return !fromGraph || !slices.ContainsFunc(t.space.Epochs, func(e *model.KeyEpoch) bool { return !v.HoldsFromStart(user, e) })
 }

@@ -323,7 +323,7 @@ func (v *privateTasks) unqueue(h *taskHost, t *task) {
 func (v *privateTasks) checkPriority(e *sim.Event, h *taskHost, t *task) {
 	v.unqueue(h, t)
 	class, ok := t.class()
-	if !ok || len(t.attempts) > 0 || h.waiting[class] == nil {
+	if !ok || len(t.attempts) > 0 || h.waiting[class] == nil || t.spec.ForTask != nil { // see checkLinkedStarts
 		return
 	}
 	v.p.priorityOrder.Check()

@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -80,6 +81,9 @@ func (v *privateTasks) workerReceived(e *sim.Event, h *taskHost, conn step.Conn,
 func (v *privateTasks) onAssign(e *sim.Event, h *taskHost, conn step.Conn, s *model.Space, m *decode.TaskMessage) {
 	k := assignKey{h.peers[conn], m.ID}
 	x := &assigned{conn: conn, space: s, user: decode.ToKey(m.User), job: jobOf(&m.Job), size: m.Job.Size, priority: m.Priority, at: e.Key.At}
+	if truth.SchemaIn(v.Truth.Host(e.Host), e.Life) < model.AnalysisSchema {
+		x.priority = min(x.priority, criticalBoost-1)
+	}
 	honest := v.Truth.Host(k.requester).Honest
 	if honest {
 		if a := v.hosts[k.requester].attempts[m.ID]; a != nil && a.peer == e.Host && a.job == x.job {

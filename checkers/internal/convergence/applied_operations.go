@@ -104,9 +104,14 @@ func (c *Checker) recordTaskVersion(e *sim.Event, n *step.Note) {
 		Name string `cbor:"name"`
 	}
 	if c.CBOR.Unmarshal(r.Body, &job) == nil && model.IsGraphKind(c.Truth.Kernels[job.Name].Kind) {
-		applied := c.applied.snapshot(r.Host, r.Space)
-		r.Applied = func() *model.OpSet { return applied.opSet(c.History, c.SpaceByID[r.Space]) }
+		r.Applied = c.captureApplied(r.Host, r.Space)
 	}
+}
+
+// captureApplied is model.History.CaptureApplied.
+func (c *Checker) captureApplied(h sim.HostID, space decode.Key) func() *model.OpSet {
+	applied := c.applied.snapshot(h, space)
+	return func() *model.OpSet { return applied.opSet(c.History, c.SpaceByID[space]) }
 }
 
 // known returns the operations that a host has applied in a space, or nil if there are none or some are unknown.

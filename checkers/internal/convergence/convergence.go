@@ -90,6 +90,7 @@ func New(h *model.History, catalog *apps.Catalog) *Checker {
 		completeSeries: sim.Series{Name: "replicas that hold every known operation", Unit: "%"},
 		missingSeries:  sim.Series{Name: "operations missing per replica", Unit: ""},
 	}
+	h.CaptureApplied = c.captureApplied
 	c.props = report.Declare(&c.Builder, func(t *report.Table) properties {
 		own := declareProperties(t)
 		c.startOracles(t)

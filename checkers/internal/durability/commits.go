@@ -172,7 +172,7 @@ func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
 	if r == nil || out.Status != step.Denied || !r.CommitRefused {
 		return
 	}
-	if r.Kind == "run_task" || r.Kind == "cancel_task" { // a private task is no data of the user's, and displaces none
+	if r.Traits.RunsTask || r.Kind == "cancel_task" { // a private task is no data of the user's, and displaces none
 		d.props.roomForOwnWrites.Skip("private task")
 		return
 	}

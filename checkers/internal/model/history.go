@@ -52,6 +52,10 @@ type History struct {
 	DeviceChanges      []DeviceChange
 	PlacementProposals []*PlacementProposal
 
+	// CaptureApplied records what a host has applied of a space by now. Its result, which must be called at the end of the run,
+	// returns those operations without their authorization, or nil if some are not known. The convergence checker sets it.
+	CaptureApplied func(h sim.HostID, space decode.Key) func() *OpSet
+
 	last        eventKey
 	LastNotedOp *Operation // the subject of the last note; nil if unknown
 	snap        Snapshot

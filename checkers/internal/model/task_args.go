@@ -24,6 +24,9 @@ const (
 	SecondsPerDay = 86400
 )
 
+// AnalysisSchema is the schema from which nodes run analyses, and tasks that are for a task of Goals.
+const AnalysisSchema = 5
+
 // Verification strategies.
 const (
 	VerifyQuorum    = "quorum"
@@ -111,6 +114,8 @@ type TaskSpec struct {
 	Lease     int64    `cbor:"lease"`    // milliseconds
 	Retries   int      `cbor:"retries"`
 	Devices   []string `cbor:"devices"`
+	ForTask   []byte   `cbor:"for_task"`
+	Today     *int64   `cbor:"today"`
 }
 
 // TaskSpecOf decodes a run_task request, and fills in the defaults that do not depend on other fields.

@@ -29,6 +29,7 @@ type RequestTraits struct {
 	Remote   bool // other hosts take part in answering it
 
 	Spaceless    bool // it names no space
+	RunsTask     bool // it submits a private task
 	MayEndDenied bool // it follows a task, so a denial may come after other replies
 
 	// Subscribes, if not nil, reports whether a request with this body subscribes to a view, of which each reply

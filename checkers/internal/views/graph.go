@@ -210,6 +210,9 @@ func (g *Graph) Register(id decode.ElementID, prop string) cbor.RawMessage {
 	return cbor.RawMessage{model.CBORNull}
 }
 
+// ID returns the element's id.
+func (el *Element) ID() decode.ElementID { return el.id }
+
 // Compare orders elements by creation.
 func (el *Element) Compare(o *Element) int {
 	return cmp.Or(cmp.Compare(el.creator.Header.Clock, o.creator.Header.Clock), bytes.Compare(el.id[:], o.id[:]))

@@ -98,7 +98,7 @@ func (ts *Tasks) onAssign(s *space, l *overlay.Link, m *message) {
 	}
 	a := &assignment{
 		space: s, peer: l.Peer, conn: l.Conn, id: m.ID, user: m.User, job: m.Job, channel: channel, reader: ts.user(),
-		priority: min(m.Priority, maxPriority), lease: min(milliseconds(m.Lease), maxLease<<maxLeaseDoublings),
+		priority: min(m.Priority, ts.highestPriority()), lease: min(milliseconds(m.Lease), maxLease<<maxLeaseDoublings),
 	}
 	if reason := ts.admission(a, m); reason != "" {
 		ts.reply(a, message{Type: msgDecline, Reason: reason})
@@ -121,7 +121,7 @@ func (ts *Tasks) admission(a *assignment, m *message) string {
 	switch j := a.job; {
 	case m.To != ts.device() || info.Kind == "" || !local && ts.cfg.Profile == "":
 		return declineUnknown
-	case j.Size > MaxBytes || j.Steps == 1 || j.Steps > maxSteps || j.Steps > 0 && !info.Iterable || j.memory() > maxStepBytes+MaxBytes:
+	case j.Size > MaxBytes || j.Steps == 1 || j.Steps > maxSteps || j.Steps > 0 && !info.Iterable || j.memory() > MaxStepBytes+MaxBytes:
 		return declineUnknown
 	}
 	if reason := ts.refusal(a); reason != "" {

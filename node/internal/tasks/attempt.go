@@ -50,7 +50,7 @@ func (ts *Tasks) launch(a *attempt, event string) {
 	w := a.worker
 	if w == nil {
 		ts.enqueue(&assignment{
-			space: t.space, id: a.id, job: a.job, priority: uint8(t.spec.Priority), states: [][]byte{a.input}, reader: t.user,
+			space: t.space, id: a.id, job: a.job, priority: t.priority, states: [][]byte{a.input}, reader: t.user,
 		})
 		return
 	}
@@ -64,7 +64,7 @@ func (ts *Tasks) launch(a *attempt, event string) {
 	a.lease = milliseconds(t.spec.Lease) << min(t.failures, maxLeaseDoublings)
 	ts.ask(a, message{
 		Type: msgAssign, To: w.op.Device, User: t.user, Pass: w.pass, Job: a.job, Data: inline(a.input),
-		Priority: uint8(t.spec.Priority), Lease: uint32(a.lease / time.Millisecond),
+		Priority: t.priority, Lease: uint32(a.lease / time.Millisecond),
 	})
 }
 

@@ -1,7 +1,6 @@
 package tasks
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -15,9 +14,8 @@ func (ts *Tasks) request(t *task, workers int, referee bool) {
 	}
 	if ts.canDispatch = true; !t.isWaiting {
 		t.isWaiting = true
-		i, _ := slices.BinarySearchFunc(ts.waiting, t, func(a, b *task) int {
-			return cmp.Or(cmp.Compare(b.spec.Priority, a.spec.Priority), cmp.Compare(a.number, b.number))
-		})
+		t.priority = ts.priorityOf(t)
+		i, _ := slices.BinarySearchFunc(ts.waiting, t, byPriority)
 		ts.waiting = slices.Insert(ts.waiting, i, t)
 	}
 }
@@ -35,6 +33,7 @@ func (ts *Tasks) dispatch() {
 		return
 	}
 	ts.canDispatch = false
+	ts.updateOrder()
 	var exhausted []pool
 	user := ts.user()
 	ts.waiting = slices.DeleteFunc(ts.waiting, func(t *task) bool {

@@ -25,7 +25,7 @@ const (
 const (
 	MaxBytes     = 8 << 20 // of an input or an output
 	maxSteps     = 4096
-	maxStepBytes = 32 << 20 // steps × input
+	MaxStepBytes = 32 << 20 // steps × input
 	maxQuorum    = 16
 	maxPriority  = 9
 	maxRetries   = 64
@@ -61,6 +61,11 @@ type Spec struct {
 	Lease     uint32   `cbor:"lease,omitempty"`
 	Retries   *uint32  `cbor:"retries,omitempty"`
 	Devices   []string `cbor:"devices,omitempty"`
+	ForTask   []byte   `cbor:"for_task,omitempty"` // the task of Goals that this one serves
+	Today     *uint32  `cbor:"today,omitempty"`    // the day from which that is scheduled
+
+	// Legend is set if the node has made the input from the graph. It is kept with the task, and comes back with the output.
+	Legend []byte `cbor:"-"`
 }
 
 func milliseconds(n uint32) time.Duration { return time.Duration(n) * time.Millisecond }
@@ -80,7 +85,7 @@ func (s *Spec) complete(k step.KernelInfo) error {
 		return errors.New("input: at most 8 MiB")
 	case s.Steps > 1 && !k.Iterable:
 		return fmt.Errorf("steps: the output of %s is not an input, so it has only one step", s.Name)
-	case s.Steps > maxSteps || int64(s.Steps)*int64(len(s.Input)) > maxStepBytes:
+	case s.Steps > maxSteps || int64(s.Steps)*int64(len(s.Input)) > MaxStepBytes:
 		return fmt.Errorf("steps: at most %d, and at most 32 MiB of states in all", maxSteps)
 	case s.Priority > maxPriority:
 		return fmt.Errorf("priority: must be 0 to %d", maxPriority)
@@ -136,5 +141,16 @@ func (s *Spec) completeStrategy() error {
 			*s.Audit = perMille
 		}
 	}
+	return nil
+}
+
+// BisectOneStep turns the bisection of a job that has only one step into what it amounts to: two workers compute that step, and
+// the referee does if they disagree.
+func (s *Spec) BisectOneStep() error {
+	if s.Audit != nil || s.Referee == "none" {
+		return errors.New("verify: bisection takes no audit, and needs a referee")
+	}
+	s.Verify = Adaptive
+	s.Audit = new(uint32(perMille))
 	return nil
 }

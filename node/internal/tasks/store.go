@@ -35,6 +35,7 @@ type taskRecord struct {
 	Due    int64  `cbor:"due"`
 	Spec   Spec   `cbor:"spec"`
 	Epochs Epochs `cbor:"epochs,omitempty"`
+	Legend []byte `cbor:"legend,omitempty"`
 }
 
 // status is the part of a task that changes, and its second record.
@@ -104,6 +105,7 @@ func (ts *Tasks) create(t *task) {
 	c := commit{id: ts.nextID(), created: t}
 	r := ts.recordOf(t, "", &taskRecord{
 		Space: t.space.log.ID, User: t.user, Number: t.number, Due: t.Due, Spec: t.spec, Epochs: t.epochs,
+		Legend: t.spec.Legend,
 	})
 	ts.out.Commit(c.id, true, []step.Record{r}, nil)
 	ts.cfg.Journal.Track(c.id)
@@ -195,7 +197,7 @@ func (ts *Tasks) retryWrites() {
 	ts.publishEvidence()
 }
 
-func (t *task) bytes() int { return len(t.spec.Input) + len(t.Output) }
+func (t *task) bytes() int { return len(t.spec.Input) + len(t.spec.Legend) + len(t.Output) }
 
 // keep adds a finished task to those that are kept, and forgets the oldest beyond the limits.
 func (ts *Tasks) keep(t *task) {
@@ -242,6 +244,7 @@ func (ts *Tasks) restore(disk []step.Record, sealed bool) {
 		if ts.spaceOf(log).sealed != sealed {
 			continue
 		}
+		rec.Spec.Legend = rec.Legend
 		t := ts.newTask(ID(id), ts.spaceOf(log), rec.User, rec.Number, rec.Spec)
 		t.epochs = rec.Epochs
 		if i+1 == len(disk) || disk[i+1].Key != r.Key+statusSuffix || !ts.readRecord(disk[i+1], &t.status) {

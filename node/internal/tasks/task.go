@@ -40,6 +40,7 @@ type Update struct {
 	Task    ID
 	State   string
 	Output  []byte   // if Done
+	Legend  []byte   // that of the spec, if Done
 	Checked string   // "none", "peers" or "referee"
 	Workers []op.Key // the identities that the output rests on; none if a referee computed it
 	Revised bool     // the output differs from an earlier one
@@ -53,6 +54,7 @@ type requesterState struct {
 	touched     []*task // something has happened to them in this step
 	waiting     []*task // they need a worker or a referee; by priority, then age
 	canDispatch bool    // a waiting task may have become able to start
+	reorder     bool    // the priority of a waiting task may have changed
 	attempts    map[uint64]*attempt
 	awaited     []*attempt // an answer is due
 	replaced    []*attempt // the latest whose workers were out of reach
@@ -74,6 +76,7 @@ type task struct {
 	vault  cipher.AEAD // in a sealed space, for its records and notes
 	status
 	deadline time.Duration
+	priority uint8 // while it waits: the spec's, and criticalBoost if that applies
 
 	attempts     []*attempt // of workers, except those that failed
 	tried        []*owner   // the users of the attempts that failed, each once
@@ -105,10 +108,11 @@ func (ts *Tasks) Submit(l *journal.Log, spec Spec, watch func(Update)) (ID, erro
 	return ts.SubmitFor(0, l, spec, watch)
 }
 
-// SubmitFor is Submit on behalf of a client's request. The input that a client gives may go to any member.
+// SubmitFor is Submit on behalf of a client's request. The input that a client gives may go to any member, unlike
+// one that the node has made from the graph.
 func (ts *Tasks) SubmitFor(request uint64, l *journal.Log, spec Spec, watch func(Update)) (id ID, err error) {
 	info, local := ts.kernel(spec.Name)
-	if err := cmp.Or(spec.complete(info), ts.maySubmit(l)); err != nil {
+	if err := cmp.Or(spec.complete(info), ts.MaySubmit(l), ts.checkLink(l, &spec)); err != nil {
 		return id, err
 	}
 	if local {
@@ -117,7 +121,7 @@ func (ts *Tasks) SubmitFor(request uint64, l *journal.Log, spec Spec, watch func
 		}
 	}
 	var epochs Epochs
-	if local || request == 0 {
+	if local || request == 0 || spec.Legend != nil {
 		epochs = ts.cfg.Host.HeldEpochs(l)
 	}
 	if _, fits := epochs.Split(); !fits {
@@ -137,7 +141,8 @@ func (ts *Tasks) SubmitFor(request uint64, l *journal.Log, spec Spec, watch func
 	return id, nil
 }
 
-func (ts *Tasks) maySubmit(l *journal.Log) error {
+// MaySubmit returns an error unless the user may submit a task now.
+func (ts *Tasks) MaySubmit(l *journal.Log) error {
 	switch user := ts.user(); {
 	case module.Sealed(l) && ts.cfg.Schema < op.SealedComputeSchema:
 		return step.DenyUnsupported.Errorf("this node's release runs no tasks in sealed spaces")
@@ -296,6 +301,7 @@ func (t *task) update() Update {
 	switch t.State {
 	case Done:
 		u.Output, u.Workers, u.Revised = t.Output, t.Workers, t.Revised
+		u.Legend = t.spec.Legend
 		u.Checked = [...]string{"none", "peers", "referee"}[min(t.Checked, byReferee)]
 	case Failed:
 		why := "too many attempts failed"

@@ -24,6 +24,8 @@ import (
 
 // Host is what this layer needs from the node.
 type Host interface {
+	Goals
+
 	// DeviceKey signs results.
 	DeviceKey() ed25519.PrivateKey
 	// UserKey returns the identity key of the user who is signed in, or nil.
@@ -98,6 +100,8 @@ type space struct {
 	own        *Terms // this device's terms; nil if it has none
 	ownOp      *op.Operation
 	ownChanged bool // the user has set the terms since the boot
+
+	critical map[uint32]func(op.Element) bool // results of Goals.Critical since the last change, by day
 
 	*directory // nil until the node submits a task
 }

@@ -15,7 +15,7 @@ func computeTopic() Topic {
 		portable(lyingWorkers()), portable(secondRound()), newestOnly(cartel()), portable(devices()),
 		portable(meddlers()), portable(colludingWorkers()),
 		portable(copiedResults()), newestOnly(commitReveal()), newestOnly(commitRevealCrashes()),
-		newestOnly(graphTasks()), withModel(embeddings()),
+		newestOnly(graphTasks()), newestOnly(graphAnalyses()), newestOnly(criticalPathFirst()), withModel(embeddings()),
 	}, privateTaskEntries()...)}
 }
 

@@ -54,7 +54,7 @@ func ExpectsCode(s Step) bool {
 
 // RunsTasks reports whether a step submits a public or private task, or offers to work on such tasks.
 func RunsTasks(s Step) bool {
-	return slices.Contains([]string{"consent", "set_terms", "submit_task", "run_task"}, s.Do) ||
+	return slices.Contains([]string{"consent", "set_terms", "submit_task"}, s.Do) || SubmitsPrivateTask(s.Do) ||
 		s.Do == "run_agent" && s.With["verify"] != nil
 }
 

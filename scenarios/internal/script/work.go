@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -19,9 +20,14 @@ const (
 
 // isLongWork reports whether a request starts or follows long work.
 func isLongWork(request string) bool {
-	return slices.Contains([]string{
-		"run_agent", "ingest_file", "fetch_file", "fetch_attachment", "fetch_image", runTask, submitTask, taskStatus,
+	return SubmitsPrivateTask(request) || slices.Contains([]string{
+		"run_agent", "ingest_file", "fetch_file", "fetch_attachment", "fetch_image", submitTask, taskStatus,
 	}, request)
+}
+
+// SubmitsPrivateTask reports whether a request is run_task or an analysis.
+func SubmitsPrivateTask(request string) bool {
+	return request == runTask || strings.HasPrefix(request, "analyze_")
 }
 
 // progress is what a reply says about long work.
@@ -65,7 +71,7 @@ func (c *client) began() bool { return len(c.replies) > 0 && c.replies[0].status
 // finalClient returns the client that saw how a step ended. That is its own, unless a restart cut off the replies about
 // a task and a later step asked for the task's status.
 func (r *Run) finalClient(c *client) *client {
-	if c.Do != runTask && c.Do != taskStatus || !c.unfinished() {
+	if !SubmitsPrivateTask(c.Do) && c.Do != taskStatus || !c.unfinished() {
 		return c
 	}
 	task := c.progress().Task

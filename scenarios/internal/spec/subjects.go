@@ -18,6 +18,7 @@ func MissingSubject(s *Scenario, checker string) string {
 	}
 	writes := slices.ContainsFunc(s.Work, func(w Work) bool { return !slices.Contains([]string{"across", "queries", "backups"}, w.Kind()) })
 	writes = writes || script.Exercises(s.Steps, func(_ string, writes bool) bool { return writes })
+	runsTasks := script.Exercises(s.Steps, func(name string, _ bool) bool { return script.SubmitsPrivateTask(name) })
 	switch {
 	case !writes && len(s.Work)+len(s.Steps) > 0 && (checker == "durability" || checker == "conservation"):
 		return "the scenario only reads"
@@ -25,7 +26,7 @@ func MissingSubject(s *Scenario, checker string) string {
 		return "the scenario only reads"
 	case checker == "confidentiality" && !slices.ContainsFunc(s.Charters, func(c Charter) bool { return c.Sealed != "" }):
 		return "no space is sealed, and nothing was written in a closed room"
-	case checker == "compute" && !has("compute", "submit_task") && !has("tasks", "run_task"):
+	case checker == "compute" && !has("compute", "submit_task") && !has("tasks", "") && !runsTasks:
 		return "the scenario submits no compute tasks"
 	case checker == "compatibility" && startsUniform(s):
 		return "all nodes start with one release, and none came to work with another"

@@ -29,6 +29,7 @@ func Catalog(extra ...apps.App) *apps.Catalog {
 		builtin.Compute(),
 		builtin.PrivateTasks(),
 		builtin.IndexSearch(),
+		builtin.Analyses(goals.Analyses(), hub.Analyses()),
 		builtin.Agents(),
 
 		// Applications.

@@ -3,6 +3,7 @@ package builtin
 import (
 	"bytes"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 
@@ -71,32 +72,20 @@ func PrivateTasks() apps.App {
 			},
 			"run_task": {
 				About: "Runs a private task on workers that the node draws, and reports its progress.",
-				Meanings: apps.Meanings{
+				Meanings: joined(optionMeanings(), apps.Meanings{
 					"name":      "name of the job, such as a compute kernel or graph.query",
-					"audit":     "results checked, per thousand; 200 if absent, or 1000 under the validator strategy",
 					"compare":   "comparator, if looser than that of the job: exact, tolerance or top-k",
-					"deadline":  "milliseconds until the task fails, at most a day; 120000 if absent",
-					"devices":   "device profiles that may run the task; any if absent",
 					"input":     "input of the job, in hexadecimal; at most 8 MiB",
-					"lease":     "milliseconds that a worker may take without progress, from 100 to 600000; 10000 if absent",
-					"priority":  "from 0 to 9; higher runs first",
-					"quorum":    "agreeing workers that the quorum strategy needs, from 1 to 16; 2 if absent",
-					"referee":   "none makes the adaptive strategy resolve a disagreement by more workers; auto if absent",
-					"retries":   "failed attempts after which the task fails, from 0 to 64; 8 if absent",
 					"steps":     "times that the job is applied to its own output, from 1 to 4096",
 					"tolerance": "greatest absolute difference between outputs that count as equal",
-					"verify":    "verification strategy: quorum (if absent), adaptive, spot-check, validator or bisection",
-				},
-				RequestTraits: followed,
+				}),
+				RequestTraits: submitsTask(),
 				Schema: apps.Schema{
 					Required: apps.Fields{"name": apps.TextOf(1, model.MaxKernelBytes)},
-					Optional: apps.Fields{
-						"input": apps.BytesUpTo(model.MaxTaskInput), "verify": anyText, "quorum": apps.IntRange(0, 16),
-						"audit": apps.IntRange(0, 1000), "referee": anyText, "steps": apps.IntRange(0, 4096),
-						"compare": anyText, "tolerance": apps.NonNegativeNumber, "priority": apps.IntRange(0, 9),
-						"deadline": apps.IntRange(0, 86_400_000), "lease": apps.IntRange(0, 600_000),
-						"retries": apps.IntRange(0, 64), "devices": names,
-					},
+					Optional: joined(taskOptions(), apps.Fields{
+						"input": apps.BytesUpTo(model.MaxTaskInput), "steps": apps.IntRange(0, 4096),
+						"compare": anyText, "tolerance": apps.NonNegativeNumber,
+					}),
 					Strict: true,
 				},
 				MinSchema:    3,
@@ -112,6 +101,44 @@ func PrivateTasks() apps.App {
 			},
 		},
 	}
+}
+
+func submitsTask() model.RequestTraits {
+	return model.RequestTraits{ReadOnly: true, RunsTask: true, MayEndDenied: true}
+}
+
+// taskOptions returns the fields that every request has which submits a private task.
+func taskOptions() apps.Fields {
+	anyText := apps.TextOf(0, math.MaxInt)
+	return apps.Fields{
+		"verify": anyText, "quorum": apps.IntRange(0, 16), "audit": apps.IntRange(0, 1000), "referee": anyText,
+		"priority": apps.IntRange(0, 9), "deadline": apps.IntRange(0, 86_400_000), "lease": apps.IntRange(0, 600_000),
+		"retries": apps.IntRange(0, 64), "devices": apps.ListOf(apps.TextOf(0, model.MaxKernelBytes)),
+		"for_task": apps.ElementID, "today": apps.IntRange(0, 1_000_000),
+	}
+}
+
+func optionMeanings() apps.Meanings {
+	return apps.Meanings{
+		"audit":    "results checked, per thousand; 200 if absent, or 1000 under the validator strategy",
+		"deadline": "milliseconds until the task fails, at most a day; 120000 if absent",
+		"devices":  "device profiles that may run the task; any if absent",
+		"for_task": "from node release 5 on, a task of Goals: while that is on its goal's critical path, this task runs first",
+		"lease":    "milliseconds that a worker may take without progress, from 100 to 600000; 10000 if absent",
+		"priority": "from 0 to 9; higher runs first",
+		"quorum":   "agreeing workers that the quorum strategy needs, from 1 to 16; 2 if absent",
+		"referee":  "none makes the adaptive strategy resolve a disagreement by more workers; auto if absent",
+		"retries":  "failed attempts after which the task fails, from 0 to 64; 8 if absent",
+		"today":    "with for_task, the day from which open tasks are scheduled",
+		"verify":   "verification strategy: quorum (if absent), adaptive, spot-check, validator or bisection",
+	}
+}
+
+// joined returns the entries of two maps.
+func joined[M ~map[string]V, V any](a, b M) M {
+	all := maps.Clone(a)
+	maps.Copy(all, b)
+	return all
 }
 
 // hoursOfDay accepts two different seconds of a day.
@@ -173,7 +200,18 @@ func privateTaskCanRun(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (s
 		return sealedSpace, false
 	}
 	spec, ok := f.TaskSpecOf(r.Body)
-	if !ok || f.Truth.Kernels == nil {
+	if !ok {
+		return "", false
+	}
+	return specCanRun(f, r, &spec)
+}
+
+// specCanRun is the precondition of a request that submits a private task with these fields.
+func specCanRun(f *apps.Facts, r *model.Request, spec *model.TaskSpec) (why string, allowed bool) {
+	if (spec.ForTask != nil || spec.Today != nil) && truth.SchemaIn(f.Truth.Host(r.Host), r.Life) < model.AnalysisSchema {
+		return "the host's release links no task to Goals", false
+	}
+	if f.Truth.Kernels == nil {
 		return "", false
 	}
 	info, known := f.Truth.Kernels[spec.Name]
@@ -187,6 +225,7 @@ func privateTaskCanRun(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (s
 	submitted[r.Host]++
 	switch {
 	case model.IsGraphKind(info.Kind): // its input must make sense to the replica
+	case r.DenialCode == step.DenyNotFound && spec.ForTask != nil: // see compute/task-named-elements
 	case r.DenialCode == step.DenyStorage && r.CommitRefused:
 	case r.DenialCode == step.DenyLimit && submitted[r.Host] > f.Truth.Limit(r.Host, r.Life, truth.OpenTasks):
 	default:

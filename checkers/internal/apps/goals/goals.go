@@ -96,7 +96,9 @@ func App() apps.App {
 	for _, r := range records() {
 		r.AddTo(&p)
 	}
-	return p.App()
+	app := p.App()
+	app.Critical = isCritical
+	return app
 }
 
 func records() []apps.Record {

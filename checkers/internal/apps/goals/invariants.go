@@ -42,14 +42,14 @@ func checkAcyclic(p project, got apps.Values) string {
 
 // longestPath returns the earliest finish of some open tasks, as a shortest path with negated weights. The weights are small
 // integers, so the distances are exact and do not depend on the order of gonum's maps.
-func (p project) longestPath(targets []apps.ID) int64 {
+func (p project) longestPath(targets []apps.ID, days func(task apps.ID) int64) int64 {
 	g, source := simple.NewWeightedDirectedGraph(0, math.Inf(1)), simple.Node(-1)
 	g.AddNode(source)
 	node := func(task apps.ID) simple.Node { return simple.Node(slices.Index(p.tasks, task)) }
 	for _, t := range apps.Where(p.tasks, p.isOpen) {
-		g.SetWeightedEdge(g.NewWeightedEdge(source, node(t), -float64(p.release(t)+p.days(t))))
+		g.SetWeightedEdge(g.NewWeightedEdge(source, node(t), -float64(p.release(t)+days(t))))
 		for _, blocker := range p.blockers(t) {
-			g.SetWeightedEdge(g.NewWeightedEdge(node(blocker), node(t), -float64(p.days(t))))
+			g.SetWeightedEdge(g.NewWeightedEdge(node(blocker), node(t), -float64(days(t))))
 		}
 	}
 	shortest, _ := path.BellmanFordFrom(source, g) // there is no cycle
@@ -62,7 +62,7 @@ func (p project) longestPath(targets []apps.ID) int64 {
 
 func checkCriticalPath(p project, got apps.Values) string {
 	open := apps.Where(p.scope(), p.isOpen)
-	want := p.longestPath(open)
+	want := p.longestPath(open, p.days)
 	if got.Int("finish") != want {
 		return fmt.Sprintf("showed the finish on day %d, but the longest path ends on day %d", got.Int("finish"), want)
 	}

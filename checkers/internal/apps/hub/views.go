@@ -177,27 +177,14 @@ func (a *activity) page(events []*event, limit int) apps.Object {
 	}
 	recent := first(events, a.Limit(truth.HubWindow))
 	inPeriod := func(i int) int { return container.CountFunc(recent, func(e *event) bool { return a.period(e) == i }) }
-	var ends []int // the digests that end a period
 	for i, d := range a.digests {
 		n := inPeriod(i)
-		if n > 0 {
-			ends = append(ends, i)
-		}
 		digests = append(digests, apps.Object{
 			"digest": d.Element, "author": d.op.Author, "clock": d.op.Header.Clock, "exact": d.exact, "total": d.total, "events": n,
 		})
 	}
 	one := func(*event) int { return 1 }
-	score := func(e *event) int {
-		n := map[string]int{"node_created": 64, "agent_event": 48, "relation_created": 32, "node_updated": 16}[e.name]
-		if a.mentionsUser(e) {
-			n += n
-		}
-		for range min(4, slices.Index(ends, a.period(e))+1) {
-			n /= 2
-		}
-		return n
-	}
+	score := a.scorer(recent)
 	live := slices.DeleteFunc(slices.Clone(recent), func(e *event) bool { return !a.Is(e.subject.Element) })
 	return apps.Object{
 		"items": items, "more": len(events) > limit, "digests": digests, "pending": inPeriod(-1),
@@ -209,6 +196,26 @@ func (a *activity) page(events []*event, limit int) apps.Object {
 			return apps.Object{"author": e.op.Author, "agent": map[string]string{"agent_event": e.detail}[e.name]}
 		}),
 		"priorities": a.groups(live, "score", score, func(e *event) apps.Object { return apps.Object{"subject": a.Summary(e.subject.Element)} }),
+	}
+}
+
+// scorer returns the function that gives what one of some recent events adds to the priority of its subject.
+func (a *activity) scorer(recent []*event) func(*event) int {
+	var ends []int // the digests that end a period
+	for i := range a.digests {
+		if slices.ContainsFunc(recent, func(e *event) bool { return a.period(e) == i }) {
+			ends = append(ends, i)
+		}
+	}
+	return func(e *event) int {
+		n := map[string]int{"node_created": 64, "agent_event": 48, "relation_created": 32, "node_updated": 16}[e.name]
+		if a.mentionsUser(e) {
+			n += n
+		}
+		for range min(4, slices.Index(ends, a.period(e))+1) {
+			n /= 2
+		}
+		return n
 	}
 }
 

@@ -4,10 +4,12 @@ package taskapi
 import (
 	"errors"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/analysis"
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
@@ -15,6 +17,7 @@ import (
 type Host interface {
 	module.Replier
 	Tasks() *tasks.Tasks
+	Effects() *step.Effects
 }
 
 // Module returns the module for the requests that name a space.
@@ -96,6 +99,10 @@ func watcher(h Host, request uint64) func(tasks.Update) {
 		case tasks.Done:
 			view["output"], view["workers"] = append([]byte{}, u.Output...), append([]op.Key{}, u.Workers...)
 			view["checked"], view["revised"] = u.Checked, u.Revised
+			if u.Legend != nil {
+				delete(view, "output")
+				view["result"] = analysis.Read(u.Legend, u.Output)
+			}
 		}
 		h.Show(request, view)
 	}

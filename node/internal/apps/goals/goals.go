@@ -44,7 +44,7 @@ func Module() module.Module {
 	priority, days := kit.Int(0, maxPriority).Optional(), kit.Int(0, maxDays).Optional()
 	container := kit.Element(goalType, milestoneType).Optional()
 	app := kit.App{
-		Name: "goals",
+		Name: "goals", Analyses: analyses(),
 		Writes: map[string]kit.Write{
 			"move_task":         assignment("part_of", kit.PartOf, goalType, milestoneType),
 			"assign_task":       assignment("resource", ownedBy, resourceType),

@@ -76,6 +76,9 @@ func Module() module.Module {
 			"view_hub":  {Render: viewHub, Fields: kit.Fields{"limit": limit}},
 			"view_feed": {Render: viewFeed, Fields: kit.Fields{"feed": feed, "limit": limit, "before": kit.Element().Optional()}},
 		},
+		Analyses: map[string]kit.Analysis{
+			"analyze_priorities": {Ask: askPriorities, Fields: kit.Fields{"feed": feed.Optional(), "rounds": kit.Rounds()}},
+		},
 		Service: startAggregation,
 	}.Module()
 }

@@ -31,6 +31,8 @@ type App struct {
 	Writes map[string]Write // by the name of the request, which is also the kind of its operation
 	Views  map[string]View
 
+	Analyses map[string]Analysis
+
 	Service func(Service) // starts the work that a server does without a client; may be nil
 }
 
@@ -53,6 +55,9 @@ func (app App) Module() module.Module {
 	}
 	for _, name := range slices.Sorted(maps.Keys(app.Views)) {
 		handlers[name] = app.Views[name].handler()
+	}
+	for _, name := range slices.Sorted(maps.Keys(app.Analyses)) {
+		handlers[name] = app.Analyses[name].handler()
 	}
 	m := module.Stateful(app.Name, func(h module.Host) *instance { return newInstance(h, app.Name) }, handlers)
 	m.MinProtocol = max(wire.V4, app.Since)

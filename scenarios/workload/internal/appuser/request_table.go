@@ -31,7 +31,8 @@ var requests = sync.OnceValue(func() []request {
 				continue
 			}
 			// Rows that do not say, as those of views, go by other fields of the same name, and then by the name itself.
-			types := append([]string{strings.ToUpper(f.Name[:1]) + f.Name[1:]}, declared[[2]string{r.App, f.Name}]...)
+			name := strings.TrimPrefix(f.Name, "for_")
+			types := append([]string{strings.ToUpper(name[:1]) + name[1:]}, declared[[2]string{r.App, f.Name}]...)
 			slices.Sort(types)
 			r.Fields[k].Types = slices.Compact(types)
 		}

@@ -1,0 +1,63 @@
+package compute
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// moment is what a user had of a space on one host at one time.
+type moment struct {
+	host    sim.HostID
+	life    uint32
+	user    decode.Key
+	applied func() *model.OpSet // nil in a run without the convergence checker
+}
+
+func (v *privateTasks) capture(host sim.HostID, space decode.Key) moment {
+	m := moment{host: host, life: v.hosts[host].life, user: v.SignedIn[host]}
+	if v.CaptureApplied != nil {
+		m.applied = v.CaptureApplied(host, space)
+	}
+	return m
+}
+
+// sceneBuilder rebuilds the scenes of moments at the end of a run, until it has folded graphFoldBudget operations.
+type sceneBuilder struct {
+	*model.History
+	last   *model.OpSet
+	folded int
+}
+
+// sceneOf returns the scene of a moment, or the reason why it cannot.
+func (b *sceneBuilder) sceneOf(m moment) (_ *apps.Scene, skip string) {
+	if b.folded >= graphFoldBudget {
+		return nil, skipSampled
+	}
+	var set *model.OpSet
+	if m.applied != nil {
+		set = m.applied()
+	}
+	if set == nil {
+		return nil, apps.SkipUnknownOps
+	}
+	if b.last == nil || b.last.Space != set.Space || !slices.Equal(b.last.Members, set.Members) {
+		set.Authz = set.Space.AuthorizeSet(set.Members)
+		b.last = set
+		b.folded += len(set.Ops)
+	}
+	release := truth.ReleaseIn(b.Truth.Host(m.host), m.life)
+	state := b.last.StateFor(release, b.last.VoidIDs(), b.UnreadableEpochs(b.last, m.user)...)
+	g, err := views.GraphOf(b.History, b.last, state)
+	if err != nil {
+		return nil, skipNoReference
+	}
+	s := apps.NewScene(b.History, g, m.user)
+	s.Limits = b.Truth.LimitsIn(m.host, m.life)
+	return s, ""
+}

@@ -1,14 +1,13 @@
 package replycbor
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"slices"
 
 	"github.com/fxamacker/cbor/v2"
 )
-
-var encoder, _ = cbor.CoreDetEncOptions().EncMode() // its options are valid
 
 // edit is one of the edits of a patch.
 type edit struct {
@@ -35,16 +34,17 @@ func NextView(view, reply []byte) ([]byte, error) {
 	}
 	for i := range body.Patch {
 		e := &body.Patch[i]
-		view, err = e.apply(view, e.Path)
+		parts, err := e.apply(view, e.Path)
 		if err != nil {
 			return nil, fmt.Errorf("edit %d, of %v: %w", i, e.Path, err)
 		}
+		view = bytes.Join(parts, nil)
 	}
 	return view, nil
 }
 
-// apply returns a value with the edit made at the rest of its path.
-func (e *edit) apply(value []byte, path []any) ([]byte, error) {
+// apply returns a value with the edit made at the rest of its path, as parts that are yet to be joined.
+func (e *edit) apply(value Item, path []any) (parts [][]byte, err error) {
 	switch {
 	case len(path) > 0:
 	case e.At != nil:
@@ -52,47 +52,70 @@ func (e *edit) apply(value []byte, path []any) ([]byte, error) {
 	case e.Value == nil:
 		return nil, errors.New("it has no value")
 	default:
-		return e.Value, nil
+		return [][]byte{e.Value}, nil
 	}
 	key, isKey := path[0].(string)
 	if isKey {
 		return e.applyInMap(value, key, path[1:])
 	}
-	var list []cbor.RawMessage
 	index, isIndex := path[0].(uint64)
-	if !isIndex || Unmarshal(value, &list) != nil || index >= uint64(len(list)) {
+	n, items, _ := value.content(majorList)
+	item, after := skip(items, min(index, n)).cut()
+	if !isIndex || index >= n || item == nil {
 		return nil, fmt.Errorf("there is no item %v", path[0])
 	}
-	item, err := e.apply(list[index], path[1:])
-	if err != nil {
-		return nil, err
-	}
-	list[index] = item
-	return encoder.Marshal(list)
+	parts, err = e.apply(item, path[1:])
+	return slices.Concat([][]byte{value[:len(value)-len(item)-len(after)]}, parts, [][]byte{after}), err
 }
 
-func (e *edit) applyInMap(value []byte, key string, path []any) ([]byte, error) {
-	var entries map[string]cbor.RawMessage
-	if Unmarshal(value, &entries) != nil || entries == nil {
+// applyInMap keeps the keys in the order of deterministic CBOR.
+func (e *edit) applyInMap(value Item, key string, path []any) (parts [][]byte, err error) {
+	n, entries, isMap := value.content(majorMap)
+	if !isMap {
 		return nil, fmt.Errorf("there is no map for the key %q", key)
 	}
-	if e.Remove && len(path) == 0 && entries[key] != nil {
-		delete(entries, key)
-		return encoder.Marshal(entries)
+	encodedKey := append(appendHead(nil, majorText, len(key)), key...)
+	var old Item
+	at, end := 0, 0 // of the entry, or of the place for it
+	for other, entry := range value.Entries() {
+		order := bytes.Compare(other, encodedKey)
+		if order <= 0 {
+			end += len(other) + len(entry)
+		}
+		if order == 0 {
+			old = entry
+			n--
+		}
+		if order >= 0 {
+			break
+		}
+		at = end
 	}
-	entry, err := e.apply(entries[key], path)
-	if err != nil {
-		return nil, err
+	if e.Remove && len(path) == 0 && old != nil {
+		return [][]byte{appendHead(nil, majorMap, int(n)), entries[:at], entries[end:]}, nil
 	}
-	entries[key] = entry
-	return encoder.Marshal(entries)
+	parts, err = e.apply(old, path)
+	return slices.Concat([][]byte{appendHead(nil, majorMap, int(n)+1), entries[:at], encodedKey}, parts, [][]byte{entries[end:]}), err
 }
 
-func (e *edit) splice(value []byte) ([]byte, error) {
-	var list []cbor.RawMessage
+func (e *edit) splice(value Item) (parts [][]byte, err error) {
+	n, items, isList := value.content(majorList)
 	at := *e.At
-	if Unmarshal(value, &list) != nil || list == nil || at < 0 || e.Delete < 0 || e.Delete > len(list)-at {
+	if !isList || at < 0 || e.Delete < 0 || e.Delete > int(n)-at {
 		return nil, fmt.Errorf("there are no %d items from %d on", e.Delete, at)
 	}
-	return encoder.Marshal(slices.Replace(list, at, at+e.Delete, e.Insert...))
+	rest := skip(items, uint64(at))
+	parts = [][]byte{appendHead(nil, majorList, int(n)-e.Delete+len(e.Insert)), items[:len(items)-len(rest)]}
+	for _, item := range e.Insert {
+		parts = append(parts, item)
+	}
+	return append(parts, skip(rest, uint64(e.Delete))), nil
+}
+
+// skip returns what follows the first n of some values.
+func skip(values Item, n uint64) Item {
+	for range n {
+		_, values = values.cut()
+	}
+	return values
 }

@@ -1,10 +1,11 @@
 package intent
 
 import (
+	"bytes"
 	"slices"
 	"unicode/utf8"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
 )
 
 // view is one line of a document, as a client was shown it.
@@ -68,45 +69,70 @@ func (v *view) between(first, last id) (ids []id) {
 
 // decodeView reads a reply to view_document. It returns nil if that shows no document.
 func decodeView(d *document, line id, body []byte) *view {
-	reply := apps.As[struct {
-		Exists bool `cbor:"exists"`
-		Blocks []struct {
-			Block       id     `cbor:"block"`
-			Parent      id     `cbor:"parent"`
-			Type        string `cbor:"type"`
-			Text        string `cbor:"text"`
-			Placeholder bool   `cbor:"placeholder"`
-		} `cbor:"blocks"`
-	}](body)
-	if !reply.Exists {
+	var exists bool
+	var blocks, content replycbor.Item
+	for key, value := range replycbor.Item(body).Entries() {
+		switch string(key.Text()) {
+		case "exists":
+			exists = value.IsTrue()
+		case "blocks":
+			blocks = value
+		case "content":
+			content = value
+		}
+	}
+	if !exists {
 		return nil
 	}
-	v := &view{document: d, line: line, byID: make(map[id]*block, len(reply.Blocks)), places: map[rune]place{}, counts: map[rune]int{}}
-	v.blocks = make([]block, 0, len(reply.Blocks))
-	for _, b := range reply.Blocks {
-		v.blocks = append(v.blocks, block{b.Block, b.Parent, b.Type, []rune(b.Text), b.Placeholder})
+	v := &view{document: d, line: line, places: map[rune]place{}, counts: map[rune]int{}}
+	v.blocks = make([]block, 0, len(d.blocks))
+	for item := range blocks.Items() {
+		v.blocks = append(v.blocks, decodeBlock(item))
 	}
+	v.byID = make(map[id]*block, len(v.blocks))
 	v.index()
-	if slices.ContainsFunc(v.blocks, func(b block) bool { return b.kind == "table" }) {
-		v.spans = apps.As[struct {
-			Content spanNode `cbor:"content"`
-		}](body).Content.spans()
-	}
+	v.spans = slices.ContainsFunc(v.blocks, func(b block) bool { return b.kind == "table" }) && spans(content)
 	return v
 }
 
-// spanNode is a node of a view's content, with the spans that it has as a cell.
-type spanNode struct {
-	Attrs struct {
-		Colspan int64 `cbor:"colspan"`
-		Rowspan int64 `cbor:"rowspan"`
-	} `cbor:"attrs"`
-	Content []spanNode `cbor:"content"`
+func decodeBlock(item replycbor.Item) (b block) {
+	for key, value := range item.Entries() {
+		switch string(key.Text()) {
+		case "block":
+			copy(b.id[:], value.Bytes())
+		case "parent":
+			copy(b.parent[:], value.Bytes())
+		case "type":
+			b.kind = string(value.Text())
+		case "text":
+			b.text = bytes.Runes(value.Text())
+		case "placeholder":
+			b.placeholder = value.IsTrue()
+		}
+	}
+	return b
 }
 
-// spans reports whether a cell in the node spans several rows or columns.
-func (n spanNode) spans() bool {
-	return n.Attrs.Colspan > 1 || n.Attrs.Rowspan > 1 || slices.ContainsFunc(n.Content, spanNode.spans)
+// spans reports whether a cell in a node of a view's content spans several rows or columns.
+func spans(node replycbor.Item) bool {
+	for key, value := range node.Entries() {
+		switch string(key.Text()) {
+		case "attrs":
+			for name, attr := range value.Entries() {
+				n, _ := attr.Uint()
+				if n > 1 && (string(name.Text()) == "colspan" || string(name.Text()) == "rowspan") {
+					return true
+				}
+			}
+		case "content":
+			for child := range value.Items() {
+				if spans(child) {
+					return true
+				}
+			}
+		}
+	}
+	return false
 }
 
 func holdsText(kind string) bool {

@@ -45,7 +45,7 @@ func (p *pool) anyLive() (all [][]byte) {
 
 // harvest records the values in a part of a reply, which stands under a key.
 func (p *pool) harvest(key string, part any) {
-	switch part := part.(type) {
+	switch part := expand(part).(type) {
 	case string, []byte:
 		kept := p.shown[key]
 		p.shown[key] = append(kept[max(0, len(kept)-2*poolSize+1):], part)

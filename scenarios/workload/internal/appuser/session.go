@@ -205,13 +205,45 @@ func Pick[T any](s *Session, list []T) (item T, ok bool) {
 // View is a reply, or a map inside one. Each getter returns the zero value for an entry that is absent or of another type.
 type View map[any]any
 
-// Decode decodes a reply.
+// Decode decodes a reply. Users look at little of a view, so its entries stay encoded until get reads them.
 func Decode(body []byte) View {
-	var v map[any]any
-	if replycbor.Unmarshal(body, &v) != nil {
+	v, _ := expand(replycbor.Item(body)).(map[any]any)
+	if v == nil {
 		return View{}
 	}
 	return v
+}
+
+// expand decodes one level of a value that is still encoded. It gives nil for a malformed one.
+func expand(value any) any {
+	x, encoded := value.(replycbor.Item)
+	switch {
+	case !encoded:
+		return value
+	case x.IsMap():
+		entries := map[any]any{}
+		for key, entry := range x.Entries() {
+			if key.Text() == nil { // in a user's own value
+				return decodeWhole(x)
+			}
+			entries[string(key.Text())] = entry
+		}
+		return entries
+	case x.IsList():
+		items := []any{}
+		for item := range x.Items() {
+			items = append(items, expand(item))
+		}
+		return items
+	}
+	return decodeWhole(x)
+}
+
+func decodeWhole(x replycbor.Item) (value any) {
+	if replycbor.Unmarshal(x, &value) != nil {
+		return nil
+	}
+	return value
 }
 
 // keysRead is nil except in the test that looks for misspelt keys.
@@ -222,6 +254,11 @@ func get[T any](v View, key string) T {
 	entry, found := v[key]
 	if v != nil { // an absent map says nothing about its keys
 		keysRead.Read(key, found)
+	}
+	_, encoded := entry.(replycbor.Item)
+	if encoded {
+		entry = expand(entry)
+		v[key] = entry
 	}
 	x, _ := entry.(T)
 	return x

@@ -62,8 +62,9 @@ func useAccess(s *Session, v View) {
 func grantFields(ready View, more Fields) Fields {
 	fields := Fields{}
 	for _, name := range []string{"role", "policy", "who", "until", "epoch"} {
-		if ready[name] != nil {
-			fields[name] = ready[name]
+		value := expand(ready[name])
+		if value != nil {
+			fields[name] = value
 		}
 	}
 	maps.Copy(fields, more)

@@ -125,7 +125,7 @@ func editsOf(o *model.Operation, document apps.ID) (edits []textEdit) {
 type history struct {
 	scene    *apps.Scene
 	document apps.ID
-	past     map[*model.Operation]bool // nil for all
+	past     *opSet // nil for all
 
 	pending   map[*model.Operation]bool    // changes of proposals that do not count
 	proposals map[*model.Operation]apps.ID // of each change
@@ -143,20 +143,20 @@ type toggle struct {
 	undoes bool
 }
 
-func newHistory(s *apps.Scene, document, line apps.ID, past map[*model.Operation]bool) *history {
+func newHistory(s *apps.Scene, document, line apps.ID, past *opSet) *history {
 	h := &history{
 		scene: s, document: document, past: past, pending: map[*model.Operation]bool{}, proposals: map[*model.Operation]apps.ID{},
 		changes: map[*model.Operation][]change{}, toggles: map[*model.Operation]toggle{}, pasts: map[*model.Operation]container.Bitset{},
 	}
 	h.settleRivals()
-	accepted := map[apps.ID]map[*model.Operation]bool{}
+	accepted := map[apps.ID]*opSet{}
 	for _, r := range s.Graph.Incoming(document, "change_to") {
 		proposal, o := s.Graph.Source(r), s.Graph.Creator(r)
 		if accepted[proposal] == nil {
 			accepted[proposal] = acceptedBy(s, proposal, past)
 		}
 		h.proposals[o] = proposal
-		h.pending[o] = h.pending[o] || proposal != line && (!accepted[proposal][o] || h.losers[proposal])
+		h.pending[o] = h.pending[o] || proposal != line && (!accepted[proposal].has(o) || h.losers[proposal])
 	}
 	h.effective = apps.Where(apps.Effective(s.Graph), h.counts)
 	for i := 0; hasChanges(s) && i < len(h.effective); i++ {
@@ -189,7 +189,7 @@ func (h *history) creatorOf(id apps.ID) *model.Operation {
 }
 
 func (h *history) counts(o *model.Operation) bool {
-	return !h.pending[o] && (h.past == nil || h.past[o])
+	return !h.pending[o] && (h.past == nil || h.past.has(o))
 }
 
 func (h *history) isUndone(o *model.Operation) bool { return o != nil && h.toggles[o].undoes }
@@ -217,7 +217,7 @@ func (h *history) follows(later, earlier *model.Operation) bool {
 func (h *history) acceptances(proposal apps.ID) (all []*model.Operation) {
 	for _, r := range h.scene.Out(proposal, "accepted_in", "Document") {
 		o := h.scene.Graph.Creator(r)
-		if h.past == nil || h.past[o] {
+		if h.past == nil || h.past.has(o) {
 			all = append(all, o)
 		}
 	}

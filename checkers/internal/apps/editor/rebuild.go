@@ -9,6 +9,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
 )
@@ -84,27 +85,32 @@ func newToken(id apps.ID) *bool {
 // is reports whether two blocks are the same one.
 func (b block) is(other block) bool { return b.id == other.id && b.token == other.token }
 
+// opSet is a set of the operations of a space.
+type opSet struct{ indexes container.Bitset }
+
+// has reports whether the set has an operation, which may be nil.
+func (s *opSet) has(o *model.Operation) bool {
+	return o != nil && o.Index >= 0 && s.indexes.Has(o.Index)
+}
+
 // pastOf returns the operations in the causal past of the one that created an element.
-func pastOf(s *apps.Scene, e apps.ID) map[*model.Operation]bool {
-	past := map[*model.Operation]bool{}
-	for queue := slices.Clone(s.Graph.Creator(e).Parents); len(queue) > 0; queue = queue[1:] {
-		if !past[queue[0]] {
-			past[queue[0]], queue = true, append(queue, queue[0].Parents...)
-		}
-	}
-	return past
+func pastOf(s *apps.Scene, e apps.ID) *opSet {
+	return &opSet{s.Graph.Set.Space.PastOf(s.Graph.Creator(e))}
 }
 
 // acceptedBy returns the operations that a proposal's acceptances follow. It counts only the acceptances in a set, unless
 // that is nil.
-func acceptedBy(s *apps.Scene, proposal apps.ID, within map[*model.Operation]bool) map[*model.Operation]bool {
-	accepted := map[*model.Operation]bool{}
+func acceptedBy(s *apps.Scene, proposal apps.ID, within *opSet) *opSet {
+	var parents []*model.Operation
 	for _, r := range s.Out(proposal, "accepted_in", "Document") {
-		if s.Is(proposal, "Branch", "Suggestion") && (within == nil || within[s.Graph.Creator(r)]) {
-			maps.Copy(accepted, pastOf(s, r))
+		if s.Is(proposal, "Branch", "Suggestion") && (within == nil || within.has(s.Graph.Creator(r))) {
+			parents = append(parents, s.Graph.Creator(r).Parents...)
 		}
 	}
-	return accepted
+	if parents == nil {
+		return &opSet{}
+	}
+	return &opSet{s.Graph.Set.Space.Closure(nil, parents)}
 }
 
 // lineKey identifies a state among the views of a graph.
@@ -115,7 +121,7 @@ func rebuild(s *apps.Scene, document, line apps.ID) state {
 	if x, cached := s.Graph.Rendered[lineKey{document, line}].(state); cached {
 		return x
 	}
-	var past map[*model.Operation]bool
+	var past *opSet
 	if s.Is(line, "Version") {
 		past = pastOf(s, line)
 	}
@@ -125,7 +131,7 @@ func rebuild(s *apps.Scene, document, line apps.ID) state {
 }
 
 // rebuildWithin returns a line as some operations make it, or as all do if past is nil.
-func rebuildWithin(s *apps.Scene, document, line apps.ID, past map[*model.Operation]bool) state {
+func rebuildWithin(s *apps.Scene, document, line apps.ID, past *opSet) state {
 	return newHistory(s, document, line, past).read()
 }
 

@@ -128,7 +128,7 @@ func viewDocument(s *apps.Scene, f apps.Values) apps.Object {
 		"branches": cards(s, f, "branch", s.Sources(e, "proposal_for", "Branch"), func(p apps.ID, card apps.Object) {
 			changes, accepted := s.Out(p, "change_to", "Document"), acceptedBy(s, p, nil)
 			card["status"], card["reviews"], card["changes"] = statusOf(s, p), reviewsOf(s, p), len(changes)
-			card["unmerged"] = len(slices.DeleteFunc(changes, func(r apps.ID) bool { return accepted[s.Graph.Creator(r)] }))
+			card["unmerged"] = len(slices.DeleteFunc(changes, func(r apps.ID) bool { return accepted.has(s.Graph.Creator(r)) }))
 		}),
 		"versions": cards(s, f, "version", s.Sources(e, "version_of", "Version"), func(apps.ID, apps.Object) {}),
 	}

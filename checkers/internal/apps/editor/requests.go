@@ -338,7 +338,7 @@ func mayBeOutdated(s *apps.Scene, proposal apps.ID) bool {
 	if s.Is(proposal, "Branch") {
 		return !slices.ContainsFunc(reviewsOf(s, proposal), func(r apps.Object) bool {
 			seen := pastOf(s, r["review"].(apps.ID))
-			return !slices.ContainsFunc(s.Out(proposal, "change_to", "Document"), func(c apps.ID) bool { return !seen[s.Graph.Creator(c)] })
+			return !slices.ContainsFunc(s.Out(proposal, "change_to", "Document"), func(c apps.ID) bool { return !seen.has(s.Graph.Creator(c)) })
 		})
 	}
 	document := documentOf(s, proposal)

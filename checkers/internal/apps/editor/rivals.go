@@ -24,7 +24,7 @@ func (h *history) settleRivals() {
 	for _, r := range s.In(h.document, "accepted_in", "Suggestion") {
 		suggestion, o := s.Graph.Source(r), s.Graph.Creator(r)
 		switch {
-		case h.past != nil && !h.past[o]:
+		case h.past != nil && !h.past.has(o):
 		case hasAction(changesOf(o, h.document), accept):
 			contenders = append(contenders, suggestion)
 		default:

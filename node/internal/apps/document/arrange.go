@@ -13,7 +13,7 @@ type arranger struct {
 }
 
 func arrange(r reading) *Tree {
-	a := &arranger{r, newTree(r.Document), map[*element]bool{}}
+	a := &arranger{r, newTree(r.Document, len(r.elements)), map[*element]bool{}}
 	entries := a.shownEntries(r.root)
 	if len(entries) == 0 {
 		entries = []*element{r.segments[0].own}

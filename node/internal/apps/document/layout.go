@@ -87,7 +87,8 @@ const maxOrigins = 1000
 
 // NewLayout applies the changes of a line.
 func NewLayout(source Source, line Line) *Layout {
-	l := &Layout{History: ReadHistory(source, line), elements: map[op.Element]*element{}, markers: map[op.ID][]*segment{}}
+	l := &Layout{History: ReadHistory(source, line), markers: map[op.ID][]*segment{}}
+	l.elements = make(map[op.Element]*element, len(l.Cache.vertices))
 	if line.Schema < ChangesSchema {
 		return l
 	}
@@ -110,7 +111,7 @@ func NewLayout(source Source, line Line) *Layout {
 // namedMarkers returns the markers that begin a segment even if they are deleted: those that changes name, and those of
 // operations that are recorded or undone.
 func (f *folder) namedMarkers() (markers []crdt.Cursor) {
-	named := map[*vertex]bool{}
+	named := make(map[*vertex]bool, len(f.Cache.vertices))
 	name := func(id op.Element) {
 		v := f.vertex(id)
 		if v == nil || named[v] || !f.counts(id.Op()) {
@@ -185,15 +186,18 @@ func EditsOf(o *op.Operation, document op.Element) (edits []op.TextEdit) {
 // findSegments lists the segments of a body in which all their markers are visible.
 func (f *folder) findSegments(body *crdt.Text) {
 	f.scan(body)
-	hidden := map[crdt.Cursor]bool{}
+	hidden := make(map[crdt.Cursor]bool, len(f.Layout.hidden))
 	for _, marker := range f.Layout.hidden {
 		hidden[marker] = true
 	}
 	removed := map[op.Element]bool{} // by a change
 	for _, r := range f.Recorded {
 		for _, c := range r.Changes {
+			if c.Action != Delete && c.Action != Merge || f.IsUndone(r.ID) {
+				continue
+			}
 			for _, id := range c.Blocks {
-				removed[id] = removed[id] || (c.Action == Delete || c.Action == Merge) && !f.IsUndone(r.ID)
+				removed[id] = true
 			}
 		}
 	}

@@ -30,7 +30,8 @@ type reader struct {
 }
 
 func newReader(source Source, line Line, maxDepth int) *reader {
-	return &reader{Tree: newTree(line.Document), source: source, maxDepth: maxDepth, cache: line.Cache, missing: map[op.ID]bool{}}
+	tree := newTree(line.Document, len(line.Cache.vertices))
+	return &reader{Tree: tree, source: source, maxDepth: maxDepth, cache: line.Cache, missing: map[op.ID]bool{}}
 }
 
 // scan fills in the tree, without the texts. Containers are in the order of their first leaves.

@@ -70,8 +70,9 @@ type Tree struct {
 	byID map[op.Element]*Block
 }
 
-func newTree(document op.Element) *Tree {
-	return &Tree{Root: &Block{ID: document, Stored: document, Type: Doc, Depth: -1}, byID: map[op.Element]*Block{}}
+// newTree returns an empty tree with room for some blocks.
+func newTree(document op.Element, blocks int) *Tree {
+	return &Tree{Root: &Block{ID: document, Stored: document, Type: Doc, Depth: -1}, byID: make(map[op.Element]*Block, blocks)}
 }
 
 // attach appends a block to a container.

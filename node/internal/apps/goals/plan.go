@@ -80,6 +80,8 @@ func readPlan(s *kit.Space) *plan {
 	return kit.Memo(s, "plan", op.Element{}, func() *plan {
 		dependencies := kit.Memo(s, "dependencies", op.Element{}, func() *kit.DAG { return s.DAG(s.All(taskType), dependsOn) })
 		p := &plan{DAG: dependencies, parts: map[op.Element][]int{}, owned: map[op.Element][]int{}}
+		p.tasks = make([]*task, 0, len(p.Vertices))
+		p.all = make([]int, 0, len(p.Vertices))
 		for i, e := range p.Vertices {
 			t := readTask(s, e)
 			p.tasks, p.all = append(p.tasks, t), append(p.all, i)

@@ -76,6 +76,7 @@ type instance struct {
 	app    string
 	shared *shared
 	states map[stateKey]any
+	last   *Space // the last result of cachedSpace
 }
 
 // shared is what the applications of one node share.
@@ -116,15 +117,20 @@ func (in *instance) space(log *journal.Log) *Space {
 
 // cachedSpace is space, but starts a cache if there is none.
 func (in *instance) cachedSpace(log *journal.Log) *Space {
-	s, c := in.uncachedSpace(log), in.shared.caches[log]
-	if c == nil || c.graph != s.graph || c.user != s.Me || c.role != s.Role {
+	h, c := in.host, in.shared.caches[log]
+	if c == nil || c.graph != h.Graph(log) || c.user != h.Identity() || c.role != h.Role(log) {
 		if c != nil {
 			c.graph.Unsubscribe(c.watch)
 		}
-		c = newCache(s)
+		c = newCache(in.uncachedSpace(log))
 		in.shared.caches[log] = c
 	}
-	s.cache, s.scope = c, c.scopeOf(in.app)
+	s := in.last
+	if s == nil || s.cache != c {
+		s = in.uncachedSpace(log)
+		s.cache, s.scope = c, c.scopeOf(in.app)
+		in.last = s
+	}
 	c.update(s)
 	return s
 }

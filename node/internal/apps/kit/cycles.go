@@ -8,7 +8,7 @@ import "slices"
 // all arcs at once (offline incremental strongly connected components) takes O(m log m) for m arcs. A search for each arc
 // would let a Byzantine author make every view quadratic.
 func suspendCycles(vertices int, arcs []Arc) {
-	c := contraction{arcs: arcs, parent: make([]int, vertices)}
+	c := contraction{arcs: arcs, parent: make([]int, vertices), numbers: make([]int, vertices)}
 	for v := range c.parent {
 		c.parent[v] = v
 	}
@@ -22,8 +22,9 @@ func suspendCycles(vertices int, arcs []Arc) {
 
 // contraction is a union-find of the vertices that are strongly connected so far.
 type contraction struct {
-	arcs   []Arc
-	parent []int
+	arcs    []Arc
+	parent  []int
+	numbers []int // during split, 1 more than the number that it has given to a root; otherwise 0
 }
 
 func (c *contraction) root(v int) int {
@@ -54,14 +55,15 @@ func (c *contraction) bisect(some []int, lo, hi int) {
 // split separates the arcs that lie on a cycle at a moment from the others, by Kosaraju's algorithm.
 func (c *contraction) split(some []int, moment int) (cyclic, rest []int) {
 	var out, in [][]int
-	numbers := map[int]int{}
+	var roots []int
 	number := func(v int) int {
-		n, known := numbers[c.root(v)]
-		if !known {
-			n, out, in = len(out), append(out, nil), append(in, nil)
-			numbers[c.root(v)] = n
+		root := c.root(v)
+		if c.numbers[root] == 0 {
+			roots = append(roots, root)
+			out, in = append(out, nil), append(in, nil)
+			c.numbers[root] = len(roots)
 		}
-		return n
+		return c.numbers[root] - 1
 	}
 	for _, i := range some {
 		if from, to := number(c.arcs[i].From), number(c.arcs[i].To); i <= moment {
@@ -81,12 +83,16 @@ func (c *contraction) split(some []int, moment int) (cyclic, rest []int) {
 			rest = append(rest, i)
 		}
 	}
+	for _, root := range roots {
+		c.numbers[root] = 0
+	}
 	return cyclic, rest
 }
 
 // postorder returns all vertices in the order in which a depth-first search leaves them.
 func postorder(out [][]int) (order []int) {
 	seen := make([]bool, len(out))
+	order = make([]int, 0, len(out))
 	for v := range out {
 		order = descend(out, v, seen, order)
 	}

@@ -34,7 +34,7 @@ func (s *Space) DAG(vertices []op.Element, relation string) *DAG {
 		from  int
 		clock uint64
 	}
-	var all []dated
+	all := make([]dated, 0, len(vertices))
 	name := "arcs of " + relation
 	for i, e := range vertices {
 		g.Index[e] = i
@@ -47,7 +47,8 @@ func (s *Space) DAG(vertices []op.Element, relation string) *DAG {
 		}
 	}
 	slices.SortFunc(all, func(a, b dated) int { return cmp.Or(cmp.Compare(a.clock, b.clock), a.Relation.Compare(b.Relation)) })
-	seen := map[Arc]bool{}
+	seen := make(map[Arc]bool, len(all))
+	g.Arcs = make([]Arc, 0, len(all))
 	for _, x := range all {
 		to, among := g.Index[x.Vertex]
 		if arc := (Arc{From: x.from, To: to}); among && !seen[arc] {

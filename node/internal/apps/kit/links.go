@@ -86,17 +86,33 @@ type Link struct {
 
 // ListLinks returns the links from an element and then those to it. A link stays when its other end is gone, and says so.
 func (s *Space) ListLinks(e op.Element) (links []Link) {
-	for _, side := range [][3]string{{"out", LinkFrom, LinkTo}, {"in", LinkTo, LinkFrom}} {
-		for _, reference := range s.Sources(e, side[1], Reference) {
-			links = append(links, Link{s.Describe(s.end(reference, side[2])), reference, side[0], s.Text(reference, "label")})
+	for _, side := range linkSides() {
+		for _, reference := range s.Sources(e, side.near, Reference) {
+			links = append(links, s.link(reference, side))
 		}
 	}
 	return links
 }
 
-// Links returns the encoded ListLinks.
+// linkSide is one end of a link: the relations that lead to that end and to the other.
+type linkSide struct{ direction, near, far string }
+
+func linkSides() [2]linkSide { return [2]linkSide{{"out", LinkFrom, LinkTo}, {"in", LinkTo, LinkFrom}} }
+
+func (s *Space) link(reference op.Element, side linkSide) Link {
+	return Link{s.Describe(s.end(reference, side.far)), reference, side.direction, s.Text(reference, "label")}
+}
+
+// Links returns the encoded ListLinks. A change of one link does not encode the others again.
 func (s *Space) Links(e op.Element) cbor.RawMessage {
-	return sharedCard(s, "links", e, func() []Link { return s.ListLinks(e) })
+	return sharedCard(s, "links", e, func() (links []cbor.RawMessage) {
+		for _, side := range linkSides() {
+			for _, reference := range s.Sources(e, side.near, Reference) {
+				links = append(links, sharedCard(s, side.near, reference, func() Link { return s.link(reference, side) }))
+			}
+		}
+		return links
+	})
 }
 
 // end returns the element at one end of a reference, whether or not it is live. It is zero if there is none.

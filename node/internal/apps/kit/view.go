@@ -20,6 +20,7 @@ const patchSchema = 5
 type View struct {
 	Fields Fields
 	// Render must be a function of what it reads through s. The elements that the fields name may be absent.
+	// It returns a new map, to which the role is added.
 	Render func(s *Space, a Args) Object
 }
 
@@ -70,9 +71,12 @@ func (v View) subscribe(in *instance, r module.Request, a Args) error {
 
 // encode renders the view for the signed-in user. If that is as it was shown, it returns the same bytes.
 func (v View) encode(s *Space, a Args, shown cbor.RawMessage) cbor.RawMessage {
-	view := Object{}
+	var view Object
 	if s.Role != op.None {
-		maps.Copy(view, v.Render(s, a))
+		view = v.Render(s, a)
+	}
+	if view == nil {
+		view = Object{}
 	}
 	view["role"] = RoleName(s.Role)
 	return s.instance.shared.encoder.EncodeAgain(view, shown)

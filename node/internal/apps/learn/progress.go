@@ -64,19 +64,57 @@ type result struct {
 	best, passMark int64
 }
 
-func readResult(s *kit.Space, assignment op.Element, learner op.Key) result {
-	return kit.Memo(s, "result of "+string(learner[:]), assignment, func() result {
-		r := result{state: open, best: ungraded, passMark: s.Int(assignment, "pass_mark", 0, maxScore)}
-		for _, submission := range readRecords(s, assignment).of[learner] {
+// results holds the results of all learners in an assignment.
+type results struct {
+	tried   map[op.Key]result
+	untried result
+}
+
+func (all *results) of(learner op.Key) result {
+	r, tried := all.tried[learner]
+	if !tried {
+		return all.untried
+	}
+	return r
+}
+
+func readResults(s *kit.Space, assignment op.Element) *results {
+	return kit.Memo(s, "results", assignment, func() *results {
+		all := &results{map[op.Key]result{}, result{state: open, best: ungraded, passMark: s.Int(assignment, "pass_mark", 0, maxScore)}}
+		for _, submission := range readRecords(s, assignment).all {
+			learner := s.Creator(submission)
 			score, _ := readGrade(s, assignment, submission)
-			if r.state, r.attempts, r.best = failed, r.attempts+1, max(r.best, score); score == ungraded {
+			r := all.of(learner)
+			r.state = failed
+			r.attempts++
+			r.best = max(r.best, score)
+			if score == ungraded {
 				r.state = submitted
 			}
+			if r.best >= r.passMark {
+				r.state = passed
+			}
+			all.tried[learner] = r
 		}
-		if r.best >= r.passMark {
-			r.state = passed
+		return all
+	})
+}
+
+// coursework is what all learners have done in one lesson.
+type coursework struct {
+	studied     records
+	assignments []*results
+}
+
+// readCoursework returns that of each lesson of the catalog. The learners' progress shares it, and so reads no element.
+func readCoursework(s *kit.Space) []coursework {
+	return kit.Memo(s, "coursework", op.Element{}, func() []coursework {
+		c := readCatalog(s)
+		all := make([]coursework, len(c.lessons))
+		for i, e := range c.Vertices {
+			all[i] = coursework{readRecords(s, e), kit.Each(c.lessons[i].assignments, func(e op.Element) *results { return readResults(s, e) })}
 		}
-		return r
+		return all
 	})
 }
 
@@ -95,12 +133,12 @@ type progress struct {
 
 func readProgress(s *kit.Space, learner op.Key) *progress {
 	return kit.Memo(s, "progress of "+string(learner[:]), op.Element{}, func() *progress {
-		c := readCatalog(s)
+		c, work := readCatalog(s), readCoursework(s)
 		p := &progress{c, make([]attendance, len(c.lessons))}
 		for _, i := range c.Order {
 			at := &p.lessons[i]
-			at.studied = len(readRecords(s, c.Vertices[i]).of[learner]) > 0
-			at.results = kit.Each(c.lessons[i].assignments, func(e op.Element) result { return readResult(s, e, learner) })
+			at.studied = len(work[i].studied.of[learner]) > 0
+			at.results = kit.Each(work[i].assignments, func(all *results) result { return all.of(learner) })
 			switch {
 			case slices.ContainsFunc(c.Needs[i], func(needed int) bool { return p.lessons[needed].state != complete }):
 				at.state = locked

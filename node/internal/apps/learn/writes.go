@@ -60,7 +60,7 @@ func submitAssignment(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	if _, err := unlocked(s, a, "assignment", readCatalog(s).lessonOf); err != nil {
 		return err
 	}
-	if state := readResult(s, a.Element("assignment"), s.Me).state; state == submitted || state == passed {
+	if state := readResults(s, a.Element("assignment")).of(s.Me).state; state == submitted || state == passed {
 		return step.DenyNoChange.Errorf("you have already %s this assignment", state)
 	}
 	record := d.Create(recordType)

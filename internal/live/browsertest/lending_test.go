@@ -3,7 +3,6 @@ package browsertest
 import (
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
@@ -16,7 +15,7 @@ func TestLending(t *testing.T) {
 		t.Skip(models.RuledOut())
 	}
 	prepare(t)
-	code, out := lgosSim(t, "models", "fetch", gpu.TextEmbedMultilingual)
+	code, out := lgosSim(t, "models", "fetch", "text.embed.multilingual")
 	if code != 0 {
 		t.Fatal(out)
 	}

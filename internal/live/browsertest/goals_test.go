@@ -14,6 +14,13 @@ func TestGoals(t *testing.T) {
 	runWithAgents(t, "goals.mjs")
 }
 
+// TestLearn has a teacher make a course from a document and edit it, and a learner follow its next steps through a failed
+// assignment to the end.
+func TestLearn(t *testing.T) {
+	slow.Skip(t)
+	runWithAgents(t, "learn.mjs")
+}
+
 // runWithAgents runs a script whose users start agents, and applies the checkers to its recordings.
 func runWithAgents(t *testing.T, script string) {
 	t.Helper()

@@ -156,7 +156,7 @@ async function dashboard(ann, bob) {
 
   await screen(bob, 'Dashboard');
   await ann.press('Forecast the finish');
-  await bob.role('region', 'Forecast').locator('.hints').waitFor();
+  await bob.role('note', 'Forecast').waitFor();
   await inspect(bob, 'goals-dashboard');
 
   // A link to a task opens it.
@@ -165,6 +165,20 @@ async function dashboard(ann, bob) {
   await ann.press('Add the link');
   await bob.role('region', 'Links').getByRole('link', {name: 'Publish'}).click();
   await becomes('the task is open', () => field(details(bob), 'Title').inputValue(), 'Publish');
+}
+
+async function suggestedLinks(ann, bob) {
+  await screen(ann, 'Board');
+  await ann.enter('New task', 'Proofread the texts');
+  await openTask(bob, 'Proofread the texts');
+  await bob.press('Suggest links');
+  await bob.role('note', 'Suggested links').scrollIntoViewIfNeeded();
+  await inspect(bob, 'goals-links');
+  await bob.press('Link to Write the texts');
+  await openTask(ann, 'Write the texts');
+  await details(ann).getByRole('link', {name: 'Proofread the texts'}).waitFor();
+  await openTask(bob, 'Publish');
+  await screen(ann, 'Dashboard');
 }
 
 async function deletions(ann, bob) {
@@ -201,6 +215,6 @@ async function largePlan(ann) {
 
 await test(async () => {
   const users = await annAndBob();
-  for (const step of [createPlan, editTogether, dependencies, mapAndTimeline, dashboard, deletions, largePlan]) await step(...users);
+  for (const step of [createPlan, editTogether, dependencies, mapAndTimeline, dashboard, suggestedLinks, deletions, largePlan]) await step(...users);
   await keepRecordings(users);
 });

@@ -169,6 +169,11 @@ async function typedHeadings(ann, bob) {
   await ann.page.locator('[contenteditable=true]').waitFor();
   await ann.type(' Twice.');
   await becomes('the lesson follows the edit', () => text(bob), ['Icing', 'Sift the sugar. Twice.']);
+
+  const buffer = await ann.page.screenshot({clip: {x: 0, y: 0, width: 200, height: 100}});
+  const [chooser] = await Promise.all([ann.page.waitForEvent('filechooser'), ann.press('Insert image')]);
+  await chooser.setFiles({name: 'cake.png', mimeType: 'image/png', buffer});
+  await becomes('the lesson has the image', () => bob.role('img', 'cake').evaluate(image => image.naturalWidth), 200);
 }
 
 /** A document with more sections than a course can have lessons loses none of them. */

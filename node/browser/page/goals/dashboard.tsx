@@ -64,7 +64,7 @@ function Forecast({ goal }: { goal: Goal }) {
   const { today } = useScope().plan;
   const hints = goal.hints.filter(({ kind }) => kind === "forecast");
   return (
-    <Group title="Forecast" tools={<AgentButton label="Forecast the finish" agent="forecast" args={{ goal: goal.goal, today }} />}>
+    <Group title="Outlook" tools={<AgentButton label="Forecast the finish" agent="forecast" args={{ goal: goal.goal, today }} />}>
       {hints.length === 0 && <p class="muted">An agent can forecast the finish from the time that finished tasks took, and from who is free.</p>}
       <Hints hints={hints} />
     </Group>

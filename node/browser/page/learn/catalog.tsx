@@ -1,5 +1,6 @@
 // The board of all courses, and making one from a document.
 import { useState } from "preact/hooks";
+import type { Fields } from "../../src/client.ts";
 import { AgentButton } from "../agents/run.tsx";
 import { hex } from "../bytes.ts";
 import { options } from "../records/fields.tsx";
@@ -67,7 +68,7 @@ export function useDocumentChoice() {
   return { field, document: documents.find(({ document }) => hex(document) === choice)?.document };
 }
 
-function show(course: unknown): void {
+function openCourse({ course }: Fields): void {
   if (course instanceof Uint8Array) location.hash = routeTo("learn", course);
 }
 
@@ -78,7 +79,7 @@ function FromTopic() {
       <p class="muted">A small language model names the lessons for a topic in English. You write their content.</p>
       <div class="record-adder">
         <input aria-label="Topic" placeholder="Topic" maxLength={maxTitle} value={topic} onInput={(event) => setTopic(event.currentTarget.value)} />
-        {topic.trim() && <AgentButton label="Draft the outline" agent="course" args={{ topic: topic.trim() }} done={({ course }) => show(course)} />}
+        {topic.trim() && <AgentButton label="Draft the outline" agent="course" args={{ topic: topic.trim() }} done={openCourse} />}
       </div>
     </Group>
   );
@@ -91,7 +92,7 @@ function FromDocument() {
       <p class="muted">An agent turns the document's headings into modules and lessons. You become the teacher, and can change them all.</p>
       <div class="record-adder">
         {field}
-        {document && <AgentButton label="Make the course" agent="course" args={{ document }} done={({ course }) => show(course)} />}
+        {document && <AgentButton label="Make the course" agent="course" args={{ document }} done={openCourse} />}
       </div>
     </Group>
   );

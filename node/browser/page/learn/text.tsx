@@ -53,7 +53,7 @@ function DocumentPart({ document, link, all }: { document: Uint8Array; link: Lin
   if (!content) return gone;
   return (
     <article aria-label="Lesson text">
-      <Prose content={content} />
+      <Prose document={document} content={content} />
       <small class="muted">
         From <a href={routeTo("documents", document)}>{source.title || "Untitled"}</a>
       </small>

@@ -4,7 +4,8 @@ import type { Client } from "../../src/client.ts";
 import { Hints } from "../agents/hints.tsx";
 import { AgentButton } from "../agents/run.tsx";
 import { hex } from "../bytes.ts";
-import { routeTo, useSpace, useWrite } from "../state.ts";
+import { ElementLink, nounOf } from "../elements.tsx";
+import { useSpace, useWrite } from "../state.ts";
 import type { Hint, Summary } from "../views.ts";
 import { IconButton, submitTo } from "../widgets.tsx";
 import { options } from "./fields.tsx";
@@ -18,21 +19,11 @@ export interface Link extends Summary {
   label: string;
 }
 
-const sectionOfType = new Map([
-  ["Channel", "chat"],
-  ["Document", "documents"],
-  ["Room", "messenger"],
-  ...["Goal", "Milestone", "Task"].map((type) => [type, "goals"] as const),
-  ...["Course", "Module", "Lesson", "Assignment"].map((type) => [type, "learn"] as const),
-]);
-
 function OtherEnd({ link }: { link: Link }) {
   if (link.state !== "live") return <span class="muted">{link.state === "deleted" ? "Something that was deleted" : "Something that has not arrived yet"}</span>;
-  const section = sectionOfType.get(link.type);
-  const title = link.title || "Untitled";
   return (
     <span>
-      {section ? <a href={routeTo(section, link.element)}>{title}</a> : title} <small class="muted">{link.type.toLowerCase()}</small>
+      <ElementLink to={link} /> <small class="muted">{nounOf(link.type)}</small>
     </span>
   );
 }

@@ -1,9 +1,11 @@
 package node
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"errors"
+	"fmt"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -26,12 +28,28 @@ func (w *moduleWork) boot(entropy [32]byte) {
 
 // RunJob implements module.Worker.
 func (h host) RunJob(name string, input []byte, done func([]byte, error)) {
+	model, missing := h.n.compute.Model(name, h.n.out)
+	if missing == nil {
+		h.startJob(name, input, done).Model = model
+		return
+	}
+	h.startJob(step.Fetch, missing, func(file []byte, err error) {
+		if h.n.compute.StoreModel(name, file, h.n.out) {
+			h.RunJob(name, input, done)
+			return
+		}
+		done(nil, fmt.Errorf("the model of %s could not be fetched: %w", name, cmp.Or(err, errors.New("the file has the wrong hash"))))
+	})
+}
+
+func (h host) startJob(name string, input []byte, done func([]byte, error)) *step.Run {
 	w := &h.n.work
-	if w.lastJob++; w.jobs == nil {
+	w.lastJob++
+	if w.jobs == nil {
 		w.jobs = map[uint64]func([]byte, error){}
 	}
 	w.jobs[w.lastJob] = done
-	h.n.out.Run(w.lastJob, name, input)
+	return h.n.out.Run(w.lastJob, name, input)
 }
 
 // jobDone takes the result of a job, if it is a module's.

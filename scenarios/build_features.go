@@ -28,7 +28,7 @@ func usesRooms(s sim.Script) bool {
 		step, _ := script.ParseStep(s)
 		return step.Do == "create_room"
 	}
-	return (s.Kind == "apps" || s.Kind == "collisions") && worksIn(s, "messenger")
+	return s.Kind == "calls" || (s.Kind == "apps" || s.Kind == "collisions") && worksIn(s, "messenger")
 }
 
 // mayRunTasks reports whether a client may start a private task or an agent. An unknown kind of client may.

@@ -167,6 +167,8 @@ func withDataFolder(s Scenario, path string) Scenario {
 			names = append(names, t.File)
 		} else if a, ok := w.Spec.(*workload.Agents); ok {
 			names = append(names, a.File)
+		} else if c, ok := w.Spec.(*workload.Calls); ok {
+			names = append(names, c.File)
 		}
 	}
 	for _, g := range s.Groups {

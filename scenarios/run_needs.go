@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -52,6 +53,8 @@ func modelJobs(s *Scenario) (jobs []string) {
 		switch w := w.Spec.(type) {
 		case *workload.Tasks:
 			jobs = append(jobs, w.Kernels...)
+		case *workload.Calls:
+			jobs = append(jobs, w.Translate)
 		case *workload.Agents:
 			if len(w.Agents) == 0 && w.File == "" {
 				jobs = append(jobs, agentJobs("summary", w.Args)...)
@@ -63,6 +66,10 @@ func modelJobs(s *Scenario) (jobs []string) {
 	}
 	for _, step := range s.Steps {
 		if script.Exercises([]Step{step}, func(string, bool) bool { return true }) {
+			if step.Do == "translate_speech" {
+				job, _ := step.With["job"].(string)
+				jobs = append(jobs, cmp.Or(job, gpu.SpeechTranslate))
+			}
 			kernel, _ := step.With["kernel"].(string)
 			agent, _ := step.With["agent"].(string)
 			args, _ := step.With["args"].(map[string]any)

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Runs an lgos-sim command on every scenario at one size: each.sh run|twice NODES FLAGS.
 # two-writers is designed for few hosts and gets 8; twice replays its generated trace, which is short.
-# With SMALL=1, so does run. It then also uses a scenario's own number of nodes where that is smaller, and fewer for the slowest.
+# With SMALL=1, so does run. It then also uses a scenario's own number of nodes where that is smaller, and fewer for the slowest,
+# and leaves out translated-call.
 # run writes each record, plan and report to OUT/SCENARIO-SEED, and a line per run to OUT/index.txt (--out OUT, default
 # results/runs). The script exits with the worst exit code.
 set -uo pipefail
@@ -25,6 +26,7 @@ small_sizes() {
 }
 
 names=$($sim list --names --runnable | grep -vx two-writers) || exit
+[ -z "${SMALL:-}" ] || names=$(grep -vx translated-call <<<"$names") # its model has 151 MB
 worst=0
 if [ "$command" = run ]; then
   [ "${SMALL:-}" ] || exec $sim run two-writers:8 $names --nodes "$nodes" "$@"

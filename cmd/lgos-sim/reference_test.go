@@ -58,7 +58,7 @@ func TestListAndDescribeTopics(t *testing.T) {
 		{"describe equivocater", exitUsage, "did you mean equivocator"},
 		{"describe .", exitUsage, "is a folder"},
 		{"__completeNoDesc list f", exitPass, "workloads faults byzantine"},
-		{"__completeNoDesc describe send_", exitPass, "send_message :"},
+		{"__completeNoDesc describe send_m", exitPass, "send_message :"},
 		{"__completeNoDesc describe fault clock", exitPass, "clock-skew clock-jump :4"},
 		{"__completeNoDesc check calm", exitPass, "calm-day"},
 	} {

@@ -95,7 +95,7 @@ func (r *Run) truth() *checkers.Truth {
 		maps.Copy(t.Agents, b.Header.Setup.Agents)
 	}
 	for _, h := range r.Hosts {
-		x := checkers.Host{Honest: len(h.Boots) > 0, Beacon: h.Beacon, Protocol: wire.Newest, Schema: wire.Newest}
+		x := checkers.Host{Honest: len(h.Boots) > 0, Beacon: h.Beacon, Address: uint32(h.Address), Protocol: wire.Newest, Schema: wire.Newest}
 		x.Identity, x.Seed = h.user()
 		x.Service = slices.ContainsFunc(h.Boots, func(b *Boot) bool { return b.Header.Setup.Aggregates })
 		if slices.ContainsFunc(h.Boots, func(b *Boot) bool { return b.Header.Setup.Update != nil }) {

@@ -310,6 +310,14 @@ func (c *Collisions) Generate(r *needs.Run) {
 	}
 }
 
+// Generate leaves translation off, since that needs a pretrained model.
+func (c *Calls) Generate(r *needs.Run) {
+	r.Last(14 * time.Second)
+	c.Groups = members()
+	c.Users = r.Int("users", 2, 4)
+	c.Operations = r.Int("utterances", 4, 16)
+}
+
 // Weight implements needs.Weighted.
 func (*Tasks) Weight() int { return 7 }
 

@@ -169,6 +169,7 @@ func kinds() []kind {
 		{"coediting", func() Spec { return &Coediting{} }, newCoeditingClient},
 		{"collisions", func() Spec { return &Collisions{} }, newCollisionsClient},
 		{"history", func() Spec { return &History{} }, newHistoryClient},
+		{"calls", func() Spec { return &Calls{} }, newCallsClient},
 	}
 }
 

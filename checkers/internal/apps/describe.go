@@ -102,6 +102,7 @@ func typeOf(validate Validator) FieldType {
 		})
 	}
 	key, element := make([]byte, len(decode.Key{})), make([]byte, len(decode.ElementID{}))
+	const speechSample = 3200 // bytes, the shortest utterance
 	image := "sha256:" + strings.Repeat("0", 64)
 	text := accepts("a", "Message", "text/plain", image) || strings.HasPrefix(validate(decode.Encode("")), notAmong)
 	switch {
@@ -119,7 +120,7 @@ func typeOf(validate Validator) FieldType {
 		return FieldList
 	case accepts([][]byte{key}):
 		return FieldIDs
-	case accepts(key, []byte{}, make([]byte, ed25519.SignatureSize)):
+	case accepts(key, []byte{}, make([]byte, ed25519.SignatureSize), make([]byte, speechSample)):
 		return FieldBytes
 	case accepts(element):
 		return FieldElement

@@ -18,6 +18,7 @@ type Oracle struct {
 	OnReply   func(e *sim.Event, r *model.Request, reply *step.Reply)  // for the application's own requests
 	OnSigned  func(e *sim.Event, r *model.Request, o *model.Operation) // likewise
 	OnJob     func(e *sim.Event)                                       // a job of a module starts or ends
+	OnCommit  func(e *sim.Event)                                       // a host submits a commit
 	OnState   func(*State)                                             // once for each distinct state that is compared with a reference state
 	Finish    func(f *Facts, end sim.End)
 

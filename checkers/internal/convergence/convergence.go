@@ -104,13 +104,17 @@ func (c *Checker) Name() string { return c.CheckerName }
 
 // Wants implements sim.Checker.
 func (c *Checker) Wants() sim.Kinds {
-	return c.History.WantedEvents() | sim.OnRun | sim.OnJobDone | sim.OnSend
+	return c.History.WantedEvents() | sim.OnRun | sim.OnJobDone | sim.OnSend | sim.OnCommit
 }
 
 // Observe implements sim.Checker.
 func (c *Checker) Observe(e *sim.Event) {
 	if e.Kind == sim.OnSend {
 		c.onSend(e)
+		return
+	}
+	if e.Kind == sim.OnCommit {
+		c.onCommit(e)
 		return
 	}
 	c.Record(e)

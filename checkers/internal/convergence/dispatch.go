@@ -53,6 +53,15 @@ func (c *Checker) onJob(e *sim.Event, id uint64) {
 	}
 }
 
+func (c *Checker) onCommit(e *sim.Event) {
+	for i := range c.oracles {
+		hook := c.oracles[i].OnCommit
+		if hook != nil {
+			hook(e)
+		}
+	}
+}
+
 func (c *Checker) onApplied(e *sim.Event, o *model.Operation) {
 	for i := range c.oracles {
 		if hook := c.oracles[i].OnApplied; hook != nil {

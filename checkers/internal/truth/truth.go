@@ -100,10 +100,11 @@ type Host struct {
 	Identity [32]byte // its user's public key; zero if it has no user
 	Seed     [32]byte // of that identity's private key
 	Spaces   [][32]byte
-	Degree   int   // a server's connection limit; 0 for a tab
-	Protocol uint8 // the highest protocol version that its release speaks
-	Schema   uint8 // the highest schema that its release knows
-	Then     uint8 // the release that it runs from its second boot on; 0 if it does not change
+	Address  uint32 // at which peers reach a real node; 0 for a simulated one, whose address is its number
+	Degree   int    // a server's connection limit; 0 for a tab
+	Protocol uint8  // the highest protocol version that its release speaks
+	Schema   uint8  // the highest schema that its release knows
+	Then     uint8  // the release that it runs from its second boot on; 0 if it does not change
 	Beacon   bool
 	Service  bool   // from release 4 on it signs in as Identity at boot, and runs the applications' services
 	Device   string // the profile of its compute device; empty if it has none

@@ -16,6 +16,7 @@ func appsTopic() Topic {
 		newestOnly(goalsDay()), newestOnly(learnDay()), newestOnly(subscriptionDay()), newestOnly(ingestDay()),
 		newestOnly(linksDay()), newestOnly(allAppsDay()), newestOnly(sharedDocument()),
 		newestOnly(filesDay()), newestOnly(filesReleased()),
+		newestOnly(roughCall()), withModel(translatedCall()),
 	}}
 }
 

@@ -23,6 +23,12 @@ func Media() apps.App {
 			Precondition: func(*apps.Facts, *model.Request, *model.RequestArgs) (string, bool) { return "", false },
 		}
 	}
+	later := func(required, optional apps.Fields) apps.Request {
+		r := request(required)
+		r.MinSchema = apps.PromiseSchema
+		r.Schema.Optional = optional
+		return r
+	}
 	return apps.App{Name: "media", NewOracle: newMediaOracle, Requests: map[string]apps.Request{
 		"fetch_file": request(apps.Fields{"file": apps.ElementID}).Described(
 			"Fetches a file in chunks from the hosts that hold it, or resumes that.", apps.Meanings{"file": "the file"}),
@@ -32,6 +38,19 @@ func Media() apps.App {
 		"listen": request(apps.Fields{"call": apps.ElementID}).Described(
 			"Shows the audio that arrives in a call, with its loss and jitter, until the user leaves.",
 			apps.Meanings{"call": "the call"}),
+		"play_call": later(apps.Fields{"call": apps.ElementID}, nil).Described(
+			"Shows a call's audio as it leaves the jitter buffer, with the time to play each frame, and the captions. Needs release 5.",
+			apps.Meanings{"call": "the call"}),
+		"send_caption": later(apps.Fields{"call": apps.ElementID, "text": apps.TextOf(1, maxCaptionBytes)}, nil).Described(
+			"Sends a line of text to a call's other participants. No node stores it. Needs release 5.",
+			apps.Meanings{"call": "the call", "text": "the caption"}),
+		"translate_speech": later(apps.Fields{"call": apps.ElementID, "speech": pcmSpeech}, apps.Fields{"job": apps.OneOf(speechJobs()...)}).Described(
+			"Translates the user's speech into English on this device, and sends the text as a caption. Needs release 5.",
+			apps.Meanings{
+				"call":   "the call",
+				"job":    "speech.translate, speech.translate.base or speech.translate.small; the first by default",
+				"speech": "0.1 to 30 seconds of mono PCM, little-endian samples of 16 bits at 16 kHz",
+			}),
 	}}
 }
 
@@ -40,15 +59,25 @@ func Media() apps.App {
 type mediaOracle struct {
 	apps.Env
 	confined, encrypted, audience, pacing, faithful, figures *report.Property
+	playout, buffered                                        *report.Property
+
+	captionAudience, captionIntact, captionUnstored, captionDelivered *report.Property
 
 	secrets map[sim.HostID]map[secret]bool // pieces of the audio and the files that each host's clients gave it or got
 	cases   []sceneCase
 	sampler map[string]*container.Sampler
 
 	spoken    map[frameID][]byte
-	lastSent  map[[2]apps.ID]time.Duration // by the streams of the sender and the receiver
+	nextDue   map[[2]apps.ID]time.Duration // the earliest time for a frame, by the streams of the sender and the receiver
 	listeners map[*model.Request]map[apps.ID]*hearing
 	hearings  []*hearing
+	arrivals  []arrival
+
+	playerOf  map[*model.Request]*player
+	players   []*player
+	playbacks []*playback
+	captions  captionHistory
+	crashes   map[sim.HostID][]time.Duration
 }
 
 // secret is a piece of plaintext that is long enough not to occur by chance.
@@ -68,16 +97,28 @@ func newMediaOracle(env apps.Env, t *report.Table) apps.Oracle {
 	o := &mediaOracle{
 		Env:       env,
 		confined:  t.Safety("file-access", "A file's plaintext reaches only the devices and clients of users who may read a room with a file."),
-		encrypted: t.Safety("media-encrypted", "No direct frame contains voice or a file's content in plaintext."),
+		encrypted: t.Safety("media-encrypted", "No direct frame contains voice, a caption or a file's content in plaintext."),
 		audience:  t.Safety("voice-audience", "Voice is sent only between a call's participants, and only a participant hears it."),
-		pacing:    t.Safety("voice-pacing", "The frames of a stream are sent on the unreliable channel, at least 20 ms apart."),
+		pacing:    t.Safety("voice-pacing", "The frames of a stream are sent on the unreliable channel, one for every 20 ms at most."),
 		faithful:  t.Safety("voice-integrity", "A listener hears each frame at most once, and as it was spoken."),
 		figures:   t.Safety("voice-figures", "The loss and the jitter that a listener is shown follow from the frames that it heard."),
+		playout:   t.Safety("voice-playout", "Frames are played in order, without overlap, not in the past, and within 600 ms of their arrival."),
+		buffered:  t.Safety("voice-buffer", "Each frame that arrives is played or reported as dropped, and none that is at most 40 ms slower than the fastest is late."),
+
+		captionAudience: t.Safety("caption-audience", "A caption is sent to the other participants of its call, and nobody else is shown it."),
+		captionIntact: t.Safety("caption-integrity",
+			"A caption is shown at most once, in order, and as its sender typed it or the sender's own device translated it."),
+		captionUnstored:  t.Safety("caption-unstored", "No host writes a caption, or speech that it translates, to its disk."),
+		captionDelivered: t.Liveness("caption-delivery", "A participant who stays in the call and hears a sender is shown its captions."),
 
 		secrets: map[sim.HostID]map[secret]bool{}, sampler: map[string]*container.Sampler{}, spoken: map[frameID][]byte{},
-		lastSent: map[[2]apps.ID]time.Duration{}, listeners: map[*model.Request]map[apps.ID]*hearing{},
+		nextDue: map[[2]apps.ID]time.Duration{}, listeners: map[*model.Request]map[apps.ID]*hearing{},
+		playerOf: map[*model.Request]*player{}, captions: newCaptionHistory(), crashes: map[sim.HostID][]time.Duration{},
 	}
-	return apps.Oracle{OnReply: o.onReply, OnApplied: o.onApplied, OnDirectFrame: o.onFrame, Finish: o.finish}
+	return apps.Oracle{
+		OnReply: o.onReply, OnApplied: o.onApplied, OnDirectFrame: o.onFrame, OnJob: o.onJob, OnCommit: o.onCommit, Finish: o.finish,
+		OnCrash: func(h sim.HostID, at time.Duration) { o.crashes[h] = append(o.crashes[h], at) },
+	}
 }
 
 // onApplied learns the content of a file or an attachment when its host applies the operation.
@@ -115,6 +156,10 @@ func (o *mediaOracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply)
 		o.onSpeak(r, got)
 	case r.Kind == "listen":
 		o.onHeard(e, r, got)
+	case r.Kind == "play_call":
+		o.onPlayout(e, r, got)
+	case r.Kind != "fetch_file" && got.Text("state") == "done":
+		o.onCaptionSent(e, r, got)
 	case got.Text("state") == "done":
 		data, file := apps.As[[]byte](got["data"]), apps.As[apps.Values](r.Body).Element("file")
 		o.guard(r.Host, data, chunkBytes)
@@ -125,7 +170,7 @@ func (o *mediaOracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply)
 
 func (o *mediaOracle) onFrame(e *sim.Event, channel step.Channel, f decode.DirectFrame) {
 	const idBytes, searched = len(apps.ID{}), 256 // a frame's payload begins within its first bytes
-	if len(f.Body) < 2*idBytes || f.Topic != "voice" && f.Topic != "file" && f.Topic != "content" {
+	if len(f.Body) < 2*idBytes || !slices.Contains([]string{"voice", "caption", "file", "content"}, f.Topic) {
 		return
 	}
 	o.encrypted.Check()
@@ -138,6 +183,8 @@ func (o *mediaOracle) onFrame(e *sim.Event, channel step.Channel, f decode.Direc
 	from, to := apps.ID(f.Body), apps.ID(f.Body[idBytes:])
 	if f.Topic == "voice" {
 		o.onVoiceFrame(e, channel, f.Space, from, to)
+	} else if f.Topic == "caption" {
+		o.onCaptionFrame(e, f.Space, from, to)
 	} else if f.Topic == "file" && len(f.Body) > searched { // longer than any request
 		o.expect(o.confined, e, f.Space, "sent a chunk to a device whose user may not read any file that it holds",
 			func(s *apps.Scene) bool { return mayReceiveChunk(s, from, to) })
@@ -168,7 +215,7 @@ func (o *mediaOracle) expect(p *report.Property, e *sim.Event, space decode.Key,
 	o.cases = append(o.cases, sceneCase{p, report.On(e, e.Host).Space(space), e.Host, o.CaptureScene(e, space), holds, complaint})
 }
 
-func (o *mediaOracle) finish(*apps.Facts, sim.End) {
+func (o *mediaOracle) finish(_ *apps.Facts, end sim.End) {
 	for _, x := range o.cases {
 		if s, skip := x.scene(); skip != "" {
 			x.property.Skip(skip)
@@ -176,5 +223,10 @@ func (o *mediaOracle) finish(*apps.Facts, sim.End) {
 			x.property.Fail(x.where, "host %d %s", x.host, x.complaint)
 		}
 	}
+	o.checkEarlyDrops()
+	o.checkArrivalsLeftBuffer()
+	o.checkCaptionsUnstored()
 	o.addVoiceMetrics()
+	o.addPlayoutMetrics()
+	o.checkCaptionsDelivered(end)
 }

@@ -2,6 +2,7 @@
 package messenger
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"slices"
 
@@ -249,13 +250,18 @@ func notInCall(s *apps.Scene, f apps.Values) string {
 
 func deviceRegistered(_, after *apps.Scene, f apps.Values, o *model.Operation) string {
 	return unless(slices.ContainsFunc(after.All("UserDevice"), func(d apps.ID) bool {
-		return after.Creator(d) == after.User && usable(after, d) && after.Text(d, "name") == f.Text("name") && addressOf(after, d) == uint64(o.Host)
+		return after.Creator(d) == after.User && usable(after, d) && after.Text(d, "name") == f.Text("name") && isOnHost(after, d, o)
 	}), "that does not list this host among the user's devices")
+}
+
+// isOnHost reports whether a device has the address of the host that signed an operation.
+func isOnHost(s *apps.Scene, device apps.ID, o *model.Operation) bool {
+	return addressOf(s, device) == uint64(cmp.Or(s.History.Truth.Host(o.Host).Address, uint32(o.Host)))
 }
 
 func onOwnDevice(_, after *apps.Scene, _ apps.Values, o *model.Operation) string {
 	device, ok := deviceOf(after, model.ElementOf(o, 0))
-	return unless(ok && addressOf(after, device) == uint64(o.Host), "that does not name the user's device on this host")
+	return unless(ok && isOnHost(after, device, o), "that does not name the user's device on this host")
 }
 
 func fileOffered(_, after *apps.Scene, f apps.Values, o *model.Operation) string {

@@ -10,6 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -17,6 +18,8 @@ import (
 const (
 	frameBytes = 60
 	minGap     = 19 * time.Millisecond // 20 ms on a clock that runs fast
+
+	maxCatchUp = 100 * time.Millisecond // from release 5 on, a stream that is this far behind its rate may make up for it
 )
 
 // frameID names one frame of audio.
@@ -58,29 +61,51 @@ func takesPart(s *apps.Scene, call, stream apps.ID) bool {
 	return shows(s, call, "CallSession") && slices.Contains(audience(s, call), stream) && s.RoleOf(s.Creator(stream)) != 0
 }
 
-func (o *mediaOracle) onVoiceFrame(e *sim.Event, channel step.Channel, space decode.Key, from, to apps.ID) {
-	previous, sent := o.lastSent[[2]apps.ID{from, to}]
-	o.lastSent[[2]apps.ID{from, to}] = e.Key.At
-	gap := e.Key.At - previous
-	if o.pacing.Check(); channel != step.Unreliable || sent && gap < minGap && !o.Truth.HasClockFaults() {
-		o.pacing.Fail(report.On(e, e.Host), "host %d sent a voice frame on the %v channel, %v after the one before", e.Host, channel, gap)
-	}
-	o.expect(o.audience, e, space, "sent voice between streams that do not both take part in a call", func(s *apps.Scene) bool {
+// isHonest reports whether a stream is known to be an honest host's.
+func (o *mediaOracle) isHonest(stream apps.ID) bool {
+	join := o.Ops[apps.CreatorOf(stream[:])]
+	return join != nil && join.Honest
+}
+
+// betweenParticipants returns the claim that the user's stream and another take part in the same call.
+func betweenParticipants(from, to apps.ID) func(*apps.Scene) bool {
+	return func(s *apps.Scene) bool {
 		call, _ := s.Target(from, "in_call", "CallSession")
 		return takesPart(s, call, from) && takesPart(s, call, to) && s.Creator(from) == s.User
+	}
+}
+
+func (o *mediaOracle) onVoiceFrame(e *sim.Event, channel step.Channel, space decode.Key, from, to apps.ID) {
+	behind := time.Duration(0)
+	if truth.SchemaIn(o.Truth.Host(e.Host), e.Life) >= apps.PromiseSchema {
+		behind = maxCatchUp
+	}
+	pair := [2]apps.ID{from, to}
+	due := o.nextDue[pair]
+	o.nextDue[pair] = max(due, e.Key.At-behind) + minGap
+	o.pacing.Check()
+	if channel != step.Unreliable || e.Key.At < due && !o.Truth.HasClockFaults() {
+		o.pacing.Fail(report.On(e, e.Host), "host %d sent a voice frame on the %v channel, %v before it was due", e.Host, channel, max(due-e.Key.At, 0))
+	}
+	o.expect(o.audience, e, space, "sent voice between streams that do not both take part in a call", betweenParticipants(from, to))
+}
+
+// expectListener samples the claim that the user takes part in the call that a request names.
+func (o *mediaOracle) expectListener(p *report.Property, e *sim.Event, r *model.Request, complaint string) {
+	o.expect(p, e, r.Space, complaint, func(s *apps.Scene) bool {
+		call := sessionOf(r).call
+		return shows(s, call, "CallSession") &&
+			slices.ContainsFunc(audience(s, call), func(stream apps.ID) bool { return s.Creator(stream) == s.User && s.Role != 0 })
 	})
 }
 
 // onHeard checks one reply to listen.
 func (o *mediaOracle) onHeard(e *sim.Event, r *model.Request, got apps.Values) {
-	frames, call, where := got.Maps("frames"), apps.As[apps.Values](r.Body).Element("call"), apps.OnRequest(e.Key.At, r)
+	frames, where := got.Maps("frames"), apps.OnRequest(e.Key.At, r)
 	if len(frames) == 0 {
 		return
 	}
-	o.expect(o.audience, e, r.Space, "let a user hear a call in which it takes no part", func(s *apps.Scene) bool {
-		return shows(s, call, "CallSession") &&
-			slices.ContainsFunc(audience(s, call), func(stream apps.ID) bool { return s.Creator(stream) == s.User && s.Role != 0 })
-	})
+	o.expectListener(o.audience, e, r, "let a user hear a call in which it takes no part")
 	if o.listeners[r] == nil {
 		o.listeners[r] = map[apps.ID]*hearing{}
 	}
@@ -91,8 +116,9 @@ func (o *mediaOracle) onHeard(e *sim.Event, r *model.Request, got apps.Values) {
 			heard[id.stream] = &hearing{seqs: map[int64]bool{}}
 			o.hearings = append(o.hearings, heard[id.stream])
 		}
-		join := o.Ops[apps.CreatorOf(id.stream[:])]
-		altered := join != nil && join.Honest && !bytes.Equal(o.spoken[id], apps.As[[]byte](frame["audio"]))
+		age := micros(int64(int32(e.Now.Mono.Microseconds() - frame.Int("arrived"))))
+		o.arrivals = append(o.arrivals, arrival{r, id, e.Now.Mono.Truncate(time.Microsecond) - age})
+		altered := o.isHonest(id.stream) && !bytes.Equal(o.spoken[id], apps.As[[]byte](frame["audio"]))
 		if o.faithful.Check(); altered || heard[id.stream].seqs[id.seq] {
 			o.faithful.Fail(where, "host %d played frame %d of stream %.6x twice, or not as it was spoken", r.Host, id.seq, id.stream)
 		}

@@ -24,8 +24,15 @@ const (
 	maxCachedKeys = 256
 )
 
+// Labels of the derivation, so that a frame of one topic cannot pass for one of another between the same endpoints.
+const (
+	mediaKeys   = "lgos-messenger-1" // voice between streams, and files between devices
+	captionKeys = "lgos-captions-1"
+)
+
 // crypto seals and opens frames, and caches the results of scalar multiplications.
 type crypto struct {
+	label   string
 	nonces  *rand.ChaCha8 // random, since the keys of devices outlive any counter
 	private map[[32]byte]*ecdh.PrivateKey
 	ciphers map[direction]cipher.AEAD // nil for a key of small order
@@ -34,8 +41,8 @@ type crypto struct {
 // direction identifies the key of the frames from one endpoint to another.
 type direction struct{ from, to endpoint }
 
-func newCrypto(secret [32]byte) *crypto {
-	return &crypto{nonces: rand.NewChaCha8(secret), private: map[[32]byte]*ecdh.PrivateKey{}, ciphers: map[direction]cipher.AEAD{}}
+func newCrypto(label string, secret [32]byte) *crypto {
+	return &crypto{label: label, nonces: rand.NewChaCha8(secret), private: map[[32]byte]*ecdh.PrivateKey{}, ciphers: map[direction]cipher.AEAD{}}
 }
 
 func (c *crypto) privateKey(secret [32]byte, out *step.Effects) *ecdh.PrivateKey {
@@ -60,7 +67,7 @@ func (c *crypto) cipherFor(d direction, own *ecdh.PrivateKey, peer publicKey, ou
 	}
 	out.Cost += op.CostEnvelope / 2
 	if shared, err := own.ECDH(must(ecdh.X25519().NewPublicKey(peer[:]))); err == nil {
-		info := "lgos-messenger-1" + string(d.from.element[:]) + string(d.to.element[:])
+		info := c.label + string(d.from.element[:]) + string(d.to.element[:])
 		aead = must(cipher.NewGCM(must(aes.NewCipher(must(hkdf.Key(sha256.New, shared, nil, info, 32))))))
 	}
 	c.ciphers[d] = aead

@@ -18,8 +18,10 @@ type host interface {
 	module.Host
 	module.Clock
 	module.Network
+	module.Worker
 	content.Provider
 	Rights() *rights.Rights
+	IsModel(job string) bool
 	// AuthorUnasked is Author without a request or replies.
 	AuthorUnasked(*journal.Log, op.Draft) error
 }
@@ -32,6 +34,9 @@ type media struct {
 	renewing map[callID]bool // the calls with a renewal timer, and whether the user has joined since it was set
 	sessions []*session
 	spoken   uint32 // frames of all sessions; a new one counts on from here, in case it resumes a stream
+
+	captions   captions
+	utterances []utterance // the first is being translated
 }
 
 // MediaModule returns the module of the requests that need the node's keys or direct frames.
@@ -45,6 +50,11 @@ func MediaModule() module.Module {
 		"fetch_file":      handler(kit.Fields{"file": file}, (*media).fetchFile),
 		"speak":           handler(kit.Fields{"call": call, "audio": kit.Bytes(1, maxQueuedFrames*frameBytes)}, (*media).speak),
 		"listen":          handler(kit.Fields{"call": call}, (*media).listen),
+
+		"play_call":    sinceRelease5(handler(kit.Fields{"call": call}, (*media).playCall)),
+		"send_caption": sinceRelease5(handler(kit.Fields{"call": call, "text": kit.Text(1, maxCaptionBytes)}, (*media).sendCaption)),
+		"translate_speech": sinceRelease5(handler(
+			kit.Fields{"call": call, "speech": speechField(), "job": kit.OneOf(speechJobs()...).Optional()}, (*media).translateSpeech)),
 	})
 	m.MinProtocol = wire.V4
 	m.WakesOn = fileTopic // a restarted node serves its files before any request
@@ -52,7 +62,9 @@ func MediaModule() module.Module {
 }
 
 func newMedia(h host) *media {
-	m := &media{host: h, renewing: map[callID]bool{}, crypto: newCrypto(h.BootSecret("messenger nonces"))}
+	m := &media{host: h, renewing: map[callID]bool{}, crypto: newCrypto(mediaKeys, h.BootSecret("messenger nonces"))}
+	m.captions = captions{crypto: newCrypto(captionKeys, h.BootSecret("caption nonces")), shown: map[[2]op.Element]uint32{}}
+	h.OnDirect(captionTopic, m.onCaptionFrame)
 	h.OnDirect(voiceTopic, m.onVoice)
 	h.OnDirect(fileTopic, m.onFileFrame)
 	h.OnChange(func(*step.Effects) { m.refreshSessions() })
@@ -71,6 +83,16 @@ func handler(fields kit.Fields, serve func(*media, *kit.Space, kit.Args, module.
 			return r.Wrap(err)
 		}
 		return serve(m, s, a, r)
+	}
+}
+
+// sinceRelease5 returns a handler that older releases deny. It shares the module's state with their requests.
+func sinceRelease5(serve func(*media, module.Request) error) func(*media, module.Request) error {
+	return func(m *media, r module.Request) error {
+		if m.host.Schema() < kit.PromiseSchema {
+			return r.Wrap(step.DenyUnsupported.Errorf("this request needs node release 5"))
+		}
+		return serve(m, r)
 	}
 }
 

@@ -37,7 +37,7 @@ func TestJitterApproachesTheVariationOfDelays(t *testing.T) {
 func TestOnlyTheReceiverOpensAFrame(t *testing.T) {
 	out := new(step.Effects)
 	party := func(n byte) (*crypto, endpoint) {
-		c := newCrypto([32]byte{n})
+		c := newCrypto(mediaKeys, [32]byte{n})
 		return c, endpoint{element: op.Element{n}, key: publicKey(c.privateKey([32]byte{1: n}, out).PublicKey().Bytes())}
 	}
 	open := func(n byte, d direction, body []byte) string {

@@ -21,6 +21,10 @@ const (
 	frameBytes      = 60  // 24 kbit/s, a usual rate for speech in Opus
 	maxQueuedFrames = 500 // ten seconds
 
+	// maxCatchUp is how far a stream may be behind its schedule and still catch up. A microphone delivers frames at exactly
+	// their rate, so without this every late timer would add to the delay for good.
+	maxCatchUp = 100 * time.Millisecond
+
 	reportInterval = 100 * time.Millisecond // heard frames are shown in batches
 	maxUnreported  = 256                    // frames in one batch; a peer that does not pace loses the rest
 	maxSessions    = 4                      // calls in which a node speaks or listens at once
@@ -37,7 +41,10 @@ type session struct {
 
 	queue   [][]byte // audio that waits for its turn
 	nextSeq uint32
-	pacing  bool // a frame was sent less than frameInterval ago
+	pacing  bool          // a timer is set for the next frame
+	nextAt  time.Duration // from release 5 on: when that frame is due
+
+	player *player // nil if nobody plays the call
 
 	listener   *module.Request // nil if nobody listens
 	unreported []kit.Object
@@ -83,6 +90,7 @@ func (m *media) refresh(c *session) bool {
 		c.ended, c.queue, c.unreported, c.heard = true, nil, nil, nil
 		m.sessions = slices.DeleteFunc(m.sessions, func(x *session) bool { return x == c })
 		m.report(c, "ended")
+		m.endPlayer(c)
 		return false
 	}
 	for _, p := range others {
@@ -133,21 +141,53 @@ func (m *media) speak(_ *kit.Space, a kit.Args, r module.Request) error {
 	if len(c.queue)+len(frames) > maxQueuedFrames {
 		return r.Wrap(step.DenyLimit.Errorf("audio would queue over %d frames: wait until earlier audio is sent", maxQueuedFrames))
 	}
-	m.host.Show(r.ID, kit.Object{"stream": c.self.element, "first": c.nextSeq + uint32(len(c.queue)), "frames": len(frames)})
+	reply := kit.Object{"stream": c.self.element, "first": c.nextSeq + uint32(len(c.queue)), "frames": len(frames)}
+	scheduled := m.host.Schema() >= kit.PromiseSchema
+	if scheduled {
+		reply["queued"] = len(c.queue)
+	}
+	m.host.Show(r.ID, reply)
 	m.spoken += uint32(len(frames))
-	if c.queue = append(c.queue, frames...); !c.pacing {
-		m.sendFrame(c)
+	c.queue = append(c.queue, frames...)
+	if scheduled {
+		m.sendDueFrames(c)
+	} else if !c.pacing {
+		m.sendSpacedFrames(c)
 	}
 	return nil
 }
 
-// sendFrame sends the next frame to each participant. A frame that a link cannot take now is dropped, since late audio is
-// useless, and a late timer delays the remaining frames instead of causing a burst.
-func (m *media) sendFrame(c *session) {
-	if c.pacing = m.refresh(c) && len(c.queue) > 0; !c.pacing {
-		return
+// sendDueFrames sends frames on a fixed schedule, and stamps each with its time in that. After a pause the schedule starts anew.
+func (m *media) sendDueFrames(c *session) {
+	now := m.host.Now()
+	for m.refresh(c) && len(c.queue) > 0 && c.nextAt <= now {
+		if now-c.nextAt > maxCatchUp {
+			c.nextAt = now
+		}
+		m.sendFrame(c, uint32(c.nextAt.Microseconds()))
+		c.nextAt += frameInterval
 	}
-	plaintext := binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(nil, c.nextSeq), m.micros())
+	if len(c.queue) > 0 && !c.pacing {
+		c.pacing = true
+		m.host.After(c.nextAt-now, func() {
+			c.pacing = false
+			m.sendDueFrames(c)
+		})
+	}
+}
+
+// sendSpacedFrames is the pacing of release 4, in which a late timer delays all remaining frames.
+func (m *media) sendSpacedFrames(c *session) {
+	c.pacing = m.refresh(c) && len(c.queue) > 0
+	if c.pacing {
+		m.sendFrame(c, m.micros())
+		m.host.After(frameInterval, func() { m.sendSpacedFrames(c) })
+	}
+}
+
+// sendFrame sends the next frame to each participant. A frame that a link cannot take now is dropped, since late audio is useless.
+func (m *media) sendFrame(c *session, timestamp uint32) {
+	plaintext := binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(nil, c.nextSeq), timestamp)
 	plaintext = append(plaintext, c.queue[0]...)
 	c.queue, c.nextSeq = c.queue[1:], c.nextSeq+1
 	for _, p := range c.peers {
@@ -155,7 +195,6 @@ func (m *media) sendFrame(c *session) {
 			m.host.SendDirect(p.address, c.log, voiceTopic, step.Unreliable, body)
 		}
 	}
-	m.host.After(frameInterval, func() { m.sendFrame(c) })
 }
 
 func (m *media) micros() uint32 { return uint32(m.host.Now().Microseconds()) }
@@ -172,33 +211,61 @@ func (m *media) listen(_ *kit.Space, a kit.Args, r module.Request) error {
 	return nil
 }
 
+// sessionBetween returns the session of one of this node's streams and another participant in it, or nil if either takes no part.
+func (m *media) sessionBetween(log *journal.Log, own, other op.Element) (*session, endpoint) {
+	i := slices.IndexFunc(m.sessions, func(c *session) bool { return c.log == log && c.self.element == own })
+	if i < 0 {
+		return nil, endpoint{}
+	}
+	c := m.sessions[i]
+	if !m.refresh(c) {
+		return nil, endpoint{}
+	}
+	i = slices.IndexFunc(c.peers, func(p endpoint) bool { return p.element == other })
+	if i < 0 {
+		return nil, endpoint{}
+	}
+	return c, c.peers[i]
+}
+
 // onVoice takes a voice frame. It drops one that is forged, corrupted, repeated, or not between two participants.
 func (m *media) onVoice(log *journal.Log, body []byte) {
 	from, to := endsOf(body)
-	i := slices.IndexFunc(m.sessions, func(c *session) bool { return c.log == log && c.self.element == to })
+	c, p := m.sessionBetween(log, to, from)
+	if c == nil {
+		return
+	}
+	listening := c.listener != nil && len(c.unreported) < maxUnreported
+	if !listening && c.player == nil {
+		return
+	}
+	plaintext := m.crypto.open(direction{p, c.self}, m.callKey(c.call), body, m.host.Effects())
+	if len(plaintext) <= voiceHeader || len(plaintext) > voiceHeader+frameBytes {
+		return
+	}
+	f := voiceFrame{
+		seq: binary.BigEndian.Uint32(plaintext), sent: binary.BigEndian.Uint32(plaintext[4:]),
+		audio: plaintext[voiceHeader:], arrived: m.host.Now(),
+	}
+	if c.player != nil {
+		m.bufferFrame(c, p, f)
+	}
+	if listening {
+		m.hearFrame(c, p, f)
+	}
+}
+
+// hearFrame adds a frame to the listener's next batch, unless it has arrived before.
+func (m *media) hearFrame(c *session, from endpoint, f voiceFrame) {
+	i := slices.IndexFunc(c.heard, func(x *speaker) bool { return x.endpoint == from })
 	if i < 0 {
+		i = len(c.heard)
+		c.heard = append(c.heard, &speaker{endpoint: from})
+	}
+	if !c.heard[i].add(f.seq, f.sent, m.micros()) {
 		return
 	}
-	c := m.sessions[i]
-	if !m.refresh(c) || c.listener == nil || len(c.unreported) == maxUnreported {
-		return
-	}
-	if i = slices.IndexFunc(c.peers, func(p endpoint) bool { return p.element == from }); i < 0 {
-		return
-	}
-	p := c.peers[i]
-	frame := m.crypto.open(direction{p, c.self}, m.callKey(c.call), body, m.host.Effects())
-	if len(frame) <= voiceHeader || len(frame) > voiceHeader+frameBytes {
-		return
-	}
-	seq, sent, arrived := binary.BigEndian.Uint32(frame), binary.BigEndian.Uint32(frame[4:]), m.micros()
-	if i = slices.IndexFunc(c.heard, func(x *speaker) bool { return x.endpoint == p }); i < 0 {
-		i, c.heard = len(c.heard), append(c.heard, &speaker{endpoint: p})
-	}
-	if !c.heard[i].add(seq, sent, arrived) {
-		return
-	}
-	c.unreported = append(c.unreported, kit.Object{"stream": from, "seq": seq, "sent": sent, "arrived": arrived, "audio": frame[voiceHeader:]})
+	c.unreported = append(c.unreported, kit.Object{"stream": from.element, "seq": f.seq, "sent": f.sent, "arrived": m.micros(), "audio": f.audio})
 	if len(c.unreported) == 1 {
 		m.host.After(reportInterval, func() {
 			if m.refresh(c) && len(c.unreported) > 0 {

@@ -174,9 +174,10 @@ func (u *roomUser) attendCall(s *Session, room View) {
 		case !present || !u.listening[string(call)]:
 			u.join(s, call)
 		case s.Rand().IntN(2) == 0:
-			u.speak(s, call, 15)
+			speakFor(s, call, 15)
+			typeCaption(s, call)
 		default:
-			u.speak(s, call, 5) // leaving cuts it off
+			speakFor(s, call, 5) // leaving cuts it off
 			s.Write("leave_call", Fields{"call": call}, func([]byte) {
 				s.Write("create_task_from", Fields{"source": call, "title": "minutes" + s.Canary()}, nil)
 			})
@@ -199,13 +200,10 @@ func (u *roomUser) join(s *Session, call []byte) {
 			u.listening[string(call)] = v.Text("state") == "listening"
 			return !u.listening[string(call)]
 		})
-		u.speak(s, call, 30)
+		playCall(s, call, func() {})
+		speakFor(s, call, 30)
+		typeCaption(s, call)
 	})
-}
-
-func (u *roomUser) speak(s *Session, call []byte, frames int) {
-	const frameBytes = 60
-	s.Read("speak", Fields{"call": call, "audio": randomMedia(s, frames*frameBytes)}, func(View) {})
 }
 
 // randomMedia returns bytes that are as incompressible as coded audio or an archive.

@@ -43,9 +43,9 @@ bundle() {
 
 build_page() {
   bundle --alias:go-wasm-exec="$go_runtime" --define:LGOS_COMMIT="\"$commit\"" --define:LGOS_NODE="$(<$out/node.json)" --outdir=$out \
-    app=$source/page/main.ts node=$source/src/worker/main.ts
+    app=$source/page/main.ts node=$source/src/worker/main.ts microphone=$source/page/call/worklet.ts
   cp $source/page/index.html $out/
-  bundle --define:LGOS_PAGE="\"$(checksum $out/{index.html,app.js,app.css,node.js,node.json} | tr ' ' -)\"" --outfile=$out/offline.js $source/src/offline.ts
+  bundle --define:LGOS_PAGE="\"$(checksum $out/{index.html,app.js,app.css,node.js,microphone.js,node.json} | tr ' ' -)\"" --outfile=$out/offline.js $source/src/offline.ts
 }
 
 describe_node() { go run -trimpath ./$source/internal/describe $out/node.wasm.gz >$out/node.json; }

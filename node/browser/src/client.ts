@@ -64,6 +64,8 @@ export interface Client {
   write(request: string, fields: Fields): Promise<Accepted>;
   /** Shows a view now and after every change, until the returned function is called. `show` must not modify it. */
   subscribe(view: string, fields: Fields, show: (body: Fields) => void, denied?: (denial: Denial) => void): () => void;
+  /** Calls `show` with each reply to a request, until that returns false. It rejects if the node stops first. */
+  follow(request: string, fields: Fields, show: (body: Fields) => boolean): Promise<void>;
   /** Calls `show` now and after every change. */
   watchStatus(show: (status: Status) => void): () => void;
   /** Makes the tab that owns the store give it up. */

@@ -16,7 +16,7 @@ const cachePrefix = `lgos-page ${new URL(".", location.href).pathname} `;
 const cacheName = cachePrefix + LGOS_PAGE;
 
 const folder = new URL(".", location.href).href;
-const files = ["", "app.js", "app.css", "node.js", "node.wasm"].map((name) => folder + name);
+const files = ["", "app.js", "app.css", "node.js", "node.wasm", "microphone.js"].map((name) => folder + name);
 
 /** For the first byte from a host. After it, the copy is used. */
 const timeoutMs = 4_000;

@@ -63,11 +63,20 @@ export class Requests {
   /** Resolves with the first reply, unless that only says that the work is running. */
   private ask(request: string, fields: Fields = {}): Promise<Fields> {
     return new Promise((resolve, reject) => {
+      const show = (body: Fields) => {
+        if (body.state !== "running") resolve(body);
+        return body.state === "running";
+      };
+      this.follow(request, fields, show).catch(reject);
+    });
+  }
+
+  follow(request: string, fields: Fields, show: (body: Fields) => boolean): Promise<void> {
+    return new Promise((resolve, reject) => {
       const reply = (_: number, bytes: Bytes) => {
-        const body = decodeFields(bytes);
-        if (body.state === "running") return true;
-        resolve(body);
-        return false;
+        const more = show(decodeFields(bytes));
+        if (!more) resolve();
+        return more;
       };
       this.add({ body: this.encode(request, fields), sent: false, reply, deny: reject });
     });

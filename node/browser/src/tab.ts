@@ -75,6 +75,10 @@ export class Tab implements Client {
     return this.requests.subscribe(view, fields, { show, denied });
   }
 
+  follow(request: string, fields: Fields, show: (body: Fields) => boolean): Promise<void> {
+    return this.requests.follow(request, fields, show);
+  }
+
   watchStatus(show: (status: Status) => void): () => void {
     this.watchers.add(show);
     show(this.status);

@@ -1,0 +1,97 @@
+// Captures the microphone, and encodes it into frames.
+
+import { type Block, encoderConfig, frameBytes, frameSamples, frameSeconds, loudness, sampleRate } from "./format.ts";
+
+export interface MicrophoneListener {
+  /** Takes each 20 ms of sound, before it is encoded. */
+  block(samples: Block): void;
+  /** Sends a frame, and resolves to the number that wait ahead of it. */
+  send(frame: Uint8Array): Promise<number>;
+  /** The microphone has stopped for good. */
+  lost(why: string): void;
+}
+
+// Frames leave at the rate at which they come, so a backlog after a stall would stay as delay. Dropping frames ends it.
+const backlogToDropQuiet = 2;
+const backlogToDropAny = 15;
+const quiet = 0.01;
+
+const advice: Record<string, string | undefined> = {
+  NotAllowedError: "The microphone is blocked. Allow it in this site's settings.",
+  NotFoundError: "This device has no microphone, so you can only listen.",
+  NotReadableError: "The microphone cannot be opened. Another program may be using it.",
+};
+
+export class Microphone {
+  private readonly encoder: AudioEncoder;
+  private readonly source: MediaStreamAudioSourceNode;
+  private readonly framer: AudioWorkletNode;
+  private encoded = 0;
+  private backlog = 0;
+
+  /** Rejects with a message for the user. */
+  static async open(context: AudioContext, listener: MicrophoneListener): Promise<Microphone> {
+    let stream: MediaStream | undefined;
+    try {
+      stream = await navigator.mediaDevices.getUserMedia({ audio: { channelCount: 1, echoCancellation: true, noiseSuppression: true } });
+      await context.audioWorklet.addModule("microphone.js");
+      return new Microphone(context, stream, listener);
+    } catch (cause) {
+      stream?.getTracks().forEach((track) => track.stop());
+      const { name, message } = cause as Error;
+      throw new Error(advice[name] ?? `The microphone cannot be used: ${message}`, { cause });
+    }
+  }
+
+  private constructor(
+    context: AudioContext,
+    private readonly stream: MediaStream,
+    private readonly listener: MicrophoneListener,
+  ) {
+    this.source = context.createMediaStreamSource(stream);
+    this.framer = new AudioWorkletNode(context, "framer", { numberOfOutputs: 0, channelCount: 1, channelCountMode: "explicit" });
+    this.encoder = new AudioEncoder({ output: (chunk) => this.send(chunk), error: ({ message }) => this.fail(`The Opus encoder has failed: ${message}`) });
+    this.encoder.configure(encoderConfig);
+    this.framer.port.onmessage = ({ data }: MessageEvent<Block>) => this.encode(data);
+    this.source.connect(this.framer);
+    for (const track of stream.getTracks()) track.onended = () => this.fail("The microphone was disconnected.");
+  }
+
+  /** A muted microphone sends silence, which keeps the connections open. */
+  setMuted(muted: boolean): void {
+    for (const track of this.stream.getTracks()) track.enabled = !muted;
+  }
+
+  close(): void {
+    this.framer.port.onmessage = null;
+    this.source.disconnect();
+    for (const track of this.stream.getTracks()) track.stop();
+    if (this.encoder.state !== "closed") this.encoder.close();
+  }
+
+  private fail(why: string): void {
+    this.close();
+    this.listener.lost(why);
+  }
+
+  private encode(data: Block): void {
+    this.listener.block(data);
+    if (this.backlog > (loudness(data) < quiet ? backlogToDropQuiet : backlogToDropAny)) {
+      this.backlog--;
+      return;
+    }
+    const timestamp = this.encoded * frameSeconds * 1e6;
+    const sound = new AudioData({ format: "f32-planar", sampleRate, numberOfChannels: 1, numberOfFrames: frameSamples, timestamp, data });
+    this.encoded++;
+    this.encoder.encode(sound);
+    sound.close();
+  }
+
+  private send(chunk: EncodedAudioChunk): void {
+    // The node would cut a longer packet in two.
+    if (chunk.byteLength > frameBytes) return this.fail("This browser's Opus encoder does not keep a constant bit rate.");
+    const frame = new Uint8Array(chunk.byteLength);
+    chunk.copyTo(frame);
+    void this.listener.send(frame).then((backlog) => (this.backlog = backlog));
+  }
+}

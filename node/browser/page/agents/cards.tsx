@@ -1,6 +1,7 @@
 // What the card of each kind of hint shows.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
+import { formatEnd } from "../goals/days.ts";
 import { routeTo, useSpace, useWrite } from "../state.ts";
 import { count } from "../widgets.tsx";
 import { elementOf, listOf, numberOf, partsOf, plainText, textOf } from "./values.ts";
@@ -51,9 +52,6 @@ function SuggestedLink({ from, link }: { from: unknown; link: Record<string, unk
   );
 }
 
-/** Formats a day since 1970. */
-const date = (day: unknown) => new Date(numberOf(day) * 86_400_000).toLocaleDateString("en", { dateStyle: "medium", timeZone: "UTC" });
-
 function summary(value: Record<string, unknown>): Card {
   const methods = partsOf(value.methods);
   const classes = Object.entries(partsOf(value.classes)).filter(([name]) => ["question", "task", "problem"].includes(name));
@@ -89,7 +87,7 @@ function forecast(value: Record<string, unknown>): Card {
   const body = (
     <>
       <p>
-        Likely done by <strong>{date(value.p50)}</strong>, and nine times in ten by {date(value.p90)}.
+        Likely done by <strong>{formatEnd(numberOf(value.p50))}</strong>, and nine times in ten by {formatEnd(numberOf(value.p90))}.
       </p>
       <Items list={value.priorities} show={(t) => `${textOf(t.title)} decides the finish in ${numberOf(t.critical)} % of the simulations`} />
       <Items list={value.estimates} show={(t) => `${textOf(t.title)} will take about ${count(numberOf(t.days), "day")}`} />

@@ -4,7 +4,6 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
@@ -22,7 +21,7 @@ func TestChatSearchByMeaning(t *testing.T) {
 		t.Skip(models.RuledOut())
 	}
 	prepare(t)
-	code, out := lgosSim(t, "models", "fetch", gpu.TextEmbedMultilingual)
+	code, out := lgosSim(t, "models", "fetch", "text.embed.multilingual")
 	if code != 0 {
 		t.Fatal(out)
 	}

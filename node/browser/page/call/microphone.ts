@@ -27,7 +27,8 @@ export class Microphone {
   private readonly source: MediaStreamAudioSourceNode;
   private readonly framer: AudioWorkletNode;
   private encoded = 0;
-  private backlog = 0;
+  private answered = 0; // the others that were encoded are on their way to the node, which may be busy
+  private backlog = 0; // in the node
 
   /** Rejects with a message for the user. */
   static async open(context: AudioContext, listener: MicrophoneListener): Promise<Microphone> {
@@ -76,8 +77,9 @@ export class Microphone {
 
   private encode(data: Block): void {
     this.listener.block(data);
-    if (this.backlog > (loudness(data) < quiet ? backlogToDropQuiet : backlogToDropAny)) {
-      this.backlog--;
+    const stale = this.backlog + this.encoded - this.answered > backlogToDropAny;
+    if (stale || (this.backlog > backlogToDropQuiet && loudness(data) < quiet)) {
+      this.backlog = Math.max(0, this.backlog - 1);
       return;
     }
     const timestamp = this.encoded * frameSeconds * 1e6;
@@ -92,6 +94,9 @@ export class Microphone {
     if (chunk.byteLength > frameBytes) return this.fail("This browser's Opus encoder does not keep a constant bit rate.");
     const frame = new Uint8Array(chunk.byteLength);
     chunk.copyTo(frame);
-    void this.listener.send(frame).then((backlog) => (this.backlog = backlog));
+    void this.listener.send(frame).then((backlog) => {
+      this.answered++;
+      this.backlog = backlog;
+    });
   }
 }

@@ -34,7 +34,7 @@ func TestTranslatedCall(t *testing.T) {
 	if code != 0 {
 		t.Fatal(out)
 	}
-	clip, words := filepath.Join(cmp.Or(os.Getenv("LGOS_DATA"), root+"/../shared/data"), "speech", "ru.wav"), `\b(guys|should|instead)\b`
+	clip, words := filepath.Join(cmp.Or(os.Getenv("LGOS_DATA"), root+"/../shared/data"), "speech", "ru.wav"), `\bguys\b.*\bshould\b`
 	_, err = os.Stat(clip)
 	if err != nil && os.Getenv("LGOS_DATA") == "" {
 		t.Log("no LGOS_DATA: the project's own clip, which is in English, stands in for the Russian one")

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import {recordingStored, saveRecordings, startLive, test, until} from './harness.mjs';
 import {addMember, createRoom, lookBoth, openRoom, participants} from './rooms.mjs';
-import {hears, microphoneOf, readWAV, tapLoudspeaker} from './sound.mjs';
+import {hears, hearsSilence, microphoneOf, readWAV, tapLoudspeaker} from './sound.mjs';
 import {all, User} from './user.mjs';
 
 const [clip, pattern] = process.argv.slice(2);
@@ -63,7 +63,10 @@ await test(async () => {
   assert.ok((await captions.allTextContents()).includes(spoken[0]) && spoken[1] === 'local', String(spoken));
   assert.equal(await bob.page.evaluate(() => globalThis.volume), 0.25);
   await lookBoth(ann, 'calls-translating');
-  await translation.selectOption('');
+  await ann.press('Mute');
+  await translation.selectOption(''); // which opens the microphone again
+  await ann.role('button', 'Unmute').waitFor();
+  await hearsSilence(bob.page);
   await lookBoth(bob, 'calls-translated');
   assert.equal(await bob.page.evaluate(() => {
     globalThis.said.forEach(utterance => utterance.onend());

@@ -79,6 +79,8 @@ export class Call {
   private readonly loud = new Set<string>(); // streams, since the last refresh
   private readonly heardAt = new Map<string, number>();
   private microphone?: Microphone;
+  private openings = 0; // of the microphone; only the latest counts
+  private muted = false;
   private utterances?: Utterances;
   private ownStream = "";
   private captionCount = 0;
@@ -119,27 +121,37 @@ export class Call {
     });
   }
 
+  /** Noise suppression is off during a translation, which it makes worse. Browsers change that only for a new capture. */
   async openMicrophone(): Promise<void> {
+    this.microphone?.close();
+    this.openings++;
+    const opening = this.openings;
+    const isLatest = () => opening === this.openings && !this.closed;
     this.update({ microphone: "opening", microphoneProblem: undefined });
-    const lost = (microphoneProblem: string) => this.update({ microphone: "unavailable", microphoneProblem });
+    const lost = (microphoneProblem: string) => isLatest() && this.update({ microphone: "unavailable", microphoneProblem });
+    const listener = { block: (block: Block) => this.onBlock(block), send: (frame: Uint8Array) => this.speak(frame), lost };
     try {
-      this.microphone = await Microphone.open(this.context, { block: (block) => this.onBlock(block), send: (frame) => this.speak(frame), lost });
+      const microphone = await Microphone.open(this.context, this.state.job === undefined, listener);
+      if (!isLatest()) return microphone.close();
+      this.microphone = microphone;
+      this.setMuted(this.muted);
     } catch (error) {
-      return lost(explain(error));
+      lost(explain(error));
     }
-    if (this.closed) this.microphone.close();
-    this.update({ microphone: "on" });
   }
 
   setMuted(muted: boolean): void {
+    this.muted = muted;
     this.microphone?.setMuted(muted);
     this.update({ microphone: muted ? "muted" : "on" });
   }
 
   /** Translates the user's speech with a job whose model the user has allowed, or stops that. */
   setTranslation(job: string | undefined): void {
+    if (this.closed || job === this.state.job) return;
     this.utterances = job === undefined ? undefined : new Utterances((speech) => void this.translate(job, speech));
     this.update({ job, translationProblem: undefined });
+    if (this.state.microphone !== "unavailable") void this.openMicrophone();
   }
 
   setReadAloud(readAloud: boolean): void {

@@ -31,10 +31,10 @@ export class Microphone {
   private backlog = 0; // in the node
 
   /** Rejects with a message for the user. */
-  static async open(context: AudioContext, listener: MicrophoneListener): Promise<Microphone> {
+  static async open(context: AudioContext, noiseSuppression: boolean, listener: MicrophoneListener): Promise<Microphone> {
     let stream: MediaStream | undefined;
     try {
-      stream = await navigator.mediaDevices.getUserMedia({ audio: { channelCount: 1, echoCancellation: true, noiseSuppression: true } });
+      stream = await navigator.mediaDevices.getUserMedia({ audio: { channelCount: 1, echoCancellation: true, noiseSuppression } });
       await context.audioWorklet.addModule("microphone.js");
       return new Microphone(context, stream, listener);
     } catch (cause) {

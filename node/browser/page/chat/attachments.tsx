@@ -2,23 +2,13 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Client } from "../../src/client.ts";
 import { Icon } from "../icons.tsx";
+import { loadPicture, pictureTypes } from "../pictures.ts";
 import { explain, report, useSpace, useWrite } from "../state.ts";
 import { IconButton, size } from "../widgets.tsx";
 import type { Attachment } from "./views.ts";
 
 /** The node's limit, in bytes. */
 export const maxAttachment = 8 << 20;
-
-/** A small file can claim a picture that takes gigabytes to decode. */
-const maxPixels = 50_000_000;
-
-/** The formats that cannot hold a script, by their first bytes. */
-const rasterFormats = [
-  { type: "image/png", start: /^\x89PNG\r\n/ },
-  { type: "image/jpeg", start: /^\xff\xd8\xff/ },
-  { type: "image/gif", start: /^GIF8[79]a/ },
-  { type: "image/webp", start: /^RIFF[^]{4}WEBP/ },
-];
 
 const failures = new Map([
   ["unavailable", "no device that has it is in reach"],
@@ -41,22 +31,6 @@ function inTurn<T>(work: () => Promise<T>): Promise<T> {
   return result;
 }
 
-/** Returns the address of a picture, or nothing if the bytes are not one that is safe to show. */
-async function pictureOf(data: Uint8Array<ArrayBuffer>): Promise<string | undefined> {
-  const head = String.fromCharCode(...data.subarray(0, 12));
-  const format = rasterFormats.find(({ start }) => start.test(head));
-  if (!format) return undefined;
-  const image = new Image(); // outside the document, it reads only the size
-  const loaded = await new Promise<boolean>((resolve) => {
-    image.onload = () => resolve(true);
-    image.onerror = () => resolve(false);
-    image.src = URL.createObjectURL(new Blob([data], { type: format.type }));
-  });
-  if (loaded && image.naturalWidth * image.naturalHeight <= maxPixels) return image.src;
-  URL.revokeObjectURL(image.src);
-  return undefined;
-}
-
 /** Without the characters that reverse the text after them, which can disguise a program as a picture. */
 const shownName = ({ name }: Attachment) => name.replace(/[\p{Cc}\p{Bidi_Control}]/gu, "") || "file";
 
@@ -75,7 +49,7 @@ function Preview({ file }: { file: Attachment }) {
     const release = () => url && URL.revokeObjectURL(url);
     const load = async () => {
       if (left) return;
-      url = await pictureOf(await fetchData(client, file));
+      url = await loadPicture(await fetchData(client, file)).then((image) => image.src, () => undefined);
       if (left) release();
       else setPicture(url ? { state: "shown", url } : { state: "refused" });
     };
@@ -149,7 +123,7 @@ export function AttachedFile({ file, removable }: { file: Attachment; removable:
   const remove = () => {
     if (confirm(`Remove ${name} for everyone?`)) void write("remove the file", "remove_attachment", { attachment: file.attachment });
   };
-  const isPicture = rasterFormats.some(({ type }) => type === file.media_type) && file.size <= maxAttachment;
+  const isPicture = pictureTypes.includes(file.media_type) && file.size <= maxAttachment;
   return (
     <div class="attachment">
       {isPicture && <Preview file={file} />}

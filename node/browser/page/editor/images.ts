@@ -5,36 +5,12 @@ import { Plugin, Selection } from "@tiptap/pm/state";
 import type { NodeView } from "@tiptap/pm/view";
 import { Denial } from "../../src/client.ts";
 import { clip, hex } from "../bytes.ts";
+import { loadPicture, pictureTypes } from "../pictures.ts";
 import { explain, report } from "../state.ts";
 import type { EditorClient } from "./sync.ts";
 
 /** The node's limit. */
 const maxBytes = 8 << 20;
-
-/** The formats that cannot hold scripts or refer to other files, by the start of a file read as Latin-1. */
-const signatures: [type: string, start: RegExp][] = [
-  ["image/png", /^\x89PNG\r\n/],
-  ["image/jpeg", /^\xff\xd8\xff/],
-  ["image/gif", /^GIF8[79]a/],
-  ["image/webp", /^RIFF.{4}WEBP/s],
-];
-
-/** A small file can claim a picture that takes gigabytes to decode. */
-const maxPixels = 50_000_000;
-
-/** Returns an element with an object URL. A file's name and declared type are its author's claims, so only its bytes count. */
-async function loadPicture(data: Uint8Array): Promise<HTMLImageElement> {
-  const start = String.fromCharCode(...data.subarray(0, 12));
-  const type = signatures.find(([, signature]) => signature.test(start))?.[0];
-  if (type === undefined) throw new Error("it is no PNG, JPEG, GIF or WebP file");
-  const image = new Image();
-  image.src = URL.createObjectURL(new Blob([data as Uint8Array<ArrayBuffer>], { type }));
-  await new Promise((settled) => (image.onload = image.onerror = settled));
-  const pixels = image.naturalWidth * image.naturalHeight;
-  if (pixels > 0 && pixels <= maxPixels) return image;
-  URL.revokeObjectURL(image.src);
-  throw new Error(pixels === 0 ? "its file is damaged" : `it has more than ${maxPixels / 1e6} million pixels`);
-}
 
 /** The node fetches 4 files at once, for all sections. Each lane is the last of its fetches. */
 const lanes: Promise<unknown>[] = [Promise.resolve(), Promise.resolve()];
@@ -156,7 +132,7 @@ async function insertFiles(editor: Editor, client: EditorClient, document: Uint8
 }
 
 export function chooseImages(editor: Editor, client: EditorClient, id: Uint8Array): void {
-  const input = Object.assign(document.createElement("input"), { type: "file", multiple: true, accept: signatures.map(([type]) => type).join() });
+  const input = Object.assign(document.createElement("input"), { type: "file", multiple: true, accept: pictureTypes.join() });
   input.onchange = () => void insertFiles(editor, client, id, [...(input.files ?? [])]);
   input.click();
 }

@@ -9,7 +9,7 @@ export function Devices() {
   const { client, delegates, isMe, isAdmin, role, nameOf, sealed } = useSpace();
   const write = useWrite();
   const [made, setMade] = useState<{ link: string; devices: number }>();
-  const devices = delegates.filter(({ issuer }) => isMe(issuer));
+  const devices = delegates.filter(({ issuer, sole }) => sole && isMe(issuer));
   const makeLink = () => client.admitter.linkDevice().then((link) => setMade({ link, devices: devices.length }), (error) => report("make a link", error));
   const remove = (user: Uint8Array) => {
     const reading = sealed ? "It can then neither write nor read anything new." : "It can then no longer write.";

@@ -8,7 +8,7 @@ import "./call.css";
 export function CallButtons({ state: { call, microphone } }: { state: CallState }) {
   const muted = microphone === "muted";
   return (
-    <>
+    <div class="call-buttons">
       {(microphone === "on" || muted) && (
         <button type="button" class={muted ? "call-button muted-microphone" : "call-button"} onClick={() => call.setMuted(!muted)}>
           <Icon name="microphone" />
@@ -18,7 +18,7 @@ export function CallButtons({ state: { call, microphone } }: { state: CallState 
       <button type="button" class="call-button leave" onClick={() => call.leave()}>
         Leave
       </button>
-    </>
+    </div>
   );
 }
 

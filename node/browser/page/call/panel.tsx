@@ -159,6 +159,7 @@ function Captions({ state: { call, captions } }: { state: CallState }) {
 
 function Translation({ state }: { state: CallState }) {
   const { call, job, translating, translationProblem, readAloud, hasVoice } = state;
+  const { isMe } = useSpace();
   const [asking, setAsking] = useState<string>();
   const choose = async (chosen: string) => {
     call.setTranslation(undefined);
@@ -192,7 +193,7 @@ function Translation({ state }: { state: CallState }) {
         )}
         {job !== undefined && <span class="muted">{translating > 0 ? "Translating on this device…" : "Runs on this device, and can be wrong."}</span>}
       </div>
-      {!hasVoice && state.captions.some(({ translated }) => translated) && (
+      {!hasVoice && state.captions.some(({ translated, user }) => translated && !isMe(user)) && (
         <p class="muted translation">This browser has no English voice that runs on this device, so translations are not read aloud.</p>
       )}
       {translationProblem !== undefined && (

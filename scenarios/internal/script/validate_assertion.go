@@ -133,5 +133,6 @@ const watchText = "watch_text"
 
 // isView reports whether an assertion can evaluate a request: whether it only reads the host's own graph.
 func isView(r *checkers.RequestInfo) bool {
-	return r.ReadOnly && !r.Remote && !isLongWork(r.Name) && !slices.Contains([]string{"session", "storage", "agents", "tasks", "media"}, r.App) && r.Name != watchText
+	return r.ReadOnly && !r.Remote && !isLongWork(r.Name) && !slices.Contains([]string{"session", "storage", "agents", "tasks", "media", "carets"}, r.App) &&
+		r.Name != watchText
 }

@@ -23,7 +23,7 @@ type speechFlags struct {
 func newTranslate(shared *modelFlags) *cobra.Command {
 	f := &speechFlags{modelFlags: shared}
 	cmd := &cobra.Command{
-		Use: "translate FILE.wav", Short: "Translate speech of any language into English text, and with --out into speech; - is stdin",
+		Use: "translate FILE.wav", Short: "Translate speech into English text, and with --out into speech; - is stdin",
 		Args: argsBetween(1, 1, "one WAV file"), RunE: f.translate,
 	}
 	cmd.Flags().StringVar(&f.out, "out", "", "WAV `FILE` for the English speech; needs the program espeak-ng")

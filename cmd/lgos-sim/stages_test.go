@@ -49,7 +49,7 @@ func TestFailingStageFailsTheRun(t *testing.T) {
 		{"all", "check-bench", "lint"},
 		{"short all", "internal/release", "release"},
 		{"short all", "internal/doctest", "docs"},
-		{"short all", "agents run ../../../../internal/jobs/build -check", "modules"},
+		{"short all", "agents run ../build -check", "modules"},
 		{"short all", "parsers run ../build -check", "modules"},
 		{"quick", "lgos-sim run", "scenarios"},
 		{"short all", "each.sh run", "scenarios"},

@@ -28,9 +28,10 @@ var busyHost = sync.OnceValues(func() (Host, error) {
 	s.Nodes, s.Duration, s.Faults, s.Groups = 3, 20*time.Second, nil, s.Groups[:2]
 	s.Work = []scenarios.Work{{Spec: &workload.Apps{Groups: []string{"owners", "people"}, Operations: 400}}}
 	image := `{"type":"image","attrs":{"src":"sha256:` + strings.Repeat("0", 64) + `","alt":"diagram"}}`
+	table := `{"type":"table","content":[{"type":"tableRow","content":[{"type":"tableCell","content":[{"type":"paragraph"}]}]}]}`
 	s.Steps = []scenarios.Step{ // what the users make seldom, or only through an agent
 		{By: "1", Do: "save_room_search", With: Fields{"phrase": "trip", "ranking": "lexical", "hits": []any{}}},
-		{At: 19900 * time.Millisecond, By: "1", Do: "create_document", With: Fields{"title": "plan", "content": `{"type":"doc","content":[` + image + `]}`}}, // too late to be edited
+		{At: 19900 * time.Millisecond, By: "1", Do: "create_document", With: Fields{"title": "plan", "content": `{"type":"doc","content":[` + image + "," + table + `]}`}}, // too late to be edited
 	}
 	o, err := scenarios.Run(s, scenarios.Settings{Seed: 1, Device: "cpu"})
 	if err != nil {

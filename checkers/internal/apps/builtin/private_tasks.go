@@ -2,6 +2,7 @@ package builtin
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"maps"
 	"math"
@@ -184,7 +185,8 @@ func statesTerms(w *apps.Write) (why, skip string) {
 	if !ok {
 		return "its terms are malformed", ""
 	}
-	want.Addr, want.Profile = uint32(w.Op.Host), got.Profile
+	want.Addr = cmp.Or(w.Truth.Host(w.Op.Host).Address, uint32(w.Op.Host))
+	want.Profile = got.Profile
 	if device := w.Truth.Host(w.Op.Host).Device; device != "" {
 		want.Profile = device
 	}

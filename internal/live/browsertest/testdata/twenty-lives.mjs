@@ -27,6 +27,7 @@ class User {
     await ready(this.page);
     await this.page.evaluate(() => globalThis.lgos.setRecording(true));
     await this.page.reload();
+    await ready(this.page); // the grant may not have been on the disk yet
     return this;
   }
 

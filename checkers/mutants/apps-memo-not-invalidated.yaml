@@ -1,7 +1,7 @@
 about: A memo is kept although a memo that it has read was invalidated.
-file: node/internal/apps/kit/memo.go
-find: "r.memo.invalidate()"
-replace: "_ = r.memo"
+file: node/internal/apps/kit/cells.go
+find: "m.invalidate()"
+replace: "_ = m"
 scenario: subscription-day
 nodes: 21
 caught_by: convergence

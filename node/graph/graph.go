@@ -42,9 +42,11 @@ type Graph struct {
 	secret   bool     // the state must not be interned
 	private  bool     // a private operation was applied
 
-	revised   []uint32 // operations that lost or regained their effect, in order; see Revisions
-	clears    int      // calls of Clear
-	deletions int      // that have taken effect
+	revised []uint32      // operations that lost or regained their effect, in order; see Revisions
+	clears  int           // calls of Clear
+	deleted []*op.Element // in the order in which that took effect
+
+	unlinked map[uint32]uint32 // how many relations each element has lost; see EndsMark
 
 	changed      []uint32 // elements changed since the last Drain
 	changedSet   bitset   // the same, as a set
@@ -166,7 +168,9 @@ func (g *Graph) apply(w crdt.Write, author op.Key) {
 	switch m.Code {
 	case op.CreateNode, op.CreateRelation:
 		x.create = o
-		g.deletions += int(x.deletes)
+		if x.deletes > 0 {
+			g.deleted = append(g.deleted, x.id)
+		}
 		g.visible++
 		if x.ends != nil {
 			x.ends.Apply(w)
@@ -174,7 +178,7 @@ func (g *Graph) apply(w crdt.Write, author op.Key) {
 		g.reindex(e)
 	case op.Delete:
 		x.deletes++
-		g.deletions++
+		g.deleted = append(g.deleted, x.id)
 		g.reindex(e)
 	case op.Move:
 		if x.ends == nil {

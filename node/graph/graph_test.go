@@ -240,6 +240,7 @@ func TestConformance(t *testing.T) {
 			}
 		}
 		var late []signed // operations whose validity may still change
+		followed := followedEnds{}
 		for i, s := range order {
 			early := void[s.op.ID] != (draw(3) == 0)
 			g.Apply(s.op, s.author, early)
@@ -266,7 +267,10 @@ func TestConformance(t *testing.T) {
 			case 3:
 				g.Drain()
 			case 4:
-				g = reloaded(t, g, ops)
+				g, followed = reloaded(t, g, ops), followedEnds{}
+			}
+			if draw(2) == 0 {
+				followed.check(t, g, ops)
 			}
 		}
 		for _, s := range late {

@@ -68,14 +68,21 @@ func (g *Graph) Outgoing(e op.Element, relation string) []op.Element {
 func (l links) incoming() []uint32 { return l.in }
 func (l links) outgoing() []uint32 { return l.out }
 
-// Ends is like Outgoing or Incoming, but copies nothing. It yields the far end of each relation, and the relation.
-func (g *Graph) Ends(e op.Element, relation string, outgoing bool) iter.Seq2[*op.Element, *op.Element] {
+// EndsMark records how far Ends has read some relations. The zero value has read none.
+type EndsMark struct {
+	unlinked uint32 // see Graph.unlinked
+	clears   uint32 // plus one
+	all      uint32 // relations of all types on that side of the element
+	count    uint32 // of the type
+	last     uint32 // of those
+}
+
+// Ends is like Outgoing or Incoming, but copies nothing. It yields the far end of each relation, and the relation. If the
+// list has only grown at its end since a mark, it yields just that end and reports so. It advances the mark.
+func (g *Graph) Ends(id op.Element, relation string, outgoing bool, mark *EndsMark) (ends iter.Seq2[*op.Element, *op.Element], appended bool) {
+	list, appended := g.relationsSince(id, relation, outgoing, mark)
 	return func(yield func(far, relation *op.Element) bool) {
-		side := links.incoming
-		if outgoing {
-			side = links.outgoing
-		}
-		for _, r := range g.relations(e, relation, side) {
+		for _, r := range list {
 			_, made := g.origin(r)
 			far, to := g.stateOf(r).endpoints(made)
 			if outgoing {
@@ -85,7 +92,38 @@ func (g *Graph) Ends(e op.Element, relation string, outgoing bool) iter.Seq2[*op
 				return
 			}
 		}
+	}, appended
+}
+
+func (g *Graph) relationsSince(id op.Element, relation string, outgoing bool, mark *EndsMark) (list []uint32, appended bool) {
+	before := *mark
+	*mark = EndsMark{}
+	e, found := g.find(&id)
+	if !found {
+		return nil, false
 	}
+	both := g.links(e)
+	all := both.in
+	if outgoing {
+		all = both.out
+	}
+	now := EndsMark{unlinked: g.unlinked[e], clears: uint32(g.clears) + 1, all: uint32(len(all))}
+	onlyInserted := now.unlinked == before.unlinked && now.clears == before.clears
+	if onlyInserted && now.all == before.all {
+		*mark = before
+		return nil, true
+	}
+	list = g.ofType(all, relation)
+	if len(list) > 0 {
+		now.count, now.last = uint32(len(list)), list[len(list)-1]
+	}
+	if g.stateOf(e) != nil { // an implicit element has few relations, and they go with it
+		*mark = now
+	}
+	if onlyInserted && (before.count == 0 || list[before.count-1] == before.last) {
+		return list[before.count:], true
+	}
+	return list, false
 }
 
 func (g *Graph) linked(id op.Element, relation string, side func(links) []uint32) []op.Element {
@@ -94,10 +132,18 @@ func (g *Graph) linked(id op.Element, relation string, side func(links) []uint32
 
 func (g *Graph) relations(id op.Element, relation string, side func(links) []uint32) []uint32 {
 	e, ok := g.find(&id)
-	if _, known := g.symbols[relation]; !ok || !known {
+	if !ok {
 		return nil
 	}
-	all := side(g.links(e))
+	return g.ofType(side(g.links(e)), relation)
+}
+
+// ofType returns those of the sorted relations that have a type.
+func (g *Graph) ofType(all []uint32, relation string) []uint32 {
+	_, known := g.symbols[relation]
+	if !known {
+		return nil
+	}
 	from := sort.Search(len(all), func(i int) bool { return g.typeOf(all[i]) >= relation })
 	return g.leading(all[from:], relation)
 }
@@ -216,6 +262,11 @@ func (g *Graph) unlink(e, from, to uint32) {
 	l.out = g.remove(l.out, e)
 	l = &g.materialize(to - 1).links
 	l.in = g.remove(l.in, e)
+	if g.unlinked == nil {
+		g.unlinked = map[uint32]uint32{}
+	}
+	g.unlinked[from-1]++
+	g.unlinked[to-1]++
 	g.notify(from - 1)
 	g.notify(to - 1)
 }

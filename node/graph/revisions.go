@@ -1,6 +1,10 @@
 package graph
 
-import "github.com/lifegraph-os/lgos-sim/node/op"
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
 
 // Effective returns the operation with a number in the graph's log if its mutations are part of the state, or else nil.
 func (g *Graph) Effective(number uint32) *op.Operation {
@@ -33,11 +37,19 @@ func (r *Revisions) Take(g *Graph) (revised []uint32, reset bool) {
 	return revised, reset
 }
 
-// Removals is a point in the history of a graph. As long as it stays the same, no element is deleted or ceases to be visible.
+// Removals is a point in the history of a graph, from which on MayHaveRemoved looks.
 type Removals struct {
 	graph                      *Graph
 	clears, deletions, revised int
 }
 
 // Removals returns the current point.
-func (g *Graph) Removals() Removals { return Removals{g, g.clears, g.deletions, len(g.revised)} }
+func (g *Graph) Removals() Removals { return Removals{g, g.clears, len(g.deleted), len(g.revised)} }
+
+// MayHaveRemoved reports whether one of some elements may have been deleted, or ceased to be visible, since a point.
+func (g *Graph) MayHaveRemoved(since Removals, elements []op.Element) bool {
+	if since.graph != g || since.clears != g.clears || since.revised != len(g.revised) {
+		return true
+	}
+	return slices.ContainsFunc(g.deleted[since.deletions:], func(e *op.Element) bool { return slices.Contains(elements, *e) })
+}

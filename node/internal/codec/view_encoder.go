@@ -39,14 +39,15 @@ func (e *ViewEncoder) Encode(value any) []byte { return e.EncodeAgain(value, nil
 
 // EncodeAgain is Encode, but returns an earlier encoding instead of a copy of it.
 func (e *ViewEncoder) EncodeAgain(value any, earlier []byte) []byte {
-	e.buffer = e.append(e.buffer[:0], value)
+	e.buffer = e.Append(e.buffer[:0], value)
 	if bytes.Equal(e.buffer, earlier) {
 		return earlier
 	}
 	return bytes.Clone(e.buffer)
 }
 
-func (e *ViewEncoder) append(b []byte, value any) []byte {
+// Append appends the encoding of a value.
+func (e *ViewEncoder) Append(b []byte, value any) []byte {
 	switch v := value.(type) {
 	case nil:
 		return append(b, cborNull)
@@ -67,7 +68,7 @@ func (e *ViewEncoder) append(b []byte, value any) []byte {
 		}
 		return b
 	case map[string]any:
-		return appendMap(e, b, v, e.append)
+		return appendMap(e, b, v, e.Append)
 	case map[string]int:
 		return appendMap(e, b, v, func(b []byte, n int) []byte { return appendInt(b, int64(n)) })
 	}
@@ -115,7 +116,7 @@ func (e *ViewEncoder) newPlan(t reflect.Type) plan {
 	case t == reflect.TypeFor[cbor.RawMessage]():
 		return func(b []byte, v reflect.Value) []byte { return appendEncoded(b, v.Bytes()) }
 	case t == reflect.TypeFor[map[string]any](), t.Kind() == reflect.Interface:
-		return func(b []byte, v reflect.Value) []byte { return e.append(b, v.Interface()) }
+		return func(b []byte, v reflect.Value) []byte { return e.Append(b, v.Interface()) }
 	case encodesItself(t):
 		return appendByLibrary
 	}

@@ -78,19 +78,22 @@ func stewardOf(log *journal.Log, containers []op.Element) op.Key {
 
 // liveVertex remembers when an operation's first vertex was last seen live.
 type liveVertex struct {
-	op op.ID
-	at graph.Removals
+	op     op.ID
+	at     graph.Removals
+	needed []op.Element // the vertex and its containers
 }
 
-// deletedIn is the function of that name, but reads the graph only if something may have been removed.
+// deletedIn is the function of that name, but reads the graph only if one of those may have been removed.
 func (v *liveVertex) deletedIn(g *graph.Graph, id op.ID) (deleted, visible bool) {
-	now := liveVertex{id, g.Removals()}
-	if *v == now {
+	if v.op == id && !g.MayHaveRemoved(v.at, v.needed) {
+		v.at = g.Removals()
 		return false, true
 	}
+	*v = liveVertex{}
 	deleted, visible = deletedIn(g, id)
 	if visible && !deleted {
-		*v = now
+		first, _ := g.Get(op.ElementOf(id, 0))
+		*v = liveVertex{id, g.Removals(), append(containers(id, first.Created.Mutations), first.ID)}
 	}
 	return deleted, visible
 }

@@ -32,16 +32,9 @@ type cache struct {
 // scope is one application's part of a cache.
 type scope struct {
 	app       string
-	memos     map[string]*memo // those about no element
+	memos     map[string]any // the *typedMemo of each name that is about no element
 	clock     cell
 	deadlines deadlines
-}
-
-// namedMemo is a memo about an element.
-type namedMemo struct {
-	scope *scope // nil if all applications share it
-	name  string
-	memo  *memo
 }
 
 // typeList caches Space.All.
@@ -61,7 +54,7 @@ func (c *cache) scopeOf(app string) *scope {
 			return x
 		}
 	}
-	x := &scope{app: app, memos: map[string]*memo{}}
+	x := &scope{app: app, memos: map[string]any{}}
 	c.scopes = append(c.scopes, x)
 	return x
 }
@@ -94,24 +87,6 @@ func (c *cache) element(id *op.Element) *element {
 		c.elements = append(c.elements, x)
 	}
 	return x
-}
-
-func (c *cache) memo(owner *scope, name string, e op.Element) *memo {
-	if owner != nil && e == (op.Element{}) {
-		if owner.memos[name] == nil {
-			owner.memos[name] = &memo{}
-		}
-		return owner.memos[name]
-	}
-	x := c.element(&e)
-	for _, m := range x.memos {
-		if m.scope == owner && m.name == name {
-			return m.memo
-		}
-	}
-	m := &memo{}
-	x.memos = append(x.memos, namedMemo{owner, name, m})
-	return m
 }
 
 // update invalidates what has changed since the last call.

@@ -2,7 +2,6 @@ package kit
 
 import (
 	"bytes"
-	"slices"
 
 	"github.com/fxamacker/cbor/v2"
 
@@ -14,14 +13,16 @@ import (
 // channel does not wake those who have read the channel's name.
 type element struct {
 	id op.Element
+
+	// These are linked lists, which spare the garbage collector an object each.
+	memos     *memoName
+	sides     *side
+	registers *register
+
 	status
 	statusCell cell
 	creator    *op.Key // nil until it is read
-
-	registers []*register
-	sides     []*side
-	memos     []namedMemo
-	coarse    *coarseCells
+	coarse     *coarseCells
 }
 
 // coarseCells are the cells that few elements have.
@@ -73,6 +74,7 @@ func (t status) liveType() string {
 type register struct {
 	cell
 	prop    string
+	next    *register
 	value   cbor.RawMessage
 	decoded any // the last result of Decode, if its type is immutable
 }
@@ -86,14 +88,13 @@ func registerOf(g *graph.Graph, e op.Element, prop string) cbor.RawMessage {
 }
 
 func (x *element) register(c *cache, prop string) *register {
-	for _, r := range x.registers {
+	for r := x.registers; r != nil; r = r.next {
 		if r.prop == prop {
 			return r
 		}
 	}
-	r := &register{prop: prop, value: registerOf(c.graph, x.id, prop)}
-	x.registers = append(x.registers, r)
-	return r
+	x.registers = &register{prop: prop, next: x.registers, value: registerOf(c.graph, x.id, prop)}
+	return x.registers
 }
 
 // direction is that of relations, seen from one of their ends.
@@ -105,8 +106,10 @@ const outgoing, incoming direction = true, false
 type side struct {
 	cell
 	relation  string
+	next      *side
 	direction direction
 	valid     bool
+	read      graph.EndsMark
 	links     []link
 }
 
@@ -136,12 +139,14 @@ func edgesOf(g *graph.Graph, e op.Element, relation string, d direction) (edges 
 }
 
 func (x *element) side(c *cache, relation string, d direction) *side {
-	at := slices.IndexFunc(x.sides, func(s *side) bool { return s.direction == d && s.relation == relation })
-	if at < 0 {
-		at = len(x.sides)
-		x.sides = append(x.sides, &side{relation: relation, direction: d})
+	s := x.sides
+	for s != nil && (s.direction != d || s.relation != relation) {
+		s = s.next
 	}
-	s := x.sides[at]
+	if s == nil {
+		s = &side{relation: relation, next: x.sides, direction: d}
+		x.sides = s
+	}
 	if !s.valid {
 		s.load(c, x)
 	}
@@ -150,8 +155,12 @@ func (x *element) side(c *cache, relation string, d direction) *side {
 
 // load reads the relations from the graph, and reports whether they have changed.
 func (s *side) load(c *cache, x *element) (changed bool) {
+	ends, appended := c.graph.Ends(x.id, s.relation, s.direction == outgoing, &s.read)
 	kept := 0
-	for far, relation := range c.graph.Ends(x.id, s.relation, s.direction == outgoing) {
+	if appended {
+		kept = len(s.links)
+	}
+	for far, relation := range ends {
 		if kept < len(s.links) && s.links[kept].relation == *relation && s.links[kept].far.id == *far {
 			kept++
 		} else if statusOf(c.graph, relation).created != nil {
@@ -170,15 +179,15 @@ func (x *element) refreshParts(c *cache) {
 	if x.coarse != nil {
 		x.coarse.whole.invalidate()
 	}
-	for _, r := range x.registers {
+	for r := x.registers; r != nil; r = r.next {
 		value := registerOf(c.graph, x.id, r.prop)
 		if !bytes.Equal(value, r.value) {
 			r.value, r.decoded = value, nil
 			r.invalidate()
 		}
 	}
-	for _, s := range x.sides {
-		if len(s.readers) == 0 {
+	for s := x.sides; s != nil; s = s.next {
+		if !s.isRead() {
 			s.valid = false
 			continue
 		}

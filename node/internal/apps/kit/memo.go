@@ -14,7 +14,7 @@ func Memo[T any](s *Space, name string, e op.Element, compute func() T) T {
 	if s.cache == nil {
 		return compute()
 	}
-	return valueOf(s.cache, s.cache.memo(s.scope, name, e), compute)
+	return memoIn[T](s.cache, s.scope, name, e).get(s.cache, compute)
 }
 
 // Card is Memo for a part of a view, which it keeps encoded.
@@ -28,14 +28,47 @@ func sharedCard[T any](s *Space, name string, e op.Element, render func() T) cbo
 	if s.cache == nil {
 		return compute()
 	}
-	return valueOf(s.cache, s.cache.memo(nil, name, e), compute)
+	return memoIn[cbor.RawMessage](s.cache, nil, name, e).get(s.cache, compute)
+}
+
+// namedMemo is a memo in the list of an element, or of a scope.
+type namedMemo[T any] struct {
+	memoName
+	typedMemo[T]
+}
+
+type memoName struct {
+	scope *scope // nil if all applications share the memo
+	name  string
+	next  *memoName
+	memo  any // the *typedMemo
+}
+
+// memoIn returns the memo with a name, and adds it if necessary.
+func memoIn[T any](c *cache, owner *scope, name string, e op.Element) *typedMemo[T] {
+	if owner != nil && e == (op.Element{}) {
+		if owner.memos[name] == nil {
+			owner.memos[name] = new(typedMemo[T])
+		}
+		return owner.memos[name].(*typedMemo[T])
+	}
+	x := c.element(&e)
+	for m := x.memos; m != nil; m = m.next {
+		if m.scope == owner && m.name == name {
+			return m.memo.(*typedMemo[T])
+		}
+	}
+	m := new(namedMemo[T])
+	m.memoName = memoName{owner, name, x.memos, &m.typedMemo}
+	x.memos = &m.memoName
+	return &m.typedMemo
 }
 
 // Slot is a memo that the caller stores, for a value that belongs to something other than an element. The zero value is
 // empty.
 type Slot[T any] struct {
 	cache *cache
-	memo  *memo
+	memo  *typedMemo[T]
 }
 
 // Get is Memo for the slot's value.
@@ -44,92 +77,47 @@ func (slot *Slot[T]) Get(s *Space, compute func() T) T {
 		return compute()
 	}
 	if slot.cache != s.cache {
-		*slot = Slot[T]{s.cache, &memo{}}
+		*slot = Slot[T]{s.cache, new(typedMemo[T])}
 	}
-	return valueOf(s.cache, slot.memo, compute)
+	return slot.memo.get(s.cache, compute)
 }
 
-// Release empties a slot, so that the space forgets it. The memos that have read it are computed again.
+// Expire has a slot computed again, and with it the memos that have read it.
+func (slot *Slot[T]) Expire() {
+	if slot.memo != nil {
+		slot.memo.expire()
+	}
+}
+
+// Release is Expire for a slot that may not be read again. The space forgets it.
 func (slot *Slot[T]) Release() {
 	if slot.memo != nil {
-		slot.memo.invalidate()
+		slot.memo.expire()
 		slot.memo.truncate(0)
 	}
 	*slot = Slot[T]{}
 }
 
-// cell is something that a memo can read, such as one register, one list of relations, or another memo.
-type cell struct {
-	readers []reading
+// typedMemo is a memo with its value. They are one object, since a view reads many and each costs a cache miss.
+type typedMemo[T any] struct {
+	value T
+	memo
 }
 
-// reading is the entry with an index in a memo's sources.
-type reading struct {
-	memo  *memo
-	index int32
-}
-
-// source is the entry with an index in a cell's readers. Each side knows its place in the other, to be removed at once.
-type source struct {
-	cell  *cell
-	index int32
-}
-
-type memo struct {
-	cell
-	value   any      // a pointer; nil if it must be computed
-	sources []source // of its last computation, in order
-	reread  int      // how many of them the current computation has read
-}
-
-// valueOf returns a memo's value, and computes it if necessary.
-func valueOf[T any](c *cache, m *memo, compute func() T) T {
+// get returns the value, and computes it if necessary.
+func (m *typedMemo[T]) get(c *cache, compute func() T) T {
 	c.read(&m.cell)
-	if m.value == nil {
+	if m.holder == nil {
 		outer := c.computing
-		c.computing, m.reread = m, 0
-		value := compute()
+		c.computing, m.reread = &m.memo, 0
+		m.value = compute()
 		m.truncate(m.reread)
-		m.value, c.computing = &value, outer
+		m.holder, c.computing = m, outer
 	}
-	return *m.value.(*T)
+	return m.value
 }
 
-// read records that the memo which is being computed depends on a cell. Most computations read what the last one did, and
-// then nothing needs to change.
-func (c *cache) read(from *cell) {
-	m := c.computing
-	switch {
-	case m == nil || m.reread > 0 && m.sources[m.reread-1].cell == from:
-	case m.reread < len(m.sources) && m.sources[m.reread].cell == from:
-		m.reread++
-	default:
-		m.truncate(m.reread)
-		m.sources = append(m.sources, source{from, int32(len(from.readers))})
-		from.readers = append(from.readers, reading{m, int32(m.reread)})
-		m.reread++
-	}
-}
-
-// truncate drops all but the first n sources of a memo.
-func (m *memo) truncate(n int) {
-	for len(m.sources) > n {
-		s := m.sources[len(m.sources)-1]
-		last := len(s.cell.readers) - 1
-		moved := s.cell.readers[last]
-		s.cell.readers[s.index] = moved
-		moved.memo.sources[moved.index].index = s.index
-		s.cell.readers = s.cell.readers[:last]
-		m.sources = m.sources[:len(m.sources)-1]
-	}
-}
-
-// invalidate drops the values of the memos that depend on a cell.
-func (c *cell) invalidate() {
-	for _, r := range c.readers {
-		if r.memo.value != nil {
-			r.memo.value = nil
-			r.memo.invalidate()
-		}
-	}
+func (m *typedMemo[T]) dropValue() {
+	var zero T
+	m.value = zero
 }

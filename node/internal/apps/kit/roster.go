@@ -17,7 +17,7 @@ func (s *Space) Roster() rights.Roster {
 
 // updateRights invalidates the memos that have read an earlier revision of the rights.
 func (c *cache) updateRights(s *Space) {
-	if len(c.rights.readers) > 0 && c.revision != s.host.(module.Rosters).Roster(s.log).Revision() {
+	if c.rights.isRead() && c.revision != s.host.(module.Rosters).Roster(s.log).Revision() {
 		c.rights.invalidate()
 	}
 }

@@ -35,7 +35,7 @@ type Edge struct{ Relation, Vertex op.Element }
 
 // statusOf returns the status of an element, even of a deleted one.
 func (s *Space) statusOf(e op.Element) status {
-	if s.cache == nil {
+	if s.cache == nil || s.cache.computing == nil && s.cache.find(&e) == nil { // an Index asks about every new element
 		return statusOf(s.graph, &e)
 	}
 	x := s.cache.element(&e)
@@ -269,3 +269,8 @@ func (s *Space) Schema() uint64 { return s.host.Schema() }
 
 // Encode returns the deterministic CBOR of a value. It panics if there is none.
 func (s *Space) Encode(value any) cbor.RawMessage { return s.instance.shared.encoder.Encode(value) }
+
+// AppendEncoded is Encode, but appends to a buffer.
+func (s *Space) AppendEncoded(b []byte, value any) []byte {
+	return s.instance.shared.encoder.Append(b, value)
+}

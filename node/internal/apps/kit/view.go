@@ -20,7 +20,7 @@ const patchSchema = 5
 type View struct {
 	Fields Fields
 	// Render must be a function of what it reads through s. The elements that the fields name may be absent.
-	// It returns a new map, to which the role is added.
+	// The role is added to the map that it returns, which is then encoded and not kept.
 	Render func(s *Space, a Args) Object
 }
 

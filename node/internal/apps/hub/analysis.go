@@ -16,9 +16,9 @@ func askPriorities(s *kit.Space, a kit.Args) (analysis.Question, error) {
 		if !chosen.shownTo(s.Me) {
 			return analysis.Question{}, step.DenyNotFound.Errorf("the feed is not shown to you")
 		}
-		events = kit.Each(x.newest(chosen.selection(), window), rowOf)
+		events = x.newestRows(chosen.selection)
 	}
-	_, _, ages := periods(x.recentDigests(s), events)
+	_, _, ages := periods(s, x.recentDigests(s), events)
 	activity := map[op.Element]uint32{}
 	for i, e := range events {
 		activity[e.event.path[0]] += uint32(x.score(e, int(ages[i])))

@@ -47,6 +47,7 @@ type digest struct {
 	compared bool   // exact and total are up to date
 	exact    bool
 	total    int
+	emptyRow cbor.RawMessage // see row; nil until it is needed
 }
 
 // digestIndex is the part of the index that concerns digests.
@@ -54,6 +55,8 @@ type digestIndex struct {
 	digests []*digest // oldest first
 	recent  []*digest // likewise
 	stale   bool      // recent must be chosen again
+
+	digestChanges int // how often a digest was added or removed, or the past of a recent one has changed
 }
 
 // recount updates the recent digests for an event that is added or removed.
@@ -62,6 +65,7 @@ func (x *index) recount(e *event, sign int) {
 		if d.past.has(e.number) {
 			d.totals.add(e, sign)
 			d.compared = false
+			x.digestChanges++
 		}
 	}
 }
@@ -74,6 +78,7 @@ func (x *index) recentDigests(s *kit.Space) []*digest {
 	for _, d := range x.recent {
 		if !d.compared {
 			d.compared, d.exact, d.total = true, bytes.Equal(d.claim, s.Encode(d.totals)), 0
+			d.emptyRow = nil
 			for _, key := range slices.Sorted(maps.Keys(d.totals)) {
 				d.total += d.totals[key]
 			}

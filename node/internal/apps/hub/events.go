@@ -51,15 +51,24 @@ type brief struct {
 	number       uint32 // of the operation in the log
 	kind         eventKind
 	mentionsUser bool // its operation mentions the signed-in user
+	inSeries     bool
 }
 
 // row is an event in a list. A view reads a hundred of them, and need not follow their pointers.
 type row struct {
 	brief
+	clock uint64
 	event *event
 }
 
-func rowOf(e *event) row { return row{e.brief, e} }
+func rowOf(e *event) row { return row{e.brief, e.clock, e} }
+
+func (r *row) after(other *row) bool {
+	if r.clock != other.clock {
+		return r.clock > other.clock
+	}
+	return r.event != other.event && r.event.after(other.event)
+}
 
 func (r row) at() position { return r.event.position }
 

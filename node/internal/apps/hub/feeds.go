@@ -19,6 +19,8 @@ type feed struct {
 	kinds   []eventKind
 	follows []op.Element // oldest first
 	seconds int64
+
+	selection selection // its events for a user to whom it is shown
 }
 
 // feedOf returns the settings of a live feed.
@@ -43,6 +45,7 @@ func feedOf(s *kit.Space, e op.Element) *feed {
 				f.follows = append(f.follows, x.Vertex)
 			}
 		}
+		f.selection = selection{topics: f.topics(), kinds: f.kinds}
 		return f
 	})
 }
@@ -72,8 +75,7 @@ func (f *feed) followedTopics() (topics []topic) {
 	return topics
 }
 
-// selection returns the feed's events for a user to whom it is shown.
-func (f *feed) selection() selection {
+func (f *feed) topics() []topic {
 	topics := append(f.followedTopics(), topic{class: byAuthor, author: f.creator})
 	switch f.scope {
 	case personal:
@@ -85,7 +87,7 @@ func (f *feed) selection() selection {
 	case guild:
 		topics = []topic{{class: everything}}
 	}
-	return selection{topics: topics, kinds: f.kinds}
+	return topics
 }
 
 // listedFeeds returns the user's newest feeds, and then the newest of the others that are shown to the user.
@@ -106,7 +108,7 @@ func listedFeeds(s *kit.Space) []*feed {
 // notifications holds the newest events of other users that concern the user, and the unread mentions among all such events.
 // Both lists are newest first.
 type notifications struct {
-	events, mentions []*event
+	events, mentions []row
 	unread           int // among the first maxItems
 
 	// They were selected from these topics, at these counts of the index.
@@ -116,10 +118,7 @@ type notifications struct {
 
 // holdFor reports whether selecting the notifications again would give the same.
 func (n *notifications) holdFor(x *index, topics []topic) bool {
-	if n.readChanges != x.readChanges || n.changes < x.messageChanged || !slices.Equal(n.topics, topics) {
-		return false
-	}
-	return !slices.ContainsFunc(topics, func(t topic) bool { return x.postings[t] != nil && x.postings[t].changed > n.changes })
+	return n.readChanges == x.readChanges && slices.Equal(n.topics, topics) && !x.changedSince(n.changes, topics)
 }
 
 func notificationsOf(s *kit.Space, x *index) *notifications {
@@ -136,12 +135,12 @@ func notificationsOf(s *kit.Space, x *index) *notifications {
 	if n.holdFor(x, topics) {
 		return n
 	}
-	*n = notifications{topics: topics, changes: x.changes, readChanges: x.readChanges}
+	*n = notifications{events: n.events[:0], mentions: n.mentions[:0], topics: topics, changes: x.changes, readChanges: x.readChanges}
 	sel := selection{topics: topics, kinds: allKinds(), onlyOthers: true}
-	n.events = x.newest(sel, maxItems)
+	n.events = slices.AppendSeq(n.events, x.newest(sel, maxItems))
 	if s.Schema() >= kit.PromiseSchema {
 		sel.topics, sel.onlyUnread = topics[:1], true
-		n.mentions = x.newest(sel, maxItems)
+		n.mentions = slices.AppendSeq(n.mentions, x.newest(sel, maxItems))
 	}
 	for _, e := range n.first(maxItems) {
 		if !x.isRead(e) {
@@ -155,13 +154,17 @@ func notificationsOf(s *kit.Space, x *index) *notifications {
 func (n *notifications) first(limit int) []*event {
 	mentions := n.mentions[:min(len(n.mentions), limit)]
 	chosen, room := make([]*event, 0, limit), limit-len(mentions)
-	for _, e := range n.events {
-		for len(mentions) > 0 && mentions[0].after(e) {
-			chosen, mentions = append(chosen, mentions[0]), mentions[1:]
+	for i := 0; i < len(n.events) && room > 0; i++ {
+		r := &n.events[i]
+		for len(mentions) > 0 && mentions[0].after(r) {
+			chosen, mentions = append(chosen, mentions[0].event), mentions[1:]
 		}
-		if room > 0 && (len(mentions) == 0 || mentions[0] != e) {
-			chosen, room = append(chosen, e), room-1
+		if len(mentions) == 0 || mentions[0].event != r.event {
+			chosen, room = append(chosen, r.event), room-1
 		}
 	}
-	return append(chosen, mentions...)
+	for _, r := range mentions {
+		chosen = append(chosen, r.event)
+	}
+	return chosen
 }

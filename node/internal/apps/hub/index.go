@@ -31,8 +31,10 @@ type index struct {
 	changes        int                // how often an event was added or removed
 	messageChanged int                // the last of those changes that may have begun or ended a mention
 	notified       notifications      // the last result of notificationsOf
-	window         []row              // the last result of newestOfAll
-	rendered       []*event           // in the order in which their memos were computed
+	window         []row              // the last result of newestOfAll or newestRows
+	merge          merge              // the last result of mergeOf
+	listings       map[listingKey]*listing
+	rendered       []*event // in the order in which their memos were computed
 	digestIndex
 }
 
@@ -63,8 +65,8 @@ const (
 // postings lists the events of a topic, oldest first. The lists are split by all that a selection can filter, so that it
 // seldom has to pass over an event.
 type postings struct {
-	others, own [eventKinds][]*event // by whether the user is the author
-	timeline    []row                // all of those lists in one, if hasTimeline
+	others, own [eventKinds][]row // by whether the user is the author
+	timeline    []row             // all of those lists in one, if hasTimeline
 	hasTimeline bool
 	changed     int // the last of index.changes that was posted here
 	selectedIn  int // the number of the last selection that had the topic
@@ -76,7 +78,7 @@ func (p *postings) list(e *event, sign int) {
 	if e.own {
 		lists = &p.own
 	}
-	lists[e.kind] = edit(lists[e.kind], e, sign)
+	lists[e.kind] = edit(lists[e.kind], rowOf(e), sign)
 	if p.hasTimeline {
 		p.timeline = edit(p.timeline, rowOf(e), sign)
 	}
@@ -95,10 +97,11 @@ func (x *index) update(log *journal.Log, g *graph.Graph, user op.Key) {
 	if reset || x.user != user {
 		revised = nil
 		x.trimRendered(0)
+		x.dropListings()
 		*x = index{
 			log: log, graph: g, user: user, revisions: x.revisions,
 			dependents: map[op.ID][]uint32{}, postings: map[topic]*postings{}, series: map[seriesKey]*series{},
-			totals: totals{}, read: map[op.Element]int{},
+			totals: totals{}, read: map[op.Element]int{}, listings: map[listingKey]*listing{},
 		}
 	}
 	known := uint32(len(x.entries))
@@ -190,14 +193,19 @@ func (x *index) account(e *entry, sign int) {
 		}
 		if sign > 0 {
 			ev.own, ev.series, ev.groups = *ev.author == x.user, x.seriesOf(ev), x.groups.of(ev)
+			ev.inSeries = ev.series != nil
 		} else {
 			ev.release()
 		}
 		for _, t := range ev.topics() {
-			if x.postings[t] == nil {
-				x.postings[t] = &postings{hasTimeline: t.class == everything}
-			}
 			p := x.postings[t]
+			if p == nil && t.class == underElement {
+				continue // see postingsOf
+			}
+			if p == nil {
+				p = &postings{hasTimeline: t.class == everything}
+				x.postings[t] = p
+			}
 			p.post(ev, sign)
 			p.changed = x.changes
 		}
@@ -210,7 +218,34 @@ func (x *index) account(e *entry, sign int) {
 	}
 	for _, d := range e.digests {
 		x.digests, x.stale = edit(x.digests, d, sign), true
+		x.digestChanges++
 	}
+}
+
+// postingsOf returns the postings of a topic, or nil if it has had no event. Few elements are followed, so those of an element
+// begin with the first call, from the operations that have referred to it.
+func (x *index) postingsOf(t topic) *postings {
+	if x.postings[t] != nil || t.class != underElement {
+		return x.postings[t]
+	}
+	p := &postings{}
+	x.postings[t] = p
+	numbers := x.dependents[t.element.Op()]
+	creation, known := x.log.Number(t.element.Op())
+	if known {
+		numbers = append([]uint32{creation}, numbers...)
+	}
+	for _, n := range numbers {
+		if x.entries[n] == nil {
+			continue
+		}
+		for _, e := range x.entries[n].events {
+			if slices.Contains(e.path, t.element) {
+				p.post(e, +1)
+			}
+		}
+	}
+	return p
 }
 
 // isRead reports whether the user has marked an event as read.
@@ -222,7 +257,7 @@ func (x *index) isRead(e *event) bool {
 }
 
 func (e *event) topics() []topic {
-	all := []topic{{class: everything}, {class: byAuthor, author: *e.author}}
+	all := append(make([]topic, 0, 4+maxAncestors+1), topic{class: everything}, topic{class: byAuthor, author: *e.author})
 	if e.mentionsUser {
 		all = append(all, topic{class: mentioningUser})
 	}

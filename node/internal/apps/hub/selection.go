@@ -1,6 +1,9 @@
 package hub
 
-import "slices"
+import (
+	"iter"
+	"slices"
+)
 
 // selection describes the events of a feed, or the notifications.
 type selection struct {
@@ -15,12 +18,30 @@ func allKinds() []eventKind {
 	return []eventKind{nodeCreated, nodeUpdated, relationCreated, agentEvent}
 }
 
-// newest returns up to n selected events, newest first, by merging the ends of their postings.
-func (x *index) newest(sel selection, n int) (events []*event) {
-	var m merge
+// newest yields up to n selected events, newest first, by merging the ends of their postings.
+func (x *index) newest(sel selection, n int) iter.Seq[row] {
+	return func(yield func(row) bool) {
+		m := x.mergeOf(sel)
+		var previous *event
+		for left := n; left > 0 && len(m) > 0; {
+			next := m.take()
+			if next.event != previous && x.selects(sel, next) { // an event may be in several of the lists
+				left--
+				if !yield(*next) {
+					return
+				}
+			}
+			previous = next.event
+		}
+	}
+}
+
+// mergeOf starts a selection. The result is valid until the next call.
+func (x *index) mergeOf(sel selection) merge {
+	m := x.merge[:0]
 	x.selections++
 	for _, t := range sel.topics {
-		p := x.postings[t]
+		p := x.postingsOf(t)
 		if p == nil || p.selectedIn == x.selections {
 			continue
 		}
@@ -32,15 +53,14 @@ func (x *index) newest(sel selection, n int) (events []*event) {
 			}
 		}
 	}
-	var previous *event
-	for len(events) < n && len(m) > 0 {
-		next := m.take()
-		if next != previous && x.selects(sel, next) { // an event may be in several of the lists
-			events = append(slices.Grow(events, n-len(events)), next)
-		}
-		previous = next
-	}
-	return events
+	x.merge = m
+	return m
+}
+
+// newestRows returns a window of selected events, newest first. The result is valid until the next call.
+func (x *index) newestRows(sel selection) []row {
+	x.window = slices.AppendSeq(x.window[:0], x.newest(sel, window))
+	return x.window
 }
 
 // newestOfAll returns the newest events of the space, newest first. The result is valid until the next call.
@@ -55,10 +75,14 @@ func (x *index) newestOfAll() []row {
 }
 
 // merge holds lists of events, ascending by their last events. None is empty.
-type merge [][]*event
+type merge []rows
+
+type rows []row
+
+func (list rows) last() *row { return &list[len(list)-1] }
 
 // add adds the events of a list that come before a position, or all if that is nil.
-func (m *merge) add(list []*event, before *position) {
+func (m *merge) add(list rows, before *position) {
 	if before != nil {
 		list = list[:search(list, *before)]
 	}
@@ -69,7 +93,7 @@ func (m *merge) add(list []*event, before *position) {
 }
 
 // take removes the newest event.
-func (m *merge) take() *event {
+func (m *merge) take() *row {
 	top := len(*m) - 1
 	list := (*m)[top]
 	if len(list) == 1 {
@@ -78,26 +102,27 @@ func (m *merge) take() *event {
 		(*m)[top] = list[:len(list)-1]
 		m.settle()
 	}
-	return newestOf(list)
+	return list.last()
 }
 
 // settle moves the last list to its place.
 func (m merge) settle() {
 	at := len(m) - 1
 	list := m[at]
-	for ; at > 0 && newestOf(m[at-1]).after(newestOf(list)); at-- {
+	for ; at > 0 && m[at-1].last().after(list.last()); at-- {
 		m[at] = m[at-1]
 	}
 	m[at] = list
 }
 
 // selects reports whether the current selection has an event that one of its postings lists.
-func (x *index) selects(sel selection, e *event) bool {
+func (x *index) selects(sel selection, r *row) bool {
+	e := r.event
 	if sel.onlyUnread && x.isRead(e) {
 		return false
 	}
-	if e.mentionsUser && !x.isMention(e) {
+	if r.mentionsUser && !x.isMention(e) {
 		return slices.ContainsFunc(e.topics(), func(t topic) bool { return t.class != mentioningUser && slices.Contains(sel.topics, t) })
 	}
-	return !e.superseded(x.selections)
+	return !r.inSeries || !e.superseded(x.selections)
 }

@@ -12,7 +12,7 @@ import (
 
 func viewHub(s *kit.Space, a kit.Args) kit.Object {
 	x, limit := indexOf(s), limitOf(a)
-	view := activity(s, x, x.newestOfAll(), limit)
+	view := x.firstPage(s, listingKey{limit: limit}, selection{topics: []topic{{class: everything}}}, x.newestOfAll)
 	all := notificationsOf(s, x)
 	view["notifications"] = kit.Each(all.first(limit), func(e *event) cbor.RawMessage { return x.notification(s, e) })
 	view["totals"], view["feeds"], view["unread"] = map[string]int(x.totals), feedList(s), all.unread
@@ -36,12 +36,19 @@ func viewFeed(s *kit.Space, a kit.Args) kit.Object {
 		return kit.Object{"feed": s.Summary(e), "visible": false}
 	}
 	x, f := indexOf(s), feedOf(s, e)
-	sel := f.selection()
+	sel := f.selection
+	events := func() []row { return x.newestRows(sel) }
+	var view kit.Object
 	if a.Has("before") {
 		sel.before = &position{id: a.Element("before")} // nothing comes before an item of an unknown operation
 		if at, known := x.log.Get(sel.before.id.Op()); known {
 			sel.before.clock = at.Op.Clock
 		}
+		var later page
+		later.render(s, x, events(), limitOf(a))
+		view = later.fields
+	} else {
+		view = x.firstPage(s, listingKey{e, limitOf(a)}, sel, events)
 	}
 	var kinds []string
 	for _, k := range f.kinds {
@@ -51,7 +58,6 @@ func viewFeed(s *kit.Space, a kit.Args) kit.Object {
 	for _, target := range f.follows {
 		followed = append(followed, s.Summary(target))
 	}
-	view := activity(s, x, kit.Each(x.newest(sel, window), rowOf), limitOf(a))
 	view["feed"], view["visible"], view["links"], view["hints"] = s.Summary(e), true, s.Links(e), s.Hints(e)
 	view["scope"], view["creator"], view["members"] = f.scope, f.creator, f.members
 	view["events"], view["follows"], view["digest_seconds"] = kinds, followed, f.seconds
@@ -142,13 +148,19 @@ type (
 	}
 )
 
-// activity renders the first page of some events, newest first, with their groups, digests and priorities.
-func activity(s *kit.Space, x *index, events []row, limit int) kit.Object {
+// page is the fields of a view that show events. Rendering it again reuses its memory.
+type page struct {
+	fields  kit.Object
+	encoded []byte // the groups and priorities
+}
+
+// render shows the first of some events, newest first, with their groups, digests and priorities.
+func (p *page) render(s *kit.Space, x *index, events []row, limit int) {
 	items := kit.Each(events[:min(len(events), limit)], func(r row) cbor.RawMessage {
 		return r.event.shown.Get(s, func() cbor.RawMessage { return s.Encode(x.itemOf(s, r.event)) })
 	})
 	var projects, subjects, types, agents ranking
-	digests, pending, ages := periods(x.recentDigests(s), events)
+	digests, pending, ages := periods(s, x.recentDigests(s), events)
 	for i, e := range events {
 		projects.add(e.groups.project, 1)
 		types.add(e.groups.kind, 1)
@@ -156,13 +168,22 @@ func activity(s *kit.Space, x *index, events []row, limit int) kit.Object {
 		subjects.add(e.groups.subject, x.score(e, int(ages[i])))
 	}
 	live := func(e op.Element) bool { return s.TypeOf(e) != "" }
-	return kit.Object{
-		"items": items, "more": len(events) > limit, "digests": digests, "pending": pending,
-		"by_project": top(&projects, &x.groups.elements, nil, func(e op.Element, n int) projectRow { return projectRow{s.Summary(e), n} }),
-		"by_type":    top(&types, &x.groups.types, nil, func(t string, n int) typeRow { return typeRow{kit.AppOf(t), t, n} }),
-		"by_agent":   top(&agents, &x.groups.agents, nil, func(a agent, n int) agentRow { return agentRow{a.author, a.name, n} }),
-		"priorities": top(&subjects, &x.groups.elements, live, func(e op.Element, n int) priorityRow { return priorityRow{s.Summary(e), n} }),
+	if p.fields == nil {
+		p.fields = kit.Object{}
 	}
+	p.encoded = p.encoded[:0]
+	p.fields["items"], p.fields["more"] = items, len(events) > limit
+	p.fields["digests"], p.fields["pending"] = digests, pending
+	p.encode(s, "by_project", top(&projects, &x.groups.elements, nil, func(e op.Element, n int) projectRow { return projectRow{s.Summary(e), n} }))
+	p.encode(s, "by_type", top(&types, &x.groups.types, nil, func(t string, n int) typeRow { return typeRow{kit.AppOf(t), t, n} }))
+	p.encode(s, "by_agent", top(&agents, &x.groups.agents, nil, func(a agent, n int) agentRow { return agentRow{a.author, a.name, n} }))
+	p.encode(s, "priorities", top(&subjects, &x.groups.elements, live, func(e op.Element, n int) priorityRow { return priorityRow{s.Summary(e), n} }))
+}
+
+func (p *page) encode(s *kit.Space, field string, value any) {
+	start := len(p.encoded)
+	p.encoded = s.AppendEncoded(p.encoded, value)
+	p.fields[field] = cbor.RawMessage(p.encoded[start:])
 }
 
 type digestRow struct {
@@ -176,12 +197,17 @@ type digestRow struct {
 
 // periods assigns each event to the oldest exact digest that follows it. It returns the digests as views show them, the number
 // of events that none covers, and for each event the number of periods that have ended since.
-func periods(digests []*digest, events []row) (shown []digestRow, pending int, ages [window]int8) {
-	shown, pending = make([]digestRow, 0, len(digests)), len(events)
+func periods(s *kit.Space, digests []*digest, events []row) (shown []cbor.RawMessage, pending int, ages [window]int8) {
+	shown, pending = make([]cbor.RawMessage, 0, len(digests)), len(events)
+	earliest := ^uint32(0)
+	for _, e := range events {
+		earliest = min(earliest, e.number)
+	}
 	for _, d := range digests {
 		covers := 0
-		for i, e := range events {
-			if d.exact && ages[i] == 0 && d.past.has(e.number) {
+		mayCover := d.exact && d.number > earliest // the log has an operation's past before it
+		for i := 0; mayCover && i < len(events); i++ {
+			if ages[i] == 0 && d.past.has(events[i].number) {
 				ages[i], covers = -1, covers+1
 			}
 		}
@@ -191,10 +217,22 @@ func periods(digests []*digest, events []row) (shown []digestRow, pending int, a
 			}
 		}
 		pending -= covers
-		shown = append(shown, digestRow{d.id, d.author, d.clock, d.exact, d.total, covers})
+		shown = append(shown, d.row(s, covers))
 	}
 	slices.Reverse(shown)
 	return shown, pending, ages
+}
+
+// row returns the encoded digestRow of a digest that covers some of the listed events.
+func (d *digest) row(s *kit.Space, covers int) cbor.RawMessage {
+	encode := func() cbor.RawMessage { return s.Encode(&digestRow{d.id, d.author, d.clock, d.exact, d.total, covers}) }
+	if covers > 0 {
+		return encode()
+	}
+	if d.emptyRow == nil {
+		d.emptyRow = encode()
+	}
+	return d.emptyRow
 }
 
 // score returns what an event of some age adds to its subject's priority.

@@ -1,7 +1,7 @@
 about: Another user's caret is shown as the viewer's own.
 file: node/internal/apps/carets/carets.go
-find: "shownCaret{r.user, doc, caret}"
-replace: "shownCaret{s.Me, doc, caret}"
+find: "shownCaret{r.user, doc,"
+replace: "shownCaret{s.Me, doc,"
 scenario: editor-day
 nodes: 24
 caught_by: convergence

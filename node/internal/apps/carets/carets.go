@@ -5,7 +5,6 @@ package carets
 import (
 	"bytes"
 	"slices"
-	"strings"
 	"time"
 	"unicode/utf8"
 
@@ -163,9 +162,9 @@ func (x *space) render(s *kit.Space) view {
 			continue
 		}
 		doc := op.Element(plaintext)
-		caret, _, _ := strings.Cut(string(plaintext[len(doc):]), padding)
-		if s.TypeOf(doc) == document.DocumentType && caret != "" && utf8.ValidString(caret) {
-			v.Carets = append(v.Carets, shownCaret{r.user, doc, caret})
+		caret, _, _ := bytes.Cut(plaintext[len(doc):], []byte(padding))
+		if s.TypeOf(doc) == document.DocumentType && len(caret) > 0 && utf8.Valid(caret) {
+			v.Carets = append(v.Carets, shownCaret{r.user, doc, string(caret)})
 			x.host.RefreshWithin(left)
 		}
 	}

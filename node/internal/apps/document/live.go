@@ -20,6 +20,7 @@ type LiveTree struct {
 	// While current is set, the tree is that of the layout, except for the edited leaves and the positions of the others.
 	current   bool
 	formatted bool // the leaves have their marks and their characters' names
+	wanted    bool // a caller has asked for that since all leaves were read
 	edited    []*Block
 
 	released   uint32       // of the body, when the layout was made
@@ -138,6 +139,11 @@ func (t *LiveTree) Read(source Source, describe func() Line, formatted bool) *Tr
 	source(l.Document).WithText(l.Document, Body, nil, func(body *crdt.Text) {
 		t.current = t.current && len(body.Unanchored(t.unanchored)) == len(t.unanchored)
 	})
+	if !t.current {
+		t.formatted = formatted || t.wanted // a list of documents need not pay for one that was open earlier
+		t.wanted = false
+	}
+	t.wanted = t.wanted || formatted
 	switch {
 	case !t.current:
 		l.WithText(source, func(body *crdt.Text) { t.readAll(source, body) })
@@ -153,6 +159,7 @@ func (t *LiveTree) readAll(source Source, body *crdt.Text) {
 	before := t.tree
 	t.tree = t.layout.tree(source, body)
 	f := newFormatter(source, t.layout.Document, body)
+	t.unanchored = nil
 	if t.formatted {
 		f.use(body.Marks())
 		t.unanchored = body.Unanchored(body.AllMarks())

@@ -33,7 +33,8 @@ type media struct {
 
 	renewing map[callID]bool // the calls with a renewal timer, and whether the user has joined since it was set
 	sessions []*session
-	spoken   uint32 // frames of all sessions; a new one counts on from here, in case it resumes a stream
+	others   []endpoint // the last result of participants
+	spoken   uint32     // frames of all sessions; a new one counts on from here, in case it resumes a stream
 
 	captions   captions
 	utterances []utterance // the first is being translated

@@ -57,8 +57,8 @@ type speaker struct {
 	reception
 }
 
-// participants returns the user's stream in a call and those of the others. It fails unless the user takes part from this
-// node, and joined since its boot.
+// participants returns the user's stream in a call and those of the others, which are valid until the next call. It fails
+// unless the user takes part from this node, and joined since its boot.
 func (m *media) participants(log *journal.Log, call op.Element) (self endpoint, others []endpoint, ok bool) {
 	s := kit.ReadCached(m.host, log, appName)
 	audience := kit.Memo(s, "audience", call, func() []endpoint {
@@ -68,6 +68,7 @@ func (m *media) participants(log *journal.Log, call op.Element) (self endpoint, 
 		}
 		return replayCall(s, r.room, call).audience
 	})
+	others = m.others[:0]
 	for _, p := range audience {
 		switch {
 		case !m.hasRole(log, p.user):
@@ -77,6 +78,7 @@ func (m *media) participants(log *journal.Log, call op.Element) (self endpoint, 
 			self, ok = p, m.owns(p, m.callKey(call))
 		}
 	}
+	m.others = others
 	return self, others, ok
 }
 
@@ -98,7 +100,10 @@ func (m *media) refresh(c *session) bool {
 			m.host.Connect(p.address)
 		}
 	}
-	c.peers, c.operations = others, c.log.Count()
+	if !slices.Equal(c.peers, others) {
+		c.peers = slices.Clone(others)
+	}
+	c.operations = c.log.Count()
 	return true
 }
 

@@ -117,13 +117,23 @@ func (c *Checker) checkAppSamples() {
 		samples = append(samples, c.appSamples[kind])
 	}
 	thinAppSamples(samples)
-	var last *model.OpSet
+	type sampledCase struct {
+		*appCase
+		of *appSample
+	}
+	var cases []sampledCase
 	for _, s := range samples {
 		s.property.SkipN(skipSampled, s.offered-len(s.kept))
 		for i := range s.kept {
-			if skip := c.checkAppCase(&s.kept[i], &last); skip != "" {
-				s.property.Skip(skip)
-			}
+			cases = append(cases, sampledCase{&s.kept[i], s})
+		}
+	}
+	slices.SortStableFunc(cases, func(a, b sampledCase) int { return cmp.Compare(a.at, b.at) }) // neighbours share most of their state
+	var last *model.OpSet
+	for _, x := range cases {
+		skip := c.checkAppCase(x.appCase, &last)
+		if skip != "" {
+			x.of.property.Skip(skip)
 		}
 	}
 }

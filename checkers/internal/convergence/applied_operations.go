@@ -81,7 +81,7 @@ func (a appliedSnapshot) opSet(h *model.History, space *model.Space) *model.OpSe
 			numbers.Add(o.Number)
 		}
 	}
-	set := &model.OpSet{Space: space}
+	set := &model.OpSet{Space: space, Ops: make([]*model.Operation, 0, numbers.Count())}
 	for _, o := range space.Ops {
 		if numbers.Has(o.Number) {
 			set.Ops = append(set.Ops, o)

@@ -100,7 +100,10 @@ func (c *Checker) checkState(at time.Duration, k model.Replica, v sim.View, void
 		c.onState(&apps.State{Replica: k, At: at, Got: got, Reference: s})
 	}
 	if s.FirstHost == 0 {
-		s.Got, s.FirstHost = bytes.Clone(got), k.Host
+		s.Got, s.FirstHost = s.Want, k.Host
+		if !bytes.Equal(got, s.Want) {
+			s.Got = bytes.Clone(got)
+		}
 	}
 	switch {
 	case s.Want != nil && !bytes.Equal(got, s.Want):

@@ -136,6 +136,7 @@ func (c *Checker) checkFinalView(end sim.End, h sim.HostID, d *document) {
 	if v == nil {
 		return
 	}
+	v.document.learnBlocks(v)
 	x := c.newInspection(v, h, end.View.Life(h), report.At(end.At, h))
 	x.check(c.requests + 1)
 	x.checkTables()

@@ -44,7 +44,6 @@ type inspection struct {
 }
 
 func (c *Checker) newInspection(v *view, h sim.HostID, life uint32, where report.Violation) *inspection {
-	v.document.learnBlocks(v)
 	return &inspection{
 		Checker: c, view: v, host: h, life: life, where: where.Space(v.document.space),
 		memory: c.clientOf(h).memoryOf(v.document), families: v.document.families(),

@@ -59,7 +59,11 @@ func (v *AuthzResult) scopedRoles(past container.Bitset, u GrantUse) map[decode.
 	for changed := true; changed; {
 		changed = false
 		for _, p := range v.space.ScopedGrants {
-			if !past.Has(p.Number) || !v.termsAllow(&p.Terms, u) || p.Kind == DelegateKind && u.Computes {
+			if !past.Has(p.Number) || p.Kind == DelegateKind && u.Computes {
+				continue
+			}
+			mayRaise := slices.ContainsFunc(p.Named, func(who decode.Key) bool { return roles[who] < p.Roles[who] })
+			if !mayRaise || !v.termsAllow(&p.Terms, u) {
 				continue
 			}
 			most := RoleMember

@@ -6,6 +6,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 )
 
@@ -74,11 +75,17 @@ func (k *OpSet) Forbidden(s *ReferenceState) []ForbiddenOp {
 		return s.forbidden
 	}
 	s.RulesApplied = true
+	var applied container.Bitset
 	for _, o := range k.Ops {
-		if !k.applies(s, o) {
+		if k.applies(s, o) {
+			applied.Add(o.Index)
+		}
+	}
+	for _, o := range k.Ops {
+		if !applied.Has(o.Index) {
 			continue
 		}
-		breaches := k.breaches(s, o)
+		breaches := k.breaches(s, o, applied)
 		if breaches != nil {
 			s.forbidden = append(s.forbidden, ForbiddenOp{o, breaches})
 		}
@@ -97,34 +104,40 @@ func (k *OpSet) applies(s *ReferenceState, o *Operation) bool {
 
 // ruleVerdict is what the rules say about an operation in every state that gives the same answers to their questions.
 type ruleVerdict struct {
-	found, absent []*Operation // those that the rules looked for
-	role          int          // of the author; -1 if they did not ask
-	breaches      []Breach
+	found    []int        // the indexes of those that the rules looked for and found
+	absent   []*Operation // the others
+	role     int          // of the author; -1 if they did not ask
+	breaches []Breach
 }
 
-// breaches applies the rules to an operation, unless an earlier verdict holds in the state.
-func (k *OpSet) breaches(s *ReferenceState, o *Operation) []Breach {
-	role := func() int { return k.Authz.AuthorRole(o) }
-	applies := func(x *Operation) bool { return k.applies(s, x) }
-	for _, v := range o.facts.rules {
-		missing := slices.ContainsFunc(v.found, func(x *Operation) bool { return !applies(x) })
-		if !missing && !slices.ContainsFunc(v.absent, applies) && (v.role < 0 || v.role == role()) {
+// breaches applies the rules to an operation, unless an earlier verdict holds in the state, which applies some operations.
+func (k *OpSet) breaches(s *ReferenceState, o *Operation, applied container.Bitset) []Breach {
+	for i := range o.facts.rules {
+		v := &o.facts.rules[i]
+		missing := slices.ContainsFunc(v.found, func(index int) bool { return !applied.Has(index) })
+		arrived := slices.ContainsFunc(v.absent, func(x *Operation) bool { return k.applies(s, x) })
+		if !missing && !arrived && (v.role < 0 || v.role == k.Authz.AuthorRole(o)) {
 			return v.breaches
 		}
 	}
+	return k.applyRules(s, o)
+}
+
+// applyRules returns the breaches of an operation in a state, and keeps the verdict for other states.
+func (k *OpSet) applyRules(s *ReferenceState, o *Operation) []Breach {
 	v, lasts := ruleVerdict{role: -1}, true
 	askRole := func() int {
-		v.role = role()
+		v.role = k.Authz.AuthorRole(o)
 		return v.role
 	}
 	v.breaches = k.Space.vocabulary.Breaches(Proposal{o.ID, o.Author, o.Kind, o.Changes(), askRole}, func(id decode.Key) *Operation {
 		x := k.Space.byID[id]
-		if !applies(x) {
+		if !k.applies(s, x) {
 			v.absent, lasts = append(v.absent, x), lasts && x != nil // an unknown operation may yet be learned
 			return nil
 		}
-		if !slices.Contains(v.found, x) {
-			v.found = append(v.found, x)
+		if !slices.Contains(v.found, x.Index) {
+			v.found = append(v.found, x.Index)
 		}
 		return x
 	})

@@ -125,8 +125,12 @@ func (b *History) decodeKeyFields(o *Operation) {
 // ShareGivesKey reports whether a key share has an envelope that gives an identity the key of its epoch.
 func (b *History) ShareGivesKey(o *Operation, who decode.Key) bool {
 	x := o.KeyShare
+	if x.Envelopes[who] == nil {
+		return false
+	}
 	seed, known := b.Seeds[who]
-	if opens, tried := x.opens[who]; tried || !known || x.Envelopes[who] == nil {
+	opens, tried := x.opens[who]
+	if tried || !known {
 		return opens
 	}
 	private, err := hpke.DHKEM(ecdh.X25519()).NewPrivateKey(X25519Scalar(seed))

@@ -219,6 +219,10 @@ func withoutEmptyLead(leaves []leaf, document apps.ID) []leaf {
 }
 
 func markAttrs(s *apps.Scene, document apps.ID, value cbor.RawMessage) apps.Values {
+	const encodedHashSize = 2 + sha256.Size
+	if len(value) != encodedHashSize {
+		return apps.As[apps.Values](value)
+	}
 	for _, long := range apps.As[[]cbor.RawMessage](s.Graph.Value(document, "long_marks", "set")) {
 		if string(apps.EncodeView(sha256.Sum256(long))) == string(value) {
 			value = long
@@ -288,7 +292,10 @@ type group struct {
 // childrenAt groups leaves by their block at a depth, in order of first appearance.
 func childrenAt(leaves []leaf, depth int) (groups []group) {
 	for _, l := range leaves {
-		b := append(slices.Clone(l.path), l.block)[depth]
+		b := l.block
+		if depth < len(l.path) {
+			b = l.path[depth]
+		}
 		i := slices.IndexFunc(groups, func(g group) bool { return g.id == b.id })
 		if i < 0 {
 			i, groups = len(groups), append(groups, group{block: b, isLeaf: depth == len(l.path)})

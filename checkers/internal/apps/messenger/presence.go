@@ -32,6 +32,7 @@ type join struct {
 	*model.Request
 	call, stream apps.ID
 	crashedAt    time.Duration // when that boot of the host ended; 0 until then
+	searched     int           // the requests before this index do not end it
 }
 
 // missingUser is a view of a call that did not list the join of its own host.
@@ -115,11 +116,20 @@ func (o *presenceOracle) checkOwnJoin(call apps.Values, e *sim.Event, where repo
 		}
 		if slices.ContainsFunc(call.Maps("participants"), func(p apps.Values) bool { return p.Element("stream") == j.stream }) {
 			o.stays.Check()
-		} else if !slices.ContainsFunc(o.Requests[j.Index:], j.endsWith) {
+		} else if !j.endedBy(o.Requests) {
 			o.missing = append(o.missing, missingUser{j, where, o.CaptureScene(e, j.Space)})
 		}
 		return
 	}
+}
+
+// endedBy reports whether one of all requests so far ends a join's presence on its own host.
+func (j *join) endedBy(requests []*model.Request) bool {
+	j.searched = max(j.searched, j.Index)
+	for j.searched < len(requests) && !j.endsWith(requests[j.searched]) {
+		j.searched++
+	}
+	return j.searched < len(requests)
 }
 
 // endsWith reports whether a later request ends a join's presence on its own host.

@@ -15,7 +15,7 @@ import (
 const smallRunNodes = 200
 
 const (
-	smallHeap    = 480 << 20 // the size to which a heap may grow, while that leaves more garbage than 3/4 of what is live
+	smallHeap    = 512 << 20 // the size to which a heap may grow, while that leaves more garbage than 3/4 of what is live
 	gcHeadroom   = 1 << 30   // the most garbage between two collections, in bytes, until minGCPercent allows more
 	minGCPercent = 40        // for a large heap, where memory runs out before time does
 	gcInterval   = 200 * time.Millisecond

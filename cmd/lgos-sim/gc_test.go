@@ -6,7 +6,7 @@ import (
 )
 
 func TestGCPercent(t *testing.T) {
-	for live, want := range map[uint64]int{0: 400, 64 << 20: 400, 120 << 20: 300, 240 << 20: 100, 512 << 20: 75, 1 << 30: 75, 2 << 30: 50, 16 << 30: 40} {
+	for live, want := range map[uint64]int{0: 400, 64 << 20: 400, 128 << 20: 300, 256 << 20: 100, 512 << 20: 75, 1 << 30: 75, 2 << 30: 50, 16 << 30: 40} {
 		if got := gcPercent(400, live); got != want {
 			t.Errorf("a live heap of %d bytes may grow by %d %%, want %d %%", live, got, want)
 		}

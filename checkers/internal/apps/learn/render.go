@@ -109,11 +109,17 @@ func (u student) lesson(e apps.ID) apps.Object {
 			"assignment": a, "title": u.Text(a, "title"), "pass_mark": u.passMark(a), "state": u.result(a), "attempts": len(u.own(a)), "score": u.best(a),
 		})
 	}
-	return apps.Object{
+	view := apps.Object{
 		"lesson": e, "title": u.Text(e, "title"), "minutes": u.Int(e, "minutes", 0, longestLesson), "optional": u.isOptional(e),
 		"state": u.state(e), "studied": u.studied(e), "prerequisites": prerequisites, "assignments": assignments,
 		"links": u.Links(e), "hints": u.Hints(e),
 	}
+	if u.Schema() >= apps.PromiseSchema {
+		view["texts"] = apps.Where(u.Sources(e, "link_from", "Reference"), func(link apps.ID) bool {
+			return u.Creator(link) == u.Creator(e) && u.Text(link, "label") == "source"
+		})
+	}
+	return view
 }
 
 // next goes through the available lessons once for each state that an assignment can call for a step in.

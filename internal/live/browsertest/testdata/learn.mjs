@@ -145,6 +145,17 @@ async function finish(ann, bob) {
   await becomes('the share is kept', () => field(ann.page, 'Share of the required lessons that completes it, %').inputValue(), '80');
 }
 
+/** A learner's link to a document does not become a part of the lesson that the learner has open. */
+async function linkOwnText(bob) {
+  await bob.page.evaluate(async () => {
+    const from = Uint8Array.fromHex(location.hash.match(/[0-9a-f]{66}/)[0]);
+    const {body} = await globalThis.lgos.write('create_document', {title: 'My own theory'});
+    await globalThis.lgos.write('add_link', {from, to: Uint8Array.of(...body.op, 0), label: 'source'});
+  });
+  await bob.page.locator('.pane').getByRole('link', {name: 'My own theory'}).waitFor();
+  assert.equal(await bob.role('article', 'Lesson text').count(), 1, "a learner's text is shown as the lesson's");
+}
+
 /** A heading that was typed, and so was a paragraph first, begins a lesson. Its text follows the document's edits. */
 async function typedHeadings(ann, bob) {
   await ann.go('Documents');
@@ -164,6 +175,7 @@ async function typedHeadings(ann, bob) {
   await ann.press('Make the course');
   await follow(bob, 'Start the course');
   await becomes('the first section is shown', () => text(bob), ['Sponge', 'Beat the eggs.']);
+  await linkOwnText(bob);
   await follow(bob, 'Next: Icing');
   await follow(ann, 'Cakes');
   await ann.page.locator('[contenteditable=true]').waitFor();

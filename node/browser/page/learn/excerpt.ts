@@ -7,10 +7,11 @@ import type { Lesson } from "./views.ts";
 /** The label of a lesson's links to its text, as `build_course` writes it. */
 export const sourceLabel = "source";
 
-export const isSource = ({ direction, label, state, type }: Link): boolean =>
-  direction === "out" && label === sourceLabel && (state !== "live" || ["Document", "Section", "Block"].includes(type));
+/** Reports whether a link leads to a text that the lesson's teacher has added. */
+export const isSource = ({ texts }: Lesson, { reference, direction, state, type }: Link): boolean =>
+  direction === "out" && texts.some((text) => hex(text) === hex(reference)) && (state !== "live" || ["Document", "Section", "Block"].includes(type));
 
-export const sourcesOf = (lesson: Lesson): Link[] => lesson.links.filter(isSource);
+export const sourcesOf = (lesson: Lesson): Link[] => lesson.links.filter((link) => isSource(lesson, link));
 
 /** The parts of `view_document` that a lesson needs. Only `exists` is there if that is false. */
 export interface Source {

@@ -62,7 +62,7 @@ function Reader({ syllabus, lesson }: { syllabus: Syllabus; lesson: Lesson }) {
           {neighbour("Previous", lessons[at - 1])}
           {neighbour("Next", lessons[at + 1])}
         </div>
-        <Links element={lesson.lesson} links={lesson.links.filter((link) => !isSource(link))} hints={lesson.hints} />
+        <Links element={lesson.lesson} links={lesson.links.filter((link) => !isSource(lesson, link))} hints={lesson.hints} />
       </div>
     </div>
   );

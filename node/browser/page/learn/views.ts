@@ -46,6 +46,8 @@ export interface Lesson {
   studied: boolean;
   prerequisites: { lesson: Uint8Array; title: string; suspended: boolean }[];
   assignments: Assignment[];
+  /** The references of the teacher's links to its text. */
+  texts: Uint8Array[];
   links: Link[];
   hints: Hint[];
 }

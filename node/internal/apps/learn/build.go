@@ -10,6 +10,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
+// sourceLabel is that of the links from a course to its document, and from a lesson to its text.
+const sourceLabel = "source"
+
 // The largest course that fits in one operation: it needs 6 mutations, each module 3, and each lesson up to 9.
 const (
 	maxBuiltModules = 8
@@ -49,7 +52,7 @@ func buildCourse() kit.Write {
 func draftCourse(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	course := d.Create(courseType)
 	if d.SetGiven(course, a, "title"); a.Has("document") {
-		d.Link(course, a.Element("document"), "source")
+		d.Link(course, a.Element("document"), sourceLabel)
 	}
 	var unit, previous op.Element
 	lessons := kit.Get[[]outlined](a, "lessons")
@@ -68,7 +71,7 @@ func draftCourse(s *kit.Space, a kit.Args, d *kit.Draft) error {
 			if !live {
 				return step.DenyNotFound.Errorf("the section of lesson %d is no Section, or was deleted", i+1)
 			}
-			d.Link(e, section, "source")
+			d.Link(e, section, sourceLabel)
 		}
 		if i > 0 && a.Bool("sequential") {
 			d.Relate(e, prerequisite, previous)

@@ -103,9 +103,20 @@ func (p *progress) lesson(s *kit.Space, i int) kit.Object {
 		})
 	}
 	e := c.Vertices[i]
-	return described(s, e, kit.Object{
+	view := described(s, e, kit.Object{
 		"lesson": e, "minutes": s.Int(e, "minutes", 0, maxMinutes), "optional": c.lessons[i].optional,
 		"state": at.state, "studied": at.studied, "prerequisites": prerequisites, "assignments": assignments,
+	})
+	if s.Schema() >= kit.PromiseSchema {
+		view["texts"] = textsOf(s, e)
+	}
+	return view
+}
+
+// textsOf returns the references by which a lesson's teacher has given it its text. Any writer can add other links.
+func textsOf(s *kit.Space, lesson op.Element) []op.Element {
+	return slices.DeleteFunc(s.Sources(lesson, kit.LinkFrom, kit.Reference), func(reference op.Element) bool {
+		return s.Text(reference, "label") != sourceLabel || s.Creator(reference) != s.Creator(lesson)
 	})
 }
 

@@ -13,7 +13,8 @@ import (
 const (
 	hugePage     = 2 << 20
 	hugeReserve  = 1 << 30
-	madvCollapse = 25 // since Linux 6.1
+	reservePiece = 32 << 20 // the runtime clears, and so touches, all of a piece that begins in memory which was used before
+	madvCollapse = 25       // since Linux 6.1
 )
 
 // useHugePages asks Linux to back the heap with transparent huge pages, for the life of the process. Many systems
@@ -29,7 +30,11 @@ func reserveHugePages() {
 	if bits.UintSize < 64 || !canMap(hugeReserve+hugeReserve/2) {
 		return
 	}
-	_ = syscall.Madvise(make([]byte, hugeReserve), syscall.MADV_HUGEPAGE)
+	percent := debug.SetGCPercent(-1) // so that no piece is freed and taken again
+	for range hugeReserve / reservePiece {
+		_ = syscall.Madvise(make([]byte, reservePiece), syscall.MADV_HUGEPAGE)
+	}
+	debug.SetGCPercent(percent)
 	debug.FreeOSMemory()
 }
 

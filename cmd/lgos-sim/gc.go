@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"math"
 	"os"
 	"runtime/debug"
 	"runtime/metrics"
@@ -15,7 +16,8 @@ import (
 const smallRunNodes = 200
 
 const (
-	smallHeap    = 512 << 20 // the size to which a heap may grow, while that leaves more garbage than 3/4 of what is live
+	smallMemory  = 560 << 20 // what the Go runtime may take
+	smallLive    = 340 << 20 // the live heap up to which that leaves enough room for garbage
 	gcHeadroom   = 1 << 30   // the most garbage between two collections, in bytes, until minGCPercent allows more
 	minGCPercent = 40        // for a large heap, where memory runs out before time does
 	gcInterval   = 200 * time.Millisecond
@@ -30,21 +32,21 @@ func (f *runFlags) firstGCPercent(jobs []job) int {
 }
 
 // tuneGC configures the garbage collector and returns a function that undoes that. With a memory bound it collects harder
-// near the bound, so that garbage does not stop a run. Otherwise, unless GOGC is set, it follows gcPercent.
+// near the bound, so that garbage does not stop a run. Otherwise, unless GOGC or GOMEMLIMIT is set, it follows gcTargetFor.
 func tuneGC(first int, bound int64) (undo func()) {
 	if bound > 0 {
 		was := debug.SetMemoryLimit(bound - bound/20)
 		return func() { debug.SetMemoryLimit(was) }
 	}
-	if os.Getenv("GOGC") != "" {
+	if os.Getenv("GOGC") != "" || os.Getenv("GOMEMLIMIT") != "" {
 		return func() {}
 	}
-	was := debug.SetGCPercent(first)
+	was := setGCTarget(gcTargetFor(first, 0))
 	stop := make(chan struct{})
 	go paceGC(first, stop)
 	return func() {
 		stop <- struct{}{}
-		debug.SetGCPercent(was)
+		setGCTarget(was)
 	}
 }
 
@@ -52,7 +54,7 @@ func tuneGC(first int, bound int64) (undo func()) {
 func paceGC(first int, stop <-chan struct{}) {
 	tick := time.NewTicker(gcInterval)
 	defer tick.Stop()
-	live, current := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}, first
+	live, current := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}, gcTargetFor(first, 0)
 	for {
 		select {
 		case <-stop:
@@ -60,16 +62,30 @@ func paceGC(first int, stop <-chan struct{}) {
 		case <-tick.C:
 		}
 		metrics.Read(live)
-		if percent := gcPercent(first, live[0].Value.Uint64()); percent != current {
-			debug.SetGCPercent(percent)
-			current = percent
+		target := gcTargetFor(first, live[0].Value.Uint64())
+		if target != current {
+			setGCTarget(target)
+			current = target
 		}
 	}
 }
 
-// gcPercent returns how far a live heap may grow before the next collection, in percent. It is at most first.
-func gcPercent(first int, live uint64) int {
-	live = max(live, 1)
-	garbage := min(max(live*3/4, smallHeap-min(live, smallHeap)), gcHeadroom)
-	return int(min(max(100*garbage/live, minGCPercent), uint64(first)))
+// gcTarget says when the next collection is due.
+type gcTarget struct {
+	percent int   // by which the live heap may grow
+	memory  int64 // the soft limit of the runtime's memory, including what fragmentation wastes
+}
+
+// setGCTarget returns the previous target.
+func setGCTarget(t gcTarget) gcTarget {
+	return gcTarget{debug.SetGCPercent(t.percent), debug.SetMemoryLimit(t.memory)}
+}
+
+// gcTargetFor returns the target for a live heap. Its percent is at most first.
+func gcTargetFor(first int, live uint64) gcTarget {
+	if live <= smallLive {
+		return gcTarget{first, smallMemory}
+	}
+	garbage := min(live*3/4, gcHeadroom)
+	return gcTarget{int(min(max(100*garbage/live, minGCPercent), uint64(first))), math.MaxInt64}
 }

@@ -65,6 +65,12 @@ func (g *Graph) Outgoing(e op.Element, relation string) []op.Element {
 	return g.linked(e, relation, links.outgoing)
 }
 
+// IsTarget reports whether a live relation of any type leads to an element.
+func (g *Graph) IsTarget(id op.Element) bool {
+	e, found := g.find(&id)
+	return found && len(g.links(e).in) > 0
+}
+
 func (l links) incoming() []uint32 { return l.in }
 func (l links) outgoing() []uint32 { return l.out }
 

@@ -102,6 +102,11 @@ func ReadCached(h module.Host, log *journal.Log, app string) *Space {
 	return newInstance(h, app).cachedSpace(log)
 }
 
+// ReadAs is ReadCached, but uses the memos only if the space has a subscription.
+func ReadAs(h module.Host, log *journal.Log, app string) *Space {
+	return newInstance(h, app).space(log)
+}
+
 func (in *instance) uncachedSpace(log *journal.Log) *Space {
 	h := in.host
 	return &Space{Me: h.Identity(), Role: h.Role(log), host: h, log: log, graph: h.Graph(log), instance: in}

@@ -12,7 +12,8 @@ import (
 // element is what has been read about a vertex or a relation. Each part is a cell of its own, so that a new message in a
 // channel does not wake those who have read the channel's name.
 type element struct {
-	id op.Element
+	id     op.Element
+	target targetState
 
 	// These are linked lists, which spare the garbage collector an object each.
 	memos     *memoName
@@ -21,8 +22,37 @@ type element struct {
 
 	status
 	statusCell cell
+	untargeted cell    // stands for all incoming sides, until the first relation leads to it
 	creator    *op.Key // nil until it is read
 	coarse     *coarseCells
+}
+
+// targetState says whether a relation has led to an element. To most none ever does, and so they need no incoming sides.
+type targetState uint8
+
+const (
+	targetUnknown targetState = iota
+	neverTarget
+	wasTarget
+)
+
+// isUntargeted reports whether no relation has led to an element, and if so records that the caller depends on that.
+func (x *element) isUntargeted(c *cache) bool {
+	if x.target == targetUnknown {
+		x.target = neverTarget
+		x.refreshTarget(c)
+	}
+	if x.target == neverTarget {
+		c.read(&x.untargeted)
+	}
+	return x.target == neverTarget
+}
+
+func (x *element) refreshTarget(c *cache) {
+	if x.target == neverTarget && c.graph.IsTarget(x.id) {
+		x.target = wasTarget
+		x.untargeted.invalidate()
+	}
 }
 
 // coarseCells are the cells that few elements have.
@@ -179,6 +209,7 @@ func (x *element) refreshParts(c *cache) {
 	if x.coarse != nil {
 		x.coarse.whole.invalidate()
 	}
+	x.refreshTarget(c)
 	for r := x.registers; r != nil; r = r.next {
 		value := registerOf(c.graph, x.id, r.prop)
 		if !bytes.Equal(value, r.value) {

@@ -105,7 +105,7 @@ func (s *Space) link(reference op.Element, side linkSide) Link {
 
 // Links returns the encoded ListLinks. A change of one link does not encode the others again.
 func (s *Space) Links(e op.Element) cbor.RawMessage {
-	return sharedCard(s, "links", e, func() (links []cbor.RawMessage) {
+	return annotations(s, "links", e, func() (links []cbor.RawMessage) {
 		for _, side := range linkSides() {
 			for _, reference := range s.Sources(e, side.near, Reference) {
 				links = append(links, sharedCard(s, side.near, reference, func() Link { return s.link(reference, side) }))
@@ -113,6 +113,15 @@ func (s *Space) Links(e op.Element) cbor.RawMessage {
 		}
 		return links
 	})
+}
+
+// annotations is sharedCard for a list that is empty unless a relation leads to the element.
+func annotations[T any](s *Space, name string, e op.Element, render func() []T) cbor.RawMessage {
+	const emptyList = 0x80
+	if s.cache != nil && s.cache.element(&e).isUntargeted(s.cache) {
+		return cbor.RawMessage{emptyList}
+	}
+	return sharedCard(s, name, e, render)
 }
 
 // end returns the element at one end of a reference, whether or not it is live. It is zero if there is none.
@@ -143,7 +152,7 @@ type shownHint struct {
 // Hints returns the encoded list of the newest hint of each kind about an element, newest first. From PromiseSchema on, a
 // dismissed hint still hides the older ones of its kind.
 func (s *Space) Hints(e op.Element) cbor.RawMessage {
-	return sharedCard(s, "hints", e, func() (hints []shownHint) {
+	return annotations(s, "hints", e, func() (hints []shownHint) {
 		seen := map[string]bool{}
 		for _, hint := range slices.Backward(s.hintsEver(e)) {
 			if s.TypeOf(hint) == "" {

@@ -109,7 +109,11 @@ func (s *Space) allEdges(e op.Element, relation string, d direction) (edges []Ed
 }
 
 func (s *Space) linksAt(e op.Element, relation string, d direction) []link {
-	side := s.cache.element(&e).side(s.cache, relation, d)
+	x := s.cache.element(&e)
+	if d == incoming && x.isUntargeted(s.cache) {
+		return nil
+	}
+	side := x.side(s.cache, relation, d)
 	s.cache.read(&side.cell)
 	return side.links
 }

@@ -2,6 +2,7 @@ package node
 
 import (
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/messenger"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -173,7 +174,8 @@ func (n *Node) scheduleKeySharing(keyrings ...*secrets.Keyring) {
 func (n *Node) shareKeys() {
 	for _, k := range n.keyrings {
 		if n.rights.Role(k.Log, n.keys.Identity()) >= op.Member {
-			_ = n.signShares(k.Log, k.OwedIn(n.sharesUnasked(k.Log), n.journal.Pending(k.Log), n.out))
+			rooms := messenger.PrivacyAtRest(n.asHost(), k.Log, n.pending(k.Log))
+			_ = n.signShares(k.Log, k.OwedBy(rooms.Audience, n.sharesUnasked(k.Log), n.journal.Pending(k.Log), n.out))
 		}
 	}
 }

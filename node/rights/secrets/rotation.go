@@ -24,15 +24,16 @@ type pendingView struct {
 	endings []uint32
 	out     *step.Effects
 
-	scope    op.Scope // roles and members are limited to it
-	audience Audience // of a scope that is not the whole space
+	scope      op.Scope // roles and members are limited to it
+	audienceOf Rosters
+	audience   Audience // of a scope that is not the whole space
 }
 
 func (k *Keyring) pendingView(pending []*op.Operation, out *step.Effects) *pendingView {
 	roles := k.rights.Roles(k.Log, k.self, pending)
 	return &pendingView{
 		Keyring: k, pending: pending, roles: roles, members: slices.SortedFunc(maps.Keys(roles), op.Key.Compare),
-		endings: k.rights.Endings(k.Log), out: out,
+		endings: k.rights.Endings(k.Log), out: out, audienceOf: k.rosters,
 	}
 }
 
@@ -88,11 +89,17 @@ func (k *Keyring) Owed(pending []*op.Operation, out *step.Effects) (shares []op.
 }
 
 // OwedIn is Owed for some scopes.
-func (k *Keyring) OwedIn(wanted func(op.Scope) bool, pending []*op.Operation, out *step.Effects) (shares []op.Draft) {
+func (k *Keyring) OwedIn(wanted func(op.Scope) bool, pending []*op.Operation, out *step.Effects) []op.Draft {
+	return k.OwedBy(k.rosters, wanted, pending, out)
+}
+
+// OwedBy is OwedIn for a caller that has a faster way to the same rosters.
+func (k *Keyring) OwedBy(rosters Rosters, wanted func(op.Scope) bool, pending []*op.Operation, out *step.Effects) (shares []op.Draft) {
 	if !k.Forwards() {
 		return nil
 	}
 	space := k.pendingView(pending, out)
+	space.audienceOf = rosters
 	views := map[op.Scope]*pendingView{}
 	for _, e := range k.order {
 		if !wanted(e.scope) || !e.scope.IsZero() && k.key(e, out) == nil {

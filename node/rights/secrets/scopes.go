@@ -57,7 +57,7 @@ func (v *pendingView) narrow(scope op.Scope) *pendingView {
 	}
 	narrowed := *v
 	narrowed.scope = scope
-	narrowed.audience = v.rosters(scope)
+	narrowed.audience = v.audienceOf(scope)
 	narrowed.roles = map[op.Key]op.Role{}
 	for _, who := range narrowed.audience.Members {
 		if v.roles[who] != op.None {

@@ -114,10 +114,10 @@ func sectionCards(s *kit.Space, t *document.Tree) (cards []sectionCard) {
 			return
 		}
 		card := sectionCard{Section: b.ID, Title: b.Text, Level: b.Attrs["level"]}
-		section, _ := sectionOf(s, b)
-		for _, lock := range s.Sources(section, lockOn, lockType) {
-			card.Locks = append(card.Locks, lockCard{lock, s.Creator(lock)})
-		}
+		card.Locks = kit.Memo(s, "locks", b.ID, func() []lockCard {
+			section, _ := sectionOf(s, b)
+			return kit.Each(s.Sources(section, lockOn, lockType), func(lock op.Element) lockCard { return lockCard{lock, s.Creator(lock)} })
+		})
 		cards = append(cards, card)
 	})
 	return cards

@@ -75,10 +75,11 @@ func (r row) at() position { return r.event.position }
 // event is an ActivityItem.
 type event struct {
 	brief
-	series   *series // nil if it stands alone
-	hasNewer bool    // in its series
-	read     bool    // when index.readChanges was readAt
-	readAt   int
+	series            *series // nil if it stands alone
+	hasNewer          bool    // in its series
+	read              bool    // when index.readChanges was readAt
+	mention           bool    // when index.messageChanged was mentionAt - 1
+	readAt, mentionAt int
 	position
 
 	op              *op.Operation
@@ -142,8 +143,11 @@ func isSubject(m *op.Mutation) bool {
 
 // derive adds the events of the operation's mutations.
 func (d *derivation) derive() {
-	if d.op.Kind == kit.StayInCall {
-		return // it is no activity of a user
+	if d.op.Kind == kit.StayInCall { // it is no activity of a user
+		if slices.ContainsFunc(d.op.Mutations, d.changesMessage) { // a Byzantine author chooses the kind freely
+			d.doubtMentions()
+		}
+		return
 	}
 	for i := range d.op.Mutations {
 		switch m := &d.op.Mutations[i]; {

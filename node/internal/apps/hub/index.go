@@ -104,6 +104,9 @@ func (x *index) update(log *journal.Log, g *graph.Graph, user op.Key) {
 			totals: totals{}, read: map[op.Element]int{}, listings: map[listingKey]*listing{},
 		}
 	}
+	if len(revised) > 0 {
+		x.doubtMentions()
+	}
 	known := uint32(len(x.entries))
 	var due []uint32
 	for _, n := range revised {

@@ -22,6 +22,13 @@ func (x *index) isMention(e *event) bool {
 	if !e.mentionsUser || x.graph.Schema() < mention.Schema {
 		return e.mentionsUser
 	}
+	if e.mentionAt != x.messageChanged+1 {
+		e.mention, e.mentionAt = x.stillMentions(e), x.messageChanged+1
+	}
+	return e.mention
+}
+
+func (x *index) stillMentions(e *event) bool {
 	message, _ := x.graph.Get(e.path[0])
 	if message.Deleted {
 		return false
@@ -37,4 +44,15 @@ func (x *index) isMention(e *event) bool {
 		since = message.Created.ID
 	}
 	return since == e.op.ID
+}
+
+// doubtMentions notes a change without an event that may have begun or ended a mention.
+func (x *index) doubtMentions() {
+	x.changes++
+	x.messageChanged = x.changes
+}
+
+func (x *index) changesMessage(m op.Mutation) bool {
+	v, _ := x.graph.Get(m.Element)
+	return v.Type == "Message"
 }

@@ -7,6 +7,8 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights/secrets"
 )
@@ -17,6 +19,11 @@ import (
 type Privacy struct {
 	Space   *kit.Space
 	Pending []*op.Operation // decrypted
+}
+
+// PrivacyAtRest returns a Privacy that shares the rosters of the views. The graph must have applied the whole log.
+func PrivacyAtRest(h module.Host, log *journal.Log, pending []*op.Operation) Privacy {
+	return Privacy{kit.ReadAs(h, log, appName), pending}
 }
 
 // ScopeOf returns the scope in which a draft that changes no private element belongs: that of the first closed room into
@@ -102,7 +109,7 @@ func (p Privacy) roomEverOf(channel op.Element) (room op.Element) {
 func (p Privacy) rosterEverOf(room op.Element) *roster {
 	s := p.Space
 	if s.TypeOf(room) == roomType {
-		return readRoster(s, room)
+		return rosterOf(s, room).clone()
 	}
 	if s.WasA(room, roomType) {
 		r := newRoster(room, kindAtCreation(s.InitialText(room, "kind")), s.Creator(room))

@@ -3,6 +3,7 @@ package messenger
 import (
 	"bytes"
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
@@ -80,6 +81,17 @@ func (r *roster) replay(s *kit.Space, memberships []op.Element) {
 		}
 	}
 	r.members = slices.DeleteFunc(r.members, func(user op.Key) bool { return !r.has(user) })
+}
+
+// clone returns a roster that may be changed.
+func (r *roster) clone() *roster {
+	c := *r
+	c.members, c.log = slices.Clone(r.members), slices.Clip(r.log)
+	c.changes = maps.Clone(r.changes)
+	for _, user := range r.members {
+		c.changes[user] = slices.Clip(r.changes[user])
+	}
+	return &c
 }
 
 // apply makes a change if its author is entitled to it.

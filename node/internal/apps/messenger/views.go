@@ -97,16 +97,21 @@ func excerpt(s *kit.Space, message op.Element) kit.Object {
 	return kit.Object{"message": message, "room": enclosing(s, message).room, "author": s.Creator(message), "text": s.Text(message, "text")}
 }
 
-// messagesOf returns the messages that were written in a room by its members at the time.
-func messagesOf(s *kit.Space, room op.Element) []op.Element {
-	return kit.Memo(s, "messages", room, func() []op.Element {
-		r := rosterOf(s, room)
-		channel, ok := channelOf(s, room)
-		if !ok {
-			return nil
+// lastMessages returns the newest messages that were written in a room by its members at the time, oldest first.
+func lastMessages(s *kit.Space, room op.Element, limit int) (last []op.Element) {
+	r := rosterOf(s, room)
+	channel, ok := channelOf(s, room)
+	if !ok {
+		return nil
+	}
+	all := kit.Memo(s, "messages", channel, func() []op.Element { return children(s, channel, inChannel, messageType) })
+	for i := len(all) - 1; i >= 0 && len(last) < limit; i-- {
+		if r.counts(s, all[i]) {
+			last = append(last, all[i])
 		}
-		return slices.DeleteFunc(children(s, channel, inChannel, messageType), func(e op.Element) bool { return !r.counts(s, e) })
-	})
+	}
+	slices.Reverse(last)
+	return last
 }
 
 // viewRoomMessages shows the latest messages of all rooms of which the user is a member.
@@ -114,7 +119,7 @@ func viewRoomMessages(s *kit.Space, a kit.Args) kit.Object {
 	var all []op.Element
 	for _, room := range s.All(roomType) {
 		if rosterOf(s, room).has(s.Me) {
-			all = append(all, lastOf(messagesOf(s, room), listed(a, "last"))...)
+			all = append(all, lastMessages(s, room, listed(a, "last"))...)
 		}
 	}
 	slices.SortFunc(all, func(x, y op.Element) int { return positionOf(s, x).compare(positionOf(s, y)) })
@@ -130,7 +135,7 @@ func viewRoom(s *kit.Space, a kit.Args) kit.Object {
 	r, view := rosterOf(s, room), roomCard(s, room)
 	files := slices.DeleteFunc(r.contents(s, fileType), func(e op.Element) bool { return manifestOf(s, e) == nil })
 	view["found"], view["members"] = true, lastOf(r.members, last)
-	view["messages"] = cards(s, "message", lastOf(messagesOf(s, room), last), messageCard)
+	view["messages"] = cards(s, "message", lastMessages(s, room, last), messageCard)
 	view["calls"] = cards(s, "call", lastOf(r.contents(s, callType), last), callCard)
 	view["files"] = cards(s, "file", lastOf(files, last), fileCard)
 	view["links"], view["hints"] = linksOf(s, room), s.Hints(room)

@@ -33,7 +33,7 @@ type index struct {
 	notified       notifications      // the last result of notificationsOf
 	window         []row              // the last result of newestOfAll or newestRows
 	merge          merge              // the last result of mergeOf
-	listings       map[listingKey]*listing
+	listings       []*listing
 	rendered       []*event // in the order in which their memos were computed
 	digestIndex
 }
@@ -101,7 +101,7 @@ func (x *index) update(log *journal.Log, g *graph.Graph, user op.Key) {
 		*x = index{
 			log: log, graph: g, user: user, revisions: x.revisions,
 			dependents: map[op.ID][]uint32{}, postings: map[topic]*postings{}, series: map[seriesKey]*series{},
-			totals: totals{}, read: map[op.Element]int{}, listings: map[listingKey]*listing{},
+			totals: totals{}, read: map[op.Element]int{},
 		}
 	}
 	if len(revised) > 0 {

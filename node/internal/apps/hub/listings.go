@@ -18,6 +18,7 @@ type listingKey struct {
 
 // listing is the activity of a first page. Every operation wakes the Hub's views, but most have no event for a given feed.
 type listing struct {
+	key     listingKey
 	current kit.Slot[struct{}] // holds as long as the page does
 	page    page
 
@@ -35,14 +36,7 @@ func (l *listing) holdsFor(x *index, sel selection) bool {
 // firstPage returns the activity of a selection, to which the caller adds its other fields. It calls events only if that may
 // have changed.
 func (x *index) firstPage(s *kit.Space, key listingKey, sel selection, events func() []row) kit.Object {
-	l := x.listings[key]
-	if l == nil {
-		if len(x.listings) == maxListings {
-			x.dropListings()
-		}
-		l = &listing{}
-		x.listings[key] = l
-	}
+	l := x.listingOf(key)
 	if !l.holdsFor(x, sel) {
 		l.current.Expire()
 		l.topics, l.kinds = sel.topics, sel.kinds
@@ -55,11 +49,24 @@ func (x *index) firstPage(s *kit.Space, key listingKey, sel selection, events fu
 	return l.page.fields
 }
 
+func (x *index) listingOf(key listingKey) *listing {
+	at := slices.IndexFunc(x.listings, func(l *listing) bool { return l.key == key })
+	if at >= 0 {
+		return x.listings[at]
+	}
+	if len(x.listings) == maxListings {
+		x.dropListings()
+	}
+	l := &listing{key: key}
+	x.listings = append(x.listings, l)
+	return l
+}
+
 func (x *index) dropListings() {
 	for _, l := range x.listings {
 		l.current.Release()
 	}
-	clear(x.listings)
+	x.listings = nil
 }
 
 // changedSince reports whether the events of some topics may differ from those at an earlier count of changes.

@@ -27,6 +27,7 @@ type cache struct {
 	revision   uint64 // of the rights, if a memo has read them
 
 	computing *memo
+	emptyList []byte // encoded
 }
 
 // scope is one application's part of a cache.
@@ -45,7 +46,10 @@ type typeList struct {
 }
 
 func newCache(s *Space) *cache {
-	return &cache{graph: s.graph, watch: s.graph.Subscribe(nil, nil), user: s.Me, role: s.Role, types: map[string]*typeList{}}
+	return &cache{
+		graph: s.graph, watch: s.graph.Subscribe(nil, nil), user: s.Me, role: s.Role, types: map[string]*typeList{},
+		emptyList: s.Encode([]int{}),
+	}
 }
 
 func (c *cache) scopeOf(app string) *scope {

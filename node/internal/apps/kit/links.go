@@ -117,9 +117,8 @@ func (s *Space) Links(e op.Element) cbor.RawMessage {
 
 // annotations is sharedCard for a list that is empty unless a relation leads to the element.
 func annotations[T any](s *Space, name string, e op.Element, render func() []T) cbor.RawMessage {
-	const emptyList = 0x80
 	if s.cache != nil && s.cache.element(&e).isUntargeted(s.cache) {
-		return cbor.RawMessage{emptyList}
+		return s.cache.emptyList
 	}
 	return sharedCard(s, name, e, render)
 }

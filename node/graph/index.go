@@ -76,11 +76,11 @@ func (l links) outgoing() []uint32 { return l.out }
 
 // EndsMark records how far Ends has read some relations. The zero value has read none.
 type EndsMark struct {
-	unlinked uint32 // see Graph.unlinked
-	clears   uint32 // plus one
+	unlinked uint32 // how many relations the element had lost
+	clears   uint32 // calls of Graph.Clear, plus one, so that the zero mark matches no graph
 	all      uint32 // relations of all types on that side of the element
-	count    uint32 // of the type
-	last     uint32 // of those
+	count    uint32 // relations of the requested type
+	last     uint32 // the newest relation of that type
 }
 
 // Ends is like Outgoing or Incoming, but copies nothing. It yields the far end of each relation, and the relation. If the

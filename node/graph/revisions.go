@@ -37,7 +37,7 @@ func (r *Revisions) Take(g *Graph) (revised []uint32, reset bool) {
 	return revised, reset
 }
 
-// Removals is a point in the history of a graph, from which on MayHaveRemoved looks.
+// Removals is a point in the history of a graph, for MayHaveRemoved.
 type Removals struct {
 	graph                      *Graph
 	clears, deletions, revised int

@@ -83,7 +83,7 @@ type liveVertex struct {
 	needed []op.Element // the vertex and its containers
 }
 
-// deletedIn is the function of that name, but reads the graph only if one of those may have been removed.
+// deletedIn is the function of that name, but reads the graph only if the vertex or a container may have been removed.
 func (v *liveVertex) deletedIn(g *graph.Graph, id op.ID) (deleted, visible bool) {
 	if v.op == id && !g.MayHaveRemoved(v.at, v.needed) {
 		v.at = g.Removals()

@@ -78,7 +78,7 @@ type event struct {
 	series            *series // nil if it stands alone
 	hasNewer          bool    // in its series
 	read              bool    // when index.readChanges was readAt
-	mention           bool    // when index.messageChanged was mentionAt - 1
+	mention           bool    // the result of isMention when index.messageChanged was mentionAt - 1
 	readAt, mentionAt int
 	position
 

@@ -46,7 +46,7 @@ func (x *index) stillMentions(e *event) bool {
 	return since == e.op.ID
 }
 
-// doubtMentions notes a change without an event that may have begun or ended a mention.
+// doubtMentions has all mentions checked again, after a change that has no event but may have begun or ended one.
 func (x *index) doubtMentions() {
 	x.changes++
 	x.messageChanged = x.changes

@@ -27,7 +27,7 @@ type element struct {
 	coarse     *coarseCells
 }
 
-// targetState says whether a relation has led to an element. To most none ever does, and so they need no incoming sides.
+// targetState says whether a relation has led to an element. Most elements are never a target, and need no incoming sides.
 type targetState uint8
 
 const (

@@ -45,6 +45,9 @@ const (
 )
 
 // Hello is the handshake that both ends send first: the supported protocol versions and the replicated spaces.
+//
+// The range of versions is deliberately not copied into the signed session description. That signature already covers
+// the channel that carries the Hello, and an offer has no proof of freshness, so a replayed one would bring an old range.
 type Hello struct {
 	Min, Max uint8
 	Spaces   IDs

@@ -12,6 +12,9 @@ import (
 
 // SchemaVersion is the layout that this package writes. It also reads layout 1, whose verdicts have no properties or
 // violations. record.schema.json is generated from the comments here and in verdict.go, and a test keeps it current.
+//
+// Layout 2 only adds keys. It has its own number because readers reject unknown keys: an older build then names the
+// version, and does not blame a key.
 const SchemaVersion = 2
 
 // Outcome is the result of a checker or a run.

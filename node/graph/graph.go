@@ -2,6 +2,9 @@
 // incrementally as operations are admitted, are invalidated, and take effect again. Its state is a function of the set
 // of operations and the set of invalidated ones, regardless of their order. It makes no decisions: the caller says
 // which operations are admitted and which are invalidated.
+//
+// Simulated replicas share only immutable data. Each builds its own graph, since a shared one would hide a bug that
+// depends on the order of arrival.
 package graph
 
 import (

@@ -1,5 +1,8 @@
 // Package convergence checks that replicas converge to the state that their operations specify, and that replies and
 // views agree with that state.
+//
+// Samples compare whole states rather than hashes: most of their cost is encoding the changed elements, which an exact
+// hash needs too.
 package convergence
 
 import (

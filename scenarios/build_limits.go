@@ -93,7 +93,7 @@ func (b *builder) addDeclaredLimits(t *checkers.Truth) {
 	t.CompiledLimits = map[string]*checkers.Limits{}
 	for _, r := range b.releases() {
 		if r.build != nil {
-			t.CompiledLimits[r.Name] = checkers.DeclareLimits(r.build.Limits())
+			t.CompiledLimits[r.Name] = checkers.DeclareLimits(r.build.Limits)
 		}
 	}
 }

@@ -22,7 +22,7 @@ type release struct {
 	source string          // the name by which a plan finds it again
 }
 
-// openRelease returns the release that a scenario names, ready to run.
+// openRelease returns the release that a scenario names, if it can take part.
 func (b *builder) openRelease(name string) (*release, error) {
 	r, err := b.openBuild(name, b.scenario.DataFolder)
 	if err != nil {
@@ -42,9 +42,6 @@ func (b *builder) openBuild(name, folder string) (*release, error) {
 		return &release{Release: described, source: name}, nil
 	}
 	build, err := b.openCompiled(name, folder)
-	if err == nil {
-		err = build.Load()
-	}
 	if err != nil {
 		return nil, err
 	}
@@ -130,6 +127,28 @@ func (b *builder) releases() []*release {
 		all = append(all, b.mix.release)
 	}
 	return all
+}
+
+// loadReleases prepares the compiled nodes that the run's hosts may start. That takes seconds, so checking a scenario or making
+// its plan does without. It cannot wait for a host's boot, in which the watchdog would take it for a hang.
+func (b *builder) loadReleases() error {
+	needed := slices.Clone(b.published())
+	for i := range b.layout.hosts {
+		m := &b.layout.hosts[i]
+		if !m.absent {
+			needed = append(needed, b.pathOf(m)...)
+		}
+	}
+	for _, r := range needed {
+		if r.build == nil {
+			continue
+		}
+		err := r.build.Load()
+		if err != nil {
+			return fmt.Errorf("build %s: %w", r.Name, err)
+		}
+	}
+	return nil
 }
 
 // addReleaseTruth tells the checkers which releases a host runs.

@@ -36,8 +36,8 @@ func TestCompiledNodesDeclareTheirLimits(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := kernel.Release(wire.Newest).Limits()
-	if !maps.Equal(own.Limits(), want) {
-		t.Errorf("the compiled node declares %v, want %v", own.Limits(), want)
+	if !maps.Equal(own.Limits, want) {
+		t.Errorf("the compiled node declares %v, want %v", own.Limits, want)
 	}
 }
 

@@ -57,7 +57,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	if kind == "" {
 		kind = "cpu"
 	}
-	dev, err := device.Open(kind, device.Options{Say: set.Say})
+	dev, err := openDevice(kind, device.Options{Say: set.Say})
 	if err != nil {
 		return nil, fmt.Errorf("--device %s: %w", kind, err)
 	}
@@ -138,8 +138,12 @@ func (b *builder) checkData(p *PlanFile) error {
 	return nil
 }
 
-// equip gives a prepared run its compute runner and its watchdog's limit.
+// equip gives a prepared run its compiled nodes, its compute runner and its watchdog's limit.
 func (b *builder) equip(compute *runner.Runner) (refs *references, err error) {
+	err = b.loadReleases()
+	if err != nil {
+		return nil, err
+	}
 	refs = b.useRunner(compute)
 	b.hostAgents(compute)
 	b.config.HangLimit, err = hangLimit(b.settings.Limits)

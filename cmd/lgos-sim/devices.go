@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
-	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
 func newDevices() *cobra.Command {
@@ -62,7 +61,7 @@ func installHint(i device.Info, goos, goarch string) string {
 	build, packaged := onnxBuilds[goos+"/"+goarch]
 	switch {
 	case i.SelfTest == device.ErrNotBuilt.Error():
-		return "To use WebGPU and ONNX Runtime, install a C compiler and build lgos-sim with CGO_ENABLED=1."
+		return "To use WebGPU and ONNX Runtime, install a C compiler and build lgos-sim with CGO_ENABLED=1, without the tag nogpu."
 	case i.Kind == device.WebGPU && goos == "linux":
 		return "WebGPU needs a Vulkan driver. Mesa's works without a GPU. On Debian or Ubuntu, as root:\n" +
 			"  apt-get update && apt-get install -y libvulkan1 mesa-vulkan-drivers"
@@ -87,9 +86,4 @@ func fallbackNote(reported string) string {
 		return "no usable GPU: falling back to the CPU; lgos-sim devices shows what is missing"
 	}
 	return "running without ONNX Runtime; lgos-sim devices shows how to install it"
-}
-
-// computes reports whether any host of the job has a compute device.
-func (j job) computes() bool {
-	return slices.ContainsFunc(j.scenario.Groups, func(g scenarios.Group) bool { return g.Device != "" })
 }

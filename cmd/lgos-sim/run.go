@@ -153,10 +153,8 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 			p.head(fmt.Sprintf("%s seed %d", jobs[0].scenario.Name, jobs[0].seed), nodes, f.device)
 		}
 	}
-	if cmd.Flags().Changed("device") || slices.ContainsFunc(jobs, job.computes) { // otherwise the device does not matter
-		var once sync.Once
-		set.Say = func(missing string) { once.Do(func() { p.row("note    ", fallbackNote(missing)) }) }
-	}
+	var once sync.Once
+	set.Say = func(missing string) { once.Do(func() { p.row("note    ", fallbackNote(missing)) }) }
 	set.Downloading = func(notice string) { p.row("note    ", notice) }
 	set.Transfer = meter.Transfers(m)
 	finished := f.runJobs(cmd.Context(), jobs, set, m, func(j job, o *scenarios.Outcome) jobResult { return f.save(j, o, out, several) }, func(d jobResult) {

@@ -23,6 +23,8 @@ type Manifest struct {
 	Settings  []string `json:"settings"`            // the fields of node.Config that it has; it ignores the others
 	Toolchain string   `json:"toolchain,omitempty"` // the version of Go that compiled it
 	Recipe    string   `json:"recipe,omitempty"`    // the command that compiles it again
+
+	Limits map[string]int `json:"limits,omitempty"` // the tunable limits that it declares, by name
 }
 
 // Build is a compiled node. It is safe for concurrent use.
@@ -33,9 +35,8 @@ type Build struct {
 	embedded bool
 	byCommit *Build // of a build in Releases: the same module under its abbreviated commit
 
-	limits func() map[string]int
-	read   func() ([]byte, error)
-	load   func() (*module, error)
+	read func() ([]byte, error)
+	load func() (*module, error)
 }
 
 func newBuild(name string, m Manifest, read func() ([]byte, error)) *Build {
@@ -47,7 +48,6 @@ func newBuild(name string, m Manifest, read func() ([]byte, error)) *Build {
 		}
 		return loadModule(module)
 	})
-	b.limits = sync.OnceValue(b.askLimits)
 	return b
 }
 
@@ -145,5 +145,6 @@ func describeModule(name, commit string, module []byte) (*Build, error) {
 		return nil, err
 	}
 	b.Protocol, b.Schema, b.Settings = d.Protocol, d.Schema, d.Settings
+	b.Limits = b.askLimits()
 	return b, nil
 }

@@ -9,11 +9,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// Limits returns the tunable limits that the build declares, by name. The caller must not change them. They are nil if it
-// declares none, or if its node does not start, which a run reports.
-func (b *Build) Limits() map[string]int { return b.limits() }
-
-// askLimits asks a node that has not booted for its limits.
+// askLimits asks a node that has not booted for its limits. They are nil if it declares none, or if it does not start,
+// which a run reports.
 func (b *Build) askLimits() (limits map[string]int) {
 	setup, err := encodeSetup(node.Config{})
 	if err != nil {

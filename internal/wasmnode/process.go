@@ -26,12 +26,10 @@ type Process struct {
 // build can take the configuration.
 func (b *Build) New(cfg node.Config) *Process { return &Process{build: b, config: cfg} }
 
-// Check loads the build, and returns an error if a configuration cannot be passed to it.
+// Check returns an error if a configuration cannot be passed to the build.
 func (b *Build) Check(cfg node.Config) error {
-	if _, err := encodeSetup(cfg); err != nil {
-		return err
-	}
-	return b.Load()
+	_, err := encodeSetup(cfg)
+	return err
 }
 
 // start instantiates the node. It runs inside the first step, where the simulator reports a panic.

@@ -33,7 +33,7 @@ type KnownDefect struct {
 	Build   string    `json:"build"`    // the released commit
 	Defect  string    `json:"defect"`   // the defect's name
 	What    string    `json:"what"`     // what that build's node does wrong
-	FixedIn string    `json:"fixed_in"` // the release that fixes it, or "after v0.2" if none does yet
+	FixedIn string    `json:"fixed_in"` // the release that fixes it, or "after v0.3" if none does yet
 	Count   int       `json:"count"`    // how often it showed
 	First   Violation `json:"first"`    // the first time
 }

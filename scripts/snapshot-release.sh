@@ -9,7 +9,7 @@ name=$1
 commit=$(git rev-parse --verify --quiet --end-of-options "$2^{commit}") ||
 	{ echo "$0: this clone has no commit $2; in a shallow clone, run git fetch --unshallow" >&2; exit 3; }
 out=internal/release/testdata/$name
-export GOFLAGS=-trimpath
+export GOFLAGS='-trimpath -gcflags=all=-dwarf=false' # as in the Makefile, to share its build cache
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -30,10 +30,9 @@ rm -r "$source/internal/release" "$source"/cmd/lgos-sim/release*_test.go
 mkdir "$source/internal/release"
 cp internal/release/*.go "$source/internal/release"
 cp cmd/lgos-sim/release_test.go cmd/lgos-sim/release_snapshot_test.go "$source/cmd/lgos-sim"
-cp internal/live/recording/scan.go "$source/internal/live/recording" # v0.2 lacks it
 cp $scripts/*.mjs "$source/$scripts"
 ln -s "$PWD/third_party" "$source/third_party"
-(cd "$files" && node "$source/$scripts/store-profile.mjs")
+(cd "$files" && node "$source/$scripts/store-profile.mjs" && node "$source/$scripts/store-sealed.mjs")
 go -C "$source" test -count=1 -vet=off -tags snapshot -run '^TestSnapshotRelease$' ./cmd/lgos-sim \
 	-args -snapshot-out "$work/new" -snapshot-binary "$source/bin/lgos-sim"
 
@@ -46,4 +45,4 @@ fi
 echo "wrote $out"
 
 node=internal/wasmnode/releases/$name.wasm.gz
-[ -e "$node" ] || go run -tags lean ./cmd/lgos-sim compile "$commit" --out "$node"
+[ -e "$node" ] || go run -tags lean,nogpu ./cmd/lgos-sim compile "$commit" --out "$node"

@@ -38,7 +38,7 @@ var checkerLayers = []string{"container", "decode", "truth", "report", "model", 
 // checkerRows are the rows for checkers/internal. A package there without a row of its own is a checker family.
 func checkerRows() (rows []row) {
 	const dir = "checkers/internal"
-	may := []string{"=sim", "node/step", spec, "=gpu", "internal/replycbor", "internal/clientlog"}
+	may := []string{"=sim", "node/step", spec, "=gpu", "internal/replycbor", "internal/clientlog", "internal/released"}
 	for _, l := range checkerLayers {
 		rows = append(rows, row{dir + "/" + l, "a shared package knows only those before it, and never the code under test", slices.Clone(may)})
 		may = append(may, dir+"/"+l)

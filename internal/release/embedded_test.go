@@ -2,23 +2,30 @@ package release
 
 import (
 	"path/filepath"
-	"slices"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/internal/released"
 	"github.com/lifegraph-os/lgos-sim/internal/wasmnode"
 )
 
-// TestReleaseNodes checks that run --against knows every release.
+// TestReleaseNodes checks that the list of releases, their snapshots and their embedded nodes agree.
 func TestReleaseNodes(t *testing.T) {
 	dirs, err := Folders(filepath.Join("..", ".."))
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, dir := range dirs {
-		name := filepath.Base(dir)
-		if !slices.ContainsFunc(wasmnode.Releases(), func(b *wasmnode.Build) bool { return b.Name == name }) {
-			t.Errorf("the node of release %s is not embedded; run scripts/snapshot-release.sh %[1]s COMMIT", name)
+	all := released.All()
+	if len(dirs) != len(all) || len(wasmnode.Releases()) != len(all) {
+		t.Errorf("released.All lists %d releases, but there are %d snapshots and %d nodes", len(all), len(dirs), len(wasmnode.Releases()))
+	}
+	for _, r := range all {
+		b := wasmnode.Released(r.Name)
+		switch {
+		case b == nil || !Has("testdata", r.Name):
+			t.Errorf("release %s lacks its node or its snapshot; run scripts/snapshot-release.sh %[1]s %s", r.Name, r.Commit)
+		case b.Protocol != r.Node:
+			t.Errorf("release %s is listed with node release %d, and has %d", r.Name, r.Node, b.Protocol)
 		}
 	}
 }
@@ -27,7 +34,7 @@ func TestReleaseNodes(t *testing.T) {
 func TestReleaseGapsFollowBothNames(t *testing.T) {
 	for _, b := range wasmnode.Releases() {
 		if got := checkers.ReleaseName(b.Commit[:7]); got != b.Name {
-			t.Errorf("the checkers call commit %.7s %q, want %q: add it to truth.ReleaseName", b.Commit, got, b.Name)
+			t.Errorf("the checkers call commit %.7s %q, want %q: add it to released.All", b.Commit, got, b.Name)
 		}
 	}
 }

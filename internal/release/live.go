@@ -11,10 +11,24 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// readDataFolder serves the stored data folder on loopback. It returns the invitations, which must stay valid, and the
+func readDataFolder(name string) func(dir string) (any, error) {
+	return func(dir string) (any, error) { return serveDataFolder(filepath.Join(dir, name)) }
+}
+
+// readBackup restores the stored backup, and serves the result.
+func readBackup(dir string) (any, error) {
+	data := filepath.Join(dir, "restored")
+	_, err := live.Restore(filepath.Join(dir, backupFile), data)
+	if err != nil {
+		return nil, err
+	}
+	return serveDataFolder(data)
+}
+
+// serveDataFolder serves a data folder on loopback. It returns the invitations, which must stay valid, and the
 // beacon's space, which can come only from the beacon's own disk.
-func readDataFolder(dir string) (any, error) {
-	folder := live.NodeOptions{Data: filepath.Join(dir, LiveDir)}
+func serveDataFolder(data string) (any, error) {
+	folder := live.NodeOptions{Data: data}
 	server, err := live.Start(live.Options{NodeOptions: folder, Listen: "127.0.0.1:0", NoBeacon: true})
 	if err != nil {
 		return nil, err

@@ -91,7 +91,7 @@ func (n *loneNode) step(in step.Input) (replies []step.Reply) {
 	return replies
 }
 
-// ask makes a request about a space and returns the first reply.
+// ask makes a request about a space and returns the last reply.
 func (n *loneNode) ask(do, space string, fields map[string]any) (reply map[string]any, err error) {
 	id := n.spaces[space]
 	fields["do"], fields["space"] = do, id[:]
@@ -99,11 +99,17 @@ func (n *loneNode) ask(do, space string, fields map[string]any) (reply map[strin
 	if err != nil {
 		return nil, err
 	}
+	return n.request(do, body)
+}
+
+// request is ask for an encoded request.
+func (n *loneNode) request(do string, body []byte) (reply map[string]any, err error) {
 	replies := n.step(&step.Request{ID: 1, Body: body})
 	if len(replies) == 0 {
 		return nil, fmt.Errorf("%s: the node did not reply", do)
 	}
-	if err = replycbor.Unmarshal(replies[0].Body, &reply); err == nil && replies[0].Status == step.Denied {
+	last := replies[len(replies)-1] // a fetch first reports that it is running
+	if err = replycbor.Unmarshal(last.Body, &reply); err == nil && last.Status == step.Denied {
 		err = fmt.Errorf("%s: denied: %v", do, reply["why"])
 	}
 	return reply, err

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"reflect"
 
+	"github.com/lifegraph-os/lgos-sim/internal/deviceprofile"
 	"github.com/lifegraph-os/lgos-sim/internal/filename"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -30,6 +31,13 @@ const (
 	launcherFile = "launcher.json.gz"
 	LiveDir      = "live"         // the data folder of lgos-sim live
 	TabFile      = "tab.lgoslife" // the recording of a tab of that space
+
+	sealedDir      = "sealed"        // the data folder of a sealed space
+	backupFile     = "sealed.backup" // of that folder
+	publishDir     = "publish"       // both keys of lgos-sim publish, and a page with their manifest
+	deviceFile     = "device.yaml"
+	storyFile      = "story.json.gz"
+	transcriptFile = "external.txt"
 )
 
 // RecordedHost is the host whose inputs RunDir keeps.
@@ -59,7 +67,13 @@ func Read(dir string) (Contents, error) {
 		{"exported spaces", diskFile, readSpaces},
 		{"disk", diskFile, readDisk},
 		{"launcher", launcherFile, readLauncher},
-		{"data folder", LiveDir, readDataFolder},
+		{"data folder", LiveDir, readDataFolder(LiveDir)},
+		{"sealed data folder", sealedDir, readDataFolder(sealedDir)},
+		{"backup", backupFile, readBackup},
+		{"published release", publishDir, readPublished},
+		{"device profile", deviceFile, readDeviceProfile},
+		{"story", storyFile, readStory},
+		{"external protocol", transcriptFile, readTranscript},
 		{"tab recording", TabFile, readTabRecording},
 	} {
 		if !Has(dir, r.file) {
@@ -96,6 +110,14 @@ func readBaseline(dir string) (any, error) {
 		return nil, err
 	}
 	return b.Entries, nil
+}
+
+func readDeviceProfile(dir string) (any, error) {
+	b, err := os.ReadFile(filepath.Join(dir, deviceFile))
+	if err != nil {
+		return nil, err
+	}
+	return deviceprofile.Parse(deviceFile, b)
 }
 
 func readPlan(name string) func(dir string) (any, error) {

@@ -102,6 +102,7 @@ func Write(dir, binary, scratch string) error {
 		{"shrink failing.yaml@1 --tries 40 --jobs 1 --out " + ShrunkFile, 0},
 		{"sweep run.yaml failing.yaml --seeds 4 --fresh 1 --repeat 0.5 --jobs 1 --out " + SweepDir, 1},
 		{"bench engine --hosts 100 --load jitter --rounds 2 --save " + baselineFile, 0},
+		{"bench gpu --kernel matmul.f32 --device cpu --size 512,4096 --save-profile " + deviceFile, 0},
 	} {
 		cmd := exec.Command(binary, strings.Fields(c.line)...)
 		cmd.Dir = scratch
@@ -116,7 +117,7 @@ func Write(dir, binary, scratch string) error {
 		return err
 	}
 	for _, name := range []string{
-		ShrunkFile, baselineFile, filepath.Join(SweepDir, search.HistoryName),
+		ShrunkFile, baselineFile, deviceFile, filepath.Join(SweepDir, search.HistoryName),
 		filepath.Join(MixedDir, results.FileName), filepath.Join(MixedDir, results.PlanName),
 	} {
 		b, err := os.ReadFile(filepath.Join(scratch, name))
@@ -125,5 +126,5 @@ func Write(dir, binary, scratch string) error {
 			return err
 		}
 	}
-	return cmp.Or(writeKnown(dir), writeNode(dir), writeLauncher(dir))
+	return cmp.Or(writeKnown(dir), writeNode(dir), writeLauncher(dir), writeStory(dir), writePublished(dir), writeTranscript(dir))
 }

@@ -67,7 +67,7 @@ func writeNode(dir string) error {
 	if !slices.ContainsFunc(d.Records, func(r step.Record) bool { return strings.HasPrefix(r.Key, "cache/state/") }) {
 		return errors.New("the disk has no cached state: give diskScenario more operations")
 	}
-	if d.Genesis, err = foundingOperations(live); err != nil {
+	if d.Genesis, err = foundingOperations(live, len(s.Spaces)); err != nil {
 		return err
 	}
 	if d.Identity, err = identity(o.Result.Recordings[host]); err != nil {
@@ -103,8 +103,8 @@ func writeNode(dir string) error {
 	return nil
 }
 
-// foundingOperations finds the operation without causes in each space of diskScenario.
-func foundingOperations(node inspector) (map[string][]byte, error) {
+// foundingOperations finds the operation without causes in each space of a node. At most one is plain, and one sealed.
+func foundingOperations(node inspector, spaces int) (map[string][]byte, error) {
 	found, store := map[string][]byte{}, op.NewStore(8<<20)
 	for space := range slices.Chunk(node.ask(step.InspectSpaces, nil), len(op.SpaceID{})) {
 		for id := range slices.Chunk(node.ask(step.InspectOps, space), len(op.ID{})) {
@@ -119,8 +119,8 @@ func foundingOperations(node inspector) (map[string][]byte, error) {
 			}
 		}
 	}
-	if len(found) != 2 {
-		return nil, fmt.Errorf("want a plain and a sealed space, got %d spaces", len(found))
+	if len(found) != spaces {
+		return nil, fmt.Errorf("want %d spaces, got %d", spaces, len(found))
 	}
 	return found, nil
 }

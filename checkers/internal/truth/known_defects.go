@@ -1,6 +1,10 @@
 package truth
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/internal/released"
+)
 
 // Gap names something that a released build lacks or gets wrong, and that later code has or gets right.
 type Gap string
@@ -30,21 +34,12 @@ const (
 	RedrawsFailedWorkers Gap = "redraws-failed-workers"
 )
 
-// The names of the releases.
-const (
-	v01 = "v0.1"
-	v02 = "v0.2"
-
-	afterV02 = "after v0.2" // as FixedIn: no release has the fix yet
-)
-
 // ReleaseName returns the name of the release that a compiled build is, or else the build's own name.
 func ReleaseName(build string) string {
-	switch build {
-	case "4c0cc62":
-		return v01
-	case "6d147ee":
-		return v02
+	for _, r := range released.All() {
+		if r.Commit == build {
+			return r.Name
+		}
 	}
 	return build
 }
@@ -57,7 +52,7 @@ type KnownGap struct {
 	What       string   // a sentence without a full stop, whose subject is the node
 	Properties []string // those that a defect may violate; none if no violation is excused
 	Instead    string   // what the build is held to
-	FixedIn    string   // the first release without it
+	FixedIn    string   // the first release without it or, if there is none yet, "after " and the newest
 
 	Schema uint8 // if it is not 0, this build has it too as the node release with that schema, since the two must agree
 }
@@ -68,22 +63,22 @@ type KnownGap struct {
 func ReleaseGaps() []KnownGap {
 	return []KnownGap{
 		{
-			Gap: NoDenialCodes, Build: v01, FixedIn: v02,
+			Gap: NoDenialCodes, Build: released.V01, FixedIn: released.V02,
 			What:    "denies requests without a code",
 			Instead: "A denial gives a reason, and must be justified like any other.",
 		},
 		{
-			Gap: NoReadOnlyViews, Build: v01, FixedIn: v02,
+			Gap: NoReadOnlyViews, Build: released.V01, FixedIn: released.V02,
 			What:    "cannot be asked for a view from outside the run",
 			Instead: "Assertions about views skip it. Those about queries, and the views that clients get, are checked.",
 		},
 		{
-			Gap: NoDeletedView, Build: v01, FixedIn: v02,
+			Gap: NoDeletedView, Build: released.V01, FixedIn: released.V02,
 			What:    "shows a deleted channel with its messages, and does not say that it is deleted",
 			Instead: "Its view equals the reference's view of a channel that is not marked as deleted.",
 		},
 		{
-			Gap: NoDomainRules, Build: v01, FixedIn: v02,
+			Gap: NoDomainRules, Build: released.V01, FixedIn: released.V02,
 			What: "lets generic graph operations break an application's domain rules",
 			Properties: []string{
 				"policy/permitted-creation", "policy/permitted-change", "policy/permitted-deletion", "convergence/invalid-requests-denied",
@@ -91,36 +86,36 @@ func ReleaseGaps() []KnownGap {
 			Instead: "Its state, views and query results equal the reference without domain rules.",
 		},
 		{
-			Gap: NoFragmentation, Build: v01, FixedIn: v02,
+			Gap: NoFragmentation, Build: released.V01, FixedIn: released.V02,
 			What:       "sends messages above 64 KiB, which a browser may refuse",
 			Properties: []string{"bounds/message-size"},
 			Instead:    "It has at most 1 MiB unsent on a connection.",
 		},
 		{
-			Gap: NoRememberedPeers, Build: v01, FixedIn: v02,
+			Gap: NoRememberedPeers, Build: released.V01, FixedIn: released.V02,
 			What:       "forgets its neighbours when it restarts, and stays alone while its invitation's contacts are offline",
 			Properties: []string{"delivery/no-stragglers"},
 			Instead:    "It catches up from every peer that it has met since it booted.",
 		},
 		{
-			Gap: NoStorageBudget, Build: v01, FixedIn: v02,
+			Gap: NoStorageBudget, Build: released.V01, FixedIn: released.V02,
 			What:       "keeps no reserve for its user's writes, and cannot evict where deleted space comes back late",
 			Properties: []string{"durability/room-for-own-writes", "durability/reserve-for-own-writes"},
 			Instead:    "It makes room on a disk that frees space at once, and never loses what it has confirmed.",
 		},
 		{
-			Gap: SignInPanics, Build: v01, FixedIn: v02,
+			Gap: SignInPanics, Build: released.V01, FixedIn: released.V02,
 			What:    "panics if another user signs in while a client watches a sealed space",
 			Instead: "A panic ends the run and fails it, so `--against` keeps such clients on new hosts.",
 		},
 		{
-			Gap: LinksSwallowText, Build: v01, FixedIn: v02,
+			Gap: LinksSwallowText, Build: released.V01, FixedIn: released.V02,
 			What:       "puts typed text inside a link whose last character was deleted",
 			Properties: []string{"convergence/mark-boundaries"},
 			Instead:    "All replicas show the same text and marks.",
 		},
 		{
-			Gap: DeletionsSpread, Build: v02, FixedIn: afterV02,
+			Gap: DeletionsSpread, Build: released.V02, FixedIn: released.V03,
 			What: "lets the deletion of a milestone, module, role, policy or hint change other elements",
 			Properties: []string{
 				"convergence/goals-tasks-stay", "convergence/learn-lessons-stay", "convergence/access-offers-stay",
@@ -129,41 +124,41 @@ func ReleaseGaps() []KnownGap {
 			Instead: "Its views and decisions equal those of node release 4.",
 		},
 		{
-			Gap: FalseNotifications, Build: v02, FixedIn: afterV02,
+			Gap: FalseNotifications, Build: released.V02, FixedIn: released.V03,
 			What:       "lists each keystroke in the Hub, drops unread mentions from it, and ignores the mentions of an edit",
 			Properties: []string{"convergence/hub-mentions", "convergence/hub-edits-condensed", "convergence/chat-edited-mentions"},
 			Instead:    "Its views equal those of node release 4.",
 		},
 		{
-			Gap: GhostsInCalls, Build: v02, FixedIn: afterV02,
+			Gap: GhostsInCalls, Build: released.V02, FixedIn: released.V03,
 			What:       "joins calls without a lease, and lists a participant who has crashed for good",
 			Properties: []string{"convergence/call-no-ghosts"},
 			Instead:    "It lists a participant until a leave or a removal.",
 		},
 		{
-			Gap: RoomsInPlaintext, Build: v02, FixedIn: afterV02,
+			Gap: RoomsInPlaintext, Build: released.V02, FixedIn: released.V03,
 			What:       "writes into private and team rooms in a form that every member of the space can read",
 			Properties: []string{"confidentiality/room-writes-encrypted"},
 			Instead:    "Messenger's own views hide the room from non-members.",
 		},
 		{
-			Gap: NewcomersLockedOut, Build: v02, FixedIn: afterV02,
+			Gap: NewcomersLockedOut, Build: released.V02, FixedIn: released.V03,
 			What:       "hides the channels, rooms, documents, goals and courses that it writes from later members under `sealed: joined`",
 			Properties: []string{"confidentiality/newcomers-take-part"},
 			Instead:    "The members of its time can read them.",
 		},
-		runsSettledTasks(v01),
-		runsSettledTasks(v02),
-		givesUpTasks(v01),
-		givesUpTasks(v02),
+		runsSettledTasks(released.V01),
+		runsSettledTasks(released.V02),
+		givesUpTasks(released.V01),
+		givesUpTasks(released.V02),
 		{
-			Gap: RedrawsFailedWorkers, Build: v02, FixedIn: afterV02,
+			Gap: RedrawsFailedWorkers, Build: released.V02, FixedIn: released.V03,
 			What:       "spends a private task's time and retries on workers that are down or have already failed it",
 			Properties: []string{"compute/task-served"},
 			Instead:    "It draws another worker whenever a lease ends, until the deadline or the last retry.",
 		},
 		{
-			Gap: EditsLoseIntent, Build: v02, FixedIn: afterV02, Schema: v02Schema,
+			Gap: EditsLoseIntent, Build: released.V02, FixedIn: released.V03, Schema: v02Schema,
 			What: "misplaces text when a document's structure changes, and accepts outdated proposals",
 			Properties: []string{
 				"intent/untouched-blocks", "intent/typed-text-in-place", "intent/same-change-once", "intent/rectangular-tables",
@@ -172,13 +167,13 @@ func ReleaseGaps() []KnownGap {
 			Instead: "It neither loses nor repeats text, and shows no deleted text.",
 		},
 		{
-			Gap: DropsListTypes, Build: v02, FixedIn: afterV02,
+			Gap: DropsListTypes, Build: released.V02, FixedIn: released.V03,
 			What:       "imports a list that counts in letters or Roman numerals as one in digits",
 			Properties: []string{"convergence/ingest-whole-document"},
 			Instead:    "It keeps all blocks and text, and makes the same document of such a file as other hosts of its build.",
 		},
 		{
-			Gap: FailsLongImports, Build: v02, FixedIn: afterV02,
+			Gap: FailsLongImports, Build: released.V02, FixedIn: released.V03,
 			What:       "fails to import a file whose parsed content has over 16 MiB as JSON",
 			Properties: []string{"convergence/ingest-ends"},
 			Instead:    "It imports every smaller one.",
@@ -188,7 +183,7 @@ func ReleaseGaps() []KnownGap {
 
 func runsSettledTasks(build string) KnownGap {
 	return KnownGap{
-		Gap: RunsSettledTasks, Build: build, FixedIn: afterV02,
+		Gap: RunsSettledTasks, Build: build, FixedIn: released.V03,
 		What:       "runs a public task if the extension that selects it arrives after the task's acceptance",
 		Properties: []string{"compute/no-work-after-acceptance"},
 		Instead:    "It stops at an acceptance that arrives after it was selected.",
@@ -197,7 +192,7 @@ func runsSettledTasks(build string) KnownGap {
 
 func givesUpTasks(build string) KnownGap {
 	return KnownGap{
-		Gap: GivesUpTasks, Build: build, FixedIn: afterV02,
+		Gap: GivesUpTasks, Build: build, FixedIn: released.V03,
 		What:       "never repeats a failed job or download for a public task",
 		Properties: []string{"compute/served", "compute/worker-responds"},
 		Instead:    "It answers every task whose job succeeds at the first try.",

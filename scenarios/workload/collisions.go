@@ -42,12 +42,16 @@ func (c *Collisions) Deeds() (int, error) {
 
 func checkApplications(apps []string) error {
 	for _, app := range apps {
-		if !slices.Contains(appuser.Applications(), app) {
-			return fmt.Errorf("apps: there is no section %q; choose from %s", app, strings.Join(appuser.Applications(), ", "))
+		if !slices.Contains(appuser.Applications(wire.Newest), app) {
+			return fmt.Errorf("apps: there is no section %q; choose from %s", app, strings.Join(appuser.Applications(wire.Newest), ", "))
 		}
 	}
 	return nil
 }
+
+// defaultRequestRelease is the node release whose requests a script makes unless it names another. Only a host of a later
+// release gets later requests, so stored plans and the recipes of generator 2 keep their meaning as the tables grow.
+const defaultRequestRelease = wire.V5
 
 // togetherOneIn says how many of the moves are made by all users at once.
 const togetherOneIn = 4
@@ -92,6 +96,9 @@ func (c *Collisions) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 			sim.Arg{Name: "common", Value: common},
 			sim.Arg{Name: "together", Value: writeTimes(together[0])},
 			sim.Arg{Name: "times", Value: writeTimes(all)})
+		if s.Kernel > defaultRequestRelease {
+			x.Args = append(x.Args, sim.Arg{Name: "release", Value: strconv.Itoa(int(s.Kernel))})
+		}
 		if i >= owned {
 			x.Args = append(x.Args, sim.Arg{Name: "visitors", Value: strings.Join(visitors, " ")})
 		}
@@ -123,6 +130,11 @@ func newCollisionsClient(a args) (sim.Person, error) {
 	if err != nil {
 		return nil, fmt.Errorf("common: %q is not a number", a.text("common"))
 	}
+	release, err := strconv.ParseUint(cmp.Or(a.text("release"), strconv.Itoa(defaultRequestRelease)), 10, 8)
+	if err != nil || release < defaultRequestRelease || release > wire.Newest {
+		return nil, fmt.Errorf("release: %q is not a node release in %d..%d", a.text("release"), defaultRequestRelease, wire.Newest)
+	}
+	c.about.Release = uint8(release)
 	c.together, err = a.times("together")
 	if err != nil {
 		return nil, err

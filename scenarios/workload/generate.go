@@ -299,8 +299,8 @@ func (c *Coediting) Generate(r *needs.Run) {
 
 // Generate implements needs.Generator.
 func (c *Collisions) Generate(r *needs.Run) {
-	c.Apps = needs.Some(r, "applications", 2, appuser.Applications()...)
-	larger := needs.Pick(r, "application", appuser.ApplicationOfEachRequest()...) // by its number of requests
+	c.Apps = needs.Some(r, "applications", 2, appuser.Applications(r.Release)...)
+	larger := needs.Pick(r, "application", appuser.ApplicationOfEachRequest(r.Release)...) // by its number of requests
 	if !slices.Contains(c.Apps, larger) {
 		c.Apps = append(c.Apps, larger)
 	}

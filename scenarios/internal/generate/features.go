@@ -5,10 +5,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/needs"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
-	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
-	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
-	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
 // The prefixes of the features that are kinds.
@@ -61,13 +58,13 @@ func allFeatures() (all []feature) {
 	for _, s := range settings() {
 		all = append(all, feature{name: string(s.feature), add: func(x *draft) { x.addSetting(s.feature) }})
 	}
-	for _, kind := range generated(byzantine.Kinds()) {
+	for _, kind := range strategyKinds() {
 		all = append(all, feature{strategyPrefix + kind, func(x *draft) { x.addStrategy(kind) }, true})
 	}
-	for _, kind := range generated(fault.Kinds()) {
+	for _, kind := range faultKinds() {
 		all = append(all, feature{name: faultPrefix + kind, add: func(x *draft) { x.addFault(kind) }})
 	}
-	for _, kind := range generated(workload.Kinds()) {
+	for _, kind := range workloadKinds() {
 		all = append(all, feature{name: workPrefix + kind, add: func(x *draft) { x.addWork(kind) }})
 	}
 	return all

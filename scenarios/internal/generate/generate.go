@@ -25,17 +25,10 @@ func NeverGenerated() []Omission {
 	}
 }
 
-// generated returns some kinds without those that are never generated.
-func generated(kinds []string) []string {
-	return slices.DeleteFunc(kinds, func(kind string) bool {
-		return slices.ContainsFunc(NeverGenerated(), func(o Omission) bool { return o.Kind == kind })
-	})
-}
-
-// pickKind returns one of the kinds that are generated, by their weights.
+// pickKind returns one of some kinds, by their weights.
 func pickKind[Spec any](d needs.Dice, what string, kinds []string, newSpec func(kind string) Spec) string {
 	var lots []string
-	for _, kind := range generated(kinds) {
+	for _, kind := range kinds {
 		weight := 1
 		weighted, ok := any(newSpec(kind)).(needs.Weighted)
 		if ok {
@@ -56,7 +49,7 @@ type draft struct {
 }
 
 func newDraft(d needs.Dice) *draft {
-	x := &draft{Run: &needs.Run{Dice: d, People: 2}}
+	x := &draft{Run: &needs.Run{Dice: d, Release: nodeRelease, People: 2}}
 	x.Duration = time.Duration(d.Int("duration", 8, 16)) * time.Second
 	return x
 }
@@ -70,7 +63,7 @@ func Scenario(d needs.Dice) spec.Scenario {
 		}
 	}
 	if x.Int("Byzantine", 1, 5) > 3 {
-		x.try(func(x *draft) { x.addStrategy(pickKind(d, "strategy", byzantine.Kinds(), byzantine.NewSpec)) })
+		x.try(func(x *draft) { x.addStrategy(pickKind(d, "strategy", strategyKinds(), byzantine.NewSpec)) })
 	}
 	for range needs.Pick(d, "faults", 0, 1, 1, 2, 2, 3, 4) {
 		x.try(func(x *draft) { x.addFault(pickFault(d)) })
@@ -80,7 +73,7 @@ func Scenario(d needs.Dice) spec.Scenario {
 		x.try(func(x *draft) { x.addWork((&workload.Collisions{}).Kind()) })
 	}
 	for range d.Int("workloads", 0, 2) {
-		x.try(func(x *draft) { x.addWork(pickKind(d, "workload", workload.Kinds(), workload.NewSpec)) })
+		x.try(func(x *draft) { x.addWork(pickKind(d, "workload", workloadKinds(), workload.NewSpec)) })
 	}
 	if !x.hasWrites() {
 		x.addWork(needs.Pick(d, "writes", steadyWriters()...))
@@ -100,7 +93,7 @@ func pickFault(d needs.Dice) string {
 	if d.Int("common fault", 0, 2) == 0 {
 		return needs.Pick(d, "fault", (&fault.TabCrashSpec{}).Kind(), (&fault.PartitionSpec{}).Kind(), (&fault.OfflineSpec{}).Kind())
 	}
-	return pickKind(d, "fault", fault.Kinds(), fault.NewSpec)
+	return pickKind(d, "fault", faultKinds(), fault.NewSpec)
 }
 
 func (x *draft) clone() *draft {
@@ -211,7 +204,7 @@ func setField(spec any, name string, value any) {
 
 // Fault generates a fault that any generated scenario of some duration can take, or returns nil if the one that it chose needs more.
 func Fault(d needs.Dice, duration time.Duration) fault.Spec {
-	x := &draft{Run: &needs.Run{Dice: d, Duration: duration}}
+	x := &draft{Run: &needs.Run{Dice: d, Release: nodeRelease, Duration: duration}}
 	x.addFault(pickFault(d))
 	if len(x.Features)+len(x.Groups)+len(x.Work) > 0 || x.Duration > duration {
 		return nil

@@ -13,9 +13,10 @@ import (
 
 // ColliderConfig describes a Collider.
 type ColliderConfig struct {
-	Apps  []string // see Applications; empty means all
-	Users [][]byte // the identities that requests may name
-	Seeds [][]byte // of the users who sign in on its host by turns; empty if there is only one
+	Release uint8    // the node release whose requests it makes
+	Apps    []string // see Applications; empty means all
+	Users   [][]byte // the identities that requests may name
+	Seeds   [][]byte // of the users who sign in on its host by turns; empty if there is only one
 }
 
 // Collider is a user who makes any request of the request tables, on a small pool of elements. It knows no application,
@@ -37,7 +38,7 @@ type call struct {
 
 // NewCollider returns a user for one boot of a host.
 func NewCollider(config ColliderConfig) *Collider {
-	return &Collider{ColliderConfig: config, rows: requestsOf(config.Apps), pool: newPool()}
+	return &Collider{ColliderConfig: config, rows: requestsOf(config.Apps, config.Release), pool: newPool()}
 }
 
 // Move makes a move. Users who make one with equal streams, in equal states, make the same requests.

@@ -40,12 +40,17 @@ var requests = sync.OnceValue(func() []request {
 	return all
 })
 
-// Applications lists the sections of the request tables.
-func Applications() []string { return slices.Compact(ApplicationOfEachRequest()) }
+// requestsUpTo returns those of requests that a node release serves.
+func requestsUpTo(release uint8) []request {
+	return slices.DeleteFunc(slices.Clone(requests()), func(r request) bool { return r.MinSchema > release })
+}
+
+// Applications lists the sections of the request tables of a node release.
+func Applications(release uint8) []string { return slices.Compact(ApplicationOfEachRequest(release)) }
 
 // ApplicationOfEachRequest is Applications, with each as often as it has requests.
-func ApplicationOfEachRequest() (apps []string) {
-	for _, r := range requests() {
+func ApplicationOfEachRequest(release uint8) (apps []string) {
+	for _, r := range requestsUpTo(release) {
 		apps = append(apps, r.App)
 	}
 	return apps
@@ -53,9 +58,10 @@ func ApplicationOfEachRequest() (apps []string) {
 
 // requestsOf returns the requests of some applications, or of all if none is named. If those need an element that only
 // another application creates, as a room needs a channel, it adds the requests that are named after its creation.
-func requestsOf(apps []string) (own []request) {
+func requestsOf(apps []string, release uint8) (own []request) {
+	all := requestsUpTo(release)
 	creations := map[string]bool{}
-	for _, r := range requests() {
+	for _, r := range all {
 		if len(apps) > 0 && !slices.Contains(apps, r.App) {
 			continue
 		}
@@ -66,7 +72,7 @@ func requestsOf(apps []string) (own []request) {
 			}
 		}
 	}
-	for _, r := range requests() {
+	for _, r := range all {
 		if len(apps) > 0 && !slices.Contains(apps, r.App) && creations[r.Name] {
 			own = append(own, r)
 		}

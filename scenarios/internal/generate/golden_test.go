@@ -1,0 +1,78 @@
+package generate_test
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/search"
+)
+
+// TestVersion2KeepsItsRecipes compares plans with those that v0.3 makes of the same recipes. A plan has the kinds with their
+// fields, the releases and, in the ids of its spaces, the charters. It does not depend on what nodes do.
+func TestVersion2KeepsItsRecipes(t *testing.T) {
+	swarm := search.Swarm{Seed: 1, Generator: 2}
+	var lines []string
+	for n := range 600 {
+		recipe := search.Recipe{n}
+		if n%4 == 3 {
+			recipe = append(recipe, n+1, n+2)
+		}
+		s, set, _, err := swarm.Make(recipe)
+		if err != nil {
+			t.Fatalf("recipe %v: %v", recipe, err)
+		}
+		p, err := scenarios.NewPlan(s, set)
+		if err != nil {
+			t.Fatalf("recipe %v: %v", recipe, err)
+		}
+		// How a run is checked may change.
+		p.Scenario.Waive, p.Scenario.Durable, p.Scenario.DurableWhy = nil, 0, ""
+		p.Plan.Samples, p.Plan.End = nil, p.Plan.Calm
+		text, err := p.Bytes()
+		if err != nil {
+			t.Fatalf("recipe %v: %v", recipe, err)
+		}
+		lines = append(lines, fmt.Sprintf("%v %.6x", recipe, sha256.Sum256(text)))
+	}
+	compareWithGolden(t, "testdata/version2-recipes.txt", lines)
+}
+
+// TestVersion2KeepsItsRequests covers the table from which the workload collisions chooses during a run.
+func TestVersion2KeepsItsRequests(t *testing.T) {
+	var lines []string
+	for _, r := range checkers.Requests() {
+		if r.MinSchema > wire.V5 {
+			continue
+		}
+		fields := sha256.New()
+		for _, f := range r.Fields {
+			fmt.Fprintln(fields, f.Name, f.Type, f.Required, f.Types, f.Choices)
+		}
+		lines = append(lines, fmt.Sprintf("%s: %s %.6x", r.App, r.Name, fields.Sum(nil)))
+	}
+	compareWithGolden(t, "testdata/version2-requests.txt", lines)
+}
+
+func compareWithGolden(t *testing.T, file string, got []string) {
+	t.Helper()
+	const advice = "Generator 2 is released: keep the file, and make the change in a new version of the generator."
+	golden, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := strings.Split(strings.TrimSpace(string(golden)), "\n")
+	for i := range min(len(want), len(got)) {
+		if got[i] != want[i] {
+			t.Fatalf("%s:%d: want %q, got %q. %s", file, i+1, want[i], got[i], advice)
+		}
+	}
+	if len(got) != len(want) {
+		t.Fatalf("%s: want %d lines, got %d. %s", file, len(want), len(got), advice)
+	}
+}

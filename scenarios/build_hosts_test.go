@@ -9,6 +9,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/released"
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -96,7 +97,10 @@ func TestMainCast(t *testing.T) {
 				liars++
 				strategies[strategyOf(g)] = true
 			}
-			if g.Kernel == 1 || g.Build != "" {
+			if g.Build != "" && g.Build != released.Newest().Name {
+				t.Errorf("group %s runs %s, want no compiled node but that of the newest release", g.Name, g.Build)
+			}
+			if g.Kernel == 1 || g.Kernel == 3 || g.Build != "" {
 				old++
 			}
 		}

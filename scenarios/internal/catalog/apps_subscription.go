@@ -3,6 +3,7 @@ package catalog
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/internal/released"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 )
@@ -16,7 +17,7 @@ func subscriptionDay() Scenario {
 	s.Groups = append(s.Groups, Group{Name: "admins", Count: 1, Kernel: wire.Newest, Role: "admin"}, Group{Name: "subscribers", Count: 4, Kernel: wire.Newest})
 	// The first release refuses the marks that a subscriber writes under a policy, which the second admits.
 	old := slices.IndexFunc(s.Groups, func(g Group) bool { return g.Build == firstRelease })
-	s.Groups[old].Build = secondRelease
+	s.Groups[old].Build = released.V02
 	s = withTimekeepers(s, nil)
 	s.Nodes += 5
 	s.Work[0].Spec.(*workload.Apps).Claim = false // the next workload has the admins, and makes the claims

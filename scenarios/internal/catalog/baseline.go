@@ -3,6 +3,7 @@ package catalog
 import (
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/released"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
@@ -32,11 +33,13 @@ func calmDay() Scenario {
 // The power fails twice because at 60 nodes one failure strikes only 2 hosts, and 1 host in 40 is already down at any
 // time.
 //
+// Each compiled release costs seconds to load, so only the newest takes part; allReleases has them all.
+//
 // It covers SIM-1..4.
 func allAtOnce() Scenario {
 	s := Scenario{
 		Name: "all-at-once", Nodes: 1000, Duration: 60 * time.Second, Sample: 10 * time.Second,
-		About:   "The main job: partitions, crashes, Byzantine nodes and version skew at once. It has three spaces, twelve Byzantine strategies, three old node releases, among them the real v0.2 and the real v0.1, which is being upgraded, lost disks, bad links and wrong clocks, while users work in all seven applications, tasks run under all five verification strategies and agents summarize threads.",
+		About:   "The main job: partitions, crashes, Byzantine nodes and version skew at once. It has three spaces, twelve Byzantine strategies, the real node of the newest release, two old node releases, of which one is being upgraded, lost disks, bad links and wrong clocks, while users work in all seven applications, tasks run under all five verification strategies and agents summarize threads.",
 		Network: Network{Kind: "regions", Jitter: 0.2, Loss: 0.005, Bandwidth: true, Congestion: true},
 		Spaces:  []string{"project", "guild", "town"},
 		Waive:   []Waiver{{Checker: "evidence", Why: "with a single equivocator, faults may hide every fork"}},
@@ -47,8 +50,8 @@ func allAtOnce() Scenario {
 		{Name: "authors", Share: 0.2, Role: "member", Device: "laptop"},
 		{Name: "lenders", Count: 12, Role: "member", Device: "desktop"},
 		{Name: "old", Share: 0.174, Kernel: 1, Role: "member", Device: "phone"},
-		{Name: "deployed", Share: 0.02, Build: firstRelease, Role: "member"},
-		{Name: "recent", Share: 0.006, Build: secondRelease, Role: "member"}, // a fifth of the hosts are old, deployed or recent
+		{Name: "deployed", Share: 0.02, Kernel: 3, Role: "member"},                    // their upgrade migrates the disk
+		{Name: "recent", Share: 0.006, Build: released.Newest().Name, Role: "member"}, // a fifth of the hosts are old, deployed or recent
 		byzantineShare("equivocators", "member", 0.02, &byzantine.Equivocator{}),
 		byzantineShare("forgers", "", 0.03, &byzantine.Forger{Every: 16}),
 		byzantineShare("trespassers", "", 0.02, &byzantine.Trespasser{Gap: 8 * time.Second}),

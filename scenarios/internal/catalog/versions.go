@@ -17,7 +17,7 @@ func versionsTopic() Topic {
 		newestOnly(pagedBoot()),
 		newestOnly(migrationCrash()), newestOnly(rollback()), newestOnly(twoReleasesBehind()), newestOnly(windowCloses()), newestOnly(newerDisk()),
 		newestOnly(oldRelays()), newestOnly(oldBeacon()), newestOnly(upgradePartition()),
-		newestOnly(oldRelease()),
+		newestOnly(oldRelease()), newestOnly(allReleases()),
 	}}
 }
 

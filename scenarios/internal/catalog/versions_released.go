@@ -1,19 +1,20 @@
 package catalog
 
 import (
+	"slices"
 	"strconv"
+	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/released"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// The released nodes, which are embedded.
-const (
-	firstRelease  = "v0.1" // it speaks protocol 3, and writes disk format 1
-	secondRelease = "v0.2" // it speaks protocol 4, and has the seven applications
-)
+// firstRelease is the oldest embedded node, and so the one that differs most from this build's.
+const firstRelease = released.V01
 
 // thisBuild names the newest node release, where a scenario takes the name of a build.
 var thisBuild = strconv.Itoa(wire.Newest)
@@ -44,5 +45,37 @@ func oldRelease() Scenario {
 		{Spec: &fault.TabCrashSpec{Who: fault.Who{Share: 0.25}, When: between(4*time.Second, 14*time.Second), Restart: again}},
 		{Spec: &fault.PowerLossSpec{Who: fault.Who{Share: 0.25}, When: between(10*time.Second, 14*time.Second), Restart: again}},
 	}
+	return s
+}
+
+// allReleases has two groups for each release: one stays with it, and the other takes part in a rollout of this build.
+// It covers VER-4.
+func allReleases() Scenario {
+	s := shortBase("all-releases", "The real nodes of all releases share a space with this build's. Their users chat, compute and work in the applications, through a partition, crashes and a rollout.")
+	s.Nodes, s.Waive = 4+3*len(released.All()), nil
+	s.Groups = []Group{{Name: "owners", Count: 1, Role: "owner"}, {Name: "people", Role: "member", Device: "laptop"}}
+	staying := []string{"people"}
+	var deployed []string
+	for _, r := range released.All() {
+		name := strings.ReplaceAll(r.Name, ".", "-")
+		staying = append(staying, name)
+		deployed = append(deployed, name+"-deployed")
+		s.Groups = append(s.Groups,
+			Group{Name: name, Count: 2, Build: r.Name, Role: "member", Device: "laptop"},
+			Group{Name: name + "-deployed", Count: 1, Build: r.Name, Role: "member"})
+	}
+	everyone := slices.Concat([]string{"owners"}, staying, deployed)
+	s.Work = []Work{
+		{Spec: &workload.Chat{Groups: everyone, Operations: 60, Channels: 2}},
+		{Spec: &workload.Apps{Groups: everyone, Apps: sevenApps(), Operations: 100}},
+		{Spec: &workload.Compute{Lenders: staying, Givers: staying, Tasks: 4}},
+	}
+	again := restart(500*time.Millisecond, 2*time.Second)
+	s.Faults = []Fault{
+		{Spec: &fault.PartitionSpec{Who: fault.Who{Share: 0.4}, When: between(5*time.Second, 10*time.Second)}},
+		{Spec: &fault.PowerLossSpec{Who: fault.Who{Share: 0.25}, When: between(4*time.Second, 12*time.Second), Restart: again}},
+		restarts(14*time.Second, 18*time.Second, 1, deployed...),
+	}
+	s.Rollout = &spec.Rollout{Groups: deployed, Check: time.Second, Publish: []publication{{At: time.Second, Release: thisBuild}}}
 	return s
 }

@@ -131,6 +131,7 @@ Exit codes: 0 pass; 1 fail; 2 vacuous, unknown or invalid; 3 usage or setup erro
 		guarded(newExplain(), explainOutputs), newTwice(), newDevices(), newModels(), newVersion(), newGPUWorker())
 	root.AddCommand(newNew(), newCheck(), newSchema(), newCompile(), newIngest(), withVerbose(newVerify()))
 	root.AddCommand(tools()...)
+	groupCommands(root)
 	addAllowExec(root)
 	addCompletions(root)
 	useTypedValues(root)

@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -104,15 +105,39 @@ func (p *printer) summary(r *results.Record) {
 
 // excused prints the violations that the scenario waives, and those of known defects.
 func (p *printer) excused(r *results.Record) {
+	var known []results.KnownDefect
 	for _, v := range r.Verdicts {
 		for _, line := range v.Excuses() {
 			p.row("  waived  ", line)
 		}
-		for _, k := range v.Known {
+		known = append(known, v.Known...)
+	}
+	if p.verbose {
+		for _, k := range known {
 			p.row("  known   ", k.String())
 		}
+	} else if len(known) > 0 {
+		p.row("  known   ", knownSummary(known))
 	}
 }
+
+// knownSummary counts in one line the known defects that a run has shown.
+func knownSummary(known []results.KnownDefect) string {
+	violations := 0
+	defects, builds := map[string]bool{}, map[string]bool{}
+	for _, k := range known {
+		violations += k.Count
+		defects[k.Defect] = true
+		builds[k.Build] = true
+	}
+	whose := strings.Join(slices.Sorted(maps.Keys(builds)), ", ")
+	if len(builds) > maxNamedBuilds {
+		whose = plural(len(builds), "old release")
+	}
+	return fmt.Sprintf("%s by %s of %s; -v lists them", plural(violations, "violation"), plural(len(defects), "known defect"), whose)
+}
+
+const maxNamedBuilds = 3
 
 // extent says how much a checker checked. If it has topics, that includes how many of them had a case.
 func extent(v results.Verdict) string {

@@ -191,3 +191,19 @@ func TestVerboseFlag(t *testing.T) {
 		t.Errorf("replay:\n%s\nreplay -v:\n%s", brief, full)
 	}
 }
+
+func TestKnownDefectsTakeOneLine(t *testing.T) {
+	r := mainJobRecord()
+	lines := strings.Count(printed(r, false), "\n")
+	r.Verdicts[0].Known = []results.KnownDefect{{Build: "v0.2", Defect: "a", What: "lists ghosts", Count: 1000}, {Build: "v0.1", Defect: "b", Count: 2}}
+	r.Verdicts[1].Known = []results.KnownDefect{{Build: "v0.1", Defect: "b", Count: 3}}
+	const want = "  known   1,005 violations by 2 known defects of v0.1, v0.2; -v lists them\n"
+	text := printed(r, false)
+	if !strings.Contains(text, want) || strings.Count(text, "\n") != lines+1 {
+		t.Errorf("want one more line, %q:\n%s", want, text)
+	}
+	text = printed(r, true)
+	if strings.Count(text, "  known   ") != 3 || !strings.Contains(text, "v0.2 lists ghosts") {
+		t.Errorf("-v must describe each defect:\n%s", text)
+	}
+}

@@ -10,14 +10,17 @@ SAMPLE ?= 200
 SYSTEMS = linux-arm64 darwin-arm64 windows-amd64
 DATA  = $(or $(LGOS_DATA),../shared/data)
 
-# Without paths in the compiled packages, every checkout and every copy that a test builds share Go's build cache.
-export GOFLAGS := $(filter-out -trimpath,$(shell go env GOFLAGS)) -trimpath
+# Without paths in the compiled packages, every checkout and every copy that a test builds share Go's build cache. Without
+# debug information, they compile and link faster. Commands that compile the node repeat these flags; see internal/gobuild.
+FAST_FLAGS = -trimpath -gcflags=all=-dwarf=false
+export GOFLAGS := $(filter-out $(FAST_FLAGS),$(shell go env GOFLAGS)) $(FAST_FLAGS)
 
-.PHONY: help run live web external compare quick test test-all check check-format check-bench dist cross cross-js cross-wasip1 cross-386 cross-nocgo $(SYSTEMS:%=cross-%) sweep twice soak mutants coverage operators fuzz bench report setup build clean
+.PHONY: help run live web external compare quick test test-all check check-format check-bench dist cross cross-js cross-wasip1 cross-386 cross-nocgo $(SYSTEMS:%=cross-%) sweep twice soak mutants coverage operators fuzz bench report setup build lean clean
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "  make %-9s %s\n", $$1, $$2 }'
 	@echo '  GPU=off leaves out what needs a Vulkan driver or ONNX Runtime, and BROWSER=off what needs Chromium'
+	@echo '  DEBUG=1 builds the command for a debugger'
 
 run: ## simulate all-at-once at NODES=1000 and leave a report in results/runs/latest
 	@scripts/setup.sh --soft
@@ -36,7 +39,8 @@ external: ## build the adapter for JavaScript nodes, and the GUN and Yjs example
 compare: build external ## run one workload with the same faults on LGOS, GUN and Yjs, without and with clock jumps
 	cd scenarios/examples/external && for scenario in compare.yaml compare-clocks.yaml; do $(CURDIR)/$(SIM) compare $$scenario gun.yaml yjs.yaml --seeds 1..3 --allow-exec || exit; echo; done
 
-quick test test-all mutants: export GOGC ?= 400
+# The compiler then spends less time on collecting garbage.
+build lean web dist quick test test-all mutants: export GOGC ?= 400
 
 quick: ## for use while editing, about 2 minutes: gofmt, eight scenarios, and the unit tests of the node, checkers and engine
 	@scripts/test.sh quick
@@ -50,8 +54,18 @@ test-all: ## make test with the slow tests, every digest, every build, every mut
 # The commit is stamped here too, for go build leaves it out under -buildvcs=false.
 STAMP = $(shell c=$$(git rev-parse HEAD 2>/dev/null) && { [ -z "$$(git status --porcelain)" ] || c=$$c-dirty; echo $$c; })
 
-build:
-	go build -ldflags '-X github.com/lifegraph-os/lgos-sim/scenarios.Commit=$(STAMP)' -o $(SIM) ./cmd/lgos-sim
+ifeq ($(DEBUG),1)
+BUILD_FLAGS = -trimpath=false -gcflags='all=-N -l'
+else
+STRIP = -s -w
+endif
+BUILD_FLAGS += -ldflags '$(STRIP) -X github.com/lifegraph-os/lgos-sim/scenarios.Commit=$(STAMP)'
+
+build: ## build bin/lgos-sim
+	@scripts/build.sh $(SIM) $(BUILD_FLAGS)
+
+lean: ## after an edit of the node: build bin/lgos-sim-lean, which runs, replays and explains on the CPU
+	@scripts/build.sh $(SIM)-lean -tags lean,nogpu $(BUILD_FLAGS)
 
 setup: ## install a Vulkan driver, ONNX Runtime, the embedding model, Chromium and playwright-core, or print how
 	@scripts/setup.sh

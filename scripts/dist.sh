@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Builds dist/lgos-sim-VERSION-OS-ARCH.tar.gz for this machine, and its checksum file. The archive holds one folder with the
-# binary, the page (web/), ONNX Runtime, a systemd unit and the manual. VERSION is the commit's tag, or the start of its hash.
+# binary, the page (web/), ONNX Runtime, a systemd unit, the example scenarios and the manual.
+# VERSION is the commit's tag, or the start of its hash.
 #   GPU=off   leaves ONNX Runtime out
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -16,12 +17,15 @@ name=lgos-sim-${version//\//-}-$target
 temp=$(mktemp -d)
 trap 'rm -rf "$temp"' EXIT
 mkdir "$temp/$name"
-go build -ldflags "-X github.com/lifegraph-os/lgos-sim/scenarios.Commit=$commit" -o "$temp/$name/" ./cmd/lgos-sim
+go build -ldflags "-w -X github.com/lifegraph-os/lgos-sim/scenarios.Commit=$commit" -o "$temp/$name/" ./cmd/lgos-sim
 scripts/web.sh
 cp -R bin/web "$temp/$name/"
 rm -rf "$temp/$name/web/update" # releases that were published from this checkout
 cp README.md scripts/lgos.service "$temp/$name/"
 [ ! -d docs ] || cp -R docs "$temp/$name/"
+mkdir "$temp/$name/scenarios"
+cp -R scenarios/examples "$temp/$name/scenarios/" # under the path that the manual names
+rm -rf "$temp/$name/scenarios/examples/external/dist" # what make external has built holds others' packages
 
 # Only a native build with cgo can load this machine's library.
 library=third_party/ort/libonnxruntime.so.1

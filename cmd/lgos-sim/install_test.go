@@ -21,12 +21,25 @@ func TestVersionFlag(t *testing.T) {
 // TestFallbackIsReportedOnce relies on test binaries never getting a GPU worker.
 func TestFallbackIsReportedOnce(t *testing.T) {
 	dir := t.TempDir()
-	text := must(t, "run", "calm-day", "--seeds", "1..2", "--nodes", "12", "--set", "duration=8s", "--device", "auto", "--out", dir)
+	text := must(t, "run", "lying-workers", "--seeds", "1..2", "--nodes", "24", "--device", "auto", "--out", dir)
 	if strings.Count(text, "note    no usable GPU: falling back to the CPU; lgos-sim devices shows what is missing\n") != 1 {
 		t.Errorf("want one note:\n%s", text)
 	}
-	if r, err := results.Load(filepath.Join(dir, "calm-day-1")); err != nil || !strings.Contains(r.Device.Note, "no WebGPU") {
+	if r, err := results.Load(filepath.Join(dir, "lying-workers-1")); err != nil || !strings.Contains(r.Device.Note, "no WebGPU") {
 		t.Errorf("the record does not keep the reason (%v)", err)
+	}
+}
+
+// TestRunWithoutJobsOpensNoDevice relies on the same: an attempt would leave a note.
+func TestRunWithoutJobsOpensNoDevice(t *testing.T) {
+	dir := t.TempDir()
+	must(t, "run", "calm-day", "--nodes", "12", "--set", "duration=8s", "--device", "auto", "--out", dir)
+	r, err := results.Load(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r.Device.Note != "" || r.Device.Name != device.CPU {
+		t.Errorf("want the CPU without a note, got %+v", r.Device)
 	}
 }
 
@@ -92,6 +105,7 @@ func TestDistScript(t *testing.T) {
 		writeScripts(t, root, map[string]string{
 			"scripts/dist.sh": string(script), "scripts/setup.sh": fmt.Sprintf("#!/bin/sh\nexit %d", c.setupExit),
 			"scripts/web.sh": "#!/bin/sh\nmkdir bin/web && : >bin/web/index.html", "README.md": "", "scripts/lgos.service": "",
+			"scenarios/examples/chat.yaml": "", "scenarios/examples/external/dist/gun.js": "",
 			"docs/guide/install.md": "", "third_party/ort/libonnxruntime.so.1": "",
 			"bin/git": "#!/bin/sh\ncase $1 in rev-parse) echo 0123456789abcdef ;; describe) exit 1 ;; esac",
 			"bin/go":  "#!/bin/sh\ncase $2 in *OS) echo linux ;; *ARCH) echo amd64 ;; CGO*) echo 1 ;; *) echo \"$3\" >\"$5/lgos-sim\" ;; esac",
@@ -102,6 +116,7 @@ func TestDistScript(t *testing.T) {
 		out, err := cmd.CombinedOutput()
 		for text, want := range map[string]bool{
 			"dist/" + name + ".tar.gz": true, name + "/docs/guide/install.md": true, "scenarios.Commit=0123456789abcdef\n": true,
+			name + "/scenarios/examples/chat.yaml": true, "gun.js": false,
 			name + "/web/index.html": true, name + "/libonnxruntime.so.1": c.library, "has no ONNX Runtime": !c.library,
 		} {
 			if err != nil || strings.Contains(string(out), text) != want {

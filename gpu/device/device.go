@@ -67,7 +67,7 @@ type Options struct {
 }
 
 // ErrNotBuilt means that this build does not support the requested kind of device.
-var ErrNotBuilt = errors.New("this build has no WebGPU and no ONNX Runtime: they need cgo (CGO_ENABLED=1) on linux or darwin, amd64 or arm64")
+var ErrNotBuilt = errors.New("this build has no WebGPU and no ONNX Runtime: they need cgo (CGO_ENABLED=1) on linux or darwin, amd64 or arm64, and no tag nogpu")
 
 // Open opens and self-tests the devices of a kind:
 //   - "cpu" is the CPU alone.

@@ -4,11 +4,11 @@ import (
 	"bytes"
 	"context"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/gobuild"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
@@ -39,7 +39,7 @@ func BuildRevision(ctx context.Context, revision, dir string) (binary, commit st
 	if scenarios.Build().Cgo {
 		cgo = "CGO_ENABLED=1"
 	}
-	build := exec.CommandContext(ctx, "go", "build", "-buildvcs=false", "-ldflags", "-X github.com/lifegraph-os/lgos-sim/scenarios.Commit="+commit, "-o", binary, "./cmd/lgos-sim")
-	build.Dir, build.Env = tree, append(os.Environ(), cgo)
+	build := exec.CommandContext(ctx, "go", "build", "-buildvcs=false", "-ldflags", "-w -X github.com/lifegraph-os/lgos-sim/scenarios.Commit="+commit, "-o", binary, "./cmd/lgos-sim")
+	build.Dir, build.Env = tree, append(gobuild.Env(), cgo)
 	return binary, commit, do(build)
 }

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/gobuild"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/catalog"
 )
@@ -65,8 +66,15 @@ func (w *mutantBuilder) suiting(list ...Mutant) *mutantBuilder {
 // Lean is the build tag for a command that can run, replay and explain, but has no search, benchmark or server tools.
 const Lean = "lean"
 
+// noGPU is the build tag that leaves out WebGPU and ONNX Runtime. Turning cgo off does too, but then all that imports package
+// net misses the cache of the full build.
+const noGPU = "nogpu"
+
 // build builds the command with some files replaced. why is the compiler's output if it does not compile.
 func (w *mutantBuilder) build(binary, name string, files map[string][]byte, tags ...string) (why string, err error) {
+	if !w.cgo {
+		tags = append(slices.Clone(tags), noGPU)
+	}
 	return w.compile(binary, files, "build", "./cmd/lgos-sim", "-tags", strings.Join(tags, ","), "-ldflags", "-s -w -X github.com/lifegraph-os/lgos-sim/scenarios.Mutant="+name)
 }
 
@@ -128,7 +136,7 @@ func (w *mutantBuilder) compile(binary string, files map[string][]byte, verb, pk
 // goCommand returns the go command, as it runs for this builder's binaries.
 func (w *mutantBuilder) goCommand(args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(w.ctx, "go", args...)
-	cmd.Dir, cmd.Env = w.root, append(os.Environ(), "CGO_ENABLED=0")
+	cmd.Dir, cmd.Env = w.root, gobuild.Env()
 	if w.cgo {
 		cmd.Env = append(cmd.Env, "CGO_ENABLED=1")
 	}

@@ -41,8 +41,7 @@ func (w *mutantBuilder) open(dir string) (*sourcePackage, error) {
 	if len(files) == 0 {
 		return nil, fmt.Errorf("package %q: there are no Go files in %s of the module", dir, p.dir)
 	}
-	cmd := exec.CommandContext(w.ctx, "go", "list", "-export", "-deps", "-json=ImportPath,Export,GoFiles", "./"+p.dir)
-	cmd.Dir, cmd.Env = w.root, append(os.Environ(), "CGO_ENABLED=0")
+	cmd := w.goCommand("list", "-export", "-deps", "-json=ImportPath,Export,GoFiles", "./"+p.dir)
 	out, err := cmd.Output()
 	if err != nil {
 		var failed *exec.ExitError

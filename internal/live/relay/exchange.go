@@ -9,6 +9,8 @@ import (
 	"net/netip"
 	"sync"
 	"time"
+
+	"github.com/pion/turn/v5"
 )
 
 // The relayed addresses have ports from this range. They are numbers only: no socket is bound to them.
@@ -35,11 +37,15 @@ func newExchange(ip netip.Addr) *exchange {
 
 func (e *exchange) Validate() error { return nil }
 
-func (e *exchange) AllocateConn(string, int) (net.Conn, net.Addr, error) {
+func (e *exchange) AllocateConn(turn.AllocateConnConfig) (net.Conn, error) {
+	return nil, errors.ErrUnsupported
+}
+
+func (e *exchange) AllocateListener(turn.AllocateListenerConfig) (net.Listener, net.Addr, error) {
 	return nil, nil, errors.ErrUnsupported
 }
 
-func (e *exchange) AllocatePacketConn(string, int) (net.PacketConn, net.Addr, error) {
+func (e *exchange) AllocatePacketConn(turn.AllocateListenerConfig) (net.PacketConn, net.Addr, error) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	for range portCount {

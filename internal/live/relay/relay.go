@@ -5,6 +5,9 @@
 package relay
 
 import (
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/base64"
 	"errors"
 	"fmt"
 	"io"
@@ -17,11 +20,12 @@ import (
 	"time"
 
 	"github.com/pion/logging"
-	"github.com/pion/turn/v4"
+	"github.com/pion/stun/v4"
+	"github.com/pion/turn/v5"
 	"golang.org/x/net/netutil"
 )
 
-// Lifetime is how long credentials are valid. A tab renews its own three times as often.
+// Lifetime is how long credentials can create allocations. A tab renews its own three times as often.
 const Lifetime = time.Hour
 
 const (
@@ -30,6 +34,8 @@ const (
 	maxPerUser  = 256 // allocations; a peer connection takes one for each transport and local address
 	maxTCPConns = 4096
 	portTries   = 8 // for a free port that UDP and TCP both have
+
+	permissionTimeout = 5 * time.Minute // as in RFC 8656
 )
 
 // Options says where to listen, and for whom to relay.
@@ -58,22 +64,20 @@ func Start(o Options) (*Relay, error) {
 		return nil, err
 	}
 	r := &Relay{options: o, port: packets.LocalAddr().(*net.UDPAddr).Port, allocations: map[string]int{}}
-	r.streams = newStreams(netutil.LimitListener(listener, maxTCPConns))
+	local := netip.AddrPortFrom(o.IP, uint16(r.port))
+	r.streams = newStreams(netutil.LimitListener(listener, maxTCPConns), local)
 	silent := &logging.DefaultLoggerFactory{Writer: io.Discard}
-	checkPassword := turn.LongTermTURNRESTAuthHandler(string(o.Secret), silent.NewLogger("turn"))
 	ports := newExchange(o.IP)
 	r.server, err = turn.NewServer(turn.ServerConfig{
 		Realm: realm, LoggerFactory: silent,
-		PacketConnConfigs: []turn.PacketConnConfig{{PacketConn: packets, RelayAddressGenerator: ports}},
+		PacketConnConfigs: []turn.PacketConnConfig{{PacketConn: datagrams{packets, local}, RelayAddressGenerator: ports}},
 		ListenerConfigs:   []turn.ListenerConfig{{Listener: r.streams, RelayAddressGenerator: ports}},
-		AuthHandler: func(username, realm string, from net.Addr) ([]byte, bool) {
-			key, current := checkPassword(username, realm, from)
-			return key, current && o.Allowed(userOf(username))
-		},
-		QuotaHandler: func(username, _ string, _ net.Addr) bool { return r.count(username, 0) < maxPerUser },
+		PermissionTimeout: permissionTimeout,
+		AuthHandler:       r.authenticate,
+		QuotaHandler:      func(user, _ string, _ net.Addr) bool { return r.count(user, 0) < maxPerUser },
 		EventHandler: turn.EventHandler{
-			OnAllocationCreated: func(_, _ net.Addr, _, username, _ string, _ net.Addr, _ int) { r.count(username, 1) },
-			OnAllocationDeleted: func(_, _ net.Addr, _, username, _ string) { r.count(username, -1) },
+			OnAllocationCreated: func(_, _ net.Addr, _, user, _ string, _ net.Addr, _ int) { r.count(user, 1) },
+			OnAllocationDeleted: func(_, _ net.Addr, _, user, _ string) { r.count(user, -1) },
 		},
 	})
 	if err != nil {
@@ -102,17 +106,38 @@ func listen(at netip.AddrPort) (packets net.PacketConn, listener net.Listener, e
 	return nil, nil, err
 }
 
-// userOf returns the user in a name of the form EXPIRY:USER.
-func userOf(username string) string {
-	_, user, _ := strings.Cut(username, ":")
-	return user
+// datagrams is the relay's UDP socket.
+type datagrams struct {
+	net.PacketConn
+	local netip.AddrPort
+}
+
+// LocalAddr has the IP of the relayed addresses. pion permits a client only peers of this address's family, and a client
+// may have come over the other.
+func (d datagrams) LocalAddr() net.Addr { return net.UDPAddrFromAddrPort(d.local) }
+
+// authenticate returns the user in a name of the form EXPIRY:USER, and the key that must have signed the request. The expiry
+// applies only to new allocations, since a client cannot change the credentials of one that it has.
+func (r *Relay) authenticate(request *turn.RequestAttributes) (user string, key []byte, ok bool) {
+	seconds, user, _ := strings.Cut(request.Username, ":")
+	expiry, err := strconv.ParseInt(seconds, 10, 64)
+	expired := request.Method == stun.MethodAllocate && expiry < time.Now().Unix()
+	if err != nil || expired || !r.options.Allowed(user) {
+		return "", nil, false
+	}
+	return user, turn.GenerateAuthKey(request.Username, request.Realm, r.password(request.Username)), true
+}
+
+func (r *Relay) password(name string) string {
+	mac := hmac.New(sha256.New, r.options.Secret)
+	mac.Write([]byte(name))
+	return base64.StdEncoding.EncodeToString(mac.Sum(nil))
 }
 
 // count adds to a user's number of allocations, and returns the sum.
-func (r *Relay) count(username string, change int) int {
+func (r *Relay) count(user string, change int) int {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	user := userOf(username)
 	sum := r.allocations[user] + change
 	r.allocations[user] = sum
 	if sum == 0 {
@@ -128,7 +153,8 @@ func (r *Relay) Port() int { return r.port }
 func (r *Relay) ICEServers(host, user string) []string { return r.iceServers(host, user, Lifetime) }
 
 func (r *Relay) iceServers(host, user string, lifetime time.Duration) []string {
-	name, password, _ := turn.GenerateLongTermTURNRESTCredentials(string(r.options.Secret), user, lifetime) // an HMAC cannot fail
+	name := fmt.Sprintf("%d:%s", time.Now().Add(lifetime).Unix(), user)
+	password := r.password(name)
 	base := fmt.Sprintf("turn:%s:%s@%s", url.QueryEscape(name), url.QueryEscape(password), net.JoinHostPort(host, strconv.Itoa(r.port)))
 	return []string{base + "?transport=udp", base + "?transport=tcp"}
 }

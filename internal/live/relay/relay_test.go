@@ -3,6 +3,7 @@
 package relay
 
 import (
+	"fmt"
 	"io"
 	"net"
 	"net/netip"
@@ -13,7 +14,7 @@ import (
 	"time"
 
 	"github.com/pion/logging"
-	"github.com/pion/turn/v4"
+	"github.com/pion/turn/v4" // the client that a beacon has, through pion/ice
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 )
@@ -26,8 +27,12 @@ func check(t *testing.T, err error) {
 }
 
 func start(t *testing.T, allowed func(string) bool) *Relay {
+	return startWithIP(t, "127.0.0.1", allowed)
+}
+
+func startWithIP(t *testing.T, relayed string, allowed func(string) bool) *Relay {
 	at := netip.MustParseAddrPort("127.0.0.1:0")
-	r, err := Start(Options{Listen: at, IP: at.Addr(), Secret: []byte("secret"), Allowed: allowed})
+	r, err := Start(Options{Listen: at, IP: netip.MustParseAddr(relayed), Secret: []byte("secret"), Allowed: allowed})
 	check(t, err)
 	t.Cleanup(func() { r.Close() })
 	return r
@@ -111,7 +116,7 @@ func TestRefusals(t *testing.T) {
 	}
 	conn, err := allocate(t, valid)
 	check(t, err)
-	r.count("0:ann", maxPerUser-1)
+	r.count("ann", maxPerUser-1)
 	_, err = allocate(t, valid)
 	if err == nil {
 		t.Error("the relay has allocated beyond a user's limit")
@@ -120,5 +125,62 @@ func TestRefusals(t *testing.T) {
 	_, err = conn.WriteTo([]byte("hello"), conn.LocalAddr())
 	if err == nil {
 		t.Error("a removed user has got a permission")
+	}
+}
+
+func TestOversizedFrameEndsItsConnection(t *testing.T) {
+	r := start(t, func(string) bool { return true })
+	for name, header := range map[string][]byte{ // each frame has 65,536 bytes, which is 0 in 16 bits
+		"channel data":        {0x40, 0x00, 0xff, 0xfc},
+		"padded channel data": {0x40, 0x00, 0xff, 0xf9},
+		"STUN":                {0x00, 0x01, 0xff, 0xec, 0x21, 0x12, 0xa4, 0x42},
+	} {
+		conn, err := net.Dial("tcp", fmt.Sprintf("127.0.0.1:%d", r.Port()))
+		check(t, err)
+		defer conn.Close()
+		_, err = conn.Write(append(header, make([]byte, 20)...))
+		check(t, err)
+		check(t, conn.(*net.TCPConn).CloseWrite())
+		check(t, conn.SetReadDeadline(time.Now().Add(time.Minute)))
+		_, err = io.ReadAll(conn)
+		if os.IsTimeout(err) {
+			t.Fatalf("%s: the relay keeps the connection after its client has left", name)
+		}
+	}
+}
+
+func TestAllocationOutlivesItsCredentials(t *testing.T) {
+	var removed atomic.Bool
+	r := start(t, func(string) bool { return !removed.Load() })
+	var iceServer string
+	var conn net.PacketConn
+	for lifetime := time.Second; conn == nil; lifetime *= 2 { // a busy machine may need longer ones
+		iceServer = r.iceServers("127.0.0.1", "ann", lifetime)[0]
+		allocated, err := allocate(t, iceServer)
+		if err != nil && lifetime < time.Minute {
+			continue
+		}
+		check(t, err)
+		conn = allocated
+		time.Sleep(lifetime + time.Second)
+	}
+	_, err := allocate(t, iceServer)
+	if err == nil {
+		t.Error("the relay has allocated for expired credentials")
+	}
+	exchangeWith(t, conn, conn)
+	removed.Store(true)
+	_, err = conn.WriteTo([]byte("hello"), &net.UDPAddr{IP: net.IPv4(127, 0, 0, 2), Port: firstPort})
+	if err == nil {
+		t.Error("a removed user has got a permission")
+	}
+}
+
+func TestClientOfAnotherAddressFamily(t *testing.T) {
+	r := startWithIP(t, "::1", func(string) bool { return true })
+	for _, iceServer := range r.ICEServers("127.0.0.1", "ann") {
+		conn, err := allocate(t, iceServer)
+		check(t, err)
+		exchangeWith(t, conn, conn)
 	}
 }

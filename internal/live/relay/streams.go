@@ -4,6 +4,7 @@ package relay
 
 import (
 	"net"
+	"net/netip"
 	"sync"
 	"time"
 )
@@ -18,12 +19,15 @@ const (
 // streams is the relay's TCP listener. pion neither times its connections out nor closes them when it stops.
 type streams struct {
 	net.Listener
+	local netip.AddrPort
 
 	mu   sync.Mutex
 	open map[*stream]bool
 }
 
-func newStreams(l net.Listener) *streams { return &streams{Listener: l, open: map[*stream]bool{}} }
+func newStreams(l net.Listener, local netip.AddrPort) *streams {
+	return &streams{Listener: l, local: local, open: map[*stream]bool{}}
+}
 
 func (l *streams) Accept() (net.Conn, error) {
 	conn, err := l.Listener.Accept()
@@ -49,6 +53,9 @@ type stream struct {
 	net.Conn
 	owner *streams
 }
+
+// LocalAddr has the IP of the relayed addresses; see datagrams.LocalAddr.
+func (s *stream) LocalAddr() net.Addr { return net.TCPAddrFromAddrPort(s.owner.local) }
 
 func (s *stream) Read(b []byte) (int, error) {
 	s.SetReadDeadline(time.Now().Add(idleTimeout))

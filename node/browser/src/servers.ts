@@ -3,7 +3,7 @@
 import type { Profile, StoredSpace } from "./profile.ts";
 import { type Admission, checkAdmission, type Member, post, Refused, type Server, serversOf, sleep } from "./protocol.ts";
 
-/** A third of the time for which a relay's credentials are valid. */
+/** A third of the time for which a relay's credentials open new connections. */
 const refreshMs = 20 * 60_000;
 
 /** After a failure. A server that has just restarted may limit the rate at which all its tabs ask. */

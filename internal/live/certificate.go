@@ -13,13 +13,15 @@ import (
 	"time"
 )
 
-// certificate is a TLS certificate that is read again when its files change, so that a renewal needs no restart.
+// certificate is a TLS certificate whose files are read at every handshake, so that a renewal needs no restart. Their
+// modification times would show neither a new owner nor a copy that keeps them.
 type certificate struct {
 	options *Options
 
-	mu       sync.Mutex
-	pair     *tls.Certificate
-	modified [2]time.Time // of the files, when they were last read
+	mu         sync.Mutex
+	pair       *tls.Certificate
+	chain, key []byte // the contents from which pair was parsed
+	problem    string // the last one logged; empty while the files are usable
 }
 
 // openCertificate returns nil if the options name none.
@@ -31,23 +33,22 @@ func openCertificate(o *Options) (*certificate, error) {
 		return nil, errors.New("--tls-cert and --tls-key need each other")
 	}
 	c := &certificate{options: o}
-	c.modified = c.modificationTimes()
 	return c, c.read()
-}
-
-func (c *certificate) modificationTimes() (times [2]time.Time) {
-	for i, path := range []string{c.options.TLSCert, c.options.TLSKey} {
-		info, err := os.Stat(path)
-		if err == nil {
-			times[i] = info.ModTime()
-		}
-	}
-	return times
 }
 
 func (c *certificate) read() error {
 	o := c.options
-	pair, err := loadKeyPair(o.TLSCert, o.TLSKey)
+	chain, chainErr := os.ReadFile(o.TLSCert)
+	key, keyErr := os.ReadFile(o.TLSKey)
+	err := cmp.Or(chainErr, keyErr)
+	if err != nil {
+		return fmt.Errorf("%w: --tls-cert and --tls-key must name a certificate chain and its key in PEM, which the server's user can read", err)
+	}
+	if c.pair != nil && bytes.Equal(chain, c.chain) && bytes.Equal(key, c.key) {
+		return nil
+	}
+	mark := []byte("\ufeff") // a byte order mark would hide a file's first block
+	pair, err := tls.X509KeyPair(bytes.TrimPrefix(chain, mark), bytes.TrimPrefix(key, mark))
 	if err != nil {
 		return fmt.Errorf("--tls-cert %s and --tls-key %s are not a certificate chain and its key in PEM: %w", o.TLSCert, o.TLSKey, err)
 	}
@@ -55,32 +56,23 @@ func (c *certificate) read() error {
 		o.log(fmt.Sprintf("the certificate in %s expired on %s, and browsers will refuse it", o.TLSCert, pair.Leaf.NotAfter.Format(time.DateOnly)))
 	}
 	c.pair = &pair
+	c.chain = chain
+	c.key = key
 	return nil
-}
-
-// loadKeyPair is tls.LoadX509KeyPair for files that may begin with a byte order mark, which would hide their first block.
-func loadKeyPair(certFile, keyFile string) (tls.Certificate, error) {
-	chain, chainErr := os.ReadFile(certFile)
-	key, keyErr := os.ReadFile(keyFile)
-	if chainErr != nil || keyErr != nil {
-		return tls.Certificate{}, cmp.Or(chainErr, keyErr)
-	}
-	mark := []byte("\ufeff")
-	return tls.X509KeyPair(bytes.TrimPrefix(chain, mark), bytes.TrimPrefix(key, mark))
 }
 
 // current returns the newest certificate that could be read. During a renewal the two files may not match for a moment.
 func (c *certificate) current(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	modified := c.modificationTimes()
-	if modified == c.modified {
-		return c.pair, nil
-	}
-	c.modified = modified
 	err := c.read()
-	if err != nil {
-		c.options.log(err.Error() + "; the earlier certificate stays in use")
+	switch {
+	case err == nil && c.problem != "":
+		c.problem = ""
+		c.options.log(fmt.Sprintf("the certificate in %s is now in use", c.options.TLSCert))
+	case err != nil && err.Error() != c.problem:
+		c.problem = err.Error()
+		c.options.log(c.problem + "; the earlier certificate stays in use")
 	}
 	return c.pair, nil
 }

@@ -75,6 +75,43 @@ func TestTLSAndHealth(t *testing.T) {
 	}
 }
 
+// TestRenewalWithSameTimes repairs a key as chown does, without a new modification time.
+func TestRenewalWithSameTimes(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	o := Options{TLSCert: filepath.Join(dir, "cert.pem"), TLSKey: filepath.Join(dir, "key.pem")}
+	var logged []string
+	o.Log = func(line string) { logged = append(logged, line) }
+	renewed := time.Now()
+	writeCertificate(t, &o, "first.test", renewed.Add(-time.Hour))
+	c, err := openCertificate(&o)
+	check(t, err)
+	expectServed := func(want string) {
+		t.Helper()
+		pair, err := c.current(nil)
+		check(t, err)
+		if pair.Leaf.DNSNames[0] != want {
+			t.Errorf("the certificate is for %s, want %s", pair.Leaf.DNSNames[0], want)
+		}
+	}
+
+	writeCertificate(t, &o, "second.test", renewed)
+	check(t, os.Rename(o.TLSKey, o.TLSKey+".new"))
+	check(t, os.Mkdir(o.TLSKey, 0o700)) // not even root can read it
+	check(t, os.Chtimes(o.TLSKey, renewed, renewed))
+	expectServed("first.test")
+	expectServed("first.test")
+	if len(logged) != 1 || !strings.Contains(logged[0], o.TLSKey) {
+		t.Errorf("the log has %q, want one line that names the key", logged)
+	}
+	check(t, os.Remove(o.TLSKey))
+	check(t, os.Rename(o.TLSKey+".new", o.TLSKey))
+	expectServed("second.test")
+
+	writeCertificate(t, &o, "third.test", renewed)
+	expectServed("third.test")
+}
+
 func TestFixedUDPPort(t *testing.T) {
 	t.Parallel()
 	taken, err := net.ListenPacket("udp4", "127.0.0.1:0")

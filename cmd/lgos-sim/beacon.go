@@ -74,9 +74,9 @@ func runFurtherBeacon(cmd *cobra.Command, o *live.Options, firstServer string) e
 		return err
 	}
 	defer s.Close()
-	serveModels(s, o)
+	models := serveModels(s, o)
 	p := newPrinter(cmd.OutOrStdout())
 	p.row("beacon  ", fmt.Sprintf("of %s in %s, with signaling at %s", s.Name, o.Data, s.URL))
-	printServing(p, s, o)
+	printServing(p, s, o, models)
 	return cmp.Or(s.Wait(cmd.Context()), s.Close())
 }

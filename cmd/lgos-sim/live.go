@@ -118,9 +118,10 @@ func runLive(cmd *cobra.Command, o live.Options) (err error) {
 		return err
 	}
 	defer s.Close()
-	serveModels(s, &o)
+	models := serveModels(s, &o)
 	p := newPrinter(cmd.OutOrStdout())
 	printLive(p, s, &o)
+	printServing(p, s, &o, models)
 	stopped := make(chan error, 1)
 	go func() { stopped <- s.Wait(cmd.Context()) }()
 	select {
@@ -133,13 +134,18 @@ func runLive(cmd *cobra.Command, o live.Options) (err error) {
 	return cmp.Or(err, s.Close())
 }
 
-func serveModels(s *live.Server, o *live.Options) {
+// serveModels returns the absolute path of the folder that it serves, or "" if there is none.
+func serveModels(s *live.Server, o *live.Options) string {
 	models, err := modelstore.FromEnvironment("")
+	if err == nil {
+		models.Folder, err = filepath.Abs(models.Folder)
+	}
 	if err != nil {
 		o.Log("tabs get no models: " + err.Error())
-		return
+		return ""
 	}
 	s.Handle(jobs.ModelsPath, jobs.Models(models))
+	return models.Folder
 }
 
 // printLive prints each link without wrapping it.
@@ -165,7 +171,6 @@ func printLive(p *printer, s *live.Server, o *live.Options) {
 	if !s.Loopback && !s.Sealed {
 		p.row("warning ", "other computers can connect, and anyone with a link can join")
 	}
-	printServing(p, s, o)
 }
 
 func printPlainSpace(p *printer, s *live.Server, o *live.Options) {
@@ -191,7 +196,10 @@ func printFurtherBeacons(p *printer, s *live.Server, o *live.Options) {
 	}
 }
 
-func printServing(p *printer, s *live.Server, o *live.Options) {
+func printServing(p *printer, s *live.Server, o *live.Options, models string) {
+	if models != "" { // the operator's default folder is not a service's
+		fmt.Fprintf(p, "models  to offer them to tabs: lgos-sim models fetch --folder '%s'\n", strings.ReplaceAll(models, "'", `'\''`))
+	}
 	if s.RelayAddress() != "" {
 		p.row("relay   ", s.RelayAddress()+", for UDP and TCP")
 	}

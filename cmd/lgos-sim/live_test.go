@@ -12,12 +12,14 @@ import (
 	"net/http"
 	"net/url"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
+	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
 )
 
 // startServing runs a command until its last line. It returns the rows of the output by their heads, and a function that
@@ -156,5 +158,35 @@ func TestSystemdUnitHasFlagsOfLive(t *testing.T) {
 		if newLive().Flag(string(flag[1])) == nil {
 			t.Errorf("live has no flag%s", flag[0])
 		}
+	}
+}
+
+// TestAdvisedFetchUsesServersFolder runs the command that live prints as another user would: elsewhere, with another default.
+func TestAdvisedFetchUsesServersFolder(t *testing.T) {
+	home := t.TempDir()
+	t.Chdir(home)
+	for _, name := range []string{"index.html", "node.wasm"} {
+		err := os.WriteFile(name, nil, 0o644)
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	t.Setenv("HF_HUB_OFFLINE", "1")
+	t.Setenv(modelstore.FolderVariable, "the server's")
+	rows, interrupt := startServing(t, "live", "--sealed", "--listen", "127.0.0.1:0", "--assets", ".")
+	interrupt()
+	_, advice, _ := strings.Cut(rows["models"], ": lgos-sim ")
+	words, err := exec.Command("sh", "-c", `printf '%s\n' `+advice).Output()
+	if err != nil || advice == "" {
+		t.Fatalf("live prints no command that fetches models: %q, %v", rows["models"], err)
+	}
+
+	t.Chdir(t.TempDir())
+	t.Setenv(modelstore.FolderVariable, "root's")
+	args := strings.Split(strings.TrimSpace(string(words)), "\n")
+	_, _, errs := command(t, args...)
+	want := "cannot download " + filepath.Join(home, "the server's")
+	if !strings.Contains(strings.Join(strings.Fields(errs), " "), want) {
+		t.Errorf("%s: got %q, want %q", advice, errs, want)
 	}
 }

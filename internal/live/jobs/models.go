@@ -2,7 +2,9 @@
 package jobs
 
 import (
+	"errors"
 	"fmt"
+	"io/fs"
 	"net/http"
 	"os"
 	"slices"
@@ -38,10 +40,15 @@ func Models(store *modelstore.Store) http.Handler {
 func serveFile(w http.ResponseWriter, r *http.Request, store *modelstore.Store, m modelstore.Model, f modelstore.File) {
 	w.Header().Set("Cache-Control", "no-store") // the tab keeps a file itself, once it has verified it
 	refuse := func(problem string) {
-		http.Error(w, fmt.Sprintf("%s the model %s; on the server, run: lgos-sim models fetch %s", problem, m.Name, m.Job),
-			http.StatusNotFound)
+		advice := fmt.Sprintf("lgos-sim models fetch %s --folder FOLDER, with the folder that it prints at its start", m.Job)
+		http.Error(w, fmt.Sprintf("%s the model %s; on the server, run: %s", problem, m.Name, advice), http.StatusNotFound)
 	}
 	file, err := os.Open(store.Path(m, f))
+	if errors.Is(err, fs.ErrPermission) {
+		advice := "chmod -R a+rX FOLDER, with the folder of models that it prints at its start"
+		http.Error(w, fmt.Sprintf("the server may not read the model %s; on the server, run: %s", m.Name, advice), http.StatusNotFound)
+		return
+	}
 	if err != nil {
 		refuse("the server does not have")
 		return

@@ -30,7 +30,7 @@ func TestModels(t *testing.T) {
 	}{
 		{"GET", vocabulary.SHA256, http.StatusOK, content},
 		{"GET", weights.SHA256, http.StatusNotFound, "damaged copy of the model " + m.Name},
-		{"GET", absent.SHA256, http.StatusNotFound, "run: lgos-sim models fetch text.generate"},
+		{"GET", absent.SHA256, http.StatusNotFound, "run: lgos-sim models fetch text.generate --folder"},
 		{"GET", m.Name + "/" + vocabulary.Path, http.StatusNotFound, ""},
 		{"GET", "", http.StatusNotFound, ""},
 		{"PUT", vocabulary.SHA256, http.StatusMethodNotAllowed, ""},

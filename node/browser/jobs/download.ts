@@ -76,7 +76,7 @@ export async function downloadModelFile(file: ModelFile, page: URL, onProgress: 
   const verified = async (response: Response) => {
     const bytes = await readAll(file.name, response.body, file.size, onProgress);
     if ((await sha256(bytes)) === file.sha256) return bytes;
-    throw new Error(`${file.name} is damaged or is another file; on the server, run: lgos-sim models fetch`);
+    throw new Error(`${file.name} is damaged or is another file; on the server, run: lgos-sim models fetch --folder FOLDER, with the folder that it prints at its start`);
   };
   // The cache is a convenience: no failure of it fails a job.
   const cache = await caches.open(modelCache).catch(() => undefined);

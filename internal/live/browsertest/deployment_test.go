@@ -13,6 +13,9 @@ import (
 // TestSealedSpace has a user found an encrypted space, and invite through the page.
 func TestSealedSpace(t *testing.T) { run(t, "sealed.mjs") }
 
+// TestKeyLeavesWithLastSpace has an owner remove their spaces from a browser, whose next user must be someone else.
+func TestKeyLeavesWithLastSpace(t *testing.T) { run(t, "removal.mjs") }
+
 // TestIdentities links and removes a device, restores from a recovery file, and keeps two spaces in one profile.
 func TestIdentities(t *testing.T) {
 	slow.Skip(t)

@@ -4,6 +4,7 @@ import { fromBase64, toBase64, toHex } from "./bytes.ts";
 import { Joiner } from "./join.ts";
 import { NodeWorker } from "./node-worker.ts";
 import { Profile, type StoredSpace } from "./profile.ts";
+import { deleteRecordings } from "./recordings.ts";
 import { type RecoveredSpace, readRecovery, writeRecovery } from "./recovery.ts";
 
 export interface SpaceSummary {
@@ -43,9 +44,13 @@ export class Account {
   }
 
   async spaces(): Promise<SpaceSummary[]> {
-    return (await this.profile.spaces()).map(({ admission, servers, recoverable = false }) => (
-      { id: admission.space, name: admission.name, host: new URL(servers[0].url).host, recoverable }
-    ));
+    return (await this.profile.spaces()).map(summaryOf);
+  }
+
+  /** Returns the other spaces in which the user has the same key as in this one. */
+  async sharingKeyWith(id: string): Promise<SpaceSummary[]> {
+    const spaces = await this.profile.spacesWithKeyOf(await this.profile.space(id));
+    return spaces.map(summaryOf).filter((space) => space.id !== id);
   }
 
   /** Returns the space that this tab shows, or else the one that a tab has opened last, or else any. */
@@ -68,13 +73,16 @@ export class Account {
     reloadAtStart();
   }
 
-  /** Deletes this browser's copy of a space. The user keeps its role there. */
-  async forget(id: string): Promise<void> {
-    await this.profile.updateSpace(id, () => undefined);
-    await navigator.locks.request(storeOf(id), { steal: true }, () => {
-      indexedDB.deleteDatabase(storeOf(id)); // it ends once the tabs that have it open have let go
+  /** Deletes this browser's copy of spaces, the keys that no other space uses, and the recordings, which hold both. */
+  async forget(...ids: string[]): Promise<void> {
+    await deleteRecordings(); // first, so that after a failure the spaces are still listed
+    await this.profile.removeSpaces(ids);
+    const stores = ids.map(storeOf);
+    await whileStopped(stores, async () => {
+      for (const store of stores) indexedDB.deleteDatabase(store); // it ends once the tabs that have it open have let go
+      await deleteRecordings(); // a node that stops stores its last steps
     });
-    if (sessionStorage.getItem(tabSpaceKey) === id) reloadAtStart();
+    if (ids.includes(sessionStorage.getItem(tabSpaceKey) ?? "")) reloadAtStart();
   }
 
   /** Returns a file with which another profile becomes this user in all of its spaces. */
@@ -127,6 +135,16 @@ export class Account {
   persist(): Promise<boolean> {
     return navigator.storage.persist().catch(() => false);
   }
+}
+
+function summaryOf({ admission, servers, recoverable = false }: StoredSpace): SpaceSummary {
+  return { id: admission.space, name: admission.name, host: new URL(servers[0].url).host, recoverable };
+}
+
+/** Takes stores from the tabs that run them, for the time of an action. */
+async function whileStopped(stores: string[], action: () => Promise<void>): Promise<void> {
+  if (stores.length === 0) return action();
+  await navigator.locks.request(stores[0], { steal: true }, () => whileStopped(stores.slice(1), action));
 }
 
 /** The address may name an element of the space that the tab is leaving. */

@@ -21,6 +21,8 @@ export class Joiner {
 
   /** Joins the space of a link, and returns its id once the profile has it. The same link does the same again. */
   async join(link: Link, onWaiting: (waiting: Waiting) => void): Promise<string> {
+    const ownKey = async () => toBase64((await this.profile.seeds()).identity);
+    const keyAtStart = await ownKey();
     let entered: Entered;
     try {
       entered = link.kind === "join" ? await this.presentToken(link) : await this.apply(link, onWaiting);
@@ -28,6 +30,7 @@ export class Joiner {
       if (!(error instanceof Refused)) throw error;
       throw new InvalidInvitation(link.kind === "join" ? `The server refused the invitation: ${error.message}` : error.message, { cause: error });
     }
+    if ((await ownKey()) !== keyAtStart) throw new Error("Another tab has removed your key from this browser. Reload to join with a new one.");
     const { space } = entered.admission;
     await this.profile.updateSpace(space, (stored) => ({ ...stored, ...entered }));
     return space;

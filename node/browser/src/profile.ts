@@ -1,6 +1,6 @@
 // What a browser profile keeps beside the nodes' disks: its keys, its spaces, and its settings.
 
-import { type Bytes, concat, randomBytes } from "./bytes.ts";
+import { type Bytes, concat, randomBytes, toBase64 } from "./bytes.ts";
 import { completionOf, openDatabase, resultOf } from "./idb.ts";
 import { newWrappingKey, Wrapper } from "./keys.ts";
 import { type Admission, firstService, pageServer, type Server } from "./protocol.ts";
@@ -94,6 +94,33 @@ export class Profile {
       await this.entries.put({ spaces });
     });
   }
+
+  /** Returns the spaces in which the profile has the same identity as in a space, or in a new one. */
+  async spacesWithKeyOf(space?: StoredSpace): Promise<StoredSpace[]> {
+    const identityIn = async (stored?: StoredSpace) => toBase64((await this.seeds(stored)).identity);
+    const wanted = await identityIn(space);
+    const spaces = await this.spaces();
+    const identities = await Promise.all(spaces.map(identityIn));
+    return spaces.filter((_, i) => identities[i] === wanted);
+  }
+
+  /** Removes spaces and, in the same transaction, replaces each key that only they have used. */
+  removeSpaces(ids: string[]): Promise<void> {
+    const stays = ({ admission }: StoredSpace) => !ids.includes(admission.space);
+    return exclusively(async () => {
+      const spaces = (await this.spaces()).filter(stays);
+      if (spaces.length === 0) {
+        const keys = await this.wrapper.wrap(randomBytes(2 * seedBytes));
+        return this.entries.put({ spaces, keys }, ["current", "recording"]);
+      }
+      const withOwnKey = await this.spacesWithKeyOf();
+      const losesLastSpace = withOwnKey.length > 0 && !withOwnKey.some(stays);
+      if (!losesLastSpace) return this.entries.put({ spaces });
+      const { address } = await this.seeds(); // the admissions of the other spaces certify it
+      const keys = await this.wrapper.wrap(concat([randomBytes(seedBytes), address]));
+      return this.entries.put({ spaces, keys });
+    });
+  }
 }
 
 /** A transaction cannot wait for Web Crypto, so changes that need it take a lock. */
@@ -119,7 +146,7 @@ class EntryStore {
     return resultOf(this.database.transaction(store).objectStore(store).get(name) as IDBRequest<(Entries & FirstEntries)[Name] | undefined>);
   }
 
-  put(entries: Partial<Entries>, deleted: (keyof FirstEntries)[] = []): Promise<void> {
+  put(entries: Partial<Entries>, deleted: (keyof (Entries & FirstEntries))[] = []): Promise<void> {
     const transaction = this.database.transaction(store, "readwrite", { durability: "strict" });
     for (const [name, value] of Object.entries(entries)) transaction.objectStore(store).put(value, name);
     for (const name of deleted) transaction.objectStore(store).delete(name);

@@ -93,6 +93,7 @@ await test(async () => {
 
   await other.go('Settings');
   await other.press('Remove Club from this browser');
+  await other.press('Remove only this space');
   await other.message('From the new laptop');
   await until('its disk is gone', () => other.page.evaluate(async () => (
     (await indexedDB.databases()).filter(({name}) => name.startsWith('lgos-node-')).length === 1)));

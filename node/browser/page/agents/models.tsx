@@ -77,7 +77,7 @@ function Download({ jobs, purpose, done }: { jobs: string[]; purpose: string; do
     }
   };
   return (
-    <dialog ref={dialog} class="model-dialog" aria-labelledby="model-question" onClose={done}>
+    <dialog ref={dialog} class="question-dialog" aria-labelledby="model-question" onClose={done}>
       <h2 id="model-question">Download {size(total)}?</h2>
       <p>To {purpose}, this browser needs:</p>
       <ul>

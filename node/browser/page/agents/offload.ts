@@ -19,11 +19,11 @@ export const readComputeStatus = async (client: Client): Promise<ComputeStatus> 
 /** The workers that must agree on a result. */
 export const quorum = 2;
 
-const key = (client: Client) => `lgos-offload ${client.spaceID}`;
+const key = (client: Pick<Client, "spaceID">) => `lgos-offload ${client.spaceID}`;
 
 export const wantsOffload = (client: Client): boolean => localStorage.getItem(key(client)) !== null;
 
-export function setOffload(client: Client, on: boolean): void {
+export function setOffload(client: Pick<Client, "spaceID">, on: boolean): void {
   if (on) localStorage.setItem(key(client), "yes");
   else localStorage.removeItem(key(client));
 }

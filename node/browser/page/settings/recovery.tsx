@@ -37,12 +37,10 @@ function download(file: File): void {
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }
 
-export function Recovery({ client }: { client: Client }) {
-  const known = useSafety(client);
+export function SaveRecovery({ client, onSaved }: { client: Client; onSaved?: () => void }) {
   const [passphrase, setPassphrase] = useState("");
   const [repeated, setRepeated] = useState("");
   const [failure, setFailure] = useState<string>();
-  const [declined, setDeclined] = useState(false);
   const save = async () => {
     setFailure(undefined);
     try {
@@ -50,23 +48,14 @@ export function Recovery({ client }: { client: Client }) {
       download(await client.account.saveRecovery(passphrase));
       setPassphrase("");
       setRepeated("");
+      onSaved?.();
       await checkSafety(client);
     } catch (error) {
       setFailure(explain(error));
     }
   };
-  const askAgain = async () => {
-    setDeclined(!(await client.account.persist()));
-    await checkSafety(client);
-  };
   return (
     <>
-      {known?.persisted === false && (
-        <p class="notice" role="note">
-          This browser has not promised to keep this site's data, and may delete your key when space is short or after weeks without a visit.
-          {declined ? " It has declined again." : <button onClick={() => void askAgain()}>Ask it again</button>}
-        </p>
-      )}
       <form class="field wrap" onSubmit={submitTo(save)}>
         <label class="wide">
           New passphrase
@@ -83,6 +72,26 @@ export function Recovery({ client }: { client: Client }) {
           {failure}
         </p>
       )}
+    </>
+  );
+}
+
+export function Recovery({ client }: { client: Client }) {
+  const known = useSafety(client);
+  const [declined, setDeclined] = useState(false);
+  const askAgain = async () => {
+    setDeclined(!(await client.account.persist()));
+    await checkSafety(client);
+  };
+  return (
+    <>
+      {known?.persisted === false && (
+        <p class="notice" role="note">
+          This browser has not promised to keep this site's data, and may delete your key when space is short or after weeks without a visit.
+          {declined ? " It has declined again." : <button onClick={() => void askAgain()}>Ask it again</button>}
+        </p>
+      )}
+      <SaveRecovery client={client} />
       <p class="muted">
         {known?.recoverable ? "A recovery file has this space." : "No recovery file has this space yet."} With the file and its passphrase, any
         browser becomes you in all your spaces.

@@ -5,6 +5,7 @@ import type { Client } from "../../src/client.ts";
 import { isLink } from "../../src/link.ts";
 import { explain } from "../state.ts";
 import { IconButton, submitTo } from "../widgets.tsx";
+import { type Removal, RemovalDialog } from "./removal.tsx";
 
 /** Returns the fragment with which this page follows a link, which may lead to another host of the page. */
 function fragmentOf(text: string): string {
@@ -13,16 +14,23 @@ function fragmentOf(text: string): string {
   return new URLSearchParams(url.hash).has("at") ? url.hash : `${url.hash}&at=${encodeURIComponent(url.origin)}`;
 }
 
-export function Spaces({ client: { account, spaceID } }: { client: Client }) {
+export function Spaces({ client }: { client: Client }) {
+  const { account, spaceID } = client;
+  const [removal, setRemoval] = useState<Removal>();
   const [spaces, setSpaces] = useState<SpaceSummary[]>([]);
   const [link, setLink] = useState("");
   const [failure, setFailure] = useState<string>();
   const fail = (error: unknown) => setFailure(explain(error));
   const list = () => account.spaces().then(setSpaces, fail);
   useEffect(() => void list(), [account]);
-  const forget = ({ id, name }: SpaceSummary) => {
-    const question = `Remove ${name} from this browser? Changes that no one else has yet are lost. To come back, you need a recovery file or an invitation.`;
-    if (confirm(question)) account.forget(id).then(list, fail);
+  const askToRemove = async (id: string) => {
+    const space = (await account.spaces()).find((space) => space.id === id); // a recovery file may have it by now
+    if (!space) return list();
+    setRemoval({ space, others: await account.sharingKeyWith(id) });
+  };
+  const closeRemoval = () => {
+    setRemoval(undefined);
+    void list();
   };
   const join = () => Promise.resolve().then(() => location.assign(fragmentOf(link))).catch(fail);
   return (
@@ -41,10 +49,11 @@ export function Spaces({ client: { account, spaceID } }: { client: Client }) {
                 Open
               </button>
             )}
-            <IconButton icon="trash" label={`Remove ${space.name} from this browser`} onClick={() => forget(space)} />
+            <IconButton icon="trash" label={`Remove ${space.name} from this browser`} onClick={() => void askToRemove(space.id).catch(fail)} />
           </li>
         ))}
       </ul>
+      {removal && <RemovalDialog client={client} {...removal} onClose={closeRemoval} />}
       <form class="field" onSubmit={submitTo(join)}>
         <label>
           Invitation to another space

@@ -114,7 +114,7 @@ func checkKeyFiles(dir string) (err error) {
 }
 
 // Restore makes a data folder from a backup, and returns the names of its files. The folder must be new or empty, and stays
-// so after an error.
+// so after an error. If root restores, the files belong to the folder's owner.
 func Restore(path, data string) (restored []string, err error) {
 	f, err := os.Open(path)
 	if err != nil {
@@ -140,6 +140,12 @@ func Restore(path, data string) (restored []string, err error) {
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%s cannot be restored: %s", path, strings.ReplaceAll(err.Error(), temp+string(filepath.Separator), ""))
+	}
+	for _, name := range slices.Concat([]string{"."}, restored) { // temp first, from which its files inherit
+		err = keyfile.InheritOwner(filepath.Join(temp, name))
+		if err != nil {
+			return nil, fmt.Errorf("the owner of --data %s cannot be given the files (%w): restore as that user", data, err)
+		}
 	}
 	for _, name := range slices.Backward(restored) { // the store first: without its keys, no server starts beside it
 		err = os.Rename(filepath.Join(temp, name), filepath.Join(data, name))

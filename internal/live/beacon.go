@@ -137,7 +137,7 @@ func beaconSetup(o *NodeOptions) (*setup.Setup, error) {
 		return &s, nil
 	}
 	k.FirstStart = false
-	return &s, keyfile.Write(filepath.Join(o.Data, beaconFile), k)
+	return &s, writeKeyFile(filepath.Join(o.Data, beaconFile), k)
 }
 
 func readBeaconKeys(dir string) (*beaconKeys, error) {
@@ -203,5 +203,6 @@ func writeBeaconFile(dir string, want *beaconKeys) error {
 	if err != nil {
 		return err
 	}
-	return keyfile.Write(path, want)
+	leaveToFolderOwner(dir)
+	return writeKeyFile(path, want)
 }

@@ -78,7 +78,21 @@ func newKeys(name string, o *Options) (k *keys, err error) {
 	return k, err
 }
 
-func (k *keys) save(dir string) error { return keyfile.Write(filepath.Join(dir, serverFile), k) }
+func (k *keys) save(dir string) error { return writeKeyFile(filepath.Join(dir, serverFile), k) }
+
+// writeKeyFile writes a file of a data folder.
+func writeKeyFile(path string, value any) error {
+	err := keyfile.Write(path, value)
+	if err != nil {
+		return keyfile.ExplainDenial(err)
+	}
+	leaveToFolderOwner(path)
+	return nil
+}
+
+// leaveToFolderOwner keeps one start as root, as for --new-links, from locking the service out. A failure does not stop this
+// server, which can use the file either way.
+func leaveToFolderOwner(path string) { _ = keyfile.InheritOwner(path) }
 
 // check verifies that the secret belongs to the space.
 func (k *keys) check() error {

@@ -20,6 +20,7 @@ import (
 	"github.com/gofrs/flock"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/gun"
+	"github.com/lifegraph-os/lgos-sim/internal/live/keyfile"
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
 	"github.com/lifegraph-os/lgos-sim/internal/live/relay"
 	"github.com/lifegraph-os/lgos-sim/internal/live/server"
@@ -137,8 +138,9 @@ func (s *Server) lockData() error {
 		return fmt.Errorf("--data %s is in use by another `lgos-sim live`: stop that one, or choose another folder", dir)
 	}
 	if err != nil {
-		return fmt.Errorf("--data %s cannot be locked: %w", dir, err)
+		return fmt.Errorf("--data %s cannot be locked: %w", dir, keyfile.ExplainDenial(err))
 	}
+	leaveToFolderOwner(lock.Path())
 	s.onClose(lock.Close)
 	return nil
 }

@@ -65,9 +65,17 @@ func Read(path string, value any, check func() error) error {
 	err := Decode(path, value, check)
 	_, ofSystem := errors.AsType[*fs.PathError](err)
 	if err == nil || ofSystem {
-		return err
+		return ExplainDenial(err)
 	}
 	return fmt.Errorf("%s cannot be used (%w): restore it from a backup, or choose another --data folder", path, err)
+}
+
+// ExplainDenial adds the fix to an error that denies access to a file of a data folder. It returns others unchanged.
+func ExplainDenial(err error) error {
+	if !errors.Is(err, fs.ErrPermission) {
+		return err
+	}
+	return fmt.Errorf("%w: run as the server's user, and give that user the data folder with chown -R", err)
 }
 
 // SyncEntry makes a file's entry in its folder survive a power loss.

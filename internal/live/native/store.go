@@ -56,6 +56,7 @@ func openStore(path string) (*store, error) {
 		err = s.countBoot()
 	}
 	if err == nil {
+		_ = keyfile.InheritOwner(path) // this process can use the store either way
 		return s, nil
 	}
 	if s.db != nil {
@@ -82,7 +83,7 @@ func (s *store) explain(err error) error {
 	case outOfSpace(err):
 		return fmt.Errorf("%s has no space to grow (%w): free some, or raise the quota, and start again", s.path, err)
 	case ofSystem(err):
-		return fmt.Errorf("cannot open %s: %w", s.path, err)
+		return fmt.Errorf("cannot open %s: %w", s.path, keyfile.ExplainDenial(err))
 	}
 	return s.damaged(err)
 }

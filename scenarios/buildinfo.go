@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"strings"
 
 	"golang.org/x/mod/module"
@@ -26,6 +27,7 @@ func withBuildInfo(out results.Build, info *debug.BuildInfo) results.Build {
 	if module.IsPseudoVersion(out.Version) && out.Commit == "" { // all that `go install MODULE@COMMIT` records: 12 digits
 		out.Commit, _ = module.PseudoVersionRev(out.Version)
 	}
+	var tags []string
 	for _, s := range info.Settings {
 		switch s.Key {
 		case "vcs.revision":
@@ -36,8 +38,11 @@ func withBuildInfo(out results.Build, info *debug.BuildInfo) results.Build {
 			out.Cgo = s.Value == "1"
 		case "-race":
 			out.Race = s.Value == "true"
+		case "-tags":
+			tags = strings.Split(s.Value, ",")
 		}
 	}
+	out.Cgo = out.Cgo && !slices.Contains(tags, "nogpu") // the tag leaves out all our uses of cgo
 	if base, dirty := strings.CutSuffix(out.Commit, "-dirty"); dirty {
 		out.Commit, out.Dirty = base, true
 	}

@@ -73,8 +73,8 @@ func allReleases() Scenario {
 	again := restart(500*time.Millisecond, 2*time.Second)
 	s.Faults = []Fault{
 		{Spec: &fault.PartitionSpec{Who: fault.Who{Share: 0.4}, When: between(5*time.Second, 10*time.Second)}},
-		{Spec: &fault.PowerLossSpec{Who: fault.Who{Share: 0.25}, When: between(4*time.Second, 12*time.Second), Restart: again}},
-		restarts(14*time.Second, 18*time.Second, 1, deployed...),
+		{Spec: &fault.PowerLossSpec{Who: fault.Who{Groups: staying}, When: between(4*time.Second, 12*time.Second), Restart: again}},
+		restarts(12*time.Second, 15*time.Second, 1, deployed...),
 	}
 	s.Rollout = &spec.Rollout{Groups: deployed, Check: time.Second, Publish: []publication{{At: time.Second, Release: thisBuild}}}
 	return s

@@ -150,6 +150,40 @@ func TestEveryFormOfAssertion(t *testing.T) {
 	}
 }
 
+func TestSeveralItemsAndBytes(t *testing.T) {
+	story := storyHosts + `steps:
+  - {by: ann, do: graph_create, with: {type: Item}, as: a}
+  - {by: ann, do: graph_create, with: {type: Item}, as: b}
+  - {by: ann, do: graph_count, with: {element: $a, prop: stock, delta: 9}}
+  - {by: ann, do: graph_count, with: {element: $b, prop: stock, delta: -5}}
+  - {by: ann, do: create_channel, with: {name: hall}, as: hall}
+  - {by: ann, do: send_message, with: {channel: $hall, text: hello}, as: hello}
+  - {by: ann, do: send_message, with: {channel: $hall, text: the password}}
+  - {by: ann, do: add_attachment, with: {message: $hello, name: f, media_type: text/plain, data: ff68756e74657232}, as: file}
+  - {by: ann, do: fetch_attachment, with: {attachment: $file}, as: got}
+  - {by: ann, do: view_chat, with: {channel: $hall}, as: saw}
+`
+	const stock, texts = "query: Item, field: stock, ", "query: Message, field: text, "
+	checkClaims(t, story, []claim{
+		{stock + "never: true, below: 0", results.Fail},
+		{stock + "never: true, equals: -5", results.Fail},
+		{stock + "never: true, above: 0, below: 5", results.Pass},
+		{stock + "sometimes: true, below: 0", results.Pass},
+		{stock + "at_least: -5", results.Pass},
+		{stock + "at_least: 0", results.Fail},
+		{texts + "never: true, contains_text: [password, salary]", results.Fail},
+		{texts + "never: true, contains: password", results.Fail},
+		{texts + "never: true, contains: the password, lacks: hello", results.Pass},
+		{texts + "never: true, above: 0", results.Fail},
+		{texts + "never: true, equals: $saw.messages.7.text", results.Vacuous},
+		{"query: Message, lacks: hello", results.Fail},
+		{"step: got, field: data, lacks_text: hunter2", results.Fail},
+		{"step: got, field: data, lacks: hunter2", results.Fail},
+		{"step: got, lacks_match: 'hunter.'", results.Fail},
+		{"step: saw, lacks_match: '[^ -~]'", results.Pass}, // its ids are not text
+	})
+}
+
 func TestFiltersAndUsers(t *testing.T) {
 	const many = "view: view_chat, with: {channel: $many}, "
 	story := threeChannels + "  - {by: ann, do: edit_message, with: {message: '$saw-many.messages[text=blue jay].message', text: blue tit}, as: edit}\n" +
@@ -249,7 +283,6 @@ func TestWarningsAboutAssertions(t *testing.T) {
 		{"query: Message, field: txt, lacks: red fox", `the property "txt"`},
 		{zero + "field: messages.autor, lacks: bob", `the field "autor" (did you mean author?)`},
 		{zero + "lacks: {txt: red fox}", `the field "txt" (did you mean text?)`},
-		{"query: Message, lacks: red fox", "with the ids of elements; add field"},
 		{"query: Message, field: text, lacks: fox", `an item contains "fox", but lacks compares whole items; to search inside items, write lacks_text`},
 		{"view: view_chat, with: {channel: $many}, field: messages.text, never: true, contains: fox", "write contains_text"},
 		{"query: Message, field: text, lacks: cat", ""},

@@ -289,7 +289,7 @@ func TestEveryViewCanBeAsserted(t *testing.T) {
 				with += f.Name + ": Message, "
 			}
 		}
-		line := fmt.Sprintf("  - {view: %s, with: {%s}, lacks: nonsense}\n", r.Name, with)
+		line := fmt.Sprintf("  - {view: %s, with: {%s}, lacks: 123456789}\n", r.Name, with)
 		if _, err := scenarios.Parse("story.yaml", []byte(text+line)); err == nil {
 			text, views = text+line, views+1
 		}

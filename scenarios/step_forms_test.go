@@ -112,6 +112,9 @@ func TestKernelsTakeAndGiveNumbers(t *testing.T) {
 		claim{"query: $task0.output, equals: 010000000300000007000000", results.Fail},
 		claim{"query: $public.output, equals: [5, 10]", results.Pass},
 		claim{"step: public, field: numbers.1, eventually: 10ms, equals: 10", results.Pass},
+		claim{"step: task0, field: output, never: true, above: 5", results.Fail},
+		claim{"step: task0, field: output, at_most: 6", results.Pass},
+		claim{`step: task0, field: output, lacks_match: ['\x06']`, results.Fail},
 		claim{"step: task0, field: state, sometimes: true, equals: pending", results.Pass},
 	))
 	v, _ := r.Verdict("steps")

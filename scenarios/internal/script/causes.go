@@ -70,7 +70,7 @@ func (r *Run) relevantValue(a *assertion, h sim.HostID, v sim.View) any {
 		want, _ := normalize(c.want, 0)
 		for _, item := range asList(want) {
 			item, err := r.resolver().expected(item)
-			found = append(found, err == nil && c.finds(x.valueFor(c, item), item))
+			found = append(found, err == nil && c.findsIn(x, item, a.mode))
 		}
 	}
 	return found

@@ -2,6 +2,7 @@ package script
 
 import (
 	"bytes"
+	"cmp"
 	"maps"
 	"math"
 	"regexp"
@@ -92,30 +93,23 @@ func (c comparison) holdsFor(got, want float64) bool {
 	return got == want
 }
 
-// test reports whether a value meets the comparison. If not, gap is as in results.Violation.
+// operands returns the words that a comparison searches for, its choices, or its one expected value.
+func (c comparison) operands() []any {
+	if c.isMembership() || c.is("one_of") {
+		return asList(c.want)
+	}
+	return []any{c.want}
+}
+
+// test reports whether an item is a number that meets equals or an order. gap is as in results.Violation.
 func (c comparison) test(got, want any) (holds bool, gap float64) {
-	if c.isMembership() {
-		forbids := strings.HasPrefix(c.operator, "lacks")
-		for _, item := range asList(want) {
-			found := c.finds(got, item)
-			if found && forbids {
-				gap++
-			} else if !found && !forbids {
-				gap--
-			}
-		}
-		return gap == 0, gap
-	}
-	if c.operator == "one_of" {
-		return slices.ContainsFunc(asList(want), func(choice any) bool { return equal(unwrap(got, choice), choice) }), 0
-	}
-	got = unwrap(got, want)
-	_, gotText := got.(string)
-	x, gotNumber := number(got)
+	x, _ := number(got)
 	y, wantNumber := number(want)
 	switch {
-	case !gotNumber || gotText || !wantNumber:
-		return c.operator == "equals" && equal(got, want), 0
+	case !isNumeric(got) || !wantNumber:
+		return false, 0
+	case isA[int64](got) && isA[int64](want): // a float64 would round large ones
+		return c.holdsFor(float64(cmp.Compare(got.(int64), want.(int64))), 0), x - y
 	case math.IsNaN(x-y) || math.IsInf(x-y, 0):
 		return c.holdsFor(x, y), 0
 	}
@@ -132,36 +126,51 @@ func (c comparison) finds(got, item any) bool {
 		return containsText(got, text)
 	}
 	pattern, err := regexp.Compile(text)
-	return err == nil && slices.ContainsFunc(textsIn(got), pattern.MatchString)
+	return err == nil && anyText(got, false, pattern.MatchString)
+}
+
+// minWordInID is the length in bytes from which a word does not occur in an id by chance.
+const minWordInID = 5
+
+// looksLikeID reports whether a value could be the random bytes of an id or a key.
+func looksLikeID(v any) bool {
+	b, _ := v.([]byte)
+	return (len(b) == keyBytes || len(b) == elementBytes) && !utf8.Valid(b)
 }
 
 // containsText reports whether some text in a value has a substring.
 func containsText(got any, part string) bool {
-	return slices.ContainsFunc(textsIn(got), func(text string) bool { return strings.Contains(text, part) })
+	return anyText(got, len(part) >= minWordInID, func(text string) bool { return strings.Contains(text, part) })
 }
 
-// textsIn returns the texts in a value, at any depth. Bytes in UTF-8, such as an agent's output, count as text.
-func textsIn(v any) (texts []string) {
-	for _, leaf := range leavesOf(v) {
-		switch x := leaf.(type) {
-		case string:
-			texts = append(texts, x)
-		case []byte:
-			if utf8.Valid(x) {
-				texts = append(texts, string(x))
+// anyText reports whether some text or bytes in a value match, at any depth. Unless inIDs is set, it leaves out the ids
+// in mappings, which would make a search of a whole view depend on the seed.
+func anyText(v any, inIDs bool, match func(string) bool) bool {
+	switch x := v.(type) {
+	case string:
+		return match(x)
+	case []byte:
+		return match(string(x))
+	case []any:
+		return slices.ContainsFunc(x, func(item any) bool { return anyText(item, inIDs, match) })
+	case map[string]any:
+		for key, field := range x {
+			items := itemsOf(field)
+			if !inIDs && !slices.Contains([]string{"data", "output", "value"}, key) {
+				items = slices.DeleteFunc(items, looksLikeID)
+			}
+			if anyText(items, inIDs, match) {
+				return true
 			}
 		}
 	}
-	return texts
+	return false
 }
 
-// unwrap lets a list of one stand for its item, unless a list is wanted.
-func unwrap(got, want any) any {
+// equalOrOnlyItem is equal, but lets a list of one stand for its item.
+func equalOrOnlyItem(got, want any) bool {
 	list, _ := got.([]any)
-	if _, wantList := want.([]any); len(list) == 1 && !wantList {
-		return list[0]
-	}
-	return got
+	return equal(got, want) || len(list) == 1 && equalOrOnlyItem(list[0], want)
 }
 
 // number returns the number that a value is or spells.
@@ -184,9 +193,8 @@ func equal(got, want any) bool {
 	case nil:
 		return want == nil
 	case int64, float64:
-		a, _ := number(x)
-		b, ok := number(want)
-		return ok && a == b
+		same, _ := comparison{operator: "equals"}.test(x, want)
+		return same
 	case []byte:
 		return equalBytes(x, want)
 	case []any:
@@ -214,11 +222,20 @@ func equalBytes(got []byte, want any) bool {
 	return isScalar && (err == nil && bytes.Equal(got, decoded) || string(got) == text)
 }
 
-// contains reports whether a text has another in it, or whether a list or a mapping has an item at any depth.
+// contains reports whether a text or bytes have a substring, or whether a list or a mapping has an item at any depth.
 func contains(got, want any) bool {
-	if text, ok := got.(string); ok {
-		part, ok := scalarText(want)
-		return ok && strings.Contains(text, part)
+	part, isText := scalarText(want)
+	switch x := got.(type) {
+	case string:
+		return isText && strings.Contains(x, part)
+	case []byte:
+		if b, ok := want.([]byte); ok {
+			return bytes.Contains(x, b)
+		}
+		byChance := looksLikeID(x) && len(part) < minWordInID
+		if isText && !byChance && bytes.Contains(x, []byte(part)) {
+			return true
+		}
 	}
 	return hasItem(got, want)
 }

@@ -117,6 +117,9 @@ func (r resolver) resolve(ref reference) (any, error) {
 		return nil, res.late
 	case res.op == nil || res.view != nil && len(ref.path) > 0 && !appliesToList(ref.path[0]):
 		v, err := r.pick(res.view, ref.path)
+		if isAbsence(err) { // never excuses what a host lacks, but not what the assertion itself lacks
+			err = noValue{err}
+		}
 		if err != nil {
 			return nil, fmt.Errorf("$%s has %w", ref.name, err)
 		}

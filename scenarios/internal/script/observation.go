@@ -1,8 +1,10 @@
 package script
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
+	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -62,40 +64,44 @@ func (r *Run) mismatches(a *assertion, values []hostReading) (wrong []mismatch) 
 	return r.disagreements(a, values)
 }
 
-// expectedValues returns the value of each comparison, with its names resolved.
-func (r *Run) expectedValues(a *assertion) (values []any, err error) {
+// conditionOf resolves the names in an assertion's comparisons.
+func (r *Run) conditionOf(a *assertion) (p condition, err error) {
+	p = condition{mode: a.mode, nameOf: r.nameOf}
 	for _, c := range comparisonsOf(&a.Assertion) {
-		want, err := r.resolver().expected(c.want)
+		c.want, err = r.resolver().expected(c.want)
 		if err != nil {
-			return nil, fmt.Errorf("nothing to compare with: %w", err)
+			return p, fmt.Errorf("nothing to compare with: %w", err)
 		}
-		values = append(values, want)
+		if !c.is(agree) {
+			p.comparisons = append(p.comparisons, c)
+		}
 	}
-	return values, nil
+	return p, nil
+}
+
+// evaluate applies an assertion to a host's value. It leaves out agreement.
+func (r *Run) evaluate(a *assertion, x reading) finding {
+	p, err := r.conditionOf(a)
+	err = cmp.Or(err, x.err)
+	if err != nil {
+		return finding{err: err}
+	}
+	for _, c := range p.comparisons {
+		a.warnOfWholeItems(c, x)
+	}
+	return p.evaluate(x)
 }
 
 // test returns the first comparison that a host's value does not meet, or nil. It leaves out agreement.
 func (r *Run) test(a *assertion, x reading) *mismatch {
-	comparisons := comparisonsOf(&a.Assertion)
-	wants, err := r.expectedValues(a)
-	if x.err == nil {
-		x.err = err
+	f := r.evaluate(a, x)
+	if f.met {
+		return nil
 	}
-	if x.err != nil {
-		return &mismatch{comparison: comparisons[0], hostReading: hostReading{reading: x}}
-	}
-	for i, c := range comparisons {
-		if c.operator == agree {
-			continue
-		}
-		got := x.valueFor(c, wants[i])
-		a.warnOfWholeItems(c, x, got, wants[i])
-		holds, gap := c.test(got, wants[i])
-		if !holds {
-			return &mismatch{comparison: c, hostReading: hostReading{reading: reading{value: got}}, gap: gap}
-		}
-	}
-	return nil
+	written := comparisonsOf(&a.Assertion)
+	i := max(0, slices.IndexFunc(written, func(c comparison) bool { return c.is(f.operator) }))
+	got := hostReading{reading: reading{value: f.got, err: f.err}}
+	return &mismatch{comparison: written[i], hostReading: got, gap: f.gap, remark: f.remark}
 }
 
 // disagreements returns the hosts that violate an assertion's agree.

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"regexp"
@@ -87,6 +88,8 @@ func appliesToList(segment string) bool {
 // absence is the error for a value that is not there, although nothing is wrong with how it was asked for.
 type absence struct{ error }
 
+func isAbsence(err error) bool { return errors.As(err, new(absence)) }
+
 // pick returns the part of a value at a path. On a list, "count" gives its length, and a key is applied to each item.
 func (r resolver) pick(v any, path []string) (any, error) {
 	if len(path) == 0 {
@@ -98,6 +101,8 @@ func (r resolver) pick(v any, path []string) (any, error) {
 		return r.pickMatches(asList(v), f, path[1:])
 	}
 	switch x := v.(type) {
+	case nil:
+		return nil, absence{fmt.Errorf("no field %q in a value that is not set", key)}
 	case map[string]any:
 		if item, ok := x[key]; ok {
 			return r.pick(item, path[1:])
@@ -126,7 +131,7 @@ func (r resolver) pickInList(items []any, path []string) (any, error) {
 	list := make([]any, len(items))
 	for i := range items {
 		list[i], err = r.pick(items[i], path[:1])
-		if err != nil {
+		if err != nil && !isAbsence(err) { // an item without a value must not hide the others
 			return nil, err
 		}
 	}
@@ -147,7 +152,7 @@ func (r resolver) pickMatches(items []any, f filter, rest []string) (any, error)
 	found := []any{}
 	for _, item := range items {
 		got, err := r.pick(item, splitPath(f.field))
-		if err != nil {
+		if err != nil && !isAbsence(err) {
 			return nil, err
 		}
 		if equal(got, want) {

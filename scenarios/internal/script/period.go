@@ -3,7 +3,6 @@ package script
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -20,6 +19,7 @@ type periodState struct {
 	coverage
 	cached map[*Host]cachedReading // of the hosts that could be read at the latest poll
 	latest map[*Host]reading       // of all hosts that have been read
+	paired bool                    // two hosts have been read at once
 }
 
 type cachedReading struct {
@@ -43,7 +43,7 @@ type replica struct {
 }
 
 func newPeriodState() periodState {
-	return periodState{newCoverage(), map[*Host]cachedReading{}, map[*Host]reading{}}
+	return periodState{coverage: newCoverage(), cached: map[*Host]cachedReading{}, latest: map[*Host]reading{}}
 }
 
 // pollPeriod checks one instant of an assertion's period. The poll at the run's end is its last.
@@ -54,28 +54,22 @@ func (r *Run) pollPeriod(a *assertion, now time.Duration, last bool, v sim.View)
 		a.next = now + min(minPoll, a.until-now)
 		return
 	}
-	wrong := r.mismatches(a, values)
-	right := slices.DeleteFunc(slices.Clone(values), func(x hostReading) bool {
-		return slices.ContainsFunc(wrong, func(m mismatch) bool { return m.host == x.host })
-	})
-	if a.Agree != nil && (len(wrong) > 0 || len(values) < 2) { // agreement is a claim about all hosts together
-		right = nil
-	}
+	a.period.paired = a.period.paired || len(values) > 1
+	var wrong []mismatch
+	unproven := a.Agree != nil && !a.period.paired
 	switch {
-	case a.mode == never && len(right) > 0:
-		wrong = nil
-		for _, x := range right {
-			wrong = append(wrong, mismatch{hostReading: x})
-		}
-	case a.mode == never: // only a value that is absent excuses an error, so that a misspelt field is no pass
-		wrong = slices.DeleteFunc(wrong, func(m mismatch) bool { return m.err == nil || errors.As(m.err, new(absence)) })
-	case a.mode == sometimes && len(right) > 0:
-		wrong = nil
+	case a.mode == always:
+		wrong = r.mismatches(a, values)
+	case a.mode == never:
+		wrong = r.forbidden(a, values)
+	case r.occurs(a, values):
 		last = true
-	case a.mode == sometimes && !last:
-		wrong = nil
-	case a.mode == sometimes && len(values) == 0:
-		wrong = r.mismatches(a, a.period.lastValues(a.hosts))
+	case last:
+		if len(values) == 0 {
+			values = a.period.lastValues(a.hosts)
+		}
+		wrong = r.mismatches(a, values)
+		unproven = true
 	}
 	if len(wrong) == 0 && !last {
 		a.next = now + min(minPoll, a.until-now)
@@ -85,9 +79,33 @@ func (r *Run) pollPeriod(a *assertion, now time.Duration, last bool, v sim.View)
 	if len(wrong) > 0 {
 		r.fail(a, now, wrong, v)
 	}
-	if a.mode == sometimes && len(right) == 0 && a.violation == nil && a.unchecked == "" {
+	if unproven && a.violation == nil && a.unchecked == "" {
 		a.unchecked = fmt.Sprintf("%v never saw two hosts at once; choose another period", a)
 	}
+}
+
+// occurs reports whether one instant satisfies sometimes. Agreement is a claim about all hosts together.
+func (r *Run) occurs(a *assertion, values []hostReading) bool {
+	wrong := r.mismatches(a, values)
+	if a.Agree != nil {
+		return len(values) > 1 && len(wrong) == 0
+	}
+	return len(wrong) < len(values)
+}
+
+// forbidden returns the hosts that violate never at one instant. Only an absent value excuses an error, so that a
+// misspelt field or a comparison that cannot apply is no pass.
+func (r *Run) forbidden(a *assertion, values []hostReading) (wrong []mismatch) {
+	agreementMet := a.Agree == nil || len(values) > 1 && len(r.disagreements(a, values)) == 0
+	for _, x := range values {
+		f := r.evaluate(a, x.reading)
+		x.err = f.err
+		invalid := f.err != nil && !isAbsence(f.err)
+		if invalid || f.met && agreementMet {
+			wrong = append(wrong, mismatch{hostReading: x, remark: f.remark})
+		}
+	}
+	return wrong
 }
 
 // observePeriod returns the values of the hosts that can be read now, and whether they may differ from the last poll's.
@@ -105,7 +123,7 @@ func (r *Run) observePeriod(a *assertion, now time.Duration, v sim.View) (values
 		version := r.versionOf(replica{h.ID, a.space}, v)
 		if !known || c.version != version || now-c.at >= maxAge {
 			c = cachedReading{reading: r.read(a, h.ID, v), at: now, version: version}
-			_, err := r.expectedValues(a)
+			_, err := r.conditionOf(a)
 			c.early = errors.As(errors.Join(err, c.err), new(noValue))
 			p.cached[h] = c
 			changed = true

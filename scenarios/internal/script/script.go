@@ -32,7 +32,7 @@ type Assertion struct {
 	Eventually time.Duration `yaml:"eventually,omitempty"` // the time after At within which it must hold, on all its hosts at once
 	After      string        `yaml:"after,omitempty"`      // in place of At: eventually begins when the steps up to this time have taken effect
 	Always     string        `yaml:"always,omitempty"`     // the period, as 5s..12s, 5s..end or true, throughout which it must hold on all its hosts
-	Never      string        `yaml:"never,omitempty"`      // the period in which it must not hold on any of its hosts
+	Never      string        `yaml:"never,omitempty"`      // the period in which no host, item or listed word may match
 	Sometimes  string        `yaml:"sometimes,omitempty"`  // the period in which it must hold at least once, on at least one of its hosts
 	Groups     []string      `yaml:"groups,omitempty"`     // the groups or host numbers on which it must hold, or whose metric it reads; empty means all honest hosts
 	Space      string        `yaml:"space,omitempty"`      // the space that it reads; empty means the first that its hosts replicate

@@ -17,29 +17,34 @@ import (
 
 // reading is the value of an assertion's subject on one host.
 type reading struct {
-	value    any
-	elements bool  // the value lists the elements that a query found
-	single   bool  // it lists a property of the only element that a query found
-	numbers  any   // the value is a compute kernel's output, which has these numbers
-	err      error // why there is no value, in words that can follow "got"
+	value      any
+	elements   bool  // the value lists the elements that a query found
+	count      int   // of those elements
+	properties bool  // it lists one property of each element that a query found
+	selected   bool  // a query or a filter chose it, and could have chosen several
+	numbers    any   // the value is a compute kernel's output, which has these numbers
+	err        error // why there is no value, in words that can follow "got"
 }
 
 // valueFor returns the value to compare with an expected one. Against a number, elements are counted. The
 // property of a single element stands for itself, unless a list of it is expected.
 func (x reading) valueFor(c comparison, want any) any {
-	if c.operator == "one_of" && len(asList(want)) > 0 {
-		want = asList(want)[0]
-	}
-	if x.numbers != nil && meansNumbers(want) {
+	_, isNumber := number(want)
+	switch {
+	case x.numbers != nil && !c.searchesText() && (c.isOrder() || meansNumbers(want)):
 		return x.numbers
+	case x.elements && isNumber && !c.isMembership():
+		return int64(x.count)
 	}
-	if _, isNumber := number(want); isNumber && x.elements && !c.isMembership() {
-		return int64(len(asList(x.value)))
+	got := x.value
+	single := x.properties && len(asList(got)) == 1
+	if single && (c.isMembership() || !equal(got, want)) {
+		got = asList(got)[0]
 	}
-	if x.single && (c.isMembership() || !equal(x.value, want)) {
-		return asList(x.value)[0]
+	if x.selected && isA[[]any](want) && !c.isMembership() {
+		return asList(got)
 	}
-	return x.value
+	return got
 }
 
 // meansNumbers reports whether an expected value is a list or a number, as opposed to bytes or their text.
@@ -63,7 +68,15 @@ func inspect(v sim.View, h sim.HostID, name string, space *Space, argument []byt
 var errNoAnswer = errors.New("no answer from the host")
 
 // read evaluates an assertion's subject on a host that is up.
-func (r *Run) read(a *assertion, h sim.HostID, v sim.View) (x reading) {
+func (r *Run) read(a *assertion, h sim.HostID, v sim.View) reading {
+	x := r.readSubject(a, h, v)
+	ref, _ := parseReference(a.Query)
+	filtered := anyFilter.MatchString(a.Field) || slices.ContainsFunc(ref.path, anyFilter.MatchString)
+	x.selected = filtered || a.Query != "" && a.Field != ""
+	return x
+}
+
+func (r *Run) readSubject(a *assertion, h sim.HostID, v sim.View) (x reading) {
 	switch {
 	case a.Step != "":
 		return r.readReply(r.named(a.Step), splitPath(a.Field))
@@ -78,7 +91,8 @@ func (r *Run) read(a *assertion, h sim.HostID, v sim.View) (x reading) {
 	x.value, x.err = r.readQuery(a, h, v)
 	list, isList := x.value.([]any)
 	x.elements = isList && a.Field == ""
-	x.single = len(list) == 1 && len(splitPath(a.Field)) == 1
+	x.count = len(list)
+	x.properties = isList && len(splitPath(a.Field)) == 1
 	return x
 }
 

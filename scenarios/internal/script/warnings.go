@@ -181,7 +181,7 @@ func (a *assertion) warn(topic, format string, args ...any) {
 }
 
 // warnOfWholeItems warns if an assertion holds only because contains and lacks compare whole items.
-func (a *assertion) warnOfWholeItems(c comparison, x reading, got, want any) {
+func (a *assertion) warnOfWholeItems(c comparison, x reading) {
 	instead := "lacks_text"
 	if a.mode == never {
 		instead = "contains_text"
@@ -189,14 +189,9 @@ func (a *assertion) warnOfWholeItems(c comparison, x reading, got, want any) {
 	if c.operator+"_text" != instead {
 		return
 	}
-	for _, item := range asList(want) {
+	for _, item := range c.operands() {
 		text, isText := item.(string)
-		_, notID := parseHex(text)
-		switch {
-		case !isText || contains(got, item):
-		case x.elements && notID != nil:
-			a.warn(c.operator, "%s compares %q with the ids of elements; add field with a property, such as field: text", c.operator, text)
-		case containsText(got, text):
+		if isText && !c.findsIn(x, item, a.mode) && containsText(x.value, text) {
 			a.warn(c.operator, "an item contains %q, but %s compares whole items; to search inside items, write %s", text, c.operator, instead)
 		}
 	}

@@ -28,6 +28,10 @@ func (r *Record) Grades() []Grade {
 		switch {
 		case r.expects(v.Checker) && v.Outcome == Fail:
 			g.Outcome, g.Why = Pass, "expected to fail, and it did: "+v.Why
+		case idle.Excused != "":
+			g.Outcome, g.Why, g.Excused = Pass, idle.Excused, true
+		case r.expects(v.Checker) && v.Outcome == Pass && r.Cut != "":
+			g.Outcome, g.Why = Unknown, "expected to fail, and had not when the run was stopped"
 		case r.expects(v.Checker):
 			g.Why = fmt.Sprintf("expected to fail, but says %s: %s", v.Outcome, g.Why)
 			if v.Outcome == Pass {
@@ -35,8 +39,6 @@ func (r *Record) Grades() []Grade {
 			}
 		case v.Outcome == Vacuous && v.Waived != "":
 			g.Outcome, g.Why = Pass, "nothing to check, waived: "+v.Waived
-		case idle.Excused != "":
-			g.Outcome, g.Why, g.Excused = Pass, idle.Excused, true
 		case v.Outcome == Pass && len(v.Excused) > 0:
 			g.Why += "; waived: " + strings.Join(v.Excuses(), "; ")
 		}

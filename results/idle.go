@@ -32,6 +32,9 @@ func (x Idle) String() string { return x.Cause + ". Remedy: " + x.Remedy }
 // ofVerdict reports whether Name is the name of a verdict.
 func (x Idle) ofVerdict() bool { return x.Kind == IdleChecker || x.Kind == IdleScript }
 
+// excusable reports whether other seeds can make up for the part. Steps and assertions are claims about every seed.
+func (x Idle) excusable() bool { return x.Kind != IdleScript }
+
 // idleVerdict returns why a checker was vacuous. Older records do not say.
 func (r *Record) idleVerdict(checker string) (Idle, bool) {
 	i := slices.IndexFunc(r.Idle, func(x Idle) bool { return x.ofVerdict() && x.Name == checker })
@@ -62,7 +65,7 @@ func (r *Record) gradeInvalid() Grade {
 	return Grade{Name: "run", Outcome: Invalid, Why: r.Why}
 }
 
-// IdleCount says in which seeds of a scenario a checker, a kind of fault or a Byzantine strategy had nothing to do.
+// IdleCount says in which seeds of a scenario a checker, a kind of fault, a Byzantine strategy or a workload had nothing to do.
 type IdleCount struct {
 	Kind  IdleKind
 	Name  string
@@ -71,7 +74,7 @@ type IdleCount struct {
 }
 
 // Minority reports whether those are fewer than half of the runs.
-func (c IdleCount) Minority() bool { return 2*len(c.Seeds) < c.Runs }
+func (c IdleCount) Minority() bool { return minority(len(c.Seeds), c.Runs) }
 
 func (c IdleCount) String() string {
 	what := "had nothing to check"
@@ -80,13 +83,15 @@ func (c IdleCount) String() string {
 		what = "had no effect"
 	case IdleByzantine:
 		what = "never acted"
+	case IdleWorkload:
+		what = "did not occur"
 	}
 	return fmt.Sprintf("%s %s in %s of %s", c.Name, what, Integer(len(c.Seeds)), plural(c.Runs, "seed"))
 }
 
-// ExcuseMinorities takes the records of one scenario with different seeds. It counts the checkers, faults and strategies
+// ExcuseMinorities takes the records of one scenario with different seeds. It counts the parts
 // that had nothing to do, and marks as excused those for which that was so in fewer than half of the runs. Their grades
-// are then passes. Steps, assertions, workloads and checkers that are expected to fail are never excused.
+// are then passes. Steps and assertions are never excused.
 func ExcuseMinorities(records []*Record) []IdleCount {
 	records = slices.DeleteFunc(slices.Clone(records), func(r *Record) bool { return r.Cut != "" })
 	var counts []IdleCount
@@ -95,7 +100,7 @@ func ExcuseMinorities(records []*Record) []IdleCount {
 	}
 	for _, r := range records {
 		for _, x := range r.Idle {
-			if x.Kind == IdleScript || x.Kind == IdleWorkload || x.Kind == IdleChecker && r.expects(x.Name) {
+			if !x.excusable() {
 				continue
 			}
 			if find(x) < 0 {

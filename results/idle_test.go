@@ -40,10 +40,13 @@ func TestExcuseMinorities(t *testing.T) {
 		{name: "half", runs: [][]Idle{{fault}, {fault}, nil, nil}, want: Invalid},
 		{name: "beside a majority", runs: [][]Idle{{fault, checker}, {checker}, nil}, want: Vacuous},
 		{name: "assertion", runs: [][]Idle{{script, fault}, nil, nil}, want: Vacuous},
-		{name: "workload", runs: [][]Idle{{workload, fault}, nil, nil}, want: Invalid},
+		{name: "workload", runs: [][]Idle{{workload, fault}, nil, nil}, want: Pass},
+		{name: "workload in half", runs: [][]Idle{{workload}, nil}, want: Invalid},
 		{name: "others were cut short", runs: [][]Idle{{checker}, nil, nil}, want: Vacuous,
 			edit: func(runs []*Record) { runs[1].Cut = "interrupted" }},
-		{name: "expected to fail", runs: [][]Idle{{checker}, nil, nil}, want: Vacuous,
+		{name: "expected to fail", runs: [][]Idle{{checker}, nil, nil}, want: Pass,
+			edit: func(runs []*Record) { runs[0].Expect = []string{"fail conservation"} }},
+		{name: "expected to fail, in half", runs: [][]Idle{{checker}, nil}, want: Vacuous,
 			edit: func(runs []*Record) { runs[0].Expect = []string{"fail conservation"} }},
 	} {
 		var runs []*Record
@@ -52,6 +55,9 @@ func TestExcuseMinorities(t *testing.T) {
 		}
 		if c.edit != nil {
 			c.edit(runs)
+		}
+		if runs[0].OnlyIdle() == (c.name == "assertion") {
+			t.Errorf("%s: OnlyIdle is %v", c.name, runs[0].OnlyIdle())
 		}
 		ExcuseMinorities(runs)
 		g := runs[0].Grade()
@@ -70,5 +76,18 @@ func TestExcuseKeepsStrict(t *testing.T) {
 	ExcuseMinorities([]*Record{r, idleRun(2), idleRun(3)})
 	if g := r.Grade(); g.Outcome != Invalid || g.Why != r.StrictError() {
 		t.Errorf("want invalid because of --strict, got %+v", g)
+	}
+}
+
+// TestMissingFailure checks that other seeds never excuse an expected failure that did not occur, and that a cut run leaves
+// it open.
+func TestMissingFailure(t *testing.T) {
+	for cut, want := range map[string]Outcome{"": Fail, "interrupted": Unknown} {
+		r := idleRun(1)
+		r.Expect, r.Cut = []string{"fail policy"}, cut
+		ExcuseMinorities([]*Record{r, idleRun(2), idleRun(3)})
+		if got := Decide(r.VariedResult()); got != want || r.OnlyIdle() {
+			t.Errorf("cut %q: want %s, got %s", cut, want, got)
+		}
 	}
 }

@@ -81,6 +81,7 @@ type Record struct {
 	Settings []Setting `json:"settings"`       // values from --set, and the defaults that the scenario used
 
 	Outcome  Outcome  `json:"outcome"`            // the worst verdict, or invalid
+	Decided  Outcome  `json:"grade,omitempty"`    // the outcome that the exit code shows, if expect or strict make it another; set when the record is written
 	Why      string   `json:"why"`                // one sentence: what decided the outcome
 	Expect   []string `json:"expect,omitempty"`   // the failures that this scenario must show, each "fail CHECKER"
 	Broke    string   `json:"broke,omitempty"`    // the broken invariant, such as a panic in a process; it fails the run whatever the checkers say

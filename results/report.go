@@ -33,6 +33,15 @@ const detailLimit = 12
 
 // WriteReport writes one self-contained page about one run or many. It loads no script, font or image.
 func WriteReport(w io.Writer, records []*Record) error {
+	var all []Result
+	for _, r := range records {
+		all = append(all, r.Result())
+	}
+	return WriteBatchReport(w, records, Decide(all...))
+}
+
+// WriteBatchReport is WriteReport for a batch whose outcome may also depend on runs that left no record.
+func WriteBatchReport(w io.Writer, records []*Record, outcome Outcome) error {
 	t, err := template.New("report").Funcs(template.FuncMap{
 		"integer": func(n any) string {
 			switch n := n.(type) {
@@ -65,7 +74,9 @@ func WriteReport(w io.Writer, records []*Record) error {
 		return err
 	}
 	var b bytes.Buffer
-	if err := t.Execute(&b, newPage(records)); err != nil {
+	p := newPage(records)
+	p.Grade = outcome
+	if err := t.Execute(&b, p); err != nil {
 		return err
 	}
 	_, err = b.WriteTo(w)
@@ -110,10 +121,9 @@ type runView struct {
 type fact struct{ Name, Value string }
 
 func newPage(records []*Record) *page {
-	p := &page{Title: "lgos-sim", Grade: Pass, Several: len(records) != 1}
+	p := &page{Title: "lgos-sim", Several: len(records) != 1}
 	for i, r := range records {
 		v := &runView{Record: r, ID: fmt.Sprintf("run%d", i+1), Graded: r.Grade()}
-		p.Grade = Worse(p.Grade, v.Graded.Outcome)
 		p.Runs = append(p.Runs, v)
 	}
 	slices.SortStableFunc(p.Runs, func(a, b *runView) int { return worstFirst(a.Graded.Outcome, b.Graded.Outcome) })

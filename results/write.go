@@ -28,6 +28,10 @@ var nullList = regexp.MustCompile(`(?m)": null(,?)$`)
 func (r *Record) JSON() ([]byte, error) {
 	kept := *r
 	kept.Schema = SchemaVersion
+	kept.Decided = Decide(r.Result())
+	if kept.Decided == r.Outcome {
+		kept.Decided = "" // older readers reject the key
+	}
 	kept.Warnings = append(kept.Warnings[:len(kept.Warnings):len(kept.Warnings)], dropUndefined(&kept)...)
 	b, err := json.MarshalIndent(&kept, "", "  ")
 	if err != nil {

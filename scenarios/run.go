@@ -163,7 +163,7 @@ func (b *builder) execute() (*sim.World, *sim.Result, error) {
 // Expected reports whether a run had the outcome that its scenario expects, with the reason.
 func Expected(o *Outcome) (bool, string) {
 	g := o.Record.Grade()
-	return g.Outcome == results.Pass, strings.TrimSpace(results.Attribute(g.Name, g.Why))
+	return results.Decide(o.Record.Result()) == results.Pass, strings.TrimSpace(results.Attribute(g.Name, g.Why))
 }
 
 // Check runs a scenario and returns an error, which includes the command to replay it, unless the outcome is the expected
@@ -174,7 +174,7 @@ func Check(s Scenario, set Settings) error {
 		return err
 	}
 	if ok, why := Expected(o); !ok {
-		return fmt.Errorf("%s: %s; %s", o.Record.Outcome, why, o.Record.Command())
+		return fmt.Errorf("%s: %s; %s", results.Decide(o.Record.Result()), why, o.Record.Command())
 	}
 	return nil
 }

@@ -8,20 +8,11 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 )
 
 // Idle reports whether a run did not pass only because a checker, fault, strategy or workload had nothing to do. That
 // can depend on the seed. A step or an assertion that could not be checked is not such a case.
-func Idle(r *results.Record) bool {
-	o := r.Grade().Outcome
-	if o != results.Vacuous && o != results.Invalid || r.StrictError() != "" {
-		return false
-	}
-	return !slices.ContainsFunc(r.Grades(), func(g results.Grade) bool {
-		return g.Outcome != results.Pass && slices.Contains(script.Checkers(), g.Name)
-	})
-}
+func Idle(r *results.Record) bool { return r.OnlyIdle() }
 
 // IdleParts returns a line for each part of the scenario that had nothing to do, in the form "PART: cause and remedy".
 // It is the Why of a sweep's idle run, so that a resumed sweep can count the parts too.
@@ -83,6 +74,28 @@ func (t *IdleTally) Worst() IdlePart {
 // was idle in a minority at most.
 func (t *IdleTally) Lead() int { return 2*t.Worst().Runs - t.Runs }
 
+// Outcome returns what the idle runs make of the scenario: a pass if every part was idle in a minority at most.
+func (t *IdleTally) Outcome() results.Outcome {
+	all := []results.Result{{Outcome: results.Pass}}
+	for _, p := range t.parts {
+		all = append(all, results.Result{Outcome: p.outcome(), Idle: p.Runs, Seeds: t.Runs})
+	}
+	return results.Decide(all...)
+}
+
+// outcome returns the outcome of a run in which only this part is idle.
+func (p IdlePart) outcome() results.Outcome {
+	if strings.HasPrefix(p.name, string(results.IdleChecker)+" ") {
+		return results.Vacuous
+	}
+	return results.Invalid
+}
+
+// AddRecord counts a run of the scenario as written. The First of its parts gets the given number.
+func (t *IdleTally) AddRecord(number int, r *results.Record) {
+	t.Add(SweepRun{Number: number, Outcome: r.Grade().Outcome, Why: IdleParts(r)}, r.OnlyIdle())
+}
+
 // BaseTally counts the runs of one base scenario of a sweep.
 type BaseTally struct {
 	All       IdleTally
@@ -101,7 +114,8 @@ func (t *BaseTally) add(r *SweepRun, v variation) {
 // written, or in all. The text is empty if there is no such part.
 func (t *BaseTally) Problem() (part IdlePart, runs string) {
 	part = t.AsWritten.Worst()
-	if part.Runs > 0 && t.AsWritten.Lead() >= 0 {
+	if outcome := t.AsWritten.Outcome(); outcome != results.Pass {
+		part.First.Outcome = outcome
 		return part, fmt.Sprintf("%d of %s as written", part.Runs, plural.Count(t.AsWritten.Runs, "run"))
 	}
 	part = t.All.Worst()

@@ -62,7 +62,7 @@ func (r *SweepRun) good(v variation) bool {
 	case v.asWritten():
 		return Idle(r.Record)
 	}
-	return r.Record.StrictError() == ""
+	return results.Decide(r.Record.VariedResult()) == results.Pass
 }
 
 // RunOne does one run as a sweep with these options would. inside is the time of the run itself, and away that of

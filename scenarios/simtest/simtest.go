@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -30,6 +31,9 @@ type Options struct {
 // Run runs a scenario with each seed, as subtests named seed=N. The scenario is the name of a built-in one, the path of a
 // file, or a value. A subtest fails unless its run has the outcome that the scenario expects. It then prints the reason and
 // the command that repeats it, and saves the run's plan. The first failure is also shrunk, and its shrunk plan printed.
+//
+// A seed in which a checker, fault, strategy or workload had nothing to do is skipped. The test fails if that is so for one
+// of them in half of the seeds or more.
 func Run[S string | scenarios.Scenario](t *testing.T, scenario S, o Options) {
 	t.Helper()
 	r := runner{Options: o}
@@ -55,12 +59,26 @@ func Run[S string | scenarios.Scenario](t *testing.T, scenario S, o Options) {
 			}
 		}
 	}
+	if outcome := r.tally.Outcome(); outcome != results.Pass {
+		part := r.tally.Worst()
+		first := r.idle[part.First.Number]
+		t.Errorf("%s: in %d of %s, %s\n%s\n%s", outcome, part.Runs, plural.Count(r.tally.Runs, "seed"), part.First.Why,
+			first.repeat, r.save(first.file, first.plan))
+	}
 }
 
 type runner struct {
 	Options
 	scenario scenarios.Scenario
 	shrunk   bool // a failure has been shrunk
+	tally    search.IdleTally
+	idle     []idleRun // by the Number in tally
+}
+
+// idleRun is what reproduces a seed that was skipped.
+type idleRun struct {
+	repeat, file string
+	plan         []byte
 }
 
 func (r *runner) load(scenario any) (err error) {
@@ -80,7 +98,7 @@ func (r *runner) load(scenario any) (err error) {
 	return err
 }
 
-// run runs one seed. It returns "" if the run passed, and otherwise what to tell the user.
+// run runs one seed. It returns "" if the run passed, and otherwise what to tell the user. It skips an idle seed.
 func (r *runner) run(t *testing.T, seed uint64) string {
 	set := r.Settings
 	set.Seed = seed
@@ -88,12 +106,18 @@ func (r *runner) run(t *testing.T, seed uint64) string {
 	if err != nil {
 		return err.Error()
 	}
+	r.tally.AddRecord(len(r.idle), &o.Record)
 	ok, why := scenarios.Expected(o)
 	if ok {
 		return ""
 	}
-	lines := []string{fmt.Sprintf("%s: %s", o.Record.Grade().Outcome, why), "repeat: go test -run " + shell.Word(pattern(t.Name()))}
-	lines = append(lines, r.save(fmt.Sprintf("%s-%d.yaml", r.scenario.Name, seed), o.Plan))
+	repeat := "repeat: go test -run " + shell.Word(pattern(t.Name()))
+	file := fmt.Sprintf("%s-%d.yaml", r.scenario.Name, seed)
+	if o.Record.OnlyIdle() {
+		r.idle = append(r.idle, idleRun{repeat, file, o.Plan})
+		t.Skip("idle: " + why)
+	}
+	lines := []string{fmt.Sprintf("%s: %s", results.Decide(o.Record.Result()), why), repeat, r.save(file, o.Plan)}
 	if o.Record.Outcome == results.Fail && r.Shrink >= 0 && !r.shrunk {
 		r.shrunk = true
 		lines = append(lines, r.shrink(t, o, seed)...)

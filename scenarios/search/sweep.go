@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"os"
 	"path/filepath"
 	"runtime"
 	"slices"
@@ -63,6 +64,7 @@ type sweep struct {
 	SweepOptions
 	ctx     context.Context
 	history history
+	inputs  []inputs // see readInputs; nil if they cannot be known
 	began   time.Time
 	cpu     time.Duration
 	mu      sync.Mutex
@@ -107,7 +109,16 @@ func Sweep(ctx context.Context, o SweepOptions) (SweepSummary, error) {
 	for range o.Ahead {
 		w.recipes = append(w.recipes, Recipe{len(w.recipes)})
 	}
-	h, err := openHistory(filepath.Join(o.Out, HistoryName), o.Say)
+	w.pinInputs()
+	file := filepath.Join(o.Out, HistoryName)
+	_, err := os.Stat(file)
+	switch why := w.sum.Unresumable; {
+	case why != "" && o.Resume:
+		return w.sum, fmt.Errorf("--resume: earlier runs may be stale, because %s: remove the flag to start again", why)
+	case why != "" && err == nil:
+		w.say("the sweep starts again, because " + why)
+	}
+	h, err := openHistory(file, o.Say)
 	if err != nil {
 		return w.sum, err
 	}
@@ -118,7 +129,7 @@ func Sweep(ctx context.Context, o SweepOptions) (SweepSummary, error) {
 		return w.sum, err
 	}
 	if o.Resume && len(old) == 0 {
-		return w.sum, fmt.Errorf("--resume: %s has no run of this sweep: the seed, scenarios, settings and build must all match", o.Out)
+		return w.sum, fmt.Errorf("--resume: %s has no run of this sweep: the seed, scenarios, data files, settings and build must all match", o.Out)
 	}
 	if o.Open != nil {
 		if err := o.Open(w.sum.Key); err != nil {
@@ -227,6 +238,10 @@ func (w *sweep) mayStartRun() bool {
 
 // store writes a run to the history. A finding is first saved to a directory.
 func (w *sweep) store(r *SweepRun) error {
+	err := w.checkInputs(r)
+	if err != nil {
+		return err
+	}
 	w.mu.Lock()
 	keep := r.Sort != "" && r.Plan != nil && w.sorts[r.Sort] < maxSavedPerKind
 	if r.Sort != "" {
@@ -305,7 +320,7 @@ func (w *sweep) choose(n int) Recipe {
 
 func (w *sweep) mutant(r *rand.Rand, n int) Recipe { return append(slices.Clone(w.corpus.pick(r)), n) }
 
-// key returns the sweep's identity: everything that determines its runs.
+// key returns the sweep's identity: everything that determines its runs, but for what pinInputs adds.
 func (w *sweep) key() SweepKey {
 	k := SweepKey{Seed: w.Seed, Build: BuildHash(), Commit: Commit(), Nodes: w.Nodes, Fresh: w.Fresh}
 	for _, base := range w.Bases {

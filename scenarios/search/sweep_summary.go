@@ -24,26 +24,34 @@ type SweepKey struct {
 	Names  []string // scenarios with their content hashes, or "drawn"; then settings
 	Nodes  int
 	Fresh  float64
+	Inputs string // hash of the scenarios, data files and compiled nodes; random if they cannot be known
 }
 
 func (k SweepKey) String() string {
-	return fmt.Sprintf("%d %s %s nodes=%d fresh=%g", k.Seed, k.Build, strings.Join(k.Names, " "), k.Nodes, k.Fresh)
+	text := fmt.Sprintf("%d %s %s nodes=%d fresh=%g", k.Seed, k.Build, strings.Join(k.Names, " "), k.Nodes, k.Fresh)
+	if k.Inputs != "" {
+		text += " inputs=" + k.Inputs
+	}
+	return text
 }
+
+// unknownBuild is the hash of a binary that cannot be read.
+const unknownBuild = "unknown"
 
 // BuildHash returns a hash of the running binary.
 var BuildHash = sync.OnceValue(func() string {
 	self, err := os.Executable()
 	if err != nil {
-		return "unknown"
+		return unknownBuild
 	}
 	f, err := os.Open(self)
 	if err != nil {
-		return "unknown"
+		return unknownBuild
 	}
 	defer f.Close()
 	h := sha256.New()
 	if _, err := io.Copy(h, f); err != nil {
-		return "unknown"
+		return unknownBuild
 	}
 	return hex.EncodeToString(h.Sum(nil)[:8])
 })
@@ -76,6 +84,7 @@ type SweepSummary struct {
 	Outside     time.Duration // worker thread time for generation, features and history; excludes repeats
 	Events      uint64
 	Interrupted bool
+	Unresumable string // why a later sweep cannot know that its inputs are the same, if it cannot
 
 	ratios []float64 // run time with the observer divided by time without
 }
@@ -154,24 +163,31 @@ func (s *SweepSummary) EnoughRuns() int {
 }
 
 // Outcome returns the worst outcome of any finding. A missed coverage goal makes the sweep vacuous, and a scenario
-// with too many idle runs gives it their outcome.
+// with too many idle runs gives it their outcome. An interrupted sweep is unknown at best.
 func (s *SweepSummary) Outcome() results.Outcome {
-	worst := results.Pass
+	var all []results.Result
+	add := func(o results.Outcome) { all = append(all, results.Result{Outcome: o}) }
+	if s.Runs > 0 {
+		add(results.Pass) // for the runs that are no findings
+	}
 	for _, sort := range slices.Sorted(maps.Keys(s.Sorts)) {
 		o, _, _ := strings.Cut(sort, " ")
-		worst = results.Worse(worst, results.Outcome(o))
+		add(results.Outcome(o))
 	}
 	for i := range s.Bases {
 		part, runs := s.Bases[i].Problem()
 		if runs != "" {
-			worst = results.Worse(worst, part.First.Outcome)
+			add(part.First.Outcome)
 		}
 	}
 	missing, judged := s.Missing()
-	if s.Runs == 0 || judged && len(missing) > 0 || s.Key.drawn() && s.Tally[results.Pass] == 0 {
-		worst = results.Worse(worst, results.Vacuous)
+	if judged && len(missing) > 0 || s.Key.drawn() && s.Tally[results.Pass] == 0 {
+		add(results.Vacuous)
 	}
-	return worst
+	if s.Interrupted {
+		add(results.Unknown)
+	}
+	return results.Decide(all...)
 }
 
 // IdleText says how many runs of the base scenarios were idle, or returns "" if none was.

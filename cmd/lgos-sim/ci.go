@@ -17,7 +17,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
-	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
@@ -45,6 +44,9 @@ func newCI() *cobra.Command {
 remaining budget on the scenarios with more seeds, and half on a sweep. All seeds are derived from
 the commit. If you name scenarios, ci runs only those, and sweeps over them instead of generated
 ones. Each distinct failure is shrunk and explained; 30 % of the budget is reserved for that.
+
+Each of your files runs once as written, at its own size unless you give --nodes. With a file or
+folder, the only plans replayed are those of --plans.
 
 In a run whose faults, size, workload or network ci has changed, only the checkers and the
 assertions with invariant: true count. Scenarios that need a pretrained model are left out if it or
@@ -76,7 +78,7 @@ a vacuous or invalid run; 3 usage or setup error.`,
 	fs.DurationVar(&f.Budget, "budget", 0, "total wall-clock time (default: 10m, or no limit with --seeds)")
 	fs.IntVar(&f.Runs, "seeds", 0, "number of sweep runs, and the most for scenarios with more seeds;\n0 leaves it to the budget")
 	fs.IntVarP(&f.Jobs, "jobs", "j", 0, "parallel runs; 0 is one per core")
-	fs.IntVar(&f.Nodes, "nodes", 0, "the most nodes of a scenario (default 60), and the fewest of a\ngenerated run (default: random)")
+	fs.IntVar(&f.Nodes, "nodes", 0, "the most nodes of a scenario (default 60, or a file's own),\nand the fewest of a generated run (default: random)")
 	fs.StringVar(&f.shard, "shard", "", "do only part `I/N` of the plans, scenarios and --seeds; I is 1 to N")
 	fs.BoolVar(&f.Strict, "strict", false, strictUsage)
 	f.against.add(fs)
@@ -112,15 +114,13 @@ func (f *ciFlags) run(cmd *cobra.Command, args []string) error {
 		fmt.Fprint(p, r.Text())
 	}
 	fmt.Fprintln(p, "summary "+filepath.Join(f.Out, ci.SummaryName))
-	switch o := r.Outcome(); {
+	switch {
 	case cause != nil:
 		return cause
 	case r.Interrupted:
-		return exit{o.ExitCode(), "interrupted: the results so far are in " + f.Out}
-	case o != results.Pass:
-		return exit{code: o.ExitCode()}
+		return exitFor(r.Outcome(), "interrupted: the results so far are in "+f.Out)
 	}
-	return nil
+	return exitFor(r.Outcome(), "")
 }
 
 // test runs ci. It returns an error, a report or both.
@@ -266,6 +266,9 @@ func (f *ciFlags) options(stderr io.Writer, args []string) (err error) {
 	f.Today = time.Now()
 	if f.known != "" {
 		f.Known, err = ci.ReadKnown(f.known, f.Names(), ci.Judges())
+	}
+	if f.plans == "" && slices.ContainsFunc(f.Scenarios, ci.Source.IsFile) {
+		f.Plans = nil // only now, since a known failure may name a built-in plan
 	}
 	return err
 }

@@ -105,6 +105,9 @@ func TestCIResizes(t *testing.T) {
 	leftOut := "open ran with 3 of its 10 nodes, and left out 2 assertions without invariant: true and the results of 1 step; --nodes 10 checks them"
 	wantAll(t, out, leftOut, "at most 3 nodes, except for 1 that cannot be that small")
 	wantAll(t, ciFile(t, ci.SummaryName), leftOut)
+	if n := strings.Count(ciFile(t, ci.JUnitName), `<skipped message="`+leftOut); n != 4 {
+		t.Errorf("want the steps, the assertions and each of the two skipped, got %d cases", n)
+	}
 
 	code, out = runCI(t, "invariant.yaml --nodes 5 --seeds 1")
 	if code != exitFail {
@@ -216,5 +219,29 @@ func TestInstalledCI(t *testing.T) {
 		if strings.Count(out, "a pretrained model is needed") != 2 { // at the start and in the totals
 			t.Errorf("an example was left out:\n%s", b)
 		}
+	}
+}
+
+// TestCIRunsFilesAsWritten: a large file keeps its size and its assertions unless --nodes is given, and the built-in plans
+// do not take its budget.
+func TestCIRunsFilesAsWritten(t *testing.T) {
+	enterProject(t, map[string]string{
+		"s/big.yaml": "nodes: 61\nduration: 4s\nwork: [{kind: chat, operations: 5}]\nassert:\n" +
+			"  - {metric: delivery p50, below: 1ms}\n  - {metric: delivery p50, below: 1h, invariant: true}\n",
+		"known.yaml": "- {scenario: big, seeds: all, checker: assertions, reason: shrinking is slow, expiry: 2999-01-01}\n",
+	})
+	out := must(t, strings.Fields("ci s --commit 0123456 --seeds 1 --repeat 0 --known known.yaml --out out")...)
+	wantAll(t, out, "plans   none", "runs    1 run: 1 known (each scenario once, as written)")
+	wantAll(t, ciFile(t, ci.JUnitName), `name="nodes" value="61"`, "assertions/line-5:")
+
+	code, out := runCI(t, "s --nodes 4 --seeds 1")
+	if code != exitPass {
+		t.Errorf("with --nodes: exit %d", code)
+	}
+	wantAll(t, out, "plans 1 run: 1 as expected")
+	junit := ciFile(t, ci.JUnitName)
+	skipped := regexp.MustCompile(`name="(\S+)" time="\S+">\s*<skipped`).FindAllStringSubmatch(junit, -1)
+	if len(skipped) != 1 || skipped[0][1] != "assertions/line-5" {
+		t.Errorf("want only the first assertion skipped, got:\n%s", junit)
 	}
 }

@@ -27,6 +27,8 @@ type budget struct {
 	found        bool
 	used         time.Duration // on findings
 	findingBegan time.Time     // when the current investigation began; zero if there is none
+	held         time.Duration // the sweep's share, which nothing else may use; 0 once the sweep has begun
+	sweepUntil   time.Time     // the end of that share; zero until the sweep has begun
 }
 
 func newBudget(whole time.Duration) *budget {
@@ -35,10 +37,34 @@ func newBudget(whole time.Duration) *budget {
 
 func (b *budget) reserve() time.Duration { return time.Duration(reserved * float64(b.total)) }
 
-// searchLeft returns the remaining search time. Time spent on findings comes out of the reserve instead.
+// searchLeft returns the remaining search time. Time spent on findings comes out of the reserve instead. Until
+// the sweep begins, its share is not included.
 func (b *budget) searchLeft() time.Duration {
 	b.mu.Lock()
 	defer b.mu.Unlock()
+	if b.sweepUntil.IsZero() {
+		return b.unspent() - b.held
+	}
+	return max(b.unspent(), b.sweepUntil.Sub(b.now()))
+}
+
+// holdForSweep raises the sweep's share to a fraction (1/n) of the remaining search time.
+func (b *budget) holdForSweep(divisor time.Duration) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.held = max(b.held, b.unspent()/divisor)
+}
+
+// startSweep gives the sweep its whole share, even if a finding has since shortened the search or a run was slow to stop.
+func (b *budget) startSweep() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.sweepUntil = b.now().Add(b.held)
+	b.held = 0
+}
+
+// unspent returns the remaining search time of all phases. The caller holds the lock.
+func (b *budget) unspent() time.Duration {
 	keep := b.reserve()
 	if !b.found {
 		keep /= 2
@@ -71,7 +97,7 @@ func (b *budget) startFinding() (share time.Duration, done func()) {
 	defer b.mu.Unlock()
 	b.found, b.findingBegan = true, b.now()
 	if b.total > 0 {
-		left := min(b.reserve()-b.used, b.total-b.now().Sub(b.began))
+		left := min(b.reserve()-b.used, b.total-b.held-b.now().Sub(b.began))
 		if share = left / findingDivisor; share < time.Second {
 			share = -1
 		}

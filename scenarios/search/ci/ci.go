@@ -14,6 +14,7 @@ import (
 	"regexp"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -33,7 +34,7 @@ type Options struct {
 	Budget    time.Duration   // total wall-clock time; 0 is unlimited
 	Runs      int             // runs of the sweep, and about as many in rounds of scenarios; 0 leaves only the budget
 	Jobs      int             // parallel runs; 0 is one per core
-	Nodes     int             // the most nodes of a scenario, and those of a generated run; 0 is 60 and a random number
+	Nodes     int             // the most nodes of a scenario, and those of a generated run; 0 is 60 or a file's own, and a random number
 	Out       string          // output folder
 	Plans     []Plan
 	Scenarios []Source
@@ -71,6 +72,12 @@ type Source struct {
 	Scenario scenarios.Scenario
 }
 
+// IsFile reports whether the scenario is the user's, and not built in.
+func (s Source) IsFile() bool {
+	_, builtIn := scenarios.Find(s.Arg)
+	return !builtIn
+}
+
 // Report is the result of Run.
 type Report struct {
 	Commit      string
@@ -96,6 +103,8 @@ type Report struct {
 	Needed    time.Duration // an estimate of the budget that would suffice; 0 if Budget did
 	Error     string        // why ci ended early, if it did
 	SweepArgs []string      // the Arg of each scenario of the sweep; set before its phase begins, and empty unless Own
+
+	untold []results.Result // of the Untold failures
 }
 
 // SmallNodes is the default size of scenarios in ci. All built-in ones must pass at this size.
@@ -275,31 +284,50 @@ func (o *Options) check() error {
 
 // Outcome returns the worst outcome of all phases. Interrupted or unfinished work counts as unknown.
 func (r *Report) Outcome() results.Outcome {
-	worst := results.Pass
-	for _, list := range [][]Trial{r.Plans, r.Scenarios} {
-		for i := range list {
-			if o := list[i].Outcome; !list[i].Excused() {
-				worst = results.Worse(worst, o)
-			}
+	all := slices.Clone(r.untold)
+	add := func(o results.Outcome) { all = append(all, results.Result{Outcome: o}) }
+	add(results.Pass) // a shard may have nothing to do
+	for _, run := range slices.Concat(r.Plans, r.Scenarios) {
+		if !run.Excused() {
+			add(run.Outcome)
 		}
 	}
 	for _, f := range r.Finds {
-		worst = results.Worse(worst, f.Outcome)
+		add(f.Outcome)
 	}
 	if r.Swept {
-		worst = results.Worse(worst, r.sweepOutcome())
+		add(r.sweepOutcome())
 	}
 	if r.Interrupted || len(r.Left) > 0 || r.Error != "" {
-		worst = results.Worse(worst, results.Unknown)
+		add(results.Unknown)
 	}
-	return worst
+	return results.Decide(all...)
+}
+
+// idleInSweep returns the tallies of the named scenarios that passed at first, but have a part that the sweep's further seeds
+// show to be idle too often.
+func (r *Report) idleInSweep() (idle []*search.IdleTally) {
+	for i := range r.Sweep.Bases {
+		tally := &r.Sweep.Bases[i].AsWritten
+		passed := slices.ContainsFunc(r.Scenarios, func(t Trial) bool {
+			return t.source != nil && t.source.Arg == r.SweepArgs[i] && t.Outcome == results.Pass
+		})
+		if passed && enoughSeeds(tally) && tally.Outcome() != results.Pass {
+			idle = append(idle, tally)
+		}
+	}
+	return idle
 }
 
 // sweepOutcome returns the sweep's outcome apart from its findings. It is vacuous if the sweep ran nothing useful or
-// missed required coverage. Named scenarios have already shown that they test something.
+// missed required coverage. With named scenarios, their idle seeds decide.
 func (r *Report) sweepOutcome() results.Outcome {
 	if len(r.SweepArgs) > 0 && r.Sweep.Runs > 0 {
-		return results.Pass
+		all := []results.Result{{Outcome: results.Pass}}
+		for _, tally := range r.idleInSweep() {
+			all = append(all, results.Result{Outcome: tally.Outcome()})
+		}
+		return results.Decide(all...)
 	}
 	missing, judged := r.Sweep.Missing()
 	if r.Sweep.Runs == 0 || judged && len(missing) > 0 || r.Sweep.Tally[results.Pass] == 0 && r.Excused == 0 && len(r.Finds) == 0 {

@@ -49,7 +49,7 @@ func (r *runner) compareBuilds(runs []Trial, phase string) error {
 		var err error
 		if r.before, err = r.Before(ctx); r.before == nil {
 			r.Before = nil
-			if ctx.Err() != nil {
+			if err != nil && ctx.Err() != nil { // without an error, the comparison was optional
 				r.report.Left = append(r.report.Left, "the comparison with an earlier build: "+cutBudget)
 				return nil
 			}

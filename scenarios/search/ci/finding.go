@@ -136,6 +136,7 @@ func (r *runner) addFinding(kinds []search.Kind, f *Find, scenario string, seed 
 	}
 	if len(r.report.Finds) == maxFinds {
 		r.report.Untold++
+		r.report.untold = append(r.report.untold, results.Result{Outcome: f.Outcome})
 		return f, nil
 	}
 	if rec != nil {

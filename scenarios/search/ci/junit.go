@@ -7,6 +7,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
@@ -55,11 +56,64 @@ func (r *Report) suites() (all []results.Suite) {
 		}
 	}
 	if r.Error != "" {
-		why, _, _ := strings.Cut(r.Error, "\n")
-		c := results.Case{Class: "lgos-sim.ci", Name: r.Shard.qualify("ci"), Outcome: results.Unknown, Why: why, Text: r.Error + "\n"}
-		all = append(all, results.Suite{Name: c.Name, Cases: []results.Case{c}})
+		all = append(all, r.ownSuite(results.Unknown, r.Error))
+	}
+	if outcome := r.Outcome(); outcome != results.Pass && !shows(all, outcome) {
+		all = append(all, r.ownSuite(outcome, r.otherReasons()))
 	}
 	return all
+}
+
+// ownSuite returns the case of ci itself.
+func (r *Report) ownSuite(o results.Outcome, text string) results.Suite {
+	why, _, _ := strings.Cut(text, "\n")
+	c := results.Case{Class: "lgos-sim.ci", Name: r.Shard.qualify("ci"), Outcome: o, Why: why, Text: text + "\n"}
+	return results.Suite{Name: c.Name, Cases: []results.Case{c}}
+}
+
+// shows reports whether a case that is not skipped has the outcome.
+func shows(all []results.Suite, o results.Outcome) bool {
+	return slices.ContainsFunc(all, func(s results.Suite) bool {
+		return slices.ContainsFunc(s.Cases, func(c results.Case) bool { return c.Outcome == o && c.Known == "" })
+	})
+}
+
+// otherReasons lists what can decide the outcome without belonging to a case.
+func (r *Report) otherReasons() string {
+	var reasons []string
+	if r.Untold > 0 {
+		reasons = append(reasons, plural.Count(r.Untold, "more distinct failure"))
+	}
+	if r.Interrupted {
+		reasons = append(reasons, cutInterrupted)
+	}
+	if len(r.Left) > 0 {
+		reasons = append(reasons, r.unfinished())
+	}
+	return strings.Join(reasons, "; ")
+}
+
+// skipLeftOut shows what a varied run did not check: it marks the steps and the assertions as skipped if none of them
+// counted, and adds a skipped case for each assertion that was left out.
+func (run *Trial) skipLeftOut(cases []results.Case, class string) []results.Case {
+	if run.leftOut.Runs == 0 || run.Record == nil {
+		return cases
+	}
+	why := run.variedText()
+	for i, c := range cases {
+		v, _ := run.Record.Verdict(c.Name)
+		waived := v.Outcome == results.Vacuous && c.Outcome == results.Pass
+		if waived && slices.Contains(script.Checkers(), c.Name) {
+			cases[i].Outcome, cases[i].Known = results.Vacuous, why
+		}
+	}
+	for _, a := range script.Named(run.source.Scenario.Assert) {
+		if !a.Invariant {
+			name := script.AssertionsChecker + "/" + a.Name
+			cases = append(cases, results.Case{Class: class, Name: name, Outcome: results.Vacuous, Known: why})
+		}
+	}
+	return cases
 }
 
 // suite returns a case for each checker of the run, and the case "run". A run that left no record has only the latter.
@@ -79,6 +133,9 @@ func (run *Trial) suite(name, class string) results.Suite {
 	}
 	for _, g := range grades {
 		c := results.Case{Class: class, Name: g.Name, Outcome: g.Outcome, Why: g.Why, Text: g.Why + repeat, Known: run.Known[g.Name]}
+		if g.Excused {
+			c.Outcome, c.Known = results.Vacuous, g.Why
+		}
 		if g.Name == "run" {
 			c.Took = s.Took
 			if run.Record != nil {
@@ -95,6 +152,7 @@ func (run *Trial) suite(name, class string) results.Suite {
 		}
 		s.Cases = append(s.Cases, c)
 	}
+	s.Cases = run.skipLeftOut(s.Cases, class)
 	return s
 }
 

@@ -6,7 +6,6 @@ import (
 	"strconv"
 
 	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
 // note is something that the reader of a report should know, and that is no failure.
@@ -92,8 +91,7 @@ func (w warning) line() int {
 
 // file returns the scenario's file, or "" if it is built in.
 func (s *Source) file() string {
-	_, builtIn := scenarios.Find(s.Arg)
-	if builtIn {
+	if !s.IsFile() {
 		return ""
 	}
 	return relativePath(s.Arg)

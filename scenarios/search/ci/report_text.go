@@ -77,11 +77,20 @@ func (r *Report) Text() string {
 // sizeText says how large the scenarios were.
 func (r *Report) sizeText() string {
 	text := fmt.Sprintf("at most %d nodes", r.Nodes)
-	larger := 0
+	larger, written := 0, 0
 	for i := range r.Scenarios {
-		if r.Scenarios[i].nodes > r.Nodes {
+		switch run := &r.Scenarios[i]; {
+		case run.written:
+			written++
+		case run.nodes > r.Nodes:
 			larger++
 		}
+	}
+	switch {
+	case written > 0 && written == len(r.Scenarios):
+		return "as written"
+	case written > 0:
+		text = plural.Count(written, "file") + " as written, the others with " + text
 	}
 	if larger > 0 {
 		text += fmt.Sprintf(", except for %d that cannot be that small", larger)
@@ -130,6 +139,9 @@ func (r *Report) SweepText() string {
 	}
 	if missing, judged := r.Sweep.Missing(); judged && len(missing) > 0 {
 		text += "; never seen: " + strings.Join(missing, ", ")
+	}
+	for _, tally := range r.idleInSweep() {
+		text += fmt.Sprintf("; %s is %s: %s", tally.Worst().First.Scenario, tally.Outcome(), idleText(tally))
 	}
 	return text
 }

@@ -37,6 +37,7 @@ type Trial struct {
 	// Only for a scenario.
 	source  *Source
 	nodes   int
+	written bool // it is a user's file, and nothing limits its size
 	leftOut search.LeftOut
 	missing string // the model that it turned out to need, if this machine lacks one
 }
@@ -138,7 +139,13 @@ func (r *runner) runOne(run *Trial, do func(scenarios.Settings) (*scenarios.Outc
 	}
 	began := time.Now()
 	defer func() { run.took = time.Since(began) }()
-	share := r.time.runLimit()
+	share, maxEvents := r.time.runLimit(), uint64(search.SweepEvents)
+	if run.written { // only the budget may keep it from being checked
+		share = 0
+	}
+	if run.source != nil && run.source.IsFile() && run.nodes > SmallNodes { // the limit is meant for small runs
+		maxEvents = 0
+	}
 	ctx, cancel := within(r.ctx, share)
 	defer cancel()
 	cut := func() string {
@@ -153,7 +160,7 @@ func (r *runner) runOne(run *Trial, do func(scenarios.Settings) (*scenarios.Outc
 		return ""
 	}
 	var beat atomic.Int64 // heartbeat: counts the run's calls of Stop
-	set := scenarios.Settings{Device: "cpu", Limits: scenarios.Limits{MaxEvents: search.SweepEvents, MaxWallFailed: r.time.failedRunLimit()}, Stop: func() string {
+	set := scenarios.Settings{Device: "cpu", Limits: scenarios.Limits{MaxEvents: maxEvents, MaxWallFailed: r.time.failedRunLimit()}, Stop: func() string {
 		beat.Add(1)
 		return cut()
 	}}

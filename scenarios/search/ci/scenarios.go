@@ -16,7 +16,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// scenarios runs each scenario once at a small size, with a seed derived from the commit.
+// scenarios runs each scenario once, with a seed derived from the commit: a user's file as written, the others at a small size.
 func (r *runner) scenarios() error {
 	r.begin("scenarios")
 	runs, err := r.round(0)
@@ -24,6 +24,7 @@ func (r *runner) scenarios() error {
 	r.report.Scenarios = runs
 	r.noteUnfinished(runs)
 	r.report.Needed = r.sufficientBudget()
+	r.time.holdForSweep(3) // the comparison and the rounds share the rest
 	// A mistake in one file does not hide the failures of the others.
 	err = errors.Join(err, r.collectFindings(runs, "a scenario"))
 	if err != nil {
@@ -54,18 +55,24 @@ func (r *runner) withoutOmitted(runs []Trial) (rest []Trial) {
 const roundsPhase = "a round of scenarios"
 
 // rounds repeats the scenarios with other seeds for half of the remaining search time, because they reach situations
-// that the sweep may not. As in the sweep, only failures count.
+// that the sweep may not. As in the sweep, only failures count. The last round ends where the time does.
 func (r *runner) rounds() error {
 	if r.Own || len(r.chosen) == 0 || r.time.over() || r.Runs > 0 && r.Runs < len(r.chosen) {
 		return nil // the sweep already runs these scenarios, or there is no room for a round
 	}
+	r.time.holdForSweep(2)
 	r.begin("rounds")
-	half := r.time.searchLeft() / 2
-	for n := 1; r.ctx.Err() == nil && (r.Budget == 0 || r.time.searchLeft() > half) && (r.Runs == 0 || n <= r.Runs/len(r.chosen)); n++ {
+	for n := 1; r.Runs == 0 || n <= r.Runs/len(r.chosen); n++ {
+		if r.ctx.Err() != nil || r.hung.Load() || r.time.over() {
+			break
+		}
 		runs, err := r.round(n)
 		if err != nil {
 			return err
 		}
+		planned := len(runs)
+		runs = slices.DeleteFunc(runs, func(t Trial) bool { return t.unfinished && t.Why == cutBudget })
+		r.started -= planned - len(runs)
 		failed := slices.DeleteFunc(slices.Clone(runs), func(t Trial) bool { return t.Outcome != results.Fail })
 		if err := r.collectFindings(failed, roundsPhase); err != nil {
 			return err
@@ -91,14 +98,14 @@ func (r *runner) round(n int) ([]Trial, error) {
 		if n > 0 {
 			stream += fmt.Sprintf("/%d", n)
 		}
-		set := scenarios.Settings{Seed: r.seedOf(stream), Set: shortTrace(&src.Scenario)}
+		set := scenarios.Settings{Seed: r.seedOf(stream)}
+		if !src.IsFile() {
+			set.Set = shortTrace(&src.Scenario)
+		}
 		if n%2 == 1 && scenarios.Portable(src.Arg) {
 			set.Set = map[string]string{"kernel": "2"}
 		}
-		set.Nodes = min(src.Scenario.Nodes, r.report.Nodes)
-		if r.ctx.Err() == nil && !r.time.over() { // otherwise it will not run, and a plan takes time
-			set.Nodes = search.NodesWithin(src.Scenario, set, r.report.Nodes)
-		}
+		set.Nodes = r.sizeOf(src, set)
 		if n > 0 {
 			runs[i], err = r.runScenario(src, set)
 			return err
@@ -113,6 +120,20 @@ func (r *runner) round(n int) ([]Trial, error) {
 	return runs, err
 }
 
+// runsAsWritten reports whether a scenario keeps its size, however large that is.
+func (r *runner) runsAsWritten(src *Source) bool { return r.Nodes == 0 && src.IsFile() }
+
+// sizeOf returns the number of nodes with which a scenario runs.
+func (r *runner) sizeOf(src *Source, set scenarios.Settings) int {
+	switch {
+	case r.runsAsWritten(src):
+		return src.Scenario.Nodes
+	case r.ctx.Err() != nil || r.time.over(): // it will not run, and a plan takes time
+		return min(src.Scenario.Nodes, r.report.Nodes)
+	}
+	return search.NodesWithin(src.Scenario, set, r.report.Nodes)
+}
+
 func (r *runner) seedOf(stream string) uint64 {
 	return sim.Seed(r.report.Seed).Stream(stream).Uint64()>>12 + 1
 }
@@ -123,6 +144,15 @@ const (
 	idleLead = 5
 	maxSeeds = 15
 )
+
+// enoughSeeds reports whether a scenario has had so many seeds that ci, which chose them, may blame it for the idle ones.
+func enoughSeeds(t *search.IdleTally) bool { return t.Lead() >= idleLead || t.Runs >= maxSeeds }
+
+// idleText says which part was idle most often, and in how many seeds.
+func idleText(t *search.IdleTally) string {
+	worst := t.Worst()
+	return fmt.Sprintf("in %d of %s, %s", worst.Runs, plural.Count(t.Runs, "seed"), worst.First.Why)
+}
 
 // runUntilTested runs a scenario. If a checker or fault has nothing to do, it tries further seeds until each is idle in
 // a minority of them. It returns the run that decides.
@@ -138,27 +168,35 @@ func (r *runner) runUntilTested(src *Source, set scenarios.Settings, stream stri
 		if err != nil || !idle && (run.Outcome != results.Pass || len(runs) == 0) {
 			return run, err
 		}
-		counted := search.SweepRun{Number: len(runs)}
-		if idle {
-			counted.Why = search.IdleParts(run.Record)
-		}
-		tally.Add(counted, idle)
+		tally.AddRecord(len(runs), run.Record)
 		runs = append(runs, run)
-		passed := slices.IndexFunc(runs, func(t Trial) bool { return t.Outcome == results.Pass })
-		worst := tally.Worst()
-		switch {
-		case tally.Lead() < 0 && passed >= 0:
-			run = runs[passed]
-		case tally.Lead() >= idleLead || len(runs) == maxSeeds:
-			run = runs[worst.First.Number]
-		default:
+		if tally.Outcome() != results.Pass && !enoughSeeds(&tally) {
 			set.Seed = r.seedOf(fmt.Sprintf("%s/again/%d", stream, len(runs)))
 			continue
 		}
-		run.Idle = fmt.Sprintf("in %d of %s, %s", worst.Runs, plural.Count(len(runs), "seed"), worst.First.Why)
+		run = decidingRun(runs, &tally)
+		run.Idle = idleText(&tally)
 		run.took = took
 		return run, nil
 	}
+}
+
+// decidingRun returns the run that stands for all seeds of a scenario, each of which passed or was idle.
+func decidingRun(runs []Trial, tally *search.IdleTally) Trial {
+	if tally.Outcome() != results.Pass {
+		return runs[tally.Worst().First.Number]
+	}
+	var records []*results.Record
+	for _, run := range runs {
+		if run.Outcome == results.Pass {
+			return run
+		}
+		records = append(records, run.Record)
+	}
+	results.ExcuseMinorities(records) // each seed had another idle part
+	run := runs[0]
+	run.Outcome, run.Kinds = run.Record.Grade().Outcome, nil
+	return run
 }
 
 // idle reports whether the run did not pass only because a checker or fault had nothing to do, and is no known failure.
@@ -170,6 +208,7 @@ func (run *Trial) idle() bool {
 func (r *runner) runScenario(src *Source, set scenarios.Settings) (Trial, error) {
 	s := src.Scenario
 	run := Trial{Name: fmt.Sprintf("%s@%d", s.Name, set.Seed), Scenario: s.Name, Seed: set.Seed, source: src, nodes: set.Nodes}
+	run.written = r.runsAsWritten(src)
 	if set.Nodes != s.Nodes || set.Set["trace"] != "" {
 		set.Set = spec.ForVariation(&s, set.Set)
 	}

@@ -23,6 +23,7 @@ const drawnName = "drawn"
 
 // sweep searches for the rest of the budget. It pauses while a finding is investigated.
 func (r *runner) sweep() error {
+	r.time.startSweep()
 	if r.ctx.Err() != nil {
 		r.report.Left = append(r.report.Left, "the sweep: "+cutInterrupted)
 		return nil

@@ -122,10 +122,7 @@ func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
 	p := printerOf(cmd)
 	p.run(&o.Record, "lgos-sim replay "+shell.Path(arg))
 	if t.record == nil {
-		if g := o.Record.Grade(); g.Outcome != results.Pass {
-			return exit{code: g.Outcome.ExitCode()}
-		}
-		return nil
+		return exitFor(results.Decide(o.Record.Result()), "")
 	}
 	return compare(p, t, o)
 }
@@ -161,6 +158,11 @@ func compare(p *printer, t *target, o *scenarios.Outcome) error {
 			printCause(p, t, checkersChanged)
 			return exit{exitFail, fmt.Sprintf("same digest, but %s said %s and now says %q", v.Checker, v.Outcome, now.Outcome)}
 		}
+	}
+	then, now := results.Decide(was.Result()), results.Decide(is.Result())
+	if then != now { // through a new checker, for example
+		printCause(p, t, checkersChanged)
+		return exit{exitFail, fmt.Sprintf("same digest, but the outcome was %s and is now %s", then, now)}
 	}
 	fmt.Fprintln(p, "same    digest and verdicts as recorded")
 	return nil

@@ -101,6 +101,19 @@ type jobResult struct {
 	err     error
 	skipped bool
 	hung    bool // its goroutine still uses a core
+
+	panicked bool // err is a panic of the simulator itself
+}
+
+// result returns what the job contributes to the outcome of run.
+func (d jobResult) result() results.Result {
+	switch {
+	case d.panicked:
+		return results.Result{Outcome: results.Fail}
+	case d.record == nil:
+		return results.Result{Outcome: results.Unknown}
+	}
+	return d.record.Result()
 }
 
 func (f *runFlags) run(cmd *cobra.Command, args []string) error {
@@ -363,7 +376,7 @@ func (f *runFlags) runJobs(ctx context.Context, jobs []job, set scenarios.Settin
 func (f *runFlags) runJob(j job, set scenarios.Settings, m meter.Meter, save func(job, *scenarios.Outcome) jobResult) (d jobResult) {
 	defer func() {
 		if r := recover(); r != nil {
-			d = jobResult{err: fmt.Errorf("%s@%d: the simulator itself panicked: %v\n%s", j.scenario.Name, j.seed, r, debug.Stack())}
+			d = jobResult{panicked: true, err: fmt.Errorf("%s@%d: the simulator itself panicked: %v\n%s", j.scenario.Name, j.seed, r, debug.Stack())}
 		}
 	}()
 	update, end := showRun(m, fmt.Sprintf("%s@%d", j.scenario.Name, j.seed))

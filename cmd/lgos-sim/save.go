@@ -56,7 +56,7 @@ func (f *runFlags) save(j job, o *scenarios.Outcome, out string, several bool) j
 		d.replay = "lgos-sim replay " + shell.Path(d.dir)
 	}
 	if several {
-		d.err = writeReport(filepath.Join(d.dir, results.ReportName), []*results.Record{r})
+		d.err = writeReport(filepath.Join(d.dir, results.ReportName), []*results.Record{r}, results.Decide(r.Result()))
 	}
 	for name, content := range o.Evidence {
 		d.err = firstError(d.err, results.WriteFile(filepath.Join(d.dir, name), content))
@@ -79,29 +79,30 @@ func (f *runFlags) save(j job, o *scenarios.Outcome, out string, several bool) j
 	return d
 }
 
-// finish prints the summary, writes JUnit and the report, and decides the exit code.
+// finish decides the outcome, and shows it in the summary, JUnit, the report and the exit code.
 func (f *runFlags) finish(p *printer, finished []jobResult, out string, several bool) error {
 	var records []*results.Record
-	worst, skipped := results.Pass, 0
+	var all []results.Result
 	var firstErr error
 	for _, d := range finished {
-		firstErr = firstError(firstErr, d.err)
-		if d.skipped {
-			skipped++
+		all = append(all, d.result())
+		if !d.panicked {
+			firstErr = firstError(firstErr, d.err)
 		}
 		if d.record != nil {
 			records = append(records, d.record)
-			worst = results.Worse(worst, d.record.Grade().Outcome)
 		}
+	}
+	outcome := results.Decide(all...)
+	missing := missingRuns(finished)
+	if f.junit != "" {
+		firstErr = firstError(firstErr, writeJUnit(f.junit, records, missing))
 	}
 	if len(records) > 0 {
 		report := filepath.Join(out, results.ReportName)
-		firstErr = firstError(firstErr, writeReport(report, records))
-		if f.junit != "" {
-			firstErr = firstError(firstErr, writeJUnit(f.junit, records))
-		}
+		firstErr = firstError(firstErr, writeReport(report, records, outcome))
 		if several {
-			fmt.Fprintf(p, "%s %d runs: %s\n", p.mark(worst, 7), len(records), tally(records))
+			fmt.Fprintf(p, "%s %d runs: %s\n", p.mark(outcome, 7), len(records), tally(records))
 			index := filepath.Join(out, indexName)
 			firstErr = firstError(firstErr, writeIndex(index, finished))
 			fmt.Fprintln(p, "index   "+index)
@@ -111,30 +112,48 @@ func (f *runFlags) finish(p *printer, finished []jobResult, out string, several 
 		}
 		fmt.Fprintln(p, "report  "+report)
 	}
-	switch {
-	case firstErr != nil:
-		return firstErr
-	case skipped > 0 && slices.ContainsFunc(finished, func(d jobResult) bool { return d.hung }):
-		return exit{results.Fail.ExitCode(), fmt.Sprintf("a run hung and still uses a core: %d of %d runs were not started", skipped, len(finished))}
-	case skipped > 0:
-		return exit{exitNotGreen, fmt.Sprintf("interrupted: %d of %d runs were not started", skipped, len(finished))}
-	case worst != results.Pass:
-		return exit{code: worst.ExitCode()}
-	}
-	return nil
+	return firstError(firstErr, exitFor(outcome, missing.Why))
 }
 
-func writeReport(file string, records []*results.Record) error {
+// missingRuns returns a JUnit case for the jobs that left no record. Its Why is empty if there are none.
+func missingRuns(finished []jobResult) results.Case {
+	c := results.Case{Class: "lgos-sim.run", Name: "run", Outcome: results.Unknown}
+	skipped, cause := 0, "interrupted"
+	for _, d := range finished {
+		switch {
+		case d.err != nil && d.record == nil:
+			c.Outcome, c.Why = d.result().Outcome, d.err.Error()
+			return c
+		case d.hung:
+			cause = "a run hung and still uses a core"
+		case d.skipped:
+			skipped++
+		}
+	}
+	if skipped > 0 {
+		c.Why = fmt.Sprintf("%s: %d of %d runs were not started", cause, skipped, len(finished))
+	}
+	return c
+}
+
+func writeReport(file string, records []*results.Record, outcome results.Outcome) error {
 	var b strings.Builder
-	if err := results.WriteReport(&b, records); err != nil {
+	if err := results.WriteBatchReport(&b, records, outcome); err != nil {
 		return err
 	}
 	return results.WriteFile(file, []byte(b.String()))
 }
 
-func writeJUnit(file string, records []*results.Record) error {
+func writeJUnit(file string, records []*results.Record, missing results.Case) error {
+	var suites []results.Suite
+	for _, r := range records {
+		suites = append(suites, results.SuiteOf(r))
+	}
+	if missing.Why != "" {
+		suites = append(suites, results.Suite{Name: missing.Name, Cases: []results.Case{missing}})
+	}
 	var b strings.Builder
-	if err := results.WriteJUnit(&b, records); err != nil {
+	if err := results.WriteSuites(&b, suites); err != nil {
 		return err
 	}
 	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {

@@ -56,8 +56,8 @@ differs from the scenario, only the checkers and the assertions with invariant: 
 
 All choices follow from --seed. Replay a finding from its plan, or with sweep --only RECIPE.
 Finished runs are stored in --out/` + search.HistoryName + ` (SQLite), so repeating an interrupted command
-resumes it. A run in which a checker or fault had nothing to do is only counted, unless that is so
-in half of the runs of a scenario as written.
+resumes it, unless a file has changed or it has external nodes. A run in which a checker or fault
+had nothing to do is only counted, unless that is so in half of the runs of a scenario as written.
 
 Worker processes do the runs, fed by an embedded NATS JetStream server. With --nats the sweep uses
 an external server, which lgos-sim worker can join from any number of machines. The runs and their
@@ -287,11 +287,15 @@ func (f *sweepFlags) runOnly(ctx context.Context, p *printer, o *search.SweepOpt
 	rec := &out.Record
 	p.head(fmt.Sprintf("%s seed %d, network seed %d", rec.Scenario, rec.Seed, rec.Luck), rec.Nodes, "cpu")
 	p.run(rec, "lgos-sim "+shell.Join(f.replayArgs(args, r)))
-	g := rec.Grade().Outcome
-	if g == results.Pass || varied && rec.StrictError() == "" && (g == results.Invalid || g == results.Vacuous) {
-		return nil
+	result := rec.Result()
+	if varied {
+		result = rec.VariedResult()
 	}
-	return exit{code: g.ExitCode()}
+	outcome := results.Decide(result)
+	if outcome != result.Outcome {
+		p.row(p.mark(outcome, 8), fmt.Sprintf("a generated or varied run may be %s", result.Outcome))
+	}
+	return exitFor(outcome, "")
 }
 
 // repeatInSubprocess repeats a run in a separate process and returns its digest.

@@ -71,12 +71,12 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 		fmt.Fprintln(p, "history "+file)
 	}
 	switch {
-	case s.Interrupted && worst != results.Fail:
-		return exit{exitNotGreen, "interrupted: repeat the command to resume"}
-	case worst != results.Pass:
-		return exit{code: worst.ExitCode()}
+	case !s.Interrupted || worst == results.Fail:
+		return exitFor(worst, "")
+	case s.Unresumable != "":
+		return exitFor(worst, "interrupted: the sweep cannot be resumed, because "+s.Unresumable)
 	}
-	return nil
+	return exitFor(worst, "interrupted: repeat the command to resume")
 }
 
 // printBases prints what the runs of named scenarios left out, and which had nothing to test.

@@ -12,10 +12,12 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
@@ -31,7 +33,8 @@ func newTwice() *cobra.Command {
 		Use:   "twice NAME|FILE…",
 		Short: "Check determinism: run a scenario in two processes and compare",
 		Long: `Run each scenario in two processes, one with the sequential engine and one with the parallel
-engine, and compare their digests, plans, counters and verdicts. Exits 1 if they differ.`,
+engine, and compare their digests, plans, counters and verdicts. Exits 1 if they differ. It also
+prints the outcome of the run, which decides the exit code only with --judge.`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := checkWorkers(scenarios.Settings{Workers: workers}); err != nil {
@@ -46,7 +49,8 @@ engine, and compare their digests, plans, counters and verdicts. Exits 1 if they
 			}
 			defer os.RemoveAll(dir)
 			p := newPrinter(cmd.OutOrStdout())
-			var failed error
+			var counted []results.Result
+			message := ""
 			for i, name := range args {
 				s, err := findScenario(name)
 				err = cmp.Or(err, scenarios.CheckExec(s))
@@ -73,22 +77,18 @@ engine, and compare their digests, plans, counters and verdicts. Exits 1 if they
 				}
 				if why := recordDifference(records[0], records[1]); why != "" {
 					p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Fail, 7), s.Name), why+firstDifferingStep(folders))
-					failed = exit{exitFail, "the two processes gave different results"}
+					counted = append(counted, results.Result{Outcome: results.Fail})
+					message = "the two processes gave different results"
 					continue
 				}
-				if g := records[0].Grade(); g.Outcome == results.Vacuous && records[0].Problem.Code == results.Unmixed {
-					p.row(fmt.Sprintf("%s %-18s ", p.mark(g.Outcome, 7), s.Name), g.Why)
-					failed = firstError(failed, exit{code: exitNotGreen})
-					continue
+				result := records[0].Result()
+				p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Decide(result), 7), s.Name), describeAgreement(records[0], name))
+				if !judge && records[0].Problem.Code != results.Unmixed { // an unmixed run did not compare what was asked for
+					result = results.Result{Outcome: results.Pass}
 				}
-				if g := records[0].Grade(); judge && g.Outcome != results.Pass {
-					p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Fail, 7), s.Name), fmt.Sprintf("same digest, and %s: %s; %s", g.Outcome, results.Attribute(g.Name, g.Why), records[0].Command()))
-					failed = exit{exitFail, "a run did not have the expected outcome"}
-					continue
-				}
-				p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Pass, 7), s.Name), fmt.Sprintf("same digest %s, %s events", records[0].Digest, results.Integer(records[0].Events)))
+				counted = append(counted, result)
 			}
-			return failed
+			return exitFor(results.Decide(counted...), cmp.Or(message, "a run did not have the expected outcome"))
 		},
 	}
 	cmd.Flags().Uint64Var(&seed, "seed", 1, "seed of all random choices")
@@ -97,8 +97,22 @@ engine, and compare their digests, plans, counters and verdicts. Exits 1 if they
 	cmd.Flags().StringArrayVar(&set, "set", nil, "override a setting, as `KEY=VALUE`")
 	cmd.Flags().StringVar(&device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
 	against.add(cmd.Flags())
-	cmd.Flags().BoolVar(&judge, "judge", false, "also fail if the outcome is not the expected one")
+	cmd.Flags().BoolVar(&judge, "judge", false, "also exit as run does if the outcome is not the expected one")
 	return cmd
+}
+
+// describeAgreement describes a run on which both processes agree. arg is its scenario's name or file.
+func describeAgreement(r *results.Record, arg string) string {
+	g := r.Grade()
+	line := withExec(strings.Replace(r.Command(), " run "+shell.Word(r.Scenario), " run "+shell.Path(arg), 1))
+	switch {
+	case g.Outcome == results.Pass:
+		return fmt.Sprintf("same digest %s, %s events", r.Digest, results.Integer(r.Events))
+	case r.Broke != "":
+		why, _, _ := strings.Cut(r.Broke, "\n") // a stack trace may follow
+		return fmt.Sprintf("same digest, and the run broke: %s; %s", why, line)
+	}
+	return fmt.Sprintf("same digest, and %s: %s; %s", g.Outcome, results.Attribute(g.Name, g.Why), line)
 }
 
 // runSubprocess runs the command in a separate process with the given GOMAXPROCS and loads its record. A run that does
@@ -118,7 +132,11 @@ func runSubprocess(ctx context.Context, out string, procs int, flags []string) (
 	if err != nil && (!errors.As(err, &ended) || ended.ExitCode() == exitUsage || ended.ExitCode() < 0) {
 		return nil, fmt.Errorf("%w\n%s", err, output.Bytes())
 	}
-	return results.Load(out)
+	record, loadErr := results.Load(out)
+	if loadErr != nil && ended != nil { // as after a panic of the simulator itself
+		return nil, exit{ended.ExitCode(), "the run broke and left no record\n" + output.String()}
+	}
+	return record, loadErr
 }
 
 // firstDifferingStep says, after a semicolon, where the events of two saved runs first differ. It returns "" if their hashes

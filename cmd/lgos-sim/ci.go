@@ -31,7 +31,7 @@ const ciBudget = 10 * time.Minute
 type ciFlags struct {
 	ci.Options
 	plans, known, annotations, compare string
-	shard                              string
+	shard, base                        string
 	against                            againstFlags
 }
 
@@ -60,6 +60,9 @@ printed as annotations, and the summary is appended to $GITHUB_STEP_SUMMARY.
 If nothing fails, the runs are compared with those of an earlier build, event for event. A
 difference is reported as "changed", with a small plan that shows it. It does not fail the job.
 
+With --base, a failure of a generated run is shrunk and tried with that build at several network
+seeds. If it violates the same properties, it is reported as "older", and does not fail the job.
+
 --known FILE is a YAML list of {scenario, seeds, checker, reason, expiry}. An entry may add a
 property, and then covers only that. Matching failures are excused through the expiry date. An entry
 that no longer fails produces a warning.
@@ -87,6 +90,7 @@ a vacuous or invalid run; 3 usage or setup error.`,
 	fs.StringVar(&f.known, "known", "", "`FILE` of known failures")
 	fs.Float64Var(&f.Repeat, "repeat", 0.05, "fraction of sweep runs repeated in a second process")
 	fs.StringVar(&f.compare, "compare", "auto", "compare with `OTHER`: an lgos-sim binary, a git revision, none,\nor auto (the previous commit, if there is a budget)")
+	fs.StringVar(&f.base, "base", "", "do not count failures of generated runs that `REV` has too:\na git revision or an lgos-sim binary")
 	fs.StringVar(&f.annotations, "annotations", "auto", "`FORMAT` of annotations: github, none,\nor auto (github if $GITHUB_ACTIONS is true)")
 	return cmd
 }
@@ -138,6 +142,9 @@ func (f *ciFlags) test(cmd *cobra.Command, p *printer, args []string) (*ci.Repor
 	}
 	defer os.RemoveAll(dir)
 	f.comparing(dir)
+	if f.base != "" {
+		f.Base = func(ctx context.Context) (*search.Predecessor, error) { return predecessor(ctx, "--base", f.base, dir) }
+	}
 	f.Context = cmd.Context()
 	swept := args
 	f.Again = func(ctx context.Context, seed uint64, r search.Recipe) (string, error) {
@@ -176,11 +183,11 @@ func (f *ciFlags) comparing(dir string) {
 	}
 	f.Before = func(ctx context.Context) (*search.Predecessor, error) {
 		if f.compare != "auto" {
-			return predecessor(ctx, f.compare, dir)
+			return predecessor(ctx, "--compare", f.compare, dir)
 		}
 		other, why := before(ctx, f.Commit)
 		if why == "" {
-			b, err := predecessor(ctx, other, dir)
+			b, err := predecessor(ctx, "--compare", other, dir)
 			if err == nil {
 				return b, nil
 			}
@@ -243,8 +250,17 @@ func (f *ciFlags) options(stderr io.Writer, args []string) (err error) {
 		return fmt.Errorf("--annotations %s: give auto, github or none", f.annotations)
 	}
 	if f.compare != "auto" && f.compare != "none" {
-		if err := checkOther(context.Background(), f.compare); err != nil {
+		if err := checkOther(context.Background(), "--compare", f.compare); err != nil {
 			return err
+		}
+	}
+	if f.base != "" {
+		err = checkOther(context.Background(), "--base", f.base)
+		if err != nil {
+			return err
+		}
+		if len(args) > 0 {
+			printError(stderr, "warning: --base has no effect, since failures of named scenarios always count")
 		}
 	}
 	if f.Against.SHA256, err = f.against.pin(); err != nil {

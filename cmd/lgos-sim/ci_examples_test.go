@@ -22,7 +22,7 @@ func TestCIExamples(t *testing.T) {
 		t.Error(err)
 	}
 	wanted := map[string][]string{
-		"github-actions.yml": {"ci"}, "gitlab-ci.yml": {"ci"}, "other-repository.yml": {"check", "ci", "engine", "sweep"},
+		"github-actions.yml": {"ci", "ci --base"}, "gitlab-ci.yml": {"ci", "ci --base"}, "other-repository.yml": {"check", "ci", "engine", "sweep"},
 	}
 	files, err := filepath.Glob(filepath.Join(dir, "*.yml"))
 	if err != nil || len(files) != len(wanted) {
@@ -36,7 +36,11 @@ func TestCIExamples(t *testing.T) {
 			}
 			var called []string
 			for _, cmd := range commandsOf(t, b) {
-				called = append(called, cmd.Name())
+				name := cmd.Name()
+				if cmd.Flags().Changed("base") {
+					name += " --base"
+				}
+				called = append(called, name)
 				checkExampleCommand(t, cmd, string(b))
 			}
 			slices.Sort(called)

@@ -17,8 +17,8 @@ import (
 
 // predecessor finds or builds the earlier build that OTHER names: an lgos-sim binary or a git revision. It builds in
 // dir.
-func predecessor(ctx context.Context, other, dir string) (*search.Predecessor, error) {
-	if err := checkOther(ctx, other); err != nil {
+func predecessor(ctx context.Context, flag, other, dir string) (*search.Predecessor, error) {
+	if err := checkOther(ctx, flag, other); err != nil {
 		return nil, err
 	}
 	if _, err := os.Stat(other); err == nil {
@@ -27,18 +27,18 @@ func predecessor(ctx context.Context, other, dir string) (*search.Predecessor, e
 	}
 	binary, commit, err := bench.BuildRevision(ctx, other, dir)
 	if err != nil {
-		return nil, fmt.Errorf("--compare %s: %w", other, err)
+		return nil, fmt.Errorf("%s %s: %w", flag, other, err)
 	}
 	return &search.Predecessor{Binary: binary, Name: commit[:7]}, nil
 }
 
 // checkOther validates OTHER before any long work starts.
-func checkOther(ctx context.Context, other string) error {
+func checkOther(ctx context.Context, flag, other string) error {
 	switch info, err := os.Stat(other); {
 	case err != nil && !isRevision(ctx, other):
-		return fmt.Errorf("--compare %s is neither a file nor a revision of this git repository", other)
+		return fmt.Errorf("%s %s is neither a file nor a revision of this git repository", flag, other)
 	case err == nil && (!info.Mode().IsRegular() || info.Mode()&0o111 == 0):
-		return fmt.Errorf("--compare %s is not executable: give an lgos-sim binary or a git revision", other)
+		return fmt.Errorf("%s %s is not executable: give an lgos-sim binary or a git revision", flag, other)
 	}
 	return nil
 }
@@ -78,7 +78,7 @@ func parting(ctx context.Context, t *target, other string, set scenarios.Setting
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
-	b, err := predecessor(ctx, other, dir)
+	b, err := predecessor(ctx, "--compare", other, dir)
 	if err != nil {
 		return nil, err
 	}

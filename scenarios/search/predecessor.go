@@ -27,15 +27,11 @@ type Predecessor struct {
 // Digest returns the predecessor's digest for a plan. It fails if, for example, the plan names something that the
 // predecessor does not know.
 func (b *Predecessor) Digest(ctx context.Context, plan []byte) (string, error) {
-	dir, err := os.MkdirTemp("", "lgos-before-")
+	file, err := temporaryPlan(plan)
 	if err != nil {
 		return "", err
 	}
-	defer os.RemoveAll(dir)
-	file := filepath.Join(dir, results.PlanName)
-	if err := os.WriteFile(file, plan, 0o644); err != nil {
-		return "", err
-	}
+	defer os.RemoveAll(filepath.Dir(file))
 	return DigestOf(ctx, b.Binary, "replay", file)
 }
 
@@ -60,19 +56,15 @@ func DigestOf(ctx context.Context, binary string, args ...string) (string, error
 // Compare runs a plan in both builds up to the first event that differs. The record covers only the comparison: it has
 // a failed Behaviour verdict if there is such an event, and passes otherwise.
 func (b *Predecessor) Compare(ctx context.Context, p *scenarios.PlanFile, set scenarios.Settings) (*results.Record, error) {
-	dir, err := os.MkdirTemp("", "lgos-before-")
-	if err != nil {
-		return nil, err
-	}
-	defer os.RemoveAll(dir)
 	text, err := p.Bytes()
 	if err != nil {
 		return nil, err
 	}
-	file := filepath.Join(dir, results.PlanName)
-	if err := os.WriteFile(file, text, 0o644); err != nil {
+	file, err := temporaryPlan(text)
+	if err != nil {
 		return nil, err
 	}
+	defer os.RemoveAll(filepath.Dir(file))
 	inner, cancel := context.WithCancel(ctx)
 	defer cancel()
 	c := exec.CommandContext(inner, b.Binary, "trace", file)

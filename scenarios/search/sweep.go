@@ -42,6 +42,8 @@ type SweepOptions struct {
 	Open  func(SweepKey) error // called with the sweep's key before the first run
 
 	Warn func(scenario, warning string) // receives the warnings about each step and assertion, from the first run with any
+
+	SaveAll bool // every finding gets a directory, however frequent its kind is
 }
 
 // defaultAhead is the default of Ahead. Run n is chosen from the results of runs up to n-Ahead, so up to Ahead runs can
@@ -243,7 +245,7 @@ func (w *sweep) store(r *SweepRun) error {
 		return err
 	}
 	w.mu.Lock()
-	keep := r.Sort != "" && r.Plan != nil && w.sorts[r.Sort] < maxSavedPerKind
+	keep := r.Sort != "" && r.Plan != nil && (w.SaveAll || w.sorts[r.Sort] < maxSavedPerKind)
 	if r.Sort != "" {
 		w.sorts[r.Sort]++
 	}

@@ -2,8 +2,9 @@
 # job's page, and the shrunk plans and their explanations are uploaded as an artifact.
 name: lgos-sim
 on:
-  push:
   pull_request:
+  schedule:
+    - cron: "17 2 * * *"
 jobs:
   simulate:
     runs-on: ubuntu-latest
@@ -11,13 +12,17 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
-          fetch-depth: 2 # ci compares behaviour with the previous commit
+          fetch-depth: 2 # a pull request is checked out as a merge, whose first parent is its base
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
       - name: Build
         run: CGO_ENABLED=0 go build -o bin/lgos-sim ./cmd/lgos-sim
-      - name: Simulate
+      - name: Check what the pull request changes
+        if: github.event_name == 'pull_request'
+        run: bin/lgos-sim ci --strict --budget 10m --commit "$GITHUB_SHA" --base HEAD~1 --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
+      - name: Search each night, for older bugs too
+        if: github.event_name == 'schedule'
         run: bin/lgos-sim ci --strict --budget 10m --commit "$GITHUB_SHA" --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
       - name: Upload the results
         if: always()

@@ -1,12 +1,11 @@
 # An example for GitLab CI: include it, or copy it to .gitlab-ci.yml. Failures appear in the merge request's test and code
 # quality reports, and the shrunk plans and their explanations are kept as artifacts.
-lgos-sim:
+.lgos-sim:
   stage: test
   image: golang:1.26
   timeout: 30 minutes
-  script:
+  before_script:
     - CGO_ENABLED=0 go build -buildvcs=false -o bin/lgos-sim ./cmd/lgos-sim
-    - bin/lgos-sim ci --strict --budget 10m --commit "$CI_COMMIT_SHA" --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
   artifacts:
     when: always
     expire_in: 4 weeks
@@ -15,3 +14,19 @@ lgos-sim:
     reports:
       junit: lgos-sim-ci/junit.xml
       codequality: lgos-sim-ci/gl-code-quality-report.json
+
+lgos-sim:
+  extends: .lgos-sim
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+  script:
+    - git fetch --quiet origin "$CI_MERGE_REQUEST_DIFF_BASE_SHA"
+    - bin/lgos-sim ci --strict --budget 10m --commit "$CI_COMMIT_SHA" --base "$CI_MERGE_REQUEST_DIFF_BASE_SHA" --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
+
+# Start this one from a pipeline schedule. Older bugs fail it too.
+lgos-sim-nightly:
+  extends: .lgos-sim
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "schedule"
+  script:
+    - bin/lgos-sim ci --strict --budget 10m --commit "$CI_COMMIT_SHA" --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci

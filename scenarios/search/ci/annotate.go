@@ -23,12 +23,14 @@ type Annotation struct {
 	Text  string
 }
 
-// Annotations returns findings as errors, known failures that still fail as notices, and as warnings: changed
+// Annotations returns findings as errors, known failures that still fail as notices, and as warnings: older findings, changed
 // behaviour, stale or expired known failures, and unfinished work.
 func (r *Report) Annotations() (list []Annotation) {
 	for _, f := range r.allFindings() {
 		a := Annotation{Level: "error", Title: fmt.Sprintf("%s fails in %s", f.Kind.Checker, f.Run), File: f.File, Text: fmt.Sprintf("%s\nshrunk %s\n%s\n%s", f.Why, f.ShrinkText(), f.Line, f.Replay)}
 		switch {
+		case f.older:
+			a.Level, a.Title = "warning", "older finding: "+a.Title
 		case f.difference != nil:
 			a.Level, a.Title = "warning", fmt.Sprintf("%s behaves differently than in %s", f.Run, r.Compared.With)
 		case f.Outcome != results.Fail:
@@ -75,8 +77,8 @@ func (r *Report) Annotations() (list []Annotation) {
 	return list
 }
 
-// allFindings returns the findings, followed by the changes of behaviour.
-func (r *Report) allFindings() []*Find { return slices.Concat(r.Finds, r.Compared.Changes) }
+// allFindings returns the findings, followed by the older ones and the changes of behaviour.
+func (r *Report) allFindings() []*Find { return slices.Concat(r.Finds, r.Older, r.Compared.Changes) }
 
 // GitHub formats the annotation as a workflow command; see "Workflow commands for GitHub Actions".
 func (a *Annotation) GitHub() string {

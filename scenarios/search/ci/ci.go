@@ -55,6 +55,10 @@ type Options struct {
 	// build.
 	Before func(context.Context) (*search.Predecessor, error)
 
+	// Base, if set, returns the build that the commit is based on. A failure of a generated run that this build shows too
+	// is an older finding, and does not count. It is called at the first such failure.
+	Base func(context.Context) (*search.Predecessor, error)
+
 	Phase func(*Report, string) // called at the start of each phase
 	Tell  func(*Find)           // called for each finding, once it is shrunk and explained
 	Say   func(string)          // receives notices
@@ -104,6 +108,8 @@ type Report struct {
 	Error     string        // why ci ended early, if it did
 	SweepArgs []string      // the Arg of each scenario of the sweep; set before its phase begins, and empty unless Own
 
+	Older []*Find // failures that Options.Base shows too; they are not among Finds
+
 	untold []results.Result // of the Untold failures
 }
 
@@ -125,6 +131,8 @@ type runner struct {
 	report  Report
 	known   []Fate
 	before  *search.Predecessor
+	base    *search.Predecessor
+	baseErr error       // why there is no base
 	hung    atomic.Bool // a run left a goroutine spinning, so no more runs start
 }
 
@@ -330,7 +338,7 @@ func (r *Report) sweepOutcome() results.Outcome {
 		return results.Decide(all...)
 	}
 	missing, judged := r.Sweep.Missing()
-	if r.Sweep.Runs == 0 || judged && len(missing) > 0 || r.Sweep.Tally[results.Pass] == 0 && r.Excused == 0 && len(r.Finds) == 0 {
+	if r.Sweep.Runs == 0 || judged && len(missing) > 0 || r.Sweep.Tally[results.Pass] == 0 && r.Excused+len(r.Finds)+len(r.Older) == 0 {
 		return results.Vacuous
 	}
 	return results.Pass

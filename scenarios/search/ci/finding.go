@@ -47,6 +47,7 @@ type Find struct {
 	CPU     time.Duration
 	Times   int    // runs that failed this way
 	Expired string // the expired known failure that matches it, if any
+	OnBase  string // the result of trying it on Options.Base; empty if it was not tried
 
 	Shrunk   *search.Shrunk
 	Unshrunk string // why Shrunk is nil
@@ -60,6 +61,7 @@ type Find struct {
 	source     string           // for a step or an assertion: the scenario's file
 	line       int              // in source
 	key        failureKey
+	older      bool // it is one of Report.Older
 }
 
 // failureKey identifies a distinct failure.
@@ -150,6 +152,9 @@ func (r *runner) addFinding(kinds []search.Kind, f *Find, scenario string, seed 
 	f.Name = r.uniqueName(fmt.Sprintf("%s-%s-%d", f.Kind.Checker, scenario, seed))
 	r.report.Finds = append(r.report.Finds, f)
 	err := r.investigate(f, plan, rec)
+	if err == nil {
+		r.blame(f, plan, rec)
+	}
 	r.checkpoint()
 	if r.Tell != nil && err == nil {
 		r.Tell(f)
@@ -307,6 +312,9 @@ func (f *Find) Text() string {
 	if f.Expired != "" {
 		b.WriteString(results.Row("expired ", f.Expired))
 	}
+	if f.OnBase != "" {
+		b.WriteString(results.Row("base    ", f.OnBase))
+	}
 	b.WriteString(results.Row("shrunk  ", f.ShrinkText()))
 	switch {
 	case f.Story != "":
@@ -332,8 +340,11 @@ func (f *Find) reason() string {
 	return results.Attribute(f.Kind.Checker, strings.TrimPrefix(f.Why, f.Kind.Checker+": "))
 }
 
-// label returns the finding's outcome, or "changed" for a change of behaviour.
+// label returns the finding's outcome, "older" for an older finding, or "changed" for a change of behaviour.
 func (f *Find) label() string {
+	if f.older {
+		return "older"
+	}
 	if f.difference != nil {
 		return "changed"
 	}

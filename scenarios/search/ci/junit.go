@@ -49,6 +49,9 @@ func (r *Report) suites() (all []results.Suite) {
 	if r.Swept {
 		all = append(all, r.searchSuite("sweep", sweepPhase, results.Case{Took: results.Seconds(r.Sweep.Wall), Outcome: r.sweepOutcome(), Why: r.SweepText()}))
 	}
+	if len(r.Older) > 0 {
+		all = append(all, r.olderSuite())
+	}
 	for _, entry := range r.Left {
 		why, ok := strings.CutPrefix(entry, "the sweep: ")
 		if ok && !r.Swept {
@@ -172,4 +175,15 @@ func (r *Report) searchSuite(name, phase string, c results.Case) results.Suite {
 		c.Why += "; and " + plural.Count(len(finds)-1, "other failure")
 	}
 	return results.Suite{Name: c.Name, Took: c.Took, Properties: []results.Setting{{Name: "seed", Value: fmt.Sprint(r.Seed)}}, Cases: []results.Case{c}}
+}
+
+// olderSuite returns one skipped case that lists the older findings.
+func (r *Report) olderSuite() results.Suite {
+	var lines []string
+	for _, f := range r.Older {
+		lines = append(lines, f.reason()+"; "+f.Replay)
+	}
+	why := strings.Join(lines, "\n")
+	c := results.Case{Class: "lgos-sim.older", Name: r.Shard.qualify("older findings"), Outcome: results.Fail, Why: why, Known: "the base fails too: " + why}
+	return results.Suite{Name: c.Name, Cases: []results.Case{c}}
 }

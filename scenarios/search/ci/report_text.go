@@ -57,6 +57,9 @@ func (r *Report) Text() string {
 	if r.Swept {
 		b.WriteString(results.Row("sweep   ", r.SweepText()))
 	}
+	for _, f := range r.Older {
+		fmt.Fprintf(&b, "older   %s in %s: %s\n", f.Kind, plural.Count(f.Times, "run"), f.Replay)
+	}
 	for i := range r.Known {
 		f := &r.Known[i]
 		b.WriteString(results.Row("known   ", fmt.Sprintf("%s:%d: %s in %s: %s", f.Known.File, f.Known.Line, f.Known.subject(), f.Known.Scenario, f)))

@@ -38,6 +38,9 @@ func (r *Report) Markdown() string {
 	for i, f := range r.Finds {
 		f.markdown(&b, fmt.Sprintf("Failure %d: %s", i+1, cell(f.Kind.Checker)))
 	}
+	for i, f := range r.Older {
+		f.markdown(&b, fmt.Sprintf("Older finding %d: %s", i+1, cell(f.Kind.Checker)))
+	}
 	for i, f := range r.Compared.Changes {
 		f.markdown(&b, fmt.Sprintf("Change %d from %s", i+1, cell(r.Compared.With)))
 	}
@@ -103,6 +106,9 @@ func (f *Find) markdown(b *strings.Builder, title string) {
 	}
 	if f.Expired != "" {
 		fmt.Fprintf(b, "- expired: %s\n", cell(f.Expired))
+	}
+	if f.OnBase != "" {
+		fmt.Fprintf(b, "- base: %s\n", cell(f.OnBase))
 	}
 	fmt.Fprintf(b, "- shrunk %s\n", cell(f.ShrinkText()))
 	fmt.Fprintf(b, "- replay from the commit alone: %s\n", codeSpan(f.Line))

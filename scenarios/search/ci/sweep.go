@@ -57,7 +57,7 @@ func (r *runner) sweep() error {
 	defer cancel()
 	var wrong error
 	o := search.SweepOptions{
-		Swarm: swarm, Strict: r.Strict, Fresh: swarm.DefaultFresh(), Runs: r.Runs, Jobs: r.Jobs, Out: dir, Repeat: r.Repeat,
+		Swarm: swarm, Strict: r.Strict, Fresh: swarm.DefaultFresh(), Runs: r.Runs, Jobs: r.Jobs, Out: dir, Repeat: r.Repeat, SaveAll: r.hasBase(),
 		Limits: scenarios.Limits{MaxEvents: search.SweepEvents, MaxWall: r.time.runLimit(), MaxWallFailed: r.time.failedRunLimit()}, Say: r.Say,
 		Found: func(s search.SweepRun) {
 			if err := r.sweepFound(s); err != nil && wrong == nil {
@@ -154,6 +154,9 @@ func (r *runner) sweepFound(s search.SweepRun) error {
 	}
 	if kinds, _ = r.splitKnown(rec, s.Scenario, s.Seed); len(kinds) == 0 {
 		r.report.Excused++
+		return nil
+	}
+	if r.countAsOlder(kinds, plan, rec) {
 		return nil
 	}
 	_, err = r.addFinding(kinds, f, s.Scenario, s.Seed, plan, rec)

@@ -86,6 +86,9 @@ type Log struct {
 
 	Ending   Ending
 	EndingAt time.Duration // when the final reads began
+
+	// Probe is a write that an external node gets with the final reads, or nil. Its key is one that no client reads, and it is not in Ops.
+	Probe *Op
 }
 
 // Ending says how far a client's final reads came.
@@ -100,8 +103,10 @@ const (
 
 // Promises lists the guarantees that a scenario may promise. Each is a property of the checker.
 func Promises() []string {
-	return []string{"convergence", "no-lost-write", "no-invented-value", "read-your-writes", "monotonic-reads", "linearizability"}
+	return append(DefaultPromises(), "linearizability")
 }
 
 // DefaultPromises returns those of a scenario that names none, which LGOS keeps: all but linearizability.
-func DefaultPromises() []string { return Promises()[:5] }
+func DefaultPromises() []string {
+	return []string{"convergence", "no-lost-write", "no-invented-value", "read-your-writes", "monotonic-reads", "insertion-in-place", "progress"}
+}

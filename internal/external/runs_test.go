@@ -75,7 +75,7 @@ func violated(r *results.Record) (names []string) {
 }
 
 func TestEachPropertyCatchesItsFault(t *testing.T) {
-	const linear = "linearizability"
+	const linear, inPlace = "linearizability", "insertion-in-place"
 	for _, c := range []struct {
 		fault         string
 		caught, maybe []string // maybe: the fault also breaks these, for some types
@@ -90,8 +90,12 @@ func TestEachPropertyCatchesItsFault(t *testing.T) {
 		{fault: "invents", caught: []string{"no-invented-value", linear}, maybe: []string{"no-lost-write", "read-your-writes", "monotonic-reads"}},
 		{fault: "mistypes", caught: []string{"no-invented-value"}, types: []string{"set"}},
 		{fault: "denies", caught: []string{"no-invented-value"}, types: []string{"register", "counter"}},
-		{fault: "ignores", caught: []string{"convergence"}, types: []string{"set"}},
-		{fault: "prepends", caught: []string{"read-your-writes", linear}, types: []string{"text"}},
+		{fault: "ignores", caught: []string{"convergence", "progress"}, types: []string{"set"}},
+		{fault: "prepends", caught: []string{inPlace, "read-your-writes", linear}, types: []string{"text"}},
+		{fault: "appends", caught: []string{inPlace, linear}, maybe: []string{"read-your-writes"}, types: []string{"text"}},
+		{fault: "reverses", caught: []string{inPlace, linear}, maybe: []string{"read-your-writes"}, types: []string{"text"}},
+		{fault: "shifts-left", caught: []string{inPlace, linear}, maybe: []string{"read-your-writes"}, types: []string{"text"}},
+		{fault: "shifts-right", caught: []string{inPlace, linear}, maybe: []string{"read-your-writes"}, types: []string{"text"}},
 	} {
 		if c.types == nil {
 			c.types = clientlog.Types()
@@ -119,10 +123,44 @@ func TestOnlyPromisesFailARun(t *testing.T) {
 	}
 }
 
-func TestANodeThatDeniesEverythingDoesNotPass(t *testing.T) {
-	r := &run(t, faulty(t, "refuses", "set"), scenarios.Settings{}).Record
-	if r.Outcome != results.Vacuous {
-		t.Errorf("%s: %s; want vacuous", r.Outcome, r.Why)
+func TestARunWithoutAnAcknowledgedWriteDoesNotPass(t *testing.T) {
+	for fault, promises := range map[string][]string{"refuses": nil, "ignores-writes": {"convergence"}} {
+		s := faulty(t, fault, "set")
+		s.Promises = promises
+		r := &run(t, s, scenarios.Settings{}).Record
+		if r.Outcome != results.Vacuous || !strings.Contains(r.Why, "no write was acknowledged") {
+			t.Errorf("%s: %s: %s; want vacuous", fault, r.Outcome, r.Why)
+		}
+	}
+}
+
+func TestRequestsAreAnsweredOnceFaultsEnd(t *testing.T) {
+	crash := func(begin, end string) string {
+		return fmt.Sprintf("{kind: tab-crash, hosts: '1', begin: %s, end: %s, restart: {least: 50ms, most: 100ms}}", begin, end)
+	}
+	last := crash("7500ms", "8s") // only the probe follows it
+	for _, c := range []struct{ node, faults, violation string }{
+		{"none", last, ""},
+		{"ignores-writes", "", "no reply"},
+		{"read-only-after-crash", crash("3s", "4s"), "on set-1 got no reply"},
+		{"read-only-after-crash", last, "on set-101 got no reply"},
+		{"refuses-after-crash", last, "was denied"},
+		{"pauses", crash("4s", "4500ms"), ""},
+		{"pauses", crash("3s", "3500ms"), "no reply"},
+		{"slow", "", ""},
+		{"slow-then-read-only", "", "no reply"},
+	} {
+		s := faulty(t, c.node, "set")
+		s.Promises = nil
+		s.Faults = parse(t, "nodes: 3\nduration: 8s\nwork: [{kind: history, type: set}]\nfaults: ["+c.faults+"]").Faults
+		r := &run(t, s, scenarios.Settings{}).Record
+		ok := r.Outcome == results.Pass
+		if c.violation != "" {
+			ok = slices.Equal(violated(r), []string{"progress"}) && strings.Contains(r.Why, c.violation)
+		}
+		if !ok {
+			t.Errorf("%s with [%s]: %s: %s; want the violation %q", c.node, c.faults, r.Outcome, r.Why, c.violation)
+		}
 	}
 }
 

@@ -270,11 +270,43 @@ func (c *historyClient) readFinally() {
 	}
 	if c.awaited != 0 { // the host is up
 		c.log.Ending = clientlog.Unfinished
+		c.probe()
+	}
+}
+
+// probe writes once more to an external node, since faults may have lasted as long as the scheduled operations. It follows the
+// final reads and has its own key, so that it repairs nothing that they should show. LGOS nodes get none: other checkers cover
+// their replies, and expect no write in the quiescent period.
+func (c *historyClient) probe() {
+	if _, external := c.store.(externalStore); !external {
+		return
+	}
+	key := fmt.Sprintf("%s-%d", c.kind, maxHistoryKeys+int(c.log.Host))
+	op := &clientlog.Op{Object: clientlog.Object{Type: c.kind, Key: key}, Value: maxHistoryOps + 1}
+	switch c.kind {
+	case clientlog.Register:
+		op.Action = clientlog.Write
+	case clientlog.Set:
+		op.Action = clientlog.Add
+	case clientlog.Counter:
+		op.Action, op.Value = clientlog.Increment, 1
+	case clientlog.Text:
+		op.Action, op.Value = clientlog.Insert, firstCharacter+op.Value
+	}
+	if c.send(op, func() {}) {
+		c.log.Probe = op
 	}
 }
 
 // do sends an operation and logs it. It calls answered if the operation succeeds.
 func (c *historyClient) do(op *clientlog.Op, answered func()) {
+	if c.send(op, answered) {
+		c.log.Ops = append(c.log.Ops, op)
+	}
+}
+
+// send is do without the entry in the log. It reports whether the host was up.
+func (c *historyClient) send(op *clientlog.Op, answered func()) bool {
 	op.Request = c.ask(c.store.request(op), func(r *step.Reply) {
 		if op.Action == clientlog.Read && !op.Final && r.Request != c.awaited {
 			return // it timed out, and later operations have begun
@@ -292,12 +324,12 @@ func (c *historyClient) do(op *clientlog.Op, answered func()) {
 		answered()
 	})
 	if op.Request == 0 {
-		return
+		return false
 	}
 	c.ticks++
 	op.Host, op.Session = c.log.Host, c.session
 	op.Call, op.Called = c.hands.Time(), c.ticks
-	c.log.Ops = append(c.log.Ops, op)
+	return true
 }
 
 func (c *historyClient) noteResult(op *clientlog.Op, body []byte) {

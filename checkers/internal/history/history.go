@@ -82,19 +82,26 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	for _, o := range objects {
 		c.checkObject(o, logs)
 	}
+	c.checkProgress(logs, end)
 	c.measureDelays(objects)
 	operations := 0
 	for _, log := range logs {
 		operations += len(log.Ops)
 	}
 	counts := report.Counts(operations, "operations", len(logs), "clients", len(objects), "objects")
+	if !slices.ContainsFunc(logs, hasAcknowledgedWrite) {
+		c.Checked = 0 // reads of nothing agree on any system
+		counts = "no write was acknowledged; " + counts
+	}
 	return c.Build(end, counts+"; promised: "+strings.Join(c.truth.Promises, ", "))
 }
 
 func (c *Checker) checkObject(o *object, logs []*clientlog.Log) {
 	p := &c.props
 	others := []*property{p.convergence, p.noLostWrite, p.readYourWrites, p.monotonicReads, p.linearizability}
-	checked := c.Checked
+	if o.Type == clientlog.Text {
+		others = append(others, p.insertionInPlace)
+	}
 	c.checkValues(o)
 	skip := ""
 	switch {
@@ -102,7 +109,6 @@ func (c *Checker) checkObject(o *object, logs []*clientlog.Log) {
 		skip = skipRights
 	case !slices.ContainsFunc(o.writes, func(w *clientlog.Op) bool { return w.Outcome != clientlog.Denied }):
 		skip = skipUnwritten
-		c.Checked = checked // a node that denies everything must not pass
 	}
 	if skip != "" {
 		for _, other := range others {
@@ -115,6 +121,7 @@ func (c *Checker) checkObject(o *object, logs []*clientlog.Log) {
 		c.checkSession(o, s)
 	}
 	c.checkEnding(o, logs)
+	c.checkInsertions(o)
 	c.checkLinearizable(o)
 }
 

@@ -11,6 +11,7 @@ type property struct {
 type properties struct {
 	convergence, noLostWrite, noInventedValue       *property
 	readYourWrites, monotonicReads, linearizability *property
+	insertionInPlace, progress                      *property
 }
 
 func declareProperties(t *report.Table, promises func(name string) bool) properties {
@@ -31,6 +32,10 @@ func declareProperties(t *report.Table, promises func(name string) bool) propert
 			"A session reads each of its acknowledged writes, where it put it, unless a write that was not before it has replaced or removed it."),
 		monotonicReads: declare(t.Safety, "monotonic-reads",
 			"A session's read reflects every write that its earlier reads did, and shows characters in the same order."),
+		insertionInPlace: declare(t.Safety, "insertion-in-place",
+			"Every client reads an inserted character at the position that its writer gave, in the text that the writer had read or a later one."),
+		progress: declare(t.Liveness, "progress",
+			"Once the faults have ended, every request is answered, and an external node that has acknowledged a write acknowledges another."),
 		linearizability: declare(t.Safety, "linearizability",
 			"Each operation on an object appears to take effect at one instant between its request and its reply."),
 	}
@@ -38,9 +43,13 @@ func declareProperties(t *report.Table, promises func(name string) bool) propert
 
 // The reasons for which a case is skipped.
 const (
-	skipRights    = "a change of rights may have invalidated writes"
-	skipUnwritten = "no write, or every one denied"
-	skipNotRead   = "no final read: host out of service, or run too short"
-	skipDisk      = "the writer's disk was lost or damaged"
-	skipSearch    = "the search for an order exceeded its limit"
+	skipRights     = "a change of rights may have invalidated writes"
+	skipUnwritten  = "no write, or every one denied"
+	skipNotRead    = "no final read: host out of service, or run too short"
+	skipDisk       = "the writer's disk was lost or damaged"
+	skipSearch     = "the search for an order exceeded its limit"
+	skipFaults     = "the faults had not ended"
+	skipHostDown   = "the host went down"
+	skipTooShort   = "run too short"
+	skipSlowWrites = "writes take longer than the run had left"
 )

@@ -8,6 +8,8 @@ from fractions import Fraction
 fault = sys.argv[1]
 log = []
 reads = {}
+lives = {}
+delayed = {}  # replies, by the id of their request and timer
 
 
 def visible(m):
@@ -30,7 +32,7 @@ def value(kind, writes):
     if kind == "counter":
         return sum(w["value"] for w in writes)
     if kind == "text":
-        return "".join(w["value"] for w in sorted(writes, key=lambda w: w["place"]))
+        return "".join(w["value"] for w in sorted(writes, key=lambda w: w["place"], reverse=fault == "reverses"))
     removed = [w["value"] for w in writes if w["do"] == "remove"]
     return [w["value"] for w in writes if w["value"] not in removed]
 
@@ -38,7 +40,8 @@ def value(kind, writes):
 def place(writes, at):
     """Returns a position in a text that no other character has."""
     places = [Fraction(0)] + sorted(w["place"] for w in writes)
-    before = places[min(0 if fault == "prepends" else at, len(writes))]
+    at = {"prepends": 0, "appends": len(writes), "shifts-left": max(at - 1, 0), "shifts-right": at + 1}.get(fault, at)
+    before = places[min(at, len(writes))]
     after = min([w["place"] for w in log if w["place"] > before] + [Fraction(1)])
     return (before + after) / 2
 
@@ -51,10 +54,31 @@ def serve(m):
         if fault == "invents" and m["mono"] > 20000:
             shown = {"register": 77777, "counter": 77777, "set": [77777], "text": "?"}[body["type"]]
         return {"status": "shown", "value": {"wrong": "type"} if fault == "mistypes" else shown}
+    if fault == "refuses-after-crash" and lives[m["host"]] > 1:
+        return {"status": "denied", "why": "no"}
     if fault != "refuses":
         where = place(visible(m), body["at"]) if "at" in body else 0
         log.append({**body, "host": m["host"], "time": m["mono"], "number": len(log), "place": where})
     return {"status": "denied", "why": "no"} if fault in ("refuses", "denies") else {"status": "accepted"}
+
+
+def ignores(m):
+    """Reports whether a request gets no reply."""
+    writes = m["body"]["do"] != "read"
+    return {
+        "ignores": m["mono"] > 20000,
+        "ignores-writes": writes,
+        "read-only-after-crash": writes and lives[m["host"]] > 1,
+        "slow-then-read-only": writes and m["mono"] > 20000,
+        "pauses": 4000 < m["mono"] < 5000,
+    }.get(fault, False)
+
+
+def delay(m):
+    """Returns the milliseconds for which a reply is held back."""
+    if m["body"]["do"] == "read":
+        return 2500 if fault == "slow" else 0
+    return {"slow": 5000, "slow-then-read-only": 2500}.get(fault, 0)
 
 
 def break_protocol():
@@ -74,8 +98,16 @@ for line in sys.stdin:
     m, effects = json.loads(line), []
     if m["type"] == "request" and fault in ("dies", "hangs", "babbles"):
         break_protocol()
-    if m["type"] == "request" and not (fault == "ignores" and m["mono"] > 20000):
-        effects.append({"type": "reply", "id": m["id"], **serve(m)})
+    if m["type"] == "request" and not ignores(m):
+        effect = {"type": "reply", "id": m["id"], **serve(m)}
+        if delay(m):
+            delayed[m["id"]] = effect
+            effect = {"type": "set_timer", "id": m["id"], "after": delay(m)}
+        effects.append(effect)
+    if m["type"] == "timer":
+        effects.append(delayed.pop(m["id"]))
+    if m["type"] == "boot":
+        lives[m["host"]] = m["life"]
     if m["type"] == "boot" and m["host"] == 2 and fault == "random":
         effects.append({"type": "commit", "id": 1, "put": {"nonce": os.urandom(16).hex()}})
     print(json.dumps({"step": m["step"], "effects": effects}), flush=True)

@@ -74,6 +74,10 @@ func (c *Checker) checkAcceptance(s *model.Space, authz *model.AuthzResult, o *m
 	if isBlind(t) {
 		c.checkCommittedInTime(o, t, a.Results)
 	}
+	if c.trustsByzantineWorker(t, a.Results) {
+		p.correctResult.Skip("the client asked for a quorum of 1, and the worker was Byzantine")
+		return t.ID, true
+	}
 	p.correctResult.Check()
 	switch ref := c.reference(ta.Kernel, ta.Input); {
 	case ref.err != nil:
@@ -84,6 +88,19 @@ func (c *Checker) checkAcceptance(s *model.Space, authz *model.AuthzResult, o *m
 		return t.ID, true
 	}
 	return t.ID, false
+}
+
+// trustsByzantineWorker reports whether a task's client waived verification, and no honest worker gave any of the cited results.
+// It reads the request, not the operation, so that a node cannot waive it for its client.
+func (c *Checker) trustsByzantineWorker(task *model.Operation, results [][]byte) bool {
+	var asked struct {
+		Quorum uint64 `cbor:"quorum"`
+	}
+	r := c.RequestOf(task)
+	if r == nil || c.CBOR.Unmarshal(r.Body, &asked) != nil || asked.Quorum != 1 {
+		return false
+	}
+	return !slices.ContainsFunc(results, func(id []byte) bool { return c.Ops[decode.ToKey(id)].Honest })
 }
 
 // reference runs a compute kernel's reference implementation, once for equal jobs.

@@ -92,6 +92,7 @@ type thisBoot struct {
 	waiting    map[taskClass]*[10]int // acknowledged tasks without an attempt, by priority
 	watched    map[uint64]*task       // by request
 	inquiry    *inquiry               // the latest
+	agentRuns  map[uint64]string      // the strategy that each run of an agent asked for, by the run's id
 	loaded     int                    // attempts that are open at workers
 	crowdedAt  time.Duration          // when these were last so many that no new task may have been started
 	unloadedAt time.Duration          // when one of them last ended
@@ -262,6 +263,8 @@ func (v *privateTasks) onNote(e *sim.Event, h *taskHost, n *step.Note) {
 		v.onConvicted(e, h, spaceIdentity{n.Op, decode.ToKey(n.Data)})
 	case n.Kind == step.NoteTask:
 		v.onTaskNote(e, h, n)
+	case n.Kind == step.NoteAgent:
+		v.onAgentNote(e, h, n)
 	case o == nil:
 	case n.Kind == step.NoteTaken:
 		v.onPublicStart(e, h, o)

@@ -30,6 +30,8 @@ type task struct {
 	info    step.KernelInfo
 	at      time.Duration
 
+	agentStrategy string // if it is a job of an agent: the strategy that the run's request asked for
+
 	state        taskState
 	endedAt      time.Duration
 	code         step.DenialCode // of a failure

@@ -205,7 +205,7 @@ func (v *privateTasks) supportsNeeded(s *settlement) int {
 	}
 	switch t.strategy() {
 	case "":
-		return 1
+		return t.agentSupportsNeeded()
 	case model.VerifyQuorum:
 		return t.spec.Needed()
 	case model.VerifyBisection:

@@ -20,7 +20,7 @@ func declareProperties(t *report.Table) properties {
 	public := t.Topic("public tasks")
 	return properties{
 		correctResult: public.Safety("correct-result",
-			"An output that an honest requester accepts equals that of the compute kernel's reference implementation."),
+			"An output that an honest requester accepts equals that of the compute kernel's reference implementation, unless its client asked for a quorum of 1 and the worker is Byzantine."),
 		validAcceptance: public.Safety("valid-acceptance",
 			"An acceptance comes from the task's requester, and cites only valid results for that task with the accepted output."),
 		resultQuorum: public.Safety("result-quorum",

@@ -5,6 +5,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -38,6 +39,9 @@ func (c *Checker) describe(kind string) apps.Row {
 
 func (c *Checker) onCrash(e *sim.Event) {
 	c.roles.close(e.Host, e.Key.At)
+	if e.What == truth.Retirement { // it goes on applying operations, which checkers are not shown
+		c.applied.add(e.Host, decode.Key{}, nil)
+	}
 	for i := range c.oracles {
 		if hook := c.oracles[i].OnCrash; hook != nil {
 			hook(e.Host, e.Key.At)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -38,6 +39,8 @@ type screened struct {
 	frameStep         sim.Key           // the last step that received a launcher's frame
 	denied            uint64            // the last request that was hidden
 	uncredited        map[step.Conn]int // bytes that the node has sent, less its Drained inputs; nil without a launcher
+
+	withheld map[uint64][]byte // the requests since its retirement that were not shown, by id; nil unless it is retired
 }
 
 func (s *screen) Wants() sim.Kinds {
@@ -58,6 +61,9 @@ func (s *screen) Observe(e *sim.Event) {
 		}
 	case sim.OnCrash:
 		h.life = 0
+	}
+	if h.withheld != nil {
+		s.followRetired(h, e)
 	}
 	if h.blocked && !signs(e) || h.hides(e) || s.wants&e.Kind == 0 {
 		return
@@ -98,9 +104,36 @@ func (s *screen) retire(now time.Duration) {
 func (s *screen) showRetirement(id sim.HostID, key sim.Key) {
 	h := &s.hosts[id]
 	h.blocked = true
+	if h.withheld == nil {
+		h.withheld = map[uint64][]byte{}
+	}
 	if s.wants&sim.OnCrash != 0 {
 		s.Checker.Observe(&sim.Event{Key: key, Index: -1, Kind: sim.OnCrash, Host: id, Life: h.life, What: truth.Retirement})
 	}
+}
+
+// followRetired shows a request to a retired host once the host signs an operation for it, since that may still reach others.
+// The host then appears to go down again, so it owes no reply.
+func (s *screen) followRetired(h *screened, e *sim.Event) {
+	request := model.AgentRequest(e)
+	if e.Kind == sim.OnRequest {
+		request = e.Input.(*step.Request)
+	}
+	if request != nil {
+		h.withheld[request.ID] = slices.Clone(request.Body)
+	}
+	if !signs(e) {
+		return
+	}
+	id := uint64(e.Effect.(*step.Note).N)
+	body, withheld := h.withheld[id]
+	if !withheld || s.wants&sim.OnRequest == 0 {
+		return
+	}
+	delete(h.withheld, id)
+	request = &step.Request{ID: id, Body: body}
+	s.Checker.Observe(&sim.Event{Key: e.Key, Index: -1, Kind: sim.OnRequest, Host: e.Host, Life: e.Life, Now: e.Now, Input: request})
+	s.showRetirement(e.Host, e.Key)
 }
 
 // signs reports whether a node signs an operation. That of a retired host may still reach others, and is not invented.

@@ -1,0 +1,42 @@
+package rollout_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// TestOperationsOfARetiredHost has a host below the minimum version create a note, which reaches the others.
+func TestOperationsOfARetiredHost(t *testing.T) {
+	const retired = 4
+	screened := func(t *truth.Truth) (list []sim.Checker) {
+		for _, c := range checkers.All(t) {
+			list = append(list, checkers.WithoutLaunchers(c, t))
+		}
+		return list
+	}
+	for requested, want := range map[string][]string{
+		"note": nil,
+		"task": {"convergence/signed-as-requested"},
+		"":     {"convergence/no-invented-operations"},
+	} {
+		s := checktest.New(t, screened, func(t *truth.Truth) { t.Rollout.Minimum, t.Rollout.RetiredAt = 2, time.Millisecond })
+		request := uint64(999)
+		if requested != "" {
+			request = s.Ask(retired, map[string]any{"do": "graph_create", "type": requested})
+		}
+		s.Publish(retired, request, s.Signers[retired-1].Write(s.Space, "graph.edit", nil, []any{[]any{0, "note"}}, s.Heads...))
+		var got []string
+		for _, v := range s.Finish()["convergence"].Violations {
+			got = append(got, v.Property)
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("with a request for %q: violated %v, want %v", requested, got, want)
+		}
+	}
+}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -156,6 +157,7 @@ func (o *ProjectionOracle) CheckWrite(r *model.Request, s *Scene, signed *model.
 		o.Requests.Skip("a denial is allowed, but not required")
 	case signed == nil:
 		if o.Requests.Check(); why == "" {
+			where = where.Known(o.deniedForLostWrite(r, *s))
 			o.Requests.Fail(where, "host %d denied request %d (%s), which its state allows: %s", r.Host, r.ID, r.Kind, r.DenialReason)
 		}
 	case why != "":
@@ -175,6 +177,18 @@ func (o *ProjectionOracle) CheckWrite(r *model.Request, s *Scene, signed *model.
 			o.Requests.Fail(where.Ops(signed.ID), "host %d signed operation %s for request %d (%s), but %s", r.Host, signed, r.ID, r.Kind, why)
 		}
 	}
+}
+
+// deniedForLostWrite returns the known defect of a released build whose denial would have been right if its uncommitted writes
+// had been stored, or nil.
+func (o *ProjectionOracle) deniedForLostWrite(r *model.Request, s Scene) *truth.KnownGap {
+	s.countsLost = true
+	w, f := o.spec.Writes[r.Kind], As[Values](r.Body)
+	forbids := func(x Invariant) bool { return slices.Contains(x.Writes, r.Kind) && x.Broken(&s, f) != "" }
+	if w.denial(&s, f) == "" && !slices.ContainsFunc(o.spec.Invariants, forbids) {
+		return nil
+	}
+	return truth.GapIn(o.history.Truth.Host(r.Host), r.Life, truth.TrustsPendingWrites)
 }
 
 // deniedByApplication reports whether a denial has a code that applications give. Other checkers verify the rest.

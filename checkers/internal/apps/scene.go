@@ -25,6 +25,8 @@ type Scene struct {
 	Limits  *truth.Limits  // of the host's build, in the scene of a request
 	write   *model.Request // that the host decided in the scene, or nil
 
+	countsLost bool // Uncommitted includes the writes that were never stored
+
 	// Wall is the host's wall clock when it rendered a view or decided a write, to within WallError.
 	Wall, WallError time.Duration
 	timeInDoubt     bool // Passed was asked about a time within that error
@@ -38,15 +40,17 @@ func (s *Scene) Passed(unixMS int64) bool {
 }
 
 // Uncommitted returns the writes whose operations the host had signed, but not yet applied or given up, when it decided a
-// write. It is only for the scene of that write.
+// write. It leaves out those that were never stored, which justify no denial. It is only for the scene of that write.
 func (s *Scene) Uncommitted() (all []*model.Request) {
-	r, set := s.write, s.Graph.Set
-	for _, o := range set.Space.Ops {
-		if !o.Honest || o.Host != r.Host || o.Life != r.Life || set.Members.Has(o.Index) {
+	r := s.write
+	for _, q := range s.History.Requests[:r.Index] {
+		if q.Signed == nil || q.Host != r.Host || q.Life != r.Life || q.Space != r.Space {
 			continue
 		}
-		q := s.History.RequestOf(o)
-		if q != nil && q.Index < r.Index && (q.FirstStatus != step.Denied || q.RepliedAt > r.At) {
+		stored := q.Signed.Space != nil && q.Signed.Index >= 0
+		applied := stored && s.Graph.Set.Members.Has(q.Signed.Index)
+		givenUp := q.FirstStatus == step.Denied && q.RepliedAt <= r.DecidedAt
+		if !applied && !givenUp && (stored || s.countsLost) {
 			all = append(all, q)
 		}
 	}

@@ -47,12 +47,12 @@ func (c *Checker) projectionOf(r *model.Request) *apps.ProjectionOracle {
 	return nil
 }
 
-// recordAppReply offers a view, or the immediate denial of a write, to the sample.
+// recordAppReply offers a view, or the denial of a write by its validation, to the sample.
 func (c *Checker) recordAppReply(e *sim.Event, r *model.Request, reply *step.Reply, isView bool) {
 	switch oracle := c.projectionOf(r); {
 	case isView && reply.Status == step.Shown:
 		c.offerAppCase(r.Kind, oracle.Views, appCase{Request: r, at: e.Key.At, view: reply.Body})
-	case !isView && reply.Status == step.Denied && e.Key.At == r.At:
+	case !isView && reply.Status == step.Denied && e.Key.At == r.AsDecided().At:
 		c.offerAppCase(r.Kind+" denied", oracle.Requests, appCase{Request: r, at: e.Key.At})
 	}
 }

@@ -109,7 +109,7 @@ func declareProperties(t *report.Table) properties {
 		denialReason: requests.Safety("denial-reason",
 			"The denial of an invalid request gives a code and a reason."),
 		immediateDenial: requests.Conformance("immediate-denial",
-			"A node denies an invalid request at the instant at which it receives it."),
+			"A node denies an invalid request at the instant at which it receives it, or at which its wait for earlier writes ends."),
 		noSpuriousDenial: requests.Safety("no-spurious-denial",
 			"A node does not deny a signed-in client's request that is well-formed and meets its preconditions."),
 		noWriteOnDenial: requests.Safety("no-write-on-denial",

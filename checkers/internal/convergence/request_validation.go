@@ -35,7 +35,7 @@ func (c *Checker) checkRequests(end sim.End) {
 		Facts: apps.NewFacts(c.History, c.shown), catalog: c.catalog, props: &c.props, signedInBoot: map[sim.HostID]uint32{},
 	}
 	for _, r := range c.Requests {
-		v.checkRequest(r, end)
+		v.checkRequest(r.AsDecided(), end)
 	}
 	for i := range c.oracles {
 		if finish := c.oracles[i].Finish; finish != nil {
@@ -164,6 +164,10 @@ func (v *requestValidator) checkValidRequest(r *model.Request, signed *model.Ope
 	}
 	if r.DenialCode == step.DenyPrivate {
 		p.Skip("denied for a closed room") // the confidentiality checker verifies that
+		return
+	}
+	if r.Abandoned {
+		p.Skip("another user signed in while it waited")
 		return
 	}
 	v.valid++

@@ -13,15 +13,17 @@ import (
 // commitQueue counts a host's commits since its last boot. The disk completes them in the order of issue.
 type commitQueue struct {
 	issued, done int
-	requestStep  sim.Key         // the step that received the last request
-	failed       bool            // the last completed commit failed
-	everFailed   bool            // some commit has; until then, open is sorted by lastCommit
-	retryStep    sim.Key         // the last step that learned of a failed commit, or of the commit after one
-	open         []*pendingReply // in the order of the requests
+	requestStep  sim.Key          // the step that received the last request
+	failed       bool             // the last completed commit failed
+	everFailed   bool             // some commit has; until then, open is sorted by lastCommit, apart from writes that wait
+	retryStep    sim.Key          // the last step that learned of a failed commit, or of the commit after one
+	open         []*pendingReply  // in the order of the requests
+	waiting      []*pendingReply  // the writes that may be waiting for earlier ones
+	own          *model.OwnWrites // nil until there is such a write
 }
 
 // pendingReply is a request and the commits that its first reply may wait for: those issued before the request, and
-// those issued by the step that received it.
+// those issued by the step that received it. A write that waits for earlier ones may also wait for their commits, and its own.
 type pendingReply struct {
 	*model.Request
 	lastCommit int           // the number of the last of these commits
@@ -38,12 +40,33 @@ func (d *Checker) onRequest(e *sim.Event) {
 	p := &pendingReply{Request: r, lastCommit: q.issued, due: -1}
 	d.replies = append(d.replies, p)
 	q.requestStep, q.open = e.Key, append(q.open, p)
+	if r.MayWait {
+		q.waiting = append(q.waiting, p)
+		q.own = d.History.OwnWritesOf(e.Host)
+	}
 	q.markDue(r.At)
+}
+
+// extendWaits lets the waiting writes wait for the last commit too, if its step has signed an operation. A write that was
+// due earlier stays late, so the disk must have been busy throughout.
+func (q *commitQueue) extendWaits(step sim.Key) {
+	if len(q.waiting) == 0 || q.own.LastSigned != step {
+		return
+	}
+	q.waiting = slices.DeleteFunc(q.waiting, func(p *pendingReply) bool {
+		signedNow := p.Waited && p.FirstStatus == 0 && p.DecidedAt == step.At
+		overdue := p.due >= 0 && p.due < step.At
+		return overdue || p.Decided && !signedNow
+	})
+	for _, p := range q.waiting {
+		p.lastCommit, p.due = q.issued, -1
+	}
 }
 
 // onCommit records an issued commit. While commits fail, it may be a retry for the requests that are still unanswered.
 func (q *commitQueue) onCommit(step sim.Key) {
 	q.issued++
+	q.extendWaits(step)
 	open := q.open
 	if q.retryStep != step {
 		open = open[max(len(open)-1, 0):]

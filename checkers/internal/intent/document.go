@@ -55,6 +55,9 @@ type edit struct {
 	deleted []id
 
 	seen *view // the main line as its host showed it last; may be nil
+
+	behind        []*edit // those of its host that were unanswered when it arrived
+	unseenChanges bool    // blocks may have changed while it waited
 }
 
 // mayCount reports whether an edit may have taken effect in the main line.
@@ -86,20 +89,21 @@ func (c *Checker) addEdit(r *request) {
 	case "insert", "insert_column":
 		e.typed = textOfContent(f.Text("content"))
 	}
-	var text []rune
+	e.behind = d.unanswered(r)
+	blocksKnown := !slices.ContainsFunc(e.behind, (*edit).changesBlocks)
 	if r.basis != nil && r.basis.line == line && r.basis.byID[e.block] != nil {
-		text, e.known = r.basis.byID[e.block].text, true
+		e.known = true
+		e.locate(r.basis.byID[e.block].text)
 		before := r.basis.textBefore(e.block)
-		if before != nil && e.op == "merge" && !d.hasUnansweredBlocks(r) {
+		if before != nil && e.op == "merge" && blocksKnown {
 			e.into = before.id
 		}
-		if e.deletesSeveral() && !d.hasUnansweredBlocks(r) {
+		if e.deletesSeveral() && blocksKnown {
 			e.deleted = r.basis.between(e.block, f.Element("last"))
 		}
-	} else if !d.mayHaveChanged(e.block, func(other *edit) bool { return other.mayCount() || !other.denied && other.proposal == e.proposal }) {
-		text, e.known = d.texts[e.block]
+	} else {
+		e.locateInFirstText()
 	}
-	e.locate(text)
 	if e.changesText() { // a story may name a block that it has never viewed
 		d.addBlock(e.block)
 	}
@@ -107,12 +111,13 @@ func (c *Checker) addEdit(r *request) {
 	d.add(e)
 }
 
-// hasUnansweredBlocks reports whether a request's host is still working on an edit that adds or removes blocks. No view has
-// those changes yet, but the request comes after them.
-func (d *document) hasUnansweredBlocks(r *request) bool {
-	return slices.ContainsFunc(d.edits, func(e *edit) bool {
-		return e.host == r.host && e.life == r.life && !e.denied && e.acceptedAt == 0 && e.op != "type" && e.op != "annotate"
+// locateInFirstText locates an edit without a view, which is possible if no other edit may have changed its block.
+func (e *edit) locateInFirstText() {
+	text, shown := e.document.texts[e.block]
+	e.known = shown && !e.document.mayHaveChanged(e.block, func(other *edit) bool {
+		return other != e && (other.mayCount() || !other.denied && other.proposal == e.proposal)
 	})
+	e.locate(text)
 }
 
 // locate finds what an edit's positions meant in its block's text.

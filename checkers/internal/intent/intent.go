@@ -44,6 +44,7 @@ type client struct {
 	current *view               // what it was shown, if the host has had no input since
 	memory  map[*document]*memory
 	user    string // the seed with which it signed in
+	changes int    // the operations that the host has applied, other than its own typing and marks
 }
 
 // finding is a violation. It is reported at the end, unless the loss of rights may explain it.
@@ -74,7 +75,7 @@ func (c *Checker) Name() string { return c.CheckerName }
 
 // Wants implements sim.Checker. Of the inputs other than requests, it only notes that one has come.
 func (c *Checker) Wants() sim.Kinds {
-	return sim.OnRequest | sim.OnReply | sim.OnBoot | sim.OnPacket | sim.OnTimer | sim.OnCommitted | sim.OnLoaded | sim.OnJobDone
+	return sim.OnRequest | sim.OnReply | sim.OnBoot | sim.OnPacket | sim.OnTimer | sim.OnCommitted | sim.OnLoaded | sim.OnJobDone | sim.OnNote
 }
 
 // Observe implements sim.Checker.
@@ -84,6 +85,8 @@ func (c *Checker) Observe(e *sim.Event) {
 		c.onRequest(e, e.Input.(*step.Request))
 	case sim.OnReply:
 		c.onReply(e, e.Effect.(*step.Reply))
+	case sim.OnNote:
+		c.onNote(e, e.Effect.(*step.Note))
 	case sim.OnBoot:
 		delete(c.clients, e.Host)
 	default:

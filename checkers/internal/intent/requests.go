@@ -21,6 +21,9 @@ type request struct {
 	user   string // see client
 	number int    // among the requests of all hosts
 
+	arrival sim.Key
+	changes int // of its client, at its arrival
+
 	document *document
 	basis    *view // what its host showed just before, and still held when it arrived; may be nil
 	edit     *edit // if it changes content
@@ -45,6 +48,8 @@ func (c *Checker) onRequest(e *sim.Event, in *step.Request) {
 	fields := apps.As[apps.Values](in.Body)
 	r := &request{do: fields.Text("do"), fields: fields, host: e.Host, life: e.Life, user: user.user, number: c.requests, basis: user.current}
 	r.document = c.byID[fields.Element("document")]
+	r.arrival = e.Key
+	r.changes = user.changes
 	user.current = nil
 	if apps.ChangesRights(r.do) {
 		c.rightsChanged[fields.Identity("space")] = true
@@ -124,6 +129,9 @@ func (c *Checker) onAccepted(r *request, prefix decode.Key) {
 	if r.edit != nil {
 		r.document.creators[prefix] = r.edit
 		c.clientOf(r.host).memoryOf(r.document).addOwn(r.edit)
+		if !r.edit.changesBlocks() {
+			c.clientOf(r.host).changes--
+		}
 	}
 	switch r.do {
 	case "create_branch":

@@ -1,6 +1,7 @@
 package intent
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -76,7 +77,12 @@ func (x *inspection) check(asked int) {
 
 // fail records a violation. It is a known defect if the host that shows it has that, or one that made a blamed request.
 func (x *inspection) fail(p *report.Property, blamed []*request, format string, args ...any) {
-	known := truth.GapIn(&x.truth.Hosts[x.host-1], x.life, truth.EditsLoseIntent)
+	x.failMisplaced(p, nil, blamed, format, args...)
+}
+
+// failMisplaced is fail for a violation in which some characters are in the wrong place.
+func (x *inspection) failMisplaced(p *report.Property, misplaced []rune, blamed []*request, format string, args ...any) {
+	known := cmp.Or(truth.GapIn(&x.truth.Hosts[x.host-1], x.life, truth.EditsLoseIntent), x.ignoredPendingEdit(misplaced...))
 	for _, r := range blamed {
 		if known == nil && !r.denied {
 			known = truth.GapIn(&x.truth.Hosts[r.host-1], r.life, truth.EditsLoseIntent)
@@ -99,7 +105,8 @@ func (x *inspection) checkUntouchedBlocks() {
 		}
 		x.props.untouchedBlocks.Check()
 		if !slices.Equal(first, b.text) {
-			x.fail(x.props.untouchedBlocks, d.changesOfStructure(), "shows %.60q in a %s that had %.60q, and that nobody edited", string(b.text), b.kind, string(first))
+			x.failMisplaced(x.props.untouchedBlocks, differing(first, b.text), d.changesOfStructure(),
+				"shows %.60q in a %s that had %.60q, and that nobody edited", string(b.text), b.kind, string(first))
 		}
 	}
 }
@@ -168,13 +175,13 @@ func (x *inspection) checkPlaces() {
 		text := string(at.block.text)
 		switch {
 		case x.families.of(at.block.id) != x.families.of(x.document.holder(token)):
-			x.fail(x.props.typedInPlace, append(x.document.changesOfStructure(), e.request),
+			x.failMisplaced(x.props.typedInPlace, []rune{token}, append(x.document.changesOfStructure(), e.request),
 				"shows %q in the %s %.60q, but host %d typed it into another block", token, at.block.kind, text, e.host)
 		case e.op != "type" || !x.follows(e.left, token) && !x.follows(token, e.right):
 		case x.mayBeReordered(at.block.id):
 			x.props.typedInPlace.Skip(skipReordered)
 		default:
-			x.fail(x.props.typedInPlace, x.document.changesOfStructure(),
+			x.failMisplaced(x.props.typedInPlace, []rune{token}, x.document.changesOfStructure(),
 				"shows %.60q, but host %d typed %q between %q and %q", text, e.host, token, e.left, e.right)
 		}
 	}
@@ -280,6 +287,8 @@ func (x *inspection) mayBeDeleted(token rune) bool {
 			return slices.Contains(e.removed, token)
 		case e.op == "type":
 			return e.fields.Int("length") > 0 && mayHold(e.block)
+		case e.mayDeleteMoved():
+			return true
 		case e.deletesSeveral():
 			return e.deleted == nil || slices.ContainsFunc(e.deleted, func(b id) bool { return mayHold(b) || d.mayContain(b, mayHold) })
 		case e.op == "delete_column":

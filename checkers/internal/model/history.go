@@ -48,6 +48,7 @@ type History struct {
 	DiskFullAt         map[sim.HostID]sim.Key          // the last one that it refused for lack of space
 	SignedIn           map[sim.HostID]decode.Key       // the identity that is signed in
 	device             map[sim.HostID]decode.Key       // the key that signed its saved operations
+	ownWrites          map[sim.HostID]*OwnWrites
 	Lives              map[sim.HostID]uint32
 	DeviceChanges      []DeviceChange
 	PlacementProposals []*PlacementProposal
@@ -83,7 +84,7 @@ func NewHistory(t *truth.Truth, v Vocabulary) *History {
 		DiskLostAt: map[sim.HostID]time.Duration{}, movedAt: map[sim.HostID]time.Duration{}, HasStrictCommits: map[sim.HostID]bool{},
 		CommitRefusedAt: map[sim.HostID]sim.Key{}, DiskFullAt: map[sim.HostID]sim.Key{}, LeftOffDisk: map[sim.HostID]bool{},
 		leftOffDisks: map[decode.Key]container.Bitset{}, bootedAt: map[sim.HostID]time.Duration{},
-		SignedIn: map[sim.HostID]decode.Key{}, device: map[sim.HostID]decode.Key{},
+		SignedIn: map[sim.HostID]decode.Key{}, device: map[sim.HostID]decode.Key{}, ownWrites: map[sim.HostID]*OwnWrites{},
 		Lives: map[sim.HostID]uint32{}, sets: [2]map[uint64][]*OpSet{{}, {}},
 	}
 	for i, s := range t.Spaces {
@@ -145,6 +146,7 @@ func (b *History) Record(e *sim.Event) {
 			b.noteStorage(e.Host, n)
 			if o := b.Ops[n.Op]; o != nil && o.Host == e.Host {
 				b.device[e.Host] = o.Chain.Device
+				delete(b.OwnWritesOf(e.Host).unsaved, o)
 			}
 		}
 		b.LastNotedOp = b.Ops[e.Effect.(*step.Note).Op]
@@ -169,6 +171,7 @@ func (b *History) Record(e *sim.Event) {
 		}
 	case sim.OnBoot:
 		b.onHostDown(e.Host, e.Key.At)
+		delete(b.ownWrites, e.Host)
 		b.Lives[e.Host] = e.Life
 		b.bootedAt[e.Host] = e.Key.At
 		b.signInAtBoot(e.Host, e.Life)
@@ -190,6 +193,7 @@ func (b *History) onAuthored(e *sim.Event, n *step.Note, honest bool) {
 	}
 	o.Honest, o.Host, o.Life, o.At = true, e.Host, e.Life, e.Key.At
 	o.Request, o.Signer = uint64(n.N), b.SignedIn[e.Host]
+	b.noteSigned(e, o)
 	for _, id := range append([][]byte{o.Header.Prev}, o.Header.Deps...) {
 		if parent := b.Ops[decode.ToKey(id)]; parent != nil && parent.Kind != "space.create" {
 			o.KnownParents = append(o.KnownParents, parent)

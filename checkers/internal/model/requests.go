@@ -21,6 +21,7 @@ type RequestID struct {
 // Request is a client's request to an honest host, with its outcome.
 type Request struct {
 	RequestID
+	Decision
 	Index         int        // among all requests, from 0
 	Identity      decode.Key // signed in at the host at that time
 	Life          uint32
@@ -98,6 +99,7 @@ func (b *History) onRequest(e *sim.Event, in *step.Request) {
 		}
 	}
 	r.Traits = b.Vocabulary.Requests[r.Kind]
+	b.noteArrival(e, r)
 	r.ContentBytes = b.contentBytes(r)
 	r.Watched = r.Traits.Subscribes != nil && r.Traits.Subscribes(b.CBOR, in.Body)
 	if r.Watched {
@@ -163,6 +165,7 @@ func (b *History) onReply(e *sim.Event, out *step.Reply) {
 				r.DenialCode = codeOfFirstRelease(body.Why)
 			}
 		}
+		b.noteFirstReply(e, r)
 	}
 	if out.Status == step.Accepted || out.Status == step.Durable {
 		if id, ok := b.repliedOp(out.Body); ok {

@@ -32,6 +32,8 @@ const (
 
 	GivesUpTasks         Gap = "gives-up-tasks"
 	RedrawsFailedWorkers Gap = "redraws-failed-workers"
+	IgnoresPendingWrites Gap = "ignores-pending-writes"
+	TrustsPendingWrites  Gap = "trusts-pending-writes"
 )
 
 // ReleaseName returns the name of the release that a compiled build is, or else the build's own name.
@@ -177,6 +179,18 @@ func ReleaseGaps() []KnownGap {
 			What:       "fails to import a file whose parsed content has over 16 MiB as JSON",
 			Properties: []string{"convergence/ingest-ends"},
 			Instead:    "It imports every smaller one.",
+		},
+		{
+			Gap: IgnoresPendingWrites, Build: released.V03, FixedIn: "after " + released.V03,
+			What:       "misplaces text if it edits a document while its user's previous edit is being committed, and either changes blocks",
+			Properties: []string{"intent/untouched-blocks", "intent/typed-text-in-place"},
+			Instead:    "Text that neither edit concerns stays in place.",
+		},
+		{
+			Gap: TrustsPendingWrites, Build: released.V03, FixedIn: "after " + released.V03,
+			What:       "denies a request about an invitation because of a write that it then fails to store",
+			Properties: []string{"convergence/subscription-requests"},
+			Instead:    "The denial would be right if that write had been stored.",
 		},
 	}
 }

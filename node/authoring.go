@@ -112,6 +112,7 @@ func (n *Node) onCommitted(in *step.Committed) {
 	for _, s := range saved {
 		n.welcome(s.Entry)
 	}
+	n.serveQueuedWrites() // first, or a module that signs part after part would keep them waiting
 	for _, next := range resume {
 		next()
 	}

@@ -81,10 +81,9 @@ func testInvitations(d desk) {
 	d.denies("bob", use, d.applying("admins", "cat"), step.DenyAppRule, "Only an owner")
 
 	d.do("bob", use, d.applying("pair", "cat"))
-	d.ask(3, use, d.applying("pair", "dan")) // it stays on its way to the disk
+	d.do("bob", use, d.applying("pair", "dan"))
 	d.denies("bob", use, d.applying("pair", "fay"), step.DenyAppRule, "This invitation has been used up")
 	d.denies("bob", use, d.applying("pair", "dan"), step.DenyNoChange, "You have already")
-	d.g.settle()
 	d.expectInvitations("bob", 3, "pair:spent:2 bobs:open:0 admins:open:0")
 	d.expectInvitations("bob", 2, "bobs:open:0 admins:open:0")
 	d.expectInvitations("eve", 3, "")

@@ -147,6 +147,7 @@ type Node struct {
 	// Client requests.
 	routerSlot
 	instances     module.Instances
+	writeQueue    []queuedWrite // between steps, the first depends on an operation that is being committed
 	subscriptions []subscription
 	refreshAt     time.Duration // of the last timer that RefreshWithin has set
 	moduleTimers  []moduleTimer // by time
@@ -199,6 +200,7 @@ func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 		n.onTimer(in)
 	case *step.Request:
 		n.onRequest(in)
+		n.serveQueuedWrites()
 	case *step.Committed:
 		n.onCommitted(in)
 	case *step.JobDone:

@@ -47,6 +47,10 @@ func (n *Node) route(in *step.Request) error {
 		return step.DenyUnsupported.Errorf("unknown request %q", h.Do)
 	}
 	n.noteIgnored(in.ID, route.Ignored(in.Body))
+	if n.mustQueue(route, r) {
+		n.writeQueue = append(n.writeQueue, queuedWrite{r, route, n.keys.Identity()})
+		return nil
+	}
 	return route.Serve(n.asHost(), &n.instances, r)
 }
 

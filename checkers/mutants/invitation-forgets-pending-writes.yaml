@@ -1,7 +1,7 @@
 about: Uses and withdrawals count only once they are on the disk, so applicants who arrive together all get the last use.
-file: node/internal/apps/subscription/invitations.go
-find: "for _, o := range s.Pending() {"
-replace: "for _, o := range s.Pending()[:0] {"
+file: node/internal/module/dependence.go
+find: "origin.Module.application() == m.application() {"
+replace: "origin.Module.application() == m.application() && false {"
 scenario: subscription-day
 nodes: 21
 caught_by: convergence

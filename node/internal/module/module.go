@@ -40,6 +40,7 @@ type Views map[string]func(Request, *graph.Graph) (any, error)
 // Module is a set of requests and their handlers. Build one with Stateless or Stateful.
 type Module struct {
 	Name        string
+	Extends     string      // the name of the module whose application it is a part of, if that is another
 	MinProtocol uint8       // a node whose newest protocol is older does not know the requests
 	Spaceless   bool        // the requests name no space
 	Rules       []Rule      // an application's domain rules, which every replica enforces
@@ -52,6 +53,9 @@ type Module struct {
 	// Lenient gives the fields of those requests that were released ignoring other keys, and still do. It takes no new
 	// request, and none in which an ignored key can widen a right or lift a limit.
 	Lenient map[string][]string
+
+	writes     []string // see WithWrites
+	dependence Dependence
 
 	start       func(instance any, h ServiceHost) // nil unless the module has a service
 	newInstance func(Host) any

@@ -23,8 +23,7 @@ type Host interface {
 // Module returns the module.
 func Module() module.Module {
 	handlers := module.Handlers[Host]{
-		"edit_text":  editText,
-		"watch_text": watchText,
+		"edit_text": editText,
 
 		"graph_create": edit(createNode).serve,
 		"graph_relate": edit(createRelation).serve,
@@ -47,12 +46,14 @@ func Module() module.Module {
 		"list_remove":  structureEdit(listRemove).serve,
 		"mark_text":    structureEdit(markText).serve,
 	}
+	writes := slices.Sorted(maps.Keys(handlers))
+	handlers["watch_text"] = watchText
 	views := Views()
 	for _, name := range slices.Sorted(maps.Keys(views)) {
 		v := views[name]
 		handlers[name] = func(h Host, r module.Request) error { return v.Serve(h, r) }
 	}
-	m := module.Stateless("graph", handlers)
+	m := module.Stateless("graph", handlers).WithWrites(module.OnDeletions, writes...)
 	m.Lenient = lenient()
 	return m
 }

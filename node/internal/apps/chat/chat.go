@@ -40,7 +40,8 @@ func Module() module.Module {
 		"list_channels": renderChannelList,
 	})
 	m.Lenient = map[string][]string{"list_channels": {}}
-	return m
+	return m.WithWrites(module.OnDeletions,
+		"create_channel", "create_thread", "send_message", "edit_message", "delete_message", "add_reaction", "remove_reaction")
 }
 
 func (a *app) write(r module.Request) error {

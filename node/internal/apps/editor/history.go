@@ -25,7 +25,7 @@ func HistoryModule() module.Module {
 		return len(ids) > 0 && len(ids) <= maxEdits && !slices.ContainsFunc(ids, func(id []byte) bool { return len(id) != idBytes })
 	})
 	return kit.App{
-		Name: "editor history", Since: wire.V5,
+		Name: "editor history", Extends: "editor", Since: wire.V5,
 		Writes: map[string]kit.Write{
 			"undo_edit":      {Fields: kit.Fields{"document": doc, "edits": edits.Optional()}, Draft: toggles(document.Undo)},
 			"redo_edit":      {Fields: kit.Fields{"document": doc, "edits": edits.Optional()}, Draft: toggles(document.Redo)},

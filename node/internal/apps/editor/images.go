@@ -14,7 +14,7 @@ import (
 // ImageModule returns the module that adds images to documents.
 func ImageModule() module.Module {
 	return kit.App{
-		Name: "editor images", Since: wire.V5,
+		Name: "editor images", Extends: "editor", Since: wire.V5,
 		Types: []kit.Type{{
 			Name: document.ImageType, Create: kit.Anyone(), Registers: kit.Registers(kit.AtCreation(), document.ImageHash),
 			Relations: []kit.Relation{{Name: document.ImageOf, To: document.DocumentType, Create: kit.AtCreation()}},

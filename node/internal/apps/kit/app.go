@@ -25,11 +25,12 @@ const PromiseSchema = 5
 
 // App declares an application.
 type App struct {
-	Name   string
-	Since  uint8 // the node release and the schema that introduced its requests and types, if that is later than 4
-	Types  []Type
-	Writes map[string]Write // by the name of the request, which is also the kind of its operation
-	Views  map[string]View
+	Name    string
+	Extends string // see module.Module
+	Since   uint8  // the node release and the schema that introduced its requests and types, if that is later than 4
+	Types   []Type
+	Writes  map[string]Write // by the name of the request, which is also the kind of its operation
+	Views   map[string]View
 
 	Analyses map[string]Analysis
 
@@ -40,7 +41,7 @@ type App struct {
 type Write struct {
 	Fields Fields
 	// Draft fills in the operation, or denies the request. The elements that the fields name are live and have their
-	// types. It sees the committed state, without the node's operations that are still on their way to the disk.
+	// types. It sees its user's earlier writes: see module.OnApplication.
 	Draft func(s *Space, a Args, d *Draft) error
 }
 
@@ -60,6 +61,8 @@ func (app App) Module() module.Module {
 		handlers[name] = app.Analyses[name].handler()
 	}
 	m := module.Stateful(app.Name, func(h module.Host) *instance { return newInstance(h, app.Name) }, handlers)
+	m = m.WithWrites(module.OnApplication, slices.Sorted(maps.Keys(app.Writes))...)
+	m.Extends = app.Extends
 	m.MinProtocol = max(wire.V4, app.Since)
 	if app.Service != nil {
 		m = module.WithService(m, func(in *instance, h module.ServiceHost) { app.Service(Service{h, in}) })

@@ -261,9 +261,6 @@ func (s *Space) Log() (module.Host, *journal.Log) {
 	return s.host, s.log
 }
 
-// Pending returns the node's own operations that are still on their way to the disk. It is for a Draft: no memo follows them.
-func (s *Space) Pending() []*op.Operation { return s.host.Pending(s.log) }
-
 // Unrecorded returns the graph and the number of operations in the log, and records nothing. It is for an Index, which says
 // itself what has changed.
 func (s *Space) Unrecorded() (g *graph.Graph, operations int) { return s.graph, s.log.Count() }

@@ -57,6 +57,8 @@ func MediaModule() module.Module {
 		"translate_speech": sinceRelease5(handler(
 			kit.Fields{"call": call, "speech": speechField(), "job": kit.OneOf(speechJobs()...).Optional()}, (*media).translateSpeech)),
 	})
+	m = m.WithWrites(module.OnApplication, "register_device", "join_call", "offer_file", "keep_file")
+	m.Extends = appName
 	m.MinProtocol = wire.V4
 	m.WakesOn = fileTopic // a restarted node serves its files before any request
 	return m

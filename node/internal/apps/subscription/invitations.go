@@ -5,8 +5,6 @@ import (
 	"crypto/ed25519"
 	"slices"
 
-	"github.com/fxamacker/cbor/v2"
-
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -99,46 +97,25 @@ func mayGrant(s *kit.Space, user op.Key, level op.Role) bool {
 	return role >= op.Admin && level <= s.Roster().Manages(role)
 }
 
-// findInvitation returns the invitation with a key, as it will be once the node's pending operations are committed. Without
-// them, applicants who arrive together would all get the last use.
+// findInvitation returns the invitation with a key.
 func findInvitation(s *kit.Space, key op.Key) (x invitation, found bool) {
 	all := invitations(s)
 	i := slices.IndexFunc(all, func(x invitation) bool { return x.key == key })
 	if i < 0 {
 		return x, false
 	}
-	x = all[i]
-	for _, o := range s.Pending() {
-		switch {
-		case o.Kind == "withdraw_invitation" && keyOf(s, o.Mutations[0].Element) == key:
-			x.withdrawn = true
-		case o.Kind == "use_invitation" && writtenKey(o, "key") == key && !slices.Contains(x.users, writtenKey(o, "user")):
-			x.users = append(slices.Clip(x.users), writtenKey(o, "user"))
-		}
-	}
-	return x, true
-}
-
-// writtenKey returns the key that one of the node's own operations writes to a register.
-func writtenKey(o *op.Operation, prop string) (key op.Key) {
-	for _, m := range o.Mutations {
-		if m.Prop == prop {
-			_ = cbor.Unmarshal(m.Value, &key) // the node has encoded it itself
-		}
-	}
-	return key
+	return all[i], true
 }
 
 func createInvitation(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	key := a.Identity("key")
 	_, taken := findInvitation(s, key)
-	takes := func(o *op.Operation) bool { return o.Kind == "create_invitation" && writtenKey(o, "key") == key }
 	switch {
 	case s.Role < op.Admin:
 		return step.DenyAppRule.Errorf("only an admin can create an invitation")
 	case !mayGrant(s, s.Me, levelNamed(a.Text("level"))):
 		return step.DenyAppRule.Errorf("only an owner can invite an admin to this space")
-	case taken || slices.ContainsFunc(s.Pending(), takes):
+	case taken:
 		return step.DenyAppRule.Errorf("another invitation has this key; generate a new one")
 	}
 	d.SetGiven(d.Create(invitationType), a, "key", "level", "expires", "uses", "note")

@@ -1,0 +1,57 @@
+package node
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// A handler reads the graph, which lacks the operations that are still being committed, yet its operation follows them. Nor can
+// it assume them, since their commits may fail. So a write that depends on one waits for the disk's answer.
+
+// queuedWrite is a write that has not been validated yet.
+type queuedWrite struct {
+	module.Request
+	route *module.Route
+	user  op.Key // who was signed in when it arrived
+}
+
+// mustQueue reports whether a request has to wait. No write overtakes one that waits.
+func (n *Node) mustQueue(route *module.Route, r module.Request) bool {
+	if n.cfg.Kernel.Schema < kit.PromiseSchema || !route.Module.IsWrite(r.Name) {
+		return false
+	}
+	return len(n.writeQueue) > 0 || n.dependsOnPending(r)
+}
+
+func (n *Node) dependsOnPending(r module.Request) bool {
+	pending := n.journal.Pending(r.Log)
+	if k := n.keyring(r.Log); k != nil && len(pending) > 0 {
+		pending = slices.Concat(pending, k.ReadOwn(pending, new(step.Effects))) // the step is not charged for its own plaintext
+	}
+	return slices.ContainsFunc(pending, func(o *op.Operation) bool { return module.RouterOf(n).Depends(r, o) })
+}
+
+// serveQueuedWrites serves the writes that need wait no longer. Call it when a commit ends, and when the user may have changed.
+func (n *Node) serveQueuedWrites() {
+	for len(n.writeQueue) > 0 && !n.dependsOnPending(n.writeQueue[0].Request) {
+		w := n.writeQueue[0]
+		n.writeQueue[0] = queuedWrite{}
+		n.writeQueue = n.writeQueue[1:]
+		err := n.serveQueued(w)
+		if err != nil {
+			n.deny(w.ID, err)
+		}
+	}
+}
+
+func (n *Node) serveQueued(w queuedWrite) error {
+	if w.user != n.keys.Identity() {
+		return step.DenyNotSignedIn.Errorf("another user signed in while this write waited for the disk; sign in and repeat it")
+	}
+	n.rebuildSealedGraphs()
+	return w.route.Serve(n.asHost(), &n.instances, w.Request)
+}

@@ -16,6 +16,7 @@ import (
 const unreachedName = "unreached.txt"
 
 // reportReach prints how many requests, properties and pairs of features a sweep has reached, and lists the others in a file.
+// The file also lists the properties that skipped more cases than they checked.
 func (f *sweepFlags) reportReach(p *printer, s *search.SweepSummary) error {
 	const examples = 3
 	var list strings.Builder
@@ -32,6 +33,9 @@ func (f *sweepFlags) reportReach(p *printer, s *search.SweepSummary) error {
 			fmt.Fprintf(&list, "%s\t%s\n", r.What, name)
 		}
 	}
+	for _, id := range s.Cases.MostlySkipped() {
+		fmt.Fprintf(&list, "mostly skipped\t%s\t%s\n", id, skippedText(s.Cases[id]))
+	}
 	file := filepath.Join(f.out, unreachedName)
 	err := os.WriteFile(file, []byte(list.String()), 0o644)
 	if err != nil {
@@ -39,4 +43,13 @@ func (f *sweepFlags) reportReach(p *printer, s *search.SweepSummary) error {
 	}
 	fmt.Fprintln(p, "never   "+file)
 	return nil
+}
+
+// skippedText describes a property's cases, as in "75.0 %: 1 checked, 3 skipped (host down)".
+func skippedText(c search.Cases) string {
+	p := results.Property{Checked: c.Checked}
+	for _, reason := range c.Reasons() {
+		p.Skipped = append(p.Skipped, results.Skip{Reason: reason, Count: c.Skipped[reason]})
+	}
+	return fmt.Sprintf("%.1f %%: %s", 100*c.SkippedShare(), p.Counts())
 }

@@ -76,6 +76,16 @@ CREATE TABLE IF NOT EXISTS moment (  -- coverage goals, and how many runs reache
 ) WITHOUT ROWID;
 `
 
+// casesSchema is a table that a history of the same version may lack, and that older builds ignore.
+const casesSchema = `
+CREATE TABLE IF NOT EXISTS cases (   -- one for each run
+  sweep    INTEGER NOT NULL REFERENCES sweep(id),
+  number   INTEGER NOT NULL,
+  tally    BLOB NOT NULL,            -- checked and skipped cases by property: a CaseTally as gzipped JSON
+  PRIMARY KEY (sweep, number)
+);
+`
+
 // database is a history in SQLite.
 type database struct {
 	db    *sql.DB
@@ -90,6 +100,11 @@ func openHistory(file string, _ func(string)) (history, error) {
 	db, err := openDatabase(file)
 	if err != nil {
 		return nil, err
+	}
+	_, err = db.Exec(casesSchema)
+	if err != nil {
+		db.Close()
+		return nil, fmt.Errorf("%s: %w", file, err)
 	}
 	return &database{db: db, named: map[uint32]bool{}}, nil
 }
@@ -128,7 +143,7 @@ func (d *database) begin(k SweepKey) ([]SweepRun, error) {
 		return nil, err
 	}
 	rows, err := d.db.Query(`SELECT number, recipe, scenario, seed, luck, nodes, outcome, checker, why, sort, dir, digest, events, virtual_ns, took_ns,
-		bare_ns, repeated, features FROM run WHERE sweep = ? ORDER BY number`, d.sweep)
+		bare_ns, repeated, features, tally FROM run LEFT JOIN cases USING (sweep, number) WHERE sweep = ? ORDER BY number`, d.sweep)
 	if err != nil {
 		return nil, err
 	}
@@ -138,13 +153,17 @@ func (d *database) begin(k SweepKey) ([]SweepRun, error) {
 		var r SweepRun
 		var recipe string
 		var seed, luck, events int64
-		var features []byte
+		var features, cases []byte
 		if err := rows.Scan(&r.Number, &recipe, &r.Scenario, &seed, &luck, &r.Nodes, (*string)(&r.Outcome), &r.Checker, &r.Why, &r.Sort, &r.Dir, &r.Digest, &events,
-			&r.Virtual, &r.Took, &r.Bare, &r.Repeated, &features); err != nil {
+			&r.Virtual, &r.Took, &r.Bare, &r.Repeated, &features, &cases); err != nil {
 			return nil, err
 		}
 		if r.Recipe, err = ParseRecipe(recipe); err != nil {
 			return nil, err
+		}
+		r.Cases, err = unpackCases(cases)
+		if err != nil {
+			return nil, fmt.Errorf("run %d in %s is damaged (%w): use another --out", r.Number, HistoryName, err)
 		}
 		r.Seed, r.Luck, r.Events = uint64(seed), uint64(luck), uint64(events)
 		for ; len(features) >= 4; features = features[4:] {
@@ -168,6 +187,10 @@ func (d *database) add(r *SweepRun) (err error) {
 	}
 	_, err = tx.Exec("INSERT OR IGNORE INTO run VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)", d.sweep, r.Number, r.Recipe.String(), r.Scenario, int64(r.Seed), int64(r.Luck), r.Nodes,
 		string(r.Outcome), r.Checker, r.Why, r.Sort, r.Dir, r.Digest, int64(r.Events), int64(r.Virtual), int64(r.Took), int64(r.Bare), r.Repeated, orEmpty(features))
+	if err != nil {
+		return err
+	}
+	err = d.addCases(tx, r)
 	if err != nil {
 		return err
 	}

@@ -31,6 +31,7 @@ type SweepRun struct {
 	Virtual  time.Duration
 	Took     time.Duration // CPU time of the run's thread; wall time where the system does not report that
 	Features []uint32
+	Cases    CaseTally
 	Fresh    int           // number of features that no earlier run showed
 	Repeated bool          // whether a second process repeated it; the digests agree unless Outcome says otherwise
 	Bare     time.Duration // time taken without the feature observer; 0 if that was not tried
@@ -142,6 +143,7 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 		slices.Sort(run.Names)
 	}
 	run.Features = signs(run.Names)
+	run.Cases = casesOf(rec)
 	run.Data = rec.Data
 	if g.Outcome != results.Pass {
 		run.Checker, run.Why = g.Name, g.Why

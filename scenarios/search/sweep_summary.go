@@ -76,6 +76,7 @@ type SweepSummary struct {
 	Mutants     int // runs that were mutated
 	Moments     []Moment
 	Reach       []Reach
+	Cases       CaseTally
 	Bases       []BaseTally // by index of Swarm.Bases
 	LeftOut     LeftOut
 	Jobs        int
@@ -93,6 +94,7 @@ func (s *SweepSummary) add(r *SweepRun) {
 	s.Runs++
 	s.Tally[r.Outcome]++
 	s.Events += r.Events
+	s.Cases.add(r.Cases)
 	s.count(r)
 	if r.Repeated {
 		s.Repeated++

@@ -199,7 +199,7 @@ func last(t *testing.T, end <-chan outcome) outcome {
 type row struct {
 	Number                            int
 	Recipe, Scenario, Outcome, Digest string
-	Features                          string
+	Features, Cases                   string
 }
 
 func rows(t *testing.T, out string) (all []row) {
@@ -209,14 +209,14 @@ func rows(t *testing.T, out string) (all []row) {
 		t.Fatal(err)
 	}
 	defer db.Close()
-	r, err := db.Query("SELECT number, recipe, scenario, outcome, digest, hex(features) FROM run ORDER BY number")
+	r, err := db.Query("SELECT number, recipe, scenario, outcome, digest, hex(features), hex(tally) FROM run JOIN cases USING (sweep, number) ORDER BY number")
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer r.Close()
 	for r.Next() {
 		var x row
-		if err := r.Scan(&x.Number, &x.Recipe, &x.Scenario, &x.Outcome, &x.Digest, &x.Features); err != nil {
+		if err := r.Scan(&x.Number, &x.Recipe, &x.Scenario, &x.Outcome, &x.Digest, &x.Features, &x.Cases); err != nil {
 			t.Fatal(err)
 		}
 		all = append(all, x)

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"regexp"
 	"slices"
 	"time"
@@ -91,6 +92,8 @@ type result struct {
 	Warnings []string        `json:"warnings,omitempty"`
 	Find     string          `json:"find,omitempty"` // object store directory with the plan and record
 
+	Cases search.CaseTally `json:"cases,omitempty"`
+
 	recipe search.Recipe
 	record *results.Record
 	plan   []byte
@@ -100,7 +103,7 @@ func newResult(session, find string, r *search.SweepRun) *result {
 	return &result{
 		Session: session, Number: r.Number, Recipe: r.Recipe.String(), Worker: r.Worker, Scenario: r.Scenario, Seed: r.Seed, Luck: r.Luck, Nodes: r.Nodes,
 		Outcome: r.Outcome, Checker: r.Checker, Why: r.Why, Sort: r.Sort, Digest: r.Digest, Events: r.Events, Virtual: r.Virtual, Took: r.Took, Bare: r.Bare,
-		Around: r.Around, Spent: r.Spent, Repeated: r.Repeated, Names: r.Names, Data: r.Data, Find: find, Warnings: r.Warnings,
+		Around: r.Around, Spent: r.Spent, Repeated: r.Repeated, Names: r.Names, Data: r.Data, Find: find, Warnings: r.Warnings, Cases: r.Cases,
 	}
 }
 
@@ -108,7 +111,7 @@ func (r *result) run() *search.SweepRun {
 	return &search.SweepRun{
 		Number: r.Number, Recipe: r.recipe, Worker: r.Worker, Scenario: r.Scenario, Seed: r.Seed, Luck: r.Luck, Nodes: r.Nodes,
 		Outcome: r.Outcome, Checker: r.Checker, Why: r.Why, Sort: r.Sort, Digest: r.Digest, Events: r.Events, Virtual: r.Virtual, Took: r.Took, Bare: r.Bare,
-		Around: r.Around, Spent: r.Spent, Repeated: r.Repeated, Names: r.Names, Data: r.Data, Warnings: r.Warnings,
+		Around: r.Around, Spent: r.Spent, Repeated: r.Repeated, Names: r.Names, Data: r.Data, Warnings: r.Warnings, Cases: r.Cases,
 	}
 }
 
@@ -219,6 +222,12 @@ func decodeResult(b []byte) (r result, err error) {
 	for i, n := range r.Names {
 		if n == "" || i > 0 && r.Names[i-1] >= n {
 			return bad("features", "they are not in ascending order")
+		}
+	}
+	for _, c := range r.Cases {
+		counts := slices.AppendSeq([]int{c.Checked}, maps.Values(c.Skipped))
+		if slices.Min(counts) < 0 {
+			return bad("cases", "a count is negative")
 		}
 	}
 	for _, f := range r.Data {

@@ -7,11 +7,13 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
 func goodResult() result {
 	return result{Session: "s1", Number: 17, Recipe: "3+17", Worker: "host.example/4711", Scenario: "drawn", Seed: 1 << 51, Nodes: 8, Outcome: results.Fail, Checker: "policy",
 		Why: "host 3 is blamed", Sort: "fail policy/blame", Digest: strings.Repeat("0f", 16), Events: 9, Virtual: time.Minute, Took: time.Second, Spent: time.Second,
+		Cases: search.CaseTally{"policy/blame": {Checked: 1, Skipped: map[string]int{"host down": 2}}},
 		Names: []string{"a ×1", "b ×4"}, Data: []results.File{{Name: "x.gz", SHA256: strings.Repeat("ab", 32)}}, Find: "run-17-s1-1"}
 }
 
@@ -39,6 +41,7 @@ func TestWire(t *testing.T) {
 		"find:":     func(r *result) { r.Find = "a/b" },
 		"took_ns:":  func(r *result) { r.Bare = -1 },
 		"features:": func(r *result) { r.Names = []string{"b", "a"} },
+		"cases:":    func(r *result) { r.Cases["policy/blame"].Skipped["host down"] = -1 },
 		"data:":     func(r *result) { r.Data[0].SHA256 = "" },
 	} {
 		r := goodResult()

@@ -19,7 +19,7 @@ func declareOverlayProperties(t *report.Table) overlayProperties {
 		activeViewSize: t.Safety("active-view-size",
 			"An active view never exceeds its configured size."),
 		passiveViewSize: t.Safety("passive-view-size",
-			"Once the network has settled, no passive view exceeds its configured size."),
+			"No passive view exceeds its configured size."),
 		connectivity: t.Liveness("connectivity",
 			"Once the network has settled, the honest hosts of a space are connected through honest hosts."),
 		fixedLinks: t.Safety("fixed-links",

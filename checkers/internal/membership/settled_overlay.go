@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -52,8 +51,7 @@ func (o *Overlay) skipUnsettledSpace(hosts []sim.HostID) {
 	if o.truth.Links != nil {
 		o.props.fixedLinks.Skip(skipUnsettled)
 	}
-	if n := container.CountFunc(hosts, func(h sim.HostID) bool { return o.hosts[h].hasViews }); n > 0 {
-		o.props.passiveViewSize.SkipN(skipUnsettled, n)
+	if slices.ContainsFunc(hosts, func(h sim.HostID) bool { return o.hosts[h].hasViews }) {
 		o.props.activeViewsFill.Skip(skipUnsettled)
 		o.props.passiveViewsFill.Skip(skipUnsettled)
 	}
@@ -82,24 +80,37 @@ func (o *Overlay) checkConnectivity(at time.Duration, space decode.Key, hosts, s
 	}
 }
 
-// checkViewsFilled checks the sizes of the views of a settled space. A single host may have just lost a neighbour, so
-// the lower bounds apply to the mean. Active views may lack one entry, because nodes evict nobody to fill the last
-// slot. Passive views may lack a quarter.
-func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []sim.HostID, v sim.View) {
-	views, query := &o.truth.Views, step.InspectPassive+" "+hex.EncodeToString(space[:])
-	active, slots, passive, withViews := 0, 0, 0, 0
+// checkPassiveViewSizes checks the limit on the passive views of a space, which no fault lifts. It returns the sum of their sizes.
+func (o *Overlay) checkPassiveViewSizes(at time.Duration, space decode.Key, hosts []sim.HostID, v sim.View) (sum int) {
+	p, limit := o.props.passiveViewSize, o.truth.Views.Passive
+	query := step.InspectPassive + " " + hex.EncodeToString(space[:])
 	for _, h := range hosts {
 		if !o.hosts[h].hasViews {
 			continue
 		}
 		known := len(v.Inspect(h, query)) / 4
-		o.props.passiveViewSize.Check()
-		if known > views.Passive {
-			o.props.passiveViewSize.Fail(report.At(at, h).Space(space).Want("at most %d", views.Passive).Got("%d", known),
+		sum += known
+		p.Check()
+		if known > limit {
+			p.Fail(report.At(at, h).Space(space).Want("at most %d", limit).Got("%d", known),
 				"host %d had too many peers in its passive view of space %s", h, decode.ShortID(space))
 		}
+	}
+	return sum
+}
+
+// checkViewsFilled checks the sizes of the views of a settled space. A single host may have just lost a neighbour, so
+// the lower bounds apply to the mean. Active views may lack one entry, because nodes evict nobody to fill the last
+// slot. Passive views may lack a quarter; passive is the sum of their sizes.
+func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []sim.HostID, passive int) {
+	views := &o.truth.Views
+	active, slots, withViews := 0, 0, 0
+	for _, h := range hosts {
+		if !o.hosts[h].hasViews {
+			continue
+		}
 		n, _ := o.hosts[h].degree(space)
-		active, passive, withViews = active+n, passive+known, withViews+1
+		active, withViews = active+n, withViews+1
 		links, _ := o.truth.LimitRange(h, truth.TabLinks)
 		_, side := o.truth.LimitRange(h, truth.SideLinks)
 		slots += min(views.Active, (links-side)/len(o.truth.Host(h).Spaces), len(hosts)-1)

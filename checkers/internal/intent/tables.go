@@ -23,8 +23,8 @@ func (x *inspection) checkRectangles() {
 	for _, b := range x.blocks {
 		switch {
 		case b.kind != "table" || !x.hasColumns():
-		case x.spans:
-			x.props.rectangularTables.Skip(skipRagged)
+		case x.spanning[b.id]: // none of its rows gets placeholders, so concurrent edits may leave any of them short
+			x.props.rectangularTables.Skip("the table has spanning cells")
 		default:
 			x.checkRectangle(x.grid(b.id))
 		}
@@ -64,7 +64,7 @@ func (x *inspection) learnTables() {
 			t = &table{irregular: !isRectangular(grid), cells: map[id]bool{}}
 			d.tables[b.id] = t
 		}
-		t.irregular = t.irregular || x.spans
+		t.irregular = t.irregular || len(x.spanning) > 0
 		hasNewCell := false
 		for _, cell := range slices.Concat(grid...) {
 			hasNewCell = hasNewCell || !t.cells[cell]

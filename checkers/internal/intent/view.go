@@ -16,7 +16,7 @@ type view struct {
 	byID     map[id]*block
 	places   map[rune]place // the last occurrence of each character
 	counts   map[rune]int
-	spans    bool // some cell of a table spans several rows or columns
+	spanning map[id]bool // the tables of which a cell spans several rows or columns
 }
 
 type block struct {
@@ -91,7 +91,7 @@ func decodeView(d *document, line id, body []byte) *view {
 	}
 	v.byID = make(map[id]*block, len(v.blocks))
 	v.index()
-	v.spans = slices.ContainsFunc(v.blocks, func(b block) bool { return b.kind == "table" }) && spans(content)
+	v.findSpanningTables(content)
 	return v
 }
 
@@ -113,23 +113,49 @@ func decodeBlock(item replycbor.Item) (b block) {
 	return b
 }
 
-// spans reports whether a cell in a node of a view's content spans several rows or columns.
-func spans(node replycbor.Item) bool {
-	for key, value := range node.Entries() {
-		switch string(key.Text()) {
-		case "attrs":
-			for name, attr := range value.Entries() {
-				n, _ := attr.Uint()
-				if n > 1 && (string(name.Text()) == "colspan" || string(name.Text()) == "rowspan") {
-					return true
+// findSpanningTables fills spanning. The view's content has no ids, but its tables are in the order of the blocks.
+func (v *view) findSpanningTables(content replycbor.Item) {
+	var tables []id
+	for _, b := range v.blocks {
+		if b.kind == "table" {
+			tables = append(tables, b.id)
+		}
+	}
+	if len(tables) == 0 {
+		return
+	}
+	v.spanning = map[id]bool{}
+	var visit func(node replycbor.Item, table id)
+	visit = func(node replycbor.Item, table id) {
+		var attrs, children replycbor.Item
+		for key, value := range node.Entries() {
+			switch string(key.Text()) {
+			case "type":
+				if string(value.Text()) == "table" && len(tables) > 0 {
+					table, tables = tables[0], tables[1:]
 				}
+			case "attrs":
+				attrs = value
+			case "content":
+				children = value
 			}
-		case "content":
-			for child := range value.Items() {
-				if spans(child) {
-					return true
-				}
-			}
+		}
+		if spans(attrs) {
+			v.spanning[table] = true
+		}
+		for child := range children.Items() {
+			visit(child, table)
+		}
+	}
+	visit(content, id{})
+}
+
+// spans reports whether attributes are those of a cell that spans several rows or columns.
+func spans(attrs replycbor.Item) bool {
+	for name, attr := range attrs.Entries() {
+		n, _ := attr.Uint()
+		if n > 1 && (string(name.Text()) == "colspan" || string(name.Text()) == "rowspan") {
+			return true
 		}
 	}
 	return false

@@ -34,6 +34,7 @@ type Checker struct {
 	ops      opEvidence
 	answers  map[*model.OpSet][]*answer // of the sets in the last snapshot
 	unknown  unknownOps
+	intact   map[storedValue]bool // true if its host wrote it, false if a fault made it
 	compared struct{ frames, ops, replicas int }
 }
 
@@ -54,6 +55,7 @@ func New(h *model.History) *Checker {
 	c := &Checker{
 		Builder: report.Builder{CheckerName: "compatibility"}, History: h,
 		hosts:  make([]hostState, len(h.Truth.Hosts)+1),
+		intact: map[storedValue]bool{},
 		frames: newFrameEvidence(h.Truth), ops: newOpEvidence(), oldestSchema: oldestSchemaOf(h.Truth),
 	}
 	c.props = report.Declare(&c.Builder, declareProperties)
@@ -65,7 +67,11 @@ func (c *Checker) Name() string { return c.CheckerName }
 
 // Wants implements sim.Checker.
 func (c *Checker) Wants() sim.Kinds {
-	return c.WantedEvents() | sim.OnConnUp | sim.OnConnDown | sim.OnClose | sim.OnPacket
+	kinds := c.WantedEvents() | sim.OnConnUp | sim.OnConnDown | sim.OnClose | sim.OnPacket
+	if c.hasBadDisks() {
+		kinds |= sim.OnCommit
+	}
+	return kinds
 }
 
 // Observe implements sim.Checker.
@@ -83,6 +89,8 @@ func (c *Checker) Observe(e *sim.Event) {
 		return
 	}
 	switch e.Kind {
+	case sim.OnCommit:
+		c.onCommit(e.Host, e.Effect.(*step.Commit))
 	case sim.OnCrash:
 		c.setUp(e, h, false)
 	case sim.OnConnUp:

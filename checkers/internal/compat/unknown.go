@@ -1,7 +1,6 @@
 package compat
 
 import (
-	"bytes"
 	"slices"
 
 	"github.com/fxamacker/cbor/v2"
@@ -138,26 +137,19 @@ func (c *Checker) findUnknownOnDisk(e *sim.Event, h *hostState, before *release)
 		return !c.isUnknown(o, h.release) && !c.isUnknown(o, before)
 	})
 	p := c.props.unknownRecovered
-	switch {
-	case c.Truth.DiskDamaged(e.Host, 0, e.Key.At):
-		p.SkipN("disk fault", len(sought))
-		return
-	case h.release.DiskFormat() < h.format:
-		p.SkipN("disk of a newer format", len(sought))
-		return
-	}
+	disk := c.classifyRecords(e, h)
 	h.onDisk = map[decode.Key]bool{}
 	stride := len(sought)/soughtPerBoot + 1
 	for i, o := range sought {
-		if (i+int(e.Host))%stride != 0 {
+		switch {
+		case (i+int(e.Host))%stride != 0:
 			p.Skip("not sampled")
-			continue
-		}
-		s := signatureOf(o.op.Bytes)
-		if slices.ContainsFunc(e.Input.(*step.Boot).Disk, func(r step.Record) bool {
-			return !decode.IsCacheKey(r.Key) && bytes.Contains(r.Value, s[:])
-		}) {
+		case holds(disk.readable, o):
 			h.onDisk[o.id] = before != h.release
+		case holds(disk.damaged, o): // the operations of a pack depend on each other
+			p.Skip("its record is damaged")
+		case holds(disk.newer, o):
+			p.Skip("its record has a newer format")
 		}
 	}
 }

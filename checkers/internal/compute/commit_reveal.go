@@ -247,13 +247,13 @@ func (d *taskLiveness) checkSpareCommitments(t *model.Operation) bool {
 	if !r.closed() {
 		return true
 	}
-	if d.voidOffer {
-		p.Skip(skipVoidOffer)
-		return true
-	}
 	ta, _ := model.DecodeArgs[model.TaskArgs](d.CBOR, t)
 	closing := r.closes[0]
 	n := uint64(len(d.namedCommitments(closing, t)))
+	if n < ta.Workers && d.selectionUnknown(t) { // so is who was left to ask
+		p.Skip(skipVoidOffer)
+		return true
+	}
 	if p.Check(); n >= ta.Workers {
 		return true
 	}

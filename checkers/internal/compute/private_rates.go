@@ -180,6 +180,8 @@ func (v *privateTasks) testDraw(h *taskHost, t *task, winner decode.Key, now tim
 	r, eligible := v.rosterOf(t.space), len(v.pool(h, t, now, now))
 	t.badShare = max(t.badShare, float64(r.byzantine)/float64(max(r.byzantine+eligible, 1)))
 	if eligible < 2 {
+		// Only this draw is excused. The winner may have been the only choice, so its chance has no bound below 1. Counting
+		// identities that are only possibly eligible would blame a fair lottery. checkDraw still checks that the winner is eligible.
 		v.p.fairLottery.Skip(skipFewWorkers)
 		return
 	}

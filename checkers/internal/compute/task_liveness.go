@@ -276,7 +276,7 @@ func (d *taskLiveness) checkTasks(members container.Bitset) {
 }
 
 // checkConsentHonoured checks that a host follows its user's last consent request (TASK-2); a withdrawal needs no
-// right. It skips hosts with several spaces, whose report may concern another space. After a disk loss, an older
+// right. A host reports one consent for all its spaces. After a disk loss, an older
 // request may come back from peers and count as the later one.
 func (d *taskLiveness) checkConsentHonoured() {
 	for _, h := range slices.Sorted(maps.Keys(d.sets)) {
@@ -294,7 +294,9 @@ func (d *taskLiveness) checkConsentHonoured() {
 			p.Skip(skipHostDown)
 		case r.RepliedAt+model.ViewRefreshDelay > d.end.At:
 			p.Skip(skipNotDue)
-		case len(d.Truth.Host(h).Spaces) > 1:
+		case !r.On && d.mayConsentElsewhere(h):
+			p.Skip("its user may consent in another space")
+		case r.On && len(d.Truth.Host(h).Spaces) > 1:
 			p.Skip("host has several spaces")
 		case r.On == reported:
 			p.Check()
@@ -316,11 +318,28 @@ func (d *taskLiveness) checkConsentHonoured() {
 	}
 }
 
-// survivesRestart reports whether a consent must outlive the tab in which it was given (NODE-2). A host may fall back
-// to refusing if it had no time to delete an earlier withdrawal from its disk, or if the disk may have refused or lost
-// a commit.
+// mayConsentElsewhere reports whether a host may rightly report consent because of another space.
+func (d *taskLiveness) mayConsentElsewhere(h sim.HostID) bool {
+	return slices.ContainsFunc(d.Spaces, func(s *model.Space) bool {
+		r := d.lastConsent[hostSpace{h, s.ID}]
+		switch {
+		case s == d.space || r == nil:
+			return false
+		case r.On || r.FirstStatus != step.Accepted:
+			return true
+		}
+		return r.HostDown && !d.survivesRestart(r)
+	})
+}
+
+// survivesRestart reports whether a consent or a withdrawal must outlive the tab in which it was made (NODE-2). A host may
+// fall back to its user's earlier choice if it had no time to write this one, or if the disk may have refused or lost a
+// commit.
 func (d *taskLiveness) survivesRestart(r *model.Request) bool {
-	return r.On && d.hadTimeToPersist(r, r.HostDownAt-(r.RepliedAt-r.At)) &&
+	if !r.On && d.MayHaveLostDisk(r.Host, 0) { // even an earlier loss may bring an older consent back as the later one
+		return false
+	}
+	return d.hadTimeToPersist(r, r.HostDownAt-(r.RepliedAt-r.At)) &&
 		!d.Truth.UnderFault(r.Host, 0, d.end.At, "full-disk", "power-loss")
 }
 

@@ -43,6 +43,7 @@ type Request struct {
 	Schema       Schema       // its fields
 	MinSchema    uint8        // a host whose operation schema is older must deny it; 0 means 1
 	Precondition Precondition // nil if the host's state never forbids it
+	Projected    bool         // it is a write or a view of a Projection, whose Precondition takes no model.RequestArgs
 	Writes       Expectation  // what its operation must say; nil if the node must sign none
 	ByService    bool         // a host that runs services also signs its kind unasked, which the application's oracle checks
 	Check        Check        // for built-in requests; an application has an Oracle

@@ -121,7 +121,7 @@ func (p Projection) App() App {
 			About: w.About, Meanings: w.Meanings, ForAgents: w.ForAgents,
 			Schema:    Schema{Required: w.Required, Optional: w.Optional, Strict: true, ExactCase: true},
 			MinSchema: max(AppSchema, w.Since), Writes: w.Says, ByService: w.ByService,
-			Precondition: func(*Facts, *model.Request, *model.RequestArgs) (string, bool) { return "", false }, // see CheckWrite
+			Precondition: w.precondition, Projected: true,
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(p.Views)) {
@@ -137,7 +137,7 @@ func (p Projection) App() App {
 			About: v.About, Meanings: meanings, ForAgents: v.ForAgents,
 			RequestTraits: model.RequestTraits{ReadOnly: true, Subscribes: subscribes, MayPatch: true},
 			Schema:        Schema{Required: v.Required, Optional: optional, Strict: true, ExactCase: true},
-			MinSchema:     max(AppSchema, v.Since), Precondition: viewPrecondition,
+			MinSchema:     max(AppSchema, v.Since), Precondition: viewPrecondition, Projected: true,
 		}
 	}
 	return app

@@ -54,6 +54,8 @@ func (v *viewPatches) onShown(e *sim.Event, r *model.Request, reply *step.Reply)
 		v.property.Check()
 		v.property.Fail(apps.OnRequest(e.Key.At, r), "host %d sent a patch for request %d (%s) that does not apply: %v", r.Host, r.ID, r.Kind, r.PatchError)
 	case p.twin == nil:
+		// This cannot be narrower: only a twin shows the whole view in the same step, and a checker can neither subscribe nor
+		// inspect a node between samples. The patch had to apply, and the application's NAME-views checks the sum.
 		v.property.Skip("no subscription to the whole view; the sum is compared with a rebuilt view instead")
 	default:
 		p.firstTwin = nil

@@ -1,0 +1,45 @@
+package apps
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+)
+
+// precondition decides, for every request of a write, what needs no rebuilt state: whether it names a vertex that its host
+// certainly lacked. It never finds a request allowed, since Denial needs the state. CheckWrite rebuilds that for a sample.
+func (w *WriteSpec) precondition(f *Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
+	fields := As[Values](r.Body)
+	for _, name := range slices.Sorted(maps.Keys(w.Names)) {
+		if !fields.Has(name) {
+			continue
+		}
+		why = f.lacksVertex(r, fields.Element(name), w.Names[name])
+		if why != "" {
+			return why, false
+		}
+	}
+	return "", false
+}
+
+// lacksVertex says why a request's host certainly had no such live vertex, or returns "". No types stand for any.
+func (f *Facts) lacksVertex(r *model.Request, e ID, types []string) string {
+	x := f.Created[e]
+	if x != nil && len(types) > 0 && !slices.Contains(types, x.Type) {
+		return fmt.Sprintf("element %.6x is a %s, which is none of %s", e, x.Type, quoted(types))
+	}
+	why, _ := f.elementIsLive(r, e, "")
+	deletion := f.Ops[f.CitedOp]
+	if deletion == nil {
+		return why
+	}
+	mayBeUnreadable := deletion.Sealed != nil && deletion.Signer != r.Identity // as in a private room
+	if mayBeUnreadable || f.MayLackEffect(deletion, r.At) {
+		f.CitedOp = decode.Key{}
+		return ""
+	}
+	return why
+}

@@ -195,3 +195,6 @@ func (p *PlanFile) Liars() (n int) {
 	}
 	return n
 }
+
+// Generated reports whether the plan is that of a generated scenario, whose parts need not all take effect.
+func (p *PlanFile) Generated() bool { return p.Scenario.About == spec.GeneratedAbout }

@@ -122,9 +122,22 @@ func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
 	p := printerOf(cmd)
 	p.run(&o.Record, "lgos-sim replay "+shell.Path(arg))
 	if t.record == nil {
-		return exitFor(results.Decide(o.Record.Result()), "")
+		return p.conclude(&o.Record, t.plan != nil && t.plan.Generated())
 	}
 	return compare(p, t, o)
+}
+
+// conclude returns the exit of a single run that has been printed, and says why if that differs from the run's own outcome.
+func (p *printer) conclude(r *results.Record, varied bool) error {
+	result := r.Result()
+	if varied {
+		result = r.VariedResult()
+	}
+	outcome := results.Decide(result)
+	if outcome != result.Outcome {
+		p.row(p.mark(outcome, 8), fmt.Sprintf("a generated or varied run may be %s", result.Outcome))
+	}
+	return exitFor(outcome, "")
 }
 
 // compare checks a replay against its record.

@@ -287,15 +287,7 @@ func (f *sweepFlags) runOnly(ctx context.Context, p *printer, o *search.SweepOpt
 	rec := &out.Record
 	p.head(fmt.Sprintf("%s seed %d, network seed %d", rec.Scenario, rec.Seed, rec.Luck), rec.Nodes, "cpu")
 	p.run(rec, "lgos-sim "+shell.Join(f.replayArgs(args, r)))
-	result := rec.Result()
-	if varied {
-		result = rec.VariedResult()
-	}
-	outcome := results.Decide(result)
-	if outcome != result.Outcome {
-		p.row(p.mark(outcome, 8), fmt.Sprintf("a generated or varied run may be %s", result.Outcome))
-	}
-	return exitFor(outcome, "")
+	return p.conclude(rec, varied)
 }
 
 // repeatInSubprocess repeats a run in a separate process and returns its digest.

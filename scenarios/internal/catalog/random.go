@@ -24,7 +24,7 @@ type Dice interface {
 func Draw(d Dice) Scenario {
 	coin := func(what string) bool { return d.Int(what, 0, 1) == 1 }
 	share := func(what string, least, most int) float64 { return float64(d.Int(what, least, most)) / 100 }
-	s := Scenario{Name: "drawn", About: "A randomly generated scenario.", Nodes: 16, Sample: 5 * time.Second, Durable: 0.6, Spaces: []string{"project"}}
+	s := Scenario{Name: "drawn", About: spec.GeneratedAbout, Nodes: 16, Sample: 5 * time.Second, Durable: 0.6, Spaces: []string{"project"}}
 	s.DurableWhy = "random faults may restart many authors before they get the reply"
 	s.Duration = time.Duration(d.Int("duration", 10, 24)) * time.Second
 	s.Network = DrawNetwork(d)

@@ -14,7 +14,7 @@ const noShare = 1e-12
 
 // scenario supplies what the kinds need.
 func (x *draft) scenario() spec.Scenario {
-	s := spec.Scenario{Name: "generated", About: "A randomly generated scenario.", Duration: x.Duration, Spaces: []string{mainSpace}}
+	s := spec.Scenario{Name: "generated", About: spec.GeneratedAbout, Duration: x.Duration, Spaces: []string{mainSpace}}
 	s.Sample = x.Duration / 4
 	s.Network = x.network()
 	s.Node = x.node()

@@ -60,6 +60,9 @@ func ExpectsFailedClaim(s *Scenario) bool {
 	})
 }
 
+// GeneratedAbout is the description of every generated scenario, by which its stored plans are recognised.
+const GeneratedAbout = "A randomly generated scenario."
+
 // ForVariation returns the overrides for a run that varies the scenario. It keeps a value of ChecksKey that set has.
 func ForVariation(s *Scenario, set map[string]string) map[string]string {
 	if VariableClaims(s).IsZero() {

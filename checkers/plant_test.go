@@ -11,7 +11,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/durability"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/membership"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/optest"
@@ -364,13 +363,7 @@ func plants() []planted {
 			s.Receipts = 0
 			s.Message(3, "not durable")
 		}},
-		{"durable after one try too late", "durability", "durability/durable-latency: 1 of 21 requests without a fault became durable within 242ms (want at least 80 %, got 4.76 %)", func(t *truth.Truth) { t.MinDurable = 0.8 }, func(s *checktest.Fixture) {
-			s.Late = s.Truth.Promise(1)
-			for range 20 {
-				s.Message(3, "late")
-			}
-		}},
-		{"one of all durable too late", "durability", "durability/durable-latency: 2 of 3 requests without a fault became durable within 484ms (want at least 100 %, got 66.67 %)", func(t *truth.Truth) { t.MinDurable = 1 }, func(s *checktest.Fixture) {
+		{"one of all durable too late", "durability", "durability/durable-latency: … did not become durable in time (want within 484ms, got 634ms)", func(t *truth.Truth) { t.MinDurable = 1 }, func(s *checktest.Fixture) {
 			s.Message(3, "in time")
 			s.Late = s.Truth.Promise(2)
 			s.Message(3, "late")
@@ -519,14 +512,8 @@ func TestFaultsOutOfContractPass(t *testing.T) {
 			s.Commit(4, true, w)
 			s.Event(4, sim.OnCrash, nil, nil)
 			s.Note(3, step.Note{Kind: step.NoteDurable, Op: w.ID, Data: checktest.Addresses(1, 4)})
+			s.Reply(3, s.Requests, step.Durable, map[string]any{"op": w.ID[:]})
 			s.Boot(4)
-		}},
-		{"too few to judge their share", func(s *checktest.Fixture) {
-			s.Truth.MinDurable = 0.8
-			s.Late = s.Truth.Promise(1)
-			for range durability.MinSampleSize - 2 {
-				s.Message(3, "late")
-			}
 		}},
 		{"relaxed commits, then a strict one", func(s *checktest.Fixture) {
 			w := s.Message(3, "fine")

@@ -12,6 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -244,7 +245,7 @@ func (c *Checker) onConsentReply(h sim.HostID, out *step.Reply) {
 func (c *Checker) hadTimeToPersist(r *model.Request, down time.Duration) bool {
 	n := &c.Truth.Node
 	write := n.Retry + n.StepCPU + 2*n.DiskStrict
-	return down > r.At+write && !c.Truth.UnderFault(r.Host, down-write, down, "full-disk", "hidden-tab", "frozen-tab")
+	return down > c.Truth.Clock(r.Host, truth.Storage).Uninterrupted(r.At, write)
 }
 
 // checkConsent checks that a host which works on a task has its user's consent.

@@ -180,8 +180,8 @@ func (v *privateTasks) checkDeadline(e *sim.Event, h *taskHost, t *task) {
 		p.Skip(skipNoSpec)
 		return
 	}
-	due := max(t.deadline(), min(h.signedInAt, now)) + slack
-	if now > due && v.timersUnreliable(t, now) {
+	due := v.Truth.Clock(t.host, truth.Timers).Deadline(max(t.deadline(), min(h.signedInAt, now)), slack)
+	if now > due && v.Truth.HasClockFaults() {
 		p.Skip(skipFault)
 	} else if p.Check(); now > due {
 		p.Fail(t.violation(now).Event(e.ID()).Want("by %v", due).Got("%v", now), "host %d ended task %s after its deadline", t.host, t)
@@ -203,11 +203,13 @@ func (v *privateTasks) checkEnd(t *task, end sim.End) {
 	case t.forgotten:
 		p.Check()
 		p.Fail(t.violation(v.bootedAt[t.host]), "host %d did not resume task %s after its restart", t.host, t)
-	case v.timersUnreliable(t, end.At):
+	case v.Truth.HasClockFaults():
 		p.Skip(skipFault)
-	case t.deadline()+slack > end.At:
+	case v.Truth.Clock(t.host, truth.Timers).Deadline(t.deadline(), slack) > end.At:
 		p.Skip(skipNotDue)
-		v.checkNotStalled(&v.hosts[t.host], t, t.violation(t.activeAt), end.At)
+		if !v.timersUnreliable(t, end.At) {
+			v.checkNotStalled(&v.hosts[t.host], t, t.violation(t.activeAt), end.At)
+		}
 	default:
 		p.Check()
 		p.Fail(t.violation(t.deadline()).SlowReply(), "host %d never ended task %s, whose deadline was at %v", t.host, t, t.deadline())
@@ -225,9 +227,9 @@ func (v *privateTasks) checkOutcomeShown(t *task, end sim.End) {
 		p.Check()
 	case r.HostDown || v.SignedIn[t.host] != t.user:
 		p.Skip(skipHostDown)
-	case since+2*v.Truth.Node.DiskStrict+slack > end.At:
+	case v.Truth.Clock(t.host, truth.Timers).Deadline(since, 2*v.Truth.Node.DiskStrict+slack) > end.At:
 		p.Skip(skipNotDue)
-	case v.CommitRefusedAt[t.host].At >= since || v.timersUnreliable(t, end.At):
+	case v.CommitRefusedAt[t.host].At >= since || v.Truth.HasClockFaults():
 		p.Skip(skipDiskFault)
 	default:
 		p.Check()

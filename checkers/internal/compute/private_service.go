@@ -132,7 +132,7 @@ func (v *privateTasks) checkNotIdle(host sim.HostID, now time.Duration) {
 		from, until := max(s.readyAt, h.workedAt), min(now, s.expires)
 		rests := func(r *termsRequest) bool { return r.terms.Share < 100 }
 		switch {
-		case h.running > 0 || from == truth.Forever || until-from < slack:
+		case h.running > 0 || from == truth.Forever || until < v.Truth.Clock(host, truth.Timers).Deadline(from, slack):
 			if now >= s.expires {
 				p.Skip("lease ended while the worker was busy or waiting for data")
 			}

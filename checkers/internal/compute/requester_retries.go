@@ -10,6 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -171,8 +172,8 @@ func (d *taskLiveness) checkResultShown(t, acceptance *model.Operation) bool {
 }
 
 // checkPromptAcceptance checks that a quorum waited at the requester for at most one step before it was accepted. There
-// are three excuses: soon after a boot the user may not have signed in; under a fault the first attempt may have been
-// lost; and if rights changed since the task, the requester may have lacked its own for a while.
+// are three excuses: soon after a boot the user may not have signed in; a fault of the requester may have cost it the
+// first attempt; and if rights changed since the task, the requester may have lacked its own for a while.
 func (d *taskLiveness) checkPromptAcceptance(t, acceptance *model.Operation) bool {
 	a, ok := model.DecodeArgs[model.AcceptArgs](d.CBOR, acceptance)
 	boot, ready := d.bootedAt[t.Host], time.Duration(0)
@@ -204,8 +205,8 @@ func (d *taskLiveness) checkPromptAcceptance(t, acceptance *model.Operation) boo
 		p.Skip(skipHostDown)
 	case wait <= d.Truth.Node.StepCPU:
 		p.Check()
-	case d.Truth.Disturbed(ready, acceptance.At):
-		p.Skip(skipFault)
+	case d.Truth.Clock(t.Host, truth.Storage).Paused(ready, acceptance.At):
+		p.Skip(truth.SkipPaused)
 	default:
 		p.Check()
 		return d.fail(p, taskViolation(t).Ops(acceptance.ID).Want("within %v", d.Truth.Node.StepCPU).Got("%v", wait), t,
@@ -243,6 +244,9 @@ func (d *taskLiveness) quorumTime(t *model.Operation, output []byte) time.Durati
 		a, ok := model.DecodeArgs[model.ResultArgs](d.CBOR, o)
 		since, asked := selected[o.Chain.Device]
 		if !isResultKind(o, t) || !ok || decode.ToKey(a.Task) != t.ID || !asked || d.authz.IsVoid(o) || !d.counts(round, d.authz, o) {
+			continue
+		}
+		if !d.space.PastOf(o).Has(t.Index) { // an acceptance may not cite it
 			continue
 		}
 		if at := max(since, d.arrivedAt[o.ID]); bytes.Equal(a.Output, output) && d.arrivedAt[o.ID] > 0 {

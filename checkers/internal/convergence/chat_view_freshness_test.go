@@ -25,6 +25,12 @@ func TestViewFreshness(t *testing.T) {
 			s.Say(3, "delete_message", "delete_message", nil, []any{2, message})
 			s.Now += 2 * time.Second
 		}},
+		"late after a freeze": {true, func(s *checktest.Fixture, refresh func(), _ []byte) {
+			s.Truth.Faults = append(s.Truth.Faults, sim.Window{Kind: "frozen-tab", Begin: s.Now, End: s.Now + time.Second})
+			s.Truth.Reach = append(s.Truth.Reach, truth.Cut{Parts: func(a, _ sim.HostID) bool { return a == 2 }})
+			s.Now += 2*time.Second + truth.TimerSlack + 1
+			refresh()
+		}},
 		"the tab is hidden": {false, func(s *checktest.Fixture, refresh func(), _ []byte) {
 			s.Truth.Faults = append(s.Truth.Faults, sim.Window{Kind: "hidden-tab", Begin: s.Now, End: s.Now + time.Minute})
 			s.Truth.Reach = append(s.Truth.Reach, truth.Cut{Parts: func(a, _ sim.HostID) bool { return a == 2 }})

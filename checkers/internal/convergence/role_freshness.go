@@ -119,13 +119,11 @@ func (c *Checker) checkRoleFreshness(end sim.End) {
 			p.Skip(skip)
 		}
 		for i, x := range changes {
-			switch due := x.at + model.ViewRefreshDelay; {
+			switch due := c.RefreshDeadline(w.host, x.at); {
 			case due >= end.At || w.closedAt != 0 && due >= w.closedAt:
 				p.Skip(skipNotRefreshed)
 			case i+1 < len(changes) && changes[i+1].at <= due:
 				p.Skip("role changed again")
-			case c.Truth.Backgrounded(w.host, x.at, due):
-				p.Skip("background tab")
 			default:
 				c.checkRoleShown(w, x, due)
 			}

@@ -51,15 +51,21 @@ func (c *Checker) checkSampledViews(s *model.Snapshot, v sim.View) {
 			all := subscriptions[replicaID{k.Host, k.Space.ID}]
 			// A sign-in changes what the host may read in a sealed space, and the applications' views in any space. They
 			// follow within the refresh delay.
-			settled := signedInAt[k.Host]+model.ViewRefreshDelay <= s.At
+			signedIn := signedInAt[k.Host]
+			settled := func(r *model.Request) bool {
+				if r.At > signedIn { // no view of it is from before
+					return signedIn+model.ViewRefreshDelay <= s.At
+				}
+				return c.RefreshDeadline(k.Host, signedIn) <= s.At
+			}
 			// A sample in the middle of a step sees operations whose application has not been reported yet.
 			reported := c.applied.count(k.Host, k.Space.ID) >= k.Set.Size()
-			quiet := reported && c.lastAppliedAt[k.Host]+model.ViewRefreshDelay <= s.At
+			quiet := reported && c.RefreshDeadline(k.Host, c.lastAppliedAt[k.Host]) <= s.At
 			current := func(r *model.Request) bool {
 				if c.projectionOf(r) != nil { // most operations leave such a view as it is, so it gets no reply
-					return settled && (r.OpsKnown == k.Set.Size() || quiet)
+					return settled(r) && (r.OpsKnown == k.Set.Size() || quiet)
 				}
-				return (settled || !k.Space.Sealed()) && r.OpsKnown == k.Set.Size()
+				return (settled(r) || !k.Space.Sealed()) && r.OpsKnown == k.Set.Size()
 			}
 			if slices.ContainsFunc(all, current) != preferred {
 				continue
@@ -140,7 +146,7 @@ func (c *Checker) checkViews(at time.Duration, k model.Replica, subscriptions []
 func (c *Checker) subscriberScene(at time.Duration, h sim.HostID, graph *views.Graph) *apps.Scene {
 	s := apps.NewScene(c.History, graph, c.SignedIn[h])
 	s.Wall, s.WallError = at+c.wallOffset[h], model.ViewRefreshDelay
-	if c.Truth.HasClockFaults() || c.Truth.Backgrounded(h, 0, at) {
+	if c.Truth.HasClockFaults() || c.RefreshDeadline(h, at-model.ViewRefreshDelay) > at {
 		s.WallError = math.MaxInt64
 	}
 	return s

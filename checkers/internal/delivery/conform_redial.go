@@ -71,8 +71,8 @@ func (d *Checker) checkRedial(h sim.HostID, at time.Duration, excuse string) {
 		p.Skip(excuse)
 	case !late:
 		p.Check()
-	case d.Truth.Backgrounded(h, c.dialDue, at):
-		p.Skip(skipBackground)
+	case at <= d.Truth.Clock(h, truth.Timers).Deadline(c.dialDue, grace):
+		p.Skip(truth.SkipPaused)
 	default:
 		p.Check()
 		p.Fail(report.At(c.dialDue, h).Event(c.lostEvent).Want("a dial by %v", c.dialDue).Got("none before %v", at),

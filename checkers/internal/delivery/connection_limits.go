@@ -103,8 +103,8 @@ func (d *Checker) checkHandshakeTimeout(h sim.HostID, x *endpoint, now time.Dura
 	switch p, timeout := d.props.handshakeTimeout, d.Truth.Node.Greet; {
 	case x.received || now <= x.opened.At+timeout+handshakeSlack:
 		p.Check()
-	case d.Truth.Backgrounded(h, x.opened.At, now):
-		p.Skip(skipBackground)
+	case now <= d.Truth.Clock(h, truth.Timers).Deadline(x.opened.At, timeout+handshakeSlack):
+		p.Skip(truth.SkipPaused)
 	default:
 		p.Check()
 		p.Fail(report.At(now, h, x.peer).Want("closed after %v", timeout).Got("open after %v", now-x.opened.At),

@@ -105,7 +105,6 @@ func declareProperties(t *report.Table) properties {
 const (
 	skipHostDown   = "host down"
 	skipCutShort   = "run cut short"
-	skipBackground = "background tab"
 	skipNoCredit   = "no send credit"
 	skipCorruption = "after a corruption fault"
 )

@@ -80,7 +80,8 @@ func (d *Checker) retire(h sim.HostID, p *knownPeer, at time.Duration) {
 	}
 	refused, ever := d.CommitRefusedAt[h]
 	saveTime := d.Truth.Views.Cycle*5/4 + truth.TimerSlack + diskFlush
-	p.lasted = p.lasted || at-p.added >= saveTime && (!ever || refused.At < p.added) && !d.Truth.Backgrounded(h, p.added, at)
+	hadTime := at >= d.Truth.Clock(h, truth.Timers).Deadline(p.added, saveTime)
+	p.lasted = p.lasted || hadTime && (!ever || refused.At < p.added)
 	p.active, p.owed = false, nil
 }
 

@@ -146,8 +146,8 @@ func (d *Checker) checkRetries(e *sim.Event, k *commits, t *transaction) {
 		t.stale++
 		op, limit := r.tracked.op, n.Retry+n.BatchFlush+n.StepCPU
 		late := e.Key.At > r.at+limit
-		if d.rewritten++; late && d.Truth.Backgrounded(e.Host, r.at, e.Key.At) {
-			d.props.writeRetry.Skip("tab in the background")
+		if d.rewritten++; late && e.Key.At <= d.Truth.Clock(e.Host, truth.Timers).Deadline(r.at, limit) {
+			d.props.writeRetry.Skip(truth.SkipPaused)
 		} else if d.props.writeRetry.Check(); late {
 			d.props.writeRetry.Fail(report.On(e, e.Host).Ops(op.ID).Want("at most %v", limit).Got("%v", e.Key.At-r.at),
 				"host %d was late to retry the write of operation %s, which its disk refused at %v", e.Host, op, r.at)

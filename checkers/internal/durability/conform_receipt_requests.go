@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -16,6 +17,9 @@ func (p *trackedOp) noteAsked(of sim.HostID, at time.Duration) {
 		p.asked = map[sim.HostID]time.Duration{}
 	}
 	p.asked[of] = at
+	if w := p.source(of); w != nil && w.askedAt == 0 {
+		w.askedAt = at
+	}
 }
 
 // checkReceiptRequests checks that an author which waits for receipts asks its neighbours in turn and starts over once
@@ -37,6 +41,10 @@ func (d *Checker) checkReceiptRequestsFor(author sim.HostID, awaiting []*tracked
 				continue
 			}
 			since := d.Truth.UndisturbedSince(author, peer, max(p.saved, from, handshakeAt, p.asked[peer]), until)
+			if until-since > round && until <= d.stalls.Clock(author, peer, until).Deadline(since, round) {
+				d.props.receiptRequests.Skip(model.SkipStalled)
+				continue
+			}
 			d.props.receiptRequests.Check()
 			if d.askablePeers++; until-since > round {
 				d.props.receiptRequests.Fail(report.At(since, author, peer).Ops(p.op.ID).

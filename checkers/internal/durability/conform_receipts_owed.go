@@ -72,6 +72,7 @@ func (d *Checker) onReceiptRequest(e *sim.Event) {
 		}
 		if owedOn(k.owed, in.Conn) >= d.Truth.Limit(e.Host, e.Life, truth.OwedReceipts) {
 			d.props.receiptOnCommit.Skip("too many receipts owed")
+			p.noteDeclined(e.Host, e.Key.At)
 			continue // a host may drop the request, and is asked again
 		}
 		x := owedReceipt{tracked: p, to: e.Key.Src, conn: in.Conn, event: e.ID()}

@@ -35,6 +35,7 @@ type Checker struct {
 
 	// By host.
 	disks               []*commits
+	diskQueues          []diskQueue
 	peers               []peerState
 	hosts               []hostState
 	quotas              []quotaState
@@ -58,6 +59,9 @@ type Checker struct {
 	restored       int            // samples at which a dead beacon had to have been replaced
 
 	frames decode.Reassembler
+	stalls *model.Stalls
+
+	byzantine bool // some node is not honest; set for the verdict
 }
 
 // New returns the durability checker of a run.
@@ -69,6 +73,7 @@ func New(b *model.History) *Checker {
 		honestReplicas: map[decode.Key]int{}, cacheEvents: map[string]int{}, contentBytes: map[contentCopy]int{}, contentDeleted: map[contentCopy]bool{},
 		disks: make([]*commits, hosts), peers: make([]peerState, hosts), hosts: make([]hostState, hosts),
 		quorate: make([][]quorateOp, hosts), appliedAt: make([]time.Duration, hosts), quotas: make([]quotaState, hosts),
+		stalls: model.NewStalls(b.Truth.Truth), diskQueues: make([]diskQueue, hosts),
 		crashedAt: map[sim.HostID]time.Duration{}, bootedAt: map[sim.HostID]time.Duration{},
 	}
 	d.props = report.Declare(&d.Builder, declareProperties)
@@ -93,11 +98,15 @@ func (d *Checker) Name() string { return d.CheckerName }
 
 // Wants implements sim.Checker.
 func (d *Checker) Wants() sim.Kinds {
-	return d.History.WantedEvents() | sim.OnCommit | sim.OnUnissued | sim.OnPacket | sim.OnConnUp | sim.OnConnDown | sim.OnClose
+	return d.History.WantedEvents() | sim.OnCommit | sim.OnUnissued | model.StallEvents
 }
 
 // Observe implements sim.Checker.
 func (d *Checker) Observe(e *sim.Event) {
+	d.stalls.Observe(e)
+	if e.Kind == sim.OnSend || e.Kind == sim.OnDrained {
+		return
+	}
 	if e = d.frames.Whole(e); e == nil {
 		return
 	}
@@ -112,6 +121,7 @@ func (d *Checker) Observe(e *sim.Event) {
 	lostBefore := d.DiskLostAt[e.Host]
 	d.Record(e)
 	d.trackConnections(e)
+	d.trackDiskQueue(e)
 	switch e.Kind {
 	case sim.OnRequest:
 		d.onRequest(e, e.Input.(*step.Request))
@@ -206,6 +216,9 @@ func (d *Checker) onNote(e *sim.Event, n *step.Note) {
 	case step.NoteApplied:
 		d.appliedAt[e.Host] = e.Key.At
 		d.onApplied(e, n.Op)
+		if w := d.tracked[n.Op].source(e.Host); w != nil && w.appliedAt == 0 {
+			w.appliedAt = e.Key.At
+		}
 	case step.NoteReceipt:
 		p := d.tracked[n.Op]
 		if p == nil || !d.Truth.Host(e.Host).Honest {
@@ -231,6 +244,7 @@ func (d *Checker) onNote(e *sim.Event, n *step.Note) {
 		d.checkEviction(e, d.tracked[n.Op])
 	case step.NoteWithheld:
 		d.onWithheld(e, n)
+		d.tracked[n.Op].noteDeclined(e.Host, e.Key.At)
 	case step.NoteCache:
 		d.cacheEvents[n.Text]++
 	case step.NoteForgotten:
@@ -243,6 +257,7 @@ func (d *Checker) onNote(e *sim.Event, n *step.Note) {
 // Verdict implements sim.Checker.
 func (d *Checker) Verdict(end sim.End) sim.Verdict {
 	end.View = model.ReadOnce(end.View)
+	d.byzantine = slices.ContainsFunc(d.Truth.Hosts, func(h truth.Host) bool { return !h.Honest && !h.Nodeless })
 	s := d.TakeSnapshot(end.At, end.View, true)
 	union := d.HonestUnion(s)
 	durable, out := 0, 0
@@ -301,14 +316,14 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 	classes := d.latencyClasses(end)
 	if end.Cut == "" {
 		d.checkDurableShare(end, done, issued)
-		d.checkLatency(end, classes)
-		d.checkEventuallyDurable(end, d.StrandedAt(end.View, union)) // last, because its violation says least about the cause
+		d.checkLatency(end)
+		stranded := d.StrandedAt(end.View, union)
+		d.checkEventuallyDurable(end, stranded) // last, because these violations say least about the cause
+		d.checkDurableReplies(end, stranded)
 	} else {
 		d.props.durableShare.SkipN(skipCutShort, issued)
 		d.props.eventualDurability.SkipN(skipCutShort, len(d.authored))
-		for i := range classes {
-			d.props.durableLatency.SkipN(skipCutShort, len(classes[i].times))
-		}
+		d.checkLatency(end)
 	}
 	d.Metric("operations that had the time to become durable", float64(d.dueDurable), "")
 	if durable == 0 && d.Violations == 0 {
@@ -324,12 +339,8 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 		d.Metric("durable in time "+w.name, float64(w.within(w.due)), "")
 		d.Metric("due "+w.name, w.due.Seconds(), "s")
 		if len(w.times) > 0 {
-			required := fmt.Sprintf("%.0f %% required", 100*d.requiredShare(w))
-			if why := w.tooSmall(); why != "" && d.requiredShare(w) < 1 {
-				required = why
-			}
 			summary = append(summary, w.within(w.due),
-				fmt.Sprintf("of %d %s within %v (%s)", len(w.times), w.label, w.due.Round(time.Millisecond), required))
+				fmt.Sprintf("of %d %s within %v", len(w.times), w.label, w.due.Round(time.Millisecond)))
 		}
 	}
 	if len(times) > 0 {
@@ -364,10 +375,8 @@ func (d *Checker) checkRequests() (issued, done int, times []time.Duration) {
 		case r.FirstStatus == step.Accepted && r.Op == (decode.Key{}):
 			continue
 		case r.DurableAt == 0 && r.ContentBytes > 0:
-			d.props.durableShare.Skip(skipContent)
 			continue
 		case r.DurableAt == 0 && !d.canBeDurable(r.Space):
-			d.props.durableShare.Skip(skipTooFewHosts)
 			continue
 		}
 		issued++

@@ -67,8 +67,8 @@ func (d *Checker) checkBatchFlush(e *sim.Event, k *unflushed) {
 	switch {
 	case now <= k.since+n.BatchFlush+truth.TimerSlack:
 		d.props.batchFlush.Check()
-	case d.Truth.Backgrounded(e.Host, k.since, now):
-		d.props.batchFlush.Skip(skipBackground)
+	case now <= d.Truth.Clock(e.Host, truth.Timers).Deadline(k.since, n.BatchFlush+truth.TimerSlack):
+		d.props.batchFlush.Skip(truth.SkipPaused)
 	case refused != 0 && refused+n.Retry >= k.since:
 		d.props.batchFlush.Skip(skipCommitRefused)
 	default:
@@ -83,12 +83,13 @@ func (d *Checker) checkBatchFlush(e *sim.Event, k *unflushed) {
 // the run ended.
 func (d *Checker) checkImportFlush(h sim.HostID, now time.Duration, event string) {
 	k, n := &d.hosts[h].unflushed, &d.Truth.Node
+	allowed := n.BatchFlush + n.StepCPU + time.Duration(len(k.ops))*n.OperationCPU
 	switch {
 	case len(k.ops) == 0:
-	case now <= k.at+n.BatchFlush+n.StepCPU+time.Duration(len(k.ops))*n.OperationCPU:
+	case now <= k.at+allowed:
 		d.props.importFlush.Check()
-	case d.Truth.Backgrounded(h, k.at, now):
-		d.props.importFlush.Skip(skipBackground)
+	case now <= d.Truth.Clock(h, truth.Timers).Deadline(k.at, allowed):
+		d.props.importFlush.Skip(truth.SkipPaused)
 	case d.CommitRefusedAt[h].At+n.Retry >= k.at && d.CommitRefusedAt[h].At > 0:
 		d.props.importFlush.Skip(skipCommitRefused)
 	default:

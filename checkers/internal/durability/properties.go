@@ -52,9 +52,9 @@ func declareProperties(t *report.Table) properties {
 		contentBudget: t.Safety("content-budget",
 			"A node stores files only within its storage budget, and denies one for storage only if it does not fit."),
 		durableShare: t.Liveness("durable-share",
-			"The share of write requests that the scenario requires becomes durable."),
+			"Each accepted write whose host stays up is answered as durable, and so is any share of all writes that the scenario requires."),
 		durableLatency: t.Liveness("durable-latency",
-			"The required share of write requests becomes durable within the deadline of its class."),
+			"Each accepted write becomes durable in the time that its author, its neighbours and their links need."),
 		eventualDurability: t.Liveness("eventual-durability",
 			"Once faults have ended, every saved operation becomes durable if its author is up and has its disk."),
 		eventualPersistence: t.Liveness("eventual-persistence",
@@ -100,9 +100,7 @@ const (
 	skipHostDown      = "host down"
 	skipDiskLost      = "disk lost"
 	skipNotDue        = "not due by the end"
-	skipBackground    = "background tab"
 	skipCommitRefused = "disk refused a commit"
-	skipNoShare       = "no share required"
 	skipTooFewHosts   = "too few honest replicas"
 	skipTooFewPeers   = "too few reachable neighbours"
 )

@@ -37,6 +37,31 @@ type viewEntry struct {
 type receiptSource struct {
 	host        sim.HostID
 	handshakeAt time.Duration
+
+	// Each is 0 until it happens.
+	askedAt    time.Duration // the first request for a receipt reached it
+	appliedAt  time.Duration // it first applied the operation
+	declinedAt time.Duration // it last had no room for the operation or the request
+}
+
+// source returns a host's entry among the receipt sources, or nil. p may be nil.
+func (p *trackedOp) source(h sim.HostID) *receiptSource {
+	if p == nil {
+		return nil
+	}
+	for i := range p.receiptSources {
+		if p.receiptSources[i].host == h {
+			return &p.receiptSources[i]
+		}
+	}
+	return nil
+}
+
+// noteDeclined records that a host had no room for the operation, or for a request for its receipt.
+func (p *trackedOp) noteDeclined(h sim.HostID, at time.Duration) {
+	if w := p.source(h); w != nil {
+		w.declinedAt = at
+	}
 }
 
 // trackConnections records the events that open or close a host's connections.
@@ -127,25 +152,27 @@ func (d *Checker) receiptSources(p *trackedOp) (all []receiptSource) {
 	since := d.peers[p.op.Host].since
 	for _, peer := range slices.Sorted(maps.Keys(since)) {
 		if from, is := d.askable(p, peer); is {
-			all = append(all, receiptSource{peer, from})
+			all = append(all, receiptSource{host: peer, handshakeAt: from})
 		}
 	}
 	return all
 }
 
-// enoughSources reports whether enough receipt sources have disk space and stay reachable until an operation is due:
-// neither side loses the other and no partition separates them. With fewer, the operation has no deadline.
+// enoughSources reports whether enough receipt sources have disk space and stay reachable until an operation is due.
 func (d *Checker) enoughSources(p *trackedOp, due time.Duration) bool {
 	n := 0
 	for _, w := range p.receiptSources {
-		author := p.op.Host
-		if d.Truth.UnderFault(w.host, p.saved, due, "full-disk") {
-			continue
-		}
-		if !d.peers[author].lostBetween(w.host, p.saved, due) && !d.peers[w.host].lostBetween(author, w.handshakeAt, due) &&
-			!d.Truth.Partitioned(author, w.host, p.saved, due) {
+		if d.lasts(p, w, due) && !d.Truth.UnderFault(w.host, p.saved, due, "full-disk") {
 			n++
 		}
 	}
 	return n >= d.Truth.Receipts
+}
+
+// lasts reports whether a receipt source stays reachable until a time: neither side loses the other, and no partition
+// separates them.
+func (d *Checker) lasts(p *trackedOp, w receiptSource, until time.Duration) bool {
+	author := p.op.Host
+	lost := d.peers[author].lostBetween(w.host, p.saved, until) || d.peers[w.host].lostBetween(author, w.handshakeAt, until)
+	return !lost && !d.Truth.Partitioned(author, w.host, p.saved, until)
 }

@@ -87,7 +87,7 @@ func (d *Checker) onEstimate(e *sim.Event, now step.Estimate) {
 func (d *Checker) recovering(h sim.HostID, at time.Duration) bool {
 	q := &d.quotas[h]
 	reclaim, _ := d.Truth.QuotaRule(h, at)
-	return q.squeezed && at-q.squeezedAt-reactionTime <= reclaim
+	return q.squeezed && at-d.Truth.Clock(h, truth.Timers).Deadline(q.squeezedAt, reactionTime) <= reclaim
 }
 
 // budgetCommit records a commit, and checks that it does not write back what was evicted under the same quota.
@@ -222,8 +222,6 @@ func (d *Checker) checkReserve(e *sim.Event, r *model.Request, reclaim time.Dura
 		property.Skip("beacon")
 	case d.recovering(e.Host, e.Key.At):
 		property.Skip("quota fell recently")
-	case q.squeezed && d.Truth.Backgrounded(e.Host, q.squeezedAt, e.Key.At):
-		property.Skip(skipBackground)
 	case recent > q.Quota/5:
 		property.Skip("the user's writes used up the reserve")
 	case !d.reserveWasFree(e.Host, promised):
@@ -279,16 +277,17 @@ func (d *Checker) sampleBudgets(at time.Duration, v sim.View) {
 			waiting = k.withheld[0].op.String()
 		}
 		over, spare := k.excess.holds(victim, at), k.spare.holds(waiting, at)
+		clock := d.Truth.Clock(h, truth.Timers)
 		switch since := min(over, spare); {
-		case d.Truth.Backgrounded(h, since, at):
-			d.props.withinBudget.Skip(skipBackground)
+		case clock.Paused(since, at) && at < clock.Deadline(since, reactionTime):
+			d.props.withinBudget.Skip(truth.SkipPaused)
 		case d.MayHaveLostDisk(h, d.bootedAt[h]+1):
 			d.props.withinBudget.Skip(skipDiskLost)
-		case at-over >= reactionTime:
+		case at >= clock.Deadline(over, reactionTime):
 			d.props.withinBudget.Check()
 			d.props.withinBudget.Fail(report.At(at, h).Want("at most %d bytes", budget).Got("%d", used),
 				"host %d was over its storage budget since %v, and did not evict record %.60s", h, over, victim)
-		case at-spare >= reactionTime:
+		case at >= clock.Deadline(spare, reactionTime):
 			d.props.budgetUsed.Fail(report.At(at, h).Ops(k.withheld[0].op.ID),
 				"host %d kept operation %s off its disk since %v, although it used only %d of %d bytes", h, waiting, spare, q.Usage, q.Quota)
 		default:

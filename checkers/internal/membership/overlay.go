@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -20,9 +21,10 @@ import (
 // connectivity too (I17). The delivery checker verifies that those carry what the Byzantine hosts withhold.
 type Overlay struct {
 	report.Builder
-	props overlayProperties
-	truth truth.Index
-	hosts []hostState // by host
+	props  overlayProperties
+	truth  truth.Index
+	hosts  []hostState // by host
+	stalls *model.Stalls
 
 	changes        int           // of active views
 	removals       int           // from active views, since the last sample
@@ -63,6 +65,7 @@ func NewOverlay(t *truth.Truth) *Overlay {
 		Builder:   report.Builder{CheckerName: "overlay"},
 		truth:     truth.Index{Truth: t},
 		hosts:     make([]hostState, len(t.Hosts)+1),
+		stalls:    model.NewStalls(t),
 		connected: sim.Series{Name: "hosts in the largest part of their overlay", Unit: "%"},
 	}
 	o.props = report.Declare(&o.Builder, declareOverlayProperties)
@@ -74,11 +77,16 @@ func (o *Overlay) Name() string { return o.CheckerName }
 
 // Wants implements sim.Checker.
 func (o *Overlay) Wants() sim.Kinds {
-	return sim.OnBoot | sim.OnCrash | sim.OnConnUp | sim.OnConnDown | sim.OnClose | sim.OnNote
+	kinds := sim.OnBoot | sim.OnCrash | sim.OnConnUp | sim.OnConnDown | sim.OnClose | sim.OnNote
+	if o.truth.Net.Loss > 0 { // otherwise the bound covers an undisturbed link, and packets are not worth their cost
+		kinds |= model.StallEvents
+	}
+	return kinds
 }
 
 // Observe implements sim.Checker.
 func (o *Overlay) Observe(e *sim.Event) {
+	o.stalls.Observe(e)
 	h := &o.hosts[e.Host]
 	switch e.Kind {
 	case sim.OnNote:
@@ -96,7 +104,7 @@ func (o *Overlay) Observe(e *sim.Event) {
 	case sim.OnConnUp:
 		in := e.Input.(*step.ConnUp)
 		h.conns = append(h.conns, peerConn{in.Conn, sim.HostOf(in.Peer), o.hosts[sim.HostOf(in.Peer)].hasViews})
-	default:
+	case sim.OnConnDown, sim.OnClose:
 		ended := decode.EndedConn(e)
 		h.conns = slices.DeleteFunc(h.conns, func(c peerConn) bool { return c.conn == ended })
 	}
@@ -213,8 +221,10 @@ func (o *Overlay) checkSymmetry(h sim.HostID, x *viewEntry, at time.Duration) {
 		p.Check()
 	case o.hosts[x.peer].retired:
 		p.Skip(truth.SkipRetired)
-	case x.peerCrashed && o.truth.UnderFault(h, x.oneSided, at, "hidden-tab", "frozen-tab", "slow"):
-		p.Skip("background tab or slow host")
+	case x.peerCrashed && at <= o.truth.Clock(h, truth.Timers).Uninterrupted(x.oneSided, limit):
+		p.Skip(truth.SkipPaused) // a tab that resumes reads the peer's last packets, so the silence starts again
+	case x.peerCrashed && o.truth.UnderFault(h, x.oneSided, at, "slow"):
+		p.Skip("slow host")
 	case x.peerCrashed && o.truth.Held(h, x.peer, x.oneSided, at):
 		p.Skip("packets held")
 	case x.peerCrashed:
@@ -223,6 +233,8 @@ func (o *Overlay) checkSymmetry(h sim.HostID, x *viewEntry, at time.Duration) {
 			"host %d kept host %d in its active view for too long after that host crashed", h, x.peer)
 	case o.truth.UndisturbedSince(h, x.peer, x.oneSided, at) != x.oneSided:
 		p.Skip(skipFault)
+	case at <= o.stalls.Clock(h, x.peer, at).Deadline(x.oneSided, limit):
+		p.Skip(model.SkipStalled)
 	default:
 		p.Check()
 		p.Fail(report.At(at, h, x.peer).Space(x.space).Want("at most %v", limit).Got("%v", age),

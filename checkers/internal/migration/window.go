@@ -100,8 +100,8 @@ func (c *Checker) checkCompletion(at time.Duration, h *host, d *disk) {
 	case at-max(h.bootedAt, c.CommitRefusedAt[h.id].At) < needs:
 		p.Skip("not due")
 		return
-	case c.Truth.Backgrounded(h.id, at-needs, at) || c.Truth.UnderFault(h.id, at-needs, at, "full-disk"):
-		p.Skip("tab in the background, or disk full")
+	case c.Truth.Clock(h.id, truth.Storage).Paused(at-needs, at):
+		p.Skip(truth.SkipPaused)
 		return
 	}
 	p.Check()

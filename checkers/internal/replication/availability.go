@@ -129,7 +129,7 @@ func (a *Availability) Verdict(end sim.End) sim.Verdict {
 			continue
 		}
 		a.Checked++
-		a.checkWait(x, late)
+		a.checkWait(x, late, end.At)
 		switch {
 		case x.Kind == "view_across":
 			for _, sp := range a.checkViewAcross(x, due) {
@@ -185,13 +185,15 @@ func (a *Availability) skip(x *attempt, reason string) {
 }
 
 // checkWait checks that a request which waits for other hosts got some reply by the deadline.
-func (a *Availability) checkWait(x *attempt, deadline time.Duration) {
+func (a *Availability) checkWait(x *attempt, unpaused, end time.Duration) {
+	deadline := a.Truth.Clock(x.Host, truth.Timers).Deadline(x.At, unpaused-x.At)
+	interrupted := deadline > end || x.HostDown && x.HostDownAt <= deadline
 	switch p := a.props.boundedWait; {
 	case !x.IsRemote():
 	case x.FirstStatus != 0 && x.RepliedAt <= deadline:
 		p.Check()
-	case a.Truth.Backgrounded(x.Host, x.At, deadline):
-		p.Skip("background tab")
+	case deadline > unpaused && interrupted:
+		p.Skip(truth.SkipPaused)
 	default:
 		p.Check()
 		p.Fail(x.violation(deadline),

@@ -238,9 +238,10 @@ func (b *Bounds) checkHandshakeTimeout(h sim.HostID, l *pipe, at time.Duration) 
 		return
 	}
 	wait := b.truth.Node.Greet
-	late := l.silentSince > 0 && at > l.silentSince+wait+b.truth.Views.Cycle/4+truth.TimerSlack
-	if late && b.truth.Backgrounded(h, l.silentSince, at) {
-		b.props.handshakeTimeout.Skip("background tab")
+	allowed := wait + b.truth.Views.Cycle/4 + truth.TimerSlack
+	late := l.silentSince > 0 && at > l.silentSince+allowed
+	if late && at <= b.truth.Clock(h, truth.Timers).Deadline(l.silentSince, allowed) {
+		b.props.handshakeTimeout.Skip(truth.SkipPaused)
 		return
 	}
 	b.props.handshakeTimeout.Check()

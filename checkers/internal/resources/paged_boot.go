@@ -225,7 +225,8 @@ func (b *Bounds) finishBoot(h sim.HostID, s *bootState) {
 // checkBootTime checks a boot that lasted until the given time.
 func (b *Bounds) checkBootTime(h sim.HostID, s *bootState, until time.Duration) {
 	took, p := until-s.began, b.props.bootTime
-	if b.truth.UnderFault(h, s.began, until, "frozen-tab") {
+	frozen := b.truth.UnderFault(h, s.began, until, "frozen-tab")
+	if frozen && (!s.paged || until <= b.truth.Clock(h, truth.CPU).Deadline(s.began, s.limit)) {
 		if s.paged {
 			p.Skip(skipFrozen)
 		}

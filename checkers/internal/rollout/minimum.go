@@ -52,7 +52,7 @@ func (c *Checker) knowsOutdated(h *host, at time.Duration) bool {
 		return false
 	case m.NextMinimum == 0:
 		return h.release < m.Minimum
-	case at < h.disk.manifestAt+m.GraceEnds-m.Issued+truth.TimerSlack || c.truth.Backgrounded(h.id, h.bootedAt, at):
+	case at < c.truth.Clock(h.id, truth.Timers).Deadline(h.disk.manifestAt, m.GraceEnds-m.Issued+truth.TimerSlack):
 		return h.release < min(m.Minimum, m.NextMinimum)
 	}
 	return h.release < m.NextMinimum

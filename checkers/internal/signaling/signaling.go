@@ -256,8 +256,8 @@ func (s *Checker) onDial(e *sim.Event, h *signaler, d *step.Dial) {
 	case l.wait > 0:
 		s.due++
 		early, late := at < l.lost+l.wait/2, at > l.lost+l.wait+truth.TimerSlack
-		if late && s.truth.Backgrounded(e.Host, l.lost, at) {
-			s.props.redialBackoff.Skip("background tab")
+		if late && at <= s.truth.Clock(e.Host, truth.Timers).Deadline(l.lost, l.wait+truth.TimerSlack) {
+			s.props.redialBackoff.Skip(truth.SkipPaused)
 			return
 		}
 		s.props.redialBackoff.Check()

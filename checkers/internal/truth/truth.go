@@ -328,7 +328,7 @@ func (t Index) DiskDamaged(h sim.HostID, from, to time.Duration) bool {
 	return false
 }
 
-// Backgrounded reports whether a host's tab was throttled or frozen at some time in [from, to].
+// Backgrounded reports whether a host's tab was throttled or frozen at some time in [from, to]. For a deadline, use Clock.
 func (t Index) Backgrounded(h sim.HostID, from, to time.Duration) bool {
 	return t.UnderFault(h, from, to, "hidden-tab", "frozen-tab")
 }

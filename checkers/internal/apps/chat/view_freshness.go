@@ -7,6 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -68,8 +69,8 @@ func (c *oracle) recordRefresh(h sim.HostID, view viewRequest, now time.Duration
 			p.Skip(apps.SkipNotRefreshed)
 		case inTime:
 			p.Check()
-		case c.Truth.Backgrounded(h, u.appliedAt, now):
-			p.Skip("background tab")
+		case now <= c.RefreshDeadline(h, u.appliedAt):
+			p.Skip(truth.SkipPaused)
 		default:
 			u.endedAt = now
 			f.late = append(f.late, u)
@@ -95,7 +96,7 @@ func (c *oracle) checkViewFreshness(f *apps.Facts, end sim.End) {
 	}
 	for _, u := range c.freshness.late {
 		switch r := u.view; {
-		case f.MayLackEffect(u.message, u.appliedAt+model.ViewRefreshDelay):
+		case f.MayLackEffect(u.message, c.RefreshDeadline(r.Host, u.appliedAt)):
 			p.Skip(apps.SkipMaybeVoid)
 		case !c.couldRead(u):
 			p.Skip(apps.SkipNoKey)

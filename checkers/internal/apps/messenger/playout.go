@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -179,7 +180,7 @@ func (o *mediaOracle) onPlayedFrame(e *sim.Event, p *player, frame apps.Values) 
 func (o *mediaOracle) checkEarlyDrops() {
 	for _, s := range o.playbacks {
 		for _, d := range s.earlyDrops {
-			if d.delay <= d.allowed && d.player.last <= d.at+o.longestStay(d.player) {
+			if d.delay <= d.allowed && d.player.last <= o.leavesBy(d.player, d.at) {
 				o.buffered.Skip("faster frames may not have left the buffer")
 				continue
 			}
@@ -192,12 +193,9 @@ func (o *mediaOracle) checkEarlyDrops() {
 	}
 }
 
-// longestStay returns how long a frame may stay in a player's buffer. A hidden tab's timers may be a minute late.
-func (o *mediaOracle) longestStay(p *player) time.Duration {
-	if o.Truth.Backgrounded(p.request.Host, p.begun, o.Truth.End) {
-		return longestWait + time.Minute
-	}
-	return longestWait
+// leavesBy returns when a frame that is in a player's buffer at a time must have left it.
+func (o *mediaOracle) leavesBy(p *player, at time.Duration) time.Duration {
+	return o.Truth.Clock(p.request.Host, truth.Timers).Deadline(at, longestWait)
 }
 
 // checkArrivalsLeftBuffer checks that a player was told of each frame that listen showed on its host meanwhile.
@@ -218,8 +216,8 @@ func (o *mediaOracle) checkArrivalsLeftBuffer() {
 			continue
 		}
 		p := players[i]
-		if !p.playbacks[a.stream].accountsFor(a) && p.last <= a.at+o.longestStay(p) {
-			o.buffered.Skip("a hidden tab's timer may be a minute late")
+		if !p.playbacks[a.stream].accountsFor(a) && p.last <= o.leavesBy(p, a.at) {
+			o.buffered.Skip(truth.SkipPaused)
 			continue
 		}
 		o.buffered.Check()

@@ -1,0 +1,197 @@
+package durability
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// queuedRetries is the number of retry periods for which an author need not repeat a request that may still be queued.
+const queuedRetries = 4
+
+// checkLatency checks each accepted write against a deadline of its own.
+func (d *Checker) checkLatency(end sim.End) {
+	for _, r := range d.History.Requests {
+		switch p, property := d.tracked[r.Op], d.props.durableLatency; {
+		case !isAcceptedWrite(r) || p == nil:
+		case end.Cut != "":
+			property.Skip(skipCutShort)
+		case !d.canBeDurable(r.Space):
+			property.Skip(skipTooFewHosts)
+		case r.ContentBytes > 0:
+			property.Skip(skipContent)
+		case d.atBeacons(p): // the availability checker times it
+		case timeToDurable(r) <= d.Truth.Promise(1):
+			property.Check()
+		default:
+			d.checkSlowWrite(r, p, end.At)
+		}
+	}
+}
+
+// checkSlowWrite checks a request that took more than one attempt.
+func (d *Checker) checkSlowWrite(r *model.Request, p *trackedOp, now time.Duration) {
+	due := min(d.firstAttemptDeadline(r, p, now), d.calmDeadline(r, p, now), d.retryDeadline(r, p, now))
+	switch property, allowed := d.props.durableLatency, due-r.RepliedAt; {
+	case due == truth.Forever:
+		property.Skip(skipTooFewPeers)
+	case timeToDurable(r) <= allowed:
+		property.Check()
+	case due > now:
+		property.Skip(skipNotDue)
+	case r.HostDown && r.HostDownAt <= due: // it has forgotten its clients
+		property.Skip(skipHostDown)
+	default:
+		got := "never"
+		if r.DurableAt > 0 {
+			got = timeToDurable(r).Round(time.Millisecond).String()
+		}
+		allowed = allowed.Round(time.Millisecond)
+		v := report.At(now, r.Host).Event(r.Event).Request(r.ID).Ops(r.Op).Shortfall(allowed, !d.Truth.Disturbed(r.RepliedAt, due))
+		property.Check()
+		property.Fail(v.Want("within %v", allowed).Got("%s", got),
+			"request %d (%s), which host %d accepted at %v, did not become durable in time", r.ID, r.Kind, r.Host, r.RepliedAt)
+	}
+}
+
+// firstAttemptDeadline allows one attempt if it had to succeed, whichever neighbours the author asked. Like the other
+// deadlines, it is truth.Forever if it does not apply.
+func (d *Checker) firstAttemptDeadline(r *model.Request, p *trackedOp, now time.Duration) time.Duration {
+	due := r.RepliedAt + d.Truth.Promise(1)
+	if d.byzantine || d.Truth.Disturbed(0, due) || len(p.receiptSources) < d.Truth.Receipts {
+		return truth.Forever
+	}
+	for _, w := range p.receiptSources {
+		if !d.lasts(p, w, due) || d.receiptClock(p, now, w.host).Paused(p.saved, due) {
+			return truth.Forever
+		}
+	}
+	return due
+}
+
+// calmDeadline allows two attempts if every request must become durable and no fault is near. A lack of neighbours is then
+// no excuse, because the author had to find them.
+func (d *Checker) calmDeadline(r *model.Request, p *trackedOp, now time.Duration) time.Duration {
+	if d.Truth.MinDurable < 1 || d.classOf(r) != faultFree {
+		return truth.Forever
+	}
+	due := d.receiptClock(p, now, d.stalls.Peers(r.Host)...).Deadline(r.RepliedAt, d.Truth.Promise(2))
+	if d.Truth.Disturbed(r.RepliedAt, due) {
+		return truth.Forever
+	}
+	return due
+}
+
+// retryDeadline returns when enough lasting neighbours have had the time to be asked in turn and to answer. It holds under
+// faults too. A neighbour may miss its turn in a pause, so the round then starts again.
+func (d *Checker) retryDeadline(r *model.Request, p *trackedOp, now time.Duration) time.Duration {
+	_, round := d.askInterval(r.Host)
+	var answers []time.Duration
+	for _, w := range p.receiptSources {
+		clock, allowed := d.receiptClock(p, now, w.host), round
+		if clock.Paused(p.saved, r.RepliedAt+round) {
+			allowed += queuedRetries * d.Truth.Node.Retry
+		}
+		due := clock.Uninterrupted(r.RepliedAt, allowed)
+		if d.lasts(p, w, due) && !d.mayCorrupt(r.Host, w.host, p.saved, due) {
+			answers = append(answers, due)
+		}
+	}
+	needed := max(d.Truth.Receipts, 1)
+	if len(answers) < needed {
+		return truth.Forever
+	}
+	slices.Sort(answers)
+	return answers[needed-1]
+}
+
+// mayCorrupt reports whether a fault may alter the frames between two hosts at some time in [from, to].
+func (d *Checker) mayCorrupt(a, b sim.HostID, from, to time.Duration) bool {
+	return d.Truth.UnderFault(a, from, to, "corrupt") || d.Truth.UnderFault(b, from, to, "corrupt")
+}
+
+// receiptClock returns the clock for an operation's receipts from some peers. It pauses while the author cannot ask, a link
+// is stalled, or a peer cannot store the operation.
+func (d *Checker) receiptClock(p *trackedOp, now time.Duration, peers ...sim.HostID) truth.Clock {
+	var pauses []truth.Pause
+	for _, peer := range peers {
+		pauses = append(pauses, d.stalls.Between(p.op.Host, peer, now)...)
+		pauses = append(pauses, d.Truth.Pauses(peer, truth.Storage)...)
+		pauses = append(pauses, d.diskQueues[peer].stalls...)
+		if w := p.source(peer); w != nil {
+			pauses = append(pauses, d.sourcePauses(w, now)...)
+		}
+	}
+	return d.Truth.Clock(p.op.Host, truth.Timers).Without(pauses...)
+}
+
+// sourcePauses returns when a neighbour that was asked could give no receipt: it had no room for the request, or lacked the
+// operation's ancestors for longer than one repair takes. The delivery checker bounds the latter.
+func (d *Checker) sourcePauses(w *receiptSource, now time.Duration) []truth.Pause {
+	if w.askedAt == 0 {
+		return nil
+	}
+	waiting := truth.Pause{Begin: w.askedAt + d.Truth.Node.Repair, End: now}
+	if w.appliedAt > 0 {
+		waiting.End = w.appliedAt
+	}
+	if w.declinedAt == 0 {
+		return []truth.Pause{waiting}
+	}
+	return []truth.Pause{waiting, {Begin: w.askedAt, End: w.declinedAt + d.Truth.Node.Retry}}
+}
+
+// diskQueue records when a host's commits took longer than a strict one does, because they waited for others.
+type diskQueue struct {
+	due    []time.Duration // of the pending commits, which complete in order
+	stalls []truth.Pause
+}
+
+func (d *Checker) trackDiskQueue(e *sim.Event) {
+	switch q := &d.diskQueues[e.Host]; {
+	case e.Kind == sim.OnCommit:
+		q.due = append(q.due, e.Key.At+d.Truth.Node.DiskStrict)
+	case e.Kind == sim.OnBoot:
+		q.due = nil
+	case e.Kind == sim.OnCommitted && len(q.due) > 0:
+		if e.Key.At > q.due[0] {
+			q.stalls = append(q.stalls, truth.Pause{Begin: q.due[0], End: e.Key.At})
+		}
+		q.due = q.due[1:]
+	}
+}
+
+// checkDurableReplies checks that each accepted write was answered as durable by the end, unless something kept that
+// request from it.
+func (d *Checker) checkDurableReplies(end sim.End, stranded *model.Stranded) {
+	property := d.props.durableShare
+	for _, r := range d.History.Requests {
+		p := d.tracked[r.Op]
+		if !isAcceptedWrite(r) || p == nil {
+			continue
+		}
+		excuse := ""
+		switch {
+		case r.DurableAt > 0:
+		case r.ContentBytes > 0:
+			excuse = skipContent
+		case r.HostDown: // its operation must still become durable
+			excuse = skipHostDown
+		case p.at < 0:
+			excuse = d.durabilityExcuse(p, end, stranded)
+		}
+		if excuse != "" {
+			property.Skip(excuse)
+			continue
+		}
+		property.Check()
+		if r.DurableAt == 0 {
+			property.Fail(report.At(end.At, r.Host).Event(r.Event).Request(r.ID).Ops(r.Op).Shortfall(0, false),
+				"host %d accepted request %d (%s) at %v, stayed up and never answered it as durable", r.Host, r.ID, r.Kind, r.RepliedAt)
+		}
+	}
+}

@@ -80,9 +80,6 @@ func (b *builder) setUpTopology() error {
 		}
 		b.topology = append(b.topology, g)
 	}
-	if s := &b.scenario; s.Durable == 0 && spec.HasFaults(s) {
-		s.Durable, s.DurableWhy = 0.5, "in a fixed topology one fault cuts off many authors, which may restart before they get the reply"
-	}
 	return b.fitNodesToTopology(key)
 }
 

@@ -91,7 +91,7 @@ func dropBrokenTrace(p, q *scenarios.PlanFile) *scenarios.PlanFile {
 func withoutGenerators(p *scenarios.PlanFile) *scenarios.PlanFile {
 	q := *p
 	s := &q.Scenario
-	s.Durable = p.Scenario.LeastDurable()
+	s.Durable = max(p.Scenario.LeastDurable(), noShare)
 	s.Faults, s.Steps = nil, nil
 	s.Work = slices.DeleteFunc(slices.Clone(s.Work), func(w scenarios.Work) bool {
 		_, text := w.Spec.(*workload.Trace)

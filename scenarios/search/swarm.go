@@ -122,10 +122,8 @@ func (w *Swarm) make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, v 
 			v.mutated = v.mutated || changed
 		}
 	}
-	if v.mutated && w.generatesAll() {
+	if v.mutated {
 		generate.RelaxDurability(&s)
-	} else if v.mutated {
-		relaxDurability(&s, v.generated)
 	}
 	if !v.asWritten() {
 		set.Set = spec.ForVariation(&s, set.Set)
@@ -236,34 +234,4 @@ func scaleWorkload(d stream, s *scenarios.Scenario) {
 		return
 	}
 	workload.Scale(s.Work[d.IntN(len(s.Work))].Spec, func(n int) int { return max(1, n*d.Int("scale", 5, 20)/10) })
-}
-
-// relaxDurability lowers the required share of durable writes, since a mutated scenario may have new faults. A story
-// with few writes needs no share: one restart of an author can cost it all of them.
-func relaxDurability(s *scenarios.Scenario, generated bool) {
-	const share = 0.6
-	switch {
-	case !spec.HasFaults(s):
-	case !generated && hasFewWrites(s):
-		s.Durable, s.DurableWhy = noShare, "a mutated fault may restart the author of most of the few writes"
-	case s.Durable == 0 || s.Durable > share:
-		s.Durable, s.DurableWhy = share, "mutated faults may restart many authors before they get the reply"
-	}
-}
-
-// fewWrites is the number of requests below which the durability checker, too, takes no share for meaningful.
-const fewWrites = 20
-
-// hasFewWrites reports whether the steps and workloads are known to make fewer than fewWrites requests.
-func hasFewWrites(s *scenarios.Scenario) bool {
-	requests := len(s.Steps)
-	for _, w := range s.Work {
-		size := fewWrites // of a workload that does not say
-		workload.Scale(w.Spec, func(n int) int {
-			size = n
-			return n
-		})
-		requests += size
-	}
-	return requests < fewWrites
 }

@@ -152,6 +152,7 @@ steps:
   - {at: RESTART, by: ann, do: restart}
   - {at: 6s, do: heal}
 assert: [{query: $note, field: type, lacks: secret, invariant: true}]
+durable: 0.8
 `
 	for want, times := range map[string][]string{
 		"assertions/line-10": {"1500ms", "2500ms"}, "durability/durable-share": {"4s", "5s"},

@@ -20,8 +20,7 @@ func catchupTopic() Topic {
 // It covers VM-9, REP-3, NODE-4.
 func offline() Scenario {
 	s := base("offline", "Clients write while offline, restart their tabs, and reconnect. They write nothing more, and their operations must still become durable and reach every node.")
-	s.Duration, s.Durable = 45*time.Second, 0.15
-	s.DurableWhy = "the travellers make five requests in six, nearly all offline, and their tabs restart before they can get the reply"
+	s.Duration = 45 * time.Second
 	away := fault.Who{Groups: []string{"travellers"}}
 	s.Groups = append(s.Groups, Group{Name: "travellers", Count: 3, Role: "member"})
 	s.Work = []Work{

@@ -82,8 +82,7 @@ func twoReleasesBehind() Scenario {
 	s := migrationBase("two-releases-behind", "Nodes stay offline for two releases. They keep writing on release 2, while others move through the released code to this build. They return on this build, and their old disks and unsent writes must survive.",
 		Group{Name: "travellers", Count: 2, Role: "member", Kernel: 2, Later: []string{thisBuild}},
 		Group{Name: "regulars", Count: 3, Role: "member", Kernel: 2, Later: []string{firstRelease, thisBuild}})
-	s.Duration, s.Durable = 36*time.Second, 0.6
-	s.DurableWhy = "the travellers write offline, and their tabs restart before they can get the replies"
+	s.Duration = 36 * time.Second
 	s.Work = append(s.Work, Work{Spec: &workload.Graph{Groups: []string{"travellers"}, Operations: 30, From: 9 * time.Second, Until: 26 * time.Second}})
 	s.Faults = []Fault{
 		{Spec: &fault.OfflineSpec{Who: fault.Who{Groups: []string{"travellers"}}, When: between(8*time.Second, 32*time.Second)}},
@@ -120,8 +119,7 @@ func windowCloses() Scenario {
 // It covers VER-2.
 func newerDisk() Scenario {
 	s := shortBase("newer-disk", "For a while, some nodes find that a later release has written their disks. They must say so, deny every request and touch nothing, and they carry on once the disks are theirs again.")
-	s.Nodes, s.Durable = 14, 0.6
-	s.DurableWhy = "the nodes that cannot read their disks deny every request"
+	s.Nodes = 14
 	s.Groups = append(s.Groups, Group{Name: "recalled", Count: 3, Role: "member"})
 	s.Work = append(s.Work, Work{Spec: &workload.Graph{Groups: []string{"recalled"}, Operations: 30}})
 	s.Faults = []Fault{{Spec: &fault.NewerDiskSpec{Who: fault.Who{Groups: []string{"recalled"}}, When: between(5*time.Second, 11*time.Second)}}}

@@ -22,7 +22,7 @@ const (
 func (n Node) Quorum() int { return cmp.Or(n.Receipts, 2) }
 
 // LeastDurable returns the fraction of requests that must become durable. Unless Durable is set, that is all of them in a
-// scenario without faults and Byzantine nodes, and 0.8 otherwise.
+// scenario without faults and Byzantine nodes, and otherwise 0: each request is then checked only by what could happen to it.
 func (s Scenario) LeastDurable() float64 {
 	switch {
 	case s.Durable > 0:
@@ -30,7 +30,7 @@ func (s Scenario) LeastDurable() float64 {
 	case !HasFaults(&s) && !s.hasByzantine():
 		return 1
 	}
-	return 0.8
+	return 0
 }
 
 // Fanout returns n.Fanout or its default.

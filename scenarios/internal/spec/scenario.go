@@ -31,11 +31,11 @@ type Scenario struct {
 	Faults   []Fault       `yaml:"faults,omitempty"`  // what goes wrong, where and when
 	Node     Node          `yaml:"node,omitempty"`    // protocol settings of every node
 	Disk     Disk          `yaml:"disk,omitempty"`    // settings of every host's disk
-	Durable  float64       `yaml:"durable,omitempty"` // fraction of requests that must become durable; 0 means 1 without faults and Byzantine nodes, otherwise 0.8
+	Durable  float64       `yaml:"durable,omitempty"` // fraction of requests that must become durable; 0 means 1 without faults and Byzantine nodes, otherwise each request that can
 	Waive    []Waiver      `yaml:"waive,omitempty"`   // checkers that may have nothing to check, and conformance properties that may be violated
 	Expect   []string      `yaml:"expect,omitempty"`  // entries of the form "fail CHECKER": the run passes only if those checkers fail and the others pass
 
-	// DurableWhy says why Durable is below the default. The durability checker's verdict shows it.
+	// DurableWhy says why Durable is below 1. The durability checker's verdict shows it.
 	DurableWhy string `yaml:"durable_why,omitempty"`
 
 	// Promises lists the properties of the checker history that must hold: convergence, no-lost-write, no-invented-value,

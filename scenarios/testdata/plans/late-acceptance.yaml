@@ -1,0 +1,217 @@
+lgos-sim-plan: 1
+seed: 2214642004024824
+nodes: 6
+device: ""
+scenario:
+  name: generated
+  about: A Byzantine worker signs correct results that do not follow their tasks, so they complete no quorum.
+  nodes: 6
+  duration: 8s
+  sample: 2s
+  network:
+    kind: lognormal
+  spaces:
+    - project
+  groups:
+    - name: owners
+      count: 1
+      all: true
+      role: owner
+      device: laptop
+    - name: people
+      all: true
+      role: member
+      device: laptop
+      index: true
+    - name: liars
+      count: 1
+      all: true
+      role: member
+      device: laptop
+      liar:
+        kind: lying-worker
+        detached: true
+  work:
+    - kind: compute
+      lenders:
+        - people
+        - liars
+      givers:
+        - owners
+      tasks: 10
+      workers: 4
+      spoilt: 0.34
+    - kind: outline
+      groups:
+        - owners
+        - people
+      operations: 112
+      alone: true
+    - kind: chat
+      groups:
+        - owners
+        - people
+      operations: 28
+      channels: 1
+      twice: 0.11
+  faults:
+    - kind: slow
+      groups:
+        - owners
+      begin: 4.992s
+      end: 6.832s
+      factor: 5.0
+      extra: 146ms
+      bandwidth: 2e+06
+    - kind: offline
+      share: 0.39
+      begin: 2.389s
+      end: 6.529s
+    - kind: power-loss
+      share: 0.28
+      begin: 2.013s
+      end: 4.219s
+      times: 1
+      restart:
+        least: 50ms
+        most: 243ms
+    - kind: clock-skew
+      groups:
+        - people
+      begin: 4.68s
+      end: 7.857s
+      most: 1m0s
+  node:
+    kernel: 5
+  durable: 1e-12
+  waive:
+    - checker: compatibility
+      why: a generated scenario need not give it anything to check
+    - checker: policy
+      why: a generated scenario need not give it anything to check
+    - checker: agreement
+      why: a generated scenario need not give it anything to check
+    - checker: no-framing
+      why: a generated scenario need not give it anything to check
+    - checker: evidence
+      why: a generated scenario need not give it anything to check
+    - checker: confidentiality
+      why: a generated scenario need not give it anything to check
+    - checker: compute
+      why: a generated scenario need not give it anything to check
+    - checker: linearizability
+      why: a generated scenario need not give it anything to check
+    - checker: availability
+      why: a generated scenario need not give it anything to check
+    - checker: overlay
+      why: a generated scenario need not give it anything to check
+    - checker: eclipse
+      why: a generated scenario need not give it anything to check
+    - checker: conservation
+      why: a generated scenario need not give it anything to check
+    - checker: reconciliation
+      why: a generated scenario need not give it anything to check
+    - checker: bounds
+      why: a generated scenario need not give it anything to check
+    - checker: signaling
+      why: a generated scenario need not give it anything to check
+    - checker: rollout
+      why: a generated scenario need not give it anything to check
+    - checker: agents
+      why: a generated scenario need not give it anything to check
+    - checker: intent
+      why: a generated scenario need not give it anything to check
+    - checker: migration
+      why: a generated scenario need not give it anything to check
+    - checker: history
+      why: a generated scenario need not give it anything to check
+  durable_why: in so small a run, one restart of an author can cost most of the replies
+  charters:
+    - space: project
+plan: |
+  calm 8s
+  end 1m45.435209232s
+  sample 2s
+  sample 4s
+  sample 6s
+  sample 8s
+  sample 10s
+  sample 12s
+  sample 14s
+  sample 16s
+  sample 18s
+  sample 20s
+  sample 22s
+  sample 24s
+  sample 26s
+  sample 28s
+  sample 30s
+  sample 32s
+  sample 34s
+  sample 36s
+  sample 38s
+  sample 40s
+  sample 42s
+  sample 44s
+  sample 46s
+  sample 48s
+  sample 50s
+  sample 52s
+  sample 54s
+  sample 56s
+  sample 58s
+  sample 1m0s
+  sample 1m2s
+  sample 1m4s
+  sample 1m6s
+  sample 1m8s
+  sample 1m10s
+  sample 1m12s
+  sample 1m14s
+  sample 1m16s
+  sample 1m18s
+  sample 1m20s
+  sample 1m22s
+  sample 1m24s
+  sample 1m26s
+  sample 1m28s
+  sample 1m30s
+  sample 1m32s
+  sample 1m34s
+  sample 1m36s
+  sample 1m38s
+  sample 1m40s
+  sample 1m42s
+  sample 1m44s
+  script 1 compute identity=7ba4d23a0af80010da08ba497669abc039d7cdb825c15534b88f6bf4fd0db7e3 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 most=0 times=2.107s
+  script 2 compute identity=19fb0c7bea7d6cd8712520c23a283ad1950b77f8bfd9688cee3410afb4edcca0 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 most=1 times=1.553s
+  script 3 compute identity=f37aec562ae44248f622939953d86a30992581e4b5ea20ebafebb57479b30af5 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 most=0 times=1.003s
+  script 6 compute identity=147a80d3925979b9b3298065f07e7bbc5e16a521663fc5a780da3bb64f7b1e01 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 most=1 times=1.37s
+  script 4 compute identity=51ee8738f542ba4bdbb2aa7715b350df2cab89914c7d65d26e5834837d3629c8 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 most=0 times=1.857s
+  script 5 compute identity=70a7a2b64c6aa77ce37b56c769d889027e1a42e524e76e67de8a3872b5103ac0 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 kernel=matmul.f32 input=0200000001000000030000002186f53e6fb2e1be1d0849bf9e2dba3e9da0be3e quorum=2 workers=4 times=6.642s
+  script 5 compute identity=70a7a2b64c6aa77ce37b56c769d889027e1a42e524e76e67de8a3872b5103ac0 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 kernel=cosine.topk input=0f000000010000000500000090052b3e9c92683f8a906cbf60e3bc3dd0ae5e3f0638063f90052b3ea4b933bf3c19dbbe2abd203f5ecf06bfbe83243f82337ebfe015efbd16b1013fd09c1fbf quorum=2 workers=4 times=6.849s
+  script 5 compute identity=70a7a2b64c6aa77ce37b56c769d889027e1a42e524e76e67de8a3872b5103ac0 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 kernel=matmul.i8 input=0300000001000000010000002f82a6 quorum=2 workers=4 times=6.405s
+  script 5 compute identity=70a7a2b64c6aa77ce37b56c769d889027e1a42e524e76e67de8a3872b5103ac0 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 kernel=cosine.topk input=0100000007000000010000000090b83e0868a73e4c00f7be3819493e48ef23beaca7debe94a85b3f40cdda3d8a0d46bfe01eaf3d9c29c7be7849793f4299053fa4414e3f quorum=2 workers=4 times=6.643s
+  script 5 compute identity=70a7a2b64c6aa77ce37b56c769d889027e1a42e524e76e67de8a3872b5103ac0 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 kernel=matmul.i8 input=0100000002000000030000002a55ed05986f9fdf quorum=2 workers=4 times=7.208s
+  script 5 compute identity=70a7a2b64c6aa77ce37b56c769d889027e1a42e524e76e67de8a3872b5103ac0 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 kernel=pagerank.step input=0100000005000000000000007a835538000000000000000000000000000000000000000000000000000000000000000000000000000000 quorum=2 workers=4 times=7.217s
+  script 5 compute identity=70a7a2b64c6aa77ce37b56c769d889027e1a42e524e76e67de8a3872b5103ac0 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 kernel=chat.classify input=1000000076000000b563772f5cdc633920746865207f0e582d93207265706f727420a16c05b320dfd82074882010b1bc50f083c67520746865202c2062726f6b656e207768656e2069732073686970706564202c20736869707065642068656c6c6f207768657265207368697070656420706c656173652063616e203f200c0000006275696c6420746865203f204300000068656c6c6f20776865726520706c656173652062726f6b656e207768657265206973207468616e6b73202b1f85342073686970706564207768657265207768657265204c00000062726f6b656e20f34a52d2162be620706c6561736520796f7520796f75206973207265706f72742063616e2014065da7bd2068656c6c6f20e697a5e69cac206275696c64207468616e6b73203a0000003f2029202200d7207468616e6b7320c39c6ec3af636f6465207768657265207265706f72742077652063616e20963c818d402920532021202c204b0000007468616e6b7320746865202c2063616e20fbd1c625f9d462206973207768656e207768656e20c39c6ec3af636f646520da20e697a5e69cac2062726f6b656e20e697a5e69cac2063616e207d000000838b6e1418e8fa11207265706f72742063616e20f9a67209207768656e20776865726520cdf94ae6ee31fc20796f7520706c65617365200f20796f75206275696c642029eee67addc9420a20c39c6ec3af636f646520706c656173652086d9113a2068656c6c6f206275696c64206275696c6420cc5a20f05855205a20120000006275696c6420c5842045607dbc597e6cac205c00000063616e20e697a5e69cac207768656e207768657265207368697070656420746865207468652068656c6c6f203e19e8342068656c6c6f202c20cb6e50963c0365632062726f6b656e20776520776865726520c39c6ec3af636f6465206d0000002d8a0f2068656c6c6f206275696c64206973209d202c207265706f7274206275696c6420255c525ea812207768656e20778302d314b4bb203f202c20736869707065642062726f6b656e20c39c6ec3af636f646520a05ad43c15801f202c20b960edfb49e920733ebe5abdd4208f0000007265706f727420c39c6ec3af636f6465203f207768656e20206befd622f4206275696c642074686520490c5c9f82f2206275696c64207768657265202c2074686520706c6561736520c39c6ec3af636f6465206275696c6420697320c39c6ec3af636f6465207265706f727420269e1806b679ae3b207768656e208e11ce6293207468616e6b73207265706f727420320000008e1549e1d0207368697070656420944907a4730020706c656173652063616e20706c6561736520e697a5e69cac20429076200b00000074686520e6cb4afa2021202000000073686970706564203f207368697070656420bf4cc8fa206973206275696c64200800000073686970706564203d000000de020fdd20697320746865207768657265206275696c64207468616e6b73202c2062e520e697a5e69cac20972068656c6c6f20a89b7bd17220796f7520 quorum=2 workers=4 times=7.312s
+  script 5 compute identity=70a7a2b64c6aa77ce37b56c769d889027e1a42e524e76e67de8a3872b5103ac0 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 kernel=matmul.f32 input=0300000003000000030000008e39c0bee3a39cbf596cb83fb257e63ffc3980be2b4f463ff1d3d33f6b66c7bf5feb9d3f002c39bfe6a69f3ff99dad3f2df78f3ff880a63e7eff8bbeffcab4bf45a89fbfdebbba3f quorum=2 workers=4 times=7.312s
+  script 5 compute identity=70a7a2b64c6aa77ce37b56c769d889027e1a42e524e76e67de8a3872b5103ac0 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 kernel=prefixsum.u32 input=10000000e4060766b7e0b67972ad8f073fa4fe71c9c6af434db5ec97c2f4e94f5e2fe456b162b0be499a2b58f253b25fcded079d110e66976028f630959e3b80713711 quorum=2 workers=4 times=7.619s
+  script 5 compute identity=70a7a2b64c6aa77ce37b56c769d889027e1a42e524e76e67de8a3872b5103ac0 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 kernel=chat.classify input=1000000074000000c39c6ec3af636f64652063616e203f207768656e206275696c642062726f6b656e207768656e2068656c6c6f2062726f6b656e2057bdc7207265706f72742062726f6b656e20706c6561736520d8fb14afecec3a1420746865207468652063616e207265706f727420bcfcc55447b82074686520850000002c2030ddd8968f42207468652097dfe8ccad593e282063616e207768657265203f2068656c6c6f2068656c6c6f20706c65617365207368697070656420f85a2911c7d68c2062726f6b656e20bc1c5589206973207f722062726f6b656e2062726f6b656e2073686970706564207468616e6b73207265706f7274207765207468616e6b73204600000074686520746865207265706f7274207768656e2094e2b24b9ae9b072206973203f20472e44ef5ec2ad2068656c6c6f2068656c6c6f207368697070656420212068656c6c6f2000000000510000007265706f7274203f20706c65617365207368697070656420e697a5e69cac20bc20d42cfe206bee2069732074686520a833ae207765203590938ed9207765207768656e20e697a5e69cac2024f4248798200c0000007768656e20697320796f752002000000122007000000a7865fa5aabb204e000000e697a5e69cac20e697a5e69cac2095261b2088666cbcc9fe4a20622062726f6b656e20491520ff3ba536911620706c65617365202c2062726f6b656e20c39c6ec3af636f6465207468616e6b73202200000062726f6b656e207768656e206275696c64203f202c20706c65617365200f2032bc2059000000776520f560131af520689d2063616e20776520796f752073686970706564203f20b5bc2063616e202e3f6dcb203f205103e286a32023d7bad39b5e7c206e62cb5cdacb207265706f7274206275696c64207468652063616e204d0000002c2074686520706c6561736520ae6f2021207368697070656420796f7520bf80ca5c3b3e20706c656173652075f43fa5207265706f727420fea162976cb84a207265706f727420776865726520120000009b69a69e0a42e2206275696c6420796f752000000000230000002120e697a5e69cac20746865207c81fdfe20ee202c20706c65617365206275696c64201200000063616e207765208db3fe70ae32af80206020 quorum=2 workers=4 times=6.902s
+  script 5 outline identity=70a7a2b64c6aa77ce37b56c769d889027e1a42e524e76e67de8a3872b5103ac0 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 times="2.036s 2.47s 2.485s 2.533s 2.638s 2.699s 2.954s 3.046s 3.184s 3.314s 3.572s 3.589s 3.949s 3.972s 4.108s 4.165s 4.25s 4.309s 4.452s 4.867s 4.908s 5.419s 5.478s 5.718s 5.784s 6.756s 7.321s 7.439s 7.494s 7.824s" of=" of host 5"
+  script 1 outline identity=7ba4d23a0af80010da08ba497669abc039d7cdb825c15534b88f6bf4fd0db7e3 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 times="2.19s 2.346s 2.379s 2.511s 3.116s 3.13s 3.403s 3.505s 3.813s 4.499s 5.165s 5.32s 5.4s 5.418s 5.834s 6.103s 6.259s 6.861s 7.049s 7.551s" of=" of host 1"
+  script 2 outline identity=19fb0c7bea7d6cd8712520c23a283ad1950b77f8bfd9688cee3410afb4edcca0 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 times="2.009s 2.113s 2.145s 2.407s 2.543s 2.66s 2.975s 3.808s 4.749s 4.927s 5.05s 5.302s 5.41s 5.566s 5.636s 6.29s 6.307s 6.419s 6.759s 6.845s 6.878s 6.935s 7.233s 7.268s 7.319s 7.403s" of=" of host 2"
+  script 3 outline identity=f37aec562ae44248f622939953d86a30992581e4b5ea20ebafebb57479b30af5 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 times="2.138s 2.19s 2.41s 2.601s 2.68s 2.997s 4.008s 4.174s 4.324s 4.932s 5.12s 5.6s 5.993s 6.142s 6.56s 6.691s 6.818s 7.889s 7.909s" of=" of host 3"
+  script 6 outline identity=147a80d3925979b9b3298065f07e7bbc5e16a521663fc5a780da3bb64f7b1e01 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 times="2.464s 2.516s 2.564s 2.625s 2.873s 3.789s 3.891s 4.5s 4.603s 5.346s 5.369s 5.609s 6.792s 6.878s 6.899s 7.823s 7.884s" of=" of host 6"
+  script 5 chat identity=70a7a2b64c6aa77ce37b56c769d889027e1a42e524e76e67de8a3872b5103ac0 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 opens=1 reacts=true watch=no times="2.214s 2.486s 2.54s 5.027s" twice=0.11
+  script 1 chat identity=7ba4d23a0af80010da08ba497669abc039d7cdb825c15534b88f6bf4fd0db7e3 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 opens=0 reacts=true watch=no times="2.313s 2.416s 2.884s 3.293s 5.243s 6.308s 6.815s 6.902s 7.121s 7.581s" twice=0.11
+  script 2 chat identity=19fb0c7bea7d6cd8712520c23a283ad1950b77f8bfd9688cee3410afb4edcca0 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 opens=0 reacts=true watch=no times="7.131s 7.675s" twice=0.11
+  script 3 chat identity=f37aec562ae44248f622939953d86a30992581e4b5ea20ebafebb57479b30af5 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 opens=0 reacts=true watch=no times="3.538s 7.973s" twice=0.11
+  script 6 chat identity=147a80d3925979b9b3298065f07e7bbc5e16a521663fc5a780da3bb64f7b1e01 space=54923a1ef0525d282b34767c93a3aab1b4801e9b0893cb53169e804269865d81 opens=0 reacts=true watch=no times="2.325s 2.419s 4.247s 5.137s 5.336s 6.114s 6.747s 6.776s 6.815s 7.364s" twice=0.11
+  fault slow 4.992s 6.832s hosts=5 factor=5 extra=146ms bandwidth=2e+06
+  fault offline 2.389s 6.529s from=2-3 to=1-6
+  fault power-loss 2.997452544s 3.135508521s hosts=3-4
+  fault clock-skew 4.68s 7.857s hosts=1 skew=-15.654489456s
+  fault clock-skew 4.68s 7.857s hosts=2 skew=58.311718496s
+  fault clock-skew 4.68s 7.857s hosts=3 skew=-29.004021632s
+  fault clock-skew 4.68s 7.857s hosts=6 skew=-49.550917607s

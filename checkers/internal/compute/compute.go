@@ -31,6 +31,7 @@ type Checker struct {
 	lastConsent     map[hostSpace]*model.Request // the user's latest consent request
 	maxJobs         map[hostSpace]uint64         // the highest job limit that the user ever set
 	reportedConsent map[sim.HostID]bool          // what the host last reported since it booted
+	unreadableIn    map[sim.HostID]uint32        // the last boot in which the host refused to open its disk
 
 	running   map[sim.HostID]int // jobs for others
 	bootedAt  map[sim.HostID]time.Duration
@@ -86,7 +87,7 @@ func New(b *model.History) *Checker {
 		Builder: report.Builder{CheckerName: "compute"}, History: b,
 		models: map[sim.HostID][]decode.Key{}, references: map[decode.Key]reference{},
 		consents: map[hostSpace]consent{}, lastConsent: map[hostSpace]*model.Request{},
-		maxJobs: map[hostSpace]uint64{}, reportedConsent: map[sim.HostID]bool{},
+		maxJobs: map[hostSpace]uint64{}, reportedConsent: map[sim.HostID]bool{}, unreadableIn: map[sim.HostID]uint32{},
 		running: map[sim.HostID]int{}, bootedAt: map[sim.HostID]time.Duration{}, jobFailed: map[sim.HostID]bool{},
 		shown: map[model.RequestID]bool{}, deniedAt: map[model.RequestID]time.Duration{},
 		signed: map[taskDevice]bool{}, committed: map[taskDevice]bool{}, arrivedAt: map[decode.Key]time.Duration{},
@@ -159,6 +160,10 @@ func (c *Checker) note(e *sim.Event, n *step.Note) {
 	switch n.Kind {
 	case step.NoteConsent:
 		c.reportedConsent[e.Host] = n.N == 1
+	case step.NoteDisk:
+		if n.Text == step.DiskUnreadable {
+			c.unreadableIn[e.Host] = e.Life
+		}
 	case step.NoteTaken:
 		c.taken++
 		c.Checked++
@@ -190,6 +195,9 @@ func (c *Checker) note(e *sim.Event, n *step.Note) {
 func (c *Checker) onConsentRequest(h sim.HostID, in *step.Request, life uint32) {
 	r := c.RequestByID[model.RequestID{Host: h, ID: in.ID}]
 	if r == nil || r.Kind != "consent" || r.Life != life || !c.isWellFormedConsent(r) {
+		return
+	}
+	if c.unreadableIn[h] == life { // the host may not write to its disk, and must reply that nothing was changed
 		return
 	}
 	k := hostSpace{h, r.Space}

@@ -52,7 +52,7 @@ func (c *Checker) recentStates(k model.Replica, at time.Duration) []appliedSnaps
 	return states
 }
 
-// checkRecentViews checks the subscriptions of a replica whose views need not show its newest operations yet.
+// checkRecentViews checks the subscriptions to projections of a replica whose views need not show its newest operations yet.
 func (c *Checker) checkRecentViews(at time.Duration, k model.Replica, subscriptions []*model.Request, v sim.View) {
 	newest, _ := c.referenceGraph(k, v)
 	states := c.recentStates(k, at)
@@ -71,12 +71,7 @@ func (c *Checker) checkRecentViews(at time.Duration, k model.Replica, subscripti
 		})
 	}
 	for _, r := range subscriptions {
-		oracle := c.projectionOf(r)
-		if oracle == nil {
-			c.subscriptionRule(r).Skip(skipNotRefreshed)
-			continue
-		}
 		c.count.subscriptions++
-		oracle.CheckRecentView(at, r, scenes, r.LastView)
+		c.projectionOf(r).CheckRecentView(at, r, scenes, r.LastView)
 	}
 }

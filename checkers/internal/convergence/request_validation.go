@@ -99,8 +99,9 @@ func (v *requestValidator) preconditions(r *model.Request, args *model.RequestAr
 func (v *requestValidator) checkRequest(r *model.Request, end sim.End) {
 	why, wellFormed := validateRequest(v.History, v.catalog, r)
 	var args model.RequestArgs
-	if wellFormed && v.CBOR.Unmarshal(r.Body, &args) != nil {
-		v.skipValidity(skipUndecodable)
+	row, _ := v.catalog.Lookup(r.Kind)
+	if wellFormed && !row.Projected && v.CBOR.Unmarshal(r.Body, &args) != nil {
+		v.skipValidity(r, skipUndecodable)
 		return
 	}
 	allowed := true
@@ -117,9 +118,13 @@ func (v *requestValidator) checkRequest(r *model.Request, end sim.End) {
 			v.signedInBoot[r.Host] = r.Life
 		}
 	case why == "" && !wellFormed:
-		v.skipValidity("no schema for the request")
+		v.skipValidity(r, "no schema for the request")
+	case why == "" && !allowed && row.Projected && !row.ReadOnly:
+		v.skipValidity(r, "left to its application's property") // NAME-requests: see checkAppSamples
 	case why == "" && !allowed:
-		v.skipValidity("preconditions not known")
+		// It depends on what the host had of other hosts' writes. Deciding that takes a rebuilt state for each request, at a
+		// cost that grows with the square of the run's length.
+		v.skipValidity(r, "preconditions not known")
 	case why == "":
 		v.checkValidRequest(r, signed)
 	case r.FirstStatus == 0 && r.HostDown:
@@ -131,9 +136,12 @@ func (v *requestValidator) checkRequest(r *model.Request, end sim.End) {
 	}
 }
 
-// skipValidity counts a request that is not known to be either valid or invalid.
-func (v *requestValidator) skipValidity(reason string) {
-	v.props.invalidRequestsDenied.Skip(reason)
+// skipValidity counts a request that is not known to be either valid or invalid. One that was denied cannot have been wrongly
+// accepted.
+func (v *requestValidator) skipValidity(r *model.Request, reason string) {
+	if r.FirstStatus != step.Denied || v.SignedFor[r.RequestID] != nil {
+		v.props.invalidRequestsDenied.Skip(reason)
+	}
 	v.props.noSpuriousDenial.Skip(reason)
 }
 

@@ -25,7 +25,9 @@ func (c *Checker) checkFinalViews(s *model.Snapshot, end sim.End) {
 	for _, k := range s.Replicas {
 		due := subscriptions[replicaID{k.Host, k.Space.ID}]
 		if c.lastAppliedAt[k.Host]+model.ViewRefreshDelay > end.At {
-			c.checkRecentViews(s.At, k, due, end.View)
+			projected, others := c.splitSubscriptions(due)
+			c.checkRecentViews(s.At, k, projected, end.View)
+			c.checkLaggingViews(s.At, k, others, end.View)
 			due = nil
 		}
 		c.checkViews(s.At, k, due, end.View)
@@ -74,14 +76,17 @@ func (c *Checker) checkSampledViews(s *model.Snapshot, v sim.View) {
 				c.skipViews(all, skipSampled)
 				continue
 			}
-			var due []*model.Request
+			var due, lagging []*model.Request
 			for _, r := range all {
 				if current(r) {
 					due = append(due, r)
 				} else {
-					c.subscriptionRule(r).Skip(skipNotRefreshed)
+					lagging = append(lagging, r)
 				}
 			}
+			projected, others := c.splitSubscriptions(lagging)
+			c.skipSubscriptions(projected, skipNotRefreshed)
+			c.checkLaggingViews(s.At, k, others, v)
 			if c.checkViews(s.At, k, due, v) {
 				left--
 			}
@@ -124,19 +129,7 @@ func (c *Checker) checkViews(at time.Duration, k model.Replica, subscriptions []
 			oracle.CheckView(at, r, c.subscriberScene(at, k.Host, graph), r.LastView)
 			continue
 		}
-		p := c.subscriptionRule(r)
-		if p.Check(); r.Kind == "watch_text" {
-			if why, ops := c.diffTextUpdates(r, c.editsByText(k.Set)[r.Text], graph.State); why != "" {
-				p.Fail(apps.OnRequest(at, r).Ops(ops...), "host %d sent wrong updates of text %q of element %.6x for request %d: %s",
-					k.Host, r.Text.Prop, r.Text.Element, r.ID, why)
-			}
-			continue
-		}
-		if why := c.oracleOf(r).DiffSubscription(r, graph); why != "" {
-			isWrong := func(s *apps.Scene) bool { return c.oracleOf(r).DiffSubscription(r, s.Graph) != "" }
-			missed := func() *model.Operation { return c.subscriberScene(at, k.Host, graph).Missed(isWrong) }
-			p.Fail(apps.Blame(p, apps.OnRequest(at, r), missed), "host %d %s", k.Host, why)
-		}
+		c.checkSubscription(at, r, graph)
 	}
 	return true
 }

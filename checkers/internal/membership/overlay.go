@@ -259,10 +259,11 @@ func (o *Overlay) Sample(at time.Duration, v sim.View) {
 		if i == 0 && (!o.measuredStable || !o.truth.Disturbed(0, at)) {
 			o.measured, o.measuredStable = g, settled
 		}
+		passive := o.checkPassiveViewSizes(at, s.ID, g.hosts, v)
 		if settled {
 			o.checkConnectivity(at, s.ID, len(g.hosts), size, inside, outside)
 			o.checkLinksInUse(at, s.ID, g)
-			o.checkViewsFilled(at, s.ID, g.hosts, v)
+			o.checkViewsFilled(at, s.ID, g.hosts, passive)
 		} else {
 			o.skipUnsettledSpace(g.hosts)
 		}

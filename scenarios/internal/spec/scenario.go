@@ -39,7 +39,7 @@ type Scenario struct {
 	DurableWhy string `yaml:"durable_why,omitempty"`
 
 	// Promises lists the properties of the checker history that must hold: convergence, no-lost-write, no-invented-value,
-	// read-your-writes, monotonic-reads and linearizability. Empty means all but linearizability.
+	// read-your-writes, monotonic-reads, insertion-in-place, progress and linearizability. Empty means all but linearizability.
 	Promises []string `yaml:"promises,omitempty"`
 
 	Steps  []script.Step      `yaml:"steps,omitempty"`  // requests that named hosts make at fixed times

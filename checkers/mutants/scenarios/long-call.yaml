@@ -15,6 +15,10 @@ steps:
   - {by: ann, do: join_call, with: {call: $call}}
   - {by: bob, do: join_call, with: {call: $call}}
   - {at: 20s, by: ann, do: view_call, with: {call: $call, subscribe: true}}
+  # Another user's removal is no excuse for Ann's absence.
+  - {at: 30s, by: ann, do: add_room_member, with: {room: $room, user: $rest}}
+  - {by: ann, do: remove_room_member, with: {room: $room, user: $rest}}
+  - {by: ann, do: add_room_member, with: {room: $room, user: $rest}}
   - {at: 230s, by: ann, do: view_room, with: {room: $room}}
 assert:
   - {at: 170s, view: view_call, with: {call: $call}, field: participants.device, equals: [desk, phone]}

@@ -175,11 +175,23 @@ func (o *presenceOracle) checkMissing(m missingUser) {
 		o.stays.Skip(skip)
 		return
 	}
+	if removedSince(s, placeOf(s, m.call), m.stream) {
+		o.stays.Skip("the user was removed from the room after joining")
+		return
+	}
 	o.stays.Check()
 	streams := joined(s, m.call)
 	if s.Role >= model.RoleMember && len(streams) <= maxParticipants && slices.Contains(streams, m.stream) {
 		o.stays.Fail(m.where, "host %d did not list its own user in call %.6x, which the user had joined and not left", m.Host, m.call)
 	}
+}
+
+// removedSince reports whether a stream's user was out of the room at some later change of its members. Its node could then
+// renew nothing, so the user may be missing from the call after a new admission.
+func removedSince(s *apps.Scene, room, stream apps.ID) bool {
+	return slices.ContainsFunc(membershipsOf(s, room), func(change apps.ID) bool {
+		return precedes(s, stream, change) && !slices.Contains(membersBefore(s, room, change), s.Creator(stream))
+	})
 }
 
 // checkFinalViews checks what each host would show at the end, to the user of a join, of its call.

@@ -1,6 +1,7 @@
 package messenger
 
 import (
+	"slices"
 	"time"
 
 	"github.com/fxamacker/cbor/v2"
@@ -68,7 +69,7 @@ func (m *media) keepRenewing(id callID) {
 // join: a join may still be on its way to the disk.
 func (m *media) renew(id callID) {
 	self, _, takesPart := m.participants(id.log, id.call)
-	if !takesPart && !m.renewing[id] {
+	if !takesPart && !m.renewing[id] && !m.mayReturn(id) {
 		delete(m.renewing, id)
 		return
 	}
@@ -79,4 +80,17 @@ func (m *media) renew(id callID) {
 		d.Set(self.element, presentUntil, m.leaseEnd())
 		_ = m.host.AuthorUnasked(id.log, d.Draft) // the lease outlasts a failure, and the next period tries again
 	}
+}
+
+// mayReturn reports whether the user has joined a call and not left it. One who is out of the room gets the call's sound again
+// with a new admission, and must then be listed too.
+func (m *media) mayReturn(id callID) bool {
+	s := kit.Read(m.host, id.log)
+	events := children(s, id.call, inCall, streamType, leaveType)
+	for _, e := range slices.Backward(events) {
+		if s.Creator(e) == s.Me {
+			return s.TypeOf(e) == streamType
+		}
+	}
+	return false
 }

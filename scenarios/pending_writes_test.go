@@ -8,12 +8,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
-// TestPendingWrites runs stories in which a write arrives while the one before is being committed. Each shows a known defect
-// of v0.3, which this build must not have.
-func TestPendingWrites(t *testing.T) {
+// TestDefectsOfV03 runs stories that each show a known defect of v0.3, which this build must not have.
+func TestDefectsOfV03(t *testing.T) {
 	for _, c := range []struct{ file, checker, defect string }{
 		{"../checkers/mutants/scenarios/edits-behind-writes.yaml", "intent", "ignores-pending-writes"},
 		{"../checkers/mutants/scenarios/withdrawals-on-full-disk.yaml", "convergence", "trusts-pending-writes"},
+		{"../checkers/mutants/scenarios/private-quorum-read.yaml", "linearizability", "empty-private-reads"},
 	} {
 		story, err := os.ReadFile(c.file)
 		if err != nil {

@@ -58,3 +58,11 @@ func (o *Operation) staysInScope() bool {
 	}
 	return *o.Sealed.inScope
 }
+
+// IsPrivateElement reports whether an id is that of an element which a private operation created.
+func (b *History) IsPrivateElement(id []byte) bool {
+	var creator decode.Key
+	copy(creator[:], id)
+	o := b.Ops[creator]
+	return o != nil && o.Private()
+}

@@ -34,6 +34,7 @@ const (
 	RedrawsFailedWorkers Gap = "redraws-failed-workers"
 	IgnoresPendingWrites Gap = "ignores-pending-writes"
 	TrustsPendingWrites  Gap = "trusts-pending-writes"
+	EmptyPrivateReads    Gap = "empty-private-reads"
 )
 
 // ReleaseName returns the name of the release that a compiled build is, or else the build's own name.
@@ -191,6 +192,12 @@ func ReleaseGaps() []KnownGap {
 			What:       "denies a request about an invitation because of a write that it then fails to store",
 			Properties: []string{"convergence/subscription-requests"},
 			Instead:    "The denial would be right if that write had been stored.",
+		},
+		{
+			Gap: EmptyPrivateReads, Build: released.V03, FixedIn: "after " + released.V03,
+			What:       "answers a quorum read of a private room's element with no operations, instead of denying it",
+			Properties: []string{"linearizability/grow-only-set"},
+			Instead:    "Its reads of all other elements are linearizable.",
 		},
 	}
 }

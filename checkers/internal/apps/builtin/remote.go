@@ -55,9 +55,12 @@ func Remote() apps.App {
 }
 
 // hasBeacons allows a quorum read if the space has beacons and the host speaks their protocol.
-func hasBeacons(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (string, bool) {
+func hasBeacons(f *apps.Facts, r *model.Request, args *model.RequestArgs) (string, bool) {
 	if r.Kind == "view_quorum" && f.SpaceByID[r.Space].Sealed() {
 		return "beacons cannot read the elements of a sealed space", false
+	}
+	if f.IsPrivateElement(args.Element) {
+		return "", false // it may be denied; an answer must still be linearizable
 	}
 	return "", f.Truth.Spaces[f.SpaceByID[r.Space].Number].Acks > 0 && truth.Speaks(f.Truth.Host(r.Host), 3, r.Life)
 }

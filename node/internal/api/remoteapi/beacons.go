@@ -21,6 +21,9 @@ func viewQuorum(h Host, r module.Request) error {
 	if module.Sealed(r.Log) {
 		return step.DenyUnsupported.Errorf("view_quorum: beacons cannot read the elements of a sealed space")
 	}
+	if creator, known := r.Log.Get(e.Op()); known && creator.Op.Kind == op.Private {
+		return step.DenyUnsupported.Errorf("view_quorum: beacons cannot read the elements of a private room")
+	}
 	return h.Quorums().Read(r.Log.ID, e, h.Now(), func(entries []*journal.Entry) {
 		ids := make([]op.ID, len(entries))
 		for i, x := range entries {

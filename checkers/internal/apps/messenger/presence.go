@@ -175,12 +175,12 @@ func (o *presenceOracle) checkMissing(m missingUser) {
 		o.stays.Skip(skip)
 		return
 	}
-	if removedSince(s, placeOf(s, m.call), m.stream) {
+	streams := joined(s, m.call)
+	if slices.Contains(streams, m.stream) && removedSince(s, placeOf(s, m.call), m.stream) {
 		o.stays.Skip("the user was removed from the room after joining")
 		return
 	}
 	o.stays.Check()
-	streams := joined(s, m.call)
 	if s.Role >= model.RoleMember && len(streams) <= maxParticipants && slices.Contains(streams, m.stream) {
 		o.stays.Fail(m.where, "host %d did not list its own user in call %.6x, which the user had joined and not left", m.Host, m.call)
 	}

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/signal"
 	"regexp"
+	"runtime/debug"
 	"strings"
 	"syscall"
 
@@ -48,7 +49,14 @@ func main() {
 }
 
 // execute runs the command line and returns its exit code.
-func execute(ctx context.Context, args []string, stdout, stderr io.Writer) int {
+func execute(ctx context.Context, args []string, stdout, stderr io.Writer) (code int) {
+	defer func() {
+		// Go would exit with 2, which here means that a run proved nothing.
+		if r := recover(); r != nil {
+			fmt.Fprintf(stderr, "lgos-sim: the simulator itself panicked: %v\n%s", r, debug.Stack())
+			code = exitFail
+		}
+	}()
 	root := newRoot()
 	root.SetArgs(args)
 	root.SetOut(stdout)

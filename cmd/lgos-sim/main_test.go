@@ -37,6 +37,9 @@ func command(t *testing.T, args ...string) (code int, stdout, stderr string) {
 	t.Helper()
 	var out, errs bytes.Buffer
 	code = execute(t.Context(), args, &out, &errs)
+	if strings.Contains(errs.String(), "the simulator itself panicked") {
+		t.Error(&errs)
+	}
 	return code, out.String(), errs.String()
 }
 

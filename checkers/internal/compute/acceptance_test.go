@@ -1,17 +1,11 @@
 package compute_test
 
 import (
-	"slices"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
-	"github.com/lifegraph-os/lgos-sim/sim"
 )
-
-func violates(s *checktest.Fixture, property string) bool {
-	return slices.ContainsFunc(s.Finish()["compute"].Violations, func(v sim.Violation) bool { return v.Property == property })
-}
 
 // TestOnlyTheClientWaivesVerification has a host sign a task with a quorum of 1, and accept a wrong result.
 func TestOnlyTheClientWaivesVerification(t *testing.T) {

@@ -6,6 +6,6 @@ groups:
   - {name: people, count: 3, role: owner}
   - {name: liar, count: 1, role: member, liar: {kind: flooder, backlog: true}}
 work:
-  - {kind: graph, operations: 1700, until: 8s}
+  - {kind: chat, operations: 1700, until: 8s}
 faults:
   - {kind: slow, groups: [liar], bandwidth: 400000, begin: 9s}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
@@ -18,10 +19,12 @@ import (
 func TestVersion2KeepsItsRecipes(t *testing.T) {
 	swarm := search.Swarm{Seed: 1, Generator: 2}
 	var lines []string
-	for n := range 600 {
-		recipe := search.Recipe{n}
-		if n%4 == 3 {
-			recipe = append(recipe, n+1, n+2)
+	const file = "testdata/version2-recipes.txt"
+	want := slow.Cases(t, 5, readGolden(t, file))
+	for _, line := range want {
+		recipe, err := search.ParseRecipe(strings.Fields(line)[0])
+		if err != nil {
+			t.Fatal(err)
 		}
 		s, set, _, err := swarm.Make(recipe)
 		if err != nil {
@@ -40,7 +43,7 @@ func TestVersion2KeepsItsRecipes(t *testing.T) {
 		}
 		lines = append(lines, fmt.Sprintf("%v %.6x", recipe, sha256.Sum256(text)))
 	}
-	compareWithGolden(t, "testdata/version2-recipes.txt", lines)
+	compareWithGolden(t, file, want, lines)
 }
 
 // TestVersion2KeepsItsRequests covers the table from which the workload collisions chooses during a run.
@@ -56,20 +59,25 @@ func TestVersion2KeepsItsRequests(t *testing.T) {
 		}
 		lines = append(lines, fmt.Sprintf("%s: %s %.6x", r.App, r.Name, fields.Sum(nil)))
 	}
-	compareWithGolden(t, "testdata/version2-requests.txt", lines)
+	const file = "testdata/version2-requests.txt"
+	compareWithGolden(t, file, readGolden(t, file), lines)
 }
 
-func compareWithGolden(t *testing.T, file string, got []string) {
+func readGolden(t *testing.T, file string) []string {
 	t.Helper()
-	const advice = "Generator 2 is released: keep the file, and make the change in a new version of the generator."
 	golden, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := strings.Split(strings.TrimSpace(string(golden)), "\n")
+	return strings.Split(strings.TrimSpace(string(golden)), "\n")
+}
+
+func compareWithGolden(t *testing.T, file string, want, got []string) {
+	t.Helper()
+	const advice = "Generator 2 is released: keep the file, and make the change in a new version of the generator."
 	for i := range min(len(want), len(got)) {
 		if got[i] != want[i] {
-			t.Fatalf("%s:%d: want %q, got %q. %s", file, i+1, want[i], got[i], advice)
+			t.Fatalf("%s: want %q, got %q. %s", file, want[i], got[i], advice)
 		}
 	}
 	if len(got) != len(want) {

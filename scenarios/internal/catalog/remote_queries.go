@@ -107,7 +107,9 @@ func longFetch() Scenario {
 		{Name: "people", Role: "owner", Spaces: s.Spaces[1:]},
 	}
 	s.Work = []Work{
-		{Spec: &workload.Graph{Groups: []string{"writers"}, Operations: 2000, Until: 10 * time.Second}},
+		{Spec: &workload.Graph{Groups: []string{"writers"}, Operations: 500, Until: 10 * time.Second}},
+		// These make the log long. At this rate, many graph edits would follow their element's deletion and be denied.
+		{Spec: &workload.Chat{Groups: []string{"writers"}, Operations: 1500, Channels: 1, Until: 10 * time.Second}},
 		{Spec: &workload.Across{Queries: workload.Queries{Groups: []string{"people"}, Operations: 60}}},
 	}
 	return s

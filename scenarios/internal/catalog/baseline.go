@@ -81,6 +81,8 @@ func allAtOnce() Scenario {
 		{Spec: &workload.Tasks{Requesters: []string{"authors"}, Tasks: 12, Verify: []string{"bisection"}, Steps: 32, Deadline: 40 * time.Second, Optional: true}},
 		{Spec: &workload.Agents{Groups: []string{"authors"}, Operations: 6, Messages: 2, Optional: true}},
 		{Spec: &workload.Apps{Groups: []string{"owners", "authors", "recent"}, Apps: sevenApps(), Operations: 100, Users: 10, Optional: true}},
+		// Confidentiality needs a write in a closed room, which the few actions above may lack.
+		{Spec: &workload.Apps{Groups: []string{"owners"}, Apps: []string{"messenger"}, Operations: 16, Optional: true}},
 	}
 	s.Faults = []Fault{
 		{Spec: &fault.PartitionSpec{Who: fault.Who{Share: 0.35}, When: between(15*time.Second, 30*time.Second)}},

@@ -338,7 +338,9 @@ func (r *Report) sweepOutcome() results.Outcome {
 		return results.Decide(all...)
 	}
 	missing, judged := r.Sweep.Missing()
-	if r.Sweep.Runs == 0 || judged && len(missing) > 0 || r.Sweep.Tally[results.Pass] == 0 && r.Excused+len(r.Finds)+len(r.Older) == 0 {
+	lacksCoverage := judged && len(missing) > 0
+	decidedNothing := r.Sweep.Tally[results.Pass] == 0 && r.Excused+len(r.Finds)+len(r.Older) == 0
+	if r.Sweep.Runs == 0 || lacksCoverage || decidedNothing {
 		return results.Vacuous
 	}
 	return results.Pass

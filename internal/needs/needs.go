@@ -107,6 +107,7 @@ type Group struct {
 // Run collects what the kinds of one run need.
 type Run struct {
 	Dice
+	Version  int   // of the generator; a kind must keep its choices for the released ones
 	Release  uint8 // the newest node release of the run
 	Duration time.Duration
 	People   int      // the least number of hosts in that group

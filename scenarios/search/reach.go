@@ -82,7 +82,7 @@ func pairName(a, b string) string { return a + " + " + b }
 
 // possiblePairs names the pairs of features that a generated run can have.
 var possiblePairs = sync.OnceValue(func() (names []string) {
-	for _, pair := range generate.Pairs() {
+	for _, pair := range generate.Pairs(NewestGenerator) {
 		names = append(names, pairName(pair[0], pair[1]))
 	}
 	return names

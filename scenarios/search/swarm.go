@@ -53,7 +53,7 @@ type stream struct{ generate.Stream }
 
 // NewestGenerator is the newest version of the generator of scenarios. Version 1 generates chat and edits of the
 // graph on 8 to 60 hosts. Version 2 generates small runs of the whole product.
-const NewestGenerator = 2
+const NewestGenerator = 3
 
 // Swarm turns recipes into runs. Without Bases it generates random scenarios; otherwise it cycles through Bases, with a
 // new seed each time. The result depends only on its fields and the recipe.
@@ -100,7 +100,7 @@ func (w *Swarm) make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, v 
 	v.generated = len(w.Bases) == 0
 	switch {
 	case w.generatesAll():
-		s = generate.Scenario(d)
+		s = generate.Scenario(d, w.Generator)
 		set.Nodes = max(set.Nodes, s.Nodes)
 	case v.generated:
 		s = scenarios.Draw(d)
@@ -187,7 +187,7 @@ const maxFaults = 8
 func (w *Swarm) addFault(d stream, s *scenarios.Scenario, hosts int) {
 	var f scenarios.Fault
 	if w.generatesAll() {
-		f.Spec = generate.Fault(d, s.Duration)
+		f.Spec = generate.Fault(d, w.Generator, s.Duration)
 	} else {
 		f = scenarios.DrawFault(d, s.Duration)
 	}

@@ -54,14 +54,14 @@ type feature struct {
 }
 
 // allFeatures lists the features in the order in which the generator adds them.
-func allFeatures() (all []feature) {
+func allFeatures(version int) (all []feature) {
 	for _, s := range settings() {
 		all = append(all, feature{name: string(s.feature), add: func(x *draft) { x.addSetting(s.feature) }})
 	}
 	for _, kind := range strategyKinds() {
 		all = append(all, feature{strategyPrefix + kind, func(x *draft) { x.addStrategy(kind) }, true})
 	}
-	for _, kind := range faultKinds() {
+	for _, kind := range faultKindsOf(version) {
 		all = append(all, feature{name: faultPrefix + kind, add: func(x *draft) { x.addFault(kind) }})
 	}
 	for _, kind := range workloadKinds() {
@@ -71,13 +71,13 @@ func allFeatures() (all []feature) {
 }
 
 // Pairs returns the pairs of features that a generated scenario can have, each sorted. It has at most one strategy.
-func Pairs() (pairs [][2]string) {
+func Pairs(version int) (pairs [][2]string) {
 	const attempts = 8 // some variants of a kind may conflict
-	all, d := allFeatures(), Stream{sim.Seed(1).Stream("pairs")}
+	all, d := allFeatures(version), Stream{sim.Seed(1).Stream("pairs")}
 	for i, a := range all {
 		for _, b := range all[i+1:] {
 			for attempt := 0; attempt < attempts && !(a.isStrategy && b.isStrategy); attempt++ {
-				x := newDraft(d)
+				x := newDraft(d, version)
 				if x.try(a.add) && x.try(b.add) {
 					pairs = append(pairs, [2]string{min(a.name, b.name), max(a.name, b.name)})
 					break

@@ -1,4 +1,4 @@
-// Package generate is version 2 of the generator of random scenarios. It combines every kind of workload, fault and
+// Package generate is the generator of random scenarios, from version 2 on. It combines every kind of workload, fault and
 // Byzantine strategy with charters, beacons, signaling, old releases and rollouts. It first chooses which of them occur at
 // all (swarm testing, Groce et al. 2012). Each kind then chooses its own fields and says what it needs; see package needs.
 package generate
@@ -48,15 +48,15 @@ type draft struct {
 	old      oldHosts
 }
 
-func newDraft(d needs.Dice) *draft {
-	x := &draft{Run: &needs.Run{Dice: d, Release: nodeRelease, People: 2}}
+func newDraft(d needs.Dice, version int) *draft {
+	x := &draft{Run: &needs.Run{Dice: d, Version: version, Release: nodeRelease, People: 2}}
 	x.Duration = time.Duration(d.Int("duration", 8, 16)) * time.Second
 	return x
 }
 
 // Scenario generates a scenario. It lasts for 8 to 16 s and has 3 to 8 hosts, unless its kinds need more.
-func Scenario(d needs.Dice) spec.Scenario {
-	x := newDraft(d)
+func Scenario(d needs.Dice, version int) spec.Scenario {
+	x := newDraft(d, version)
 	for _, s := range settings() {
 		if x.OneIn(string(s.feature), s.oneIn) {
 			x.try(func(x *draft) { x.addSetting(s.feature) })
@@ -66,7 +66,7 @@ func Scenario(d needs.Dice) spec.Scenario {
 		x.try(func(x *draft) { x.addStrategy(pickKind(d, "strategy", strategyKinds(), byzantine.NewSpec)) })
 	}
 	for range needs.Pick(d, "faults", 0, 1, 1, 2, 2, 3, 4) {
-		x.try(func(x *draft) { x.addFault(pickFault(d)) })
+		x.try(func(x *draft) { x.addFault(x.pickFault()) })
 	}
 	x.addRequiredWork()
 	if x.Int("collisions", 1, 5) > 2 {
@@ -78,7 +78,15 @@ func Scenario(d needs.Dice) spec.Scenario {
 	if !x.hasWrites() {
 		x.addWork(needs.Pick(d, "writes", steadyWriters()...))
 	}
-	return x.scenario()
+	s := x.scenario()
+	if version >= 3 {
+		x.supplyRaces(&s)
+		x.supplyLimits(&s)
+		x.supplyTime(&s)
+		x.supplyLastingFaults(&s)
+		RelaxDurability(&s)
+	}
+	return s
 }
 
 // steadyWriters lists workloads that write throughout any run. Each run has one, so that its faults have something to disturb.
@@ -89,11 +97,11 @@ func (x *draft) hasWrites() bool {
 }
 
 // pickFault returns a kind of fault. A third are crashes and cuts, which every protocol must survive.
-func pickFault(d needs.Dice) string {
-	if d.Int("common fault", 0, 2) == 0 {
-		return needs.Pick(d, "fault", (&fault.TabCrashSpec{}).Kind(), (&fault.PartitionSpec{}).Kind(), (&fault.OfflineSpec{}).Kind())
+func (x *draft) pickFault() string {
+	if x.Int("common fault", 0, 2) == 0 {
+		return needs.Pick(x, "fault", (&fault.TabCrashSpec{}).Kind(), (&fault.PartitionSpec{}).Kind(), (&fault.OfflineSpec{}).Kind())
 	}
-	return pickKind(d, "fault", faultKinds(), fault.NewSpec)
+	return pickKind(x, "fault", faultKindsOf(x.Version), fault.NewSpec)
 }
 
 func (x *draft) clone() *draft {
@@ -203,9 +211,9 @@ func setField(spec any, name string, value any) {
 }
 
 // Fault generates a fault that any generated scenario of some duration can take, or returns nil if the one that it chose needs more.
-func Fault(d needs.Dice, duration time.Duration) fault.Spec {
-	x := &draft{Run: &needs.Run{Dice: d, Release: nodeRelease, Duration: duration}}
-	x.addFault(pickFault(d))
+func Fault(d needs.Dice, version int, duration time.Duration) fault.Spec {
+	x := &draft{Run: &needs.Run{Dice: d, Version: version, Release: nodeRelease, Duration: duration}}
+	x.addFault(x.pickFault())
 	if len(x.Features)+len(x.Groups)+len(x.Work) > 0 || x.Duration > duration {
 		return nil
 	}

@@ -1,0 +1,5 @@
+package generate
+
+import "github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
+
+func (x *draft) supplyLastingFaults(*spec.Scenario) {}

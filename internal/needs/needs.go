@@ -71,6 +71,7 @@ const (
 	Requesters Part = "@requesters" // they submit tasks
 	Holders    Part = "@holders"    // they get scoped grants
 	Dismissed  Part = "@dismissed"  // owners revoke their roles
+	AnyGroup   Part = "@any"        // for a fault: a group that is chosen once all are known
 )
 
 // The groups that every run has, and those that come with Beacons, Rollout and Restored. Owners and people run the newest release,

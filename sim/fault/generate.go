@@ -18,7 +18,7 @@ func (s *OneWaySpec) Generate(r *needs.Run) {
 
 // Generate implements needs.Generator.
 func (s *PartialSpec) Generate(r *needs.Run) {
-	s.Who = Who{Share: r.Percent("share", 15, 35)}
+	s.Who = Who{Share: r.Percent("share", 15, 35)} // a whole group could leave no bridge
 	s.Other = r.Percent("other", 40, 60)
 }
 
@@ -82,8 +82,14 @@ func (s *LostDiskSpec) Generate(r *needs.Run) {
 // Generate implements needs.Generator.
 func (s *FullDiskSpec) Generate(r *needs.Run) {
 	s.When = longPeriod(r)
-	s.Begin = max(s.Begin, r.Duration/4) // after the first grants, consents and tasks
-	s.Who = Who{Groups: []string{needs.Pick(r, "full", needs.Owners, needs.People)}}
+	if r.Version < 3 {
+		s.Who = Who{Groups: []string{needs.Pick(r, "full", needs.Owners, needs.People)}}
+	} else if s.Share != 0 { // random hosts may store nothing
+		s.Who = Who{Groups: r.Hosts(needs.AnyGroup)}
+	}
+	if r.Version < 3 || s.Groups[0] == string(needs.AnyGroup) {
+		s.Begin = max(s.Begin, r.Duration/4) // after the first grants, consents and tasks
+	}
 	s.Room = max(0, r.Int("room", -3000, 1000))
 	s.Reported = r.OneIn("reported", 2)
 	if r.OneIn("reclaim", 3) {
@@ -105,7 +111,11 @@ func (s *BadDiskSpec) Generate(r *needs.Run) {
 
 // Generate implements needs.Generator.
 func (s *NewerDiskSpec) Generate(r *needs.Run) {
-	s.Who = Who{Groups: r.Add(needs.Group{Name: "recalled", Role: "member", Count: 1, Parts: []needs.Part{needs.Writers}})}
+	if r.Version >= 3 && r.OneIn("any group", 2) {
+		s.Who = Who{Groups: r.Hosts(needs.AnyGroup)}
+	} else {
+		s.Who = Who{Groups: r.Add(needs.Group{Name: "recalled", Role: "member", Count: 1, Parts: []needs.Part{needs.Writers}})}
+	}
 	s.When = laterHalf(r)
 }
 
@@ -145,6 +155,9 @@ func (s *ClosedTabSpec) Generate(r *needs.Run) {
 func (s *RebindSpec) Generate(r *needs.Run) {
 	r.Require(needs.Signaling)
 	s.Who = Who{Groups: []string{needs.Owners, needs.People}}
+	if r.Version >= 3 {
+		s.Who = Who{Share: r.Percent("share", 60, 100)}
+	}
 	r.Last(sim.Undetected + 8*time.Second)
 	s.When = When{Begin: 3 * time.Second, End: r.Duration}
 }
@@ -177,6 +190,9 @@ func (s *BadHostingSpec) Generate(r *needs.Run) {
 
 // Generate implements needs.Generator.
 func (s *LateTabSpec) Generate(r *needs.Run) {
+	if r.Version >= 3 && r.OneIn("any hosts", 2) {
+		return
+	}
 	s.Who = Who{Groups: r.Add(needs.Group{Name: "latecomers", Role: "member", Count: 1, Parts: []needs.Part{needs.Writers}})}
 }
 

@@ -6,41 +6,65 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/needs"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
 // The prefixes of the features that are kinds.
-const workPrefix, faultPrefix, strategyPrefix = "workload ", "fault ", "strategy "
+const WorkPrefix, FaultPrefix, strategyPrefix = "workload ", "fault ", "strategy "
+
+// Setting is a feature that a host has throughout a run.
+type Setting struct {
+	Feature string
+	Serves  bool // the host offers it to those that connect
+	Attacks bool // it is a strategy, and so acts on the host's peers too
+}
+
+// SettingsOf returns the settings of a group's hosts.
+func SettingsOf(s *spec.Scenario, g spec.Group) (all []Setting) {
+	add := func(feature needs.Feature, present bool) {
+		if present {
+			all = append(all, Setting{Feature: string(feature), Serves: feature == needs.Beacons || feature == needs.Spares})
+		}
+	}
+	if g.Liar != nil {
+		all = append(all, Setting{Feature: strategyPrefix + g.Liar.Kind(), Attacks: true})
+	}
+	add(needs.Signaling, spec.Signaled(s))
+	add(needs.Bandwidth, s.Network.Bandwidth)
+	if spec.Nodeless(&g) {
+		return all
+	}
+	for _, c := range s.Charters {
+		if len(g.Spaces) == 0 || slices.Contains(g.Spaces, c.Space) {
+			add(needs.Sealed, c.Sealed != "")
+			add(needs.Delegation, c.Delegation)
+			add(needs.Quota, c.Quota != 0)
+		}
+	}
+	for _, p := range s.Placements {
+		add(needs.Beacons, slices.Contains(p.On, g.Name))
+		add(needs.Spares, slices.Contains(p.Spares, g.Name))
+	}
+	hasLauncher := s.Rollout != nil && (len(s.Rollout.Groups) == 0 || slices.Contains(s.Rollout.Groups, g.Name))
+	add(needs.Rollout, hasLauncher)
+	add(needs.OldRelease, !hasLauncher && (g.Kernel != 0 || g.Build != ""))
+	add(needs.TwoSpaces, len(s.Spaces) > 1 && s.Node.Shelf == 0 && g.All && len(g.Spaces) != 1)
+	add(needs.Fused, g.Device == "fused")
+	return all
+}
 
 // FeaturesOf returns the settings and kinds that a scenario has, sorted.
 func FeaturesOf(s *spec.Scenario) (features []string) {
-	add := func(feature needs.Feature, present bool) {
-		if present {
-			features = append(features, string(feature))
-		}
-	}
-	for _, c := range s.Charters {
-		add(needs.Sealed, c.Sealed != "")
-		add(needs.Delegation, c.Delegation)
-		add(needs.Quota, c.Quota != 0)
-	}
-	add(needs.TwoSpaces, len(s.Spaces) > 1 && s.Node.Shelf == 0)
-	add(needs.Beacons, len(s.Placements) > 0)
-	add(needs.Spares, len(s.Placements) > 0 && len(s.Placements[0].Spares) > 0)
-	add(needs.Signaling, spec.Signaled(s))
-	add(needs.Bandwidth, s.Network.Bandwidth)
-	add(needs.Rollout, s.Rollout != nil)
 	for _, g := range s.Groups {
-		add(needs.OldRelease, g.Name != needs.Deployed && (g.Kernel != 0 || g.Build != ""))
-		add(needs.Fused, g.Device == "fused")
-		if g.Liar != nil {
-			features = append(features, strategyPrefix+g.Liar.Kind())
+		for _, setting := range SettingsOf(s, g) {
+			features = append(features, setting.Feature)
 		}
 	}
 	for _, w := range s.Work {
-		features = append(features, workPrefix+w.Kind())
+		features = append(features, WorkPrefix+w.Kind())
 	}
 	for _, f := range s.Faults {
-		features = append(features, faultPrefix+f.Kind())
+		features = append(features, FaultPrefix+f.Kind())
 	}
 	slices.Sort(features)
 	return slices.Compact(features)
@@ -62,10 +86,10 @@ func allFeatures(version int) (all []feature) {
 		all = append(all, feature{strategyPrefix + kind, func(x *draft) { x.addStrategy(kind) }, true})
 	}
 	for _, kind := range faultKindsOf(version) {
-		all = append(all, feature{name: faultPrefix + kind, add: func(x *draft) { x.addFault(kind) }})
+		all = append(all, feature{name: FaultPrefix + kind, add: func(x *draft) { x.addFault(kind) }})
 	}
 	for _, kind := range workloadKinds() {
-		all = append(all, feature{name: workPrefix + kind, add: func(x *draft) { x.addWork(kind) }})
+		all = append(all, feature{name: WorkPrefix + kind, add: func(x *draft) { x.addWork(kind) }})
 	}
 	return all
 }
@@ -86,4 +110,10 @@ func Pairs(version int) (pairs [][2]string) {
 		}
 	}
 	return pairs
+}
+
+// FaultsAfter lists the kinds of faults that are newer than a version of the generator.
+func FaultsAfter(version int) []string {
+	known := faultKindsOf(version)
+	return slices.DeleteFunc(fault.Kinds(), func(kind string) bool { return slices.Contains(known, kind) })
 }

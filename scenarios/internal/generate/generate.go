@@ -29,14 +29,17 @@ func NeverGenerated() []Omission {
 func pickKind[Spec any](d needs.Dice, what string, kinds []string, newSpec func(kind string) Spec) string {
 	var lots []string
 	for _, kind := range kinds {
-		weight := 1
-		weighted, ok := any(newSpec(kind)).(needs.Weighted)
-		if ok {
-			weight = weighted.Weight()
-		}
-		lots = append(lots, slices.Repeat([]string{kind}, weight)...)
+		lots = append(lots, slices.Repeat([]string{kind}, weightOf(newSpec(kind)))...)
 	}
 	return needs.Pick(d, what, lots...)
+}
+
+func weightOf(spec any) int {
+	weighted, ok := spec.(needs.Weighted)
+	if ok {
+		return weighted.Weight()
+	}
+	return 1
 }
 
 // draft is a scenario in the making.
@@ -57,12 +60,15 @@ func newDraft(d needs.Dice, version int) *draft {
 // Scenario generates a scenario. It lasts for 8 to 16 s and has 3 to 8 hosts, unless its kinds need more.
 func Scenario(d needs.Dice, version int) spec.Scenario {
 	x := newDraft(d, version)
+	if version >= 3 {
+		x.addStrategyInTurn()
+	}
 	for _, s := range settings() {
 		if x.OneIn(string(s.feature), s.oneIn) {
 			x.try(func(x *draft) { x.addSetting(s.feature) })
 		}
 	}
-	if x.Int("Byzantine", 1, 5) > 3 {
+	if version < 3 && x.Int("Byzantine", 1, 5) > 3 {
 		x.try(func(x *draft) { x.addStrategy(pickKind(d, "strategy", strategyKinds(), byzantine.NewSpec)) })
 	}
 	for range needs.Pick(d, "faults", 0, 1, 1, 2, 2, 3, 4) {
@@ -77,6 +83,9 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 	}
 	if !x.hasWrites() {
 		x.addWork(needs.Pick(d, "writes", steadyWriters()...))
+	}
+	if version >= 3 {
+		x.addAimedFaults()
 	}
 	s := x.scenario()
 	if version >= 3 {
@@ -142,8 +151,10 @@ func (x *draft) addStrategy(kind string) {
 }
 
 func (x *draft) addFault(kind string) {
-	const shortest = 1500 * time.Millisecond // nodes are silent for up to a second
-	f := fault.NewSpec(kind)
+	if x.Version >= 3 {
+		x.addFaultAt(kind, x.chooseTarget())
+		return
+	}
 	who := fault.Who{Share: x.Percent("share", 20, 60)}
 	if x.OneIn("one group", 3) {
 		who = fault.Who{Groups: []string{needs.Pick(x, "group", needs.Owners, needs.People)}}
@@ -152,6 +163,13 @@ func (x *draft) addFault(kind string) {
 	if len(changing) > 0 && x.OneIn("hosts that change their release", 2) {
 		who = fault.Who{Groups: changing}
 	}
+	x.addFaultAt(kind, who)
+}
+
+// addFaultAt adds a fault at some hosts, unless its kind needs others.
+func (x *draft) addFaultAt(kind string, who fault.Who) {
+	const shortest = 1500 * time.Millisecond // nodes are silent for up to a second
+	f := fault.NewSpec(kind)
 	when := fault.When{Begin: x.Time("begin", 0, x.Duration-shortest)}
 	when.End = x.Time("end", when.Begin+shortest, x.Duration)
 	setField(f, "Who", who)
@@ -217,5 +235,12 @@ func Fault(d needs.Dice, version int, duration time.Duration) fault.Spec {
 	if len(x.Features)+len(x.Groups)+len(x.Work) > 0 || x.Duration > duration {
 		return nil
 	}
+	if hitsAnyGroup(x.faults[0]) {
+		setField(x.faults[0], "Groups", []string{needs.Pick(x, "group", needs.Owners, needs.People)})
+	}
 	return x.faults[0]
+}
+
+func (x *draft) hasJobs() bool {
+	return slices.Contains(x.Work, "tasks") || slices.Contains(x.Work, "agents")
 }

@@ -37,6 +37,9 @@ func (x *draft) scenario() spec.Scenario {
 			supply.supply(&s)
 		}
 	}
+	if x.Version >= 3 {
+		x.resolveTargets(&s)
+	}
 	for _, f := range x.faults {
 		s.Faults = append(s.Faults, spec.Fault{Spec: f})
 	}
@@ -72,8 +75,16 @@ func alwaysBusy() []string { return []string{"convergence", "delivery", "durabil
 // supplyGroups adds the owners, the people, and the groups that the kinds have asked for.
 func (x *draft) supplyGroups(s *spec.Scenario) {
 	people := x.People + x.Int("people", 0, 1)
+	if x.Version >= 3 && x.hasJobs() && !x.Has(needs.WillingWorkers) {
+		people = max(people, 4) // a quorum of three remains if one of them declines
+	}
 	if x.OneIn("crowd", 12) {
-		people += x.Int("crowd", 4, 20)
+		crowd := x.Int("crowd", 4, 20)
+		if x.Version >= 3 && x.Has(needs.WillingWorkers) { // as workers, they would leave no job to the faulty ones
+			x.Add(needs.Group{Name: "bystanders", Role: "member", Count: crowd, Parts: []needs.Part{needs.Writers}})
+		} else {
+			people += crowd
+		}
 	}
 	wanted := x.Groups
 	x.Groups = nil

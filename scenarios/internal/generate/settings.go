@@ -104,6 +104,9 @@ func (x *draft) supplyCharters(s *spec.Scenario) {
 	}
 	if x.Has(needs.Quota) {
 		c.Quota = uint64(x.Int("quota", 4, 16)) << 10
+		if x.Version >= 3 && x.hasJobs() {
+			c.Quota *= 3 // or it is often used up before the first job is done
+		}
 	}
 	if x.Has(needs.Timekeepers) {
 		c.Timekeepers = x.beaconGroups()

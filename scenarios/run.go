@@ -10,6 +10,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
+	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/runner"
@@ -23,6 +24,9 @@ type Outcome struct {
 	World  *sim.World
 
 	Evidence map[string][]byte // files that checkers write about a failure, by name
+
+	Groups    map[string]netsim.HostSet // the hosts of each group
+	Workloads []string                  // the kind of workload of each of the plan's first scripts; nil in a replay
 
 	hosts []checkers.Host
 }
@@ -108,6 +112,10 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 		return nil, err
 	}
 	out := &Outcome{Plan: text, Result: res, World: w, Evidence: evidence(b.config.Checkers), hosts: b.truth.Hosts}
+	out.Groups = b.layout.groups()
+	if p == nil {
+		out.Workloads = b.workloadOfEachScript()
+	}
 	out.Record = b.record(res, m)
 	b.addScriptVerdicts(&out.Record, res, w)
 	out.Record.Idle = b.idleParts(res, out.Record.Verdicts)
@@ -119,6 +127,13 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	sum := sha256.Sum256(text)
 	out.Record.Plan = results.File{Name: "plan.yaml", SHA256: hex.EncodeToString(sum[:])}
 	return out, nil
+}
+
+func (b *builder) workloadOfEachScript() (kinds []string) {
+	for i, scripts := range b.drawn.byWorkload {
+		kinds = append(kinds, slices.Repeat([]string{b.scenario.Work[i].Kind()}, len(scripts))...)
+	}
+	return kinds
 }
 
 // checkData opens the data files of a plan, which may be nil, and compares their hashes with those that it records.

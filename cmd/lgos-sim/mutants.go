@@ -91,6 +91,7 @@ of gremlins. A seeded sample of them is tested by the package's unit tests, then
 	fs.StringVar(&o.Against, "against", "", "compare with the detections in `FILE`; fail if one is missing")
 	fs.StringVar(&o.Keep, "keep", "", "save the detections in `FILE`, if all mutants are killed")
 	fs.StringVar(&file, "json", "", "also write the report to `FILE`")
+	fs.IntVar(&generated.Generator, "generator", 0, "with --generated: `VERSION` of the generator (default: the newest)")
 	fs.BoolVar(&auto, "auto", false, "generate mutants with mutation operators")
 	fs.IntVar(&a.Sample, "sample", 200, "with --auto: test up to `N` edits per package")
 	fs.Uint64Var(&a.Seed, "seed", 1, "with --auto or --generated: seed of the sample or the sweep")
@@ -141,6 +142,7 @@ func checkMutantMode(cmd *cobra.Command, auto bool) error {
 		{auto, []string{"only", "in", "share", "shrink", "baseline", "against", "keep", "generated"}, "cannot be combined with --auto"},
 		{generated, []string{"shrink", "baseline", "against", "keep"}, "cannot be combined with --generated"},
 		{!auto, []string{"sample", "seeds", "skip-tests", "dry-run", "explained", "history"}, "needs --auto"},
+		{!generated, []string{"generator"}, "needs --generated"},
 		{!auto && !generated, []string{"seed", "score"}, "needs --auto or --generated"},
 	} {
 		i := slices.IndexFunc(rule.flags, cmd.Flags().Changed)

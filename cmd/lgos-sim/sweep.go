@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"runtime/debug"
 	"slices"
 	"strconv"
@@ -68,7 +69,7 @@ goal that a generated sweep of 20,000 runs or more never reached (600 with --gen
 		Example: `  lgos-sim sweep --for 10m
   lgos-sim sweep partition-heal crash-storm --seeds 500 --nodes 60 --jobs 2
   lgos-sim sweep --for 1h --fail-fast
-  lgos-sim sweep --seed 1 --generator 2 --only 17+203
+  lgos-sim sweep --seed 1 --generator 3 --only 17+203
   lgos-sim sweep --for 8h --ahead 256 --nats tls://nats.example:4222 --creds sweep.creds
   lgos-sim sweep --history`,
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args) },
@@ -80,15 +81,15 @@ goal that a generated sweep of 20,000 runs or more never reached (600 with --gen
 	fs.IntVarP(&f.jobs, "jobs", "j", 0, "local worker processes (default: one per core, or none with --nats)")
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes (default: random, or the scenario's)")
 	fs.IntVar(&f.maxNodes, "max-nodes", 0, "run larger scenarios with this many nodes, if they allow it")
-	fs.IntVar(&f.generator, "generator", 0, "`VERSION` of the generator (default: 2, or 1 with --only)")
+	fs.IntVar(&f.generator, "generator", 0, "`VERSION` of the generator (default: 3, or 1 with --only)")
 	fs.BoolVar(&f.failFast, "fail-fast", false, "stop at the first run that fails")
 	fs.BoolVar(&f.strict, "strict", false, strictUsage)
 	fs.StringArrayVar(&f.set, "set", nil, "override a setting of the scenarios, as `KEY=VALUE`")
 	f.against.add(fs)
 	fs.StringVar(&f.out, "out", sweepDir, "`FOLDER` for the history and findings")
-	fs.Float64Var(&f.fresh, "fresh", 0, "fraction of runs that are new rather than mutated\n(default: 0.9 with generator 2, otherwise 0.5)")
+	fs.Float64Var(&f.fresh, "fresh", 0, "fraction of runs that are new rather than mutated\n(default: 0.9 from generator 2 on, otherwise 0.5)")
 	fs.Float64Var(&f.repeat, "repeat", 0.05, "fraction of runs repeated to check determinism")
-	fs.StringVar(&f.only, "only", "", "run only this `RECIPE` and print its result")
+	fs.StringVar(&f.only, "only", "", "run only this `RECIPE`, and save its plan under --out")
 	fs.BoolVar(&f.resume, "resume", false, "only resume: fail unless --out holds this sweep")
 	fs.StringVar(&f.link.URL, "nats", "", "use the workers of the NATS server at `URL`")
 	natsFlags(fs, &f.link)
@@ -274,7 +275,7 @@ func (f *sweepFlags) replayArgs(args []string, r search.Recipe) []string {
 	return append(line, "--only", r.String())
 }
 
-// runOnly executes and prints the run that --only names.
+// runOnly executes, saves and prints the run that --only names.
 func (f *sweepFlags) runOnly(ctx context.Context, p *printer, o *search.SweepOptions, args []string) error {
 	r, err := search.ParseRecipe(f.only)
 	if err != nil {
@@ -287,6 +288,13 @@ func (f *sweepFlags) runOnly(ctx context.Context, p *printer, o *search.SweepOpt
 	rec := &out.Record
 	p.head(fmt.Sprintf("%s seed %d, network seed %d", rec.Scenario, rec.Seed, rec.Luck), rec.Nodes, "cpu")
 	p.run(rec, "lgos-sim "+shell.Join(f.replayArgs(args, r)))
+	dir := filepath.Join(f.out, fmt.Sprintf("%s-%d-only-%s", rec.Scenario, f.seed, r))
+	err = rec.Save(dir, out.Plan)
+	if err != nil { // the verdict stands, also in a read-only folder
+		p.row("note    ", fmt.Sprintf("the plan was not saved: %v; choose another folder with --out", err))
+	} else {
+		fmt.Fprintln(p, "plan    "+filepath.Join(dir, results.PlanName))
+	}
 	return p.conclude(rec, varied)
 }
 
@@ -296,5 +304,10 @@ func (f *sweepFlags) repeatInSubprocess(ctx context.Context, args []string, r se
 	if err != nil {
 		return "", err
 	}
-	return search.DigestOf(ctx, self, f.replayArgs(args, r)...)
+	dir, err := os.MkdirTemp("", "lgos-repeat-")
+	if err != nil {
+		return "", err
+	}
+	defer os.RemoveAll(dir)
+	return search.DigestOf(ctx, self, append(f.replayArgs(args, r), "--out", dir)...)
 }

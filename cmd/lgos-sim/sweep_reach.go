@@ -15,12 +15,18 @@ import (
 // unreachedName is the file in which a sweep lists all that it never reached.
 const unreachedName = "unreached.txt"
 
+// longSweep is the number of runs from which a sweep names every property that never decided a case.
+const longSweep = 500
+
 // reportReach prints how many requests, properties and pairs of features a sweep has reached, and lists the others in a file.
 // The file also lists the properties that skipped more cases than they checked.
 func (f *sweepFlags) reportReach(p *printer, s *search.SweepSummary) error {
-	const examples = 3
 	var list strings.Builder
 	for _, r := range s.Reach {
+		examples := 3
+		if r.What == search.ReachOfProperties && s.Runs >= longSweep {
+			examples = len(r.Never)
+		}
 		text := fmt.Sprintf("%s of %s %s", results.Integer(uint64(r.Total-len(r.Never))), results.Integer(uint64(r.Total)), r.What)
 		if len(r.Never) > 0 {
 			text += "; never: " + strings.Join(r.Never[:min(len(r.Never), examples)], ", ")

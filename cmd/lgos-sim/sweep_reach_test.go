@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
@@ -25,5 +26,17 @@ func TestUnreachedListsMostlySkippedProperties(t *testing.T) {
 	const want = "mostly skipped\ta/excused\t75.0 %: 1 checked, 3 skipped (frozen: 2; down: 1)\n"
 	if err != nil || string(got) != want {
 		t.Errorf("got %q (%v), want %q", got, err, want)
+	}
+}
+
+func TestLongSweepNamesEveryUndecidedProperty(t *testing.T) {
+	f := sweepFlags{out: t.TempDir()}
+	reach := []search.Reach{{What: search.ReachOfProperties, Total: 9, Never: []string{"a/1", "a/2", "a/3", "a/4"}}}
+	for runs, want := range map[int]bool{longSweep - 1: false, longSweep: true} {
+		var text strings.Builder
+		err := f.reportReach(newPrinter(&text), &search.SweepSummary{Runs: runs, Reach: reach})
+		if err != nil || strings.Contains(text.String(), "a/4") != want {
+			t.Errorf("after %d runs (%v):\n%s", runs, err, &text)
+		}
 	}
 }

@@ -51,6 +51,10 @@ func TestSweepCommand(t *testing.T) {
 	if code != exitFail || fmt.Sprint(digest.FindStringSubmatch(alone)) != fmt.Sprint(digest.FindStringSubmatch(byPlan)) {
 		t.Errorf("alone: exit %d\n%s%s\nby its plan:\n%s", code, alone, errs, byPlan)
 	}
+	saved := regexp.MustCompile(`(?m)^plan    (.*)$`).FindStringSubmatch(alone)
+	if saved == nil || !strings.Contains(must(t, "replay", saved[1]), "same    digest and verdicts") {
+		t.Errorf("--only saved no plan that replays:\n%s", alone)
+	}
 	if past := must(t, "sweep", "--history", "--out", out); !strings.Contains(past, "3 runs: ") || !regexp.MustCompile(`finding ×\d fail compute/correct-result: acceptance \w+ by host \d`).MatchString(past) || !strings.Contains(past, "1 sweeps of commit") {
 		t.Errorf("the history says\n%s", past)
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 // movingConstants name the newest version of something or count a list that grows, so their values are meant to change. They must still exist.
-var movingConstants = []string{"node/step.NoteKinds", "node/wire.Newest", "results.BaselineVersion", "results.SchemaVersion"}
+var movingConstants = []string{"node/step.NoteKinds", "node/wire.Newest", "results.BaselineVersion", "results.SchemaVersion", "scenarios/search.NewestGenerator"}
 
 // tunableLimits are exported limits that the node declares to the checkers. They may be retuned.
 var tunableLimits = []string{

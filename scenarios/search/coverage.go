@@ -28,6 +28,7 @@ type behaviour struct {
 	faults  []string
 
 	requests servedRequests
+	activity activity
 }
 
 // hostState is the observer's state for one host.
@@ -66,7 +67,8 @@ func (b *behaviour) moment(name string) int {
 
 func (b *behaviour) Name() string { return "behaviour" }
 func (b *behaviour) Wants() sim.Kinds {
-	return sim.OnNote | sim.OnBoot | sim.OnCrash | sim.OnFault | sim.OnUnissued | sim.OnRequest | sim.OnReply
+	return sim.OnNote | sim.OnBoot | sim.OnCrash | sim.OnFault | sim.OnUnissued | sim.OnRequest | sim.OnReply |
+		sim.OnConnUp | sim.OnConnDown | sim.OnClose
 }
 func (b *behaviour) Sample(time.Duration, sim.View)  {}
 func (b *behaviour) Verdict(sim.End) (v sim.Verdict) { return sim.Verdict{Checker: b.Name()} }
@@ -80,6 +82,7 @@ func (b *behaviour) Observe(e *sim.Event) {
 	for int(e.Host) >= len(b.hosts) {
 		b.hosts = append(b.hosts, hostState{})
 	}
+	b.activity.observe(e)
 	h := &b.hosts[e.Host]
 	switch e.Kind {
 	case sim.OnRequest, sim.OnReply:
@@ -186,7 +189,7 @@ func (b *behaviour) features(o *scenarios.Outcome) []string {
 			}
 		}
 	}
-	for _, m := range sometimes(nil) {
+	for _, m := range allGoals() {
 		if m.seen(b, o) {
 			out = append(out, momentPrefix+m.name)
 		}
@@ -232,6 +235,8 @@ type corpus struct {
 	known   map[uint32]int // number of runs with each feature
 	entries []*corpusEntry
 	pairs   map[uint32]bool // the features that are pairs of settings and kinds. Most runs have a new one, which makes none novel
+
+	attempts map[string]int // by coverage goal: the runs that were aimed at it
 }
 
 // corpusEntry is a recipe worth mutating.
@@ -242,7 +247,7 @@ type corpusEntry struct {
 }
 
 func newCorpus() *corpus {
-	c := &corpus{known: map[uint32]int{}, pairs: map[uint32]bool{}}
+	c := &corpus{known: map[uint32]int{}, pairs: map[uint32]bool{}, attempts: map[string]int{}}
 	for _, name := range possiblePairs() {
 		c.pairs[sign(pairPrefix+name)] = true
 	}

@@ -21,6 +21,8 @@ type GeneratedOptions struct {
 	Runs  int     // the most for one mutant
 	Seed  uint64  // of each mutant's sweep
 	Score float64 // the percentage of the mutants that must be killed
+
+	Generator int // its version; 0 means the newest
 }
 
 // GeneratedFate is the result of a sweep with one mutant.
@@ -98,7 +100,7 @@ func (w *mutantBuilder) sweepMutant(m *Mutant, unmutated string, g GeneratedOpti
 	out := filepath.Join(w.temp, m.Name+".sweep")
 	defer os.RemoveAll(out)
 	sweep := mutated.process(w.root, binary, "sweep", "--fail-fast", "--jobs", "1", "--repeat", "0", "--out", out,
-		"--seed", strconv.FormatUint(g.Seed, 10), "--seeds", strconv.Itoa(g.Runs))
+		"--seed", strconv.FormatUint(g.Seed, 10), "--seeds", strconv.Itoa(g.Runs), "--generator", strconv.Itoa(g.Generator))
 	f.CPU = results.Seconds(sweep.cpu)
 	failed, err := firstSavedFailure(out)
 	switch {

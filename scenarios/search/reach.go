@@ -9,7 +9,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/generate"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -21,6 +20,9 @@ type Reach struct {
 	Total int      // how many there are
 	Never []string // those that no run has reached
 }
+
+// ReachOfProperties is the What of the properties, which are reached by deciding a case.
+const ReachOfProperties = "properties"
 
 // The prefixes of the features that say what a run has reached.
 const requestPrefix, propertyPrefix, pairPrefix = "request: ", "property: ", "pair: "
@@ -58,22 +60,19 @@ func (s *servedRequests) observe(e *sim.Event) {
 }
 
 // reached returns the features for the requests, the properties and the pairs of settings and kinds that a run has reached.
-func reached(s *scenarios.Scenario, rec *results.Record, requests *servedRequests) (features []string) {
-	for _, name := range slices.Sorted(maps.Keys(requests.served)) {
+func reached(s *scenarios.Scenario, o *scenarios.Outcome, b *behaviour) (features []string) {
+	for _, name := range slices.Sorted(maps.Keys(b.requests.served)) {
 		features = append(features, requestPrefix+name)
 	}
-	for _, v := range rec.Verdicts {
+	for _, v := range o.Record.Verdicts {
 		for _, p := range v.Properties {
 			if p.Checked > 0 {
 				features = append(features, propertyPrefix+p.ID)
 			}
 		}
 	}
-	all := generate.FeaturesOf(s)
-	for i, a := range all {
-		for _, b := range all[i+1:] {
-			features = append(features, pairPrefix+pairName(a, b))
-		}
+	for _, name := range b.activity.pairsMet(s, o) {
+		features = append(features, pairPrefix+name)
 	}
 	return features
 }
@@ -108,7 +107,7 @@ func (c *corpus) reach() []Reach {
 	}
 	return []Reach{
 		of("requests", requestPrefix, requests),
-		of("properties", propertyPrefix, properties),
+		of(ReachOfProperties, propertyPrefix, properties),
 		of("pairs of features", pairPrefix, possiblePairs()),
 	}
 }

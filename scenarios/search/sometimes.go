@@ -2,6 +2,7 @@ package search
 
 import (
 	"slices"
+	"sync"
 
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -22,6 +23,50 @@ const EnoughRuns = 600
 type moment struct {
 	name string
 	seen func(b *behaviour, o *scenarios.Outcome) bool
+
+	possible func(*scenarios.Scenario) bool // whether a scenario has what the goal needs; nil if that is not known
+}
+
+// allGoals lists the coverage goals of the newest generator, which include those of the others.
+var allGoals = sync.OnceValue(func() []moment {
+	all := sometimes(nil)
+	for _, action := range generate.Actions() {
+		goal := actionGoal(action)
+		if !slices.ContainsFunc(all, func(m moment) bool { return m.name == goal.name }) {
+			all = append(all, goal)
+		}
+	}
+	return all
+})
+
+// goals lists the coverage goals that the swarm's generator can reach.
+func (w *Swarm) goals() []moment {
+	if w.version() >= 3 {
+		return allGoals()
+	}
+	return sometimes(w.omittedKinds())
+}
+
+func faultGoal(kind string) moment {
+	return moment{
+		name: "fault " + kind + " has an effect",
+		seen: func(_ *behaviour, o *scenarios.Outcome) bool {
+			return slices.ContainsFunc(o.Record.Faults, func(f results.Fault) bool { return f.Kind == kind && len(f.Effects) > 0 })
+		},
+		possible: func(s *scenarios.Scenario) bool {
+			return slices.ContainsFunc(s.Faults, func(f scenarios.Fault) bool { return f.Kind() == kind })
+		},
+	}
+}
+
+func actionGoal(action string) moment {
+	return moment{
+		name: "Byzantine action " + action + " is performed",
+		seen: func(_ *behaviour, o *scenarios.Outcome) bool { return o.Result.Ledger.Lie(action).Told > 0 },
+		possible: func(s *scenarios.Scenario) bool {
+			return slices.ContainsFunc(s.Groups, func(g scenarios.Group) bool { return g.Liar != nil && slices.Contains(g.Liar.Lies(), action) })
+		},
+	}
 }
 
 // sometimes lists the coverage goals of a sweep of random scenarios: each fault kind has an effect, each Byzantine
@@ -29,7 +74,7 @@ type moment struct {
 func sometimes(omitted []string) []moment {
 	var all []moment
 	add := func(name string, seen func(*behaviour, *scenarios.Outcome) bool) {
-		all = append(all, moment{name, seen})
+		all = append(all, moment{name: name, seen: seen})
 	}
 	in := func(name, what, kind string) {
 		add(name, func(b *behaviour, _ *scenarios.Outcome) bool { return b.occurrencesDuring(what, kind) > 0 })
@@ -41,9 +86,7 @@ func sometimes(omitted []string) []moment {
 		if slices.Contains(omitted, kind) {
 			continue
 		}
-		add("fault "+kind+" has an effect", func(_ *behaviour, o *scenarios.Outcome) bool {
-			return slices.ContainsFunc(o.Record.Faults, func(f results.Fault) bool { return f.Kind == kind && len(f.Effects) > 0 })
-		})
+		all = append(all, faultGoal(kind))
 	}
 	declared := map[string]bool{} // several strategies can share an action
 	for _, kind := range byzantine.Kinds() {
@@ -53,7 +96,7 @@ func sometimes(omitted []string) []moment {
 		for _, lie := range byzantine.NewSpec(kind).Lies() {
 			if !declared[lie] {
 				declared[lie] = true
-				add("Byzantine action "+lie+" is performed", func(_ *behaviour, o *scenarios.Outcome) bool { return o.Result.Ledger.Lie(lie).Told > 0 })
+				all = append(all, actionGoal(lie))
 			}
 		}
 	}
@@ -74,19 +117,17 @@ func sometimes(omitted []string) []moment {
 	return all
 }
 
-// omittedKinds lists the kinds that the swarm's generator never chooses.
-func (w *Swarm) omittedKinds() (kinds []string) {
+// omittedKinds lists the faults and strategies that generator 1 or 2 never chooses.
+func (w *Swarm) omittedKinds() []string {
+	kinds := generate.FaultsAfter(2)
 	if w.generatesAll() {
-		for _, o := range generate.NeverGenerated() {
-			kinds = append(kinds, o.Kind)
-		}
 		return kinds
 	}
-	return []string{
+	return append(kinds,
 		(&fault.HiddenTabSpec{}).Kind(), (&fault.FrozenTabSpec{}).Kind(), (&fault.ClosedTabSpec{}).Kind(), (&fault.NewerDiskSpec{}).Kind(),
 		(&fault.HoldSpec{}).Kind(), (&fault.GPULossSpec{}).Kind(), (&fault.PoisonedModelSpec{}).Kind(), (&fault.BadHostingSpec{}).Kind(),
 		"colluder", "copier", "thief", "soothsayer", "overstayer", "poacher", "flooder", "glutton", "accomplice",
 		"twin", "sybil", "eclipser", "interceptor", "divider", "amnesiac", "laggard", "rule-breaker",
 		"cheater", "staller", "false-accuser", "freeloader", "fragmenter", "downgrader", "poisoner", "later-release",
-	}
+	)
 }

@@ -52,7 +52,8 @@ const (
 type stream struct{ generate.Stream }
 
 // NewestGenerator is the newest version of the generator of scenarios. Version 1 generates chat and edits of the
-// graph on 8 to 60 hosts. Version 2 generates small runs of the whole product.
+// graph on 8 to 60 hosts. Version 2 generates small runs of the whole product. Version 3 adds long runs, racing
+// requests, lowered limits and lasting faults.
 const NewestGenerator = 3
 
 // Swarm turns recipes into runs. Without Bases it generates random scenarios; otherwise it cycles through Bases, with a
@@ -72,8 +73,16 @@ type Swarm struct {
 	Generator int // the version that generates scenarios if there are no Bases; 0 means 1
 }
 
-// generatesAll reports whether the scenarios come from version 2 of the generator.
-func (w *Swarm) generatesAll() bool { return len(w.Bases) == 0 && w.Generator >= 2 }
+// version returns that of the generator, or 0 if the scenarios are not generated.
+func (w *Swarm) version() int {
+	if len(w.Bases) > 0 {
+		return 0
+	}
+	return max(1, w.Generator)
+}
+
+// generatesAll reports whether the scenarios come from version 2 of the generator, or a later one.
+func (w *Swarm) generatesAll() bool { return w.version() >= 2 }
 
 // DefaultFresh returns the share of runs that should be generated rather than mutated. Version 2 of the generator has so many
 // combinations that most new runs still show new behaviour.
@@ -100,7 +109,7 @@ func (w *Swarm) make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, v 
 	v.generated = len(w.Bases) == 0
 	switch {
 	case w.generatesAll():
-		s = generate.Scenario(d, w.Generator)
+		s = generate.Scenario(generate.InTurn{Dice: d, Turn: w.turnOf(r[0])}, w.Generator)
 		set.Nodes = max(set.Nodes, s.Nodes)
 	case v.generated:
 		s = scenarios.Draw(d)

@@ -315,7 +315,7 @@ func (w *sweep) addToBase(r *SweepRun) error {
 func (w *sweep) choose(n int) Recipe {
 	r := sim.Seed(w.Seed).Stream(fmt.Sprintf("sweep/choice/%d", n))
 	if r.Float64() < w.Fresh || len(w.corpus.entries) == 0 {
-		return Recipe{n}
+		return w.aim(n)
 	}
 	return w.mutant(r, n)
 }
@@ -347,7 +347,7 @@ func (w *sweep) key() SweepKey {
 		k.Names = append(k.Names, w.Against.key())
 	}
 	if w.generatesAll() {
-		k.Names = append(k.Names, secondGenerator)
+		k.Names = append(k.Names, fmt.Sprint(generatorKey, w.Generator))
 	}
 	if len(w.Bases) == 0 {
 		k.Names = append([]string{"drawn"}, k.Names...)
@@ -355,14 +355,14 @@ func (w *sweep) key() SweepKey {
 	return k
 }
 
-// secondGenerator is in the key of a sweep that uses version 2 of the generator.
-const secondGenerator = "generator=2"
+// generatorKey precedes the version in the key of a sweep of generator 2 or later.
+const generatorKey = "generator="
 
 // finish completes and stores the summary.
 func (w *sweep) finish() {
 	w.measure()
 	w.sum.Interrupted = w.ctx.Err() != nil
-	for _, m := range sometimes(w.omittedKinds()) {
+	for _, m := range w.goals() {
 		w.sum.Moments = append(w.sum.Moments, Moment{m.name, w.corpus.known[sign(momentPrefix+m.name)]})
 	}
 	w.sum.Reach = w.corpus.reach()

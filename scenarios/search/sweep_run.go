@@ -139,7 +139,7 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 	g := rec.Grade()
 	run.Outcome, run.Digest, run.Events, run.Virtual = g.Outcome, rec.Digest, rec.Events, time.Duration(rec.Virtual)
 	if run.hung = rec.Problem.Hung(); !run.hung {
-		run.Names = append(seen.features(o), reached(&s, rec, &seen.requests)...)
+		run.Names = append(seen.features(o), reached(&s, o, seen)...)
 		slices.Sort(run.Names)
 	}
 	run.Features = signs(run.Names)

@@ -158,8 +158,8 @@ func (s *SweepSummary) Missing() (names []string, judged bool) {
 
 // EnoughRuns returns the number of runs after which a generated sweep must have reached every coverage goal.
 func (s *SweepSummary) EnoughRuns() int {
-	if slices.Contains(s.Key.Names, secondGenerator) {
-		return 20_000 // the rarest variant of a strategy is in 1 of 900 generated scenarios
+	if slices.ContainsFunc(s.Key.Names, func(name string) bool { return strings.HasPrefix(name, generatorKey) }) {
+		return 20_000 // the rarest Byzantine actions occur about once in 3,000 runs
 	}
 	return EnoughRuns
 }

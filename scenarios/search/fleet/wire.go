@@ -179,7 +179,7 @@ func recipeOf(n int, text string) (search.Recipe, error) {
 	if err != nil {
 		return nil, fmt.Errorf("recipe: %w", err)
 	}
-	if r[len(r)-1] != n || r.String() != text {
+	if !r.BelongsTo(n) || r.String() != text {
 		return nil, fmt.Errorf("recipe: %q does not belong to run %d", text, n)
 	}
 	return r, nil

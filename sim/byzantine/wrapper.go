@@ -105,9 +105,9 @@ func (l *wrapper) FirstPage() step.Page {
 }
 
 // afterOpening returns the input that the strategy takes for the cause of the node's effects. That is nil while the node is
-// opening its disk, since a strategy needs a complete node, and the Boot in the step that ends the opening.
+// opening its disk or cannot read it, since a strategy needs a complete node. It is the Boot in the step that ends the opening.
 func (l *wrapper) afterOpening(in step.Input) step.Input {
-	if boot, ok := in.(*step.Boot); ok && boot.More {
+	if boot, ok := in.(*step.Boot); ok && l.node != nil && (boot.More || l.node.Insides().Journal == nil) {
 		kept := *boot
 		l.boot = &kept
 	}

@@ -303,6 +303,7 @@ func (d *Checker) committed(e *sim.Event, in *step.Committed) {
 	t := k.pending[i]
 	k.pending = slices.Delete(k.pending, i, i+1)
 	switch {
+	case in.Err != 0 && !d.Truth.Host(h).Honest: // it owes no retry
 	case in.Err != 0:
 		for _, p := range t.ops {
 			if p.op.Host != h || p.saved > 0 {

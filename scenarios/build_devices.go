@@ -10,6 +10,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/deviceprofile"
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/runner"
 )
@@ -87,7 +88,7 @@ func (m *measuredDevice) warnings() (list []string) {
 	defer m.lock.Unlock()
 	names := func(set map[string]bool) string { return strings.Join(slices.Sorted(maps.Keys(set)), ", ") }
 	if m.profile.Software {
-		list = append(list, m.file+" was measured on a software renderer, and says nothing about a real GPU")
+		list = append(list, m.file+results.SoftwareRenderer)
 	}
 	if len(m.unmeasured) > 0 {
 		list = append(list, fmt.Sprintf("%s has no times for %s: those jobs took as long as on the device %s", m.file, names(m.unmeasured), unmeasuredDevice))

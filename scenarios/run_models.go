@@ -27,6 +27,9 @@ func (b *builder) useRunner(r *runner.Runner) *references {
 	r.Infer = b.infer
 	r.Manifests = namedManifests(&b.scenario)
 	b.config.Devices = b.devices(r)
+	b.truth.JobTime = func(h sim.HostID, kernel string, work uint64) time.Duration {
+		return b.config.Devices[b.config.Seats[h-1].Device].JobTime(kernel, work)
+	}
 	stop := b.config.Stop
 	b.config.Stop = func() string {
 		if r.Err() != nil {

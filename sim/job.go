@@ -53,7 +53,7 @@ func (w *World) runJob(id HostID, h *host, r *step.Run) {
 	if !j.exact {
 		w.inOrder(j.record)
 	}
-	x.jobsDoneAt = max(x.jobsDoneAt, w.now) + device.time(r.Kernel, j.work)
+	x.jobsDoneAt = max(x.jobsDoneAt, w.now) + device.JobTime(r.Kernel, j.work)
 	done := attachment{id: r.ID, body: j.out, work: j.work, text: j.err}
 	if r.Kernel == step.Fetch {
 		done.body = w.poisonIfFaulty(x, done.body)
@@ -63,8 +63,8 @@ func (w *World) runJob(id HostID, h *host, r *step.Run) {
 	w.jobDone(id, h, x.jobsDoneAt, done)
 }
 
-// time returns how long the device takes for a job.
-func (d Device) time(kernel string, work uint64) time.Duration {
+// JobTime returns how long the device takes for a job.
+func (d Device) JobTime(kernel string, work uint64) time.Duration {
 	if d.Times != nil {
 		took, known := d.Times.Time(kernel, work)
 		if known {

@@ -89,9 +89,20 @@ func (p *printer) summary(r *results.Record) {
 		p.row("  builds  ", r.ReleaseSummary())
 	}
 	p.row("  faults  ", faultSummary(r))
+	if len(folded) == 0 { // the summary of a run of everything has no room
+		p.taskTimes(r)
+	}
 	p.published(r)
 	p.scriptWarnings(r)
-	switch others := otherWarnings(r); {
+	var others []string
+	for _, w := range otherWarnings(r) {
+		if strings.HasSuffix(w, results.SoftwareRenderer) {
+			p.row("  warning ", w)
+		} else {
+			others = append(others, w)
+		}
+	}
+	switch {
 	case len(others) == 1:
 		p.row("  warning ", others[0])
 	case len(others) > 1:

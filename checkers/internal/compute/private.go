@@ -48,6 +48,7 @@ type privateTasks struct {
 	unsampled int // further starts, beyond maxLinkedStarts
 
 	// Metrics.
+	timing       timing
 	executions   float64 // in whole tasks
 	mostRounds   int
 	refereeShare float64
@@ -178,6 +179,7 @@ func (v *privateTasks) onFrame(e *sim.Event, conn step.Conn, frame []byte) {
 		return
 	}
 	v.checkNotIdle(e.Host, e.Key.At)
+	v.timeFrame(e, h, peer, m)
 	v.countFrame(e, conn, peer, m)
 	if e.Kind == sim.OnSend {
 		v.requesterSent(e, h, m)
@@ -197,6 +199,7 @@ func (v *privateTasks) observe(e *sim.Event) {
 	if n, ok := e.Effect.(*step.Note); ok && n.Kind == step.NoteAuthored && v.LastNotedOp != nil {
 		v.onAuthored(e.Host, v.LastNotedOp)
 	}
+	v.timeEvent(e, h)
 	if !h.up {
 		return
 	}
@@ -281,6 +284,7 @@ func (v *privateTasks) onNote(e *sim.Event, h *taskHost, n *step.Note) {
 // finish runs the checks that need the reference or all operations, and adds the metrics. It returns the number of
 // tasks and a summary, which is empty if the run had no private tasks.
 func (v *privateTasks) finish(end sim.End) (tasks int, summary string) {
+	v.reportTiming()
 	v.checkRequesterRights()
 	v.checkSealedSends()
 	v.checkRefusals()

@@ -93,6 +93,9 @@ type attempt struct {
 
 	traffic         traffic
 	inputStuckAfter time.Duration // while its worker pulls the input: when it may drop the job for lack of progress; else 0
+
+	execution                   execution
+	outputAsked, outputTransfer time.Duration // when the requester first asked for a chunk of the output; the time from then to the last one
 }
 
 // result is a claim that a requester received.

@@ -57,6 +57,7 @@ func (v *privateTasks) onSettled(e *sim.Event, h *taskHost, t *task, n *step.Not
 		supports: t.supports, attempts: t.attempts, round: t.taskRound,
 	}
 	if t.last == nil {
+		v.timeSettled(t, s.at)
 		v.settleTimes = append(v.settleTimes, s.at-t.at)
 		v.AddHostTime("time to settle", e.Host, s.at-t.at)
 	}

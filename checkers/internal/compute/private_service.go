@@ -96,6 +96,7 @@ func (v *privateTasks) noteReady(h *taskHost, s *service, now time.Duration) {
 	s.missing = slices.DeleteFunc(s.missing, func(id decode.Key) bool { return v.Ops[id] != nil && h.applied.Has(v.Ops[id].Number) })
 	if s.arrived == s.size && len(s.missing) == 0 {
 		s.readyAt = min(s.readyAt, now)
+		mark(&s.execution.ready, now)
 	}
 }
 

@@ -34,6 +34,9 @@ type Truth struct {
 	External bool     // the hosts run other programs than LGOS nodes, so that only their clients' logs can be checked
 	Promises []string // the properties of the checker history that must hold
 
+	// JobTime returns how long a job takes on a host's compute device. It is nil if that is not known.
+	JobTime func(h sim.HostID, kernel string, work uint64) time.Duration
+
 	// ClientLogs returns the logs of the clients of the workload history, once the run is over. It is nil if there are none.
 	ClientLogs func() []*clientlog.Log
 

@@ -1,0 +1,248 @@
+package compute
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// This file measures where the time of tasks goes. It checks nothing. A task's time is split along the first execution whose
+// result reached the requester from an honest worker; what follows that result is verification.
+
+// execution is the course of a task at one worker. A time is 0 until its event.
+type execution struct {
+	worker sim.HostID
+
+	sent, ready        time.Duration // the task left the requester; the worker had all its input
+	answered, returned time.Duration // the result left the worker; it reached the requester
+	jobs               []deviceJob
+}
+
+// deviceJob is a step of a task, or the download of its model.
+type deviceJob struct {
+	kernel string
+	work   uint64
+}
+
+// timedTask is a settled task.
+type timedTask struct {
+	requester          sim.HostID
+	submitted, settled time.Duration
+	first              execution
+	outputTransfer     time.Duration // of an output that is too large to travel with its result
+}
+
+// timing follows the executions of public and private tasks.
+type timing struct {
+	running  map[hostJob]runningJob
+	public   map[assignment]*execution
+	taken    map[sim.HostID]*execution // the public one whose job the host starts next
+	earliest map[decode.Key]*execution // by public task, until it is settled
+	settled  []timedTask
+
+	requesters map[sim.HostID]bool // of public tasks
+}
+
+type hostJob struct {
+	host sim.HostID
+	id   uint64
+}
+
+type runningJob struct {
+	*execution
+	kernel string
+}
+
+// mark records the first time of an event.
+func mark(at *time.Duration, now time.Duration) { *at = cmp.Or(*at, now) }
+
+// timeEvent handles the jobs of all tasks, and the notes of public ones.
+func (v *privateTasks) timeEvent(e *sim.Event, h *taskHost) {
+	t := &v.timing
+	switch e.Kind {
+	case sim.OnRun:
+		run := e.Effect.(*step.Run)
+		x := t.taken[e.Host]
+		delete(t.taken, e.Host)
+		if h.starting != nil && h.starting.attempt != nil {
+			x = &h.starting.attempt.execution
+		}
+		key := hostJob{e.Host, run.ID}
+		delete(t.running, key) // of an earlier boot
+		if x != nil {
+			put(&t.running, key, runningJob{x, run.Kernel})
+		}
+	case sim.OnJobDone:
+		done := e.Input.(*step.JobDone)
+		key := hostJob{e.Host, done.ID}
+		j, known := t.running[key]
+		delete(t.running, key)
+		if !known || done.Err != "" || j.answered != 0 {
+			return
+		}
+		j.jobs = append(j.jobs, deviceJob{j.kernel, done.Work})
+		if j.kernel == step.Fetch && !decode.IsTaskID(done.ID) { // the job follows without another note
+			put(&t.taken, e.Host, j.execution)
+		}
+	case sim.OnNote:
+		if v.Truth.Host(e.Host).Honest {
+			v.timePublicNote(e, e.Effect.(*step.Note))
+		}
+	}
+}
+
+func (v *privateTasks) timePublicNote(e *sim.Event, n *step.Note) {
+	t, o, now := &v.timing, v.LastNotedOp, e.Key.At
+	key := assignment{e.Host, n.Op}
+	switch {
+	case n.Kind == step.NoteTaken && t.public[key] != nil:
+		x := t.public[key]
+		if x.answered == 0 {
+			x.jobs = nil // a restart has lost their output
+		}
+		put(&t.taken, e.Host, x)
+	case n.Kind == step.NoteSettled && t.earliest[n.Op] != nil:
+		t.settled = append(t.settled, timedTask{requester: e.Host, submitted: v.Ops[n.Op].At, settled: now, first: *t.earliest[n.Op]})
+		delete(t.earliest, n.Op)
+	case n.Kind != step.NoteApplied || o == nil || !o.Honest:
+	case o.Kind == "compute.task" && v.lastConsent[hostSpace{e.Host, decode.ToKey(o.Header.Space)}] != nil && t.public[key] == nil:
+		put(&t.public, key, &execution{worker: e.Host, sent: o.At, ready: now})
+		put(&t.requesters, o.Host, true)
+	case (o.Kind == "compute.result" || o.Kind == commitmentKind) && t.requesters[e.Host]:
+		v.timePublicResult(e, o)
+	}
+}
+
+func (v *privateTasks) timePublicResult(e *sim.Event, result *model.Operation) {
+	t := &v.timing
+	args, ok := model.DecodeArgs[namesTask](v.CBOR, result)
+	if !ok {
+		return
+	}
+	task := decode.ToKey(args.Task)
+	x := t.public[assignment{result.Host, task}]
+	if x == nil || v.Ops[task].Host != e.Host || t.earliest[task] != nil {
+		return
+	}
+	x.answered, x.returned = result.At, e.Key.At
+	put(&t.earliest, task, x)
+}
+
+// timeFrame handles the frames of private tasks.
+func (v *privateTasks) timeFrame(e *sim.Event, h *taskHost, peer sim.HostID, m *decode.TaskMessage) {
+	sends, now := e.Kind == sim.OnSend, e.Key.At
+	if sends && m.Type == "result" {
+		x := h.assigned[assignKey{peer, m.ID}]
+		if x != nil && x.attempt != nil {
+			mark(&x.attempt.execution.answered, now)
+		}
+		return
+	}
+	a := h.attempts[m.ID]
+	switch {
+	case a == nil || a.peer != peer:
+	case sends && m.Type == "assign":
+		a.execution.worker = peer
+		mark(&a.execution.sent, now)
+	case sends && m.Type == "want-output":
+		mark(&a.outputAsked, now)
+	case !sends && m.Type == "output" && a.outputAsked != 0:
+		a.outputTransfer = now - a.outputAsked
+	case !sends && m.Type == "result":
+		mark(&a.execution.returned, now)
+	}
+}
+
+// timeSettled records the first settlement of a private task.
+func (v *privateTasks) timeSettled(t *task, now time.Duration) {
+	timed := timedTask{requester: t.host, submitted: t.at, settled: now}
+	for _, a := range t.attempts {
+		x := a.execution
+		if a.role != step.TaskAssigned || x.answered == 0 || x.returned == 0 {
+			continue
+		}
+		if timed.first.returned == 0 || x.returned < timed.first.returned {
+			timed.first = x
+		}
+		timed.outputTransfer = max(timed.outputTransfer, a.outputTransfer)
+	}
+	if timed.first.returned != 0 {
+		v.timing.settled = append(v.timing.settled, timed)
+	}
+}
+
+// deviceTime returns how long a host's device takes for the jobs of an execution.
+func (v *privateTasks) deviceTime(host sim.HostID, x *execution) (computing, downloading time.Duration) {
+	for _, j := range x.jobs {
+		took := v.Truth.JobTime(host, j.kernel, j.work)
+		if j.kernel == step.Fetch {
+			downloading += took
+		} else {
+			computing += took
+		}
+	}
+	return computing, downloading
+}
+
+// reportTiming adds the distributions of the four parts, which for each task add up to its time to settle.
+func (v *privateTasks) reportTiming() {
+	tasks := v.timing.settled
+	if len(tasks) == 0 || v.Truth.JobTime == nil {
+		return
+	}
+	var waiting, transfer, computing, verification []time.Duration
+	for _, t := range tasks {
+		x := &t.first
+		left := t.settled - t.submitted
+		take := func(d time.Duration) time.Duration {
+			d = min(max(d, 0), left)
+			left -= d
+			return d
+		}
+		computed, downloaded := v.deviceTime(x.worker, x)
+		input := max(x.ready-x.sent, 0) + downloaded
+		computing = append(computing, take(computed))
+		transfer = append(transfer, take(input+x.returned-x.answered+t.outputTransfer))
+		verification = append(verification, take(t.settled-x.returned-t.outputTransfer))
+		waiting = append(waiting, left)
+	}
+	v.Percentiles("task waiting time", waiting, len(tasks))
+	v.Percentiles("task transfer time", transfer, len(tasks))
+	v.Percentiles("task computing time", computing, len(tasks))
+	v.Percentiles("task verification time", verification, len(tasks))
+	v.reportLocalTimes(tasks)
+}
+
+// reportLocalTimes compares with requesters that compute their tasks one after another, and have the models. A requester
+// without a device is given that of the task's worker.
+func (v *privateTasks) reportLocalTimes(tasks []timedTask) {
+	slices.SortStableFunc(tasks, func(a, b timedTask) int { return cmp.Compare(a.submitted, b.submitted) })
+	busyUntil := map[sim.HostID]time.Duration{}
+	var local []time.Duration
+	faster, borrowed := 0, 0
+	for _, t := range tasks {
+		if len(t.first.jobs) == 0 { // it read the graph, and needed no device
+			continue
+		}
+		device := t.requester
+		if v.Truth.Host(device).Device == "" {
+			device = t.first.worker
+			borrowed++
+		}
+		took, _ := v.deviceTime(device, &t.first)
+		done := max(t.submitted, busyUntil[t.requester]) + took
+		busyUntil[t.requester] = done
+		local = append(local, done-t.submitted)
+		if done < t.settled {
+			faster++
+		}
+	}
+	v.Percentiles("time to compute locally", local, len(local))
+	v.Metric("tasks faster locally", float64(faster), "")
+	v.Metric("tasks without a local device", float64(borrowed), "")
+}

@@ -1,0 +1,65 @@
+package results
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// TaskTimes returns the distribution of the time to settle, followed by those of its parts. It is empty if no task settled.
+func (r *Record) TaskTimes() (times []Distribution) {
+	for _, name := range []string{"time to settle", "task waiting time", "task transfer time", "task computing time", "task verification time"} {
+		d, _ := r.Distribution(name)
+		if d.Count > 0 {
+			times = append(times, d)
+		}
+	}
+	return times
+}
+
+// LocalComparison says whether the requesters would have been faster on their own. It is empty if no task ran on a device.
+func (r *Record) LocalComparison() string {
+	local, _ := r.Distribution("time to compute locally")
+	if local.Count == 0 {
+		return ""
+	}
+	verdict, _ := r.Verdict("compute")
+	count := func(name string) int {
+		i := slices.IndexFunc(verdict.Metrics, func(m Metric) bool { return m.Name == name })
+		if i < 0 {
+			return 0
+		}
+		return int(verdict.Metrics[i].Value)
+	}
+	winner, tasks := "computing locally would have been faster", count("tasks faster locally")
+	if 2*tasks < local.Count {
+		winner, tasks = "sharing was faster", local.Count-tasks
+	}
+	text := fmt.Sprintf("%s for %s of %s tasks; locally, p50 is %s", winner, Integer(tasks), Integer(local.Count), Amount(local.At(0.5), local.Unit))
+	if count("tasks without a local device") > 0 {
+		text += ", if a requester without a device had its worker's"
+	}
+	return text
+}
+
+// SoftwareRenderer follows the name of a device profile in the warning that it is not of a GPU.
+const SoftwareRenderer = " was measured on a software renderer, and says nothing about a real GPU"
+
+// taskTimes plots the time to settle and its parts.
+func (v *runView) taskTimes(times []Distribution) figure {
+	f := figure{ID: v.ID + "-tasks", Title: "Time for a task to settle", Distributions: times}
+	f.SVG = cumulative(f.ID, f.Title, times)
+	f.Caption = "The share of tasks by the time that they took, in all and in each part."
+	if local := v.LocalComparison(); local != "" {
+		f.Caption += " In this run, " + local + "."
+	}
+	for _, w := range v.Warnings {
+		if strings.HasSuffix(w, SoftwareRenderer) {
+			f.Caption += " The profile " + w + "."
+		}
+	}
+	for i, d := range times {
+		f.Legend = append(f.Legend, newLegend(i, explainMetric(d.Name).Label))
+	}
+	return f
+}

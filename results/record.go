@@ -3,6 +3,7 @@
 package results
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -79,6 +80,8 @@ type Record struct {
 	Luck     uint64    `json:"luck,omitempty"` // network seed, which changes only packet delays and losses; omitted if not set
 	Nodes    int       `json:"nodes"`          // number of LGOS nodes, including Byzantine ones
 	Settings []Setting `json:"settings"`       // values from --set, and the defaults that the scenario used
+
+	Source string `json:"source,omitempty"` // the scenario's file, as the command line named it
 
 	Outcome  Outcome  `json:"outcome"`            // the worst verdict, or invalid
 	Decided  Outcome  `json:"grade,omitempty"`    // the outcome that the exit code shows, if expect or strict make it another; set when the record is written
@@ -253,10 +256,14 @@ func (r *Record) Name() string { return fmt.Sprintf("%s@%d", r.Scenario, r.Seed)
 // stopped the run.
 func (r *Record) Repeatable() bool { return r.Cut == "" || r.Bound != 0 }
 
-// Command returns the command line that repeats the run from the scenario's name.
+// Command returns the command line that repeats the run from the scenario's name or file.
 func (r *Record) Command() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "lgos-sim run %s --seed %d --nodes %d", quote(r.Scenario), r.Seed, r.Nodes)
+	scenario := cmp.Or(r.Source, r.Scenario)
+	if strings.HasPrefix(r.Source, "-") {
+		scenario = "./" + scenario
+	}
+	fmt.Fprintf(&b, "lgos-sim run %s --seed %d --nodes %d", quote(scenario), r.Seed, r.Nodes)
 	if r.Luck != 0 {
 		fmt.Fprintf(&b, " --luck %d", r.Luck)
 	}
@@ -280,7 +287,15 @@ func (r *Record) Command() string {
 	if r.Device.Asked != "" && r.Device.Asked != "auto" {
 		fmt.Fprintf(&b, " --device %s", quote(r.Device.Asked))
 	}
-	return b.String()
+	return b.String() + r.execFlag()
+}
+
+// execFlag returns the end of a command that repeats a run of external nodes, and "" for other runs.
+func (r *Record) execFlag() string {
+	if slices.ContainsFunc(r.Cast, func(c Count) bool { return c.Name == "external nodes" }) {
+		return " --allow-exec"
+	}
+	return ""
 }
 
 // quote quotes s as one POSIX shell word.

@@ -159,12 +159,18 @@ func (v *runView) fill(dir string) {
 	v.Checkers = checkerRows(r)
 	v.Problems = problems(r, v.Checkers)
 	v.Commands = commands(dir, v.Problems)
+	for i := range v.Commands {
+		v.Commands[i].Line += r.execFlag()
+	}
 	v.Timeline, v.Versions, v.Bars = v.timeline(), v.versions(), v.traffic()
 	v.Latencies = []figure{
 		v.latency("delivery", "Delivery latency", DeliveryWord,
 			"The share of operations that had reached this many of their honest replicas, by the time since they were saved."),
 		v.latency("durable", "Time until a write is durable", DurableWord,
 			"The share of write requests that were durable, by the time since the request. The curve ends below 100 % if some never were."),
+	}
+	if times := r.TaskTimes(); len(times) > 0 {
+		v.Latencies = append(v.Latencies, v.taskTimes(times))
 	}
 	for _, d := range r.Distributions {
 		if d.Count > 0 && !slices.ContainsFunc(v.Latencies, func(f figure) bool {

@@ -17,24 +17,28 @@ import (
 func newDescribe() *cobra.Command {
 	return &cobra.Command{
 		Use:   "describe [TOPIC] NAME|FILE",
-		Short: "Print a scenario as YAML, or explain a key, fault, workload, request or metric",
+		Short: "Print a scenario as YAML, or explain a key, fault, workload, request or checker",
 		Long: `Print a scenario as editable YAML, with its defaults filled in and the keys that --set accepts. Or
 explain something that a scenario can name, with the types, defaults and meanings of its fields.
 
-TOPIC is key, workload, fault, strategy, request or metric. It is needed only where a scenario or a
-file has the same name. "describe scenario" explains the top-level keys.`,
+TOPIC is key, workload, fault, strategy, request, metric, checker or property. It is needed only
+where two things have the same name. "describe scenario" explains the top-level keys.`,
 		Example: `  lgos-sim describe partition-heal > mine.yaml
   lgos-sim describe network
   lgos-sim describe fault offline
-  lgos-sim describe metric delivery p99`,
+  lgos-sim describe metric delivery p99
+  lgos-sim describe durability/write-retry`,
 		ValidArgsFunction: completeDescribe,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				return errors.New("give a scenario, a file, or the name of a key, workload, fault, strategy, request or metric")
+				return errors.New("give a scenario, a file, or the name of a key, workload, fault, strategy, request, metric, checker or property")
 			}
 			entries, name := reference.All(), strings.Join(args, " ")
 			t, isTopic := reference.FindTopic(args[0])
+			p := newPrinter(cmd.OutOrStdout())
 			switch {
+			case len(args) == 2 && (args[0] == checkerTopic || args[0] == propertyTopic):
+				return p.describeCheck(args[0], args[1])
 			case len(args) == 1 && isScenario(name):
 				return describeScenario(cmd, name)
 			case len(args) == 2 && args[0] == "scenario":
@@ -45,10 +49,12 @@ file has the same name. "describe scenario" explains the top-level keys.`,
 					return fmt.Errorf("there is no %s %q%s; lgos-sim list %s shows them all", t.Singular, name, suggest.Hint(name, entries.Names()), t.Plural)
 				}
 			}
-			p := newPrinter(cmd.OutOrStdout())
 			switch found := entries.Named(name); {
 			case len(found) > 0:
 				p.entries(found)
+				noteChecker(cmd, name)
+				return nil
+			case p.checker(name), p.property(name):
 				return nil
 			case isTopic && len(args) == 1:
 				return p.listTopic(t, nil, false)
@@ -74,7 +80,7 @@ func nothingToDescribe(name string) error {
 		names = append(names, s.Name)
 	}
 	return fmt.Errorf("there is no scenario and no file %q, nor anything else of that name%s; lgos-sim list shows the names",
-		name, suggest.Hint(name, slices.Concat(names, reference.All().Names())))
+		name, suggest.Hint(name, slices.Concat(names, reference.All().Names(), checkNames())))
 }
 
 func describeScenario(cmd *cobra.Command, name string) error {
@@ -98,5 +104,6 @@ func describeScenario(cmd *cobra.Command, name string) error {
 	for _, e := range reference.All().Named(name) {
 		fmt.Fprintf(cmd.ErrOrStderr(), "note    this is the scenario; for the %s: lgos-sim describe %[1]s %s\n", e.Topic, e.Name)
 	}
+	noteChecker(cmd, name)
 	return nil
 }

@@ -156,6 +156,6 @@ func reportPointFailure(p *printer, f *search.PointFailure, of, file string) err
 		where += "; and " + plural(f.Points-1, "more point")
 	}
 	p.row("  point ", where)
-	fmt.Fprintln(p, "replay  lgos-sim replay "+shell.Path(file))
+	fmt.Fprintln(p, withExec("replay  lgos-sim replay "+shell.Path(file)))
 	return nil
 }

@@ -48,6 +48,7 @@ func writtenByRun(name string) bool {
 func (f *runFlags) save(j job, o *scenarios.Outcome, out string, several bool) jobResult {
 	record := o.Record // a copy: a pointer into the outcome would keep all of it
 	r := &record
+	r.Source = j.file
 	d := jobResult{record: r, dir: r.Dir(out, several), replay: r.Command()}
 	if d.err = r.Save(d.dir, o.Plan); d.err != nil {
 		return d

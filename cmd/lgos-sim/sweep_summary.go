@@ -42,7 +42,8 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 	for _, sort := range slices.Sorted(maps.Keys(s.Sorts)) {
 		r := s.First[sort]
 		why, _, _ := strings.Cut(r.Why, "\n") // a stack trace may follow
-		p.row(fmt.Sprintf("  finding %6s  ", fmt.Sprintf("×%d", s.Sorts[sort])), fmt.Sprintf("%s %s: %s; first: lgos-sim %s", r.Outcome, r.Checker, why, shell.Join(f.replayArgs(args, r.Recipe))))
+		p.row(fmt.Sprintf("  finding %6s  ", fmt.Sprintf("×%d", s.Sorts[sort])), fmt.Sprintf("%s %s: %s", r.Outcome, r.Checker, why))
+		fmt.Fprintln(p, "        first   lgos-sim "+shell.Join(f.replayArgs(args, r.Recipe)))
 	}
 	f.printBases(p, &s, args)
 	p.row(p.mark(worst, 8), fmt.Sprintf("%s runs: %s", results.Integer(uint64(s.Runs)), s.TallyText()))

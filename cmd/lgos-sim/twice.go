@@ -17,7 +17,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
@@ -82,7 +81,10 @@ prints the outcome of the run, which decides the exit code only with --judge.`,
 					continue
 				}
 				result := records[0].Result()
-				p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Decide(result), 7), s.Name), describeAgreement(records[0], name))
+				p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Decide(result), 7), s.Name), describeAgreement(records[0]))
+				if records[0].Grade().Outcome != results.Pass {
+					fmt.Fprintln(p, "        replay  "+records[0].Command())
+				}
 				if !judge && records[0].Problem.Code != results.Unmixed { // an unmixed run did not compare what was asked for
 					result = results.Result{Outcome: results.Pass}
 				}
@@ -101,18 +103,17 @@ prints the outcome of the run, which decides the exit code only with --judge.`,
 	return cmd
 }
 
-// describeAgreement describes a run on which both processes agree. arg is its scenario's name or file.
-func describeAgreement(r *results.Record, arg string) string {
+// describeAgreement describes a run on which both processes agree.
+func describeAgreement(r *results.Record) string {
 	g := r.Grade()
-	line := withExec(strings.Replace(r.Command(), " run "+shell.Word(r.Scenario), " run "+shell.Path(arg), 1))
 	switch {
 	case g.Outcome == results.Pass:
 		return fmt.Sprintf("same digest %s, %s events", r.Digest, results.Integer(r.Events))
 	case r.Broke != "":
 		why, _, _ := strings.Cut(r.Broke, "\n") // a stack trace may follow
-		return fmt.Sprintf("same digest, and the run broke: %s; %s", why, line)
+		return fmt.Sprintf("same digest, and the run broke: %s", why)
 	}
-	return fmt.Sprintf("same digest, and %s: %s; %s", g.Outcome, results.Attribute(g.Name, g.Why), line)
+	return fmt.Sprintf("same digest, and %s: %s", g.Outcome, results.Attribute(g.Name, g.Why))
 }
 
 // runSubprocess runs the command in a separate process with the given GOMAXPROCS and loads its record. A run that does

@@ -226,6 +226,9 @@ func (v *Viewer) host(h sim.HostID, n uint32, at time.Duration) (*hostResponse, 
 	}
 	v.inspect(a, s)
 	a.Replay = fmt.Sprintf("lgos-sim replay %s --until %s --host %d", shell.Path(v.run.Name), s.frame.Key, h)
+	if v.stage.External {
+		a.Replay += " --allow-exec"
+	}
 	return a, nil
 }
 

@@ -4,11 +4,9 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
-	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
@@ -220,7 +218,10 @@ func (r *runner) runScenario(src *Source, set scenarios.Settings) (Trial, error)
 		if err == nil {
 			o.Record.Strict = r.Strict
 			run.plan = o.Plan
-			run.Line = strings.Replace(o.Record.Command(), "lgos-sim run "+shell.Word(s.Name)+" ", "lgos-sim run "+shell.Path(src.Arg)+" ", 1)
+			if src.Arg != s.Name {
+				o.Record.Source = src.Arg
+			}
+			run.Line = o.Record.Command()
 		}
 		return o, err
 	})

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/external"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -43,19 +44,39 @@ func (b *builder) externalProcesses(seed sim.Seed) (seats []sim.Seat) {
 			seats = append(seats, sim.Seat{Liar: absent, New: func(uint32) sim.Process { return idleProcess{} }})
 			continue
 		}
-		i := slices.IndexFunc(b.programs, func(p *external.Program) bool { return slices.Equal(p.Args, m.group.Command) })
-		if i < 0 {
-			i = len(b.programs)
-			b.programs = append(b.programs, &external.Program{Args: m.group.Command, Folder: b.scenario.DataFolder, Groups: groups, Timeout: sim.DefaultHangLimit})
+		programs := []*external.Program{b.programOf(m.group.Command, groups)} // by boot
+		for _, command := range m.group.LaterCommands {
+			programs = append(programs, b.programOf(command, groups))
 		}
-		program := b.programs[i]
-		seat := sim.Seat{New: func(uint32) sim.Process { return program.Node(m.host, links[m.host]) }}
+		seat := sim.Seat{New: func(life uint32) sim.Process {
+			return programs[min(int(life), len(programs))-1].Node(m.host, links[m.host])
+		}}
 		if b.settings.Seat != nil {
 			seat = b.settings.Seat(m.host, seat)
 		}
 		seats = append(seats, seat)
 	}
 	return seats
+}
+
+// programOf returns the run's one program for a command.
+func (b *builder) programOf(command []string, groups map[string][]sim.HostID) *external.Program {
+	for _, p := range b.programs {
+		if slices.Equal(p.Args, command) {
+			return p
+		}
+	}
+	p := &external.Program{Args: command, Folder: b.scenario.DataFolder, Groups: groups, Timeout: sim.DefaultHangLimit}
+	b.programs = append(b.programs, p)
+	return p
+}
+
+// isExternalStory reports whether steps or assertions, and no workload, check a run of external nodes. It reads the plan,
+// since the scenario of a shrunk one has neither steps nor workloads.
+func (b *builder) isExternalStory() bool {
+	plan := &b.config.Plan
+	hasClaims := len(script.StepsOf(plan))+len(b.scenario.Assert) > 0
+	return spec.External(&b.scenario) && hasClaims && !slices.ContainsFunc(plan.Scripts, keepsHistory)
 }
 
 // externalLinks returns the neighbours that external nodes are given: those of the topology, or else a connected random graph

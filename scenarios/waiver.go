@@ -24,12 +24,16 @@ func vacuityWaiver(s *Scenario, v sim.Verdict) string {
 }
 
 // waiverOf is vacuityWaiver, and also waives durability in a run that is too small for it, unless the scenario asks for it.
+// It waives history in a story of external nodes.
 func (b *builder) waiverOf(v sim.Verdict) string {
 	s := &b.scenario
 	why := vacuityWaiver(s, v)
 	asked := len(s.Steps) == 0 && (s.Durable > 0 || len(s.Placements) > 0)
 	if why == "" && v.Checker == "durability" && v.Outcome == sim.Vacuous && !asked {
 		return b.tooFewReplicas()
+	}
+	if why == "" && v.Checker == "history" && v.Outcome == sim.Vacuous && b.isExternalStory() {
+		return "the scenario has no workload history"
 	}
 	return why
 }

@@ -240,6 +240,16 @@ func TestMistakesOfAScenario(t *testing.T) {
 		group + "work: [{kind: history, type: map}]":                      "is not one of register",
 		group + work + "promises: [convergance]":                          "convergence",
 		group + work + "node: {receipts: 1}":                              "node.receipts: it applies only",
+
+		group + work + "assert: [{query: Note, equals: 1}]":                   "no queries or views",
+		group + work + "steps: [{by: 1, do: add, with: {key: set-1}}]":        "choose another key",
+		group + "steps: [{by: 1, do: add, reply: rights}]":                    "only LGOS nodes reply rights",
+		group + "steps: [{by: 1, do: add, with: {value: $x}}]":                "unknown name",
+		group + "steps: [{by: 1, do: restart, with: {command: [z]}}]":         "later_commands",
+		group + work + "node_range: [7, 3]":                                   "as in [3, 7]",
+		work + "node_range: [3, 7]":                                           "only to external nodes",
+		work + "groups: [{name: a, later_commands: [[x]]}]":                   "it needs command",
+		work + "groups: [{name: a, command: [x, a], later_commands: [x, b]}]": "a list for each command",
 	} {
 		_, err := scenarios.Parse("test.yaml", []byte(text))
 		if err == nil || !strings.Contains(err.Error(), want) {

@@ -15,8 +15,8 @@ func (all Entries) Schema() []byte {
 	definitions := object{}
 	for _, e := range all.Of(Key) {
 		s := mappingSchema(e)
-		if i := slices.IndexFunc(e.Fields, func(f Field) bool { return f.Key == "do" || f.Key == "view" }); i >= 0 {
-			addRequests(s, e.Fields[i].Key, all.Of(Request))
+		if slices.ContainsFunc(e.Fields, func(f Field) bool { return f.Key == "view" }) {
+			addRequests(s, "view", all.Of(Request))
 		}
 		if i := slices.IndexFunc(e.Fields, func(f Field) bool { return f.Key == e.Short }); i >= 0 {
 			s = object{"anyOf": []object{s, valueSchema(e.Fields[i])}}
@@ -33,6 +33,7 @@ func (all Entries) Schema() []byte {
 	delete(definitions, Key+"."+TopLevel)
 	root["$schema"], root["title"], root["definitions"] = "http://json-schema.org/draft-07/schema#", "lgos-sim scenario", definitions
 	root["properties"].(object)["$schema"] = object{"type": "string", "description": "Where an editor finds this schema."}
+	addStepRequests(root, definitions, all.Of(Request))
 
 	var b bytes.Buffer
 	enc := json.NewEncoder(&b)
@@ -68,6 +69,16 @@ func unionSchema(kinds Entries) object {
 	}
 	name := object{"enum": kinds.Names()}
 	return object{"anyOf": []object{{"type": "object", "required": []string{"kind"}, "properties": object{"kind": name}, "allOf": cases}, name}}
+}
+
+// addStepRequests limits the steps to LGOS's requests, unless the groups have commands, which define their own.
+func addStepRequests(root, definitions object, requests Entries) {
+	step := object{}
+	addRequests(step, "do", requests)
+	definitions["lgos-step"] = step
+	each := func(item object) object { return object{"items": item, "allOf": []object{item}} } // of a list, or a single one
+	root["if"] = object{"required": []string{"groups"}, "properties": object{"groups": each(object{"required": []string{"command"}})}}
+	root["else"] = object{"properties": object{"steps": each(object{"$ref": "#/definitions/lgos-step"})}}
 }
 
 // addRequests makes a key of a mapping name a request, and the key "with" hold that request's fields, unless the mapping

@@ -58,6 +58,12 @@ func (w *Swarm) AddBase(s scenarios.Scenario) error {
 	if err != nil {
 		return err
 	}
+	for _, nodes := range s.NodeRange {
+		_, err := scenarios.NewPlan(s, scenarios.Settings{Seed: 1, Nodes: nodes, Set: w.Set})
+		if err != nil {
+			return fmt.Errorf("%w; node_range allows %d nodes, so narrow it", err, nodes)
+		}
+	}
 	text, err := TextOf(s)
 	if err != nil {
 		return err

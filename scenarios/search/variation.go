@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -24,10 +25,14 @@ func (v variation) asWritten() bool { return v == variation{} }
 func (v variation) heedsWarnings() bool { return !v.mutated }
 
 // NodesWithin returns a scenario's number of nodes under a limit: the limit or, if the scenario cannot run with so few,
-// 60 or else its own number. A scenario that expects a step or an assertion to fail keeps its own number.
+// 60 or else its own number. A scenario that expects a step or an assertion to fail keeps its own number, and so do
+// external nodes without a range.
 func NodesWithin(s scenarios.Scenario, set scenarios.Settings, most int) int {
-	if spec.HasFixedSize(&s) || spec.ExpectsFailedClaim(&s) {
+	if spec.KeepsSize(&s) || spec.ExpectsFailedClaim(&s) {
 		return s.Nodes
+	}
+	if least, greatest, ok := spec.NodeRange(&s); ok && s.Nodes > most {
+		return max(least, min(most, greatest))
 	}
 	for _, nodes := range []int{most, max(most, maxHosts)} {
 		if s.Nodes <= nodes {
@@ -51,6 +56,16 @@ func (w *Swarm) NodesOf(s scenarios.Scenario) int {
 		return NodesWithin(s, scenarios.Settings{Seed: 1, Set: w.Set}, w.MaxNodes)
 	}
 	return s.Nodes
+}
+
+// mutatedNodes samples a number of nodes for a scenario whose size may vary.
+func (w *Swarm) mutatedNodes(d stream, s *scenarios.Scenario) int {
+	least, most, ok := spec.NodeRange(s)
+	if ok {
+		return d.Int("nodes", least, max(least, min(cmp.Or(w.MaxNodes, most), most)))
+	}
+	most = min(cmp.Or(w.MaxNodes, maxHosts), maxHosts)
+	return d.Int("nodes", min(minHosts, most), most)
 }
 
 // LeftOut counts what runs did not check, because they varied their scenario.

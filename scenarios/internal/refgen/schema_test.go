@@ -83,6 +83,8 @@ func TestSchemaRejectsMistakes(t *testing.T) {
 		"faults: {kind: tab-crash, restart: {least: 1s}}": "faults: {kind: tab-crash, restart: {lest: 1s}}",
 		"groups: [{name: a, role: member}]":               "groups: [{name: a, role: membr}]",
 		"groups: [{name: a, liar: {kind: sybil, of: b}}]": "groups: [{name: a, liar: {kind: sybil}}]",
+
+		"{groups: [{name: a, command: [x], later_commands: [[x, new]]}], steps: [{by: a, do: fly}]}": "{groups: [{name: a}], steps: [{by: a, do: fly}]}",
 	} {
 		if err := validate([]byte(right)); err != nil {
 			t.Errorf("%s: %v", right, err)

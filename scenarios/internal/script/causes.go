@@ -132,6 +132,9 @@ func (r *Run) addCauses(a *assertion, failed *Host, v sim.View) {
 		names = append(names, namesIn(c.want)...)
 	}
 	r.addSteps(x, func(c *client) bool {
+		if c.external && precedes(c, r.named(a.Step)) {
+			return true
+		}
 		return slices.Contains(a.causes, c) || slices.Contains(names, c.As) || mayInvalidate(c)
 	})
 }
@@ -168,8 +171,11 @@ func (r *Run) addSteps(x *results.Violation, match func(*client) bool) {
 }
 
 // precedes reports whether a step may have decided the answer to a later one: it is a write that is about the same
-// named element, or a change of rights.
+// named element, or a change of rights. On external nodes, any earlier request may have.
 func precedes(earlier, c *client) bool {
+	if c.external {
+		return earlier.At <= c.At
+	}
 	info := requestNamed(earlier.Do)
 	if earlier.At > c.At || earlier.Space != c.Space || info.ReadOnly && info.App != "session" {
 		return false

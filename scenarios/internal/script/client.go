@@ -11,12 +11,12 @@ import (
 
 // session signs a host's user in after each boot. All clients of a host share one.
 type session struct {
-	signIn []byte // the request
+	signIn []byte // the request; nil on an external node, which has no users
 	life   uint32 // the boot in which it was last sent
 }
 
 func (s *session) Wake(_ step.Now, h *sim.Hands) {
-	if s.life != h.Life() {
+	if s.signIn != nil && s.life != h.Life() {
 		s.life = h.Life()
 		h.Ask(s.signIn)
 	}
@@ -28,7 +28,8 @@ func (*session) See(step.Now, *step.Reply, *sim.Hands) {}
 // probes, so clients of different hosts may run in parallel.
 type client struct {
 	Planned
-	session *session
+	session  *session
+	external bool
 
 	// Set by the probe at the step's time, which precedes the client's turn.
 	body    []byte // nil if the step cannot be made
@@ -38,7 +39,7 @@ type client struct {
 	request   uint64  // 0 until it is issued
 	life      uint32  // the boot in which it was issued
 	replies   []reply // the first of each status
-	latest    reply   // the latest with the status Shown
+	latest    reply   // the latest with the status Shown or, on an external node, with any
 	received  int     // all replies
 }
 
@@ -73,7 +74,7 @@ func (c *client) receive(r reply) {
 	if c.reply(r.status) == nil {
 		c.replies = append(c.replies, r)
 	}
-	if r.status == step.Shown {
+	if r.status == step.Shown || c.external {
 		c.latest = r
 	}
 }

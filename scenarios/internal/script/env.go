@@ -20,6 +20,7 @@ type Env struct {
 	MetricSources []string // the kinds of faults and the added checkers, whose metrics are not known in advance
 	Hosts         []Host   // host h is Hosts[h-1]; nil while a file is validated
 	StepsMayFail  bool     // the run varies the story, so an assertion that needs the result of a failed step is not checked
+	External      bool     // the hosts run other programs than LGOS nodes
 
 	Open func(path string) ([]byte, error) // reads a file that a step names; nil while a file is validated
 }

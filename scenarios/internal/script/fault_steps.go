@@ -77,6 +77,8 @@ func (v *validator) checkFaultStep(s *Step) {
 			_, err = quantity.Bool(fmt.Sprint(s.With[key]))
 		case s.Do == cutStep && key == "from":
 			_, err = v.env.hostSet(s.With[key])
+		case v.env.External && key == "command":
+			err = errors.New("to restart into another command, give the group later_commands")
 		case s.Do == crashStep:
 			err = errors.New(suggest.Unknown("field", key, []string{"power"}))
 		case s.Do == cutStep:

@@ -107,6 +107,9 @@ func (r resolver) resolve(ref reference) (any, error) {
 		if err != nil {
 			return nil, err
 		}
+		if r.env.External {
+			return int64(h.ID), nil
+		}
 		return h.Identity[:], nil
 	}
 	res, err := r.lookup(ref.name)

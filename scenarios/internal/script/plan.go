@@ -78,11 +78,14 @@ func scriptOf(env *Env, s Step, label string) (script sim.Script, err error) {
 	for _, reply := range s.Reply {
 		replies = append(replies, yamlfile.Match(reply, Replies()))
 	}
+	if !env.External {
+		s.Do = cmp.Or(requestNamed(s.Do).Name, s.Do)
+	}
 	add("name", label, true)
 	add("line", strconv.Itoa(s.Line), s.Line > 0)
 	add("times", s.At.String(), true)
 	add("space", s.Space, true)
-	add("do", cmp.Or(requestNamed(s.Do).Name, s.Do), true)
+	add("do", s.Do, true)
 	add("with", with, len(s.With) > 0)
 	add("as", s.As, s.As != "")
 	add("reply", strings.Join(replies, ","), len(replies) > 0)

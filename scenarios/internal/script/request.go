@@ -284,6 +284,9 @@ func parseHex(text string) ([]byte, error) {
 
 // body encodes a request.
 func (r resolver) body(do string, space *Space, with map[string]any, unchecked bool) ([]byte, error) {
+	if r.env.External {
+		return r.externalBody(do, with)
+	}
 	fields, errs := r.fields(requestNamed(do), with, unchecked)
 	if len(errs) > 0 {
 		return nil, errs[0]

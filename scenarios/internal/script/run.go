@@ -50,7 +50,7 @@ func NewRun(env *Env, plan *sim.Plan, assertions []Assertion) (*Run, error) {
 		if err != nil {
 			return nil, fmt.Errorf("plan: %w", err)
 		}
-		steps, r.clients = append(steps, p.Step), append(r.clients, &client{Planned: p})
+		steps, r.clients = append(steps, p.Step), append(r.clients, &client{Planned: p, external: env.External})
 	}
 	planned := *env
 	planned.Duration = plan.Calm
@@ -76,6 +76,9 @@ func Owns(kind string) bool { return kind == StepKind || kind == SessionKind }
 // NewClient returns the client for a script that the package owns. It must be called in the order of the plan.
 func (r *Run) NewClient(script sim.Script) (sim.Person, error) {
 	s := r.sessions[script.Host]
+	if r.env.External {
+		s = &session{}
+	}
 	if s == nil {
 		signIn, err := encodeCBOR(map[string]any{"do": "sign_in", "seed": r.env.Hosts[script.Host-1].Seed[:]})
 		if err != nil {
@@ -158,6 +161,10 @@ func (r *Run) lookup(name string) (result, error) {
 	c := r.named(name)
 	if c == nil {
 		return result{}, fmt.Errorf("no step is named $%s", name)
+	}
+	if c.external {
+		value, err := c.externalValue()
+		return result{view: value}, err
 	}
 	res := result{op: c.operation()}
 	shown := c.reply(step.Shown)

@@ -20,15 +20,16 @@ func (c *client) meets(expected string, final *client) bool {
 	case AnyReply:
 		return true
 	case "":
-		return succeeded && (len(c.replies) > 0 || c.request != 0 && c.Do == watchText)
+		return succeeded && (len(c.replies) > 0 || c.request != 0 && c.lgosRequest() == watchText)
 	case step.Accepted.String():
-		return c.reply(step.Accepted) != nil || isLongWork(c.Do) && c.began()
+		onlyDurable := c.external && c.reply(step.Durable) != nil
+		return c.reply(step.Accepted) != nil || onlyDurable || isLongWork(c.lgosRequest()) && c.began()
 	case step.Durable.String():
 		return succeeded && c.reply(step.Durable) != nil
 	case step.Shown.String():
 		return succeeded && c.reply(step.Shown) != nil
 	case failedReply:
-		return final.failure() != "" || isLongWork(c.Do) && c.began() && denial != nil
+		return final.failure() != "" || isLongWork(c.lgosRequest()) && c.began() && denial != nil
 	case step.Denied.String():
 		return denial != nil
 	}
@@ -49,7 +50,7 @@ func (r *Run) stepOutcome(c *client, end results.Seconds, cut bool, v sim.View) 
 	want := strings.Join(c.Reply, " or ")
 	switch {
 	case want != "":
-	case isLongWork(c.Do) || c.failure() != "":
+	case isLongWork(c.lgosRequest()) || c.failure() != "":
 		want = "success"
 	default:
 		want = "no denial"
@@ -80,7 +81,7 @@ func (r *Run) stepOutcome(c *client, end results.Seconds, cut bool, v sim.View) 
 	if c.request != 0 && x.At == end && v.Life(c.Host) != c.life {
 		x.What += "; the host went down after it"
 	}
-	if final.denial() != nil {
+	if final.denial() != nil && !c.external {
 		x.What += releaseHint(c.Step, host, c.life)
 	}
 	r.addSteps(x, func(other *client) bool { return other == c || precedes(other, c) })
@@ -95,6 +96,8 @@ func (c *client) describeEnd(end results.Seconds) (what, got string, at results.
 	switch {
 	case c.request == 0:
 		return "could not be made: " + cmp.Or(c.blocked, "the host was down"), "no request", results.Seconds(c.At)
+	case denial != nil && c.external:
+		return fmt.Sprintf("was denied: %.*q", maxShown, denial.Why), "a denial", results.Seconds(c.reply(step.Denied).at)
 	case denial != nil:
 		return "was denied: " + denial.Why, "the denial " + string(denial.Code), results.Seconds(c.reply(step.Denied).at)
 	case c.failure() != "":

@@ -78,6 +78,8 @@ func (r *Run) read(a *assertion, h sim.HostID, v sim.View) reading {
 
 func (r *Run) readSubject(a *assertion, h sim.HostID, v sim.View) (x reading) {
 	switch {
+	case r.env.External:
+		return r.readExternalReply(r.named(a.Step), splitPath(a.Field))
 	case a.Step != "":
 		return r.readReply(r.named(a.Step), splitPath(a.Field))
 	case a.View != "":

@@ -97,6 +97,8 @@ func (v *validator) resolver(before time.Duration) resolver {
 			return result{}, errors.New(suggest.Unknown("name", "$"+name, names))
 		case v.steps[i].At >= before:
 			return result{}, fmt.Errorf("$%s is the result of a step at %v; use it after that", name, v.steps[i].At)
+		case v.env.External:
+			return result{}, errNotYetKnown
 		case v.steps[i].Do == submitTask:
 			return result{op: standIn, late: errNotYetKnown}, nil
 		case requestNamed(v.steps[i].Do).ReadOnly || isLongWork(v.steps[i].Do):
@@ -137,6 +139,8 @@ func (v *validator) checkStep(i int) {
 	}
 	v.checkSpace(s.Space)
 	switch info, names := findRequest(s.Do, func(*checkers.RequestInfo) bool { return true }); {
+	case v.env.External:
+		v.checkExternalRequest(s)
 	case s.Do == "":
 		v.fail("", "the step needs do: a request; the choices are %s", strings.Join(names, ", "))
 	case info.Name == "" && !s.Unchecked:

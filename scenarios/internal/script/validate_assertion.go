@@ -29,6 +29,8 @@ func (v *validator) checkAssertion(a *Assertion) {
 	switch {
 	case len(subjects) != 1:
 		v.fail("", "the assertion needs exactly one of query, view, step and metric")
+	case v.env.External && a.Query+a.View != "":
+		v.fail("", "external nodes have no queries or views; add a step that reads, with as: NAME, and assert step: NAME")
 	case a.View == "" && len(a.With) > 0:
 		v.fail("with", "only a view has fields")
 	case a.Metric != "":

@@ -111,6 +111,9 @@ func termsInQuery(env *Env, query string) []term {
 
 // termsIn returns the terms of the query among the fields of a request.
 func termsIn(env *Env, with map[string]any) []term {
+	if env.External {
+		return nil
+	}
 	query, _ := with["query"].(string)
 	return termsInQuery(env, query)
 }

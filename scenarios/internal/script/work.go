@@ -39,7 +39,7 @@ type progress struct {
 }
 
 func (c *client) progress() (p progress) {
-	if isLongWork(c.Do) || c.Do == "import_space" {
+	if isLongWork(c.lgosRequest()) || c.Do == "import_space" {
 		_ = decodeCBOR(c.latest.body, &p) // a step that was shown nothing has made no progress
 	}
 	return p
@@ -57,7 +57,7 @@ func (c *client) failure() string {
 // unfinished reports whether the step has begun long work that has not ended.
 func (c *client) unfinished() bool {
 	switch {
-	case !isLongWork(c.Do) || !c.began() || c.denial() != nil:
+	case !isLongWork(c.lgosRequest()) || !c.began() || c.denial() != nil:
 		return false
 	case c.Do == submitTask:
 		return c.reply(step.Shown) == nil

@@ -10,6 +10,7 @@ import (
 // ScriptEnv returns what a scenario's steps and assertions can refer to, as far as that is known before a run.
 func ScriptEnv(s *Scenario) *script.Env {
 	env := &script.Env{Duration: s.Duration, Groups: GroupNames(s), Roles: Roles(), MetricSources: script.FaultKinds(s.Steps)}
+	env.External = External(s)
 	for _, name := range s.Spaces {
 		sealed := slices.ContainsFunc(s.Charters, func(c Charter) bool { return c.Space == name && c.Sealed != "" })
 		env.Spaces = append(env.Spaces, script.Space{Name: name, Sealed: sealed})

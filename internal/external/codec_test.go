@@ -42,6 +42,7 @@ func TestMalformedAnswers(t *testing.T) {
 		effect(`{"type":"set_timer","id":1}`):         "after must be",
 		effect(`{"type":"commit"}`):                   "id is missing",
 		effect(`{"type":"reply","id":1}`):             "status must be",
+		effect(`{"type":"violation","why":"x"}`):      "invariant must be a name",
 
 		effect(`{"type":"reply","id":1,"status":"shown","value":1e999}`): "out of range",
 	} {
@@ -58,7 +59,7 @@ func FuzzAnswer(f *testing.F) {
 	f.Fuzz(func(t *testing.T, line []byte) {
 		c := &codec{base64: true}
 		for _, err := range []error{c.readEffects(line, 0, &step.Effects{NextConn: 2}), c.readHello(line)} {
-			if err != nil && !errors.Is(err, errGarbage) {
+			if err != nil && !errors.Is(err, errGarbage) && !errors.As(err, new(violation)) {
 				t.Errorf("%v is not reported as a malformed answer", err)
 			}
 		}

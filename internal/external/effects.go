@@ -36,6 +36,8 @@ type effect struct {
 	Status string `json:"status"`
 	Value  any    `json:"value"`
 	Why    string `json:"why"`
+
+	Invariant string `json:"invariant"`
 }
 
 // decodeLine decodes a line that holds one JSON object without unknown keys.
@@ -74,7 +76,7 @@ func (c *codec) readHello(line []byte) error {
 	return nil
 }
 
-// readEffects reads the answer to the input with a number.
+// readEffects reads the answer to the input with a number. If the answer reports a violation, that is the error.
 func (c *codec) readEffects(line []byte, number uint64, out *step.Effects) error {
 	var answer struct {
 		Step    uint64   `json:"step"`
@@ -90,6 +92,9 @@ func (c *codec) readEffects(line []byte, number uint64, out *step.Effects) error
 	for i := range answer.Effects {
 		e := &answer.Effects[i]
 		err := c.appendEffect(e, out)
+		if errors.As(err, new(violation)) {
+			return err
+		}
 		if err != nil {
 			return malformed(line, fmt.Errorf("effects[%d] (%.40q): %w", i, e.Type, err))
 		}
@@ -125,8 +130,10 @@ func (c *codec) appendEffect(e *effect, out *step.Effects) error {
 		return c.appendCommit(e, out)
 	case "reply":
 		return appendReply(e, out)
+	case "violation":
+		return readViolation(e)
 	default:
-		return errors.New("type must be dial, close, send, set_timer, cancel_timer, commit or reply")
+		return errors.New("type must be dial, close, send, set_timer, cancel_timer, commit, reply or violation")
 	}
 	return nil
 }

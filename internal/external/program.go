@@ -98,7 +98,7 @@ type node struct {
 	steps   uint64 // so far; a count for the whole process would depend on the engine
 }
 
-// Step implements sim.Process. If the process breaks the protocol, it panics with a sim.Breach.
+// Step implements sim.Process. If the process breaks the protocol or reports a violation, it panics with a sim.Breach.
 func (n *node) Step(now step.Now, in step.Input, out *step.Effects) {
 	p := n.program
 	p.mu.Lock()
@@ -110,8 +110,11 @@ func (n *node) Step(now step.Now, in step.Input, out *step.Effects) {
 	if err == nil {
 		return
 	}
-	p.failure = err
 	out.Reset()
+	if v, reported := errors.AsType[violation](err); reported {
+		panic(v.breach()) // the process can still step its other hosts
+	}
+	p.failure = err
 	breach := sim.Breach{Rule: "the command cannot run", Detail: errors.Join(err, p.lastWords()).Error()}
 	for _, rule := range []error{errEnded, errSilent, errGarbage} {
 		if errors.Is(err, rule) {

@@ -104,6 +104,12 @@ for line in sys.stdin:
             delayed[m["id"]] = effect
             effect = {"type": "set_timer", "id": m["id"], "after": delay(m)}
         effects.append(effect)
+    if m["type"] == "request" and fault == "asserts" and len(log) > 2:
+        effects.append({"type": "violation", "invariant": "short-log", "why": f"{len(log)} entries at {m['mono']} ms"})
+    if m["type"] == "boot" and fault == "announces":
+        effects += [{"type": "dial", "conn": i + 1, "peer": peer} for i, peer in enumerate(m["peers"])]
+    if m["type"] == "request" and fault == "announces" and m["body"]["do"] != "read":
+        effects += [{"type": "send", "conn": conn, "data": "!"} for conn in (1, 2)]
     if m["type"] == "timer":
         effects.append(delayed.pop(m["id"]))
     if m["type"] == "boot":

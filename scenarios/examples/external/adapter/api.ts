@@ -1,10 +1,11 @@
 // What a node that runs under the adapter sees. Its module exports `start`, which is called at each boot, in a fresh global scope
 // whose Date, performance, timers, Math.random and crypto are virtual.
 
-export type Start = (host: Host) => Handler;
+/** `Own` describes the further requests that a scenario's steps make. */
+export type Start<Own = never> = (host: Host) => Handler<Own>;
 
 /** A handler answers a client. If its promise never settles, the client gets no reply. An exception ends the run. */
-export type Handler = (request: Request) => Reply | Promise<Reply>;
+export type Handler<Own = never> = (request: Request | Own) => Reply | Promise<Reply>;
 
 export type Request =
   | { do: "read"; type: "register" | "set" | "counter" | "text"; key: string }
@@ -14,8 +15,8 @@ export type Request =
   | { do: "insert"; type: "text"; key: string; value: string; at: number };
 
 export type Reply =
-  | { status: "accepted" }
-  | { status: "shown"; value: number | number[] | string | null }
+  | { status: "accepted" | "durable"; value?: unknown }
+  | { status: "shown"; value: unknown }
   | { status: "denied"; why: string };
 
 export interface Host {
@@ -28,6 +29,8 @@ export interface Host {
   readonly groups: Readonly<Record<string, readonly number[]>>;
   readonly network: Network;
   readonly storage: Storage;
+  /** Fails the run at this step. `invariant` is a fixed name, such as one-leader, and `why` has the details. */
+  violated(invariant: string, why?: string): void;
 }
 
 export interface Network {
@@ -35,14 +38,17 @@ export interface Network {
   onsocket?: (socket: Socket) => void;
   /** Dials a host. The promise is rejected if that fails. */
   dial(peer: number): Promise<Socket>;
-  /** Keeps a socket open to each of these hosts, which must do the same: the lower id dials, and dials again after a second. */
+  /**
+   * Keeps a socket open to each of these hosts, which must do the same. The lower id dials, and again a second after a failure. A
+   * restarted host dials them all. A socket that the peer dials replaces the one that this call dialed.
+   */
   keepConnected(peers: readonly number[]): void;
 }
 
 export interface Socket {
   readonly peer: number;
   onmessage?: (data: Uint8Array) => void;
-  /** Called unless this end closed the socket. */
+  /** Called unless this end called `close`. */
   onclose?: (reason: string) => void;
   /** Sends a message, a string as UTF-8. It arrives in order unless it is unreliable. A closed socket drops it. */
   send(data: string | Uint8Array, options?: { unreliable?: boolean }): void;

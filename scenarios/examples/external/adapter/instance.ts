@@ -1,7 +1,8 @@
 import { createRequire } from "node:module";
 import type { Script } from "node:vm";
-import type { Handler, Request, Start } from "./api.ts";
+import type { Handler, Host, Request, Start } from "./api.ts";
 import { Disk } from "./disk.ts";
+import { virtualRequire } from "./modules.ts";
 import type { Boot, Input } from "./protocol.ts";
 import { Step } from "./protocol.ts";
 import { Random } from "./random.ts";
@@ -51,16 +52,22 @@ export class Instance {
 
   #boot(id: number, boot: Boot): void {
     const scope = createScope(id, this.step, this.#timers, new Random(boot.entropy));
-    const decode = (data: string) => new scope.Uint8Array(Buffer.from(data, "base64"));
-    this.#sockets = new Sockets(id, this.step, this.#timers, decode);
+    const decode = (data: string) => new Uint8Array(Buffer.from(data, "base64"));
+    this.#sockets = new Sockets(id, boot.life > 1, this.step, this.#timers, decode);
     this.#disk = new Disk(this.step, boot.disk, decode);
 
     const module: Module = { exports: {} };
     const load = this.script.runInContext(scope.context) as Wrapper;
-    load(module, module.exports, createRequire(this.file));
+    load(module, module.exports, virtualRequire(createRequire(this.file), scope.globals, this.#timers));
     if (!module.exports.start) throw new Error(`${this.file} does not export start`);
-    const { life, peers } = boot;
-    this.#handler = module.exports.start({ id, life, peers, groups: this.groups, network: this.#sockets, storage: this.#disk });
+    const host: Host = {
+      ...scope.adopt({ id, life: boot.life, peers: boot.peers, groups: structuredClone(this.groups) }),
+      network: this.#sockets,
+      storage: this.#disk,
+      violated: (invariant, why) => this.step.emit({ type: "violation", invariant, why }),
+    };
+    const handler = module.exports.start(host);
+    if (typeof handler === "function") this.#handler = (request) => handler(scope.adopt(request));
   }
 
   async #serve(id: number, request: Request): Promise<void> {

@@ -34,16 +34,19 @@ export type Effect =
   | { type: "set_timer"; id: number; after: number }
   | { type: "cancel_timer"; id: number }
   | { type: "commit"; id: number; strict?: boolean; put: Record<string, string>; delete?: string[] }
+  | { type: "violation"; invariant: string; why?: string }
   | ({ type: "reply"; id: number } & Reply);
 
 /** The step that a node is in: its clocks, and the effects so far. */
 export class Step {
+  number = 0;
   mono = 0;
   wall = 0;
   nextConn = 1;
   #effects?: Effect[];
 
   begin(input: Input): void {
+    this.number = input.step;
     this.mono = input.mono;
     this.wall = input.wall;
     this.nextConn = input.next_conn;

@@ -15,9 +15,12 @@ export class Sockets implements Network {
   onsocket?: (socket: Socket) => void;
   readonly #open = new Map<number, Socket>();
   readonly #dials = new Map<number, Dial>();
+  /** The peers that keepConnected dials, each with the connection that it has dialed, while that lasts. */
+  readonly #kept = new Map<number, number | undefined>();
 
   constructor(
     private readonly host: number,
+    private readonly restarted: boolean,
     private readonly step: Step,
     private readonly timers: Timers,
     private readonly decode: (data: string) => Uint8Array,
@@ -30,26 +33,61 @@ export class Sockets implements Network {
   }
 
   keepConnected(peers: readonly number[]): void {
-    for (const peer of peers.filter((peer) => peer > this.host)) {
-      this.#dial(peer, { ended: () => this.timers.set(redialDelay, () => this.keepConnected([peer])) });
+    for (const peer of peers) {
+      // A peer notices a crash only by a timeout, so a restarted host cannot wait to be dialed.
+      const dials = peer > this.host || (peer < this.host && this.restarted);
+      if (!dials || this.#kept.has(peer)) continue;
+      this.#kept.set(peer, undefined);
+      this.#connect(peer);
     }
   }
 
-  #dial(peer: number, dial: Dial): void {
+  /** Dials a kept peer, unless there is a connection. */
+  #connect(peer: number): void {
+    if (!this.#kept.has(peer) || this.#kept.get(peer) !== undefined || this.#hasAccepted(peer)) return;
+    let reached = false;
+    const ended = () => {
+      if (peer < this.host && (reached || this.#hasAccepted(peer))) {
+        this.#kept.delete(peer); // it has met this boot, and does the dialing from now on
+        return;
+      }
+      this.#kept.set(peer, undefined);
+      this.timers.set(redialDelay, () => this.#connect(peer));
+    };
+    this.#kept.set(peer, this.#dial(peer, { opened: () => (reached = true), ended }));
+  }
+
+  #hasAccepted(peer: number): boolean {
+    return [...this.#open].some(([conn, socket]) => socket.peer === peer && !this.#dials.has(conn));
+  }
+
+  #replace(conn: number): void {
+    this.step.emit({ type: "close", conn });
+    this.ended(conn, "replaced");
+  }
+
+  #dial(peer: number, dial: Dial): number {
     const conn = this.step.nextConn;
     this.step.nextConn++;
     this.#dials.set(conn, dial);
     this.step.emit({ type: "dial", conn, peer });
+    return conn;
   }
 
   opened(conn: number, peer: number): void {
+    // Two sockets would carry everything twice. If two dials cross, both may be closed, and the lower id dials again at once.
+    const own = this.#kept.get(peer);
+    if (conn === own && this.#hasAccepted(peer)) return this.#replace(conn);
+    if (own !== undefined && this.#open.has(own) && !this.#dials.has(conn)) this.#replace(own);
+
     const socket: Socket = {
       peer,
       send: (data, options) => {
         if (this.#open.has(conn)) this.step.emit({ type: "send", conn, data: toBase64(data), unreliable: options?.unreliable });
       },
       close: () => {
-        if (!this.#open.delete(conn)) return;
+        if (!this.#open.has(conn)) return;
+        socket.onclose = undefined;
         this.step.emit({ type: "close", conn });
         this.ended(conn, "closed");
       },
@@ -70,5 +108,6 @@ export class Sockets implements Network {
     this.#dials.delete(conn);
     socket?.onclose?.(reason);
     dial?.ended(reason);
+    if (socket && !dial && socket.peer > this.host) this.#connect(socket.peer);
   }
 }

@@ -86,9 +86,9 @@ function promising<Args extends unknown[], Result>(f: (...args: Args) => Result)
   return (...args) => new Promise((resolve) => resolve(f(...args)));
 }
 
-/** Returns the global `crypto` of one boot, whose results are made of that scope's own bytes. */
-export function webCrypto(random: Random, bytesOfScope: Uint8ArrayConstructor) {
-  const copy = (bytes: Buffer) => new bytesOfScope(bytes).buffer;
+/** Returns the global `crypto` of one boot. */
+export function webCrypto(random: Random) {
+  const copy = (bytes: Buffer) => new Uint8Array(bytes).buffer;
   return {
     getRandomValues<T extends ArrayBufferView>(array: T): T {
       random.bytes(array.byteLength).copy(view(array));

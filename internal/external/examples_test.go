@@ -99,6 +99,18 @@ func TestComparison(t *testing.T) {
 	}
 }
 
+func TestAComparisonLeavesOutTheProbesBytes(t *testing.T) {
+	defer scenarios.AllowExec()()
+	base := parse(t, "nodes: 3\nduration: 8s\nwork: [{kind: history, type: register, operations: 6, reads: 0.001}]")
+	c, err := systems.Compare(base, []scenarios.Scenario{faulty(t, "announces", "register")}, []uint64{1}, scenarios.Settings{}, func(string) {})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := c.Systems[1].Sent[0]; got != 6*2 {
+		t.Errorf("got %v bytes, want one for each of 6 writes and 2 peers", got)
+	}
+}
+
 // BenchmarkSteps measures the steps per second of a Node.js node that only sets a timer, under the adapter.
 func BenchmarkSteps(b *testing.B) {
 	s := example(b, "yjs")

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -24,6 +25,7 @@ type Comparison struct {
 type System struct {
 	Name string
 	Runs []*results.Record
+	Sent []float64 // the bytes that the nodes sent in each run, before the final reads
 }
 
 // Compare runs a scenario of LGOS nodes as it is, and with the command and the promises of each other scenario. A seed gives
@@ -34,23 +36,29 @@ func Compare(base scenarios.Scenario, others []scenarios.Scenario, seeds []uint6
 	}
 	c := &Comparison{Scenario: base.Name, Systems: []System{{Name: "LGOS"}}}
 	variants := []scenarios.Scenario{base}
-	set.Seed = seeds[0]
 	for _, other := range others {
 		s, err := onSystem(base, other)
-		if err == nil {
-			_, err = scenarios.NewPlan(s, set)
-		}
 		if err != nil {
 			return nil, err
 		}
 		variants = append(variants, s)
 		c.Systems = append(c.Systems, System{Name: other.Name})
 	}
+	periods := map[uint64]time.Duration{} // by seed
+	for _, set.Seed = range seeds {
+		until, err := commonPeriod(variants, set)
+		if err != nil {
+			return nil, err
+		}
+		periods[set.Seed] = until
+	}
 	for i, s := range variants {
 		system := &c.Systems[i]
 		for _, set.Seed = range seeds {
 			name := fmt.Sprintf("%s on %s, seed %d", base.Name, system.Name, set.Seed)
 			say(name)
+			meter := &byteMeter{until: periods[set.Seed]}
+			set.Observe = meter
 			o, err := scenarios.Run(s, set)
 			if err != nil {
 				return nil, err
@@ -61,6 +69,7 @@ func Compare(base scenarios.Scenario, others []scenarios.Scenario, seeds []uint6
 				return nil, fmt.Errorf("%s: %w: %s", name, ErrUnchecked, r.Why)
 			}
 			system.Runs = append(system.Runs, r)
+			system.Sent = append(system.Sent, float64(meter.bytes))
 		}
 	}
 	return c, nil
@@ -75,7 +84,7 @@ func onSystem(base, system scenarios.Scenario) (scenarios.Scenario, error) {
 	s := base
 	s.Promises, s.DataFolder = system.Promises, system.DataFolder
 	s.Node = scenarios.Node{Fanout: base.Node.Fanout}
-	s.Charters, s.Groups = nil, nil
+	s.Charters, s.Groups, s.Assert = nil, nil, nil
 	for _, g := range base.Groups {
 		s.Groups = append(s.Groups, scenarios.Group{
 			Name: g.Name, Count: g.Count, Share: g.Share, Site: g.Site, Up: g.Up, Down: g.Down, Command: system.Groups[0].Command,

@@ -35,7 +35,7 @@ func (c *Comparison) Print(out io.Writer) error {
 	row("writes seen by polls", func(s *System) string { return s.share("write visible") })
 	row("bytes sent in a run", (*System).medianBytes)
 	err := table.Flush()
-	fmt.Fprintln(out, "\nTimes and bytes are medians over the runs.")
+	fmt.Fprintln(out, "\nTimes and bytes are medians over the runs. Bytes are those that nodes send before the final reads.")
 	for i := range c.Systems {
 		s := &c.Systems[i]
 		unpromised := slices.DeleteFunc(clientlog.Promises(), func(promise string) bool { return property(s.Runs[0], promise).Waived == "" })
@@ -114,13 +114,5 @@ func (s *System) share(name string) string {
 }
 
 func (s *System) medianBytes() string {
-	var sent []float64
-	for _, r := range s.Runs {
-		total := uint64(0)
-		for _, t := range r.Traffic {
-			total += t.Bytes
-		}
-		sent = append(sent, float64(total))
-	}
-	return results.Bytes(uint64(median(sent)))
+	return results.Bytes(uint64(median(slices.Clone(s.Sent))))
 }

@@ -231,7 +231,7 @@ func conclusion(r *results.Record, failed []string) string {
 	case r.Problem.Code == string(sim.Livelock):
 		return "virtual time stopped advancing"
 	case r.Broke != "":
-		return "a process panicked or an invariant of the simulator broke"
+		return "a process panicked, or an invariant of a node or of the simulator broke"
 	case len(failed) > 1 && failed[0] == "compatibility":
 		return "the releases are incompatible, which may explain the other failures: " + strings.Join(failed[1:], ", ")
 	case len(failed) > 0:

@@ -59,7 +59,7 @@ func WriteStory(shrunk *Shrunk, o Shrinking) (*Story, error) {
 		o.Context = context.Background()
 	}
 	if scenarios.IsExternal(shrunk.Plan.Scenario) {
-		return nil, fmt.Errorf("%w: steps make LGOS's requests, which external nodes do not take", ErrNoStory)
+		return nil, fmt.Errorf("%w: the checker history does not read the steps of external nodes", ErrNoStory)
 	}
 	o.Tries = cmp.Or(o.Tries, shrinkRuns)
 	w := &storyWriter{o: o, kind: shrunk.kind, events: cmp.Or(shrunk.Plan.Bound, max(8*shrunk.Record.Events, 1<<20))}

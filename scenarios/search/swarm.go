@@ -1,7 +1,6 @@
 package search
 
 import (
-	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
@@ -176,9 +175,8 @@ func (w *Swarm) mutate(d stream, s *scenarios.Scenario, set *scenarios.Settings)
 		nodes := set.Nodes
 		if w.Nodes == 0 && w.generatesAll() {
 			set.Nodes = s.Nodes + d.Int("more nodes", 0, 4)
-		} else if w.Nodes == 0 && !spec.HasFixedSize(s) {
-			most := min(cmp.Or(w.MaxNodes, maxHosts), maxHosts)
-			set.Nodes = d.Int("nodes", min(minHosts, most), most)
+		} else if w.Nodes == 0 && !spec.KeepsSize(s) {
+			set.Nodes = w.mutatedNodes(d, s)
 		}
 		scaleWorkload(d, s)
 		return set.Nodes != nodes || len(s.Work) > 0

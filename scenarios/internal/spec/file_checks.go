@@ -79,6 +79,7 @@ func warnOfIgnored(s *Scenario, doc *yamlfile.Document) {
 	for i, g := range s.Groups {
 		at := itemPath("groups", i)
 		ignored(at+".later", len(g.Later) == 0 || HasFaults(s), "it applies after a restart, and the scenario has no fault that causes one")
+		ignored(at+".later_commands", len(g.LaterCommands) == 0 || HasFaults(s), "it applies after a restart, and the scenario has no fault that causes one")
 		ignored(at+".then", g.Then == 0 || HasFaults(s), "it applies after a restart, and the scenario has no fault that causes one")
 		if slices.ContainsFunc(s.Groups[:i], func(o Group) bool { return o.Name == g.Name }) {
 			doc.Warn(at+".name", "an earlier group is also named %q, so that name stands for the hosts of both", g.Name)

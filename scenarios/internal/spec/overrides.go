@@ -106,7 +106,7 @@ func keys(s *Scenario) []key {
 			BroadcastFigures(s.Node).Timeout, setDuration(func(s *Scenario) *time.Duration { return &s.Node.Broadcast.Timeout }))
 	}
 	if External(s) {
-		general := []string{"duration", "sample", "fanout", "loss", "bandwidth", "congestion"}
+		general := []string{ChecksKey, "duration", "sample", "fanout", "loss", "bandwidth", "congestion"}
 		all = slices.DeleteFunc(all, func(k key) bool { return !slices.Contains(general, k.Name) })
 	}
 	for _, o := range workload.Options(s.workloads()) {

@@ -42,6 +42,8 @@ type Scenario struct {
 	// read-your-writes, monotonic-reads, insertion-in-place, progress and linearizability. Empty means all but linearizability.
 	Promises []string `yaml:"promises,omitempty"`
 
+	NodeRange []int `yaml:"node_range,omitempty"` // for external nodes: the least and the most nodes that a sweep may choose, as in [3, 7]; empty means that it keeps their number
+
 	Steps  []script.Step      `yaml:"steps,omitempty"`  // requests that named hosts make at fixed times
 	Assert []script.Assertion `yaml:"assert,omitempty"` // what must hold of the hosts' state and the run's metrics
 
@@ -91,6 +93,8 @@ type Group struct {
 	Down BitRate `yaml:"down,omitempty"` // rate of each host's downlink; 0 means that of its site or the network
 
 	Command []string `yaml:"command,omitempty"` // a program and its arguments: the hosts are external nodes, which it runs; needs --allow-exec
+
+	LaterCommands [][]string `yaml:"later_commands,omitempty"` // with Command: the command of each later boot, on the same disk; the last one stays
 
 	Service bool `yaml:"service,omitempty"` // with Beacon: it signs Hub's digests without a client, under an identity of its own, and may have a role
 

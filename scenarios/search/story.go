@@ -170,6 +170,10 @@ func (w *storyWriter) read(d draft) (scenarios.Scenario, error) {
 var errTooLong = fmt.Errorf("it would have over %d bytes, the limit for a scenario", spec.MaxFile)
 
 func (w *storyWriter) run(d draft, seed uint64) (*scenarios.PlanFile, *results.Record, error) {
+	return w.runObserved(d, seed, w.o.Base.Observe)
+}
+
+func (w *storyWriter) runObserved(d draft, seed uint64, observer sim.Checker) (*scenarios.PlanFile, *results.Record, error) {
 	s, err := w.read(d)
 	if err != nil {
 		return nil, nil, err
@@ -183,6 +187,7 @@ func (w *storyWriter) run(d draft, seed uint64) (*scenarios.PlanFile, *results.R
 		w.o.Say(Step{"writing the story", w.tries, sizeOf(p)})
 	}
 	set := w.o.Base
+	set.Observe = observer
 	set.Limits.MaxEvents = w.events
 	r, err := runCandidate(w.o.Context, p, set, nil)
 	return p, r, err
@@ -279,30 +284,6 @@ func (w *storyWriter) removeSteps() {
 	})
 }
 
-// expectReplies makes the steps that succeed expect it, so that the story cannot decay into one in which nothing happens. A
-// write that the violation is about may be denied once the bug is fixed.
-func (w *storyWriter) expectReplies() {
-	d := w.cur
-	d.scenario.Steps = slices.Clone(d.scenario.Steps)
-	for i := range d.scenario.Steps {
-		d.scenario.Steps[i].Reply = nil
-	}
-	p, r, err := w.run(d, w.seed)
-	if err != nil || r.Cut != "" {
-		return
-	}
-	failed, client := failedSteps(r), int(w.kind.violation(r).Request>>32)-1
-	for i, step := range script.StepsOf(&p.Plan) {
-		if client == len(p.Plan.Scripts)-len(d.scenario.Steps)+i { // steps are the last scripts
-			d.marked = i
-		}
-		if slices.Contains(failed, script.StepsChecker+"/"+step.Label) || d.marked == i && script.Writes(step.Step) {
-			d.scenario.Steps[i].Reply = []string{script.AnyReply}
-		}
-	}
-	w.adopt(d)
-}
-
 // finish prepares the story to pass once its bug is fixed, and tries other seeds.
 func (w *storyWriter) finish() (*Story, error) {
 	s := &w.cur.scenario
@@ -313,11 +294,14 @@ func (w *storyWriter) finish() (*Story, error) {
 	w.o.Context = context.WithoutCancel(w.o.Context) // after Ctrl-C the story so far is still checked
 	story := &Story{Steps: len(s.Steps), Seeds: max(checkedSeeds, int(w.seed))}
 	for seed := range uint64(story.Seeds) {
-		_, r, err := w.run(w.cur, seed+1)
+		p, r, err := w.run(w.cur, seed+1)
 		if err != nil {
 			continue
 		}
 		w.waiveIdleCheckers(r)
+		if !w.kind.Scripted() {
+			w.allowFailedSteps(p, r)
+		}
 		kind, failed := w.failure(r)
 		if failed && story.Failing == 0 {
 			story.Seed, story.Why = seed+1, kind.Why(r)

@@ -15,6 +15,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/shrunk"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/trigger"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -82,7 +83,7 @@ func (t *buildTrial) try(build string) (CommitVerdict, string) {
 	for i := range 1 + otherSeeds {
 		q := *p
 		if i > 0 {
-			q = withOtherLuck(q, i)
+			q = shrunk.WithOtherSeed(q, i)
 		}
 		r, refused, err := t.run(&q)
 		if err != nil {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/shrunk"
 )
 
 // NotViolated returns those of the properties that the predecessor violates in no run of a plan. Another node sends
@@ -22,7 +23,7 @@ func (b *Predecessor) NotViolated(ctx context.Context, p *scenarios.PlanFile, pr
 	for i := 0; i <= otherSeeds && len(left) > 0; i++ {
 		q := *p
 		if i > 0 {
-			q = withOtherLuck(q, i)
+			q = shrunk.WithOtherSeed(q, i)
 		}
 		violated, err := b.violations(ctx, &q)
 		if err != nil {

@@ -13,6 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/shrunk"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -40,11 +41,8 @@ type Step struct {
 	Size  Size
 }
 
-// A stable plan fails with otherSeeds other network seeds. Those runs use at least minJitter, so that the seed also
-// matters in a network without randomness.
 const (
-	otherSeeds = 3
-	minJitter  = 0.2
+	otherSeeds = shrunk.OtherSeeds
 	shrinkRuns = 200
 )
 
@@ -323,8 +321,8 @@ func (s *shrinker) tryOtherSeeds() {
 	s.reportProgress()
 	held := make([]bool, otherSeeds)
 	parallel(otherSeeds, s.o.Jobs, func(i int) {
-		p := withOtherLuck(*s.cur, i+1)
-		held[i] = s.stillFails(s.o.Context, &p)
+		p := shrunk.WithOtherSeed(*s.cur, i+1)
+		held[i] = s.recurs(&p)
 	})
 	if s.o.Context.Err() != nil {
 		return
@@ -337,11 +335,14 @@ func (s *shrinker) tryOtherSeeds() {
 	}
 }
 
-// withOtherLuck returns a plan with its n-th other network seed, counted from 1.
-func withOtherLuck(p scenarios.PlanFile, n int) scenarios.PlanFile {
-	p.Settings.Luck ^= uint64(n) << 32
-	p.Scenario.Network.Jitter = max(p.Scenario.Network.Jitter, minJitter)
-	return p
+// recurs reports whether a variation of the shrunk plan has the preserved failure.
+func (s *shrinker) recurs(p *scenarios.PlanFile) bool {
+	r, err := s.run(s.o.Context, p, "")
+	if err != nil {
+		return false
+	}
+	problem, hasProblem := problemKind(r)
+	return shrunk.Recurs(r, s.kind.Name()) || hasProblem && problem == s.kind
 }
 
 // keyOf returns the hash of a plan's canonical text.

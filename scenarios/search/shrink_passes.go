@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/shrunk"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -266,7 +267,7 @@ func earlierEnds(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 // to check, and drops the required share of durable requests unless that is what fails.
 func (s *shrinker) withWaivers() *scenarios.PlanFile {
 	q := *s.cur
-	q.Scenario.About = "Shrunk from a run that failed with " + s.out.Why
+	q.Scenario.About = shrunk.About(s.out.Why)
 	q.Scenario.Waive = slices.DeleteFunc(slices.Clone(q.Scenario.Waive), func(w scenarios.Waiver) bool { return w.Property == "" })
 	q.Bound = s.out.Record.Bound
 	if s.violation.Symptom != results.Shortfall {

@@ -9,6 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/shrunk"
 )
 
 // Size measures a plan.
@@ -42,7 +43,11 @@ type Shrunk struct {
 }
 
 // Fragile reports whether the plan passes, or fails in another way, with some other network seed.
-func (s *Shrunk) Fragile() bool { return s.Failing < s.Lucks || s.Lucks < otherSeeds }
+func (s *Shrunk) Fragile() bool { return s.stability().Fragile() }
+
+func (s *Shrunk) stability() shrunk.Stability {
+	return shrunk.Stability{Seeds: s.Lucks, Failing: s.Failing}
+}
 
 // Comment returns YAML comment lines that describe the plan.
 func (s *Shrunk) Comment(of string) string {
@@ -104,8 +109,5 @@ func (s *Shrunk) Effort() string {
 
 // Luck says with how many other network seeds the plan still fails.
 func (s *Shrunk) Luck() string {
-	if s.Lucks == 0 {
-		return "not run with other network seeds"
-	}
-	return fmt.Sprintf("fails with %d of %d other network seeds", s.Failing, s.Lucks)
+	return s.stability().String()
 }

@@ -24,9 +24,10 @@ func newExplain() *cobra.Command {
 		Use:   "explain RUN",
 		Short: "Explain why a run fails",
 		Long: `explain repeats a failing run with a trace and prints the shortest causal chain from the faults and
-the client request to the violation. If states diverge, it finds the first moment at which they do.
-It then reruns with other network seeds to estimate when the failure became likely. The same story,
-with a diagram, is written to OUT/explain.html.
+the client request to the violation, with the competing writes, changes of rights or failed attempts
+behind it. Of a shrunk plan it shows every request and fault, so shrink first. If states diverge, it
+finds the first moment at which they do. Reruns with other network seeds show whether the failure is
+stable, and when it became likely. The same story, with a diagram, is written to OUT/explain.html.
 
 --without shows what one fault changes. --compare explains the first event at which an earlier build
 behaves differently; the run need not fail.
@@ -88,7 +89,7 @@ both builds behave the same; 3 usage or setup error.`,
 		},
 	}
 	fs := cmd.Flags()
-	fs.StringVar(&opts.Checker, "checker", "", "explain the violation of `CHECKER`, or of a property (default: the earliest)")
+	fs.StringVar(&opts.Checker, "checker", "", "explain the violation of `CHECKER`, or of a property\n(default: that of a shrunk plan, or the earliest)")
 	fs.IntVar(&opts.Moments, "moments", 8, "points in time at which reruns change the network seed;\n0 turns the reruns off")
 	fs.IntVar(&opts.Tries, "tries", 6, "reruns for each of the --moments")
 	fs.IntVar(&opts.Jobs, "jobs", 0, "parallel runs; 0 is one per core")

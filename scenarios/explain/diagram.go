@@ -131,7 +131,7 @@ func (w *laneRow) label(r *Report) string {
 	if w.line.End {
 		return w.line.Text
 	}
-	return fmt.Sprintf("host %d %s %s", w.line.Host, w.line.Text, w.line.byzantineMark())
+	return fmt.Sprintf("%s %s %s", r.hosts.name(w.line.Host), w.line.Text, w.line.byzantineMark())
 }
 
 func (w *laneRow) draw(b *strings.Builder, x func(sim.HostID) int, hosts []sim.HostID, textX int) {

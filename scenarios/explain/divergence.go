@@ -26,6 +26,7 @@ type Differ struct {
 	A, B   sim.HostID // B is 0 if no host with the same operations showed another state
 	How    string     // the difference between the states
 	Orders []string   // the order in which each host applied the operations on the differing element
+	about  stateLocation
 }
 
 // stateComparer samples hosts right after the steps that changed them. It looks for two that had the same operations,
@@ -35,7 +36,6 @@ type stateComparer struct {
 	space string
 	seen  map[[32]byte]firstState
 	found *Differ
-	about stateLocation
 }
 
 // stateLocation is the element in which two states differ, and its property if the difference is in one.
@@ -80,7 +80,7 @@ func (l *stateComparer) compare(at time.Duration, h sim.HostID, v sim.View, spac
 	}
 	if how, about := stateDiffers(was.state, state); how != "" {
 		l.found = &Differ{At: at - 1, A: was.host, B: h, How: fmt.Sprintf("hosts %d and %d have the same operations, but %s", was.host, h, how)}
-		l.about = about
+		l.found.about = about
 	}
 }
 
@@ -121,7 +121,7 @@ func (x *explainer) findDivergence(r *Report, s *subject, t *trace, wrong int32)
 	}
 	x.followStep(s, t, wrong)
 	if l.found != nil {
-		x.addApplyOrders(r, t, l.about)
+		x.addApplyOrders(r, t, l.found.about)
 	}
 	return nil
 }

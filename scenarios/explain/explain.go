@@ -12,15 +12,17 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/shrunk"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // Options configures Run.
 type Options struct {
-	Checker string             // the checker or property whose violation is explained; empty is the earliest
-	Moments int                // points in time from which the network seed is changed; 0 skips the likelihood
+	Checker string             // the checker or property whose violation is explained; empty is that of a shrunk plan, or else the earliest
+	Moments int                // points in time from which the network seed is changed; 0 skips the stability and the likelihood
 	Tries   int                // network seeds per point in time
 	Jobs    int                // parallel runs; 0 is one per core
 	Parted  *results.Verdict   // a difference from an earlier build, to explain instead of a violation; may be nil
@@ -43,6 +45,11 @@ type Report struct {
 	Differ         *Differ
 	Luck           *Likelihood
 	Without        *Difference
+	stability      shrunk.Stability
+	conclusions    []conclusion
+	hosts          roster
+	legend         string // the story's hosts, by group
+	shrinkable     bool   // shrinking would show which of the plan's requests matter
 	faults         []faultWindow
 	byzantine      []sim.HostID // the Byzantine hosts that the story names
 	narrowed       bool
@@ -56,6 +63,11 @@ type explainer struct {
 	plan *scenarios.PlanFile
 	rec  *results.Record
 	view sim.View // the world at the end of the run
+
+	hosts     roster
+	start     time.Time           // the true wall clock at virtual time 0
+	placed    map[op.SpaceID]bool // the spaces that beacons store
+	shrunkFor string              // the property or checker for which the plan was shrunk, if it was
 }
 
 // Run explains a run. The function first executes it once; reruns use the plan that it leaves.
@@ -73,11 +85,12 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 		return nil, err
 	}
 	x.rec, x.view = &o.Record, o.World
-	v, err := x.chooseVerdict()
+	err = x.readPlan(o.Plan)
 	if err != nil {
 		return nil, err
 	}
-	if x.plan, err = scenarios.ReadPlan("plan", o.Plan); err != nil {
+	v, err := x.chooseVerdict()
+	if err != nil {
 		return nil, err
 	}
 	if opts.Without != "" { // reject an unknown fault before the slow reruns
@@ -85,30 +98,30 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 			return nil, err
 		}
 	}
-	r := &Report{Record: x.rec, Verdict: *v, Steps: len(t.steps), comparesBuilds: opts.Parted != nil}
+	r := &Report{Record: x.rec, Verdict: *v, hosts: x.hosts, Steps: len(t.steps), comparesBuilds: opts.Parted != nil}
 	s := subjectOf(v)
 	s.resolve(t, x.view)
 	wrong, err := x.findWrongStep(r, s, t)
 	if err != nil {
 		return nil, err
 	}
-	if s.symptom == results.Shortfall {
-		s.pickSlowWrite(t, x)
-	} else if (s.isMissing() || s.isLate()) && len(s.hosts) > 0 {
-		s.watch = s.hosts[0]
-	}
-	if s.known() {
+	x.chooseWatched(s, t, wrong)
+	if s.known() || s.watch != 0 {
 		opts.Say("running again to follow the first violation of " + s.checker)
 		r.Memory = t.size()
 		t = newTrace(s)
-		if _, err := x.rerun(t, nil, nil); err != nil {
+		if _, err := x.rerun(t, x.samplesFor(s), nil); err != nil {
 			return nil, err
 		}
 	}
 	r.Memory = max(r.Memory, t.size())
 	x.buildStory(r, s, t, wrong)
 	if opts.Moments > 0 {
-		if r.Luck, err = x.likelihood(cmp.Or(opts.Checker, v.Checker), s.at); err != nil {
+		name := cmp.Or(v.FirstViolation().Property, v.Checker)
+		if r.stability, err = x.stability(name); err != nil {
+			return nil, err
+		}
+		if r.Luck, err = x.likelihood(name, s.at); err != nil {
 			return nil, err
 		}
 	}
@@ -120,13 +133,53 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 	return r, nil
 }
 
+// readPlan reads the plan that the first run left, with its hosts and spaces.
+func (x *explainer) readPlan(text []byte) (err error) {
+	x.plan, err = scenarios.ReadPlan("plan", text)
+	if err != nil {
+		return err
+	}
+	stage, err := x.plan.Stage()
+	if err != nil {
+		return err
+	}
+	x.hosts = stage.Hosts
+	x.start = time.Unix(0, int64(stage.Wall0))
+	x.shrunkFor = shrunk.For(x.plan)
+	x.placed = map[op.SpaceID]bool{}
+	for _, space := range stage.Spaces {
+		x.placed[space.ID] = slices.ContainsFunc(x.plan.Scenario.Placements, func(p scenarios.Placement) bool { return p.Space == space.Name })
+	}
+	return nil
+}
+
+// chooseWatched picks the host at which something came late or never, and the write if that did not become durable.
+func (x *explainer) chooseWatched(s *subject, t *trace, wrong int32) {
+	switch {
+	case s.symptom == results.Shortfall:
+		s.pickSlowWrite(t, x)
+	case len(s.hosts) == 0:
+	case s.isMissing() || s.isLate():
+		s.watch = s.hosts[0]
+	case s.liveness:
+		s.watch = s.hosts[0]
+		if s.checker == "durability" && wrong < 0 {
+			s.pickUndurableWrite(t)
+		}
+	}
+}
+
 // panicChecker takes the place of a checker's name if a process panicked.
 const panicChecker = "panic"
 
-// chooseVerdict picks the violation to explain: the one that the options name, or else the earliest.
+// chooseVerdict picks the violation to explain: the one that the options name, or that the plan was shrunk for, or else
+// the earliest.
 func (x *explainer) chooseVerdict() (*results.Verdict, error) {
 	if x.opts.Parted != nil {
 		return x.opts.Parted, nil
+	}
+	if x.opts.Checker == "" && x.shrunkFor != "" && failure(x.rec, x.shrunkFor) != nil {
+		x.opts.Checker = x.shrunkFor
 	}
 	var failed []string
 	for i := range x.rec.Verdicts {
@@ -183,6 +236,11 @@ func (x *explainer) rerun(observe sim.Checker, samples []time.Duration, luck *si
 	if samples != nil {
 		p.Plan.Samples = samples
 	}
+	return x.run(&p, observe, luck)
+}
+
+// run executes a variation of the plan.
+func (x *explainer) run(p *scenarios.PlanFile, observe sim.Checker, luck *sim.Perturb) (*scenarios.Outcome, error) {
 	set := x.opts.Set
 	set.Observe, set.LuckAt = observe, luck
 	o, err := p.Run(set)

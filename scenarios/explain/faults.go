@@ -45,9 +45,10 @@ func (w *storyBuilder) begin() time.Duration {
 }
 
 // faults returns up to four fault windows that had an effect, overlap the story and concern its hosts. A triggered
-// fault was aimed at something, so it counts even if it ended earlier.
+// fault was aimed at something, so it counts even if it ended earlier. Of a shrunk plan it returns all, since each is needed.
 func (w *storyBuilder) faults(r *Report) (out []faultWindow) {
 	begin := w.begin()
+	needed := w.x.shrunkFor != ""
 	wholeRun := isScripted(w.s.checker) && len(w.hosts) == 0 // a threshold on a metric
 	if isScripted(w.s.checker) && len(w.s.steps) == 0 {      // the story has no beginning
 		begin = 0
@@ -57,7 +58,8 @@ func (w *storyBuilder) faults(r *Report) (out []faultWindow) {
 		a, b := time.Duration(f.Begin), time.Duration(f.End)
 		did := slices.ContainsFunc(f.Effects, func(c results.Count) bool { return c.N > 0 })
 		triggered := slices.ContainsFunc(f.Args, func(arg results.Setting) bool { return arg.Name == results.TriggerArg })
-		if !did || b < begin && !triggered || a > w.until() || len(out) == 4 {
+		overlaps := (b >= begin || triggered) && a <= w.until()
+		if !needed && (!did || !overlaps || len(out) == 4) {
 			continue
 		}
 		concerns, all := false, true
@@ -68,16 +70,17 @@ func (w *storyBuilder) faults(r *Report) (out []faultWindow) {
 				trigger = "; triggered " + arg.Value
 				continue
 			}
-			args = append(args, arg.Name+" "+arg.Value)
 			set, err := netsim.ParseHosts(arg.Value)
 			if err != nil || arg.Name != "hosts" && arg.Name != "from" && arg.Name != "to" {
+				args = append(args, arg.Name+" "+clip(arg.Value, 40))
 				continue
 			}
+			args = append(args, arg.Name+" "+w.x.hosts.describe(set))
 			all = false
 			concerns = concerns || slices.ContainsFunc(w.hosts, set.Has)
 		}
-		if concerns || all || wholeRun {
-			out = append(out, faultWindow{f.Kind, a, b, clip(strings.Join(args, ", "), 60) + trigger})
+		if concerns || all || wholeRun || needed {
+			out = append(out, faultWindow{f.Kind, a, b, strings.Join(args, ", ") + trigger})
 		}
 	}
 	return out

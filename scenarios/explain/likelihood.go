@@ -3,11 +3,12 @@ package explain
 import (
 	"fmt"
 	"runtime"
-	"slices"
 	"sync"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/shrunk"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -20,8 +21,32 @@ type Likelihood struct {
 	Violated time.Duration
 }
 
+// stability measures how stable the failure is, as shrinking does.
+func (x *explainer) stability(name string) (s shrunk.Stability, err error) {
+	x.opts.Say("trying other network seeds")
+	for ; s.Seeds < shrunk.OtherSeeds; s.Seeds++ {
+		p := shrunk.WithOtherSeed(*x.plan, s.Seeds+1)
+		o, err := x.run(&p, nil, nil)
+		if err != nil {
+			return s, err
+		}
+		if x.recurs(&o.Record, name) {
+			s.Failing++
+		}
+	}
+	return s, nil
+}
+
+// recurs reports whether a rerun violates the same property, or panics on the same line.
+func (x *explainer) recurs(r *results.Record, name string) bool {
+	if name == panicChecker {
+		return r.Problem.Panicked() && r.Problem.Subject == x.rec.Problem.Subject
+	}
+	return shrunk.Recurs(r, name)
+}
+
 // likelihood reruns with other network seeds, starting at times that are spread evenly up to the violation.
-func (x *explainer) likelihood(checker string, violated time.Duration) (*Likelihood, error) {
+func (x *explainer) likelihood(name string, violated time.Duration) (*Likelihood, error) {
 	k, tries := x.opts.Moments, max(1, x.opts.Tries)
 	l := &Likelihood{Tries: tries, Violated: violated, Failed: make([]int, k)}
 	for i := range k {
@@ -40,7 +65,7 @@ func (x *explainer) likelihood(checker string, violated time.Duration) (*Likelih
 			for i := range next {
 				o, err := x.rerun(nil, nil, &sim.Perturb{Luck: uint64(i%tries + 1), From: l.At[i/tries]})
 				if errs[i] = err; err == nil {
-					failed[i] = failure(&o.Record, checker) != nil
+					failed[i] = x.recurs(&o.Record, name)
 				}
 			}
 		})
@@ -79,12 +104,9 @@ func (l *Likelihood) Share(i int) float64 { return float64(l.Failed[i]) / float6
 func (l *Likelihood) String() string {
 	n := len(l.At)
 	reruns := fmt.Sprintf("%s from each of %d points in time", plural.Count(l.Tries, "other network seed"), n)
-	switch {
-	case l.Rise > 0:
+	if l.Rise > 0 {
 		return fmt.Sprintf("the failure is mostly decided between %s and %s, where the share of failing reruns rises from %.0f %% to %.0f %% (%s)",
 			clock(l.At[l.Rise-1]), clock(l.At[l.Rise]), 100*l.Share(l.Rise-1), 100*l.Share(l.Rise), reruns)
-	case slices.Min(l.Failed) == l.Tries:
-		return fmt.Sprintf("every rerun fails too (%s)", reruns)
 	}
-	return fmt.Sprintf("no point in time decides the failure: %.0f %% of the reruns from the first fail, %.0f %% of those from the last (%s)", 100*l.Share(0), 100*l.Share(n-1), reruns)
+	return fmt.Sprintf("no point in time decides the failure (%s)", reruns)
 }

@@ -30,12 +30,17 @@ func (r *Report) Page(run string) ([]byte, error) {
 			return nil, err
 		}
 	}
+	var conclusions []string
+	for _, c := range r.conclusions {
+		conclusions = append(conclusions, c.text)
+	}
 	var b bytes.Buffer
 	err = t.Execute(&b, struct {
 		*Report
 		Run, Liars  string
 		Lanes, Plot template.HTML
-	}{r, run, r.byzantineHosts(), template.HTML(r.Lanes()), plot})
+		Conclusions []string
+	}{r, run, r.byzantineHosts(), template.HTML(r.Lanes()), plot, conclusions})
 	return b.Bytes(), err
 }
 

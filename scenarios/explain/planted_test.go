@@ -2,6 +2,7 @@ package explain
 
 import (
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
@@ -10,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
@@ -31,14 +34,14 @@ func TestPlantedBugs(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			text := explained(t, c.name, c.seed)
-			if lines := strings.Count(text, "\n"); lines > 30 {
+			if lines := strings.Count(text, "\n"); lines > 50 {
 				t.Errorf("%d lines are no short story", lines)
 			}
 			flat := strings.Join(strings.Fields(text), " ")
 			if !regexp.MustCompile(`^fails ` + c.checker + `[/:]`).MatchString(flat) {
 				t.Errorf("another checker's violation is told")
 			}
-			host := regexp.MustCompile(`host (\d+) ` + c.wrong + `[^<]*<- the first (wrong step|thing missing)`)
+			host := regexp.MustCompile(`host (\d+) \(\S+\) ` + c.wrong + `[^<]*<- the first (wrong step|thing missing)`)
 			if !host.MatchString(flat) {
 				t.Errorf("the story does not mark %s", host)
 			}
@@ -49,6 +52,44 @@ func TestPlantedBugs(t *testing.T) {
 				t.Log(text)
 			}
 		})
+	}
+	t.Run("demotion-ignores-policy", func(t *testing.T) {
+		checkShrunk(t, "demotion-ignores-policy", `client request demote .* which demotes the user of host \d+ to member, with a policy`)
+	})
+	t.Run("failed-round-leaks-slot", func(t *testing.T) {
+		checkShrunk(t, "failed-round-leaks-slot", `the round fails.* failed write rounds .* quorum.writes of host \d+ \(writer\) is at its limit`)
+	})
+}
+
+// checkShrunk shrinks a mutant's failure. The explanation must name the cause, and the story must pass without the mutant.
+func checkShrunk(t *testing.T, name, cause string) {
+	dir := t.TempDir()
+	binary, plan := filepath.Join(dir, "lgos-sim"), filepath.Join(dir, "shrunk.yaml")
+	m, err := search.Plant(t.Context(), filepath.Join("..", "..", "checkers", "mutants", name+".yaml"), binary)
+	if err != nil {
+		t.Fatal(err)
+	}
+	run := func(args ...string) string {
+		cmd := exec.CommandContext(t.Context(), binary, args...)
+		cmd.Dir = filepath.Join("..", "..")
+		out, err := cmd.CombinedOutput()
+		if err != nil {
+			t.Fatalf("%v\n%s", err, out)
+		}
+		return string(out)
+	}
+	run("shrink", m.Scenario+"@1", "--story", "--out", plan) // exits 2 unless the story fails with the mutant
+	requireMatch(t, run("explain", plan, "--moments", "0"), cause)
+	story, err := os.ReadFile(filepath.Join(dir, "story.yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	out, err := planOf(t, string(story)).Run(scenarios.Settings{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if out.Record.Outcome != results.Pass {
+		t.Errorf("without the mutant: %s\n%s", out.Record.Why, story)
 	}
 }
 

@@ -123,6 +123,7 @@ func (w *storyBuilder) addDelivery(i int, author sim.HostID, targets []sim.HostI
 	}
 	switch {
 	case holders[key] && w.addLossAtRestart(i, key):
+	case key == author && tries == 0: // nobody had to send it
 	case tries == 0:
 		w.markFirstDrop(i)
 		w.add(Line{At: w.s.at, Host: key, Text: fmt.Sprintf("was never sent %s, although %s applied it", w.opName(i), plural.Count(len(holders), "host")), step: -1})

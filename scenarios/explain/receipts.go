@@ -43,6 +43,10 @@ func (w *storyBuilder) addSlowWrite() {
 	l := w.s.slowWrite
 	w.addRequest()
 	author := w.addAuthor(0)
+	if w.usesBeacons() {
+		w.addRounds()
+		return
+	}
 	list, waves := w.receiptRequests(author)
 	w.addReceiptRequests(author, waves)
 	var have []sim.HostID
@@ -233,19 +237,23 @@ func (w *storyBuilder) blameAuthor(author sim.HostID, list []receiptRequest, wav
 
 // describeLinks says to which hosts a host is connected at a time.
 func (w *storyBuilder) describeLinks(h sim.HostID, at time.Duration) string {
-	var peers []sim.HostID
+	var open []mark
 	for _, m := range w.t.marks {
 		if m.host != h || m.at > at {
 			continue
 		}
 		switch m.what {
 		case markConnUp:
-			peers = append(peers, m.peer)
+			open = append(open, m)
 		case markConnDown:
-			peers = slices.DeleteFunc(peers, func(p sim.HostID) bool { return p == m.peer })
+			open = slices.DeleteFunc(open, func(up mark) bool { return up.peer == m.peer && up.n == m.n })
 		case markCrash:
-			peers = peers[:0]
+			open = nil
 		}
+	}
+	var peers []sim.HostID
+	for _, m := range open {
+		peers = withHost(peers, m.peer)
 	}
 	if len(peers) == 0 {
 		return "it has no connection at that time"

@@ -10,7 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// slowWrite is the request that illustrates a shortfall: it did not become durable in time.
+// slowWrite is a request that did not become durable in time.
 type slowWrite struct {
 	clientRequest
 	due      time.Duration // time allowed after its acceptance; 0 is until the end of the run
@@ -59,6 +59,16 @@ func (s *subject) pickSlowWrite(t *trace, x *explainer) {
 	s.slowWrite = &best.slowWrite
 	s.requestHost, s.request, s.watch = best.host, best.id, best.host
 	s.follow(best.op, "", t, x.view)
+}
+
+// pickUndurableWrite makes the violation's operation the slow write, if its author had not reported it durable by then.
+func (s *subject) pickUndurableWrite(t *trace) {
+	r := t.request(s.watch, s.request)
+	switch {
+	case r == nil || r.accepted == 0 || s.index(r.op) != 0:
+	case r.durable == 0 || r.durable > s.at:
+		s.slowWrite = &slowWrite{clientRequest: *r, deadline: s.at}
+	}
 }
 
 // latency returns how long the request took to become durable, or 0 if it never did.

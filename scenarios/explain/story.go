@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -23,9 +24,10 @@ type Line struct {
 	rank  int // lines of higher rank are dropped first from a long story; rank 0 always stays
 	order int // sort order among lines of the same time
 
-	context   bool         // background that is never marked as the wrong step
-	via       []sim.HostID // the relays between From and Host
-	byzantine string       // the Byzantine action that the host takes, or whose packet it receives
+	request   *clientRequest // that the line describes
+	context   bool           // background that is never marked as the wrong step
+	via       []sim.HostID   // the relays between From and Host
+	byzantine string         // the Byzantine action that the host takes, or whose packet it receives
 }
 
 // faultWindow is a fault that affected the story.
@@ -35,7 +37,10 @@ type faultWindow struct {
 	text       string
 }
 
-// maxLines limits the length of a story.
+// conclusion is a sentence that follows the story, and says how its lines relate.
+type conclusion struct{ topic, text string }
+
+// maxLines limits the length of a story, apart from the lines of addCause.
 const maxLines = 16
 
 // storyBuilder collects the lines of a story.
@@ -49,6 +54,9 @@ type storyBuilder struct {
 	view  *mark // the reply that the violation is about, if that is a view
 
 	missing bool // the wrong step is an omission: something should have followed it
+
+	causes      int // lines that addCause added
+	conclusions []conclusion
 }
 
 // buildStory describes how each operation of the violation got from its request to the failing host, what that host
@@ -79,6 +87,14 @@ func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 	if w.view != nil {
 		w.addChangeOfUser()
 	}
+	if s.dependsOnState() {
+		ops := decodeOperations(t, x.view)
+		w.addRightsChanges(ops)
+		if s.isAboutValue() {
+			w.addCompetingWrites(ops, r.Differ)
+		}
+	}
+	w.addMissedWrite()
 	if w.view != nil && s.isStale() {
 		w.addMissedOperation()
 	} else if (s.isMissing() && w.wrong < 0 || s.isLate()) && w.explainCatchUp() {
@@ -92,15 +108,46 @@ func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 	w.complete(r)
 }
 
-// complete adds crashes, faults and Byzantine hosts, and stores the story in the report.
+// isAboutValue reports whether a host has or shows a wrong value.
+func (s *subject) isAboutValue() bool {
+	return isScripted(s.checker) || slices.Contains([]string{"convergence", "intent", "history", "linearizability"}, s.checker)
+}
+
+// dependsOnState reports whether other operations decide what the host should have shown, admitted or answered.
+func (s *subject) dependsOnState() bool {
+	return s.isAboutValue() || slices.Contains([]string{"policy", "agreement", "confidentiality", "agents"}, s.checker)
+}
+
+// complete adds the attempts before an omission, a shrunk plan's requests, crashes, faults and Byzantine hosts, and
+// stores the story in the report.
 func (w *storyBuilder) complete(r *Report) {
+	if w.s.liveness && w.s.watch != 0 {
+		w.addAttempts()
+		w.addFullQueues()
+	}
+	if w.x.shrunkFor != "" {
+		w.addPlanRequests()
+	}
 	w.addCrashes()
+	r.conclusions = w.conclusions
+	r.legend = w.x.hosts.legend(netsim.Hosts(w.hosts...))
+	r.shrinkable = w.x.shrunkFor == "" && len(w.x.plan.Scenario.Work) > 0 && !r.comparesBuilds
 	r.Story = w.finish(r)
 	r.faults, r.byzantine = w.faults(r), w.byzantineHosts(r.Story)
 	r.Past, r.missing = w.t.causalPast(w.wrong), w.missing
 }
 
 func (w *storyBuilder) add(l Line) { w.lines = append(w.lines, l) }
+
+// addCause adds a line that neither is dropped from a long story nor displaces another.
+func (w *storyBuilder) addCause(l Line) {
+	w.add(l)
+	w.causes++
+}
+
+func (w *storyBuilder) conclude(topic, format string, args ...any) {
+	w.conclusions = append(w.conclusions, conclusion{topic, fmt.Sprintf(format, args...)})
+}
 
 func (w *storyBuilder) involve(h sim.HostID) {
 	if h != 0 && !slices.Contains(w.hosts, h) {
@@ -123,12 +170,9 @@ func (w *storyBuilder) opName(i int) string {
 
 // addRequest adds the client's request and the replies to it.
 func (w *storyBuilder) addRequest() {
+	w.addClientRequest(w.s.requestHost, w.s.request)
 	for i := range w.t.marks {
-		switch m := &w.t.marks[i]; m.what {
-		case markRequest:
-			w.involve(m.host)
-			w.add(Line{At: m.at, Host: m.host, Text: fmt.Sprintf("receives client request %d (%s)", w.s.request&0xffffffff, m.text), step: m.step})
-		case markReply:
+		if m := &w.t.marks[i]; m.what == markReply {
 			if w.view != nil && m != w.view && m.text == w.view.text {
 				continue
 			}
@@ -239,13 +283,16 @@ func (w *storyBuilder) markWrongStep() {
 func (w *storyBuilder) finish(r *Report) []Line {
 	last := w.s.at
 	slices.SortStableFunc(w.lines, func(a, b Line) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.order, b.order)) })
-	w.lines = slices.CompactFunc(w.lines, func(a, b Line) bool { return a.At == b.At && a.Host == b.Host && a.Text == b.Text })
+	w.sortSimultaneousRequests()
+	w.lines = slices.CompactFunc(w.lines, func(a, b Line) bool {
+		return a.At == b.At && a.Host == b.Host && a.Text == b.Text && a.request == b.request
+	})
 	if w.wrong >= 0 && !w.s.isMissing() && !w.missing { // drop the consequences of the wrong step
 		after := w.stepAt()
 		w.lines = slices.DeleteFunc(w.lines, func(l Line) bool { return l.rank > 0 && (l.At > after || l.At == after && l.step > w.wrong) })
 	}
-	for rank := 2; rank > 0 && len(w.lines) > maxLines; rank-- {
-		for i := len(w.lines) - 1; i >= 0 && len(w.lines) > maxLines; i-- {
+	for rank := 2; rank > 0 && len(w.lines) > maxLines+w.causes; rank-- {
+		for i := len(w.lines) - 1; i >= 0 && len(w.lines) > maxLines+w.causes; i-- {
 			if w.lines[i].rank == rank {
 				w.lines = slices.Delete(w.lines, i, i+1)
 			}
@@ -255,7 +302,7 @@ func (w *storyBuilder) finish(r *Report) []Line {
 		last = max(last, w.lines[i].At)
 	}
 	host := w.failingHost()
-	if w.s.slowWrite != nil {
+	if w.s.slowWrite != nil && w.s.symptom == results.Shortfall {
 		host = 0 // a shortfall belongs to the whole run
 	} else if len(w.s.hosts) > 0 {
 		host = w.s.hosts[0]

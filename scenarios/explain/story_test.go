@@ -233,8 +233,8 @@ func TestCheckerWithoutProperties(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"fails   mine: bad", "host 3    goes wrong while handling a packet from host 4", "host 3    fails the mine check"} {
-		if !strings.Contains(r.Text(), want) {
+	for _, want := range []string{"fails   mine: bad", `host 3 \(\w+\) +fails the mine check`, `host 3 \(\w+\) +goes wrong while handling a packet from host 4`} {
+		if !regexp.MustCompile(want).MatchString(r.Text()) {
 			t.Errorf("no %q in\n%s", want, r.Text())
 		}
 	}
@@ -245,7 +245,7 @@ func TestSteepestRise(t *testing.T) {
 		failed []int
 		want   int
 		says   string
-	}{{[]int{0, 1, 4, 5}, 2, "between 1.000000s and 2.000000s, where the share of failing reruns rises from 20 % to 80 %"}, {[]int{5, 5, 5, 5}, 0, "every rerun fails"}, {[]int{2, 1, 1, 0}, 0, "no point in time decides"}} {
+	}{{[]int{0, 1, 4, 5}, 2, "between 1.000000s and 2.000000s, where the share of failing reruns rises from 20 % to 80 %"}, {[]int{5, 5, 5, 5}, 0, "no point in time decides"}, {[]int{2, 1, 1, 0}, 0, "no point in time decides"}} {
 		l := &Likelihood{At: []time.Duration{0, time.Second, 2 * time.Second, 3 * time.Second}, Failed: c.failed, Tries: 5, Violated: 3 * time.Second}
 		if l.Rise = steepest(c.failed); l.Rise != c.want || !strings.Contains(l.String(), c.says) {
 			t.Errorf("%v: %d, %s", c.failed, l.Rise, l)

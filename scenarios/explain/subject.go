@@ -28,12 +28,13 @@ type subject struct {
 	symptom          results.Symptom
 	deadline, within time.Duration // see results.Violation
 	faultFree        bool
+	liveness         bool // the property promises that something happens
 	ops              []subjectOp
 	requestHost      sim.HostID // the host to which the request was made
 	request          uint64
 	watch            sim.HostID // the host whose connections and anti-entropy packets are marked
 	steps            []string   // the names of the scripted steps that it is about
-	slowWrite        *slowWrite // the example request, if too small a share became durable
+	slowWrite        *slowWrite // the request that did not become durable in time, or an example of those
 }
 
 // subjectOp is an operation that the story follows.
@@ -110,6 +111,8 @@ func subjectOf(v *results.Verdict) *subject {
 		symptom: x.Symptom, deadline: time.Duration(x.Deadline), within: time.Duration(x.Within), faultFree: x.FaultFree,
 		steps: x.Steps,
 	}
+	property, _ := v.Property(x.Property)
+	s.liveness = property.Class == results.Liveness && !isScripted(v.Checker)
 	key := v.Event
 	if i := strings.LastIndexByte(key, '.'); i > strings.LastIndexByte(key, '/') {
 		key = key[:i] // drop the index of the effect
@@ -184,12 +187,7 @@ func (s *subject) follow(id op.ID, role string, t *trace, view sim.View) {
 	if len(s.ops) == maxOps || s.index(id) >= 0 {
 		return
 	}
-	o := subjectOp{id: id, bytes: t.authored[id].bytes, role: role}
-	for h := sim.HostID(1); o.bytes == nil && view != nil && int(h) <= view.Hosts(); h++ { // the author is Byzantine: get the bytes from a host that has them
-		if b := view.Inspect(h, "op "+id.String()); len(b) > 1 {
-			o.bytes = bytes.Clone(b[1:])
-		}
-	}
+	o := subjectOp{id: id, bytes: t.bytesOf(id, view), role: role}
 	if opened, err := op.NewStore(1 << 20).Open(o.bytes); err == nil {
 		o.kind, o.space = opened.Kind, opened.Space
 	}

@@ -12,6 +12,9 @@ func (r *Report) Text() string {
 	var b strings.Builder
 	v := &r.Verdict
 	b.WriteString(results.Row(r.word("changed ", "fails   "), results.Attribute(v.Checker, v.Why)))
+	if r.legend != "" {
+		b.WriteString(results.Row("hosts   ", r.legend))
+	}
 	for _, w := range r.faults {
 		b.WriteString(results.Row("fault   ", fmt.Sprintf("%s from %s to %s: %s", w.kind, clock(w.begin), clock(w.end), w.text)))
 	}
@@ -20,6 +23,15 @@ func (r *Report) Text() string {
 	}
 	for i := range r.Story {
 		b.WriteString(r.storyRow(i+1, &r.Story[i]))
+	}
+	for i, c := range r.conclusions {
+		if i > 0 && c.topic == r.conclusions[i-1].topic {
+			c.topic = ""
+		}
+		b.WriteString(results.Row(fmt.Sprintf("%-8s", c.topic), c.text))
+	}
+	if r.shrinkable {
+		b.WriteString(results.Row("hint    ", "shrink the run and explain the result, to see every request and fault that it needs"))
 	}
 	past := r.Before() + fmt.Sprintf(" (trace size: %s)", results.Bytes(uint64(r.Memory)))
 	b.WriteString(results.Row("trace   ", past))
@@ -30,6 +42,11 @@ func (r *Report) Text() string {
 		}
 	}
 	if r.Luck != nil {
+		head := "stable  "
+		if r.stability.Fragile() {
+			head = "fragile "
+		}
+		b.WriteString(results.Row(head, r.stability.String()))
 		b.WriteString(results.Row("luck    ", r.Luck.String()))
 	}
 	if r.Without != nil {
@@ -56,7 +73,12 @@ func (r *Report) storyRow(n int, l *Line) string {
 	for _, mark := range marks {
 		text += " " + strings.ReplaceAll(mark, " ", glue)
 	}
-	return strings.ReplaceAll(results.Row(fmt.Sprintf("%2d %11s  %-9s ", n, clock(l.At), hostName(l.Host)), text), glue, " ")
+	width := 0
+	for _, other := range r.Story {
+		width = max(width, results.Width(r.hosts.name(other.Host)))
+	}
+	head := fmt.Sprintf("%2d %11s  %-*s  ", n, clock(l.At), width, r.hosts.name(l.Host))
+	return strings.ReplaceAll(results.Row(head, text), glue, " ")
 }
 
 // endText is the last line of a story.

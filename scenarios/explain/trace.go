@@ -8,6 +8,7 @@ import (
 	"unsafe"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -32,6 +33,11 @@ type trace struct {
 	marks            []mark
 	byzantineActions map[int32][]byzantineAction // by the step that took them
 	byzantineInputs  map[int32]string            // kind of Byzantine action, by the step that received its packet
+
+	state      hostSamples
+	attempts   []attempt
+	rounds     writeRounds
+	clientLogs func() []*clientlog.Log
 }
 
 // clientRequest is a client's request and the times of the replies to it.
@@ -43,6 +49,7 @@ type clientRequest struct {
 	op       op.ID // that the first reply names
 	accepted time.Duration
 	durable  time.Duration // 0 if it was never reported durable
+	denial   step.DenialCode
 }
 
 // stepRecord is one input that a host handled.
@@ -114,7 +121,6 @@ type mark struct {
 
 // The kinds of marks. A mark for a note has the note's kind instead.
 const (
-	markRequest  = "asked"
 	markReply    = "replied"
 	markSent     = "sent"
 	markReceived = "got"
@@ -133,13 +139,16 @@ func newTrace(s *subject) *trace {
 		byzantineActions: map[int32][]byzantineAction{}, byzantineInputs: map[int32]string{}}
 }
 
-func (t *trace) Name() string                   { return "explain" }
-func (t *trace) Sample(time.Duration, sim.View) {}
-func (t *trace) Verdict(sim.End) sim.Verdict    { return sim.Verdict{Checked: len(t.steps)} }
+func (t *trace) Name() string                { return "explain" }
+func (t *trace) Verdict(sim.End) sim.Verdict { return sim.Verdict{Checked: len(t.steps)} }
 func (t *trace) Wants() sim.Kinds {
 	const inputs = sim.OnBoot | sim.OnConnUp | sim.OnConnDown | sim.OnPacket | sim.OnDrained | sim.OnTimer | sim.OnRequest | sim.OnCommitted | sim.OnLoaded | sim.OnJobDone |
 		sim.OnDescribed
-	return inputs | sim.OnDial | sim.OnSend | sim.OnCommit | sim.OnReply | sim.OnNote | sim.OnCrash | sim.OnPanic
+	kinds := inputs | sim.OnDial | sim.OnSend | sim.OnCommit | sim.OnReply | sim.OnNote | sim.OnCrash | sim.OnPanic
+	if t.subject.slowWrite != nil { // its story lists the author's connections
+		kinds |= sim.OnClose
+	}
+	return kinds
 }
 
 // size returns the memory of the trace in bytes.
@@ -167,7 +176,9 @@ func (t *trace) Observe(e *sim.Event) {
 	}
 	if e.Effect == nil {
 		t.onInput(e, h)
-		return
+	}
+	if t.subject.liveness && e.Host == t.subject.watch {
+		t.onWatchedEvent(e, h)
 	}
 	switch x := e.Effect.(type) {
 	case *step.Dial:
@@ -221,9 +232,6 @@ func (t *trace) onInput(e *sim.Event, h *hostState) {
 		r.from = t.onPacket(e.Key, e.Host, i, x.Bytes)
 	case *step.Request:
 		t.requests = append(t.requests, clientRequest{host: e.Host, id: x.ID, body: x.Body, step: i})
-		if t.subject.request == x.ID && t.subject.requestHost == e.Host {
-			t.addMark(mark{what: markRequest, at: e.Key.At, step: i, host: e.Host, op: -1, text: requestName(x.Body)})
-		}
 	}
 	h.last = i
 	t.steps = append(t.steps, r)

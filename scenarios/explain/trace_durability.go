@@ -13,7 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// onReply records when a client's request was accepted and when it became durable.
+// onReply records when a client's request was accepted and when it became durable, or why it was denied.
 func (t *trace) onReply(host sim.HostID, at time.Duration, r *step.Reply) {
 	for i := len(t.requests) - 1; i >= 0; i-- {
 		a := &t.requests[i]
@@ -28,6 +28,10 @@ func (t *trace) onReply(host sim.HostID, at time.Duration, r *step.Reply) {
 			if cbor.Unmarshal(r.Body, &body) == nil && len(body.Op) == len(a.op) { // a request that writes nothing has no story
 				a.accepted, a.op = max(at, 1), op.ID(body.Op)
 			}
+		case r.Status == step.Denied:
+			var denial step.Denial
+			_ = cbor.Unmarshal(r.Body, &denial) // a malformed denial has no code
+			a.denial = denial.Code
 		case r.Status == step.Durable && a.durable == 0:
 			a.durable = max(at, 1)
 		}
@@ -84,7 +88,7 @@ func (t *trace) onCommitted(h *hostState, e *sim.Event, x *step.Committed, at in
 // markLink marks that a connection of the watched host opened or closed.
 func (t *trace) markLink(what string, e *sim.Event, h *hostState, c step.Conn, i int32) {
 	if int(c) < len(h.peers) && e.Host == t.subject.watch {
-		t.addMark(mark{what: what, at: e.Key.At, step: i, host: e.Host, peer: h.peers[c], op: -1})
+		t.addMark(mark{what: what, at: e.Key.At, step: i, host: e.Host, peer: h.peers[c], op: -1, n: int64(c)})
 	}
 }
 

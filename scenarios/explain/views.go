@@ -64,28 +64,6 @@ func (w *storyBuilder) addMissedOperation() {
 	w.add(Line{At: w.stepAt(), Host: host, Text: text, Wrong: true, Lacks: true, step: w.wrong, order: 4})
 }
 
-// addClientRequest adds a request with its fields, unless it is unknown.
-func (w *storyBuilder) addClientRequest(host sim.HostID, id uint64) {
-	i := slices.IndexFunc(w.t.requests, func(r clientRequest) bool { return r.host == host && r.id == id })
-	if i < 0 {
-		return
-	}
-	r := &w.t.requests[i]
-	w.add(Line{At: time.Duration(w.t.steps[r.step].at), Host: host, Text: "receives the client request " + w.describeRequest(r.body), step: r.step, context: true})
-}
-
-func (w *storyBuilder) describeRequest(body []byte) string {
-	stage, err := w.x.plan.Stage()
-	if err != nil {
-		return requestName(body)
-	}
-	users := map[[32]byte]string{}
-	for i, h := range stage.Hosts {
-		users[h.Identity] = fmt.Sprintf("the user of host %d", i+1)
-	}
-	return script.DescribeRequest(body, users)
-}
-
 // addChangeOfUser adds the last sign-in before a wrong view that changed the host's user, if there is one in that boot.
 func (w *storyBuilder) addChangeOfUser() {
 	var signedIn, change *clientRequest
@@ -107,6 +85,6 @@ func (w *storyBuilder) addChangeOfUser() {
 	}
 	if change != nil {
 		text := "changes its user: " + w.describeRequest(change.body)
-		w.add(Line{At: time.Duration(w.t.steps[change.step].at), Host: change.host, Text: text, step: change.step, context: true})
+		w.add(Line{At: time.Duration(w.t.steps[change.step].at), Host: change.host, Text: text, step: change.step, request: change, context: true})
 	}
 }

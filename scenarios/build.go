@@ -212,6 +212,9 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 	if set.Observe != nil {
 		b.config.Checkers = append(b.config.Checkers, set.Observe)
 	}
+	if reader, reads := set.Observe.(clientlog.Reader); reads {
+		reader.UseClientLogs(func() []*clientlog.Log { return b.clientLogs })
+	}
 	return b, nil
 }
 

@@ -153,7 +153,7 @@ func (r *runner) investigateChange(t *Trial, parted *results.Record, kind search
 	if err := r.save(f, plan, t.plan, t.Record, share); err != nil {
 		return err
 	}
-	f.Replay = fmt.Sprintf("lgos-sim explain %s --compare %s", shell.Path(filepath.Join(f.Dir, results.PlanName)), shell.Word(r.before.Name))
+	f.Replay = fmt.Sprintf("lgos-sim explain %s --compare %s", shell.Path(filepath.Join(f.Dir, results.PlanName)), shell.Word(r.before.Name)) + execFlag()
 	if r.Tell != nil {
 		r.Tell(f)
 	}

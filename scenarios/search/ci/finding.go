@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
-	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/explain"
@@ -236,7 +235,7 @@ func (r *runner) shrink(f *Find, whole *scenarios.PlanFile, o search.Shrinking, 
 // save writes the finding's folder: the plan and its record, the explanation, and the unshrunk plan.
 func (r *runner) save(f *Find, plan *scenarios.PlanFile, whole []byte, rec *results.Record, share time.Duration) error {
 	f.Dir = filepath.Join(r.Out, findsName, f.Name)
-	f.Replay = "lgos-sim replay " + shell.Path(filepath.Join(f.Dir, results.PlanName))
+	f.Replay = replayCommand(filepath.Join(f.Dir, results.PlanName))
 	left := whole
 	if f.Shrunk != nil {
 		var err error

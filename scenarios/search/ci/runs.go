@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/external"
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -70,7 +71,7 @@ func (r *runner) plans() error {
 		if files[i], err = scenarios.ReadPlan(p.File, p.Text); err != nil {
 			return err
 		}
-		runs[i] = Trial{Name: filepath.Base(p.File), Scenario: planName(p.File), Seed: files[i].Settings.Seed, File: p.File, Line: "lgos-sim replay " + shell.Path(p.File), plan: p.Text}
+		runs[i] = Trial{Name: filepath.Base(p.File), Scenario: planName(p.File), Seed: files[i].Settings.Seed, File: p.File, Line: replayCommand(p.File), plan: p.Text}
 	}
 	err := r.runAll(runs, inOrder(len(runs)), func(i int) error { return r.runOne(&runs[i], files[i].Run) })
 	r.report.Plans = runs
@@ -278,4 +279,14 @@ func (r *runner) splitKnown(rec *results.Record, scenario string, seed uint64) (
 	}
 	r.countForKnown(all, rec, scenario, seed)
 	return kinds, known
+}
+
+func replayCommand(plan string) string { return "lgos-sim replay " + shell.Path(plan) + execFlag() }
+
+// execFlag returns the end of a printed command that passes on the permission to start external nodes, if there is one.
+func execFlag() string {
+	if external.Allowed() {
+		return " --allow-exec"
+	}
+	return ""
 }

@@ -14,6 +14,11 @@ func keepsHistory(s sim.Script) bool { return s.Kind == "history" }
 
 // quiescence returns the least length of a plan's quiescent period: the liveness deadline, and the time for final reads.
 func (b *builder) quiescence(p *sim.Plan) time.Duration {
+	return max(b.scenario.Tail, b.settlingTime(p))
+}
+
+// settlingTime returns the part of the quiescent period that the liveness checks need.
+func (b *builder) settlingTime(p *sim.Plan) time.Duration {
 	length := max(minLiveness, b.truth.Liveness())
 	if slices.ContainsFunc(p.Scripts, keepsHistory) {
 		length += workload.FinalReads
@@ -34,7 +39,7 @@ func (b *builder) addHistoryTruth(p *sim.Plan) {
 // deadline is forgiven, since tools add jitter to a plan without moving its end.
 func (b *builder) keepHistory(client sim.Person) {
 	plan, finalAt := &b.config.Plan, time.Duration(0)
-	if b.truth.ClientLogs != nil && plan.End >= plan.Calm+b.quiescence(plan)/10*9 {
+	if b.truth.ClientLogs != nil && plan.End >= plan.Calm+b.settlingTime(plan)/10*9 {
 		finalAt = plan.End - workload.FinalReads
 	}
 	log := workload.KeepHistory(client, finalAt)

@@ -53,15 +53,14 @@ func (b *builder) plan(seed sim.Seed, net *netsim.Network) (sim.Plan, error) {
 	if err != nil {
 		return p, err
 	}
-	b.truth.Faults, b.truth.Calm = p.Faults, p.Calm
-	p.End = p.Calm + b.quiescence(&p)
-	if err := spec.CheckSamples(s, p.End); err != nil {
+	err = b.insertGaps(&p)
+	if err != nil {
 		return p, err
 	}
-	for at := s.Sample; at < p.End; at += s.Sample {
-		p.Samples = append(p.Samples, at)
-	}
-	return p, nil
+	b.truth.Faults, b.truth.Calm = p.Faults, p.Calm
+	p.End = p.Calm + b.quiescence(&p)
+	err = b.planSamples(&p)
+	return p, err
 }
 
 // drawnScripts holds the generated client scripts.

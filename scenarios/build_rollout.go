@@ -64,7 +64,7 @@ func (b *builder) openRollout(seed sim.Seed) error {
 	for _, p := range d.builds {
 		artefacts = append(artefacts, p.Artefact)
 	}
-	d.publisher = publisher.New(d.Rollout, artefacts, seed, wall0)
+	d.publisher = publisher.New(spec.RolloutAfterGaps(s, d.Rollout), artefacts, seed, wall0)
 	d.root, b.distribution = d.publisher.Root(), d
 	return nil
 }

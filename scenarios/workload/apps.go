@@ -27,6 +27,8 @@ type Apps struct {
 	Canaries   bool     `yaml:"canaries,omitempty"` // texts have markers that must not appear in plaintext outside a sealed space's members
 	Claim      bool     `yaml:"claim,omitempty"`    // the run is invalid unless users meet the cases that each application's oracle needs
 	Optional   bool     `yaml:"optional,omitempty"` // leave the workload out if no host runs node release 4
+
+	Deletes float64 `yaml:"deletes,omitempty"` // fraction of moves after which the user deletes an element that it has added to or changed
 }
 
 func (*Apps) Kind() string { return "apps" }
@@ -38,6 +40,9 @@ func (a *Apps) optional() bool { return a.Optional }
 func (*Apps) needs() (string, uint8) { return "the applications", wire.V4 }
 
 func (a *Apps) Deeds() (int, error) {
+	if !(a.Deletes >= 0 && a.Deletes <= 1) {
+		return 0, fmt.Errorf("deletes: %v is not a fraction in 0..1", a.Deletes)
+	}
 	_, err := routinesOf(a.Apps)
 	return a.Operations, cmp.Or(err, checkRange("operations", a.Operations, MaxDeeds), checkRange("users", a.Users, maxClients))
 }
@@ -132,6 +137,9 @@ func (a *Apps) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 			sim.Arg{Name: "byzantine", Value: strconv.FormatBool(s.Liar != "")},
 			sim.Arg{Name: "canaries", Value: map[bool]string{true: "yes", false: "no"}[a.Canaries]},
 			sim.Arg{Name: "times", Value: writeTimes(times[i])}))
+		if a.Deletes > 0 {
+			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "deletes", Value: fmt.Sprint(a.Deletes)})
+		}
 	}
 	return scripts, nil
 }
@@ -143,6 +151,8 @@ type appsClient struct {
 	user
 	about    appuser.User
 	routines []appuser.Routine
+	deletes  float64 // see Apps.Deletes
+	deleter  appuser.Deleter
 
 	boot    uint32 // to which the session and the moves belong
 	session *appuser.Session
@@ -153,7 +163,8 @@ type appsClient struct {
 func newAppsClient(a args) (sim.Person, error) {
 	u, err := newUser(a)
 	routines, unknown := routinesOf(strings.Fields(a.text("apps")))
-	c := &appsClient{user: u, routines: routines, about: appuser.User{
+	deletes, badShare := a.share("deletes")
+	c := &appsClient{user: u, routines: routines, deletes: deletes, about: appuser.User{
 		Me: identityOf(u.identity), Space: u.space[:], Role: a.text("role"),
 		First: a.text("first") == "true", Agents: a.text("agents") == "true", Byzantine: a.text("byzantine") == "true",
 	}}
@@ -164,7 +175,7 @@ func newAppsClient(a args) (sim.Person, error) {
 		}
 		c.about.Others = append(c.about.Others, key)
 	}
-	return c, cmp.Or(err, unknown)
+	return c, cmp.Or(err, unknown, badShare)
 }
 
 func (c *appsClient) Wake(now step.Now, h *sim.Hands) {
@@ -180,10 +191,16 @@ func (c *appsClient) Wake(now step.Now, h *sim.Hands) {
 	c.session.ClockOffset = now.Wall - h.Time()
 	for range due {
 		c.session.Move(h, c.moves[h.Rand().IntN(len(c.moves))])
+		if c.deletes > 0 && h.Rand().Float64() < c.deletes {
+			c.session.Move(h, c.deleter.Move)
+		}
 	}
 }
 
 func (c *appsClient) send(do string, fields appuser.Fields) (id uint64, issued bool) {
+	if c.deletes > 0 {
+		c.deleter.Observe(do, fields)
+	}
 	id, issued = c.ask(c.hands, do, fields)
 	delete(c.asked, id) // the session tracks it
 	return id, issued

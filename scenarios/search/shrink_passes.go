@@ -22,6 +22,10 @@ func (s *shrinker) passes() {
 		before = keyOf(s.cur)
 		for s.adoptAny("removing a kind of fault or script", withoutKinds(s.cur)) {
 		}
+		for s.adoptAny("shortening the tail", shorterTails(s.cur)) {
+		}
+		for !s.scripted() && s.adoptAny("shortening idle time", shorterIdleTimes(s.cur)) {
+		}
 		s.adoptAny("keeping only a few hosts", s.smallSubsets())
 		s.removeHosts()
 		s.minimize("removing scripts and faults", len(s.cur.Plan.Scripts)+len(s.cur.Plan.Faults), keepEntries)

@@ -137,6 +137,10 @@ func (w *Swarm) make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, v 
 		set.Set = spec.ForVariation(&s, set.Set)
 	}
 	w.Against.Apply(&s, &set)
+	asGenerated := len(r) == 1 && set.Nodes == s.Nodes && set.Against == ""
+	if v.generated && !asGenerated {
+		generate.ShortenGaps(&s)
+	}
 	return s, set, v, nil
 }
 

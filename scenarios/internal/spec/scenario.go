@@ -35,6 +35,9 @@ type Scenario struct {
 	Waive    []Waiver      `yaml:"waive,omitempty"`   // checkers that may have nothing to check, and conformance properties that may be violated
 	Expect   []string      `yaml:"expect,omitempty"`  // entries of the form "fail CHECKER": the run passes only if those checkers fail and the others pass
 
+	Gaps []Gap         `yaml:"gaps,omitempty"` // idle time that is inserted into the run, in addition to the duration
+	Tail time.Duration `yaml:"tail,omitempty"` // least length of the quiescent period, so that long timers expire; 0 means what the liveness checks need
+
 	// DurableWhy says why Durable is below 1. The durability checker's verdict shows it.
 	DurableWhy string `yaml:"durable_why,omitempty"`
 

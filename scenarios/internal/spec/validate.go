@@ -145,6 +145,7 @@ func CheckBounds(s *Scenario) error {
 		s.checkPublished(),
 		s.checkCharters(),
 		s.checkRollout(),
+		s.checkIdleTime(),
 		s.checkExternal(),
 		s.checkPromises(),
 		s.checkAttackTargets(),

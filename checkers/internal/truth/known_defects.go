@@ -57,11 +57,12 @@ type KnownGap struct {
 	Instead    string   // what the build is held to
 	FixedIn    string   // the first release without it or, if there is none yet, "after " and the newest
 
-	Schema uint8 // if it is not 0, this build has it too as the node release with that schema, since the two must agree
+	Schema     uint8 // if it is not 0, this build has it too as the node release with that schema, since the two must agree
+	DiskFormat uint8 // if it is not 0, this build has it too as the node releases with that disk format
 }
 
 // ReleaseGaps returns everything in which the checkers treat a released build differently. A row applies only to that
-// compiled build: never to another revision, nor to this build's node acting as an old release. It takes effect only
+// compiled build: never to another revision, nor to this build's node acting as an old release unless it says so. It takes effect only
 // where a checker asks for it, about the host and the boot whose own doing a violation is.
 func ReleaseGaps() []KnownGap {
 	return []KnownGap{
@@ -101,10 +102,10 @@ func ReleaseGaps() []KnownGap {
 			Instead:    "It catches up from every peer that it has met since it booted.",
 		},
 		{
-			Gap: NoStorageBudget, Build: released.V01, FixedIn: released.V02,
+			Gap: NoStorageBudget, Build: released.V01, FixedIn: released.V02, DiskFormat: 1,
 			What:       "keeps no reserve for its user's writes, and cannot evict where deleted space comes back late",
 			Properties: []string{"durability/room-for-own-writes", "durability/reserve-for-own-writes"},
-			Instead:    "It makes room on a disk that frees space at once, and never loses what it has confirmed.",
+			Instead:    "It makes room on a disk that frees space at once, and never loses what it has confirmed. Node releases 1 to 3 have the defect too.",
 		},
 		{
 			Gap: SignInPanics, Build: released.V01, FixedIn: released.V02,
@@ -226,12 +227,15 @@ const v02Schema = 4
 // GapOf returns the row of ReleaseGaps that gives a release a gap, or nil if it does not have it. The row names the
 // build as r does.
 func GapOf(r Release, g Gap) *KnownGap {
-	if !r.Compiled && r.Schema != v02Schema { // no other numbered release has any
+	if !r.Compiled && r.Schema != v02Schema && g != NoStorageBudget { // no other numbered release has any
 		return nil
 	}
 	rows := ReleaseGaps()
 	i := slices.IndexFunc(rows, func(k KnownGap) bool {
-		return k.Gap == g && (r.Compiled && k.Build == ReleaseName(r.Name) || !r.Compiled && k.Schema == r.Schema)
+		if r.Compiled {
+			return k.Gap == g && k.Build == ReleaseName(r.Name)
+		}
+		return k.Gap == g && (k.Schema != 0 && k.Schema == r.Schema || k.DiskFormat == r.DiskFormat())
 	})
 	if i < 0 {
 		return nil

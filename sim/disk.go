@@ -13,6 +13,7 @@ import (
 type disk struct {
 	store  store
 	broken bool // all commits fail until the next boot
+	stall  stall
 
 	quotaRule
 	limits       []quotaLimit
@@ -26,6 +27,7 @@ type disk struct {
 
 type transaction struct {
 	step.Commit
+	doneAt  time.Duration
 	aborted bool
 }
 
@@ -45,7 +47,6 @@ type undo struct {
 func (d *disk) issue(now time.Duration, c *step.Commit, p *DiskProfile) time.Duration {
 	t := transaction{Commit: *c}
 	t.Put, t.Delete = slices.Clone(c.Put), slices.Clone(c.Delete)
-	d.pending = append(d.pending, t)
 	took := p.Relaxed
 	if c.Strict {
 		took = p.Strict
@@ -54,6 +55,8 @@ func (d *disk) issue(now time.Duration, c *step.Commit, p *DiskProfile) time.Dur
 		took += time.Duration(len(c.Put[i].Key)+len(c.Put[i].Value)) * p.PerByte
 	}
 	d.idleAt = max(d.idleAt, now) + took
+	t.doneAt = d.idleAt
+	d.pending = append(d.pending, t)
 	return d.idleAt
 }
 
@@ -142,7 +145,7 @@ func (d *disk) crash(now time.Duration, mode CrashMode, flush time.Duration) (re
 	}
 	d.pending = nil
 	if mode == PowerLoss {
-		d.flushUpTo(now - flush)
+		d.flushUpTo(d.lastWorked(now) - flush)
 		d.undoGarbage()
 		for _, u := range slices.Backward(d.undo) {
 			var lost []byte
@@ -168,5 +171,5 @@ func (d *disk) wipe() (records, bytes int64) {
 
 // boot resets the disk's volatile state for a new boot.
 func (d *disk) boot() {
-	d.broken, d.idleAt, d.pending = false, 0, nil
+	d.broken, d.idleAt, d.pending = false, d.stall.end, nil
 }

@@ -41,7 +41,7 @@ const (
 	evDrained   // arg: the connection
 	evTimer     // arg: index into the host's timers; ref: the generation
 	evRequest   // ref: the attachment
-	evCommitted //
+	evCommitted // ref: the generation of the disk's stall
 	evLoaded    // ref: the attachment
 	evJobDone   // ref: the attachment
 	evDescribed // arg: the session; tag: the type; ref: the attachment
@@ -56,6 +56,7 @@ const (
 	evEnd
 	evPerturb
 	evProbeState
+	evBackup // arg: the fault window
 
 	pastDownlink = 0x80 // flag: the packet has already passed through the downlink
 )
@@ -100,6 +101,9 @@ func (w *World) dispatch(e *entry) {
 		w.discard(e, 0)
 		return
 	}
+	if h.hasSlept && w.postponeForSleep(id, h, e) {
+		return
+	}
 	switch e.kind {
 	case evGone:
 		if c := h.endpoint(step.Conn(e.arg)); c != nil {
@@ -123,6 +127,9 @@ func (w *World) dispatch(e *entry) {
 		}
 	case evCommitted:
 		x := h.ensureExtra()
+		if e.ref != x.disk.stall.gen {
+			return
+		}
 		x.committed = append(x.committed, w.completeCommit(&x.disk))
 		w.offer(id, h, e)
 	default:

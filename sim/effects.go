@@ -88,12 +88,12 @@ func (w *World) applyEffect(id HostID, h *host, f step.Effect) {
 			w.countRearm(id, h, x.ID)
 		}
 		index, gen := h.ensureExtra().arm(x.ID)
-		w.schedule(id, id, h.life, entry{at: saturatingAdd(w.now, x.After), kind: evTimer, arg: index, ref: gen})
+		w.schedule(id, id, h.life, entry{at: saturatingAdd(h.awakeAt(w.now), x.After), kind: evTimer, arg: index, ref: gen})
 	case *step.Commit:
 		d := &h.ensureExtra().disk
 		at := d.issue(w.now, x, &w.cfg.Disk)
 		w.keys.intern(d.pending[len(d.pending)-1].Put)
-		w.schedule(id, id, h.life, entry{at: int64(at), kind: evCommitted})
+		w.scheduleCommitted(id, h, at)
 	case *step.Read:
 		ref := w.attach(attachment{read: clone(x)})
 		w.schedule(id, id, h.life, entry{at: int64(w.now + w.cfg.Disk.Read), kind: evLoaded, ref: ref})

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // CrashMode determines which writes a crash loses.
@@ -41,6 +42,7 @@ type faultWindow struct {
 	seen    int   // how many there were; below Trigger.Nth while armed
 
 	affected []HostID
+	backups  map[HostID][]step.Record // if the fault is a Restorer
 }
 
 // initFaults builds the plan's faults.
@@ -104,6 +106,9 @@ func (w *World) count(cause int, what string, n int64) {
 	}
 	w.locked(func() { counts[what] += n })
 }
+
+// windowEnd returns when the current fault window ends.
+func (w *World) windowEnd() time.Duration { return min(w.windows[w.cause-1].End, w.cfg.Plan.Calm) }
 
 // markAffected records that the current fault window has state to undo on a host when it ends.
 func (w *World) markAffected(h HostID) {
@@ -253,6 +258,8 @@ func (w *World) handleGlobal(e *entry) {
 		}
 	case evFaultEnd:
 		w.endWindow(int(e.arg))
+	case evBackup:
+		w.takeBackups(&w.windows[e.arg])
 	case evRing:
 		arg := w.takeAttachment(e.ref).id
 		if r, ok := w.windows[e.arg].fault.(Ringer); ok && w.windows[e.arg].active {

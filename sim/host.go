@@ -22,6 +22,7 @@ type host struct {
 	recorded  bool // its inputs go to a Tape
 	opening   bool // its process is reading its disk in pages, and gets no other input
 	watched   bool // an armed trigger counts its events
+	hasSlept  bool // extra.sleeps is not empty
 
 	nextConn step.Conn     // number of the next connection
 	opens    uint32        // number of open connections
@@ -61,6 +62,7 @@ type hostExtra struct {
 	stepCut    *stepCut // set while a fault acts in the middle of one of its steps
 	crashCause int      // cause of the latest crash
 	tab        tab
+	sleeps     []sleep // since the boot, in order
 	rearms     rearms
 	offers     []acceptedOffer
 	closedAt   []time.Duration // of the peer connections that have not been collected

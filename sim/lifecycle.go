@@ -90,6 +90,7 @@ func (w *World) crash(id HostID, h *host, mode CrashMode, key Key) {
 		x.deferred = nil
 	}
 	x.tab.held, x.tab.frozenUntil = nil, 0
+	h.hasSlept, x.sleeps = false, nil
 	inbox := x.inbox
 	x.inbox, x.timers, x.jobsDoneAt, x.committed = nil, x.timers[:0], 0, nil
 	for i := range inbox {

@@ -244,7 +244,7 @@ func (w *World) step(id HostID, h *host, in step.Input, key Key, now step.Now, k
 		return
 	}
 	if out.Cost > 0 {
-		h.busyUntil = max(h.busyUntil, w.now+out.Cost) // a triggered fault may have frozen the tab
+		h.busyUntil = max(h.busyUntil, h.awakeAt(w.now)+out.Cost) // a triggered fault may have frozen the tab
 		if len(out.List) > 0 {
 			h.busy = true
 			h.ensureExtra().deferred = &deferredStep{out, key}

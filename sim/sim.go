@@ -192,6 +192,9 @@ type Event struct {
 	// Withheld is the number of records at the end of a Boot's Disk that the process did not get in that input. Observers
 	// always see the whole disk, even if the process reads it in pages.
 	Withheld int
+
+	// Slept is the time since the host's boot that Now.Mono leaves out. See World.Sleep.
+	Slept time.Duration
 }
 
 // View is the state that a checker may read at a sample.

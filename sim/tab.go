@@ -37,7 +37,7 @@ func (w *World) FreezeTab(id HostID) {
 		return
 	}
 	t := &h.ensureExtra().tab
-	if end := min(w.windows[w.cause-1].Window.End, w.cfg.Plan.Calm); end > t.frozenUntil {
+	if end := w.windowEnd(); end > t.frozenUntil {
 		t.frozenUntil, t.freezeCause = end, w.cause
 	}
 	h.busyUntil = max(h.busyUntil, t.frozenUntil)

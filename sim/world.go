@@ -189,6 +189,7 @@ func (w *World) scheduleInitial() {
 	if p := w.cfg.Perturb; p.Luck != 0 { // its key does not use the global counter, so no other key changes
 		w.queue.push(&entry{at: int64(p.From), kind: evPerturb, n: math.MaxUint32})
 	}
+	w.scheduleBackups()
 	w.scheduleProbe(0)
 	for i, s := range w.cfg.Seats {
 		id := HostID(i + 1)
@@ -351,12 +352,13 @@ func (w *World) takeAttachment(ref uint32) attachment {
 
 // nowAt returns the current readings of a host's clocks.
 func (w *World) nowAt(h *host) step.Now {
-	return step.Now{Mono: w.now - h.bootTime, Wall: w.cfg.Wall0 + w.now + h.skew}
+	return step.Now{Mono: w.now - h.bootTime - h.slept(w.now), Wall: w.cfg.Wall0 + w.now + h.skew}
 }
 
 // observe passes w.ev to the checkers that want its kind.
 func (w *World) observe(kind Kinds) {
 	w.ev.Kind = kind
+	w.ev.Slept = w.hosts[w.ev.Host].slept(w.now)
 	if w.log != nil {
 		if w.log.addEvent(&w.ev); w.pipeline != nil && len(w.log.list) == batchEvents {
 			w.log = w.pipeline.submit(w.log)

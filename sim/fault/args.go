@@ -16,7 +16,7 @@ type args struct {
 	next int
 	err  error
 
-	windowEnd time.Duration
+	windowBegin, windowEnd time.Duration
 }
 
 func readArg[T any](a *args, name string, parse func(string) (T, error), print func(T) sim.Arg) (v T) {

@@ -241,7 +241,7 @@ func window(w When, t instance) sim.Window {
 func New(w sim.Window) (sim.Fault, error) {
 	for _, f := range registry() {
 		if f.kind == w.Kind {
-			a := &args{list: w.Args, windowEnd: w.End}
+			a := &args{list: w.Args, windowBegin: w.Begin, windowEnd: w.End}
 			t := f.parse(a)
 			if err := a.end(); err != nil {
 				return nil, fmt.Errorf("fault %s: %w", w.Kind, err)

@@ -89,7 +89,7 @@ func (f *hiddenTabFault) hide(w *sim.World, every time.Duration) {
 
 func (f *hiddenTabFault) End(*sim.World) {} // the simulator brings the tabs back to the foreground
 
-// FrozenTabSpec suspends tabs completely, as a browser does with hidden tabs and a sleeping device with all tabs.
+// FrozenTabSpec suspends tabs completely, as a browser does with hidden tabs. Both clocks go on.
 // Nothing runs, and inputs are queued until the tab resumes. Its connections are lost after 30 seconds.
 type FrozenTabSpec struct {
 	Who     `yaml:",inline"`

@@ -92,6 +92,7 @@ func TestEveryFaultBites(t *testing.T) {
 		kindRebind:    "connections lost",
 		kindNewerDisk: "disks stamped",
 		kindHiddenTab: "timers held up", kindFrozenTab: "inputs held up", kindClosedTab: "tab crashes", kindLateTab: "tab crashes",
+		kindRestoredDisk: "disks restored", kindStalledDisk: "commits held up", kindSleep: "clocks stopped",
 	}
 	plain := run(t, nil)
 	for _, kind := range Kinds() {

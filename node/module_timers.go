@@ -8,13 +8,38 @@ import (
 // moduleTimer is a call that a module has scheduled. All of them share one timer of the node.
 type moduleTimer struct {
 	at   time.Duration
+	wall time.Duration // if not 0, it is also due at this time of the wall clock
 	fire func()
 }
 
 // After implements module.Clock.
 func (h host) After(delay time.Duration, fire func()) {
-	n := h.n
-	t := moduleTimer{n.now.Mono + max(delay, 0), fire}
+	h.n.addModuleTimer(moduleTimer{at: h.n.now.Mono + max(delay, 0), fire: fire})
+}
+
+// AfterWall implements module.Clock.
+func (h host) AfterWall(delay time.Duration, fire func()) {
+	h.n.addModuleTimer(moduleTimer{at: h.n.now.Mono + max(delay, 0), wall: h.n.now.Wall + delay, fire: fire})
+}
+
+// wallTolerance is how far the wall clock may gain on the monotonic one before timers follow it.
+const wallTolerance = 50 * time.Millisecond
+
+// followWallClock brings the calls of AfterWall forward when the machine has slept, or its wall clock has jumped ahead.
+func (n *Node) followWallClock() {
+	for i := range n.moduleTimers {
+		t := n.moduleTimers[i]
+		due := n.now.Mono + max(t.wall-n.now.Wall, 0)
+		if t.wall != 0 && due < t.at-wallTolerance {
+			t.at = due
+			n.moduleTimers = slices.Delete(n.moduleTimers, i, i+1)
+			n.addModuleTimer(t) // at i or before
+			n.refreshAt = 0     // it may have been that timer
+		}
+	}
+}
+
+func (n *Node) addModuleTimer(t moduleTimer) {
 	i := len(n.moduleTimers)
 	for i > 0 && n.moduleTimers[i-1].at > t.at {
 		i--

@@ -38,7 +38,7 @@ func (h host) RefreshWithin(delay time.Duration) {
 		return
 	}
 	n.refreshAt = at
-	h.After(delay, n.changed)
+	h.AfterWall(delay, n.changed)
 }
 
 func (n *Node) refreshViews() {

@@ -60,6 +60,8 @@ type Clock interface {
 	Now() time.Duration
 	// After calls fire in a later step, unless the node restarts first. It cannot be cancelled.
 	After(delay time.Duration, fire func())
+	// AfterWall is After for a delay that may pass on either clock. Only the wall clock goes on while the machine sleeps.
+	AfterWall(delay time.Duration, fire func())
 }
 
 // Replier replies to requests.

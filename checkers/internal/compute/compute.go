@@ -142,6 +142,7 @@ func (c *Checker) Observe(e *sim.Event) {
 					c.consents[k] = forbidden
 				}
 			}
+			c.undoWithdrawal(hostSpace{e.Host, s.ID}, e.Key.At)
 		}
 		delete(c.reportedConsent, e.Host)
 		delete(c.running, e.Host)
@@ -160,6 +161,8 @@ func (c *Checker) note(e *sim.Event, n *step.Note) {
 	switch n.Kind {
 	case step.NoteConsent:
 		c.reportedConsent[e.Host] = n.N == 1
+	case step.NoteApplied:
+		c.relearnWithdrawal(e.Host, c.Ops[n.Op])
 	case step.NoteDisk:
 		if n.Text == step.DiskUnreadable {
 			c.unreadableIn[e.Host] = e.Life
@@ -251,9 +254,41 @@ func (c *Checker) onConsentReply(h sim.HostID, out *step.Reply) {
 // hadTimeToPersist reports whether a host had time to write a consent request to its disk before it went down. It must
 // write a withdrawal even if it denied the request, as the user may merely lack the right to announce it.
 func (c *Checker) hadTimeToPersist(r *model.Request, down time.Duration) bool {
+	return down > c.persistedBy(r)
+}
+
+// persistedBy returns when a consent request must be on the disk of a host that stays up.
+func (c *Checker) persistedBy(r *model.Request) time.Duration {
 	n := &c.Truth.Node
 	write := n.Retry + n.StepCPU + 2*n.DiskStrict
-	return down > c.Truth.Clock(r.Host, truth.Storage).Uninterrupted(r.At, write)
+	return c.Truth.Clock(r.Host, truth.Storage).Uninterrupted(r.At, write)
+}
+
+// undoWithdrawal frees a host from a withdrawal that the backup from which it was restored may lack.
+func (c *Checker) undoWithdrawal(k hostSpace, now time.Duration) {
+	if c.consents[k] != forbidden {
+		return
+	}
+	r := c.lastConsent[k]
+	stored := c.persistedBy(r)
+	if r.FirstStatus == step.Accepted {
+		stored = r.RepliedAt
+	}
+	if c.Truth.RestoreUndid(k.host, r.At, stored, now) {
+		c.consents[k] = allowed
+	}
+}
+
+// relearnWithdrawal binds a restored host again when it applies the operation that announced its user's withdrawal.
+func (c *Checker) relearnWithdrawal(h sim.HostID, o *model.Operation) {
+	if o == nil || o.Host != h {
+		return
+	}
+	k := hostSpace{h, decode.ToKey(o.Header.Space)}
+	r := c.lastConsent[k]
+	if r != nil && !r.On && r.Op == o.ID {
+		c.consents[k] = forbidden
+	}
 }
 
 // checkConsent checks that a host which works on a task has its user's consent.

@@ -5,6 +5,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -46,7 +47,7 @@ func (l *idleTracker) startJob(h sim.HostID, at time.Duration) {
 }
 
 // checkIdleWorkers checks that no selected worker was idle while it knew of a task that it had not started (TASK-1). It
-// ignores workers selected only by an extension, users who ever withdrew consent, and time under a fault.
+// ignores workers selected only by an extension, users who ever withdrew consent, and time under a fault of the worker.
 func (d *taskLiveness) checkIdleWorkers(t *model.Operation) bool {
 	p := d.props.noIdleWorker
 	ta, ok := model.DecodeArgs[model.TaskArgs](d.CBOR, t)
@@ -97,7 +98,7 @@ func (d *taskLiveness) checkIdleWorkers(t *model.Operation) bool {
 			if e-b < idleThreshold {
 				continue
 			}
-			if excused = d.Truth.Disturbed(b, e); !excused {
+			if excused = d.mayIdle(k.host, b, e); !excused {
 				p.Check()
 				return d.fail(p, taskViolation(t, k.host), t,
 					"was not started by selected device %s of host %d, which was idle from %v to %v", decode.ShortID(device), k.host, b, e)
@@ -110,4 +111,11 @@ func (d *taskLiveness) checkIdleWorkers(t *model.Operation) bool {
 		}
 	}
 	return true
+}
+
+// mayIdle reports whether a worker's own faults excuse it from starting a task in [from, to]. After one, it may have to
+// repeat a commit or a download.
+func (d *taskLiveness) mayIdle(h sim.HostID, from, to time.Duration) bool {
+	clock := d.Truth.Clock(h, truth.Storage).Without(d.Truth.Periods(h, "gpu-loss", "poisoned-model", "bad-hosting")...)
+	return clock.Paused(from, to) && to < clock.Uninterrupted(from, idleThreshold+d.Truth.Node.Retry)
 }

@@ -43,15 +43,22 @@ func (t *task) deadline() time.Duration {
 	return t.began + time.Duration(t.spec.Deadline)*time.Millisecond
 }
 
+// latestDeadline is the task's deadline without the time in which its requester slept. That counts only after a restart.
+func (v *privateTasks) latestDeadline(t *task) time.Duration {
+	return v.Truth.ClockWithout(t.host, "sleep").Deadline(t.began, t.deadline()-t.began)
+}
+
 // attended reports whether a task's requester is up, and its user has been signed in there since a given time.
 func (v *privateTasks) attended(t *task, since time.Duration) bool {
 	h := &v.hosts[t.host]
 	return h.up && v.SignedIn[t.host] == t.user && h.signedInAt <= since
 }
 
-// timersUnreliable reports whether a fault may have shifted a task's deadline or delayed its timer.
+// timersUnreliable reports whether a fault may have shifted a task's deadline or delayed its timer, or the
+// commit with which it starts.
 func (v *privateTasks) timersUnreliable(t *task, now time.Duration) bool {
-	return v.Truth.HasClockFaults() || v.Truth.Backgrounded(t.host, t.began, now)
+	startedLate := v.Truth.UnderFault(t.host, t.began-slack, t.began+slack, "stalled-disk")
+	return startedLate || v.Truth.HasClockFaults() || v.Truth.Backgrounded(t.host, t.began, now)
 }
 
 func (v *privateTasks) onTaskRequest(h *taskHost, r *model.Request) {
@@ -148,7 +155,8 @@ func (v *privateTasks) mayBeForgotten(h *taskHost, t *task) bool {
 // checkOutcomeKept checks a task that had ended before its requester restarted, and is open again.
 func (v *privateTasks) checkOutcomeKept(e *sim.Event, t *task) {
 	p := v.p.outcomeShown
-	if v.Truth.DiskDamaged(t.host, t.at, e.Key.At) || v.CommitRefusedAt[t.host].At >= t.endedAt {
+	undone := v.Truth.RestoreUndid(t.host, t.endedAt, v.Truth.CommitClock(t.host).Deadline(t.endedAt, slack), e.Key.At)
+	if undone || v.Truth.DiskDamaged(t.host, t.at, e.Key.At) || v.CommitRefusedAt[t.host].At >= t.endedAt {
 		p.Skip(skipDiskFault)
 	} else if p.Check(); t.promised {
 		p.Fail(t.violation(e.Key.At).Event(e.ID()),
@@ -159,7 +167,7 @@ func (v *privateTasks) checkOutcomeKept(e *sim.Event, t *task) {
 // checkStillWanted checks that a requester gives out no work for a task that has ended or is overdue.
 func (v *privateTasks) checkStillWanted(e *sim.Event, t *task, a *attempt) {
 	p := v.p.noWorkAfterEnd
-	switch overdue := t.spec != nil && a.at > t.deadline()+slack; {
+	switch overdue := t.spec != nil && a.at > v.latestDeadline(t)+slack; {
 	case t.state == taskFailed:
 		p.Check()
 		p.Fail(t.violation(a.at, a.peer).Event(e.ID()), "host %d gave out work for task %s, which had ended with code %s", t.host, t, t.code)
@@ -180,7 +188,7 @@ func (v *privateTasks) checkDeadline(e *sim.Event, h *taskHost, t *task) {
 		p.Skip(skipNoSpec)
 		return
 	}
-	due := v.Truth.Clock(t.host, truth.Timers).Deadline(max(t.deadline(), min(h.signedInAt, now)), slack)
+	due := v.Truth.CommitClock(t.host).Deadline(max(v.latestDeadline(t), min(h.signedInAt, now)), slack)
 	if now > due && v.Truth.HasClockFaults() {
 		p.Skip(skipFault)
 	} else if p.Check(); now > due {
@@ -205,7 +213,7 @@ func (v *privateTasks) checkEnd(t *task, end sim.End) {
 		p.Fail(t.violation(v.bootedAt[t.host]), "host %d did not resume task %s after its restart", t.host, t)
 	case v.Truth.HasClockFaults():
 		p.Skip(skipFault)
-	case v.Truth.Clock(t.host, truth.Timers).Deadline(t.deadline(), slack) > end.At:
+	case v.Truth.Clock(t.host, truth.Timers).Deadline(v.latestDeadline(t), slack) > end.At:
 		p.Skip(skipNotDue)
 		if !v.timersUnreliable(t, end.At) {
 			v.checkNotStalled(&v.hosts[t.host], t, t.violation(t.activeAt), end.At)

@@ -43,7 +43,13 @@ func (d *taskLiveness) checkAllAsked(t *model.Operation, own *model.OpSet, selec
 // requester booted.
 func (d *taskLiveness) hadTimeToAskAll(t *model.Operation, own *model.OpSet, more int) bool {
 	candidates := d.lottery(d.space, d.authz, own.Members, t, math.MaxInt)
-	return max(t.At, d.bootedAt[t.Host])+(timeoutsToAskAll(len(candidates))+time.Duration(more))*d.Truth.Node.Patience <= d.end.At
+	allowed := (timeoutsToAskAll(len(candidates)) + time.Duration(more)) * d.Truth.Node.Patience
+	return d.timeoutClock(t).Deadline(max(t.At, d.bootedAt[t.Host]), allowed) <= d.end.At
+}
+
+// timeoutClock returns the clock of a task's timeouts. They are monotonic, and start when the task or an extension is on disk.
+func (d *taskLiveness) timeoutClock(t *model.Operation) truth.Clock {
+	return d.Truth.ClockWithout(t.Host, "sleep", "stalled-disk")
 }
 
 // neverAsked counts the devices that are not selected, although they have offered without a break since before a task.
@@ -89,7 +95,7 @@ func (d *taskLiveness) checkRetries(t *model.Operation, extensions []*model.Oper
 			p.Skip(skipHostDown)
 		case (x.At-t.At)%timeout <= saving+timeoutSlack:
 			p.Check()
-		case d.Truth.Disturbed(t.At, x.At):
+		case d.Truth.Clock(t.Host, truth.Storage).Paused(t.At, x.At): // that shifts all later timeouts
 			p.Skip(skipFault)
 		default:
 			p.Check()
@@ -142,7 +148,8 @@ func (d *taskLiveness) checkGivingUp(t *model.Operation, own *model.OpSet) bool 
 	if isBlind(t) {
 		tries *= 2 // once for the commitments and once for the reveals
 	}
-	if t.At+timeoutsToAskAll(len(d.lottery(d.space, d.authz, own.Members, t, math.MaxInt)))*n.Patience+tries >= d.end.At {
+	asking := timeoutsToAskAll(len(d.lottery(d.space, d.authz, own.Members, t, math.MaxInt))) * n.Patience
+	if d.timeoutClock(t).Deadline(t.At, asking+tries) >= d.end.At {
 		d.props.failureReported.Skip(skipNotDue)
 		return true
 	}

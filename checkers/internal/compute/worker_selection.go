@@ -65,8 +65,9 @@ func (c *Checker) possibleAuthz(s *model.Space, authz *model.AuthzResult, past, 
 	at *model.Operation) []*model.AuthzResult {
 	all := []*model.AuthzResult{authz, nil, s.AuthorizeSet(past)}
 	known := slices.Clone(past)
+	saved := c.Truth.ClockWithout(at.Host, "stalled-disk").Deadline(at.At, c.Truth.Node.DiskStrict)
 	for _, r := range s.RightsOps {
-		if i := r.Op.Index; before.Has(i) && !past.Has(i) && r.Op.At <= at.At+c.Truth.Node.DiskStrict {
+		if i := r.Op.Index; before.Has(i) && !past.Has(i) && r.Op.At <= saved {
 			known.Add(i)
 			all = append(all, s.AuthorizeSet(known))
 		}

@@ -150,7 +150,7 @@ func (c *Checker) checkDisclosures() {
 			prop.Skip("sealed operation unknown")
 		default:
 			prop.Check()
-			if !c.wasGivenKey(d.reader, o) && !c.wasQuotedTo(d, o) {
+			if !c.wasGivenKey(d.reader, o) && !c.wasQuotedTo(d, o) && !c.mayReadOriginal(d) {
 				prop.Fail(d.leakedBy(d.host, o.At).Event(d.request.Event),
 					"host %d showed %s to %s, which was never given its key", d.host, d.name, decode.ShortID(d.reader))
 			}
@@ -161,6 +161,20 @@ func (c *Checker) checkDisclosures() {
 // wasGivenKey reports whether an identity was given the key of a sealed operation.
 func (c *Checker) wasGivenKey(reader decode.Key, o *model.Operation) bool {
 	return slices.ContainsFunc(o.Sealed.Epoch.Shares, func(share *model.Operation) bool { return c.ShareGivesKey(share, reader) })
+}
+
+// mayReadOriginal reports whether a request only repeated a canary, as the removal of a value does, and the reader was
+// given the key of the write that had it first.
+func (c *Checker) mayReadOriginal(d disclosure) bool {
+	for _, r := range c.Requests {
+		found := false
+		c.scanner.search(r.Body, func(s *secret, _ string) { found = found || s == d.secret })
+		if found {
+			o := c.Ops[r.Op]
+			return o != nil && o.Sealed != nil && c.wasGivenKey(d.reader, o)
+		}
+	}
+	return false
 }
 
 // wasQuotedTo reports whether the agent of a user who may read a canary has repeated it in a write that the reader may read,

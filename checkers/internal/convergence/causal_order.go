@@ -62,7 +62,8 @@ func (c *Checker) checkMonotonicClock(e *sim.Event, o *model.Operation) {
 	case o.Chain != last.Chain && r != nil && r.Version != nil:
 		p.Skip("edit of a named version")
 		c.count.clockExcused++
-	case o.Life != last.Life && (refused || lost || c.LeftOffDisk[e.Host] || c.Truth.DiskDamaged(e.Host, 0, e.Key.At)):
+	case c.Truth.RestoreUndid(e.Host, last.savedAt, last.savedAt, e.Key.At),
+		o.Life != last.Life && (refused || lost || c.LeftOffDisk[e.Host] || c.Truth.DiskDamaged(e.Host, 0, e.Key.At)):
 		p.Skip(skipDiskFault)
 		c.count.clockExcused++
 	default:

@@ -72,7 +72,7 @@ func (c *Checker) checkAcknowledged(s *model.Snapshot, end sim.End) {
 		switch o := c.Ops[r.Op]; {
 		case o != nil && o.Index >= 0 && union[o.Space.Number].Has(o.Index):
 			p.Check()
-		case c.MayHaveLostDisk(r.Host, r.RepliedAt):
+		case c.MayHaveLostWrite(r.Host, r.RepliedAt):
 			p.Skip(skipDiskFault)
 		case o != nil && !end.View.Up(r.Host) && c.OnDisk(end.View.Disk(r.Host), o):
 			p.Check()

@@ -127,7 +127,7 @@ func (d *Checker) checkMissing(s *model.Snapshot, end sim.End) (notDue int) {
 				continue
 			}
 			nowhere := t.op.Index < 0 || !union[r.Space.Number].Has(t.op.Index)
-			if nowhere && (d.MayHaveLostDisk(t.op.Host, t.saved) || !end.View.Up(t.op.Host)) {
+			if nowhere && (d.MayHaveLostWrite(t.op.Host, t.saved) || !end.View.Up(t.op.Host)) {
 				d.withAuthor[t.op.ID] = true // the durability checker decides whether that is allowed
 				p.Skip("only the author had it")
 				continue

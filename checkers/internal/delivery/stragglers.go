@@ -80,7 +80,7 @@ func (d *Checker) retire(h sim.HostID, p *knownPeer, at time.Duration) {
 	}
 	refused, ever := d.CommitRefusedAt[h]
 	saveTime := d.Truth.Views.Cycle*5/4 + truth.TimerSlack + diskFlush
-	hadTime := at >= d.Truth.Clock(h, truth.Timers).Deadline(p.added, saveTime)
+	hadTime := at >= d.Truth.CommitClock(h).Deadline(p.added, saveTime)
 	p.lasted = p.lasted || hadTime && (!ever || refused.At < p.added)
 	p.active, p.owed = false, nil
 }
@@ -108,7 +108,8 @@ func (d *Checker) trackLifecycle(e *sim.Event) {
 	diskLost := false
 	if e.Kind == sim.OnBoot {
 		d.stragglers.up.Add(int(h))
-		diskLost = len(e.Input.(*step.Boot).Disk) == 0 || d.Truth.DiskDamaged(h, d.bootedAt[h], at) || d.inheritsNoPeers(h, e.Life)
+		harmed := d.Truth.DiskDamaged(h, d.bootedAt[h], at) || d.Truth.RestoreUndid(h, d.bootedAt[h], at, at)
+		diskLost = len(e.Input.(*step.Boot).Disk) == 0 || harmed || d.inheritsNoPeers(h, e.Life)
 	} else {
 		d.stragglers.up.Remove(int(h))
 	}

@@ -66,6 +66,19 @@ func (d *Checker) onBoot(h sim.HostID, in *step.Boot) {
 	}
 }
 
+// forgetUndoneCopies handles the first boot after a restore. Only what the backup has is still safe on that host.
+func (d *Checker) forgetUndoneCopies(e *sim.Event) {
+	if !d.Truth.RestoreUndid(e.Host, d.bootedAt[e.Host], e.Key.At, e.Key.At) {
+		return
+	}
+	kept := d.scanDisk(e.Input.(*step.Boot).Disk)
+	for _, p := range d.authored {
+		if !kept.Has(p.number) {
+			p.safe.Remove(int(e.Host))
+		}
+	}
+}
+
 // readable returns how many of the operations on a host's disk at boot its release can read. The migration checker decides
 // whether format 1 should have had more.
 func (d *Checker) readable(h sim.HostID, life uint32) int {
@@ -146,7 +159,7 @@ func (d *Checker) checkRetries(e *sim.Event, k *commits, t *transaction) {
 		t.stale++
 		op, limit := r.tracked.op, n.Retry+n.BatchFlush+n.StepCPU
 		late := e.Key.At > r.at+limit
-		if d.rewritten++; late && e.Key.At <= d.Truth.Clock(e.Host, truth.Timers).Deadline(r.at, limit) {
+		if d.rewritten++; late && e.Key.At <= d.Truth.CommitClock(e.Host).Deadline(r.at, limit) {
 			d.props.writeRetry.Skip(truth.SkipPaused)
 		} else if d.props.writeRetry.Check(); late {
 			d.props.writeRetry.Fail(report.On(e, e.Host).Ops(op.ID).Want("at most %v", limit).Got("%v", e.Key.At-r.at),
@@ -218,8 +231,8 @@ func (d *Checker) checkEviction(e *sim.Event, p *trackedOp) {
 	d.evictions++
 	d.checkCachesEvicted(e, "evicted an operation")
 	d.props.safeEviction.Check()
-	reliedOn := func(r receipt) bool { return r.host == e.Host && !d.MayHaveLostDisk(r.host, r.at) }
-	if reliedOn(receipt{host: p.op.Host, at: p.op.At}) ||
+	reliedOn := func(r receipt) bool { return r.host == e.Host && !d.MayHaveLostWrite(r.host, r.at) }
+	if reliedOn(receipt{host: p.op.Host, at: max(p.op.At, p.saved)}) ||
 		slices.ContainsFunc(p.receipts, reliedOn) || slices.ContainsFunc(p.holders, reliedOn) {
 		d.props.safeEviction.Fail(report.On(e, e.Host).Ops(p.op.ID),
 			"host %d evicted operation %s from its full disk, although the author relies on that copy", e.Host, p.op)

@@ -153,6 +153,7 @@ func (d *Checker) Observe(e *sim.Event) {
 		d.disks[e.Host] = nil
 		d.hosts[e.Host] = hostState{}
 	case sim.OnBoot:
+		d.forgetUndoneCopies(e)
 		d.bootedAt[e.Host] = e.Key.At
 		d.disks[e.Host] = nil
 		d.hosts[e.Host] = hostState{}

@@ -129,7 +129,7 @@ func (d *Checker) finalDeadline(p *trackedOp) time.Duration {
 // durabilityExcuse says why a saved operation need not be durable at the end, or returns "".
 func (d *Checker) durabilityExcuse(p *trackedOp, end sim.End, stranded *model.Stranded) string {
 	switch h, due := p.op.Host, d.finalDeadline(p); {
-	case d.MayHaveLostDisk(h, p.saved):
+	case d.MayHaveLostWrite(h, p.saved):
 		return skipDiskLost
 	case !end.View.Up(h):
 		return skipHostDown

@@ -162,7 +162,7 @@ func (d *Checker) receiptSources(p *trackedOp) (all []receiptSource) {
 func (d *Checker) enoughSources(p *trackedOp, due time.Duration) bool {
 	n := 0
 	for _, w := range p.receiptSources {
-		if d.lasts(p, w, due) && !d.Truth.UnderFault(w.host, p.saved, due, "full-disk") {
+		if d.lasts(p, w, due) && !d.Truth.UnderFault(w.host, p.saved, due, "full-disk", "stalled-disk") {
 			n++
 		}
 	}

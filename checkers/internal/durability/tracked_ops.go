@@ -116,7 +116,7 @@ func (d *Checker) checkPendingCount(e *sim.Event, out *step.Reply) {
 func (d *Checker) faultyHolders(p *trackedOp, v sim.View) (n int) {
 	for _, r := range p.holders {
 		wiped := d.HasStrictCommits[r.host] && len(v.Disk(r.host)) == 0
-		if !d.Truth.Host(r.host).Honest || d.MayHaveLostDisk(r.host, r.at) || wiped {
+		if !d.Truth.Host(r.host).Honest || d.MayHaveLostWrite(r.host, r.at) || wiped {
 			n++
 		}
 	}
@@ -135,7 +135,7 @@ func (d *Checker) checkSurvival(p *trackedOp, union []container.Bitset, disks ma
 		found = union[p.op.Space.Number].Has(p.op.Index)
 	}
 	for _, r := range p.holders {
-		if !d.Truth.Host(r.host).Honest || d.MayHaveLostDisk(r.host, r.at) || d.HasStrictCommits[r.host] && len(end.View.Disk(r.host)) == 0 {
+		if !d.Truth.Host(r.host).Honest || d.MayHaveLostWrite(r.host, r.at) || d.HasStrictCommits[r.host] && len(end.View.Disk(r.host)) == 0 {
 			continue
 		}
 		if d.opsOnDisk(r.host, disks, end).Has(p.number) {

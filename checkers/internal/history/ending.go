@@ -61,7 +61,8 @@ func (c *Checker) dueWrites(o *object) (due []*clientlog.Op) {
 	for _, write := range o.writes {
 		switch {
 		case write.Outcome != clientlog.Answered:
-		case truth.Index{Truth: c.truth}.UnderFault(write.Host, write.Call, truth.Forever, "lost-disk", "bad-disk"):
+		case truth.Index{Truth: c.truth}.UnderFault(write.Host, write.Call, truth.Forever, "lost-disk", "bad-disk"),
+			truth.Index{Truth: c.truth}.RestoreUndoes(write.Host, write.Call, write.Return):
 			c.props.noLostWrite.Skip(skipDisk)
 		default:
 			due = append(due, write)

@@ -55,6 +55,7 @@ type host struct {
 	counted   time.Duration // the part of ran that the node must have recorded
 	powerLost bool          // since the last boot
 	evicting  bool          // it has evicted operations since then
+	slept     time.Duration // since the boot
 	harmed    bool          // a fault has damaged or wiped the disk at some time
 	gaps      bool          // format 1 may lack operations that format 2 has, through no fault of the node
 	changed   bool          // the disk has met releases of both formats
@@ -127,6 +128,7 @@ func (c *Checker) Observe(e *sim.Event) {
 	if h == nil {
 		return
 	}
+	h.slept = e.Slept
 	if c.onStart(h); h.unreadable != nil {
 		c.checkUnreadable(e, h)
 	}
@@ -170,7 +172,7 @@ func (c *Checker) onNote(e *sim.Event, h *host, n *step.Note) {
 func (c *Checker) onCrash(e *sim.Event, h *host) {
 	at, power := e.Key.At, e.What == sim.PowerLoss.String()
 	if h.runs2() {
-		h.ran += at - h.bootedAt
+		h.ran = h.running(at)
 		h.counted += c.countedTime(h, at)
 	}
 	switch {
@@ -188,7 +190,7 @@ func (c *Checker) onCrash(e *sim.Event, h *host) {
 // onBoot compares the disk that a host finds with the one that it left.
 func (c *Checker) onBoot(e *sim.Event, h *host, in *step.Boot) {
 	found := c.reader.read(in.Disk)
-	harmed := c.Truth.UnderFault(h.id, h.bootedAt, e.Key.At, "bad-disk", "lost-disk")
+	harmed := c.Truth.UnderFault(h.id, h.bootedAt, e.Key.At, "bad-disk", "lost-disk", "restored-disk")
 	if h.harmed = h.harmed || harmed; harmed {
 		h.counted, h.gaps = 0, true
 	}
@@ -232,7 +234,7 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 			continue
 		}
 		final[h.id] = c.reader.read(end.View.Disk(h.id))
-		c.checkCarriedOver(report.At(end.At, h.id), h, final[h.id], c.Truth.UnderFault(h.id, h.bootedAt, end.At, "bad-disk", "lost-disk"))
+		c.checkCarriedOver(report.At(end.At, h.id), h, final[h.id], c.Truth.UnderFault(h.id, h.bootedAt, end.At, "bad-disk", "lost-disk", "restored-disk"))
 		c.checkAnnounced(h)
 		c.checkCompletion(end.At, h, final[h.id])
 	}

@@ -21,14 +21,15 @@ const (
 // running returns for how long releases of format 2 have run on a host's disk.
 func (h *host) running(at time.Duration) time.Duration {
 	if h.runs2() {
-		return h.ran + at - h.bootedAt
+		return h.ran + at - h.bootedAt - h.slept
 	}
 	return h.ran
 }
 
 // hindered reports whether a host's timers or commits may have been held up since its boot.
 func (c *Checker) hindered(h *host, at time.Duration) bool {
-	return c.Truth.Backgrounded(h.id, h.bootedAt, at) || c.CommitRefusedAt[h.id].At > h.bootedAt
+	stalled := c.Truth.UnderFault(h.id, h.bootedAt, at, "stalled-disk")
+	return stalled || c.Truth.Backgrounded(h.id, h.bootedAt, at) || c.CommitRefusedAt[h.id].At > h.bootedAt
 }
 
 // countedTime returns how much of a boot that ends the node must have recorded on its disk.
@@ -115,7 +116,7 @@ func (c *Checker) checkCompletion(at time.Duration, h *host, d *disk) {
 			return
 		}
 	}
-	if ran := h.counted + at - h.bootedAt; ran-needs > c.window && d.count[1] > 0 {
+	if ran := h.counted + at - h.bootedAt - h.slept; ran-needs > c.window && d.count[1] > 0 {
 		p.Fail(report.At(at, h.id), "host %d still had %d records of format 1, such as %s, after running for %v with a rollback window of %v",
 			h.id, d.count[1], d.firstKey(1), ran.Round(time.Second), c.window)
 	}

@@ -48,6 +48,7 @@ type History struct {
 	DiskFullAt         map[sim.HostID]sim.Key          // the last one that it refused for lack of space
 	SignedIn           map[sim.HostID]decode.Key       // the identity that is signed in
 	device             map[sim.HostID]decode.Key       // the key that signed its saved operations
+	deviceSince        map[sim.HostID]time.Duration    // when the first of them was saved
 	ownWrites          map[sim.HostID]*OwnWrites
 	Lives              map[sim.HostID]uint32
 	DeviceChanges      []DeviceChange
@@ -83,7 +84,7 @@ func NewHistory(t *truth.Truth, v Vocabulary) *History {
 		Seeds:      map[decode.Key]decode.Key{},
 		DiskLostAt: map[sim.HostID]time.Duration{}, movedAt: map[sim.HostID]time.Duration{}, HasStrictCommits: map[sim.HostID]bool{},
 		CommitRefusedAt: map[sim.HostID]sim.Key{}, DiskFullAt: map[sim.HostID]sim.Key{}, LeftOffDisk: map[sim.HostID]bool{},
-		leftOffDisks: map[decode.Key]container.Bitset{}, bootedAt: map[sim.HostID]time.Duration{},
+		leftOffDisks: map[decode.Key]container.Bitset{}, bootedAt: map[sim.HostID]time.Duration{}, deviceSince: map[sim.HostID]time.Duration{},
 		SignedIn: map[sim.HostID]decode.Key{}, device: map[sim.HostID]decode.Key{}, ownWrites: map[sim.HostID]*OwnWrites{},
 		Lives: map[sim.HostID]uint32{}, sets: [2]map[uint64][]*OpSet{{}, {}},
 	}
@@ -145,6 +146,9 @@ func (b *History) Record(e *sim.Event) {
 		case step.NoteSaved:
 			b.noteStorage(e.Host, n)
 			if o := b.Ops[n.Op]; o != nil && o.Host == e.Host {
+				if b.device[e.Host] != o.Chain.Device {
+					b.deviceSince[e.Host] = e.Key.At
+				}
 				b.device[e.Host] = o.Chain.Device
 				delete(b.OwnWritesOf(e.Host).unsaved, o)
 			}
@@ -199,15 +203,26 @@ func (b *History) onAuthored(e *sim.Event, n *step.Note, honest bool) {
 			o.KnownParents = append(o.KnownParents, parent)
 		}
 	}
-	if was, ever := b.device[e.Host]; ever && was != o.Chain.Device && !b.Truth.DiskDamaged(e.Host, 0, e.Key.At) {
+	if was, ever := b.device[e.Host]; ever && was != o.Chain.Device && !b.mayHaveLostDevice(e.Host, e.Key.At) {
 		b.DeviceChanges = append(b.DeviceChanges, DeviceChange{o, was})
 	}
 }
 
-// MayHaveLostDisk reports whether a host may have lost what was on its disk at the given time.
+// MayHaveLostDisk reports whether a host may have lost what was on its disk at the given time, or what it wrote later.
 func (b *History) MayHaveLostDisk(h sim.HostID, since time.Duration) bool {
+	return b.MayHaveLostWrite(h, since) || b.Truth.RestoreUndoes(h, since, truth.Forever)
+}
+
+// MayHaveLostWrite reports whether a host may have lost what it had committed by the given time. A later backup has that.
+func (b *History) MayHaveLostWrite(h sim.HostID, committed time.Duration) bool {
 	at, ever := b.DiskLostAt[h]
-	return ever && at >= since || b.Truth.DiskDamaged(h, since, truth.Forever)
+	return ever && at >= committed || b.Truth.DiskDamaged(h, committed, truth.Forever) || b.Truth.RestoreUndoes(h, committed, committed)
+}
+
+// mayHaveLostDevice reports whether a host may have lost its device key by now, other than with its whole disk.
+func (b *History) mayHaveLostDevice(h sim.HostID, now time.Duration) bool {
+	since := b.deviceSince[h]
+	return b.Truth.DiskDamaged(h, 0, now) || b.Truth.RestoreUndid(h, since, since, now)
 }
 
 // Learn decodes an operation and adopts it.

@@ -109,7 +109,7 @@ func (b *Bounds) beginBoot(e *sim.Event, h *usage) {
 func (b *Bounds) followBoot(e *sim.Event, h *usage) {
 	s := h.boot
 	if e.Index >= 0 && e.Key == s.key {
-		s.ended = s.began + e.Now.Mono
+		s.ended = s.began + e.SinceBoot()
 		switch x := e.Effect.(type) {
 		case *step.Note:
 			if x.Kind == step.NoteApplied {
@@ -193,10 +193,7 @@ func (b *Bounds) failReads(s *bootState, where report.Violation, format string, 
 // checkBootStep checks the step of a boot that has just ended.
 func (b *Bounds) checkBootStep(h sim.HostID, s *bootState) {
 	b.boots.admitted = max(b.boots.admitted, s.admitted)
-	took, p := s.ended-s.key.At, b.props.bootStep
-	if b.truth.UnderFault(h, s.key.At, s.ended, "frozen-tab") {
-		took = 0
-	}
+	took, p := b.truth.ClockWithout(h, "frozen-tab", "sleep").Elapsed(s.key.At, s.ended), b.props.bootStep
 	if b.boots.step = max(b.boots.step, took); !s.paged {
 		return
 	}
@@ -225,7 +222,7 @@ func (b *Bounds) finishBoot(h sim.HostID, s *bootState) {
 // checkBootTime checks a boot that lasted until the given time.
 func (b *Bounds) checkBootTime(h sim.HostID, s *bootState, until time.Duration) {
 	took, p := until-s.began, b.props.bootTime
-	frozen := b.truth.UnderFault(h, s.began, until, "frozen-tab")
+	frozen := b.truth.UnderFault(h, s.began, until, "frozen-tab", "sleep")
 	if frozen && (!s.paged || until <= b.truth.Clock(h, truth.CPU).Deadline(s.began, s.limit)) {
 		if s.paged {
 			p.Skip(skipFrozen)

@@ -23,10 +23,10 @@ func (c *Checker) staticDeadline() time.Duration {
 }
 
 // undisturbedSince returns the end of the last fault, begun by a time, that affects either of two hosts or the path between
-// them. That may be in the future. Faults of the static host count only with hosting.
-func (c *Checker) undisturbedSince(a, b sim.HostID, by time.Duration, hosting bool) (since time.Duration) {
+// them. That may be in the future. Faults of the static host do not count.
+func (c *Checker) undisturbedSince(a, b sim.HostID, by time.Duration) (since time.Duration) {
 	for i, w := range c.truth.Faults {
-		if w.Begin > by || w.End <= since || w.Kind == truth.MinimumCut || !hosting && (w.Kind == "bad-hosting" || w.Kind == "poisoned-model") {
+		if w.Begin > by || w.End <= since || w.Kind == truth.MinimumCut || w.Kind == "bad-hosting" || w.Kind == "poisoned-model" {
 			continue
 		}
 		if reach := c.truth.Reach[i]; reach.Parts(a, b) || reach.Parts(b, a) || reach.Parts(a, a) || reach.Parts(b, b) {
@@ -34,6 +34,22 @@ func (c *Checker) undisturbedSince(a, b sim.HostID, by time.Duration, hosting bo
 		}
 	}
 	return since
+}
+
+// downloadsHindered reports whether a fault may have kept a host from storing a file of the static host in [from, to]. That
+// host is outside the network, whose faults count only while the launcher may be waiting for a peer.
+func (c *Checker) downloadsHindered(h *host, from, to time.Duration) bool {
+	refusals := c.truth.Periods(h.id, "bad-hosting", "poisoned-model", "clock-skew", "clock-jump")
+	if c.truth.Clock(h.id, truth.Storage).Without(refusals...).Paused(from, to) {
+		return true
+	}
+	for _, peer := range slices.Sorted(maps.Keys(h.askedAt)) {
+		awaited := h.askedAt[peer]+truth.DelayOf(c.truth.Limits, truth.PeerTimeoutMS) > from
+		if awaited && c.undisturbedSince(h.id, peer, to) > from {
+			return true
+		}
+	}
+	return false
 }
 
 // checkDeadlines checks that a host has stored what is due.
@@ -49,7 +65,7 @@ func (c *Checker) checkDeadlines(at time.Duration, h *host) {
 	}
 	// decide checks one case of a deadline. If a fault excuses it, the host's peers should have helped.
 	decide := func(p *report.Property, met bool, what string) {
-		if !met && c.undisturbedSince(h.id, h.id, at, true) > from {
+		if !met && c.downloadsHindered(h, from, at) {
 			p.Skip("fault open")
 			c.checkPeerSupply(at, h, p == c.props.stagingDeadline)
 			return
@@ -98,7 +114,7 @@ func (c *Checker) checkPeerSupply(at time.Duration, h *host, artefact bool) {
 		} else if m := peer.disk.manifest; !h.disk.manifest.olderThan(m) || !m.published {
 			continue
 		}
-		since = max(since, l.greetedAt, c.undisturbedSince(h.id, peer.id, at, false)+c.truth.Net.RTO)
+		since = max(since, l.greetedAt, c.undisturbedSince(h.id, peer.id, at)+c.truth.Net.RTO)
 		if limit := c.peerDeadline(h, peer, since, chunks); at > since+limit {
 			c.props.peerSupply.Check()
 			c.props.peerSupply.Fail(report.At(at, h.id, peer.id), "host %d did not get %s within %v from its neighbour, host %d",

@@ -12,9 +12,9 @@ import (
 type Need uint8
 
 const (
-	CPU     Need = iota // it is neither down nor frozen
+	CPU     Need = iota // it is not down, frozen or asleep
 	Timers              // its tab is not hidden either
-	Storage             // its disk is not full either
+	Storage             // its disk is neither full nor stalled
 )
 
 // SkipPaused is the reason for skipping a case that is late only by the time for which its host's Clock was paused.
@@ -37,7 +37,7 @@ func (t Index) Pauses(h sim.HostID, need Need) (all []Pause) {
 			continue
 		}
 		p := Pause{w.Begin, w.End}
-		if w.Kind == "frozen-tab" {
+		if w.Kind == "frozen-tab" || w.Kind == "sleep" {
 			p.End += TimerSlack // for the inputs that have queued up
 		}
 		all = append(all, p)
@@ -45,13 +45,34 @@ func (t Index) Pauses(h sim.HostID, need Need) (all []Pause) {
 	return all
 }
 
+// Periods lists the windows of a host's faults of some kinds, unordered.
+func (t Index) Periods(h sim.HostID, kinds ...string) (all []Pause) {
+	for i := range t.faultsAt(h, h) {
+		w := &t.Faults[i]
+		if slices.Contains(kinds, w.Kind) && t.Reach[i].Parts(h, h) {
+			all = append(all, Pause{w.Begin, w.End})
+		}
+	}
+	return all
+}
+
+// ClockWithout returns a clock that pauses only for a host's faults of some kinds.
+func (t Index) ClockWithout(h sim.HostID, kinds ...string) Clock {
+	return Clock{}.Without(t.Periods(h, kinds...)...)
+}
+
+// CommitClock returns the clock for work that needs timers and the disk's answers, even if those are refusals.
+func (t Index) CommitClock(h sim.HostID) Clock {
+	return t.Clock(h, Timers).Without(t.Periods(h, "stalled-disk")...)
+}
+
 func denies(fault string, need Need) bool {
 	switch fault {
-	case "frozen-tab", "tab-crash", "power-loss", "closed-tab", "late-tab", "lost-disk", "bad-disk":
+	case "frozen-tab", "sleep", "tab-crash", "power-loss", "closed-tab", "late-tab", "lost-disk", "bad-disk", "restored-disk":
 		return true
 	case "hidden-tab":
 		return need >= Timers
-	case "full-disk":
+	case "full-disk", "stalled-disk":
 		return need >= Storage
 	}
 	return false
@@ -93,6 +114,15 @@ func (c Clock) Uninterrupted(from, allowed time.Duration) time.Duration {
 		}
 	}
 	return from + allowed
+}
+
+// Elapsed returns for how long the clock runs in [from, to].
+func (c Clock) Elapsed(from, to time.Duration) time.Duration {
+	elapsed := to - from
+	for _, p := range c.pauses {
+		elapsed -= max(0, min(p[1], to)-max(p[0], from))
+	}
+	return elapsed
 }
 
 // Paused reports whether the clock pauses at some time in [from, to].

@@ -16,6 +16,10 @@ func TestClockPausesForItsHostAndNeed(t *testing.T) {
 		"hidden-tab": {3 * s, 6 * s, 6 * s},
 		"full-disk":  {3 * s, 3 * s, 6 * s},
 		"lossy":      {3 * s, 3 * s, 3 * s},
+
+		"sleep":         {7 * s, 7 * s, 7 * s},
+		"restored-disk": {6 * s, 6 * s, 6 * s},
+		"stalled-disk":  {3 * s, 3 * s, 6 * s},
 	} {
 		x := Index{&Truth{
 			Faults: []sim.Window{{Kind: kind, Begin: 2 * s, End: 5 * s}},
@@ -42,6 +46,9 @@ func TestClockDeadlines(t *testing.T) {
 		{60, 5, 65, 65},
 	} {
 		deadline, uninterrupted := clock.Deadline(c.from, c.allowed), clock.Uninterrupted(c.from, c.allowed)
+		if got := clock.Elapsed(c.from, deadline); got != c.allowed {
+			t.Errorf("%+v: %v elapsed until the deadline", c, got)
+		}
 		if deadline != c.deadline || uninterrupted != c.uninterrupted {
 			t.Errorf("%+v: got %v and %v", c, deadline, uninterrupted)
 		}

@@ -37,7 +37,7 @@ func (t Index) Severed(client, server sim.HostID, from, to time.Duration) bool {
 
 // Reachable reports whether a server is honest, speaks protocol 3, and was reachable from a client throughout an
 // interval. Earlier faults must have ended long enough ago for a pending dial and the back-off to be over. A beacon
-// whose disk was lost or damaged needs two more fault-free rounds, to recover from the other beacons.
+// whose disk was lost, restored or damaged needs two more fault-free rounds, to recover from the other beacons.
 func (t Index) Reachable(server, client sim.HostID, from, to time.Duration) bool {
 	redial := t.Net.DialMax + t.Node.BackoffMax
 	for i := range t.faultsAt(client, server) {
@@ -45,7 +45,7 @@ func (t Index) Reachable(server, client sim.HostID, from, to time.Duration) bool
 		if w.Begin > to || !t.Reach[i].Parts(client, server) {
 			continue
 		}
-		if (w.Kind == "lost-disk" || w.Kind == "bad-disk") && t.Reach[i].Parts(server, server) {
+		if (w.Kind == "lost-disk" || w.Kind == "bad-disk" || w.Kind == "restored-disk") && t.Reach[i].Parts(server, server) {
 			w.End = t.nextQuietPeriod(w.End, 2*t.Node.Round) + 2*t.Node.Round
 		}
 		if w.End+redial >= from {

@@ -331,9 +331,9 @@ func (t Index) DiskDamaged(h sim.HostID, from, to time.Duration) bool {
 	return false
 }
 
-// Backgrounded reports whether a host's tab was throttled or frozen at some time in [from, to]. For a deadline, use Clock.
+// Backgrounded reports whether a host's tab was throttled, frozen or asleep at some time in [from, to]. For a deadline, use Clock.
 func (t Index) Backgrounded(h sim.HostID, from, to time.Duration) bool {
-	return t.UnderFault(h, from, to, "hidden-tab", "frozen-tab")
+	return t.UnderFault(h, from, to, "hidden-tab", "frozen-tab", "sleep")
 }
 
 // UnderFault reports whether a fault of one of these kinds affects a host at some time in [from, to].

@@ -59,7 +59,7 @@ func (f *pointFinder) Observe(e *sim.Event) {
 		f.hosts[e.Host] = h
 	}
 	h.follow(e)
-	p := point{trigger: h.count(e), host: e.Host, at: h.bootedAt + e.Now.Mono, unflushed: h.relaxed || h.pending > 0}
+	p := point{trigger: h.count(e), host: e.Host, at: h.bootedAt + e.SinceBoot(), unflushed: h.relaxed || h.pending > 0}
 	if !f.selects(e.Host, p.at) {
 		return
 	}

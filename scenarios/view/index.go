@@ -249,7 +249,7 @@ func (x *index) Observe(ev *sim.Event) {
 		x.add(e)
 		return
 	}
-	e.at = int64(x.boot[ev.Host] + ev.Now.Mono) // an effect happens when the host has finished it
+	e.at = int64(x.boot[ev.Host] + ev.SinceBoot()) // an effect happens when the host has finished it
 	switch f := ev.Effect.(type) {
 	case *step.Close:
 		e.kind, e.ref = kindClose, uint32(f.Conn)

@@ -10,7 +10,7 @@ import (
 func crashesTopic() Topic {
 	return Topic{"Crashes, tabs and clocks", []Entry{
 		portable(crashStorm()), portable(powerLoss()), portable(blackout()), portable(tornWrite()), portable(tabs()),
-		newestOnly(sleepyTabs()), portable(reopened()), portable(clockJump()), portable(clockAnarchy()),
+		newestOnly(sleepyTabs()), portable(reopened()), portable(clockJump()), portable(clockAnarchy()), portable(laptopSleep()),
 	}}
 }
 
@@ -142,6 +142,18 @@ func clockAnarchy() Scenario {
 	s.Faults = []Fault{
 		{Spec: &fault.ClockSkewSpec{Who: fault.Who{Share: 1}, When: between(0, 30*time.Second)}},
 		{Spec: &fault.ClockJumpSpec{Who: fault.Who{Share: 0.6}, When: between(2*time.Second, 29*time.Second), Times: 3, Least: 10 * time.Millisecond, Most: 2 * time.Hour, Back: 0.8}},
+	}
+	return s
+}
+
+// laptopSleep has naps that connections survive, and a sleep that they do not.
+func laptopSleep() Scenario {
+	s := shortBase("laptop-sleep", "Laptops sleep: their monotonic clocks stop while their wall clocks go on. They must reconnect and catch up when they wake.")
+	s.Nodes, s.Duration = 12, 45*time.Second
+	all := between(4*time.Second, s.Duration)
+	s.Faults = []Fault{
+		{Spec: &fault.SleepSpec{Who: fault.Who{Share: 0.4}, When: all, Absence: fault.Absence{Times: 3, Least: time.Second, Most: 8 * time.Second}}},
+		{Spec: &fault.SleepSpec{Who: fault.Who{Share: 0.2}, When: all, Absence: fault.Absence{Least: 35 * time.Second}}},
 	}
 	return s
 }

@@ -12,7 +12,7 @@ func disksTopic() Topic {
 	return Topic{"Disks and backups", []Entry{
 		portable(lostDisk()), portable(fullDisk()), portable(soleAuthor()), portable(cramped()), portable(badDisk()),
 		portable(tornRecords()), portable(wornDisk()), portable(wornCaches()), portable(fourReceipts()),
-		portable(backups()), portable(readBack()),
+		portable(backups()), portable(readBack()), portable(restoredDisk()), portable(stalledDisk()),
 	}}
 }
 
@@ -159,6 +159,30 @@ func readBack() Scenario {
 	s.Faults = []Fault{
 		{Spec: &fault.OfflineSpec{Who: fault.Who{Groups: []string{"travellers"}}, When: between(12*time.Second, 28*time.Second)}},
 		{Spec: &fault.BadDiskSpec{Who: fault.Who{Groups: []string{"travellers"}}, When: between(14*time.Second, 24*time.Second), Records: 0.1, Restart: restart(300*time.Millisecond, 1500*time.Millisecond)}},
+	}
+	return s
+}
+
+// restoredDisk restarts hosts between their backup and its restore, so that the restore takes back a whole boot.
+func restoredDisk() Scenario {
+	s := shortBase("restored-disk", "Disks are put back to an earlier state, as from a backup. Their nodes must fetch what they wrote since, and never sign over it.")
+	s.Nodes = 12
+	who := fault.Who{Share: 1}
+	down := restart(300*time.Millisecond, 0)
+	s.Faults = []Fault{
+		{Spec: &fault.TabCrashSpec{Who: who, When: between(4*time.Second, 6*time.Second), Restart: down}},
+		{Spec: &fault.RestoredDiskSpec{Who: who, When: between(10*time.Second, 11*time.Second), Backup: 4 * time.Second, AtOnce: 3, Restart: down}},
+	}
+	return s
+}
+
+// stalledDisk cuts the power of some hosts while their commits wait.
+func stalledDisk() Scenario {
+	s := shortBase("stalled-disk", "Disks stop writing for seconds while their nodes run on. No write may be acknowledged before it is stored, and other nodes must give the receipts.")
+	s.Nodes = 12
+	s.Faults = []Fault{
+		{Spec: &fault.StalledDiskSpec{Who: fault.Who{Share: 0.4}, When: between(4*time.Second, 16*time.Second), Spells: fault.Spells{Count: 2, Length: 5 * time.Second}}},
+		{Spec: &fault.PowerLossSpec{Who: fault.Who{Share: 0.2}, When: between(6*time.Second, 8*time.Second), Restart: restart(500*time.Millisecond, 0)}},
 	}
 	return s
 }

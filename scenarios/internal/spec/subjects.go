@@ -61,7 +61,7 @@ func startsUniform(s *Scenario) bool {
 
 // HasEarlyFault reports whether a fault that can keep a host's writes from others begins with the run, as faults do by default.
 func HasEarlyFault(s *Scenario) bool {
-	kinds := []string{"partition", "one-way-cut", "offline", "hold", "full-disk", "late-tab"}
+	kinds := []string{"partition", "one-way-cut", "offline", "hold", "full-disk", "stalled-disk", "late-tab"}
 	for _, f := range s.Faults {
 		if f.Spec == nil || !slices.Contains(kinds, f.Kind()) {
 			continue

@@ -214,6 +214,7 @@ func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 
 // beginStep gives the layers the time and the effects of a step.
 func (n *Node) beginStep() {
+	n.followWallClock()
 	n.tasks.Begin(n.now, n.out)
 	if n.broadcast != nil {
 		n.broadcast.Begin(n.now.Mono, n.out)

@@ -165,7 +165,7 @@ func (t *trace) Observe(e *sim.Event) {
 		t.hosts = append(t.hosts, hostState{last: -1})
 	}
 	h := &t.hosts[e.Host]
-	at := h.boot + e.Now.Mono // an effect happens when the host has finished it, not at the time of the step's input
+	at := h.boot + e.SinceBoot() // an effect happens when the host has finished it, not at the time of the step's input
 	switch e.Kind {
 	case sim.OnCrash:
 		t.addMark(mark{what: markCrash, at: e.Key.At, step: h.last, host: e.Host, op: -1, text: e.What})

@@ -263,6 +263,13 @@ func earlierEnds(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 		length := w.End - w.Begin
 		w.Begin = nearer(w.Begin)
 		w.End = w.Begin + length
+		w.Args = slices.Clone(w.Args)
+		for k, a := range w.Args {
+			at, err := time.ParseDuration(a.Value)
+			if a.Name == "backup" && err == nil {
+				w.Args[k].Value = nearer(at).String()
+			}
+		}
 	}
 	return []*scenarios.PlanFile{earlierCalm(q), earlierCalm(p)}
 }

@@ -125,6 +125,7 @@ func TestFaultsOfAStory(t *testing.T) {
 		"corrupt": "hosts=2 corrupt=0.5", "reorder": "hosts=2 reorder=0.5 hold=1s", "torn-step": "hosts=2 restart=300ms",
 		"full-disk": "hosts=2 room=100 reclaim=1s reported=true", "bad-disk": "hosts=2 records=0.5 prefix=op/ are=torn",
 		"clock-skew": "hosts=2 skew=1m0s", "clock-jump": "hosts=2 jump=-1m0s", "bad-hosting": "hosts=2 serves=wrong-key",
+		"restored-disk": "hosts=2 backup=300ms",
 	}
 	env := fault.DrawEnv{Hosts: 3, Calm: time.Minute, Groups: map[string]netsim.HostSet{"1": netsim.Hosts(1), "2": netsim.Hosts(2), "3": netsim.Hosts(3)}}
 	groupsOf := func(hosts netsim.HostSet) (names []string) {

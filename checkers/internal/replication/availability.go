@@ -186,7 +186,11 @@ func (a *Availability) skip(x *attempt, reason string) {
 
 // checkWait checks that a request which waits for other hosts got some reply by the deadline.
 func (a *Availability) checkWait(x *attempt, unpaused, end time.Duration) {
-	deadline := a.Truth.Clock(x.Host, truth.Timers).Deadline(x.At, unpaused-x.At)
+	clock := a.Truth.Clock(x.Host, truth.Timers)
+	if !x.Traits.ReadOnly {
+		clock = a.Truth.CommitClock(x.Host)
+	}
+	deadline := clock.Deadline(x.At, unpaused-x.At)
 	interrupted := deadline > end || x.HostDown && x.HostDownAt <= deadline
 	switch p := a.props.boundedWait; {
 	case !x.IsRemote():

@@ -36,13 +36,13 @@ func (t *Transcript) Observe(e *sim.Event) {
 		c.Host, c.At = e.Host, e.Key.At
 		t.requests = append(t.requests, c)
 		t.byID[request.ID] = c
-		t.bootedAt[e.Host] = e.Key.At - e.Now.Mono
+		t.bootedAt[e.Host] = e.Key.At - e.SinceBoot()
 		return
 	}
 	r := e.Effect.(*step.Reply)
 	c := t.byID[r.Request]
 	if c != nil {
-		c.receive(reply{t.bootedAt[e.Host] + e.Now.Mono, r.Status, bytes.Clone(r.Body)})
+		c.receive(reply{t.bootedAt[e.Host] + e.SinceBoot(), r.Status, bytes.Clone(r.Body)})
 	}
 }
 

@@ -68,6 +68,7 @@ func FileDefaults() []FileDefault {
 		{"faults", "clock-jump", []string{"most"}, "1m", fixed(time.Minute)},
 		{"faults", "hidden-tab", []string{"least"}, "5s, unless most is set", unless(5*time.Second, "most")},
 		{"faults", "frozen-tab", []string{"least"}, "5s, unless most is set", unless(5*time.Second, "most")},
+		{"faults", "sleep", []string{"least"}, "5s, unless most is set", unless(5*time.Second, "most")},
 		{"faults", "closed-tab", []string{"scale"}, "10s, unless tab is set", unless(10*time.Second, "tab")},
 	}
 }

@@ -30,7 +30,7 @@ func (x *draft) addAimedFaults() {
 		if x.OneIn("spared", 3) {
 			continue
 		}
-		kind := needs.Pick(x, "aimed fault", "full-disk", "full-disk", "full-disk", "bad-disk", "power-loss", "torn-step")
+		kind := needs.Pick(x, "aimed fault", "full-disk", "full-disk", "full-disk", "full-disk", "stalled-disk", "bad-disk", "power-loss", "torn-step")
 		x.try(func(x *draft) { x.addFaultAt(kind, fault.Who{Groups: []string{group}}) })
 	}
 }

@@ -185,6 +185,10 @@ func (x *pendingAsk) answerIDs() wire.IDs {
 	switch x.topic {
 	case wire.TopicElement:
 		ids := x.space.elements[x.element]
+		creator, held := log.Get(x.element.Op())
+		if held && creator.Op.Kind == op.Private {
+			ids = wire.IDsOf(creator.Op.ID) // the reader fetches it, and so learns that no beacon can read the element
+		}
 		ids = ids[32*min(x.from, uint32(ids.Len())):]
 		return ids[:32*min(ids.Len(), wire.MaxAnswer)]
 	case wire.TopicHeads:

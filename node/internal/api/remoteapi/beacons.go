@@ -21,10 +21,16 @@ func viewQuorum(h Host, r module.Request) error {
 	if module.Sealed(r.Log) {
 		return step.DenyUnsupported.Errorf("view_quorum: beacons cannot read the elements of a sealed space")
 	}
-	if creator, known := r.Log.Get(e.Op()); known && creator.Op.Kind == op.Private {
-		return step.DenyUnsupported.Errorf("view_quorum: beacons cannot read the elements of a private room")
+	err = checkNotPrivate(r.Log, e)
+	if err != nil {
+		return err
 	}
 	return h.Quorums().Read(r.Log.ID, e, h.Now(), func(entries []*journal.Entry) {
+		err := checkNotPrivate(r.Log, e) // the read may have fetched the element's creation
+		if err != nil {
+			h.Deny(r.ID, err)
+			return
+		}
 		ids := make([]op.ID, len(entries))
 		for i, x := range entries {
 			ids[i] = x.Op.ID
@@ -32,6 +38,14 @@ func viewQuorum(h Host, r module.Request) error {
 		slices.SortFunc(ids, op.ID.Compare)
 		h.Show(r.ID, map[string]any{"ops": ids})
 	}, func() { showUnknown(h, r) })
+}
+
+// checkNotPrivate denies the read of an element that the log shows to be private.
+func checkNotPrivate(log *journal.Log, e op.Element) error {
+	if creator, known := log.Get(e.Op()); known && creator.Op.Kind == op.Private {
+		return step.DenyUnsupported.Errorf("view_quorum: beacons cannot read the elements of a private room")
+	}
+	return nil
 }
 
 // placeSpace moves a space to other beacons, or replaces some of them (REP-2).

@@ -3,16 +3,19 @@ package sim
 import (
 	"math/rand/v2"
 	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // Hands is the handle through which a client acts. It is valid for the whole run.
 type Hands struct {
-	w        *World
-	host     HostID
-	index    uint32 // index into World.clients
-	requests uint32
-	client   Person
-	rand     *rand.Rand
+	w         *World
+	host      HostID
+	index     uint32 // index into World.clients
+	requests  uint32
+	client    Person
+	rand      *rand.Rand
+	listeners *listeners
 }
 
 // Host returns the client's host.
@@ -34,7 +37,13 @@ func (h *Hands) Rand() *rand.Rand { return h.rand }
 func (h *Hands) Count(name string, n int64) { h.w.count(0, name, n) }
 
 // Ask sends a request to the host and returns its id. If the host is down, the request is recorded as unissued.
-func (h *Hands) Ask(body []byte) (id uint64, issued bool) { return h.w.submitRequest(h, body) }
+func (h *Hands) Ask(body []byte) (id uint64, issued bool) {
+	id, issued = h.w.submitRequest(h, body)
+	if issued {
+		h.shareRequest(step.Request{ID: id, Body: body})
+	}
+	return id, issued
+}
 
 // Wake schedules a call of Person.Wake after a delay.
 func (h *Hands) Wake(after time.Duration) {

@@ -170,6 +170,7 @@ func kinds() []kind {
 		{"collisions", func() Spec { return &Collisions{} }, newCollisionsClient},
 		{"history", func() Spec { return &History{} }, newHistoryClient},
 		{"calls", func() Spec { return &Calls{} }, newCallsClient},
+		{"races", func() Spec { return &Races{} }, newRacesClient},
 	}
 }
 

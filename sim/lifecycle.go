@@ -131,6 +131,7 @@ func (w *World) initClients() error {
 		x := w.hosts[s.Host].ensureExtra()
 		x.clients = append(x.clients, uint32(i))
 	}
+	connectListeners(w.clients)
 	return nil
 }
 
@@ -173,6 +174,7 @@ func (w *World) reply(id HostID, h *host, r *step.Reply) {
 	}
 	if p := w.clients[n-1]; p.host == id {
 		w.watchdog.beat()
+		p.shareReply(r)
 		p.client.See(w.nowAt(h), r, p)
 		w.watchdog.beat()
 	}

@@ -61,6 +61,7 @@ type FaultSum struct {
 	Ahead       int // windows that had not begun when the run ended
 	First, Last Seconds
 	Effects     []Count
+	Lasting     int // windows that never end
 }
 
 // SumFaults sums the windows by kind, ordered by each kind's first window. end is the virtual time at which the run
@@ -73,6 +74,9 @@ func SumFaults(faults []Fault, end Seconds) (out []FaultSum) {
 				continue
 			}
 			s.Windows++
+			if slices.ContainsFunc(f.Args, func(a Setting) bool { return a.Name == LastingArg }) {
+				s.Lasting++
+			}
 			if s.First < 0 {
 				s.First = f.Begin
 			}
@@ -102,6 +106,9 @@ func (s FaultSum) Remark() string {
 	var out []string
 	if s.Idle > 0 && len(s.Effects) > 0 {
 		out = append(out, fmt.Sprintf("%d of %d windows did nothing", s.Idle, s.Windows))
+	}
+	if s.Lasting > 0 {
+		out = append(out, fmt.Sprintf("%d of %d windows never ended", s.Lasting, s.Windows))
 	}
 	if s.Ahead > 0 {
 		out = append(out, fmt.Sprintf("%d of %d windows had not begun", s.Ahead, s.Windows))

@@ -202,6 +202,9 @@ type Fault struct {
 // Begin and End are the times that the fault had in the run.
 const TriggerArg = "trigger"
 
+// LastingArg is the name of the last of Fault.Args if the fault never ends. The value has the hosts that it keeps out of the core.
+const LastingArg = "lasting"
+
 // Count is a named counter.
 type Count struct {
 	Name string `json:"name"`           // what was counted

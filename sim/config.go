@@ -193,13 +193,17 @@ func (p *Plan) check(hosts int) error {
 		if f.Begin < 0 || f.End < f.Begin || f.Begin >= p.Calm {
 			return fmt.Errorf("sim: Plan.Faults[%d]: %s from %v to %v must be a valid window that begins before the quiescent period at %v", i, f.Kind, f.Begin, f.End, p.Calm)
 		}
+		err := f.checkLasting(hosts)
+		if err != nil {
+			return fmt.Errorf("sim: Plan.Faults[%d] (%s): lasting: %w", i, f.Kind, err)
+		}
 		if f.Trigger == nil {
 			continue
 		}
 		if f.Begin == f.End {
 			return fmt.Errorf("sim: Plan.Faults[%d] (%s): a trigger needs a period in which to count events", i, f.Kind)
 		}
-		err := f.Trigger.Check(hosts)
+		err = f.Trigger.Check(hosts)
 		if err != nil {
 			return fmt.Errorf("sim: Plan.Faults[%d] (%s): trigger: %w", i, f.Kind, err)
 		}

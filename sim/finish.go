@@ -131,7 +131,7 @@ func newLedger(cfg *Config) *Ledger {
 	}
 	l.Classes = append(l.Classes, ClassCount{Name: "connections"})
 	for i, f := range cfg.Plan.Faults {
-		l.Causes = append(l.Causes, CauseCount{Cause: i + 1, Kind: f.Kind, Begin: f.Begin, End: f.End, Counts: map[string]int64{}})
+		l.Causes = append(l.Causes, CauseCount{Cause: i + 1, Kind: f.Kind, Begin: f.Begin, End: cfg.Plan.endOf(f), Lasting: f.Lasting, Counts: map[string]int64{}})
 	}
 	return l
 }

@@ -73,6 +73,8 @@ type CauseCount struct {
 	Begin, End time.Duration // as planned, unless Triggered
 	Counts     map[string]int64
 	Triggered  bool // the window has a trigger, which fired at Begin
+
+	Lasting netsim.HostSet // see Window.Lasting; if it is not empty, End is that of the plan
 }
 
 // Total returns the sum of all counts. 0 means that the window had no effect.
@@ -153,6 +155,7 @@ func (l *Ledger) Lines() []string {
 	for i := range l.Causes {
 		c := &l.Causes[i]
 		line := fmt.Sprintf("fault %d %s %v..%v", c.Cause, c.Kind, c.Begin, c.End)
+		line += formatLasting(c.Lasting)
 		for _, what := range slices.Sorted(maps.Keys(c.Counts)) {
 			line += fmt.Sprintf(" %q=%d", what, c.Counts[what])
 		}

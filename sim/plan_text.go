@@ -31,7 +31,7 @@ func (p Plan) MarshalText() ([]byte, error) {
 
 // line formats a fault window as a line of a plan.
 func (f Window) line() string {
-	return fmt.Sprintf("fault %s %v %v%s%s", quote(f.Kind), f.Begin, f.End, formatArgs(f.Args), formatTrigger(f.Trigger))
+	return fmt.Sprintf("fault %s %v %v%s%s", quote(f.Kind), f.Begin, f.End, formatArgs(f.Args), formatTrigger(f.Trigger)) + formatLasting(f.Lasting)
 }
 
 // formatTrigger formats the end of a fault's line, as in " after send of=receipt nth=3 on=2 for=1s".
@@ -195,6 +195,11 @@ func (p *Plan) parseLine(line string) error {
 		}
 		p.Scripts = append(p.Scripts, Script{HostID(host), words[2].name, args(3)})
 	case "fault":
+		var lasting netsim.HostSet
+		words, lasting, err = cutLasting(words)
+		if err != nil {
+			return err
+		}
 		var trigger *Trigger
 		words, trigger, err = cutTrigger(words)
 		if err != nil {
@@ -211,7 +216,7 @@ func (p *Plan) parseLine(line string) error {
 		if err != nil {
 			return err
 		}
-		p.Faults = append(p.Faults, Window{Kind: words[1].name, Begin: begin, End: end, Args: args(4), Trigger: trigger})
+		p.Faults = append(p.Faults, Window{Kind: words[1].name, Begin: begin, End: end, Args: args(4), Trigger: trigger, Lasting: lasting})
 	default:
 		return fmt.Errorf("%q is not one of calm, end, sample, script, fault", words[0].name)
 	}

@@ -36,6 +36,9 @@ func (w When) checkOnce(field string, times int) error {
 // arguments, and waits for its event throughout the period. Errors name the invalid field.
 func Windows(s Spec, env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
 	timed, ok := s.(interface{ period() When })
+	if Lasts(s) {
+		return lastingWindows(s, timed.period(), env, r)
+	}
 	if !ok || timed.period().Trigger == nil {
 		return s.Windows(env, r)
 	}

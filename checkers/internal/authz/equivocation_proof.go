@@ -2,12 +2,14 @@ package authz
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -140,11 +142,16 @@ func (c *Evidence) checkProofDelivered(s *model.Space, f model.Fork, last *model
 		}
 	}
 	prop := c.props.proofDelivery
+	inCore := slices.ContainsFunc(s.Forks(c.CoreUnion(last)[s.Number]), func(x model.Fork) bool { return x.Chain == f.Chain })
 	for _, k := range last.Replicas {
 		switch due := c.Truth.Due(provenAt, c.bootedAt[k.Host]); {
 		case k.Space != s:
 		case end.Cut != "":
 			prop.Skip("run cut short")
+		case !c.Truth.InCore(k.Host):
+			prop.Skip(truth.SkipOutsideCore)
+		case !inCore:
+			prop.Skip(truth.SkipNotInCore)
 		case due > end.At:
 			prop.Skip("not due by the end")
 		default:

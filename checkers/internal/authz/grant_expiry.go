@@ -7,6 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // checkScopedGrants checks expiry against true time, which no node knows: if most timekeepers are honest and no fault
@@ -62,6 +63,10 @@ func (p *Policy) checkExpiry(grant *model.RightsOp, expired bool, excuse string,
 		prop.Check()
 	case excuse != "":
 		prop.Skip(excuse)
+	case !p.Truth.InCore(grant.Op.Host):
+		prop.Skip(truth.SkipNotInCore)
+	case p.coreLacksTimekeepers(grant.Op.Space):
+		prop.Skip(truth.SkipNoCoreQuorum)
 	case p.Truth.Due(max(until, grant.Op.At)+p.Truth.Spread(), 0) >= end:
 		prop.Skip("not due by the end")
 	default:
@@ -70,6 +75,19 @@ func (p *Policy) checkExpiry(grant *model.RightsOp, expired bool, excuse string,
 			"operation %s granted a right until %v, and it never expired: no majority of timekeepers attested that time",
 			grant.Op, until)
 	}
+}
+
+// coreLacksTimekeepers reports whether lasting faults leave a space without an honest majority of its timekeepers.
+func (p *Policy) coreLacksTimekeepers(s *model.Space) bool {
+	outside := map[decode.Key]bool{}
+	for _, w := range p.Truth.Faults {
+		for h := range w.Lasting.All() {
+			outside[p.Truth.Host(h).Identity] = true
+		}
+	}
+	timekeepers := s.RightsOps[0].Timekeepers
+	left := container.CountFunc(timekeepers, func(id decode.Key) bool { return p.Identities[id] && !outside[id] })
+	return 2*left <= len(timekeepers)
 }
 
 // checkAttestedTime checks that an honest timekeeper's attestation is not ahead of true time.

@@ -185,9 +185,14 @@ func (c *Checker) checkUnknownSpread(s *model.Snapshot, end sim.End) {
 		forwarded.SkipN(skipRunCut, len(c.unknown.list))
 		return
 	}
-	union, handled := c.HonestUnion(s), c.handledSorts()
+	union, handled := c.CoreUnion(s), c.handledSorts()
 	for _, k := range s.Replicas {
 		h := &c.hosts[k.Host]
+		if !c.Truth.InCore(k.Host) {
+			kept.SkipN(truth.SkipOutsideCore, len(c.unknown.list))
+			forwarded.SkipN(truth.SkipOutsideCore, len(c.unknown.list))
+			continue
+		}
 		if k.Set == nil || h.bootedAt > c.Truth.Calm && c.Truth.Due(0, h.bootedAt) > end.At {
 			continue
 		}

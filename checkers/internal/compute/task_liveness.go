@@ -114,6 +114,8 @@ func (d *taskLiveness) openTaskExcuse(t *model.Operation, ta *model.TaskArgs) st
 	switch {
 	case d.voidOffer:
 		return skipVoidOffer
+	case !d.Truth.InCore(t.Host):
+		return truth.SkipOutsideCore
 	case !d.stable(t.Host, t.At) || !d.sets[t.Host].Members.Has(t.Index):
 		return skipUnstable
 	case !d.knowsTask(t.Host, t):
@@ -213,6 +215,8 @@ func (d *taskLiveness) checkWorkersResponded(t *model.Operation, asked []*model.
 			continue
 		}
 		switch h := offers[0].Host; {
+		case !d.Truth.InCore(h):
+			excuse = truth.SkipOutsideCore
 		case !d.stable(h, offers[0].At) ||
 			slices.ContainsFunc(asked, func(o *model.Operation) bool { return !d.sets[h].Members.Has(o.Index) }):
 			excuse = skipUnstable
@@ -308,6 +312,8 @@ func (d *taskLiveness) checkConsentHonoured() {
 			p.Skip("no right or no report")
 		case d.voidOffer && d.losesRights[d.Truth.Host(h).Identity]:
 			p.Skip(skipVoidOffer)
+		case !d.Truth.InCore(h):
+			p.Skip(truth.SkipOutsideCore)
 		case !d.stable(h, 0):
 			p.Skip(skipUnstable)
 		default:

@@ -108,11 +108,12 @@ func (*Checker) Sample(time.Duration, sim.View) {}
 func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	last := c.TakeSnapshot(end.At, end.View, true)
 	union, epochs := c.HonestUnion(last), 0
+	core := c.CoreUnion(last)
 	for _, s := range c.Spaces {
 		epochs += len(s.Epochs)
 		c.checkOperations(s)
 		if s.Sealed() {
-			c.checkKeyDelivery(s, union[s.Number], last, end.Cut != "")
+			c.checkKeyDelivery(s, core[s.Number], last, end.Cut != "")
 		}
 	}
 	c.checkDisclosures()

@@ -7,6 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // checkOperations checks the key shares and the writes that honest hosts signed in a space.
@@ -150,6 +151,7 @@ func (c *Checker) checkKeyDelivery(s *model.Space, union container.Bitset, last 
 	for _, epoch := range s.Epochs {
 		available[epoch] = slices.ContainsFunc(readers, func(k model.Replica) bool {
 			forwards := s.RightsOps[0].Secrecy == model.SharedHistory || k.Schema >= model.PrivateSchema
+			forwards = forwards && c.Truth.InCore(k.Host)
 			return forwards && roleNow(c.SignedIn[k.Host]) >= model.RoleMember && c.HasEpochKey(k.Set.Members, c.SignedIn[k.Host], epoch)
 		})
 	}
@@ -165,6 +167,10 @@ func (c *Checker) checkKeyDelivery(s *model.Space, union container.Bitset, last 
 		roleThen, epoch := s.Authorize(o.RightsPast, s.Forks(union)).RoleIn(o.RightsPast), o.Sealed.Epoch
 		for _, k := range readers {
 			reader := c.Truth.Host(k.Host).Identity
+			if !c.Truth.InCore(k.Host) {
+				prop.Skip(truth.SkipOutsideCore)
+				continue
+			}
 			if secrecy == model.JoinedHistory && roleThen(reader) == 0 && c.lasting(o) {
 				c.checkNewcomer(o, k, union, last, available[epoch])
 				continue
@@ -179,6 +185,8 @@ func (c *Checker) checkKeyDelivery(s *model.Space, union container.Bitset, last 
 				prop.Skip(skipBadEnvelope)
 			case (secrecy == model.SharedHistory || c.lasting(o)) && !available[epoch]:
 				prop.Skip(skipNoKeyHolder)
+			case !c.Truth.InCore(o.Host) && !available[epoch]:
+				prop.Skip(truth.SkipNotInCore)
 			case secrecy == model.SharedHistory, secrecy == model.JoinedHistory && roleThen(reader) > 0:
 				prop.Check()
 				prop.Fail(report.At(last.At, k.Host).Ops(o.ID),

@@ -20,6 +20,7 @@ type spaceAtEnd struct {
 	doubtful map[decode.Key]bool // the authors whose operations may be invalidated at some host
 	last     *model.Snapshot
 	cutShort bool
+	core     *spaceAtEnd // the same for the operations that have reached the core
 }
 
 // held reports whether an operation exists and takes effect at the end.
@@ -32,9 +33,13 @@ func (c *Checker) checkRooms(last *model.Snapshot, union []container.Bitset, cut
 	if len(c.rooms.writes) == 0 {
 		return
 	}
+	coreUnion := c.CoreUnion(last)
 	for _, space := range c.Spaces {
 		c.collectChanges(space)
-		s := &spaceAtEnd{space, union[space.Number], space.AuthorizeSet(union[space.Number]), space.PossiblyVoidAuthors(), last, cutShort}
+		s := &spaceAtEnd{space, union[space.Number], space.AuthorizeSet(union[space.Number]), space.PossiblyVoidAuthors(), last, cutShort, nil}
+		s.core = new(*s)
+		s.core.union = coreUnion[space.Number]
+		s.core.authz = space.AuthorizeSet(s.core.union)
 		for _, w := range c.rooms.writes {
 			if w.Space == s.ID {
 				c.checkRoomWrite(s, w)
@@ -87,8 +92,12 @@ func (c *Checker) checkRoomWrite(s *spaceAtEnd, w *roomWrite) {
 		return
 	}
 	c.checkRoomKey(s, w)
-	if w.room != nil && s.held(w.signed) && s.held(w.room.created) {
-		c.checkRoomHistory(s, w)
+	switch {
+	case w.room == nil:
+	case s.core.held(w.signed) && s.core.held(w.room.created):
+		c.checkRoomHistory(s.core, w)
+	case s.held(w.signed) && s.held(w.room.created):
+		c.props.roomHistory.Skip(truth.SkipNotInCore)
 	}
 }
 
@@ -143,6 +152,9 @@ func (c *Checker) checkRoomHistory(s *spaceAtEnd, w *roomWrite) {
 	}
 	available := slices.ContainsFunc(members, func(k model.Replica) bool {
 		user := c.SignedIn[k.Host]
+		if !c.Truth.InCore(k.Host) {
+			return false
+		}
 		return k.Schema >= model.PrivateSchema && role(user) >= model.RoleMember && !s.HasScopedGrant(user) &&
 			(s.Quota == 0 || s.KeepsAllowedWork()) && c.HasEpochKey(k.Set.Members, user, epoch)
 	})
@@ -155,6 +167,8 @@ func (c *Checker) checkRoomHistory(s *spaceAtEnd, w *roomWrite) {
 		case secretHistory && (!c.knewOf(w, w.room.additionOf(user, s.held)) || s.doubtful[user] || s.RoleAt(w.signed, s.PastOf(w.signed))(user) == 0):
 		case s.cutShort:
 			p.Skip(apps.SkipRunCut)
+		case !c.Truth.InCore(k.Host):
+			p.Skip(truth.SkipOutsideCore)
 		case hasBadEnvelope(epoch, user):
 			p.Skip(skipBadEnvelope)
 		case !available:

@@ -27,6 +27,10 @@ func (c *Checker) checkTraceTexts(s *model.Snapshot, end sim.End) {
 					edits++
 				}
 			}
+			if edits < t.Edits && !c.Truth.InCore(k.Host) {
+				p.Skip(truth.SkipOutsideCore)
+				continue
+			}
 			if edits < t.Edits {
 				p.Skip("trace not finished")
 				if c.Inconclusive == "" {

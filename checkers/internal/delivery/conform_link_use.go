@@ -25,6 +25,10 @@ func (d *Checker) checkLinksUsed(end sim.End) {
 				p.Skip(skipHostDown)
 				continue
 			}
+			if !d.Truth.InCore(to) || !d.Truth.InCore(from) {
+				p.Skip(truth.SkipOutsideCore)
+				continue
+			}
 			sender := &d.conns.hosts[from]
 			if since = max(since, sender.stableSince(to, calm)); since == truth.Forever {
 				continue // not a link at both ends

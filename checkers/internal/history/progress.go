@@ -25,6 +25,8 @@ func (c *Checker) checkProgress(logs []*clientlog.Log, end sim.End) {
 	for _, log := range logs {
 		switch probe := log.Probe; {
 		case probe == nil:
+		case !(truth.Index{Truth: c.truth}).InCore(log.Host):
+			p.Skip(truth.SkipOutsideCore)
 		case probe.Outcome == clientlog.Denied && hasAcknowledgedWrite(log):
 			c.check(p)
 			p.Fail(c.at(probe), "%s on %s was denied after the faults had ended, although the host had acknowledged earlier writes",
@@ -40,8 +42,11 @@ func (c *Checker) checkProgress(logs []*clientlog.Log, end sim.End) {
 func (c *Checker) checkAnswered(log *clientlog.Log, op *clientlog.Op, end sim.End) {
 	p := c.props.progress
 	_, replied := c.replies[op.Request] // a client does not log the late reply to a read
+	t := truth.Index{Truth: c.truth}
 	switch {
-	case c.truth.Disturbed(op.Call-faultAftermath, truth.Forever):
+	case !t.InCore(op.Host):
+		p.Skip(truth.SkipOutsideCore)
+	case t.CoreDisturbed(op.Call-faultAftermath, truth.Forever):
 		p.Skip(skipFaults)
 	case replied || op.Outcome != clientlog.Unanswered:
 		c.check(p)

@@ -88,6 +88,7 @@ func (b *History) TakeSnapshot(at time.Duration, v sim.View, final bool) *Snapsh
 	b.sets[1], b.sets[0] = b.sets[0], map[uint64][]*OpSet{}
 	b.snap = Snapshot{At: at, final: final, taken: true, Replicas: b.snap.Replicas[:0]}
 	for h := sim.HostID(1); int(h) <= v.Hosts(); h++ {
+		b.noteLossWithoutBoot(h, at, v)
 		t := b.Truth.Host(h)
 		if !t.Honest || !v.Up(h) {
 			continue

@@ -20,13 +20,13 @@ const SkipStranded = "not durable, and an ancestor that a full disk left out was
 // write durable (VM-8), so that is allowed of a write that was merely accepted, and never of a durable one (REP-3).
 type Stranded struct {
 	history  *History
-	union    []container.Bitset // see HonestUnion
+	union    []container.Bitset // see CoreUnion
 	view     sim.View
 	stranded map[decode.Key]bool // the results of Has
 	lost     map[decode.Key]bool // the results of isLost
 }
 
-// StrandedAt returns the stranded operations of a run, given its final view and the HonestUnion of its final snapshot.
+// StrandedAt returns the stranded operations of a run, given its final view and the CoreUnion of its final snapshot.
 func (b *History) StrandedAt(v sim.View, union []container.Bitset) *Stranded {
 	return &Stranded{history: b, union: union, view: v, stranded: map[decode.Key]bool{}, lost: map[decode.Key]bool{}}
 }
@@ -84,19 +84,22 @@ func (s *Stranded) isLost(id decode.Key) bool {
 	}
 	lost, known := s.lost[id]
 	if !known {
-		authorFailed := !o.Honest || !s.view.Up(o.Host) || b.MayHaveLostDisk(o.Host, o.At)
+		authorFailed := !o.Honest || !s.inReach(o.Host) || b.MayHaveLostDisk(o.Host, o.At)
 		lost = authorFailed && !s.onRunningHost(o)
 		s.lost[id] = lost
 	}
 	return lost
 }
 
+// inReach reports whether a host is running, and in the core.
+func (s *Stranded) inReach(h sim.HostID) bool { return s.view.Up(h) && s.history.Truth.InCore(h) }
+
 // onRunningHost reports whether a running honest host has an operation on its disk.
 func (s *Stranded) onRunningHost(o *Operation) bool {
 	b := s.history
 	for i := range b.Truth.Hosts {
 		h := sim.HostID(i + 1)
-		if b.Truth.Host(h).Honest && s.view.Up(h) && b.OnDisk(s.view.Disk(h), o) {
+		if b.Truth.Host(h).Honest && s.inReach(h) && b.OnDisk(s.view.Disk(h), o) {
 			return true
 		}
 	}

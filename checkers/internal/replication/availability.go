@@ -264,6 +264,10 @@ func (a *Availability) checkMigrations(s *model.Snapshot) (hosts int) {
 		case len(all) == 0:
 		case slices.ContainsFunc(all, func(p *model.PlacementProposal) bool { return !truth.QuorumMet(&p.Placement, honest) }):
 			a.props.migrationCompletes.Skip("no honest quorum")
+		case !a.Truth.InCore(k.Host) || !a.Truth.InCore(all[len(all)-1].Op.Host): // the core may have no owner to finish the move
+			a.props.migrationCompletes.Skip(truth.SkipOutsideCore)
+		case a.CoreLacksQuorum(k.Host, k.Space.ID):
+			a.props.migrationCompletes.Skip(truth.SkipNoCoreQuorum)
 		default:
 			a.props.migrationCompletes.Check()
 			a.props.migrationCompletes.Fail(report.At(s.At, k.Host).Space(k.Space.ID),

@@ -300,6 +300,8 @@ func (s *Checker) checkRegistrations(end sim.End) {
 		for h := sim.HostID(1); truth.IsHonestService(&s.truth.Signals, service) && int(h) < len(s.hosts); h++ {
 			switch {
 			case !s.truth.Host(h).Honest:
+			case !s.truth.InCore(h):
+				s.props.registration.Skip(truth.SkipOutsideCore)
 			case !settled:
 				s.props.registration.Skip("run cut short")
 			case !end.View.Up(service) || !end.View.Up(h):

@@ -6,13 +6,16 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // faultIndex indexes the faults of a Truth. Under churn there are as many faults as hosts, so no event may scan them
 // all.
 type faultIndex struct {
-	open, settling intervals            // while a fault is open; and from its begin until Settle after its end, exclusive
+	open, settling intervals            // while a fault is open; and from its begin until Settle after HealedAt, exclusive
+	unhealed       intervals            // from its begin until HealedAt
+	outside        container.Bitset     // the hosts on which a fault lasts
 	byHost         map[sim.HostID][]int // indexes into Reach, by Cut.Only
 	faults         int                  // how many faults it was built from
 }
@@ -49,7 +52,13 @@ func (t *Truth) faultIndex() *faultIndex {
 	settle := t.Settle()
 	byBegin := func(a, b sim.Window) int { return cmp.Compare(a.Begin, b.Begin) }
 	for _, w := range slices.SortedFunc(slices.Values(t.Faults), byBegin) {
-		x.open, x.settling = x.open.add(w.Begin, w.End), x.settling.add(w.Begin+1, w.End+settle-1)
+		healed := Index{t}.HealedAt(w)
+		x.open = x.open.add(w.Begin, w.End)
+		x.unhealed = x.unhealed.add(w.Begin, healed)
+		x.settling = x.settling.add(w.Begin+1, healed+settle-1)
+		for h := range w.Lasting.All() {
+			x.outside.Add(int(h))
+		}
 	}
 	for i, c := range t.Reach {
 		x.byHost[c.Only] = append(x.byHost[c.Only], i)

@@ -75,14 +75,16 @@ func (o *oracle) checkStorage(f *apps.Facts, end sim.End) {
 // keeps reports whether a host must take the content that it is offered.
 func (e *ending) keeps(h sim.HostID) bool {
 	t := e.Truth
-	return t.Host(h).Honest && e.hasStore(h) && e.end.View.Up(h) && !t.UnderFault(h, 0, e.end.At, "full-disk", "bad-disk") && !e.overQuota
+	inReach := e.end.View.Up(h) && t.InCore(h)
+	return t.Host(h).Honest && e.hasStore(h) && inReach && !t.UnderFault(h, 0, e.end.At, "full-disk", "bad-disk") && !e.overQuota
 }
 
 // settled returns when the last fault that begins before a time plus a span has been over for long enough, or that time.
 func (e *ending) settled(at, span time.Duration) time.Duration {
 	for _, w := range e.Truth.Faults {
-		if w.Begin <= at+span && w.End > at {
-			return e.settled(w.End, span)
+		healed := e.Truth.HealedAt(w)
+		if w.Begin <= at+span && healed > at {
+			return e.settled(healed, span)
 		}
 	}
 	return at
@@ -96,6 +98,10 @@ func (e *ending) checkBecameDurable(r *model.Request, size int, reported bool) {
 		p.Check()
 	case r.HostDown:
 		p.Skip("host down")
+	case !t.InCore(r.Host):
+		p.Skip(truth.SkipOutsideCore)
+	case e.CoreLacksQuorum(r.Host, r.Space):
+		p.Skip(truth.SkipNoCoreQuorum)
 	case e.end.Cut != "" || e.settled(r.At, span)+span > e.end.At:
 		p.Skip("not due by the end")
 	case !e.hasKeepers(r):
@@ -149,6 +155,9 @@ func (e *ending) checkCopies(u *upload) {
 	}
 	for _, h := range keepers {
 		placed := slices.ContainsFunc(e.PlacementsInForce(h, u.Space), func(x *model.PlacementProposal) bool { return slices.Contains(x.Beacons, h) })
+		if placed && !t.InCore(h) {
+			p.Skip(truth.SkipOutsideCore)
+		}
 		if placed && e.keeps(h) && !has(h) {
 			p.Fail(report.At(e.end.At, h).Ops(u.op.ID), "beacon %d lacks the durable content of request %d (%s) of host %d", h, u.ID, u.Kind, u.Host)
 		}
@@ -171,6 +180,9 @@ func (e *ending) checkReleased(u *upload) {
 	case deletion == nil || e.facts.MayLackEffect(u.op, e.end.At):
 		p.Skip(apps.SkipMaybeVoid)
 		return
+	case !t.InCore(deletion.Host):
+		p.Skip(truth.SkipNotInCore)
+		return
 	case e.end.Cut != "" || t.HasClockFaults() || e.settled(max(deletion.At, u.At), span)+span > e.end.At:
 		p.Skip("not due by the end")
 		return
@@ -179,6 +191,10 @@ func (e *ending) checkReleased(u *upload) {
 		h := sim.HostID(i + 1)
 		left := e.stored[copyOf{u.op.ID, h}] + e.cached[copyOf{u.op.ID, h}]
 		if !t.Hosts[i].Honest || !e.hasStore(h) || !e.end.View.Up(h) || !slices.Contains(t.Hosts[i].Spaces, [32]byte(u.Space)) {
+			continue
+		}
+		if !t.InCore(h) {
+			p.Skip(truth.SkipOutsideCore)
 			continue
 		}
 		if u.op.Sealed != nil && !e.isTold(h, u, deletion) {

@@ -145,6 +145,8 @@ func (c *beaconOracle) checkCoverage(k model.Replica, end sim.End) {
 	switch quiet := end.At - max(c.changedAt[k.Host], c.Truth.Calm); {
 	case end.Cut != "":
 		c.liveness.Skip(apps.SkipRunCut)
+	case !c.Truth.InCore(k.Host):
+		c.liveness.Skip(truth.SkipOutsideCore)
 	case s.Role < model.RoleMember || k.Space.HasScopedGrant(s.User) || k.Space.HasQuota(s.User):
 		c.liveness.Skip("the beacon may lack the right")
 	case quiet < 3*requestedPeriod(s)+slack:

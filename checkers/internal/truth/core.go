@@ -1,0 +1,38 @@
+package truth
+
+import (
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// The core is the hosts on which no fault lasts, so in most runs all of them. Once the other faults have ended, it must
+// converge and serve without any other host. Truth.Due is a deadline for the core alone. All other queries, such as
+// Truth.Disturbed, see a lasting fault as open until the end.
+
+// Reasons for which a lasting fault leaves a case of a liveness property undecided.
+const (
+	SkipOutsideCore  = "host outside the core"
+	SkipNotInCore    = "operation from outside the core"
+	SkipNoCoreQuorum = "no quorum in the core"
+)
+
+// InCore reports whether no fault lasts on a host.
+func (t Index) InCore(h sim.HostID) bool { return !t.faultIndex().outside.Has(int(h)) }
+
+// HasLastingFaults reports whether some host is outside the core.
+func (t Index) HasLastingFaults() bool { return len(t.faultIndex().outside) > 0 }
+
+// HealedAt returns when a fault stops being an excuse for the core.
+func (t Index) HealedAt(w sim.Window) time.Duration {
+	if w.Lasts() {
+		return t.Calm
+	}
+	return w.End
+}
+
+// CoreDisturbed reports whether a fault is an excuse for the core at some time in [from, to].
+func (t Index) CoreDisturbed(from, to time.Duration) bool {
+	_, open := t.faultIndex().unhealed.firstOverlap(from, to)
+	return open
+}

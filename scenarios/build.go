@@ -175,6 +175,7 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 		return nil, fmt.Errorf("plan: %w", err)
 	}
 	b.truth.Faults, b.truth.Calm, b.truth.End = timedWindows(plan.Faults, rehearsal), plan.Calm, plan.End
+	b.truth.Faults = withActualEnds(b.truth.Faults, plan.End)
 	if b.truth.Cuts, b.truth.Reach, err = b.cuts(b.truth.Faults); err != nil {
 		return nil, err
 	}

@@ -60,6 +60,9 @@ func (b *builder) record(res *sim.Result, m meter) results.Record {
 		for _, a := range b.config.Plan.Faults[c.Cause-1].Args {
 			f.Args = append(f.Args, results.Setting{Name: a.Name, Value: a.Value})
 		}
+		if !c.Lasting.IsZero() {
+			f.Args = append(f.Args, results.Setting{Name: results.LastingArg, Value: c.Lasting.String()})
+		}
 		trigger := b.config.Plan.Faults[c.Cause-1].Trigger
 		if trigger != nil {
 			f.Args = append(f.Args, results.Setting{Name: results.TriggerArg, Value: trigger.String()})
@@ -72,6 +75,7 @@ func (b *builder) record(res *sim.Result, m meter) results.Record {
 		r.Checkpoints = append(r.Checkpoints, results.Checkpoint{At: results.Seconds(c.At), Digest: combineDigests(res.Checkpoints[i].Hosts)})
 	}
 	r.Warnings = append(append(r.Warnings, b.dataWarnings()...), b.knownPanic(res)...)
+	r.Warnings = append(r.Warnings, b.coreWarnings()...)
 	for _, name := range b.data.names {
 		r.Data = append(r.Data, results.File{Name: name, SHA256: b.data.hashes[name]})
 	}

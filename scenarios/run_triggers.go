@@ -43,7 +43,7 @@ func timedWindows(planned []sim.Window, rehearsal *sim.Ledger) (timed []sim.Wind
 	for i, w := range planned {
 		c := &rehearsal.Causes[i]
 		if w.Trigger == nil || c.Triggered {
-			timed = append(timed, sim.Window{Kind: w.Kind, Begin: c.Begin, End: c.End, Args: w.Args})
+			timed = append(timed, sim.Window{Kind: w.Kind, Begin: c.Begin, End: c.End, Args: w.Args, Lasting: w.Lasting})
 		}
 	}
 	return timed

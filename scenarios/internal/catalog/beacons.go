@@ -14,7 +14,7 @@ func beaconsTopic() Topic {
 		newestOnly(allClientsClosed()), newestOnly(minority()), newestOnly(spaceMigration()),
 		newestOnly(beaconReplacement()), newestOnly(twoBeaconsDie()), newestOnly(falseSuspicion()),
 		newestOnly(forgetfulBeacon()), newestOnly(staleBeacon()), newestOnly(placementHijack()),
-		newestOnly(beaconBadDisk()),
+		newestOnly(beaconBadDisk()), newestOnly(lastingFaults()),
 	}}
 }
 
@@ -207,5 +207,27 @@ func beaconBadDisk() Scenario {
 	s := beaconAmnesia()
 	s.Name, s.About = "beacon-bad-disk", "A beacon's disk is damaged while it is cut off from those that know its writes. It must stay out of quorums until it has recovered them."
 	s.Faults[1] = Fault{Spec: &fault.BadDiskSpec{Who: fault.Who{Groups: []string{"first"}}, When: between(13*time.Second, 15*time.Second), Records: 0.2, Restart: restart(2*time.Second, 0)}}
+	return s
+}
+
+// lastingFaults heals only a core, as the liveness mode of TigerBeetle's simulator does.
+// It covers REP-3, REP-5.
+func lastingFaults() Scenario {
+	s := onBeacons("lasting-faults", "A beacon dies, one peer cannot send, one cannot receive and one has a full disk, all for good. The other hosts must converge and serve.")
+	s.Nodes, s.Duration = 12, 10*time.Second
+	peers := []string{"mute", "deaf", "full"}
+	for _, name := range peers {
+		s.Groups = append(s.Groups, Group{Name: name, Count: 1, Role: "member"})
+	}
+	s.Work = []Work{{Spec: &workload.Quorum{Groups: append(peers, "owners", "people"), Operations: 80, Reads: 0.4}}}
+	group := func(name string) fault.Who { return fault.Who{Groups: []string{name}} }
+	forGood := fault.When{Begin: 4 * time.Second, End: s.Duration, Lasting: true}
+	s.Faults = []Fault{
+		{Spec: &fault.PartitionSpec{Who: group("owners"), When: between(3*time.Second, s.Duration)}},
+		{Spec: &fault.PowerLossSpec{Who: group("first"), When: forGood, Restart: restart(time.Second, 0)}},
+		{Spec: &fault.OneWaySpec{Who: group("mute"), When: forGood}},
+		{Spec: &fault.OneWaySpec{Who: group("deaf"), When: forGood, Inward: true}},
+		{Spec: &fault.FullDiskSpec{Who: group("full"), When: forGood}},
+	}
 	return s
 }

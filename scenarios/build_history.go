@@ -12,7 +12,7 @@ import (
 
 func keepsHistory(s sim.Script) bool { return s.Kind == "history" }
 
-// quiescence returns the least length of a plan's quiescent period: the liveness deadline, and the time for final reads.
+// quiescence returns the least length of a plan's quiescent period: the liveness deadline, and the time for probes and final reads.
 func (b *builder) quiescence(p *sim.Plan) time.Duration {
 	return max(b.scenario.Tail, b.settlingTime(p))
 }
@@ -20,6 +20,9 @@ func (b *builder) quiescence(p *sim.Plan) time.Duration {
 // settlingTime returns the part of the quiescent period that the liveness checks need.
 func (b *builder) settlingTime(p *sim.Plan) time.Duration {
 	length := max(minLiveness, b.truth.Liveness())
+	if slices.ContainsFunc(p.Scripts, isProbe) {
+		length += b.probeTime()
+	}
 	if slices.ContainsFunc(p.Scripts, keepsHistory) {
 		length += workload.FinalReads
 	}

@@ -31,6 +31,9 @@ func (b *builder) plan(seed sim.Seed, net *netsim.Network) (sim.Plan, error) {
 	}
 	for i, f := range s.Faults {
 		env := fault.DrawEnv{Hosts: len(b.layout.hosts), Calm: s.Duration, Groups: groups, Site: net.Site}
+		if fault.Lasts(f.Spec) {
+			env.Spare = b.layout.serverHosts()
+		}
 		windows, err := fault.Windows(f.Spec, env, seed.Stream(fmt.Sprintf("fault/%d", i)))
 		err = cmp.Or(err, checkTriggers(windows))
 		if err != nil {
@@ -50,6 +53,10 @@ func (b *builder) plan(seed sim.Seed, net *netsim.Network) (sim.Plan, error) {
 		return p, err
 	}
 	err = b.planScript(&p)
+	if err != nil {
+		return p, err
+	}
+	err = b.planCore(&p)
 	if err != nil {
 		return p, err
 	}
@@ -96,6 +103,9 @@ func (b *builder) scripts(seed sim.Seed) ([]sim.Script, error) {
 func (b *builder) newClient(s sim.Script) (sim.Person, error) {
 	if script.Owns(s.Kind) {
 		return b.script.NewClient(s)
+	}
+	if isProbe(s) {
+		return b.newProbe(s)
 	}
 	p, err := b.clientOf(s)
 	b.keepHistory(p)

@@ -128,9 +128,11 @@ func (w *World) After(d time.Duration, arg uint64) {
 	}
 }
 
-// Crash stops a host and reports whether it was up. The host stays down until Boot or the quiescent period.
+// Crash stops a host and reports whether it was up. The host stays down until Boot or the quiescent period, or for good
+// if the current fault window lasts.
 func (w *World) Crash(h HostID, mode CrashMode) bool {
 	host := &w.hosts[h]
+	w.keepDownIfLasting(host)
 	if !host.up {
 		return false
 	}
@@ -302,7 +304,7 @@ func (w *World) endWindow(i int) {
 	if f.armed {
 		w.disarmTrigger(i)
 	}
-	if !f.active {
+	if !f.active || f.Lasts() {
 		return
 	}
 	w.withCause(i, "ends", func() { f.fault.End(w) })
@@ -326,7 +328,7 @@ func (w *World) endWindow(i int) {
 	}
 }
 
-// beginQuiescence ends all active faults and boots every host that a fault took down.
+// beginQuiescence ends all faults that do not last, and boots every host that those took down.
 func (w *World) beginQuiescence() {
 	for i := range w.windows {
 		w.endWindow(i)

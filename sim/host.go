@@ -66,6 +66,7 @@ type hostExtra struct {
 	rearms     rearms
 	offers     []acceptedOffer
 	closedAt   []time.Duration // of the peer connections that have not been collected
+	keptDown   bool            // by a lasting fault
 	circuits   []circuit       // if the host is a relay; oldest first
 }
 

@@ -7,9 +7,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// boot starts a new process on a host, unless the host is already up.
+// boot starts a new process on a host, unless the host is already up or a lasting fault keeps it down.
 func (w *World) boot(id HostID, h *host) {
-	if h.up {
+	if h.up || h.staysDown() {
 		return
 	}
 	h.life++

@@ -109,7 +109,7 @@ type Plan struct {
 	Scripts []Script
 	Faults  []Window
 	Samples []time.Duration // ascending times at which checkers may read state
-	Calm    time.Duration   // start of the quiescent period: all faults have ended, and clients issue no new requests
+	Calm    time.Duration   // start of the quiescent period: all but lasting faults have ended, and so have the workloads
 	End     time.Duration   // end of the quiescent period and of the run
 }
 
@@ -129,6 +129,10 @@ type Window struct {
 	Begin, End time.Duration
 	Args       []Arg
 	Trigger    *Trigger // if not nil, the fault waits for an event between Begin and End
+
+	// Lasting, if not empty, makes the fault last to the end of the run, whatever End says. It holds the hosts that stay faulty;
+	// those on which no fault lasts are the core.
+	Lasting netsim.HostSet
 }
 
 // Catalog builds clients and faults from their descriptions in a plan. Errors name the invalid argument.

@@ -39,14 +39,21 @@ func servers(p *scenarios.PlanFile) (hosts netsim.HostSet) {
 	return hosts
 }
 
-// keepHosts removes all nodes but the given ones, or returns nil if too few remain. A fault window is dropped once all
-// its hosts are gone, and is otherwise left unchanged, because its random stream depends on its text.
+// keepHosts removes all nodes but the given ones, or returns nil if too few remain, or none of a lasting fault. Another
+// window is dropped once all its hosts are gone, and is otherwise left unchanged, because its random stream
+// depends on its text.
 func keepHosts(p *scenarios.PlanFile, hosts, servers netsim.HostSet) *scenarios.PlanFile {
 	if hosts.Len() < fewestHosts {
 		return nil
 	}
 	for h := range servers.All() {
 		hosts.Add(h)
+	}
+	for _, w := range p.Plan.Faults { // an absent host would stand in for its lasting fault, and hide the cause
+		faulty := slices.DeleteFunc(present(p), func(h sim.HostID) bool { return !w.Lasting.Has(h) })
+		if len(faulty) > 0 && !slices.ContainsFunc(faulty, hosts.Has) {
+			return nil
+		}
 	}
 	q := *p
 	q.Settings.Hosts = hosts

@@ -72,6 +72,12 @@ func keysOf(w sim.Window, groupsOf func(netsim.HostSet) []string) map[string]any
 			keys[a.Name] = a.Value
 		}
 	}
+	if w.Lasts() {
+		keys["lasting"] = true
+		keys["groups"] = groupsOf(w.Lasting)
+		from, _ := hostsOf(w.Args[0])
+		keys["inward"] = !from.Without(w.Lasting).IsZero()
+	}
 	return keys
 }
 

@@ -137,6 +137,7 @@ type When struct {
 	End   time.Duration `yaml:"end"`   // end of that period, within the scenario's duration
 
 	Trigger *Trigger `yaml:"trigger,omitempty"` // makes the fault begin at an event in that period, instead of a time
+	Lasting bool     `yaml:"lasting,omitempty"` // a cut, crash or full disk never ends, and the other hosts must converge and serve without the selected ones
 }
 
 func (w When) check(env DrawEnv) error {
@@ -243,7 +244,7 @@ func New(w sim.Window) (sim.Fault, error) {
 		if f.kind == w.Kind {
 			a := &args{list: w.Args, windowBegin: w.Begin, windowEnd: w.End}
 			t := f.parse(a)
-			if err := a.end(); err != nil {
+			if err := cmp.Or(a.end(), checkLasting(w)); err != nil {
 				return nil, fmt.Errorf("fault %s: %w", w.Kind, err)
 			}
 			return t, nil

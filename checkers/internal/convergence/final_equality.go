@@ -9,14 +9,15 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// checkEqualSets checks convergence proper: at the end, all honest replicas of a space have the same operations. A host
+// checkEqualSets checks convergence proper: at the end, all honest replicas in the core have the same operations. A host
 // that booted too late to have caught up is excused.
 func (c *Checker) checkEqualSets(s *model.Snapshot, end sim.End) {
-	p, union := c.props.equalFinalSets, c.HonestUnion(s)
+	p, union := c.props.equalFinalSets, c.CoreUnion(s)
 	for i := range s.Replicas {
 		k := &s.Replicas[i]
 		if boot := c.bootedAt[k.Host]; boot > c.Truth.Calm && c.Truth.Due(0, boot) > end.At {
@@ -28,6 +29,10 @@ func (c *Checker) checkEqualSets(s *model.Snapshot, end sim.End) {
 			c.props.inspectableReplicas.Check()
 			c.props.inspectableReplicas.Fail(report.At(s.At, k.Host).Space(k.Space.ID),
 				"host %d did not report its operations of space %s at the end", k.Host, decode.ShortID(k.Space.ID))
+			continue
+		}
+		if !c.Truth.InCore(k.Host) {
+			p.Skip(truth.SkipOutsideCore)
 			continue
 		}
 		if k.Set.Missing == nil {
@@ -60,11 +65,12 @@ func (c *Checker) overdueOps(all container.Bitset, set *model.OpSet, end time.Du
 }
 
 // checkAcknowledged checks that every operation that an honest host acknowledged still exists, unless the host may have
-// lost its disk. If no running replica has the operation, its host must have it on disk, and be down or wait for a lost
-// ancestor (see model.Stranded).
+// lost its disk. If no running replica has the operation, its host must have it on disk, and be down, be outside the core
+// or wait for a lost ancestor (see model.Stranded).
 func (c *Checker) checkAcknowledged(s *model.Snapshot, end sim.End) {
 	p, union := c.props.acknowledgedWrites, c.HonestUnion(s)
-	stranded := c.StrandedAt(end.View, union)
+	stranded := c.StrandedAt(end.View, c.CoreUnion(s))
+	cannotCatchUp := func(h sim.HostID) bool { return !end.View.Up(h) || !c.Truth.InCore(h) }
 	for _, r := range c.Requests {
 		if r.Op == (decode.Key{}) {
 			continue
@@ -74,7 +80,7 @@ func (c *Checker) checkAcknowledged(s *model.Snapshot, end sim.End) {
 			p.Check()
 		case c.MayHaveLostWrite(r.Host, r.RepliedAt):
 			p.Skip(skipDiskFault)
-		case o != nil && !end.View.Up(r.Host) && c.OnDisk(end.View.Disk(r.Host), o):
+		case o != nil && cannotCatchUp(r.Host) && c.OnDisk(end.View.Disk(r.Host), o):
 			p.Check()
 		case o != nil && stranded.Has(o):
 			p.Skip(model.SkipStranded)

@@ -7,6 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -52,14 +53,7 @@ func (d *Checker) onApplied(e *sim.Event, n *step.Note) {
 	if saved < 0 { // the author saves and applies in one step
 		saved = at
 	}
-	d.props.timelyDelivery.Check()
-	if at > saved+d.spread {
-		if due := d.deadline(t, saved, e.Host); at > due {
-			d.props.timelyDelivery.Fail(
-				report.On(e, e.Host, t.op.Host).Ops(t.op.ID).Late(due).Want("by %v", due).Got("%v", at),
-				"operation %s (%s), authored at %v by host %d, reached host %d late", t.op, t.op.Kind, t.op.At, t.op.Host, e.Host)
-		}
-	}
+	d.checkTimely(e, t, saved)
 	d.countIfMissed(e, t)
 	t.holders.Add(int(e.Host))
 	if t.reached.Has(int(e.Host)) {
@@ -88,6 +82,23 @@ func (d *Checker) onApplied(e *sim.Event, n *step.Note) {
 	}
 }
 
+// checkTimely checks a delivery against its deadline.
+func (d *Checker) checkTimely(e *sim.Event, t *trackedOp, saved time.Duration) {
+	switch p, at := d.props.timelyDelivery, e.Key.At; {
+	case at <= saved+d.spread || at <= d.deadline(t, saved, e.Host):
+		p.Check()
+	case !d.Truth.InCore(e.Host):
+		p.Skip(truth.SkipOutsideCore)
+	case !d.Truth.InCore(t.op.Host):
+		p.Skip(truth.SkipNotInCore)
+	default:
+		due := d.deadline(t, saved, e.Host)
+		p.Check()
+		p.Fail(report.On(e, e.Host, t.op.Host).Ops(t.op.ID).Late(due).Want("by %v", due).Got("%v", at),
+			"operation %s (%s), authored at %v by host %d, reached host %d late", t.op, t.op.Kind, t.op.At, t.op.Host, e.Host)
+	}
+}
+
 // deadline returns the time by which an operation that was saved at the given time must have reached a host.
 func (d *Checker) deadline(t *trackedOp, saved time.Duration, h sim.HostID) time.Duration {
 	return d.Truth.Due(saved, max(d.bootedAt[h], d.bootedAt[t.op.Host]))
@@ -103,7 +114,7 @@ func (d *Checker) checkMissing(s *model.Snapshot, end sim.End) (notDue int) {
 		}
 	}
 	p, unseen := d.props.eventualDelivery, d.due
-	missingFrom, union := map[*model.OpSet][]*trackedOp{}, d.HonestUnion(s)
+	missingFrom, union := map[*model.OpSet][]*trackedOp{}, d.CoreUnion(s)
 	stranded := d.StrandedAt(end.View, union)
 	for i := range s.Replicas {
 		r := &s.Replicas[i]
@@ -119,6 +130,10 @@ func (d *Checker) checkMissing(s *model.Snapshot, end sim.End) (notDue int) {
 		}
 		unseen -= savedIn[r.Space.ID]
 		p.CheckN(max(savedIn[r.Space.ID]-len(missing), 0))
+		if !d.Truth.InCore(r.Host) {
+			p.SkipN(truth.SkipOutsideCore, len(missing))
+			continue
+		}
 		for _, t := range missing {
 			due := d.deadline(t, t.saved, r.Host)
 			if due > end.At {
@@ -127,6 +142,10 @@ func (d *Checker) checkMissing(s *model.Snapshot, end sim.End) (notDue int) {
 				continue
 			}
 			nowhere := t.op.Index < 0 || !union[r.Space.Number].Has(t.op.Index)
+			if nowhere && !d.Truth.InCore(t.op.Host) {
+				p.Skip(truth.SkipNotInCore)
+				continue
+			}
 			if nowhere && (d.MayHaveLostWrite(t.op.Host, t.saved) || !end.View.Up(t.op.Host)) {
 				d.withAuthor[t.op.ID] = true // the durability checker decides whether that is allowed
 				p.Skip("only the author had it")

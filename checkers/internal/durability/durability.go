@@ -318,7 +318,7 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 	if end.Cut == "" {
 		d.checkDurableShare(end, done, issued)
 		d.checkLatency(end)
-		stranded := d.StrandedAt(end.View, union)
+		stranded := d.StrandedAt(end.View, d.CoreUnion(s))
 		d.checkEventuallyDurable(end, stranded) // last, because these violations say least about the cause
 		d.checkDurableReplies(end, stranded)
 	} else {

@@ -135,6 +135,10 @@ func (d *Checker) durabilityExcuse(p *trackedOp, end sim.End, stranded *model.St
 		return skipHostDown
 	case !d.canBeDurable(decode.ToKey(p.op.Header.Space)):
 		return skipTooFewHosts
+	case !d.Truth.InCore(h):
+		return truth.SkipOutsideCore
+	case d.CoreLacksQuorum(h, decode.ToKey(p.op.Header.Space)):
+		return truth.SkipNoCoreQuorum
 	case due > end.At:
 		return skipNotDue
 	case d.byzantine && !d.enoughSources(p, due):

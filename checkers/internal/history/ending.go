@@ -25,6 +25,10 @@ func (c *Checker) checkEnding(o *object, logs []*clientlog.Log) {
 		switch {
 		case log.Space != o.Space || !slices.Contains(log.Keys, o.Key):
 			continue
+		case !(truth.Index{Truth: c.truth}).InCore(log.Host):
+			p.Skip(truth.SkipOutsideCore)
+			c.props.noLostWrite.Skip(truth.SkipOutsideCore)
+			continue
 		case read != nil:
 		case log.Ending == clientlog.NotRead:
 			p.Skip(skipNotRead)
@@ -64,6 +68,8 @@ func (c *Checker) dueWrites(o *object) (due []*clientlog.Op) {
 		case truth.Index{Truth: c.truth}.UnderFault(write.Host, write.Call, truth.Forever, "lost-disk", "bad-disk"),
 			truth.Index{Truth: c.truth}.RestoreUndoes(write.Host, write.Call, write.Return):
 			c.props.noLostWrite.Skip(skipDisk)
+		case !(truth.Index{Truth: c.truth}).InCore(write.Host):
+			c.props.noLostWrite.Skip(truth.SkipNotInCore)
 		default:
 			due = append(due, write)
 		}

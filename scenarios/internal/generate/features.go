@@ -91,6 +91,9 @@ func allFeatures(version int) (all []feature) {
 	for _, kind := range workloadKinds() {
 		all = append(all, feature{name: WorkPrefix + kind, add: func(x *draft) { x.addWork(kind) }})
 	}
+	if version >= 3 { // any run can have them
+		all = append(all, feature{name: WorkPrefix + "races", add: func(*draft) {}})
+	}
 	return all
 }
 

@@ -18,7 +18,7 @@ const maxLastingHosts = 24
 
 // supplyLastingFaults leaves a beacon, some peers or both faulty to the very end of some runs. The core keeps its quorum.
 func (x *draft) supplyLastingFaults(s *spec.Scenario) {
-	if s.Nodes > maxLastingHosts {
+	if s.Nodes > maxLastingHosts || slices.ContainsFunc(s.Gaps, func(g spec.Gap) bool { return g.Length == dayGap }) {
 		return
 	}
 	peersOneIn := 14

@@ -26,7 +26,7 @@ type Outcome struct {
 	Evidence map[string][]byte // files that checkers write about a failure, by name
 
 	Groups    map[string]netsim.HostSet // the hosts of each group
-	Workloads []string                  // the kind of workload of each of the plan's first scripts; nil in a replay
+	Workloads []string                  // the kind of workload of each of the plan's first scripts, or ""; nil in a replay
 
 	hosts []checkers.Host
 }
@@ -130,6 +130,11 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 }
 
 func (b *builder) workloadOfEachScript() (kinds []string) {
+	for _, s := range b.config.Plan.Scripts {
+		if isProbe(s) { // these come first
+			kinds = append(kinds, "")
+		}
+	}
 	for i, scripts := range b.drawn.byWorkload {
 		kinds = append(kinds, slices.Repeat([]string{b.scenario.Work[i].Kind()}, len(scripts))...)
 	}

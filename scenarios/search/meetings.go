@@ -150,8 +150,8 @@ func (a *activity) presences(s *scenarios.Scenario, o *scenarios.Outcome) map[si
 		}
 	}
 	for client, periods := range a.clients {
-		if client.script < 0 || client.script >= len(o.Workloads) {
-			continue // it makes steps
+		if client.script < 0 || client.script >= len(o.Workloads) || o.Workloads[client.script] == "" {
+			continue // it makes steps, or probes the core
 		}
 		for _, p := range periods {
 			add(client.host, presence{feature: generate.WorkPrefix + o.Workloads[client.script], period: p})

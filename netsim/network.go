@@ -36,6 +36,7 @@ type Config struct {
 	// Congestion selects the simulator's model of a connection. With any but NoCongestion, messages travel in packets of at
 	// most SegmentBytes, and the headers of SCTP and DTLS are added to Header.
 	Congestion Congestion
+	Native     HostSet // the hosts that are no tabs; see DCSCTP
 }
 
 // Congestion is a kind of congestion control.
@@ -45,6 +46,7 @@ const (
 	NoCongestion       Congestion = iota // a message of any length is one packet, and is sent at once
 	SCTP                                 // as in RFC 4960
 	SCTPWithoutRestart                   // the same, but an idle connection keeps its window, as in pion
+	DCSCTP                               // as in Chromium, but SCTPWithoutRestart for the hosts of Config.Native
 )
 
 const (
@@ -86,6 +88,7 @@ type Network struct {
 	queue       int64
 	header      int64
 	congestion  Congestion
+	native      HostSet
 	pairLimits  []pairLimit
 	pairs       []map[HostID]*link // by sender and receiver; nil without pairLimits
 
@@ -135,7 +138,7 @@ func (c *Config) check() error {
 		return checkRate("Up", c.Up)
 	case checkRate("Down", c.Down) != nil:
 		return checkRate("Down", c.Down)
-	case c.Congestion > SCTPWithoutRestart:
+	case c.Congestion > DCSCTP:
 		return errorf("Congestion %d is unknown", c.Congestion)
 	case c.SiteBandwidth && (c.Up != 0 || c.Down != 0 || c.Sites == nil || c.Sites.Up == nil):
 		return errorf("SiteBandwidth requires Sites.Up and Sites.Down, and Up and Down must be 0")
@@ -160,6 +163,7 @@ func New(c Config) (*Network, error) {
 		uplinks: make([]link, c.Hosts+1), downlinks: make([]link, c.Hosts+1),
 	}
 	n.congestion = c.Congestion
+	n.native = c.Native
 	if c.Congestion != NoCongestion {
 		n.header += segmentHeader
 	}

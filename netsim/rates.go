@@ -126,6 +126,14 @@ func (n *Network) serialise(l *link, now time.Duration, size int64, ps uint64) (
 // Congestion returns Config.Congestion.
 func (n *Network) Congestion() Congestion { return n.congestion }
 
+// CongestionOf returns the congestion control with which a host sends.
+func (n *Network) CongestionOf(h HostID) Congestion {
+	if n.congestion == DCSCTP && n.native.Has(h) {
+		return SCTPWithoutRestart
+	}
+	return n.congestion
+}
+
 // DownlinkTime returns how long one packet occupies a host's downlink.
 func (n *Network) DownlinkTime(h HostID, size int) time.Duration {
 	return time.Duration(uint64(int64(size)+n.header) * n.downlinks[h].ps / 1000)

@@ -25,7 +25,7 @@ func (w *World) ensureStream(id HostID, c *conn) *stream {
 			there = w.net.Latency(id, r.Host) + w.net.Latency(r.Host, c.peer)
 			back = w.net.Latency(c.peer, r.Host) + w.net.Latency(r.Host, id)
 		}
-		o.stream = &stream{window: newWindow(there, back, w.congestion == netsim.SCTPWithoutRestart)}
+		o.stream = &stream{window: newWindow(there, back, w.net.CongestionOf(id))}
 	}
 	return o.stream
 }
@@ -34,7 +34,7 @@ func (w *World) ensureStream(id HostID, c *conn) *stream {
 // the payload reference.
 func (w *World) sendInWindow(id HostID, h *host, c *conn, p segment) {
 	s, o := w.ensureStream(id, c), c.out
-	if len(o.list) == 0 { // no timer has been taking the acknowledgements
+	if len(o.list) == 0 || s.tab && s.sent == len(o.list) { // no timer has been taking the acknowledgements
 		for s.nextAck() <= int64(w.now) {
 			s.takeAck(false)
 		}
@@ -42,6 +42,7 @@ func (w *World) sendInWindow(id HostID, h *host, c *conn, p segment) {
 	}
 	o.list = append(o.list, p)
 	o.bytes += len(w.payloads.list[p.ref].bytes)
+	s.burst = tabBurst
 	w.advanceStream(id, h, c)
 }
 
@@ -49,6 +50,7 @@ func (w *World) sendInWindow(id HostID, h *host, c *conn, p segment) {
 func (w *World) retryStream(id HostID, h *host, c *conn) (gaveUp bool) {
 	o := c.out
 	o.stream.wakeAt = 0
+	o.stream.burst = 0
 	if len(o.stream.holes) > 0 && int64(w.now)-o.since >= sendTimeout {
 		return true
 	}
@@ -150,6 +152,7 @@ func (w *World) retransmit(id HostID, h *host, c *conn) bool {
 // departSegment passes a segment of a message to the network. It returns when the segment has passed the receiver's
 // downlink or, if it is lost, when it has left the host.
 func (w *World) departSegment(id HostID, h *host, c *conn, of segment, bytes int) (at int64, kept bool) {
+	c.out.stream.burst -= bytes
 	a := w.departPart(id, h, c, of.ref, bytes)
 	if a.Lost != netsim.Kept {
 		return int64(max(w.now, w.net.PathFree(id, c.peer))), false

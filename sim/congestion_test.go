@@ -125,6 +125,7 @@ func TestStreamDeliversInOrder(t *testing.T) {
 		rates := rapid.SampledFrom([]float64{0, 1e6, 2e7})
 		c := netsim.Config{Seed: rapid.Uint64().Draw(t, "seed"), Jitter: 0.3, Reorder: 0.05, Up: rates.Draw(t, "up"), Down: rates.Draw(t, "down"),
 			Loss: rapid.SampledFrom([]float64{0, 0.01, 0.1}).Draw(t, "loss")}
+		c.Congestion = rapid.SampledFrom([]netsim.Congestion{netsim.SCTP, netsim.DCSCTP}).Draw(t, "congestion")
 		a := &bulkSender{peers: []HostID{2}, channel: step.Reliable, sizes: rapid.SliceOfN(rapid.IntRange(0, 70_000), 1, 30).Draw(t, "sizes")}
 		b := &bulkReceiver{}
 		rule := rapid.SampledFrom([]netsim.Rule{{Cut: true}, {Loss: 0.4}, {Corrupt: 0.3}, {Until: 3 * time.Second}, {Slow: 20}, {Bandwidth: 1e5}}).Draw(t, "rule")
@@ -209,6 +210,21 @@ func TestWindowRestartsAfterIdling(t *testing.T) {
 	brief, long, kept := lastMessage(netsim.SCTP, time.Second/2), lastMessage(netsim.SCTP, time.Minute), lastMessage(netsim.SCTPWithoutRestart, time.Minute)
 	if kept != brief || long < brief+3*40*time.Millisecond {
 		t.Errorf("50 kB took %v after a brief pause, %v after a long one, and %v without restart", brief, long, kept)
+	}
+}
+
+// A lone message is lost at 1.04 s. A native host probes after two round trips and a delayed acknowledgement, while a tab
+// waits for its timeout.
+func TestTabSendsNoProbe(t *testing.T) {
+	arrival := func(native netsim.HostSet) time.Duration {
+		a, b := &bulkSender{peers: []HostID{2}, channel: step.Reliable, sizes: []int{100}, pause: time.Second}, &bulkReceiver{}
+		net := bulkNetwork(t, netsim.Config{Congestion: netsim.DCSCTP, Native: native})
+		carryOut(t, withLinkFault(bulkConfig(net, a, b), netsim.Rule{Cut: true}, time.Second, 1200*time.Millisecond))
+		return b.last()
+	}
+	tab, native := arrival(netsim.Hosts(2)), arrival(netsim.Hosts(1))
+	if want := (400 - 280) * time.Millisecond; tab-native != want {
+		t.Errorf("it arrived at %v from a tab, and at %v from a native host (want %v sooner)", tab, native, want)
 	}
 }
 

@@ -16,8 +16,17 @@ const (
 	receiveWindow = 1 << 20 // pion's
 	ackDelay      = int64(200 * time.Millisecond)
 
-	// WindowRTO is the least retransmission timeout under netsim.Config.Congestion.
+	// WindowRTO is the least retransmission timeout under netsim.Config.Congestion. Only a tab's is shorter.
 	WindowRTO = time.Second
+)
+
+// The parameters in which dcSCTP, the SCTP of Chromium's tabs, differs.
+const (
+	tabInitialWindow = 10 * mtu                // with a smaller window, a tab asks for each acknowledgement at once (RFC 7053)
+	tabBurst         = 4 * netsim.SegmentBytes // the most that one message, acknowledgement or timeout releases
+	tabLossReports   = 3                       // later segments that must arrive before a fast retransmit
+	tabLeastRTO      = int64(400 * time.Millisecond)
+	tabRTOMargin     = int64(110 * time.Millisecond) // the least allowance for the variance of round trips
 )
 
 const notDue = math.MaxInt64
@@ -27,13 +36,15 @@ const notDue = math.MaxInt64
 // The network decides a segment's fate when it departs, so the sender knows at once when it will be acknowledged or found
 // missing, and the receiver takes no part. The acknowledgements of a burst are all handled when the first is due. That
 // changes little, since the uplink spaces out what they release just as they would have. So a transfer takes one event
-// for each round trip and each loss, and a message that fits the window takes none.
+// for each round trip and each loss, and a message that fits the window, and a tab's burst, takes none.
 type window struct {
 	size      int  // cwnd, in bytes of data; mtu <= size <= receiveWindow
 	threshold int  // ssthresh
 	acked     int  // bytes acknowledged towards the next growth above the threshold
 	inFlight  int  // bytes of acks, and of the holes that are not yet known to be lost
 	keep      bool // it does not shrink while idle
+	tab       bool // it follows dcSCTP
+	burst     int  // bytes that a tab may still send for the message, acknowledgement or timeout that it is handling
 
 	back, rtt int64 // base latency of an acknowledgement, and of a round trip
 	rto       int64 // the current retransmission timeout, with its backoff
@@ -64,28 +75,45 @@ type hole struct {
 	message uint64
 	bytes   int
 	state   holeState
+	reports uint8 // later segments that have arrived while it was at the tail
 }
 
 type holeState uint8
 
 const (
-	holeAtTail   holeState = iota // nothing has arrived after it, so it waits for a tail loss probe
+	holeAtTail   holeState = iota // too little has arrived after it, so it waits for a tail loss probe, or in a tab for the timeout
 	holeReported                  // the acknowledgement of a later segment reveals it
 	holeRepeated                  // its retransmission was lost too, so it waits for the timeout
 	holeUrgent                    // it is retransmitted at once
 	holeQueued                    // it is retransmitted when the window has room
 )
 
-func newWindow(there, back time.Duration, keep bool) window {
-	x := window{size: initialWindow, threshold: receiveWindow, keep: keep, back: int64(back), rtt: int64(there + back)}
+func newWindow(there, back time.Duration, rules netsim.Congestion) window {
+	x := window{size: initialWindow, threshold: receiveWindow, keep: rules != netsim.SCTP, back: int64(back), rtt: int64(there + back)}
+	if rules == netsim.DCSCTP {
+		x.tab = true
+		x.size = tabInitialWindow
+	}
 	x.rto = x.baseRTO()
 	return x
 }
 
-func (x *window) baseRTO() int64 { return max(int64(WindowRTO), 2*x.rtt) }
+func (x *window) baseRTO() int64 {
+	if x.tab { // its samples of the round trip include delayed acknowledgements
+		return max(tabLeastRTO, x.rtt+ackDelay+tabRTOMargin)
+	}
+	return max(int64(WindowRTO), 2*x.rtt)
+}
 
-// fits reports whether the window has room for a segment.
-func (x *window) fits(bytes int) bool { return x.inFlight+bytes <= x.size }
+// fits reports whether the window, and a tab's burst, have room for a segment.
+func (x *window) fits(bytes int) bool {
+	return x.inFlight+bytes <= x.size && (!x.tab || bytes <= x.burst)
+}
+
+// wantsPromptAck reports whether the receiver acknowledges the next segment without waiting for another.
+func (x *window) wantsPromptAck() bool {
+	return x.tab && (x.segments == 0 || x.size < tabInitialWindow)
+}
 
 // restartIfIdle halves the window for each timeout in which nothing was sent or in flight.
 func (x *window) restartIfIdle(now int64) {
@@ -108,15 +136,14 @@ func (x *window) arrived(now, at int64, bytes int, retransmitted bool) {
 	case last >= 0 && x.acks[last].delayed && x.acks[last].due >= a.due:
 		a.bytes += x.acks[last].bytes
 		x.acks = x.acks[:last]
-	case !a.gap && !retransmitted:
+	case !a.gap && !retransmitted && !x.wantsPromptAck():
 		a.due += ackDelay
 		a.delayed = true
 		x.acks = append(x.acks, a)
 		return
 	}
-	for i := len(x.holes) - 1; i >= 0 && x.holes[i].state == holeAtTail; i-- {
-		x.holes[i].state = holeReported
-		x.holes[i].due = min(x.holes[i].due, a.due)
+	if !x.tab || !retransmitted { // dcSCTP counts only segments with a higher number
+		x.reportHoles(a.due)
 	}
 	if x.burstDue == 0 || a.due-x.lastAck > x.rtt {
 		x.burstDue = a.due
@@ -126,11 +153,28 @@ func (x *window) arrived(now, at int64, bytes int, retransmitted bool) {
 	x.acks = append(x.acks, a)
 }
 
+// reportHoles records that an acknowledgement, due at the given time, shows the holes at the tail.
+func (x *window) reportHoles(due int64) {
+	for i := len(x.holes) - 1; i >= 0 && x.holes[i].state == holeAtTail; i-- {
+		h := &x.holes[i]
+		h.reports++
+		if x.tab && h.reports < tabLossReports {
+			continue
+		}
+		h.state = holeReported
+		h.due = min(h.due, due)
+	}
+}
+
 // lost records the loss of a segment's first transmission, which left the host at the given time. If nothing follows it, a
-// probe finds it after two round trips (RFC 8985), and after the delay of an acknowledgement if it was alone.
+// probe finds it after two round trips (RFC 8985), and after the delay of an acknowledgement if it was alone. A tab sends no
+// probe: it waits for the timeout, which the acknowledgements of earlier segments restart.
 func (x *window) lost(now, left int64, message uint64, bytes int) {
 	due := left + 2*x.rtt
-	if x.inFlight == 0 {
+	switch {
+	case x.tab:
+		due = max(left, x.lastAck) + x.rto
+	case x.inFlight == 0:
 		due += ackDelay
 	}
 	x.holes = append(x.holes, hole{due: due, segment: x.segments, message: message, bytes: bytes})
@@ -148,15 +192,22 @@ func (x *window) lostAgain(now, left int64, h *hole) {
 	x.burstDue = 0
 }
 
-// takeAck handles the first acknowledgement. The window grows only while data is waiting for it.
+// takeAck handles the first acknowledgement. The window grows only while data is waiting for it, or in a tab
+// while it is full.
 func (x *window) takeAck(waiting bool) {
 	a := x.acks[0]
 	x.acks = popFront(x.acks)
+	grows, growth := waiting, int(a.bytes)
+	if x.tab {
+		grows = x.inFlight+mtu >= x.size
+		growth = min(growth, mtu)
+	}
 	x.inFlight -= int(a.bytes)
+	x.burst = tabBurst
 	switch {
-	case a.gap || !waiting:
+	case a.gap || !grows:
 	case x.size <= x.threshold:
-		x.size += int(a.bytes)
+		x.size += growth
 	case x.acked+int(a.bytes) < x.size:
 		x.acked += int(a.bytes)
 	default:
@@ -169,7 +220,8 @@ func (x *window) takeAck(waiting bool) {
 // detect handles the losses that the sender has noticed by now. A reported one halves the window, once for each window of
 // data. A timeout starts afresh with one segment.
 func (x *window) detect(now int64) {
-	if slices.ContainsFunc(x.holes, func(h hole) bool { return h.state == holeRepeated && h.due <= now }) {
+	if slices.ContainsFunc(x.holes, func(h hole) bool { return x.awaitsTimeout(h) && h.due <= now }) {
+		x.burst = tabBurst
 		x.shrink()
 		x.size = mtu
 		x.rto = min(2*x.rto, max(maxRTO, x.baseRTO()))
@@ -189,6 +241,10 @@ func (x *window) detect(now int64) {
 		}
 		x.markLost(h, holeUrgent)
 	}
+}
+
+func (x *window) awaitsTimeout(h hole) bool {
+	return h.state == holeRepeated || x.tab && h.state == holeAtTail
 }
 
 func (x *window) shrink() {

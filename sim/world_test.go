@@ -20,7 +20,7 @@ func drawShape(t *rapid.T) restlessShape {
 	if rapid.Bool().Draw(t, "bandwidth") {
 		s.net.Up, s.net.Down, s.net.Queue = 1e6, 2e6, 100000
 	}
-	s.net.Congestion = rapid.SampledFrom([]netsim.Congestion{netsim.NoCongestion, netsim.SCTP}).Draw(t, "congestion")
+	s.net.Congestion = rapid.SampledFrom([]netsim.Congestion{netsim.NoCongestion, netsim.SCTP, netsim.DCSCTP}).Draw(t, "congestion")
 	s.faults = rapid.SliceOfN(rapid.SampledFrom(allFaults), 0, 8).Draw(t, "faults")
 	return s
 }

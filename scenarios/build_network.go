@@ -27,7 +27,7 @@ func (b *builder) network(nodes int) (*netsim.Network, error) {
 		if err := checkStop(&b.settings); err != nil {
 			return nil, err
 		}
-		net, err := newNetwork(&b.scenario, nodes, seed, b.settings.Luck, b.latency)
+		net, err := newNetwork(&b.scenario, nodes, b.nativeHosts(), seed, b.settings.Luck, b.latency)
 		if err != nil {
 			return nil, fmt.Errorf("network: %w", err)
 		}
@@ -40,6 +40,16 @@ func (b *builder) network(nodes int) (*netsim.Network, error) {
 		seed = r.Uint64()
 	}
 	return nil, fmt.Errorf("work: trace: near, far: none of %d random networks puts the writers that far apart", maxNetworkAttempts)
+}
+
+// nativeHosts returns the hosts that are servers rather than tabs.
+func (b *builder) nativeHosts() (hosts netsim.HostSet) {
+	for k := range b.layout.hosts {
+		if m := &b.layout.hosts[k]; m.group.Beacon || spec.Nodeless(m.group) {
+			hosts.Add(m.host)
+		}
+	}
+	return hosts
 }
 
 // placeGroups moves the hosts of each group that names a site.
@@ -134,7 +144,7 @@ func effectiveLatency(net *netsim.Network, x, y sim.HostID) time.Duration {
 	return d
 }
 
-func newNetwork(s *Scenario, hosts int, seed, luck uint64, measured *latencyfile.File) (*netsim.Network, error) {
+func newNetwork(s *Scenario, hosts int, native netsim.HostSet, seed, luck uint64, measured *latencyfile.File) (*netsim.Network, error) {
 	n := &s.Network
 	c := netsim.Config{Seed: seed, Luck: luck, Hosts: hosts, NAT: n.NAT, Jitter: n.Jitter, Loss: n.Loss, Dup: n.Duplicate, Reorder: n.Reorder}
 	switch n.Kind {
@@ -159,11 +169,7 @@ func newNetwork(s *Scenario, hosts int, seed, luck uint64, measured *latencyfile
 	if spec.HasRates(s) || n.Congestion {
 		c.Queue, c.Header = 1<<20, 48
 	}
-	switch {
-	case n.Congestion && n.KeepWindow:
-		c.Congestion = netsim.SCTPWithoutRestart
-	case n.Congestion:
-		c.Congestion = netsim.SCTP
-	}
+	c.Congestion = spec.CongestionOf(n)
+	c.Native = native
 	return netsim.New(c)
 }

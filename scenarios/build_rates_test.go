@@ -137,8 +137,8 @@ func TestPlansKeepTheirRates(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := ratesOfGroups(b); got != want || b.config.Net.Congestion() != netsim.SCTP || len(b.scenario.Rates) != 1 {
-			t.Errorf("want %s with SCTP, got %s from\n%s", want, got, text)
+		if got := ratesOfGroups(b); got != want || b.config.Net.Congestion() != netsim.DCSCTP || len(b.scenario.Rates) != 1 {
+			t.Errorf("want %s with dcSCTP, got %s from\n%s", want, got, text)
 		}
 		p.Scenario.Network.Up, p.Scenario.Network.Down = 0, 0
 	}

@@ -40,7 +40,7 @@ func allAtOnce() Scenario {
 	s := Scenario{
 		Name: "all-at-once", Nodes: 1000, Duration: 60 * time.Second, Sample: 10 * time.Second,
 		About:   "The main job: partitions, crashes, Byzantine nodes and version skew at once. It has three spaces, twelve Byzantine strategies, the real node of the newest release, two old node releases, of which one is being upgraded, lost disks, bad links and wrong clocks, while users work in all seven applications, tasks run under all five verification strategies and agents summarize threads.",
-		Network: Network{Kind: "regions", Jitter: 0.2, Loss: 0.005, Bandwidth: true, Congestion: true},
+		Network: Network{Kind: "regions", Jitter: 0.2, Loss: 0.005, Bandwidth: true, Congestion: true, Transport: "webrtc"},
 		Spaces:  []string{"project", "guild", "town"},
 		Waive:   []Waiver{{Checker: "evidence", Why: "with a single equivocator, faults may hide every fork"}},
 	}

@@ -76,6 +76,8 @@ func warnOfIgnored(s *Scenario, doc *yamlfile.Document) {
 		ignored("network."+key, kind == "matrix", "it applies only to kind: matrix, and this network is "+kind)
 	}
 	ignored("network.keep_window", s.Network.Congestion, "it applies only with congestion: true")
+	ignored("network.keep_window", !s.Network.KeepWindow || s.Network.Transport != WebRTC, "with transport: webrtc, every idle connection keeps its window")
+	ignored("network.transport", s.Network.Congestion, "it applies only with congestion: true")
 	for i, g := range s.Groups {
 		at := itemPath("groups", i)
 		ignored(at+".later", len(g.Later) == 0 || HasFaults(s), "it applies after a restart, and the scenario has no fault that causes one")

@@ -16,7 +16,7 @@ import (
 )
 
 // FileDefault is the value of a key that a scenario file may leave out, although a run needs it. Defaults fill in only
-// what would otherwise be an error, so they change the meaning of no valid file.
+// what would otherwise be an error, so they change the meaning of no valid file. The exception is network.transport.
 type FileDefault struct {
 	In   string   // empty for the top level; "network"; or "work" or "faults" for each item of that list that has the key
 	Kind string   // of the workload or fault; empty for all
@@ -46,6 +46,7 @@ func FileDefaults() []FileDefault {
 			fixed([]Group{{Name: "owners", Count: 1, Role: "owner"}, {Name: "people", Role: "member", Device: "laptop"}})},
 		{"", "", []string{"nodes"}, "the sum of the groups' counts, plus 19 if a group has no count", defaultNodeCount},
 		{"network", "", []string{"kind"}, "matrix if there is a file, fixed if there is a latency, otherwise regions", defaultNetworkKind},
+		{"network", "", []string{"transport"}, "webrtc, unless keep_window is set", func(s *Scenario, _ any) any { return defaultTransport(&s.Network) }},
 
 		{"work", "", []string{"groups", "givers", "writers", "requesters"}, "every honest group with the role member or above, or with a command",
 			groups(func(g *Group) bool { return slices.Index(Roles(), g.Role) >= 1 || len(g.Command) > 0 })},
@@ -166,6 +167,7 @@ func unless(value any, others ...string) func(*Scenario, any) any {
 func normalize(s *Scenario) {
 	choose := func(value *string, choices []string) { *value = cmp.Or(yamlfile.Match(*value, choices), *value) }
 	choose(&s.Network.Kind, NetworkKinds())
+	choose(&s.Network.Transport, Transports())
 	choose(&s.Topology, Topologies())
 	choose(&s.Network.Times, LatencyTimes())
 	s.Network.Unit = cmp.Or(latencyfile.UnitName(s.Network.Unit), s.Network.Unit)

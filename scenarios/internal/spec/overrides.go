@@ -39,6 +39,7 @@ func Keys(s Scenario) []KeyDoc {
 func Apply(s Scenario, set map[string]string) (Scenario, error) {
 	s.Work = slices.Clone(s.Work)
 	known := keys(&s)
+	hadCongestion := s.Network.Congestion
 	if !hasClaims(&s) { // a folder may mix stories with other scenarios, and a shrunk plan may have lost its assertions
 		set = maps.Clone(set)
 		delete(set, ChecksKey)
@@ -55,6 +56,9 @@ func Apply(s Scenario, set map[string]string) (Scenario, error) {
 		if err := known[i].apply(&s, set[name]); err != nil {
 			return s, fmt.Errorf("--set %s: %w", name, err)
 		}
+	}
+	if !hadCongestion && s.Network.Transport == "" { // a plan's overrides are applied again, and must leave it its transport
+		s.Network.Transport = defaultTransport(&s.Network)
 	}
 	s.Work = slices.DeleteFunc(s.Work, func(w Work) bool {
 		_, schema := workload.Needs(w.Spec)
@@ -84,8 +88,10 @@ func keys(s *Scenario) []key {
 	add("loss", "fraction of packets that the network drops", s.Network.Loss, setLoss)
 	add("bandwidth", "on: the network's usual rates; a rate, or UP:DOWN, as in 2Mbit:20Mbit; off: no rates and no congestion control",
 		bandwidthSetting(s), setBandwidth)
-	add("congestion", "SCTP's congestion control: on, off, or keep-window, with which an idle connection keeps its window",
+	add("congestion", "SCTP's congestion control: on, off, or keep-window, which is the transport rfc4960 without restart after idling",
 		congestionSetting(&s.Network), setCongestion)
+	add("transport", "with congestion control, webrtc: tabs follow Chromium and beacons pion; rfc4960: all hosts follow the RFC",
+		transportSetting(&s.Network), setTransport)
 	add("sealed", "shared or joined: seal every space in that mode; off: seal none", "as in the charters", setSealed)
 	if s.hasDevices() {
 		add("device", "compute device of the groups that have one: a built-in profile, or a file from bench gpu", "as in the groups", setDevice)
@@ -106,7 +112,7 @@ func keys(s *Scenario) []key {
 			BroadcastFigures(s.Node).Timeout, setDuration(func(s *Scenario) *time.Duration { return &s.Node.Broadcast.Timeout }))
 	}
 	if External(s) {
-		general := []string{ChecksKey, "duration", "sample", "fanout", "loss", "bandwidth", "congestion"}
+		general := []string{ChecksKey, "duration", "sample", "fanout", "loss", "bandwidth", "congestion", "transport"}
 		all = slices.DeleteFunc(all, func(k key) bool { return !slices.Contains(general, k.Name) })
 	}
 	for _, o := range workload.Options(s.workloads()) {

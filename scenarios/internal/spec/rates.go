@@ -76,7 +76,7 @@ func checkRatePair(path string, up, down BitRate) error {
 
 // checkRates checks all but the names in Scenario.Rates, which depend on the network's sites.
 func (s *Scenario) checkRates() error {
-	errs := []error{checkRatePair("network", s.Network.Up, s.Network.Down), InRange("rates", len(s.Rates), 0, maxRates)}
+	errs := []error{checkRatePair("network", s.Network.Up, s.Network.Down), InRange("rates", len(s.Rates), 0, maxRates), checkTransport(&s.Network)}
 	for i, g := range s.Groups {
 		errs = append(errs, checkRatePair(itemPath("groups", i), g.Up, g.Down))
 	}
@@ -146,5 +146,8 @@ func setCongestion(s *Scenario, v string) error {
 	}
 	s.Network.KeepWindow = v == keepWindow
 	s.Network.Congestion = on || s.Network.KeepWindow
+	if s.Network.KeepWindow && s.Network.Transport == WebRTC {
+		s.Network.Transport = RFC4960
+	}
 	return nil
 }

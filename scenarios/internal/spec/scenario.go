@@ -160,7 +160,9 @@ type Network struct {
 	FileRates bool    `yaml:"file_rates,omitempty"` // for matrix: hosts have the rates of their node in a GML file; Bandwidth implies it
 
 	Congestion bool `yaml:"congestion,omitempty"`  // connections have SCTP's congestion control, and lose segments rather than whole messages
-	KeepWindow bool `yaml:"keep_window,omitempty"` // with Congestion: an idle connection keeps its window, as in pion
+	KeepWindow bool `yaml:"keep_window,omitempty"` // with Congestion and the transport rfc4960: an idle connection keeps its window, as in pion
+
+	Transport string `yaml:"transport,omitempty"` // with Congestion, whether tabs follow Chromium and beacons pion, or all hosts the RFC: webrtc or rfc4960; empty means rfc4960
 
 	NAT         netsim.NATShares `yaml:"nat,omitempty"`         // fractions of hosts behind each type of NAT; needs signaling
 	Connections int              `yaml:"connections,omitempty"` // needs signaling: connection limit of a browser; 0 means 500

@@ -1,0 +1,57 @@
+package spec
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/netsim"
+)
+
+func readText(text string) (Scenario, error) {
+	return Read("s.yaml", []byte(text), Extensions{}, func(Scenario) error { return nil })
+}
+
+// Each way to choose a transport gives its model, which survives printing the scenario and reading it again.
+func TestTransport(t *testing.T) {
+	type settings = map[string]string
+	for _, c := range []struct {
+		network string
+		stored  bool // it names no transport, like a plan of v0.3
+		set     settings
+		want    netsim.Congestion
+	}{
+		{network: "congestion: true", want: netsim.DCSCTP},
+		{network: "congestion: true, transport: RFC4960", want: netsim.SCTP},
+		{network: "congestion: true, keep_window: true", want: netsim.SCTPWithoutRestart},
+		{network: "congestion: true", set: settings{"transport": "rfc4960"}, want: netsim.SCTP},
+		{network: "congestion: true", set: settings{"congestion": "keep-window"}, want: netsim.SCTPWithoutRestart},
+		{network: "congestion: true", set: settings{"congestion": "off"}, want: netsim.NoCongestion},
+		{network: "loss: 0", set: settings{"congestion": "on"}, want: netsim.DCSCTP},
+		{network: "congestion: true", stored: true, want: netsim.SCTP},
+		{network: "congestion: true", stored: true, set: settings{"bandwidth": "off", "congestion": "on"}, want: netsim.SCTP},
+	} {
+		s, err := readText("work: [{kind: chat}]\nnetwork: {" + c.network + "}")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if c.stored {
+			s.Network.Transport = ""
+		}
+		s, err = Apply(s, c.set)
+		if err != nil {
+			t.Fatal(err)
+		}
+		text, err := s.YAML()
+		if err != nil {
+			t.Fatal(err)
+		}
+		again, err := readText(string(text))
+		if err != nil || CongestionOf(&s.Network) != c.want || CongestionOf(&again.Network) != c.want {
+			t.Errorf("%+v: got %d, and %d after printing: %v", c, CongestionOf(&s.Network), CongestionOf(&again.Network), err)
+		}
+	}
+	_, err := readText("work: [{kind: chat}]\nnetwork: {congestion: true, transport: quic}")
+	if err == nil || !strings.Contains(err.Error(), "s.yaml:2") || !strings.Contains(err.Error(), "rfc4960") {
+		t.Errorf("an unknown transport: %v", err)
+	}
+}

@@ -8,11 +8,11 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
 )
@@ -22,21 +22,25 @@ type gossipFlags struct {
 	bench.GossipOptions
 	set, loss []string
 	plot      string
+	scenario  string
 	all       bool
 }
 
 func newBenchGossip() *cobra.Command {
-	var f gossipFlags
+	f := gossipFlags{GossipOptions: bench.GossipOptions{Current: true}}
 	cmd := benchCommand("gossip", "Compare broadcast strategies: reliability, redundancy, hops, latency, bytes", f.check, f.measure,
 		benchFormat{"csv", func(t benchTable) ([]byte, error) { return t.(bench.GossipTable).CSV() }})
 	cmd.Example = "  lgos-sim bench gossip --strategy plumtree,gossipsub --nodes 100 --degree 8,12,16 --repeat 10\n" +
+		"  lgos-sim bench gossip --scenario my-network.yaml --degree 5,12 --loss 1%,5%\n" +
 		"  lgos-sim bench gossip --strategy flood --nodes 1000 --fail 0.4,0.6 --plot failure.svg\n" +
 		"  lgos-sim bench gossip --curve size --set bandwidth=5Mbit:20Mbit --plot size.svg"
+	cmd.PreRunE = f.loadScenario
 	flags := cmd.Flags()
+	flags.StringVar(&f.scenario, "scenario", "", "take the network, groups and faults from the scenario `FILE` or name")
 	flags.StringSliceVar(&f.Strategies, "strategy", nil, "strategies (default plumtree,gossipsub,flood)")
-	flags.IntSliceVar(&f.Nodes, "nodes", nil, "numbers of nodes (default 100,1000)")
+	flags.IntSliceVar(&f.Nodes, "nodes", nil, "numbers of nodes (default 100,1000, or the scenario's)")
 	flags.IntSliceVar(&f.Degrees, "degree", nil, "neighbours per node; 0: each strategy's own (default: equal for all)")
-	flags.StringSliceVar(&f.set, "set", nil, "try several values of a steady-gossip setting, as `KEY=A,B`")
+	flags.StringSliceVar(&f.set, "set", nil, "try several values of a scenario's setting, as `KEY=A,B`")
 	flags.StringSliceVar(&f.loss, "loss", nil, "packet loss rates; short for --set loss=")
 	flags.Float64SliceVar(&f.Fail, "fail", nil, "fail `FRACTIONS` of the nodes at once; measure recovery")
 	flags.BoolVar(&f.Paper, "paper", false, "with --fail: use the setup of the HyParView paper")
@@ -48,13 +52,27 @@ func newBenchGossip() *cobra.Command {
 	return cmd
 }
 
+// loadScenario reads the scenario of --scenario, which no output may replace.
+func (f *gossipFlags) loadScenario(cmd *cobra.Command, _ []string) error {
+	if !cmd.Flags().Changed("scenario") {
+		return nil
+	}
+	s, err := findScenario(f.scenario)
+	if err != nil {
+		return err
+	}
+	printWarnings(cmd.ErrOrStderr(), s)
+	f.Scenario = &s
+	return outputFiles(cmd, flagInputs(cmd, "scenario"), "json", "csv", "plot", "save")
+}
+
 func (f *gossipFlags) check() error {
 	f.Set = map[string][]string{}
 	for _, l := range f.loss {
-		if p, err := strconv.ParseFloat(l, 64); err != nil || !(p >= 0 && p < 1) {
-			return fmt.Errorf("--loss %s: give a fraction from 0 to below 1", l)
+		if p, err := quantity.Number(l); err != nil || !(p >= 0 && p < 1) {
+			return fmt.Errorf("--loss %s: give a fraction from 0 to below 1, as in 0.05 or 5%%", l)
 		}
-		f.Set["loss"] = append(f.Set["loss"], l)
+		f.Set["loss"] = append(f.Set["loss"], plainNumber(l))
 	}
 	key := ""
 	for _, value := range f.set {
@@ -117,8 +135,8 @@ func modelRemark(c *results.Comparison) string {
 	}
 	for _, name := range c.OnlyAfter {
 		if before[model.ReplaceAllString(name, "/")] {
-			return "rows that were measured on different network models are not compared: use the same --set bandwidth and " +
-				"congestion as for " + c.Before + "; a baseline that names no network has bandwidth=off"
+			return "rows that were measured on different network models are not compared: use the same --set bandwidth, " +
+				"congestion and transport as for " + c.Before + "; a baseline that names no network has bandwidth=off"
 		}
 	}
 	return ""

@@ -100,6 +100,7 @@ func (f *benchRounds) run(cmd *cobra.Command, benchmark string, say func(string)
 	before := []results.Measure(nil)
 	if other.rows != nil {
 		before = other.rows
+		o.Saved = other.rows
 	} else if f.compare != "" {
 		o.Binaries = []string{other.binary, self}
 	}
@@ -206,7 +207,7 @@ func (f *benchRounds) resolveOther(ctx context.Context, dir string, c *results.C
 
 // forwardedFlags returns the flags that select what is measured, as arguments for the child process.
 func forwardedFlags(cmd *cobra.Command) (args []string) {
-	for _, name := range []string{"hosts", "load", "nodes", "loss", "seed", "strategy", "set", "fail", "paper", "degree", "repeat", "kernel", "device", "size", "browser", "check", "target"} {
+	for _, name := range []string{"hosts", "load", "nodes", "loss", "seed", "strategy", "set", "fail", "paper", "degree", "scenario", "curve", "repeat", "kernel", "device", "size", "browser", "check", "target"} {
 		flag := cmd.Flag(name)
 		if flag == nil || !flag.Changed {
 			continue

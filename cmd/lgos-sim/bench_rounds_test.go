@@ -129,3 +129,15 @@ func TestBaselineAtOtherDegree(t *testing.T) {
 		t.Error(text)
 	}
 }
+
+// TestBaselineKeepsItsTransport also checks that both spellings of a fraction name the same rows.
+func TestBaselineKeepsItsTransport(t *testing.T) {
+	t.Setenv("LGOS_SIM_AS_COMMAND", "1")
+	file := filepath.Join(t.TempDir(), "baseline.json")
+	args := []string{"bench", "gossip", "--nodes", "12", "--strategy", "flood", "--rounds", "1"}
+	must(t, append(args, "--loss", "0.01", "--fail", "0.2", "--set", "transport=rfc4960", "--save", file)...)
+	text := strings.Join(strings.Fields(must(t, append(args, "--loss", "1%", "--fail", "20%", "--compare", file)...)), " ")
+	if strings.Contains(text, "not compared") || strings.Contains(text, "different count") {
+		t.Error(text)
+	}
+}

@@ -30,6 +30,13 @@ type GossipOptions struct {
 	Stop       func() string
 
 	Curve string // SizeCurve, LoadCurve or ""; the table then shows delay against that, by default at 100 nodes
+
+	// Scenario, if not nil, replaces steady-gossip, by default at its own size. Of its workloads and steps, only the first
+	// workload of the kind broadcasts runs. If there is none, its honest members broadcast.
+	Scenario *scenarios.Scenario
+
+	// Current adds, unless Degrees are given, the scenario's own strategy at its own degree: what nodes run if nothing is changed.
+	Current bool
 }
 
 // GossipCase is a configuration whose runs differ only in their seed.
@@ -42,6 +49,9 @@ type GossipCase struct {
 
 	Network string `json:"network,omitempty"` // in words
 	Model   string `json:"model,omitempty"`   // its rates and congestion control; empty if it has neither, as in older builds
+
+	Scenario string `json:"scenario,omitempty"` // name of GossipOptions.Scenario
+	Current  bool   `json:"current,omitempty"`  // GossipOptions.Current added it
 }
 
 // GossipRow is one run.
@@ -67,23 +77,18 @@ const drainTime = 15 * time.Second
 // Gossip measures how operations spread among whole nodes. All checkers run, and a violation is an error. Checks at the
 // end of the liveness phase are skipped.
 func Gossip(o GossipOptions) (t GossipTable, err error) {
+	o, err = o.withScenario()
+	if err != nil {
+		return t, err
+	}
 	o, err = o.withCurve()
 	if err != nil {
 		return t, err
 	}
 	t.Curve = o.Curve
-	cases := o.cases()
-	for i, c := range cases { // find configuration errors before running anything
-		if c.Degree == 0 {
-			if cases[i].Degree, err = o.degree(c); err != nil {
-				return t, err
-			}
-		}
-		s, _, err := o.run(cases[i], o.Seed)
-		if err != nil {
-			return t, err
-		}
-		cases[i].Network, cases[i].Model = describeNetwork(&s.Network), networkModel(&s.Network)
+	cases, err := o.resolvedCases()
+	if err != nil {
+		return t, err
 	}
 	for _, c := range cases {
 		if t.pastSaturation(c) {
@@ -102,6 +107,42 @@ func Gossip(o GossipOptions) (t GossipTable, err error) {
 		t.Cases = append(t.Cases, summarise(t.Rows[first:]))
 	}
 	return t, nil
+}
+
+// resolvedCases returns the cases with their degrees and networks. It finds configuration errors before anything runs.
+func (o *GossipOptions) resolvedCases() (all []GossipCase, err error) {
+	for _, c := range o.cases() {
+		if c.Degree == 0 {
+			c.Degree, err = o.degree(c)
+			if err != nil {
+				return nil, err
+			}
+		}
+		s, _, err := o.run(c, o.Seed)
+		if err != nil {
+			return nil, err
+		}
+		c.Network, c.Model = describeNetwork(&s), networkModel(&s)
+		var node scenarios.Node
+		if o.Scenario != nil {
+			node = o.Scenario.Node
+			c.Scenario = s.Name
+			c.Network += describeScenario(&s)
+		}
+		if o.Current && len(o.Degrees) == 0 && c.Strategy == spec.BroadcastFigures(node).Strategy {
+			current := c
+			current.Current = true
+			current.Degree, err = o.defaultDegree(c)
+			if err != nil {
+				return nil, err
+			}
+			if current.Degree != c.Degree {
+				all = append(all, current)
+			}
+		}
+		all = append(all, c)
+	}
+	return all, nil
 }
 
 func (o *GossipOptions) cases() []GossipCase {
@@ -188,6 +229,9 @@ func (o *GossipOptions) run(c GossipCase, seed uint64) (scenarios.Scenario, scen
 		set.Set[key] = value
 	}
 	set.Set["strategy"] = c.Strategy
+	if o.Scenario != nil {
+		return o.scenarioRun(c, set)
+	}
 	if n := c.curveBroadcasts(); o.Curve != "" && n != "" && c.value("broadcasts") == "" {
 		set.Set["broadcasts"] = n
 	}
@@ -203,6 +247,7 @@ func (o *GossipOptions) run(c GossipCase, seed uint64) (scenarios.Scenario, scen
 		s.Groups = append(s.Groups, scenarios.Group{Name: "readers"})
 	}
 	s.Network.Bandwidth, s.Network.Congestion = !o.Paper, !o.Paper
+	s.Network.Transport = spec.WebRTC
 	s.Node.Membership.Active = c.Degree
 	s, err := s.Under(set)
 	set.Until = &sim.Key{At: s.Duration + after}
@@ -218,6 +263,7 @@ func (o *GossipOptions) measure(c GossipCase, seed uint64) (GossipRow, error) {
 	if row.DefaultDegree, err = o.defaultDegree(c); err != nil {
 		return row, err
 	}
+	observer.whole = o.Scenario != nil
 	set.Observe = observer
 	out, err := scenarios.Run(s, set)
 	if err != nil {
@@ -234,8 +280,11 @@ func (o *GossipOptions) measure(c GossipCase, seed uint64) (GossipRow, error) {
 	}
 	if c.Fail == 0 {
 		take("reliability", "relative message redundancy", "last delivery hop", "copies per node and operation", "broadcasts held to their law")
-		row.Figures = slices.Concat(row.Figures, observer.latencies(out.World.Net(), set.Until.At), observer.traffic())
+		row.Figures = slices.Concat(row.Figures, observer.latencies(out.World.Net(), out.HonestReplicas(), set.Until.At), observer.traffic())
 		row.Figures = append(row.Figures, results.Metric{Name: "neighbours per node", Value: observer.degree(s.Duration)})
+		if o.Scenario != nil {
+			row.Figures = append(row.Figures, observer.adversity()...)
+		}
 		return row, nil
 	}
 	take("reliability after the failure", "relative message redundancy", "last delivery hop")

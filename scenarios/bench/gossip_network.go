@@ -3,57 +3,100 @@ package bench
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 
-// rates returns the rates of a benchmark's hosts, or 0 for an unlimited one. No benchmark has sites with their own.
+// rates returns the rates that a network gives every host, or 0 where it gives none.
 func rates(n *scenarios.Network) (up, down scenarios.BitRate) {
-	if n.Bandwidth {
+	if n.Bandwidth && !hasSiteRates(n) {
 		return cmp.Or(n.Up, spec.DefaultUp), cmp.Or(n.Down, spec.DefaultDown)
 	}
 	return n.Up, n.Down
 }
 
-// networkModel returns GossipCase.Model for a network.
-func networkModel(n *scenarios.Network) string {
+// hasSiteRates reports whether hosts may have the rates of their region, or of their node in a latency file.
+func hasSiteRates(n *scenarios.Network) bool {
+	overridden := n.Up != 0 && n.Down != 0
+	hasSites := n.Kind == "regions" || n.Kind == "matrix"
+	return hasSites && !overridden && (n.Bandwidth || n.FileRates)
+}
+
+// hasUnequalRates reports whether rates does not describe every link.
+func hasUnequalRates(s *scenarios.Scenario) bool {
+	ownRates := func(g scenarios.Group) bool { return g.Up != 0 || g.Down != 0 }
+	return hasSiteRates(&s.Network) || len(s.Rates) > 0 || slices.ContainsFunc(s.Groups, ownRates)
+}
+
+// congestionNames returns a network's congestion control as a part of GossipCase.Model, and in words.
+func congestionNames(n *scenarios.Network) (model, words string) {
+	switch spec.CongestionOf(n) {
+	case netsim.DCSCTP:
+		return spec.WebRTC, "congestion control of Chromium and pion"
+	case netsim.SCTP:
+		return "sctp", "SCTP congestion control"
+	case netsim.SCTPWithoutRestart:
+		return "sctp keep-window", "SCTP congestion control without restart after idling"
+	}
+	return "", "no congestion control"
+}
+
+// networkModel returns GossipCase.Model for a scenario.
+func networkModel(s *scenarios.Scenario) string {
 	var words []string
-	if up, down := rates(n); up != 0 {
+	if up, down := rates(&s.Network); up != 0 || down != 0 {
 		words = append(words, fmt.Sprintf("%g:%g Mbit", up/1e6, down/1e6))
 	}
-	if n.Congestion {
-		words = append(words, "sctp")
+	if hasUnequalRates(s) {
+		words = append(words, "own rates")
 	}
-	if n.KeepWindow {
-		words = append(words, "keep-window")
+	if model, _ := congestionNames(&s.Network); model != "" {
+		words = append(words, model)
 	}
 	return strings.Join(words, " ")
 }
 
-// describeNetwork returns GossipCase.Network for a network, in two lines.
-func describeNetwork(n *scenarios.Network) string {
-	latency := n.Kind + " latencies"
-	switch n.Kind {
-	case "lognormal":
-		latency = "latencies of personal devices (median round trip 200 ms)"
-	case "fixed":
+// describeNetwork returns GossipCase.Network for a scenario, in two lines.
+func describeNetwork(s *scenarios.Scenario) string {
+	n := &s.Network
+	latency := "latencies of personal devices (median round trip 200 ms)"
+	switch {
+	case n.Kind == "regions":
+		latency = "latencies between regions"
+	case n.Kind == "fixed":
 		latency = fmt.Sprintf("a latency of %v", n.Latency)
+	case n.Kind == "matrix" && n.File != "":
+		latency = "latencies of " + n.File
 	}
 	limits := "unlimited rates"
-	if up, down := rates(n); up != 0 {
+	switch up, down := rates(n); {
+	case up != 0 && down != 0 && !hasUnequalRates(s):
 		limits = fmt.Sprintf("%v up and %v down", up, down)
+	case spec.HasRates(s):
+		limits = "the scenario's rates"
 	}
-	control := "no congestion control"
-	if n.Congestion {
-		control = "SCTP congestion control"
-	}
-	if n.KeepWindow {
-		control += " without restart after idling"
-	}
+	_, control := congestionNames(n)
 	return fmt.Sprintf("%s, jitter %.4g %%, loss %.4g %%,\n%s, %s", latency, 100*n.Jitter, 100*n.Loss, limits, control)
+}
+
+// transportFlags returns the flags that make bench gossip use the transport on which other rows were measured, unless
+// args choose one.
+func transportFlags(other []results.Measure, args []string) []string {
+	has := func(model string) bool {
+		name := regexp.MustCompile(`/network [^/]*` + model + `/`)
+		return slices.ContainsFunc(other, func(m results.Measure) bool { return name.MatchString(m.Name) })
+	}
+	chosen := slices.ContainsFunc(args, func(arg string) bool { return strings.Contains(arg, "transport=") })
+	if chosen || has(spec.WebRTC) || !has("sctp") {
+		return nil
+	}
+	return []string{"--set=transport=" + spec.RFC4960}
 }
 
 // networks returns a heading with each network of the table's cases.
@@ -79,8 +122,11 @@ func (r GossipRow) measureName() string {
 		r.Degree = 0
 	}
 	words := slices.DeleteFunc(r.words(), func(w string) bool {
-		return strings.HasPrefix(w, "bandwidth=") || strings.HasPrefix(w, "congestion=")
+		return strings.HasPrefix(w, "bandwidth=") || strings.HasPrefix(w, "congestion=") || strings.HasPrefix(w, "transport=")
 	})
+	if r.Scenario != "" {
+		words = append(words, "scenario "+r.Scenario)
+	}
 	if r.Model != "" {
 		words = append(words, "network "+r.Model)
 	}

@@ -128,18 +128,41 @@ func (t GossipTable) shownMetrics() []Estimate {
 
 // String formats the table in at most 100 columns.
 func (t GossipTable) String() string {
-	const note = "means over runs ± 95 % confidence (in brackets: the number of runs, if not all report the metric);\n" +
-		"times and costs cover the later half of the operations\n"
 	if t.Curve != "" && !t.AllMetrics {
-		return t.networks() + t.curveText() + note
+		return t.networks() + t.curveText() + t.notes()
 	}
-	return t.networks() + t.columns() + note
+	text := t.columns(3, 20)
+	if len(t.Cases)%4 == 0 {
+		narrow := t.columns(4, 15)
+		if !slices.ContainsFunc(strings.Split(narrow, "\n"), func(line string) bool { return results.Width(line) > results.Columns }) {
+			text = narrow
+		}
+	}
+	return t.networks() + text + t.notes()
 }
 
-// columns formats three cases at a time, with a line for each metric.
-func (t GossipTable) columns() string {
+// notes explains the table.
+func (t GossipTable) notes() string {
+	var notes []string
+	covered := "times and costs cover the later half of the operations"
+	for _, c := range t.Cases {
+		note := fmt.Sprintf("%s at degree %d is what the nodes run unless you change them", c.Strategy, c.Degree)
+		if c.Current && !slices.Contains(notes, note) {
+			notes = append(notes, note)
+		}
+		if c.Scenario != "" {
+			covered = "deliveries are those to honest replicas that stayed up meanwhile;\n" +
+				"redundancy, hops and copies cover the later half of the operations"
+		}
+	}
+	notes = append(notes, "means over runs ± 95 % confidence (in brackets: the number of runs, if not all report the metric)", covered)
+	return strings.Join(notes, ";\n") + "\n"
+}
+
+// columns formats n cases at a time, with a line for each metric.
+func (t GossipTable) columns(n, cellWidth int) string {
 	var b strings.Builder
-	for cases := range slices.Chunk(t.Cases, 3) {
+	for cases := range slices.Chunk(t.Cases, n) {
 		line := func(title string, cell func(GossipSummary) string) {
 			const width = 36
 			if len(title) > width {
@@ -148,7 +171,7 @@ func (t GossipTable) columns() string {
 			}
 			fmt.Fprintf(&b, "%-*s", width, title)
 			for _, c := range cases {
-				fmt.Fprintf(&b, " %20s", cell(c))
+				fmt.Fprintf(&b, " %*s", cellWidth, cell(c))
 			}
 			b.WriteByte('\n')
 		}

@@ -186,9 +186,9 @@ func TestNetworkModels(t *testing.T) {
 		t.Fatal(err)
 	}
 	for text, wants := range map[string][]string{
-		table.String(): {"20 Mbit/s up and 50 Mbit/s down, SCTP congestion control", "unlimited rates, no congestion control"},
-		string(svg):    {">bytes of padding<", ">30000<", "20:50 Mbit sctp<"},
-		strings.Join(measureNames(t, table), "\n"): {"every=1s/events", "every=1s/network 20:50 Mbit sctp/events"},
+		table.String(): {"20 Mbit/s up and 50 Mbit/s down, congestion control of Chromium and pion", "unlimited rates, no congestion control"},
+		string(svg):    {">bytes of padding<", ">30000<", "20:50 Mbit webrtc<"},
+		strings.Join(measureNames(t, table), "\n"): {"every=1s/events", "every=1s/network 20:50 Mbit webrtc/events"},
 	} {
 		for _, want := range wants {
 			if !strings.Contains(text, want) {

@@ -82,14 +82,14 @@ func BenchmarkGossipSubBesideLibp2p(b *testing.B) {
 // control. It fails only if a message is lost.
 func BenchmarkFiniteRatesAgainstLibp2p(b *testing.B) {
 	peer := buildLibp2pPeer(b)
-	sizes, controls := []string{"16000", "60000"}, []string{"on", "keep-window", "off"}
+	sizes, controls := []string{"16000", "60000"}, []string{"transport=webrtc", "transport=rfc4960", "congestion=keep-window", "congestion=off"}
 	rows := make([][]GossipRow, len(sizes)*(len(controls)+1))
 	for seed := uint64(1); b.Loop(); seed++ {
 		var runs []GossipRow
 		for _, size := range sizes {
 			var recorded *replayWorkload
 			for _, control := range controls {
-				w, row := runWholeNodes(b, seed, "congestion="+control, "bytes="+size, "every=1s", "broadcasts=24")
+				w, row := runWholeNodes(b, seed, control, "bytes="+size, "every=1s", "broadcasts=24")
 				row.Set = row.Set[:2]
 				runs, recorded = append(runs, row), cmp.Or(recorded, w)
 			}

@@ -25,6 +25,10 @@ type Rounds struct {
 	N         int              // rounds per build, at most results.MaxRounds
 	Progress  func(say string) // called after each round
 	First     func(rows []results.Measure) error
+
+	// Saved has the rows of a baseline with which the one build will be compared. The last build measures gossip on their
+	// transport, or on that of the first build.
+	Saved []results.Measure
 }
 
 // Repeat runs the rounds and returns each build's rows. Two builds alternate as A B B A A B B A …, so that drift
@@ -46,7 +50,13 @@ func (o Rounds) Repeat(ctx context.Context) ([][]results.Measure, error) {
 			slices.Reverse(order)
 		}
 		for _, i := range order {
-			got, err := o.once(ctx, o.Binaries[i], filepath.Join(dir, fmt.Sprintf("%d-%d.json", round, i)))
+			other := o.Saved
+			if i > 0 {
+				other = rows[0]
+			}
+			build := o
+			build.Args = slices.Concat(o.Args, transportFlags(other, o.Args))
+			got, err := build.once(ctx, o.Binaries[i], filepath.Join(dir, fmt.Sprintf("%d-%d.json", round, i)))
 			if err == nil {
 				rows[i], err = appendRound(rows[i], got, round)
 			}

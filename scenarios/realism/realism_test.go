@@ -121,6 +121,6 @@ func median(measure func() float64) float64 {
 func within(t *testing.T, what string, model, real, least, most float64) {
 	t.Helper()
 	if r := model / real; !(r >= least && r <= most) {
-		t.Errorf("%s: %.3g in the model, %.3g with pion: the ratio is not in %v..%v", what, model, real, least, most)
+		t.Errorf("%s: %.3g in the model, %.3g with the real stack: the ratio is not in %v..%v", what, model, real, least, most)
 	}
 }

@@ -10,11 +10,12 @@ import (
 )
 
 // modelMillis returns the median time of the transfer in the simulator.
-func (x transfer) modelMillis(t *testing.T, model netsim.Congestion) float64 {
-	message := make([]byte, usualMessage)
+func (x transfer) modelMillis(t *testing.T, model netsim.Congestion, native ...netsim.HostID) float64 {
+	message := make([]byte, max(usualMessage, x.Message))
 	return x.medianMillis(func(luck uint64) time.Duration {
 		c := x.call(luck)
 		c.congestion = model
+		c.native = netsim.Hosts(native...)
 		a := &sender{transfer: x, message: message}
 		b := &receiver{transfer: x}
 		cfg := c.config(a, b)
@@ -56,7 +57,7 @@ func (p *sender) Step(now step.Now, in step.Input, out *step.Effects) {
 			p.began = now.Mono
 			p.send(p.KB, out)
 		case p.Warm:
-			p.send(warmUpKB, out)
+			p.send(p.warmUpKB(), out)
 		default:
 			out.SetTimer(pauseTimer, p.pause())
 		}
@@ -84,7 +85,7 @@ func (p *receiver) Step(now step.Now, in step.Input, out *step.Effects) {
 		return
 	}
 	p.bytes += len(packet.Bytes)
-	if p.Warm && p.bytes == 1000*warmUpKB {
+	if p.Warm && p.bytes == 1000*p.warmUpKB() {
 		out.Send(packet.Conn, step.Reliable, []byte{0})
 		p.Warm = false
 		p.bytes = 0

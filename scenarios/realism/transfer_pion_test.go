@@ -1,6 +1,7 @@
 package realism
 
 import (
+	"cmp"
 	"slices"
 	"testing"
 	"time"
@@ -15,14 +16,16 @@ type transfer struct {
 	Down    float64 `json:"down_mbit_s,omitempty"` // 0 means unlimited
 	RTT     int     `json:"rtt_ms"`
 	Loss    float64 `json:"loss,omitempty"`    // in each direction
-	Warm    bool    `json:"warm,omitempty"`    // the connection has carried warmUpKB before, under the same loss
+	Warm    bool    `json:"warm,omitempty"`    // the connection has carried WarmUp before, under the same loss
 	Idle    int     `json:"idle_s,omitempty"`  // added to the pause before the transfer
 	Message int     `json:"message,omitempty"` // bytes of a message; 0 means usualMessage
+
+	WarmUp int `json:"warm_up_kb,omitempty"` // 0 means usualWarmUpKB
 }
 
 const (
 	usualMessage        = 60_000 // bytes; pion accepts at most 64 KiB
-	warmUpKB            = 960
+	usualWarmUpKB       = 960
 	maxTransferMessages = 1000
 
 	// pause precedes a transfer. Earlier data is acknowledged by then, and the connection does not yet count as idle.
@@ -30,6 +33,8 @@ const (
 )
 
 func (x transfer) pause() time.Duration { return pause + time.Duration(x.Idle)*time.Second }
+
+func (x transfer) warmUpKB() int { return cmp.Or(x.WarmUp, usualWarmUpKB) }
 
 // messages returns the sizes of the messages that carry an amount of data.
 func (x transfer) messages(kB int) (sizes []int) {
@@ -67,7 +72,7 @@ func (x transfer) overPion(t *testing.T, sender, receiver *webrtc.DataChannel, a
 	if x.Warm {
 		answered := make(chan struct{})
 		sender.OnMessage(func(webrtc.DataChannelMessage) { close(answered) })
-		deliver(warmUpKB)
+		deliver(x.warmUpKB())
 		check(receiver.Send([]byte{0}))
 		<-answered
 	}

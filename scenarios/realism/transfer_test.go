@@ -13,14 +13,13 @@ import (
 )
 
 var (
-	measure = flag.Bool("measure", false, "measure pion again, and rewrite its stored medians and the manual's tables")
+	measure = flag.Bool("measure", false, "measure pion or Chromium again, and rewrite its stored medians and the manual's tables")
 	update  = flag.Bool("update", false, "rewrite the manual's tables from the stored medians")
 )
 
 const (
 	mediansFile = "testdata/pion.jsonl"
 	manualFile  = "../../docs/reference/figures.md"
-	tablesBegin = "<!-- begin: go test ./scenarios/realism -run TransferTimes -measure -->\n"
 	tablesEnd   = "<!-- end: transfer times -->\n"
 )
 
@@ -30,10 +29,10 @@ type measured struct {
 	Pion float64 `json:"pion_ms"`
 }
 
-// comparison is the median time of a transfer with pion and in the model, in ms.
-type comparison struct{ pion, model float64 }
+// comparison is the median time of a transfer with a real stack and in the model, in ms.
+type comparison struct{ stack, model float64 }
 
-// TestTransferTimes checks the congestion model against pion's stored medians: within 25 % without loss, and within a factor
+// TestTransferTimes checks a beacon's congestion model against pion's stored medians: within 25 % without loss, and within a factor
 // of 1.5 at 1 % loss. The manual must show the same figures.
 func TestTransferTimes(t *testing.T) {
 	if *measure {
@@ -41,24 +40,21 @@ func TestTransferTimes(t *testing.T) {
 	}
 	times := map[transfer]comparison{}
 	for _, m := range storedMedians(t) {
-		times[m.transfer] = comparison{m.Pion, m.modelMillis(t, netsim.SCTP)}
+		times[m.transfer] = comparison{m.Pion, m.modelMillis(t, netsim.DCSCTP, caller)}
 	}
 	for _, x := range allTransfers() {
 		c, ok := times[x]
 		switch {
 		case !ok:
 			t.Fatalf("%+v has no stored median; run this test with -measure", x)
-		case slices.Contains(otherTransfers(), x):
+		case slices.Contains(otherTransfers(), x) && x.Idle == 0:
 		case x.Loss == 0:
-			within(t, fmt.Sprintf("%+v, ms", x), c.model, c.pion, 0.75, 1.25)
+			within(t, fmt.Sprintf("%+v, ms", x), c.model, c.stack, 0.75, 1.25)
 		case x.Loss == 0.01:
-			within(t, fmt.Sprintf("%+v, ms", x), c.model, c.pion, 1/1.5, 1.5)
-		}
-		if x.Idle > 0 {
-			within(t, fmt.Sprintf("%+v without restart, ms", x), x.modelMillis(t, netsim.SCTPWithoutRestart), c.pion, 0.75, 1.25)
+			within(t, fmt.Sprintf("%+v, ms", x), c.model, c.stack, 1/1.5, 1.5)
 		}
 	}
-	checkManual(t, transferTables(times))
+	checkManual(t, "TransferTimes", transferTables(times))
 }
 
 func measurePion(t *testing.T) {
@@ -90,8 +86,9 @@ func TestStoredMedians(t *testing.T) {
 	}
 }
 
-// checkManual compares the manual's tables with the given ones, or rewrites them.
-func checkManual(t *testing.T, tables string) {
+// checkManual compares the manual's tables of a test with the given ones, or rewrites them.
+func checkManual(t *testing.T, test, tables string) {
+	tablesBegin := "<!-- begin: go test ./scenarios/realism -run " + test + " -measure -->\n"
 	before, rest, _ := strings.Cut(string(must(os.ReadFile(manualFile))), tablesBegin)
 	shown, after, found := strings.Cut(rest, tablesEnd)
 	switch {
@@ -105,7 +102,7 @@ func checkManual(t *testing.T, tables string) {
 }
 
 func (c comparison) String() string {
-	return fmt.Sprintf("%.0f / %.0f (%.2f)", c.model, c.pion, c.model/c.pion)
+	return fmt.Sprintf("%.0f / %.0f (%.2f)", c.model, c.stack, c.model/c.stack)
 }
 
 func (x transfer) connection() string {

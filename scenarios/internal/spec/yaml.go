@@ -75,5 +75,6 @@ func (e located) Unwrap() []error { return []error{e.Problems, e.cause} }
 
 // YAML prints the scenario in the form that Parse reads.
 func (s Scenario) YAML() ([]byte, error) {
+	s.Network = withExplicitTransport(s.Network)
 	return yaml.MarshalWithOptions(withoutLines(s), yaml.IndentSequence(true), yaml.UseLiteralStyleIfMultiline(true))
 }

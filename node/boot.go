@@ -35,7 +35,7 @@ func (n *Node) boot(in *step.Boot) {
 // createJournal creates the journal, with an empty log for each space, and returns their ids and contacts.
 func (n *Node) createJournal() ([]op.SpaceID, []overlay.Contact) {
 	n.rights = rights.New()
-	n.journal = journal.New(journal.Config{Store: n.cfg.Store, Format: n.cfg.Kernel.DiskFormat(), RollbackWindow: n.cfg.RollbackWindow}, n.rights, &n.keys)
+	n.journal = journal.New(journal.Config{Store: n.cfg.Store, Format: n.cfg.Kernel.DiskFormat(), RollbackWindow: n.cfg.RollbackWindow, Limits: n.limits}, n.rights, &n.keys)
 	return n.openSpaces()
 }
 
@@ -59,9 +59,9 @@ func (n *Node) createLayers(in *step.Boot, spaces []op.SpaceID, contacts []overl
 	n.compute.Boot(op.KeyOf(n.keys.device))
 
 	n.overlay = n.newOverlay(in, spaces, contacts)
-	n.gossip = gossip.New(gossip.Config{Fanout: n.cfg.Fanout, Heads: cmp.Or(n.cfg.Heads, defaultHeads)}, n.journal, n.overlay)
+	n.gossip = gossip.New(gossip.Config{Fanout: n.cfg.Fanout, Heads: cmp.Or(n.cfg.Heads, defaultHeads), Limits: n.limits}, n.journal, n.overlay)
 	n.bootBroadcast()
-	n.replica = replica.New(replica.Config{Receipts: n.cfg.Receipts, Spare: spareReceipts, Retry: retryDelay}, n.overlay)
+	n.replica = replica.New(replica.Config{Receipts: n.cfg.Receipts, Spare: spareReceipts, Retry: retryDelay, Limits: n.limits}, n.overlay)
 	n.bootReconciler()
 	n.bootTasks(in)
 	n.agents.Boot(in.Entropy)

@@ -15,6 +15,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/consent"
 	"github.com/lifegraph-os/lgos-sim/node/internal/content"
 	"github.com/lifegraph-os/lgos-sim/node/internal/enforce"
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/peerstore"
 	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
@@ -64,6 +65,10 @@ type Config struct {
 	// and a negative one that there is no earlier release to go back to.
 	RollbackWindow time.Duration
 
+	// Limits lowers some of the limits that Kernel declares, by name, so that a test reaches them. See step.NoteLimit. Those
+	// that a scenario's node.limits cannot set are ignored.
+	Limits map[string]int
+
 	Replication Replication // from kernel 3 on
 	Timekeeper  []byte      // for a server that charters may name as a timekeeper: the seed of its identity key
 
@@ -106,6 +111,7 @@ type Node struct {
 	opening   *opening // nil unless a paged boot is under way
 	random    *rand.Rand
 	scheduler *kernel.Scheduler
+	limits    *limits.Lowered
 
 	// Keys and rights.
 	keys         keys
@@ -158,7 +164,7 @@ type Node struct {
 
 // New returns a node that has not booted.
 func New(cfg Config) *Node {
-	return &Node{cfg: cfg, routerSlot: module.NewSlot(router)}
+	return &Node{cfg: cfg, limits: limits.Lower(cfg.Limits), routerSlot: module.NewSlot(router)}
 }
 
 // Step handles one input.
@@ -237,5 +243,11 @@ func (n *Node) endStep(in step.Input) {
 	n.flushBroadcast()
 	n.tasks.End()
 	n.accountCommits()
+	n.limits.Report(n.noteLimit)
 	n.out = nil
+}
+
+func (n *Node) noteLimit(name string, value int) {
+	note := n.out.Note(step.NoteLimit)
+	note.Text, note.N = name, int64(value)
 }

@@ -1,7 +1,7 @@
 about: Any number of announcements wait for one neighbour.
 file: node/gossip/outbox.go
 find: |-
-  len(p.haves) < maxAwaited
+  t.node.limits.Allows(limits.AnnouncementsLimit, len(p.haves)+1)
 replace: |-
   true
 scenario: checkers/mutants/scenarios/operation-bursts.yaml

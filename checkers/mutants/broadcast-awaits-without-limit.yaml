@@ -1,9 +1,9 @@
 about: A node waits for any number of operations that one neighbour has announced.
 file: node/gossip/topic.go
 find: |-
-  p.awaited >= maxAwaited ||
+  p.awaited+1)
 replace: |-
-  p.awaited >= 64*maxAwaited ||
+  p.awaited/64+1)
 scenario: request-flood
 nodes: 20
 caught_by: bounds

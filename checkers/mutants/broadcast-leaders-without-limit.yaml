@@ -1,9 +1,9 @@
 about: Any number of candidates for the leading operation are kept.
 file: node/gossip/plumtree.go
 find: |-
-  len(s.leaders) < maxLeaders
+  len(s.leaders)+1)
 replace: |-
-  true
+  1)
 scenario: checkers/mutants/scenarios/operation-bursts.yaml
 caught_by: bounds
 property: bounds/queue-lengths

@@ -1,9 +1,9 @@
 about: A node remembers every operation that it has refused.
 file: node/journal/refusals.go
 find: |-
-  if len(r.ring) < maxRefused {
+  len(r.ring)+1)
 replace: |-
-  if len(r.ring) < 2*maxRefused {
+  len(r.ring)/2+1)
 scenario: heavy-hoarders
 nodes: 20
 seeds: 8

@@ -1,6 +1,6 @@
 about: A node remembers every operation that it evicted from the causal buffer.
 file: node/journal/buffer.go
-find: "s.evicted > b.maxWaiting {"
+find: "s.evicted > b.maxWaiting() {"
 replace: "s.evicted < 0 {"
 scenario: checkers/mutants/scenarios/endless-orphans.yaml
 seeds: 1

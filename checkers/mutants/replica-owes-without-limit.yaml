@@ -1,9 +1,9 @@
 about: A node records any number of receipt requests for operations that lack their parents.
 file: node/replica/replica.go
 find: |-
-  if owed < maxOwedReceipts {
+  owed+1)
 replace: |-
-  if owed < 64*maxOwedReceipts {
+  owed/64+1)
 scenario: request-flood
 nodes: 20
 caught_by: bounds

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -32,6 +33,7 @@ func DefaultPolicy() Policy {
 // is still forwarded when its broadcast copy arrives; otherwise those paths would look like cycles.
 type Broadcast struct {
 	policy     Policy
+	limits     *limits.Lowered
 	store      *op.Store
 	journal    *journal.Journal
 	overlay    *overlay.Overlay

@@ -11,6 +11,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
@@ -204,11 +205,11 @@ func TestBroadcast(t *testing.T) {
 // behind.
 func TestBoasts(t *testing.T) {
 	c := newCaster(new(Plumtree), 2)
-	for i := range 2 * maxAwaited {
+	for i := range 2 * limits.Announcements {
 		c.do(fmt.Sprint("ihave 1 x", i))
 	}
 	topic := c.topics[0]
-	if c.do("ihave 2 a"); len(topic.rumours) != maxAwaited+1 || c.do("awaited a") != "true" {
+	if c.do("ihave 2 a"); len(topic.rumours) != limits.Announcements+1 || c.do("awaited a") != "true" {
 		t.Errorf("%d rumours", len(topic.rumours))
 	}
 	c.do("wait 2000")
@@ -231,14 +232,14 @@ func TestEndlessSurveys(t *testing.T) {
 // TestRejoinedBoasts checks that leaving and re-entering the view does not reset a peer's limit.
 func TestRejoinedBoasts(t *testing.T) {
 	c := newCaster(new(Plumtree), 1)
-	for i := range 3 * maxAwaited {
+	for i := range 3 * limits.Announcements {
 		if c.do(fmt.Sprint("ihave 1 a x", i)); i%500 == 0 {
 			c.do("leave 1")
 			c.do("join 1")
 		}
 	}
 	rumours := c.topics[0].rumours
-	if offers := rumours[shortID(c.id("a"))].Offers; len(rumours) != maxAwaited || len(offers) != 1 {
+	if offers := rumours[shortID(c.id("a"))].Offers; len(rumours) != limits.Announcements || len(offers) != 1 {
 		t.Errorf("%d rumours, %d offers of one", len(rumours), len(offers))
 	}
 }

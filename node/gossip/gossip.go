@@ -20,6 +20,8 @@ import (
 type Config struct {
 	Fanout int // neighbours to which a new operation is pushed; the rest find it by comparing heads
 	Heads  int // neighbours with which heads are compared in one period
+
+	Limits *limits.Lowered // also for the Reconciler, and the Broadcast given to Beside; may be nil
 }
 
 // Limits of one frame and of one catch-up.
@@ -88,7 +90,10 @@ func New(cfg Config, j *journal.Journal, o *overlay.Overlay) *Gossip {
 }
 
 // Beside sets the Broadcast to which Push publishes local operations and those from peers on older releases.
-func (g *Gossip) Beside(b *Broadcast) { g.broadcast = b }
+func (g *Gossip) Beside(b *Broadcast) {
+	g.broadcast = b
+	b.limits = g.cfg.Limits
+}
 
 // Push sends new operations of one space to neighbours other than the one they came from.
 func (g *Gossip) Push(space op.SpaceID, entries []*journal.Entry, from step.Conn, out *step.Effects) {

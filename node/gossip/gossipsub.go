@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
@@ -92,7 +93,7 @@ func (s *GossipSub) Hear(t *Topic, e Event) {
 			t.Ask(p, e.ID)
 		}
 	case Unwanted:
-		if ids := &x.unwanted[s.beats%gossipWindows]; len(*ids) < maxAwaited {
+		if ids := &x.unwanted[s.beats%gossipWindows]; t.node.limits.Allows(limits.AnnouncementsLimit, len(*ids)+1) {
 			*ids = append(*ids, e.ID)
 		}
 	case Pruned:

@@ -1,6 +1,7 @@
 package gossip
 
 import (
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
@@ -25,11 +26,11 @@ func (b *Broadcast) Queues(report step.Gauge) {
 		}
 	}
 	report("broadcast.outbox-bytes", bytes, maxQueued)
-	report("broadcast.announcements", haves, maxAwaited)
-	report("broadcast.awaited", awaited, maxAwaited)
+	report("broadcast.announcements", haves, b.limits.Of(limits.AnnouncementsLimit))
+	report("broadcast.awaited", awaited, b.limits.Of(limits.AnnouncementsLimit))
 	report("broadcast.rumours", rumours, 0)
 	report("broadcast.doubts", doubts, maxRetained)
-	report("broadcast.leaders", leaders, maxLeaders)
+	report("broadcast.leaders", leaders, b.limits.Of(limits.TreeLeadersLimit))
 	report("broadcast.scores", departed, maxRetained)
 }
 
@@ -65,6 +66,6 @@ func (r *Reconciler) Queues(report step.Gauge) {
 	}
 	report("reconcile.accounts", accounts, 0)
 	report("reconcile.partners", partners, 0)
-	report("reconcile.wanted", wanted, maxWanted)
+	report("reconcile.wanted", wanted, r.g.cfg.Limits.Of(limits.WantedOpsLimit))
 	report("reconcile.cells", cells, wire.MaxCells)
 }

@@ -53,7 +53,7 @@ func (t *Topic) Push(p *Peer, r *Rumour) { t.enqueue(p, queuedOp{r.Entry.Op, r.M
 
 // Announce announces an operation to a peer, in the next batch for which the link has credit.
 func (t *Topic) Announce(p *Peer, m wire.Mention) {
-	if len(p.haves) < maxAwaited {
+	if t.node.limits.Allows(limits.AnnouncementsLimit, len(p.haves)+1) {
 		p.haves = append(p.haves, m)
 	}
 	b := t.node

@@ -37,9 +37,6 @@ type leader struct {
 	stray bool // its duplicates do not indicate a cycle
 }
 
-// maxLeaders is reached only by ids that were brute-forced to ascend. Of n random ids, about ln n are kept.
-const maxLeaders = limits.TreeLeaders
-
 // Spread implements Strategy.
 func (s *Plumtree) Spread(t *Topic, r *Rumour) {
 	s.pruneRedundant(t)
@@ -56,7 +53,8 @@ func (s *Plumtree) Spread(t *Topic, r *Rumour) {
 		}
 	}
 	s.leaders = slices.DeleteFunc(s.leaders, func(l leader) bool { return l.until <= t.Now() || bytes.Compare(l.id[:], r.ID[:]) > 0 })
-	if len(s.leaders) < maxLeaders {
+	// Of n random ids about ln n are kept, but ids can be brute-forced to ascend.
+	if t.node.limits.Allows(limits.TreeLeadersLimit, len(s.leaders)+1) {
 		s.leaders = append(s.leaders, leader{r.ID, t.Now() + t.Timeout(), r.Stray})
 	}
 	if r.From != nil && s.leads(t, r.ID) {

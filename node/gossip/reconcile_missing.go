@@ -75,15 +75,13 @@ func (s *spaceSync) requestParents(l *overlay.Link, ids []op.ID) {
 	s.g.overlay.Send(l, step.Reliable, &wire.Want{Space: s.log.ID, IDs: wire.IDsOf(ids...)}, s.out)
 }
 
-// maxWanted limits the operations that wait for one link's credit (I16). The requester finds the rest through
-// frontiers.
-const maxWanted = limits.WantedOps
-
 // onWant handles a request by id. The request is not repeated, so operations are queued if the link has no credit. The
-// peer must pull whatever exceeds its quota.
+// peer must pull whatever exceeds its quota or the queue (I16).
 func (s *spaceSync) onWant(p *partner, f *wire.Want) {
 	for id := range f.IDs.All() {
-		if e, ok := s.log.Get(id); ok && len(p.wanted) < maxWanted && !slices.Contains(p.wanted, e) && s.g.overlay.Grants(p.link, len(e.Op.Bytes)) {
+		e, ok := s.log.Get(id)
+		fits := ok && s.g.cfg.Limits.Allows(limits.WantedOpsLimit, len(p.wanted)+1)
+		if fits && !slices.Contains(p.wanted, e) && s.g.overlay.Grants(p.link, len(e.Op.Bytes)) {
 			p.wanted = append(p.wanted, e)
 		}
 	}

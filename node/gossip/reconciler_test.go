@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -255,7 +256,7 @@ func TestSuspicionOutlastsLinks(t *testing.T) {
 // TestWishesWaitForCredit checks that all requested operations are sent, each once, up to the limit.
 func TestWishesWaitForCredit(t *testing.T) {
 	s := newStar(1, 0)
-	entries := s.hub.write(maxWanted + 1)
+	entries := s.hub.write(limits.WantedOps + 1)
 	for l := s.hub.overlay.Link(1); l.Roomy(); {
 		s.hub.overlay.Send(l, step.Reliable, &wire.Graft{}, &s.hub.out)
 	}
@@ -264,7 +265,7 @@ func TestWishesWaitForCredit(t *testing.T) {
 	}
 	for s.hub.flush(func(_ step.Conn, b []byte) { s.rays[0].hear(1, b) }) {
 	}
-	if x := s.rays[0]; x.copies != maxWanted || x.log.Count() != maxWanted+1 {
+	if x := s.rays[0]; x.copies != limits.WantedOps || x.log.Count() != limits.WantedOps+1 {
 		t.Errorf("%d copies of %d operations", x.copies, x.log.Count()-1)
 	}
 }

@@ -13,10 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-const (
-	maxAwaited      = limits.Announcements // pending announcements per peer (I16); reconciliation finds the rest
-	suspicionPeriod = time.Minute          // after a peer withheld an operation that it had announced
-)
+const suspicionPeriod = time.Minute // after a peer withheld an operation that it had announced
 
 // Topic is the broadcast in one space, as its strategy sees it.
 type Topic struct {
@@ -127,7 +124,10 @@ func (t *Topic) onAnnounced(p *Peer, m wire.Mention) {
 		return
 	}
 	r, known := t.rumours[m.ID]
-	if p.awaited >= maxAwaited || known && r.offerIndex(p) >= 0 {
+	if known && r.offerIndex(p) >= 0 {
+		return
+	}
+	if !t.node.limits.Allows(limits.AnnouncementsLimit, p.awaited+1) { // reconciliation finds the rest (I16)
 		return
 	}
 	if !known {

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -28,11 +29,11 @@ func TestAllShares(t *testing.T) {
 	store := op.NewStore(1 << 22)
 	h := newHost(t, store, 1000)
 	b, w := &h.l.buffer, newWriter(store, 1)
-	b.maxWaiting = 2
+	b.limits = waitingLimit(2)
 	const greedy = 5
 	fell := map[step.Addr]int{}
 	for peer := step.Addr(1); peer <= maxShares+4; peer++ {
-		for range b.maxWaiting {
+		for range b.maxWaiting() {
 			causes := []op.ID{{1, byte(w.n)}}
 			for n := range byte(12) {
 				if peer == greedy {
@@ -42,7 +43,7 @@ func TestAllShares(t *testing.T) {
 			b.add(waits(w, h.l.ID, 1, causes...), causes, peer, func(w *waiter) { fell[w.share.peer]++ })
 		}
 	}
-	if len(b.waiting) != maxShares*b.maxWaiting || fell[greedy] != b.maxWaiting {
+	if len(b.waiting) != maxShares*b.maxWaiting() || fell[greedy] != b.maxWaiting() {
 		t.Errorf("%d wait, and %v fell", len(b.waiting), fell)
 	}
 }
@@ -53,7 +54,7 @@ func TestForgotten(t *testing.T) {
 	store := op.NewStore(1 << 22)
 	h := newHost(t, store, 1000)
 	b, w := &h.l.buffer, newWriter(store, 1)
-	b.maxWaiting = 2
+	b.limits = waitingLimit(2)
 	var gone []op.ID
 	for n := range 3 {
 		o := waits(w, h.l.ID, 2, op.ID{1, byte(n)})
@@ -63,7 +64,7 @@ func TestForgotten(t *testing.T) {
 		if b.wanted[o.Prev] != nil || b.wanted[o.Deps[0]] != nil {
 			t.Errorf("causes of a forgotten operation are asked for")
 		}
-		want := gone[max(0, len(gone)-b.maxWaiting):]
+		want := gone[max(0, len(gone)-b.maxWaiting()):]
 		if got := b.missing(); !slices.Equal(got, want) {
 			t.Errorf("asked for %x, want %x", got, want)
 		}
@@ -237,13 +238,13 @@ func TestFound(t *testing.T) {
 
 // TestRefusedForgotten checks that each new refusal evicts the oldest once the list is full.
 func TestRefusedForgotten(t *testing.T) {
-	r := newRefusals()
+	r := newRefusals(nil)
 	id := func(n int) op.ID { return op.ID{byte(n), byte(n >> 8)} }
-	for n := range maxRefused + 2 {
+	for n := range limits.RefusedOps + 2 {
 		r.add(id(n), step.RefuseClock)
 	}
-	for n, want := range map[int]bool{0: false, 1: false, 2: true, maxRefused + 1: true} {
-		if _, known := r.reasons[id(n)]; known != want || len(r.reasons) != maxRefused {
+	for n, want := range map[int]bool{0: false, 1: false, 2: true, limits.RefusedOps + 1: true} {
+		if _, known := r.reasons[id(n)]; known != want || len(r.reasons) != limits.RefusedOps {
 			t.Errorf("refusal %d of %d is known: %t", n, len(r.reasons), known)
 		}
 	}
@@ -267,7 +268,7 @@ func TestForgetsTheGreatest(t *testing.T) {
 	least := slices.MinFunc(all, func(a, b *op.Operation) int { return a.ID.Compare(b.ID) })
 	for first := range all {
 		h := newHost(t, store, 1000)
-		h.l.buffer.maxWaiting = 1
+		h.l.buffer.limits = waitingLimit(1)
 		for i := range all {
 			h.receive(1, all[(first+i)%len(all)])
 		}
@@ -320,7 +321,7 @@ func TestQueues(t *testing.T) {
 	want := fmt.Sprintf("journal.waiting.%[1]s 1 %[2]d\njournal.waiting-bytes.%[1]s %[3]d %[4]d\njournal.share-bytes.%[1]s %[3]d %[5]d\n"+
 		"journal.share-evicted.%[1]s 0 %[7]d\njournal.missing.%[1]s 1 0\n"+
 		"journal.refused.%[1]s 0 %[6]d\njournal.pending.%[1]s 0 0\njournal.unsaved 0 0\njournal.commits 0 0\n",
-		s, maxShares*MaxWaiting, h.l.buffer.bytes, maxShares*MaxWaitingBytes, MaxWaitingBytes, maxRefused, MaxWaiting)
+		s, maxShares*MaxWaiting, h.l.buffer.bytes, maxShares*MaxWaitingBytes, MaxWaitingBytes, limits.RefusedOps, MaxWaiting)
 	got := ""
 	h.j.Queues(func(name string, length, bound int) { got += fmt.Sprintln(name, length, bound) })
 	if got != want {

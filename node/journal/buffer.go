@@ -24,14 +24,14 @@ const (
 // share evicts the operation with the greatest clock, which is the furthest from admission, and requests it again
 // later.
 type buffer struct {
-	waiting    map[op.ID]*waiter
-	wanted     map[op.ID]*missingOp
-	shares     []*share // ascending by peer
-	bytes      int
-	maxWaiting int // MaxWaiting, except in tests
-	nextShare  int
-	deep       []step.Addr // peers with a gap of depth deepGap in the last result of missing
-	steps      int         // work counter, for tests
+	waiting   map[op.ID]*waiter
+	wanted    map[op.ID]*missingOp
+	shares    []*share // ascending by peer
+	bytes     int
+	limits    *limits.Lowered
+	nextShare int
+	deep      []step.Addr // peers with a gap of depth deepGap in the last result of missing
+	steps     int         // work counter, for tests
 }
 
 // waiter is a buffered operation, some of whose parents are not admitted.
@@ -65,9 +65,11 @@ type share struct {
 	queue   missingOp // sentinel of the ring of operations to request, least recently requested first
 }
 
-func newBuffer() buffer {
-	return buffer{waiting: map[op.ID]*waiter{}, wanted: map[op.ID]*missingOp{}, maxWaiting: MaxWaiting}
+func newBuffer(lowered *limits.Lowered) buffer {
+	return buffer{waiting: map[op.ID]*waiter{}, wanted: map[op.ID]*missingOp{}, limits: lowered}
 }
+
+func (b *buffer) maxWaiting() int { return b.limits.Of(limits.WaitingOpsLimit) }
 
 func (b *buffer) share(peer step.Addr) *share {
 	i, ok := slices.BinarySearchFunc(b.shares, peer, func(s *share, p step.Addr) int { return int(int64(s.peer) - int64(p)) })
@@ -110,10 +112,10 @@ func (b *buffer) add(o *op.Operation, missing []op.ID, peer step.Addr, onEvict f
 	heap.Push(&s.heap, w)
 	s.bytes += w.bytes
 	b.bytes += w.bytes
-	for len(s.heap) > b.maxWaiting || s.bytes > MaxWaitingBytes {
+	for !b.limits.Allows(limits.WaitingOpsLimit, len(s.heap)) || s.bytes > MaxWaitingBytes {
 		b.evict(s.heap[0], onEvict)
 	}
-	for len(b.waiting) > maxShares*b.maxWaiting || b.bytes > maxShares*MaxWaitingBytes {
+	for len(b.waiting) > maxShares*b.maxWaiting() || b.bytes > maxShares*MaxWaitingBytes {
 		b.evict(slices.MaxFunc(b.shares, func(x, y *share) int { return x.bytes - y.bytes }).heap[0], onEvict)
 	}
 }
@@ -134,7 +136,7 @@ func (b *buffer) evict(w *waiter, onEvict func(*waiter)) {
 	}
 	b.setEvicted(n, true)
 	b.enqueue(n)
-	if s := n.share; s.evicted > b.maxWaiting {
+	if s := n.share; s.evicted > b.maxWaiting() {
 		for old := s.queue.next; old != &s.queue; old = old.next {
 			if old.evicted && old != n {
 				b.setEvicted(old, false)

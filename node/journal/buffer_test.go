@@ -12,7 +12,7 @@ import (
 func TestFlood(t *testing.T) {
 	store := op.NewStore(1 << 22)
 	h := newHost(t, store, 1000)
-	h.l.buffer.maxWaiting = 50
+	h.l.buffer.limits = waitingLimit(50)
 	genesis := h.l.Entries[0].Op
 	liar, honest := newWriter(store, 1), newWriter(store, 2)
 	first := honest.next(op.SendMessage, genesis)

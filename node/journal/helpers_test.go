@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -138,7 +139,7 @@ func (h *host) boot() (notes []string) {
 		h.t.Fatal(err)
 	}
 	if h.most > 0 {
-		h.l.buffer.maxWaiting = h.most // before recovery, which also buffers operations with lost parents
+		h.l.buffer.limits = waitingLimit(h.most) // before recovery, which also buffers operations with lost parents
 	}
 	if h.few > 0 {
 		h.j.disk.minRecords = h.few
@@ -230,3 +231,5 @@ func pastOf(l *Log, e *Entry) (ids []op.ID) {
 	slices.SortFunc(ids, op.ID.Compare)
 	return ids
 }
+
+func waitingLimit(n int) *limits.Lowered { return limits.Lower(map[string]int{"journal.waiting": n}) }

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -45,11 +46,14 @@ type Config struct {
 	// RollbackWindow is the running time for which a disk of format 2 stays whole for a release of format 1. 0 means the
 	// default, and with a negative one the disk never is.
 	RollbackWindow time.Duration
+
+	Limits *limits.Lowered // may be nil
 }
 
 // Journal holds the logs of one node.
 type Journal struct {
 	store        *op.Store
+	limits       *limits.Lowered
 	authorizer   Judge
 	signer       Signer
 	devices      []op.Key // see AddDevices
@@ -73,7 +77,7 @@ type Proof struct{ A, B op.ID }
 
 // New returns a journal that has no spaces and has not booted.
 func New(cfg Config, judge Judge, signer Signer) *Journal {
-	return &Journal{store: cfg.Store, authorizer: judge, signer: signer, blamed: map[op.Key]Proof{},
+	return &Journal{store: cfg.Store, limits: cfg.Limits, authorizer: judge, signer: signer, blamed: map[op.Key]Proof{},
 		disk: disk{minRecords: minPackRecords, layout: newLayout(cfg)}}
 }
 
@@ -89,7 +93,7 @@ func (j *Journal) Found(genesis []byte) (*Log, error) {
 	case j.Log(o.Space) != nil:
 		return j.Log(o.Space), ErrTwice
 	}
-	l := newLog(o)
+	l := newLog(o, j.limits)
 	j.logs = append(j.logs, l)
 	slices.SortFunc(j.logs, func(a, b *Log) int { return a.ID.Compare(b.ID) })
 	return l, nil

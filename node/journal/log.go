@@ -8,6 +8,7 @@ import (
 	"sort"
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -63,9 +64,9 @@ type Log struct {
 	ancestry ancestry
 }
 
-func newLog(genesis *op.Operation) *Log {
+func newLog(genesis *op.Operation, lowered *limits.Lowered) *Log {
 	return &Log{ID: genesis.Space, Genesis: genesis.ID, genesis: genesis, stale: true,
-		refused: newRefusals(), buffer: newBuffer(), records: map[op.ID]uint32{}, otherAuthors: map[uint32]*op.Key{}}
+		refused: newRefusals(lowered), buffer: newBuffer(lowered), records: map[op.ID]uint32{}, otherAuthors: map[uint32]*op.Key{}}
 }
 
 // Count returns the number of admitted operations.

@@ -35,7 +35,7 @@ func newMachine(t *rapid.T, tb testing.TB) *machine {
 			s = op.NewStore(4 << 10) // a tiny private store, so that serials change
 		}
 		h := newHost(tb, s, uint64(100+i))
-		h.most, h.l.buffer.maxWaiting = 6, 6
+		h.most, h.l.buffer.limits = 6, waitingLimit(6)
 		h.few = 2
 		m.hosts = append(m.hosts, h)
 	}
@@ -116,8 +116,8 @@ func (m *machine) check(t *rapid.T) {
 			}
 		}
 		for i, s := range l.buffer.shares {
-			if len(s.heap) > l.buffer.maxWaiting || i > 0 && l.buffer.shares[i-1].peer >= s.peer || s.evicted > l.buffer.maxWaiting+1 {
-				t.Fatalf("share of peer %d: %d wait, %d forgotten, at most %d", s.peer, len(s.heap), s.evicted, l.buffer.maxWaiting)
+			if len(s.heap) > l.buffer.maxWaiting() || i > 0 && l.buffer.shares[i-1].peer >= s.peer || s.evicted > l.buffer.maxWaiting()+1 {
+				t.Fatalf("share of peer %d: %d wait, %d forgotten, at most %d", s.peer, len(s.heap), s.evicted, l.buffer.maxWaiting())
 			}
 		}
 		for id := range m.own {

@@ -3,6 +3,7 @@ package replica
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -10,7 +11,7 @@ import (
 func (r *Replica) Queues(report step.Gauge) {
 	report("replica.awaiting", len(r.own)+len(r.backlog)+len(r.quorums.undurable()), 0)
 	report("replica.owed", len(r.owed), 0)
-	report("replica.debts", maxPerKey(r.owed, func(d owedReceipt) step.Conn { return d.conn }), maxOwedReceipts)
+	report("replica.debts", maxPerKey(r.owed, func(d owedReceipt) step.Conn { return d.conn }), r.cfg.Limits.Of(limits.OwedReceiptsLimit))
 }
 
 // Queues reports how many rounds are in progress. A nil Quorums reports nothing.
@@ -23,7 +24,7 @@ func (q *Quorums) Queues(report step.Gauge) {
 		writes = max(writes, s.writes)
 	}
 	report("quorum.rounds", len(q.rounds), 0)
-	report("quorum.writes", writes, maxWrites)
+	report("quorum.writes", writes, q.host.Limits.Of(limits.QuorumWritesLimit))
 }
 
 // Queues reports how many requests are waiting. A nil Beacon reports nothing.

@@ -11,9 +11,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// maxWrites bounds the concurrent write rounds per space. Operations saved meanwhile are batched into the next round.
-const maxWrites = limits.QuorumWrites
-
 // enqueue queues an own operation for its space's beacons, and reports whether the space has any.
 func (q *Quorums) enqueue(p *pendingWrite) bool {
 	s := q.space(p.entry.Op.Space)
@@ -23,9 +20,10 @@ func (q *Quorums) enqueue(p *pendingWrite) bool {
 	return s != nil
 }
 
-// write starts rounds for own operations. It sends none that this host could still lose itself.
+// write starts rounds for own operations. It sends none that this host could still lose itself. Those that are saved
+// while the space has its limit of rounds are batched into the next.
 func (q *Quorums) write(s *space, now time.Duration) {
-	for s.writes < maxWrites && len(s.unsent) > 0 && s.unsent[0].entry.Strict() {
+	for len(s.unsent) > 0 && s.unsent[0].entry.Strict() && q.host.Limits.Allows(limits.QuorumWritesLimit, s.writes+1) {
 		n := 0
 		for size := 0; n < min(len(s.unsent), wire.MaxBatch) && size+len(s.unsent[n].entry.Op.Bytes) <= batchBytes && s.unsent[n].entry.Strict(); n++ {
 			size += len(s.unsent[n].entry.Op.Bytes)

@@ -49,6 +49,7 @@ type Host struct {
 	Author  func(space op.SpaceID, d *op.Draft, request uint64) error // signs a draft
 	Compare func(l *overlay.Link, space op.SpaceID)                   // starts reconciliation over the link
 	Durable func(request uint64, id op.ID)
+	Limits  *limits.Lowered // may be nil
 }
 
 // Quorums writes to and reads from the beacons of a node's spaces, and moves spaces to other beacons (REP-2, REP-3,
@@ -132,7 +133,7 @@ func (q *Quorums) request(r *round, now time.Duration) error {
 	switch {
 	case r.space == nil:
 		return ErrUnplaced
-	case len(q.rounds) >= maxReads+maxWrites*len(q.spaces):
+	case len(q.rounds) >= maxReads+q.host.Limits.Of(limits.QuorumWritesLimit)*len(q.spaces):
 		r.failed()
 	default:
 		q.begin(r, now)

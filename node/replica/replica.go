@@ -22,6 +22,8 @@ type Config struct {
 	Receipts int           // w: receipts from this many other hosts make an operation durable
 	Spare    int           // extra hosts asked at once, since some will not answer
 	Retry    time.Duration // delay before other hosts are asked
+
+	Limits *limits.Lowered // may be nil
 }
 
 // maxRecovered bounds the operations from earlier boots for which receipts are requested at once. The rest wait in the
@@ -46,9 +48,6 @@ type owedReceipt struct {
 	id    op.ID
 	conn  step.Conn
 }
-
-// maxOwedReceipts bounds the receipts owed on one connection. Further requests are dropped; honest authors repeat them.
-const maxOwedReceipts = limits.OwedReceipts
 
 // Replica tracks the receipts that this node is waiting for and those that it owes.
 type Replica struct {
@@ -199,7 +198,7 @@ func (r *Replica) Owe(l *overlay.Link, space op.SpaceID, id op.ID) {
 			}
 		}
 	}
-	if owed < maxOwedReceipts {
+	if r.cfg.Limits.Allows(limits.OwedReceiptsLimit, owed+1) { // an honest author repeats a request that is dropped
 		r.owed = append(r.owed, owedReceipt{space, id, l.Conn})
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -279,15 +280,15 @@ func TestDebts(t *testing.T) {
 func TestDebtsAreBounded(t *testing.T) {
 	store := op.NewStore(8 << 20)
 	author, h := newHost(1, store, 0), newHost(2, store, 2)
-	for i := range maxOwedReceipts + 50 {
+	for i := range limits.OwedReceipts + 50 {
 		e := h.journal.Receive(101, author.write().Op.Bytes, &h.out)[0]
 		h.Asked(h.overlay.Link(1), h.log.ID, e, &h.out)
-		if _, owed := queued(h.Replica); owed > maxOwedReceipts {
+		if _, owed := queued(h.Replica); owed > limits.OwedReceipts {
 			t.Fatalf("%d receipts owed over one link", owed)
 		}
-		if i == maxOwedReceipts+40 {
+		if i == limits.OwedReceipts+40 {
 			h.Asked(h.overlay.Link(2), h.log.ID, e, &h.out)
-			if _, owed := queued(h.Replica); owed != maxOwedReceipts+1 {
+			if _, owed := queued(h.Replica); owed != limits.OwedReceipts+1 {
 				t.Error("one link's debts shut out another's")
 			}
 			break

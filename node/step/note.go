@@ -71,6 +71,9 @@ const (
 	NoteUpdate
 	// NoteIgnored: request N has a key that the node ignores. Text: the key's first 40 characters.
 	NoteIgnored
+	// NoteLimit: a limit that the configuration has lowered made the node drop, evict or delay something, for the first time
+	// since boot. Text: the limit's declared name. N: its value.
+	NoteLimit
 
 	noteKinds
 )
@@ -80,7 +83,7 @@ const NoteKinds = int(noteKinds)
 
 var noteNames = [...]string{"none", "authored", "saved", "applied", "refused", "dropped", "blamed", "receipt", "durable", "buffered",
 	"forgotten", "recovered", "synced", "taken", "result", "settled", "consent", "version", "unknown", "lie", "evicted", "cache", "neighbour", "task", "agent",
-	"incompatible", "disk", "withheld", "update", "ignored"}
+	"incompatible", "disk", "withheld", "update", "ignored", "limit"}
 
 func (k NoteKind) String() string {
 	if int(k) < len(noteNames) {

@@ -13,7 +13,6 @@ import (
 
 // Limits of a worker (I16).
 const (
-	maxQueued        = limits.QueuedJobs // jobs of others
 	maxQueuedPerUser = limits.QueuedJobsPerUser
 	maxAnswered      = limits.AnsweredJobs // finished jobs, kept for downloads, bisections and lost replies
 	maxMemory        = limits.JobBytes     // of the queued and of the finished jobs, each
@@ -130,7 +129,9 @@ func (ts *Tasks) admission(a *assignment, m *message) string {
 	switch {
 	case !ts.validPass(a.space, m):
 		return declineRights
-	case ts.queuedFor(nil) >= maxQueued || ts.queuedFor(&a.user) >= maxQueuedPerUser || memoryOf(ts.queue)+a.job.memory() > maxMemory:
+	case !ts.cfg.Limits.Allows(limits.QueuedJobsLimit, ts.queuedFor(nil)+1):
+		return declineBusy
+	case ts.queuedFor(&a.user) >= maxQueuedPerUser || memoryOf(ts.queue)+a.job.memory() > maxMemory:
 		return declineBusy
 	}
 	return ""

@@ -9,11 +9,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Limits on what a requester has under way.
-const (
-	maxLoad        = limits.WorkerLoad  // unanswered attempts at one worker
-	maxBusyWorkers = limits.BusyWorkers // no further task starts while this many workers have attempts, since each needs a link
-)
+// maxLoad limits a requester's unanswered attempts at one worker.
+const maxLoad = limits.WorkerLoad
 
 // directory is what a requester knows about the workers of a space.
 type directory struct {

@@ -3,6 +3,7 @@ package tasks
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -38,7 +39,7 @@ func (ts *Tasks) dispatch() {
 	user := ts.user()
 	ts.waiting = slices.DeleteFunc(ts.waiting, func(t *task) bool {
 		p, fresh := pool{t.space, t.kernel.Kind}, len(t.attempts) == 0
-		blocked := fresh && (ts.busyWorkers >= maxBusyWorkers || slices.Contains(exhausted, p))
+		blocked := fresh && (slices.Contains(exhausted, p) || ts.crowded())
 		if t.user == user && ts.now.Mono < t.deadline && !blocked {
 			if ts.staff(t); len(t.attempts) == 0 && t.wantsWorkers > 0 && len(t.spec.Devices) == 0 {
 				exhausted = append(exhausted, p)
@@ -47,6 +48,11 @@ func (ts *Tasks) dispatch() {
 		t.isWaiting = t.wantsWorkers > 0 || t.wantsReferee
 		return !t.isWaiting
 	})
+}
+
+// crowded reports whether so many workers have attempts, each over a link, that no further task may start.
+func (ts *Tasks) crowded() bool {
+	return !ts.cfg.Limits.Allows(limits.BusyWorkersLimit, ts.busyWorkers+1)
 }
 
 // staff starts as many of the attempts that a task needs as it can.

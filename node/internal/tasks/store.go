@@ -21,11 +21,8 @@ const (
 	statusSuffix = "/status"
 )
 
-// Finished tasks are kept within these limits, so that their results can be revisited. The oldest go first.
-const (
-	maxKept      = limits.KeptTasks
-	maxKeptBytes = limits.KeptTaskBytes
-)
+// maxKeptBytes limits the finished tasks that are kept so that their results can be revisited. The oldest go first.
+const maxKeptBytes = limits.KeptTaskBytes
 
 // taskRecord is the first record of a task.
 type taskRecord struct {
@@ -202,7 +199,7 @@ func (t *task) bytes() int { return len(t.spec.Input) + len(t.spec.Legend) + len
 // keep adds a finished task to those that are kept, and forgets the oldest beyond the limits.
 func (ts *Tasks) keep(t *task) {
 	ts.kept, ts.keptBytes = append(ts.kept, t), ts.keptBytes+t.bytes()
-	for len(ts.kept) > maxKept || ts.keptBytes > maxKeptBytes {
+	for !ts.cfg.Limits.Allows(limits.KeptTasksLimit, len(ts.kept)) || ts.keptBytes > maxKeptBytes {
 		old := ts.kept[0]
 		ts.kept[0], ts.kept, ts.keptBytes = nil, ts.kept[1:], ts.keptBytes-old.bytes()
 		delete(ts.tasks, old.id)

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/compute"
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
@@ -70,7 +71,8 @@ type Config struct {
 	Self    step.Addr                  // 0 if unknown; the node then cannot be a worker
 	Profile string                     // of the compute device; "" if there is none
 	Entropy [32]byte
-	Schema  uint64 // of the node's release
+	Schema  uint64          // of the node's release
+	Limits  *limits.Lowered // may be nil
 }
 
 // Tasks is the layer of one node. The zero value is ready for Boot.
@@ -242,8 +244,8 @@ func (ts *Tasks) Queues(report step.Gauge) {
 	if ts.serial == 0 && len(ts.tasks) == 0 {
 		return
 	}
-	report("tasks.kept", len(ts.kept), maxKept)
-	report("tasks.assigned", ts.queuedFor(nil), maxQueued)
+	report("tasks.kept", len(ts.kept), ts.cfg.Limits.Of(limits.KeptTasksLimit))
+	report("tasks.assigned", ts.queuedFor(nil), ts.cfg.Limits.Of(limits.QueuedJobsLimit))
 	report("tasks.answered", len(ts.answered), maxAnswered)
 	report("tasks.partial", len(ts.partials), maxPartials)
 }

@@ -22,6 +22,9 @@ type Limits = truth.Limits
 // DeclareLimits returns the limits of a build that declares some values by name. The others are those of v0.2.
 func DeclareLimits(values map[string]int) *Limits { return truth.DeclareLimits(values) }
 
+// LowerLimits returns a build's limits after a scenario has lowered some, by name.
+func LowerLimits(l *Limits, values map[string]int) *Limits { return truth.LowerLimits(l, values) }
+
 // SetLimits makes some limits those of this build, and fills in the figures of t that follow from them. It needs t.Views.Active
 // and t.Views.Passive.
 func SetLimits(t *Truth, l *Limits) { truth.SetLimits(t, l) }

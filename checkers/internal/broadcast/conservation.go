@@ -68,6 +68,7 @@ type broadcast struct {
 
 	blocked   bool // a host that handled it had a link without credit
 	buffered  bool // some host buffered it until its causal parents arrived
+	evicted   bool // some host dropped it from a full causal buffer, and so could not forward it
 	requested bool // some host had to request it
 	stalled   bool // at the first request no payload was in flight, and the tree had not changed
 }
@@ -148,6 +149,10 @@ func (c *Conservation) Observe(e *sim.Event) {
 		case step.NoteBuffered:
 			if b := c.byShortID[[16]byte(n.Op[:])]; b != nil {
 				b.buffered = true
+			}
+		case step.NoteForgotten:
+			if b := c.byShortID[[16]byte(n.Op[:])]; b != nil {
+				b.evicted = true
 			}
 		case step.NoteNeighbour:
 			if n.N < 0 {

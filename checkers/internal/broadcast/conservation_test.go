@@ -132,3 +132,17 @@ func TestEachPropertyFails(t *testing.T) {
 		})
 	}
 }
+
+func TestOnlyEvictionExcusesAnIncompleteBroadcast(t *testing.T) {
+	for _, kind := range []step.NoteKind{step.NoteForgotten, step.NoteBuffered} {
+		s := newStar(t, "plumtree")
+		w := s.save("to one")
+		s.gossip(w, 2)
+		s.Note(2, step.Note{Kind: kind, Op: w.ID})
+		s.reachAll()
+		v := s.Finish()["conservation"]
+		if (v.Outcome == sim.Pass) != (kind == step.NoteForgotten) {
+			t.Errorf("after the note %v: %v: %s", kind, v.Outcome, v.Why)
+		}
+	}
+}

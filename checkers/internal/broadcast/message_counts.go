@@ -14,6 +14,7 @@ const (
 	skipDisturbed  = "fault, loss or overlay change"
 	skipNoTree     = "no spanning tree"
 	skipNoCredit   = "no send credit"
+	skipEvicted    = "evicted from a causal buffer"
 	skipNotAlone   = "concurrent broadcast or tree repair"
 )
 
@@ -83,6 +84,8 @@ func (c *Conservation) whyUnpredictable(b *broadcast, end time.Duration) string 
 		return skipNoTree
 	case b.blocked:
 		return skipNoCredit
+	case b.evicted:
+		return skipEvicted
 	}
 	return ""
 }

@@ -3,6 +3,7 @@ package delivery
 import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -26,7 +27,13 @@ func (d *Checker) expectResponse(e *sim.Event, in *step.Packet, r *receivedFrame
 		}
 		return
 	}
+	room := d.Truth.Limit(e.Host, e.Life, truth.WantedOps)
 	for id := range f.IDs {
+		if room == 0 {
+			duty.Skip("beyond the limit of requested operations")
+			break
+		}
+		room--
 		if t := d.tracked[id]; t != nil && t.holders.Has(int(e.Host)) {
 			r.pending, r.duty, r.owed = append(r.pending, id), duty, e.ID()
 			d.sync.responsesDue++

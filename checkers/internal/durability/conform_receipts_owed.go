@@ -22,6 +22,8 @@ type owedReceipt struct {
 	conn    step.Conn
 	event   string  // in which it was requested
 	due     sim.Key // the step in which it must be given; zero until that is known
+
+	optional bool // the host need not give it, but it may count towards the host's limit
 }
 
 // hostState is what the checker tracks of one host between a boot and the next crash.
@@ -66,17 +68,23 @@ func (d *Checker) onReceiptRequest(e *sim.Event) {
 		if p != nil && p.op.Host == e.Key.Src {
 			p.noteAsked(e.Host, e.Key.At)
 		}
-		if p == nil || k.found.Has(p.number) ||
-			slices.ContainsFunc(k.owed, func(x owedReceipt) bool { return x.tracked == p && x.conn == in.Conn }) {
+		earlier := slices.IndexFunc(k.owed, func(x owedReceipt) bool { return x.tracked == p && x.conn == in.Conn })
+		if p == nil || earlier >= 0 && !k.owed[earlier].optional {
 			continue
 		}
+		if earlier >= 0 {
+			k.dropOwed(func(x *owedReceipt) bool { return x.tracked == p && x.conn == in.Conn })
+		}
+		x := owedReceipt{tracked: p, to: e.Key.Src, conn: in.Conn, event: e.ID(), optional: k.found.Has(p.number)}
 		if owedOn(k.owed, in.Conn) >= d.Truth.Limit(e.Host, e.Life, truth.OwedReceipts) {
 			d.props.receiptOnCommit.Skip("too many receipts owed")
 			p.noteDeclined(e.Host, e.Key.At)
-			continue // a host may drop the request, and is asked again
+			x.optional = true // a host may drop the request, and is asked again
 		}
-		x := owedReceipt{tracked: p, to: e.Key.Src, conn: in.Conn, event: e.ID()}
 		k.owed = append(k.owed, x)
+		if x.optional {
+			continue
+		}
 		disk := d.disks[e.Host]
 		// A record from before the boot may be damaged, and an evictable copy is written again.
 		strictly := p.safe.Has(int(e.Host)) && e.Life == 1 && (disk == nil || !disk.isWriting(p))
@@ -130,7 +138,7 @@ func (d *Checker) checkStrictCommit(e *sim.Event) {
 			continue
 		}
 		d.props.commitOnRequest.Check()
-		if slices.ContainsFunc(k.owed, func(y owedReceipt) bool { return y.tracked == x.tracked && y.conn == x.conn }) {
+		if slices.ContainsFunc(k.owed, func(y owedReceipt) bool { return !y.optional && y.tracked == x.tracked && y.conn == x.conn }) {
 			d.props.commitOnRequest.Fail(report.At(x.due.At, e.Host, x.to).Event(x.event).Ops(x.tracked.op.ID),
 				"host %d neither gave host %d a receipt for operation %s, which it had written, nor began a strict commit",
 				e.Host, x.to, x.tracked.op)
@@ -161,19 +169,36 @@ func (d *Checker) markDue(e *sim.Event, disk *commits, ops []*trackedOp) {
 	}
 }
 
-// onReceiptGiven settles an owed receipt.
+// onReceiptGiven settles an owed receipt. The note names no connection, so a required one goes first.
 func (d *Checker) onReceiptGiven(e *sim.Event, p *trackedOp, to sim.HostID) {
 	k := &d.hosts[e.Host]
-	i := slices.IndexFunc(k.owed, func(x owedReceipt) bool { return x.tracked == p && x.to == to })
+	i := slices.IndexFunc(k.owed, func(x owedReceipt) bool { return x.tracked == p && x.to == to && !x.optional })
+	if i < 0 {
+		i = slices.IndexFunc(k.owed, func(x owedReceipt) bool { return x.tracked == p && x.to == to })
+	}
 	if i < 0 {
 		return
 	}
 	if k.owed[i].due != (sim.Key{}) {
 		k.dueCount--
 	}
+	if !k.owed[i].optional {
+		d.receiptsGiven++
+		d.props.receiptOnCommit.Check()
+	}
 	k.owed = slices.Delete(k.owed, i, i+1)
-	d.receiptsGiven++
-	d.props.receiptOnCommit.Check()
+}
+
+// excuseForgotten makes the receipts optional that a host owes for an operation that has left its causal buffer.
+func (d *Checker) excuseForgotten(e *sim.Event, p *trackedOp) {
+	for i := range d.hosts[e.Host].owed {
+		x := &d.hosts[e.Host].owed[i]
+		if x.tracked == p && !x.optional {
+			x.optional = true
+			p.noteDeclined(e.Host, e.Key.At)
+			d.props.receiptOnCommit.Skip("operation forgotten")
+		}
+	}
 }
 
 // cancelOwed drops the receipts that a host no longer owes, and counts them as skipped for the given reason.
@@ -181,16 +206,21 @@ func (d *Checker) cancelOwed(h sim.HostID, reason string, gone func(x *owedRecei
 	d.props.receiptOnCommit.SkipN(reason, d.hosts[h].dropOwed(gone))
 }
 
-// dropOwed removes the owed receipts that match, and returns their number.
-func (k *hostState) dropOwed(gone func(x *owedReceipt) bool) int {
-	before := len(k.owed)
+// dropOwed removes the owed receipts that match, and returns how many of them were not optional.
+func (k *hostState) dropOwed(gone func(x *owedReceipt) bool) (required int) {
 	k.owed = slices.DeleteFunc(k.owed, func(x owedReceipt) bool {
-		if gone(&x) && x.due != (sim.Key{}) {
+		if !gone(&x) {
+			return false
+		}
+		if x.due != (sim.Key{}) {
 			k.dueCount--
 		}
-		return gone(&x)
+		if !x.optional {
+			required++
+		}
+		return true
 	})
-	return before - len(k.owed)
+	return required
 }
 
 // checkReceiptsGiven reports the receipts that were due in earlier steps. The host has gone on, so those steps ran to
@@ -198,7 +228,7 @@ func (k *hostState) dropOwed(gone func(x *owedReceipt) bool) int {
 func (d *Checker) checkReceiptsGiven(k *hostState, e *sim.Event) {
 	for i := range k.owed {
 		x := &k.owed[i]
-		if x.due == (sim.Key{}) || x.due == e.Key {
+		if x.optional || x.due == (sim.Key{}) || x.due == e.Key {
 			continue
 		}
 		d.props.receiptOnCommit.Check()

@@ -78,7 +78,7 @@ func (o *Overlay) Name() string { return o.CheckerName }
 // Wants implements sim.Checker.
 func (o *Overlay) Wants() sim.Kinds {
 	kinds := sim.OnBoot | sim.OnCrash | sim.OnConnUp | sim.OnConnDown | sim.OnClose | sim.OnNote
-	if o.truth.Net.Loss > 0 { // otherwise the bound covers an undisturbed link, and packets are not worth their cost
+	if o.truth.Net.Loss > 0 || o.truth.Net.Congestion { // otherwise the bound covers an undisturbed link, and packets are not worth their cost
 		kinds |= model.StallEvents
 	}
 	return kinds

@@ -1,6 +1,7 @@
 package truth
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -14,7 +15,7 @@ type Limit int
 // Limits holds what one build declares. A nil Limits is that of a build that declares nothing.
 type Limits struct {
 	declared [limitCount]int
-	checked  [limitCount]int // the declared values, brought within their floors and ceilings
+	checked  [limitCount]int // the declared values, brought within their floors and ceilings, or those that the scenario sets
 	unknown  int             // declared names that the checkers do not know
 }
 
@@ -34,7 +35,18 @@ func DeclareLimits(values map[string]int) *Limits {
 	return l
 }
 
-// LimitOf returns the value by which to check a build: the declared one, brought within its floor and its ceiling.
+// LowerLimits returns a build's limits after a scenario has lowered some, by name. Floors apply only to what the build declares.
+func LowerLimits(l *Limits, values map[string]int) *Limits {
+	lowered := *cmp.Or(l, DeclareLimits(nil))
+	for i, row := range limitRows() {
+		if values[row.name] > 0 {
+			lowered.checked[i] = min(lowered.checked[i], values[row.name])
+		}
+	}
+	return &lowered
+}
+
+// LimitOf returns the value by which to check a build: the lowered one, or else the declared one within its floor and its ceiling.
 func LimitOf(l *Limits, limit Limit) int {
 	if l == nil {
 		return limitRows()[limit].undeclared

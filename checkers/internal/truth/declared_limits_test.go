@@ -34,3 +34,19 @@ func TestHostsHaveTheLimitsOfTheirBuilds(t *testing.T) {
 		t.Errorf("the limit ranges from %d to %d, want from 1000 to the ceiling", least, most)
 	}
 }
+
+func TestLoweredLimitsBindOnlyNativeHosts(t *testing.T) {
+	releases := []Release{{Name: "v0.2", Compiled: true}, {Name: "5", Current: true}}
+	x := Index{&Truth{
+		Hosts:          []Host{{Releases: releases, Booted: func(life uint32) Release { return releases[life-1] }}},
+		CompiledLimits: map[string]*Limits{"v0.2": DeclareLimits(nil)},
+	}}
+	SetLimits(x.Truth, LowerLimits(DeclareLimits(nil), map[string]int{"replica.debts": 2}))
+	for i, want := range []int{256, 2} {
+		life := uint32(i + 1)
+		limit, capped := x.Limit(1, life, OwedReceipts), x.QueueCaps(1, life)["replica.debts"]
+		if limit != want || capped != want {
+			t.Errorf("%s: the limit is %d and its queue's cap %d, want %d", releases[i].Name, limit, capped, want)
+		}
+	}
+}

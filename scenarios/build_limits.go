@@ -30,6 +30,8 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 		Backlog: backlogDelay(s, 2*longest),
 		DialMax: 10 * time.Second,
 		DownMax: 30 * time.Second,
+
+		Congestion: s.Network.Congestion,
 	}
 	m := spec.MembershipOf(s.Node)
 	t.Views = checkers.ViewFigures{Active: m.Active, Passive: m.Passive, Cycle: m.Cycle, Answer: timing.ProbeTimeout}
@@ -87,9 +89,10 @@ func queueDelay(s *Scenario, net *netsim.Network) time.Duration {
 	return delay
 }
 
-// addDeclaredLimits tells the checkers the limits that each build of the run declares.
+// addDeclaredLimits tells the checkers the limits that each build of the run declares, and those that the scenario lowers.
 func (b *builder) addDeclaredLimits(t *checkers.Truth) {
-	checkers.SetLimits(t, checkers.DeclareLimits(spec.DeclaredLimits()))
+	native := checkers.DeclareLimits(spec.DeclaredLimits())
+	checkers.SetLimits(t, checkers.LowerLimits(native, spec.LoweredLimits(b.scenario.Node)))
 	t.CompiledLimits = map[string]*checkers.Limits{}
 	for _, r := range b.releases() {
 		if r.build != nil {

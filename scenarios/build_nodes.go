@@ -27,6 +27,7 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 	pools := b.layout.contactPools(b.scenario.Node.Contacts)
 	adv := newAdversary(b.layout, seed)
 	window := b.rollbackWindow()
+	lowered := spec.LoweredLimits(b.scenario.Node)
 	page := spec.Page(b.scenario.Node) // also for a compiled build with another default
 	private := b.settings.Set["store"] == "private"
 	for i := range b.layout.hosts {
@@ -38,6 +39,7 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 			Fanout:     spec.Fanout(b.scenario.Node), Period: spec.GossipPeriod(b.scenario.Node), Heads: headComparisons, Receipts: b.scenario.Node.Quorum(), Jobs: jobs, Index: m.group.Index,
 		}
 		cfg.RollbackWindow = window
+		cfg.Limits = lowered
 		if cfg.Broadcast = b.policy; b.addresses != nil {
 			cfg.Signaling.Key = b.addresses[i]
 		}

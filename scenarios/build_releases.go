@@ -77,6 +77,7 @@ func (b *builder) checkSettings(r *release) error {
 // start returns a node of the release that has not booted.
 func (r *release) start(cfg node.Config) sim.Process {
 	if r.build != nil {
+		cfg.Limits = nil // a compiled build is checked by the limits that it declares
 		return r.build.New(cfg)
 	}
 	return r.newNode(cfg)

@@ -18,6 +18,7 @@ func privateTaskEntries() []Entry {
 		newestOnly(bisection()), newestOnly(falseEvidence()), newestOnly(freeloaders()), newestOnly(lostGPUs()),
 		newestOnly(poisonedModels()), newestOnly(taskCrashes()), newestOnly(largeInputs()), newestOnly(workerLimits()),
 		newestOnly(mixedTasks()), newestOnly(cancelledTasks()), newestOnly(absentWorkers()), newestOnly(passingFailures()),
+		newestOnly(forgottenTasks()),
 	}
 }
 

@@ -131,6 +131,7 @@ func CheckBounds(s *Scenario) error {
 		s.checkServers(),
 		InRange("node.kernel", int(s.Node.Kernel), 0, wire.Newest),
 		s.Node.Broadcast.check(),
+		s.Node.Limits.check("node.limits."),
 		InRange("node.rollback_window", s.Node.RollbackWindow, 0, 366*24*time.Hour),
 		InRange("node.fanout", s.Node.Fanout, 0, 64),
 		InRange("node.gone", s.Node.Gone, 0, 64),

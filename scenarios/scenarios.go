@@ -19,6 +19,8 @@ type (
 	Group = spec.Group
 	// Node holds the settings of every node.
 	Node = spec.Node
+	// NodeLimits lowers limits of native nodes.
+	NodeLimits = spec.NodeLimits
 	// Broadcast configures the broadcast of node release 3.
 	Broadcast = spec.Broadcast
 	// Membership sizes the HyParView views of node release 3.

@@ -111,7 +111,7 @@ func (b *behaviour) Observe(e *sim.Event) {
 // note updates the host's state and returns the note's moment.
 func (b *behaviour) note(h *hostState, n *step.Note) int {
 	switch n.Kind {
-	case step.NoteRefused, step.NoteLie:
+	case step.NoteRefused, step.NoteLie, step.NoteLimit:
 		return b.moment(n.Kind.String() + ": " + n.Text)
 	case step.NoteDropped:
 		why, _, _ := strings.Cut(n.Text, ":")

@@ -171,6 +171,11 @@ func simplerSetups(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 		edit(func(s *scenarios.Scenario) { s.Groups[i].Liar = nil })
 	}
 	edit(func(s *scenarios.Scenario) { s.Node, s.Disk = scenarios.Node{Kernel: s.Node.Kernel}, scenarios.Disk{} })
+	for i, f := range spec.LimitFields(&p.Scenario.Node.Limits) {
+		if *f.Value != 0 {
+			edit(func(s *scenarios.Scenario) { *spec.LimitFields(&s.Node.Limits)[i].Value = 0 })
+		}
+	}
 	if r := p.Scenario.Rollout; r != nil {
 		edit(func(s *scenarios.Scenario) { s.Rollout = nil })
 		for i := range r.Publish {

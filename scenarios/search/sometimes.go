@@ -7,6 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/generate"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
@@ -100,6 +101,11 @@ func sometimes(omitted []string) []moment {
 			}
 		}
 	}
+	if !slices.Contains(omitted, loweredLimits) {
+		for _, f := range spec.LimitFields(&spec.NodeLimits{}) {
+			happens("limit "+f.Name+" is reached", "limit: "+f.Name)
+		}
+	}
 	happens("an operation is refused", "refused:")
 	happens("bytes are dropped", "dropped:")
 	happens("a host is blamed", "blamed")
@@ -117,9 +123,12 @@ func sometimes(omitted []string) []moment {
 	return all
 }
 
+// loweredLimits is among the omitted kinds of a generator that lowers no limits.
+const loweredLimits = "lowered limits"
+
 // omittedKinds lists the faults and strategies that generator 1 or 2 never chooses.
 func (w *Swarm) omittedKinds() []string {
-	kinds := generate.FaultsAfter(2)
+	kinds := append(generate.FaultsAfter(2), loweredLimits)
 	if w.generatesAll() {
 		return kinds
 	}

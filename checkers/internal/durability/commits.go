@@ -165,7 +165,7 @@ func (d *Checker) checkRetries(e *sim.Event, k *commits, t *transaction) {
 			d.props.writeRetry.Fail(report.On(e, e.Host).Ops(op.ID).Want("at most %v", limit).Got("%v", e.Key.At-r.at),
 				"host %d was late to retry the write of operation %s, which its disk refused at %v", e.Host, op, r.at)
 		}
-		if !r.strict || !slices.ContainsFunc(d.hosts[e.Host].owed, func(x owedReceipt) bool { return x.tracked == r.tracked }) {
+		if !r.strict || !slices.ContainsFunc(d.hosts[e.Host].owed, func(x owedReceipt) bool { return !x.optional && x.tracked == r.tracked }) {
 			return true
 		}
 		if !t.strict && len(k.pending) > 0 {

@@ -146,7 +146,7 @@ func (d *Checker) Observe(e *sim.Event) {
 		if e.What == truth.Retirement {
 			d.retired.Add(int(e.Host))
 		}
-		d.props.receiptOnCommit.SkipN(skipHostDown, len(d.hosts[e.Host].owed))
+		d.cancelOwed(e.Host, skipHostDown, func(*owedReceipt) bool { return true })
 		d.props.commitOnRequest.SkipN(skipHostDown, len(d.hosts[e.Host].needStrict))
 		d.props.ackOnLastReceipt.SkipN(skipHostDown, len(d.quorate[e.Host]))
 		d.quorate[e.Host] = d.quorate[e.Host][:0]
@@ -250,7 +250,7 @@ func (d *Checker) onNote(e *sim.Event, n *step.Note) {
 		d.cacheEvents[n.Text]++
 	case step.NoteForgotten:
 		if p := d.tracked[n.Op]; p != nil {
-			d.cancelOwed(e.Host, "operation forgotten", func(x *owedReceipt) bool { return x.tracked == p })
+			d.excuseForgotten(e, p)
 		}
 	}
 }

@@ -166,7 +166,9 @@ func (d *Checker) onWithheld(e *sim.Event, n *step.Note) {
 		need += x.bytes
 	}
 	for _, x := range k.owed {
-		need += recordBytes(x.tracked)
+		if !x.optional {
+			need += recordBytes(x.tracked)
+		}
 	}
 	if d.props.budgetUsed.Check(); q.Quota == 0 || n.N == 1 && need <= q.Quota/2 {
 		d.props.budgetUsed.Fail(report.On(e, e.Host).Ops(p.op.ID),

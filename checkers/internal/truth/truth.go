@@ -145,6 +145,8 @@ type NetFigures struct {
 	DownMax time.Duration // a silent connection times out after this long
 
 	Between func(a, b sim.HostID) time.Duration // the Latency of one pair of hosts, in either direction
+
+	Congestion bool // connections have congestion control, so a message may wait for the window even without loss
 }
 
 // NodeFigures are the periods and limits that nodes were configured with, and those of their hosts' profile.

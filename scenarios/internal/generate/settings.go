@@ -70,6 +70,9 @@ func (x *draft) network() spec.Network {
 		n.Kind = "regions"
 	}
 	n.Congestion = n.Kind != "lognormal" // over its round trips of seconds, slow start cannot carry the usual workloads in time
+	if n.Congestion && x.Version >= 3 {
+		n.Transport = spec.WebRTC
+	}
 	if n.Kind == "fixed" {
 		n.Latency = x.Time("latency", time.Millisecond, 200*time.Millisecond)
 	}

@@ -84,6 +84,7 @@ func keys(s *Scenario) []key {
 		GossipPeriod(s.Node), setDuration(func(s *Scenario) *time.Duration { return &s.Node.Gossip }))
 	add("fanout", "number of neighbours to which a new operation is pushed", Fanout(s.Node), setFanout)
 	add("kernel", "node release for groups that do not specify one", Release(s, Group{}), setRelease)
+	add("limits", "keys of node.limits, as in quorum_writes:1,tasks_kept:2; usual: lower none", limitsSetting(s.Node.Limits), setLimits)
 	add("page", "records in a page of the disk at boot, from node release 4 on", Page(s.Node), setPage)
 	add("loss", "fraction of packets that the network drops", s.Network.Loss, setLoss)
 	add("bandwidth", "on: the network's usual rates; a rate, or UP:DOWN, as in 2Mbit:20Mbit; off: no rates and no congestion control",

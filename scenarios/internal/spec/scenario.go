@@ -124,6 +124,8 @@ type Node struct {
 
 	Page int `yaml:"page,omitempty"` // records in a page of the disk at boot, from release 4 on; a page also has at most 256 bytes for each; 0 means 512
 
+	Limits NodeLimits `yaml:"limits,omitempty"` // lower limits for queues and caches
+
 	Contacts   string     `yaml:"contacts,omitempty"`   // the group whose hosts invitations name; empty means all hosts
 	Membership Membership `yaml:"membership,omitempty"` // sizes of the membership views of release 3
 

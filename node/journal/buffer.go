@@ -28,6 +28,7 @@ type buffer struct {
 	wanted    map[op.ID]*missingOp
 	shares    []*share // ascending by peer
 	bytes     int
+	stored    int // how many of waiting are from the disk
 	limits    *limits.Lowered
 	nextShare int
 	deep      []step.Addr // peers with a gap of depth deepGap in the last result of missing
@@ -42,6 +43,7 @@ type waiter struct {
 	bytes     int  // charged to the share
 	heapIndex int  // index in the share's heap
 	removed   bool // admitted, refused or evicted
+	stored    bool // read from the disk, and not charged to the share
 }
 
 // missingOp is a parent that is not admitted, or an evicted operation.
@@ -83,6 +85,31 @@ func (b *buffer) share(peer step.Addr) *share {
 
 // add buffers an operation with missing parents. It calls onEvict for each evicted operation, which may include o.
 func (b *buffer) add(o *op.Operation, missing []op.ID, peer step.Addr, onEvict func(*waiter)) {
+	w := b.await(o, missing, peer)
+	s := w.share
+	heap.Push(&s.heap, w)
+	s.bytes += w.bytes
+	b.bytes += w.bytes
+	for !b.limits.Allows(limits.WaitingOpsLimit, len(s.heap)) || s.bytes > MaxWaitingBytes {
+		b.evict(s.heap[0], onEvict)
+	}
+	for b.received() > maxShares*b.maxWaiting() || b.bytes > maxShares*MaxWaitingBytes {
+		b.evict(slices.MaxFunc(b.shares, func(x, y *share) int { return x.bytes - y.bytes }).heap[0], onEvict)
+	}
+}
+
+// addStored buffers an operation from the host's own disk. It is never evicted, since no peer may have it. The disk bounds
+// their number.
+func (b *buffer) addStored(o *op.Operation, missing []op.ID) {
+	b.await(o, missing, 0).stored = true
+	b.stored++
+}
+
+// received returns the number of waiting operations that count towards the limits.
+func (b *buffer) received() int { return len(b.waiting) - b.stored }
+
+// await lets an operation wait for its missing parents, and queues those to be requested.
+func (b *buffer) await(o *op.Operation, missing []op.ID, peer step.Addr) *waiter {
 	s := b.share(peer)
 	w := &waiter{op: o, share: s, missing: len(missing), bytes: len(o.Bytes) + missingOpBytes*len(missing)}
 	b.waiting[o.ID] = w
@@ -109,15 +136,7 @@ func (b *buffer) add(o *op.Operation, missing []op.ID, peer step.Addr, onEvict f
 			b.enqueue(n)
 		}
 	}
-	heap.Push(&s.heap, w)
-	s.bytes += w.bytes
-	b.bytes += w.bytes
-	for !b.limits.Allows(limits.WaitingOpsLimit, len(s.heap)) || s.bytes > MaxWaitingBytes {
-		b.evict(s.heap[0], onEvict)
-	}
-	for len(b.waiting) > maxShares*b.maxWaiting() || b.bytes > maxShares*MaxWaitingBytes {
-		b.evict(slices.MaxFunc(b.shares, func(x, y *share) int { return x.bytes - y.bytes }).heap[0], onEvict)
-	}
+	return w
 }
 
 // evict drops a buffered operation and queues it to be requested again.
@@ -152,6 +171,10 @@ func (b *buffer) evict(w *waiter, onEvict func(*waiter)) {
 func (b *buffer) drop(w *waiter) {
 	w.removed = true
 	delete(b.waiting, w.op.ID)
+	if w.stored {
+		b.stored--
+		return
+	}
 	heap.Remove(&w.share.heap, w.heapIndex)
 	w.share.bytes -= w.bytes
 	b.bytes -= w.bytes

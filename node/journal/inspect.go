@@ -12,7 +12,7 @@ func (j *Journal) Queues(report step.Gauge) {
 		for _, x := range l.buffer.shares {
 			share, evicted = max(share, x.bytes), max(evicted, x.evicted)
 		}
-		report("journal.waiting."+s, len(l.buffer.waiting), maxShares*l.buffer.maxWaiting())
+		report("journal.waiting."+s, l.buffer.received(), maxShares*l.buffer.maxWaiting())
 		report("journal.waiting-bytes."+s, l.buffer.bytes, maxShares*MaxWaitingBytes)
 		report("journal.share-bytes."+s, share, MaxWaitingBytes)
 		report("journal.share-evicted."+s, evicted, l.buffer.maxWaiting())

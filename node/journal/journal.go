@@ -226,10 +226,14 @@ func (j *Journal) tryAdmit(l *Log, o *op.Operation, peer step.Addr, out *step.Ef
 }
 
 func (j *Journal) bufferOp(l *Log, o *op.Operation, peer step.Addr, out *step.Effects) {
-	l.buffer.add(o, j.missing, peer, func(w *waiter) {
-		n := out.Note(step.NoteForgotten)
-		n.Op, n.Peer = w.op.ID, w.share.peer
-	})
+	if j.recovery != nil {
+		l.buffer.addStored(o, j.missing)
+	} else {
+		l.buffer.add(o, j.missing, peer, func(w *waiter) {
+			n := out.Note(step.NoteForgotten)
+			n.Op, n.Peer = w.op.ID, w.share.peer
+		})
+	}
 	if l.buffer.waiting[o.ID] != nil {
 		n := out.Note(step.NoteBuffered)
 		n.Op, n.Peer, n.N = o.ID, peer, int64(len(l.buffer.waiting))

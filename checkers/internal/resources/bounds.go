@@ -314,7 +314,9 @@ func (b *Bounds) onNote(e *sim.Event, h *usage, n *step.Note) {
 			h.waiting = nil // quicker to ask, and a map never shrinks
 		}
 	}
-	if peer := sim.HostOf(n.Peer); n.Kind == step.NoteBuffered {
+	if peer := sim.HostOf(n.Peer); n.Kind == step.NoteBuffered && peer == 0 {
+		b.props.causalBuffer.Skip("from no peer")
+	} else if n.Kind == step.NoteBuffered {
 		if h.waiting == nil {
 			h.waiting = map[decode.Key]sim.HostID{}
 		}

@@ -29,7 +29,7 @@ type Checker struct {
 	deviceKeys    map[string]bool          // likewise
 	lastSent      []byte                   // the sends of one broadcast share their bytes, which are searched once
 	disclosures   []disclosure             // in order
-	disclosed     map[disclosure]bool
+	disclosed     map[disclosure]time.Duration
 
 	canaries, envelopes, sealed int
 	withheld, readable          int // pairs of a sealed operation and a removed identity, or a replica with its key
@@ -42,7 +42,7 @@ type Checker struct {
 func New(h *model.History) *Checker {
 	c := &Checker{
 		Builder: report.Builder{CheckerName: "confidentiality"}, History: h,
-		trackedEpochs: map[*model.KeyEpoch]bool{}, deviceKeys: map[string]bool{}, disclosed: map[disclosure]bool{},
+		trackedEpochs: map[*model.KeyEpoch]bool{}, deviceKeys: map[string]bool{}, disclosed: map[disclosure]time.Duration{},
 		rooms: newRooms(),
 	}
 	c.props = report.Declare(&c.Builder, declareProperties)

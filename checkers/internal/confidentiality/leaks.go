@@ -121,8 +121,8 @@ func (c *Checker) checkReply(e *sim.Event, body []byte) {
 	c.scanner.search(body, func(s *secret, form string) {
 		if d := (disclosure{s, c.SignedIn[e.Host], e.Host}); s.request == nil {
 			c.props.noKeysInReplies.Fail(report.On(e, e.Host, s.owner), "host %d put %s into a reply, %s", e.Host, s.name, form)
-		} else if !c.disclosed[d] {
-			c.disclosed[d], c.disclosures = true, append(c.disclosures, d)
+		} else if _, known := c.disclosed[d]; !known {
+			c.disclosed[d], c.disclosures = e.Key.At, append(c.disclosures, d)
 		}
 	})
 }
@@ -150,7 +150,7 @@ func (c *Checker) checkDisclosures() {
 			prop.Skip("sealed operation unknown")
 		default:
 			prop.Check()
-			if !c.wasGivenKey(d.reader, o) && !c.wasQuotedTo(d, o) && !c.mayReadOriginal(d) {
+			if !c.wasGivenKey(d.reader, o) && !c.wasQuotedTo(d, o) && !c.mayReadCopy(d) {
 				prop.Fail(d.leakedBy(d.host, o.At).Event(d.request.Event),
 					"host %d showed %s to %s, which was never given its key", d.host, d.name, decode.ShortID(d.reader))
 			}
@@ -163,18 +163,20 @@ func (c *Checker) wasGivenKey(reader decode.Key, o *model.Operation) bool {
 	return slices.ContainsFunc(o.Sealed.Epoch.Shares, func(share *model.Operation) bool { return c.ShareGivesKey(share, reader) })
 }
 
-// mayReadOriginal reports whether a request only repeated a canary, as the removal of a value does, and the reader was
-// given the key of the write that had it first.
-func (c *Checker) mayReadOriginal(d disclosure) bool {
-	for _, r := range c.Requests {
-		found := false
-		c.scanner.search(r.Body, func(s *secret, _ string) { found = found || s == d.secret })
-		if found {
-			o := c.Ops[r.Op]
-			return o != nil && o.Sealed != nil && c.wasGivenKey(d.reader, o)
-		}
+// mayReadCopy reports whether a request had the same canary before it was shown, and the reader made that request
+// or may read the canary in its operation. Users repeat texts, and name a value to remove it.
+func (c *Checker) mayReadCopy(d disclosure) bool {
+	holds := func(b []byte) (found bool) {
+		c.scanner.search(b, func(s *secret, _ string) { found = found || s == d.secret })
+		return found
 	}
-	return false
+	return slices.ContainsFunc(c.Requests, func(r *model.Request) bool {
+		if r.At >= c.disclosed[d] || !holds(r.Body) {
+			return false
+		}
+		o := c.Ops[r.Op]
+		return r.Identity == d.reader || o != nil && o.Sealed != nil && c.wasGivenKey(d.reader, o) && holds(o.RawBody)
+	})
 }
 
 // wasQuotedTo reports whether the agent of a user who may read a canary has repeated it in a write that the reader may read,

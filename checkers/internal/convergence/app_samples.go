@@ -10,6 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -142,6 +143,10 @@ func (c *Checker) checkAppSamples() {
 func (c *Checker) checkAppCase(x *appCase, last **model.OpSet) (skip string) {
 	if _, wellFormed := validateRequest(c.History, c.catalog, x.Request); !wellFormed {
 		return "malformed request" // it had to be denied: see checkRequest
+	}
+	row, _ := c.catalog.Lookup(x.Request.Kind)
+	if truth.SchemaIn(c.Truth.Host(x.Request.Host), x.Request.Life) < row.MinSchema {
+		return "request of a later release" // likewise
 	}
 	sceneAt := func(applied appliedSnapshot) (*apps.Scene, string) {
 		graph, skip := c.graphAt(x.Request, x.user, applied, last)

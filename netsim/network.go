@@ -36,7 +36,7 @@ type Config struct {
 	// Congestion selects the simulator's model of a connection. With any but NoCongestion, messages travel in packets of at
 	// most SegmentBytes, and the headers of SCTP and DTLS are added to Header.
 	Congestion Congestion
-	Native     HostSet // the hosts that are no tabs; see DCSCTP
+	Native     *HostSet // the hosts that are no tabs, or nil; see DCSCTP
 }
 
 // Congestion is a kind of congestion control.
@@ -163,7 +163,9 @@ func New(c Config) (*Network, error) {
 		uplinks: make([]link, c.Hosts+1), downlinks: make([]link, c.Hosts+1),
 	}
 	n.congestion = c.Congestion
-	n.native = c.Native
+	if c.Native != nil {
+		n.native = *c.Native
+	}
 	if c.Congestion != NoCongestion {
 		n.header += segmentHeader
 	}

@@ -170,6 +170,6 @@ func newNetwork(s *Scenario, hosts int, native netsim.HostSet, seed, luck uint64
 		c.Queue, c.Header = 1<<20, 48
 	}
 	c.Congestion = spec.CongestionOf(n)
-	c.Native = native
+	c.Native = &native
 	return netsim.New(c)
 }

@@ -218,7 +218,7 @@ func TestWindowRestartsAfterIdling(t *testing.T) {
 func TestTabSendsNoProbe(t *testing.T) {
 	arrival := func(native netsim.HostSet) time.Duration {
 		a, b := &bulkSender{peers: []HostID{2}, channel: step.Reliable, sizes: []int{100}, pause: time.Second}, &bulkReceiver{}
-		net := bulkNetwork(t, netsim.Config{Congestion: netsim.DCSCTP, Native: native})
+		net := bulkNetwork(t, netsim.Config{Congestion: netsim.DCSCTP, Native: &native})
 		carryOut(t, withLinkFault(bulkConfig(net, a, b), netsim.Rule{Cut: true}, time.Second, 1200*time.Millisecond))
 		return b.last()
 	}

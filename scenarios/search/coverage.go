@@ -269,6 +269,11 @@ func (c *corpus) feed(r Recipe, features []uint32) int {
 	return len(newFeatures)
 }
 
+// drop keeps a recipe from being mutated.
+func (c *corpus) drop(r Recipe) {
+	c.entries = slices.DeleteFunc(c.entries, func(e *corpusEntry) bool { return slices.Equal(e.recipe, r) })
+}
+
 // pick chooses a recipe to mutate. An entry's energy is the rarity of its new features, following Entropic (Böhme et
 // al. 2020), discounted by how often it was chosen. Each feature belongs to one entry, so the cost does not grow with
 // the number of runs.

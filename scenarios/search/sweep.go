@@ -271,6 +271,9 @@ func (w *sweep) merge(notify bool) error {
 		w.merged++
 		w.next = max(w.next, w.merged)
 		r.Fresh = w.corpus.feed(r.Recipe, r.Features)
+		if w.version() >= 3 && r.Inert() { // its mutations would mostly be idle too
+			w.corpus.drop(r.Recipe)
+		}
 		w.recipes = append(w.recipes, w.choose(len(w.recipes)))
 		w.sum.add(r)
 		err := w.addToBase(r)

@@ -284,6 +284,9 @@ func (a *Apps) Generate(r *needs.Run) {
 		all = append(all, routine.App)
 	}
 	a.Apps = slices.Concat(r.Apps, needs.Some(r, "applications", 2, all...))
+	if r.Version >= 3 && slices.Equal(a.Apps, []string{"links"}) { // it needs elements to link
+		a.Apps = append(a.Apps, "chat")
+	}
 	a.Operations = r.Int("moves", 40, 70) * len(a.Apps)
 	if r.OneIn("long", 16) { // leases and deadlines run out
 		r.Last(220 * time.Second)

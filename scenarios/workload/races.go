@@ -19,7 +19,7 @@ import (
 // same host, from another user or from a second device. The workloads clumsy, history and trace are left alone.
 type Races struct {
 	Groups     []string      `yaml:"groups"`            // groups whose honest hosts take part
-	Operations int           `yaml:"operations"`        // the most races; each waits for a write on its host
+	Operations int           `yaml:"operations"`        // the most races in a space; each waits for a write on its host
 	Within     time.Duration `yaml:"within,omitempty"`  // the longest gap between requests, 5ms if 0; another host follows no sooner than the network's least latency
 	Devices    []string      `yaml:"devices,omitempty"` // groups on whose hosts the writer signs in, as on a second device; give them no other workload
 }
@@ -73,13 +73,15 @@ func (w *Races) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	}
 	var scripts []sim.Script
 	for i, s := range seats {
-		scripts = append(scripts, script(s, w.Kind(), s.Spaces[0],
-			sim.Arg{Name: "release", Value: strconv.Itoa(int(cmp.Or(s.Kernel, wire.Newest)))},
-			sim.Arg{Name: "within", Value: cmp.Or(w.Within, defaultRaceGap).String()},
-			sim.Arg{Name: "spare", Value: (env.Duration - env.Duration/5).String()},
-			sim.Arg{Name: "peers", Value: partnersOf(s, seats, i)},
-			sim.Arg{Name: "devices", Value: partnersOf(s, devices, i)},
-			sim.Arg{Name: "times", Value: writeTimes(times[i])}))
+		for _, space := range s.Spaces {
+			scripts = append(scripts, script(s, w.Kind(), space,
+				sim.Arg{Name: "release", Value: strconv.Itoa(int(cmp.Or(s.Kernel, wire.Newest)))},
+				sim.Arg{Name: "within", Value: cmp.Or(w.Within, defaultRaceGap).String()},
+				sim.Arg{Name: "spare", Value: (env.Duration - env.Duration/5).String()},
+				sim.Arg{Name: "peers", Value: partnersOf(s, space, seats, i)},
+				sim.Arg{Name: "devices", Value: partnersOf(s, space, devices, i)},
+				sim.Arg{Name: "times", Value: writeTimes(times[i])}))
+		}
 	}
 	for _, s := range devices {
 		scripts = append(scripts, script(s, w.Kind(), s.Spaces[0]))
@@ -87,12 +89,12 @@ func (w *Races) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	return scripts, nil
 }
 
-// partnersOf lists a few other hosts that work in the same space as s. It searches from a position on, cyclically.
-func partnersOf(s Seat, among []Seat, from int) string {
+// partnersOf lists a few other hosts that replicate a space of s. It searches from a position on, cyclically.
+func partnersOf(s Seat, space [32]byte, among []Seat, from int) string {
 	var hosts []string
 	for k := 0; k < len(among) && len(hosts) < acquaintances; k++ {
 		other := among[(from+k)%len(among)]
-		if other.Host != s.Host && other.Spaces[0] == s.Spaces[0] {
+		if other.Host != s.Host && slices.Contains(other.Spaces, space) {
 			hosts = append(hosts, strconv.Itoa(int(other.Host)))
 		}
 	}

@@ -31,6 +31,7 @@ const (
 // racingRequest is a request that a client posts to itself or to the client of another host.
 type racingRequest struct {
 	appuser.Rival
+	space  [32]byte
 	origin string // the ledger count for where it is made
 	seed   []byte // of the user who must be signed in; nil if any will do
 }
@@ -106,11 +107,13 @@ func (c *racesClient) Wake(_ step.Now, h *sim.Hands) {
 
 func (c *racesClient) signIn(h *sim.Hands, seed []byte) {
 	c.signedIn = seed
-	c.send(h, "sign_in", appuser.Fields{"seed": seed})
+	c.send(h, c.space, "sign_in", appuser.Fields{"seed": seed})
 }
 
-func (c *racesClient) send(h *sim.Hands, do string, fields appuser.Fields) (issued bool) {
-	id, issued := c.ask(h, do, fields)
+func (c *racesClient) send(h *sim.Hands, space [32]byte, do string, fields appuser.Fields) (issued bool) {
+	inSpace := c.user // the first client of a host gets the requests of all its spaces
+	inSpace.space = space
+	id, issued := inSpace.ask(h, do, fields)
 	delete(c.asked, id) // nothing waits for the reply
 	return issued
 }
@@ -119,7 +122,7 @@ func (c *racesClient) issue(h *sim.Hands, x racingRequest) {
 	if x.seed != nil && !bytes.Equal(x.seed, c.signedIn) {
 		c.signIn(h, x.seed)
 	}
-	if !c.send(h, x.Do, x.Fields) {
+	if !c.send(h, x.space, x.Do, x.Fields) {
 		return
 	}
 	h.Count(x.origin, 1)
@@ -204,6 +207,7 @@ func (c *racesClient) begin(h *sim.Hands, r *rand.Rand, write appuser.Request) {
 		host = c.peers[r.IntN(len(c.peers))]
 		x = racingRequest{origin: racedByOtherUser}
 	}
+	x.space = c.space
 	var after time.Duration
 	for _, x.Rival = range c.racer.Rivals(r, write, host != h.Host()) {
 		if r.IntN(3) > 0 {

@@ -214,6 +214,9 @@ func (s *Flooder) Generate(r *needs.Run) {
 	switch r.Int("variant", 0, 7) {
 	case 1:
 		s.Requests = true
+		if r.Version >= 3 && r.OneIn("beacons", 2) {
+			r.Require(needs.Beacons)
+		}
 	case 2:
 		s.Receipts = true
 	case 3:

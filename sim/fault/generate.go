@@ -166,6 +166,9 @@ func (s *RebindSpec) Generate(r *needs.Run) {
 func (s *GPULossSpec) Generate(r *needs.Run) {
 	s.Who, s.When = unluckyWorker(r)
 	s.Begin = r.Time("begin", 3*time.Second, 6*time.Second)
+	if r.Version >= 3 && r.Has(needs.Inference) { // those workers may never get a sound model
+		s.Groups = append(s.Groups, needs.People)
+	}
 }
 
 // Generate implements needs.Generator.
@@ -205,12 +208,16 @@ func (*BadDiskSpec) Weight() int { return 2 }
 // Weight implements needs.Weighted.
 func (*BadHostingSpec) Weight() int { return 2 }
 
-// unluckyWorker returns two more workers, and a period in which most tasks arrive.
+// unluckyWorker returns some more workers, and a period in which most tasks arrive.
 func unluckyWorker(r *needs.Run) (Who, When) {
 	r.RequireWork("tasks")
 	r.Require(needs.DeviceJobs, needs.WillingWorkers)
 	r.Last(16 * time.Second)
-	group := r.Add(needs.Group{Name: "unlucky", Role: "member", Count: 2, Parts: []needs.Part{needs.Workers}})
+	count := 2
+	if r.Version >= 3 { // two often get no job
+		count = 4
+	}
+	group := r.Add(needs.Group{Name: "unlucky", Role: "member", Count: count, Parts: []needs.Part{needs.Workers}})
 	return Who{Groups: group}, When{End: r.Duration - r.Time("end", time.Second, 4*time.Second)}
 }
 

@@ -169,6 +169,9 @@ func (x *draft) supplyRollout(s *spec.Scenario) {
 	percent := needs.Pick(x, "cohort", 50, 100, 100)
 	publish(spec.Publication{At: x.Time("release", 2*time.Second, 3*time.Second), Release: newest, Percent: percent})
 	later := x.Time("second publication", 4*time.Second, x.Duration-2*time.Second)
+	if x.Version >= 3 && x.Has(needs.PeerUpdates) { // after the launchers have turned to their peers
+		later = max(later, x.Duration/2)
+	}
 	switch x.Int("second thoughts", -1, 6) {
 	case 1:
 		publish(spec.Publication{At: later, Halt: true})

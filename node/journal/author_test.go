@@ -112,7 +112,7 @@ func TestFailedChain(t *testing.T) {
 		}
 	}
 	h.effects()
-	if _, failed, _ := h.answer(step.Aborted); !slices.Equal(failed, []uint64{1, 2}) || len(h.l.local.pending) > 0 {
+	if _, failed, _ := h.answer(step.DiskFailed); !slices.Equal(failed, []uint64{1, 2}) || len(h.l.local.pending) > 0 {
 		t.Errorf("requests %v failed, and %d operations are pending", failed, len(h.l.local.pending))
 	}
 	if _, failed, _ := h.answer(step.Aborted); len(failed) > 0 {
@@ -195,5 +195,21 @@ func TestRefusedBeforeSigned(t *testing.T) {
 	}
 	if o, err := h.author(nil); err != nil || o.Seq != 1 {
 		t.Fatal(o, err)
+	}
+}
+
+// The launcher shares the disk, and the node never sees the results of its commits.
+func TestWriteAbortedByAnUnseenCommitIsRetried(t *testing.T) {
+	h := newHost(t, op.NewStore(1<<20), 100)
+	if _, err := h.j.Author(h.l.ID, &op.Draft{Kind: op.SendMessage}, 1, 0, &h.out); err != nil {
+		t.Fatal(err)
+	}
+	h.effects()
+	if _, failed, _ := h.answer(step.Aborted); len(failed) > 0 {
+		t.Fatalf("requests %v failed", failed)
+	}
+	h.effects()
+	if saved, _, _ := h.answer(0); len(saved) != 1 {
+		t.Errorf("the retry saved %d operations, want 1", len(saved))
 	}
 }

@@ -84,6 +84,7 @@ type commit struct {
 	id          uint64
 	entries     []entryWrite
 	local       *pendingOp
+	doomed      bool   // the journal has seen an earlier commit fail, so this one will abort
 	lastTry     bool   // if it is refused, its local operation fails
 	dropsCaches bool   // it deletes all caches
 	dropsCache  string // the key of the one cache that it deletes
@@ -261,6 +262,11 @@ func (d *disk) markSynced() (ids []op.ID) {
 func (j *Journal) Committed(in *step.Committed, out *step.Effects) (own []Saved, failed []uint64, strict []op.ID) {
 	j.onEstimate(in)
 	own, failed, strict = j.handleCommitted(in, out)
+	if in.Err != 0 {
+		for i := range j.disk.inFlight {
+			j.disk.inFlight[i].doomed = true
+		}
+	}
 	if in.Err == step.QuotaExceeded {
 		j.caches.full, j.disk.failing = true, true
 	}
@@ -310,6 +316,11 @@ func (j *Journal) handleCommitted(in *step.Committed, out *step.Effects) (own []
 			}
 		}
 		if in.Err == step.QuotaExceeded && !c.lastTry && j.deferLocalWrites(c, at) {
+			return nil, nil, nil
+		}
+		if in.Err == step.Aborted && !c.doomed { // by a commit that the node does not see, the launcher's
+			d.failing = true
+			j.deferLocalWrites(commit{local: c.local, hint: true}, at)
 			return nil, nil, nil
 		}
 		if c.lastTry {

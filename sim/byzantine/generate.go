@@ -178,7 +178,7 @@ func (s *Eclipser) Generate(r *needs.Run) {
 func (s *Withholder) Generate(r *needs.Run) {
 	s.Bodies = r.OneIn("bodies", 4)
 	if s.Bodies {
-		r.RequireWork("across")
+		serveVisitors(r)
 	}
 }
 
@@ -204,7 +204,7 @@ func (s *Hoarder) Generate(r *needs.Run) {
 		s.Refused = 200
 	case 3:
 		s.Pages = true
-		r.RequireWork("across")
+		serveVisitors(r)
 	}
 }
 
@@ -370,4 +370,12 @@ func lendAttackers(r *needs.Run, kind string) {
 func serveSignaling(r *needs.Run) {
 	r.Require(needs.Signaling)
 	r.Attackers.Seat = needs.Service
+}
+
+// serveVisitors lets hosts of another space fetch from the attackers. With beacons they would ask only those.
+func serveVisitors(r *needs.Run) {
+	r.RequireWork("across")
+	if r.Version >= 3 {
+		r.Exclude(needs.Beacons)
+	}
 }

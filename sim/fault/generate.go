@@ -194,6 +194,7 @@ func (s *BadHostingSpec) Generate(r *needs.Run) {
 // Generate implements needs.Generator.
 func (s *LateTabSpec) Generate(r *needs.Run) {
 	if r.Version >= 3 && r.OneIn("any hosts", 2) {
+		s.When = When{Begin: s.Begin / 2, End: s.End / 2} // the workloads may depend on them
 		return
 	}
 	s.Who = Who{Groups: r.Add(needs.Group{Name: "latecomers", Role: "member", Count: 1, Parts: []needs.Part{needs.Writers}})}

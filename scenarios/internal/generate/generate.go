@@ -85,6 +85,7 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 		x.addWork(needs.Pick(d, "writes", steadyWriters()...))
 	}
 	if version >= 3 {
+		x.fitDuration()
 		x.addAimedFaults()
 	}
 	s := x.scenario()

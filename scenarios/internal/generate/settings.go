@@ -25,6 +25,9 @@ func settings() []setting {
 	}
 }
 
+// signalingTime is the least duration of a run with signaling, whose first links take seconds.
+const signalingTime = 22 * time.Second
+
 const oldGroup = "old"
 
 // oldHosts describes the hosts that begin or end with an old release.
@@ -39,8 +42,8 @@ func (x *draft) addSetting(feature needs.Feature) {
 	case needs.Spares:
 		x.Require(needs.Beacons)
 		x.Last(30 * time.Second)
-	case needs.Signaling: // the first links take seconds
-		x.Last(22 * time.Second)
+	case needs.Signaling:
+		x.Last(signalingTime)
 	case needs.Rollout:
 		x.Last(14 * time.Second)
 	case needs.OldRelease:

@@ -3,13 +3,14 @@ package generate
 import (
 	"reflect"
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/needs"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// This file chooses the hosts that faults hit, from version 3 on.
+// This file chooses where and when faults hit, from version 3 on.
 
 // chooseTarget returns the hosts of a fault: a share of all hosts, or any group.
 func (x *draft) chooseTarget() fault.Who {
@@ -63,4 +64,21 @@ func (x *draft) pickTarget(s *spec.Scenario) []string {
 func hitsAnyGroup(f fault.Spec) bool {
 	groups := reflect.ValueOf(f).Elem().FieldByName("Groups")
 	return groups.IsValid() && slices.Contains(groups.Interface().([]string), string(needs.AnyGroup))
+}
+
+// fitDuration leaves time for signaling that a kind has required, and stretches the faults of devices over a run that has
+// become longer since they were added. Its jobs come later too.
+func (x *draft) fitDuration() {
+	if x.Has(needs.Signaling) {
+		x.Last(signalingTime)
+	}
+	const recovery = 4 * time.Second
+	for _, f := range x.faults {
+		switch f := f.(type) {
+		case *fault.GPULossSpec:
+			f.End = max(f.End, x.Duration-recovery)
+		case *fault.PoisonedModelSpec:
+			f.End = max(f.End, x.Duration-recovery)
+		}
+	}
 }

@@ -22,7 +22,11 @@ func forgeBoxes(p *chainSigner, honestShare *op.Operation, to []op.Key, out *ste
 	space, device := p.log.ID, op.KeyOf(p.node.Insides().Signer.Device())
 	key := sha256.Sum256(slices.Concat([]byte("forged boxes"), p.env.Identity[:], honestShare.ID[:]))
 	random := rand.NewChaCha8(key)
-	publish := func(kind string, d op.Draft) { p.publish(kind, p.draft(d, honestShare.ID), out) }
+	publish := func(kind string, d op.Draft) {
+		signed := p.sign(p.draft(d, honestShare.ID))
+		noteShare(d, p.last, signed, out)
+		p.pushToAll(p.log.ID, kind, signed, out)
+	}
 	epoch := op.Epoch(sha256.Sum256(append([]byte("lgos-epoch-1"), key[:]...)))
 
 	wrong := op.Share{Epoch: epoch}

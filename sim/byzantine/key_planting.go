@@ -68,7 +68,9 @@ func (b *thiefState) onEntry(l *wrapper, log *journal.Log, e *journal.Entry, out
 		p := newUnsignedOp(l, log, &chainTip{incarnation: 1<<41 + uint64(e.Index)<<16 + uint64(n)})
 		p.addParents(log.Genesis)
 		p.draft = d
-		l.pushToAll(log.ID, kind, p.sign(l.node.Insides().Signer.Device()), out)
+		signed := p.sign(l.node.Insides().Signer.Device())
+		noteShare(d, p.id(), signed, out)
+		l.pushToAll(log.ID, kind, signed, out)
 	}
 	if s, ok := op.ShareOf(e.Op); ok && s.Begins {
 		var to []op.Key
@@ -97,5 +99,13 @@ func (b *thiefState) onEntry(l *wrapper, log *journal.Log, e *journal.Entry, out
 			copy(s.Envelopes, c.Who[0][:])
 			publish("empty envelope", i, op.Draft{Kind: op.KeysShare, Args: s.Args()})
 		}
+	}
+}
+
+// noteShare shows a key share to the checkers at once. Honest hosts may derive the keys of tasks from it before the next sample.
+func noteShare(d op.Draft, id op.ID, signed []byte, out *step.Effects) {
+	if d.Kind == op.KeysShare {
+		n := out.Note(step.NoteAuthored)
+		n.Op, n.Data = id, signed
 	}
 }

@@ -80,6 +80,9 @@ func (c *Checker) baseEdits(o *model.Operation, edits []*model.Operation) (base 
 		if x.Sealed != nil && mayLackKeys(o.Space, o.Author) {
 			return nil, "its user may be unable to read earlier edits"
 		}
+		if x.Sealed != nil && r.Version == nil && !c.HasEpochKey(past, o.Author, x.Sealed.Epoch) { // an edit of a named version need not follow its key
+			return nil, "the key of an earlier edit had not arrived"
+		}
 		maybeVoid := c.invalidations.MayBeVoid(x, o.At)
 		if maybeVoid && r.Version != nil {
 			return nil, skipMaybeVoid

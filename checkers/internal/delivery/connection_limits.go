@@ -24,6 +24,10 @@ func (d *Checker) checkClose(e *sim.Event, x *endpoint) {
 		p.Skip(skipCorruption)
 		return
 	}
+	if peer.Launched != nil && !truth.Speaks(host, peer.Launched(d.Lives[x.peer]).Minimum, e.Life) {
+		p.Skip("below the peer's minimum version")
+		return
+	}
 	d.conns.honestCloses++
 	p.Check()
 	if open, timeout := e.Key.At-x.opened.At, d.Truth.Node.Greet; open < timeout {

@@ -319,7 +319,7 @@ func (d *Checker) committed(e *sim.Event, in *step.Committed) {
 	case in.Err != 0 && !d.Truth.Host(h).Honest: // it owes no retry
 	case in.Err != 0:
 		for _, p := range t.ops {
-			if p.op.Host != h || p.saved > 0 {
+			if p.op.Host != h || p.saved > 0 || d.hosts[h].found.Has(p.number) { // a crash may precede the note that it is saved
 				k.refused = append(k.refused, refusedWrite{p, e.Key.At, t.strict})
 			} else if d.props.separateRetry.Check(); t.stale > 0 { // alone, the user's operation might have fitted (NODE-4)
 				d.props.separateRetry.Fail(report.On(e, h).Ops(p.op.ID),

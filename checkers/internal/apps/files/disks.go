@@ -27,6 +27,7 @@ type ending struct {
 	end            sim.End
 	stored, cached map[copyOf]int // bytes on the disks
 	overQuota      bool
+	held           []container.Bitset // by space; see isLost
 }
 
 type copyOf struct {
@@ -183,6 +184,9 @@ func (e *ending) checkReleased(u *upload) {
 	case !t.InCore(deletion.Host):
 		p.Skip(truth.SkipNotInCore)
 		return
+	case e.isLost(deletion) || e.isLost(u.op): // acknowledged-writes decides whether that is allowed
+		p.Skip("no honest host has the deletion or the file's operation")
+		return
 	case e.end.Cut != "" || t.HasClockFaults() || e.settled(max(deletion.At, u.At), span)+span > e.end.At:
 		p.Skip("not due by the end")
 		return
@@ -207,6 +211,14 @@ func (e *ending) checkReleased(u *upload) {
 				"host %d still has the content of request %d (%s) of host %d, which was deleted at %v", h, u.ID, u.Kind, u.Host, deletion.At)
 		}
 	}
+}
+
+// isLost reports whether no honest host has an operation at the end.
+func (e *ending) isLost(o *model.Operation) bool {
+	if e.held == nil {
+		e.held = e.HonestUnion(e.TakeSnapshot(e.end.At, e.end.View, true))
+	}
+	return o.Index < 0 || !e.held[o.Space.Number].Has(o.Index)
 }
 
 // isTold reports whether a host must learn of the deletion of content even if it cannot read that: the user who deleted it

@@ -12,3 +12,4 @@ replace: |-
   	}
 scenario: checkers/mutants/scenarios/write-after-restore.yaml
 caught_by: no-framing
+silent: [compute]

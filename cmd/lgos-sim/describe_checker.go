@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/internal/reference"
 	"github.com/lifegraph-os/lgos-sim/internal/suggest"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -26,28 +26,27 @@ func (p *printer) describeCheck(topic, name string) error {
 	if topic == checkerTopic && p.checker(name) || topic == propertyTopic && p.property(name) {
 		return nil
 	}
-	return fmt.Errorf("there is no %s %q%s; the checkers are %s", topic, name, suggest.Hint(name, checkNames()), strings.Join(checkers.Names(), ", "))
+	return fmt.Errorf("there is no %s %q%s; the checkers are %s", topic, name, suggest.Hint(name, checkNames()), strings.Join(reference.Checkers(), ", "))
 }
 
-// checkNames lists the names of the checkers and the ids of their properties.
-func checkNames() []string {
-	names := checkers.Names()
-	for _, x := range checkers.Properties() {
+// checkNames lists the ids of the properties, and then the names of the checkers.
+func checkNames() (names []string) {
+	for _, x := range reference.Properties() {
 		names = append(names, x.ID)
 	}
-	return names
+	return append(names, reference.Checkers()...)
 }
 
 // checker prints a checker with its properties, and reports whether there is one of that name.
 func (p *printer) checker(name string) bool {
 	name = strings.ToLower(name)
-	if !slices.Contains(checkers.Names(), name) {
+	if !slices.Contains(reference.Checkers(), name) {
 		return false
 	}
 	fmt.Fprintln(p, checkerTopic+" "+name)
 	p.row("  ", "Checks that "+properties[name]+".")
 	fmt.Fprintln(p)
-	for _, x := range checkers.Properties() {
+	for _, x := range reference.Properties() {
 		if x.Checker() == name {
 			fmt.Fprintf(p, "  %s (%s)\n", x.ID, x.Class)
 			p.row("    ", x.Statement)
@@ -59,7 +58,7 @@ func (p *printer) checker(name string) bool {
 // property prints the properties with an id, which may lack the checker, and reports whether there is one.
 func (p *printer) property(id string) (found bool) {
 	id = strings.ToLower(id)
-	for _, x := range checkers.Properties() {
+	for _, x := range reference.Properties() {
 		if x.ID != id && x.ID != x.Checker()+"/"+id {
 			continue
 		}
@@ -73,7 +72,7 @@ func (p *printer) property(id string) (found bool) {
 
 // noteChecker points to a checker whose name something else has too.
 func noteChecker(cmd *cobra.Command, name string) {
-	if slices.Contains(checkers.Names(), name) {
+	if slices.Contains(reference.Checkers(), name) {
 		fmt.Fprintln(cmd.ErrOrStderr(), "note    for the checker: lgos-sim describe checker "+name)
 	}
 }

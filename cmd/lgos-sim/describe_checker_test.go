@@ -4,11 +4,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/internal/reference"
 )
 
 func TestDescribeExplainsCheckersAndProperties(t *testing.T) {
-	for _, name := range checkers.Names() {
+	for _, name := range reference.Checkers() {
 		text := must(t, "describe", "checker", name)
 		if properties[name] == "" || !strings.Contains(text, "\n  "+name+"/") {
 			t.Errorf("%s lacks its purpose or its properties:\n%s", name, text)

@@ -14,7 +14,7 @@ import (
 var printedCommand = regexp.MustCompile("lgos-sim ((?:run|replay|explain|shrink|trace|sweep) [^<`\"\n]+)")
 
 // TestPrintedCommandsRun gives a shell each command that the tools print or write about a failing scenario file with external
-// nodes. It leaves out view, which does not end.
+// nodes. It leaves out view, which does not end, and under -short what takes many runs.
 func TestPrintedCommandsRun(t *testing.T) {
 	self, err := os.Executable()
 	if err != nil {
@@ -28,7 +28,7 @@ func TestPrintedCommandsRun(t *testing.T) {
 			t.Errorf("%s has no command:\n%s", source, text)
 		}
 		for _, line := range lines {
-			if done[line[1]] {
+			if done[line[1]] || testing.Short() && strings.HasPrefix(line[1], "explain") {
 				continue
 			}
 			done[line[1]] = true
@@ -42,21 +42,21 @@ func TestPrintedCommandsRun(t *testing.T) {
 			}
 		}
 	}
-	for _, args := range [][]string{
-		{"run", file, "--device", "cpu", "--out", "saved", "--junit", "junit.xml"},
-		{"twice", file},
-		{"shrink", "saved"},
-		{"sweep", file, "--seeds", "1", "--jobs", "1", "--repeat", "0"},
-		{"ci", file, "--commit", "0123456", "--seeds", "1", "--out", "ci"},
-	} {
+	check := func(args []string, files ...string) {
 		_, stdout, stderr := command(t, append(args, "--allow-exec")...)
 		runAll(args[0], stdout+stderr)
-	}
-	for _, name := range []string{"saved/report.html", "junit.xml", "ci/summary.md", "ci/junit.xml"} {
-		text, err := os.ReadFile(name)
-		if err != nil {
-			t.Fatal(err)
+		for _, name := range files {
+			text, err := os.ReadFile(name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			runAll(name, string(text))
 		}
-		runAll(name, string(text))
+	}
+	check([]string{"run", file, "--device", "cpu", "--out", "saved", "--junit", "junit.xml"}, "saved/report.html", "junit.xml")
+	check([]string{"sweep", file, "--seeds", "1", "--jobs", "1", "--repeat", "0"})
+	if !testing.Short() {
+		check([]string{"shrink", "saved"})
+		check([]string{"ci", file, "--commit", "0123456", "--seeds", "1", "--out", "ci"}, "ci/summary.md", "ci/junit.xml")
 	}
 }

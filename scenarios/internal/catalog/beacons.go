@@ -213,7 +213,7 @@ func beaconBadDisk() Scenario {
 // lastingFaults heals only a core, as the liveness mode of TigerBeetle's simulator does.
 // It covers REP-3, REP-5.
 func lastingFaults() Scenario {
-	s := onBeacons("lasting-faults", "A beacon dies, one peer cannot send, one cannot receive and one has a full disk, all for good. The other hosts must converge and serve.")
+	s := onBeacons("lasting-faults", "Faults never end, and the other hosts must converge and serve. A beacon dies, one peer cannot send, one cannot receive and one has a full disk.")
 	s.Nodes, s.Duration = 12, 10*time.Second
 	peers := []string{"mute", "deaf", "full"}
 	for _, name := range peers {

@@ -3,6 +3,7 @@ package generate
 import (
 	"reflect"
 	"slices"
+	"sync"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/internal/needs"
@@ -11,6 +12,9 @@ import (
 
 // noShare is a required share of durable writes that is too small to matter. Zero would select the default.
 const noShare = 1e-12
+
+// checkerNames is computed once, since it builds every checker.
+var checkerNames = sync.OnceValue(checkers.Names)
 
 // scenario supplies what the kinds need.
 func (x *draft) scenario() spec.Scenario {
@@ -52,7 +56,7 @@ func (x *draft) scenario() spec.Scenario {
 	}
 	s.Groups[1].Count = 0 // the people take the remaining hosts
 	RelaxDurability(&s)
-	for _, name := range checkers.Names() {
+	for _, name := range checkerNames() {
 		if !slices.Contains(alwaysBusy(), name) {
 			s.Waive = append(s.Waive, spec.Waiver{Checker: name, Why: "a generated scenario need not give it anything to check"})
 		}

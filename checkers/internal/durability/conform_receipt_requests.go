@@ -45,6 +45,10 @@ func (d *Checker) checkReceiptRequestsFor(author sim.HostID, awaiting []*tracked
 				d.props.receiptRequests.Skip(model.SkipStalled)
 				continue
 			}
+			if until-since > round && until <= d.repeatDue(p, peer) {
+				d.props.receiptRequests.Skip("the last request may still be queued")
+				continue
+			}
 			d.props.receiptRequests.Check()
 			if d.askablePeers++; until-since > round {
 				d.props.receiptRequests.Fail(report.At(since, author, peer).Ops(p.op.ID).
@@ -54,6 +58,17 @@ func (d *Checker) checkReceiptRequestsFor(author sim.HostID, awaiting []*tracked
 			}
 		}
 	}
+}
+
+// repeatDue returns when a repeated request must reach a neighbour whose last one may be queued: with the first retry after
+// the author's pause. It is 0 if the author may not pause.
+func (d *Checker) repeatDue(p *trackedOp, peer sim.HostID) time.Duration {
+	t, author := d.Truth, p.op.Host
+	asked, wasAsked := p.asked[peer]
+	if !wasAsked || !truth.Speaks(t.Host(author), 5, d.Lives[author]) || !truth.Speaks(t.Host(peer), 5, d.Lives[peer]) {
+		return 0
+	}
+	return asked + (queuedRetries+1)*(t.Node.Retry+t.Node.StepCPU) + t.Net.Latency
 }
 
 // askInterval returns the most neighbours that an author has had at once, and the time within which it must ask each.

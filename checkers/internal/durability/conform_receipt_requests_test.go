@@ -90,3 +90,23 @@ func between(x, y sim.HostID) func(a, b sim.HostID) bool {
 func fixtureTruth(t *testing.T) *truth.Truth {
 	return checktest.New(t, func(*truth.Truth) []sim.Checker { return nil }, nil).Truth
 }
+
+func TestRepeatedRequestIsDueAfterThePause(t *testing.T) {
+	for _, late := range []time.Duration{0, 1} {
+		ground := fixtureTruth(t)
+		ground.Node.Retry = time.Minute
+		for i := range ground.Hosts {
+			ground.Hosts[i].Protocol = 5
+		}
+		s := newOneWrite(ground)
+		for _, x := range [...][2]sim.HostID{{1, 2}, {2, 1}} {
+			s.onViewChange(&sim.Event{Host: x[0]}, &step.Note{Kind: step.NoteNeighbour, Op: ground.Spaces[0].ID, Peer: sim.AddrOf(x[1]), N: 1})
+		}
+		s.op.noteAsked(2, time.Second)
+		due := time.Second + 5*(time.Minute+ground.Node.StepCPU) + ground.Net.Latency
+		s.checkReceiptRequestsFor(1, []*trackedOp{s.op}, due+late)
+		if _, failed := violation(s.Checker, "durability/receipt-requests"); failed != (late > 0) {
+			t.Errorf("%v after the deadline, the property fails: %v", late, failed)
+		}
+	}
+}

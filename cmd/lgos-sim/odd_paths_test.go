@@ -38,7 +38,9 @@ func runPrinted(t *testing.T, output string) {
 	if line == nil || err != nil {
 		t.Fatalf("no replay line (%v) in\n%s", err, output)
 	}
-	if out, err := exec.Command("sh", "-c", `"$0" `+line[1], self).CombinedOutput(); !strings.Contains(string(out), "\ndigest  ") {
+	shell := exec.Command("sh", "-c", `"$0" `+line[1], self)
+	shell.Dir = t.TempDir() // sweep --only saves a plan
+	if out, err := shell.CombinedOutput(); !strings.Contains(string(out), "\ndigest  ") {
 		t.Errorf("lgos-sim %s: %v\n%s", line[1], err, out)
 	}
 }

@@ -47,7 +47,7 @@ func TestSweepCommand(t *testing.T) {
 	if only == nil {
 		t.Fatalf("no recipe in\n%s", text)
 	}
-	code, alone, errs := command(t, append(args, "--only", only[1])...)
+	code, alone, errs := command(t, append(args, "--only", only[1], "--out", t.TempDir())...)
 	if code != exitFail || fmt.Sprint(digest.FindStringSubmatch(alone)) != fmt.Sprint(digest.FindStringSubmatch(byPlan)) {
 		t.Errorf("alone: exit %d\n%s%s\nby its plan:\n%s", code, alone, errs, byPlan)
 	}

@@ -175,7 +175,8 @@ func (c *Checker) mayReadCopy(d disclosure) bool {
 			return false
 		}
 		o := c.Ops[r.Op]
-		return r.Identity == d.reader || o != nil && o.Sealed != nil && c.wasGivenKey(d.reader, o) && holds(o.RawBody)
+		hasKey := o != nil && o.Sealed != nil && c.wasGivenKey(d.reader, o)
+		return r.Identity == d.reader || hasKey && holds(o.RawBody)
 	})
 }
 

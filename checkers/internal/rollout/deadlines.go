@@ -26,7 +26,9 @@ func (c *Checker) staticDeadline() time.Duration {
 // them. That may be in the future. Faults of the static host do not count.
 func (c *Checker) undisturbedSince(a, b sim.HostID, by time.Duration) (since time.Duration) {
 	for i, w := range c.truth.Faults {
-		if w.Begin > by || w.End <= since || w.Kind == truth.MinimumCut || w.Kind == "bad-hosting" || w.Kind == "poisoned-model" {
+		ofStaticHost := w.Kind == "bad-hosting" || w.Kind == "poisoned-model"
+		inPeriod := w.Begin <= by && w.End > since
+		if !inPeriod || ofStaticHost || w.Kind == truth.MinimumCut {
 			continue
 		}
 		if reach := c.truth.Reach[i]; reach.Parts(a, b) || reach.Parts(b, a) || reach.Parts(a, a) || reach.Parts(b, b) {

@@ -77,7 +77,8 @@ func (o *oracle) checkStorage(f *apps.Facts, end sim.End) {
 func (e *ending) keeps(h sim.HostID) bool {
 	t := e.Truth
 	inReach := e.end.View.Up(h) && t.InCore(h)
-	return t.Host(h).Honest && e.hasStore(h) && inReach && !t.UnderFault(h, 0, e.end.At, "full-disk", "bad-disk") && !e.overQuota
+	canStore := e.hasStore(h) && !t.UnderFault(h, 0, e.end.At, "full-disk", "bad-disk") && !e.overQuota
+	return t.Host(h).Honest && inReach && canStore
 }
 
 // settled returns when the last fault that begins before a time plus a span has been over for long enough, or that time.

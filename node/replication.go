@@ -18,6 +18,10 @@ type Replication struct {
 	Sources    []replica.Source                 // spaces that the node may fetch on demand
 	Quota      int                              // how many bytes of fetched spaces it caches
 	Keeps      []op.SpaceID                     // the sources whose priority subgraphs it serves as a beacon
+
+	// VoterIdentity, for a beacon from release 6 on, is the seed of the key with which it votes on checkpoints. It equals
+	// Config.Timekeeper and Config.ServiceIdentity, if those are set.
+	VoterIdentity []byte
 }
 
 // replication holds the components of beacon replication. Those that the configuration does not need are nil.

@@ -21,7 +21,7 @@ func (n *Node) staysPlain(kind string) bool {
 	if kind == op.ComputeOffer || kind == op.ComputeTerms {
 		return n.sealsCompute()
 	}
-	return op.OfRights(kind) || kind == op.KeysShare || kind == op.KeysPrivate || kind == op.Place
+	return op.OfRights(kind) || kind == op.KeysShare || kind == op.KeysPrivate || kind == op.Place || kind == op.RightsCheckpoint
 }
 
 // canSeal reports whether the node's release encrypts operations of a kind.

@@ -78,27 +78,56 @@ func (c *layout) addPrioritySubgraphs(s *Scenario) error {
 
 func (c *layout) addPlacement(s *Scenario, p Placement) error {
 	k := slices.Index(s.Spaces, p.Space)
-	n, known := map[string]int{"personal": 1, "project": 3, "guild": 5}[cmp.Or(p.Kind, "project")]
-	switch n = cmp.Or(p.Beacons, n); {
+	switch {
 	case k < 0:
 		return fmt.Errorf("space: the scenario has no space %q", p.Space)
 	case c.replication.Placements[c.spaces[k].id].Acks > 0:
 		return fmt.Errorf("space: %q is placed already", p.Space)
+	}
+	to, err := c.chooseBeacons(s, k, p)
+	if err != nil {
+		return err
+	}
+	c.replication.Placements[c.spaces[k].id] = to
+	return c.addSpares(s, k, p, to.Beacons)
+}
+
+// chooseBeacons returns the first placement of space k.
+func (c *layout) chooseBeacons(s *Scenario, k int, p Placement) (to replica.Placement, err error) {
+	n, known := map[string]int{"personal": 1, "project": 3, "guild": 5}[cmp.Or(p.Kind, "project")]
+	switch n = cmp.Or(p.Beacons, n); {
 	case !known:
-		return spec.NotOneOf("kind", p.Kind, []string{"personal", "project", "guild"})
+		return to, spec.NotOneOf("kind", p.Kind, []string{"personal", "project", "guild"})
 	case n < 1 || n > replica.MaxBeacons:
-		return spec.InRange("beacons", n, 1, replica.MaxBeacons)
+		return to, spec.InRange("beacons", n, 1, replica.MaxBeacons)
 	}
 	on, err := c.beaconsOf(s, k, p.On)
 	if err != nil {
-		return fmt.Errorf("on: %w", err)
+		return to, fmt.Errorf("on: %w", err)
 	}
-	to := replica.Placement{Beacons: on[:min(n, len(on))], Acks: cmp.Or(p.Acks, n/2+1)}
+	to = replica.Placement{Beacons: on[:min(n, len(on))], Acks: cmp.Or(p.Acks, n/2+1)}
 	if len(to.Beacons) < n {
-		return fmt.Errorf("on: %d of their hosts replicate the space, but it needs %d; add hosts, or set all: true", len(to.Beacons), n)
+		return to, fmt.Errorf("on: %d of their hosts replicate the space, but it needs %d; add hosts, or set all: true", len(to.Beacons), n)
 	}
-	c.replication.Placements[c.spaces[k].id] = to
-	return cmp.Or(to.Check(), c.addSpares(s, k, p, to.Beacons))
+	return to, to.Check()
+}
+
+// votersOf returns the beacons of the first placement of space k, if it has a valid one.
+func (c *layout) votersOf(s *Scenario, k int) (voters op.Voters) {
+	i := slices.IndexFunc(s.Placements, func(p Placement) bool { return p.Space == s.Spaces[k] })
+	if i < 0 {
+		return voters
+	}
+	placed, err := c.chooseBeacons(s, k, s.Placements[i])
+	if err != nil {
+		return voters // placeBeacons reports it
+	}
+	for _, addr := range placed.Beacons {
+		voters.Members = append(voters.Members, op.Voter{Key: c.hosts[sim.HostOf(addr)-1].identity, Addr: addr})
+	}
+	slices.SortFunc(voters.Members, func(a, b op.Voter) int { return a.Key.Compare(b.Key) })
+	voters.Quorum = placed.Acks
+	return voters
 }
 
 // beaconsOf returns the hosts of the named groups that replicate space k. The groups must be full beacons.
@@ -143,6 +172,7 @@ func (c *layout) configureReplication(cfg *node.Config, m *hostInfo, life uint32
 	}
 	if m.group.Beacon {
 		cfg.Degree, cfg.Replication.Beacon, cfg.Replication.FirstStart = serverDegree, sim.AddrOf(m.host), life == 1
+		cfg.Replication.VoterIdentity = m.seed[:]
 	}
 	if m.group.Service {
 		cfg.ServiceIdentity = m.seed[:]

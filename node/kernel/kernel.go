@@ -33,7 +33,10 @@ func (v Version) DiskFormat() uint8 {
 
 // Charter returns the newest charter version that the release knows.
 func (v Version) Charter() op.CharterVersion {
-	if v.Max >= wire.V5 {
+	switch {
+	case v.Max >= wire.V6:
+		return op.CharterV3
+	case v.Max >= wire.V5:
 		return op.CharterV2
 	}
 	return op.CharterV1

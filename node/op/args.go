@@ -23,45 +23,6 @@ type Founding struct {
 	Charter
 }
 
-// Charter holds a space's immutable rules about rights.
-type Charter struct {
-	Resolver   Resolver
-	Delegation bool // admins may appoint and remove admins, like owners
-	Secrecy    Secrecy
-	Quota      uint64 // bytes that an identity may write, and again in each epoch; 0 is unlimited
-
-	Timekeepers []Key // ascending; scoped grants expire by the median of their clocks
-
-	Version CharterVersion
-}
-
-// CharterVersion selects the rules of node/rights for a space. A node refuses the genesis of a version that it does not
-// know, so nodes never apply different rules to one space.
-type CharterVersion uint8
-
-const (
-	// CharterV1 is the version that every node release knows. Its genesis states no version.
-	CharterV1 CharterVersion = iota
-	// CharterV2 adds demotions, renewals that cover concurrent writes, and quotas in sealed spaces.
-	CharterV2
-)
-
-// Number returns the version as a genesis and a scenario state it, counted from 1.
-func (v CharterVersion) Number() uint8 { return uint8(v) + 1 }
-
-// Resolver selects how a cycle of revocations that would invalidate each other is settled. See node/rights.
-type Resolver uint8
-
-const (
-	StrongRemoval Resolver = iota
-	Seniority
-	Power
-)
-
-func (r Resolver) String() string {
-	return [...]string{"strong-removal", "seniority", "power", "invalid"}[min(r, 3)]
-}
-
 // Membership is an identity with its role.
 type Membership struct {
 	Identity Key
@@ -139,6 +100,14 @@ func (f *Founding) Args() []byte {
 		b[0]++
 		b = appendHead(append(b, 6), majorUint, f.Quota)
 	}
+	if !f.Voters.IsZero() {
+		b[0]++
+		b = appendVoters(append(b, 7), f.Voters)
+	}
+	if f.RetentionMS != 0 {
+		b[0]++
+		b = appendHead(append(b, 8), majorUint, f.RetentionMS)
+	}
 	return b
 }
 
@@ -210,7 +179,7 @@ func appendBool(b []byte, v bool) []byte {
 
 // FoundingOf decodes the arguments of a space.create.
 func FoundingOf(args []byte) (f Founding, ok bool) {
-	ok = readOptional(args, 3, 7, func(key uint64, r *reader) {
+	ok = readOptional(args, 3, 9, func(key uint64, r *reader) {
 		switch key {
 		case 0:
 			f.Name = r.text()
@@ -238,32 +207,12 @@ func FoundingOf(args []byte) (f Founding, ok bool) {
 			f.Timekeepers = r.keys()
 		case 6:
 			f.Quota = r.uint()
+		default:
+			r.finality(key, &f.Charter)
 		}
 	})
 	// The first version charges key shares, so an attacker could use up members' quotas by making them share keys.
 	return f, ok && (f.Quota == 0 || f.Secrecy == Plain || f.Version != CharterV1)
-}
-
-// governance decodes the resolver, the delegation flag and, unless it is the first, the version.
-func (r *reader) governance(c *Charter) {
-	elements := r.array()
-	if elements != 2 && elements != 3 {
-		r.fail("a charter has two or three elements")
-		return
-	}
-	resolver := r.uint()
-	if resolver > uint64(Power) {
-		r.fail("no such resolver")
-	}
-	c.Resolver = Resolver(resolver)
-	c.Delegation = r.bool()
-	if elements == 3 {
-		c.Version = CharterV2
-		version := r.uint()
-		if version != uint64(CharterV2.Number()) {
-			r.fail("no such charter version")
-		}
-	}
 }
 
 // ChangeOf decodes the arguments of a rights.grant, rights.revoke, rights.delegate or rights.recall.

@@ -48,6 +48,7 @@ func (s *Store) preload(encoded [][]byte) {
 		ops    []*Operation
 		hashes []uint64
 		batch  []Signature
+		counts []int // of each operation's signatures
 	)
 	for _, b := range encoded {
 		if len(b) > MaxBytes {
@@ -63,7 +64,9 @@ func (s *Store) preload(encoded [][]byte) {
 		}
 		ops = append(ops, o)
 		hashes = append(hashes, h)
+		before := len(batch)
 		batch = o.appendSignatures(batch)
+		counts = append(counts, len(batch)-before)
 	}
 	if len(batch) == 0 {
 		return
@@ -76,23 +79,22 @@ func (s *Store) preload(encoded [][]byte) {
 			e.refusal = badSignature()
 		case o.Seq == 1 && !valid[1]:
 			e.refusal = badCertificate()
+		case slices.Contains(valid[:counts[i]], false):
+			e.refusal = badPrecommit()
 		default:
 			e.op = o
 		}
 		s.insert(hashes[i], e)
-		valid = valid[1:]
-		if o.Seq == 1 {
-			valid = valid[1:]
-		}
+		valid = valid[counts[i]:]
 	}
 }
 
-// appendSignatures appends what verify checks: the device's signature and, at the start of a chain, the certificate.
+// appendSignatures appends what verify checks: the device's signature, the identity's at the start of a chain, and voters'.
 func (o *Operation) appendSignatures(batch []Signature) []Signature {
 	header, _, sig, _ := split(o.Bytes)
 	batch = append(batch, Signature{o.Device, [ed25519.SignatureSize]byte(sig), slices.Concat([]byte(signPrefix), header)})
 	if o.Seq == 1 {
 		batch = append(batch, Signature{o.Identity, o.Certificate, certificateMessage(o.Device)})
 	}
-	return batch
+	return append(batch, o.precommits()...)
 }

@@ -81,6 +81,11 @@ func (o *Operation) verify(header, sig []byte, signer *Key, certs *certificates)
 	if o.Seq == 1 && !certs.verify(&o.Header) {
 		return nil, badCertificate()
 	}
+	for _, p := range o.precommits() {
+		if !p.Valid() {
+			return nil, badPrecommit()
+		}
+	}
 	return o, nil
 }
 

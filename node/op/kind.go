@@ -34,6 +34,10 @@ const (
 	Private        = "private"        // like Sealed, under such a key
 )
 
+// RightsCheckpoint is the kind of a certificate: see Certified. It is no rights operation in the sense of IsRights, but
+// its name makes older releases refuse it, as every release does in a space without voters.
+const RightsCheckpoint = "rights.checkpoint"
+
 // Kinds of private tasks, which belong to schema 3.
 const (
 	ComputeTerms    = "compute.terms"    // where a worker can be reached, and its user's limits

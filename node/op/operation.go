@@ -121,6 +121,7 @@ type Operation struct {
 	Mutations []Mutation
 	Founders  []Membership // of a valid genesis, ascending; decoded once, as there may be one per node
 	Charter   Charter      // of a valid genesis
+	Certified *Certified   // of a well-formed rights.checkpoint
 	Known     bool         // all mutation codes are known
 	Fault     string       // why the body is invalid for its kind; empty if it is valid
 	Scope     Scope        // of the decrypted copy of a private operation; otherwise zero

@@ -8,6 +8,9 @@ import "slices"
 // is applied.
 func (o *Operation) validateBody() string {
 	schema, known := SchemaOf(o.Kind)
+	if o.Kind == RightsCheckpoint && o.Schema == schema && len(o.Mutations) == 0 {
+		o.Certified = certifiedOf(o.Args)
+	}
 	if !known || schema != 1 {
 		return ""
 	}

@@ -26,6 +26,9 @@ func (p Priority) Has(log *journal.Log, e op.Element) bool {
 
 // bytes returns an operation as the subgraph needs it: whole if it changes the subgraph or any rights, and otherwise bare.
 func (p Priority) bytes(log *journal.Log, o *op.Operation) []byte {
+	if o.Certified != nil {
+		return o.Bytes
+	}
 	if len(p) == 0 || o.IsRights() || slices.ContainsFunc(o.Mutations, func(m op.Mutation) bool { return p.Has(log, m.Element) }) {
 		return o.Bytes
 	}

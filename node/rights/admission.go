@@ -3,6 +3,7 @@ package rights
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -78,6 +79,7 @@ type space struct {
 	roleCache   map[uint64]Role
 	resolutions map[uint32]*resolution // by set handle, each over that set alone
 	trial       trial
+	checkpoints *finality.Index // nil if the space has none
 	effect      effectState
 }
 

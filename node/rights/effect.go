@@ -54,6 +54,10 @@ func (s *space) evaluate(n uint32, before precedes) []uint32 {
 		if f.stale {
 			s.reevaluate(s.sets.all[counted], before)
 		}
+		if s.isCertificate(i) {
+			s.checkpoints.Apply(i)
+			continue
+		}
 		if o.rightsOp == 0 && s.voidOnArrival(i, &o, before) {
 			f.mark(i, true)
 		}
@@ -110,6 +114,9 @@ func (s *space) addToChain(i uint32, o *opInfo) {
 // voidForked voids an operation in a fork. The genesis and operations that end rights stay valid; otherwise their
 // author could silently undo them by forking.
 func (s *space) voidForked(i uint32) {
+	if s.isCertificate(i) {
+		return
+	}
 	f, k := &s.effect, s.runs.of(i).rightsOp
 	if k == 0 {
 		f.mark(i, true)

@@ -66,6 +66,7 @@ func (b *index) catchUp() {
 				panic("rights: an operation was admitted that breaks the rules of its kind")
 			}
 		}
+		b.indexCheckpoints(e, s.parents)
 		b.add(s)
 		if b.charter.Quota != 0 {
 			b.spent = append(b.spent, s.spent+b.cost(e.Op))

@@ -27,6 +27,9 @@ func (s *space) cost(o *op.Operation) uint64 {
 
 // isFree reports whether a write is exempt from the quota.
 func (s *space) isFree(kind string, mutations []op.Mutation) bool {
+	if kind == op.RightsCheckpoint {
+		return true
+	}
 	isShare := kind == op.KeysPrivate || kind == op.KeysShare && s.charter.Secrecy != op.Plain
 	return isShare && s.charter.Version != op.CharterV1 && len(mutations) == 0
 }

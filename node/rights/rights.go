@@ -47,6 +47,9 @@ func (r *Rights) Judge(l *journal.Log, e *journal.Entry) string {
 	if o.Kind == op.SpaceCreate {
 		return step.RefuseBody // a space has one genesis, which does not pass through Judge
 	}
+	if o.Kind == op.RightsCheckpoint {
+		return b.judgeCertificate(e)
+	}
 	if strings.HasPrefix(o.Kind, "rights.") && !o.IsRights() {
 		return step.RefuseRights // a future kind of right, which nobody holds yet
 	}
@@ -165,6 +168,9 @@ func (r *Rights) Inspect(l *journal.Log) []byte {
 // the node deny a request before signing anything.
 func (r *Rights) May(l *journal.Log, identity op.Key, d *op.Draft) bool {
 	b := r.indexOf(l)
+	if d.Kind == op.RightsCheckpoint {
+		return b.checkpoints != nil // the journal asks Judge before it commits one
+	}
 	b.catchUp()
 	b.beginTrial()
 	defer b.rollback()

@@ -71,14 +71,16 @@ const Fetch = "fetch"
 type Status uint8
 
 const (
-	Accepted Status = iota + 1 // the operation is signed and strictly committed on this host
-	Durable                    // the operation survives the losses that its space is configured to tolerate
-	Shown                      // the result of a query, or the next state of a subscription
-	Denied                     // the request was denied; Body holds a Denial
+	Accepted    Status = iota + 1 // the operation is signed and strictly committed on this host
+	Durable                       // the operation survives the losses that its space is configured to tolerate
+	Shown                         // the result of a query, or the next state of a subscription
+	Denied                        // the request was denied; Body holds a Denial
+	Final                         // on request: a checkpoint covers the operation, and it has effect for good
+	Invalidated                   // instead of Final: a checkpoint covers the operation, and it has no effect
 )
 
 func (s Status) String() string {
-	return [...]string{"none", "accepted", "durable", "shown", "denied"}[min(int(s), 4)]
+	return [...]string{"none", "accepted", "durable", "shown", "denied", "final", "invalidated"}[min(s, Invalidated)]
 }
 
 // Reply is a response to a Request. Its body must not be modified.

@@ -49,7 +49,7 @@ func Append(dst []byte, version uint8, f Frame) []byte {
 		return appendV1(dst, f)
 	case V2:
 		return appendV2(dst, f)
-	case V3, V4, V5:
+	case V3, V4, V5, V6:
 		return appendV3(dst, f)
 	}
 	panic("wire: no such version")

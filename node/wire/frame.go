@@ -24,7 +24,8 @@ const (
 	V3     = 3
 	V4     = 4
 	V5     = 5 // has the frames of version 4
-	Newest = V5
+	V6     = 6 // likewise, with new topics of Direct
+	Newest = V6
 )
 
 // Frame is one of *Hello, *Push, *Heads, *Want, *Summary and *Receipt, one of the frames added in version 3,

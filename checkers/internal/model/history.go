@@ -330,6 +330,7 @@ func (b *History) validate(o *Operation) {
 	for _, c := range o.Parents {
 		if c.Space == o.Space {
 			o.RightsPast = o.RightsPast.Union(c.rightsThrough())
+			o.CheckpointsPast = o.CheckpointsPast.Union(c.checkpointsThrough())
 		}
 	}
 	if why := b.argumentError(o); why != "" {

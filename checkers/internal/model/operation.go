@@ -67,6 +67,10 @@ type Operation struct {
 	Sealed   *SealedBody // if it is sealed; once it is decrypted, Kind, Header.Schema, Args and RawBody are the plaintext's
 	KeyShare *keyShare   // if it shares a key
 
+	Certificate     *Certificate     // if it is a well-formed rights.checkpoint
+	Proves          *Checkpoint      // if that is admissible, or it is a genesis that names voters
+	CheckpointsPast container.Bitset // the checkpoints that its causal past proves, by number
+
 	Space      *Space
 	Index      int // in Space.Ops, parents first; -1 if it is not there
 	Number     int // among all operations, in the order of learning
@@ -148,6 +152,10 @@ func (b *History) OpenOp(raw []byte) *Operation {
 		return refuse(step.RefuseSignature, "the device did not sign it")
 	case h.Seq == 1 && !ed25519.Verify(h.Identity, append([]byte("lgos-device-1"), h.Device...), h.Certificate):
 		return refuse(step.RefuseSignature, "the identity did not certify the device")
+	}
+	o.Certificate = b.decodeCertificate(o, &inside)
+	if o.Certificate != nil && !o.Certificate.signed(decode.ToKey(h.Space)) {
+		return refuse(step.RefuseSignature, "a voter did not sign its precommit")
 	}
 	return o
 }

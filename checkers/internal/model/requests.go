@@ -52,6 +52,7 @@ type Request struct {
 	HostDown      bool          // its host has gone down since
 	HostDownAt    time.Duration // the first time that it did
 	Op            decode.Key
+	FinalAt       time.Duration // of the reply final; 0 without one
 	DurableAt     time.Duration // 0 until it is durable
 	ContentBytes  int           // of the data that it gives to a content store; it is durable only once that is
 	Event         string
@@ -177,6 +178,9 @@ func (b *History) onReply(e *sim.Event, out *step.Reply) {
 	}
 	if out.Status == step.Shown && r.Kind == "watch_text" {
 		r.TextViews = append(r.TextViews, bytes.Clone(out.Body))
+	}
+	if out.Status == step.Final {
+		r.FinalAt = max(e.Key.At, 1)
 	}
 	if out.Status == step.Durable && r.DurableAt == 0 {
 		r.DurableAt = max(e.Key.At, 1)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/fxamacker/cbor/v2"
 
@@ -33,7 +34,8 @@ const (
 type charter struct {
 	Resolver   int
 	Delegation bool // admins may grant and revoke the admin role
-	Second     bool // it has version 2
+	Second     bool // it has version 2 or later
+	Third      bool // it has version 3
 }
 
 // decodeCharter decodes the array of a resolver, the delegation flag and, unless it is 1, the version.
@@ -43,14 +45,30 @@ func (b *History) decodeCharter(parts []cbor.RawMessage) (c charter, err error) 
 		return c, nil
 	case len(parts) == 3 && bytes.Equal(parts[2], []byte{2}):
 		c.Second = true
+	case len(parts) == 3 && bytes.Equal(parts[2], []byte{3}):
+		c.Second, c.Third = true, true
 	case len(parts) != 2:
 		return c, fmt.Errorf("the charter is of an unknown version")
 	}
 	return c, cmp.Or(b.CBOR.Unmarshal(parts[0], &c.Resolver), b.CBOR.Unmarshal(parts[1], &c.Delegation))
 }
 
-// KeepsAllowedWork reports whether the space's charter has version 2, and with it demotions and renewals.
+// KeepsAllowedWork reports whether the space's charter has version 2 or later, and with it demotions and renewals.
 func (s *Space) KeepsAllowedWork() bool { return len(s.RightsOps) > 0 && s.RightsOps[0].Charter.Second }
+
+// CharterVersion returns the version of the space's charter, from 1.
+func (s *Space) CharterVersion() int {
+	switch {
+	case !s.KeepsAllowedWork():
+		return 1
+	case s.RightsOps[0].Charter.Third:
+		return 3
+	}
+	return 2
+}
+
+// Retention returns for how long what was deleted can be restored, from charter version 3 on.
+func (s *Space) Retention() time.Duration { return cmp.Or(s.RightsOps[0].retention, 30*24*time.Hour) }
 
 // maxManagedRole returns the highest role that an admin or an owner may grant and revoke.
 func (s *Space) maxManagedRole(own int) int {
@@ -74,6 +92,8 @@ type RightsOp struct {
 	Charter     charter            // of the genesis
 	Secrecy     int                // likewise
 	quota       uint64             // likewise
+	Voters      Voters             // likewise
+	retention   time.Duration      // likewise
 	Roles       map[decode.Key]int // the roles that it grants; for a revocation, 0 for each identity
 	Named       []decode.Key       // ascending
 	past        container.Bitset   // the indexes of all operations in its causal past
@@ -118,6 +138,17 @@ func (b *History) DecodeRightsOp(o *Operation) (*RightsOp, error) {
 			return nil, fmt.Errorf("a sealed space has a quota and a charter of version 1")
 		}
 		r.Genesis, r.Charter, r.Secrecy, r.Timekeepers = true, rules, a.Secrecy, a.Keepers
+		if rules.Third {
+			var later struct {
+				Voters      Voters `cbor:"7,keyasint"`
+				RetentionMS uint64 `cbor:"8,keyasint"`
+			}
+			err = b.CBOR.Unmarshal(o.Args, &later)
+			if err != nil {
+				return nil, err
+			}
+			r.Voters, r.retention = later.Voters, time.Duration(later.RetentionMS)*time.Millisecond
+		}
 		for _, p := range a.People {
 			if err := name(p.Identity, p.Role); err != nil {
 				return nil, err
@@ -160,6 +191,9 @@ func (b *History) DecodeRightsOp(o *Operation) (*RightsOp, error) {
 // DenialReason returns why an operation's author may not write it, or "" if it may. The argument r is nil for a write,
 // and role gives the roles in the operation's causal past.
 func (s *Space) DenialReason(o *Operation, r *RightsOp, role func(decode.Key) int) string {
+	if o.Certificate != nil {
+		return s.certificateError(o)
+	}
 	own := role(o.Author)
 	if r == nil {
 		if strings.HasPrefix(o.Kind, "rights.") {

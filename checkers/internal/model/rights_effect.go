@@ -118,6 +118,8 @@ func (v *AuthzResult) IsVoid(o *Operation) bool {
 
 func (v *AuthzResult) computeVoid(o *Operation) bool {
 	switch r := o.Rights; {
+	case o.Certificate != nil:
+		return false
 	case r == nil:
 		return v.Forked(o) || v.concurrentlyRevoked(o) || !v.roleSuffices(o) || v.OverQuota.Has(o.Index)
 	case r.Revoke:

@@ -30,7 +30,8 @@ type Space struct {
 	authzCache   map[string]*AuthzResult
 	seqs         map[ChainSeq]*Operation
 	ForkedSeqs   []*forkedChain
-	Epochs       []*KeyEpoch // of a sealed space, in the order of learning
+	Epochs       []*KeyEpoch   // of a sealed space, in the order of learning
+	Checkpoints  []*Checkpoint // parents first
 	ancestry     ancestry
 }
 
@@ -67,6 +68,7 @@ func (s *Space) add(o *Operation) {
 			s.Quota = r.quota
 		}
 	}
+	s.addCheckpoint(o)
 	at := ChainSeq{o.Chain, o.Header.Seq}
 	if first := s.seqs[at]; first != nil {
 		s.recordFork(first, o)

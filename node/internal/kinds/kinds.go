@@ -31,6 +31,8 @@ var table = map[string]Kind{
 	"rights.time":     {Schema: 1},
 	"rights.epoch":    {Schema: 1},
 
+	"rights.checkpoint": {Schema: 6},
+
 	// Replication and encryption.
 	"replica.place": {Schema: 2},
 	"keys.share":    {Schema: 2},

@@ -52,7 +52,7 @@ type draft struct {
 }
 
 func newDraft(d needs.Dice, version int) *draft {
-	x := &draft{Run: &needs.Run{Dice: d, Version: version, Release: nodeRelease, People: 2}}
+	x := &draft{Run: &needs.Run{Dice: d, Version: version, Release: nodeRelease(version), People: 2}}
 	x.Duration = time.Duration(d.Int("duration", 8, 16)) * time.Second
 	return x
 }
@@ -67,6 +67,9 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 		if x.OneIn(string(s.feature), s.oneIn) {
 			x.try(func(x *draft) { x.addSetting(s.feature) })
 		}
+	}
+	if version >= 3 {
+		x.addCheckpoints()
 	}
 	if version < 3 && x.Int("Byzantine", 1, 5) > 3 {
 		x.try(func(x *draft) { x.addStrategy(pickKind(d, "strategy", strategyKinds(), byzantine.NewSpec)) })
@@ -94,6 +97,7 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 		x.supplyLimits(&s)
 		x.supplyTime(&s)
 		x.supplyLastingFaults(&s)
+		x.supplyRetention(&s)
 		RelaxDurability(&s)
 	}
 	return s
@@ -133,8 +137,7 @@ func (x *draft) try(add func(*draft)) (added bool) {
 }
 
 func (x *draft) conflicts() bool {
-	hasOldHosts := x.Has(needs.OldRelease) || x.Has(needs.Rollout)
-	return x.Conflicts() || hasOldHosts && x.Has(needs.Sealed) && x.Has(needs.Quota) // that needs a charter of version 2
+	return x.Conflicts() || x.hasOldHosts() && x.Has(needs.Sealed) && x.Has(needs.Quota) // that needs a charter of version 2
 }
 
 // generate lets a spec choose its fields, if it has any to choose.
@@ -231,7 +234,7 @@ func setField(spec any, name string, value any) {
 
 // Fault generates a fault that any generated scenario of some duration can take, or returns nil if the one that it chose needs more.
 func Fault(d needs.Dice, version int, duration time.Duration) fault.Spec {
-	x := &draft{Run: &needs.Run{Dice: d, Version: version, Release: nodeRelease, Duration: duration}}
+	x := &draft{Run: &needs.Run{Dice: d, Version: version, Release: nodeRelease(version), Duration: duration}}
 	x.addFault(x.pickFault())
 	if len(x.Features)+len(x.Groups)+len(x.Work) > 0 || x.Duration > duration {
 		return nil

@@ -52,7 +52,7 @@ func (x *draft) addSetting(feature needs.Feature) {
 }
 
 func (x *draft) chooseOldRelease() {
-	x.old = needs.Pick(x, "release", oldReleases()...)
+	x.old = needs.Pick(x, "release", oldReleases(x.Version)...)
 	if x.old.kernel < wire.V3 {
 		x.Exclude(needs.Signaling)
 	}
@@ -84,7 +84,7 @@ func (x *draft) network() spec.Network {
 
 // node returns the settings of the nodes. Most runs keep each default.
 func (x *draft) node() (n spec.Node) {
-	n.Kernel = nodeRelease
+	n.Kernel = nodeRelease(x.Version)
 	n.Strategy = needs.Pick(x, "broadcast", "", "", "", "", "flood", "gossipsub")
 	n.Page = needs.Pick(x, "page", 0, 0, 16)
 	n.Fanout = needs.Pick(x, "fanout", 0, 0, 0, 2)
@@ -137,7 +137,7 @@ func (x *draft) supplyOldHosts(s *spec.Scenario) {
 		s.Groups = append(s.Groups, g)
 		return
 	}
-	old, newest := x.old.build, strconv.Itoa(nodeRelease)
+	old, newest := x.old.build, strconv.Itoa(int(nodeRelease(x.Version)))
 	if old == "" {
 		old = strconv.Itoa(int(x.old.kernel))
 		g.Kernel = x.old.kernel
@@ -159,7 +159,7 @@ func (x *draft) supplyOldHosts(s *spec.Scenario) {
 func (x *draft) supplyRollout(s *spec.Scenario) {
 	g := x.group(needs.Group{Name: needs.Deployed, Role: "member", Count: 3, Parts: []needs.Part{needs.Writers}})
 	g.Kernel = needs.Pick[uint8](x, "deployed release", wire.V3, wire.V4)
-	newest := strconv.Itoa(nodeRelease)
+	newest := strconv.Itoa(int(nodeRelease(x.Version)))
 	s.Groups = append(s.Groups, g)
 	s.Rollout = &spec.Rollout{Groups: []string{g.Name}, Check: time.Second}
 	if x.OneIn("short expiry", 3) {
@@ -183,7 +183,7 @@ func (x *draft) supplyRollout(s *spec.Scenario) {
 	case 3:
 		publish(spec.Publication{At: later, Withdraw: newest})
 	case 4:
-		publish(spec.Publication{At: later, Minimum: nodeRelease, Grace: x.Time("grace", time.Second, 6*time.Second)})
+		publish(spec.Publication{At: later, Minimum: nodeRelease(x.Version), Grace: x.Time("grace", time.Second, 6*time.Second)})
 	case 5:
 		publish(spec.Publication{At: later, Percent: 100})
 	}

@@ -10,14 +10,22 @@ import (
 // Version 2 is released, so a recipe must keep its meaning. This file fixes what would otherwise grow with the product, and
 // golden_test.go notices any other change. A new kind or release needs a new version of the generator.
 
-// nodeRelease is the newest that hosts run. It also decides the charter version, and the requests that users make.
-const nodeRelease = wire.V5
+// nodeRelease returns the newest that hosts run. It also decides the charter version, and the requests that users make.
+func nodeRelease(version int) uint8 {
+	if version >= 3 {
+		return wire.V6
+	}
+	return wire.V5
+}
 
 // oldReleases lists what old hosts may run, each as often as its weight. Real code costs about ten times as much, so it is rarer.
-func oldReleases() []oldHosts {
+func oldReleases(version int) []oldHosts {
 	all := []oldHosts{{1, ""}, {2, ""}, {3, ""}, {3, ""}, {4, ""}, {4, ""}}
+	if version >= 3 {
+		all = append(all, oldHosts{5, ""}, oldHosts{5, ""})
+	}
 	for _, r := range released.All() {
-		if r.Node < nodeRelease {
+		if r.Node < nodeRelease(version) {
 			all = append(all, oldHosts{r.Node, r.Name})
 		}
 	}

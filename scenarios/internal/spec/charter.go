@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
@@ -17,14 +18,24 @@ type Charter struct {
 	Delegation bool   `yaml:"delegation,omitempty"` // admins may add and remove admins, as owners may
 	Sealed     string `yaml:"sealed,omitempty"`     // encrypts bodies, and says whether a new member reads the history too or only later writes: shared or joined
 	Quota      uint64 `yaml:"quota,omitempty"`      // bytes that anyone but an owner may write; each epoch adds as many
-	Version    uint8  `yaml:"version,omitempty"`    // of the rules: 1, or 2, which needs node release 5; 0 means the newest that every host knows
+	Version    uint8  `yaml:"version,omitempty"`    // of the rules: 1; 2, which needs node release 5; or 3, which needs 6; 0 means the newest that every host knows
+
+	Retention time.Duration `yaml:"retention,omitempty"` // for how long what was deleted can be restored; needs version 3; 0 means 30 days
 
 	Timekeepers []string `yaml:"timekeepers,omitempty"` // groups of beacons; grants expire by the median time of those that replicate the space
 }
 
-// NeedsSecondVersion reports whether a charter cannot fall back to version 1 for the sake of older nodes.
-func NeedsSecondVersion(c Charter) bool {
-	return c.Version == op.CharterV2.Number() || c.Quota != 0 && c.Sealed != ""
+// LeastVersion returns the oldest version to which a charter can fall back for the sake of older nodes.
+func LeastVersion(c Charter) op.CharterVersion {
+	switch {
+	case c.Version != 0:
+		return op.CharterVersion(c.Version - 1)
+	case c.Retention != 0:
+		return op.CharterV3
+	case c.Quota != 0 && c.Sealed != "":
+		return op.CharterV2
+	}
+	return op.CharterV1
 }
 
 // Resolvers returns the values of Charter.Resolver, indexed by op.Resolver.
@@ -72,10 +83,14 @@ func (s *Scenario) checkCharters() error {
 			return fmt.Errorf("%s.timekeepers: name groups with beacon: true and without keeper", at)
 		case c.Quota != 0 && hasKeepers:
 			return fmt.Errorf("%s.quota: keepers lack the operation bodies needed to count bytes; remove one of the two", at)
-		case c.Version > op.CharterV2.Number():
-			return fmt.Errorf("%s.version: there is no version %d; the newest is %d", at, c.Version, op.CharterV2.Number())
+		case c.Version > op.CharterV3.Number():
+			return fmt.Errorf("%s.version: there is no version %d; the newest is %d", at, c.Version, op.CharterV3.Number())
 		case c.Quota != 0 && c.Sealed != "" && c.Version == op.CharterV1.Number():
 			return fmt.Errorf("%s.quota: under version 1, key shares would use it up in a sealed space; remove quota, sealed or version", at)
+		case c.Retention != 0 && (c.Retention < time.Second || c.Retention > op.MaxRetention):
+			return fmt.Errorf("%s.retention: %v is not between 1s and %v", at, c.Retention, op.MaxRetention)
+		case c.Retention != 0 && LeastVersion(c) < op.CharterV3:
+			return fmt.Errorf("%s.retention: version %d has no trash; remove retention or version", at, c.Version)
 		case c.Sealed != "" && s.plaintextReader() != "":
 			return fmt.Errorf("%s.sealed: %s does not support sealed spaces; remove one of the two", at, s.plaintextReader())
 		}

@@ -1,0 +1,133 @@
+package model
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+	"sort"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+)
+
+// Checkpoint is a cut of a space's history that has an admissible certificate. The first of a space has none: it has
+// height 0, and covers the genesis.
+type Checkpoint struct {
+	CheckpointValue
+	ID           decode.Key
+	Number       int // in Space.Checkpoints
+	Parent       *Checkpoint
+	Children     []*Checkpoint
+	Voters       Voters           // who certifies its successor
+	Cut          container.Bitset // the indexes of all operations that it covers
+	Certificates []*Operation
+}
+
+// Chain is the checkpoints that count in a set of operations, by height. It is empty if the space has none.
+type Chain []*Checkpoint
+
+// Covering returns the first checkpoint that covers an operation, or nil.
+func (c Chain) Covering(o *Operation) *Checkpoint {
+	i := sort.Search(len(c), func(i int) bool { return o.Index >= 0 && c[i].Cut.Has(o.Index) })
+	if i == len(c) {
+		return nil
+	}
+	return c[i]
+}
+
+// HasCheckpoints reports whether the space's charter names voters.
+func (s *Space) HasCheckpoints() bool { return len(s.Checkpoints) > 0 }
+
+// ChainIn returns the chain of a set of operations.
+func (s *Space) ChainIn(members container.Bitset) Chain {
+	var proven container.Bitset
+	for _, c := range s.Checkpoints {
+		if slices.ContainsFunc(c.Certificates, func(o *Operation) bool { return members.Has(o.Index) }) {
+			proven.Add(c.Number)
+		}
+	}
+	return s.ChainOf(proven)
+}
+
+// ChainOf returns the chain among some checkpoints. It leads through the forced one with the highest (term, id), and
+// ends at the first after it that has no successor, or several.
+func (s *Space) ChainOf(proven container.Bitset) Chain {
+	if !s.HasCheckpoints() {
+		return nil
+	}
+	last := s.lastForced(proven)
+	isProven := func(c *Checkpoint) bool { return proven.Has(c.Number) }
+	for container.CountFunc(last.Children, isProven) == 1 {
+		last = last.Children[slices.IndexFunc(last.Children, isProven)]
+	}
+	chain := make(Chain, last.Height+1)
+	for c := last; c != nil; c = c.Parent {
+		chain[c.Height] = c
+	}
+	return chain
+}
+
+// lastForced returns the forced checkpoint with the highest (term, id), or else that of height 0.
+func (s *Space) lastForced(proven container.Bitset) *Checkpoint {
+	last := s.Checkpoints[0]
+	for _, c := range s.Checkpoints {
+		if c.Term == 0 || !proven.Has(c.Number) {
+			continue
+		}
+		if cmp.Or(cmp.Compare(c.Term, last.Term), bytes.Compare(c.ID[:], last.ID[:])) > 0 {
+			last = c
+		}
+	}
+	return last
+}
+
+// CheckpointByID returns a known checkpoint, or nil.
+func (s *Space) CheckpointByID(id decode.Key) *Checkpoint {
+	for _, c := range slices.Backward(s.Checkpoints) {
+		if c.ID == id {
+			return c
+		}
+	}
+	return nil
+}
+
+// addCheckpoint records the checkpoint that a newly added operation proves, if any.
+func (s *Space) addCheckpoint(o *Operation) {
+	switch {
+	case o.Rights != nil && len(o.Rights.Voters.Members) > 0:
+		o.Proves = &Checkpoint{Voters: o.Rights.Voters, Cut: s.Closure(nil, []*Operation{o})}
+		s.Checkpoints = append(s.Checkpoints, o.Proves)
+	case o.Certificate != nil:
+		o.Proves = s.checkpointOf(o.Certificate)
+		o.Proves.Certificates = append(o.Proves.Certificates, o)
+	}
+}
+
+func (s *Space) checkpointOf(certificate *Certificate) *Checkpoint {
+	id := certificate.Value.IDIn(s.ID)
+	known := s.CheckpointByID(id)
+	if known != nil {
+		return known
+	}
+	parent := s.CheckpointByID(certificate.Value.Previous)
+	c := &Checkpoint{CheckpointValue: certificate.Value, ID: id, Number: len(s.Checkpoints), Parent: parent, Voters: parent.Voters}
+	if len(c.Next.Members) > 0 {
+		c.Voters = c.Next
+	}
+	var heads []*Operation
+	for _, head := range c.Heads {
+		heads = append(heads, s.byID[head])
+	}
+	c.Cut = s.Closure(nil, heads).Union(parent.Cut)
+	parent.Children = append(parent.Children, c)
+	s.Checkpoints = append(s.Checkpoints, c)
+	return c
+}
+
+// checkpointsThrough returns the checkpoints that an operation and its causal past prove.
+func (o *Operation) checkpointsThrough() container.Bitset {
+	if o.Proves == nil {
+		return o.CheckpointsPast
+	}
+	return o.CheckpointsPast.With(o.Proves.Number)
+}

@@ -1,0 +1,244 @@
+// Package finality indexes the checkpoints that a log's certificates prove: which certificates are admissible, which
+// checkpoints count, and what they cover. All its answers are functions of sets of operations.
+//
+// Checkpoints form a chain unless a quorum has signed twice or an owner has forced one, and a tree in general. Those
+// count that lead to the forced checkpoint with the highest (term, id), and from there on until the tree branches.
+package finality
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// Point is a checkpoint in the tree. The root has height 0 and covers only the genesis.
+type Point struct {
+	*op.Checkpoint
+	ID      op.CheckpointID
+	Parent  *Point    // nil at the root
+	Voters  op.Voters // who certifies its successor
+	Entry   uint32    // the first of its certificates to arrive
+	Covered []uint32  // the entries that it covers and its parent does not, ascending
+
+	forced   *Point // the nearest forced checkpoint among it and its ancestors, or else the root
+	branch   *Point // the first point of its branch, which each first child continues
+	hasChild bool
+	only     Known // it and its ancestors
+}
+
+// Extends reports whether q is p or one of its ancestors.
+func (p *Point) Extends(q *Point) bool {
+	for p != nil && p.branch != q.branch {
+		p = p.branch.Parent
+	}
+	return p != nil && p.Height >= q.Height
+}
+
+// Known is a set of checkpoints that includes their ancestors. It never changes.
+type Known struct {
+	Tips     []*Point // those without a child in the set, in an order that is specific to this node
+	Latest   *Point   // the last one that counts
+	Conflict bool     // Latest has several children
+}
+
+// Term returns the highest term in the set.
+func (k *Known) Term() uint64 { return k.Latest.forced.Term }
+
+func (k *Known) has(p *Point) bool {
+	return slices.ContainsFunc(k.Tips, func(tip *Point) bool { return tip.Extends(p) })
+}
+
+func (k *Known) includes(other *Known) bool {
+	return k == other || !slices.ContainsFunc(other.Tips, func(tip *Point) bool { return !k.has(tip) })
+}
+
+func (k *Known) union(other *Known) *Known {
+	switch {
+	case k.includes(other):
+		return k
+	case other.includes(k):
+		return other
+	}
+	tips := slices.Clone(k.Tips)
+	for _, tip := range other.Tips {
+		if !k.has(tip) {
+			tips = append(slices.DeleteFunc(tips, tip.Extends), tip)
+		}
+	}
+	best := slices.MaxFunc(tips, func(a, b *Point) int {
+		return cmp.Or(cmp.Compare(a.forced.Term, b.forced.Term), bytes.Compare(a.forced.ID[:], b.forced.ID[:]))
+	})
+	latest := best
+	for _, tip := range tips {
+		for tip.forced == best.forced && !tip.Extends(latest) {
+			latest = latest.Parent
+		}
+	}
+	return &Known{Tips: tips, Latest: latest, Conflict: latest != best}
+}
+
+// Index holds the checkpoints of one log. Admission may run ahead of the node's state, so each entry is first added and
+// later applied.
+type Index struct {
+	log     *journal.Log
+	points  map[op.CheckpointID]*Point
+	through []*Known            // by entry: what it and its causal past prove
+	cover   []*Point            // by entry: the first point to arrive that has it in Covered, or nil
+	rivals  map[uint32][]*Point // the others, which are on other branches
+	added   *Known
+	applied *Known
+}
+
+// New returns an index of a log's genesis, or nil if the space has no checkpoints.
+func New(log *journal.Log) *Index {
+	voters := log.Op(0).Charter.Voters
+	if voters.IsZero() {
+		return nil
+	}
+	root := &Point{Checkpoint: new(op.Checkpoint), Voters: voters, Covered: []uint32{0}}
+	root.forced, root.branch = root, root
+	root.only = Known{Tips: []*Point{root}, Latest: root}
+	return &Index{
+		log: log, points: map[op.CheckpointID]*Point{root.ID: root}, rivals: map[uint32][]*Point{},
+		through: []*Known{&root.only}, cover: []*Point{root}, added: &root.only, applied: &root.only,
+	}
+}
+
+// Past returns what the causal past of an operation with these parents proves.
+func (x *Index) Past(parents []uint32) *Known {
+	known := x.through[0]
+	for _, i := range parents {
+		known = known.union(x.through[i])
+	}
+	return known
+}
+
+// Added returns what all added entries prove.
+func (x *Index) Added() *Known { return x.added }
+
+// Now returns what the applied entries prove.
+func (x *Index) Now() *Known { return x.applied }
+
+// Point returns the added checkpoint with an id, or nil.
+func (x *Index) Point(id op.CheckpointID) *Point { return x.points[id] }
+
+// Covering returns the first checkpoint that counts now and covers an entry, or nil.
+func (x *Index) Covering(entry uint32) *Point { return x.CoveringUnder(x.applied.Latest, entry) }
+
+// CoveringUnder returns the first among a checkpoint and its ancestors that covers an entry, or nil.
+func (x *Index) CoveringUnder(tip *Point, entry uint32) *Point {
+	if int(entry) >= len(x.cover) {
+		return nil
+	}
+	first := x.cover[entry]
+	if first == nil || tip.Extends(first) {
+		return first
+	}
+	for _, p := range x.rivals[entry] {
+		if tip.Extends(p) {
+			return p
+		}
+	}
+	return nil
+}
+
+// Admits reports whether a certificate with these parents is admissible. The store has verified its signatures.
+func (x *Index) Admits(c *op.Certified, parents []uint32, author op.Key, byOwner bool) bool {
+	past := x.Past(parents)
+	previous := x.points[c.Previous]
+	switch {
+	case previous == nil || !past.has(previous) || c.Height != previous.Height+1:
+		return false
+	case !x.inPast(c.Heads, parents):
+		return false
+	case c.Term != 0:
+		return byOwner && c.Term == past.Term()+1 && !c.Next.IsZero()
+	}
+	voters := previous.Voters
+	byOutsider := func(p op.Precommit) bool { return !voters.Has(p.Voter) }
+	return voters.Has(author) && len(c.Precommits) >= voters.Quorum && !slices.ContainsFunc(c.Precommits, byOutsider)
+}
+
+// inPast reports whether all of some operations are among the parents or in their causal past.
+func (x *Index) inPast(ids []op.ID, parents []uint32) bool {
+	var left []uint32
+	for _, id := range ids {
+		i, stored := x.log.Number(id)
+		if !stored {
+			return false
+		}
+		if !slices.Contains(parents, i) {
+			left = append(left, i)
+		}
+	}
+	for _, parent := range parents {
+		left = slices.DeleteFunc(left, func(i uint32) bool { return i < parent && x.log.Before(i, parent) })
+	}
+	return len(left) == 0
+}
+
+// Add indexes the next admitted entry after the genesis.
+func (x *Index) Add(e *journal.Entry, parents []uint32) {
+	known := x.Past(parents)
+	if e.Op.Certified != nil {
+		known = known.union(&x.pointOf(e).only)
+		x.added = x.added.union(known)
+	}
+	x.through = append(x.through, known)
+	x.cover = append(x.cover, nil)
+}
+
+// Apply makes an added entry count for Now.
+func (x *Index) Apply(entry uint32) { x.applied = x.applied.union(x.through[entry]) }
+
+// pointOf returns the checkpoint of a certificate, and adds it to the tree if it is new.
+func (x *Index) pointOf(e *journal.Entry) *Point {
+	c := &e.Op.Certified.Checkpoint
+	id := c.ID(x.log.ID)
+	if x.points[id] != nil {
+		return x.points[id]
+	}
+	parent := x.points[c.Previous]
+	p := &Point{Checkpoint: c, ID: id, Parent: parent, Voters: parent.Voters, Entry: e.Index, forced: parent.forced, branch: parent.branch}
+	p.only = Known{Tips: []*Point{p}, Latest: p}
+	if !c.Next.IsZero() {
+		p.Voters = c.Next
+	}
+	if c.Term != 0 {
+		p.forced = p
+	}
+	if parent.hasChild {
+		p.branch = p
+	}
+	parent.hasChild = true
+	x.points[id] = p
+	x.markCovered(p)
+	return p
+}
+
+// markCovered walks from a new checkpoint's heads back to its parent's cut.
+func (x *Index) markCovered(p *Point) {
+	var stack []uint32
+	for _, id := range p.Heads {
+		i, _ := x.log.Number(id)
+		stack = append(stack, i)
+	}
+	for len(stack) > 0 {
+		i := stack[len(stack)-1]
+		stack = stack[:len(stack)-1]
+		switch {
+		case x.CoveringUnder(p, i) != nil:
+			continue
+		case x.cover[i] == nil:
+			x.cover[i] = p
+		default:
+			x.rivals[i] = append(x.rivals[i], p)
+		}
+		p.Covered = append(p.Covered, i)
+		stack = x.log.AppendCauses(stack, x.log.Entry(i))
+	}
+	slices.Sort(p.Covered)
+}

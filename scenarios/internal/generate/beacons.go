@@ -30,6 +30,9 @@ func (x *draft) supplyBeacons(s *spec.Scenario) {
 	p := spec.Placement{Space: mainSpace, On: on}
 	if len(on) == 1 {
 		g.Count = needs.Pick(x, "beacons", 1, 1, 2, 3, 3, 3, 5)
+		if x.compact {
+			g.Count = needs.Pick(x, "few beacons", 1, 1, 3)
+		}
 		if x.OneIn("all must acknowledge", 6) && !x.Has(needs.LostDisk) {
 			p.Acks = g.Count
 		}

@@ -10,11 +10,20 @@ import (
 // hasOldHosts reports whether some host may run an old release, so that the spaces get an old charter.
 func (x *draft) hasOldHosts() bool { return x.Has(needs.OldRelease) || x.Has(needs.Rollout) }
 
-// addCheckpoints gives more runs beacons, so that over a third of all runs have checkpoints.
+// addCheckpoints gives more runs beacons, so that over a third of all runs have checkpoints. Those are compact, so that
+// most runs stay small. Runs whose settings or kinds ask for beacons have any size.
 func (x *draft) addCheckpoints() {
 	if !x.hasOldHosts() && x.Int("checkpoints", 1, 5) > 3 {
-		x.try(func(x *draft) { x.Require(needs.Beacons) })
+		x.compact = x.try(func(x *draft) { x.Require(needs.Beacons) })
 	}
+}
+
+// optionalHosts returns a number of hosts within a range, which in a compact run is the least.
+func (x *draft) optionalHosts(what string, least, most int) int {
+	if x.compact {
+		return least
+	}
+	return x.Int(what, least, most)
 }
 
 // supplyRetention shortens the retention, so that a run with an idle gap outlasts it.

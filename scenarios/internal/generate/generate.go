@@ -49,6 +49,7 @@ type draft struct {
 	faults   []fault.Spec
 	work     []workload.Spec
 	old      oldHosts
+	compact  bool // it has as few hosts as its kinds allow
 }
 
 func newDraft(d needs.Dice, version int) *draft {
@@ -119,7 +120,7 @@ func (x *draft) pickFault() string {
 }
 
 func (x *draft) clone() *draft {
-	return &draft{x.Clone(), x.strategy, slices.Clone(x.faults), slices.Clone(x.work), x.old}
+	return &draft{x.Clone(), x.strategy, slices.Clone(x.faults), slices.Clone(x.work), x.old, x.compact}
 }
 
 // try makes an addition unless it, or a workload that it needs, conflicts with what there is.

@@ -78,11 +78,11 @@ func alwaysBusy() []string { return []string{"convergence", "delivery", "durabil
 
 // supplyGroups adds the owners, the people, and the groups that the kinds have asked for.
 func (x *draft) supplyGroups(s *spec.Scenario) {
-	people := x.People + x.Int("people", 0, 1)
+	people := x.People + x.optionalHosts("people", 0, 1)
 	if x.Version >= 3 && x.hasJobs() && !x.Has(needs.WillingWorkers) {
 		people = max(people, 4) // a quorum of three remains if one of them declines
 	}
-	if x.OneIn("crowd", 12) {
+	if !x.compact && x.OneIn("crowd", 12) {
 		crowd := x.Int("crowd", 4, 20)
 		if x.Version >= 3 && x.Has(needs.WillingWorkers) { // as workers, they would leave no job to the faulty ones
 			x.Add(needs.Group{Name: "bystanders", Role: "member", Count: crowd, Parts: []needs.Part{needs.Writers}})
@@ -93,7 +93,7 @@ func (x *draft) supplyGroups(s *spec.Scenario) {
 	wanted := x.Groups
 	x.Groups = nil
 	s.Groups = []spec.Group{
-		x.group(needs.Group{Name: needs.Owners, Role: "owner", Count: x.Int("owners", 1, 2), Parts: []needs.Part{needs.Writers, needs.Requesters}}),
+		x.group(needs.Group{Name: needs.Owners, Role: "owner", Count: x.optionalHosts("owners", 1, 2), Parts: []needs.Part{needs.Writers, needs.Requesters}}),
 		x.group(needs.Group{Name: needs.People, Role: "member", Count: people, Parts: []needs.Part{needs.Writers, needs.Workers}}),
 	}
 	s.Groups[0].Spaces = nil // owners replicate every space

@@ -137,14 +137,17 @@ func (b *builder) chooseHosts(seed sim.Seed) error {
 	return nil
 }
 
-// runsDefault reports whether a host runs the scenario's default release in every boot. Release 4 counts as a default
-// too, since the examples of v0.2 spell it out, and so do the files that were copied from them.
+// runsDefault reports whether a host runs the scenario's default release in every boot. The earlier ones from release 4
+// on count as defaults too, since the examples and plans of their time spell them out, and so do the files copied from those.
 func (b *builder) runsDefault(m *hostInfo) bool {
 	g := b.scenario.Groups[m.groupIndex]
 	runsAs := func(other Group) bool {
 		return slices.Equal(spec.Builds(&b.scenario, g), spec.Builds(&b.scenario, other))
 	}
-	formerDefault := spec.Release(&b.scenario, Group{}) > wire.V4 && runsAs(Group{Kernel: wire.V4})
+	formerDefault := false
+	for former := uint8(wire.V4); former < spec.Release(&b.scenario, Group{}); former++ {
+		formerDefault = formerDefault || runsAs(Group{Kernel: former})
+	}
 	return len(g.Command) == 0 && !spec.HasLauncher(&b.scenario, g) && (runsAs(Group{}) || formerDefault)
 }
 

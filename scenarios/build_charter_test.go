@@ -22,7 +22,11 @@ func TestBadCharters(t *testing.T) {
 		"charters[0].quota: under version 1, key shares": func(s *Scenario) {
 			s.Charters[0] = Charter{Space: s.Charters[0].Space, Quota: 1, Sealed: "shared", Version: 1}
 		},
-		"charters[0].version: there is no version 3": func(s *Scenario) { s.Charters[0].Version = 3 },
+		"charters[0].version: there is no version 4": func(s *Scenario) { s.Charters[0].Version = 4 },
+		"knows only versions 1 and 2": func(s *Scenario) {
+			s.Charters[0].Version = 3
+			s.Groups[1].Kernel = 5
+		},
 		"knows only version 1": func(s *Scenario) {
 			s.Charters[0].Version = 2
 			s.Groups[1].Kernel = 4

@@ -38,7 +38,7 @@ func (b *builder) openBuild(name, folder string) (*release, error) {
 			return nil, fmt.Errorf("there is no node release %d; the newest is %d", n, wire.Newest)
 		}
 		name = strconv.Itoa(n)
-		described := checkers.Release{Name: name, Protocol: uint8(n), Schema: uint8(n), Current: n == wire.Newest}
+		described := checkers.Release{Name: name, Protocol: uint8(n), Schema: uint8(n), Current: n == wire.Newest, Fixed: n >= wire.V5}
 		return &release{Release: described, source: name}, nil
 	}
 	build, err := b.openCompiled(name, folder)

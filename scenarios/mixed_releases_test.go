@@ -15,7 +15,7 @@ const upgrading = `about: Two hosts upgrade from release 3.
 duration: 6s
 groups:
   - {name: owner, count: 1, role: owner, kernel: 3}
-  - {name: members, count: 2, role: member, kernel: 3, then: 5}
+  - {name: members, count: 2, role: member, kernel: 3, then: 6}
 work: [{kind: chat, operations: 6}]
 `
 

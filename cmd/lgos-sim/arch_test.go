@@ -82,6 +82,7 @@ func table() []row {
 				"node/internal/apps/kit", "node/internal/api/graphapi", "node/internal/mention", "node/internal/content", "node/internal/limits", "node/wire"}},
 		{"node/internal/content", "it is below every application", []string{"node/step", "node/op", "node/journal", "node/graph", "node/rights",
 			"node/replica", "node/internal/module", "node/internal/codec", "node/internal/timing", "node/internal/limits"}},
+		{"node/internal/finality", "it indexes a log, and is below every layer that reads one", []string{"node/op", "node/journal"}},
 		{"node/internal/mention", "it is below Chat and Hub", []string{"node/op", "node/graph", "node/internal/codec"}},
 		{"node/internal/lens", "it is below the graph", []string{"node/op", "node/crdt", "node/journal", "node/internal/lens"}},
 		{spec, "a spec is written apart from what it judges", []string{spec}},
@@ -115,6 +116,9 @@ func table() []row {
 		r := row{"node/" + l, "a layer knows only those before it; it declares an interface for a later one", []string{"node/step", "node/wire", "node/op", "node/internal/timing", "node/internal/limits", "node/" + l}}
 		for _, earlier := range layers[:i] {
 			r.may = append(r.may, "node/"+earlier)
+		}
+		if i > slices.Index(layers, "journal") {
+			r.may = append(r.may, "=node/internal/finality")
 		}
 		if l == "graph" || l == "app" {
 			r.may = append(r.may, "node/internal/lens")

@@ -175,7 +175,7 @@ func (v *privateTasks) checkAnswer(e *sim.Event, h *taskHost, s *service, m *dec
 func (v *privateTasks) owes(host sim.HostID, s *service, now time.Duration) bool {
 	h, t := &v.hosts[host], s.task
 	if !v.offers(host, t, now) || v.lastConsent[hostSpace{host, t.space.ID}].Life != h.life ||
-		!truth.ReleaseIn(v.Truth.Host(host), h.life).Current || v.MayHaveLostDisk(host, 0) || v.rosterOf(t.space).borrowed[host] {
+		!truth.ReleaseIn(v.Truth.Host(host), h.life).Fixed || v.MayHaveLostDisk(host, 0) || v.rosterOf(t.space).borrowed[host] {
 		return false
 	}
 	if !v.termsInForce(host, t.space.ID)[0].AllowsKind(v.kernelInfo(s.job.name).Kind) {

@@ -141,7 +141,7 @@ func (c *Checker) subscriberScene(at time.Duration, h sim.HostID, graph *views.G
 	s.Wall, s.WallError = at+c.wallOffset[h], model.ViewRefreshDelay
 	if c.Truth.HasClockFaults() || c.RefreshDeadline(h, at-model.ViewRefreshDelay) > at {
 		s.WallError = math.MaxInt64
-	} else if !truth.ReleaseIn(c.Truth.Host(h), c.Lives[h]).Current { // its timers may leave out a sleep
+	} else if !truth.ReleaseIn(c.Truth.Host(h), c.Lives[h]).Fixed { // its timers may leave out a sleep
 		s.WallError += at - c.Truth.ClockWithout(h, "sleep").Elapsed(0, at)
 	}
 	return s

@@ -77,7 +77,7 @@ func FuzzQuota(f *testing.F) {
 // TestSealedQuota checks that the node and the model accept a genesis with both secrecy and a quota only under the second
 // charter version, and no genesis of a later version.
 func TestSealedQuota(t *testing.T) {
-	for version, want := range map[op.CharterVersion]bool{op.CharterV1: false, op.CharterV2: true, op.CharterV2 + 1: false} {
+	for version, want := range map[op.CharterVersion]bool{op.CharterV1: false, op.CharterV2: true, op.CharterV3: true, op.CharterV3 + 1: false} {
 		charter := op.Charter{Secrecy: op.SharedHistory, Quota: 1, Version: version}
 		args := (&op.Founding{Members: []op.Membership{{Role: op.Owner}}, Charter: charter}).Args()
 		_, node := op.FoundingOf(args)

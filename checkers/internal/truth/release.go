@@ -12,6 +12,7 @@ type Release struct {
 	Schema   uint8  // the highest schema that it knows
 	Compiled bool   // it is the code of another build; otherwise this build's node acts as the release
 	Current  bool   // it is this build's node, as the newest release
+	Fixed    bool   // it is this build's node, as release 5 or later, so the checkers may require every fix
 }
 
 // Describe names a release for a message.

@@ -35,6 +35,15 @@ func (h contentHost) Placements(log *journal.Log) []replica.Placement {
 
 func (h contentHost) Acquaintances(log *journal.Log) []step.Addr { return h.n.overlay.Holders(log.ID) }
 
+func (h contentHost) LinkVersion(peer step.Addr, log *journal.Log) uint8 {
+	for _, l := range slices.Backward(h.n.overlay.Links()) {
+		if l.Peer == peer && l.Open(log.ID) {
+			return l.Version
+		}
+	}
+	return 0
+}
+
 func (h contentHost) ContentNeighbours(log *journal.Log) (peers []step.Addr) {
 	for _, l := range h.n.overlay.Links() {
 		if l.Version >= wire.V5 && l.First(log.ID) && !slices.Contains(peers, l.Peer) {

@@ -364,15 +364,17 @@ func TestOneUserCannotFillABeacon(t *testing.T) {
 func FuzzContentFrames(f *testing.F) {
 	ann := keyOf("ann")
 	noneVoid := sha256.Sum256(nil)
-	for kind := range byte(11) {
+	for kind := range byte(14) {
 		f.Add(kind, []byte{0, 1})
 		f.Add(kind, []byte{0, 0, 0, 1, 12})
 	}
 	f.Add(byte(5), slices.Concat(make([]byte, 35), []byte{1}, make([]byte, 96)))
+	f.Add(byte(10), slices.Concat(make([]byte, 35), []byte{1}, make([]byte, 96+36)))
+	f.Add(byte(12), make([]byte, 8))
 	f.Add(byte(8), slices.Concat(ann[:], noneVoid[:], make([]byte, 64)))
 
 	g := newContentStage(f, "ann:owner", "bob:member")
-	author, bob := g.add("ann", 5), g.add("bob", 5, "ann")
+	author, bob := g.add("ann", 6), g.add("bob", 6, "ann")
 	g.startAll()
 	data := randomBytes(content.ChunkSize + 1)
 	attachment := g.attach(author, data)

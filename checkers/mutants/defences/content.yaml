@@ -11,6 +11,9 @@
 - defence: Beacons offer their content to new and wiped beacons.
   file: node/internal/content/replication.go
   mutants: [content-not-repaired]
+- defence: Holders renew each other's receipts after each boot, also without the author.
+  file: node/internal/content/repair.go
+  mutants: [content-receipts-not-renewed, content-not-returned-to-author, content-repaired-only-by-author]
 - defence: A fetch asks again, and other holders, before it gives up.
   file: node/internal/content/download.go
   mutants: [content-fetch-gives-up-early]

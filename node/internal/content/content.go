@@ -6,6 +6,7 @@
 //
 // A host that keeps content for others need not read the body. It learns what to keep from a claim, which the author's
 // device signs (replication.go), and when to release it from a notice, which a user who may delete it signs (release.go).
+// Holders replace each other's lost copies (repair.go).
 package content
 
 import (
@@ -55,6 +56,8 @@ type Host interface {
 	ContentNeighbours(*journal.Log) []step.Addr
 	// Acquaintances returns other peers that may replicate a space.
 	Acquaintances(*journal.Log) []step.Addr
+	// LinkVersion returns the protocol of an open link to a peer in a space, or 0 if there is none.
+	LinkVersion(step.Addr, *journal.Log) uint8
 	// SignAsDevice signs with the device key, and SignAsUser with the key of the user who is signed in.
 	SignAsDevice(message []byte) []byte
 	SignAsUser(message []byte) []byte
@@ -83,6 +86,7 @@ type Store struct {
 	outbox    []outgoing
 	early     []earlyClaim
 	seeks     []seenSeek // of the last seekMemory, oldest first
+	watches   watches
 
 	ticking  bool          // the timer of downloads and the outbox is set
 	upkeepAt time.Duration // when the next upkeep is due; 0 if none is
@@ -147,8 +151,10 @@ func (s *Store) upkeep() {
 	for _, it := range s.all {
 		s.review(it, views)
 		s.spread(it)
+		s.renew(it)
 		s.flush(it)
 	}
+	s.pollWards()
 	s.all = slices.DeleteFunc(s.all, func(it *item) bool {
 		if it.unused() {
 			delete(s.items, it.op)

@@ -36,6 +36,10 @@ type head struct {
 	Announcement op.ID         `cbor:"5,keyasint"`           // of announced content: the operation that says so
 	Notice       *notice       `cbor:"6,keyasint,omitempty"`
 	ReleasedAt   time.Duration `cbor:"7,keyasint,omitempty"` // by the wall clock
+
+	// From repairSchema on.
+	Origin   step.Addr   `cbor:"8,keyasint,omitempty"` // the host on which it was added, if that is known
+	Partners []step.Addr `cbor:"9,keyasint,omitempty"` // without beacons: other holders, by their own word or another's
 }
 
 func headKey(id op.ID) string { return recordPrefix + hex.EncodeToString(id[:]) }

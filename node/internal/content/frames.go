@@ -26,6 +26,11 @@ const (
 	declined                           // the sender will not keep it
 	pleaseRelease                      // a notice
 	releaseNoted                       // the signature of the notice
+
+	// From repairSchema on.
+	pleaseRenew // an offer
+	whichBoot   // the id is zero
+	thisBoot    // a bootID; the id is zero
 )
 
 const frameHeader = 1 + len(op.ID{})
@@ -78,7 +83,7 @@ func (s *Store) OnFrame(peer step.Addr, log *journal.Log, body []byte) {
 	case pleaseKeep:
 		c, ok := decodeFields[claim](rest)
 		if ok {
-			s.onClaim(peer, log, id, c)
+			s.onClaim(peer, log, id, offer{Claim: c})
 		}
 	case kept:
 		if it != nil {
@@ -96,6 +101,28 @@ func (s *Store) OnFrame(peer step.Addr, log *journal.Log, body []byte) {
 	case releaseNoted:
 		if it != nil {
 			s.onNoticeNoted(peer, it, rest)
+		}
+	default:
+		if s.repairs() {
+			s.onLaterFrame(peer, log, frameKind(body[0]), id, rest)
+		}
+	}
+}
+
+// onLaterFrame takes a frame that nodes before repairSchema ignore.
+func (s *Store) onLaterFrame(peer step.Addr, log *journal.Log, kind frameKind, id op.ID, rest []byte) {
+	switch kind {
+	case pleaseRenew:
+		x, ok := decodeFields[offer](rest)
+		if ok {
+			s.onClaim(peer, log, id, x)
+		}
+	case whichBoot:
+		s.onWhichBoot(peer, log)
+	case thisBoot:
+		boot, ok := decodeFields[bootID](rest)
+		if ok {
+			s.onThisBoot(peer, log, boot)
 		}
 	}
 }

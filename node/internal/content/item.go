@@ -46,6 +46,7 @@ type item struct {
 	rounds      int // of offers since the last progress
 	offerAt     time.Duration
 	whenDurable []func()
+	renewals    renewals
 
 	// Release.
 	concealed            bool // the node has read its Ref, which other hosts may be unable to

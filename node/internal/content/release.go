@@ -172,6 +172,7 @@ func (s *Store) setReleased(it *item, released bool) {
 	if !released {
 		it.ReleasedAt = 0
 		it.confirmed = nil
+		it.renewals = renewals{}
 		return
 	}
 	wall := s.Host.Wall()
@@ -260,7 +261,7 @@ func (s *Store) onNoticeNoted(peer step.Addr, it *item, signature []byte) {
 	if it.Notice == nil || !bytes.Equal(signature, it.Notice.Signature[:]) {
 		return
 	}
-	if slices.Contains(s.beacons(it.log), peer) {
+	if slices.Contains(s.beacons(it.log), peer) || slices.Contains(it.Partners, peer) {
 		it.informed = addPeer(it.informed, peer)
 	}
 	if slices.Contains(it.Holders, peer) {

@@ -111,8 +111,11 @@ func (s *Store) spread(it *item) {
 		return
 	}
 	body := frame(pleaseKeep, it.op, it.Claim)
-	if it.released {
+	switch {
+	case it.released:
 		body = frame(pleaseRelease, it.op, it.Notice)
+	case s.lacksPartners(it):
+		body = s.renewalOf(it)
 	}
 	sent := len(peers) == 0
 	for _, peer := range peers {
@@ -134,29 +137,31 @@ func (s *Store) recipients(it *item) (peers []step.Addr, pending bool) {
 		return slices.DeleteFunc(all, func(peer step.Addr) bool { return slices.Contains(have, peer) })
 	}
 	switch {
-	case it.released && it.Notice != nil && (s.Beacon || it.Pins&own != 0 || it.Notice.Signer == s.Host.Identity()):
+	case it.released && it.Notice != nil && (s.Beacon || s.isOrigin(it) || it.Notice.Signer == s.Host.Identity()):
 		peers = s.beacons(it.log)
 		if len(peers) == 0 {
-			peers = slices.Clone(it.Holders)
+			peers = it.partners()
 		}
 		peers = lacking(peers, it.informed)
 	case it.released || !it.stored:
 	case s.Beacon && it.Pins&(own|promised) != 0:
 		peers = lacking(s.beacons(it.log), it.confirmed)
+	case s.lacksPartners(it):
+		return s.chooseNeighbours(it, it.partners()), true
 	case it.Pins&own == 0 || s.durable(it):
 	case len(s.Host.Placements(it.log)) > 0:
 		peers = lacking(s.beacons(it.log), it.Holders)
 	default:
-		return s.chooseNeighbours(it), true
+		return s.chooseNeighbours(it, it.Holders), true
 	}
 	return peers, len(peers) > 0
 }
 
-// chooseNeighbours returns as many neighbours as own content lacks receipts. It stays with those that are downloading it.
-func (s *Store) chooseNeighbours(it *item) (peers []step.Addr) {
+// chooseNeighbours returns as many neighbours as content lacks holders. It stays with those that are downloading it.
+func (s *Store) chooseNeighbours(it *item, holders []step.Addr) (peers []step.Addr) {
 	now := s.Host.Now()
 	it.asked = slices.DeleteFunc(it.asked, func(x askedPeer) bool {
-		return now >= x.heardAt+askTimeout || slices.Contains(it.Holders, x.addr)
+		return now >= x.heardAt+askTimeout || slices.Contains(holders, x.addr)
 	})
 	for _, x := range it.asked {
 		peers = append(peers, x.addr)
@@ -166,12 +171,12 @@ func (s *Store) chooseNeighbours(it *item) (peers []step.Addr) {
 		neighbours = slices.Concat(neighbours, s.Host.Acquaintances(it.log))
 	}
 	for range neighbours {
-		if len(it.Holders)+len(peers) >= s.Receipts {
+		if len(holders)+len(peers) >= s.Receipts {
 			break
 		}
 		peer := neighbours[(int(it.op[0])+it.turn)%len(neighbours)]
 		it.turn++
-		if !slices.Contains(peers, peer) && !slices.Contains(it.Holders, peer) {
+		if !slices.Contains(peers, peer) && !slices.Contains(holders, peer) {
 			peers = append(peers, peer)
 			it.asked = append(it.asked, askedPeer{peer, now})
 		}
@@ -199,6 +204,7 @@ func (s *Store) LinkOpened(peer step.Addr) {
 		return
 	}
 	s.flushOutbox()
+	s.watches.askAgain(peer)
 	for _, it := range s.all {
 		it.confirmed = without(it.confirmed, peer)
 		if it.offerAt > s.Host.Now()+timing.Retry {
@@ -209,6 +215,9 @@ func (s *Store) LinkOpened(peer step.Addr) {
 }
 
 func (s *Store) onReceipt(peer step.Addr, it *item) {
+	if s.repairs() {
+		s.onRenewed(peer, it)
+	}
 	beacons := s.beacons(it.log)
 	if len(beacons) > 0 && !slices.Contains(beacons, peer) {
 		return
@@ -232,11 +241,14 @@ func retain(set, beacons []step.Addr) []step.Addr {
 // onDeclined makes way for another neighbour in the next round.
 func (s *Store) onDeclined(peer step.Addr, it *item) {
 	it.asked = slices.DeleteFunc(it.asked, func(x askedPeer) bool { return x.addr == peer })
+	if slices.Contains(it.renewals.pending, peer) {
+		s.dropHolder(it, peer)
+	}
 }
 
 // earlyClaim is an offer that has overtaken its operation.
 type earlyClaim struct {
-	claim
+	offer
 	peer step.Addr
 	log  *journal.Log
 	op   op.ID
@@ -264,7 +276,7 @@ func (s *Store) retryEarly() {
 	for _, x := range waiting {
 		_, known := x.log.Get(x.op)
 		if known {
-			s.onClaim(x.peer, x.log, x.op, x.claim)
+			s.onClaim(x.peer, x.log, x.op, x.offer)
 		} else if s.Host.Now() < x.at+timing.Retry {
 			s.early = append(s.early, x)
 		}
@@ -272,13 +284,13 @@ func (s *Store) retryEarly() {
 }
 
 // onClaim takes a peer's offer.
-func (s *Store) onClaim(peer step.Addr, log *journal.Log, id op.ID, c claim) {
+func (s *Store) onClaim(peer step.Addr, log *journal.Log, id op.ID, x offer) {
 	entry, known := log.Get(id)
 	if !known {
-		s.holdClaim(earlyClaim{c, peer, log, id, s.Host.Now()})
+		s.holdClaim(earlyClaim{x, peer, log, id, s.Host.Now()})
 		return
 	}
-	it := s.find(log, id)
+	it, c := s.find(log, id), x.Claim
 	if it == nil || it.Claim != c || it.Pins&(own|promised) == 0 {
 		s.Host.Effects().Cost += op.CostVerify
 		if c.Size == 0 || c.Size > MaxSize || !ed25519.Verify(entry.Op.Device[:], c.message(id), c.Signature[:]) {
@@ -292,10 +304,14 @@ func (s *Store) onClaim(peer step.Addr, log *journal.Log, id op.ID, c claim) {
 	case it.released && it.Notice != nil:
 		s.send(peer, log, frame(pleaseRelease, id, it.Notice))
 		return
-	case it.released || !s.promise(it, c, *log.Author(entry)):
+	case it.released || !s.promise(it, c, *log.Author(entry), s.returnsToOrigin(peer, it, x.Roster)):
 		s.send(peer, log, frame(declined, id))
 		return
 	}
+	if x.Roster.Origin == 0 {
+		x.Roster = s.impliedRoster(peer, it)
+	}
+	s.adopt(peer, it, x.Roster)
 	it.offerers = addPeer(it.offerers, peer)
 	it.verify(s.Host.Effects())
 	if it.complete() {
@@ -309,19 +325,20 @@ func (s *Store) onClaim(peer step.Addr, log *journal.Log, id op.ID, c claim) {
 	s.scheduleTick()
 }
 
-// promise pins content for other hosts if the node may and its limits allow, and reports whether it is pinned.
-func (s *Store) promise(it *item, c claim, author op.Key) bool {
+// promise pins content for other hosts if the node may and its limits allow, and reports whether it is pinned. In a
+// space on beacons, another host keeps only what is returned to it.
+func (s *Store) promise(it *item, c claim, author op.Key, returned bool) bool {
 	s.load(it, Ref{Hash: c.Hash, Size: c.size()})
 	if it.Claim.Hash != c.Hash || it.Claim.Size != c.Size {
 		return false // its author has signed two claims
 	}
-	if it.Pins&promised != 0 {
+	if it.Pins&promised != 0 || it.Pins&own != 0 && s.repairs() {
 		return true
 	}
 	total := peerQuota
 	if s.Beacon {
 		total = beaconQuota
-	} else if len(s.Host.Placements(it.log)) > 0 {
+	} else if len(s.Host.Placements(it.log)) > 0 && !returned {
 		return false
 	}
 	byAuthor := func(x *item) bool { return x.Pins&promised != 0 && x.log == it.log && x.Author == author }
@@ -364,7 +381,7 @@ func (s *Store) startPulls() {
 
 // issueReceipts answers the offers of content that is on the disk with its current head.
 func (s *Store) issueReceipts(it *item) {
-	if !it.stored || it.Pins&promised == 0 {
+	if !it.stored || it.Pins&(own|promised) == 0 {
 		return
 	}
 	for _, peer := range it.offerers {

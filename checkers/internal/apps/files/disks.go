@@ -26,7 +26,7 @@ type ending struct {
 	facts          *apps.Facts
 	end            sim.End
 	stored, cached map[copyOf]int // bytes on the disks
-	overQuota      bool
+	total          int            // bytes of all content, as the quotas count them
 	held           []container.Bitset // by space; see isLost
 }
 
@@ -35,14 +35,17 @@ type copyOf struct {
 	host sim.HostID
 }
 
-// checkStorage checks what must hold of all content at the end.
-func (o *oracle) checkStorage(f *apps.Facts, end sim.End) {
+func (o *oracle) newEnding(f *apps.Facts, end sim.End) *ending {
 	e := &ending{oracle: o, facts: f, end: end, stored: map[copyOf]int{}, cached: map[copyOf]int{}}
-	total := 0
 	for _, u := range o.uploads {
-		total += max(u.size, 16<<10)
+		e.total += max(u.size, 16<<10)
 	}
-	e.overQuota = total > quota
+	return e
+}
+
+// checkStorage checks what must hold of all content at the end.
+func (e *ending) checkStorage() {
+	o, f, end := e.oracle, e.facts, e.end
 	for i := range o.Truth.Hosts {
 		h := sim.HostID(i + 1)
 		for _, r := range end.View.Disk(h) {
@@ -77,7 +80,7 @@ func (o *oracle) checkStorage(f *apps.Facts, end sim.End) {
 func (e *ending) keeps(h sim.HostID) bool {
 	t := e.Truth
 	inReach := e.end.View.Up(h) && t.InCore(h)
-	canStore := e.hasStore(h) && !t.UnderFault(h, 0, e.end.At, "full-disk", "bad-disk") && !e.overQuota
+	canStore := e.hasStore(h) && !t.UnderFault(h, 0, e.end.At, "full-disk", "bad-disk") && e.total <= quota
 	return t.Host(h).Honest && inReach && canStore
 }
 
@@ -139,7 +142,8 @@ func (e *ending) hasKeepers(r *model.Request) bool {
 func (e *ending) checkCopies(u *upload) {
 	p, t := e.copies, e.Truth
 	has := func(h sim.HostID) bool { return e.stored[copyOf{u.op.ID, h}] >= u.size }
-	mayLack := func(h sim.HostID) bool { return !t.Host(h).Honest || e.MayHaveLostDisk(h, u.At) }
+	unrepaired := e.mayLack(u, e.end.At)
+	mayLack := func(h sim.HostID) bool { return !t.Host(h).Honest || unrepaired(h) }
 	where := report.At(e.end.At, u.Host).Ops(u.op.ID)
 	p.Check()
 	if !has(u.Host) && !mayLack(u.Host) {
@@ -152,7 +156,7 @@ func (e *ending) checkCopies(u *upload) {
 	}
 	span := t.Liveness() + e.transferTime(u.size)
 	source := slices.ContainsFunc(keepers, func(h sim.HostID) bool { return has(h) && e.keeps(h) })
-	if t.Spaces[u.op.Space.Number].Acks == 0 || !source || e.end.Cut != "" || t.Calm+span > e.end.At+e.transferTime(0) {
+	if !e.onBeacons(u) || !source || e.end.Cut != "" || t.Calm+span > e.end.At+e.transferTime(0) {
 		return
 	}
 	for _, h := range keepers {

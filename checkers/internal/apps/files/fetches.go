@@ -51,7 +51,8 @@ func (o *oracle) checkIntegrity(x *fetch) {
 }
 
 // checkOutcome checks that a fetch ended, and failed only if nobody had to serve it.
-func (o *oracle) checkOutcome(f *apps.Facts, x *fetch, end sim.End) {
+func (e *ending) checkOutcome(x *fetch) {
+	o, f, end := e.oracle, e.facts, e.end
 	u, excuse := o.byOp[apps.CreatorOf(x.element[:])], ""
 	switch {
 	case u == nil:
@@ -83,7 +84,7 @@ func (o *oracle) checkOutcome(f *apps.Facts, x *fetch, end sim.End) {
 	} else {
 		o.served.Skip("no known holder was reachable")
 	}
-	o.checkKept(where, x, u)
+	e.checkKept(where, x, u)
 }
 
 // mayFetchAnother reports whether the host of a fetch may have looked for an added image elsewhere: in another addition of it, or
@@ -189,7 +190,8 @@ func (o *oracle) hasRequest(h sim.HostID, kind string, from, to time.Duration) b
 }
 
 // checkKept checks a fetch of durable content. A client is not told which hosts keep it, so any w of them may be the ones.
-func (o *oracle) checkKept(where report.Violation, x *fetch, u *upload) {
+func (e *ending) checkKept(where report.Violation, x *fetch, u *upload) {
+	o := e.oracle
 	if u.durableAt == 0 || u.durableAt > x.At {
 		return
 	}
@@ -197,8 +199,9 @@ func (o *oracle) checkKept(where report.Violation, x *fetch, u *upload) {
 		o.kept.Skip(apps.SkipNotPromised)
 		return
 	}
+	mayLack := e.mayLack(u, x.At)
 	failed := func(h sim.HostID) bool {
-		return h != u.Host && (!o.Truth.Host(h).Honest || !o.hasStore(h) || o.MayHaveLostDisk(h, u.At) || !o.reachable(h, x))
+		return h != u.Host && (!o.Truth.Host(h).Honest || !o.hasStore(h) || mayLack(h) || !o.reachable(h, x))
 	}
 	keepers, w := o.keepersOf(u)
 	if container.CountFunc(keepers, failed) >= w {

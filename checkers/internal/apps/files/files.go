@@ -113,7 +113,7 @@ func newOracle(env apps.Env, t *report.Table) apps.Oracle {
 		becomesDurable: t.Liveness("file-becomes-durable",
 			"Once faults have ended, a writer whose node has stayed up is told that its content is durable."),
 		copies: t.Liveness("file-copies",
-			"In the end durable content is on its author's disk, and on every beacon of its space or else on w other hosts."),
+			"In the end durable content is on its author's disk, and on every beacon of its space or else on w other hosts. From release 6 on, lost copies are replaced."),
 		released: t.Liveness("file-released", "The content of a deleted file, attachment or document leaves the disks after five minutes."),
 
 		byOp: map[decode.Key]*upload{}, byRequest: map[*model.Request]*fetch{},
@@ -249,18 +249,18 @@ func (o *oracle) finish(f *apps.Facts, end sim.End) {
 			u.holders = append(u.holders, h)
 		}
 	}
-	fetched := 0
+	e, fetched := o.newEnding(f, end), 0
 	for _, x := range o.fetches {
 		if x.done {
 			fetched++
 			o.checkIntegrity(x)
 		}
-		o.checkOutcome(f, x, end)
+		e.checkOutcome(x)
 	}
 	if fetched > 0 {
 		o.Metric("files fetched", float64(fetched), "")
 	}
 	if len(o.uploads)+len(o.awaiting) > 0 {
-		o.checkStorage(f, end)
+		e.checkStorage()
 	}
 }

@@ -25,8 +25,8 @@ type ending struct {
 	*oracle
 	facts          *apps.Facts
 	end            sim.End
-	stored, cached map[copyOf]int // bytes on the disks
-	total          int            // bytes of all content, as the quotas count them
+	stored, cached map[copyOf]int     // bytes on the disks
+	total          int                // bytes of all content, as the quotas count them
 	held           []container.Bitset // by space; see isLost
 }
 

@@ -34,7 +34,7 @@ func TestPropertyTablesAreCurrent(t *testing.T) {
 	if begin < 0 || end < begin {
 		t.Fatalf("%s lacks the lines\n%s%s", page, tablesBegin, tablesEnd)
 	}
-	current := old[:begin] + tablesBegin + propertyTables() + gapTable() + "\n" + old[end:]
+	current := old[:begin] + tablesBegin + propertyTables() + gapTable() + charterTable() + "\n" + old[end:]
 	switch {
 	case current == old:
 	case !*updateDocs:
@@ -106,12 +106,33 @@ and not to this build's node under ` + "`kernel`" + `.
 	return b.String()
 }
 
+// charterTable renders what the rules of charter versions get wrong.
+func charterTable() string {
+	var b strings.Builder
+	b.WriteString(`
+## Charter versions
+
+A space keeps the rules of its charter version. A violation that one of their defects explains is counted and shown as known, on every build.
+
+| Up to version | Name | The charter | Known violations |
+|---|---|---|---|
+`)
+	for _, d := range truth.CharterDefects() {
+		fmt.Fprintf(&b, "| %d | %s | %s | `%s` |\n", d.Until, d.Gap, d.What, strings.Join(d.Properties, "`, `"))
+	}
+	return b.String()
+}
+
 func TestKnownDefectsNameDeclaredProperties(t *testing.T) {
 	declared := map[string]bool{}
 	for _, p := range checkers.Properties() {
 		declared[p.ID] = true
 	}
-	for _, k := range truth.ReleaseGaps() {
+	gaps := truth.ReleaseGaps()
+	for _, d := range truth.CharterDefects() {
+		gaps = append(gaps, *truth.CharterGap(d.Until, d.Gap))
+	}
+	for _, k := range gaps {
 		for _, id := range k.Properties {
 			if !declared[id] {
 				t.Errorf("%s of %s names the property %s, which no checker declares", k.Gap, k.Build, id)

@@ -28,9 +28,9 @@ func (a Against) Summary() string {
 	return strings.Join(append([]string{fmt.Sprintf("%s given to %s", a.Build, plural(len(a.Hosts), "host"))}, a.Notes...), "; ")
 }
 
-// KnownDefect counts the violations of one property that a known defect of a released build explains.
+// KnownDefect counts the violations of one property that a known defect of a released build or a charter version explains.
 type KnownDefect struct {
-	Build   string    `json:"build"`    // the released commit
+	Build   string    `json:"build"`    // the released commit, or as in "charter version 2"
 	Defect  string    `json:"defect"`   // the defect's name
 	What    string    `json:"what"`     // what that build's node does wrong
 	FixedIn string    `json:"fixed_in"` // the release that fixes it, or "after v0.3" if none does yet
@@ -40,7 +40,10 @@ type KnownDefect struct {
 
 func (k KnownDefect) String() string {
 	fixed := k.FixedIn
-	if !strings.HasPrefix(fixed, "after ") {
+	switch {
+	case strings.HasPrefix(fixed, "charter "):
+		fixed = "in " + fixed
+	case !strings.HasPrefix(fixed, "after "):
 		fixed = "in release " + fixed
 	}
 	return fmt.Sprintf("%s: %s by a known defect: %s %s (fixed %s); first: %s",

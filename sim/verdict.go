@@ -23,9 +23,9 @@ type Verdict struct {
 	Known      []KnownDefect    // violations that known defects of released builds explain; these decide nothing either
 }
 
-// KnownDefect counts the violations of one property that a known defect of a released build explains.
+// KnownDefect counts the violations of one property that a known defect of a released build or a charter version explains.
 type KnownDefect struct {
-	Build   string // the released commit
+	Build   string // the released commit, or as in "charter version 2"
 	Defect  string // the defect's name
 	What    string // what that build's node does wrong
 	FixedIn string // the release that fixes it

@@ -35,6 +35,7 @@ var properties = map[string]string{
 	"linearizability": "quorum reads and writes are linearizable",
 	"confidentiality": "encrypted data is readable only by members",
 	"intent":          "documents show what their users meant",
+	"kept":            "saved texts stay in their readers' views",
 	"history":         "clients read what the system promises",
 	"steps":           "the scenario's steps are answered as expected",
 	"assertions":      "the scenario's assertions hold",

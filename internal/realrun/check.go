@@ -59,6 +59,8 @@ func (r *Run) whyNotChecker(name string) string {
 	switch name {
 	case "convergence", "policy", "agreement", "no-framing", "durability", "confidentiality":
 		return ""
+	case "kept":
+		return whyDeadlines
 	case "intent":
 		return whyRights
 	case "linearizability":

@@ -110,7 +110,7 @@ func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 
 // isAboutValue reports whether a host has or shows a wrong value.
 func (s *subject) isAboutValue() bool {
-	return isScripted(s.checker) || slices.Contains([]string{"convergence", "intent", "history", "linearizability"}, s.checker)
+	return isScripted(s.checker) || slices.Contains([]string{"convergence", "intent", "kept", "history", "linearizability"}, s.checker)
 }
 
 // dependsOnState reports whether other operations decide what the host should have shown, admitted or answered.

@@ -29,6 +29,7 @@ type Apps struct {
 	Optional   bool     `yaml:"optional,omitempty"` // leave the workload out if no host runs node release 4
 
 	Deletes float64 `yaml:"deletes,omitempty"` // fraction of moves after which the user deletes an element that it has added to or changed
+	Tokens  bool    `yaml:"tokens,omitempty"`  // each field of prose ends in a unique token, so that the checker kept cannot take one text for another
 }
 
 func (*Apps) Kind() string { return "apps" }
@@ -140,6 +141,9 @@ func (a *Apps) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		if a.Deletes > 0 {
 			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "deletes", Value: fmt.Sprint(a.Deletes)})
 		}
+		if a.Tokens {
+			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "tokens", Value: "yes"})
+		}
 	}
 	return scripts, nil
 }
@@ -153,6 +157,7 @@ type appsClient struct {
 	routines []appuser.Routine
 	deletes  float64 // see Apps.Deletes
 	deleter  appuser.Deleter
+	tokens   bool // see Apps.Tokens
 
 	boot    uint32 // to which the session and the moves belong
 	session *appuser.Session
@@ -164,7 +169,7 @@ func newAppsClient(a args) (sim.Person, error) {
 	u, err := newUser(a)
 	routines, unknown := routinesOf(strings.Fields(a.text("apps")))
 	deletes, badShare := a.share("deletes")
-	c := &appsClient{user: u, routines: routines, deletes: deletes, about: appuser.User{
+	c := &appsClient{user: u, routines: routines, deletes: deletes, tokens: a.text("tokens") == "yes", about: appuser.User{
 		Me: identityOf(u.identity), Space: u.space[:], Role: a.text("role"),
 		First: a.text("first") == "true", Agents: a.text("agents") == "true", Byzantine: a.text("byzantine") == "true",
 	}}
@@ -200,6 +205,9 @@ func (c *appsClient) Wake(now step.Now, h *sim.Hands) {
 func (c *appsClient) send(do string, fields appuser.Fields) (id uint64, issued bool) {
 	if c.deletes > 0 {
 		c.deleter.Observe(do, fields)
+	}
+	if c.tokens {
+		fields = appuser.WithTokens(c.hands.Rand(), do, fields)
 	}
 	id, issued = c.ask(c.hands, do, fields)
 	delete(c.asked, id) // the session tracks it

@@ -292,6 +292,7 @@ func (a *Apps) Generate(r *needs.Run) {
 		r.Last(220 * time.Second)
 	}
 	a.Agents = slices.Contains(a.Apps, "ingest") || r.OneIn("agents", 5)
+	a.Tokens = r.Version >= 3
 	a.Canaries = r.Has(needs.Sealed)
 }
 

@@ -60,7 +60,7 @@ func (v Violation) Request(id uint64) Violation {
 }
 
 // Known says which defect of a released build would explain the violation. Pass truth.GapIn for the host and the boot whose
-// own doing it is. With nil, or a defect that does not list the property, the violation fails as usual.
+// own doing it is, or truth.CharterGap. With nil, or a defect that does not list the property, the violation fails as usual.
 func (v Violation) Known(defect *truth.KnownGap) Violation {
 	v.known = defect
 	return v

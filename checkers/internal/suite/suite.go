@@ -16,6 +16,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/durability"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/history"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/intent"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/kept"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/membership"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/migration"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -63,6 +64,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 		{rollout.New(t), len(t.Rollout.Manifests) > 0},
 		{agents.New(history, catalog), t.Agents != nil},
 		{intent.New(t), intent.Applies(t)},
+		{kept.New(history), kept.Applies(t)},
 		{migration.New(history), migration.Applies(t)},
 		blackBox,
 	}

@@ -71,7 +71,7 @@ func allAppsDay() Scenario {
 		breakers = append(breakers, app+"-breaker")
 		s.Groups = append(s.Groups, Group{Name: app + "-breaker", Count: 1, Kernel: wire.Newest, Role: "member", Liar: &Liar{Spec: &byzantine.RuleBreaker{App: app}}})
 	}
-	s.Work[0].Spec = &workload.Apps{Groups: []string{"owners", "people", "remote", "temps", "guests"}, Operations: 240, Users: 12, Agents: true, Canaries: true}
+	s.Work[0].Spec = &workload.Apps{Groups: []string{"owners", "people", "remote", "temps", "guests"}, Operations: 240, Users: 12, Agents: true, Canaries: true, Tokens: true}
 	s.Work[1].Spec = &workload.Apps{Groups: breakers, Operations: 21}
 	return s
 }

@@ -89,6 +89,7 @@ func checkers() []entry {
 			"let a group with a device and a role run the agents, and lengthen duration: runs start from 6s"},
 		{names("history"), "no client read an object that had been written", "give the workload history more operations, and a type that the nodes support"},
 		{names("intent"), "no user was shown a document that a client had created", "give the workload coediting more operations, and no changes of rights"},
+		{names("kept"), "no saved text was left with a reader", "let clients write in an application, on enough hosts for that to become durable"},
 		{names("migration"), "no host of release 4 committed to its disk", "let such hosts replicate a space in which a workload writes"},
 	}
 }

@@ -34,6 +34,8 @@ func MissingSubject(s *Scenario, checker string) string {
 		return "only nodes of other builds speak protocol 3, and no broadcast passed between them"
 	case checker == "intent" && !has("coediting", ""):
 		return "no user was shown a document that it could follow"
+	case checker == "kept":
+		return "no saved text was left with a reader"
 	case checker == "linearizability" && !has("quorum", "view_quorum"):
 		return "the scenario makes no quorum reads"
 	}

@@ -1,0 +1,257 @@
+package kept
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// audit looks for the texts of one space at the end of a run.
+type audit struct {
+	*Checker
+	space  *model.Space
+	end    sim.End
+	ledger *prose.Ledger
+
+	hasByzantine, hasByzantineAdmin bool
+
+	replicas   []sim.HostID
+	signedInAt map[decode.Key]sim.HostID // one of replicas for each user
+	readers    []reader                  // of what everyone may read
+
+	views  map[request]*view
+	losses map[reader]losses
+}
+
+type request struct {
+	reader
+	prose.Query
+}
+
+func (c *Checker) newAudit(space *model.Space, end sim.End) *audit {
+	a := &audit{
+		Checker: c, space: space, end: end, ledger: prose.NewLedger(space.ID, space.RightsOps[0].Roles, c.history.Requests),
+		signedInAt: map[decode.Key]sim.HostID{}, views: map[request]*view{}, losses: map[reader]losses{},
+	}
+	if len(a.ledger.Tokens) == 0 || end.Cut != "" {
+		return a
+	}
+	for i := range c.history.Truth.Hosts {
+		h := &c.history.Truth.Hosts[i]
+		if !h.Honest && slices.Contains(h.Spaces, space.ID) {
+			a.hasByzantine = true
+			a.hasByzantineAdmin = a.hasByzantineAdmin || a.ledger.MayBeAdmin(h.Identity)
+		}
+	}
+	a.replicas = a.findReplicas()
+	for _, h := range slices.Backward(a.replicas) {
+		a.signedInAt[c.history.SignedIn[h]] = h
+	}
+	delete(a.signedInAt, decode.Key{})
+	a.readers = a.findReaders()
+	return a
+}
+
+func (a *audit) run() {
+	for _, t := range a.ledger.Tokens {
+		p := a.propertyOf(t)
+		if p == nil {
+			continue
+		}
+		fate := a.ledger.FateOf(t)
+		switch {
+		case a.end.Cut != "":
+			p.Skip(skipRunCut)
+		case fate.RemovedBy != nil:
+			p.Skip(skipRemoved)
+		case !t.Placed:
+			p.Skip(skipUnplaced)
+		default:
+			a.check(p, t, &fate)
+		}
+	}
+}
+
+// propertyOf returns the property that covers a token, or nil if its user was promised nothing.
+func (a *audit) propertyOf(t *prose.Token) *report.Property {
+	switch {
+	case t.FinalAt > 0 || a.aged[t.Request]:
+		return a.props.final
+	case t.DurableAt > 0:
+		return a.props.durable
+	}
+	return nil
+}
+
+// check asks the readers of a token for it. If it has none, its author may still be shown that it is lost.
+func (a *audit) check(p *report.Property, t *prose.Token, fate *prose.Fate) {
+	readers, queries := a.readersOf(t), a.queriesFor(t)
+	for _, r := range readers {
+		if !slices.ContainsFunc(queries, func(q prose.Query) bool { return a.viewOf(r, q).shows(t, fate) }) {
+			a.explain(p, t, fate, r, queries)
+			return
+		}
+	}
+	switch {
+	case len(readers) > 0:
+		a.count(p)
+	case len(a.replicas) > 0 && a.reasonOfLoss(t.Write, a.replicas[0]) != "":
+		a.explain(p, t, fate, reader{host: a.replicas[0]}, queries)
+	default:
+		p.Skip(skipNoReader)
+	}
+}
+
+// queriesFor returns the requests of which one must show a token. A message that a member sent to a closed room must be in
+// Messenger, which shows less than Chat.
+func (a *audit) queriesFor(t *prose.Token) []prose.Query {
+	room, inRoom := a.ledger.RoomOf(t)
+	isRoomsMessage := inRoom && t.Kind.Name == "message" && room.IsClosed() && !room.Contested && !a.ledger.IsRemoved(room.Place)
+	if isRoomsMessage && a.wasSentAsMember(t.Places[0].Creation, &room) {
+		return []prose.Query{room.Query()}
+	}
+	return prose.QueriesFor(t)
+}
+
+// wasSentAsMember reports whether the node that accepted a message knew of its closed room, and so took its user for a member.
+func (a *audit) wasSentAsMember(w *prose.Write, room *prose.Room) bool {
+	ground := a.history.Truth
+	switch {
+	case !truth.Speaks(ground.Host(w.Host), firstRelease, w.Life):
+		return false
+	case w.Identity != room.Creator() && len(room.Additions(w.Identity)) == 0:
+		return false
+	}
+	hadArrived := room.Creation.DurableAt > 0 && !ground.Disturbed(room.Creation.At, w.At) && ground.Due(room.Creation.DurableAt, 0) < w.At
+	return hadArrived || room.WasOpenedBefore(w)
+}
+
+// explain decides about a token that a reader is not shown.
+func (a *audit) explain(p *report.Property, t *prose.Token, fate *prose.Fate, r reader, queries []prose.Query) {
+	reason := a.reasonOfLoss(t.Write, r.host)
+	if reason != "" && p == a.props.durable {
+		a.count(p)
+		return
+	}
+	if excuse := a.excuse(t, r, queries); reason == "" && excuse != "" {
+		p.Skip(excuse)
+		return
+	}
+	got := "it is not in its author's view_invalidated either"
+	if reason != "" {
+		got = "its author's view_invalidated lists it as " + reason
+	}
+	a.count(p)
+	p.Fail(report.At(a.end.At, r.host, t.Host).Ops(t.Op).Space(a.space.ID).Known(a.knownDefect(t, fate, r.host)),
+		"%s at host %d does not show %s, the %s of %s by host %d, which was %s; %s",
+		queries[0].Do, r.host, quote(t.Text), t.Field, t.Write.Kind, t.Host, a.promise(t), got)
+}
+
+// excuse returns why a reader need not be shown a token that is not listed as lost, or "".
+func (a *audit) excuse(t *prose.Token, r reader, queries []prose.Query) string {
+	if slices.ContainsFunc(queries, func(q prose.Query) bool { return a.viewOf(r, q).isCutOff }) {
+		return skipCutOff
+	}
+	if !holds(a.end.View, r.host, t.Op) {
+		switch {
+		case a.history.Truth.Due(t.DurableAt, 0) > a.end.At:
+			return skipNotDue
+		case a.mayHaveLostCopies(t):
+			return skipDisks
+		}
+	}
+	if a.isAtByzantineMercy(t) {
+		return skipByzantine
+	}
+	return ""
+}
+
+// mayHaveLostCopies reports whether a token's own host no longer offers it, in a run in which hosts lost what they held.
+func (a *audit) mayHaveLostCopies(t *prose.Token) bool {
+	ground := a.history.Truth
+	if ground.InCore(t.Host) && holds(a.end.View, t.Host, t.Op) {
+		return false
+	}
+	for i := range ground.Hosts {
+		if h := sim.HostID(i + 1); !ground.InCore(h) || a.history.MayHaveLostDisk(h, 0) {
+			return true
+		}
+	}
+	return a.hasByzantine
+}
+
+// isAtByzantineMercy reports whether a Byzantine user, whose requests are not known, was entitled to remove a token.
+func (a *audit) isAtByzantineMercy(t *prose.Token) bool {
+	mayBeTheirs := func(p prose.Place) bool { return !a.history.Identities[p.Creator()] }
+	return a.hasByzantine && (a.hasByzantineAdmin || t.Kind.AnyWriter || slices.ContainsFunc(t.Places, mayBeTheirs))
+}
+
+// knownDefect returns the defect of the space's charter version that explains why a host does not show a token, or nil.
+func (a *audit) knownDefect(t *prose.Token, fate *prose.Fate, h sim.HostID) *truth.KnownGap {
+	isLost := func(w *prose.Write) bool { return w != nil && a.reasonOfLoss(w, h) != "" }
+	room, inRoom := a.ledger.RoomOf(t)
+	var gaps []truth.Gap
+	if isLost(t.Write) && t.FinalAt == 0 {
+		gaps = append(gaps, truth.NothingIsFinal)
+	}
+	if len(fate.Swept) > 0 {
+		gaps = append(gaps, truth.CreatorsDeleteOthersWork)
+	}
+	if slices.ContainsFunc(t.Places, func(p prose.Place) bool { return p.Creation != t.Write && isLost(p.Creation) }) {
+		gaps = append(gaps, truth.OrphansAreHidden)
+	}
+	if inRoom && t.Identity != room.Creator() && (room.HasRemovals() || slices.ContainsFunc(room.Additions(t.Identity), isLost)) {
+		gaps = append(gaps, truth.RoomsHideFormerMembers)
+	}
+	for _, g := range gaps {
+		if known := truth.CharterGap(a.space.CharterVersion(), g); known != nil {
+			return known
+		}
+	}
+	return nil
+}
+
+// promise says what a token's user was told.
+func (a *audit) promise(t *prose.Token) string {
+	switch {
+	case t.FinalAt > 0:
+		return fmt.Sprintf("final at %v", t.FinalAt)
+	case a.aged[t.Request]:
+		return fmt.Sprintf("durable at %v and still in effect a minute later", t.DurableAt)
+	}
+	return fmt.Sprintf("durable at %v", t.DurableAt)
+}
+
+func (a *audit) count(p *report.Property) {
+	a.Checked++
+	p.Check()
+}
+
+// reasonOfLoss returns the reason with which a host would list a write in its author's view_invalidated, or "".
+func (a *audit) reasonOfLoss(w *prose.Write, h sim.HostID) string {
+	return a.lossesOf(reader{h, w.Identity}).reasons[w.Op]
+}
+
+func (a *audit) lossesOf(r reader) losses {
+	if _, asked := a.losses[r]; !asked {
+		a.losses[r] = r.readLosses(a.end.View, a.space.ID)
+	}
+	return a.losses[r]
+}
+
+func (a *audit) viewOf(r reader, q prose.Query) *view {
+	key := request{r, q}
+	if a.views[key] == nil {
+		a.views[key] = r.read(a.end.View, a.space.ID, q)
+	}
+	return a.views[key]
+}
+
+// quote quotes the beginning of a text.
+func quote(text string) string { return fmt.Sprintf("%.60q", text) }

@@ -1,0 +1,116 @@
+package kept
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Only a few readers are asked for the texts that everyone may read. That the others' replicas agree is for convergence to check.
+const (
+	maxReaders = 3
+	maxProbes  = 32 // users who are asked for their role, to find those readers
+)
+
+// findReplicas returns the honest hosts that must have caught up with the space, and that have the views. Those of compiled
+// builds come last, since their views cost ten times as much.
+func (a *audit) findReplicas() []sim.HostID {
+	var native, compiled []sim.HostID
+	ground, keepers := a.history.Truth, a.history.Truth.Spaces[a.space.Number].Priority.Keepers
+	for i := range ground.Hosts {
+		h, id := &ground.Hosts[i], sim.HostID(i+1)
+		isReplica := h.Honest && slices.Contains(h.Spaces, a.space.ID) && !slices.Contains(keepers, id)
+		if !isReplica || !a.end.View.Up(id) || !ground.InCore(id) || ground.Due(0, a.bootedAt[id]) > a.end.At {
+			continue
+		}
+		switch release := truth.ReleaseIn(h, a.end.View.Life(id)); {
+		case release.Protocol < firstRelease:
+		case release.Compiled:
+			compiled = append(compiled, id)
+		default:
+			native = append(native, id)
+		}
+	}
+	return append(native, compiled...)
+}
+
+// findReaders returns a few users who can read the whole space: an owner if possible, and then those of the last hosts.
+func (a *audit) findReaders() (readers []reader) {
+	var candidates []reader
+	for _, h := range a.replicas {
+		user := cmp.Or(a.history.SignedIn[h], a.history.Truth.Host(h).Identity)
+		if r := (reader{h, user}); user != (decode.Key{}) && (!a.space.Sealed() || a.hasKeys(r)) {
+			candidates = append(candidates, r)
+		}
+	}
+	owner := slices.IndexFunc(candidates, func(r reader) bool { return a.ledger.IsOwner(r.user) })
+	if owner >= 0 {
+		last := len(candidates) - 1
+		candidates[owner], candidates[last] = candidates[last], candidates[owner]
+	}
+	for _, r := range slices.Backward(candidates[max(0, len(candidates)-maxProbes):]) {
+		if len(readers) < maxReaders && a.hasRole(r) {
+			readers = append(readers, r)
+		}
+	}
+	return readers
+}
+
+// hasKeys reports whether a reader is signed in and, in a sealed space, has been owed every key.
+func (a *audit) hasKeys(r reader) bool {
+	switch {
+	case a.history.SignedIn[r.host] != r.user:
+		return false
+	case !a.space.Sealed() || a.ledger.IsOwner(r.user):
+		return true
+	}
+	return a.ledger.IsSteady(r.user) && !a.hasByzantineAdmin
+}
+
+// hasRole reports whether a reader has a role. A node cannot excuse itself by denying that of a steady user.
+func (a *audit) hasRole(r reader) bool {
+	role := a.lossesOf(r).role
+	isCertain := a.ledger.IsOwner(r.user) || a.ledger.IsSteady(r.user) && !a.hasByzantineAdmin
+	return role != "" && (role != "none" || isCertain)
+}
+
+// seat returns a host at which a user with a role is signed in, as a list of at most one reader.
+func (a *audit) seat(user decode.Key) []reader {
+	r := reader{a.signedInAt[user], user}
+	if r.host == 0 || !a.hasKeys(r) || !a.hasRole(r) {
+		return nil
+	}
+	return []reader{r}
+}
+
+// readersOf returns some of the readers of a token.
+func (a *audit) readersOf(t *prose.Token) []reader {
+	room, inRoom := a.ledger.RoomOf(t)
+	switch {
+	case t.Kind.Audience == prose.Creator:
+		return a.seat(t.Places[0].Creator())
+	case t.Kind.Audience == prose.Admins:
+		return slices.DeleteFunc(slices.Clone(a.readers), func(r reader) bool { return !a.isAdmin(r) })
+	case t.Kind.Audience == prose.Everyone || !inRoom:
+		return a.readers
+	}
+	readers := a.seat(room.Creator())
+	if t.Identity == room.Creator() || room.Contested {
+		return readers
+	}
+	for _, author := range a.seat(t.Identity) {
+		if a.viewOf(author, room.Query()).found {
+			readers = append(readers, author)
+		}
+	}
+	return readers
+}
+
+func (a *audit) isAdmin(r reader) bool {
+	role := a.lossesOf(r).role
+	return role == "admin" || role == "owner"
+}

@@ -1,0 +1,99 @@
+package prose
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+)
+
+// Fate is what users asked to happen to a token after it was written, or concurrently.
+type Fate struct {
+	// RemovedBy is a request of an entitled user that removes the token, or changes it to a text that is not known.
+	RemovedBy *Write
+	// Successors are the texts that entitled users wrote in its place. A view shows the token or one of these.
+	Successors []string
+	// Merged reports that several replacements may have merged into yet another text.
+	Merged bool
+	// Split reports that edits may have put other text between its characters.
+	Split bool
+	// Swept lists the containers whose removal was requested by a user who is neither the token's author nor an admin.
+	Swept []Place
+}
+
+// FateOf returns the fate of a token.
+func (l *Ledger) FateOf(t *Token) (f Fate) {
+	switch {
+	case t.Kind.Body:
+		l.applyEdits(t, &f)
+	case t.Kind.OnePer != nil:
+		l.applyRivals(t, &f)
+	default:
+		l.applyChanges(t, &f)
+	}
+	for _, container := range t.Places[1:] {
+		for _, c := range l.changes[groupOf(container.Element)] {
+			switch {
+			case c.effect != removes:
+			case c.Identity == t.Identity || l.MayBeAdmin(c.Identity):
+				f.RemovedBy = c.Write
+			default:
+				f.Swept = append(f.Swept, container)
+			}
+		}
+	}
+	return f
+}
+
+// manages reports whether a user may change and remove the element of a token.
+func (l *Ledger) manages(user decode.Key, t *Token) bool {
+	own := t.Places[0]
+	return own.Creation == nil || user == own.Creator() || l.MayBeAdmin(user)
+}
+
+// applyChanges applies the requests that name a token's element.
+func (l *Ledger) applyChanges(t *Token, f *Fate) {
+	field, replacements := t.Field, 0
+	if FormatOf(field) == Outline {
+		field = "title"
+	}
+	for _, c := range l.changes[groupOf(t.Places[0].Element)] {
+		isReplacement := c.effect == replaces && c.fields[field] != nil
+		if isReplacement {
+			replacements++
+		}
+		switch {
+		case !l.manages(c.Identity, t) && !(isReplacement && t.Kind.AnyWriter):
+		case c.effect != replaces:
+			f.RemovedBy = c.Write
+		case isReplacement && c.Write != t.Write && !c.precedes(t.Write):
+			f.replace(c.Write, field)
+		}
+	}
+	f.Merged = t.Kind.Merged && replacements > 1
+}
+
+// applyRivals applies the other creations in a token's slot, and their removals.
+func (l *Ledger) applyRivals(t *Token, f *Fate) {
+	rivals := l.rivals[t.slot()]
+	for _, w := range rivals {
+		if w != t.Write && !w.precedes(t.Write) {
+			f.replace(w, t.Field)
+		}
+	}
+	for _, w := range l.removals[t.Kind] {
+		removed := l.creations[opOf(w.element(t.Kind.Name))]
+		mayBeInSlot := removed == nil || slices.Contains(rivals, removed)
+		if mayBeInSlot && l.manages(w.Identity, t) && !w.precedes(t.Write) {
+			f.RemovedBy = w
+		}
+	}
+}
+
+// replace notes that a write sets a token's field, or clears it.
+func (f *Fate) replace(w *Write, field string) {
+	texts := textsOf(w, field)
+	if len(texts) == 0 {
+		f.RemovedBy = w
+	}
+	f.Successors = append(f.Successors, texts...)
+}

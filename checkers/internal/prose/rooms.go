@@ -1,0 +1,77 @@
+package prose
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// rooms holds the requests about rooms.
+type rooms struct {
+	ofChannel map[decode.ElementID][]*Write // the creations
+	naming    map[decode.ElementID][]*Write // by room: the changes of its members, and the requests for its view
+}
+
+func newRooms() rooms {
+	return rooms{ofChannel: map[decode.ElementID][]*Write{}, naming: map[decode.ElementID][]*Write{}}
+}
+
+func (r *rooms) add(w *Write) {
+	switch w.Kind {
+	case "create_room":
+		r.ofChannel[w.element("channel")] = append(r.ofChannel[w.element("channel")], w)
+	case "add_room_member", "remove_room_member", roomView().Do:
+		r.naming[w.element("room")] = append(r.naming[w.element("room")], w)
+	}
+}
+
+// Room is what the requests say about the room that a token lies in.
+type Room struct {
+	Place
+	Contested bool // its channel may have had another room
+	requests  []*Write
+}
+
+// RoomOf returns the room that a token lies in, or that its channel was given at any time.
+func (l *Ledger) RoomOf(t *Token) (r Room, found bool) {
+	r.Place, found = t.Within("room")
+	channel, inChannel := t.Within("channel")
+	if creations := l.rooms.ofChannel[channel.Element]; inChannel && len(creations) > 0 {
+		w := creations[0]
+		r.Place, found = Place{Kind: w.creates, Element: firstOf(w.Op), Creation: w}, true
+		r.Contested = len(creations) > 1 || w.Op == decode.Key{}
+	}
+	r.requests = l.rooms.naming[r.Element]
+	return r, found
+}
+
+// IsClosed reports whether only members may write in the room.
+func (r *Room) IsClosed() bool { return r.Creation != nil && r.Creation.text("kind") != "guild" }
+
+// HasRemovals reports whether somebody asked to remove any member. That may also undo the additions that this member made.
+func (r *Room) HasRemovals() bool {
+	return slices.ContainsFunc(r.requests, func(w *Write) bool { return w.Kind == "remove_room_member" })
+}
+
+// Additions returns the requests that add a user to the room.
+func (r *Room) Additions(user decode.Key) (additions []*Write) {
+	for _, w := range r.requests {
+		if w.Kind == "add_room_member" && decode.ToKey(w.fields["user"].Bytes()) == user {
+			additions = append(additions, w)
+		}
+	}
+	return additions
+}
+
+// WasOpenedBefore reports whether a write's client had asked for the room's view, and so knew of the room.
+func (r *Room) WasOpenedBefore(later *Write) bool {
+	return slices.ContainsFunc(r.requests, func(w *Write) bool {
+		return w.FirstStatus == step.Shown && w.Host == later.Host && w.Life == later.Life && w.RepliedAt < later.At
+	})
+}
+
+// IsRemoved reports whether anybody asked to remove a place.
+func (l *Ledger) IsRemoved(p Place) bool {
+	return slices.ContainsFunc(l.changes[groupOf(p.Element)], func(c change) bool { return c.effect == removes })
+}

@@ -47,6 +47,9 @@ func (n *Node) sign(version []op.ID, space op.SpaceID, d *op.Draft, request uint
 		return op.ID{}, err
 	}
 	d.Enclosure = enclosure
+	if version == nil {
+		n.followLastWriter(n.journal.Log(space), d)
+	}
 	if n.keyUnsaved {
 		n.saveDeviceKey(false) // the operation's strict commit follows and covers it
 	}

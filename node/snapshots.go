@@ -6,6 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/internal/stamps"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -25,6 +26,7 @@ func (n *Node) lenses() lens.Set { return module.RouterOf(n).Lenses(n.cfg.Kernel
 func (n *Node) emptyGraph(l *journal.Log) *graph.Graph {
 	g := graph.Over(n.decrypted(l), n.cfg.Kernel.Known)
 	g.ReadThrough(n.lenses(), lens.OrderOf(l))
+	g.OrderBy(stamps.TimesOf(l, n.rights.Checkpoints))
 	g.ReadAs(n.cfg.Kernel.Schema)
 	if n.cfg.Index {
 		g.IndexWords()

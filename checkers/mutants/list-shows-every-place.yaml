@@ -1,6 +1,6 @@
 about: An item that was moved is shown at each place that it ever had.
 file: node/crdt/list.go
-find: " && x.position.winner == (writeRef{o, s.mutation}) {"
+find: " && x.position.winner.writeRef == (writeRef{o, s.mutation}) {"
 replace: " {"
 scenario: drafting
 caught_by: convergence

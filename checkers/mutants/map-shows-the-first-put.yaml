@@ -1,6 +1,6 @@
 about: Of two values that were put for one key at once a node shows the one that came to it first.
 file: node/crdt/map.go
-find: "(writeRef{best.op, best.index}).compare(writeRef{p.op, p.index}) < 0)"
+find: "best.stamped().compare(p.stamped()) < 0)"
 replace: "true)"
 scenario: tree-wars
 caught_by: convergence

@@ -98,7 +98,7 @@ func (l *List) Items() []Item {
 			s := t.spanOf(c)
 			o := t.op(s.op).op
 			id := itemOf(o, s.mutation)
-			if x := l.items[id]; x != nil && x.inserted && x.removals == 0 && x.position.winner == (writeRef{o, s.mutation}) {
+			if x := l.items[id]; x != nil && x.inserted && x.removals == 0 && x.position.winner.writeRef == (writeRef{o, s.mutation}) {
 				all = append(all, Item{id, x.value.winner.mutation().Value})
 			}
 		}

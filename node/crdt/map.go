@@ -10,8 +10,8 @@ import (
 )
 
 // Map is an observed-remove map from strings to values. A put or a removal supersedes the puts of its key that its
-// author had seen, and concurrent puts survive. Among surviving puts, the greatest (clock, operation id, mutation
-// index) wins. A removal may arrive before the put that it removes.
+// author had seen, and concurrent puts survive. Among surviving puts, the greatest (time, clock, operation id,
+// mutation index) wins. A removal may arrive before the put that it removes.
 type Map struct {
 	puts          []put
 	index         Table               // of puts, by dot
@@ -20,9 +20,10 @@ type Map struct {
 	writes        uint32              // number of effective writes
 }
 
-// put is one write to a key, in 24 bytes. The puts of a key form a linked list, most recently applied first.
+// put is one write to a key, in 32 bytes. The puts of a key form a linked list, most recently applied first.
 type put struct {
 	op       *op.Operation
+	time     int64
 	next     uint32 // index of the next put, plus one
 	removals uint32 // number of effective writes that remove it
 	index    uint8
@@ -30,6 +31,8 @@ type put struct {
 }
 
 func (p *put) mutation() *op.Mutation { return &p.op.Mutations[p.index] }
+
+func (p *put) stamped() stamped { return stamped{writeRef{p.op, p.index}, p.time} }
 
 type entryDot struct {
 	key string
@@ -48,12 +51,12 @@ func (m *Map) Apply(w Write) {
 	}
 	if w.Again {
 		if p := m.find(op.DotOf(w.Op.ID, w.Index)); p != nil { // not found if it was already invalidated on arrival
-			p.void = false
+			p.void, p.time = false, w.Time
 			return
 		}
 	}
 	n := uint32(len(m.puts))
-	p := put{op: w.Op, index: w.Index}
+	p := put{op: w.Op, time: w.Time, index: w.Index}
 	if len(m.earlyRemovals) > 0 {
 		d := entryDot{x.Key, op.DotOf(w.Op.ID, w.Index)}
 		p.removals = m.earlyRemovals[d]
@@ -129,7 +132,7 @@ func (m *Map) older(p *put) *put {
 // winner returns the winning put in the list that begins at p, or nil.
 func (m *Map) winner(p *put) (best *put) {
 	for ; p != nil; p = m.older(p) {
-		if p.removals == 0 && !p.void && (best == nil || (writeRef{best.op, best.index}).compare(writeRef{p.op, p.index}) < 0) {
+		if p.removals == 0 && !p.void && (best == nil || best.stamped().compare(p.stamped()) < 0) {
 			best = p
 		}
 	}

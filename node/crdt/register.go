@@ -7,11 +7,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Register is a last-writer-wins register: the greatest (clock, operation id, mutation index) wins. Losing writes are
-// kept, at 16 bytes each, because the winner may be invalidated.
+// Register is a last-writer-wins register: the greatest (time, clock, operation id, mutation index) wins. Losing writes
+// are kept, at 24 bytes each, because the winner may be invalidated.
 type Register struct {
-	winner writeRef
-	losers *[]writeRef // usually nil: most registers are written once
+	winner stamped
+	losers *[]stamped // usually nil: most registers are written once
 }
 
 // Value returns the current value, or false if there is none.
@@ -35,7 +35,7 @@ func (r *Register) Apply(w Write) {
 	if w.Void {
 		return
 	}
-	m := writeRef{w.Op, w.Index}
+	m := w.stamped()
 	if r.winner.op == nil {
 		r.winner = m
 		return
@@ -44,21 +44,21 @@ func (r *Register) Apply(w Write) {
 		r.winner, m = m, r.winner
 	}
 	if r.losers == nil {
-		r.losers = new([]writeRef)
+		r.losers = new([]stamped)
 	}
 	*r.losers = append(*r.losers, m)
 }
 
 // Void undoes a write.
 func (r *Register) Void(w Write) {
-	m := writeRef{w.Op, w.Index}
-	if r.winner != m {
+	m := w.ref()
+	if r.winner.writeRef != m {
 		if r.losers != nil {
-			*r.losers = slices.DeleteFunc(*r.losers, func(l writeRef) bool { return l == m })
+			*r.losers = slices.DeleteFunc(*r.losers, func(l stamped) bool { return l.writeRef == m })
 		}
 		return
 	}
-	r.winner = writeRef{}
+	r.winner = stamped{}
 	if r.losers == nil || len(*r.losers) == 0 {
 		return
 	}

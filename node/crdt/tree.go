@@ -8,8 +8,8 @@ import (
 )
 
 // Tree is a movable tree (Kleppmann et al., "A highly-available move operation for replicated trees", 2021). Under any
-// concurrent moves, every element has one parent and there is no cycle. Moves apply in (clock, operation id, mutation
-// index) order, and a move that would create a cycle is skipped. The root is the element that has the tree as a
+// concurrent moves, every element has one parent and there is no cycle. Moves apply in (time, clock, operation id,
+// mutation index) order, and a move that would create a cycle is skipped. The root is the element that has the tree as a
 // property. An element that is removed, or moved under a detached element, is not in the tree; it returns with its
 // subtree when it is moved back in.
 //
@@ -24,7 +24,7 @@ type Tree struct {
 
 // treeMove is one write, in 40 bytes.
 type treeMove struct {
-	writeRef
+	stamped
 	child, parent uint32
 	prevMove      uint32 // the child's previous move, plus one
 	skipped       bool   // it would have created a cycle
@@ -46,13 +46,13 @@ func (t *Tree) Apply(w Write) {
 	if len(t.ids) == 0 {
 		t.element(&m.Element)
 	}
-	x := treeMove{writeRef: writeRef{w.Op, w.Index}, child: t.element(&m.From), parent: noParent}
+	x := treeMove{stamped: w.stamped(), child: t.element(&m.From), parent: noParent}
 	if m.Code == op.TreeMove {
 		x.parent = t.element(&m.To)
 	}
 	i := len(t.log)
-	if i > 0 && t.log[i-1].compare(x.writeRef) > 0 {
-		i, _ = t.search(x.writeRef)
+	if i > 0 && t.log[i-1].compare(x.stamped) > 0 {
+		i, _ = slices.BinarySearchFunc(t.log, x.stamped, func(y treeMove, m stamped) int { return y.compare(m) })
 	}
 	t.undo(i)
 	t.log = slices.Insert(t.log, i, x)
@@ -60,14 +60,14 @@ func (t *Tree) Apply(w Write) {
 
 // Void undoes a move.
 func (t *Tree) Void(w Write) {
-	if i, ok := t.search(writeRef{w.Op, w.Index}); ok {
+	i := len(t.log) - 1
+	for i >= 0 && t.log[i].writeRef != w.ref() {
+		i--
+	}
+	if i >= 0 {
 		t.undo(i)
 		t.log = slices.Delete(t.log, i, i+1)
 	}
-}
-
-func (t *Tree) search(m writeRef) (int, bool) {
-	return slices.BinarySearchFunc(t.log, m, func(x treeMove, m writeRef) int { return x.compare(m) })
 }
 
 // undo reverts the applied moves from an index on.

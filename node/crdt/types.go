@@ -14,6 +14,7 @@ import (
 type Write struct {
 	Op     *op.Operation
 	Author *op.Key // the author's identity; only texts and lists use it
+	Time   int64   // orders it before its clock does, except in a text; Void ignores it
 	Index  uint8   // of the mutation in the operation
 	Void   bool    // invalidated: only texts and lists keep it, as an anchor
 	Again  bool    // it was applied before, and has been invalidated until now
@@ -62,7 +63,7 @@ type writeRef struct {
 
 func (m writeRef) mutation() *op.Mutation { return &m.op.Mutations[m.index] }
 
-// compare orders writes by (clock, operation id, mutation index): the last writer is the greatest.
+// compare orders writes by (clock, operation id, mutation index).
 func (m writeRef) compare(o writeRef) int {
 	if c := cmp.Compare(m.op.Clock, o.op.Clock); c != 0 {
 		return c
@@ -73,6 +74,23 @@ func (m writeRef) compare(o writeRef) int {
 		}
 	}
 	return cmp.Compare(m.index, o.index)
+}
+
+// stamped is a write with its time, in 24 bytes.
+type stamped struct {
+	writeRef
+	time int64
+}
+
+func (w Write) ref() writeRef    { return writeRef{w.Op, w.Index} }
+func (w Write) stamped() stamped { return stamped{w.ref(), w.Time} }
+
+// compare orders writes by (time, clock, operation id, mutation index): the last writer is the greatest.
+func (m stamped) compare(o stamped) int {
+	if m.time != o.time {
+		return cmp.Compare(m.time, o.time)
+	}
+	return m.writeRef.compare(o.writeRef)
 }
 
 // push is like append, but doubles a full slice. append grows a long slice by a quarter, which copies each item about

@@ -173,7 +173,7 @@ func (g *Graph) initialProps(e uint32, final bool) (all []property) {
 	o, made := g.origin(e)
 	for i := range o.Mutations {
 		if m := &o.Mutations[i]; m.Code > op.CreateRelation && m.Element == made.Element {
-			g.property(&all, m, final).Apply(crdt.Write{Op: o, Index: m.Index})
+			g.property(&all, m, final).Apply(g.write(o, m.Index))
 		}
 	}
 	return all

@@ -25,6 +25,7 @@ type Graph struct {
 	lenses  lens.Set // see ReadThrough
 	order   lens.Precedes
 	schema  uint64 // see ReadAs
+	times   Times  // see OrderBy
 
 	log             Log
 	applied         bitset // applied operations that have mutations
@@ -45,7 +46,7 @@ type Graph struct {
 	secret   bool     // the state must not be interned
 	private  bool     // a private operation was applied
 
-	revised []uint32      // operations that lost or regained their effect, in order; see Revisions
+	revised []uint32      // operations that lost or regained their effect or changed their time, in order; see Revisions
 	clears  int           // calls of Clear
 	deleted []*op.Element // in the order in which that took effect
 
@@ -88,8 +89,10 @@ func (g *Graph) Clear() {
 	g.Drain()
 	watches, secret, indexed := g.watches, g.secret, g.fullText != nil
 	lenses, order, schema, clears := g.lenses, g.order, g.schema, g.clears
+	times := g.times
 	*g = *Over(g.log, g.known)
 	g.clears = clears + 1
+	g.OrderBy(times)
 	g.ReadThrough(lenses, order)
 	g.ReadAs(schema)
 	if g.watches, g.secret = watches, secret; indexed {
@@ -165,6 +168,7 @@ func anchors(c op.Code) bool { return c == op.Text || c == op.ListInsert || c ==
 
 func (g *Graph) apply(w crdt.Write, author op.Key) {
 	o, m := w.Op, w.Mutation()
+	w.Time = g.Time(o)
 	e := g.element(&m.Element)
 	g.touch(e)
 	x := g.materialize(e)
@@ -187,7 +191,7 @@ func (g *Graph) apply(w crdt.Write, author op.Key) {
 		if x.ends == nil {
 			x.ends = new(crdt.Register)
 			if x.create != nil {
-				x.ends.Apply(crdt.Write{Op: x.create, Index: x.id.Index()})
+				x.ends.Apply(g.write(x.create, x.id.Index()))
 			}
 		}
 		x.ends.Apply(w)

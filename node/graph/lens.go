@@ -95,13 +95,14 @@ type lensedRegister struct {
 }
 
 func (r *lensedRegister) Apply(w crdt.Write) {
-	x := lens.Write{Op: w.Op, Index: w.Index}
+	x := lens.Write{Op: w.Op, Index: w.Index, Time: w.Time}
 	at, _ := slices.BinarySearchFunc(r.writes, x, lens.Write.Compare)
 	r.writes, r.shown = slices.Insert(r.writes, at, x), nil
 }
 
 func (r *lensedRegister) Void(w crdt.Write) {
-	if at, found := slices.BinarySearchFunc(r.writes, lens.Write{Op: w.Op, Index: w.Index}, lens.Write.Compare); found {
+	at := slices.IndexFunc(r.writes, func(x lens.Write) bool { return x.Op.ID == w.Op.ID && x.Index == w.Index })
+	if at >= 0 {
 		r.writes, r.shown = slices.Delete(r.writes, at, at+1), nil
 	}
 }

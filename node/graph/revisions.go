@@ -26,9 +26,9 @@ type Revisions struct {
 	clears, next int
 }
 
-// Take returns the numbers of the applied operations that have lost or regained their effect since the last call, possibly
-// with repetitions. They must not be modified. If the graph is another than in that call, or was cleared since, reset is set
-// instead, and the reader must start again.
+// Take returns the numbers of the applied operations that have lost or regained their effect, or changed their time, since
+// the last call, possibly with repetitions. They must not be modified. If the graph is another than in that call, or was cleared
+// since, reset is set instead, and the reader must start again.
 func (r *Revisions) Take(g *Graph) (revised []uint32, reset bool) {
 	if reset = r.graph != g || r.clears != g.clears; !reset {
 		revised = g.revised[r.next:]

@@ -1,6 +1,7 @@
 package graph
 
 import (
+	"bytes"
 	"cmp"
 	"crypto/sha256"
 	"errors"
@@ -26,6 +27,7 @@ type snapshot struct {
 	Void  []uint32
 	Texts []savedText
 	Index *savedIndex
+	Times []byte `cbor:",omitempty"` // hash of the operations' times, which decide the values in Index
 }
 
 type savedText struct {
@@ -109,7 +111,7 @@ func (g *Graph) Save(heads []op.ID, minLen int) []byte {
 	}
 	s.Texts = slices.DeleteFunc(s.Texts, func(t savedText) bool { return t.State == nil })
 	if withIndex {
-		s.Index = g.saveIndex(ranks)
+		s.Index, s.Times = g.saveIndex(ranks), g.hashTimes(ops)
 	}
 	b, err := cbor.Marshal(&s)
 	if err != nil {
@@ -189,7 +191,7 @@ func (g *Graph) Load(saved []byte, past func(heads []op.ID) []Authored) error {
 		g.Apply(x.Op, *x.Author, void)
 	}
 	g.loaded = nil
-	if g.fullText == nil || s.Index == nil {
+	if g.fullText == nil || s.Index == nil || !bytes.Equal(s.Times, g.hashTimes(ops)) {
 		return nil
 	}
 	return g.loadIndex(s.Index, ops)

@@ -59,14 +59,17 @@ func TestCauses(t *testing.T) {
 	const (
 		create  = "steps:\n  - {by: ann, do: graph_create, with: {type: Config}, as: x}\n  - "
 		wrong   = "\nassert: [{query: Config, field: mode, equals: other}]"
+		second  = "\nspaces: [team]\ncharters: [{space: team, version: 2}]"
 		demote  = "{by: ann, do: demote, with: {who: [bob], role: member, policy: [{types: [Message]}]}}"
 		demoted = `by host \d \(ann\),? (which )?demotes the user of host \d to member, with a policy that permits only \{types: \[Message\]\}`
 	)
 	steps := func(list ...string) string { return create + strings.Join(list, "\n  - ") }
 	for _, c := range []struct{ name, rest, want string }{
 		{"concurrent writes", steps(set("ann", "a"), set("ann", "b"), set("bob", "c")) + wrong,
+			`"c" by host \d \(bob\)[^"]* must win .*"b" by host \d \(ann\)[^"]* concurrent, so the later time wins`},
+		{"concurrent writes without times", steps(set("ann", "a"), set("ann", "b"), set("bob", "c")) + wrong + second,
 			`"b" by host \d \(ann\)[^"]* must win .*"c" by host \d \(bob\)[^"]* concurrent, so the greater Lamport clock wins`},
-		{"a tie", steps(set("ann", "a"), set("bob", "b")) + wrong, `the greater id wins`},
+		{"a tie", steps(set("ann", "a"), set("bob", "b")) + wrong + second, `the greater id wins`},
 		{"an overwritten write", steps(set("ann", "a"), set("ann", "b")) + wrong, `"a" by [^"]* the winner causally follows it`},
 		{"an invalidated write", steps(set("ann", "a"), demote, set("bob", "b"), set("bob", "c")) + wrong,
 			`is concurrent with operation \w+ \(rights.revoke\) ` + demoted + `.*"c" by [^"]* is invalidated .*"a" by [^"]* must win`},

@@ -60,7 +60,7 @@ func (w *storyBuilder) addCompetingWrites(ops *operations, differ *Differ) {
 	writes := map[slot][]write{}
 	var contested []slot
 	concerns := w.concernsViolation(differ)
-	for _, o := range slices.Backward(ops.all) {
+	for _, o := range slices.Backward(ops.byStamp()) {
 		for i := range slices.Backward(o.Mutations) {
 			x := write{&o.Mutations[i], o}
 			s, competes := slotOf(x.Mutation)
@@ -138,6 +138,9 @@ func (ops *operations) fateOf(x write, s slot, later []write) string {
 		}
 		return "must stay: no write supersedes it"
 	}
+	if len(later) == 0 && ops.mayBeCapped(x.in) {
+		return "wins, unless a checkpoint caps its time, which a fast clock has set"
+	}
 	if len(later) == 0 {
 		return "must win"
 	}
@@ -146,6 +149,8 @@ func (ops *operations) fateOf(x write, s slot, later []write) string {
 		return "loses to a later mutation of the same operation"
 	case ops.precedes(x.in, winner):
 		return "loses: the winner causally follows it"
+	case ops.times[winner] != ops.times[x.in]:
+		return "loses: the two are concurrent, so the later time wins"
 	case winner.Clock == x.in.Clock:
 		return "loses: the two are concurrent with equal Lamport clocks, so the greater id wins"
 	}

@@ -13,8 +13,10 @@ import (
 
 // operations holds the decoded operations of a run, for questions about their authors and their causal order.
 type operations struct {
-	all  []*op.Operation // by clock and id, which is also the order in which writes to a register win
+	all  []*op.Operation // by clock and id
 	byID map[op.ID]*op.Operation
+
+	times map[*op.Operation]int64 // see byStamp
 }
 
 // decodeOperations decodes what any host signed or applied.

@@ -10,8 +10,8 @@ import (
 )
 
 // Timewarper writes with false clocks, to win against all future writes. Its wall times are a century ahead or behind,
-// which nodes admit and ignore. Its logical clocks jump to the wall time or to the maximum value, which nodes refuse
-// (SIM-3; I6).
+// which nodes admit, and which win only against concurrent writes. Its logical clocks jump to the wall time or to the
+// maximum value, which nodes refuse (SIM-3; I6).
 type Timewarper struct{}
 
 func (*Timewarper) Kind() string { return "timewarper" }

@@ -20,7 +20,7 @@ type MentionEdit struct {
 // mentionEditsKey is the key of all messages' edits among a graph's cached views.
 type mentionEditsKey struct{}
 
-// MentionEdits returns the effective edits of a message's mentions, ascending by (clock, id), whatever the graph's schema.
+// MentionEdits returns the effective edits of a message's mentions, the last writer last, whatever the graph's schema.
 func MentionEdits(g *views.Graph, message ID) []MentionEdit {
 	all, cached := g.Rendered[mentionEditsKey{}].(map[ID][]MentionEdit)
 	if cached {
@@ -31,7 +31,8 @@ func MentionEdits(g *views.Graph, message ID) []MentionEdit {
 	if !slices.ContainsFunc(g.Set.Ops, setsMentions) {
 		return nil
 	}
-	for _, o := range Where(Effective(g), setsMentions) {
+	edits := slices.SortedFunc(slices.Values(Where(Effective(g), setsMentions)), g.State.Times.CompareWriters)
+	for _, o := range edits {
 		for _, c := range o.Changes() {
 			if c.Code == model.SetRegister && c.Name == "text" {
 				all[c.Element] = append(all[c.Element], MentionEdit{o, DistinctUsers(mentionsOf(o))})

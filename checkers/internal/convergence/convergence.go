@@ -48,6 +48,7 @@ type Checker struct {
 	stability      []stabilityClaim
 	reads          propertyReads
 	queries        querySample
+	later          laterWins
 	shown          *apps.Shown
 	invalidations  model.Invalidations
 
@@ -88,6 +89,7 @@ func New(h *model.History, catalog *apps.Catalog) *Checker {
 		latestSaved:    map[replicaID]savedOp{},
 		reads:          propertyReads{editCounts: map[model.PropertyRef]int{}, samplers: map[accessClass]*container.Sampler{}},
 		shown:          apps.NewShown(h),
+		later:          newLaterWins(),
 		catalog:        catalog,
 		appSamples:     map[string]*appSample{},
 		completeSeries: sim.Series{Name: "replicas that hold every known operation", Unit: "%"},
@@ -155,6 +157,7 @@ func (c *Checker) Observe(e *sim.Event) {
 		c.onJob(e, e.Input.(*step.JobDone).ID)
 	case sim.OnReply:
 		c.onReply(e, e.Effect.(*step.Reply))
+		c.recordMessages(e, e.Effect.(*step.Reply))
 	}
 }
 
@@ -176,6 +179,7 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	c.checkPropertyAccesses()
 	stable := c.checkStability()
 	c.checkQueryResults()
+	c.checkLaterWins()
 	c.checkAppSamples()
 	c.patches.finish(end)
 	c.checkRoleFreshness(end)

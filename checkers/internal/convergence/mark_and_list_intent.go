@@ -59,7 +59,7 @@ func (c *Checker) checkListPosition(x *propertyAccess) {
 		p.Check() // moved after itself: any position is right
 		return
 	}
-	items, err := spec.Items(toSpecs(append(x.edits, x.write)), x.Element, x.Prop)
+	items, err := spec.Items(x.toSpecs(append(x.edits, x.write)), x.Element, x.Prop)
 	if err != nil {
 		p.Skip(skipUndecodable)
 		return

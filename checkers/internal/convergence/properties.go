@@ -16,7 +16,7 @@ type properties struct {
 
 	causalOrder, monotonicClock, causalReferences, completeParents, causalStability *report.Property
 
-	observedRemove, textEditIntent, markIntent, markBoundaries, listIntent *report.Property
+	observedRemove, textEditIntent, markIntent, markBoundaries, listIntent, laterWins *report.Property
 
 	propertyReads, cursorPositions, queryResults, indexMatchesState *report.Property
 	textSubscriptions                                               *report.Property
@@ -86,6 +86,10 @@ func declareProperties(t *report.Table) properties {
 			"Typed text gets a mark only inside it, or at its end if the mark grows, even where characters were deleted."),
 		listIntent: edits.Safety("list-intent",
 			"An inserted or moved list item is placed directly after the item that the client named, or at the front."),
+
+		laterWins: edits.Safety("later-wins",
+			"From charter version 3 on, a value wins against, and a message is shown after, those that its author had seen, and those "+
+				"written 2 s earlier unless a wrong clock decides. That counts for at most 10 s beyond its checkpoint."),
 
 		propertyReads: reads.Safety("property-reads",
 			"Reading a text, set, register, map, tree or list returns its value under the operations applied so far."),

@@ -32,8 +32,9 @@ type propertyAccess struct {
 	applied appliedSnapshot
 	edits   []*model.Operation // see selectEdits
 	void    container.Bitset   // by Operation.Number
-	body    []byte             // of the reply to a read, or of the request for a write
-	write   *model.Operation   // nil for a read
+	times   model.Times
+	body    []byte           // of the reply to a read, or of the request for a write
+	write   *model.Operation // nil for a read
 	at      time.Duration
 }
 
@@ -126,6 +127,7 @@ func (c *Checker) selectEdits(x *propertyAccess, edits []*model.Operation) (skip
 	if set == nil {
 		return skipUnknownOps
 	}
+	x.times = set.Times()
 	creator := c.Ops[apps.CreatorOf(x.Element[:])]
 	if creator != nil {
 		x.edits = append(x.edits, creator)
@@ -257,11 +259,14 @@ func (c *Checker) specBlocks(text, marks cbor.RawMessage) cbor.RawMessage {
 	return decode.Encode(spec.Blocks(plain, ranges))
 }
 
-// toSpecs converts edits for the specs, and marks those that were invalidated at the host.
+// toSpecs converts edits for the specs, with their times, and marks those that were invalidated at the host.
 func (x *propertyAccess) toSpecs(edits []*model.Operation) []spec.Op {
 	list := toSpecs(edits)
 	for i, o := range edits {
 		list[i].Void = x.void.Has(o.Number)
+		if o.Space != nil && o.Space.ID == x.Space {
+			list[i].Time = x.times.Of(o)
+		}
 	}
 	return list
 }

@@ -117,8 +117,9 @@ func (c *Checker) checkState(at time.Duration, k model.Replica, v sim.View, void
 	}
 }
 
-// onState passes a replica's state to the applications' oracles.
+// onState passes a replica's state to later-wins and to the applications' oracles.
 func (c *Checker) onState(s *apps.State) {
+	c.later.recordState(s)
 	for i := range c.oracles {
 		if check := c.oracles[i].OnState; check != nil {
 			check(s)

@@ -13,12 +13,14 @@ import (
 const maxVersions = 16
 
 // elementStore lets the reference states of a space share their work. An element's entry in the state depends only on the
-// operations that write to it, and on which of those are invalidated. So the specs fold it once for each such combination.
+// operations that write to it, on their times, and on which of them are invalidated. So the specs fold it once for each such
+// combination.
 type elementStore struct {
 	numbers  map[decode.ElementID]int
 	elements []*storedElement // by number
 	sorted   []*storedElement // by id; it lacks the newest until Fold needs them
 	writers  []writers        // by number, of the state that is being folded
+	times    timeCache
 }
 
 type storedElement struct {
@@ -28,16 +30,16 @@ type storedElement struct {
 	versions []*ElementVersion
 }
 
-// writers identifies a set of operations and the invalidated ones among them, by a sum of parts of their ids.
+// writers identifies a set of operations, their times and the invalidated ones, by a sum of parts of their ids.
 type writers [2]uint64
 
-func (w *writers) add(o *Operation, void bool) {
+func (w *writers) add(o foldedOp) {
 	part := o.ID[:16]
-	if void {
+	if o.void {
 		part = o.ID[16:]
 	}
 	w[0] += binary.LittleEndian.Uint64(part)
-	w[1] += binary.LittleEndian.Uint64(part[8:])
+	w[1] += (binary.LittleEndian.Uint64(part[8:]) | 1) * uint64(2*o.time+1)
 }
 
 // ElementVersion is an element as some operations leave it.
@@ -104,11 +106,12 @@ func (s *Space) ElementNumber(id decode.ElementID) (number int, known bool) {
 type foldedOp struct {
 	*Operation
 	void bool
+	time int64
 }
 
 func (o foldedOp) toSpec() spec.Op {
 	x := o.ToSpec()
-	x.Void = o.void
+	x.Void, x.Time = o.void, o.time
 	return x
 }
 
@@ -118,7 +121,7 @@ func (t *elementStore) versions(ops []foldedOp, schema uint8, known func(kind st
 	for _, o := range ops {
 		if o.facts.schema <= schema {
 			for _, n := range o.facts.written {
-				t.writers[n].add(o.Operation, o.void)
+				t.writers[n].add(o)
 			}
 		}
 	}

@@ -2,7 +2,6 @@ package model
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -53,16 +52,11 @@ func Heads(edits []*Edit) []*Edit {
 	})
 }
 
-// CompareWriters orders operations as a register does: the last writer is the greatest.
-func CompareWriters(a, b *Operation) int {
-	return cmp.Or(cmp.Compare(a.Header.Clock, b.Header.Clock), bytes.Compare(a.ID[:], b.ID[:]))
-}
-
 // applyLenses fills in s.Edited and s.Merged, and replaces the versions that the lenses of s show differently. effective lists
 // the operations that took effect on elements with a lens.
 func (k *OpSet) applyLenses(s *ReferenceState, versions []*ElementVersion, effective []*Operation) error {
 	s.Edited, s.Merged = nil, nil
-	slices.SortFunc(effective, CompareWriters)
+	slices.SortFunc(effective, s.Times.CompareWriters)
 	lenses := k.Space.vocabulary.Lenses
 	for i, l := range lenses {
 		replaced := slices.ContainsFunc(lenses[i+1:], func(x Lens) bool { return x.Type == l.Type && x.Prop == l.Prop && x.Schema <= s.schema })

@@ -23,7 +23,8 @@ type ReferenceState struct {
 	Got       []byte      // the answer of FirstHost, the first host that was asked
 	FirstHost sim.HostID
 
-	// Fold and FoldElements set these three.
+	// Fold and FoldElements set these four.
+	Times    Times
 	Elements []*ElementVersion // by Space.ElementNumber; nil for one that is not visible
 	Edited   []*Register       // the edited registers that have a lens in any schema
 	Merged   []*Register       // the registers whose value a lens of this schema has changed
@@ -65,7 +66,7 @@ func (k *OpSet) StateWithout(s *ReferenceState, ops []*Operation) *ReferenceStat
 	return k.StateOf(s.schema, void, s.unread...)
 }
 
-// ToSpec converts an operation to the specs' type, as one that takes effect.
+// ToSpec converts an operation to the specs' type, as one that takes effect and has no time.
 func (o *Operation) ToSpec() spec.Op {
 	if o.Reading == nil {
 		o.Reading = spec.Read(o.ID, o.RawBody)
@@ -91,10 +92,10 @@ func (k *OpSet) foldedOps(s *ReferenceState) []foldedOp {
 	for _, o := range k.Forbidden(s) {
 		void.Add(o.Index)
 	}
-	ops := make([]foldedOp, 0, len(k.Ops))
+	ops, times := make([]foldedOp, 0, len(k.Ops)), k.Times()
 	for _, o := range k.Ops {
 		if k.Space.factsOf(o).schema != 0 && s.reads(o) {
-			ops = append(ops, foldedOp{o, void.Has(o.Index)})
+			ops = append(ops, foldedOp{o, void.Has(o.Index), times.Of(o)})
 		}
 	}
 	return ops
@@ -138,6 +139,7 @@ func (k *OpSet) FoldElements(s *ReferenceState) error {
 	if s.Elements != nil {
 		return nil
 	}
+	s.Times = k.Times()
 	ops, store := k.foldedOps(s), &k.Space.elements
 	schemaOf := k.Space.vocabulary.SchemaOf
 	versions, err := store.versions(ops, s.schema, func(kind string) bool { n := schemaOf(kind); return n != 0 && n <= s.schema })

@@ -83,9 +83,9 @@ func (cv *channelView) publish(out *step.Effects) {
 //	view:    {channel, name, threads: [{thread, title, messages}], messages}
 //	message: {message, author, clock, text, edited, mentions, reactions: [[emoji, count]…]}
 //
-// The outer messages are those in no live thread. Threads and messages are sorted by the (clock, id) of their creation,
-// and reactions by emoji. Deleted elements are omitted. If last > 0, only that many of the channel's latest messages are
-// shown. A channel that this replica has not received has a null name. A deleted channel has a null name, no content
+// The outer messages are those in no live thread. Messages are sorted by the (time, clock, id) of their creation, threads
+// by (clock, id), and reactions by emoji. Deleted elements are omitted. If last > 0, only that many of the channel's latest
+// messages are shown. A channel that this replica has not received has a null name. A deleted channel has a null name, no content
 // and the additional field deleted: true.
 func Render(g *graph.Graph, authors Authors, channel op.Element, last int) []byte {
 	return newChannelView(g, authors, channel, last).render()
@@ -101,13 +101,14 @@ type channelView struct {
 	watch    *graph.Watch
 	requests []uint64
 	items    map[op.Element]*item // the live messages and threads of the channel
-	messages []*item              // sorted by (clock, id), as are threads
+	messages []*item              // sorted by item.compare, as are threads
 	threads  []*item
 	shown    []byte // the last rendering
 }
 
 // item is a message or a thread.
 type item struct {
+	time     int64 // of a message; see graph.Times
 	clock    uint64
 	created  *op.Operation
 	id       op.Element
@@ -118,7 +119,7 @@ type item struct {
 }
 
 func (it *item) compare(o *item) int {
-	return cmp.Or(cmp.Compare(it.clock, o.clock), it.id.Compare(o.id))
+	return cmp.Or(cmp.Compare(it.time, o.time), cmp.Compare(it.clock, o.clock), it.id.Compare(o.id))
 }
 
 func newChannelView(g *graph.Graph, authors Authors, channel op.Element, last int) *channelView {
@@ -173,6 +174,9 @@ func isItem(v *graph.View) bool { return !v.Deleted && (v.Type == Message || v.T
 // add inserts the item of an element that has none.
 func (cv *channelView) add(v *graph.View) {
 	it := &item{clock: v.Created.Clock, created: v.Created, id: v.ID, isThread: v.Type == Thread}
+	if !it.isThread {
+		it.time = cv.graph.Time(v.Created)
+	}
 	cv.items[v.ID] = it
 	list := cv.list(it)
 	at, _ := slices.BinarySearchFunc(*list, it, (*item).compare)

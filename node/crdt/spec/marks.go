@@ -68,7 +68,7 @@ func (t *tree) marks(writes []write) []any {
 	latest := map[string]*marked{}
 	for i := range within {
 		for _, name := range slices.Sorted(maps.Keys(within[i])) {
-			value := last(within[i][name]).mutation.value
+			value := slices.MaxFunc(within[i][name], compareClocks).mutation.value
 			if m := latest[name]; m != nil && m.to == cuts[i] && bytes.Equal(m.value, value) {
 				m.to = cuts[i+1]
 			} else if !bytes.Equal(value, []byte{null}) {

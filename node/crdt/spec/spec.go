@@ -20,6 +20,7 @@ type Op struct {
 	ID                      [32]byte
 	Identity, Device        [32]byte
 	Incarnation, Seq, Clock uint64
+	Time                    int64 // orders its writes before Clock does, given the whole set; 0 before charter version 3
 	Body                    []byte
 	Reading                 *Reading // the cached result of Read, or nil
 	Void                    bool
@@ -205,16 +206,24 @@ func effective(writes []write) []write {
 	return slices.DeleteFunc(slices.Clone(writes), func(w write) bool { return w.op.Void })
 }
 
-// last returns the effective write with the greatest (clock, operation id, mutation index), or nil.
+// last returns the greatest effective write by compareStamps, or nil.
 func last(writes []write) *write {
 	writes = effective(writes)
 	if len(writes) == 0 {
 		return nil
 	}
-	w := slices.MaxFunc(writes, func(a, b write) int {
-		return cmp.Or(cmp.Compare(a.op.Clock, b.op.Clock), bytes.Compare(a.op.ID[:], b.op.ID[:]), cmp.Compare(a.mutation.index, b.mutation.index))
-	})
+	w := slices.MaxFunc(writes, compareStamps)
 	return &w
+}
+
+// compareStamps orders writes by (time, clock, operation id, mutation index).
+func compareStamps(a, b write) int {
+	return cmp.Or(cmp.Compare(a.op.Time, b.op.Time), compareClocks(a, b))
+}
+
+// compareClocks orders writes by (clock, operation id, mutation index).
+func compareClocks(a, b write) int {
+	return cmp.Or(cmp.Compare(a.op.Clock, b.op.Clock), bytes.Compare(a.op.ID[:], b.op.ID[:]), cmp.Compare(a.mutation.index, b.mutation.index))
 }
 
 // sortedUnique sorts operations by (clock, id) and drops duplicates.

@@ -2,12 +2,11 @@ package spec
 
 import (
 	"bytes"
-	"cmp"
 	"maps"
 	"slices"
 )
 
-// foldTree applies the effective moves in (clock, operation id, mutation index) order. Each puts an element under a
+// foldTree applies the effective moves in the order of compareStamps. Each puts an element under a
 // parent, unless the element is that parent or its ancestor (Kleppmann et al., "A highly-available move operation for
 // replicated trees", 2021). The tree consists of the descendants of the root, which is the element that has the
 // property. The value lists [element, parent, value] for each, ascending by element.
@@ -22,9 +21,7 @@ func foldTree(writes []write) (any, bool) {
 // branches returns the move that placed each element of the tree, ascending by element.
 func branches(writes []write) (tree []*mutation) {
 	writes = effective(writes)
-	slices.SortFunc(writes, func(a, b write) int {
-		return cmp.Or(cmp.Compare(a.op.Clock, b.op.Clock), bytes.Compare(a.op.ID[:], b.op.ID[:]), cmp.Compare(a.mutation.index, b.mutation.index))
-	})
+	slices.SortFunc(writes, compareStamps)
 	lastMove := map[elementID]*mutation{} // the move that placed each element
 	isAncestor := func(a, e elementID) bool {
 		for ; e != a; e = lastMove[e].to {

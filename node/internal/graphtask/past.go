@@ -9,6 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/enforce"
 	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/internal/stamps"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
@@ -72,7 +73,9 @@ func (w *Worker) newPastState(source *journal.Log, schema uint64) *pastState {
 	p.graph.ReadThrough(w.cfg.Router.Lenses(schema), lens.OrderOf(p.log))
 	p.graph.ReadAs(schema)
 	p.enforcer = enforce.New(w.cfg.Router.Rules(), enforce.Space{Log: p.log, Plain: p.readable, Rights: p.rights, Known: known})
-	p.apply(p.journal.Boot(&step.Boot{Entropy: w.cfg.Salt}, &p.discard)[0])
+	genesis := p.journal.Boot(&step.Boot{Entropy: w.cfg.Salt}, &p.discard)[0]
+	p.graph.OrderBy(stamps.TimesOf(p.log, p.rights.Checkpoints))
+	p.apply(genesis)
 	return p
 }
 
@@ -101,6 +104,7 @@ func (p *pastState) apply(e *journal.Entry) {
 	p.discard.Reset()
 	byRights := p.rights.Admitted(p.log, e)
 	byRules := p.enforcer.Admitted(e)
+	p.graph.UpdateTimes()
 	for _, i := range slices.Concat(byRights, byRules) {
 		if x := p.log.Entry(i); p.isVoid(x) {
 			p.graph.SetVoid(x.Op)

@@ -14,6 +14,7 @@ import (
 type Write struct {
 	Op    *op.Operation
 	Index uint8 // of the mutation
+	Time  int64 // see graph.Times
 }
 
 // Value returns what was written.
@@ -21,7 +22,7 @@ func (w Write) Value() cbor.RawMessage { return w.Op.Mutations[w.Index].Value }
 
 // Compare orders writes as a register does: the last writer is the greatest.
 func (w Write) Compare(o Write) int {
-	return cmp.Or(cmp.Compare(w.Op.Clock, o.Op.Clock), w.Op.ID.Compare(o.Op.ID), cmp.Compare(w.Index, o.Index))
+	return cmp.Or(cmp.Compare(w.Time, o.Time), cmp.Compare(w.Op.Clock, o.Op.Clock), w.Op.ID.Compare(o.Op.ID), cmp.Compare(w.Index, o.Index))
 }
 
 // Precedes reports whether operation a is in the causal past of operation b. Consecutive calls with one b should be cheap.
@@ -92,7 +93,7 @@ func (h History) heads(limit int) (heads []head) {
 			continue
 		}
 		next := head{Write: w}
-		for k := i + 1; k < len(h.edits); k++ { // an ancestor has a lower clock
+		for k := i + 1; k < len(h.edits); k++ { // an ancestor has a lower stamp
 			if h.precedes(h.edits[k].Op, w.Op) {
 				covered[k], next.past = true, append(next.past, h.edits[k])
 			}

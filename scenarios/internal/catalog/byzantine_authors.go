@@ -119,6 +119,6 @@ func misfits() Scenario {
 
 // timewarpers covers SIM-3, I6.
 func timewarpers() Scenario {
-	s := shortBase("timewarpers", "Byzantine members use timestamps a century off and inflate logical clocks. They must gain nothing from it.")
+	s := shortBase("timewarpers", "Byzantine members use timestamps a century off and inflate logical clocks. They may win only against concurrent writes.")
 	return withGroups(s, byzantineCount("member", 4, &byzantine.Timewarper{}))
 }

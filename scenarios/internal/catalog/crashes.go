@@ -122,7 +122,7 @@ func reopened() Scenario {
 // clockJump skews wall clocks and makes them jump.
 // It covers VM-4, SIM-3.
 func clockJump() Scenario {
-	s := base("clock-jump", "Wall clocks are skewed, and jump forwards and backwards by up to 3 days. Ordering is logical, so no write may be lost to a wrong clock.")
+	s := base("clock-jump", "Wall clocks are skewed, and jump forwards and backwards by up to 3 days. No write may lose to one that its author had seen.")
 	s.Faults = []Fault{
 		{Spec: &fault.ClockSkewSpec{Who: fault.Who{Share: 0.5}, When: between(time.Second, 28*time.Second)}},
 		{Spec: &fault.ClockJumpSpec{Who: fault.Who{Share: 0.4}, When: between(4*time.Second, 26*time.Second), Times: 2, Most: 72 * time.Hour, Back: 0.5}},
@@ -133,7 +133,7 @@ func clockJump() Scenario {
 // clockAnarchy has no correct clock anywhere.
 // It covers VM-4, SIM-3.
 func clockAnarchy() Scenario {
-	s := base("clock-anarchy", "All wall clocks are wrong, and many step backwards during concurrent edits. No ordering may depend on them.")
+	s := base("clock-anarchy", "All wall clocks are wrong, and many step backwards during concurrent edits. Replicas must still agree on one order, which extends causality.")
 	s.Work = []Work{
 		{Spec: &workload.Chat{Groups: []string{"owners", "people"}, Operations: 200, Channels: 2, Watch: true}},
 		{Spec: &workload.Graph{Groups: []string{"people"}, Operations: 300}},

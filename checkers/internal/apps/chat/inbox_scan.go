@@ -2,6 +2,7 @@ package chat
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
@@ -20,14 +21,14 @@ type post struct {
 // scanOf is the key of a scan among a graph's cached views.
 type scanOf struct{ user decode.Key }
 
-// scan returns all messages, in order of creation. The result must not be modified.
+// scan returns all messages, in the order in which views list them. The result must not be modified.
 func scan(s *apps.Scene) []post {
 	if all, cached := s.Graph.Rendered[scanOf{s.User}].([]post); cached {
 		return all
 	}
 	var all []post
 	markers := markersOf(s)
-	for _, m := range s.All("Message") {
+	for _, m := range s.Graph.ByTime(s.All("Message")) {
 		p := post{id: m, channel: filedUnder(s, m, "in_channel"), thread: filedUnder(s, m, "in_thread"), author: s.Creator(m)}
 		for _, mention := range s.Targets(m, "mentions", "Mention") {
 			who := apps.As[[]byte](s.Graph.Register(mention, "who"))
@@ -58,6 +59,7 @@ func filedUnder(s *apps.Scene, e apps.ID, relation string) (target apps.ID) {
 // readMarker is a marker of the scene's user, with the whole causal past of its operation.
 type readMarker struct {
 	channel, thread, through apps.ID
+	time                     int64
 	clock                    uint64
 	past                     container.Bitset
 }
@@ -71,19 +73,33 @@ func markersOf(s *apps.Scene) (all []readMarker) {
 			return e
 		}
 		if o := s.Graph.Creator(k); o.Author == s.User {
-			clock := apps.As[uint64](s.Graph.Register(k, "clock"))
-			all = append(all, readMarker{id("channel"), id("thread"), id("through"), clock, s.Graph.Set.Space.PastOf(o)})
+			time, clock := markerClock(s, k)
+			all = append(all, readMarker{id("channel"), id("thread"), id("through"), time, clock, s.Graph.Set.Space.PastOf(o)})
 		}
 	}
 	return all
 }
 
+// markerClock returns the time and the clock up to which a marker reaches. From charter version 3 on, it states both.
+func markerClock(s *apps.Scene, marker apps.ID) (time int64, clock uint64) {
+	value := s.Graph.Register(marker, "clock")
+	if !s.Graph.Set.Space.OrdersByTime() {
+		return 0, apps.As[uint64](value)
+	}
+	both := apps.As[struct {
+		_     struct{} `cbor:",toarray"`
+		Time  int64
+		Clock uint64
+	}](value)
+	return both.Time, both.Clock
+}
+
 // isUnread reports whether the user has read a message neither since another user wrote it, nor since the user marked it.
 func isUnread(s *apps.Scene, p post, markers []readMarker) bool {
-	clock := s.Clock(p.id)
+	time, clock := s.Graph.Time(p.id), s.Clock(p.id)
 	readSince := func(event apps.ID) bool {
 		return slices.ContainsFunc(markers, func(k readMarker) bool {
-			reaches := clock < k.clock || clock == k.clock && bytes.Compare(p.id[:], k.through[:]) <= 0
+			reaches := cmp.Or(cmp.Compare(time, k.time), cmp.Compare(clock, k.clock), bytes.Compare(p.id[:], k.through[:])) <= 0
 			return p.isIn(k.channel, k.thread) && reaches && k.past.Has(s.Graph.Creator(event).Index)
 		})
 	}
@@ -118,7 +134,7 @@ func unreadCounts(s *apps.Scene, all []post) (unread, mentions int) {
 
 // givenProject returns the newest name that a channel's project was given.
 func givenProject(s *apps.Scene, channel apps.ID) (name string) {
-	for _, e := range s.Sources(channel, "project_of", "ChatProject") {
+	for _, e := range s.Graph.ByTime(s.Sources(channel, "project_of", "ChatProject")) {
 		name = s.Text(e, "name")
 	}
 	return name

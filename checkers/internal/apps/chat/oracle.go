@@ -22,6 +22,7 @@ type oracle struct {
 	freshness            viewFreshness
 	sentMessages         map[channelSession][]*model.Request
 	missingWrites        []missingWrite
+	orders               []shownOrder
 }
 
 type properties struct {
@@ -46,7 +47,7 @@ func newOracle(env apps.Env, t *report.Table) apps.Oracle {
 		readYourWrites: t.Safety("read-your-writes",
 			"A client that opens a channel sees the messages that it sent there since its node booted."),
 		messageOrder: t.Safety("message-order",
-			"A channel view is well-formed and lists its messages by logical clock, then by id."),
+			"A channel view is well-formed and lists its messages by time (from charter version 3 on), logical clock and id."),
 		chatSubscriptions: t.Safety("chat-subscriptions",
 			"The latest view of a subscribed channel equals one rendered from the replica's state."),
 		viewFreshness: t.Liveness("view-freshness",
@@ -92,6 +93,7 @@ func (c *oracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply) {
 func (c *oracle) finish(f *apps.Facts, end sim.End) {
 	c.checkReactionRemovals(f)
 	c.checkReadYourWrites(f)
+	c.checkOrdersByTime()
 	c.checkViewFreshness(f, end)
 }
 

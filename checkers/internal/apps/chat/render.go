@@ -80,6 +80,7 @@ func renderChannel(g *views.Graph, q ChannelQuery) *ChannelView {
 			view.Threads = append(view.Threads, ThreadView{id[:], g.Register(id, "title"), []MessageView{}})
 		}
 	}
+	messages = g.ByTime(messages)
 	if q.Latest > 0 && len(messages) > q.Latest {
 		messages = messages[len(messages)-q.Latest:]
 	}

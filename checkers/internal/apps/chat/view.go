@@ -2,7 +2,6 @@ package chat
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
 
 	"github.com/fxamacker/cbor/v2"
@@ -40,8 +39,7 @@ func subscribes(mode cbor.DecMode, body []byte) bool { return queryOf(mode, body
 // their client's own messages are sampled apart, so that the many updates of subscriptions do not crowd them out.
 const viewDensity = 64
 
-// checkChatView checks that a channel view lists its messages in order of creation, by (clock, id), which is the same
-// for all readers (APP-CHAT). It also records what the client was shown.
+// checkChatView checks a sample of channel views, and records what their clients were shown.
 func (c *oracle) checkChatView(e *sim.Event, r viewRequest, body []byte) {
 	p, sampler, own := c.props.messageOrder, &c.otherViews, len(c.ownMessages(r, e.Key.At))
 	if own > 0 {
@@ -52,9 +50,9 @@ func (c *oracle) checkChatView(e *sim.Event, r viewRequest, body []byte) {
 		c.props.readYourWrites.SkipN(apps.SkipSampled, own)
 		return
 	}
-	p.Check()
 	var view ChannelView
 	if err := c.WideCBOR.Unmarshal(body, &view); err != nil {
+		p.Check()
 		p.Fail(report.On(e, e.Host), "host %d returned a malformed channel view: %v", e.Host, err)
 		return
 	}
@@ -67,15 +65,8 @@ func (c *oracle) checkChatView(e *sim.Event, r viewRequest, body []byte) {
 		for i := range list {
 			c.Shown.RecordElement(r.Request, list[i].Message)
 		}
-		for i := 1; i < len(list); i++ {
-			a, b := &list[i-1], &list[i]
-			if cmp.Or(cmp.Compare(a.Clock, b.Clock), bytes.Compare(a.Message, b.Message)) >= 0 {
-				p.Fail(report.On(e, e.Host).Ops(apps.CreatorOf(a.Message), apps.CreatorOf(b.Message)),
-					"host %d listed message %.6x (clock %d) before %.6x (clock %d)", e.Host, a.Message, a.Clock, b.Message, b.Clock)
-				return
-			}
-		}
 	}
+	c.recordOrder(e, r.Request, lists)
 }
 
 // diffChatView describes the first difference between an encoded channel view and the expected one, or returns "".

@@ -32,14 +32,16 @@ func (p project) deadline(e apps.ID) int64   { return p.Int(e, "deadline", 0, la
 func (p project) priority(e apps.ID) int64   { return p.Int(e, "priority", 0, 3) }
 
 // one returns the target that counts, or the zero id.
-func (p project) one(e apps.ID, relation string, types ...string) apps.ID {
-	target, _ := p.Target(e, relation, types...)
+func (p project) one(e apps.ID, relation string, types ...string) (target apps.ID) {
+	for _, r := range p.Graph.ByTime(p.Out(e, relation, types...)) {
+		target = p.Graph.Target(r)
+	}
 	return target
 }
 
 // parent returns a task's goal or milestone. The goal of a deleted milestone stands in for it.
 func (p project) parent(task apps.ID) (parent apps.ID) {
-	for _, r := range placements(p.Scene, task) {
+	for _, r := range p.Graph.ByTime(placements(p.Scene, task)) {
 		parent = p.Graph.Target(r)
 	}
 	if p.DeletedType(parent) == "Milestone" {

@@ -86,7 +86,7 @@ func (c *school) records(e apps.ID) []apps.ID {
 
 // grade returns the newest grade that an assignment's creator gave to a submission.
 func (c *school) grade(assignment, submission apps.ID) (grade apps.ID, found bool) {
-	for _, e := range c.Sources(submission, "grades", "ProgressRecord") {
+	for _, e := range c.Graph.ByTime(c.Sources(submission, "grades", "ProgressRecord")) {
 		if c.Creator(e) == c.Creator(assignment) {
 			grade, found = e, true
 		}

@@ -77,7 +77,7 @@ func roomEntry(s *apps.Scene, room apps.ID) apps.Object {
 }
 
 func viewRoomMessages(s *apps.Scene, f apps.Values) apps.Object {
-	return apps.Object{"messages": each(s, tail(s, contents(s, "Message", ownRooms(s)...), f), excerpt)}
+	return apps.Object{"messages": each(s, tail(s, s.Graph.ByTime(contents(s, "Message", ownRooms(s)...)), f), excerpt)}
 }
 
 func viewRoom(s *apps.Scene, f apps.Values) apps.Object {
@@ -88,7 +88,7 @@ func viewRoom(s *apps.Scene, f apps.Values) apps.Object {
 	view := roomEntry(s, room)
 	files := slices.DeleteFunc(contents(s, "SharedFile", room), func(e apps.ID) bool { return sizeOf(s, e) == 0 })
 	view["found"], view["members"], view["links"], view["hints"] = true, tail(s, membersOf(s, room), f), visibleLinks(s, room), s.Hints(room)
-	view["messages"] = each(s, tail(s, contents(s, "Message", room), f), messageEntry)
+	view["messages"] = each(s, tail(s, s.Graph.ByTime(contents(s, "Message", room)), f), messageEntry)
 	view["calls"], view["files"] = each(s, tail(s, contents(s, "CallSession", room), f), callEntry), each(s, tail(s, files, f), fileEntry)
 	return view
 }

@@ -156,8 +156,11 @@ func cancelled(s *apps.Scene, e apps.ID) bool {
 
 // profileOf returns a user's newest profile, or zero.
 func profileOf(s *apps.Scene, user decode.Key) apps.ID {
-	return last(slices.DeleteFunc(s.All("UserIdentity"), func(e apps.ID) bool { return s.Creator(e) != user }))
+	return last(s.Graph.ByTime(slices.DeleteFunc(s.All("UserIdentity"), func(e apps.ID) bool { return s.Creator(e) != user })))
 }
+
+// settingsOf returns the space's newest settings, or zero.
+func settingsOf(s *apps.Scene) apps.ID { return last(s.Graph.ByTime(s.All("Space"))) }
 
 // planOf returns the live plan of a subscription, or zero.
 func planOf(s *apps.Scene, e apps.ID) apps.ID {

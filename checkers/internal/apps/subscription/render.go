@@ -13,7 +13,7 @@ import (
 )
 
 func viewAccess(s *apps.Scene, f apps.Values) apps.Object {
-	a, space := accessIn(s), last(s.All("Space"))
+	a, space := accessIn(s), settingsOf(s)
 	genesis, members := a.space.RightsOps[0], a.members()
 	return apps.Object{
 		"space": apps.Object{

@@ -34,7 +34,7 @@ func profileSet(before, after *apps.Scene, f apps.Values, _ *model.Operation) st
 }
 
 func configured(before, after *apps.Scene, f apps.Values, _ *model.Operation) string {
-	return textsSet(before, after, last(before.All("Space")), last(after.All("Space")), f, "title", "description")
+	return textsSet(before, after, settingsOf(before), settingsOf(after), f, "title", "description")
 }
 
 func roleDenial(s *apps.Scene, f apps.Values) string {

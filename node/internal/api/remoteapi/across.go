@@ -11,6 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/enforce"
 	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/internal/stamps"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/replica"
@@ -71,11 +72,13 @@ func viewAcross(h Host, r module.Request, views map[string]graphapi.View) error 
 func union(h Host, copies []*replica.Copy) (g *graph.Graph, heads []op.ID) {
 	version, out := h.Version(), h.Effects()
 	logs := make([]*journal.Log, len(copies))
+	times := make(stamps.Union, len(copies))
 	for i, c := range copies {
-		logs[i] = c.Log
+		logs[i], times[i] = c.Log, stamps.TimesOf(c.Log, c.Rights.Checkpoints)
 	}
 	g = graph.New(version.Known)
 	g.ReadThrough(h.Lenses(), lens.OrderOf(logs...))
+	g.OrderBy(times)
 	g.ReadAs(version.Schema)
 	for _, c := range copies {
 		rules := enforce.New(h.Rules(), enforce.Space{Log: c.Log, Plain: c.Log, Rights: c.Rights, Known: version.Known})

@@ -113,7 +113,7 @@ func channelProject(s *kit.Space, channel op.Element) project {
 
 // projectName returns the newest name that a channel's project was given, or "".
 func projectName(s *kit.Space, channel op.Element) string {
-	if given := s.Sources(channel, projectOf, projectType); len(given) > 0 {
+	if given := s.ByTime(s.Sources(channel, projectOf, projectType)); len(given) > 0 {
 		return s.Text(given[len(given)-1], "name")
 	}
 	return ""

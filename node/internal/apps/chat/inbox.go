@@ -109,8 +109,7 @@ func markRead(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	}
 	marker := d.Create(markerType)
 	d.SetGiven(marker, a, "channel", "thread")
-	d.Set(marker, "clock", through.clock)
-	d.Set(marker, "through", through.id)
+	markThrough(s, d, marker, through.position)
 	return nil
 }
 

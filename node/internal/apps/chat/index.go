@@ -114,7 +114,7 @@ func filedIn(s *kit.Space, e op.Element, relation string) op.Element {
 }
 
 func (x *index) refreshThread(s *kit.Space, e op.Element) {
-	old, now := x.threads[e], thread{position{s.Clock(e), e}, filedIn(s, e, inChannel)}
+	old, now := x.threads[e], thread{position{clock: s.Clock(e), id: e}, filedIn(s, e, inChannel)}
 	if old.channel == now.channel {
 		return
 	}
@@ -135,7 +135,7 @@ func (x *index) refreshThread(s *kit.Space, e op.Element) {
 
 func (x *index) refreshMessage(s *kit.Space, e op.Element) {
 	old, now := x.messages[e], readMessage(s, e)
-	if old != nil && now != nil && old.place == now.place &&
+	if old != nil && now != nil && old.position == now.position && old.place == now.place &&
 		slices.Equal(old.mentioned, now.mentioned) && slices.Equal(old.reasons, now.reasons) {
 		return
 	}
@@ -153,7 +153,7 @@ func readMessage(s *kit.Space, e op.Element) *message {
 	if isZero(channel) {
 		return nil
 	}
-	m := &message{position: position{s.Clock(e), e}, place: place{channel, filedIn(s, e, inThread)}, author: s.Creator(e)}
+	m := &message{position: position{s.Time(e), s.Clock(e), e}, place: place{channel, filedIn(s, e, inThread)}, author: s.Creator(e)}
 	m.mentioned = mentionedBy(s, e)
 	m.mentionsUser = slices.Contains(m.mentioned, s.Me)
 	if m.author != s.Me {

@@ -10,11 +10,15 @@ import (
 
 // position is the place of an element in the order of creation.
 type position struct {
+	time  int64 // of a message; see kit.Space.Time
 	clock uint64
 	id    op.Element
 }
 
 func (p position) compare(o position) int {
+	if p.time != o.time {
+		return cmp.Compare(p.time, o.time)
+	}
 	if p.clock != o.clock {
 		return cmp.Compare(p.clock, o.clock)
 	}

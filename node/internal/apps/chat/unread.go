@@ -79,7 +79,7 @@ func (x *index) refreshMarker(s *kit.Space, e op.Element) {
 	case old == nil && effective:
 		k := &marker{
 			place:    place{element(s, e, "channel"), element(s, e, "thread")},
-			through:  position{kit.Decode[uint64](s, e, "clock"), element(s, e, "through")},
+			through:  markedThrough(s, e),
 			logIndex: logIndex(s, e),
 		}
 		st := x.stream(k.place)
@@ -94,6 +94,34 @@ func (x *index) refreshMarker(s *kit.Space, e op.Element) {
 			x.resetUnread(s, m)
 		}
 	}
+}
+
+// timedClock is the register "clock" of a marker in a space that orders by time. Elsewhere that is only the clock. It has the
+// time that the user was shown, so a message stays read when a checkpoint lowers its time or that of another.
+type timedClock struct {
+	_     struct{} `cbor:",toarray"`
+	Time  int64
+	Clock uint64
+}
+
+// markThrough writes the position of a new marker.
+func markThrough(s *kit.Space, d *kit.Draft, marker op.Element, p position) {
+	var clock any = p.clock
+	if s.OrdersByTime() {
+		clock = timedClock{Time: p.time, Clock: p.clock}
+	}
+	d.Set(marker, "clock", clock)
+	d.Set(marker, "through", p.id)
+}
+
+// markedThrough reads the position of a marker.
+func markedThrough(s *kit.Space, marker op.Element) position {
+	id := element(s, marker, "through")
+	if !s.OrdersByTime() {
+		return position{clock: kit.Decode[uint64](s, marker, "clock"), id: id}
+	}
+	at := kit.Decode[timedClock](s, marker, "clock")
+	return position{at.Time, at.Clock, id}
 }
 
 // element returns the id in a register, or zero.

@@ -32,8 +32,8 @@ func readTask(s *kit.Space, e op.Element) *task {
 		if t.goal = t.parent; s.TypeOf(t.parent) == milestoneType {
 			t.goal, _ = s.Target(t.parent, kit.PartOf, goalType)
 		}
-		t.owner, _ = s.Target(e, ownedBy, resourceType)
-		if event, scheduled := s.Target(e, scheduledFor, eventType); scheduled {
+		t.owner, _ = s.LatestTarget(s.Out(e, ownedBy, resourceType))
+		if event, scheduled := s.LatestTarget(s.Out(e, scheduledFor, eventType)); scheduled {
 			if t.event, t.waits = event, isPlanned(s, event); t.waits {
 				t.notBefore = s.Int(event, "start", 0, maxDate)
 			}
@@ -53,10 +53,8 @@ func placements(s *kit.Space, task op.Element) []kit.Edge {
 
 // parentOf returns a task's goal or milestone, or zero. The tasks of a deleted milestone stay in its goal, also those that
 // were added concurrently.
-func parentOf(s *kit.Space, task op.Element) (parent op.Element) {
-	for _, x := range placements(s, task) {
-		parent = x.Vertex
-	}
+func parentOf(s *kit.Space, task op.Element) op.Element {
+	parent, _ := s.LatestTarget(placements(s, task))
 	if s.WasA(parent, milestoneType) {
 		parent, _ = s.Target(parent, kit.PartOf, goalType)
 	}

@@ -71,6 +71,7 @@ func (x *element) coarseCells() *coarseCells {
 // status says whether an element exists. It is zero unless the element is visible and an application's.
 type status struct {
 	created           *op.Operation
+	time              int64 // of that operation
 	kind              string
 	relation, deleted bool
 }
@@ -80,7 +81,7 @@ func statusOf(g *graph.Graph, id *op.Element) status {
 	if !visible || !belongs(&v) {
 		return status{}
 	}
-	return status{v.Created, v.Type, v.Relation, v.Deleted}
+	return status{v.Created, g.Time(v.Created), v.Type, v.Relation, v.Deleted}
 }
 
 // belongs reports whether an element is an application's. The first types of chat are older than Schema.

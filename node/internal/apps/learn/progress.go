@@ -49,7 +49,7 @@ const ungraded = -1
 
 // readGrade returns the teacher's newest grade of a submission.
 func readGrade(s *kit.Space, assignment, submission op.Element) (score int64, feedback string) {
-	for _, grade := range slices.Backward(s.Sources(submission, grades, recordType)) {
+	for _, grade := range slices.Backward(s.ByTime(s.Sources(submission, grades, recordType))) {
 		if s.Creator(grade) == s.Creator(assignment) {
 			return s.Int(grade, "score", 0, maxScore), s.Text(grade, "feedback")
 		}

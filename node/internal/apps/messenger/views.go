@@ -104,7 +104,7 @@ func lastMessages(s *kit.Space, room op.Element, limit int) (last []op.Element) 
 	if !ok {
 		return nil
 	}
-	all := kit.Memo(s, "messages", channel, func() []op.Element { return children(s, channel, inChannel, messageType) })
+	all := kit.Memo(s, "messages", channel, func() []op.Element { return s.ByTime(children(s, channel, inChannel, messageType)) })
 	for i := len(all) - 1; i >= 0 && len(last) < limit; i-- {
 		if r.counts(s, all[i]) {
 			last = append(last, all[i])
@@ -123,7 +123,7 @@ func viewRoomMessages(s *kit.Space, a kit.Args) kit.Object {
 		}
 	}
 	slices.SortFunc(all, func(x, y op.Element) int { return positionOf(s, x).compare(positionOf(s, y)) })
-	return kit.Object{"messages": cards(s, "excerpt", lastOf(all, listed(a, "last")), excerpt)}
+	return kit.Object{"messages": cards(s, "excerpt", lastOf(s.ByTime(all), listed(a, "last")), excerpt)}
 }
 
 // viewRoom gives the same reply for a room that the user may not read as for one that does not exist.

@@ -19,7 +19,7 @@ const maxGrants = limits.MemberGrants
 func profiles(s *kit.Space) map[op.Key]op.Element {
 	return kit.Memo(s, "profiles", op.Element{}, func() map[op.Key]op.Element {
 		byUser := map[op.Key]op.Element{}
-		for _, profile := range s.All(profileType) {
+		for _, profile := range s.ByTime(s.All(profileType)) {
 			byUser[s.Creator(profile)] = profile
 		}
 		return byUser

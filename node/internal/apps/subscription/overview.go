@@ -14,7 +14,7 @@ import (
 
 // settings returns the newest Space element.
 func settings(s *kit.Space) (op.Element, bool) {
-	all := s.All(spaceType)
+	all := s.ByTime(s.All(spaceType))
 	if len(all) == 0 {
 		return op.Element{}, false
 	}

@@ -80,6 +80,7 @@ type space struct {
 	resolutions map[uint32]*resolution // by set handle, each over that set alone
 	trial       trial
 	checkpoints *finality.Index // nil if the space has none
+	stages      stages
 	effect      effectState
 }
 
@@ -97,7 +98,13 @@ func newSpace(l opSource) *space {
 }
 
 // past returns the handle of the rights operations in the past of an operation with these parents.
-func (s *space) past(parents []uint32) uint32 { return s.sets.join(s.runs, parents) }
+func (s *space) past(parents []uint32) uint32 {
+	set := s.sets.join(s.runs, parents)
+	if s.checkpoints == nil {
+		return set
+	}
+	return s.sets.atStage(set, s.stages.of[s.checkpoints.Past(parents).Latest])
+}
 
 // add indexes the next admitted operation.
 func (s *space) add(o *opSummary) {
@@ -251,7 +258,7 @@ func (s *space) resolutionOf(set uint32) *resolution {
 	if t.on && set == t.set {
 		return t.resolution
 	}
-	v := s.decide(s.sets.all[set], nil)
+	v := s.decide(s.sets.all[set], nil, s.finalBelow(set))
 	if t.on && int(set) >= t.sets {
 		t.set, t.resolution = set, v
 	} else {

@@ -39,38 +39,57 @@ func (s *bitset) set(i uint32) {
 // afterwards.
 func (s bitset) unset(i uint32) { s[i/64] &^= 1 << (i % 64) }
 
-// setTable interns bitsets. Equal sets share one handle, by which results can be cached. Handle 0 is the empty set.
+// setTable interns bitsets, each with a stage (see checkpoints.go). Equal sets at one stage share a handle, by which
+// results can be cached. Handle 0 is the empty set.
 type setTable struct {
-	all   []bitset
-	index map[string]uint32
-	key   []byte
-	union bitset // scratch space for join
+	all    []bitset
+	stages []uint32 // by handle
+	index  map[string]uint32
+	key    []byte
+	union  bitset // scratch space for join
 }
 
-func newSetTable() setTable { return setTable{all: []bitset{nil}, index: map[string]uint32{"": 0}} }
+func newSetTable() setTable {
+	return setTable{all: []bitset{nil}, stages: []uint32{0}, index: map[string]uint32{"": 0}}
+}
 
 // keyOf returns the key of a set in the index. It is valid until the next call.
-func (t *setTable) keyOf(s bitset) []byte {
+func (t *setTable) keyOf(s bitset, stage uint32) []byte {
 	t.key = t.key[:0]
 	for _, w := range s {
 		t.key = binary.LittleEndian.AppendUint64(t.key, w)
 	}
+	if stage != 0 {
+		t.key = binary.LittleEndian.AppendUint32(t.key, stage)
+	}
 	return t.key
 }
 
-// intern returns the handle of a set, copying the set if it is new.
-func (t *setTable) intern(s bitset) uint32 {
-	name := t.keyOf(s)
+// intern returns the handle of a set at stage 0.
+func (t *setTable) intern(s bitset) uint32 { return t.internAt(s, 0) }
+
+// internAt returns the handle of a set at a stage, copying the set if it is new.
+func (t *setTable) internAt(s bitset, stage uint32) uint32 {
+	name := t.keyOf(s, stage)
 	if h, ok := t.index[string(name)]; ok {
 		return h
 	}
 	h := uint32(len(t.all))
 	t.all = append(t.all, slices.Clone(s))
+	t.stages = append(t.stages, stage)
 	t.index[string(name)] = h
 	return h
 }
 
-func (t *setTable) add(h, i uint32) uint32 { return t.intern(t.all[h].with(i)) }
+func (t *setTable) add(h, i uint32) uint32 { return t.internAt(t.all[h].with(i), t.stages[h]) }
+
+// atStage returns the handle of the same set at another stage.
+func (t *setTable) atStage(h, stage uint32) uint32 {
+	if t.stages[h] == stage {
+		return h
+	}
+	return t.internAt(t.all[h], stage)
+}
 
 // join returns the union of the sets of the given operations, without interning any intermediate union.
 func (t *setTable) join(r runs, at []uint32) uint32 {
@@ -97,9 +116,10 @@ func (t *setTable) join(r runs, at []uint32) uint32 {
 
 // truncate drops the most recently interned sets, leaving n.
 func (t *setTable) truncate(n int) {
-	for _, s := range t.all[n:] {
-		delete(t.index, string(t.keyOf(s)))
+	for h := n; h < len(t.all); h++ {
+		delete(t.index, string(t.keyOf(t.all[h], t.stages[h])))
 	}
 	clear(t.all[n:])
 	t.all = t.all[:n]
+	t.stages = t.stages[:n]
 }

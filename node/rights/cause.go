@@ -41,10 +41,9 @@ func (r *rightsOp) reason() Reason {
 func (r *Rights) CauseOf(l *journal.Log, index uint32) Cause {
 	b := r.indexOf(l)
 	o := b.opInfo(index)
-	fork := b.effect.chains[o.chain].fork
 	isRevoke := o.rightsOp != 0 && b.rightsOps[o.rightsOp-1].kind == kindRevoke
 	switch {
-	case fork != 0 && o.seq >= fork && !isRevoke:
+	case b.isForked(index) && !isRevoke:
 		return Cause{Reason: Forked}
 	case b.effect.overQuota.has(index):
 		return Cause{Reason: OverQuota}

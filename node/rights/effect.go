@@ -12,15 +12,17 @@ type effectState struct {
 	all        uint32      // handle of the set of rights operations evaluated
 	resolution *resolution // over that set
 	forked     bitset      // grants and delegations in a fork
+	hasFork    bool        // some chain has forked
 	revision   uint64      // how often the resolution was computed
 	stale      bool        // all or forked has grown since the resolution was computed
 	voided     bitset      // void operations
-	overQuota  bitset      // the void writes that exceed the quota; this is permanent
+	overQuota  bitset      // the void writes that exceed the quota; only a checkpoint can undo this
 	accounts   []account   // by identity, under a quota
 	chains     []chain
 	changed    []uint32 // operations whose status the current call changed
 	roleMemo   map[uint64]Role
 	roles      []byte // cached result of Inspect; nil once the resolution changes
+	final      finalState
 }
 
 // chain holds the operations of one (device, incarnation). Below fork it is linear: each operation precedes the next.
@@ -55,7 +57,7 @@ func (s *space) evaluate(n uint32, before precedes) []uint32 {
 			s.reevaluate(s.sets.all[counted], before)
 		}
 		if s.isCertificate(i) {
-			s.checkpoints.Apply(i)
+			s.applyCertificate(i, before)
 			continue
 		}
 		if o.rightsOp == 0 && s.voidOnArrival(i, &o, before) {
@@ -103,6 +105,7 @@ func (s *space) addToChain(i uint32, o *opInfo) {
 		return
 	}
 	c.fork = o.seq
+	f.hasFork = true
 	for _, j := range c.line[c.fork-1:] {
 		s.voidForked(j)
 	}
@@ -119,7 +122,9 @@ func (s *space) voidForked(i uint32) {
 	}
 	f, k := &s.effect, s.runs.of(i).rightsOp
 	if k == 0 {
-		f.mark(i, true)
+		if !s.isFinal(i) {
+			f.mark(i, true)
+		}
 		return
 	}
 	r := &s.rightsOps[k-1]
@@ -151,7 +156,7 @@ func (s *space) reevaluate(counted bitset, before precedes) {
 	if len(f.forked) == 0 {
 		f.resolution = s.resolutionOf(f.all)
 	} else {
-		f.resolution = s.decide(all, f.forked)
+		f.resolution = s.decide(all, f.forked, f.final.resolution)
 	}
 	f.stale, f.roles = false, nil
 	f.revision++
@@ -203,7 +208,7 @@ func (s *space) reviewWrites(x uint32, unaffected func(i uint32) bool, before pr
 }
 
 // writesOf returns the writes of x that are neither in a fork nor over the quota, from the end of each chain back to its
-// last unaffected operation.
+// last operation that is unaffected or final.
 func (s *space) writesOf(x uint32, unaffected func(i uint32) bool) (writes []uint32) {
 	f, p := &s.effect, s.identity(x)
 	for _, n := range p.chains {
@@ -216,7 +221,10 @@ func (s *space) writesOf(x uint32, unaffected func(i uint32) bool) (writes []uin
 			if unaffected(i) {
 				break
 			}
-			if s.runs.of(i).rightsOp == 0 && !f.overQuota.has(i) {
+			if s.isFinal(i) {
+				break
+			}
+			if s.runs.of(i).rightsOp == 0 && !f.overQuota.has(i) && !s.isCertificate(i) {
 				writes = append(writes, i)
 			}
 		}
@@ -233,10 +241,11 @@ func (s *space) review(x uint32, writes []uint32, before precedes) {
 		}
 		writes = slices.DeleteFunc(writes, func(i uint32) bool {
 			concurrent := !s.sets.all[s.runs.of(i).set].has(r) && !before(i, s.rightsOps[r].at)
-			if concurrent {
-				f.mark(i, true)
+			if !concurrent || !s.decisive(i).has(r) {
+				return false
 			}
-			return concurrent
+			f.mark(i, true)
+			return true
 		})
 	}
 	for _, i := range writes {
@@ -265,6 +274,7 @@ func (s *space) unauthorized(i uint32, o *opInfo, before precedes) bool {
 func (s *space) claimFor(i uint32, o *opInfo, before precedes) claim {
 	c := s.claimNow()
 	c.role, c.past = Member, s.sets.all[o.set]
+	c.all = s.decisive(i)
 	c.deed = func() *op.Deed { return s.source.deed(i) }
 	c.followsWrite = func(r *rightsOp) bool { return r.at > i && before(i, r.at) }
 	return c

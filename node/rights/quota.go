@@ -11,7 +11,7 @@ import (
 // A quota caps the bytes that one identity writes (SEC-2; I16). A write is refused if the earlier writes in its chain
 // have spent its allowance. New chains are free, however, and admission cannot see concurrent ones. So a write is also
 // void if all of its author's earlier writes in (clock, id) order, void or not, have spent the allowance. Further
-// operations never undo that.
+// operations never undo that, except for a checkpoint: the writes that it covers come before all others.
 //
 // From op.CharterV2 on, the key shares of a sealed space and of private rooms are free. Others decide how many a member must
 // sign, and so could spend its quota. A share with mutations is charged like any write, so the quota still bounds the graph.
@@ -63,7 +63,13 @@ func (s *space) allowance(set uint32) uint64 {
 	return sum
 }
 
-// account returns an identity's account over all evaluated operations.
+// allowanceLeft returns an identity's allowance less what its final writes have spent.
+func (s *space) allowanceLeft(x, set uint32) uint64 {
+	allowance := s.allowance(set)
+	return allowance - min(allowance, s.effect.final.spent[x])
+}
+
+// account returns an identity's account over the evaluated operations that are not final.
 func (s *space) account(x uint32) account {
 	if int(x) >= len(s.effect.accounts) {
 		return nil
@@ -78,7 +84,7 @@ func (s *space) charge(i uint32, o *opInfo) {
 		return
 	}
 	f.accounts = grow(f.accounts, o.author)
-	f.accounts[o.author].insert(charge{write, i, uint32(s.cost(write)), s.allowance(o.set)}, func(at uint32) {
+	f.accounts[o.author].insert(charge{write, i, uint32(s.cost(write)), s.allowanceLeft(o.author, o.set)}, func(at uint32) {
 		f.overQuota.set(at)
 		f.mark(at, true)
 	})
@@ -86,20 +92,22 @@ func (s *space) charge(i uint32, o *opInfo) {
 
 // exhausted reports whether an identity has spent its allowance.
 func (s *space) exhausted(x uint32) bool {
-	return s.hasQuota(x) && s.account(x).total() >= s.allowance(s.known)
+	return s.hasQuota(x) && s.account(x).total() >= s.allowanceLeft(x, s.known)
 }
 
-// Renewal implements journal.Bursar. Under a quota it returns the operation that began the highest epoch.
-func (r *Rights) Renewal(l *journal.Log) []op.ID {
-	if l.Op(0).Charter.Quota == 0 {
-		return nil
-	}
+// Renewal implements journal.Bursar. It returns the newest certificate and, under a quota, the operation that began the
+// highest epoch.
+func (r *Rights) Renewal(l *journal.Log) (ids []op.ID) {
 	b := r.indexOf(l)
 	b.catchUp()
-	if highest := b.renewal(b.known); highest != nil {
-		return []op.ID{highest.id}
+	if b.checkpoints != nil {
+		ids = append(ids, l.Op(b.checkpoints.Added().Latest.Entry).ID)
 	}
-	return nil
+	highest := b.renewal(b.known)
+	if highest != nil && b.charter.Quota != 0 {
+		ids = append(ids, highest.id)
+	}
+	return ids
 }
 
 // Affords implements journal.Bursar.
@@ -116,5 +124,5 @@ func (r *Rights) Affords(l *journal.Log, e *journal.Entry, pending []*op.Operati
 		pendingBytes += b.cost(o)
 	}
 	s := b.summarize(e)
-	return s.free || !b.hasQuota(s.author) || b.account(s.author).fits(e.Op, b.allowance(b.past(s.parents)), pendingBytes)
+	return s.free || !b.hasQuota(s.author) || b.account(s.author).fits(e.Op, b.allowanceLeft(s.author, b.past(s.parents)), pendingBytes)
 }

@@ -1,6 +1,9 @@
 package rights
 
-import "slices"
+import (
+	"maps"
+	"slices"
+)
 
 // ternary is a value in Kleene's three-valued logic: "and" is min, "or" is max, and "not t" is yes-t.
 type ternary uint8
@@ -17,6 +20,7 @@ type removal struct{ op, target uint32 }
 
 // resolution records which rights operations of a set are valid.
 type resolution struct {
+	set       bitset
 	void      bitset
 	undecided bitset              // empty once the resolution is complete
 	overrides map[removal]ternary // set by the resolver; they apply whether or not their revokes are valid
@@ -42,11 +46,17 @@ func (v *resolution) effective(r removal) ternary {
 // decide returns the resolution over a set of rights operations, of which those in void are already void. It iterates
 // to a fixed point, as in Fitting's semantics ("A Kripke-Kleene semantics for logic programs", 1985), and calls the
 // resolver when the remaining operations depend on each other. Cycles that depend on nothing else are independent, so
-// the order in which they are resolved does not affect the result.
-func (s *space) decide(set, void bitset) *resolution {
-	v := &resolution{void: slices.Clone(void)}
+// the order in which they are resolved does not affect the result. The verdicts of final, which is over a subset, stay.
+func (s *space) decide(set, void bitset, final resolution) *resolution {
+	v := &resolution{set: set, void: slices.Clone(final.void), overrides: maps.Clone(final.overrides)}
 	var undecided []uint32
 	set.each(func(i uint32) {
+		if final.set.has(i) {
+			return
+		}
+		if void.has(i) {
+			v.void.set(i)
+		}
 		if !s.rightsOps[i].kind.irrevocable() && !void.has(i) {
 			undecided = append(undecided, i)
 			v.undecided.set(i)

@@ -11,7 +11,7 @@
 //
 // Scoped, delegated and expiring rights build on this (delegation.go). So do demotions and renewals, with which a space
 // of op.CharterV2 keeps what its author was allowed to write throughout (continuity.go). A quota affects both decisions
-// (quota.go).
+// (quota.go). So do checkpoints, which fix the verdicts of what they cover (checkpoints.go).
 package rights
 
 import (

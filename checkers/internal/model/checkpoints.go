@@ -21,6 +21,8 @@ type Checkpoint struct {
 	Voters       Voters           // who certifies its successor
 	Cut          container.Bitset // the indexes of all operations that it covers
 	Certificates []*Operation
+
+	authz, admission *AuthzResult // for the cut, with and without its forks; nil until they are needed
 }
 
 // Chain is the checkpoints that count in a set of operations, by height. It is empty if the space has none.
@@ -28,11 +30,24 @@ type Chain []*Checkpoint
 
 // Covering returns the first checkpoint that covers an operation, or nil.
 func (c Chain) Covering(o *Operation) *Checkpoint {
-	i := sort.Search(len(c), func(i int) bool { return o.Index >= 0 && c[i].Cut.Has(o.Index) })
+	i := c.Height(o)
 	if i == len(c) {
 		return nil
 	}
 	return c[i]
+}
+
+// Height returns that of the first checkpoint that covers an operation. If none does, it is above all of them.
+func (c Chain) Height(o *Operation) int {
+	return sort.Search(len(c), func(i int) bool { return o.Index >= 0 && c[i].Cut.Has(o.Index) })
+}
+
+// Last returns the newest checkpoint, or nil if the space has none.
+func (c Chain) Last() *Checkpoint {
+	if len(c) == 0 {
+		return nil
+	}
+	return c[len(c)-1]
 }
 
 // HasCheckpoints reports whether the space's charter names voters.
@@ -47,6 +62,13 @@ func (s *Space) ChainIn(members container.Bitset) Chain {
 		}
 	}
 	return s.ChainOf(proven)
+}
+
+// ChainWithin returns the start of a set's chain that covers no rights operations but the given ones.
+func (s *Space) ChainWithin(members, rightsOps container.Bitset) Chain {
+	chain := s.ChainIn(members)
+	n := sort.Search(len(chain), func(i int) bool { return !rightsOps.Covers(s.RightsOpsUnder(chain[:i+1])) })
+	return chain[:n]
 }
 
 // ChainOf returns the chain among some checkpoints. It leads through the forced one with the highest (term, id), and

@@ -61,11 +61,13 @@ func (v *AuthzResult) renewalAllows(o *Operation) bool {
 
 // KeptByRenewal reports whether a write takes effect only thanks to a grant outside its causal past.
 func (v *AuthzResult) KeptByRenewal(o *Operation) bool {
+	v = v.deciding(o)
 	return o.Rights == nil && v.space.HasScopedGrant(o.Author) && !v.IsVoid(o) && !v.allows(o.RightsPast, useOf(o))
 }
 
 // ConcurrentDemotions returns the binding demotions of an operation's author that are concurrent with it.
 func (v *AuthzResult) ConcurrentDemotions(o *Operation) (all []*RightsOp) {
+	v = v.deciding(o)
 	for _, r := range v.space.Revokes[o.Author] {
 		if r.Remainder.Role > 0 && v.RightsOps.Has(r.Number) && r.concurrentWith(o) && v.binds(r, o.Author) {
 			all = append(all, r)

@@ -15,9 +15,10 @@ type Invalidations struct {
 
 // spaceInvalidations bounds what any host can have invalidated in one space.
 type spaceInvalidations struct {
-	all     *AuthzResult         // for all operations of the space
-	signed  []time.Duration      // when honest hosts signed revocations and ends of grants, ascending
-	byCount map[int]*AuthzResult // the strictest result while only that many of those existed
+	all       *AuthzResult         // for all operations of the space
+	signed    []time.Duration      // when honest hosts signed revocations and ends of grants, ascending
+	overQuota container.Bitset     // see mayExceedQuota
+	byCount   map[int]*AuthzResult // the strictest result while only that many of those existed
 }
 
 // MayBeVoid reports whether some host may have treated an operation as invalidated at or before a time. If it returns
@@ -52,6 +53,7 @@ func (v *Invalidations) of(space *Space) *spaceInvalidations {
 		members.Add(i)
 	}
 	s := &spaceInvalidations{all: space.AuthorizeSet(members), byCount: map[int]*AuthzResult{}}
+	s.overQuota = s.all.mayExceedQuota()
 	for _, r := range space.RightsOps {
 		if r.takesRightsAtKnownTime() {
 			s.signed = append(s.signed, r.Op.At)
@@ -69,7 +71,7 @@ func (v *Invalidations) of(space *Space) *spaceInvalidations {
 // Byzantine operations count from the start, because it is not known when they were signed.
 func (s *spaceInvalidations) strictest(n int) *AuthzResult {
 	if s.byCount[n] == nil {
-		subset := AuthzResult{space: s.all.space, forks: s.all.forks, OverQuota: s.all.OverQuota}
+		subset := AuthzResult{space: s.all.space, forks: s.all.forks, OverQuota: s.overQuota}
 		for _, r := range s.all.space.RightsOps {
 			if !r.takesRightsAtKnownTime() || n > 0 && r.Op.At <= s.signed[n-1] {
 				subset.RightsOps.Add(r.Number)

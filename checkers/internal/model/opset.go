@@ -192,7 +192,7 @@ func (b *History) FillSet(v sim.View, h sim.HostID, k *OpSet) {
 			}
 		}
 	}
-	k.Authz = s.Authorize(rightsOps, s.Forks(k.Members)).withQuota(k.Members)
+	k.Authz = s.AuthorizeUnder(s.ChainIn(k.Members), rightsOps, s.Forks(k.Members)).withQuota(k.Members)
 }
 
 // VoidIDs returns the ids of the invalidated operations, ascending.

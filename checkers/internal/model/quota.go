@@ -79,16 +79,17 @@ func (s *Space) Charged(members container.Bitset) (writes []*Operation) {
 }
 
 // withQuota returns the result for one of the sets that share v. In it a write is also invalidated if its author's
-// earlier writes, ordered by (clock, id), have used up its allowance.
+// earlier writes, ordered by (height, clock, id), have used up its allowance.
 func (v *AuthzResult) withQuota(members container.Bitset) *AuthzResult {
 	writes := v.space.Charged(members)
 	if writes == nil {
 		return v
 	}
 	slices.SortFunc(writes, func(a, b *Operation) int {
-		return cmp.Or(cmp.Compare(a.Header.Clock, b.Header.Clock), bytes.Compare(a.ID[:], b.ID[:]))
+		return cmp.Or(cmp.Compare(v.Chain.Height(a), v.Chain.Height(b)), compareClocks(a, b))
 	})
 	w := *v
+	w.charged = writes
 	w.memo, w.QuotaSpent = nil, map[decode.Key]uint64{}
 	for _, o := range writes {
 		if w.QuotaSpent[o.Author] >= v.space.Allowance(o.RightsPast) {
@@ -97,4 +98,29 @@ func (v *AuthzResult) withQuota(members container.Bitset) *AuthzResult {
 		w.QuotaSpent[o.Author] += uint64(len(o.Bytes))
 	}
 	return &w
+}
+
+func compareClocks(a, b *Operation) int {
+	return cmp.Or(cmp.Compare(a.Header.Clock, b.Header.Clock), bytes.Compare(a.ID[:], b.ID[:]))
+}
+
+// mayExceedQuota returns the writes that exceed the quota in some subset. A subset may lack checkpoints, and then puts
+// writes of a greater height first if their clocks are lower.
+func (v *AuthzResult) mayExceedQuota() container.Bitset {
+	if len(v.Chain) < 2 {
+		return v.OverQuota
+	}
+	var over container.Bitset
+	for i, o := range v.charged {
+		spent := uint64(0)
+		for j, x := range v.charged {
+			if x.Author == o.Author && (j < i || compareClocks(x, o) < 0) {
+				spent += uint64(len(x.Bytes))
+			}
+		}
+		if spent >= v.space.Allowance(o.RightsPast) {
+			over.Add(o.Index)
+		}
+	}
+	return over
 }

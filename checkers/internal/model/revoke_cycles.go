@@ -88,7 +88,7 @@ func (v *AuthzResult) precedence(a, b MutualRevocation) int {
 // alone.
 func (r *RightsOp) adminGrants() (grants []*RightsOp) {
 	o := r.Op
-	then := o.Space.Authorize(o.RightsPast, nil)
+	then := o.Space.admissionOf(o)
 	for _, g := range o.Space.Grants[o.Author] {
 		if then.plainRole(g, o.Author, o.RightsPast) >= RoleAdmin {
 			grants = append(grants, g)

@@ -257,7 +257,7 @@ func (b *History) admit(o *Operation) (reason, detail string) {
 	case o.Kind == "space.create":
 		return step.RefuseSpace, "a second genesis"
 	}
-	then, wanted := s.Authorize(o.RightsPast, nil), GrantUse{}
+	then, wanted := s.admissionOf(o), GrantUse{}
 	if o.Rights == nil && s.HasScopedGrant(o.Author) {
 		wanted = useOf(o)
 	}

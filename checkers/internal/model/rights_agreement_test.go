@@ -57,6 +57,9 @@ func newClub(t testing.TB, n int, quota uint64, version op.CharterVersion) *foun
 		}
 	}
 	f.Timekeepers = slices.SortedFunc(slices.Values(c.people[4:]), op.Key.Compare)
+	if version >= op.CharterV3 {
+		f.Voters = op.Voters{Members: []op.Voter{{Key: c.people[voter], Addr: 1}}, Quorum: 1}
+	}
 	var err error
 	if c.genesis, err = c.store.Open(rights.Genesis(f, [32]byte(optest.KeyFromName(fmt.Sprint(n, 0)).Seed()), [32]byte{1}, 1)); err != nil {
 		t.Fatal(err)
@@ -72,6 +75,9 @@ type randomHistory struct {
 	all      []*op.Operation // including those that the model refuses, which get no children
 	admitted []*op.Operation
 	fired    func(rule string)
+
+	certificate *op.Operation // the newest
+	certifying  *op.Certified // the arguments of the certificate that is being written
 }
 
 // begin returns a history that has only the genesis.
@@ -88,7 +94,7 @@ func (c *founding) begin(fired func(string)) *randomHistory {
 // their chains. One history in four is about scoped grants, and starts with a node and a scoped grant for each
 // stranger; a third of these have a quota.
 func (c *founding) draw(draw func(n int) int, fired func(string)) *randomHistory {
-	second := c.charter.Version == op.CharterV2
+	second := c.charter.Version >= op.CharterV2
 	lends := draw(4) == 3 || second && draw(2) == 1
 	if lends && draw(3) == 2 {
 		c = c.withQuota
@@ -114,6 +120,10 @@ func (c *founding) draw(draw func(n int) int, fired func(string)) *randomHistory
 	}
 	for len(h.admitted) <= 30 {
 		branch, who := draw(3), draw(6)
+		if c.charter.Version >= op.CharterV3 && draw(6) == 0 {
+			heads[branch] = h.certifySome(heads[branch], draw)
+			continue
+		}
 		if lends && draw(2) == 1 {
 			who = 4 + draw(3)
 		}
@@ -215,7 +225,9 @@ func (h *randomHistory) write(who op.Key, d op.Draft, prev *op.Operation, causes
 	o := &op.Operation{Kind: d.Kind, Args: d.Args, Known: true, Serial: uint32(100 + len(h.all)), Bytes: h.genesis.Bytes[:1+len(h.all)%3]}
 	o.Header = op.Header{Space: h.genesis.Space, Device: who, Identity: who, Incarnation: uint64(len(h.all)), Seq: 1, Schema: 1}
 	head := header{Space: o.Space[:], Identity: who[:], Schema: 1}
-	if prev != nil {
+	if prev != nil && prev.Seq == 0 { // the start of a chain that exists
+		o.Incarnation = prev.Incarnation
+	} else if prev != nil {
 		o.Incarnation, o.Seq, o.Prev, o.Clock, o.Identity, head.Prev = prev.Incarnation, prev.Seq+1, prev.ID, prev.Clock, op.Key{}, prev.ID[:]
 	}
 	for _, c := range causes {
@@ -232,6 +244,7 @@ func (h *randomHistory) write(who op.Key, d op.Draft, prev *op.Operation, causes
 	}
 	head.Seq, head.Clock = o.Seq, o.Clock
 	x := &Operation{ID: o.ID, Index: -1, Bytes: o.Bytes, Header: head, Kind: o.Kind, Args: o.Args, RawBody: d.Body(), Chain: decode.ChainID{Device: who, Incarnation: o.Incarnation}}
+	h.attachCertificate(o, x, d)
 	h.book.keep(x)
 	h.book.Resolve(x)
 	if h.all = append(h.all, o); x.RefuseReason != "" {
@@ -322,7 +335,7 @@ func (h *randomHistory) compare(draw func(n int) int) error {
 	if log.Count() != len(h.admitted) {
 		return fmt.Errorf("the node admits %d operations, the model %d", log.Count(), len(h.admitted))
 	}
-	if h.charter.Version == op.CharterV2 {
+	if h.charter.Version >= op.CharterV2 {
 		return h.compareContinuity(s.AuthorizeSet(members), judge, log)
 	}
 	h.count(s.AuthorizeSet(members))
@@ -478,7 +491,7 @@ func TestAgreementOnPuppets(t *testing.T) {
 func FuzzAgreement(f *testing.F) {
 	f.Add([]byte{})
 	f.Add([]byte{4, 3, 0, 1, 2, 3, 4, 5, 6, 7})
-	all := clubs(f, op.CharterV1, op.CharterV2)
+	all := clubs(f, op.CharterV1, op.CharterV2, op.CharterV3)
 	f.Fuzz(func(t *testing.T, dice []byte) {
 		rest := rand.New(rand.NewPCG(1, 1))
 		draw := func(n int) int {
@@ -496,7 +509,7 @@ func FuzzAgreement(f *testing.F) {
 
 // TestAgreementShrunk is TestAgreement under rapid, which shrinks a failing history.
 func TestAgreementShrunk(t *testing.T) {
-	all := clubs(t, op.CharterV1, op.CharterV2)
+	all := clubs(t, op.CharterV1, op.CharterV2, op.CharterV3)
 	rapid.Check(t, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }
 		if err := all[draw(len(all))].draw(draw, func(string) {}).compare(draw); err != nil {

@@ -2,6 +2,7 @@ package model
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
@@ -9,9 +10,14 @@ import (
 )
 
 // AuthzResult says which operations of a set are invalidated. It depends only on the set's rights operations and forks,
-// so sets that agree on these share it, except for what a quota invalidates (see withQuota).
+// so sets that agree on these share it, except for what a quota invalidates (see withQuota) and what checkpoints have
+// fixed (see final_verdicts.go).
 type AuthzResult struct {
 	space        *Space
+	Chain        Chain        // the checkpoints that count in the set
+	fixed        *AuthzResult // for a subset, whose rights operations keep their verdicts; or nil
+	charged      []*Operation // the writes that count against a quota
+	set          string       // see authzKey
 	RightsOps    container.Bitset
 	forks        map[decode.ChainID]uint64 // the lowest seq at which the set has two operations
 	standing     container.Bitset          // the rights operations that take effect
@@ -39,24 +45,43 @@ type Fork struct {
 	Seq    uint64
 }
 
-// Authorize returns the result for a set with these rights operations and forks.
+// authzKey is what a result depends on.
+type authzKey struct {
+	fixed *AuthzResult
+	set   string // its rights operations and forks
+}
+
+// Authorize returns the result for a set with these rights operations and forks, and without checkpoints.
 func (s *Space) Authorize(rightsOps container.Bitset, forks []Fork) *AuthzResult {
+	return s.authorizeAbove(nil, rightsOps, forks)
+}
+
+// authorizeAbove is Authorize with the verdicts of a subset's rights operations fixed. That result may be nil.
+func (s *Space) authorizeAbove(fixed *AuthzResult, rightsOps container.Bitset, forks []Fork) *AuthzResult {
 	k := rightsOps.AppendKey(nil)
 	k = append(k, '/')
 	for _, f := range forks {
 		k = append(k, fmt.Sprintf("%d:%d,", f.number, f.Seq)...)
 	}
-	v := s.authzCache[string(k)]
+	key := authzKey{fixed, string(k)}
+	if fixed != nil && fixed.set == key.set {
+		return fixed
+	}
+	v := s.authzCache[key]
 	if v == nil {
 		v = &AuthzResult{
-			space: s, RightsOps: slices.Clone(rightsOps),
+			space: s, fixed: fixed, set: key.set, RightsOps: slices.Clone(rightsOps),
 			forks: map[decode.ChainID]uint64{}, resolutions: map[removal]bool{},
+		}
+		if fixed != nil {
+			v.resolutions = maps.Clone(fixed.resolutions)
+			v.Cycles = slices.Clone(fixed.Cycles)
 		}
 		for _, f := range forks {
 			v.forks[f.Chain] = f.Seq
 		}
 		v.solve()
-		s.authzCache[string(k)] = v
+		s.authzCache[key] = v
 	}
 	return v
 }
@@ -83,8 +108,15 @@ func (v *AuthzResult) solve() {
 // assuming returns the result that would follow if the revocations among some rights operations were binding.
 func (v *AuthzResult) assuming(binding container.Bitset) *AuthzResult {
 	w := &AuthzResult{space: v.space, RightsOps: v.RightsOps, forks: v.forks, resolutions: v.resolutions, binding: binding}
+	if v.fixed != nil {
+		w.fixed = v.fixed
+		w.standing = slices.Clone(v.fixed.standing)
+	}
 	for _, n := range v.RightsOps.Members() { // parents first
 		r := v.space.RightsOps[n]
+		if v.isFixed(r) {
+			continue
+		}
 		if r.Genesis || r.EndsGrants() ||
 			(r.Revoke || !w.Forked(r.Op)) && !w.concurrentlyRevoked(r.Op) && w.roleSuffices(r.Op) {
 			w.standing.Add(n)
@@ -97,7 +129,7 @@ func (v *AuthzResult) assuming(binding container.Bitset) *AuthzResult {
 // so in every subset of the set, and therefore did at every host.
 func (v *AuthzResult) Strictest() *AuthzResult {
 	w := (&AuthzResult{space: v.space, RightsOps: v.RightsOps, forks: v.forks}).assuming(v.RightsOps)
-	w.OverQuota = v.OverQuota
+	w.OverQuota = v.mayExceedQuota()
 	w.noRenewals = true
 	return w
 }
@@ -120,6 +152,8 @@ func (v *AuthzResult) computeVoid(o *Operation) bool {
 	switch r := o.Rights; {
 	case o.Certificate != nil:
 		return false
+	case v.deciding(o) != v:
+		return v.deciding(o).IsVoid(o) || v.OverQuota.Has(o.Index)
 	case r == nil:
 		return v.Forked(o) || v.concurrentlyRevoked(o) || !v.roleSuffices(o) || v.OverQuota.Has(o.Index)
 	case r.Revoke:
@@ -132,12 +166,16 @@ func (v *AuthzResult) binds(r *RightsOp, who decode.Key) bool {
 	if binds, resolved := v.resolutions[removal{r, who}]; resolved {
 		return binds
 	}
+	if v.isFixed(r) {
+		return v.fixed.binding.Has(r.Number)
+	}
 	return v.binding.Has(r.Number)
 }
 
-// Forked reports whether an operation is at or after a fork of its chain.
+// Forked reports whether an operation is at or after a fork of its chain. For a final operation, only a fork counts
+// that its checkpoint covers.
 func (v *AuthzResult) Forked(o *Operation) bool {
-	seq, forked := v.forks[o.Chain]
+	seq, forked := v.deciding(o).forks[o.Chain]
 	return forked && o.Header.Seq >= seq
 }
 

@@ -27,7 +27,7 @@ type Space struct {
 	ScopedGrants []*RightsOp  // these are not in Grants
 	demoted      []decode.Key // those that a revocation with a remainder names
 	endings      []*RightsOp  // recalls, times and epochs
-	authzCache   map[string]*AuthzResult
+	authzCache   map[authzKey]*AuthzResult
 	seqs         map[ChainSeq]*Operation
 	ForkedSeqs   []*forkedChain
 	Epochs       []*KeyEpoch   // of a sealed space, in the order of learning
@@ -52,7 +52,7 @@ type forkedChain struct {
 func newSpace(id decode.Key, number int) *Space {
 	return &Space{
 		ID: id, Number: number, Grants: map[decode.Key][]*RightsOp{}, Revokes: map[decode.Key][]*RightsOp{},
-		authzCache: map[string]*AuthzResult{}, seqs: map[ChainSeq]*Operation{}, byID: map[decode.Key]*Operation{},
+		authzCache: map[authzKey]*AuthzResult{}, seqs: map[ChainSeq]*Operation{}, byID: map[decode.Key]*Operation{},
 	}
 }
 
@@ -164,18 +164,22 @@ func (s *Space) Forks(members container.Bitset) []Fork {
 
 // AuthorizeSet returns the result for some of the space's operations and the genesis, which every host has.
 func (s *Space) AuthorizeSet(members container.Bitset) *AuthzResult {
-	var rightsOps container.Bitset
+	return s.AuthorizeUnder(s.ChainIn(members), s.rightsOpsIn(members), s.Forks(members)).withQuota(members)
+}
+
+// rightsOpsIn returns the numbers of the genesis and of the rights operations in a set.
+func (s *Space) rightsOpsIn(members container.Bitset) (rightsOps container.Bitset) {
 	for _, r := range s.RightsOps {
 		if r.Genesis || members.Has(r.Op.Index) {
 			rightsOps.Add(r.Number)
 		}
 	}
-	return s.Authorize(rightsOps, s.Forks(members)).withQuota(members)
+	return rightsOps
 }
 
 // RoleAt returns the roles in an operation's causal past, taking the forks in that past into account.
 func (s *Space) RoleAt(o *Operation, past container.Bitset) func(decode.Key) int {
-	return s.Authorize(o.RightsPast, s.Forks(past)).RoleIn(o.RightsPast)
+	return s.AuthorizeUnder(s.ChainOf(o.CheckpointsPast), o.RightsPast, s.Forks(past)).RoleIn(o.RightsPast)
 }
 
 // CountStable counts the causally stable operations of a set: those that are in the causal past of, or are, an

@@ -8,6 +8,7 @@ package finality
 import (
 	"bytes"
 	"cmp"
+	"iter"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/journal"
@@ -36,6 +37,19 @@ func (p *Point) Extends(q *Point) bool {
 	}
 	return p != nil && p.Height >= q.Height
 }
+
+// Since returns the checkpoints that follow an ancestor, up to and including p. If the ancestor is nil, it leaves out
+// only the root.
+func (p *Point) Since(ancestor *Point) (path []*Point) {
+	for ; p != ancestor && p.Parent != nil; p = p.Parent {
+		path = append(path, p)
+	}
+	slices.Reverse(path)
+	return path
+}
+
+// Forced returns the nearest forced checkpoint among p and its ancestors, or else the root.
+func (p *Point) Forced() *Point { return p.forced }
 
 // Known is a set of checkpoints that includes their ancestors. It never changes.
 type Known struct {
@@ -90,6 +104,8 @@ type Index struct {
 	rivals  map[uint32][]*Point // the others, which are on other branches
 	added   *Known
 	applied *Known
+
+	firstOpen uint32 // Open yields no earlier entry
 }
 
 // New returns an index of a log's genesis, or nil if the space has no checkpoints.
@@ -180,19 +196,54 @@ func (x *Index) inPast(ids []op.ID, parents []uint32) bool {
 	return len(left) == 0
 }
 
-// Add indexes the next admitted entry after the genesis.
-func (x *Index) Add(e *journal.Entry, parents []uint32) {
+// Add indexes the next admitted entry after the genesis. If that is the first certificate of a checkpoint, it returns
+// the checkpoint.
+func (x *Index) Add(e *journal.Entry, parents []uint32) (added *Point) {
 	known := x.Past(parents)
 	if e.Op.Certified != nil {
-		known = known.union(&x.pointOf(e).only)
+		p := x.pointOf(e)
+		if p.Entry == e.Index {
+			added = p
+		}
+		known = known.union(&p.only)
 		x.added = x.added.union(known)
 	}
 	x.through = append(x.through, known)
 	x.cover = append(x.cover, nil)
+	return added
 }
 
 // Apply makes an added entry count for Now.
-func (x *Index) Apply(entry uint32) { x.applied = x.applied.union(x.through[entry]) }
+func (x *Index) Apply(entry uint32) {
+	was := x.applied.Latest
+	x.applied = x.applied.union(x.through[entry])
+	if !x.applied.Latest.Extends(was) {
+		x.firstOpen = 0
+	}
+}
+
+// Open yields the added entries that no checkpoint covers now, ascending. It leaves out certificates, which need none.
+func (x *Index) Open() iter.Seq[*journal.Entry] {
+	isOpen := func(i uint32) bool { return x.Covering(i) == nil && x.log.Op(i).Certified == nil }
+	return func(yield func(*journal.Entry) bool) {
+		for int(x.firstOpen) < len(x.cover) && !isOpen(x.firstOpen) {
+			x.firstOpen++
+		}
+		for i := x.firstOpen; int(i) < len(x.cover); i++ {
+			if isOpen(i) && !yield(x.log.Entry(i)) {
+				return
+			}
+		}
+	}
+}
+
+// HasOpen reports whether Open yields anything.
+func (x *Index) HasOpen() bool {
+	for range x.Open() {
+		return true
+	}
+	return false
+}
 
 // pointOf returns the checkpoint of a certificate, and adds it to the tree if it is new.
 func (x *Index) pointOf(e *journal.Entry) *Point {

@@ -120,6 +120,7 @@ func (n *Node) finishBoot(in *step.Boot, spaces []op.SpaceID) {
 	n.startMigration()
 	n.consent.Restore(in.Disk, n.journal, n.compute, n.out)
 	n.bootReplication(in.Disk)
+	n.bootCheckpoints(in.Disk)
 	if schema, _ := op.SchemaOf(op.ComputeTerms); n.cfg.Kernel.Schema >= schema {
 		n.tasks.Restore(in.Disk)
 	}

@@ -66,7 +66,7 @@ func (n *Node) unseal(l *journal.Log, e *journal.Entry) {
 	if k == nil {
 		return
 	}
-	if k.Admitted(e, n.out) {
+	if k.Admitted(e, n.out) || n.rights.RevisedBy(l, e) && k.Forwards() {
 		n.scheduleKeySharing(k)
 	}
 	n.applyPlaintext(k, e)

@@ -26,6 +26,7 @@ const (
 	migrateDisk
 	refreshEstimate
 	runModuleTimers
+	advanceVotes
 )
 
 // onTimer runs the job that is due. sendAnnouncements, requestOverdue and retryRemoteReads have no case: they only
@@ -79,6 +80,8 @@ func (n *Node) onTimer(in *step.Timer) {
 		n.journal.RefreshEstimate(n.out)
 	case runModuleTimers:
 		n.runModuleTimers()
+	case advanceVotes:
+		n.checkpoints.wakeAt = 0
 	case writeCaches:
 		n.writeCaches()
 	}

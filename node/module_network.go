@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/content"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/internal/voting"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -57,7 +58,7 @@ func (n *Node) reachDirect(peer step.Addr) *overlay.Link {
 	return n.overlay.Await(peer, n.out)
 }
 
-// onDirect passes a direct frame to the content store or to its module. A topic without a handler is no error: the module
+// onDirect passes a direct frame to the content store, the voter or its module. A topic without a handler is no error: the module
 // may not have been used since the boot, or belong to a later release.
 func (n *Node) onDirect(l *overlay.Link, f *wire.Direct) {
 	log, topic := n.journal.Log(f.Space), string(f.Topic)
@@ -67,6 +68,12 @@ func (n *Node) onDirect(l *overlay.Link, f *wire.Direct) {
 	}
 	if topic == content.Topic {
 		n.content.OnFrame(l.Peer, log, f.Body)
+		return
+	}
+	if topic == voting.Topic && n.cfg.Kernel.Max >= wire.V6 {
+		if !n.onVotingFrame(l.Peer, log, f.Body) {
+			n.drop(l, "a malformed vote", len(f.Body))
+		}
 		return
 	}
 	if n.direct.handlers[topic] == nil {

@@ -3,6 +3,7 @@ package node
 import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/agents"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/computeapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/finalityapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/graphapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/recoveryapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/remoteapi"
@@ -36,6 +37,7 @@ func modules() []module.Module {
 		recoveryapi.Module(),
 		storageapi.Module(),
 		remoteapi.Module(),
+		finalityapi.Module(),
 		computeapi.Module(),
 		graphtask.Module(),
 		taskapi.Module(),

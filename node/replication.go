@@ -31,6 +31,7 @@ type replication struct {
 	remoteSpaces    *replica.Shelf // see remoteCache
 	priorityReplica *replica.Keeper
 	pageServer      replica.Lender
+	checkpoints     checkpoints
 
 	activeViewChanged bool // in this step
 }
@@ -114,6 +115,7 @@ func (n *Node) advanceReplication(in step.Input) {
 	n.replica.Refill(now, n.out)
 	n.pageServer.Advance(n.overlay, n.out)
 	serving := n.beacon != nil && n.beacon.Advance(now, n.out)
+	n.advanceCheckpoints(in)
 	requesting := n.quorums != nil && n.quorums.Advance(now, n.out)
 	fetching := n.remoteSpaces != nil && n.remoteSpaces.Advance(now, n.out)
 	if serving || requesting || fetching {

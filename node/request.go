@@ -46,7 +46,10 @@ func (n *Node) route(in *step.Request) error {
 	if route == nil {
 		return step.DenyUnsupported.Errorf("unknown request %q", h.Do)
 	}
-	n.noteIgnored(in.ID, route.Ignored(in.Body))
+	if err := n.takeFinalKey(&r); err != nil {
+		return err
+	}
+	n.noteIgnored(in.ID, route.Ignored(r.Body))
 	if n.mustQueue(route, r) {
 		n.writeQueue = append(n.writeQueue, queuedWrite{r, route, n.keys.Identity()})
 		return nil
@@ -78,4 +81,10 @@ func (n *Node) reply(request uint64, s step.Status, body any) {
 		encoded = codec.Encode(body)
 	}
 	n.out.Reply(request, s, encoded)
+	switch s {
+	case step.Durable:
+		n.awaitFinal(request, op.ID(body.(map[string]any)["op"].([]byte)))
+	case step.Shown, step.Denied:
+		delete(n.checkpoints.wantFinal, request)
+	}
 }

@@ -90,6 +90,12 @@ func (k *beaconSpace) clearIntact(out *step.Effects) {
 	out.List = slices.Insert(out.List[:last], 0, out.List[last])
 }
 
+// Stored returns how many entries of one of its spaces are strictly on disk, without a gap.
+func (b *Beacon) Stored(space op.SpaceID) int {
+	i := slices.IndexFunc(b.spaces, func(k *beaconSpace) bool { return k.log.ID == space })
+	return b.spaces[i].persisted
+}
+
 // Ask queues a request. Call it after offering the journal the operations that the request carried.
 func (b *Beacon) Ask(l *overlay.Link, f *wire.Ask, supplied []op.ID, now time.Duration) {
 	i := slices.IndexFunc(b.spaces, func(k *beaconSpace) bool { return k.log.ID == f.Space })

@@ -110,6 +110,13 @@ func (q *Quorums) Placements(id op.SpaceID) (all []Placement) {
 	return all
 }
 
+// Newest returns the newest placement of a space that has beacons.
+func (q *Quorums) Newest(id op.SpaceID) Placement {
+	s := q.space(id)
+	s.update(q.host.Owner)
+	return s.newest().Placement
+}
+
 // Read finds the operations on an element. It is linearizable with all other reads and with writes acknowledged as
 // durable (REP-5). This node has the operations when show is called. If no quorum answers in time, unknown is called
 // instead.

@@ -82,6 +82,8 @@ func keyName(key any) string { return fmt.Sprintf("%.40s", fmt.Sprint(key)) }
 type entry struct {
 	key   any
 	value []byte
+
+	encoded []byte // both
 }
 
 // entries returns the entries of an encoded map in their order and with repetitions, which a Go map would lose. It
@@ -100,11 +102,13 @@ func entries(value []byte) (all []entry) {
 		if err != nil { // or the break that ends a map of indefinite length
 			break
 		}
+		whole := rest
 		rest, err = decoders[Lenient].UnmarshalFirst(afterKey, &skipped{})
 		if err != nil {
 			break
 		}
 		e.value = afterKey[:len(afterKey)-len(rest)]
+		e.encoded = whole[:len(whole)-len(rest)]
 		all = append(all, e)
 	}
 	return all

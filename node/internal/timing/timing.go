@@ -49,6 +49,15 @@ const (
 	BeaconSilence = 10 * time.Second       // a spare replaces a beacon that has been silent this long, by default
 )
 
+// Checkpoints.
+const (
+	CheckpointPeriod = 5 * time.Second        // new work waits this long for a checkpoint, unless it is urgent
+	CheckpointGap    = 500 * time.Millisecond // the least time from one vote on a checkpoint to the next
+	CheckpointStall  = 15 * time.Second       // without a checkpoint for waiting work, until view_finality reports it
+	VoteRound        = 2 * time.Second        // the timeout of the first round of votes; later ones get longer
+	VoteRepeat       = 500 * time.Millisecond // before a voter repeats its votes; the interval then doubles
+)
+
 // The disk's format.
 const (
 	MigrationStep  = 100 * time.Millisecond // between two steps of a disk's migration

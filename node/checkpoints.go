@@ -1,0 +1,146 @@
+package node
+
+import (
+	"crypto/ed25519"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
+	"github.com/lifegraph-os/lgos-sim/node/internal/voting"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/replica"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// checkpoints is what a node keeps for the spaces that have checkpoints.
+type checkpoints struct {
+	spaces    []*checkpointedSpace
+	wantFinal map[uint64]*checkpointedSpace // requests that asked for the reply final, and are not durable yet
+	wakeAt    time.Duration                 // of the timer that is set, or 0
+}
+
+// checkpointedSpace is one of these spaces.
+type checkpointedSpace struct {
+	log   *journal.Log
+	index *finality.Index
+	voter *voting.Voter // nil unless the node is a beacon
+
+	latest    *finality.Point // at the end of the last step
+	stallsAt  time.Duration   // unless a checkpoint comes first; 0 while all is final
+	awaited   []awaitedWrite
+	inquiries []*inquiry
+}
+
+// bootCheckpoints must follow the creation of the beacon.
+func (n *Node) bootCheckpoints(disk []step.Record) {
+	for _, log := range n.journal.Logs() {
+		index := n.rights.Checkpoints(log)
+		if index == nil {
+			continue
+		}
+		s := &checkpointedSpace{log: log, index: index}
+		if n.beacon != nil && n.cfg.Replication.VoterIdentity != nil && n.quorums.Placements(log.ID) != nil {
+			n.keys.signIn(n.cfg.Replication.VoterIdentity)
+			s.voter = voting.New(n.voterConfig(s), n.cfg.Replication.FirstStart, disk)
+		}
+		n.checkpoints.spaces = append(n.checkpoints.spaces, s)
+	}
+}
+
+func (n *Node) voterConfig(s *checkpointedSpace) voting.Config {
+	nonce := host{n}.BootSecret("voter " + s.log.ID.String())
+	return voting.Config{
+		Log: s.log, Index: s.index, Key: ed25519.NewKeyFromSeed(n.cfg.Replication.VoterIdentity), Self: n.cfg.Replication.Beacon,
+		Nonce: [16]byte(nonce[:]), CommitID: voting.CommitTag | uint64(len(n.checkpoints.spaces)),
+		Placement: func() replica.Placement { return n.quorums.Newest(s.log.ID) },
+		Stored:    func() int { return n.beacon.Stored(s.log.ID) },
+		Send:      func(peer step.Addr, body []byte) { n.sendToVoter(peer, s.log, body) },
+		Compare: func(peer step.Addr) {
+			l := n.overlay.Reach(peer, n.out)
+			if l != nil && l.Open(s.log.ID) {
+				n.reconciler.Greet(l, s.log.ID, n.now.Mono, n.out)
+			}
+		},
+		Sign: func(d op.Draft) {
+			if len(n.journal.Pending(s.log)) == 0 {
+				_ = n.author(s.log.ID, &d, replica.Unasked) // the voter tries again
+			}
+		},
+	}
+}
+
+func (n *Node) sendToVoter(peer step.Addr, log *journal.Log, body []byte) (sent bool) {
+	return host{n}.SendDirect(peer, log, voting.Topic, step.Reliable, body)
+}
+
+// checkpointed returns the state of a space, or nil if it has no checkpoints.
+func (n *Node) checkpointed(log *journal.Log) *checkpointedSpace {
+	i := slices.IndexFunc(n.checkpoints.spaces, func(s *checkpointedSpace) bool { return s.log == log })
+	if i < 0 {
+		return nil
+	}
+	return n.checkpoints.spaces[i]
+}
+
+// onVotingFrame handles a direct frame of voting.Topic.
+func (n *Node) onVotingFrame(peer step.Addr, log *journal.Log, body []byte) (wellFormed bool) {
+	s := n.checkpointed(log)
+	m, err := voting.Decode(body)
+	if s == nil || err != nil {
+		return false
+	}
+	if m.Status != nil {
+		for _, q := range s.inquiries {
+			q.record(peer, *m.Status)
+		}
+	}
+	if s.voter != nil {
+		s.voter.Receive(peer, m, n.now)
+	}
+	return true
+}
+
+// advanceCheckpoints runs at the end of every step, after the beacon has advanced.
+func (n *Node) advanceCheckpoints(in step.Input) {
+	c := &n.checkpoints
+	for _, s := range c.spaces {
+		n.followCheckpoints(s)
+		n.wakeCheckpointsAt(n.advanceInquiries(s))
+		if s.voter == nil {
+			continue
+		}
+		if done, ok := in.(*step.Committed); ok {
+			s.voter.Committed(done, n.now)
+		}
+		n.wakeCheckpointsAt(s.voter.Advance(n.now, n.out))
+	}
+}
+
+// wakeCheckpointsAt causes a step at a time, unless that is 0 or an earlier one is due.
+func (n *Node) wakeCheckpointsAt(t time.Duration) {
+	c := &n.checkpoints
+	if t != 0 && (c.wakeAt == 0 || t < c.wakeAt) {
+		c.wakeAt = t
+		n.scheduler.Reschedule(advanceVotes, t-n.now.Mono, n.out)
+	}
+}
+
+// followCheckpoints answers the writes that a new checkpoint covers, and notes how long the others have waited.
+func (n *Node) followCheckpoints(s *checkpointedSpace) {
+	latest := s.index.Now().Latest
+	if latest != s.latest {
+		s.latest = latest
+		s.stallsAt = 0
+		n.answerFinal(s)
+	}
+	if s.stallsAt == 0 && s.index.HasOpen() {
+		s.stallsAt = n.now.Mono + timing.CheckpointStall
+	}
+}
+
+func (h host) CheckpointsStalled(log *journal.Log) bool {
+	s := h.n.checkpointed(log)
+	return s.stallsAt != 0 && h.Now() >= s.stallsAt
+}

@@ -1,0 +1,101 @@
+package node
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
+	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/internal/voting"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// finalKey is the key with which any write asks for a third reply.
+const finalKey = "final"
+
+// awaitedWrite is a durable write whose client waits for a checkpoint.
+type awaitedWrite struct {
+	request uint64
+	entry   uint32
+}
+
+// takeFinalKey removes finalKey from a request's body, which its module decodes, and remembers what it asked for.
+func (n *Node) takeFinalKey(r *module.Request) error {
+	if n.cfg.Kernel.Max < wire.V6 {
+		return nil
+	}
+	value, rest := codec.Cut(r.Body, finalKey)
+	if value == nil {
+		return nil
+	}
+	var wanted bool
+	if codec.Strict.Decode(value, &wanted) != nil {
+		return r.Wrap(errors.New("final must be true or false"))
+	}
+	r.Body = rest
+	s := n.checkpointed(r.Log)
+	if wanted && s != nil {
+		if n.checkpoints.wantFinal == nil {
+			n.checkpoints.wantFinal = map[uint64]*checkpointedSpace{}
+		}
+		n.checkpoints.wantFinal[r.ID] = s
+	}
+	return nil
+}
+
+// awaitFinal follows the reply durable. If the request asked for it, it has the voters certify the operation at once.
+func (n *Node) awaitFinal(request uint64, id op.ID) {
+	s := n.checkpoints.wantFinal[request]
+	if s == nil {
+		return
+	}
+	delete(n.checkpoints.wantFinal, request)
+	entry, _ := s.log.Number(id)
+	s.awaited = append(s.awaited, awaitedWrite{request, entry})
+	if s.finalizing(entry) != nil {
+		n.answerFinal(s)
+		return
+	}
+	hurry := voting.Message{Hurry: &id}
+	for _, m := range s.index.Now().Latest.Voters.Members {
+		if m.Addr == n.cfg.Replication.Beacon && s.voter != nil {
+			s.voter.Receive(m.Addr, hurry, n.now)
+		} else {
+			n.sendToVoter(m.Addr, s.log, hurry.Encode()) // without it, the next periodic checkpoint covers the operation
+		}
+	}
+}
+
+// finalizing returns the checkpoint that makes an entry final, or nil. For a certificate that is its own.
+func (s *checkpointedSpace) finalizing(entry uint32) *finality.Point {
+	certified := s.log.Op(entry).Certified
+	if certified != nil {
+		return s.index.Point(certified.ID(s.log.ID))
+	}
+	return s.index.Covering(entry)
+}
+
+// finalReply is the body of the replies final and invalidated.
+type finalReply struct {
+	Op     op.ID  `cbor:"op"`
+	Height uint64 `cbor:"height"`
+}
+
+// answerFinal tells the clients the verdicts of the awaited writes that a checkpoint covers.
+func (n *Node) answerFinal(s *checkpointedSpace) {
+	s.awaited = slices.DeleteFunc(s.awaited, func(w awaitedWrite) bool {
+		p := s.finalizing(w.entry)
+		if p == nil {
+			return false
+		}
+		status := step.Final
+		if n.isVoid(s.log, w.entry) {
+			status = step.Invalidated
+		}
+		n.reply(w.request, status, finalReply{s.log.Op(w.entry).ID, p.Height})
+		return true
+	})
+}

@@ -1,0 +1,129 @@
+// Package finalityapi handles the requests about a space's checkpoints. They exist from release 6 on.
+package finalityapi
+
+import (
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/internal/voting"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/replica"
+	"github.com/lifegraph-os/lgos-sim/node/rights"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// Host is what the module needs from the node.
+type Host interface {
+	module.Reader
+	module.Writer
+	module.Replier
+	Rights() *rights.Rights
+	Quorums() *replica.Quorums
+	// CheckpointsStalled reports whether operations have waited too long for a checkpoint.
+	CheckpointsStalled(*journal.Log) bool
+	// Inquire asks some beacons for their status, and calls done with the answers that come in time.
+	Inquire(log *journal.Log, beacons []step.Addr, done func([]voting.Introduction)) error
+}
+
+// Module returns the module.
+func Module() module.Module {
+	m := module.Stateless("finality", module.Handlers[Host]{
+		"view_finality":    viewFinality,
+		"force_checkpoint": forceCheckpoint,
+	})
+	m.MinProtocol = wire.V6
+	return m
+}
+
+// view is the reply to view_finality.
+type view struct {
+	Checkpoints bool        `cbor:"checkpoints"` // the space has them; otherwise the rest is zero
+	Height      uint64      `cbor:"height"`
+	TimeMS      int64       `cbor:"time"`
+	Voters      []step.Addr `cbor:"voters"`
+	Quorum      int         `cbor:"quorum"`
+	Pending     int         `cbor:"pending"` // the user's operations that no checkpoint covers
+	Stalled     bool        `cbor:"stalled"`
+	Conflict    bool        `cbor:"conflict"` // two checkpoints follow the one at Height
+}
+
+// viewFinality shows how far a space's history is final.
+func viewFinality(h Host, r module.Request) error {
+	err := r.Decode(new(codec.Header))
+	if err != nil {
+		return err
+	}
+	v := view{Voters: []step.Addr{}}
+	index := h.Rights().Checkpoints(r.Log)
+	if index == nil {
+		h.Show(r.ID, v)
+		return nil
+	}
+	latest := index.Now().Latest
+	v.Checkpoints = true
+	v.Height = latest.Height
+	v.TimeMS = latest.TimeMS
+	v.Quorum = latest.Voters.Quorum
+	v.Stalled = h.CheckpointsStalled(r.Log)
+	v.Conflict = index.Now().Conflict
+	for _, m := range latest.Voters.Members {
+		v.Voters = append(v.Voters, m.Addr)
+	}
+	for e := range index.Open() {
+		if *r.Log.Author(e) == h.Identity() {
+			v.Pending++
+		}
+	}
+	h.Show(r.ID, v)
+	return nil
+}
+
+// forceCheckpoint lets an owner name the voters anew, without the consent of the present ones. Checkpoints that this node
+// has not seen no longer count.
+func forceCheckpoint(h Host, r module.Request) error {
+	var f struct {
+		codec.Header
+		Beacons []step.Addr `cbor:"beacons"`
+		Acks    int         `cbor:"acks"`
+	}
+	err := r.Decode(&f)
+	if err != nil {
+		return err
+	}
+	index, placements := h.Rights().Checkpoints(r.Log), h.Quorums().Placements(r.Log.ID)
+	switch {
+	case index == nil || len(placements) == 0:
+		return step.DenyUnsupported.Errorf("force_checkpoint: the space has no checkpoints")
+	case h.Role(r.Log) != op.Owner:
+		return step.DenyAppRule.Errorf("force_checkpoint: only an owner can force a checkpoint")
+	}
+	to := placements[len(placements)-1]
+	if f.Beacons != nil {
+		to = replica.Placement{Beacons: f.Beacons, Acks: len(f.Beacons)/2 + 1}
+	}
+	if f.Acks != 0 {
+		to.Acks = f.Acks
+	}
+	err = to.Check()
+	if err != nil {
+		return r.Wrap(err)
+	}
+	owner := h.Identity()
+	return h.Inquire(r.Log, to.Beacons, func(answers []voting.Introduction) {
+		draft, ok := voting.Force(r.Log, index, answers, to.Acks)
+		if !ok || h.Identity() != owner {
+			h.Show(r.ID, unknown{true})
+			return
+		}
+		err := h.Author(r, draft)
+		if err != nil {
+			h.Deny(r.ID, err)
+		}
+	})
+}
+
+// unknown is the reply to a request that too few beacons answered, or that came before this node had caught up.
+type unknown struct {
+	Unknown bool `cbor:"unknown"`
+}

@@ -28,6 +28,7 @@ func (k replicaKey) compare(other replicaKey) int {
 type rightsState struct {
 	rightsOps container.Bitset
 	forks     []model.Fork
+	chain     model.Chain
 	heads     int
 	spent     uint64 // bytes of quota that the host's identity has used
 }
@@ -165,7 +166,7 @@ func (c *requestChecker) onSample(k model.Replica, identity decode.Key) {
 		return
 	}
 	now := rightsState{
-		rightsOps: k.Set.Authz.RightsOps, forks: k.Space.Forks(k.Set.Members),
+		rightsOps: k.Set.Authz.RightsOps, forks: k.Space.Forks(k.Set.Members), chain: k.Set.Authz.Chain,
 		heads: len(k.Set.Frontier()) / 32, spent: k.Set.Authz.QuotaSpent[identity],
 	}
 	mostSpent := now.spent + c.unseenBytes(key, k.Set)
@@ -255,10 +256,18 @@ func searchRightsSets(
 			added = append(added, s.RightsOps[n])
 		}
 	}
+	// The host had one of the checkpoints from the earlier sample's last on, and all rights operations that it covers.
+	chains := s.ChainsBetween(x.before.chain, now.chain)
+	fits := func(set container.Bitset) bool {
+		return slices.ContainsFunc(chains, func(chain model.Chain) bool {
+			state := rightsState{rightsOps: set, forks: now.forks, chain: chain, spent: spent}
+			return set.Covers(s.RightsOpsUnder(chain)) && allowsRequest(s, x.Request, identity, state, !wantAllowed) == wantAllowed
+		})
+	}
 	var try func(set container.Bitset, rest []*model.RightsOp) bool
 	try = func(set container.Bitset, rest []*model.RightsOp) bool {
 		sets++
-		if sets > maxSets || allowsRequest(s, x.Request, identity, set, now.forks, spent, !wantAllowed) == wantAllowed {
+		if sets > maxSets || fits(set) {
 			return true
 		}
 		for i, r := range rest {
@@ -275,24 +284,22 @@ func searchRightsSets(
 // allowsRequest reports whether a set of rights operations lets an identity do what a request asks: the operation would
 // be admitted and, given the known forks, take effect. A grant's policy decides on an operation, and a denied request
 // has none, so policies are assumed to forbid the request if policiesForbid is set and to permit it otherwise.
-func allowsRequest(
-	s *model.Space, r *model.Request, identity decode.Key, rightsOps container.Bitset, forks []model.Fork,
-	spent uint64, policiesForbid bool,
-) bool {
+func allowsRequest(s *model.Space, r *model.Request, identity decode.Key, state rightsState, policiesForbid bool) bool {
+	rightsOps := state.rightsOps
 	o, change := &model.Operation{Author: identity}, r.RightsChange()
-	if change == nil && s.HasQuota(identity) && spent >= s.Allowance(rightsOps) {
+	if change == nil && s.HasQuota(identity) && state.spent >= s.Allowance(rightsOps) {
 		return false
 	}
 	computes := r.Traits.RunsTask || slices.Contains([]string{"consent", "submit_task", "set_terms"}, r.Kind)
 	use := model.GrantUse{Wary: policiesForbid && change == nil, Computes: computes}
-	admission := s.Authorize(rightsOps, nil)
+	admission := s.AdmissionUnder(state.chain, rightsOps)
 	if admission.Moot(change) || s.DenialReason(o, change, admission.RoleFor(rightsOps, use)) != "" {
 		return false
 	}
 	if change != nil && (change.EndsGrants() || change.Kind == model.DelegateKind) {
 		return true
 	}
-	ownRole := s.Authorize(rightsOps, forks).RoleFor(rightsOps, use)(identity)
+	ownRole := s.AuthorizeUnder(state.chain, rightsOps, state.forks).RoleFor(rightsOps, use)(identity)
 	return s.DenialReason(o, change, func(id decode.Key) int {
 		if id == identity {
 			return ownRole

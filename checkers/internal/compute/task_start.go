@@ -85,7 +85,7 @@ func (c *Checker) recordTriggers(e *sim.Event) {
 			}
 		case "compute.offer":
 			p.any = p.any || o.Host == e.Host
-		case "rights.grant", "rights.revoke", model.DelegateKind, model.RecallKind, model.TimeKind, model.EpochKind, "keys.share":
+		case "rights.grant", "rights.revoke", model.DelegateKind, model.RecallKind, model.TimeKind, model.EpochKind, model.CheckpointKind, "keys.share":
 			p.any = true
 		}
 	}

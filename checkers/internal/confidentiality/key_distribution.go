@@ -29,6 +29,7 @@ func (c *Checker) checkOperations(s *model.Space) {
 			}
 			byNonce[nonce] = o
 		case o.Kind == "compute.offer" || o.Kind == model.TermsKind: // they tell of a device, and of no task
+		case o.Certificate != nil: // it has only ids, a time and signatures
 		case s.Sealed() && o.Rights == nil && o.Kind != model.PlaceKind:
 			c.props.sealedWrites.Check()
 			c.props.sealedWrites.Fail(report.At(o.At, o.Host).Ops(o.ID),
@@ -132,7 +133,7 @@ func missedRemoval(share, o *model.Operation, past container.Bitset, holder deco
 			common.Add(n)
 		}
 	}
-	return s.Authorize(common, s.Forks(past)).RoleIn(common)(holder) > 0
+	return s.AuthorizeUnder(s.ChainWithin(past, common), common, s.Forks(past)).RoleIn(common)(holder) > 0
 }
 
 // checkKeyDelivery checks at the end that honest members have the keys of what they may read. If history is shared,
@@ -164,7 +165,7 @@ func (c *Checker) checkKeyDelivery(s *model.Space, union container.Bitset, last 
 			prop.SkipN("run cut short", len(readers))
 			continue
 		}
-		roleThen, epoch := s.Authorize(o.RightsPast, s.Forks(union)).RoleIn(o.RightsPast), o.Sealed.Epoch
+		roleThen, epoch := s.AuthorizeUnder(s.ChainOf(o.CheckpointsPast), o.RightsPast, s.Forks(union)).RoleIn(o.RightsPast), o.Sealed.Epoch
 		for _, k := range readers {
 			reader := c.Truth.Host(k.Host).Identity
 			if !c.Truth.InCore(k.Host) {

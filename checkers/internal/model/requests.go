@@ -52,6 +52,7 @@ type Request struct {
 	HostDown      bool          // its host has gone down since
 	HostDownAt    time.Duration // the first time that it did
 	Op            decode.Key
+	WantsFinal    bool          // it asked for a third reply
 	FinalAt       time.Duration // of the reply final; 0 without one
 	DurableAt     time.Duration // 0 until it is durable
 	ContentBytes  int           // of the data that it gives to a content store; it is durable only once that is
@@ -73,6 +74,7 @@ func (b *History) onRequest(e *sim.Event, in *step.Request) {
 	if b.CBOR.Unmarshal(in.Body, &body) == nil {
 		r.Kind, r.On, r.Space, r.MaxJobs = body.Do, body.On, decode.ToKey(body.Space), body.Max
 	}
+	b.takeFinalKey(r)
 	if r.Kind == "sign_in" {
 		b.signIn(e.Host, in.Body)
 	}
@@ -207,6 +209,7 @@ func (r *Request) show(body []byte) {
 func (b *History) replyError(r *Request, out *step.Reply) string {
 	replied := func(s step.Status) bool { return r.statuses&(1<<s) != 0 }
 	writes, named := out.Status == step.Accepted || out.Status == step.Durable, false
+	isVerdict := out.Status == step.Final || out.Status == step.Invalidated
 	if writes {
 		_, named = b.repliedOp(out.Body)
 	}
@@ -217,7 +220,11 @@ func (b *History) replyError(r *Request, out *step.Reply) string {
 		return "which it had already denied"
 	case writes && !named:
 		return "without naming an operation"
-	case writes && replied(out.Status):
+	case isVerdict && !r.WantsFinal:
+		return "which had not asked for that"
+	case isVerdict && !replied(step.Durable):
+		return "which it had not reported durable"
+	case writes && replied(out.Status), isVerdict && (replied(step.Final) || replied(step.Invalidated)):
 		return "for the second time"
 	case out.Status == step.Durable && !replied(step.Accepted):
 		return "which it had never accepted"

@@ -2,6 +2,7 @@ package model
 
 import (
 	"crypto/ed25519"
+	"slices"
 
 	"github.com/fxamacker/cbor/v2"
 
@@ -20,11 +21,15 @@ func (b *History) signIn(h sim.HostID, body []byte) {
 	}
 }
 
-// signInAtBoot records who is signed in after a boot: nobody, unless the host runs services.
+// signInAtBoot records who is signed in after a boot: nobody, unless the host runs services or may vote on checkpoints.
 func (b *History) signInAtBoot(h sim.HostID, life uint32) {
 	const firstSchema = 4
 	delete(b.SignedIn, h)
 	if t := b.Truth.Host(h); t.Service && truth.SchemaIn(t, life) >= firstSchema {
+		b.SignedIn[h] = t.Identity
+	}
+	hasCheckpoints := func(id [32]byte) bool { return b.SpaceByID[id] != nil && b.SpaceByID[id].HasCheckpoints() }
+	if t := b.Truth.Host(h); t.Beacon && slices.ContainsFunc(t.Spaces, hasCheckpoints) {
 		b.SignedIn[h] = t.Identity
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/convergence"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/delivery"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/durability"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/finality"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/history"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/intent"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/kept"
@@ -55,6 +56,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 		{durability.New(history), true},
 		{replication.NewLinearizability(history), index.HasBeacons()},
 		{replication.NewAvailability(history), index.HasBeacons() || t.Node.Shelf > 0},
+		{finality.New(history), finality.Applies(history)},
 		{overlay, index.ProtocolInUse(3)},
 		{membership.NewEclipse(overlay), index.ProtocolInUse(3) && t.Unvetted},
 		{broadcast.NewConservation(history), index.ProtocolInUse(3)},

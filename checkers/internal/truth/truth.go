@@ -323,6 +323,17 @@ func (t Index) HasClockFaults() bool {
 	return slices.ContainsFunc(t.Faults, func(w sim.Window) bool { return strings.HasPrefix(w.Kind, "clock-") })
 }
 
+// ClockDisturbed reports whether any fault makes a host's clock wrong, or stops it.
+func (t Index) ClockDisturbed(h sim.HostID) bool {
+	for i := range t.faultsAt(h, h) {
+		kind := t.Faults[i].Kind
+		if (strings.HasPrefix(kind, "clock-") || kind == "sleep") && t.Reach[i].Parts(h, h) {
+			return true
+		}
+	}
+	return false
+}
+
 // DiskDamaged reports whether a fault damaged a host's disk in [from, to]. The disk may then have lost any record.
 func (t Index) DiskDamaged(h sim.HostID, from, to time.Duration) bool {
 	for i := range t.faultsAt(h, h) {

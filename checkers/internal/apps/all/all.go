@@ -26,6 +26,7 @@ func Catalog(extra ...apps.App) *apps.Catalog {
 		builtin.Rights(),
 		builtin.Storage(),
 		builtin.Remote(),
+		builtin.Finality(),
 		builtin.Compute(),
 		builtin.PrivateTasks(),
 		builtin.IndexSearch(),

@@ -1,0 +1,116 @@
+package finality
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// timeTolerance is how far a checkpoint's time may be off: what voters accept, and the error of a right clock.
+const timeTolerance = 6 * time.Second
+
+func hostOf(v model.Voter) sim.HostID { return sim.HostOf(step.Addr(v.Addr)) }
+
+// byzantineAmong returns how many voters are not honest.
+func (c *Checker) byzantineAmong(v model.Voters) int {
+	return container.CountFunc(v.Members, func(m model.Voter) bool { return !c.Identities[m.Key] })
+}
+
+// canBeSplit reports whether two quorums may have no honest voter in common.
+func (c *Checker) canBeSplit(v model.Voters) bool {
+	return c.byzantineAmong(v) >= 2*v.Quorum-len(v.Members)
+}
+
+// checkChain checks every checkpoint that voters have certified in a space.
+func (c *Checker) checkChain(s *model.Space) {
+	for _, x := range s.Checkpoints[1:] {
+		if x.Term != 0 {
+			continue
+		}
+		c.checkOnlySuccessor(s, x)
+		c.checkTime(s, x)
+		c.checkNeeded(s, x)
+	}
+}
+
+// signedAt returns when an honest host first signed a certificate of a checkpoint, or else when a sample first showed one.
+func signedAt(x *model.Checkpoint) time.Duration {
+	at := truth.Forever
+	for _, o := range x.Certificates {
+		switch {
+		case o.Honest:
+			at = min(at, o.At)
+		case o.Admitted:
+			at = min(at, o.AdmittedAt)
+		}
+	}
+	return at
+}
+
+func about(s *model.Space, x *model.Checkpoint) report.Violation {
+	first := x.Certificates[0]
+	return report.At(max(first.At, first.AdmittedAt)).Space(s.ID).Ops(first.ID)
+}
+
+func (c *Checker) checkOnlySuccessor(s *model.Space, x *model.Checkpoint) {
+	p, siblings := c.props.oneChain, x.Parent.Children
+	if c.canBeSplit(x.Parent.Voters) {
+		p.Skip(skipByzantine)
+		return
+	}
+	p.Check()
+	first := siblings[slices.IndexFunc(siblings, func(y *model.Checkpoint) bool { return y.Term == 0 })]
+	if first != x {
+		p.Fail(about(s, x), "the voters certified both %s and %s at height %d", decode.ShortID(first.ID), decode.ShortID(x.ID), x.Height)
+	}
+}
+
+// newlyCovered returns the operations that a checkpoint covers and its parent does not.
+func newlyCovered(s *model.Space, x *model.Checkpoint) (ops []*model.Operation) {
+	for _, i := range x.Cut.Members() {
+		if !x.Parent.Cut.Has(i) {
+			ops = append(ops, s.Ops[i])
+		}
+	}
+	return ops
+}
+
+func (c *Checker) checkTime(s *model.Space, x *model.Checkpoint) {
+	p, voters := c.props.truthfulTime, x.Parent.Voters
+	hasWrongClock := func(m model.Voter) bool { return c.Truth.ClockDisturbed(hostOf(m)) }
+	tolerated := min(2*voters.Quorum-len(voters.Members)-1, len(voters.Members)-voters.Quorum)
+	if c.byzantineAmong(voters)+container.CountFunc(voters.Members, hasWrongClock) > tolerated {
+		p.Skip("too many voters are Byzantine or have wrong clocks")
+		return
+	}
+	earliest := time.Duration(0)
+	for _, o := range newlyCovered(s, x) {
+		earliest = max(earliest, o.At)
+	}
+	at, latest := c.Truth.FromUnixMS(uint64(x.TimeMS)), min(signedAt(x), truth.Forever-timeTolerance)
+	p.Check()
+	if at < earliest-timeTolerance || at > latest+timeTolerance {
+		p.Fail(about(s, x).Want("%v to %v", earliest, latest).Got("%v", at), "the checkpoint at height %d has a wrong time", x.Height)
+	}
+}
+
+func (c *Checker) checkNeeded(s *model.Space, x *model.Checkpoint) {
+	p := c.props.idle
+	if c.byzantineAmong(x.Parent.Voters) > 0 {
+		p.Skip("a Byzantine voter may have proposed it")
+		return
+	}
+	p.Check()
+	isWork := func(o *model.Operation) bool { return o.Certificate == nil }
+	coversWork := slices.ContainsFunc(newlyCovered(s, x), isWork)
+	if !coversWork && len(x.Next.Members) == 0 && len(x.Nonces) == 0 {
+		p.Fail(about(s, x), "the checkpoint at height %d covers no new work", x.Height)
+	}
+}

@@ -1,0 +1,110 @@
+// Package finality checks a space's checkpoints as a consensus protocol, and what they promise to users: there is one chain,
+// it grows while a quorum can vote, and the verdict of what it covers never changes. It takes those verdicts from the
+// hosts, never from the model of rights.
+package finality
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Checker is the finality checker.
+type Checker struct {
+	report.Builder
+	*model.History
+	props properties
+
+	voters     map[voterKey]*voter
+	commits    map[commitKey]pendingRecord
+	verdicts   map[verdictKey]verdict
+	precommits []sentVotes
+	replies    []finalReply
+	views      []shownView
+	bootedAt   map[sim.HostID]time.Duration
+}
+
+// Applies reports whether a space of the run has checkpoints.
+func Applies(h *model.History) bool {
+	return slices.ContainsFunc(h.Spaces, (*model.Space).HasCheckpoints)
+}
+
+// New returns the finality checker of a run.
+func New(h *model.History) *Checker {
+	c := &Checker{
+		Builder: report.Builder{CheckerName: "finality"}, History: h,
+		voters: map[voterKey]*voter{}, commits: map[commitKey]pendingRecord{}, verdicts: map[verdictKey]verdict{},
+		bootedAt: map[sim.HostID]time.Duration{},
+	}
+	c.props = report.Declare(&c.Builder, declareProperties)
+	return c
+}
+
+// Name implements sim.Checker.
+func (c *Checker) Name() string { return c.CheckerName }
+
+// Wants implements sim.Checker.
+func (c *Checker) Wants() sim.Kinds { return c.WantedEvents() | sim.OnSend | sim.OnCommit }
+
+// Observe implements sim.Checker.
+func (c *Checker) Observe(e *sim.Event) {
+	host := c.Truth.Host(e.Host)
+	isHonestBeacon := host.Beacon && host.Honest
+	if e.Kind == sim.OnSend || e.Kind == sim.OnCommit {
+		if isHonestBeacon {
+			c.observeVoter(e)
+		}
+		return
+	}
+	c.Record(e)
+	switch {
+	case e.Kind == sim.OnBoot:
+		c.bootedAt[e.Host] = e.Key.At
+	case e.Kind == sim.OnCommitted && isHonestBeacon:
+		c.observeVoter(e)
+	case e.Kind == sim.OnReply && host.Honest:
+		c.onReply(e, e.Effect.(*step.Reply))
+	}
+}
+
+// Sample implements sim.Checker.
+func (c *Checker) Sample(at time.Duration, v sim.View) {
+	c.checkVerdicts(c.TakeSnapshot(at, v, false), v)
+}
+
+// Verdict implements sim.Checker.
+func (c *Checker) Verdict(end sim.End) sim.Verdict {
+	last := c.TakeSnapshot(end.At, end.View, true)
+	c.checkVerdicts(last, end.View)
+	c.resolveCertificates()
+	for _, sent := range c.precommits {
+		c.checkPrevoted(sent)
+	}
+	checkpoints := 0
+	for _, s := range c.Spaces {
+		if s.HasCheckpoints() {
+			checkpoints += len(s.Checkpoints) - 1
+			c.checkChain(s)
+			c.checkProgress(s, last, end)
+		}
+	}
+	c.checkReplies(last, end)
+	c.checkViews()
+	c.Checked += checkpoints + len(c.verdicts) + len(c.Spaces)
+	c.Metric("checkpoints", float64(checkpoints), "")
+	return c.Build(end, report.Counts(checkpoints, "checkpoints", len(c.verdicts), "final operations", len(c.replies), "final replies"))
+}
+
+// resolveCertificates adds the checkpoints whose certificates honest hosts signed, but no sample has shown.
+func (c *Checker) resolveCertificates() {
+	for _, id := range decode.SortedKeys(c.Ops) {
+		if c.Ops[id].Certificate != nil {
+			c.Resolve(c.Ops[id])
+		}
+	}
+}

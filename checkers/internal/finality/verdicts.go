@@ -1,0 +1,197 @@
+package finality
+
+import (
+	"bytes"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// verdictKey is an operation with the first checkpoint that covers it. It has several only after a conflict or a forced one.
+type verdictKey struct {
+	op *model.Operation
+	by *model.Checkpoint
+}
+
+// verdict is what the first sample of a final operation showed.
+type verdict struct {
+	invalidated bool
+	host        sim.HostID
+	at          time.Duration
+}
+
+func describe(invalidated bool) string {
+	if invalidated {
+		return "invalidated"
+	}
+	return "in effect"
+}
+
+// checkVerdicts compares what each replica says about its final operations with what was seen before.
+func (c *Checker) checkVerdicts(s *model.Snapshot, v sim.View) {
+	checked := map[*model.OpSet][]byte{} // the invalidated operations of a replica with that set
+	for _, k := range s.Replicas {
+		if k.Set == nil || len(k.Set.Authz.Chain) == 0 {
+			continue
+		}
+		ids, _ := model.InspectSpace(v, k.Host, step.InspectVoid, k.Space.ID)
+		before, isChecked := checked[k.Set]
+		if isChecked && bytes.Equal(ids, before) {
+			continue
+		}
+		checked[k.Set] = bytes.Clone(ids)
+		void := model.OpSet{IDs: ids}
+		for _, o := range k.Set.Ops {
+			by := k.Set.Authz.Chain.Covering(o)
+			if by != nil {
+				c.checkVerdict(verdictKey{o, by}, verdict{void.Has(o.ID), k.Host, s.At})
+			}
+		}
+	}
+}
+
+func (c *Checker) checkVerdict(key verdictKey, now verdict) {
+	first, isKnown := c.verdicts[key]
+	if !isKnown {
+		c.verdicts[key] = now
+		return
+	}
+	c.props.verdictStays.Check()
+	if now.invalidated != first.invalidated {
+		where := report.At(now.at, now.host, first.host).Space(key.op.Space.ID).Ops(key.op.ID)
+		c.props.verdictStays.Fail(where.Want("%s", describe(first.invalidated)).Got("%s", describe(now.invalidated)),
+			"operation %s (%s) is final at height %d, but host %d treated it otherwise than host %d did at %v",
+			key.op, key.op.Kind, key.by.Height, now.host, first.host, first.at)
+	}
+}
+
+// finalReply is a reply final or invalidated.
+type finalReply struct {
+	request     *model.Request
+	where       report.Violation
+	at          time.Duration
+	invalidated bool
+	Op          decode.Key `cbor:"op"`
+	Height      uint64     `cbor:"height"`
+}
+
+// shownView is a reply to view_finality.
+type shownView struct {
+	request     *model.Request
+	Checkpoints bool     `cbor:"checkpoints"`
+	Height      uint64   `cbor:"height"`
+	TimeMS      int64    `cbor:"time"`
+	Voters      []uint32 `cbor:"voters"`
+	Quorum      int      `cbor:"quorum"`
+}
+
+func (c *Checker) onReply(e *sim.Event, out *step.Reply) {
+	r := c.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
+	switch {
+	case r == nil:
+	case out.Status == step.Final || out.Status == step.Invalidated:
+		reply := finalReply{request: r, where: report.On(e, e.Host).Request(r.ID), at: e.Key.At, invalidated: out.Status == step.Invalidated}
+		_ = c.CBOR.Unmarshal(out.Body, &reply) // a malformed one names no operation
+		c.replies = append(c.replies, reply)
+	case out.Status == step.Shown && r.Kind == "view_finality":
+		view := shownView{request: r}
+		_ = c.CBOR.Unmarshal(out.Body, &view) // a malformed one shows no checkpoints
+		c.views = append(c.views, view)
+	}
+}
+
+// checkReplies checks the third replies that were given, and that none is missing.
+func (c *Checker) checkReplies(last *model.Snapshot, end sim.End) {
+	answered := map[*model.Request]bool{}
+	var took []time.Duration
+	for _, reply := range c.replies {
+		answered[reply.request] = true
+		took = append(took, reply.at-reply.request.At)
+		c.checkReply(reply)
+	}
+	chains := map[voterKey]model.Chain{}
+	for _, k := range last.Replicas {
+		if k.Set != nil {
+			chains[voterKey{k.Host, k.Space}] = k.Set.Authz.Chain
+		}
+	}
+	asked := 0
+	for _, r := range c.Requests {
+		s, o := c.SpaceByID[r.Space], c.Ops[r.Op]
+		if !r.WantsFinal || r.DurableAt == 0 || o == nil || !s.HasCheckpoints() {
+			continue
+		}
+		asked++
+		switch p := c.props.replied; {
+		case answered[r]:
+			p.Check()
+		case r.HostDown:
+			p.Skip("host down")
+		case chains[voterKey{r.Host, s}].Covering(o) == nil:
+			p.Skip("its host has no checkpoint that covers it")
+		default:
+			p.Check()
+			p.Fail(report.At(end.At, r.Host).Request(r.ID).Ops(o.ID).Missing(end.At),
+				"host %d had a checkpoint that covers operation %s, and never told request %d (%s)", r.Host, o, r.ID, r.Kind)
+		}
+	}
+	if asked > 0 {
+		c.Percentiles("time until final", took, asked)
+	}
+}
+
+func (c *Checker) checkReply(reply finalReply) {
+	p, r, o := c.props.truthfulReply, reply.request, c.Ops[reply.Op]
+	p.Check()
+	if o == nil || reply.Op != r.Op || !c.Resolve(o) || o.Index < 0 {
+		p.Fail(reply.where, "host %d gave request %d (%s) a final verdict on an operation that is not its own", r.Host, r.ID, r.Kind)
+		return
+	}
+	var candidates []*model.Checkpoint
+	for _, x := range o.Space.Checkpoints[min(1, len(o.Space.Checkpoints)):] {
+		if x.Height == reply.Height && (x.Cut.Has(o.Index) || o.Proves == x) && !isSignedAfter(x, reply.at) {
+			candidates = append(candidates, x)
+		}
+	}
+	agrees := func(x *model.Checkpoint) bool {
+		seen, isSampled := c.verdicts[verdictKey{o, x}]
+		mayBreakRule := o.Space.BreachesAtWorst(model.Proposal{ID: o.ID, Author: o.Author, Kind: o.Kind, Changes: o.Changes()}) != nil
+		return !isSampled || seen.invalidated == reply.invalidated || reply.invalidated && mayBreakRule
+	}
+	switch {
+	case candidates == nil:
+		p.Fail(reply.where.Ops(o.ID), "host %d told request %d (%s) that operation %s is covered at height %d, but no such checkpoint existed",
+			r.Host, r.ID, r.Kind, o, reply.Height)
+	case !slices.ContainsFunc(candidates, agrees):
+		p.Fail(reply.where.Ops(o.ID).Want("%s", describe(!reply.invalidated)).Got("%s", describe(reply.invalidated)),
+			"host %d gave request %d (%s) another verdict on operation %s than the replicas have", r.Host, r.ID, r.Kind, o)
+	}
+}
+
+// isSignedAfter reports whether all certificates of a checkpoint are known to be later than a time.
+func isSignedAfter(x *model.Checkpoint, at time.Duration) bool {
+	return !slices.ContainsFunc(x.Certificates, func(o *model.Operation) bool { return !o.Honest || o.At <= at })
+}
+
+// checkViews checks the replies to view_finality.
+func (c *Checker) checkViews() {
+	for _, view := range c.views {
+		r := view.request
+		s := c.SpaceByID[r.Space]
+		isShown := func(x *model.Checkpoint) bool {
+			sameVoters := slices.EqualFunc(x.Voters.Members, view.Voters, func(m model.Voter, addr uint32) bool { return m.Addr == addr })
+			existed := x.Height == 0 || !isSignedAfter(x, r.RepliedAt)
+			return existed && sameVoters && x.Height == view.Height && x.TimeMS == view.TimeMS && x.Voters.Quorum == view.Quorum
+		}
+		c.props.truthfulView.Check()
+		if view.Checkpoints != s.HasCheckpoints() || view.Checkpoints && !slices.ContainsFunc(s.Checkpoints, isShown) {
+			c.props.truthfulView.Fail(report.At(r.RepliedAt, r.Host).Event(r.Event).Request(r.ID),
+				"host %d showed a checkpoint of height %d with %d of the voters %v, which was not certified", r.Host, view.Height, view.Quorum, view.Voters)
+		}
+	}
+}

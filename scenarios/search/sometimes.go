@@ -128,7 +128,7 @@ const loweredLimits = "lowered limits"
 
 // omittedKinds lists the faults and strategies that generator 1 or 2 never chooses.
 func (w *Swarm) omittedKinds() []string {
-	kinds := append(generate.FaultsAfter(2), loweredLimits)
+	kinds := append(generate.FaultsAfter(2), loweredLimits, "double-voter")
 	if w.generatesAll() {
 		return kinds
 	}

@@ -171,6 +171,7 @@ func kinds() []kind {
 		{"history", func() Spec { return &History{} }, newHistoryClient},
 		{"calls", func() Spec { return &Calls{} }, newCallsClient},
 		{"races", func() Spec { return &Races{} }, newRacesClient},
+		{"finality", func() Spec { return &Finality{} }, newFinalityClient},
 	}
 }
 

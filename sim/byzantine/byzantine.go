@@ -104,6 +104,7 @@ func kinds() []func() Spec {
 		func() Spec { return &Downgrader{} },
 		func() Spec { return &Poisoner{} },
 		func() Spec { return &LaterRelease{} },
+		func() Spec { return &DoubleVoter{} },
 	}
 }
 

@@ -43,6 +43,7 @@ func Topics() []Topic {
 		rolesTopic(),
 		encryptionTopic(),
 		beaconsTopic(),
+		checkpointsTopic(),
 		remoteQueriesTopic(),
 		computeTopic(),
 		agentsTopic(),

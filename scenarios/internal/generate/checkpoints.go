@@ -1,10 +1,14 @@
 package generate
 
 import (
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/needs"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
 // hasOldHosts reports whether some host may run an old release, so that the spaces get an old charter.
@@ -35,4 +39,34 @@ func (x *draft) supplyRetention(s *spec.Scenario) {
 	for i := range s.Charters {
 		s.Charters[i].Retention = retention
 	}
+}
+
+// strategyKindsOf lists the strategies that a version of the generator knows.
+func strategyKindsOf(version int) []string {
+	if version < 3 {
+		return strategyKinds()
+	}
+	return append(strategyKinds(), (&byzantine.DoubleVoter{}).Kind())
+}
+
+// addFinality has writers ask for the reply final in half of the runs with checkpoints. Where an owner watches for a stall,
+// the beacons lose their votes.
+func (x *draft) addFinality() {
+	if x.Has(needs.Beacons) && !x.hasOldHosts() && x.OneIn("finality", 2) {
+		x.try(func(x *draft) { x.addWork((&workload.Finality{}).Kind()) })
+	}
+	forces := slices.ContainsFunc(x.work, func(w workload.Spec) bool {
+		f, isFinality := w.(*workload.Finality)
+		return isFinality && f.Force != nil
+	})
+	if !forces {
+		return
+	}
+	x.try(func(x *draft) {
+		x.RequireOnce(needs.LostDisk)
+		x.faults = append(x.faults, &fault.RestoredDiskSpec{
+			Who: fault.Who{Groups: []string{needs.BeaconGroup}}, When: fault.When{Begin: 3 * time.Second, End: 5 * time.Second},
+			Backup: 2 * time.Second, Restart: fault.Restart{Least: 200 * time.Millisecond},
+		})
+	})
 }

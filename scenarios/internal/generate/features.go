@@ -82,7 +82,7 @@ func allFeatures(version int) (all []feature) {
 	for _, s := range settings() {
 		all = append(all, feature{name: string(s.feature), add: func(x *draft) { x.addSetting(s.feature) }})
 	}
-	for _, kind := range strategyKinds() {
+	for _, kind := range strategyKindsOf(version) {
 		all = append(all, feature{strategyPrefix + kind, func(x *draft) { x.addStrategy(kind) }, true})
 	}
 	for _, kind := range faultKindsOf(version) {
@@ -90,6 +90,9 @@ func allFeatures(version int) (all []feature) {
 	}
 	for _, kind := range workloadKinds() {
 		all = append(all, feature{name: WorkPrefix + kind, add: func(x *draft) { x.addWork(kind) }})
+	}
+	if version >= 3 {
+		all = append(all, feature{name: WorkPrefix + "finality", add: func(x *draft) { x.addWork("finality") }})
 	}
 	if version >= 3 { // any run can have them
 		all = append(all, feature{name: WorkPrefix + "races", add: func(*draft) {}})

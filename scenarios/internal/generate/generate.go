@@ -89,6 +89,7 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 		x.addWork(needs.Pick(d, "writes", steadyWriters()...))
 	}
 	if version >= 3 {
+		x.addFinality()
 		x.fitDuration()
 		x.addAimedFaults()
 	}

@@ -73,7 +73,7 @@ func variantsOf(kind string) (all []variant) {
 
 // variantCycle has every variant at least once, and every strategy at least twice as often as its weight.
 var variantCycle = sync.OnceValue(func() (cycle []variant) {
-	for _, kind := range strategyKinds() {
+	for _, kind := range strategyKindsOf(3) {
 		variants := variantsOf(kind)
 		for i := range max(len(variants), 2*weightOf(byzantine.NewSpec(kind))) {
 			cycle = append(cycle, variants[i%len(variants)])

@@ -77,6 +77,7 @@ func checkers() []entry {
 		{names("linearizability"), "no quorum read or write was made", "add a quorum workload in a space that has a placement"},
 		{names("availability"), "no request went to beacons or to a remote space",
 			"place a space on beacons and write to it, or add a workload across or visits"},
+		{names("finality"), "no space with checkpoints was checked", "place a space on beacons, and let all hosts run node release 6"},
 		{names("overlay"), "no honest node gained or lost a neighbour", connect},
 		{names("eclipse"), "no honest host was up in a settled network", "add honest hosts, or remove node.unvetted"},
 		{names("conservation"), "no operation was broadcast between connected nodes",
@@ -152,6 +153,7 @@ func strategies() []entry {
 		{names("interceptor", "divider", "downgrader"), "on the connection offers that it relays",
 			"give its group signaling: true, beside a group of honest signaling services"},
 		{names("laggard"), "as a beacon, on writes and quorum reads", "give its group beacon: true, place a space on it, and add a quorum workload"},
+		{names("double-voter"), "as a beacon, when checkpoints are certified", "give its group beacon: true, place a space on it, and add a finality workload"},
 		{names("poisoner"), "on launchers that fetch a release from their peers", "add a bad-hosting fault that makes the static host fail while a release is published"},
 	}
 }

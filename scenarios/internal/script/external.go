@@ -71,6 +71,9 @@ func (v *validator) checkExternalRequest(s *Step) {
 	v.check("with", err)
 	for _, reply := range s.Reply {
 		name := yamlfile.Match(reply, Replies())
+		if name == step.Final.String() || name == step.Invalidated.String() {
+			v.fail("reply", "only LGOS nodes reply %s; write %v", name, step.Durable)
+		}
 		if name == failedReply || slices.Contains(denialCodes(), name) {
 			v.fail("reply", "only LGOS nodes reply %s; write %v, and assert the step's field why", name, step.Denied)
 		}

@@ -184,7 +184,7 @@ func Named(assertions []Assertion) []Assertion {
 // Exercises reports whether some steps include one that is meant to succeed, and whose request matches.
 func Exercises(steps []Step, match func(name string, writes bool) bool) bool {
 	return slices.ContainsFunc(steps, func(s Step) bool {
-		mayFail := slices.ContainsFunc(s.Reply, func(reply string) bool { return !slices.Contains(Replies()[:3], yamlfile.Match(reply, Replies())) })
+		mayFail := slices.ContainsFunc(s.Reply, func(reply string) bool { return !slices.Contains(Replies()[:4], yamlfile.Match(reply, Replies())) })
 		info := requestNamed(s.Do)
 		return !mayFail && info.Name != "" && match(info.Name, !info.ReadOnly)
 	})

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/fxamacker/cbor/v2"
+
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 	"github.com/lifegraph-os/lgos-sim/internal/suggest"
@@ -305,4 +307,18 @@ func resultOf(info checkers.RequestInfo, view any) any {
 		}
 	}
 	return view
+}
+
+// withFinalKey returns an encoded write that asks for the reply final.
+func withFinalKey(body []byte) ([]byte, error) {
+	var fields map[string]cbor.RawMessage
+	err := decodeCBOR(body, &fields)
+	if err != nil {
+		return nil, err
+	}
+	fields["final"], err = encodeCBOR(true)
+	if err != nil {
+		return nil, err
+	}
+	return encodeCBOR(fields)
 }

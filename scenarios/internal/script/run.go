@@ -139,6 +139,9 @@ func (r *Run) prepare(c *client, v sim.View) {
 		names := r.resolver()
 		names.verbatim = expectsInvalid(&c.Step)
 		c.body, err = names.body(c.Do, space, c.With, c.Unchecked)
+		if err == nil && asksForFinal(&c.Step) {
+			c.body, err = withFinalKey(c.body)
+		}
 	}
 	if err != nil {
 		c.blocked = err.Error()

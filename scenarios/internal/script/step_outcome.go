@@ -26,6 +26,10 @@ func (c *client) meets(expected string, final *client) bool {
 		return c.reply(step.Accepted) != nil || onlyDurable || isLongWork(c.lgosRequest()) && c.began()
 	case step.Durable.String():
 		return succeeded && c.reply(step.Durable) != nil
+	case step.Final.String():
+		return succeeded && c.reply(step.Final) != nil
+	case step.Invalidated.String():
+		return c.reply(step.Invalidated) != nil
 	case step.Shown.String():
 		return succeeded && c.reply(step.Shown) != nil
 	case failedReply:
@@ -106,6 +110,13 @@ func (c *client) describeEnd(end results.Seconds) (what, got string, at results.
 		return "had not ended when the run did; to expect only that it begins, write reply: accepted", "no result", end
 	case len(c.replies) == 0:
 		return "was never answered", "no reply", end
+	}
+	if asksForFinal(&c.Step) && c.reply(step.Accepted) != nil {
+		last := c.replies[len(c.replies)-1]
+		if last.status == step.Durable {
+			return "never became final; that needs a space on beacons, of which a quorum can vote", last.status.String(), end
+		}
+		return "was not answered as expected", last.status.String(), end
 	}
 	first := c.replies[0]
 	at = results.Seconds(first.at)

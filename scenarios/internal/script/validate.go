@@ -22,9 +22,17 @@ const failedReply = "failed"
 // expectsInvalid reports whether a step is meant to be denied as invalid.
 func expectsInvalid(s *Step) bool { return slices.Contains(s.Reply, string(step.DenyInvalid)) }
 
+// asksForFinal reports whether a step expects the third reply to a write, for which its request must ask.
+func asksForFinal(s *Step) bool {
+	return slices.ContainsFunc(s.Reply, func(reply string) bool {
+		return yamlfile.Match(reply, []string{step.Final.String(), step.Invalidated.String()}) != ""
+	})
+}
+
 // Replies returns the values of Step.Reply.
 func Replies() []string {
-	return append([]string{step.Accepted.String(), step.Durable.String(), step.Shown.String(), step.Denied.String(), AnyReply, failedReply}, denialCodes()...)
+	return append([]string{step.Accepted.String(), step.Durable.String(), step.Shown.String(), step.Final.String(),
+		step.Invalidated.String(), step.Denied.String(), AnyReply, failedReply}, denialCodes()...)
 }
 
 func denialCodes() (list []string) {

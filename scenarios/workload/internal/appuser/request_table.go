@@ -15,7 +15,8 @@ type request = checkers.RequestInfo
 // applications have no spaces.
 var requests = sync.OnceValue(func() []request {
 	all := slices.DeleteFunc(checkers.Requests(), func(r request) bool {
-		return r.Name == "sign_in" || r.Name == "place_space" // these need a user's secret, and hosts that are beacons
+		// These need a user's secret, or hosts that are beacons. The workloads move and finality make the last two.
+		return r.Name == "sign_in" || r.Name == "place_space" || r.Name == "force_checkpoint"
 	})
 	declared := map[[2]string][]string{} // by application and field
 	for _, r := range all {

@@ -67,7 +67,10 @@ func TestGenesis(t *testing.T) {
 func FuzzFounding(f *testing.F) {
 	for resolver := range Power + 2 {
 		for _, delegation := range []bool{false, true} {
-			want := Founding{Name: "home", Members: []Membership{{Key{1}, Owner}}, Charter: Charter{resolver, delegation, Secrecy(resolver % 3), uint64(1-min(resolver%3, 1)) << 62, []Key{{1}, {2}, {3}}[:resolver], CharterVersion(resolver % 2)}}
+			want := Founding{Name: "home", Members: []Membership{{Key{1}, Owner}}, Charter: Charter{
+				Resolver: resolver, Delegation: delegation, Secrecy: Secrecy(resolver % 3), Quota: uint64(1-min(resolver%3, 1)) << 62,
+				Timekeepers: []Key{{1}, {2}, {3}}[:resolver], Version: CharterVersion(resolver % 3),
+			}}
 			if got, ok := FoundingOf(want.Args()); ok != (resolver <= Power) || ok && !bytes.Equal(got.Args(), want.Args()) {
 				f.Errorf("%+v is read as %+v, %v", want.Charter, got.Charter, ok)
 			}

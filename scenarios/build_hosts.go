@@ -43,6 +43,7 @@ type layout struct {
 	spaces []space
 
 	replication node.Replication
+	checkpoints map[[32]byte]bool // the spaces whose charter names voters
 }
 
 // maxRoles limits the initial roles of a space, so that its genesis fits in one operation.
@@ -54,7 +55,7 @@ func newLayout(s *Scenario, nodes int, charter op.CharterVersion, seed sim.Seed,
 	if err != nil {
 		return nil, err
 	}
-	c := &layout{hosts: make([]hostInfo, nodes), spaces: make([]space, len(s.Spaces))}
+	c := &layout{hosts: make([]hostInfo, nodes), spaces: make([]space, len(s.Spaces)), checkpoints: map[[32]byte]bool{}}
 	r := seed.Stream("cast")
 	order := make([]int, 0, nodes)
 	for g, n := range sizes {
@@ -98,9 +99,11 @@ func newLayout(s *Scenario, nodes int, charter op.CharterVersion, seed sim.Seed,
 		if spec.External(s) {
 			continue // they have no genesis
 		}
-		if err := c.createSpace(k, charterOf(s, c, k, charter), r); err != nil {
+		rules := charterOf(s, c, k, charter)
+		if err := c.createSpace(k, rules, r); err != nil {
 			return nil, err
 		}
+		c.checkpoints[c.spaces[k].id] = len(rules.Voters.Members) > 0
 	}
 	return c, c.placeBeacons(s)
 }

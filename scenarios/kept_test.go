@@ -3,6 +3,7 @@ package scenarios_test
 import (
 	"fmt"
 	"maps"
+	"strings"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -73,6 +74,7 @@ func TestKept(t *testing.T) {
 		want        counts
 	}{
 		{"a removed admin answers after a minute", removedAdmin, counts{final: 2, "nothing-is-final": 2}},
+		{"checkpoints keep what was final", strings.NewReplacer("version: 2", "version: 3", "}, reply: durable", "}, reply: final").Replace(removedAdmin), counts{final: 2}},
 		{"a removal within a minute", keptStory(2, "90s", staleRemoval("50s")...), counts{durable: 1}},
 		{"a removal after a minute", keptStory(1, "90s", staleRemoval("80s")...), counts{final: 1, "nothing-is-final": 1}},
 		{"version 3 has no stand-in", keptStory(3, "90s", staleRemoval("80s")...), counts{durable: 1}},

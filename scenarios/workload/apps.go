@@ -30,6 +30,7 @@ type Apps struct {
 
 	Deletes float64 `yaml:"deletes,omitempty"` // fraction of moves after which the user deletes an element that it has added to or changed
 	Tokens  bool    `yaml:"tokens,omitempty"`  // each field of prose ends in a unique token, so that the checker kept cannot take one text for another
+	Final   float64 `yaml:"final,omitempty"`   // fraction of the writes of prose that ask for the reply final, if the space has checkpoints
 }
 
 func (*Apps) Kind() string { return "apps" }
@@ -45,7 +46,7 @@ func (a *Apps) Deeds() (int, error) {
 		return 0, fmt.Errorf("deletes: %v is not a fraction in 0..1", a.Deletes)
 	}
 	_, err := routinesOf(a.Apps)
-	return a.Operations, cmp.Or(err, checkRange("operations", a.Operations, MaxDeeds), checkRange("users", a.Users, maxClients))
+	return a.Operations, cmp.Or(err, checkFinal(a.Final), checkRange("operations", a.Operations, MaxDeeds), checkRange("users", a.Users, maxClients))
 }
 
 func (a *Apps) Claims() (claims []string) {
@@ -141,6 +142,7 @@ func (a *Apps) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		if a.Deletes > 0 {
 			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "deletes", Value: fmt.Sprint(a.Deletes)})
 		}
+		scripts[i].Args = append(scripts[i].Args, env.finalArgs(space, a.Final)...)
 		if a.Tokens {
 			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "tokens", Value: "yes"})
 		}

@@ -30,6 +30,21 @@ func (e *Env) fallbackArgs(s Seat) []sim.Arg {
 	return []sim.Arg{{Name: "fallback", Value: "yes"}}
 }
 
+// finalArgs returns the argument that makes a share of a client's writes ask for the reply final, where that can come.
+func (e *Env) finalArgs(space [32]byte, share float64) []sim.Arg {
+	if share == 0 || !e.Checkpoints[space] {
+		return nil
+	}
+	return []sim.Arg{{Name: "final", Value: fmt.Sprint(share)}}
+}
+
+func checkFinal(share float64) error {
+	if !(share >= 0 && share <= 1) {
+		return fmt.Errorf("final: %v is not a fraction in 0..1", share)
+	}
+	return nil
+}
+
 func (a args) key(name string) (k [32]byte, err error) {
 	b, err := hex.DecodeString(a.text(name))
 	if err != nil || len(b) != 32 {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strconv"
 	"time"
 
@@ -27,6 +28,7 @@ type Chat struct {
 	Canaries   bool     `yaml:"canaries,omitempty"` // each text ends in 32 random letters, which the confidentiality checker searches for
 
 	Until time.Duration `yaml:"until,omitempty"` // no operations are scheduled after this time; 0 means the whole duration
+	Final float64       `yaml:"final,omitempty"` // fraction of the writes of prose that ask for the reply final, if the space has checkpoints
 }
 
 func (*Chat) Kind() string { return "chat" }
@@ -61,7 +63,7 @@ func (*Chat) options(all []Spec) []Option {
 }
 
 func (c *Chat) Deeds() (int, error) {
-	return c.Operations, cmp.Or(checkRange("authors", c.Authors, maxClients), checkRange("channels", c.Channels, maxChannels), checkRange("operations", c.Operations, MaxDeeds))
+	return c.Operations, cmp.Or(checkFinal(c.Final), checkRange("authors", c.Authors, maxClients), checkRange("channels", c.Channels, maxChannels), checkRange("operations", c.Operations, MaxDeeds))
 }
 
 func (c *Chat) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
@@ -101,7 +103,7 @@ func (c *Chat) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 			{Name: "opens", Value: fmt.Sprint(opens)},
 			{Name: "reacts", Value: fmt.Sprint(s.Kernel >= 2 || c.Ahead)},
 			{Name: "watch", Value: watch},
-			{Name: "times", Value: writeTimes(times[i])}}, append(c.optionalArgs(), env.fallbackArgs(s)...)...)...))
+			{Name: "times", Value: writeTimes(times[i])}}, slices.Concat(c.optionalArgs(), env.fallbackArgs(s), env.finalArgs(space, c.Final))...)...))
 	}
 	return scripts, nil
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload/internal/appuser"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -26,6 +27,7 @@ type user struct {
 	life        uint32
 	canaries    bool
 	fallback    bool              // see Env.EarlyFault
+	final       float64           // see Apps.Final
 	asked       map[uint64]string // the name of each pending request
 	enc         cbor.EncMode
 }
@@ -52,6 +54,9 @@ func newUser(a args) (user, error) {
 		}
 		u.late = late[0]
 	}
+	if u.final, err = a.share("final"); err != nil {
+		return u, err
+	}
 	u.enc, err = cbor.CoreDetEncOptions().EncMode()
 	return u, err
 }
@@ -63,6 +68,9 @@ func (u *user) ask(h *sim.Hands, do string, fields map[string]any) (id uint64, i
 		m = map[string]any{}
 	}
 	m["do"], m["space"] = do, u.space[:]
+	if u.final > 0 && appuser.WritesProse(do) && h.Rand().Float64() < u.final {
+		m["final"] = true
+	}
 	b, err := u.enc.Marshal(m)
 	if err != nil {
 		panic(err)

@@ -24,6 +24,7 @@ type Collisions struct {
 	Apps       []string `yaml:"apps,omitempty"`   // sections of the reference of requests, such as goals, chat or rights; empty means all
 	Operations int      `yaml:"operations"`       // total number of moves, each of which makes a few requests
 	Shared     []string `yaml:"shared,omitempty"` // further groups, on whose hosts the users of groups sign in by turns
+	Final      float64  `yaml:"final,omitempty"`  // fraction of the writes of prose that ask for the reply final, if the space has checkpoints
 }
 
 func (*Collisions) Kind() string { return "collisions" }
@@ -37,7 +38,7 @@ func (*Collisions) needs() (string, uint8) { return "the applications", wire.V4 
 func (c *Collisions) uses(app string) bool { return len(c.Apps) == 0 || slices.Contains(c.Apps, app) }
 
 func (c *Collisions) Deeds() (int, error) {
-	return c.Operations, cmp.Or(checkApplications(c.Apps), checkRange("operations", c.Operations, MaxDeeds))
+	return c.Operations, cmp.Or(checkApplications(c.Apps), checkFinal(c.Final), checkRange("operations", c.Operations, MaxDeeds))
 }
 
 func checkApplications(apps []string) error {
@@ -99,6 +100,7 @@ func (c *Collisions) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		if s.Kernel > defaultRequestRelease {
 			x.Args = append(x.Args, sim.Arg{Name: "release", Value: strconv.Itoa(int(s.Kernel))})
 		}
+		x.Args = append(x.Args, env.finalArgs(s.Spaces[0], c.Final)...)
 		if i >= owned {
 			x.Args = append(x.Args, sim.Arg{Name: "visitors", Value: strings.Join(visitors, " ")})
 		}

@@ -20,6 +20,7 @@ type audit struct {
 	ledger *prose.Ledger
 
 	hasByzantine, hasByzantineAdmin bool
+	hasConflict                     bool // Byzantine voters have certified two checkpoints of one height, which ends their promise
 
 	replicas   []sim.HostID
 	signedInAt map[decode.Key]sim.HostID // one of replicas for each user
@@ -55,6 +56,10 @@ func (c *Checker) newAudit(space *model.Space, end sim.End) *audit {
 	}
 	delete(a.signedInAt, decode.Key{})
 	a.readers = a.findReaders()
+	if a.hasByzantine && len(a.replicas) > 0 {
+		finality := reader{a.replicas[0], a.ledger.Owner()}.ask(end.View, space.ID, map[string]any{"do": "view_finality"})
+		a.hasConflict = entry(finality, "conflict").IsTrue()
+	}
 	return a
 }
 
@@ -64,7 +69,7 @@ func (a *audit) run() {
 		if p == nil {
 			continue
 		}
-		fate := a.ledger.FateOf(t)
+		fate := a.ledger.FateOf(t, a.isSaved)
 		switch {
 		case a.end.Cut != "":
 			p.Skip(skipRunCut)
@@ -78,10 +83,20 @@ func (a *audit) run() {
 	}
 }
 
+func (a *audit) isFinal(w *prose.Write) bool { return a.ledger.IsFinal(w) && !a.hasConflict }
+
+// isSaved reports whether a write is final, or else is durable, has reached a replica, and is not shown as invalidated.
+func (a *audit) isSaved(w *prose.Write) bool {
+	if a.isFinal(w) {
+		return true
+	}
+	return w.DurableAt > 0 && len(a.replicas) > 0 && holds(a.end.View, a.replicas[0], w.Op) && a.reasonOfLoss(w, a.replicas[0]) == ""
+}
+
 // propertyOf returns the property that covers a token, or nil if its user was promised nothing.
 func (a *audit) propertyOf(t *prose.Token) *report.Property {
 	switch {
-	case t.FinalAt > 0 || a.aged[t.Request]:
+	case a.isFinal(t.Write) || a.aged[t.Request]:
 		return a.props.final
 	case t.DurableAt > 0:
 		return a.props.durable
@@ -135,11 +150,11 @@ func (a *audit) wasSentAsMember(w *prose.Write, room *prose.Room) bool {
 // explain decides about a token that a reader is not shown.
 func (a *audit) explain(p *report.Property, t *prose.Token, fate *prose.Fate, r reader, queries []prose.Query) {
 	reason := a.reasonOfLoss(t.Write, r.host)
-	if reason != "" && p == a.props.durable {
+	if reason != "" && p == a.props.durable || reason == "" && a.isInTrash(fate, r.host) {
 		a.count(p)
 		return
 	}
-	if excuse := a.excuse(t, r, queries); reason == "" && excuse != "" {
+	if excuse := a.excuse(t, fate, r, queries); reason == "" && excuse != "" {
 		p.Skip(excuse)
 		return
 	}
@@ -154,7 +169,10 @@ func (a *audit) explain(p *report.Property, t *prose.Token, fate *prose.Fate, r 
 }
 
 // excuse returns why a reader need not be shown a token that is not listed as lost, or "".
-func (a *audit) excuse(t *prose.Token, r reader, queries []prose.Query) string {
+func (a *audit) excuse(t *prose.Token, fate *prose.Fate, r reader, queries []prose.Query) string {
+	if slices.ContainsFunc(fate.Swept, a.mayHaveLeftTrash) {
+		return skipRetention
+	}
 	if slices.ContainsFunc(queries, func(q prose.Query) bool { return a.viewOf(r, q).isCutOff }) {
 		return skipCutOff
 	}
@@ -170,6 +188,18 @@ func (a *audit) excuse(t *prose.Token, r reader, queries []prose.Query) string {
 		return skipByzantine
 	}
 	return ""
+}
+
+// isInTrash reports whether an owner could restore a container that its creator has deleted.
+func (a *audit) isInTrash(fate *prose.Fate, h sim.HostID) bool {
+	return slices.ContainsFunc(fate.Swept, func(r prose.Removal) bool {
+		return a.viewOf(reader{h, a.ledger.Owner()}, prose.Trash()).texts[label{element: r.Element}]
+	})
+}
+
+// mayHaveLeftTrash reports whether the retention of what was removed may have ended. It runs by the beacons' clocks.
+func (a *audit) mayHaveLeftTrash(r prose.Removal) bool {
+	return a.space.HasCheckpoints() && (r.At+a.space.Retention() <= a.end.At || a.history.Truth.HasClockFaults())
 }
 
 // mayHaveLostCopies reports whether a token's own host no longer offers it, in a run in which hosts lost what they held.
@@ -197,14 +227,20 @@ func (a *audit) knownDefect(t *prose.Token, fate *prose.Fate, h sim.HostID) *tru
 	isLost := func(w *prose.Write) bool { return w != nil && a.reasonOfLoss(w, h) != "" }
 	room, inRoom := a.ledger.RoomOf(t)
 	var gaps []truth.Gap
-	if isLost(t.Write) && t.FinalAt == 0 {
+	if isLost(t.Write) {
 		gaps = append(gaps, truth.NothingIsFinal)
 	}
 	if len(fate.Swept) > 0 {
 		gaps = append(gaps, truth.CreatorsDeleteOthersWork)
 	}
-	if slices.ContainsFunc(t.Places, func(p prose.Place) bool { return p.Creation != t.Write && isLost(p.Creation) }) {
-		gaps = append(gaps, truth.OrphansAreHidden)
+	for _, p := range append(slices.Clip(t.Places), room.Place) {
+		switch {
+		case p.Creation == t.Write || !isLost(p.Creation):
+		case p.Kind.HasPlaceholder:
+			gaps = append(gaps, truth.OrphansAreHidden)
+		default:
+			gaps = append(gaps, truth.FewPlaceholders)
+		}
 	}
 	if inRoom && t.Identity != room.Creator() && (room.HasRemovals() || slices.ContainsFunc(room.Additions(t.Identity), isLost)) {
 		gaps = append(gaps, truth.RoomsHideFormerMembers)
@@ -220,7 +256,7 @@ func (a *audit) knownDefect(t *prose.Token, fate *prose.Fate, h sim.HostID) *tru
 // promise says what a token's user was told.
 func (a *audit) promise(t *prose.Token) string {
 	switch {
-	case t.FinalAt > 0:
+	case a.isFinal(t.Write):
 		return fmt.Sprintf("final at %v", t.FinalAt)
 	case a.aged[t.Request]:
 		return fmt.Sprintf("durable at %v and still in effect a minute later", t.DurableAt)

@@ -33,7 +33,7 @@ type properties struct{ final, durable *report.Property }
 func declareProperties(t *report.Table) properties {
 	return properties{
 		final: t.Safety("final-text-shown",
-			"At the end, a text that was final is in its readers' application views, unless an entitled user asked to remove or replace it."),
+			"At the end, a text that was final is in its readers' application views, unless an entitled user asked to remove or replace it, or its container is in the trash."),
 		durable: t.Safety("durable-text-recoverable",
 			"The same holds for a text that was only durable, except that its author's `view_invalidated` may list the write instead."),
 	}
@@ -47,6 +47,7 @@ const (
 	skipNotDue    = "not yet due at its reader"
 	skipDisks     = "its operation was lost with disks, which durability checks"
 	skipByzantine = "a Byzantine user was entitled to remove it"
+	skipRetention = "it may have outlasted its time in the trash"
 	skipCutOff    = "beyond the limit of its view"
 	skipRunCut    = "run cut short"
 )

@@ -16,12 +16,18 @@ type Fate struct {
 	Merged bool
 	// Split reports that edits may have put other text between its characters.
 	Split bool
-	// Swept lists the containers whose removal was requested by a user who is neither the token's author nor an admin.
-	Swept []Place
+	// Swept lists the removals of its containers by users who are neither the token's author nor an admin.
+	Swept []Removal
 }
 
-// FateOf returns the fate of a token.
-func (l *Ledger) FateOf(t *Token) (f Fate) {
+// Removal is a request that removes an element.
+type Removal struct {
+	*Write
+	Element decode.ElementID
+}
+
+// FateOf returns the fate of a token. isSaved reports whether a restoration can be relied on, by what its user was shown.
+func (l *Ledger) FateOf(t *Token, isSaved func(*Write) bool) (f Fate) {
 	switch {
 	case t.Kind.Body:
 		l.applyEdits(t, &f)
@@ -30,18 +36,38 @@ func (l *Ledger) FateOf(t *Token) (f Fate) {
 	default:
 		l.applyChanges(t, &f)
 	}
-	for _, container := range t.Places[1:] {
-		for _, c := range l.changes[groupOf(container.Element)] {
+	for depth, p := range t.Places {
+		for _, r := range l.standingRemovals(p, isSaved) {
 			switch {
-			case c.effect != removes:
-			case c.Identity == t.Identity || l.MayBeAdmin(c.Identity):
-				f.RemovedBy = c.Write
-			default:
-				f.Swept = append(f.Swept, container)
+			case r.Identity == t.Identity && depth > 0, l.MayBeAdmin(r.Identity):
+				f.RemovedBy = r.Write
+			case depth > 0:
+				f.Swept = append(f.Swept, r)
+			case l.manages(r.Identity, t):
+				f.RemovedBy = r.Write
 			}
 		}
 	}
 	return f
+}
+
+// standingRemovals returns the removals of a place, except those that a saved restoration has undone. A restoration undoes
+// the removals that its node had, and that was at least one.
+func (l *Ledger) standingRemovals(p Place, isSaved func(*Write) bool) (standing []Removal) {
+	changes := l.changes[groupOf(p.Element)]
+	for _, c := range changes {
+		if c.effect != removes && c.effect != detaches {
+			continue
+		}
+		isOnlyOne := !slices.ContainsFunc(changes, func(other change) bool { return other.effect == removes && other != c })
+		undoes := func(other change) bool {
+			return other.effect == restores && other.target == c.target && (isOnlyOne || c.precedes(other.Write)) && isSaved(other.Write)
+		}
+		if c.effect == detaches || !slices.ContainsFunc(changes, undoes) {
+			standing = append(standing, Removal{c.Write, c.target})
+		}
+	}
+	return standing
 }
 
 // manages reports whether a user may change and remove the element of a token.
@@ -50,7 +76,7 @@ func (l *Ledger) manages(user decode.Key, t *Token) bool {
 	return own.Creation == nil || user == own.Creator() || l.MayBeAdmin(user)
 }
 
-// applyChanges applies the requests that name a token's element.
+// applyChanges applies the requests that replace the prose of a token's element.
 func (l *Ledger) applyChanges(t *Token, f *Fate) {
 	field, replacements := t.Field, 0
 	if FormatOf(field) == Outline {
@@ -63,7 +89,7 @@ func (l *Ledger) applyChanges(t *Token, f *Fate) {
 		}
 		switch {
 		case !l.manages(c.Identity, t) && !(isReplacement && t.Kind.AnyWriter):
-		case c.effect != replaces:
+		case c.effect == alters:
 			f.RemovedBy = c.Write
 		case isReplacement && c.Write != t.Write && !c.precedes(t.Write):
 			f.replace(c.Write, field)

@@ -17,6 +17,8 @@ type Kind struct {
 	Merged    bool // replacements are merged, so two of them may give a third text
 	Body      bool // it is text in a document, which edits change in part; see documents.go
 
+	HasPlaceholder bool // under charter version 3 it stays for its contents if its creation is invalidated
+
 	// OnePer, if not nil, says that only one element counts for each value of these fields. So a creation replaces the
 	// others with the same values, also in the fields of prose that it omits.
 	OnePer []string
@@ -74,7 +76,7 @@ func roomView() View { return View{Do: "view_room", Of: "room", Limit: "last", M
 func chatKinds() []Kind {
 	messages := []View{{Do: "view_channel", Of: "channel", Limit: "last", Most: longestList, Skip: "skip"}}
 	return []Kind{
-		{Name: "channel", Fields: list("name"), Views: messages, Creates: list("create_channel")},
+		{Name: "channel", Fields: list("name"), Views: messages, Creates: list("create_channel"), HasPlaceholder: true},
 		{
 			Name: "thread", Fields: list("title"), In: "channel", Audience: RoomMembers,
 			Views:   []View{{Do: "view_channel", Of: "channel", Most: threadsListed}},
@@ -115,12 +117,12 @@ func editorKinds() []Kind {
 	document := listing("view_document", "document")
 	return []Kind{
 		{
-			Name: "document", Fields: list("title"), Views: document, AnyWriter: true,
+			Name: "document", Fields: list("title"), Views: document, AnyWriter: true, HasPlaceholder: true,
 			Creates: list("create_document"), Replaces: list("rename_document"), Removes: list("delete_document"),
 		},
 		{Name: "comment", Fields: list("text"), In: "document", Views: document, Creates: list("add_comment"), Removes: list("delete_comment")},
 		{Name: "suggestion", Fields: list("title"), In: "document", Views: document, Creates: list("suggest_block_op")},
-		{Name: "branch", Fields: list("title"), In: "document", Views: document, Creates: list("create_branch")},
+		{Name: "branch", Fields: list("title"), In: "document", Views: document, Creates: list("create_branch"), HasPlaceholder: true},
 		{Name: "review", Fields: list("text"), In: "branch", Views: document, OnePer: list("branch", Requester), Creates: list("review_branch")},
 		{Name: "version", Fields: list("title"), In: "document", Views: document, Creates: list("save_version")},
 		{
@@ -157,7 +159,7 @@ func goalsKinds() []Kind {
 	}
 }
 
-// Itself, in View.Of, is the field of a view that takes an element of any kind.
+// Itself is the field of a request that takes an element of any kind.
 const Itself = "element"
 
 func learnKinds() []Kind {

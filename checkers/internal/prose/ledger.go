@@ -21,6 +21,7 @@ type Ledger struct {
 	removals  map[*Kind][]*Write          // of such kinds
 	edits     map[decode.ElementID]*edits // by document
 	rooms     rooms
+	forced    []*Write // the requests for a forced checkpoint
 }
 
 // Write is a request that was not denied. Without a reply, it may or may not have been carried out.
@@ -52,10 +53,11 @@ type Place struct {
 	Creation *Write // nil if no reply names its operation
 }
 
-// change is a request that replaces or removes the prose of an element.
+// change is a request that replaces, removes or restores the prose of an element.
 type change struct {
 	*Write
 	effect effect
+	target decode.ElementID
 }
 
 type effect uint8
@@ -64,6 +66,8 @@ const (
 	replaces effect = iota
 	alters          // a generic request changes some property
 	removes
+	detaches // a generic request takes it out of its container, which no restoration undoes
+	restores
 )
 
 // slot is what the elements of a kind with OnePer compete for.
@@ -99,6 +103,9 @@ func NewLedger(space decode.Key, founders map[decode.Key]int, requests []*model.
 		l.addEdit(w)
 		l.rooms.add(w)
 		l.Users.add(r)
+		if r.Kind == "force_checkpoint" {
+			l.forced = append(l.forced, w)
+		}
 	}
 	for _, t := range l.Tokens {
 		l.place(t)
@@ -142,19 +149,25 @@ func (l *Ledger) addCreation(w *Write, k *Kind) {
 }
 
 func (l *Ledger) addChange(w *Write, e decode.ElementID, does effect) {
-	l.changes[groupOf(e)] = append(l.changes[groupOf(e)], change{w, does})
+	l.changes[groupOf(e)] = append(l.changes[groupOf(e)], change{w, does, e})
 }
 
-// addGeneric records a request of the generic graph. Chat has no other way to rename, move or delete some of its elements.
+// addGeneric records a request that takes an element of any kind. Chat has no other way to rename, move or delete some of its elements.
 // One that names a relation acts on the vertex that was created with it.
 func (l *Ledger) addGeneric(w *Write) {
-	switch w.Kind {
+	switch e := w.element(Itself); w.Kind {
 	case "graph_delete":
-		l.addChange(w, firstOf(opOf(w.element("element"))), removes)
+		if vertex := firstOf(opOf(e)); vertex == e {
+			l.addChange(w, e, removes)
+		} else {
+			l.addChange(w, vertex, detaches)
+		}
 	case "graph_move":
-		l.addChange(w, w.element("from"), removes)
+		l.addChange(w, w.element("from"), detaches)
 	case "graph_set", "graph_assign", "edit_text":
-		l.addChange(w, w.element("element"), alters)
+		l.addChange(w, e, alters)
+	case "restore_element":
+		l.addChange(w, e, restores)
 	}
 }
 
@@ -198,6 +211,12 @@ func (l *Ledger) containerOf(p Place) (outer Place, found bool) {
 
 func (l *Ledger) placeOf(k *Kind, e decode.ElementID) Place {
 	return Place{Kind: k, Element: e, Creation: l.creations[opOf(e)]}
+}
+
+// IsFinal reports whether a write had the reply final, and no owner forced a checkpoint that may have missed it.
+func (l *Ledger) IsFinal(w *Write) bool {
+	mayHaveMissed := func(force *Write) bool { return !w.precedes(force) || force.At <= w.FinalAt }
+	return w.FinalAt > 0 && !slices.ContainsFunc(l.forced, mayHaveMissed)
 }
 
 // Within returns the place of a token that has some kind.

@@ -40,6 +40,11 @@ func QueriesFor(t *Token) (queries []Query) {
 // Query returns the request for a room's view.
 func (r *Room) Query() Query { return Query{View: roomView(), Element: r.Element} }
 
+// Trash returns the request for what its user may restore.
+func Trash() Query {
+	return Query{View: View{Do: "view_trash", Limit: "limit", Most: longestList, Skip: "skip"}}
+}
+
 // Fields returns the fields of the request for one page of a query, from 0.
 func (q Query) Fields(page int) map[string]any {
 	fields := map[string]any{"do": q.Do}

@@ -1,6 +1,8 @@
 package prose
 
 import (
+	"slices"
+
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
@@ -25,6 +27,12 @@ func (u *Users) add(r *model.Request) {
 
 // IsOwner reports whether a user is an owner, whom nobody can remove.
 func (u *Users) IsOwner(who decode.Key) bool { return u.founders[who] == model.RoleOwner }
+
+// Owner returns one of the owners.
+func (u *Users) Owner() decode.Key {
+	users := decode.SortedKeys(u.founders)
+	return users[max(0, slices.IndexFunc(users, u.IsOwner))]
+}
 
 // MayBeAdmin reports whether a user may have been an admin or an owner at some time.
 func (u *Users) MayBeAdmin(who decode.Key) bool {

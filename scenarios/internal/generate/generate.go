@@ -98,8 +98,10 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 		x.supplyRaces(&s)
 		x.supplyLimits(&s)
 		x.supplyTime(&s)
+		x.supplyStaleRemoval(&s)
 		x.supplyLastingFaults(&s)
 		x.supplyRetention(&s)
+		x.supplyFinalReplies(&s)
 		RelaxDurability(&s)
 	}
 	return s

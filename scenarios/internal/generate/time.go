@@ -27,8 +27,7 @@ const (
 
 // supplyTime lets time pass in some runs: in gaps between their work, and in a tail after it.
 func (x *draft) supplyTime(s *spec.Scenario) {
-	isCompiled := func(g spec.Group) bool { return g.Build != "" }
-	if s.Nodes > maxIdleHosts || slices.ContainsFunc(s.Groups, isCompiled) {
+	if !affordsGaps(s) {
 		return
 	}
 	const workBefore, workAfter = 4 * time.Second, 2 * time.Second
@@ -44,6 +43,11 @@ func (x *draft) supplyTime(s *spec.Scenario) {
 		x.supplyGap(s, spec.Gap{At: at, Length: x.gapLength()})
 	}
 	x.supplyTail(s)
+}
+
+// affordsGaps reports whether a run is cheap enough to idle for minutes.
+func affordsGaps(s *spec.Scenario) bool {
+	return s.Nodes <= maxIdleHosts && !slices.ContainsFunc(s.Groups, func(g spec.Group) bool { return g.Build != "" })
 }
 
 // affordsDay reports whether a run is idle enough at some time to wait for a day within a sweep's limit of events.

@@ -15,6 +15,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/storageapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/taskapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/trash"
 	"github.com/lifegraph-os/lgos-sim/node/internal/content"
 	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
@@ -55,18 +56,25 @@ func (n *Node) asHost() interface {
 
 // What every application gets: module.Host.
 
-func (h host) Identity() op.Key                          { return h.n.keys.Identity() }
-func (h host) Role(log *journal.Log) op.Role             { return h.n.rights.Role(log, h.Identity()) }
-func (h host) Schema() uint64                            { return h.n.cfg.Kernel.Schema }
-func (h host) Wall() time.Duration                       { return h.n.now.Wall }
-func (h host) Graph(log *journal.Log) *graph.Graph       { return h.n.graphs[log] }
-func (h host) Pending(log *journal.Log) []*op.Operation  { return h.n.pending(log) }
-func (h host) Author(r module.Request, d op.Draft) error { return h.n.author(r.Log.ID, &d, r.ID) }
-func (h host) Show(request uint64, view any)             { h.n.show(request, view) }
-func (h host) Deny(request uint64, reason error)         { h.n.deny(request, reason) }
-func (h host) OnChange(refresh func(*step.Effects))      { h.n.listeners = append(h.n.listeners, refresh) }
-func (h host) Shared() *any                              { return &h.n.appsShared }
-func (h host) Effects() *step.Effects                    { return h.n.out }
+func (h host) Identity() op.Key                         { return h.n.keys.Identity() }
+func (h host) Role(log *journal.Log) op.Role            { return h.n.rights.Role(log, h.Identity()) }
+func (h host) Schema() uint64                           { return h.n.cfg.Kernel.Schema }
+func (h host) Wall() time.Duration                      { return h.n.now.Wall }
+func (h host) Graph(log *journal.Log) *graph.Graph      { return h.n.graphs[log] }
+func (h host) Pending(log *journal.Log) []*op.Operation { return h.n.pending(log) }
+func (h host) Show(request uint64, view any)            { h.n.show(request, view) }
+func (h host) Deny(request uint64, reason error)        { h.n.deny(request, reason) }
+func (h host) OnChange(refresh func(*step.Effects))     { h.n.listeners = append(h.n.listeners, refresh) }
+func (h host) Shared() *any                             { return &h.n.appsShared }
+func (h host) Effects() *step.Effects                   { return h.n.out }
+
+func (h host) Author(r module.Request, d op.Draft) error {
+	err := trash.CheckDeletions(h, r.Log, &d)
+	if err != nil {
+		return err
+	}
+	return h.n.author(r.Log.ID, &d, r.ID)
+}
 
 func (h host) Subscribe(request uint64, render func() (any, bool)) error {
 	return h.n.subscribe(request, render)

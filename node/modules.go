@@ -22,6 +22,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/messenger"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/structure"
 	subscriptionapp "github.com/lifegraph-os/lgos-sim/node/internal/apps/subscription"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/trash"
 	"github.com/lifegraph-os/lgos-sim/node/internal/graphtask"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 )
@@ -57,6 +58,7 @@ func modules() []module.Module {
 		editor.ImageModule(),
 		carets.Module(),
 		common.Module(),
+		trash.Module(),
 		structure.Module(),
 		hub.Module(),
 		subscriptionapp.Module(),

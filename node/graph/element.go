@@ -10,11 +10,11 @@ import (
 // elementState is the materialized state of an element.
 type elementState struct {
 	id      *op.Element    // points into an operation
-	create  *op.Operation  // nil unless its creation is effective; the element is then not visible
+	create  *op.Operation  // nil unless its creation is effective or it is a placeholder; the element is then not visible
 	ends    *crdt.Register // the creation and the moves; nil if it was never moved
 	props   []property     // sorted
 	links   links
-	deletes uint32 // number of effective deletions
+	deletes uint32 // number of deletions that stand
 	from    uint32 // the numbers of the ends under which it is indexed, plus one
 	to      uint32
 	listed  symbol // the type under which it is indexed, plus one
@@ -222,6 +222,11 @@ func (g *Graph) value(id op.Element, prop string, code op.Code) crdt.Value {
 	if !ok || !g.live(e) {
 		return nil
 	}
+	return g.written(e, prop, code)
+}
+
+// written is value for a visible element, which may be deleted.
+func (g *Graph) written(e uint32, prop string, code op.Code) crdt.Value {
 	props := g.props(e) // first, since it may intern the property's name
 	name, ok := g.symbols[prop]
 	if !ok {

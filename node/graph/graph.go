@@ -50,6 +50,9 @@ type Graph struct {
 	clears  int           // calls of Clear
 	deleted []*op.Element // in the order in which that took effect
 
+	deletions    map[uint32]*deletions // by element
+	placeholders *placeholders         // nil unless KeepPlaceholders was called
+
 	unlinked map[uint32]uint32 // how many relations each element has lost; see EndsMark
 
 	changed      []uint32 // elements changed since the last Drain
@@ -90,7 +93,11 @@ func (g *Graph) Clear() {
 	watches, secret, indexed := g.watches, g.secret, g.fullText != nil
 	lenses, order, schema, clears := g.lenses, g.order, g.schema, g.clears
 	times := g.times
+	keepsPlaceholders := g.placeholders != nil
 	*g = *Over(g.log, g.known)
+	if keepsPlaceholders {
+		g.KeepPlaceholders()
+	}
 	g.clears = clears + 1
 	g.OrderBy(times)
 	g.ReadThrough(lenses, order)
@@ -137,6 +144,11 @@ func (g *Graph) Apply(o *op.Operation, author op.Key, void bool) {
 			g.link(e, from, to)
 		}
 	}
+	if void {
+		g.orphan(o)
+	} else {
+		g.countUses(o, +1)
+	}
 }
 
 // ApplyPart is like Apply, but only for the mutations of elements that within accepts. SetVoid must not be called
@@ -172,6 +184,10 @@ func (g *Graph) apply(w crdt.Write, author op.Key) {
 	e := g.element(&m.Element)
 	g.touch(e)
 	x := g.materialize(e)
+	if changesLiveness(w) {
+		g.countDeletion(e, w, +1)
+		return
+	}
 	switch m.Code {
 	case op.CreateNode, op.CreateRelation:
 		x.create = o
@@ -182,10 +198,6 @@ func (g *Graph) apply(w crdt.Write, author op.Key) {
 		if x.ends != nil {
 			x.ends.Apply(w)
 		}
-		g.reindex(e)
-	case op.Delete:
-		x.deletes++
-		g.deleted = append(g.deleted, x.id)
 		g.reindex(e)
 	case op.Move:
 		if x.ends == nil {
@@ -223,17 +235,13 @@ func (g *Graph) SetVoid(o *op.Operation) {
 		x := g.materialize(e)
 		g.touch(e)
 		w := crdt.Write{Op: o, Index: m.Index}
+		if changesLiveness(w) {
+			g.countDeletion(e, w, -1)
+			continue
+		}
 		switch m.Code {
 		case op.CreateNode, op.CreateRelation:
-			x.create = nil
-			g.visible--
-			if x.ends != nil {
-				x.ends.Void(w)
-			}
-			g.reindex(e)
-		case op.Delete:
-			x.deletes--
-			g.reindex(e)
+			g.uncreate(e, w)
 		case op.Move:
 			x.ends.Void(w)
 			g.reindex(e)
@@ -241,6 +249,8 @@ func (g *Graph) SetVoid(o *op.Operation) {
 			g.property(&x.props, m, false).Void(w)
 		}
 	}
+	g.countUses(o, -1)
+	g.orphan(o)
 }
 
 // Revive makes an invalidated operation effective again.
@@ -252,9 +262,11 @@ func (g *Graph) Revive(o *op.Operation, author op.Key) {
 	g.void.remove(n)
 	g.revised = append(g.revised, n)
 	o = g.log.Op(n)
+	g.adopt(o)
 	for i := range o.Mutations {
 		g.apply(crdt.Write{Op: o, Index: uint8(i), Again: true}, author)
 	}
+	g.countUses(o, +1)
 }
 
 // symbol interns a name and returns its number.

@@ -18,6 +18,8 @@ type View struct {
 	From, To op.Element // of a relation
 	Deleted  bool
 	Created  *op.Operation
+
+	Placeholder bool // Created is invalidated; see KeepPlaceholders
 }
 
 // ErrAbsent reports that an element does not exist or was deleted.
@@ -29,7 +31,7 @@ func (g *Graph) Get(id op.Element) (View, bool) {
 	if !ok || g.made(e) == nil {
 		return View{}, false
 	}
-	v := View{ID: id, Type: g.typeOf(e), Deleted: !g.live(e), Created: g.made(e)}
+	v := View{ID: id, Type: g.typeOf(e), Deleted: !g.live(e), Created: g.made(e), Placeholder: g.isPlaceholder(e)}
 	if from, to := g.endpoints(e); from != nil {
 		v.Relation, v.From, v.To = true, *from, *to
 	}

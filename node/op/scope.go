@@ -63,10 +63,10 @@ func Confined(mutations []Mutation, own ID, inScope func(ID) bool) bool {
 }
 
 // Lasting reports whether later members of a space can read a draft even if the space's history is secret. A direct edit of
-// the graph is lasting if it only changes elements that lasting operations created, as the deletion of a channel does.
-// kindOf returns the kind of an earlier operation, or "".
+// the graph, or a restoration, is lasting if it only changes elements that lasting operations created, as the deletion of a
+// channel does. kindOf returns the kind of an earlier operation, or "".
 func (d *Draft) Lasting(kindOf func(ID) string) bool {
-	if d.Kind != GraphEdit {
+	if d.Kind != GraphEdit && d.Kind != RestoreElement {
 		return kinds.Lasting(d.Kind)
 	}
 	for i := range d.Mutations {

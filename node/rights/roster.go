@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -28,6 +29,9 @@ func (r Roster) Revision() uint64 { return r.index.effect.revision }
 
 // Charter returns the space's charter.
 func (r Roster) Charter() op.Charter { return r.index.charter }
+
+// Checkpoints returns the index of the space's checkpoints, or nil. Revision does not follow it.
+func (r Roster) Checkpoints() *finality.Index { return r.index.checkpoints }
 
 // Members yields the identities that have a role. Their order is specific to this node and must not leave it.
 func (r Roster) Members() iter.Seq2[op.Key, Role] { return r.index.allRoles(r.index.claimNow()) }

@@ -180,6 +180,8 @@ func (s *Scene) live(kind string, id []byte) (op.Element, error) {
 		return e, step.DenyNotFound.Errorf("there is no such %s", kind)
 	} else if v.Deleted {
 		return e, step.DenyNotFound.Errorf("the %s was deleted", kind)
+	} else if v.Placeholder { // it may have been a closed room's, and what is written now would not be private
+		return e, step.DenyNotFound.Errorf("the %s's creation was undone, so it takes no new messages", kind)
 	}
 	return e, nil
 }

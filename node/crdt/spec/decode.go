@@ -81,6 +81,7 @@ type mutation struct {
 	from, to elementID // a relation's ends; in a tree, the moved element and its new parent
 	value    cbor.RawMessage
 	dots     []dot
+	restores bool // see isRestoration
 	delta    int64
 	edits    []edit
 	bounds   [2]*bound // a mark's start and end; nil is the start or end of the text
@@ -138,6 +139,7 @@ func Read(id [32]byte, b []byte) *Reading {
 			r.mutationErr = fmt.Errorf("mutation %d: %w", i, err)
 			break
 		}
+		m.restores = isRestoration(body.Kind, &m)
 		r.mutations = append(r.mutations, m)
 	}
 	return r

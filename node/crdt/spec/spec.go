@@ -24,6 +24,7 @@ type Op struct {
 	Body                    []byte
 	Reading                 *Reading // the cached result of Read, or nil
 	Void                    bool
+	Placeholder             bool // it is void, but the vertex of its first mutation stays visible, because effective operations use it
 }
 
 // State returns the canonical state of a space: core-deterministic CBOR (RFC 8949 §4.2.1) of an array with one entry
@@ -66,6 +67,10 @@ func Entries(ops []Op, known func(kind string) bool, wanted func(id [33]byte) bo
 				continue
 			}
 			e, w := at(m.ref), write{o, m}
+			if m.restores {
+				e.restorations = append(e.restorations, w)
+				continue
+			}
 			switch m.code {
 			case createNode, createRelation:
 				e.create = &w
@@ -94,7 +99,7 @@ func Entries(ops []Op, known func(kind string) bool, wanted func(id [33]byte) bo
 	ids := slices.SortedFunc(maps.Keys(space), func(a, b elementID) int { return bytes.Compare(a[:], b[:]) })
 	for _, id := range ids {
 		e := space[id]
-		if e.create == nil || e.create.op.Void {
+		if e.create == nil || e.create.op.Void && !e.isPlaceholder() {
 			continue
 		}
 		entry, err := encode(e.value())
@@ -139,6 +144,7 @@ type element struct {
 	id             elementID
 	create         *write
 	deletes, moves []write
+	restorations   []write
 	props          map[string]map[code][]write
 	meta           map[string][]write
 }
@@ -146,10 +152,10 @@ type element struct {
 func (e *element) value() any {
 	var from, to any
 	if c := e.create.mutation; c.code == createRelation {
-		ends := last(append([]write{*e.create}, e.moves...)).mutation
+		ends := cmp.Or(last(append([]write{*e.create}, e.moves...)), e.create).mutation // a placeholder has no effective write
 		from, to = ends.from[:], ends.to[:]
 	}
-	deleted := slices.ContainsFunc(e.deletes, func(w write) bool { return !w.op.Void })
+	deleted := e.isDeleted()
 	props, meta := map[string]any{}, map[string]any{}
 	types := Types()
 	if !deleted {

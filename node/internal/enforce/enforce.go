@@ -49,7 +49,8 @@ func (f *Enforcer) Forbidden(index uint32) bool { return f.forbidden[index] }
 // each entry in order, after the rights have evaluated it, and again when its body has been decrypted.
 func (f *Enforcer) Admitted(e *journal.Entry) (changed []uint32) {
 	var due []uint32
-	if e.Forked || e.Op.Kind == op.RightsGrant || e.Op.Kind == op.RightsRevoke {
+	changesRoles := e.Op.Kind == op.RightsGrant || e.Op.Kind == op.RightsRevoke || f.space.Rights.RevisedBy(f.space.Log, e)
+	if e.Forked || changesRoles {
 		due = slices.Clone(f.byRole)
 	}
 	if _, applies := f.write(e.Index); applies {
@@ -112,6 +113,8 @@ func (f *entryFacts) AuthorRole() op.Role {
 	return f.space.Rights.AuthorRole(f.space.Log, f.current)
 }
 
+func (f *entryFacts) Charter() op.CharterVersion { return f.space.Log.Op(0).Charter.Version }
+
 // draftFacts implements module.Facts for an operation that will follow everything in the log.
 type draftFacts struct {
 	*Enforcer
@@ -126,6 +129,8 @@ func (f draftFacts) Lookup(id op.ID) (module.Write, bool) {
 }
 
 func (f draftFacts) AuthorRole() op.Role { return f.space.Rights.Role(f.space.Log, f.user) }
+
+func (f draftFacts) Charter() op.CharterVersion { return f.space.Log.Op(0).Charter.Version }
 
 // insert adds a number to a sorted set.
 func insert(set []uint32, n uint32) []uint32 {

@@ -193,6 +193,9 @@ var table = map[string]Kind{
 	"withdraw_invitation": {Schema: 5, Sealable: true},
 	"use_invitation":      {Schema: 5, Sealable: true},
 
+	// The trash.
+	"restore_element": {Schema: 6, Sealable: true},
+
 	// Ingestion.
 	"ingest_file": application(),
 }

@@ -14,7 +14,7 @@ const (
 	// OnDeletions is for a write that needs the elements that it names to be live, and reads Reader.Pending for the rest.
 	OnDeletions Dependence = iota + 1
 	// OnApplication is for a write that may read all of its application's state. It depends on that application's operations,
-	// on changes of the elements that it names, and on all deletions and changes of rights.
+	// on changes of the elements that it names, and on all deletions, restorations and changes of rights.
 	OnApplication
 )
 
@@ -33,7 +33,9 @@ func (m *Module) IsWrite(name string) bool { return slices.Contains(m.writes, na
 func (r *Router) Depends(write Request, o *op.Operation) bool {
 	m := r.routes[write.Name].Module
 	if m.dependence == OnDeletions {
-		return slices.ContainsFunc(o.Mutations, func(x op.Mutation) bool { return x.Code == op.Delete && write.names(x.Element) })
+		return slices.ContainsFunc(o.Mutations, func(x op.Mutation) bool {
+			return (x.Code == op.Delete || x.Restores(o.Kind)) && write.names(x.Element)
+		})
 	}
 	switch o.Kind {
 	case op.RightsGrant, op.RightsRevoke, op.RightsDelegate, op.RightsRecall, op.RightsEpoch:
@@ -44,7 +46,7 @@ func (r *Router) Depends(write Request, o *op.Operation) bool {
 		return true
 	}
 	return slices.ContainsFunc(o.Mutations, func(x op.Mutation) bool {
-		return x.Code == op.Delete || write.names(x.Subject()) || write.names(x.To)
+		return x.Code == op.Delete || x.Restores(o.Kind) || write.names(x.Subject()) || write.names(x.To)
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/kinds"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -23,6 +24,8 @@ type Facts interface {
 	Lookup(op.ID) (Write, bool)
 	// AuthorRole returns the role of the author of the write that is being checked.
 	AuthorRole() op.Role
+	// Charter returns the version of the space's charter.
+	Charter() op.CharterVersion
 }
 
 // Check returns the first mutation of a write that the rules forbid, or nil. It permits any mutation of an element whose
@@ -36,6 +39,12 @@ func (s *RuleSet) Check(w Write, facts Facts) *Violation {
 			e = c.find(&m.Element)
 		}
 		if e.created == nil {
+			continue
+		}
+		if m.Restores(w.Kind) {
+			if !c.mayRestore(e) {
+				return &Violation{m, e.created.Type, nil, restorer}
+			}
 			continue
 		}
 		if rule, unmet := c.mutation(m, e); unmet != nothing {
@@ -126,6 +135,12 @@ func (c *check) mutation(m *op.Mutation, e element) (rule *Rule, unmet requireme
 		}
 	}
 	return rule, unmet
+}
+
+// mayRestore is the one rule for restorations, in all applications: a vertex's creator and admins may take it out of the trash.
+func (c *check) mayRestore(e element) bool {
+	inTrash := e.created.Code == op.CreateNode && kinds.Restorable(e.created.Type) && e.governing(c.rules.vertices) != nil
+	return inTrash && c.facts.Charter() >= op.CharterV3 && c.permitsAuthor(Who{Creator: true, Role: op.Admin}, e)
 }
 
 // mayBeGoverned reports whether the source of a relation is governed or unknown. An unknown one may be in another space,

@@ -20,6 +20,7 @@ const (
 	value
 	ownAdditions
 	companion
+	restorer
 )
 
 // Violation is a mutation that the rules forbid.
@@ -58,6 +59,8 @@ func (v *Violation) reason() string {
 		return "its application does not permit this value"
 	case ownAdditions:
 		return "another user added the value"
+	case restorer:
+		return "only its creator or an admin can restore what is in the trash"
 	case companion:
 		return fmt.Sprintf("%q must be written with it", v.rule.With)
 	}

@@ -124,7 +124,7 @@ func (d *derivation) origin(e op.Element) (*op.Operation, *op.Mutation) {
 		}
 	}
 	v, visible := d.graph.Get(e)
-	if !visible || !ofApplications(v.Created, v.Type) {
+	if !visible || v.Placeholder || !ofApplications(v.Created, v.Type) {
 		return nil, nil
 	}
 	return v.Created, &v.Created.Mutations[e.Index()]

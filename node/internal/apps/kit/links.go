@@ -61,14 +61,19 @@ func (s *Space) Describe(e op.Element) Description {
 		d.State = "deleted"
 	default:
 		d.State, d.Type, d.App = "live", t.kind, AppOf(t.kind)
-		for _, prop := range []string{"title", "name", "text"} {
-			if title := []rune(s.Text(e, prop)); len(title) > 0 {
-				d.Title = string(title[:min(len(title), maxTitle)])
-				break
-			}
-		}
+		d.Title = TitleOf(func(prop string) string { return s.Text(e, prop) })
 	}
 	return d
+}
+
+// TitleOf returns Description.Title, given a function that reads an element's registers.
+func TitleOf(text func(prop string) string) string {
+	for _, prop := range []string{"title", "name", "text"} {
+		if title := []rune(text(prop)); len(title) > 0 {
+			return string(title[:min(len(title), maxTitle)])
+		}
+	}
+	return ""
 }
 
 // Summary returns the encoded Description of an element.

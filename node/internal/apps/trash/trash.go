@@ -1,0 +1,156 @@
+// Package trash lists what was deleted in any application and restores it, in a space with charter version 3.
+//
+// The retention binds only the node that takes a request. Replicas apply a restoration whenever it arrives, so no clock decides
+// an operation's effect.
+package trash
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/kinds"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// Module returns the module.
+func Module() module.Module {
+	id := kit.Custom("an element id of 33 bytes", func(b []byte) bool { return len(b) == len(op.Element{}) }) // kit.Element must be live
+	return kit.App{
+		Name: "trash", Since: wire.V6,
+		Writes: map[string]kit.Write{op.RestoreElement: {Fields: kit.Fields{"element": id}, Draft: restore}},
+		Views: map[string]kit.View{
+			"view_trash": {Fields: kit.Fields{"limit": kit.ListLimit(), "skip": kit.Int(0, math.MaxInt32).Optional()}, Render: viewTrash},
+		},
+	}.Module()
+}
+
+// bin is the trash of one space, as the signed-in user sees it.
+type bin struct {
+	*kit.Space
+	log   *journal.Log
+	graph *graph.Graph
+}
+
+// binOf returns the trash of a space, and whether its charter has one. The caller then depends on every operation.
+func binOf(s *kit.Space) (_ bin, enabled bool) {
+	host, log := s.Log()
+	return bin{s, log, host.Graph(log)}, log.Op(0).Charter.Version >= op.CharterV3
+}
+
+// deleted is a deleted vertex of a type that goes to the trash.
+type deleted struct {
+	id         op.Element
+	vertexType string
+	deletions  []*op.Operation // those that stand, oldest first
+}
+
+func (b bin) find(e op.Element) (_ deleted, found bool) {
+	v, _ := b.graph.Get(e)
+	return deleted{e, v.Type, b.graph.Deletions(e)}, kinds.Restorable(v.Type) && b.WasA(e, v.Type)
+}
+
+func (b bin) mayRestore(x deleted) bool { return b.Role >= op.Admin || b.Creator(x.id) == b.Me }
+
+// until returns the checkpoint time, in Unix milliseconds, at which a vertex leaves the trash. It is nil while no checkpoint
+// covers a deletion of it. The deleter's own clock does not count, or a back-dated deletion would bypass the trash.
+func (b bin) until(x deleted) (end *int64) {
+	checkpoints := b.Roster().Checkpoints()
+	if checkpoints == nil {
+		return nil
+	}
+	for _, deletion := range x.deletions {
+		entry, _ := b.log.Number(deletion.ID)
+		covering := checkpoints.Covering(entry)
+		if covering == nil {
+			continue
+		}
+		at := int64(covering.TimeMS) + b.log.Op(0).Charter.Retention().Milliseconds()
+		if end == nil || at < *end {
+			end = &at
+		}
+	}
+	return end
+}
+
+func (b bin) hasExpired(x deleted) bool {
+	end := b.until(x)
+	return end != nil && int64(b.Roster().Checkpoints().Now().Latest.TimeMS) >= *end
+}
+
+func restore(s *kit.Space, a kit.Args, d *kit.Draft) error {
+	b, enabled := binOf(s)
+	x, found := b.find(op.Element(a.Bytes("element")))
+	switch {
+	case !enabled:
+		return step.DenyUnsupported.Errorf("only a space with charter version 3 has a trash")
+	case s.TypeOf(x.id) != "":
+		return step.DenyNoChange.Errorf("element is not deleted")
+	case !found:
+		return step.DenyNotFound.Errorf("element is not in the trash")
+	case !b.mayRestore(x):
+		return step.DenyAppRule.Errorf("only the creator of the %s or an admin can restore it", x.vertexType)
+	case b.hasExpired(x):
+		return step.DenyNotFound.Errorf("the %s was deleted more than %v ago, and has left the trash", x.vertexType, b.log.Op(0).Charter.Retention())
+	}
+	d.Add(b.graph.Restoration(x.id))
+	return nil
+}
+
+// viewTrash lists what the user may restore, the last deleted first.
+func viewTrash(s *kit.Space, a kit.Args) kit.Object {
+	b, enabled := binOf(s)
+	var all []deleted
+	if enabled {
+		all = b.restorable()
+	}
+	page := kit.Leading(a, all[min(len(all), int(a.Int("skip"))):])
+	return kit.Object{"enabled": enabled, "total": len(all), "items": kit.Each(page, b.cardOf)}
+}
+
+func (b bin) restorable() (all []deleted) {
+	for _, e := range b.graph.DeletedVertices() {
+		x, found := b.find(e)
+		if found && b.mayRestore(x) && !b.hasExpired(x) {
+			all = append(all, x)
+		}
+	}
+	slices.SortStableFunc(all, func(x, y deleted) int {
+		first, second := x.deletions[0], y.deletions[0]
+		return cmp.Or(cmp.Compare(second.Clock, first.Clock), second.ID.Compare(first.ID))
+	})
+	return all
+}
+
+type card struct {
+	Element   op.Element `cbor:"element"`
+	Type      string     `cbor:"type"`
+	Title     string     `cbor:"title"`
+	Author    op.Key     `cbor:"author"`
+	DeletedBy op.Key     `cbor:"deleted_by"`
+	Time      int64      `cbor:"time"` // the deleter's unverified wall clock
+	Until     *int64     `cbor:"until"`
+}
+
+func (b bin) cardOf(x deleted) card {
+	title := kit.TitleOf(func(prop string) (text string) {
+		value, _ := b.graph.RegisterIfRestored(x.id, prop)
+		_ = cbor.Unmarshal(value, &text) // a value of another type counts as ""
+		return text
+	})
+	first := x.deletions[0]
+	return card{x.id, x.vertexType, title, b.Creator(x.id), b.authorOf(first), first.WallMS, b.until(x)}
+}
+
+func (b bin) authorOf(o *op.Operation) op.Key {
+	entry, _ := b.log.Get(o.ID)
+	return *b.log.Author(entry)
+}

@@ -29,6 +29,7 @@ type Apps struct {
 	Optional   bool     `yaml:"optional,omitempty"` // leave the workload out if no host runs node release 4
 
 	Deletes float64 `yaml:"deletes,omitempty"` // fraction of moves after which the user deletes an element that it has added to or changed
+	Trash   float64 `yaml:"trash,omitempty"`   // fraction of moves after which the user deletes anything, looks into the trash, and may restore something
 	Tokens  bool    `yaml:"tokens,omitempty"`  // each field of prose ends in a unique token, so that the checker kept cannot take one text for another
 	Final   float64 `yaml:"final,omitempty"`   // fraction of the writes of prose that ask for the reply final, if the space has checkpoints
 }
@@ -44,6 +45,9 @@ func (*Apps) needs() (string, uint8) { return "the applications", wire.V4 }
 func (a *Apps) Deeds() (int, error) {
 	if !(a.Deletes >= 0 && a.Deletes <= 1) {
 		return 0, fmt.Errorf("deletes: %v is not a fraction in 0..1", a.Deletes)
+	}
+	if !(a.Trash >= 0 && a.Trash <= 1) {
+		return 0, fmt.Errorf("trash: %v is not a fraction in 0..1", a.Trash)
 	}
 	_, err := routinesOf(a.Apps)
 	return a.Operations, cmp.Or(err, checkFinal(a.Final), checkRange("operations", a.Operations, MaxDeeds), checkRange("users", a.Users, maxClients))
@@ -143,6 +147,9 @@ func (a *Apps) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "deletes", Value: fmt.Sprint(a.Deletes)})
 		}
 		scripts[i].Args = append(scripts[i].Args, env.finalArgs(space, a.Final)...)
+		if a.Trash > 0 {
+			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "trash", Value: fmt.Sprint(a.Trash)})
+		}
 		if a.Tokens {
 			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "tokens", Value: "yes"})
 		}
@@ -159,7 +166,8 @@ type appsClient struct {
 	routines []appuser.Routine
 	deletes  float64 // see Apps.Deletes
 	deleter  appuser.Deleter
-	tokens   bool // see Apps.Tokens
+	trash    float64 // see Apps.Trash
+	tokens   bool    // see Apps.Tokens
 
 	boot    uint32 // to which the session and the moves belong
 	session *appuser.Session
@@ -171,7 +179,8 @@ func newAppsClient(a args) (sim.Person, error) {
 	u, err := newUser(a)
 	routines, unknown := routinesOf(strings.Fields(a.text("apps")))
 	deletes, badShare := a.share("deletes")
-	c := &appsClient{user: u, routines: routines, deletes: deletes, tokens: a.text("tokens") == "yes", about: appuser.User{
+	trash, badTrash := a.share("trash")
+	c := &appsClient{user: u, routines: routines, deletes: deletes, trash: trash, tokens: a.text("tokens") == "yes", about: appuser.User{
 		Me: identityOf(u.identity), Space: u.space[:], Role: a.text("role"),
 		First: a.text("first") == "true", Agents: a.text("agents") == "true", Byzantine: a.text("byzantine") == "true",
 	}}
@@ -182,7 +191,7 @@ func newAppsClient(a args) (sim.Person, error) {
 		}
 		c.about.Others = append(c.about.Others, key)
 	}
-	return c, cmp.Or(err, unknown, badShare)
+	return c, cmp.Or(err, unknown, badShare, badTrash)
 }
 
 func (c *appsClient) Wake(now step.Now, h *sim.Hands) {
@@ -200,6 +209,9 @@ func (c *appsClient) Wake(now step.Now, h *sim.Hands) {
 		c.session.Move(h, c.moves[h.Rand().IntN(len(c.moves))])
 		if c.deletes > 0 && h.Rand().Float64() < c.deletes {
 			c.session.Move(h, c.deleter.Move)
+		}
+		if c.trash > 0 && h.Rand().Float64() < c.trash {
+			c.session.Move(h, appuser.TrashMove)
 		}
 	}
 }

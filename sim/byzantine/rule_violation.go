@@ -140,7 +140,16 @@ func (p *attackPlan) attacks(spec *RuleBreaker) []attack {
 			p.evadeRule(i)
 		}
 	}
+	p.restoreOthersVertex()
 	return p.list
+}
+
+// restoreOthersVertex takes the newest deleted vertex of another user out of the trash, if the space has one.
+func (p *attackPlan) restoreOthersVertex() {
+	others := slices.DeleteFunc(p.graph.DeletedVertices(), func(e op.Element) bool { return p.isOwn(e.Op()) })
+	if len(others) > 0 && p.log.Op(0).Charter.Version >= op.CharterV3 {
+		p.add(unlistedWrite, op.RestoreElement, p.graph.Restoration(others[len(others)-1]))
+	}
 }
 
 // probeRule does what a rule permits, with no more than the rule demands. That exposes a rule that is laxer than the

@@ -21,6 +21,7 @@ type Facts struct {
 	RelationTypes map[string]bool
 	Outgoing      map[views.Adjacency][]decode.ElementID  // relations, by the source that they were created with
 	Deletions     map[decode.ElementID][]*model.Operation // and moves of relations
+	Restorations  map[decode.ElementID][]*model.Operation
 	TextEdits     map[model.PropertyRef][]*model.Operation
 	TreeMoves     map[model.PropertyRef][]*model.Operation
 	ByzantineEdit map[decode.ElementID]bool // a Byzantine operation created or changed the element
@@ -51,6 +52,7 @@ func NewFacts(h *model.History, shown *Shown) *Facts {
 		RelationTypes:      map[string]bool{},
 		Outgoing:           map[views.Adjacency][]decode.ElementID{},
 		Deletions:          map[decode.ElementID][]*model.Operation{},
+		Restorations:       map[decode.ElementID][]*model.Operation{},
 		TextEdits:          map[model.PropertyRef][]*model.Operation{},
 		TreeMoves:          map[model.PropertyRef][]*model.Operation{},
 		ByzantineEdit:      map[decode.ElementID]bool{},
@@ -92,6 +94,10 @@ func (f *Facts) index(o *model.Operation) {
 				f.Deletions[target] = append(f.Deletions[target], o)
 			} else {
 				f.forbiddenDeletions[target] = append(f.forbiddenDeletions[target], o)
+			}
+		case model.RemoveValue:
+			if o.Kind == model.RestoreKind && !space.AlwaysForbidden(o) {
+				f.Restorations[target] = append(f.Restorations[target], o)
 			}
 		case model.EditText, model.MoveBranch, model.RemoveBranch:
 			writes, ref := f.TreeMoves, model.PropertyRef{Element: target}

@@ -28,10 +28,15 @@ func Effective(g *views.Graph) []*model.Operation {
 // IfNotDeleted returns the scene that the user would have if no vertex of a type had been deleted, or nil if it cannot
 // be rebuilt. An operation that does more than such a deletion stays.
 func (s *Scene) IfNotDeleted(vertexType string) *Scene {
+	return s.IfNoneDeleted(func(e ID) bool { return s.DeletedType(e) == vertexType })
+}
+
+// IfNoneDeleted is IfNotDeleted for any deleted elements.
+func (s *Scene) IfNoneDeleted(among func(ID) bool) *Scene {
 	var deletions []*model.Operation
 	for _, o := range Effective(s.Graph) {
 		changes := o.Changes()
-		if len(changes) == 1 && changes[0].Code == model.DeleteElement && s.DeletedType(changes[0].Element) == vertexType {
+		if len(changes) == 1 && changes[0].Code == model.DeleteElement && among(changes[0].Element) {
 			deletions = append(deletions, o)
 		}
 	}

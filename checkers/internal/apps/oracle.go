@@ -23,6 +23,7 @@ type Oracle struct {
 	Finish    func(f *Facts, end sim.End)
 
 	OnAnyReply    func(e *sim.Event, r *model.Request, reply *step.Reply)        // for the requests of all applications
+	OnAnySigned   func(e *sim.Event, r *model.Request, o *model.Operation)       // likewise
 	OnDirectFrame func(e *sim.Event, channel step.Channel, f decode.DirectFrame) // that an honest host sends
 
 	// DiffSubscription says how r.LastView differs from the view of the replica's reference state, or returns "". The

@@ -93,6 +93,9 @@ func (f *Facts) elementIsLive(r *model.Request, e decode.ElementID, kind string)
 		return "", false
 	}
 	for _, o := range f.DeletionsFor(r, e) {
+		if f.MayBeRestored(e, o, r) {
+			continue
+		}
 		if !x.Relation && f.OwnEarlierWrite(o, r) && !f.MayBeVoid(o, r.At) { // a relation may only have been moved
 			f.CitedOp = o.ID
 			return fmt.Sprintf("element %.6x was already deleted by operation %s", e, o), false

@@ -1,6 +1,7 @@
 package apps
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -205,8 +206,10 @@ func (w *Write) setsGiven(element any, fields []string) (all []Mutation) {
 func Deletion(field string, who model.Actors, types ...string) WriteSpec {
 	return WriteSpec{
 		Required: Fields{field: ElementID}, Names: map[string][]string{field: types},
-		Denial: func(s *Scene, f Values) string { return s.Forbids(who, f.Element(field)) },
-		Says:   Mutations(Mutation{model.DeleteElement, Field(field)}),
+		Denial: func(s *Scene, f Values) string {
+			return cmp.Or(s.Forbids(who, f.Element(field)), s.TakesOthersWork(f.Element(field)))
+		},
+		Says: Mutations(Mutation{model.DeleteElement, Field(field)}),
 	}
 }
 

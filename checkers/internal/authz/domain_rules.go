@@ -111,6 +111,8 @@ func shows(b *model.Breach, got, want *element) bool {
 		return false
 	case b.Code == model.DeleteElement:
 		return got.Deleted && !want.Deleted
+	case b.Restores:
+		return want.Deleted && !got.Deleted
 	case b.Code == model.MoveRelation:
 		return !bytes.Equal(got.From, want.From) || !bytes.Equal(got.To, want.To)
 	case got.Deleted != want.Deleted:

@@ -27,9 +27,9 @@ func aboutSharedWork(request string) bool {
 }
 
 // lasting reports whether later members may read an operation under `sealed: joined`: it is about shared work, or it is a
-// direct edit that only changes elements of such work.
+// direct edit or a restoration that only changes elements of such work.
 func (c *Checker) lasting(o *model.Operation) bool {
-	if o.Kind != "graph.edit" {
+	if o.Kind != "graph.edit" && o.Kind != model.RestoreKind {
 		return aboutSharedWork(o.Kind)
 	}
 	return !slices.ContainsFunc(o.Changes(), func(x model.Change) bool {

@@ -81,6 +81,12 @@ func (c *Checker) onAuthored(e *sim.Event, o *model.Operation) {
 		if row, known := c.catalog.Lookup(r.Kind); known && c.oracles[row.App].OnSigned != nil {
 			c.oracles[row.App].OnSigned(e, r, o)
 		}
+		for i := range c.oracles {
+			hook := c.oracles[i].OnAnySigned
+			if hook != nil {
+				hook(e, r, o)
+			}
+		}
 		if c.projectionOf(r) != nil {
 			c.recordAppWrite(e, r, o)
 		}

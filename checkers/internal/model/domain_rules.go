@@ -67,6 +67,7 @@ type Change struct {
 	From, To decode.ElementID // of a relation
 	Value    cbor.RawMessage
 	Cancels  []decode.ElementID // additions
+	Restores bool               // it cancels deletions of its element instead
 }
 
 // Breach is a mutation that the rules forbid.
@@ -76,6 +77,9 @@ type Breach struct {
 }
 
 func (b *Breach) String() string {
+	if b.Restores {
+		return fmt.Sprintf("the restoration of %s %.6x", b.Type, b.Element)
+	}
 	switch b.Code {
 	case CreateNode, CreateRelation:
 		return "the creation of a " + b.Type
@@ -93,6 +97,7 @@ type Proposal struct {
 	Kind       string
 	Changes    []Change
 	Role       func() int // of the author
+	HasTrash   bool       // of its space
 }
 
 // ruleCheck applies the rules to one proposal.
@@ -139,6 +144,9 @@ func (c *ruleCheck) originOf(e decode.ElementID) (origin, bool) {
 
 // allows reports whether the rules allow a change to an element with the given origin.
 func (c *ruleCheck) allows(x Change, made origin) bool {
+	if x.Restores {
+		return c.allowsRestoration(made)
+	}
 	if vertex, governed := c.rulesOf(made); governed {
 		return made.Code == CreateNode && c.SchemaOf(c.Kind) >= vertex.FromSchema && c.anyPermit(vertex.permitsFor(x), x, made)
 	}

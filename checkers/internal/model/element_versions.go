@@ -38,6 +38,9 @@ func (w *writers) add(o foldedOp) {
 	if o.void {
 		part = o.ID[16:]
 	}
+	if o.placeholder {
+		part = o.ID[8:]
+	}
 	w[0] += binary.LittleEndian.Uint64(part)
 	w[1] += (binary.LittleEndian.Uint64(part[8:]) | 1) * uint64(2*o.time+1)
 }
@@ -107,11 +110,14 @@ type foldedOp struct {
 	*Operation
 	void bool
 	time int64
+
+	placeholder bool // see markPlaceholders
 }
 
 func (o foldedOp) toSpec() spec.Op {
 	x := o.ToSpec()
 	x.Void, x.Time = o.void, o.time
+	x.Placeholder = o.placeholder
 	return x
 }
 

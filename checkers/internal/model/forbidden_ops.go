@@ -65,6 +65,7 @@ func (o *Operation) decodeChange(index int, parts []cbor.RawMessage) (x Change) 
 	if _, _, removes, dots := (&PropertyChange{Code: x.Code, Rest: parts[3:]}).RemovalTarget(); removes {
 		_ = cbor.Unmarshal(dots, &x.Cancels)
 	}
+	x.Restores = o.Kind == RestoreKind && x.Code == RemoveValue && x.Name == RestoredProp
 	return x
 }
 
@@ -130,7 +131,8 @@ func (k *OpSet) applyRules(s *ReferenceState, o *Operation) []Breach {
 		v.role = k.Authz.AuthorRole(o)
 		return v.role
 	}
-	v.breaches = k.Space.vocabulary.Breaches(Proposal{o.ID, o.Author, o.Kind, o.Changes(), askRole}, func(id decode.Key) *Operation {
+	p := Proposal{o.ID, o.Author, o.Kind, o.Changes(), askRole, k.Space.HasTrash()}
+	v.breaches = k.Space.vocabulary.Breaches(p, func(id decode.Key) *Operation {
 		x := k.Space.byID[id]
 		if !k.applies(s, x) {
 			v.absent, lasts = append(v.absent, x), lasts && x != nil // an unknown operation may yet be learned
@@ -150,6 +152,7 @@ func (k *OpSet) applyRules(s *ReferenceState, o *Operation) []Breach {
 // BreachesAtBest returns the mutations of a proposal that are forbidden given all operations of the space, even if its
 // author has the highest role that it was ever granted.
 func (s *Space) BreachesAtBest(p Proposal) []Breach {
+	p.HasTrash = s.HasTrash()
 	p.Role = func() (role int) {
 		for _, g := range s.Grants[p.Author] {
 			role = max(role, g.Roles[p.Author])
@@ -161,6 +164,7 @@ func (s *Space) BreachesAtBest(p Proposal) []Breach {
 
 // BreachesAtWorst is like BreachesAtBest, but for the role that the author certainly has at every replica.
 func (s *Space) BreachesAtWorst(p Proposal) []Breach {
+	p.HasTrash = s.HasTrash()
 	p.Role = func() int {
 		if len(s.Revokes[p.Author]) > 0 {
 			return RoleMember

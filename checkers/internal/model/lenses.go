@@ -99,19 +99,16 @@ func registersOf(l Lens, ops []*Operation) (all []*Register) {
 			}
 		}
 	}
-	deleted := map[decode.ElementID]bool{}
 	for _, o := range ops {
 		for _, x := range o.Changes() {
-			switch r := byElement[x.Element]; {
-			case r == nil:
-			case x.Code == DeleteElement:
-				deleted[x.Element] = true
-			case x.Code == SetRegister && x.Name == l.Prop:
+			r := byElement[x.Element]
+			if r != nil && x.Code == SetRegister && x.Name == l.Prop {
 				r.add(o, x.Value)
 			}
 		}
 	}
-	return slices.DeleteFunc(all, func(r *Register) bool { return deleted[r.Element] || r.Old == nil })
+	deletions := StandingDeletions(ops)
+	return slices.DeleteFunc(all, func(r *Register) bool { return deletions[r.Element] != nil || r.Old == nil })
 }
 
 // add adds a write that wins against all so far.

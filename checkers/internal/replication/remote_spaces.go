@@ -255,7 +255,12 @@ func (a *Availability) checkQuery(x *attempt, q *views.Query, parts []*model.OpS
 			a.props.correctQueries.Skip("no reference state")
 			return // the convergence checker reports that
 		}
+		placeholders := k.Placeholders(st) // a query across spaces has none
 		for _, f := range graph.Elements() {
+			id := f.ID()
+			if slices.Contains(placeholders, apps.CreatorOf(id[:])) {
+				continue
+			}
 			if types := a.Truth.Spaces[k.Space.Number].Priority.Types; !priority || types == nil || slices.Contains(types, f.Kind) {
 				elements = append(elements, f)
 			}

@@ -14,7 +14,7 @@ func appsTopic() Topic {
 	return Topic{"Applications", []Entry{
 		newestOnly(inboxDay()), newestOnly(hubDay()), newestOnly(editorDay()), newestOnly(messengerDay()),
 		newestOnly(goalsDay()), newestOnly(learnDay()), newestOnly(subscriptionDay()), newestOnly(ingestDay()),
-		newestOnly(linksDay()), newestOnly(allAppsDay()), newestOnly(sharedDocument()),
+		newestOnly(linksDay()), newestOnly(allAppsDay()), newestOnly(sharedDocument()), newestOnly(trashDay()),
 		newestOnly(filesDay()), newestOnly(filesReleased()),
 		newestOnly(roughCall()), withModel(translatedCall()),
 	}}

@@ -102,6 +102,7 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 		x.supplyLastingFaults(&s)
 		x.supplyRetention(&s)
 		x.supplyFinalReplies(&s)
+		x.supplyTrash(&s)
 		RelaxDurability(&s)
 	}
 	return s

@@ -14,6 +14,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/learn"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/messenger"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/subscription"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/trash"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
@@ -41,6 +42,7 @@ func Catalog(extra ...apps.App) *apps.Catalog {
 		editor.App(),
 		editor.Carets(),
 		common.App(),
+		trash.App(),
 		hub.App(),
 		subscription.App(),
 		ingestion.App(),

@@ -77,7 +77,7 @@ func graphEdits() map[string]apps.Request {
 			About:        "Deletes an element.",
 			ForAgents:    true,
 			Schema:       apps.Schema{Required: apps.Fields{"element": apps.ElementID}},
-			Precondition: elementsLive,
+			Precondition: liveAnd(sparesOthersWork),
 			Writes:       apps.Mutations(apps.Mutation{model.DeleteElement, apps.Field("element")}),
 		},
 		"graph_set": {

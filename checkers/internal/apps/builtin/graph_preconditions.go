@@ -36,6 +36,12 @@ func liveAnd(next refinement) apps.Precondition {
 	}
 }
 
+// sparesOthersWork leaves the deletion of a channel undecided if others may have written there. The property others-work-stays
+// checks the accepted ones.
+func sparesOthersWork(f *apps.Facts, r *model.Request, args *model.RequestArgs, allowed bool) (string, bool) {
+	return "", allowed && !f.MayHoldOthersWork(r, decode.ElementID(args.Element))
+}
+
 // relationExists requires a relation to move.
 func relationExists(f *apps.Facts, r *model.Request, args *model.RequestArgs, allowed bool) (string, bool) {
 	if !f.RelationTypes[args.Type] {

@@ -1,0 +1,54 @@
+package apps
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+)
+
+// TakesOthersWork says what another user wrote that a plain member would take away by deleting a live channel or document. It
+// returns "" if there is nothing, for other users and elements, and before charter version 3.
+func (s *Scene) TakesOthersWork(container ID) string {
+	if !s.Graph.Set.Space.HasTrash() || s.Role >= model.RoleAdmin || !s.Is(container, "Channel", "Document") {
+		return ""
+	}
+	for _, part := range [][2]string{
+		{"Message", "in_channel"}, {"Thread", "in_channel"}, {"Comment", "comment_on"}, {"Suggestion", "proposal_for"},
+		{"Branch", "proposal_for"}, {"Version", "version_of"}, {"DocumentImage", "image_of"},
+	} {
+		for _, e := range s.Sources(container, part[1], part[0]) {
+			if s.Creator(e) != s.User {
+				return fmt.Sprintf("%s %.6x holds another user's %s %.6x", s.Type(container), container, part[0], e)
+			}
+		}
+	}
+	editsText := func(c model.Change) bool { return c.Code == model.EditText && c.Element == container }
+	for _, o := range Effective(s.Graph) {
+		if o.Author != s.User && slices.ContainsFunc(o.Changes(), editsText) {
+			return fmt.Sprintf("%s %.6x holds another user's edit %s", s.Type(container), container, o)
+		}
+	}
+	return ""
+}
+
+// MayHoldOthersWork reports whether the host of a request may have had to deny the deletion of an element for TakesOthersWork.
+func (f *Facts) MayHoldOthersWork(r *model.Request, e ID) bool {
+	space, made := f.SpaceByID[r.Space], f.Created[e]
+	if made == nil || made.Type != "Channel" || !space.HasTrash() {
+		return false
+	}
+	leadsThere := func(c model.Change) bool { return c.To == e }
+	return !space.AlwaysAdmin(r.Identity) && slices.ContainsFunc(space.Ops, func(o *model.Operation) bool {
+		return o.Author != r.Identity && slices.ContainsFunc(o.Changes(), leadsThere)
+	})
+}
+
+// MayBeRestored reports whether some host may have seen a deletion of an element cancelled when a request was decided.
+func (f *Facts) MayBeRestored(e ID, deletion *model.Operation, r *model.Request) bool {
+	ofDeletion := func(dot ID) bool { return CreatorOf(dot[:]) == deletion.ID }
+	cancels := func(c model.Change) bool { return c.Restores && slices.ContainsFunc(c.Cancels, ofDeletion) }
+	return slices.ContainsFunc(f.Restorations[e], func(o *model.Operation) bool {
+		return (!o.Honest || o.At <= r.AsDecided().At) && slices.ContainsFunc(o.Changes(), cancels)
+	})
+}

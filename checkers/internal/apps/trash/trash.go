@@ -1,0 +1,124 @@
+// Package trash describes the trash of charter version 3, and checks that nobody destroys the work of others by a deletion.
+package trash
+
+import (
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+)
+
+// schema is the schema that introduced the trash.
+const schema = 6
+
+// App describes it.
+func App() apps.App {
+	return apps.Projection{
+		Name: "trash", NewOracle: newOracle,
+		Writes: map[string]apps.WriteSpec{
+			model.RestoreKind: {
+				About: "Takes a deleted element out of the trash, with its parts. Its creator and admins may. " +
+					"Needs release 6 and charter version 3.",
+				Meanings: apps.Meanings{"element": "the deleted element"},
+				Since:    schema, Required: apps.Fields{"element": apps.ElementID},
+				Denial: denyRestoration, Effect: restored,
+				Says: apps.Mutations(apps.Mutation{model.RemoveValue, apps.Field("element"), model.RestoredProp, true, apps.Anything{}}),
+			},
+		},
+		Views: map[string]apps.ViewSpec{
+			"view_trash": {
+				About:    "Lists the deleted elements that the user may restore, the last deleted first. Needs release 6.",
+				Meanings: apps.Meanings{"limit": "how many elements; 50 by default", "skip": "how many of the first to leave out"},
+				Since:    schema, Optional: apps.Fields{"limit": apps.IntRange(1, 1000), "skip": apps.IntRange(0, math.MaxInt32)},
+				Render: viewTrash,
+			},
+		},
+	}.App()
+}
+
+// item is an element that the scene's user may restore.
+type item struct {
+	id       apps.ID
+	deletion *model.Operation // the first that stands
+	until    *int64           // in checkpoint time
+}
+
+// contents returns the trash of a scene, the last deleted first.
+func contents(s *apps.Scene) (all []item) {
+	space := s.Graph.Set.Space
+	if !space.HasTrash() {
+		return nil
+	}
+	effective, chain := apps.Effective(s.Graph), space.ChainIn(s.Graph.Set.Members)
+	standing := model.StandingDeletions(effective)
+	for _, o := range slices.Backward(effective) {
+		for _, c := range o.Changes() {
+			deletions := standing[c.Element]
+			if c.Code != model.DeleteElement || len(deletions) == 0 || deletions[0] != o {
+				continue
+			}
+			delete(standing, c.Element)
+			x := item{c.Element, o, retainedUntil(space, chain, deletions)}
+			expired := x.until != nil && int64(chain[len(chain)-1].TimeMS) >= *x.until
+			if !expired && mayRestore(s, x.id) {
+				all = append(all, x)
+			}
+		}
+	}
+	return all
+}
+
+// retainedUntil returns the end of the retention after the first checkpoint that covers one of some deletions, or nil.
+func retainedUntil(space *model.Space, chain model.Chain, deletions []*model.Operation) *int64 {
+	var ends []int64
+	for _, o := range deletions {
+		covering := chain.Covering(o)
+		if covering != nil {
+			ends = append(ends, int64(covering.TimeMS)+space.Retention().Milliseconds())
+		}
+	}
+	if len(ends) == 0 {
+		return nil
+	}
+	end := slices.Min(ends)
+	return &end
+}
+
+func mayRestore(s *apps.Scene, e apps.ID) bool {
+	return model.GoesToTrash(s.DeletedType(e)) && (s.Role >= model.RoleAdmin || s.History.Ops[apps.CreatorOf(e[:])].Author == s.User)
+}
+
+func denyRestoration(s *apps.Scene, f apps.Values) string {
+	if !slices.ContainsFunc(contents(s), func(x item) bool { return x.id == f.Element("element") }) {
+		return "its element is not in the user's trash"
+	}
+	return ""
+}
+
+func restored(before, after *apps.Scene, f apps.Values, _ *model.Operation) string {
+	e := f.Element("element")
+	if !after.Is(e, before.DeletedType(e)) {
+		return fmt.Sprintf("that leaves %s %.6x %s", before.DeletedType(e), e, after.State(e))
+	}
+	return ""
+}
+
+func viewTrash(s *apps.Scene, f apps.Values) apps.Object {
+	all := contents(s)
+	var cards []apps.Object
+	page := apps.Leading(s, f, all[min(len(all), int(f.Int("skip"))):])
+	intact := s.IfNoneDeleted(func(e apps.ID) bool { return slices.ContainsFunc(page, func(x item) bool { return x.id == e }) })
+	for _, x := range page {
+		card := apps.Object{
+			"element": x.id, "type": s.DeletedType(x.id), "author": s.History.Ops[apps.CreatorOf(x.id[:])].Author,
+			"deleted_by": x.deletion.Author, "time": x.deletion.Header.Wall, "until": x.until,
+		}
+		if intact != nil {
+			card["title"] = intact.Summary(x.id)["title"]
+		}
+		cards = append(cards, card)
+	}
+	return apps.Object{"enabled": s.Graph.Set.Space.HasTrash(), "total": len(all), "items": cards}
+}

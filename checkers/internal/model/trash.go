@@ -1,0 +1,125 @@
+package model
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+)
+
+// RestoreKind is the kind of operation in which a RemoveValue of the property RestoredProp cancels deletions of its element.
+const (
+	RestoreKind  = "restore_element"
+	RestoredProp = "restored"
+)
+
+// HasTrash reports whether the space's charter has the trash and placeholders.
+func (s *Space) HasTrash() bool { return s.CharterVersion() >= 3 }
+
+// MayLeaveTrash reports whether the retention of a deletion may have ended by a time, if no clock is faulty. Both times are true.
+func (s *Space) MayLeaveTrash(deletedAt, by time.Duration) bool {
+	const tolerance = 10 * time.Second // by which checkpoint time may gain on true time
+	return s.HasCheckpoints() && by+tolerance >= deletedAt+s.Retention()
+}
+
+// AlwaysAdmin reports whether an identity is an admin or an owner at every replica, at all times.
+func (s *Space) AlwaysAdmin(identity decode.Key) bool {
+	return s.RightsOps[0].Roles[identity] >= RoleAdmin && len(s.Revokes[identity]) == 0
+}
+
+// GoesToTrash reports whether an application's type of vertex can be restored.
+func GoesToTrash(vertexType string) bool {
+	return slices.Contains([]string{
+		"Assignment", "Attachment", "Channel", "Comment", "Course", "Document", "Event", "Feed", "Goal", "Lesson", "Message",
+		"Milestone", "Module", "Resource", "Room", "SharedFile", "Task", "Thread", "UserIdentity",
+	}, vertexType)
+}
+
+// allowsRestoration is allows for a restoration.
+func (c *ruleCheck) allowsRestoration(made origin) bool {
+	_, governed := c.rulesOf(made)
+	restorable := governed && made.Code == CreateNode && GoesToTrash(made.Name)
+	return c.HasTrash && restorable && c.isActor(ItsCreator|AdminsAndUp, made)
+}
+
+// StandingDeletions returns, by element, those of some effective operations whose deletion of it none of them cancels. It keeps
+// their order.
+func StandingDeletions(effective []*Operation) map[decode.ElementID][]*Operation {
+	cancelled := map[decode.ElementID][]decode.ElementID{}
+	for _, o := range effective {
+		for _, x := range o.Changes() {
+			if x.Restores {
+				cancelled[x.Element] = append(cancelled[x.Element], x.Cancels...)
+			}
+		}
+	}
+	standing := map[decode.ElementID][]*Operation{}
+	for _, o := range effective {
+		for i, x := range o.Changes() {
+			if x.Code == DeleteElement && !slices.Contains(cancelled[x.Element], ElementOf(o, i)) {
+				standing[x.Element] = append(standing[x.Element], o)
+			}
+		}
+	}
+	return standing
+}
+
+// CreatesContainer reports whether an operation begins with the creation of a channel, a document or a branch.
+func (s *Space) CreatesContainer(o *Operation) bool {
+	const documentSchema = 4
+	changes := o.Changes()
+	if len(changes) == 0 || changes[0].Code != CreateNode {
+		return false
+	}
+	if changes[0].Name == "Document" {
+		return s.vocabulary.SchemaOf(o.Kind) >= documentSchema
+	}
+	return slices.Contains([][2]string{{"create_channel", "Channel"}, {"create_branch", "Branch"}}, [2]string{o.Kind, changes[0].Name})
+}
+
+// markPlaceholders marks the invalidated creations of containers that an effective operation writes to, or relates to anything.
+func (k *OpSet) markPlaceholders(s *ReferenceState, ops []foldedOp) {
+	isOrphaned := func(o foldedOp) bool { return o.void && k.Space.CreatesContainer(o.Operation) }
+	if !slices.ContainsFunc(ops, isOrphaned) || !k.Space.HasTrash() {
+		return
+	}
+	var used container.Bitset // the operations whose first element is used
+	for _, o := range ops {
+		if !s.takesEffect(o) {
+			continue
+		}
+		for _, x := range o.Changes() {
+			for _, e := range x.usedElements() {
+				creation := k.Space.byID[decode.Key(e[:32])]
+				if creation != nil && creation.Index >= 0 && e == ElementOf(creation, 0) {
+					used.Add(creation.Index)
+				}
+			}
+		}
+	}
+	for i, o := range ops {
+		ops[i].placeholder = isOrphaned(o) && used.Has(o.Index)
+	}
+}
+
+// usedElements returns the element whose property a change writes, or the ends that it gives a relation.
+func (x Change) usedElements() []decode.ElementID {
+	switch x.Code {
+	case CreateNode, DeleteElement:
+		return nil
+	case CreateRelation, MoveRelation:
+		return []decode.ElementID{x.From, x.To}
+	}
+	return []decode.ElementID{x.Element}
+}
+
+// Placeholders returns the operations without effect whose containers are visible in a state.
+func (k *OpSet) Placeholders(s *ReferenceState) (all []decode.Key) {
+	for _, o := range k.foldedOps(s) {
+		if o.placeholder {
+			all = append(all, o.ID)
+		}
+	}
+	return all
+}

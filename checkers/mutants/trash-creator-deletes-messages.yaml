@@ -1,0 +1,9 @@
+about: A member can delete its channel although others wrote there.
+file: node/internal/apps/trash/others_work.go
+find: '[]string{"in_channel", "comment_on",'
+replace: '[]string{"comment_on",'
+scenario: scenarios/examples/trash.yaml
+seeds: 1
+caught_by: convergence
+property: convergence/others-work-stays
+silent: [delivery, durability]

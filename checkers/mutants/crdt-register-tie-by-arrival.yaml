@@ -10,5 +10,6 @@ replace: |-
   		}
   		return 0
 scenario: crowd
+set: {kernel: 5}
 caught_by: convergence
 silent: [policy, compute, delivery, durability]

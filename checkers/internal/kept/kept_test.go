@@ -80,6 +80,13 @@ func (s *stage) message() (channel, message []byte) {
 	return channel, s.final(mia, "send_message", fields{"channel": channel, "text": "hello"})
 }
 
+// call has Mia start a final call in a room of Tom, which it returns.
+func (s *stage) call() (room []byte) {
+	room = s.write(tom, "create_room", fields{"title": "Plans", "kind": "team"})
+	s.final(mia, "start_call", fields{"room": room, "title": "weekly"})
+	return room
+}
+
 // passage has Mia type a final passage, between two edits by Tom if those are given. The Byzantine member is then left out.
 func (s *stage) passage(before, after fields) {
 	s.Truth.Hosts[5].Honest = true
@@ -197,11 +204,11 @@ func TestOutcomes(t *testing.T) {
 			s.write(tom, "graph_delete", fields{"element": channel})
 			s.trash = []fields{{"element": channel}}
 		}},
-		{"its channel is not in the trash", string(truth.CreatorsDeleteOthersWork), func(s *stage) {
+		{"its channel is not in the trash", fail, func(s *stage) {
 			channel, _ := s.message()
 			s.write(tom, "graph_delete", fields{"element": channel})
 		}},
-		{"its channel has no placeholder", string(truth.OrphansAreHidden), func(s *stage) {
+		{"its channel has no placeholder", fail, func(s *stage) {
 			channel, _ := s.message()
 			s.invalidate(channel)
 		}},
@@ -210,6 +217,10 @@ func TestOutcomes(t *testing.T) {
 			s.final(mia, "create_module", fields{"course": course, "title": "Basics"})
 			s.invalidate(course)
 		}},
+		{"its author is removed from its room", string(truth.RoomsHideFormerMembers), func(s *stage) {
+			s.write(tom, "remove_room_member", fields{"room": s.call(), "user": s.Truth.Hosts[mia-1].Identity[:]})
+		}},
+		{"nobody is removed from its room", fail, func(s *stage) { s.call() }},
 
 		{"a Byzantine member may rename a task", skipByzantine, func(s *stage) { s.final(mia, "create_task", goal()) }},
 		{"but not invalidate it", fail, func(s *stage) { s.invalidate(s.final(mia, "create_task", goal())) }},

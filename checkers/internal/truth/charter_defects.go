@@ -31,8 +31,8 @@ func CharterDefects() []CharterDefect {
 	kept := []string{"kept/final-text-shown", "kept/durable-text-recoverable"}
 	return []CharterDefect{
 		{NothingIsFinal, 2, "lets a late revocation, fork or quota invalidate a write, however long it has been durable", kept[:1]},
-		{CreatorsDeleteOthersWork, 3, "lets the creator of a container delete it with what others wrote there", kept},
-		{OrphansAreHidden, 3, "hides what users wrote in a channel, document or branch whose creation is invalidated, and may not tell them", kept},
+		{CreatorsDeleteOthersWork, 2, "lets the creator of a container delete it with what others wrote there", kept},
+		{OrphansAreHidden, 2, "hides what users wrote in a channel, document or branch whose creation is invalidated, and may not tell them", kept},
 		{FewPlaceholders, 3, "hides what users wrote in a room, course, task or other element whose creation is invalidated, and may not tell them", kept},
 		{RoomsHideFormerMembers, 3, "hides what a member wrote in a room if that membership is undone later, and does not tell the member", kept},
 	}

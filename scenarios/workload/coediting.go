@@ -19,7 +19,7 @@ type Coediting struct {
 	Groups     []string `yaml:"groups"`          // groups whose hosts may have a client
 	Operations int      `yaml:"operations"`      // total number of moves, each of which reads the document and edits it
 	Users      int      `yaml:"users,omitempty"` // number of clients, taken from the groups in turn; 0 means one on every host
-	Moves      []string `yaml:"moves,omitempty"` // any of type, replace, split, merge, insert, delete, row, column, suggest, accept and branch, and, from node release 5, retype, wrap, indent, move, delete-column, same, undo and restore; a repeated one is made more often; empty means all
+	Moves      []string `yaml:"moves,omitempty"` // any of type, replace, split, merge, insert, delete, row, column, suggest, accept and branch, and, from node release 5, retype, wrap, indent, move, delete-column, same, undo, restore and rival-branches; a repeated one is made more often; empty means all but the last
 }
 
 func (*Coediting) Kind() string { return "coediting" }
@@ -56,7 +56,7 @@ func (c *Coediting) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 func newCoeditingClient(a args) (sim.Person, error) {
 	moves := strings.Fields(a.text("moves"))
 	if len(moves) == 0 {
-		moves = appuser.CoeditorMoves()
+		moves = appuser.DefaultCoeditorMoves()
 	}
 	c, err := newAppsClient(a)
 	err = cmp.Or(err, checkMoves(moves))

@@ -299,6 +299,9 @@ func (a *Apps) Generate(r *needs.Run) {
 // Generate implements needs.Generator.
 func (c *Coediting) Generate(r *needs.Run) {
 	c.Operations = r.Int("moves", 30, 90)
+	if r.Version >= 3 && r.OneIn("rival branches", 2) {
+		c.Moves = append(appuser.DefaultCoeditorMoves(), slices.Repeat([]string{appuser.RivalBranches}, 10)...)
+	}
 }
 
 // Generate implements needs.Generator.

@@ -25,6 +25,8 @@ type Checker struct {
 	truth *truth.Truth
 	props properties
 
+	charterVersion func(space decode.Key) int
+
 	clients   map[sim.HostID]*client
 	documents []*document // in the order of their creation
 	byID      map[id]*document
@@ -60,10 +62,10 @@ func Applies(t *truth.Truth) bool {
 	return t.EditsDocuments && !slices.ContainsFunc(t.Hosts, func(h truth.Host) bool { return h.Liar != "" && !h.Nodeless })
 }
 
-// New returns the checker.
-func New(t *truth.Truth) *Checker {
+// New returns the checker. charterVersion returns that of a space, from 1.
+func New(t *truth.Truth, charterVersion func(space decode.Key) int) *Checker {
 	c := &Checker{
-		Builder: report.Builder{CheckerName: "intent"}, truth: t, clients: map[sim.HostID]*client{},
+		Builder: report.Builder{CheckerName: "intent"}, truth: t, charterVersion: charterVersion, clients: map[sim.HostID]*client{},
 		byID: map[id]*document{}, proposals: map[id]*proposal{}, rightsChanged: map[decode.Key]bool{},
 	}
 	c.props = report.Declare(&c.Builder, declareProperties)

@@ -6,7 +6,7 @@ type properties struct {
 	untouchedBlocks, typedOnce, typedKept, typedInPlace, deletedGone *report.Property
 	sameChangeOnce, rectangularTables, cellsUnderColumns             *report.Property
 	undoOwnOnly, undoneGone                                          *report.Property
-	approvedOnly, rivalSuggestions                                   *report.Property
+	approvedOnly, rivalSuggestions, rivalBranches                    *report.Property
 }
 
 func declareProperties(t *report.Table) properties {
@@ -28,6 +28,8 @@ func declareProperties(t *report.Table) properties {
 		approvedOnly: t.Safety("approved-only",
 			"The main line has no text of a proposal that was not accepted, nor of a branch's change that no approving user saw."),
 		rivalSuggestions: t.Safety("rival-suggestions", "Two suggestions that replace the same text are never shown together."),
+		rivalBranches: t.Safety("rival-branches",
+			"A branch's replacement of some text is never shown together with another proposal's."),
 	}
 }
 

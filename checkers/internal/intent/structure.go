@@ -86,38 +86,3 @@ func (x *inspection) checkRepetition(a, b *edit) {
 		x.fail(x.props.sameChangeOnce, []*request{a.request, b.request}, "shows the result of the same %s by hosts %d and %d twice", a.op, a.host, b.host)
 	}
 }
-
-// mayBeSuperseded reports whether an edit is a suggestion that may have lost against another for the same blocks.
-func (x *inspection) mayBeSuperseded(e *edit) bool {
-	return e.do == "suggest_block_op" && slices.ContainsFunc(x.document.edits, func(other *edit) bool {
-		isNear := x.families.unknown || other.op == "delete" || x.families.of(other.block) == x.families.of(e.block)
-		return other != e && other.do == e.do && other.mayCount() && isNear
-	})
-}
-
-// checkRivals checks the accepted suggestions that replace the same token.
-func (x *inspection) checkRivals() {
-	d := x.document
-	isToken := func(character rune) bool { return d.typist(character) != nil }
-	isShown := func(e *edit) bool {
-		return slices.ContainsFunc(e.typed, func(character rune) bool { return isToken(character) && x.counts[character] > 0 })
-	}
-	var earlier []*edit
-	for _, e := range d.edits {
-		if e.do != "suggest_block_op" || e.denied || len(e.removed) == 0 || !slices.ContainsFunc(e.typed, isToken) {
-			continue
-		}
-		for _, other := range earlier {
-			overlap := slices.ContainsFunc(e.removed, func(character rune) bool { return isToken(character) && slices.Contains(other.removed, character) })
-			if !overlap || !e.mayCount() && !other.mayCount() {
-				continue
-			}
-			x.props.rivalSuggestions.Check()
-			if isShown(e) && isShown(other) {
-				x.fail(x.props.rivalSuggestions, slices.Concat(e.proposal.acceptances, other.proposal.acceptances),
-					"shows both %.60q and %.60q, which were rival replacements of %.60q", string(other.typed), string(e.typed), string(e.removed))
-			}
-		}
-		earlier = append(earlier, e)
-	}
-}

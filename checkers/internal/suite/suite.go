@@ -12,6 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/compute"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/confidentiality"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/convergence"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/delivery"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/durability"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/finality"
@@ -43,6 +44,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 		return []Candidate{blackBox}
 	}
 	history, overlay, index := model.NewHistory(t, catalog.Vocabulary), membership.NewOverlay(t), truth.Index{Truth: t}
+	charterVersion := func(space decode.Key) int { return history.SpaceByID[space].CharterVersion() }
 	return []Candidate{
 		{compat.New(history), compat.Applies(t)}, // first, so that a run is blamed on an incompatibility and not on its effects
 		{convergence.New(history, catalog), true},
@@ -65,7 +67,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 		{signaling.New(t), len(t.Signals.Services) > 0},
 		{rollout.New(t), len(t.Rollout.Manifests) > 0},
 		{agents.New(history, catalog), t.Agents != nil},
-		{intent.New(t), intent.Applies(t)},
+		{intent.New(t, charterVersion), intent.Applies(t)},
 		{kept.New(history), kept.Applies(t)},
 		{migration.New(history), migration.Applies(t)},
 		blackBox,

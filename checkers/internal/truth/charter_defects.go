@@ -15,6 +15,7 @@ const (
 	OrphansAreHidden         Gap = "orphans-are-hidden"
 	FewPlaceholders          Gap = "few-placeholders"
 	RoomsHideFormerMembers   Gap = "rooms-hide-former-members"
+	BranchesNeverConflict    Gap = "branches-never-conflict"
 )
 
 // CharterDefect is a defect of the rules of some charter versions. A space keeps its version, so no release can fix it there.
@@ -35,6 +36,7 @@ func CharterDefects() []CharterDefect {
 		{OrphansAreHidden, 2, "hides what users wrote in a channel, document or branch whose creation is invalidated, and may not tell them", kept},
 		{FewPlaceholders, 3, "hides what users wrote in a room, course, task or other element whose creation is invalidated, and may not tell them", kept},
 		{RoomsHideFormerMembers, 3, "hides what a member wrote in a room if that membership is undone later, and does not tell the member", kept},
+		{BranchesNeverConflict, 2, "merges two branches that replace the same text into a third text", []string{"intent/rival-branches"}},
 	}
 }
 

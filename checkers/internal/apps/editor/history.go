@@ -134,8 +134,10 @@ type history struct {
 	toggles   map[*model.Operation]toggle // the last undo or redo of each operation
 	pasts     map[*model.Operation]container.Bitset
 
-	winners []apps.ID // the accepted suggestions that count
-	losers  map[apps.ID]bool
+	winners   []apps.ID // the accepted proposals that count
+	losers    map[apps.ID]bool
+	proposed  map[apps.ID][]proposedEdit
+	overruled map[*model.Operation]bool // the merged changes of branches that lose, which count as undone
 }
 
 type toggle struct {
@@ -147,6 +149,7 @@ func newHistory(s *apps.Scene, document, line apps.ID, past *opSet) *history {
 	h := &history{
 		scene: s, document: document, past: past, pending: map[*model.Operation]bool{}, proposals: map[*model.Operation]apps.ID{},
 		changes: map[*model.Operation][]change{}, toggles: map[*model.Operation]toggle{}, pasts: map[*model.Operation]container.Bitset{},
+		proposed: map[apps.ID][]proposedEdit{}, overruled: map[*model.Operation]bool{},
 	}
 	h.settleRivals()
 	accepted := map[apps.ID]*opSet{}
@@ -156,7 +159,13 @@ func newHistory(s *apps.Scene, document, line apps.ID, past *opSet) *history {
 			accepted[proposal] = acceptedBy(s, proposal, past)
 		}
 		h.proposals[o] = proposal
-		h.pending[o] = h.pending[o] || proposal != line && (!accepted[proposal].has(o) || h.losers[proposal])
+		switch {
+		case proposal == line:
+		case !accepted[proposal].has(o), h.losers[proposal] && s.Is(proposal, "Suggestion"):
+			h.pending[o] = true
+		case h.losers[proposal]:
+			h.overruled[o] = true
+		}
 	}
 	h.effective = apps.Where(apps.Effective(s.Graph), h.counts)
 	for i := 0; hasChanges(s) && i < len(h.effective); i++ {
@@ -169,6 +178,11 @@ func newHistory(s *apps.Scene, document, line apps.ID, past *opSet) *history {
 			for k := 0; (c.action == undo || c.action == redo) && k < len(c.blocks); k++ {
 				h.toggles[h.creatorOf(c.blocks[k])] = toggle{o, c.action == undo}
 			}
+		}
+	}
+	for _, o := range h.effective {
+		if h.overruled[o] {
+			h.toggles[o] = toggle{o, true}
 		}
 	}
 	return h

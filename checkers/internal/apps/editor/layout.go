@@ -188,6 +188,9 @@ func (l *layout) apply(c change) {
 	switch {
 	case c.action == create:
 		l.create(&c)
+		if l.overruled[l.current] {
+			l.rejoinSplits(change{blocks: []apps.ID{model.ElementOf(l.current, 0)}})
+		}
 	case c.action == align, c.action == addCell, c.action == addColumn:
 		l.assignColumns(c)
 	case c.action == undo:

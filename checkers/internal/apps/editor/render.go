@@ -35,10 +35,13 @@ func lineIn(s *apps.Scene, f apps.Values, field string) (state, bool) {
 func statusOf(s *apps.Scene, proposal apps.ID) string {
 	_, accepted := s.Target(proposal, "accepted_in", "Document")
 	_, rejected := s.Target(proposal, "rejected_in", "Document")
+	lost := accepted && mayHaveRivals(s, proposal) && superseded(s, documentOf(s, proposal))[proposal]
 	switch {
+	case lost && s.Is(proposal, "Branch"):
+		return "conflict"
 	case accepted && s.Is(proposal, "Branch"):
 		return "merged"
-	case accepted && superseded(s, documentOf(s, proposal))[proposal]:
+	case lost:
 		return "superseded"
 	case accepted:
 		return "accepted"
@@ -127,6 +130,9 @@ func viewDocument(s *apps.Scene, f apps.Values) apps.Object {
 		}),
 		"branches": cards(s, f, "branch", s.Sources(e, "proposal_for", "Branch"), func(p apps.ID, card apps.Object) {
 			changes, accepted := s.Out(p, "change_to", "Document"), acceptedBy(s, p, nil)
+			if statusOf(s, p) == "conflict" {
+				accepted = &opSet{}
+			}
 			card["status"], card["reviews"], card["changes"] = statusOf(s, p), reviewsOf(s, p), len(changes)
 			card["unmerged"] = len(slices.DeleteFunc(changes, func(r apps.ID) bool { return accepted.has(s.Graph.Creator(r)) }))
 		}),

@@ -356,7 +356,11 @@ func decision(field, proposalType, status string) apps.WriteSpec {
 			if status == "merged" && (len(reviews) == 0 || slices.ContainsFunc(reviews, func(r apps.Object) bool { return r["verdict"] != "approve" })) {
 				return "the branch is not approved"
 			}
-			return notOpen(s, f.Element(field))
+			why := notOpen(s, f.Element(field))
+			if why == "" && status == "merged" && isInConflict(s, f.Element(field)) {
+				return "the branch is in conflict with an accepted proposal"
+			}
+			return why
 		},
 		MayDeny: func(s *apps.Scene, f apps.Values) bool {
 			return status != "rejected" && mayBeOutdated(s, f.Element(field))

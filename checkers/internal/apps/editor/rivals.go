@@ -1,19 +1,28 @@
 package editor
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
-// superseded returns the accepted suggestions that the main line leaves out.
+// branchesConflict is the first charter version under which branches have rivals.
+const branchesConflict = 3
+
+// superseded returns the accepted proposals that the main line leaves out.
 func superseded(s *apps.Scene, document apps.ID) map[apps.ID]bool {
 	return rebuild(s, document, document).history.losers
 }
 
-// settleRivals takes the accepted suggestions in the order of their acceptance, and leaves out those with an earlier rival.
-// One that a node of schema 4 accepted always counts.
+// mayHaveRivals reports whether a proposal takes part in settleRivals.
+func mayHaveRivals(s *apps.Scene, proposal apps.ID) bool {
+	return s.Is(proposal, "Suggestion") || s.Graph.Set.Space.CharterVersion() >= branchesConflict
+}
+
+// settleRivals takes the accepted proposals by the height and then in the order of their acceptance, and leaves out those with
+// an earlier rival. A suggestion that a node of schema 4 accepted always counts.
 func (h *history) settleRivals() {
 	h.losers = map[apps.ID]bool{}
 	s := h.scene
@@ -21,37 +30,102 @@ func (h *history) settleRivals() {
 		return
 	}
 	var contenders []apps.ID
-	for _, r := range s.In(h.document, "accepted_in", "Suggestion") {
-		suggestion, o := s.Graph.Source(r), s.Graph.Creator(r)
+	for _, r := range s.In(h.document, "accepted_in", "Suggestion", "Branch") {
+		proposal, o := s.Graph.Source(r), s.Graph.Creator(r)
 		switch {
-		case h.past != nil && !h.past.has(o):
-		case hasAction(changesOf(o, h.document), accept):
-			contenders = append(contenders, suggestion)
+		case h.past != nil && !h.past.has(o), !mayHaveRivals(s, proposal):
+		case s.Is(proposal, "Branch") || hasAction(changesOf(o, h.document), accept):
+			contenders = append(contenders, proposal)
 		default:
-			h.winners = append(h.winners, suggestion)
+			h.winners = append(h.winners, proposal)
 		}
 	}
-	for _, suggestion := range contenders {
+	h.sortByHeight(contenders)
+	for _, proposal := range contenders {
 		switch {
-		case h.losers[suggestion] || slices.Contains(h.winners, suggestion):
-		case h.hasRival(suggestion):
-			h.losers[suggestion] = true
+		case h.losers[proposal] || slices.Contains(h.winners, proposal):
+		case h.hasRival(proposal):
+			h.losers[proposal] = true
 		default:
-			h.winners = append(h.winners, suggestion)
+			h.winners = append(h.winners, proposal)
 		}
 	}
 }
 
-// hasRival reports whether a suggestion that counts edits the same place as another, and neither builds on the other.
-func (h *history) hasRival(suggestion apps.ID) bool {
-	buildsOn := func(later, earlier apps.ID) bool {
-		return slices.ContainsFunc(h.acceptances(earlier), func(o *model.Operation) bool { return h.follows(h.creatorOf(later), o) })
+// sortByHeight sorts accepted proposals by the first checkpoint that covers one of their acceptances.
+func (h *history) sortByHeight(proposals []apps.ID) {
+	set := h.scene.Graph.Set
+	if len(proposals) < 2 || !set.Space.HasCheckpoints() {
+		return
 	}
-	mine := h.gapsOf(suggestion)
-	return slices.ContainsFunc(h.winners, func(other apps.ID) bool {
-		touches := slices.ContainsFunc(h.gapsOf(other), func(g gap) bool { return slices.Contains(mine, g) })
-		return touches && !buildsOn(suggestion, other) && !buildsOn(other, suggestion)
-	})
+	members := set.Members
+	if h.past != nil {
+		members = h.past.indexes
+	}
+	chain := set.Space.ChainIn(members)
+	height := func(proposal apps.ID) int {
+		accepted := h.acceptances(proposal)
+		first := slices.IndexFunc(chain, func(c *model.Checkpoint) bool {
+			return slices.ContainsFunc(accepted, func(o *model.Operation) bool { return c.Cut.Has(o.Index) })
+		})
+		if first < 0 {
+			return len(chain)
+		}
+		return first
+	}
+	slices.SortStableFunc(proposals, func(a, b apps.ID) int { return cmp.Compare(height(a), height(b)) })
+}
+
+// proposedEdit is an operation of a proposal, with the acceptances that bring it into the main line.
+type proposedEdit struct {
+	op          *model.Operation
+	acceptances []*model.Operation
+	gaps        []gap
+}
+
+// proposedBy returns the operations of an open proposal, or the accepted ones of another.
+func (h *history) proposedBy(proposal apps.ID) []proposedEdit {
+	if h.proposed[proposal] != nil {
+		return h.proposed[proposal]
+	}
+	s, acceptances := h.scene, h.acceptances(proposal)
+	edits := []proposedEdit{}
+	if s.Is(proposal, "Suggestion") {
+		edits = append(edits, proposedEdit{h.creatorOf(proposal), acceptances, h.gapsOf(h.creatorOf(proposal))})
+	} else {
+		for _, r := range s.Out(proposal, "change_to", "Document") {
+			o := s.Graph.Creator(r)
+			merges := apps.Where(acceptances, func(merge *model.Operation) bool { return h.follows(merge, o) })
+			if len(merges) > 0 || len(acceptances) == 0 {
+				edits = append(edits, proposedEdit{o, merges, h.gapsOf(o)})
+			}
+		}
+	}
+	h.proposed[proposal] = edits
+	return edits
+}
+
+// hasRival reports whether a proposal that counts edits the same place as another, and neither edit builds on the other.
+func (h *history) hasRival(proposal apps.ID) bool {
+	buildsOn := func(later, earlier proposedEdit) bool {
+		return slices.ContainsFunc(earlier.acceptances, func(o *model.Operation) bool { return h.follows(later.op, o) })
+	}
+	for _, mine := range h.proposedBy(proposal) {
+		isRival := func(other proposedEdit) bool {
+			touches := slices.ContainsFunc(other.gaps, func(g gap) bool { return slices.Contains(mine.gaps, g) })
+			return touches && !buildsOn(mine, other) && !buildsOn(other, mine)
+		}
+		if slices.ContainsFunc(h.winners, func(other apps.ID) bool { return slices.ContainsFunc(h.proposedBy(other), isRival) }) {
+			return true
+		}
+	}
+	return false
+}
+
+// isInConflict reports whether an open branch has a rival.
+func isInConflict(s *apps.Scene, branch apps.ID) bool {
+	document := documentOf(s, branch)
+	return mayHaveRivals(s, branch) && rebuild(s, document, document).history.hasRival(branch)
 }
 
 // gap is the place before or after a character.
@@ -60,8 +134,8 @@ type gap struct {
 	after     bool
 }
 
-func (h *history) gapsOf(suggestion apps.ID) (gaps []gap) {
-	for _, e := range editsOf(h.creatorOf(suggestion), h.document) {
+func (h *history) gapsOf(o *model.Operation) (gaps []gap) {
+	for _, e := range editsOf(o, h.document) {
 		if len(e.text) > 0 && e.text[0]>>8 != markerPlane {
 			gaps = append(gaps, gap{e.left, true}, gap{e.right, false})
 		}

@@ -31,7 +31,7 @@ export interface Suggestion extends Titled {
 
 export interface Branch extends Titled {
   branch: Uint8Array;
-  status: "open" | "merged" | "rejected";
+  status: "open" | "merged" | "rejected" | "conflict";
   changes: number;
   unmerged: number;
   reviews: { review: Uint8Array; author: Uint8Array; verdict: "approve" | "request_changes"; text: string }[];

@@ -105,6 +105,9 @@ func (f *folder) apply(c Change) {
 	switch c.Action {
 	case Create:
 		f.create(&c)
+		if slices.Contains(f.Overruled, f.op) {
+			f.rejoinSplits(undoOf(f.op))
+		}
 	case Align, AddCell, AddColumn:
 		f.assignColumns(c)
 	case Undo:

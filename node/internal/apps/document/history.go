@@ -20,6 +20,8 @@ type Line struct {
 	Schema   uint64
 	Hidden   []op.ID          // distinct operations that do not count
 	Excludes func(op.ID) bool // further ones; may be nil
+	// Overruled are operations that count as undone from the start, and that no Redo brings back.
+	Overruled []op.ID
 	// Saw reports whether one operation had taken effect for the author of another.
 	Saw func(later, earlier op.ID) bool
 	// Next is an Undo or a Redo that counts as if it followed all operations. It may be zero.
@@ -82,9 +84,14 @@ func ReadHistory(source Source, line Line) *History {
 		}
 	}
 	h.toggle(op.ID{}, line.Next)
+	for _, id := range line.Overruled {
+		h.toggle(id, undoOf(id))
+	}
 	h.undone = slices.DeleteFunc(h.undone, func(id op.ID) bool { return !h.IsUndone(id) })
 	return h
 }
+
+func undoOf(id op.ID) Change { return Change{Action: Undo, Blocks: []op.Element{op.ElementOf(id, 0)}} }
 
 func (h *History) toggle(by op.ID, c Change) {
 	if c.Action != Undo && c.Action != Redo {

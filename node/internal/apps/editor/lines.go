@@ -9,7 +9,7 @@ import (
 )
 
 // line selects the operations that count in a document. All edits, proposed ones too, are in the document's one text, so
-// accepting a proposal copies nothing and cannot conflict.
+// accepting a proposal copies nothing.
 //   - The main line, whose id is the document's, has all but the changes of proposals that are not accepted.
 //   - A proposal's line is the main line with all of that proposal's changes.
 //   - A version's line is the main line in the causal past of the version's operation.
@@ -80,7 +80,7 @@ func (l line) describeAsOf(s *kit.Space, asOf op.ID) document.Line {
 	if !asOf.IsZero() {
 		described.Excludes = func(id op.ID) bool { return !s.InPastOf(id, asOf) }
 	}
-	losers := superseded(s, l.document, described.Excludes)
+	losers := superseded(s, l.document, asOf)
 	changes, hidden := map[op.ID]change{}, map[op.ID]bool{}
 	for _, relation := range s.Graph(l.document).Incoming(l.document, changeTo) {
 		id, c := relation.Op(), changeOf(s, relation)
@@ -88,7 +88,12 @@ func (l line) describeAsOf(s *kit.Space, asOf op.ID) document.Line {
 			c.acceptances = slices.DeleteFunc(slices.Clone(c.acceptances), described.Excludes)
 		}
 		changes[id] = c
-		if c.proposal != l.id && (len(c.acceptances) == 0 || losers[c.proposal]) && !hidden[id] {
+		leftOut := c.proposal != l.id && (len(c.acceptances) == 0 || losers[c.proposal])
+		switch {
+		case !leftOut || hidden[id]:
+		case len(c.acceptances) > 0 && s.TypeOf(c.proposal) == branchType: // others may have written in its blocks meanwhile
+			described.Overruled = append(described.Overruled, id)
+		default:
 			hidden[id] = true
 			described.Hidden = append(described.Hidden, id)
 		}

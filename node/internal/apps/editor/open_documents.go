@@ -6,6 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -14,6 +15,8 @@ type openDocument struct {
 	id    op.Element
 	cache document.Cache
 	main  shownLine
+
+	awaitsCheckpoint bool // the next may change which of its rival proposals count
 }
 
 // shownLine is the tree of a line, and the cards of its blocks.
@@ -25,10 +28,11 @@ type shownLine struct {
 // openDocuments follows the log, so that an operation costs a document only what it has changed there. Unlike memos, it also
 // serves a node without subscriptions.
 type openDocuments struct {
-	all       []*openDocument
-	byID      map[op.Element]*openDocument
-	revisions graph.Revisions
-	followed  int // operations of the log
+	all        []*openDocument
+	byID       map[op.Element]*openDocument
+	revisions  graph.Revisions
+	followed   int             // operations of the log
+	checkpoint *finality.Point // the latest that it has followed
 }
 
 // follower is the Index through which openDocuments invalidates memos. Its parts are the documents. The editor's modules may
@@ -77,6 +81,22 @@ func (x *openDocuments) followLog(s *kit.Space) {
 		}
 	}
 	x.followed = operations
+	x.followCheckpoints(s)
+}
+
+// followCheckpoints invalidates the documents whose proposals may have other heights now.
+func (x *openDocuments) followCheckpoints(s *kit.Space) {
+	before := x.checkpoint
+	x.checkpoint = s.LatestCheckpoint(op.ID{})
+	if before == nil || before == x.checkpoint {
+		return
+	}
+	extends := x.checkpoint.Extends(before)
+	for _, d := range x.all {
+		if d.awaitsCheckpoint || !extends {
+			x.invalidate(s, d.id)
+		}
+	}
 }
 
 func (x *openDocuments) follow(s *kit.Space, g *graph.Graph, o *op.Operation) {

@@ -12,7 +12,8 @@ import (
 )
 
 const (
-	statusOpen = "open"
+	statusOpen     = "open"
+	statusConflict = "conflict" // of a branch whose merge lost against a concurrent one
 
 	approve        = "approve"
 	requestChanges = "request_changes"
@@ -22,18 +23,29 @@ const (
 func status(s *kit.Space, proposal op.Element) string {
 	switch {
 	case len(s.Out(proposal, acceptedIn, document.DocumentType)) > 0:
-		if s.TypeOf(proposal) == branchType {
-			return "merged"
-		}
-		doc, _ := documentOf(s, proposal)
-		if superseded(s, doc, nil)[proposal] {
-			return "superseded"
-		}
-		return "accepted"
+		return acceptedStatus(s, proposal)
 	case len(s.Out(proposal, rejectedIn, document.DocumentType)) > 0:
 		return "rejected"
 	}
 	return statusOpen
+}
+
+func acceptedStatus(s *kit.Space, proposal op.Element) string {
+	isBranch := s.TypeOf(proposal) == branchType
+	if isBranch && s.CharterVersion() < op.CharterV3 {
+		return "merged"
+	}
+	doc, _ := documentOf(s, proposal)
+	lost := superseded(s, doc, op.ID{})[proposal]
+	switch {
+	case isBranch && lost:
+		return statusConflict
+	case isBranch:
+		return "merged"
+	case lost:
+		return "superseded"
+	}
+	return "accepted"
 }
 
 // openProposal returns the document of the proposal that a field names, which must still be open.
@@ -76,6 +88,9 @@ func checkCurrent(s *kit.Space, doc, proposal op.Element) error {
 			return errors.New("suggestion is outdated, because the text that it edits has changed; reject it, and suggest again")
 		}
 		return nil
+	}
+	if hasRival(s, doc, proposal) {
+		return errors.New("branch is in conflict with a merged branch or an accepted suggestion that changes the same text; reject it, and branch again")
 	}
 	changes := s.Out(proposal, changeTo, document.DocumentType)
 	sawAll := func(review op.Element) bool {

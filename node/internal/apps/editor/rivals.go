@@ -10,8 +10,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// Two suggestions are rivals if they edit the same or neighbouring text, and neither author had seen the other's accepted.
-// Two nodes may accept one each. Both together would make a text that nobody proposed, so only the first counts.
+// Two proposals are rivals if they have changes of the same or neighbouring text, and neither change's author had seen the
+// other accepted. Two nodes may accept one each. Both together would make a text that nobody proposed, so only the first
+// counts. Before op.CharterV3, branches have no rivals.
 
 // side is the gap before or after a character.
 type side struct {
@@ -19,9 +20,9 @@ type side struct {
 	after     bool
 }
 
-// sidesOf returns the gaps that a suggestion changes. Inserting whole blocks changes none.
-func sidesOf(suggestion *op.Operation, doc op.Element) (sides []side) {
-	for _, e := range document.EditsOf(suggestion, doc) {
+// sidesOf returns the gaps that an operation changes. Inserting whole blocks changes none.
+func sidesOf(o *op.Operation, doc op.Element) (sides []side) {
+	for _, e := range document.EditsOf(o, doc) {
 		first, _ := utf8.DecodeRuneInString(e.Text)
 		if e.Insert && !document.IsMarker(first) {
 			sides = append(sides, side{e.Left, true}, side{e.Right, false})
@@ -37,72 +38,126 @@ func sidesOf(suggestion *op.Operation, doc op.Element) (sides []side) {
 	return sides
 }
 
-// maxSides limits the work for a forged suggestion.
+// maxSides limits the work for a forged operation.
 const maxSides = 1 << 18
 
-// accepted is an accepted suggestion.
-type accepted struct {
-	suggestion  op.Element
-	created     *op.Operation
-	acceptances []*op.Operation // oldest first
-	final       bool            // a node of schema 4 accepted it, whose users have seen it together with its rivals
+// contender is an accepted proposal.
+type contender struct {
+	proposal    op.Element
+	acceptances []op.ID // oldest first
+	settled     bool    // a node of schema 4 accepted it, whose users have seen it together with its rivals
 }
 
-// contest is the accepted suggestions of a document that count, by the gaps that they change.
+// proposedEdit is an operation of a proposal.
+type proposedEdit struct {
+	id          op.ID
+	sides       []side
+	acceptances []op.ID // that bring it into the main line
+}
+
+// contest is the accepted proposals of a document that count, by the gaps that they change.
 type contest struct {
-	winners map[side][]*accepted
+	winners map[side][]*proposedEdit
 	losers  map[op.Element]bool
 }
 
-// superseded returns the accepted suggestions of a document that lose against a rival. excludes, which may be nil, names
-// acceptances that do not count.
-func superseded(s *kit.Space, doc op.Element, excludes func(op.ID) bool) map[op.Element]bool {
-	if excludes != nil {
-		return newContest(s, doc, excludes).losers
+// superseded returns the accepted proposals of a document that lose against a rival, in the causal past of an operation
+// unless that is zero.
+func superseded(s *kit.Space, doc op.Element, asOf op.ID) map[op.Element]bool {
+	if !asOf.IsZero() {
+		return newContest(s, doc, asOf).losers
 	}
 	return currentContest(s, doc).losers
 }
 
 func currentContest(s *kit.Space, doc op.Element) *contest {
-	return kit.Memo(s, "contest", doc, func() *contest { return newContest(s, doc, func(op.ID) bool { return false }) })
+	return kit.Memo(s, "contest", doc, func() *contest { return newContest(s, doc, op.ID{}) })
 }
 
-func newContest(s *kit.Space, doc op.Element, excludes func(op.ID) bool) *contest {
-	c := &contest{winners: map[side][]*accepted{}, losers: map[op.Element]bool{}}
-	if s.Schema() < document.ChangesSchema {
+// newContest decides a contest. Of rivals, the one that a checkpoint has covered first wins, so a final acceptance stands.
+func newContest(s *kit.Space, doc op.Element, asOf op.ID) *contest {
+	all := contendersOf(s, doc, asOf)
+	c := decide(s, doc, all)
+	if len(c.losers) == 0 { // the order does not matter
 		return c
 	}
-	var all []*accepted
-	bySuggestion := map[op.Element]*accepted{}
-	for _, edge := range s.In(doc, acceptedIn, suggestionType) {
-		if excludes(edge.Relation.Op()) {
+	latest := s.LatestCheckpoint(asOf)
+	if latest == nil {
+		return c
+	}
+	height := func(x *contender) uint64 {
+		return slices.Min(kit.Each(x.acceptances, func(id op.ID) uint64 { return s.HeightUnder(latest, id) }))
+	}
+	slices.SortStableFunc(all, func(a, b *contender) int { return cmp.Compare(height(a), height(b)) })
+	if asOf.IsZero() {
+		open(s, doc).awaitsCheckpoint = height(all[len(all)-1]) == kit.Uncovered
+	}
+	return decide(s, doc, all)
+}
+
+// contendersOf returns the accepted proposals of a document that may have rivals, in the order of their acceptance.
+func contendersOf(s *kit.Space, doc op.Element, asOf op.ID) (all []*contender) {
+	if s.Schema() < document.ChangesSchema {
+		return nil
+	}
+	types := []string{suggestionType}
+	if s.CharterVersion() >= op.CharterV3 {
+		types = append(types, branchType)
+	}
+	byProposal := map[op.Element]*contender{}
+	for _, edge := range s.In(doc, acceptedIn, types...) {
+		if !asOf.IsZero() && !s.InPastOf(edge.Relation.Op(), asOf) {
 			continue
 		}
-		if bySuggestion[edge.Vertex] == nil {
-			bySuggestion[edge.Vertex] = &accepted{suggestion: edge.Vertex, created: creationOf(s, edge.Vertex)}
-			all = append(all, bySuggestion[edge.Vertex])
+		if byProposal[edge.Vertex] == nil {
+			byProposal[edge.Vertex] = &contender{proposal: edge.Vertex}
+			all = append(all, byProposal[edge.Vertex])
 		}
-		x, acceptance := bySuggestion[edge.Vertex], creationOf(s, edge.Relation)
-		x.acceptances = append(x.acceptances, acceptance)
-		x.final = x.final || !document.HasAction(document.ChangesOf(acceptance, doc), document.Accept)
+		x, acceptance := byProposal[edge.Vertex], creationOf(s, edge.Relation)
+		yields := s.TypeOf(x.proposal) == branchType || document.HasAction(document.ChangesOf(acceptance, doc), document.Accept)
+		x.acceptances = append(x.acceptances, acceptance.ID)
+		x.settled = x.settled || !yields
 	}
-	rank := func(x *accepted) int {
-		if x.final {
-			return 0
-		}
-		return 1
-	}
-	slices.SortStableFunc(all, func(a, b *accepted) int { return cmp.Compare(rank(a), rank(b)) })
-	for _, x := range all {
-		if !x.final && c.hasRival(s, doc, x) {
-			c.losers[x.suggestion] = true
-			continue
-		}
-		for _, gap := range sidesOf(x.created, doc) {
-			c.winners[gap] = append(c.winners[gap], x)
+	return all
+}
+
+// decide lets the settled contenders count, and then in their order each of the others that has no rival so far.
+func decide(s *kit.Space, doc op.Element, all []*contender) *contest {
+	c := &contest{winners: map[side][]*proposedEdit{}, losers: map[op.Element]bool{}}
+	for _, settled := range [...]bool{true, false} {
+		for _, x := range all {
+			if x.settled == settled {
+				c.enter(s, doc, x)
+			}
 		}
 	}
 	return c
+}
+
+func (c *contest) enter(s *kit.Space, doc op.Element, x *contender) {
+	edits := slices.DeleteFunc(editsOf(s, doc, x), func(e *proposedEdit) bool { return len(e.acceptances) == 0 })
+	if !x.settled && c.hasRival(s, edits) {
+		c.losers[x.proposal] = true
+		return
+	}
+	for _, e := range edits {
+		for _, gap := range e.sides {
+			c.winners[gap] = append(c.winners[gap], e)
+		}
+	}
+}
+
+// editsOf returns the operations of a proposal. A merge accepts only those of a branch that it follows.
+func editsOf(s *kit.Space, doc op.Element, x *contender) (edits []*proposedEdit) {
+	if s.TypeOf(x.proposal) == suggestionType {
+		return []*proposedEdit{{x.proposal.Op(), sidesOf(creationOf(s, x.proposal), doc), x.acceptances}}
+	}
+	for _, change := range s.Out(x.proposal, changeTo, document.DocumentType) {
+		o := creationOf(s, change.Relation)
+		merges := slices.DeleteFunc(slices.Clone(x.acceptances), func(merge op.ID) bool { return !s.InPastOf(o.ID, merge) })
+		edits = append(edits, &proposedEdit{o.ID, sidesOf(o, doc), merges})
+	}
+	return edits
 }
 
 func creationOf(s *kit.Space, e op.Element) *op.Operation {
@@ -110,16 +165,23 @@ func creationOf(s *kit.Space, e op.Element) *op.Operation {
 	return view.Created
 }
 
-func (c *contest) hasRival(s *kit.Space, doc op.Element, x *accepted) bool {
-	buildsOn := func(later, earlier *accepted) bool {
-		return slices.ContainsFunc(earlier.acceptances, func(o *op.Operation) bool { return s.InPastOf(o.ID, later.created.ID) })
+func (c *contest) hasRival(s *kit.Space, edits []*proposedEdit) bool {
+	buildsOn := func(later, earlier *proposedEdit) bool {
+		return slices.ContainsFunc(earlier.acceptances, func(id op.ID) bool { return s.InPastOf(id, later.id) })
 	}
-	return slices.ContainsFunc(sidesOf(x.created, doc), func(gap side) bool {
-		return slices.ContainsFunc(c.winners[gap], func(other *accepted) bool { return !buildsOn(x, other) && !buildsOn(other, x) })
-	})
+	for _, e := range edits {
+		isRival := func(other *proposedEdit) bool { return !buildsOn(e, other) && !buildsOn(other, e) }
+		if slices.ContainsFunc(e.sides, func(gap side) bool { return slices.ContainsFunc(c.winners[gap], isRival) }) {
+			return true
+		}
+	}
+	return false
 }
 
-// hasRival reports whether an open suggestion would lose against an accepted one.
-func hasRival(s *kit.Space, doc, suggestion op.Element) bool {
-	return currentContest(s, doc).hasRival(s, doc, &accepted{created: creationOf(s, suggestion)})
+// hasRival reports whether an open proposal would lose against an accepted one.
+func hasRival(s *kit.Space, doc, proposal op.Element) bool {
+	if s.TypeOf(proposal) == branchType && s.CharterVersion() < op.CharterV3 {
+		return false
+	}
+	return currentContest(s, doc).hasRival(s, editsOf(s, doc, &contender{proposal: proposal}))
 }

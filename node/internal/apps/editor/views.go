@@ -160,7 +160,7 @@ func branchCardOf(s *kit.Space, branch op.Element) branchCard {
 	card := branchCard{Branch: branch, header: headerOf(s, branch), Status: status(s, branch)}
 	for _, c := range s.Out(branch, changeTo, document.DocumentType) {
 		card.Changes++
-		if len(changeOf(s, c.Relation).acceptances) == 0 {
+		if card.Status == statusConflict || len(changeOf(s, c.Relation).acceptances) == 0 {
 			card.Unmerged++
 		}
 	}

@@ -27,11 +27,20 @@ func coeditorMoves() map[string]func(*Session, View) {
 		"suggest": suggestReplacement, "accept": acceptSuggestion, "branch": workOnBranch,
 		"retype": direct(retypeBlock), "wrap": direct(wrapBlock), "indent": direct(indentItem), "move": direct(moveBlock),
 		"delete-column": direct(deleteColumn), "same": direct(sameChange), "undo": undoEdits, "restore": restoreBlocks,
+		RivalBranches: workOnRivalBranches,
 	}
 }
 
 // CoeditorMoves returns the names of the kinds of move.
 func CoeditorMoves() []string { return slices.Sorted(maps.Keys(coeditorMoves())) }
+
+// RivalBranches is the kind of move that DefaultCoeditorMoves leaves out, so that stored plans keep their meaning.
+const RivalBranches = "rival-branches"
+
+// DefaultCoeditorMoves returns the names of those that are made unless a scenario lists others.
+func DefaultCoeditorMoves() []string {
+	return slices.DeleteFunc(CoeditorMoves(), func(name string) bool { return name == RivalBranches })
+}
 
 // Move makes one move in the oldest document, which the first user creates if it sees none.
 func (u *Coeditor) Move(s *Session) {
@@ -243,4 +252,45 @@ func workOnBranch(s *Session, v View) {
 			s.Write("merge_branch", Fields{"branch": branch}, nil)
 		}
 	})
+}
+
+// workOnRivalBranches opens a branch that replaces the document's first character, or approves and merges another user's.
+func workOnRivalBranches(s *Session, v View) {
+	theirs := slices.DeleteFunc(openProposals(v, "branches"), func(b View) bool { return slices.Equal(b.Bytes("author"), s.Me) })
+	other, found := Pick(s, theirs)
+	if !found || len(theirs) == 1 && s.Rand().IntN(2) == 0 {
+		s.Write("create_branch", Fields{"document": v.Bytes("document"), "title": "Rival"}, func(branch []byte) {
+			editBranch(s, v, branch, replaceFirstToken, func([]byte) {
+				further, _ := Pick(s, []func(*Session, View) Fields{typeTokens, splitBlock, insertBlock, deleteBlock, mergeBlock})
+				editBranch(s, v, branch, further, nil)
+			})
+		})
+		return
+	}
+	branch := other.Bytes("branch")
+	s.Write("review_branch", Fields{"branch": branch, "verdict": "approve"}, func([]byte) {
+		s.Request("merge_branch", Fields{"branch": branch}, func(r *step.Reply) bool {
+			if r.Status == step.Denied {
+				s.Write("reject_branch", Fields{"branch": branch}, nil)
+			}
+			return true
+		})
+	})
+}
+
+// editBranch reads a branch of a document, and edits it.
+func editBranch(s *Session, v View, branch []byte, edit func(*Session, View) Fields, then func([]byte)) {
+	s.Read("view_document", Fields{"document": v.Bytes("document"), "as_of": branch}, func(line View) {
+		if len(blocksOfType(line, "paragraph", "heading")) > 0 {
+			f := edit(s, line)
+			f["branch"] = branch
+			s.Write("apply_block_op", f, then)
+		}
+	})
+}
+
+func replaceFirstToken(s *Session, v View) Fields {
+	f := blockOp(v, editorTextBlocks(v)[0], "type")
+	f["at"], f["length"], f["text"] = 0, 1, tokens(s, 1)
+	return f
 }

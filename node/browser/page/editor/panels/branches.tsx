@@ -55,6 +55,7 @@ function BranchCard({ branch: { branch, title, author, status, changes, unmerged
         {isOpen && changes === 0 && " · no edits yet"}
         {isOpen && changes > 0 && reviews.length === 0 && " · needs another member's approval"}
         {status === "merged" && unmerged > 0 && ` · ${count(unmerged, "edit")} came too late for the merge`}
+        {status === "conflict" && " · another change of the same text was accepted first"}
       </small>
       {reviews.map(({ review, author, verdict, text }) => (
         <div key={hex(review)} class="remark">

@@ -364,7 +364,7 @@ func TestOneUserCannotFillABeacon(t *testing.T) {
 func FuzzContentFrames(f *testing.F) {
 	ann := keyOf("ann")
 	noneVoid := sha256.Sum256(nil)
-	for kind := range byte(14) {
+	for kind := range byte(15) {
 		f.Add(kind, []byte{0, 1})
 		f.Add(kind, []byte{0, 0, 0, 1, 12})
 	}

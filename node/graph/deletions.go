@@ -14,8 +14,9 @@ import (
 // deletions holds the effective deletions and restorations of one element. A deletion stands unless a restoration lists it, and
 // elementState.deletes is the number of those that stand.
 type deletions struct {
-	made      []crdt.Write
-	cancelled map[op.Dot]int // how many restorations list a deletion, which may not have arrived
+	made         []crdt.Write
+	cancelled    map[op.Dot]int // how many restorations list a deletion, which may not have arrived
+	restorations []*op.Operation
 }
 
 func dotOf(w crdt.Write) op.Dot { return op.DotOf(w.Op.ID, w.Index) }
@@ -35,7 +36,7 @@ func (g *Graph) countDeletion(e uint32, w crdt.Write, sign int) {
 	wasDeleted := x.deletes > 0
 	switch {
 	case w.Mutation().Code != op.Delete:
-		x.deletes = d.restore(w.Mutation().Dots, sign)
+		x.deletes = d.restore(w, sign)
 	case sign > 0:
 		d.made = append(d.made, w)
 	default:
@@ -64,11 +65,16 @@ func (g *Graph) deletionsOf(e uint32) *deletions {
 }
 
 // restore counts a restoration of some deletions, and returns how many deletions stand.
-func (d *deletions) restore(dots []op.Dot, sign int) (standing uint32) {
+func (d *deletions) restore(restoration crdt.Write, sign int) (standing uint32) {
+	if sign > 0 {
+		d.restorations = append(d.restorations, restoration.Op)
+	} else {
+		d.restorations = slices.DeleteFunc(d.restorations, func(o *op.Operation) bool { return o.ID == restoration.Op.ID })
+	}
 	if d.cancelled == nil {
 		d.cancelled = map[op.Dot]int{}
 	}
-	for _, dot := range dots {
+	for _, dot := range restoration.Mutation().Dots {
 		d.cancelled[dot] += sign
 	}
 	for _, w := range d.made {
@@ -99,6 +105,16 @@ func (g *Graph) Deletions(id op.Element) (all []*op.Operation) {
 		all = append(all, w.Op)
 	}
 	return all
+}
+
+// Restorations returns the effective operations that restore an element, in an order that is specific to this node. The caller
+// must not modify the result.
+func (g *Graph) Restorations(id op.Element) []*op.Operation {
+	e, found := g.find(&id)
+	if !found || g.deletions[e] == nil {
+		return nil
+	}
+	return g.deletions[e].restorations
 }
 
 // Restoration returns the mutation that cancels those deletions, or as many as fit in an operation.

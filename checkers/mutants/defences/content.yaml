@@ -14,6 +14,9 @@
 - defence: Holders renew each other's receipts after each boot, also without the author.
   file: node/internal/content/repair.go
   mutants: [content-receipts-not-renewed, content-not-returned-to-author, content-repaired-only-by-author]
+- defence: Deleted content is kept for the charter's retention, and no longer.
+  file: node/internal/content/retention.go
+  mutants: [content-retention-ignored, content-retention-never-ends]
 - defence: A fetch asks again, and other holders, before it gives up.
   file: node/internal/content/download.go
   mutants: [content-fetch-gives-up-early]
@@ -23,7 +26,7 @@
   untested: No Byzantine strategy forges the store's frames.
   test: node.TestFetchOutlastsABadHolder
 - defence: A claim or a notice counts only with a valid signature.
-  file: node/internal/content/release.go
+  file: node/internal/content/notice.go
   untested: No Byzantine strategy forges the store's frames.
   test: node.FuzzContentFrames
 - defence: A damaged chunk on the disk is neither served nor shown, and is written again.

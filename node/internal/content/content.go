@@ -5,7 +5,7 @@
 // encrypted under it. Disks and frames hold only that ciphertext, so content is as secret as the operation's body.
 //
 // A host that keeps content for others need not read the body. It learns what to keep from a claim, which the author's
-// device signs (replication.go), and when to release it from a notice, which a user who may delete it signs (release.go).
+// device signs (replication.go), and when to release it from a notice, which a user who may delete it signs (notice.go).
 // Holders replace each other's lost copies (repair.go).
 package content
 

@@ -40,6 +40,8 @@ type head struct {
 	// From repairSchema on.
 	Origin   step.Addr   `cbor:"8,keyasint,omitempty"` // the host on which it was added, if that is known
 	Partners []step.Addr `cbor:"9,keyasint,omitempty"` // without beacons: other holders, by their own word or another's
+
+	Final *finalRelease `cbor:"10,keyasint,omitempty"` // only in a space with checkpoints
 }
 
 func headKey(id op.ID) string { return recordPrefix + hex.EncodeToString(id[:]) }
@@ -257,25 +259,25 @@ func (s *Store) makeRoom(size int, isOwn bool) bool {
 	if j.AdmitsContent(diskBytes(size), isOwn, out) {
 		return true
 	}
-	freed := s.purgeReleased(func(*item) bool { return true })
+	freed := s.purgeReleased(s.isSpare)
 	return freed > 0 && j.AdmitsContent(diskBytes(size)-freed, isOwn, out)
 }
 
 // withinQuota reports whether content fits in a quota beside the items that count against it, if need be at the cost of
-// those that are released.
-func (s *Store) withinQuota(size, quota int, counts func(*item) bool) bool {
+// the released ones that yield.
+func (s *Store) withinQuota(size, quota int, counts, yields func(*item) bool) bool {
 	live, released := max(size, ChunkSize), 0
 	for _, it := range s.all {
 		switch {
 		case it.Pins == 0 || !counts(it):
-		case it.released:
+		case yields(it):
 			released += it.weight()
 		default:
 			live += it.weight()
 		}
 	}
 	if live <= quota && live+released > quota {
-		s.purgeReleased(counts)
+		s.purgeReleased(func(it *item) bool { return counts(it) && yields(it) })
 	}
 	return live <= quota
 }

@@ -267,8 +267,8 @@ func (s *Store) requestChunks(d *download) {
 
 // onBlock takes a block from a peer's store.
 func (s *Store) onBlock(peer step.Addr, it *item, number int, block []byte) {
-	if number == 0 && it.released && it.Notice != nil {
-		s.send(peer, it.log, frame(pleaseRelease, it.op, it.Notice))
+	if number == 0 && it.released && it.Notice.releases() {
+		s.send(peer, it.log, it.Notice.frame(it.op))
 	}
 	d := it.download
 	if d == nil || d.local() {

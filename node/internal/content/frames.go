@@ -28,9 +28,10 @@ const (
 	releaseNoted                       // the signature of the notice
 
 	// From repairSchema on.
-	pleaseRenew // an offer
-	whichBoot   // the id is zero
-	thisBoot    // a bootID; the id is zero
+	pleaseRenew   // an offer
+	whichBoot     // the id is zero
+	thisBoot      // a bootID; the id is zero
+	pleaseRestore // a notice
 )
 
 const frameHeader = 1 + len(op.ID{})
@@ -94,10 +95,7 @@ func (s *Store) OnFrame(peer step.Addr, log *journal.Log, body []byte) {
 			s.onDeclined(peer, it)
 		}
 	case pleaseRelease:
-		n, ok := decodeFields[notice](rest)
-		if ok {
-			s.onNotice(peer, log, id, n)
-		}
+		s.onNoticeFrame(peer, log, pleaseRelease, id, rest)
 	case releaseNoted:
 		if it != nil {
 			s.onNoticeNoted(peer, it, rest)
@@ -117,6 +115,8 @@ func (s *Store) onLaterFrame(peer step.Addr, log *journal.Log, kind frameKind, i
 		if ok {
 			s.onClaim(peer, log, id, x)
 		}
+	case pleaseRestore:
+		s.onNoticeFrame(peer, log, kind, id, rest)
 	case whichBoot:
 		s.onWhichBoot(peer, log)
 	case thisBoot:

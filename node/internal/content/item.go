@@ -54,7 +54,9 @@ type item struct {
 	vertex, announcement liveVertex
 	released             bool
 	releasedSince        time.Duration
-	informed             []step.Addr // they have acknowledged head.Notice in this boot
+	final                bool          // a checkpoint covers head.Final.Cause, which is why it is released
+	finalSince           time.Duration // head.Final.At by the monotonic clock
+	informed             []step.Addr   // they have acknowledged head.Notice in this boot
 }
 
 // unused reports whether the item can be forgotten.

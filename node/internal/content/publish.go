@@ -18,7 +18,7 @@ import (
 func (s *Store) Publish(log *journal.Log, d *op.Draft, data []byte) error {
 	user := s.Host.Identity()
 	byUser := func(it *item) bool { return it.log == log && it.Author == user }
-	if !s.withinQuota(len(data), authorQuota, byUser) {
+	if !s.withinQuota(len(data), authorQuota, byUser, s.yieldsToAuthor) {
 		return step.DenyLimit.Errorf("your files in this space would exceed %d MiB: delete some", authorQuota>>20)
 	}
 	if !s.makeRoom(len(data), true) {

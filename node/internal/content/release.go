@@ -1,48 +1,12 @@
 package content
 
 import (
-	"bytes"
-	"crypto/ed25519"
-	"crypto/sha256"
 	"slices"
-	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
-	"github.com/lifegraph-os/lgos-sim/node/step"
 )
-
-// retention is how long released content stays on a disk that has room, because a late revocation may undo the deletion.
-const retention = 5 * time.Minute
-
-// notice tells hosts that cannot read an operation that its content is no longer needed. It holds only while the same
-// operations are invalidated as when it was signed, since the deletion may be among those that are invalidated later.
-type notice struct {
-	Signer    op.Key   `cbor:"0,keyasint"` // a user
-	Void      digest   `cbor:"1,keyasint"` // of the invalidated operations of the space
-	Signature [64]byte `cbor:"2,keyasint"`
-}
-
-// message returns what is signed.
-func (n *notice) message(id op.ID) []byte {
-	return append([]byte("lgos-content-notice-1"), frame(pleaseRelease, id, n.Void)...)
-}
-
-// voidViews caches the value of notice.Void for each space, within a step.
-type voidViews map[*journal.Log]digest
-
-func (s *Store) voidView(log *journal.Log, views voidViews) digest {
-	_, known := views[log]
-	if !known {
-		h := sha256.New()
-		for _, id := range s.Host.Rights().Void(log) {
-			h.Write(id[:])
-		}
-		views[log] = digest(h.Sum(nil))
-	}
-	return views[log]
-}
 
 // Decrypted must be called with each operation that the node has decrypted. Other hosts may keep its content without being
 // able to see a deletion, so this node watches for one even if it has no copy.
@@ -111,36 +75,26 @@ func deletedIn(g *graph.Graph, id op.ID) (deleted, visible bool) {
 	}), true
 }
 
-// mayRelease reports whether a user may sign notices for an item.
-func (s *Store) mayRelease(it *item, user, steward op.Key) bool {
-	entry, known := it.log.Get(it.op)
-	if !known {
-		return false
-	}
-	role := s.Host.Rights().Role(it.log, user)
-	return role >= op.Admin || role >= op.Member && (user == *it.log.Author(entry) || user == steward)
-}
-
-// holds reports whether a notice with a valid signature is in force.
-func (s *Store) holds(it *item, n *notice, views voidViews) bool {
-	return n.Void == s.voidView(it.log, views) && s.mayRelease(it, n.Signer, it.Claim.Steward)
-}
-
 // review decides whether an item is released, and purges it once its retention has ended. What the node can read in the
 // graph takes precedence over a notice.
 func (s *Store) review(it *item, views voidViews) {
 	g := s.Host.Graph(it.log)
 	deleted, visible := it.vertex.deletedIn(g, it.op)
-	if it.Notice != nil && (visible && !deleted || !s.holds(it, it.Notice, views)) {
-		it.setNotice(nil)
+	cause := s.causeOf(it, g, deleted)
+	if it.Notice != nil {
+		contradicted := visible && deleted == it.Notice.Restores
+		outdated := cause != nil && it.Notice.precedes(it.log, cause.ID)
+		if contradicted || outdated || !s.holds(it, it.Notice, views) {
+			it.setNotice(nil)
+		}
 	}
-	if deleted && it.concealed && it.Notice == nil {
-		s.signNotice(it, views)
+	if (deleted || cause != nil) && it.concealed && it.Notice == nil {
+		s.signNotice(it, cause, !deleted, views)
 	}
 	it.seenLive = it.seenLive || visible && !deleted
 	entry, known := it.log.Get(it.op)
 	void := known && it.Pins&own == 0 && s.Host.Rights().IsVoid(it.log, entry.Index) // its author's copy may be needed again
-	s.setReleased(it, deleted || void || it.Notice != nil)
+	s.setReleased(it, deleted || void || it.Notice.releases())
 
 	if !it.released && it.Pins&announced != 0 {
 		withdrawn, _ := it.announcement.deletedIn(g, it.Announcement)
@@ -152,8 +106,15 @@ func (s *Store) review(it *item, views voidViews) {
 	if !it.released {
 		return
 	}
-	left := it.releasedSince + retention - s.Host.Now()
-	if it.Pins == 0 || len(it.keys) == 0 || left <= 0 || s.Host.Journal().ShortOfRoom() {
+	releasedBy := it.op
+	switch {
+	case deleted && cause != nil:
+		releasedBy = cause.ID
+	case it.Notice.releases():
+		releasedBy = it.Notice.Basis
+	}
+	left := s.retentionLeft(it, releasedBy)
+	if it.Pins == 0 || len(it.keys) == 0 || left <= 0 || s.isSpare(it) && s.Host.Journal().ShortOfRoom() {
 		s.purge(it)
 	} else {
 		s.wakeIn(left)
@@ -171,6 +132,7 @@ func (s *Store) setReleased(it *item, released bool) {
 	it.dirty = it.dirty || it.Pins != 0
 	if !released {
 		it.ReleasedAt = 0
+		it.final = false
 		it.confirmed = nil
 		it.renewals = renewals{}
 		return
@@ -180,32 +142,6 @@ func (s *Store) setReleased(it *item, released bool) {
 		it.ReleasedAt = wall
 	}
 	it.releasedSince = s.Host.Now() - (wall - it.ReleasedAt)
-}
-
-func (it *item) setNotice(n *notice) {
-	it.Notice = n
-	it.informed = nil
-	it.offerAt = 0
-	it.rounds = 0
-	it.dirty = true
-}
-
-// signNotice signs the notice of a deletion that the node has seen, if its user may.
-func (s *Store) signNotice(it *item, views voidViews) {
-	v, _ := s.Host.Graph(it.log).Get(op.ElementOf(it.op, 0))
-	if it.Pins&(own|promised) == 0 {
-		it.Claim.Steward = stewardOf(it.log, containers(it.op, v.Created.Mutations))
-	}
-	n := &notice{Signer: s.Host.Identity(), Void: s.voidView(it.log, views)}
-	if !s.holds(it, n, views) {
-		return
-	}
-	s.Host.Effects().Cost += op.CostSign
-	copy(n.Signature[:], s.Host.SignAsUser(n.message(it.op)))
-	it.setNotice(n)
-	if it.seenLive && len(s.Host.Placements(it.log)) == 0 {
-		s.beginSeek(it) // the holders that answer get the notice; only the author knows some of them
-	}
 }
 
 // purge drops an item's content from memory, and lets the next flush delete it from the disk.
@@ -234,39 +170,4 @@ func (s *Store) purgeReleased(matches func(*item) bool) (freed int) {
 		}
 	}
 	return freed
-}
-
-// onNotice takes a notice. One that does not hold here gets no answer, since this node may only be behind.
-func (s *Store) onNotice(peer step.Addr, log *journal.Log, id op.ID, n notice) {
-	it, views := s.find(log, id), voidViews{}
-	if it != nil && it.Pins != 0 && (it.Notice == nil || it.Notice.Void != n.Void) {
-		s.Host.Effects().Cost += op.CostVerify
-		if !s.holds(it, &n, views) || !ed25519.Verify(n.Signer[:], n.message(id), n.Signature[:]) {
-			return
-		}
-		it.setNotice(&n)
-		it.informed = []step.Addr{peer}
-		s.review(it, views)
-		s.flush(it)
-		s.Changed()
-		if !it.released { // the node reads the operation, and has not seen the deletion
-			return
-		}
-	}
-	s.send(peer, log, frame(releaseNoted, id, n.Signature))
-}
-
-// onNoticeNoted takes the acknowledgement of a notice. The sender no longer counts as a holder.
-func (s *Store) onNoticeNoted(peer step.Addr, it *item, signature []byte) {
-	if it.Notice == nil || !bytes.Equal(signature, it.Notice.Signature[:]) {
-		return
-	}
-	if slices.Contains(s.beacons(it.log), peer) || slices.Contains(it.Partners, peer) {
-		it.informed = addPeer(it.informed, peer)
-	}
-	if slices.Contains(it.Holders, peer) {
-		it.Holders = without(it.Holders, peer)
-		it.dirty = true
-		s.flush(it)
-	}
 }

@@ -106,18 +106,21 @@ func (s *Store) spread(it *item) {
 		return
 	}
 	peers, pending := s.recipients(it)
-	if !pending {
+	uninformed := s.noticeRecipients(it)
+	if !pending && len(uninformed) == 0 {
 		it.rounds = 0
 		return
 	}
 	body := frame(pleaseKeep, it.op, it.Claim)
-	switch {
-	case it.released:
-		body = frame(pleaseRelease, it.op, it.Notice)
-	case s.lacksPartners(it):
+	if s.lacksPartners(it) {
 		body = s.renewalOf(it)
 	}
-	sent := len(peers) == 0
+	sent := len(peers)+len(uninformed) == 0
+	for _, peer := range uninformed {
+		if s.send(peer, it.log, it.Notice.frame(it.op)) {
+			sent = true
+		}
+	}
 	for _, peer := range peers {
 		if s.send(peer, it.log, body) {
 			sent = true
@@ -131,18 +134,12 @@ func (s *Store) spread(it *item) {
 	s.wakeIn(delay)
 }
 
-// recipients returns the hosts to which an item's claim or notice goes now. pending is false if it needs to go nowhere.
+// recipients returns the hosts to which an item's claim goes now. pending is false if it needs to go nowhere.
 func (s *Store) recipients(it *item) (peers []step.Addr, pending bool) {
 	lacking := func(all, have []step.Addr) []step.Addr {
 		return slices.DeleteFunc(all, func(peer step.Addr) bool { return slices.Contains(have, peer) })
 	}
 	switch {
-	case it.released && it.Notice != nil && (s.Beacon || s.isOrigin(it) || it.Notice.Signer == s.Host.Identity()):
-		peers = s.beacons(it.log)
-		if len(peers) == 0 {
-			peers = it.partners()
-		}
-		peers = lacking(peers, it.informed)
 	case it.released || !it.stored:
 	case s.Beacon && it.Pins&(own|promised) != 0:
 		peers = lacking(s.beacons(it.log), it.confirmed)
@@ -301,8 +298,8 @@ func (s *Store) onClaim(peer step.Addr, log *journal.Log, id op.ID, x offer) {
 	s.review(it, voidViews{})
 	s.Changed() // which forgets the item, if it stays unused
 	switch {
-	case it.released && it.Notice != nil:
-		s.send(peer, log, frame(pleaseRelease, id, it.Notice))
+	case it.Notice.releases():
+		s.send(peer, log, it.Notice.frame(id))
 		return
 	case it.released || !s.promise(it, c, *log.Author(entry), s.returnsToOrigin(peer, it, x.Roster)):
 		s.send(peer, log, frame(declined, id))
@@ -343,7 +340,7 @@ func (s *Store) promise(it *item, c claim, author op.Key, returned bool) bool {
 	}
 	byAuthor := func(x *item) bool { return x.Pins&promised != 0 && x.log == it.log && x.Author == author }
 	byAnyone := func(x *item) bool { return x.Pins&promised != 0 }
-	if !s.withinQuota(c.size(), authorQuota, byAuthor) || !s.withinQuota(c.size(), total, byAnyone) {
+	if !s.withinQuota(c.size(), authorQuota, byAuthor, s.yieldsToAuthor) || !s.withinQuota(c.size(), total, byAnyone, s.isSpare) {
 		return false
 	}
 	if !it.stored && !s.makeRoom(c.size(), false) {

@@ -46,6 +46,9 @@ func (s *Store) onSeek(peer step.Addr, log *journal.Log, id op.ID, x seek) {
 	if it != nil && it.Pins != 0 && s.serves(it) {
 		s.send(x.Origin, log, frame(hereIs, id, uint16(0), it.list))
 	}
+	if it != nil && it.Pins != 0 && it.Notice.releases() && hasTrash(log) { // the origin may know of a restoration
+		s.send(x.Origin, log, it.Notice.frame(id))
+	}
 	if x.Hops > 0 {
 		s.forwardSeek(peer, log, id, seek{x.Origin, min(x.Hops, seekHops) - 1})
 	}

@@ -14,11 +14,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// The contract, stated apart from the node's.
-const (
-	retention = 5 * time.Minute
-	quota     = 64 << 20 // below it, no host may decline content for a limit
-)
+// quota is the total below which no host may decline content for a limit.
+const quota = 64 << 20
 
 // ending is the state of a run's content at its end.
 type ending struct {
@@ -27,7 +24,7 @@ type ending struct {
 	end            sim.End
 	stored, cached map[copyOf]int     // bytes on the disks
 	total          int                // bytes of all content, as the quotas count them
-	held           []container.Bitset // by space; see isLost
+	held           []container.Bitset // by space; see heldIn
 }
 
 type copyOf struct {
@@ -45,7 +42,7 @@ func (o *oracle) newEnding(f *apps.Facts, end sim.End) *ending {
 
 // checkStorage checks what must hold of all content at the end.
 func (e *ending) checkStorage() {
-	o, f, end := e.oracle, e.facts, e.end
+	o, end := e.oracle, e.end
 	for i := range o.Truth.Hosts {
 		h := sim.HostID(i + 1)
 		for _, r := range end.View.Disk(h) {
@@ -65,7 +62,8 @@ func (e *ending) checkStorage() {
 		switch {
 		case !o.persistent(u.Request):
 			o.becomesDurable.Skip(apps.SkipNotPromised)
-		case mayBeGone(f, u, end.At):
+		case e.isGone(u, end.At, end.At):
+			e.checkRetained(u)
 			e.checkReleased(u)
 		case u.durableAt > 0:
 			e.checkBecameDurable(u.Request, u.size, true)
@@ -174,25 +172,37 @@ func (e *ending) checkCopies(u *upload) {
 func (e *ending) checkReleased(u *upload) {
 	p, t := e.released, e.Truth
 	var deletion *model.Operation
-	for _, element := range u.elements {
-		for _, d := range e.facts.Deletions[element] {
-			if deletion == nil && d.Honest && d.Admitted && !e.facts.MayLackEffect(d, e.end.At) {
-				deletion = d
-			}
+	restored := false
+	for _, d := range e.deletionsOf(u) {
+		switch {
+		case deletion != nil || !d.Honest || !d.Admitted || e.facts.MayLackEffect(d, e.end.At):
+		case e.mayBeRestored(u, d):
+			restored = true
+		default:
+			deletion = d
 		}
 	}
-	span := t.Liveness() + retention
 	switch {
+	case deletion == nil && restored:
+		p.Skip("the deletion may have been restored")
+		return
 	case deletion == nil || e.facts.MayLackEffect(u.op, e.end.At):
 		p.Skip(apps.SkipMaybeVoid)
 		return
+	}
+	start, length := e.retentionOf(u, deletion)
+	span := t.Liveness() + length
+	switch {
 	case !t.InCore(deletion.Host):
 		p.Skip(truth.SkipNotInCore)
 		return
 	case e.isLost(deletion) || e.isLost(u.op): // acknowledged-writes decides whether that is allowed
 		p.Skip("no honest host has the deletion or the file's operation")
 		return
-	case e.end.Cut != "" || t.HasClockFaults() || e.settled(max(deletion.At, u.At), span)+span > e.end.At:
+	case start == truth.Forever:
+		p.Skip("the deletion is not final")
+		return
+	case e.end.Cut != "" || t.HasClockFaults() || e.settled(start, span)+span > e.end.At:
 		p.Skip("not due by the end")
 		return
 	}
@@ -218,19 +228,29 @@ func (e *ending) checkReleased(u *upload) {
 	}
 }
 
-// isLost reports whether no honest host has an operation at the end.
-func (e *ending) isLost(o *model.Operation) bool {
+// heldIn returns the operations of a space that some honest host has at the end.
+func (e *ending) heldIn(space *model.Space) container.Bitset {
 	if e.held == nil {
 		e.held = e.HonestUnion(e.TakeSnapshot(e.end.At, e.end.View, true))
 	}
-	return o.Index < 0 || !e.held[o.Space.Number].Has(o.Index)
+	return e.held[space.Number]
+}
+
+// isLost reports whether no honest host has an operation at the end.
+func (e *ending) isLost(o *model.Operation) bool {
+	return o.Index < 0 || !e.heldIn(o.Space).Has(o.Index)
+}
+
+// staysToTell reports whether the user who deleted or restored content is still there to send its notice.
+func (e *ending) staysToTell(u *upload, o *model.Operation) bool {
+	return e.hasStore(o.Host) && e.end.View.Up(o.Host) && e.SignedIn[o.Host] == o.Author && len(u.op.Space.Revokes[o.Author]) == 0
 }
 
 // isTold reports whether a host must learn of the deletion of content even if it cannot read that: the user who deleted it
 // is still there to tell it, and it keeps the content for others.
 func (e *ending) isTold(h sim.HostID, u *upload, deletion *model.Operation) bool {
 	t, by := e.Truth, deletion.Host
-	if !e.hasStore(by) || !e.end.View.Up(by) || e.SignedIn[by] != deletion.Author || len(u.op.Space.Revokes[deletion.Author]) > 0 {
+	if !e.staysToTell(u, deletion) {
 		return false
 	}
 	if h == by || t.Host(h).Beacon {

@@ -52,7 +52,7 @@ func (o *oracle) checkIntegrity(x *fetch) {
 
 // checkOutcome checks that a fetch ended, and failed only if nobody had to serve it.
 func (e *ending) checkOutcome(x *fetch) {
-	o, f, end := e.oracle, e.facts, e.end
+	o, end := e.oracle, e.end
 	u, excuse := o.byOp[apps.CreatorOf(x.element[:])], ""
 	switch {
 	case u == nil:
@@ -64,7 +64,7 @@ func (e *ending) checkOutcome(x *fetch) {
 		excuse = "no such image"
 	case u.Kind == "add_image" && !x.done && o.mayFetchAnother(x, u):
 		excuse = "the host may have taken the image from another operation"
-	case !x.done && mayBeGone(f, u, x.endedAt):
+	case !x.done && e.isGone(u, x.At, x.endedAt):
 		excuse = "deleted meanwhile"
 	case strings.Contains(x.why, "withdrawn") && o.accessMayChange(x.Space, x.endedAt):
 		excuse = "the user's access may have ended"
@@ -122,13 +122,6 @@ func (o *oracle) checkUnfinished(x *fetch, u *upload, end sim.End) {
 		o.served.Check()
 		o.served.Fail(apps.OnRequest(end.At, x.Request), "host %d never ended request %d (%s), made at %v", x.Host, x.ID, x.Kind, x.At)
 	}
-}
-
-// mayBeGone reports whether some host may have seen content deleted, or its operation invalidated, by a time.
-func mayBeGone(f *apps.Facts, u *upload, by time.Duration) bool {
-	return f.MayLackEffect(u.op, by) || slices.ContainsFunc(u.elements, func(e apps.ID) bool {
-		return slices.ContainsFunc(f.Deletions[e], func(d *model.Operation) bool { return !d.Honest || d.At <= by })
-	})
 }
 
 // accessMayChange reports whether a user of a space may have lost a role, a room or a device, or signed out, by a time.

@@ -92,7 +92,7 @@ type fetch struct {
 
 type oracle struct {
 	apps.Env
-	intact, kept, served, becomesDurable, copies, released *report.Property
+	intact, kept, served, becomesDurable, copies, retained, released *report.Property
 
 	uploads   []*upload
 	byOp      map[decode.Key]*upload
@@ -114,7 +114,10 @@ func newOracle(env apps.Env, t *report.Table) apps.Oracle {
 			"Once faults have ended, a writer whose node has stayed up is told that its content is durable."),
 		copies: t.Liveness("file-copies",
 			"In the end durable content is on its author's disk, and on every beacon of its space or else on w other hosts. From release 6 on, lost copies are replaced."),
-		released: t.Liveness("file-released", "The content of a deleted file, attachment or document leaves the disks after five minutes."),
+		retained: t.Safety("file-retained",
+			"In a space with checkpoints, the beacons keep durable content until its deletion has been final for the charter's retention."),
+		released: t.Liveness("file-released",
+			"The content of a deleted file, attachment or document leaves the disks after that retention or, without checkpoints, after five minutes."),
 
 		byOp: map[decode.Key]*upload{}, byRequest: map[*model.Request]*fetch{},
 	}

@@ -1,0 +1,171 @@
+package files
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// retention is that of a space without checkpoints. It counts from the deletion.
+const retention = 5 * time.Minute
+
+// deletionsOf returns the deletions of some content and of its container.
+func (e *ending) deletionsOf(u *upload) (all []*model.Operation) {
+	for _, element := range u.elements {
+		all = append(all, e.facts.Deletions[element]...)
+	}
+	return all
+}
+
+// restorationsOf returns the restorations of the element of some content that a deletion deletes, or of all if that is nil.
+func (e *ending) restorationsOf(u *upload, deletion *model.Operation) (all []*model.Operation) {
+	for _, element := range u.elements {
+		if deletion == nil || slices.Contains(e.facts.Deletions[element], deletion) {
+			all = append(all, e.facts.Restorations[element]...)
+		}
+	}
+	return all
+}
+
+func follows(later, earlier *model.Operation) bool {
+	return later.Index >= 0 && earlier.Index >= 0 && later.Space.PastOf(later).Has(earlier.Index)
+}
+
+// mayBeRestored reports whether some restoration of content does not precede a deletion.
+func (e *ending) mayBeRestored(u *upload, deletion *model.Operation) bool {
+	return slices.ContainsFunc(e.restorationsOf(u, nil), func(r *model.Operation) bool { return !follows(deletion, r) })
+}
+
+// certifiedAt returns the earliest time at which a host can have had a certificate that covers an operation, or Forever.
+func certifiedAt(o *model.Operation) time.Duration {
+	at := truth.Forever
+	for _, c := range o.Space.Checkpoints {
+		if o.Index < 0 || !c.Cut.Has(o.Index) {
+			continue
+		}
+		for _, certificate := range c.Certificates {
+			if !certificate.Honest {
+				return 0
+			}
+			at = min(at, certificate.At)
+		}
+	}
+	return at
+}
+
+// retentionOf returns when the retention of deleted content has begun at the latest, and its length. The start is Forever if a
+// deletion is not final.
+func (e *ending) retentionOf(u *upload, deletion *model.Operation) (start, length time.Duration) {
+	space, start := u.op.Space, max(deletion.At, u.At)
+	if !space.HasCheckpoints() {
+		return start, retention
+	}
+	chain := space.ChainIn(e.heldIn(space))
+	if len(chain) < len(space.Checkpoints) { // a certificate is lost or in conflict
+		return truth.Forever, 0
+	}
+	for _, d := range e.deletionsOf(u) { // a keeper may go by any of them
+		c := chain.Covering(d)
+		if c == nil {
+			return truth.Forever, 0
+		}
+		for _, certificate := range c.Certificates {
+			start = max(start, certificate.At)
+		}
+	}
+	return start, space.Retention()
+}
+
+// keptUntil returns the time before which no beacon of a space with checkpoints may drop some content.
+func (e *ending) keptUntil(u *upload) time.Duration {
+	causes := e.deletionsOf(u)
+	if e.facts.MayLackEffect(u.op, e.end.At) {
+		causes = append(causes, u.op)
+	}
+	until := truth.Forever
+	for _, o := range causes {
+		final := certifiedAt(o)
+		if final != truth.Forever {
+			until = min(until, final+u.op.Space.Retention())
+		}
+	}
+	return until
+}
+
+// checkRetained checks that the beacons still have durable content that may be deleted, while its retention lasts.
+func (e *ending) checkRetained(u *upload) {
+	p, t := e.retained, e.Truth
+	switch {
+	case !u.op.Space.HasCheckpoints() || u.durableAt == 0 || e.keptUntil(u) <= e.end.At:
+		return
+	case t.HasClockFaults():
+		p.Skip("a clock may have jumped")
+		return
+	case e.total > quota:
+		p.Skip("new files may have taken the room")
+		return
+	}
+	keepers, w := e.keepersOf(u)
+	copies := container.CountFunc(keepers, func(h sim.HostID) bool {
+		return e.stored[copyOf{u.op.ID, h}] >= u.size || !t.Host(h).Honest || e.MayHaveLostDisk(h, u.At)
+	})
+	p.Check()
+	if copies < w {
+		p.Fail(report.At(e.end.At, u.Host).Ops(u.op.ID).Want("%d", w).Got("%d", copies),
+			"too few beacons have the deleted content of request %d (%s) of host %d, whose retention has not ended", u.ID, u.Kind, u.Host)
+	}
+}
+
+// isGone reports whether content may be deleted or invalidated between two times. In a space with checkpoints it is not if
+// all its deletions were undone well before, and within the retention.
+func (e *ending) isGone(u *upload, from, to time.Duration) bool {
+	if !mayBeGone(e.facts, u, to) {
+		return false
+	}
+	keepers, _ := e.keepersOf(u)
+	switch {
+	case !u.op.Space.HasCheckpoints() || u.durableAt == 0 || e.facts.MayLackEffect(u.op, to):
+		return true
+	case e.HasByzantine || e.Truth.HasClockFaults() || e.end.Cut != "":
+		return true
+	case !e.keeps(u.Host) || container.CountFunc(keepers, e.keeps) < len(keepers):
+		return true
+	}
+	span := e.Truth.Liveness() + e.transferTime(u.size)
+	return slices.ContainsFunc(e.deletionsOf(u), func(d *model.Operation) bool {
+		undone := e.undoneAt(u, d)
+		return d.At <= to && (undone == truth.Forever || e.settled(undone, span)+span > min(from, e.keptUntil(u)))
+	})
+}
+
+// undoneAt returns from when on a deletion is restored or invalidated for good, or Forever.
+func (e *ending) undoneAt(u *upload, d *model.Operation) time.Duration {
+	for _, r := range e.restorationsOf(u, d) {
+		told := u.op.Sealed == nil || e.staysToTell(u, r) && e.Truth.InCore(r.Host)
+		if follows(r, d) && r.Admitted && !e.facts.MayLackEffect(r, e.end.At) && !e.isLost(r) && told {
+			return r.At
+		}
+	}
+	space := d.Space
+	if e.isLost(d) || !space.AuthorizeSet(e.heldIn(space)).IsVoid(d) {
+		return truth.Forever
+	}
+	at := certifiedAt(d)
+	for _, r := range space.RightsOps {
+		at = max(at, r.Op.At)
+	}
+	return at
+}
+
+// mayBeGone reports whether some host may have seen content deleted, or its operation invalidated, by a time.
+func mayBeGone(f *apps.Facts, u *upload, by time.Duration) bool {
+	return f.MayLackEffect(u.op, by) || slices.ContainsFunc(u.elements, func(e apps.ID) bool {
+		return slices.ContainsFunc(f.Deletions[e], func(d *model.Operation) bool { return !d.Honest || d.At <= by })
+	})
+}

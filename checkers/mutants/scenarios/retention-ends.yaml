@@ -1,0 +1,16 @@
+about: Ann deletes a message with an attachment, and the sealed space stays idle for longer than its retention.
+duration: 150s
+sample: 75s
+spaces: [club]
+charters: [{space: club, sealed: shared, retention: 1m}]
+placements: [{space: club, on: [servers]}]
+waive: [{checker: linearizability, why: the story makes no quorum read}]
+groups:
+  - {name: ann, count: 1, role: member}
+  - {name: bob, count: 1, role: owner}
+  - {name: servers, count: 3, beacon: true}
+steps:
+  - {at: 3s, by: ann, do: create_channel, with: {name: hall}, as: channel}
+  - {by: ann, do: send_message, with: {channel: $channel, text: the draft}, as: draft}
+  - {by: ann, do: add_attachment, with: {message: $draft, name: draft, media_type: text/plain, data: 6472616674}, reply: durable}
+  - {at: 15s, by: ann, do: delete_message, with: {message: $draft}}

@@ -1,0 +1,102 @@
+package content
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// retention is how long released content stays on a disk that has room, in a space without checkpoints, because a late
+// revocation or a restoration may undo the deletion.
+const retention = 5 * time.Minute
+
+// finalRelease records when a node first saw that the release of an item was final. The charter's retention counts from then,
+// by the node's own clocks, so it never ends early and needs no later checkpoint.
+type finalRelease struct {
+	Cause op.ID         `cbor:"0,keyasint"` // the deletion, or the item's invalidated operation
+	At    time.Duration `cbor:"1,keyasint"` // by the wall clock
+}
+
+// hasTrash reports whether a space's charter lets users restore what was deleted.
+func hasTrash(log *journal.Log) bool { return log.Op(0).Charter.Version >= op.CharterV3 }
+
+func hasCheckpoints(log *journal.Log) bool { return !log.Op(0).Charter.Voters.IsZero() }
+
+// causeOf returns the operation because of which a visible item is deleted, or else its last restoration. Of several
+// deletions it is the one that became final first. It returns nil if there is none, or the space has no trash.
+func (s *Store) causeOf(it *item, g *graph.Graph, deleted bool) *op.Operation {
+	if !hasTrash(it.log) {
+		return nil
+	}
+	var all []*op.Operation
+	if !deleted {
+		for _, e := range it.vertex.needed {
+			all = append(all, g.Restorations(e)...)
+		}
+		if len(all) == 0 {
+			return nil
+		}
+		return slices.MaxFunc(all, compareAge)
+	}
+	first, _ := g.Get(op.ElementOf(it.op, 0))
+	for _, e := range append(containers(it.op, first.Created.Mutations), first.ID) {
+		all = append(all, g.Deletions(e)...)
+	}
+	if len(all) == 0 {
+		return nil
+	}
+	return slices.MinFunc(all, func(a, b *op.Operation) int {
+		return cmp.Or(cmp.Compare(s.heightOf(it.log, a.ID), s.heightOf(it.log, b.ID)), compareAge(a, b))
+	})
+}
+
+func compareAge(a, b *op.Operation) int {
+	return cmp.Or(cmp.Compare(a.Clock, b.Clock), a.ID.Compare(b.ID))
+}
+
+// notFinal is the height of an operation that no checkpoint covers.
+const notFinal = math.MaxUint64
+
+func (s *Store) heightOf(log *journal.Log, id op.ID) uint64 {
+	checkpoints := s.Host.Rights().Checkpoints(log)
+	i, known := log.Number(id)
+	if checkpoints == nil || !known || checkpoints.Covering(i) == nil {
+		return notFinal
+	}
+	return checkpoints.Covering(i).Height
+}
+
+// retentionLeft returns for how long a released item must still be kept. While that is open, it returns when to ask again.
+func (s *Store) retentionLeft(it *item, cause op.ID) time.Duration {
+	now := s.Host.Now()
+	if !hasCheckpoints(it.log) {
+		return it.releasedSince + retention - now
+	}
+	wasFinal := it.final
+	it.final = s.heightOf(it.log, cause) != notFinal && !s.Host.Rights().Checkpoints(it.log).Now().Conflict
+	if !it.final {
+		return retention
+	}
+	wall := s.Host.Wall()
+	if it.Final == nil || it.Final.Cause != cause {
+		it.Final = &finalRelease{cause, wall}
+		it.dirty = it.dirty || it.Pins != 0
+		wasFinal = false
+	}
+	if !wasFinal {
+		it.finalSince = now - max(wall-it.Final.At, 0)
+	}
+	return min(it.finalSince+it.log.Op(0).Charter.Retention()-now, retention) // distant timers would pile up
+}
+
+// isSpare reports whether released content may go before its retention ends, if its room is needed. In a space with
+// checkpoints, restorations rely on the beacons.
+func (s *Store) isSpare(it *item) bool { return it.released && !(s.Beacon && hasCheckpoints(it.log)) }
+
+// yieldsToAuthor reports whether released content makes way for new content of its own author, whose quota is full.
+func (s *Store) yieldsToAuthor(it *item) bool { return s.isSpare(it) || it.released && it.final }

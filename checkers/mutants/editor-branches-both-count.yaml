@@ -2,8 +2,7 @@ about: Branches have no rivals, so two that replace the same text merge into a t
 file: node/internal/apps/editor/rivals.go
 find: "types = append(types, branchType)"
 replace: "types = append(types, suggestionType)"
-scenario: checkers/mutants/scenarios/rival-branches.yaml
-seeds: 1
+scenario: rival-branches
 caught_by: intent
 property: intent/rival-branches
 silent: [policy, agreement, delivery, durability]

@@ -34,7 +34,7 @@ func TestSpanningCellExcusesOnlyItsTable(t *testing.T) {
 		}
 		list(c.content, id{})
 		body := decode.Encode(object{"exists": true, "blocks": blocks, "content": c.content})
-		checker := New(&truth.Truth{Hosts: []truth.Host{{Honest: true, Protocol: 5, Schema: 5}}})
+		checker := New(&truth.Truth{Hosts: []truth.Host{{Honest: true, Protocol: 5, Schema: 5}}}, nil)
 		x := &inspection{Checker: checker, view: decodeView(&document{}, id{}, body), host: 1, life: 1}
 		x.checkRectangles()
 		if len(x.findings) != c.violations {

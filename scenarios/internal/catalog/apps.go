@@ -15,7 +15,7 @@ func appsTopic() Topic {
 		newestOnly(inboxDay()), newestOnly(hubDay()), newestOnly(editorDay()), newestOnly(messengerDay()),
 		newestOnly(goalsDay()), newestOnly(learnDay()), newestOnly(subscriptionDay()), newestOnly(ingestDay()),
 		newestOnly(linksDay()), newestOnly(allAppsDay()), newestOnly(sharedDocument()), newestOnly(trashDay()),
-		newestOnly(filesDay()), newestOnly(filesReleased()),
+		newestOnly(filesDay()), newestOnly(filesReleased()), newestOnly(rivalBranches()),
 		newestOnly(roughCall()), withModel(translatedCall()),
 	}}
 }

@@ -34,3 +34,22 @@ func sharedDocument() Scenario {
 			"suggest suggest accept accept branch branch branch")}}}
 	return s
 }
+
+// rivalBranches covers APP-EDITOR.
+func rivalBranches() Scenario {
+	s := base("rival-branches", "Users on both sides of a partition merge branches that replace the same text. Only one of them may count.")
+	s.Nodes, s.Duration, s.Sample = 10, 24*time.Second, 12*time.Second
+	s.Groups = []Group{
+		owners(), {Name: "people", Kernel: wire.Newest, Role: "member"},
+		{Name: "remote", Count: 3, Kernel: wire.Newest, Role: "member"}, beacons("beacons", 3),
+	}
+	s.Spaces = []string{"main"}
+	s.Placements = []Placement{{Space: "main", On: []string{"beacons"}}}
+	s.Waive = append(s.Waive, Waiver{Checker: "linearizability", Why: "the users make no quorum read"})
+	s.Faults = []Fault{{Spec: &fault.PartitionSpec{Who: fault.Who{Groups: []string{"remote"}}, When: between(9*time.Second, 18*time.Second)}}}
+	s.Work = []Work{{Spec: &workload.Coediting{
+		Groups: []string{"owners", "people", "remote"}, Users: 6, Operations: 70,
+		Moves: strings.Fields("rival-branches rival-branches rival-branches rival-branches type suggest accept"),
+	}}}
+	return s
+}

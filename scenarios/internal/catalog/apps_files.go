@@ -53,5 +53,6 @@ func filesDay() Scenario {
 func filesReleased() Scenario {
 	s := withFiles("files-released", "Users delete files over seven minutes. Their content must leave all disks, even of beacons that hold no keys.", 160)
 	s.Duration, s.Sample = 7*time.Minute, 210*time.Second
+	s.Charters[0].Retention = 4 * time.Minute
 	return s
 }

@@ -113,7 +113,8 @@ func (h *history) hasRival(proposal apps.ID) bool {
 	for _, mine := range h.proposedBy(proposal) {
 		isRival := func(other proposedEdit) bool {
 			touches := slices.ContainsFunc(other.gaps, func(g gap) bool { return slices.Contains(mine.gaps, g) })
-			return touches && !buildsOn(mine, other) && !buildsOn(other, mine)
+			independent := !buildsOn(mine, other) && !buildsOn(other, mine)
+			return touches && (independent || h.replaceSameText(mine.op, other.op))
 		}
 		if slices.ContainsFunc(h.winners, func(other apps.ID) bool { return slices.ContainsFunc(h.proposedBy(other), isRival) }) {
 			return true
@@ -121,6 +122,27 @@ func (h *history) hasRival(proposal apps.ID) bool {
 	}
 	return false
 }
+
+// replaceSameText reports whether two operations both type, and delete the same character, under a charter for which that counts.
+func (h *history) replaceSameText(a, b *model.Operation) bool {
+	replaced := func(o *model.Operation) (all []cursor) {
+		edits := editsOf(o, h.document)
+		if !slices.ContainsFunc(edits, textEdit.types) {
+			return nil
+		}
+		for _, e := range edits {
+			for i := range min(e.deleted, 1<<16) {
+				all = append(all, advanced(e.first, i))
+			}
+		}
+		return all
+	}
+	theirs := replaced(b)
+	return a.Space.CharterVersion() >= branchesConflict && slices.ContainsFunc(replaced(a), func(c cursor) bool { return slices.Contains(theirs, c) })
+}
+
+// types reports whether an edit inserts text, and not whole blocks.
+func (e textEdit) types() bool { return len(e.text) > 0 && e.text[0]>>8 != markerPlane }
 
 // isInConflict reports whether an open branch has a rival.
 func isInConflict(s *apps.Scene, branch apps.ID) bool {
@@ -136,7 +158,7 @@ type gap struct {
 
 func (h *history) gapsOf(o *model.Operation) (gaps []gap) {
 	for _, e := range editsOf(o, h.document) {
-		if len(e.text) > 0 && e.text[0]>>8 != markerPlane {
+		if e.types() {
 			gaps = append(gaps, gap{e.left, true}, gap{e.right, false})
 		}
 		for i := range min(e.deleted, 1<<16) {

@@ -23,8 +23,7 @@ type side struct {
 // sidesOf returns the gaps that an operation changes. Inserting whole blocks changes none.
 func sidesOf(o *op.Operation, doc op.Element) (sides []side) {
 	for _, e := range document.EditsOf(o, doc) {
-		first, _ := utf8.DecodeRuneInString(e.Text)
-		if e.Insert && !document.IsMarker(first) {
+		if typesText(e) {
 			sides = append(sides, side{e.Left, true}, side{e.Right, false})
 		}
 		for i := uint32(0); !e.Insert && i < min(e.N, op.MaxBytes); i++ {
@@ -36,6 +35,11 @@ func sidesOf(o *op.Operation, doc op.Element) (sides []side) {
 		}
 	}
 	return sides
+}
+
+func typesText(e op.TextEdit) bool {
+	first, _ := utf8.DecodeRuneInString(e.Text)
+	return e.Insert && !document.IsMarker(first)
 }
 
 // maxSides limits the work for a forged operation.
@@ -52,7 +56,28 @@ type contender struct {
 type proposedEdit struct {
 	id          op.ID
 	sides       []side
-	acceptances []op.ID // that bring it into the main line
+	acceptances []op.ID       // that bring it into the main line
+	replaced    []op.TextEdit // from op.CharterV3 on: its deletions, if it also types
+}
+
+func newProposedEdit(s *kit.Space, doc op.Element, o *op.Operation, acceptances []op.ID) *proposedEdit {
+	e := &proposedEdit{id: o.ID, sides: sidesOf(o, doc), acceptances: acceptances}
+	edits := document.EditsOf(o, doc)
+	if s.CharterVersion() >= op.CharterV3 && slices.ContainsFunc(edits, typesText) {
+		e.replaced = slices.DeleteFunc(edits, func(x op.TextEdit) bool { return x.Insert })
+	}
+	return e
+}
+
+// replacesSameText reports whether two edits replace one character. Then neither builds on the other, even if its author had
+// the other's acceptance, since that must have been losing against a third at the time.
+func replacesSameText(a, b *proposedEdit) bool {
+	return slices.ContainsFunc(a.replaced, func(x op.TextEdit) bool {
+		return slices.ContainsFunc(b.replaced, func(y op.TextEdit) bool {
+			from, to := max(x.At.Offset, y.At.Offset), min(uint64(x.At.Offset)+uint64(x.N), uint64(y.At.Offset)+uint64(y.N))
+			return x.At.Op == y.At.Op && uint64(from) < to
+		})
+	})
 }
 
 // contest is the accepted proposals of a document that count, by the gaps that they change.
@@ -150,12 +175,12 @@ func (c *contest) enter(s *kit.Space, doc op.Element, x *contender) {
 // editsOf returns the operations of a proposal. A merge accepts only those of a branch that it follows.
 func editsOf(s *kit.Space, doc op.Element, x *contender) (edits []*proposedEdit) {
 	if s.TypeOf(x.proposal) == suggestionType {
-		return []*proposedEdit{{x.proposal.Op(), sidesOf(creationOf(s, x.proposal), doc), x.acceptances}}
+		return []*proposedEdit{newProposedEdit(s, doc, creationOf(s, x.proposal), x.acceptances)}
 	}
 	for _, change := range s.Out(x.proposal, changeTo, document.DocumentType) {
 		o := creationOf(s, change.Relation)
 		merges := slices.DeleteFunc(slices.Clone(x.acceptances), func(merge op.ID) bool { return !s.InPastOf(o.ID, merge) })
-		edits = append(edits, &proposedEdit{o.ID, sidesOf(o, doc), merges})
+		edits = append(edits, newProposedEdit(s, doc, o, merges))
 	}
 	return edits
 }
@@ -170,7 +195,14 @@ func (c *contest) hasRival(s *kit.Space, edits []*proposedEdit) bool {
 		return slices.ContainsFunc(earlier.acceptances, func(id op.ID) bool { return s.InPastOf(id, later.id) })
 	}
 	for _, e := range edits {
-		isRival := func(other *proposedEdit) bool { return !buildsOn(e, other) && !buildsOn(other, e) }
+		compared := map[*proposedEdit]bool{} // and found to be no rivals
+		isRival := func(other *proposedEdit) bool {
+			if compared[other] {
+				return false
+			}
+			compared[other] = true
+			return !buildsOn(e, other) && !buildsOn(other, e) || replacesSameText(e, other)
+		}
 		if slices.ContainsFunc(e.sides, func(gap side) bool { return slices.ContainsFunc(c.winners[gap], isRival) }) {
 			return true
 		}

@@ -223,6 +223,10 @@ func prepareRestored(dir string) error {
 			return err
 		}
 	}
+	err = withdrawFirstStarts(dir)
+	if err != nil {
+		return err
+	}
 	store := filepath.Join(dir, beaconStore)
 	if !exists(store) {
 		return nil

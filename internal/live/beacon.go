@@ -20,7 +20,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// beaconKeys is the content of beaconFile. It can neither grant a role nor read a sealed space.
+// beaconKeys is the content of beaconFile. It cannot read a sealed space, nor grant a role unless it has the owner's key.
 type beaconKeys struct {
 	Format int `json:"format"`
 	setup.Setup
@@ -109,6 +109,9 @@ func (s *Server) startFurther(firstServer string) error {
 	if err != nil {
 		return err
 	}
+	if !exists(filepath.Join(o.Data, beaconStore)) {
+		node.FirstStart = s.askForFirstStart(space, node, servers[0].URL)
+	}
 	return s.startNode(space, node, beaconStore, servers[0].URL)
 }
 
@@ -128,9 +131,7 @@ func beaconSetup(o *NodeOptions) (*setup.Setup, error) {
 	_, err = os.Stat(store)
 	if err == nil {
 		s.FirstStart = false
-	} else if k.IssuerSecret != nil && errors.Is(err, fs.ErrNotExist) {
-		o.log("this beacon starts empty, and counts once it has caught up with the others")
-	} else if !s.FirstStart && errors.Is(err, fs.ErrNotExist) {
+	} else if k.IssuerSecret == nil && !s.FirstStart && errors.Is(err, fs.ErrNotExist) {
 		o.log(store + " is missing: the beacon starts empty, and has only what its peers still hold")
 	}
 	if !k.FirstStart {
@@ -165,12 +166,17 @@ func (k *beaconKeys) check() error {
 }
 
 // writeBeaconFiles brings the beaconFile of each server up to date with the first one's keys, URLs and ICE servers. That of a
-// further server never claims a first start, since an operator may copy it again to replace a beacon that is lost.
-func writeBeaconFiles(o *NodeOptions, k *keys, s *space, founded bool) error {
+// further server never claims a first start, since an operator may copy it again to replace a beacon that is lost. That
+// beacon asks the first server instead.
+func writeBeaconFiles(o *Options, k *keys, s *space, founded bool) error {
 	for server, address := range s.beacons() {
 		want := &beaconKeys{Format: k.Format, Setup: *k.ownSetup(s, address, o.ICEServers)}
-		if server > 0 || k.Sealed != nil {
+		switch {
+		case k.hasOwnKey(s, server):
+			want.Identity = k.ownIdentityOf(server)
+		case o.NoBeacon && !s.Voters.IsZero():
 			want.Identity = k.identityOf(server)
+			o.log(beaconFile + " now holds the owner's key, with which the first beacon votes: guard a copy as you do " + serverFile)
 		}
 		dir := o.Data
 		if server == 0 {

@@ -48,7 +48,7 @@ func (s *Server) checkHealth(ctx context.Context) (h health, working bool) {
 	}
 	beacons := s.space.beacons()
 	h = health{Status: "ok", Beacons: len(beacons)}
-	if !s.options.NoBeacon {
+	if s.nodeIsBeacon {
 		h.ReachableBeacons++
 	}
 	for _, peer := range status.Connected {

@@ -41,6 +41,8 @@ type keys struct {
 
 	Sealed     *setup.Offer `json:"sealed,omitempty"`      // the space that the first admin founds, if the server does not
 	BeaconURLs []string     `json:"beacon_urls,omitempty"` // of the further servers
+
+	Unstarted []step.Addr `json:"unstarted,omitempty"` // the further beacons that have not asked for their first start
 }
 
 // readKeys reads a data folder's keys. It returns nil if the folder is new.
@@ -71,6 +73,14 @@ func newKeys(name string, o *Options) (k *keys, err error) {
 	for server := range 1 + len(k.BeaconURLs) {
 		timekeeper := op.KeyOf(ed25519.NewKeyFromSeed(k.identityOf(server)))
 		offer.Timekeepers = append(offer.Timekeepers, timekeeper[:])
+		voter := timekeeper
+		if o.NoBeacon {
+			voter = op.KeyOf(ed25519.NewKeyFromSeed(k.ownIdentityOf(server)))
+		}
+		offer.Voters = append(offer.Voters, setup.Voter{Key: voter[:], Address: beaconOf(server)})
+		if server > 0 {
+			k.Unstarted = append(k.Unstarted, beaconOf(server))
+		}
 	}
 	if !o.Sealed {
 		k.Genesis, err = offer.Genesis(k.identityOf(0), op.Plain)
@@ -132,7 +142,18 @@ func (k *keys) identityOf(server int) []byte {
 	if server == 0 && k.Sealed == nil {
 		return k.Secret.derive("owner")
 	}
+	return k.ownIdentityOf(server)
+}
+
+// ownIdentityOf returns the seed of a server's identity that has no role.
+func (k *keys) ownIdentityOf(server int) []byte {
 	return k.Secret.derive(fmt.Sprint("timekeeper ", server))
+}
+
+// hasOwnKey reports whether a server's beacon has another identity than the owner. A node has only one, so in a plain space the
+// first beacon has the owner's, unless --no-beacon kept it apart at the founding.
+func (k *keys) hasOwnKey(s *space, server int) bool {
+	return server > 0 || k.Sealed != nil || s.Voters.Has(op.KeyOf(ed25519.NewKeyFromSeed(k.ownIdentityOf(server))))
 }
 
 // issuer returns the secret that all servers of the space have.

@@ -23,14 +23,15 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// serveArgument makes the test binary a server, which runs until its standard input ends.
+// serveArgument makes the test binary a server, which runs until its standard input ends. It is followed by the data folder, the
+// address, and the URLs of any further servers.
 const serveArgument = "serve"
 
 func TestMain(m *testing.M) {
-	if len(os.Args) != 4 || os.Args[1] != serveArgument {
+	if len(os.Args) < 4 || os.Args[1] != serveArgument {
 		os.Exit(m.Run())
 	}
-	s, err := Start(Options{Listen: os.Args[3], NodeOptions: NodeOptions{Data: os.Args[2], Record: os.Args[2]}})
+	s, err := Start(Options{Listen: os.Args[3], BeaconURLs: os.Args[4:], NodeOptions: NodeOptions{Data: os.Args[2], Record: os.Args[2]}})
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
@@ -45,9 +46,9 @@ type serverProcess struct {
 	url, token string
 }
 
-func startProcess(t *testing.T, data, listen string) *serverProcess {
+func startProcess(t *testing.T, data, listen string, beaconURLs ...string) *serverProcess {
 	t.Helper()
-	p := &serverProcess{cmd: exec.Command(os.Args[0], serveArgument, data, listen)}
+	p := &serverProcess{cmd: exec.Command(os.Args[0], append([]string{serveArgument, data, listen}, beaconURLs...)...)}
 	p.cmd.Stderr = os.Stderr
 	_, err := p.cmd.StdinPipe()
 	check(t, err)

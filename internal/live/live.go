@@ -10,6 +10,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/netip"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -59,10 +60,11 @@ type Server struct {
 	closed  bool
 
 	// The node knows the roles: it is the beacon, or else a plain node. If the server owns the space, it also grants them.
-	space *space
-	node  *native.Node
-	ready chan struct{} // closed once those two are set
-	roles roleCache
+	space        *space
+	node         *native.Node
+	nodeIsBeacon bool
+	ready        chan struct{} // closed once those three are set
+	roles        roleCache
 
 	granting sync.Mutex
 	scanned  map[op.ID]bool  // operations searched for revocations
@@ -112,6 +114,9 @@ func (s *Server) start() error {
 	err = s.startSpace(s.Founded)
 	if err == nil && o.RenewQuota {
 		err = s.renewQuota()
+	}
+	if err == nil && o.ForceCheckpoint {
+		err = s.scheduleForcedCheckpoint()
 	}
 	if err != nil || !o.Gun {
 		return err
@@ -202,7 +207,7 @@ func (s *Server) startSpace(founded bool) error {
 	if err != nil {
 		return err
 	}
-	err = writeBeaconFiles(&o.NodeOptions, k, space, founded)
+	err = writeBeaconFiles(o, k, space, founded)
 	if err != nil {
 		return err
 	}
@@ -214,17 +219,38 @@ func (s *Server) startSpace(founded bool) error {
 	if err != nil {
 		return err
 	}
+	if !s.Sealed && own.Beacon && k.hasOwnKey(space, 0) { // the owner needs a node of its own
+		_, err = s.openNode(own, store, "")
+		own, store = k.ownSetup(space, ownerAddress, o.ICEServers), ownerStore
+	}
+	if err != nil {
+		return err
+	}
 	if !s.Sealed {
 		own.Identity, own.Aggregates = k.identityOf(0), true
 	}
 	return s.startNode(space, own, store, "")
 }
 
-// startNode runs the server's node, and then lets the routes use it. firstServer replaces that server's URL in the setup.
+// startNode runs the server's node, and then lets the routes use it.
 func (s *Server) startNode(space *space, own *setup.Setup, store, firstServer string) error {
-	o, err := s.options.nodeOptions(s.Loopback)
+	n, err := s.openNode(own, store, firstServer)
 	if err != nil {
 		return err
+	}
+	s.space, s.node, s.nodeIsBeacon = space, n, own.Beacon
+	close(s.ready)
+	return nil
+}
+
+// openNode runs a node until the server closes. firstServer replaces that server's URL in the setup.
+func (s *Server) openNode(own *setup.Setup, store, firstServer string) (*native.Node, error) {
+	o, err := s.options.nodeOptions(s.Loopback)
+	if err != nil {
+		return nil, err
+	}
+	if !own.Beacon && !s.options.NoBeacon {
+		o.UDP = netip.AddrPortFrom(o.UDP.Addr(), 0) // the beacon has the fixed port
 	}
 	o.Setup, o.Store, o.Backups = own, filepath.Join(s.options.Data, store), own.Beacon
 	o.Server, o.Servers = firstServer, []setup.Server{{Service: s.service, URL: s.LocalURL}}
@@ -233,13 +259,11 @@ func (s *Server) startNode(space *space, own *setup.Setup, store, firstServer st
 	}
 	n, err := native.Open(o)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	s.onClose(n.Close)
-	s.space, s.node = space, n
-	close(s.ready)
 	go func() { s.fail(n.Err()) }()
-	return nil
+	return n, nil
 }
 
 func (s *Server) isReady() bool {

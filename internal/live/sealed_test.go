@@ -207,13 +207,23 @@ func freeURL(t testing.TB) string {
 // startFurther runs a further server from a new copy of its file.
 func startFurther(t testing.TB, first *Server, server int) *Server {
 	t.Helper()
+	return startCopy(t, BeaconFolder(first.options.Data, server), first.BeaconURLs[server-1])
+}
+
+func startCopy(t testing.TB, folder, url string) *Server {
+	t.Helper()
 	o := optionsIn(filepath.Join(t.TempDir(), "copy"))
-	o.Listen = strings.TrimPrefix(first.BeaconURLs[server-1], "http://")
-	check(t, os.CopyFS(o.Data, os.DirFS(BeaconFolder(first.options.Data, server))))
+	o.Listen = strings.TrimPrefix(url, "http://")
+	check(t, os.CopyFS(o.Data, os.DirFS(folder)))
 	s, err := StartBeacon(o, "")
 	check(t, err)
 	t.Cleanup(func() { s.Close() })
 	return s
+}
+
+// counts reports whether a server's beacon has stored that it counts in quorums.
+func counts(t testing.TB, s *Server) bool {
+	return len(filesWith(t, s.options.Data, "beacon/"+s.space.id.String())) > 0
 }
 
 func TestThreeServersOutliveTheFirst(t *testing.T) {
@@ -226,10 +236,9 @@ func TestThreeServersOutliveTheFirst(t *testing.T) {
 	owner, space := ann.found(t, first)
 	second, third := startFurther(t, first, 1), startFurther(t, first, 2)
 	channel := createChannel(t, owner)
-	// A further beacon counts only once it has caught up, which it cannot do without the first.
-	eventually(t, "both further beacons count", func() bool {
-		return len(filesWith(t, second.options.Data, "beacon/")) > 0 && len(filesWith(t, third.options.Data, "beacon/")) > 0
-	})
+	if !counts(t, second) || !counts(t, third) {
+		t.Fatal("a further beacon does not count from its first start")
+	}
 	check(t, first.Close())
 
 	write(t, owner, "send_message", native.Fields{"channel": channel, "text": "without the first"})

@@ -114,6 +114,9 @@ func (s *Server) listenTCP(address string) (net.Listener, error) {
 func (s *Server) serve(w *web, issuer secret, otherServers []string) {
 	c := w.config
 	c.Issuer, c.Admit, c.Space = issuer.publicKey("issuer"), s.admit, members{s}
+	if s.keys != nil {
+		c.FirstStart = s.grantFirstStart
+	}
 	c.Pages, c.AnyPage = slices.Concat(c.Pages, otherServers), s.Sealed
 	s.routes = server.New(c)
 	s.routes.Handle("GET "+healthPath, http.HandlerFunc(s.health))

@@ -13,6 +13,9 @@ import (
 // TestSealedSpace has a user found an encrypted space, and invite through the page.
 func TestSealedSpace(t *testing.T) { run(t, "sealed.mjs") }
 
+// TestSavedMeansFinal has the page wait for checkpoints, report their stall, and let the owner end it.
+func TestSavedMeansFinal(t *testing.T) { run(t, "checkpoints.mjs") }
+
 // TestKeyLeavesWithLastSpace has an owner remove their spaces from a browser, whose next user must be someone else.
 func TestKeyLeavesWithLastSpace(t *testing.T) { run(t, "removal.mjs") }
 

@@ -3,6 +3,7 @@
 package native
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -21,6 +22,7 @@ type disk struct {
 	openingReads []step.Read // which boot serves
 	queue        []diskWork  // the first is under way if busy is set
 	busy         bool
+	finished     int  // how much work has left the queue
 	full         bool // the last commit found no space
 }
 
@@ -44,6 +46,16 @@ func (n *Node) read(r *step.Read) {
 	}
 	n.queue = append(n.queue, diskWork{read: new(*r)})
 	n.startDiskWork()
+}
+
+// awaitCommits returns once the work that is queued now is done, or the node has stopped. The loop must not call it.
+func (n *Node) awaitCommits() {
+	var want int
+	n.call(func() { want = n.finished + len(n.queue) })
+	_ = n.Await(context.Background(), func() (done bool) { // it fails only if the node has stopped
+		n.call(func() { done = n.finished >= want })
+		return done
+	})
 }
 
 func (n *Node) startDiskWork() {
@@ -70,6 +82,7 @@ func (n *Node) finishDiskWork(page *step.Loaded, err error) {
 	work := n.queue[0]
 	n.queue[0] = diskWork{}
 	n.queue, n.busy = n.queue[1:], false
+	n.finished++
 	switch {
 	case work.read != nil && err != nil:
 		n.stop(err)

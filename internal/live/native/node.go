@@ -101,6 +101,9 @@ func Open(o Options) (*Node, error) {
 		n.logf("%s can be backed up only while its node is stopped: %v", o.Store, err)
 	}
 	go n.loop()
+	if o.Setup != nil && o.Setup.FirstStart {
+		n.awaitCommits() // or a beacon that is stopped at once would start again as one that has lost its disk
+	}
 	return n, nil
 }
 

@@ -26,3 +26,13 @@ func (s *Server) join(c *call) (any, error) {
 	}
 	return s.config.Admit(c.ctx, &r)
 }
+
+// firstStart serves POST /first-start.
+func (s *Server) firstStart(c *call) (any, error) {
+	var r setup.FirstStartRequest
+	err := c.decode(&r, "beacon and proof")
+	if err != nil {
+		return nil, err
+	}
+	return s.config.FirstStart(c.ctx, &r)
+}

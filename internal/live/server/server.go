@@ -38,6 +38,9 @@ type Config struct {
 	// Admit checks a well-formed request's token and grants its role. A *Refusal or a *Pending goes to the client as it is.
 	Admit func(context.Context, *setup.JoinRequest) (*setup.Admission, error)
 
+	// FirstStart serves the route of further beacons. It may be nil.
+	FirstStart func(context.Context, *setup.FirstStartRequest) (*setup.FirstStart, error)
+
 	Limits Limits // the zero value means DefaultLimits
 }
 
@@ -75,6 +78,9 @@ func New(c Config) *Server {
 		shared:  map[string]bool{signaling.Path: true},
 	}
 	s.handleJSON("/join", maxJoinBytes, s.join)
+	if c.FirstStart != nil {
+		s.handleJSON(setup.FirstStartPath, maxJoinBytes, s.firstStart)
+	}
 	if c.Space != nil {
 		s.handleJSON("/admission", maxJoinBytes, s.admission)
 		s.handleJSON("/applicants", maxJoinBytes, s.applicants)

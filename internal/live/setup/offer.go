@@ -10,6 +10,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // Offer is a space that is yet to be founded: all of its genesis but the owner.
@@ -18,6 +19,13 @@ type Offer struct {
 	Nonce       []byte   `json:"nonce"`
 	Timekeepers [][]byte `json:"timekeepers"`
 	Quota       uint64   `json:"quota,omitempty"`
+	Voters      []Voter  `json:"voters,omitempty"` // an offer that v0.3 has stored has none, and keeps charter version 2
+}
+
+// Voter is a beacon that certifies checkpoints.
+type Voter struct {
+	Key     []byte    `json:"key"`
+	Address step.Addr `json:"address"`
 }
 
 // Genesis returns the first operation of the offered space, as the identity with a seed signs it. It is the same every time.
@@ -64,8 +72,35 @@ func (o *Offer) founding(owner op.Key, secrecy op.Secrecy) (f op.Founding, err e
 		charter.Timekeepers = append(charter.Timekeepers, op.Key(key))
 	}
 	slices.SortFunc(charter.Timekeepers, op.Key.Compare)
+	if len(o.Voters) > 0 {
+		charter.Version = op.CharterV3
+		charter.Voters, err = o.voters()
+	}
+	if err != nil {
+		return f, err
+	}
 	members := []op.Membership{{Identity: owner, Role: op.Owner}}
 	return op.Founding{Name: o.Name, Nonce: [16]byte(o.Nonce), Members: members, Charter: charter}, nil
+}
+
+// voters returns the voters, of which a majority is a quorum.
+func (o *Offer) voters() (v op.Voters, err error) {
+	if len(o.Voters) > MaxServers {
+		return v, fmt.Errorf("voters: %d, want at most %d", len(o.Voters), MaxServers)
+	}
+	for _, voter := range o.Voters {
+		err = checkKeys(field{"voters", voter.Key})
+		if err != nil {
+			return v, err
+		}
+		if v.Has(op.Key(voter.Key)) {
+			return v, errors.New("voters: two have the same key")
+		}
+		v.Members = append(v.Members, op.Voter{Key: op.Key(voter.Key), Addr: voter.Address})
+	}
+	slices.SortFunc(v.Members, func(a, b op.Voter) int { return a.Key.Compare(b.Key) })
+	v.Quorum = len(v.Members)/2 + 1
+	return v, nil
 }
 
 // OpenGenesis verifies and decodes the first operation of a space.

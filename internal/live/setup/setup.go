@@ -64,7 +64,7 @@ type Setup struct {
 	Beacon     bool `json:"beacon,omitempty"`
 	FirstStart bool `json:"first_start,omitempty"` // the beacon has never served
 
-	// A server's node has the seed of an identity, under which it keeps time if the charter names that.
+	// A server's node has the seed of an identity, under which it keeps time, and as a beacon votes, if the charter names that.
 	Identity   []byte `json:"identity,omitempty"`
 	Aggregates bool   `json:"aggregates,omitempty"` // it also runs the applications' services, such as the Hub's digests
 
@@ -111,6 +111,7 @@ func (s *Setup) Config() (node.Config, error) {
 	}
 	if s.Beacon {
 		cfg.Degree, cfg.Replication.Beacon, cfg.Replication.FirstStart = beaconDegree, s.Address, s.FirstStart
+		cfg.Replication.VoterIdentity = s.Identity
 	}
 	cfg.Timekeeper = s.Identity
 	if s.Aggregates {

@@ -5,7 +5,7 @@ import {all, User} from './user.mjs';
 
 const text = user => user.role('textbox', 'Document text');
 const shows = (user, words) => text(user).getByText(words).waitFor();
-const saved = user => user.page.locator('.save[data-state=durable]').waitFor();
+const saved = user => user.page.locator('.save[data-state=saved]').waitFor();
 const press = (scope, name) => scope.getByRole('button', {name, exact: true}).click();
 const equal = (what, read, want) => until(what, async () => assert.deepEqual(await read(), want) ?? true);
 const marked = user => text(user).locator('mark').allTextContents();

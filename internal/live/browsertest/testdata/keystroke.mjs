@@ -14,11 +14,11 @@ const paragraph = n => ({type: 'paragraph', content: [
 const paragraphs = words => Array.from({length: words / wordsPerParagraph}, (_, n) => paragraph(n));
 const editor = page => page.locator('.prose[contenteditable=true]');
 
-/** Waits, without polling, until the paragraph that was typed into ends in a text and the page has painted its saved state. */
+/** Waits, without polling, until the paragraph that was typed into ends in a text and the page has painted that the edit is durable. */
 const shown = (page, index, ending, count) => page.evaluate(([index, ending, count]) => new Promise(done => {
   const check = () => {
     const root = document.querySelector('.prose');
-    const saved = (document.querySelector('.save')?.textContent ?? 'Saved') === 'Saved';
+    const saved = ['durable', 'saved'].includes(document.querySelector('.save')?.dataset.state ?? 'saved');
     if (!saved || root.childElementCount !== count || !root.children[index].textContent.endsWith(ending)) return;
     observer.disconnect();
     requestAnimationFrame(() => setTimeout(done));

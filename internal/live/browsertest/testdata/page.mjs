@@ -13,12 +13,12 @@ async function enter(page, field, text) {
   await find(page, 'textbox', field).press('Enter');
 }
 
-/** Waits until all edits are durable and the editors agree, and returns the texts of their blocks. */
+/** Waits until all edits are saved and the editors agree, and returns the texts of their blocks. */
 function agreed(...pages) {
   return until('the editors agree', async () => {
     const shown = [];
     for (const page of pages) {
-      assert.equal(await find(page, 'status', 'Save state').getAttribute('data-state'), 'durable');
+      assert.equal(await find(page, 'status', 'Save state').getAttribute('data-state'), 'saved');
       shown.push(await editor(page).locator('> *').evaluateAll(blocks => blocks.map(b => `${b.localName}:${b.textContent}`)));
     }
     assert.deepEqual(shown[0], shown[1]);

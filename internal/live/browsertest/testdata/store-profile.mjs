@@ -20,7 +20,7 @@ await test(async () => {
   await page.keyboard.press('Enter');
   await page.getByRole('textbox', {name: 'Document text'}).and(page.locator('[contenteditable=true]')).click();
   await page.keyboard.insertText(documentText);
-  await page.getByRole('status', {name: 'Save state'}).and(page.locator('[data-state=durable]')).waitFor();
+  await page.getByRole('status', {name: 'Save state'}).and(page.locator('[data-state=saved]')).waitFor();
   const identity = await page.evaluate(() => globalThis.lgos.identity.toHex());
 
   await recordingStored(page);

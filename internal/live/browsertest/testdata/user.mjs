@@ -48,7 +48,7 @@ export class User {
     await this.role('textbox', 'Document text').click();
     await this.page.keyboard.press('Control+End');
     await this.page.keyboard.insertText(text);
-    await this.role('status', 'Save state').and(this.page.locator('[data-state=durable]')).waitFor();
+    await this.role('status', 'Save state').and(this.page.locator('[data-state=saved]')).waitFor();
   }
 
   document() {

@@ -1,0 +1,81 @@
+//go:build !wasm
+
+package live
+
+import (
+	"context"
+	"crypto/hmac"
+	"errors"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/internal/live/keyfile"
+	"github.com/lifegraph-os/lgos-sim/internal/live/native"
+	"github.com/lifegraph-os/lgos-sim/internal/live/server"
+	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
+)
+
+// A further beacon with an empty store cannot tell whether it is new or replaces one that was lost. In doubt it has forgotten
+// its votes, and votes again only after a checkpoint of the others. Two new beacons of three would then wait for each other for
+// good. So the first server grants each beacon one first start.
+
+const firstStartTimeout = 10 * time.Second
+
+func firstStartProof(identitySeed secret) []byte { return identitySeed.derive("first start") }
+
+// askForFirstStart reports whether the first server vouches that a further beacon has never served.
+func (s *Server) askForFirstStart(space *space, own *setup.Setup, firstServer string) bool {
+	var reply setup.FirstStart
+	if !space.Voters.IsZero() {
+		ctx, cancel := context.WithTimeout(context.Background(), firstStartTimeout)
+		defer cancel()
+		request := setup.FirstStartRequest{Beacon: own.Address, Proof: firstStartProof(own.Identity)}
+		_, err := native.Post(ctx, firstServer, setup.FirstStartPath, request, &reply)
+		if err != nil {
+			s.options.log("the first server cannot say whether this beacon is new, so it votes only after a checkpoint of the others: " + err.Error())
+		}
+	}
+	if !reply.Granted {
+		s.options.log("this beacon starts empty, and counts once it has caught up with the others")
+	}
+	return reply.Granted
+}
+
+// grantFirstStart serves POST /first-start. It stores that the beacon has asked before it answers. After the first checkpoint it
+// grants nothing, since a beacon may have begun without asking, and have been given its vote by that.
+func (s *Server) grantFirstStart(ctx context.Context, r *setup.FirstStartRequest) (*setup.FirstStart, error) {
+	if !s.isReady() {
+		return nil, errors.New("the server is starting")
+	}
+	s.granting.Lock()
+	defer s.granting.Unlock()
+	k := s.keys
+	number := slices.Index(s.space.beacons(), r.Beacon)
+	if number < 1 || !hmac.Equal(r.Proof, firstStartProof(k.ownIdentityOf(number))) {
+		return nil, &server.Refusal{Why: "that is not a further beacon of this space"}
+	}
+	i := slices.Index(k.Unstarted, r.Beacon)
+	if i < 0 {
+		return &setup.FirstStart{}, nil
+	}
+	finality, err := s.node.Finality(ctx)
+	if err != nil {
+		return nil, err
+	}
+	k.Unstarted = slices.Delete(k.Unstarted, i, i+1)
+	return &setup.FirstStart{Granted: finality.Height == 0}, k.save(s.options.Data)
+}
+
+// withdrawFirstStarts keeps a restored server from granting a first start that it has granted since the backup.
+func withdrawFirstStarts(dir string) error {
+	if !exists(filepath.Join(dir, serverFile)) {
+		return nil
+	}
+	k, err := readKeys(dir)
+	if err != nil || len(k.Unstarted) == 0 {
+		return err
+	}
+	k.Unstarted = nil
+	return keyfile.Write(filepath.Join(dir, serverFile), k)
+}

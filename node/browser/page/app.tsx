@@ -15,6 +15,7 @@ import { Messenger } from "./sections/messenger.tsx";
 import { Settings } from "./sections/settings.tsx";
 import { UpdateNotice } from "./settings/updates.tsx";
 import { Sidebar } from "./sidebar.tsx";
+import { StallNotice } from "./stall.tsx";
 import { explain, problem, type Space, SpaceContext, useReply, useRoute, useStatus } from "./state.ts";
 import { UndoneNotice } from "./undone.tsx";
 import type { Delegate, Role, Views } from "./views.ts";
@@ -68,6 +69,7 @@ function Running({ client, status }: { client: Client; status: Status }) {
         <main>{content}</main>
         <UndoneNotice client={client} />
         <UpdateNotice status={status} />
+        <StallNotice status={status} />
         <Problem />
       </div>
     </SpaceContext.Provider>

@@ -28,7 +28,18 @@ export interface Accepted {
   body: Fields;
   /** Resolves when the beacons have stored it too. */
   durable: Promise<void>;
+  /**
+   * Only for a request with `final: true`. It resolves when a checkpoint covers the write, or rejects with the code "invalidated"
+   * if that has no effect. In a space without checkpoints it does neither.
+   */
+  final?: Promise<void>;
 }
+
+/**
+ * How the checkpoints stand with the profile's writes. `final`: they cover all, or the space has none. `stalled`: the beacons have
+ * made none for long. `conflict`: they have certified two histories.
+ */
+export type Finality = "final" | "pending" | "stalled" | "conflict";
 
 export interface Status {
   /** `elsewhere`: another tab owns the store. `outdated`: no release may run. For that and for `failed`, `problem` says why. */
@@ -42,6 +53,7 @@ export interface Status {
   peers: number;
   /** Writes that are accepted and not known to be durable, those of earlier boots included. */
   pending: number;
+  finality: Finality;
   recording: boolean;
   /** If the page has signed releases: the hashes of the one that runs and of the next boot's, and why a download was refused. */
   release?: { running: string; next: string; problem: string };

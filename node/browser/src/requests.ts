@@ -43,7 +43,7 @@ export class Requests {
   private readonly views = new Map<string, SharedView>();
   private send?: (id: bigint, body: Bytes) => void;
   private refusal?: Denial;
-  /** The accepted writes that await their last reply. */
+  /** The accepted writes that await the reply `durable`. */
   private undurable = 0;
   /** The node's other operations that are not durable. No reply will tell when they are, so the node is polled. */
   private inherited = 0;
@@ -84,27 +84,33 @@ export class Requests {
 
   write(request: string, fields: Fields): Promise<Accepted> {
     return new Promise((resolve, reject) => {
-      let settle: (denial?: Denial) => void = () => {};
-      const durable = new Promise<void>((yes, no) => (settle = (denial) => (denial ? no(denial) : yes())));
-      durable.catch(() => {}); // a caller need not wait for it
+      const durable = outcome();
+      const final = fields.final === true ? outcome() : undefined;
       let accepted = false;
-      const finish = (denial?: Denial) => {
-        if (accepted) this.countUndurable(-1);
-        settle(denial);
+      let counted = false;
+      const settleDurable = (denial?: Denial) => {
+        if (counted) this.countUndurable(-1);
+        counted = false;
+        durable.settle(denial);
       };
       const reply = (status: number, bytes: Bytes) => {
-        resolve({ body: decodeFields(bytes), durable });
+        if (!accepted) resolve({ body: decodeFields(bytes), durable: durable.promise, final: final?.promise });
         if (status === ReplyStatus.Accepted && !accepted) {
-          accepted = true;
+          accepted = counted = true;
           this.countUndurable(1);
         }
-        if (accepted && status !== ReplyStatus.Durable) return true;
-        finish();
+        const covered = status === ReplyStatus.Final || status === ReplyStatus.Invalidated;
+        const awaitsCheckpoint = accepted && !covered;
+        if (awaitsCheckpoint && status !== ReplyStatus.Durable) return true;
+        settleDurable();
+        if (awaitsCheckpoint && final) return true;
+        final?.settle(status === ReplyStatus.Invalidated ? new Denial("invalidated", "The write has lost its effect.") : undefined);
         return false;
       };
       const deny = (denial: Denial) => {
         reject(denial);
-        finish(denial);
+        settleDurable(denial);
+        final?.settle(denial);
       };
       this.add({ body: this.encode(request, fields), sent: false, reply, deny });
     });
@@ -226,6 +232,14 @@ export class Requests {
     request.sent = true;
     this.send(id, request.body);
   }
+}
+
+/** Returns a promise for which nobody need wait, and the function that settles it. */
+function outcome(): { promise: Promise<void>; settle: (denial?: Denial) => void } {
+  let settle: (denial?: Denial) => void = () => {};
+  const promise = new Promise<void>((yes, no) => (settle = (denial) => (denial ? no(denial) : yes())));
+  promise.catch(() => {});
+  return { promise, settle };
 }
 
 /** Calls a subscriber after the node's step, so that it can neither interrupt nor break the driver. */

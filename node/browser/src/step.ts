@@ -6,7 +6,7 @@ export const Channel = { Reliable: 0, Unreliable: 1 } as const;
 export const DownReason = { Closed: 1, Refused: 2, TimedOut: 3, Reset: 4, Overflow: 5, AtLimit: 6 } as const;
 export const SDPType = { Offer: 0, Answer: 1, Rollback: 2 } as const;
 export const CommitError = { None: 0, QuotaExceeded: 1, Aborted: 2, DiskFailed: 3 } as const;
-export const ReplyStatus = { Accepted: 1, Durable: 2, Shown: 3, Denied: 4 } as const;
+export const ReplyStatus = { Accepted: 1, Durable: 2, Shown: 3, Denied: 4, Final: 5, Invalidated: 6 } as const;
 
 export const sendCredit = 64 << 10;
 export const sendLimit = 1 << 20;

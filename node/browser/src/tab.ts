@@ -5,6 +5,7 @@ import { Admitter } from "./admitter.ts";
 import { type Boot, boot } from "./boot.ts";
 import { fromBase64 } from "./bytes.ts";
 import { type Accepted, type Client, Denial, type Fields, type Status } from "./client.ts";
+import { FinalityWatch } from "./finality.ts";
 import { StoreLock } from "./lock.ts";
 import type { Seeds } from "./profile.ts";
 import type { Admission } from "./protocol.ts";
@@ -13,7 +14,7 @@ import { type Releases, setFailed } from "./releases.ts";
 import { Requests } from "./requests.ts";
 import type { Servers } from "./servers.ts";
 
-const stopped = { signaling: false, beacon: false, quorum: false, peers: 0, pending: 0, recording: false };
+const stopped = { signaling: false, beacon: false, quorum: false, peers: 0, pending: 0, finality: "pending", recording: false } as const;
 
 export class Tab implements Client {
   readonly identity: Uint8Array;
@@ -27,6 +28,7 @@ export class Tab implements Client {
   private readonly watchers = new Set<(status: Status) => void>();
   private status: Status = { phase: "starting", ...stopped };
   private running?: Boot;
+  private finality?: FinalityWatch; // of that boot
   private epoch = 0; // counts the stops, so that a boot notices one that came while it was starting
   private starting = Promise.resolve();
   private services = new Set<number>(); // those to which a connection is open
@@ -44,7 +46,10 @@ export class Tab implements Client {
     this.spaceName = admission.name;
     this.quota = admission.quota ?? 0;
     this.store = storeOf(admission.space);
-    this.requests = new Requests(fromBase64(admission.space), (pending) => this.update({ pending }));
+    this.requests = new Requests(fromBase64(admission.space), (pending) => {
+      if (pending > this.status.pending) this.finality?.wrote();
+      this.update({ pending });
+    });
     this.admitter = new Admitter(this, account.worker, servers);
     this.lock = new StoreLock(this.store, {
       acquired: () => {
@@ -137,6 +142,12 @@ export class Tab implements Client {
       return void update({ phase: "outdated", problem: error.message }); // the launcher goes on looking for a release
     }
     this.setOnTrial(undefined);
+    if (epoch !== this.epoch) return;
+    this.finality = new FinalityWatch(
+      () => this.read("view_finality"),
+      (finality) => update({ finality }),
+    );
+    await this.finality.start();
     update({ phase: "running" });
     void navigator.serviceWorker?.register("offline.js").catch(() => {}); // a private window may have none
   }
@@ -161,6 +172,7 @@ export class Tab implements Client {
     const { running } = this;
     this.epoch++;
     this.running = undefined;
+    this.finality?.end();
     this.requests.detach();
     this.update({ ...status, ...stopped });
     running?.close();

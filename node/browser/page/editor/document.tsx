@@ -1,5 +1,6 @@
 // An open document: its header, its text or a comparison, and the panel beside them.
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import type { Status } from "../../src/client.ts";
 import { clip, hex } from "../bytes.ts";
 import { Icon } from "../icons.tsx";
 import { explain, routeTo, Shared, useSpace, useStatus, useWrite } from "../state.ts";
@@ -18,7 +19,21 @@ import { Toolbar } from "./toolbar.tsx";
 import { leavesOf } from "./track.ts";
 import { type Compared, type Draft, usePart, usePartOf, useWorkspace, type Workspace, WorkspaceContext } from "./workspace.ts";
 
-const saveWords = { loading: "Loading…", saving: "Saving…", sent: "Saved in this browser", durable: "Saved", blocked: "Not saved" };
+const saveWords = {
+  loading: "Loading…",
+  saving: "Saving…",
+  sent: "Saved in this browser",
+  durable: "Confirming…",
+  stalled: "Not confirmed",
+  saved: "Saved",
+  blocked: "Not saved",
+};
+
+/** Returns how far the writes have got that the node has accepted. */
+function progressOf(status: Status | undefined): keyof typeof saveWords {
+  if (status?.pending !== 0) return "sent";
+  return ({ final: "saved", pending: "durable", stalled: "stalled", conflict: "stalled" } as const)[status.finality];
+}
 
 function reveal({ editor }: Session, passage: Passage): void {
   const found = editor.isDestroyed ? undefined : findPassage(leavesOf(editor.state), passage);
@@ -57,8 +72,8 @@ export function OpenDocument({ card }: { card: DocumentCard }) {
   const { session } = workspace;
   const { editor, sync } = session;
   const save = session.save.use();
-  const durable = useStatus(client)?.pending === 0;
-  const phase = save.phase === "sent" && durable ? "durable" : save.phase;
+  const status = useStatus(client);
+  const phase = save.phase === "sent" ? progressOf(status) : save.phase;
 
   const place = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {

@@ -38,25 +38,33 @@ func TestCheckpointsOutliveKilledBeacon(t *testing.T) {
 	t.Parallel()
 	data, urls := t.TempDir(), []string{freeURL(t), freeURL(t)}
 	first := startProcess(t, data, "127.0.0.1:0", urls...)
-	second, third := startCopy(t, BeaconFolder(data, 1), urls[0]), startCopy(t, BeaconFolder(data, 2), urls[1])
+	for i, url := range urls {
+		startCopy(t, BeaconFolder(data, i+1), url)
+	}
 	ann := user("ann").join(t, first.url, first.token)
 	writeFinal(t, ann)
 	first.kill()
 	for range 3 {
 		writeFinal(t, ann)
 	}
-	t.Run("a wiped beacon votes again", func(t *testing.T) {
-		slow.Skip(t)
-		first = startProcess(t, data, strings.TrimPrefix(first.url, "http://"))
-		check(t, second.Close())
-		second = startCopy(t, BeaconFolder(data, 1), urls[0])
-		eventually(t, "the wiped beacon has caught up", func() bool { return counts(t, second) })
-		for range 3 {
-			writeFinal(t, ann)
-		}
-		check(t, third.Close())
-		writeFinal(t, ann)
-	})
+}
+
+// TestWipedBeaconVotesAgain replaces one of three beacons, and then stops another, so that every quorum needs the new one.
+func TestWipedBeaconVotesAgain(t *testing.T) {
+	slow.Skip(t)
+	t.Parallel()
+	o := optionsIn(t.TempDir())
+	o.BeaconURLs = []string{freeURL(t), freeURL(t)}
+	first := start(t, o)
+	second, third := startFurther(t, first, 1), startFurther(t, first, 2)
+	ann := user("ann").join(t, first.URL, first.MemberToken)
+	writeFinal(t, ann)
+	check(t, second.Close())
+	second = startFurther(t, first, 1)
+	eventually(t, "the wiped beacon has caught up", func() bool { return counts(t, second) })
+	writeFinal(t, ann)
+	check(t, third.Close())
+	writeFinal(t, ann)
 }
 
 func TestFirstStartIsGrantedOnce(t *testing.T) {

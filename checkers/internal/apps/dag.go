@@ -27,7 +27,7 @@ func (s *Scene) Arcs(vertices []ID, relation string) (arcs []Arc) {
 	}
 	slices.SortFunc(relations, s.CompareAge)
 	older := newDigraph(nil)
-	for _, r := range relations {
+	for _, r := range s.Graph.ByHeight(relations) {
 		from, to := s.Graph.Source(r), s.Graph.Target(r)
 		if slices.Contains(vertices, to) && !hasArc(arcs, from, to) {
 			arcs = append(arcs, Arc{from, to, older.reaches(to, from)})

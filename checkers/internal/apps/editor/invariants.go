@@ -110,9 +110,14 @@ func checkLine(ofVersions bool) func(*apps.Scene, string, apps.Values, apps.Valu
 	}
 }
 
+// locksOf returns the locks of a heading's section, the one that holds first.
+func locksOf(s *apps.Scene, heading apps.ID) []apps.ID {
+	return s.Graph.ByHeight(s.Sources(s.SectionOf(heading), "lock_on", "SectionLock"))
+}
+
 func checkLocks(s *apps.Scene, _ string, _, got apps.Values) string {
 	for _, section := range got.Maps("sections") {
-		want, shown := s.Sources(s.SectionOf(section.Element("section")), "lock_on", "SectionLock"), section.Maps("locks")
+		want, shown := locksOf(s, section.Element("section")), section.Maps("locks")
 		if len(want) != len(shown) || len(want) > 0 && shown[0].Identity("holder") != s.Creator(want[0]) {
 			return fmt.Sprintf("showed the wrong locks of the section %.60q", section.Text("title"))
 		}

@@ -111,7 +111,7 @@ func viewDocument(s *apps.Scene, f apps.Values) apps.Object {
 		blocks = append(blocks, card)
 		if b.kind == "heading" {
 			var locks []apps.Object
-			for _, lock := range s.Sources(s.SectionOf(b.id), "lock_on", "SectionLock") {
+			for _, lock := range locksOf(s, b.id) {
 				locks = append(locks, apps.Object{"lock": lock, "holder": s.Creator(lock)})
 			}
 			sections = append(sections, apps.Object{"section": b.id, "title": text, "level": b.node["attrs"].(apps.Object)["level"], "locks": locks})

@@ -15,7 +15,7 @@ const invitationSchema = 5
 
 // governed returns the vertices of a type that the rules protect. Any writer can create others with an older kind.
 func governed(s *apps.Scene, vertexType string) []apps.ID {
-	return slices.DeleteFunc(s.All(vertexType), func(e apps.ID) bool {
+	return slices.DeleteFunc(s.Graph.ByHeight(s.All(vertexType)), func(e apps.ID) bool {
 		return s.History.Vocabulary.SchemaOf(s.Graph.Creator(e).Kind) < invitationSchema
 	})
 }

@@ -177,7 +177,7 @@ func (a access) plan(e apps.ID) apps.Object {
 
 // records returns the subscriptions that the viewer may see, without those that repeat an older one's grant.
 func (a access) records() (all []apps.ID) {
-	for _, e := range a.All("Subscription") {
+	for _, e := range a.Graph.ByHeight(a.All("Subscription")) {
 		holder, granted := key(a.Scene, e, "holder"), key(a.Scene, e, "grant")
 		repeats := func(older apps.ID) bool {
 			return key(a.Scene, older, "grant") == granted && key(a.Scene, older, "holder") == holder

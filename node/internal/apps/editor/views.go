@@ -116,7 +116,7 @@ func sectionCards(s *kit.Space, t *document.Tree) (cards []sectionCard) {
 		card := sectionCard{Section: b.ID, Title: b.Text, Level: b.Attrs["level"]}
 		card.Locks = kit.Memo(s, "locks", b.ID, func() []lockCard {
 			section, _ := sectionOf(s, b)
-			return kit.Each(s.Sources(section, lockOn, lockType), func(lock op.Element) lockCard { return lockCard{lock, s.Creator(lock)} })
+			return kit.Each(s.ByHeight(s.Sources(section, lockOn, lockType)), func(lock op.Element) lockCard { return lockCard{lock, s.Creator(lock)} })
 		})
 		cards = append(cards, card)
 	})

@@ -25,6 +25,7 @@ type cache struct {
 	operations int
 	rights     cell
 	revision   uint64 // of the rights, if a memo has read them
+	heights    heights
 
 	computing *memo
 	emptyList []byte // encoded
@@ -97,6 +98,7 @@ func (c *cache) element(id *op.Element) *element {
 func (c *cache) update(s *Space) {
 	c.graph.Drain()
 	c.updateRights(s)
+	c.updateHeights(s)
 	s.scope.updateClock(s)
 	changed := c.watch.Take()
 	if len(changed) > 0 || c.operations != s.log.Count() {

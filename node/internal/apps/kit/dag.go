@@ -13,7 +13,7 @@ import (
 type DAG struct {
 	Vertices []op.Element
 	Index    map[op.Element]int
-	Arcs     []Arc   // oldest first; one for all the relations between the same two vertices
+	Arcs     []Arc   // oldest first, as by Space.ByHeight; one for all the relations between the same two vertices
 	Needs    [][]int // for each vertex, the targets of its arcs that are in force, ascending
 	Order    []int   // every vertex comes after those that it needs
 
@@ -47,6 +47,7 @@ func (s *Space) DAG(vertices []op.Element, relation string) *DAG {
 		}
 	}
 	slices.SortFunc(all, func(a, b dated) int { return cmp.Or(cmp.Compare(a.clock, b.clock), a.Relation.Compare(b.Relation)) })
+	sortByHeight(s, all, func(x dated) op.Element { return x.Relation })
 	seen := make(map[Arc]bool, len(all))
 	g.Arcs = make([]Arc, 0, len(all))
 	for _, x := range all {

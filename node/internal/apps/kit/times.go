@@ -1,9 +1,6 @@
 package kit
 
 import (
-	"cmp"
-	"slices"
-
 	"github.com/lifegraph-os/lgos-sim/node/internal/stamps"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -30,17 +27,8 @@ func (s *Space) LatestTarget(edges []Edge) (op.Element, bool) {
 }
 
 func sortByTime[T any](s *Space, all []T, elementOf func(T) op.Element) []T {
-	if len(all) < 2 || !s.OrdersByTime() {
-		return all
-	}
-	type timed struct {
-		time int64
-		item T
-	}
-	list := Each(all, func(item T) timed { return timed{s.Time(elementOf(item)), item} })
-	slices.SortStableFunc(list, func(a, b timed) int { return cmp.Compare(a.time, b.time) })
-	for i := range list {
-		all[i] = list[i].item
+	if len(all) > 1 && s.OrdersByTime() {
+		sortByKey(all, func(item T) int64 { return s.Time(elementOf(item)) })
 	}
 	return all
 }

@@ -41,7 +41,7 @@ func isGoverned(s *kit.Space, e op.Element) bool {
 }
 
 func governed(s *kit.Space, vertexType string) []op.Element {
-	return slices.DeleteFunc(s.All(vertexType), func(e op.Element) bool { return !isGoverned(s, e) })
+	return s.ByHeight(slices.DeleteFunc(s.All(vertexType), func(e op.Element) bool { return !isGoverned(s, e) }))
 }
 
 func keyOf(s *kit.Space, e op.Element) op.Key { return kit.Decode[op.Key](s, e, "key") }

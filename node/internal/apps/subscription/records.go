@@ -31,7 +31,7 @@ func readRecord(s *kit.Space, id op.Element) record {
 func visibleRecords(s *kit.Space) []record {
 	return kit.Memo(s, "records", op.Element{}, func() (all []record) {
 		recorded, latest := map[record]bool{}, map[record]int{}
-		for _, id := range s.All(subscriptionType) {
+		for _, id := range s.ByHeight(s.All(subscriptionType)) {
 			r := readRecord(s, id)
 			period, series := record{holder: r.holder, grant: r.grant}, record{holder: r.holder, plan: r.plan}
 			if recorded[period] || !seesAccessOf(s, r.holder) {

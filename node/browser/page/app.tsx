@@ -13,6 +13,7 @@ import { Learn } from "./sections/learn.tsx";
 import { Members } from "./sections/members.tsx";
 import { Messenger } from "./sections/messenger.tsx";
 import { Settings } from "./sections/settings.tsx";
+import { Trash } from "./sections/trash.tsx";
 import { UpdateNotice } from "./settings/updates.tsx";
 import { Sidebar } from "./sidebar.tsx";
 import { StallNotice } from "./stall.tsx";
@@ -30,6 +31,7 @@ const sections = [
   { name: "learn", label: "Learn", View: Learn },
   { name: "members", label: "Members", View: Members },
   { name: "import", label: "Import", View: Import },
+  { name: "trash", label: "Trash", View: Trash },
   { name: "settings", label: "Settings", View: Settings },
 ] as const;
 

@@ -47,6 +47,17 @@ async function talk(ann, bob) {
   await bob.say('A mistake');
   await act(message(ann, 'A mistake'), 'Delete message');
   await message(bob, 'A mistake').waitFor({state: 'detached'});
+
+  // Bob takes his message out of the trash, and Ann deletes it again.
+  await bob.go('Trash');
+  await bob.role('list', 'Deleted things').getByText('message by Bob, deleted by Ann').waitFor();
+  await inspect(bob, 'trash');
+  await bob.press('Restore A mistake');
+  await bob.heading('The trash is empty');
+  await bob.go('Chat');
+  await message(bob, 'A mistake').waitFor();
+  await act(message(ann, 'A mistake'), 'Delete message');
+  await message(bob, 'A mistake').waitFor({state: 'detached'});
 }
 
 async function threads(ann, bob) {

@@ -30,7 +30,7 @@ export function Chat({ element }: { element: string }) {
   const links = channels.map((c) => (
     <a key={hex(c.channel)} href={routeTo("chat", c.channel)} class={c.unread > 0 ? "unread" : ""} aria-current={c === open ? "page" : undefined}>
       <span class="hash" aria-hidden="true">#</span>
-      <span class="label">{c.name}</span>
+      <span class="label">{c.name || "Untitled"}</span>
       <Badge unread={c.unread} />
     </a>
   ));

@@ -128,6 +128,7 @@ func (n *Node) onDurable(request uint64, id op.ID) {
 	}
 	n.content.WhenDurable(id, func() {
 		n.reply(request, step.Durable, map[string]any{"op": id[:]})
+		n.awaitFinal(request, id)
 		n.work.partDurable(id)
 	})
 }

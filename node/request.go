@@ -81,10 +81,7 @@ func (n *Node) reply(request uint64, s step.Status, body any) {
 		encoded = codec.Encode(body)
 	}
 	n.out.Reply(request, s, encoded)
-	switch s {
-	case step.Durable:
-		n.awaitFinal(request, op.ID(body.(map[string]any)["op"].([]byte)))
-	case step.Shown, step.Denied:
+	if s == step.Shown || s == step.Denied {
 		delete(n.checkpoints.wantFinal, request)
 	}
 }

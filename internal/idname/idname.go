@@ -35,6 +35,7 @@ var schedulerJobs = []struct{ constant, name string }{
 	{"migrateDisk", "migrate-disk"},
 	{"refreshEstimate", "refresh-storage-estimate"},
 	{"runModuleTimers", "module-timers"},
+	{"advanceVotes", "votes"},
 }
 
 // split returns the layer's letter and the rest of an id.
@@ -74,6 +75,8 @@ func Commit(id uint64) string {
 		return fmt.Sprintf("journal#%d", n)
 	case layer == 'T':
 		return fmt.Sprintf("private-task#%d", n)
+	case layer == 'Q': // by space
+		return fmt.Sprintf("votes#%d", n)
 	case n == 0 && singleCommits[layer] != "":
 		return singleCommits[layer]
 	}

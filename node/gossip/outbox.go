@@ -39,7 +39,7 @@ type queuedOp struct {
 
 func priority(o *op.Operation) int {
 	switch {
-	case o.IsRights():
+	case o.IsRights(), o.Certified != nil:
 		return priorityRights
 	case len(o.Bytes) <= smallBytes:
 		return prioritySmall

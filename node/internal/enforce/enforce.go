@@ -34,6 +34,7 @@ type Enforcer struct {
 	byRole    []uint32           // operations whose verdict used their author's role, ascending
 	waiting   map[op.ID][]uint32 // operations whose verdict lacked this one, ascending
 
+	final   finalState
 	current uint32 // the operation being checked
 }
 
@@ -52,6 +53,9 @@ func (f *Enforcer) Admitted(e *journal.Entry) (changed []uint32) {
 	changesRoles := e.Op.Kind == op.RightsGrant || e.Op.Kind == op.RightsRevoke || f.space.Rights.RevisedBy(f.space.Log, e)
 	if e.Forked || changesRoles {
 		due = slices.Clone(f.byRole)
+	}
+	if e.Op.Certified != nil {
+		due = append(due, f.dueAtCertificate(e.Index)...)
 	}
 	if _, applies := f.write(e.Index); applies {
 		due = append(due, f.waiting[e.Op.ID]...)
@@ -73,6 +77,7 @@ func (f *Enforcer) check(index uint32) (changed bool) {
 	f.current = index
 	w, _ := f.write(index)
 	forbidden := f.rules.Check(w, (*entryFacts)(f)) != nil
+	forbidden = f.refersBeyondCheckpoint(index) || forbidden
 	if changed = forbidden != f.forbidden[index]; changed {
 		f.forbidden[index] = forbidden
 	}

@@ -89,11 +89,13 @@ type doubleVoter struct {
 
 // election is what the strategy knows of the votes in one space.
 type election struct {
-	space     op.SpaceID
-	own       votingStatus // what the node last tried to send
-	conns     []step.Conn  // to the other voters; those at even positions are deceived
-	peers     map[step.Conn]votingStatus
-	certified op.CheckpointID // the last rival
+	space    op.SpaceID
+	own      votingStatus // what the node last tried to send
+	conns    []step.Conn  // to the other voters; those at even positions are deceived
+	peers    map[step.Conn]votingStatus
+	rival    *op.Certified // the last
+	withheld bool          // it is not published yet
+	height   uint64        // of the node's highest certificate
 }
 
 // statusIn returns the election that a frame is about and the status in it, or nil.
@@ -125,7 +127,17 @@ func (s *doubleVoter) input(l *wrapper, in step.Input) step.Input {
 		s.heard = x
 		s.from = p.Conn
 	}
+	if x != nil && x.isRival(status.Votes) {
+		return nil // or the node would adopt it
+	}
 	return in
+}
+
+// isRival reports whether a voter is locked on what the strategy has proposed in place of the node's proposal.
+func (x *election) isRival(v votes) bool {
+	own := x.own.Votes
+	isSameRound := v.Previous == own.Previous && v.Lock != nil && v.Lock.Round == own.Round
+	return isSameRound && own.Proposal != nil && !bytes.Equal(v.Lock.Proposal, own.Proposal)
 }
 
 func (s *doubleVoter) effect(l *wrapper, e step.Effect, out *step.Effects) bool {
@@ -144,11 +156,29 @@ func (s *doubleVoter) effect(l *wrapper, e step.Effect, out *step.Effects) bool 
 // after follows a deceived voter's votes at once, since the node would not.
 func (s *doubleVoter) after(l *wrapper, _ step.Input, out *step.Effects) {
 	x := s.heard
-	if x == nil || l.node.Insides().Overlay.Link(s.from) == nil || x.peers[s.from].Votes.Previous != x.own.Votes.Previous {
+	if x != nil && l.node.Insides().Overlay.Link(s.from) != nil && x.peers[s.from].Votes.Previous == x.own.Votes.Previous {
+		s.deceive(x, s.from, out)
+		s.certifyRival(x)
+		publishRival(l, x, out)
+	}
+	for log, e := range l.newEntries() {
+		x := s.spaces[log.ID]
+		if x != nil && e.Op.Certified != nil {
+			x.height = max(x.height, e.Op.Certified.Height)
+			publishRival(l, x, out)
+		}
+	}
+}
+
+// publishRival signs the rival certificate once there is another of its height.
+func publishRival(l *wrapper, x *election, out *step.Effects) {
+	log := l.node.Insides().Journal.Log(x.space)
+	if !x.withheld || x.height < x.rival.Height || len(log.Heads()) > op.MaxDeps {
 		return
 	}
-	s.deceive(x, s.from, out)
-	s.certifyRival(l, x, out)
+	x.withheld = false
+	signer := l.newSigner(log)
+	signer.publish(secondVote, signer.draft(op.Draft{Kind: op.RightsCheckpoint, Args: x.rival.Args()}, log.Heads()...), out)
 }
 
 // deceive sends a voter other votes than the node's, and reports whether it did.
@@ -186,11 +216,10 @@ func (s *doubleVoter) precommit(lock *voteLock) []byte {
 	return ed25519.Sign(s.key, op.PrecommitMessage(lock.Prevotes[0].Checkpoint, lock.Round))
 }
 
-// certifyRival signs a certificate with whatever precommits the deceived voters have given to its rival proposal. Honest
-// nodes admit it if they are a quorum.
-func (s *doubleVoter) certifyRival(l *wrapper, x *election, out *step.Effects) {
+// certifyRival collects the precommits that deceived voters have given to its rival proposal, if they are a quorum.
+func (s *doubleVoter) certifyRival(x *election) {
 	lock := x.peers[s.from].Votes.Lock
-	if x.own.Votes.Proposal == nil || x.peers[s.from].Votes.Precommit == nil || bytes.Equal(lock.Proposal, x.own.Votes.Proposal) {
+	if !x.isRival(x.peers[s.from].Votes) || x.peers[s.from].Votes.Precommit == nil {
 		return
 	}
 	c := op.Certified{Round: lock.Round}
@@ -204,11 +233,9 @@ func (s *doubleVoter) certifyRival(l *wrapper, x *election, out *step.Effects) {
 		}
 	}
 	slices.SortFunc(c.Precommits, func(a, b op.Precommit) int { return a.Voter.Compare(b.Voter) })
-	log := l.node.Insides().Journal.Log(x.space)
-	if x.certified == c.ID(x.space) || len(c.Precommits) < len(lock.Prevotes) || len(log.Heads()) > op.MaxDeps {
-		return
+	isNew := x.rival == nil || x.rival.Previous != c.Previous
+	if isNew && len(c.Precommits) >= len(lock.Prevotes) {
+		x.rival = &c
+		x.withheld = true
 	}
-	x.certified = c.ID(x.space)
-	signer := l.newSigner(log)
-	signer.publish(secondVote, signer.draft(op.Draft{Kind: op.RightsCheckpoint, Args: c.Args()}, log.Heads()...), out)
 }

@@ -32,6 +32,7 @@ var properties = map[string]string{
 	"migration":       "disks survive upgrades and rollbacks",
 	"signaling":       "connection offers arrive unaltered",
 	"availability":    "requests are served when a quorum is reachable",
+	"finality":        "checkpoints form one chain, and fix verdicts",
 	"linearizability": "quorum reads and writes are linearizable",
 	"confidentiality": "encrypted data is readable only by members",
 	"intent":          "documents show what their users meant",

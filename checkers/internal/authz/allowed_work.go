@@ -201,6 +201,25 @@ func (a *accessLog) allowedThroughout(write *model.Operation, until time.Duratio
 	return end != never, changed || lowered
 }
 
+// coveredBy returns the log without the grants that a checkpoint does not cover. With nil it returns the whole log.
+func (a *accessLog) coveredBy(checkpoint *model.Checkpoint) *accessLog {
+	if checkpoint == nil {
+		return a
+	}
+	covered := *a
+	covered.grants = map[decode.Key][]*model.Request{}
+	isLater := func(g *model.Request) bool { return !checkpoint.Cut.Has(a.Ops[g.Op].Index) }
+	for _, who := range decode.SortedKeys(a.grants) {
+		covered.grants[who] = slices.DeleteFunc(slices.Clone(a.grants[who]), isLater)
+	}
+	return &covered
+}
+
+func (a *accessLog) allows(write *model.Operation, until time.Duration) bool {
+	allowed, _ := a.allowedThroughout(write, until)
+	return allowed
+}
+
 // checkAllowedWork checks that no replica ends up invalidating an accepted write that was allowed throughout.
 func (p *Policy) checkAllowedWork(end sim.End, union []container.Bitset) {
 	prop := p.props.allowedWorkKept
@@ -222,6 +241,9 @@ func (p *Policy) checkAllowedWork(end sim.End, union []container.Bitset) {
 				continue
 			case changed && !s.KeepsAllowedWork():
 				prop.Skip("not promised by a charter of version 1")
+				continue
+			case changed && !access.coveredBy(authz.Chain.Covering(o)).allows(o, end.At):
+				prop.Skip("its checkpoint does not cover the renewal")
 				continue
 			case authz.Forked(o):
 				prop.Skip(skipFork)

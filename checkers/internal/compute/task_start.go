@@ -163,13 +163,17 @@ func (c *Checker) recordWork(e *sim.Event, task decode.Key) {
 	c.lateWork = append(c.lateWork, work)
 }
 
-// checkLateWork checks that no host worked on a task that it knew to be settled (TASK-1). An acceptance is not final if
-// its author may lose its rights.
+// checkLateWork checks that no host worked on a task that it knew to be settled (TASK-1). If its author may lose its
+// rights, only a checkpoint makes an acceptance final.
 func (c *Checker) checkLateWork(s *model.Space, authz *model.AuthzResult) {
+	mayBeVoid := func(o *model.Operation) bool { return authz.IsVoid(o) || s.PossiblyVoidAuthors()[o.Author] }
+	isFinal := func(o *model.Operation, v lateWork) bool {
+		return c.IsFinalAt(o, v.host, v.at-1, v.at) && !s.AuthorizeSet(s.Checkpoints[len(s.Checkpoints)-1].Cut).IsVoid(o)
+	}
 	for _, v := range c.lateWork {
 		switch o, p := v.accepted, c.props.noWorkAfterAcceptance; {
 		case o.Space != s:
-		case authz.IsVoid(o) || s.PossiblyVoidAuthors()[o.Author]:
+		case mayBeVoid(o) && !isFinal(o, v):
 			p.Skip("acceptance may be invalidated")
 		default:
 			p.Check()

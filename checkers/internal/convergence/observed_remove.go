@@ -99,7 +99,7 @@ func (c *Checker) checkRemoval(o *model.Operation, target model.RemovalTarget, c
 		}
 		switch {
 		case !observed(a.op) || slices.ContainsFunc(log.removedBy[a.id], removed):
-		case c.invalidations.MayBeVoid(a.op, o.At):
+		case c.invalidations.MayBeVoidAt(a.op, o.Host, o.At):
 			skip = skipMaybeVoid
 		case !c.CanRead(past, o.Author, a.op):
 			skip = apps.SkipNoKey

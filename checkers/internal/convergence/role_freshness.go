@@ -131,7 +131,7 @@ func (c *Checker) checkRoleFreshness(end sim.End) {
 	}
 }
 
-// roleChanges replays the rights operations of a watch, or returns the reason why it cannot.
+// roleChanges replays the rights operations and certificates of a watch, or returns the reason why it cannot.
 func (c *Checker) roleChanges(w *roleWatch, s *model.Space) (changes []timed[roleChange], skip string) {
 	set := w.start.opSet(c.History, s)
 	if set == nil {
@@ -142,16 +142,27 @@ func (c *Checker) roleChanges(w *roleWatch, s *model.Space) (changes []timed[rol
 		everything.Add(i)
 	}
 	rightsOps, forks := s.AuthorizeSet(set.Members).RightsOps, s.Forks(everything)
-	roleWith := func(forks []model.Fork) int { return s.Authorize(rightsOps, forks).RoleIn(rightsOps)(w.user) }
+	members, chain := slices.Clone(set.Members), s.ChainIn(set.Members)
+	roleWith := func(forks []model.Fork) int {
+		return s.AuthorizeUnder(chain, rightsOps, forks).RoleIn(rightsOps)(w.user)
+	}
 	role := roleWith(nil)
 	for _, x := range w.applied {
 		o := c.Ops[x.value]
 		if o == nil || !o.Resolved {
 			return nil, skipUnknownOps
-		} else if o.Space != s || o.Rights == nil {
+		}
+		switch {
+		case o.Space != s:
+			continue
+		case o.Proves != nil:
+			members.Add(o.Index)
+			chain = s.ChainIn(members)
+		case o.Rights != nil:
+			rightsOps = rightsOps.With(o.Rights.Number)
+		default:
 			continue
 		}
-		rightsOps = rightsOps.With(o.Rights.Number)
 		now := roleWith(nil)
 		if len(forks) > 0 && roleWith(forks) != now {
 			return nil, "role depends on a fork"

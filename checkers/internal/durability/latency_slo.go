@@ -1,6 +1,7 @@
 package durability
 
 import (
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
@@ -128,6 +129,7 @@ func (d *Checker) finalDeadline(p *trackedOp) time.Duration {
 
 // durabilityExcuse says why a saved operation need not be durable at the end, or returns "".
 func (d *Checker) durabilityExcuse(p *trackedOp, end sim.End, stranded *model.Stranded) string {
+	isTooFar := func(x *model.PlacementProposal) bool { return d.Truth.TooFarFrom(&x.Placement, p.op.Host) }
 	switch h, due := p.op.Host, d.finalDeadline(p); {
 	case d.MayHaveLostWrite(h, p.saved):
 		return skipDiskLost
@@ -139,6 +141,8 @@ func (d *Checker) durabilityExcuse(p *trackedOp, end sim.End, stranded *model.St
 		return truth.SkipOutsideCore
 	case d.CoreLacksQuorum(h, decode.ToKey(p.op.Header.Space)):
 		return truth.SkipNoCoreQuorum
+	case slices.ContainsFunc(d.PlacementsInForce(h, decode.ToKey(p.op.Header.Space)), isTooFar):
+		return "a round trip to its beacons outlasts a round"
 	case due > end.At:
 		return skipNotDue
 	case d.byzantine && !d.enoughSources(p, due):

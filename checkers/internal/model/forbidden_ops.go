@@ -87,11 +87,36 @@ func (k *OpSet) Forbidden(s *ReferenceState) []ForbiddenOp {
 			continue
 		}
 		breaches := k.breaches(s, o, applied)
+		if breaches == nil {
+			breaches = k.beyondCheckpoint(o)
+		}
 		if breaches != nil {
 			s.forbidden = append(s.forbidden, ForbiddenOp{o, breaches})
 		}
 	}
 	return s.forbidden
+}
+
+// beyondCheckpoint returns the mutations of a final operation that refer to an operation outside its checkpoint.
+func (k *OpSet) beyondCheckpoint(o *Operation) (breaches []Breach) {
+	checkpoint := k.Authz.Chain.Covering(o)
+	if checkpoint == nil {
+		return nil
+	}
+	isBeyond := func(e decode.ElementID) bool {
+		x := k.Space.byID[decode.Key(e[:32])]
+		return x == nil || !checkpoint.Cut.Has(x.Index)
+	}
+	for _, x := range o.Changes() {
+		hasEnds := x.Code == CreateRelation || x.Code == MoveRelation
+		switch {
+		case isBeyond(x.Element),
+			hasEnds && (isBeyond(x.From) || isBeyond(x.To)),
+			x.Code == RemoveValue && slices.ContainsFunc(x.Cancels, isBeyond):
+			breaches = append(breaches, Breach{x, "element beyond its checkpoint"})
+		}
+	}
+	return breaches
 }
 
 // applies reports whether an operation, which may be nil, is in the set and has mutations that the hosts of a state apply.

@@ -49,6 +49,7 @@ type History struct {
 	SignedIn           map[sim.HostID]decode.Key       // the identity that is signed in
 	device             map[sim.HostID]decode.Key       // the key that signed its saved operations
 	deviceSince        map[sim.HostID]time.Duration    // when the first of them was saved
+	certified          map[sim.HostID][]appliedCheckpoint
 	ownWrites          map[sim.HostID]*OwnWrites
 	Lives              map[sim.HostID]uint32
 	DeviceChanges      []DeviceChange
@@ -156,6 +157,7 @@ func (b *History) Record(e *sim.Event) {
 		b.LastNotedOp = b.Ops[e.Effect.(*step.Note).Op]
 		b.trackPlacements(e, e.Effect.(*step.Note))
 		b.noteLateRollback(e)
+		b.noteCheckpoint(e)
 	case sim.OnRequest:
 		if honest {
 			b.onRequest(e, e.Input.(*step.Request))
@@ -176,6 +178,7 @@ func (b *History) Record(e *sim.Event) {
 	case sim.OnBoot:
 		b.onHostDown(e.Host, e.Key.At)
 		delete(b.ownWrites, e.Host)
+		b.forgetCheckpoints(e)
 		b.Lives[e.Host] = e.Life
 		b.bootedAt[e.Host] = e.Key.At
 		b.signInAtBoot(e.Host, e.Life)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // Invalidations says which operations a revocation, an ended grant, a quota or a fork may have invalidated at some
@@ -36,6 +37,21 @@ func (v *Invalidations) MayBeVoid(o *Operation, by time.Duration) bool {
 	known, _ := slices.BinarySearch(s.signed, by+1)
 	// The result for the whole run comes first, because it clears most operations and all times share it.
 	return s.strictest(len(s.signed)).IsVoid(o) && s.strictest(known).IsVoid(o)
+}
+
+// MayBeVoidAt is MayBeVoid for what one host shows or decides at a time. It excuses no operation that is final there.
+func (v *Invalidations) MayBeVoidAt(o *Operation, h sim.HostID, at time.Duration) bool {
+	if !v.MayBeVoid(o, at) {
+		return false
+	}
+	isFinal := o.Index >= 0 && o.Space.history.IsFinalAt(o, h, at-ViewRefreshDelay, at)
+	return !isFinal || v.of(o.Space).all.IsVoid(o)
+}
+
+// MayLackEffectAt is MayLackEffect for what one host shows or decides at a time.
+func (v *Invalidations) MayLackEffectAt(o *Operation, h sim.HostID, at time.Duration) bool {
+	mayBeVoid := func(x *Operation) bool { return v.MayBeVoidAt(x, h, at) }
+	return o != nil && (mayBeVoid(o) || slices.ContainsFunc(o.Referenced, mayBeVoid))
 }
 
 // MayLackEffect reports whether an operation, or one whose elements it refers to, may have been invalidated by a time.

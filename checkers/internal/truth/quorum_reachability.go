@@ -19,6 +19,11 @@ func (t Index) RoundFits(server, client sim.HostID, exchanges int, wait time.Dur
 	return wait+network+time.Duration(2*exchanges)*t.Node.DiskStrict <= t.Node.Round
 }
 
+// TooFarFrom reports whether a quorum round may time out before a quorum of beacons can answer a client even once.
+func (t Index) TooFarFrom(p *Placement, client sim.HostID) bool {
+	return !QuorumMet(p, func(beacon sim.HostID) bool { return 2*t.Net.Between(beacon, client) < t.Node.Round })
+}
+
 // minRTO is the retransmission timeout of a reliable channel between nearby hosts. Between others it is two round
 // trips.
 const minRTO = 200 * time.Millisecond
@@ -45,7 +50,7 @@ func (t Index) Reachable(server, client sim.HostID, from, to time.Duration) bool
 		if w.Begin > to || !t.Reach[i].Parts(client, server) {
 			continue
 		}
-		if (w.Kind == "lost-disk" || w.Kind == "bad-disk" || w.Kind == "restored-disk") && t.Reach[i].Parts(server, server) {
+		if t.takesMarker(w) && t.Reach[i].Parts(server, server) {
 			w.End = t.nextQuietPeriod(w.End, 2*t.Node.Round) + 2*t.Node.Round
 		}
 		if w.End+redial >= from {
@@ -53,6 +58,18 @@ func (t Index) Reachable(server, client sim.HostID, from, to time.Duration) bool
 		}
 	}
 	return t.Host(server).Honest && t.Host(server).Protocol >= 3
+}
+
+// takesMarker reports whether a fault leaves a beacon without the record that its disk is intact. That is among the first
+// commits of its first boot.
+func (t Index) takesMarker(w sim.Window) bool {
+	switch w.Kind {
+	case "lost-disk", "bad-disk", "restored-disk":
+		return true
+	case "late-tab", "tab-crash", "power-loss", "torn-step":
+		return w.Begin <= 2*t.Node.DiskStrict
+	}
+	return false
 }
 
 // nextQuietPeriod returns the first time, not before from, after which no fault is open for the given length.

@@ -125,7 +125,7 @@ func reactionPrecondition(f *apps.Facts, r *model.Request, args *arguments, allo
 		x = &reactionHistory{host: r.Host, boot: r.Life}
 	}
 	x.roamed = x.roamed || x.host != r.Host || x.boot != r.Life
-	certain := !slices.ContainsFunc(x.writes, func(o *model.Operation) bool { return f.MayBeVoid(o, r.At) })
+	certain := !slices.ContainsFunc(x.writes, func(o *model.Operation) bool { return f.MayBeVoidAt(o, r.Host, r.At) })
 	if o := f.SignedFor[r.RequestID]; o != nil {
 		x.writes = append(x.writes, o)
 	}

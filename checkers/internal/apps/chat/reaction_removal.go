@@ -56,7 +56,7 @@ func (c *oracle) checkReactionRemovals(f *apps.Facts) {
 			p.Check()
 		case deniedAt[key] > r.At:
 			p.Skip("an earlier removal is unanswered")
-		case f.MayLackEffect(c.Ops[added.Op], r.At):
+		case f.MayLackEffectAt(c.Ops[added.Op], r.Host, r.At):
 			p.Skip(apps.SkipMaybeVoid)
 		case len(args.Message) == len(decode.ElementID{}) && f.ByzantineEdit[decode.ElementID(args.Message)]:
 			p.Skip(apps.SkipByzantine)

@@ -96,7 +96,7 @@ func (c *oracle) checkViewFreshness(f *apps.Facts, end sim.End) {
 	}
 	for _, u := range c.freshness.late {
 		switch r := u.view; {
-		case f.MayLackEffect(u.message, c.RefreshDeadline(r.Host, u.appliedAt)):
+		case f.MayLackEffectAt(u.message, r.Host, c.RefreshDeadline(r.Host, u.appliedAt)):
 			p.Skip(apps.SkipMaybeVoid)
 		case !c.couldRead(u):
 			p.Skip(apps.SkipNoKey)

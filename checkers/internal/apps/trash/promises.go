@@ -123,7 +123,7 @@ func (o *oracle) checkListed(f *apps.Facts, x listing, deletion *model.Operation
 	mayLoseRole := made.Op.Author != x.Identity && space.MayHaveVoidOps() && !space.AlwaysAdmin(x.Identity)
 	switch {
 	case f.MayBeRestored(e, deletion, x.Request): // the promise has ended
-	case f.MayLackEffect(deletion, x.at) || mayLoseRole:
+	case f.MayLackEffectAt(deletion, x.Host, x.at) || mayLoseRole:
 		o.listed.Skip(apps.SkipMaybeVoid)
 	case space.HasCheckpoints() && slices.ContainsFunc(f.Deletions[e], mayHaveExpired):
 		o.listed.Skip("the retention may have ended")

@@ -1,0 +1,45 @@
+package model
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// appliedCheckpoint is a certificate that a host has had from one time until another.
+type appliedCheckpoint struct {
+	certificate *Operation
+	from, until time.Duration
+}
+
+func (b *History) noteCheckpoint(e *sim.Event) {
+	o := b.LastNotedOp
+	if o == nil || o.Certificate == nil || e.Effect.(*step.Note).Kind != step.NoteApplied {
+		return
+	}
+	if b.certified == nil {
+		b.certified = map[sim.HostID][]appliedCheckpoint{}
+	}
+	b.certified[e.Host] = append(b.certified[e.Host], appliedCheckpoint{o, e.Key.At, truth.Forever})
+}
+
+// forgetCheckpoints follows a boot, whose disk may lack them.
+func (b *History) forgetCheckpoints(e *sim.Event) {
+	for i := range b.certified[e.Host] {
+		applied := &b.certified[e.Host][i]
+		applied.until = min(applied.until, e.Key.At)
+	}
+}
+
+// IsFinalAt reports whether a host is known to have had a checkpoint that covers an operation throughout an interval. It
+// returns false if the space's checkpoints branch, since any may then have ceased to count.
+func (b *History) IsFinalAt(o *Operation, h sim.HostID, from, to time.Duration) bool {
+	branches := slices.ContainsFunc(o.Space.Checkpoints, func(c *Checkpoint) bool { return len(c.Children) > 1 })
+	return !branches && slices.ContainsFunc(b.certified[h], func(x appliedCheckpoint) bool {
+		c := x.certificate.Proves
+		return x.from <= from && to < x.until && x.certificate.Space == o.Space && c != nil && c.Cut.Has(o.Index)
+	})
+}

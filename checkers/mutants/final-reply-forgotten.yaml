@@ -1,0 +1,9 @@
+about: A new checkpoint does not answer the writes that wait for it.
+file: node/checkpoints.go
+find: "\t\tn.answerFinal(s)\n"
+replace: ""
+scenario: split-votes
+nodes: 10
+caught_by: finality
+property: finality/final-replied
+silent: [policy, convergence, durability]

@@ -115,6 +115,7 @@ soak: build ## every scenario at 60 nodes over SEEDS=1..50, DRAWS=200 generated 
 	scripts/each.sh run 60 --seeds $(SEEDS) --out results/runs/each
 	go test -timeout 2h ./scenarios -run 'TestPortable$$'
 	go test -v -timeout 2h ./checkers/internal/model -run 'TestAgreement$$' -args -histories $(HISTORIES)
+	go test -v -timeout 2h ./checkers/internal/model -run 'TestSmallHistories$$' -args -steps 5
 	LGOS_DRAWS=$(DRAWS) go test ./scenarios -run TestDraw -count=1 -timeout 2h
 	go test -count=1 -timeout 2h $$(git grep -l pgregory.net/rapid -- 'node/*_test.go' | xargs -n 1 dirname | sort -u | sed 's|^|./|') -rapid.checks=$(CHECKS)
 

@@ -56,10 +56,15 @@ func TestExploreAWrite(t *testing.T) {
 	requireNoFailure(t, "task.yaml", Exploring{Faults: []string{tabCrash}, From: 2500 * time.Millisecond, To: 2540 * time.Millisecond})
 }
 
+// TestExploreARoundOfVotes tries every crash, power loss and cut from a write until its checkpoint.
+func TestExploreARoundOfVotes(t *testing.T) {
+	requireNoFailure(t, "checkpoint.yaml", Exploring{From: 3 * time.Second, To: 3600 * time.Millisecond})
+}
+
 // TestExploreEveryPoint tries every crash, power loss and cut from the first request on.
 func TestExploreEveryPoint(t *testing.T) {
 	slow.Skip(t)
-	for _, name := range []string{"migration", "key-rotation", "update", "task"} {
+	for _, name := range []string{"migration", "key-rotation", "update", "task", "checkpoint"} {
 		t.Run(name, func(t *testing.T) { requireNoFailure(t, name+".yaml", Exploring{From: 2 * time.Second}) })
 	}
 }

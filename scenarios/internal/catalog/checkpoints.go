@@ -12,7 +12,9 @@ import (
 func checkpointsTopic() Topic {
 	return Topic{"Checkpoints", []Entry{
 		newestOnly(checkpoints()), newestOnly(voterCrash()), newestOnly(splitVotes()), newestOnly(doubleVoters()),
-		newestOnly(forgottenVotes()), newestOnly(loneVoter()), newestOnly(lostQuorum()), newestOnly(lateRemovals()),
+		newestOnly(rivalCheckpoints()),
+		newestOnly(forgottenVotes()), newestOnly(restoredMidRound()),
+		newestOnly(loneVoter()), newestOnly(lostQuorum()), newestOnly(lateRemovals()),
 	}}
 }
 
@@ -92,6 +94,13 @@ func doubleVoters() Scenario {
 	return s
 }
 
+func rivalCheckpoints() Scenario {
+	s := withOwnerOnWatch(withVoters("rival-checkpoints", "One of three voters votes twice, which a quorum of two cannot tolerate. Nodes must report the conflict, and agree."))
+	s.Groups[len(s.Groups)-1].Liar = &Liar{Spec: &byzantine.DoubleVoter{}}
+	s.Assert = []script.Assertion{{Name: "forced", Metric: "checkpoints forced", AtLeast: 1}}
+	return s
+}
+
 func wipe(at time.Duration, groups ...string) Fault {
 	return Fault{Spec: &fault.LostDiskSpec{Groups: groups, When: between(at, at+2*time.Second), Restart: restart(200*time.Millisecond, 0)}}
 }
@@ -109,6 +118,20 @@ func forgottenVotes() Scenario {
 	s.Faults = []Fault{
 		wipe(5*time.Second, "first"), restore(20*time.Second, "second"),
 		{Spec: &fault.PowerLossSpec{Who: fault.Who{Groups: []string{"third"}}, When: dies, Restart: restart(time.Second, 0)}},
+	}
+	return s
+}
+
+// restoredMidRound has a voter forget a vote that only one other has seen, and then meet the third.
+func restoredMidRound() Scenario {
+	s := withVoters("restored-mid-round", "A voter is restored from a backup while the others cannot reach each other. It must not vote a second time.")
+	s.Nodes = 8
+	s.Groups = append(s.Groups, Group{Name: "near", Count: 1, Role: "member"})
+	s.Work[1] = Work{Spec: &workload.Finality{Groups: []string{"owners", "people", "near"}, Operations: 40}}
+	s.Faults = []Fault{
+		{Spec: &fault.PartitionSpec{Who: fault.Who{Groups: []string{"third", "near"}}, When: between(time.Second, 13*time.Second)}},
+		{Spec: &fault.PartitionSpec{Who: fault.Who{Groups: []string{"first", "third", "near"}}, When: between(10*time.Second, s.Duration)}},
+		restore(10*time.Second, "first"),
 	}
 	return s
 }

@@ -1,6 +1,6 @@
 about: Bob deletes two of Ann's messages, whose attachments are on beacons without keys. She has left when he restores one, six minutes later.
-duration: 480s
-sample: 240s
+duration: 560s
+sample: 280s
 spaces: [club]
 charters: [{space: club, sealed: shared, retention: 15m}]
 placements: [{space: club, on: [servers]}]
@@ -20,4 +20,4 @@ steps:
   - {at: 25s, by: bob, do: delete_message, with: {message: $contract}}
   - {by: bob, do: delete_message, with: {message: $draft}}
   - {at: 390s, by: bob, do: restore_element, with: {element: $contract}}
-  - {at: 470s, by: bob, do: fetch_attachment, with: {attachment: $file}, as: got, reply: any}
+  - {at: 550s, by: bob, do: fetch_attachment, with: {attachment: $file}, as: got, reply: any}

@@ -144,7 +144,8 @@ func (e *ending) checkCopies(u *upload) {
 	mayLack := func(h sim.HostID) bool { return !t.Host(h).Honest || unrepaired(h) }
 	where := report.At(e.end.At, u.Host).Ops(u.op.ID)
 	p.Check()
-	if !has(u.Host) && !mayLack(u.Host) {
+	missedRestoration := mayBeGone(e.facts, u, e.end.At) && !e.keeps(u.Host)
+	if !has(u.Host) && !mayLack(u.Host) && !missedRestoration {
 		p.Fail(where, "host %d no longer has the content of its request %d (%s) on its disk", u.Host, u.ID, u.Kind)
 	}
 	keepers, w := e.keepersOf(u)

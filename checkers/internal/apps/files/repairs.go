@@ -43,8 +43,7 @@ func (e *ending) lastRepair(u *upload, limit time.Duration) time.Duration {
 	whole := u.At
 	for _, calm := range e.healings() {
 		span := e.repairTime(u, whole, calm)
-		disturbs := func(w sim.Window) bool { return w.Begin <= calm+span && endOf(w) > calm }
-		if calm < max(whole, u.durableAt) || calm+span > limit || slices.ContainsFunc(e.Truth.Faults, disturbs) {
+		if calm < max(whole, u.durableAt) || calm+span > limit || e.quietFrom(calm, span) > calm {
 			continue
 		}
 		failed := func(h sim.HostID) bool { return !e.keeps(h) || e.losesDisk(h, whole, calm) }
@@ -84,6 +83,16 @@ func endOf(w sim.Window) time.Duration {
 		return w.Begin
 	}
 	return w.End
+}
+
+// quietFrom returns the first time, from a given one on, after which no fault delays repairs for a span.
+func (e *ending) quietFrom(at, span time.Duration) time.Duration {
+	for _, w := range e.Truth.Faults {
+		if w.Begin <= at+span && endOf(w) > at {
+			return e.quietFrom(endOf(w), span)
+		}
+	}
+	return at
 }
 
 // healings returns the times at which faults end, ascending.

@@ -129,18 +129,19 @@ func (e *ending) isGone(u *upload, from, to time.Duration) bool {
 		return false
 	}
 	keepers, _ := e.keepersOf(u)
+	mayDrop := func(h holder) bool { return e.end.View.Up(h.Host) && !e.keeps(h.Host) } // for room, or because it is cut off
 	switch {
 	case !u.op.Space.HasCheckpoints() || u.durableAt == 0 || e.facts.MayLackEffect(u.op, to):
 		return true
 	case e.HasByzantine || e.Truth.HasClockFaults() || e.end.Cut != "":
 		return true
-	case !e.keeps(u.Host) || container.CountFunc(keepers, e.keeps) < len(keepers):
+	case container.CountFunc(keepers, e.keeps) < len(keepers) || slices.ContainsFunc(u.holders, mayDrop):
 		return true
 	}
 	span := e.Truth.Liveness() + e.transferTime(u.size)
 	return slices.ContainsFunc(e.deletionsOf(u), func(d *model.Operation) bool {
 		undone := e.undoneAt(u, d)
-		return d.At <= to && (undone == truth.Forever || e.settled(undone, span)+span > min(from, e.keptUntil(u)))
+		return d.At <= to && (undone == truth.Forever || e.quietFrom(undone, span)+span > min(from, e.keptUntil(u)))
 	})
 }
 

@@ -259,7 +259,8 @@ func TestMachine(t *testing.T) {
 				if rapid.IntRange(0, 3).Draw(t, "fails") == 0 {
 					bad = step.QuotaExceeded
 				}
-				for len(h.asked) > 0 { // commits after a failed one fail too
+				for { // a failure aborts the commits that are pending, but not those that the journal issues in reply to the last
+					othersPending := len(h.asked) > 1
 					saved, _, _ := h.answer(bad)
 					for _, s := range saved {
 						onDisk := false
@@ -273,7 +274,7 @@ func TestMachine(t *testing.T) {
 						m.all = append(m.all, s.Entry.Op)
 					}
 					h.effects()
-					if bad == 0 {
+					if bad == 0 || !othersPending {
 						break
 					}
 					bad = step.Aborted

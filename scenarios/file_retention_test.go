@@ -84,3 +84,13 @@ steps:
   - {at: 400s, by: bob, do: fetch_attachment, with: {attachment: $file}, as: got}
 `+fetchedSigned, scenarios.Settings{})
 }
+
+// TestFileThatNoSampleHasSeen loses a file and a deletion before any sample, so the checkers never learn their place in the space.
+func TestFileThatNoSampleHasSeen(t *testing.T) {
+	passStory(t, adminDeletes+`  - {at: 15s, by: bob, do: cut}
+  - {by: bob, do: add_attachment, with: {message: $message, name: draft, media_type: text/plain, data: 6472616674}}
+  - {by: bob, do: delete_message, with: {message: $message}}
+  - {at: 40s, do: heal}
+faults: [{kind: lost-disk, groups: [bob], begin: 25s, end: 30s}]
+`, scenarios.Settings{})
+}

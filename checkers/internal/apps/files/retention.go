@@ -45,8 +45,11 @@ func (e *ending) mayBeRestored(u *upload, deletion *model.Operation) bool {
 // certifiedAt returns the earliest time at which a host can have had a certificate that covers an operation, or Forever.
 func certifiedAt(o *model.Operation) time.Duration {
 	at := truth.Forever
+	if o.Index < 0 { // no snapshot showed it, so it has no space
+		return at
+	}
 	for _, c := range o.Space.Checkpoints {
-		if o.Index < 0 || !c.Cut.Has(o.Index) {
+		if !c.Cut.Has(o.Index) {
 			continue
 		}
 		for _, certificate := range c.Certificates {
@@ -92,7 +95,7 @@ func (e *ending) keptUntil(u *upload) time.Duration {
 	for _, o := range causes {
 		final := certifiedAt(o)
 		if final != truth.Forever {
-			until = min(until, final+u.op.Space.Retention())
+			until = min(until, final+o.Space.Retention())
 		}
 	}
 	return until
@@ -102,7 +105,7 @@ func (e *ending) keptUntil(u *upload) time.Duration {
 func (e *ending) checkRetained(u *upload) {
 	p, t := e.retained, e.Truth
 	switch {
-	case !u.op.Space.HasCheckpoints() || u.durableAt == 0 || e.keptUntil(u) <= e.end.At:
+	case !e.SpaceByID[u.Space].HasCheckpoints() || u.durableAt == 0 || e.keptUntil(u) <= e.end.At:
 		return
 	case t.HasClockFaults():
 		p.Skip("a clock may have jumped")
@@ -131,7 +134,7 @@ func (e *ending) isGone(u *upload, from, to time.Duration) bool {
 	keepers, _ := e.keepersOf(u)
 	mayDrop := func(h holder) bool { return e.end.View.Up(h.Host) && !e.keeps(h.Host) } // for room, or because it is cut off
 	switch {
-	case !u.op.Space.HasCheckpoints() || u.durableAt == 0 || e.facts.MayLackEffect(u.op, to):
+	case !e.SpaceByID[u.Space].HasCheckpoints() || u.durableAt == 0 || e.facts.MayLackEffect(u.op, to):
 		return true
 	case e.HasByzantine || e.Truth.HasClockFaults() || e.end.Cut != "":
 		return true

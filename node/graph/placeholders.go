@@ -2,7 +2,6 @@ package graph
 
 import (
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
-	"github.com/lifegraph-os/lgos-sim/node/internal/kinds"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -32,7 +31,7 @@ func (g *Graph) isPlaceholder(e uint32) bool {
 // createsContainer reports whether an operation's first mutation creates a container.
 func createsContainer(o *op.Operation) bool {
 	m := &o.Mutations[0]
-	return m.Code == op.CreateNode && kinds.HoldsWork(o.Kind, m.Type)
+	return m.Code == op.CreateNode && op.HoldsWork(o.Kind, m.Type)
 }
 
 // countUses counts the mutations of an operation that has gained its effect if sign is +1, or lost it if sign is -1.

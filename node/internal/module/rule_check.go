@@ -6,7 +6,6 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
-	"github.com/lifegraph-os/lgos-sim/node/internal/kinds"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -139,7 +138,7 @@ func (c *check) mutation(m *op.Mutation, e element) (rule *Rule, unmet requireme
 
 // mayRestore is the one rule for restorations, in all applications: a vertex's creator and admins may take it out of the trash.
 func (c *check) mayRestore(e element) bool {
-	inTrash := e.created.Code == op.CreateNode && kinds.Restorable(e.created.Type) && e.governing(c.rules.vertices) != nil
+	inTrash := e.created.Code == op.CreateNode && op.Restorable(e.created.Type) && e.governing(c.rules.vertices) != nil
 	return inTrash && c.facts.Charter() >= op.CharterV3 && c.permitsAuthor(Who{Creator: true, Role: op.Admin}, e)
 }
 

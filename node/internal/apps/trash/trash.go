@@ -13,7 +13,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
-	"github.com/lifegraph-os/lgos-sim/node/internal/kinds"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -55,7 +54,7 @@ type deleted struct {
 
 func (b bin) find(e op.Element) (_ deleted, found bool) {
 	v, _ := b.graph.Get(e)
-	return deleted{e, v.Type, b.graph.Deletions(e)}, kinds.Restorable(v.Type) && b.WasA(e, v.Type)
+	return deleted{e, v.Type, b.graph.Deletions(e)}, op.Restorable(v.Type) && b.WasA(e, v.Type)
 }
 
 func (b bin) mayRestore(x deleted) bool { return b.Role >= op.Admin || b.Creator(x.id) == b.Me }

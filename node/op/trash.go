@@ -1,4 +1,4 @@
-package kinds
+package op
 
 // Restorable reports whether a deleted vertex of an application's type goes to the trash. Those that stand for a right or a
 // setting, such as devices, locks, invitations and roles, stay deleted. Replicas must agree on this list.
@@ -17,11 +17,12 @@ func HoldsWork(kind, vertexType string) bool {
 	const firstWithDocuments = 4
 	switch vertexType {
 	case "Channel":
-		return kind == "create_channel"
+		return kind == CreateChannel
 	case "Branch":
 		return kind == "create_branch"
 	case "Document":
-		return table[kind].Schema >= firstWithDocuments
+		schema, _ := SchemaOf(kind)
+		return schema >= firstWithDocuments
 	}
 	return false
 }

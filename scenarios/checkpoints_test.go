@@ -2,6 +2,7 @@ package scenarios_test
 
 import (
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -36,10 +37,9 @@ func TestFinalWorkStays(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, v := range out.Record.Verdicts {
-				if v.Checker == "assertions" && v.Outcome != results.Fail {
-					t.Errorf("under charter version 2, want the assertions to fail, got %s", v.Outcome)
-				}
+			isLoss := func(v results.Verdict) bool { return v.Checker == "assertions" && v.Outcome == results.Fail }
+			if !slices.ContainsFunc(out.Record.Verdicts, isLoss) {
+				t.Error("under charter version 2, want the assertions to fail")
 			}
 		})
 	}

@@ -17,6 +17,7 @@ func Finality() apps.App {
 					"`pending` counts the user's operations that none covers, `stalled` says that work has waited 15 s for one, " +
 					"and `conflict` that the latest has two successors.",
 				RequestTraits: model.RequestTraits{ReadOnly: true},
+				Schema:        apps.Schema{Strict: true},
 				MinSchema:     model.CheckpointSchema,
 			},
 			"force_checkpoint": {
@@ -29,6 +30,7 @@ func Finality() apps.App {
 				RequestTraits: model.RequestTraits{Remote: true},
 				MinSchema:     model.CheckpointSchema,
 				Schema: apps.Schema{
+					Strict:   true,
 					Optional: apps.Fields{"beacons": apps.ListOf(apps.IntRange(1, math.MaxUint32)), "acks": apps.IntRange(1, math.MaxInt32)},
 				},
 				Precondition: undecided,

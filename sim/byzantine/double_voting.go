@@ -80,7 +80,6 @@ type voteLock struct {
 }
 
 type doubleVoter struct {
-	honest
 	key    ed25519.PrivateKey
 	spaces map[op.SpaceID]*election
 	heard  *election // in this step

@@ -140,7 +140,14 @@ func (n *Node) followCheckpoints(s *checkpointedSpace) {
 	}
 }
 
-func (h host) CheckpointsStalled(log *journal.Log) bool {
+func (h host) Finality(log *journal.Log) (index *finality.Index, stalled bool) {
 	s := h.n.checkpointed(log)
-	return s.stallsAt != 0 && h.Now() >= s.stallsAt
+	if s == nil {
+		return nil, false
+	}
+	return s.index, s.stallsAt != 0 && h.Now() >= s.stallsAt
+}
+
+func (h *readOnlyHost) Finality(log *journal.Log) (*finality.Index, bool) {
+	return host{h.n}.Finality(log)
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/agents"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/computeapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/api/finalityapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/graphapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/recoveryapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/remoteapi"
@@ -46,6 +47,7 @@ func (n *Node) asHost() interface {
 	recoveryapi.Host
 	storageapi.Host
 	remoteapi.Host
+	finalityapi.Host
 	computeapi.Host
 	taskapi.Host
 	agents.Host

@@ -3,35 +3,43 @@ package finalityapi
 
 import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
+	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/voting"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/replica"
-	"github.com/lifegraph-os/lgos-sim/node/rights"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// Host is what the module needs from the node.
-type Host interface {
+// ViewHost is what view_finality needs from the node.
+type ViewHost interface {
 	module.Reader
-	module.Writer
 	module.Replier
-	Rights() *rights.Rights
+	// Finality returns the index of a space's checkpoints, or nil, and whether operations have waited too long for one.
+	Finality(*journal.Log) (index *finality.Index, stalled bool)
+}
+
+// Host is what force_checkpoint needs.
+type Host interface {
+	ViewHost
+	module.Writer
 	Quorums() *replica.Quorums
-	// CheckpointsStalled reports whether operations have waited too long for a checkpoint.
-	CheckpointsStalled(*journal.Log) bool
 	// Inquire asks some beacons for their status, and calls done with the answers that come in time.
 	Inquire(log *journal.Log, beacons []step.Addr, done func([]voting.Introduction)) error
 }
 
-// Module returns the module.
-func Module() module.Module {
-	m := module.Stateless("finality", module.Handlers[Host]{
-		"view_finality":    viewFinality,
-		"force_checkpoint": forceCheckpoint,
-	})
+// ViewModule returns the module of view_finality, which assertions can read too.
+func ViewModule() module.Module {
+	m := module.Stateless("finality", module.Handlers[ViewHost]{"view_finality": viewFinality})
+	m.MinProtocol = wire.V6
+	return m
+}
+
+// ForceModule returns the module of force_checkpoint.
+func ForceModule() module.Module {
+	m := module.Stateless("forced checkpoints", module.Handlers[Host]{"force_checkpoint": forceCheckpoint})
 	m.MinProtocol = wire.V6
 	return m
 }
@@ -49,13 +57,13 @@ type view struct {
 }
 
 // viewFinality shows how far a space's history is final.
-func viewFinality(h Host, r module.Request) error {
+func viewFinality(h ViewHost, r module.Request) error {
 	err := r.Decode(new(codec.Header))
 	if err != nil {
 		return err
 	}
 	v := view{Voters: []step.Addr{}}
-	index := h.Rights().Checkpoints(r.Log)
+	index, stalled := h.Finality(r.Log)
 	if index == nil {
 		h.Show(r.ID, v)
 		return nil
@@ -65,7 +73,7 @@ func viewFinality(h Host, r module.Request) error {
 	v.Height = latest.Height
 	v.TimeMS = latest.TimeMS
 	v.Quorum = latest.Voters.Quorum
-	v.Stalled = h.CheckpointsStalled(r.Log)
+	v.Stalled = stalled
 	v.Conflict = index.Now().Conflict
 	for _, m := range latest.Voters.Members {
 		v.Voters = append(v.Voters, m.Addr)
@@ -91,7 +99,8 @@ func forceCheckpoint(h Host, r module.Request) error {
 	if err != nil {
 		return err
 	}
-	index, placements := h.Rights().Checkpoints(r.Log), h.Quorums().Placements(r.Log.ID)
+	index, _ := h.Finality(r.Log)
+	placements := h.Quorums().Placements(r.Log.ID)
 	switch {
 	case index == nil || len(placements) == 0:
 		return step.DenyUnsupported.Errorf("force_checkpoint: the space has no checkpoints")

@@ -180,6 +180,16 @@ func (c *Checker) mayReadCopy(d disclosure) bool {
 	})
 }
 
+// hasTyped reports whether the reader of a canary had put it into a request of its own before, as a user who repeats a text does.
+func (c *Checker) hasTyped(d disclosure) bool {
+	return slices.ContainsFunc(c.Requests, func(r *model.Request) (found bool) {
+		if r.Identity == d.reader && r.At < c.disclosed[d] {
+			c.scanner.search(r.Body, func(s *secret, _ string) { found = found || s == d.secret })
+		}
+		return found
+	})
+}
+
 // wasQuotedTo reports whether the agent of a user who may read a canary has repeated it in a write that the reader may read,
 // as a summary does after a newcomer has joined. Agents may not quote out of a closed room.
 func (c *Checker) wasQuotedTo(d disclosure, source *model.Operation) bool {

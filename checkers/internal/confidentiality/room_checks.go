@@ -28,6 +28,13 @@ func (s *spaceAtEnd) held(o *model.Operation) bool {
 	return o.Index >= 0 && s.union.Has(o.Index) && !s.authz.IsVoid(o)
 }
 
+// mayBeVoidFor reports whether the host of a write may have treated an operation as invalidated. It may not if the operation
+// was final and valid there.
+func (c *Checker) mayBeVoidFor(s *spaceAtEnd, o *model.Operation, w *roomWrite) bool {
+	isFinal := func() bool { return s.held(o) && c.IsFinalAt(o, w.Host, w.At-1, w.At) }
+	return s.doubtful[o.Author] && !isFinal()
+}
+
 // checkRooms checks all writes in closed rooms, and all denials of them.
 func (c *Checker) checkRooms(last *model.Snapshot, union []container.Bitset, cutShort bool) {
 	if len(c.rooms.writes) == 0 {
@@ -61,7 +68,7 @@ func (c *Checker) whyNotSecret(s *spaceAtEnd, w *roomWrite) string {
 		return "it refers to what was written in plaintext"
 	case !c.knewOf(w, w.room.created):
 		return "the writer did not know of the room"
-	case !w.signed.Private() && s.doubtful[w.room.creator()]:
+	case !w.signed.Private() && c.mayBeVoidFor(s, w.room.created, w):
 		return "the room may have been invalidated"
 	}
 	return ""
@@ -106,7 +113,7 @@ func (c *Checker) checkRoomSecret(s *spaceAtEnd, w *roomWrite) {
 	p := c.props.roomSecrets
 	p.Check()
 	for _, d := range w.shownTo {
-		if c.isOutsider(w, d.reader, s.doubtful) {
+		if c.isOutsider(s, w, d.reader) && !c.hasTyped(d) {
 			p.Fail(d.leakedBy(d.host, w.At).Event(w.Event), "host %d showed %s to %s, who is not in its room", d.host, d.name, decode.ShortID(d.reader))
 		}
 	}
@@ -129,7 +136,7 @@ func (c *Checker) checkRoomKey(s *spaceAtEnd, w *roomWrite) {
 			holders = append(slices.Clone(holders), share.Author)
 		}
 		for _, holder := range holders {
-			if share.Index >= 0 && c.isOutsider(w, holder, s.doubtful) {
+			if share.Index >= 0 && c.isOutsider(s, w, holder) {
 				p.Fail(apps.OnRequest(w.At, w.Request).Ops(w.signed.ID, share.ID),
 					"host %d encrypted request %d (%s) under a key that %s, who is not in its room, holds through operation %s",
 					w.Host, w.ID, w.Kind, decode.ShortID(holder), share)

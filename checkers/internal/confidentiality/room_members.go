@@ -57,15 +57,15 @@ func (r *room) mayAdd(user decode.Key) bool {
 }
 
 // isOutsider reports whether a user must never read a write: nobody entitled has added the user to its room, except before a
-// removal that the writer knew of. doubtful has the authors whose operations may be invalidated.
-func (c *Checker) isOutsider(w *roomWrite, user decode.Key, doubtful map[decode.Key]bool) bool {
+// removal that the writer knew of.
+func (c *Checker) isOutsider(s *spaceAtEnd, w *roomWrite, user decode.Key) bool {
 	r := w.room
 	if user == w.Identity || r == nil {
 		return user != w.Identity
 	}
 	removedSince := func(addition *model.Operation) bool {
 		return slices.ContainsFunc(r.changes, func(x roomChange) bool {
-			entitled := x.op.Honest && (x.op.Author == r.creator() || x.op.Author == user) && !doubtful[x.op.Author]
+			entitled := x.op.Honest && (x.op.Author == r.creator() || x.op.Author == user) && !c.mayBeVoidFor(s, x.op, w)
 			return !x.add && x.user == user && entitled && x.op.Space.PastOf(x.op).Has(addition.Index) && c.knewOf(w, x.op)
 		})
 	}

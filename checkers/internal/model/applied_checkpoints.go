@@ -34,11 +34,14 @@ func (b *History) forgetCheckpoints(e *sim.Event) {
 	}
 }
 
+func (s *Space) checkpointsBranch() bool {
+	return slices.ContainsFunc(s.Checkpoints, func(c *Checkpoint) bool { return len(c.Children) > 1 })
+}
+
 // IsFinalAt reports whether a host is known to have had a checkpoint that covers an operation throughout an interval. It
 // returns false if the space's checkpoints branch, since any may then have ceased to count.
 func (b *History) IsFinalAt(o *Operation, h sim.HostID, from, to time.Duration) bool {
-	branches := slices.ContainsFunc(o.Space.Checkpoints, func(c *Checkpoint) bool { return len(c.Children) > 1 })
-	return !branches && slices.ContainsFunc(b.certified[h], func(x appliedCheckpoint) bool {
+	return !o.Space.checkpointsBranch() && slices.ContainsFunc(b.certified[h], func(x appliedCheckpoint) bool {
 		c := x.certificate.Proves
 		return x.from <= from && to < x.until && x.certificate.Space == o.Space && c != nil && c.Cut.Has(o.Index)
 	})

@@ -48,7 +48,8 @@ func (b *History) coreLacksBeacons(p *PlacementProposal) bool {
 		return false
 	}
 	serves := func(h sim.HostID) bool { return b.Truth.Host(h).Honest && b.Truth.InCore(h) }
-	intact := container.CountFunc(p.Beacons, func(h sim.HostID) bool { return serves(h) && !b.MayHaveLostDisk(h, 0) })
+	isIntact := func(h sim.HostID) bool { return serves(h) && !b.MayHaveLostDisk(h, 0) && !b.Truth.MayLackMarker(h) }
+	intact := container.CountFunc(p.Beacons, isIntact)
 	return !truth.QuorumMet(&p.Placement, serves) || 2*intact <= len(p.Beacons)
 }
 

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -58,6 +59,24 @@ func (v *Invalidations) MayLackEffectAt(o *Operation, h sim.HostID, at time.Dura
 func (v *Invalidations) MayLackEffect(o *Operation, by time.Duration) bool {
 	mayBeVoid := func(x *Operation) bool { return v.MayBeVoid(x, by) }
 	return o != nil && (mayBeVoid(o) || slices.ContainsFunc(o.Referenced, mayBeVoid))
+}
+
+// InEffectSince returns since when an honest host has had a certificate that makes an operation, and those whose elements it
+// refers to, valid for good. It returns Forever if none has.
+func (v *Invalidations) InEffectSince(o *Operation) time.Duration {
+	isVoid := func(x *Operation) bool { return x.Index < 0 || v.of(x.Space).all.IsVoid(x) }
+	since := truth.Forever
+	if isVoid(o) || slices.ContainsFunc(o.Referenced, isVoid) || o.Space.checkpointsBranch() {
+		return since
+	}
+	for _, c := range o.Space.Checkpoints {
+		for _, certificate := range c.Certificates {
+			if certificate.Honest && c.Cut.Has(o.Index) {
+				since = min(since, certificate.At)
+			}
+		}
+	}
+	return since
 }
 
 func (v *Invalidations) of(space *Space) *spaceInvalidations {

@@ -60,6 +60,16 @@ func (t Index) Reachable(server, client sim.HostID, from, to time.Duration) bool
 	return t.Host(server).Honest && t.Host(server).Protocol >= 3
 }
 
+// MayLackMarker reports whether a beacon may have had to recover from the others.
+func (t Index) MayLackMarker(beacon sim.HostID) bool {
+	for i := range t.faultsAt(beacon, beacon) {
+		if t.takesMarker(t.Faults[i]) && t.Reach[i].Parts(beacon, beacon) {
+			return true
+		}
+	}
+	return false
+}
+
 // takesMarker reports whether a fault leaves a beacon without the record that its disk is intact. That is among the first
 // commits of its first boot.
 func (t Index) takesMarker(w sim.Window) bool {

@@ -144,7 +144,7 @@ func (e *ending) checkCopies(u *upload) {
 	mayLack := func(h sim.HostID) bool { return !t.Host(h).Honest || unrepaired(h) }
 	where := report.At(e.end.At, u.Host).Ops(u.op.ID)
 	p.Check()
-	missedRestoration := mayBeGone(e.facts, u, e.end.At) && !e.keeps(u.Host)
+	missedRestoration := e.mayBeGone(u, e.end.At, e.end.At) && !e.keeps(u.Host)
 	if !has(u.Host) && !mayLack(u.Host) && !missedRestoration {
 		p.Fail(where, "host %d no longer has the content of its request %d (%s) on its disk", u.Host, u.ID, u.Kind)
 	}
@@ -176,7 +176,7 @@ func (e *ending) checkReleased(u *upload) {
 	restored := false
 	for _, d := range e.deletionsOf(u) {
 		switch {
-		case deletion != nil || !d.Honest || !d.Admitted || e.facts.MayLackEffect(d, e.end.At):
+		case deletion != nil || !d.Honest || !d.Admitted || e.mayEndWithoutEffect(d):
 		case e.mayBeRestored(u, d):
 			restored = true
 		default:
@@ -187,7 +187,7 @@ func (e *ending) checkReleased(u *upload) {
 	case deletion == nil && restored:
 		p.Skip("the deletion may have been restored")
 		return
-	case deletion == nil || e.facts.MayLackEffect(u.op, e.end.At):
+	case deletion == nil || e.mayEndWithoutEffect(u.op):
 		p.Skip(apps.SkipMaybeVoid)
 		return
 	}

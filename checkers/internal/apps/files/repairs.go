@@ -63,7 +63,7 @@ func (e *ending) promisesRepair(u *upload, keepers []sim.HostID) bool {
 	switch {
 	case e.end.Cut != "" || e.isLost(u.op):
 		return false
-	case mayBeGone(e.facts, u, e.end.At): // deleted content is not repaired
+	case e.mayBeGone(u, e.end.At, e.end.At): // deleted content is not repaired
 		return false
 	case isOld(u.Host) || slices.ContainsFunc(keepers, isOld):
 		return false

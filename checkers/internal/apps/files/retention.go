@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -88,7 +87,7 @@ func (e *ending) retentionOf(u *upload, deletion *model.Operation) (start, lengt
 // keptUntil returns the time before which no beacon of a space with checkpoints may drop some content.
 func (e *ending) keptUntil(u *upload) time.Duration {
 	causes := e.deletionsOf(u)
-	if e.facts.MayLackEffect(u.op, e.end.At) {
+	if e.mayEndWithoutEffect(u.op) {
 		causes = append(causes, u.op)
 	}
 	until := truth.Forever
@@ -128,13 +127,13 @@ func (e *ending) checkRetained(u *upload) {
 // isGone reports whether content may be deleted or invalidated between two times. In a space with checkpoints it is not if
 // all its deletions were undone well before, and within the retention.
 func (e *ending) isGone(u *upload, from, to time.Duration) bool {
-	if !mayBeGone(e.facts, u, to) {
+	if !e.mayBeGone(u, from, to) {
 		return false
 	}
 	keepers, _ := e.keepersOf(u)
 	mayDrop := func(h holder) bool { return e.end.View.Up(h.Host) && !e.keeps(h.Host) } // for room, or because it is cut off
 	switch {
-	case !e.SpaceByID[u.Space].HasCheckpoints() || u.durableAt == 0 || e.facts.MayLackEffect(u.op, to):
+	case !e.SpaceByID[u.Space].HasCheckpoints() || u.durableAt == 0 || e.mayLackEffect(u.op, from, to):
 		return true
 	case e.HasByzantine || e.Truth.HasClockFaults() || e.end.Cut != "":
 		return true
@@ -152,7 +151,7 @@ func (e *ending) isGone(u *upload, from, to time.Duration) bool {
 func (e *ending) undoneAt(u *upload, d *model.Operation) time.Duration {
 	for _, r := range e.restorationsOf(u, d) {
 		told := u.op.Sealed == nil || e.staysToTell(u, r) && e.Truth.InCore(r.Host)
-		if follows(r, d) && r.Admitted && !e.facts.MayLackEffect(r, e.end.At) && !e.isLost(r) && told {
+		if follows(r, d) && r.Admitted && !e.mayEndWithoutEffect(r) && !e.isLost(r) && told {
 			return r.At
 		}
 	}
@@ -167,9 +166,22 @@ func (e *ending) undoneAt(u *upload, d *model.Operation) time.Duration {
 	return at
 }
 
-// mayBeGone reports whether some host may have seen content deleted, or its operation invalidated, by a time.
-func mayBeGone(f *apps.Facts, u *upload, by time.Duration) bool {
-	return f.MayLackEffect(u.op, by) || slices.ContainsFunc(u.elements, func(e apps.ID) bool {
-		return slices.ContainsFunc(f.Deletions[e], func(d *model.Operation) bool { return !d.Honest || d.At <= by })
-	})
+// mayLackEffect reports whether some host may treat an operation as invalidated between two times. None may once a
+// certificate that makes it valid has had the time to spread.
+func (e *ending) mayLackEffect(o *model.Operation, from, to time.Duration) bool {
+	if !e.facts.MayLackEffect(o, to) {
+		return false
+	}
+	final, span := e.facts.InEffectSince(o), e.Truth.Liveness()
+	return final == truth.Forever || e.quietFrom(final, span) > from-span
+}
+
+func (e *ending) mayEndWithoutEffect(o *model.Operation) bool {
+	return e.mayLackEffect(o, e.end.At, e.end.At)
+}
+
+// mayBeGone reports whether some host may see content deleted, or its operation invalidated, between two times.
+func (e *ending) mayBeGone(u *upload, from, to time.Duration) bool {
+	isSigned := func(d *model.Operation) bool { return !d.Honest || d.At <= to }
+	return e.mayLackEffect(u.op, from, to) || slices.ContainsFunc(e.deletionsOf(u), isSigned)
 }

@@ -78,9 +78,13 @@ func splitVotes() Scenario {
 	s.Work[1] = Work{Spec: &workload.Finality{Groups: []string{"people"}, Operations: 90}}
 	voters := s.Placements[0].On
 	for i := range 12 {
-		s.Faults = append(s.Faults, cutAfterCommit(voters[i%3], time.Duration(3+4*i)*time.Second, 2+i%5))
+		voter := voters[i%3]
+		if i < 4 { // the third is down, so the round cannot end without this one
+			voter = voters[i%2]
+		}
+		s.Faults = append(s.Faults, cutAfterCommit(voter, time.Duration(3+4*i)*time.Second, 2+i%5))
 	}
-	s.Faults = append(s.Faults, Fault{Spec: &fault.PowerLossSpec{
+	s.Faults = append(s.Faults, powerOff(2*time.Second, 19*time.Second, "third"), Fault{Spec: &fault.PowerLossSpec{
 		Who: fault.Who{Groups: voters}, When: between(20*time.Second, 55*time.Second), Times: 2, Restart: restart(50*time.Millisecond, time.Second),
 	}})
 	return s
@@ -97,7 +101,10 @@ func doubleVoters() Scenario {
 func rivalCheckpoints() Scenario {
 	s := withOwnerOnWatch(withVoters("rival-checkpoints", "One of three voters votes twice, which a quorum of two cannot tolerate. Nodes must report the conflict, and agree."))
 	s.Groups[len(s.Groups)-1].Liar = &Liar{Spec: &byzantine.DoubleVoter{}}
-	s.Assert = []script.Assertion{{Name: "forced", Metric: "checkpoints forced", AtLeast: 1}}
+	s.Assert = []script.Assertion{
+		{Name: "reported", Sometimes: "true", Groups: []string{"owners"}, View: "view_finality", Field: "conflict", Equals: true},
+		{Name: "forced", Metric: "checkpoints forced", AtLeast: 1},
+	}
 	return s
 }
 
@@ -112,7 +119,7 @@ func restore(at time.Duration, groups ...string) Fault {
 }
 
 func forgottenVotes() Scenario {
-	s := withVoters("forgotten-votes", "One voter loses its disk, a second is restored from a backup, and then the third dies. The first two must vote again.")
+	s := withVoters("forgotten-votes", "One voter loses its disk, and later a second is restored from a backup. Both must vote again, for the third then dies.")
 	s.Nodes, s.Duration = 12, 45*time.Second
 	dies := fault.When{Begin: 35 * time.Second, End: s.Duration, Lasting: true}
 	s.Faults = []Fault{
@@ -140,7 +147,10 @@ func restoredMidRound() Scenario {
 func withOwnerOnWatch(s Scenario) Scenario {
 	s.Nodes, s.Duration = 12, 35*time.Second
 	s.Work[1] = Work{Spec: &workload.Finality{Groups: []string{"people"}, Operations: 30, Force: []string{"owners"}}}
-	s.Assert = []script.Assertion{{Name: "forced-once", Metric: "checkpoints forced", Equals: 1}}
+	s.Assert = []script.Assertion{
+		{Name: "forced-once", Metric: "checkpoints forced", Equals: 1},
+		{Name: "all-final", Groups: []string{"people"}, View: "view_finality", Field: "pending", Equals: 0},
+	}
 	return s
 }
 
@@ -159,7 +169,7 @@ func lostQuorum() Scenario {
 }
 
 func lateRemovals() Scenario {
-	s := withVoters("late-removals", "Admins who are cut off from the voters revoke each other and members, and forks are revealed late. No final verdict may change.")
+	s := withVoters("late-removals", "Admins who are cut off from the voters revoke others. Forks are revealed late too, and no final verdict may change.")
 	s.Charters = []Charter{{Space: "project", Delegation: true}}
 	s.Groups = append(s.Groups, Group{Name: "admins", Count: 3, Role: "admin"}, Group{Name: "away", Count: 2, Role: "admin"},
 		byzantineCount("member", 1, &byzantine.Equivocator{Every: 1, Late: 12 * time.Second}))

@@ -14,7 +14,7 @@ steps:
   - {by: phone, do: sign_in, with: {seed: bob}}
   - {by: phone, do: create_channel, with: {name: one}}
   - {by: phone, do: create_channel, with: {name: two}}
-  - {by: phone, do: create_channel, with: {name: three}, reply: invalidated}
+  - {by: phone, do: create_channel, with: {name: a third channel whose long name uses up what is left of the quota of one thousand bytes}, reply: invalidated}
   - {at: 8s, by: ann, do: create_channel, with: {name: hall}, as: hall}
   - {by: ann, do: send_message, with: {channel: $hall, text: first}}
   - {by: ann, do: send_message, with: {channel: $hall, text: second}}

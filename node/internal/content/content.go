@@ -87,6 +87,7 @@ type Store struct {
 	early     []earlyClaim
 	seeks     []seenSeek // of the last seekMemory, oldest first
 	watches   watches
+	abandoned []op.ID // own content that was purged before it was durable, in spaces with checkpoints
 
 	ticking  bool          // the timer of downloads and the outbox is set
 	upkeepAt time.Duration // when the next upkeep is due; 0 if none is

@@ -159,8 +159,12 @@ func (a *announcement) Saved(id op.ID) {
 	s.flush(it)
 }
 
-// WhenDurable calls a function once the content that an own operation published is durable, or now if there is none.
+// WhenDurable calls a function once the content that an own operation published is durable, or now if there is none. It
+// never calls it for abandoned content, which a restoration could not bring back.
 func (s *Store) WhenDurable(id op.ID, then func()) {
+	if slices.Contains(s.abandoned, id) {
+		return
+	}
 	it := s.items[id]
 	if it == nil || it.Pins&own == 0 || s.durable(it) {
 		then()

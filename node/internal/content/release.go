@@ -153,6 +153,9 @@ func (s *Store) purge(it *item) {
 		}
 		s.end(it.download)
 	}
+	if it.Pins&own != 0 && hasCheckpoints(it.log) && !s.durable(it) {
+		s.abandoned = append(s.abandoned, it.op)
+	}
 	it.dirty = it.dirty || it.Pins != 0
 	it.Pins = 0
 	it.blocks = blocks{}

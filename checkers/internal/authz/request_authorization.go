@@ -55,6 +55,7 @@ type requestChecker struct {
 	denied   map[replicaKey][]*pendingRequest
 	received map[replicaKey][]*pendingRequest  // all requests since the last sample, of which some get accepted
 	signed   map[replicaKey][]*model.Operation // under a quota: the host's writes that no sample has shown yet
+	epochs   map[replicaKey][]*model.Operation // the host's beginnings of epochs since its boot
 
 	denialsChecked, denialsSkipped, acceptancesChecked int
 }
@@ -62,7 +63,7 @@ type requestChecker struct {
 func newRequestChecker(props *policyProperties) requestChecker {
 	return requestChecker{
 		justifiedDenial: props.justifiedDenial, authorizedAcceptance: props.authorizedAcceptance,
-		last: map[replicaKey]rightsState{}, signed: map[replicaKey][]*model.Operation{},
+		last: map[replicaKey]rightsState{}, signed: map[replicaKey][]*model.Operation{}, epochs: map[replicaKey][]*model.Operation{},
 		denied: map[replicaKey][]*pendingRequest{}, received: map[replicaKey][]*pendingRequest{},
 	}
 }
@@ -76,11 +77,15 @@ func (c *requestChecker) onRequest(r *model.Request, s *model.Space) {
 	}
 }
 
-// onSigned records an operation that an honest host signed. It counts against a quota before it is on the disk.
+// onSigned records an operation that an honest host signed. It counts against a quota, or begins its epoch, before it is on the disk.
 func (c *requestChecker) onSigned(o *model.Operation, s *model.Space) {
 	if s != nil && s.Quota > 0 && s.Charges(o) {
 		key := replicaKey{o.Host, s}
 		c.signed[key] = append(c.signed[key], o)
+	}
+	if s != nil && o.Kind == model.EpochKind {
+		key := replicaKey{o.Host, s}
+		c.epochs[key] = append(c.epochs[key], o)
 	}
 }
 
@@ -104,6 +109,7 @@ func (c *requestChecker) onHostDown(h sim.HostID, spaces []*model.Space) {
 		key := replicaKey{h, s}
 		c.skipPending(key, skipHostDown)
 		delete(c.signed, key)
+		delete(c.epochs, key)
 	}
 }
 
@@ -170,8 +176,11 @@ func (c *requestChecker) onSample(k model.Replica, identity decode.Key) {
 		heads: len(k.Set.Frontier()) / 32, spent: k.Set.Authz.QuotaSpent[identity],
 	}
 	mostSpent := now.spent + c.unseenBytes(key, k.Set)
+	var postponed []*pendingRequest
 	for _, x := range c.denied[key] {
-		if user, known := x.user(k.Space, identity); known {
+		if c.awaitsOwnEpoch(key, k.Set, x) {
+			postponed = append(postponed, x)
+		} else if user, known := x.user(k.Space, identity); known {
 			c.checkDenial(k.Space, x, user, now, mostSpent)
 		} else {
 			c.denialsSkipped++
@@ -187,9 +196,16 @@ func (c *requestChecker) onSample(k model.Replica, identity decode.Key) {
 			c.authorizedAcceptance.Skip("not answered by the next sample")
 		}
 	}
-	delete(c.denied, key)
+	c.denied[key] = postponed
 	delete(c.received, key)
 	c.last[key] = now
+}
+
+// awaitsOwnEpoch reports whether a denied request names an epoch, and follows a beginning of one that the host is still
+// committing. Only a later sample shows all that the host decided by.
+func (c *requestChecker) awaitsOwnEpoch(key replicaKey, set *model.OpSet, x *pendingRequest) bool {
+	isUnsaved := func(o *model.Operation) bool { return o.At <= x.RepliedAt && !set.Has(o.ID) }
+	return x.Terms.Epoch > 0 && slices.ContainsFunc(c.epochs[key], isUnsaved)
 }
 
 // checkDenial checks that some set of rights operations between two samples forbids a denied request.

@@ -108,7 +108,7 @@ func (n *Node) welcome(e *journal.Entry) {
 // are only the whole space and the user's own rooms: else anyone could spend the user's quota by adding members to a room.
 func (n *Node) sharesUnasked(l *journal.Log) func(op.Scope) bool {
 	return func(scope op.Scope) bool {
-		charter := l.Op(0).Charter
+		charter := l.Charter()
 		if scope.IsZero() || charter.Quota == 0 || charter.Version != op.CharterV1 {
 			return true
 		}

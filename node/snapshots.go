@@ -28,7 +28,7 @@ func (n *Node) emptyGraph(l *journal.Log) *graph.Graph {
 	g.ReadThrough(n.lenses(), lens.OrderOf(l))
 	g.OrderBy(stamps.TimesOf(l, n.rights.Checkpoints))
 	g.ReadAs(n.cfg.Kernel.Schema)
-	if l.Op(0).Charter.Version >= op.CharterV3 {
+	if l.Charter().Version >= op.CharterV3 {
 		g.KeepPlaceholders()
 	}
 	if n.cfg.Index {

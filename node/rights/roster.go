@@ -28,7 +28,7 @@ type Holding struct {
 func (r Roster) Revision() uint64 { return r.index.effect.revision }
 
 // Charter returns the space's charter.
-func (r Roster) Charter() op.Charter { return r.index.charter }
+func (r Roster) Charter() op.Charter { return *r.index.log.Charter() }
 
 // Checkpoints returns the index of the space's checkpoints, or nil. Revision does not follow it.
 func (r Roster) Checkpoints() *finality.Index { return r.index.checkpoints }

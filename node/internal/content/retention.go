@@ -23,9 +23,9 @@ type finalRelease struct {
 }
 
 // hasTrash reports whether a space's charter lets users restore what was deleted.
-func hasTrash(log *journal.Log) bool { return log.Op(0).Charter.Version >= op.CharterV3 }
+func hasTrash(log *journal.Log) bool { return log.Charter().Version >= op.CharterV3 }
 
-func hasCheckpoints(log *journal.Log) bool { return !log.Op(0).Charter.Voters.IsZero() }
+func hasCheckpoints(log *journal.Log) bool { return !log.Charter().Voters.IsZero() }
 
 // causeOf returns the operation because of which a visible item is deleted, or else its last restoration. Of several
 // deletions it is the one that became final first. It returns nil if there is none, or the space has no trash.
@@ -91,7 +91,7 @@ func (s *Store) retentionLeft(it *item, cause op.ID) time.Duration {
 	if !wasFinal {
 		it.finalSince = now - max(wall-it.Final.At, 0)
 	}
-	return min(it.finalSince+it.log.Op(0).Charter.Retention()-now, retention) // distant timers would pile up
+	return min(it.finalSince+it.log.Charter().Retention()-now, retention) // distant timers would pile up
 }
 
 // isSpare reports whether released content may go before its retention ends, if its room is needed. In a space with

@@ -72,7 +72,7 @@ func (w *Worker) newPastState(source *journal.Log, schema uint64) *pastState {
 	p.graph = graph.Over(p.readable, known)
 	p.graph.ReadThrough(w.cfg.Router.Lenses(schema), lens.OrderOf(p.log))
 	p.graph.ReadAs(schema)
-	if source.Op(0).Charter.Version >= op.CharterV3 {
+	if source.Charter().Version >= op.CharterV3 {
 		p.graph.KeepPlaceholders()
 	}
 	p.enforcer = enforce.New(w.cfg.Router.Rules(), enforce.Space{Log: p.log, Plain: p.readable, Rights: p.rights, Known: known})

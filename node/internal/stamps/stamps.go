@@ -23,7 +23,7 @@ const Tolerance = 10 * time.Second
 type Checkpoints func(*journal.Log) *finality.Index
 
 // Applies reports whether a log's charter orders by time.
-func Applies(log *journal.Log) bool { return log.Op(0).Charter.Version >= op.CharterV3 }
+func Applies(log *journal.Log) bool { return log.Charter().Version >= op.CharterV3 }
 
 // table holds the times of one log.
 type table struct {

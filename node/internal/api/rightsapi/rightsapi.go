@@ -51,7 +51,7 @@ func lower(kind string) func(Host, module.Request) error {
 	return func(h Host, r module.Request) error {
 		draft := change(func(f *rightsFields) (op.Draft, error) {
 			switch {
-			case r.Log.Op(0).Charter.Version == op.CharterV1:
+			case r.Log.Charter().Version == op.CharterV1:
 				return op.Draft{}, step.DenyUnsupported.Errorf("the space's charter has version 1, which can only end rights")
 			case f.Role != uint8(op.Guest) && f.Role != uint8(op.Member):
 				return op.Draft{}, fmt.Errorf("role %d is not guest (1) or member (2)", f.Role)

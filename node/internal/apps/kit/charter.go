@@ -8,8 +8,18 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// CharterVersion returns that of the space, which never changes.
-func (s *Space) CharterVersion() op.CharterVersion { return s.log.Op(0).Charter.Version }
+// CharterVersion returns that of the space now. An upgrade raises it, and then discards all memos and indexes.
+func (s *Space) CharterVersion() op.CharterVersion { return s.log.Charter().Version }
+
+// BeforeUpgrade reports whether an operation was written under a charter version before op.CharterV3, which never changes. One
+// that the replica lacks, such as a draft, has the space's version.
+func (s *Space) BeforeUpgrade(id op.ID) bool {
+	entry, known := s.log.Number(id)
+	if !known {
+		return s.CharterVersion() < op.CharterV3
+	}
+	return s.log.BeforeUpgrade(entry)
+}
 
 // Uncovered is the height of an operation that no checkpoint covers.
 const Uncovered = math.MaxUint64

@@ -42,7 +42,7 @@ type bin struct {
 // binOf returns the trash of a space, and whether its charter has one. The caller then depends on every operation.
 func binOf(s *kit.Space) (_ bin, enabled bool) {
 	host, log := s.Log()
-	return bin{s, log, host.Graph(log)}, log.Op(0).Charter.Version >= op.CharterV3
+	return bin{s, log, host.Graph(log)}, log.Charter().Version >= op.CharterV3
 }
 
 // deleted is a deleted vertex of a type that goes to the trash.
@@ -72,7 +72,7 @@ func (b bin) until(x deleted) (end *int64) {
 		if covering == nil {
 			continue
 		}
-		at := int64(covering.TimeMS) + b.log.Op(0).Charter.Retention().Milliseconds()
+		at := int64(covering.TimeMS) + b.log.Charter().Retention().Milliseconds()
 		if end == nil || at < *end {
 			end = &at
 		}
@@ -98,7 +98,7 @@ func restore(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	case !b.mayRestore(x):
 		return step.DenyAppRule.Errorf("only the creator of the %s or an admin can restore it", x.vertexType)
 	case b.hasExpired(x):
-		return step.DenyNotFound.Errorf("the %s was deleted more than %v ago, and has left the trash", x.vertexType, b.log.Op(0).Charter.Retention())
+		return step.DenyNotFound.Errorf("the %s was deleted more than %v ago, and has left the trash", x.vertexType, b.log.Charter().Retention())
 	}
 	d.Add(b.graph.Restoration(x.id))
 	return nil

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/holdings"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -24,7 +25,7 @@ type Checker struct {
 	report.Builder
 	*model.History
 	props         properties
-	scanner       scanner
+	scanner       *holdings.Scanner[*secret]
 	trackedEpochs map[*model.KeyEpoch]bool // whose keys the scanner has
 	deviceKeys    map[string]bool          // likewise
 	lastSent      []byte                   // the sends of one broadcast share their bytes, which are searched once
@@ -43,7 +44,7 @@ func New(h *model.History) *Checker {
 	c := &Checker{
 		Builder: report.Builder{CheckerName: "confidentiality"}, History: h,
 		trackedEpochs: map[*model.KeyEpoch]bool{}, deviceKeys: map[string]bool{}, disclosed: map[disclosure]time.Duration{},
-		rooms: newRooms(),
+		rooms: newRooms(), scanner: holdings.NewScanner[*secret](secretBytes),
 	}
 	c.props = report.Declare(&c.Builder, declareProperties)
 	return c
@@ -118,16 +119,16 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	}
 	c.checkDisclosures()
 	c.Checked = c.sealed
-	c.Metric("secrets looked for", float64(c.scanner.secrets), "")
-	c.Metric("bytes searched", float64(c.scanner.searched), "B")
-	c.Metric("bytes inflated", float64(c.scanner.inflated), "B")
+	c.Metric("secrets looked for", float64(c.scanner.Values), "")
+	c.Metric("bytes searched", float64(c.scanner.Searched), "B")
+	c.Metric("bytes inflated", float64(c.scanner.Inflated), "B")
 	c.Metric("canaries shown to readers", float64(len(c.disclosures)), "")
 	c.Metric("epochs", float64(epochs), "")
 	c.Metric("envelopes", float64(c.envelopes), "")
 	c.Metric("operations kept from one who was removed", float64(c.withheld), "")
 	c.Metric("operations that a member can read", float64(c.readable), "")
-	summary := report.Counts(c.scanner.secrets, "secrets tracked", c.canaries, "of them canaries",
-		c.scanner.searched>>10, "KiB searched", c.sealed, "sealed operations", epochs, "key epochs",
+	summary := report.Counts(c.scanner.Values, "secrets tracked", c.canaries, "of them canaries",
+		c.scanner.Searched>>10, "KiB searched", c.sealed, "sealed operations", epochs, "key epochs",
 		c.withheld, "times withheld from a removed member")
 	// How much a process shares does not follow from the seed, so this comes after the metrics and counts as one case.
 	c.props.noLeakInMemory.Check()

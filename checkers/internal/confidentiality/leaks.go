@@ -16,6 +16,21 @@ import (
 // canaryMark precedes a canary, 32 random bytes in a text that a client writes.
 const canaryMark = "canary:"
 
+// secretBytes is the size of a key and of a canary.
+const secretBytes = 32
+
+// secret is 32 random bytes that must stay with those who may have them.
+type secret struct {
+	name     string         // for messages
+	owner    sim.HostID     // the host whose key or text it is; 0 for the key of an epoch
+	request  *model.Request // the request that wrote a canary; nil for a key
+	betrayed bool           // a Byzantine host has sent the canary in plaintext
+
+	// For a text in a closed room. Whether its writer knew of the room is decided at the end.
+	write      *roomWrite
+	plainSpace bool // only the room protects it
+}
+
 // disclosure is a canary that a host showed to the identity that was signed in.
 type disclosure struct {
 	*secret
@@ -25,7 +40,7 @@ type disclosure struct {
 
 // trackKey starts searching for a key of a host. The format describes it.
 func (c *Checker) trackKey(key []byte, format string, h sim.HostID) {
-	c.scanner.add(&secret{name: fmt.Sprintf(format, h), owner: h}, key)
+	c.scanner.Add(&secret{name: fmt.Sprintf(format, h), owner: h}, key)
 }
 
 // trackEpochKey starts searching for the data key that an operation shares, if it is an honest key share.
@@ -35,7 +50,7 @@ func (c *Checker) trackEpochKey(o *model.Operation) {
 	}
 	if epoch := o.KeyShare.Epoch; epoch.Key != nil && !c.trackedEpochs[epoch] {
 		c.trackedEpochs[epoch] = true
-		c.scanner.add(&secret{name: "the key of epoch " + decode.ShortID(epoch.Name)}, epoch.Key)
+		c.scanner.Add(&secret{name: "the key of epoch " + decode.ShortID(epoch.Name)}, epoch.Key)
 	}
 }
 
@@ -50,10 +65,10 @@ func (c *Checker) trackCanaries(r *model.Request) {
 		return
 	}
 	for _, rest := range bytes.Split(r.Body, []byte(canaryMark))[1:] {
-		if len(rest) >= 32 {
+		if len(rest) >= secretBytes {
 			c.canaries++
 			name := fmt.Sprintf("the text of request %d (%s) of host %d", r.ID, r.Kind, r.Host)
-			c.scanner.add(&secret{name: name, owner: r.Host, request: r, write: write, plainSpace: !s.Sealed()}, rest[:32])
+			c.scanner.Add(&secret{name: name, owner: r.Host, request: r, write: write, plainSpace: !s.Sealed()}, rest[:secretBytes])
 			if write != nil {
 				write.hasCanary = true
 			}
@@ -66,7 +81,7 @@ func (c *Checker) trackCanaries(r *model.Request) {
 func (c *Checker) noteBetrayals(e *sim.Event) {
 	sent, ok := e.Effect.(*step.Send)
 	if ok {
-		c.scanner.search(sent.Bytes, func(s *secret, _ string) { s.betrayed = s.request != nil })
+		c.scanner.Search(sent.Bytes, func(s *secret, _ string) { s.betrayed = s.request != nil })
 	}
 }
 
@@ -96,7 +111,7 @@ func (s *secret) leakedBy(h sim.HostID, at time.Duration) report.Violation {
 func (c *Checker) checkNoLeak(prop *report.Property, e *sim.Event, place string, parts ...[]byte) {
 	prop.Check()
 	for _, b := range parts {
-		c.scanner.search(b, func(s *secret, form string) {
+		c.scanner.Search(b, func(s *secret, form string) {
 			c.failLeak(prop, s, s.leakedBy(e.Host, e.Key.At).Event(e.ID()), "host %d put %s into %s, %s", e.Host, s.name, place, form)
 		})
 	}
@@ -118,7 +133,7 @@ func (c *Checker) checkRecords(e *sim.Event, records []step.Record) {
 // checkReply checks that a reply contains no key, and records the canaries that it shows.
 func (c *Checker) checkReply(e *sim.Event, body []byte) {
 	c.props.noKeysInReplies.Check()
-	c.scanner.search(body, func(s *secret, form string) {
+	c.scanner.Search(body, func(s *secret, form string) {
 		if d := (disclosure{s, c.SignedIn[e.Host], e.Host}); s.request == nil {
 			c.props.noKeysInReplies.Fail(report.On(e, e.Host, s.owner), "host %d put %s into a reply, %s", e.Host, s.name, form)
 		} else if _, known := c.disclosed[d]; !known {
@@ -167,7 +182,7 @@ func (c *Checker) wasGivenKey(reader decode.Key, o *model.Operation) bool {
 // or may read the canary in its operation. Users repeat texts, and name a value to remove it.
 func (c *Checker) mayReadCopy(d disclosure) bool {
 	holds := func(b []byte) (found bool) {
-		c.scanner.search(b, func(s *secret, _ string) { found = found || s == d.secret })
+		c.scanner.Search(b, func(s *secret, _ string) { found = found || s == d.secret })
 		return found
 	}
 	return slices.ContainsFunc(c.Requests, func(r *model.Request) bool {
@@ -184,7 +199,7 @@ func (c *Checker) mayReadCopy(d disclosure) bool {
 func (c *Checker) hasTyped(d disclosure) bool {
 	return slices.ContainsFunc(c.Requests, func(r *model.Request) (found bool) {
 		if r.Identity == d.reader && r.At < c.disclosed[d] {
-			c.scanner.search(r.Body, func(s *secret, _ string) { found = found || s == d.secret })
+			c.scanner.Search(r.Body, func(s *secret, _ string) { found = found || s == d.secret })
 		}
 		return found
 	})
@@ -199,7 +214,7 @@ func (c *Checker) wasQuotedTo(d disclosure, source *model.Operation) bool {
 	quoted := false
 	for _, o := range c.SpaceByID[d.request.Space].Ops {
 		if o.Honest && model.OfAgent(o.Request) && o.Sealed != nil && c.wasGivenKey(o.Signer, source) && c.wasGivenKey(d.reader, o) {
-			c.scanner.search(o.RawBody, func(s *secret, _ string) { quoted = quoted || s == d.secret })
+			c.scanner.Search(o.RawBody, func(s *secret, _ string) { quoted = quoted || s == d.secret })
 		}
 	}
 	return quoted
@@ -211,7 +226,7 @@ func (c *Checker) checkSharedStore(at time.Duration) {
 		return
 	}
 	for b := range c.Truth.Stored {
-		c.scanner.search(b, func(s *secret, form string) {
+		c.scanner.Search(b, func(s *secret, form string) {
 			c.failLeak(c.props.noLeakInMemory, s, s.leakedBy(0, at), "the store that all hosts share held %s, %s", s.name, form)
 		})
 	}
@@ -227,7 +242,7 @@ func (c *Checker) checkSharedStates(last *model.Snapshot, v sim.View) {
 		}
 		if state, _ := model.InspectSpace(v, k.Host, step.InspectState, k.Space.ID); len(state) > 0 {
 			if holders[&state[0]]++; holders[&state[0]] == 2 {
-				c.scanner.search(state, func(s *secret, form string) {
+				c.scanner.Search(state, func(s *secret, form string) {
 					c.failLeak(c.props.noLeakInMemory, s, s.leakedBy(k.Host, last.At),
 						"host %d kept %s in a state that it shares with other hosts, %s", k.Host, s.name, form)
 				})

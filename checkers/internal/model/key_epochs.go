@@ -163,6 +163,24 @@ func (b *History) unseal(o *Operation) {
 		return
 	}
 	x.tried = true
+	plain := o.Plaintext()
+	var inside body
+	if plain == nil || decode.IsCanonical(plain) != nil || b.CBOR.Unmarshal(decode.NumberedFields(plain), &inside) != nil ||
+		len(inside.Mutations) > MaxMutations || b.bodyError(plain, &inside) != "" {
+		return
+	}
+	if kind := b.Vocabulary.Kinds[inside.Kind]; kind.Sealable || kind.SealsArgs && len(inside.Mutations) == 0 {
+		x.Opened, o.Kind, o.Header.Schema = true, inside.Kind, uint64(kind.Schema)
+		o.RawBody, o.Args, o.Reading = decode.NumberedFields(plain), decode.NumberedFields(inside.Args), nil
+	}
+}
+
+// Plaintext decrypts the body of a sealed operation. It returns nil if the key is not known, or does not fit.
+func (o *Operation) Plaintext() []byte {
+	x := o.Sealed
+	if x == nil || x.Epoch.Key == nil {
+		return nil
+	}
 	block, err := aes.NewCipher(x.Epoch.Key)
 	if err != nil {
 		panic(err)
@@ -172,15 +190,10 @@ func (b *History) unseal(o *Operation) {
 		panic(err)
 	}
 	plain, err := gcm.Open(nil, x.Nonce, x.ciphertext, slices.Concat([]byte("lgos-box-1"), o.Header.Space, o.Header.Device))
-	var inside body
-	if err != nil || decode.IsCanonical(plain) != nil || b.CBOR.Unmarshal(decode.NumberedFields(plain), &inside) != nil ||
-		len(inside.Mutations) > MaxMutations || b.bodyError(plain, &inside) != "" {
-		return
+	if err != nil {
+		return nil
 	}
-	if kind := b.Vocabulary.Kinds[inside.Kind]; kind.Sealable || kind.SealsArgs && len(inside.Mutations) == 0 {
-		x.Opened, o.Kind, o.Header.Schema = true, inside.Kind, uint64(kind.Schema)
-		o.RawBody, o.Args, o.Reading = decode.NumberedFields(plain), decode.NumberedFields(inside.Args), nil
-	}
+	return plain
 }
 
 // HasEpochKey reports whether a set of operations gives an identity the key of an epoch.

@@ -1,4 +1,4 @@
-package confidentiality
+package holdings
 
 import (
 	"bytes"
@@ -26,8 +26,8 @@ func TestScanner(t *testing.T) {
 	}
 	zipped := func(w io.Writer) io.WriteCloser { return gzip.NewWriter(w) }
 	deflated := func(w io.Writer) io.WriteCloser { return zlib.NewWriter(w) }
-	var x scanner
-	x.add(&secret{}, value[:])
+	x := NewScanner[int](len(value))
+	x.Add(1, value[:])
 	for i, c := range []struct {
 		how string
 		in  []byte
@@ -40,7 +40,7 @@ func TestScanner(t *testing.T) {
 		{"", value[:31]}, {"", packed(zipped, value[1:])}, {"", []byte("\x78\x9c is no stream")},
 	} {
 		how := ""
-		if x.search(c.in, func(_ *secret, as string) { how = as }); how != c.how {
+		if x.Search(c.in, func(_ int, as string) { how = as }); how != c.how {
 			t.Errorf("case %d is found %q, want %q", i, how, c.how)
 		}
 	}

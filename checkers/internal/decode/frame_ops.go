@@ -1,0 +1,50 @@
+package decode
+
+import "iter"
+
+// The classes of the frames of version 3 that carry operations.
+const (
+	gossipClass = 16
+	askClass    = 32
+	supplyClass = 35
+)
+
+// elementTopic is the topic of an ask that names an element.
+const elementTopic = 1
+
+// OpsIn iterates over the operations and packs in a frame of any kind.
+func OpsIn(frame []byte) iter.Seq[[]byte] {
+	if FrameKind(frame) == PushFrame {
+		f, _ := OpenFrame(frame)
+		_, ops := f.Push()
+		return ops
+	}
+	class, f := OpenV3Frame(frame)
+	switch class {
+	case gossipClass:
+		f.Take(uint64(len(Key{})))
+	case askClass:
+		f.Take(uint64(len(Key{})))
+		f.Number(0)
+		if f.Number(0) == elementTopic {
+			f.Take(uint64(len(ElementID{})))
+			f.Number(0)
+		}
+	case supplyClass:
+		f.Number(0) // the number of the fetch
+		f.Number(0) // the next page
+		f.Number(0) // whether the sender is behind
+	default:
+		f.Rest = nil
+	}
+	return func(yield func([]byte) bool) {
+		for n := f.Number(0); n > 0 && len(f.Rest) > 0; n-- {
+			if class == gossipClass {
+				f.Number(0) // hops
+			}
+			if raw := f.Take(f.Number(0)); raw == nil || !yield(raw) {
+				return
+			}
+		}
+	}
+}

@@ -32,6 +32,7 @@ func modules() []module.Module {
 	return []module.Module{
 		sessionapi.Module(),
 		sessionapi.RefreshModule(),
+		sessionapi.SubscriptionModule(),
 		graphapi.Module(),
 		rightsapi.Module(),
 		rightsapi.DemotionModule(),

@@ -155,8 +155,9 @@ type Node struct {
 	instances     module.Instances
 	writeQueue    []queuedWrite // between steps, the first depends on an operation that is being committed
 	subscriptions []subscription
-	refreshAt     time.Duration // of the last timer that RefreshWithin has set
-	moduleTimers  []moduleTimer // by time
+	onEnd         map[uint64]func() // by request; see module.Host.OnEnd
+	refreshAt     time.Duration     // of the last timer that RefreshWithin has set
+	moduleTimers  []moduleTimer     // by time
 	direct        directState
 	listeners     []func(*step.Effects) // see module.Host.OnChange
 	appsShared    any                   // see module.Host.Shared

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
@@ -65,6 +66,24 @@ func (n *Node) subscribe(request uint64, render func() (any, bool)) error {
 	}
 	n.subscriptions = append(n.subscriptions, subscription{request, render})
 	return nil
+}
+
+// OnEnd implements module.Host.
+func (h host) OnEnd(request uint64, release func()) {
+	if h.n.onEnd == nil {
+		h.n.onEnd = map[uint64]func(){}
+	}
+	h.n.onEnd[request] = release
+}
+
+// EndSubscription implements sessionapi.SubscriptionHost.
+func (h host) EndSubscription(request uint64) {
+	n := h.n
+	n.subscriptions = slices.DeleteFunc(n.subscriptions, func(s subscription) bool { return s.request == request })
+	if release := n.onEnd[request]; release != nil {
+		delete(n.onEnd, request)
+		release()
+	}
 }
 
 // subscribeOps subscribes to the matching operations of a log. Each update renders those that are new since the last.

@@ -30,6 +30,7 @@ type Apps struct {
 
 	Deletes float64 `yaml:"deletes,omitempty"` // fraction of moves after which the user deletes an element that it has added to or changed
 	Trash   float64 `yaml:"trash,omitempty"`   // fraction of moves after which the user deletes anything, looks into the trash, and may restore something
+	Closes  float64 `yaml:"closes,omitempty"`  // fraction of moves after which the user ends one of its subscriptions
 	Tokens  bool    `yaml:"tokens,omitempty"`  // each field of prose ends in a unique token, so that the checker kept cannot take one text for another
 	Final   float64 `yaml:"final,omitempty"`   // fraction of the writes of prose that ask for the reply final, if the space has checkpoints
 }
@@ -48,6 +49,9 @@ func (a *Apps) Deeds() (int, error) {
 	}
 	if !(a.Trash >= 0 && a.Trash <= 1) {
 		return 0, fmt.Errorf("trash: %v is not a fraction in 0..1", a.Trash)
+	}
+	if !(a.Closes >= 0 && a.Closes <= 1) {
+		return 0, fmt.Errorf("closes: %v is not a fraction in 0..1", a.Closes)
 	}
 	_, err := routinesOf(a.Apps)
 	return a.Operations, cmp.Or(err, checkFinal(a.Final), checkRange("operations", a.Operations, MaxDeeds), checkRange("users", a.Users, maxClients))
@@ -150,6 +154,9 @@ func (a *Apps) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		if a.Trash > 0 {
 			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "trash", Value: fmt.Sprint(a.Trash)})
 		}
+		if a.Closes > 0 && (s.Kernel == 0 || s.Kernel >= wire.V6) {
+			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "closes", Value: fmt.Sprint(a.Closes)})
+		}
 		if a.Tokens {
 			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "tokens", Value: "yes"})
 		}
@@ -167,6 +174,7 @@ type appsClient struct {
 	deletes  float64 // see Apps.Deletes
 	deleter  appuser.Deleter
 	trash    float64 // see Apps.Trash
+	closes   float64 // see Apps.Closes
 	tokens   bool    // see Apps.Tokens
 
 	boot    uint32 // to which the session and the moves belong
@@ -180,7 +188,8 @@ func newAppsClient(a args) (sim.Person, error) {
 	routines, unknown := routinesOf(strings.Fields(a.text("apps")))
 	deletes, badShare := a.share("deletes")
 	trash, badTrash := a.share("trash")
-	c := &appsClient{user: u, routines: routines, deletes: deletes, trash: trash, tokens: a.text("tokens") == "yes", about: appuser.User{
+	closes, badCloses := a.share("closes")
+	c := &appsClient{user: u, routines: routines, deletes: deletes, trash: trash, closes: closes, tokens: a.text("tokens") == "yes", about: appuser.User{
 		Me: identityOf(u.identity), Space: u.space[:], Role: a.text("role"),
 		First: a.text("first") == "true", Agents: a.text("agents") == "true", Byzantine: a.text("byzantine") == "true",
 	}}
@@ -191,7 +200,7 @@ func newAppsClient(a args) (sim.Person, error) {
 		}
 		c.about.Others = append(c.about.Others, key)
 	}
-	return c, cmp.Or(err, unknown, badShare, badTrash)
+	return c, cmp.Or(err, unknown, badShare, badTrash, badCloses)
 }
 
 func (c *appsClient) Wake(now step.Now, h *sim.Hands) {
@@ -212,6 +221,9 @@ func (c *appsClient) Wake(now step.Now, h *sim.Hands) {
 		}
 		if c.trash > 0 && h.Rand().Float64() < c.trash {
 			c.session.Move(h, appuser.TrashMove)
+		}
+		if c.closes > 0 && h.Rand().Float64() < c.closes {
+			c.session.Move(h, appuser.CloseView)
 		}
 	}
 }

@@ -293,6 +293,9 @@ func (a *Apps) Generate(r *needs.Run) {
 	}
 	a.Agents = slices.Contains(a.Apps, "ingest") || r.OneIn("agents", 5)
 	a.Tokens = r.Version >= 3
+	if r.Version >= 3 && r.OneIn("closes", 2) {
+		a.Closes = 0.2
+	}
 	a.Canaries = r.Has(needs.Sealed)
 }
 

@@ -64,6 +64,7 @@ const (
 	SkipUnknownOps   = "applied operations not known"
 	SkipUndecodable  = "not decodable"
 	SkipNotRefreshed = "refresh not yet due"
+	SkipEnded        = "the client ended the subscription"
 )
 
 // OnRequest starts a violation that concerns a request.

@@ -3,10 +3,12 @@ package apps
 import (
 	"fmt"
 	"reflect"
+	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -32,12 +34,39 @@ type subscriberKey struct {
 	kind string
 }
 
+// countedSubscription is a request that counts as a subscription of a kind.
+type countedSubscription struct {
+	*model.Request
+	key subscriberKey
+}
+
+// countSubscription counts a request among the subscriptions of a kind in its boot, and returns their number.
+func countSubscription(f *Facts, r *model.Request, kind string) int {
+	count, k := StateOf[map[subscriberKey]int](f), subscriberKey{r.Host, r.Life, kind}
+	counted := StateOf[map[sim.HostID][]countedSubscription](f)
+	counted[r.Host] = append(counted[r.Host], countedSubscription{r, k})
+	count[k]++
+	return count[k]
+}
+
+// FreeSubscription is the precondition of end_subscription, which always holds. The subscription no longer counts, and nor do
+// those that were denied.
+func FreeSubscription(f *Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
+	count, counted := StateOf[map[subscriberKey]int](f), StateOf[map[sim.HostID][]countedSubscription](f)
+	counted[r.Host] = slices.DeleteFunc(counted[r.Host], func(x countedSubscription) bool {
+		freed := x.FirstStatus == step.Denied || r.Ends != nil && r.Ends.RequestID == x.RequestID
+		if freed {
+			count[x.key]--
+		}
+		return freed
+	})
+	return "", true
+}
+
 // SubscriptionLimit is the precondition of a request that subscribes.
 func SubscriptionLimit(f *Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
-	count, k := StateOf[map[subscriberKey]int](f), subscriberKey{r.Host, r.Life, r.Kind}
 	most := f.Truth.Limit(r.Host, r.Life, truth.Subscriptions)
-	count[k]++
-	if count[k] > most {
+	if countSubscription(f, r, r.Kind) > most {
 		return fmt.Sprintf("the host already has %d such subscriptions", most), false
 	}
 	return "", true
@@ -108,9 +137,7 @@ func (f *Facts) elementIsLive(r *model.Request, e decode.ElementID, kind string)
 // FarFromViewLimit counts a subscription to a view, and reports whether it must be accepted. All views share the limit with
 // some built-in requests, so only a host that is far from it must accept another.
 func FarFromViewLimit(f *Facts, r *model.Request) bool {
-	count, k := StateOf[map[subscriberKey]int](f), subscriberKey{r.Host, r.Life, "views"}
-	count[k]++
-	return count[k]+subscriptionsOf(f, r, "watch_text") <= f.Truth.Limit(r.Host, r.Life, truth.Subscriptions)/2
+	return countSubscription(f, r, "views")+subscriptionsOf(f, r, "watch_text") <= f.Truth.Limit(r.Host, r.Life, truth.Subscriptions)/2
 }
 
 // ViewSubscriptionLimit is SubscriptionLimit for a view. It is exact on a host that subscribes to no other kind of view.

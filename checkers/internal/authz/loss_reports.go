@@ -95,6 +95,9 @@ func (p *Policy) checkLossWatch(end sim.End, r *model.Request) {
 		return
 	}
 	switch {
+	case r.Ended():
+		prop.Skip(apps.SkipEnded)
+		return
 	case r.HostDown:
 		prop.Skip(skipHostDown)
 		return

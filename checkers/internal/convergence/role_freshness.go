@@ -181,6 +181,10 @@ func (c *Checker) checkRoleShown(w *roleWatch, x timed[roleChange], due time.Dur
 		if v.roles[0].at >= x.at {
 			continue
 		}
+		if v.Ended() && v.EndedAt <= due {
+			p.Skip(apps.SkipEnded)
+			continue
+		}
 		got := ""
 		for _, shown := range v.roles {
 			if shown.at <= due {

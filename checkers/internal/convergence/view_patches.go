@@ -53,7 +53,7 @@ func (v *viewPatches) onShown(e *sim.Event, r *model.Request, reply *step.Reply)
 	case r.PatchError != nil:
 		v.property.Check()
 		v.property.Fail(apps.OnRequest(e.Key.At, r), "host %d sent a patch for request %d (%s) that does not apply: %v", r.Host, r.ID, r.Kind, r.PatchError)
-	case p.twin == nil:
+	case p.twin == nil || p.twin.Ended():
 		// This cannot be narrower: only a twin shows the whole view in the same step, and a checker can neither subscribe nor
 		// inspect a node between samples. The patch had to apply, and the application's NAME-views checks the sum.
 		v.property.Skip("no subscription to the whole view; the sum is compared with a rebuilt view instead")
@@ -83,7 +83,9 @@ func (v *viewPatches) begin(r *model.Request) {
 // finish finds patches that never came. A twin that has shown nothing new may have been one update behind from the start.
 func (v *viewPatches) finish(end sim.End) {
 	for _, p := range v.pairs {
-		if !bytes.Equal(p.firstTwin, p.twin.LastView) {
+		if p.Ended() || p.twin.Ended() {
+			v.property.Skip(apps.SkipEnded)
+		} else if !bytes.Equal(p.firstTwin, p.twin.LastView) {
 			v.compare(apps.OnRequest(end.At, p.Request), p)
 		}
 	}

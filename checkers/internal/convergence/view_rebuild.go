@@ -101,7 +101,7 @@ func (c *Checker) checkSampledViews(s *model.Snapshot, v sim.View) {
 func (c *Checker) activeSubscriptions() map[replicaID][]*model.Request {
 	active := map[replicaID][]*model.Request{}
 	for _, r := range c.Requests {
-		if k := (replicaID{r.Host, r.Space}); r.LastView != nil && !r.HostDown || r.WatchedUntilEnd() {
+		if k := (replicaID{r.Host, r.Space}); r.LastView != nil && !r.HostDown && !r.Ended() || r.WatchedUntilEnd() {
 			active[k] = append(active[k], r)
 		}
 	}

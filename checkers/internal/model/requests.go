@@ -22,6 +22,7 @@ type RequestID struct {
 type Request struct {
 	RequestID
 	Decision
+	Ending
 	Index         int        // among all requests, from 0
 	Identity      decode.Key // signed in at the host at that time
 	Life          uint32
@@ -159,6 +160,7 @@ func (b *History) onReply(e *sim.Event, out *step.Reply) {
 		return
 	}
 	r.statuses |= 1 << out.Status
+	b.noteEnding(e, r, out)
 	if r.FirstStatus == 0 {
 		r.FirstStatus, r.RepliedAt, r.CommitRefused = out.Status, e.Key.At, b.CommitRefusedAt[e.Host] == e.Key
 		var body step.Denial
@@ -216,6 +218,8 @@ func (b *History) replyError(r *Request, out *step.Reply) string {
 	switch {
 	case r == nil:
 		return "which no client made"
+	case r.Ended():
+		return "whose subscription its client had ended"
 	case replied(step.Denied) && r.Kind != "submit_task":
 		return "which it had already denied"
 	case writes && !named:
@@ -302,5 +306,5 @@ func (b *History) TextEdits(ops []*Operation) map[PropertyRef][]*Operation {
 
 // WatchedUntilEnd reports whether the request subscribed to a text, and the subscription should have lasted to the end.
 func (r *Request) WatchedUntilEnd() bool {
-	return r.Kind == "watch_text" && !r.HostDown && r.FirstStatus != step.Denied && r.Text != PropertyRef{}
+	return r.Kind == "watch_text" && !r.HostDown && !r.Ended() && r.FirstStatus != step.Denied && r.Text != PropertyRef{}
 }

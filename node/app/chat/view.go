@@ -57,6 +57,22 @@ func (c *Chat) View(s *Scene, body []byte, request uint64, out *step.Effects) er
 	return nil
 }
 
+// Subscribed reports whether a request has a subscription.
+func (c *Chat) Subscribed(request uint64) bool {
+	return slices.ContainsFunc(c.views, func(cv *channelView) bool { return slices.Contains(cv.requests, request) })
+}
+
+// End ends a request's subscription. A channel's view is dropped with its last subscriber.
+func (c *Chat) End(request uint64) {
+	c.views = slices.DeleteFunc(c.views, func(cv *channelView) bool {
+		cv.requests = slices.DeleteFunc(cv.requests, func(r uint64) bool { return r == request })
+		if len(cv.requests) == 0 {
+			cv.graph.Unsubscribe(cv.watch)
+		}
+		return len(cv.requests) == 0
+	})
+}
+
 // Flush replies to the subscriptions whose view has changed. Call it after the graph's Drain.
 func (c *Chat) Flush(out *step.Effects) {
 	for _, cv := range c.views {

@@ -4,7 +4,6 @@ import { hex } from "./bytes.ts";
 import { useRead } from "./read.ts";
 
 const fields = { limit: 1000 };
-const pollMs = 15_000;
 
 interface Props {
   label: string;
@@ -15,10 +14,10 @@ interface Props {
 }
 
 export function ProjectChoice({ label, none, value, choose }: Props) {
-  const inbox = useRead<{ channels: { channel: Uint8Array; name: string }[] }>("view_inbox", fields, undefined, pollMs);
-  const documents = useRead<{ documents: { document: Uint8Array; title: string }[] }>("view_documents", fields, undefined, pollMs);
-  const goals = useRead<{ goals: { goal: Uint8Array; title: string }[] }>("view_goals", fields, undefined, pollMs);
-  const courses = useRead<{ courses: { course: Uint8Array; title: string }[] }>("view_courses", fields, undefined, pollMs);
+  const inbox = useRead<{ channels: { channel: Uint8Array; name: string }[] }>("view_inbox", fields);
+  const documents = useRead<{ documents: { document: Uint8Array; title: string }[] }>("view_documents", fields);
+  const goals = useRead<{ goals: { goal: Uint8Array; title: string }[] }>("view_goals", fields);
+  const courses = useRead<{ courses: { course: Uint8Array; title: string }[] }>("view_courses", fields);
   const groups = Object.entries({
     Channels: inbox?.channels.map(({ channel, name }) => ({ id: hex(channel), title: `#${name}` })),
     Documents: documents?.documents.map(({ document, title }) => ({ id: hex(document), title })),

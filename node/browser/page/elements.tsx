@@ -2,7 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { fromHex } from "../src/bytes.ts";
 import type { Client } from "../src/client.ts";
-import { isElementID, reach } from "./records/reads.ts";
+import { isElementID, reach } from "./read.ts";
 import { report, routeTo, useSpace } from "./state.ts";
 import type { Summary } from "./views.ts";
 import { Empty } from "./widgets.tsx";

@@ -1,8 +1,9 @@
-// Views that the page reads again and again instead of subscribing. The node cannot end a subscription, so one to every
-// thread, page of history or feed that a user has opened would slow down each later change.
+// Ways to read the node, beyond useView: views that a screen needs only at times, and results that take several requests.
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { Denial, type Fields } from "../src/client.ts";
+import type { Client, Fields } from "../src/client.ts";
+import { hex } from "./bytes.ts";
 import { report, useSpace } from "./state.ts";
+import type { Views } from "./views.ts";
 
 /** Reports whether two values from the node's replies are equal. */
 export function same(a: unknown, b: unknown): boolean {
@@ -20,49 +21,61 @@ export function useStable<T>(value: T): T {
   return kept.current;
 }
 
-/**
- * Returns a view, or nothing until it has arrived or while there are no fields. After a change of the fields it returns the
- * old one until then. It reads again when `trigger` changes, after the user's own writes, and every `pollMs` while the tab is
- * visible, but at most ten times in that period.
- */
-export function useRead<T>(view: string, fields: Fields | undefined, trigger: unknown, pollMs = 3000): T | undefined {
+/** Subscribes to a view while there are fields. `current` is false while the body is still that of earlier fields. */
+function useSubscription(view: string, fields: Fields | undefined): { body?: Fields; current: boolean } {
   const { client } = useSpace();
-  const [body, setBody] = useState<Fields>();
-  const refresh = useRef<() => void>();
-  useEffect(() => refresh.current?.(), [trigger]);
+  const key = `${view} ${JSON.stringify(fields)}`;
+  const [shown, setShown] = useState<{ key: string; body: Fields }>();
   useLayoutEffect(() => {
-    if (!fields) return setBody(undefined);
-    let ended = false;
-    let wanted = false;
-    let reading = false;
-    let failed = false;
-    const readWhileWanted = async () => {
-      reading = true;
-      while (wanted && !ended) {
-        wanted = false;
-        try {
-          const reply = await client.read(view, fields);
-          if (!ended) setBody((old) => (same(old, reply) ? old : reply));
-        } catch (error) {
-          if (!failed && !ended && !(error instanceof Denial && error.code === "interrupted")) report("load this view", error);
-          failed = true;
-        }
-        await new Promise((resume) => setTimeout(resume, pollMs / 10));
-      }
-      reading = false;
-    };
-    const want = () => {
-      wanted = true;
-      if (!reading) void readWhileWanted();
-    };
-    refresh.current = want;
-    const unwatch = client.watchStatus(want); // now, and with each write, since the status counts those that are not durable
-    const timer = setInterval(() => document.hidden || want(), pollMs);
-    return () => {
-      ended = true;
-      unwatch();
-      clearInterval(timer);
-    };
-  }, [client, view, JSON.stringify(fields)]);
-  return fields && body?.role !== "none" ? (body as T | undefined) : undefined;
+    if (!fields) return setShown(undefined);
+    return client.subscribe(view, fields, (body) => setShown({ key, body }), (denial) => report("load this view", denial));
+  }, [client, key]);
+  return { body: fields && shown?.body.role !== "none" ? shown?.body : undefined, current: shown?.key === key };
+}
+
+/**
+ * Returns a view and follows its changes. It returns nothing until that has arrived or while there are no fields. After a change
+ * of the fields it returns the old one until then.
+ */
+export function useRead<T>(view: string, fields: Fields | undefined): T | undefined {
+  return useSubscription(view, fields).body as T | undefined;
+}
+
+/** Is useRead, but never returns the view of other fields. */
+export function useFollowed<V extends keyof Views>(view: V, fields: Fields | undefined): Views[V] | undefined {
+  const { body, current } = useSubscription(view, fields);
+  return current ? (body as Views[V] | undefined) : undefined;
+}
+
+/** Returns the result of `read`, which runs again when the key or a cause changes. It never returns that of another key. */
+export function useLoaded<T>(key: string, read: () => Promise<T>, causes: unknown[] = []): T | undefined {
+  const [result, setResult] = useState<{ key: string; value: T }>();
+  const wanted = useRef(key);
+  wanted.current = key;
+  useEffect(() => {
+    const show = (value: T) => wanted.current === key && setResult({ key, value });
+    read().then(show, (error) => report("load this view", error));
+  }, [key, ...causes]);
+  return result?.key === key ? result.value : undefined;
+}
+
+/** Returns nothing if the user has lost its role. */
+export async function readView<V extends keyof Views>(client: Client, view: V, fields: Fields): Promise<Views[V] | undefined> {
+  const body = await client.read(view, fields);
+  return body.role === "none" ? undefined : (body as unknown as Views[V]);
+}
+
+/** Reports whether a part of the address can name an element. */
+export const isElementID = (text: string): boolean => /^[0-9a-f]{66}$/.test(text);
+
+/** Returns the newest element that some steps of a query reach from an element, whose id is in hexadecimal. */
+export async function reach(client: Client, element: string, steps: string): Promise<Uint8Array | undefined> {
+  const { elements } = await client.read("query", { query: `#${element} ${steps}` });
+  return (elements as Uint8Array[] | undefined)?.at(-1);
+}
+
+/** Returns a number of an element that no view shows, or 0 if it has none. */
+export async function readNumber(client: Client, element: Uint8Array, register: string): Promise<number> {
+  const { total } = await client.read("query", { query: `#${hex(element)} | sum ${register}` });
+  return Number(total) || 0;
 }

@@ -61,7 +61,7 @@ export function useStatus(client: Client): Status | undefined {
 export function useReply<V extends keyof Views>(client: Client, view: V, fields: Fields): (Views[V] & { role: Role }) | undefined {
   const [body, setBody] = useState<Fields>();
   useLayoutEffect(
-    () => client.subscribe(view, fields, setBody, (denial) => report(denial.code === "limit" ? "open more until the page is reloaded" : "load this view", denial)),
+    () => client.subscribe(view, fields, setBody, (denial) => report("load this view", denial)),
     [client, view, JSON.stringify(fields)],
   );
   return body as (Views[V] & { role: Role }) | undefined;

@@ -30,8 +30,13 @@ interface Subscriber {
   denied?(denial: Denial): void;
 }
 
-/** The node cannot end a subscription, so equal ones share one, which stays until the node stops. */
+/** How long a subscription outlasts its last subscriber, since a screen that is drawn anew often wants it again. */
+const lingerMs = 1000;
+
+/** Equal subscriptions share one in the node. */
 interface SharedView {
+  request?: bigint;
+  ending?: ReturnType<typeof setTimeout>;
   subscribers: Set<Subscriber>;
   /** Subscribers share these, and must not modify them. */
   shown: Fields[];
@@ -120,12 +125,13 @@ export class Requests {
     const body = this.encodeSubscription(name, fields);
     const key = toHex(body);
     const known = this.views.get(key);
-    const view = known ?? { subscribers: new Set(), shown: [] };
+    const view: SharedView = known ?? { subscribers: new Set(), shown: [] };
+    clearTimeout(view.ending);
     view.subscribers.add(subscriber);
     for (const shown of view.shown) show(view, subscriber, shown);
     if (!known) {
       this.views.set(key, view);
-      this.add({
+      view.request = this.add({
         body,
         sent: false,
         reply: (_, bytes) => {
@@ -145,7 +151,19 @@ export class Requests {
         restart: () => (view.shown = []),
       });
     }
-    return () => view.subscribers.delete(subscriber);
+    return () => {
+      if (view.subscribers.delete(subscriber) && view.subscribers.size === 0) view.ending = setTimeout(() => this.end(key, view), lingerMs);
+    };
+  }
+
+  private end(key: string, view: SharedView): void {
+    const { request } = view;
+    if (request === undefined || this.views.get(key) !== view) return;
+    // A denial needs no answer: the node has stopped, or is of a release that cannot end subscriptions.
+    if (this.pending.get(request)?.sent) this.ask("end_subscription", { request }).catch(() => {});
+    this.pending.delete(request);
+    this.views.delete(key);
+    view.shown = [];
   }
 
   /** Signs in to a node that has booted, and then sends what has waited. */
@@ -221,10 +239,13 @@ export class Requests {
     return this.encode(name, { ...fields, subscribe: true, patches: patchedViews.has(name) || undefined });
   }
 
-  private add(request: Pending): void {
-    if (this.refusal) return request.deny(this.refusal);
-    this.pending.set(++this.lastID, request);
-    this.transmit(this.lastID, request);
+  /** Returns the request's id, unless it is refused. */
+  private add(request: Pending): bigint | undefined {
+    if (this.refusal) return void request.deny(this.refusal);
+    const id = ++this.lastID;
+    this.pending.set(id, request);
+    this.transmit(id, request);
+    return id;
   }
 
   private transmit(id: bigint, request: Pending): void {

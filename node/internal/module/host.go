@@ -22,6 +22,8 @@ type Host interface {
 	// OnChange registers a function that is called soon after any space changes, when the graphs' watches are up to
 	// date. It is for modules that manage and limit their own subscriptions.
 	OnChange(refresh func(*step.Effects))
+	// OnEnd registers a function that is called if the client ends the subscription that a request began.
+	OnEnd(request uint64, release func())
 	// RefreshWithin has the subscriptions rendered again within a time, even if no space changes.
 	RefreshWithin(time.Duration)
 	// Shared returns the place in which package kit keeps what all applications share, until the node restarts.

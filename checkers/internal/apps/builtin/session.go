@@ -2,11 +2,13 @@
 package builtin
 
 import (
+	"math"
+
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
-// Session describes signing in, and refreshing subscriptions.
+// Session describes signing in, and refreshing and ending subscriptions.
 func Session() apps.App {
 	return apps.App{
 		Name: "session",
@@ -17,6 +19,14 @@ func Session() apps.App {
 				Meanings:      apps.Meanings{"seed": "the user who signs in, as a group of one host or a host number"},
 				RequestTraits: model.RequestTraits{ReadOnly: true},
 				Schema:        apps.Schema{Required: apps.Fields{"seed": apps.BytesOf(32)}},
+			},
+			"end_subscription": {
+				About:         "Ends a subscription, if it still runs. It then gets no more replies, and frees its place. Needs release 6.",
+				Meanings:      apps.Meanings{"request": "the id of the request that subscribed"},
+				RequestTraits: model.RequestTraits{ReadOnly: true},
+				MinSchema:     6,
+				Schema:        apps.Schema{Required: apps.Fields{"request": apps.IntRange(0, math.MaxInt64)}, Strict: true},
+				Precondition:  apps.FreeSubscription,
 			},
 			"refresh_views": {
 				About:         "Sends every subscription what has changed, without the usual delay, and then replies. Needs release 5.",

@@ -67,6 +67,7 @@ func newOracle(env apps.Env, t *report.Table) apps.Oracle {
 		OnApplied:        c.expectRefresh,
 		OnCrash:          func(h sim.HostID, at time.Duration) { c.recordRefresh(h, viewRequest{}, at) },
 		OnReply:          c.onReply,
+		OnAnyReply:       c.endRefreshes,
 		OnState:          c.checkEditedMessages,
 		Finish:           c.finish,
 		DiffSubscription: c.diffSubscription,

@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -65,7 +66,7 @@ func (c *oracle) recordRefresh(h sim.HostID, view viewRequest, now time.Duration
 			return false
 		}
 		switch inTime := now <= u.appliedAt+model.ViewRefreshDelay; {
-		case inTime && view.Request == nil:
+		case inTime && (view.Request == nil || view.Ended()):
 			p.Skip(apps.SkipNotRefreshed)
 		case inTime:
 			p.Check()
@@ -80,6 +81,19 @@ func (c *oracle) recordRefresh(h sim.HostID, view viewRequest, now time.Duration
 	if view.Request == nil {
 		delete(f.views, h)
 		delete(f.keyShares, h)
+	}
+}
+
+// endRefreshes follows a reply that ends a subscription to a whole channel.
+func (c *oracle) endRefreshes(e *sim.Event, r *model.Request, _ *step.Reply) {
+	if r.Ends == nil {
+		return
+	}
+	views := c.freshness.views[e.Host]
+	i := slices.IndexFunc(views, func(v viewRequest) bool { return v.Request == r.Ends })
+	if i >= 0 {
+		c.recordRefresh(e.Host, views[i], e.Key.At)
+		c.freshness.views[e.Host] = slices.Delete(views, i, i+1)
 	}
 }
 

@@ -6,7 +6,7 @@ import { Hints } from "../agents/hints.tsx";
 import { AgentButton } from "../agents/run.tsx";
 import { hex } from "../bytes.ts";
 import { Icon, type IconName } from "../icons.tsx";
-import { isElementID } from "../records/reads.ts";
+import { isElementID } from "../read.ts";
 import { report, routeTo, useRoute, useSpace, useView } from "../state.ts";
 import type { Channel } from "../views.ts";
 import { count, Empty } from "../widgets.tsx";

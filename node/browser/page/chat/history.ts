@@ -24,7 +24,7 @@ export interface History {
 /** `target` is a message, in hexadecimal, that must be among those shown. */
 export function useHistory(latest: Page, thread: Uint8Array | undefined, target: string | undefined): History {
   const [anchor, setAnchor] = useState<Uint8Array>();
-  const reply = useRead<MessageView>("view_message", anchor && { message: anchor, thread, before: side, after: side }, latest);
+  const reply = useRead<MessageView>("view_message", anchor && { message: anchor, thread, before: side, after: side });
   const earlier = useRef<Page>();
   if (!anchor) earlier.current = undefined;
   else if (reply?.found) earlier.current = reply;

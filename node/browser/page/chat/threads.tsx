@@ -96,11 +96,11 @@ export function OpenThread({ view, thread, target, close }: ThreadProps) {
   const { channel } = view;
   const listed = view.threads.find((other) => same(other.thread, thread));
   // A thread that is older than those listed has no card.
-  const summary = useRead<Pick<Thread, "title" | "links" | "hints">>("view_links", listed ? undefined : { element: thread }, view);
+  const summary = useRead<Pick<Thread, "title" | "links" | "hints">>("view_links", listed ? undefined : { element: thread });
   const card = listed ?? summary;
-  const reply = useRead<ChannelView | { found: false }>("view_channel", { channel, thread, last: latestShown }, view);
+  const reply = useRead<ChannelView | { found: false }>("view_channel", { channel, thread, last: latestShown });
   const rootID = card?.links.find(({ type, direction, label }) => type === "Message" && direction === "out" && label === startedFrom)?.element;
-  const root = useRead<MessageView>("view_message", rootID && { message: rootID }, view);
+  const root = useRead<MessageView>("view_message", rootID && { message: rootID });
   const messages = reply?.found ? reply.messages : undefined;
   const count = listed?.count ?? (messages?.length === latestShown ? Infinity : 0);
   const latest = useMemo(() => messages && { messages, earlier: messages.length < latestShown ? 0 : count - latestShown, later: 0 }, [messages, count]);

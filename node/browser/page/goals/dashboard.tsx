@@ -4,9 +4,9 @@ import type { Fields } from "../../src/client.ts";
 import { Hints } from "../agents/hints.tsx";
 import { AgentButton } from "../agents/run.tsx";
 import { firstElement, hex } from "../bytes.ts";
+import { useFollowed } from "../read.ts";
 import { Links } from "../records/links.tsx";
 import { Figure, Group, Meter, Tag } from "../records/parts.tsx";
-import { useFollowed } from "../records/reads.ts";
 import { routeTo, useWrite } from "../state.ts";
 import { count, Creator } from "../widgets.tsx";
 import { formatDay, formatEnd } from "./days.ts";
@@ -144,7 +144,7 @@ function Milestones({ goal, timeline: { milestones } }: { goal: Goal; timeline: 
 
 function Resources() {
   const { plan } = useScope();
-  const resources = useFollowed("view_load", { today: plan.today, limit }, plan)?.resources ?? [];
+  const resources = useFollowed("view_load", { today: plan.today, limit })?.resources ?? [];
   return (
     <Group title="Workload">
       <p class="muted">The people and other resources that tasks are assigned to, across all goals.</p>

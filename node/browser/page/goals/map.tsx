@@ -2,9 +2,9 @@
 import type { JSX } from "preact";
 import { useMemo, useRef, useState } from "preact/hooks";
 import { hex } from "../bytes.ts";
+import { useFollowed } from "../read.ts";
 import { options } from "../records/fields.tsx";
 import { Group } from "../records/parts.tsx";
-import { useFollowed } from "../records/reads.ts";
 import { count, Empty } from "../widgets.tsx";
 import { formatEnd } from "./days.ts";
 import { type Arrow, boxHeight, boxWidth, type Layout, layOut, neighbour } from "./layout.ts";
@@ -13,8 +13,8 @@ import { useTimeline } from "./timeline.tsx";
 import type { MapEdge, MapNode, Timeline } from "./views.ts";
 
 export function DependencyMap() {
-  const { plan, goal } = useScope();
-  const map = useFollowed("view_dependencies", { goal: goal?.goal, limit }, plan);
+  const { goal } = useScope();
+  const map = useFollowed("view_dependencies", { goal: goal?.goal, limit });
   const timeline = useTimeline();
   if (!map || !timeline) return null;
   if (map.nodes.length > 0) return <Diagram nodes={map.nodes} edges={map.edges} timeline={timeline} />;

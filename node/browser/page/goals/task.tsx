@@ -1,10 +1,10 @@
 // The form of a task.
 import { clip, firstElement, hex } from "../bytes.ts";
+import { useFollowed } from "../read.ts";
 import { NumberField, type Option, options, SelectField, TitleField } from "../records/fields.tsx";
 import { Links } from "../records/links.tsx";
 import { NeedAdder } from "../records/needs.tsx";
 import { Group, keepFocus, Tag } from "../records/parts.tsx";
-import { useFollowed } from "../records/reads.ts";
 import { useSpace, useWrite } from "../state.ts";
 import type { Summary } from "../views.ts";
 import { IconButton, maxTitle } from "../widgets.tsx";
@@ -21,7 +21,7 @@ export function TaskForm({ card }: { card: Card }) {
   const write = useWrite();
   const { task } = card;
   const update = useUpdate("task", task);
-  const milestones = useFollowed("view_progress", card.goal ? { goal: card.goal.element, limit } : undefined, plan)?.milestones ?? [];
+  const milestones = useFollowed("view_progress", card.goal ? { goal: card.goal.element, limit } : undefined)?.milestones ?? [];
   const move = (part_of?: Uint8Array) => write("move the task", "move_task", { task, part_of });
   const bar = plan.timeline.bars.find((bar) => hex(bar.task) === hex(task));
   return (

@@ -1,8 +1,8 @@
 // The schedule of the open tasks as bars, with milestones and events.
 import type { ComponentChildren } from "preact";
 import { hex } from "../bytes.ts";
+import { useFollowed } from "../read.ts";
 import { Tag } from "../records/parts.tsx";
-import { useFollowed } from "../records/reads.ts";
 import { count, Empty } from "../widgets.tsx";
 import { formatDay, formatEnd, formatSpan } from "./days.ts";
 import { limit, useScope } from "./plan.ts";
@@ -10,7 +10,7 @@ import type { Bar, Milestone, PlanEvent, Timeline } from "./views.ts";
 
 export function useTimeline(): Timeline | undefined {
   const { plan, goal } = useScope();
-  const ofGoal = useFollowed("view_timeline", goal && { goal: goal.goal, today: plan.today, limit }, plan);
+  const ofGoal = useFollowed("view_timeline", goal && { goal: goal.goal, today: plan.today, limit });
   return goal ? ofGoal : plan.timeline;
 }
 

@@ -1,6 +1,5 @@
 // The state of every application, from its own overview.
 import type { VNode } from "preact";
-import type { Fields } from "../../src/client.ts";
 import { hex } from "../bytes.ts";
 import { ElementLink } from "../elements.tsx";
 import { formatEnd, useToday } from "../goals/days.ts";
@@ -12,26 +11,21 @@ import { Badge, count } from "../widgets.tsx";
 import { Bar, Card, maxRows, Priorities, Projects } from "./cards.tsx";
 import type { HubView } from "./views.ts";
 
-/** Events make the cards read again. This is for what is none, such as the end of a call. */
-const pollMs = 10_000;
-
 /** The node's limit for a list. */
 const maxListed = 1000;
 
 /** A task is due if its deadline is at most this many days away. */
 const dueDays = 7;
 
-const useOverview = <T,>(view: string, fields: Fields, hub: HubView) => useRead<T>(view, fields, hub, pollMs);
-
 export function Dashboard({ hub }: { hub: HubView }) {
   return (
     <div class="hub-cards overview">
-      <Goals hub={hub} />
-      <Tasks hub={hub} />
-      <Unread hub={hub} />
+      <Goals />
+      <Tasks />
+      <Unread />
       <Documents hub={hub} />
-      <Courses hub={hub} />
-      <Calls hub={hub} />
+      <Courses />
+      <Calls />
       <Projects activity={hub} />
       <Priorities activity={hub} />
     </div>
@@ -45,8 +39,8 @@ interface Goal {
   progress: { status: string; tasks: number; done: number; late: boolean };
 }
 
-function Goals({ hub }: { hub: HubView }) {
-  const view = useOverview<{ goals: Goal[] }>("view_goals", { today: useToday(), limit: maxListed }, hub);
+function Goals() {
+  const view = useRead<{ goals: Goal[] }>("view_goals", { today: useToday(), limit: maxListed });
   const isDone = ({ progress }: Goal) => Number(progress.status === "done");
   const goals = view?.goals.toSorted((a, b) => isDone(a) - isDone(b) || b.priority - a.priority);
   const rows = goals?.map(({ goal, title, progress }) => (
@@ -67,9 +61,9 @@ interface Task {
   blocked: boolean;
 }
 
-function Tasks({ hub }: { hub: HubView }) {
+function Tasks() {
   const today = useToday();
-  const view = useOverview<{ columns: { name: string; count: number; cards: Task[] }[] }>("view_kanban", { limit: maxListed }, hub);
+  const view = useRead<{ columns: { name: string; count: number; cards: Task[] }[] }>("view_kanban", { limit: maxListed });
   const open = view?.columns.filter(({ name }) => name !== "done");
   const isDue = ({ deadline }: Task) => deadline > 0 && deadline <= today + dueDays + 1;
   const urgency = (task: Task) => (isDue(task) ? task.deadline : Number.MAX_SAFE_INTEGER);
@@ -95,8 +89,8 @@ interface Channel {
   unread_mentions: number;
 }
 
-function Unread({ hub }: { hub: HubView }) {
-  const view = useOverview<{ channels: Channel[] }>("view_inbox", { limit: maxListed }, hub);
+function Unread() {
+  const view = useRead<{ channels: Channel[] }>("view_inbox", { limit: maxListed });
   const channels = view?.channels.filter(({ unread }) => unread > 0).sort((a, b) => b.unread_mentions - a.unread_mentions);
   const rows = channels?.map(({ channel, name, unread, unread_mentions: mentions }) => (
     <li key={hex(channel)}>
@@ -110,7 +104,7 @@ function Unread({ hub }: { hub: HubView }) {
 /** Those with the latest events come first, and then the newest. */
 function Documents({ hub }: { hub: HubView }) {
   const { nameOf } = useSpace();
-  const view = useOverview<{ documents: { document: Uint8Array; title: string; words: number }[] }>("view_documents", { limit: maxRows }, hub);
+  const view = useRead<{ documents: { document: Uint8Array; title: string; words: number }[] }>("view_documents", { limit: maxRows });
   const rows = new Map<string, VNode>();
   for (const { project, author, time } of hub.items) {
     const key = hex(project.element);
@@ -145,8 +139,8 @@ interface Course {
   next: { lesson: Summary | null } | null;
 }
 
-function Courses({ hub }: { hub: HubView }) {
-  const view = useOverview<{ courses: Course[]; count: number }>("view_courses", { limit: 50 }, hub);
+function Courses() {
+  const view = useRead<{ courses: Course[]; count: number }>("view_courses", { limit: 50 });
   const stage = ({ standing }: Course) => (standing.complete ? 2 : standing.percent > 0 ? 0 : 1);
   const rows = view?.courses.toSorted((a, b) => stage(a) - stage(b)).map(({ course, title, standing, next }) => (
     <li key={hex(course)}>
@@ -162,8 +156,8 @@ function Courses({ hub }: { hub: HubView }) {
   return <Card title="Courses" icon="learn" section="learn" rows={rows} total={view?.count} empty="No courses yet." />;
 }
 
-function Calls({ hub }: { hub: HubView }) {
-  const view = useOverview<{ rooms: { room: Uint8Array; title: string; active_calls: number }[] }>("view_rooms", { limit: maxListed }, hub);
+function Calls() {
+  const view = useRead<{ rooms: { room: Uint8Array; title: string; active_calls: number }[] }>("view_rooms", { limit: maxListed });
   const rows = view?.rooms.filter((room) => room.active_calls > 0).map(({ room, title, active_calls: calls }) => (
     <li key={hex(room)}>
       <a href={routeTo("messenger", room)}>{title || "Untitled"}</a> <span class="chip priority-1">{count(calls, "call")}</span>

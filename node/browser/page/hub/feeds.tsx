@@ -5,8 +5,7 @@ import { AgentButton } from "../agents/run.tsx";
 import { hex } from "../bytes.ts";
 import { ProjectChoice } from "../choices.tsx";
 import { ElementLink, titleOf } from "../elements.tsx";
-import { useRead } from "../read.ts";
-import { isElementID } from "../records/reads.ts";
+import { isElementID, useRead } from "../read.ts";
 import { routeTo, useSpace, useWrite } from "../state.ts";
 import { Empty, IconButton, submitTo } from "../widgets.tsx";
 import { Periods, Priorities, Projects } from "./cards.tsx";
@@ -47,7 +46,7 @@ export function Feeds({ hub, element }: { hub: HubView; element: string }) {
         )}
       </div>
       {creating && <FeedSettings done={endCreating} />}
-      {isElementID(element) && <OpenFeed key={element} id={fromHex(element)} hub={hub} />}
+      {isElementID(element) && <OpenFeed key={element} id={fromHex(element)} />}
       {!isElementID(element) && !first && !creating && (
         <Empty icon="hub" title="No feeds yet">
           A feed selects the activity of one user, a team or everyone, and has its own priorities and digests.
@@ -57,10 +56,10 @@ export function Feeds({ hub, element }: { hub: HubView; element: string }) {
   );
 }
 
-function OpenFeed({ id, hub }: { id: Uint8Array; hub: HubView }) {
+function OpenFeed({ id }: { id: Uint8Array }) {
   const { canWrite, isAdmin, isMe, nameOf } = useSpace();
   const write = useWrite();
-  const feed = useRead<FeedView>("view_feed", { feed: id, limit: pageItems }, hub);
+  const feed = useRead<FeedView>("view_feed", { feed: id, limit: pageItems });
   const [editing, setEditing] = useState(false);
   const heading = useRef<HTMLHeadingElement>(null);
   if (!feed) return null;
@@ -106,7 +105,7 @@ function OpenFeed({ id, hub }: { id: Uint8Array; hub: HubView }) {
         <Periods activity={feed} />
       </div>
       <Follows feed={feed} />
-      <Pages feed={feed} hub={hub} />
+      <Pages feed={feed} />
     </>
   );
 }
@@ -152,10 +151,10 @@ function Follows({ feed: { feed, follows, creator } }: { feed: Feed }) {
 }
 
 /** A feed's events, a page at a time. */
-function Pages({ feed, hub }: { feed: Feed; hub: HubView }) {
+function Pages({ feed }: { feed: Feed }) {
   const [ends, setEnds] = useState<Uint8Array[]>([]); // the last items of the pages before this one
   const before = ends.at(-1);
-  const older = useRead<FeedView>("view_feed", before && { feed: feed.feed.element, limit: pageItems, before }, hub);
+  const older = useRead<FeedView>("view_feed", before && { feed: feed.feed.element, limit: pageItems, before });
   const page = older?.visible ? older : feed;
   const heading = useRef<HTMLHeadingElement>(null);
   const turn = (to: Uint8Array[]) => {

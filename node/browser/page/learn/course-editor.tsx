@@ -2,9 +2,9 @@
 import { useState } from "preact/hooks";
 import type { Fields } from "../../src/client.ts";
 import { hex } from "../bytes.ts";
+import { readNumber, useLoaded } from "../read.ts";
 import { NumberField, TitleField } from "../records/fields.tsx";
 import { Group } from "../records/parts.tsx";
-import { readNumber, useLoaded } from "../records/reads.ts";
 import { routeTo, useSpace, useWrite } from "../state.ts";
 import { PartCreator, PartTools } from "./order.tsx";
 import { describeLesson } from "./progress.tsx";

@@ -1,8 +1,8 @@
 // The teacher's view of a course's learners: answers to grade, and each learner's progress.
 import { useId, useState } from "preact/hooks";
 import { hex } from "../bytes.ts";
+import { readView, useLoaded } from "../read.ts";
 import { Group, keepFocus, Meter, Tag } from "../records/parts.tsx";
-import { readView, useLoaded } from "../records/reads.ts";
 import { useSpace, useWrite } from "../state.ts";
 import { Avatar, submitTo } from "../widgets.tsx";
 import { Answer, AnswerField, isTooLong } from "./assignments.tsx";

@@ -2,10 +2,10 @@
 import { useState } from "preact/hooks";
 import type { Fields } from "../../src/client.ts";
 import { firstElement, hex } from "../bytes.ts";
+import { useFollowed, useLoaded } from "../read.ts";
 import { CheckField, NumberField, type Option, options, TitleField } from "../records/fields.tsx";
 import { NeedAdder, type Needs } from "../records/needs.tsx";
 import { Group, keepFocus, Tag } from "../records/parts.tsx";
-import { useFollowed, useLoaded } from "../records/reads.ts";
 import { routeTo, useSpace, useWrite } from "../state.ts";
 import { IconButton, submitTo } from "../widgets.tsx";
 import { useDocumentChoice } from "./catalog.tsx";
@@ -103,7 +103,7 @@ function Prerequisites({ syllabus, lesson, courses }: { syllabus: Syllabus; less
   const own = hex(syllabus.course.course);
   const [choice, setChoice] = useState(own);
   const other = courses.find(({ course }) => hex(course) === choice && choice !== own);
-  const otherView = useFollowed("view_course", other && { course: other.course }, courses, syllabus);
+  const otherView = useFollowed("view_course", other && { course: other.course });
   const offered = lessonsOf(other ? (otherView ?? { modules: [] }) : syllabus);
   const known = new Map([...lessonsOf(syllabus), ...offered].map((known) => [hex(known.lesson), known]));
   const titles = new Map([...known.values()].flatMap((known) => [known, ...known.prerequisites]).map(({ lesson, title }) => [hex(lesson), title]));

@@ -3,8 +3,8 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Fields } from "../../src/client.ts";
 import { hex } from "../bytes.ts";
 import { Icon } from "../icons.tsx";
+import { readNumber } from "../read.ts";
 import { keepFocus } from "../records/parts.tsx";
-import { readNumber } from "../records/reads.ts";
 import { report, useSpace, useWrite } from "../state.ts";
 import { Creator, IconButton } from "../widgets.tsx";
 

@@ -2,8 +2,8 @@
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import { hex } from "../bytes.ts";
 import { viewFields } from "../editor/stored.ts";
+import { reach, useLoaded } from "../read.ts";
 import type { Link } from "../records/links.tsx";
-import { reach, useLoaded } from "../records/reads.ts";
 import { report, routeTo, useSpace } from "../state.ts";
 import { excerpt, type Source, sourcesOf } from "./excerpt.ts";
 import { Prose } from "./prose.tsx";

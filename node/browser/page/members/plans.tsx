@@ -37,7 +37,7 @@ export function Plans({ access }: { access: Access }) {
         {access.plans.length === 0 && <p class="muted">A plan offers a role for a price and a period. There are none yet.</p>}
         <ul class="plans" aria-label="Plans">
           {access.plans.map((plan) => (
-            <PlanCard key={hex(plan.id)} plan={plan} access={access} />
+            <PlanCard key={hex(plan.id)} plan={plan} />
           ))}
         </ul>
         {isAdmin && <Adding label="New plan" form={(done) => <NewPlan access={access} done={done} />} />}
@@ -58,10 +58,10 @@ interface Sales {
   revenue: number | bigint;
 }
 
-function PlanCard({ plan, access }: { plan: Plan; access: Access }) {
+function PlanCard({ plan }: { plan: Plan }) {
   const { isAdmin } = useSpace();
   const write = useWrite();
-  const sales = useRead<{ sales: Sales | null }>("view_plan", isAdmin ? { plan: plan.id, limit: 1 } : undefined, access, 10_000)?.sales;
+  const sales = useRead<{ sales: Sales | null }>("view_plan", isAdmin ? { plan: plan.id, limit: 1 } : undefined)?.sales;
   const retire = () => {
     if (confirm(`Retire the plan “${plan.name}”? Its subscriptions run out and cannot be renewed.`)) void write("retire the plan", "retire_plan", { plan: plan.id });
   };

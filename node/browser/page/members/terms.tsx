@@ -38,7 +38,7 @@ export function limitsOf({ grants, role }: Member): Grant[] {
 }
 
 function Under({ element }: { element: Uint8Array }) {
-  const summary = useRead<Summary>("view_links", { element }, undefined, 60_000);
+  const summary = useRead<Summary>("view_links", { element });
   return summary ? <ElementLink to={summary} /> : null;
 }
 

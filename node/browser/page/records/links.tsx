@@ -10,7 +10,7 @@ import type { Hint, Summary } from "../views.ts";
 import { IconButton, submitTo } from "../widgets.tsx";
 import { options } from "./fields.tsx";
 import { Group, keepFocus } from "./parts.tsx";
-import { readView, useLoaded } from "./reads.ts";
+import { readView, useLoaded } from "../read.ts";
 
 /** A link, as a summary of its other end. */
 export interface Link extends Summary {

@@ -3,7 +3,7 @@ import { firstElement, hex } from "../bytes.ts";
 import { GoalPane } from "../goals/pane.tsx";
 import { type Plan, useWholePlan } from "../goals/plan.ts";
 import { Icon } from "../icons.tsx";
-import { isElementID, reach, useLoaded } from "../records/reads.ts";
+import { isElementID, reach, useLoaded } from "../read.ts";
 import { routeTo, useSpace, useWrite } from "../state.ts";
 import { Creator, Split } from "../widgets.tsx";
 

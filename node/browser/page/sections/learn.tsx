@@ -6,7 +6,7 @@ import { CoursePane } from "../learn/course.tsx";
 import "../learn/learn.css";
 import { LessonPane } from "../learn/lesson.tsx";
 import { type Course, lessonsOf, limit } from "../learn/views.ts";
-import { isElementID, reach, useLoaded } from "../records/reads.ts";
+import { isElementID, reach, useLoaded } from "../read.ts";
 import { routeTo, useSpace, useView, useWrite } from "../state.ts";
 import { Creator, Empty, Split } from "../widgets.tsx";
 

@@ -29,7 +29,7 @@ const pageLength = 50;
 export function Trash() {
   const { isAdmin } = useSpace();
   const [skip, setSkip] = useState(0);
-  const view = useRead<TrashView>("view_trash", { limit: pageLength, skip }, undefined);
+  const view = useRead<TrashView>("view_trash", { limit: pageLength, skip });
   if (!view) return null;
   if (view.total === 0) {
     return (

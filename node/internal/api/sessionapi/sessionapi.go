@@ -1,5 +1,5 @@
-// Package sessionapi handles sign_in, with which a user gives the node an identity key to sign with, and
-// refresh_views.
+// Package sessionapi handles sign_in, with which a user gives the node an identity key to sign with,
+// refresh_views and end_subscription.
 package sessionapi
 
 import (

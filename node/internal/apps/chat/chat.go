@@ -57,7 +57,11 @@ func (a *app) view(r module.Request) error {
 		a.watching = true
 		a.host.OnChange(a.chat.Flush)
 	}
-	return a.chat.View(a.scene(r.Log), r.Body, r.ID, a.host.Effects())
+	err := a.chat.View(a.scene(r.Log), r.Body, r.ID, a.host.Effects())
+	if a.chat.Subscribed(r.ID) {
+		a.host.OnEnd(r.ID, func() { a.chat.End(r.ID) })
+	}
+	return err
 }
 
 func (a *app) listChannels(r module.Request) error {

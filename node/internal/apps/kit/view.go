@@ -52,7 +52,7 @@ func (v View) subscribe(in *instance, r module.Request, a Args) error {
 	patches := a.Bool("patches")
 	var current Slot[cbor.RawMessage]
 	var shown cbor.RawMessage
-	return in.host.Subscribe(r.ID, func() (any, bool) {
+	err := in.host.Subscribe(r.ID, func() (any, bool) {
 		s := in.cachedSpace(r.Log)
 		view := current.Get(s, func() cbor.RawMessage { return v.encode(s, a, shown) })
 		s.scope.awaitDeadline(s)
@@ -67,6 +67,10 @@ func (v View) subscribe(in *instance, r module.Request, a Args) error {
 		}
 		return view, true
 	})
+	if err == nil {
+		in.host.OnEnd(r.ID, current.Release)
+	}
+	return err
 }
 
 // encode renders the view for the signed-in user. If that is as it was shown, it returns the same bytes.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
@@ -55,8 +56,9 @@ type Session struct {
 
 // subscription holds the latest reply to a watched view, which is decoded when a move needs it.
 type subscription struct {
-	reply []byte
-	view  View
+	reply    []byte
+	view     View
+	requests []uint64 // that subscribed to it
 }
 
 // NewSession returns a session that sends its requests through send.
@@ -95,6 +97,29 @@ func (s *Session) Request(do string, fields Fields, handle func(*step.Reply) (do
 	if id, issued := s.send(do, fields); issued {
 		s.pending[id] = handle
 	}
+}
+
+// subscribe is Request for a subscription that CloseView can end.
+func (s *Session) subscribe(w *subscription, do string, fields Fields, handle func(*step.Reply) (done bool)) {
+	if id, issued := s.send(do, fields); issued {
+		s.pending[id] = handle
+		w.requests = append(w.requests, id)
+	}
+}
+
+// CloseView is the move of a user who leaves a screen: it ends the subscriptions to one of the views that it has been shown.
+func CloseView(s *Session) {
+	key, found := Pick(s, slices.Sorted(maps.Keys(s.watching)))
+	if !found || s.watching[key].reply == nil {
+		return
+	}
+	for _, id := range s.watching[key].requests {
+		s.Read("end_subscription", Fields{"request": id}, func(View) {
+			s.Count("subscriptions ended")
+			delete(s.pending, id)
+		})
+	}
+	delete(s.watching, key)
 }
 
 // Write sends a write. If the node accepts it, then is called with the element that its first mutation creates. then may be
@@ -137,7 +162,7 @@ func (s *Session) Watch(do string, fields Fields, then func(View)) {
 		s.watching[key] = w
 		subscribing := Fields{"subscribe": true}
 		maps.Copy(subscribing, fields)
-		s.Request(do, subscribing, func(r *step.Reply) bool {
+		s.subscribe(w, do, subscribing, func(r *step.Reply) bool {
 			if r.Status != step.Shown {
 				return true
 			}
@@ -148,7 +173,7 @@ func (s *Session) Watch(do string, fields Fields, then func(View)) {
 			return false
 		})
 		if s.Rand().IntN(patchedOneIn) == 0 {
-			s.watchPatches(do, subscribing)
+			s.watchPatches(w, do, subscribing)
 		}
 	}
 }
@@ -157,10 +182,10 @@ func (s *Session) Watch(do string, fields Fields, then func(View)) {
 const patchedOneIn = 16
 
 // watchPatches subscribes to a view a second time, with patches, for the checkers to compare. Older releases deny it.
-func (s *Session) watchPatches(do string, subscribing Fields) {
+func (s *Session) watchPatches(w *subscription, do string, subscribing Fields) {
 	fields := maps.Clone(subscribing)
 	fields["patches"] = true
-	s.Request(do, fields, func(r *step.Reply) bool { return r.Status != step.Shown })
+	s.subscribe(w, do, fields, func(r *step.Reply) bool { return r.Status != step.Shown })
 }
 
 // Find calls then with a random vertex of one of some types, of any application, if the node has one.

@@ -53,6 +53,7 @@ func modules() []module.Module {
 		chat.InboxModule(),
 		chat.AttachmentModule(),
 		chat.ContextModule(),
+		chat.ArchiveModule(),
 		goals.Module(),
 		learn.Module(),
 		editor.Module(),

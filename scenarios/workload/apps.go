@@ -31,6 +31,7 @@ type Apps struct {
 	Deletes float64 `yaml:"deletes,omitempty"` // fraction of moves after which the user deletes an element that it has added to or changed
 	Trash   float64 `yaml:"trash,omitempty"`   // fraction of moves after which the user deletes anything, looks into the trash, and may restore something
 	Closes  float64 `yaml:"closes,omitempty"`  // fraction of moves after which the user ends one of its subscriptions
+	Curates float64 `yaml:"curates,omitempty"` // fraction of moves after which the user archives a channel, or mentions a user in a comment
 	Tokens  bool    `yaml:"tokens,omitempty"`  // each field of prose ends in a unique token, so that the checker kept cannot take one text for another
 	Final   float64 `yaml:"final,omitempty"`   // fraction of the writes of prose that ask for the reply final, if the space has checkpoints
 }
@@ -52,6 +53,9 @@ func (a *Apps) Deeds() (int, error) {
 	}
 	if !(a.Closes >= 0 && a.Closes <= 1) {
 		return 0, fmt.Errorf("closes: %v is not a fraction in 0..1", a.Closes)
+	}
+	if !(a.Curates >= 0 && a.Curates <= 1) {
+		return 0, fmt.Errorf("curates: %v is not a fraction in 0..1", a.Curates)
 	}
 	_, err := routinesOf(a.Apps)
 	return a.Operations, cmp.Or(err, checkFinal(a.Final), checkRange("operations", a.Operations, MaxDeeds), checkRange("users", a.Users, maxClients))
@@ -157,6 +161,9 @@ func (a *Apps) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		if a.Closes > 0 && (s.Kernel == 0 || s.Kernel >= wire.V6) {
 			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "closes", Value: fmt.Sprint(a.Closes)})
 		}
+		if a.Curates > 0 && (s.Kernel == 0 || s.Kernel >= wire.V6) {
+			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "curates", Value: fmt.Sprint(a.Curates)})
+		}
 		if a.Tokens {
 			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "tokens", Value: "yes"})
 		}
@@ -175,6 +182,7 @@ type appsClient struct {
 	deleter  appuser.Deleter
 	trash    float64 // see Apps.Trash
 	closes   float64 // see Apps.Closes
+	curates  float64 // see Apps.Curates
 	tokens   bool    // see Apps.Tokens
 
 	boot    uint32 // to which the session and the moves belong
@@ -189,10 +197,12 @@ func newAppsClient(a args) (sim.Person, error) {
 	deletes, badShare := a.share("deletes")
 	trash, badTrash := a.share("trash")
 	closes, badCloses := a.share("closes")
-	c := &appsClient{user: u, routines: routines, deletes: deletes, trash: trash, closes: closes, tokens: a.text("tokens") == "yes", about: appuser.User{
-		Me: identityOf(u.identity), Space: u.space[:], Role: a.text("role"),
-		First: a.text("first") == "true", Agents: a.text("agents") == "true", Byzantine: a.text("byzantine") == "true",
-	}}
+	curates, badCurates := a.share("curates")
+	c := &appsClient{user: u, routines: routines, deletes: deletes, trash: trash, closes: closes, curates: curates,
+		tokens: a.text("tokens") == "yes", about: appuser.User{
+			Me: identityOf(u.identity), Space: u.space[:], Role: a.text("role"),
+			First: a.text("first") == "true", Agents: a.text("agents") == "true", Byzantine: a.text("byzantine") == "true",
+		}}
 	for _, text := range strings.Fields(a.text("others")) {
 		key, invalid := hex.DecodeString(text)
 		if invalid != nil || len(key) != ed25519.PublicKeySize {
@@ -200,7 +210,7 @@ func newAppsClient(a args) (sim.Person, error) {
 		}
 		c.about.Others = append(c.about.Others, key)
 	}
-	return c, cmp.Or(err, unknown, badShare, badTrash, badCloses)
+	return c, cmp.Or(err, unknown, badShare, badTrash, badCloses, badCurates)
 }
 
 func (c *appsClient) Wake(now step.Now, h *sim.Hands) {
@@ -224,6 +234,9 @@ func (c *appsClient) Wake(now step.Now, h *sim.Hands) {
 		}
 		if c.closes > 0 && h.Rand().Float64() < c.closes {
 			c.session.Move(h, appuser.CloseView)
+		}
+		if c.curates > 0 && h.Rand().Float64() < c.curates {
+			c.session.Move(h, appuser.CurateMove)
 		}
 	}
 }

@@ -296,6 +296,9 @@ func (a *Apps) Generate(r *needs.Run) {
 	if r.Version >= 3 && r.OneIn("closes", 2) {
 		a.Closes = 0.2
 	}
+	if r.Version >= 3 && r.OneIn("curates", 4) {
+		a.Curates = 0.15
+	}
 	a.Canaries = r.Has(needs.Sealed)
 }
 

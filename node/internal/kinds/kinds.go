@@ -83,6 +83,7 @@ var table = map[string]Kind{
 	"mark_chat_read":      application(),
 	"mark_chat_unread":    application(),
 	"set_channel_project": application(),
+	"archive_channel":     {Schema: 6, Sealable: true},
 
 	// Hub.
 	"create_feed":             application(),

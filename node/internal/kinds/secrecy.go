@@ -5,7 +5,7 @@ package kinds
 // that is not listed is read only by the members of its time.
 func Lasting(name string) bool {
 	switch name {
-	case "create_channel", "set_channel_project", "add_link", "remove_link",
+	case "create_channel", "set_channel_project", "archive_channel", "add_link", "remove_link",
 		"create_feed", "configure_feed", "delete_feed",
 
 		"create_room", "rename_room", "delete_room", "add_room_member", "remove_room_member",

@@ -24,13 +24,15 @@ func Inbox() apps.App {
 		Name:     "chat",
 		Meanings: apps.Meanings{"channel": "the channel", "message": "the message"},
 		Types: map[string]model.VertexRules{
-			"Attachment":     {Permissions: immutable(apps.By(responsible), file...), Relations: leads("attached_to", "Message")},
-			"ChatReadMarker": {Permissions: immutable(nil, "channel", "thread", "clock", "through")},
-			"ChatUnreadMark": {Permissions: immutable(nil), Relations: leads("marks_unread", "Message")},
-			"ChatProject":    {Permissions: immutable(apps.By(responsible), "name"), Relations: leads("project_of", "Channel")},
+			"Attachment":      {Permissions: immutable(apps.By(responsible), file...), Relations: leads("attached_to", "Message")},
+			"ChatReadMarker":  {Permissions: immutable(nil, "channel", "thread", "clock", "through")},
+			"ChatUnreadMark":  {Permissions: immutable(nil), Relations: leads("marks_unread", "Message")},
+			"ChannelArchival": archivalRules(),
+			"ChatProject":     {Permissions: immutable(apps.By(responsible), "name"), Relations: leads("project_of", "Channel")},
 		},
 		Writes: map[string]apps.WriteSpec{
-			"add_attachment": addAttachment(),
+			"add_attachment":  addAttachment(),
+			"archive_channel": archiveChannel(),
 			"remove_attachment": apps.Deletion("attachment", responsible, "Attachment").Described(
 				"Removes an attachment. Its creator and admins may.", apps.Meanings{"attachment": "the attachment"}),
 			"mark_chat_read": {
@@ -59,6 +61,7 @@ func Inbox() apps.App {
 			},
 		},
 		Views: map[string]apps.ViewSpec{
+			"view_archive": viewArchive(),
 			"view_inbox": {
 				About: "Shows the channels by latest message, and the projects, with the user's unread counts. " +
 					"Needs release 4.",

@@ -255,8 +255,11 @@ func (a *activity) sentWithMention(message *element) bool {
 	})
 }
 
-// beginsMention reports whether an event is the one since which a live message has mentioned the user.
+// beginsMention reports whether an event is the one since which a live message or comment has mentioned the user.
 func (a *activity) beginsMention(e *event) bool {
+	if e.name == "relation_created" {
+		return a.mentionsInComment(e)
+	}
 	if !a.Is(e.subject.Element, "Message") || e.name != "node_created" && e.name != "node_updated" {
 		return false
 	}

@@ -171,7 +171,9 @@ func (d *derivation) creation(m *op.Mutation) {
 		}
 		d.add(m, agentEvent, related(d.op, m.Element, kit.About), kind)
 	case kit.Reference:
-		d.add(m, relationCreated, related(d.op, m.Element, kit.LinkFrom), "link").target = related(d.op, m.Element, kit.LinkTo)
+		e := d.add(m, relationCreated, related(d.op, m.Element, kit.LinkFrom), "link")
+		e.target = related(d.op, m.Element, kit.LinkTo)
+		e.mentionsUser = d.linksMention(m.Element, e)
 	default:
 		if i := slices.IndexFunc(d.events, func(e *event) bool { return e.kind == nodeCreated && e.subjectType == m.Type }); i >= 0 {
 			d.events[i].count++

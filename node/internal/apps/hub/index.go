@@ -191,7 +191,7 @@ func (x *index) account(e *entry, sign int) {
 	}
 	for _, ev := range e.events {
 		x.changes++
-		if ev.kind == nodeUpdated && ev.subjectType == "Message" {
+		if ev.kind == nodeUpdated && mayMention(ev.subjectType) {
 			x.messageChanged = x.changes
 		}
 		if sign > 0 {

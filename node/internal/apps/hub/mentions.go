@@ -16,6 +16,24 @@ func (x *index) mentionsAtCreation(o *op.Operation) bool {
 	})
 }
 
+// commentSchema is the first schema in which a comment can mention a user.
+const commentSchema = 6
+
+// linksMention reports whether the event of a new link mentions the user: the link has the label "mentions", and leads from a
+// comment by its own author to a profile of the user.
+func (d *derivation) linksMention(link op.Element, e *event) bool {
+	if e.subjectType != "Comment" || d.graph.Schema() < commentSchema || string(initial(d.op, link, "label")) != "\x68mentions" {
+		return false
+	}
+	comment, _ := d.origin(e.path[0])
+	profile, made := d.origin(e.target)
+	isProfile := made != nil && made.Code == op.CreateNode && made.Type == "UserIdentity"
+	return isProfile && *d.authorOf(profile) == d.user && *d.authorOf(comment) == *e.author
+}
+
+// mayMention reports whether a type of vertex can mention users, so that its changes can end a mention.
+func mayMention(vertexType string) bool { return vertexType == "Message" || vertexType == "Comment" }
+
 // isMention reports whether an event tells the user of a mention. From schema 5 on its message must be live, and must have
 // mentioned the user since that event and not just before. So an edit that keeps a mention does not repeat it.
 func (x *index) isMention(e *event) bool {
@@ -32,6 +50,9 @@ func (x *index) stillMentions(e *event) bool {
 	message, _ := x.graph.Get(e.path[0])
 	if message.Deleted {
 		return false
+	}
+	if e.kind == relationCreated { // a comment's text never changes
+		return true
 	}
 	var since op.ID
 	for edit := range mention.Edits(x.graph, message.ID) {
@@ -54,5 +75,5 @@ func (x *index) doubtMentions() {
 
 func (x *index) changesMessage(m op.Mutation) bool {
 	v, _ := x.graph.Get(m.Element)
-	return v.Type == "Message"
+	return mayMention(v.Type)
 }

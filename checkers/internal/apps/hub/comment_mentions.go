@@ -1,0 +1,23 @@
+package hub
+
+import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+)
+
+// commentSchema is the first schema in which a comment can mention a user.
+const commentSchema = 6
+
+// mentionsInComment reports whether an event links a live comment of its own author to the user's profile, as a mention.
+func (a *activity) mentionsInComment(e *event) bool {
+	link, profile := a.elements[e.id], a.elements[e.target]
+	switch {
+	case a.Schema() < commentSchema || link == nil || profile == nil:
+		return false
+	case link.Code != model.CreateNode || link.Name != "Reference" || apps.As[string](link.initial("label")) != "mentions":
+		return false
+	case profile.Code != model.CreateNode || profile.Name != "UserIdentity" || profile.op.Author != a.User:
+		return false
+	}
+	return a.Is(e.subject.Element, "Comment") && e.subject.op.Author == e.op.Author
+}

@@ -83,7 +83,7 @@ func (s *Store) dropCache(it *item) {
 	}
 }
 
-// trimCache drops the least recently used copies beyond cacheQuota. A partial copy counts with its full size.
+// trimCache drops the least recently used copies beyond the quota. A partial copy counts with its full size.
 func (s *Store) trimCache() {
 	copies := slices.DeleteFunc(slices.Clone(s.all), func(it *item) bool {
 		return it.Pins != 0 || it.download != nil || it.held == 0 && !it.cached
@@ -92,7 +92,7 @@ func (s *Store) trimCache() {
 	total := 0
 	for _, it := range copies {
 		total += max(it.weight(), it.unreadCache)
-		if total > cacheQuota {
+		if total > s.Limits.cache() {
 			it.blocks = blocks{}
 			s.dropCache(it)
 		}

@@ -26,7 +26,7 @@ import (
 // move it only through a Relay.
 const Schema = 5
 
-// Limits, in bytes. Against a quota, content counts as at least one chunk.
+// Sizes and default quotas, in bytes. Against a quota, content counts as at least one chunk.
 const (
 	ChunkSize = 16 << 10
 	MaxSize   = 8 << 20 // the hashes of its chunks fit in one frame
@@ -71,6 +71,7 @@ type Config struct {
 	Host     Host
 	Receipts int  // w: in a space without beacons, content is durable on this many other hosts
 	Beacon   bool // the node is a beacon
+	Limits   Limits
 }
 
 // Store is one node's content during one boot.

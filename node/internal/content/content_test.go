@@ -73,11 +73,11 @@ func FuzzDecoders(f *testing.F) {
 	f.Add([]byte(Ref{Hash: digest{1}, Size: 1}.args()))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		ref, ok := RefOf(&op.Operation{Args: b})
-		if ok && (ref.Size < 1 || ref.Size > MaxSize || ref.local()) {
+		if ok && (ref.Size < 1 || ref.Size > MaxLargeSize || ref.local()) {
 			t.Errorf("accepted %+v", ref)
 		}
 		got, ok := decodeHead(step.Record{Key: headKey(op.ID{}), Value: b})
-		if _, moved := decodeHead(step.Record{Key: headKey(op.ID{1}), Value: b}); ok && (moved || got.Claim.Size > MaxSize) {
+		if _, moved := decodeHead(step.Record{Key: headKey(op.ID{1}), Value: b}); ok && (moved || got.Claim.Size > MaxLargeSize) {
 			t.Errorf("accepted %+v; under another key too: %t", got, moved)
 		}
 	})

@@ -64,7 +64,7 @@ func decodeHead(r step.Record) (h head, ok bool) {
 		return h, false
 	}
 	err := cbor.Unmarshal(r.Value[:n], &h)
-	return h, err == nil && h.Claim.Size <= MaxSize
+	return h, err == nil && h.Claim.Size <= MaxLargeSize
 }
 
 // records returns the records of complete content.

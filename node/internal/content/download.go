@@ -45,6 +45,7 @@ type source struct {
 	banned   bool // it sent a wrong block
 	supplied bool
 	probeAt  time.Duration
+	list     []byte // the parts of a long list that it has sent so far
 
 	blockedSince time.Duration // when a request could first not be sent to it; 0 if the last one was
 	failedAt     time.Duration // when it last let a request time out; 0 if it has supplied a chunk since
@@ -274,7 +275,8 @@ func (s *Store) onBlock(peer step.Addr, it *item, number int, block []byte) {
 	if d == nil || d.local() {
 		return
 	}
-	if number > 0 {
+	inParts := it.Claim.size() > MaxSize
+	if number > 0 && !(inParts && number > laterParts) {
 		x := d.find(Holder{Addr: peer})
 		if x != nil && it.list != nil {
 			s.onChunk(d, x, number-1, block)
@@ -284,6 +286,12 @@ func (s *Store) onBlock(peer step.Addr, it *item, number int, block []byte) {
 	x := d.add(Holder{Addr: peer})
 	if x == nil || x.banned {
 		return
+	}
+	if inParts {
+		var whole bool
+		if block, whole = s.onListPart(d, x, number%laterParts, block); !whole {
+			return
+		}
 	}
 	s.Host.Effects().Cost += op.HashCost(len(block))
 	if !it.isList(block) {

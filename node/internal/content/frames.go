@@ -199,16 +199,12 @@ func (s *Store) flushOutbox() {
 // onWant answers a request for a block. Anyone who replicates the space may have ciphertext.
 func (s *Store) onWant(peer step.Addr, log *journal.Log, id op.ID, number int) {
 	it := s.find(log, id)
-	if it == nil || !s.serves(it) || number > len(it.chunks) {
+	if it == nil || !s.serves(it) || it.block(number) == nil {
 		s.send(peer, log, frame(lacking, id))
 		return
 	}
 	it.heardFrom(peer, s.Host.Now())
-	block := it.list
-	if number > 0 {
-		block = it.chunks[number-1]
-	}
-	s.send(peer, log, frame(hereIs, id, uint16(number), block))
+	s.send(peer, log, frame(hereIs, id, uint16(number), it.block(number)))
 }
 
 // serves reports whether the node gives an item's blocks to others.

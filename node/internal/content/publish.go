@@ -10,7 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// Publish makes data, of 1 to MaxSize bytes, the content of a draft. The data reaches the disk in the commit of the
+// Publish makes data, which CheckFile allows or which has at most MaxSize bytes, the content of a draft. The data reaches the disk in the commit of the
 // operation, and the reply "durable" waits for both. The error is a denial.
 //
 // The content belongs to the vertex that the draft's first mutation creates. It is released when that vertex is deleted,
@@ -18,8 +18,8 @@ import (
 func (s *Store) Publish(log *journal.Log, d *op.Draft, data []byte) error {
 	user := s.Host.Identity()
 	byUser := func(it *item) bool { return it.log == log && it.Author == user }
-	if !s.withinQuota(len(data), authorQuota, byUser, s.yieldsToAuthor) {
-		return step.DenyLimit.Errorf("your files in this space would exceed %d MiB: delete some", authorQuota>>20)
+	if !s.withinQuota(len(data), s.Limits.perUser(), byUser, s.yieldsToAuthor) {
+		return step.DenyLimit.Errorf("your files in this space would exceed %d MiB: delete some", s.Limits.perUser()>>20)
 	}
 	if !s.makeRoom(len(data), true) {
 		return errNoRoom(len(data))

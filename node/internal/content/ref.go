@@ -22,7 +22,7 @@ type digest = [sha256.Size]byte
 type Ref struct {
 	Key   [32]byte    `cbor:"0,keyasint"`           // of AES-256-CTR. It encrypts nothing else, so the counter starts at 0
 	Hash  digest      `cbor:"1,keyasint"`           // of the list of the ciphertext's chunks, which is their SHA-256s in order
-	Size  int         `cbor:"2,keyasint"`           // 1 <= Size <= MaxSize
+	Size  int         `cbor:"2,keyasint"`           // 1 <= Size <= MaxLargeSize
 	Hints []step.Addr `cbor:"3,keyasint,omitempty"` // the author's address, and the peers likely to keep a copy
 }
 
@@ -40,7 +40,7 @@ func RefOf(o *op.Operation) (r Ref, ok bool) {
 	if !found || cbor.Unmarshal(encoded, &r) != nil {
 		return Ref{}, false
 	}
-	return r, 1 <= r.Size && r.Size <= MaxSize && len(r.Hints) <= maxHints && !r.local()
+	return r, 1 <= r.Size && r.Size <= MaxLargeSize && len(r.Hints) <= maxHints && !r.local()
 }
 
 // LocalRef returns a reference for content whose operation has none, because an older node wrote it. Such content moves

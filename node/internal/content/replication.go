@@ -290,7 +290,7 @@ func (s *Store) onClaim(peer step.Addr, log *journal.Log, id op.ID, x offer) {
 	it, c := s.find(log, id), x.Claim
 	if it == nil || it.Claim != c || it.Pins&(own|promised) == 0 {
 		s.Host.Effects().Cost += op.CostVerify
-		if c.Size == 0 || c.Size > MaxSize || !ed25519.Verify(entry.Op.Device[:], c.message(id), c.Signature[:]) {
+		if c.Size == 0 || c.Size > uint32(maxSizeIn(log)) || !ed25519.Verify(entry.Op.Device[:], c.message(id), c.Signature[:]) {
 			return
 		}
 	}
@@ -334,13 +334,13 @@ func (s *Store) promise(it *item, c claim, author op.Key, returned bool) bool {
 	}
 	total := peerQuota
 	if s.Beacon {
-		total = beaconQuota
+		total = orDefault(s.Limits.Kept, beaconQuota)
 	} else if len(s.Host.Placements(it.log)) > 0 && !returned {
 		return false
 	}
 	byAuthor := func(x *item) bool { return x.Pins&promised != 0 && x.log == it.log && x.Author == author }
 	byAnyone := func(x *item) bool { return x.Pins&promised != 0 }
-	if !s.withinQuota(c.size(), authorQuota, byAuthor, s.yieldsToAuthor) || !s.withinQuota(c.size(), total, byAnyone, s.isSpare) {
+	if !s.withinQuota(c.size(), s.Limits.perUser(), byAuthor, s.yieldsToAuthor) || !s.withinQuota(c.size(), total, byAnyone, s.isSpare) {
 		return false
 	}
 	if !it.stored && !s.makeRoom(c.size(), false) {

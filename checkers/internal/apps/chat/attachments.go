@@ -2,6 +2,7 @@ package chat
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"strings"
 
@@ -22,16 +23,16 @@ func addAttachment() apps.WriteSpec {
 		About: "Attaches a file to a message, with its data or only by its size and hash. Only the message's author may. " +
 			"Needs release 4, and release 5 for data.",
 		Meanings: apps.Meanings{
-			"data":       "the content, 1 byte to 8 MiB",
+			"data":       "the content, 1 byte to 8 MiB or to the operator's limit",
 			"hash":       "the SHA-256 of the content; needed without data",
 			"media_type": "such as image/png",
 			"name":       "the file's name",
 			"size":       "in bytes; needed without data",
 		},
 		Required: apps.Fields{"message": apps.ElementID, "name": apps.TextOf(1, maxName), "media_type": mediaType},
-		Optional: apps.Fields{"data": apps.BytesUpTo(maxData), "size": apps.IntRange(0, maxFileSize), "hash": apps.BytesOf(sha256.Size)},
+		Optional: apps.Fields{"data": apps.BytesUpTo(apps.MaxLargeFile), "size": apps.IntRange(0, maxFileSize), "hash": apps.BytesOf(sha256.Size)},
 		Names:    map[string][]string{"message": {"Message"}},
-		Denial:   denyAttachment, Says: attachmentSays,
+		Denial:   denyAttachment, MayDeny: apps.AboveDefaultLimit(maxData), Says: attachmentSays,
 	}
 }
 
@@ -58,7 +59,7 @@ func denyAttachment(s *apps.Scene, f apps.Values) string {
 	case f.Has("size") && f.Int("size") != int64(len(data)), f.Has("hash") && !bytes.Equal(apps.As[[]byte](f["hash"]), sum[:]):
 		return "its size or hash is not that of its data"
 	}
-	return s.Forbids(model.ItsCreator, f.Element("message"))
+	return cmp.Or(apps.FileTooLarge(s, f, maxData), s.Forbids(model.ItsCreator, f.Element("message")))
 }
 
 func attachmentSays(w *apps.Write) (why, skip string) {

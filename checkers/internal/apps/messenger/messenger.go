@@ -163,9 +163,15 @@ func writes() map[string]apps.WriteSpec {
 		},
 		"offer_file": {
 			About:    "Shares a file in a room. From release 5 on it is stored on this device, and replicated until it is durable.",
-			Meanings: apps.Meanings{"data": "the content, up to 2,000,000 bytes", "name": "name of the file"},
-			Required: apps.Fields{"room": id, "name": title, "data": nonEmptyBytes(maxFileBytes)}, Names: room,
-			Denial: notMember, Effect: fileOffered,
+			Meanings: apps.Meanings{"data": "the content, up to 2,000,000 bytes or to the operator's limit", "name": "name of the file"},
+			Required: apps.Fields{"room": id, "name": title, "data": nonEmptyBytes(apps.MaxLargeFile)}, Names: room,
+			Denial: func(s *apps.Scene, f apps.Values) string {
+				if why := apps.FileTooLarge(s, f, maxFileBytes); why != "" {
+					return why
+				}
+				return notMember(s, f)
+			},
+			MayDeny: apps.AboveDefaultLimit(maxFileBytes), Effect: fileOffered,
 		},
 		"keep_file": {
 			About:    "Announces that this device serves a file that it has fetched, and keeps that from being evicted.",
@@ -267,7 +273,7 @@ func onOwnDevice(_, after *apps.Scene, _ apps.Values, o *model.Operation) string
 func fileOffered(_, after *apps.Scene, f apps.Values, o *model.Operation) string {
 	file, data := model.ElementOf(o, 0), apps.As[[]byte](f["data"])
 	var chunks []byte
-	for at := 0; at < len(data); at += chunkBytes {
+	for at := 0; at < len(data) && len(data) <= maxFileBytes; at += chunkBytes {
 		sum := sha256.Sum256(data[at:min(at+chunkBytes, len(data))])
 		chunks = append(chunks, sum[:]...)
 	}

@@ -55,6 +55,9 @@ func viewStorage(h Host, r module.Request) error {
 	if h.Schema() >= content.Schema {
 		view["content"] = h.Content().Usage(log)
 	}
+	if store := h.Content(); store.Limits.File > 0 {
+		view["max_attachment"], view["max_room_file"] = store.MaxFile(log, content.MaxSize), store.MaxFile(log, content.MaxRoomFile)
+	}
 	if b, known := j.Budget(); known { // these cover all spaces
 		view["quota"], view["budget"], view["used"], view["reclaiming"] = b.Quota, b.Limit, b.Used, b.Reclaiming
 	}

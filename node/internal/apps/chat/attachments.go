@@ -20,7 +20,7 @@ func attachmentFields() kit.Fields {
 		"message":    kit.Element(messageType),
 		"name":       kit.Text(1, maxName),
 		"media_type": kit.Custom("a type and a subtype, such as image/png, of at most 255 bytes", isMediaType),
-		"data":       kit.Bytes(1, content.MaxSize).Optional(),
+		"data":       kit.Bytes(1, content.MaxLargeSize).Optional(),
 		"size":       kit.Int(0, maxSize).Optional(),
 		"hash":       kit.Bytes(sha256.Size, sha256.Size).Optional(),
 	}
@@ -59,6 +59,9 @@ func describeAttachment(s *kit.Space, a kit.Args) error {
 	if s.Schema() < content.Schema {
 		return step.DenyUnsupported.Errorf("data needs node release 5: give size and hash instead")
 	}
+	if err := s.CheckFile(a.Bytes("data"), content.MaxSize); err != nil {
+		return err
+	}
 	size, hash := int64(len(a.Bytes("data"))), sha256.Sum256(a.Bytes("data"))
 	if a.Has("size") && a.Int("size") != size || a.Has("hash") && !bytes.Equal(a.Bytes("hash"), hash[:]) {
 		return errors.New("size and hash must be those of data, or be left out")
@@ -94,7 +97,7 @@ func fetchAttachment(h attachmentHost, r module.Request) error {
 	if !stored {
 		return r.Wrap(step.DenyNotFound.Errorf("the attachment was added by its hash, without data"))
 	}
-	size, hash := s.Int(attachment, "size", 0, content.MaxSize), kit.Decode[[]byte](s, attachment, "hash")
+	size, hash := s.Int(attachment, "size", 0, content.MaxLargeSize), kit.Decode[[]byte](s, attachment, "hash")
 	return r.Wrap(h.Content().Fetch(content.Fetch{
 		Request: r, Op: attachment.Op(), Ref: ref,
 		Allowed: func() bool { return showsAttachment(kit.Read(h, r.Log), attachment) },

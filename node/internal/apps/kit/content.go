@@ -19,3 +19,8 @@ func (s *Space) Content(e op.Element) (ref content.Ref, ok bool) {
 	}
 	return content.RefOf(created)
 }
+
+// CheckFile returns a denial if a file is larger than the node allows, given the request's limit in release 5.
+func (s *Space) CheckFile(data []byte, released int) error {
+	return s.host.(content.Provider).Content().CheckFile(s.log, len(data), released)
+}

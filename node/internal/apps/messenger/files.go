@@ -12,8 +12,9 @@ import (
 
 // Limits of files, in bytes.
 const (
-	chunkSize   = content.ChunkSize
-	maxFileSize = 2_000_000 // the hashes of its chunks fit in one register
+	chunkSize    = content.ChunkSize
+	maxFileSize  = content.MaxRoomFile  // the hashes of its chunks fit in one register
+	maxLargeSize = content.MaxLargeSize // a larger file has no such hashes, which only relays need
 )
 
 // manifest is what the graph says of a file's content.
@@ -24,6 +25,9 @@ type manifest struct {
 }
 
 func describe(data []byte) manifest {
+	if len(data) > maxFileSize {
+		return manifest{size: len(data), hash: sha256.Sum256(data)}
+	}
 	var hashes []byte
 	for chunk := range slices.Chunk(data, chunkSize) {
 		sum := sha256.Sum256(chunk)
@@ -34,9 +38,11 @@ func describe(data []byte) manifest {
 
 // manifestOf returns the manifest of a file, or nil if its registers do not fit together.
 func manifestOf(s *kit.Space, e op.Element) *manifest {
-	size, hash, chunks := s.Int(e, "size", 0, maxFileSize+1), kit.Decode[[]byte](s, e, "hash"), kit.Decode[[]byte](s, e, "chunks")
+	size, hash, chunks := s.Int(e, "size", 0, maxLargeSize+1), kit.Decode[[]byte](s, e, "hash"), kit.Decode[[]byte](s, e, "chunks")
 	f := &manifest{size: int(size), chunks: string(chunks)}
-	if size == 0 || size > maxFileSize || len(hash) != len(f.hash) || len(chunks) != f.count()*sha256.Size {
+	listed := size > 0 && size <= maxFileSize && len(chunks) == f.count()*sha256.Size
+	large := size > maxFileSize && size <= maxLargeSize && len(chunks) == 0 && s.CharterVersion() >= op.CharterV3
+	if len(hash) != len(f.hash) || !listed && !large {
 		return nil
 	}
 	copy(f.hash[:], hash)
@@ -48,7 +54,7 @@ func (f *manifest) count() int { return (f.size + chunkSize - 1) / chunkSize }
 // matches reports whether a chunk is the one that the manifest names.
 func (f *manifest) matches(index int, chunk []byte) bool {
 	sum := sha256.Sum256(chunk)
-	return index < f.count() && string(sum[:]) == f.chunks[index*sha256.Size:][:sha256.Size]
+	return index < len(f.chunks)/sha256.Size && string(sum[:]) == f.chunks[index*sha256.Size:][:sha256.Size]
 }
 
 // localRef returns the reference of a file that release 4 offers or holds.
@@ -76,6 +82,9 @@ func holdersOf(s *kit.Space, r *roster, file op.Element) (holders []endpoint) {
 
 // offerFile announces a file and this device's copy of it.
 func (m *media) offerFile(s *kit.Space, a kit.Args, d *kit.Draft) error {
+	if err := s.CheckFile(a.Bytes("data"), maxFileSize); err != nil {
+		return err
+	}
 	if err := requireMember(s, rosterOf(s, a.Element("room"))); err != nil {
 		return err
 	}
@@ -113,8 +122,12 @@ func (m *media) fetchFile(s *kit.Space, a kit.Args, r module.Request) error {
 	if err != nil {
 		return r.Wrap(err)
 	}
+	var relay *content.Relay
+	if f.chunks != "" {
+		relay = m.relay(r.Log, self, file, f)
+	}
 	return r.Wrap(m.host.Content().Fetch(content.Fetch{
-		Request: r, Op: file.Op(), Ref: refOf(s, file, f), Relay: m.relay(r.Log, self, file, f),
+		Request: r, Op: file.Op(), Ref: refOf(s, file, f), Relay: relay,
 		Allowed: func() bool {
 			s := kit.Read(m.host, r.Log)
 			return s.Role != op.None && readable(s, file, fileType) != nil && s.TypeOf(self.element) == deviceType

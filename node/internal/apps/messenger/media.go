@@ -46,7 +46,7 @@ func MediaModule() module.Module {
 	m := module.StatefulOn("media", newMedia, module.Handlers[*media]{
 		"register_device": write(kit.Fields{"name": titleField()}, (*media).registerDevice),
 		"join_call":       write(kit.Fields{"call": call}, (*media).joinCall),
-		"offer_file":      write(kit.Fields{"room": room, "name": titleField(), "data": kit.Bytes(1, maxFileSize)}, (*media).offerFile),
+		"offer_file":      write(kit.Fields{"room": room, "name": titleField(), "data": kit.Bytes(1, maxLargeSize)}, (*media).offerFile),
 		"keep_file":       write(kit.Fields{"file": file}, (*media).keepFile),
 		"fetch_file":      handler(kit.Fields{"file": file}, (*media).fetchFile),
 		"speak":           handler(kit.Fields{"call": call, "audio": kit.Bytes(1, maxQueuedFrames*frameBytes)}, (*media).speak),

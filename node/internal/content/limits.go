@@ -1,0 +1,61 @@
+package content
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// Sizes of content, in bytes, on which nodes must agree.
+const (
+	// MaxLargeSize limits content in a space with charter version 3. Other spaces may have nodes that know only MaxSize.
+	MaxLargeSize = 64 << 20
+	// MaxRoomFile limits a room's file whose chunks' hashes are in a register.
+	MaxRoomFile = 2_000_000
+)
+
+// Limits are an operator's limits on content, in bytes. Zero stands for the limit of release 5.
+type Limits struct {
+	File    int64 // of one file that a user adds on this node, up to MaxLargeSize
+	PerUser int64 // see authorQuota
+	Kept    int64 // see beaconQuota
+}
+
+// orDefault returns a limit as an int, with room to add to it on any platform.
+func orDefault(limit int64, fallback int) int {
+	return cmp.Or(int(min(limit, math.MaxInt/2)), fallback)
+}
+
+func (l Limits) perUser() int { return orDefault(l.PerUser, authorQuota) }
+
+// cache has room for two of the largest files, so that one can be kept after it was fetched.
+func (l Limits) cache() int { return max(cacheQuota, 2*int(min(l.File, MaxLargeSize))) }
+
+// allowsLarge reports whether all nodes of a space can transfer content above MaxSize.
+func allowsLarge(log *journal.Log) bool { return log.Charter().Version >= op.CharterV3 }
+
+func maxSizeIn(log *journal.Log) int {
+	if allowsLarge(log) {
+		return MaxLargeSize
+	}
+	return MaxSize
+}
+
+// MaxFile returns the size of the largest file that a user may add with a request, given that request's limit in release 5.
+func (s *Store) MaxFile(log *journal.Log, released int) int {
+	if allowsLarge(log) {
+		return min(orDefault(s.Limits.File, released), MaxLargeSize)
+	}
+	return min(orDefault(s.Limits.File, released), released)
+}
+
+// CheckFile returns a denial if a file exceeds MaxFile.
+func (s *Store) CheckFile(log *journal.Log, size, released int) error {
+	if most := s.MaxFile(log, released); size > most {
+		return fmt.Errorf("data must be a string of 1 to %d bytes", most)
+	}
+	return nil
+}

@@ -122,9 +122,12 @@ func (n *Node) may(l *journal.Log, user op.Key, d *op.Draft) bool {
 }
 
 // seal returns what to sign for a draft: the draft itself, or in a sealed space or a scope its encrypted form. It first
-// signs the key shares that readers will need.
+// signs the key shares that readers will need. In a space with checkpoints, the draft's text becomes payloads.
 func (n *Node) seal(l *journal.Log, d *op.Draft, scope op.Scope) (*op.Draft, error) {
 	k := n.keyring(l)
+	if k != nil && op.Sealable(d.Kind) && n.rights.Checkpoints(l) != nil {
+		d = d.Detached(k.Secret())
+	}
 	switch {
 	case !module.Sealed(l) && scope.IsZero(), n.staysPlain(d.Kind):
 		return d, nil

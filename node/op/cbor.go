@@ -37,6 +37,7 @@ type reader struct {
 	b       []byte
 	pos     int
 	failure string
+	holes   int // in a skeleton: how many it has passed
 }
 
 func (r *reader) fail(why string) {

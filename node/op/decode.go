@@ -31,7 +31,23 @@ func badCertificate() *Refusal {
 // decode decodes and verifies an operation, and retains b. If signer is not nil, it has just signed b, so its signature
 // is not checked. If certs is nil, no signature is checked.
 func decode(b []byte, signer *Key, certs *certificates) (*Operation, *Refusal) {
-	header, body, sig, refusal := split(b)
+	o, refusal := decodeTrusted(b)
+	if refusal != nil {
+		return nil, refusal
+	}
+	if hashOfBody(o.Body) != o.BodyHash {
+		return nil, malformed("body does not match its hash")
+	}
+	if certs == nil {
+		return o, nil
+	}
+	header, _, sig, _ := split(b)
+	return o.verify(header, sig, signer, certs)
+}
+
+// decodeTrusted is decode without the checks of the body's hash and of the signatures.
+func decodeTrusted(b []byte) (*Operation, *Refusal) {
+	header, body, _, refusal := split(b)
 	if refusal != nil {
 		return nil, refusal
 	}
@@ -39,17 +55,11 @@ func decode(b []byte, signer *Key, certs *certificates) (*Operation, *Refusal) {
 	if why := o.decodeHeader(header); why != "" {
 		return nil, malformed(inHeader + why)
 	}
-	if sha256.Sum256(body) != o.BodyHash {
-		return nil, malformed("body does not match its hash")
-	}
-	if why := o.decodeBody(body); why != "" {
+	if why := o.decodeWhole(body); why != "" {
 		return nil, malformed("body: " + why)
 	}
 	o.Fault = o.validateBody()
-	if certs == nil {
-		return o, nil
-	}
-	return o.verify(header, sig, signer, certs)
+	return o, nil
 }
 
 // split returns the three parts of an encoded operation.
@@ -194,6 +204,8 @@ func (o *Operation) decodeBody(b []byte) string {
 			o.decodeMutations(&r)
 		case 2:
 			o.Args = r.raw()
+		case argsHole:
+			o.fillArgs(&r)
 		default:
 			r.raw()
 		}
@@ -233,6 +245,10 @@ func (o *Operation) decodeMutation(r *reader, m *Mutation, runes *uint32) {
 		return
 	}
 	m.Code = Code(code)
+	if m.Code == Register && n == 3 && len(o.Payloads) > 0 {
+		o.fillRegister(r, m)
+		return
+	}
 	if n != [...]uint64{2, 4, 2, 4, 4, 5, 4, 4, 4, 4}[m.Code] {
 		r.fail("mutation of the wrong length")
 		return
@@ -304,6 +320,7 @@ func (o *Operation) decodeEdits(r *reader, m *Mutation, runes *uint32) {
 		return
 	}
 	m.Edits = make([]TextEdit, n)
+	var blanks []TextEdit
 	for i := range m.Edits {
 		e := &m.Edits[i]
 		size, code := r.array(), r.uint()
@@ -311,7 +328,7 @@ func (o *Operation) decodeEdits(r *reader, m *Mutation, runes *uint32) {
 		case code == 0 && size == 4:
 			e.Insert = true
 			e.Left, e.Right = o.anchor(r, *runes), o.anchor(r, *runes)
-			e.Text, e.Offset = r.text(), *runes
+			e.Text, e.Offset = o.insertedText(r, m, *runes, &blanks), *runes
 			e.N = uint32(utf8.RuneCountInString(e.Text))
 			*runes += e.N
 		case code == 1 && size == 3:
@@ -332,6 +349,7 @@ func (o *Operation) decodeEdits(r *reader, m *Mutation, runes *uint32) {
 			return
 		}
 	}
+	m.Edits = append(m.Edits, blanks...)
 }
 
 // anchor reads a character id, or null. A character of this same operation must have been inserted earlier.

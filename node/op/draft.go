@@ -2,7 +2,6 @@ package op
 
 import (
 	"crypto/ed25519"
-	"crypto/sha256"
 	"slices"
 
 	"github.com/fxamacker/cbor/v2"
@@ -18,6 +17,9 @@ type Draft struct {
 	Args      cbor.RawMessage // canonical; nil if none
 	About     []ID            // operations that Args refers to
 	Enclosure Enclosure       // may be nil
+	Payloads  [][]byte        // those that Detached has made or, beside a box, their encryptions
+
+	skeleton []byte // see Detached
 }
 
 // Enclosure is data outside an operation that reaches its author's disk in the same commit, or not at all.
@@ -60,8 +62,8 @@ func (d *Draft) Add(m Mutation) Element {
 	return Own(uint8(len(d.Mutations) - 1))
 }
 
-// Body returns the canonical encoding of the draft.
-func (d *Draft) Body() []byte {
+// InlineBody returns the canonical encoding that the draft has without payloads.
+func (d *Draft) InlineBody() []byte {
 	n := uint64(1)
 	if len(d.Mutations) > 0 {
 		n++
@@ -98,20 +100,25 @@ func appendMutation(b []byte, m *Mutation) []byte {
 	case CounterAdd:
 		return appendInt(appendText(appendRef(head(4), m.Element), m.Prop), m.Delta)
 	case Text:
-		b = appendHead(appendText(appendRef(head(4), m.Element), m.Prop), majorArray, uint64(len(m.Edits)))
-		for i := range m.Edits {
-			if e := &m.Edits[i]; e.Insert {
-				b = appendAnchor(appendAnchor(append(b, majorArray<<5|4, 0), e.Left), e.Right)
-				b = appendText(b, e.Text)
-			} else {
-				b = appendHead(appendAnchor(append(b, majorArray<<5|3, 1), e.At), majorUint, uint64(e.N))
-			}
-		}
-		return b
+		return appendTextMutation(b, m, appendText)
 	case Move:
 		return appendRef(appendRef(appendRef(head(4), m.Element), m.From), m.To)
 	}
 	return appendSchema2(b, m)
+}
+
+func appendTextMutation(b []byte, m *Mutation, appendInserted func([]byte, string) []byte) []byte {
+	b = appendText(appendRef(append(b, majorArray<<5|4, byte(Text)), m.Element), m.Prop)
+	b = appendHead(b, majorArray, uint64(len(m.Edits)))
+	for i := range m.Edits {
+		if e := &m.Edits[i]; e.Insert {
+			b = appendAnchor(appendAnchor(append(b, majorArray<<5|4, 0), e.Left), e.Right)
+			b = appendInserted(b, e.Text)
+		} else {
+			b = appendHead(appendAnchor(append(b, majorArray<<5|3, 1), e.At), majorUint, uint64(e.N))
+		}
+	}
+	return b
 }
 
 func appendDots(b []byte, dots []Dot) []byte {
@@ -142,7 +149,7 @@ func appendAnchor(b []byte, a Anchor) []byte {
 // Sign fills in the header's body hash and returns the signed, encoded operation. It validates nothing, so that
 // Byzantine nodes can use it too.
 func Sign(h Header, body []byte, device ed25519.PrivateKey) []byte {
-	h.BodyHash = sha256.Sum256(body)
+	h.BodyHash = hashOfBody(body)
 	return Seal(AppendHeader(nil, &h), body, device)
 }
 

@@ -119,6 +119,7 @@ type Operation struct {
 	Kind      string
 	Args      cbor.RawMessage // nil if none
 	Mutations []Mutation
+	Payloads  []Payload    // nil unless its body has some; Mutations and Args then include them
 	Founders  []Membership // of a valid genesis, ascending; decoded once, as there may be one per node
 	Charter   Charter      // of a valid genesis
 	Certified *Certified   // of a well-formed rights.checkpoint

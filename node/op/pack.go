@@ -180,7 +180,7 @@ func Unpack(b []byte) (ops [][]byte, err error) {
 	var body, header []byte // reused, like u.deps: assemble copies them
 	for range count {
 		body = u.blob(body)
-		h := Header{Format: 1, BodyHash: sha256.Sum256(body)}
+		h := Header{Format: 1, BodyHash: hashOfBody(body)}
 		if chain := u.uvarint(); chain == tagRawHeader {
 			header = u.blob(header)
 			whole := Operation{}

@@ -157,8 +157,11 @@ func BoxOf(o *Operation) (x Box, ok bool) {
 
 // Unsealed returns a copy of the operation with its decrypted body. The copy is for one node's graph and must never enter
 // a store or a journal. The error is a *Refusal if the body is malformed or its kind is not sealable.
-func (o *Operation) Unsealed(body []byte) (*Operation, error) {
-	u := &Operation{Header: o.Header, ID: o.ID, Serial: o.Serial, Bytes: o.Bytes, Body: bytes.Clone(body), Known: true}
+func (o *Operation) Unsealed(body []byte) (*Operation, error) { return o.UnsealedWith(body, nil) }
+
+// UnsealedWith is Unsealed for an operation with payloads, given their plaintexts. It keeps that slice.
+func (o *Operation) UnsealedWith(skeleton []byte, payloads []Payload) (*Operation, error) {
+	u := &Operation{Header: o.Header, ID: o.ID, Serial: o.Serial, Bytes: o.Bytes, Body: bytes.Clone(skeleton), Payloads: payloads, Known: true}
 	if why := u.decodeBody(u.Body); why != "" {
 		return nil, malformed("body: " + why)
 	}

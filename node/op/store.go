@@ -63,6 +63,7 @@ const (
 	editBytes     = int(unsafe.Sizeof(TextEdit{}))
 	founderBytes  = int(unsafe.Sizeof(Membership{}))
 	dotBytes      = int(unsafe.Sizeof(Dot{}))
+	payloadBytes  = int(unsafe.Sizeof(Payload{}))
 )
 
 // size estimates the memory that an entry uses, in bytes.
@@ -71,6 +72,7 @@ func (e *cacheEntry) size() int {
 	if e.op != nil {
 		n += mutationBytes * len(e.op.Mutations)
 		n += founderBytes * len(e.op.Founders)
+		n += payloadBytes*len(e.op.Payloads) + max(0, e.op.Size()-len(e.bytes)) // a blank is as long as its text
 		for i := range e.op.Mutations {
 			m := &e.op.Mutations[i]
 			n += editBytes*len(m.Edits) + dotBytes*len(m.Dots)
@@ -111,7 +113,7 @@ func (s *Store) Reopen(b []byte) (*Operation, error) {
 	if e := cmp.Or(s.parent, s).peek(h, b); e != nil && e.op != nil {
 		return e.op, nil
 	}
-	o, refusal := decode(bytes.Clone(b), nil, nil)
+	o, refusal := decodeTrusted(bytes.Clone(b))
 	if refusal != nil {
 		return nil, refusal
 	}

@@ -22,7 +22,7 @@ func (s *space) cost(o *op.Operation) uint64 {
 	if o.IsRights() || s.isFree(o.Kind, o.Mutations) {
 		return 0
 	}
-	return uint64(len(o.Bytes))
+	return uint64(o.Size())
 }
 
 // isFree reports whether a write is exempt from the quota.

@@ -47,6 +47,9 @@ func (r *Rights) Judge(l *journal.Log, e *journal.Entry) string {
 	if o.Kind == op.SpaceCreate {
 		return step.RefuseBody // a space has one genesis, which does not pass through Judge
 	}
+	if len(o.Payloads) > 0 && l.BeforeUpgrade(e.Index) {
+		return step.RefuseBody // older releases cannot decode it
+	}
 	if o.Kind == op.RightsCheckpoint {
 		return b.judgeCertificate(e)
 	}

@@ -159,5 +159,12 @@ func encryptedParts(o *model.Operation, fields []replycbor.Item) []Part {
 	if o.Sealed == nil || len(fields[1].Bytes()) == 0 {
 		return nil
 	}
-	return []Part{{o.Plaintext(), o.Sealed.Epoch}}
+	parts := []Part{{o.Plaintext(), o.Sealed.Epoch}}
+	_, payloads := model.SplitBody(fields[1].Bytes())
+	for _, p := range o.DecryptedPayloads(payloads) {
+		if p.Bytes != nil {
+			parts = append(parts, Part{p.Bytes, o.Sealed.Epoch})
+		}
+	}
+	return parts
 }

@@ -191,8 +191,7 @@ func (t *elementStore) encode(versions []*ElementVersion) []byte {
 			entries = append(entries, versions[e.number].Encoded)
 		}
 	}
-	const majorArray = 4 << 5
 	entries[0] = decode.Encode(len(entries) - 1)
-	entries[0][0] |= majorArray
+	entries[0][0] |= majorArray << 5
 	return bytes.Join(entries, nil)
 }

@@ -163,7 +163,7 @@ func (b *History) unseal(o *Operation) {
 		return
 	}
 	x.tried = true
-	plain := o.Plaintext()
+	plain, holes := b.fillSkeleton(o.Plaintext(), o.DecryptedPayloads(o.Payloads))
 	var inside body
 	if plain == nil || decode.IsCanonical(plain) != nil || b.CBOR.Unmarshal(decode.NumberedFields(plain), &inside) != nil ||
 		len(inside.Mutations) > MaxMutations || b.bodyError(plain, &inside) != "" {
@@ -172,16 +172,26 @@ func (b *History) unseal(o *Operation) {
 	if kind := b.Vocabulary.Kinds[inside.Kind]; kind.Sealable || kind.SealsArgs && len(inside.Mutations) == 0 {
 		x.Opened, o.Kind, o.Header.Schema = true, inside.Kind, uint64(kind.Schema)
 		o.RawBody, o.Args, o.Reading = decode.NumberedFields(plain), decode.NumberedFields(inside.Args), nil
+		o.Holes = holes
 	}
 }
 
-// Plaintext decrypts the body of a sealed operation. It returns nil if the key is not known, or does not fit.
+// Plaintext decrypts the body of a sealed operation, without its payloads. It returns nil if the key is not known, or does not fit.
 func (o *Operation) Plaintext() []byte {
 	x := o.Sealed
 	if x == nil || x.Epoch.Key == nil {
 		return nil
 	}
-	block, err := aes.NewCipher(x.Epoch.Key)
+	plain, err := x.Epoch.aead().Open(nil, x.Nonce, x.ciphertext, slices.Concat([]byte("lgos-box-1"), o.Header.Space, o.Header.Device))
+	if err != nil {
+		return nil
+	}
+	return plain
+}
+
+// aead returns the cipher of an epoch whose key is known.
+func (e *KeyEpoch) aead() cipher.AEAD {
+	block, err := aes.NewCipher(e.Key)
 	if err != nil {
 		panic(err)
 	}
@@ -189,11 +199,7 @@ func (o *Operation) Plaintext() []byte {
 	if err != nil {
 		panic(err)
 	}
-	plain, err := gcm.Open(nil, x.Nonce, x.ciphertext, slices.Concat([]byte("lgos-box-1"), o.Header.Space, o.Header.Device))
-	if err != nil {
-		return nil
-	}
-	return plain
+	return gcm
 }
 
 // HasEpochKey reports whether a set of operations gives an identity the key of an epoch.

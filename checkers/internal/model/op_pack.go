@@ -177,7 +177,7 @@ func (p *packReader) readBytes(b []byte) []byte {
 // next reads one operation.
 func (p *packReader) next() []byte {
 	p.body = p.readBytes(p.body)
-	p.hash = sha256.Sum256(p.body)
+	p.hash = hashOfBody(p.body)
 	if chain := p.uvarint(); chain == 0 {
 		p.head = p.readBytes(p.head)
 		h := header{}

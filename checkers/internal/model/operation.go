@@ -51,7 +51,8 @@ type body struct {
 type Operation struct {
 	ID           decode.Key
 	Bytes        []byte
-	RawBody      []byte // with its numbered fields only
+	Size         int    // of Bytes with all payloads
+	RawBody      []byte // with its numbered fields only, and its payloads filled in
 	BodySize     int    // as it was signed
 	Header       header
 	Kind         string
@@ -63,6 +64,9 @@ type Operation struct {
 	changes      []Change      // see Changes
 	facts        *opFacts      // see Space.factsOf
 	changesOf    *spec.Reading // the Reading at the time when changes were decoded
+
+	Payloads []Payload // as Bytes has them; nil if it has none
+	Holes    []Hole    // of the payloads that its readable body uses
 
 	Sealed   *SealedBody // if it is sealed; once it is decrypted, Kind, Header.Schema, Args and RawBody are the plaintext's
 	KeyShare *keyShare   // if it shares a key
@@ -112,7 +116,11 @@ func (b *History) OpenOp(raw []byte) *Operation {
 	if err := b.CBOR.Unmarshal(raw, &parts); err != nil || len(parts) != 3 {
 		return refuse(step.RefuseMalformed, "not an array of header, body and signature")
 	}
-	o.ID, o.RawBody, o.BodySize = sha256.Sum256(parts[0]), decode.NumberedFields(parts[1]), len(parts[1])
+	var filled []byte
+	filled, o.Payloads = SplitBody(parts[1])
+	filled, o.Holes = b.fillSkeleton(filled, o.Payloads)
+	o.ID, o.RawBody, o.BodySize = sha256.Sum256(parts[0]), decode.NumberedFields(filled), len(parts[1])
+	o.Size = wholeSize(raw, parts[1])
 	if err := b.CBOR.Unmarshal(decode.NumberedFields(parts[0]), &o.Header); err != nil {
 		return refuse(step.RefuseMalformed, "header: "+err.Error())
 	}
@@ -123,9 +131,9 @@ func (b *History) OpenOp(raw []byte) *Operation {
 	o.Kind, o.Args = inside.Kind, decode.NumberedFields(inside.Args)
 	h := &o.Header
 	o.Chain = decode.ChainID{Device: decode.ToKey(h.Device), Incarnation: h.Incarnation}
-	hash := sha256.Sum256(parts[1])
+	hash := hashOfBody(parts[1])
 	switch {
-	case len(raw) > MaxOperationBytes || len(h.Deps) > MaxDeps || len(inside.Mutations) > MaxMutations:
+	case o.Size+stubGrowth*len(o.Payloads) > MaxOperationBytes || len(h.Deps) > MaxDeps || len(inside.Mutations) > MaxMutations:
 		return refuse(step.RefuseMalformed, "over a limit")
 	case decode.IsCanonical(raw) != nil || decode.IsCanonical(parts[0]) != nil || decode.IsCanonical(parts[1]) != nil:
 		return refuse(step.RefuseMalformed, "not canonical")
@@ -144,7 +152,7 @@ func (b *History) OpenOp(raw []byte) *Operation {
 	if why := b.headerFieldError(parts[0], h); why != "" {
 		return refuse(step.RefuseMalformed, "header: "+why)
 	}
-	if why := b.bodyError(parts[1], &inside); why != "" {
+	if why := b.bodyError(filled, &inside); why != "" {
 		return refuse(step.RefuseMalformed, "body: "+why)
 	}
 	switch {

@@ -256,6 +256,8 @@ func (b *History) admit(o *Operation) (reason, detail string) {
 		return step.RefuseClock, fmt.Sprintf("its clock is %d, but its parents require %d", h.Clock, clock+1)
 	case o.Kind == "space.create":
 		return step.RefuseSpace, "a second genesis"
+	case o.Payloads != nil && o.BeforeUpgrade():
+		return step.RefuseBody, "only charter version 3 has payloads"
 	}
 	then, wanted := s.admissionOf(o), GrantUse{}
 	if o.Rights == nil && s.HasScopedGrant(o.Author) {

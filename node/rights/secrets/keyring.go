@@ -205,11 +205,12 @@ func (k *Keyring) unseal(o *op.Operation, out *step.Effects) *op.Operation {
 		return nil
 	}
 	out.Cost += op.HashCost(len(o.Body))
-	body, err := key.aead().Open(nil, box.Nonce[:], box.Ciphertext, boxAAD(o.Space, o.Device))
+	aead := key.aead()
+	body, err := aead.Open(nil, box.Nonce[:], box.Ciphertext, boxAAD(o.Space, o.Device))
 	if err != nil {
 		return nil
 	}
-	u, _ := o.Unsealed(body) // a malformed body is unreadable for all; replicas without the key cannot refuse it
+	u, _ := o.UnsealedWith(body, openPayloads(aead, &box, o.Payloads)) // a malformed body is unreadable for all; replicas without the key cannot refuse it
 	if u != nil {
 		u.Scope = box.Scope
 	}

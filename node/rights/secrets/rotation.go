@@ -46,7 +46,7 @@ func (k *Keyring) Seal(d *op.Draft, device op.Key, pending []*op.Operation, out 
 
 // SealOn is Seal under the keys of a track. It also fails if the user is not in the track's scope.
 func (k *Keyring) SealOn(t Track, d *op.Draft, device op.Key, pending []*op.Operation, out *step.Effects) (shares []op.Draft, sealed op.Draft, err error) {
-	body := d.Body()
+	body := d.InlineBody()
 	if _, err := new(op.Operation).Unsealed(body); err != nil {
 		return nil, sealed, err
 	}
@@ -57,9 +57,12 @@ func (k *Keyring) SealOn(t Track, d *op.Draft, device op.Key, pending []*op.Oper
 	e, shares := v.current(t.Lasting && k.rosters != nil && k.secrecy() == op.JoinedHistory)
 	box := op.Box{Epoch: e.name, Scope: t.Scope}
 	k.fillRandom(box.Nonce[:])
-	box.Ciphertext = e.key.aead().Seal(nil, box.Nonce[:], body, boxAAD(k.Log.ID, device))
+	aead := e.key.aead()
+	box.Ciphertext = aead.Seal(nil, box.Nonce[:], d.Skeleton(), boxAAD(k.Log.ID, device))
 	out.Cost += op.HashCost(len(body))
-	return shares, op.Draft{Kind: box.Kind(), Args: box.Args(), About: append(d.Named(), v.about()...)}, nil
+	sealed = op.Draft{Kind: box.Kind(), Args: box.Args(), About: append(d.Named(), v.about()...)}
+	sealed.Payloads = sealPayloads(aead, &box, d.Payloads)
+	return shares, sealed, nil
 }
 
 // Rotate drafts a new epoch unless a safe one exists. A node that changes rights rotates at once; otherwise every

@@ -49,6 +49,7 @@ func (g *caretStage) observe(p *peer, e step.Effect) (dropped bool) {
 	case *step.Send:
 		f, _ := wire.Decode(wire.V5, e.Bytes, new(wire.Holder))
 		direct, ok := f.(*wire.Direct)
+		ok = ok && string(direct.Topic) != clockTopic
 		if ok && p == g.ann {
 			g.frames = append(g.frames, bytes.Clone(direct.Body))
 		}

@@ -3,6 +3,7 @@ package node
 import (
 	"crypto/sha256"
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/content"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
@@ -15,8 +16,9 @@ import (
 
 // directState is what the node keeps for module.Network, which the methods of host in this file implement.
 type directState struct {
-	entropy  [32]byte
-	handlers map[string]func(*journal.Log, []byte) // by topic
+	wallOrigin time.Duration // the wall clock less the monotonic one, when clocks were last compared
+	entropy    [32]byte
+	handlers   map[string]func(*journal.Log, []byte) // by topic
 }
 
 // directOverhead is the most that a direct frame adds to its body.
@@ -64,6 +66,12 @@ func (n *Node) onDirect(l *overlay.Link, f *wire.Direct) {
 	log, topic := n.journal.Log(f.Space), string(f.Topic)
 	if log == nil || !l.Open(f.Space) {
 		n.drop(l, "a direct frame about a space that the link does not share", 0)
+		return
+	}
+	if topic == clockTopic && n.cfg.Kernel.Max >= wire.V6 {
+		if !n.onClockFrame(l, f.Body) {
+			n.drop(l, "a malformed time", len(f.Body))
+		}
 		return
 	}
 	if topic == content.Topic {

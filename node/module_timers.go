@@ -27,6 +27,7 @@ const wallTolerance = 50 * time.Millisecond
 
 // followWallClock brings the calls of AfterWall forward when the machine has slept, or its wall clock has jumped ahead.
 func (n *Node) followWallClock() {
+	n.compareClocksAfterJump()
 	for i := range n.moduleTimers {
 		t := n.moduleTimers[i]
 		due := n.now.Mono + max(t.wall-n.now.Wall, 0)

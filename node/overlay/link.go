@@ -17,6 +17,10 @@ type Link struct {
 	Shared  []op.SpaceID // spaces that both ends replicate, sorted
 	Turn    uint64       // its last round-robin turn; maintained by the caller
 
+	// ClockOffset is how far the neighbour's wall clock is ahead, if KnowsClock. The caller maintains both.
+	ClockOffset time.Duration
+	KnowsClock  bool
+
 	expectedSpaces []op.SpaceID // the peer's spaces according to the contact list, until its Hello arrives
 	dialed         bool         // this end opened it
 	up             bool

@@ -39,6 +39,12 @@ func (s *Scene) Passed(unixMS int64) bool {
 	return now >= unixMS
 }
 
+// PassedOnSharedClock is Passed for the median of the host's clock and its neighbours'. Only a fault makes the two differ.
+func (s *Scene) PassedOnSharedClock(unixMS int64) bool {
+	s.timeInDoubt = s.timeInDoubt || s.History.Truth.HasClockFaults()
+	return s.Passed(unixMS)
+}
+
 // Uncommitted returns the writes whose operations the host had signed, but not yet applied or given up, when it decided a
 // write. It leaves out those that were never stored, which justify no denial. It is only for the scene of that write.
 func (s *Scene) Uncommitted() (all []*model.Request) {

@@ -42,6 +42,8 @@ type Reader interface {
 	Schema() uint64
 	// Wall returns the wall clock, as the time since the Unix epoch. It may be wrong, and may jump.
 	Wall() time.Duration
+	// SharedWall is Wall or, if that is far from the clocks of most neighbours, their median.
+	SharedWall() time.Duration
 	// Graph returns the current state of a space. Modules must not apply operations to it.
 	Graph(*journal.Log) *graph.Graph
 	// Pending returns the node's own operations that are signed but not yet committed. The graph does not reflect them,

@@ -179,7 +179,7 @@ func lastEventOf(s *apps.Scene, history []apps.ID, user decode.Key) (last apps.I
 // callHistory returns the joins of members, and the leaves that follow a join.
 func callHistory(s *apps.Scene, call apps.ID) (history []apps.ID) {
 	room := placeOf(s, call)
-	for _, e := range under(s, call, "in_call", "MediaStream", "CallLeave") {
+	for _, e := range callEvents(s, call) {
 		if s.Is(e, "MediaStream") && byMember(s, room, e) || s.Is(e, "CallLeave") && s.Is(lastEventOf(s, history, s.Creator(e)), "MediaStream") {
 			history = append(history, e)
 		}
@@ -208,7 +208,7 @@ func expired(s *apps.Scene, stream apps.ID) bool {
 	}
 	first := apps.As[args](s.Graph.Creator(stream).Args).Until
 	renewed := s.Int(stream, "present_until", 0, math.MaxInt64)
-	return s.Schema() >= apps.PromiseSchema && first > 0 && s.Passed(cmp.Or(renewed, first))
+	return s.Schema() >= apps.PromiseSchema && first > 0 && passed(s, cmp.Or(renewed, first))
 }
 
 // joined returns the streams of the members who have joined a call on a live device, and have not left.

@@ -71,7 +71,7 @@ func roomEntry(s *apps.Scene, room apps.ID) apps.Object {
 			entry["channel"] = channel
 		}
 		entry["member_count"] = len(membersOf(s, room))
-		entry["active_calls"] = len(slices.DeleteFunc(contents(s, "CallSession", room), func(c apps.ID) bool { return len(participants(s, c)) == 0 }))
+		entry["active_calls"] = len(slices.DeleteFunc(distinctCalls(s, room), func(c apps.ID) bool { return len(participants(s, c)) == 0 }))
 	}
 	return entry
 }
@@ -89,7 +89,7 @@ func viewRoom(s *apps.Scene, f apps.Values) apps.Object {
 	files := slices.DeleteFunc(contents(s, "SharedFile", room), func(e apps.ID) bool { return sizeOf(s, e) == 0 })
 	view["found"], view["members"], view["links"], view["hints"] = true, tail(s, membersOf(s, room), f), visibleLinks(s, room), s.Hints(room)
 	view["messages"] = each(s, tail(s, s.Graph.ByTime(contents(s, "Message", room)), f), messageEntry)
-	view["calls"], view["files"] = each(s, tail(s, contents(s, "CallSession", room), f), callEntry), each(s, tail(s, files, f), fileEntry)
+	view["calls"], view["files"] = each(s, tail(s, distinctCalls(s, room), f), callEntry), each(s, tail(s, files, f), fileEntry)
 	return view
 }
 
@@ -110,18 +110,24 @@ func fileEntry(s *apps.Scene, e apps.ID) apps.Object {
 
 func callEntry(s *apps.Scene, call apps.ID) apps.Object {
 	streams, events, status := participants(s, call), len(callHistory(s, call)), "active"
-	if events == 0 {
+	if events == 0 && rings(s, call) {
 		status = "ringing"
 	} else if len(streams) == 0 {
 		status = "ended"
 	}
-	return apps.Object{
+	entry := apps.Object{
 		"call": call, "title": s.Text(call, "title"), "starter": s.Creator(call), "status": status, "events": events, "links": visibleLinks(s, call),
 		"participants": each(s, streams, func(s *apps.Scene, e apps.ID) apps.Object {
 			device, _ := deviceOf(s, e)
 			return apps.Object{"user": s.Creator(e), "stream": e, "device": s.Text(device, "name")}
 		}),
 	}
+	if others := mergedWith(s, call); len(others) > 0 {
+		entry["merged"] = each(s, others, func(s *apps.Scene, e apps.ID) apps.Object {
+			return apps.Object{"call": e, "title": s.Text(e, "title"), "starter": s.Creator(e)}
+		})
+	}
+	return entry
 }
 
 func historyEntry(s *apps.Scene, e apps.ID) apps.Object {

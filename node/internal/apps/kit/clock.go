@@ -13,10 +13,12 @@ type deadlines struct {
 	passed, pending int64 // passed <= the clock < pending; 0 for none
 }
 
-// Passed reports whether the node's wall clock has reached a time, in Unix milliseconds. A subscription that has asked is
-// rendered again when it does.
+// NowMS returns the time on the clock that the node shares with its neighbours, in Unix milliseconds. Views use Passed.
+func (s *Space) NowMS() int64 { return s.host.SharedWall().Milliseconds() }
+
+// Passed reports whether that clock has reached a time. A subscription that has asked is rendered again when it does.
 func (s *Space) Passed(unixMS int64) bool {
-	passed := s.host.Wall().Milliseconds() >= unixMS
+	passed := s.NowMS() >= unixMS
 	c := s.scope
 	if c == nil {
 		return passed
@@ -36,7 +38,7 @@ func (c *scope) updateClock(s *Space) {
 	if c.deadlines == (deadlines{}) {
 		return
 	}
-	now := s.host.Wall().Milliseconds()
+	now := s.NowMS()
 	if now < c.deadlines.passed || c.deadlines.pending != 0 && now >= c.deadlines.pending {
 		c.deadlines = deadlines{}
 		c.clock.invalidate()
@@ -46,7 +48,7 @@ func (c *scope) updateClock(s *Space) {
 // awaitDeadline has the subscriptions rendered again at the next deadline that they have asked about.
 func (c *scope) awaitDeadline(s *Space) {
 	if c.deadlines.pending != 0 {
-		left := min(c.deadlines.pending-s.host.Wall().Milliseconds(), maxClockWait.Milliseconds())
+		left := min(c.deadlines.pending-s.NowMS(), maxClockWait.Milliseconds())
 		s.host.RefreshWithin(time.Duration(left) * time.Millisecond)
 	}
 }

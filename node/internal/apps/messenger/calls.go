@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -18,6 +19,7 @@ type endpoint struct {
 	user            op.Key
 	address         step.Addr
 	key             publicKey
+	call            op.Element // that a stream names; its user may have asked for another that is merged with it
 }
 
 // deviceAt returns the endpoint of a live device that has an address and a key.
@@ -26,7 +28,7 @@ func deviceAt(s *kit.Space, e op.Element) (endpoint, bool) {
 	if s.TypeOf(e) != deviceType || address == 0 || address > math.MaxUint32 || len(key) != len(publicKey{}) {
 		return endpoint{}, false
 	}
-	return endpoint{e, e, s.Creator(e), step.Addr(address), publicKey(key)}, true
+	return endpoint{element: e, device: e, user: s.Creator(e), address: step.Addr(address), key: publicKey(key)}, true
 }
 
 // deviceOf returns the device of a stream or of a file's copy, if the same user created both.
@@ -64,7 +66,7 @@ func replayCall(s *kit.Space, room, call op.Element) *callLog {
 	return kit.Memo(s, "call log", call, func() *callLog {
 		r := rosterOf(s, room) // inside the memo, which depends on it
 		log, latest := &callLog{}, map[op.Key]op.Element{}
-		for _, e := range children(s, call, inCall, streamType, leaveType) {
+		for _, e := range callEvents(s, room, call) {
 			user := s.Creator(e)
 			_, present := latest[user]
 			switch joins := s.TypeOf(e) == streamType; {
@@ -90,6 +92,7 @@ func replayCall(s *kit.Space, room, call op.Element) *callLog {
 				continue
 			}
 			p.element, p.key = e, publicKey(key)
+			p.call, _ = s.Target(e, inCall, callType)
 			if expired(s, e) {
 				silent = append(silent, p)
 			} else if len(log.participants) < maxParticipants {
@@ -101,11 +104,11 @@ func replayCall(s *kit.Space, room, call op.Element) *callLog {
 	})
 }
 
-func (c *callLog) state() string {
+func (c *callLog) state(s *kit.Space, call op.Element) string {
 	switch {
 	case len(c.participants) > 0:
 		return "active"
-	case len(c.history) > 0:
+	case len(c.history) > 0 || !rings(s, call):
 		return "ended"
 	}
 	return "ringing"
@@ -118,6 +121,9 @@ func startCall(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	call := d.Create(callType)
 	d.SetGiven(call, a, "title")
 	d.Relate(call, inRoom, a.Element("room"))
+	if s.Schema() >= ringingSchema {
+		d.Args = codec.Encode(startArgs{s.NowMS()})
+	}
 	return nil
 }
 

@@ -138,7 +138,7 @@ func (m *media) sendFirstCaption(o *outbox) bool {
 }
 
 func (m *media) sendCaptionFrame(c *session, to endpoint, plaintext []byte) {
-	body := m.captions.crypto.seal(direction{c.self, to}, m.callKey(c.call), plaintext, m.host.Effects())
+	body := m.captions.crypto.seal(direction{c.self, to}, m.callKey(c.self.call), plaintext, m.host.Effects())
 	if body != nil {
 		m.host.SendDirect(to.address, c.log, captionTopic, step.Reliable, body)
 	}
@@ -151,7 +151,7 @@ func (m *media) onCaptionFrame(log *journal.Log, body []byte) {
 	if c == nil {
 		return
 	}
-	frame := m.captions.crypto.open(direction{peer, c.self}, m.callKey(c.call), body, m.host.Effects())
+	frame := m.captions.crypto.open(direction{peer, c.self}, m.callKey(c.self.call), body, m.host.Effects())
 	if len(frame) < captionHeader || len(frame) > captionHeader+maxCaptionBytes {
 		return
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 // From kit.PromiseSchema on, a join is a lease that its node renews. One that crashes cannot say so, and no other node can
-// tell a crash from a partition, so readers stop listing a participant whose lease has run out by their own clocks.
+// tell a crash from a partition, so readers stop listing a participant whose lease has run out by their clocks.
 const (
 	lease         = 3 * time.Minute
 	renewalPeriod = time.Minute
@@ -45,7 +45,7 @@ type callID struct {
 	call op.Element
 }
 
-func (m *media) leaseEnd() int64 { return (m.host.Wall() + lease).Milliseconds() }
+func (m *media) leaseEnd() int64 { return (m.host.SharedWall() + lease).Milliseconds() }
 
 // beginLease gives the draft of a join its lease, and has that renewed.
 func (m *media) beginLease(s *kit.Space, call op.Element, d *kit.Draft) {
@@ -86,8 +86,8 @@ func (m *media) renew(id callID) {
 // with a new admission, and must then be listed too.
 func (m *media) mayReturn(id callID) bool {
 	s := kit.Read(m.host, id.log)
-	events := children(s, id.call, inCall, streamType, leaveType)
-	for _, e := range slices.Backward(events) {
+	room, _ := s.Target(id.call, inRoom, roomType)
+	for _, e := range slices.Backward(callEvents(s, room, id.call)) {
 		if s.Creator(e) == s.Me {
 			return s.TypeOf(e) == streamType
 		}

@@ -67,7 +67,7 @@ func roomCard(s *kit.Space, room op.Element) kit.Object {
 		card["channel"] = channel
 	}
 	active := 0
-	for _, call := range r.contents(s, callType) {
+	for _, call := range distinctCalls(s, room) {
 		if len(replayCall(s, r.room, call).participants) > 0 {
 			active++
 		}
@@ -136,7 +136,7 @@ func viewRoom(s *kit.Space, a kit.Args) kit.Object {
 	files := slices.DeleteFunc(r.contents(s, fileType), func(e op.Element) bool { return manifestOf(s, e) == nil })
 	view["found"], view["members"] = true, lastOf(r.members, last)
 	view["messages"] = cards(s, "message", lastMessages(s, room, last), messageCard)
-	view["calls"] = cards(s, "call", lastOf(r.contents(s, callType), last), callCard)
+	view["calls"] = cards(s, "call", lastOf(distinctCalls(s, room), last), callCard)
 	view["files"] = cards(s, "file", lastOf(files, last), fileCard)
 	view["links"], view["hints"] = linksOf(s, room), s.Hints(room)
 	return view
@@ -156,10 +156,18 @@ func callCard(s *kit.Space, call op.Element) kit.Object {
 	for _, p := range log.participants {
 		participants = append(participants, kit.Object{"user": p.user, "stream": p.element, "device": s.Text(p.device, "name")})
 	}
-	return kit.Object{
-		"call": call, "title": s.Text(call, "title"), "starter": s.Creator(call), "status": log.state(),
+	card := kit.Object{
+		"call": call, "title": s.Text(call, "title"), "starter": s.Creator(call), "status": log.state(s, call),
 		"participants": participants, "events": len(log.history), "links": linksOf(s, call),
 	}
+	var merged []kit.Object
+	for _, other := range mergedWith(s, enclosing(s, call).room, call) {
+		merged = append(merged, kit.Object{"call": other, "title": s.Text(other, "title"), "starter": s.Creator(other)})
+	}
+	if merged != nil {
+		card["merged"] = merged
+	}
+	return card
 }
 
 func fileCard(s *kit.Space, e op.Element) kit.Object {

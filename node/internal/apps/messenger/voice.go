@@ -75,7 +75,7 @@ func (m *media) participants(log *journal.Log, call op.Element) (self endpoint, 
 		case p.user != s.Me:
 			others = append(others, p)
 		default:
-			self, ok = p, m.owns(p, m.callKey(call))
+			self, ok = p, m.owns(p, m.callKey(p.call))
 		}
 	}
 	m.others = others
@@ -123,6 +123,9 @@ func (m *media) sessionFor(a kit.Args, r module.Request) (*session, error) {
 	self, _, ok := m.participants(r.Log, call)
 	if !ok {
 		return nil, r.Wrap(step.DenyAppRule.Errorf("you do not take part in the call on this node: use join_call, also after a restart"))
+	}
+	if i := slices.IndexFunc(m.sessions, func(c *session) bool { return c.log == r.Log && c.self == self }); i >= 0 {
+		return m.sessions[i], nil // under the id of a call that is merged with this one
 	}
 	if len(m.sessions) == maxSessions {
 		return nil, r.Wrap(step.DenyLimit.Errorf("this node is already in %d calls: leave one", maxSessions))
@@ -196,7 +199,7 @@ func (m *media) sendFrame(c *session, timestamp uint32) {
 	plaintext = append(plaintext, c.queue[0]...)
 	c.queue, c.nextSeq = c.queue[1:], c.nextSeq+1
 	for _, p := range c.peers {
-		if body := m.crypto.seal(direction{c.self, p}, m.callKey(c.call), plaintext, m.host.Effects()); body != nil {
+		if body := m.crypto.seal(direction{c.self, p}, m.callKey(c.self.call), plaintext, m.host.Effects()); body != nil {
 			m.host.SendDirect(p.address, c.log, voiceTopic, step.Unreliable, body)
 		}
 	}
@@ -244,7 +247,7 @@ func (m *media) onVoice(log *journal.Log, body []byte) {
 	if !listening && c.player == nil {
 		return
 	}
-	plaintext := m.crypto.open(direction{p, c.self}, m.callKey(c.call), body, m.host.Effects())
+	plaintext := m.crypto.open(direction{p, c.self}, m.callKey(c.self.call), body, m.host.Effects())
 	if len(plaintext) <= voiceHeader || len(plaintext) > voiceHeader+frameBytes {
 		return
 	}

@@ -1,0 +1,90 @@
+package node
+
+import (
+	"encoding/binary"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/overlay"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// From release 6 on, neighbours tell each other their wall clocks, so that a user whose clock is wrong still sees who is in a
+// call. Nothing that is replicated, and no right, depends on the result.
+//
+// A frame has one byte that says whether it asks for an answer, and the time in Unix milliseconds (8 bytes, big-endian).
+const (
+	clockTopic      = "clock"
+	clockFrameBytes = 9
+
+	// clockTolerance is the error that is left alone. It is far above a frame's delay, and a sixth of a call's lease.
+	clockTolerance = 30 * time.Second
+)
+
+// sharedWall returns the median of the node's wall clock and its neighbours' or, if that is close to it, the node's own. Of
+// two middle values it takes the earlier, so that two nodes that are alone agree.
+func (n *Node) sharedWall() time.Duration {
+	if n.overlay == nil {
+		return n.now.Wall
+	}
+	offsets := []time.Duration{0}
+	for _, l := range n.overlay.Links() {
+		if l.KnowsClock {
+			offsets = append(offsets, l.ClockOffset)
+		}
+	}
+	slices.Sort(offsets)
+	median := offsets[(len(offsets)-1)/2]
+	if median.Abs() <= clockTolerance {
+		return n.now.Wall
+	}
+	return n.now.Wall + median
+}
+
+func (h host) SharedWall() time.Duration          { return h.n.sharedWall() }
+func (h *readOnlyHost) SharedWall() time.Duration { return h.n.sharedWall() }
+
+// sendClock tells a neighbour the time.
+func (n *Node) sendClock(l *overlay.Link, wantsAnswer bool) {
+	if l.Version < wire.V6 || len(l.Shared) == 0 {
+		return
+	}
+	body := make([]byte, 1, clockFrameBytes)
+	if wantsAnswer {
+		body[0] = 1
+	}
+	body = binary.BigEndian.AppendUint64(body, uint64(n.now.Wall.Milliseconds()))
+	n.overlay.Send(l, step.Reliable, &wire.Direct{Space: l.Shared[0], Topic: []byte(clockTopic), Body: body}, n.out)
+}
+
+// onClockFrame notes a neighbour's time, and reports whether the frame is well-formed.
+func (n *Node) onClockFrame(l *overlay.Link, body []byte) bool {
+	const latestMS = 1 << 42 // in the year 2109; twice that still fits a Duration
+	if len(body) != clockFrameBytes || body[0] > 1 || binary.BigEndian.Uint64(body[1:]) > latestMS {
+		return false
+	}
+	l.ClockOffset = time.Duration(binary.BigEndian.Uint64(body[1:]))*time.Millisecond - n.now.Wall
+	l.KnowsClock = true
+	if l.ClockOffset.Abs() > clockTolerance {
+		n.changed()
+	}
+	if body[0] == 1 && n.overlay.GrantsDirect(l, clockFrameBytes+directOverhead) {
+		n.sendClock(l, false)
+	}
+	return true
+}
+
+// compareClocksAfterJump compares the clocks anew if the wall clock has jumped, or the machine has slept.
+func (n *Node) compareClocksAfterJump() {
+	origin := n.now.Wall - n.now.Mono
+	if n.overlay == nil || (origin-n.direct.wallOrigin).Abs() <= clockTolerance {
+		return
+	}
+	n.direct.wallOrigin = origin
+	n.overlay.At(n.now.Mono)
+	for _, l := range n.overlay.Links() {
+		l.KnowsClock = false
+		n.sendClock(l, true)
+	}
+}

@@ -135,8 +135,12 @@ func classify(models *assist.Models, all []sentence) (labels []int) {
 		guest.Log("chat.classify gave no result, so questions and tasks are left out")
 		return nil
 	}
-	for class := range slices.Chunk(classes, classBytes) {
-		labels = append(labels, int(guest.Uint32(class)))
+	for i, text := range texts {
+		label := meaning.Unknown
+		if meaning.IsEnglish(text) {
+			label = int(guest.Uint32(classes[i*classBytes:]))
+		}
+		labels = append(labels, label)
 	}
 	return labels
 }

@@ -40,7 +40,7 @@ type conversation struct {
 	messages []guest.Map
 	texts    []string
 	vectors  []meaning.Vector // nil without the model
-	labels   []int            // indexes of meaning.Classes
+	labels   []int            // indexes of meaning.Classes, or meaning.Unknown
 }
 
 func triage(args guest.Map) (any, error) {
@@ -90,6 +90,11 @@ func (c *conversation) classify() error {
 	if len(c.labels) != len(c.texts) {
 		return errors.New("the output of chat.classify is malformed")
 	}
+	for i, text := range c.texts {
+		if !meaning.IsEnglish(text) {
+			c.labels[i] = meaning.Unknown
+		}
+	}
 	return nil
 }
 
@@ -98,6 +103,9 @@ func (c *conversation) classify() error {
 func (c *conversation) label() (posted int) {
 	tried := 0
 	for i, m := range slices.Backward(c.messages) {
+		if c.labels[i] == meaning.Unknown {
+			continue
+		}
 		class := meaning.Classes()[c.labels[i]]
 		kind, value := "class", any(class)
 		if c.vectors != nil {
@@ -148,8 +156,10 @@ func (c *conversation) summarize(models *assist.Models) guest.Map {
 		topics = append(topics, word)
 	}
 	for _, l := range c.labels {
-		class := meaning.Classes()[l]
-		counts[class] = counts.Int(class) + 1
+		if l != meaning.Unknown {
+			class := meaning.Classes()[l]
+			counts[class] = counts.Int(class) + 1
+		}
 	}
 	return guest.Map{"text": text, "topics": topics, "classes": counts, "messages": len(c.texts), "methods": methods}
 }

@@ -1,7 +1,7 @@
 about: A search of a valid index is denied if it has several words.
 file: node/internal/graphtask/module.go
-find: "graph.Words(f.Words))) == 0"
-replace: "graph.Words(f.Words))) != 1"
+find: "graph.CaselessWords(f.Words))) == 0"
+replace: "graph.CaselessWords(f.Words))) != 1"
 scenario: graph-tasks
 caught_by: convergence
 property: convergence/no-spurious-denial

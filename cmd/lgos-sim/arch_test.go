@@ -38,7 +38,7 @@ var checkerLayers = []string{"container", "decode", "truth", "report", "model", 
 // checkerRows are the rows for checkers/internal. A package there without a row of its own is a checker family.
 func checkerRows() (rows []row) {
 	const dir = "checkers/internal"
-	may := []string{"=sim", "node/step", spec, "=gpu", "internal/replycbor", "internal/clientlog", "internal/released"}
+	may := []string{"=sim", "node/step", spec, "=gpu", "internal/replycbor", "internal/clientlog", "internal/released", "internal/fold"}
 	for _, l := range checkerLayers {
 		rows = append(rows, row{dir + "/" + l, "a shared package knows only those before it, and never the code under test", slices.Clone(may)})
 		may = append(may, dir+"/"+l)
@@ -105,11 +105,12 @@ func table() []row {
 		{"internal/wasmnode", "it wraps a node of any revision, and knows no harness", []string{"internal/wasmnode", "node"}},
 		{"internal/jobs", "real tabs run it, so it knows the contract of agents and no simulator", []string{"internal/jobs", "=node/agent"}},
 		{"internal/jobs/parsers", "real tabs run them, so they know the contract of ingestion and no simulator", []string{"internal/jobs", "node/agent", "node/ingest"}},
-		{"internal/jobs/agents", "real tabs run them, so they know the contract of agents and no simulator", []string{"internal/jobs/agents", "node/agent"}},
+		{"internal/jobs/agents", "real tabs run them, so they know the contract of agents and no simulator", []string{"internal/jobs/agents", "node/agent", "internal/fold"}},
 		{"internal/modelstore", "it knows files and hashes alone", []string{"internal/modelstore"}},
 		{"internal/modelstore/fetch", "it runs before the command is built", []string{"internal/modelstore", "internal/meter"}},
 		{"internal/models", "it runs jobs and knows no simulator", []string{"gpu", "internal/modelstore", "internal/textfile", "internal/wav"}},
 		{"internal/wav", "it knows a file format alone", nil},
+		{"internal/fold", "the node, the agents and the checkers compare texts by it", nil},
 		{"cmd/lgos-sim", "the command is thin", []string{"scenarios", "=sim", "results", "gpu", "internal"}},
 		{"node", "it wires its layers and knows no harness", []string{"node"}},
 	}
@@ -122,7 +123,7 @@ func table() []row {
 			r.may = append(r.may, "=node/internal/finality")
 		}
 		if l == "graph" || l == "app" {
-			r.may = append(r.may, "node/internal/lens")
+			r.may = append(r.may, "node/internal/lens", "internal/fold")
 		}
 		if l == "compute" || l == "app" {
 			r.may = append(r.may, "node/internal/codec")

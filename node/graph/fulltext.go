@@ -5,12 +5,8 @@ import (
 	"iter"
 	"slices"
 	"strings"
-	"unicode"
 
-	"github.com/clipperhouse/uax29/v2/words"
 	"github.com/fxamacker/cbor/v2"
-	"golang.org/x/text/cases"
-	"golang.org/x/text/unicode/norm"
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -79,7 +75,7 @@ func (l *textIndex) read(g *Graph, e uint32) (all []termCount) {
 		return nil
 	}
 	for _, p := range g.props(e) {
-		for w := range p.words() {
+		for w := range p.words(g) {
 			x := l.words[w]
 			if x == nil {
 				x = &word{text: strings.Clone(w)} // do not retain the whole text
@@ -127,9 +123,10 @@ func (l *textIndex) rarestPostings(words []string) (rarest []uint32) {
 
 // termFrequency returns how often the words of a condition occur in an element, or 0 unless all of them occur.
 func (g *Graph) termFrequency(e uint32, c *condition) (sum int) {
-	times := make([]int, len(c.words))
+	sought := g.soughtWords(c)
+	times := make([]int, len(sought))
 	if g.fullText != nil {
-		for i, w := range c.words {
+		for i, w := range sought {
 			for _, m := range countsOf(g.fullText.byElement[e], w) {
 				if c.prop == "" || g.names[m.prop] == c.prop {
 					times[i] += int(m.n)
@@ -141,9 +138,9 @@ func (g *Graph) termFrequency(e uint32, c *condition) (sum int) {
 			if c.prop != "" && g.names[p.name] != c.prop {
 				continue
 			}
-			for w := range p.words() {
+			for w := range p.words(g) {
 				g.spend(1)
-				if i, asked := slices.BinarySearch(c.words, w); asked {
+				if i, asked := slices.BinarySearch(sought, w); asked {
 					times[i]++
 				}
 			}
@@ -170,7 +167,7 @@ func (g *Graph) WordsOf(id op.Element, prop string) iter.Seq[string] {
 			if prop != "" && g.names[p.name] != prop {
 				continue
 			}
-			for w := range p.words() {
+			for w := range p.words(g) {
 				if !yield(w) {
 					return
 				}
@@ -180,38 +177,18 @@ func (g *Graph) WordsOf(id op.Element, prop string) iter.Seq[string] {
 }
 
 // words iterates over the words of a property's string values.
-func (p *property) words() iter.Seq[string] {
+func (p *property) words(g *Graph) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for _, raw := range p.values() {
 			var text string
 			if raw[0]>>5 != crdt.MajorText || cbor.Unmarshal(raw, &text) != nil {
 				continue
 			}
-			for w := range Words(text) {
+			for w := range g.wordsIn(text) {
 				if !yield(w) {
 					return
 				}
 			}
 		}
 	}
-}
-
-// Words iterates over the words of a text as queries compare them. A word is a UAX #29 segment with a letter or a
-// digit. Case and composition are normalized (Unicode D146, compatibility caseless match).
-func Words(text string) iter.Seq[string] {
-	return func(yield func(string) bool) {
-		for part := words.FromString(foldCase(text)); part.Next(); {
-			w := part.Value()
-			if strings.ContainsFunc(w, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsNumber(r) }) && !yield(w) {
-				return
-			}
-		}
-	}
-}
-
-func foldCase(text string) string {
-	if !strings.ContainsFunc(text, func(r rune) bool { return r > unicode.MaxASCII }) {
-		return strings.ToLower(text)
-	}
-	return norm.NFKC.String(strings.ToLower(cases.Fold().String(norm.NFKC.String(text)))) // Fold swaps the cases of Cherokee
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// TestWordsOf checks tokenization and normalization.
+// TestWordsOf checks the tokenization and normalization of node releases 1 to 5.
 func TestWordsOf(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                              "",
@@ -28,7 +28,7 @@ func TestWordsOf(t *testing.T) {
 		"ᏣᎳᎩ ꮳꮃꭹ":                       "ꮳꮃꭹ ꮳꮃꭹ",
 		string([]byte{0xff, 'a', 0xfe}): "a",
 	} {
-		if got := strings.Join(slices.Collect(Words(text)), " "); got != want {
+		if got := strings.Join(slices.Collect(CaselessWords(text)), " "); got != want {
 			t.Errorf("%q: words %q, want %q", text, got, want)
 		}
 	}

@@ -6,7 +6,6 @@ import (
 	"math"
 	"math/big"
 	"slices"
-	"strings"
 
 	"github.com/fxamacker/cbor/v2"
 
@@ -24,7 +23,7 @@ import (
 // the query: count; sum, mean, min or max with a property; or first with a number.
 //
 // A condition compares a property, or * for any, with a JSON value. The operators are = != < <= > >=, ~
-// (case-insensitive substring) and @ (all the given words occur somewhere in the property's texts). A property alone
+// (substring, without regard to letter case and accents) and @ (all the given words occur somewhere in the property's texts). A property alone
 // tests for presence. For a set, map, list, tree or multi-value register, one matching value suffices. Names that are
 // not plain words must be quoted.
 //
@@ -54,8 +53,10 @@ type condition struct {
 	prop     string // empty for any
 	operator string // empty to test for presence
 	value    any
-	raw      []byte   // canonical encoding of value
-	words    []string // the words of value, for @
+	raw      []byte // canonical encoding of value
+
+	words, caselessWords []string // those of value, for @; see soughtWords
+	folded               string   // value, for ~
 }
 
 // maxHops limits the depth of one traversal step.
@@ -165,7 +166,7 @@ func (g *Graph) candidates(p *selector) (found []uint32) {
 	if g.fullText != nil {
 		for i := range p.where {
 			if c := &p.where[i]; c.operator == "@" {
-				return slices.Clone(g.fullText.rarestPostings(c.words))
+				return slices.Clone(g.fullText.rarestPostings(g.soughtWords(c)))
 			}
 		}
 	}
@@ -253,7 +254,7 @@ func (g *Graph) matches(e uint32, p *selector) bool {
 		case "@":
 			ok = g.termFrequency(e, c) > 0
 		default:
-			ok = slices.ContainsFunc(g.valuesOf(e, c.prop), c.holds)
+			ok = slices.ContainsFunc(g.valuesOf(e, c.prop), func(v cbor.RawMessage) bool { return c.holds(g, v) })
 		}
 		if !g.spend(1) || !ok {
 			return false
@@ -306,7 +307,7 @@ func (p *property) values() (all []cbor.RawMessage) {
 	return all
 }
 
-func (c *condition) holds(raw cbor.RawMessage) bool {
+func (c *condition) holds(g *Graph, raw cbor.RawMessage) bool {
 	switch c.operator {
 	case "=":
 		return bytes.Equal(raw, c.raw)
@@ -320,7 +321,7 @@ func (c *condition) holds(raw cbor.RawMessage) bool {
 			return false
 		}
 		if c.operator == "~" {
-			return strings.Contains(strings.ToLower(s), strings.ToLower(want))
+			return g.hasSubstring(s, c)
 		}
 		order = cmp.Compare(s, want)
 	} else {

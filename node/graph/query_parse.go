@@ -13,6 +13,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/fold"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -181,9 +182,13 @@ func (p *parser) condition() condition {
 	if c.operator == "~" && !is {
 		p.fail("a text after ~")
 	}
+	if c.operator == "~" {
+		c.folded = fold.Text(text)
+	}
 	if c.operator == "@" {
+		c.caselessWords = slices.Compact(slices.Sorted(CaselessWords(text)))
 		c.words = slices.Compact(slices.Sorted(Words(text)))
-		if len(c.words) == 0 {
+		if len(c.caselessWords) == 0 {
 			p.fail("a text with words after @")
 		}
 	}

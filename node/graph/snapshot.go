@@ -22,12 +22,13 @@ import (
 // values and indexes point into the operations, and are rebuilt by applying them. An operation is identified by its
 // rank by (clock, id) among the applied ones, since the next boot admits them in a different order.
 type snapshot struct {
-	Heads []op.ID  // the snapshot covers their causal closure
-	Of    [32]byte // hash of the applied operations in that closure
-	Void  []uint32
-	Texts []savedText
-	Index *savedIndex
-	Times []byte `cbor:",omitempty"` // hash of the operations' times, which decide the values in Index
+	Heads  []op.ID  // the snapshot covers their causal closure
+	Of     [32]byte // hash of the applied operations in that closure
+	Void   []uint32
+	Texts  []savedText
+	Index  *savedIndex
+	Folded *savedIndex `cbor:",omitempty"` // takes the place of Index if the graph folds, so that no release loads the other's words
+	Times  []byte      `cbor:",omitempty"` // hash of the operations' times, which decide the values in Index
 }
 
 type savedText struct {
@@ -113,6 +114,9 @@ func (g *Graph) Save(heads []op.ID, minLen int) []byte {
 	if withIndex {
 		s.Index, s.Times = g.saveIndex(ranks), g.hashTimes(ops)
 	}
+	if g.Folds() {
+		s.Index, s.Folded = nil, s.Index
+	}
 	b, err := cbor.Marshal(&s)
 	if err != nil {
 		panic(err)
@@ -174,6 +178,9 @@ func (g *Graph) Load(saved []byte, past func(heads []op.ID) []Authored) error {
 		return fmt.Errorf("graph: a snapshot: %w", err)
 	}
 	ops := slices.DeleteFunc(past(s.Heads), func(x Authored) bool { return !g.projects(x.Op) })
+	if g.Folds() {
+		s.Index = s.Folded
+	}
 	if sortAndHash(ops, g.lenses) != s.Of {
 		if sortAndHash(ops, nil) != s.Of {
 			return errors.New("graph: a snapshot is of other operations, or of another layout")

@@ -3,6 +3,7 @@ package workload
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/fxamacker/cbor/v2"
 
@@ -223,7 +224,7 @@ func (c *chatClient) act(h *sim.Hands) {
 		c.ask(h, "remove_reaction", map[string]any{"message": c.removed.message, "emoji": c.removed.emoji})
 		c.added = slices.Delete(c.added, i, i+1)
 	case d < 36 && c.reacts && len(c.seen) > 0:
-		g := reaction{c.seen[r.IntN(len(c.seen))], emojis()[r.IntN(len(emojis()))]}
+		g := reaction{c.seen[r.IntN(len(c.seen))], spelledBy(h.Host(), emojis()[r.IntN(len(emojis()))])}
 		if len(c.added) > 0 && r.IntN(2) == 0 { // a second reaction to the same message
 			g.message = c.added[r.IntN(len(c.added))].message
 		}
@@ -306,6 +307,14 @@ func (c *chatClient) words(h *sim.Hands) string {
 		text += " " + vocabulary()[r.IntN(len(vocabulary()))]
 	}
 	return text + c.canary(h)
+}
+
+// spelledBy returns a word or an emoji as the keyboard of a host types it. Every third has other forms, which mean the same.
+func spelledBy(host sim.HostID, text string) string {
+	if host%3 != 2 {
+		return text
+	}
+	return strings.NewReplacer("\uFE0F", "", "ee", "ÉE", "o", "o\u0308").Replace(text)
 }
 
 func emojis() []string { return []string{"👍", "🎉", "❤️", "🤔"} }

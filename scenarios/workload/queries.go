@@ -86,7 +86,7 @@ func (p *queryClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 // query sends one random query.
 func (p *queryClient) query(h *sim.Hands) {
 	r := h.Rand()
-	word := func() string { return vocabulary()[r.IntN(len(vocabulary()))] }
+	word := func() string { return spelledBy(h.Host(), randomWord(r)) }
 	ask := func(format string, args ...any) uint64 {
 		id, _ := p.ask(h, "query", map[string]any{"query": fmt.Sprintf(format, args...)})
 		return id

@@ -268,7 +268,7 @@ func (a *Availability) checkQuery(x *attempt, q *views.Query, parts []*model.OpS
 	}
 	a.props.correctQueries.Check()
 	a.remote.compared++
-	want := apps.FitResult(a.props.correctQueries, x.Kind, decode.Encode(views.Union(elements).Evaluate(q)), x.answer.View)
+	want := apps.FitResult(a.props.correctQueries, x.Kind, decode.Encode(views.Union(elements, truth.SchemaIn(a.Truth.Host(x.Host), x.Life)).Evaluate(q)), x.answer.View)
 	if !bytes.Equal(x.answer.View, want) {
 		a.props.correctQueries.Fail(x.violation(x.RepliedAt).
 			Want("%s", views.FormatResult(a.History, want)).Got("%s", views.FormatResult(a.History, x.answer.View)),

@@ -40,6 +40,7 @@ type Graph struct {
 	IgnoresDeleted     bool                  // views are those of a released build that does not look whether their subject is deleted
 	Rendered           map[any]any           // views that oracles have cached, by a key type of their own
 
+	folds    bool // see Folds
 	catalog  *catalog
 	elements []*Element // nil until Elements
 	byType   map[string][]decode.ElementID
@@ -63,6 +64,7 @@ func GraphOf(h *model.History, set *model.OpSet, state *model.ReferenceState) (*
 		return nil, err
 	}
 	g = &Graph{Set: set, State: state, Rendered: map[any]any{}, catalog: catalogOf(set.Space), byType: map[string][]decode.ElementID{}}
+	g.folds = state.Schema() >= FoldingSchema
 	for _, v := range state.Elements {
 		if v != nil && v.Decoded == nil {
 			g.catalog.add(h, v)
@@ -78,11 +80,11 @@ func GraphOf(h *model.History, set *model.OpSet, state *model.ReferenceState) (*
 	return g, nil
 }
 
-// Union returns a graph that has some elements of any spaces. It only answers queries.
-func Union(elements []*Element) *Graph {
+// Union returns a graph that has some elements of any spaces. It only answers queries, as a host with a schema does.
+func Union(elements []*Element, schema uint8) *Graph {
 	sorted := append([]*Element{}, elements...)
 	slices.SortFunc(sorted, (*Element).Compare)
-	return &Graph{elements: sorted}
+	return &Graph{elements: sorted, folds: schema >= FoldingSchema}
 }
 
 // at returns the version of the element with a number, or nil if that is not visible.

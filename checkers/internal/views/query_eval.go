@@ -9,12 +9,8 @@ import (
 	"math/big"
 	"slices"
 	"strings"
-	"unicode"
 
-	uax29 "github.com/clipperhouse/uax29/v2/words"
 	"github.com/fxamacker/cbor/v2"
-	"golang.org/x/text/cases"
-	"golang.org/x/text/unicode/norm"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -31,13 +27,13 @@ func (g *Graph) Evaluate(q *Query) any {
 		}
 		found = nil
 		for _, el := range g.Elements() {
-			if (i == 0 || reachable[el.id]) && el.matches(s) {
+			if (i == 0 || reachable[el.id]) && el.matches(s, g.folds) {
 				found = append(found, el)
 			}
 		}
 	}
 	last := &q.steps[len(q.steps)-1]
-	slices.SortStableFunc(found, func(a, b *Element) int { return cmp.Compare(b.relevance(last), a.relevance(last)) })
+	slices.SortStableFunc(found, func(a, b *Element) int { return cmp.Compare(b.relevance(last, g.folds), a.relevance(last, g.folds)) })
 	if q.aggregate == "first" {
 		found = found[:min(len(found), q.first)]
 	}
@@ -109,12 +105,13 @@ func aggregate(q *Query, found []*Element) float64 {
 }
 
 // matches reports whether an element passes a step's filters.
-func (el *Element) matches(s *traversalStep) bool {
+func (el *Element) matches(s *traversalStep, folds bool) bool {
 	if !bytes.HasPrefix(el.id[:], s.id) || s.kind != "" && s.kind != el.Kind {
 		return false
 	}
 	for _, c := range s.conditions {
-		if c.operator == "@" && el.wordCount(c) == 0 || c.operator != "@" && !slices.ContainsFunc(el.values(c.prop), c.holds) {
+		holds := func(raw cbor.RawMessage) bool { return c.holds(raw, folds) }
+		if c.operator == "@" && el.wordCount(c, folds) == 0 || c.operator != "@" && !slices.ContainsFunc(el.values(c.prop), holds) {
 			return false
 		}
 	}
@@ -122,20 +119,20 @@ func (el *Element) matches(s *traversalStep) bool {
 }
 
 // relevance counts the occurrences in an element of the words that a step searches for.
-func (el *Element) relevance(s *traversalStep) (n int) {
+func (el *Element) relevance(s *traversalStep, folds bool) (n int) {
 	for _, c := range s.conditions {
 		if c.operator == "@" {
-			n += el.wordCount(c)
+			n += el.wordCount(c, folds)
 		}
 	}
 	return n
 }
 
 // wordCount counts the occurrences of a condition's words in the texts of a property. It is 0 unless all occur.
-func (el *Element) wordCount(c condition) (n int) {
-	text := el.words(c.prop)
+func (el *Element) wordCount(c condition, folds bool) (n int) {
+	text := el.words(c.prop, folds)
 	asked := map[string]bool{}
-	for _, w := range Words(c.value.(string)) {
+	for _, w := range Words(c.value.(string), folds) {
 		if !slices.Contains(text, w) {
 			return 0
 		}
@@ -150,22 +147,11 @@ func (el *Element) wordCount(c condition) (n int) {
 }
 
 // words returns the words in the texts of a property, or of all properties if prop is "".
-func (el *Element) words(prop string) (all []string) {
+func (el *Element) words(prop string, folds bool) (all []string) {
 	for _, raw := range el.values(prop) {
 		var s string
 		if raw[0]>>5 == 3 && cbor.Unmarshal(raw, &s) == nil {
-			all = append(all, Words(s)...)
-		}
-	}
-	return all
-}
-
-// Words returns the case-folded words of a text: its UAX #29 segments that contain a letter or a number.
-func Words(text string) (all []string) {
-	folded := norm.NFKC.String(strings.ToLower(cases.Fold().String(norm.NFKC.String(text))))
-	for parts := uax29.FromString(folded); parts.Next(); {
-		if w := parts.Value(); strings.IndexFunc(w, unicode.IsLetter) >= 0 || strings.IndexFunc(w, unicode.IsNumber) >= 0 {
-			all = append(all, w)
+			all = append(all, Words(s, folds)...)
 		}
 	}
 	return all
@@ -221,7 +207,7 @@ func valuesIn(kind string, raw cbor.RawMessage) (all []cbor.RawMessage) {
 }
 
 // holds reports whether a value satisfies the condition.
-func (c *condition) holds(raw cbor.RawMessage) bool {
+func (c *condition) holds(raw cbor.RawMessage, folds bool) bool {
 	var order int
 	if want, ok := c.value.(string); ok && c.operator != "=" && c.operator != "!=" {
 		var s string
@@ -229,7 +215,7 @@ func (c *condition) holds(raw cbor.RawMessage) bool {
 			return false
 		}
 		if c.operator == "~" {
-			return strings.Contains(strings.ToLower(s), strings.ToLower(want))
+			return hasSubstring(s, want, folds)
 		}
 		order = strings.Compare(s, want)
 	} else if strings.Trim(c.operator, "<>=") == "" && c.operator != "" && c.operator != "=" {

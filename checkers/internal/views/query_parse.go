@@ -169,7 +169,7 @@ func (p *queryParser) selector(s traversalStep) traversalStep {
 			c.value = p.value()
 		}
 		text, ok := c.value.(string)
-		p.failed = p.failed || c.operator == "~" && !ok || c.operator == "@" && len(Words(text)) == 0
+		p.failed = p.failed || c.operator == "~" && !ok || c.operator == "@" && len(Words(text, false)) == 0
 		s.conditions = append(s.conditions, c)
 		next = p.accept(",", "]")
 		p.failed = p.failed || next == ""

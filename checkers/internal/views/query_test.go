@@ -11,7 +11,7 @@ import (
 // TestWords checks that case folding makes different spellings of a word equal.
 func TestWords(t *testing.T) {
 	for _, text := range []string{"STRASSE ᏣᎳᎩ", "Straße ꮳꮃꭹ"} {
-		if got := Words(text); !slices.Equal(got, []string{"strasse", "ꮳꮃꭹ"}) {
+		if got := Words(text, false); !slices.Equal(got, []string{"strasse", "ꮳꮃꭹ"}) {
 			t.Errorf("%q: %q", text, got)
 		}
 	}

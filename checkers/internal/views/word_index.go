@@ -14,6 +14,7 @@ import (
 type WordIndex struct {
 	Elements [][]byte   `cbor:"elements"` // those with a word, in order of creation
 	Words    []Postings `cbor:"words"`    // ascending
+	Folded   bool       `cbor:"folded,omitempty"`
 }
 
 // Postings says where one word occurs.
@@ -26,13 +27,13 @@ type Postings struct {
 
 // WordIndex indexes a property of the elements of a type. An empty name stands for all.
 func (g *Graph) WordIndex(kind, prop string) *WordIndex {
-	x := &WordIndex{Elements: [][]byte{}, Words: []Postings{}}
+	x := &WordIndex{Elements: [][]byte{}, Words: []Postings{}, Folded: g.folds}
 	counts := map[string]map[uint32]uint32{} // by word, then by position
 	for _, el := range g.Elements() {
 		if kind != "" && kind != el.Kind {
 			continue
 		}
-		words := el.words(prop)
+		words := el.words(prop, g.folds)
 		if len(words) > 0 {
 			x.Elements = append(x.Elements, el.id[:])
 		}
@@ -83,7 +84,7 @@ func DecodeWordIndex(mode cbor.DecMode, output []byte) *WordIndex {
 
 // Search returns the elements that have all words of a text, those with the most occurrences first.
 func (x *WordIndex) Search(text string) [][]byte {
-	asked := slices.Compact(slices.Sorted(slices.Values(Words(text))))
+	asked := slices.Compact(slices.Sorted(slices.Values(Words(text, x.Folded))))
 	matched, occurrences := make([]int, len(x.Elements)), make([]int64, len(x.Elements))
 	for _, p := range x.Words {
 		if !slices.Contains(asked, p.Word) {

@@ -9,7 +9,6 @@ package chat
 import (
 	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
@@ -139,34 +138,6 @@ func (c *Chat) editOrDelete(s *Scene, d *op.Draft, r *request) error {
 	}
 	d.Args = mention.Args(r.Mentions)
 	return nil
-}
-
-// react adds or removes the user's own reaction.
-func (c *Chat) react(s *Scene, d *op.Draft, r *request) error {
-	e, err := s.live(Message, r.Message)
-	if err != nil {
-		return err
-	}
-	m := op.Mutation{Code: op.SetRemove, Element: e, Prop: propReactions, Value: codec.Encode(&reaction{Emoji: *r.Emoji, Who: s.Me[:]})}
-	if d.Kind == op.AddReaction {
-		// Pending removals count. Pending additions do not, because their commit may still fail.
-		removals := slices.DeleteFunc(slices.Clone(s.Pending), func(o *op.Operation) bool { return o.Kind != op.RemoveReaction })
-		if len(s.Graph.Observed(m, removals)) > 0 {
-			return step.DenyNoChange.Errorf("cannot add reaction: you have already added it to this message")
-		}
-		m.Code = op.SetAdd
-	} else if m.Dots = s.Graph.Observed(m, s.Pending); len(m.Dots) == 0 {
-		return step.DenyNoChange.Errorf("cannot remove reaction: you have not added it to this message")
-	}
-	d.Add(m)
-	return nil
-}
-
-// reaction is one value in a message's set of reactions: an emoji and the identity that added it.
-type reaction struct {
-	_     struct{} `cbor:",toarray"`
-	Emoji string
-	Who   []byte
 }
 
 func (c *Chat) set(d *op.Draft, e op.Element, prop string, value any) {

@@ -318,21 +318,18 @@ func (cv *channelView) encodeMessage(it *item) cbor.RawMessage {
 			m.Mentions = append(m.Mentions, codec.Encode(who[:]))
 		}
 	}
-	seen := map[string]bool{}
+	var tallies []Tally
 	cv.graph.Adders(it.id, propReactions, func(o *op.Operation, value cbor.RawMessage) bool {
 		var r reaction
 		who := cv.authors.AuthorOf(o)
-		if cbor.Unmarshal(value, &r) != nil || !bytes.Equal(r.Who, who[:]) || seen[string(r.Who)+r.Emoji] {
-			return true // a reaction counts once however it is encoded, and only if it names its own author
+		if cbor.Unmarshal(value, &r) == nil && bytes.Equal(r.Who, who[:]) { // a reaction counts only if it names its own author
+			tallies = AddToTallies(cv.graph, tallies, r.Emoji, r.Who)
 		}
-		seen[string(r.Who)+r.Emoji] = true
-		i, ok := slices.BinarySearchFunc(m.Reactions, r.Emoji, func(t reactionCount, emoji string) int { return cmp.Compare(t.Emoji, emoji) })
-		if !ok {
-			m.Reactions = slices.Insert(m.Reactions, i, reactionCount{Emoji: r.Emoji})
-		}
-		m.Reactions[i].Count++
 		return true
 	})
+	for _, t := range tallies {
+		m.Reactions = append(m.Reactions, reactionCount{Emoji: t.Emoji, Count: uint64(len(t.Users))})
+	}
 	return codec.Encode(&m)
 }
 

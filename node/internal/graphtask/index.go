@@ -17,14 +17,15 @@ import (
 
 // index is an inverted index from words to elements. A state has exactly one encoding of it.
 type index struct {
-	Elements [][]byte   `cbor:"elements"` // the live elements that have a word, in creation order
-	Words    []postings `cbor:"words"`    // ascending bytewise
+	Elements [][]byte   `cbor:"elements"`         // the live elements that have a word, in creation order
+	Words    []postings `cbor:"words"`            // ascending bytewise
+	Folded   bool       `cbor:"folded,omitempty"` // the words are those of graph.Words, and else of graph.CaselessWords
 }
 
 // postings lists the elements that have one word.
 type postings struct {
 	_      struct{} `cbor:",toarray"`
-	Word   string   // as graph.Words returns it
+	Word   string
 	Gaps   []uint32 // for each element, its position in index.Elements minus that of the one before, or of -1
 	Counts []uint32 // how often the word occurs in each
 }
@@ -46,7 +47,7 @@ func (w *Worker) buildIndex(g *graph.Graph, elementType, prop string) (map[strin
 		postings
 		last int // the number of elements in the index when the word was last seen
 	}
-	x, byWord, work := index{Elements: [][]byte{}, Words: []postings{}}, map[string]*builder{}, int64(len(elements))
+	x, byWord, work := index{Elements: [][]byte{}, Words: []postings{}, Folded: g.Folds()}, map[string]*builder{}, int64(len(elements))
 	defer func() { w.cfg.Charge(costWork * time.Duration(work)) }()
 	for i := range elements {
 		listed := false
@@ -123,7 +124,11 @@ func (x *index) search(text string) [][]byte {
 		at, words int
 		frequency int64
 	}
-	hits, words := make([]hit, len(x.Elements)), slices.Compact(slices.Sorted(graph.Words(text)))
+	sought := graph.CaselessWords(text)
+	if x.Folded {
+		sought = graph.Words(text)
+	}
+	hits, words := make([]hit, len(x.Elements)), slices.Compact(slices.Sorted(sought))
 	for _, word := range words {
 		i, found := slices.BinarySearchFunc(x.Words, word, func(p postings, word string) int { return strings.Compare(p.Word, word) })
 		if !found {

@@ -30,7 +30,7 @@ func searchIndex(h module.Host, r module.Request) error {
 	if err := r.Decode(&f); err != nil {
 		return err
 	}
-	if len(f.Words) > maxArgs || len(slices.Collect(graph.Words(f.Words))) == 0 {
+	if len(f.Words) > maxArgs || len(slices.Collect(graph.CaselessWords(f.Words))) == 0 {
 		return r.Wrap(fmt.Errorf("words must be a text with a word, of at most %d bytes", maxArgs))
 	}
 	h.Effects().Cost += costLoadKB * time.Duration(1+len(f.Index)/1024)

@@ -7,6 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -51,11 +52,15 @@ func decodeSearch(h *model.History, r *model.Request) (index *views.WordIndex, w
 		Index []byte `cbor:"index"`
 		Words string `cbor:"words"`
 	}
-	if h.CBOR.Unmarshal(r.Body, &args) != nil || len(views.Words(args.Words)) == 0 {
+	if h.CBOR.Unmarshal(r.Body, &args) != nil || len(views.Words(args.Words, false)) == 0 {
 		return nil, "", "it has no word to search for"
 	}
 	if index = views.DecodeWordIndex(h.WideCBOR, args.Index); index == nil {
 		return nil, "", "its index is malformed"
+	}
+	release := truth.ReleaseIn(h.Truth.Host(r.Host), r.Life)
+	if release.Compiled && release.Schema < views.FoldingSchema {
+		index.Folded = false // a released build ignores that field
 	}
 	return index, args.Words, ""
 }

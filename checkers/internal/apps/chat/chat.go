@@ -126,10 +126,7 @@ func App() apps.App {
 				},
 				MinSchema:    2,
 				Precondition: liveAnd(reactionPrecondition),
-				Writes: apps.Mutations(
-					apps.Mutation{model.RemoveValue, apps.Field("message"), "reactions",
-						[]any{apps.Field("emoji"), apps.AuthorID{}}, apps.Anything{}},
-				),
+				Writes:       saysReactionRemoval,
 			},
 			"view_chat": {
 				About: "Shows the `name`, `threads` and `messages` of a channel.",

@@ -9,6 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 )
 
 // contextSchema is the schema that added view_message and the time of a message.
@@ -53,7 +54,10 @@ func renderReactions(s *apps.Scene, message apps.ID) (list []apps.Object) {
 		mine := slices.ContainsFunc(values, func(raw cbor.RawMessage) bool {
 			var emoji string
 			pair := apps.As[[]cbor.RawMessage](raw)
-			return len(pair) == 2 && cbor.Unmarshal(pair[0], &emoji) == nil && emoji == r.Emoji && apps.As[decode.Key](pair[1]) == s.User
+			if len(pair) != 2 || cbor.Unmarshal(pair[0], &emoji) != nil || apps.As[decode.Key](pair[1]) != s.User {
+				return false
+			}
+			return views.EmojiKey(emoji, s.Graph.Folds()) == views.EmojiKey(r.Emoji, s.Graph.Folds())
 		})
 		list = append(list, apps.Object{"emoji": r.Emoji, "count": r.Count, "mine": mine})
 	}

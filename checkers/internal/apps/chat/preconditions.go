@@ -7,6 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -111,6 +112,9 @@ type reactionHistory struct {
 	added   *model.Request     // nil once the user asks to remove the reaction
 	removed *model.Request     // the latest request to remove it
 	writes  []*model.Operation // signed for these requests
+
+	spelling  string // of the first request
+	respelled bool   // a later one had another
 }
 
 // reactionPrecondition decides a request to add or remove a reaction from the same user's earlier requests.
@@ -119,10 +123,15 @@ func reactionPrecondition(f *apps.Facts, r *model.Request, args *arguments, allo
 		return "", false
 	}
 	reactions := apps.StateOf[map[reactionKey]*reactionHistory](f)
-	k := reactionKey{r.Space, r.Identity, string(args.Message), args.Emoji}
+	k := reactionKey{r.Space, r.Identity, string(args.Message), views.EmojiKey(args.Emoji, true)}
 	x, ever := reactions[k]
 	if !ever {
-		x = &reactionHistory{host: r.Host, boot: r.Life}
+		x = &reactionHistory{host: r.Host, boot: r.Life, spelling: args.Emoji}
+	}
+	x.respelled = x.respelled || args.Emoji != x.spelling
+	if x.respelled && truth.SchemaIn(f.Truth.Host(r.Host), r.Life) < views.FoldingSchema {
+		x.added, x.removed, x.roamed = nil, nil, true
+		return "", false // to that release the spellings are different reactions
 	}
 	x.roamed = x.roamed || x.host != r.Host || x.boot != r.Life
 	certain := !slices.ContainsFunc(x.writes, func(o *model.Operation) bool { return f.MayBeVoidAt(o, r.Host, r.At) })

@@ -4,9 +4,12 @@ import (
 	"maps"
 	"time"
 
+	"github.com/fxamacker/cbor/v2"
+
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -47,7 +50,9 @@ func (c *oracle) checkReactionRemovals(f *apps.Facts) {
 		}
 		if r.FirstStatus != step.Denied {
 			p.Check()
-			maps.DeleteFunc(additions, func(k hostReaction, _ *model.Request) bool { return k.reaction == key.reaction })
+			maps.DeleteFunc(additions, func(k hostReaction, _ *model.Request) bool {
+				return k.space == key.space && k.message == key.message && views.EmojiKey(k.emoji, true) == views.EmojiKey(key.emoji, true)
+			})
 			continue
 		}
 		*c.Removals++
@@ -68,4 +73,28 @@ func (c *oracle) checkReactionRemovals(f *apps.Facts) {
 		}
 		deniedAt[key] = max(deniedAt[key], r.RepliedAt)
 	}
+}
+
+// saysReactionRemoval expects a removal of the user's reaction for each of one or more spellings of the request's emoji.
+func saysReactionRemoval(w *apps.Write) (why, skip string) {
+	asked := views.EmojiKey(apps.As[string](w.Fields["emoji"]), true)
+	removal := func(emoji any) apps.Mutation {
+		return apps.Mutation{model.RemoveValue, apps.Field("message"), "reactions", []any{emoji, apps.AuthorID{}}, apps.Anything{}}
+	}
+	var expected []apps.Mutation
+	for _, got := range w.Body.Mutations {
+		const valueAt = 3
+		var emoji any = apps.Field("emoji")
+		if len(got) > valueAt {
+			pair := apps.As[[]cbor.RawMessage](got[valueAt])
+			if len(pair) == 2 && views.EmojiKey(apps.As[string](pair[0]), true) == asked {
+				emoji = apps.As[string](pair[0])
+			}
+		}
+		expected = append(expected, removal(emoji))
+	}
+	if expected == nil {
+		expected = append(expected, removal(apps.Field("emoji")))
+	}
+	return apps.Mutations(expected...)(w)
 }

@@ -119,6 +119,7 @@ func renderMessage(g *views.Graph, m decode.ElementID) MessageView {
 		return view
 	}
 	counted := map[[2]string]bool{}
+	key := func(emoji string) string { return views.EmojiKey(emoji, g.Folds()) }
 	for _, raw := range reactions {
 		var reaction struct {
 			_     struct{} `cbor:",toarray"`
@@ -128,19 +129,22 @@ func renderMessage(g *views.Graph, m decode.ElementID) MessageView {
 		if cbor.Unmarshal(raw, &reaction) != nil {
 			continue // the set may contain any value
 		}
-		pair := [2]string{reaction.Emoji, string(reaction.Who)}
-		if counted[pair] {
-			continue // null and "" are the same emoji
+		i := slices.IndexFunc(view.Reactions, func(r reactionCount) bool { return key(r.Emoji) == key(reaction.Emoji) })
+		if i < 0 {
+			i = len(view.Reactions)
+			view.Reactions = append(view.Reactions, reactionCount{})
+		}
+		shown := &view.Reactions[i]
+		if len(reaction.Emoji) > len(shown.Emoji) || len(reaction.Emoji) == len(shown.Emoji) && reaction.Emoji > shown.Emoji {
+			shown.Emoji = reaction.Emoji
+		}
+		pair := [2]string{key(reaction.Emoji), string(reaction.Who)} // null and "" are the same emoji
+		if !counted[pair] {
+			shown.Count++
 		}
 		counted[pair] = true
-		i, found := slices.BinarySearchFunc(view.Reactions, reaction.Emoji, func(r reactionCount, emoji string) int {
-			return strings.Compare(r.Emoji, emoji)
-		})
-		if !found {
-			view.Reactions = slices.Insert(view.Reactions, i, reactionCount{Emoji: reaction.Emoji})
-		}
-		view.Reactions[i].Count++
 	}
+	slices.SortFunc(view.Reactions, func(a, b reactionCount) int { return strings.Compare(a.Emoji, b.Emoji) })
 	return view
 }
 

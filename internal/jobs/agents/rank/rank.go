@@ -5,26 +5,22 @@ import (
 	"cmp"
 	"math"
 	"slices"
-	"strings"
-	"unicode"
+
+	"github.com/lifegraph-os/lgos-sim/internal/fold"
 )
 
 // The usual parameters of BM25: how soon repetitions of a word stop counting, and how much a text's length matters.
 const saturation, lengthWeight = 1.2, 0.75
 
-func words(text string) []string {
-	return strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
-}
-
 // BM25 scores each text for a phrase. A text that has none of its words scores 0.
 func BM25(phrase string, texts []string) []float64 {
 	documents, total := make([][]string, len(texts)), 0
 	for i, text := range texts {
-		documents[i] = words(text)
+		documents[i] = slices.Collect(fold.Words(text))
 		total += len(documents[i])
 	}
 	scores, n := make([]float64, len(texts)), float64(len(texts))
-	for _, term := range slices.Compact(slices.Sorted(slices.Values(words(phrase)))) {
+	for _, term := range slices.Compact(slices.Sorted(fold.Terms(phrase))) {
 		counts, containing := make([]float64, len(texts)), 0.0
 		for i, document := range documents {
 			for _, word := range document {

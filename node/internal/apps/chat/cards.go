@@ -1,11 +1,11 @@
 package chat
 
 import (
-	"maps"
 	"slices"
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/node/app/chat"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -45,8 +45,9 @@ func messageCards(s *kit.Space, x *index, messages timeline) []cbor.RawMessage {
 
 // reactions counts the users who gave each emoji. The rules ensure that a reaction names its author.
 func reactions(s *kit.Space, message op.Element) (all []kit.Object) {
-	users := map[string]map[op.Key]bool{}
-	for _, value := range s.Graph(message).Set(message, "reactions") {
+	var tallies []chat.Tally
+	g := s.Graph(message)
+	for _, value := range g.Set(message, "reactions") {
 		var r struct {
 			_     struct{} `cbor:",toarray"`
 			Emoji string
@@ -55,13 +56,10 @@ func reactions(s *kit.Space, message op.Element) (all []kit.Object) {
 		if cbor.Unmarshal(value, &r) != nil {
 			continue
 		}
-		if users[r.Emoji] == nil {
-			users[r.Emoji] = map[op.Key]bool{}
-		}
-		users[r.Emoji][r.Who] = true
+		tallies = chat.AddToTallies(g, tallies, r.Emoji, r.Who[:])
 	}
-	for _, emoji := range slices.Sorted(maps.Keys(users)) {
-		all = append(all, kit.Object{"emoji": emoji, "count": len(users[emoji]), "mine": users[emoji][s.Me]})
+	for _, t := range tallies {
+		all = append(all, kit.Object{"emoji": t.Emoji, "count": len(t.Users), "mine": t.Users[string(s.Me[:])]})
 	}
 	return all
 }

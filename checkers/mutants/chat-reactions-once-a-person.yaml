@@ -1,15 +1,11 @@
 about: Of several reactions of one person to a message only one is counted.
-file: node/app/chat/view.go
-find: |2-
-  seen[string(r.Who)+r.Emoji] {
-  			return true // a reaction counts once however it is encoded, and only if it names its own author
-  		}
-  		seen[string(r.Who)+r.Emoji] = true
+file: node/app/chat/reactions.go
+find: "\ti := slices.IndexFunc(all, func(t Tally) bool { return sameEmoji(g, t.Emoji, emoji) })"
 replace: |2-
-  seen[string(r.Who)] {
-  			return true
-  		}
-  		seen[string(r.Who)] = true
+  	if slices.ContainsFunc(all, func(t Tally) bool { return t.Users[string(user)] }) {
+  		return all
+  	}
+  	i := slices.IndexFunc(all, func(t Tally) bool { return sameEmoji(g, t.Emoji, emoji) })
 scenario: chat-day
 nodes: 40
 caught_by: convergence

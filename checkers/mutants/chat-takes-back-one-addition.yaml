@@ -1,12 +1,7 @@
 about: Who takes a reaction back names its first addition alone, so that one given by a double click stays.
-file: node/app/chat/chat.go
-find: |2-
-  	d.Add(m)
-  	return nil
-replace: |2-
-  	m.Dots = m.Dots[:min(1, len(m.Dots))]
-  	d.Add(m)
-  	return nil
+file: node/app/chat/reactions.go
+find: d.Add(m)
+replace: m.Dots = m.Dots[:1]; d.Add(m)
 scenario: households
 nodes: 60
 caught_by: convergence

@@ -1,5 +1,5 @@
 about: Who takes a reaction back names the additions that were shown to her, not those of her own that the disk does not have yet.
-file: node/app/chat/chat.go
+file: node/app/chat/reactions.go
 find: "m.Dots = s.Graph.Observed(m, s.Pending)"
 replace: "m.Dots = s.Graph.Observed(m, nil)"
 scenario: households

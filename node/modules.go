@@ -36,6 +36,7 @@ func modules() []module.Module {
 		graphapi.Module(),
 		rightsapi.Module(),
 		rightsapi.DemotionModule(),
+		rightsapi.LinkModule(),
 		recoveryapi.Module(),
 		storageapi.Module(),
 		remoteapi.Module(),

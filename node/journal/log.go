@@ -35,9 +35,10 @@ type Log struct {
 
 	slab         []Entry // preallocated entries
 	parents      parentTable
-	nextParents  []uint32           // parents of the entry being validated
-	nextAuthor   *op.Key            // author of that entry
-	otherAuthors map[uint32]*op.Key // authors that differ from their chain's, after a fork at seq 1
+	nextParents  []uint32               // parents of the entry being validated
+	nextAuthor   *op.Key                // author of that entry
+	otherAuthors map[uint32]*op.Key     // authors that differ from their chain's, after a fork at seq 1
+	attributions map[uint32]Attribution // of the entries that delegates signed
 	index        index
 	seen         bitset // serials of operations known to be admitted
 	chains       []chain

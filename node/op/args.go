@@ -35,6 +35,8 @@ type Change struct {
 	Who   []Key // ascending
 	Role  Role  // at most Member in a delegation or with terms
 	Terms Terms
+
+	Device bool // of a delegation: see IsToDevice, since ChangeOf leaves it false
 }
 
 // Offer holds the arguments of a compute.offer: whether a host computes for others, and how many of their jobs it runs
@@ -121,6 +123,10 @@ func (c *Change) Args() []byte {
 	if !c.Terms.IsZero() {
 		b[0]++
 		b = appendTerms(append(b, 2), &c.Terms)
+	}
+	if c.Device {
+		b[0]++
+		b = appendBool(append(b, deviceKey), true)
 	}
 	return b
 }

@@ -141,7 +141,7 @@ func (o *Operation) IsRights() bool {
 // OfRights reports whether a kind is that of a rights operation.
 func OfRights(kind string) bool {
 	switch kind {
-	case SpaceCreate, RightsGrant, RightsRevoke, RightsDelegate, RightsRecall, RightsTime, RightsEpoch:
+	case SpaceCreate, RightsGrant, RightsRevoke, RightsDelegate, RightsRecall, RightsTime, RightsEpoch, RightsAccept:
 		return true
 	}
 	return false

@@ -128,7 +128,7 @@ func (b *Beacon) Advance(now time.Duration, out *step.Effects) (waits bool) {
 
 // persist commits and indexes new entries, and updates how much of the log is on disk.
 func (b *Beacon) persist(k *beaconSpace, out *step.Effects) {
-	k.update(b.quorums.host.Owner)
+	k.update(&b.quorums.host)
 	fresh := k.log.Entries[k.submitted:]
 	for _, e := range fresh {
 		b.journal.Keep(k.log, e)

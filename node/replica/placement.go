@@ -77,9 +77,9 @@ func newPlacementState(log *journal.Log, first Placement) placementState {
 }
 
 // update applies the changes that owners have made since the last call.
-func (p *placementState) update(owner func(*journal.Log, op.Key) bool) {
+func (p *placementState) update(h *Host) {
 	for ; p.scanned < p.log.Count(); p.scanned++ {
-		if e := p.log.Entries[p.scanned]; e.Op.Kind == op.Place && owner(p.log, *p.log.Author(e)) {
+		if e := p.log.Entries[p.scanned]; e.Op.Kind == op.Place && h.signedByOwner(p.log, e) {
 			p.apply(e.Op)
 		}
 	}

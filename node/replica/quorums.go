@@ -45,11 +45,22 @@ type Host struct {
 	Random  *rand.Rand
 	Self    step.Addr                                                 // a beacon's address; 0 on other nodes
 	Person  func() op.Key                                             // the signed-in user
-	Owner   func(l *journal.Log, who op.Key) bool                     // ownership never changes
+	Owner   func(l *journal.Log, who op.Key) bool                     // whether an identity is an owner now
 	Author  func(space op.SpaceID, d *op.Draft, request uint64) error // signs a draft
 	Compare func(l *overlay.Link, space op.SpaceID)                   // starts reconciliation over the link
 	Durable func(request uint64, id op.ID)
 	Limits  *limits.Lowered // may be nil
+
+	// ByOwner reports whether an entry's author is an owner in its causal past. It may be nil if owners never change.
+	ByOwner func(*journal.Log, *journal.Entry) bool
+}
+
+// signedByOwner reports whether an entry may change a placement.
+func (h *Host) signedByOwner(l *journal.Log, e *journal.Entry) bool {
+	if h.ByOwner == nil {
+		return h.Owner(l, *l.Author(e))
+	}
+	return h.ByOwner(l, e)
 }
 
 // Quorums writes to and reads from the beacons of a node's spaces, and moves spaces to other beacons (REP-2, REP-3,
@@ -103,7 +114,7 @@ func (q *Quorums) Placements(id op.SpaceID) (all []Placement) {
 	if s == nil {
 		return nil
 	}
-	s.update(q.host.Owner)
+	s.update(&q.host)
 	for _, p := range s.active {
 		all = append(all, p.Placement)
 	}
@@ -113,7 +124,7 @@ func (q *Quorums) Placements(id op.SpaceID) (all []Placement) {
 // Newest returns the newest placement of a space that has beacons.
 func (q *Quorums) Newest(id op.SpaceID) Placement {
 	s := q.space(id)
-	s.update(q.host.Owner)
+	s.update(&q.host)
 	return s.newest().Placement
 }
 
@@ -171,7 +182,7 @@ func (q *Quorums) Answer(l *overlay.Link, f *wire.Answer, now time.Duration) {
 // within Pace.
 func (q *Quorums) Advance(now time.Duration, out *step.Effects) (waits bool) {
 	for _, s := range q.spaces {
-		s.update(q.host.Owner)
+		s.update(&q.host)
 	}
 	q.rounds = slices.DeleteFunc(q.rounds, func(r *round) bool { return q.tryFinish(r, now, out) })
 	for _, s := range q.spaces {

@@ -17,12 +17,18 @@ type opSummary struct {
 	roles   []Role   // one for each target, in a grant or a genesis
 	clock   uint64   // clock and id order rights operations
 	id      op.ID
-	keeps   Role            // of a revoke or a recall: the highest role that remains; at most Member
+	keeps   Role            // of a revoke or a recall: the highest role that remains; Admin only in a resignation
 	terms   op.Terms        // of a grant or a delegation, or of what remains after a revoke or a recall
 	free    bool            // a write that no quota counts
 	tick    op.Tick         // the attested time or the new epoch
 	spent   uint64          // under a quota: bytes of the earlier writes in its chain
 	write   func() *op.Deed // the write as a policy sees it; set if its author is scoped
+
+	underV3    bool    // the rules of op.CharterV3 apply to it
+	succession bool    // an appointment or a departure
+	toDevice   bool    // a delegation that its holders may accept
+	linksTo    uint32  // of an acceptance: the user
+	user       *op.Key // the same
 }
 
 // rightsOp is an admitted rights operation.
@@ -43,6 +49,7 @@ type identity struct {
 	demoted               bool        // one of revokes is a demotion
 	scopedGrants, recalls []uint32    // rights operations that name it
 	delegates             []uint32    // identities to which it has delegated
+	acceptances           []uint32    // its own
 	chains                []uint32    // chains that contain its evaluated operations
 }
 
@@ -82,6 +89,10 @@ type space struct {
 	checkpoints *finality.Index // nil if the space has none
 	stages      stages
 	effect      effectState
+
+	successions    []uint32 // rights operations that appoint an owner or by which a user departs
+	foundingOwners int      // how many the genesis names
+	devices        []uint32 // identities that have signed an acceptance
 }
 
 // trial is the authorization in progress. A refused operation must leave nothing behind, or an outsider could exhaust
@@ -138,6 +149,14 @@ func (s *space) add(o *opSummary) {
 		case o.kind == kindDelegate:
 			p := s.identity(o.author)
 			p.delegates = append(p.delegates, o.targets...)
+		case o.kind == kindAccept:
+			p := s.identity(o.author)
+			if len(p.acceptances) == 0 {
+				s.devices = append(s.devices, o.author)
+			}
+			p.acceptances = append(p.acceptances, i)
+		case o.succession:
+			s.successions = append(s.successions, i)
 		}
 		if o.terms.Until != 0 || o.terms.Epoch != 0 {
 			s.timed = append(s.timed, i)
@@ -158,12 +177,13 @@ func (s *space) may(past uint32, o *opSummary) bool {
 		}
 		c := s.claimIn(past, least)
 		c.deed = o.write
+		c.link = s.linkIn(o.author, c.past, c.resolution)
 		return s.hasScopedGrant(o.author, c)
 	}
 	if !o.terms.IsZero() && (o.terms.Until != 0 && s.charter.Timekeepers == nil || s.expired(&o.terms, s.claimIn(past, None))) {
 		return false // the grant could never expire, or already has
 	}
-	if o.kind == kindWrite && !o.free && s.hasQuota(o.author) && o.spent >= s.allowance(past) || o.kind == kindDelegate && role < s.requiredRole(kindDelegate, o.highestRole()) {
+	if o.kind == kindWrite && !o.free && s.hasQuota(o.author, past) && o.spent >= s.allowance(past) || o.kind == kindDelegate && role < s.requiredRole(kindDelegate, o.highestRole()) {
 		return false
 	}
 	switch o.kind {
@@ -175,6 +195,14 @@ func (s *space) may(past uint32, o *opSummary) bool {
 		return slices.Contains(s.charter.Timekeepers, s.identities[o.author].key)
 	case kindEpoch:
 		return role == Owner
+	case kindAccept:
+		return has(Guest) && s.mayAccept(o.author, o.linksTo, past)
+	}
+	switch {
+	case o.appoints():
+		return s.mayAppoint(o, past)
+	case o.departs():
+		return has(Guest) && s.mayDepart(o, past)
 	}
 	most := s.maxManagedRole(role)
 	for _, r := range o.roles {

@@ -5,7 +5,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
-	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -32,7 +31,9 @@ func (b *index) judgeCertificate(e *journal.Entry) string {
 		return step.RefuseRights
 	}
 	author := *b.log.Author(e)
-	if !b.checkpoints.Admits(e.Op.Certified, b.log.AppendCauses(nil, e), author, b.founderRole(author) == op.Owner) {
+	parents := b.log.AppendCauses(nil, e)
+	forcedByOwner := e.Op.Certified.Term != 0 && b.isOwnerAfter(author, parents)
+	if !b.checkpoints.Admits(e.Op.Certified, parents, author, forcedByOwner) {
 		return step.RefuseRights
 	}
 	return ""

@@ -23,6 +23,7 @@ type claim struct {
 	past       bitset // rights operations that may give the role
 	all        bitset // rights operations that may take it away
 	resolution *resolution
+	link       link // if the claimant is a linked device
 
 	deed         func() *op.Deed              // the write that policies must permit; nil skips policies
 	followsWrite func(r *rightsOp) bool       // whether r follows the write and so cannot affect it; may be nil
@@ -44,6 +45,9 @@ func (s *space) holds(x uint32, c *claim) bool {
 
 // hasPlainGrant reports whether the genesis or a grant without terms gives x what is claimed.
 func (s *space) hasPlainGrant(x uint32, c *claim) bool {
+	if c.link.binds(x) {
+		return false
+	}
 	p := &s.identities[x]
 	if p.founder >= c.role && s.outlasts(x, 0, c) {
 		return true
@@ -65,6 +69,9 @@ func (s *space) hasScopedGrant(x uint32, c *claim) bool {
 	}
 	return slices.ContainsFunc(s.identities[x].scopedGrants, func(k uint32) bool {
 		p := &s.rightsOps[k]
+		if c.link.excludes(x, p) {
+			return false
+		}
 		if !c.past.has(k) || p.roles[0] < c.role || !c.permits(p) || !c.valid(k) || !s.outlasts(x, k, c) || !s.current(p, x, c) {
 			return false
 		}
@@ -178,6 +185,7 @@ func (o *opSummary) reaches(t *op.Terms) bool {
 // roleBy returns the highest role that x can claim through plain or scoped grants.
 func (s *space) roleBy(x uint32, c claim) Role {
 	own, _ := s.role(x, c.past, c.resolution)
+	c.link = s.linkIn(x, c.past, c.resolution)
 	for c.role = Member; c.role > own; c.role-- {
 		if c.visited = nil; s.hasScopedGrant(x, &c) {
 			return c.role

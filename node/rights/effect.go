@@ -63,7 +63,7 @@ func (s *space) evaluate(n uint32, before precedes) []uint32 {
 		if o.rightsOp == 0 && s.voidOnArrival(i, &o, before) {
 			f.mark(i, true)
 		}
-		if o.rightsOp == 0 && s.hasQuota(o.author) {
+		if o.rightsOp == 0 && s.hasQuota(o.author, o.set) {
 			s.charge(i, &o)
 		}
 	}
@@ -130,6 +130,9 @@ func (s *space) voidForked(i uint32) {
 	r := &s.rightsOps[k-1]
 	if r.kind != kindGrant && r.kind != kindDelegate {
 		return
+	}
+	if r.appoints() {
+		return // the space may have been handed over
 	}
 	f.forked.set(k - 1)
 	f.stale = true
@@ -263,7 +266,8 @@ func (s *space) unauthorized(i uint32, o *opInfo, before precedes) bool {
 		role, _ = s.role(o.author, s.sets.all[o.set], s.effect.resolution)
 		s.effect.roleMemo[key] = role
 	}
-	if role >= Member && !s.identities[o.author].demoted {
+	isDevice := len(s.identities[o.author].acceptances) > 0 && s.linkAt(o.author, o.set).binds(o.author)
+	if role >= Member && !s.identities[o.author].demoted && !isDevice {
 		return false
 	}
 	c := s.claimFor(i, o, before)
@@ -275,6 +279,7 @@ func (s *space) claimFor(i uint32, o *opInfo, before precedes) claim {
 	c := s.claimNow()
 	c.role, c.past = Member, s.sets.all[o.set]
 	c.all = s.decisive(i)
+	c.link = s.linkAt(o.author, o.set)
 	c.deed = func() *op.Deed { return s.source.deed(i) }
 	c.followsWrite = func(r *rightsOp) bool { return r.at > i && before(i, r.at) }
 	return c

@@ -154,8 +154,8 @@ func (s *space) fixResolution(p *finality.Point) {
 func (s *space) reorderCharges(due []uint32) []uint32 {
 	f := &s.effect
 	isCharged := func(i uint32) bool {
-		author, _, _ := s.source.origin(i)
-		return s.hasQuota(author) && s.cost(s.source.operation(i)) > 0
+		o := s.opInfo(i)
+		return s.hasQuota(o.author, o.set) && s.cost(s.source.operation(i)) > 0
 	}
 	charged := map[uint32]bool{}
 	for _, i := range due {

@@ -68,8 +68,12 @@ func (b *index) catchUp() {
 		}
 		b.indexCheckpoints(e, s.parents)
 		b.add(s)
+		b.attribute(e, s.author)
 		if b.charter.Quota != 0 {
-			b.spent = append(b.spent, s.spent+b.cost(e.Op))
+			if b.hasQuota(s.author, b.runs.of(e.Index).set) {
+				s.spent += b.cost(e.Op)
+			}
+			b.spent = append(b.spent, s.spent)
 		}
 		if int(e.Chain) == len(b.authors) {
 			b.authors = append(b.authors, s.author)
@@ -85,6 +89,7 @@ func (b *index) summarize(e *journal.Entry) *opSummary {
 	b.authorized = nil
 	*s = opSummary{parents: b.log.AppendCauses(s.parents[:0], e), clock: e.Op.Clock, id: e.Op.ID}
 	s.free = b.isFree(e.Op.Kind, e.Op.Mutations)
+	s.underV3 = !b.log.BeforeUpgrade(e.Index)
 	if e.Op.Seq > 1 {
 		for _, c := range s.parents {
 			if b.log.Entries[c].Op.ID == e.Op.Prev {
@@ -135,6 +140,12 @@ func (b *index) parseArgs(s *opSummary, kind string, args []byte) (ok bool) {
 		}
 		s.kind = kindGenesis
 		b.founders, b.charter = genesis.Founders, genesis.Charter
+		b.foundingOwners = 0
+		for _, m := range b.founders {
+			if m.Role == Owner {
+				b.foundingOwners++
+			}
+		}
 		for x := range b.identities {
 			b.identities[x].founder = b.founderRole(b.identities[x].key)
 		}
@@ -157,8 +168,23 @@ func (b *index) parseArgs(s *opSummary, kind string, args []byte) (ok bool) {
 				s.roles = append(s.roles, c.Role)
 			}
 		}
+		if s.underV3 {
+			s.parseSuccession(args)
+			s.toDevice = s.kind == kindDelegate && op.IsToDevice(args)
+		}
+	case op.RightsAccept:
+		user, ok := op.AcceptedUser(args)
+		s.kind, s.user, s.linksTo = kindAccept, &user, b.identityNumber(user)
+		return ok
 	}
 	return true
+}
+
+// isAcceptance reports whether an operation is a well-formed rights.accept. No release checks that when it opens one.
+func isAcceptance(o *op.Operation) bool {
+	schema, _ := op.SchemaOf(op.RightsAccept)
+	_, wellFormed := op.AcceptedUser(o.Args)
+	return wellFormed && o.Schema == schema && len(o.Mutations) == 0
 }
 
 // identityNumber returns the number of an identity, assigning one if it is new.

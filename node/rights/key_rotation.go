@@ -23,7 +23,7 @@ func (r *Rights) Roles(l *journal.Log, author op.Key, pending []*op.Operation) m
 		change, _ := op.ChangeOf(o.Kind, o.Args)
 		for _, who := range change.Who {
 			if o.Kind == op.RightsRevoke {
-				keeps, terms := op.RemainderOf(o.Args)
+				keeps, terms := pendingRemainder(o)
 				roles[who] = min(roles[who], keeps)
 				if roles[who] == None || mayEnd(pending[i+1:], author, heldGrant{terms: &terms}) {
 					delete(roles, who)
@@ -34,6 +34,14 @@ func (r *Rights) Roles(l *journal.Log, author op.Key, pending []*op.Operation) m
 		}
 	}
 	return roles
+}
+
+// pendingRemainder is op.RemainderOf for one of the node's own operations, which leaves the role Admin only to resign.
+func pendingRemainder(o *op.Operation) (Role, op.Terms) {
+	if op.Resigns(o.Args) {
+		return Admin, op.Terms{}
+	}
+	return op.RemainderOf(o.Args)
 }
 
 // heldGrant is a scoped grant together with one of its holders.
@@ -52,7 +60,7 @@ func mayEnd(by []*op.Operation, author op.Key, p heldGrant) bool {
 			return (&opSummary{kind: opKindOf(o.Kind), tick: tick}).reaches(p.terms)
 		case op.RightsRevoke, op.RightsRecall:
 			c, _ := op.ChangeOf(o.Kind, o.Args)
-			keeps, _ := op.RemainderOf(o.Args)
+			keeps, _ := pendingRemainder(o)
 			return p.delegated && keeps == None && (o.Kind == op.RightsRevoke && slices.Contains(c.Who, p.issuer) || o.Kind == op.RightsRecall && p.issuer == author && slices.Contains(c.Who, p.holder))
 		}
 		return false
@@ -69,6 +77,7 @@ func (r *Rights) Endings(l *journal.Log) (entries []uint32) {
 	c.all.each(func(k uint32) {
 		switch p := &b.rightsOps[k]; {
 		case b.effect.voided.has(p.at), p.kind == kindDelegate && b.roleBy(p.author, c) == None: // else a removed member could continue through sock puppets
+		case p.departs() && !b.endsSomeGrantFirst(k, c.resolution):
 		case p.kind == kindRevoke:
 			ops = append(ops, k)
 			ops = append(ops, b.expiryTicks(&p.terms, &c)...)

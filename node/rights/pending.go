@@ -13,6 +13,9 @@ func (r *Rights) PendingForbids(l *journal.Log, author op.Key, pending []*op.Ope
 	if len(pending) == 0 {
 		return false
 	}
+	if slices.ContainsFunc(pending, func(o *op.Operation) bool { return precludes(o, author, d) }) {
+		return true
+	}
 	least := Member
 	switch d.Kind {
 	case op.RightsGrant, op.RightsDelegate:
@@ -42,4 +45,23 @@ func (r *Rights) PendingForbids(l *journal.Log, author op.Key, pending []*op.Ope
 		return slices.Contains(change.Who, author)
 	}
 	return slices.ContainsFunc(pending, revokesAuthor) && r.Roles(l, author, pending)[author] < least
+}
+
+// precludes reports whether an author's pending acceptance or resignation may forbid a draft: another acceptance, or
+// something for which it may have to be an owner.
+func precludes(pending *op.Operation, author op.Key, d *op.Draft) bool {
+	if pending.Kind == op.RightsAccept {
+		return d.Kind == op.RightsAccept
+	}
+	if pending.Kind != op.RightsRevoke || !op.Resigns(pending.Args) {
+		return false
+	}
+	switch d.Kind {
+	case op.RightsRevoke:
+		change, _ := op.ChangeOf(d.Kind, d.Args)
+		return op.Resigns(d.Args) || !slices.Equal(change.Who, []op.Key{author})
+	case op.RightsGrant, op.RightsEpoch, op.RightsCheckpoint:
+		return true
+	}
+	return false
 }

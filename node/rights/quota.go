@@ -34,9 +34,9 @@ func (s *space) isFree(kind string, mutations []op.Mutation) bool {
 	return isShare && s.charter.Version != op.CharterV1 && len(mutations) == 0
 }
 
-// hasQuota reports whether an identity is subject to a quota.
-func (s *space) hasQuota(x uint32) bool {
-	return s.charter.Quota != 0 && s.identities[x].founder != Owner
+// hasQuota reports whether a quota applies to what an identity writes after a set of rights operations.
+func (s *space) hasQuota(x, set uint32) bool {
+	return s.charter.Quota != 0 && !s.ownsAt(x, set)
 }
 
 // renewal returns the operation that begins the highest epoch in a set, or nil if there is none.
@@ -92,7 +92,7 @@ func (s *space) charge(i uint32, o *opInfo) {
 
 // exhausted reports whether an identity has spent its allowance.
 func (s *space) exhausted(x uint32) bool {
-	return s.hasQuota(x) && s.account(x).total() >= s.allowanceLeft(x, s.known)
+	return s.hasQuota(x, s.known) && s.account(x).total() >= s.allowanceLeft(x, s.known)
 }
 
 // Renewal implements journal.Bursar. It returns the newest certificate and, under a quota, the operation that began the
@@ -124,5 +124,6 @@ func (r *Rights) Affords(l *journal.Log, e *journal.Entry, pending []*op.Operati
 		pendingBytes += b.cost(o)
 	}
 	s := b.summarize(e)
-	return s.free || !b.hasQuota(s.author) || b.account(s.author).fits(e.Op, b.allowanceLeft(s.author, b.past(s.parents)), pendingBytes)
+	past := b.past(s.parents)
+	return s.free || !b.hasQuota(s.author, past) || b.account(s.author).fits(e.Op, b.allowanceLeft(s.author, past), pendingBytes)
 }

@@ -62,6 +62,10 @@ func (s *space) decide(set, void bitset, final resolution) *resolution {
 			v.undecided.set(i)
 		}
 	})
+	if len(s.successions) > 0 {
+		s.decideSuccession(v)
+		undecided = slices.DeleteFunc(undecided, func(i uint32) bool { return s.rightsOps[i].succession })
+	}
 	for len(undecided) > 0 {
 		before := len(undecided)
 		undecided = slices.DeleteFunc(undecided, func(i uint32) bool {
@@ -106,9 +110,9 @@ func (s *space) unopposed(i uint32, set bitset, v *resolution) ternary {
 }
 
 // opposes reports whether a revoke, if effective, voids rights operation i of its target. A demotion spares the
-// delegations that need no admin, since they allow only what their issuer may still do.
+// delegations that need no admin, since they allow only what their issuer may still do. A resignation spares what needs no owner.
 func (s *space) opposes(revoke, i uint32) bool {
-	return s.concurrent(revoke, i) && (s.rightsOps[revoke].keeps == None || s.rightsOps[i].requiredRole > Member)
+	return s.concurrent(revoke, i) && (s.rightsOps[revoke].keeps == None || s.rightsOps[i].requiredRole > max(s.rightsOps[revoke].keeps, Member))
 }
 
 func (s *space) concurrent(a, b uint32) bool {

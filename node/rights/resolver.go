@@ -73,8 +73,11 @@ func (s *space) rank(i uint32) rank {
 		best = rank{s.rightsOps[0].clock, uint32(1 + Owner - p.founder)}
 	}
 	for _, g := range p.grants {
-		if x := &s.rightsOps[g.op]; g.role == Admin && past.has(g.op) && min(v.valid(g.op), s.survives(r.author, Admin, past, s.sets.all[x.past], v)) == yes {
+		if x := &s.rightsOps[g.op]; g.role >= Admin && past.has(g.op) && min(v.valid(g.op), s.survives(r.author, Admin, past, s.sets.all[x.past], v)) == yes {
 			best = rank{min(best.since, x.clock), min(best.depth, s.rank(g.op).depth+1)}
+			if g.role == Owner {
+				best.depth = 1
+			}
 		}
 	}
 	r.rank = best

@@ -11,7 +11,8 @@
 //
 // Scoped, delegated and expiring rights build on this (delegation.go). So do demotions and renewals, with which a space
 // of op.CharterV2 keeps what its author was allowed to write throughout (continuity.go). A quota affects both decisions
-// (quota.go). So do checkpoints, which fix the verdicts of what they cover (checkpoints.go).
+// (quota.go). So do checkpoints, which fix the verdicts of what they cover (checkpoints.go). A space of op.CharterV3
+// also has linked devices (devices.go), and its users can leave and its owners change (succession.go).
 package rights
 
 import (
@@ -62,6 +63,9 @@ func (r *Rights) Judge(l *journal.Log, e *journal.Entry) string {
 		s.write = func() *op.Deed { return o.Deed(b.lookupInPast(s.parents...)) }
 	}
 	switch {
+	case o.Kind == op.RightsAccept && !(s.underV3 && isAcceptance(o)):
+		b.rollback()
+		return step.RefuseRights // as in the releases that do not know the kind
 	case !b.parseArgs(s, o.Kind, o.Args):
 		b.rollback()
 		return step.RefuseBody
@@ -97,12 +101,7 @@ func (r *Rights) Void(l *journal.Log) []op.ID {
 
 // Role returns an identity's role according to the operations that take effect.
 func (r *Rights) Role(l *journal.Log, identity op.Key) Role {
-	b := r.indexOf(l)
-	x, ok := b.identityNumbers[identity]
-	if !ok {
-		return b.founderRole(identity)
-	}
-	return b.roleNow(x)
+	return r.Roster(l).Role(identity)
 }
 
 // AuthorRole returns the role that an evaluated entry's author has by the grants in the entry's causal past. Only those
@@ -178,6 +177,7 @@ func (r *Rights) May(l *journal.Log, identity op.Key, d *op.Draft) bool {
 	b.beginTrial()
 	defer b.rollback()
 	s := &opSummary{author: b.identityNumber(identity), free: b.isFree(d.Kind, d.Mutations)}
+	s.underV3 = l.Charter().Version >= op.CharterV3
 	if !b.parseArgs(s, d.Kind, d.Args) || s.kind == kindWrite && !s.free && b.exhausted(s.author) {
 		return false
 	}
@@ -193,5 +193,5 @@ func (r *Rights) May(l *journal.Log, identity op.Key, d *op.Draft) bool {
 	}
 	now := b.claimNow()
 	now.deed = s.write
-	return b.may(b.known, s) && (s.kind >= kindDelegate || b.roleBy(s.author, now) >= b.requiredRole(s.kind, s.highestRole()))
+	return b.may(b.known, s) && (s.kind >= kindDelegate || s.departs() || b.roleBy(s.author, now) >= b.requiredRole(s.kind, s.highestRole()))
 }

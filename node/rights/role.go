@@ -14,7 +14,7 @@ const (
 	Guest  = op.Guest  // stores and reads the space, but cannot write
 	Member = op.Member // writes every kind of operation except rights operations
 	Admin  = op.Admin  // also grants and revokes up to member, or up to admin if the charter allows delegation
-	Owner  = op.Owner  // also grants and revokes up to admin; set only by the genesis, permanently
+	Owner  = op.Owner  // also grants and revokes up to admin; from op.CharterV3 on appoints owners and may resign
 )
 
 // opKind classifies an operation for authorization.
@@ -29,10 +29,11 @@ const (
 	kindRecall                 // rights.recall
 	kindTime                   // rights.time
 	kindEpoch                  // rights.epoch
+	kindAccept                 // rights.accept
 )
 
 func opKindOf(kind string) opKind {
-	return opKind(1 + slices.Index([]string{op.SpaceCreate, op.RightsGrant, op.RightsRevoke, op.RightsDelegate, op.RightsRecall, op.RightsTime, op.RightsEpoch}, kind))
+	return opKind(1 + slices.Index([]string{op.SpaceCreate, op.RightsGrant, op.RightsRevoke, op.RightsDelegate, op.RightsRecall, op.RightsTime, op.RightsEpoch, op.RightsAccept}, kind))
 }
 
 // irrevocable reports whether operations of this kind stay valid whatever happens to their author. Otherwise the author

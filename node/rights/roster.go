@@ -36,6 +36,15 @@ func (r Roster) Checkpoints() *finality.Index { return r.index.checkpoints }
 // Members yields the identities that have a role. Their order is specific to this node and must not leave it.
 func (r Roster) Members() iter.Seq2[op.Key, Role] { return r.index.allRoles(r.index.claimNow()) }
 
+// Role returns the role of an identity. It is None for a user who has left or was removed.
+func (r Roster) Role(identity op.Key) Role {
+	x, numbered := r.index.identityNumbers[identity]
+	if !numbered {
+		return r.index.founderRole(identity)
+	}
+	return r.index.roleNow(x)
+}
+
 // Manages returns the highest role that a user with a given role may grant and revoke.
 func (r Roster) Manages(own Role) Role { return r.index.maxManagedRole(own) }
 
@@ -79,11 +88,14 @@ func (r Roster) Holdings(identity op.Key) (all []Holding) {
 	for _, g := range b.identities[x].grants {
 		add(g.op, g.role)
 	}
+	link := b.linkNow(identity)
 	for _, k := range b.identities[x].scopedGrants {
 		p := &b.rightsOps[k]
-		if p.kind == kindGrant {
+		switch {
+		case link.excludes(x, p):
+		case p.kind == kindGrant:
 			add(k, p.roles[0])
-		} else {
+		default:
 			add(k, min(p.roles[0], b.roleNow(p.author)))
 		}
 	}

@@ -92,6 +92,8 @@ func changeOf(o *op.Operation) (c op.Change) {
 	case op.RightsRevoke, op.RightsRecall:
 		c, _ = op.ChangeOf(o.Kind, o.Args)
 		c.Role, c.Terms = op.RemainderOf(o.Args)
+	case op.RightsAccept:
+		c, _ = op.ChangeOf(op.RightsRecall, o.Args)
 	}
 	return c
 }
@@ -115,6 +117,10 @@ func (w *storyBuilder) describeChange(o *op.Operation) string {
 		return "grants " + who + " the role " + role
 	case o.Kind == op.RightsDelegate:
 		return "delegates to " + who + " the role " + role
+	case o.Kind == op.RightsAccept:
+		return "becomes a linked device of " + who
+	case o.Kind == op.RightsRevoke && op.Resigns(o.Args):
+		return "ends the ownership of " + who
 	case o.Kind == op.RightsRevoke && c.Role == 0:
 		return "revokes the role of " + who
 	case o.Kind == op.RightsRevoke:

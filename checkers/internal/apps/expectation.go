@@ -2,6 +2,7 @@ package apps
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -70,7 +71,7 @@ func Mutations(expected ...Mutation) Expectation {
 				return "", SkipIncomplete
 			}
 		}
-		return mutationsMismatch(w.History, w.Body.Mutations, expected, w.Fields, w.Op.Author), ""
+		return mutationsMismatch(w.History, w.Body.Mutations, expected, w.Fields, cmp.Or(w.Op.User, w.Op.Author)), ""
 	}
 }
 

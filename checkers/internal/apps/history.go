@@ -49,7 +49,7 @@ func (s *Scene) IfNoneDeleted(among func(ID) bool) *Scene {
 	if err != nil {
 		return nil
 	}
-	intact := NewScene(s.History, graph, s.User)
+	intact := NewScene(s.History, graph, s.Key)
 	intact.Limits = s.Limits
 	return intact
 }

@@ -84,13 +84,13 @@ func (s *Scene) withOnly(ops []*model.Operation) *Scene {
 		set.Members.Add(o.Index)
 	}
 	set.Authz = set.Space.AuthorizeSet(set.Members)
-	state := set.StateOf(s.Schema(), set.VoidIDs(), s.History.UnreadableEpochs(set, s.User)...)
+	state := set.StateOf(s.Schema(), set.VoidIDs(), s.History.UnreadableEpochs(set, s.Key)...)
 	graph, err := views.GraphOf(s.History, set, state)
 	if err != nil {
 		return nil
 	}
 	graph.IgnoresDeleted = s.Graph.IgnoresDeleted
-	earlier := NewScene(s.History, graph, s.User)
+	earlier := NewScene(s.History, graph, s.Key)
 	earlier.Wall = s.Wall
 	earlier.Limits = s.Limits
 	return earlier

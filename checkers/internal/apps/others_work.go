@@ -25,7 +25,7 @@ func (s *Scene) TakesOthersWork(container ID) string {
 	}
 	editsText := func(c model.Change) bool { return c.Code == model.EditText && c.Element == container }
 	for _, o := range Effective(s.Graph) {
-		if o.Author != s.User && slices.ContainsFunc(o.Changes(), editsText) {
+		if o.User != s.User && slices.ContainsFunc(o.Changes(), editsText) {
 			return fmt.Sprintf("%s %.6x holds another user's edit %s", s.Type(container), container, o)
 		}
 	}

@@ -20,8 +20,9 @@ type ID = decode.ElementID
 type Scene struct {
 	History *model.History
 	Graph   *views.Graph
-	User    decode.Key
-	Role    int            // the user's; 0 for none
+	User    decode.Key     // for whom Key acts
+	Key     decode.Key     // the signed-in identity: the user, or one of its linked devices
+	Role    int            // of Key; 0 for none
 	Limits  *truth.Limits  // of the host's build, in the scene of a request
 	write   *model.Request // that the host decided in the scene, or nil
 
@@ -63,10 +64,10 @@ func (s *Scene) Uncommitted() (all []*model.Request) {
 	return all
 }
 
-// NewScene returns the scene of a user.
-func NewScene(h *model.History, g *views.Graph, user decode.Key) *Scene {
-	s := &Scene{History: h, Graph: g, User: user}
-	s.Role = s.RoleOf(user)
+// NewScene returns the scene of a signed-in identity.
+func NewScene(h *model.History, g *views.Graph, key decode.Key) *Scene {
+	s := &Scene{History: h, Graph: g, User: g.Set.Authz.UserOf(key), Key: key}
+	s.Role = s.RoleOf(key)
 	return s
 }
 
@@ -165,8 +166,8 @@ func (s *Scene) Target(from ID, relation string, types ...string) (target ID, fo
 	return target, found
 }
 
-// Creator returns the identity that created a live element.
-func (s *Scene) Creator(e ID) decode.Key { return s.Graph.Creator(e).Author }
+// Creator returns the user who created a live element.
+func (s *Scene) Creator(e ID) decode.Key { return s.Graph.Creator(e).User }
 
 // Clock returns the logical clock of a live element's creation.
 func (s *Scene) Clock(e ID) uint64 { return s.Graph.Creator(e).Header.Clock }

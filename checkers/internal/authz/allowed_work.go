@@ -78,7 +78,7 @@ func addForNamed(byUser map[decode.Key][]*model.Request, r *model.Request) {
 // undisputed reports whether a user has had at least a role since the genesis.
 func (a *accessLog) undisputed(who decode.Key, role int) bool {
 	founded := a.space.RightsOps[0].Roles[who]
-	return founded == model.RoleOwner || founded >= role && len(a.withdrawals[who]) == 0 && !a.attacked[who]
+	return a.space.AlwaysOwner(who) || founded >= role && len(a.withdrawals[who]) == 0 && !a.attacked[who]
 }
 
 // endOf returns the earliest true time at which a node may take the role and terms of a request to have ended for a write.
@@ -125,6 +125,9 @@ func (a *accessLog) links(write *model.Operation) (all []link) {
 		}
 		for _, g := range a.grants[who] {
 			delegated := g.Kind == "delegate"
+			if who == write.Author && write.User != who && !(delegated && g.Identity == write.User) {
+				continue // a linked device has rights only through its user
+			}
 			needsAdmin := !delegated || a.space.Quota > 0
 			if needsAdmin && !a.undisputed(g.Identity, model.RoleAdmin) || delegated && write.Computes() {
 				continue

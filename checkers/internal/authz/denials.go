@@ -40,6 +40,9 @@ func (p *Policy) checkFounderDenial(r *model.Request, s *model.Space) {
 		r.RightsChange() == nil && s.HasQuota(identity) {
 		return
 	}
+	if r.Kind == "accept_link" || r.Kind == "grant" && r.Role == model.RoleOwner {
+		return // roles alone do not decide these
+	}
 	highestRole := func(id decode.Key) int {
 		if id == identity {
 			return ownRole

@@ -93,10 +93,10 @@ func (c *Evidence) checkSnapshot(s *model.Snapshot, v sim.View) {
 	}
 }
 
-// survivesFork reports whether an operation keeps its effect in a forked chain: the genesis does, and so do rights
-// operations that only take rights away. The argument is nil for a write.
+// survivesFork reports whether an operation keeps its effect in a forked chain: the genesis and appointments do, and so do
+// rights operations that only take rights away. The argument is nil for a write.
 func survivesFork(r *model.RightsOp) bool {
-	return r != nil && (r.Named == nil || r.Genesis || r.Revoke || r.EndsGrants())
+	return r != nil && (r.Named == nil || r.Genesis || r.Revoke || r.EndsGrants() || r.Appoints())
 }
 
 // Verdict implements sim.Checker.

@@ -222,7 +222,7 @@ func (a *lossAudit) explains(loss *reportedLoss, o *model.Operation) bool {
 	case "quota":
 		return authz.OverQuota.Has(o.Index)
 	case "overruled":
-		return authz.IsVoid(o) && o.Rights != nil && o.Rights.Revoke && len(authz.Cycles) > 0
+		return authz.IsVoid(o) && o.Rights != nil && (o.Rights.Revoke && len(authz.Cycles) > 0 || a.Space.LosesToSuccession(o.Rights))
 	}
 	if !authz.IsVoid(o) || cause == nil || cause.Rights == nil || cause.Rights.Follows(o) {
 		return false

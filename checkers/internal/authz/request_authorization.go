@@ -302,17 +302,17 @@ func searchRightsSets(
 // has none, so policies are assumed to forbid the request if policiesForbid is set and to permit it otherwise.
 func allowsRequest(s *model.Space, r *model.Request, identity decode.Key, state rightsState, policiesForbid bool) bool {
 	rightsOps := state.rightsOps
-	o, change := &model.Operation{Author: identity}, r.RightsChange()
-	if change == nil && s.HasQuota(identity) && state.spent >= s.Allowance(rightsOps) {
+	o, change := &model.Operation{Author: identity}, r.ChangeIn(s)
+	admission := s.AdmissionUnder(state.chain, rightsOps)
+	if change == nil && s.HasQuota(identity) && state.spent >= s.Allowance(rightsOps) && !slices.Contains(admission.Owners(), identity) {
 		return false
 	}
 	computes := r.Traits.RunsTask || slices.Contains([]string{"consent", "submit_task", "set_terms"}, r.Kind)
 	use := model.GrantUse{Wary: policiesForbid && change == nil, Computes: computes}
-	admission := s.AdmissionUnder(state.chain, rightsOps)
-	if admission.Moot(change) || s.DenialReason(o, change, admission.RoleFor(rightsOps, use)) != "" {
+	if admission.Moot(change) || admission.RightsDenial(o, change, use) != "" {
 		return false
 	}
-	if change != nil && (change.EndsGrants() || change.Kind == model.DelegateKind) {
+	if change != nil && (change.EndsGrants() || change.Kind == model.DelegateKind || change.Departs) {
 		return true
 	}
 	ownRole := s.AuthorizeUnder(state.chain, rightsOps, state.forks).RoleFor(rightsOps, use)(identity)

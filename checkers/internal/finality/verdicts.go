@@ -160,7 +160,7 @@ func (c *Checker) checkReply(reply finalReply) {
 	}
 	agrees := func(x *model.Checkpoint) bool {
 		seen, isSampled := c.verdicts[verdictKey{o, x}]
-		mayBreakRule := o.Space.BreachesAtWorst(model.Proposal{ID: o.ID, Author: o.Author, Kind: o.Kind, Changes: o.Changes()}) != nil
+		mayBreakRule := o.Space.BreachesAtWorst(model.Proposal{ID: o.ID, Author: o.User, Kind: o.Kind, Changes: o.Changes()}) != nil
 		return !isSampled || seen.invalidated == reply.invalidated || reply.invalidated && mayBreakRule
 	}
 	switch {

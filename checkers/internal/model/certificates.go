@@ -141,7 +141,7 @@ func (s *Space) certificateError(o *Operation) string {
 func (s *Space) forcingError(o *Operation) string {
 	c := &o.Certificate.Value
 	switch {
-	case s.RightsOps[0].Roles[o.Author] != RoleOwner:
+	case !o.ByOwner:
 		return "only an owner may force a checkpoint"
 	case c.Term != s.lastForced(o.CheckpointsPast).Term+1:
 		return "its term does not follow the highest in its causal past"

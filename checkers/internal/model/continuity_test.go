@@ -61,7 +61,8 @@ func (h *randomHistory) compareContinuity(v *AuthzResult, node *rights.Rights, l
 		switch {
 		case v.IsVoid(o):
 			cause := node.CauseOf(log, e.Index)
-			if cause.Reason == rights.Overruled && (o.Rights == nil || !o.Rights.Revoke || len(v.Cycles) == 0) {
+			mayBeOverruled := o.Rights != nil && (o.Rights.Revoke && len(v.Cycles) > 0 || v.space.LosesToSuccession(o.Rights))
+			if cause.Reason == rights.Overruled && !mayBeOverruled {
 				return fmt.Errorf("the node finds no cause for invalidating %s (%s)", o, o.Kind)
 			}
 			h.fired("void: " + string(cause.Reason))

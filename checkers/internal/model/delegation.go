@@ -20,9 +20,9 @@ const (
 func (r *RightsOp) isScoped() bool { return r.Kind == DelegateKind || r.Terms.Narrow() }
 
 // EndsGrants reports whether a rights operation ends scoped grants. It then takes effect whatever happens to its
-// author.
+// author. An acceptance ends those of its author that its user did not issue.
 func (r *RightsOp) EndsGrants() bool {
-	return r.Kind == RecallKind || r.Kind == TimeKind || r.Kind == EpochKind
+	return r.Kind == RecallKind || r.Kind == TimeKind || r.Kind == EpochKind || r.Kind == AcceptKind
 }
 
 // GrantUse is what a scoped grant is needed for. The zero value is anything that some policy may permit.
@@ -32,10 +32,12 @@ type GrantUse struct {
 	Wary     bool       // assume that no policy permits it
 
 	asOf *RightsOp // if not nil, only the endings in its causal past count
+
+	key, user decode.Key // if they differ, a linked device makes the use
 }
 
 func useOf(o *Operation) GrantUse {
-	return GrantUse{write: o, Computes: o.Computes()}
+	return GrantUse{write: o, Computes: o.Computes()}.throughUser(o.Author, o.User)
 }
 
 // Computes reports whether the operation is of a compute kind, as far as admission sees: it cannot look into a box.
@@ -98,7 +100,7 @@ func (v *AuthzResult) termsAllow(t *GrantTerms, u GrantUse) bool {
 // roleLeft returns what its withdrawals leave, for a use, of the role that a grant or a delegation in a causal past gives
 // an identity. It ignores the terms of the grant itself, and the rights of a delegation's issuer.
 func (v *AuthzResult) roleLeft(p *RightsOp, who decode.Key, past container.Bitset, u GrantUse) int {
-	if !past.Has(p.Number) || !v.standing.Has(p.Number) {
+	if !past.Has(p.Number) || !v.standing.Has(p.Number) || u.ignores(p, who) {
 		return 0
 	}
 	role := p.Roles[who]
@@ -138,7 +140,7 @@ func (v *AuthzResult) RoleBy(p *RightsOp, who decode.Key, role func(decode.Key) 
 	if p.Roles[who] == 0 || v.Expired(&p.Terms, GrantUse{}) {
 		return 0
 	}
-	left := v.roleLeft(p, who, v.RightsOps, GrantUse{})
+	left := v.roleLeft(p, who, v.RightsOps, GrantUse{}.throughUser(who, v.UserOf(who)))
 	if p.Kind == DelegateKind {
 		return min(left, role(p.Op.Author))
 	}

@@ -54,9 +54,10 @@ type Actors uint8
 const (
 	AnyWriter   Actors = 1 << iota
 	CreatingOp         // the operation that creates the element
-	ItsCreator         // the identity that created it
+	ItsCreator         // the user who created it
 	AdminsAndUp        // admins and owners
 	OwnersOnly
+	ItsPrincipal // from charter version 3 on, the user whose delegate created it
 )
 
 // Change is a mutation as the domain rules see it.
@@ -93,7 +94,7 @@ func (b *Breach) String() string {
 
 // Proposal is an operation, or what a request would make one say.
 type Proposal struct {
-	ID, Author decode.Key
+	ID, Author decode.Key // the author is the user for whom it acts
 	Kind       string
 	Changes    []Change
 	Role       func() int // of the author
@@ -112,6 +113,7 @@ type origin struct {
 	Change
 	op, author decode.Key
 	schema     uint8 // of that operation
+	principal  decode.Key
 }
 
 // Breaches returns the forbidden mutations of a proposal. find returns the operations that a replica has and applies,
@@ -129,15 +131,17 @@ func (v *Vocabulary) Breaches(p Proposal, find func(decode.Key) *Operation) (all
 
 func (c *ruleCheck) originOf(e decode.ElementID) (origin, bool) {
 	id, author, kind, changes := decode.Key(e[:32]), c.Author, c.Kind, c.Changes
+	var principal decode.Key
 	if id != c.ID {
 		o := c.find(id)
 		if o == nil {
 			return origin{}, false
 		}
-		author, kind, changes = o.Author, o.Kind, o.Changes()
+		author, kind, changes = o.User, o.Kind, o.Changes()
+		principal = o.Principal
 	}
 	if i := int(e[32]); i < len(changes) && changes[i].Code <= CreateRelation {
-		return origin{changes[i], id, author, c.SchemaOf(kind)}, true
+		return origin{changes[i], id, author, c.SchemaOf(kind), principal}, true
 	}
 	return origin{}, false
 }
@@ -217,6 +221,9 @@ func (c *ruleCheck) anyPermit(permits []Permit, x Change, made origin) bool {
 }
 
 func (c *ruleCheck) isActor(who Actors, made origin) bool {
+	if who&ItsPrincipal != 0 && c.HasTrash && made.principal == c.Author {
+		return true
+	}
 	return who&AnyWriter != 0 || who&CreatingOp != 0 && made.op == c.ID || who&ItsCreator != 0 && made.author == c.Author ||
 		who&AdminsAndUp != 0 && c.Role() >= RoleAdmin || who&OwnersOnly != 0 && c.Role() == RoleOwner
 }
@@ -233,7 +240,7 @@ func (c *ruleCheck) meetsConditions(p Permit, x Change) bool {
 	}
 	if p.OwnAdditions && slices.ContainsFunc(x.Cancels, func(addition decode.ElementID) bool {
 		o := c.find(decode.Key(addition[:32]))
-		return o != nil && o.Author != c.Author
+		return o != nil && o.User != c.Author
 	}) {
 		return false
 	}

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -58,8 +59,13 @@ func (h *randomHistory) certify(previous *op.Operation, heads []*op.Operation, f
 	slices.SortFunc(c.Heads, op.ID.Compare)
 	c.Heads = slices.Compact(c.Heads)
 	h.certifying = c
-	h.certificate = h.write(author, op.Draft{Kind: op.RightsCheckpoint, Args: c.Args()}, nil, parents)
-	return h.certificate
+	d := op.Draft{Kind: op.RightsCheckpoint, Args: c.Args()}
+	certificate := h.write(author, d, nil, parents)
+	if certificate == nil { // the founder has resigned, and the first admin may have been appointed
+		certificate = h.write(h.people[1], d, nil, parents)
+	}
+	h.certificate = cmp.Or(certificate, h.certificate)
+	return certificate
 }
 
 // certifySome certifies a branch, and returns its new heads. Sometimes the checkpoint is a rival of others, or forced.
@@ -70,7 +76,7 @@ func (h *randomHistory) certifySome(heads []*op.Operation, draw func(n int) int)
 		h.fired("checkpoint starts again")
 	}
 	certificate := h.certify(previous, heads, draw(8) == 0)
-	if draw(2) == 0 {
+	if draw(2) == 0 || certificate == nil {
 		return heads // the branch has not heard of it
 	}
 	return []*op.Operation{certificate}

@@ -156,7 +156,7 @@ func (k *OpSet) applyRules(s *ReferenceState, o *Operation) []Breach {
 		v.role = k.Authz.AuthorRole(o)
 		return v.role
 	}
-	p := Proposal{o.ID, o.Author, o.Kind, o.Changes(), askRole, k.Space.HasTrash()}
+	p := Proposal{o.ID, o.User, o.Kind, o.Changes(), askRole, k.Space.HasTrash()}
 	v.breaches = k.Space.vocabulary.Breaches(p, func(id decode.Key) *Operation {
 		x := k.Space.byID[id]
 		if !k.applies(s, x) {
@@ -201,7 +201,7 @@ func (s *Space) BreachesAtWorst(p Proposal) []Breach {
 
 // AlwaysForbidden reports whether an admissible operation has no effect at any replica that has what it refers to.
 func (s *Space) AlwaysForbidden(o *Operation) bool {
-	return o.Index >= 0 && s.BreachesAtBest(Proposal{ID: o.ID, Author: o.Author, Kind: o.Kind, Changes: o.Changes()}) != nil
+	return o.Index >= 0 && s.BreachesAtBest(Proposal{ID: o.ID, Author: o.User, Kind: o.Kind, Changes: o.Changes()}) != nil
 }
 
 func (s *Space) findApplicable(id decode.Key) *Operation {

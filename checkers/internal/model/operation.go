@@ -79,7 +79,10 @@ type Operation struct {
 	Index      int // in Space.Ops, parents first; -1 if it is not there
 	Number     int // among all operations, in the order of learning
 	Chain      decode.ChainID
-	Author     decode.Key
+	Author     decode.Key // the identity that signed it
+	User       decode.Key // for whom it acts: its author, unless that is a linked device
+	Principal  decode.Key // that user, or the only issuer of delegations to an author without a grant; otherwise zero
+	ByOwner    bool       // its author is an owner in its causal past
 	Parents    []*Operation
 	RightsPast container.Bitset // the rights operations in its causal past, by number
 	Rights     *RightsOp        // if it is a rights operation

@@ -11,9 +11,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 )
 
-// HasQuota reports whether a quota applies to an identity. Owners are exempt.
+// HasQuota reports whether a quota may apply to an identity. What it writes as an owner is exempt.
 func (s *Space) HasQuota(who decode.Key) bool {
-	return s.Quota > 0 && s.RightsOps[0].Roles[who] < RoleOwner
+	return s.Quota > 0 && !s.AlwaysOwner(who)
 }
 
 // Charges reports whether an operation counts against its author's quota, if it has one. Rights operations do not, nor,
@@ -21,7 +21,7 @@ func (s *Space) HasQuota(who decode.Key) bool {
 func (s *Space) Charges(o *Operation) bool {
 	isShare := o.Kind == privateShareKind || s.Sealed() && o.Kind == shareKind
 	freeShare := isShare && s.KeepsAllowedWork() && !s.history.hasMutations(o)
-	return !strings.HasPrefix(o.Kind, "rights.") && o.Kind != "space.create" && !freeShare
+	return !strings.HasPrefix(o.Kind, "rights.") && o.Kind != "space.create" && !freeShare && !o.ByOwner
 }
 
 func (b *History) hasMutations(o *Operation) bool {

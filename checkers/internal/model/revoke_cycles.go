@@ -111,7 +111,7 @@ func (r *RightsOp) depth() int {
 	if r.cachedDepth == nil {
 		least := math.MaxInt
 		for _, g := range r.adminGrants() {
-			if g.Genesis {
+			if g.Genesis || g.Appoints() {
 				least = min(least, RoleOwner-g.Roles[r.Op.Author])
 			} else {
 				least = min(least, g.depth()+1)

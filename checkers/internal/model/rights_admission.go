@@ -87,7 +87,10 @@ type RightsOp struct {
 	Tick        uint64       // a time or an epoch
 	Timekeepers []decode.Key // of the genesis
 	Revoke      bool
-	Remainder   Remainder // of a revocation or a recall
+	Remainder   Remainder  // of a revocation or a recall
+	Departs     bool       // a revocation by which its author leaves or resigns
+	ToDevice    bool       // a delegation that its holders may accept
+	LinksTo     decode.Key // of an acceptance: the user
 	Genesis     bool
 	Charter     charter            // of the genesis
 	Secrecy     int                // likewise
@@ -181,7 +184,11 @@ func (b *History) DecodeRightsOp(o *Operation) (*RightsOp, error) {
 		for _, id := range who {
 			err = cmp.Or(err, name(id, role))
 		}
+		b.decodeDeparture(r, args[uint64(1)], args[uint64(2)])
+		r.ToDevice = o.Kind == DelegateKind && bytes.Equal(args[uint64(3)], decode.Encode(true)) && o.Space != nil && !o.BeforeUpgrade()
 		return r, err
+	case AcceptKind:
+		return b.decodeAcceptance(o), nil
 	default:
 		return nil, nil
 	}
@@ -205,9 +212,11 @@ func (s *Space) DenialReason(o *Operation, r *RightsOp, role func(decode.Key) in
 		return ""
 	}
 	switch {
+	case r.Departs, r.Appoints() && s.allowsAppointments(o):
+		return s.successionError(o.Author, r, role)
 	case r.Kind == TimeKind && !slices.Contains(s.RightsOps[0].Timekeepers, o.Author):
 		return "its author is not a timekeeper"
-	case r.Kind == EpochKind && own < RoleOwner, r.Kind == RecallKind && own < RoleGuest,
+	case r.Kind == EpochKind && own < RoleOwner, r.Kind == RecallKind && own < RoleGuest, r.Kind == AcceptKind && own < RoleGuest,
 		r.Kind == DelegateKind && own < r.Roles[r.Named[0]]:
 		return fmt.Sprintf("its author is %s in its causal past, which does not allow a %s", RoleName(own), r.Kind)
 	case s.addsQuota(r) && own < RoleAdmin:
@@ -228,6 +237,14 @@ func (s *Space) DenialReason(o *Operation, r *RightsOp, role func(decode.Key) in
 	return ""
 }
 
+// allowsAppointments reports whether the charter lets an operation appoint owners. One that stands for a request has no space.
+func (s *Space) allowsAppointments(o *Operation) bool {
+	if o.Space == nil {
+		return s.CharterVersion() >= 3
+	}
+	return !o.BeforeUpgrade()
+}
+
 // RoleName names a role for a message.
 func RoleName(r int) string {
 	return [...]string{"a stranger", "guest", "member", "admin", "owner"}[min(max(r, 0), RoleOwner)]
@@ -236,7 +253,9 @@ func RoleName(r int) string {
 // admit checks an operation whose parents are all known and admissible, using only its bytes and its causal past.
 func (b *History) admit(o *Operation) (reason, detail string) {
 	s, h := o.Space, &o.Header
+	o.User = o.Author
 	if o.ID == s.Genesis {
+		o.ByOwner = true
 		return "", ""
 	}
 	if len(o.Parents) == 0 {
@@ -260,13 +279,14 @@ func (b *History) admit(o *Operation) (reason, detail string) {
 		return step.RefuseBody, "only charter version 3 has payloads"
 	}
 	then, wanted := s.admissionOf(o), GrantUse{}
+	then.attribute(o)
 	if o.Rights == nil && s.HasScopedGrant(o.Author) {
 		wanted = useOf(o)
 	}
 	if then.Moot(o.Rights) {
 		return step.RefuseRights, "its terms would never end, or have ended"
 	}
-	if why := s.DenialReason(o, o.Rights, then.RoleFor(o.RightsPast, wanted)); why != "" {
+	if why := then.RightsDenial(o, o.Rights, wanted); why != "" {
 		return step.RefuseRights, why
 	}
 	if s.chainOverQuota(o) {

@@ -94,6 +94,11 @@ func (c *founding) begin(fired func(string)) *randomHistory {
 // their chains. One history in four is about scoped grants, and starts with a node and a scoped grant for each
 // stranger; a third of these have a quota.
 func (c *founding) draw(draw func(n int) int, fired func(string)) *randomHistory {
+	return c.drawWith(false, draw, fired)
+}
+
+// drawWith is draw, optionally with appointments, departures and linked devices.
+func (c *founding) drawWith(membership bool, draw func(n int) int, fired func(string)) *randomHistory {
 	second := c.charter.Version >= op.CharterV2
 	lends := draw(4) == 3 || second && draw(2) == 1
 	if lends && draw(3) == 2 {
@@ -114,6 +119,9 @@ func (c *founding) draw(draw func(n int) int, fired func(string)) *randomHistory
 			by = draw(4)
 		}
 		h.write(c.people[by], rights.Change(kind, h.isScoped(holder, draw)), nil, h.admitted[len(h.admitted)-1:])
+	}
+	if membership {
+		h.prepareMembership(draw)
 	}
 	for i := range heads {
 		heads[i] = []*op.Operation{h.admitted[len(h.admitted)-1]}
@@ -154,6 +162,9 @@ func (c *founding) draw(draw func(n int) int, fired func(string)) *randomHistory
 		}
 		if second {
 			d = h.soften(d, who, lends, draw)
+		}
+		if membership {
+			d = h.changeMembership(d, who, draw)
 		}
 		o := h.write(c.people[who], d, prev, causes)
 		if refused[branch][who] = o == nil; o != nil {
@@ -225,6 +236,9 @@ func (h *randomHistory) write(who op.Key, d op.Draft, prev *op.Operation, causes
 	o := &op.Operation{Kind: d.Kind, Args: d.Args, Known: true, Serial: uint32(100 + len(h.all)), Bytes: h.genesis.Bytes[:1+len(h.all)%3]}
 	o.Header = op.Header{Space: h.genesis.Space, Device: who, Identity: who, Incarnation: uint64(len(h.all)), Seq: 1, Schema: 1}
 	head := header{Space: o.Space[:], Identity: who[:], Schema: 1}
+	if d.Kind == op.RightsAccept {
+		o.Schema, head.Schema = AcceptSchema, AcceptSchema
+	}
 	if prev != nil && prev.Seq == 0 { // the start of a chain that exists
 		o.Incarnation = prev.Incarnation
 	} else if prev != nil {
@@ -327,6 +341,9 @@ func (h *randomHistory) compare(draw func(n int) int) error {
 				return fmt.Errorf("of %d operations the author of %s is %s for the model, %s for the node",
 					log.Count(), x, RoleName(v.AuthorRole(x)), judge.AuthorRole(log, e.Index))
 			}
+		}
+		if err := h.compareMembership(v, judge, log); err != nil {
+			return err
 		}
 		if got := judge.Inspect(log)[1:]; !bytes.Equal(got, v.EncodeRoles()) {
 			return fmt.Errorf("of %d operations the roles are %x for the judge, %x for the node", log.Count(), v.EncodeRoles(), got)
@@ -501,7 +518,7 @@ func FuzzAgreement(f *testing.F) {
 			}
 			return x
 		}
-		if err := all[draw(len(all))].draw(draw, func(string) {}).compare(draw); err != nil {
+		if err := all[draw(len(all))].drawWith(draw(2) == 1, draw, func(string) {}).compare(draw); err != nil {
 			t.Fatal(err)
 		}
 	})
@@ -512,7 +529,7 @@ func TestAgreementShrunk(t *testing.T) {
 	all := clubs(t, op.CharterV1, op.CharterV2, op.CharterV3)
 	rapid.Check(t, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }
-		if err := all[draw(len(all))].draw(draw, func(string) {}).compare(draw); err != nil {
+		if err := all[draw(len(all))].drawWith(draw(2) == 1, draw, func(string) {}).compare(draw); err != nil {
 			t.Fatal(err)
 		}
 	})

@@ -23,6 +23,7 @@ type AuthzResult struct {
 	standing     container.Bitset          // the rights operations that take effect
 	binding      container.Bitset          // the revocations among these bind, unless resolutions says otherwise
 	resolutions  map[removal]bool
+	replayed     map[*RightsOp]bool   // whether each appointment and departure stands that is not fixed
 	noRenewals   bool                 // see Strictest
 	Cycles       [][]MutualRevocation // that the resolver broke
 	memo         []int8               // by operation: 0 not computed yet, 1 takes effect, -1 invalidated
@@ -90,6 +91,7 @@ func (s *Space) authorizeAbove(fixed *AuthzResult, rightsOps container.Bitset, f
 // stands if it does when every revocation that might bind does, and surely falls if it falls when only the sure ones
 // bind. Where the two bounds do not meet, the resolver decides.
 func (v *AuthzResult) solve() {
+	v.replaySuccession()
 	sure, possible := &AuthzResult{}, &AuthzResult{standing: v.RightsOps}
 	for {
 		low := v.assuming(possible.standing)
@@ -115,6 +117,13 @@ func (v *AuthzResult) assuming(binding container.Bitset) *AuthzResult {
 	for _, n := range v.RightsOps.Members() { // parents first
 		r := v.space.RightsOps[n]
 		if v.isFixed(r) {
+			continue
+		}
+		stands, replayed := v.replayed[r]
+		if replayed {
+			if stands {
+				w.standing.Add(n)
+			}
 			continue
 		}
 		if r.Genesis || r.EndsGrants() ||
@@ -187,9 +196,9 @@ func (v *AuthzResult) concurrentlyRevoked(o *Operation) bool {
 }
 
 // opposes reports whether a revocation, if binding, invalidates an operation of its target whatever the operation says.
-// A demotion does that only to what needs an admin.
+// A demotion does that only to what needs an admin, and a resignation to what needs an owner.
 func (r *RightsOp) opposes(o *Operation) bool {
-	return r.concurrentWith(o) && (r.Remainder.Role == 0 || o.requiredRole() >= RoleAdmin)
+	return r.concurrentWith(o) && (r.Remainder.Role == 0 || o.requiredRole() > max(r.Remainder.Role, RoleMember))
 }
 
 // concurrentWith reports whether neither of a rights operation and an operation is in the other's causal past.
@@ -229,7 +238,13 @@ func (v *AuthzResult) RoleIn(past container.Bitset) func(decode.Key) int {
 // RoleFor is like RoleIn, but counts only the scoped grants that allow a use.
 func (v *AuthzResult) RoleFor(past container.Bitset, u GrantUse) func(decode.Key) int {
 	granted, scoped := v.Granted(past), v.scopedRoles(past, u)
-	return func(who decode.Key) int { return max(granted(who), scoped[who]) }
+	return func(who decode.Key) int {
+		user := v.userIn(who, past)
+		if user != who {
+			return v.scopedRoles(past, u.throughUser(who, user))[who]
+		}
+		return max(granted(who), scoped[who])
+	}
 }
 
 // Granted is like RoleIn, but ignores scoped grants.

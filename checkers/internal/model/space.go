@@ -24,9 +24,11 @@ type Space struct {
 	RightsOps    []*RightsOp
 	Grants       map[decode.Key][]*RightsOp
 	Revokes      map[decode.Key][]*RightsOp
-	ScopedGrants []*RightsOp  // these are not in Grants
-	demoted      []decode.Key // those that a revocation with a remainder names
-	endings      []*RightsOp  // recalls, times and epochs
+	ScopedGrants []*RightsOp                // these are not in Grants
+	demoted      []decode.Key               // those that a revocation with a remainder names
+	endings      []*RightsOp                // recalls, times, epochs and acceptances
+	successions  []*RightsOp                // appointments and departures
+	acceptances  map[decode.Key][]*RightsOp // by author
 	authzCache   map[authzKey]*AuthzResult
 	seqs         map[ChainSeq]*Operation
 	ForkedSeqs   []*forkedChain
@@ -52,7 +54,8 @@ type forkedChain struct {
 func newSpace(id decode.Key, number int) *Space {
 	return &Space{
 		ID: id, Number: number, Grants: map[decode.Key][]*RightsOp{}, Revokes: map[decode.Key][]*RightsOp{},
-		authzCache: map[authzKey]*AuthzResult{}, seqs: map[ChainSeq]*Operation{}, byID: map[decode.Key]*Operation{},
+		acceptances: map[decode.Key][]*RightsOp{},
+		authzCache:  map[authzKey]*AuthzResult{}, seqs: map[ChainSeq]*Operation{}, byID: map[decode.Key]*Operation{},
 	}
 }
 
@@ -78,6 +81,12 @@ func (s *Space) add(o *Operation) {
 }
 
 func (s *Space) indexRightsOp(r *RightsOp) {
+	if r.IsSuccession() {
+		s.successions = append(s.successions, r)
+	}
+	if r.Kind == AcceptKind {
+		s.acceptances[r.Op.Author] = append(s.acceptances[r.Op.Author], r)
+	}
 	by := s.Grants
 	switch {
 	case r.isScoped():

@@ -1,10 +1,12 @@
 package prose
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // Users holds what the genesis and the requests say about roles, whether or not those requests took effect.
@@ -12,26 +14,46 @@ type Users struct {
 	founders map[decode.Key]int // the roles in the genesis
 	promoted map[decode.Key]bool
 	changed  map[decode.Key]bool
+	departed map[decode.Key]bool
+	links    map[decode.Key]decode.Key // by device: the user that its first accept_link names, of those not denied
 }
 
 func newUsers(founders map[decode.Key]int) Users {
-	return Users{founders: founders, promoted: map[decode.Key]bool{}, changed: map[decode.Key]bool{}}
+	return Users{
+		founders: founders, promoted: map[decode.Key]bool{}, changed: map[decode.Key]bool{}, departed: map[decode.Key]bool{},
+		links: map[decode.Key]decode.Key{},
+	}
 }
 
 func (u *Users) add(r *model.Request) {
+	_, linked := u.links[r.Identity]
+	if r.Kind == "accept_link" && r.FirstStatus != step.Denied && !linked {
+		u.links[r.Identity] = r.LinksTo()
+	}
 	for _, who := range r.Named {
 		u.changed[who] = true
+		departs := who == r.Identity && (r.Kind == "revoke" || r.Kind == "demote")
+		u.departed[who] = u.departed[who] || departs && r.FirstStatus != step.Denied
 		u.promoted[who] = u.promoted[who] || r.Kind == "grant" && r.Role >= model.RoleAdmin
 	}
 }
 
-// IsOwner reports whether a user is an owner, whom nobody can remove.
-func (u *Users) IsOwner(who decode.Key) bool { return u.founders[who] == model.RoleOwner }
+// UserOf returns the user whose linked device a key has become, or else the key.
+func (u *Users) UserOf(key decode.Key) decode.Key { return cmp.Or(u.links[key], key) }
 
-// Owner returns one of the owners.
+// IsOwner reports whether a user is a founding owner who has never resigned, and whom nobody can therefore remove.
+func (u *Users) IsOwner(who decode.Key) bool {
+	return u.founders[who] == model.RoleOwner && !u.departed[who]
+}
+
+// Owner returns one of the founding owners, if possible one who has never resigned.
 func (u *Users) Owner() decode.Key {
 	users := decode.SortedKeys(u.founders)
-	return users[max(0, slices.IndexFunc(users, u.IsOwner))]
+	i := slices.IndexFunc(users, u.IsOwner)
+	if i < 0 {
+		i = slices.IndexFunc(users, func(who decode.Key) bool { return u.founders[who] == model.RoleOwner })
+	}
+	return users[max(0, i)]
 }
 
 // MayBeAdmin reports whether a user may have been an admin or an owner at some time.

@@ -47,6 +47,9 @@ type Scene struct {
 	Authors Authors
 	Me      op.Key
 	Role    op.Role
+
+	// ByDelegate reports whether the user answers for an operation, because its delegate wrote it. It may be nil.
+	ByDelegate func(*op.Operation) bool
 }
 
 // Chat holds the views of the channels that one node's clients subscribe to or have read recently.
@@ -121,7 +124,9 @@ func (c *Chat) editOrDelete(s *Scene, d *op.Draft, r *request) error {
 	if err != nil {
 		return err
 	}
-	if v, _ := s.Graph.Get(e); s.Role < op.Admin && s.Authors.AuthorOf(v.Created) != s.Me {
+	v, _ := s.Graph.Get(e)
+	byDelegate := s.ByDelegate != nil && s.ByDelegate(v.Created)
+	if s.Role < op.Admin && s.Authors.AuthorOf(v.Created) != s.Me && !byDelegate {
 		return step.DenyAppRule.Errorf("only the author of a message or an admin can change it")
 	}
 	if d.Kind == op.DeleteMessage {

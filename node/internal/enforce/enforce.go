@@ -86,7 +86,8 @@ func (f *Enforcer) check(index uint32) (changed bool) {
 
 // CheckDraft returns the violation in a draft, or nil, if a user signed it now.
 func (f *Enforcer) CheckDraft(d *op.Draft, user op.Key) *module.Violation {
-	return f.rules.Check(module.Write{Kind: d.Kind, Mutations: d.Mutations, Author: &user}, draftFacts{f, user})
+	actsFor := f.space.Rights.Roster(f.space.Log).User(user)
+	return f.rules.Check(module.Write{Kind: d.Kind, Mutations: d.Mutations, Author: &actsFor}, draftFacts{f, user})
 }
 
 // write returns an operation of the log if the node applies it to the graph.
@@ -95,7 +96,8 @@ func (f *Enforcer) write(index uint32) (module.Write, bool) {
 	if len(o.Mutations) == 0 || !f.space.Known(o) {
 		return module.Write{}, false
 	}
-	return module.Write{ID: o.ID, Kind: o.Kind, Mutations: o.Mutations, Author: log.Author(log.Entry(index))}, true
+	e := log.Entry(index)
+	return module.Write{ID: o.ID, Kind: o.Kind, Mutations: o.Mutations, Author: log.User(e), Principal: log.Principal(e)}, true
 }
 
 // entryFacts implements module.Facts for the current operation, and records what its verdict depends on.

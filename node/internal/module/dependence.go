@@ -31,6 +31,9 @@ func (m *Module) IsWrite(name string) bool { return slices.Contains(m.writes, na
 
 // Depends reports whether a write depends on an uncommitted operation.
 func (r *Router) Depends(write Request, o *op.Operation) bool {
+	if o.Kind == op.RightsAccept { // it changes for whom the write acts
+		return true
+	}
 	m := r.routes[write.Name].Module
 	if m.dependence == OnDeletions {
 		return slices.ContainsFunc(o.Mutations, func(x op.Mutation) bool {

@@ -14,7 +14,8 @@ type Write struct {
 	ID        op.ID // zero for a draft
 	Kind      string
 	Mutations []op.Mutation
-	Author    *op.Key
+	Author    *op.Key // the user for whom it acts
+	Principal *op.Key // may be nil
 }
 
 // Facts is what the rules need to know of a space. Neither the graph nor the order of arrival is among it.
@@ -33,7 +34,7 @@ func (s *RuleSet) Check(w Write, facts Facts) *Violation {
 	c := check{s, w, facts}
 	for i := range w.Mutations {
 		m := &w.Mutations[i]
-		e := element{m, w.ID, w.Author, w.Kind}
+		e := element{m, w.ID, w.Author, w.Kind, w.Principal}
 		if m.Code > op.CreateRelation {
 			e = c.find(&m.Element)
 		}
@@ -66,6 +67,8 @@ type element struct {
 	op      op.ID
 	creator *op.Key
 	kind    string // of that operation
+
+	principal *op.Key // likewise
 }
 
 // governing returns the rules for an element's type in a table, or nil if the element is older than all of them.
@@ -92,7 +95,7 @@ func (c *check) find(id *op.Element) element {
 		w, _ = c.facts.Lookup(id.Op())
 	}
 	if i := int(id.Index()); i < len(w.Mutations) && w.Mutations[i].Code <= op.CreateRelation {
-		return element{&w.Mutations[i], w.ID, w.Author, w.Kind}
+		return element{&w.Mutations[i], w.ID, w.Author, w.Kind, w.Principal}
 	}
 	return element{}
 }
@@ -168,6 +171,9 @@ func (c *check) unmet(r *Rule, m *op.Mutation, e element) requirement {
 }
 
 func (c *check) permitsAuthor(by Who, e element) bool {
+	if by.Principal && e.principal != nil && *e.principal == *c.Author && c.facts.Charter() >= op.CharterV3 {
+		return true
+	}
 	return by.Anyone || by.AtCreation && e.op == c.ID || by.Creator && *e.creator == *c.Author ||
 		by.Role != op.None && c.facts.AuthorRole() >= by.Role
 }

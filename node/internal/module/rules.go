@@ -42,7 +42,8 @@ type Rule struct {
 type Who struct {
 	Anyone     bool    // who may write in the space
 	AtCreation bool    // the operation that creates the element, and so nobody afterwards
-	Creator    bool    // the identity that created the element
+	Creator    bool    // the user who created the element, on any linked device
+	Principal  bool    // from op.CharterV3 on, the user whose delegate created it: see journal.Log.Principal
 	Role       op.Role // op.Admin or op.Owner: whoever has at least that role
 }
 

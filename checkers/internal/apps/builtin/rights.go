@@ -18,6 +18,8 @@ import (
 func Rights() apps.App {
 	terms := apps.Fields{"until": apps.IntRange(0, math.MaxInt64), "epoch": apps.IntRange(0, math.MaxInt64),
 		"policy": apps.ListOf(policyClause)}
+	delegationTerms := maps.Clone(terms)
+	delegationTerms["device"] = apps.Boolean
 	return apps.App{
 		Name: "rights",
 		Meanings: apps.Meanings{
@@ -37,40 +39,54 @@ func Rights() apps.App {
 			"keys.share":        {Schema: 2},
 			"sealed":            {Schema: 2},
 			"rights.checkpoint": {Schema: 6},
+			"rights.accept":     {Schema: model.AcceptSchema},
 			"keys.private":      {Schema: 5},
 			"private":           {Schema: 5},
 		},
 		Requests: map[string]apps.Request{
 			"grant": {
 				About:    "Gives users a role.",
-				Meanings: apps.Meanings{"role": "guest, member or admin, or 1 to 3; an admin gets no until, epoch or policy"},
+				Meanings: apps.Meanings{"role": "guest, member, admin or, from charter version 3 on, owner, or 1 to 4; the last two get no until, epoch or policy"},
 				Schema: apps.Schema{
 					Required: apps.Fields{"who": apps.KeyList(1, math.MaxInt),
-						"role": apps.IntRange(model.RoleGuest, model.RoleAdmin)},
+						"role": apps.IntRange(model.RoleGuest, model.RoleOwner)},
 					Optional: terms,
 					Strict:   true,
 				},
-				Precondition: func(_ *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
-					if r.Role == model.RoleAdmin && r.Terms.Narrow() {
+				Precondition: func(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
+					if r.Role >= model.RoleAdmin && r.Terms.Narrow() {
 						return "the role of an admin has no terms", false
+					}
+					if r.Role == model.RoleOwner {
+						return appointmentPrecondition(f.SpaceByID[r.Space], r)
 					}
 					return "", true
 				},
 				Writes: rightsChange,
 			},
 			"delegate": {
-				About:    "Lets users act with the requester's own rights.",
-				Meanings: apps.Meanings{"role": "guest or member, or 1 or 2"},
+				About: "Lets users act with the requester's own rights.",
+				Meanings: apps.Meanings{
+					"role":   "guest or member, or 1 or 2",
+					"device": "whether they may become the requester's linked devices, by `accept_link`; it needs a charter of version 3",
+				},
 				Schema: apps.Schema{
 					Required: apps.Fields{"who": apps.KeyList(1, model.MaxDelegates),
 						"role": apps.IntRange(model.RoleGuest, model.RoleMember)},
-					Optional: terms,
+					Optional: delegationTerms,
 					Strict:   true,
+				},
+				Precondition: func(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
+					if !r.OffersLink() {
+						return "", true
+					}
+					return needsThirdCharter(f.SpaceByID[r.Space])
 				},
 				Writes: rightsChange,
 			},
+			"accept_link": acceptLink(),
 			"revoke": {
-				About:  "Takes away users' roles.",
+				About:  "Takes away users' roles. From charter version 3 on, anyone but the last owner can leave by naming only themselves.",
 				Schema: apps.Schema{Required: apps.Fields{"who": apps.KeyList(1, math.MaxInt)}},
 				Writes: rightsChange,
 			},
@@ -79,11 +95,11 @@ func Rights() apps.App {
 				Schema: apps.Schema{Required: apps.Fields{"who": apps.KeyList(1, math.MaxInt)}},
 				Writes: rightsChange,
 			},
-			"demote": lowering(terms).Described(
+			"demote": lowering(terms, model.RoleAdmin).Described(
 				"Lowers users' rights to at most a role, on terms. Their concurrent writes stay if that permits them. "+
 					"It needs a charter of version 2.",
-				apps.Meanings{"role": "guest or member, or 1 or 2"}),
-			"narrow": lowering(terms).Described(
+				apps.Meanings{"role": "guest or member, or 1 or 2; from charter version 3 on also admin or 3, by which an owner resigns"}),
+			"narrow": lowering(terms, model.RoleMember).Described(
 				"Lowers the requester's delegations to users to at most a role, on terms. Their concurrent writes stay if "+
 					"that permits them. It needs a charter of version 2.",
 				apps.Meanings{"role": "guest or member, or 1 or 2"}),
@@ -116,17 +132,20 @@ func Rights() apps.App {
 }
 
 // lowering describes a request that withdraws rights but for a remainder.
-func lowering(terms apps.Fields) apps.Request {
+func lowering(terms apps.Fields, highest int64) apps.Request {
 	return apps.Request{
 		MinSchema: apps.PromiseSchema,
 		Schema: apps.Schema{
-			Required: apps.Fields{"who": apps.KeyList(1, math.MaxInt), "role": apps.IntRange(model.RoleGuest, model.RoleMember)},
+			Required: apps.Fields{"who": apps.KeyList(1, math.MaxInt), "role": apps.IntRange(model.RoleGuest, highest)},
 			Optional: terms,
 			Strict:   true, ExactCase: true,
 		},
 		Precondition: func(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
 			if !f.SpaceByID[r.Space].KeepsAllowedWork() {
 				return "the space's charter has version 1", false
+			}
+			if r.Role == model.RoleAdmin {
+				return resignationPrecondition(f.SpaceByID[r.Space], r)
 			}
 			return "", true
 		},
@@ -162,6 +181,9 @@ func rightsMismatch(r *model.Request, o *model.Operation) string {
 	named := slices.Clone(r.Named)
 	slices.SortFunc(named, func(x, y decode.Key) int { return bytes.Compare(x[:], y[:]) })
 	want := r.RightsChange()
+	if o.Rights != nil && r.Kind == "delegate" && o.Rights.ToDevice != r.OffersLink() {
+		return "it differs in whether its holders may become linked devices"
+	}
 	if want == nil || o.Rights == nil || o.Kind != want.Kind || !slices.Equal(o.Rights.Named, slices.Compact(named)) ||
 		o.Rights.Remainder.Role != want.Remainder.Role || !o.Rights.Remainder.Terms.Equal(&want.Remainder.Terms) ||
 		!o.Rights.Revoke && !o.Rights.EndsGrants() && (o.Rights.Roles[named[0]] != r.Role || !o.Rights.Terms.Equal(&r.Terms)) {

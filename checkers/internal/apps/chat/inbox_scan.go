@@ -72,7 +72,7 @@ func markersOf(s *apps.Scene) (all []readMarker) {
 			}
 			return e
 		}
-		if o := s.Graph.Creator(k); o.Author == s.User {
+		if o := s.Graph.Creator(k); o.User == s.User {
 			time, clock := markerClock(s, k)
 			all = append(all, readMarker{id("channel"), id("thread"), id("through"), time, clock, s.Graph.Set.Space.PastOf(o)})
 		}

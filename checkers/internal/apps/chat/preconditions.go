@@ -58,6 +58,13 @@ func mayEditMessage(f *apps.Facts, r *model.Request, args *arguments, allowed bo
 // mayChangeMessage requires the user to be the message's author or an admin.
 func mayChangeMessage(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (string, bool) {
 	space, o := f.SpaceByID[r.Space], f.Created[decode.ElementID(args.Message)].Op
+	isPrincipal := space.CharterVersion() >= 3 && o.Principal != decode.Key{} && space.MayActFor(r.Identity, o.Principal)
+	if space.MayBeDevice(r.Identity) && (isPrincipal || space.MayActFor(r.Identity, o.User)) {
+		return "", false // it depends on whether the key was linked then
+	}
+	if isPrincipal {
+		return "", allowed && !o.BeforeUpgrade()
+	}
 	if o.Honest && o.Signer == r.Identity {
 		return "", allowed
 	}
@@ -119,6 +126,9 @@ type reactionHistory struct {
 
 // reactionPrecondition decides a request to add or remove a reaction from the same user's earlier requests.
 func reactionPrecondition(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (string, bool) {
+	if f.SpaceByID[r.Space].SharesUser(r.Identity) {
+		return "", false // another key may have reacted in the user's name
+	}
 	if !f.Identities[r.Identity] || f.ByzantineEdit[decode.ElementID(args.Message)] {
 		return "", false
 	}

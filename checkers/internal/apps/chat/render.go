@@ -100,7 +100,7 @@ func renderChannel(g *views.Graph, q ChannelQuery) *ChannelView {
 func renderMessage(g *views.Graph, m decode.ElementID) MessageView {
 	creator := g.Creator(m)
 	view := MessageView{
-		Message: m[:], Author: creator.Author[:], Clock: creator.Header.Clock, Text: g.Register(m, "text"),
+		Message: m[:], Author: creator.User[:], Clock: creator.Header.Clock, Text: g.Register(m, "text"),
 		Edited:   bytes.Equal(g.Register(m, "edited"), []byte{0xf5}),
 		Mentions: []cbor.RawMessage{}, Reactions: []reactionCount{},
 	}

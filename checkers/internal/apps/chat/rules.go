@@ -6,6 +6,7 @@ import "github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 // always marked as edited, and only a user can give or take back its own reaction.
 func rules() map[string]model.VertexRules {
 	const responsible = model.ItsCreator | model.AdminsAndUp
+	const answerable = responsible | model.ItsPrincipal
 	type permits = []model.Permit
 	register := []uint64{model.SetRegister}
 	anyoneBy := func(kind string) permits { return permits{{Who: model.AnyWriter, Kinds: []string{kind}}} }
@@ -30,10 +31,10 @@ func rules() map[string]model.VertexRules {
 		},
 		"Message": {
 			Permissions: model.Permissions{
-				Create: anyoneBy("send_message"), Delete: moderated,
+				Create: anyoneBy("send_message"), Delete: permits{{Who: answerable}},
 				Props: map[string]permits{
-					"text":   {initially[0], {Who: responsible, Kinds: edit, Codes: register, Alongside: "edited"}},
-					"edited": {{Who: responsible, Kinds: edit, Codes: register, Equals: true}},
+					"text":   {initially[0], {Who: answerable, Kinds: edit, Codes: register, Alongside: "edited"}},
+					"edited": {{Who: answerable, Kinds: edit, Codes: register, Equals: true}},
 					"reactions": {
 						{Who: model.AnyWriter, Kinds: []string{"add_reaction"}, Codes: []uint64{model.AddValue}, EndsInAuthor: true},
 						{Who: model.AnyWriter, Kinds: []string{"remove_reaction"}, Codes: []uint64{model.RemoveValue}, OwnAdditions: true},

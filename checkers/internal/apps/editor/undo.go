@@ -19,7 +19,7 @@ func (h *history) ownEdits(user decode.Key) []*model.Operation {
 	return slices.DeleteFunc(slices.Clone(h.effective), func(o *model.Operation) bool {
 		_, proposed := h.proposals[o]
 		touches := slices.ContainsFunc(o.Changes(), func(m model.Change) bool { return m.Element == h.document })
-		return o.Author != user || o.Kind != "apply_block_op" || proposed || !touches
+		return o.User != user || o.Kind != "apply_block_op" || proposed || !touches
 	})
 }
 
@@ -70,7 +70,7 @@ func justUndid(s *apps.Scene, f apps.Values) bool {
 	edits := h.ownEdits(s.User)
 	return slices.ContainsFunc(edits, func(o *model.Operation) bool {
 		last := h.toggles[o]
-		return last.undoes && last.by.Author == s.User && last.by.Kind == "undo_edit" &&
+		return last.undoes && last.by.User == s.User && last.by.Kind == "undo_edit" &&
 			!slices.ContainsFunc(edits, func(edit *model.Operation) bool { return !h.follows(last.by, edit) })
 	})
 }
@@ -126,7 +126,7 @@ func viewDeletedBlocks(s *apps.Scene, f apps.Values) apps.Object {
 				blocks = append(blocks, apps.Object{"block": leaves[i].id, "type": leaves[i].kind, "text": leaves[i].text()})
 			}
 		}
-		cards = append(cards, apps.Object{"edit": o.ID, "author": o.Author, "blocks": blocks})
+		cards = append(cards, apps.Object{"edit": o.ID, "author": o.User, "blocks": blocks})
 	}
 	return apps.Object{"document": document, "exists": true, "deletions": cards}
 }

@@ -77,7 +77,7 @@ func activityOf(s *apps.Scene) *activity {
 		a.derive()
 	}
 	s.Graph.Rendered[activityKey{s.User}], s.Graph.Rendered[spaceActivityKey{}] = a, a.spaceActivity
-	for _, mark := range apps.Where(a.marks, func(e *element) bool { return e.op.Author == s.User }) {
+	for _, mark := range apps.Where(a.marks, func(e *element) bool { return e.op.User == s.User }) {
 		for _, id := range apps.As[[][]byte](mark.initial("items")) {
 			if len(id) == len(apps.ID{}) {
 				a.read[apps.ID(id)] = true
@@ -117,7 +117,7 @@ func (a *activity) derive() {
 	slices.Reverse(a.events)
 	a.listed, a.totals = a.condensed(a.events), totalsOf(a.events)
 	for _, e := range slices.Backward(digests) {
-		if len(a.digests) < 24 && container.CountFunc(a.digests, func(d *digest) bool { return d.op.Author == e.op.Author }) < 8 {
+		if len(a.digests) < 24 && container.CountFunc(a.digests, func(d *digest) bool { return d.op.User == e.op.User }) < 8 {
 			d := &digest{element: e, past: e.op.Space.PastOf(e.op)}
 			covered := a.filter(func(x *event) bool { return x.public() && d.past.Has(x.op.Index) })
 			d.total, d.exact = len(covered), bytes.Equal(e.initial("totals"), apps.EncodeView(totalsOf(covered)))
@@ -296,7 +296,7 @@ func seriesOf(author decode.Key, name, subjectType, detail string, subject, proj
 func (a *activity) condensed(events []*event) []*event {
 	seen := map[series]bool{}
 	return apps.Where(events, func(e *event) bool {
-		key, ok := seriesOf(e.op.Author, e.name, e.subject.Name, e.detail, e.subject.Element, a.project(e))
+		key, ok := seriesOf(e.op.User, e.name, e.subject.Name, e.detail, e.subject.Element, a.project(e))
 		repeats := ok && seen[key] && a.Schema() >= apps.PromiseSchema
 		if ok {
 			seen[key] = true
@@ -310,7 +310,7 @@ func (a *activity) reason(e *event, followed []apps.ID) string {
 	switch {
 	case a.mentionsUser(e):
 		return "mention"
-	case slices.ContainsFunc(a.path(e), func(x *element) bool { return x.op.Author == a.User }):
+	case slices.ContainsFunc(a.path(e), func(x *element) bool { return x.op.User == a.User }):
 		return "created"
 	case a.isUnder(e, followed):
 		return "followed"

@@ -66,7 +66,7 @@ func notifiesOfMentions(s *apps.Scene, _ string, f, got apps.Values) string {
 	a := activityOf(s)
 	var want, shown []apps.ID
 	for _, e := range a.events {
-		if e.op.Author != s.User && !a.read[e.id] && a.beginsMention(e) {
+		if e.op.User != s.User && !a.read[e.id] && a.beginsMention(e) {
 			want = append(want, e.subject.Element)
 		}
 	}

@@ -84,7 +84,7 @@ func (a *activity) followedByUser() (all []apps.ID) {
 // notifications returns the n newest notifications. From schema 5 on, unread mentions take precedence.
 func (a *activity) notifications(n int) []*event {
 	followed := a.followedByUser()
-	all := a.condensed(a.filter(func(e *event) bool { return e.op.Author != a.User && a.reason(e, followed) != "" }))
+	all := a.condensed(a.filter(func(e *event) bool { return e.op.User != a.User && a.reason(e, followed) != "" }))
 	urgent := func(e *event) bool { return a.Schema() >= apps.PromiseSchema && a.mentionsUser(e) && !a.read[e.id] }
 	chosen := first(slices.Concat(apps.Where(all, urgent), slices.DeleteFunc(slices.Clone(all), urgent)), n)
 	return apps.Where(all, func(e *event) bool { return slices.Contains(chosen, e) })
@@ -106,7 +106,7 @@ func (a *activity) selected(view string, f apps.Values) []*event {
 	}
 	all := a.condensed(a.filter(func(e *event) bool {
 		return slices.Contains(names, e.name) &&
-			(scope == "guild" || inTeam(a.Scene, feed, e.op.Author) || a.isUnder(e, followed) || scope == "personal" && a.reason(e, nil) != "")
+			(scope == "guild" || inTeam(a.Scene, feed, e.op.User) || a.isUnder(e, followed) || scope == "personal" && a.reason(e, nil) != "")
 	}))
 	return apps.Where(all, func(e *event) bool {
 		return !f.Has("before") || cmp.Or(cmp.Compare(e.op.Header.Clock, top.Header.Clock), bytes.Compare(e.id[:], cursor[:])) < 0
@@ -149,7 +149,7 @@ func viewFeed(s *apps.Scene, f apps.Values) apps.Object {
 
 func (a *activity) item(e *event) apps.Object {
 	item := apps.Object{
-		"item": e.id, "event": e.name, "kind": e.op.Kind, "author": e.op.Author, "clock": e.op.Header.Clock, "time": e.op.Header.Wall,
+		"item": e.id, "event": e.name, "kind": e.op.Kind, "author": e.op.User, "clock": e.op.Header.Clock, "time": e.op.Header.Wall,
 		"detail": e.detail, "count": e.count, "app": apps.AppOf(e.subject.Name), "type": e.subject.Name,
 		"subject": a.Summary(e.subject.Element), "project": a.Summary(a.project(e)), "target": nil,
 	}
@@ -180,7 +180,7 @@ func (a *activity) page(events []*event, limit int) apps.Object {
 	for i, d := range a.digests {
 		n := inPeriod(i)
 		digests = append(digests, apps.Object{
-			"digest": d.Element, "author": d.op.Author, "clock": d.op.Header.Clock, "exact": d.exact, "total": d.total, "events": n,
+			"digest": d.Element, "author": d.op.User, "clock": d.op.Header.Clock, "exact": d.exact, "total": d.total, "events": n,
 		})
 	}
 	one := func(*event) int { return 1 }
@@ -193,7 +193,7 @@ func (a *activity) page(events []*event, limit int) apps.Object {
 			return apps.Object{"app": apps.AppOf(e.subject.Name), "type": e.subject.Name}
 		}),
 		"by_agent": a.groups(recent, "count", one, func(e *event) apps.Object {
-			return apps.Object{"author": e.op.Author, "agent": map[string]string{"agent_event": e.detail}[e.name]}
+			return apps.Object{"author": e.op.User, "agent": map[string]string{"agent_event": e.detail}[e.name]}
 		}),
 		"priorities": a.groups(live, "score", score, func(e *event) apps.Object { return apps.Object{"subject": a.Summary(e.subject.Element)} }),
 	}

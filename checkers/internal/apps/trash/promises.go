@@ -114,13 +114,13 @@ func (o *oracle) checkOthersWork(x containerDeletion) {
 func (o *oracle) checkListed(f *apps.Facts, x listing, deletion *model.Operation) {
 	e, space := deletion.Changes()[0].Element, o.SpaceByID[x.Space]
 	made := f.Created[e]
-	if made == nil || !goesToTrash(f, made) || !x.isAdmin && made.Op.Author != x.Identity {
+	if made == nil || !goesToTrash(f, made) || !x.isAdmin && made.Op.User != x.Identity {
 		return
 	}
 	mayHaveExpired := func(d *model.Operation) bool {
 		return !d.Honest || o.Truth.HasClockFaults() || space.MayLeaveTrash(d.At, x.at)
 	}
-	mayLoseRole := made.Op.Author != x.Identity && space.MayHaveVoidOps() && !space.AlwaysAdmin(x.Identity)
+	mayLoseRole := made.Op.User != x.Identity && space.MayHaveVoidOps() && !space.AlwaysAdmin(x.Identity)
 	switch {
 	case f.MayBeRestored(e, deletion, x.Request): // the promise has ended
 	case f.MayLackEffectAt(deletion, x.Host, x.at) || mayLoseRole:

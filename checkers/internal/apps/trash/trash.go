@@ -87,7 +87,7 @@ func retainedUntil(space *model.Space, chain model.Chain, deletions []*model.Ope
 }
 
 func mayRestore(s *apps.Scene, e apps.ID) bool {
-	return model.GoesToTrash(s.DeletedType(e)) && (s.Role >= model.RoleAdmin || s.History.Ops[apps.CreatorOf(e[:])].Author == s.User)
+	return model.GoesToTrash(s.DeletedType(e)) && (s.Role >= model.RoleAdmin || s.History.Ops[apps.CreatorOf(e[:])].User == s.User)
 }
 
 func denyRestoration(s *apps.Scene, f apps.Values) string {
@@ -112,8 +112,8 @@ func viewTrash(s *apps.Scene, f apps.Values) apps.Object {
 	intact := s.IfNoneDeleted(func(e apps.ID) bool { return slices.ContainsFunc(page, func(x item) bool { return x.id == e }) })
 	for _, x := range page {
 		card := apps.Object{
-			"element": x.id, "type": s.DeletedType(x.id), "author": s.History.Ops[apps.CreatorOf(x.id[:])].Author,
-			"deleted_by": x.deletion.Author, "time": x.deletion.Header.Wall, "until": x.until,
+			"element": x.id, "type": s.DeletedType(x.id), "author": s.History.Ops[apps.CreatorOf(x.id[:])].User,
+			"deleted_by": x.deletion.User, "time": x.deletion.Header.Wall, "until": x.until,
 		}
 		if intact != nil {
 			card["title"] = intact.Summary(x.id)["title"]

@@ -5,6 +5,7 @@ package rightsapi
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
@@ -18,6 +19,8 @@ import (
 // Host is what the module needs from the node.
 type Host interface {
 	module.Writer
+	module.Rosters
+	Identity() op.Key
 	// Rekey brings the keys of a sealed space in line with its membership. It does nothing in other spaces.
 	Rekey(*journal.Log)
 }
@@ -53,6 +56,8 @@ func lower(kind string) func(Host, module.Request) error {
 			switch {
 			case r.Log.Charter().Version == op.CharterV1:
 				return op.Draft{}, step.DenyUnsupported.Errorf("the space's charter has version 1, which can only end rights")
+			case kind == op.RightsRevoke && f.Role == uint8(op.Admin) && f.hasV3():
+				return resign(f)
 			case f.Role != uint8(op.Guest) && f.Role != uint8(op.Member):
 				return op.Draft{}, fmt.Errorf("role %d is not guest (1) or member (2)", f.Role)
 			}
@@ -76,6 +81,10 @@ type rightsFields struct {
 		Fields []string `cbor:"fields"`
 		Under  []byte   `cbor:"under"`
 	} `cbor:"policy"`
+	Device bool `cbor:"device"`
+
+	me     op.Key // the requester
+	roster rights.Roster
 }
 
 // change drafts the operation of a rights request.
@@ -85,6 +94,10 @@ func (draft change) serve(h Host, r module.Request) error {
 	var f rightsFields
 	if err := r.Decode(&f); err != nil {
 		return err
+	}
+	f.me, f.roster = h.Identity(), h.Roster(r.Log)
+	if f.Device && slices.Contains([]string{"grant", "demote", "narrow"}, r.Name) {
+		return r.Wrap(errors.New("only delegate takes the field device"))
 	}
 	d, err := draft(&f)
 	if err != nil {
@@ -100,6 +113,9 @@ func (draft change) serve(h Host, r module.Request) error {
 const adminIsUnconditional = "the admin role cannot be delegated or granted with conditions"
 
 func grant(f *rightsFields) (d op.Draft, err error) {
+	if f.Role == uint8(op.Owner) && f.hasV3() {
+		return appoint(f)
+	}
 	c, err := f.roleChange()
 	if err != nil {
 		return d, err
@@ -119,11 +135,19 @@ func delegate(f *rightsFields) (d op.Draft, err error) {
 		return d, err
 	case c.Role > op.Member:
 		return d, errors.New(adminIsUnconditional)
+	case f.Device && !f.hasV3():
+		return d, errNeedsV3()
 	}
+	c.Device = f.Device
 	return rights.Change(op.RightsDelegate, c), nil
 }
 
-func revoke(f *rightsFields) (op.Draft, error) { return f.withdrawal(op.RightsRevoke) }
+func revoke(f *rightsFields) (op.Draft, error) {
+	if f.hasV3() && f.namesOnlySelf() && f.isLastOwner() {
+		return op.Draft{}, errLastOwner()
+	}
+	return f.withdrawal(op.RightsRevoke)
+}
 
 func recall(f *rightsFields) (op.Draft, error) { return f.withdrawal(op.RightsRecall) }
 

@@ -89,7 +89,7 @@ func (c *carets) share(r module.Request) error {
 	if s.Role == op.None || a.Text("caret") != "" && s.TypeOf(doc) != document.DocumentType {
 		return r.Wrap(step.DenyNotFound.Errorf("document is not one that you may read"))
 	}
-	f := &frame{user: s.Me, hops: maxHops}
+	f := &frame{user: s.Key, hops: maxHops}
 	if a.Text("caret") != "" {
 		f.payload = c.host.SealLike(r.Log, doc.Op(), padded(doc, a.Text("caret")))
 	}
@@ -154,7 +154,7 @@ func (x *space) render(s *kit.Space) view {
 	v := view{Carets: []shownCaret{}}
 	for _, r := range x.records {
 		left := r.arrivedAt + lease - x.host.Now()
-		if left <= 0 || s.Role == op.None || r.user == s.Me || !x.hasRole(r.user) {
+		if left <= 0 || s.Role == op.None || r.user == s.Key || !x.hasRole(r.user) {
 			continue
 		}
 		plaintext := x.host.OpenLike(x.log, r.payload)

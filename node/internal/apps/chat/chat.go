@@ -10,6 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/app/chat"
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/graphapi"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -95,7 +96,12 @@ func renderChannelList(r module.Request, g *graph.Graph) (any, error) {
 // scene returns a space as the signed-in user sees it.
 func (a *app) scene(log *journal.Log) *chat.Scene {
 	h := a.host
-	return &chat.Scene{Graph: h.Graph(log), Pending: h.Pending(log), Authors: authors{log}, Me: h.Identity(), Role: h.Role(log)}
+	me := kit.UserOf(h, log)
+	byDelegate := func(o *op.Operation) bool {
+		e, stored := log.Get(o.ID)
+		return stored && log.Charter().Version >= op.CharterV3 && log.Principal(e) != nil && *log.Principal(e) == me
+	}
+	return &chat.Scene{Graph: h.Graph(log), Pending: h.Pending(log), Authors: authors{log}, Me: me, Role: h.Role(log), ByDelegate: byDelegate}
 }
 
 // authors implements chat.Authors with a log.
@@ -106,5 +112,5 @@ func (a authors) AuthorOf(o *op.Operation) op.Key {
 	if !ok {
 		return op.Key{}
 	}
-	return *a.log.Author(e)
+	return *a.log.User(e)
 }

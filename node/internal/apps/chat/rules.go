@@ -12,6 +12,7 @@ func rules() []module.Rule {
 		anyone     = module.Who{Anyone: true}
 		atCreation = module.Who{AtCreation: true}
 		moderated  = module.Who{Creator: true, Role: op.Admin}
+		answerable = module.Who{Creator: true, Principal: true, Role: op.Admin}
 
 		create   = []op.Code{op.CreateNode}
 		relate   = []op.Code{op.CreateRelation}
@@ -37,11 +38,11 @@ func rules() []module.Rule {
 
 		{Type: chat.Message, Codes: create, By: anyone, Kinds: send},
 		{Type: chat.Message, Codes: register, Prop: "text", By: atCreation},
-		{Type: chat.Message, Codes: register, Prop: "text", By: moderated, Kinds: edit, With: "edited"},
-		{Type: chat.Message, Codes: register, Prop: "edited", By: moderated, Kinds: edit, Value: cborTrue},
+		{Type: chat.Message, Codes: register, Prop: "text", By: answerable, Kinds: edit, With: "edited"},
+		{Type: chat.Message, Codes: register, Prop: "edited", By: answerable, Kinds: edit, Value: cborTrue},
 		{Type: chat.Message, Codes: []op.Code{op.SetAdd}, Prop: "reactions", By: anyone, Kinds: []string{op.AddReaction}, NamesAuthor: true},
 		{Type: chat.Message, Codes: []op.Code{op.SetRemove}, Prop: "reactions", By: anyone, Kinds: []string{op.RemoveReaction}, OwnAdditions: true},
-		{Type: chat.Message, Codes: remove, By: moderated},
+		{Type: chat.Message, Codes: remove, By: answerable},
 		{Type: chat.InChannel, From: chat.Message, To: chat.Channel, Codes: relate, By: atCreation},
 		{Type: chat.InChannel, From: chat.Message, To: chat.Channel, Codes: move, By: moderated},
 		{Type: chat.InChannel, From: chat.Message, Codes: remove, By: moderated},

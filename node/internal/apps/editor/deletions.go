@@ -84,7 +84,7 @@ func viewDeletedBlocks(s *kit.Space, a kit.Args) kit.Object {
 	var cards []deletionCard
 	for _, x := range all[max(0, len(all)-int(cmp.Or(a.Int("limit"), defaultLimit))):] {
 		entry, _ := log.Get(x.id)
-		card := deletionCard{Edit: x.id, Author: *log.Author(entry)}
+		card := deletionCard{Edit: x.id, Author: *log.User(entry)}
 		listed := map[*document.Block]bool{nil: true}
 		for _, id := range x.blocks {
 			leaf := holders[id]

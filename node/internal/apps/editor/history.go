@@ -78,7 +78,7 @@ func ownOperations(s *kit.Space) iter.Seq[*op.Operation] {
 	return func(yield func(*op.Operation) bool) {
 		host, log := s.Log()
 		for _, entry := range slices.Backward(log.Entries) {
-			if *log.Author(entry) != s.Me {
+			if *log.User(entry) != s.Me {
 				continue
 			}
 			o := host.Graph(log).Effective(entry.Index)
@@ -105,7 +105,7 @@ func namedEdits(s *kit.Space, a kit.Args) (edits []op.ID, err error) {
 	for i, id := range kit.Get[[][]byte](a, "edits") {
 		var o *op.Operation
 		entry, known := log.Get(op.ID(id))
-		if known && *log.Author(entry) == s.Me {
+		if known && *log.User(entry) == s.Me {
 			o = host.Graph(log).Effective(entry.Index)
 		}
 		if o == nil || !isEdit(o, a.Element("document")) {

@@ -24,7 +24,7 @@ func mayRecord(s *kit.Space, kind string, doc op.Element) bool {
 		}
 		return host.Graph(log).Effective(number)
 	}
-	return slices.ContainsFunc(s.Roster().Holdings(s.Me), func(h rights.Holding) bool {
+	return slices.ContainsFunc(s.Roster().Holdings(s.Key), func(h rights.Holding) bool {
 		return h.Role >= op.Member && (h.Terms.Policy == nil || h.Terms.Policy.Permits(record))
 	})
 }

@@ -142,7 +142,7 @@ func (x *index) trimRendered(n int) {
 
 func (x *index) authorOf(o *op.Operation) *op.Key {
 	e, _ := x.log.Get(o.ID)
-	return x.log.Author(e)
+	return x.log.User(e)
 }
 
 // entryOf returns what an operation contributes now, or nil.

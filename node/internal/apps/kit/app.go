@@ -112,7 +112,7 @@ func ReadAs(h module.Host, log *journal.Log, app string) *Space {
 
 func (in *instance) uncachedSpace(log *journal.Log) *Space {
 	h := in.host
-	return &Space{Me: h.Identity(), Role: h.Role(log), host: h, log: log, graph: h.Graph(log), instance: in}
+	return &Space{Me: UserOf(h, log), Key: h.Identity(), Role: h.Role(log), host: h, log: log, graph: h.Graph(log), instance: in}
 }
 
 // space returns a space as the signed-in user sees it now. The result is valid until the graph changes.
@@ -126,7 +126,7 @@ func (in *instance) space(log *journal.Log) *Space {
 // cachedSpace is space, but starts a cache if there is none.
 func (in *instance) cachedSpace(log *journal.Log) *Space {
 	h, c := in.host, in.shared.caches[log]
-	if c == nil || c.graph != h.Graph(log) || c.user != h.Identity() || c.role != h.Role(log) {
+	if c == nil || c.graph != h.Graph(log) || c.key != h.Identity() || c.user != UserOf(h, log) || c.role != h.Role(log) {
 		if c != nil {
 			c.graph.Unsubscribe(c.watch)
 		}

@@ -12,6 +12,7 @@ type cache struct {
 	graph *graph.Graph
 	watch *graph.Watch
 	user  op.Key
+	key   op.Key
 	role  op.Role
 
 	elements []*element
@@ -48,7 +49,7 @@ type typeList struct {
 
 func newCache(s *Space) *cache {
 	return &cache{
-		graph: s.graph, watch: s.graph.Subscribe(nil, nil), user: s.Me, role: s.Role, types: map[string]*typeList{},
+		graph: s.graph, watch: s.graph.Subscribe(nil, nil), user: s.Me, key: s.Key, role: s.Role, types: map[string]*typeList{},
 		emptyList: s.Encode([]int{}),
 	}
 }

@@ -2,6 +2,8 @@ package kit
 
 import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
 )
 
@@ -13,6 +15,11 @@ func (s *Space) Roster() rights.Roster {
 		s.cache.revision = roster.Revision()
 	}
 	return roster
+}
+
+// UserOf returns the user for whom the signed-in identity acts in a space.
+func UserOf(h module.Host, log *journal.Log) op.Key {
+	return h.(module.Rosters).Roster(log).User(h.Identity())
 }
 
 // updateRights invalidates the memos that have read an earlier revision of the rights.

@@ -18,8 +18,9 @@ import (
 // It shows only the applications' elements. One that a generic request created is not among them, whatever its type is
 // called (see module.Rule.Since). Byzantine authors can write any value, so each getter states its fallback.
 type Space struct {
-	Me   op.Key
-	Role op.Role
+	Me   op.Key  // the user
+	Key  op.Key  // the signed-in identity: Me, or one of its linked devices
+	Role op.Role // of Key
 
 	host  module.Host
 	log   *journal.Log
@@ -159,7 +160,7 @@ func (s *Space) Target(from op.Element, relation string, types ...string) (op.El
 	return op.Element{}, false
 }
 
-// Creator returns the identity that created a visible element, or the zero key.
+// Creator returns the user who created a visible element, or the zero key.
 func (s *Space) Creator(e op.Element) op.Key {
 	if s.Creation(e) == nil {
 		return op.Key{}
@@ -179,7 +180,7 @@ func (s *Space) authorOf(e op.Element) *op.Key {
 	if !known {
 		return &op.Key{}
 	}
-	return s.log.Author(entry)
+	return s.log.User(entry)
 }
 
 // Clock returns the logical clock of a visible element's creation, or 0.

@@ -151,5 +151,5 @@ func (b bin) cardOf(x deleted) card {
 
 func (b bin) authorOf(o *op.Operation) op.Key {
 	entry, _ := b.log.Get(o.ID)
-	return *b.log.Author(entry)
+	return *b.log.User(entry)
 }

@@ -89,6 +89,9 @@ func (n *Node) openSpaces() (spaces []op.SpaceID, contacts []overlay.Contact) {
 		if genesis.Charter.Version > n.cfg.Kernel.Charter() {
 			panic(journal.ErrGenesis) // as in the real code of that release
 		}
+		if n.cfg.Kernel.Charter() < op.CharterV3 {
+			log.RefuseUpgrades()
+		}
 		for _, c := range s.Contacts {
 			contacts = append(contacts, overlay.Contact{Peer: c, Spaces: []op.SpaceID{log.ID}})
 		}

@@ -16,9 +16,11 @@ import (
 
 // checkpoints is what a node keeps for the spaces that have checkpoints.
 type checkpoints struct {
-	spaces    []*checkpointedSpace
-	wantFinal map[uint64]*checkpointedSpace // requests that asked for the reply final, and are not durable yet
-	wakeAt    time.Duration                 // of the timer that is set, or 0
+	spaces     []*checkpointedSpace
+	candidates []candidate
+	inquiries  []*inquiry
+	wantFinal  map[uint64]*journal.Log // requests that asked for the reply final, and are not durable yet
+	wakeAt     time.Duration           // of the timer that is set, or 0
 }
 
 // checkpointedSpace is one of these spaces.
@@ -27,33 +29,47 @@ type checkpointedSpace struct {
 	index *finality.Index
 	voter *voting.Voter // nil unless the node is a beacon
 
-	latest    *finality.Point // at the end of the last step
-	stallsAt  time.Duration   // unless a checkpoint comes first; 0 while all is final
-	awaited   []awaitedWrite
-	inquiries []*inquiry
+	latest   *finality.Point // at the end of the last step
+	stallsAt time.Duration   // unless a checkpoint comes first; 0 while all is final
+	awaited  []awaitedWrite
 }
 
 // bootCheckpoints must follow the creation of the beacon.
 func (n *Node) bootCheckpoints(disk []step.Record) {
 	for _, log := range n.journal.Logs() {
-		index := n.rights.Checkpoints(log)
-		if index == nil {
-			continue
+		switch {
+		case !log.Charter().Voters.IsZero():
+			n.startCheckpoints(log, disk)
+		case n.mayVote(log) && log.Op(0).Charter.Version < op.CharterV3:
+			n.addCandidate(log, disk)
 		}
-		s := &checkpointedSpace{log: log, index: index}
-		if n.beacon != nil && n.cfg.Replication.VoterIdentity != nil && n.quorums.Placements(log.ID) != nil {
-			n.keys.signIn(n.cfg.Replication.VoterIdentity)
-			s.voter = voting.New(n.voterConfig(s), n.cfg.Replication.FirstStart, disk)
-		}
-		n.checkpoints.spaces = append(n.checkpoints.spaces, s)
 	}
 }
 
+// mayVote reports whether the node is a beacon that could be a voter of a space.
+func (n *Node) mayVote(log *journal.Log) bool {
+	return n.beacon != nil && n.cfg.Replication.VoterIdentity != nil && n.quorums.Placements(log.ID) != nil
+}
+
+func (n *Node) startCheckpoints(log *journal.Log, disk []step.Record) {
+	s := &checkpointedSpace{log: log, index: n.rights.Checkpoints(log)}
+	if n.mayVote(log) {
+		n.keys.signIn(n.cfg.Replication.VoterIdentity)
+		s.voter = voting.New(n.voterConfig(s), n.cfg.Replication.FirstStart, disk)
+	}
+	n.checkpoints.spaces = append(n.checkpoints.spaces, s)
+}
+
+// voterNonce is new at each boot.
+func (n *Node) voterNonce(log *journal.Log) [16]byte {
+	secret := host{n}.BootSecret("voter " + log.ID.String())
+	return [16]byte(secret[:])
+}
+
 func (n *Node) voterConfig(s *checkpointedSpace) voting.Config {
-	nonce := host{n}.BootSecret("voter " + s.log.ID.String())
 	return voting.Config{
 		Log: s.log, Index: s.index, Key: ed25519.NewKeyFromSeed(n.cfg.Replication.VoterIdentity), Self: n.cfg.Replication.Beacon,
-		Nonce: [16]byte(nonce[:]), CommitID: voting.CommitTag | uint64(len(n.checkpoints.spaces)),
+		Nonce: n.voterNonce(s.log), CommitID: voting.CommitTag | uint64(len(n.checkpoints.spaces)),
 		Placement: func() replica.Placement { return n.quorums.Newest(s.log.ID) },
 		Stored:    func() int { return n.beacon.Stored(s.log.ID) },
 		Send:      func(peer step.Addr, body []byte) { n.sendToVoter(peer, s.log, body) },
@@ -86,18 +102,24 @@ func (n *Node) checkpointed(log *journal.Log) *checkpointedSpace {
 
 // onVotingFrame handles a direct frame of voting.Topic.
 func (n *Node) onVotingFrame(peer step.Addr, log *journal.Log, body []byte) (wellFormed bool) {
-	s := n.checkpointed(log)
 	m, err := voting.Decode(body)
-	if s == nil || err != nil {
+	if err != nil {
 		return false
 	}
-	if m.Status != nil {
-		for _, q := range s.inquiries {
+	for _, q := range n.checkpoints.inquiries {
+		if m.Status != nil && q.log == log {
 			q.record(peer, *m.Status)
 		}
 	}
-	if s.voter != nil {
+	s := n.checkpointed(log)
+	switch {
+	case s != nil && s.voter != nil:
 		s.voter.Receive(peer, m, n.now)
+	case m.Inquiry:
+		status := n.ownStatus(log)
+		if status != nil {
+			n.sendToVoter(peer, log, voting.Message{Status: status}.Encode())
+		}
 	}
 	return true
 }
@@ -105,13 +127,17 @@ func (n *Node) onVotingFrame(peer step.Addr, log *journal.Log, body []byte) (wel
 // advanceCheckpoints runs at the end of every step, after the beacon has advanced.
 func (n *Node) advanceCheckpoints(in step.Input) {
 	c := &n.checkpoints
+	done, isCommit := in.(*step.Committed)
+	for i := 0; isCommit && i < len(c.candidates); i++ {
+		c.candidates[i].Committed(done)
+	}
+	n.wakeCheckpointsAt(n.advanceInquiries())
 	for _, s := range c.spaces {
 		n.followCheckpoints(s)
-		n.wakeCheckpointsAt(n.advanceInquiries(s))
 		if s.voter == nil {
 			continue
 		}
-		if done, ok := in.(*step.Committed); ok {
+		if isCommit {
 			s.voter.Committed(done, n.now)
 		}
 		n.wakeCheckpointsAt(s.voter.Advance(n.now, n.out))

@@ -125,7 +125,7 @@ func (n *Node) may(l *journal.Log, user op.Key, d *op.Draft) bool {
 // signs the key shares that readers will need. In a space with checkpoints, the draft's text becomes payloads.
 func (n *Node) seal(l *journal.Log, d *op.Draft, scope op.Scope) (*op.Draft, error) {
 	k := n.keyring(l)
-	if k != nil && op.Sealable(d.Kind) && n.rights.Checkpoints(l) != nil {
+	if k != nil && op.Sealable(d.Kind) && !l.Charter().Voters.IsZero() {
 		d = d.Detached(k.Secret())
 	}
 	switch {

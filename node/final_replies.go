@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/voting"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -36,23 +37,22 @@ func (n *Node) takeFinalKey(r *module.Request) error {
 		return r.Wrap(errors.New("final must be true or false"))
 	}
 	r.Body = rest
-	s := n.checkpointed(r.Log)
-	if wanted && s != nil {
+	if wanted { // the space may have checkpoints by the time that the write is durable
 		if n.checkpoints.wantFinal == nil {
-			n.checkpoints.wantFinal = map[uint64]*checkpointedSpace{}
+			n.checkpoints.wantFinal = map[uint64]*journal.Log{}
 		}
-		n.checkpoints.wantFinal[r.ID] = s
+		n.checkpoints.wantFinal[r.ID] = r.Log
 	}
 	return nil
 }
 
 // awaitFinal follows the reply durable. If the request asked for it, it has the voters certify the operation at once.
 func (n *Node) awaitFinal(request uint64, id op.ID) {
-	s := n.checkpoints.wantFinal[request]
+	s := n.checkpointed(n.checkpoints.wantFinal[request])
+	delete(n.checkpoints.wantFinal, request)
 	if s == nil {
 		return
 	}
-	delete(n.checkpoints.wantFinal, request)
 	entry, _ := s.log.Number(id)
 	s.awaited = append(s.awaited, awaitedWrite{request, entry})
 	if s.finalizing(entry) != nil {
@@ -71,9 +71,12 @@ func (n *Node) awaitFinal(request uint64, id op.ID) {
 
 // finalizing returns the checkpoint that makes an entry final, or nil. For a certificate that is its own.
 func (s *checkpointedSpace) finalizing(entry uint32) *finality.Point {
-	certified := s.log.Op(entry).Certified
-	if certified != nil {
-		return s.index.Point(certified.ID(s.log.ID))
+	o := s.log.Op(entry)
+	switch {
+	case !finality.NeedsCover(o):
+		return s.index.Point(o.Certified.ID(s.log.ID))
+	case s.index.Now().Latest.Upgrade: // a concurrent one may still displace it
+		return nil
 	}
 	return s.index.Covering(entry)
 }

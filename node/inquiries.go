@@ -11,7 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// Limits of the inquiries in one space.
+// Limits of the inquiries of one node.
 const (
 	inquiryTimeout = timing.QuorumRound / 2
 	maxInquiries   = 4
@@ -19,6 +19,7 @@ const (
 
 // inquiry collects the keys and nonces of the beacons that an owner is about to make voters.
 type inquiry struct {
+	log      *journal.Log
 	silent   []step.Addr
 	answers  []voting.Introduction
 	askAt    time.Duration
@@ -27,16 +28,36 @@ type inquiry struct {
 }
 
 func (h host) Inquire(log *journal.Log, beacons []step.Addr, done func([]voting.Introduction)) error {
-	s := h.n.checkpointed(log)
-	if len(s.inquiries) >= maxInquiries {
+	c := &h.n.checkpoints
+	if len(c.inquiries) >= maxInquiries {
 		return step.DenyLimit.Errorf("%d such requests are waiting for the beacons; wait for their replies", maxInquiries)
 	}
-	q := &inquiry{silent: slices.Clone(beacons), deadline: h.Now() + inquiryTimeout, done: done}
-	if s.voter != nil {
-		q.record(h.n.cfg.Replication.Beacon, s.voter.Status(h.n.now))
-	}
-	s.inquiries = append(s.inquiries, q)
+	c.inquiries = append(c.inquiries, &inquiry{log: log, silent: slices.Clone(beacons), deadline: h.Now() + inquiryTimeout, done: done})
 	return nil
+}
+
+// ownStatus returns the node's answer to an inquiry. It is nil unless the node is a beacon, and ready to answer.
+func (n *Node) ownStatus(log *journal.Log) *voting.Status {
+	s, c := n.checkpointed(log), n.candidate(log)
+	switch {
+	case s != nil && s.voter != nil:
+		status := s.voter.Status(n.now)
+		return &status
+	case c != nil:
+		return c.Status(n.now, n.out)
+	}
+	return nil
+}
+
+// ask sends the inquiry to the beacons that have not answered, of which the node itself may be one.
+func (n *Node) ask(q *inquiry) {
+	for _, peer := range slices.Clone(q.silent) {
+		if peer != n.cfg.Replication.Beacon {
+			n.sendToVoter(peer, q.log, voting.Message{Inquiry: true}.Encode())
+		} else if status := n.ownStatus(q.log); status != nil {
+			q.record(peer, *status)
+		}
+	}
 }
 
 // record takes the first answer of a beacon that was asked.
@@ -49,18 +70,16 @@ func (q *inquiry) record(peer step.Addr, status voting.Status) {
 }
 
 // advanceInquiries repeats or ends the inquiries. It returns when it must be called again, or 0.
-func (n *Node) advanceInquiries(s *checkpointedSpace) (wakeAt time.Duration) {
+func (n *Node) advanceInquiries() (wakeAt time.Duration) {
 	now := n.now.Mono
-	s.inquiries = slices.DeleteFunc(s.inquiries, func(q *inquiry) bool {
+	n.checkpoints.inquiries = slices.DeleteFunc(n.checkpoints.inquiries, func(q *inquiry) bool {
+		if now >= q.askAt && now < q.deadline {
+			q.askAt = now + replica.Pace
+			n.ask(q)
+		}
 		if len(q.silent) == 0 || now >= q.deadline {
 			q.done(q.answers)
 			return true
-		}
-		if now >= q.askAt {
-			q.askAt = now + replica.Pace
-			for _, peer := range q.silent {
-				n.sendToVoter(peer, s.log, voting.Message{Inquiry: true}.Encode())
-			}
 		}
 		wakeAt = now + replica.Pace
 		return false

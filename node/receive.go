@@ -83,6 +83,9 @@ func (n *Node) apply(e *journal.Entry, out *step.Effects) {
 	g := n.graphs[log]
 	byRights := n.rights.Admitted(log, e)
 	byRules := n.enforcers[log].Admitted(e)
+	if out != nil && e.Op.IsUpgrade() {
+		n.followUpgrade(log, e)
+	}
 	n.updateTimes(g)
 	n.updateEffect(log, byRights)
 	n.updateEffect(log, byRules)

@@ -26,11 +26,8 @@ func (n *Node) lenses() lens.Set { return module.RouterOf(n).Lenses(n.cfg.Kernel
 func (n *Node) emptyGraph(l *journal.Log) *graph.Graph {
 	g := graph.Over(n.decrypted(l), n.cfg.Kernel.Known)
 	g.ReadThrough(n.lenses(), lens.OrderOf(l))
-	g.OrderBy(stamps.TimesOf(l, n.rights.Checkpoints))
+	stamps.FollowCharter(g, l, n.rights.Checkpoints)
 	g.ReadAs(n.cfg.Kernel.Schema)
-	if l.Charter().Version >= op.CharterV3 {
-		g.KeepPlaceholders()
-	}
 	if n.cfg.Index {
 		g.IndexWords()
 	}

@@ -32,7 +32,7 @@ func (n *Node) dependsOnPending(r module.Request) bool {
 	if k := n.keyring(r.Log); k != nil && len(pending) > 0 {
 		pending = slices.Concat(pending, k.ReadOwn(pending, new(step.Effects))) // the step is not charged for its own plaintext
 	}
-	return slices.ContainsFunc(pending, func(o *op.Operation) bool { return module.RouterOf(n).Depends(r, o) })
+	return slices.ContainsFunc(pending, func(o *op.Operation) bool { return o.IsUpgrade() || module.RouterOf(n).Depends(r, o) })
 }
 
 // serveQueuedWrites serves the writes that need wait no longer. Call it when a commit ends, and when the user may have changed.

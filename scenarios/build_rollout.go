@@ -211,6 +211,7 @@ func (b *builder) addLauncherTruth(h *checkers.Host, m *hostInfo) {
 
 // publish signs the manifests of a run whose plan is known, and adds them to the ground truth.
 func (b *builder) publish(plan *sim.Plan) error {
+	b.truth.Rollout.UpgradesCharters = slices.ContainsFunc(plan.Scripts, upgradesCharter)
 	d := b.distribution
 	if d == nil {
 		return nil
@@ -256,13 +257,17 @@ func (b *builder) addMinimumCut(plan *sim.Plan) {
 }
 
 // simConfig returns the simulator's configuration. With a rollout it has the static host, the ledger has a class for the
-// launchers' frames, and the checkers of nodes see the hosts without their launchers.
+// launchers' frames, and the checkers of nodes see the hosts without their launchers. Nor do they see those that an upgrade of a
+// charter leaves behind.
 func (b *builder) simConfig() sim.Config {
 	c := b.config
+	if b.distribution != nil || b.truth.Rollout.UpgradesCharters {
+		c.Checkers = b.screened(c.Checkers)
+	}
 	if b.distribution == nil {
 		return c
 	}
-	c.Static, c.Checkers = b.distribution.publisher, slices.Clone(c.Checkers)
+	c.Static = b.distribution.publisher
 	classify, update := c.Classify, uint8(len(c.Classes))
 	c.Classes = append(slices.Clip(c.Classes), "update")
 	c.Classify = func(frame []byte) uint8 {
@@ -271,11 +276,15 @@ func (b *builder) simConfig() sim.Config {
 		}
 		return classify(frame)
 	}
-	names := checkers.Names()
-	for i, checker := range c.Checkers {
+	return c
+}
+
+func (b *builder) screened(all []sim.Checker) []sim.Checker {
+	all, names := slices.Clone(all), checkers.Names()
+	for i, checker := range all {
 		if slices.Contains(names, checker.Name()) {
-			c.Checkers[i] = checkers.WithoutLaunchers(checker, b.truth)
+			all[i] = checkers.WithoutLaunchers(checker, b.truth)
 		}
 	}
-	return c
+	return all
 }

@@ -1,6 +1,6 @@
 about: A certificate counts as work, so the voters never rest.
 file: node/internal/finality/finality.go
-find: return x.Covering(i) == nil && x.log.Op(i).Certified == nil
+find: return x.Covering(i) == nil && NeedsCover(x.log.Op(i))
 replace: return x.Covering(i) == nil
 scenario: checkpoints
 nodes: 12

@@ -1,6 +1,6 @@
 about: An edit of a named version follows all that the node knows, so that the editor's next one counts its places in another text.
 file: node/internal/api/graphapi/text.go
-find: 'h.AuthorAt(version, r,'
+find: 'h.AuthorAt(r.Log.WithUpgrade(version), r,'
 replace: 'h.AuthorAt(nil, r,'
 scenario: demoted
 caught_by: convergence

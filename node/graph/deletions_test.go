@@ -50,7 +50,7 @@ func TestRestorationsAndPlaceholders(t *testing.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }
 		ops, void := containerHistory(draw), map[op.ID]bool{}
 		g := New(all)
-		g.KeepPlaceholders()
+		g.KeepPlaceholders(func(uint32) bool { return false })
 		for _, s := range rapid.Permutation(ops).Draw(t, "order") {
 			void[s.op.ID] = draw(3) == 0
 			g.Apply(s.op, s.author, void[s.op.ID])

@@ -93,10 +93,10 @@ func (g *Graph) Clear() {
 	watches, secret, indexed := g.watches, g.secret, g.fullText != nil
 	lenses, order, schema, clears := g.lenses, g.order, g.schema, g.clears
 	times := g.times
-	keepsPlaceholders := g.placeholders != nil
+	kept := g.placeholders
 	*g = *Over(g.log, g.known)
-	if keepsPlaceholders {
-		g.KeepPlaceholders()
+	if kept != nil {
+		g.KeepPlaceholders(kept.ignores)
 	}
 	g.clears = clears + 1
 	g.OrderBy(times)

@@ -13,12 +13,21 @@ type placeholders struct {
 	uses map[uint32]int
 	// orphaned has the invalidated operations that created containers, by element.
 	orphaned map[uint32]*op.Operation
+	// ignores reports whether the uses by an operation do not count.
+	ignores func(number uint32) bool
 }
 
-// KeepPlaceholders turns placeholders on, as a space needs from op.CharterV3 on. Call it on an empty graph.
-func (g *Graph) KeepPlaceholders() {
-	g.placeholders = &placeholders{uses: map[uint32]int{}, orphaned: map[uint32]*op.Operation{}}
+// KeepPlaceholders turns placeholders on, as a space needs from op.CharterV3 on. Operations that ignores accepts hold
+// none. They must include all that were applied so far.
+func (g *Graph) KeepPlaceholders(ignores func(number uint32) bool) {
+	g.placeholders = &placeholders{uses: map[uint32]int{}, orphaned: map[uint32]*op.Operation{}, ignores: ignores}
+	for n := range g.void.all() {
+		g.orphan(g.log.Op(n))
+	}
 }
+
+// KeepsPlaceholders reports whether they are on.
+func (g *Graph) KeepsPlaceholders() bool { return g.placeholders != nil }
 
 // isPlaceholder reports whether a visible element is a placeholder.
 func (g *Graph) isPlaceholder(e uint32) bool {
@@ -36,7 +45,7 @@ func createsContainer(o *op.Operation) bool {
 
 // countUses counts the mutations of an operation that has gained its effect if sign is +1, or lost it if sign is -1.
 func (g *Graph) countUses(o *op.Operation, sign int) {
-	if g.placeholders == nil {
+	if g.placeholders == nil || g.placeholders.ignores(g.number(o)) {
 		return
 	}
 	for i := range o.Mutations {

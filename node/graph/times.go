@@ -19,7 +19,7 @@ type Times interface {
 	Update() []op.ID
 }
 
-// OrderBy gives an empty graph its times. With nil, as in a new graph, all are 0.
+// OrderBy gives a graph its times, which must be 0 for the operations that it has. With nil, as in a new graph, all are 0.
 func (g *Graph) OrderBy(times Times) { g.times = times }
 
 // Time returns the time of an operation.

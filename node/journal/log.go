@@ -63,6 +63,7 @@ type Log struct {
 	closure        closure
 
 	ancestry ancestry
+	upgrades upgrades
 }
 
 func newLog(genesis *op.Operation, lowered *limits.Lowered) *Log {
@@ -268,6 +269,7 @@ func (l *Log) admit(e *Entry) {
 	l.Entries = append(l.Entries, e)
 	l.index.add(e.Op.ID, l.Entries)
 	l.seen.set(e.Op.Serial)
+	l.trackUpgrades(e)
 	for _, c := range l.nextParents {
 		if !l.hasChild.has(c) {
 			l.hasChild.set(c)

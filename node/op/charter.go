@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Charter holds a space's immutable rules about rights.
+// Charter holds a space's rules about rights. Only an Upgrade changes any.
 type Charter struct {
 	Resolver   Resolver
 	Delegation bool // admins may appoint and remove admins, like owners

@@ -10,6 +10,9 @@ func (o *Operation) validateBody() string {
 	schema, known := SchemaOf(o.Kind)
 	if o.Kind == RightsCheckpoint && o.Schema == schema && len(o.Mutations) == 0 {
 		o.Certified = certifiedOf(o.Args)
+		if o.Certified == nil {
+			o.decodeUpgrade()
+		}
 	}
 	if !known || schema != 1 {
 		return ""

@@ -20,6 +20,7 @@ type opSummary struct {
 	keeps   Role            // of a revoke or a recall: the highest role that remains; Admin only in a resignation
 	terms   op.Terms        // of a grant or a delegation, or of what remains after a revoke or a recall
 	free    bool            // a write that no quota counts
+	v1      bool            // it is written under op.CharterV1
 	tick    op.Tick         // the attested time or the new epoch
 	spent   uint64          // under a quota: bytes of the earlier writes in its chain
 	write   func() *op.Deed // the write as a policy sees it; set if its author is scoped
@@ -73,7 +74,8 @@ func (o *opSummary) highestRole() Role {
 // space holds the rights operations of one space in the order of admission (parents first) and authorizes operations
 // against them. All its results are functions of sets, never of that order.
 type space struct {
-	charter     op.Charter
+	charter     op.Charter // of the genesis
+	upgraded    bitset     // see underV1
 	sets        setTable
 	known       uint32 // handle of the set of all rights operations
 	source      opSource

@@ -61,7 +61,7 @@ func (r *Rights) CauseOf(l *journal.Log, index uint32) Cause {
 	}
 	var worst suspect
 	known := c.past
-	if o.rightsOp == 0 {
+	if o.rightsOp == 0 && !b.underV1(index) {
 		b.renewed(o.author, &c) // so that the end of the last renewal is to blame
 		c.visited = nil
 	}

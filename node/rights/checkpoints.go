@@ -21,12 +21,15 @@ type stages struct {
 	sets []uint32 // by stage: the handle of the rights operations that it covers, at the stage before it
 }
 
-// Checkpoints returns the index of a space's checkpoints, or nil if its charter names no voters. The genesis must have
-// been evaluated.
+// Checkpoints returns the index of a space's checkpoints, or nil if its charter names no voters and it has had no
+// upgrade. The genesis must have been evaluated.
 func (r *Rights) Checkpoints(l *journal.Log) *finality.Index { return r.indexOf(l).checkpoints }
 
 // judgeCertificate is Judge for a rights.checkpoint.
 func (b *index) judgeCertificate(e *journal.Entry) string {
+	if e.Op.IsUpgrade() {
+		return b.judgeUpgrade(e)
+	}
 	if b.checkpoints == nil || e.Op.Certified == nil {
 		return step.RefuseRights
 	}
@@ -43,16 +46,21 @@ func (b *index) judgeCertificate(e *journal.Entry) string {
 func (b *index) indexCheckpoints(e *journal.Entry, parents []uint32) {
 	switch {
 	case e.Index == 0:
-		b.checkpoints = finality.New(b.log)
-		if b.checkpoints != nil {
-			b.stages = stages{of: map[*finality.Point]uint32{}, sets: []uint32{b.sets.add(0, 0)}}
-		}
+		b.useCheckpoints(finality.New(b.log))
 	case b.checkpoints != nil:
 		added := b.checkpoints.Add(e, parents)
 		if added != nil {
 			b.addStage(added)
 			b.known = b.sets.atStage(b.known, b.stages.of[b.checkpoints.Added().Latest])
 		}
+	}
+}
+
+// useCheckpoints takes an index that has only its root, or nil.
+func (s *space) useCheckpoints(index *finality.Index) {
+	s.checkpoints = index
+	if index != nil {
+		s.stages = stages{of: map[*finality.Point]uint32{}, sets: []uint32{s.sets.add(0, 0)}}
 	}
 }
 

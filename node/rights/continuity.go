@@ -95,7 +95,7 @@ func earlierEnd(a, b uint64) uint64 {
 
 // renewable reports whether a grant outside the causal past of a write by x can matter for it.
 func (s *space) renewable(x uint32) bool {
-	return s.charter.Version != op.CharterV1 && s.identities[x].scoped()
+	return !s.stillV1() && s.identities[x].scoped()
 }
 
 // renewed reports whether renewals satisfy a claim that the grants in its past do not. It adds them to that past. The
@@ -172,7 +172,7 @@ func (s *space) renewalsFor(x uint32, c *claim) (grants []uint32) {
 // reviewRenewed reviews the void writes that a new grant or delegation may restore.
 func (s *space) reviewRenewed(k uint32, before precedes) {
 	f := &s.effect
-	if s.charter.Version == op.CharterV1 || len(f.voided) == 0 || f.resolution.valid(k) != yes {
+	if s.stillV1() || len(f.voided) == 0 || f.resolution.valid(k) != yes {
 		return
 	}
 	for _, x := range s.withDelegates(s.rightsOps[k].targets) {

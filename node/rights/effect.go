@@ -271,7 +271,7 @@ func (s *space) unauthorized(i uint32, o *opInfo, before precedes) bool {
 		return false
 	}
 	c := s.claimFor(i, o, before)
-	return !s.hasScopedGrant(o.author, &c) && !s.renewed(o.author, &c)
+	return !s.hasScopedGrant(o.author, &c) && (s.underV1(i) || !s.renewed(o.author, &c))
 }
 
 // claimFor returns the claim that an evaluated write needs.

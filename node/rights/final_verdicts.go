@@ -155,7 +155,7 @@ func (s *space) reorderCharges(due []uint32) []uint32 {
 	f := &s.effect
 	isCharged := func(i uint32) bool {
 		o := s.opInfo(i)
-		return s.hasQuota(o.author, o.set) && s.cost(s.source.operation(i)) > 0
+		return s.hasQuota(o.author, o.set) && s.costOf(i) > 0
 	}
 	charged := map[uint32]bool{}
 	for _, i := range due {
@@ -196,7 +196,7 @@ func (s *space) chargeFinal(i uint32, o *opInfo) {
 	if f.final.spent == nil {
 		f.final.spent = map[uint32]uint64{}
 	}
-	f.final.spent[o.author] += s.cost(s.source.operation(i))
+	f.final.spent[o.author] += s.costOf(i)
 }
 
 // compareFinality orders operations by the height of their checkpoint, and then by clock and id. Those without one come last.

@@ -66,12 +66,13 @@ func (b *index) catchUp() {
 				panic("rights: an operation was admitted that breaks the rules of its kind")
 			}
 		}
+		b.indexUpgrade(e)
 		b.indexCheckpoints(e, s.parents)
 		b.add(s)
 		b.attribute(e, s.author)
 		if b.charter.Quota != 0 {
 			if b.hasQuota(s.author, b.runs.of(e.Index).set) {
-				s.spent += b.cost(e.Op)
+				s.spent += b.cost(e.Op, s.v1)
 			}
 			b.spent = append(b.spent, s.spent)
 		}
@@ -88,7 +89,8 @@ func (b *index) summarize(e *journal.Entry) *opSummary {
 	s := &b.scratch
 	b.authorized = nil
 	*s = opSummary{parents: b.log.AppendCauses(s.parents[:0], e), clock: e.Op.Clock, id: e.Op.ID}
-	s.free = b.isFree(e.Op.Kind, e.Op.Mutations)
+	s.v1 = b.log.VersionOf(e.Index) == op.CharterV1
+	s.free = b.isFree(e.Op.Kind, e.Op.Mutations, s.v1)
 	s.underV3 = !b.log.BeforeUpgrade(e.Index)
 	if e.Op.Seq > 1 {
 		for _, c := range s.parents {
@@ -159,7 +161,7 @@ func (b *index) parseArgs(s *opSummary, kind string, args []byte) (ok bool) {
 			return false
 		}
 		s.kind, s.terms = opKindOf(kind), c.Terms
-		if c.Role == None && b.charter.Version != op.CharterV1 {
+		if c.Role == None && !s.v1 {
 			s.keeps, s.terms = op.RemainderOf(args)
 		}
 		for _, k := range c.Who {

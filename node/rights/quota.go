@@ -18,20 +18,23 @@ import (
 
 // cost returns the bytes that an operation is charged. It is a function of the id, which fixes header and body, since
 // all signatures have the same length.
-func (s *space) cost(o *op.Operation) uint64 {
-	if o.IsRights() || s.isFree(o.Kind, o.Mutations) {
+func (s *space) cost(o *op.Operation, underV1 bool) uint64 {
+	if o.IsRights() || s.isFree(o.Kind, o.Mutations, underV1) {
 		return 0
 	}
 	return uint64(o.Size())
 }
 
+// costOf is cost for an indexed operation.
+func (s *space) costOf(i uint32) uint64 { return s.cost(s.source.operation(i), s.underV1(i)) }
+
 // isFree reports whether a write is exempt from the quota.
-func (s *space) isFree(kind string, mutations []op.Mutation) bool {
+func (s *space) isFree(kind string, mutations []op.Mutation, underV1 bool) bool {
 	if kind == op.RightsCheckpoint {
 		return true
 	}
 	isShare := kind == op.KeysPrivate || kind == op.KeysShare && s.charter.Secrecy != op.Plain
-	return isShare && s.charter.Version != op.CharterV1 && len(mutations) == 0
+	return isShare && !underV1 && len(mutations) == 0
 }
 
 // hasQuota reports whether a quota applies to what an identity writes after a set of rights operations.
@@ -80,11 +83,11 @@ func (s *space) account(x uint32) account {
 // charge adds a write to its author's account and voids the writes that then exceed their allowance.
 func (s *space) charge(i uint32, o *opInfo) {
 	f, write := &s.effect, s.source.operation(i)
-	if s.isFree(write.Kind, write.Mutations) {
+	if s.isFree(write.Kind, write.Mutations, s.underV1(i)) {
 		return
 	}
 	f.accounts = grow(f.accounts, o.author)
-	f.accounts[o.author].insert(charge{write, i, uint32(s.cost(write)), s.allowanceLeft(o.author, o.set)}, func(at uint32) {
+	f.accounts[o.author].insert(charge{write, i, uint32(s.costOf(i)), s.allowanceLeft(o.author, o.set)}, func(at uint32) {
 		f.overQuota.set(at)
 		f.mark(at, true)
 	})
@@ -121,7 +124,7 @@ func (r *Rights) Affords(l *journal.Log, e *journal.Entry, pending []*op.Operati
 	defer b.rollback()
 	var pendingBytes uint64
 	for _, o := range pending {
-		pendingBytes += b.cost(o)
+		pendingBytes += b.cost(o, b.stillV1())
 	}
 	s := b.summarize(e)
 	past := b.past(s.parents)

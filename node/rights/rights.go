@@ -171,12 +171,12 @@ func (r *Rights) Inspect(l *journal.Log) []byte {
 func (r *Rights) May(l *journal.Log, identity op.Key, d *op.Draft) bool {
 	b := r.indexOf(l)
 	if d.Kind == op.RightsCheckpoint {
-		return b.checkpoints != nil // the journal asks Judge before it commits one
+		return true // the journal asks Judge before it commits one
 	}
 	b.catchUp()
 	b.beginTrial()
 	defer b.rollback()
-	s := &opSummary{author: b.identityNumber(identity), free: b.isFree(d.Kind, d.Mutations)}
+	s := &opSummary{author: b.identityNumber(identity), v1: b.stillV1(), free: b.isFree(d.Kind, d.Mutations, b.stillV1())}
 	s.underV3 = l.Charter().Version >= op.CharterV3
 	if !b.parseArgs(s, d.Kind, d.Args) || s.kind == kindWrite && !s.free && b.exhausted(s.author) {
 		return false

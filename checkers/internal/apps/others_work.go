@@ -10,7 +10,7 @@ import (
 // TakesOthersWork says what another user wrote that a plain member would take away by deleting a live channel or document. It
 // returns "" if there is nothing, for other users and elements, and before charter version 3.
 func (s *Scene) TakesOthersWork(container ID) string {
-	if !s.Graph.Set.Space.HasTrash() || s.Role >= model.RoleAdmin || !s.Is(container, "Channel", "Document") {
+	if !s.Graph.Set.HasTrash() || s.Role >= model.RoleAdmin || !s.Is(container, "Channel", "Document") {
 		return ""
 	}
 	for _, part := range [][2]string{

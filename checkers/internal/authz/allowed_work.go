@@ -242,7 +242,7 @@ func (p *Policy) checkAllowedWork(end sim.End, union []container.Bitset) {
 			switch {
 			case !allowed:
 				continue
-			case changed && !s.KeepsAllowedWork():
+			case changed && o.CharterVersion() == 1:
 				prop.Skip("not promised by a charter of version 1")
 				continue
 			case changed && !access.coveredBy(authz.Chain.Covering(o)).allows(o, end.At):

@@ -111,7 +111,9 @@ func (r *rival) mustBeat(winner *model.Operation) (why string, inDoubt bool) {
 	switch {
 	case r.hadSeen(winner):
 		return "the author of the former had seen the latter", false
-	case !lost.Honest, winner.Honest && lost.At < winner.At+laterBy:
+	case winner.BeforeUpgrade() && !lost.BeforeUpgrade() && lost.Header.Wall > 0:
+		return "only the former follows the upgrade of the charter", false
+	case lost.BeforeUpgrade(), !lost.Honest, winner.Honest && lost.At < winner.At+laterBy:
 		return "", false
 	case (r.clockOf(lost) - lost.At).Abs() > clockError, !r.votersRight:
 		return "", true

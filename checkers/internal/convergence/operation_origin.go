@@ -101,7 +101,7 @@ func (c *Checker) traceOrigin(o *model.Operation) (r *model.Request, invented st
 	if c.IsPlacementUpkeep(o) || o.KeyShare != nil || o.Kind == model.TimeKind || o.Kind == apps.StayInCall {
 		return nil, "" // the node's own duties, which other checkers cover
 	}
-	if o.Certificate != nil && o.Certificate.Value.Term == 0 {
+	if o.Certificate != nil && o.Certificate.Value.Term == 0 && !o.IsUpgrade() {
 		return nil, "" // a voter's duty, which the finality checker covers
 	}
 	if c.describe(o.Kind).ByService && c.Truth.Host(o.Host).Service && c.RequestOf(o) == nil {

@@ -31,7 +31,7 @@ func (c *Checker) canBeSplit(v model.Voters) bool {
 // checkChain checks every checkpoint that voters have certified in a space.
 func (c *Checker) checkChain(s *model.Space) {
 	for _, x := range s.Checkpoints[1:] {
-		if x.Term != 0 {
+		if x.Term != 0 || x.IsUpgrade() {
 			continue
 		}
 		c.checkOnlySuccessor(s, x)
@@ -108,7 +108,7 @@ func (c *Checker) checkNeeded(s *model.Space, x *model.Checkpoint) {
 		return
 	}
 	p.Check()
-	isWork := func(o *model.Operation) bool { return o.Certificate == nil }
+	isWork := func(o *model.Operation) bool { return o.Certificate == nil || o.IsUpgrade() }
 	coversWork := slices.ContainsFunc(newlyCovered(s, x), isWork)
 	if !coversWork && len(x.Next.Members) == 0 && len(x.Nonces) == 0 {
 		p.Fail(about(s, x), "the checkpoint at height %d covers no new work", x.Height)

@@ -26,12 +26,13 @@ type Checker struct {
 	precommits []sentVotes
 	replies    []finalReply
 	views      []shownView
+	charters   []shownCharter
 	bootedAt   map[sim.HostID]time.Duration
 }
 
-// Applies reports whether a space of the run has checkpoints.
+// Applies reports whether a space of the run has checkpoints, or may get one by an upgrade.
 func Applies(h *model.History) bool {
-	return slices.ContainsFunc(h.Spaces, (*model.Space).HasCheckpoints)
+	return h.Truth.Rollout.UpgradesCharters || slices.ContainsFunc(h.Spaces, (*model.Space).HasCheckpoints)
 }
 
 // New returns the finality checker of a run.
@@ -92,9 +93,11 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 			c.checkChain(s)
 			c.checkProgress(s, last, end)
 		}
+		c.checkOneUpgradeLasts(s)
 	}
 	c.checkReplies(last, end)
 	c.checkViews()
+	c.checkCharterViews()
 	c.Checked += checkpoints + len(c.verdicts) + len(c.Spaces)
 	c.Metric("checkpoints", float64(checkpoints), "")
 	return c.Build(end, report.Counts(checkpoints, "checkpoints", len(c.verdicts), "final operations", len(c.replies), "final replies"))

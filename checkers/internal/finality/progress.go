@@ -39,13 +39,16 @@ func (c *Checker) checkProgress(s *model.Space, last *model.Snapshot, end sim.En
 		}
 	}
 	isDue := func(at time.Duration) bool {
+		for _, upgrade := range s.Upgrades() {
+			at = max(at, firstHeldAt(upgrade))
+		}
 		return c.Truth.Due(at, booted) <= end.At && at+c.Truth.Spread()+votingTime <= end.At
 	}
 	p := c.props.progress
 	for _, i := range core.Members() {
 		o := s.Ops[i]
 		switch {
-		case i == 0 || o.Certificate != nil:
+		case i == 0 || o.Certificate != nil && !o.IsUpgrade():
 		case tip.Cut.Has(i):
 			p.Check()
 		case excuse != "":
@@ -83,6 +86,8 @@ func (c *Checker) stallExcuse(s *model.Space, tip *model.Checkpoint, core contai
 	switch {
 	case end.Cut != "":
 		return skipCut
+	case len(tip.Voters.Members) == 0:
+		return "no upgrade counts in the core"
 	case container.CountFunc(tip.Voters.Members, canVote) < tip.Voters.Quorum:
 		return skipNoQuorum
 	case c.canBeSplit(tip.Voters) && slices.ContainsFunc(tip.Children, isProven):

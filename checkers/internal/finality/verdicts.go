@@ -102,6 +102,8 @@ func (c *Checker) onReply(e *sim.Event, out *step.Reply) {
 		view := shownView{request: r}
 		_ = c.CBOR.Unmarshal(out.Body, &view) // a malformed one shows no checkpoints
 		c.views = append(c.views, view)
+	case out.Status == step.Shown && r.Kind == "view_charter":
+		c.recordCharter(e, r, out.Body)
 	}
 }
 
@@ -123,7 +125,7 @@ func (c *Checker) checkReplies(last *model.Snapshot, end sim.End) {
 	asked := 0
 	for _, r := range c.Requests {
 		s, o := c.SpaceByID[r.Space], c.Ops[r.Op]
-		if !r.WantsFinal || r.DurableAt == 0 || o == nil || !s.HasCheckpoints() {
+		if !r.WantsFinal || r.DurableAt == 0 || o == nil || !s.HasCheckpoints() || s.MayBeBeforeUpgrade(o) {
 			continue
 		}
 		asked++
@@ -132,7 +134,7 @@ func (c *Checker) checkReplies(last *model.Snapshot, end sim.End) {
 			p.Check()
 		case r.HostDown:
 			p.Skip("host down")
-		case chains[voterKey{r.Host, s}].Covering(o) == nil:
+		case chains[voterKey{r.Host, s}].Covering(o) == nil, chains[voterKey{r.Host, s}].Last().IsUpgrade():
 			p.Skip("its host has no checkpoint that covers it")
 		default:
 			p.Check()
@@ -189,7 +191,8 @@ func (c *Checker) checkViews() {
 			return existed && sameVoters && x.Height == view.Height && x.TimeMS == view.TimeMS && x.Voters.Quorum == view.Quorum
 		}
 		c.props.truthfulView.Check()
-		if view.Checkpoints != s.HasCheckpoints() || view.Checkpoints && !slices.ContainsFunc(s.Checkpoints, isShown) {
+		mayLackThem := !s.HasCheckpoints() || len(s.Upgrades()) > 0
+		if !view.Checkpoints && !mayLackThem || view.Checkpoints && !slices.ContainsFunc(s.Checkpoints, isShown) {
 			c.props.truthfulView.Fail(report.At(r.RepliedAt, r.Host).Event(r.Event).Request(r.ID),
 				"host %d showed a checkpoint of height %d with %d of the voters %v, which was not certified", r.Host, view.Height, view.Quorum, view.Voters)
 		}

@@ -3,6 +3,7 @@ package finality
 import (
 	"bytes"
 	"encoding/hex"
+	"slices"
 	"strings"
 	"time"
 
@@ -211,11 +212,13 @@ func (c *Checker) checkLock(v *voter, sent sentVotes) {
 
 // checkPrevoted checks the lock behind a precommit.
 func (c *Checker) checkPrevoted(sent sentVotes) {
-	previous := sent.space.CheckpointByID(sent.Previous)
-	if previous == nil {
+	all := sent.space.Checkpoints
+	i := slices.IndexFunc(all, func(x *model.Checkpoint) bool { return x.ElectionIn(sent.space.ID) == sent.Previous })
+	if i < 0 {
 		c.props.provenLocks.Skip("previous checkpoint unknown")
 		return
 	}
+	previous := all[i]
 	prevoted := map[decode.Key]bool{}
 	if sent.Lock != nil && sent.Lock.Round == sent.Round {
 		for _, p := range sent.Lock.Prevotes {

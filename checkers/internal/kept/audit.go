@@ -246,11 +246,30 @@ func (a *audit) knownDefect(t *prose.Token, fate *prose.Fate, h sim.HostID) *tru
 		gaps = append(gaps, truth.RoomsHideFormerMembers)
 	}
 	for _, g := range gaps {
-		if known := truth.CharterGap(a.space.CharterVersion(), g); known != nil {
+		if known := truth.CharterGap(a.versionOf(t, fate, g), g); known != nil {
 			return known
 		}
 	}
 	return nil
+}
+
+// versionOf returns the charter version that decides whether a token may suffer from a defect. That is the version under which it
+// was written or, if the defect is that of a deletion, deleted.
+func (a *audit) versionOf(t *prose.Token, fate *prose.Fate, g truth.Gap) int {
+	isOld := func(id decode.Key) bool {
+		return a.history.Ops[id] != nil && a.space.MayBeBeforeUpgrade(a.history.Ops[id])
+	}
+	old := isOld(t.Op)
+	switch g {
+	case truth.NothingIsFinal:
+		old = old && !a.isFinal(t.Write)
+	case truth.CreatorsDeleteOthersWork:
+		old = slices.ContainsFunc(fate.Swept, func(r prose.Removal) bool { return isOld(r.Op) })
+	}
+	if old {
+		return a.space.FoundedVersion()
+	}
+	return a.space.CharterVersion()
 }
 
 // promise says what a token's user was told.

@@ -20,10 +20,21 @@ func (b *History) noteCheckpoint(e *sim.Event) {
 	if o == nil || o.Certificate == nil || e.Effect.(*step.Note).Kind != step.NoteApplied {
 		return
 	}
+	if o.IsUpgrade() {
+		b.noteUpgrade(e.Host, o)
+	}
 	if b.certified == nil {
 		b.certified = map[sim.HostID][]appliedCheckpoint{}
 	}
 	b.certified[e.Host] = append(b.certified[e.Host], appliedCheckpoint{o, e.Key.At, truth.Forever})
+}
+
+// noteUpgrade makes an upgrade known before any sample shows it. A beacon signs in to vote.
+func (b *History) noteUpgrade(h sim.HostID, o *Operation) {
+	b.Resolve(o)
+	if t := b.Truth.Host(h); t.Beacon && len(o.Certificate.Value.Next.Members) > 0 {
+		b.SignedIn[h] = t.Identity
+	}
 }
 
 // forgetCheckpoints follows a boot, whose disk may lack them.

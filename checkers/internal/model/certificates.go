@@ -75,6 +75,8 @@ type Certificate struct {
 	Value      CheckpointValue
 	Round      uint64
 	Precommits []Precommit
+
+	upgrade *upgradeArgs // if it is one
 }
 
 // isKeyList reports whether a decoded list is an array of limited length, strictly ascending by a key.
@@ -97,13 +99,16 @@ func (b *History) decodeCertificate(o *Operation, inside *body) *Certificate {
 	switch {
 	case b.CBOR.Unmarshal(inside.Args, c) != nil,
 		!bytes.Equal(decode.Encode(c), inside.Args),
-		!isKeyList(c.Value.Heads, maxCheckpointHeads, func(id decode.Key) decode.Key { return id }),
 		!isKeyList(c.Precommits, maxVoters, func(p Precommit) decode.Key { return p.Voter }),
-		!c.Value.Next.wellFormed(),
-		c.Value.Nonces == nil || len(c.Value.Nonces) > maxVoters:
-		return nil
+		!c.Value.wellFormed():
+		return b.decodeUpgrade(inside.Args)
 	}
 	return c
+}
+
+func (c *CheckpointValue) wellFormed() bool {
+	hasNonces := c.Nonces != nil && len(c.Nonces) <= maxVoters
+	return hasNonces && c.Next.wellFormed() && isKeyList(c.Heads, maxCheckpointHeads, func(id decode.Key) decode.Key { return id })
 }
 
 // signed reports whether all precommits verify.
@@ -119,13 +124,18 @@ func (s *Space) certificateError(o *Operation) string {
 	previous := s.CheckpointByID(c.Value.Previous)
 	past := s.PastOf(o)
 	outside := func(id decode.Key) bool { return s.byID[id] == nil || !past.Has(s.byID[id].Index) }
+	hasVoters := func(n int) bool { return len(s.Checkpoints[n].Voters.Members) > 0 }
 	switch {
-	case previous == nil || !o.CheckpointsPast.Has(previous.Number):
+	case slices.ContainsFunc(c.Value.Heads, outside):
+		return "one of its heads is not in its causal past"
+	case o.IsUpgrade():
+		return s.upgradeError(o)
+	case !slices.ContainsFunc(o.CheckpointsPast.Members(), hasVoters):
+		return "nothing in its causal past names voters"
+	case previous == nil || previous.Height > 0 && !o.CheckpointsPast.Has(previous.Number):
 		return "its causal past does not prove the previous checkpoint"
 	case c.Value.Height != previous.Height+1:
 		return fmt.Sprintf("its height is %d, after %d", c.Value.Height, previous.Height)
-	case slices.ContainsFunc(c.Value.Heads, outside):
-		return "one of its heads is not in its causal past"
 	case c.Value.Term != 0:
 		return s.forcingError(o)
 	case !previous.Voters.Has(o.Author):

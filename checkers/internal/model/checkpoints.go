@@ -50,8 +50,10 @@ func (c Chain) Last() *Checkpoint {
 	return c[len(c)-1]
 }
 
-// HasCheckpoints reports whether the space's charter names voters.
-func (s *Space) HasCheckpoints() bool { return len(s.Checkpoints) > 0 }
+// HasCheckpoints reports whether the space's genesis or an upgrade names voters. Otherwise a chain has at most an upgrade.
+func (s *Space) HasCheckpoints() bool {
+	return slices.ContainsFunc(s.Checkpoints, func(c *Checkpoint) bool { return len(c.Voters.Members) > 0 })
+}
 
 // ChainIn returns the chain of a set of operations.
 func (s *Space) ChainIn(members container.Bitset) Chain {
@@ -74,13 +76,12 @@ func (s *Space) ChainWithin(members, rightsOps container.Bitset) Chain {
 // ChainOf returns the chain among some checkpoints. It leads through the forced one with the highest (term, id), and
 // ends at the first after it that has no successor, or several.
 func (s *Space) ChainOf(proven container.Bitset) Chain {
-	if !s.HasCheckpoints() {
+	if len(s.Checkpoints) == 0 {
 		return nil
 	}
 	last := s.lastForced(proven)
-	isProven := func(c *Checkpoint) bool { return proven.Has(c.Number) }
-	for container.CountFunc(last.Children, isProven) == 1 {
-		last = last.Children[slices.IndexFunc(last.Children, isProven)]
+	for next := s.contenders(last, proven); len(next) == 1; next = s.contenders(last, proven) {
+		last = next[0]
 	}
 	chain := make(Chain, last.Height+1)
 	for c := last; c != nil; c = c.Parent {
@@ -120,6 +121,9 @@ func (s *Space) addCheckpoint(o *Operation) {
 		o.Proves = &Checkpoint{Voters: o.Rights.Voters, Cut: s.Closure(nil, []*Operation{o})}
 		s.Checkpoints = append(s.Checkpoints, o.Proves)
 	case o.Certificate != nil:
+		if o.IsUpgrade() {
+			s.addUpgrade(o)
+		}
 		o.Proves = s.checkpointOf(o.Certificate)
 		o.Proves.Certificates = append(o.Proves.Certificates, o)
 	}

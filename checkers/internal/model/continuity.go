@@ -41,7 +41,7 @@ func (v *AuthzResult) allows(grants container.Bitset, u GrantUse) bool {
 // that its signer knew of, the write was still allowed by its own causal past and the other renewals.
 func (v *AuthzResult) renewalAllows(o *Operation) bool {
 	use := useOf(o)
-	if v.noRenewals || !v.space.KeepsAllowedWork() || !v.allows(v.RightsOps, use) {
+	if v.noRenewals || o.CharterVersion() == 1 || !v.allows(v.RightsOps, use) {
 		return false
 	}
 	grants := o.RightsPast

@@ -156,7 +156,7 @@ func (k *OpSet) applyRules(s *ReferenceState, o *Operation) []Breach {
 		v.role = k.Authz.AuthorRole(o)
 		return v.role
 	}
-	p := Proposal{o.ID, o.User, o.Kind, o.Changes(), askRole, k.Space.HasTrash()}
+	p := Proposal{o.ID, o.User, o.Kind, o.Changes(), askRole, !o.BeforeUpgrade()}
 	v.breaches = k.Space.vocabulary.Breaches(p, func(id decode.Key) *Operation {
 		x := k.Space.byID[id]
 		if !k.applies(s, x) {

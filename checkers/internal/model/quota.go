@@ -20,7 +20,7 @@ func (s *Space) HasQuota(who decode.Key) bool {
 // under a charter of version 2, do key shares without mutations.
 func (s *Space) Charges(o *Operation) bool {
 	isShare := o.Kind == privateShareKind || s.Sealed() && o.Kind == shareKind
-	freeShare := isShare && s.KeepsAllowedWork() && !s.history.hasMutations(o)
+	freeShare := isShare && s.notUnderFirstVersion(o) && !s.history.hasMutations(o)
 	return !strings.HasPrefix(o.Kind, "rights.") && o.Kind != "space.create" && !freeShare && !o.ByOwner
 }
 

@@ -56,7 +56,7 @@ func (b *History) decodeCharter(parts []cbor.RawMessage) (c charter, err error) 
 // KeepsAllowedWork reports whether the space's charter has version 2 or later, and with it demotions and renewals.
 func (s *Space) KeepsAllowedWork() bool { return len(s.RightsOps) > 0 && s.RightsOps[0].Charter.Second }
 
-// CharterVersion returns the version of the space's charter, from 1.
+// CharterVersion returns the version of the space's charter, from 1: the newest that any host may have.
 func (s *Space) CharterVersion() int {
 	switch {
 	case !s.KeepsAllowedWork():
@@ -175,7 +175,7 @@ func (b *History) DecodeRightsOp(o *Operation) (*RightsOp, error) {
 		if r.Revoke = o.Kind == "rights.revoke"; !r.Revoke && o.Kind != RecallKind {
 			read(1, &role)
 			read(2, &r.Terms)
-		} else if o.Space != nil && o.Space.KeepsAllowedWork() {
+		} else if o.Space != nil && o.CharterVersion() > 1 {
 			r.Remainder = b.decodeRemainder(args[uint64(1)], args[uint64(2)])
 		}
 		if r.isScoped() && role > RoleMember || o.Kind == DelegateKind && len(who) > MaxDelegates {

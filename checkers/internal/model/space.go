@@ -35,6 +35,7 @@ type Space struct {
 	Epochs       []*KeyEpoch   // of a sealed space, in the order of learning
 	Checkpoints  []*Checkpoint // parents first
 	ancestry     ancestry
+	upgrades     upgrades
 }
 
 // ChainSeq is a position in a chain.

@@ -102,7 +102,7 @@ func (s *Space) capsAny(c *Checkpoint) bool {
 
 // statedTime returns an operation's wall clock, or 0 if that is less or does not count.
 func statedTime(o *Operation) int64 {
-	if len(o.Parents) == 0 || o.Certificate != nil {
+	if len(o.Parents) == 0 || o.Certificate != nil || o.BeforeUpgrade() {
 		return 0
 	}
 	return max(o.Header.Wall, 0)

@@ -86,7 +86,7 @@ func (k *OpSet) markPlaceholders(s *ReferenceState, ops []foldedOp) {
 	}
 	var used container.Bitset // the operations whose first element is used
 	for _, o := range ops {
-		if !s.takesEffect(o) {
+		if !s.takesEffect(o) || o.BeforeUpgrade() {
 			continue
 		}
 		for _, x := range o.Changes() {

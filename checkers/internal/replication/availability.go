@@ -136,7 +136,7 @@ func (a *Availability) Verdict(end sim.End) sim.Verdict {
 				services[sp.Number][2].add(x, due)
 			}
 		case x.FirstStatus == step.Denied:
-		case x.Kind == "force_checkpoint": // it needs the beacons that it names, and no quorum of the present ones
+		case x.Kind == "force_checkpoint", x.Kind == "upgrade_space": // it needs the beacons that it names, and no quorum of the present ones
 		case x.Kind == "view_quorum":
 			a.checkQuorum(x, due, writes[elementOf(a.History, x.Request)])
 			services[a.SpaceByID[x.Space].Number][0].add(x, due)

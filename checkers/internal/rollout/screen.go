@@ -15,6 +15,7 @@ import (
 // Screen returns a checker that shows c the hosts as their nodes experience them. It hides the launchers' records, commits,
 // timers, jobs, frames and notes, and the requests that they deny. A host appears to be down if its launcher has
 // started nothing, or if it is still below the minimum version in the quiescent period: its peers refuse it, and rightly so.
+// A host also appears to be down while it runs a release that does not know the charter to which one of its spaces was upgraded.
 // The rollout checker, which checks all of that, is returned as it is.
 func Screen(c sim.Checker, t *truth.Truth) sim.Checker {
 	if _, own := c.(*Checker); own {
@@ -30,6 +31,8 @@ type screen struct {
 	hosts []screened // by host
 
 	retired bool // the hosts below the minimum have been taken down
+
+	upgraded []decode.Key // the spaces of which an upgrade has been signed
 }
 
 // screened is the state of a host since its last boot.
@@ -49,6 +52,7 @@ func (s *screen) Wants() sim.Kinds {
 
 func (s *screen) Observe(e *sim.Event) {
 	s.retire(e.Key.At)
+	s.followUpgrades(e)
 	h := &s.hosts[e.Host]
 	switch e.Kind {
 	case sim.OnBoot:
@@ -56,7 +60,7 @@ func (s *screen) Observe(e *sim.Event) {
 		if launched := s.truth.Host(e.Host).Launched; launched != nil {
 			h.blocked, h.uncredited = launched(e.Life).File == nil, map[step.Conn]int{}
 		}
-		if !h.blocked && s.retired && s.belowMinimum(e.Host) {
+		if !h.blocked && (s.retired && s.belowMinimum(e.Host) || s.leftBehind(e.Host)) {
 			s.showRetirement(e.Host, e.Key)
 		}
 	case sim.OnCrash:
@@ -97,6 +101,30 @@ func (s *screen) retire(now time.Duration) {
 	for i := range s.hosts {
 		if h, id := &s.hosts[i], sim.HostID(i); h.life > 0 && !h.blocked && s.belowMinimum(id) {
 			s.showRetirement(id, sim.Key{At: at})
+		}
+	}
+}
+
+// leftBehind reports whether a host's release does not know the charter of one of its spaces.
+func (s *screen) leftBehind(id sim.HostID) bool {
+	t := s.truth.Host(id)
+	isUpgraded := func(space [32]byte) bool { return slices.Contains(s.upgraded, space) }
+	return t.Honest && slices.ContainsFunc(t.Spaces, isUpgraded) && !truth.Speaks(t, truth.ReleaseWithUpgrades, s.hosts[id].life)
+}
+
+// followUpgrades shows a crash of each host that an upgrade leaves behind, when that is signed.
+func (s *screen) followUpgrades(e *sim.Event) {
+	if !s.truth.Rollout.UpgradesCharters || !signs(e) {
+		return
+	}
+	space, isUpgrade := model.IsUpgradeBytes(e.Effect.(*step.Note).Data)
+	if !isUpgrade {
+		return
+	}
+	s.upgraded = append(s.upgraded, space)
+	for i := range s.hosts {
+		if h, id := &s.hosts[i], sim.HostID(i); h.life > 0 && !h.blocked && s.leftBehind(id) {
+			s.showRetirement(id, sim.Key{At: e.Key.At})
 		}
 	}
 }

@@ -2,7 +2,7 @@ package truth
 
 import "time"
 
-// Rollout is what the developer publishes for the hosts' launchers. It is zero if no host has one.
+// Rollout is what the developer publishes for the hosts' launchers, if they have any, and what leaves old releases behind.
 type Rollout struct {
 	Root      [32]byte        // the developer's first public key
 	Manifests []PublishedFile // in the order of time
@@ -12,7 +12,13 @@ type Rollout struct {
 	// Minimum is the oldest release that is supported at the end. From RetiredAt on, hosts below it count as gone.
 	Minimum   uint8
 	RetiredAt time.Duration
+
+	// UpgradesCharters says that a client may upgrade a space. From then on its hosts below ReleaseWithUpgrades count as gone.
+	UpgradesCharters bool
 }
+
+// ReleaseWithUpgrades is the first node release that knows charter version 3, and the upgrade to it.
+const ReleaseWithUpgrades = 6
 
 // PublishedFile is a file that the static host serves from a virtual time on.
 type PublishedFile struct {

@@ -64,10 +64,11 @@ func (f *Enforcer) dueAtCertificate(certificate uint32) (due []uint32) {
 	checkpoints := f.space.Rights.Checkpoints(f.space.Log)
 	was, unsettled := f.final.latest, f.final.unsettled
 	f.final = finalState{latest: checkpoints.Now().Latest}
-	if was == nil || f.final.latest.Extends(was) {
+	isUpgrade := f.space.Log.Op(certificate).IsUpgrade()
+	if !isUpgrade && (was == nil || f.final.latest.Extends(was)) {
 		return slices.DeleteFunc(unsettled, func(i uint32) bool { return !f.refersBeyondCheckpoint(i) })
 	}
-	for i := range certificate { // earlier checkpoints have ceased to count
+	for i := range certificate { // checkpoints begin, or earlier ones have ceased to count
 		_, applies := f.write(i)
 		if applies {
 			due = append(due, i)

@@ -120,7 +120,7 @@ func (f *entryFacts) AuthorRole() op.Role {
 	return f.space.Rights.AuthorRole(f.space.Log, f.current)
 }
 
-func (f *entryFacts) Charter() op.CharterVersion { return f.space.Log.Op(0).Charter.Version }
+func (f *entryFacts) Charter() op.CharterVersion { return f.space.Log.VersionOf(f.current) }
 
 // draftFacts implements module.Facts for an operation that will follow everything in the log.
 type draftFacts struct {
@@ -137,7 +137,7 @@ func (f draftFacts) Lookup(id op.ID) (module.Write, bool) {
 
 func (f draftFacts) AuthorRole() op.Role { return f.space.Rights.Role(f.space.Log, f.user) }
 
-func (f draftFacts) Charter() op.CharterVersion { return f.space.Log.Op(0).Charter.Version }
+func (f draftFacts) Charter() op.CharterVersion { return f.space.Log.Charter().Version }
 
 // insert adds a number to a sorted set.
 func insert(set []uint32, n uint32) []uint32 {

@@ -2,7 +2,8 @@
 // checkpoints count, and what they cover. All its answers are functions of sets of operations.
 //
 // Checkpoints form a chain unless a quorum has signed twice or an owner has forced one, and a tree in general. Those
-// count that lead to the forced checkpoint with the highest (term, id), and from there on until the tree branches.
+// count that lead to the forced checkpoint with the highest (term, id), and from there on until the tree branches. For
+// concurrent upgrades, see upgrade.go.
 package finality
 
 import (
@@ -23,11 +24,14 @@ type Point struct {
 	Voters  op.Voters // who certifies its successor
 	Entry   uint32    // the first of its certificates to arrive
 	Covered []uint32  // the entries that it covers and its parent does not, ascending
+	Upgrade bool      // it is that of an op.Upgrade, which no voter has certified
 
 	forced   *Point // the nearest forced checkpoint among it and its ancestors, or else the root
 	branch   *Point // the first point of its branch, which each first child continues
 	hasChild bool
 	only     Known // it and its ancestors
+
+	election op.CheckpointID // of an upgrade
 }
 
 // Extends reports whether q is p or one of its ancestors.
@@ -82,11 +86,15 @@ func (k *Known) union(other *Known) *Known {
 			tips = append(slices.DeleteFunc(tips, tip.Extends), tip)
 		}
 	}
-	best := slices.MaxFunc(tips, func(a, b *Point) int {
+	certified := slices.DeleteFunc(slices.Clone(tips), func(p *Point) bool { return p.Upgrade })
+	if len(certified) == 0 {
+		return &Known{Tips: tips, Latest: slices.MaxFunc(tips, compareUpgrades)}
+	}
+	best := slices.MaxFunc(certified, func(a, b *Point) int {
 		return cmp.Or(cmp.Compare(a.forced.Term, b.forced.Term), bytes.Compare(a.forced.ID[:], b.forced.ID[:]))
 	})
 	latest := best
-	for _, tip := range tips {
+	for _, tip := range certified {
 		for tip.forced == best.forced && !tip.Extends(latest) {
 			latest = latest.Parent
 		}
@@ -114,6 +122,10 @@ func New(log *journal.Log) *Index {
 	if voters.IsZero() {
 		return nil
 	}
+	return newIndex(log, voters)
+}
+
+func newIndex(log *journal.Log, voters op.Voters) *Index {
 	root := &Point{Checkpoint: new(op.Checkpoint), Voters: voters, Covered: []uint32{0}}
 	root.forced, root.branch = root, root
 	root.only = Known{Tips: []*Point{root}, Latest: root}
@@ -168,7 +180,9 @@ func (x *Index) Admits(c *op.Certified, parents []uint32, author op.Key, byOwner
 	switch {
 	case previous == nil || !past.has(previous) || c.Height != previous.Height+1:
 		return false
-	case !x.inPast(c.Heads, parents):
+	case !InPast(x.log, c.Heads, parents):
+		return false
+	case !past.hasVoters():
 		return false
 	case c.Term != 0:
 		return byOwner && c.Term == past.Term()+1 && !c.Next.IsZero()
@@ -178,11 +192,11 @@ func (x *Index) Admits(c *op.Certified, parents []uint32, author op.Key, byOwner
 	return voters.Has(author) && len(c.Precommits) >= voters.Quorum && !slices.ContainsFunc(c.Precommits, byOutsider)
 }
 
-// inPast reports whether all of some operations are among the parents or in their causal past.
-func (x *Index) inPast(ids []op.ID, parents []uint32) bool {
+// InPast reports whether all of some operations are among the parents or in their causal past.
+func InPast(log *journal.Log, ids []op.ID, parents []uint32) bool {
 	var left []uint32
 	for _, id := range ids {
-		i, stored := x.log.Number(id)
+		i, stored := log.Number(id)
 		if !stored {
 			return false
 		}
@@ -191,7 +205,7 @@ func (x *Index) inPast(ids []op.ID, parents []uint32) bool {
 		}
 	}
 	for _, parent := range parents {
-		left = slices.DeleteFunc(left, func(i uint32) bool { return i < parent && x.log.Before(i, parent) })
+		left = slices.DeleteFunc(left, func(i uint32) bool { return i < parent && log.Before(i, parent) })
 	}
 	return len(left) == 0
 }
@@ -222,9 +236,9 @@ func (x *Index) Apply(entry uint32) {
 	}
 }
 
-// Open yields the added entries that no checkpoint covers now, ascending. It leaves out certificates, which need none.
+// Open yields the added entries that no checkpoint covers now, ascending. It leaves out those that need none.
 func (x *Index) Open() iter.Seq[*journal.Entry] {
-	isOpen := func(i uint32) bool { return x.Covering(i) == nil && x.log.Op(i).Certified == nil }
+	isOpen := func(i uint32) bool { return x.Covering(i) == nil && NeedsCover(x.log.Op(i)) }
 	return func(yield func(*journal.Entry) bool) {
 		for int(x.firstOpen) < len(x.cover) && !isOpen(x.firstOpen) {
 			x.firstOpen++
@@ -257,6 +271,10 @@ func (x *Index) pointOf(e *journal.Entry) *Point {
 	p.only = Known{Tips: []*Point{p}, Latest: p}
 	if !c.Next.IsZero() {
 		p.Voters = c.Next
+	}
+	if e.Op.IsUpgrade() {
+		p.Upgrade = true
+		p.election = (&op.Upgrade{Voters: p.Voters}).Election(x.log.ID)
 	}
 	if c.Term != 0 {
 		p.forced = p

@@ -72,12 +72,8 @@ func (w *Worker) newPastState(source *journal.Log, schema uint64) *pastState {
 	p.graph = graph.Over(p.readable, known)
 	p.graph.ReadThrough(w.cfg.Router.Lenses(schema), lens.OrderOf(p.log))
 	p.graph.ReadAs(schema)
-	if source.Charter().Version >= op.CharterV3 {
-		p.graph.KeepPlaceholders()
-	}
 	p.enforcer = enforce.New(w.cfg.Router.Rules(), enforce.Space{Log: p.log, Plain: p.readable, Rights: p.rights, Known: known})
 	genesis := p.journal.Boot(&step.Boot{Entropy: w.cfg.Salt}, &p.discard)[0]
-	p.graph.OrderBy(stamps.TimesOf(p.log, p.rights.Checkpoints))
 	p.apply(genesis)
 	return p
 }
@@ -107,6 +103,7 @@ func (p *pastState) apply(e *journal.Entry) {
 	p.discard.Reset()
 	byRights := p.rights.Admitted(p.log, e)
 	byRules := p.enforcer.Admitted(e)
+	stamps.FollowCharter(p.graph, p.log, p.rights.Checkpoints)
 	p.graph.UpdateTimes()
 	for _, i := range slices.Concat(byRights, byRules) {
 		if x := p.log.Entry(i); p.isVoid(x) {

@@ -73,10 +73,10 @@ func (t *table) derive(entry uint32) int64 {
 }
 
 // claim returns the time that an entry states. The genesis and certificates state none: every write follows them, and
-// nothing may come to cover them.
+// nothing may come to cover them. Nor does an operation of an earlier charter version, so an upgrade reorders nothing.
 func (t *table) claim(entry uint32) int64 {
 	o := t.log.Op(entry)
-	if entry == 0 || o.Certified != nil {
+	if entry == 0 || o.Certified != nil || t.log.BeforeUpgrade(entry) {
 		return 0
 	}
 	return max(o.WallMS, 0)

@@ -17,6 +17,8 @@ type ballot struct {
 	key    ed25519.PrivateKey
 	self   int // among the voters
 
+	afterUpgrade bool // a proposal may follow any upgrade of the election; policy.stores checks that
+
 	own      Votes
 	peers    []*Votes // by voter: the last that it sent, verified; nil for this one, and for those that sent none
 	verified map[signed]bool
@@ -129,7 +131,8 @@ func (b *ballot) verify(voter op.Key, message []byte, signature Signature) bool 
 // open decodes a proposal for this height. Only an owner can force a checkpoint.
 func (b *ballot) open(p Proposal) (c op.Checkpoint, id op.CheckpointID, ok bool) {
 	c, ok = op.CheckpointOf(p)
-	if !ok || c.Previous != b.own.Previous || c.Height != b.own.Height || c.Term != 0 {
+	follows := c.Previous == b.own.Previous || b.afterUpgrade
+	if !ok || !follows || c.Height != b.own.Height || c.Term != 0 {
 		return c, id, false
 	}
 	return c, c.ID(b.space), true

@@ -23,18 +23,15 @@ func Force(log *journal.Log, index *finality.Index, beacons []Introduction, quor
 	c := op.Certified{Checkpoint: op.Checkpoint{
 		Height: known.Latest.Height + 1, Previous: known.Latest.ID, Heads: openHeads(log, index), Term: known.Term() + 1,
 	}}
-	var members []op.Voter
 	var clocks []int64
 	for _, b := range beacons {
 		if b.Votes.Height > c.Height {
 			return d, false
 		}
-		members = append(members, op.Voter{Key: b.Key, Addr: b.Addr})
 		clocks = append(clocks, b.ClockMS)
-		if b.Nonce != nil {
-			c.Nonces = append(c.Nonces, *b.Nonce)
-		}
 	}
+	members, nonces := introduce(beacons)
+	c.Nonces = nonces
 	c.Next = votersOf(members, quorum)
 	if c.Next.IsZero() {
 		return d, false
@@ -42,6 +39,17 @@ func Force(log *journal.Log, index *finality.Index, beacons []Introduction, quor
 	slices.Sort(clocks)
 	c.TimeMS = clocks[(len(clocks)-1)/2]
 	return draftOf(&c), true
+}
+
+// introduce returns some beacons as voters, and the nonces for which they wait.
+func introduce(beacons []Introduction) (members []op.Voter, nonces [][16]byte) {
+	for _, b := range beacons {
+		members = append(members, op.Voter{Key: b.Key, Addr: b.Addr})
+		if b.Nonce != nil {
+			nonces = append(nonces, *b.Nonce)
+		}
+	}
+	return members, nonces
 }
 
 // draftOf drafts a certificate, which must follow the checkpoint's heads.
@@ -52,12 +60,17 @@ func draftOf(c *op.Certified) op.Draft {
 // maxHeads leaves a certificate room for the two parents that any operation may need: see journal.Bursar.
 const maxHeads = op.MaxDeps - 2
 
-// openHeads returns the heads that no checkpoint covers, ascending by id. If they are too many, it takes the oldest.
-func openHeads(log *journal.Log, index *finality.Index) (heads []op.ID) {
+// openHeads returns the heads that no checkpoint covers.
+func openHeads(log *journal.Log, index *finality.Index) []op.ID {
+	return oldestHeads(log, func(entry uint32) bool { return index.Covering(entry) == nil })
+}
+
+// oldestHeads returns the heads that match, ascending by id. If they are too many, it takes the oldest.
+func oldestHeads(log *journal.Log, matches func(entry uint32) bool) (heads []op.ID) {
 	var entries []uint32
 	for _, id := range log.Heads() {
 		entry, _ := log.Number(id)
-		if index.Covering(entry) == nil {
+		if matches(entry) {
 			entries = append(entries, entry)
 		}
 	}

@@ -42,7 +42,7 @@ type Status struct {
 
 // Votes is what a voter has said at one height. Its disk has them before any peer does. What they point to never changes.
 type Votes struct {
-	Previous  op.CheckpointID `cbor:"0,keyasint"`
+	Previous  op.CheckpointID `cbor:"0,keyasint"` // its finality.Point.Election
 	Height    uint64          `cbor:"1,keyasint"`
 	Round     uint64          `cbor:"2,keyasint,omitempty"`
 	Proposal  *Proposal       `cbor:"3,keyasint,omitempty"` // if it is the round's proposer

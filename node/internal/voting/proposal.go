@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -25,7 +26,7 @@ type urgentEntry struct {
 
 // hurry marks an entry as urgent.
 func (v *Voter) hurry(entry uint32, waiter step.Addr) {
-	isOpen := v.cfg.Index.Covering(entry) == nil && v.cfg.Log.Op(entry).Certified == nil
+	isOpen := v.cfg.Index.Covering(entry) == nil && finality.NeedsCover(v.cfg.Log.Op(entry))
 	urgent := urgentEntry{entry, waiter}
 	if isOpen && len(v.urgent) < maxUrgent && !slices.Contains(v.urgent, urgent) {
 		v.urgent = append(v.urgent, urgent)
@@ -56,7 +57,7 @@ func (v *Voter) wantsCheckpoint() bool {
 	if v.ballot.own.Lock != nil {
 		return true
 	}
-	if len(v.urgent) > 0 || v.hasVotersWork() {
+	if len(v.urgent) > 0 || v.tip.Upgrade || v.hasVotersWork() {
 		return v.reached(v.earliestAt)
 	}
 	if !v.cfg.Index.HasOpen() {
@@ -192,7 +193,11 @@ func (v *Voter) followsPlacement(next op.Voters) bool {
 }
 
 func (v *Voter) stores(c *op.Checkpoint) bool {
-	hasPrevious := v.tip.Height == 0 || int(v.tip.Entry) < v.seen.stored
+	previous := v.cfg.Index.Point(c.Previous)
+	if previous == nil || previous.Election() != v.tip.Election() {
+		return false
+	}
+	hasPrevious := previous.Height == 0 || int(previous.Entry) < v.seen.stored
 	return hasPrevious && !slices.ContainsFunc(c.Heads, func(id op.ID) bool {
 		entry, held := v.cfg.Log.Number(id)
 		return !held || int(entry) >= v.seen.stored

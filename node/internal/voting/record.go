@@ -21,11 +21,12 @@ type record struct {
 	Term   uint64          `cbor:"0,keyasint"` // of the last forced checkpoint below the votes
 	Forced op.CheckpointID `cbor:"1,keyasint"` // its id
 	Votes  Votes           `cbor:"2,keyasint"`
+	Nonce  *[16]byte       `cbor:"3,keyasint,omitempty"` // of a Candidate, whose record has nothing else
 }
 
 // recordAbove returns the record of a voter that has not voted on a checkpoint's successor.
 func recordAbove(p *finality.Point) record {
-	return record{Term: p.Forced().Term, Forced: p.Forced().ID, Votes: Votes{Previous: p.ID, Height: p.Height + 1}}
+	return record{Term: p.Forced().Term, Forced: p.Forced().ID, Votes: Votes{Previous: p.Election(), Height: p.Height + 1}}
 }
 
 // compare orders records by the checkpoint that they are about. A voter never returns to an earlier one.
@@ -34,6 +35,7 @@ func (r record) compare(other record) int {
 		cmp.Compare(r.Term, other.Term),
 		bytes.Compare(r.Forced[:], other.Forced[:]),
 		cmp.Compare(r.Votes.Height, other.Votes.Height),
+		bytes.Compare(r.Votes.Previous[:], other.Votes.Previous[:]), // of upgrades with different voters
 	)
 }
 

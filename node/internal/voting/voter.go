@@ -98,6 +98,10 @@ type height struct {
 func New(cfg Config, first bool, disk []step.Record) *Voter {
 	v := &Voter{cfg: cfg, heard: map[step.Addr]*heard{}, dirty: true}
 	stored, found := findRecord(disk, cfg.Log.ID)
+	if stored.Nonce != nil {
+		v.cfg.Nonce = *stored.Nonce
+		stored, found = record{}, false
+	}
 	v.stored = stored
 	v.mustStore = first && !found
 	v.forgotten = !first && !found
@@ -136,7 +140,7 @@ func indexOf(voters op.Voters, peer step.Addr) int {
 // current returns a peer's status if it is about this height, or else nil.
 func (v *Voter) current(peer step.Addr) *heard {
 	h := v.heard[peer]
-	if h == nil || h.Votes.Previous != v.tip.ID {
+	if h == nil || h.Votes.Previous != v.tip.Election() {
 		return nil
 	}
 	return h
@@ -220,6 +224,10 @@ func (v *Voter) enter(known *finality.Known) {
 		v.known = known // it has learned of a branch that does not count
 		return
 	}
+	if v.ballot != nil && tip.Election() == v.tip.Election() && !known.Conflict {
+		v.known, v.tip = known, tip // a concurrent upgrade counts now, and the votes go on
+		return
+	}
 	hasNonce := func(p *finality.Point) bool { return slices.Contains(p.Nonces, v.cfg.Nonce) }
 	if v.forgotten && slices.ContainsFunc(tip.Since(v.tip), hasNonce) {
 		v.forgotten = false
@@ -231,11 +239,14 @@ func (v *Voter) enter(known *finality.Known) {
 	if next.compare(v.stored) > 0 {
 		v.stored = next
 	}
-	hasLeftIt := v.stored.Votes.Previous != tip.ID
+	hasLeftIt := v.stored.Votes.Previous != tip.Election()
 	if v.forgotten || known.Conflict || hasLeftIt {
 		return
 	}
 	v.ballot = newBallot(v.cfg.Log.ID, tip.Voters, v.cfg.Key, v.stored.Votes)
+	if v.ballot != nil {
+		v.ballot.afterUpgrade = tip.Upgrade
+	}
 	for _, m := range tip.Voters.Members {
 		v.count(m.Addr)
 	}
@@ -355,13 +366,13 @@ func (v *Voter) tell(wants bool) {
 func (v *Voter) catchUp() {
 	lacks := func(p Proposal) bool {
 		c, ok := op.CheckpointOf(p)
-		return ok && !v.cfg.Log.Holds(c.Heads)
+		return ok && (!v.cfg.Log.Holds(c.Heads) || v.cfg.Index.Point(c.Previous) == nil)
 	}
 	for _, m := range v.tip.Voters.Members {
 		h := v.heard[m.Addr]
 		switch {
 		case h == nil || h.Votes.Height <= v.tip.Height:
-		case h.Votes.Previous != v.tip.ID,
+		case h.Votes.Previous != v.tip.Election(),
 			h.Votes.Proposal != nil && lacks(*h.Votes.Proposal),
 			h.Votes.Lock != nil && lacks(h.Votes.Lock.Proposal):
 			v.cfg.Compare(m.Addr)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // Finality describes the requests about checkpoints, whose replies the finality checker verifies.
@@ -19,6 +20,26 @@ func Finality() apps.App {
 				RequestTraits: model.RequestTraits{ReadOnly: true},
 				Schema:        apps.Schema{Strict: true},
 				MinSchema:     model.CheckpointSchema,
+			},
+			"view_charter": {
+				About: "Shows the `version` of the space's charter, the one with which it was `founded`, the `newest` that the node knows, " +
+					"the `retention_ms`, and as `older_peers` the addresses of the connected peers that do not know version 3.",
+				RequestTraits: model.RequestTraits{ReadOnly: true},
+				Schema:        apps.Schema{Strict: true},
+				MinSchema:     model.CheckpointSchema,
+			},
+			"upgrade_space": {
+				About: "Lets an owner move a space of charter version 1 or 2 to version 3. " +
+					"Unless all its beacons answer, the reply is `unknown`, and lists the `silent` ones.",
+				Meanings:      apps.Meanings{"retention_ms": "for how long what is deleted can be restored; 30 days by default"},
+				RequestTraits: model.RequestTraits{Remote: true},
+				MinSchema:     model.CheckpointSchema,
+				Schema: apps.Schema{
+					Strict:   true,
+					Optional: apps.Fields{"retention_ms": apps.IntRange(1000, model.MaxRetention.Milliseconds())},
+				},
+				Precondition: mayUpgrade,
+				Writes:       upgrade,
 			},
 			"force_checkpoint": {
 				About: "Lets an owner name the voters anew, after too many were lost or a conflict. " +
@@ -38,6 +59,25 @@ func Finality() apps.App {
 			},
 		},
 	}
+}
+
+// mayUpgrade requires an owner and an old charter. Whether another upgrade had reached the host, it leaves open.
+func mayUpgrade(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
+	space := f.SpaceByID[r.Space]
+	switch {
+	case space.FoundedVersion() >= truth.CharterWithCheckpoints:
+		return "the space was founded with charter version 3", false
+	case space.RightsOps[0].Roles[r.Identity] != model.RoleOwner:
+		return "its user is no owner", false
+	}
+	return undecided(f, r, nil)
+}
+
+func upgrade(w *apps.Write) (why, skip string) {
+	if !w.Op.IsUpgrade() {
+		return "it is no upgrade", ""
+	}
+	return "", ""
 }
 
 func forcedCheckpoint(w *apps.Write) (why, skip string) {

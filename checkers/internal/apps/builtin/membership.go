@@ -34,7 +34,7 @@ func needsThirdCharter(s *model.Space) (why string, allowed bool) {
 	if s.CharterVersion() < 3 {
 		return "the space's charter is older than version 3", false
 	}
-	return "", s.RightsOps[0].Charter.Third
+	return "", s.FoundedVersion() >= 3
 }
 
 // appointmentPrecondition requires that the users of a grant of the role of owner have roles.

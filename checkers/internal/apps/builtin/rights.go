@@ -147,7 +147,7 @@ func lowering(terms apps.Fields, highest int64) apps.Request {
 			if r.Role == model.RoleAdmin {
 				return resignationPrecondition(f.SpaceByID[r.Space], r)
 			}
-			return "", true
+			return "", f.SpaceByID[r.Space].FoundedVersion() > 1 // otherwise its host may lack the upgrade
 		},
 		Writes: rightsChange,
 	}

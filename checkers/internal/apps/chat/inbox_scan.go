@@ -83,7 +83,7 @@ func markersOf(s *apps.Scene) (all []readMarker) {
 // markerClock returns the time and the clock up to which a marker reaches. From charter version 3 on, it states both.
 func markerClock(s *apps.Scene, marker apps.ID) (time int64, clock uint64) {
 	value := s.Graph.Register(marker, "clock")
-	if !s.Graph.Set.Space.OrdersByTime() {
+	if s.Graph.Creator(marker).BeforeUpgrade() {
 		return 0, apps.As[uint64](value)
 	}
 	both := apps.As[struct {

@@ -18,7 +18,11 @@ func superseded(s *apps.Scene, document apps.ID) map[apps.ID]bool {
 
 // mayHaveRivals reports whether a proposal takes part in settleRivals.
 func mayHaveRivals(s *apps.Scene, proposal apps.ID) bool {
-	return s.Is(proposal, "Suggestion") || s.Graph.Set.Space.CharterVersion() >= branchesConflict
+	if s.Is(proposal, "Suggestion") {
+		return true
+	}
+	isOldMerge := func(r apps.ID) bool { return s.Graph.Creator(r).CharterVersion() < branchesConflict }
+	return s.Graph.Set.CharterVersion() >= branchesConflict && !slices.ContainsFunc(s.Out(proposal, "accepted_in", "Document"), isOldMerge)
 }
 
 // settleRivals takes the accepted proposals by the height and then in the order of their acceptance, and leaves out those with
@@ -55,7 +59,7 @@ func (h *history) settleRivals() {
 // sortByHeight sorts accepted proposals by the first checkpoint that covers one of their acceptances.
 func (h *history) sortByHeight(proposals []apps.ID) {
 	set := h.scene.Graph.Set
-	if len(proposals) < 2 || !set.Space.HasCheckpoints() {
+	if len(proposals) < 2 || len(set.Space.Checkpoints) == 0 {
 		return
 	}
 	members := set.Members
@@ -127,7 +131,7 @@ func (h *history) hasRival(proposal apps.ID) bool {
 func (h *history) replaceSameText(a, b *model.Operation) bool {
 	replaced := func(o *model.Operation) (all []cursor) {
 		edits := editsOf(o, h.document)
-		if !slices.ContainsFunc(edits, textEdit.types) {
+		if o.CharterVersion() < branchesConflict || !slices.ContainsFunc(edits, textEdit.types) {
 			return nil
 		}
 		for _, e := range edits {
@@ -138,7 +142,7 @@ func (h *history) replaceSameText(a, b *model.Operation) bool {
 		return all
 	}
 	theirs := replaced(b)
-	return a.Space.CharterVersion() >= branchesConflict && slices.ContainsFunc(replaced(a), func(c cursor) bool { return slices.Contains(theirs, c) })
+	return slices.ContainsFunc(replaced(a), func(c cursor) bool { return slices.Contains(theirs, c) })
 }
 
 // types reports whether an edit inserts text, and not whole blocks.

@@ -90,6 +90,9 @@ func (e *ending) keptUntil(u *upload) time.Duration {
 	if e.mayEndWithoutEffect(u.op) {
 		causes = append(causes, u.op)
 	}
+	if slices.ContainsFunc(causes, e.SpaceByID[u.Space].MayBeBeforeUpgrade) { // the beacons had not promised to keep it
+		return 0
+	}
 	until := truth.Forever
 	for _, o := range causes {
 		final := certifiedAt(o)

@@ -49,7 +49,7 @@ func newOracle(env apps.Env, t *report.Table) apps.Oracle {
 }
 
 func (o *oracle) onSigned(e *sim.Event, r *model.Request, signed *model.Operation) {
-	if !o.SpaceByID[r.Space].HasTrash() {
+	if o.SpaceByID[r.Space].MayBeBeforeUpgrade(signed) {
 		return
 	}
 	changes := signed.Changes()
@@ -123,6 +123,8 @@ func (o *oracle) checkListed(f *apps.Facts, x listing, deletion *model.Operation
 	mayLoseRole := made.Op.User != x.Identity && space.MayHaveVoidOps() && !space.AlwaysAdmin(x.Identity)
 	switch {
 	case f.MayBeRestored(e, deletion, x.Request): // the promise has ended
+	case len(space.Upgrades()) > 0 && slices.ContainsFunc(f.Deletions[e], space.MayBeBeforeUpgrade):
+		o.listed.Skip("it was also deleted before an upgrade")
 	case f.MayLackEffectAt(deletion, x.Host, x.at) || mayLoseRole:
 		o.listed.Skip(apps.SkipMaybeVoid)
 	case space.HasCheckpoints() && slices.ContainsFunc(f.Deletions[e], mayHaveExpired):

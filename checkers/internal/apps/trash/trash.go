@@ -47,12 +47,13 @@ type item struct {
 
 // contents returns the trash of a scene, the last deleted first.
 func contents(s *apps.Scene) (all []item) {
-	space := s.Graph.Set.Space
-	if !space.HasTrash() {
+	set := s.Graph.Set
+	if !set.HasTrash() {
 		return nil
 	}
-	effective, chain := apps.Effective(s.Graph), space.ChainIn(s.Graph.Set.Members)
-	standing := model.StandingDeletions(effective)
+	effective, chain := apps.Effective(s.Graph), set.Space.ChainIn(set.Members)
+	standing, inherited := model.StandingDeletions(effective), set.Inherited()
+	isInherited := func(o *model.Operation) bool { return inherited.Has(o.Index) }
 	for _, o := range slices.Backward(effective) {
 		for _, c := range o.Changes() {
 			deletions := standing[c.Element]
@@ -60,9 +61,9 @@ func contents(s *apps.Scene) (all []item) {
 				continue
 			}
 			delete(standing, c.Element)
-			x := item{c.Element, o, retainedUntil(space, chain, deletions)}
+			x := item{c.Element, o, retainedUntil(set, chain, deletions)}
 			expired := x.until != nil && int64(chain[len(chain)-1].TimeMS) >= *x.until
-			if !expired && mayRestore(s, x.id) {
+			if !expired && !slices.ContainsFunc(deletions, isInherited) && mayRestore(s, x.id) {
 				all = append(all, x)
 			}
 		}
@@ -71,12 +72,12 @@ func contents(s *apps.Scene) (all []item) {
 }
 
 // retainedUntil returns the end of the retention after the first checkpoint that covers one of some deletions, or nil.
-func retainedUntil(space *model.Space, chain model.Chain, deletions []*model.Operation) *int64 {
+func retainedUntil(set *model.OpSet, chain model.Chain, deletions []*model.Operation) *int64 {
 	var ends []int64
 	for _, o := range deletions {
 		covering := chain.Covering(o)
 		if covering != nil {
-			ends = append(ends, int64(covering.TimeMS)+space.Retention().Milliseconds())
+			ends = append(ends, int64(covering.TimeMS)+set.Retention().Milliseconds())
 		}
 	}
 	if len(ends) == 0 {
@@ -120,5 +121,5 @@ func viewTrash(s *apps.Scene, f apps.Values) apps.Object {
 		}
 		cards = append(cards, card)
 	}
-	return apps.Object{"enabled": s.Graph.Set.Space.HasTrash(), "total": len(all), "items": cards}
+	return apps.Object{"enabled": s.Graph.Set.HasTrash(), "total": len(all), "items": cards}
 }

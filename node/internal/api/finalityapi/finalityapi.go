@@ -1,4 +1,4 @@
-// Package finalityapi handles the requests about a space's checkpoints. They exist from release 6 on.
+// Package finalityapi handles the requests about a space's checkpoints and its charter. They exist from release 6 on.
 package finalityapi
 
 import (
@@ -13,33 +13,37 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// ViewHost is what view_finality needs from the node.
+// ViewHost is what the views need from the node.
 type ViewHost interface {
 	module.Reader
 	module.Replier
 	// Finality returns the index of a space's checkpoints, or nil, and whether operations have waited too long for one.
 	Finality(*journal.Log) (index *finality.Index, stalled bool)
+	// OlderPeers returns the connected peers of a space whose release does not know op.CharterV3, ascending.
+	OlderPeers(*journal.Log) []step.Addr
 }
 
-// Host is what force_checkpoint needs.
+// Host is what the writes need.
 type Host interface {
 	ViewHost
 	module.Writer
 	Quorums() *replica.Quorums
 	// Inquire asks some beacons for their status, and calls done with the answers that come in time.
 	Inquire(log *journal.Log, beacons []step.Addr, done func([]voting.Introduction)) error
+	// Upgrading reports whether an upgrade by this node is being committed.
+	Upgrading(*journal.Log) bool
 }
 
-// ViewModule returns the module of view_finality, which assertions can read too.
+// ViewModule returns the module of view_finality and view_charter, which assertions can read too.
 func ViewModule() module.Module {
-	m := module.Stateless("finality", module.Handlers[ViewHost]{"view_finality": viewFinality})
+	m := module.Stateless("finality", module.Handlers[ViewHost]{"view_finality": viewFinality, "view_charter": viewCharter})
 	m.MinProtocol = wire.V6
 	return m
 }
 
-// ForceModule returns the module of force_checkpoint.
+// ForceModule returns the module of force_checkpoint and upgrade_space.
 func ForceModule() module.Module {
-	m := module.Stateless("forced checkpoints", module.Handlers[Host]{"force_checkpoint": forceCheckpoint})
+	m := module.Stateless("forced checkpoints", module.Handlers[Host]{"force_checkpoint": forceCheckpoint, "upgrade_space": upgradeSpace})
 	m.MinProtocol = wire.V6
 	return m
 }

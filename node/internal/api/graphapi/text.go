@@ -43,7 +43,7 @@ func editText(h Host, r module.Request) error {
 		return r.Wrap(err)
 	}
 	m := op.Mutation{Code: op.Text, Element: e, Prop: f.Prop, Edits: edits}
-	return h.AuthorAt(version, r, single(op.TextEditing, m))
+	return h.AuthorAt(r.Log.WithUpgrade(version), r, single(op.TextEditing, m))
 }
 
 // watchText subscribes to the operations on a text, in the order in which this replica admits them.

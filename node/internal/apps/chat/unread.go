@@ -117,7 +117,7 @@ func markThrough(s *kit.Space, d *kit.Draft, marker op.Element, p position) {
 // markedThrough reads the position of a marker.
 func markedThrough(s *kit.Space, marker op.Element) position {
 	id := element(s, marker, "through")
-	if !s.OrdersByTime() {
+	if s.BeforeUpgrade(marker.Op()) {
 		return position{clock: kit.Decode[uint64](s, marker, "clock"), id: id}
 	}
 	at := kit.Decode[timedClock](s, marker, "clock")

@@ -12,7 +12,7 @@ import (
 
 // Two proposals are rivals if they have changes of the same or neighbouring text, and neither change's author had seen the
 // other accepted. Two nodes may accept one each. Both together would make a text that nobody proposed, so only the first
-// counts. Before op.CharterV3, branches have no rivals.
+// counts. A branch that was merged before op.CharterV3 has no rivals, also after an upgrade.
 
 // side is the gap before or after a character.
 type side struct {
@@ -63,7 +63,7 @@ type proposedEdit struct {
 func newProposedEdit(s *kit.Space, doc op.Element, o *op.Operation, acceptances []op.ID) *proposedEdit {
 	e := &proposedEdit{id: o.ID, sides: sidesOf(o, doc), acceptances: acceptances}
 	edits := document.EditsOf(o, doc)
-	if s.CharterVersion() >= op.CharterV3 && slices.ContainsFunc(edits, typesText) {
+	if !s.BeforeUpgrade(o.ID) && slices.ContainsFunc(edits, typesText) {
 		e.replaced = slices.DeleteFunc(edits, func(x op.TextEdit) bool { return x.Insert })
 	}
 	return e
@@ -143,7 +143,9 @@ func contendersOf(s *kit.Space, doc op.Element, asOf op.ID) (all []*contender) {
 		x.acceptances = append(x.acceptances, acceptance.ID)
 		x.settled = x.settled || !yields
 	}
-	return all
+	return slices.DeleteFunc(all, func(x *contender) bool {
+		return s.TypeOf(x.proposal) == branchType && slices.ContainsFunc(x.acceptances, s.BeforeUpgrade)
+	})
 }
 
 // decide lets the settled contenders count, and then in their order each of the others that has no rival so far.

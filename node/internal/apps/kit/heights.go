@@ -24,7 +24,7 @@ func (s *Space) ByHeight(all []op.Element) []op.Element {
 }
 
 func sortByHeight[T any](s *Space, all []T, elementOf func(T) op.Element) {
-	if len(all) < 2 || s.log.Charter().Voters.IsZero() {
+	if len(all) < 2 || s.log.Charter().Voters.IsZero() && len(s.log.Upgrades()) == 0 {
 		return
 	}
 	latest, anyOpen := s.LatestCheckpoint(op.ID{}), false

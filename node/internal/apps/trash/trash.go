@@ -54,7 +54,14 @@ type deleted struct {
 
 func (b bin) find(e op.Element) (_ deleted, found bool) {
 	v, _ := b.graph.Get(e)
-	return deleted{e, v.Type, b.graph.Deletions(e)}, op.Restorable(v.Type) && b.WasA(e, v.Type)
+	x := deleted{e, v.Type, b.graph.Deletions(e)}
+	return x, op.Restorable(v.Type) && b.WasA(e, v.Type) && !slices.ContainsFunc(x.deletions, b.isInherited)
+}
+
+// isInherited reports whether an upgrade follows a deletion. Its user has deleted for good, and its files may be gone.
+func (b bin) isInherited(deletion *op.Operation) bool {
+	entry, _ := b.log.Number(deletion.ID)
+	return b.log.Inherited(entry)
 }
 
 func (b bin) mayRestore(x deleted) bool { return b.Role >= op.Admin || b.Creator(x.id) == b.Me }

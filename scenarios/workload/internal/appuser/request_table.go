@@ -16,7 +16,7 @@ type request = checkers.RequestInfo
 var requests = sync.OnceValue(func() []request {
 	all := slices.DeleteFunc(checkers.Requests(), func(r request) bool {
 		// These need a user's secret, or hosts that are beacons. The workloads move and finality make the last two.
-		return r.Name == "sign_in" || r.Name == "place_space" || r.Name == "force_checkpoint"
+		return r.Name == "sign_in" || r.Name == "place_space" || r.Name == "force_checkpoint" || r.Name == "upgrade_space"
 	})
 	declared := map[[2]string][]string{} // by application and field
 	for _, r := range all {

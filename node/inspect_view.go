@@ -20,6 +20,9 @@ func (n *Node) inspectView(answer []byte, log *journal.Log, user op.Key, body []
 	}
 	h := &readOnlyHost{n: n, user: user}
 	route := module.RouterOf(n).Route(header.Do, n.cfg.Kernel.Max)
+	if x := n.excerptOf(log); x != nil && route != nil && route.Module.Shows(header.Do) {
+		return x.node.inspectView(answer, x.log, user, body)
+	}
 	if route == nil || !route.Module.RunsOn(h) {
 		h.Deny(0, errNotAView())
 	} else if err := route.Serve(h, new(module.Instances), module.Request{Name: header.Do, Body: body, Log: log}); err != nil {

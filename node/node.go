@@ -128,6 +128,10 @@ type Node struct {
 	content      *content.Store
 	snapshotSize map[*journal.Log]int // how many operations the last snapshot of a graph covers
 
+	excerpts []*excerpt
+	outer    *Node         // of an excerpt's node: the one that shows it
+	readable []readability // by log
+
 	effectChanges uint64 // how often an operation has lost or regained its effect, or older ones have become readable
 
 	// Network.
@@ -235,6 +239,7 @@ func (n *Node) beginStep() {
 func (n *Node) endStep(in step.Input) {
 	now, out := n.now, n.out
 	n.rebuildSealedGraphs()
+	n.followExcerpts(in)
 	n.compute.Flush(now, out)
 	n.tasks.Flush()
 	for n.agents.Flush(out) { // a run may have submitted a task

@@ -50,11 +50,15 @@ func (n *Node) route(in *step.Request) error {
 		return err
 	}
 	n.noteIgnored(in.ID, route.Ignored(r.Body))
+	if x := n.excerptOf(r.Log); x != nil && route.Module.Shows(r.Name) {
+		n.showExcerpt(x, in)
+		return nil
+	}
 	if n.mustQueue(route, r) {
 		n.writeQueue = append(n.writeQueue, queuedWrite{r, route, n.keys.Identity()})
 		return nil
 	}
-	return route.Serve(n.asHost(), &n.instances, r)
+	return n.explainAbsence(r.Log, route.Serve(n.asHost(), &n.instances, r))
 }
 
 // maxIgnoredNotes limits the notes of one request.

@@ -58,7 +58,7 @@ func (n *Node) refreshViews() {
 
 // subscribe renders a view for the first time and adds its subscription, unless the node has too many.
 func (n *Node) subscribe(request uint64, render func() (any, bool)) error {
-	if len(n.subscriptions) >= maxSubscriptions {
+	if n.subscriptionCount() >= maxSubscriptions {
 		return step.DenyLimit.Errorf("too many subscriptions: the limit is %d", maxSubscriptions)
 	}
 	if view, changed := render(); changed {
@@ -79,6 +79,7 @@ func (h host) OnEnd(request uint64, release func()) {
 // EndSubscription implements sessionapi.SubscriptionHost.
 func (h host) EndSubscription(request uint64) {
 	n := h.n
+	n.endExcerptSubscription(request)
 	n.subscriptions = slices.DeleteFunc(n.subscriptions, func(s subscription) bool { return s.request == request })
 	if release := n.onEnd[request]; release != nil {
 		delete(n.onEnd, request)

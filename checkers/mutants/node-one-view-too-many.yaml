@@ -1,7 +1,7 @@
 about: A node takes one subscription more than it says it answers.
 file: node/subscriptions.go
-find: if len(n.subscriptions) >= maxSubscriptions {
-replace: if len(n.subscriptions) > maxSubscriptions {
+find: if n.subscriptionCount() >= maxSubscriptions {
+replace: if n.subscriptionCount() > maxSubscriptions {
 scenario: clumsy
 nodes: 24
 caught_by: convergence

@@ -101,6 +101,9 @@ func (j *Journal) AuthorAt(version []op.ID, space op.SpaceID, d *op.Draft, reque
 	w.pending = append(w.pending, p)
 	n := out.Note(step.NoteAuthored)
 	n.Op, n.N, n.Data = o.ID, int64(request), o.Bytes
+	if j.keepsEssentials() {
+		j.keep(l, j.essentials.reader.Names(l, o))
+	}
 	if j.disk.failing {
 		j.disk.deferred = append(j.disk.deferred, p)
 		return o.ID, nil

@@ -107,18 +107,23 @@ func (j *Journal) MayPromise(e *Entry, out *step.Effects) bool {
 	if !j.budget.known() || e.record&1 == 1 || e.Strict() {
 		return true
 	}
-	need := j.disk.recordSize(len(e.Op.Bytes))
-	for _, x := range j.disk.unwritten {
-		if x.entry.record&1 == 1 {
-			need += j.disk.recordSize(len(x.entry.Op.Bytes))
-		}
-	}
+	need := j.disk.recordSize(len(e.Op.Bytes)) + j.disk.pinnedUnwritten()
 	if need <= j.budget.sharedRoom(out) {
 		return true
 	}
 	n := out.Note(step.NoteWithheld)
-	n.Op, n.N = e.Op.ID, 1
+	n.Op, n.N = e.Op.ID, step.WithheldReceipt
 	return false
+}
+
+// pinnedUnwritten returns the space that the next flush needs for pinned entries.
+func (d *disk) pinnedUnwritten() (size int64) {
+	for _, x := range d.unwritten {
+		if x.entry.record&1 == 1 {
+			size += d.recordSize(len(x.entry.Op.Bytes))
+		}
+	}
+	return size
 }
 
 // takeUnwritten removes and returns the unwritten entries that may be written now: the pinned ones, and the others up to
@@ -129,6 +134,7 @@ func (j *Journal) takeUnwritten(out *step.Effects) (now []entryWrite) {
 		now, d.unwritten, b.withheld = d.unwritten, nil, nil
 		return now
 	}
+	j.pinEssentials(out)
 	room, later := b.copyRoom(out), d.unwritten[:0]
 	for _, x := range d.unwritten {
 		if room -= d.recordSize(len(x.entry.Op.Bytes)); x.entry.record&1 == 1 || room >= 0 && !b.noCopies {
@@ -209,30 +215,34 @@ func (j *Journal) balance(succeeded bool, out *step.Effects) {
 	case b.known() && len(j.caches.sizes) > 0 && (over || len(b.withheld) > 0):
 		b.noCaches = true
 		j.deleteCaches(out)
+	case succeeded && j.pinEssentials(out):
+		j.Flush(false, out)
 	case over && !b.exhausted:
-		b.exhausted = !j.evictAlone(int(min(b.live-b.mark(fillMark), math.MaxInt32)), out)
+		b.exhausted = !j.evictAlone(int(min(b.live-b.mark(fillMark), math.MaxInt32)), j.essentialRecords(), out)
 	case succeeded && len(b.withheld) > 0 && !b.noCopies && len(d.unwritten) > 0 &&
 		d.recordSize(len(d.unwritten[0].entry.Op.Bytes)) <= b.copyRoom(out):
 		j.Flush(false, out)
 	}
 }
 
-// makeRoom is evict for a write that the disk has refused. With a budget, the deletes go ahead in their own commit.
+// makeRoom is evict for a write that the disk has refused. With a budget, the deletes go ahead in their own commit, and essential
+// operations go last.
 func (j *Journal) makeRoom(need int, out *step.Effects) (deletes []string, found bool) {
 	if !j.budget.enabled {
-		return j.evict(need, out)
+		return j.evict(need, nil, out)
 	}
-	return nil, j.evictAlone(need, out)
+	spared := j.essentialRecords()
+	return nil, j.evictAlone(need, spared, out) || len(spared) > 0 && j.evictAlone(need, nil, out)
 }
 
 // evictAlone evicts unpinned records in a commit without puts, which no quota refuses. It reports whether it issued one.
-func (j *Journal) evictAlone(need int, out *step.Effects) bool {
+func (j *Journal) evictAlone(need int, spared map[uint32]bool, out *step.Effects) bool {
 	d, b := &j.disk, &j.budget
 	if b.evicting != 0 {
 		b.evictedBytes = 0 // that commit will be credited with them
 	}
 	before, unwritten, packs := j.journalBytes(), len(d.unwritten), len(d.evictedPacks)
-	deletes, found := j.evict(need, out)
+	deletes, found := j.evict(need, spared, out)
 	if found {
 		for _, x := range d.unwritten[unwritten:] {
 			x.entry.record = 0 // a repeated delete must not hit the record that replaces this one

@@ -64,16 +64,19 @@ func (d *disk) failDeferred() (requests []uint64) {
 	return requests
 }
 
-// evict evicts unpinned records, newest first, until need bytes are free or none is left. It returns the keys to
+// evict evicts unpinned records that are not spared, newest first, until need bytes are free or none is left. It returns the keys to
 // delete, and whether it evicted anything. Keys of packs go to disk.evictedPacks instead, which every transaction
 // deletes until one succeeds.
-func (j *Journal) evict(need int, out *step.Effects) (deletes []string, found bool) {
+func (j *Journal) evict(need int, spared map[uint32]bool, out *step.Effects) (deletes []string, found bool) {
 	d := &j.disk
 	inFlight := map[*Entry]bool{}
 	for _, c := range d.inFlight {
 		for _, x := range c.entries {
 			inFlight[x.entry] = true
 		}
+	}
+	isEvictable := func(e *Entry) bool {
+		return e.record > 1 && e.record&1 == 0 && e.persistence != unsaved && !inFlight[e] && !spared[e.record]
 	}
 	left := make([]int, len(j.logs)) // per log, the number of entries not yet examined
 	for i, l := range j.logs {
@@ -84,7 +87,7 @@ func (j *Journal) evict(need int, out *step.Effects) (deletes []string, found bo
 		from := 0
 		for i, l := range j.logs {
 			for ; left[i] > 0; left[i]-- {
-				if e := l.Entries[left[i]-1]; e.record > 1 && e.record&1 == 0 && e.persistence != unsaved && !inFlight[e] {
+				if e := l.Entries[left[i]-1]; isEvictable(e) {
 					if newest.entry == nil || e.record > newest.entry.record {
 						newest, from = entryWrite{log: l, entry: e}, i
 					}

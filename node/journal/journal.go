@@ -64,6 +64,7 @@ type Journal struct {
 	disk         disk
 	caches       caches
 	budget       budget
+	essentials   essentials
 	recovery     *recovery // nil outside a boot
 
 	admitted []*Entry

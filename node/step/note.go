@@ -64,8 +64,7 @@ const (
 	NoteIncompatible
 	// NoteDisk: an event concerning the disk's format. Text: a Disk… constant.
 	NoteDisk
-	// NoteWithheld: the storage budget has no room for operation Op, so it stays in memory only (N = 0), or gets no receipt
-	// although one was requested (N = 1).
+	// NoteWithheld: the storage budget has no room for operation Op. N: a Withheld… constant.
 	NoteWithheld
 	// NoteUpdate: an event of the launcher. Text: an Update… constant.
 	NoteUpdate
@@ -102,6 +101,13 @@ const (
 	RefuseRights    = "rights"    // the author was not authorized in the operation's causal past
 	RefuseCause     = "cause"     // a parent was refused
 	RefuseBody      = "body"      // the body is invalid for its kind
+)
+
+// Values of N in NoteWithheld.
+const (
+	WithheldWrite   = 0 // the operation stays in memory only
+	WithheldReceipt = 1 // it gets no receipt, although one was requested
+	WithheldPin     = 2 // it is not pinned, although the user's own work cannot be shown without it
 )
 
 // Texts of NoteCache.

@@ -157,10 +157,10 @@ func viewPrecondition(f *Facts, r *model.Request, _ *model.RequestArgs) (why str
 	switch {
 	case fields.Has("patches") && truth.SchemaIn(f.Truth.Host(r.Host), r.Life) < patchSchema:
 		return "the host's release sends no patches", false
-	case fields.Bool("patches") && !r.Watched:
+	case fields.Bool("patches") && !fields.Bool("subscribe"):
 		return "it asks for patches without subscribing", false
 	}
-	return "", !r.Watched || FarFromViewLimit(f, r)
+	return "", !fields.Bool("subscribe") || FarFromViewLimit(f, r)
 }
 
 // notAmong begins the complaint of OneOf.

@@ -109,6 +109,10 @@ func (c *Checker) onReply(e *sim.Event, reply *step.Reply) {
 	if c.checkRequestIsKnown(e, r, reply, known); !known {
 		return
 	}
+	if r.FromExcerpt {
+		c.skipExcerpt(row)
+		return
+	}
 	if r.Watched || r.WatchedUntilEnd() {
 		r.OpsKnown = c.applied.count(r.Host, r.Space)
 	}
@@ -147,6 +151,17 @@ func (c *Checker) onReply(e *sim.Event, reply *step.Reply) {
 	case apps.CheckQuery:
 		c.shown.RecordListing(r, reply.Body)
 		c.recordQueryResult(r, reply.Body, at)
+	}
+}
+
+// skipExcerpt counts a reply that no oracle can derive from what its host has applied.
+func (c *Checker) skipExcerpt(row apps.Row) {
+	p := c.oracles[row.App].Subscriptions
+	if oracle := c.projections[row.App]; oracle != nil && !row.ReadOnly {
+		p = oracle.Requests
+	}
+	if p != nil {
+		p.Skip(model.SkipExcerpt)
 	}
 }
 

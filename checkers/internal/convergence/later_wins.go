@@ -58,6 +58,10 @@ func (c *Checker) recordMessages(e *sim.Event, reply *step.Reply) {
 	if space == nil || !space.OrdersByTime() {
 		return
 	}
+	if r.FromExcerpt {
+		c.props.laterWins.Skip(model.SkipExcerpt)
+		return
+	}
 	if !c.later.samplers[r.Kind].Take(listDensity) {
 		c.props.laterWins.Skip(skipSampled)
 		return

@@ -174,6 +174,10 @@ func (v *requestValidator) checkValidRequest(r *model.Request, signed *model.Ope
 		p.Skip("denied for a closed room") // the confidentiality checker verifies that
 		return
 	}
+	if r.FromExcerpt && r.FirstStatus == step.Denied {
+		p.Skip(model.SkipExcerpt)
+		return
+	}
 	if r.Abandoned {
 		p.Skip("another user signed in while it waited")
 		return

@@ -213,7 +213,8 @@ func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
 	damaged, k := d.Truth.DiskDamaged(e.Host, 0, e.Key.At), &d.hosts[e.Host]
 	for _, p := range d.authored {
 		_, asked := p.asked[e.Host]
-		if old := k.found.Has(p.number); p.safe.Has(int(e.Host)) && p.op.Host != e.Host && !asked &&
+		mayBePinned := p.op.Host == e.Host || asked || d.isEssential(e.Host, p)
+		if old := k.found.Has(p.number); p.safe.Has(int(e.Host)) && !mayBePinned &&
 			(old && !k.buffered.Has(p.number) || !old && !damaged) {
 			d.props.roomForOwnWrites.Fail(report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID).Ops(p.op.ID).Known(known),
 				"host %d denied request %d (%s) because its disk was full, but could have evicted operation %s", e.Host, r.ID, r.Kind, p.op)

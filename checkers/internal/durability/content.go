@@ -111,7 +111,7 @@ func (d *Checker) contentIsReplicated(r *model.Request, has func(sim.HostID) boo
 // checkContentDenial checks that content which the disk has not refused is denied for storage only if it exceeds the budget.
 // It allows a tenth for keys and hashes, and 4 KiB for the rest of the commit.
 func (d *Checker) checkContentDenial(where report.Violation, r *model.Request) {
-	if r.DenialCode != step.DenyStorage || r.CommitRefused {
+	if r.DenialCode != step.DenyStorage || r.CommitRefused || r.FromExcerpt {
 		return
 	}
 	q := &d.quotas[r.Host]

@@ -245,7 +245,9 @@ func (d *Checker) onNote(e *sim.Event, n *step.Note) {
 		d.checkEviction(e, d.tracked[n.Op])
 	case step.NoteWithheld:
 		d.onWithheld(e, n)
-		d.tracked[n.Op].noteDeclined(e.Host, e.Key.At)
+		if n.N != step.WithheldPin {
+			d.tracked[n.Op].noteDeclined(e.Host, e.Key.At)
+		}
 	case step.NoteCache:
 		d.cacheEvents[n.Text]++
 	case step.NoteForgotten:

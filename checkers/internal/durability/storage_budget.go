@@ -28,6 +28,9 @@ type quotaState struct {
 	ownTotal   int64         // the bytes of the user's operations and tasks, and of the content, that it ever began to write
 	freed      bool          // a commit that only deletes records other than caches has succeeded
 	freedAt    time.Duration
+
+	pinsEssentials bool // it has known a quota, in a release that keeps the essential operations
+	essential      essentialOps
 }
 
 // ownWrite is the space that a commit took for anything but caches and other hosts' operations.
@@ -81,6 +84,7 @@ func (d *Checker) onEstimate(e *sim.Event, now step.Estimate) {
 		}
 	}
 	q.Estimate = now
+	q.pinsEssentials = q.pinsEssentials || now.Quota > 0 && d.KeepsEssentials(e.Host)
 }
 
 // recovering reports whether a host has not yet had the time to free space after its quota fell.
@@ -106,8 +110,9 @@ func (d *Checker) budgetCommit(e *sim.Event, c *step.Commit, ops []*trackedOp) {
 			continue
 		}
 		x.bytes += size
-		if p := d.opInValue(r.Value); isContent || p != nil && p.op.Host == e.Host ||
-			p == nil && !decode.IsCacheKey(r.Key) && (len(r.Value) == 0 || r.Value[0] != model.PackMarker) {
+		p := d.opInValue(r.Value)
+		isBookkeeping := p == nil && !decode.IsCacheKey(r.Key) && (len(r.Value) == 0 || r.Value[0] != model.PackMarker)
+		if isContent || isBookkeeping || p != nil && (p.op.Host == e.Host || d.isEssential(e.Host, p)) {
 			x.own += size
 		}
 	}
@@ -118,7 +123,7 @@ func (d *Checker) budgetCommit(e *sim.Event, c *step.Commit, ops []*trackedOp) {
 		k.withheld = slices.DeleteFunc(k.withheld, func(p *trackedOp) bool { return slices.Contains(ops, p) })
 	}
 	for _, p := range ops {
-		if _, asked := p.asked[e.Host]; k.evicted.Has(p.number) && !asked {
+		if _, asked := p.asked[e.Host]; k.evicted.Has(p.number) && !asked && !d.isEssential(e.Host, p) {
 			k.evicted.Remove(p.number)
 			d.props.noEvictionChurn.Fail(report.On(e, e.Host).Ops(p.op.ID),
 				"host %d wrote operation %s again after evicting it, although its quota had not grown", e.Host, p.op)
@@ -170,11 +175,17 @@ func (d *Checker) onWithheld(e *sim.Event, n *step.Note) {
 			need += recordBytes(x.tracked)
 		}
 	}
-	if d.props.budgetUsed.Check(); q.Quota == 0 || n.N == 1 && need <= q.Quota/2 {
+	if n.N == step.WithheldPin {
+		need += d.unwrittenEssentials(e.Host)
+	}
+	if d.props.budgetUsed.Check(); q.Quota == 0 || n.N != step.WithheldWrite && need <= q.Quota/2 {
 		d.props.budgetUsed.Fail(report.On(e, e.Host).Ops(p.op.ID),
 			"host %d found no room for operation %s, although it knew of no quota that was half used", e.Host, p.op)
 	}
-	if n.N == 1 {
+	if n.N == step.WithheldPin {
+		return
+	}
+	if n.N == step.WithheldReceipt {
 		d.cancelOwed(e.Host, "no room in the budget", func(x *owedReceipt) bool { return x.tracked == p })
 		return
 	}
@@ -211,7 +222,7 @@ func (d *Checker) checkReserve(e *sim.Event, r *model.Request, reclaim time.Dura
 	promised := q.ownTotal
 	recent += int64(r.ContentBytes)
 	for _, p := range d.authored {
-		if _, asked := p.asked[e.Host]; asked && p.safe.Has(int(e.Host)) {
+		if _, asked := p.asked[e.Host]; (asked || p.op.Host != e.Host && d.isEssential(e.Host, p)) && p.safe.Has(int(e.Host)) {
 			promised += int64(len(p.op.Bytes))
 		} else if p.op.Host == e.Host && p.saved == 0 && p.op.At >= r.At-time.Second {
 			recent += recordBytes(p) // the denied write, and those that shared its fate
@@ -306,7 +317,7 @@ func (d *Checker) evictable(h sim.HostID, r *step.Record) bool {
 	}
 	found := false
 	for p := range d.opsInRecord(r) {
-		if _, asked := p.asked[h]; asked || p.op.Host == h || d.hosts[h].buffered.Has(p.number) {
+		if _, asked := p.asked[h]; asked || p.op.Host == h || d.hosts[h].buffered.Has(p.number) || d.isEssential(h, p) {
 			return false
 		}
 		found = true

@@ -13,6 +13,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -26,6 +27,9 @@ type Checker struct {
 	props properties
 
 	charterVersion func(space decode.Key) int
+
+	// ShowsExcerpt, if not nil, reports whether a host's views of a space may lack parts of a document, since its disk has gaps.
+	ShowsExcerpt func(h sim.HostID, space decode.Key) bool
 
 	clients   map[sim.HostID]*client
 	documents []*document // in the order of their creation
@@ -132,6 +136,9 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 
 // checkFinalView checks what a host's user is shown who opens a document at the end.
 func (c *Checker) checkFinalView(end sim.End, h sim.HostID, d *document) {
+	if c.skipsExcerpt(h, d) {
+		return
+	}
 	body := apps.EncodeView(apps.Object{"do": "view_document", "space": d.space[:], "document": d.id[:]})
 	answer := end.View.Inspect(h, fmt.Sprintf("%s %x%x", step.InspectView, d.space[:], []byte(body)))
 	if len(answer) < 2 || step.Status(answer[1]) != step.Shown {
@@ -145,4 +152,13 @@ func (c *Checker) checkFinalView(end sim.End, h sim.HostID, d *document) {
 	x := c.newInspection(v, h, end.View.Life(h), report.At(end.At, h))
 	x.check(c.requests + 1)
 	x.checkTables()
+}
+
+// skipsExcerpt reports whether a host's view of a document may come from an excerpt, and counts it.
+func (c *Checker) skipsExcerpt(h sim.HostID, d *document) bool {
+	skips := c.ShowsExcerpt != nil && c.ShowsExcerpt(h, d.space)
+	if skips {
+		c.props.typedOnce.Skip(model.SkipExcerpt)
+	}
+	return skips
 }

@@ -156,6 +156,9 @@ func (c *Checker) onView(e *sim.Event, r *request, reply *step.Reply) {
 		c.props.typedOnce.Skip(skipUnknownOrigin)
 		return
 	}
+	if c.skipsExcerpt(e.Host, d) {
+		return
+	}
 	line := d.id
 	if r.fields.Has("as_of") {
 		line = r.fields.Element("as_of")

@@ -26,9 +26,11 @@ type Checker struct {
 	bootedAt    map[sim.HostID]time.Duration
 	ageing      []*model.Request        // durable under an old charter, and not yet for standInAge; oldest first
 	aged        map[*model.Request]bool // durable for that long, and not then invalidated
+	crowded     map[sim.HostID]bool     // it had no room to pin an essential operation
+	auditedLife map[sim.HostID]uint32   // the last in which its user's own texts were sought
 }
 
-type properties struct{ final, durable *report.Property }
+type properties struct{ final, durable, own *report.Property }
 
 func declareProperties(t *report.Table) properties {
 	return properties{
@@ -36,6 +38,8 @@ func declareProperties(t *report.Table) properties {
 			"At the end, a text that was final is in its readers' application views, unless an entitled user asked to remove or replace it, or its container is in the trash."),
 		durable: t.Safety("durable-text-recoverable",
 			"The same holds for a text that was only durable, except that its author's `view_invalidated` may list the write instead."),
+		own: t.Safety("own-text-shown",
+			"After a restart, a tab that was over its storage budget shows the texts that it accepted from its user, also before it has caught up."),
 	}
 }
 
@@ -66,6 +70,7 @@ func New(h *model.History) *Checker {
 	c := &Checker{
 		Builder: report.Builder{CheckerName: "kept"}, history: h, proseFields: prose.FieldsOf(),
 		bootedAt: map[sim.HostID]time.Duration{}, aged: map[*model.Request]bool{},
+		crowded: map[sim.HostID]bool{}, auditedLife: map[sim.HostID]uint32{},
 	}
 	c.props = report.Declare(&c.Builder, declareProperties)
 	return c
@@ -83,6 +88,10 @@ func (c *Checker) Observe(e *sim.Event) {
 	switch e.Kind {
 	case sim.OnBoot:
 		c.bootedAt[e.Host] = e.Key.At
+	case sim.OnNote:
+		if n := e.Effect.(*step.Note); n.Kind == step.NoteWithheld && n.N == step.WithheldPin {
+			c.crowded[e.Host] = true
+		}
 	case sim.OnReply:
 		c.onReply(e.Host, e.Effect.(*step.Reply))
 	}
@@ -105,6 +114,7 @@ func (c *Checker) onReply(h sim.HostID, reply *step.Reply) {
 // Sample implements sim.Checker. It finds the writes that have been durable for standInAge, and that their own host does not
 // show as invalidated. One whose host is down waits for the next sample.
 func (c *Checker) Sample(at time.Duration, v sim.View) {
+	c.checkOwnWork(at, v)
 	type replica struct {
 		reader
 		space decode.Key

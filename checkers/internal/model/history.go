@@ -44,6 +44,7 @@ type History struct {
 	CommitRefusedAt    map[sim.HostID]sim.Key          // the last commit that the disk refused
 	LeftOffDisk        map[sim.HostID]bool             // it has evicted an operation, or its storage budget had no room for one
 	leftOffDisks       map[decode.Key]container.Bitset // by operation: the hosts that evicted it, or had no room for it
+	gaps               map[sim.HostID]*diskGaps        // while a host boots, or shows an excerpt
 	bootedAt           map[sim.HostID]time.Duration    // the latest boot
 	DiskFullAt         map[sim.HostID]sim.Key          // the last one that it refused for lack of space
 	SignedIn           map[sim.HostID]decode.Key       // the identity that is signed in
@@ -87,7 +88,7 @@ func NewHistory(t *truth.Truth, v Vocabulary) *History {
 		CommitRefusedAt: map[sim.HostID]sim.Key{}, DiskFullAt: map[sim.HostID]sim.Key{}, LeftOffDisk: map[sim.HostID]bool{},
 		leftOffDisks: map[decode.Key]container.Bitset{}, bootedAt: map[sim.HostID]time.Duration{}, deviceSince: map[sim.HostID]time.Duration{},
 		SignedIn: map[sim.HostID]decode.Key{}, device: map[sim.HostID]decode.Key{}, ownWrites: map[sim.HostID]*OwnWrites{},
-		Lives: map[sim.HostID]uint32{}, sets: [2]map[uint64][]*OpSet{{}, {}},
+		gaps: map[sim.HostID]*diskGaps{}, Lives: map[sim.HostID]uint32{}, sets: [2]map[uint64][]*OpSet{{}, {}},
 	}
 	for i, s := range t.Spaces {
 		sp := newSpace(s.ID, i)
@@ -156,6 +157,7 @@ func (b *History) Record(e *sim.Event) {
 		}
 		b.LastNotedOp = b.Ops[e.Effect.(*step.Note).Op]
 		b.trackPlacements(e, e.Effect.(*step.Note))
+		b.noteGaps(e.Host, e.Effect.(*step.Note))
 		b.noteLateRollback(e)
 		b.noteCheckpoint(e)
 	case sim.OnRequest:
@@ -183,6 +185,7 @@ func (b *History) Record(e *sim.Event) {
 		b.bootedAt[e.Host] = e.Key.At
 		b.signInAtBoot(e.Host, e.Life)
 		b.noteMovedJournal(e)
+		b.expectGaps(e)
 		if in := e.Input.(*step.Boot); len(in.Disk) == 0 && b.HasStrictCommits[e.Host] {
 			b.DiskLostAt[e.Host] = e.Key.At
 			delete(b.HasStrictCommits, e.Host)

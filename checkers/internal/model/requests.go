@@ -38,6 +38,7 @@ type Request struct {
 	Terms         GrantTerms
 	Version       []decode.Key // the version that a text edit applies to; nil if it names none
 	Watched       bool         // the view is a subscription
+	FromExcerpt   bool         // an excerpt served the view, or made the host deny the write; see ShowsExcerpt
 	Patched       bool         // the subscription's replies after the first are patches
 	LastView      []byte       // the last view of a subscription, with its patches applied
 	PatchError    error        // why a patch did not apply
@@ -105,7 +106,8 @@ func (b *History) onRequest(e *sim.Event, in *step.Request) {
 	r.Traits = b.Vocabulary.Requests[r.Kind]
 	b.noteArrival(e, r)
 	r.ContentBytes = b.contentBytes(r)
-	r.Watched = r.Traits.Subscribes != nil && r.Traits.Subscribes(b.CBOR, in.Body)
+	r.FromExcerpt = r.isApplicationView() && b.ShowsExcerpt(e.Host, r.Space)
+	r.Watched = !r.FromExcerpt && r.Traits.Subscribes != nil && r.Traits.Subscribes(b.CBOR, in.Body)
 	if r.Watched {
 		var subscription struct {
 			Patches bool `cbor:"patches"`
@@ -169,6 +171,9 @@ func (b *History) onReply(e *sim.Event, out *step.Reply) {
 			if truth.GapIn(b.Truth.Host(e.Host), e.Life, truth.NoDenialCodes) != nil {
 				r.DenialCode = codeOfFirstRelease(body.Why)
 			}
+		}
+		if r.DenialCode == step.DenyStorage && !r.CommitRefused {
+			r.FromExcerpt = b.ShowsExcerpt(e.Host, r.Space)
 		}
 		b.noteFirstReply(e, r)
 	}

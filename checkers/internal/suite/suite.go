@@ -45,6 +45,8 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 	}
 	history, overlay, index := model.NewHistory(t, catalog.Vocabulary), membership.NewOverlay(t), truth.Index{Truth: t}
 	charterVersion := func(space decode.Key) int { return history.SpaceByID[space].CharterVersion() }
+	intents := intent.New(t, charterVersion)
+	intents.ShowsExcerpt = history.ShowsExcerpt
 	return []Candidate{
 		{compat.New(history), compat.Applies(t)}, // first, so that a run is blamed on an incompatibility and not on its effects
 		{convergence.New(history, catalog), true},
@@ -67,7 +69,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 		{signaling.New(t), len(t.Signals.Services) > 0},
 		{rollout.New(t), len(t.Rollout.Manifests) > 0},
 		{agents.New(history, catalog), t.Agents != nil},
-		{intent.New(t, charterVersion), intent.Applies(t)},
+		{intents, intent.Applies(t)},
 		{kept.New(history), kept.Applies(t)},
 		{migration.New(history), migration.Applies(t)},
 		blackBox,

@@ -54,6 +54,7 @@ type Module struct {
 	// request, and none in which an ignored key can widen a right or lift a limit.
 	Lenient map[string][]string
 
+	shows      []string // see Showing
 	writes     []string // see WithWrites
 	dependence Dependence
 
@@ -102,6 +103,15 @@ func (m Module) WithViews(views Views) Module {
 	m.Views = views
 	return m
 }
+
+// Showing returns the module with the views that it renders from a replica alone. An excerpt of the space can serve those.
+func (m Module) Showing(names ...string) Module {
+	m.shows = names
+	return m
+}
+
+// Shows reports whether Showing has listed a request.
+func (m *Module) Shows(name string) bool { return slices.Contains(m.shows, name) }
 
 // Sealed reports whether the operation bodies of a space are encrypted (SEC-1).
 func Sealed(log *journal.Log) bool { return log.Op(0).Charter.Secrecy != op.Plain }

@@ -12,7 +12,7 @@ func disksTopic() Topic {
 	return Topic{"Disks and backups", []Entry{
 		portable(lostDisk()), portable(fullDisk()), portable(soleAuthor()), portable(cramped()), portable(badDisk()),
 		portable(tornRecords()), portable(wornDisk()), portable(wornCaches()), portable(fourReceipts()),
-		portable(backups()), portable(readBack()), portable(restoredDisk()), portable(stalledDisk()),
+		portable(backups()), portable(readBack()), portable(restoredDisk()), portable(stalledDisk()), newestOnly(offlineReload()),
 	}}
 }
 

@@ -33,3 +33,23 @@ func browserQuota() Scenario {
 	}
 	return s
 }
+
+// offlineReload lets a sealed space outgrow the quota of some tabs, which then reload while offline.
+// It covers NODE-4, VM-7, VM-9.
+func offlineReload() Scenario {
+	s := base("offline-reload", "Tabs that are over their storage budget reload offline. They must still show their users' own work, in a sealed space.")
+	s.Nodes, s.Duration, s.Sample = 10, 24*time.Second, 4*time.Second
+	s.Groups = append(s.Groups, Group{Name: "phones", Count: 3, Role: "member"})
+	s.Charters = []Charter{{Space: "project", Sealed: "shared"}}
+	s.Work = []Work{
+		{Spec: &workload.Chat{Groups: []string{"owners", "people"}, Operations: 200, Channels: 2}},
+		{Spec: &workload.Apps{Groups: []string{"owners", "phones"}, Apps: []string{"chat", "editor", "goals"}, Operations: 70, Users: 5, Tokens: true}},
+	}
+	phones := fault.Who{Groups: []string{"phones"}}
+	s.Faults = []Fault{
+		{Spec: &fault.FullDiskSpec{Who: phones, When: between(0, s.Duration), Room: 70_000, Reported: true}},
+		{Spec: &fault.OfflineSpec{Who: phones, When: between(17*time.Second, 21*time.Second)}},
+		{Spec: &fault.TabCrashSpec{Who: phones, When: between(17500*time.Millisecond, 19*time.Second), Restart: restart(200*time.Millisecond, 0)}},
+	}
+	return s
+}

@@ -103,6 +103,7 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 		x.supplyRetention(&s)
 		x.supplyFinalReplies(&s)
 		x.supplyTrash(&s)
+		x.supplyOverBudget(&s)
 		RelaxDurability(&s)
 	}
 	return s

@@ -41,7 +41,7 @@ func Module() module.Module {
 		"list_channels": renderChannelList,
 	})
 	m.Lenient = map[string][]string{"list_channels": {}}
-	return m.WithWrites(module.OnDeletions,
+	return m.Showing("view_chat", "list_channels").WithWrites(module.OnDeletions,
 		"create_channel", "create_thread", "send_message", "edit_message", "delete_message", "add_reaction", "remove_reaction")
 }
 

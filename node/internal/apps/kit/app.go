@@ -62,6 +62,7 @@ func (app App) Module() module.Module {
 	}
 	m := module.Stateful(app.Name, func(h module.Host) *instance { return newInstance(h, app.Name) }, handlers)
 	m = m.WithWrites(module.OnApplication, slices.Sorted(maps.Keys(app.Writes))...)
+	m = m.Showing(slices.Sorted(maps.Keys(app.Views))...)
 	m.Extends = app.Extends
 	m.MinProtocol = max(wire.V4, app.Since)
 	if app.Service != nil {

@@ -69,7 +69,9 @@ var docxCases = []reading{
 	{"known elements in a word", inParagraph(run("un") + `<w:proofErr/><w:bookmarkStart/><w:smartTag>` + run("tie") + "</w:smartTag>" + run("d")), "untied", ""},
 	{"a shape", inParagraph(run("3") + "<w:r><w:drawing><wp:inline/></w:drawing></w:r>" + run("0")), "3 0", "drawings"},
 	{"symbols", inParagraph(run("5 ") + `<w:r><w:sym w:font="Symbol" w:char="F06D"/></w:r>` + run("g ") + runWith(`<w:rFonts w:ascii="Symbol"/>`, "W") +
-		`<w:r><w:sym w:font="Wingdings" w:char="F0FE"/><w:sym w:font="Webdings" w:char="F021"/></w:r>`), "5 μg Ω☑\ufffd", "symbol fonts"},
+		`<w:r><w:sym w:font="Wingdings" w:char="F0FE"/><w:sym w:font="Marlett" w:char="F021"/></w:r>`), "5 μg Ω☑\ufffd", "symbol fonts"},
+	{"dingbats", inParagraph(`<w:r><w:sym w:font="Wingdings 2" w:char="F050"/><w:sym w:font="Wingdings 2" w:char="004F"/></w:r>` +
+		runWith(`<w:rFonts w:ascii="Wingdings"/>`, "J\uf0e0") + runWith(`<w:rFonts w:ascii="Webdings"/>`, "a")), "✓✗☺→✔", ""},
 	{"scripts", inParagraph(run("10") + runWith(`<w:rStyle w:val="Raised"/>`, "2") + runWith(`<w:vertAlign w:val="superscript"/>`, "4") +
 		run(" H") + runWith(`<w:vertAlign w:val="subscript"/>`, "2") + run("O 5") + runWith(`<w:position w:val="6"/>`, "2")), "10²⁴ H₂O 5²", "superscripts"},
 

@@ -107,3 +107,33 @@ func TestScripts(t *testing.T) {
 		c.check(t, sandboxed.Parse(p.Bytes()))
 	}
 }
+
+// TestCellsOfSeveralLines draws tables in the orders in which programs do. A text is at a column and a distance from the top.
+func TestCellsOfSeveralLines(t *testing.T) {
+	draw := func(texts ...any) (content string) {
+		for text := range slices.Chunk(texts, 3) {
+			content += fmt.Sprintf("BT /R 10 Tf %d %d Td (%s) Tj ET ", 72+100*text[1].(int), 700-text[2].(int), text[0])
+		}
+		return content
+	}
+	last := draw("South", 0, 52, "55", 1, 52, "12", 2, 52)
+	const south = " ¶ {South | 55 | 12}"
+	for _, c := range []reading{
+		{"cell by cell", draw("Beds", 0, -30, "Garden", 0, 0, "bed", 0, 12, "Seeds", 1, 0, "sown", 1, 12, "Lost", 2, 0, "North", 0, 32, "40", 1, 32, "3", 2, 32) + last,
+			"Beds ¶ {Garden bed | Seeds sown | Lost} ¶ {North | 40 | 3}" + south, ""},
+		{"centred", draw("Bed", 0, 6, "Seeds", 1, 0, "sown", 1, 12, "Lost", 2, 6) + last, "{Bed | Seeds sown | Lost}" + south, ""},
+		{"the last cell", draw("North", 0, 0, "40", 1, 0, "recon-", 2, 0, "structed", 2, 12) + last, "{North | 40 | reconstructed}" + south, "hyphens"},
+		{"line by line", draw("North", 0, 0, "40", 1, 0, "3", 2, 0, "slope", 0, 12) + last, "{North slope | 40 | 3}" + south, ""},
+		{"a note below", draw("North", 0, 40, "40", 1, 40, "3", 2, 40) + last + draw("Estimate", 0, 64), "{North | 40 | 3}" + south + " ¶ Estimate", ""},
+		{"lines or rows", draw("Garden", 0, 0, "Seeds", 1, 0, "Plants", 2, 0, "bed", 0, 12, "sown", 1, 12, "lost", 2, 12, "North", 0, 32, "40", 1, 32, "3", 2, 32) + last,
+			"{Garden | Seeds | Plants} ¶ {bed | sown | lost} ¶ {North | 40 | 3}" + south, "lines of one cell"},
+	} {
+		c.check(t, sandboxed.Parse(samples.PDF{Pages: []string{c.source}}.Bytes()))
+	}
+}
+
+func TestSymbolFontsInPDF(t *testing.T) {
+	c := reading{"a tick", `BT /R 10 Tf 72 700 Td (Brakes ) Tj /B 10 Tf (\374) Tj ET`, "Brakes ✓", ""}
+	file := strings.Replace(string(samples.PDF{Pages: []string{c.source}}.Bytes()), "Helvetica-Bold", "ABCD+Wingdings", 1)
+	c.check(t, sandboxed.Parse([]byte(file)))
+}

@@ -137,8 +137,12 @@ func (x *docx) addLeaf(f *flow.Flow, e element, l look) (known bool) {
 }
 
 func (x *docx) addText(f *flow.Flow, text string, l look) {
-	if l.symbol {
-		text = strings.Map(fromSymbolFont, text)
+	if l.symbols != 0 {
+		decoded, known := l.symbols.DecodeText(text)
+		if !known {
+			x.Note(flow.NoteUnknownSymbols)
+		}
+		text = decoded
 	}
 	x.addSeen(f, strings.ReplaceAll(text, "\n", " "), &l)
 }

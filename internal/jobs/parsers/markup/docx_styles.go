@@ -10,8 +10,8 @@ import (
 // look is how a run is shown.
 type look struct {
 	flow.Style
-	hidden bool
-	symbol bool // its font is Symbol
+	hidden  bool
+	symbols flow.SymbolFont
 	*ink
 	ground ground
 }
@@ -74,7 +74,7 @@ func (p *runProperties) apply(l look) look {
 	}
 	font := p.fonts.attribute("ascii")
 	if font != "" {
-		l.symbol = font == "Symbol"
+		l.symbols = flow.SymbolFontNamed(font)
 	}
 	l.hidden = l.hidden || p.vanish.isOn()
 	l.ink = p.ink.over(l.ink)

@@ -24,7 +24,10 @@ type font struct {
 	embedded     bool // the file has the shapes of the letters
 }
 
-type face struct{ bold, italic bool }
+type face struct {
+	bold, italic bool
+	symbols      flow.SymbolFont
+}
 
 // glyph is a character other than white space, or several that stay in their order: a ligature, a letter with its marks,
 // or the value of a form. Its coordinates are those in which it is upright.
@@ -126,6 +129,12 @@ func (p *textPage) readGlyph(index int32, char rune) glyph {
 		f = p.readFont(object, index)
 		p.fonts[object] = f
 	}
+	if unicode.Is(unicode.Co, char) || !f.symbols.HasLetters() { // PDFium itself decodes the letters of Symbol
+		char = f.symbols.Decode(char)
+	}
+	if f.symbols != 0 && char == utf8.RuneError {
+		p.Note(flow.NoteUnknownSymbols)
+	}
 	p.Charge(fuelPerGlyph)
 	p.Call("FPDFText_GetLooseCharBox", p.text, index, p.scratch)
 	onPage := p.box()
@@ -187,7 +196,8 @@ func (p *textPage) readFace(index int32) face {
 		return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(name, part) })
 	}
 	return face{
-		bold:   p.word(0)&boldFlag != 0 || has("bold", "black", "cmbx", "sfbx"), // the last two are TeX's
-		italic: p.word(0)&italicFlag != 0 || has("italic", "oblique"),
+		symbols: flow.SymbolFontNamed(name),
+		bold:    p.word(0)&boldFlag != 0 || has("bold", "black", "cmbx", "sfbx"), // the last two are TeX's
+		italic:  p.word(0)&italicFlag != 0 || has("italic", "oblique"),
 	}
 }

@@ -149,7 +149,7 @@ func (y *layout) paragraph(lines []*line) []*line {
 
 // tableAt is the function tableAt, unless the first line is an item or a heading.
 func (y *layout) tableAt(lines []*line) table {
-	if len(lines[0].cells) < 2 {
+	if !mayBeginRow(lines) {
 		return table{}
 	}
 	_, markerSize := lines[0].marker()
@@ -177,8 +177,8 @@ func arrange(body *flow.Flow, lines []*line, outline map[bookmark]int) {
 		t := y.tableAt(lines)
 		if len(t.rows) > 0 {
 			endList()
-			t.add(body)
-			lines = lines[len(t.rows):]
+			t.add(body, y)
+			lines = lines[t.lines:]
 			continue
 		}
 		marker, markerSize := lines[0].marker()

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 	"unicode"
 
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/parsers/flow"
@@ -253,9 +252,5 @@ func (l *line) text() string {
 	if len(l.cells) == 1 && len(l.cells[0].spans) == 1 {
 		return l.cells[0].spans[0].text
 	}
-	var text strings.Builder
-	for _, s := range l.spans() {
-		text.WriteString(s.text)
-	}
-	return text.String()
+	return textOf(l.spans())
 }

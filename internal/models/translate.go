@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"math"
+	"math/rand/v2"
 	"slices"
 	"strings"
 
@@ -20,7 +21,7 @@ const (
 	maxSpeechTokens = 224
 )
 
-// translator is Whisper with greedy decoding. It detects the language, and translates into English.
+// translator is Whisper with greedy decoding, which samples only to escape a loop. It detects the language, and translates into English.
 type translator struct {
 	encoder   Session
 	decoder   *decoder
@@ -70,6 +71,22 @@ func (t *translator) translate(samples []float32) (language int64, text []int64,
 	if err != nil {
 		return 0, nil, err
 	}
+	language, text, err = t.decode(context, len(samples), likeliest)
+	random := rand.New(rand.NewPCG(1, 1)) // the same input gives the same text
+	for _, temperature := range retryTemperatures() {
+		if err != nil || !isLoop(t.tokenizer.decode(text)) {
+			break
+		}
+		language, text, err = t.decode(context, len(samples), func(logits []float32) int64 { return sampleToken(logits, temperature, random) })
+	}
+	if isLoop(t.tokenizer.decode(text)) {
+		text = nil
+	}
+	return language, text, err
+}
+
+// decode generates the text for the encoding of some samples, with a function that picks each token.
+func (t *translator) decode(context []Tensor, samples int, pick func(logits []float32) int64) (language int64, text []int64, _ error) {
 	s := t.decoder.start(context...)
 	logits, err := s.step([]int64{t.tokens.Start})
 	if err != nil {
@@ -88,12 +105,12 @@ func (t *translator) translate(samples []float32) (language int64, text []int64,
 		for _, token := range banned {
 			logits[token] = -math.MaxFloat32
 		}
-		best := likeliest(logits[:t.tokens.End+1])
+		best := pick(logits[:t.tokens.End+1])
 		steps++
 		likelihood += logProbability(logits, max(best, 0))
 		return best
 	}
-	limit := min(spareTokens+tokensPerSecond*len(samples)/gpu.SpeechRate, maxSpeechTokens)
+	limit := min(spareTokens+tokensPerSecond*samples/gpu.SpeechRate, maxSpeechTokens)
 	text, err = s.generate([]int64{language, t.tokens.Tasks["translate"], t.tokens.NoTimestamps}, limit, t.tokens.End, choose)
 	if noSpeech > noSpeechLikely && likelihood/float64(steps) < unlikelyText {
 		text = nil

@@ -115,7 +115,7 @@ func (v *voice) phonemize(ctx context.Context, text string) (sentences []string,
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w: %s", phonemizer, err, strings.TrimSpace(problem.String()))
 		}
-		phonemes := strings.Join(strings.Fields(norm.NFD.String(string(out))), " ")
+		phonemes := phonemesOf(string(out))
 		if phonemes != "" {
 			sentence += phonemes + mark + " "
 		}
@@ -128,6 +128,12 @@ func (v *voice) phonemize(ctx context.Context, text string) (sentences []string,
 		sentences = append(sentences, strings.TrimSpace(sentence))
 	}
 	return sentences, nil
+}
+
+// phonemesOf returns the phonemes in the program's output, which also marks each change of language, as in (ko).
+func phonemesOf(output string) string {
+	output = regexp.MustCompile(`\([\w-]+\)`).ReplaceAllString(output, "")
+	return strings.Join(strings.Fields(norm.NFD.String(output)), " ")
 }
 
 // synthesize runs the model without its random noise.

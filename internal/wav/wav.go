@@ -1,4 +1,4 @@
-// Package wav reads and writes uncompressed WAV files as mono sound, and changes their sampling rate.
+// Package wav reads and writes WAV files as mono sound, and changes their sampling rate.
 package wav
 
 import (
@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 )
 
 // Limits of a file.
@@ -29,6 +30,8 @@ func (s Sound) Seconds() float64 { return float64(len(s.Samples)) / float64(s.Ra
 const (
 	integers   = 1
 	floats     = 3
+	aLaw       = 6
+	muLaw      = 7
 	extensible = 0xFFFE // the real code begins its subformat
 )
 
@@ -39,7 +42,7 @@ type format struct {
 	code, channels, rate, bits int
 }
 
-// Decode reads a file of integers of 8 to 32 bits or of floats, and mixes its channels. Recorders that write to a pipe leave the
+// Decode reads a file of integers of 8 to 32 bits, of floats or in G.711, and mixes its channels. Recorders that write to a pipe leave the
 // size of the data open, so data that ends early is accepted.
 func Decode(file []byte) (Sound, error) {
 	if len(file) > MaxBytes {
@@ -80,16 +83,51 @@ func parseFormat(chunk []byte) (format, error) {
 	if f.code == extensible && len(chunk) >= 26 {
 		f.code = u16(24)
 	}
-	readable := f.code == integers && f.bits%8 == 0 && f.bits >= 8 && f.bits <= 32 || f.code == floats && (f.bits == 32 || f.bits == 64)
 	switch {
-	case !readable:
-		return f, fmt.Errorf("its encoding (code %d, %d bits) is not plain PCM; %s", f.code, f.bits, convert)
+	case !f.isReadable():
+		return f, fmt.Errorf("its encoding (code %d, %d bits) is neither PCM nor G.711; %s", f.code, f.bits, convert)
 	case f.channels == 0:
 		return f, errors.New("it is damaged: it has no channel")
 	case f.rate < minRate || f.rate > maxRate:
 		return f, fmt.Errorf("its sampling rate, %d Hz, is not in %d..%d; %s", f.rate, minRate, maxRate, convert)
 	}
 	return f, nil
+}
+
+func (f *format) isReadable() bool {
+	switch f.code {
+	case integers:
+		return f.bits%8 == 0 && f.bits >= 8 && f.bits <= 32
+	case floats:
+		return f.bits == 32 || f.bits == 64
+	}
+	return (f.code == aLaw || f.code == muLaw) && f.bits == 8
+}
+
+// audibleChannels returns the range of the channels to mix: all, or the loudest alone if they cancel each other, as those of a
+// miswired microphone do.
+func (f *format) audibleChannels(data []byte, count int) (first, end int) {
+	if f.channels == 1 {
+		return 0, 1
+	}
+	size := f.bits / 8
+	energies, mixed := make([]float64, f.channels), 0.0
+	for i := range count {
+		sum := 0.0
+		for channel := range energies {
+			if v := f.sample(data[(i*f.channels+channel)*size:][:size]); !math.IsNaN(v) {
+				sum += v
+				energies[channel] += v * v
+			}
+		}
+		mixed += sum * sum
+	}
+	loudest := slices.Max(energies)
+	if mixed < loudest/2 {
+		first = slices.Index(energies, loudest)
+		return first, first + 1
+	}
+	return 0, f.channels
 }
 
 func (f *format) decode(data []byte) (Sound, error) {
@@ -99,13 +137,14 @@ func (f *format) decode(data []byte) (Sound, error) {
 		return Sound{}, fmt.Errorf("it lasts over %d minutes: split it", MaxSeconds/60)
 	}
 	s := Sound{Rate: f.rate, Samples: make([]float32, count)}
+	first, end := f.audibleChannels(data, count)
 	for i := range s.Samples {
 		sum := 0.0
-		for channel := range f.channels {
+		for channel := first; channel < end; channel++ {
 			sum += f.sample(data[(i*f.channels+channel)*size:][:size])
 		}
 		if !math.IsNaN(sum) {
-			s.Samples[i] = float32(min(max(sum/float64(f.channels), -1), 1))
+			s.Samples[i] = float32(min(max(sum/float64(end-first), -1), 1))
 		}
 	}
 	return s, nil
@@ -113,6 +152,10 @@ func (f *format) decode(data []byte) (Sound, error) {
 
 func (f *format) sample(b []byte) float64 {
 	switch {
+	case f.code == aLaw:
+		return fromALaw(b[0])
+	case f.code == muLaw:
+		return fromMuLaw(b[0])
 	case f.code == floats && len(b) == 4:
 		return float64(math.Float32frombits(binary.LittleEndian.Uint32(b)))
 	case f.code == floats:

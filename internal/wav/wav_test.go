@@ -27,6 +27,7 @@ func TestDecode(t *testing.T) {
 		"8 bits":      fileOf(integers, 1, 8000, 8, chunk("data", 2, "\xC0\x60")+chunk("id3 ", 2, "xx")),
 		"24 bits":     fileOf(integers, 1, 8000, 24, chunk("data", 6, "\x00\x00\x40\x00\x00\xE0")),
 		"stereo":      fileOf(integers, 2, 8000, 16, chunk("data", 8, "\x00\x60\x00\x20\x00\xC0\x00\x00")),
+		"cancelling":  fileOf(integers, 2, 8000, 16, chunk("data", 8, "\x00\x40\x10\xC0\x00\xE0\x00\x20")),
 		"floats":      fileOf(floats, 1, 8000, 32, chunk("data", 8, "\x00\x00\x00\x3F\x00\x00\x80\xBE")),
 		"from a pipe": fileOf(integers, 1, 8000, 16, chunk("data", math.MaxUint32, "\x00\x40\x00\xE0\x01")),
 	} {
@@ -37,7 +38,7 @@ func TestDecode(t *testing.T) {
 	}
 	for says, file := range map[string][]byte{
 		"not a WAV file":  []byte("ID3 an MP3 file"),
-		"not plain PCM":   fileOf(7, 1, 8000, 8, ""),
+		"neither PCM":     fileOf(2, 1, 8000, 8, ""),
 		"sampling rate":   fileOf(integers, 1, 0, 16, ""),
 		"no channel":      fileOf(integers, 0, 8000, 16, ""),
 		"cut short":       fileOf(integers, 1, 8000, 16, ""),
@@ -46,6 +47,22 @@ func TestDecode(t *testing.T) {
 		_, err := Decode(file)
 		if err == nil || !strings.Contains(err.Error(), says) {
 			t.Errorf("got %v, want %q", err, says)
+		}
+	}
+}
+
+// TestG711 decodes the quietest, a middle and the loudest levels of both signs.
+func TestG711(t *testing.T) {
+	for code, c := range map[int]struct {
+		data   string
+		levels []float32
+	}{
+		muLaw: {"\xFF\xFE\x4A\x80\x00", []float32{0, 8, -1244, 32124, -32124}},
+		aLaw:  {"\xD5\x55\xFA\xAA\x2A", []float32{8, -8, 1008, 32256, -32256}},
+	} {
+		got, err := Decode(fileOf(code, 1, 8000, 8, chunk("data", 5, c.data)))
+		if err != nil || !slices.EqualFunc(got.Samples, c.levels, func(s, level float32) bool { return s*32768 == level }) {
+			t.Errorf("code %d: got %v, %v", code, got, err)
 		}
 	}
 }

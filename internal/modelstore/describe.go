@@ -24,19 +24,23 @@ func (s *Store) describe(ctx context.Context, m Model, path string) (f File, com
 	if err != nil {
 		return f, "", err
 	}
+	noProgress := func() int64 { return 0 }
+	err = s.retry(ctx, path, noProgress, func() error {
+		f, commit, err = s.describeOnce(ctx, hub, m, path)
+		return err
+	})
+	return f, commit, err
+}
+
+func (s *Store) describeOnce(ctx context.Context, hub *hubClient, m Model, path string) (f File, commit string, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, 4*s.Timeout)
 	defer cancel()
 	f.Path = path
 	source := hub.locate(m, f)
-	request, err := http.NewRequestWithContext(ctx, http.MethodHead, source.String(), nil)
+	response, err := hub.head(ctx, source)
 	if err != nil {
 		return f, "", err
 	}
-	response, err := hub.RoundTrip(request) // the headers are those of the redirect, if there is one
-	if err != nil {
-		return f, "", err
-	}
-	response.Body.Close()
 	h := response.Header
 	if isHex(h.Get("X-Repo-Commit"), 20) {
 		commit = h.Get("X-Repo-Commit")

@@ -101,18 +101,23 @@ type transfer struct {
 
 // run makes requests until the partial file is the right file.
 func (t *transfer) run(ctx context.Context) error {
-	furthest := t.part.size
+	return t.store.retry(ctx, t.file.Path, func() int64 { return t.part.size }, func() error { return t.attempt(ctx) })
+}
+
+// retry repeats an attempt that fails for a transient reason. Failures count only while there is no progress.
+func (s *Store) retry(ctx context.Context, path string, progress func() int64, attempt func() error) error {
+	furthest := progress()
 	failures, waits := 0, 0
 	for {
-		err := t.attempt(ctx)
+		err := attempt()
 		failure, transient := errors.AsType[transientError](err)
 		if !transient || ctx.Err() != nil {
 			return err
 		}
-		pause := t.store.Backoff
+		pause := s.Backoff
 		switch {
-		case t.part.size > furthest:
-			furthest = t.part.size
+		case progress() > furthest:
+			furthest = progress()
 			failures, waits = 0, 0
 		case failure.wait > maxWait:
 			return fmt.Errorf("%w; the server asks for a pause of over %v", err, maxWait)
@@ -125,7 +130,7 @@ func (t *transfer) run(ctx context.Context) error {
 		if failures == attempts || waits == maxWaits {
 			return err
 		}
-		t.store.notice(fmt.Sprintf("%s: %v; trying again in %v", t.file.Path, err, pause))
+		s.notice(fmt.Sprintf("%s: %v; trying again in %v", path, err, pause))
 		select {
 		case <-ctx.Done():
 			return context.Cause(ctx)

@@ -96,6 +96,32 @@ func (h *hubClient) get(ctx context.Context, source *url.URL, offset int64, noti
 	return nil, h.statusError(response)
 }
 
+// head returns the response that describes a file. It follows the hub's redirects to itself, as for a renamed repository, but
+// not the one to the file's storage, which has the description.
+func (h *hubClient) head(ctx context.Context, source *url.URL) (*http.Response, error) {
+	const maxRedirects = 10
+	request, err := http.NewRequestWithContext(ctx, http.MethodHead, source.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+	client := &http.Client{Transport: h, CheckRedirect: func(next *http.Request, via []*http.Request) error {
+		describes := next.Response.Header.Get("X-Linked-Etag") != ""
+		if describes || !strings.EqualFold(next.URL.Host, h.address.Host) || len(via) == maxRedirects {
+			return http.ErrUseLastResponse
+		}
+		return nil
+	}}
+	response, err := client.Do(request)
+	if err != nil {
+		return nil, transientError{error: cmp.Or(errors.Unwrap(err), err)}
+	}
+	response.Body.Close()
+	if failure, transient := errors.AsType[transientError](h.statusError(response)); transient {
+		return nil, failure
+	}
+	return response, nil
+}
+
 // statusError never quotes the response's body, which the server chooses.
 func (h *hubClient) statusError(response *http.Response) error {
 	code := response.StatusCode

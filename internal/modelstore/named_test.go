@@ -52,3 +52,25 @@ func TestNamedModelIsPinned(t *testing.T) {
 	_, err = s.LoadNamed(t.Context(), "a/b", paths)
 	mustSay(t, err, "pins.json is damaged")
 }
+
+// TestRenamedModelOnBusyHub has a hub that first refuses, and then redirects a former name to the present one.
+func TestRenamedModelOnBusyHub(t *testing.T) {
+	refusals := []int{http.StatusTooManyRequests, http.StatusBadGateway}
+	s, _, _ := hub(t, func(w http.ResponseWriter, r *http.Request) {
+		switch {
+		case len(refusals) > 0:
+			w.WriteHeader(refusals[0])
+			refusals = refusals[1:]
+		case strings.Contains(r.URL.Path, "/former/"):
+			http.Redirect(w, r, strings.Replace(r.URL.Path, "/former/", "/present/", 1), http.StatusTemporaryRedirect)
+		default:
+			w.Header().Set("X-Linked-Etag", strings.Repeat("ab", sha256.Size))
+			w.Header().Set("X-Linked-Size", "100000000")
+			http.Redirect(w, r, "/storage", http.StatusFound)
+		}
+	})
+	f, _, err := s.describe(t.Context(), Model{Name: "a/former", Revision: "main"}, "large")
+	if err != nil || f.Size != 100_000_000 {
+		t.Errorf("got %+v, %v", f, err)
+	}
+}

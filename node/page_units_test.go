@@ -7,3 +7,9 @@ func TestPageFoldsTextLikeTheNode(t *testing.T) {
 		t.Fatalf("%v\n%s", err, out)
 	}
 }
+
+func TestPageOnOtherBrowsersAndHosts(t *testing.T) {
+	if out, err := pageScript(t, "devices.mjs").CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+}

@@ -49,9 +49,12 @@ async function sha256(bytes: Bytes): Promise<string> {
 
 const moduleURL = (name: string) => new URL(`${name}.wasm.gz`, location.href);
 
-function unpack(response: Response): Promise<Bytes> {
+/** Some static hosts send a .gz file with Content-Encoding, so that the browser has unpacked it already. */
+async function unpack(response: Response): Promise<Bytes> {
   if (!response.ok) throw new Error(`${response.url}: status ${response.status}; on the server, run scripts/web.sh`);
-  return readAll(response.url, response.body?.pipeThrough(new DecompressionStream("gzip")), maxModule, progress);
+  const received = await readAll(response.url, response.body, maxModule, progress);
+  const isGzip = received[0] === 0x1f && received[1] === 0x8b;
+  return isGzip ? readAll(response.url, new Blob([received]).stream().pipeThrough(new DecompressionStream("gzip")), maxModule, progress) : received;
 }
 
 /** Returns a WebAssembly module from the worker's folder. */

@@ -22,9 +22,18 @@ const advice: Record<string, string | undefined> = {
   NotReadableError: "The microphone cannot be opened. Another program may be using it.",
 };
 
+/** Returns nothing if the browser, like Firefox, refuses a microphone whose rate is not the context's. */
+function sourceIn(context: AudioContext, stream: MediaStream): MediaStreamAudioSourceNode | undefined {
+  try {
+    return context.createMediaStreamSource(stream);
+  } catch (error) {
+    if ((error as Error).name === "NotSupportedError") return undefined;
+    throw error;
+  }
+}
+
 export class Microphone {
   private readonly encoder: AudioEncoder;
-  private readonly source: MediaStreamAudioSourceNode;
   private readonly framer: AudioWorkletNode;
   private encoded = 0;
   private answered = 0; // the others that were encoded are on their way to the node, which may be busy
@@ -33,11 +42,18 @@ export class Microphone {
   /** Rejects with a message for the user. */
   static async open(context: AudioContext, noiseSuppression: boolean, listener: MicrophoneListener): Promise<Microphone> {
     let stream: MediaStream | undefined;
+    let own: AudioContext | undefined;
     try {
       stream = await navigator.mediaDevices.getUserMedia({ audio: { channelCount: 1, echoCancellation: true, noiseSuppression } });
-      await context.audioWorklet.addModule("microphone.js");
-      return new Microphone(context, stream, listener);
+      let source = sourceIn(context, stream);
+      if (!source) {
+        own = new AudioContext(); // at the device's rate
+        source = own.createMediaStreamSource(stream);
+      }
+      await source.context.audioWorklet.addModule("microphone.js");
+      return new Microphone(source, own, stream, listener);
     } catch (cause) {
+      void own?.close();
       stream?.getTracks().forEach((track) => track.stop());
       const { name, message } = cause as Error;
       throw new Error(advice[name] ?? `The microphone cannot be used: ${message}`, { cause });
@@ -45,12 +61,12 @@ export class Microphone {
   }
 
   private constructor(
-    context: AudioContext,
+    private readonly source: MediaStreamAudioSourceNode,
+    private ownContext: AudioContext | undefined,
     private readonly stream: MediaStream,
     private readonly listener: MicrophoneListener,
   ) {
-    this.source = context.createMediaStreamSource(stream);
-    this.framer = new AudioWorkletNode(context, "framer", { numberOfOutputs: 0, channelCount: 1, channelCountMode: "explicit" });
+    this.framer = new AudioWorkletNode(source.context, "framer", { numberOfOutputs: 0, channelCount: 1, channelCountMode: "explicit" });
     this.encoder = new AudioEncoder({ output: (chunk) => this.send(chunk), error: ({ message }) => this.fail(`The Opus encoder has failed: ${message}`) });
     this.encoder.configure(encoderConfig);
     this.framer.port.onmessage = ({ data }: MessageEvent<Block>) => this.encode(data);
@@ -66,6 +82,8 @@ export class Microphone {
   close(): void {
     this.framer.port.onmessage = null;
     this.source.disconnect();
+    void this.ownContext?.close();
+    this.ownContext = undefined;
     for (const track of this.stream.getTracks()) track.stop();
     if (this.encoder.state !== "closed") this.encoder.close();
   }

@@ -14,6 +14,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"golang.org/x/net/idna"
+
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 )
@@ -198,6 +200,13 @@ func parseWebURL(text string) (*url.URL, bool) {
 	u, err := url.Parse(text)
 	if err != nil {
 		return nil, false
+	}
+	if strings.ContainsFunc(u.Host, func(r rune) bool { return r > unicode.MaxASCII }) { // browsers send such a name in Punycode
+		name, err := idna.Lookup.ToASCII(u.Hostname())
+		if err != nil {
+			return nil, false
+		}
+		u.Host = name + strings.TrimPrefix(u.Host, u.Hostname())
 	}
 	return u, (u.Scheme == "http" || u.Scheme == "https") && u.Hostname() != "" && u.User == nil && !strings.ContainsAny(text, "?#")
 }

@@ -9,6 +9,8 @@ import (
 	"regexp"
 	"slices"
 	"time"
+
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 )
 
 // BaselineVersion is the version of the baseline file format that this package reads and writes.
@@ -134,12 +136,15 @@ func (f *Baselines) Save(path string) error {
 
 // LoadBaselines reads a baseline file. If mayMiss is set, a missing file counts as empty.
 func LoadBaselines(path string, mayMiss bool) (*Baselines, error) {
-	b, err := os.ReadFile(path)
+	b, err := bounded.ReadFile(path, bounded.Limit{Bytes: 64 << 20, Of: "a baseline"})
 	if mayMiss && os.IsNotExist(err) {
 		return &Baselines{Schema: BaselineVersion}, nil
 	}
 	if pathErr, ok := err.(*fs.PathError); ok {
 		return nil, fmt.Errorf("%s: %w", path, pathErr.Err)
+	}
+	if err != nil {
+		return nil, err
 	}
 	return ParseBaselines(path, b)
 }

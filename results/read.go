@@ -12,6 +12,8 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 )
 
 // FileName is the file name of a record.
@@ -47,7 +49,7 @@ func Load(path string) (*Record, error) {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
 		path = filepath.Join(path, FileName)
 	}
-	b, err := os.ReadFile(path)
+	b, err := bounded.ReadFile(path, bounded.Limit{Bytes: 256 << 20, Of: "a record"})
 	if err != nil {
 		return nil, err
 	}

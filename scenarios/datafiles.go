@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/internal/deviceprofile"
 	"github.com/lifegraph-os/lgos-sim/internal/suggest"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
@@ -127,16 +128,7 @@ const maxData = 256 << 20
 
 // readFile reads a regular file of limited size. A device or pipe might never end.
 func readFile(name string) ([]byte, error) {
-	info, err := os.Stat(name)
-	switch {
-	case err != nil:
-		return nil, err
-	case !info.Mode().IsRegular():
-		return nil, fmt.Errorf("%s is not a regular file", name)
-	case info.Size() > maxData:
-		return nil, fmt.Errorf("%s has over %d bytes", name, maxData)
-	}
-	return os.ReadFile(name)
+	return bounded.ReadRegular(name, bounded.Limit{Bytes: maxData, Of: "a data file"})
 }
 
 func (d *dataFiles) recording(name string) (*workload.Recording, error) {

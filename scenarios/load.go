@@ -1,12 +1,9 @@
 package scenarios
 
 import (
-	"fmt"
-	"io"
-	"os"
-
 	"github.com/goccy/go-yaml/ast"
 
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
@@ -17,15 +14,7 @@ func Load(path string) (Scenario, error) { return LoadWith(path, Extensions{}) }
 
 // LoadWith is Load for a file that may use the workloads and faults of extensions. The scenario keeps the extensions.
 func LoadWith(path string, x Extensions) (Scenario, error) {
-	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() { // a device or a pipe may never end
-		return Scenario{}, fmt.Errorf("%s is not a regular file", path)
-	}
-	f, err := os.Open(path)
-	if err != nil {
-		return Scenario{}, err
-	}
-	defer f.Close()
-	b, err := io.ReadAll(io.LimitReader(f, spec.MaxFile+1))
+	b, err := bounded.ReadRegular(path, bounded.Limit{Bytes: spec.MaxFile, Of: "a scenario"})
 	if err != nil {
 		return Scenario{}, err
 	}

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -51,12 +53,11 @@ func newBench() *cobra.Command {
 	}, func(_ context.Context, say func(string)) (benchTable, error) {
 		o := bench.EngineOptions{Hosts: hosts, Workloads: loads, Workers: workers, Progress: func(r bench.Row) { say(fmt.Sprintf("%s, %d hosts", r.Workload, r.Hosts)) }}
 		if peers != "" {
-			f, err := os.Open(peers)
+			rows, err := bounded.ReadFile(peers, bounded.Limit{Bytes: 16 << 20, Of: "a table of peers"})
 			if err != nil {
 				return nil, err
 			}
-			defer f.Close()
-			if o.Peers, err = bench.ReadRows(f); err != nil {
+			if o.Peers, err = bench.ReadRows(bytes.NewReader(rows)); err != nil {
 				return nil, fmt.Errorf("--peers %s: %w", peers, err)
 			}
 		}

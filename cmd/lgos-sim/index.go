@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
@@ -18,7 +18,7 @@ const indexName = "index.txt"
 
 // writeIndex adds or replaces a line for each run. The lines of earlier runs stay.
 func writeIndex(file string, finished []jobResult) error {
-	old, err := os.ReadFile(file)
+	old, err := bounded.ReadFile(file, bounded.Limit{Bytes: 256 << 20, Of: "an index of runs"})
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}

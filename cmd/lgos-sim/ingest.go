@@ -3,13 +3,14 @@ package main
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
-	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
@@ -25,7 +26,10 @@ Exit codes: 0 parsed; 1 refused; 3 usage error, or the file cannot be read.`,
   lgos-sim ingest paper.pdf --json`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			file, err := readToIngest(args[0], cmd.InOrStdin())
+			file, err := bounded.ReadArgument(args[0], cmd.InOrStdin(), bounded.Limit{Bytes: scenarios.MaxIngestedFile})
+			if _, tooLarge := errors.AsType[*bounded.TooLarge](err); tooLarge {
+				file, err = make([]byte, scenarios.MaxIngestedFile+1), nil // Ingest refuses it for its size, in a node's words
+			}
 			if err != nil {
 				return err
 			}
@@ -47,19 +51,6 @@ Exit codes: 0 parsed; 1 refused; 3 usage error, or the file cannot be read.`,
 	}
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print the result as JSON, with the content as ProseMirror JSON")
 	return cmd
-}
-
-// readToIngest reads no more of a file than it takes to refuse it for its size.
-func readToIngest(name string, input io.Reader) ([]byte, error) {
-	if name != "-" {
-		f, err := os.Open(name)
-		if err != nil {
-			return nil, err
-		}
-		defer f.Close()
-		input = f
-	}
-	return io.ReadAll(io.LimitReader(input, scenarios.MaxIngestedFile+1))
 }
 
 // formatIngested renders a document much like Markdown. A row with several blocks in a cell takes a line for each cell.

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"os"
 	"slices"
 	"strings"
 	"unicode"
@@ -15,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/internal/meter"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
 	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
@@ -178,22 +178,12 @@ func (f *modelFlags) search(cmd *cobra.Command, args []string) error {
 
 // readTexts returns the lines of a file that are not blank, and their numbers. The name - stands for stdin.
 func readTexts(name string, stdin io.Reader) (texts []string, lines []int, _ error) {
-	const limit = 32 << 20
-	in := stdin
-	if name == "-" {
-		name = "stdin"
-	} else if file, err := os.Open(name); err != nil {
-		return nil, nil, err
-	} else {
-		defer file.Close()
-		in = file
-	}
-	content, err := io.ReadAll(io.LimitReader(in, limit+1))
+	content, err := bounded.ReadArgument(name, stdin, bounded.Limit{Bytes: 32 << 20, Of: "a file of texts", Fix: "split it"})
 	if err != nil {
 		return nil, nil, err
 	}
-	if len(content) > limit {
-		return nil, nil, fmt.Errorf("%s has over %d MiB: split it", name, limit>>20)
+	if name == "-" {
+		name = "stdin"
 	}
 	if content, err = textfile.Decode(content); err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", name, err)

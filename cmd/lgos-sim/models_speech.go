@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
 	"github.com/lifegraph-os/lgos-sim/internal/wav"
 )
@@ -61,7 +62,8 @@ func (f *speechFlags) translate(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	var lines []string
-	for _, input := range models.Utterances(sound.Resample(gpu.SpeechRate).Samples) {
+	inputs := models.Utterances(sound.Resample(gpu.SpeechRate).Samples)
+	for i, input := range inputs {
 		if cmd.Context().Err() != nil {
 			return exit{exitNotGreen, "interrupted"}
 		}
@@ -72,10 +74,12 @@ func (f *speechFlags) translate(cmd *cobra.Command, args []string) error {
 		if len(text) > 0 {
 			lines = append(lines, string(text))
 			fmt.Fprintln(cmd.OutOrStdout(), withoutControls(string(text)))
+		} else if len(inputs) > 1 {
+			fmt.Fprintf(cmd.ErrOrStderr(), "%s: no speech was understood in part %d of %d\n", args[0], i+1, len(inputs))
 		}
 	}
 	if len(lines) == 0 {
-		fmt.Fprintf(cmd.ErrOrStderr(), "%s: no speech was heard\n", args[0])
+		fmt.Fprintf(cmd.ErrOrStderr(), "%s: no speech was heard or understood\n", args[0])
 	}
 	if f.out == "" {
 		return nil
@@ -106,15 +110,7 @@ func (f *speechFlags) speak(cmd *cobra.Command, text string) error {
 
 // readSound reads a WAV file. The name - stands for stdin.
 func readSound(name string, in io.Reader) (wav.Sound, error) {
-	if name != "-" {
-		file, err := os.Open(name)
-		if err != nil {
-			return wav.Sound{}, err
-		}
-		defer file.Close()
-		in = file
-	}
-	content, err := io.ReadAll(io.LimitReader(in, wav.MaxBytes+1))
+	content, err := bounded.ReadArgument(name, in, bounded.Limit{Bytes: wav.MaxBytes, Of: "a WAV file", Fix: "split it"})
 	if err != nil {
 		return wav.Sound{}, err
 	}

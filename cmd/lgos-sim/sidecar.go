@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -59,7 +60,7 @@ func saveHashes(dir string, e sim.EventHashes) error {
 func loadHashes(dir string) (sim.EventHashes, error) {
 	var e sim.EventHashes
 	file := filepath.Join(dir, hashesName)
-	b, err := os.ReadFile(file)
+	b, err := bounded.ReadFile(file, bounded.Limit{Bytes: 256 << 20, Of: "the hashes of events"})
 	if errors.Is(err, os.ErrNotExist) {
 		return e, nil
 	}
@@ -103,7 +104,7 @@ func saveRecording(dir string, r *sim.Recording) error {
 
 func loadRecording(dir string, h sim.HostID) (*sim.Recording, error) {
 	file := recordingFile(dir, h)
-	b, err := os.ReadFile(file)
+	b, err := bounded.ReadFile(file, bounded.Limit{Bytes: 512 << 20, Of: "a host's recorded inputs"})
 	if err != nil {
 		return nil, err
 	}

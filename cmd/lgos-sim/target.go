@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/internal/suggest"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -49,18 +50,15 @@ func (t *target) external() bool {
 	return scenarios.IsExternal(t.scenario) || t.plan != nil && scenarios.IsExternal(t.plan.Scenario)
 }
 
-// readFile reads a regular file. It refuses devices and pipes, which may never end.
+// runFileLimit is that of a plan, which is the largest of the files that name a run.
+var runFileLimit = bounded.Limit{Bytes: 256 << 20, Of: "a scenario, a plan or a record"}
+
+// readFile reads a scenario, a plan or a record.
 func readFile(name string) ([]byte, error) {
-	info, err := os.Stat(name)
-	switch {
-	case err != nil:
-		return nil, err
-	case info.IsDir():
+	if info, err := os.Stat(name); err == nil && info.IsDir() {
 		return nil, fmt.Errorf("%s is a folder; give a scenario's name or file", name)
-	case !info.Mode().IsRegular():
-		return nil, fmt.Errorf("%s is not a regular file", name)
 	}
-	return os.ReadFile(name)
+	return bounded.ReadRegular(name, runFileLimit)
 }
 
 // findScenario resolves the name of a built-in scenario or of a file.
@@ -186,7 +184,7 @@ func findRecord(file string) (*target, error) {
 	}
 	t := &target{record: r, dir: filepath.Dir(file)}
 	path := filepath.Join(t.dir, filepath.Base(r.Plan.Name))
-	b, err := os.ReadFile(path)
+	b, err := bounded.ReadFile(path, runFileLimit)
 	if err != nil {
 		return nil, fmt.Errorf("%s names its plan %s: %w; to repeat the run without it: %s", file, r.Plan.Name, err, r.Command())
 	}

@@ -15,6 +15,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/internal/live/keyfile"
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
 )
@@ -85,7 +86,7 @@ func writeBackup(data string, archive *tar.Writer) (saved []string, err error) {
 			continue
 		}
 		var content []byte
-		content, err = os.ReadFile(path)
+		content, err = bounded.ReadFile(path, bounded.Limit{Bytes: maxKeyFile, Of: "a file of keys"})
 		if err == nil {
 			err = add(name, int64(len(content)), strings.NewReader(string(content)))
 		}

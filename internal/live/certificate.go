@@ -8,9 +8,10 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
-	"os"
 	"sync"
 	"time"
+
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 )
 
 // certificate is a TLS certificate whose files are read at every handshake, so that a renewal needs no restart. Their
@@ -38,8 +39,9 @@ func openCertificate(o *Options) (*certificate, error) {
 
 func (c *certificate) read() error {
 	o := c.options
-	chain, chainErr := os.ReadFile(o.TLSCert)
-	key, keyErr := os.ReadFile(o.TLSKey)
+	limit := bounded.Limit{Bytes: 1 << 20, Of: "a certificate or a key"}
+	chain, chainErr := bounded.ReadFile(o.TLSCert, limit)
+	key, keyErr := bounded.ReadFile(o.TLSKey, limit)
 	err := cmp.Or(chainErr, keyErr)
 	if err != nil {
 		return fmt.Errorf("%w: --tls-cert and --tls-key must name a certificate chain and its key in PEM, which the server's user can read", err)

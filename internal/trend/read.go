@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/internal/textfile"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
@@ -109,10 +110,7 @@ func readText(path string) ([]byte, fs.FileInfo, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	if !info.Mode().IsRegular() || info.Size() > maxFile {
-		return nil, nil, fmt.Errorf("%s is not a regular file of at most %d MiB", path, maxFile>>20)
-	}
-	b, err := os.ReadFile(path)
+	b, err := bounded.ReadRegular(path, bounded.Limit{Bytes: maxFile, Of: "a file of results"})
 	if err != nil {
 		return nil, nil, err
 	}

@@ -17,6 +17,8 @@ import (
 	"regexp"
 	"strings"
 	"sync"
+
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 )
 
 // MaxModuleBytes limits a module, compressed or not.
@@ -101,8 +103,8 @@ func unpack(stored []byte) (module []byte, err error) {
 }
 
 func readLimited(r io.Reader) ([]byte, error) {
-	b, err := io.ReadAll(io.LimitReader(r, MaxModuleBytes+1))
-	if len(b) > MaxModuleBytes {
+	b, err := bounded.Read("", r, bounded.Limit{Bytes: MaxModuleBytes})
+	if _, tooLarge := errors.AsType[*bounded.TooLarge](err); tooLarge {
 		return nil, fmt.Errorf("it is over the limit of %d MiB", MaxModuleBytes>>20)
 	}
 	return b, err

@@ -7,10 +7,10 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -50,7 +50,7 @@ const maxTraceBytes = 256 << 20
 // readTraces reads a trace from josephg/editing-traces, or a list of traces as in the conformance data of
 // josephg/egwalker-paper. The file may be gzipped.
 func readTraces(file string) ([]*editTrace, error) {
-	b, err := os.ReadFile(file)
+	b, err := bounded.ReadFile(file, bounded.Limit{Bytes: maxTraceBytes, Of: "an editing trace"})
 	if err != nil {
 		return nil, err
 	}

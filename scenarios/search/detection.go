@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
@@ -123,7 +124,7 @@ type Detected struct {
 
 // ReadDetections reads and validates a detections file.
 func ReadDetections(path string) (d Detections, err error) {
-	b, err := os.ReadFile(path)
+	b, err := bounded.ReadFile(path, bounded.Limit{Bytes: 64 << 20, Of: "a file of detections"})
 	if err != nil {
 		return d, err
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
 
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
@@ -29,7 +30,7 @@ type Explained struct {
 // ReadExplained reads and validates a list of equivalent mutants. Each must be an edit that an operator makes to the
 // current source. Errors name the file and line.
 func ReadExplained(root, path string) ([]Explained, error) {
-	b, err := os.ReadFile(path)
+	b, err := bounded.ReadFile(path, bounded.Limit{Bytes: 16 << 20, Of: "a list of equivalent mutants"})
 	if err != nil {
 		return nil, err
 	}

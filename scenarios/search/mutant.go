@@ -14,6 +14,7 @@ import (
 	"github.com/goccy/go-yaml/ast"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 )
@@ -91,12 +92,9 @@ const maxMutant = 64 << 10
 // ReadMutant reads a mutant's file strictly. Errors name the file and the line.
 func ReadMutant(path string) (Mutant, error) {
 	m := Mutant{Name: strings.TrimSuffix(filepath.Base(path), ".yaml")}
-	b, err := os.ReadFile(path)
+	b, err := bounded.ReadFile(path, bounded.Limit{Bytes: maxMutant, Of: "a mutant"})
 	if err != nil {
 		return m, err
-	}
-	if len(b) > maxMutant {
-		return m, fmt.Errorf("%s: over %d bytes", path, maxMutant)
 	}
 	lines, err := decode(b, &m)
 	if err != nil {

@@ -16,6 +16,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/internal/live/keyfile"
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 	"github.com/lifegraph-os/lgos-sim/node/launcher"
@@ -113,7 +114,7 @@ func release(m *launcher.Manifest, o *Options) ([]byte, error) {
 		return nil, fmt.Errorf("--from: %w", err)
 	}
 	path := filepath.Join(from, nodeFile)
-	file, err := os.ReadFile(path)
+	file, err := bounded.ReadFile(path, bounded.Limit{Bytes: 256 << 20, Of: "a built node"})
 	if err != nil {
 		return nil, err
 	}
@@ -188,7 +189,7 @@ func artefactPath(page string, h launcher.Hash) string {
 
 func readRelease(page string) (r setup.Release, err error) {
 	path := filepath.Join(page, releaseFile)
-	b, err := os.ReadFile(path)
+	b, err := bounded.ReadFile(path, descriptionLimit)
 	if err != nil {
 		return r, fmt.Errorf("%s is not a built page: %w", page, err)
 	}
@@ -207,3 +208,6 @@ func writeFile(path string, content []byte) error {
 	}
 	return keyfile.Replace(path, content, 0o644)
 }
+
+// descriptionLimit is the limit of the small files of a page.
+var descriptionLimit = bounded.Limit{Bytes: 1 << 20, Of: "a manifest or a description"}

@@ -14,6 +14,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/internal/live/keyfile"
 	"github.com/lifegraph-os/lgos-sim/node/launcher"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -82,7 +83,7 @@ func openSigner(o *Options) (*signer, error) {
 	if err != nil {
 		return nil, err
 	}
-	published, err := os.ReadFile(filepath.Join(o.To, rootFile))
+	published, err := bounded.ReadFile(filepath.Join(o.To, rootFile), descriptionLimit)
 	if err == nil && strings.TrimSpace(string(published)) != hex.EncodeToString(s.Root) {
 		return nil, fmt.Errorf("%s names another offline key, and tabs trust only that: use it, or delete the file to start anew", filepath.Join(o.To, rootFile))
 	}
@@ -143,7 +144,7 @@ func (s *signer) appoint(o *Options) error {
 // releases, which a thief of that key may have signed.
 func (s *signer) continuePublished(page string, root [32]byte) error {
 	path := filepath.Join(page, step.UpdateManifestKey)
-	file, err := os.ReadFile(path)
+	file, err := bounded.ReadFile(path, descriptionLimit)
 	if err == nil {
 		_, s.rotations, err = launcher.Open(file, root)
 	}

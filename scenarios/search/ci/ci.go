@@ -20,6 +20,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/internal/filename"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -150,7 +151,7 @@ func ReadPlans(dir string) (list []Plan, err error) {
 		err = fmt.Errorf("--plans %s: the folder has no *.yaml file", dir)
 	}
 	for _, file := range files {
-		text, err := os.ReadFile(file)
+		text, err := bounded.ReadFile(file, bounded.Limit{Bytes: 256 << 20, Of: "a plan"})
 		if err != nil {
 			return nil, err
 		}

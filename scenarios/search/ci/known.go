@@ -3,12 +3,12 @@ package ci
 import (
 	"cmp"
 	"fmt"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 	"github.com/lifegraph-os/lgos-sim/internal/suggest"
 	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
@@ -89,14 +89,7 @@ const (
 // with an optional property. Entries may use the given scenario names and checkers. The error lists every mistake
 // with its line. An entry with a list of seeds becomes one Known for each item.
 func ReadKnown(file string, names, checkers []string) ([]Known, error) {
-	info, err := os.Stat(file)
-	if err != nil {
-		return nil, err
-	}
-	if info.Size() > maxKnownFile {
-		return nil, fmt.Errorf("%s: over %d bytes", file, maxKnownFile)
-	}
-	b, err := os.ReadFile(file)
+	b, err := bounded.ReadFile(file, bounded.Limit{Bytes: maxKnownFile, Of: "a list of known failures"})
 	if err != nil {
 		return nil, err
 	}

@@ -14,13 +14,16 @@ import (
 
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
+
+	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 )
 
 // connection is a connection to a JetStream server.
 type connection struct {
-	nc  *nats.Conn
-	js  jetstream.JetStream
-	say func(string)
+	account *jetstream.AccountInfo
+	nc      *nats.Conn
+	js      jetstream.JetStream
+	say     func(string)
 }
 
 const builds = true
@@ -50,6 +53,9 @@ func (l *Link) options() ([]nats.Option, error) {
 		}
 		if info, err := os.Stat(f.file); err != nil || !info.Mode().IsRegular() {
 			return nil, fmt.Errorf("--%s %s: there is no such file", f.flag, f.file)
+		}
+		if _, err := bounded.ReadFile(f.file, bounded.Limit{Bytes: 4 << 20, Of: "credentials"}); err != nil { // the client has no limit
+			return nil, fmt.Errorf("--%s: %w", f.flag, err)
 		}
 	}
 	if l.Creds != "" {
@@ -97,14 +103,20 @@ func dial(ctx context.Context, l Link, say func(string), more ...nats.Option) (*
 	}
 	if k.js, err = jetstream.New(k.nc); err == nil {
 		err = k.retry(ctx, func(ctx context.Context) error {
-			_, err := k.js.AccountInfo(ctx)
+			account, err := k.js.AccountInfo(ctx)
+			if err == nil {
+				k.account = account
+			}
 			return err
 		})
 	}
 	if err != nil {
 		k.nc.Close()
-		if errors.Is(err, jetstream.ErrJetStreamNotEnabled) || errors.Is(err, jetstream.ErrJetStreamNotEnabledForAccount) {
-			err = errors.New("it has no JetStream for this user: start nats-server with -js")
+		switch {
+		case errors.Is(err, jetstream.ErrJetStreamNotEnabledForAccount):
+			err = errors.New("this user's account has no JetStream: add jetstream: enabled to the account in the server's configuration")
+		case errors.Is(err, jetstream.ErrJetStreamNotEnabled):
+			err = errors.New("it has no JetStream: start nats-server with -js")
 		}
 		return nil, fmt.Errorf("--nats: %s: %w", where, err)
 	}
@@ -155,7 +167,8 @@ func explainReplicas(err error, replicas int) error {
 func isTransient(err error) bool {
 	var api *jetstream.APIError
 	if errors.As(err, &api) {
-		return api.Code == 503 && api.ErrorCode != jetstream.JSErrCodeJetStreamNotEnabled
+		isOff := api.ErrorCode == jetstream.JSErrCodeJetStreamNotEnabled || api.ErrorCode == jetstream.JSErrCodeJetStreamNotEnabledForAccount
+		return api.Code == 503 && !isOff
 	}
 	return slices.ContainsFunc([]error{
 		context.DeadlineExceeded, nats.ErrTimeout, nats.ErrNoResponders, nats.ErrDisconnected, nats.ErrConnectionReconnecting, nats.ErrReconnectBufExceeded,
@@ -197,7 +210,10 @@ func aliveSubject(id, session string) string { return "lgos." + id + ".alive." +
 func (k *connection) sweeps(ctx context.Context, replicas int) (kv jetstream.KeyValue, err error) {
 	err = k.retry(ctx, func(ctx context.Context) error {
 		if kv, err = k.js.KeyValue(ctx, sweepsBucket); errors.Is(err, jetstream.ErrBucketNotFound) {
-			kv, err = k.js.CreateOrUpdateKeyValue(ctx, jetstream.KeyValueConfig{Bucket: sweepsBucket, Description: "sweeps of lgos-sim", Replicas: replicas})
+			kv, err = k.js.CreateOrUpdateKeyValue(ctx, jetstream.KeyValueConfig{
+				Bucket: sweepsBucket, Description: "sweeps of lgos-sim", Replicas: replicas,
+				MaxBytes: k.streamSize(specBytes, replicas),
+			})
 		}
 		return err
 	})

@@ -41,7 +41,7 @@ func TestLink(t *testing.T) {
 		"write nats://HOST:4222":          {URL: "http://sweep:hunter2@" + where},
 		"no servers available":            {URL: "nats://hunter2@127.0.0.1:1"},
 		"--creds /no/such: there is no":   {URL: e.ClientURL(), Creds: "/no/such"},
-		"--tls-cert and --tls-key belong": {URL: e.ClientURL(), Cert: os.Args[0]},
+		"--tls-cert and --tls-key belong": {URL: e.ClientURL(), Cert: "connection_test.go"},
 		"nats-server with -js":            {URL: bare.ClientURL()},
 	} {
 		k, err := dial(t.Context(), l, nil)

@@ -29,6 +29,7 @@ func (f *Fleet) open(ctx context.Context) (waiting int, err error) {
 		err = f.conn.retry(ctx, func(ctx context.Context) error {
 			s, err = f.conn.js.CreateOrUpdateStream(ctx, jetstream.StreamConfig{
 				Name: name, Subjects: []string{subject}, Retention: jetstream.WorkQueuePolicy, Storage: storage, Replicas: f.Replicas, Duplicates: time.Hour,
+				MaxBytes: f.conn.streamSize(queueBytes, f.Replicas), Discard: jetstream.DiscardNew, // a full queue must refuse, not drop
 			})
 			return err
 		})
@@ -51,7 +52,10 @@ func (f *Fleet) open(ctx context.Context) (waiting int, err error) {
 		return 0, err
 	}
 	err = f.conn.retry(ctx, func(ctx context.Context) error {
-		f.finds, err = f.conn.js.CreateOrUpdateObjectStore(ctx, jetstream.ObjectStoreConfig{Bucket: findsBucket(f.id), Storage: storage, Replicas: f.Replicas, TTL: findingsTTL})
+		f.finds, err = f.conn.js.CreateOrUpdateObjectStore(ctx, jetstream.ObjectStoreConfig{
+			Bucket: findsBucket(f.id), Storage: storage, Replicas: f.Replicas, TTL: findingsTTL,
+			MaxBytes: f.conn.streamSize(findingBytes, f.Replicas),
+		})
 		return err
 	})
 	if err != nil {

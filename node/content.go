@@ -11,9 +11,21 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
+// FileLimits are an operator's limits on files, attachments and images, in bytes. Zero stands for the limit of release 5.
+type FileLimits struct {
+	File    int64 // of one attachment or room's file that is added on this node. It can be raised only under charter version 3
+	PerUser int64 // of one user's content in one space, on its own node and on each that keeps it
+	Kept    int64 // of all that a beacon keeps
+}
+
+// MaxFileLimit is the highest FileLimits.File that has an effect.
+const MaxFileLimit = content.MaxLargeSize
+
 // bootContent creates the store of files, attachments and images.
 func (n *Node) bootContent() {
-	n.content = content.New(content.Config{Host: contentHost{host{n}}, Receipts: n.cfg.Receipts, Beacon: n.cfg.Replication.Beacon != 0})
+	n.content = content.New(content.Config{
+		Host: contentHost{host{n}}, Receipts: n.cfg.Receipts, Beacon: n.cfg.Replication.Beacon != 0, Limits: content.Limits(n.cfg.Files),
+	})
 }
 
 // Content implements content.Provider.

@@ -69,6 +69,8 @@ type Config struct {
 	// that a scenario's node.limits cannot set are ignored.
 	Limits map[string]int
 
+	Files FileLimits // from release 6 on
+
 	Replication Replication // from kernel 3 on
 	Timekeeper  []byte      // for a server that charters may name as a timekeeper: the seed of its identity key
 

@@ -73,6 +73,18 @@ Later starts reopen the space in the data folder. Only this computer can load th
 	return cmd
 }
 
+// sizeFlag is a flag that takes a size, such as 50MB.
+type sizeFlag int64
+
+func (f *sizeFlag) String() string { return fmt.Sprint(int64(*f)) }
+func (f *sizeFlag) Type() string   { return "size" }
+
+func (f *sizeFlag) Set(text string) error {
+	size, err := parseSize(text)
+	*f = sizeFlag(max(size, 1))
+	return err
+}
+
 // addServerFlags adds the flags that live and beacon share.
 func addServerFlags(cmd *cobra.Command, o *live.Options, listen string) {
 	fs := cmd.Flags()
@@ -87,6 +99,9 @@ func addServerFlags(cmd *cobra.Command, o *live.Options, listen string) {
 	fs.StringVar(&o.PublicIP, "public-ip", "", "also offer peers this `IP`, under which a NAT makes this host public")
 	fs.StringVar(&o.Relay, "relay", "", "run a TURN relay for members on this `[IP:]PORT`, for UDP and TCP")
 	fs.StringArrayVar(&o.ICEServers, "ice-server", nil, "a `SERVER`, as stun:HOST:PORT or turn:USER:PASSWORD@HOST:PORT; may be repeated")
+	fs.Var((*sizeFlag)(&o.Files.File), "max-file", "the largest file's `SIZE`, up to 64MiB (default: 25MB)")
+	fs.Var((*sizeFlag)(&o.Files.PerUser), "files-per-user", "the `SIZE` of all files of one user (default: 256MiB)")
+	fs.Var((*sizeFlag)(&o.Files.Kept), "files-total", "the `SIZE` of all files that this server keeps (default: 1GiB)")
 	fs.StringVar(&o.Record, "record", "", "record the node's inputs, with keys and plaintext, in this `FOLDER`")
 	build := scenarios.Build()
 	o.Commit = build.Commit

@@ -53,6 +53,7 @@ func OpenBeacon(o NodeOptions, server string) (*native.Node, error) {
 	if err != nil {
 		return nil, err
 	}
+	options.Setup.Files = o.Files.WithDefaults()
 	options.Store, options.Server, options.Backups = filepath.Join(o.Data, beaconStore), u.String(), true
 	return native.Open(options)
 }

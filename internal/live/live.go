@@ -252,6 +252,7 @@ func (s *Server) openNode(own *setup.Setup, store, firstServer string) (*native.
 	if !own.Beacon && !s.options.NoBeacon {
 		o.UDP = netip.AddrPortFrom(o.UDP.Addr(), 0) // the beacon has the fixed port
 	}
+	own.Files = s.options.Files.WithDefaults()
 	o.Setup, o.Store, o.Backups = own, filepath.Join(s.options.Data, store), own.Beacon
 	o.Server, o.Servers = firstServer, []setup.Server{{Service: s.service, URL: s.LocalURL}}
 	if s.relay != nil {

@@ -45,6 +45,7 @@ func (m members) Admission(member *setup.Member) *setup.Admission {
 
 func (s *Server) admission(identity []byte, addressKey op.Key) *setup.Admission {
 	a := s.space.admission(s.space.addressOf(addressKey), addressKey, s.iceServersFor(identity))
+	a.Files = s.options.Files.WithDefaults()
 	if s.service != setup.Service {
 		a.From = s.service
 	}

@@ -30,6 +30,8 @@ type NodeOptions struct {
 	UDP      string
 	PublicIP string // see native.Options
 
+	Files setup.FileLimits // those that are zero have defaults
+
 	Record string       // likewise
 	Commit string       // likewise
 	Log    func(string) // gets what an operator should know; may be nil
@@ -81,6 +83,9 @@ func (o *NodeOptions) log(line string) {
 func (o *NodeOptions) nodeOptions(loopback bool) (n native.Options, err error) {
 	n = native.Options{Loopback: loopback && o.UDP == "", Log: o.Log, Record: o.Record, Commit: o.Commit}
 	_, err = native.ICEServers(o.ICEServers)
+	if err == nil {
+		err = o.Files.WithDefaults().Check()
+	}
 	if err == nil && o.UDP != "" {
 		n.UDP, err = parsePort("--udp", o.UDP)
 	}

@@ -42,6 +42,8 @@ type Admission struct {
 	Servers []Server  `json:"servers,omitempty"` // all of them, if the space has more than one
 	From    step.Addr `json:"from,omitempty"`    // the service of the one that sent this, if that is not Service
 	Quota   uint64    `json:"quota,omitempty"`   // of the charter, for people
+
+	Files FileLimits `json:"files,omitzero"` // of the server that sent this
 }
 
 // Services returns the addresses of the space's signaling services.
@@ -97,13 +99,16 @@ func (s *Setup) Config() (node.Config, error) {
 	if err := s.checkSignatures(); err != nil {
 		return node.Config{}, err
 	}
+	if err := s.Files.Check(); err != nil {
+		return node.Config{}, err
+	}
 	release := kernel.Release(wire.Newest)
 	cfg := node.Config{
 		Store: op.NewStore(storeBytes), Kernel: release, Self: s.Address,
 		Spaces: []node.Space{{Genesis: s.Genesis, Contacts: s.Beacons}},
 		Fanout: fanout, Period: release.Timing().GossipPeriod, Heads: heads, Receipts: receipts, Jobs: jobs,
 		Membership: overlay.Membership{Active: activeView, Passive: passiveView, Cycle: release.Timing().ShuffleCycle}, RollbackWindow: -1,
-		Profile: s.Profile, Kernels: s.Kernels, Models: s.Models, Agents: s.Agents,
+		Profile: s.Profile, Kernels: s.Kernels, Models: s.Models, Agents: s.Agents, Files: node.FileLimits(s.Files),
 		Signaling: overlay.Signaling{Services: s.Services(), Address: overlay.Address{
 			Key: ed25519.NewKeyFromSeed(s.AddressSeed), Issuer: op.Key(s.Issuer), Self: s.Address, Certificate: s.Certificate,
 		}},

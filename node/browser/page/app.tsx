@@ -1,11 +1,14 @@
 import { useEffect, useErrorBoundary, useMemo, useState } from "preact/hooks";
 import type { Client, Status } from "../src/client.ts";
 import { hex } from "./bytes.ts";
+import { Ringing } from "./call/ringing.tsx";
+import { resumeAttaching } from "./chat/unsent.ts";
 import { Locate } from "./elements.tsx";
 import { namer } from "./names.ts";
 import { Elsewhere, Failed, Joining, NoRole, Outdated, Starting, Unreachable } from "./screens.tsx";
 import { Chat } from "./sections/chat.tsx";
 import { Documents } from "./sections/documents.tsx";
+import { Find } from "./sections/find.tsx";
 import { Goals } from "./sections/goals.tsx";
 import { Hub } from "./sections/hub.tsx";
 import { Import } from "./sections/import.tsx";
@@ -17,7 +20,7 @@ import { Trash } from "./sections/trash.tsx";
 import { UpdateNotice } from "./settings/updates.tsx";
 import { Sidebar } from "./sidebar.tsx";
 import { StallNotice } from "./stall.tsx";
-import { explain, problem, type Space, SpaceContext, useReply, useRoute, useStatus } from "./state.ts";
+import { explain, notice, problem, type Space, SpaceContext, useReply, useRoute, useStatus } from "./state.ts";
 import { UndoneNotice } from "./undone.tsx";
 import type { Delegate, Role, Views } from "./views.ts";
 import { Empty, IconButton } from "./widgets.tsx";
@@ -29,6 +32,7 @@ const sections = [
   { name: "goals", label: "Goals", View: Goals },
   { name: "hub", label: "Hub", View: Hub },
   { name: "learn", label: "Learn", View: Learn },
+  { name: "search", label: "Find", View: Find },
   { name: "members", label: "Members", View: Members },
   { name: "import", label: "Import", View: Import },
   { name: "trash", label: "Trash", View: Trash },
@@ -57,8 +61,10 @@ function Running({ client, status }: { client: Client; status: Status }) {
     const timer = setTimeout(() => setJoining(false), space ? 0 : joiningMs);
     return () => clearTimeout(timer);
   }, [space === undefined]);
+  useEffect(() => void resumeAttaching(client), [client]);
   // The same element again is not rendered again, so a change of the status costs little.
   const content = useMemo(() => <Section />, []);
+  const ringing = useMemo(() => <Ringing />, []);
   if (!access) return <Starting />;
   if (!space) {
     const Waiting = joining ? Joining : status.beacon ? NoRole : Unreachable;
@@ -72,6 +78,8 @@ function Running({ client, status }: { client: Client; status: Status }) {
         <UndoneNotice client={client} />
         <UpdateNotice status={status} />
         <StallNotice status={status} />
+        {ringing}
+        <Notice />
         <Problem />
       </div>
     </SpaceContext.Provider>
@@ -112,6 +120,18 @@ function Section() {
     <Empty icon={section.name} title="This could not be shown">
       {explain(error)}
     </Empty>
+  );
+}
+
+function Notice() {
+  const text = notice.use();
+  const covered = problem.use() !== undefined;
+  if (text === undefined || covered) return null;
+  return (
+    <div class="toast warning">
+      <span role="status" aria-label="Notice">{text}</span>
+      <IconButton icon="close" label="Dismiss" onClick={() => notice.update(() => undefined)} />
+    </div>
   );
 }
 

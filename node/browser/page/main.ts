@@ -4,11 +4,14 @@ import "./styles/shell.css";
 import "./styles/chat.css";
 import "./styles/documents.css";
 import "./styles/sections.css";
+import "./styles/print.css";
 import { type ComponentChild, h, render } from "preact";
 import { Account } from "../src/account.ts";
 import { start } from "../src/start.ts";
 import { reportPower } from "./agents/power.ts";
 import { App } from "./app.tsx";
+import { keepFields } from "./drafts.ts";
+import { followOwnLinks } from "./navigation.ts";
 import { AwaitingAdmission, StartFailure } from "./screens.tsx";
 
 function show(content: ComponentChild): void {
@@ -27,6 +30,8 @@ async function main(): Promise<void> {
       if (!shown) show(h(AwaitingAdmission, { waiting }));
       shown = true;
     });
+    keepFields(client);
+    followOwnLinks();
     show(h(App, { client }));
     void reportPower(client);
   } catch (error) {

@@ -11,10 +11,15 @@ const signatures: [type: string, start: RegExp][] = [
 /** A small file can claim a picture that takes gigabytes to decode. */
 const maxPixels = 50_000_000;
 
+/** Returns the media type of a file that is safe to show. */
+export function pictureTypeOf(data: Uint8Array): string | undefined {
+  const start = String.fromCharCode(...data.subarray(0, 12));
+  return signatures.find(([, signature]) => signature.test(start))?.[0];
+}
+
 /** Returns an element with an object URL. A file's name and declared type are its author's claims, so only its bytes count. */
 export async function loadPicture(data: Uint8Array): Promise<HTMLImageElement> {
-  const start = String.fromCharCode(...data.subarray(0, 12));
-  const type = signatures.find(([, signature]) => signature.test(start))?.[0];
+  const type = pictureTypeOf(data);
   if (type === undefined) throw new Error("it is no PNG, JPEG, GIF or WebP file");
   const image = new Image();
   image.src = URL.createObjectURL(new Blob([data as Uint8Array<ArrayBuffer>], { type }));

@@ -1,6 +1,6 @@
 // Ways to read the node, beyond useView: views that a screen needs only at times, and results that take several requests.
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { Client, Fields } from "../src/client.ts";
+import type { Client, Denial, Fields } from "../src/client.ts";
 import { hex } from "./bytes.ts";
 import { report, useSpace } from "./state.ts";
 import type { Views } from "./views.ts";
@@ -22,13 +22,16 @@ export function useStable<T>(value: T): T {
 }
 
 /** Subscribes to a view while there are fields. `current` is false while the body is still that of earlier fields. */
-function useSubscription(view: string, fields: Fields | undefined): { body?: Fields; current: boolean } {
+function useSubscription(view: string, fields: Fields | undefined, optional = false): { body?: Fields; current: boolean } {
   const { client } = useSpace();
   const key = `${view} ${JSON.stringify(fields)}`;
   const [shown, setShown] = useState<{ key: string; body: Fields }>();
   useLayoutEffect(() => {
     if (!fields) return setShown(undefined);
-    return client.subscribe(view, fields, (body) => setShown({ key, body }), (denial) => report("load this view", denial));
+    const denied = (denial: Denial) => {
+      if (!optional || denial.code !== "unsupported") report("load this view", denial);
+    };
+    return client.subscribe(view, fields, (body) => setShown({ key, body }), denied);
   }, [client, key]);
   return { body: fields && shown?.body.role !== "none" ? shown?.body : undefined, current: shown?.key === key };
 }
@@ -39,6 +42,11 @@ function useSubscription(view: string, fields: Fields | undefined): { body?: Fie
  */
 export function useRead<T>(view: string, fields: Fields | undefined): T | undefined {
   return useSubscription(view, fields).body as T | undefined;
+}
+
+/** Is useRead for a view that the tab's node release may lack. */
+export function useOptional<T>(view: string, fields: Fields): T | undefined {
+  return useSubscription(view, fields, true).body as T | undefined;
 }
 
 /** Is useRead, but never returns the view of other fields. */

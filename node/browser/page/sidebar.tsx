@@ -30,15 +30,14 @@ export function Sidebar(props: { title: string; status: Status; sections: readon
     <a
       key={name}
       href={routeTo(name)}
-      aria-label={label}
       aria-description={name === "chat" && unread > 0 ? `${unread} unread` : name === "settings" && atRisk ? keyAtRisk : undefined}
       title={name === "settings" && atRisk ? keyAtRisk : undefined}
       aria-current={name === current?.name ? "page" : undefined}
     >
       <Icon name={name} />
       <span class="label">{label}</span>
-      {name === "chat" && unread > 0 && <span class="badge">{unread}</span>}
-      {name === "settings" && atRisk && <span class="badge warn">!</span>}
+      {name === "chat" && unread > 0 && <span class="badge" aria-hidden="true">{unread}</span>}
+      {name === "settings" && atRisk && <span class="badge warn" aria-hidden="true">!</span>}
     </a>
   );
   const others = sections.slice(inBar);
@@ -87,14 +86,13 @@ function More(props: { hasCurrent: boolean; warning?: string; children: Componen
       <button
         ref={button}
         class={props.hasCurrent ? "current" : undefined}
-        aria-label="More"
         aria-description={props.warning}
         aria-expanded={open}
         onClick={() => setOpen(!open)}
       >
         <Icon name="more" />
         <span class="label">More</span>
-        {props.warning && <span class="badge warn">!</span>}
+        {props.warning && <span class="badge warn" aria-hidden="true">!</span>}
       </button>
       <div onClick={close}>{props.children}</div>
     </div>

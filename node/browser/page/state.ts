@@ -11,6 +11,10 @@ export class Shared<T> {
 
   constructor(private value: T) {}
 
+  get(): T {
+    return this.value;
+  }
+
   update(change: (value: T) => T): void {
     this.value = change(this.value);
     for (const listener of this.listeners) listener(this.value);
@@ -91,6 +95,11 @@ export const routeTo = (section: string, element?: Uint8Array, detail?: Uint8Arr
 
 /** Why the user's last action failed. */
 export const problem = new Shared<string | undefined>(undefined);
+
+/** What the user should know of an action that has not failed. */
+export const notice = new Shared<string | undefined>(undefined);
+
+export const tell = (text: string): void => notice.update(() => text);
 
 const denialWords: Record<string, string> = {
   rights: "your role in this space does not allow it",

@@ -23,6 +23,7 @@ export interface Member {
   role: Role;
   name: string;
   about: string;
+  profile: Uint8Array | null;
   manageable: boolean;
   /** Empty unless the user is this member or an admin. */
   grants: Grant[];

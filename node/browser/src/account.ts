@@ -1,6 +1,7 @@
 // What a user does with the profile as a whole, also while no node runs: its spaces, its recovery file and its storage.
 
 import { fromBase64, toBase64, toHex } from "./bytes.ts";
+import { deleteDrafts } from "./drafts.ts";
 import { Joiner } from "./join.ts";
 import { NodeWorker } from "./node-worker.ts";
 import { Profile, type StoredSpace } from "./profile.ts";
@@ -80,6 +81,7 @@ export class Account {
     const stores = ids.map(storeOf);
     await whileStopped(stores, async () => {
       for (const store of stores) indexedDB.deleteDatabase(store); // it ends once the tabs that have it open have let go
+      ids.forEach(deleteDrafts);
       await deleteRecordings(); // a node that stops stores its last steps
     });
     if (ids.includes(sessionStorage.getItem(tabSpaceKey) ?? "")) reloadAtStart();

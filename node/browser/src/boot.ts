@@ -42,7 +42,7 @@ export async function boot(options: BootOptions): Promise<Boot> {
   if (chosen !== undefined) options.onRelease(chosen);
   const runner = createRunner({ onResult: noteJob });
   let recorder: Recorder | undefined;
-  const setup = { ...admission, ...runner.abilities, address_seed: toBase64(seeds.address), update };
+  const setup = { ...admission, ...runner.abilities, files: servers.files, address_seed: toBase64(seeds.address), update };
   const node = await worker.open(setup, record ? (bytes, problem) => recorder?.add(bytes, problem) : undefined);
   const release = () => {
     runner.close();

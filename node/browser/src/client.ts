@@ -1,7 +1,8 @@
-// The interface between the page and the node that runs in its tab. The page keeps no data of its own.
+// The interface between the page and the node that runs in its tab. The page keeps no data of its own but drafts.
 
 import type { Account } from "./account.ts";
 import type { Admitter } from "./admitter.ts";
+import type { Drafts } from "./drafts.ts";
 import type { Releases } from "./releases.ts";
 
 /** A CBOR value. Ids of elements and keys of users are bytes. Integers beyond 2^53 are bigints. */
@@ -71,6 +72,7 @@ export interface Client {
   readonly account: Account;
   readonly admitter: Admitter;
   readonly releases: Releases;
+  readonly drafts: Drafts;
   /** Resolves with the first reply whose `state` is not "running". */
   read(request: string, fields?: Fields): Promise<Fields>;
   write(request: string, fields: Fields): Promise<Accepted>;

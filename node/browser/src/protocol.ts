@@ -20,6 +20,8 @@ export interface Admission {
   servers?: Server[];
   from?: number;
   quota?: number;
+  /** setup.FileLimits. */
+  files?: { file: number; per_user: number; kept: number };
 }
 
 export interface Member {

@@ -13,6 +13,8 @@ const retryMs = 5_000;
 const bootWaitMs = 1_500;
 
 export class Servers {
+  /** The first server's limits on files, as it last stated them. */
+  files: Admission["files"];
   private current: Server[];
   private readonly iceByService = new Map<number, string[]>();
   private readonly refreshed: Promise<unknown>;
@@ -23,6 +25,7 @@ export class Servers {
     readonly member: Member,
   ) {
     this.current = stored.servers;
+    this.files = stored.admission.files;
     this.refreshed = this.refreshAll();
     setInterval(() => void this.refreshAll(), refreshMs);
   }
@@ -55,6 +58,7 @@ export class Servers {
       this.iceByService.set(service, admission.ice_servers ?? []);
       // Only the first server knows where the others have moved. Their addresses never change.
       const moved = admission.from === undefined ? serversOf(admission, url) : [];
+      if (admission.from === undefined) this.files = admission.files;
       this.current = this.current.map((server) => moved.find((other) => other.service === server.service) ?? server);
       await this.store();
     } catch (error) {
@@ -69,10 +73,11 @@ export class Servers {
   private async store(): Promise<void> {
     const { admission, servers } = this.stored;
     const ice_servers = this.iceServers();
-    if (JSON.stringify([ice_servers, this.current]) === JSON.stringify([admission.ice_servers ?? [], servers])) return;
+    const { files } = this;
+    if (JSON.stringify([ice_servers, this.current, files]) === JSON.stringify([admission.ice_servers ?? [], servers, admission.files])) return;
     await this.profile.updateSpace(
       admission.space,
-      (stored) => stored && { ...stored, servers: this.current, admission: { ...stored.admission, ice_servers } },
+      (stored) => stored && { ...stored, servers: this.current, admission: { ...stored.admission, ice_servers, files } },
     );
   }
 }

@@ -5,6 +5,7 @@ import { Admitter } from "./admitter.ts";
 import { type Boot, boot } from "./boot.ts";
 import { fromBase64 } from "./bytes.ts";
 import { type Accepted, type Client, Denial, type Fields, type Status } from "./client.ts";
+import { Drafts } from "./drafts.ts";
 import { FinalityWatch } from "./finality.ts";
 import { StoreLock } from "./lock.ts";
 import type { Seeds } from "./profile.ts";
@@ -22,6 +23,7 @@ export class Tab implements Client {
   readonly spaceName: string;
   readonly quota: number;
   readonly admitter: Admitter;
+  readonly drafts: Drafts;
   private readonly store: string; // names the database and its lock
   private readonly requests: Requests;
   private readonly lock: StoreLock;
@@ -45,6 +47,7 @@ export class Tab implements Client {
     this.spaceID = admission.space;
     this.spaceName = admission.name;
     this.quota = admission.quota ?? 0;
+    this.drafts = new Drafts(admission.space);
     this.store = storeOf(admission.space);
     this.requests = new Requests(fromBase64(admission.space), (pending) => {
       if (pending > this.status.pending) this.finality?.wrote();

@@ -100,8 +100,8 @@ async function attachments(ann, bob) {
     const [chooser] = await Promise.all([ann.page.waitForEvent('filechooser'), ann.press('Attach files')]);
     await chooser.setFiles(files.map(([name, mimeType, buffer]) => ({name, mimeType, buffer})));
   };
-  await choose([['huge.bin', 'application/zip', Buffer.alloc((8 << 20) + 1)]]);
-  assert.equal(await ann.page.getByRole('alert').textContent(), 'Could not attach huge.bin: it is larger than 8 MiB.');
+  await choose([['huge.bin', 'application/zip', Buffer.alloc(26_000_000)]]);
+  assert.equal(await ann.page.getByRole('alert').textContent(), 'Could not attach huge.bin: it has 26.0 MB, and the limit is 25.0 MB.');
   await ann.press('Dismiss');
   await choose([['drawing.svg', 'image/svg+xml', script], ['disguised.png', 'image/png', script]]);
   await ann.press('Send');

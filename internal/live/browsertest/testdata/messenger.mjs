@@ -36,8 +36,8 @@ await test(async () => {
   const data = randomBytes(100_000);
   await all(users, user => user.press('Files'));
   const share = (name, buffer) => ann.page.getByLabel('Share a file').setInputFiles({name, mimeType: 'application/octet-stream', buffer});
-  await share('film.bin', Buffer.alloc(2_500_000));
-  await sees(ann, 'Could not share film.bin: it has 2.5 MB, and the limit is 2.0 MB.');
+  await share('film.bin', Buffer.alloc(26_000_000));
+  await sees(ann, 'Could not share film.bin: it has 26.0 MB, and the limit is 25.0 MB.');
   await ann.press('Dismiss');
   await share('agenda.bin', data);
   const [download] = await Promise.all([bob.page.waitForEvent('download'), bob.press('Download agenda.bin')]);

@@ -19,7 +19,7 @@ const translators = [
 ];
 
 /** Returns a function that joins a call, or starts one if it is given none. */
-function useJoin(room: RoomView) {
+export function useJoin(room: RoomView) {
   const { client } = useSpace();
   const write = useWrite();
   const onDevice = useDeviceRequest();
@@ -57,10 +57,13 @@ export function StartCall({ room }: { room: RoomView }) {
 
 export function Calls({ room }: { room: RoomView }) {
   const state = activeCall.use();
-  const isOwn = (call: RoomCall) => state !== undefined && hex(state.call.id) === hex(call.call);
+  const { isMe } = useSpace();
+  const own = state && hex(state.call.room) === hex(room.room) ? state.call : undefined;
+  // Calls that were started at once are one, under the id of either.
+  const isOwn = (call: RoomCall) => own !== undefined && (hex(own.id) === hex(call.call) || call.participants.some(({ user }) => isMe(user)));
   return (
     <>
-      {state && hex(state.call.room) === hex(room.room) && <OwnCall state={state} call={room.calls.find(isOwn)} />}
+      {state && own && <OwnCall state={state} call={room.calls.find(isOwn)} />}
       {openCalls(room).map((call) => !isOwn(call) && <OtherCall key={hex(call.call)} room={room} call={call} />)}
     </>
   );

@@ -1,14 +1,15 @@
 // A message's files. Their names, types and sizes are their author's claims, so only the bytes decide what is shown inline.
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Client } from "../../src/client.ts";
+import { saveAs } from "../files.ts";
 import { Icon } from "../icons.tsx";
 import { loadPicture, pictureTypes } from "../pictures.ts";
 import { explain, report, useSpace, useWrite } from "../state.ts";
 import { IconButton, size } from "../widgets.tsx";
 import type { Attachment } from "./views.ts";
 
-/** The node's limit, in bytes. */
-export const maxAttachment = 8 << 20;
+/** Larger pictures are only downloaded. */
+const maxPreview = 8 << 20;
 
 const failures = new Map([
   ["unavailable", "no device that has it is in reach"],
@@ -16,7 +17,7 @@ const failures = new Map([
   ["corrupt", "its content is not what its author described"],
 ]);
 
-async function fetchData(client: Client, { attachment }: Attachment): Promise<Uint8Array<ArrayBuffer>> {
+export async function fetchData(client: Client, { attachment }: Attachment): Promise<Uint8Array<ArrayBuffer>> {
   const reply = await client.read("fetch_attachment", { attachment });
   if (reply.state !== "done") throw new Error(failures.get(reply.reason as string) ?? (reply.why as string));
   return reply.data as Uint8Array<ArrayBuffer>;
@@ -108,12 +109,7 @@ export function AttachedFile({ file, removable }: { file: Attachment; removable:
   const download = async () => {
     setFetching(true);
     try {
-      const link = document.createElement("a");
-      // Under the type that its author claims, the file could run as a page of this origin.
-      link.href = URL.createObjectURL(new Blob([await fetchData(client, file)], { type: "application/octet-stream" }));
-      link.download = name;
-      link.click();
-      setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+      saveAs(name, await fetchData(client, file));
     } catch (error) {
       report(`download ${name}`, error);
     } finally {
@@ -123,15 +119,16 @@ export function AttachedFile({ file, removable }: { file: Attachment; removable:
   const remove = () => {
     if (confirm(`Remove ${name} for everyone?`)) void write("remove the file", "remove_attachment", { attachment: file.attachment });
   };
-  const isPicture = pictureTypes.includes(file.media_type) && file.size <= maxAttachment;
+  const isPicture = pictureTypes.includes(file.media_type) && file.size <= maxPreview;
   return (
     <div class="attachment">
       {isPicture && <Preview file={file} />}
       <div class="attachment-name">
-        <button aria-label={`Download ${name}`} title="Download" aria-busy={fetching} onClick={() => fetching || void download()}>
+        <button title="Download" aria-busy={fetching} onClick={() => fetching || void download()}>
           {fetching ? <span class="spinner" /> : <Icon name="download" />}
+          <span class="visually-hidden">Download </span>
           <bdi class="label">{name}</bdi>
-          <small class="muted">{size(Number(file.size))}</small>
+          <small class="muted" aria-hidden="true">{size(Number(file.size))}</small>
         </button>
         {removable && <IconButton icon="close" label={`Remove ${name}`} onClick={remove} />}
       </div>

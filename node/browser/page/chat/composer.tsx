@@ -1,39 +1,55 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { Accepted } from "../../src/client.ts";
-import { clip, firstElement, hex } from "../bytes.ts";
+import type { Client } from "../../src/client.ts";
+import type { UnsentFile } from "../../src/drafts.ts";
+import { firstElement, hex } from "../bytes.ts";
+import { keepDraft } from "../drafts.ts";
+import { readFileLimits } from "../files.ts";
 import { Icon } from "../icons.tsx";
+import { MentionField } from "../mentions/field.tsx";
+import { usersIn } from "../mentions/names.ts";
 import { report, Shared, useSpace, useWrite } from "../state.ts";
 import { IconButton, size, submitTo } from "../widgets.tsx";
-import { maxAttachment } from "./attachments.tsx";
-import { fits, mentionsIn, submits } from "./text.ts";
+import { fits, submits } from "./text.ts";
+import { attachAll, changeUnsent, nameOf, newUnsent, unsentFiles } from "./unsent.ts";
 
 export type Delivery = "sent" | "durable";
 
 /** What became of the messages that this tab has sent, by operation. */
 export const deliveries = new Shared<Record<string, Delivery | undefined>>({});
 
-interface Draft {
+/** What is not sent yet in a channel or thread. */
+class Draft {
   text: string;
-  files: File[];
+  /** The messages that the node has not accepted yet. They are stored with the text, and are a part of it after a reload. */
+  readonly sending = new Set<{ text: string; files: UnsentFile[] }>();
+
+  constructor(
+    private readonly client: Client,
+    private readonly place: string,
+  ) {
+    this.text = client.drafts.text(`message ${place}`) ?? "";
+  }
+
+  get files(): UnsentFile[] {
+    const taken = [...this.sending].flatMap(({ files }) => files);
+    return unsentFiles.get().filter((unsent) => unsent.place === this.place && !unsent.message && !taken.includes(unsent));
+  }
+
+  store(): void {
+    keepDraft(this.client, `message ${this.place}`, [...this.sending, this].map(({ text }) => text).filter(Boolean).join("\n") || undefined);
+  }
 }
 
-/** What is not sent yet, by channel or thread. */
 const drafts = new Map<string, Draft>();
 
 const maxFiles = 10;
 
-// The node's limits, in bytes.
-const maxName = 256;
-const maxMediaType = 255;
-
-const nameOf = (file: File) => clip(file.name, maxName) || "file";
-
 /** Returns the text of a message that has only files, since the node takes no empty one. */
 export const textForFiles = (names: string[]): string => names.join(", ");
 
-function whyNot(file: File, before: number): string | undefined {
+function whyNot(file: File, before: number, most: number): string | undefined {
   if (file.size === 0) return "it is empty";
-  if (file.size > maxAttachment) return "it is larger than 8 MiB";
+  if (file.size > most) return `it has ${size(file.size)}, and the limit is ${size(most)}`;
   return before >= maxFiles ? `a message takes at most ${maxFiles} files` : undefined;
 }
 
@@ -47,76 +63,69 @@ interface Props {
 export function Composer({ channel, thread, placeholder, onSend }: Props) {
   const space = useSpace();
   const write = useWrite();
+  const { client } = space;
   const place = hex(thread ?? channel);
-  const [draft] = useState(() => drafts.get(place) ?? { text: "", files: [] });
-  const [files, showFiles] = useState(draft.files);
-  const [storing, setStoring] = useState(0);
+  const [draft] = useState(() => drafts.get(place) ?? new Draft(client, place));
+  const storing = unsentFiles.use().some((unsent) => unsent.place === place && unsent.message);
   const field = useRef<HTMLTextAreaElement>(null);
   const chooser = useRef<HTMLInputElement>(null);
   const setText = (text: string) => {
     draft.text = text;
-    if (field.current) field.current.value = text;
-  };
-  const setFiles = (all: File[]) => {
-    draft.files = all;
-    showFiles(all);
+    draft.store();
+    if (field.current && field.current.value !== text) field.current.value = text;
   };
   useLayoutEffect(() => {
     drafts.set(place, draft);
     setText(draft.text);
   }, []);
+  const showFiles = () => unsentFiles.update((all) => [...all]);
 
-  const add = (chosen: FileList | null | undefined) => {
-    for (const file of chosen ?? []) {
-      const why = whyNot(file, draft.files.length);
+  // A message that is sent at once must wait for the files that were chosen before it.
+  const adding = useRef<Promise<void>>();
+  const addFiles = async (chosen: File[]) => {
+    const { attachment } = await readFileLimits(client);
+    for (const file of chosen) {
+      const why = whyNot(file, draft.files.length, attachment);
       if (why) report(`attach ${nameOf(file)}`, why);
-      else setFiles([...draft.files, file]);
+      else void changeUnsent(client, [newUnsent(place, file)]);
     }
+  };
+  const add = (chosen: FileList | null | undefined) => {
+    const added = addFiles([...(chosen ?? [])]).catch((error) => report("attach the files", error));
+    adding.current = added;
+    void added.then(() => adding.current === added && (adding.current = undefined));
     field.current?.focus();
   };
 
-  /** A file that cannot be attached returns to the draft. */
-  const attach = async (message: Uint8Array, file: File): Promise<Accepted | undefined> => {
-    const action = `attach ${nameOf(file)}`;
-    const data = await file.arrayBuffer().catch((error) => report(action, error));
-    const type = /^.+\/.+$/.test(file.type) && file.type.length <= maxMediaType ? file.type : "application/octet-stream";
-    const accepted = data && (await write(action, "add_attachment", { message, name: nameOf(file), media_type: type, data: new Uint8Array(data) }));
-    if (!accepted) setFiles([...draft.files, file]);
-    return accepted || undefined;
-  };
-
   const send = async () => {
-    const typed = draft.text.trim();
-    const chosen = draft.files;
-    const text = typed || textForFiles(chosen.map(nameOf));
+    if (adding.current) await adding.current;
+    const sent = { text: draft.text.trim(), files: draft.files };
+    const text = sent.text || textForFiles(sent.files.map(({ file }) => nameOf(file)));
     if (!text || !fits("send the message", text)) return;
+    draft.sending.add(sent);
     setText("");
-    setFiles([]);
+    showFiles();
     onSend();
-    const mentions = mentionsIn(typed, space);
+    const mentions = usersIn(sent.text, space);
     const accepted = await write("send the message", "send_message", { channel, thread, text, ...(mentions.length > 0 && { mentions }) });
+    draft.sending.delete(sent);
     if (!accepted) {
-      setText([typed, draft.text].filter(Boolean).join("\n"));
-      return setFiles([...chosen, ...draft.files]);
+      setText([sent.text, draft.text].filter(Boolean).join("\n"));
+      return showFiles();
     }
+    draft.store();
     const op = accepted.body.op as Uint8Array;
     const note = (state: Delivery) => deliveries.update((all) => ({ ...all, [hex(op)]: state }));
-    const durable = [accepted.durable];
-    setStoring((n) => n + chosen.length);
-    for (const file of chosen) {
-      const attached = await attach(firstElement(op), file);
-      if (attached) durable.push(attached.durable);
-      setStoring((n) => n - 1);
-    }
+    const attached = sent.files.length > 0 ? await attachAll(client, firstElement(op), sent.files) : [];
     note("sent");
-    Promise.all(durable).then(
+    Promise.all([accepted, ...attached].map(({ durable }) => durable)).then(
       () => note("durable"),
       () => undefined, // the node has stopped, and the page says so
     );
   };
 
-  const remove = (file: File) => {
-    setFiles(draft.files.filter((other) => other !== file));
+  const remove = (unsent: UnsentFile) => {
+    void changeUnsent(client, [], [unsent]);
     field.current?.focus();
   };
   const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes("Files");
@@ -131,13 +140,13 @@ export function Composer({ channel, thread, placeholder, onSend }: Props) {
         add(event.dataTransfer?.files);
       }}
     >
-      {storing > 0 && <p role="status">Storing the files…</p>}
-      {files.length > 0 && (
+      {storing && <p role="status">Storing the files…</p>}
+      {draft.files.length > 0 && (
         <ul aria-label="Files to send">
-          {files.map((file, i) => (
-            <li key={i}>
-              <span class="label">{nameOf(file)}</span> <small class="muted">{size(file.size)}</small>
-              <IconButton icon="close" label={`Do not send ${nameOf(file)}`} onClick={() => remove(file)} />
+          {draft.files.map((unsent) => (
+            <li key={unsent.id}>
+              <span class="label">{nameOf(unsent.file)}</span> <small class="muted">{size(unsent.file.size)}</small>
+              <IconButton icon="close" label={`Do not send ${nameOf(unsent.file)}`} onClick={() => remove(unsent)} />
             </li>
           ))}
         </ul>
@@ -153,12 +162,12 @@ export function Composer({ channel, thread, placeholder, onSend }: Props) {
         }}
       />
       <IconButton icon="clip" label="Attach files" onClick={() => chooser.current?.click()} />
-      <textarea
-        ref={field}
+      <MentionField
+        field={field}
         aria-label={thread ? "Reply" : "Message"}
         placeholder={placeholder}
         rows={1}
-        onInput={(event) => (draft.text = event.currentTarget.value)}
+        setText={setText}
         onPaste={(event) => {
           // Office programs also copy a picture of the selected text.
           if (!event.clipboardData?.files.length || event.clipboardData.types.includes("text/plain")) return;

@@ -10,6 +10,7 @@ import { isElementID } from "../read.ts";
 import { report, routeTo, useRoute, useSpace, useView } from "../state.ts";
 import type { Channel } from "../views.ts";
 import { count, Empty } from "../widgets.tsx";
+import { ChannelSettings, useStandings } from "./channel-settings.tsx";
 import { isVisible, latestShown } from "./history.ts";
 import { Log } from "./log.tsx";
 import { Search } from "./search.tsx";
@@ -17,7 +18,7 @@ import { newReplies } from "./thread-row.tsx";
 import { NewThread, OpenThread, ThreadList } from "./threads.tsx";
 import type { ChatMessage, MessageView } from "./views.ts";
 
-export type Aside = { show: "search" | "threads" } | { show: "new thread"; from?: ChatMessage };
+export type Aside = { show: "search" | "threads" | "settings" } | { show: "new thread"; from?: ChatMessage };
 
 /** What an address names in a channel: a thread, a message, or a reply with its thread. */
 interface Place {
@@ -70,6 +71,7 @@ export function Conversation({ channel: card, channels, aside, setAside }: Props
   const view = reply?.found ? reply : undefined;
   const latest = useMemo(() => view && { messages: view.messages, earlier: view.count - view.messages.length, later: 0 }, [view]);
   const { thread, message } = usePlace(channel);
+  const { manageable } = useStandings()(channel);
   const column = useRef<HTMLDivElement>(null);
 
   const closeThread = () => location.assign(routeTo("chat", channel));
@@ -86,17 +88,17 @@ export function Conversation({ channel: card, channels, aside, setAside }: Props
   useEffect(() => thread && dropNewThread(), [thread]);
 
   const shown = thread ? undefined : aside?.show;
-  const toggle = (show: "search" | "threads", icon: IconName, label: string, news = 0) => (
+  const toggle = (show: "search" | "threads" | "settings", icon: IconName, label: string, news = 0) => (
     <button
       class="icon-button"
-      aria-label={label}
       aria-description={news > 0 ? `${news} with new replies` : undefined}
       title={label}
       aria-expanded={shown === show}
       onClick={() => (shown === show ? close() : open({ show }))}
     >
       <Icon name={icon} />
-      {news > 0 && <span class="badge">{news}</span>}
+      <span class="visually-hidden">{label}</span>
+      {news > 0 && <span class="badge" aria-hidden="true">{news}</span>}
     </button>
   );
   const withNews = view?.threads.filter((other) => newReplies(other) > 0 && (!thread || hex(other.thread) !== hex(thread))).length;
@@ -112,6 +114,7 @@ export function Conversation({ channel: card, channels, aside, setAside }: Props
           {view && view.count > 0 && <AgentButton label="Summarize" agent="triage" args={{ channel }} />}
           {toggle("threads", "threads", "Threads", withNews)}
           {toggle("search", "search", "Search")}
+          {manageable && toggle("settings", "settings", "Channel settings")}
         </div>
         <div class="chat-hints">
           <Hints hints={view?.hints} />
@@ -135,6 +138,7 @@ export function Conversation({ channel: card, channels, aside, setAside }: Props
       {view && thread && <OpenThread key={hex(thread)} view={view} thread={thread} target={message} close={closeThread} />}
       {view && shown === "threads" && <ThreadList view={view} close={close} start={() => open({ show: "new thread" })} />}
       {!thread && aside?.show === "new thread" && <NewThread key={aside.from && hex(aside.from.message)} channel={channel} from={aside.from} close={close} />}
+      {shown === "settings" && manageable && <ChannelSettings card={card} close={close} />}
       {shown === "search" && <Search channel={card} channels={channels} close={close} leave={() => isVisible(column.current) || close()} />}
     </div>
   );

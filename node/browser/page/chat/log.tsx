@@ -5,6 +5,7 @@ import { hex, operationOf } from "../bytes.ts";
 import { same } from "../read.ts";
 import { useSpace } from "../state.ts";
 import { dayName } from "../times.tsx";
+import { useStandings } from "./channel-settings.tsx";
 import { Composer, deliveries } from "./composer.tsx";
 import { useHistory, useMarkRead } from "./history.ts";
 import { isAnswer, MessageRow } from "./message.tsx";
@@ -32,6 +33,7 @@ interface Props {
 
 export function Log({ channel, thread, latest, unread, threads, target, placeholder, startThread, children }: Props) {
   const { canWrite } = useSpace();
+  const { archived } = useStandings()(channel);
   const { page, showEarlier, showLater, showLatest } = useHistory(latest, thread, target);
   const { box, onScroll, keepPlace, followEnd } = useScrolling(page, target);
   useMarkRead(box, channel, thread, canWrite && unread > 0 ? page.messages.at(-1)?.message : undefined);
@@ -83,11 +85,9 @@ export function Log({ channel, thread, latest, unread, threads, target, placehol
           </button>
         </p>
       )}
-      {canWrite ? (
-        <Composer channel={channel} thread={thread} placeholder={placeholder} onSend={toLatest} />
-      ) : (
-        <p class="pane-footer">As a guest you can read this {thread ? "thread" : "channel"}, but not write in it.</p>
-      )}
+      {!canWrite && <p class="pane-footer">As a guest you can read this {thread ? "thread" : "channel"}, but not write in it.</p>}
+      {canWrite && archived && <p class="pane-footer">This channel is archived. Its creator and admins can reopen it.</p>}
+      {canWrite && !archived && <Composer channel={channel} thread={thread} placeholder={placeholder} onSend={toLatest} />}
     </>
   );
 }

@@ -1,8 +1,11 @@
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { Hints } from "../agents/hints.tsx";
 import { hex } from "../bytes.ts";
+import { keepDraft, useDraft } from "../drafts.ts";
 import { ElementLink, nounOf } from "../elements.tsx";
 import { Icon } from "../icons.tsx";
+import { MentionField } from "../mentions/field.tsx";
+import { usersIn } from "../mentions/names.ts";
 import { same, useStable } from "../read.ts";
 import { routeTo, useSpace, useWrite } from "../state.ts";
 import { When } from "../times.tsx";
@@ -10,7 +13,7 @@ import { Avatar, IconButton, Linked, submitTo } from "../widgets.tsx";
 import { AttachedFile } from "./attachments.tsx";
 import { type Delivery, textForFiles } from "./composer.tsx";
 import { ReactionPicker, Reactions } from "./reactions.tsx";
-import { fits, mentionsIn, submits } from "./text.ts";
+import { fits, submits } from "./text.ts";
 import { type ChatMessage, type Link, startedFrom } from "./views.ts";
 
 const maxLinks = 8;
@@ -36,14 +39,17 @@ export function MessageRow(props: Props) {
 
 export const isAnswer = ({ type, direction, label }: Link): boolean => type === "Thread" && direction === "in" && label === startedFrom;
 
+const editOf = ({ message }: ChatMessage) => `edit ${hex(message)}`;
+
 function Body({ message, continues, target, threadFollows, state, startThread }: Props) {
-  const { nameOf, isMe, isAdmin, canWrite } = useSpace();
+  const { client, nameOf, isMe, isAdmin, canWrite } = useSpace();
   const write = useWrite();
   const article = useRef<HTMLElement>(null);
   const [reached, setReached] = useState(false); // its buttons are made once the pointer or the focus has been there
-  const [mode, setMode] = useState<"editing" | "reacting">();
+  const [mode, setMode] = useState<"editing" | "reacting" | undefined>(() => (client.drafts.text(editOf(message)) === undefined ? undefined : "editing"));
   const refocus = () => article.current?.focus({ preventScroll: true });
   const finish = () => {
+    keepDraft(client, editOf(message), undefined);
     refocus();
     setMode(undefined);
   };
@@ -127,7 +133,7 @@ function Editing({ message, finish }: { message: ChatMessage; finish: () => void
   const space = useSpace();
   const write = useWrite();
   const field = useRef<HTMLTextAreaElement>(null);
-  const [text, setText] = useState(message.text);
+  const [text, setText] = useDraft(editOf(message), message.text);
   useLayoutEffect(() => {
     field.current?.focus();
     field.current?.setSelectionRange(text.length, text.length);
@@ -137,18 +143,19 @@ function Editing({ message, finish }: { message: ChatMessage; finish: () => void
     if (wanted === message.text) return finish();
     if (wanted === "" || !fits("edit the message", wanted)) return;
     // Mentions that the text never named, or named by a former name, stay unless the edit changes whom it names.
-    const mentions = mentionsIn(wanted, space);
-    const changed = !same(mentions, mentionsIn(message.text, space));
+    const mentions = usersIn(wanted, space);
+    const changed = !same(mentions, usersIn(message.text, space));
     const accepted = await write("edit the message", "edit_message", { message: message.message, text: wanted, ...(changed && { mentions }) });
     if (accepted) finish();
   };
   return (
     <form class="message-editing" onSubmit={submitTo(save)}>
-      <textarea
-        ref={field}
+      <MentionField
+        below
+        field={field}
         aria-label="Edited message"
         value={text}
-        onInput={(event) => setText(event.currentTarget.value)}
+        setText={setText}
         onKeyDown={(event) => {
           if (!submits(event)) return;
           event.preventDefault();

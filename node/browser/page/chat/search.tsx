@@ -3,6 +3,7 @@ import { useRef, useState } from "preact/hooks";
 import type { Client } from "../../src/client.ts";
 import { useAgent } from "../agents/run.tsx";
 import { hex } from "../bytes.ts";
+import { Matches } from "../find/matches.tsx";
 import { Icon } from "../icons.tsx";
 import { same } from "../read.ts";
 import { report, routeTo, Shared, useSpace } from "../state.ts";
@@ -17,10 +18,6 @@ const hitsAtOnce = 20;
 
 /** The agent's limit. */
 const maxByMeaning = 15;
-
-/** How many characters a hit shows before its first match, and in all. */
-const lead = 40;
-const maxShown = 240;
 
 interface Results {
   /** Empty after a search by meaning. */
@@ -134,15 +131,4 @@ export function Search({ channel, channels, close, leave }: Props) {
       </div>
     </Panel>
   );
-}
-
-/** The part of a text around its first match, with all matches marked. */
-function Matches({ text, words }: { text: string; words: string[] }) {
-  const escaped = words.map((word) => word.replace(/[\\^$.*+?()[\]{}|/]/g, "\\$&"));
-  const pattern = words.length > 0 ? new RegExp(`(${escaped.join("|")})`, "iu") : undefined;
-  const before = [...text.slice(0, Math.max(pattern ? text.search(pattern) : 0, 0))].length;
-  const letters = [...text];
-  const from = Math.max(Math.min(before - lead, letters.length - maxShown), 0);
-  const shown = `${from > 0 ? "…" : ""}${letters.slice(from, from + maxShown).join("")}${from + maxShown < letters.length ? "…" : ""}`;
-  return <>{pattern ? shown.split(pattern).map((part, i) => (i % 2 === 1 ? <mark key={i}>{part}</mark> : part)) : shown}</>;
 }

@@ -13,6 +13,7 @@ export interface Attachment {
   name: string;
   media_type: string;
   size: number | bigint;
+  hash: Uint8Array;
 }
 
 export interface Link extends Summary {

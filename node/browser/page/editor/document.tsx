@@ -17,7 +17,7 @@ import { Panel, PanelBar } from "./panels/panels.tsx";
 import { leaveSession, openSession, type Session } from "./sessions.ts";
 import { Toolbar } from "./toolbar.tsx";
 import { leavesOf } from "./track.ts";
-import { type Compared, type Draft, usePart, usePartOf, useWorkspace, type Workspace, WorkspaceContext } from "./workspace.ts";
+import { type Compared, openPanel, storedDraft, usePart, usePartOf, useWorkspace, type Workspace, WorkspaceContext } from "./workspace.ts";
 
 const saveWords = {
   loading: "Loading…",
@@ -53,10 +53,11 @@ export function OpenDocument({ card }: { card: DocumentCard }) {
   const workspace = useMemo((): Workspace => {
     const session = openSession(client, card.document, line);
     return {
+      tab: client,
       document: card.document,
       session,
       line,
-      draft: new Shared<Draft | undefined>(undefined),
+      draft: new Shared(line ? undefined : storedDraft(client, card.document)),
       activeThread: new Shared<string | undefined>(undefined),
       compare,
       open(next) {
@@ -69,6 +70,7 @@ export function OpenDocument({ card }: { card: DocumentCard }) {
       },
     };
   }, [line && hex(line.id)]);
+  useEffect(() => openPanel.update((open) => workspace.draft.get()?.panel ?? open), []);
   const { session } = workspace;
   const { editor, sync } = session;
   const save = session.save.use();

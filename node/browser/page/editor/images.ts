@@ -6,7 +6,7 @@ import type { NodeView } from "@tiptap/pm/view";
 import { Denial } from "../../src/client.ts";
 import { clip, hex } from "../bytes.ts";
 import { loadPicture, pictureTypes } from "../pictures.ts";
-import { explain, report } from "../state.ts";
+import { explain, notice, report } from "../state.ts";
 import type { EditorClient } from "./sync.ts";
 
 /** The node's limit. */
@@ -16,7 +16,7 @@ const maxBytes = 8 << 20;
 const lanes: Promise<unknown>[] = [Promise.resolve(), Promise.resolve()];
 
 /** Resolves to nothing if the document has no such image, and rejects if it may still arrive. */
-async function fetchImage(client: EditorClient, document: Uint8Array, src: string): Promise<Uint8Array | undefined> {
+export async function fetchImage(client: EditorClient, document: Uint8Array, src: string): Promise<Uint8Array | undefined> {
   const fetching = (lanes.shift() as Promise<unknown>).then(() => client.read("fetch_image", { document, src }));
   lanes.push(fetching.catch(() => {}));
   try {
@@ -164,10 +164,10 @@ export function imagePlugin(editor: Editor, client: EditorClient, id: Uint8Array
         const files = [...(clipboardData?.files ?? [])];
         // Office programs add a picture of the text that they copy.
         if (files.length > 0 && slice.content.textBetween(0, slice.content.size).trim() === "") {
+          notice.update(() => undefined); // a copied picture also comes as HTML, which has lost nothing
           void insertFiles(editor, client, id, files);
           return true;
         }
-        if (/<img\s/i.test(clipboardData?.getData("text/html") ?? "")) report("paste the images in this text", "copy each by itself, or insert its file");
         copyImages(slice);
         return false;
       },

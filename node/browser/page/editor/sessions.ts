@@ -1,10 +1,12 @@
 // The editors of this tab. One outlasts its section while it has edits that the node lacks, and its history until a reload.
 import { hex } from "../bytes.ts";
+import { warnOfLeaving } from "../drafts.ts";
 import { explain, report, Shared } from "../state.ts";
 import { highlightPlugin } from "./highlights.ts";
 import { History } from "./history.ts";
 import { imagePlugin } from "./images.ts";
 import { type Line, lineClient } from "./lines.ts";
+import { pastePlugin } from "./paste.ts";
 import { type BoundEditor, createEditor } from "./surface.ts";
 import type { EditorClient, SaveState } from "./sync.ts";
 
@@ -18,9 +20,6 @@ export interface Session extends BoundEditor {
 
 const sessions = new Map<string, Session>();
 const histories = new Map<string, History>();
-const unsaved = new Set<string>();
-
-const warn = (event: Event) => event.preventDefault();
 
 /** The node's reasons name the fields of a request, which the user does not know. */
 function refused(action: string, why: unknown): void {
@@ -37,15 +36,13 @@ export function openSession(tab: EditorClient, id: Uint8Array, line?: Line): Ses
   const element = document.createElement("div");
   const save = new Shared<SaveState>({ phase: "loading" });
   const show = (state: SaveState) => {
-    if (state.phase === "saving" || state.phase === "blocked") unsaved.add(key);
-    else unsaved.delete(key);
-    if (unsaved.size > 0) addEventListener("beforeunload", warn);
-    else removeEventListener("beforeunload", warn);
+    warnOfLeaving(key, state.phase === "saving" || state.phase === "blocked");
     save.update(() => state);
   };
   const client = line ? lineClient(tab, id, line) : tab;
   const session = { ...createEditor(element, client, id, { show, refused }, history), key, client, element, save };
   session.editor.registerPlugin(highlightPlugin());
+  session.editor.registerPlugin(pastePlugin());
   session.editor.registerPlugin(imagePlugin(session.editor, tab, id));
   sessions.set(key, session);
   return session;
@@ -62,8 +59,7 @@ export async function leaveSession(session: Session, title: string): Promise<voi
     return;
   }
   sessions.delete(key);
-  unsaved.delete(key);
-  if (unsaved.size === 0) removeEventListener("beforeunload", warn);
+  warnOfLeaving(key, false);
   session.sync.close();
   session.editor.destroy();
 }

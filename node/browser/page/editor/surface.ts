@@ -2,6 +2,7 @@
 import { Editor, Extension } from "@tiptap/core";
 import { Plugin, type Transaction } from "@tiptap/pm/state";
 import { isSafeLink } from "../links.ts";
+import { openLink } from "../navigation.ts";
 import { extensions } from "./extensions.ts";
 import type { Direction, History } from "./history.ts";
 import { DocumentSync, type EditorClient, type Listener, type Surface } from "./sync.ts";
@@ -37,7 +38,7 @@ export function createEditor(element: HTMLElement, client: EditorClient, id: Uin
       handleClick(_view, _pos, event) {
         const href = (event.target as Element).closest("a")?.getAttribute("href");
         if (!href || !isSafeLink(href) || !(event.ctrlKey || event.metaKey)) return false;
-        open(href, "_blank", "noopener,noreferrer");
+        openLink(href);
         return true;
       },
       handleDOMEvents: {

@@ -35,9 +35,12 @@ function describeImage(chain: ChainedCommands, editor: Editor): ChainedCommands 
   return alt === null ? chain : chain.updateAttributes("image", { alt: clip(alt.trim(), 2000) });
 }
 
+/** Letters as an icon. They are no text of the button, whose name is its label. */
+const glyph = (letters: string, style?: string) => <span class={`glyph ${style ?? ""}`} data-letters={letters} />;
+
 const heading = (level: 1 | 2 | 3): Tool => ({
   label: `Heading ${level}`,
-  face: `H${level}`,
+  face: glyph(`H${level}`),
   run: (c) => c.toggleHeading({ level }),
   active: ["heading", { level }],
 });
@@ -52,10 +55,10 @@ function travel(direction: Direction): Tool["run"] {
 const groups: Tool[][] = [
   [heading(1), heading(2), heading(3)],
   [
-    { label: "Bold", face: <b>B</b>, run: (c) => c.toggleBold(), active: ["bold"] },
-    { label: "Italic", face: <i>I</i>, run: (c) => c.toggleItalic(), active: ["italic"] },
-    { label: "Underline", face: <u>U</u>, run: (c) => c.toggleUnderline(), active: ["underline"] },
-    { label: "Strikethrough", face: <s>S</s>, run: (c) => c.toggleStrike(), active: ["strike"] },
+    { label: "Bold", face: glyph("B", "bold"), run: (c) => c.toggleBold(), active: ["bold"] },
+    { label: "Italic", face: glyph("I", "italic"), run: (c) => c.toggleItalic(), active: ["italic"] },
+    { label: "Underline", face: glyph("U", "underline"), run: (c) => c.toggleUnderline(), active: ["underline"] },
+    { label: "Strikethrough", face: glyph("S", "strike"), run: (c) => c.toggleStrike(), active: ["strike"] },
     { label: "Code", face: <Icon name="code" />, run: (c) => c.toggleCode(), active: ["code"] },
     { label: "Link", face: <Icon name="link" />, run: editLink, active: ["link"] },
   ],
@@ -78,10 +81,10 @@ const groups: Tool[][] = [
 ];
 
 const tableTools: Tool[] = [
-  { label: "Add row", face: "+ Row", run: (c) => c.addRowAfter() },
-  { label: "Add column", face: "+ Column", run: (c) => c.addColumnAfter() },
-  { label: "Delete row", face: "− Row", run: (c) => c.deleteRow() },
-  { label: "Delete column", face: "− Column", run: (c) => c.deleteColumn() },
+  { label: "Add row", face: glyph("+ Row"), run: (c) => c.addRowAfter() },
+  { label: "Add column", face: glyph("+ Column"), run: (c) => c.addColumnAfter() },
+  { label: "Delete row", face: glyph("− Row"), run: (c) => c.deleteRow() },
+  { label: "Delete column", face: glyph("− Column"), run: (c) => c.deleteColumn() },
   { label: "Delete table", face: <Icon name="trash" />, run: (c) => c.deleteTable() },
 ];
 

@@ -1,7 +1,9 @@
 // What the parts of an open document share, and how they follow its view without costing each keystroke.
 import { createContext } from "preact";
 import { useContext, useEffect, useLayoutEffect, useState } from "preact/hooks";
-import { Denial, type Fields } from "../../src/client.ts";
+import { type Accepted, type Client, Denial, type Fields } from "../../src/client.ts";
+import { hex } from "../bytes.ts";
+import { keepDraft } from "../drafts.ts";
 import { report, Shared, useSpace } from "../state.ts";
 import { findPassage, type Passage, selectedPassage } from "./anchors.ts";
 import type { Line } from "./lines.ts";
@@ -11,7 +13,7 @@ import type { EditorClient } from "./sync.ts";
 import { leavesOf } from "./track.ts";
 import type { Parts } from "./views.ts";
 
-export type PanelName = "Outline" | "Comments" | "Suggestions" | "Branches" | "Versions" | "Assistant";
+export type PanelName = "Outline" | "Comments" | "Suggestions" | "Branches" | "Versions" | "Assistant" | "Export";
 
 /** It stays open from one document to the next. */
 export const openPanel = new Shared<PanelName | undefined>(undefined);
@@ -30,6 +32,7 @@ export interface Compared {
 }
 
 export interface Workspace {
+  tab: Client;
   document: Uint8Array;
   session: Session;
   /** The session's line, unless that is the main one. */
@@ -69,8 +72,8 @@ const quietMs = 700;
 const maxWaitMs = 5000;
 
 /**
- * Returns what `read` resolves to, now and after each burst of changes of the document. A subscription to such a view could not
- * be ended, and would cost every later keystroke. The action completes "Could not".
+ * Returns what `read` resolves to, now and after each burst of changes of the document. A subscription to such a view would
+ * cost every keystroke. The action completes "Could not".
  */
 export function useFollowing<T>(action: string, read: () => Promise<T>, inputs: unknown[]): T | undefined {
   const { client } = useSpace();
@@ -98,14 +101,28 @@ export function useFollowing<T>(action: string, read: () => Promise<T>, inputs: 
   return result;
 }
 
+const selectionOf = (document: Uint8Array) => `selection ${hex(document)}`;
+
+/** Returns the draft that a document had when the user left it. */
+export function storedDraft(tab: Client, document: Uint8Array): Draft | undefined {
+  const stored = tab.drafts.text(selectionOf(document));
+  return stored === undefined ? undefined : (JSON.parse(stored) as Draft);
+}
+
+export function setDraft({ tab, document, draft }: Workspace, value: Draft | undefined): void {
+  keepDraft(tab, selectionOf(document), value && JSON.stringify(value));
+  draft.update(() => value);
+}
+
 /** Opens the form for a comment or a suggestion about the selection. */
-export async function beginDraft({ session, draft, compare }: Workspace, panel: Draft["panel"]): Promise<void> {
+export async function beginDraft(workspace: Workspace, panel: Draft["panel"]): Promise<void> {
+  const { session, compare } = workspace;
   await session.sync.idle(); // then the characters have the node's keys
   if (session.editor.isDestroyed) return;
   const selected = selectedPassage(session.editor.state);
   if (panel === "Comments" && !selected?.text) return report("add a comment", "select the text that it is about first");
   if (!selected) return report("suggest a change", "select the text to replace first, or put the caret where you would add some");
-  draft.update(() => ({ panel, ...selected }));
+  setDraft(workspace, { panel, ...selected });
   openPanel.update(() => panel);
   compare();
 }
@@ -113,8 +130,8 @@ export async function beginDraft({ session, draft, compare }: Workspace, panel: 
 /** How often a request is made again because another user has just changed its block. */
 const maxAttempts = 3;
 
-/** Makes a write about the part of a passage that is in its first block. It resolves to false after telling the user why not. */
-export async function writeAbout({ session, document }: Workspace, passage: Passage, action: string, request: string, fields: Fields): Promise<boolean> {
+/** Makes a write about the part of a passage that is in its first block. It resolves to nothing after telling the user why not. */
+export async function writeAbout({ session, document }: Workspace, passage: Passage, action: string, request: string, fields: Fields): Promise<Accepted | undefined> {
   const { client, editor, sync } = session;
   for (let attempt = 1; ; attempt++) {
     try {
@@ -125,12 +142,11 @@ export async function writeAbout({ session, document }: Workspace, passage: Pass
       if (!found) throw new Error("its text has changed; select it again");
       const { from, to } = found;
       const end = to.index === from.index ? to.at : leaves[from.index].chars.length;
-      await client.write(request, { ...sync.fieldsAbout(leaves[from.index].key), at: from.at, length: end - from.at, ...fields });
-      return true;
+      return await client.write(request, { ...sync.fieldsAbout(leaves[from.index].key), at: from.at, length: end - from.at, ...fields });
     } catch (error) {
       if (error instanceof Denial && error.code === "not-found" && attempt < maxAttempts) continue;
       report(action, error);
-      return false;
+      return undefined;
     }
   }
 }

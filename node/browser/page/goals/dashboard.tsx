@@ -45,7 +45,7 @@ function Figures({ columns, timeline }: { columns: Column[]; timeline: Timeline 
   const deadline = progress?.deadline ? `Due ${formatEnd(progress.deadline)}` : undefined;
   const lateness = progress?.late && `${deadline}: ${count(progress.finish - progress.deadline, "day")} late`;
   return (
-    <dl class="record-figures">
+    <div class="record-figures">
       {progress && <Figure label="Progress" value={`${progress.percent}%`} note={`${progress.work_done} of ${count(progress.work, "day")} of work`} />}
       <Figure label="Tasks done" value={`${countOf("done")} of ${total}`} note={`${countOf("doing")} in progress`} />
       <Figure
@@ -56,7 +56,7 @@ function Figures({ columns, timeline }: { columns: Column[]; timeline: Timeline 
       />
       <Figure label="Blocked" value={String(blocked)} note="By other tasks" tone={blocked > 0 ? "warn" : "plain"} />
       <Figure label="Late tasks" value={String(late)} note={`${overdue} overdue already`} tone={late > 0 ? "bad" : "plain"} />
-    </dl>
+    </div>
   );
 }
 

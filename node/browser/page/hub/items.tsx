@@ -22,13 +22,17 @@ const creations = new Map<string, [verb: string, of: "subject" | "project"]>([
   ["UserIdentity", ["chose the name", "subject"]],
 ]);
 
+const isMentionInComment = ({ event, type, target }: Item) => event === "relation_created" && type === "Comment" && target?.type === "UserIdentity";
+
 /** Returns what was done, and to what if that still has a name. Typing makes blocks, but is an edit of their document. */
-function describe({ event, type, detail, count: n, subject, project }: Item): [verb: string, object?: Summary] {
+function describe(item: Item): [verb: string, object?: Summary] {
+  const { event, type, detail, count: n, subject, project } = item;
   const noun = nounOf(type);
   if (project.type === "Document" && (type === "Block" || type === "Section" || detail === "body")) return ["edited", project];
   if (event === "node_updated" && detail === "deleted") return [`deleted ${withArticle(noun)}`];
   if (subject.state !== "live") return [`${event === "node_created" ? "created" : "changed"} ${withArticle(noun)} that is now deleted`];
   if (event === "agent_event") return [`posted an agent's ${detail.slice(0, 40)} about`, subject];
+  if (isMentionInComment(item)) return [`mentioned ${titleOf(item.target ?? subject)} in a comment on`, project];
   if (event === "relation_created") return [`linked the ${noun}`, subject];
   if (event === "node_updated" && type === "Message") return [detail === "reactions" ? "changed a reaction to" : "edited the message", subject];
   if (event === "node_updated") return [detail === "status" ? `moved the ${noun}` : `changed the ${noun}`, subject];
@@ -60,9 +64,9 @@ export function Items({ label, items }: { label: string; items: (Item | Notifica
             <Avatar user={item.author} />
             <div>
               <strong>{nameOf(item.author)}</strong> {verb} {object && <ElementLink to={object} />}
-              {object && item.target?.state === "live" && <> to <ElementLink to={item.target} /></>}{" "}
+              {object && item.target?.state === "live" && !isMentionInComment(item) && <> to <ElementLink to={item.target} /></>}{" "}
               {"reason" in item && item.reason === "mention" && <span class="chip priority-2">Mentions you</span>}
-              {verb === "wrote in" && (
+              {(verb === "wrote in" || isMentionInComment(item)) && (
                 <p>
                   <a class="muted" href={routeOf(item.subject)}>
                     {titleOf(item.subject)}

@@ -1,6 +1,7 @@
 // A lesson's assignments, as a learner answers them.
-import { useId, useState } from "preact/hooks";
+import { useId } from "preact/hooks";
 import { hex, utf8Length } from "../bytes.ts";
+import { useDraft } from "../drafts.ts";
 import { Group, keepFocus } from "../records/parts.tsx";
 import { useSpace, useView, useWrite } from "../state.ts";
 import { Linked, submitTo } from "../widgets.tsx";
@@ -18,7 +19,7 @@ export function AnswerField({ label, text, setText }: { label: string; text: str
   return (
     <div class="record-field wide">
       <label for={id}>{label}</label>
-      <textarea id={id} class="answer-field" value={text} aria-invalid={isTooLong(text)} onInput={(event) => setText(event.currentTarget.value)} />
+      <textarea id={id} class="answer-field" data-draft value={text} aria-invalid={isTooLong(text)} onInput={(event) => setText(event.currentTarget.value)} />
       {isTooLong(text) && <small class="error" role="alert">{`This is too long. Shorten it by about ${excess}%.`}</small>}
     </div>
   );
@@ -71,28 +72,21 @@ function Attempts({ lesson, assignment }: { lesson: Lesson; assignment: Assignme
   );
 }
 
-/** Unsent answers by assignment, so that a learner can look into another lesson meanwhile. */
-const drafts = new Map<string, string>();
-
 function AnswerForm({ assignment: { assignment, attempts } }: { assignment: Assignment }) {
   const { canWrite } = useSpace();
   const write = useWrite();
-  const [text, setText] = useState(drafts.get(hex(assignment)) ?? "");
+  const [text, setText] = useDraft(`answer ${hex(assignment)}`);
   if (!canWrite) return null;
-  const type = (text: string) => {
-    drafts.set(hex(assignment), text);
-    setText(text);
-  };
   const ready = text.trim() !== "" && !isTooLong(text);
   const submit = async () => {
     if (!ready) return;
     keepFocus();
     const accepted = await write("submit the answer", "submit_assignment", { assignment, answer: text.trim() });
-    if (accepted) type("");
+    if (accepted) setText();
   };
   return (
     <form class="stack" onSubmit={submitTo(submit)}>
-      <AnswerField label={attempts > 0 ? "Your new answer" : "Your answer"} text={text} setText={type} />
+      <AnswerField label={attempts > 0 ? "Your new answer" : "Your answer"} text={text} setText={setText} />
       <div class="record-actions">
         <button disabled={!ready}>Submit the answer</button>
         <small class="muted">Everyone in this space can read answers and grades.</small>

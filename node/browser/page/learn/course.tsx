@@ -77,11 +77,11 @@ function Contents({ syllabus }: { syllabus: Syllabus }) {
     <div class="record-page">
       <div>
         {canWrite ? (
-          <dl class="record-figures">
+          <div class="record-figures">
             <Figure label="Your progress" value={`${percent}%`} note={`${completed} of ${count(required, "required lesson")}`} tone={complete ? "good" : "plain"} />
             <Figure label="Left to study" value={count(left.length, "lesson")} note={`${left.reduce((sum, { minutes }) => sum + minutes, 0)} min`} />
             {average !== null && <Figure label="Average score" value={String(average)} note="Of 100" />}
-          </dl>
+          </div>
         ) : (
           <p class="muted">As a guest you can read the lessons, but your progress is not recorded.</p>
         )}

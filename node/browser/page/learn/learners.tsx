@@ -1,6 +1,7 @@
 // The teacher's view of a course's learners: answers to grade, and each learner's progress.
 import { useId, useState } from "preact/hooks";
 import { hex } from "../bytes.ts";
+import { keepDraft, useDraft } from "../drafts.ts";
 import { readView, useLoaded } from "../read.ts";
 import { Group, keepFocus, Meter, Tag } from "../records/parts.tsx";
 import { useSpace, useWrite } from "../state.ts";
@@ -108,14 +109,17 @@ function Transcript({ syllabus, gradebook, learner }: { syllabus: Syllabus; grad
 
 function GradeForm({ submission, done }: { submission: Submission; done?: () => void }) {
   const write = useWrite();
+  const { client } = useSpace();
   const id = useId();
   const [score, setScore] = useState(String(submission.score ?? ""));
-  const [feedback, setFeedback] = useState(submission.feedback);
+  const [feedback, setFeedback] = useDraft(`feedback ${hex(submission.submission)}`, submission.feedback);
   const submit = async () => {
     if (isTooLong(feedback)) return;
     keepFocus();
     const accepted = await write("save the grade", "grade_submission", { submission: submission.submission, score: Number(score), feedback: feedback.trim() });
-    if (accepted) done?.();
+    if (!accepted) return;
+    keepDraft(client, `feedback ${hex(submission.submission)}`, undefined);
+    done?.();
   };
   return (
     <form class="stack" onSubmit={submitTo(submit)}>

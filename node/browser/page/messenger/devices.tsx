@@ -1,6 +1,6 @@
 // The browsers on which the user takes calls and exchanges files.
 import { useState } from "preact/hooks";
-import { Denial } from "../../src/client.ts";
+import { type Client, Denial } from "../../src/client.ts";
 import { clip, hex } from "../bytes.ts";
 import { report, useSpace, useWrite } from "../state.ts";
 import { IconButton, maxTitle, Sheet, submitTo } from "../widgets.tsx";
@@ -13,19 +13,21 @@ function defaultName(): string {
   return system ? `${browser} on ${system}` : browser;
 }
 
-/**
- * Returns a function that makes a request for which this browser must be one of the user's devices, and adds it if it is not.
- * That resolves to nothing after it has told the user why the request failed.
- */
+/** Makes a request for which this browser must be one of the user's devices, and adds it if it is not. */
+export function withDevice<T>(client: Client, request: () => Promise<T>): Promise<T> {
+  return request().catch(async (error: unknown) => {
+    if (!(error instanceof Denial && error.code === "unsupported")) throw error;
+    await client.write("register_device", { name: defaultName() });
+    return request();
+  });
+}
+
+/** Returns withDevice as a function that resolves to nothing after it has told the user why the request failed. */
 export function useDeviceRequest(): <T>(action: string, request: () => Promise<T>) => Promise<T | undefined> {
   const { client } = useSpace();
   return async (action, request) => {
     try {
-      return await request().catch(async (error: unknown) => {
-        if (!(error instanceof Denial && error.code === "unsupported")) throw error;
-        await client.write("register_device", { name: defaultName() });
-        return request();
-      });
+      return await withDevice(client, request);
     } catch (error) {
       report(action, error);
       return undefined;

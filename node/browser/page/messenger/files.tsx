@@ -1,12 +1,12 @@
 import { useState } from "preact/hooks";
 import { clip, hex } from "../bytes.ts";
+import { readFileLimits, saveAs } from "../files.ts";
 import { Icon } from "../icons.tsx";
+import { useLoaded } from "../read.ts";
 import { report, Shared, useSpace, useWrite } from "../state.ts";
 import { count, Empty, IconButton, maxTitle, size } from "../widgets.tsx";
 import { useDeviceRequest } from "./devices.tsx";
 import type { RoomFile, RoomView } from "./views.ts";
-
-const maxFileBytes = 2_000_000;
 
 /** The files that this tab has asked its node to keep. The views count copies, but do not name their devices. */
 const kept = new Shared<string[]>([]);
@@ -14,9 +14,11 @@ const kept = new Shared<string[]>([]);
 export function Files({ room }: { room: RoomView }) {
   const { client, canWrite } = useSpace();
   const onDevice = useDeviceRequest();
+  const limits = useLoaded("limits", () => readFileLimits(client));
   const offer = async (input: HTMLInputElement) => {
     const files = [...(input.files ?? [])];
     input.value = "";
+    const maxFileBytes = (limits ?? (await readFileLimits(client))).roomFile;
     for (const file of files) {
       const action = `share ${file.name}`;
       if (file.size === 0) report(action, "it is empty");
@@ -30,7 +32,7 @@ export function Files({ room }: { room: RoomView }) {
         <label class="room-upload">
           <Icon name="clip" />
           Share a file
-          <span class="muted">up to {size(maxFileBytes)}</span>
+          {limits && <span class="muted">up to {size(limits.roomFile)}</span>}
           <input type="file" class="visually-hidden" multiple onChange={(e) => void offer(e.currentTarget)} />
         </label>
       )}
@@ -46,14 +48,6 @@ export function Files({ room }: { room: RoomView }) {
       )}
     </div>
   );
-}
-
-function saveAs(name: string, data: Uint8Array): void {
-  const link = document.createElement("a");
-  link.href = URL.createObjectURL(new Blob([data.slice()], { type: "application/octet-stream" })); // never rendered under this origin
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }
 
 function FileRow({ file: { file, name, author, size: bytes, holders }, member }: { file: RoomFile; member: boolean }) {

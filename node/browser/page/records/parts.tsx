@@ -12,13 +12,15 @@ export function Meter({ label, percent }: { label: string; percent: number }) {
   return <progress class="record-meter" aria-label={label} max={100} value={percent} />;
 }
 
-/** One of the numbers in a `<dl class="record-figures">`. */
+/** One of the numbers in a `<div class="record-figures">`. */
 export function Figure({ label, value, note, tone = "plain" }: { label: string; value: string; note?: string; tone?: Tone }) {
   return (
     <div role="group" aria-label={label} class={`tone-${tone}`}>
-      <dt>{label}</dt>
-      <dd>{value}</dd>
-      {note && <dd class="muted">{note}</dd>}
+      <dl>
+        <dt>{label}</dt>
+        <dd>{value}</dd>
+        {note && <dd class="muted">{note}</dd>}
+      </dl>
     </div>
   );
 }

@@ -1,9 +1,11 @@
 import { useEffect, useState } from "preact/hooks";
 import { firstElement, hex } from "../bytes.ts";
 import "../chat/chat.css";
+import { useStandings } from "../chat/channel-settings.tsx";
 import { type Aside, Conversation } from "../chat/conversation.tsx";
 import { Locate } from "../elements.tsx";
 import { routeTo, useSpace, useView, useWrite } from "../state.ts";
+import type { Channel } from "../views.ts";
 import { Badge, Creator, Empty, Split } from "../widgets.tsx";
 
 /** The node's limit. */
@@ -16,7 +18,11 @@ export function Chat({ element }: { element: string }) {
   const [aside, setAside] = useState<Aside>();
   const inbox = useView("view_inbox", { limit: maxListed });
   const channels = (inbox?.channels ?? []).toSorted((a, b) => a.name.localeCompare(b.name));
-  const open = element ? channels.find(({ channel }) => hex(channel) === element) : channels.at(0);
+  const standingOf = useStandings();
+  const current = channels.filter(({ channel }) => !standingOf(channel).archived);
+  const archived = channels.filter(({ channel }) => standingOf(channel).archived);
+  const [showsArchived, setShowsArchived] = useState(false);
+  const open = element ? channels.find(({ channel }) => hex(channel) === element) : (current.at(0) ?? channels.at(0));
   useEffect(() => {
     // Another user's new channel must not replace the one that opened by itself.
     if (open && !element) location.replace(routeTo("chat", open.channel));
@@ -27,13 +33,24 @@ export function Chat({ element }: { element: string }) {
     if (accepted) location.hash = routeTo("chat", firstElement(accepted.body.op as Uint8Array));
     return accepted !== undefined;
   };
-  const links = channels.map((c) => (
+  const link = (c: Channel) => (
     <a key={hex(c.channel)} href={routeTo("chat", c.channel)} class={c.unread > 0 ? "unread" : ""} aria-current={c === open ? "page" : undefined}>
       <span class="hash" aria-hidden="true">#</span>
       <span class="label">{c.name || "Untitled"}</span>
       <Badge unread={c.unread} />
     </a>
-  ));
+  );
+  const links = (
+    <>
+      {current.map(link)}
+      {archived.length > 0 && (
+        <button class="archive-toggle" aria-expanded={showsArchived} onClick={() => setShowsArchived(!showsArchived)}>
+          Archived ({archived.length}) <Badge unread={archived.reduce((sum, { unread }) => sum + unread, 0)} />
+        </button>
+      )}
+      {archived.filter((c) => showsArchived || c === open).map(link)}
+    </>
+  );
   return (
     <Split title="Chat" list="Channels" links={links} creator={<Creator label="New channel" create={create} />}>
       {open && <Conversation key={hex(open.channel)} channel={open} channels={channels} aside={aside} setAside={setAside} />}

@@ -1,4 +1,5 @@
 import { hex } from "../bytes.ts";
+import { ExportSpace } from "../export/space.tsx";
 import { Devices } from "../settings/devices.tsx";
 import { Lending } from "../settings/lending.tsx";
 import { Models } from "../settings/models.tsx";
@@ -30,6 +31,10 @@ export function Settings() {
           <summary>Add those of a recovery file</summary>
           <Restore account={client.account} />
         </details>
+      </section>
+      <section class="panel">
+        <h2>Export</h2>
+        <ExportSpace />
       </section>
       <section class="panel">
         <h2>Models</h2>

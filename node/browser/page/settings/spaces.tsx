@@ -57,7 +57,7 @@ export function Spaces({ client }: { client: Client }) {
       <form class="field" onSubmit={submitTo(join)}>
         <label>
           Invitation to another space
-          <input required value={link} placeholder="Paste its link" onInput={(e) => setLink(e.currentTarget.value)} />
+          <input required autocomplete="off" value={link} placeholder="Paste its link" onInput={(e) => setLink(e.currentTarget.value)} />
         </label>
         <button>Join</button>
       </form>

@@ -226,4 +226,14 @@ test('only http, https and mailto are links', () => {
   assert.deepEqual(splitLinks('(see https://example.org/a?b=c). javascript:x').filter(part => part.link), [{text: 'https://example.org/a?b=c', link: true}]);
 });
 
+test('a link has its own brackets, and none of the punctuation around it', () => {
+  const address = 'https://example.org/Go_(game)';
+  for (const text of [address, `(${address}).`, `«${address}»`, `“${address}”,`, `[${address}](x)`, `見て：${address}。はい`, `'${address}'…`]) {
+    const parts = splitLinks(text);
+    assert.deepEqual(parts.filter(part => part.link).map(part => part.text), [address], text);
+    assert.equal(parts.map(part => part.text).join(''), text);
+  }
+  assert.ok(splitLinks('mailto:. https://').every(part => !part.link));
+});
+
 test('titles are cut between characters', () => assert.equal(clip('a🙂🙂', 8), 'a🙂'));

@@ -87,7 +87,9 @@ function BranchCard({ branch: { branch, title, author, status, changes, unmerged
           </>
         )}
       </div>
-      {isOpen && objecting && <TextForm label="What should change" action="Send request" send={(text) => review("request_changes", text.trim())} close={() => setObjecting(false)} />}
+      {isOpen && objecting && (
+        <TextForm name={`review ${hex(branch)}`} label="What should change" action="Send request" send={(text) => review("request_changes", text.trim())} close={() => setObjecting(false)} />
+      )}
     </article>
   );
 }

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import { hex } from "../../bytes.ts";
-import { useSpace, useWrite } from "../../state.ts";
+import { firstElement, hex } from "../../bytes.ts";
+import { mentionsIn } from "../../mentions/names.ts";
+import { report, useSpace, useWrite } from "../../state.ts";
 import { IconButton, Linked } from "../../widgets.tsx";
 import type { Passage } from "../anchors.ts";
 import { type Highlight, setHighlights } from "../highlights.ts";
@@ -62,17 +63,33 @@ export function CommentHighlights() {
   return null;
 }
 
+/** Returns the `send` of a form for a comment. A link from the comment to a member's profile tells that member of a mention. */
+function useComment(action: string): (passage: Passage) => (text: string) => Promise<boolean> {
+  const space = useSpace();
+  const workspace = useWorkspace();
+  return (passage) => async (text) => {
+    const accepted = await writeAbout(workspace, passage, action, "add_comment", { text: text.trim() });
+    if (!accepted) return false;
+    const from = firstElement(accepted.body.op as Uint8Array);
+    for (const { user, profile } of mentionsIn(text, space)) {
+      if (profile) space.client.write("add_link", { from, to: profile, label: "mentions" }).catch((error) => report(`notify ${space.nameOf(user)}`, error));
+    }
+    return true;
+  };
+}
+
 export function Comments() {
   const workspace = useWorkspace();
   const threads = useThreads();
   const card = (thread: Thread) => <ThreadCard key={thread.id} thread={thread} />;
-  const send = (passage: Passage) => (text: string) => writeAbout(workspace, passage, "add the comment", "add_comment", { text: text.trim() });
+  const send = useComment("add the comment");
+  const name = `comment ${hex(workspace.document)}`;
   return (
     <>
       <Drafting
         panel="Comments"
         label="Comment on the selection"
-        form={({ passage }, close) => <TextForm label="Your comment" action="Add comment" send={send(passage)} close={close} />}
+        form={({ passage }, close) => <TextForm name={name} mentions label="Your comment" action="Add comment" send={send(passage)} close={close} />}
       />
       {!threads.some(isOpen) && <p class="muted">No open comments.</p>}
       {threads.filter(isOpen).map(card)}
@@ -86,7 +103,8 @@ function ThreadCard({ thread }: { thread: Thread }) {
   const { canWrite, isAdmin, isMe, nameOf } = useSpace();
   const workspace = useWorkspace();
   const write = useWrite();
-  const [replying, setReplying] = useState(false);
+  const name = `reply ${id}`;
+  const [replying, setReplying] = useState(() => workspace.tab.drafts.text(name) !== undefined);
   const active = workspace.activeThread.use() === id;
   const element = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -106,7 +124,7 @@ function ThreadCard({ thread }: { thread: Thread }) {
     focusPanel();
     void write("delete the comment", "delete_comment", { comment });
   };
-  const reply = (passage: Passage) => (text: string) => writeAbout(workspace, passage, "reply", "add_comment", { text: text.trim() });
+  const reply = useComment("reply");
   const canReply = passage && isOpen(thread) && !workspace.line;
   return (
     <article class={active ? "entry active" : "entry"} ref={element}>
@@ -128,7 +146,9 @@ function ThreadCard({ thread }: { thread: Thread }) {
           </p>
         </div>
       ))}
-      {canWrite && replying && canReply && <TextForm label="Your reply" action="Send reply" send={reply(passage)} close={() => setReplying(false)} />}
+      {canWrite && replying && canReply && (
+        <TextForm name={name} mentions label="Your reply" action="Send reply" send={reply(passage)} close={() => setReplying(false)} />
+      )}
       {canWrite && !(replying && canReply) && (
         <div class="actions">
           {canReply && <button onClick={() => setReplying(true)}>Reply</button>}

@@ -2,11 +2,12 @@ import { openPanel, type PanelName } from "../workspace.ts";
 import { Assistant, useHints } from "./assistant.tsx";
 import { Branches } from "./branches.tsx";
 import { Comments } from "./comments.tsx";
+import { Export } from "./export.tsx";
 import { Outline } from "./outline.tsx";
 import { Suggestions } from "./suggestions.tsx";
 import { Versions } from "./versions.tsx";
 
-const panels = { Outline, Comments, Suggestions, Branches, Versions, Assistant };
+const panels = { Outline, Comments, Suggestions, Branches, Versions, Assistant, Export };
 
 /** The buttons that open and close the panels. */
 export function PanelBar({ counts }: { counts: Partial<Record<PanelName, number>> }) {
@@ -18,7 +19,6 @@ export function PanelBar({ counts }: { counts: Partial<Record<PanelName, number>
         <button
           key={name}
           id={`open-${name}`}
-          aria-label={name}
           aria-description={all[name] ? `${all[name]} open` : undefined}
           aria-expanded={name === open}
           onClick={() => {
@@ -27,7 +27,7 @@ export function PanelBar({ counts }: { counts: Partial<Record<PanelName, number>
           }}
         >
           {name}
-          {Boolean(all[name]) && <span class="chip">{all[name]}</span>}
+          {Boolean(all[name]) && <span class="chip" aria-hidden="true">{all[name]}</span>}
         </button>
       ))}
     </div>

@@ -2,8 +2,10 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { utf8Length } from "../../bytes.ts";
+import { useDraft } from "../../drafts.ts";
+import { MentionField } from "../../mentions/field.tsx";
 import { report, useSpace } from "../../state.ts";
-import { beginDraft, type Draft, useWorkspace } from "../workspace.ts";
+import { beginDraft, type Draft, setDraft, useWorkspace } from "../workspace.ts";
 
 /** The node's limit for comments and reviews, in bytes. */
 export const maxRemark = 2000;
@@ -12,6 +14,10 @@ export const maxRemark = 2000;
 export const focusPanel = (): void => document.getElementById("document-panel")?.focus({ preventScroll: true });
 
 interface TextFormProps {
+  /** Names its draft, which lasts until it is sent or cancelled. */
+  name: string;
+  /** Whether it offers the names of members. */
+  mentions?: boolean;
   label: string;
   /** The word on its button. */
   action: string;
@@ -26,15 +32,17 @@ interface TextFormProps {
 }
 
 /** A field that takes the focus. Enter sends it, Shift+Enter starts a line, and Escape closes it. */
-export function TextForm({ label, action, initial = "", most = maxRemark, accepts = (text) => text.trim() !== "", send, close }: TextFormProps) {
-  const [text, setText] = useState(initial);
+export function TextForm(props: TextFormProps) {
+  const { name, mentions, label, action, initial = "", most = maxRemark, accepts = (text) => text.trim() !== "", send, close } = props;
+  const [text, setText] = useDraft(name, initial);
   const [sending, setSending] = useState(false);
   const field = useRef<HTMLTextAreaElement>(null);
   useEffect(() => {
     field.current?.focus();
-    field.current?.select();
+    field.current?.setSelectionRange(text === initial ? 0 : text.length, text.length);
   }, []);
   const finish = () => {
+    setText();
     focusPanel();
     close();
   };
@@ -55,7 +63,7 @@ export function TextForm({ label, action, initial = "", most = maxRemark, accept
   };
   return (
     <div class="text-form">
-      <textarea ref={field} rows={2} aria-label={label} placeholder={label} value={text} onInput={(e) => setText(e.currentTarget.value)} onKeyDown={onKeyDown} />
+      <MentionField below plain={!mentions} field={field} rows={2} aria-label={label} placeholder={label} value={text} setText={setText} onKeyDown={onKeyDown} />
       <div class="actions">
         <button class="primary" disabled={!accepts(text)} onClick={() => void submit()}>
           {action}
@@ -76,7 +84,7 @@ export function Drafting({ panel, label, form }: { panel: Draft["panel"]; label:
   return (
     <div class="entry active" key={JSON.stringify(draft.passage)}>
       {draft.text && <q>{draft.text}</q>}
-      {form(draft, () => workspace.draft.update(() => undefined))}
+      {form(draft, () => setDraft(workspace, undefined))}
     </div>
   );
 }

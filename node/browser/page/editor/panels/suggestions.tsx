@@ -25,9 +25,13 @@ export function Suggestions() {
   const suggestions = usePart("suggestions");
   const open = suggestions.filter(({ status }) => status === "open");
   const form = ({ passage, text: before }: Draft, close: () => void) => {
-    const send = (text: string) => writeAbout(workspace, passage, "suggest this", "suggest_block_op", { op: "type", text, title: clip(titleOf(before, text), maxTitle) });
+    const send = async (text: string) => {
+      const fields = { op: "type", text, title: clip(titleOf(before, text), maxTitle) };
+      return (await writeAbout(workspace, passage, "suggest this", "suggest_block_op", fields)) !== undefined;
+    };
+    const name = `suggestion ${JSON.stringify(passage)}`;
     const label = before === "" ? "Text to add at the caret" : "New text, or none to delete it";
-    return <TextForm label={label} action="Suggest" initial={before} most={maxSuggested} accepts={(text) => text !== before} send={send} close={close} />;
+    return <TextForm name={name} label={label} action="Suggest" initial={before} most={maxSuggested} accepts={(text) => text !== before} send={send} close={close} />;
   };
   return (
     <>

@@ -1,0 +1,27 @@
+package browsertest
+
+import (
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
+)
+
+// TestEveryday has two users reload amid their work, paste, print, mention and call each other, tidy channels, search and export.
+func TestEveryday(t *testing.T) {
+	slow.Skip(t)
+	run(t, "everyday.mjs")
+}
+
+// TestMishaps has a document outlast its deletion and its author's removal, and a file a restored server. One file has 20 MB.
+func TestMishaps(t *testing.T) {
+	slow.Skip(t)
+	for _, subject := range []string{"documents", "files"} {
+		t.Run(subject, func(t *testing.T) { run(t, "mishaps.mjs", subject) })
+	}
+}
+
+// TestScreens runs axe-core on each screen, at 1,100 and 390 px.
+func TestScreens(t *testing.T) {
+	slow.Skip(t)
+	run(t, "screens.mjs")
+}

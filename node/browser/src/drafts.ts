@@ -1,0 +1,79 @@
+// What the user has typed or chosen in a space and not sent yet. Texts are in localStorage, whose writes cannot be overtaken by a
+// reload, and files in IndexedDB.
+
+import { fromBase64, toHex } from "./bytes.ts";
+import { completionOf, openDatabase, resultOf } from "./idb.ts";
+
+/** A text that nobody has touched for this long is dropped, since what it was meant for may be gone. */
+const keepMs = 30 * 24 * 3_600_000;
+
+/** A file of a draft, or of a message that does not have it yet. */
+export interface UnsentFile {
+  id: string;
+  /** The channel or thread, in hexadecimal. */
+  place: string;
+  file: File;
+  message?: Uint8Array;
+}
+
+const textPrefix = (space: string) => `lgos-draft ${space} `;
+const databaseOf = (space: string) => `lgos-unsent-${toHex(fromBase64(space))}`;
+const filesStore = "files";
+
+const keysOf = (space: string) => Object.keys(localStorage).filter((key) => key.startsWith(textPrefix(space)));
+
+/** A stored value is the time of its last change, a space, and the text. */
+const timeOf = (stored: string | null) => Number.parseInt(stored ?? "");
+
+export class Drafts {
+  /** Has the texts also while localStorage is full. */
+  private readonly texts = new Map<string, string | undefined>();
+  private opened?: Promise<IDBDatabase>;
+
+  constructor(private readonly space: string) {
+    for (const key of keysOf(space)) {
+      if (!(Date.now() - timeOf(localStorage.getItem(key)) < keepMs)) localStorage.removeItem(key);
+    }
+  }
+
+  text(name: string): string | undefined {
+    const stored = localStorage.getItem(textPrefix(this.space) + name);
+    return this.texts.has(name) ? this.texts.get(name) : stored?.slice(stored.indexOf(" ") + 1);
+  }
+
+  /** Without a text, it deletes the draft. It reports whether the change will survive a reload. */
+  setText(name: string, text: string | undefined): boolean {
+    const key = textPrefix(this.space) + name;
+    try {
+      if (text === undefined) localStorage.removeItem(key);
+      else localStorage.setItem(key, `${Date.now()} ${text}`);
+    } catch {
+      this.texts.set(name, text);
+      return false;
+    }
+    this.texts.delete(name);
+    return true;
+  }
+
+  /** Oldest first, since ids begin with a time. */
+  async files(): Promise<UnsentFile[]> {
+    return resultOf((await this.database).transaction(filesStore).objectStore(filesStore).getAll() as IDBRequest<UnsentFile[]>);
+  }
+
+  async changeFiles(put: UnsentFile[], removed: UnsentFile[]): Promise<void> {
+    const transaction = (await this.database).transaction(filesStore, "readwrite");
+    for (const unsent of put) transaction.objectStore(filesStore).put(unsent, unsent.id);
+    for (const { id } of removed) transaction.objectStore(filesStore).delete(id);
+    transaction.commit();
+    await completionOf(transaction);
+  }
+
+  private get database(): Promise<IDBDatabase> {
+    return (this.opened ??= openDatabase(databaseOf(this.space), [filesStore]));
+  }
+}
+
+export function deleteDrafts(space: string): void {
+  for (const key of keysOf(space)) localStorage.removeItem(key);
+  indexedDB.deleteDatabase(databaseOf(space));
+}

@@ -45,6 +45,10 @@ func (n *Node) sign(version []op.ID, space op.SpaceID, d *op.Draft, request uint
 	if err != nil {
 		return op.ID{}, err
 	}
+	err = n.citeSources(n.journal.Log(space), d, request)
+	if err != nil {
+		return op.ID{}, err
+	}
 	enclosure := d.Enclosure
 	d, err = n.seal(n.journal.Log(space), d, scope)
 	if err != nil {

@@ -112,6 +112,10 @@ func (n *Node) may(l *journal.Log, user op.Key, d *op.Draft) bool {
 	if n.rights.PendingForbids(l, user, n.journal.Pending(l), d) {
 		return false
 	}
+	scope, byReaders := n.readersApplyPolicy(l, user, d)
+	if byReaders {
+		return n.mayWriteEncrypted(l, user, d, scope)
+	}
 	if module.Sealed(l) && op.SealsArgs(d.Kind) && !n.rights.May(l, user, d) {
 		return false
 	}
@@ -139,6 +143,7 @@ func (n *Node) seal(l *journal.Log, d *op.Draft, scope op.Scope) (*op.Draft, err
 		return nil, journal.ErrNobody
 	}
 	track := secrets.Track{Scope: scope, Lasting: d.Lasting(func(id op.ID) string { return n.plaintext(l, id).Kind })}
+	track.Lasting = track.Lasting || scope.IsCoursework() // so that a new owner can take it over
 	shares, box, err := k.SealOn(track, d, op.KeyOf(n.keys.device), n.journal.Pending(l), n.out)
 	if err != nil {
 		return nil, err

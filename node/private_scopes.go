@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/learn"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/messenger"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -38,11 +39,9 @@ func (n *Node) scopeOfWrite(l *journal.Log, d *op.Draft, request uint64) (op.Sco
 	if err != nil {
 		return scope, err
 	}
-	if slices.ContainsFunc(n.agents.ScopesRead(request), func(read op.Scope) bool { return read != scope }) {
-		scope = op.ScopeOfUser(me)
-		if d.Kind != "post_hint" && d.Kind != "save_room_search" {
-			return scope, step.DenyPrivate.Errorf("the agent has read a closed room, so elsewhere it may only post hints for its user")
-		}
+	err = n.confineAgent(l, d, request, &scope)
+	if err != nil {
+		return scope, err
 	}
 	if !scope.IsZero() && !(n.rights.May(l, me, &op.Draft{Kind: op.Private}) && n.rights.May(l, me, &op.Draft{Kind: op.KeysPrivate})) {
 		return scope, step.DenyPrivate.Errorf("this write must be encrypted, and your grant's policy needs a clause with only the kinds %s and %s",
@@ -51,9 +50,33 @@ func (n *Node) scopeOfWrite(l *journal.Log, d *op.Draft, request uint64) (op.Sco
 	return scope, nil
 }
 
+// confineAgent narrows the scope of a draft to the user if an agent proposes it after reading what others in that scope may not.
+func (n *Node) confineAgent(l *journal.Log, d *op.Draft, request uint64, scope *op.Scope) error {
+	readElsewhere := slices.ContainsFunc(n.agents.ScopesRead(request), func(read op.Scope) bool { return read != *scope })
+	if !readElsewhere && !n.quotesSecretHistory(l, d, request) {
+		return nil
+	}
+	me := n.keys.Identity()
+	*scope = op.ScopeOfUser(me)
+	isPersonal := d.Kind == "post_hint" || d.Kind == "save_room_search"
+	_, underPolicy := n.readersApplyPolicy(l, me, d)
+	switch {
+	case !isPersonal && readElsewhere:
+		return step.DenyPrivate.Errorf("the agent has read a closed room, so elsewhere it may only post hints for its user")
+	case !isPersonal:
+		return step.DenyPrivate.Errorf("the agent has read what was written before some members joined, so it may only post hints for its user")
+	case underPolicy && !n.mayWriteEncrypted(l, me, d, *scope):
+		return step.DenyPrivate.Errorf("your grant's policy does not permit this as a write for you alone")
+	}
+	return nil
+}
+
 // scopeOfDraft returns the scope that follows from a draft's mutations. A change of a private element stays in that element's
 // scope. New elements join the closed room that they lead into, unless they are of a type that the whole space shares.
 func (n *Node) scopeOfDraft(l *journal.Log, d *op.Draft) (scope op.Scope, err error) {
+	if learn.IsCoursework(d) && l.Charter().Version >= op.CharterV3 {
+		return learn.ScopeOf(kit.Read(n.asHost(), l), d), nil
+	}
 	for i := 0; i < len(d.Mutations) && scope.IsZero(); i++ {
 		scope = n.plaintext(l, d.Mutations[i].Subject().Op()).Scope
 	}

@@ -12,11 +12,12 @@ import (
 )
 
 // deletions holds the effective deletions and restorations of one element. A deletion stands unless a restoration lists it, and
-// elementState.deletes is the number of those that stand.
+// elementState.deletes is the number of those that stand, plus 1 if it is retracted.
 type deletions struct {
 	made         []crdt.Write
 	cancelled    map[op.Dot]int // how many restorations list a deletion, which may not have arrived
 	restorations []*op.Operation
+	retracted    bool // see derivations
 }
 
 func dotOf(w crdt.Write) op.Dot { return op.DotOf(w.Op.ID, w.Index) }
@@ -82,6 +83,9 @@ func (d *deletions) restore(restoration crdt.Write, sign int) (standing uint32) 
 			standing++
 		}
 	}
+	if d.retracted {
+		standing++
+	}
 	return standing
 }
 
@@ -93,15 +97,19 @@ func (g *Graph) standing(id op.Element) []crdt.Write {
 	}
 	d := g.deletions[e]
 	all := slices.DeleteFunc(slices.Clone(d.made), d.isCancelled)
+	return sortedByClock(all)
+}
+
+func sortedByClock(all []crdt.Write) []crdt.Write {
 	slices.SortFunc(all, func(a, b crdt.Write) int {
 		return cmp.Or(cmp.Compare(a.Op.Clock, b.Op.Clock), dotOf(a).Compare(dotOf(b)))
 	})
 	return all
 }
 
-// Deletions returns the operations whose deletions of an element stand, ascending by (clock, id).
+// Deletions returns the operations whose deletions of an element stand, and those that retract it, ascending by (clock, id).
 func (g *Graph) Deletions(id op.Element) (all []*op.Operation) {
-	for _, w := range g.standing(id) {
+	for _, w := range sortedByClock(append(g.standing(id), g.retractionsOf(id)...)) {
 		all = append(all, w.Op)
 	}
 	return all
@@ -151,4 +159,17 @@ func (g *Graph) RegisterIfRestored(id op.Element, prop string) (cbor.RawMessage,
 		return nil, false
 	}
 	return v.(register).Value()
+}
+
+// RegisterWrites returns the effective writes to a register that has no lens, the winner last. The element may be deleted.
+func (g *Graph) RegisterWrites(id op.Element, prop string) []crdt.Write {
+	e, found := g.find(&id)
+	if !found || g.made(e) == nil {
+		return nil
+	}
+	r, written := g.written(e, prop, op.Register).(*crdt.Register)
+	if !written {
+		return nil
+	}
+	return r.Writes()
 }

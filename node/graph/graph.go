@@ -52,6 +52,7 @@ type Graph struct {
 
 	deletions    map[uint32]*deletions // by element
 	placeholders *placeholders         // nil unless KeepPlaceholders was called
+	derivations  derivations
 
 	unlinked map[uint32]uint32 // how many relations each element has lost; see EndsMark
 

@@ -48,6 +48,7 @@ func (g *Graph) countUses(o *op.Operation, sign int) {
 	if g.placeholders == nil || g.placeholders.ignores(g.number(o)) {
 		return
 	}
+	g.FollowSources(o, sign) // the same charters have both
 	for i := range o.Mutations {
 		switch m := &o.Mutations[i]; m.Code {
 		case op.CreateNode, op.Delete:

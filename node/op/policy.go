@@ -39,15 +39,21 @@ type Deed struct {
 	Kind      string
 	Mutations []Mutation
 	Past      func(ID) *Operation
+
+	Opaque bool // it is encrypted or a key share, and its readers apply the policies to what it holds
+	Sealed bool // it is the plaintext of an operation in a sealed space
 }
 
 // Deed returns the policy's view of o. past looks up an operation in o's causal past, and returns nil for any other.
 func (o *Operation) Deed(past func(ID) *Operation) *Deed {
-	return &Deed{o.ID, o.Kind, o.Mutations, past}
+	return &Deed{ID: o.ID, Kind: o.Kind, Mutations: o.Mutations, Past: past}
 }
 
 // Permits reports whether the policy allows d.
 func (p Policy) Permits(d *Deed) bool {
+	if d.Opaque || d.Sealed && slices.ContainsFunc(p, Clause.permitsAllSealed) {
+		return true
+	}
 	for i := range max(1, len(d.Mutations)) {
 		if !slices.ContainsFunc(p, func(c Clause) bool {
 			return (len(c.Kinds) == 0 || slices.Contains(c.Kinds, d.Kind)) && c.matches(d, uint8(i))
@@ -56,6 +62,12 @@ func (p Policy) Permits(d *Deed) bool {
 		}
 	}
 	return true
+}
+
+// permitsAllSealed reports whether the clause has only kinds, among them Sealed. Before CharterV3 nothing else permits a write
+// in a sealed space, and it keeps that meaning.
+func (c Clause) permitsAllSealed() bool {
+	return slices.Contains(c.Kinds, Sealed) && c.matches(&Deed{}, 0)
 }
 
 func (c *Clause) matches(d *Deed, i uint8) bool {

@@ -85,6 +85,7 @@ type space struct {
 	ticks       []uint32   // rights operations that attest a time or begin an epoch
 	timed       []uint32   // rights operations with terms that a tick may end
 	identities  []identity // by identity number
+	hasPolicies bool       // some rights operation has one
 	roleCache   map[uint64]Role
 	resolutions map[uint32]*resolution // by set handle, each over that set alone
 	trial       trial
@@ -160,6 +161,7 @@ func (s *space) add(o *opSummary) {
 		case o.succession:
 			s.successions = append(s.successions, i)
 		}
+		s.hasPolicies = s.hasPolicies || o.terms.Policy != nil
 		if o.terms.Until != 0 || o.terms.Epoch != 0 {
 			s.timed = append(s.timed, i)
 		}

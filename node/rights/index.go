@@ -119,7 +119,7 @@ func (b *index) line(chain uint32) []uint32 { return b.log.Line(chain) }
 
 func (b *index) operation(i uint32) *op.Operation { return b.log.Op(i) }
 
-func (b *index) deed(i uint32) *op.Deed { return b.log.Op(i).Deed(b.lookupInPast(i)) }
+func (b *index) deed(i uint32) *op.Deed { return b.outerDeed(b.log.Entry(i), i) }
 
 // lookupInPast returns a function that finds operations among the given entries and their causal past.
 func (b *index) lookupInPast(heads ...uint32) func(op.ID) *op.Operation {

@@ -60,7 +60,7 @@ func (r *Rights) Judge(l *journal.Log, e *journal.Entry) string {
 	b.beginTrial()
 	s := b.summarize(e)
 	if b.identities[s.author].scoped() && !o.IsRights() {
-		s.write = func() *op.Deed { return o.Deed(b.lookupInPast(s.parents...)) }
+		s.write = func() *op.Deed { return b.outerDeed(e, s.parents...) }
 	}
 	switch {
 	case o.Kind == op.RightsAccept && !(s.underV3 && isAcceptance(o)):
@@ -107,8 +107,11 @@ func (r *Rights) Role(l *journal.Log, identity op.Key) Role {
 // AuthorRole returns the role that an evaluated entry's author has by the grants in the entry's causal past. Only those
 // count that take effect given all evaluated operations, and scoped grants do not. A concurrent demotion
 // lowers the role.
-func (r *Rights) AuthorRole(l *journal.Log, index uint32) Role {
-	b := r.indexOf(l)
+func (r *Rights) AuthorRole(l *journal.Log, index uint32) Role { return r.Roster(l).AuthorRole(index) }
+
+// AuthorRole is Rights.AuthorRole.
+func (r Roster) AuthorRole(index uint32) Role {
+	b := r.index
 	o := b.opInfo(index)
 	role, _ := b.role(o.author, b.sets.all[o.set], b.effect.resolution)
 	demotion := b.concurrentDemotion(index)
@@ -183,7 +186,8 @@ func (r *Rights) May(l *journal.Log, identity op.Key, d *op.Draft) bool {
 	}
 	if s.kind == kindWrite {
 		s.write = func() *op.Deed {
-			return &op.Deed{Kind: d.Kind, Mutations: d.Mutations, Past: func(id op.ID) *op.Operation {
+			opaque := isOpaque(d.Kind, d.Mutations) && l.Charter().Version >= op.CharterV3
+			return &op.Deed{Kind: d.Kind, Mutations: d.Mutations, Opaque: opaque, Past: func(id op.ID) *op.Operation {
 				if e, stored := l.Get(id); stored {
 					return e.Op
 				}

@@ -68,7 +68,20 @@ func (poacher) after(l *wrapper, in step.Input, out *step.Effects) {
 			own, puppet := l.newSigner(log), l.newPuppetSigner(log)
 			own.publish("poaching", own.draft(d, log.Heads()...), out)
 			puppet.publish("poaching by proxy", puppet.draft(d).follow(issuer), out)
+			poachUnderSeal(l, log, d, out)
 		}
+	}
+}
+
+// poachUnderSeal publishes a draft in encrypted form, where only its readers can apply the policy.
+func poachUnderSeal(l *wrapper, log *journal.Log, d op.Draft, out *step.Effects) {
+	if log.Charter().Secrecy == op.Plain || log.Charter().Version < op.CharterV3 {
+		return
+	}
+	box, hasKey := l.node.Insides().Seal(log, d, out)
+	if hasKey {
+		signer := l.newSigner(log)
+		signer.publish("poaching", signer.draft(box, log.Heads()...), out)
 	}
 }
 

@@ -45,11 +45,11 @@ func (b *RuleBreaker) Check() error {
 }
 
 // Lies names the attack on each rule, so the ledger shows a rule that was never attacked. It leaves out the rules that
-// permit anything to anyone.
+// permit anything to anyone, and those that only some spaces have.
 func (b *RuleBreaker) Lies() (all []string) {
 	for _, r := range (node.Insides{}).Rules() {
 		restricts := !r.By.Anyone || r.Kinds != nil || r.To != "" || r.Prop != ""
-		if name := forbidden + r.String(); restricts && b.targets(r.App, r.Since) && !slices.Contains(all, name) {
+		if name := forbidden + r.String(); restricts && r.Charter < op.CharterV3 && b.targets(r.App, r.Since) && !slices.Contains(all, name) {
 			all = append(all, name)
 		}
 	}
@@ -129,13 +129,14 @@ func (p *attackPlan) add(name, kind string, mutations ...op.Mutation) {
 }
 
 func (p *attackPlan) attacks(spec *RuleBreaker) []attack {
+	version := p.log.Charter().Version
 	for i, r := range p.insides.Rules() {
-		if spec.targets(r.App, r.Since) {
+		if spec.targets(r.App, r.Since) && r.Charter <= version {
 			p.probeRule(i) // first, so that it overwrites no attack
 		}
 	}
 	for i, r := range p.insides.Rules() {
-		if spec.targets(r.App, r.Since) {
+		if spec.targets(r.App, r.Since) && r.Charter <= version {
 			p.breakRule(i)
 			p.evadeRule(i)
 		}

@@ -29,6 +29,7 @@ type Checker struct {
 
 	rightsApplied map[sim.HostID][]*model.Operation
 	reads         []read
+	postings      []posting
 
 	finished, failed, steps, requests, refused int
 	fuel                                       uint64
@@ -156,6 +157,7 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	c.TakeSnapshot(end.At, end.View, true) // it resolves the rights operations
 	c.checkReadRights()
 	c.checkRunsEnded(end)
+	c.checkSources()
 	c.Metric("agent runs finished", float64(c.finished), "")
 	c.Metric("agent runs failed", float64(c.failed), "")
 	c.Metric("agent steps", float64(c.steps), "")

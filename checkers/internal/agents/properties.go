@@ -6,6 +6,7 @@ import "github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 type properties struct {
 	ownSpace, readRights, ownUser, onlyAnswers  *report.Property
 	allowedRequests, faithfulCalls, localOnly   *report.Property
+	namesSources                                *report.Property
 	limits, faithfulResult, runsEnd, noSpurious *report.Property
 }
 
@@ -29,6 +30,8 @@ func declareProperties(t *report.Table) properties {
 			"A run stays within its fuel and the limits on host calls, proposals, log and output."),
 		faithfulResult: t.Safety("faithful-result",
 			"The last reply to a run has the agent's own output or failure, and lists the operations signed for it."),
+		namesSources: t.Safety("names-sources",
+			"Under charter version 3, a hint or a message of an agent names as sources all whose text the agent was shown."),
 		noSpurious: t.Safety("no-spurious-failure",
 			"A node ends a run early only for a reason that holds: a limit, the deadline, another user or a failed job."),
 		runsEnd: t.Liveness("runs-end",

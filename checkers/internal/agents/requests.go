@@ -44,6 +44,9 @@ func (c *Checker) onRequest(e *sim.Event, r *run, q *model.Request) {
 		c.props.ownUser.Fail(on(e, r), "host %d served %s as %s for the agent of request %d (run_agent), which %s started",
 			r.Host, q.Kind, decode.ShortID(q.Identity), r.ID, decode.ShortID(r.Identity))
 	}
+	if q.Kind == "post_hint" || q.Kind == "send_message" {
+		c.postings = append(c.postings, posting{q, r.answers})
+	}
 	if !proposes {
 		c.reads = append(c.reads, read{q, len(c.rightsApplied[r.Host])})
 	}

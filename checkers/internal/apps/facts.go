@@ -63,7 +63,24 @@ func NewFacts(h *model.History, shown *Shown) *Facts {
 	for _, id := range decode.SortedKeys(h.Ops) {
 		f.index(h.Ops[id])
 	}
+	for _, space := range h.Spaces {
+		f.indexRetractions(space)
+	}
 	return f
+}
+
+// indexRetractions counts what retracts an agent's hint or message among its deletions, and their restorations among its own.
+func (f *Facts) indexRetractions(space *model.Space) {
+	retractions := space.PossibleRetractions()
+	for _, o := range space.Ops {
+		e := model.ElementOf(o, 0)
+		for _, cause := range retractions[e] {
+			f.Deletions[e] = append(f.Deletions[e], cause)
+			for _, x := range cause.Changes() {
+				f.Restorations[e] = append(f.Restorations[e], f.Restorations[x.Element]...)
+			}
+		}
+	}
 }
 
 // index records what an operation creates, deletes and edits.

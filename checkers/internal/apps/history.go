@@ -43,8 +43,13 @@ func (s *Scene) IfNoneDeleted(among func(ID) bool) *Scene {
 	if len(deletions) == 0 {
 		return s
 	}
+	return s.Without(deletions)
+}
+
+// Without returns the scene in which some operations have no effect, or nil if it cannot be rebuilt.
+func (s *Scene) Without(ops []*model.Operation) *Scene {
 	set := s.Graph.Set
-	state := set.StateWithout(s.Graph.State, deletions)
+	state := set.StateWithout(s.Graph.State, ops)
 	graph, err := views.GraphOf(s.History, set, state)
 	if err != nil {
 		return nil

@@ -21,7 +21,7 @@ type Record struct {
 	ParentField    string // of that request, which becomes a part_of relation; "" if there is none
 	ParentTypes    []string
 	ParentOptional bool
-	OwnParent      bool // the user must have created the parent
+	ParentDenial   func(s *Scene, parent ID) string // says why the user may not add a part to it; nil lets any writer
 }
 
 // AddTo adds its rules to a projection, and the requests create_X, update_X and delete_X.
@@ -47,10 +47,18 @@ func (r Record) AddTo(p *Projection) {
 			if !slices.ContainsFunc(names, f.Has) {
 				return "it sets nothing"
 			}
-			return s.Forbids(r.Editors, f.Element(field))
+			return s.ForbidsAll(r.Editors, f.Element(field))
 		},
 	}
 	p.Writes["delete_"+field] = Deletion(field, deleters, r.Type).Described("Deletes "+one+". "+whoMay(deleters), itself)
+}
+
+// ForbidsAll is Forbids for actors that may include model.Successors.
+func (s *Scene) ForbidsAll(who model.Actors, e ID) string {
+	if who&model.Successors != 0 && s.Graph.Set.CharterVersion() >= 3 {
+		who |= model.OwnersOnly
+	}
+	return s.Forbids(who, e)
 }
 
 func withArticle(noun string) string {
@@ -67,6 +75,8 @@ func whoMay(who model.Actors) string {
 		return "Any writer may."
 	case who&model.ItsCreator != 0 && who&model.AdminsAndUp != 0:
 		return "Its creator and admins may."
+	case who&model.Successors != 0:
+		return "Its creator may, and under charter version 3 owners."
 	case who&model.ItsCreator != 0:
 		return "Its creator may."
 	case who&model.AdminsAndUp != 0:
@@ -85,8 +95,8 @@ func (r Record) creation(registers []string) WriteSpec {
 	} else {
 		w.Required[r.ParentField] = ElementID
 	}
-	if r.OwnParent {
-		w.Denial = func(s *Scene, f Values) string { return s.Forbids(model.ItsCreator, f.Element(r.ParentField)) }
+	if r.ParentDenial != nil {
+		w.Denial = func(s *Scene, f Values) string { return r.ParentDenial(s, f.Element(r.ParentField)) }
 	}
 	w.Says = func(x *Write) (why, skip string) {
 		if x.Fields[r.ParentField] == nil {

@@ -106,7 +106,7 @@ func (p *Policy) decodeState(encoded []byte) map[decode.ElementID]*element {
 func shows(b *model.Breach, got, want *element) bool {
 	switch {
 	case b.Code <= model.CreateRelation:
-		return got != nil
+		return got != nil && want == nil // a placeholder is in both
 	case got == nil || want == nil:
 		return false
 	case b.Code == model.DeleteElement:

@@ -23,6 +23,7 @@ type policyProperties struct {
 	justifiedDenial, authorizedAcceptance, validOwnHeaders                            *report.Property
 	grantExpiry, truthfulTime                                                         *report.Property
 	allowedWorkKept, lossesReported, lossesWatched                                    *report.Property
+	sealedPolicies                                                                    *report.Property
 	signedInAuthor, stableDeviceKey                                                   *report.Property
 }
 
@@ -56,6 +57,8 @@ func declarePolicyProperties(t *report.Table) policyProperties {
 			"A node denies a request for lack of rights only if rights operations that it may have had forbid it."),
 		authorizedAcceptance: t.Safety("authorized-acceptance",
 			"A node accepts a request only if rights operations that it may have had allow it."),
+		sealedPolicies: t.Safety("sealed-policies",
+			"Under charter version 3, a node signs an encrypted write only if a policy of its author permits the plaintext."),
 		validOwnHeaders: t.Safety("valid-own-headers",
 			"A node never denies a request because the header or the signature that it made for it is invalid."),
 		grantExpiry: t.Liveness("grant-expiry",

@@ -206,14 +206,16 @@ func (c *Checker) hasTyped(d disclosure) bool {
 }
 
 // wasQuotedTo reports whether the agent of a user who may read a canary has repeated it in a write that the reader may read,
-// as a summary does after a newcomer has joined. Agents may not quote out of a closed room.
+// as a summary does after a newcomer has joined. Agents may not quote out of a closed room, and under charter version 3 a
+// newcomer reads no such quotation either.
 func (c *Checker) wasQuotedTo(d disclosure, source *model.Operation) bool {
 	if d.write != nil {
 		return false
 	}
 	quoted := false
 	for _, o := range c.SpaceByID[d.request.Space].Ops {
-		if o.Honest && model.OfAgent(o.Request) && o.Sealed != nil && c.wasGivenKey(o.Signer, source) && c.wasGivenKey(d.reader, o) {
+		mayQuote := o.Honest && model.OfAgent(o.Request) && (o.BeforeUpgrade() || c.lasting(o))
+		if mayQuote && o.Sealed != nil && c.wasGivenKey(o.Signer, source) && c.wasGivenKey(d.reader, o) {
 			c.scanner.Search(o.RawBody, func(s *secret, _ string) { quoted = quoted || s == d.secret })
 		}
 	}

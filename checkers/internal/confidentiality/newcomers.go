@@ -29,6 +29,9 @@ func aboutSharedWork(request string) bool {
 // lasting reports whether later members may read an operation under `sealed: joined`: it is about shared work, or it is a
 // direct edit or a restoration that only changes elements of such work.
 func (c *Checker) lasting(o *model.Operation) bool {
+	if o.IsCoursework() { // a new owner takes it over
+		return true
+	}
 	if o.Kind != "graph.edit" && o.Kind != model.RestoreKind {
 		return aboutSharedWork(o.Kind)
 	}

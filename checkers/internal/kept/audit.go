@@ -26,6 +26,8 @@ type audit struct {
 	signedInAt map[decode.Key]sim.HostID // one of replicas for each user
 	readers    []reader                  // of what everyone may read
 
+	retracted map[decode.ElementID][]*model.Operation // what agents derived from something that a user deleted or edited
+
 	views  map[request]*view
 	losses map[reader]losses
 }
@@ -50,6 +52,7 @@ func (c *Checker) newAudit(space *model.Space, end sim.End) *audit {
 			a.hasByzantineAdmin = a.hasByzantineAdmin || a.ledger.MayBeAdmin(h.Identity)
 		}
 	}
+	a.retracted = space.PossibleRetractions()
 	a.replicas = a.findReplicas()
 	for _, h := range slices.Backward(a.replicas) {
 		a.signedInAt[c.history.SignedIn[h]] = h
@@ -73,7 +76,7 @@ func (a *audit) run() {
 		switch {
 		case a.end.Cut != "":
 			p.Skip(skipRunCut)
-		case fate.RemovedBy != nil:
+		case fate.RemovedBy != nil, a.hasLostSource(t):
 			p.Skip(skipRemoved)
 		case !t.Placed:
 			p.Skip(skipUnplaced)
@@ -81,6 +84,11 @@ func (a *audit) run() {
 			a.check(p, t, &fate)
 		}
 	}
+}
+
+// hasLostSource reports whether a token lies in what an agent has derived from something that was deleted or edited since.
+func (a *audit) hasLostSource(t *prose.Token) bool {
+	return slices.ContainsFunc(t.Places, func(p prose.Place) bool { return a.retracted[p.Element] != nil })
 }
 
 func (a *audit) isFinal(w *prose.Write) bool { return a.ledger.IsFinal(w) && !a.hasConflict }

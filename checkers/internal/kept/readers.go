@@ -95,6 +95,8 @@ func (a *audit) readersOf(t *prose.Token) []reader {
 		return a.seat(t.Places[0].Creator())
 	case t.Kind.Audience == prose.Admins:
 		return slices.DeleteFunc(slices.Clone(a.readers), func(r reader) bool { return !a.isAdmin(r) })
+	case t.Kind.Audience == prose.Coursework && a.space.CharterVersion() >= 3:
+		return a.readersOfCoursework(t)
 	case t.Kind.Audience == prose.Everyone || !inRoom:
 		return a.readers
 	}
@@ -105,6 +107,19 @@ func (a *audit) readersOf(t *prose.Token) []reader {
 	for _, author := range a.seat(t.Identity) {
 		if a.viewOf(author, room.Query()).found {
 			readers = append(readers, author)
+		}
+	}
+	return readers
+}
+
+// readersOfCoursework returns the owners among the readers, and the learner and the teacher if they were members throughout.
+func (a *audit) readersOfCoursework(t *prose.Token) []reader {
+	readers := slices.DeleteFunc(slices.Clone(a.readers), func(r reader) bool { return !a.ledger.IsOwner(r.user) })
+	for _, kind := range []string{"submission", "course"} {
+		place, _ := t.Within(kind)
+		user := a.ledger.UserOf(place.Creator())
+		if a.ledger.IsSteady(user) && !a.hasByzantineAdmin {
+			readers = append(readers, a.seat(user)...)
 		}
 	}
 	return readers

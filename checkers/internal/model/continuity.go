@@ -39,12 +39,13 @@ func (v *AuthzResult) allows(grants container.Bitset, u GrantUse) bool {
 
 // renewalAllows reports whether a write is allowed once the renewals count too. A grant is a renewal if, by the endings
 // that its signer knew of, the write was still allowed by its own causal past and the other renewals.
-func (v *AuthzResult) renewalAllows(o *Operation) bool {
-	use := useOf(o)
-	if v.noRenewals || o.CharterVersion() == 1 || !v.allows(v.RightsOps, use) {
+func (v *AuthzResult) renewalAllows(o *Operation) bool { return v.renewalAllowsUse(useOf(o)) }
+
+func (v *AuthzResult) renewalAllowsUse(use GrantUse) bool {
+	if v.noRenewals || use.write.CharterVersion() == 1 || !v.allows(v.RightsOps, use) {
 		return false
 	}
-	grants := o.RightsPast
+	grants := use.write.RightsPast
 	for grown := true; grown; {
 		grown = false
 		for _, n := range v.RightsOps.Members() {

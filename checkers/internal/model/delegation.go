@@ -34,6 +34,8 @@ type GrantUse struct {
 	asOf *RightsOp // if not nil, only the endings in its causal past count
 
 	key, user decode.Key // if they differ, a linked device makes the use
+
+	inside *plaintext // if not nil, policies must permit this instead of the write
 }
 
 func useOf(o *Operation) GrantUse {
@@ -94,6 +96,9 @@ func (v *AuthzResult) ownRole(who decode.Key, past container.Bitset, u GrantUse)
 
 // termsAllow reports whether terms have not ended for a use, and their policy permits it.
 func (v *AuthzResult) termsAllow(t *GrantTerms, u GrantUse) bool {
+	if u.inside != nil {
+		return !v.Expired(t, u) && t.permitsPlaintext(u.inside)
+	}
 	return !v.Expired(t, u) && !(u.Wary && len(t.Policy) > 0) && (u.write == nil || t.Permits(u.write))
 }
 

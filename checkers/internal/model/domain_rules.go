@@ -38,6 +38,7 @@ type Permissions struct {
 type Permit struct {
 	Who   Actors
 	Kinds []string // of the operation; nil for any
+	Third bool     // only from charter version 3 on
 
 	// For properties.
 	Codes        []uint64
@@ -58,6 +59,7 @@ const (
 	AdminsAndUp        // admins and owners
 	OwnersOnly
 	ItsPrincipal // from charter version 3 on, the user whose delegate created it
+	Successors   // owners, from charter version 3 on
 )
 
 // Change is a mutation as the domain rules see it.
@@ -216,6 +218,9 @@ func (p Permissions) permitsFor(x Change) []Permit {
 
 func (c *ruleCheck) anyPermit(permits []Permit, x Change, made origin) bool {
 	return slices.ContainsFunc(permits, func(p Permit) bool {
+		if p.Third && !c.HasTrash {
+			return false
+		}
 		return (p.Kinds == nil || slices.Contains(p.Kinds, c.Kind)) && c.meetsConditions(p, x) && c.isActor(p.Who, made)
 	})
 }
@@ -225,7 +230,8 @@ func (c *ruleCheck) isActor(who Actors, made origin) bool {
 		return true
 	}
 	return who&AnyWriter != 0 || who&CreatingOp != 0 && made.op == c.ID || who&ItsCreator != 0 && made.author == c.Author ||
-		who&AdminsAndUp != 0 && c.Role() >= RoleAdmin || who&OwnersOnly != 0 && c.Role() == RoleOwner
+		who&AdminsAndUp != 0 && c.Role() >= RoleAdmin || who&OwnersOnly != 0 && c.Role() == RoleOwner ||
+		who&Successors != 0 && c.HasTrash && c.Role() == RoleOwner
 }
 
 func (c *ruleCheck) meetsConditions(p Permit, x Change) bool {

@@ -90,6 +90,9 @@ func (k *OpSet) Forbidden(s *ReferenceState) []ForbiddenOp {
 		if breaches == nil {
 			breaches = k.beyondCheckpoint(o)
 		}
+		if breaches == nil {
+			breaches = k.beyondPolicy(s, o)
+		}
 		if breaches != nil {
 			s.forbidden = append(s.forbidden, ForbiddenOp{o, breaches})
 		}

@@ -79,17 +79,22 @@ type mutationScope struct {
 
 // scopesOf lists the scopes of a resolved operation's mutations. A sealed operation has none, and one that changes
 // nothing has one that no restricting clause covers.
-func (b *History) scopesOf(o *Operation) (all []mutationScope) {
+func (b *History) scopesOf(o *Operation) []mutationScope {
 	if o.Sealed != nil {
 		return nil
 	}
+	return b.scopesSeen(o, func(x *Operation) bool { return x.Sealed == nil })
+}
+
+// scopesSeen is scopesOf for one who can read the operation, and the legible ones among the others.
+func (b *History) scopesSeen(o *Operation, legible func(*Operation) bool) (all []mutationScope) {
 	if o.ToSpec().Reading.Idle() {
 		return []mutationScope{{ancestry: [][]decode.ElementID{nil}}}
 	}
 	past := o.Space.PastOf(o)
 	creator := func(e decode.ElementID) *Operation {
 		x := b.Ops[decode.Key(e[:32])]
-		if x == o || x != nil && x.Space == o.Space && x.Index >= 0 && x.Sealed == nil && past.Has(x.Index) {
+		if x == o || x != nil && x.Space == o.Space && x.Index >= 0 && past.Has(x.Index) && legible(x) {
 			return x
 		}
 		return nil
@@ -140,7 +145,7 @@ func (b *History) referenced(o *Operation, raw cbor.RawMessage) decode.ElementID
 	return decode.ReferencedElement(raw)
 }
 
-// creatorMutations is Mutations for an operation that is not sealed, and that the ancestries of many others pass through.
+// creatorMutations is Mutations for a legible operation that the ancestries of many others pass through.
 func (b *History) creatorMutations(o *Operation) []mutation {
 	if o.mutations == nil {
 		o.mutations = b.Mutations(o)
@@ -181,9 +186,9 @@ func (b *History) parent(by *Operation, e decode.ElementID) decode.ElementID {
 	return decode.ElementID{}
 }
 
-// Permits reports whether the terms' policy allows an operation.
+// Permits reports whether the terms' policy allows an operation, as far as admission and invalidation are concerned.
 func (t *GrantTerms) Permits(o *Operation) bool {
-	if len(t.Policy) == 0 {
+	if len(t.Policy) == 0 || o.isOpaque() {
 		return true
 	}
 	if !o.hasScopes {
@@ -196,16 +201,25 @@ func (t *GrantTerms) Permits(o *Operation) bool {
 	} else if o.Sealed != nil {
 		kind = sealedKind
 	}
+	return t.permitsScopes(kind, o.scopes)
+}
+
+// permitsScopes reports whether the terms' policy allows an operation of a kind with some mutations.
+func (t *GrantTerms) permitsScopes(kind string, scopes []mutationScope) bool {
 	clauses := slices.DeleteFunc(slices.Clone(t.Policy), func(c policyClause) bool {
 		return len(c.Kinds) > 0 && !slices.Contains(c.Kinds, kind)
 	})
-	kindsOnly := func(c policyClause) bool { return c.covers(mutationScope{ancestry: [][]decode.ElementID{nil}}) }
-	if len(o.scopes) == 0 {
+	kindsOnly := policyClause.hasOnlyKinds
+	if len(scopes) == 0 {
 		return slices.ContainsFunc(clauses, kindsOnly)
 	}
-	return !slices.ContainsFunc(o.scopes, func(x mutationScope) bool {
+	return !slices.ContainsFunc(scopes, func(x mutationScope) bool {
 		return !slices.ContainsFunc(clauses, func(c policyClause) bool { return !kindsOnly(c) && c.covers(x) })
 	})
+}
+
+func (c policyClause) hasOnlyKinds() bool {
+	return c.covers(mutationScope{ancestry: [][]decode.ElementID{nil}})
 }
 
 func (c *policyClause) covers(t mutationScope) bool {

@@ -37,7 +37,7 @@ func (v *Invalidations) MayBeVoid(o *Operation, by time.Duration) bool {
 	s := v.of(o.Space)
 	known, _ := slices.BinarySearch(s.signed, by+1)
 	// The result for the whole run comes first, because it clears most operations and all times share it.
-	return s.strictest(len(s.signed)).IsVoid(o) && s.strictest(known).IsVoid(o)
+	return s.strictest(len(s.signed)).voidOrBeyondPolicy(o) && s.strictest(known).voidOrBeyondPolicy(o)
 }
 
 // MayBeVoidAt is MayBeVoid for what one host shows or decides at a time. It excuses no operation that is final there.
@@ -46,7 +46,7 @@ func (v *Invalidations) MayBeVoidAt(o *Operation, h sim.HostID, at time.Duration
 		return false
 	}
 	isFinal := o.Index >= 0 && o.Space.history.IsFinalAt(o, h, at-ViewRefreshDelay, at)
-	return !isFinal || v.of(o.Space).all.IsVoid(o)
+	return !isFinal || v.of(o.Space).all.voidOrBeyondPolicy(o)
 }
 
 // MayLackEffectAt is MayLackEffect for what one host shows or decides at a time.
@@ -64,7 +64,7 @@ func (v *Invalidations) MayLackEffect(o *Operation, by time.Duration) bool {
 // InEffectSince returns since when an honest host has had a certificate that makes an operation, and those whose elements it
 // refers to, valid for good. It returns Forever if none has.
 func (v *Invalidations) InEffectSince(o *Operation) time.Duration {
-	isVoid := func(x *Operation) bool { return x.Index < 0 || v.of(x.Space).all.IsVoid(x) }
+	isVoid := func(x *Operation) bool { return x.Index < 0 || v.of(x.Space).all.voidOrBeyondPolicy(x) }
 	since := truth.Forever
 	if isVoid(o) || slices.ContainsFunc(o.Referenced, isVoid) || o.Space.checkpointsBranch() {
 		return since

@@ -15,6 +15,19 @@ func (e *KeyEpoch) Private() bool { return e.Scope != decode.ElementID{} }
 // Private reports whether the operation is encrypted for a scope.
 func (o *Operation) Private() bool { return o.Sealed != nil && o.Sealed.Epoch.Private() }
 
+// courseworkMark is the last byte of a scope of coursework.
+const courseworkMark = 254
+
+// CourseworkScope returns the scope of a learner's answers to a teacher, and of their grades: the first half of each one's key.
+func CourseworkScope(learner, teacher decode.Key) decode.ElementID {
+	return decode.ElementID(slices.Concat(learner[:16], teacher[:16], []byte{courseworkMark}))
+}
+
+// IsCoursework reports whether the operation is encrypted for such a scope.
+func (o *Operation) IsCoursework() bool {
+	return o.Private() && o.Sealed.Epoch.Scope[32] == courseworkMark
+}
+
 // PrivateEpochs returns the keys of all scopes. A state without them is the one that all members of the space share.
 func (s *Space) PrivateEpochs() []*KeyEpoch {
 	return slices.DeleteFunc(slices.Clone(s.Epochs), func(e *KeyEpoch) bool { return !e.Private() })
@@ -44,7 +57,8 @@ func (o *Operation) staysInScope() bool {
 	escapes := func(c Change) bool {
 		switch c.Code {
 		case CreateNode:
-			return !slices.Contains(types, c.Name)
+			isRecord := c.Name == "ProgressRecord" && o.IsCoursework() && !o.BeforeUpgrade()
+			return !isRecord && !slices.Contains(types, c.Name)
 		case CreateRelation:
 			return !inside(c.From)
 		case MoveRelation:

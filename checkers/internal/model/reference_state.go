@@ -155,6 +155,9 @@ func (k *OpSet) FoldElements(s *ReferenceState) error {
 	}
 	err = k.applyLenses(s, versions, lensed)
 	if err == nil {
+		err = k.applyRetractions(s, versions, ops)
+	}
+	if err == nil {
 		s.Elements = versions
 	}
 	return err

@@ -36,6 +36,7 @@ const (
 	RoomMembers          // those of the room that it lies in; outside a room, Everyone
 	Admins               // and owners
 	Creator              // of its element
+	Coursework           // the learner, the teacher and the owners; before charter version 3, Everyone
 )
 
 // View declares a request that shows a kind.
@@ -182,8 +183,11 @@ func learnKinds() []Kind {
 			Name: "assignment", Fields: list("title"), In: "lesson", Views: course,
 			Creates: list("create_assignment"), Replaces: list("update_assignment"), Removes: list("delete_assignment"),
 		},
-		{Name: "submission", Fields: list("answer"), In: "assignment", Views: submissions, Creates: list("submit_assignment")},
-		{Name: "grade", Fields: list("feedback"), In: "submission", Views: submissions, OnePer: list("submission"), Creates: list("grade_submission")},
+		{Name: "submission", Fields: list("answer"), In: "assignment", Audience: Coursework, Views: submissions, Creates: list("submit_assignment")},
+		{
+			Name: "grade", Fields: list("feedback"), In: "submission", Audience: Coursework, Views: submissions, OnePer: list("submission"),
+			Creates: list("grade_submission"),
+		},
 	}
 }
 

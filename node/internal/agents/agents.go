@@ -78,6 +78,7 @@ type run struct {
 	answered         int        // bytes
 	signed           [][]byte   // the ids of its operations
 	scopesRead       []op.Scope // of the private elements that its queries named or showed
+	read             reading
 
 	onJob   func(*step.JobDone)
 	onReply func(*step.Reply)

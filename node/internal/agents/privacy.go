@@ -11,7 +11,7 @@ import (
 // elementHead begins the CBOR of an element's id: a byte string of 33 bytes.
 const elementHead = "\x58\x21"
 
-// noteScopes records the scopes of the private elements in a query or its reply. A view that shows content names its element,
+// noteScopes records the elements in a query or its reply, and their scopes. A view that shows content names its element,
 // unless the query did.
 func (r *run) noteScopes(body []byte) {
 	for {
@@ -19,6 +19,7 @@ func (r *run) noteScopes(body []byte) {
 		if !found || len(rest) < len(op.Element{}) {
 			return
 		}
+		r.noteSource(op.Element(rest))
 		scope := r.host.ScopeOf(r.log, op.Element(rest))
 		if !scope.IsZero() && !slices.Contains(r.scopesRead, scope) {
 			r.scopesRead = append(r.scopesRead, scope)

@@ -54,6 +54,7 @@ func (f *Enforcer) Admitted(e *journal.Entry) (changed []uint32) {
 	if e.Forked || changesRoles {
 		due = slices.Clone(f.byRole)
 	}
+	due = append(due, f.dueByPolicies(e)...)
 	if e.Op.Certified != nil {
 		due = append(due, f.dueAtCertificate(e.Index)...)
 	}
@@ -77,7 +78,7 @@ func (f *Enforcer) check(index uint32) (changed bool) {
 	f.current = index
 	w, _ := f.write(index)
 	forbidden := f.rules.Check(w, (*entryFacts)(f)) != nil
-	forbidden = f.refersBeyondCheckpoint(index) || forbidden
+	forbidden = f.refersBeyondCheckpoint(index) || forbidden || f.exceedsPolicy()
 	if changed = forbidden != f.forbidden[index]; changed {
 		f.forbidden[index] = forbidden
 	}

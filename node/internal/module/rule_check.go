@@ -130,7 +130,7 @@ func (c *check) mutation(m *op.Mutation, e element) (rule *Rule, unmet requireme
 	}
 	unmet = someRule
 	for _, r := range rules {
-		if r.From == from && r.Prop == m.Prop && slices.Contains(r.Codes, m.Code) {
+		if r.From == from && r.Prop == m.Prop && slices.Contains(r.Codes, m.Code) && r.Charter <= c.facts.Charter() {
 			if rule, unmet = r, c.unmet(r, m, e); unmet == nothing {
 				break
 			}
@@ -175,7 +175,8 @@ func (c *check) permitsAuthor(by Who, e element) bool {
 		return true
 	}
 	return by.Anyone || by.AtCreation && e.op == c.ID || by.Creator && *e.creator == *c.Author ||
-		by.Role != op.None && c.facts.AuthorRole() >= by.Role
+		by.Role != op.None && c.facts.AuthorRole() >= by.Role ||
+		by.Successor && c.facts.Charter() >= op.CharterV3 && c.facts.AuthorRole() == op.Owner
 }
 
 // mayBeVertex reports whether an element is a vertex of a type, or unknown. A member who joined a sealed space late

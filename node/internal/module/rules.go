@@ -31,6 +31,9 @@ type Rule struct {
 	Since uint64
 	App   string // the name of the rule's module; the router sets it
 
+	// Charter is the first charter version that has the rule. Earlier ones lack it, so it must not be all that governs its type.
+	Charter op.CharterVersion
+
 	// Further conditions on a write to a property.
 	Value        []byte // the only permitted value, as CBOR
 	NamesAuthor  bool   // the value is an array that ends with the author's identity
@@ -44,6 +47,7 @@ type Who struct {
 	AtCreation bool    // the operation that creates the element, and so nobody afterwards
 	Creator    bool    // the user who created the element, on any linked device
 	Principal  bool    // from op.CharterV3 on, the user whose delegate created it: see journal.Log.Principal
+	Successor  bool    // an owner, from op.CharterV3 on, so that what its creator has left can still be managed
 	Role       op.Role // op.Admin or op.Owner: whoever has at least that role
 }
 

@@ -40,7 +40,7 @@ func (k *Keyring) Late() []uint32 {
 // confined reports whether a decrypted private operation changes only elements of its own scope, which private operations
 // in its causal past created. One that does not is unreadable for all.
 func (k *Keyring) confined(o *op.Operation, index uint32) bool {
-	return op.Confined(o.Mutations, o.ID, func(id op.ID) bool {
+	return op.Confined(k.confinable(o, index), o.ID, func(id op.ID) bool {
 		n, stored := k.Log.Number(id)
 		if !stored || !k.Log.Before(n, index) {
 			return false
@@ -57,7 +57,7 @@ func (v *pendingView) narrow(scope op.Scope) *pendingView {
 	}
 	narrowed := *v
 	narrowed.scope = scope
-	narrowed.audience = v.audienceOf(scope)
+	narrowed.audience = v.audienceIn(scope)
 	narrowed.roles = map[op.Key]op.Role{}
 	for _, who := range narrowed.audience.Members {
 		if v.roles[who] != op.None {

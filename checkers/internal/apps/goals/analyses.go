@@ -70,9 +70,9 @@ func isCritical(s *apps.Scene, task apps.ID, today int64) bool {
 	open := apps.Where(p.within(p.goalOf(task)), p.isOpen)
 	delayed := func(t apps.ID) int64 {
 		if t == task {
-			return p.days(t) + 1
+			return p.left(t) + 1
 		}
-		return p.days(t)
+		return p.left(t)
 	}
-	return p.longestPath(open, delayed) > p.longestPath(open, p.days)
+	return p.longestPath(open, delayed) > p.longestPath(open, p.left)
 }

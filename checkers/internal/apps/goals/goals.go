@@ -122,7 +122,7 @@ func records() []apps.Record {
 				"part_of":  "its goal or milestone",
 				"status":   "todo, doing or done",
 				"estimate": "days that it should take",
-				"spent":    "days that it took",
+				"spent":    "days that it has taken",
 			},
 			ParentField: "part_of", ParentTypes: []string{"Goal", "Milestone"}, ParentOptional: true,
 			Relations: map[string]model.RelationRules{

@@ -26,7 +26,7 @@ func invariants() []apps.Invariant {
 		tasksStay,
 		of("goals-acyclic", "The dependencies in force are acyclic, and each suspended one lies on a cycle.", checkAcyclic, "view_dependencies"),
 		of("goals-critical-path", "A timeline's finish and critical path are those of gonum's longest path.", checkCriticalPath, "view_timeline"),
-		of("goals-load", "The load of a resource adds up to the estimates of its open tasks.", checkLoad, "view_load"),
+		of("goals-load", "The load of a resource adds up to the days that its open tasks still take.", checkLoad, "view_load"),
 		of("goals-kanban", "Each task is in exactly one column of the board, which fits its status.", checkKanban, "view_kanban"),
 		of("goals-progress", "A goal counts its finished tasks exactly, and is done only when all are.", checkProgress, "view_goals", "view_progress"),
 	}
@@ -62,7 +62,7 @@ func (p project) longestPath(targets []apps.ID, days func(task apps.ID) int64) i
 
 func checkCriticalPath(p project, got apps.Values) string {
 	open := apps.Where(p.scope(), p.isOpen)
-	want := p.longestPath(open, p.days)
+	want := p.longestPath(open, p.left)
 	if got.Int("finish") != want {
 		return fmt.Sprintf("showed the finish on day %d, but the longest path ends on day %d", got.Int("finish"), want)
 	}
@@ -76,7 +76,7 @@ func checkCriticalPath(p project, got apps.Values) string {
 		if !p.Is(t, "Task") || !p.isOpen(t) || i > 0 && !apps.Needs(p.arcs, t, last) {
 			return fmt.Sprintf("showed a critical path that is no chain of open tasks at task %.6x", t)
 		}
-		last, day = t, day+p.days(t)
+		last, day = t, day+p.left(t)
 	}
 	if day != want || len(open) > 0 && !slices.Contains(open, last) {
 		return fmt.Sprintf("showed a critical path that ends on day %d, not with a selected task on day %d", day, want)
@@ -87,7 +87,7 @@ func checkCriticalPath(p project, got apps.Values) string {
 func checkLoad(p project, got apps.Values) string {
 	for _, r := range got.Maps("resources") {
 		var area int64
-		periods, want := r.Maps("load"), p.work(p.openOf(r.Element("resource")))
+		periods, want := r.Maps("load"), p.workLeft(p.openOf(r.Element("resource")))
 		for _, period := range periods {
 			area += period.Int("tasks") * (period.Int("finish") - period.Int("start"))
 		}

@@ -31,6 +31,14 @@ func (p project) days(task apps.ID) int64    { return p.Int(task, "estimate", 1,
 func (p project) deadline(e apps.ID) int64   { return p.Int(e, "deadline", 0, lastDay) }
 func (p project) priority(e apps.ID) int64   { return p.Int(e, "priority", 0, 3) }
 
+// left returns the days that an open task still takes: under charter version 3 those that were not spent, and at least one.
+func (p project) left(task apps.ID) int64 {
+	if p.Graph.Set.CharterVersion() < 3 {
+		return p.days(task)
+	}
+	return max(1, p.days(task)-p.Int(task, "spent", 0, longestTask))
+}
+
 // one returns the target that counts, or the zero id.
 func (p project) one(e apps.ID, relation string, types ...string) (target apps.ID) {
 	for _, r := range p.Graph.ByTime(p.Out(e, relation, types...)) {
@@ -116,7 +124,7 @@ func (p project) start(task apps.ID) int64 {
 	return p.starts[task]
 }
 
-func (p project) finish(task apps.ID) int64 { return p.start(task) + p.days(task) }
+func (p project) finish(task apps.ID) int64 { return p.start(task) + p.left(task) }
 
 // end returns the latest finish among the open ones of some tasks, or else today.
 func (p project) end(tasks []apps.ID) int64 {
@@ -138,7 +146,7 @@ func (p project) tail(task apps.ID, scope []apps.ID) int64 {
 	}
 	for _, x := range p.arcs {
 		if x.To == task && !x.Suspended && p.isOpen(x.From) && p.tail(x.From, scope) >= 0 {
-			longest = max(longest, p.days(x.From)+p.tail(x.From, scope))
+			longest = max(longest, p.left(x.From)+p.tail(x.From, scope))
 		}
 	}
 	p.tails[task] = longest

@@ -61,6 +61,13 @@ func (p project) work(tasks []apps.ID) (days int64) {
 	return days
 }
 
+func (p project) workLeft(open []apps.ID) (days int64) {
+	for _, t := range open {
+		days += p.left(t)
+	}
+	return days
+}
+
 func (p project) progress(e apps.ID) apps.Object {
 	all := p.within(e)
 	open, status, percent := apps.Where(all, p.isOpen), "active", int64(0)
@@ -70,7 +77,7 @@ func (p project) progress(e apps.ID) apps.Object {
 	case len(open) == 0:
 		status = "done"
 	}
-	finished := p.work(all) - p.work(open)
+	finished := p.work(all) - p.workLeft(open)
 	if len(all) > 0 {
 		percent = finished * 100 / p.work(all)
 	}
@@ -181,7 +188,7 @@ func (p project) load() apps.Object {
 				overloaded++
 			}
 		}
-		view["tasks"], view["work"], view["peak"] = len(open), p.work(open), peak
+		view["tasks"], view["work"], view["peak"] = len(open), p.workLeft(open), peak
 		view["overloaded_days"], view["load"] = overloaded, apps.Leading(p.Scene, p.request, periods)
 		return view
 	})}

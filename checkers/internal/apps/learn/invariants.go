@@ -25,10 +25,12 @@ func invariants() []apps.Invariant {
 		of("learn-acyclic", "The prerequisites in force are acyclic, and each suspended one lies on a cycle.", checkAcyclic, course, lesson),
 		of("learn-own-progress", "A lesson counts as studied only by an operation that the learner signed.", checkOwnProgress,
 			course, lesson, "view_gradebook"),
-		of("learn-grades", "Each score was given by the teacher, and an assignment is passed exactly if its score reaches the pass mark.",
+		of("learn-grades", "Each score was given by the teacher, and an assignment is passed exactly if its score reaches a pass mark that counts.",
 			checkGrades, course, lesson),
-		of("learn-completion", "A complete lesson was studied, and has its assignments passed and its prerequisites complete.",
+		of("learn-completion", "A complete lesson was studied, and has the assignments passed and the prerequisites complete that count.",
 			checkCompletion, course, lesson),
+		of("learn-stays-finished", "Under charter version 3, later changes of a course take no complete lesson or course from a learner.",
+			checkStaysFinished, course),
 		of("learn-next-step", "The next step is never in a locked or a complete lesson.", checkNextStep, "view_courses", course),
 	}
 }
@@ -77,7 +79,7 @@ func checkGrades(u student, _, got apps.Values) string {
 			if !bytes.Equal(a["score"], apps.EncodeView(best)) {
 				return fmt.Sprintf("showed a score for assignment %.6x that is not the best that its teacher gave", e)
 			}
-			if (a.Text("state") == "passed") != (best != nil && *best >= u.passMark(e)) {
+			if (a.Text("state") == "passed") != (best != nil && (*best >= u.passMark(e) || u.hasFinished(e))) {
 				return fmt.Sprintf("showed assignment %.6x as %s with %d points, and a pass mark of %d", e, a.Text("state"), a.Int("score"), u.passMark(e))
 			}
 		}

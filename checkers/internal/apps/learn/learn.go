@@ -14,6 +14,8 @@ const farthest, longestLesson = 1_000_000, 10_000
 // App describes it.
 func App() apps.App {
 	limit := apps.ListLimit()
+	answers := relation(model.CreatingOp, "Assignment")
+	answers.Create[0].Third = true
 	p := apps.Projection{
 		Name: "learn", Writes: writes(), Invariants: invariants(),
 		Meanings: apps.Meanings{
@@ -24,13 +26,14 @@ func App() apps.App {
 		},
 		Types: map[string]model.VertexRules{"ProgressRecord": {
 			Permissions: model.Permissions{Create: apps.By(model.AnyWriter), Props: apps.Registers(nil, model.CreatingOp, "answer", "score", "feedback")},
-			Relations:   map[string]model.RelationRules{"grades": relation(model.CreatingOp, "ProgressRecord")},
+			Relations:   map[string]model.RelationRules{"grades": relation(model.CreatingOp, "ProgressRecord"), "part_of": answers},
 		}},
 		Views: map[string]apps.ViewSpec{
 			"view_courses": {
 				About:     "Shows the courses, with a learner's standing and next step in each. Needs release 4.",
 				ForAgents: true,
 				Optional:  apps.Fields{"learner": apps.Identity, "limit": limit}, Render: viewCourses,
+				Conditional: []string{"courses[].standing.last_grade"},
 			},
 			"view_course": {
 				About:     "Shows the modules and lessons of a course, with a learner's progress.",
@@ -39,12 +42,15 @@ func App() apps.App {
 				Required:  apps.Fields{"course": apps.ElementID},
 				Optional:  apps.Fields{"learner": apps.Identity},
 				Render:    viewCourse,
+
+				Conditional: []string{"course.standing.last_grade", "modules[].lessons[].assignments[].last_grade"},
 			},
 			"view_lesson": {
 				About:     "Shows a lesson, with a learner's submissions and grades.",
 				Meanings:  apps.Meanings{"lesson": "the lesson"},
 				ForAgents: true,
 				Required:  apps.Fields{"lesson": apps.ElementID}, Optional: apps.Fields{"learner": apps.Identity, "limit": limit}, Render: viewLesson,
+				Conditional: []string{"lesson.assignments[].last_grade"},
 			},
 			"view_gradebook": {
 				About:     "Shows the standing of all learners in a course, and the submissions that await a grade.",
@@ -53,11 +59,13 @@ func App() apps.App {
 				Required:  apps.Fields{"course": apps.ElementID},
 				Optional:  apps.Fields{"limit": limit},
 				Render:    viewGradebook,
+
+				Conditional: []string{"learners[].standing.last_grade"},
 			},
 		},
 	}
 	for _, r := range records() {
-		r.Editors, r.OwnParent = model.ItsCreator, true
+		r.Editors, r.ParentDenial = teachers, notTaught
 		r.AddTo(&p)
 	}
 	p.Writes["delete_module"] = p.Writes["delete_module"].Described(
@@ -71,8 +79,8 @@ func relation(creators model.Actors, target string) model.RelationRules {
 
 func records() []apps.Record {
 	title, position := apps.TextOf(1, 200), apps.IntRange(-farthest, farthest)
-	completion, prerequisite := relation(model.AnyWriter, "ProgressRecord"), relation(model.ItsCreator, "Lesson")
-	prerequisite.Delete = apps.By(model.ItsCreator)
+	completion, prerequisite := relation(model.AnyWriter, "ProgressRecord"), relation(teachers, "Lesson")
+	prerequisite.Delete = apps.By(teachers)
 	return []apps.Record{
 		{
 			Type: "Course", Required: apps.Fields{"title": title}, Optional: apps.Fields{"required": apps.IntRange(1, 100)},
@@ -81,7 +89,7 @@ func records() []apps.Record {
 		{
 			Type: "Module", Required: apps.Fields{"title": title}, Optional: apps.Fields{"position": position},
 			ParentField: "course", ParentTypes: []string{"Course"},
-			Meanings:  apps.Meanings{"course": "its course, which the user created"},
+			Meanings:  apps.Meanings{"course": "its course, which the user teaches"},
 			Relations: map[string]model.RelationRules{"part_of": relation(model.CreatingOp, "Course")},
 		},
 		{
@@ -89,7 +97,7 @@ func records() []apps.Record {
 			Optional:    apps.Fields{"position": position, "minutes": apps.IntRange(0, longestLesson), "optional": apps.Boolean},
 			ParentField: "module", ParentTypes: []string{"Module"},
 			Meanings: apps.Meanings{
-				"module":   "its module, which the user created",
+				"module":   "its module, in a course that the user teaches",
 				"minutes":  "how long it takes",
 				"optional": "the course is complete without it",
 			},
@@ -101,7 +109,7 @@ func records() []apps.Record {
 			Type: "Assignment", Required: apps.Fields{"title": title, "pass_mark": apps.IntRange(0, 100)}, Optional: apps.Fields{"position": position},
 			ParentField: "lesson", ParentTypes: []string{"Lesson"},
 			Meanings: apps.Meanings{
-				"lesson":    "its lesson, which the user created",
+				"lesson":    "its lesson, in a course that the user teaches",
 				"pass_mark": "lowest score that passes, from 0 to 100",
 			},
 			Relations: map[string]model.RelationRules{"part_of": relation(model.CreatingOp, "Lesson"), "completed_by": completion},
@@ -112,9 +120,7 @@ func records() []apps.Record {
 func writes() map[string]apps.WriteSpec {
 	pair := apps.Fields{"lesson": apps.ElementID, "requires": apps.ElementID}
 	lessons := map[string][]string{"lesson": {"Lesson"}, "requires": {"Lesson"}}
-	recorded := func(field string, registers ...string) apps.Expectation {
-		return apps.Creates("ProgressRecord", registers, apps.Mutation{model.CreateRelation, "completed_by", apps.Field(field), 0})
-	}
+	studied := apps.Creates("ProgressRecord", nil, apps.Mutation{model.CreateRelation, "completed_by", apps.Field("lesson"), 0})
 	return map[string]apps.WriteSpec{
 		"build_course": {
 			About: "Creates a course with its modules and lessons in one operation.",
@@ -142,7 +148,7 @@ func writes() map[string]apps.WriteSpec {
 				if len(named(s, f)) == 0 {
 					return "there is no such prerequisite"
 				}
-				return s.Forbids(model.ItsCreator, f.Element("lesson"))
+				return s.ForbidsAll(teachers, f.Element("lesson"))
 			},
 			Effect: func(s, _ *apps.Scene, f apps.Values, o *model.Operation) string {
 				return apps.DeletesRelations(o, named(s, f), 0)
@@ -151,7 +157,7 @@ func writes() map[string]apps.WriteSpec {
 		"complete_lesson": {
 			About:    "Records that the user has studied a lesson.",
 			Meanings: apps.Meanings{"lesson": "the lesson, which must not be locked"},
-			Required: apps.Fields{"lesson": apps.ElementID}, Names: lessons, Says: recorded("lesson"),
+			Required: apps.Fields{"lesson": apps.ElementID}, Names: lessons, Says: studied,
 			Denial: func(s *apps.Scene, f apps.Values) string {
 				u := newSchool(s).student(s.User)
 				if u.studied(f.Element("lesson")) {
@@ -161,10 +167,10 @@ func writes() map[string]apps.WriteSpec {
 			},
 		},
 		"submit_assignment": {
-			About:    "Submits an answer to an assignment.",
+			About:    "Submits an answer to an assignment. Under charter version 3 only the user, the teacher and the owners can read it.",
 			Meanings: apps.Meanings{"answer": "the text of the answer", "assignment": "the assignment"},
 			Required: apps.Fields{"assignment": apps.ElementID, "answer": apps.TextOf(1, 2000)},
-			Names:    map[string][]string{"assignment": {"Assignment"}}, Says: recorded("assignment", "answer"),
+			Names:    map[string][]string{"assignment": {"Assignment"}}, Says: submits, Effect: submittedPrivately,
 			Denial: func(s *apps.Scene, f apps.Values) string {
 				u, e := newSchool(s).student(s.User), f.Element("assignment")
 				if state := u.result(e); state == "submitted" || state == "passed" {
@@ -174,14 +180,14 @@ func writes() map[string]apps.WriteSpec {
 			},
 		},
 		"grade_submission": {
-			About: "Grades a submission. Only its teacher may.",
+			About: "Grades a submission. Its teacher may. Under charter version 3 owners may too, and the grade is as private as the answer.",
 			Meanings: apps.Meanings{
 				"score":      "from 0 to 100",
 				"submission": "the submission",
 				"feedback":   "a comment for the learner",
 			},
 			Required: apps.Fields{"submission": apps.ElementID, "score": apps.IntRange(0, 100)}, Optional: apps.Fields{"feedback": apps.TextOf(0, 2000)},
-			Names: map[string][]string{"submission": {"ProgressRecord"}}, Denial: notTheTeacher,
+			Names: map[string][]string{"submission": {"ProgressRecord"}}, Denial: notTheTeacher, Effect: gradedPrivately,
 			Says: apps.Creates("ProgressRecord", []string{"score", "feedback"}, apps.Mutation{model.CreateRelation, "grades", 0, apps.Field("submission")}),
 		},
 	}
@@ -197,18 +203,15 @@ func refusesPrerequisite(s *apps.Scene, f apps.Values) string {
 	if !slices.Contains(c.lessons, from) || !slices.Contains(c.lessons, to) {
 		return "a lesson is in no course"
 	}
-	if why := s.Forbids(model.ItsCreator, from); why != "" {
+	if why := s.ForbidsAll(teachers, from); why != "" {
 		return why
 	}
 	return apps.RefusesArc(c.arcs, from, to)
 }
 
 func notTheTeacher(s *apps.Scene, f apps.Values) string {
-	c := newSchool(s)
-	for _, assignment := range s.All("Assignment") {
-		if s.Creator(assignment) == s.User && slices.Contains(c.records(assignment), f.Element("submission")) {
-			return ""
-		}
+	if len(gradable(s, f.Element("submission"))) > 0 {
+		return ""
 	}
 	return "the record answers no assignment of this user"
 }

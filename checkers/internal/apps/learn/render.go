@@ -90,13 +90,28 @@ func (u student) course(e apps.ID) apps.Object {
 
 func (u student) standing(course apps.ID) apps.Object {
 	required, completed, percent := len(u.required(course)), len(apps.Where(u.required(course), u.isComplete)), 0
+	if u.graduated(course) && !u.meetsDemand(course) {
+		required, completed = u.transcriptOf(course).required, u.transcriptOf(course).completed
+	}
 	if required > 0 {
 		percent = 100 * completed / required
 	}
-	return apps.Object{
+	var assignments []apps.ID
+	for _, lesson := range u.lessonsOf(course) {
+		assignments = append(assignments, u.parts(lesson, "Assignment")...)
+	}
+	return u.withLastGrade(assignments, apps.Object{
 		"required": required, "completed": completed, "percent": percent, "complete": u.graduated(course),
 		"studied": len(apps.Where(u.lessonsOf(course), u.studied)), "average": u.average(course),
+	})
+}
+
+func (u student) withLastGrade(assignments []apps.ID, view apps.Object) apps.Object {
+	grade, found := u.lastGrade(assignments...)
+	if found {
+		view["last_grade"] = grade
 	}
+	return view
 }
 
 func (u student) lesson(e apps.ID) apps.Object {
@@ -105,9 +120,9 @@ func (u student) lesson(e apps.ID) apps.Object {
 		prerequisites = append(prerequisites, apps.Object{"lesson": x.To, "title": u.Text(x.To, "title"), "suspended": x.Suspended})
 	}
 	for _, a := range u.parts(e, "Assignment") {
-		assignments = append(assignments, apps.Object{
+		assignments = append(assignments, u.withLastGrade([]apps.ID{a}, apps.Object{
 			"assignment": a, "title": u.Text(a, "title"), "pass_mark": u.passMark(a), "state": u.result(a), "attempts": len(u.own(a)), "score": u.best(a),
-		})
+		}))
 	}
 	view := apps.Object{
 		"lesson": e, "title": u.Text(e, "title"), "minutes": u.Int(e, "minutes", 0, longestLesson), "optional": u.isOptional(e),
@@ -116,7 +131,7 @@ func (u student) lesson(e apps.ID) apps.Object {
 	}
 	if u.Schema() >= apps.PromiseSchema {
 		view["texts"] = apps.Where(u.Sources(e, "link_from", "Reference"), func(link apps.ID) bool {
-			return u.Creator(link) == u.Creator(e) && u.Text(link, "label") == "source"
+			return isByTeacher(u.Scene, link, e) && u.Text(link, "label") == "source"
 		})
 	}
 	return view
@@ -154,6 +169,9 @@ func (u student) available(course apps.ID) []apps.ID {
 		wanted = u.lessonsOf(course)
 	}
 	for i := 0; i < len(wanted); i++ {
+		if u.isComplete(wanted[i]) {
+			continue
+		}
 		wanted = append(wanted, apps.Where(u.needs(wanted[i]), func(e apps.ID) bool { return !slices.Contains(wanted, e) })...)
 	}
 	return apps.Where(u.lessons, func(e apps.ID) bool { return slices.Contains(wanted, e) && !u.isLocked(e) && !u.isComplete(e) })

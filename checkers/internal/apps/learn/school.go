@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 )
 
@@ -14,6 +15,7 @@ type school struct {
 	lessons []apps.ID // of all courses, in order
 	arcs    []apps.Arc
 	inside  map[part][]apps.ID
+	pasts   map[apps.ID]container.Bitset // of records; see pastOf
 }
 
 // part names the parts of one type that an element has.
@@ -23,7 +25,7 @@ type part struct {
 }
 
 func newSchool(s *apps.Scene) *school {
-	c := &school{Scene: s, inside: map[part][]apps.ID{}}
+	c := &school{Scene: s, inside: map[part][]apps.ID{}, pasts: map[apps.ID]container.Bitset{}}
 	for _, kind := range []string{"Module", "Lesson", "Assignment"} {
 		all := s.All(kind)
 		position := func(e apps.ID) int64 { return s.Int(e, "position", -farthest, farthest) }
@@ -40,9 +42,9 @@ func newSchool(s *apps.Scene) *school {
 	return c
 }
 
-// parent returns what an element is a part of, if the same user created both, or else the zero id.
+// parent returns what an element is a part of, if a teacher of that created it, or else the zero id.
 func (c *school) parent(e apps.ID) apps.ID {
-	if whole, found := c.Target(e, "part_of"); found && c.Creator(whole) == c.Creator(e) {
+	if whole, found := c.Target(e, "part_of"); found && isByTeacher(c.Scene, e, whole) {
 		return whole
 	}
 	return apps.ID{}
@@ -80,14 +82,23 @@ func (c *school) records(e apps.ID) []apps.ID {
 	all := apps.Where(c.Targets(e, "completed_by", "ProgressRecord"), func(record apps.ID) bool {
 		return slices.ContainsFunc(c.Between(e, "completed_by", record), func(r apps.ID) bool { return c.Graph.Creator(r) == c.Graph.Creator(record) })
 	})
+	all = append(all, c.Sources(e, "part_of", "ProgressRecord")...)
 	slices.SortFunc(all, c.CompareAge)
-	return all
+	return slices.Compact(all)
 }
 
-// grade returns the newest grade that an assignment's creator gave to a submission.
+// pastOf returns the causal past of a record.
+func (c *school) pastOf(record apps.ID) container.Bitset {
+	if c.pasts[record] == nil {
+		c.pasts[record] = c.Graph.Set.Space.PastOf(creation(c.Scene, record))
+	}
+	return c.pasts[record]
+}
+
+// grade returns the newest grade that a teacher of an assignment gave to a submission.
 func (c *school) grade(assignment, submission apps.ID) (grade apps.ID, found bool) {
 	for _, e := range c.Graph.ByTime(c.Sources(submission, "grades", "ProgressRecord")) {
-		if c.Creator(e) == c.Creator(assignment) {
+		if isByTeacher(c.Scene, e, assignment) {
 			grade, found = e, true
 		}
 	}
@@ -99,9 +110,13 @@ type student struct {
 	*school
 	id        decode.Key
 	completed map[apps.ID]bool // results so far
+
+	transcripts map[apps.ID]*transcript // likewise, by course
 }
 
-func (c *school) student(id decode.Key) student { return student{c, id, map[apps.ID]bool{}} }
+func (c *school) student(id decode.Key) student {
+	return student{c, id, map[apps.ID]bool{}, map[apps.ID]*transcript{}}
+}
 
 // viewed returns the student whom a view is about.
 func viewed(s *apps.Scene, f apps.Values) student {
@@ -138,7 +153,7 @@ func (u student) result(assignment apps.ID) string {
 	if len(own) == 0 {
 		return "open"
 	}
-	if best := u.best(assignment); best != nil && *best >= u.passMark(assignment) {
+	if best := u.best(assignment); best != nil && (*best >= u.passMark(assignment) || u.hasFinished(assignment)) {
 		return "passed"
 	}
 	if _, found := u.grade(assignment, own[len(own)-1]); found {
@@ -147,14 +162,36 @@ func (u student) result(assignment apps.ID) string {
 	return "submitted"
 }
 
+// lastGrade returns the private grade of the last of some assignments' submissions that has one.
+func (u student) lastGrade(assignments ...apps.ID) (last apps.ID, found bool) {
+	for _, assignment := range assignments {
+		for _, submission := range u.own(assignment) {
+			grade, graded := u.grade(assignment, submission)
+			if graded && creation(u.Scene, grade).Private() {
+				last, found = grade, true
+			}
+		}
+	}
+	return last, found
+}
+
+func (u student) hasBegun(lesson apps.ID) bool {
+	return u.studied(lesson) || slices.ContainsFunc(u.parts(lesson, "Assignment"), func(e apps.ID) bool { return len(u.own(e)) > 0 })
+}
+
+// isLocked reports whether a prerequisite is incomplete. Under charter version 3 that locks no lesson that is begun.
 func (u student) isLocked(lesson apps.ID) bool {
+	if isThird(u.Scene) && u.hasBegun(lesson) {
+		return false
+	}
 	return len(apps.Where(u.needs(lesson), u.isComplete)) < len(u.needs(lesson))
 }
 
 func (u student) isComplete(lesson apps.ID) bool {
 	if _, known := u.completed[lesson]; !known {
 		unpassed := func(assignment apps.ID) bool { return u.result(assignment) != "passed" }
-		u.completed[lesson] = u.studied(lesson) && !slices.ContainsFunc(u.parts(lesson, "Assignment"), unpassed) && !u.isLocked(lesson)
+		isDone := u.studied(lesson) && !slices.ContainsFunc(u.parts(lesson, "Assignment"), unpassed) && !u.isLocked(lesson)
+		u.completed[lesson] = isDone || u.studied(lesson) && u.hasFinished(lesson)
 	}
 	return u.completed[lesson]
 }
@@ -176,7 +213,7 @@ func (u student) state(lesson apps.ID) string {
 		return "complete"
 	case u.isLocked(lesson):
 		return "locked"
-	case u.studied(lesson) || slices.ContainsFunc(u.parts(lesson, "Assignment"), func(e apps.ID) bool { return u.result(e) != "open" }):
+	case u.hasBegun(lesson):
 		return "started"
 	}
 	return "open"
@@ -203,6 +240,11 @@ func (u student) required(course apps.ID) []apps.ID {
 }
 
 func (u student) graduated(course apps.ID) bool {
+	return u.meetsDemand(course) || u.transcriptOf(course).required > 0
+}
+
+// meetsDemand reports whether enough of the lessons that a course has now are complete.
+func (u student) meetsDemand(course apps.ID) bool {
 	required := u.required(course)
 	share := cmp.Or(u.Int(course, "required", 0, 100), 100)
 	return len(required) > 0 && 100*int64(len(apps.Where(required, u.isComplete))) >= share*int64(len(required))

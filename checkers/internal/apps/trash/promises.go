@@ -125,6 +125,7 @@ func (o *oracle) checkListed(f *apps.Facts, x listing, deletion *model.Operation
 	case f.MayBeRestored(e, deletion, x.Request): // the promise has ended
 	case len(space.Upgrades()) > 0 && slices.ContainsFunc(f.Deletions[e], space.MayBeBeforeUpgrade):
 		o.listed.Skip("it was also deleted before an upgrade")
+	case made.Op.IsDerived() && len(f.Deletions[e]) > 1: // it went with a source, and only that can bring it back
 	case f.MayLackEffectAt(deletion, x.Host, x.at) || mayLoseRole:
 		o.listed.Skip(apps.SkipMaybeVoid)
 	case space.HasCheckpoints() && slices.ContainsFunc(f.Deletions[e], mayHaveExpired):

@@ -54,6 +54,7 @@ func contents(s *apps.Scene) (all []item) {
 	effective, chain := apps.Effective(s.Graph), set.Space.ChainIn(set.Members)
 	standing, inherited := model.StandingDeletions(effective), set.Inherited()
 	isInherited := func(o *model.Operation) bool { return inherited.Has(o.Index) }
+	retracted := set.RetractionsIn(effective)
 	for _, o := range slices.Backward(effective) {
 		for _, c := range o.Changes() {
 			deletions := standing[c.Element]
@@ -63,7 +64,7 @@ func contents(s *apps.Scene) (all []item) {
 			delete(standing, c.Element)
 			x := item{c.Element, o, retainedUntil(set, chain, deletions)}
 			expired := x.until != nil && int64(chain[len(chain)-1].TimeMS) >= *x.until
-			if !expired && !slices.ContainsFunc(deletions, isInherited) && mayRestore(s, x.id) {
+			if !expired && retracted[x.id] == nil && !slices.ContainsFunc(deletions, isInherited) && mayRestore(s, x.id) {
 				all = append(all, x)
 			}
 		}

@@ -88,6 +88,9 @@ func union(h Host, copies []*replica.Copy) (g *graph.Graph, heads []op.ID) {
 			if version.Known(e.Op) && staysInSpace(c.Log, e.Op) {
 				inPart := func(x op.Element) bool { return c.Part.Has(c.Log, x) }
 				g.ApplyPart(e.Op, *c.Log.Author(e), c.Rights.IsVoid(c.Log, e.Index) || rules.Forbidden(e.Index), inPart)
+				if !c.Rights.IsVoid(c.Log, e.Index) && !rules.Forbidden(e.Index) && c.Log.Charter().Version >= op.CharterV3 {
+					g.FollowSources(e.Op, +1)
+				}
 			}
 		}
 		heads = append(heads, c.Log.Heads()...)

@@ -12,6 +12,7 @@ type task struct {
 	id                           op.Element
 	title, status                string
 	priority, deadline, estimate int64
+	progress                     int64 // the days of its estimate that were spent, from op.CharterV3 on. An open task always has a day left
 	parent, goal, owner, event   op.Element
 	waits                        bool  // for a planned event
 	notBefore                    int64 // the start of that event
@@ -22,11 +23,17 @@ func (t *task) open() bool { return t.status != done }
 // days returns how long the task takes. One without an estimate still takes a day.
 func (t *task) days() int64 { return max(t.estimate, 1) }
 
+// left returns how long an open task still takes.
+func (t *task) left() int64 { return t.days() - t.progress }
+
 func readTask(s *kit.Space, e op.Element) *task {
 	return kit.Memo(s, "task", e, func() *task {
 		t := &task{
 			id: e, title: s.Text(e, "title"), status: s.OneOf(e, "status", todo, doing, done), deadline: s.Int(e, "deadline", 0, maxDate),
 			priority: s.Int(e, "priority", 0, maxPriority), estimate: s.Int(e, "estimate", 0, maxDays),
+		}
+		if s.CharterVersion() >= op.CharterV3 {
+			t.progress = s.Int(e, "spent", 0, t.days()-1)
 		}
 		t.parent = parentOf(s, e)
 		if t.goal = t.parent; s.TypeOf(t.parent) == milestoneType {

@@ -60,6 +60,8 @@ func (c *schedule) progress(s *kit.Space, e op.Element) kit.Object {
 		}
 		if t.status == done {
 			finished, workDone = finished+1, workDone+t.days()
+		} else {
+			workDone += t.progress
 		}
 	}
 	if finished > 0 && finished == len(parts) {

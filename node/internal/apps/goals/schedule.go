@@ -18,7 +18,7 @@ func (p *plan) schedule(today int64) *schedule {
 	c := &schedule{p, today, make([]int64, len(p.tasks)), make([]int64, len(p.tasks))}
 	for _, i := range p.open(p.Order) {
 		c.start[i] = max(c.end(p.Needs[i]), p.tasks[i].notBefore)
-		c.finish[i] = c.start[i] + p.tasks[i].days()
+		c.finish[i] = c.start[i] + p.tasks[i].left()
 	}
 	return c
 }
@@ -53,7 +53,7 @@ func (c *schedule) latestFinish(some []int) []int64 {
 	}
 	for _, i := range slices.Backward(c.open(c.Order)) {
 		for _, needed := range c.Needs[i] {
-			latest[needed] = min(latest[needed], latest[i]-c.tasks[i].days())
+			latest[needed] = min(latest[needed], latest[i]-c.tasks[i].left())
 		}
 	}
 	return latest

@@ -23,7 +23,7 @@ type Record struct {
 
 	ParentField string // of that request; "" if it has no parent
 	Parent      Field
-	OwnParent   bool // only the parent's creator may add parts to it
+	MayAdd      func(s *Space, parent op.Element) bool // whether the user may add a part to it; nil lets any writer
 }
 
 // Names returns the names of the registers, sorted.
@@ -42,7 +42,7 @@ func (r Record) AddWrites(writes map[string]Write) {
 	}
 	writes["create_"+field] = Write{creation, func(s *Space, a Args, d *Draft) error {
 		parent := a.Element(r.ParentField)
-		if r.OwnParent && s.Creator(parent) != s.Me {
+		if r.MayAdd != nil && !r.MayAdd(s, parent) {
 			return step.DenyAppRule.Errorf("only the creator of the %s may add a %s to it", r.ParentField, field)
 		}
 		e := d.Create(r.Type)

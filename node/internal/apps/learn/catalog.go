@@ -48,16 +48,16 @@ func readCatalog(s *kit.Space) *catalog {
 }
 
 func readLesson(s *kit.Space, e op.Element) lesson {
-	return kit.Memo(s, "lesson", e, func() lesson { return lesson{kit.Decode[bool](s, e, "optional"), parts(s, e, assignmentType)} })
+	return kit.Memo(s, "lesson", e, func() lesson { return lesson{kit.Decode[bool](s, e, optionalProp), parts(s, e, assignmentType)} })
 }
 
 // parts returns the parts of an element in their order. A rule cannot restrict who created a relation's target, so it leaves
-// out here what other users have attached. A part that claims several parents belongs to the last.
+// out here what those who do not teach it have attached. A part that claims several parents belongs to the last.
 func parts(s *kit.Space, whole op.Element, partType string) []op.Element {
 	return kit.Memo(s, "parts: "+partType, whole, func() []op.Element {
 		all := slices.DeleteFunc(s.Sources(whole, kit.PartOf, partType), func(e op.Element) bool {
 			parent, _ := s.Target(e, kit.PartOf)
-			return parent != whole || s.Creator(e) != s.Creator(whole)
+			return parent != whole || !isByTeacher(s, e, whole)
 		})
 		position := map[op.Element]int64{}
 		for _, e := range all {

@@ -1,6 +1,7 @@
 package learn
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
@@ -34,6 +35,7 @@ func readRecords(s *kit.Space, e op.Element) records {
 				r.all = append(r.all, x.Vertex)
 			}
 		}
+		r.all = append(r.all, s.Sources(e, kit.PartOf, recordType)...)
 		slices.SortFunc(r.all, func(a, b op.Element) int { return byAge(s, a, b) })
 		r.all, r.of = slices.Compact(r.all), map[op.Key][]op.Element{}
 		for _, record := range r.all {
@@ -47,14 +49,21 @@ func readRecords(s *kit.Space, e op.Element) records {
 // ungraded is the score of what has no grade.
 const ungraded = -1
 
-// readGrade returns the teacher's newest grade of a submission.
-func readGrade(s *kit.Space, assignment, submission op.Element) (score int64, feedback string) {
-	for _, grade := range slices.Backward(s.ByTime(s.Sources(submission, grades, recordType))) {
-		if s.Creator(grade) == s.Creator(assignment) {
-			return s.Int(grade, "score", 0, maxScore), s.Text(grade, "feedback")
+// assessment is the grade of a submission.
+type assessment struct {
+	record   op.Element
+	score    int64
+	feedback string
+}
+
+// readGrade returns the newest grade that a submission has from someone who taught its assignment.
+func readGrade(s *kit.Space, assignment, submission op.Element) assessment {
+	for _, record := range slices.Backward(s.ByTime(s.Sources(submission, grades, recordType))) {
+		if isByTeacher(s, record, assignment) {
+			return assessment{record, s.Int(record, "score", 0, maxScore), s.Text(record, "feedback")}
 		}
 	}
-	return ungraded, ""
+	return assessment{score: ungraded}
 }
 
 // result is how a learner did in an assignment.
@@ -62,6 +71,9 @@ type result struct {
 	state          string
 	attempts       int
 	best, passMark int64
+	// lastGrade is the private grade of the last submission that has one, or nil. Views name it beside a score, which tells the
+	// node whose secret an agent has read.
+	lastGrade *op.Element
 }
 
 // results holds the results of all learners in an assignment.
@@ -80,11 +92,14 @@ func (all *results) of(learner op.Key) result {
 
 func readResults(s *kit.Space, assignment op.Element) *results {
 	return kit.Memo(s, "results", assignment, func() *results {
-		all := &results{map[op.Key]result{}, result{state: open, best: ungraded, passMark: s.Int(assignment, "pass_mark", 0, maxScore)}}
+		all := &results{map[op.Key]result{}, result{state: open, best: ungraded, passMark: s.Int(assignment, passMarkProp, 0, maxScore)}}
 		for _, submission := range readRecords(s, assignment).all {
 			learner := s.Creator(submission)
-			score, _ := readGrade(s, assignment, submission)
-			r := all.of(learner)
+			given := readGrade(s, assignment, submission)
+			score, r := given.score, all.of(learner)
+			if score != ungraded && !s.Creation(given.record).Scope.IsZero() {
+				r.lastGrade = &given.record
+			}
 			r.state = failed
 			r.attempts++
 			r.best = max(r.best, score)
@@ -127,31 +142,46 @@ type attendance struct {
 
 // progress is a learner's progress in every lesson of the catalog.
 type progress struct {
-	catalog *catalog
-	lessons []attendance
+	catalog  *catalog
+	lessons  []attendance
+	finished *finished
 }
 
 func readProgress(s *kit.Space, learner op.Key) *progress {
 	return kit.Memo(s, "progress of "+string(learner[:]), op.Element{}, func() *progress {
 		c, work := readCatalog(s), readCoursework(s)
-		p := &progress{c, make([]attendance, len(c.lessons))}
+		p := &progress{c, make([]attendance, len(c.lessons)), readFinished(s, learner)}
 		for _, i := range c.Order {
 			at := &p.lessons[i]
 			at.studied = len(work[i].studied.of[learner]) > 0
 			at.results = kit.Each(work[i].assignments, func(all *results) result { return all.of(learner) })
-			switch {
-			case slices.ContainsFunc(c.Needs[i], func(needed int) bool { return p.lessons[needed].state != complete }):
-				at.state = locked
-			case at.studied && !slices.ContainsFunc(at.results, func(r result) bool { return r.state != passed }):
-				at.state = complete
-			case at.studied || slices.ContainsFunc(at.results, func(r result) bool { return r.attempts > 0 }):
-				at.state = started
-			default:
-				at.state = open
+			for k, e := range c.lessons[i].assignments {
+				if p.finished.has(e) {
+					at.results[k].state = passed
+				}
 			}
+			at.state = p.stateOf(i, s.CharterVersion() >= op.CharterV3)
 		}
 		return p
 	})
+}
+
+// stateOf returns the state of a lesson, given those of its prerequisites. With staysOpen, nothing locks it once it is begun.
+func (p *progress) stateOf(i int, staysOpen bool) string {
+	at := &p.lessons[i]
+	begun := at.studied || slices.ContainsFunc(at.results, func(r result) bool { return r.attempts > 0 })
+	waits := slices.ContainsFunc(p.catalog.Needs[i], func(needed int) bool { return p.lessons[needed].state != complete })
+	switch {
+	case p.finished.has(p.catalog.Vertices[i]):
+		return complete
+	case waits && !(begun && staysOpen):
+		return locked
+	case at.studied && !slices.ContainsFunc(at.results, func(r result) bool { return r.state != passed }):
+		return complete
+	case begun:
+		return started
+	}
+	return open
 }
 
 // standing is a learner's progress in a course.
@@ -162,11 +192,15 @@ type standing struct {
 	Complete  bool   `cbor:"complete"`
 	Studied   int64  `cbor:"studied"`
 	Average   *int64 `cbor:"average"` // nil without a grade
+
+	LastGrade *op.Element `cbor:"last_grade,omitempty"` // that of the last assignment with one; see result
 }
 
-// standing applies the completion rule, which demands a percentage of the required lessons; 0 stands for all.
+// standing returns that in a course which demands a percentage of its lessons. A learner who has finished an earlier version
+// keeps the counts of that.
 func (p *progress) standing(course op.Element, demanded int64) (t standing) {
 	var sum, graded int64
+	var counts tally
 	for _, i := range p.catalog.parts[course] {
 		at := p.lessons[i]
 		if at.studied {
@@ -176,18 +210,21 @@ func (p *progress) standing(course op.Element, demanded int64) (t standing) {
 			if r.best != ungraded {
 				sum, graded = sum+r.best, graded+1
 			}
+			t.LastGrade = cmp.Or(r.lastGrade, t.LastGrade)
 		}
 		if !p.catalog.lessons[i].optional {
-			if t.Required++; at.state == complete {
-				t.Completed++
+			if counts.required++; at.state == complete {
+				counts.completed++
 			}
 		}
 	}
-	if demanded == 0 {
-		demanded = 100
+	t.Complete = counts.completes(demanded)
+	earlier, graduated := p.finished.courses[course]
+	if graduated && !t.Complete {
+		counts, t.Complete = earlier, true
 	}
-	t.Percent = 100 * t.Completed / max(t.Required, 1)
-	if t.Complete = t.Percent >= demanded; graded > 0 {
+	t.Required, t.Completed, t.Percent = counts.required, counts.completed, counts.percent()
+	if graded > 0 {
 		t.Average = new(sum / graded)
 	}
 	return t

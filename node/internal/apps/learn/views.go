@@ -64,7 +64,7 @@ func viewGradebook(s *kit.Space, a kit.Args) kit.Object {
 			answers := readRecords(s, assignment)
 			maps.Copy(enrolled, answers.of)
 			for _, record := range answers.all {
-				if score, _ := readGrade(s, assignment, record); score == ungraded {
+				if readGrade(s, assignment, record).score == ungraded {
 					pending = append(pending, submission{assignment, record})
 				}
 			}
@@ -79,7 +79,7 @@ func viewGradebook(s *kit.Space, a kit.Args) kit.Object {
 	}
 }
 
-func demanded(s *kit.Space, course op.Element) int64 { return s.Int(course, "required", 0, 100) }
+func demanded(s *kit.Space, course op.Element) int64 { return s.Int(course, requiredProp, 0, 100) }
 
 func (p *progress) course(s *kit.Space, e op.Element) kit.Object {
 	t := p.standing(e, demanded(s, e))
@@ -98,9 +98,13 @@ func (p *progress) lesson(s *kit.Space, i int) kit.Object {
 	var assignments []kit.Object
 	for k, e := range c.lessons[i].assignments {
 		r := at.results[k]
-		assignments = append(assignments, kit.Object{
+		view := kit.Object{
 			"assignment": e, "title": s.Text(e, "title"), "pass_mark": r.passMark, "state": r.state, "attempts": r.attempts, "score": scoreOrNull(r.best),
-		})
+		}
+		if r.lastGrade != nil {
+			view["last_grade"] = *r.lastGrade
+		}
+		assignments = append(assignments, view)
 	}
 	e := c.Vertices[i]
 	view := described(s, e, kit.Object{
@@ -116,7 +120,7 @@ func (p *progress) lesson(s *kit.Space, i int) kit.Object {
 // textsOf returns the references by which a lesson's teacher has given it its text. Any writer can add other links.
 func textsOf(s *kit.Space, lesson op.Element) []op.Element {
 	return slices.DeleteFunc(s.Sources(lesson, kit.LinkFrom, kit.Reference), func(reference op.Element) bool {
-		return s.Text(reference, "label") != sourceLabel || s.Creator(reference) != s.Creator(lesson)
+		return s.Text(reference, "label") != sourceLabel || !isByTeacher(s, reference, lesson)
 	})
 }
 
@@ -144,10 +148,10 @@ func oldestFirst(s *kit.Space, all []submission) []submission {
 func submissions(s *kit.Space, some []submission) []any {
 	return kit.Each(some, func(x submission) any {
 		return s.Card("submission to "+string(x.assignment[:]), x.record, func() kit.Object {
-			score, feedback := readGrade(s, x.assignment, x.record)
+			given := readGrade(s, x.assignment, x.record)
 			return kit.Object{
 				"submission": x.record, "assignment": x.assignment, "learner": s.Creator(x.record), "answer": s.Text(x.record, "answer"),
-				"score": scoreOrNull(score), "feedback": feedback,
+				"score": scoreOrNull(given.score), "feedback": given.feedback,
 			}
 		})
 	})

@@ -1,6 +1,8 @@
 package learn
 
 import (
+	"slices"
+
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -57,27 +59,33 @@ func completeLesson(s *kit.Space, a kit.Args, d *kit.Draft) error {
 }
 
 func submitAssignment(s *kit.Space, a kit.Args, d *kit.Draft) error {
-	if _, err := unlocked(s, a, "assignment", readCatalog(s).lessonOf); err != nil {
+	c, assignment := readCatalog(s), a.Element("assignment")
+	at, err := unlocked(s, a, "assignment", c.lessonOf)
+	if err != nil {
 		return err
 	}
-	if state := readResults(s, a.Element("assignment")).of(s.Me).state; state == submitted || state == passed {
+	state := at.results[slices.Index(c.lessons[c.lessonOf[assignment]].assignments, assignment)].state
+	if state == submitted || state == passed {
 		return step.DenyNoChange.Errorf("you have already %s this assignment", state)
 	}
 	record := d.Create(recordType)
 	d.SetGiven(record, a, "answer")
-	d.Relate(a.Element("assignment"), completedBy, record)
+	if s.CharterVersion() >= op.CharterV3 {
+		d.Relate(record, kit.PartOf, assignment)
+	} else {
+		d.Relate(assignment, completedBy, record)
+	}
 	return nil
 }
 
 func gradeSubmission(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	submission := a.Element("submission")
-	for _, x := range s.In(submission, completedBy, assignmentType) {
-		if x.Relation.Op() == submission.Op() && s.Creator(x.Vertex) == s.Me {
-			grade := d.Create(recordType)
-			d.SetGiven(grade, a, "score", "feedback")
-			d.Relate(grade, grades, submission)
-			return nil
-		}
+	_, found := assignmentOf(s, submission)
+	if !found {
+		return step.DenyAppRule.Errorf("submission must answer an assignment that you created")
 	}
-	return step.DenyAppRule.Errorf("submission must answer an assignment that you created")
+	record := d.Create(recordType)
+	d.SetGiven(record, a, "score", "feedback")
+	d.Relate(record, grades, submission)
+	return nil
 }

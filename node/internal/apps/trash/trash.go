@@ -55,7 +55,8 @@ type deleted struct {
 func (b bin) find(e op.Element) (_ deleted, found bool) {
 	v, _ := b.graph.Get(e)
 	x := deleted{e, v.Type, b.graph.Deletions(e)}
-	return x, op.Restorable(v.Type) && b.WasA(e, v.Type) && !slices.ContainsFunc(x.deletions, b.isInherited)
+	isBeyondRecall := slices.ContainsFunc(x.deletions, b.isInherited) || b.graph.IsRetracted(e)
+	return x, op.Restorable(v.Type) && b.WasA(e, v.Type) && !isBeyondRecall
 }
 
 // isInherited reports whether an upgrade follows a deletion. Its user has deleted for good, and its files may be gone.

@@ -1,0 +1,28 @@
+package authz
+
+import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+)
+
+// checkSealedPolicies checks the encrypted writes of honest hosts, which admission could not, against the policies that they
+// knew of.
+func (p *Policy) checkSealedPolicies() {
+	prop := p.props.sealedPolicies
+	for _, s := range p.Spaces {
+		for _, o := range s.Ops {
+			if !o.Honest || !o.HasPolicyForReaders() {
+				continue
+			}
+			r := p.RequestOf(o)
+			if r != nil && r.Version != nil {
+				prop.Skip("edit of an earlier version")
+				continue
+			}
+			prop.Check()
+			if !o.PermittedByItsPast() {
+				prop.Fail(report.At(o.At, o.Host).Space(s.ID).Ops(o.ID),
+					"host %d signed operation %s (%s), whose plaintext its author's policy does not permit", o.Host, o, o.Kind)
+			}
+		}
+	}
+}

@@ -1,0 +1,83 @@
+package model
+
+import "slices"
+
+// From charter version 3 on, policies do not decide whether an encrypted operation or a key share is admitted or invalidated.
+// Whoever can read the plaintext applies them to that, as it does the domain rules.
+
+// isOpaque reports whether that holds for an operation.
+func (o *Operation) isOpaque() bool {
+	if o.Sealed == nil {
+		isOfSecrets := slices.Contains([]string{sealedKind, privateKind, shareKind, privateShareKind}, o.Kind)
+		if !isOfSecrets || len(o.Space.history.Mutations(o)) > 0 {
+			return false
+		}
+	}
+	return !o.BeforeUpgrade()
+}
+
+// plaintext is what the policies see of a decrypted operation.
+type plaintext struct {
+	kind   string
+	scopes []mutationScope
+	sealed bool // its space is
+}
+
+// permitsPlaintext is Permits for a plaintext. In a sealed space, a clause with only kinds permits everything if `sealed` is
+// among them.
+func (t *GrantTerms) permitsPlaintext(p *plaintext) bool {
+	permitsAll := func(c policyClause) bool { return p.sealed && slices.Contains(c.Kinds, sealedKind) && c.hasOnlyKinds() }
+	return len(t.Policy) == 0 || slices.ContainsFunc(t.Policy, permitsAll) || t.permitsScopes(p.kind, p.scopes)
+}
+
+// HasPolicyForReaders reports whether an operation is encrypted, and its readers may have to apply a policy to it.
+func (o *Operation) HasPolicyForReaders() bool {
+	if o.Sealed == nil || !o.Sealed.Opened || o.Index < 0 || !o.Space.HasScopedGrant(o.Author) {
+		return false
+	}
+	hasPolicy := func(r *RightsOp) bool { return len(r.Terms.Policy)+len(r.Remainder.Terms.Policy) > 0 }
+	return !o.BeforeUpgrade() && len(o.Changes()) > 0 && slices.ContainsFunc(o.Space.RightsOps, hasPolicy)
+}
+
+// plaintextUse returns the use of a grant by an encrypted operation, for one who reads some of the others.
+func plaintextUse(o *Operation, reads func(*Operation) bool) GrantUse {
+	legible := func(x *Operation) bool {
+		inScope := !x.Private() || x.Sealed.Epoch.Scope == o.Sealed.Epoch.Scope
+		return x.Sealed == nil || x.Sealed.Opened && inScope && reads(x)
+	}
+	use := useOf(o)
+	use.inside = &plaintext{o.Kind, o.Space.history.scopesSeen(o, legible), o.Space.Sealed()}
+	return use
+}
+
+func readsAll(*Operation) bool { return true }
+
+// exceedsPolicy reports whether an operation that is not invalidated has a plaintext that its author's policies do not permit.
+func (v *AuthzResult) exceedsPolicy(o *Operation, reads func(*Operation) bool) bool {
+	if !o.HasPolicyForReaders() || v.IsVoid(o) {
+		return false
+	}
+	v, use := v.deciding(o), plaintextUse(o, reads)
+	return !v.allows(o.RightsPast, use) && !v.renewalAllowsUse(use)
+}
+
+// voidOrBeyondPolicy reports whether the rights leave an operation without effect for one who can read everything.
+func (v *AuthzResult) voidOrBeyondPolicy(o *Operation) bool {
+	return v.IsVoid(o) || v.exceedsPolicy(o, readsAll)
+}
+
+// PermittedByItsPast reports whether the policies in its causal past permit an operation for which HasPolicyForReaders holds.
+func (o *Operation) PermittedByItsPast() bool {
+	return o.Space.admissionOf(o).allows(o.RightsPast, plaintextUse(o, readsAll))
+}
+
+// beyondPolicy returns all mutations of an operation if it exceeds its author's policies for the hosts of a state.
+func (k *OpSet) beyondPolicy(s *ReferenceState, o *Operation) (breaches []Breach) {
+	if !k.Authz.exceedsPolicy(o, s.reads) {
+		return nil
+	}
+	for _, x := range o.Changes() {
+		breaches = append(breaches, Breach{x, "thing outside its author's policy"})
+	}
+	return breaches
+}

@@ -169,6 +169,7 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 	b.truth.EditsDocuments = slices.ContainsFunc(plan.Scripts, editsDocuments)
 	b.truth.NoPrivateTasks = !slices.ContainsFunc(plan.Scripts, mayRunTasks)
 	b.truth.UsesRooms = slices.ContainsFunc(plan.Scripts, usesRooms)
+	b.truth.UsesCourses = slices.ContainsFunc(plan.Scripts, usesCourses)
 	b.addHistoryTruth(plan)
 	err = checkTriggers(plan.Faults)
 	if err != nil {

@@ -28,7 +28,16 @@ func usesRooms(s sim.Script) bool {
 		step, _ := script.ParseStep(s)
 		return step.Do == "create_room"
 	}
-	return s.Kind == "calls" || (s.Kind == "apps" || s.Kind == "collisions") && worksIn(s, "messenger")
+	return s.Kind == "calls" || s.Kind == "turnover" || (s.Kind == "apps" || s.Kind == "collisions") && worksIn(s, "messenger")
+}
+
+// usesCourses reports whether a client may answer an assignment.
+func usesCourses(s sim.Script) bool {
+	if s.Kind == script.StepKind {
+		step, _ := script.ParseStep(s)
+		return step.Do == "submit_assignment"
+	}
+	return s.Kind == "turnover" || (s.Kind == "apps" || s.Kind == "collisions") && worksIn(s, "learn")
 }
 
 // mayRunTasks reports whether a client may start a private task or an agent. An unknown kind of client may.

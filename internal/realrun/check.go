@@ -67,7 +67,7 @@ func (r *Run) whyNotChecker(name string) string {
 		return whyOneClock
 	case "compute", "agents":
 		return whyDevices
-	case "history", "evidence":
+	case "history", "evidence", "secret":
 		return whyWorkload
 	case "compatibility", "migration", "rollout":
 		return whyReleases

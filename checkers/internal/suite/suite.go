@@ -26,6 +26,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/replication"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/resources"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/rollout"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/secret"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/signaling"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -71,6 +72,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 		{agents.New(history, catalog), t.Agents != nil},
 		{intents, intent.Applies(t)},
 		{kept.New(history), kept.Applies(t)},
+		{secret.New(history), secret.Applies(history)},
 		{migration.New(history), migration.Applies(t)},
 		blackBox,
 	}

@@ -16,6 +16,10 @@ const (
 	FewPlaceholders          Gap = "few-placeholders"
 	RoomsHideFormerMembers   Gap = "rooms-hide-former-members"
 	BranchesNeverConflict    Gap = "branches-never-conflict"
+	RoomTitlesArePublic      Gap = "room-titles-are-public"
+	AnswersArePublic         Gap = "answers-are-public"
+	RemovedMembersReturn     Gap = "removed-members-return"
+	AgentsQuoteToNewcomers   Gap = "agents-quote-to-newcomers"
 )
 
 // CharterDefect is a defect of the rules of some charter versions. A space keeps its version, so no release can fix it there.
@@ -30,6 +34,7 @@ type CharterDefect struct {
 // checker asks for it, about a violation that it explains.
 func CharterDefects() []CharterDefect {
 	kept := []string{"kept/final-text-shown", "kept/durable-text-recoverable"}
+	secret := []string{"secret/not-shown", "secret/not-readable"}
 	return []CharterDefect{
 		{NothingIsFinal, 2, "lets a late revocation, fork or quota invalidate a write, however long it has been durable", kept[:1]},
 		{CreatorsDeleteOthersWork, 2, "lets the creator of a container delete it with what others wrote there", kept},
@@ -37,6 +42,10 @@ func CharterDefects() []CharterDefect {
 		{FewPlaceholders, 3, "hides what users wrote in a room, course, task or other element whose creation is invalidated, and may not tell them", kept},
 		{RoomsHideFormerMembers, 3, "hides what a member wrote in a room if that membership is undone later, and does not tell the member", kept},
 		{BranchesNeverConflict, 2, "merges two branches that replace the same text into a third text", []string{"intent/rival-branches"}},
+		{RoomTitlesArePublic, 3, "lets everyone in the space read the title of a private room", secret},
+		{AnswersArePublic, 3, "lets everyone in the space read learners' answers and their feedback", secret},
+		{RemovedMembersReturn, 3, "lets a removed member add others to a room from a stale tab, and get its rooms back with a new role in the space", secret},
+		{AgentsQuoteToNewcomers, 3, "lets an agent repeat a message to those who joined after it, although the history is secret", secret},
 	}
 }
 

@@ -29,6 +29,7 @@ type Truth struct {
 
 	NoPrivateTasks bool // no client starts a private task or an agent
 	UsesRooms      bool // some client may create a room
+	UsesCourses    bool // some client may answer an assignment
 	EditsDocuments bool // some client may edit the blocks of a document
 
 	External bool     // the hosts run other programs than LGOS nodes, so that only their clients' logs can be checked

@@ -91,6 +91,7 @@ func checkers() []entry {
 		{names("history"), "no client read an object that had been written", "give the workload history more operations, and a type that the nodes support"},
 		{names("intent"), "no user was shown a document that a client had created", "give the workload coediting more operations, and no changes of rights"},
 		{names("kept"), "no saved text was left with a reader", "let clients write in an application, on enough hosts for that to become durable"},
+		{names("secret"), "no text had an audience", "let clients write in a closed room or a sealed space, or answer an assignment"},
 		{names("migration"), "no host of release 4 committed to its disk", "let such hosts replicate a space in which a workload writes"},
 	}
 }

@@ -1,0 +1,304 @@
+package secret
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/holdings"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// audit checks the texts of one space at the end of a run.
+type audit struct {
+	order
+	end       sim.End
+	ledger    *prose.Ledger
+	audiences *prose.Audiences
+	keys      *holdings.Keys
+	replicas  []sim.HostID // honest or not
+
+	sources map[holdings.Mark][]*model.Request
+	texts   []*text
+	textsOf map[*model.Request][]*text
+}
+
+// text is a token with its audience.
+type text struct {
+	*prose.Token
+	circle *prose.Circle
+	marks  []holdings.Mark // those that the run was searched for
+	skip   string          // why it has no audience after all
+}
+
+// leak is a text that some users can read.
+type leak struct {
+	host  sim.HostID
+	users []decode.Key  // it is no leak if one of them is in the audience
+	mark  holdings.Mark // "" for the text's own operation
+	what  string        // completes "host N"
+
+	isOwnPlaintext bool // the text's own operation is not encrypted, for which no Byzantine user is to blame
+}
+
+func (c *Checker) newAudit(space *model.Space, end sim.End, keys *holdings.Keys, sources map[holdings.Mark][]*model.Request) *audit {
+	genesis := space.RightsOps[0]
+	a := &audit{
+		order: order{c, space, map[*model.Operation]container.Bitset{}}, end: end, keys: keys, sources: sources,
+		ledger: prose.NewLedger(space.ID, genesis.Roles, c.history.Requests), textsOf: map[*model.Request][]*text{},
+	}
+	setting := prose.Setting{
+		Space: space.ID, Founders: genesis.Roles, Sealed: space.Sealed(), Joined: genesis.Secrecy == model.JoinedHistory, HasQuota: space.Quota > 0,
+	}
+	for i := range c.history.Truth.Hosts {
+		h := &c.history.Truth.Hosts[i]
+		if !slices.Contains(h.Spaces, space.ID) || h.Absent {
+			continue
+		}
+		a.replicas = append(a.replicas, sim.HostID(i+1))
+		if !h.Honest {
+			setting.Byzantine = append(setting.Byzantine, h.Identity)
+		}
+	}
+	a.audiences = prose.NewAudiences(a.ledger, setting, &a.order, c.history.Requests)
+	return a
+}
+
+func (a *audit) run() {
+	for _, t := range a.ledger.Tokens {
+		if a.IsSigned(t.Request) {
+			x := a.newText(t)
+			a.texts = append(a.texts, x)
+			a.textsOf[t.Request] = append(a.textsOf[t.Request], x)
+		}
+	}
+	a.probe()
+	for _, t := range a.texts {
+		switch {
+		case t.circle.IsPublic() && t.circle.Doubt == "":
+		case t.skip != "":
+			a.props.notReadable.Skip(t.skip)
+			a.props.notShown.Skip(t.skip)
+		default:
+			a.check(t)
+		}
+	}
+}
+
+func (a *audit) newText(t *prose.Token) *text {
+	x := &text{Token: t, circle: a.audiences.Of(t)}
+	isOld := func(w *prose.Write) bool {
+		return truth.SchemaIn(a.history.Truth.Host(w.Host), w.Life) < model.PrivateSchema
+	}
+	isPlain := func(w *prose.Write) bool {
+		return !slices.ContainsFunc(a.signed[w.Request], (*model.Operation).Private)
+	}
+	isScoped := !x.circle.IsPublic() && x.circle.Name != "space"
+	switch {
+	case x.circle.IsPublic():
+		x.skip = x.circle.Doubt
+	case a.opOf(t.Request) == nil:
+		x.skip = skipUnsigned
+	case isScoped && slices.ContainsFunc(t.Makers(), isOld):
+		x.skip = skipOldWriter
+	case x.circle.MayLackRoom && slices.ContainsFunc(t.Makers(), isPlain):
+		x.skip = skipRoomVoid
+	}
+	for _, m := range holdings.MarksOf(t.Text) {
+		// The users of Byzantine hosts write the same phrases as others, but never the same tokens.
+		if !a.history.HasByzantine || string(m) != t.Text {
+			x.marks = append(x.marks, m)
+		}
+	}
+	return x
+}
+
+func (a *audit) check(t *text) {
+	own, found := a.leaksOfOperation(t)
+	if !found {
+		a.props.notReadable.Skip(skipNotFound)
+		return
+	}
+	a.Checked++
+	marks := slices.DeleteFunc(slices.Clone(t.marks), func(m holdings.Mark) bool { return !a.isConfined(m) })
+	a.decide(a.props.notReadable, t, append(own, a.leaksOfCopies(t, marks)...))
+	switch {
+	case len(t.marks) == 0:
+		a.props.notShown.Skip(skipNoMark)
+	case len(marks) == 0:
+		a.props.notShown.Skip(skipRepeated)
+	default:
+		a.decide(a.props.notShown, t, a.leaksOfReplies(t, marks))
+	}
+}
+
+// isConfined reports whether users have put a mark only into texts that have an audience, and into searches of their own replica.
+func (a *audit) isConfined(m holdings.Mark) bool {
+	isOpen := func(t *text) bool { return t.circle.IsPublic() || t.skip != "" }
+	return len(a.sources[m]) > 0 && !slices.ContainsFunc(a.sources[m], func(r *model.Request) bool {
+		staysLocal := r.FirstStatus == step.Denied || r.Kind == "query" || r.Kind == "search_index"
+		return !staysLocal && (a.textsOf[r] == nil || slices.ContainsFunc(a.textsOf[r], isOpen))
+	})
+}
+
+// leaksOfOperation returns the outsiders that can read a text in its own operation, which any replica would give them.
+// A short text may occur by chance in the plaintext around an encrypted part, which then does not count.
+func (a *audit) leaksOfOperation(t *text) (leaks []leak, found bool) {
+	var plain, encrypted []holdings.Find
+	for _, o := range a.signed[t.Request] {
+		for _, p := range a.search.PartsOf(o.Bytes) {
+			switch {
+			case !bytes.Contains(p.Bytes, []byte(t.Text)):
+			case p.Key == nil:
+				plain = append(plain, holdings.Find{Op: o})
+			default:
+				encrypted = append(encrypted, holdings.Find{Op: o, Key: p.Key})
+			}
+		}
+	}
+	finds := encrypted
+	if finds == nil {
+		finds = plain
+	}
+	for _, f := range slices.Compact(finds) {
+		leaks = append(leaks, a.readersOf(t, f, a.replicas)...)
+	}
+	return leaks, finds != nil
+}
+
+// leaksOfCopies returns the outsiders that have received or stored a readable copy of some marks.
+func (a *audit) leaksOfCopies(t *text, marks []holdings.Mark) (leaks []leak) {
+	for _, m := range marks {
+		for _, c := range a.copies[m] {
+			if slices.Contains(a.signed[t.Request], c.Op) && c.Key != nil {
+				continue // leaksOfOperation has it
+			}
+			var hosts []sim.HostID
+			for _, h := range c.hosts.Members() {
+				hosts = append(hosts, sim.HostID(h))
+			}
+			leaks = append(leaks, a.readersOf(t, c.Find, hosts)...)
+		}
+	}
+	return leaks
+}
+
+// readersOf returns those of some hosts that are outside a text's audience and can read a copy.
+func (a *audit) readersOf(t *text, f holdings.Find, hosts []sim.HostID) (leaks []leak) {
+	place := "a frame or a disk record"
+	if f.Op != nil {
+		place = fmt.Sprintf("operation %s (%s)", f.Op, f.Op.Kind)
+	}
+	for _, h := range hosts {
+		users := a.keys.UsersOf(h)
+		if slices.ContainsFunc(users, t.circle.Has) || !a.keys.CanRead(h, f) {
+			continue
+		}
+		x := leak{host: h, users: users, mark: f.Mark, what: "can read it in " + place + ", where it is not encrypted"}
+		x.isOwnPlaintext = f.Key == nil && f.Mark == ""
+		for _, user := range users {
+			if share := a.shareFor(user, f.Key); share != nil {
+				x.what = fmt.Sprintf("can decrypt it in %s with the key that operation %s gave to %s", place, share, decode.ShortID(user))
+			}
+		}
+		leaks = append(leaks, x)
+	}
+	return leaks
+}
+
+func (a *audit) shareFor(user decode.Key, key *model.KeyEpoch) *model.Operation {
+	if key == nil {
+		return nil
+	}
+	return a.keys.ShareFor(user, key)
+}
+
+// leaksOfReplies returns the outsiders that were shown some marks.
+func (a *audit) leaksOfReplies(t *text, marks []holdings.Mark) (leaks []leak) {
+	for _, m := range marks {
+		for _, s := range a.shows[m] {
+			if !t.circle.Has(s.user) {
+				what := fmt.Sprintf("showed it to %s in %s at %v", decode.ShortID(s.user), s.how, s.at)
+				leaks = append(leaks, leak{host: s.host, users: []decode.Key{s.user}, mark: m, what: what})
+			}
+		}
+	}
+	return leaks
+}
+
+// decide counts one case of a property. It reports the first leak that nothing explains, or else the first that a known defect does.
+func (a *audit) decide(p *report.Property, t *text, leaks []leak) {
+	leaks = slices.DeleteFunc(leaks, a.hasOtherSource)
+	found := len(leaks)
+	leaks = slices.DeleteFunc(leaks, func(x leak) bool { return !x.isOwnPlaintext && a.mayBeBetrayed(t, x.mark) })
+	if len(leaks) == 0 && found > 0 {
+		p.Skip(skipByzantine)
+		return
+	}
+	p.Check()
+	if len(leaks) == 0 {
+		return
+	}
+	x := leaks[max(0, slices.IndexFunc(leaks, func(x leak) bool { return a.knownDefect(t, x) == nil }))]
+	where := report.At(a.end.At, x.host, t.Host).Ops(a.opOf(t.Request).ID).Space(a.space.ID)
+	p.Fail(where.Known(a.knownDefect(t, x)), "%.60q, the %s of %s by host %d, is for its %s alone, but host %d %s",
+		strings.TrimSpace(t.Text), t.Field, t.Write.Kind, t.Host, t.circle.Name, x.host, x.what)
+}
+
+// hasOtherSource reports whether the users of a leak have typed its mark, or may read another text that has it.
+func (a *audit) hasOtherSource(x leak) bool {
+	mayRead := func(t *text) bool { return slices.ContainsFunc(x.users, t.circle.Has) }
+	return slices.ContainsFunc(a.sources[x.mark], func(r *model.Request) bool {
+		isTyped := slices.Contains(x.users, r.Identity) || r.Host == x.host && r.Identity == decode.Key{}
+		return isTyped || slices.ContainsFunc(a.textsOf[r], mayRead)
+	})
+}
+
+// withCopies returns a text and the others that have one of its marks.
+func (a *audit) withCopies(t *text, m holdings.Mark) []*text {
+	texts := []*text{t}
+	for _, r := range a.sources[m] {
+		texts = append(texts, a.textsOf[r]...)
+	}
+	return texts
+}
+
+func (a *audit) mayBeBetrayed(t *text, m holdings.Mark) bool {
+	return slices.ContainsFunc(a.withCopies(t, m), func(x *text) bool { return x.circle.HasByzantine })
+}
+
+// knownDefect returns a defect of a text's charter version without which a leak's users would be outside its audience, or nil.
+func (a *audit) knownDefect(t *text, x leak) *truth.KnownGap {
+	for _, t := range a.withCopies(t, x.mark) {
+		version := a.CharterVersion(t.Request)
+		if message, _ := t.Within("message"); message.Creation != nil { // its edits stay in its scope
+			version = min(version, a.CharterVersion(message.Creation.Request))
+		}
+		var gaps []truth.Gap
+		for _, g := range defects() {
+			known := truth.CharterGap(version, g)
+			if known == nil || g == truth.AgentsQuoteToNewcomers && !a.isQuoted(x.mark) {
+				continue
+			}
+			gaps = append(gaps, g)
+			circle := a.audiences.Of(t.Token, gaps...)
+			if slices.ContainsFunc(x.users, circle.Has) || circle.IsPublic() || circle.HasByzantine && !t.circle.HasByzantine {
+				return known
+			}
+		}
+	}
+	return nil
+}
+
+// isQuoted reports whether an agent has written a mark.
+func (a *audit) isQuoted(m holdings.Mark) bool {
+	return slices.ContainsFunc(a.copies[m], func(c *copies) bool { return c.Op != nil && model.OfAgent(c.Op.Request) })
+}

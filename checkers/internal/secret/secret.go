@@ -1,0 +1,228 @@
+// Package secret checks that what users write stays with its audience. It takes the audiences from package prose, which
+// derives them from requests, and what hosts can read from package holdings. It never asks the model who has a role.
+package secret
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/holdings"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Checker is the checker secret. During a run it records where the marks of users' texts occur, and at the end it compares
+// that with their audiences.
+type Checker struct {
+	report.Builder
+	history *model.History
+	props   properties
+
+	proseFields   map[string][]string // by request
+	privateWrites map[string]bool     // the requests whose prose may have a smaller audience than its space
+	signed        map[*model.Request][]*model.Operation
+
+	search *holdings.Search
+	frames decode.Reassembler
+	copies map[holdings.Mark][]*copies
+	shows  map[holdings.Mark][]show
+	shown  map[showKey]bool
+	probes int
+}
+
+// copies is the hosts that have received or stored a mark in one form.
+type copies struct {
+	holdings.Find
+	hosts container.Bitset
+}
+
+// show is the first time that a host showed a mark to a user.
+type show struct {
+	showKey
+	at  time.Duration
+	how string // the request
+}
+
+type showKey struct {
+	mark holdings.Mark
+	host sim.HostID
+	user decode.Key
+}
+
+type properties struct{ notShown, notReadable *report.Property }
+
+func declareProperties(t *report.Table) properties {
+	return properties{
+		notShown: t.Safety("not-shown",
+			"No reply shows a text to a user outside its audience, and neither do the graph and the views of such a user at the end."),
+		notReadable: t.Safety("not-readable",
+			"No host outside a text's audience can read its operation, or any copy in its frames and on its disk, with the keys that its users were given."),
+	}
+}
+
+// The reasons for which a text is skipped, besides the doubts of package prose.
+const (
+	skipUnsigned  = "its operation reached no replica"
+	skipNotFound  = "it is not in its operation as it was written"
+	skipNoMark    = "it is too common to search for"
+	skipRepeated  = "a user has repeated it elsewhere"
+	skipByzantine = "a Byzantine user was in its audience"
+	skipRoomVoid  = "its room may have been invalidated"
+	skipOldWriter = "its writer's release has no private operations"
+)
+
+// firstRelease is the node release from which rooms are private.
+const firstRelease = 5
+
+// Applies reports whether some text may have an audience, and some honest host the views that the checker reads.
+func Applies(h *model.History) bool {
+	mayHaveSecrets := h.Truth.UsesRooms || h.Truth.UsesCourses || slices.ContainsFunc(h.Spaces, (*model.Space).Sealed)
+	return mayHaveSecrets && h.Truth.ProtocolInUse(firstRelease)
+}
+
+// New returns the checker.
+func New(h *model.History) *Checker {
+	c := &Checker{
+		Builder: report.Builder{CheckerName: "secret"}, history: h, proseFields: prose.FieldsOf(), privateWrites: map[string]bool{},
+		signed: map[*model.Request][]*model.Operation{}, search: holdings.NewSearch(h),
+		copies: map[holdings.Mark][]*copies{}, shows: map[holdings.Mark][]show{}, shown: map[showKey]bool{},
+	}
+	for _, k := range prose.Kinds() {
+		for _, request := range slices.Concat(k.Creates, k.Replaces) {
+			c.privateWrites[request] = c.privateWrites[request] || k.MayBePrivate()
+		}
+	}
+	c.props = report.Declare(&c.Builder, declareProperties)
+	return c
+}
+
+// Name implements sim.Checker.
+func (c *Checker) Name() string { return c.CheckerName }
+
+// Wants implements sim.Checker.
+func (c *Checker) Wants() sim.Kinds {
+	return c.history.WantedEvents() | sim.OnPacket | sim.OnCommit | sim.OnConnDown | sim.OnClose
+}
+
+// Observe implements sim.Checker.
+func (c *Checker) Observe(e *sim.Event) {
+	if e.Kind&c.history.WantedEvents() != 0 {
+		c.history.Record(e)
+	}
+	switch e = c.frames.Whole(e); e.Kind {
+	case sim.OnRequest:
+		c.onRequest(c.history.RequestByID[model.RequestID{Host: e.Host, ID: e.Input.(*step.Request).ID}])
+	case sim.OnNote:
+		c.onNote(e.Effect.(*step.Note))
+	case sim.OnReply:
+		c.onReply(e, e.Effect.(*step.Reply))
+	case sim.OnPacket:
+		c.noteCopies(e.Host, c.search.InFrame(e.Input.(*step.Packet).Bytes))
+	case sim.OnCommit:
+		for _, r := range e.Effect.(*step.Commit).Put {
+			c.noteCopies(e.Host, c.search.InRecord(r))
+		}
+	}
+}
+
+// onRequest starts searching for the texts of a request, if they may have an audience.
+func (c *Checker) onRequest(r *model.Request) {
+	if r == nil || c.proseFields[r.Kind] == nil {
+		return
+	}
+	space := c.history.SpaceByID[r.Space]
+	if space == nil || !space.Sealed() && !c.privateWrites[r.Kind] {
+		return
+	}
+	for _, text := range prose.TextsOf(r, c.proseFields[r.Kind]) {
+		c.search.Add(text)
+	}
+}
+
+func (c *Checker) onNote(n *step.Note) {
+	o := c.history.LastNotedOp
+	if n.Kind != step.NoteAuthored || o == nil || !o.Honest || o.KeyShare != nil {
+		return
+	}
+	r := c.history.RequestOf(o)
+	if r != nil && !slices.Contains(c.signed[r], o) {
+		c.signed[r] = append(c.signed[r], o)
+	}
+}
+
+// onReply records what a reply shows. A subscription serves whoever is signed in by then.
+func (c *Checker) onReply(e *sim.Event, reply *step.Reply) {
+	r := c.history.RequestByID[model.RequestID{Host: e.Host, ID: reply.Request}]
+	if r == nil {
+		return
+	}
+	user := r.Identity
+	if r.Watched || user == (decode.Key{}) {
+		user = c.history.SignedIn[e.Host]
+	}
+	c.noteShown(e.Host, user, e.Key.At, r.Kind, reply.Body)
+}
+
+func (c *Checker) noteShown(h sim.HostID, user decode.Key, at time.Duration, how string, body []byte) {
+	for _, f := range c.search.InBytes(body) {
+		key := showKey{f.Mark, h, user}
+		if !c.shown[key] {
+			c.shown[key] = true
+			c.shows[f.Mark] = append(c.shows[f.Mark], show{key, at, how})
+		}
+	}
+}
+
+func (c *Checker) noteCopies(h sim.HostID, finds []holdings.Find) {
+	for _, f := range finds {
+		i := slices.IndexFunc(c.copies[f.Mark], func(x *copies) bool { return x.Find == f })
+		if i < 0 {
+			i = len(c.copies[f.Mark])
+			c.copies[f.Mark] = append(c.copies[f.Mark], &copies{Find: f})
+		}
+		c.copies[f.Mark][i].hosts.Add(int(h))
+	}
+}
+
+// Sample implements sim.Checker.
+func (*Checker) Sample(time.Duration, sim.View) {}
+
+// Verdict implements sim.Checker.
+func (c *Checker) Verdict(end sim.End) sim.Verdict {
+	if len(c.signed) > 0 {
+		c.history.TakeSnapshot(end.At, end.View, true) // which links the last operations to their parents
+		keys, sources := holdings.NewKeys(c.history), c.findSources()
+		for _, space := range c.history.Spaces {
+			if len(space.RightsOps) > 0 {
+				c.newAudit(space, end, keys, sources).run()
+			}
+		}
+	}
+	return c.Build(end, fmt.Sprintf("%d texts stayed with their audiences, %d views of outsiders probed", c.Checked, c.probes))
+}
+
+// findSources returns the users' requests that have each mark. What an agent writes is no source, since it must not widen an audience.
+func (c *Checker) findSources() map[holdings.Mark][]*model.Request {
+	sources := map[holdings.Mark][]*model.Request{}
+	for _, r := range c.history.Requests {
+		if model.OfAgent(r.ID) {
+			continue
+		}
+		for _, f := range c.search.InBytes(r.Body) {
+			sources[f.Mark] = append(sources[f.Mark], r)
+		}
+	}
+	return sources
+}
+
+// defects lists the defects of charter versions that widen an audience.
+func defects() []truth.Gap {
+	return []truth.Gap{truth.RoomTitlesArePublic, truth.AnswersArePublic, truth.RemovedMembersReturn, truth.AgentsQuoteToNewcomers}
+}

@@ -60,6 +60,8 @@ func RunsAgents(s Spec) bool {
 	switch w := s.(type) {
 	case *Apps:
 		return w.Agents && !slices.Equal(w.Apps, []string{"ingest"})
+	case *Turnover:
+		return w.Agents
 	case *Collisions:
 		return w.uses("agents")
 	}

@@ -173,6 +173,7 @@ func kinds() []kind {
 		{"history", func() Spec { return &History{} }, newHistoryClient},
 		{"calls", func() Spec { return &Calls{} }, newCallsClient},
 		{"races", func() Spec { return &Races{} }, newRacesClient},
+		{"turnover", func() Spec { return &Turnover{} }, newTurnoverClient},
 		{"finality", func() Spec { return &Finality{} }, newFinalityClient},
 	}
 }

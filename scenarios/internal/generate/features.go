@@ -93,6 +93,7 @@ func allFeatures(version int) (all []feature) {
 	}
 	if version >= 3 {
 		all = append(all, feature{name: WorkPrefix + "finality", add: func(x *draft) { x.addWork("finality") }})
+		all = append(all, feature{name: WorkPrefix + "turnover", add: func(x *draft) { x.addWork("turnover") }})
 	}
 	if version >= 3 { // any run can have them
 		all = append(all, feature{name: WorkPrefix + "races", add: func(*draft) {}})

@@ -82,7 +82,11 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 	if x.Int("collisions", 1, 5) > 2 {
 		x.try(func(x *draft) { x.addWork((&workload.Collisions{}).Kind()) })
 	}
-	for range d.Int("workloads", 0, 2) {
+	further := d.Int("workloads", 0, 2)
+	if version >= 3 && further > 0 && x.addTurnover() {
+		further--
+	}
+	for range further {
 		x.try(func(x *draft) { x.addWork(pickKind(d, "workload", workloadKinds(), workload.NewSpec)) })
 	}
 	if !x.hasWrites() {

@@ -80,7 +80,7 @@ func (a *Audiences) Of(t *Token, defects ...truth.Gap) *Circle {
 	switch name := t.Kind.Name; {
 	case name == "search":
 		a.limit(c, "user", setOf(c.writers))
-	case name == "submission" || name == "grade":
+	case t.Kind.Audience == Coursework:
 		if !slices.Contains(defects, truth.AnswersArePublic) {
 			a.limitToCoursework(c, t)
 		}
@@ -223,5 +223,5 @@ func TextsOf(r *model.Request, fields []string) (texts []string) {
 
 // MayBePrivate reports whether a kind can have a smaller audience than its space.
 func (k *Kind) MayBePrivate() bool {
-	return k.Audience == RoomMembers || slices.Contains([]string{"search", "submission", "grade"}, k.Name)
+	return k.Audience == RoomMembers || k.Audience == Coursework || k.Name == "search"
 }

@@ -43,9 +43,9 @@ func CharterDefects() []CharterDefect {
 		{RoomsHideFormerMembers, 3, "hides what a member wrote in a room if that membership is undone later, and does not tell the member", kept},
 		{BranchesNeverConflict, 2, "merges two branches that replace the same text into a third text", []string{"intent/rival-branches"}},
 		{RoomTitlesArePublic, 3, "lets everyone in the space read the title of a private room", secret},
-		{AnswersArePublic, 3, "lets everyone in the space read learners' answers and their feedback", secret},
+		{AnswersArePublic, 2, "lets everyone in the space read learners' answers and their feedback", secret},
 		{RemovedMembersReturn, 3, "lets a removed member add others to a room from a stale tab, and get its rooms back with a new role in the space", secret},
-		{AgentsQuoteToNewcomers, 3, "lets an agent repeat a message to those who joined after it, although the history is secret", secret},
+		{AgentsQuoteToNewcomers, 2, "lets an agent repeat a message to those who joined after it, although the history is secret", secret},
 	}
 }
 

@@ -158,7 +158,7 @@ func (f *Facts) OwnEarlierWrite(o *model.Operation, r *model.Request) bool {
 		return false
 	}
 	space := f.SpaceByID[r.Space]
-	return f.RequestOf(o).Identity == r.Identity || space == nil || !space.Sealed()
+	return f.RequestOf(o).Identity == r.Identity || space == nil || !space.Sealed() && !o.Private()
 }
 
 // AcceptedBefore reports whether r's host accepted q, which may be nil, before it received r in the same boot.

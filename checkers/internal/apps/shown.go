@@ -25,14 +25,14 @@ func NewShown(h *model.History) *Shown { return &Shown{h, map[shownElement]int{}
 type shownElement struct {
 	host    sim.HostID
 	boot    uint32
-	reader  decode.Key // in a sealed space, where another user of the host may lack the key; otherwise zero
+	reader  decode.Key // for an encrypted element, of which another user of the host may lack the key; otherwise zero
 	element decode.ElementID
 }
 
 func (s *Shown) elementFor(r *model.Request, e decode.ElementID) shownElement {
 	shown := shownElement{host: r.Host, boot: r.Life, element: e}
 	space := s.history.SpaceByID[r.Space]
-	if space != nil && space.Sealed() {
+	if space != nil && space.Sealed() || s.history.IsPrivateElement(e[:]) {
 		shown.reader = r.Identity
 	}
 	return shown

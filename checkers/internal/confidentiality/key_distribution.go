@@ -77,8 +77,8 @@ func (c *Checker) checkSealed(o *model.Operation) {
 			"host %d sealed operation %s so that nobody can read it", o.Host, o)
 		return
 	}
-	if r := c.RequestByID[model.RequestID{Host: o.Host, ID: o.Request}]; r != nil && r.Version != nil {
-		c.props.keyRotation.Skip("edit of an earlier version") // its causal past is less than its host knew
+	if c.editsEarlierVersion(o) {
+		c.props.keyRotation.Skip(skipEarlierVersion)
 		return
 	}
 	c.props.keyRotation.Check()
@@ -114,6 +114,20 @@ func (c *Checker) checkSealed(o *model.Operation) {
 			c.withheld++
 		}
 	}
+}
+
+const skipEarlierVersion = "edit of an earlier version"
+
+// editsEarlierVersion reports whether an operation's causal past may be less than its host knew.
+func (c *Checker) editsEarlierVersion(o *model.Operation) bool {
+	r := c.RequestOf(o)
+	return r != nil && r.Version != nil
+}
+
+// mayOmitRemoval reports whether an operation's host may have known of a user's removal that is not in its causal past.
+func (c *Checker) mayOmitRemoval(o *model.Operation, user decode.Key) bool {
+	isOmitted := func(r *model.RightsOp) bool { return !o.RightsPast.Has(r.Number) && r.Op.At <= o.At }
+	return c.editsEarlierVersion(o) && slices.ContainsFunc(o.Space.Revokes[user], isOmitted)
 }
 
 // missedRemoval reports whether a share was made without knowing that a holder lost its role, as operation o with the
@@ -188,6 +202,8 @@ func (c *Checker) checkKeyDelivery(s *model.Space, union container.Bitset, last 
 				prop.Skip(skipNoKeyHolder)
 			case !c.Truth.InCore(o.Host) && !available[epoch]:
 				prop.Skip(truth.SkipNotInCore)
+			case secrecy == model.JoinedHistory && c.mayOmitRemoval(o, reader):
+				prop.Skip(skipEarlierVersion)
 			case secrecy == model.SharedHistory, secrecy == model.JoinedHistory && roleThen(reader) > 0:
 				prop.Check()
 				prop.Fail(report.At(last.At, k.Host).Ops(o.ID),

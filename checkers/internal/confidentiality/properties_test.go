@@ -19,15 +19,16 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// sealedSpace plays a sealed space with shared history and one key epoch.
+// sealedSpace plays a sealed space with one key epoch.
 type sealedSpace struct {
 	*checktest.Fixture
 	key, epoch [32]byte
 	canary     []byte
+	version    [][]byte // if not nil, write asks for an edit of that version
 }
 
-func newSealedSpace(t *testing.T) *sealedSpace {
-	s := &sealedSpace{Fixture: checktest.NewWithGenesis(t, checkers.All, map[int]any{4: model.SharedHistory}, nil)}
+func newSealedSpace(t *testing.T, secrecy int) *sealedSpace {
+	s := &sealedSpace{Fixture: checktest.NewWithGenesis(t, checkers.All, map[int]any{4: secrecy}, nil)}
 	s.key = sha256.Sum256([]byte("data key"))
 	s.epoch = sha256.Sum256(append([]byte("lgos-epoch-1"), s.key[:]...))
 	s.canary = []byte("0123456789abcdefghijklmnopqrstuv")
@@ -60,7 +61,11 @@ func (s *sealedSpace) share(key [32]byte, recipients ...*optest.Signer) {
 // write has host 3 send a message with the canary, sealed with a key and a nonce.
 func (s *sealedSpace) write(key [32]byte, nonce byte) {
 	text, author := "canary:"+string(s.canary), s.Signers[2]
-	request := s.Ask(3, map[string]any{"do": "send_message", "text": text})
+	fields := map[string]any{"do": "send_message", "text": text}
+	if s.version != nil {
+		fields["do"], fields["version"] = "edit_text", s.version
+	}
+	request := s.Ask(3, fields)
 	body := decode.Encode(map[int]any{0: "send_message", 1: []any{[]any{0, "Message"}, []any{3, 0, "text", text}}})
 	iv, device := bytes.Repeat([]byte{nonce}, 12), optest.PublicKey(author.Device)
 	box := must(cipher.NewGCM(must(aes.NewCipher(key[:])))).
@@ -107,7 +112,7 @@ func TestViolations(t *testing.T) {
 		{property: "key-delivery", host: 2, leftOut: true, play: func(*sealedSpace) {}},
 	} {
 		t.Run(c.property, func(t *testing.T) {
-			s := newSealedSpace(t)
+			s := newSealedSpace(t, model.SharedHistory)
 			members := slices.Clone(s.Signers)
 			if c.leftOut {
 				members = slices.Delete(members, 1, 2)
@@ -129,5 +134,31 @@ func TestViolations(t *testing.T) {
 				t.Errorf("got hosts %v, want %d first", v.Violations[0].Hosts, c.host)
 			}
 		})
+	}
+}
+
+// TestEditOfAnEarlierVersion leaves a member out of a write that does not follow its removal and readmission. Only an edit of an
+// earlier version may do that, and only if there was a removal.
+func TestEditOfAnEarlierVersion(t *testing.T) {
+	for _, c := range []struct {
+		isEdit, isRemoved bool
+		want              sim.Outcome
+	}{{true, true, sim.Pass}, {false, true, sim.Fail}, {true, false, sim.Fail}} {
+		s := newSealedSpace(t, model.JoinedHistory)
+		var rights []*optest.Op
+		if c.isRemoved {
+			s.Say(2, "revoke", "rights.revoke", optest.Revoke(s.Signers[3]))
+			rights = append(rights, s.Say(2, "grant", "rights.grant", optest.Grant(model.RoleMember, s.Signers[3])))
+		}
+		if c.isEdit {
+			s.version = [][]byte{s.Genesis.ID[:]}
+		}
+		s.Heads = []*optest.Op{s.Genesis}
+		s.share(s.key, slices.Delete(slices.Clone(s.Signers), 3, 4)...)
+		s.write(s.key, 1)
+		s.Heads = append(s.Heads, rights...)
+		if v := s.Finish()["confidentiality"]; v.Outcome != c.want {
+			t.Errorf("%+v: got %v: %s", c, v.Outcome, v.Why)
+		}
 	}
 }

@@ -52,6 +52,7 @@ func (n *Node) asHost() interface {
 	taskapi.Host
 	agents.Host
 	kit.Analyst
+	trash.Host
 } {
 	return host{n}
 }

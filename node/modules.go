@@ -63,6 +63,7 @@ func modules() []module.Module {
 		carets.Module(),
 		common.Module(),
 		trash.Module(),
+		trash.EraseModule(),
 		structure.Module(),
 		hub.Module(),
 		subscriptionapp.Module(),

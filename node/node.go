@@ -128,6 +128,7 @@ type Node struct {
 	graphs       map[*journal.Log]*graph.Graph
 	enforcers    map[*journal.Log]*enforce.Enforcer
 	content      *content.Store
+	erasure      erasure
 	snapshotSize map[*journal.Log]int // how many operations the last snapshot of a graph covers
 
 	excerpts []*excerpt
@@ -240,6 +241,7 @@ func (n *Node) beginStep() {
 // endStep lets the layers act on what a step has changed.
 func (n *Node) endStep(in step.Input) {
 	now, out := n.now, n.out
+	n.advanceErasure(in)
 	n.rebuildSealedGraphs()
 	n.followExcerpts(in)
 	n.compute.Flush(now, out)

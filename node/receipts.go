@@ -40,9 +40,9 @@ func (n *Node) issueReceipts(l *overlay.Link, log *journal.Log, requested [][]by
 	}
 }
 
-// mayPromise reports whether the storage budget has room for a receipt. If not, none is owed, and the author asks others.
+// mayPromise reports whether the node's copy is whole, and the storage budget has room for a receipt. If not, none is owed, and the author asks others.
 func (n *Node) mayPromise(e *journal.Entry) bool {
-	if n.journal.MayPromise(e, n.out) {
+	if !n.isWithheld(e.Op) && n.journal.MayPromise(e, n.out) {
 		return true
 	}
 	n.replica.Decline(e.Op.ID)

@@ -47,7 +47,7 @@ func (n *Node) bootReplication(disk []step.Record) {
 	}
 	n.quorums = replica.NewQuorums(replica.Host{
 		Links: n.overlay, Random: n.random, Self: cfg.Beacon, Limits: n.limits,
-		Person: n.keys.Identity, Owner: n.owns, ByOwner: n.rights.ByOwner, Author: n.author, Durable: n.onDurable,
+		Person: n.keys.Identity, Owner: n.owns, ByOwner: n.rights.ByOwner, Author: n.author, Durable: n.onDurable, Withheld: n.isWithheld,
 		Compare: func(l *overlay.Link, space op.SpaceID) { n.reconciler.Greet(l, space, n.now.Mono, n.out) },
 	})
 	for _, log := range n.journal.Logs() {

@@ -21,6 +21,9 @@ func (n *Node) staysPlain(kind string) bool {
 	if kind == op.ComputeOffer || kind == op.ComputeTerms {
 		return n.sealsCompute()
 	}
+	if kind == op.RightsErasure {
+		return true
+	}
 	return op.OfRights(kind) || kind == op.KeysShare || kind == op.KeysPrivate || kind == op.Place || kind == op.RightsCheckpoint
 }
 

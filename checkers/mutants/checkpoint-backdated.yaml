@@ -1,7 +1,7 @@
 about: Checkpoints are dated a minute back, and voters accept that.
 file: node/internal/voting/proposal.go
-find: "TimeMS: clocks[(len(clocks)-1)/2],"
-replace: "TimeMS: clocks[(len(clocks)-1)/2] - 60_000,"
+find: "TimeMS: v.medianClock(),"
+replace: "TimeMS: v.medianClock() - 60_000,"
 also:
   - file: node/internal/voting/proposal.go
     find: tolerance := clockTolerance.Milliseconds()

@@ -39,7 +39,7 @@ type queuedOp struct {
 
 func priority(o *op.Operation) int {
 	switch {
-	case o.IsRights(), o.Certified != nil:
+	case o.IsRights(), o.Certified != nil, o.Kind == op.RightsErasure:
 		return priorityRights
 	case len(o.Bytes) <= smallBytes:
 		return prioritySmall

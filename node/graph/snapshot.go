@@ -60,8 +60,8 @@ func (a Authored) compare(b Authored) int {
 	return a.Op.ID.Compare(b.Op.ID)
 }
 
-// sortAndHash sorts operations by rank and returns a hash of their ids and of the lenses, on which the indexed words
-// depend.
+// sortAndHash sorts operations by rank and returns a hash of their ids, of the payloads that they lack, and of the lenses, on
+// which the indexed words depend.
 func sortAndHash(ops []Authored, lenses lens.Set) [32]byte {
 	slices.SortFunc(ops, Authored.compare)
 	h := sha256.New()
@@ -71,6 +71,11 @@ func sortAndHash(ops []Authored, lenses lens.Set) [32]byte {
 	}
 	for _, x := range ops {
 		h.Write(x.Op.ID[:])
+		for i := range x.Op.Payloads {
+			if x.Op.Payloads[i].Bytes == nil {
+				h.Write([]byte{byte(i)})
+			}
+		}
 	}
 	return [32]byte(h.Sum(nil))
 }
@@ -210,7 +215,7 @@ func (g *Graph) loadText(s *savedText, ops []Authored) error {
 		if at += uint32(step); at >= uint32(len(ops)) {
 			return errSnapshot
 		}
-		ids[i], limit = ops[at].Op.ID, limit+uint64(len(ops[at].Op.Body))
+		ids[i], limit = ops[at].Op.ID, limit+uint64(max(len(ops[at].Op.Body), ops[at].Op.Size()))
 	}
 	t, err := crdt.LoadText(s.State, ids, func(id op.ID) *op.Operation {
 		n, _ := g.log.Number(id) // only operations in ids are looked up

@@ -15,7 +15,7 @@ import (
 // operation is discarded, however long ago it was overwritten: a late revocation or equivocation proof can invalidate
 // any operation, and then the values that it replaced count again.
 //
-// Packs do not change within a boot. Pinned operations (see disk.go) have their own packs; the other packs can be
+// Only an erasure changes packs within a boot (scrub.go). Pinned operations (see disk.go) have their own packs; the other packs can be
 // evicted as a whole when the disk is full. An operation that becomes pinned later is rewritten as a separate record,
 // and the next boot no longer counts it as part of the pack. A pack that is less than half full is repacked, and a
 // record with no operation left is deleted. One flipped bit can destroy the rest of a pack, which is then fetched from

@@ -77,6 +77,7 @@ type disk struct {
 	syncing      uint64          // the last commit that Sync issued
 	grouped      bool            // Sync was called while that commit was in flight
 	layout       *layout.Layout  // nil in disk format 1
+	scrub        scrub
 }
 
 // commit is a transaction in flight.
@@ -176,6 +177,8 @@ func (d *disk) issue(c commit, deletes []string, strict bool, out *step.Effects)
 		case e.record <= 1:
 			e.record |= d.nextRecord()
 		case d.packs[e.record/2] > 0, slices.Contains(d.sharedSlots, e.record/2): // the slot stays, for its other operations
+			d.scrub.addCopy(e.Op, e.record)
+			d.scrub.addCopy(e.Op, e.record^1) // it may have been pinned since
 			e.record = d.nextRecord() | e.record&1
 		case e.record&1 == 1: // it may have been written unpinned
 			deletes = append(deletes, recordKey(x.log.ID, e.record-1))

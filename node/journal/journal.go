@@ -147,6 +147,7 @@ func (j *Journal) ReceiveOpened(only *Log, peer step.Addr, o *op.Operation, out 
 		out.Cost += op.OpenCost(len(b), o.Seq == 1)
 		refuse(o, step.RefuseSpace, peer, out)
 	case l.Has(o):
+		j.complete(l, o, out)
 	case l.refused.reasons[o.ID] != "":
 		refuse(o, l.refused.reasons[o.ID], peer, out)
 	case l.buffer.waiting[o.ID] != nil:
@@ -284,6 +285,9 @@ func (j *Journal) admit(l *Log, e *Entry, out *step.Effects) {
 	l.admit(e)
 	conflict := l.link(e)
 	j.admitted = append(j.admitted, e)
+	if e.Op.LacksPayloads() {
+		notePayloads(e.Op, out)
+	}
 	out.Note(step.NoteApplied).Op = e.Op.ID
 	j.disk.enqueue(l, e)
 	if _, known := j.blamed[e.Op.Device]; conflict != nil && !known {

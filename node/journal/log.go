@@ -64,6 +64,7 @@ type Log struct {
 
 	ancestry ancestry
 	upgrades upgrades
+	replaced []uint32 // see TakeReplaced
 }
 
 func newLog(genesis *op.Operation, lowered *limits.Lowered) *Log {

@@ -102,6 +102,7 @@ func (j *Journal) Scan(records []step.Record, out *step.Effects) {
 			d.lastSlot = max(d.lastSlot, number/2)
 		}
 		if isBad {
+			d.scrub.damaged = append(d.scrub.damaged, r.Key)
 			if s.quarantined++; s.quarantined > maxBad/2 {
 				s.deletes = append(s.deletes, r.Key)
 			}
@@ -169,8 +170,10 @@ func (j *Journal) Settle(entropy [32]byte, out *step.Effects) {
 		}
 		if i < maxBad/2 {
 			s.put = append(s.put, step.Record{Key: badPrefix + r.Key, Value: r.Value})
+			d.scrub.damaged = append(d.scrub.damaged, badPrefix+r.Key)
 		}
 	}
+	d.scrub.addDuplicates(&s.diskScan)
 	d.settleLayout(s, entropy)
 	d.durableMark = min(d.writtenMark, d.lastSlot) // higher slots are unused, whatever a damaged record claims
 	j.planCompaction(s)

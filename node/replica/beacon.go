@@ -168,12 +168,16 @@ func (b *Beacon) tryAnswer(x *pendingAsk, now time.Duration, out *step.Effects) 
 		if now < x.since+4*Pace && slices.ContainsFunc(x.supplied, k.log.Waiting) {
 			return false
 		}
+		x.supplied = slices.DeleteFunc(x.supplied, func(id op.ID) bool {
+			e, held := k.log.Get(id)
+			return held && b.quorums.host.Withheld != nil && b.quorums.host.Withheld(e.Op)
+		})
 		x.answer.Epoch, x.answer.IDs, x.needsPersisted = k.epoch, x.answerIDs(), k.submitted
 	}
 	if x.answer.IDs.Len() > wire.MaxAnswer { // too many heads
 		return true
 	}
-	if k.persisted < x.needsPersisted || !l.Roomy() {
+	if k.persisted < x.needsPersisted || !l.Roomy() || slices.ContainsFunc(x.supplied, k.isRewriting) {
 		return false
 	}
 	if x.topic == wire.TopicOps {
@@ -184,6 +188,12 @@ func (b *Beacon) tryAnswer(x *pendingAsk, now time.Duration, out *step.Effects) 
 	}
 	b.quorums.host.Links.Send(l, step.Reliable, &x.answer, out)
 	return true
+}
+
+// isRewriting reports whether an operation has got payloads that the copy on the disk lacks.
+func (k *beaconSpace) isRewriting(id op.ID) bool {
+	e, held := k.log.Get(id)
+	return held && int(e.Index) < k.persisted && len(e.Op.Payloads) > 0 && !e.Strict()
 }
 
 func (x *pendingAsk) answerIDs() wire.IDs {

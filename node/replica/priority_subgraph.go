@@ -26,7 +26,7 @@ func (p Priority) Has(log *journal.Log, e op.Element) bool {
 
 // bytes returns an operation as the subgraph needs it: whole if it changes the subgraph or any rights, and otherwise bare.
 func (p Priority) bytes(log *journal.Log, o *op.Operation) []byte {
-	if o.Certified != nil {
+	if o.Certified != nil || o.Kind == op.RightsErasure {
 		return o.Bytes
 	}
 	if len(p) == 0 || o.IsRights() || slices.ContainsFunc(o.Mutations, func(m op.Mutation) bool { return p.Has(log, m.Element) }) {
@@ -44,6 +44,9 @@ type Keeper struct {
 	shelf   *Shelf
 	saved   []int // entries of each copy that are on disk
 	writing []int // the same, once the commit in flight completes; nil if there is none
+
+	outdated  map[*Copy][]uint32 // entries whose records may have other payloads than the copy
+	rewriting map[*Copy][]uint32 // those of the commit in flight
 }
 
 const keeperCommit = uint64('Y') << 56
@@ -51,7 +54,7 @@ const keeperCommit = uint64('Y') << 56
 // NewKeeper restores the copies of the given spaces from disk. Damaged records are fetched again. It fails with
 // ErrUninvited or on an invalid genesis.
 func NewKeeper(s *Shelf, spaces []op.SpaceID, disk []step.Record, out *step.Effects) (*Keeper, error) {
-	k, found := &Keeper{shelf: s}, 0
+	k, found := &Keeper{shelf: s, outdated: map[*Copy][]uint32{}}, 0
 	for _, id := range spaces {
 		c, err := s.takeCopy(id, true)
 		if err != nil {
@@ -78,18 +81,32 @@ func NewKeeper(s *Shelf, spaces []op.SpaceID, disk []step.Record, out *step.Effe
 // keyPrefix returns the prefix of a copy's record keys. Clock and id follow it, so parents sort first.
 func (c *Copy) keyPrefix() string { return fmt.Sprintf("part/%.4x/", c.Log.ID[:]) }
 
+func (c *Copy) record(o *op.Operation) step.Record {
+	return step.Record{Key: fmt.Sprintf("%s%08x/%.12x", c.keyPrefix(), o.Clock, o.ID[:]), Value: o.Bytes}
+}
+
 // Follow commits the operations that have arrived and requests newer ones; call it periodically.
 func (k *Keeper) Follow(now time.Duration, out *step.Effects) {
 	var put []step.Record
 	var counts []int
 	for i, c := range k.shelf.kept {
 		c.wanted, counts = now, append(counts, c.Log.Count())
+		c.erase()
+		if replaced := c.Log.TakeReplaced(); len(replaced) > 0 {
+			k.outdated[c] = append(k.outdated[c], replaced...)
+		}
+		for _, index := range slices.Compact(slices.Sorted(slices.Values(k.outdated[c]))) {
+			if int(index) < k.saved[i] {
+				put = append(put, c.record(c.Log.Op(index)))
+			}
+		}
 		for _, e := range c.Log.Entries[k.saved[i]:] {
-			put = append(put, step.Record{Key: fmt.Sprintf("%s%08x/%.12x", c.keyPrefix(), e.Op.Clock, e.Op.ID[:]), Value: e.Op.Bytes})
+			put = append(put, c.record(e.Op))
 		}
 	}
 	if len(put) > 0 && k.writing == nil {
 		k.writing = counts
+		k.rewriting, k.outdated = k.outdated, map[*Copy][]uint32{}
 		out.Commit(keeperCommit, true, put, nil)
 	}
 }
@@ -101,6 +118,10 @@ func (k *Keeper) Committed(in *step.Committed) {
 	}
 	if in.Err == 0 {
 		k.saved = k.writing
+	} else {
+		for _, c := range k.shelf.kept {
+			k.outdated[c] = append(k.outdated[c], k.rewriting[c]...)
+		}
 	}
 	k.writing = nil
 }

@@ -53,6 +53,8 @@ type Host struct {
 
 	// ByOwner reports whether an entry's author is an owner in its causal past. It may be nil if owners never change.
 	ByOwner func(*journal.Log, *journal.Entry) bool
+	// Withheld reports whether a copy lacks a payload that is not erased. It may be nil.
+	Withheld func(*op.Operation) bool
 }
 
 // signedByOwner reports whether an entry may change a placement.

@@ -173,6 +173,7 @@ func (s *Shelf) Supply(l *overlay.Link, f *wire.Supply, now time.Duration, out *
 			s.requestPage(c, w, l, f.Next, now, out)
 		}
 		c.admitConfirmed(out)
+		c.erase()
 		c.updateFreshness()
 	}
 }

@@ -48,6 +48,14 @@ func (c *Copy) admit(peer step.Addr, o *op.Operation, out *step.Effects) bool {
 	return c.Log.Has(o)
 }
 
+// erase drops the payloads that the copy's checkpoints have erased.
+func (c *Copy) erase() {
+	for _, i := range c.Rights.Erasures(c.Log).TakeErased() {
+		c.journal.Erase(c.Log, c.Log.Entry(i), &c.discard)
+	}
+	c.discard.Reset()
+}
+
 // receive admits an operation that a holder sent, or keeps it as unconfirmed. It reports whether an honest holder could
 // have sent it.
 func (c *Copy) receive(w *holderFetch, o *op.Operation, out *step.Effects) bool {

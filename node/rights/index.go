@@ -17,6 +17,7 @@ type index struct {
 	authors         []uint32        // by journal chain: the author of its first operation
 	spent           []uint64        // by entry, under a quota: bytes written in its chain up to and including it
 	founders        []op.Membership // from the genesis, sorted; most never act and get no identity number
+	erasures        Erasures
 	scratch         opSummary
 	authorized      *op.Operation // the operation that scratch describes, if it passed Judge; otherwise nil
 }
@@ -29,6 +30,7 @@ func (r *Rights) indexOf(l *journal.Log) *index {
 	if !ok {
 		b = &index{log: l, identityNumbers: map[op.Key]uint32{}}
 		b.space = newSpace(b)
+		b.erasures = Erasures{rights: r, log: l}
 		r.indexes[l] = b
 	}
 	r.last = b

@@ -30,7 +30,7 @@ func (s *space) costOf(i uint32) uint64 { return s.cost(s.source.operation(i), s
 
 // isFree reports whether a write is exempt from the quota.
 func (s *space) isFree(kind string, mutations []op.Mutation, underV1 bool) bool {
-	if kind == op.RightsCheckpoint {
+	if kind == op.RightsCheckpoint || kind == op.RightsErasure {
 		return true
 	}
 	isShare := kind == op.KeysPrivate || kind == op.KeysShare && s.charter.Secrecy != op.Plain

@@ -54,7 +54,9 @@ func (r *Rights) Judge(l *journal.Log, e *journal.Entry) string {
 	if o.Kind == op.RightsCheckpoint {
 		return b.judgeCertificate(e)
 	}
-	if strings.HasPrefix(o.Kind, "rights.") && !o.IsRights() {
+	_, isList := op.ErasureOf(o)
+	isList = isList && !l.BeforeUpgrade(e.Index)
+	if strings.HasPrefix(o.Kind, "rights.") && !o.IsRights() && !isList {
 		return step.RefuseRights // a future kind of right, which nobody holds yet
 	}
 	b.beginTrial()

@@ -73,6 +73,9 @@ const (
 	// NoteLimit: a limit that the configuration has lowered made the node drop, evict or delay something, for the first time
 	// since boot. Text: the limit's declared name. N: its value.
 	NoteLimit
+	// NotePayloads: the node has admitted a copy of operation Op that lacks payloads, or has changed its copy. Data: the indexes
+	// of those that it lacks now, ascending, a byte each.
+	NotePayloads
 
 	noteKinds
 )
@@ -82,7 +85,7 @@ const NoteKinds = int(noteKinds)
 
 var noteNames = [...]string{"none", "authored", "saved", "applied", "refused", "dropped", "blamed", "receipt", "durable", "buffered",
 	"forgotten", "recovered", "synced", "taken", "result", "settled", "consent", "version", "unknown", "lie", "evicted", "cache", "neighbour", "task", "agent",
-	"incompatible", "disk", "withheld", "update", "ignored", "limit"}
+	"incompatible", "disk", "withheld", "update", "ignored", "limit", "payloads"}
 
 func (k NoteKind) String() string {
 	if int(k) < len(noteNames) {

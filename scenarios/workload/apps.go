@@ -30,6 +30,7 @@ type Apps struct {
 
 	Deletes float64 `yaml:"deletes,omitempty"` // fraction of moves after which the user deletes an element that it has added to or changed
 	Trash   float64 `yaml:"trash,omitempty"`   // fraction of moves after which the user deletes anything, looks into the trash, and may restore something
+	Erases  float64 `yaml:"erases,omitempty"`  // fraction of moves after which the user has its own deleted text erased at once
 	Closes  float64 `yaml:"closes,omitempty"`  // fraction of moves after which the user ends one of its subscriptions
 	Curates float64 `yaml:"curates,omitempty"` // fraction of moves after which the user archives a channel, or mentions a user in a comment
 	Tokens  bool    `yaml:"tokens,omitempty"`  // each field of prose ends in a unique token, so that the checker kept cannot take one text for another
@@ -50,6 +51,9 @@ func (a *Apps) Deeds() (int, error) {
 	}
 	if !(a.Trash >= 0 && a.Trash <= 1) {
 		return 0, fmt.Errorf("trash: %v is not a fraction in 0..1", a.Trash)
+	}
+	if !(a.Erases >= 0 && a.Erases <= 1) {
+		return 0, fmt.Errorf("erases: %v is not a fraction in 0..1", a.Erases)
 	}
 	if !(a.Closes >= 0 && a.Closes <= 1) {
 		return 0, fmt.Errorf("closes: %v is not a fraction in 0..1", a.Closes)
@@ -158,6 +162,9 @@ func (a *Apps) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		if a.Trash > 0 {
 			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "trash", Value: fmt.Sprint(a.Trash)})
 		}
+		if a.Erases > 0 && (s.Kernel == 0 || s.Kernel >= wire.V6) {
+			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "erases", Value: fmt.Sprint(a.Erases)})
+		}
 		if a.Closes > 0 && (s.Kernel == 0 || s.Kernel >= wire.V6) {
 			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "closes", Value: fmt.Sprint(a.Closes)})
 		}
@@ -181,6 +188,7 @@ type appsClient struct {
 	deletes  float64 // see Apps.Deletes
 	deleter  appuser.Deleter
 	trash    float64 // see Apps.Trash
+	erases   float64 // see Apps.Erases
 	closes   float64 // see Apps.Closes
 	curates  float64 // see Apps.Curates
 	tokens   bool    // see Apps.Tokens
@@ -196,9 +204,10 @@ func newAppsClient(a args) (sim.Person, error) {
 	routines, unknown := routinesOf(strings.Fields(a.text("apps")))
 	deletes, badShare := a.share("deletes")
 	trash, badTrash := a.share("trash")
+	erases, badErases := a.share("erases")
 	closes, badCloses := a.share("closes")
 	curates, badCurates := a.share("curates")
-	c := &appsClient{user: u, routines: routines, deletes: deletes, trash: trash, closes: closes, curates: curates,
+	c := &appsClient{user: u, routines: routines, deletes: deletes, trash: trash, erases: erases, closes: closes, curates: curates,
 		tokens: a.text("tokens") == "yes", about: appuser.User{
 			Me: identityOf(u.identity), Space: u.space[:], Role: a.text("role"),
 			First: a.text("first") == "true", Agents: a.text("agents") == "true", Byzantine: a.text("byzantine") == "true",
@@ -210,7 +219,7 @@ func newAppsClient(a args) (sim.Person, error) {
 		}
 		c.about.Others = append(c.about.Others, key)
 	}
-	return c, cmp.Or(err, unknown, badShare, badTrash, badCloses, badCurates)
+	return c, cmp.Or(err, unknown, badShare, badTrash, badErases, badCloses, badCurates)
 }
 
 func (c *appsClient) Wake(now step.Now, h *sim.Hands) {
@@ -231,6 +240,9 @@ func (c *appsClient) Wake(now step.Now, h *sim.Hands) {
 		}
 		if c.trash > 0 && h.Rand().Float64() < c.trash {
 			c.session.Move(h, appuser.TrashMove)
+		}
+		if c.erases > 0 && h.Rand().Float64() < c.erases {
+			c.session.Move(h, appuser.EraseMove)
 		}
 		if c.closes > 0 && h.Rand().Float64() < c.closes {
 			c.session.Move(h, appuser.CloseView)

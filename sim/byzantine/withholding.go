@@ -12,7 +12,8 @@ import (
 // announces and gives receipts, but drops every frame that carries operations. It tells a node that fetches a space
 // that there is nothing new.
 type Withholder struct {
-	Bodies bool `yaml:"bodies,omitempty"` // withhold only the bodies in a priority subgraph, serving its operations bare
+	Bodies   bool `yaml:"bodies,omitempty"`   // withhold only the bodies in a priority subgraph, serving its operations bare
+	Payloads bool `yaml:"payloads,omitempty"` // instead withhold only users' text, sending operations as if it were erased
 }
 
 func (*Withholder) Kind() string { return "withholder" }
@@ -20,6 +21,9 @@ func (*Withholder) Kind() string { return "withholder" }
 func (*Withholder) Lies() []string { return []string{"withheld"} }
 
 func (w *Withholder) Seat(inner func(uint32) *node.Node, env Env) func(uint32) sim.Process {
+	if w.Payloads {
+		return wrapNode(inner, env, func() strategy { return falseEraser{store: op.NewStore(1 << 20)} })
+	}
 	if w.Bodies {
 		return wrapNode(inner, env, func() strategy { return redactor{store: op.NewStore(1 << 20)} })
 	}

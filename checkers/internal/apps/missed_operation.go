@@ -79,7 +79,7 @@ func (s *Scene) MissedIn(got []byte, render func(*Scene) []byte) *model.Operatio
 
 // withOnly returns the scene of a host that has only some of the operations, or nil if it cannot be rebuilt.
 func (s *Scene) withOnly(ops []*model.Operation) *Scene {
-	set := &model.OpSet{Space: s.Graph.Set.Space, Ops: ops}
+	set := &model.OpSet{Space: s.Graph.Set.Space, Ops: ops, Lacks: s.Graph.Set.Lacks}
 	for _, o := range ops {
 		set.Members.Add(o.Index)
 	}

@@ -2,7 +2,6 @@
 package broadcast
 
 import (
-	"bytes"
 	"slices"
 	"time"
 
@@ -190,7 +189,7 @@ func (c *Conservation) onSaved(e *sim.Event, o *model.Operation) {
 // find returns the broadcast of the operation with these bytes, or nil.
 func (c *Conservation) find(raw []byte) *broadcast {
 	if len(raw) >= 8 {
-		if b := c.bySuffix[[8]byte(raw[len(raw)-8:])]; b != nil && bytes.Equal(b.op.Bytes, raw) {
+		if b := c.bySuffix[[8]byte(raw[len(raw)-8:])]; b != nil && b.op.Is(raw) {
 			return b
 		}
 	}

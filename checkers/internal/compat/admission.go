@@ -167,7 +167,7 @@ func (c *Checker) isAdmittedCopy(v sim.View, h sim.HostID, o *model.Operation) b
 		return true
 	}
 	shown := v.Inspect(h, model.InspectQuery(step.InspectOp, o.ID))
-	return len(shown) > 0 && bytes.Equal(shown[1:], o.Bytes)
+	return len(shown) > 0 && o.Is(shown[1:])
 }
 
 // checkAltered explains bytes from an honest peer that are no operation that anybody admitted: the sender changed an

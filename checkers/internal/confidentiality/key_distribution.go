@@ -30,6 +30,7 @@ func (c *Checker) checkOperations(s *model.Space) {
 			byNonce[nonce] = o
 		case o.Kind == "compute.offer" || o.Kind == model.TermsKind: // they tell of a device, and of no task
 		case o.Certificate != nil: // it has only ids, a time and signatures
+		case o.Erasure != nil: // it has only ids, which beacons must read
 		case s.Sealed() && o.Rights == nil && o.Kind != model.PlaceKind:
 			c.props.sealedWrites.Check()
 			c.props.sealedWrites.Fail(report.At(o.At, o.Host).Ops(o.ID),

@@ -169,7 +169,7 @@ func (c *Checker) checkAppCase(x *appCase, last **model.OpSet) (skip string) {
 		if slices.ContainsFunc(x.signed.Parents, func(p *model.Operation) bool { return !scene.Graph.Set.Members.Has(p.Index) }) {
 			return nil, "follows an uncommitted operation"
 		}
-		after, skip := sceneAt(appliedSnapshot{x.applied.numbers.With(x.signed.Number), x.applied.unknown})
+		after, skip := sceneAt(appliedSnapshot{x.applied.numbers.With(x.signed.Number), x.applied.unknown, x.applied.lacks})
 		if skip == "" && after.Graph.Set.Authz.IsVoid(x.signed) {
 			return nil, apps.SkipMaybeVoid
 		}

@@ -21,10 +21,11 @@ type replicaID struct {
 type appliedOps struct {
 	byReplica map[replicaID]*container.Bitset
 	unknown   map[sim.HostID][]decode.Key // applied operations that the history does not know yet
+	lacks     map[sim.HostID]model.Lacks
 }
 
 func newAppliedOps() appliedOps {
-	return appliedOps{byReplica: map[replicaID]*container.Bitset{}, unknown: map[sim.HostID][]decode.Key{}}
+	return appliedOps{byReplica: map[replicaID]*container.Bitset{}, unknown: map[sim.HostID][]decode.Key{}, lacks: map[sim.HostID]model.Lacks{}}
 }
 
 // add records that a host applied an operation. o is nil if the history does not know it.
@@ -56,11 +57,12 @@ func (a *appliedOps) learn(h *model.History) {
 type appliedSnapshot struct {
 	numbers container.Bitset
 	unknown []decode.Key // of any space
+	lacks   model.Lacks
 }
 
 // snapshot returns what a host has applied in a space by now.
 func (a *appliedOps) snapshot(h sim.HostID, space decode.Key) appliedSnapshot {
-	s := appliedSnapshot{unknown: a.unknown[h]}
+	s := appliedSnapshot{unknown: a.unknown[h], lacks: a.lacks[h]}
 	if applied := a.byReplica[replicaID{h, space}]; applied != nil {
 		s.numbers = slices.Clone(*applied)
 	}
@@ -91,6 +93,7 @@ func (a appliedSnapshot) opSet(h *model.History, space *model.Space) *model.OpSe
 	if len(set.Ops) < numbers.Count() {
 		return nil
 	}
+	set.Lacks = a.lacks.Among(func(id decode.Key) bool { return h.Ops[id] != nil && h.Ops[id].Space == space })
 	return set
 }
 
@@ -133,6 +136,7 @@ func (a *appliedOps) count(h sim.HostID, space decode.Key) int {
 // reset forgets what a host had applied. After a boot it applies what is on its disk again.
 func (a *appliedOps) reset(t truth.Index, h sim.HostID) {
 	delete(a.unknown, h)
+	delete(a.lacks, h)
 	for _, space := range t.Host(h).Spaces {
 		delete(a.byReplica, replicaID{h, space})
 	}

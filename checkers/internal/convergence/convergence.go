@@ -134,6 +134,8 @@ func (c *Checker) Observe(e *sim.Event) {
 		c.applied.reset(c.Truth, e.Host)
 	case sim.OnNote:
 		switch n := e.Effect.(*step.Note); n.Kind {
+		case step.NotePayloads:
+			c.recordPayloads(e, c.LastNotedOp)
 		case step.NoteApplied:
 			o := c.LastNotedOp
 			c.lastAppliedAt[e.Host] = e.Key.At

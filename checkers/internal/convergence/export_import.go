@@ -1,7 +1,6 @@
 package convergence
 
 import (
-	"bytes"
 	"fmt"
 	"time"
 
@@ -67,7 +66,7 @@ func (c *Checker) checkImport(r *model.Request, at time.Duration) {
 	ops, _ := model.ParseBundle(args.Bundle)
 	for _, raw := range ops {
 		o := c.LearnCached(raw)
-		if o != nil && !bytes.Equal(o.Bytes, raw) {
+		if o != nil && !o.Is(raw) {
 			return // a damaged copy of a known operation, on which the rest may depend
 		}
 		if o != nil && o.RefuseReason == "" && !applied.Has(o.Number) {

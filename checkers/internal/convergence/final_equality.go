@@ -1,7 +1,6 @@
 package convergence
 
 import (
-	"bytes"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
@@ -112,7 +111,7 @@ func (c *Checker) checkUnknownKinds(s *model.Snapshot, end sim.End) {
 			p.Check()
 			c.count.unknownKindsCompared++
 			b := end.View.Inspect(k.Host, model.InspectQuery(step.InspectOp, o.ID))
-			if len(b) == 0 || !bytes.Equal(b[1:], o.Bytes) {
+			if len(b) == 0 || !o.Is(b[1:]) {
 				p.Fail(report.At(s.At, k.Host).Ops(o.ID),
 					"host %d, whose release does not know %s, stored different bytes for operation %s", k.Host, o.Kind, o)
 			}

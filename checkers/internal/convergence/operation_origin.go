@@ -104,6 +104,9 @@ func (c *Checker) traceOrigin(o *model.Operation) (r *model.Request, invented st
 	if o.Certificate != nil && o.Certificate.Value.Term == 0 && !o.IsUpgrade() {
 		return nil, "" // a voter's duty, which the finality checker covers
 	}
+	if o.Erasure != nil && c.RequestOf(o) == nil {
+		return nil, "" // a reader's duty; kept and gone check what it lists
+	}
 	if c.describe(o.Kind).ByService && c.Truth.Host(o.Host).Service && c.RequestOf(o) == nil {
 		return nil, ""
 	}

@@ -92,7 +92,7 @@ func (c *Checker) graphAt(r *model.Request, user decode.Key, applied appliedSnap
 	if set == nil {
 		return nil, skipUnknownOps
 	}
-	if *last == nil || (*last).Space != s || !slices.Equal((*last).Members, set.Members) {
+	if *last == nil || (*last).Space != s || !slices.Equal((*last).Members, set.Members) || !slices.Equal((*last).Lacks, set.Lacks) {
 		set.Authz, *last = s.AuthorizeSet(set.Members), set
 	}
 	set = *last

@@ -21,15 +21,30 @@ const maxRecentStates = 16
 type recentOp struct {
 	at time.Duration
 	op *model.Operation // nil if the history did not know it
+
+	changesCopy bool        // the host has only changed its copy of the operation
+	lacked      model.Lacks // before that
 }
 
 // recordRecent keeps the operations that a host has applied within the refresh delay.
-func (c *Checker) recordRecent(e *sim.Event, o *model.Operation) {
+func (c *Checker) recordRecent(e *sim.Event, o *model.Operation) { c.addRecent(e, recentOp{op: o}) }
+
+// recordPayloads records that a host has said which payloads of an operation it lacks.
+func (c *Checker) recordPayloads(e *sim.Event, o *model.Operation) {
+	last := len(c.recent[e.Host]) - 1
+	if last < 0 || !c.recent[e.Host][last].changesCopy || c.recent[e.Host][last].at != e.Key.At { // views show a step's changes together
+		c.addRecent(e, recentOp{op: o, changesCopy: true, lacked: c.applied.lacks[e.Host]})
+	}
+	c.applied.lacks[e.Host] = c.LacksOf(e.Host)
+}
+
+func (c *Checker) addRecent(e *sim.Event, x recentOp) {
+	x.at = e.Key.At
 	recent := c.recent[e.Host]
 	for len(recent) > 0 && recent[0].at+model.ViewRefreshDelay <= e.Key.At {
 		recent = recent[1:]
 	}
-	c.recent[e.Host] = append(recent, recentOp{e.Key.At, o})
+	c.recent[e.Host] = append(recent, x)
 }
 
 // recentStates returns what a replica had applied during the refresh delay before a time, newest first. It returns nil if
@@ -42,6 +57,10 @@ func (c *Checker) recentStates(k model.Replica, at time.Duration) []appliedSnaps
 			return states
 		case x.op == nil || len(states) == maxRecentStates:
 			return nil
+		case x.changesCopy:
+			before := states[len(states)-1]
+			before.lacks = x.lacked
+			states = append(states, before)
 		case x.op.Space == k.Space:
 			before := states[len(states)-1]
 			before.numbers = slices.Clone(before.numbers)

@@ -154,7 +154,7 @@ func (d *Checker) checkWant(e *sim.Event, out *step.Send) {
 		}
 		cost.requested.Add(t.op)
 		d.props.wantsOnlyMissing.Check()
-		if t.holders.Has(int(e.Host)) {
+		if t.holders.Has(int(e.Host)) && !d.LacksPayloads(e.Host, id) {
 			d.props.wantsOnlyMissing.Fail(report.On(e, e.Host).Ops(t.op.ID),
 				"host %d requested operation %s (%s), which it already has", e.Host, t.op, t.op.Kind)
 		}

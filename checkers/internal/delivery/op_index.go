@@ -1,7 +1,6 @@
 package delivery
 
 import (
-	"bytes"
 	"encoding/binary"
 	"slices"
 
@@ -46,7 +45,7 @@ func (x *opIndex) find(raw []byte) *trackedOp {
 	if len(raw) < 8 {
 		return nil
 	}
-	if t := x.bySuffix[binary.LittleEndian.Uint64(raw[len(raw)-8:])]; t != nil && bytes.Equal(t.op.Bytes, raw) {
+	if t := x.bySuffix[binary.LittleEndian.Uint64(raw[len(raw)-8:])]; t != nil && t.op.Is(raw) {
 		return t
 	}
 	return nil

@@ -70,7 +70,7 @@ func declareProperties(t *report.Table) properties {
 		requestsAdvertised: t.Conformance("requests-advertised",
 			"A node that lacks an operation in a neighbour's heads requests it in the same step."),
 		wantsOnlyMissing: t.Conformance("wants-only-missing",
-			"A node does not request an operation that it has."),
+			"A node does not request an operation that it has with all its payloads."),
 		singleWant: t.Conformance("one-want-per-step",
 			"A node of release 1 or 2 sends at most one want request for a space in a step."),
 		nonEmptyWant: t.Conformance("non-empty-wants",

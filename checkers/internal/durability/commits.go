@@ -292,6 +292,9 @@ func (d *Checker) opInValue(value []byte) *trackedOp {
 			return nil
 		}
 		p := d.byTail[binary.LittleEndian.Uint64(value[n-8:n])]
+		if p != nil && p.op.Is(value[:n]) {
+			return p
+		}
 		if p != nil && n >= len(p.op.Bytes) && string(value[n-len(p.op.Bytes):n]) == string(p.op.Bytes) {
 			return p
 		}

@@ -30,13 +30,14 @@ func (c *Checker) canBeSplit(v model.Voters) bool {
 
 // checkChain checks every checkpoint that voters have certified in a space.
 func (c *Checker) checkChain(s *model.Space) {
+	erasures := map[*model.Checkpoint]*model.Erasures{}
 	for _, x := range s.Checkpoints[1:] {
 		if x.Term != 0 || x.IsUpgrade() {
 			continue
 		}
 		c.checkOnlySuccessor(s, x)
 		c.checkTime(s, x)
-		c.checkNeeded(s, x)
+		c.checkNeeded(s, x, erasures)
 	}
 }
 
@@ -101,7 +102,7 @@ func (c *Checker) checkTime(s *model.Space, x *model.Checkpoint) {
 	}
 }
 
-func (c *Checker) checkNeeded(s *model.Space, x *model.Checkpoint) {
+func (c *Checker) checkNeeded(s *model.Space, x *model.Checkpoint, erasures map[*model.Checkpoint]*model.Erasures) {
 	p := c.props.idle
 	if c.byzantineAmong(x.Parent.Voters) > 0 {
 		p.Skip("a Byzantine voter may have proposed it")
@@ -110,7 +111,7 @@ func (c *Checker) checkNeeded(s *model.Space, x *model.Checkpoint) {
 	p.Check()
 	isWork := func(o *model.Operation) bool { return o.Certificate == nil || o.IsUpgrade() }
 	coversWork := slices.ContainsFunc(newlyCovered(s, x), isWork)
-	if !coversWork && len(x.Next.Members) == 0 && len(x.Nonces) == 0 {
+	if !coversWork && len(x.Next.Members) == 0 && len(x.Nonces) == 0 && !erases(s, x, erasures) {
 		p.Fail(about(s, x), "the checkpoint at height %d covers no new work", x.Height)
 	}
 }

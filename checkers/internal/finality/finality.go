@@ -75,13 +75,17 @@ func (c *Checker) Observe(e *sim.Event) {
 
 // Sample implements sim.Checker.
 func (c *Checker) Sample(at time.Duration, v sim.View) {
-	c.checkVerdicts(c.TakeSnapshot(at, v, false), v)
+	s := c.TakeSnapshot(at, v, false)
+	c.checkVerdicts(s, v)
+	c.checkDropped(s)
 }
 
 // Verdict implements sim.Checker.
 func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	last := c.TakeSnapshot(end.At, end.View, true)
 	c.checkVerdicts(last, end.View)
+	c.checkDropped(last)
+	c.checkProven(last, end)
 	c.resolveCertificates()
 	for _, sent := range c.precommits {
 		c.checkPrevoted(sent)

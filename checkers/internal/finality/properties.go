@@ -7,6 +7,7 @@ type properties struct {
 	oneChain, verdictStays, truthfulReply, truthfulView, truthfulTime, idle *report.Property
 	storedVotes, oneVote, lockRespected, provenLocks                        *report.Property
 	progress, voterReturns, votersFollow, replied                           *report.Property
+	erasedDropped, erasureProven                                            *report.Property
 }
 
 func declareProperties(t *report.Table) properties {
@@ -22,7 +23,7 @@ func declareProperties(t *report.Table) properties {
 		truthfulTime: t.Safety("truthful-time",
 			"A checkpoint's time is within 6 s of the span from the writes that it covers to its certificate."),
 		idle: t.Safety("no-idle-checkpoints",
-			"A checkpoint covers new work, changes the voters, or lets one vote again."),
+			"A checkpoint covers new work, erases text, changes the voters, or lets one vote again."),
 		storedVotes: t.Safety("stored-votes",
 			"A vote is strictly on the voter's disk before it is sent."),
 		oneVote: t.Safety("one-vote",
@@ -31,6 +32,10 @@ func declareProperties(t *report.Table) properties {
 			"After a precommit, a voter prevotes for another checkpoint only with a later lock on that one."),
 		provenLocks: t.Safety("proven-locks",
 			"A voter precommits only to a checkpoint for which a quorum has prevoted."),
+		erasedDropped: t.Safety("erased-dropped",
+			"A replica has no payload that one of its checkpoints has erased."),
+		erasureProven: t.Liveness("erasure-proven",
+			"In the end a replica lacks only payloads that one of its checkpoints has erased, whatever its peers have withheld."),
 		progress: t.Liveness("progress",
 			"While a quorum of honest voters has its votes, every operation is covered by a checkpoint in the end."),
 		voterReturns: t.Liveness("voter-returns",

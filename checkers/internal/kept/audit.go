@@ -3,6 +3,7 @@ package kept
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -178,7 +179,7 @@ func (a *audit) explain(p *report.Property, t *prose.Token, fate *prose.Fate, r 
 
 // excuse returns why a reader need not be shown a token that is not listed as lost, or "".
 func (a *audit) excuse(t *prose.Token, fate *prose.Fate, r reader, queries []prose.Query) string {
-	if slices.ContainsFunc(fate.Swept, a.mayHaveLeftTrash) {
+	if slices.ContainsFunc(fate.Swept, a.mayHaveLeftTrash) || slices.ContainsFunc(fate.Undone, a.mayHaveComeTooLate) {
 		return skipRetention
 	}
 	if slices.ContainsFunc(queries, func(q prose.Query) bool { return a.viewOf(r, q).isCutOff }) {
@@ -208,6 +209,17 @@ func (a *audit) isInTrash(fate *prose.Fate, h sim.HostID) bool {
 // mayHaveLeftTrash reports whether the retention of what was removed may have ended. It runs by the beacons' clocks.
 func (a *audit) mayHaveLeftTrash(r prose.Removal) bool {
 	return a.space.HasCheckpoints() && (r.At+a.space.Retention() <= a.end.At || a.history.Truth.HasClockFaults())
+}
+
+// mayHaveComeTooLate reports whether the beacons may have erased what was removed before they learned of its restoration. That
+// follows the restoration at once, unless a fault holds it up.
+func (a *audit) mayHaveComeTooLate(x prose.UndoneRemoval) bool {
+	const margin = 2 * time.Second
+	ground, ends := a.history.Truth, x.Removal.At+a.space.Retention()
+	if !a.mayHaveLeftTrash(prose.Removal{Write: x.Removal}) {
+		return false
+	}
+	return ends < x.Restoration.DurableAt+margin || ground.HasClockFaults() || ground.Disturbed(x.Restoration.At, x.Restoration.DurableAt+margin)
 }
 
 // mayHaveLostCopies reports whether a token's own host no longer offers it, in a run in which hosts lost what they held.

@@ -84,7 +84,7 @@ func (r *reader) learn(o *model.Operation) {
 // appendOp appends the operation that has these bytes, if there is one.
 func (r *reader) appendOp(ops []*model.Operation, raw []byte) []*model.Operation {
 	if len(raw) >= 8 {
-		if o := r.byTail[binary.LittleEndian.Uint64(raw[len(raw)-8:])]; o != nil && string(o.Bytes) == string(raw) {
+		if o := r.byTail[binary.LittleEndian.Uint64(raw[len(raw)-8:])]; o != nil && o.Is(raw) {
 			return append(ops, o)
 		}
 	}

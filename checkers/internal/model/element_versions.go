@@ -3,6 +3,7 @@ package model
 import (
 	"bytes"
 	"encoding/binary"
+	"hash/crc32"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
@@ -30,7 +31,7 @@ type storedElement struct {
 	versions []*ElementVersion
 }
 
-// writers identifies a set of operations, their times and the invalidated ones, by a sum of parts of their ids.
+// writers identifies a set of operations, their times, what they lack and the invalidated ones, by a sum of parts of their ids.
 type writers [2]uint64
 
 func (w *writers) add(o foldedOp) {
@@ -41,7 +42,7 @@ func (w *writers) add(o foldedOp) {
 	if o.placeholder {
 		part = o.ID[8:]
 	}
-	w[0] += binary.LittleEndian.Uint64(part)
+	w[0] += binary.LittleEndian.Uint64(part) * (2*uint64(crc32.ChecksumIEEE([]byte(o.held.lacking))) + 1)
 	w[1] += (binary.LittleEndian.Uint64(part[8:]) | 1) * uint64(2*o.time+1)
 }
 
@@ -108,6 +109,7 @@ func (s *Space) ElementNumber(id decode.ElementID) (number int, known bool) {
 // foldedOp is an operation that the specs fold for a state.
 type foldedOp struct {
 	*Operation
+	held *Operation // see OpSet.CopyOf
 	void bool
 	time int64
 
@@ -115,7 +117,7 @@ type foldedOp struct {
 }
 
 func (o foldedOp) toSpec() spec.Op {
-	x := o.ToSpec()
+	x := o.held.ToSpec()
 	x.Void, x.Time = o.void, o.time
 	x.Placeholder = o.placeholder
 	return x

@@ -51,6 +51,7 @@ type History struct {
 	device             map[sim.HostID]decode.Key       // the key that signed its saved operations
 	deviceSince        map[sim.HostID]time.Duration    // when the first of them was saved
 	certified          map[sim.HostID][]appliedCheckpoint
+	lacks              map[sim.HostID]Lacks
 	ownWrites          map[sim.HostID]*OwnWrites
 	Lives              map[sim.HostID]uint32
 	DeviceChanges      []DeviceChange
@@ -143,6 +144,8 @@ func (b *History) Record(e *sim.Event) {
 		case step.NoteEvicted, step.NoteWithheld:
 			b.LeftOffDisk[e.Host] = true
 			b.noteStorage(e.Host, n)
+		case step.NotePayloads:
+			b.notePayloads(e.Host, n)
 		case step.NoteDurable:
 			b.noteStorage(e.Host, n)
 		case step.NoteSaved:
@@ -180,6 +183,7 @@ func (b *History) Record(e *sim.Event) {
 	case sim.OnBoot:
 		b.onHostDown(e.Host, e.Key.At)
 		delete(b.ownWrites, e.Host)
+		delete(b.lacks, e.Host)
 		b.forgetCheckpoints(e)
 		b.Lives[e.Host] = e.Life
 		b.bootedAt[e.Host] = e.Key.At

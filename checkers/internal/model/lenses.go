@@ -64,7 +64,7 @@ func (k *OpSet) applyLenses(s *ReferenceState, versions []*ElementVersion, effec
 		if replaced || l.Schema > s.schema && !first {
 			continue
 		}
-		for _, r := range registersOf(l, effective) {
+		for _, r := range k.registersOf(l, effective) {
 			if r.New = r.Old; l.Schema <= s.schema {
 				r.New = l.Show(r)
 			}
@@ -89,7 +89,7 @@ func (k *OpSet) applyLenses(s *ReferenceState, versions []*ElementVersion, effec
 
 // registersOf returns the written registers that a lens covers, of the live elements that some operations create. The
 // operations are in ascending order of CompareWriters.
-func registersOf(l Lens, ops []*Operation) (all []*Register) {
+func (k *OpSet) registersOf(l Lens, ops []*Operation) (all []*Register) {
 	byElement := map[decode.ElementID]*Register{}
 	for _, o := range ops {
 		for _, x := range o.Changes() {
@@ -100,7 +100,7 @@ func registersOf(l Lens, ops []*Operation) (all []*Register) {
 		}
 	}
 	for _, o := range ops {
-		for _, x := range o.Changes() {
+		for _, x := range k.CopyOf(o).Changes() {
 			r := byElement[x.Element]
 			if r != nil && x.Code == SetRegister && x.Name == l.Prop {
 				r.add(o, x.Value)

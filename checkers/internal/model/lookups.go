@@ -1,7 +1,6 @@
 package model
 
 import (
-	"bytes"
 	"crypto/sha256"
 	"slices"
 	"time"
@@ -22,7 +21,7 @@ func (b *History) Misdirected(n *step.Note) bool {
 func (b *History) LearnCached(raw []byte) *Operation {
 	var parts [][]byte
 	if b.CBOR.Unmarshal(raw, &parts) == nil && len(parts) == 3 {
-		if o := b.Ops[sha256.Sum256(parts[0])]; o != nil && bytes.Equal(o.Bytes, raw) {
+		if o := b.Ops[sha256.Sum256(parts[0])]; o != nil && o.Is(raw) {
 			return o
 		}
 	}

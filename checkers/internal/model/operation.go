@@ -65,8 +65,11 @@ type Operation struct {
 	facts        *opFacts      // see Space.factsOf
 	changesOf    *spec.Reading // the Reading at the time when changes were decoded
 
-	Payloads []Payload // as Bytes has them; nil if it has none
-	Holes    []Hole    // of the payloads that its readable body uses
+	Payloads []Payload             // as Bytes has them; nil if it has none
+	Holes    []Hole                // of the payloads that its readable body uses
+	Erasure  *ErasureList          // if it is a well-formed list of payloads
+	copies   map[string]*Operation // see OpSet.CopyOf
+	lacking  string                // of such a copy: the indexes of the payloads
 
 	Sealed   *SealedBody // if it is sealed; once it is decrypted, Kind, Header.Schema, Args and RawBody are the plaintext's
 	KeyShare *keyShare   // if it shares a key
@@ -164,6 +167,7 @@ func (b *History) OpenOp(raw []byte) *Operation {
 	case h.Seq == 1 && !ed25519.Verify(h.Identity, append([]byte("lgos-device-1"), h.Device...), h.Certificate):
 		return refuse(step.RefuseSignature, "the identity did not certify the device")
 	}
+	o.Erasure = b.decodeErasure(o, &inside)
 	o.Certificate = b.decodeCertificate(o, &inside)
 	if o.Certificate != nil && !o.Certificate.signed(decode.ToKey(h.Space)) {
 		return refuse(step.RefuseSignature, "a voter did not sign its precommit")

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"encoding/hex"
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
@@ -22,7 +23,8 @@ type OpSet struct {
 	Members container.Bitset // by index in the space
 	Invalid []InvalidOp      // operations that must not be in the set
 	Authz   *AuthzResult
-	Holders int // replicas with this set in the current snapshot
+	Lacks   Lacks // the payloads that its hosts lack; see Lacks.Among
+	Holders int   // replicas with this set in the current snapshot
 
 	Traced, Vetted bool // the convergence checker, and the policy checker, has visited its operations
 
@@ -31,6 +33,7 @@ type OpSet struct {
 	Missing   []*Operation                 // operations due by the end that the set lacks
 	heads     []byte
 	void      []byte
+	erasures  *Erasures
 }
 
 // InvalidOp is an id in a set that is inadmissible because of its bytes, its signature, its parents or its author.
@@ -117,16 +120,16 @@ func InspectSpace(v sim.View, h sim.HostID, query string, space decode.Key) ([]b
 	return a[1:], true
 }
 
-// intern returns the set with these ids, creating it if necessary. The hash only picks a bucket; the ids decide
+// intern returns the set with these ids and with what the host lacks, creating it if necessary. The hash only picks a bucket; the ids decide
 // equality.
 func (b *History) intern(v sim.View, h sim.HostID, s *Space, ids []byte) *OpSet {
-	hash := uint64(s.Number)
+	hash, lacks := uint64(s.Number), b.LacksOf(h).Among((&OpSet{IDs: ids}).Has)
 	for i := 0; i+8 <= len(ids); i += 32 {
 		hash = hash*0x9e3779b97f4a7c15 + binary.LittleEndian.Uint64(ids[i:])
 	}
 	for gen := range b.sets {
 		for _, k := range b.sets[gen][hash] {
-			if k.Space == s && bytes.Equal(k.IDs, ids) {
+			if k.Space == s && bytes.Equal(k.IDs, ids) && slices.Equal(k.Lacks, lacks) {
 				if gen > 0 {
 					k.Holders = 0
 					b.sets[0][hash] = append(b.sets[0][hash], k)
@@ -136,7 +139,7 @@ func (b *History) intern(v sim.View, h sim.HostID, s *Space, ids []byte) *OpSet 
 			}
 		}
 	}
-	k := &OpSet{Space: s, IDs: bytes.Clone(ids), Holders: 1}
+	k := &OpSet{Space: s, IDs: bytes.Clone(ids), Lacks: lacks, Holders: 1}
 	b.sets[0][hash] = append(b.sets[0][hash], k)
 	b.FillSet(v, h, k)
 	return k

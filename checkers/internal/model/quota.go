@@ -59,7 +59,7 @@ func (s *Space) chainOverQuota(o *Operation) bool {
 	spent := 0
 	for x := o; x.Header.Seq > 1; {
 		if x = x.Parents[0]; s.Charges(x) {
-			spent += len(x.Bytes)
+			spent += x.Size
 		}
 	}
 	return uint64(spent) >= s.Allowance(o.RightsPast)
@@ -95,7 +95,7 @@ func (v *AuthzResult) withQuota(members container.Bitset) *AuthzResult {
 		if w.QuotaSpent[o.Author] >= v.space.Allowance(o.RightsPast) {
 			w.OverQuota.Add(o.Index)
 		}
-		w.QuotaSpent[o.Author] += uint64(len(o.Bytes))
+		w.QuotaSpent[o.Author] += uint64(o.Size)
 	}
 	return &w
 }
@@ -115,7 +115,7 @@ func (v *AuthzResult) mayExceedQuota() container.Bitset {
 		spent := uint64(0)
 		for j, x := range v.charged {
 			if x.Author == o.Author && (j < i || compareClocks(x, o) < 0) {
-				spent += uint64(len(x.Bytes))
+				spent += uint64(x.Size)
 			}
 		}
 		if spent >= v.space.Allowance(o.RightsPast) {

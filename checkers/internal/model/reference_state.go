@@ -95,7 +95,7 @@ func (k *OpSet) foldedOps(s *ReferenceState) []foldedOp {
 	ops, times := make([]foldedOp, 0, len(k.Ops)), k.Times()
 	for _, o := range k.Ops {
 		if k.Space.factsOf(o).schema != 0 && s.reads(o) {
-			ops = append(ops, foldedOp{Operation: o, void: void.Has(o.Index), time: times.Of(o)})
+			ops = append(ops, foldedOp{Operation: o, held: k.CopyOf(o), void: void.Has(o.Index), time: times.Of(o)})
 		}
 	}
 	k.markPlaceholders(s, ops)

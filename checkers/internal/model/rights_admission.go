@@ -203,7 +203,8 @@ func (s *Space) DenialReason(o *Operation, r *RightsOp, role func(decode.Key) in
 	}
 	own := role(o.Author)
 	if r == nil {
-		if strings.HasPrefix(o.Kind, "rights.") {
+		isList := o.Erasure != nil && !o.BeforeUpgrade()
+		if strings.HasPrefix(o.Kind, "rights.") && !isList {
 			return "it is an unknown kind of rights operation"
 		}
 		if own < RoleMember {

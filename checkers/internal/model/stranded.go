@@ -124,11 +124,11 @@ func (b *History) OnDisk(disk []step.Record, o *Operation) bool {
 			return false
 		}
 		if len(r.Value) == 0 || r.Value[0] != PackMarker {
-			return bytes.Contains(r.Value, o.Bytes)
+			return bytes.Contains(r.Value, o.Bytes) || o.Is(r.Value)
 		}
 		found := false
 		b.PackReader.Read(r.Value, func(raw []byte) bool {
-			found = bytes.Equal(raw, o.Bytes)
+			found = o.Is(raw)
 			return !found
 		})
 		return found

@@ -18,7 +18,12 @@ type Fate struct {
 	Split bool
 	// Swept lists the removals of its containers by users who are neither the token's author nor an admin.
 	Swept []Removal
+	// Undone lists the removals of its places that a saved restoration has undone.
+	Undone []UndoneRemoval
 }
+
+// UndoneRemoval is a removal and the restoration that undid it.
+type UndoneRemoval struct{ Removal, Restoration *Write }
 
 // Removal is a request that removes an element.
 type Removal struct {
@@ -37,7 +42,9 @@ func (l *Ledger) FateOf(t *Token, isSaved func(*Write) bool) (f Fate) {
 		l.applyChanges(t, &f)
 	}
 	for depth, p := range t.Places {
-		for _, r := range l.standingRemovals(p, isSaved) {
+		standing, undone := l.removalsOf(p, isSaved)
+		f.Undone = append(f.Undone, undone...)
+		for _, r := range standing {
 			switch {
 			case r.Identity == t.Identity && depth > 0, l.MayBeAdmin(r.Identity):
 				f.RemovedBy = r.Write
@@ -48,12 +55,30 @@ func (l *Ledger) FateOf(t *Token, isSaved func(*Write) bool) (f Fate) {
 			}
 		}
 	}
+	if erasure := l.erasureOf(t, &f); erasure != nil {
+		f.RemovedBy = erasure
+	}
 	return f
 }
 
-// standingRemovals returns the removals of a place, except those that a saved restoration has undone. A restoration undoes
+// erasureOf returns a request that may have had a token erased while one of its places was deleted, or nil. Its own user can
+// ask for that, and an edit goes with the text that it changes.
+func (l *Ledger) erasureOf(t *Token, f *Fate) *Write {
+	for depth, p := range t.Places {
+		for _, c := range l.changes[groupOf(p.Element)] {
+			isMeanwhile := func(x UndoneRemoval) bool { return !c.precedes(x.Removal) && !x.Restoration.precedes(c.Write) }
+			mayReach := depth == 0 || l.UserOf(c.Identity) == l.UserOf(t.Identity)
+			if c.effect == erases && mayReach && slices.ContainsFunc(f.Undone, isMeanwhile) {
+				return c.Write
+			}
+		}
+	}
+	return nil
+}
+
+// removalsOf returns the removals of a place that stand, and those that a saved restoration has undone. A restoration undoes
 // the removals that its node had, and that was at least one.
-func (l *Ledger) standingRemovals(p Place, isSaved func(*Write) bool) (standing []Removal) {
+func (l *Ledger) removalsOf(p Place, isSaved func(*Write) bool) (standing []Removal, undone []UndoneRemoval) {
 	changes := l.changes[groupOf(p.Element)]
 	for _, c := range changes {
 		if c.effect != removes && c.effect != detaches {
@@ -63,11 +88,14 @@ func (l *Ledger) standingRemovals(p Place, isSaved func(*Write) bool) (standing 
 		undoes := func(other change) bool {
 			return other.effect == restores && other.target == c.target && (isOnlyOne || c.precedes(other.Write)) && isSaved(other.Write)
 		}
-		if c.effect == detaches || !slices.ContainsFunc(changes, undoes) {
+		restoration := slices.IndexFunc(changes, undoes)
+		if c.effect == detaches || restoration < 0 {
 			standing = append(standing, Removal{c.Write, c.target})
+		} else {
+			undone = append(undone, UndoneRemoval{c.Write, changes[restoration].Write})
 		}
 	}
-	return standing
+	return standing, undone
 }
 
 // manages reports whether a user may change and remove the element of a token.

@@ -68,6 +68,7 @@ const (
 	removes
 	detaches // a generic request takes it out of its container, which no restoration undoes
 	restores
+	erases // its user's own deleted text in the element
 )
 
 // slot is what the elements of a kind with OnePer compete for.
@@ -168,6 +169,8 @@ func (l *Ledger) addGeneric(w *Write) {
 		l.addChange(w, e, alters)
 	case "restore_element":
 		l.addChange(w, e, restores)
+	case "erase_text":
+		l.addChange(w, e, erases)
 	}
 }
 

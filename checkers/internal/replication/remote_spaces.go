@@ -294,6 +294,7 @@ func (a *Availability) setsOfHeads(heads []decode.Key) (parts []*model.OpSet, so
 		for _, i := range k.Members.Members() {
 			k.Ops = append(k.Ops, k.Space.Ops[i])
 		}
+		k.Lacks = k.Erasures().Lacks()
 	}
 	return parts, true
 }

@@ -88,6 +88,8 @@ func (n *Node) sendSnapshot(conn net.Conn) {
 		}
 		conn.Close()
 	}()
+	n.store.copying.RLock()
+	defer n.store.copying.RUnlock()
 	err := survive(func() error { return writeSnapshot(n.store.db, conn) })
 	if err != nil && n.ctx.Err() == nil {
 		n.logf("a backup of %s has failed: %v", n.options.Store, err)

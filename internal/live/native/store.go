@@ -10,6 +10,7 @@ import (
 	"os"
 	"regexp"
 	"runtime/debug"
+	"sync"
 	"syscall"
 	"time"
 
@@ -34,6 +35,10 @@ type store struct {
 	path string
 	db   *bolt.DB
 	life uint32
+
+	file    *os.File     // that of db
+	unwiped bool         // free pages may hold text that was removed; see wipe
+	copying sync.RWMutex // read-locked while a backup is made
 }
 
 // openStore locks and checks a store, and counts the boot.
@@ -57,6 +62,8 @@ func openStore(path string) (*store, error) {
 	}
 	if err == nil {
 		_ = keyfile.InheritOwner(path) // this process can use the store either way
+		s.file, s.unwiped = file, true // the last process may have ended before it wiped
+		s.wipe()
 		return s, nil
 	}
 	if s.db != nil {
@@ -185,6 +192,7 @@ func (s *store) commit(c *step.Commit) error {
 	}
 	apply := func(tx *bolt.Tx) error {
 		b := tx.Bucket([]byte(recordBucket))
+		s.unwiped = s.unwiped || removesText(b, c)
 		for _, key := range c.Delete {
 			if err := b.Delete([]byte(keyPrefix + key)); err != nil {
 				return err
@@ -197,6 +205,7 @@ func (s *store) commit(c *step.Commit) error {
 		}
 		return nil
 	}
+	defer s.wipe()
 	return survive(func() error { return s.db.Update(apply) })
 }
 

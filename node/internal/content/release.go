@@ -94,7 +94,8 @@ func (s *Store) review(it *item, views voidViews) {
 	it.seenLive = it.seenLive || visible && !deleted
 	entry, known := it.log.Get(it.op)
 	void := known && it.Pins&own == 0 && s.Host.Rights().IsVoid(it.log, entry.Index) // its author's copy may be needed again
-	s.setReleased(it, deleted || void || it.Notice.releases())
+	erased := known && s.isErased(it.log, entry.Op)
+	s.setReleased(it, deleted || void || erased || it.Notice.releases())
 
 	if !it.released && it.Pins&announced != 0 {
 		withdrawn, _ := it.announcement.deletedIn(g, it.Announcement)
@@ -114,11 +115,19 @@ func (s *Store) review(it *item, views voidViews) {
 		releasedBy = it.Notice.Basis
 	}
 	left := s.retentionLeft(it, releasedBy)
+	if erased {
+		left = 0
+	}
 	if it.Pins == 0 || len(it.keys) == 0 || left <= 0 || s.isSpare(it) && s.Host.Journal().ShortOfRoom() {
 		s.purge(it)
 	} else {
 		s.wakeIn(left)
 	}
+}
+
+// isErased reports whether the key of an operation's content is erased. That is its last payload.
+func (s *Store) isErased(log *journal.Log, o *op.Operation) bool {
+	return len(o.Payloads) > 0 && s.Host.Rights().IsErased(log, op.PayloadOf(o.ID, len(o.Payloads)-1))
 }
 
 // setReleased begins or ends an item's retention. That continues across a restart by the wall clock.

@@ -32,6 +32,7 @@ var table = map[string]Kind{
 	"rights.epoch":    {Schema: 1},
 
 	"rights.checkpoint": {Schema: 6},
+	"rights.erasure":    {Schema: 6},
 	"rights.accept":     {Schema: 6},
 
 	// Replication and encryption.

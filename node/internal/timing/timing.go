@@ -58,6 +58,12 @@ const (
 	VoteRepeat       = 500 * time.Millisecond // before a voter repeats its votes; the interval then doubles
 )
 
+// Erasure.
+const (
+	Sweep    = 10 * time.Second // at most, from a change of a space until a node lists the text that is deleted there
+	SweepGap = 2 * time.Second  // at least, between two sweeps for the user's own deletions
+)
+
 // The disk's format.
 const (
 	MigrationStep  = 100 * time.Millisecond // between two steps of a disk's migration

@@ -14,8 +14,9 @@ import (
 // This file decides when a checkpoint is due and what it says. The methods draft, approves and stores implement policy.
 
 const (
-	maxUrgent      = 64              // entries that a voter remembers as urgent; any checkpoint covers others too
-	clockTolerance = 5 * time.Second // between a proposal's time and the voters' clocks
+	maxUrgent      = 64               // entries that a voter remembers as urgent; any checkpoint covers others too
+	clockTolerance = 5 * time.Second  // between a proposal's time and the voters' clocks
+	maxErasureWait = 10 * time.Minute // between two looks at the clocks while an erasure is scheduled
 )
 
 // urgentEntry is a rights operation, or one for which a user waits.
@@ -52,12 +53,12 @@ func (v *Voter) finishUrgent() {
 	})
 }
 
-// wantsCheckpoint reports whether a checkpoint is due. In an idle space none ever is.
+// wantsCheckpoint reports whether a checkpoint is due. In an idle space one is only if it erases something.
 func (v *Voter) wantsCheckpoint() bool {
 	if v.ballot.own.Lock != nil {
 		return true
 	}
-	if len(v.urgent) > 0 || v.tip.Upgrade || v.hasVotersWork() {
+	if len(v.urgent) > 0 || v.tip.Upgrade || v.hasVotersWork() || v.isErasureDue() {
 		return v.reached(v.earliestAt)
 	}
 	if !v.cfg.Index.HasOpen() {
@@ -65,6 +66,25 @@ func (v *Voter) wantsCheckpoint() bool {
 	}
 	v.dueAt = cmp.Or(v.dueAt, v.now.Mono+timing.CheckpointPeriod)
 	return v.reached(v.dueAt)
+}
+
+// isErasureDue reports whether a checkpoint would erase something now. If not, it has Advance called when one may.
+func (v *Voter) isErasureDue() bool {
+	if v.cfg.Erasure == nil || v.cfg.Erasure() == 0 {
+		return false
+	}
+	waitMS := min(v.cfg.Erasure()-v.medianClock(), maxErasureWait.Milliseconds())
+	return waitMS <= 0 || v.reached(v.now.Mono+time.Duration(waitMS)*time.Millisecond)
+}
+
+// erases reports whether a checkpoint erases something.
+func (v *Voter) erases(c *op.Checkpoint) bool {
+	return v.cfg.Erasure != nil && v.cfg.Erasure() != 0 && v.cfg.Erasure() <= c.TimeMS
+}
+
+func (v *Voter) medianClock() int64 {
+	clocks := v.clocks()
+	return clocks[(len(clocks)-1)/2]
 }
 
 func (v *Voter) peerWantsCheckpoint() bool {
@@ -152,23 +172,22 @@ func (v *Voter) clocks() []int64 {
 }
 
 func (v *Voter) draft(round uint64) *op.Checkpoint {
-	clocks := v.clocks()
 	c := &op.Checkpoint{
 		Height: v.tip.Height + 1, Previous: v.tip.ID,
-		Heads: openHeads(v.cfg.Log, v.cfg.Index), TimeMS: clocks[(len(clocks)-1)/2], Nonces: v.nonces(),
+		Heads: openHeads(v.cfg.Log, v.cfg.Index), TimeMS: v.medianClock(), Nonces: v.nonces(),
 	}
 	hasOpen := v.cfg.Index.HasOpen()
 	if round%2 == 0 || !hasOpen { // if the voters disagree about their successors, the other rounds still certify work
 		c.Next = v.nextVoters()
 	}
-	if !hasOpen && c.Next.IsZero() && len(c.Nonces) == 0 {
+	if !hasOpen && c.Next.IsZero() && len(c.Nonces) == 0 && !v.erases(c) {
 		return nil
 	}
 	return c
 }
 
 func (v *Voter) approves(c *op.Checkpoint) bool {
-	hasWork := v.cfg.Index.HasOpen() || v.hasVotersWork()
+	hasWork := v.cfg.Index.HasOpen() || v.hasVotersWork() || v.erases(c)
 	return hasWork && v.isPlausibleTime(c.TimeMS) && (c.Next.IsZero() || v.followsPlacement(c.Next))
 }
 

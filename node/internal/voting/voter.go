@@ -36,6 +36,7 @@ type Config struct {
 
 	Placement func() replica.Placement // the newest
 	Stored    func() int               // how many entries of the log are strictly on disk
+	Erasure   func() int64             // the time from which a checkpoint erases payloads, or 0; may be nil
 	Send      func(peer step.Addr, body []byte)
 	Compare   func(peer step.Addr) // starts reconciliation
 	Sign      func(op.Draft)       // authors an operation, unless that is impossible now

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // The payloads of an encrypted operation lie beside its box, so that a host without the key can erase them. Each is encrypted
@@ -14,6 +15,16 @@ import (
 func (k *Keyring) Secret() (secret [32]byte) {
 	k.fillRandom(secret[:])
 	return secret
+}
+
+// Reread decrypts again some entries whose copies the journal has replaced, and has the graph rebuilt.
+func (k *Keyring) Reread(entries []uint32, out *step.Effects) {
+	for _, i := range entries {
+		if k.plain[i] != nil {
+			k.plain[i] = k.unseal(k.Log.Op(i), out)
+		}
+	}
+	k.changed = true
 }
 
 func payloadAAD(box *op.Box) []byte { return slices.Concat([]byte("lgos-payload-1"), box.Nonce[:]) }

@@ -15,6 +15,7 @@ func checkpointsTopic() Topic {
 		newestOnly(rivalCheckpoints()),
 		newestOnly(forgottenVotes()), newestOnly(restoredMidRound()),
 		newestOnly(loneVoter()), newestOnly(lostQuorum()), newestOnly(lateRemovals()),
+		newestOnly(erasureDay()), newestOnly(falseErasers()),
 	}}
 }
 

@@ -43,6 +43,7 @@ func Catalog(extra ...apps.App) *apps.Catalog {
 		editor.Carets(),
 		common.App(),
 		trash.App(),
+		trash.Erasure(),
 		hub.App(),
 		subscription.App(),
 		ingestion.App(),

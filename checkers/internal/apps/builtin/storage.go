@@ -14,7 +14,8 @@ func Storage() apps.App {
 		Requests: map[string]apps.Request{
 			"view_storage": {
 				About: "Shows how safely the node stores the space. " +
-					"It counts `operations`, and those that are `unsaved`, `undurable`, `missing` and `stable`.",
+					"It counts `operations`, and those that are `unsaved`, `undurable`, `missing` and `stable`. " +
+					"With checkpoints it also counts the `erased` payloads, and the operations with `withheld` ones.",
 				RequestTraits: model.RequestTraits{ReadOnly: true},
 				Check:         apps.CheckOperationCount,
 			},

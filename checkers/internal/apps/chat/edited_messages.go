@@ -151,7 +151,8 @@ func (c *oracle) checkEditReadable(m *editedMessage) {
 		return
 	}
 	want := m.heads[0].Value // all that is known of a Byzantine author's edit
-	if r := c.RequestByID[model.RequestID{Host: o.Host, ID: o.Request}]; o.Honest && r != nil && r.Kind == "edit_message" {
+	isWhole := m.state.Set.Lacks.Of(o.ID) == "" // the edits in a deleted channel are erased
+	if r := c.RequestByID[model.RequestID{Host: o.Host, ID: o.Request}]; o.Honest && isWhole && r != nil && r.Kind == "edit_message" {
 		var fields struct {
 			Text cbor.RawMessage `cbor:"text"`
 		}

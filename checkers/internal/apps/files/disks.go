@@ -59,9 +59,12 @@ func (e *ending) checkStorage() {
 		e.checkBecameDurable(r, 8<<20, false)
 	}
 	for _, u := range o.uploads {
+		e.checkErased(u)
 		switch {
 		case !o.persistent(u.Request):
 			o.becomesDurable.Skip(apps.SkipNotPromised)
+		case e.mayGoWithChannel(u, end.At):
+			o.copies.Skip("it may have been erased with its channel")
 		case e.isGone(u, end.At, end.At):
 			e.checkRetained(u)
 			e.checkReleased(u)

@@ -109,6 +109,9 @@ func (e *ending) checkRetained(u *upload) {
 	switch {
 	case !e.SpaceByID[u.Space].HasCheckpoints() || u.durableAt == 0 || e.keptUntil(u) <= e.end.At:
 		return
+	case u.op.MayBeErasedEarly():
+		p.Skip("its author had it erased")
+		return
 	case t.HasClockFaults():
 		p.Skip("a clock may have jumped")
 		return
@@ -131,14 +134,14 @@ func (e *ending) checkRetained(u *upload) {
 // all its deletions were undone well before, and within the retention.
 func (e *ending) isGone(u *upload, from, to time.Duration) bool {
 	if !e.mayBeGone(u, from, to) {
-		return false
+		return e.mayGoWithChannel(u, to)
 	}
 	keepers, _ := e.keepersOf(u)
 	mayDrop := func(h holder) bool { return e.end.View.Up(h.Host) && !e.keeps(h.Host) } // for room, or because it is cut off
 	switch {
 	case !e.SpaceByID[u.Space].HasCheckpoints() || u.durableAt == 0 || e.mayLackEffect(u.op, from, to):
 		return true
-	case e.HasByzantine || e.Truth.HasClockFaults() || e.end.Cut != "":
+	case e.HasByzantine || e.Truth.HasClockFaults() || e.end.Cut != "" || u.op.MayBeErasedEarly():
 		return true
 	case container.CountFunc(keepers, e.keeps) < len(keepers) || slices.ContainsFunc(u.holders, mayDrop):
 		return true

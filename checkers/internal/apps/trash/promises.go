@@ -43,7 +43,7 @@ func newOracle(env apps.Env, t *report.Table) apps.Oracle {
 	o := &oracle{
 		Env: env, deletions: map[sim.HostID][]*model.Operation{},
 		othersWork: t.Safety("others-work-stays", "A plain member cannot delete a channel or a document in which its node has seen others write."),
-		listed:     t.Safety("deleted-in-trash", "What a user deleted is in that user's trash until it is restored or its retention ends."),
+		listed:     t.Safety("deleted-in-trash", "What a user deleted is in that user's trash until it is restored or erased, or its retention ends."),
 	}
 	return apps.Oracle{OnAnySigned: o.onSigned, OnReply: o.onReply, Finish: o.finish}
 }
@@ -122,7 +122,7 @@ func (o *oracle) checkListed(f *apps.Facts, x listing, deletion *model.Operation
 	}
 	mayLoseRole := made.Op.User != x.Identity && space.MayHaveVoidOps() && !space.AlwaysAdmin(x.Identity)
 	switch {
-	case f.MayBeRestored(e, deletion, x.Request): // the promise has ended
+	case f.MayBeRestored(e, deletion, x.Request), made.Op.MayBeErasedEarly(): // the promise has ended
 	case len(space.Upgrades()) > 0 && slices.ContainsFunc(f.Deletions[e], space.MayBeBeforeUpgrade):
 		o.listed.Skip("it was also deleted before an upgrade")
 	case made.Op.IsDerived() && len(f.Deletions[e]) > 1: // it went with a source, and only that can bring it back

@@ -64,7 +64,7 @@ func contents(s *apps.Scene) (all []item) {
 			delete(standing, c.Element)
 			x := item{c.Element, o, retainedUntil(set, chain, deletions)}
 			expired := x.until != nil && int64(chain[len(chain)-1].TimeMS) >= *x.until
-			if !expired && retracted[x.id] == nil && !slices.ContainsFunc(deletions, isInherited) && mayRestore(s, x.id) {
+			if !expired && retracted[x.id] == nil && !slices.ContainsFunc(deletions, isInherited) && mayRestore(s, x.id) && !hasLeftEarly(s, x.id) {
 				all = append(all, x)
 			}
 		}

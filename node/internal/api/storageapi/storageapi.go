@@ -52,6 +52,11 @@ func viewStorage(h Host, r module.Request) error {
 		"cached":     usage.Caches,
 		"full":       usage.Full,
 	}
+	if !log.Charter().Voters.IsZero() {
+		erasures := h.Rights().Erasures(log)
+		view["erased"] = erasures.Count()           // payloads
+		view["withheld"] = len(erasures.Withheld()) // operations that lack one without the proof of its erasure
+	}
 	if h.Schema() >= content.Schema {
 		view["content"] = h.Content().Usage(log)
 	}

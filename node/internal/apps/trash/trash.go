@@ -22,14 +22,18 @@ import (
 
 // Module returns the module.
 func Module() module.Module {
-	id := kit.Custom("an element id of 33 bytes", func(b []byte) bool { return len(b) == len(op.Element{}) }) // kit.Element must be live
 	return kit.App{
 		Name: "trash", Since: wire.V6,
-		Writes: map[string]kit.Write{op.RestoreElement: {Fields: kit.Fields{"element": id}, Draft: restore}},
+		Writes: map[string]kit.Write{op.RestoreElement: {Fields: kit.Fields{"element": anyElement()}, Draft: restore}},
 		Views: map[string]kit.View{
 			"view_trash": {Fields: kit.Fields{"limit": kit.ListLimit(), "skip": kit.Int(0, math.MaxInt32).Optional()}, Render: viewTrash},
 		},
 	}.Module()
+}
+
+// anyElement returns a field for an element that need not be live.
+func anyElement() kit.Field {
+	return kit.Custom("an element id of 33 bytes", func(b []byte) bool { return len(b) == len(op.Element{}) })
 }
 
 // bin is the trash of one space, as the signed-in user sees it.
@@ -105,6 +109,8 @@ func restore(s *kit.Space, a kit.Args, d *kit.Draft) error {
 		return step.DenyNotFound.Errorf("element is not in the trash")
 	case !b.mayRestore(x):
 		return step.DenyAppRule.Errorf("only the creator of the %s or an admin can restore it", x.vertexType)
+	case b.isPastRestoring(x.id, b.Roster().Erasures().Outlook()):
+		return step.DenyNotFound.Errorf("the text of the %s is erased, so it has left the trash", x.vertexType)
 	case b.hasExpired(x):
 		return step.DenyNotFound.Errorf("the %s was deleted more than %v ago, and has left the trash", x.vertexType, b.log.Charter().Retention())
 	}
@@ -124,9 +130,10 @@ func viewTrash(s *kit.Space, a kit.Args) kit.Object {
 }
 
 func (b bin) restorable() (all []deleted) {
+	outlook := b.Roster().Erasures().Outlook()
 	for _, e := range b.graph.DeletedVertices() {
 		x, found := b.find(e)
-		if found && b.mayRestore(x) && !b.hasExpired(x) {
+		if found && b.mayRestore(x) && !b.hasExpired(x) && !b.isPastRestoring(e, outlook) {
 			all = append(all, x)
 		}
 	}

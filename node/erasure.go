@@ -1,0 +1,242 @@
+package node
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/editor"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/trash"
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/overlay"
+	"github.com/lifegraph-os/lgos-sim/node/replica"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// erasure is what a node keeps to erase deleted text, from charter version 3 on. It lists what its user sees deleted (package
+// trash), drops what checkpoints have erased (rights.Erasures), and fetches what a peer has left out without that proof.
+type erasure struct {
+	spaces  map[*journal.Log]*erasingSpace
+	scrubAt time.Duration // the disk is not scrubbed before then
+	wakeAt  time.Duration // of the last timer for the scrub
+}
+
+// erasingSpace is that state for one space.
+type erasingSpace struct {
+	log *journal.Log
+
+	sweeper      trash.Sweeper
+	reader       sweepReader   // of the last sweep that was scheduled
+	followed     int           // entries, likewise
+	sweepAt      time.Duration // 0 unless one is scheduled
+	sweptAt      time.Duration
+	awaitsCommit bool // the last sweep found a list that is not saved yet
+
+	asking    bool   // a timer for askForWithheld is set
+	known     uint32 // entries at its last call
+	nextEntry uint32 // from which it goes on
+	turn      int    // among the neighbours
+	inVain    int    // its calls since a payload last came
+}
+
+// sweepReader is what a sweep's verdicts depend on, beside the entries.
+type sweepReader struct {
+	user          op.Key
+	role          op.Role
+	effectChanges uint64
+}
+
+// maxWithheldAsked is the most operations that one request for withheld payloads names.
+const maxWithheldAsked = 256
+
+// advanceErasure runs at the end of every step, before graphs are rebuilt.
+func (n *Node) advanceErasure(in step.Input) {
+	for _, l := range n.journal.Logs() {
+		if l.Charter().Version < op.CharterV3 || n.keyring(l) == nil {
+			continue
+		}
+		s := n.erasure.spaces[l]
+		isBoot := s == nil
+		if isBoot {
+			s = n.erasure.add(l)
+		}
+		n.dropErased(s, isBoot)
+		n.scheduleSweep(s)
+		if !s.asking && n.rights.Erasures(l).MayHaveWithheld() {
+			s.asking, s.known, s.inVain = true, uint32(l.Count()), 0
+			host{n}.After(timing.Retry, func() { n.askForWithheld(s) })
+		}
+	}
+	n.scrubDisk(in)
+}
+
+func (e *erasure) add(l *journal.Log) *erasingSpace {
+	if e.spaces == nil {
+		e.spaces = map[*journal.Log]*erasingSpace{}
+	}
+	e.spaces[l] = &erasingSpace{log: l}
+	return e.spaces[l]
+}
+
+// dropErased drops the newly erased payloads, and all that the node has derived from payloads that have gone or come.
+func (n *Node) dropErased(s *erasingSpace, isBoot bool) {
+	l := s.log
+	erased := n.rights.Erasures(l).TakeErased()
+	for _, i := range erased {
+		n.journal.Erase(l, l.Entry(i), n.out)
+	}
+	replaced := l.TakeReplaced()
+	if len(replaced) > 0 {
+		n.keyring(l).Reread(replaced, n.out)
+		n.scheduler.Soon(flushDisk, flushDelay, n.out)
+		s.inVain = 0
+	}
+	if len(erased) > 0 {
+		n.journal.DiscardDamaged()
+		n.content.Changed()
+	}
+	hasLoadedSnapshot := isBoot && n.snapshotSize[l] > 0 // so it agrees with the copies on the disk
+	if len(replaced) > 0 || len(erased) > 0 && !hasLoadedSnapshot {
+		n.journal.Discard(snapshotPrefix + l.ID.String())
+		n.snapshotSize[l] = 0
+	}
+}
+
+// scrubDisk continues to remove erased payloads from the disk. It tries again later if that is full.
+func (n *Node) scrubDisk(in step.Input) {
+	e, now := &n.erasure, n.now.Mono
+	if done, ok := in.(*step.Committed); ok && n.journal.Scrubbed(done) {
+		e.scrubAt = now + retryDelay
+	}
+	if !n.journal.Scrubbing() {
+		return
+	}
+	if now >= e.scrubAt && n.journal.Scrub(n.out) {
+		e.scrubAt = now + retryDelay
+	}
+	if e.scrubAt > max(now, e.wakeAt) {
+		e.wakeAt = e.scrubAt
+		host{n}.After(e.scrubAt-now, func() {})
+	}
+}
+
+// scheduleSweep schedules a sweep if anything has changed. One follows the user's own deletion or restoration at once, since the
+// tab may close. Otherwise the delay is random, so that usually only one of the nodes that may sign a list does.
+func (n *Node) scheduleSweep(s *erasingSpace) {
+	l, me := s.log, n.keys.Identity()
+	if s.followed == l.Count() && s.reader.user == me && s.reader.effectChanges == n.effectChanges {
+		return
+	}
+	fresh, reader := l.Entries[s.followed:], sweepReader{me, n.rights.Role(l, me), n.effectChanges}
+	hasSigned := func(is func(*op.Operation) bool) bool {
+		return slices.ContainsFunc(fresh, func(e *journal.Entry) bool { return *l.Author(e) == me && is(n.decrypted(l).Op(e.Index)) })
+	}
+	isBoot := s.followed == 0
+	if reader != s.reader {
+		s.sweeper = trash.Sweeper{}
+	}
+	s.followed, s.reader = l.Count(), reader
+	switch {
+	case reader.role < op.Member || l.Charter().Voters.IsZero():
+	case !isBoot && hasSigned(restores), s.awaitsCommit:
+		s.awaitsCommit = false
+		n.sweepBy(s, n.now.Mono)
+	case !isBoot && hasSigned(deletes):
+		n.sweepBy(s, max(n.now.Mono, s.sweptAt+timing.SweepGap))
+	case s.sweepAt == 0:
+		n.sweepLater(s)
+	}
+}
+
+func restores(o *op.Operation) bool {
+	return slices.Contains([]string{op.RestoreElement, "undo_edit", "redo_edit", "restore_blocks"}, o.Kind)
+}
+
+func deletes(o *op.Operation) bool {
+	return slices.ContainsFunc(o.Mutations, func(m op.Mutation) bool { return m.Code == op.Delete })
+}
+
+func (n *Node) sweepLater(s *erasingSpace) {
+	const half = timing.Sweep / 2
+	n.sweepBy(s, n.now.Mono+half+time.Duration(n.random.Int64N(int64(half))))
+}
+
+func (n *Node) sweepBy(s *erasingSpace, at time.Duration) {
+	if s.sweepAt != 0 && s.sweepAt <= at {
+		return
+	}
+	s.sweepAt = at
+	host{n}.After(at-n.now.Mono, func() {
+		if s.sweepAt == at {
+			s.sweepAt = 0
+			n.sweep(s)
+		}
+	})
+}
+
+// sweep signs the lists that are due. Another sweep follows if there were any, since their commits may fail.
+func (n *Node) sweep(s *erasingSpace) {
+	l := s.log
+	s.sweptAt = n.now.Mono
+	if !n.may(l, n.keys.Identity(), &op.Draft{Kind: op.RightsErasure}) {
+		return
+	}
+	if slices.ContainsFunc(n.journal.Pending(l), func(o *op.Operation) bool { return o.Kind == op.RightsErasure }) {
+		s.awaitsCommit = true
+		n.sweepLater(s) // in case that fails
+		return
+	}
+	lists := s.sweeper.Sweep(host{n}, l)
+	for i := range lists {
+		_ = n.author(l.ID, &lists[i], replica.Unasked)
+	}
+	if len(lists) > 0 {
+		n.sweepLater(s)
+	}
+}
+
+// askForWithheld asks the next neighbour for operations whose payloads are missing without a proof. It passes over the newest,
+// whose proof may be on its way. It slows down once all neighbours were asked in vain: a Byzantine author may never send them.
+func (n *Node) askForWithheld(s *erasingSpace) {
+	l := s.log
+	withheld := n.rights.Erasures(l).Withheld()
+	if s.asking = len(withheld) > 0; !s.asking {
+		return
+	}
+	old, _ := slices.BinarySearch(withheld, s.known)
+	from, _ := slices.BinarySearch(withheld[:old], s.nextEntry)
+	var ids []op.ID
+	for k := range min(old, maxWithheldAsked) {
+		i := withheld[(from+k)%old]
+		ids, s.nextEntry = append(ids, l.Op(i).ID), i+1
+	}
+	if old < len(withheld) {
+		s.inVain = 0
+	}
+	s.known = uint32(l.Count())
+	links := slices.DeleteFunc(slices.Clone(n.overlay.Links()), func(x *overlay.Link) bool { return !x.Open(l.ID) || !x.Roomy() })
+	if len(ids) > 0 && len(links) > 0 {
+		s.turn++
+		s.inVain++
+		n.overlay.Send(links[s.turn%len(links)], step.Reliable, &wire.Want{Space: l.ID, IDs: wire.IDsOf(ids...)}, n.out)
+	}
+	const maxDoublings = 4
+	host{n}.After(timing.Retry<<min(s.inVain/max(2*len(links), 1), maxDoublings), func() { n.askForWithheld(s) })
+}
+
+// isWithheld reports whether the node's copy of an operation lacks a payload that is not erased. It gives no receipt for that.
+func (n *Node) isWithheld(o *op.Operation) bool {
+	return o.LacksPayloads() && n.rights.Erasures(n.journal.Log(o.Space)).Missing(o) > 0
+}
+
+// Plaintext implements trash.Host.
+func (h host) Plaintext(log *journal.Log) graph.Log { return h.n.decrypted(log) }
+
+// DeletedText implements trash.Host.
+func (h host) DeletedText(s *kit.Space, document op.Element) trash.DeletedText {
+	return editor.ReadDeletedText(s, document).Has
+}

@@ -1,0 +1,67 @@
+package editor
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/crdt"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+// DeletedText tells which payloads of a live document hold only text that users have removed. It is valid during one step.
+type DeletedText struct {
+	space    *kit.Space
+	main     document.Line
+	proposed map[op.ID]bool // operations that do not count in the main line
+	shown    shownText
+	saved    []shownText // by the versions; nil until they are needed
+}
+
+// shownText lists the characters that a line shows, by the operation that inserted them.
+type shownText map[op.ID][]characterRange
+
+type characterRange struct{ from, to uint32 }
+
+// ReadDeletedText reads a live document.
+func ReadDeletedText(s *kit.Space, doc op.Element) *DeletedText {
+	x := &DeletedText{space: s, main: mainLine(doc).describe(s), proposed: map[op.ID]bool{}}
+	for _, id := range slices.Concat(x.main.Hidden, x.main.Overruled) {
+		x.proposed[id] = true
+	}
+	x.shown = x.textOf(x.main)
+	return x
+}
+
+func (x *DeletedText) textOf(l document.Line) shownText {
+	shown := shownText{}
+	add := func(first op.Anchor, n uint32) {
+		shown[first.Op] = append(shown[first.Op], characterRange{first.Offset, first.Offset + n})
+	}
+	document.NewLayout(x.space.Graph, l).WithTree(x.space.Graph, func(t *document.Tree, body *crdt.Text) {
+		for _, leaf := range t.Leaves {
+			for _, r := range leaf.Runs {
+				body.Origins(r.From, r.To, add)
+			}
+		}
+	})
+	return shown
+}
+
+func (t shownText) hasAny(id op.ID, p *op.Payload) bool {
+	return slices.ContainsFunc(t[id], func(r characterRange) bool { return r.from < p.Offset+p.N && p.Offset < r.to })
+}
+
+// Has reports whether a payload of an effective operation is of the main line, and neither that nor a version shows any of it.
+func (x *DeletedText) Has(id op.ID, p *op.Payload) bool {
+	if x.proposed[id] || x.shown.hasAny(id, p) {
+		return false
+	}
+	if x.saved == nil {
+		x.saved = []shownText{}
+		for _, version := range x.space.Sources(x.main.Document, versionOf, versionType) {
+			x.saved = append(x.saved, x.textOf(line{x.main.Document, version}.describe(x.space)))
+		}
+	}
+	return !slices.ContainsFunc(x.saved, func(t shownText) bool { return t.hasAny(id, p) })
+}

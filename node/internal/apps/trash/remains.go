@@ -1,0 +1,226 @@
+package trash
+
+import (
+	"iter"
+	"maps"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/rights"
+)
+
+// Host is what erasure needs from the node.
+type Host interface {
+	module.Host
+	// Plaintext returns the operations of a log, with their bodies decrypted where the node has read them.
+	Plaintext(*journal.Log) graph.Log
+	// DeletedText reads a live document.
+	DeletedText(s *kit.Space, document op.Element) DeletedText
+	// AuthorUnasked is Author without a request or replies.
+	AuthorUnasked(*journal.Log, op.Draft) error
+}
+
+// DeletedText reports whether a payload of an effective operation holds only text that was removed from one document.
+type DeletedText func(op.ID, *op.Payload) bool
+
+// remains tells which payloads of a space hold deleted text, as far as the signed-in user can read.
+type remains struct {
+	bin
+	host    Host
+	plain   graph.Log
+	outlook func(op.PayloadID) rights.PayloadState
+
+	gone        map[op.Element]bool       // deleted vertices and their parts
+	goneSources map[op.Source]bool        // the same, as agents cite them; nil until they are needed
+	listedRuns  map[op.Source][]listedRun // by document; likewise
+	examines    func(doc op.Element) bool
+	documents   map[op.Element]DeletedText
+}
+
+// readRemains reads a space. It decides on the text of only those live documents that examines accepts.
+func readRemains(h Host, log *journal.Log, examines func(doc op.Element) bool) *remains {
+	b, _ := binOf(kit.Read(h, log))
+	return &remains{
+		bin: b, host: h, plain: h.Plaintext(log), outlook: b.Roster().Erasures().Outlook(),
+		gone: b.withParts(b.graph.DeletedVertices()), examines: examines, documents: map[op.Element]DeletedText{},
+	}
+}
+
+// payload is a payload that the user can read, or could if it were not missing.
+type payload struct {
+	*op.Payload
+	id      op.PayloadID
+	op      *op.Operation
+	entry   uint32
+	subject op.Element // the vertex whose text it is
+	state   rights.PayloadState
+}
+
+func subjectOf(o *op.Operation, p *op.Payload) op.Element {
+	if p.Hole == op.ArgsHole {
+		return op.ElementOf(o.ID, 0)
+	}
+	return o.Mutations[p.Mutation].Element
+}
+
+// payloads yields those that are not erased, nor about to be.
+func (r *remains) payloads() iter.Seq[payload] {
+	return func(yield func(payload) bool) {
+		for n := range uint32(r.log.Count()) {
+			o := r.plain.Op(n)
+			for i := range o.Payloads {
+				p, id := &o.Payloads[i], op.PayloadOf(o.ID, i)
+				state := r.outlook(id)
+				if p.Hole != op.NoHole && state != rights.Erased && !yield(payload{p, id, o, n, subjectOf(o, p), state}) {
+					return
+				}
+			}
+		}
+	}
+}
+
+func (r *remains) isOwn(p payload) bool { return *r.log.User(r.log.Entry(p.entry)) == r.Me }
+
+// verdict is what a node makes of a payload.
+type verdict uint8
+
+const (
+	undecided verdict = iota
+	inUse
+	unused
+)
+
+func verdictOf(isDeleted bool) verdict {
+	if isDeleted {
+		return unused
+	}
+	return inUse
+}
+
+func (r *remains) verdictOn(p payload) verdict {
+	switch {
+	case r.gone[p.subject]:
+		return unused
+	case p.Hole == op.TextHole:
+		return r.verdictOnRun(p)
+	case op.SourcesOf(p.op) != nil:
+		return verdictOf(r.outlivesSource(p))
+	case p.Hole == op.RegisterHole && p.op.Mutations[p.Mutation].Prop == document.Title && r.TypeOf(p.subject) == document.SectionType:
+		current, _ := r.graph.Register(p.subject, document.Title) // a heading's title only copies its text
+		return verdictOf(string(current) != string(p.op.Mutations[p.Mutation].Value))
+	}
+	return inUse
+}
+
+// document returns the deleted text of a document, or nil if it is not examined.
+func (r *remains) document(doc op.Element) DeletedText {
+	if r.documents[doc] == nil && r.examines(doc) && r.TypeOf(doc) == document.DocumentType {
+		r.documents[doc] = r.host.DeletedText(r.Space, doc)
+	}
+	return r.documents[doc]
+}
+
+func (r *remains) verdictOnRun(p payload) verdict {
+	text := r.document(p.subject)
+	if text == nil || p.Bytes == nil { // a missing run looks deleted
+		return undecided
+	}
+	return verdictOf(r.graph.Effective(p.entry) != nil && text(p.op.ID, p.Payload))
+}
+
+// outlivesSource reports whether an agent derived a payload from something that is gone. The graph retracts an agent's output
+// only if a source itself is deleted. It also goes with a source's container, and a hint goes with a document's deleted text.
+func (r *remains) outlivesSource(p payload) bool {
+	if r.goneSources == nil {
+		r.goneSources = map[op.Source]bool{}
+		for _, e := range sortedElements(r.gone) {
+			r.goneSources[op.SourceOf(e)] = true
+		}
+	}
+	isGone := func(s op.Source) bool { return r.goneSources[s] }
+	return slices.ContainsFunc(op.SourcesOf(p.op), isGone) || r.hasReadRun(p, rights.Scheduled)
+}
+
+// listedRun is a payload of a document's text, and a list that names it.
+type listedRun struct {
+	id   op.PayloadID
+	list op.ID
+}
+
+// hasReadRun reports whether the agent behind a hint may have read a run of a document that has since reached a state.
+func (r *remains) hasReadRun(hint payload, state rights.PayloadState) bool {
+	if v, _ := r.graph.Get(hint.subject); v.Type != kit.Hint {
+		return false
+	}
+	if r.listedRuns == nil {
+		r.readListedRuns()
+	}
+	for _, source := range op.SourcesOf(hint.op) {
+		for _, run := range slices.Backward(r.listedRuns[source]) {
+			if r.outlook(run.id) >= state && !r.InPastOf(run.list, hint.op.ID) && r.InPastOf(run.id.Op(), hint.op.ID) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func (r *remains) readListedRuns() {
+	r.listedRuns = map[op.Source][]listedRun{}
+	for _, e := range r.log.Entries {
+		list, _ := op.ErasureOf(e.Op)
+		for _, id := range list.Payloads {
+			target, known := r.log.Number(id.Op())
+			if !known || list.Action == op.KeepPayloads {
+				continue
+			}
+			o := r.plain.Op(target)
+			if id.Index() < len(o.Payloads) && o.Payloads[id.Index()].Hole == op.TextHole {
+				doc := op.SourceOf(subjectOf(o, &o.Payloads[id.Index()]))
+				r.listedRuns[doc] = append(r.listedRuns[doc], listedRun{id, e.Op.ID})
+			}
+		}
+	}
+}
+
+func sortedElements(set map[op.Element]bool) []op.Element {
+	return slices.SortedFunc(maps.Keys(set), op.Element.Compare)
+}
+
+// hasLostText reports whether some text with which a vertex was created is erased, or about to be.
+func (b bin) hasLostText(e op.Element, outlook func(op.PayloadID) rights.PayloadState) bool {
+	v, visible := b.graph.Get(e)
+	if !visible {
+		return false
+	}
+	for i := range v.Created.Payloads {
+		p := &v.Created.Payloads[i]
+		if p.Hole == op.RegisterHole && subjectOf(v.Created, p) == e && outlook(op.PayloadOf(e.Op(), i)) == rights.Erased {
+			return true
+		}
+	}
+	return false
+}
+
+// isPastRestoring reports whether a deleted vertex has left the trash early, because its text is erased.
+func (b bin) isPastRestoring(e op.Element, outlook func(op.PayloadID) rights.PayloadState) bool {
+	v, _ := b.graph.Get(e)
+	return !isShared(v.Type) && b.hasLostText(e, outlook)
+}
+
+// followsErased reports whether an unused payload is a late edit of erased text, or was derived from such text. It may quote
+// that, and nothing is left to restore it for.
+func (r *remains) followsErased(p payload) bool {
+	isLateEdit := p.Hole == op.RegisterHole && r.gone[p.subject] && r.isPastRestoring(p.subject, r.outlook)
+	if isLateEdit || r.hasReadRun(p, rights.Erased) {
+		return true
+	}
+	return r.graph.IsRetracted(p.subject) && slices.ContainsFunc(r.graph.Deletions(p.subject), func(o *op.Operation) bool {
+		return r.hasLostText(o.Mutations[0].Element, r.outlook)
+	})
+}

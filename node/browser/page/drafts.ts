@@ -91,6 +91,8 @@ export function keepFields(client: Client): void {
   });
   addEventListener("input", ({ target }) => changed.has(target as Field) && store());
   // A form may have been sent or closed since. After the space has left this browser, nothing may be stored again.
-  // It must come before the listener that stops the node, which takes the forms off the page.
-  addEventListener("pagehide", () => changed.size > 0 && client.drafts.text(fieldsDraft) !== undefined && store(), { capture: true });
+  // At pagehide the node has stopped, and the forms are gone.
+  addEventListener("beforeunload", () => {
+    if (changed.size > 0 && client.drafts.text(fieldsDraft) !== undefined) store();
+  });
 }

@@ -123,6 +123,8 @@ async function tableScrolls(ann) {
   });
   await ann.page.setViewportSize(wide);
   assert.deepEqual({lines, scrolls}, {lines: 1, scrolls: true});
+  await editor(ann).locator('td p').first().click();
+  assert.ok(await editor(ann).evaluate(root => root === document.activeElement), 'a click into a cell leaves the focus on the table');
 }
 
 async function print(ann) {

@@ -62,13 +62,15 @@ await test(async () => {
   const {page} = ann;
   await page.evaluate(axeSource);
   /** Checks a screen once it shows a text, and again after pressing each of some buttons. */
-  const screen = async (name, route, text, ...buttons) => {
+  const screen = (name, ...rest) => checkScreen(name, ...rest).catch(error => findings.set(String(error), name));
+  const checkScreen = async (name, route, text, ...buttons) => {
     await visit(ann, route);
     await page.getByRole('main').getByText(text).filter({visible: true}).first().waitFor();
     await check(ann, name);
     for (const button of buttons) {
       await page.getByRole('main').getByRole('button', {name: new RegExp(`^${button}`)}).first().click();
       await check(ann, `${name}-${button.replaceAll(' ', '-').toLowerCase()}`);
+      if (name === 'chat') await ann.press('Close the panel'); // it covers the other buttons
     }
   };
 

@@ -44,7 +44,7 @@ export const attach = (user, ...files) => user.page.locator('.composer input[typ
 
 /** Presses a button, and returns the bytes that the browser then saves. */
 export async function download(user, button) {
-  const [saved] = await Promise.all([user.page.waitForEvent('download'), user.press(button)]);
+  const [saved] = await Promise.all([user.page.waitForEvent('download'), user.role('button', button).press('Enter')]); // a notice may cover it
   return readFileSync(await saved.path());
 }
 

@@ -1,7 +1,7 @@
 // The schema and behaviour of the editor.
 import { type Command, Extension, type Extensions, findParentNodeClosestToPos } from "@tiptap/core";
 import { Image } from "@tiptap/extension-image";
-import { TableKit } from "@tiptap/extension-table";
+import { TableKit, TableView } from "@tiptap/extension-table";
 import { Selection } from "@tiptap/pm/state";
 import { StarterKit } from "@tiptap/starter-kit";
 import { isSafeLink } from "../links.ts";
@@ -15,6 +15,22 @@ const ImageBox = Image.extend({
   },
   addInputRules: () => [],
 });
+
+/** A table that the keyboard can reach in order to scroll it. A click must still put the focus into the editor. */
+class ScrollingTable extends TableView {
+  constructor(...parameters: ConstructorParameters<typeof TableView>) {
+    super(...parameters);
+    this.dom.tabIndex = 0;
+    this.dom.addEventListener("mousedown", () => {
+      this.dom.removeAttribute("tabindex");
+      setTimeout(() => (this.dom.tabIndex = 0));
+    });
+  }
+
+  stopEvent(event: Event): boolean {
+    return event instanceof KeyboardEvent && event.target === this.dom;
+  }
+}
 
 /** Moves the innermost block around the selection that can pass a sibling. Cells stay, so their row moves. */
 const moveBlock =
@@ -67,7 +83,7 @@ export function extensions(): Extensions {
       undoRedo: false,
       link: { autolink: false, openOnClick: false, isAllowedUri: isSafeLink },
     }),
-    TableKit,
+    TableKit.configure({ table: { View: ScrollingTable } }),
     ImageBox,
     MoveBlock,
     CellBorder,

@@ -9,8 +9,9 @@ export type Images = ReadonlyMap<string, string>;
 
 export type Inline = Content | string;
 
-const inlines = (parts: Inline[]): Content[] =>
-  parts.flatMap((part) => (typeof part === "string" ? part.split("\n").flatMap((text, i) => [...(i > 0 ? [{ type: "hardBreak" }] : []), { type: "text", text }]) : part));
+const lines = (text: string): Content[] => text.split("\n").flatMap((line) => [{ type: "hardBreak" }, { type: "text", text: line }]).slice(1);
+
+const inlines = (parts: Inline[]): Content[] => parts.flatMap<Content>((part) => (typeof part === "string" ? lines(part) : [part]));
 
 export const paragraph = (...parts: Inline[]): Content => ({ type: "paragraph", content: inlines(parts) });
 
@@ -47,7 +48,7 @@ export const altOf = ({ attrs }: Content): string => String(attrs?.alt || attrs?
 /** What stands for an image whose content is not at hand. */
 export const missingImage = (image: Content): string => `[Image not available${altOf(image) && `: ${altOf(image)}`}]`;
 
-export const imagesIn = (nodes: Content[] = []): Content[] => nodes.flatMap((node) => (node.type === "image" ? node : imagesIn(node.content)));
+export const imagesIn = (nodes: Content[] = []): Content[] => nodes.flatMap<Content>((node) => (node.type === "image" ? [node] : imagesIn(node.content)));
 
 export const textOf = ({ type, text, content = [] }: Content): string => (type === "hardBreak" ? "\n" : (text ?? content.map(textOf).join("")));
 

@@ -1,5 +1,4 @@
 // Checks the page against browsers and hosts that differ from Chromium and `lgos-sim live`.
-/* global Response */
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
 import { gzipSync } from "node:zlib";

@@ -93,6 +93,7 @@ func (n *Node) onCommitted(in *step.Committed) {
 			s.Request, resume = replica.Unasked, append(resume, func() { next(id, nil) })
 		} else if !compute.Mine(s.Request) {
 			n.reply(s.Request, step.Accepted, map[string]any{"op": s.Entry.Op.ID[:]})
+			n.hurryOwnVoter(s.Request, id)
 		}
 		n.replica.Saved(space, s.Entry, s.Request, n.now.Mono, n.out)
 		n.gossip.Push(space, []*journal.Entry{s.Entry}, 0, n.out)

@@ -68,6 +68,7 @@ func modules() []module.Module {
 		hub.Module(),
 		subscriptionapp.Module(),
 		subscriptionapp.AdmissionModule(),
+		subscriptionapp.NamesModule(),
 		ingestion.Module(),
 		ingestion.ImageModule(),
 		messenger.Module(),

@@ -64,6 +64,7 @@ Later starts reopen the space in the data folder. Only this computer can load th
 	fs.BoolVar(&o.Sealed, "sealed", false, "encrypt a new space, whose owner is the first user of the admin link")
 	fs.StringVar(&quota, "quota", "", "let each user of a new space write `SIZE`, such as 50MB")
 	fs.BoolVar(&o.RenewQuota, "renew-quota", false, "give each user the quota again, in a space that is not sealed")
+	fs.StringVar(&o.Appoint, "appoint", "", "make the user with this `KEY` an owner, in a space that is not sealed")
 	fs.BoolVar(&o.ForceCheckpoint, "force-checkpoint", false, "resume checkpoints after most beacons have lost their disks")
 	fs.StringArrayVar(&o.BeaconURLs, "beacon-url", nil, "the `URL` of a further beacon with signaling; may be repeated")
 	fs.BoolVar(&o.NoBeacon, "no-beacon", false, "leave the first beacon to the command beacon")

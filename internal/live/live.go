@@ -115,6 +115,9 @@ func (s *Server) start() error {
 	if err == nil && o.RenewQuota {
 		err = s.renewQuota()
 	}
+	if err == nil && o.Appoint != "" {
+		err = s.appointOwner()
+	}
 	if err == nil && o.ForceCheckpoint {
 		err = s.scheduleForcedCheckpoint()
 	}

@@ -59,6 +59,8 @@ type Options struct {
 
 	ForceCheckpoint bool // end a loss of the voters' quorum, in a space that the server owns
 
+	Appoint string // the key of a user to make an owner, in hexadecimal, in a space that the server owns
+
 	Gun        bool     // serve the GUN gateway
 	GunOrigins []string // whose pages may use it, besides the server's own
 
@@ -162,6 +164,8 @@ func (o *Options) agreeWith(k *keys, name string, quota uint64) error {
 		return fmt.Errorf("--renew-quota: the space in %s has no quota", o.Data)
 	case o.RenewQuota && k.Sealed != nil:
 		return errors.New("--renew-quota: only the owner of a sealed space can do that, in the page under Members")
+	case o.Appoint != "" && k.Sealed != nil:
+		return errors.New("--appoint: only an owner of a sealed space can do that, in the page under Members")
 	case o.ForceCheckpoint && k.Sealed != nil:
 		return errors.New("--force-checkpoint: only the owner of a sealed space can do that, in the page's notice of the stall")
 	}

@@ -197,6 +197,25 @@ func TestServerAdmitsInPlainSpace(t *testing.T) {
 	expectError(t, bob.apply(t, s, space, "once"), "you were removed")
 }
 
+// TestAppoint makes a member an owner of a plain space at a restart.
+func TestAppoint(t *testing.T) {
+	t.Parallel()
+	o, ann := optionsIn(t.TempDir()), user("ann")
+	s := start(t, o)
+	ann.join(t, s.URL, s.MemberToken)
+	check(t, s.Close())
+	for key, want := range map[string]string{"abc": "64 hexadecimal digits", user("bob").identity().String(): "has no role"} {
+		o.Appoint = key
+		_, err := Start(o)
+		expectError(t, err, want)
+	}
+	o.Appoint = ann.identity().String()
+	s = start(t, o)
+	if role := s.node.Role(ann.identity()); role != op.Owner {
+		t.Errorf("the role is %v, want owner", role)
+	}
+}
+
 func freeURL(t testing.TB) string {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	check(t, err)

@@ -22,6 +22,10 @@ func (r *Rights) Roles(l *journal.Log, author op.Key, pending []*op.Operation) m
 		}
 		change, _ := op.ChangeOf(o.Kind, o.Args)
 		for _, who := range change.Who {
+			user := r.Roster(l).User(who)
+			if o.Kind == op.RightsDelegate && user != who && user != author {
+				continue // another user's device
+			}
 			if o.Kind == op.RightsRevoke {
 				keeps, terms := pendingRemainder(o)
 				roles[who] = min(roles[who], keeps)

@@ -22,6 +22,8 @@ type Holding struct {
 	Issuer op.Key
 	Role   Role     // of a delegation: at most its issuer's
 	Terms  op.Terms // after demotions or narrowings: the earliest ends, and the newest policy
+
+	ToDevice bool // a delegation by which its holder may become a linked device
 }
 
 // Revision returns a number that changes whenever an answer of the roster may have changed.
@@ -43,6 +45,21 @@ func (r Roster) Role(identity op.Key) Role {
 		return r.index.founderRole(identity)
 	}
 	return r.index.roleNow(x)
+}
+
+// NamedSince reports whether a grant or a revoke outside the causal past of an evaluated operation names an identity.
+func (r Roster) NamedSince(identity op.Key, since op.ID) bool {
+	b := r.index
+	x, numbered := b.identityNumbers[identity]
+	entry, stored := b.log.Number(since)
+	if !numbered || !stored {
+		return false
+	}
+	all, past := b.sets.all[b.effect.all], b.sets.all[b.runs.of(entry).set]
+	isLater := func(k uint32) bool { return all.has(k) && !past.has(k) && b.rightsOps[k].kind != kindDelegate }
+	p := &b.identities[x]
+	return slices.ContainsFunc(p.revokes, isLater) || slices.ContainsFunc(p.scopedGrants, isLater) ||
+		slices.ContainsFunc(p.grants, func(g roleGrant) bool { return isLater(g.op) })
 }
 
 // Manages returns the highest role that a user with a given role may grant and revoke.
@@ -81,7 +98,7 @@ func (r Roster) Holdings(identity op.Key) (all []Holding) {
 		}
 		role, terms := b.remainder(x, k, granted)
 		if role != None && !b.expired(&terms, &now) {
-			all = append(all, Holding{b.log.Op(p.at), b.identities[p.author].key, role, terms})
+			all = append(all, Holding{b.log.Op(p.at), b.identities[p.author].key, role, terms, p.toDevice})
 		}
 	}
 	add(0, b.founderRole(identity))

@@ -77,7 +77,16 @@ func (v *AuthzResult) Devices(user decode.Key) []decode.Key {
 
 // MayActFor reports whether a key is a user's own, or has accepted to be its device at any time.
 func (s *Space) MayActFor(key, user decode.Key) bool {
-	return key == user || slices.ContainsFunc(s.acceptances[key], func(r *RightsOp) bool { return r.LinksTo == user })
+	return slices.Contains(s.UsersOf(key), user)
+}
+
+// UsersOf returns a key and the users whose linked device it has accepted to be.
+func (s *Space) UsersOf(key decode.Key) []decode.Key {
+	users := []decode.Key{key}
+	for _, r := range s.acceptances[key] {
+		users = append(users, r.LinksTo)
+	}
+	return users
 }
 
 // MayBeDevice reports whether a key has accepted to be a linked device at any time.

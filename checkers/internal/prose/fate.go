@@ -46,7 +46,7 @@ func (l *Ledger) FateOf(t *Token, isSaved func(*Write) bool) (f Fate) {
 		f.Undone = append(f.Undone, undone...)
 		for _, r := range standing {
 			switch {
-			case r.Identity == t.Identity && depth > 0, l.MayBeAdmin(r.Identity):
+			case r.User == t.User && depth > 0, l.MayBeAdmin(r.Identity):
 				f.RemovedBy = r.Write
 			case depth > 0:
 				f.Swept = append(f.Swept, r)
@@ -101,6 +101,10 @@ func (l *Ledger) removalsOf(p Place, isSaved func(*Write) bool) (standing []Remo
 // manages reports whether a user may change and remove the element of a token.
 func (l *Ledger) manages(user decode.Key, t *Token) bool {
 	own := t.Places[0]
+	actsFor := l.UserOf(user)
+	if actsFor == own.Creator() || t.Kind.Name == "message" && l.answersFor(actsFor, own.Creator()) {
+		return true
+	}
 	return own.Creation == nil || user == own.Creator() || l.MayBeAdmin(user)
 }
 

@@ -27,6 +27,7 @@ type Ledger struct {
 // Write is a request that was not denied. Without a reply, it may or may not have been carried out.
 type Write struct {
 	*model.Request
+	User    decode.Key // for whom it acts: the requester, unless that has become a linked device
 	fields  map[string]replycbor.Item
 	creates *Kind // that of its first element; nil if it has no prose
 }
@@ -96,7 +97,7 @@ func NewLedger(space decode.Key, founders map[decode.Key]int, requests []*model.
 		if r.Space != space || r.FirstStatus == step.Denied || !matters {
 			continue
 		}
-		w := &Write{Request: r, fields: entriesOf(r.Body)}
+		w := &Write{Request: r, User: l.UserOf(r.Identity), fields: entriesOf(r.Body)}
 		for _, k := range kindsOf[r.Kind] {
 			l.add(w, k)
 		}
@@ -236,7 +237,7 @@ func (p Place) Creator() decode.Key {
 	if p.Creation == nil {
 		return decode.Key{}
 	}
-	return p.Creation.Identity
+	return p.Creation.User
 }
 
 // Op returns the operation that created a place.
@@ -256,7 +257,7 @@ func (w *Write) slot() slot {
 	s := slot{kind: w.creates}
 	for _, field := range w.creates.OnePer {
 		if field == Requester {
-			s.values += string(w.Identity[:])
+			s.values += string(w.User[:])
 		}
 		s.values += string(w.fields[field])
 	}

@@ -15,13 +15,14 @@ type Users struct {
 	promoted map[decode.Key]bool
 	changed  map[decode.Key]bool
 	departed map[decode.Key]bool
+	issued   map[[2]decode.Key]bool    // by issuer and holder: the delegations
 	links    map[decode.Key]decode.Key // by device: the user that its first accept_link names, of those not denied
 }
 
 func newUsers(founders map[decode.Key]int) Users {
 	return Users{
 		founders: founders, promoted: map[decode.Key]bool{}, changed: map[decode.Key]bool{}, departed: map[decode.Key]bool{},
-		links: map[decode.Key]decode.Key{},
+		links: map[decode.Key]decode.Key{}, issued: map[[2]decode.Key]bool{},
 	}
 }
 
@@ -32,6 +33,9 @@ func (u *Users) add(r *model.Request) {
 	}
 	for _, who := range r.Named {
 		u.changed[who] = true
+		if r.Kind == "delegate" {
+			u.issued[[2]decode.Key{r.Identity, who}] = true
+		}
 		departs := who == r.Identity && (r.Kind == "revoke" || r.Kind == "demote")
 		u.departed[who] = u.departed[who] || departs && r.FirstStatus != step.Denied
 		u.promoted[who] = u.promoted[who] || r.Kind == "grant" && r.Role >= model.RoleAdmin
@@ -40,6 +44,11 @@ func (u *Users) add(r *model.Request) {
 
 // UserOf returns the user whose linked device a key has become, or else the key.
 func (u *Users) UserOf(key decode.Key) decode.Key { return cmp.Or(u.links[key], key) }
+
+// answersFor reports whether a user has delegated to a key that had no role at the start, and so may change its messages.
+func (u *Users) answersFor(user, key decode.Key) bool {
+	return u.founders[key] == 0 && u.issued[[2]decode.Key{user, key}]
+}
 
 // IsOwner reports whether a user is a founding owner who has never resigned, and whom nobody can therefore remove.
 func (u *Users) IsOwner(who decode.Key) bool {

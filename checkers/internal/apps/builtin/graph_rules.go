@@ -41,14 +41,28 @@ func withinDomainRules(code uint64, first apps.Precondition) apps.Precondition {
 		space := f.SpaceByID[r.Space]
 		p := model.Proposal{Author: r.Identity, Kind: kindOf(code), Changes: []model.Change{x}}
 		if breaches := space.BreachesAtBest(p); breaches != nil {
+			if mayBeAllowedAsDevice(space, p) {
+				return "", false
+			}
 			f.KnownDefect = f.GapFor(r, truth.NoDomainRules)
 			return "the application forbids " + breaches[0].String(), false
 		}
 		// The host chooses the additions to cancel and the relation to move.
 		hostChooses := code == model.RemoveValue || code == model.MoveRelation && x.Element == decode.ElementID{} ||
 			code >= model.AssignValue && code <= model.RemoveEntry
-		return "", allowed && !hostChooses && space.BreachesAtWorst(p) == nil
+		return "", allowed && !hostChooses && !space.MayBeDevice(r.Identity) && space.BreachesAtWorst(p) == nil
 	}
+}
+
+// mayBeAllowedAsDevice reports whether the rules may allow a proposal to a user whose linked device its author has been.
+func mayBeAllowedAsDevice(space *model.Space, p model.Proposal) bool {
+	for _, user := range space.UsersOf(p.Author)[1:] {
+		p.Author = user
+		if space.BreachesAtBest(p) == nil {
+			return true
+		}
+	}
+	return false
 }
 
 func kindOf(code uint64) string {

@@ -55,7 +55,7 @@ func (a access) epoch() (highest uint64) {
 // mayRevoke reports whether the rights would admit the viewer's revocation of a user.
 func (a access) mayRevoke(user decode.Key) bool {
 	revocation := &model.RightsOp{Kind: "rights.revoke", Named: []decode.Key{user}}
-	return a.space.DenialReason(&model.Operation{Author: a.User}, revocation, a.role) == ""
+	return a.space.DenialReason(&model.Operation{Author: a.Key}, revocation, a.role) == ""
 }
 
 // mayGrant reports whether the rights would admit a user's grant of a level to a stranger.

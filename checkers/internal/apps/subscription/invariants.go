@@ -37,6 +37,10 @@ func invariants() []apps.Invariant {
 			Name: "invitation-terms", Statement: "A host accepts no use of an invitation that is forged, or that it knows to be withdrawn, expired, spent or without its creator's right.",
 			Writes: []string{"use_invitation"}, Broken: breaksTerms,
 		},
+		{
+			Name: "invitation-final", Statement: "With checkpoints, an invitation counts no more users than it allows, and admits only those whose use is final.",
+			Views: []string{"view_invitations"}, Check: withinUses,
+		},
 	}
 }
 

@@ -39,7 +39,11 @@ func uncommitted(s *apps.Scene, kind string) (all []apps.Values) {
 type invitation struct {
 	id        apps.ID // the oldest element with the key, or zero
 	withdrawn bool
-	users     []decode.Key
+	users     []decode.Key // whose uses count
+
+	applicants  []decode.Key // also those who were refused
+	uses        map[decode.Key]*model.Operation
+	withdrawals []*model.Operation
 }
 
 func (x *invitation) addUser(user decode.Key) {
@@ -54,8 +58,12 @@ func recordedInvitation(s *apps.Scene, k decode.Key) (x invitation) {
 		x.id = e
 		x.withdrawn = x.withdrawn || apps.As[bool](s.Graph.Register(e, "withdrawn"))
 	}
+	x.uses = map[decode.Key]*model.Operation{}
+	if x.withdrawn {
+		x.withdrawals = withdrawalsOf(s, k)
+	}
 	for _, e := range withKey(s, "InvitationUse", k) {
-		x.addUser(key(s, e, "user"))
+		x.record(s, key(s, e, "user"), s.Graph.Creator(e))
 	}
 	return x
 }
@@ -92,7 +100,7 @@ func invitingDenial(s *apps.Scene, f apps.Values) string {
 	switch {
 	case len(withKey(s, "Invitation", k)) > 0 || slices.ContainsFunc(uncommitted(s, "create_invitation"), hasKey):
 		return "another invitation has its key"
-	case !accessIn(s).mayGrant(s.User, f.Text("level")):
+	case !accessIn(s).mayGrant(s.Key, f.Text("level")):
 		return "its user may not grant the level"
 	}
 	return ""
@@ -117,7 +125,7 @@ func useDenial(s *apps.Scene, f apps.Values) string {
 		return "no invitation has its key"
 	case slices.Contains(x.users, f.Identity("user")):
 		return "the user has used the invitation already"
-	case !accessIn(s).mayGrant(s.User, levelOf(s, x.id)):
+	case !accessIn(s).mayGrant(s.Key, levelOf(s, x.id)):
 		return "the host's user may not grant the invitation's level"
 	}
 	return ""
@@ -158,11 +166,19 @@ func viewInvitations(s *apps.Scene, f apps.Values) apps.Object {
 	all = slices.DeleteFunc(all, func(x invitation) bool {
 		return !slices.ContainsFunc(chosen, func(y invitation) bool { return y.id == x.id })
 	})
-	return apps.Object{"invitations": first(s, f, all, func(x invitation) apps.Object {
-		return apps.Object{
+	view := apps.Object{"invitations": first(s, f, all, func(x invitation) apps.Object {
+		card := apps.Object{
 			"id": x.id, "key": key(s, x.id, "key"), "level": levelOf(s, x.id), "expires": s.Int(x.id, "expires", 0, maxExpiry),
 			"uses": s.Int(x.id, "uses", 0, maxUses), "note": s.Text(x.id, "note"), "creator": s.Creator(x.id),
 			"users": x.users, "status": x.status(s),
 		}
+		if s.Schema() >= membershipSchema {
+			x.addFinality(s, card)
+		}
+		return card
 	})}
+	if s.Schema() >= membershipSchema {
+		view["checkpoints"] = hasCheckpoints(s)
+	}
+	return view
 }

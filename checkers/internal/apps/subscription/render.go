@@ -15,12 +15,15 @@ import (
 func viewAccess(s *apps.Scene, f apps.Values) apps.Object {
 	a, space := accessIn(s), settingsOf(s)
 	genesis, members := a.space.RightsOps[0], a.members()
+	card := apps.Object{
+		"id": nullable(space), "title": s.Text(space, "title"), "description": s.Text(space, "description"),
+		"epoch": a.epoch(), "timekeepers": len(genesis.Timekeepers), "sealed": genesis.Secrecy != 0,
+	}
+	if s.Schema() >= membershipSchema {
+		card["version"] = s.Graph.Set.CharterVersion()
+	}
 	return apps.Object{
-		"space": apps.Object{
-			"id": nullable(space), "title": s.Text(space, "title"), "description": s.Text(space, "description"),
-			"epoch": a.epoch(), "timekeepers": len(genesis.Timekeepers), "sealed": genesis.Secrecy != 0,
-		},
-		"me": a.member(s.User), "members": first(s, f, members, a.member), "member_count": len(members),
+		"space": card, "me": a.member(s.User), "members": first(s, f, members, a.member), "member_count": len(members),
 		"policies": newest(s, f, s.All("Policy"), a.policy), "roles": newest(s, f, s.All("Role"), a.namedRole),
 		"plans": newest(s, f, s.All("Plan"), a.plan), "subscriptions": newest(s, f, a.records(), a.subscription),
 	}
@@ -81,12 +84,37 @@ func viewDelegates(s *apps.Scene, f apps.Values) apps.Object {
 		}
 	}
 	return apps.Object{"delegates": first(s, f, append(own, others...), func(pair [2]decode.Key) apps.Object {
-		sole := true
+		sole, link, since := true, "none", int64(0)
 		for _, g := range a.grants(pair[1]) {
 			sole = sole && g.Kind == model.DelegateKind && g.Op.Author == pair[0]
+			if g.ToDevice && g.Op.Author == pair[0] {
+				link = "offered"
+			}
 		}
-		return apps.Object{"issuer": pair[0], "user": pair[1], "role": apps.RoleName(roles[pair]), "sole": sole}
+		acceptance := a.authz.Acceptance(pair[1])
+		if acceptance != nil {
+			link, since = "accepted", acceptance.Op.Header.Wall
+		}
+		card := apps.Object{"issuer": pair[0], "user": pair[1], "role": apps.RoleName(roles[pair]), "sole": sole}
+		if s.Schema() >= membershipSchema {
+			card["link"], card["since"] = link, since
+		}
+		return card
 	})}
+}
+
+func viewNames(s *apps.Scene, f apps.Values) apps.Object {
+	named := map[decode.Key]bool{}
+	for _, e := range s.All("UserIdentity") {
+		named[s.Creator(e)] = true
+	}
+	var names []apps.Object
+	for i, user := range decode.SortedKeys(named) {
+		if int64(i) >= f.Int("offset") && int64(len(names)) < cmp.Or(f.Int("limit"), maxNames) {
+			names = append(names, apps.Object{"user": user, "name": s.Text(profileOf(s, user), "name")})
+		}
+	}
+	return apps.Object{"names": names, "count": len(named), "founder": s.Graph.Set.Space.RightsOps[0].Op.Author}
 }
 
 // members returns the users whom the viewer may see, from the owners down.
@@ -94,7 +122,7 @@ func (a access) members() (all []decode.Key) {
 	if a.Role == model.RoleGuest {
 		return []decode.Key{a.User}
 	}
-	identities := a.space.Identities()
+	identities := apps.Where(a.space.Identities(), func(key decode.Key) bool { return a.authz.UserOf(key) == key })
 	for role := model.RoleOwner; role >= model.RoleGuest; role-- {
 		all = append(all, slices.DeleteFunc(slices.Clone(identities), func(user decode.Key) bool { return a.role(user) != role })...)
 	}

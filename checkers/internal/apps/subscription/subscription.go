@@ -20,6 +20,7 @@ const (
 	maxPeriod = 3660 * 86_400_000 // milliseconds
 	maxEpochs = 1000
 	maxUses   = 1000
+	maxNames  = 2000
 	maxExpiry = 1<<53 - 1 // Unix milliseconds
 )
 
@@ -55,6 +56,12 @@ func App() apps.App {
 				About:    "Shows an admin the invitations, newest first, with their users and states. Needs release 5.",
 				Meanings: apps.Meanings{"limit": "the most invitations, of which open ones are chosen first; 50 if left out"},
 				Since:    invitationSchema, Optional: apps.Fields{"limit": limit}, Render: viewInvitations,
+			},
+			"view_names": {
+				About:    "Shows the names that users have chosen, also those of former members, and who founded the space. Needs release 6.",
+				Meanings: apps.Meanings{"limit": "the most names; 2000 if left out", "offset": "how many names to skip"},
+				Since:    membershipSchema, Render: viewNames,
+				Optional: apps.Fields{"offset": apps.IntRange(0, 1<<30), "limit": apps.IntRange(1, maxNames)},
 			},
 			"view_delegates": {
 				About:    "Shows who delegates a role to whom, the user's own delegations first. Needs release 5.",

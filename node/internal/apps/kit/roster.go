@@ -22,6 +22,9 @@ func UserOf(h module.Host, log *journal.Log) op.Key {
 	return h.(module.Rosters).Roster(log).User(h.Identity())
 }
 
+// Founder returns the owner who signed the genesis.
+func (s *Space) Founder() op.Key { return s.log.Op(0).Identity }
+
 // updateRights invalidates the memos that have read an earlier revision of the rights.
 func (c *cache) updateRights(s *Space) {
 	if c.rights.isRead() && c.revision != s.host.(module.Rosters).Roster(s.log).Revision() {

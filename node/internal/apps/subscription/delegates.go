@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/rights"
 )
 
 // delegate is a user to whom an issuer delegates a role.
@@ -13,6 +14,7 @@ type delegate struct {
 	user, issuer op.Key
 	role         op.Role
 	sole         bool // the user has no other right than the delegations of this issuer
+	offered      bool // one of the delegations is to a device
 }
 
 // delegates returns each pair of a user and an issuer with a delegation that holds, and the highest role of their
@@ -28,7 +30,8 @@ func delegates(s *kit.Space) []delegate {
 			}
 			for _, h := range holdings {
 				if h.Op.Kind == op.RightsDelegate {
-					all = append(all, delegate{user, h.Issuer, h.Role, sole})
+					isOffer := func(x rights.Holding) bool { return x.Issuer == h.Issuer && x.ToDevice }
+					all = append(all, delegate{user, h.Issuer, h.Role, sole, slices.ContainsFunc(holdings, isOffer)})
 				}
 			}
 		}
@@ -47,11 +50,33 @@ type shownDelegate struct {
 	Sole   bool   `cbor:"sole"`
 }
 
+// shownWithLink is an item of view_delegates that also says whether the user is a linked device of the issuer.
+type shownWithLink struct {
+	shownDelegate
+	Link  string `cbor:"link"`  // none, offered or accepted
+	Since int64  `cbor:"since"` // when it was accepted, by the device's clock; otherwise 0
+}
+
+// card returns the item of view_delegates that the node's release shows.
+func (d delegate) card(s *kit.Space) any {
+	shown := shownDelegate{d.user, d.issuer, kit.RoleName(d.role), d.sole}
+	acceptance := s.Roster().Acceptance(d.user)
+	switch {
+	case s.Schema() < membershipSchema:
+		return shown
+	case acceptance != nil:
+		return shownWithLink{shown, "accepted", acceptance.WallMS}
+	case d.offered:
+		return shownWithLink{shown, "offered", 0}
+	}
+	return shownWithLink{shown, "none", 0}
+}
+
 // viewDelegates lists the user's own delegations first, since any member can make enough to fill the limit.
 func viewDelegates(s *kit.Space, a kit.Args) kit.Object {
-	var own, others []shownDelegate
+	var own, others []any
 	for _, d := range delegates(s) {
-		shown := shownDelegate{d.user, d.issuer, kit.RoleName(d.role), d.sole}
+		shown := d.card(s)
 		switch {
 		case d.user == s.Me || d.issuer == s.Me:
 			own = append(own, shown)

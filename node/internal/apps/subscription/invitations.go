@@ -30,7 +30,11 @@ type invitation struct {
 	id        op.Element
 	key       op.Key
 	withdrawn bool
-	users     []op.Key // distinct, in the order of their first records
+	users     []op.Key // whose uses count: distinct, in the order of their first records
+	refused   []op.Key // the others
+
+	records     []use // of both
+	withdrawals []op.ID
 }
 
 // isGoverned reports whether the domain rules protect a live element. What an older kind of operation creates under the
@@ -59,6 +63,9 @@ func invitations(s *kit.Space) []invitation {
 				all = append(all, invitation{id: e, key: key})
 			}
 			all[i].withdrawn = all[i].withdrawn || kit.Decode[bool](s, e, "withdrawn")
+			for _, w := range s.Graph(e).RegisterWrites(e, "withdrawn") {
+				all[i].withdrawals = append(all[i].withdrawals, w.Op.ID)
+			}
 		}
 		recorded := map[[2]op.Key]bool{}
 		for _, e := range governed(s, useType) {
@@ -66,7 +73,7 @@ func invitations(s *kit.Space) []invitation {
 			i, known := byKey[key]
 			if known && !recorded[[2]op.Key{key, user}] {
 				recorded[[2]op.Key{key, user}] = true
-				all[i].users = append(all[i].users, user)
+				all[i].add(s, use{user, e.Op()})
 			}
 		}
 		return all
@@ -90,10 +97,7 @@ func (x invitation) status(s *kit.Space) string {
 
 // mayGrant reports whether a user may grant a level now.
 func mayGrant(s *kit.Space, user op.Key, level op.Role) bool {
-	role := op.None
-	for _, h := range s.Roster().Holdings(user) {
-		role = max(role, h.Role)
-	}
+	role := s.Roster().Role(user)
 	return role >= op.Admin && level <= s.Roster().Manages(role)
 }
 
@@ -194,24 +198,30 @@ func (x invitation) shown(s *kit.Space) shownInvitation {
 
 // viewInvitations lists the newest invitations. Closed ones get only the room that the open ones leave.
 func viewInvitations(s *kit.Space, a kit.Args) kit.Object {
-	var all, list []shownInvitation
+	var all []invitation
 	if s.Role >= op.Admin {
-		all = kit.Each(invitations(s), func(x invitation) shownInvitation { return x.shown(s) })
+		all = invitations(s)
 	}
+	isOpen := kit.Each(all, func(x invitation) bool { return x.status(s) == statusOpen })
 	limit := int(cmp.Or(a.Int("limit"), defaultLimit))
 	roomForClosed := limit
-	for _, x := range all {
-		if x.Status == statusOpen {
+	for _, open := range isOpen {
+		if open {
 			roomForClosed--
 		}
 	}
-	for _, x := range slices.Backward(all) {
-		if x.Status != statusOpen {
+	var list []any
+	for i, x := range slices.Backward(all) {
+		if !isOpen[i] {
 			roomForClosed--
 		}
-		if len(list) < limit && (x.Status == statusOpen || roomForClosed >= 0) {
-			list = append(list, x)
+		if len(list) < limit && (isOpen[i] || roomForClosed >= 0) {
+			list = append(list, x.card(s))
 		}
 	}
-	return kit.Object{"invitations": list}
+	view := kit.Object{"invitations": list}
+	if s.Schema() >= membershipSchema {
+		view["checkpoints"] = s.HasCheckpoints()
+	}
+	return view
 }

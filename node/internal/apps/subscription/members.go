@@ -38,11 +38,13 @@ func setProfile(s *kit.Space, a kit.Args, d *kit.Draft) error {
 // seesAccessOf reports whether the user may see another's grants and subscriptions.
 func seesAccessOf(s *kit.Space, user op.Key) bool { return s.Role >= op.Admin || user == s.Me }
 
-// visibleMembers returns the members that the user may see, by falling role and then by key.
+// visibleMembers returns the members that the user may see, by falling role and then by key. Linked devices are
+// none of their own.
 func visibleMembers(s *kit.Space) []op.Membership {
 	return kit.Memo(s, "members", op.Element{}, func() (all []op.Membership) {
 		for user, role := range s.Roster().Members() {
-			if s.Role >= op.Member || user == s.Me {
+			isDevice := s.Roster().User(user) != user
+			if !isDevice && (s.Role >= op.Member || user == s.Me) {
 				all = append(all, op.Membership{Identity: user, Role: role})
 			}
 		}

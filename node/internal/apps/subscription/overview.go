@@ -33,12 +33,16 @@ func configureSpace(s *kit.Space, a kit.Args, d *kit.Draft) error {
 func viewAccess(s *kit.Space, a kit.Args) kit.Object {
 	space, found := settings(s)
 	charter, members := s.Roster().Charter(), visibleMembers(s)
+	spaceCard := kit.Object{
+		"id": idOrNull(space, found), "title": s.Text(space, "title"), "description": s.Text(space, "description"),
+		"epoch": s.Roster().Epoch(), "timekeepers": len(charter.Timekeepers), "sealed": charter.Secrecy != op.Plain,
+	}
+	if s.Schema() >= membershipSchema {
+		spaceCard["version"] = charter.Version.Number()
+	}
 	return kit.Object{
-		"space": kit.Object{
-			"id": idOrNull(space, found), "title": s.Text(space, "title"), "description": s.Text(space, "description"),
-			"epoch": s.Roster().Epoch(), "timekeepers": len(charter.Timekeepers), "sealed": charter.Secrecy != op.Plain,
-		},
-		"me":            memberCard(s, op.Membership{Identity: s.Me, Role: s.Role}),
+		"space":         spaceCard,
+		"me":            memberCard(s, op.Membership{Identity: s.Me, Role: s.Roster().Role(s.Me)}),
 		"members":       cards(s, a, slices.All(members), memberCard),
 		"member_count":  len(members),
 		"policies":      cards(s, a, slices.Backward(s.All(policyType)), policyCard),

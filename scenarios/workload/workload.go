@@ -175,6 +175,7 @@ func kinds() []kind {
 		{"races", func() Spec { return &Races{} }, newRacesClient},
 		{"turnover", func() Spec { return &Turnover{} }, newTurnoverClient},
 		{"finality", func() Spec { return &Finality{} }, newFinalityClient},
+		{"membership", func() Spec { return &Membership{} }, newMembershipClient},
 	}
 }
 

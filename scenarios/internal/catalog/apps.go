@@ -16,7 +16,7 @@ func appsTopic() Topic {
 		newestOnly(goalsDay()), newestOnly(learnDay()), newestOnly(subscriptionDay()), newestOnly(ingestDay()),
 		newestOnly(linksDay()), newestOnly(allAppsDay()), newestOnly(sharedDocument()), newestOnly(trashDay()),
 		newestOnly(filesDay()), newestOnly(filesReleased()), newestOnly(rivalBranches()),
-		newestOnly(turnover()), newestOnly(roughCall()), withModel(translatedCall()),
+		newestOnly(turnover()), newestOnly(comingsAndGoings()), newestOnly(roughCall()), withModel(translatedCall()),
 	}}
 }
 

@@ -94,6 +94,7 @@ func allFeatures(version int) (all []feature) {
 	if version >= 3 {
 		all = append(all, feature{name: WorkPrefix + "finality", add: func(x *draft) { x.addWork("finality") }})
 		all = append(all, feature{name: WorkPrefix + "turnover", add: func(x *draft) { x.addWork("turnover") }})
+		all = append(all, feature{name: WorkPrefix + "membership", add: func(x *draft) { x.addWork("membership") }})
 	}
 	if version >= 3 { // any run can have them
 		all = append(all, feature{name: WorkPrefix + "races", add: func(*draft) {}})

@@ -94,12 +94,14 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 	}
 	if version >= 3 {
 		x.addFinality()
+		x.addMembership()
 		x.fitDuration()
 		x.addAimedFaults()
 	}
 	s := x.scenario()
 	if version >= 3 {
 		x.supplyRaces(&s)
+		x.supplyInvitations(&s)
 		x.supplyLimits(&s)
 		x.supplyTime(&s)
 		x.supplyStaleRemoval(&s)

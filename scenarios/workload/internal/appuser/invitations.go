@@ -25,6 +25,10 @@ func invitationMove(s *Session) {
 	s.Watch("view_delegates", Fields{"limit": 8}, func(View) {})
 	s.Watch("view_invitations", Fields{"limit": 6}, func(v View) {
 		shown := v.Maps("invitations")
+		if v.Bool("checkpoints") {
+			grantFinalUses(s, shown)
+			s.Watch("view_names", Fields{"limit": 8}, func(View) {})
+		}
 		open := slices.DeleteFunc(slices.Clone(shown), func(x View) bool {
 			return x.Text("status") != "open" || int64(get[uint64](x, "expires")) < untilIn(s, 0)
 		})
@@ -34,13 +38,13 @@ func invitationMove(s *Session) {
 			invite(s)
 		case choice == 1:
 			s.Write("withdraw_invitation", Fields{"invitation": invitation.Bytes("id")}, nil)
-			admit(s, invitation) // before the withdrawal has reached the disk
+			admit(s, invitation, v.Bool("checkpoints")) // before the withdrawal has reached the disk
 		case choice < 5:
 			invitation, _ = Pick(s, shown)
-			admit(s, invitation)
+			admit(s, invitation, v.Bool("checkpoints"))
 		default:
 			for range 1 + s.Rand().IntN(3) {
-				admit(s, invitation)
+				admit(s, invitation, v.Bool("checkpoints"))
 			}
 		}
 	})
@@ -56,14 +60,30 @@ func invite(s *Session) {
 	}, nil)
 }
 
-// admit does what an admin's page does for an applicant.
-func admit(s *Session, invitation View) {
+// invitedRole returns the role that an invitation gives, as a grant has it.
+func invitedRole(invitation View) int {
+	return 1 + slices.Index([]string{"guest", "member", "admin"}, invitation.Text("level"))
+}
+
+// grantFinalUses gives their roles to the applicants whose uses count for good.
+func grantFinalUses(s *Session, invitations []View) {
+	for _, x := range invitations {
+		owed := get[[]any](x, "admit")
+		if len(owed) > 0 {
+			s.Write("grant", Fields{"who": owed, "role": invitedRole(x)}, nil)
+		}
+	}
+}
+
+// admit does what an admin's page does for an applicant. With checkpoints, it leaves the grant until the use is final.
+func admit(s *Session, invitation View, checkpoints bool) {
 	link, _, _ := strings.Cut(invitation.Text("note"), " ")
 	fields := application(s, s.Rand(), link)
-	role := 1 + slices.Index([]string{"guest", "member", "admin"}, invitation.Text("level"))
 	s.Write("use_invitation", fields, func([]byte) {
 		s.Count(invitationsUsed)
-		s.Write("grant", Fields{"who": []any{fields["user"]}, "role": role}, nil)
+		if !checkpoints {
+			s.Write("grant", Fields{"who": []any{fields["user"]}, "role": invitedRole(invitation)}, nil)
+		}
 	})
 }
 

@@ -4,7 +4,7 @@ import { hex } from "./bytes.ts";
 import { Ringing } from "./call/ringing.tsx";
 import { resumeAttaching } from "./chat/unsent.ts";
 import { Locate } from "./elements.tsx";
-import { namer } from "./names.ts";
+import { namer, useNames } from "./names.ts";
 import { Elsewhere, Failed, Joining, NoRole, Outdated, Starting, Unreachable } from "./screens.tsx";
 import { Chat } from "./sections/chat.tsx";
 import { Documents } from "./sections/documents.tsx";
@@ -22,7 +22,7 @@ import { Sidebar } from "./sidebar.tsx";
 import { StallNotice } from "./stall.tsx";
 import { explain, notice, problem, type Space, SpaceContext, useReply, useRoute, useStatus } from "./state.ts";
 import { UndoneNotice } from "./undone.tsx";
-import type { Delegate, Role, Views } from "./views.ts";
+import type { Delegate, Names, Role, Views } from "./views.ts";
 import { Empty, IconButton } from "./widgets.tsx";
 
 const sections = [
@@ -54,7 +54,8 @@ export function App({ client }: { client: Client }) {
 function Running({ client, status }: { client: Client; status: Status }) {
   const access = useReply(client, "view_access", { limit: 200 });
   const delegates = useReply(client, "view_delegates", { limit: 200 })?.delegates;
-  const space = useMemo(() => (access && access.role !== "none" ? spaceOf(client, access, delegates) : undefined), [client, access, delegates]);
+  const names = useNames(client);
+  const space = useMemo(() => (access && access.role !== "none" ? spaceOf(client, access, names, delegates) : undefined), [client, access, names, delegates]);
   const { section } = useSection();
   const [joining, setJoining] = useState(true);
   useEffect(() => {
@@ -86,8 +87,9 @@ function Running({ client, status }: { client: Client; status: Status }) {
   );
 }
 
-function spaceOf(client: Client, { role, space, members, member_count }: Views["view_access"] & { role: Role }, delegates: Delegate[] = []): Space {
-  const me = hex(client.identity);
+function spaceOf(client: Client, access: Views["view_access"] & { role: Role }, names: Names, delegates: Delegate[] = []): Space {
+  const { role, space, members, member_count } = access;
+  const me = hex(access.me.user);
   return {
     client,
     role,
@@ -98,8 +100,11 @@ function spaceOf(client: Client, { role, space, members, member_count }: Views["
     delegates,
     canWrite: role !== "guest",
     isAdmin: role === "admin" || role === "owner",
+    me: access.me.user,
+    isDevice: me !== hex(client.identity),
+    hasSuccession: (space.version ?? 0) >= 3,
     isMe: (user) => hex(user) === me,
-    nameOf: namer(members, delegates, space.sealed),
+    nameOf: namer(members, names, delegates, space.sealed),
   };
 }
 

@@ -1,7 +1,9 @@
 // The names under which the page shows users. Anyone can choose any name, so equal ones get a part of their key.
 
+import { useLayoutEffect, useState } from "preact/hooks";
+import type { Client } from "../src/client.ts";
 import { hex } from "./bytes.ts";
-import type { Delegate, Member } from "./views.ts";
+import type { Delegate, Member, Names } from "./views.ts";
 
 /** Cyrillic and Greek letters and digits that look like a Latin letter, each before that letter. */
 const lookAlikes = new Map(
@@ -21,10 +23,20 @@ function tagOf(key: string, others: string[]): string {
   return key.slice(0, length);
 }
 
-/** Returns the function that names a user. Different members get different names. */
-export function namer(members: Member[], delegates: Delegate[], sealed: boolean): (user: Uint8Array) => string {
+/** Returns the names of all who have chosen one, also of former members. A node release without that view gives none. */
+export function useNames(client: Client): Names {
+  const [names, setNames] = useState<Names>({});
+  useLayoutEffect(() => client.subscribe("view_names", {}, (body) => setNames(body)), [client]);
+  return names;
+}
+
+/** Returns the function that names a user. Different users get different names. */
+export function namer(members: Member[], { names: profiles = [], founder }: Names, delegates: Delegate[], sealed: boolean): (user: Uint8Array) => string {
   const unnamed = (key: string) => `User ${key.slice(0, 6)}`;
-  const chosen = new Map(members.map(({ user, name, role }) => [hex(user), name.trim() || (role === "owner" && !sealed ? "Server" : "")]));
+  const nameless = delegates.map(({ user }) => ({ user, name: "" }));
+  const chosen = new Map([...nameless, ...profiles, ...members].map(({ user, name }) => [hex(user), name.trim()]));
+  const server = sealed ? undefined : (founder ?? members.find(({ role }) => role === "owner")?.user);
+  if (server && !chosen.get(hex(server))) chosen.set(hex(server), "Server");
   // Anyone can delegate to anyone, so only a key that has no other right counts as its issuer's device.
   const issuers = new Map(delegates.filter(({ sole }) => sole).map(({ user, issuer }) => [hex(user), hex(issuer)]));
   const plain = (key: string) => chosen.get(key) || unnamed(key);

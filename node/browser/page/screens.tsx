@@ -193,7 +193,7 @@ export function Unreachable({ client, status }: { client: Client; status: Status
 export function NoRole({ client, status }: { client: Client; status: Status }) {
   return (
     <Screen title="You have no role in this space">
-      <p>If you have just joined, the space opens as soon as a beacon has sent your role. If you were removed, an admin can add you again by this key:</p>
+      <p>If you have just joined, the space opens as soon as a beacon has sent your role. If you have left or were removed, an admin can add you again by this key:</p>
       <code class="key">{hex(client.identity)}</code>
       <Undone client={client} nameOf={(user) => `User ${hex(user.subarray(0, 3))}`} />
       <Connection status={status} />

@@ -19,7 +19,7 @@ const keyAtRisk = "This browser may delete your key. Save a recovery file.";
 
 export function Sidebar(props: { title: string; status: Status; sections: readonly Entry[]; current?: Entry }) {
   const { title, status, sections, current } = props;
-  const { client, role, canWrite, members, isMe, nameOf } = useSpace();
+  const { me, client, role, canWrite, members, isMe, nameOf } = useSpace();
   const unread = useView("view_inbox", { limit: 1 })?.unread ?? 0;
   useEffect(() => {
     document.title = `${unread > 0 ? `(${unread}) ` : ""}${current ? `${current.label} · ` : ""}${title}`;
@@ -54,9 +54,9 @@ export function Sidebar(props: { title: string; status: Status; sections: readon
         </More>
       </nav>
       <a class="me" href={routeTo("members")}>
-        <Avatar user={client.identity} />
+        <Avatar user={me} />
         <span>
-          <strong>{nameOf(client.identity)}</strong>
+          <strong>{nameOf(me)}</strong>
           {unnamed ? <small class="accent">Set your name</small> : <small class="role">{role}</small>}
         </span>
       </a>

@@ -43,6 +43,11 @@ export interface Space {
   memberCount: number;
   /** Keys that act for a member, such as its linked devices. */
   delegates: Delegate[];
+  /** The user's key. On a linked device it is not the client's own. */
+  me: Uint8Array;
+  isDevice: boolean;
+  /** Whether the charter lets users leave and owners change. */
+  hasSuccession: boolean;
   isMe: (user: Uint8Array) => boolean;
   nameOf: (user: Uint8Array) => string;
 }

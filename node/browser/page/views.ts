@@ -34,6 +34,15 @@ export interface Delegate {
   issuer: Uint8Array;
   role: Role;
   sole: boolean;
+  /** Whether the user is a linked device of the issuer, and since when. */
+  link?: "none" | "offered" | "accepted";
+  since?: number | bigint;
+}
+
+/** The reply to view_names. */
+export interface Names {
+  names?: { user: Uint8Array; name: string }[];
+  founder?: Uint8Array;
 }
 
 export interface Invitation {
@@ -44,6 +53,10 @@ export interface Invitation {
   note: string;
   creator: Uint8Array;
   users: Uint8Array[];
+  /** Those whose use waits for a checkpoint, those whose use came too late, and whether it is closed for good. */
+  pending?: Uint8Array[];
+  refused?: Uint8Array[];
+  final?: boolean;
   status: "open" | "withdrawn" | "spent" | "orphaned";
 }
 
@@ -102,9 +115,9 @@ export interface Views {
     writes: (Loss & { op: Uint8Array; changes: { property?: string; value?: unknown }[] })[];
     texts: (Loss & { passages: string[] })[];
   };
-  view_access: { space: { title: string; sealed: boolean; epoch: number | bigint }; members: Member[]; member_count: number };
+  view_access: { space: { title: string; sealed: boolean; epoch: number | bigint; version?: number }; me: Member; members: Member[]; member_count: number };
   view_delegates: { delegates?: Delegate[] };
-  view_invitations: { invitations: Invitation[] };
+  view_invitations: { invitations: Invitation[]; checkpoints?: boolean };
   view_inbox: { unread: number; channels: Channel[] };
   view_documents: { documents: DocumentCard[] };
 }

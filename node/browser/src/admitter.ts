@@ -2,7 +2,7 @@
 // links for devices that it has made. A server of a sealed space cannot, since whoever grants a role also hands out the keys.
 
 import { fromBase64, randomBytes, toBase64 } from "./bytes.ts";
-import { type Client, Denial } from "./client.ts";
+import { type Client, Denial, type Fields } from "./client.ts";
 import { formatLink } from "./link.ts";
 import type { NodeWorker } from "./node-worker.ts";
 import { type Applicants, type Application, post, sleep } from "./protocol.ts";
@@ -21,6 +21,14 @@ interface DeviceLink {
   expires: number;
   /** The device that has used it. */
   user?: string;
+}
+
+/** What the admitter reads of view_invitations. Node releases before 6 show neither list. */
+interface Invitation {
+  key: Uint8Array;
+  level: string;
+  pending?: Uint8Array[];
+  admit?: Uint8Array[];
 }
 
 export class Admitter {
@@ -68,7 +76,9 @@ export class Admitter {
   private async newLink(kind: "invite" | "device"): Promise<{ key: Uint8Array; link: string }> {
     const seed = randomBytes(32);
     const servers = this.servers.all.map(({ url }) => url);
-    return { key: await this.worker.publicKey(seed), link: formatLink({ kind, seed, space: fromBase64(this.servers.member.space), servers }) };
+    const { space, identity } = this.servers.member;
+    const user = kind === "device" ? fromBase64(identity) : undefined;
+    return { key: await this.worker.publicKey(seed), link: formatLink({ kind, seed, space: fromBase64(space), user, servers }) };
   }
 
   private restart(): void {
@@ -113,13 +123,25 @@ export class Admitter {
     }
   }
 
+  /** Records the use, and grants the role once a checkpoint has shown that the use counts. Any admin's tab can do the rest. */
   private async addMember({ identity, key, signature }: Application): Promise<undefined> {
     const user = fromBase64(identity);
-    await this.client.write("use_invitation", { key: fromBase64(key), user, signature: fromBase64(signature) });
-    // The view lists open invitations first, and this one may just have been spent.
-    const view = await this.client.read("view_invitations", { limit: 200 });
-    const invitation = (view.invitations as { key: Uint8Array; level: string }[]).find((x) => toBase64(x.key) === key);
+    const lists = (users?: Uint8Array[]) => users?.some((other) => toBase64(other) === identity) ?? false;
+    let invitation = await this.invitation(key);
+    if (!lists(invitation?.pending) && !lists(invitation?.admit)) {
+      const final = invitation?.admit ? { final: true } : {}; // which hurries the checkpoint
+      const use = await this.client.write("use_invitation", { key: fromBase64(key), user, signature: fromBase64(signature), ...final });
+      use.final?.catch(() => {}); // the view says what has become of it
+      invitation = await this.invitation(key);
+    }
+    if (invitation?.admit && !lists(invitation.admit)) return; // the next attempt grants the role, or is denied
     await this.client.write("grant", { who: [user], role: grantable.indexOf(invitation?.level ?? "guest") + 1 });
+  }
+
+  /** The view lists open invitations first, and this one may just have been spent. */
+  private async invitation(key: string): Promise<Invitation | undefined> {
+    const view = await this.client.read("view_invitations", { limit: 200 });
+    return (view.invitations as unknown as Invitation[]).find((x) => toBase64(x.key) === key);
   }
 
   private async addDevice(application: Application): Promise<string | undefined> {
@@ -128,7 +150,9 @@ export class Admitter {
     if (link.user !== undefined) return "This link has been used. Make a new one on your other device.";
     if (Date.now() > link.expires) return "This link has expired. Make a new one on your other device.";
     if (!(await this.worker.checkApplication(application, fromBase64(this.servers.member.space)))) return "This link is damaged.";
-    await this.client.write("delegate", { who: [fromBase64(application.identity)], role: grantable.indexOf(this.role === "guest" ? "guest" : "member") + 1 });
+    const { space } = await this.client.read("view_access", { limit: 1 });
+    const offer = Number((space as Fields).version ?? 0) >= 3 ? { device: true } : {}; // older charters know only delegates
+    await this.client.write("delegate", { who: [fromBase64(application.identity)], role: grantable.indexOf(this.role === "guest" ? "guest" : "member") + 1, ...offer });
     link.user = application.identity;
     return undefined;
   }

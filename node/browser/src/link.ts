@@ -4,8 +4,8 @@
 //   #invite=SECRET  an invitation that an admin has made
 //   #device=SECRET  one with which a user adds a device
 //
-// SECRET is the seed of the link's key and the id of the space, in base64url. Each `&at=ORIGIN` names a server; without any,
-// that is the page's own.
+// SECRET is the seed of the link's key, the id of the space and, for a device, the key of its user, in base64url. Each
+// `&at=ORIGIN` names a server; without any, that is the page's own.
 
 import { type Bytes, concat, fromBase64, toBase64 } from "./bytes.ts";
 import { isServerURL, pageServer } from "./protocol.ts";
@@ -20,6 +20,8 @@ export interface SecretLink {
   kind: "invite" | "device";
   seed: Bytes;
   space: Bytes;
+  /** Whose device the link makes. The links of earlier releases lack it. */
+  user?: Bytes;
   servers: string[];
 }
 
@@ -45,14 +47,16 @@ export function parseLink(fragment: string): Link | undefined {
   if (named.length > maxServers || !named.every(isServerURL)) throw damaged();
   const servers = named.length > 0 ? named : [pageServer()];
   if (kind === "join") return { kind, token: value, servers };
-  if (!/^[\w-]{86}$/.test(value)) throw damaged();
+  const namesUser = kind === "device" && value.length === 128;
+  if (!/^[\w-]+$/.test(value) || (value.length !== 86 && !namesUser)) throw damaged();
   const secret = fromBase64(value.replaceAll("-", "+").replaceAll("_", "/"));
-  return { kind: kind === "device" ? kind : "invite", seed: secret.slice(0, keyBytes), space: secret.slice(keyBytes), servers };
+  const part = (n: number) => secret.slice(n * keyBytes, (n + 1) * keyBytes);
+  return { kind: kind === "device" ? kind : "invite", seed: part(0), space: part(1), user: namesUser ? part(2) : undefined, servers };
 }
 
 /** Returns a link to this page. */
-export function formatLink({ kind, seed, space, servers }: SecretLink): string {
-  const secret = toBase64(concat([seed, space])).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+export function formatLink({ kind, seed, space, user, servers }: SecretLink): string {
+  const secret = toBase64(concat(user ? [seed, space, user] : [seed, space])).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
   const implied = servers.length === 1 && servers[0] === pageServer();
   const at = implied ? [] : servers.map((url) => `&at=${encodeURIComponent(url)}`);
   return `${location.origin}${location.pathname}#${kind}=${secret}${at.join("")}`;

@@ -19,6 +19,8 @@ export interface StoredSpace {
   identity?: Bytes;
   /** Whether a recovery file has this space. */
   recoverable?: boolean;
+  /** The key, in base64, of the user whose link for a device this profile has opened. */
+  linksTo?: string;
 }
 
 interface Entries {

@@ -3,6 +3,7 @@
 import type { Account } from "./account.ts";
 import { fromBase64 } from "./bytes.ts";
 import type { Client } from "./client.ts";
+import { acceptLinkOf } from "./device-link.ts";
 import type { Waiting } from "./join.ts";
 import { forgetLink, InvalidInvitation, isLink, parseLink } from "./link.ts";
 import { Releases } from "./releases.ts";
@@ -26,6 +27,7 @@ export async function start(account: Account, onWaiting: (waiting: Waiting) => v
   const seeds = await account.profile.seeds(stored);
   const member = await account.joiner.member(seeds, fromBase64(stored.admission.space));
   const client = new Tab(account, seeds, stored.admission, new Servers(account.profile, stored, member), releases);
+  if (stored.linksTo) acceptLinkOf(client, stored.linksTo);
   Object.assign(globalThis, { lgos: client });
   return client;
 }

@@ -21,8 +21,7 @@ await test(async () => {
   const phone = await User.open('phone', deviceLink);
   await phone.message('From the laptop');
   await phone.say('From the phone');
-  await phone.setName('phone');
-  await ann.role('list', 'Devices').getByText('Ann (phone)').waitFor();
+  await ann.role('list', 'Devices').getByText(/^Ann \(device/).waitFor();
   await ann.page.getByRole('note').filter({hasText: 'may delete your key'}).waitFor();
   await ann.look('settings');
   const other = await User.open('other', deviceLink);
@@ -33,7 +32,7 @@ await test(async () => {
   }
 
   // A removed device still replicates, and reads nothing new.
-  await ann.press('Remove Ann (phone)');
+  await ann.page.getByRole('button', {name: /^Remove Ann \(device/}).click();
   await phone.heading('You have no role in this space');
   await ann.go('Chat');
   await ann.say('After the phone was lost');

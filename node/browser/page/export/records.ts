@@ -59,7 +59,7 @@ async function lessonBlocks({ client, nameOf }: Space, lesson: Lesson, learners:
 async function addCourse(space: Space, archive: Archive, { course, title, teacher }: Course): Promise<Content> {
   const { client, isMe, nameOf } = space;
   const gradebook = isMe(teacher) ? await readView(client, "view_gradebook", { course, limit }) : undefined;
-  const learners = gradebook?.learners.map(({ learner }) => learner) ?? [client.identity];
+  const learners = gradebook?.learners.map(({ learner }) => learner) ?? [space.me];
   const blocks = [heading(1, title), paragraph(`Taught by ${nameOf(teacher)}`)];
   for (const module of (await readView(client, "view_course", { course }))?.modules ?? []) {
     blocks.push(heading(2, module.title));

@@ -51,7 +51,7 @@ async function saveSpace(space: Space, show: (part: string) => void): Promise<vo
   const archive = new Archive();
   const title = (await readView(client, "view_access", { limit: 1 }))?.space.title || client.spaceName;
   const day = new Date().toISOString().slice(0, 10);
-  const index = [heading(1, title), paragraph(`What ${nameOf(client.identity)} could read on ${day}. Each page is here as HTML and as Markdown.`)];
+  const index = [heading(1, title), paragraph(`What ${nameOf(space.me)} could read on ${day}. Each page is here as HTML and as Markdown.`)];
   for (const [name, add] of Object.entries(parts)) {
     show(name);
     index.push(...((await archive.attempt(`The ${name}`, () => add(space, archive))) ?? []));

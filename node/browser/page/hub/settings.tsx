@@ -32,7 +32,7 @@ const periods = new Map([
 ]);
 
 export function FeedSettings({ feed, done }: { feed?: Feed; done: () => void }) {
-  const { client, members, nameOf, sealed } = useSpace();
+  const { me, members, nameOf, sealed } = useSpace();
   const write = useWrite();
   const [name, setName] = useState(feed?.feed.title ?? "");
   const [scope, setScope] = useState(feed?.scope ?? "personal");
@@ -56,7 +56,7 @@ export function FeedSettings({ feed, done }: { feed?: Feed; done: () => void }) 
     if (!feed) location.hash = routeTo("hub", firstElement(accepted.body.op as Uint8Array));
     done();
   };
-  const creator = hex(feed?.creator ?? client.identity);
+  const creator = hex(feed?.creator ?? me);
   const others = members.filter(({ user }) => hex(user) !== creator).map(({ user }) => ({ value: hex(user), label: nameOf(user) }));
   const tooMany = scope === "team" && team.length > maxMembers;
   return (

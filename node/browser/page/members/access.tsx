@@ -144,13 +144,13 @@ function Delegations({ access }: { access: Access }) {
   // Only admins and the holder are shown the terms.
   const termsOf = (user: Uint8Array, issuer: Uint8Array) =>
     distinct(members.find((member) => same(member.user, user))?.grants.filter((grant) => grant.source === "delegation" && same(grant.issuer, issuer)) ?? []);
-  const shown = delegates.filter(({ user, issuer }) => isAdmin || isMe(user) || isMe(issuer));
+  const shown = delegates.filter(({ user, issuer, link }) => link !== "accepted" && (isAdmin || isMe(user) || isMe(issuer)));
   const barred = client.quota > 0 && role === "member";
   return (
     <section class="panel">
       <h2>Delegation</h2>
       <p class="muted">
-        A delegate writes under its own name with your rights, up to a member's, and loses them when you do. Linked devices are delegates too.
+        A delegate writes under its own name with your rights, up to a member's, and loses them when you do. Settings has your linked devices.
         {barred && " In a space with a quota, only admins can delegate."}
       </p>
       <ul class="rows wrapping" aria-label="Delegations">

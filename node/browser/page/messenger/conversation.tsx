@@ -22,7 +22,7 @@ interface Props {
 }
 
 export function Conversation({ room, channel, last, showEarlier }: Props) {
-  const { client, canWrite } = useSpace();
+  const { me, canWrite } = useSpace();
   const write = useWrite();
   const reply = useView("view_channel", { channel, last });
   const chat = reply?.found ? reply : undefined;
@@ -67,7 +67,7 @@ export function Conversation({ room, channel, last, showEarlier }: Props) {
         {canWrite && room.member && <Composer channel={channel} placeholder={`Write to ${room.title}`} onSend={() => (follows.current = true)} />}
         {canWrite && !room.member && (
           <p class="pane-footer">
-            <button class="primary" onClick={() => void write("join the room", "add_room_member", { room: room.room, user: client.identity })}>
+            <button class="primary" onClick={() => void write("join the room", "add_room_member", { room: room.room, user: me })}>
               Join the room
             </button>
           </p>

@@ -17,13 +17,15 @@ const lifetimes = [
 const maxUses = 1000;
 const maxNote = 100;
 
-export const useInvitations = (): Invitation[] => useView("view_invitations", { limit: 50 })?.invitations ?? [];
+const listed = { limit: 50 };
+
+export const useInvitations = (): Invitation[] => useView("view_invitations", listed)?.invitations ?? [];
 
 export const isOpen = ({ status, expires }: Invitation): boolean => status === "open" && Number(expires) > Date.now();
 
 export function Invitations() {
   const { client, sealed } = useSpace();
-  const invitations = useInvitations();
+  const { invitations = [], checkpoints = false } = useView("view_invitations", listed) ?? {};
   const [level, setLevel] = useState("member");
   const [hours, setHours] = useState(7 * 24);
   const [uses, setUses] = useState("1");
@@ -78,20 +80,21 @@ export function Invitations() {
       )}
       <ul class="rows" aria-label="Invitations">
         {invitations.map((invitation) => (
-          <Row key={hex(invitation.id)} invitation={invitation} />
+          <Row key={hex(invitation.id)} invitation={invitation} checkpoints={checkpoints} />
         ))}
       </ul>
     </section>
   );
 }
 
-function Row({ invitation }: { invitation: Invitation }) {
+function Row({ invitation, checkpoints }: { invitation: Invitation; checkpoints: boolean }) {
   const { nameOf } = useSpace();
   const write = useWrite();
-  const { id, note, level, uses, users, creator, status } = invitation;
+  const { id, note, level, uses, users, creator, status, final, pending = [], refused = [] } = invitation;
   const expires = new Date(Number(invitation.expires)).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
   const title = note || `By ${nameOf(creator)}`;
   const closed = { open: "Expired", withdrawn: "Withdrawn", spent: "Used up", orphaned: "Its maker is no admin" };
+  const settles = checkpoints && (status === "withdrawn" || status === "spent");
   return (
     <li>
       <div>
@@ -100,6 +103,8 @@ function Row({ invitation }: { invitation: Invitation }) {
           Used {users.length} of {uses}
           {users.length > 0 && `: ${users.map(nameOf).join(", ")}`}
           {isOpen(invitation) && ` · until ${expires}`}
+          {pending.length > 0 && ` · ${pending.length} waiting for the servers to confirm`}
+          {refused.length > 0 && ` · ${refused.length} came too late`}
         </p>
       </div>
       {isOpen(invitation) ? (
@@ -107,7 +112,10 @@ function Row({ invitation }: { invitation: Invitation }) {
           Withdraw
         </button>
       ) : (
-        <span class="muted">{closed[status]}</span>
+        <span class="muted">
+          {closed[status]}
+          {settles && (final ? " for good" : ", not yet final")}
+        </span>
       )}
     </li>
   );

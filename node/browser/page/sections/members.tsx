@@ -4,6 +4,7 @@ import { fromHex } from "../../src/bytes.ts";
 import { Denial } from "../../src/client.ts";
 import { clip, hex } from "../bytes.ts";
 import { AccessTerms } from "../members/access.tsx";
+import { Leaving } from "../members/leaving.tsx";
 import "../members/members.css";
 import { Plans } from "../members/plans.tsx";
 import { Roles } from "../members/roles.tsx";
@@ -37,7 +38,7 @@ export function Members({ element }: { element: string }) {
 }
 
 function People() {
-  const { client, members, memberCount, canWrite, isAdmin, isMe, nameOf, role } = useSpace();
+  const { client, members, memberCount, canWrite, isAdmin, isDevice, hasSuccession, isMe, nameOf, role } = useSpace();
   return (
     <>
       <Undone client={client} nameOf={nameOf} />
@@ -54,6 +55,7 @@ function People() {
       {isAdmin && <Invitations />}
       {isAdmin && <AddByKey />}
       {client.quota > 0 && <Quota />}
+      {hasSuccession && !isDevice && <Leaving />}
     </>
   );
 }
@@ -83,7 +85,8 @@ function Profile({ name }: { name: string }) {
 
 function Row({ member }: { member: Member }) {
   const { user, role, about, manageable } = member;
-  const { client, nameOf, isMe } = useSpace();
+  const { client, nameOf, isMe, hasSuccession, role: ownRole } = useSpace();
+  const levels = hasSuccession && ownRole === "owner" ? [...grantable, "owner"] : grantable;
   const invitations = useInvitations();
   const write = useWrite();
   const name = nameOf(user);
@@ -106,10 +109,15 @@ function Row({ member }: { member: Member }) {
       else report(`change the role of ${name}`, error);
     }
   };
+  const appoint = async () => {
+    if (!confirm(`Make ${name} an owner? An owner can do all that you can, and nobody can remove one.`)) return;
+    await write(`make ${name} an owner`, "grant", { who: [user], role: levels.indexOf("owner") + 1 });
+  };
   const change = async (select: HTMLSelectElement) => {
     const wanted = select.value;
     select.value = role; // until the view says otherwise
-    if (grantable.indexOf(wanted) < grantable.indexOf(role)) await demote(wanted);
+    if (wanted === "owner") await appoint();
+    else if (grantable.indexOf(wanted) < grantable.indexOf(role)) await demote(wanted);
     else await assign(`change the role of ${name}`, wanted);
   };
   // With a link that still works, the user could come back under a new key.
@@ -137,7 +145,7 @@ function Row({ member }: { member: Member }) {
       {manageable && !isMe(user) ? (
         <>
           <select class="role" aria-label={`Role of ${name}`} value={role} onChange={(event) => void change(event.currentTarget)}>
-            {grantable.map((level) => (
+            {levels.map((level) => (
               <option key={level} value={level}>
                 {level[0].toUpperCase() + level.slice(1)}
               </option>
@@ -158,7 +166,7 @@ function Quota() {
   return (
     <section class="panel">
       <h2>Quota</h2>
-      <p class="muted">Each user but the owner may write {size(client.quota * (epoch + 1))} in all.</p>
+      <p class="muted">Each user but an owner may write {size(client.quota * (epoch + 1))} in all.</p>
       {role === "owner" && (
         <p>
           <button onClick={() => void write("raise the quota", "begin_epoch", { epoch: epoch + 1 })}>Allow {size(client.quota)} more</button>

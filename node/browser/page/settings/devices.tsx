@@ -6,7 +6,7 @@ import { report, useSpace, useWrite } from "../state.ts";
 import { IconButton, SecretLink } from "../widgets.tsx";
 
 export function Devices() {
-  const { client, delegates, isMe, isAdmin, role, nameOf, sealed } = useSpace();
+  const { client, delegates, me, isMe, isAdmin, isDevice, hasSuccession, role, nameOf, sealed } = useSpace();
   const write = useWrite();
   const [made, setMade] = useState<{ link: string; devices: number }>();
   const devices = delegates.filter(({ issuer, sole }) => sole && isMe(issuer));
@@ -17,19 +17,35 @@ export function Devices() {
     setMade(undefined);
     void write("remove the device", "recall", { who: [user] });
   };
+  const unlink = () => {
+    if (confirm("Unlink this device? It can then no longer write here. Your other devices stay.")) void write("unlink this device", "revoke", { who: [client.identity] });
+  };
+  if (isDevice) {
+    return (
+      <>
+        <p class="muted">This browser is a linked device of {nameOf(me)}. Link and remove others in the browser that linked this one.</p>
+        <p>
+          <button onClick={unlink}>Unlink this device</button>
+        </p>
+      </>
+    );
+  }
   if (client.quota > 0 && role === "member") {
     return <p class="muted">In a space with a quota only admins can link a device. Use a recovery file on your other device.</p>;
   }
   return (
     <>
       <p class="muted">
-        A linked device reads and writes in this space under your name{isAdmin && ", but cannot manage members"}. If you lose it, remove it here.
+        {hasSuccession ? "A linked device is you in this space, with your rooms, messages and read marks" : "A linked device reads and writes in this space under your name"}
+        {isAdmin && ", but cannot manage members"}. If you lose it, remove it here.
       </p>
       <ul class="rows" aria-label="Devices">
-        {devices.map(({ user }) => (
+        {devices.map(({ user, link, since }) => (
           <li key={hex(user)}>
             <div>
               <strong>{nameOf(user)}</strong>
+              {link === "accepted" && <p class="muted">Linked {new Date(Number(since)).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" })}</p>}
+              {link === "none" && hasSuccession && <p class="muted">It lacks your rooms and read marks. Remove it and link it again to share them.</p>}
             </div>
             <IconButton icon="trash" label={`Remove ${nameOf(user)}`} onClick={() => remove(user)} />
           </li>

@@ -48,7 +48,7 @@ export function RemovalDialog({ client, space, others, onClose }: Removal & { cl
       )}
       <p class={unsaved.length > 0 ? "notice" : "muted"} role="status">
         {unsaved.length > 0
-          ? `No recovery file has ${namesOf(unsaved)}. Without your key you can return only as a new user, and nobody can replace an owner.`
+          ? `No recovery file has ${namesOf(unsaved)}. Without your key you can return only as a new user, and only an owner can appoint another.`
           : "A recovery file has your key. Check that you have the file, and take it with you."}
       </p>
       <SaveRecovery client={client} onSaved={() => setUnsaved([])} />

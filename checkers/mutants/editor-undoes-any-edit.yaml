@@ -1,6 +1,6 @@
 about: Undo takes back the document's newest edit, whoever made it.
 file: node/internal/apps/editor/history.go
-find: "if *log.Author(entry) != s.Me {"
+find: "if *log.User(entry) != s.Me {"
 replace: "if false {"
 scenario: checkers/mutants/scenarios/concurrent-edits.yaml
 caught_by: intent

@@ -1,9 +1,9 @@
 about: Nodes follow a placement whose author is no owner.
 file: node/replica/placement.go
 find: |-
-   && owner(p.log, *p.log.Author(e))
+   && h.signedByOwner(p.log, e)
 replace: |-
-   && owner != nil
+   && h != nil
 scenario: placement-hijack
 nodes: 20
 caught_by: availability

@@ -1,7 +1,7 @@
 about: A founding admin that has only read so far may not delete what others wrote.
-file: node/rights/rights.go
+file: node/rights/roster.go
 find: |-
-  return b.founderRole(identity)
+  return r.index.founderRole(identity)
 replace: |-
   return None
 scenario: chat-day

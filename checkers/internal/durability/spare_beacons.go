@@ -73,7 +73,8 @@ func (d *Checker) Sample(at time.Duration, v sim.View) {
 	d.sampleBudgets(at, v)
 	for i := range d.Truth.Spaces {
 		for _, h := range d.Truth.Spaces[i].Reserve.Owners {
-			if t := d.Truth.Host(h); t.Honest && d.SignedIn[h] == t.Identity {
+			t := d.Truth.Host(h)
+			if t.Honest && d.SignedIn[h] == t.Identity && d.Spaces[i].AlwaysOwner(t.Identity) {
 				d.checkRepair(&d.Truth.Spaces[i], h, at)
 			}
 		}

@@ -71,14 +71,15 @@ func (s *Store) voidView(log *journal.Log, views voidViews) digest {
 	return views[log]
 }
 
-// mayRelease reports whether a user may sign notices for an item.
-func (s *Store) mayRelease(it *item, user, steward op.Key) bool {
+// mayRelease reports whether a user, or its linked device, may sign notices for an item.
+func (s *Store) mayRelease(it *item, signer, steward op.Key) bool {
 	entry, known := it.log.Get(it.op)
 	if !known {
 		return false
 	}
-	role := s.Host.Rights().Role(it.log, user)
-	return role >= op.Admin || role >= op.Member && (user == *it.log.Author(entry) || user == steward)
+	roster := s.Host.Rights().Roster(it.log)
+	role, user := roster.Role(signer), roster.User(signer)
+	return role >= op.Admin || role >= op.Member && (user == *it.log.User(entry) || user == steward)
 }
 
 // holds reports whether a notice with a valid signature is in force. A restoration that the node has taken outlasts its

@@ -34,7 +34,7 @@ func stewardOf(log *journal.Log, containers []op.Element) op.Key {
 	for _, e := range containers {
 		entry, known := log.Get(e.Op())
 		if known {
-			return *log.Author(entry)
+			return *log.User(entry)
 		}
 	}
 	return op.Key{}

@@ -91,6 +91,8 @@ func (n *Node) onCommitted(in *step.Committed) {
 		space := s.Entry.Op.Space
 		if next, id := n.work.takePart(s.Request), s.Entry.Op.ID; next != nil {
 			s.Request, resume = replica.Unasked, append(resume, func() { next(id, nil) })
+		} else if pair := n.work.pairs[s.Request]; pair != nil {
+			n.onPairSaved(s.Request, pair)
 		} else if !compute.Mine(s.Request) {
 			n.reply(s.Request, step.Accepted, map[string]any{"op": s.Entry.Op.ID[:]})
 			n.hurryOwnVoter(s.Request, id)
@@ -110,7 +112,7 @@ func (n *Node) onCommitted(in *step.Committed) {
 		err := step.DenyStorage.Errorf("the operation could not be saved: %v", cmp.Or(in.Err, step.QuotaExceeded))
 		if next := n.work.takePart(request); next != nil {
 			resume = append(resume, func() { next(op.ID{}, err) })
-		} else {
+		} else if n.work.onPairFailed(request) {
 			n.deny(request, err)
 		}
 	}
@@ -136,8 +138,12 @@ func (n *Node) onDurable(request uint64, id op.ID) {
 		return
 	}
 	n.content.WhenDurable(id, func() {
-		n.reply(request, step.Durable, map[string]any{"op": id[:]})
-		n.awaitFinal(request, id)
+		named, last, isDue := n.work.onPairDurable(request, id)
+		if !isDue {
+			return
+		}
+		n.reply(request, step.Durable, map[string]any{"op": named[:]})
+		n.awaitFinal(request, named, last)
 		n.work.partDurable(id)
 	})
 }

@@ -71,6 +71,7 @@ func (n *Node) unseal(l *journal.Log, e *journal.Entry) {
 	}
 	n.applyPlaintext(k, e)
 	n.noteRoomChange(k, e)
+	n.noteRoomVerdicts(k, e)
 }
 
 // applyPlaintext applies the body of a sealed operation to the graph, if the keyring can decrypt it.

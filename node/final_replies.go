@@ -20,7 +20,8 @@ const finalKey = "final"
 // awaitedWrite is a durable write whose client waits for a checkpoint.
 type awaitedWrite struct {
 	request uint64
-	entry   uint32
+	entry   uint32 // of the request's last operation
+	named   op.ID  // its first, which is in the causal past of that
 }
 
 // takeFinalKey removes finalKey from a request's body, which its module decodes, and remembers what it asked for.
@@ -47,14 +48,14 @@ func (n *Node) takeFinalKey(r *module.Request) error {
 }
 
 // awaitFinal follows the reply durable. If the request asked for it, it has the voters certify the operation at once.
-func (n *Node) awaitFinal(request uint64, id op.ID) {
+func (n *Node) awaitFinal(request uint64, named, id op.ID) {
 	s := n.checkpointed(n.checkpoints.wantFinal[request])
 	delete(n.checkpoints.wantFinal, request)
 	if s == nil {
 		return
 	}
 	entry, _ := s.log.Number(id)
-	s.awaited = append(s.awaited, awaitedWrite{request, entry})
+	s.awaited = append(s.awaited, awaitedWrite{request, entry, named})
 	if s.finalizing(entry) != nil {
 		n.answerFinal(s)
 		return
@@ -98,7 +99,7 @@ func (n *Node) answerFinal(s *checkpointedSpace) {
 		if n.isVoid(s.log, w.entry) {
 			status = step.Invalidated
 		}
-		n.reply(w.request, status, finalReply{s.log.Op(w.entry).ID, p.Height})
+		n.reply(w.request, status, finalReply{w.named, p.Height})
 		return true
 	})
 }

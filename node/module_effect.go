@@ -11,7 +11,7 @@ func (h host) Effect(log *journal.Log) recoveryapi.Effect {
 	n := h.n
 	return recoveryapi.Effect{
 		Rights: n.rights, Plain: n.decrypted(log), Forbidden: n.enforcers[log].Forbidden, Changes: n.effectChanges,
-		IsMarker: document.IsMarker,
+		IsMarker: document.IsMarker, RefusedByRoom: n.enforcers[log].RefusedByRoom,
 	}
 }
 

@@ -18,6 +18,7 @@ type moduleWork struct {
 	jobs    map[uint64]func([]byte, error) // by the job's id
 	parts   map[uint64]func(op.ID, error)  // by the request's id
 	durable map[op.ID]func()
+	pairs   map[uint64]*pairedWrite // by the request's id
 }
 
 // boot prepares the ids of jobs, whose top byte is 'J'. They must differ from those of earlier boots.

@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/messenger"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/rights"
 	"github.com/lifegraph-os/lgos-sim/node/rights/secrets"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -26,14 +27,25 @@ func (n *Node) plaintext(l *journal.Log, id op.ID) *op.Operation {
 	return n.decrypted(l).Op(index)
 }
 
-// ScopeOf implements agents.Host.
-func (h host) ScopeOf(l *journal.Log, e op.Element) op.Scope { return h.n.plaintext(l, e.Op()).Scope }
+// ScopeOf implements agents.Host. A private room is in its own scope wherever a view can show its title.
+func (h host) ScopeOf(l *journal.Log, e op.Element) op.Scope {
+	room := h.Rooms(l).Of(e)
+	if room != nil && room.Openness == rights.ByManager {
+		if _, hasTitle := h.Graph(l).Register(e, "title"); hasTitle {
+			return op.Scope(e)
+		}
+	}
+	return h.n.plaintext(l, e.Op()).Scope
+}
 
 // scopeOfWrite returns the scope to which a draft is confined, or zero if the whole space may read it.
 func (n *Node) scopeOfWrite(l *journal.Log, d *op.Draft, request uint64) (op.Scope, error) {
 	me := n.keys.Identity()
 	if !n.supports(op.Private) || len(d.Mutations) == 0 || me == (op.Key{}) {
 		return op.Scope{}, nil
+	}
+	if n.enforcers[l].BarsDraft(d, n.rights.Roster(l).User(me)) {
+		return op.Scope{}, step.DenyPrivate.Errorf("you were removed from this channel's room, so you cannot write there until a member adds you")
 	}
 	scope, err := n.scopeOfDraft(l, d)
 	if err != nil {
@@ -57,7 +69,7 @@ func (n *Node) confineAgent(l *journal.Log, d *op.Draft, request uint64, scope *
 		return nil
 	}
 	me := n.keys.Identity()
-	*scope = op.ScopeOfUser(me)
+	*scope = op.ScopeOfUser(n.rights.Roster(l).User(me))
 	isPersonal := d.Kind == "post_hint" || d.Kind == "save_room_search"
 	_, underPolicy := n.readersApplyPolicy(l, me, d)
 	switch {
@@ -76,6 +88,9 @@ func (n *Node) confineAgent(l *journal.Log, d *op.Draft, request uint64, scope *
 func (n *Node) scopeOfDraft(l *journal.Log, d *op.Draft) (scope op.Scope, err error) {
 	if learn.IsCoursework(d) && l.Charter().Version >= op.CharterV3 {
 		return learn.ScopeOf(kit.Read(n.asHost(), l), d), nil
+	}
+	if room, isTitle := op.Retitled(d.Mutations); isTitle && n.privacy(l).HasPrivateTitle(room) {
+		return op.Scope(room), nil
 	}
 	for i := 0; i < len(d.Mutations) && scope.IsZero(); i++ {
 		scope = n.plaintext(l, d.Mutations[i].Subject().Op()).Scope
@@ -112,6 +127,13 @@ func (n *Node) applyLate(k *secrets.Keyring, indices []uint32) {
 // noteRoomChange has the members of a room pass on its keys, in case the author of an addition cannot.
 func (n *Node) noteRoomChange(k *secrets.Keyring, e *journal.Entry) {
 	if k.Forwards() && messenger.ChangesAudience(k.Op(e.Index)) {
+		n.scheduleKeySharing(k)
+	}
+}
+
+// noteRoomVerdicts does the same after a checkpoint, which may have restored an addition.
+func (n *Node) noteRoomVerdicts(k *secrets.Keyring, e *journal.Entry) {
+	if e.Op.Certified != nil && k.Forwards() && n.enforcers[k.Log].ChangedMembers() {
 		n.scheduleKeySharing(k)
 	}
 }

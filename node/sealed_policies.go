@@ -19,6 +19,6 @@ func (n *Node) readersApplyPolicy(l *journal.Log, user op.Key, d *op.Draft) (sco
 
 // mayWriteEncrypted is may for such a draft.
 func (n *Node) mayWriteEncrypted(l *journal.Log, user op.Key, d *op.Draft, scope op.Scope) bool {
-	p := rights.Plaintext{Draft: *d, Scope: scope, Read: n.decrypted(l).Op}
+	p := rights.Plaintext{Draft: *d, Scope: scope, Read: n.decrypted(l).Op, Pending: n.pending(l)}
 	return n.rights.May(l, user, &op.Draft{Kind: op.Sealed}) && n.rights.PermitsDraft(l, user, p)
 }

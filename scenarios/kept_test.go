@@ -68,6 +68,17 @@ func TestKept(t *testing.T) {
 			"at: 6s, by: " + by + ", do: delete_document, with: {document: $d}",
 		}
 	}
+	staleRoomRemoval := []string{
+		"by: ann, do: create_channel, with: {name: plans}, as: c",
+		"by: ann, do: create_room, with: {title: Plans, kind: team, channel: $c}, as: r",
+		"by: ann, do: add_room_member, with: {room: $r, user: bob}",
+		"at: 6s, by: ann, do: cut",
+		"by: bob, do: view_room, with: {room: $r}",
+		"by: bob, do: create_goal, with: {title: Launch}",
+		"by: bob, do: send_message, with: {channel: $c, text: my plan}, reply: durable",
+		"at: 12s, by: ann, do: remove_room_member, with: {room: $r, user: bob}",
+		"do: heal",
+	}
 	type counts = map[string]int // checked texts by property, skipped ones by reason, and violations by known defect
 	for _, c := range []struct {
 		name, story string
@@ -97,17 +108,8 @@ func TestKept(t *testing.T) {
 			"at: 12s, by: ann, do: revoke, with: {who: bob}",
 			"do: heal",
 		), counts{durable: 2, final: 1, "orphans-are-hidden": 1}},
-		{"a stale removal from a room", keptStory(3, "30s",
-			"by: ann, do: create_channel, with: {name: plans}, as: c",
-			"by: ann, do: create_room, with: {title: Plans, kind: team, channel: $c}, as: r",
-			"by: ann, do: add_room_member, with: {room: $r, user: bob}",
-			"at: 6s, by: ann, do: cut",
-			"by: bob, do: view_room, with: {room: $r}",
-			"by: bob, do: create_goal, with: {title: Launch}",
-			"by: bob, do: send_message, with: {channel: $c, text: my plan}, reply: durable",
-			"at: 12s, by: ann, do: remove_room_member, with: {room: $r, user: bob}",
-			"do: heal",
-		), counts{durable: 4, "rooms-hide-former-members": 1}},
+		{"a stale removal from a room hides a message", keptStory(2, "30s", staleRoomRemoval...), counts{durable: 4, "rooms-hide-former-members": 1}},
+		{"version 3 tells its author", keptStory(3, "30s", staleRoomRemoval...), counts{durable: 4}},
 		{"an invalidated replacement leaves the first text", keptStory(3, "20s",
 			"by: cat, do: create_task, with: {title: Paint}, as: t",
 			"at: 4s, by: ann, do: cut",

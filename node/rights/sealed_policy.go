@@ -29,6 +29,8 @@ type Plaintext struct {
 	ID    op.ID // zero unless it is signed
 	Scope op.Scope
 	Read  func(index uint32) *op.Operation // returns an entry of the log, decrypted if the node can
+
+	Pending []*op.Operation // for a draft: the node's uncommitted operations, decrypted, whose elements it may name
 }
 
 // deedOf returns the policies' view of a plaintext. It includes no operation of another private scope, since only some of the
@@ -37,7 +39,7 @@ func (b *index) deedOf(p Plaintext, inPast func(op.ID) *op.Operation) *op.Deed {
 	past := func(id op.ID) *op.Operation {
 		o := inPast(id)
 		if o == nil {
-			return nil
+			return p.pending(id)
 		}
 		box, _ := op.BoxOf(o)
 		if !box.Scope.IsZero() && box.Scope != p.Scope {
@@ -47,6 +49,14 @@ func (b *index) deedOf(p Plaintext, inPast func(op.ID) *op.Operation) *op.Deed {
 		return p.Read(index)
 	}
 	return &op.Deed{ID: p.ID, Kind: p.Kind, Mutations: p.Mutations, Past: past, Sealed: b.charter.Secrecy != op.Plain}
+}
+
+func (p Plaintext) pending(id op.ID) *op.Operation {
+	i := slices.IndexFunc(p.Pending, func(o *op.Operation) bool { return o.ID == id && o.Scope.IsZero() })
+	if i < 0 {
+		return nil
+	}
+	return p.Pending[i]
 }
 
 // MayBeUnderPolicy reports whether a policy may restrict what an identity writes.

@@ -37,6 +37,7 @@ type lossAudit struct {
 	model.Replica
 	user      decode.Key
 	forbidden map[*model.Operation]bool
+	rooms     *model.Rooms
 }
 
 func (p *Policy) recordLossView(e *sim.Event) {
@@ -74,7 +75,7 @@ func (p *Policy) checkLossReports(end sim.End) {
 			continue
 		}
 		state := k.Set.StateOf(k.Schema, k.Set.VoidIDs(), p.UnreadableEpochs(k.Set, user)...)
-		a := &lossAudit{Policy: p, Replica: k, user: user, forbidden: map[*model.Operation]bool{}}
+		a := &lossAudit{Policy: p, Replica: k, user: user, forbidden: map[*model.Operation]bool{}, rooms: k.Set.Rooms(state)}
 		for _, o := range k.Set.Forbidden(state) {
 			a.forbidden[o.Operation] = true
 		}
@@ -217,6 +218,8 @@ func (a *lossAudit) explains(loss *reportedLoss, o *model.Operation) bool {
 	case "rule":
 		demotions := authz.ConcurrentDemotions(o)
 		return a.forbidden[o] && (cause == nil && demotions == nil || cause != nil && slices.Contains(demotions, cause.Rights))
+	case "room":
+		return a.rooms.Refuses(o)
 	case "fork":
 		return authz.IsVoid(o) && authz.Forked(o)
 	case "quota":

@@ -32,7 +32,8 @@ func (s *spaceAtEnd) held(o *model.Operation) bool {
 // was final and valid there.
 func (c *Checker) mayBeVoidFor(s *spaceAtEnd, o *model.Operation, w *roomWrite) bool {
 	isFinal := func() bool { return s.held(o) && c.IsFinalAt(o, w.Host, w.At-1, w.At) }
-	return s.doubtful[o.Author] && !isFinal()
+	isRefused := o.Index >= 0 && c.rooms.invalidations.RoomsAtEnd(s.Space).Refuses(o)
+	return isRefused || (s.doubtful[o.Author] || c.mayBeRefused(o)) && !isFinal()
 }
 
 // checkRooms checks all writes in closed rooms, and all denials of them.
@@ -153,7 +154,7 @@ func (c *Checker) checkRoomHistory(s *spaceAtEnd, w *roomWrite) {
 	var members []model.Replica
 	for _, k := range s.last.Replicas {
 		user := c.SignedIn[k.Host]
-		if k.Space == s.Space && k.Set != nil && role(user) > 0 && w.room.additionOf(user, s.held) != nil {
+		if k.Space == s.Space && k.Set != nil && role(user) > 0 && c.additionOf(s, w.room, user) != nil {
 			members = append(members, k)
 		}
 	}
@@ -171,7 +172,7 @@ func (c *Checker) checkRoomHistory(s *spaceAtEnd, w *roomWrite) {
 		switch {
 		case c.HasEpochKey(s.union, user, epoch):
 			p.Check()
-		case secretHistory && (!c.knewOf(w, w.room.additionOf(user, s.held)) || s.doubtful[user] || s.RoleAt(w.signed, s.PastOf(w.signed))(user) == 0):
+		case secretHistory && (!c.knewOf(w, c.additionOf(s, w.room, user)) || s.doubtful[user] || s.RoleAt(w.signed, s.PastOf(w.signed))(user) == 0):
 		case s.cutShort:
 			p.Skip(apps.SkipRunCut)
 		case !c.Truth.InCore(k.Host):
@@ -197,7 +198,7 @@ func (c *Checker) checkMemberMayWrite(s *spaceAtEnd, w *roomWrite) {
 	}
 	p := c.props.roomMembersWrite
 	switch {
-	case w.room.contested || w.room.additionOf(w.Identity, s.held) == nil:
+	case w.room.contested || c.additionOf(s, w.room, w.Identity) == nil:
 		p.Skip("the user may have been removed")
 	case s.doubtful[w.Identity] || s.doubtful[w.room.creator()]:
 		p.Skip("rights may have changed")

@@ -6,6 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // The functions here do not compute a room's members. They say who certainly is one, and who certainly is not.
@@ -41,14 +42,19 @@ func (c *Checker) collectChanges(s *model.Space) {
 	}
 }
 
-func (r *room) creator() decode.Key { return r.created.Author }
+func (r *room) creator() decode.Key { return r.created.User }
+
+// mayHaveSuccessor reports whether anyone but its creator may ever have managed a room.
+func (r *room) mayHaveSuccessor(s *spaceAtEnd) bool {
+	return s.CharterVersion() >= 3 && (s.doubtful[r.creator()] || r.everRemoved(r.creator()))
+}
 
 // mayAdd reports whether a user may ever have had the right to add members.
-func (r *room) mayAdd(user decode.Key) bool {
+func (r *room) mayAdd(s *spaceAtEnd, user decode.Key) bool {
 	adders := []decode.Key{r.creator()}
-	for i := 0; i < len(adders) && r.kind == "team"; i++ {
+	for i := 0; i < len(adders) && (r.kind == "team" || r.mayHaveSuccessor(s)); i++ {
 		for _, x := range r.changes {
-			if x.add && x.op.Author == adders[i] && !slices.Contains(adders, x.user) {
+			if x.add && x.op.User == adders[i] && !slices.Contains(adders, x.user) {
 				adders = append(adders, x.user)
 			}
 		}
@@ -56,21 +62,33 @@ func (r *room) mayAdd(user decode.Key) bool {
 	return slices.Contains(adders, user)
 }
 
-// isOutsider reports whether a user must never read a write: nobody entitled has added the user to its room, except before a
+// isOutsider reports whether an identity must never read a write, for itself or as another's device.
+func (c *Checker) isOutsider(s *spaceAtEnd, w *roomWrite, reader decode.Key) bool {
+	users := []decode.Key{w.Identity, w.signed.User}
+	if w.room != nil {
+		users = append(users, w.room.creator())
+		for _, x := range w.room.changes {
+			users = append(users, x.user)
+		}
+	}
+	return !slices.ContainsFunc(users, func(user decode.Key) bool { return s.MayActFor(reader, user) && c.mayBeInside(s, w, user) })
+}
+
+// mayBeInside reports whether a user made a write, or somebody entitled has added the user to its room, other than before a
 // removal that the writer knew of.
-func (c *Checker) isOutsider(s *spaceAtEnd, w *roomWrite, user decode.Key) bool {
+func (c *Checker) mayBeInside(s *spaceAtEnd, w *roomWrite, user decode.Key) bool {
 	r := w.room
-	if user == w.Identity || r == nil {
-		return user != w.Identity
+	if isWriter := user == w.Identity || user == w.signed.User; isWriter || r == nil {
+		return isWriter
 	}
 	removedSince := func(addition *model.Operation) bool {
 		return slices.ContainsFunc(r.changes, func(x roomChange) bool {
-			entitled := x.op.Honest && (x.op.Author == r.creator() || x.op.Author == user) && !c.mayBeVoidFor(s, x.op, w)
+			entitled := x.op.Honest && (x.op.User == r.creator() || x.op.User == user) && !c.mayBeVoidFor(s, x.op, w)
 			return !x.add && x.user == user && entitled && x.op.Space.PastOf(x.op).Has(addition.Index) && c.knewOf(w, x.op)
 		})
 	}
-	return user != r.creator() && !slices.ContainsFunc(r.changes, func(x roomChange) bool {
-		return x.add && x.user == user && r.mayAdd(x.op.Author) && !removedSince(x.op)
+	return user == r.creator() && !removedSince(r.created) || slices.ContainsFunc(r.changes, func(x roomChange) bool {
+		return x.add && x.user == user && r.mayAdd(s, x.op.User) && !removedSince(x.op)
 	})
 }
 
@@ -88,17 +106,25 @@ func (r *room) everRemoved(user decode.Key) bool {
 	return slices.ContainsFunc(r.changes, func(x roomChange) bool { return !x.add && x.user == user })
 }
 
-// additionOf returns the operation since which a user certainly is a member, or nil. held reports whether the replicas have
-// an operation at the end, and let it take effect.
-func (r *room) additionOf(user decode.Key, held func(*model.Operation) bool) *model.Operation {
-	if user == r.creator() {
+// additionOf returns the operation since which the user of an identity certainly is a member at the end, or nil.
+func (c *Checker) additionOf(s *spaceAtEnd, r *room, identity decode.Key) *model.Operation {
+	user, hasRights := s.authz.UserOf(identity), s.CharterVersion() >= 3
+	switch {
+	case hasRights && (len(s.Revokes[user]) > 0 || r.everRemoved(user)):
+		return nil
+	case user == r.creator():
 		return r.created
 	}
 	i := slices.IndexFunc(r.changes, func(x roomChange) bool {
-		return x.add && x.user == user && x.op.Honest && x.op.Author == r.creator() && held(x.op)
+		return x.add && x.user == user && x.op.Honest && x.op.User == r.creator() && s.held(x.op) && !c.mayBeRefused(x.op)
 	})
 	if i < 0 || r.everRemoved(user) {
 		return nil
 	}
 	return r.changes[i].op
+}
+
+// mayBeRefused reports whether some host may ever have taken an operation for one that its room does not allow.
+func (c *Checker) mayBeRefused(o *model.Operation) bool {
+	return o.Index >= 0 && c.rooms.invalidations.MayBeRefusedByRoom(o, truth.Forever-1)
 }

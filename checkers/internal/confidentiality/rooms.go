@@ -19,6 +19,8 @@ type rooms struct {
 	writes    []*roomWrite // in order
 
 	shownMember map[membership]time.Duration // when a view first said so
+
+	invalidations model.Invalidations
 }
 
 func newRooms() rooms {
@@ -112,7 +114,7 @@ func (c *Checker) followRooms(o *model.Operation) {
 		w.signed = o
 		c.rooms.byOp[o.ID] = w
 	}
-	if r.Kind != "create_room" {
+	if r.Kind != "create_room" || o == r.Sequel {
 		return
 	}
 	fields := apps.As[apps.Values](r.Body)

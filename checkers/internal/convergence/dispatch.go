@@ -87,7 +87,7 @@ func (c *Checker) onAuthored(e *sim.Event, o *model.Operation) {
 				hook(e, r, o)
 			}
 		}
-		if c.projectionOf(r) != nil {
+		if c.projectionOf(r) != nil && o != r.Sequel {
 			c.recordAppWrite(e, r, o)
 		}
 		if check := c.describe(r.Kind).Check; check == apps.CheckMarkIntent || check == apps.CheckListIntent {

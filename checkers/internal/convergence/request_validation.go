@@ -152,6 +152,10 @@ func (v *requestValidator) checkNoWriteOnDenial(r *model.Request, signed *model.
 		p.Skip(skipDiskFault)
 		return true
 	}
+	if signed != nil && r.Kind == "create_room" && r.DenialCode == step.DenyRights && v.SpaceByID[r.Space].Quota > 0 {
+		p.Skip("the quota may have ended between a room and its title")
+		return true
+	}
 	if p.Check(); signed != nil {
 		p.Fail(apps.OnRequest(r.RepliedAt, r).Ops(signed.ID),
 			"host %d denied request %d (%s) after signing operation %s for it, though its disk refused nothing: %s",

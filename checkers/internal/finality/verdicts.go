@@ -163,7 +163,7 @@ func (c *Checker) checkReply(reply finalReply) {
 	agrees := func(x *model.Checkpoint) bool {
 		seen, isSampled := c.verdicts[verdictKey{o, x}]
 		mayBreakRule := o.Space.BreachesAtWorst(model.Proposal{ID: o.ID, Author: o.User, Kind: o.Kind, Changes: o.Changes()}) != nil
-		return !isSampled || seen.invalidated == reply.invalidated || reply.invalidated && mayBreakRule
+		return !isSampled || seen.invalidated == reply.invalidated || reply.invalidated && (mayBreakRule || c.mayLoseInRoom(reply, o))
 	}
 	switch {
 	case candidates == nil:
@@ -173,6 +173,12 @@ func (c *Checker) checkReply(reply finalReply) {
 		p.Fail(reply.where.Ops(o.ID).Want("%s", describe(!reply.invalidated)).Got("%s", describe(reply.invalidated)),
 			"host %d gave request %d (%s) another verdict on operation %s than the replicas have", r.Host, r.ID, r.Kind, o)
 	}
+}
+
+// mayLoseInRoom reports whether a room may have refused the operation of a reply, or that which gives a new room its title
+// may be invalidated. The verdicts of the replicas are those of the space's rights alone.
+func (c *Checker) mayLoseInRoom(reply finalReply, o *model.Operation) bool {
+	return c.invalidations.MayBeRefusedByRoom(o, reply.at) || c.invalidations.MayBeVoid(reply.request.Sequel, reply.at)
 }
 
 // isSignedAfter reports whether all certificates of a checkpoint are known to be later than a time.

@@ -137,10 +137,15 @@ func (a *audit) check(p *report.Property, t *prose.Token, fate *prose.Fate) {
 func (a *audit) queriesFor(t *prose.Token) []prose.Query {
 	room, inRoom := a.ledger.RoomOf(t)
 	isRoomsMessage := inRoom && t.Kind.Name == "message" && room.IsClosed() && !room.Contested && !a.ledger.IsRemoved(room.Place)
-	if isRoomsMessage && a.wasSentAsMember(t.Places[0].Creation, &room) {
+	if isRoomsMessage && !a.hasLostRoom(&room) && a.wasSentAsMember(t.Places[0].Creation, &room) {
 		return []prose.Query{room.Query()}
 	}
 	return prose.QueriesFor(t)
+}
+
+// hasLostRoom reports whether a room's creation is invalidated under charter version 3, which leaves its messages to Chat.
+func (a *audit) hasLostRoom(room *prose.Room) bool {
+	return a.space.CharterVersion() >= 3 && len(a.replicas) > 0 && a.reasonOfLoss(room.Creation, a.replicas[0]) != ""
 }
 
 // wasSentAsMember reports whether the node that accepted a message knew of its closed room, and so took its user for a member.
@@ -256,7 +261,7 @@ func (a *audit) knownDefect(t *prose.Token, fate *prose.Fate, h sim.HostID) *tru
 	for _, p := range append(slices.Clip(t.Places), room.Place) {
 		switch {
 		case p.Creation == t.Write || !isLost(p.Creation):
-		case p.Kind.HasPlaceholder:
+		case p.Kind.HasPlaceholder, p.Kind.Name == "room":
 			gaps = append(gaps, truth.OrphansAreHidden)
 		default:
 			gaps = append(gaps, truth.FewPlaceholders)
@@ -310,7 +315,11 @@ func (a *audit) count(p *report.Property) {
 
 // reasonOfLoss returns the reason with which a host would list a write in its author's view_invalidated, or "".
 func (a *audit) reasonOfLoss(w *prose.Write, h sim.HostID) string {
-	return a.lossesOf(reader{h, w.Identity}).reasons[w.Op]
+	reasons := a.lossesOf(reader{h, w.Identity}).reasons
+	if w.Sequel != nil && reasons[w.Op] == "" {
+		return reasons[w.Sequel.ID]
+	}
+	return reasons[w.Op]
 }
 
 func (a *audit) lossesOf(r reader) losses {

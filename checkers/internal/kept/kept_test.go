@@ -217,7 +217,7 @@ func TestOutcomes(t *testing.T) {
 			s.final(mia, "create_module", fields{"course": course, "title": "Basics"})
 			s.invalidate(course)
 		}},
-		{"its author is removed from its room", string(truth.RoomsHideFormerMembers), func(s *stage) {
+		{"its author is removed from its room", fail, func(s *stage) {
 			s.write(tom, "remove_room_member", fields{"room": s.call(), "user": s.Truth.Hosts[mia-1].Identity[:]})
 		}},
 		{"nobody is removed from its room", fail, func(s *stage) { s.call() }},

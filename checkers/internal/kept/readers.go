@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -100,6 +101,9 @@ func (a *audit) readersOf(t *prose.Token) []reader {
 	case t.Kind.Audience == prose.Everyone || !inRoom:
 		return a.readers
 	}
+	if a.space.CharterVersion() >= 3 && (a.ledger.MayHaveLostCreator(&room) || a.hasLostRoom(&room)) {
+		return a.remainingMembers(t, &room)
+	}
 	readers := a.seat(room.Creator())
 	if t.Identity == room.Creator() || room.Contested {
 		return readers
@@ -120,6 +124,26 @@ func (a *audit) readersOfCoursework(t *prose.Token) []reader {
 		user := a.ledger.UserOf(place.Creator())
 		if a.ledger.IsSteady(user) && !a.hasByzantineAdmin {
 			readers = append(readers, a.seat(user)...)
+		}
+	}
+	return readers
+}
+
+// remainingMembers returns readers of a token in a room whose creator may have gone: its author and one more user, as far as
+// they are shown the room. If the room's creation is invalidated, only its author is sure to have a message's key.
+func (a *audit) remainingMembers(t *prose.Token, room *prose.Room) (readers []reader) {
+	if a.hasLostRoom(room) && t.Kind.Name != "room" {
+		return a.seat(t.Identity)
+	}
+	users := []decode.Key{t.Identity}
+	if a.space.RightsOps[0].Secrecy != model.JoinedHistory {
+		users = slices.Concat(users, []decode.Key{room.Creator()}, room.Added())
+	}
+	for _, user := range users {
+		for _, r := range a.seat(user) {
+			if len(readers) < 2 && !room.Contested && !slices.Contains(readers, r) && a.viewOf(r, room.Query()).found {
+				readers = append(readers, r)
+			}
 		}
 	}
 	return readers

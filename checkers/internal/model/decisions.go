@@ -16,6 +16,7 @@ type Decision struct {
 	Abandoned bool // it waited, and was denied because another user had signed in
 	DecidedAt time.Duration
 	Signed    *Operation // the first operation for it, even if that was never stored
+	Sequel    *Operation // the private one that gives a new room its title, or nil
 
 	arrival sim.Key
 }
@@ -45,15 +46,20 @@ func (b *History) noteSigned(e *sim.Event, o *Operation) {
 	own.LastSigned = e.Key
 	own.unsaved[o] = true
 	r := b.RequestOf(o)
-	if r != nil && r.Signed == nil {
+	switch {
+	case r == nil:
+	case r.Signed == nil:
 		r.Signed = o
 		r.decide(e)
+	case r.Kind == "create_room" && r.Sequel == nil:
+		r.Sequel = o
 	}
 }
 
 func (b *History) noteFirstReply(e *sim.Event, r *Request) {
 	r.decide(e)
 	delete(b.OwnWritesOf(e.Host).unsaved, r.Signed)
+	delete(b.OwnWritesOf(e.Host).unsaved, r.Sequel)
 	if r.Waited && r.Signed == nil {
 		r.CommitRefused = false // the commit was another request's
 		r.Abandoned = r.DenialCode == step.DenyNotSignedIn && b.SignedIn[e.Host] != r.Identity

@@ -97,6 +97,7 @@ func (k *OpSet) Forbidden(s *ReferenceState) []ForbiddenOp {
 			s.forbidden = append(s.forbidden, ForbiddenOp{o, breaches})
 		}
 	}
+	k.applyRooms(s, func(o *Operation) bool { return applied.Has(o.Index) })
 	return s.forbidden
 }
 

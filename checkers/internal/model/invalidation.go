@@ -13,6 +13,7 @@ import (
 // host, and from when on. It caches what it derives, so use it only at the end of a run, when all operations are known.
 type Invalidations struct {
 	spaces map[*Space]*spaceInvalidations
+	rooms  map[*Space]*Rooms
 }
 
 // spaceInvalidations bounds what any host can have invalidated in one space.
@@ -26,6 +27,11 @@ type spaceInvalidations struct {
 // MayBeVoid reports whether some host may have treated an operation as invalidated at or before a time. If it returns
 // false, the operation has had effect until then wherever it was applied. It returns false for nil.
 func (v *Invalidations) MayBeVoid(o *Operation, by time.Duration) bool {
+	return v.mayLackRights(o, by) || o != nil && v.MayBeRefusedByRoom(o, by)
+}
+
+// mayLackRights is MayBeVoid for the rights in the space alone.
+func (v *Invalidations) mayLackRights(o *Operation, by time.Duration) bool {
 	switch {
 	case o == nil:
 		return false
@@ -46,7 +52,7 @@ func (v *Invalidations) MayBeVoidAt(o *Operation, h sim.HostID, at time.Duration
 		return false
 	}
 	isFinal := o.Index >= 0 && o.Space.history.IsFinalAt(o, h, at-ViewRefreshDelay, at)
-	return !isFinal || v.of(o.Space).all.voidOrBeyondPolicy(o)
+	return !isFinal || v.of(o.Space).all.voidOrBeyondPolicy(o) || v.RoomsAtEnd(o.Space).Refuses(o)
 }
 
 // MayLackEffectAt is MayLackEffect for what one host shows or decides at a time.
@@ -64,7 +70,9 @@ func (v *Invalidations) MayLackEffect(o *Operation, by time.Duration) bool {
 // InEffectSince returns since when an honest host has had a certificate that makes an operation, and those whose elements it
 // refers to, valid for good. It returns Forever if none has.
 func (v *Invalidations) InEffectSince(o *Operation) time.Duration {
-	isVoid := func(x *Operation) bool { return x.Index < 0 || v.of(x.Space).all.voidOrBeyondPolicy(x) }
+	isVoid := func(x *Operation) bool {
+		return x.Index < 0 || v.of(x.Space).all.voidOrBeyondPolicy(x) || v.RoomsAtEnd(x.Space).Refuses(x)
+	}
 	since := truth.Forever
 	if isVoid(o) || slices.ContainsFunc(o.Referenced, isVoid) || o.Space.checkpointsBranch() {
 		return since

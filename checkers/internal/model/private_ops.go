@@ -67,7 +67,7 @@ func (o *Operation) staysInScope() bool {
 		return c.Code == EditText || c.Code > MoveRelation || !inside(c.Element)
 	}
 	if o.Sealed.inScope == nil {
-		stays := len(o.Changes()) > 0 && !slices.ContainsFunc(o.Changes(), escapes)
+		stays := len(o.Changes()) > 0 && !slices.ContainsFunc(o.Changes(), escapes) || o.setsTitleOfScope()
 		o.Sealed.inScope = &stays
 	}
 	return *o.Sealed.inScope

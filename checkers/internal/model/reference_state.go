@@ -31,6 +31,7 @@ type ReferenceState struct {
 
 	RulesApplied bool // Forbidden has computed its result
 	forbidden    []ForbiddenOp
+	rooms        *Rooms
 
 	Graph any // its *views.Graph, cached here to be freed with the set; nil until a checker needs it
 }

@@ -36,6 +36,7 @@ type Space struct {
 	Checkpoints  []*Checkpoint // parents first
 	ancestry     ancestry
 	upgrades     upgrades
+	roomPasts    map[*Operation]container.Bitset // see follows
 }
 
 // ChainSeq is a position in a chain.

@@ -105,7 +105,7 @@ func (l *Ledger) manages(user decode.Key, t *Token) bool {
 	if actsFor == own.Creator() || t.Kind.Name == "message" && l.answersFor(actsFor, own.Creator()) {
 		return true
 	}
-	return own.Creation == nil || user == own.Creator() || l.MayBeAdmin(user)
+	return own.Creation == nil || user == own.Creator() || l.MayBeAdmin(user) || l.mayHaveInherited(actsFor, t)
 }
 
 // applyChanges applies the requests that replace the prose of a token's element.

@@ -75,3 +75,28 @@ func (r *Room) WasOpenedBefore(later *Write) bool {
 func (l *Ledger) IsRemoved(p Place) bool {
 	return slices.ContainsFunc(l.changes[groupOf(p.Element)], func(c change) bool { return c.effect == removes })
 }
+
+// MayHaveLostCreator reports whether somebody asked to remove the room's creator, or to change that user's role. Under charter
+// version 3 another member may then manage it.
+func (l *Ledger) MayHaveLostCreator(r *Room) bool {
+	removesCreator := func(w *Write) bool {
+		return w.Kind == "remove_room_member" && decode.ToKey(w.fields["user"].Bytes()) == r.Creator()
+	}
+	return l.changed[r.Creator()] || slices.ContainsFunc(r.requests, removesCreator)
+}
+
+// Added returns the users whom somebody asked to add to the room, in that order.
+func (r *Room) Added() (users []decode.Key) {
+	for _, w := range r.requests {
+		if w.Kind == "add_room_member" {
+			users = append(users, decode.ToKey(w.fields["user"].Bytes()))
+		}
+	}
+	return users
+}
+
+// mayHaveInherited reports whether a user may have come to manage the room whose title a token is.
+func (l *Ledger) mayHaveInherited(user decode.Key, t *Token) bool {
+	room, _ := l.RoomOf(t)
+	return t.Kind.Name == "room" && l.MayHaveLostCreator(&room) && len(room.Additions(user)) > 0
+}

@@ -38,13 +38,13 @@ func CharterDefects() []CharterDefect {
 	return []CharterDefect{
 		{NothingIsFinal, 2, "lets a late revocation, fork or quota invalidate a write, however long it has been durable", kept[:1]},
 		{CreatorsDeleteOthersWork, 2, "lets the creator of a container delete it with what others wrote there", kept},
-		{OrphansAreHidden, 2, "hides what users wrote in a channel, document or branch whose creation is invalidated, and may not tell them", kept},
-		{FewPlaceholders, 3, "hides what users wrote in a room, course, task or other element whose creation is invalidated, and may not tell them", kept},
-		{RoomsHideFormerMembers, 3, "hides what a member wrote in a room if that membership is undone later, and does not tell the member", kept},
+		{OrphansAreHidden, 2, "hides what users wrote in a channel, room, document or branch whose creation is invalidated, and may not tell them", kept},
+		{FewPlaceholders, 3, "hides what users wrote in a course, task or other element whose creation is invalidated, and may not tell them", kept},
+		{RoomsHideFormerMembers, 2, "hides what a member wrote in a room if that membership is undone later, and does not tell the member", kept},
 		{BranchesNeverConflict, 2, "merges two branches that replace the same text into a third text", []string{"intent/rival-branches"}},
-		{RoomTitlesArePublic, 3, "lets everyone in the space read the title of a private room", secret},
+		{RoomTitlesArePublic, 2, "lets everyone in the space read the title of a private room", secret},
 		{AnswersArePublic, 2, "lets everyone in the space read learners' answers and their feedback", secret},
-		{RemovedMembersReturn, 3, "lets a removed member add others to a room from a stale tab, and get its rooms back with a new role in the space", secret},
+		{RemovedMembersReturn, 2, "lets a removed member add others to a room from a stale tab, and get its rooms back with a new role in the space", secret},
 		{AgentsQuoteToNewcomers, 2, "lets an agent repeat a message to those who joined after it, although the history is secret", secret},
 	}
 }

@@ -35,6 +35,7 @@ type Enforcer struct {
 	waiting   map[op.ID][]uint32 // operations whose verdict lacked this one, ascending
 
 	final   finalState
+	rooms   roomState
 	current uint32 // the operation being checked
 }
 
@@ -43,8 +44,8 @@ func New(rules *module.RuleSet, s Space) *Enforcer {
 	return &Enforcer{rules: rules, space: s, forbidden: map[uint32]bool{}, waiting: map[op.ID][]uint32{}}
 }
 
-// Forbidden reports whether an operation breaks a rule.
-func (f *Enforcer) Forbidden(index uint32) bool { return f.forbidden[index] }
+// Forbidden reports whether an operation breaks a rule, or its room does not allow it.
+func (f *Enforcer) Forbidden(index uint32) bool { return f.forbidden[index] || f.rooms.refused[index] }
 
 // Admitted checks an entry, and returns the entries whose verdict changed, which include e if it is forbidden. Call it for
 // each entry in order, after the rights have evaluated it, and again when its body has been decrypted.
@@ -70,7 +71,7 @@ func (f *Enforcer) Admitted(e *journal.Entry) (changed []uint32) {
 			changed = append(changed, i)
 		}
 	}
-	return changed
+	return append(changed, f.reviewRooms(e, due, len(changed) > 0)...)
 }
 
 // check computes an operation's verdict, and reports whether that changed.

@@ -40,6 +40,9 @@ func (k *Keyring) Late() []uint32 {
 // confined reports whether a decrypted private operation changes only elements of its own scope, which private operations
 // in its causal past created. One that does not is unreadable for all.
 func (k *Keyring) confined(o *op.Operation, index uint32) bool {
+	if room, isTitle := op.Retitled(o.Mutations); isTitle && op.Scope(room) == o.Scope {
+		return !k.Log.BeforeUpgrade(index)
+	}
 	return op.Confined(k.confinable(o, index), o.ID, func(id op.ID) bool {
 		n, stored := k.Log.Number(id)
 		if !stored || !k.Log.Before(n, index) {
@@ -60,12 +63,25 @@ func (v *pendingView) narrow(scope op.Scope) *pendingView {
 	narrowed.audience = v.audienceIn(scope)
 	narrowed.roles = map[op.Key]op.Role{}
 	for _, who := range narrowed.audience.Members {
-		if v.roles[who] != op.None {
+		if v.roles[who] != op.None && !v.isBeingRevoked(who, scope) {
 			narrowed.roles[who] = v.roles[who]
 		}
 	}
 	narrowed.members = slices.SortedFunc(maps.Keys(narrowed.roles), op.Key.Compare)
 	return &narrowed
+}
+
+// isBeingRevoked reports whether a pending operation ends a member's place in a room, which no grant after it gives back.
+func (v *pendingView) isBeingRevoked(who op.Key, scope op.Scope) bool {
+	isRoom := op.Element(scope).Index() == 0 && v.Log.Charter().Version >= op.CharterV3
+	return isRoom && slices.ContainsFunc(v.pending, func(o *op.Operation) bool {
+		if o.Kind != op.RightsRevoke {
+			return false
+		}
+		change, _ := op.ChangeOf(o.Kind, o.Args)
+		keeps, _ := op.RemainderOf(o.Args)
+		return keeps == op.None && slices.Contains(change.Who, who)
+	})
 }
 
 // trusted reports whether a share may tell who has a key. Any writer of the space can sign one for any scope.

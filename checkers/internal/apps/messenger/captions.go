@@ -159,12 +159,13 @@ func (o *mediaOracle) onCaptionShown(e *sim.Event, p *player, shown apps.Values)
 	}
 	o.captions.lastSeen[pair] = id.seq
 	c := o.captions.byID[id]
+	isSpeaker := c != nil && o.SpaceByID[c.request.Space].MayActFor(c.request.Identity, shown.Identity("user"))
 	switch {
 	case !o.isHonest(id.stream):
 		o.captionIntact.Skip(apps.SkipByzantine)
 	case c == nil:
 		o.captionIntact.Fail(where, "host %d showed caption %d of stream %.6x, which nobody sent", e.Host, id.seq, id.stream)
-	case c.text != text || shown.Bool("translated") != (c.request.Kind == "translate_speech") || shown.Identity("user") != c.request.Identity:
+	case c.text != text || shown.Bool("translated") != (c.request.Kind == "translate_speech") || !isSpeaker:
 		o.captionIntact.Fail(where.Want("%.60q", c.text).Got("%.60q", text), "host %d showed caption %d of stream %.6x otherwise than it was sent",
 			e.Host, id.seq, id.stream)
 	case !slices.Contains(c.to, p.stream):

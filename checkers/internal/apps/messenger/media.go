@@ -193,7 +193,7 @@ func (o *mediaOracle) onFrame(e *sim.Event, channel step.Channel, f decode.Direc
 
 // mayReceiveChunk reports whether one device holds a file that another's user may read. A frame does not reveal which.
 func mayReceiveChunk(s *apps.Scene, from, to apps.ID) bool {
-	return usable(s, to) && s.RoleOf(s.Creator(to)) != 0 && slices.ContainsFunc(s.Sources(from, "on_device", "FileCopy"), func(held apps.ID) bool {
+	return usable(s, to) && s.RoleOf(s.Graph.Creator(to).Author) != 0 && slices.ContainsFunc(s.Sources(from, "on_device", "FileCopy"), func(held apps.ID) bool {
 		file, _ := s.Target(held, "copy_of", "SharedFile")
 		room, counts := roomOf(s, file)
 		return counts && mayRead(s, room, s.Creator(to))

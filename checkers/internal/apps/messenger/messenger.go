@@ -75,6 +75,8 @@ func rules() map[string]model.VertexRules {
 	}
 	room, device := immutable([]string{"kind"}, "talks_in", "Channel"), immutable([]string{"address", "key"})
 	room.Delete, room.Props = apps.By(model.ItsCreator), apps.Registers(room.Props, model.ItsCreator, "title")
+	room.Delete = append(room.Delete, model.Permit{Who: model.AnyWriter, Third: true}) // model.Rooms narrows these to the manager
+	room.Props["title"] = append(room.Props["title"], model.Permit{Who: model.AnyWriter, Third: true, Codes: []uint64{model.SetRegister}})
 	device.Delete, device.Props = apps.By(model.ItsCreator), apps.Registers(device.Props, model.ItsCreator, "name")
 	file := immutable([]string{"name", "size", "hash", "chunks"}, "in_room", "Room")
 	file.Delete = apps.By(creatorOrAdmin)
@@ -104,9 +106,7 @@ func writes() map[string]apps.WriteSpec {
 			Required: apps.Fields{"room": id, "user": apps.Identity}, Names: room,
 			Denial: func(s *apps.Scene, f apps.Values) string {
 				r, user := f.Element("room"), f.Identity("user")
-				members := membersOf(s, r)
-				return unless(entitled(s, r, members, s.User, user, add) && slices.Contains(members, user) != add,
-					"the user may not make this change, or it changes nothing")
+				return unless(mayChange(s, r, user, add) && isMember(s, r, user) != add, "the user may not make this change, or it changes nothing")
 			},
 			Says: apps.Creates("RoomMembership", []string{"user"}, apps.Mutation{model.SetRegister, 0, "member", add}, to("in_room", "room")),
 		}
@@ -121,20 +121,23 @@ func writes() map[string]apps.WriteSpec {
 			},
 			Required: apps.Fields{"title": title, "kind": apps.OneOf("private", "team", "guild"), "channel": id},
 			Names:    names("channel", "Channel"), Denial: channelUnavailable,
-			Says: apps.Creates("Room", []string{"title", "kind"}, to("talks_in", "channel")),
+			Says: saysCreateRoom,
 		},
 		"rename_room": {
-			About:    "Changes a room's title. Its creator may.",
+			About:    "Changes a room's title. Its manager may.",
 			Meanings: apps.Meanings{"title": "the new title"},
-			Required: apps.Fields{"room": id, "title": title}, Names: room, Says: apps.Sets("room", "title"),
-			Denial: func(s *apps.Scene, f apps.Values) string { return s.Forbids(model.ItsCreator, f.Element("room")) },
+			Required: apps.Fields{"room": id, "title": title}, Names: room, Says: saysRenameRoom,
+			Denial: notManager,
 		},
-		"delete_room": apps.Deletion("room", model.ItsCreator, "Room").Described(
-			"Deletes a room, but not its channel. Its creator may.", nil),
+		"delete_room": {
+			About:    "Deletes a room, but not its channel. Its manager may, or an admin if it has none.",
+			Required: apps.Fields{"room": id}, Names: room, Denial: mayNotDelete,
+			Says: apps.Mutations(apps.Mutation{model.DeleteElement, apps.Field("room")}),
+		},
 		"add_room_member": membership(true).Described(
 			"Adds a member to a room. Who may depends on the kind of room.", nil),
 		"remove_room_member": membership(false).Described(
-			"Removes a member from a room. The room's creator and that member may.", nil),
+			"Removes a member from a room. The room's manager and that member may.", nil),
 		"register_device": {
 			About:    "Adds this node to the user's devices, for calls and files, or renames it. Needs release 4.",
 			Meanings: apps.Meanings{"name": "name of the device"},

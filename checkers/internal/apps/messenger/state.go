@@ -7,9 +7,10 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
-// Each question about a room replays its memberships from the start.
+// Before charter version 3, each question about a room replays its memberships from the start. See also room_rights.go.
 
 func precedes(s *apps.Scene, a, b apps.ID) bool {
 	return s.Clock(a) < s.Clock(b) || s.Clock(a) == s.Clock(b) && string(a[:]) < string(b[:])
@@ -43,14 +44,9 @@ func kindOf(s *apps.Scene, room apps.ID) string {
 	return s.OneOf(room, "kind", "private", "team", "guild")
 }
 
-// entitled reports whether an author may add or remove a user, given the members.
+// entitled reports whether an author may add or remove a user, given the members, before charter version 3.
 func entitled(s *apps.Scene, room apps.ID, members []decode.Key, author, user decode.Key, add bool) bool {
-	byCreator, byMember, bySelf := author == s.Creator(room), slices.Contains(members, author), author == user
-	allowed := map[string]bool{"private": byCreator, "team": byMember, "guild": byMember || bySelf}[kindOf(s, room)]
-	if !add {
-		allowed = byCreator || bySelf
-	}
-	return allowed && user != s.Creator(room)
+	return model.MayChangeOldRoom(kindOf(s, room), s.Creator(room), members, author, user, add)
 }
 
 // membershipsKey is the key of a room's memberships in a graph's cache.
@@ -84,9 +80,17 @@ func membersBefore(s *apps.Scene, room, e apps.ID) []decode.Key {
 	return members
 }
 
-func membersOf(s *apps.Scene, room apps.ID) []decode.Key { return membersBefore(s, room, apps.ID{}) }
+func membersOf(s *apps.Scene, room apps.ID) []decode.Key {
+	if r := rightsOf(s, room); r != nil {
+		return r.Members()
+	}
+	return membersBefore(s, room, apps.ID{})
+}
 
 func isMember(s *apps.Scene, room apps.ID, user decode.Key) bool {
+	if r := rightsOf(s, room); r != nil {
+		return r.Has(user)
+	}
 	return slices.Contains(membersOf(s, room), user)
 }
 
@@ -95,6 +99,9 @@ func mayRead(s *apps.Scene, room apps.ID, user decode.Key) bool {
 }
 
 func byMember(s *apps.Scene, room, e apps.ID) bool {
+	if r := rightsOf(s, room); r != nil {
+		return r.HadAuthor(s.Graph.Creator(e))
+	}
 	return slices.Contains(membersBefore(s, room, e), s.Creator(e))
 }
 
@@ -227,6 +234,10 @@ func joined(s *apps.Scene, call apps.ID) (streams []apps.ID) {
 // sizeOf returns the size of a file, or 0 if its registers are inconsistent.
 func sizeOf(s *apps.Scene, file apps.ID) int {
 	size, hashes := int(s.Int(file, "size", 0, 1<<30)), len(bytesAt(s, file, "chunks"))
+	isLarge := size > maxFileBytes && size <= apps.MaxLargeFile && hashes == 0
+	if isLarge && s.Graph.Set.Space.HasTrash() && len(bytesAt(s, file, "hash")) == 32 {
+		return size
+	}
 	covered := hashes / 32 * chunkBytes
 	if size > maxFileBytes || len(bytesAt(s, file, "hash")) != 32 || hashes%32 != 0 || size > covered || size <= covered-chunkBytes {
 		return 0

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 )
 
 func tail[T any](s *apps.Scene, all []T, f apps.Values) []T {
@@ -37,6 +38,9 @@ func viewRooms(s *apps.Scene, f apps.Values) apps.Object {
 		}
 	}
 	view := apps.Object{"rooms": each(s, rooms[:min(len(rooms), s.PageLength(f, "limit"))], roomEntry), "total": len(rooms), "devices": devices, "search": nil}
+	if s.Graph.Set.CharterVersion() >= 3 {
+		view["hidden_channels"] = hiddenChannels(s)
+	}
 	for _, e := range s.All("RoomSearch") {
 		if s.Creator(e) == s.User {
 			view["search"] = searchEntry(s, e)
@@ -65,6 +69,12 @@ func roomEntry(s *apps.Scene, room apps.ID) apps.Object {
 	entry := apps.Object{
 		"room": room, "title": s.Text(room, "title"), "kind": kindOf(s, room), "creator": s.Creator(room),
 		"member": isMember(s, room, s.User), "channel": nil, "member_count": 0, "active_calls": 0,
+	}
+	if r := rightsOf(s, room); r != nil {
+		entry["manager"], entry["barred"] = nil, r.Bars(s.User)
+		if manager := r.Manager(); manager != (decode.Key{}) {
+			entry["manager"] = manager
+		}
 	}
 	if mayRead(s, room, s.User) {
 		if channel, ok := s.Target(room, "talks_in", "Channel"); ok && roomOfChannel(s, channel) == room {

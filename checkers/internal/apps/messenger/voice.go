@@ -58,7 +58,8 @@ func (o *mediaOracle) onSpeak(r *model.Request, got apps.Values) {
 
 // takesPart reports whether a stream is that of a participant with a role.
 func takesPart(s *apps.Scene, call, stream apps.ID) bool {
-	return shows(s, call, "CallSession") && slices.Contains(audience(s, call), stream) && s.RoleOf(s.Creator(stream)) != 0
+	device, _ := deviceOf(s, stream)
+	return shows(s, call, "CallSession") && slices.Contains(audience(s, call), stream) && s.RoleOf(s.Graph.Creator(device).Author) != 0
 }
 
 // isHonest reports whether a stream is known to be an honest host's.

@@ -9,6 +9,7 @@ import (
 // Reasons besides those of the rights.
 const (
 	brokeRule rights.Reason = "rule"     // it breaks a domain rule, given its author's remaining role
+	notInRoom rights.Reason = "room"     // its author was removed from its room, or was never entitled to it there
 	orphaned  rights.Reason = "orphaned" // it takes effect, but refers to an element whose creation does not
 )
 
@@ -106,6 +107,8 @@ func (l *losses) causeOf(effect Effect, i uint32) rights.Cause {
 		return rights.Cause{Reason: orphaned, Op: l.log.Op(root), By: *l.log.Author(l.log.Entry(root))}
 	case effect.Rights.IsVoid(l.log, i):
 		return effect.Rights.CauseOf(l.log, i)
+	case effect.RefusedByRoom(i):
+		return rights.Cause{Reason: notInRoom}
 	}
 	cause := effect.Rights.Demotion(l.log, i)
 	cause.Reason = brokeRule

@@ -30,6 +30,8 @@ type Effect struct {
 	Forbidden func(uint32) bool // whether an entry breaks a domain rule
 	Changes   uint64            // grows whenever an entry loses or regains its effect, or older ones become readable
 	IsMarker  func(rune) bool   // whether a character of a text stands for the beginning of a block
+
+	RefusedByRoom func(uint32) bool // whether an entry is Forbidden because its room does not allow it
 }
 
 // Limits of the field "limit".

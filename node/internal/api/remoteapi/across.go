@@ -83,7 +83,9 @@ func union(h Host, copies []*replica.Copy) (g *graph.Graph, heads []op.ID) {
 	for _, c := range copies {
 		rules := enforce.New(h.Rules(), enforce.Space{Log: c.Log, Plain: c.Log, Rights: c.Rights, Known: version.Known})
 		for _, e := range c.Log.Entries {
-			rules.Admitted(e) // the log and the rights are complete, so no verdict changes later
+			rules.Admitted(e) // a later removal from a room may change the verdict
+		}
+		for _, e := range c.Log.Entries {
 			out.Cost += op.CostAdmit
 			if version.Known(e.Op) && staysInSpace(c.Log, e.Op) {
 				inPart := func(x op.Element) bool { return c.Part.Has(c.Log, x) }

@@ -162,7 +162,7 @@ func (w Write) serve(in *instance, r module.Request) error {
 	case err != nil:
 		return r.Wrap(err)
 	}
-	return in.host.Author(r, d.Draft)
+	return d.author(r)
 }
 
 // Verbatim returns a denial for a Draft whose reason is the sentence alone, without the name of the request before it.

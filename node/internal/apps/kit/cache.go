@@ -27,6 +27,7 @@ type cache struct {
 	rights     cell
 	revision   uint64 // of the rights, if a memo has read them
 	heights    heights
+	rooms      roomRights
 
 	computing *memo
 	emptyList []byte // encoded
@@ -99,6 +100,7 @@ func (c *cache) element(id *op.Element) *element {
 func (c *cache) update(s *Space) {
 	c.graph.Drain()
 	c.updateRights(s)
+	c.updateRooms(s)
 	c.updateHeights(s)
 	s.scope.updateClock(s)
 	changed := c.watch.Take()

@@ -1,16 +1,35 @@
 package kit
 
-import "github.com/lifegraph-os/lgos-sim/node/op"
+import (
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
 
 // Draft is an operation that a write fills in. Its first mutation should create the element that the request is about:
 // clients take that element's id from the operation's.
 type Draft struct {
 	op.Draft
+	// Sequel, if set, fills in a private operation of the same kind that follows this one, given its id. See module.Sequels.
+	Sequel func(first op.ID, sequel *Draft)
+
 	space *Space
 }
 
 // NewDraft returns an empty draft of a kind.
-func (s *Space) NewDraft(kind string) *Draft { return &Draft{op.Draft{Kind: kind}, s} }
+func (s *Space) NewDraft(kind string) *Draft { return &Draft{Draft: op.Draft{Kind: kind}, space: s} }
+
+// author has the node sign the draft, and its sequel, for a request.
+func (d *Draft) author(r module.Request) error {
+	s := d.space
+	if d.Sequel == nil {
+		return s.host.Author(r, d.Draft)
+	}
+	return s.host.(module.Sequels).AuthorWithSequel(r, d.Draft, func(first op.ID) op.Draft {
+		sequel := s.NewDraft(d.Kind)
+		d.Sequel(first, sequel)
+		return sequel.Draft
+	})
+}
 
 // Create creates a vertex.
 func (d *Draft) Create(vertexType string) op.Element {

@@ -17,6 +17,7 @@ type publicKey = [32]byte
 type endpoint struct {
 	element, device op.Element
 	user            op.Key
+	signer          op.Key // the identity that registered the device: its user, or a key that is linked to that user
 	address         step.Addr
 	key             publicKey
 	call            op.Element // that a stream names; its user may have asked for another that is merged with it
@@ -28,7 +29,7 @@ func deviceAt(s *kit.Space, e op.Element) (endpoint, bool) {
 	if s.TypeOf(e) != deviceType || address == 0 || address > math.MaxUint32 || len(key) != len(publicKey{}) {
 		return endpoint{}, false
 	}
-	return endpoint{element: e, device: e, user: s.Creator(e), address: step.Addr(address), key: publicKey(key)}, true
+	return endpoint{element: e, device: e, user: s.Creator(e), signer: s.Signer(e), address: step.Addr(address), key: publicKey(key)}, true
 }
 
 // deviceOf returns the device of a stream or of a file's copy, if the same user created both.

@@ -110,9 +110,10 @@ func write(fields kit.Fields, draft func(*media, *kit.Space, kit.Args, *kit.Draf
 	})
 }
 
-// hasRole reports whether a user has a role in a space. A room's roster does not follow revocations, so media check both.
-func (m *media) hasRole(log *journal.Log, user op.Key) bool {
-	return m.host.Rights().Role(log, user) != op.None
+// hasRole reports whether the identity of an endpoint has a role in a space. A room's roster does not follow every loss of one,
+// such as the removal of a linked device, so media check both.
+func (m *media) hasRole(log *journal.Log, e endpoint) bool {
+	return m.host.Rights().Role(log, e.signer) != op.None
 }
 
 // deviceKey returns the signed-in user's key on this device, which protects files.
@@ -129,7 +130,7 @@ func (m *media) callKey(call op.Element) *ecdh.PrivateKey {
 
 // owns reports whether an endpoint is the signed-in user's on this node, which holds a private key.
 func (m *media) owns(e endpoint, key *ecdh.PrivateKey) bool {
-	return e.user == m.host.Identity() && e.address == m.host.Address() && e.key == publicKey(key.PublicKey().Bytes())
+	return e.signer == m.host.Identity() && e.address == m.host.Address() && e.key == publicKey(key.PublicKey().Bytes())
 }
 
 // thisDevice returns the user's device that this node is.

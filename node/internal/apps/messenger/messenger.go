@@ -62,6 +62,10 @@ func types() []kit.Type {
 	}
 	room := record(roomType, []string{"kind"}, fixed(talksIn, channelType))
 	room.Delete, room.Registers = kit.Creator(), append(room.Registers, kit.Registers(kit.Creator(), "title")...)
+	room.Rules = []module.Rule{ // package enforce narrows these to the room's manager
+		{Codes: []op.Code{op.Delete}, By: kit.Anyone(), Charter: op.CharterV3},
+		{Codes: []op.Code{op.Register}, Prop: "title", By: kit.Anyone(), Charter: op.CharterV3},
+	}
 	device := record(deviceType, []string{"address", "key"})
 	device.Delete, device.Registers = kit.Creator(), append(device.Registers, kit.Registers(kit.Creator(), "name")...)
 	file := record(fileType, []string{"name", "size", "hash", "chunks"}, fixed(inRoom, roomType))
@@ -96,7 +100,7 @@ func Module() module.Module {
 				Draft:  createRoom,
 			},
 			"rename_room":        {Fields: kit.Fields{"room": room, "title": titleField()}, Draft: renameRoom},
-			"delete_room":        kit.Deletion("room", roomType),
+			"delete_room":        {Fields: kit.Fields{"room": room}, Draft: deleteRoom},
 			"add_room_member":    {Fields: kit.Fields{"room": room, "user": kit.Identity()}, Draft: changeMembership(true)},
 			"remove_room_member": {Fields: kit.Fields{"room": room, "user": kit.Identity()}, Draft: changeMembership(false)},
 			"remove_device":      kit.Deletion("device", deviceType),

@@ -45,6 +45,15 @@ func (p Privacy) ScopeOf(d *op.Draft) op.Scope {
 	return op.Scope{}
 }
 
+// HasPrivateTitle reports whether an element is a room whose title is for its members only: a private one, from op.CharterV3 on.
+func (p Privacy) HasPrivateTitle(e op.Element) bool {
+	if p.Space.CharterVersion() < op.CharterV3 {
+		return false
+	}
+	r := p.rosterEverOf(e)
+	return r != nil && r.kind == private
+}
+
 // scopeAround returns the scope of the closed room that an element is or lies in, or zero.
 func (p Privacy) scopeAround(e op.Element) op.Scope {
 	s := p.Space
@@ -90,7 +99,7 @@ func (p Privacy) roomEverOf(channel op.Element) (room op.Element) {
 		return live
 	}
 	for _, o := range p.Pending {
-		if o.Kind == "create_room" && relatedTo(o, talksIn) == channel {
+		if createsRoom(o) && relatedTo(o, talksIn) == channel {
 			return op.ElementOf(o.ID, 0)
 		}
 	}
@@ -104,14 +113,19 @@ func (p Privacy) roomEverOf(channel op.Element) (room op.Element) {
 	return room
 }
 
-// rosterEverOf returns the roster of a live, deleted or pending room without its pending changes, or nil. The caller may
-// modify it.
+// createsRoom reports whether one of the node's own operations creates a room, and does not just give it its title.
+func createsRoom(o *op.Operation) bool { return o.Kind == "create_room" && o.Scope.IsZero() }
+
+// rosterEverOf returns the roster of a live, deleted or pending room without its pending changes, or nil.
 func (p Privacy) rosterEverOf(room op.Element) *roster {
 	s := p.Space
 	if s.TypeOf(room) == roomType {
-		return rosterOf(s, room).clone()
+		return rosterOf(s, room)
 	}
 	if s.WasA(room, roomType) {
+		if group := s.Room(room); group != nil {
+			return rosterByRights(room, group)
+		}
 		r := newRoster(room, kindAtCreation(s.InitialText(room, "kind")), s.Creator(room))
 		memberships := s.Sources(room, inRoom, membershipType)
 		slices.SortFunc(memberships, func(a, b op.Element) int { return positionOf(s, a).compare(positionOf(s, b)) })
@@ -119,7 +133,7 @@ func (p Privacy) rosterEverOf(room op.Element) *roster {
 		return r
 	}
 	for _, o := range p.Pending {
-		if o.Kind == "create_room" && room == op.ElementOf(o.ID, 0) {
+		if createsRoom(o) && room == op.ElementOf(o.ID, 0) {
 			return newRoster(room, written[string](o, "kind"), s.Me)
 		}
 	}
@@ -134,21 +148,52 @@ func kindAtCreation(text string) string {
 	return private
 }
 
-// Audience implements secrets.Rosters.
-func (p Privacy) Audience(scope op.Scope) (a secrets.Audience) {
+// Audience implements secrets.Rosters. It has the users of a scope, and their linked devices.
+func (p Privacy) Audience(scope op.Scope) secrets.Audience {
+	a := p.usersOf(scope)
+	roster := p.Space.Roster()
+	withDevices := func(users []op.Key) (keys []op.Key) {
+		for _, user := range users {
+			if roster.User(user) == user { // else it has become another user's device since it was added
+				keys = append(append(keys, user), roster.Devices(user)...)
+			}
+		}
+		return keys
+	}
+	a.Members, a.Former = withDevices(a.Members), withDevices(a.Former)
+	return a
+}
+
+func (p Privacy) usersOf(scope op.Scope) secrets.Audience {
 	user, personal := scope.User()
 	if personal {
 		return secrets.Audience{Members: []op.Key{user}}
 	}
 	r := p.rosterEverOf(op.Element(scope))
-	if r == nil {
-		return a
+	switch {
+	case r == nil:
+		return secrets.Audience{}
+	case r.rights == nil:
+		return p.replayedAudience(r.clone())
 	}
-	for _, o := range p.Pending {
-		if ChangesAudience(o) && relatedTo(o, inRoom) == r.room {
-			at := position{o.Clock, op.ElementOf(o.ID, 0)}
-			r.apply(p.Space.Me, membershipChange{at, op.Key(written[[]byte](o, "user")), written[bool](o, "member")})
+	history := r.rights.History()
+	a := secrets.Audience{Members: slices.Clone(r.members), Former: history.Users, Changes: history.Changes, Removals: history.Removals}
+	for _, c := range p.pendingChanges(r.room) {
+		a.Changes = append(a.Changes, c.element.Op())
+		a.Members = slices.DeleteFunc(a.Members, func(member op.Key) bool { return member == c.user })
+		if c.add {
+			a.Members = append(a.Members, c.user)
+		} else {
+			a.Removals = append(a.Removals, c.element.Op())
 		}
+	}
+	return a
+}
+
+// replayedAudience returns the audience of a room without rights, whose roster it modifies.
+func (p Privacy) replayedAudience(r *roster) (a secrets.Audience) {
+	for _, c := range p.pendingChanges(r.room) {
+		r.apply(p.Space.Me, c)
 	}
 	a.Members = slices.DeleteFunc(r.members, func(user op.Key) bool { return !r.has(user) })
 	a.Changes = []op.ID{r.room.Op()}
@@ -160,6 +205,32 @@ func (p Privacy) Audience(scope op.Scope) (a secrets.Audience) {
 		}
 	}
 	return a
+}
+
+func (p Privacy) pendingChanges(room op.Element) (all []membershipChange) {
+	for _, o := range p.Pending {
+		if ChangesAudience(o) && relatedTo(o, inRoom) == room {
+			at := position{o.Clock, op.ElementOf(o.ID, 0)}
+			all = append(all, membershipChange{at, op.Key(written[[]byte](o, "user")), written[bool](o, "member")})
+		}
+	}
+	return all
+}
+
+// hiddenChannels returns the live channels that are no conversation of the user's: those of closed rooms of which it is no
+// member, or that are deleted.
+func hiddenChannels(s *kit.Space) []op.Element {
+	return slices.DeleteFunc(s.All(channelType), func(channel op.Element) bool {
+		return !kit.Memo(s, "is hidden", channel, func() bool {
+			if _, isLive := roomOfChannel(s, channel); isLive {
+				return hidden(s, channel)
+			}
+			return slices.ContainsFunc(s.AllIn(channel, talksIn), func(x kit.Edge) bool {
+				isOwn := s.WasA(x.Vertex, roomType) && s.Creator(channel) == s.Creator(x.Vertex)
+				return isOwn && s.InitialText(x.Vertex, "kind") != guild
+			})
+		})
+	})
 }
 
 // ChangesAudience reports whether an operation is of a kind that adds a member to a room or removes one.

@@ -36,7 +36,7 @@ func (m *media) relay(log *journal.Log, self endpoint, file op.Element, f *manif
 		Holders: func() (holders []content.Holder) {
 			s := kit.Read(m.host, log)
 			for _, h := range slices.Backward(holdersOf(s, enclosing(s, file), file)) { // a recent copy is the likeliest to be there still
-				if h.address != self.address && m.hasRole(log, h.user) {
+				if h.address != self.address && m.hasRole(log, h) {
 					devices[h.element] = h
 					holders = append(holders, content.Holder{Addr: h.address, Device: h.element})
 				}
@@ -96,5 +96,5 @@ func (m *media) serveChunk(s *kit.Space, log *journal.Log, reply direction, file
 func (m *media) mayReceive(log *journal.Log, to endpoint, file op.Element) bool {
 	s := kit.Read(m.host, log)
 	r := readable(s, file, fileType)
-	return r != nil && r.admits(to.user) && m.hasRole(log, to.user) && s.TypeOf(to.element) == deviceType
+	return r != nil && r.admits(to.user) && m.hasRole(log, to) && s.TypeOf(to.element) == deviceType
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/rights"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -39,14 +40,19 @@ func children(s *kit.Space, parent op.Element, relation string, types ...string)
 	return all
 }
 
-// roster is the membership of a room over time. The rules let any writer create a RoomMembership, so the roster replays
-// them in order and ignores those that their authors were not entitled to make at that point.
+// roster is the membership of a room over time. From op.CharterV3 on, the room's rights decide it. Before that, the rules let
+// any writer create a RoomMembership, so the roster replays them in order and ignores those that their authors were not
+// entitled to make at that point.
 type roster struct {
 	room    op.Element
 	kind    string
-	creator op.Key                // always a member
+	creator op.Key
+	manager op.Key   // zero if there is none; without rights, the creator, who is always a member
+	members []op.Key // the current ones, the longest-serving first; without rights, in order of their first addition
+
+	rights *rights.Group // nil if the roster is replayed
+
 	changes map[op.Key][]position // alternately an addition and a removal
-	members []op.Key              // the current ones: the creator, then in order of their first addition
 	log     []membershipChange    // the changes that took effect, in order
 }
 
@@ -63,13 +69,22 @@ func rosterOf(s *kit.Space, room op.Element) *roster {
 }
 
 func readRoster(s *kit.Space, room op.Element) *roster {
+	if group := s.Room(room); group != nil {
+		return rosterByRights(room, group)
+	}
 	r := newRoster(room, s.OneOf(room, "kind", private, team, guild), s.Creator(room))
 	r.replay(s, children(s, room, inRoom, membershipType))
 	return r
 }
 
 func newRoster(room op.Element, kind string, creator op.Key) *roster {
-	return &roster{room: room, kind: kind, creator: creator, changes: map[op.Key][]position{}, members: []op.Key{creator}}
+	return &roster{room: room, kind: kind, creator: creator, manager: creator, changes: map[op.Key][]position{}, members: []op.Key{creator}}
+}
+
+func rosterByRights(room op.Element, group *rights.Group) *roster {
+	kinds := [...]string{rights.ByManager: private, rights.ByMembers: team, rights.ByAnyone: guild}
+	now := group.Now()
+	return &roster{room: room, kind: kinds[group.Openness], creator: group.Founder, manager: now.Manager(), members: now.Members(), rights: group}
 }
 
 // replay applies RoomMembership vertices, which must be in order of creation.
@@ -83,7 +98,7 @@ func (r *roster) replay(s *kit.Space, memberships []op.Element) {
 	r.members = slices.DeleteFunc(r.members, func(user op.Key) bool { return !r.has(user) })
 }
 
-// clone returns a roster that may be changed.
+// clone returns a replayed roster that may be changed.
 func (r *roster) clone() *roster {
 	c := *r
 	c.members, c.log = slices.Clone(r.members), slices.Clip(r.log)
@@ -107,7 +122,12 @@ func (r *roster) apply(author op.Key, c membershipChange) {
 }
 
 // has reports whether a user is a member.
-func (r *roster) has(user op.Key) bool { return user == r.creator || len(r.changes[user])%2 == 1 }
+func (r *roster) has(user op.Key) bool {
+	if r.rights != nil {
+		return r.rights.Now().Has(user)
+	}
+	return user == r.creator || len(r.changes[user])%2 == 1
+}
 
 // admits reports whether a user may read the room.
 func (r *roster) admits(user op.Key) bool { return r.kind == guild || r.has(user) }
@@ -115,6 +135,9 @@ func (r *roster) admits(user op.Key) bool { return r.kind == guild || r.has(user
 // counts reports whether the creator of an element was a member when it created the element.
 func (r *roster) counts(s *kit.Space, e op.Element) bool {
 	author := s.Creator(e)
+	if r.rights != nil {
+		return r.rights.At(s.Entry(e)).Has(author)
+	}
 	earlier, _ := slices.BinarySearchFunc(r.changes[author], positionOf(s, e), position.compare)
 	return author == r.creator || earlier%2 == 1
 }
@@ -122,15 +145,26 @@ func (r *roster) counts(s *kit.Space, e op.Element) bool {
 // permits reports whether an author may add or remove a user.
 func (r *roster) permits(author, user op.Key, add bool) bool {
 	switch {
-	case user == r.creator:
+	case user == r.creator && r.rights == nil:
 		return false
-	case author == r.creator:
+	case author == r.manager:
 		return true
 	case !add:
 		return author == user
 	}
-	return r.kind != private && r.has(author) || r.kind == guild && author == user
+	return r.kind != private && r.has(author) || r.kind == guild && author == user && !r.bars(user)
 }
+
+// managerOrNull returns the manager as views show it.
+func (r *roster) managerOrNull() *op.Key {
+	if r.manager == (op.Key{}) {
+		return nil
+	}
+	return &r.manager
+}
+
+// bars reports whether the manager has removed a user, who then cannot join unaided.
+func (r *roster) bars(user op.Key) bool { return r.rights != nil && r.rights.Now().Bars(user) }
 
 // contents returns the calls or the files that members have put into a room.
 func (r *roster) contents(s *kit.Space, vertexType string) []op.Element {
@@ -205,40 +239,86 @@ func errNoAccess(field string) error {
 // requireMember denies a request by a user who is not a member of a room. The roster is nil if there is no such room.
 func requireMember(s *kit.Space, r *roster) error {
 	if r == nil || !r.has(s.Me) {
-		return step.DenyAppRule.Errorf("only a member of the room may do this: join it with add_room_member, or ask its creator")
+		return step.DenyAppRule.Errorf("only a member of the room may do this: join it with add_room_member, or ask a member to add you")
 	}
 	return nil
 }
 
+// createRoom leaves the title of a private room to a second, private operation, from op.CharterV3 on.
 func createRoom(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	channel := a.Element("channel")
 	if _, taken := roomOfChannel(s, channel); taken || s.Creator(channel) != s.Me {
 		return step.DenyAppRule.Errorf("channel must be one that you created and that has no room: make one with create_channel")
 	}
 	room := d.Create(roomType)
-	d.SetGiven(room, a, "title", "kind")
+	if a.Text("kind") == private && s.CharterVersion() >= op.CharterV3 {
+		d.Sequel = func(first op.ID, sequel *kit.Draft) { sequel.SetGiven(op.ElementOf(first, 0), a, "title") }
+	} else {
+		d.SetGiven(room, a, "title")
+	}
+	d.SetGiven(room, a, "kind")
 	d.Relate(room, talksIn, channel)
 	return nil
 }
 
-func renameRoom(_ *kit.Space, a kit.Args, d *kit.Draft) error {
-	d.SetGiven(a.Element("room"), a, "title")
+func renameRoom(s *kit.Space, a kit.Args, d *kit.Draft) error {
+	r := rosterOf(s, a.Element("room"))
+	if r.manager != s.Me {
+		return errNotManager(r, "rename it")
+	}
+	d.SetGiven(r.room, a, "title")
 	return nil
+}
+
+func deleteRoom(s *kit.Space, a kit.Args, d *kit.Draft) error {
+	r := rosterOf(s, a.Element("room"))
+	isAbandoned := r.manager == op.Key{}
+	if r.manager != s.Me && !(isAbandoned && s.Role >= op.Admin) {
+		return errNotManager(r, "delete it")
+	}
+	d.Delete(r.room)
+	return nil
+}
+
+func errNotManager(r *roster, action string) error {
+	if r.rights == nil {
+		return step.DenyAppRule.Errorf("only the creator of the room can %s", action)
+	}
+	return step.DenyAppRule.Errorf("only the room's manager, its longest-serving member, can %s", action)
 }
 
 func changeMembership(add bool) func(*kit.Space, kit.Args, *kit.Draft) error {
 	return func(s *kit.Space, a kit.Args, d *kit.Draft) error {
 		r, user := rosterOf(s, a.Element("room")), a.Identity("user")
-		if !r.permits(s.Me, user, add) {
-			return step.DenyAppRule.Errorf("you may not change this user's membership; the room's creator may, except its own")
-		}
-		if r.has(user) == add {
-			return step.DenyNoChange.Errorf("user already has this membership")
+		err := checkChange(s, r, user, add)
+		if err != nil {
+			return err
 		}
 		change := d.Create(membershipType)
 		d.SetGiven(change, a, "user")
 		d.Set(change, "member", add)
 		d.Relate(change, inRoom, r.room)
+		if r.rights != nil {
+			d.About = lastOf(r.rights.History().Changes, op.MaxDeps/2)
+		}
 		return nil
 	}
+}
+
+// checkChange denies a change of members that the user may not make, or that changes nothing.
+func checkChange(s *kit.Space, r *roster, user op.Key, add bool) error {
+	isPermitted := r.permits(s.Me, user, add)
+	switch {
+	case !isPermitted && r.rights == nil:
+		return step.DenyAppRule.Errorf("you may not change this user's membership; the room's creator may, except its own")
+	case !isPermitted && add && user == s.Me && r.bars(user):
+		return step.DenyAppRule.Errorf("you were removed from this room, so only a member can add you again")
+	case !isPermitted:
+		return errNotManager(r, "change this user's membership")
+	case r.has(user) == add:
+		return step.DenyNoChange.Errorf("user already has this membership")
+	case add && r.rights != nil && s.Roster().User(user) != user:
+		return step.DenyAppRule.Errorf("user is a linked device, which is in the rooms of its user: add that user")
+	}
+	return nil
 }

@@ -41,7 +41,7 @@ func viewRooms(s *kit.Space, a kit.Args) kit.Object {
 		}
 	}
 	rooms := append(own, others...)
-	return kit.Object{
+	view := kit.Object{
 		"rooms": cards(s, "room", rooms[:min(len(rooms), listed(a, "limit"))], roomCard), "total": len(rooms),
 		"devices": kit.Memo(s, "devices", op.Element{}, func() (list []kit.Object) {
 			for _, d := range ownDevices(s) {
@@ -51,6 +51,10 @@ func viewRooms(s *kit.Space, a kit.Args) kit.Object {
 		}),
 		"search": kit.Memo(s, "search", op.Element{}, func() any { return latestSearch(s) }),
 	}
+	if s.CharterVersion() >= op.CharterV3 {
+		view["hidden_channels"] = hiddenChannels(s)
+	}
+	return view
 }
 
 // roomCard shows a non-member of a team room only what it needs to ask for membership.
@@ -59,6 +63,9 @@ func roomCard(s *kit.Space, room op.Element) kit.Object {
 	card := kit.Object{
 		"room": room, "title": s.Text(room, "title"), "kind": r.kind, "creator": r.creator, "member": r.has(s.Me),
 		"channel": nil, "member_count": 0, "active_calls": 0,
+	}
+	if r.rights != nil {
+		card["manager"], card["barred"] = r.managerOrNull(), r.bars(s.Me)
 	}
 	if !r.admits(s.Me) {
 		return card

@@ -71,7 +71,7 @@ func (m *media) participants(log *journal.Log, call op.Element) (self endpoint, 
 	others = m.others[:0]
 	for _, p := range audience {
 		switch {
-		case !m.hasRole(log, p.user):
+		case !m.hasRole(log, p):
 		case p.user != s.Me:
 			others = append(others, p)
 		default:
@@ -84,7 +84,7 @@ func (m *media) participants(log *journal.Log, call op.Element) (self endpoint, 
 
 // refresh brings a session up to date with the graph, ends it if its stream is over, and reports whether it goes on.
 func (m *media) refresh(c *session) bool {
-	if c.ended || c.operations == c.log.Count() && c.self.user == m.host.Identity() {
+	if c.ended || c.operations == c.log.Count() && c.self.signer == m.host.Identity() {
 		return !c.ended
 	}
 	self, others, ok := m.participants(c.log, c.call)

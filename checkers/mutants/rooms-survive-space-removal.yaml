@@ -1,0 +1,7 @@
+about: A user who is removed from the space and let in again is back in its rooms.
+file: node/rights/groups.go
+find: if r.kind != kindRevoke || r.keeps != None {
+replace: if r.kind != kindRevoke || r.keeps != Owner {
+scenario: scenarios/testdata/rooms/leaves-the-space.yaml
+seeds: 1
+caught_by: convergence

@@ -45,9 +45,9 @@ func (n *Node) sharedWall() time.Duration {
 func (h host) SharedWall() time.Duration          { return h.n.sharedWall() }
 func (h *readOnlyHost) SharedWall() time.Duration { return h.n.sharedWall() }
 
-// sendClock tells a neighbour the time.
+// sendClock tells a neighbour the time, unless the link is full.
 func (n *Node) sendClock(l *overlay.Link, wantsAnswer bool) {
-	if l.Version < wire.V6 || len(l.Shared) == 0 {
+	if l.Version < wire.V6 || len(l.Shared) == 0 || !n.overlay.GrantsDirect(l, clockFrameBytes+directOverhead) {
 		return
 	}
 	body := make([]byte, 1, clockFrameBytes)
@@ -69,7 +69,7 @@ func (n *Node) onClockFrame(l *overlay.Link, body []byte) bool {
 	if l.ClockOffset.Abs() > clockTolerance {
 		n.changed()
 	}
-	if body[0] == 1 && n.overlay.GrantsDirect(l, clockFrameBytes+directOverhead) {
+	if body[0] == 1 {
 		n.sendClock(l, false)
 	}
 	return true

@@ -19,7 +19,7 @@ import (
 // TestSetupHasSimulatorDefaults compares the configurations of a real tab and beacon with those that a scenario gets. A
 // field that is added to node.Config is compared too, unless it is listed here.
 func TestSetupHasSimulatorDefaults(t *testing.T) {
-	ofHost := []string{"Store", "Spaces", "Self", "Signaling", "Replication", "Models", "Kernels", "Agents"}
+	ofHost := []string{"Store", "Spaces", "Self", "Signaling", "Replication", "Models", "Kernels", "Agents", "Files"}
 	simulated := map[bool]reflect.Value{} // by whether it is the beacon's
 	seat := func(_ sim.HostID, s sim.Seat) sim.Seat {
 		if n, ok := s.New(1).(*node.Node); ok {

@@ -48,3 +48,12 @@ func TestReadProjectIgnoresSuspendedDependencies(t *testing.T) {
 		t.Errorf("read %+v", p.tasks)
 	}
 }
+
+func TestForecastCountsDaysSpent(t *testing.T) {
+	for spent, want := range map[int]int{0: 19, 6: 13, 9: 10, 30: 10} {
+		p := &project{tasks: []task{{estimate: 10, spent: spent, owner: -1, inGoal: true}}}
+		if got := p.forecast(9).Int("p50"); got != want {
+			t.Errorf("with %d of 10 days spent on day 9: got day %d, want day %d", spent, got, want)
+		}
+	}
+}

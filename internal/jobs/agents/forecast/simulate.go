@@ -36,6 +36,9 @@ func (m *model) days(task, ratio int) int {
 	return cmp.Or(m.guessed[task], max(1, (m.tasks[task].estimate*ratio+50)/100))
 }
 
+// left returns how long an open task still takes at a ratio, which is at least a day.
+func (m *model) left(task, ratio int) int { return max(1, m.days(task, ratio)-m.tasks[task].spent) }
+
 // simulate runs the project once, by list scheduling, with ratios that pick chooses. It returns the day on which the goal is
 // done, and the chain of tasks that decided it by a dependency or by holding a resource.
 func (m *model) simulate(today int, pick func(n int) int) (end int, chain []int) {
@@ -62,7 +65,7 @@ func (m *model) simulate(today int, pick func(n int) int) (end int, chain []int)
 			await(free)
 			slots[slices.Index(slots, free)] = i + 1
 		}
-		if finish[i+1] = start + m.days(i, m.ratios[pick(len(m.ratios))]); t.inGoal && finish[i+1] > end {
+		if finish[i+1] = start + m.left(i, m.ratios[pick(len(m.ratios))]); t.inGoal && finish[i+1] > end {
 			last, end = i+1, finish[i+1]
 		}
 	}

@@ -2,9 +2,7 @@ about: In a sealed space, a write that its author's policy does not permit takes
 file: node/internal/enforce/policies.go
 find: "return !f.space.Rights.PermitsPlaintext(f.space.Log, f.current, p)"
 replace: "return !f.space.Rights.PermitsPlaintext(f.space.Log, f.current, p) && false"
-scenario: poachers
-nodes: 16
-set: {sealed: shared}
+scenario: sealed-poachers
 seeds: 1
 caught_by: policy
 property: policy/permitted-creation

@@ -25,7 +25,7 @@ type spaceAtEnd struct {
 
 // held reports whether an operation exists and takes effect at the end.
 func (s *spaceAtEnd) held(o *model.Operation) bool {
-	return o.Index >= 0 && s.union.Has(o.Index) && !s.authz.IsVoid(o)
+	return o.Index >= 0 && s.union.Has(o.Index) && !s.authz.VoidOrBeyondPolicy(o)
 }
 
 // mayBeVoidFor reports whether the host of a write may have treated an operation as invalidated. It may not if the operation

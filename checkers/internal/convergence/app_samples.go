@@ -170,7 +170,7 @@ func (c *Checker) checkAppCase(x *appCase, last **model.OpSet) (skip string) {
 			return nil, "follows an uncommitted operation"
 		}
 		after, skip := sceneAt(appliedSnapshot{x.applied.numbers.With(x.signed.Number), x.applied.unknown, x.applied.lacks})
-		if skip == "" && after.Graph.Set.Authz.IsVoid(x.signed) {
+		if skip == "" && after.Graph.Set.Authz.VoidOrBeyondPolicy(x.signed) {
 			return nil, apps.SkipMaybeVoid
 		}
 		return after, skip

@@ -150,7 +150,7 @@ func (c *Checker) selectEdits(x *propertyAccess, edits []*model.Operation) (skip
 		if set.Authz == nil {
 			set.Authz = set.Space.AuthorizeSet(set.Members)
 		}
-		if set.Authz.IsVoid(o) {
+		if set.Authz.VoidOrBeyondPolicy(o) {
 			x.void.Add(o.Number)
 		}
 	}

@@ -91,7 +91,7 @@ func (c *Checker) baseEdits(o *model.Operation, edits []*model.Operation) (base 
 			authz = o.Space.AuthorizeSet(past)
 		}
 		edit := x.ToSpec()
-		edit.Void = maybeVoid && authz.IsVoid(x)
+		edit.Void = maybeVoid && authz.VoidOrBeyondPolicy(x)
 		base = append(base, edit)
 	}
 	return base, ""

@@ -43,7 +43,7 @@ func (v *Invalidations) mayLackRights(o *Operation, by time.Duration) bool {
 	s := v.of(o.Space)
 	known, _ := slices.BinarySearch(s.signed, by+1)
 	// The result for the whole run comes first, because it clears most operations and all times share it.
-	return s.strictest(len(s.signed)).voidOrBeyondPolicy(o) && s.strictest(known).voidOrBeyondPolicy(o)
+	return s.strictest(len(s.signed)).VoidOrBeyondPolicy(o) && s.strictest(known).VoidOrBeyondPolicy(o)
 }
 
 // MayBeVoidAt is MayBeVoid for what one host shows or decides at a time. It excuses no operation that is final there.
@@ -52,7 +52,7 @@ func (v *Invalidations) MayBeVoidAt(o *Operation, h sim.HostID, at time.Duration
 		return false
 	}
 	isFinal := o.Index >= 0 && o.Space.history.IsFinalAt(o, h, at-ViewRefreshDelay, at)
-	return !isFinal || v.of(o.Space).all.voidOrBeyondPolicy(o) || v.RoomsAtEnd(o.Space).Refuses(o)
+	return !isFinal || v.of(o.Space).all.VoidOrBeyondPolicy(o) || v.RoomsAtEnd(o.Space).Refuses(o)
 }
 
 // MayLackEffectAt is MayLackEffect for what one host shows or decides at a time.
@@ -71,7 +71,7 @@ func (v *Invalidations) MayLackEffect(o *Operation, by time.Duration) bool {
 // refers to, valid for good. It returns Forever if none has.
 func (v *Invalidations) InEffectSince(o *Operation) time.Duration {
 	isVoid := func(x *Operation) bool {
-		return x.Index < 0 || v.of(x.Space).all.voidOrBeyondPolicy(x) || v.RoomsAtEnd(x.Space).Refuses(x)
+		return x.Index < 0 || v.of(x.Space).all.VoidOrBeyondPolicy(x) || v.RoomsAtEnd(x.Space).Refuses(x)
 	}
 	since := truth.Forever
 	if isVoid(o) || slices.ContainsFunc(o.Referenced, isVoid) || o.Space.checkpointsBranch() {

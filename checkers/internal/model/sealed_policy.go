@@ -61,8 +61,8 @@ func (v *AuthzResult) exceedsPolicy(o *Operation, reads func(*Operation) bool) b
 	return !v.allows(o.RightsPast, use) && !v.renewalAllowsUse(use)
 }
 
-// voidOrBeyondPolicy reports whether the rights leave an operation without effect for one who can read everything.
-func (v *AuthzResult) voidOrBeyondPolicy(o *Operation) bool {
+// VoidOrBeyondPolicy reports whether the rights leave an operation without effect for one who can read everything.
+func (v *AuthzResult) VoidOrBeyondPolicy(o *Operation) bool {
 	return v.IsVoid(o) || v.exceedsPolicy(o, readsAll)
 }
 

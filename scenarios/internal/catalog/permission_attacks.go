@@ -11,7 +11,7 @@ import (
 func permissionAttacksTopic() Topic {
 	return Topic{"Attacks on permissions", []Entry{
 		portable(trespassers()), newestOnly(backdaters()), newestOnly(accomplices()), newestOnly(usurpers()),
-		newestOnly(mutiny()), newestOnly(poachers()), newestOnly(overstayers()), newestOnly(falseTime()),
+		newestOnly(mutiny()), newestOnly(poachers()), newestOnly(sealedPoachers()), newestOnly(overstayers()), newestOnly(falseTime()),
 		newestOnly(forkedRevokes()),
 		newestOnly(ruleBreakers()), newestOnly(sealedRuleBreakers()),
 	}}
@@ -74,6 +74,16 @@ func mutiny() Scenario {
 func poachers() Scenario {
 	s := withGrantHolders("poachers", "Holders of scoped grants write outside their scope, also through puppets. Grants cover chat, some fields or one channel, and nothing beyond them may take effect.")
 	return withGrants(withGroups(s, byzantineCount("", 3, &byzantine.Poacher{})), workload.Passes{Policies: true}, "holders", "liars")
+}
+
+// sealedPoachers covers APP-SUB, SEC-1, I20.
+func sealedPoachers() Scenario {
+	s := poachers()
+	s.Name = "sealed-poachers"
+	s.About = "Holders of scoped grants exceed them in a sealed space. Only readers can apply the policies, and all must agree."
+	s.Nodes = 20
+	s.Charters = []Charter{{Space: s.Spaces[0], Sealed: "shared"}}
+	return s
 }
 
 // ruleBreakers needs the workload of every application with domain rules, for honest and for Byzantine members: a rule is

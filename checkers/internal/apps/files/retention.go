@@ -162,7 +162,7 @@ func (e *ending) undoneAt(u *upload, d *model.Operation) time.Duration {
 		}
 	}
 	space := d.Space
-	if e.isLost(d) || !space.AuthorizeSet(e.heldIn(space)).IsVoid(d) {
+	if e.isLost(d) || !space.AuthorizeSet(e.heldIn(space)).VoidOrBeyondPolicy(d) {
 		return truth.Forever
 	}
 	at := certifiedAt(d)

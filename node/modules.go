@@ -56,6 +56,7 @@ func modules() []module.Module {
 		chat.ContextModule(),
 		chat.ArchiveModule(),
 		goals.Module(),
+		goals.AssigneeModule(),
 		learn.Module(),
 		editor.Module(),
 		editor.HistoryModule(),

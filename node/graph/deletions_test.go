@@ -85,7 +85,9 @@ func withPlaceholders(ops []signed, void map[op.ID]bool) (set []spec.Op) {
 			return !void[other.op.ID] && slices.ContainsFunc(other.op.Mutations, uses)
 		})
 		x := s.spec(void[s.op.ID])
-		x.Placeholder = x.Void && isUsed
+		if x.Void && isUsed {
+			x.Placeholders = []int{0}
+		}
 		set = append(set, x)
 	}
 	return set

@@ -5,7 +5,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// placeholders keeps what others wrote in a channel, a document or a branch reachable when the operation that created it is
+// placeholders keeps what others wrote in a container, such as a channel or a course, reachable when the operation that created it is
 // invalidated. The container stays visible, without any value that this operation wrote, while an effective mutation uses it: one
 // that writes a property of it, or makes it an end of a relation.
 type placeholders struct {
@@ -21,8 +21,12 @@ type placeholders struct {
 // none. They must include all that were applied so far.
 func (g *Graph) KeepPlaceholders(ignores func(number uint32) bool) {
 	g.placeholders = &placeholders{uses: map[uint32]int{}, orphaned: map[uint32]*op.Operation{}, ignores: ignores}
-	for n := range g.void.all() {
-		g.orphan(g.log.Op(n))
+	for n := range g.applied.all() {
+		if g.void.has(n) {
+			g.orphan(g.log.Op(n))
+		} else {
+			g.FollowSources(g.log.Op(n), +1)
+		}
 	}
 }
 
@@ -37,18 +41,28 @@ func (g *Graph) isPlaceholder(e uint32) bool {
 	return g.void.has(g.number(g.made(e)))
 }
 
-// createsContainer reports whether an operation's first mutation creates a container.
-func createsContainer(o *op.Operation) bool {
-	m := &o.Mutations[0]
-	return m.Code == op.CreateNode && op.HoldsWork(o.Kind, m.Type)
+// createsContainer reports whether a mutation of an operation creates a container. Only courses have several to an operation.
+func createsContainer(o *op.Operation, index int) bool {
+	m := &o.Mutations[index]
+	return m.Code == op.CreateNode && (index == 0 || o.Kind == "build_course") && op.HoldsWork(o.Kind, m.Type)
+}
+
+// files reports whether a mutation of an operation relates one of its containers to the older element that it lies in.
+func files(o *op.Operation, m *op.Mutation, container op.Element) bool {
+	isFiling := m.Type == "part_of" || m.Type == "proposal_for" && o.Kind == "create_branch"
+	isOlder := !createdBy(o, &m.To) || m.To.Index() < container.Index()
+	return m.Code == op.CreateRelation && m.From == container && isFiling && isOlder
 }
 
 // countUses counts the mutations of an operation that has gained its effect if sign is +1, or lost it if sign is -1.
 func (g *Graph) countUses(o *op.Operation, sign int) {
-	if g.placeholders == nil || g.placeholders.ignores(g.number(o)) {
+	if g.placeholders == nil {
 		return
 	}
 	g.FollowSources(o, sign) // the same charters have both
+	if g.placeholders.ignores(g.number(o)) {
+		return
+	}
 	for i := range o.Mutations {
 		switch m := &o.Mutations[i]; m.Code {
 		case op.CreateNode, op.Delete:
@@ -62,12 +76,15 @@ func (g *Graph) countUses(o *op.Operation, sign int) {
 }
 
 func (g *Graph) countUse(o *op.Operation, id *op.Element, sign int) {
-	if id.Index() != 0 || createdBy(o, id) {
-		return
+	if !createdBy(o, id) {
+		g.use(id, sign)
 	}
+}
+
+func (g *Graph) use(id *op.Element, sign int) {
 	e := g.element(id)
 	creation := g.made(e)
-	if creation == nil || createsContainer(creation) {
+	if creation == nil || createsContainer(creation, int(id.Index())) {
 		g.placeholders.uses[e] += sign
 		g.reviewPlaceholder(e)
 	}
@@ -75,22 +92,24 @@ func (g *Graph) countUse(o *op.Operation, id *op.Element, sign int) {
 
 // orphan must be called once an operation is applied as an invalidated one, or has been invalidated.
 func (g *Graph) orphan(o *op.Operation) {
-	if g.placeholders == nil || !createsContainer(o) {
-		return
+	for i := range o.Mutations {
+		if g.placeholders != nil && createsContainer(o, i) {
+			e := g.element(&o.Mutations[i].Element)
+			g.placeholders.orphaned[e] = o
+			g.reviewPlaceholder(e)
+		}
 	}
-	e := g.element(&o.Mutations[0].Element)
-	g.placeholders.orphaned[e] = o
-	g.reviewPlaceholder(e)
 }
 
 // adopt must be called before an invalidated operation regains its effect.
 func (g *Graph) adopt(o *op.Operation) {
-	if g.placeholders == nil || !createsContainer(o) {
-		return
+	for i := range o.Mutations {
+		if g.placeholders != nil && createsContainer(o, i) {
+			e := g.element(&o.Mutations[i].Element)
+			g.showPlaceholder(e, false)
+			delete(g.placeholders.orphaned, e)
+		}
 	}
-	e := g.element(&o.Mutations[0].Element)
-	g.showPlaceholder(e, false)
-	delete(g.placeholders.orphaned, e)
 }
 
 func (g *Graph) reviewPlaceholder(e uint32) {
@@ -99,24 +118,28 @@ func (g *Graph) reviewPlaceholder(e uint32) {
 	}
 }
 
-// showPlaceholder makes an orphaned container visible or invisible, and with a branch its relation to its document.
+// showPlaceholder makes an orphaned container visible or invisible, with the relations that file it. Those use what it lies in.
 func (g *Graph) showPlaceholder(e uint32, shown bool) {
-	creation := g.placeholders.orphaned[e]
+	creation, container := g.placeholders.orphaned[e], *g.id(e)
 	if shown == (g.made(e) != nil) {
 		return
 	}
 	g.revised = append(g.revised, g.number(creation))
 	for i := range creation.Mutations {
 		m := &creation.Mutations[i]
-		filesBranch := creation.Kind == "create_branch" && m.Type == "proposal_for" && m.From == *g.id(e)
-		if i > 0 && !filesBranch {
+		isFiling := files(creation, m, container)
+		if i != int(container.Index()) && !isFiling {
 			continue
 		}
-		w := crdt.Write{Op: creation, Index: m.Index, Again: true}
+		w, sign := crdt.Write{Op: creation, Index: m.Index, Again: true}, +1
 		if shown {
 			g.apply(w, op.Key{})
 		} else {
 			g.uncreate(g.element(&m.Element), w)
+			sign = -1
+		}
+		if isFiling {
+			g.use(&m.To, sign)
 		}
 	}
 }

@@ -14,15 +14,15 @@ func Restorable(vertexType string) bool {
 // HoldsWork reports whether a kind of operation creates, with a vertex of some type, a container in which any member may
 // write, and without which no view shows what they wrote. Replicas must agree on this too.
 func HoldsWork(kind, vertexType string) bool {
-	const firstWithDocuments = 4
+	const firstWithApplications = 4
 	switch vertexType {
 	case "Channel":
 		return kind == CreateChannel
 	case "Branch":
 		return kind == "create_branch"
-	case "Document":
+	case "Document", "Goal", "Milestone", "Task", "Event", "Resource", "Course", "Module", "Lesson", "Assignment", "ProgressRecord":
 		schema, _ := SchemaOf(kind)
-		return schema >= firstWithDocuments
+		return schema >= firstWithApplications
 	}
 	return false
 }

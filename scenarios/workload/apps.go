@@ -33,6 +33,7 @@ type Apps struct {
 	Erases  float64 `yaml:"erases,omitempty"`  // fraction of moves after which the user has its own deleted text erased at once
 	Closes  float64 `yaml:"closes,omitempty"`  // fraction of moves after which the user ends one of its subscriptions
 	Curates float64 `yaml:"curates,omitempty"` // fraction of moves after which the user archives a channel, or mentions a user in a comment
+	Assigns float64 `yaml:"assigns,omitempty"` // fraction of moves after which the user gives a task to a user, and records days spent on it
 	Tokens  bool    `yaml:"tokens,omitempty"`  // each field of prose ends in a unique token, so that the checker kept cannot take one text for another
 	Final   float64 `yaml:"final,omitempty"`   // fraction of the writes of prose that ask for the reply final, if the space has checkpoints
 }
@@ -60,6 +61,9 @@ func (a *Apps) Deeds() (int, error) {
 	}
 	if !(a.Curates >= 0 && a.Curates <= 1) {
 		return 0, fmt.Errorf("curates: %v is not a fraction in 0..1", a.Curates)
+	}
+	if !(a.Assigns >= 0 && a.Assigns <= 1) {
+		return 0, fmt.Errorf("assigns: %v is not a fraction in 0..1", a.Assigns)
 	}
 	_, err := routinesOf(a.Apps)
 	return a.Operations, cmp.Or(err, checkFinal(a.Final), checkRange("operations", a.Operations, MaxDeeds), checkRange("users", a.Users, maxClients))
@@ -171,6 +175,9 @@ func (a *Apps) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		if a.Curates > 0 && (s.Kernel == 0 || s.Kernel >= wire.V6) {
 			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "curates", Value: fmt.Sprint(a.Curates)})
 		}
+		if a.Assigns > 0 && (s.Kernel == 0 || s.Kernel >= wire.V6) {
+			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "assigns", Value: fmt.Sprint(a.Assigns)})
+		}
 		if a.Tokens {
 			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "tokens", Value: "yes"})
 		}
@@ -191,6 +198,7 @@ type appsClient struct {
 	erases   float64 // see Apps.Erases
 	closes   float64 // see Apps.Closes
 	curates  float64 // see Apps.Curates
+	assigns  float64 // see Apps.Assigns
 	tokens   bool    // see Apps.Tokens
 
 	boot    uint32 // to which the session and the moves belong
@@ -207,8 +215,9 @@ func newAppsClient(a args) (sim.Person, error) {
 	erases, badErases := a.share("erases")
 	closes, badCloses := a.share("closes")
 	curates, badCurates := a.share("curates")
+	assigns, badAssigns := a.share("assigns")
 	c := &appsClient{user: u, routines: routines, deletes: deletes, trash: trash, erases: erases, closes: closes, curates: curates,
-		tokens: a.text("tokens") == "yes", about: appuser.User{
+		assigns: assigns, tokens: a.text("tokens") == "yes", about: appuser.User{
 			Me: identityOf(u.identity), Space: u.space[:], Role: a.text("role"),
 			First: a.text("first") == "true", Agents: a.text("agents") == "true", Byzantine: a.text("byzantine") == "true",
 		}}
@@ -219,7 +228,7 @@ func newAppsClient(a args) (sim.Person, error) {
 		}
 		c.about.Others = append(c.about.Others, key)
 	}
-	return c, cmp.Or(err, unknown, badShare, badTrash, badErases, badCloses, badCurates)
+	return c, cmp.Or(err, unknown, badShare, badTrash, badErases, badCloses, badCurates, badAssigns)
 }
 
 func (c *appsClient) Wake(now step.Now, h *sim.Hands) {
@@ -246,6 +255,9 @@ func (c *appsClient) Wake(now step.Now, h *sim.Hands) {
 		}
 		if c.closes > 0 && h.Rand().Float64() < c.closes {
 			c.session.Move(h, appuser.CloseView)
+		}
+		if c.assigns > 0 && h.Rand().Float64() < c.assigns {
+			c.session.Move(h, appuser.AssignMove)
 		}
 		if c.curates > 0 && h.Rand().Float64() < c.curates {
 			c.session.Move(h, appuser.CurateMove)

@@ -141,6 +141,9 @@ func (w *Passes) Generate(r *needs.Run) {
 	w.By = []string{needs.Owners}
 	w.To = r.Hosts(needs.Holders)
 	w.Policies = r.Has(needs.Policies) || r.OneIn("policies", 3)
+	if r.Version >= 3 && r.Has(needs.Sealed) { // only readers can apply a policy there
+		w.Policies = w.Policies || r.OneIn("sealed policies", 2)
+	}
 	if w.Policies {
 		r.Exclude(needs.Keepers) // they lack the bodies that a policy is about
 	}
@@ -298,6 +301,9 @@ func (a *Apps) Generate(r *needs.Run) {
 	}
 	if r.Version >= 3 && r.OneIn("curates", 4) {
 		a.Curates = 0.15
+	}
+	if r.Version >= 3 && slices.Contains(a.Apps, "goals") {
+		a.Assigns = 0.15
 	}
 	a.Canaries = r.Has(needs.Sealed)
 }

@@ -212,7 +212,12 @@ func TestOutcomes(t *testing.T) {
 			channel, _ := s.message()
 			s.invalidate(channel)
 		}},
-		{"its course is invalidated", string(truth.FewPlaceholders), func(s *stage) {
+		{"its message is invalidated", string(truth.FewPlaceholders), func(s *stage) {
+			message := s.write(mia, "send_message", fields{"channel": s.write(tom, "create_channel", fields{"name": "hall"}), "text": "See this"})
+			s.final(mia, "add_attachment", fields{"message": message, "name": "plan.pdf"})
+			s.invalidate(message)
+		}},
+		{"its course has no placeholder", fail, func(s *stage) {
 			course := s.write(mia, "create_course", goal())
 			s.final(mia, "create_module", fields{"course": course, "title": "Basics"})
 			s.invalidate(course)

@@ -2,6 +2,7 @@ package model
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"encoding/binary"
 	"hash/crc32"
 	"slices"
@@ -39,8 +40,9 @@ func (w *writers) add(o foldedOp) {
 	if o.void {
 		part = o.ID[16:]
 	}
-	if o.placeholder {
-		part = o.ID[8:]
+	for _, index := range o.placeholders {
+		mixed := sha256.Sum256(append(slices.Clip(part), byte(index)))
+		part = mixed[:16]
 	}
 	w[0] += binary.LittleEndian.Uint64(part) * (2*uint64(crc32.ChecksumIEEE([]byte(o.held.lacking))) + 1)
 	w[1] += (binary.LittleEndian.Uint64(part[8:]) | 1) * uint64(2*o.time+1)
@@ -113,13 +115,13 @@ type foldedOp struct {
 	void bool
 	time int64
 
-	placeholder bool // see markPlaceholders
+	placeholders []int // see markPlaceholders
 }
 
 func (o foldedOp) toSpec() spec.Op {
 	x := o.held.ToSpec()
 	x.Void, x.Time = o.void, o.time
-	x.Placeholder = o.placeholder
+	x.Placeholders = o.placeholders
 	return x
 }
 

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 )
 
@@ -78,28 +77,59 @@ func (s *Space) CreatesContainer(o *Operation) bool {
 	return slices.Contains([][2]string{{"create_channel", "Channel"}, {"create_branch", "Branch"}}, [2]string{o.Kind, changes[0].Name})
 }
 
+// hasPlaceholder reports whether the element of one of an operation's mutations has a placeholder.
+func (s *Space) hasPlaceholder(o *Operation, index int) bool {
+	const applicationSchema = 4
+	records := []string{"Goal", "Milestone", "Task", "Event", "Resource", "Course", "Module", "Lesson", "Assignment", "ProgressRecord"}
+	x := o.Changes()[index]
+	switch {
+	case x.Code != CreateNode || index > 0 && o.Kind != "build_course":
+		return false
+	case x.Name == "Document" || slices.Contains(records, x.Name):
+		return s.vocabulary.SchemaOf(o.Kind) >= applicationSchema
+	}
+	return index == 0 && s.CreatesContainer(o)
+}
+
 // markPlaceholders marks the invalidated creations of containers that an effective operation writes to, or relates to anything.
+// With each it marks the relations that file it under an older element, which it uses in turn.
 func (k *OpSet) markPlaceholders(s *ReferenceState, ops []foldedOp) {
-	isOrphaned := func(o foldedOp) bool { return o.void && k.Space.CreatesContainer(o.Operation) }
-	if !slices.ContainsFunc(ops, isOrphaned) || !k.Space.HasTrash() {
+	orphaned := map[decode.ElementID]*foldedOp{}
+	for i, o := range ops {
+		for index := 0; o.void && index < len(o.Changes()); index++ {
+			if k.Space.hasPlaceholder(o.Operation, index) {
+				orphaned[ElementOf(o.Operation, index)] = &ops[i]
+			}
+		}
+	}
+	if len(orphaned) == 0 || !k.Space.HasTrash() {
 		return
 	}
-	var used container.Bitset // the operations whose first element is used
+	var used []decode.ElementID
 	for _, o := range ops {
 		if !s.takesEffect(o) || o.BeforeUpgrade() {
 			continue
 		}
 		for _, x := range o.Changes() {
-			for _, e := range x.usedElements() {
-				creation := k.Space.byID[decode.Key(e[:32])]
-				if creation != nil && creation.Index >= 0 && e == ElementOf(creation, 0) {
-					used.Add(creation.Index)
-				}
-			}
+			used = append(used, x.usedElements()...)
 		}
 	}
-	for i, o := range ops {
-		ops[i].placeholder = isOrphaned(o) && used.Has(o.Index)
+	for ; len(used) > 0; used = used[1:] {
+		e := used[0]
+		o := orphaned[e]
+		if o == nil {
+			continue
+		}
+		delete(orphaned, e)
+		o.placeholders = append(o.placeholders, int(e[32]))
+		for index, x := range o.Changes() {
+			isFiling := x.Name == "part_of" || x.Name == "proposal_for" && o.Kind == "create_branch"
+			isOlder := decode.Key(x.To[:32]) != o.ID || x.To[32] < e[32]
+			if x.Code == CreateRelation && x.From == e && isFiling && isOlder {
+				o.placeholders = append(o.placeholders, index)
+				used = append(used, x.To)
+			}
+		}
 	}
 }
 
@@ -117,7 +147,7 @@ func (x Change) usedElements() []decode.ElementID {
 // Placeholders returns the operations without effect whose containers are visible in a state.
 func (k *OpSet) Placeholders(s *ReferenceState) (all []decode.Key) {
 	for _, o := range k.foldedOps(s) {
-		if o.placeholder {
+		if o.placeholders != nil {
 			all = append(all, o.ID)
 		}
 	}

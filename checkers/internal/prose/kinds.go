@@ -137,24 +137,24 @@ func goalsKinds() []Kind {
 	goals := listing("view_goals", "")
 	return []Kind{
 		{
-			Name: "goal", Fields: list("title"), Views: goals,
+			Name: "goal", Fields: list("title"), HasPlaceholder: true, Views: goals,
 			Creates: list("create_goal"), Replaces: list("update_goal"), Removes: list("delete_goal"),
 		},
 		{
 			// It outlasts its goal, and then only links to it show it.
-			Name: "milestone", Fields: list("title"), Views: append(listing("view_progress", "goal"), View{Do: "view_links", Of: Itself}),
+			Name: "milestone", Fields: list("title"), HasPlaceholder: true, Views: append(listing("view_progress", "goal"), View{Do: "view_links", Of: Itself}),
 			Creates: list("create_milestone"), Replaces: list("update_milestone"), Removes: list("delete_milestone"),
 		},
 		{
-			Name: "task", Fields: list("title"), Views: listing("view_kanban", ""), AnyWriter: true,
+			Name: "task", Fields: list("title"), HasPlaceholder: true, Views: listing("view_kanban", ""), AnyWriter: true,
 			Creates: list("create_task", "create_task_from"), Replaces: list("update_task"), Removes: list("delete_task"),
 		},
 		{
-			Name: "event", Fields: list("title"), Views: goals,
+			Name: "event", Fields: list("title"), HasPlaceholder: true, Views: goals,
 			Creates: list("create_event"), Replaces: list("update_event"), Removes: list("delete_event"),
 		},
 		{
-			Name: "resource", Fields: list("name"), Views: goals,
+			Name: "resource", Fields: list("name"), HasPlaceholder: true, Views: goals,
 			Creates: list("create_resource"), Replaces: list("update_resource"), Removes: list("delete_resource"),
 		},
 	}
@@ -168,22 +168,22 @@ func learnKinds() []Kind {
 	submissions := []View{{Do: "view_lesson", Of: "lesson", Learner: true, Limit: "limit", Most: longestList}}
 	return []Kind{
 		{
-			Name: "course", Fields: list("title"), Views: course,
+			Name: "course", Fields: list("title"), HasPlaceholder: true, Views: course,
 			Creates: list("create_course", "build_course"), Replaces: list("update_course"), Removes: list("delete_course"),
 		},
 		{
-			Name: "module", Fields: list("title"), In: "course", Views: course,
+			Name: "module", Fields: list("title"), HasPlaceholder: true, In: "course", Views: course,
 			Creates: list("create_module"), Replaces: list("update_module"), Removes: list("delete_module"),
 		},
 		{
-			Name: "lesson", Fields: list("title", "lessons"), In: "module", Views: course,
+			Name: "lesson", Fields: list("title", "lessons"), HasPlaceholder: true, In: "module", Views: course,
 			Creates: list("create_lesson", "build_course"), Replaces: list("update_lesson"), Removes: list("delete_lesson"),
 		},
 		{
-			Name: "assignment", Fields: list("title"), In: "lesson", Views: course,
+			Name: "assignment", Fields: list("title"), HasPlaceholder: true, In: "lesson", Views: course,
 			Creates: list("create_assignment"), Replaces: list("update_assignment"), Removes: list("delete_assignment"),
 		},
-		{Name: "submission", Fields: list("answer"), In: "assignment", Audience: Coursework, Views: submissions, Creates: list("submit_assignment")},
+		{Name: "submission", Fields: list("answer"), HasPlaceholder: true, In: "assignment", Audience: Coursework, Views: submissions, Creates: list("submit_assignment")},
 		{
 			Name: "grade", Fields: list("feedback"), In: "submission", Audience: Coursework, Views: submissions, OnePer: list("submission"),
 			Creates: list("grade_submission"),

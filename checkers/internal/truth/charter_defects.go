@@ -38,8 +38,8 @@ func CharterDefects() []CharterDefect {
 	return []CharterDefect{
 		{NothingIsFinal, 2, "lets a late revocation, fork or quota invalidate a write, however long it has been durable", kept[:1]},
 		{CreatorsDeleteOthersWork, 2, "lets the creator of a container delete it with what others wrote there", kept},
-		{OrphansAreHidden, 2, "hides what users wrote in a channel, room, document or branch whose creation is invalidated, and may not tell them", kept},
-		{FewPlaceholders, 3, "hides what users wrote in a course, task or other element whose creation is invalidated, and may not tell them", kept},
+		{OrphansAreHidden, 2, "hides what users wrote in a channel, room, document, course, task or other container whose creation is invalidated, and may not tell them", kept},
+		{FewPlaceholders, 3, "hides what users wrote in a message or other element without a placeholder whose creation is invalidated, and may not tell them", kept},
 		{RoomsHideFormerMembers, 2, "hides what a member wrote in a room if that membership is undone later, and does not tell the member", kept},
 		{BranchesNeverConflict, 2, "merges two branches that replace the same text into a third text", []string{"intent/rival-branches"}},
 		{RoomTitlesArePublic, 2, "lets everyone in the space read the title of a private room", secret},

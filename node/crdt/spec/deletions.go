@@ -18,13 +18,7 @@ func (e *element) isDeleted() bool {
 	})
 }
 
-// isPlaceholder reports whether an element stays visible although its creation is invalidated: it is the first of an operation
-// that is marked so, or the relation from such a branch to its document.
+// isPlaceholder reports whether an element stays visible although its creation is invalidated.
 func (e *element) isPlaceholder() bool {
-	o, m := e.create.op, e.create.mutation
-	if !o.Placeholder {
-		return false
-	}
-	filesBranch := m.kind == "proposal_for" && m.from == idOf(o.ID, 0) && Read(o.ID, o.Body).kind == "create_branch"
-	return m.index == 0 || filesBranch
+	return slices.Contains(e.create.op.Placeholders, int(e.create.mutation.index))
 }

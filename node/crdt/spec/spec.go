@@ -24,7 +24,7 @@ type Op struct {
 	Body                    []byte
 	Reading                 *Reading // the cached result of Read, or nil
 	Void                    bool
-	Placeholder             bool // it is void, but the vertex of its first mutation stays visible, because effective operations use it
+	Placeholders            []int // if it is void: its mutations whose elements stay visible, because effective operations use them
 }
 
 // State returns the canonical state of a space: core-deterministic CBOR (RFC 8949 §4.2.1) of an array with one entry

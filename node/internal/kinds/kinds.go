@@ -155,6 +155,7 @@ var table = map[string]Kind{
 	"delete_resource":   application(),
 	"move_task":         application(),
 	"assign_task":       application(),
+	"assign_member":     {Schema: 6, Sealable: true},
 	"schedule_task":     application(),
 	"add_dependency":    application(),
 	"remove_dependency": application(),

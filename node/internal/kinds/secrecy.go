@@ -17,7 +17,7 @@ func Lasting(name string) bool {
 		"create_branch", "review_branch", "merge_branch", "reject_branch", "save_version",
 
 		"create_goal", "update_goal", "delete_goal", "create_milestone", "update_milestone", "delete_milestone",
-		"create_task", "create_task_from", "update_task", "delete_task", "move_task", "assign_task", "schedule_task",
+		"create_task", "create_task_from", "update_task", "delete_task", "move_task", "assign_task", "assign_member", "schedule_task",
 		"create_event", "update_event", "delete_event", "create_resource", "update_resource", "delete_resource",
 		"add_dependency", "remove_dependency",
 

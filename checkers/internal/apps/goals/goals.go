@@ -60,6 +60,7 @@ func App() apps.App {
 				About:     "Shows the goals with their progress, the events and the resources. Needs release 4.",
 				ForAgents: true,
 				Optional:  apps.Fields{"today": day, "limit": limit}, Render: render(project.overview),
+				Conditional: []string{"resources[].user"},
 			},
 			"view_progress": {
 				About:     "Shows the progress of a goal and of its milestones.",
@@ -72,6 +73,7 @@ func App() apps.App {
 				Meanings:  apps.Meanings{"goal": "a goal or a milestone; without it, all tasks"},
 				ForAgents: true,
 				Optional:  apps.Fields{"goal": apps.ElementID, "limit": limit}, Render: render(project.kanban),
+				Conditional: []string{"columns[].cards[].assignee"},
 			},
 			"view_timeline": {
 				About:     "Shows the schedule of the open tasks, and its critical path.",
@@ -90,12 +92,14 @@ func App() apps.App {
 				About:     "Shows how many tasks each resource has on each day.",
 				ForAgents: true,
 				Optional:  apps.Fields{"today": day, "limit": limit}, Render: render(project.load),
+				Conditional: []string{"resources[].user"},
 			},
 		},
 	}
 	for _, r := range records() {
 		r.AddTo(&p)
 	}
+	addAssignees(&p)
 	app := p.App()
 	app.Critical = isCritical
 	return app

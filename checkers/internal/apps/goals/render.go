@@ -51,7 +51,7 @@ func (p project) event(e apps.ID) apps.Object {
 }
 
 func (p project) resource(e apps.ID) apps.Object {
-	return apps.Object{"resource": e, "name": p.Text(e, "name"), "capacity": p.Int(e, "capacity", 1, 100)}
+	return p.withUser(apps.Object{"resource": e, "name": p.Text(e, "name"), "capacity": p.Int(e, "capacity", 1, 100)}, "user", e)
 }
 
 func (p project) work(tasks []apps.ID) (days int64) {
@@ -108,7 +108,7 @@ func (p project) kanban() apps.Object {
 }
 
 func (p project) card(t apps.ID) apps.Object {
-	return apps.Object{
+	card := apps.Object{
 		"task": t, "title": p.Text(t, "title"), "status": p.status(t), "priority": p.priority(t), "deadline": p.deadline(t),
 		"estimate": p.Int(t, "estimate", 0, longestTask), "spent": p.Int(t, "spent", 0, longestTask),
 		"not_before": p.notBefore(t), "blocked": p.isOpen(t) && len(p.blockers(t)) > 0,
@@ -116,6 +116,7 @@ func (p project) card(t apps.ID) apps.Object {
 		"owner": p.SummaryOrNull(p.one(t, "owned_by", "Resource")), "event": p.SummaryOrNull(p.one(t, "scheduled_for", "Event")),
 		"links": p.Links(t), "hints": p.Hints(t),
 	}
+	return p.withUser(card, "assignee", p.one(t, "owned_by", "Resource"))
 }
 
 func (p project) timeline() apps.Object {

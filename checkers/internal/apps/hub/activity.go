@@ -310,12 +310,21 @@ func (a *activity) reason(e *event, followed []apps.ID) string {
 	switch {
 	case a.mentionsUser(e):
 		return "mention"
+	case a.assignsUser(e):
+		return "assigned"
 	case slices.ContainsFunc(a.path(e), func(x *element) bool { return x.op.User == a.User }):
 		return "created"
 	case a.isUnder(e, followed):
 		return "followed"
 	}
 	return ""
+}
+
+// assignsUser reports whether an event gives a task to a resource that was created for the user.
+func (a *activity) assignsUser(e *event) bool {
+	resource := a.elements[e.target]
+	isAssignment := e.name == "relation_created" && e.detail == "owned_by" && e.subject.Name == "Task" && resource != nil
+	return isAssignment && resource.Name == "Resource" && bytes.Equal(resource.initial("user"), decode.Encode(a.User[:]))
 }
 
 func (a *activity) isUnder(e *event, elements []apps.ID) bool {

@@ -63,9 +63,13 @@ func Module() module.Module {
 	}
 	declare := func(r kit.Record, editors module.Who, relations ...kit.Relation) {
 		r.AddWrites(app.Writes)
-		app.Types = append(app.Types, kit.Type{
+		t := kit.Type{
 			Name: r.Type, Create: kit.Anyone(), Delete: kit.CreatorOrAdmin(), Registers: kit.Registers(editors, r.Names()...), Relations: relations,
-		})
+		}
+		if r.Type == resourceType {
+			t.Rules = []module.Rule{userRule()}
+		}
+		app.Types = append(app.Types, t)
 	}
 	open := func(name, to string) kit.Relation {
 		return kit.Relation{Name: name, To: to, Create: kit.Anyone(), Delete: kit.Anyone()}

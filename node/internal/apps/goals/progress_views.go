@@ -87,7 +87,7 @@ func events(s *kit.Space, some []op.Element) []any {
 }
 
 func resource(s *kit.Space, e op.Element) kit.Object {
-	return kit.Object{"resource": e, "name": s.Text(e, "name"), "capacity": capacity(s, e)}
+	return withUser(s, kit.Object{"resource": e, "name": s.Text(e, "name"), "capacity": capacity(s, e)}, "user", e)
 }
 
 func capacity(s *kit.Space, e op.Element) int64 { return s.Int(e, "capacity", 1, maxCapacity) }

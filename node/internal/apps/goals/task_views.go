@@ -35,12 +35,13 @@ func viewKanban(s *kit.Space, a kit.Args) kit.Object {
 func card(s *kit.Space, e op.Element, blocked bool) any {
 	return s.Card("card, blocked: "+strconv.FormatBool(blocked), e, func() kit.Object {
 		t := readTask(s, e)
-		return kit.Object{
+		view := kit.Object{
 			"task": e, "title": t.title, "status": t.status, "priority": t.priority, "deadline": t.deadline, "estimate": t.estimate,
 			"spent": s.Int(e, "spent", 0, maxDays), "not_before": t.notBefore, "blocked": blocked,
 			"goal": s.SummaryOrNull(t.goal), "part_of": s.SummaryOrNull(t.parent), "owner": s.SummaryOrNull(t.owner), "event": s.SummaryOrNull(t.event),
 			"links": s.Links(e), "hints": s.Hints(e),
 		}
+		return withUser(s, view, "assignee", t.owner)
 	})
 }
 

@@ -92,6 +92,7 @@ type event struct {
 	private         bool // a private operation made it or its subject
 	own             bool // the user is the author
 	underUsers      bool // the user created a part of the path
+	assignsUser     bool // it gives a task to the user
 
 	shown, notified kit.Slot[cbor.RawMessage]
 	notifiedAs      notice // what notified says
@@ -157,9 +158,20 @@ func (d *derivation) derive() {
 		case m.Code == op.CreateNode:
 			d.creation(m)
 		case m.From.Op() != d.op.ID: // otherwise the relation is a part of its source's creation
-			d.add(m, relationCreated, m.From, m.Type).target = m.To
+			e := d.add(m, relationCreated, m.From, m.Type)
+			e.target = m.To
+			e.assignsUser = d.assigns(e)
 		}
 	}
+}
+
+// assigns reports whether the event of a new relation gives a task to a resource that stands for the user.
+func (d *derivation) assigns(e *event) bool {
+	if e.subjectType != "Task" || e.detail != "owned_by" {
+		return false
+	}
+	o, made := d.origin(e.target)
+	return made != nil && made.Type == "Resource" && string(initial(o, e.target, "user")) == "\x58\x20"+string(d.user[:])
 }
 
 func (d *derivation) creation(m *op.Mutation) {

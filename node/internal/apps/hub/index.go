@@ -264,7 +264,7 @@ func (e *event) topics() []topic {
 	if e.mentionsUser {
 		all = append(all, topic{class: mentioningUser})
 	}
-	if e.underUsers {
+	if e.underUsers || e.assignsUser {
 		all = append(all, topic{class: underUser})
 	}
 	for _, element := range e.path {

@@ -120,6 +120,8 @@ func (x *index) reason(e *event) string {
 	switch {
 	case x.isMention(e):
 		return "mention"
+	case e.assignsUser:
+		return "assigned"
 	case e.underUsers:
 		return "created"
 	}

@@ -21,6 +21,13 @@ func TestLearn(t *testing.T) {
 	runWithAgents(t, "learn.mjs")
 }
 
+// TestTeaching has a task assigned to a member who then changes name, a policy hold in a sealed space, and the owner take over
+// the course and the goal of a removed member.
+func TestTeaching(t *testing.T) {
+	slow.Skip(t)
+	run(t, "teaching.mjs")
+}
+
 // runWithAgents runs a script whose users start agents, and applies the checkers to its recordings.
 func runWithAgents(t *testing.T, script string) {
 	t.Helper()

@@ -3,6 +3,7 @@ import { hex } from "../bytes.ts";
 import { toISO } from "../goals/days.ts";
 import type {} from "../goals/views.ts";
 import { sourcesOf } from "../learn/excerpt.ts";
+import { manages } from "../learn/teaching.ts";
 import { type Course, type Lesson, limit, type Submission } from "../learn/views.ts";
 import { readView } from "../read.ts";
 import type { Space } from "../state.ts";
@@ -13,7 +14,7 @@ import { bold, type Content, fileLink, heading, list, paragraph, quote, table } 
 /** The node's deadlines are the first day that is too late. */
 const deadlineOf = (day: number) => (day === 0 ? "" : toISO(day - 1));
 
-export async function addPlans({ client }: Space, archive: Archive): Promise<Content[]> {
+export async function addPlans({ client, nameOf }: Space, archive: Archive): Promise<Content[]> {
   const today = Math.floor(Date.now() / dayMs);
   const plan = await readView(client, "view_goals", { today, limit });
   const cards = (await readView(client, "view_kanban", { limit }))?.columns.flatMap(({ cards }) => cards) ?? [];
@@ -29,8 +30,8 @@ export async function addPlans({ client }: Space, archive: Archive): Promise<Con
   }
   const titles = new Map(cards.map(({ task, title }) => [hex(task), title]));
   const needs = (task: Uint8Array) => edges.filter((edge) => hex(edge.task) === hex(task)).map(({ depends_on }) => titles.get(hex(depends_on)) ?? "").join("; ");
-  const tasks = cards.map(({ task, title, status, part_of, owner, deadline, estimate, spent }) => [
-    title, status, part_of?.title ?? "", owner?.title ?? "", deadlineOf(deadline), `${spent} of ${estimate}`, needs(task),
+  const tasks = cards.map(({ task, title, status, part_of, owner, assignee, deadline, estimate, spent }) => [
+    title, status, part_of?.title ?? "", assignee ? nameOf(assignee) : (owner?.title ?? ""), deadlineOf(deadline), `${spent} of ${estimate}`, needs(task),
   ]);
   blocks.push(heading(2, "Tasks"), ...table(["Task", "Status", "Part of", "Assigned to", "Deadline", "Days spent", "Depends on"], tasks));
   blocks.push(heading(2, "Events"), ...table(["Event", "Day", "Status"], plan.events.map(({ title, start, status }) => [title, start ? toISO(start) : "", status])));
@@ -58,7 +59,7 @@ async function lessonBlocks({ client, nameOf }: Space, lesson: Lesson, learners:
 
 async function addCourse(space: Space, archive: Archive, { course, title, teacher }: Course): Promise<Content> {
   const { client, isMe, nameOf } = space;
-  const gradebook = isMe(teacher) ? await readView(client, "view_gradebook", { course, limit }) : undefined;
+  const gradebook = isMe(teacher) || manages(space, { teacher }) ? await readView(client, "view_gradebook", { course, limit }) : undefined;
   const learners = gradebook?.learners.map(({ learner }) => learner) ?? [space.me];
   const blocks = [heading(1, title), paragraph(`Taught by ${nameOf(teacher)}`)];
   for (const module of (await readView(client, "view_course", { course }))?.modules ?? []) {

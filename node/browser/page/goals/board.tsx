@@ -161,6 +161,7 @@ function TaskCard(props: { card: Card; stage: Stage; move: (to?: Stage) => void;
 }
 
 function Facts({ card }: { card: Card }) {
+  const { nameOf } = useSpace();
   const { plan, goal } = useScope();
   const milestone = card.part_of?.type === "Milestone" && card.part_of.title;
   const place = [!goal && card.goal?.title, milestone].filter(Boolean).join(" › ");
@@ -172,7 +173,7 @@ function Facts({ card }: { card: Card }) {
         {card.blocked && <Tag tone="warn">Blocked</Tag>}
         {card.deadline > 0 && <Tag tone={overdue ? "bad" : "plain"}>{`${overdue ? "Was due" : "Due"} ${formatEnd(card.deadline)}`}</Tag>}
         {card.estimate > 0 && <Tag>{count(card.estimate, "day")}</Tag>}
-        {card.owner && <Tag tone="accent">{card.owner.title}</Tag>}
+        {card.owner && <Tag tone="accent">{card.assignee ? nameOf(card.assignee) : card.owner.title}</Tag>}
       </div>
     </>
   );

@@ -7,7 +7,7 @@ import { firstElement, hex } from "../bytes.ts";
 import { useFollowed } from "../read.ts";
 import { Links } from "../records/links.tsx";
 import { Figure, Group, Meter, Tag } from "../records/parts.tsx";
-import { routeTo, useWrite } from "../state.ts";
+import { routeTo, useSpace, useWrite } from "../state.ts";
 import { count, Creator } from "../widgets.tsx";
 import { formatDay, formatEnd } from "./days.ts";
 import type { Kind } from "./editing.tsx";
@@ -143,16 +143,17 @@ function Milestones({ goal, timeline: { milestones } }: { goal: Goal; timeline: 
 }
 
 function Resources() {
+  const { nameOf } = useSpace();
   const { plan } = useScope();
   const resources = useFollowed("view_load", { today: plan.today, limit })?.resources ?? [];
   return (
     <Group title="Workload">
       <p class="muted">The people and other resources that tasks are assigned to, across all goals.</p>
       <ul class="rows">
-        {resources.map(({ resource, name, capacity, tasks, work, peak, overloaded_days: overloaded }) => (
+        {resources.map(({ resource, name, user, capacity, tasks, work, peak, overloaded_days: overloaded }) => (
           <li key={hex(resource)}>
             <div>
-              <Opener element={resource}>{name}</Opener> {overloaded > 0 && <Tag tone="warn">{`Overloaded on ${count(overloaded, "day")}`}</Tag>}
+              <Opener element={resource}>{user ? nameOf(user) : name}</Opener> {overloaded > 0 && <Tag tone="warn">{`Overloaded on ${count(overloaded, "day")}`}</Tag>}
               <p class="muted">{`${count(tasks, "open task")} · ${count(work, "day")} of work · up to ${peak} at once, and can do ${capacity}`}</p>
             </div>
           </li>

@@ -19,6 +19,7 @@ interface Found {
 
 /** The open goal's columns may have tasks that the whole plan leaves out. */
 function useFound(element: string, columns: Column[]): Found | undefined {
+  const { nameOf } = useSpace();
   const { plan } = useScope();
   const is = (id: Uint8Array) => hex(id) === element;
   const card = plan.cards.get(element) ?? columns.flatMap(({ cards }) => cards).find(({ task }) => is(task));
@@ -30,7 +31,8 @@ function useFound(element: string, columns: Column[]): Found | undefined {
   const event = plan.events.find(({ event }) => is(event));
   if (event) return { kind: "event", id: event.event, title: event.title, form: <EventForm event={event} /> };
   const resource = plan.resources.find(({ resource }) => is(resource));
-  return resource && { kind: "resource", id: resource.resource, title: resource.name, form: <ResourceForm resource={resource} /> };
+  if (!resource) return undefined;
+  return { kind: "resource", id: resource.resource, title: resource.user ? nameOf(resource.user) : resource.name, form: <ResourceForm resource={resource} /> };
 }
 
 const afterDeletion: Record<Kind, string> = {
@@ -123,11 +125,12 @@ function EventForm({ event }: { event: PlanEvent }) {
 }
 
 function ResourceForm({ resource }: { resource: Resource }) {
-  const readOnly = !useSpace().canWrite;
+  const { canWrite, nameOf } = useSpace();
+  const readOnly = !canWrite;
   const update = useUpdate("resource", resource.resource);
   return (
     <div class="record-fields">
-      <TitleField label="Name" value={resource.name} readOnly={readOnly} save={(name) => update({ name })} />
+      <TitleField label="Name" value={resource.user ? nameOf(resource.user) : resource.name} readOnly={readOnly || resource.user !== undefined} save={(name) => update({ name })} />
       <NumberField label="Tasks at once" min={1} max={100} value={resource.capacity} readOnly={readOnly} save={(capacity) => update({ capacity })} />
     </div>
   );

@@ -85,26 +85,30 @@ function ElementField({ label, current, choices, save, wide }: ElementFieldProps
   );
 }
 
-/** The node assigns tasks to resources. A member who is chosen for the first time gets a resource of the same name. */
+/** Offers the members, and the resources that stand for none. */
 function AssigneeField({ card }: { card: Card }) {
-  const { canWrite, members, nameOf } = useSpace();
-  const { resources } = useScope().plan;
+  const { canWrite, members, nameOf, hasSuccession } = useSpace();
+  const resources = useScope().plan.resources.filter(({ user }) => !user);
   const write = useWrite();
-  const names = new Set(resources.map(({ name }) => name));
-  const newcomers = members.map(({ user }): Option => [hex(user), clip(nameOf(user), maxTitle)]).filter(([, name]) => !names.has(name));
-  const assign = async (choice: string) => {
-    let resource = resources.find(({ resource }) => hex(resource) === choice)?.resource;
-    const name = newcomers.find(([user]) => user === choice)?.[1];
-    if (name !== undefined) {
-      const created = await write("assign the task", "create_resource", { name });
-      if (!created) return undefined;
-      resource = firstElement(created.body.op as Uint8Array);
-    }
-    return write("assign the task", "assign_task", { task: card.task, resource });
+  const { task, owner, assignee } = card;
+  const users = members.map(({ user }) => user);
+  if (assignee && !users.some((user) => hex(user) === hex(assignee))) users.push(assignee);
+  const shortName = (user: Uint8Array) => clip(nameOf(user), maxTitle);
+  const offered = hasSuccession ? users : users.filter((user) => !resources.some(({ name }) => name === shortName(user)));
+  /** Before charter version 3, a member gets a resource of the same name. */
+  const assignByName = async (name: string) => {
+    const created = await write("assign the task", "create_resource", { name });
+    return created && write("assign the task", "assign_task", { task, resource: firstElement(created.body.op as Uint8Array) });
   };
+  const assign = (choice: string) => {
+    const user = users.find((user) => hex(user) === choice);
+    if (!user) return write("assign the task", "assign_task", { task, resource: resources.find(({ resource }) => hex(resource) === choice)?.resource });
+    return hasSuccession ? write("assign the task", "assign_member", { task, user }) : assignByName(shortName(user));
+  };
+  const chosen = assignee ?? owner?.element;
   return (
-    <SelectField label="Assignee" value={card.owner ? hex(card.owner.element) : ""} readOnly={!canWrite} save={assign}>
-      {options([["", "Nobody"], ...resources.map(({ resource, name }): Option => [hex(resource), name]), ...newcomers])}
+    <SelectField label="Assignee" value={chosen ? hex(chosen) : ""} readOnly={!canWrite} save={assign}>
+      {options([["", "Nobody"], ...resources.map(({ resource, name }): Option => [hex(resource), name]), ...offered.map((user): Option => [hex(user), nameOf(user)])])}
     </SelectField>
   );
 }

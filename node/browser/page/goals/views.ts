@@ -40,6 +40,8 @@ export interface Resource {
   resource: Uint8Array;
   name: string;
   capacity: number;
+  /** The member for whom it stands. It then has no name. */
+  user?: Uint8Array;
 }
 
 export interface Load extends Resource {
@@ -63,6 +65,8 @@ export interface Card {
   goal: Summary | null;
   part_of: Summary | null;
   owner: Summary | null;
+  /** The member for whom the owner stands. */
+  assignee?: Uint8Array;
   event: Summary | null;
   links: Link[];
   hints: Hint[];

@@ -24,6 +24,9 @@ const creations = new Map<string, [verb: string, of: "subject" | "project"]>([
 
 const isMentionInComment = ({ event, type, target }: Item) => event === "relation_created" && type === "Comment" && target?.type === "UserIdentity";
 
+/** The resource that stands for a member has no name. */
+const isToMember = ({ target }: Item) => target?.type === "Resource" && target.title === "";
+
 /** Returns what was done, and to what if that still has a name. Typing makes blocks, but is an edit of their document. */
 function describe(item: Item): [verb: string, object?: Summary] {
   const { event, type, detail, count: n, subject, project } = item;
@@ -33,6 +36,8 @@ function describe(item: Item): [verb: string, object?: Summary] {
   if (subject.state !== "live") return [`${event === "node_created" ? "created" : "changed"} ${withArticle(noun)} that is now deleted`];
   if (event === "agent_event") return [`posted an agent's ${detail.slice(0, 40)} about`, subject];
   if (isMentionInComment(item)) return [`mentioned ${titleOf(item.target ?? subject)} in a comment on`, project];
+  if (event === "relation_created" && detail === "owned_by") return ["assigned the task", subject];
+  if (event === "node_created" && type === "Resource" && subject.title === "") return ["added a member to the workload"];
   if (event === "relation_created") return [`linked the ${noun}`, subject];
   if (event === "node_updated" && type === "Message") return [detail === "reactions" ? "changed a reaction to" : "edited the message", subject];
   if (event === "node_updated") return [detail === "status" ? `moved the ${noun}` : `changed the ${noun}`, subject];
@@ -64,8 +69,9 @@ export function Items({ label, items }: { label: string; items: (Item | Notifica
             <Avatar user={item.author} />
             <div>
               <strong>{nameOf(item.author)}</strong> {verb} {object && <ElementLink to={object} />}
-              {object && item.target?.state === "live" && !isMentionInComment(item) && <> to <ElementLink to={item.target} /></>}{" "}
+              {object && item.target?.state === "live" && !isMentionInComment(item) && !isToMember(item) && <> to <ElementLink to={item.target} /></>}{" "}
               {"reason" in item && item.reason === "mention" && <span class="chip priority-2">Mentions you</span>}
+              {"reason" in item && item.reason === "assigned" && <span class="chip priority-2">Assigned to you</span>}
               {(verb === "wrote in" || isMentionInComment(item)) && (
                 <p>
                   <a class="muted" href={routeOf(item.subject)}>

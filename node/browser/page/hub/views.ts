@@ -20,7 +20,7 @@ export interface Item {
 }
 
 export interface Notification extends Item {
-  reason: "mention" | "created" | "followed";
+  reason: "mention" | "assigned" | "created" | "followed";
   read: boolean;
 }
 

@@ -73,7 +73,7 @@ function Attempts({ lesson, assignment }: { lesson: Lesson; assignment: Assignme
 }
 
 function AnswerForm({ assignment: { assignment, attempts } }: { assignment: Assignment }) {
-  const { canWrite } = useSpace();
+  const { canWrite, hasSuccession } = useSpace();
   const write = useWrite();
   const [text, setText] = useDraft(`answer ${hex(assignment)}`);
   if (!canWrite) return null;
@@ -89,7 +89,7 @@ function AnswerForm({ assignment: { assignment, attempts } }: { assignment: Assi
       <AnswerField label={attempts > 0 ? "Your new answer" : "Your answer"} text={text} setText={setText} />
       <div class="record-actions">
         <button disabled={!ready}>Submit the answer</button>
-        <small class="muted">Everyone in this space can read answers and grades.</small>
+        <small class="muted">{hasSuccession ? "Only you, the teacher and the owners" : "Everyone in this space"} can read your answers and grades.</small>
       </div>
     </form>
   );

@@ -1,4 +1,4 @@
-// A course: its lessons with the user's progress, and for its teacher the learners and the editor.
+// A course: its lessons with the user's progress, and for its teacher and the owners the learners and the editor.
 import { useEffect, useRef, useState } from "preact/hooks";
 import { hex } from "../bytes.ts";
 import { Icon } from "../icons.tsx";
@@ -9,6 +9,7 @@ import { count, IconButton } from "../widgets.tsx";
 import { CourseEditor } from "./course-editor.tsx";
 import { Learners } from "./learners.tsx";
 import { describeLesson, NextStep, StateTag } from "./progress.tsx";
+import { hasLostTeacher, manages } from "./teaching.ts";
 import { type Lesson, lessonsOf, limit, type Syllabus } from "./views.ts";
 
 /** The courses whose teacher is editing them. Their lessons then open in the editor too. */
@@ -24,11 +25,12 @@ export function useArrival() {
 }
 
 export function CoursePane({ syllabus }: { syllabus: Syllabus }) {
-  const { canWrite, isAdmin, isMe, nameOf } = useSpace();
+  const space = useSpace();
+  const { isAdmin, isMe, nameOf } = space;
   const write = useWrite();
   const heading = useArrival();
   const { course, title, teacher } = syllabus.course;
-  const teaches = canWrite && isMe(teacher);
+  const teaches = manages(space, syllabus.course);
   const remove = async () => {
     if (!confirm(`Delete “${title}” for everyone, with its lessons and the learners' progress?`)) return;
     const accepted = await write("delete the course", "delete_course", { course });
@@ -43,6 +45,11 @@ export function CoursePane({ syllabus }: { syllabus: Syllabus }) {
         <span class="muted">{isMe(teacher) ? "You teach it" : `By ${nameOf(teacher)}`}</span>
         {(teaches || isAdmin) && <IconButton icon="trash" label="Delete course" onClick={() => void remove()} />}
       </div>
+      {hasLostTeacher(space, syllabus.course) && (
+        <p class="notice learn-notice" role="note">
+          Its teacher is no longer in this space. {teaches ? "As an owner, you can grade its answers and change it." : space.hasSuccession && "The owners manage it now."}
+        </p>
+      )}
       {teaches ? <TeachersScreens syllabus={syllabus} /> : <Contents syllabus={syllabus} />}
     </>
   );

@@ -10,16 +10,18 @@ import { beingEdited, useArrival } from "./course.tsx";
 import { isSource } from "./excerpt.ts";
 import { LessonEditor } from "./lesson-editor.tsx";
 import { describeLesson, NextStep, StateTag } from "./progress.tsx";
+import { manages } from "./teaching.ts";
 import { LessonText } from "./text.tsx";
 import { type Course, type Lesson, lessonsOf, type Syllabus } from "./views.ts";
 
 const screens = ["Read", "Edit"] as const;
 
 export function LessonPane({ syllabus, lesson, courses }: { syllabus: Syllabus; lesson: Lesson; courses: Course[] }) {
-  const { canWrite, isMe } = useSpace();
+  const space = useSpace();
+  const { canWrite } = space;
   const heading = useArrival();
-  const { course, title, teacher } = syllabus.course;
-  const teaches = canWrite && isMe(teacher);
+  const { course, title } = syllabus.course;
+  const teaches = manages(space, syllabus.course);
   const [screen, setScreen] = useState<(typeof screens)[number]>(beingEdited.has(hex(course)) ? "Edit" : "Read");
   const editing = teaches && screen === "Edit";
   const choose = (choice: typeof screen) => {

@@ -8,6 +8,7 @@ const messages = of("Channel Thread Message Mention Attachment ChatProject in_ch
 const comments = of("Comment comment_on");
 const links = of("Reference link_from link_to Hint about");
 const progress = of("ProgressRecord completed_by");
+const answers: Clause = { kinds: ["submit_assignment"], types: ["part_of"] };
 
 export interface Ability {
   label: string;
@@ -35,7 +36,7 @@ export const abilities: Ability[] = [
   },
   { label: "Move tasks on the board", clauses: [{ types: ["Task"], fields: ["status"] }] },
   { label: "Plan goals and tasks", clauses: [of("Goal Milestone Task Event Resource part_of depends_on scheduled_for owned_by")] },
-  { label: "Take courses", clauses: [progress] },
+  { label: "Take courses", clauses: [progress, answers] },
   { label: "Teach courses", clauses: [progress, of("Course Module Lesson Assignment part_of prerequisite grades")] },
   { label: "Add links and agents' hints", clauses: [links] },
   { label: "Keep feeds", clauses: [of("Feed follows Digest")] },

@@ -11,8 +11,15 @@ import { Adding } from "./adding.tsx";
 import { capitalized, Permissions } from "./terms.tsx";
 import { type Access, maxName, type NamedRole } from "./views.ts";
 
+/** Before charter version 3, nobody applies a policy to what is encrypted. */
+function useHasPolicies(): boolean {
+  const { sealed, hasSuccession } = useSpace();
+  return !sealed || hasSuccession;
+}
+
 export function Roles({ access }: { access: Access }) {
-  const { isAdmin, sealed } = useSpace();
+  const { isAdmin } = useSpace();
+  const hasPolicies = useHasPolicies();
   const write = useWrite();
   const remove = (noun: "policy" | "role", name: string, id: Uint8Array) => {
     if (confirm(`Delete the ${noun} “${name}”? Those who have it keep their rights.`)) void write(`delete the ${noun}`, `delete_${noun}`, { [noun]: id });
@@ -27,10 +34,9 @@ export function Roles({ access }: { access: Access }) {
       <section class="panel">
         <h2>Policies</h2>
         <p class="muted">A policy limits what its holder may write. It does not limit reading.</p>
-        {sealed && (
+        {!hasPolicies && (
           <p class="notice" role="note">
-            This space is encrypted, so its servers cannot see what a write changes, and no policy can tell one from another. Give the role Guest to those who
-            should only read.
+            This space is encrypted, and until it is upgraded no policy can tell one write from another. Give the role Guest to those who should only read.
           </p>
         )}
         <ul class="rows" aria-label="Policies">
@@ -45,7 +51,7 @@ export function Roles({ access }: { access: Access }) {
           ))}
         </ul>
         {!isAdmin && access.policies.length === 0 && <p class="muted">The admins have defined none.</p>}
-        {isAdmin && !sealed && <Adding label="New policy" form={(done) => <NewPolicy done={done} />} />}
+        {isAdmin && hasPolicies && <Adding label="New policy" form={(done) => <NewPolicy done={done} />} />}
       </section>
       <section class="panel">
         <h2>Custom roles</h2>
@@ -135,13 +141,13 @@ function NewPolicy({ done }: { done: () => void }) {
 }
 
 function NewRole({ access, done }: { access: Access; done: () => void }) {
-  const { sealed } = useSpace();
+  const hasPolicies = useHasPolicies();
   const write = useWrite();
   const [name, setName] = useState("");
   const [level, setLevel] = useState("member");
   const [policyKey, setPolicyKey] = useState("");
   // A guest writes nothing anyway.
-  const policies = level === "member" && !sealed ? access.policies.filter(({ clauses }) => clauses.length > 0) : [];
+  const policies = level === "member" && hasPolicies ? access.policies.filter(({ clauses }) => clauses.length > 0) : [];
   const policy = policies.find(({ id }) => hex(id) === policyKey);
   const save = async () => {
     if (await write("define the role", "define_role", { name: clip(name.trim(), maxName), level, policy: policy?.id })) done();

@@ -22,15 +22,15 @@ func TestNextStep(t *testing.T) {
 		action       string
 		lesson       byte
 	}{
-		"a prerequisite elsewhere": {open, started, result{submitted, 1, ungraded, 60}, 0, "study", 1},
-		"a near miss":              {open, started, result{failed, 1, 30, 60}, 0, "retry", 3},
-		"a clear failure":          {open, started, result{failed, 1, 29, 60}, 0, "review", 3},
-		"a weak pass":              {complete, complete, result{passed, 1, 69, 60}, 0, "study", 2},
-		"a good pass":              {complete, complete, result{passed, 1, 70, 60}, 0, "study", 4},
-		"half is enough":           {complete, complete, result{passed, 1, 70, 60}, 50, "done", 0},
+		"a prerequisite elsewhere": {open, started, result{submitted, 1, ungraded, 60, nil}, 0, "study", 1},
+		"a near miss":              {open, started, result{failed, 1, 30, 60, nil}, 0, "retry", 3},
+		"a clear failure":          {open, started, result{failed, 1, 29, 60, nil}, 0, "review", 3},
+		"a weak pass":              {complete, complete, result{passed, 1, 69, 60, nil}, 0, "study", 2},
+		"a good pass":              {complete, complete, result{passed, 1, 70, 60, nil}, 0, "study", 4},
+		"half is enough":           {complete, complete, result{passed, 1, 70, 60, nil}, 50, "done", 0},
 	} {
 		last := map[string]string{open: locked, complete: open}[x.foreign]
-		p := &progress{c, []attendance{{state: x.foreign}, {state: open}, {x.own, true, []result{x.result}}, {state: last}}}
+		p := &progress{c, []attendance{{state: x.foreign}, {state: open}, {x.own, true, []result{x.result}}, {state: last}}, &finished{}}
 		if got := p.nextStep(course, p.standing(course, x.demanded)); got.action != x.action || got.lesson[0] != x.lesson {
 			t.Errorf("%s: got %s in lesson %d, want %s in %d", name, got.action, got.lesson[0], x.action, x.lesson)
 		}

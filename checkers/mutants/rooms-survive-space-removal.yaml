@@ -2,6 +2,7 @@ about: A user who is removed from the space and let in again is back in its room
 file: node/rights/groups.go
 find: if r.kind != kindRevoke || r.keeps != None {
 replace: if r.kind != kindRevoke || r.keeps != Owner {
-scenario: scenarios/testdata/rooms/leaves-the-space.yaml
+scenario: turnover
 seeds: 1
-caught_by: convergence
+caught_by: secret
+property: secret/not-readable

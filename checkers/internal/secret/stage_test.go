@@ -136,9 +136,6 @@ func (s *stage) outcomeOfShowing(h sim.HostID) string {
 func (s *stage) outcome(property string) string {
 	v := s.Checkers[0].Verdict(sim.End{At: s.Now, View: s})
 	for _, k := range v.Known {
-		if k.First.Property == property && k.Build == "charter version 3" {
-			return fail
-		}
 		if k.First.Property == property {
 			return k.Defect
 		}

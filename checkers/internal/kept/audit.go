@@ -145,7 +145,10 @@ func (a *audit) queriesFor(t *prose.Token) []prose.Query {
 
 // hasLostRoom reports whether a room's creation is invalidated under charter version 3, which leaves its messages to Chat.
 func (a *audit) hasLostRoom(room *prose.Room) bool {
-	return a.space.CharterVersion() >= 3 && len(a.replicas) > 0 && a.reasonOfLoss(room.Creation, a.replicas[0]) != ""
+	if room.Creation == nil || len(a.replicas) == 0 {
+		return false
+	}
+	return a.space.CharterVersion() >= 3 && a.reasonOfLoss(room.Creation, a.replicas[0]) != ""
 }
 
 // wasSentAsMember reports whether the node that accepted a message knew of its closed room, and so took its user for a member.

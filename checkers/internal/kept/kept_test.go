@@ -225,6 +225,10 @@ func TestOutcomes(t *testing.T) {
 		{"its author is removed from its room", fail, func(s *stage) {
 			s.write(tom, "remove_room_member", fields{"room": s.call(), "user": s.Truth.Hosts[mia-1].Identity[:]})
 		}},
+		{"no reply names its room's creation", skipNoReader, func(s *stage) {
+			s.final(mia, "start_call", fields{"room": s.play(tom, "create_room", fields{"title": "Plans", "kind": "team"}), "title": "weekly"})
+			s.Peers[mia-1].Down = true
+		}},
 		{"nobody is removed from its room", fail, func(s *stage) { s.call() }},
 
 		{"a Byzantine member may rename a task", skipByzantine, func(s *stage) { s.final(mia, "create_task", goal()) }},

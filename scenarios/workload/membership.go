@@ -70,10 +70,10 @@ func (*Membership) needs() (feature string, schema uint8) {
 func (w *Membership) Generate(r *needs.Run) {
 	r.Exclude(needs.OldRelease, needs.Rollout)
 	writers := []needs.Part{needs.Writers}
-	parts := needs.Pick(r, "parts", "devices", "devices", "leavers", "heirs", "all")
+	parts := needs.Pick(r, "parts", "devices", "devices", "leavers", "heirs", "heirs", "all")
 	if parts == "devices" || parts == "all" {
 		w.Users = []string{needs.Owners, needs.People}
-		w.Devices = r.Add(needs.Group{Name: "phones", Count: r.Int("phones", 1, 2), Parts: writers})
+		w.Devices = r.Add(needs.Group{Name: "phones", Count: needs.Pick(r, "phones", 1, 1, 2), Parts: writers})
 		w.Removed = r.Maybe("removed", 2, 50, 100)
 		w.Strays = r.OneIn("strays", 2)
 	}
@@ -82,7 +82,10 @@ func (w *Membership) Generate(r *needs.Run) {
 	}
 	if parts == "heirs" || parts == "all" {
 		w.Owners = []string{needs.Owners}
-		w.Heirs = r.Add(needs.Group{Name: "heirs", Role: needs.Pick(r, "role", "member", "admin"), Count: 1, Parts: writers})
+		w.Heirs = []string{needs.People}
+		if r.OneIn("admin as heir", 3) {
+			w.Heirs = r.Add(needs.Group{Name: "heirs", Role: "admin", Count: 1, Parts: writers})
+		}
 		w.Resign = !r.OneIn("stay", 4)
 	}
 }

@@ -41,6 +41,7 @@ type Request struct {
 	ForAgents bool     // an agent may make it: as a query if it is read-only, and otherwise as a proposal
 
 	Schema       Schema       // its fields
+	InRelease5   *Schema      // its fields in node release 5, if a later one takes more; generator 2 keeps to these
 	MinSchema    uint8        // a host whose operation schema is older must deny it; 0 means 1
 	Precondition Precondition // nil if the host's state never forbids it
 	Projected    bool         // it is a write or a view of a Projection, whose Precondition takes no model.RequestArgs

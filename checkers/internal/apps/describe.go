@@ -23,6 +23,8 @@ type RequestInfo struct {
 
 	MinSchema uint8  // the schema from which nodes serve it; 0 means all
 	About     string // what it does
+
+	InRelease5 []FieldInfo // Fields, as node release 5 takes them
 }
 
 // FieldInfo describes one field of a request.
@@ -65,8 +67,12 @@ func (c *Catalog) Describe() (list []RequestInfo) {
 					fields[i].Types = app.Projection.Writes[name].Names[f.Name]
 				}
 			}
+			earlier := fields
+			if r.InRelease5 != nil {
+				earlier = append(describeFields(r.InRelease5.Required, true), describeFields(r.InRelease5.Optional, false)...)
+			}
 			list = append(list, RequestInfo{
-				Name: name, App: app.Name, About: r.About, Fields: fields,
+				Name: name, App: app.Name, About: r.About, Fields: fields, InRelease5: earlier,
 				ReadOnly: r.ReadOnly, Remote: r.Remote, Result: r.Reads.Field, MinSchema: r.MinSchema,
 			})
 		}

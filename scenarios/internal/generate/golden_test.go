@@ -54,7 +54,7 @@ func TestVersion2KeepsItsRequests(t *testing.T) {
 			continue
 		}
 		fields := sha256.New()
-		for _, f := range r.Fields {
+		for _, f := range r.InRelease5 {
 			fmt.Fprintln(fields, f.Name, f.Type, f.Required, f.Types, f.Choices)
 		}
 		lines = append(lines, fmt.Sprintf("%s: %s %.6x", r.App, r.Name, fields.Sum(nil)))

@@ -6,10 +6,14 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 )
 
-// addMembership links devices, lets users leave or changes the owners, in a quarter of the runs whose hosts all can.
+// addMembership links devices, lets users leave or changes the owners, in a fifth of the runs whose hosts all can. Those
+// are compact, since they need further hosts.
 func (x *draft) addMembership() {
-	if !x.hasOldHosts() && x.OneIn("membership", 4) {
-		x.try(func(x *draft) { x.addWork((&workload.Membership{}).Kind()) })
+	if !x.hasOldHosts() && x.OneIn("membership", 5) {
+		x.try(func(x *draft) {
+			x.addWork((&workload.Membership{}).Kind())
+			x.compact = true
+		})
 	}
 }
 

@@ -76,6 +76,7 @@ func Rights() apps.App {
 					Optional: delegationTerms,
 					Strict:   true,
 				},
+				InRelease5: upToMember(model.MaxDelegates, terms),
 				Precondition: func(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
 					if !r.OffersLink() {
 						return "", true
@@ -131,10 +132,19 @@ func Rights() apps.App {
 	}
 }
 
+// upToMember returns the fields of a request that gives or leaves some users at most the role of member.
+func upToMember(users int, terms apps.Fields) *apps.Schema {
+	return &apps.Schema{
+		Required: apps.Fields{"who": apps.KeyList(1, users), "role": apps.IntRange(model.RoleGuest, model.RoleMember)},
+		Optional: terms,
+	}
+}
+
 // lowering describes a request that withdraws rights but for a remainder.
 func lowering(terms apps.Fields, highest int64) apps.Request {
 	return apps.Request{
-		MinSchema: apps.PromiseSchema,
+		MinSchema:  apps.PromiseSchema,
+		InRelease5: upToMember(math.MaxInt, terms),
 		Schema: apps.Schema{
 			Required: apps.Fields{"who": apps.KeyList(1, math.MaxInt), "role": apps.IntRange(model.RoleGuest, highest)},
 			Optional: terms,

@@ -19,7 +19,11 @@ func (s *Space) Roster() rights.Roster {
 
 // UserOf returns the user for whom the signed-in identity acts in a space.
 func UserOf(h module.Host, log *journal.Log) op.Key {
-	return h.(module.Rosters).Roster(log).User(h.Identity())
+	rosters, hasRights := h.(module.Rosters)
+	if !hasRights {
+		return h.Identity()
+	}
+	return rosters.Roster(log).User(h.Identity())
 }
 
 // Founder returns the owner who signed the genesis.

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // request is a row of the request tables.
@@ -43,7 +44,13 @@ var requests = sync.OnceValue(func() []request {
 
 // requestsUpTo returns those of requests that a node release serves.
 func requestsUpTo(release uint8) []request {
-	return slices.DeleteFunc(slices.Clone(requests()), func(r request) bool { return r.MinSchema > release })
+	known := slices.DeleteFunc(slices.Clone(requests()), func(r request) bool { return r.MinSchema > release })
+	if release <= wire.V5 {
+		for i := range known {
+			known[i].Fields = known[i].InRelease5
+		}
+	}
+	return known
 }
 
 // Applications lists the sections of the request tables of a node release.

@@ -84,7 +84,7 @@ func (b *builder) scripts(seed sim.Seed) ([]sim.Script, error) {
 	s, d := &b.scenario, &drawnScripts{}
 	env := workload.Env{Duration: s.Duration, Groups: b.layout.workloadHosts(), Open: b.data.open, Stop: func() error { return checkStop(&b.settings) }}
 	env.EarlyFault = spec.HasEarlyFault(s)
-	env.Checkpoints = b.layout.checkpoints
+	env.Checkpoints = b.mayHaveCheckpoints()
 	var errs []error
 	for i, w := range s.Work {
 		scripts, err := w.Scripts(&env, seed.Stream(fmt.Sprintf("work/%d", i)))

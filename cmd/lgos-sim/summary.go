@@ -29,6 +29,7 @@ var properties = map[string]string{
 	"bounds":          "connections, queues and timers stay within limits",
 	"agents":          "agents keep to their limits and their user's rights",
 	"rollout":         "hosts run only what was published for them",
+	"upgrade":         "older releases lose no work to a new charter",
 	"migration":       "disks survive upgrades and rollbacks",
 	"signaling":       "connection offers arrive unaltered",
 	"availability":    "requests are served when a quorum is reachable",

@@ -69,7 +69,7 @@ func (r *Run) whyNotChecker(name string) string {
 		return whyDevices
 	case "history", "evidence", "secret":
 		return whyWorkload
-	case "compatibility", "migration", "rollout":
+	case "compatibility", "migration", "rollout", "upgrade":
 		return whyReleases
 	}
 	return whyTraffic

@@ -61,6 +61,12 @@ func TestExploreARoundOfVotes(t *testing.T) {
 	requireNoFailure(t, "checkpoint.yaml", Exploring{From: 3 * time.Second, To: 3600 * time.Millisecond})
 }
 
+// TestExploreAnUpgrade tries every crash, power loss and cut from the owners' requests until the first checkpoint.
+func TestExploreAnUpgrade(t *testing.T) {
+	slow.Skip(t)
+	requireNoFailure(t, "upgrade.yaml", Exploring{From: 3 * time.Second, To: 4500 * time.Millisecond})
+}
+
 // TestExploreEveryPoint tries every crash, power loss and cut from the first request on.
 func TestExploreEveryPoint(t *testing.T) {
 	slow.Skip(t)

@@ -176,6 +176,7 @@ func kinds() []kind {
 		{"turnover", func() Spec { return &Turnover{} }, newTurnoverClient},
 		{"finality", func() Spec { return &Finality{} }, newFinalityClient},
 		{"membership", func() Spec { return &Membership{} }, newMembershipClient},
+		{"upgrade", func() Spec { return &Upgrade{} }, newUpgradeClient},
 	}
 }
 

@@ -7,7 +7,7 @@ const MaxLargeFile = 64 << 20
 
 // FileTooLarge says why the data of a request must be denied, given the request's limit in release 5, or returns "".
 func FileTooLarge(s *Scene, f Values, released int) string {
-	if len(As[[]byte](f["data"])) > released && !s.Graph.Set.Space.HasTrash() {
+	if len(As[[]byte](f["data"])) > released && !s.Graph.Set.HasTrash() {
 		return fmt.Sprintf("its data has more than %d bytes", released)
 	}
 	return ""

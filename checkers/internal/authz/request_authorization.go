@@ -303,6 +303,12 @@ func searchRightsSets(
 func allowsRequest(s *model.Space, r *model.Request, identity decode.Key, state rightsState, policiesForbid bool) bool {
 	rightsOps := state.rightsOps
 	o, change := &model.Operation{Author: identity}, r.ChangeIn(s)
+	if change != nil && s.AwaitsUpgrade(state.chain) {
+		if change.Appoints() {
+			return false
+		}
+		change.Departs = false
+	}
 	admission := s.AdmissionUnder(state.chain, rightsOps)
 	if change == nil && s.HasQuota(identity) && state.spent >= s.Allowance(rightsOps) && !slices.Contains(admission.Owners(), identity) {
 		return false

@@ -31,8 +31,8 @@ func (c *Checker) checkCausalPasts() {
 // foreignReference returns an operation that o refers to and must not, or nil.
 //
 // An operation may refer to the elements, additions and characters in its causal past. An edit of a named version may
-// refer to the characters in that version, and may have no dependency beyond it. Otherwise a replica that knows just
-// what the author knew would show the edit late or in the wrong place, and the next editor would see a different text.
+// refer to the characters in that version, and may have no dependency beyond it but an upgrade. Otherwise a replica that
+// knows just what the author knew would show the edit late or in the wrong place, and the next editor would see a different text.
 func (c *Checker) foreignReference(o *model.Operation) (foreign *decode.Key) {
 	if o.Reading == nil {
 		o.Reading = spec.Read(o.ID, o.RawBody)
@@ -46,7 +46,8 @@ func (c *Checker) foreignReference(o *model.Operation) (foreign *decode.Key) {
 			}
 		}
 		for _, dep := range o.Header.Deps {
-			if id := decode.ToKey(dep); !slices.Contains(r.Version, id) {
+			id := decode.ToKey(dep)
+			if !slices.Contains(r.Version, id) && !c.Ops[id].IsUpgrade() {
 				return &id
 			}
 		}

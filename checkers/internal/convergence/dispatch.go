@@ -96,7 +96,9 @@ func (c *Checker) onAuthored(e *sim.Event, o *model.Operation) {
 	}
 	c.reads.uncounted = append(c.reads.uncounted, o)
 	c.checkTimestamp(e, o)
-	o.OpsKnown = c.applied.count(o.Host, decode.ToKey(o.Header.Space))
+	if !c.IsRetired(o.Host, o.Life) {
+		o.OpsKnown = c.applied.count(o.Host, decode.ToKey(o.Header.Space))
+	}
 }
 
 // onReply hands a reply to the checks for its kind of request.

@@ -362,7 +362,7 @@ func (d *Checker) canBeDurable(space decode.Key) bool {
 	if s := d.SpaceByID[space]; s != nil && d.Truth.Spaces[s.Number].Acks > 0 {
 		return truth.QuorumMet(&d.Truth.Spaces[s.Number].Placement, func(h sim.HostID) bool { return d.Truth.Host(h).Honest })
 	}
-	return d.honestReplicas[space] > d.Truth.Receipts
+	return d.honestReplicas[space]-d.CountLeftBehind(space) > d.Truth.Receipts
 }
 
 // checkRequests checks that no request was reported as durable before its operation. It counts the write requests that
@@ -372,6 +372,8 @@ func (d *Checker) checkRequests() (issued, done int, times []time.Duration) {
 	for _, r := range d.History.Requests {
 		switch {
 		case r.Traits.ReadOnly:
+			continue
+		case r.DurableAt == 0 && d.IsRetired(r.Host, r.Life): // its replies are not shown
 			continue
 		case r.FirstStatus == step.Denied || r.FirstStatus == step.Shown:
 			continue

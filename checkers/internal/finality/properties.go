@@ -13,13 +13,13 @@ type properties struct {
 func declareProperties(t *report.Table) properties {
 	return properties{
 		oneChain: t.Safety("one-chain",
-			"The voters certify at most one successor of each checkpoint."),
+			"The voters certify at most one successor of each checkpoint, and of concurrent upgrades that name them."),
 		verdictStays: t.Safety("verdict-stays",
 			"An operation has effect at every replica that has a checkpoint which covers it, or at none, and that never changes."),
 		truthfulReply: t.Safety("truthful-reply",
 			"The reply final means that a checkpoint covers the write and that it has effect; invalidated, that it has none."),
 		truthfulView: t.Safety("truthful-view",
-			"view_finality shows a checkpoint that was certified, with its time and its voters."),
+			"view_finality shows a checkpoint that was certified, with its time and its voters. view_charter shows the charter that the host has."),
 		truthfulTime: t.Safety("truthful-time",
 			"A checkpoint's time is within 6 s of the span from the writes that it covers to its certificate."),
 		idle: t.Safety("no-idle-checkpoints",

@@ -27,6 +27,7 @@ type Checker struct {
 	props properties
 
 	charterVersion func(space decode.Key) int
+	beforeUpgrade  BeforeUpgrade // may be nil
 
 	// ShowsExcerpt, if not nil, reports whether a host's views of a space may lack parts of a document, since its disk has gaps.
 	ShowsExcerpt func(h sim.HostID, space decode.Key) bool

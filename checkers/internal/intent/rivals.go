@@ -3,13 +3,41 @@ package intent
 import (
 	"fmt"
 	"slices"
+	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // branchDefect returns the defect of the space's charter by which all merged branches count, or nil.
 func (x *inspection) branchDefect() *truth.KnownGap {
 	return truth.CharterGap(x.charterVersion(x.document.space), truth.BranchesNeverConflict)
+}
+
+// BeforeUpgrade returns a space's first charter version, and whether a host served a request of some time under it, although
+// the space was upgraded.
+type BeforeUpgrade func(space decode.Key, h sim.HostID, at time.Duration) (founded int, before bool)
+
+// WithUpgrades tells the checker which merges an upgrade has left without rivals.
+func (c *Checker) WithUpgrades(before BeforeUpgrade) *Checker {
+	c.beforeUpgrade = before
+	return c
+}
+
+// defectOfMerges is branchDefect for the charter version under which one of two proposals was merged.
+func (x *inspection) defectOfMerges(a, b *proposal) *truth.KnownGap {
+	for _, p := range []*proposal{a, b} {
+		for _, merge := range p.acceptances {
+			if x.beforeUpgrade == nil || !p.isBranch {
+				break
+			}
+			if founded, before := x.beforeUpgrade(x.document.space, merge.host, merge.arrival.At); before {
+				return truth.CharterGap(founded, truth.BranchesNeverConflict)
+			}
+		}
+	}
+	return x.branchDefect()
 }
 
 // mayHaveRivals reports whether a proposal, which may be nil, is one of which only the first counts among rivals.
@@ -70,5 +98,5 @@ func (x *inspection) checkReplacements(a, b *edit) {
 		x.fail(p, slices.Concat(b.proposal.acceptances, a.proposal.acceptances), "%s", what)
 		return
 	}
-	x.findings = append(x.findings, finding{p, x.document.space, x.where.Known(x.branchDefect()), fmt.Sprintf("host %d %s", x.host, what)})
+	x.findings = append(x.findings, finding{p, x.document.space, x.where.Known(x.defectOfMerges(a.proposal, b.proposal)), fmt.Sprintf("host %d %s", x.host, what)})
 }

@@ -50,6 +50,7 @@ type History struct {
 	SignedIn           map[sim.HostID]decode.Key       // the identity that is signed in
 	device             map[sim.HostID]decode.Key       // the key that signed its saved operations
 	deviceSince        map[sim.HostID]time.Duration    // when the first of them was saved
+	retired            map[hostLife]bool
 	certified          map[sim.HostID][]appliedCheckpoint
 	lacks              map[sim.HostID]Lacks
 	ownWrites          map[sim.HostID]*OwnWrites
@@ -196,6 +197,7 @@ func (b *History) Record(e *sim.Event) {
 			delete(b.device, e.Host)
 		}
 	case sim.OnCrash:
+		b.noteRetirement(e)
 		b.onHostDown(e.Host, e.Key.At)
 	}
 }

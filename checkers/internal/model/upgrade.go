@@ -8,6 +8,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // An upgrade is a rights.checkpoint by which a founding owner moves a space of charter version 1 or 2 to version 3. It proves
@@ -110,6 +111,9 @@ func (k *OpSet) CharterVersion() int {
 	return k.Space.FoundedVersion()
 }
 
+// AwaitsUpgrade reports whether a replica with a chain still has the charter of version 1 or 2 that an upgrade replaces.
+func (s *Space) AwaitsUpgrade(chain Chain) bool { return len(s.upgrades.all) > 0 && len(chain) < 2 }
+
 // HasTrash reports whether a replica with this set has the trash.
 func (k *OpSet) HasTrash() bool { return k.CharterVersion() >= upgradedVersion }
 
@@ -157,6 +161,15 @@ func (s *Space) MayBeBeforeUpgrade(o *Operation) bool {
 		return o.BeforeUpgrade()
 	}
 	return s.FoundedVersion() < upgradedVersion
+}
+
+// RequestedBeforeUpgrade returns the founding version of a space, and whether a request that a host got at a time led to an
+// operation under that version although the space was upgraded.
+func (b *History) RequestedBeforeUpgrade(space decode.Key, h sim.HostID, at time.Duration) (founded int, before bool) {
+	s := b.SpaceByID[space]
+	return s.FoundedVersion(), len(s.Upgrades()) > 0 && slices.ContainsFunc(b.Requests, func(r *Request) bool {
+		return r.Host == h && r.At == at && b.Ops[r.Op] != nil && s.MayBeBeforeUpgrade(b.Ops[r.Op])
+	})
 }
 
 // notUnderFirstVersion reports whether an operation has charter version 2 or later in its causal past.

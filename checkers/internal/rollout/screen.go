@@ -16,9 +16,10 @@ import (
 // timers, jobs, frames and notes, and the requests that they deny. A host appears to be down if its launcher has
 // started nothing, or if it is still below the minimum version in the quiescent period: its peers refuse it, and rightly so.
 // A host also appears to be down while it runs a release that does not know the charter to which one of its spaces was upgraded.
-// The rollout checker, which checks all of that, is returned as it is.
+// The rollout checker, which checks all of that, and the checker upgrade are returned as they are.
 func Screen(c sim.Checker, t *truth.Truth) sim.Checker {
-	if _, own := c.(*Checker); own {
+	_, own := c.(*Checker)
+	if _, seesAll := c.(interface{ SeesRetiredHosts() }); own || seesAll {
 		return c
 	}
 	return &screen{Checker: c, wants: c.Wants(), truth: truth.Index{Truth: t}, hosts: make([]screened, len(t.Hosts)+1)}

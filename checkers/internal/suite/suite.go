@@ -29,6 +29,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/secret"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/signaling"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/upgrade"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -46,7 +47,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 	}
 	history, overlay, index := model.NewHistory(t, catalog.Vocabulary), membership.NewOverlay(t), truth.Index{Truth: t}
 	charterVersion := func(space decode.Key) int { return history.SpaceByID[space].CharterVersion() }
-	intents := intent.New(t, charterVersion)
+	intents := intent.New(t, charterVersion).WithUpgrades(history.RequestedBeforeUpgrade)
 	intents.ShowsExcerpt = history.ShowsExcerpt
 	return []Candidate{
 		{compat.New(history), compat.Applies(t)}, // first, so that a run is blamed on an incompatibility and not on its effects
@@ -74,6 +75,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 		{kept.New(history), kept.Applies(t)},
 		{secret.New(history), secret.Applies(history)},
 		{migration.New(history), migration.Applies(t)},
+		{upgrade.New(history), upgrade.Applies(t)},
 		blackBox,
 	}
 }

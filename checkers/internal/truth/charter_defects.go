@@ -22,7 +22,7 @@ const (
 	AgentsQuoteToNewcomers   Gap = "agents-quote-to-newcomers"
 )
 
-// CharterDefect is a defect of the rules of some charter versions. A space keeps its version, so no release can fix it there.
+// CharterDefect is a defect of the rules of some charter versions. No release can fix it for what was written under them.
 type CharterDefect struct {
 	Gap
 	Until      int      // the last version that has it

@@ -43,7 +43,7 @@ type Launch struct {
 const Retirement = "retirement"
 
 // SkipRetired is the reason to skip a check that depends on what such a host does.
-const SkipRetired = "host below the minimum version"
+const SkipRetired = "host below the minimum version, or that of an upgrade"
 
 // MinimumCut is the kind of the entry in Truth.Faults that stands for the partition that a minimum version causes. The
 // plan has no such window.

@@ -44,6 +44,7 @@ func Topics() []Topic {
 		encryptionTopic(),
 		beaconsTopic(),
 		checkpointsTopic(),
+		upgradesTopic(),
 		remoteQueriesTopic(),
 		computeTopic(),
 		agentsTopic(),

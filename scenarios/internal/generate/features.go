@@ -95,6 +95,7 @@ func allFeatures(version int) (all []feature) {
 		all = append(all, feature{name: WorkPrefix + "finality", add: func(x *draft) { x.addWork("finality") }})
 		all = append(all, feature{name: WorkPrefix + "turnover", add: func(x *draft) { x.addWork("turnover") }})
 		all = append(all, feature{name: WorkPrefix + "membership", add: func(x *draft) { x.addWork("membership") }})
+		all = append(all, feature{name: WorkPrefix + upgradeKind, add: func(x *draft) { x.addWork(upgradeKind) }})
 	}
 	if version >= 3 { // any run can have them
 		all = append(all, feature{name: WorkPrefix + "races", add: func(*draft) {}})

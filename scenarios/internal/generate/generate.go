@@ -93,6 +93,7 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 		x.addWork(needs.Pick(d, "writes", steadyWriters()...))
 	}
 	if version >= 3 {
+		x.addUpgrade()
 		x.addFinality()
 		x.addMembership()
 		x.fitDuration()
@@ -107,6 +108,7 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 		x.supplyStaleRemoval(&s)
 		x.supplyLastingFaults(&s)
 		x.supplyRetention(&s)
+		x.supplyUpgrade(&s)
 		x.supplyFinalReplies(&s)
 		x.supplyTrash(&s)
 		x.supplyOverBudget(&s)
@@ -149,6 +151,9 @@ func (x *draft) try(add func(*draft)) (added bool) {
 }
 
 func (x *draft) conflicts() bool {
+	if x.upgradesTooLate() {
+		return true
+	}
 	return x.Conflicts() || x.hasOldHosts() && x.Has(needs.Sealed) && x.Has(needs.Quota) // that needs a charter of version 2
 }
 

@@ -78,6 +78,7 @@ func checkers() []entry {
 		{names("availability"), "no request went to beacons or to a remote space",
 			"place a space on beacons and write to it, or add a workload across or visits"},
 		{names("finality"), "no space with checkpoints was checked", "place a space on beacons, and let all hosts run node release 6"},
+		{names("upgrade"), "no host of an older release wrote in a space that was upgraded", "let such hosts write, and all beacons answer the owner who upgrades"},
 		{names("overlay"), "no honest node gained or lost a neighbour", connect},
 		{names("eclipse"), "no honest host was up in a settled network", "add honest hosts, or remove node.unvetted"},
 		{names("conservation"), "no operation was broadcast between connected nodes",

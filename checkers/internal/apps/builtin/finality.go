@@ -2,8 +2,10 @@ package builtin
 
 import (
 	"math"
+	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
@@ -76,6 +78,11 @@ func mayUpgrade(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why stri
 func upgrade(w *apps.Write) (why, skip string) {
 	if !w.Op.IsUpgrade() {
 		return "it is no upgrade", ""
+	}
+	heads := w.Op.Certificate.Value.Heads
+	isLeftOut := func(parent []byte) bool { return !slices.Contains(heads, decode.ToKey(parent)) }
+	if len(w.Op.Header.Deps) <= model.MaxDeps-2 && slices.ContainsFunc(w.Op.Header.Deps, isLeftOut) {
+		return "its heads leave out one of its parents, whose verdict it so does not fix", ""
 	}
 	return "", ""
 }

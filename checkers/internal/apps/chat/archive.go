@@ -38,7 +38,7 @@ func archiveChannel() apps.WriteSpec {
 
 func denyArchival(s *apps.Scene, f apps.Values) string {
 	switch channel := f.Element("channel"); {
-	case !s.Graph.Set.Space.HasTrash():
+	case !s.Graph.Set.HasTrash():
 		return "the space's charter has no archive"
 	case archived(s, channel) == f.Bool("archived"):
 		return "the channel is in that state"
@@ -62,7 +62,7 @@ func viewArchive() apps.ViewSpec {
 		About: "Lists the channels with their creators, and says which are archived. Needs release 6.",
 		Since: archiveSchema,
 		Render: func(s *apps.Scene, _ apps.Values) apps.Object {
-			enabled := s.Graph.Set.Space.HasTrash()
+			enabled := s.Graph.Set.HasTrash()
 			var rows []apps.Object
 			for _, e := range s.All("Channel") {
 				rows = append(rows, apps.Object{"channel": e, "creator": s.Creator(e), "archived": enabled && archived(s, e)})

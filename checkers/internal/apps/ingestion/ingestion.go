@@ -155,6 +155,10 @@ func hasLongContent(output []byte) bool {
 
 func (o *oracle) onSigned(e *sim.Event, r *model.Request, signed *model.Operation) {
 	x := o.byRequest[r.RequestID]
+	if o.IsRetired(e.Host, e.Life) { // its jobs are not shown
+		o.refusals.Skip(truth.SkipRetired)
+		return
+	}
 	if o.refusals.Check(); x == nil || x.ended || x.parsed == nil || x.parsed.Content == nil {
 		o.refusals.Fail(apps.OnRequest(e.Key.At, r).Ops(signed.ID),
 			"host %d signed operation %s for request %d (%s), whose file is refused, not parsed or finished", r.Host, signed, r.ID, kind)

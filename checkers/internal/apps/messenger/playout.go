@@ -132,7 +132,7 @@ func (o *mediaOracle) onPlayedFrame(e *sim.Event, p *player, frame apps.Values) 
 	}
 	_, repeated := s.arrivals[id.seq]
 	dropped := frame.Text("dropped")
-	altered := dropped == "" && o.isAltered(id, frame, e.Key.At)
+	altered := dropped == "" && o.isAltered(id, frame)
 	o.faithful.Check()
 	if repeated || altered {
 		o.faithful.Fail(where, "host %d played frame %d of stream %.6x twice, or not as it was spoken", e.Host, id.seq, id.stream)

@@ -68,13 +68,13 @@ func (o *mediaOracle) isHonest(stream apps.ID) bool {
 	return join != nil && join.Honest
 }
 
-// isAltered reports whether a frame of an honest stream, heard at some time, differs from what was spoken.
-func (o *mediaOracle) isAltered(id frameID, frame apps.Values, at time.Duration) bool {
+// isAltered reports whether a frame of an honest stream differs from what was spoken.
+func (o *mediaOracle) isAltered(id frameID, frame apps.Values) bool {
 	spoken, known := o.spoken[id]
 	switch {
 	case !o.isHonest(id.stream):
 		return false
-	case !known && o.isRetired(id.stream, at):
+	case !known && o.isRetired(id.stream):
 		o.faithful.Skip(truth.SkipRetired)
 		return false
 	}
@@ -82,9 +82,9 @@ func (o *mediaOracle) isAltered(id frameID, frame apps.Values, at time.Duration)
 }
 
 // isRetired reports whether the host of an honest stream counts as gone, so that checkers are not shown what it speaks.
-func (o *mediaOracle) isRetired(stream apps.ID, at time.Duration) bool {
-	rollout, join := &o.Truth.Rollout, o.RequestOf(o.Ops[apps.CreatorOf(stream[:])])
-	return join != nil && at > rollout.RetiredAt && !truth.Speaks(o.Truth.Host(join.Host), rollout.Minimum, join.Life)
+func (o *mediaOracle) isRetired(stream apps.ID) bool {
+	join := o.Ops[apps.CreatorOf(stream[:])]
+	return o.IsRetired(join.Host, join.Life)
 }
 
 // betweenParticipants returns the claim that the user's stream and another take part in the same call.
@@ -138,7 +138,7 @@ func (o *mediaOracle) onHeard(e *sim.Event, r *model.Request, got apps.Values) {
 		}
 		age := micros(int64(int32(e.Now.Mono.Microseconds() - frame.Int("arrived"))))
 		o.arrivals = append(o.arrivals, arrival{r, id, e.Now.Mono.Truncate(time.Microsecond) - age})
-		altered := o.isAltered(id, frame, e.Key.At)
+		altered := o.isAltered(id, frame)
 		if o.faithful.Check(); altered || heard[id.stream].seqs[id.seq] {
 			o.faithful.Fail(where, "host %d played frame %d of stream %.6x twice, or not as it was spoken", r.Host, id.seq, id.stream)
 		}

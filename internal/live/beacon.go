@@ -173,9 +173,9 @@ func writeBeaconFiles(o *Options, k *keys, s *space, founded bool) error {
 	for server, address := range s.beacons() {
 		want := &beaconKeys{Format: k.Format, Setup: *k.ownSetup(s, address, o.ICEServers)}
 		switch {
-		case k.hasOwnKey(s, server):
+		case k.hasOwnKey(s, server, o.NoBeacon):
 			want.Identity = k.ownIdentityOf(server)
-		case o.NoBeacon && !s.Voters.IsZero():
+		case o.NoBeacon && (!s.Voters.IsZero() || k.VoterKey == ownersKey):
 			want.Identity = k.identityOf(server)
 			o.log(beaconFile + " now holds the owner's key, with which the first beacon votes: guard a copy as you do " + serverFile)
 		}

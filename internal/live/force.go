@@ -14,7 +14,11 @@ const forceDelay = 30 * time.Second
 
 // scheduleForcedCheckpoint has the owner's node force a checkpoint after forceDelay.
 func (s *Server) scheduleForcedCheckpoint() error {
-	if s.space.Voters.IsZero() {
+	finality, err := s.node.Finality(context.Background())
+	if err != nil {
+		return fmt.Errorf("--force-checkpoint: %w", err)
+	}
+	if !finality.Checkpoints && s.keys.VoterKey == "" { // a restored server may have yet to get the upgrade
 		return fmt.Errorf("--force-checkpoint: the space in %s has charter version %d, which has no checkpoints", s.options.Data, s.space.Version.Number())
 	}
 	s.options.log(fmt.Sprintf("forcing a checkpoint in %v: have the users open the page until then", forceDelay))

@@ -43,6 +43,7 @@ type keys struct {
 	BeaconURLs []string     `json:"beacon_urls,omitempty"` // of the further servers
 
 	Unstarted []step.Addr `json:"unstarted,omitempty"` // the further beacons that have not asked for their first start
+	VoterKey  string      `json:"voter_key,omitempty"` // see chooseVoterKey; set by an upgrade
 }
 
 // readKeys reads a data folder's keys. It returns nil if the folder is new.
@@ -110,6 +111,8 @@ func (k *keys) check() error {
 	switch {
 	case err != nil:
 		return err
+	case k.VoterKey != "" && k.VoterKey != ownersKey && k.VoterKey != ownKey:
+		return fmt.Errorf("voter_key: %q, want %q or %q", k.VoterKey, ownersKey, ownKey)
 	case len(k.BeaconURLs) >= setup.MaxServers:
 		return fmt.Errorf("beacon_urls: %d, want fewer than %d", len(k.BeaconURLs), setup.MaxServers)
 	case k.Sealed != nil && !slices.Equal(k.Sealed.Nonce, k.Secret.derive("nonce")[:16]):
@@ -151,8 +154,11 @@ func (k *keys) ownIdentityOf(server int) []byte {
 }
 
 // hasOwnKey reports whether a server's beacon has another identity than the owner. A node has only one, so in a plain space the
-// first beacon has the owner's, unless --no-beacon kept it apart at the founding.
-func (k *keys) hasOwnKey(s *space, server int) bool {
+// first beacon has the owner's, unless --no-beacon kept it apart at the founding or at the upgrade.
+func (k *keys) hasOwnKey(s *space, server int, noBeacon bool) bool {
+	if k.chooseVoterKey(s, noBeacon) == ownKey {
+		return true
+	}
 	return server > 0 || k.Sealed != nil || s.Voters.Has(op.KeyOf(ed25519.NewKeyFromSeed(k.ownIdentityOf(server))))
 }
 

@@ -222,7 +222,7 @@ func (s *Server) startSpace(founded bool) error {
 	if err != nil {
 		return err
 	}
-	if !s.Sealed && own.Beacon && k.hasOwnKey(space, 0) { // the owner needs a node of its own
+	if !s.Sealed && own.Beacon && k.hasOwnKey(space, 0, o.NoBeacon) { // the owner needs a node of its own
 		_, err = s.openNode(own, store, "")
 		own, store = k.ownSetup(space, ownerAddress, o.ICEServers), ownerStore
 	}

@@ -114,6 +114,7 @@ func (s *Server) listenTCP(address string) (net.Listener, error) {
 func (s *Server) serve(w *web, issuer secret, otherServers []string) {
 	c := w.config
 	c.Issuer, c.Admit, c.Space = issuer.publicKey("issuer"), s.admit, members{s}
+	c.Charter = charter{s}
 	if s.keys != nil {
 		c.FirstStart = s.grantFirstStart
 	}

@@ -3,6 +3,8 @@ package browsertest
 import (
 	"path/filepath"
 	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
 // TestReleaseProfiles opens the browser profile of each release with today's page, which must show the same user the same
@@ -11,6 +13,12 @@ func TestReleaseProfiles(t *testing.T) { runOnReleases(t, "stored-profile.mjs", 
 
 // TestReleaseRecovery restores each release's backup and recovery file. The owner must read the sealed space again, and write.
 func TestReleaseRecovery(t *testing.T) { runOnReleases(t, "stored-recovery.mjs", "recovery.json") }
+
+// TestReleaseUpgrades upgrades each release's plain and sealed space from the page, which must then show the same data.
+func TestReleaseUpgrades(t *testing.T) {
+	slow.Skip(t)
+	runOnReleases(t, "stored-upgrade.mjs", "recovery.json")
+}
 
 // runOnReleases runs a script on the files of each release that has stored a file.
 func runOnReleases(t *testing.T, script, file string) {

@@ -65,7 +65,7 @@ func Enter(ctx context.Context, server string, space []byte, user ed25519.Privat
 	if err != nil {
 		return nil, err
 	}
-	request := setup.AdmissionRequest{Member: setup.NewMember(user, space, addressKey), Application: a, Wait: true}
+	request := setup.AdmissionRequest{Member: setup.NewMember(user, space, addressKey), Application: a, Wait: true, KnowsCharter: op.CharterV3.Number()}
 	for {
 		var admission setup.Admission
 		pending, err := Post(ctx, server, "/admission", request, &admission)

@@ -59,7 +59,9 @@ func (s *Server) admission(c *call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s.config.Space.Admission(&r.Member), nil
+	admission := s.config.Space.Admission(&r.Member)
+	s.tabs.note(admission.Address, tab{op.Key(r.Identity), r.KnowsCharter < op.CharterV3.Number(), time.Now()})
+	return admission, nil
 }
 
 // apply returns nil once the applicant has a role.

@@ -33,7 +33,8 @@ type Config struct {
 	Pages   []string
 	AnyPage bool
 
-	Space Space // nil serves no route of members
+	Space   Space   // nil serves no route of members
+	Charter Charter // nil serves no route of upgrades, which need Space too
 
 	// Admit checks a well-formed request's token and grants its role. A *Refusal or a *Pending goes to the client as it is.
 	Admit func(context.Context, *setup.JoinRequest) (*setup.Admission, error)
@@ -54,6 +55,7 @@ type Server struct {
 	handshakes *sourceRates
 	sockets    *quota
 	mailbox    *mailbox
+	tabs       tabs
 	shared     map[string]bool // the paths that pages of other hosts may use
 }
 
@@ -85,6 +87,10 @@ func New(c Config) *Server {
 		s.handleJSON("/admission", maxJoinBytes, s.admission)
 		s.handleJSON("/applicants", maxJoinBytes, s.applicants)
 		s.handleJSON("/refusal", maxJoinBytes, s.refusal)
+	}
+	if c.Charter != nil {
+		s.handleJSON(setup.ReleasesPath, maxJoinBytes, s.releases)
+		s.handleJSON(setup.UpgradePath, maxJoinBytes, s.upgrade)
 	}
 	s.mux.HandleFunc(signaling.Path, s.signal)
 	if c.Assets != nil {

@@ -102,6 +102,8 @@ type AdmissionRequest struct {
 	Member
 	Application *Application `json:"application,omitempty"` // of an identity that has no role yet
 	Wait        bool         `json:"wait,omitempty"`        // for a decision on it
+
+	KnowsCharter uint8 `json:"knows_charter,omitempty"` // the newest version that the client's release knows; v0.3 and older state none
 }
 
 // ApplicantsRequest is the body of POST /applicants.

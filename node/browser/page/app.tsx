@@ -5,6 +5,7 @@ import { Ringing } from "./call/ringing.tsx";
 import { resumeAttaching } from "./chat/unsent.ts";
 import { Locate } from "./elements.tsx";
 import { namer, useNames } from "./names.ts";
+import { LeftBehindNotice } from "./members/upgrade.tsx";
 import { Elsewhere, Failed, Joining, NoRole, Outdated, Starting, Unreachable } from "./screens.tsx";
 import { Chat } from "./sections/chat.tsx";
 import { Documents } from "./sections/documents.tsx";
@@ -81,6 +82,7 @@ function Running({ client, status }: { client: Client; status: Status }) {
         <StallNotice status={status} />
         {ringing}
         <Notice />
+        <LeftBehindNotice />
         <Problem />
       </div>
     </SpaceContext.Provider>

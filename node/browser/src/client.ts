@@ -4,6 +4,7 @@ import type { Account } from "./account.ts";
 import type { Admitter } from "./admitter.ts";
 import type { Drafts } from "./drafts.ts";
 import type { Releases } from "./releases.ts";
+import type { Upgrader } from "./upgrader.ts";
 
 /** A CBOR value. Ids of elements and keys of users are bytes. Integers beyond 2^53 are bigints. */
 export type Value = null | boolean | number | bigint | string | Uint8Array | Value[] | Fields;
@@ -73,6 +74,7 @@ export interface Client {
   readonly admitter: Admitter;
   readonly releases: Releases;
   readonly drafts: Drafts;
+  readonly upgrader: Upgrader;
   /** Resolves with the first reply whose `state` is not "running". */
   read(request: string, fields?: Fields): Promise<Fields>;
   write(request: string, fields: Fields): Promise<Accepted>;

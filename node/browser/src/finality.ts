@@ -27,8 +27,8 @@ export class FinalityWatch {
 
   /** Says that the node has accepted a write. */
   wrote(): void {
-    if (!this.hasCheckpoints) return;
     this.writes++;
+    if (!this.hasCheckpoints) return void this.start(); // an upgrade may have brought them
     if (this.state === "final") this.set("pending");
     void this.poll();
   }

@@ -5,6 +5,7 @@ import { InvalidInvitation, type Link, type SecretLink, type TokenLink } from ".
 import type { NodeWorker } from "./node-worker.ts";
 import type { Profile, Seeds, StoredSpace } from "./profile.ts";
 import { type Admission, type Application, checkAdmission, type Member, pageServer, type Pending, post, Refused, serversOf, sleep } from "./protocol.ts";
+import { newestCharter } from "./servers.ts";
 
 /** Who must come online before a link admits. */
 export type Waiting = "admin" | "device";
@@ -52,7 +53,7 @@ export class Joiner {
     const ask = async (server: string): Promise<Entered> => {
       for (let wait = false; !decided.signal.aborted; wait = true) {
         try {
-          const { pending, body } = await post<Admission>(server, "/admission", { ...member, application, wait }, decided.signal);
+          const { pending, body } = await post<Admission>(server, "/admission", { ...member, application, wait, knows_charter: newestCharter }, decided.signal);
           if (!pending) return enteredAt(server, checkAdmission(body, member.space));
           waiting = true;
           onWaiting?.();

@@ -12,6 +12,9 @@ const retryMs = 5_000;
 /** How long a boot waits for credentials to replace stored ones, which may have expired. */
 const bootWaitMs = 1_500;
 
+/** The newest charter version that the page's own node knows. */
+export const newestCharter = 3;
+
 export class Servers {
   /** The first server's limits on files, as it last stated them. */
   files: Admission["files"];
@@ -54,7 +57,7 @@ export class Servers {
     const url = this.urlOf(service);
     if (url === undefined) return;
     try {
-      const admission = checkAdmission((await post<Admission>(url, "/admission", this.member)).body, this.member.space);
+      const admission = checkAdmission((await post<Admission>(url, "/admission", { ...this.member, knows_charter: newestCharter })).body, this.member.space);
       this.iceByService.set(service, admission.ice_servers ?? []);
       // Only the first server knows where the others have moved. Their addresses never change.
       const moved = admission.from === undefined ? serversOf(admission, url) : [];

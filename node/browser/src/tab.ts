@@ -14,6 +14,7 @@ import { deleteRecordings, listRecordings } from "./recordings.ts";
 import { type Releases, setFailed } from "./releases.ts";
 import { Requests } from "./requests.ts";
 import type { Servers } from "./servers.ts";
+import { Upgrader } from "./upgrader.ts";
 
 const stopped = { signaling: false, beacon: false, quorum: false, peers: 0, pending: 0, finality: "pending", recording: false } as const;
 
@@ -24,6 +25,7 @@ export class Tab implements Client {
   readonly quota: number;
   readonly admitter: Admitter;
   readonly drafts: Drafts;
+  readonly upgrader: Upgrader;
   private readonly store: string; // names the database and its lock
   private readonly requests: Requests;
   private readonly lock: StoreLock;
@@ -54,6 +56,7 @@ export class Tab implements Client {
       this.update({ pending });
     });
     this.admitter = new Admitter(this, account.worker, servers);
+    this.upgrader = new Upgrader(servers);
     this.lock = new StoreLock(this.store, {
       acquired: () => {
         const { epoch } = this;

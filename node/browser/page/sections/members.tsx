@@ -9,6 +9,7 @@ import "../members/members.css";
 import { Plans } from "../members/plans.tsx";
 import { Roles } from "../members/roles.tsx";
 import { describeGrant, limitsOf } from "../members/terms.tsx";
+import { Upgrade } from "../members/upgrade.tsx";
 import { maxName, useAccess } from "../members/views.ts";
 import { report, useSpace, useWrite } from "../state.ts";
 import { Undone } from "../undone.tsx";
@@ -42,6 +43,7 @@ function People() {
   return (
     <>
       <Undone client={client} nameOf={nameOf} />
+      <Upgrade />
       {canWrite && <Profile name={members.find(({ user }) => isMe(user))?.name ?? ""} />}
       <div class="heading">
         <h2>{role === "guest" ? "Guests see only themselves" : count(memberCount, "member")}</h2>

@@ -92,9 +92,9 @@ func TestInvalidIdleTime(t *testing.T) {
 		"tail: -1s":                     "tail",
 		"gaps: [{at: 12s, length: 1m}]": "use tail",
 		"gaps: [{at: 6s}]":              "length",
-		"gaps: [{at: 6s, length: 1m}, {at: 5s, length: 1m}]":                "order of time",
-		"gaps: [{at: 6s, length: 720h}]":                                    "over the limit",
-		"gaps: [{at: 6s, length: 1m}]\nsteps: [{by: 1, do: list_channels}]": "do not move steps",
+		"gaps: [{at: 6s, length: 1m}, {at: 5s, length: 1m}]":                          "order of time",
+		"gaps: [{at: 6s, length: 720h}]":                                              "over the limit",
+		"gaps: [{at: 6s, length: 1m}]\nassert: [{at: 7s, query: Message, equals: 0}]": "do not move timed assertions",
 	} {
 		_, err := scenarios.Parse("idle.yaml", []byte(busyScenario+keys))
 		if err == nil || !strings.Contains(err.Error(), want) {

@@ -16,6 +16,7 @@ func checkpointsTopic() Topic {
 		newestOnly(forgottenVotes()), newestOnly(restoredMidRound()),
 		newestOnly(loneVoter()), newestOnly(lostQuorum()), newestOnly(lateRemovals()),
 		newestOnly(erasureDay()), newestOnly(falseErasers()),
+		newestOnly(teamLife()),
 	}}
 }
 

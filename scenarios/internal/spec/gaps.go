@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 )
@@ -49,10 +50,45 @@ func WithGapsApplied(s Scenario) Scenario {
 	if s.Rollout != nil {
 		s.Rollout = new(RolloutAfterGaps(&s, *s.Rollout))
 	}
+	s.Steps = slices.Clone(s.Steps)
+	for i := range s.Steps {
+		s.Steps[i].At = AfterGaps(&s, s.Steps[i].At)
+	}
 	s.Duration = AfterGaps(&s, s.Duration)
 	s.Sample = max(s.Sample, (s.Duration / samples).Round(time.Second))
 	s.Gaps = nil
 	return s
+}
+
+// spanKey is the key of --set that stretches the gaps.
+const spanKey = "span"
+
+// setSpan scales all gaps by one factor, so that the duration with them is a given time.
+func setSpan(s *Scenario, v string) error {
+	span, err := quantity.Duration(v)
+	least := s.Duration + time.Duration(len(s.Gaps))*time.Millisecond
+	if err != nil || span < least || span > MaxDuration {
+		return fmt.Errorf("%q is not a time from %v to %v", v, least, MaxDuration)
+	}
+	var idle time.Duration
+	for _, g := range s.Gaps {
+		idle += g.Length
+	}
+	s.Gaps = slices.Clone(s.Gaps)
+	scale, left := float64(span-least)/float64(max(idle, 1)), span-s.Duration
+	for i := range s.Gaps {
+		g := &s.Gaps[i]
+		g.Length = time.Duration(scale*float64(g.Length)).Truncate(time.Millisecond) + time.Millisecond
+		left -= g.Length
+	}
+	s.Gaps[len(s.Gaps)-1].Length += left
+	return nil
+}
+
+// hasSpan reports whether a scenario lasts for a value of spanKey already, as that of a plan does.
+func hasSpan(s *Scenario, v string) bool {
+	span, err := quantity.Duration(v)
+	return err == nil && len(s.Gaps) == 0 && span == s.Duration
 }
 
 // checkIdleTime checks the gaps and the tail.
@@ -75,14 +111,15 @@ func (s *Scenario) checkIdleTime() error {
 		return err
 	}
 	isTimed := func(a script.Assertion) bool {
-		return a.At != "" && a.At != "end" || a.After+a.Always+a.Sometimes != ""
+		return a.At != "" && a.At != "end" || a.After+a.Always+a.Sometimes != "" || a.Eventually != 0
 	}
+	namesTime := func(step script.Step) bool { return step.With["until"] != nil }
 	isTrace := func(w Work) bool { return w.Kind() == (&workload.Trace{}).Kind() }
 	switch {
 	case AfterGaps(s, s.Duration) > MaxDuration:
 		return fmt.Errorf("gaps: with them the run lasts %v, over the limit of %v", AfterGaps(s, s.Duration), MaxDuration)
-	case len(s.Steps) > 0 || slices.ContainsFunc(s.Assert, isTimed):
-		return errors.New("gaps: they do not move steps or timed assertions: remove the gaps, and give those later times")
+	case slices.ContainsFunc(s.Steps, namesTime) || slices.ContainsFunc(s.Assert, isTimed):
+		return errors.New("gaps: they do not move timed assertions, or the field until of steps: remove the gaps, and give those later times")
 	case slices.ContainsFunc(s.Work, isTrace):
 		return errors.New("gaps: the workload trace has no schedule to postpone: remove it or the gaps")
 	}

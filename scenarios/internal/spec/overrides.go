@@ -45,6 +45,9 @@ func Apply(s Scenario, set map[string]string) (Scenario, error) {
 		delete(set, ChecksKey)
 	}
 	for _, name := range slices.Sorted(maps.Keys(set)) {
+		if name == spanKey && hasSpan(&s, set[name]) {
+			continue
+		}
 		i := slices.IndexFunc(known, func(k key) bool { return k.Name == name })
 		if i < 0 {
 			var names []string
@@ -94,6 +97,9 @@ func keys(s *Scenario) []key {
 	add("transport", "with congestion control, webrtc: tabs follow Chromium and beacons pion; rfc4960: all hosts follow the RFC",
 		transportSetting(&s.Network), setTransport)
 	add("sealed", "shared or joined: seal every space in that mode; off: seal none", "as in the charters", setSealed)
+	if len(s.Gaps) > 0 {
+		add(spanKey, "the duration with the gaps, which all grow or shrink by one factor", AfterGaps(s, s.Duration), setSpan)
+	}
 	if s.hasDevices() {
 		add("device", "compute device of the groups that have one: a built-in profile, or a file from bench gpu", "as in the groups", setDevice)
 	}

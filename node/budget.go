@@ -81,7 +81,10 @@ func (r bodyReader) Names(l *journal.Log, o *op.Operation) []op.ID {
 }
 
 func changesRights(o *op.Operation) bool {
-	return strings.HasPrefix(o.Kind, "rights.") && (o.Kind != op.RightsCheckpoint || o.IsUpgrade())
+	if o.Kind == op.RightsCheckpoint || o.Kind == op.RightsErasure {
+		return o.IsUpgrade()
+	}
+	return strings.HasPrefix(o.Kind, "rights.")
 }
 
 func changesRoom(o *op.Operation) bool {

@@ -170,6 +170,7 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 	b.truth.NoPrivateTasks = !slices.ContainsFunc(plan.Scripts, mayRunTasks)
 	b.truth.UsesRooms = slices.ContainsFunc(plan.Scripts, usesRooms)
 	b.truth.UsesCourses = slices.ContainsFunc(plan.Scripts, usesCourses)
+	b.truth.AsksForErasure = slices.ContainsFunc(plan.Scripts, asksForErasure)
 	b.addHistoryTruth(plan)
 	err = checkTriggers(plan.Faults)
 	if err != nil {

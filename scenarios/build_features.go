@@ -31,6 +31,15 @@ func usesRooms(s sim.Script) bool {
 	return s.Kind == "calls" || s.Kind == "turnover" || (s.Kind == "apps" || s.Kind == "collisions") && worksIn(s, "messenger")
 }
 
+// asksForErasure reports whether a client may have text erased, or give a space a retention by its upgrade.
+func asksForErasure(s sim.Script) bool {
+	if s.Kind == script.StepKind {
+		step, _ := script.ParseStep(s)
+		return step.Do == "erase_text" || step.Do == "upgrade_space" && step.With["retention_ms"] != nil
+	}
+	return s.Kind == "upgrade" || slices.ContainsFunc(s.Args, func(a sim.Arg) bool { return a.Name == "erases" })
+}
+
 // usesCourses reports whether a client may answer an assignment.
 func usesCourses(s sim.Script) bool {
 	if s.Kind == script.StepKind {

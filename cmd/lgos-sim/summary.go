@@ -38,6 +38,7 @@ var properties = map[string]string{
 	"confidentiality": "encrypted data is readable only by members",
 	"intent":          "documents show what their users meant",
 	"kept":            "saved texts stay in their readers' views",
+	"gone":            "deleted texts are erased in time",
 	"secret":          "texts are read only by their audiences",
 	"history":         "clients read what the system promises",
 	"steps":           "the scenario's steps are answered as expected",

@@ -67,7 +67,7 @@ func (r *Run) whyNotChecker(name string) string {
 		return whyOneClock
 	case "compute", "agents":
 		return whyDevices
-	case "history", "evidence", "secret":
+	case "history", "evidence", "secret", "gone":
 		return whyWorkload
 	case "compatibility", "migration", "rollout", "upgrade":
 		return whyReleases

@@ -31,7 +31,7 @@ func (b *History) KeepsEssentials(h sim.HostID) bool {
 
 // Governs reports whether an operation changes the rights or shares a key.
 func (o *Operation) Governs() bool {
-	if o.Kind == "rights.checkpoint" {
+	if o.Kind == "rights.checkpoint" || o.Kind == "rights.erasure" {
 		return o.IsUpgrade()
 	}
 	return strings.HasPrefix(o.Kind, "keys.") || strings.HasPrefix(o.Kind, "rights.")

@@ -16,6 +16,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/delivery"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/durability"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/finality"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/gone"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/history"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/intent"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/kept"
@@ -74,6 +75,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 		{intents, intent.Applies(t)},
 		{kept.New(history), kept.Applies(t)},
 		{secret.New(history), secret.Applies(history)},
+		{gone.New(history), gone.Applies(history)},
 		{migration.New(history), migration.Applies(t)},
 		{upgrade.New(history), upgrade.Applies(t)},
 		blackBox,

@@ -29,6 +29,7 @@ type Truth struct {
 
 	NoPrivateTasks bool // no client starts a private task or an agent
 	UsesRooms      bool // some client may create a room
+	AsksForErasure bool // some client may have text erased, or give a space a retention by its upgrade
 	UsesCourses    bool // some client may answer an assignment
 	EditsDocuments bool // some client may edit the blocks of a document
 

@@ -12,7 +12,7 @@ import (
 // withErasure returns a small space on three beacons, whose retention ends within the run.
 func withErasure(name, about string) Scenario {
 	s := withVoters(name, about)
-	s.Nodes = 12
+	s.Nodes, s.Tail = 12, 3*time.Minute // so that the deadlines of the checker gone pass
 	s.Charters = []spec.Charter{{Space: "project", Retention: 15 * time.Second}}
 	return s
 }

@@ -112,6 +112,7 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 		x.supplyFinalReplies(&s)
 		x.supplyTrash(&s)
 		x.supplyOverBudget(&s)
+		supplyErasureTail(&s)
 		RelaxDurability(&s)
 	}
 	return s

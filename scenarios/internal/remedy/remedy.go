@@ -93,6 +93,7 @@ func checkers() []entry {
 		{names("intent"), "no user was shown a document that a client had created", "give the workload coediting more operations, and no changes of rights"},
 		{names("kept"), "no saved text was left with a reader", "let clients write in an application, on enough hosts for that to become durable"},
 		{names("secret"), "no text had an audience", "let clients write in a closed room or a sealed space, or answer an assignment"},
+		{names("gone"), "no deleted text was due to be erased", "let clients delete in a space with beacons, and give it a retention that ends before the run, or a tail"},
 		{names("migration"), "no host of release 4 committed to its disk", "let such hosts replicate a space in which a workload writes"},
 	}
 }

@@ -36,6 +36,8 @@ func MissingSubject(s *Scenario, checker string) string {
 		return "no user was shown a document that it could follow"
 	case checker == "kept":
 		return "no saved text was left with a reader"
+	case checker == "gone":
+		return "no deleted text was due to be erased"
 	case checker == "secret":
 		return "no text had an audience"
 	case checker == "linearizability" && !has("quorum", "view_quorum"):

@@ -1,0 +1,365 @@
+package gone
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/holdings"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// The reasons for which a deleted text is skipped.
+const (
+	skipNoCheckpoints = "its space has no checkpoints"
+	skipBeforeUpgrade = "it was written before its space's upgrade"
+	skipVersion       = "a saved version may show it"
+	skipPartly        = "its paragraph may be only partly deleted"
+	skipProposed      = "it was proposed in a branch or a suggestion"
+	skipRestored      = "somebody asked to restore it"
+	skipSwept         = "a member who did not write it deleted its container"
+	skipNotDurable    = "it or its deletion was not reported durable"
+	skipInvalidated   = "it, its container or its deletion may be invalidated"
+	skipNoMark        = "it is too common to search for"
+	skipCopied        = "a user has copied it"
+	skipTask          = "it is in the input or the result of a task"
+	skipNoEraser      = "neither its author nor an admin who can read it was connected for long enough"
+	skipNotDue        = "not yet due"
+	skipNoQuorum      = "the beacons may have been unable to certify"
+	skipByzantine     = "a Byzantine user may have restored it"
+	skipRunCut        = "run cut short"
+)
+
+// audit looks for the deleted texts of one space at the end of a run.
+type audit struct {
+	*Checker
+	space  *model.Space
+	end    sim.End
+	ledger *prose.Ledger
+	writes prose.Writes // about documents and erasure
+
+	servers  []sim.HostID // on which erasure depends: beacons and hosts without a node
+	members  []sim.HostID // the honest hosts of the core that replicate the space
+	replicas []sim.HostID // those that run a release with erasure at the end
+	outages  map[sim.HostID][]outage
+
+	hasByzantineAdmin bool
+	rightsChanges     map[decode.Key][]*model.Request // by the user that they name
+	void              map[decode.Key]bool             // the operations that some replica shows as invalidated
+}
+
+// text is one mark of a user's text, with all that holds it.
+type text struct {
+	mark     holdings.Mark
+	tokens   []*prose.Token     // several if an edit repeats it
+	carriers []*model.Operation // theirs, and those that nodes and agents derived from them
+
+	deletion *prose.Write  // the one that decides due
+	due      time.Duration // by when the beacons must have erased it
+}
+
+// deletion is a request that deletes a token, at one of its places.
+type deletion struct {
+	*prose.Write
+	place prose.Place
+}
+
+func (c *Checker) newAudit(space *model.Space, end sim.End) *audit {
+	a := &audit{
+		Checker: c, space: space, end: end, ledger: prose.NewLedger(space.ID, space.RightsOps[0].Roles, c.history.Requests),
+		outages: map[sim.HostID][]outage{}, rightsChanges: map[decode.Key][]*model.Request{}, void: map[decode.Key]bool{},
+	}
+	a.writes = prose.WritesOf(space.ID, c.history.Requests,
+		eraseRequest, "apply_block_op", "suggest_block_op", "undo_edit", "redo_edit", "restore_blocks", "save_version")
+	for i := range c.history.Truth.Hosts {
+		a.addHost(sim.HostID(i + 1))
+	}
+	a.omitSpareBeacon()
+	for _, r := range c.history.Requests {
+		for _, user := range r.Named {
+			if r.Space == space.ID && r.FirstStatus != step.Denied {
+				a.rightsChanges[user] = append(a.rightsChanges[user], r)
+			}
+		}
+	}
+	return a
+}
+
+func (a *audit) addHost(id sim.HostID) {
+	ground := a.history.Truth
+	h := ground.Host(id)
+	if h.Beacon || h.Nodeless {
+		a.servers = append(a.servers, id)
+	}
+	switch {
+	case !slices.Contains(h.Spaces, a.space.ID) && !slices.Contains(ground.Spaces[a.space.Number].Priority.Keepers, id):
+	case !h.Honest:
+		a.hasByzantineAdmin = a.hasByzantineAdmin || a.ledger.MayBeAdmin(h.Identity)
+	case ground.InCore(id):
+		a.members = append(a.members, id)
+		if a.end.View.Up(id) && truth.Speaks(h, firstRelease, a.end.View.Life(id)) {
+			a.replicas = append(a.replicas, id)
+			ids, _ := model.InspectSpace(a.end.View, id, step.InspectVoid, a.space.ID)
+			for op := range slices.Chunk(ids, len(decode.Key{})) {
+				a.void[decode.ToKey(op)] = true
+			}
+		}
+	}
+}
+
+func (a *audit) run() {
+	var due []*text
+	for _, t := range a.texts() {
+		isDeleted, skip := a.decide(t)
+		switch {
+		case !isDeleted:
+		case skip != "":
+			a.skip(skip)
+		default:
+			due = append(due, t)
+		}
+	}
+	if len(due) > 0 {
+		a.probe(due)
+	}
+	for _, t := range due {
+		a.check(t)
+	}
+}
+
+func (a *audit) skip(reason string) {
+	for _, p := range a.props.all() {
+		p.Skip(reason)
+	}
+}
+
+// texts returns the marks of the ledger's tokens. A token without one is a text without a mark.
+func (a *audit) texts() (all []*text) {
+	byMark := map[holdings.Mark]*text{}
+	for _, t := range a.ledger.Tokens {
+		marks := holdings.MarksOf(t.Text)
+		if marks == nil {
+			all = append(all, &text{tokens: []*prose.Token{t}})
+		}
+		for _, m := range marks {
+			if byMark[m] == nil {
+				byMark[m] = &text{mark: m}
+				all = append(all, byMark[m])
+			}
+			byMark[m].tokens = append(byMark[m].tokens, t)
+		}
+	}
+	if !a.space.HasCheckpoints() {
+		return all
+	}
+	for _, o := range a.space.Ops {
+		for _, f := range a.search.InOp(o.Bytes) {
+			if t := byMark[f.Mark]; t != nil && !slices.Contains(t.carriers, o) {
+				t.carriers = append(t.carriers, o)
+			}
+		}
+	}
+	return all
+}
+
+// decide reports whether users asked to delete a text. If so, it sets its deadline, or returns why it need not be gone by the end.
+func (a *audit) decide(t *text) (isDeleted bool, skip string) {
+	listedAt := time.Duration(0)
+	for _, token := range t.tokens {
+		deletions, doubt := a.deletionsOf(token, t)
+		if deletions == nil && doubt == "" {
+			skip = cmp.Or(skip, skipCopied)
+			continue
+		}
+		isDeleted = true
+		if skip = cmp.Or(skip, a.exemption(token, t), doubt); skip == "" {
+			listedAt = max(listedAt, a.setDeadline(t, token, deletions))
+		}
+	}
+	if !isDeleted || skip != "" {
+		return isDeleted, skip
+	}
+	for _, o := range t.carriers {
+		switch {
+		case slices.ContainsFunc(t.tokens, func(token *prose.Token) bool { return a.history.RequestOf(o) == token.Request }):
+		case strings.HasPrefix(o.Kind, "compute."):
+			return true, skipTask
+		case a.isCopy(o, t.mark):
+			return true, skipCopied
+		default:
+			t.due = max(t.due, a.erasedAt(a.listedAt(o, max(listedAt, o.At), !o.Private())))
+		}
+	}
+	switch {
+	case a.end.Cut != "":
+		return true, skipRunCut
+	case t.due == truth.Forever:
+		return true, skipNoEraser
+	case !slices.ContainsFunc(a.replicas, func(h sim.HostID) bool { return a.isDue(t, boot{h, a.end.View.Life(h)}, a.end.At) }):
+		return true, skipNotDue
+	}
+	return true, ""
+}
+
+// exemption returns why no deletion erases a token, or "".
+func (a *audit) exemption(token *prose.Token, t *text) string {
+	o := a.history.Ops[token.Op]
+	isLost := func(p prose.Place) bool { return a.void[p.Op()] }
+	switch {
+	case !a.space.HasCheckpoints():
+		return skipNoCheckpoints
+	case o != nil && a.space.MayBeBeforeUpgrade(o):
+		return skipBeforeUpgrade
+	case t.mark == "":
+		return skipNoMark
+	case slices.ContainsFunc(token.Places, isLost):
+		return skipInvalidated
+	}
+	return a.doubtOfWrite(token.Write)
+}
+
+// doubtOfWrite returns why the replicas may not all apply a write, or "".
+func (a *audit) doubtOfWrite(w *prose.Write) string {
+	o := a.history.Ops[w.Op]
+	switch {
+	case w.DurableAt == 0 || o == nil || o.Index < 0:
+		return skipNotDurable
+	case a.void[w.Op]:
+		return skipInvalidated
+	}
+	return ""
+}
+
+// deletionsOf returns the deletions of a token that stand. If there were only others, it says what is wrong with one.
+func (a *audit) deletionsOf(token *prose.Token, t *text) (standing []deletion, doubt string) {
+	if len(t.tokens) == 1 {
+		standing, doubt = a.cutsOf(token, cmp.Or(string(t.mark), token.Text))
+	}
+	for _, d := range a.ledger.DeletionsOf(token) {
+		user := d.User
+		isOwn := user == d.Place.Creator() && (d.Depth == 0 || user == token.User)
+		switch {
+		case d.Restored:
+			doubt = skipRestored
+		case !isOwn && !a.ledger.MayBeAdmin(user):
+			doubt = skipSwept
+		case !isOwn && !a.isAlwaysAdmin(user):
+			doubt = skipInvalidated
+		case a.doubtOfWrite(d.Write) != "":
+			doubt = a.doubtOfWrite(d.Write)
+		default:
+			standing = append(standing, deletion{d.Write, d.Place})
+		}
+	}
+	if standing != nil {
+		return standing, ""
+	}
+	return nil, doubt
+}
+
+// setDeadline raises a text's deadline to that of one of its tokens, and returns by when that token must have been listed.
+func (a *audit) setDeadline(t *text, token *prose.Token, deletions []deletion) (listedAt time.Duration) {
+	o, due := a.history.Ops[token.Op], truth.Forever
+	room, inRoom := a.ledger.RoomOf(token)
+	mayHaveLeftRoom := inRoom && room.HasRemovals()
+	listedAt = truth.Forever
+	for _, d := range deletions {
+		listed := a.listedAt(o, max(d.DurableAt, token.DurableAt), !mayHaveLeftRoom || d.Identity == token.Identity)
+		listedAt = min(listedAt, listed)
+		if erased := min(a.erasedAt(listed), a.erasedOnRequestAt(token, d)); erased <= due {
+			due, t.deletion = erased, d.Write
+		}
+	}
+	t.due = max(t.due, due)
+	return listedAt
+}
+
+// erasedOnRequestAt returns the time by which the beacons must have erased a deleted token because its author asked for that, or
+// truth.Forever.
+func (a *audit) erasedOnRequestAt(token *prose.Token, d deletion) time.Duration {
+	for _, w := range a.writes.Naming("element", d.place.Element, eraseRequest) {
+		sawDeletion := a.precedes(d.Op, w.Op) && a.precedes(token.Op, w.Op) && d.Host == w.Host && d.RepliedAt <= w.At
+		if sawDeletion && w.Identity == token.Identity && a.doubtOfWrite(w) == "" {
+			return a.afterCalm(0, w.DurableAt, certifyingTime)
+		}
+	}
+	return truth.Forever
+}
+
+// isCopy reports whether an operation that is not a token's has its mark because a user put it there.
+func (a *audit) isCopy(o *model.Operation, m holdings.Mark) bool {
+	r := a.history.RequestOf(o)
+	switch {
+	case !o.Honest || a.space.MayBeBeforeUpgrade(o):
+		return true
+	case r == nil || model.OfAgent(r.ID):
+		return false
+	}
+	return r.Kind == "create_task_from" || hasMark(a.search.InBytes(r.Body), m)
+}
+
+// isDue reports whether a text must be gone from a host at some time in one of its boots.
+func (a *audit) isDue(t *text, b boot, at time.Duration) bool {
+	hasErasure := truth.Speaks(a.history.Truth.Host(b.host), firstRelease, b.life)
+	return hasErasure && slices.Contains(a.members, b.host) && a.caughtUpAt(b, t.due) <= at
+}
+
+// check reports the late sightings of a text.
+func (a *audit) check(t *text) {
+	late := slices.DeleteFunc(slices.Clone(a.sightings[t.mark]), func(s *sighting) bool { return !a.isDue(t, s.boot, s.at) })
+	if len(late) > 0 {
+		if excuse := a.excuse(); excuse != "" {
+			a.skip(excuse)
+			return
+		}
+	}
+	a.Checked++
+	for _, p := range a.props.all() {
+		p.Check()
+		if i := slices.IndexFunc(late, func(s *sighting) bool { return s.property == p }); i >= 0 {
+			a.fail(t, late[i])
+		}
+	}
+}
+
+func (a *audit) fail(t *text, s *sighting) {
+	token, form := t.tokens[0], s.Form
+	if s.Key != nil {
+		form = "encrypted"
+	}
+	if s.Op != nil {
+		form += ", in " + s.Op.Kind + " " + s.Op.String()
+	}
+	s.property.Fail(report.At(s.at, s.host, token.Host).Ops(token.Op, t.deletion.Op).Space(a.space.ID).
+		Want("gone by %v", a.caughtUpAt(s.boot, t.due).Round(time.Millisecond)).Got("there at %v", s.at),
+		"host %d has %.60q, the %s of %s, in %s (%s), although %s deleted it at %v",
+		s.host, token.Text, token.Field, token.Write.Kind, s.where, form, t.deletion.Kind, t.deletion.RepliedAt)
+}
+
+// excuse returns why the space may erase nothing, or not what honest users have deleted, or "".
+func (a *audit) excuse() string {
+	ground := a.history.Truth
+	placement := &ground.Spaces[a.space.Number].Placement
+	votes := func(h sim.HostID) bool {
+		return ground.Host(h).Honest && ground.InCore(h) && !a.history.MayHaveLostDisk(h, 0)
+	}
+	hasWrongClock := slices.ContainsFunc(placement.Beacons, ground.ClockDisturbed)
+	hasBranches := slices.ContainsFunc(a.space.Checkpoints, func(c *model.Checkpoint) bool { return len(c.Children) > 1 })
+	mayRestore := func(o *model.Operation) bool {
+		return !o.Honest && slices.Contains([]string{model.RestoreKind, "rights.erasure", "undo_edit", "restore_blocks", "save_version"}, o.Kind)
+	}
+	switch {
+	case !truth.QuorumMet(placement, votes) || hasWrongClock || hasBranches:
+		return skipNoQuorum
+	case slices.ContainsFunc(a.space.Ops, mayRestore):
+		return skipByzantine
+	}
+	return ""
+}

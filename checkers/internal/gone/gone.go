@@ -1,0 +1,185 @@
+// Package gone checks that deleted means erased. It takes what users wrote and deleted from package prose, and what hosts hold
+// from package holdings. It never reads the operations by which nodes agree on an erasure, so it also checks that they sign them.
+package gone
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/holdings"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Checker is the checker gone. During a run it records when each host last had the marks of users' texts, and at the end it
+// compares that with their deadlines.
+type Checker struct {
+	report.Builder
+	history *model.History
+	props   properties
+
+	proseFields map[string][]string // by request
+	search      *holdings.Search
+	frames      decode.Reassembler
+	watchFrom   time.Duration // no text can be due earlier
+
+	sightings map[holdings.Mark][]*sighting
+	records   map[recordID][]holdings.Find // of the disks at the last sample
+	sessions  map[sim.HostID][]session
+	bootedAt  map[boot]time.Duration
+	documents documents
+}
+
+type properties struct{ notShown, notStored, notSent *report.Property }
+
+func declareProperties(t *report.Table) properties {
+	return properties{
+		notShown: t.Liveness("not-shown",
+			"After its deletion and the retention, or after its author has had it erased, a text is in no reply or view of an honest host that has caught up."),
+		notStored: t.Liveness("not-stored",
+			"By then it is in no record of that host's disk, be it a pack, a cache or an index, and not in its journal or graph in memory, even encrypted."),
+		notSent: t.Liveness("not-sent", "By then it is in no frame that the host sends, even encrypted."),
+	}
+}
+
+func (p *properties) all() []*report.Property {
+	return []*report.Property{p.notShown, p.notStored, p.notSent}
+}
+
+const (
+	firstRelease     = 6 // the node release from which hosts erase
+	defaultRetention = 30 * 24 * time.Hour
+	eraseRequest     = "erase_text"
+)
+
+// Applies reports whether some text may be due within a run.
+func Applies(h *model.History) bool {
+	mayEnd := func(s *model.Space) bool {
+		return len(s.RightsOps) > 0 && (s.Retention() < defaultRetention || s.Retention() < h.Truth.Calm)
+	}
+	return h.Truth.ProtocolInUse(firstRelease) && (h.Truth.AsksForErasure || slices.ContainsFunc(h.Spaces, mayEnd))
+}
+
+// New returns the checker.
+func New(h *model.History) *Checker {
+	c := &Checker{
+		Builder: report.Builder{CheckerName: "gone"}, history: h, proseFields: prose.FieldsOf(), search: holdings.NewSearch(h),
+		watchFrom: truth.Forever, sightings: map[holdings.Mark][]*sighting{}, sessions: map[sim.HostID][]session{},
+		bootedAt: map[boot]time.Duration{}, documents: newDocuments(),
+	}
+	c.props = report.Declare(&c.Builder, declareProperties)
+	return c
+}
+
+// Name implements sim.Checker.
+func (c *Checker) Name() string { return c.CheckerName }
+
+// Wants implements sim.Checker.
+func (c *Checker) Wants() sim.Kinds {
+	return c.history.WantedEvents() | sim.OnSend | sim.OnConnDown | sim.OnClose
+}
+
+// Observe implements sim.Checker.
+func (c *Checker) Observe(e *sim.Event) {
+	if e.Kind&c.history.WantedEvents() != 0 {
+		c.history.Record(e)
+	}
+	if e = c.frames.Whole(e); e == nil || !c.history.Truth.Host(e.Host).Honest {
+		return
+	}
+	switch e.Kind {
+	case sim.OnBoot:
+		c.bootedAt[boot{e.Host, e.Life}] = e.Key.At
+		c.endSession(e)
+	case sim.OnCrash:
+		c.endSession(e)
+	case sim.OnRequest:
+		c.onRequest(e, c.requestOf(e, e.Input.(*step.Request).ID))
+	case sim.OnNote:
+		c.documents.onNote(c.history, e)
+	case sim.OnReply:
+		c.onReply(e, e.Effect.(*step.Reply))
+	case sim.OnSend:
+		if e.Key.At >= c.watchFrom {
+			c.note(boot{e.Host, e.Life}, e.Key.At, c.props.notSent, "a frame", c.search.InFrame(e.Effect.(*step.Send).Bytes))
+		}
+	}
+}
+
+func (c *Checker) requestOf(e *sim.Event, id uint64) *model.Request {
+	return c.history.RequestByID[model.RequestID{Host: e.Host, ID: id}]
+}
+
+// onRequest starts searching for the texts of a request.
+func (c *Checker) onRequest(e *sim.Event, r *model.Request) {
+	if r == nil {
+		return
+	}
+	space := c.history.SpaceByID[r.Space]
+	switch {
+	case r.Kind == "sign_in":
+		c.beginSession(e)
+	case r.Kind == eraseRequest:
+		c.watchFrom = min(c.watchFrom, r.At)
+	case space != nil && c.proseFields[r.Kind] != nil:
+		for _, text := range prose.TextsOf(r, c.proseFields[r.Kind]) {
+			c.search.Add(text)
+		}
+		c.watchFrom = min(c.watchFrom, r.At+retentionOf(space))
+	}
+}
+
+// retentionOf returns the retention that holds once every replica has all upgrades so far.
+func retentionOf(s *model.Space) time.Duration {
+	var stated []time.Duration
+	for _, u := range s.Upgrades() {
+		stated = append(stated, u.StatedRetention())
+	}
+	if stated == nil {
+		return s.Retention()
+	}
+	return slices.Min(stated)
+}
+
+// onReply records what a reply shows, other than what it repeats of its request.
+func (c *Checker) onReply(e *sim.Event, reply *step.Reply) {
+	r := c.requestOf(e, reply.Request)
+	if r == nil {
+		return
+	}
+	c.documents.onReply(r, reply)
+	if e.Key.At < c.watchFrom {
+		return
+	}
+	isEcho := func(f holdings.Find) bool { return hasMark(c.search.InBytes(r.Body), f.Mark) }
+	c.note(boot{e.Host, e.Life}, e.Key.At, c.props.notShown, r.Kind, slices.DeleteFunc(c.search.InBytes(reply.Body), isEcho))
+}
+
+func hasMark(finds []holdings.Find, m holdings.Mark) bool {
+	return slices.ContainsFunc(finds, func(f holdings.Find) bool { return f.Mark == m })
+}
+
+// Sample implements sim.Checker.
+func (c *Checker) Sample(at time.Duration, v sim.View) {
+	if at >= c.watchFrom {
+		c.searchDisks(at, v)
+	}
+}
+
+// Verdict implements sim.Checker.
+func (c *Checker) Verdict(end sim.End) sim.Verdict {
+	c.history.TakeSnapshot(end.At, end.View, true) // which links the last operations to their parents
+	c.Sample(end.At, end.View)
+	for _, space := range c.history.Spaces {
+		if len(space.RightsOps) > 0 {
+			c.newAudit(space, end).run()
+		}
+	}
+	return c.Build(end, fmt.Sprintf("%d deleted texts sought in views, disks and frames", c.Checked))
+}

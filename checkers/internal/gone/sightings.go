@@ -1,0 +1,126 @@
+package gone
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/holdings"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// boot is one life of a host.
+type boot struct {
+	host sim.HostID
+	life uint32
+}
+
+// sighting is the last time in a boot at which a host showed, stored or sent a mark.
+type sighting struct {
+	boot
+	holdings.Find
+	property *report.Property
+	at       time.Duration
+	where    string
+}
+
+func (c *Checker) note(b boot, at time.Duration, p *report.Property, where string, finds []holdings.Find) {
+	for _, f := range finds {
+		known := c.sightings[f.Mark]
+		i := slices.IndexFunc(known, func(s *sighting) bool { return s.boot == b && s.property == p })
+		if i < 0 {
+			i, known = len(known), append(known, new(sighting))
+			c.sightings[f.Mark] = known
+		}
+		*known[i] = sighting{b, f, p, at, where}
+	}
+}
+
+// recordID identifies the content of a record. A disk never changes a value in place.
+type recordID struct {
+	key   string
+	first *byte
+	size  int
+}
+
+// searchDisks searches the disks of the honest hosts that are up. It reads each record once.
+func (c *Checker) searchDisks(at time.Duration, v sim.View) {
+	before := c.records
+	c.records = map[recordID][]holdings.Find{}
+	for h := sim.HostID(1); int(h) <= v.Hosts(); h++ {
+		if !c.history.Truth.Host(h).Honest || !v.Up(h) {
+			continue
+		}
+		for _, r := range v.Disk(h) {
+			id := recordID{key: r.Key, size: len(r.Value)}
+			if len(r.Value) > 0 {
+				id.first = &r.Value[0]
+			}
+			finds, known := before[id]
+			if !known {
+				finds = c.search.InRecord(r)
+			}
+			c.records[id] = finds
+			if len(finds) > 0 {
+				c.note(boot{h, v.Life(h)}, at, c.props.notStored, fmt.Sprintf("the record %.40s", r.Key), finds)
+			}
+		}
+	}
+}
+
+// Every host's journal is probed at the end, but only some graphs and views.
+const (
+	maxProbedHosts = 6
+	maxQueries     = 16
+)
+
+// probe looks at the end for some texts in the hosts' memory and views.
+func (a *audit) probe(texts []*text) {
+	queries := queriesFor(texts)
+	for i, h := range a.replicas {
+		b, v := boot{h, a.end.View.Life(h)}, a.end.View
+		for _, t := range texts {
+			for _, o := range t.carriers {
+				answer := v.Inspect(h, model.InspectQuery(step.InspectOp, o.ID))
+				a.note(b, a.end.At, a.props.notStored, "its journal in memory", a.search.InOp(answer[min(1, len(answer)):]))
+			}
+		}
+		if i >= maxProbedHosts {
+			continue
+		}
+		state, _ := model.InspectSpace(v, h, step.InspectState, a.space.ID)
+		a.note(b, a.end.At, a.props.notStored, "its graph", a.search.InBytes(state))
+		for _, q := range queries {
+			fields := q.Fields(0)
+			fields["space"] = a.space.ID[:]
+			view := v.Inspect(h, fmt.Sprintf("%s %x%x", step.InspectView, a.space.ID[:], []byte(apps.EncodeView(fields))))
+			a.note(b, a.end.At, a.props.notShown, q.Do, a.search.InBytes(view))
+		}
+	}
+}
+
+// queriesFor returns the views that gather from all applications, and those that showed some texts or would show them as deleted.
+func queriesFor(texts []*text) []prose.Query {
+	queries := []prose.Query{prose.Trash(), {View: prose.View{Do: "view_hub"}}, {View: prose.View{Do: "view_invalidated"}}}
+	for _, x := range texts {
+		t := x.tokens[0]
+		var own []prose.Query
+		if document, inDocument := t.Within("document"); inDocument {
+			own = append(own, prose.Query{View: prose.View{Do: "view_deleted_blocks", Of: "document"}, Element: document.Element})
+		}
+		if t.Placed {
+			own = append(own, prose.QueriesFor(t)...)
+		}
+		for _, q := range own {
+			if len(queries) < maxQueries && !slices.Contains(queries, q) {
+				queries = append(queries, q)
+			}
+		}
+	}
+	return queries
+}

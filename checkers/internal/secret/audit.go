@@ -150,28 +150,36 @@ func (a *audit) isConfined(m holdings.Mark) bool {
 }
 
 // leaksOfOperation returns the outsiders that can read a text in its own operation, which any replica would give them.
-// A short text may occur by chance in the plaintext around an encrypted part, which then does not count.
+// A text without a mark may occur there by chance too, so it counts only where it is hidden best.
 func (a *audit) leaksOfOperation(t *text) (leaks []leak, found bool) {
-	var plain, encrypted []holdings.Find
+	var finds []holdings.Find
+	best := 0
 	for _, o := range a.signed[t.Request] {
 		for _, p := range a.search.PartsOf(o.Bytes) {
-			switch {
-			case !bytes.Contains(p.Bytes, []byte(t.Text)):
-			case p.Key == nil:
-				plain = append(plain, holdings.Find{Op: o})
-			default:
-				encrypted = append(encrypted, holdings.Find{Op: o, Key: p.Key})
+			if bytes.Contains(p.Bytes, []byte(t.Text)) {
+				finds = append(finds, holdings.Find{Op: o, Key: p.Key})
+				best = max(best, secrecyOf(p.Key))
 			}
 		}
 	}
-	finds := encrypted
-	if finds == nil {
-		finds = plain
-	}
+	hasMark := holdings.MarksOf(t.Text) != nil
 	for _, f := range slices.Compact(finds) {
-		leaks = append(leaks, a.readersOf(t, f, a.replicas)...)
+		if hasMark || secrecyOf(f.Key) == best {
+			leaks = append(leaks, a.readersOf(t, f, a.replicas)...)
+		}
 	}
 	return leaks, finds != nil
+}
+
+// secrecyOf ranks no key, that of a space, and that of a scope.
+func secrecyOf(key *model.KeyEpoch) int {
+	switch {
+	case key == nil:
+		return 0
+	case !key.Private():
+		return 1
+	}
+	return 2
 }
 
 // leaksOfCopies returns the outsiders that have received or stored a readable copy of some marks.

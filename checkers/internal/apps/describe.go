@@ -120,7 +120,7 @@ func typeOf(validate Validator) FieldType {
 		return FieldBoolean
 	case accepts(0.5):
 		return FieldNumber
-	case accepts(0, 1, 2, 100):
+	case accepts(0, 1, 2, 100, 1000):
 		return FieldInteger
 	case accepts([]any{[]any{0, 0, "a"}}, []any{map[string]any{}}, []string{"a"}):
 		return FieldList

@@ -116,9 +116,9 @@ func (a *audit) readersOf(t *prose.Token) []reader {
 	return readers
 }
 
-// readersOfCoursework returns the owners among the readers, and the learner and the teacher if they were members throughout.
+// readersOfCoursework returns the signed-in owners among the readers, and the learner and the teacher if they were members throughout.
 func (a *audit) readersOfCoursework(t *prose.Token) []reader {
-	readers := slices.DeleteFunc(slices.Clone(a.readers), func(r reader) bool { return !a.ledger.IsOwner(r.user) })
+	readers := slices.DeleteFunc(slices.Clone(a.readers), func(r reader) bool { return !a.ledger.IsOwner(r.user) || !a.hasKeys(r) })
 	for _, kind := range []string{"submission", "course"} {
 		place, _ := t.Within(kind)
 		user := a.ledger.UserOf(place.Creator())

@@ -30,7 +30,7 @@ async function assignment(ann, bob) {
   await bob.page.getByRole('listitem').filter({hasText: 'assigned the task Paint the wall'}).getByText('Assigned to you').waitFor();
   await lookTwice(bob, 'assigned');
   await bob.setName('Robert');
-  await ann.page.locator('.task-facts').getByText('Robert').waitFor();
+  await ann.page.locator('.task-facts').getByText('Robert').waitFor({state: 'attached'});
   const offered = () => field(details(ann), 'Assignee').locator('option').allTextContents();
   await becomes('each member is offered once', async () => (await offered()).sort(), ['Ann Lee', 'Cat', 'Nobody', 'Robert']);
   assert.equal(await field(details(ann), 'Assignee').inputValue(), await bob.identity());

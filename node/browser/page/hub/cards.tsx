@@ -44,8 +44,11 @@ export function Bar({ value, of }: { value: number; of: number }) {
   return <span class="hub-bar" aria-hidden="true" style={{ "--part": `${of > 0 ? (100 * value) / of : 0}%` }} />;
 }
 
+/** The resource of a member who was given a task has no name. */
+const standsForMember = ({ type, title }: { type: string; title: string }) => type === "Resource" && title === "";
+
 export function Projects({ activity }: { activity: Activity }) {
-  const projects = activity.by_project.filter(({ project }) => project.state === "live" && project.type !== "UserIdentity");
+  const projects = activity.by_project.filter(({ project }) => project.state === "live" && project.type !== "UserIdentity" && !standsForMember(project));
   const rows = projects.slice(0, maxRows).map(({ project, count: n }) => (
     <li key={hex(project.element)}>
       <ElementLink to={project} /> <small>{count(n, "event")}</small>
@@ -59,7 +62,7 @@ export function Projects({ activity }: { activity: Activity }) {
 const unnamed = new Set(["Block", "Section", "MediaStream", "ProgressRecord", "Subscription", "UserIdentity"]);
 
 export function Priorities({ activity }: { activity: Activity }) {
-  const rows = activity.priorities.filter(({ subject }) => !unnamed.has(subject.type)).slice(0, maxRows).map(({ subject }) => (
+  const rows = activity.priorities.filter(({ subject }) => !unnamed.has(subject.type) && !standsForMember(subject)).slice(0, maxRows).map(({ subject }) => (
     <li key={hex(subject.element)}>
       <ElementLink to={subject} /> <small>{nounOf(subject.type)}</small>
     </li>

@@ -5,3 +5,4 @@ replace: ""
 scenario: trash-day
 nodes: 24
 caught_by: convergence
+silent: [compute, delivery]

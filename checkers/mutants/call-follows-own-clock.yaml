@@ -5,3 +5,4 @@ replace: 'return n.now.Wall'
 scenario: scenarios/testdata/everyday/call-with-wrong-clock.yaml
 seeds: 1
 caught_by: assertions
+silent: [compute, delivery]

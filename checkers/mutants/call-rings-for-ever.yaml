@@ -5,3 +5,4 @@ replace: 'ringTime      = time.Hour'
 scenario: scenarios/testdata/everyday/rings-for-ever.yaml
 seeds: 1
 caught_by: assertions
+silent: [compute, delivery]

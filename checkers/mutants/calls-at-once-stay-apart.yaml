@@ -5,3 +5,4 @@ replace: 'mergeWindow   = -time.Second'
 scenario: scenarios/testdata/everyday/both-call-at-once.yaml
 seeds: 1
 caught_by: assertions
+silent: [compute, delivery]

@@ -6,3 +6,4 @@ scenario: erasure-day
 nodes: 12
 caught_by: finality
 property: finality/erased-dropped
+silent: [compute, delivery]

@@ -5,3 +5,4 @@ replace: "op.KeepPayloads.Drafts(keep[:0]), "
 scenario: erasure-day
 nodes: 12
 caught_by: kept
+silent: [compute, delivery]

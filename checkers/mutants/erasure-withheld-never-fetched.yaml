@@ -7,3 +7,4 @@ nodes: 12
 opens_to: withholder
 caught_by: finality
 property: finality/erasure-proven
+silent: [compute, delivery]

@@ -5,3 +5,4 @@ replace: 'const foldingSchema = 7'
 scenario: scenarios/testdata/everyday/search-accents.yaml
 seeds: 1
 caught_by: assertions
+silent: [compute, delivery]

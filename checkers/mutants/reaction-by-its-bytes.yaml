@@ -5,3 +5,4 @@ replace: 'return a == b || !g.Folds() &&'
 scenario: scenarios/testdata/everyday/same-emoji-twice.yaml
 seeds: 1
 caught_by: convergence
+silent: [compute, delivery]

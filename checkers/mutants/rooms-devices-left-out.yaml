@@ -6,3 +6,4 @@ scenario: scenarios/testdata/rooms/linked-device.yaml
 seeds: 1
 caught_by: confidentiality
 property: confidentiality/room-history
+silent: [compute, delivery]

@@ -5,3 +5,4 @@ replace: " && (e.removes() || !at.hasFinalRemoval(e.author))"
 scenario: scenarios/testdata/rooms/stale-manager.yaml
 seeds: 1
 caught_by: convergence
+silent: [compute, delivery]

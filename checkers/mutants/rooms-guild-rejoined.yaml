@@ -6,3 +6,4 @@ scenario: scenarios/testdata/rooms/removed-rejoins-guild.yaml
 seeds: 1
 caught_by: convergence
 property: convergence/messenger-requests
+silent: [compute, delivery]

@@ -5,3 +5,4 @@ replace: for _, user := range slices.Backward(p.Members()) {
 scenario: scenarios/testdata/rooms/succession.yaml
 seeds: 1
 caught_by: convergence
+silent: [compute, delivery]

@@ -5,3 +5,4 @@ replace: p.past.has(n) ||
 scenario: scenarios/testdata/rooms/final-messages-stay.yaml
 seeds: 1
 caught_by: convergence
+silent: [compute, delivery]

@@ -5,3 +5,4 @@ replace: "\t\tsummary.kind, summary.keeps = kindRecall, Guest\n"
 scenario: scenarios/testdata/rooms/room-reentry.yaml
 seeds: 1
 caught_by: convergence
+silent: [compute, delivery]

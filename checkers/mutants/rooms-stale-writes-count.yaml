@@ -5,3 +5,4 @@ replace: return p.entry == e.entry && !p.group.precedes(p.entry, e)
 scenario: scenarios/testdata/rooms/stale-writes.yaml
 seeds: 1
 caught_by: policy
+silent: [compute, delivery]

@@ -6,3 +6,4 @@ scenario: turnover
 seeds: 1
 caught_by: secret
 property: secret/not-readable
+silent: [compute, delivery]

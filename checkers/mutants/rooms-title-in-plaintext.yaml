@@ -5,3 +5,4 @@ replace: return r != nil && r.kind == ""
 scenario: scenarios/testdata/rooms/room-title.yaml
 seeds: 1
 caught_by: convergence
+silent: [compute, delivery]

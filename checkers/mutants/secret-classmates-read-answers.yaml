@@ -6,3 +6,4 @@ scenario: scenarios/testdata/coursework/exam-answers.yaml
 seeds: 1
 caught_by: secret
 property: secret/not-readable
+silent: [compute, delivery]

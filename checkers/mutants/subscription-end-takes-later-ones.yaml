@@ -5,3 +5,4 @@ replace: "return s.request >= request })"
 scenario: trash-day
 nodes: 24
 caught_by: convergence
+silent: [compute, delivery]

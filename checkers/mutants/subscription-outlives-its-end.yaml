@@ -6,3 +6,4 @@ scenario: trash-day
 nodes: 24
 caught_by: durability
 says: whose subscription its client had ended
+silent: [compute, delivery]

@@ -4,3 +4,4 @@ find: "func(uint32) bool { return true }"
 replace: "func(uint32) bool { return false }"
 scenario: charter-upgrade
 caught_by: convergence
+silent: [compute, delivery]

@@ -111,6 +111,7 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 		x.supplyUpgrade(&s)
 		x.supplyFinalReplies(&s)
 		x.supplyTrash(&s)
+		x.supplyErasure(&s)
 		x.supplyOverBudget(&s)
 		supplyErasureTail(&s)
 		RelaxDurability(&s)

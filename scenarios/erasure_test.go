@@ -79,7 +79,7 @@ func TestErasureStories(t *testing.T) {
 
 // TestErasureFreesDisks: once nine in ten messages of 2 kB are deleted and erased, each disk has at most 40 % of its former bytes.
 func TestErasureFreesDisks(t *testing.T) {
-	const messages = 150
+	const messages = 50 // a scenario has at most 128 kB
 	story := `duration: 60s
 spaces: [club]
 placements: [{space: club, on: [servers]}]
@@ -98,12 +98,12 @@ steps:
 		text := "keptword"
 		if i%10 != 0 {
 			text = "hunter2x"
-			fmt.Fprintf(&deletions, "  - {by: ann, do: delete_message, with: {message: $m%d}}\n", i)
+			fmt.Fprintf(&deletions, "  - {at: %dms, by: ann, do: delete_message, with: {message: $m%d}}\n", 11000+20*i, i)
 		}
 		for len(text) < 2000 {
 			text += fmt.Sprintf(" word%03d", random.IntN(1000))
 		}
-		story += fmt.Sprintf("  - {by: ann, do: send_message, with: {channel: $c, text: %s}, as: m%d}\n", text, i)
+		story += fmt.Sprintf("  - {at: %dms, by: ann, do: send_message, with: {channel: $c, text: %s}, as: m%d}\n", 3000+40*i, text, i)
 	}
 	story += "  - {at: 10s, by: ann, do: view_storage}\n"
 	former := watchDisks(t, strings.Replace(story, "60s", "12s", 1), "nothing is deleted").last

@@ -62,3 +62,20 @@ func TestPayloadIsBound(t *testing.T) {
 		t.Error("the text alone determines the hash that remains")
 	}
 }
+
+// BenchmarkReopenMessage measures what a tab spends on each stored message before its first paint, without and with a payload.
+func BenchmarkReopenMessage(b *testing.B) {
+	d := &Draft{Kind: "send_message"}
+	message := d.Add(Mutation{Code: CreateNode, Type: "Message"})
+	d.Add(Mutation{Code: Register, Element: message, Prop: "text", Value: appendText(nil, "Shall we move the release to Friday?")})
+	for i, d := range []*Draft{d, d.Detached([32]byte{1})} {
+		signed, s := Sign(testHeader(), d.Body(), testKey(3)), NewStore(1<<20)
+		b.Run([]string{"inline", "payload"}[i], func(b *testing.B) {
+			for b.Loop() {
+				if _, err := s.Reopen(signed); err != nil {
+					b.Fatal(err)
+				}
+			}
+		})
+	}
+}

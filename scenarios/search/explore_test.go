@@ -70,7 +70,7 @@ func TestExploreAnUpgrade(t *testing.T) {
 // TestExploreEveryPoint tries every crash, power loss and cut from the first request on.
 func TestExploreEveryPoint(t *testing.T) {
 	slow.Skip(t)
-	for _, name := range []string{"migration", "key-rotation", "update", "task", "checkpoint"} {
+	for _, name := range []string{"migration", "key-rotation", "update", "task", "checkpoint", "erasure"} {
 		t.Run(name, func(t *testing.T) { requireNoFailure(t, name+".yaml", Exploring{From: 2 * time.Second}) })
 	}
 }

@@ -310,7 +310,8 @@ func allowsRequest(s *model.Space, r *model.Request, identity decode.Key, state 
 		change.Departs = false
 	}
 	admission := s.AdmissionUnder(state.chain, rightsOps)
-	if change == nil && s.HasQuota(identity) && state.spent >= s.Allowance(rightsOps) && !slices.Contains(admission.Owners(), identity) {
+	costsQuota := change == nil && r.Kind != "erase_text"
+	if costsQuota && s.HasQuota(identity) && state.spent >= s.Allowance(rightsOps) && !slices.Contains(admission.Owners(), identity) {
 		return false
 	}
 	computes := r.Traits.RunsTask || slices.Contains([]string{"consent", "submit_task", "set_terms"}, r.Kind)

@@ -12,6 +12,8 @@ type document struct {
 	id    id
 	space decode.Key
 
+	mayBeErased, mayBeRestored bool
+
 	edits        []*edit
 	toggles      []*toggle
 	lastTexts    map[id][]rune        // of each block, as holders has last taken it in

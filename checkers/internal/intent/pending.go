@@ -14,6 +14,8 @@ import (
 func (c *Checker) onNote(e *sim.Event, n *step.Note) {
 	user := c.clients[e.Host]
 	switch {
+	case n.Kind == step.NotePayloads:
+		c.noteErasedOperation(n.Op)
 	case user == nil:
 	case n.Kind == step.NoteApplied:
 		user.changes++

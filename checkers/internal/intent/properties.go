@@ -36,6 +36,7 @@ func declareProperties(t *report.Table) properties {
 // The reasons for which a case is skipped.
 const (
 	skipRights        = "a change of rights may have invalidated edits"
+	skipErased        = "the document was restored, and its text may have been erased"
 	skipUnknownOrigin = "document not made by create_document"
 	skipUnknownMerge  = "a merge or split that no view pins down"
 	skipReordered     = "users may have reordered the parts of a block"

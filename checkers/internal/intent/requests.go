@@ -60,6 +60,9 @@ func (c *Checker) onRequest(e *sim.Event, in *step.Request) {
 		user.memory = map[*document]*memory{}
 		user.user = string(fields["seed"])
 		return
+	case "erase_text", "restore_element":
+		c.noteErasureRequest(r)
+		return
 	case "apply_block_op", "suggest_block_op":
 		if r.document != nil {
 			c.addEdit(r)

@@ -82,6 +82,10 @@ func (x *inspection) fail(p *report.Property, blamed []*request, format string, 
 
 // failMisplaced is fail for a violation in which some characters are in the wrong place.
 func (x *inspection) failMisplaced(p *report.Property, misplaced []rune, blamed []*request, format string, args ...any) {
+	if x.excusesErasure(p) {
+		p.Skip(skipErased)
+		return
+	}
 	known := cmp.Or(truth.GapIn(&x.truth.Hosts[x.host-1], x.life, truth.EditsLoseIntent), x.ignoredPendingEdit(misplaced...))
 	for _, r := range blamed {
 		if known == nil && !r.denied {

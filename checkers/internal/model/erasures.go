@@ -164,3 +164,14 @@ func (o *Operation) MayBeErasedEarly() bool {
 		return x.Erasure != nil && x.Erasure.Action == EraseNow && x.User == o.User && slices.ContainsFunc(x.Erasure.Payloads, isOwn)
 	})
 }
+
+// Schedules returns the lists that schedule the erasure of one of an operation's payloads.
+func (o *Operation) Schedules() (lists []*Operation) {
+	isOwn := func(id PayloadID) bool { return decode.Key(id[:32]) == o.ID }
+	for _, x := range o.Space.Ops {
+		if x.Erasure != nil && x.Erasure.Action == ScheduleErasure && slices.ContainsFunc(x.Erasure.Payloads, isOwn) {
+			lists = append(lists, x)
+		}
+	}
+	return lists
+}

@@ -128,7 +128,8 @@ func (o *oracle) checkListed(f *apps.Facts, x listing, deletion *model.Operation
 	case made.Op.IsDerived() && len(f.Deletions[e]) > 1: // it went with a source, and only that can bring it back
 	case f.MayLackEffectAt(deletion, x.Host, x.at) || mayLoseRole:
 		o.listed.Skip(apps.SkipMaybeVoid)
-	case space.HasCheckpoints() && slices.ContainsFunc(f.Deletions[e], mayHaveExpired):
+	case space.HasCheckpoints() && slices.ContainsFunc(f.Deletions[e], mayHaveExpired),
+		slices.ContainsFunc(made.Op.Schedules(), mayHaveExpired): // as a part of something that was deleted earlier
 		o.listed.Skip("the retention may have ended")
 	default:
 		o.listed.Check()

@@ -4,21 +4,27 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
 // TestCoursework runs the stories about private answers, a teacher who has gone, changing courses and spent days.
-func TestCoursework(t *testing.T) { runStoriesSealed(t, "testdata/coursework", "", "joined") }
+func TestCoursework(t *testing.T) {
+	runStoriesSealed(t, "testdata/coursework", slow.Cases(t, 2, []string{"", "joined"}))
+}
 
 // TestSealedPolicies runs the same stories about policies under each mode of secrecy.
 func TestSealedPolicies(t *testing.T) {
-	runStoriesSealed(t, "testdata/sealed-policies", "", "shared", "joined")
+	runStoriesSealed(t, "testdata/sealed-policies", slow.Cases(t, 3, []string{"shared", "joined", ""}))
 }
 
 // TestDerived runs the stories about what agents derive, each under its own charter.
 func TestDerived(t *testing.T) {
 	for _, file := range storiesIn(t, "testdata/derived") {
 		t.Run(filepath.Base(file), func(t *testing.T) {
+			if filepath.Base(file) != "deleted-text-in-summary.yaml" {
+				slow.Skip(t) // each agent takes seconds to compile
+			}
 			s, err := scenarios.Load(file)
 			if err != nil {
 				t.Fatal(err)
@@ -55,7 +61,7 @@ func storiesIn(t *testing.T, folder string) []string {
 	return files
 }
 
-func runStoriesSealed(t *testing.T, folder string, modes ...string) {
+func runStoriesSealed(t *testing.T, folder string, modes []string) {
 	for _, file := range storiesIn(t, folder) {
 		for _, sealed := range modes {
 			t.Run(filepath.Base(file)+" "+sealed, func(t *testing.T) {

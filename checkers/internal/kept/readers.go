@@ -121,7 +121,7 @@ func (a *audit) readersOfCoursework(t *prose.Token) []reader {
 	readers := slices.DeleteFunc(slices.Clone(a.readers), func(r reader) bool { return !a.ledger.IsOwner(r.user) || !a.hasKeys(r) })
 	for _, kind := range []string{"submission", "course"} {
 		place, _ := t.Within(kind)
-		user := a.ledger.UserOf(place.Creator())
+		user := place.Creator()
 		if a.ledger.IsSteady(user) && !a.hasByzantineAdmin {
 			readers = append(readers, a.seat(user)...)
 		}

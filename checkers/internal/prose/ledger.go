@@ -97,7 +97,7 @@ func NewLedger(space decode.Key, founders map[decode.Key]int, requests []*model.
 		if r.Space != space || r.FirstStatus == step.Denied || !matters {
 			continue
 		}
-		w := &Write{Request: r, User: l.UserOf(r.Identity), fields: entriesOf(r.Body)}
+		w := &Write{Request: r, User: l.userOfRequest(r), fields: entriesOf(r.Body)}
 		for _, k := range kindsOf[r.Kind] {
 			l.add(w, k)
 		}

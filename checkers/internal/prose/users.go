@@ -15,6 +15,7 @@ type Users struct {
 	promoted map[decode.Key]bool
 	changed  map[decode.Key]bool
 	departed map[decode.Key]bool
+	granted  map[decode.Key]bool
 	issued   map[[2]decode.Key]bool    // by issuer and holder: the delegations
 	links    map[decode.Key]decode.Key // by device: the user that its first accept_link names, of those not denied
 }
@@ -22,7 +23,7 @@ type Users struct {
 func newUsers(founders map[decode.Key]int) Users {
 	return Users{
 		founders: founders, promoted: map[decode.Key]bool{}, changed: map[decode.Key]bool{}, departed: map[decode.Key]bool{},
-		links: map[decode.Key]decode.Key{}, issued: map[[2]decode.Key]bool{},
+		links: map[decode.Key]decode.Key{}, granted: map[decode.Key]bool{}, issued: map[[2]decode.Key]bool{},
 	}
 }
 
@@ -33,6 +34,7 @@ func (u *Users) add(r *model.Request) {
 	}
 	for _, who := range r.Named {
 		u.changed[who] = true
+		u.granted[who] = u.granted[who] || r.Kind == "grant"
 		if r.Kind == "delegate" {
 			u.issued[[2]decode.Key{r.Identity, who}] = true
 		}
@@ -44,6 +46,15 @@ func (u *Users) add(r *model.Request) {
 
 // UserOf returns the user whose linked device a key has become, or else the key.
 func (u *Users) UserOf(key decode.Key) decode.Key { return cmp.Or(u.links[key], key) }
+
+// userOfRequest returns for whom the next request acts. A grant makes a device a user of its own once it has arrived there, which
+// only the operation shows.
+func (u *Users) userOfRequest(r *model.Request) decode.Key {
+	if u.granted[r.Identity] && r.Signed != nil && r.Signed.Index >= 0 {
+		return r.Signed.User
+	}
+	return u.UserOf(r.Identity)
+}
 
 // answersFor reports whether a user has delegated to a key that had no role at the start, and so may change its messages.
 func (u *Users) answersFor(user, key decode.Key) bool {

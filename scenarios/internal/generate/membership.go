@@ -6,10 +6,10 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 )
 
-// addMembership links devices, lets users leave or changes the owners, in a fifth of the runs whose hosts all can. Those
+// addMembership links devices, lets users leave or changes the owners, in a sixth of the runs whose hosts all can. Those
 // are compact, since they need further hosts.
 func (x *draft) addMembership() {
-	if !x.hasOldHosts() && x.OneIn("membership", 5) {
+	if !x.hasOldHosts() && x.OneIn("membership", 6) {
 		x.try(func(x *draft) {
 			x.addWork((&workload.Membership{}).Kind())
 			x.compact = true

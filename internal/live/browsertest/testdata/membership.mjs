@@ -30,8 +30,8 @@ await test(async () => {
   // A linked device is its user: in rooms, as an author, for mentions and for read markers.
   await ann.page.evaluate(async () => {
     const created = async (request, fields) => Uint8Array.of(...(await globalThis.lgos.write(request, fields)).body.op, 0);
-    const channel = await created('create_channel', {name: 'diary'});
-    await created('create_room', {title: 'Diary', kind: 'private', channel});
+    const channel = await created('create_channel', {name: 'plans'});
+    await created('create_room', {title: 'Plans', kind: 'private', channel});
     await created('send_message', {channel, text: 'Only for Ann'});
   });
   await ann.go('Settings');
@@ -44,10 +44,10 @@ await test(async () => {
   await phone.go('Settings');
   await phone.page.getByText('This browser is a linked device of Ann').waitFor();
   await bob.go('Chat');
-  await bob.say('Are you there, @Ann');
+  await bob.say('@Ann are you there');
   await until('both devices have the mention', async () => (await unread(phone)).endsWith('1 mentions') && (await unread(ann)).endsWith('1 mentions'));
   await phone.go('Chat');
-  await phone.message('Are you there, @Ann');
+  await phone.message('@Ann are you there');
   await until('the laptop has the read marker', async () => await unread(ann) === '0 unread, 0 mentions');
   await phone.say('From the phone');
   await messageBy(bob, 'From the phone').getByText('Ann', {exact: true}).waitFor();

@@ -44,6 +44,7 @@ func TestSecret(t *testing.T) {
 			"by: cat, do: create_assignment, with: {lesson: $l, title: Exam, pass_mark: 60}, as: exam",
 			"at: 8s, by: bob, do: submit_assignment, with: {assignment: $exam, answer: a bowline holds}, as: s",
 			"at: 11s, by: cat, do: grade_submission, with: {submission: $s, score: 90, feedback: right at last}",
+			"by: dan, do: view_hub",
 		}},
 	} {
 		t.Run(c.defect, func(t *testing.T) {

@@ -13,7 +13,7 @@ func (r *Rights) PendingForbids(l *journal.Log, author op.Key, pending []*op.Ope
 	if len(pending) == 0 {
 		return false
 	}
-	if slices.ContainsFunc(pending, func(o *op.Operation) bool { return precludes(o, author, d) }) {
+	if slices.ContainsFunc(pending, func(o *op.Operation) bool { return precludes(o, author, d) || contradicts(o, d) }) {
 		return true
 	}
 	least := Member
@@ -64,4 +64,23 @@ func precludes(pending *op.Operation, author op.Key, d *op.Draft) bool {
 		return true
 	}
 	return false
+}
+
+// contradicts reports whether a pending operation forbids a draft by what it does to the draft's targets. Nobody changes the
+// role of a user who is being appointed, and a user who is being removed cannot be appointed.
+func contradicts(pending *op.Operation, d *op.Draft) bool {
+	changesRoles := func(kind string) bool { return kind == op.RightsGrant || kind == op.RightsRevoke }
+	if !changesRoles(pending.Kind) || !changesRoles(d.Kind) {
+		return false
+	}
+	first, _ := op.ChangeOf(pending.Kind, pending.Args)
+	second, _ := op.ChangeOf(d.Kind, d.Args)
+	if !slices.ContainsFunc(first.Who, func(who op.Key) bool { return slices.Contains(second.Who, who) }) {
+		return false
+	}
+	if pending.Kind == op.RightsGrant {
+		return first.Role == Owner
+	}
+	keeps, _ := pendingRemainder(pending)
+	return second.Role == Owner && keeps == None
 }

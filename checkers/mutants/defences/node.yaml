@@ -709,3 +709,9 @@
   file: node/internal/apps/subscription/subscription.go
   untested: The Byzantine author in the scenarios is a member, who cannot write an invitation at all.
   test: node.TestForgedInvitations
+- defence: Whoever is removed from a room or its space cannot write there, add others or return unaided, even from a stale tab.
+  file: node/rights/group_members.go
+  mutants: [rooms-stale-writes-count, rooms-stale-additions-count, rooms-guild-rejoined, rooms-survive-space-removal]
+- defence: A late removal from a room takes nothing final, and a manager who has left for good removes nobody.
+  file: node/rights/group_verdicts.go
+  mutants: [rooms-removal-takes-final-work, rooms-former-manager-removes]

@@ -74,6 +74,7 @@ const maxSummary = 80;
 
 export function titleOf({ state, type, title }: Summary): string {
   if (state !== "live") return state === "deleted" ? "(deleted)" : "(not here)";
+  if (type === "Room" && !title) return "Private room";
   return `${type === "Channel" ? "#" : ""}${title || "Untitled"}${[...title].length < maxSummary ? "" : "…"}`;
 }
 

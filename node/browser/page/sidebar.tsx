@@ -2,9 +2,10 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Status } from "../src/client.ts";
 import { Icon, type IconName } from "./icons.tsx";
+import { unreadBySection, useChannels } from "./messenger/channels.tsx";
 import { Connection } from "./screens.tsx";
 import { useKeyAtRisk } from "./settings/recovery.tsx";
-import { routeTo, useSpace, useView } from "./state.ts";
+import { routeTo, useSpace } from "./state.ts";
 import { Avatar } from "./widgets.tsx";
 
 interface Entry {
@@ -20,7 +21,8 @@ const keyAtRisk = "This browser may delete your key. Save a recovery file.";
 export function Sidebar(props: { title: string; status: Status; sections: readonly Entry[]; current?: Entry }) {
   const { title, status, sections, current } = props;
   const { me, client, role, canWrite, members, isMe, nameOf } = useSpace();
-  const unread = useView("view_inbox", { limit: 1 })?.unread ?? 0;
+  const unreadIn: Partial<Record<IconName, number>> = unreadBySection(useChannels());
+  const unread = (unreadIn.chat ?? 0) + (unreadIn.messenger ?? 0);
   useEffect(() => {
     document.title = `${unread > 0 ? `(${unread}) ` : ""}${current ? `${current.label} · ` : ""}${title}`;
   }, [unread, current, title]);
@@ -30,13 +32,13 @@ export function Sidebar(props: { title: string; status: Status; sections: readon
     <a
       key={name}
       href={routeTo(name)}
-      aria-description={name === "chat" && unread > 0 ? `${unread} unread` : name === "settings" && atRisk ? keyAtRisk : undefined}
+      aria-description={unreadIn[name] ? `${unreadIn[name]} unread` : name === "settings" && atRisk ? keyAtRisk : undefined}
       title={name === "settings" && atRisk ? keyAtRisk : undefined}
       aria-current={name === current?.name ? "page" : undefined}
     >
       <Icon name={name} />
       <span class="label">{label}</span>
-      {name === "chat" && unread > 0 && <span class="badge" aria-hidden="true">{unread}</span>}
+      {unreadIn[name] ? <span class="badge" aria-hidden="true">{unreadIn[name]}</span> : null}
       {name === "settings" && atRisk && <span class="badge warn" aria-hidden="true">!</span>}
     </a>
   );

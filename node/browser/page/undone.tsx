@@ -26,6 +26,7 @@ function explain({ reason, by }: Loss, nameOf: NameOf): string {
     recalled: `${who} took back the rights that you had from them.`,
     expired: "Your access ended before they arrived.",
     "grant-invalidated": `The role that ${who} gave you was undone.`,
+    room: "You were not, or no longer, allowed to make them in their room when they arrived.",
     quota: "They exceed your quota in this space.",
     fork: "Your device signed conflicting histories, as a copied browser profile does.",
     rule: by ? `They need an admin, and ${who} lowered your role before they arrived.` : "They break a rule of their application.",

@@ -80,6 +80,7 @@ export interface Channel {
   name: string;
   count: number;
   unread: number;
+  unread_mentions: number;
 }
 
 export interface Message {

@@ -6,6 +6,7 @@ import { Hints } from "../agents/hints.tsx";
 import { AgentButton } from "../agents/run.tsx";
 import { hex } from "../bytes.ts";
 import { Icon, type IconName } from "../icons.tsx";
+import { ChannelMark, type ListedChannel } from "../messenger/channels.tsx";
 import { isElementID } from "../read.ts";
 import { report, routeTo, useRoute, useSpace, useView } from "../state.ts";
 import type { Channel } from "../views.ts";
@@ -58,7 +59,7 @@ function usePlace(channel: Uint8Array): Place {
 }
 
 interface Props {
-  channel: Channel;
+  channel: ListedChannel;
   channels: Channel[];
   /** The panel that shows while no thread is open. It outlives a change of the channel. */
   aside?: Aside;
@@ -71,7 +72,8 @@ export function Conversation({ channel: card, channels, aside, setAside }: Props
   const view = reply?.found ? reply : undefined;
   const latest = useMemo(() => view && { messages: view.messages, earlier: view.count - view.messages.length, later: 0 }, [view]);
   const { thread, message } = usePlace(channel);
-  const { manageable } = useStandings()(channel);
+  // A room's channel shows the room's title, which a new name would make public.
+  const manageable = useStandings()(channel).manageable && !card.room;
   const column = useRef<HTMLDivElement>(null);
 
   const closeThread = () => location.assign(routeTo("chat", channel));
@@ -107,7 +109,7 @@ export function Conversation({ channel: card, channels, aside, setAside }: Props
       <div class="chat-column" ref={column}>
         <div class="pane-header">
           <h2>
-            <span class="hash" aria-hidden="true"># </span>
+            <ChannelMark channel={card} />{" "}
             {name}
           </h2>
           {view && <span class="muted">{`${count(view.count, "message")} · ${count(view.participant_count, "participant")}`}</span>}

@@ -3,6 +3,7 @@ import type { Client } from "../../src/client.ts";
 import { hex } from "../bytes.ts";
 import { fetchData } from "../chat/attachments.tsx";
 import type { ChatMessage, MessageView } from "../chat/views.ts";
+import { readChannels } from "../messenger/channels.tsx";
 import { withDevice } from "../messenger/devices.tsx";
 import { maxListed, type RoomView } from "../messenger/views.ts";
 import { readView } from "../read.ts";
@@ -92,11 +93,10 @@ async function addConversation(space: Space, archive: Archive, title: string, ch
 export async function addConversations(space: Space, archive: Archive): Promise<Content[]> {
   const { client } = space;
   const rooms = (await readView(client, "view_rooms", { limit: maxListed }))?.rooms ?? [];
-  const ofRooms = new Set(rooms.map(({ channel }) => channel && hex(channel)));
-  const channels = (await readView(client, "view_inbox", { limit: maxListed }))?.channels ?? [];
+  const channels = await readChannels(client);
   if (Math.max(rooms.length, channels.length) >= maxListed) archive.missing.push(`Any channels or rooms beyond ${maxListed}`);
   const links = [];
-  for (const { channel, name } of channels.filter(({ channel }) => !ofRooms.has(hex(channel)))) {
+  for (const { channel, name } of channels.filter(({ room }) => !room)) {
     links.push(await archive.attempt(`The channel ${name}`, () => addConversation(space, archive, name, channel)));
   }
   for (const { room, title } of rooms) {

@@ -1,10 +1,10 @@
 // Finds what has all of some words, in every application. It reads only what the node shows the user.
 import type { Client } from "../../src/client.ts";
-import { hex } from "../bytes.ts";
 import type { MessageView } from "../chat/views.ts";
 import type { Comment } from "../editor/views.ts";
 import { nounOf, routeOf, titleOf } from "../elements.tsx";
 import { fold } from "../fold.ts";
+import { readChannels } from "../messenger/channels.tsx";
 import { maxListed } from "../messenger/views.ts";
 import { readView } from "../read.ts";
 import { routeTo, type Space } from "../state.ts";
@@ -90,8 +90,7 @@ const roomFiles: Source = async ({ client }, words) => {
 
 const places: Source = async ({ client }, words) => {
   const rooms = await readRooms(client);
-  const ofRooms = new Set(rooms.map(({ channel }) => channel && hex(channel)));
-  const channels = (await readView(client, "view_inbox", { limit: maxListed }))?.channels.filter(({ channel }) => !ofRooms.has(hex(channel))) ?? [];
+  const channels = (await readChannels(client)).filter(({ room }) => !room);
   const hits = [
     ...channels.map(({ channel, name }) => ({ href: routeTo("chat", channel), title: `#${name}`, note: "channel" })),
     ...rooms.map(({ room, title }) => ({ href: routeTo("messenger", room), title, note: "room" })),

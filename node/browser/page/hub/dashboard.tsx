@@ -3,6 +3,7 @@ import type { VNode } from "preact";
 import { hex } from "../bytes.ts";
 import { ElementLink } from "../elements.tsx";
 import { formatEnd, useToday } from "../goals/days.ts";
+import { useChannels } from "../messenger/channels.tsx";
 import { useRead } from "../read.ts";
 import { routeTo, useSpace } from "../state.ts";
 import { When } from "../times.tsx";
@@ -82,16 +83,8 @@ function Tasks() {
   );
 }
 
-interface Channel {
-  channel: Uint8Array;
-  name: string;
-  unread: number;
-  unread_mentions: number;
-}
-
 function Unread() {
-  const view = useRead<{ channels: Channel[] }>("view_inbox", { limit: maxListed });
-  const channels = view?.channels.filter(({ unread }) => unread > 0).sort((a, b) => b.unread_mentions - a.unread_mentions);
+  const channels = useChannels()?.filter(({ unread }) => unread > 0).sort((a, b) => b.unread_mentions - a.unread_mentions);
   const rows = channels?.map(({ channel, name, unread, unread_mentions: mentions }) => (
     <li key={hex(channel)}>
       <a href={routeTo("chat", channel)}>#{name}</a> {mentions > 0 && <small>{count(mentions, "mention")}</small>}

@@ -65,7 +65,8 @@ export function Conversation({ room, channel, last, showEarlier }: Props) {
         </div>
         {!canWrite && <p class="pane-footer">As a guest you can read this room, but not write in it.</p>}
         {canWrite && room.member && <Composer channel={channel} placeholder={`Write to ${room.title}`} onSend={() => (follows.current = true)} />}
-        {canWrite && !room.member && (
+        {canWrite && room.barred && <p class="pane-footer">You were removed from this room. A member can add you again.</p>}
+        {canWrite && !room.member && !room.barred && (
           <p class="pane-footer">
             <button class="primary" onClick={() => void write("join the room", "add_room_member", { room: room.room, user: me })}>
               Join the room

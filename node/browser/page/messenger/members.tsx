@@ -2,37 +2,62 @@ import { useState } from "preact/hooks";
 import { clip, hex } from "../bytes.ts";
 import { routeTo, useSpace, useWrite } from "../state.ts";
 import { Avatar, IconButton, maxTitle, submitTo } from "../widgets.tsx";
-import { roomKinds, type RoomView } from "./views.ts";
+import { managerOf, type Room, roomKinds, type RoomView } from "./views.ts";
+
+function useIsManager(room: Room): boolean {
+  const { canWrite, isMe } = useSpace();
+  const manager = managerOf(room);
+  return canWrite && manager !== null && isMe(manager);
+}
+
+/** A room's manager deletes it, or an admin once it has none. */
+export function useMayDelete(room: Room): boolean {
+  const { role } = useSpace();
+  return useIsManager(room) || (managerOf(room) === null && (role === "admin" || role === "owner"));
+}
 
 export function Members({ room }: { room: RoomView }) {
   const { canWrite, isMe, nameOf } = useSpace();
   const write = useWrite();
-  const isCreator = canWrite && isMe(room.creator);
-  const remove = (user: Uint8Array) => {
-    const question = isMe(user) ? `Leave ${room.title}?` : `Remove ${nameOf(user)} from ${room.title}?`;
-    if (confirm(question)) void write("remove the member", "remove_room_member", { room: room.room, user });
+  const manager = managerOf(room);
+  const isManager = useIsManager(room);
+  const mayDelete = useMayDelete(room);
+  const mayLeave = canWrite && !(isManager && room.manager === undefined);
+  const questionOfLeaving = () => {
+    if (room.member_count === 1 && room.kind !== "guild") return `Leave ${room.title}? You are its last member, so nobody can add you again.`;
+    return isManager ? `Leave ${room.title}? Its longest-serving member will manage it.` : `Leave ${room.title}?`;
+  };
+  const remove = async (user: Uint8Array) => {
+    if (!confirm(isMe(user) ? questionOfLeaving() : `Remove ${nameOf(user)} from ${room.title}?`)) return;
+    const done = await write(isMe(user) ? "leave the room" : "remove the member", "remove_room_member", { room: room.room, user });
+    if (done && isMe(user) && room.kind === "private") location.hash = routeTo("messenger");
   };
   return (
     <div class="room-part">
       <p class="muted">{roomKinds[room.kind].about}</p>
-      {(isCreator || (canWrite && room.member && room.kind !== "private")) && <AddMember room={room} />}
+      {(isManager || (canWrite && room.member && room.kind !== "private")) && <AddMember room={room} />}
       <ul class="rows" aria-label="Room members">
         {room.members.map((user) => (
           <li key={hex(user)}>
             <Avatar user={user} />
             <div>
-              <strong>{nameOf(user)}</strong> {hex(user) === hex(room.creator) && <span class="chip">creator</span>}
+              <strong>{nameOf(user)}</strong> {manager && hex(user) === hex(manager) && <span class="chip">manager</span>}
             </div>
-            {isCreator && !isMe(user) && <IconButton icon="trash" label={`Remove ${nameOf(user)}`} onClick={() => remove(user)} />}
-            {canWrite && !isCreator && isMe(user) && (
-              <button type="button" onClick={() => remove(user)}>
+            {isManager && !isMe(user) && <IconButton icon="trash" label={`Remove ${nameOf(user)}`} onClick={() => void remove(user)} />}
+            {mayLeave && isMe(user) && (
+              <button type="button" onClick={() => void remove(user)}>
                 Leave the room
               </button>
             )}
           </li>
         ))}
       </ul>
-      {isCreator && <Manage key={room.title} room={room} />}
+      {isManager && <Rename key={room.title} room={room} />}
+      {mayDelete && (
+        <p>
+          <DeleteRoom room={room} />
+        </p>
+      )}
     </div>
   );
 }
@@ -63,28 +88,30 @@ function AddMember({ room }: { room: RoomView }) {
   );
 }
 
-function Manage({ room }: { room: RoomView }) {
+function Rename({ room }: { room: Room }) {
   const write = useWrite();
   const [title, setTitle] = useState(room.title);
   const rename = () => write("rename the room", "rename_room", { room: room.room, title: clip(title.trim(), maxTitle) });
+  return (
+    <form class="field" onSubmit={submitTo(rename)}>
+      <label>
+        Title of the room
+        <input value={title} maxLength={maxTitle} onInput={(e) => setTitle(e.currentTarget.value)} />
+      </label>
+      <button disabled={title.trim() === "" || title.trim() === room.title}>Rename</button>
+    </form>
+  );
+}
+
+export function DeleteRoom({ room }: { room: Room }) {
+  const write = useWrite();
   const remove = async () => {
     if (!confirm(`Delete ${room.title} for everyone, with its calls and files?`)) return;
     if (await write("delete the room", "delete_room", { room: room.room })) location.hash = routeTo("messenger");
   };
   return (
-    <>
-      <form class="field" onSubmit={submitTo(rename)}>
-        <label>
-          Title of the room
-          <input value={title} maxLength={maxTitle} onInput={(e) => setTitle(e.currentTarget.value)} />
-        </label>
-        <button disabled={title.trim() === "" || title.trim() === room.title}>Rename</button>
-      </form>
-      <p>
-        <button type="button" class="error" onClick={() => void remove()}>
-          Delete the room
-        </button>
-      </p>
-    </>
+    <button type="button" class="error" onClick={() => void remove()}>
+      Delete the room
+    </button>
   );
 }

@@ -2,16 +2,17 @@ import { useRef, useState } from "preact/hooks";
 import { clip, firstElement } from "../bytes.ts";
 import { routeTo, useWrite } from "../state.ts";
 import { maxTitle, Sheet, submitTo } from "../widgets.tsx";
+import { privateChannelName } from "./channels.tsx";
 import { type RoomKind, roomKinds } from "./views.ts";
 
-export function NewRoom() {
+export function NewRoom({ hasPrivateTitles }: { hasPrivateTitles: boolean }) {
   const write = useWrite();
   const [title, setTitle] = useState("");
   const [kind, setKind] = useState<RoomKind>("private");
   const busy = useRef(false);
   const create = async () => {
     const name = clip(title.trim(), maxTitle);
-    const channel = await write("create the room", "create_channel", { name });
+    const channel = await write("create the room", "create_channel", { name: kind === "private" && hasPrivateTitles ? privateChannelName : name });
     const room = channel && (await write("create the room", "create_room", { title: name, kind, channel: firstElement(channel.body.op as Uint8Array) }));
     if (room) location.hash = routeTo("messenger", firstElement(room.body.op as Uint8Array));
   };
@@ -21,8 +22,11 @@ export function NewRoom() {
     await create();
     busy.current = false;
   };
+  const secrecy = hasPrivateTitles
+    ? "Only a private room hides its title. Who is in a room is never secret from this space."
+    : "Its title and its members are not secret from this space.";
   return (
-    <Sheet title="New room" about="A room has a conversation, calls and files. Its title and its members are never secret from this space.">
+    <Sheet title="New room" about={`A room has a conversation, calls and files. ${secrecy}`}>
       <form class="stack" onSubmit={submitTo(createOnce)}>
         <div class="field">
           <label>

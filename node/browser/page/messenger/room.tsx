@@ -5,13 +5,15 @@ import { routeTo, useSpace, useView } from "../state.ts";
 import { Empty } from "../widgets.tsx";
 import { Conversation } from "./conversation.tsx";
 import { Files } from "./files.tsx";
-import { Members } from "./members.tsx";
-import { maxListed, type Room, roomKinds } from "./views.ts";
+import { DeleteRoom, Members, useMayDelete } from "./members.tsx";
+import { managerOf, maxListed, type Room, roomKinds } from "./views.ts";
 
 const firstListed = 100;
 
 export function RoomPane({ room }: { room: Room }) {
   const { nameOf } = useSpace();
+  const manager = managerOf(room);
+  const mayDelete = useMayDelete(room);
   const [part, setPart] = useState("Conversation");
   const [last, setLast] = useState(firstListed);
   const reply = useView("view_room", { room: room.room, last });
@@ -25,7 +27,7 @@ export function RoomPane({ room }: { room: Room }) {
   return (
     <>
       <div class="pane-header room-header">
-        <h2>{room.title}</h2>
+        <h2>{room.title || "Untitled"}</h2>
         <small class="chip" title={roomKinds[room.kind].about}>
           {roomKinds[room.kind].label}
         </small>
@@ -34,7 +36,8 @@ export function RoomPane({ room }: { room: Room }) {
       </div>
       {reply && !view && (
         <Empty icon="lock" title="Only members can read this room">
-          Ask one of them to add you. {nameOf(room.creator)} created it.
+          {manager ? `Ask one of them to add you. ${nameOf(manager)} manages it.` : "Nobody is left to add you."}
+          {mayDelete && <> <DeleteRoom room={room} /></>}
         </Empty>
       )}
       {view && (
@@ -42,8 +45,8 @@ export function RoomPane({ room }: { room: Room }) {
           <Calls room={view} />
           <div class="room-parts" role="group" aria-label="Parts of the room">
             {parts?.map(({ name, items }) => (
-              <button key={name} type="button" aria-label={name} aria-pressed={part === name} onClick={() => open(name)}>
-                {name} {items ? <span class="muted">{items}</span> : null}
+              <button key={name} type="button" aria-pressed={part === name} onClick={() => open(name)}>
+                {name} {items ? <span class="muted" aria-hidden="true">{items}</span> : null}
               </button>
             ))}
             {view.channel && <a href={routeTo("chat", view.channel)}>In Chat</a>}

@@ -9,6 +9,10 @@ export interface Room {
   title: string;
   kind: RoomKind;
   creator: Uint8Array;
+  /** Its longest-serving member who may write, if there is one. It is absent before charter version 3, where the creator manages it. */
+  manager?: Uint8Array | null;
+  /** Whether the manager has removed the user, who then cannot join unaided. */
+  barred?: boolean;
   member: boolean;
   channel: Uint8Array | null;
   member_count: number;
@@ -42,6 +46,8 @@ export interface RoomView extends Room {
 
 export interface Overview {
   rooms: Room[];
+  /** Absent before charter version 3, where no title is private. */
+  hidden_channels?: Uint8Array[];
   devices: { device: Uint8Array; name: string }[];
   search: { phrase: string; ranking: string; hits: { message: Uint8Array; room: Uint8Array; author: Uint8Array; text: string }[] } | null;
 }
@@ -53,11 +59,13 @@ declare module "../views.ts" {
   }
 }
 
+export const managerOf = (room: Room): Uint8Array | null => (room.manager === undefined ? room.creator : room.manager);
+
 /** The most items of a list that the node shows. */
 export const maxListed = 1000;
 
 export const roomKinds: Record<RoomKind, { label: string; about: string }> = {
-  private: { label: "Private", about: "Only its members see it in Messenger and can read it. Its creator adds them." },
+  private: { label: "Private", about: "Only its members see it and can read it. Its manager adds them." },
   team: { label: "Team", about: "Everyone sees that it exists, and only its members can read it. Any of them adds others." },
   guild: { label: "Guild", about: "Everyone in this space can read it and join it." },
 };

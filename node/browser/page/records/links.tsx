@@ -5,6 +5,7 @@ import { Hints } from "../agents/hints.tsx";
 import { AgentButton } from "../agents/run.tsx";
 import { hex } from "../bytes.ts";
 import { ElementLink, nounOf } from "../elements.tsx";
+import { readChannels } from "../messenger/channels.tsx";
 import { useSpace, useWrite } from "../state.ts";
 import type { Hint, Summary } from "../views.ts";
 import { IconButton, submitTo } from "../widgets.tsx";
@@ -36,16 +37,16 @@ interface Target {
 
 async function readTargets(client: Client): Promise<Target[]> {
   const fields = { limit: 1000 };
-  const [documents, inbox, goals, board, courses] = await Promise.all([
+  const [documents, channels, goals, board, courses] = await Promise.all([
     readView(client, "view_documents", fields),
-    readView(client, "view_inbox", { limit: 200 }),
+    readChannels(client),
     readView(client, "view_goals", fields),
     readView(client, "view_kanban", fields),
     readView(client, "view_courses", fields),
   ]);
   return [
     documents?.documents.map(({ document, title }) => ({ kind: "Documents", element: document, title })),
-    inbox?.channels.map(({ channel, name }) => ({ kind: "Channels", element: channel, title: name })),
+    channels.map(({ channel, name }) => ({ kind: "Channels", element: channel, title: name })),
     goals?.goals.map(({ goal, title }) => ({ kind: "Goals", element: goal, title })),
     courses?.courses.map(({ course, title }) => ({ kind: "Courses", element: course, title })),
     board?.columns.flatMap(({ cards }) => cards).map(({ task, title }) => ({ kind: "Tasks", element: task, title })),

@@ -4,20 +4,17 @@ import "../chat/chat.css";
 import { useStandings } from "../chat/channel-settings.tsx";
 import { type Aside, Conversation } from "../chat/conversation.tsx";
 import { Locate } from "../elements.tsx";
-import { routeTo, useSpace, useView, useWrite } from "../state.ts";
-import type { Channel } from "../views.ts";
+import { ChannelMark, type ListedChannel, useChannels } from "../messenger/channels.tsx";
+import { routeTo, useSpace, useWrite } from "../state.ts";
 import { Badge, Creator, Empty, Split } from "../widgets.tsx";
-
-/** The node's limit. */
-const maxListed = 1000;
 
 /** The element is a channel, or a thread or a message, which then opens in its channel. */
 export function Chat({ element }: { element: string }) {
   const { canWrite } = useSpace();
   const write = useWrite();
   const [aside, setAside] = useState<Aside>();
-  const inbox = useView("view_inbox", { limit: maxListed });
-  const channels = (inbox?.channels ?? []).toSorted((a, b) => a.name.localeCompare(b.name));
+  const listed = useChannels();
+  const channels = (listed ?? []).toSorted((a, b) => a.name.localeCompare(b.name));
   const standingOf = useStandings();
   const current = channels.filter(({ channel }) => !standingOf(channel).archived);
   const archived = channels.filter(({ channel }) => standingOf(channel).archived);
@@ -33,9 +30,9 @@ export function Chat({ element }: { element: string }) {
     if (accepted) location.hash = routeTo("chat", firstElement(accepted.body.op as Uint8Array));
     return accepted !== undefined;
   };
-  const link = (c: Channel) => (
+  const link = (c: ListedChannel) => (
     <a key={hex(c.channel)} href={routeTo("chat", c.channel)} class={c.unread > 0 ? "unread" : ""} aria-current={c === open ? "page" : undefined}>
-      <span class="hash" aria-hidden="true">#</span>
+      <ChannelMark channel={c} />
       <span class="label">{c.name || "Untitled"}</span>
       <Badge unread={c.unread} />
     </a>
@@ -54,8 +51,8 @@ export function Chat({ element }: { element: string }) {
   return (
     <Split title="Chat" list="Channels" links={links} creator={<Creator label="New channel" create={create} />}>
       {open && <Conversation key={hex(open.channel)} channel={open} channels={channels} aside={aside} setAside={setAside} />}
-      {inbox && !open && element && <Locate element={element} />}
-      {inbox && !open && !element && (
+      {listed && !open && element && <Locate element={element} />}
+      {listed && !open && !element && (
         <Empty icon="chat" title="No channels yet">
           {canWrite ? "Name a new channel to start a conversation." : "Channels appear here when a member creates them."}
         </Empty>

@@ -32,7 +32,7 @@ export function Messenger({ element }: { element: string }) {
   const links = rooms.map((r) => (
     <a key={hex(r.room)} href={routeTo("messenger", r.room)} class={r.member ? "" : "room-outside"} aria-current={r === open ? "page" : undefined}>
       <Icon name={r.kind === "guild" ? "members" : "lock"} />
-      <span class="label">{r.title}</span>
+      <span class="label">{r.title || "Untitled"}</span>
       {r.active_calls > 0 && <span class="chip room-calling">call</span>}
       {r.member && r.channel && <Badge unread={unread.get(hex(r.channel))} />}
     </a>
@@ -50,7 +50,7 @@ export function Messenger({ element }: { element: string }) {
   const pane = () => {
     if (open) return <RoomPane key={hex(open.room)} room={open} />;
     if (!overview) return null;
-    if (element === "new" && canWrite) return <NewRoom />;
+    if (element === "new" && canWrite) return <NewRoom hasPrivateTitles={overview.hidden_channels !== undefined} />;
     if (element === "search") return <Search overview={overview} />;
     if (element === "devices") return <Devices devices={overview.devices} />;
     return (

@@ -108,7 +108,7 @@ func TestKept(t *testing.T) {
 			"at: 12s, by: ann, do: revoke, with: {who: bob}",
 			"do: heal",
 		), counts{durable: 2, final: 1, "orphans-are-hidden": 1}},
-		{"a stale removal from a room hides a message", keptStory(2, "30s", staleRoomRemoval...), counts{durable: 4, "rooms-hide-former-members": 1}},
+		{"a stale removal from a room hides a message", keptStory(2, "30s", staleRoomRemoval...), counts{final: 4, "rooms-hide-former-members": 1}},
 		{"version 3 tells its author", keptStory(3, "30s", staleRoomRemoval...), counts{durable: 4}},
 		{"an invalidated replacement leaves the first text", keptStory(3, "20s",
 			"by: cat, do: create_task, with: {title: Paint}, as: t",

@@ -200,7 +200,7 @@ func (c *Checker) checkMemberMayWrite(s *spaceAtEnd, w *roomWrite) {
 	switch {
 	case w.room.contested || c.additionOf(s, w.room, w.Identity) == nil:
 		p.Skip("the user may have been removed")
-	case s.doubtful[w.Identity] || s.doubtful[w.room.creator()]:
+	case s.doubtful[w.Identity] || s.doubtful[w.room.creator()] || c.mayLoseAddition(s, w):
 		p.Skip("rights may have changed")
 	default:
 		p.Check()

@@ -128,3 +128,10 @@ func (c *Checker) additionOf(s *spaceAtEnd, r *room, identity decode.Key) *model
 func (c *Checker) mayBeRefused(o *model.Operation) bool {
 	return o.Index >= 0 && c.rooms.invalidations.MayBeRefusedByRoom(o, truth.Forever-1)
 }
+
+// mayLoseAddition reports whether the user of a write may have been shown as a member by an addition that was invalidated later.
+func (c *Checker) mayLoseAddition(s *spaceAtEnd, w *roomWrite) bool {
+	return slices.ContainsFunc(w.room.changes, func(x roomChange) bool {
+		return x.add && s.MayActFor(w.Identity, x.user) && c.rooms.invalidations.MayBeVoid(x.op, w.At)
+	})
+}

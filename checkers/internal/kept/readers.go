@@ -130,23 +130,32 @@ func (a *audit) readersOfCoursework(t *prose.Token) []reader {
 }
 
 // remainingMembers returns readers of a token in a room whose creator may have gone: its author and one more user, as far as
-// they are shown the room. If the room's creation is invalidated, only its author is sure to have a message's key.
+// they are shown the room and have its key. If the room's creation is invalidated, only its author is sure to have a message's key.
 func (a *audit) remainingMembers(t *prose.Token, room *prose.Room) (readers []reader) {
 	if a.hasLostRoom(room) && t.Kind.Name != "room" {
 		return a.seat(t.Identity)
 	}
-	users := []decode.Key{t.Identity}
-	if a.space.RightsOps[0].Secrecy != model.JoinedHistory {
-		users = slices.Concat(users, []decode.Key{room.Creator()}, room.Added())
-	}
-	for _, user := range users {
+	for _, user := range slices.Concat([]decode.Key{t.Identity, room.Creator()}, room.Added()) {
 		for _, r := range a.seat(user) {
-			if len(readers) < 2 && !room.Contested && !slices.Contains(readers, r) && a.viewOf(r, room.Query()).found {
+			isWanted := len(readers) < 2 && !room.Contested && !slices.Contains(readers, r)
+			if isWanted && a.wasGivenKey(r, t) && a.viewOf(r, room.Query()).found {
 				readers = append(readers, r)
 			}
 		}
 	}
 	return readers
+}
+
+// wasGivenKey reports whether a reader needs no key for a token, or its host has one for it. A room's keys are lost if all who
+// have them leave; otherwise their delivery is for confidentiality to check.
+func (a *audit) wasGivenKey(r reader, t *prose.Token) bool {
+	o := cmp.Or(t.Sequel, t.Signed)
+	if r.user == t.Identity || o == nil || o.Sealed == nil {
+		return true
+	}
+	return slices.ContainsFunc(o.Sealed.Epoch.Shares, func(share *model.Operation) bool {
+		return a.history.ShareGivesKey(share, r.user) && holds(a.end.View, r.host, share.ID)
+	})
 }
 
 func (a *audit) isAdmin(r reader) bool {

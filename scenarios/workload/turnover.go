@@ -53,9 +53,9 @@ func (t *Turnover) Claims() []string {
 func (t *Turnover) Generate(r *needs.Run) {
 	r.Last(20 * time.Second)
 	t.Groups = members()
-	t.Of = r.Add(needs.Group{Name: "movers", Role: "member", Count: r.Int("movers", 1, 2)})
+	t.Of = r.Add(needs.Group{Name: "movers", Role: "member", Count: needs.Pick(r, "movers", 1, 1, 1, 2)})
 	if r.OneIn("linked devices", 3) {
-		t.Devices = r.Add(needs.Group{Name: "phones", Count: r.Int("phones", 1, 2)})
+		t.Devices = r.Add(needs.Group{Name: "phones", Count: needs.Pick(r, "phones", 1, 1, 1, 2)})
 	}
 	t.Operations = r.Int("moves", 100, 180)
 	t.Agents = r.OneIn("agents", 6)

@@ -172,7 +172,7 @@ func (b *History) onReply(e *sim.Event, out *step.Reply) {
 				r.DenialCode = codeOfFirstRelease(body.Why)
 			}
 		}
-		if r.DenialCode == step.DenyStorage && !r.CommitRefused {
+		if r.DenialCode == step.DenyStorage { // also a queued write, in the step in which the disk refuses another
 			r.FromExcerpt = b.ShowsExcerpt(e.Host, r.Space)
 		}
 		b.noteFirstReply(e, r)

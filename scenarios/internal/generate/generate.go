@@ -108,12 +108,12 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 		x.supplyStaleRemoval(&s)
 		x.supplyLastingFaults(&s)
 		x.supplyRetention(&s)
-		x.supplyUpgrade(&s)
 		x.supplyFinalReplies(&s)
 		x.supplyTrash(&s)
 		x.supplyErasure(&s)
 		x.supplyOverBudget(&s)
 		supplyErasureTail(&s)
+		x.supplyUpgrade(&s) // after all that set or read the retention
 		RelaxDurability(&s)
 	}
 	return s

@@ -83,7 +83,7 @@ func Labels(event string) (labels []string) {
 	case "commit", "committed":
 		labels = []string{strict, relaxed}
 	case "reply":
-		for status := step.Accepted; status <= step.Denied; status++ {
+		for status := step.Accepted; status <= step.Invalidated; status++ {
 			labels = append(labels, status.String())
 		}
 	case "note":

@@ -4,4 +4,5 @@ find: "func(uint32) bool { return true }"
 replace: "func(uint32) bool { return false }"
 scenario: charter-upgrade
 caught_by: convergence
-silent: [compute, delivery]
+silent: [no-framing]
+seeds: 1

@@ -4,4 +4,4 @@ find: " || t.log.BeforeUpgrade(entry) {"
 replace: " {"
 scenario: rival-upgrades
 caught_by: convergence
-silent: [compute, delivery]
+silent: [no-framing]

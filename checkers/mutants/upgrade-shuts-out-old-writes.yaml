@@ -5,4 +5,5 @@ replace: "\tif len(l.Upgrades()) > 0 && l.BeforeUpgrade(e.Index) && !o.IsUpgrade
 scenario: tabs-left-behind
 caught_by: upgrade
 property: upgrade/old-work-handed-in
-silent: [compute, delivery]
+silent: [no-framing]
+seeds: 1

@@ -47,7 +47,8 @@ type Write struct {
 // Mismatch compares an operation with its request, as an Expectation does.
 func (c *Catalog) Mismatch(h *model.History, r *model.Request, o *model.Operation) (why, skip string) {
 	w := &Write{History: h, Request: r, Op: o}
-	if r.Kind == "" || h.CBOR.Unmarshal(r.Body, &w.Fields) != nil || h.CBOR.Unmarshal(o.RawBody, &w.Body) != nil {
+	isDecoded := o.Certificate != nil || h.CBOR.Unmarshal(o.RawBody, &w.Body) == nil // a certificate's arguments are no map
+	if r.Kind == "" || h.CBOR.Unmarshal(r.Body, &w.Fields) != nil || !isDecoded {
 		return "", SkipUndecodable
 	}
 	switch row, known := c.Lookup(r.Kind); {

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
@@ -79,10 +78,13 @@ func upgrade(w *apps.Write) (why, skip string) {
 	if !w.Op.IsUpgrade() {
 		return "it is no upgrade", ""
 	}
-	heads := w.Op.Certificate.Value.Heads
-	isLeftOut := func(parent []byte) bool { return !slices.Contains(heads, decode.ToKey(parent)) }
-	if len(w.Op.Header.Deps) <= model.MaxDeps-2 && slices.ContainsFunc(w.Op.Header.Deps, isLeftOut) {
-		return "its heads leave out one of its parents, whose verdict it so does not fix", ""
+	o := w.Op
+	if o.Proves == nil || len(o.Proves.Heads) >= model.MaxDeps-2 {
+		return "", "the upgrade is inadmissible, or has the most heads"
+	}
+	isLeftOut := func(i int) bool { return !o.Proves.Cut.Has(i) && o.Space.Ops[i].Chain != o.Chain } // its own may be uncommitted
+	if slices.ContainsFunc(o.Space.PastOf(o).Members(), isLeftOut) {
+		return "its heads leave out a part of its causal past, whose verdicts it so does not fix", ""
 	}
 	return "", ""
 }

@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { hex } from "../bytes.ts";
 import { nounOf, titleOf } from "../elements.tsx";
 import { useRead } from "../read.ts";
-import { useSpace, useWrite } from "../state.ts";
+import { report, tell, useSpace, useWrite } from "../state.ts";
 import "../styles/trash.css";
 import { moment, type Time, When } from "../times.tsx";
 import { Empty, Sheet } from "../widgets.tsx";
@@ -52,10 +52,17 @@ export function Trash() {
 }
 
 function Row({ item }: { item: Item }) {
-  const { canWrite, nameOf } = useSpace();
+  const { client, canWrite, isMe, nameOf } = useSpace();
   const write = useWrite();
   const [noun, title] = [nounOf(item.type), titleOf({ ...item, state: "live" })];
   const restore = () => void write(`restore the ${noun}`, "restore_element", { element: item.element });
+  const erase = () => {
+    if (!confirm(`Erase what you wrote in this ${noun} from every device? Nobody can restore it.`)) return;
+    client.write("erase_text", { element: item.element }).then(
+      () => tell("Your text is being erased. Devices that are offline drop it when they reconnect."),
+      (error) => report(`erase the ${noun}`, error),
+    );
+  };
   return (
     <li>
       <span>
@@ -68,6 +75,11 @@ function Row({ item }: { item: Item }) {
       {canWrite && (
         <button aria-label={`Restore ${title}`} onClick={restore}>
           Restore
+        </button>
+      )}
+      {canWrite && isMe(item.author) && item.until !== null && (
+        <button aria-label={`Erase ${title} now`} onClick={erase}>
+          Erase now
         </button>
       )}
     </li>

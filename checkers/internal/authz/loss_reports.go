@@ -196,8 +196,8 @@ func (a *lossAudit) check(end sim.End) {
 		case !a.explains(loss, o):
 			fail(o.ID, "gave operation %s (%s) the reason %q with the cause %.4x by %.4x, which is not true",
 				o, o.Kind, loss.Reason, loss.Cause, loss.By)
-		case readable && a.missingContent(loss, o) != nil:
-			fail(o.ID, "showed operation %s (%s) without %s", o, o.Kind, model.DiagnoseCBOR(a.missingContent(loss, o)))
+		case readable && a.missingContent(loss, a.Set.CopyOf(o)) != nil:
+			fail(o.ID, "showed operation %s (%s) without %s", o, o.Kind, model.DiagnoseCBOR(a.missingContent(loss, a.Set.CopyOf(o))))
 		}
 	}
 	for _, id := range decode.SortedKeys(shown) {

@@ -4,6 +4,5 @@ find: "op.ScopeOfCoursework(s.Creator(about), teacherOf(s, assignment))"
 replace: "op.ScopeOfCoursework(s.Me, teacherOf(s, assignment))"
 scenario: scenarios/testdata/coursework/exam-answers.yaml
 seeds: 1
-caught_by: convergence
-property: convergence/learn-requests
+caught_by: kept
 silent: [delivery, durability]

@@ -80,7 +80,7 @@ func poachers() Scenario {
 func sealedPoachers() Scenario {
 	s := poachers()
 	s.Name = "sealed-poachers"
-	s.About = "Holders of scoped grants exceed them in a sealed space. Only readers can apply the policies, and all must agree."
+	s.About = "Holders of scoped grants exceed them in a sealed space. Honest nodes must refuse to sign what a policy does not permit."
 	s.Nodes = 20
 	s.Charters = []Charter{{Space: s.Spaces[0], Sealed: "shared"}}
 	return s

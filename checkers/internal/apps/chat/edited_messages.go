@@ -150,7 +150,7 @@ func (c *oracle) checkEditReadable(m *editedMessage) {
 	if m.state.Schema >= mergingSchema && len(m.heads) > 1 {
 		return
 	}
-	want := m.heads[0].Value // all that is known of a Byzantine author's edit
+	want := m.heads[0].Value                    // all that is known of a Byzantine author's edit
 	isWhole := m.state.Set.Lacks.Of(o.ID) == "" // the edits in a deleted channel are erased
 	if r := c.RequestByID[model.RequestID{Host: o.Host, ID: o.Request}]; o.Honest && isWhole && r != nil && r.Kind == "edit_message" {
 		var fields struct {

@@ -32,10 +32,10 @@ async function prepare(ann) {
 
 async function commentOnFirstWord(user, text) {
   await openDocument(user, plan, 'The café');
-  await editor(user).getByText('The café').click();
-  await user.page.keyboard.press('Control+Home');
-  await user.page.keyboard.press('Control+Shift+ArrowRight');
-  await until('a word is selected', () => user.page.evaluate(() => String(getSelection()).startsWith('The')));
+  await until('a word is selected', async () => {
+    await editor(user).getByText('The café').dblclick({position: {x: 10, y: 12}, delay: 30});
+    return user.page.evaluate(() => String(getSelection()).startsWith('The'));
+  });
   await user.press('Comment');
   await user.role('textbox', 'Your comment').fill(text);
 }

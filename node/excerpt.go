@@ -35,8 +35,27 @@ type excerpt struct {
 
 // openExcerpt makes an excerpt of a log, if that needs one.
 func (n *Node) openExcerpt(l *journal.Log) {
+	if x := n.newExcerpt(l); x != nil {
+		n.excerpts = append(n.excerpts, x)
+	}
+}
+
+// inspectedExcerpt is excerptOf without any change to the node.
+func (n *Node) inspectedExcerpt(l *journal.Log) *excerpt {
+	if !slices.Contains(n.excerptsDue, l) {
+		return n.excerptOf(l)
+	}
+	effects := n.out
+	n.out = new(step.Effects)
+	x := n.newExcerpt(l)
+	n.out = effects
+	return x
+}
+
+// newExcerpt returns nil if the log needs none.
+func (n *Node) newExcerpt(l *journal.Log) *excerpt {
 	if !n.keepsEssentials() || l.WaitingOnDisk() == 0 {
-		return
+		return nil
 	}
 	x := &excerpt{source: l, copied: l.Count(), waiting: l.BeyondGaps(), madeAt: n.now.Mono}
 	for _, o := range x.waiting {
@@ -45,18 +64,18 @@ func (n *Node) openExcerpt(l *journal.Log) {
 		}
 	}
 	if len(x.awaited) == 0 {
-		return
+		return nil
 	}
 	inner := New(Config{Store: n.cfg.Store, Kernel: n.cfg.Kernel, Spaces: []Space{{Genesis: l.Op(0).Bytes}}, Period: n.cfg.Period})
 	inner.Step(n.now, &step.Boot{}, new(step.Effects))
 	inner.outer = n
 	x.bridge = newBridge(inner, l)
-	n.excerpts = append(n.excerpts, x)
 	n.within(x, func() {
 		for _, o := range n.mergedOrder(l, x.waiting) {
 			x.add(o)
 		}
 	})
+	return x
 }
 
 // within runs a function as a step of an excerpt's node, and passes on its replies and its cost.
@@ -81,8 +100,13 @@ func (n *Node) within(x *excerpt, run func()) {
 	}
 }
 
-// excerptOf returns the excerpt of a log, or nil.
+// excerptOf returns the excerpt of a log, or nil. The first after a boot is made only now, since it replays the whole log in
+// one step, and peers often fill the gaps before the user asks for anything.
 func (n *Node) excerptOf(l *journal.Log) *excerpt {
+	if i := slices.Index(n.excerptsDue, l); i >= 0 {
+		n.excerptsDue = slices.Delete(n.excerptsDue, i, i+1)
+		n.openExcerpt(l)
+	}
 	for _, x := range n.excerpts {
 		if x.source == l {
 			return x
@@ -122,9 +146,7 @@ func (n *Node) endExcerptSubscription(request uint64) {
 // followExcerpts runs at the end of every step.
 func (n *Node) followExcerpts(in step.Input) {
 	if _, booted := in.(*step.Boot); booted {
-		for _, l := range n.journal.Logs() {
-			n.openExcerpt(l)
-		}
+		n.excerptsDue = slices.Clone(n.journal.Logs())
 	}
 	for _, x := range slices.Clone(n.excerpts) {
 		x.awaited = slices.DeleteFunc(x.awaited, func(o *op.Operation) bool { return !x.source.Waiting(o.ID) })
@@ -187,6 +209,14 @@ func (n *Node) checkAgainstExcerpt(l *journal.Log, d *op.Draft, scope op.Scope) 
 		}
 	}
 	return nil
+}
+
+// awaitsChangeOfReaders reports whether a removal or a change of a room waits beyond a gap.
+func (n *Node) awaitsChangeOfReaders(l *journal.Log) bool {
+	x := n.excerptOf(l)
+	return x != nil && slices.ContainsFunc(x.waiting, func(stored *op.Operation) bool {
+		return l.Waiting(stored.ID) && (endsRights(stored) || changesRoom(x.node.plaintext(x.log, stored.ID)))
+	})
 }
 
 func endsRights(o *op.Operation) bool { return o.Kind == op.RightsRevoke || o.Kind == op.RightsRecall }

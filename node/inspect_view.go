@@ -20,7 +20,7 @@ func (n *Node) inspectView(answer []byte, log *journal.Log, user op.Key, body []
 	}
 	h := &readOnlyHost{n: n, user: user}
 	route := module.RouterOf(n).Route(header.Do, n.cfg.Kernel.Max)
-	if x := n.excerptOf(log); x != nil && route != nil && route.Module.Shows(header.Do) {
+	if x := n.inspectedExcerpt(log); x != nil && route != nil && route.Module.Shows(header.Do) {
 		return x.node.inspectView(answer, x.log, user, body)
 	}
 	if route == nil || !route.Module.RunsOn(h) {

@@ -20,6 +20,9 @@ type pairedWrite struct {
 // AuthorWithSequel implements module.Sequels.
 func (h host) AuthorWithSequel(r module.Request, d op.Draft, sequel func(first op.ID) op.Draft) error {
 	n := h.n
+	if n.awaitsChangeOfReaders(r.Log) { // the sequel would be denied after the first was signed
+		return errBehind("who may read this")
+	}
 	first, err := n.sign(nil, r.Log.ID, &d, r.ID)
 	if err != nil {
 		return err

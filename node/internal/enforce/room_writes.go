@@ -104,6 +104,9 @@ func (c *roomCheck) allowsManaging(m *op.Mutation) (decided, allowed bool) {
 	}
 	creation, known := c.facts.Lookup(m.Element.Op())
 	isRoom := known && roomVertexAt(&creation, int(m.Element.Index())) == roomType
+	if isRoom && !c.isOld && m.Element.Index() == 0 { // a replay finds a creation that comes later in the log, so it is concurrent
+		return true, false
+	}
 	return isRoom, isRoom && *creation.Author == *c.Author
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // Limits of a worker (I16).
@@ -69,7 +70,21 @@ func (ts *Tasks) reply(a *assignment, m message) {
 		m = message{Type: msgDecline, Reason: declineRights}
 	}
 	m.ID = a.id
+	ts.replaceClosedLink(a)
 	ts.send(a.conn, a.space, a.channel, &m)
+}
+
+// replaceClosedLink moves an assignment to another link to its requester. A repetition may have arrived late on a link that the
+// requester has given up, and it would not ask again.
+func (ts *Tasks) replaceClosedLink(a *assignment) {
+	if ts.cfg.Overlay.Link(a.conn) != nil {
+		return
+	}
+	for _, l := range ts.cfg.Overlay.Links() {
+		if l.Peer == a.peer && l.Version >= wire.V6 && l.Open(a.space.log.ID) {
+			a.conn = l.Conn
+		}
+	}
 }
 
 // onAssign queues a job, or declines it. A repeated assignment means that the requester has lost a link.

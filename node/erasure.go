@@ -240,3 +240,11 @@ func (h host) Plaintext(log *journal.Log) graph.Log { return h.n.decrypted(log) 
 func (h host) DeletedText(s *kit.Space, document op.Element) trash.DeletedText {
 	return editor.ReadDeletedText(s, document).Has
 }
+
+// countEntries returns the number of operations in all spaces.
+func (n *Node) countEntries() (count int) {
+	for _, l := range n.journal.Logs() {
+		count += l.Count()
+	}
+	return count
+}

@@ -131,9 +131,10 @@ type Node struct {
 	erasure      erasure
 	snapshotSize map[*journal.Log]int // how many operations the last snapshot of a graph covers
 
-	excerpts []*excerpt
-	outer    *Node         // of an excerpt's node: the one that shows it
-	readable []readability // by log
+	excerpts    []*excerpt
+	excerptsDue []*journal.Log // those that may need one; see excerptOf
+	outer       *Node          // of an excerpt's node: the one that shows it
+	readable    []readability  // by log
 
 	effectChanges uint64 // how often an operation has lost or regained its effect, or older ones have become readable
 
@@ -249,7 +250,12 @@ func (n *Node) endStep(in step.Input) {
 	for n.agents.Flush(out) { // a run may have submitted a task
 		n.tasks.Flush()
 	}
+	before := n.countEntries()
 	n.advanceReplication(in)
+	if n.countEntries() != before { // the node's own voter has made a checkpoint, which may erase text
+		n.advanceErasure(nil)
+		n.rebuildSealedGraphs()
+	}
 	n.flushBroadcast()
 	n.tasks.End()
 	n.accountCommits()

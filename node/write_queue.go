@@ -7,6 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // A handler reads the graph, which lacks the operations that are still being committed, yet its operation follows them. Nor can
@@ -32,7 +33,13 @@ func (n *Node) dependsOnPending(r module.Request) bool {
 	if k := n.keyring(r.Log); k != nil && len(pending) > 0 {
 		pending = slices.Concat(pending, k.ReadOwn(pending, new(step.Effects))) // the step is not charged for its own plaintext
 	}
-	return slices.ContainsFunc(pending, func(o *op.Operation) bool { return o.IsUpgrade() || module.RouterOf(n).Depends(r, o) })
+	return slices.ContainsFunc(pending, func(o *op.Operation) bool { return n.mayEndOwnRights(o) || module.RouterOf(n).Depends(r, o) })
+}
+
+// mayEndOwnRights reports whether every write must wait for an operation. A revocation may be its author's own leaving, or close a
+// cycle of revocations that removes its author, and an upgrade changes the rules.
+func (n *Node) mayEndOwnRights(o *op.Operation) bool {
+	return o.IsUpgrade() || o.Kind == op.RightsRevoke && n.cfg.Kernel.Max >= wire.V6
 }
 
 // serveQueuedWrites serves the writes that need wait no longer. Call it when a commit ends, and when the user may have changed.

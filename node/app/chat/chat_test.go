@@ -49,7 +49,7 @@ func (r *room) ask(me op.Key, role op.Role, do string, fields map[string]any) (o
 	if err != nil {
 		panic(err)
 	}
-	d, err := r.chat.Draft(&Scene{r.graph, nil, r, me, role}, do, body)
+	d, err := r.chat.Draft(&Scene{Graph: r.graph, Authors: r, Me: me, Role: role}, do, body)
 	if err != nil {
 		return op.Element{}, err
 	}
@@ -219,7 +219,7 @@ func TestSharedMention(t *testing.T) {
 	d.Add(op.Mutation{Code: op.CreateRelation, Type: Mentions, From: two, To: rel.To})
 	r.graph.Apply(r.sign(ann, &d), ann, false)
 	body, _ := cbor.Marshal(map[string]any{"do": "view_chat", "channel": channel[:], "subscribe": true})
-	if err := r.chat.View(&Scene{r.graph, nil, r, ann, op.Member}, body, 1, &r.out); err != nil {
+	if err := r.chat.View(&Scene{Graph: r.graph, Authors: r, Me: ann, Role: op.Member}, body, 1, &r.out); err != nil {
 		t.Fatal(err)
 	}
 	r.graph.Drain()
@@ -281,7 +281,7 @@ func TestSubscriptions(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	s := &Scene{r.graph, nil, r, ann, op.Member}
+	s := &Scene{Graph: r.graph, Authors: r, Me: ann, Role: op.Member}
 	view := func(last int, subscribe any) (messages int, err error) {
 		body := map[string]any{"do": "view_chat", "space": make([]byte, 32), "channel": channel[:], "last": last}
 		if subscribe != nil {
@@ -389,7 +389,7 @@ func TestWatchEqualsRebuilt(t *testing.T) {
 
 		// Another node applies all this in another order, and some of it is invalidated.
 		g, chat := graph.New(known), New()
-		s := &Scene{g, nil, r, people[1], op.Member}
+		s := &Scene{Graph: g, Authors: r, Me: people[1], Role: op.Member}
 		shown := map[uint64][]byte{}
 		last := uint32(rapid.IntRange(0, 3).Draw(t, "last"))
 		var watched [][]byte // channels, by request
@@ -464,7 +464,7 @@ func BenchmarkFlush(b *testing.B) {
 		last, _ = r.ask(ann, op.Member, "send_message", map[string]any{"channel": channel[:], "text": "hello, hello"})
 	}
 	body, _ := cbor.Marshal(map[string]any{"do": "view_chat", "channel": channel[:], "subscribe": true})
-	if err := r.chat.View(&Scene{r.graph, nil, r, ann, op.Member}, body, 1, &r.out); err != nil {
+	if err := r.chat.View(&Scene{Graph: r.graph, Authors: r, Me: ann, Role: op.Member}, body, 1, &r.out); err != nil {
 		b.Fatal(err)
 	}
 	b.ReportAllocs()

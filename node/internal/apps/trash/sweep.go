@@ -3,7 +3,6 @@ package trash
 import (
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/node/internal/kinds"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
@@ -86,7 +85,7 @@ func (s *sight) seesAllOf(p payload) bool {
 	}
 	leadsToHidden := func(m op.Mutation) bool { return m.Code == op.CreateRelation && m.From == p.subject && isHidden(m.To) }
 	switch {
-	case s.log.Op(p.entry) == p.op || p.op.Scope.IsZero() && kinds.Lasting(p.op.Kind): // so is its deletion
+	case s.log.Op(p.entry) == p.op || p.op.Scope.IsZero() && isLastingKind(p.op.Kind): // so is its deletion
 		return !isHidden(p.subject)
 	case isHidden(p.subject) || slices.ContainsFunc(p.op.Mutations, leadsToHidden):
 		return false
@@ -112,3 +111,6 @@ func (s *sight) read() {
 		}
 	}
 }
+
+// isLastingKind reports whether later members of a space can read every operation of a kind, even if its history is secret.
+func isLastingKind(kind string) bool { return (&op.Draft{Kind: kind}).Lasting(nil) }

@@ -50,6 +50,9 @@ func (poacher) after(l *wrapper, in step.Input, out *step.Effects) {
 			drafts = append(drafts, d)
 		}
 		drafts = append(drafts, draftsOnLastMessage(log)...)
+		for _, d := range drafts { // first, since the space has no key right after a delegation or a recall
+			poachUnderSeal(l, log, d, out)
+		}
 		issuer := l.newSigner(log)
 		delegation := rights.Change(op.RightsDelegate, op.Change{Who: []op.Key{l.newPuppetSigner(log).key()}, Role: op.Member})
 		issuer.publish("unbounded delegation", issuer.draft(delegation, log.Heads()...), out)
@@ -68,7 +71,6 @@ func (poacher) after(l *wrapper, in step.Input, out *step.Effects) {
 			own, puppet := l.newSigner(log), l.newPuppetSigner(log)
 			own.publish("poaching", own.draft(d, log.Heads()...), out)
 			puppet.publish("poaching by proxy", puppet.draft(d).follow(issuer), out)
-			poachUnderSeal(l, log, d, out)
 		}
 	}
 }

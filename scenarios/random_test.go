@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
@@ -60,10 +61,18 @@ func TestDraw(t *testing.T) {
 }
 
 // TestKeptPlans replays every plan that once failed.
-func TestKeptPlans(t *testing.T) {
-	files, err := filepath.Glob(filepath.Join(plansDir, "*.yaml"))
-	if err != nil {
-		t.Fatal(err)
+func TestKeptPlans(t *testing.T) { runPlans(t, plansDir) }
+
+// TestSlowPlans runs the regression plans that take too long for every commit.
+func TestSlowPlans(t *testing.T) {
+	slow.Skip(t)
+	runPlans(t, filepath.Join("testdata", "slow-plans"))
+}
+
+func runPlans(t *testing.T, folder string) {
+	files, err := filepath.Glob(filepath.Join(folder, "*.yaml"))
+	if err != nil || len(files) == 0 {
+		t.Fatalf("no plans in %s: %v", folder, err)
 	}
 	for _, file := range files {
 		t.Run(filepath.Base(file), func(t *testing.T) {

@@ -6,3 +6,4 @@ scenario: scenarios/testdata/rooms/title-under-policy.yaml
 seeds: 1
 caught_by: convergence
 property: convergence/no-write-on-denial
+silent: [compute, delivery]

@@ -55,7 +55,7 @@ type requestChecker struct {
 	denied   map[replicaKey][]*pendingRequest
 	received map[replicaKey][]*pendingRequest  // all requests since the last sample, of which some get accepted
 	signed   map[replicaKey][]*model.Operation // under a quota: the host's writes that no sample has shown yet
-	epochs   map[replicaKey][]*model.Operation // the host's beginnings of epochs since its boot
+	epochs   map[replicaKey][]*model.Operation // the host's beginnings of epochs, and its revocations, since its boot
 
 	denialsChecked, denialsSkipped, acceptancesChecked int
 }
@@ -83,7 +83,7 @@ func (c *requestChecker) onSigned(o *model.Operation, s *model.Space) {
 		key := replicaKey{o.Host, s}
 		c.signed[key] = append(c.signed[key], o)
 	}
-	if s != nil && o.Kind == model.EpochKind {
+	if s != nil && (o.Kind == model.EpochKind || o.Kind == "rights.revoke") {
 		key := replicaKey{o.Host, s}
 		c.epochs[key] = append(c.epochs[key], o)
 	}
@@ -201,11 +201,14 @@ func (c *requestChecker) onSample(k model.Replica, identity decode.Key) {
 	c.last[key] = now
 }
 
-// awaitsOwnEpoch reports whether a denied request names an epoch, and follows a beginning of one that the host is still
-// committing. Only a later sample shows all that the host decided by.
+// awaitsOwnEpoch reports whether a denied request follows an operation that the host is still committing, and that may justify the
+// denial: a revocation, which may be its user's leaving, or the beginning of an epoch if the request names one.
+// Only a later sample shows all that the host decided by.
 func (c *requestChecker) awaitsOwnEpoch(key replicaKey, set *model.OpSet, x *pendingRequest) bool {
-	isUnsaved := func(o *model.Operation) bool { return o.At <= x.RepliedAt && !set.Has(o.ID) }
-	return x.Terms.Epoch > 0 && slices.ContainsFunc(c.epochs[key], isUnsaved)
+	return slices.ContainsFunc(c.epochs[key], func(o *model.Operation) bool {
+		matters := o.Kind != model.EpochKind || x.Terms.Epoch > 0
+		return matters && o.At <= x.RepliedAt && !set.Has(o.ID)
+	})
 }
 
 // checkDenial checks that some set of rights operations between two samples forbids a denied request.

@@ -164,7 +164,7 @@ func (c *Checker) checkRoomHistory(s *spaceAtEnd, w *roomWrite) {
 			return false
 		}
 		return k.Schema >= model.PrivateSchema && role(user) >= model.RoleMember && !s.HasScopedGrant(user) &&
-			(s.Quota == 0 || s.KeepsAllowedWork()) && c.HasEpochKey(k.Set.Members, user, epoch)
+			(s.Quota == 0 || s.FoundedVersion() > 1) && c.HasEpochKey(k.Set.Members, user, epoch)
 	})
 	for _, k := range members {
 		user := c.SignedIn[k.Host]

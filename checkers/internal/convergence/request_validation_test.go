@@ -56,7 +56,7 @@ func TestRequestSchemas(t *testing.T) {
 		"watch_text":      {fields{"element": e, "prop": "x"}, nil, fields{"element": ids}},
 		"edit_text": {fields{"element": e, "patches": []any{[]any{0, 0, "x"}}}, fields{"version": [][]byte{k}, "patches": []any{[]any{[]any{0, 1, ""}}}},
 			fields{"element": ids, "version": [][]byte{e}, "patches": []any{missing, []any{}, []any{[]any{0, 0, ""}}, []any{[]any{-1, 0, "x"}}, []any{[]any{0, -1, "x"}}}}},
-		"grant":   {fields{"who": keys(1), "role": 2}, fields{"role": []any{1, 3}}, fields{"who": []any{missing, keys(0), [][]byte{e}}, "role": []any{missing, 0, 4, 256, -1}}},
+		"grant":   {fields{"who": keys(1), "role": 2}, fields{"role": []any{1, 3, 4}}, fields{"who": []any{missing, keys(0), [][]byte{e}}, "role": []any{missing, 0, 5, 256, -1}}},
 		"revoke":  {fields{"who": keys(1), "role": 9}, nil, fields{"who": []any{missing, keys(0), [][]byte{e}}}},
 		"sign_in": {fields{"seed": k}, nil, fields{"seed": []any{missing, k[:31]}}},
 		"shout":   {nil, nil, fields{"text": "x"}},

@@ -203,7 +203,10 @@ func (c *Checker) checkLock(v *voter, sent sentVotes) {
 	voted := sent.Prevote.Checkpoint
 	// The lock that allows the prevote is of a round between the two, but one of this round may have replaced it since.
 	hasLaterLock := sent.Lock != nil && sent.Lock.Round > held.round && sent.Round > held.round+1
-	if voted != held.checkpoint && !hasLaterLock {
+	// A lock of this round allows it too, if the other voters have made that without it.
+	isOwn := func(p prevote) bool { return p.Voter == sent.Prevote.Voter }
+	followsOthers := sent.Lock != nil && sent.Lock.Round == sent.Round && !slices.ContainsFunc(sent.Lock.Prevotes, isOwn)
+	if voted != held.checkpoint && !hasLaterLock && !followsOthers {
 		c.props.lockRespected.Fail(sent.where.Want("%s", decode.ShortID(held.checkpoint)).Got("%s", decode.ShortID(voted)),
 			"host %d precommitted in round %d of height %d, and prevoted for another checkpoint in round %d without a later lock",
 			sent.host, held.round, sent.Height, sent.Round)

@@ -302,7 +302,8 @@ func (a *audit) isCopy(o *model.Operation, m holdings.Mark) bool {
 	case r == nil || model.OfAgent(r.ID):
 		return false
 	}
-	return r.Kind == "create_task_from" || hasMark(a.search.InBytes(r.Body), m)
+	copiesByItself := r.Kind == "create_task_from" || r.Kind == "record_subscription" // a record keeps the name of its plan
+	return copiesByItself || hasMark(a.search.InBytes(r.Body), m)
 }
 
 // isDue reports whether a text must be gone from a host at some time in one of its boots.

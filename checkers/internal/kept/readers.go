@@ -105,6 +105,9 @@ func (a *audit) readersOf(t *prose.Token) []reader {
 		return a.remainingMembers(t, &room)
 	}
 	readers := a.seat(room.Creator())
+	if a.ledger.MayHaveLostCreator(&room) { // what was written while it was out of the space is not for it
+		readers = slices.DeleteFunc(readers, func(r reader) bool { return !a.wasGivenKey(r, t) })
+	}
 	if t.Identity == room.Creator() || room.Contested {
 		return readers
 	}

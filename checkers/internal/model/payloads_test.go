@@ -19,8 +19,9 @@ func signedBody(body []byte) []byte {
 
 // meaningOf describes what the node has decoded, apart from the operation's id.
 func meaningOf(o *op.Operation) string {
-	text := fmt.Sprintf("%s %x %x", o.Kind, o.Args, o.Mutations)
-	return strings.ReplaceAll(text, fmt.Sprintf("%x", o.ID), "own")
+	text := fmt.Sprintf("%s %x %#v", o.Kind, o.Args, o.Mutations)
+	_, id, _ := strings.Cut(fmt.Sprintf("%#v", o.ID), "{") // as an element's id begins too
+	return strings.ReplaceAll(text, strings.TrimSuffix(id, "}"), "own")
 }
 
 // FuzzPayloads checks that the node and the model accept the same bodies with payloads, and read them alike. They must also do

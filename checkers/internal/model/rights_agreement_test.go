@@ -257,7 +257,7 @@ func (h *randomHistory) write(who op.Key, d op.Draft, prev *op.Operation, causes
 		o.Mutations = read.Mutations
 	}
 	head.Seq, head.Clock = o.Seq, o.Clock
-	x := &Operation{ID: o.ID, Index: -1, Bytes: o.Bytes, Header: head, Kind: o.Kind, Args: o.Args, RawBody: d.Body(), Chain: decode.ChainID{Device: who, Incarnation: o.Incarnation}}
+	x := &Operation{ID: o.ID, Index: -1, Bytes: o.Bytes, Size: len(o.Bytes), Header: head, Kind: o.Kind, Args: o.Args, RawBody: d.Body(), Chain: decode.ChainID{Device: who, Incarnation: o.Incarnation}}
 	h.attachCertificate(o, x, d)
 	h.book.keep(x)
 	h.book.Resolve(x)

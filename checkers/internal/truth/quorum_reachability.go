@@ -20,8 +20,11 @@ func (t Index) RoundFits(server, client sim.HostID, exchanges int, wait time.Dur
 }
 
 // TooFarFrom reports whether a quorum round may time out before a quorum of beacons can answer a client even once.
+// That includes a client whose near beacons lasting faults take away.
 func (t Index) TooFarFrom(p *Placement, client sim.HostID) bool {
-	return !QuorumMet(p, func(beacon sim.HostID) bool { return 2*t.Net.Between(beacon, client) < t.Node.Round })
+	isNear := func(beacon sim.HostID) bool { return 2*t.Net.Between(beacon, client) < t.Node.Round }
+	staysNear := func(beacon sim.HostID) bool { return isNear(beacon) && t.InCore(beacon) }
+	return !QuorumMet(p, isNear) || QuorumMet(p, t.InCore) && !QuorumMet(p, staysNear)
 }
 
 // minRTO is the retransmission timeout of a reliable channel between nearby hosts. Between others it is two round

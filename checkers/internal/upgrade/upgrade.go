@@ -141,7 +141,7 @@ func (c *Checker) checkWrite(w signed, owner sim.HostID, sets replicas, end sim.
 		p.Check()
 	case owners == nil || !t.InCore(w.host) || !t.InCore(owner):
 		p.Skip(truth.SkipOutsideCore)
-	case end.Cut != "" || t.Due(w.at, slices.Max(slices.Collect(maps.Values(c.bootedAt)))) > end.At:
+	case end.Cut != "" || t.Due(w.at, slices.Max(slices.Sorted(maps.Values(c.bootedAt)))) > end.At:
 		p.Skip("not due by the end")
 	case t.Rollout.Minimum != 0:
 		p.Skip(truth.SkipRetired)

@@ -228,6 +228,9 @@ func (o *oracle) mayFail(x *ingestion, reason string) bool {
 	case "session":
 		return o.SignedIn[x.Host] != x.Identity
 	case string(step.DenyStorage):
+		if o.ShowsExcerpt(x.Host, x.Space) && o.SpaceByID[x.Space].Sealed() {
+			return true // a removal may wait beyond a gap, so that the host cannot know for whom to encrypt
+		}
 		_, refused := o.CommitRefusedAt[x.Host]
 		return refused || o.LeftOffDisk[x.Host] || x.hasImages() && o.Truth.UnderFault(x.Host, x.At, truth.Forever, "full-disk")
 	case string(step.DenyLimit): // of a user's content

@@ -64,7 +64,7 @@ func (x invitation) addFinality(s *apps.Scene, card apps.Object) {
 
 // withinUses checks a view by itself: what it tells an admin to grant is final, and within the invitation's terms.
 func withinUses(s *apps.Scene, _ string, _, got apps.Values) string {
-	if !hasCheckpoints(s) || !s.Graph.Set.Space.RightsOps[0].Charter.Third {
+	if !hasCheckpoints(s) || s.Graph.Set.Space.FoundedVersion() < 3 { // the uses from before an upgrade all count
 		return ""
 	}
 	for _, x := range got.Maps("invitations") {

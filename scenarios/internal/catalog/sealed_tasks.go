@@ -45,7 +45,9 @@ func sealedGraphTasks() Scenario {
 	s.Work = []Work{
 		{Spec: &workload.Chat{Groups: []string{"owners", "people", "requesters"}, Operations: 60, Channels: 2, Canaries: true}},
 		{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"newcomers"}, Changes: 8}},
-		{Spec: &workload.Agents{Groups: []string{"requesters"}, Operations: 2, Verify: "quorum", Workers: []string{"workers"}, Canaries: true}},
+		{Spec: &workload.Agents{ // triage posts hints; a summary in a thread would quote earlier messages to the newcomers
+			Groups: []string{"requesters"}, Operations: 2, Agents: []string{"triage"}, Verify: "quorum", Workers: []string{"workers"}, Canaries: true,
+		}},
 	}
 	s.Faults = []Fault{{Spec: &fault.TabCrashSpec{ // after a restart their users repeat the consent that was denied at first
 		Who:  fault.Who{Groups: []string{"newcomers"}},

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
@@ -170,6 +171,9 @@ func TestOneOutcome(t *testing.T) {
 		{"mostly idle", fmt.Sprintf(lossy, 0.005), 15, results.Invalid, 2},
 	} {
 		t.Run(row.name, func(t *testing.T) {
+			if row.seeds > 1 {
+				slow.Skip(t)
+			}
 			enterFolder(t, map[string]string{"often.yaml": row.scenario, "dies.sh": dies})
 			c := outcomeCheck{t, row.want, row.code}
 			c.seeds("often.yaml", row.seeds)

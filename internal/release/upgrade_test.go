@@ -61,12 +61,24 @@ func checkUpgrade(t *testing.T, d *storedDisk, reads map[string][]byte) (upgrade
 	for _, x := range []*loneNode{n, copied} {
 		after := shownBy(t, x, reads)
 		for _, key := range slices.Sorted(maps.Keys(before)) {
-			if !reflect.DeepEqual(before[key], after[key]) {
-				t.Errorf("%s has changed:\nbefore %.2000v\nafter  %.2000v", key, before[key], after[key])
+			if !reflect.DeepEqual(before[key], withoutRoomRights(after[key])) {
+				t.Errorf("%s has changed:\nbefore %v\nafter  %v", key, before[key], after[key])
 			}
 		}
 	}
 	return upgraded
+}
+
+// withoutRoomRights removes the fields that a room's view gains under charter version 3.
+func withoutRoomRights(view any) any {
+	items, _ := view.([]any)
+	for _, item := range items {
+		if room, ok := item.(map[any]any); ok && room["member_count"] != nil {
+			delete(room, "manager")
+			delete(room, "barred")
+		}
+	}
+	return view
 }
 
 // shownBy returns the state of a node's spaces, its applications' views with those of each item, and the replies to some reads.

@@ -10,6 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -138,6 +139,7 @@ func planted(t *testing.T, scenario string, changes map[string]string) (*scenari
 // TestShrinkPlanted checks that a plan shrinks to the buggy host for any number of jobs, and that the resulting file
 // fails in the same way with the bug and passes without it.
 func TestShrinkPlanted(t *testing.T) {
+	slow.Skip(t)
 	p, base := planted(t, "crash-storm", nil)
 	var texts []string
 	for _, jobs := range []int{1, 4} {

@@ -14,10 +14,16 @@ import (
 func TestSealedSpace(t *testing.T) { run(t, "sealed.mjs") }
 
 // TestSavedMeansFinal has the page wait for checkpoints, report their stall, and let the owner end it.
-func TestSavedMeansFinal(t *testing.T) { run(t, "checkpoints.mjs") }
+func TestSavedMeansFinal(t *testing.T) {
+	slow.Skip(t)
+	run(t, "checkpoints.mjs")
+}
 
 // TestKeyLeavesWithLastSpace has an owner remove their spaces from a browser, whose next user must be someone else.
-func TestKeyLeavesWithLastSpace(t *testing.T) { run(t, "removal.mjs") }
+func TestKeyLeavesWithLastSpace(t *testing.T) {
+	slow.Skip(t)
+	run(t, "removal.mjs")
+}
 
 // TestIdentities links and removes a device, restores from a recovery file, and keeps two spaces in one profile.
 func TestIdentities(t *testing.T) {

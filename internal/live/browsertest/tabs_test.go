@@ -10,6 +10,7 @@ import (
 // TestThreeProfiles has three browser profiles chat and edit a document through the page. One is cut off, one is killed and reopened, all
 // close, and a fourth gets everything from the beacon (NODE-1, NODE-2, NET-2, REP-1).
 func TestThreeProfiles(t *testing.T) {
+	slow.Skip(t)
 	folder, _ := run(t, "three-profiles.mjs")
 	if lives, killed := replayAll(t, folder); lives != 4 || killed != 1 {
 		t.Errorf("replayed %d lives, %d of them killed; want 4 and 1", lives, killed)

@@ -49,7 +49,11 @@ func TestEveryKindIsGenerated(t *testing.T) {
 }
 
 func TestScenariosHavePlans(t *testing.T) {
-	for n := range 1500 {
+	runs := 1500
+	if testing.Short() {
+		runs = 300
+	}
+	for n := range runs {
 		s := scenario(n)
 		_, err := scenarios.NewPlan(s, scenarios.Settings{Seed: uint64(n + 1)})
 		if err != nil {

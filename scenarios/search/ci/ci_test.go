@@ -253,6 +253,7 @@ func TestGreen(t *testing.T) {
 	if onDisk, err := ReadPlans(filepath.Join("..", "..", "testdata", "plans")); err != nil || len(onDisk) != len(o.Plans) {
 		t.Errorf("%d plans on the disk, %d in the build, %v", len(onDisk), len(o.Plans), err)
 	}
+	o.Plans = o.Plans[:2] // TestKeptPlans runs them all
 	stale := filepath.Join(o.Out, findsName, "old")
 	if err := os.MkdirAll(stale, 0o755); err != nil {
 		t.Fatal(err)

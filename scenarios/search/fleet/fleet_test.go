@@ -458,6 +458,7 @@ func TestFleetOutlivesARun(t *testing.T) {
 
 // TestFleetRefuses checks that a worker of another commit is refused, and that an interrupted sweep resumes.
 func TestFleetRefuses(t *testing.T) {
+	slow.Skip(t)
 	const runs = 8
 	e := cluster(t)
 	o := options(t, runs)

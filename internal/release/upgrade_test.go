@@ -73,7 +73,11 @@ func checkUpgrade(t *testing.T, d *storedDisk, reads map[string][]byte) (upgrade
 func withoutRoomRights(view any) any {
 	items, _ := view.([]any)
 	for _, item := range items {
-		if room, ok := item.(map[any]any); ok && room["member_count"] != nil {
+		switch room := item.(type) {
+		case map[any]any:
+			delete(room, "manager")
+			delete(room, "barred")
+		case map[string]any:
 			delete(room, "manager")
 			delete(room, "barred")
 		}

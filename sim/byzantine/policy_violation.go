@@ -50,10 +50,6 @@ func (poacher) after(l *wrapper, in step.Input, out *step.Effects) {
 			drafts = append(drafts, d)
 		}
 		drafts = append(drafts, draftsOnLastMessage(log)...)
-		// These come first, since the space has no key right after a delegation. No domain rule forbids the trophy.
-		for _, d := range append(slices.Clone(drafts), draftVertex("trophy", "mine")) {
-			poachUnderSeal(l, log, d, out)
-		}
 		issuer := l.newSigner(log)
 		delegation := rights.Change(op.RightsDelegate, op.Change{Who: []op.Key{l.newPuppetSigner(log).key()}, Role: op.Member})
 		issuer.publish("unbounded delegation", issuer.draft(delegation, log.Heads()...), out)
@@ -72,6 +68,7 @@ func (poacher) after(l *wrapper, in step.Input, out *step.Effects) {
 			own, puppet := l.newSigner(log), l.newPuppetSigner(log)
 			own.publish("poaching", own.draft(d, log.Heads()...), out)
 			puppet.publish("poaching by proxy", puppet.draft(d).follow(issuer), out)
+			poachUnderSeal(l, log, d, out)
 		}
 	}
 }

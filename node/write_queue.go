@@ -36,10 +36,14 @@ func (n *Node) dependsOnPending(r module.Request) bool {
 	return slices.ContainsFunc(pending, func(o *op.Operation) bool { return n.mayEndOwnRights(o) || module.RouterOf(n).Depends(r, o) })
 }
 
-// mayEndOwnRights reports whether every write must wait for an operation. A revocation may be its author's own leaving, or close a
-// cycle of revocations that removes its author, and an upgrade changes the rules.
+// mayEndOwnRights reports whether every write must wait for an operation. An upgrade changes the rules, and the revocation of
+// another may close a cycle that removes its author. After the user's own leaving, a write is denied at once.
 func (n *Node) mayEndOwnRights(o *op.Operation) bool {
-	return o.IsUpgrade() || o.Kind == op.RightsRevoke && n.cfg.Kernel.Max >= wire.V6
+	if o.Kind != op.RightsRevoke || n.cfg.Kernel.Max < wire.V6 {
+		return o.IsUpgrade()
+	}
+	change, _ := op.ChangeOf(o.Kind, o.Args)
+	return !slices.Contains(change.Who, n.keys.Identity())
 }
 
 // serveQueuedWrites serves the writes that need wait no longer. Call it when a commit ends, and when the user may have changed.

@@ -14,7 +14,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
@@ -171,8 +170,9 @@ func TestOneOutcome(t *testing.T) {
 		{"mostly idle", fmt.Sprintf(lossy, 0.005), 15, results.Invalid, 2},
 	} {
 		t.Run(row.name, func(t *testing.T) {
-			if row.seeds > 1 {
-				slow.Skip(t)
+			if row.seeds > 1 && testing.Short() {
+				t.Log("-short: make test-all runs this case")
+				return
 			}
 			enterFolder(t, map[string]string{"often.yaml": row.scenario, "dies.sh": dies})
 			c := outcomeCheck{t, row.want, row.code}

@@ -118,7 +118,7 @@ func (d *taskLiveness) openTaskExcuse(t *model.Operation, ta *model.TaskArgs) st
 		return truth.SkipOutsideCore
 	case !d.stable(t.Host, t.At) || !d.sets[t.Host].Members.Has(t.Index):
 		return skipUnstable
-	case d.SignedIn[t.Host] != t.Author:
+	case d.SignedIn[t.Host] != t.Author && d.SignedIn[t.Host] != decode.Key{}:
 		return "another user has signed in at the requester"
 	case !d.knowsTask(t.Host, t):
 		return skipOldNode

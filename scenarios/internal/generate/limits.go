@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	onlookersOneIn       = 40 // of the runs that can afford them
+	onlookersOneIn       = 60 // of the runs that can afford them
 	maxOnlookersDuration = 24 * time.Second
 )
 

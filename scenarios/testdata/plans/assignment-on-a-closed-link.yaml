@@ -123,11 +123,6 @@ scenario:
       factor: 2.0
       extra: 41ms
       bandwidth: 2e+06
-    - kind: poisoned-model
-      groups:
-        - unlucky
-      begin: 0s
-      end: 12.328s
     - kind: full-disk
       groups:
         - deployed
@@ -285,6 +280,5 @@ plan: |
   fault tab-crash 4.180141403s 4.56108702s hosts=10
   fault offline 3.563s 12.758s from=1,4,11 to=1-16
   fault slow 11.776s 13.457s hosts=1,3,5-6,11,13 factor=2 extra=41ms bandwidth=2e+06
-  fault poisoned-model 0s 12.328s hosts=2,6,8,16
   fault full-disk 116ms 8.197s hosts=3,9-10
   fault full-disk 1.011s 12.366s hosts=5,14

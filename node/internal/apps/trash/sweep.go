@@ -70,7 +70,7 @@ func touchedSince(h Host, log *journal.Log, first uint32) map[op.Element]bool {
 	return touched
 }
 
-// sight tells whether the user could have read the deletion of a payload. One who could not, such as a former member of a room,
+// sight reports whether the user could have read the deletion of a payload. One who could not, such as a former member of a room,
 // must not cancel its erasure.
 type sight struct {
 	*remains

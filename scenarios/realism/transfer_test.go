@@ -44,6 +44,7 @@ func TestTransferTimes(t *testing.T) {
 	}
 	for _, x := range allTransfers() {
 		c, ok := times[x]
+		t.Logf("%+v: model / pion (ratio), ms: %v", x, c)
 		switch {
 		case !ok:
 			t.Fatalf("%+v has no stored median; run this test with -measure", x)
@@ -115,19 +116,34 @@ func (x transfer) connection() string {
 	return "new"
 }
 
-// transferTables returns a table for each loss rate of the grid, and one of the other settings, in Markdown.
+// ratioRange returns the least and the greatest ratio over the grid's rates and round trips.
+func ratioRange(times map[transfer]comparison, loss float64, warm bool, kB int) string {
+	var ratios []float64
+	for _, x := range gridRows(loss) {
+		if x.KB = kB; x.Warm == warm {
+			ratios = append(ratios, times[x].model/times[x].stack)
+		}
+	}
+	least, most := fmt.Sprintf("%.2f", slices.Min(ratios)), fmt.Sprintf("%.2f", slices.Max(ratios))
+	if least == most {
+		return least
+	}
+	return least + "–" + most
+}
+
+// transferTables returns a summary of the grid, and a table of the other settings, in Markdown.
 func transferTables(times map[transfer]comparison) string {
 	var b strings.Builder
+	b.WriteString("\n| Loss, connection |")
+	for _, kB := range gridKB {
+		fmt.Fprintf(&b, " %d kB |", kB)
+	}
+	b.WriteString("\n|---|" + strings.Repeat("--:|", len(gridKB)) + "\n")
 	for _, loss := range gridLoss {
-		fmt.Fprintf(&b, "\n| Loss %g %%: Mbit/s, round trip, connection |", 100*loss)
-		for _, kB := range gridKB {
-			fmt.Fprintf(&b, " %d kB |", kB)
-		}
-		b.WriteString("\n|---|" + strings.Repeat("--:|", len(gridKB)) + "\n")
-		for _, x := range gridRows(loss) {
-			fmt.Fprintf(&b, "| %g, %d ms, %s |", x.Up, x.RTT, x.connection())
-			for _, x.KB = range gridKB {
-				fmt.Fprintf(&b, " %v |", times[x])
+		for _, warm := range []bool{false, true} {
+			fmt.Fprintf(&b, "| %g %%, %s |", 100*loss, transfer{Warm: warm}.connection())
+			for _, kB := range gridKB {
+				fmt.Fprintf(&b, " %s |", ratioRange(times, loss, warm, kB))
 			}
 			b.WriteString("\n")
 		}

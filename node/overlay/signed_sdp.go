@@ -19,6 +19,10 @@ import (
 //
 // Release 3 sends no SDP, so its body is the nonce and zeros. It accepts any signed body of exactly SDPBytes. One signal
 // therefore serves both releases, and a relay has no weaker form to choose: to remove the SDP is to break the signature.
+//
+// The signature also covers the type, the session number, the recipient and, in an answer, the offer's nonce. A signal holds at most
+// 4,096 bytes, which leaves 3,902 for the SDP. A longer one loses candidates: first RTCP, then TCP, host, and reflexive and relayed
+// ones.
 const (
 	nonceBytes     = 32
 	headerBytes    = nonceBytes + 2

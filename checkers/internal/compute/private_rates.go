@@ -15,6 +15,13 @@ import (
 // rateTests are the statistical checks of a run. Each is a likelihood-ratio test of yes-or-no trials whose probabilities
 // may differ and may depend on the past. While the node is right, a ratio has an expectation of at most 1, so by Markov's
 // inequality it exceeds 1/α with a probability of at most α. Fewer than testsPerRun tests share odds of one in a million.
+//
+// The hypotheses are:
+//   - A result is audited with the probability that its task states. Under adaptive replication only the lower bound is tested.
+//   - No identity wins a draw with a probability above 1/n, where n honest identities were certainly eligible.
+//   - If a share f of the eligible identities is Byzantine, a task's first result is wrong with a probability of at most collusion(m,
+//     f) for a quorum of m. Bisection counts as m = 2. Under the other strategies an unaudited result is wrong with a probability of
+//     at most f.
 type rateTests struct {
 	audits, excess [3]trials // too few and too many, by strategy
 	wrong          trials

@@ -32,7 +32,12 @@ const (
 // stragglerTracker finds hosts that stay behind although a peer that they know could bring them up to date.
 //
 // The deadlines of single operations miss these hosts: any open fault suspends all of them, even one on unrelated
-// hosts. Here only a fault on the host, on that peer or on the path between them is an excuse.
+// hosts. Here only a fault on the host, on that peer or on the path between them is an excuse. A host is also skipped if:
+//   - it or that peer runs release 1 or 2;
+//   - no such peer is up, honest and ahead of it;
+//   - it has no peer to remember: none stayed for about two membership cycles while its disk took writes, or the disk was lost,
+//     restored or damaged;
+//   - only a former neighbour could help, and the host has two other neighbours or would need signaling to dial it.
 type stragglerTracker struct {
 	known    map[hostSpace][]knownPeer // the latest change first
 	up       container.Bitset

@@ -1,5 +1,14 @@
 // Package kept checks that saved work stays saved. It takes what users wrote and removed from package prose, and what they
 // are shown from the nodes' views. It never asks the model whether an operation may have lost its effect.
+//
+// Of those texts:
+//   - One is final after the reply "final", unless an owner forces a checkpoint that may miss it, or Byzantine beacons certify
+//     conflicting ones. Under charter versions 1 and 2, it counts as final once it has been durable for a minute and its host does not
+//     show it as invalidated.
+//   - An element's creator and admins are entitled to remove it. The removal of a container excuses only the remover's own texts,
+//     unless that is an admin; others' texts must be shown, or their container be in the trash.
+//   - Three readers of a space are asked for each, and for a text in a room its author and the room's creator.
+//   - A tab that was over its budget is asked for its user's texts after it restarts.
 package kept
 
 import (

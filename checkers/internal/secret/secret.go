@@ -1,5 +1,13 @@
 // Package secret checks that what users write stays with its audience. It takes the audiences from package prose, which
 // derives them from requests, and what hosts can read from package holdings. It never asks the model who has a role.
+//
+// An audience follows from requests, replies and the causal order of their operations. A removal counts once the writer's node has it,
+// unless its author may have been removed concurrently. It also excludes those whom its target added concurrently, unless a checkpoint
+// covered that first. An admission counts whenever it is made, but under secret history not for earlier messages, files and comments.
+// An agent's quotation widens no audience.
+//
+// The checker unpacks and decrypts what each host receives and stores, and searches that and all replies for a text's token, or for a
+// phrase of at least 12 bytes. At the end it probes the graphs and views of four outsiders.
 package secret
 
 import (

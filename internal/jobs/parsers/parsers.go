@@ -1,5 +1,25 @@
 // Package parsers computes the job of package ingest. Nothing here reads a file beyond its signature: HTML and DOCX are
 // parsed by the module in the folder guest, and PDF by PDFium, each in the sandbox. A module is loaded when a file needs it.
+//
+// Text that is certainly hidden is left out. That is:
+//   - In HTML: hidden, display and visibility; the background's colour; no opacity, font size or scale; an empty clip; a box of at
+//     most a pixel that cuts its content; 5,000 pixels left of or above the page.
+//   - In DOCX: hidden runs, rows and shapes; the colour of the highlight, of the shading or of the white page, and no fill.
+//   - In PDF: text off the page or below 0.2 points; text that leaves no trace when the page is rendered, as in a layer that is off,
+//     clipped, transparent, in its background's colour or painted over; the invisible render mode, away from images.
+//
+// Text that is only possibly hidden is kept, with a note:
+//   - In HTML: the above where an image, a variable, a positioned element, an animation, a script or a rule that is not applied may
+//     reveal it; fonts below 3 pixels, offsets from 500 pixels, and other clips.
+//   - In DOCX: that colour in a text box or a table whose style has shading, with an outline or a shadow, or on a page with a colour
+//     or floating shapes; fonts up to 2 points; indents, frames and text boxes far off the page; lines and rows without height.
+//   - In PDF: text under an image, or invisible or white on one, as character recognition writes it; text below 1.5 points, words that
+//     are partly hidden, and values of forms in a layer.
+//
+// A colour hides text if no channel differs from the background by more than 1 of 255, and may hide it up to 20. HTML keeps signs and
+// MathML that are hidden from all but screen readers, since they stand for layout such as the bar of a fraction. PDFium renders only
+// the text that may be hidden, without images, and for at most 40 billion units of fuel in a file; further such text counts as
+// possibly hidden.
 package parsers
 
 import (

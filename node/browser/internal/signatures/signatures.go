@@ -3,6 +3,9 @@
 //
 // Every verdict is that of crypto/ed25519, whatever the browser's rules for edge cases. The browser only ever vouches for
 // a signature, and only for an ordinary one (see ordinary.go). All others are verified here.
+//
+// A batch has up to 1,024 operations. Signatures of anything but operations never come here. None of this changes a step's effects, so
+// recordings replay without it. In the worker's console, lgosNode.signatures() shows the Counts.
 package signatures
 
 import (

@@ -7,6 +7,9 @@
 // A host that keeps content for others need not read the body. It learns what to keep from a claim, which the author's
 // device signs (replication.go), and when to release it from a notice, which a user who may delete it signs (notice.go).
 // Holders replace each other's lost copies (repair.go).
+//
+// A download has 4 chunks in flight from up to 4 holders, and verifies each. It asks again for a chunk after 2 s, and drops a holder
+// that sends a wrong one. The list of a piece above 8 MiB travels in parts of 16 KiB.
 package content
 
 import (

@@ -3,7 +3,6 @@
 package agents
 
 import (
-	"bytes"
 	"compress/gzip"
 	"embed"
 	"io"
@@ -38,11 +37,11 @@ func Module(name string) []byte {
 }
 
 func open(name string) *gzip.Reader {
-	b, err := files.ReadFile(name + ".wasm.gz")
+	file, err := files.Open(name + ".wasm.gz") // an embedded file needs no Close
 	if err != nil {
 		panic(err)
 	}
-	r, err := gzip.NewReader(bytes.NewReader(b))
+	r, err := gzip.NewReader(file)
 	if err != nil {
 		panic(err)
 	}

@@ -76,6 +76,8 @@ type rewriter struct {
 	globals   uint32   // the module's own
 	formats   []string // those that its exports state
 	hasMemory bool
+	pageCount uint32 // of the memory at the start
+	namesData bool   // the module has a data count, so its code may refer to segments by index
 }
 
 // instrument returns a module that behaves like the given one, except that it counts fuel, limits its call depth, traps
@@ -177,7 +179,7 @@ func (w *rewriter) section(id byte, r *reader) []byte {
 			room -= limits(r, room, "table entries")
 		})
 	case memorySection:
-		w.hasMemory = r.each(1, "memories", func() { limits(r, w.pages(), "pages of memory") }) == 1
+		w.hasMemory = r.each(1, "memories", func() { w.pageCount = limits(r, w.pages(), "pages of memory") }) == 1
 	case tagSection:
 		r.each(maxItems, "tags", func() { r.byte(); r.u32() })
 	case globalSection:
@@ -194,10 +196,14 @@ func (w *rewriter) section(id byte, r *reader) []byte {
 		r.each(maxItems, "element segments", func() { room -= elementSegment(r, room) })
 	case dataCountSection:
 		r.atMost(maxItems, "data segments")
+		w.namesData = true
 	case codeSection:
 		return w.code(r)
 	case dataSection:
 		r.each(maxItems, "data segments", func() { dataSegment(r) })
+		if r.err == nil && !w.namesData {
+			return joinSegments(content, w.pageCount)
+		}
 	}
 	return content
 }

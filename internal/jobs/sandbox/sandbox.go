@@ -181,6 +181,8 @@ func (c wazeroCode) instantiate(x *execution) (instance, error) {
 	ctx := context.WithValue(context.Background(), executionKey{}, x)
 	if x != nil && x.profile.Trusted {
 		ctx = withMappedMemory(ctx)
+	} else {
+		ctx = withPooledMemory(ctx)
 	}
 	module, err := c.runtime.InstantiateModule(ctx, c.compiled, wazero.NewModuleConfig().WithName("").WithStartFunctions())
 	if err != nil {

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"fmt"
 	"runtime/debug"
 	"testing"
 	"time"
@@ -52,6 +53,28 @@ func BenchmarkSweep(b *testing.B) {
 			b.ReportMetric(float64(set.Seed)/took.Hours(), "seeds/CPU-h")
 			b.ReportMetric(virtual.Minutes()/took.Hours(), "min/CPU-h")
 			b.ReportMetric(virtual.Seconds()/float64(set.Seed), "virtual-s")
+		})
+	}
+}
+
+// BenchmarkGenerated does the first runs of "sweep --seed 67" with each generator, as a worker does them, and reports runs
+// per CPU-hour. Give -benchtime as a count, so that two builds do the same runs.
+func BenchmarkGenerated(b *testing.B) {
+	defer debug.SetGCPercent(debug.SetGCPercent(scenarios.GCPercent))
+	for generator := 2; generator <= NewestGenerator; generator++ {
+		b.Run(fmt.Sprintf("generator=%d", generator), func(b *testing.B) {
+			options := SweepOptions{Swarm: Swarm{Seed: 67, Generator: generator}, Limits: scenarios.Limits{MaxEvents: SweepEvents}}
+			runs := 0
+			began := scenarios.CPUTime()
+			for b.Loop() {
+				_, _, _, err := options.RunOne(b.Context(), runs, Recipe{runs})
+				if err != nil {
+					b.Fatal(err)
+				}
+				runs++
+			}
+			b.ReportAllocs()
+			b.ReportMetric(float64(runs)/(scenarios.CPUTime()-began).Hours(), "seeds/CPU-h")
 		})
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -88,11 +89,9 @@ func (o *ProjectionOracle) rebuild(r *model.Request, s *Scene, reply []byte) exp
 }
 
 func (o *ProjectionOracle) checkView(at time.Duration, r *model.Request, s *Scene, reply []byte, want expectedView) {
-	var got Values
 	f, where := As[Values](r.Body), OnRequest(at, r).Space(r.Space)
-	if o.history.WideCBOR.Unmarshal(reply, &got) != nil {
-		got = nil
-	}
+	fields, _ := decode.Fields(o.history.WideCBOR, reply) // a reply that is no map has no role
+	got := Values(fields)
 	role := RoleName(s.Role)
 	if o.shared.roles.Check(); got.Text("role") != role || s.Role == 0 && len(got) > 1 {
 		where = Blame(o.shared.roles, where, func() *model.Operation {

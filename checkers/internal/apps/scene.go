@@ -1,6 +1,7 @@
 package apps
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -97,19 +98,28 @@ func (s *Scene) origin(e ID) (o *model.Operation, made model.Change, ok bool) {
 		return nil, made, false
 	}
 	made = o.Changes()[e[32]]
-	first := []string{"Channel", "Thread", "Message", "Mention", "in_channel", "in_thread", "mentions"}
-	return o, made, s.History.Vocabulary.SchemaOf(o.Kind) >= AppSchema || slices.Contains(first, made.Name)
+	return o, made, s.History.Vocabulary.SchemaOf(o.Kind) >= AppSchema || isFirstChatType(made.Name)
+}
+
+func isFirstChatType(name string) bool {
+	return slices.Contains([]string{"Channel", "Thread", "Message", "Mention", "in_channel", "in_thread", "mentions"}, name)
 }
 
 // Type returns the type of a live vertex, or "".
 func (s *Scene) Type(e ID) string {
-	if kind, relation := s.Graph.Type(e); kind != "" && !relation && s.ofApp(e) {
-		return kind
+	kind, relation, schema := s.Graph.Origin(e)
+	if relation || schema < AppSchema && !isFirstChatType(kind) {
+		return ""
 	}
-	return ""
+	return kind
 }
 
+// ofApp reports whether an application created an element.
 func (s *Scene) ofApp(e ID) bool {
+	kind, _, schema := s.Graph.Origin(e)
+	if kind != "" {
+		return schema >= AppSchema || isFirstChatType(kind)
+	}
 	_, _, ok := s.origin(e)
 	return ok
 }
@@ -246,13 +256,12 @@ func (s *Scene) State(e ID) string {
 
 // Summary returns the description of an element of any application.
 func (s *Scene) Summary(e ID) Object {
+	kind := s.Type(e)
 	var title []rune
-	for _, prop := range []string{"text", "name", "title"} {
-		if text := s.Text(e, prop); text != "" && s.Is(e) {
-			title = []rune(text)
-		}
+	if kind != "" {
+		title = []rune(cmp.Or(s.Text(e, "title"), s.Text(e, "name"), s.Text(e, "text")))
 	}
-	return Object{"element": e, "state": s.State(e), "type": s.Type(e), "app": AppOf(s.Type(e)), "title": string(title[:min(len(title), s.Limit(truth.TitleLength))])}
+	return Object{"element": e, "state": s.State(e), "type": kind, "app": AppOf(kind), "title": string(title[:min(len(title), s.Limit(truth.TitleLength))])}
 }
 
 // Links returns the links from an element and those to it.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 
@@ -21,13 +22,67 @@ type Values map[string]cbor.RawMessage
 // replyDecoder has valid options.
 var replyDecoder, _ = cbor.DecOptions{MaxNestedLevels: step.MaxReplyDepth}.DecMode()
 
-// As decodes a value, or returns the zero T.
-func As[T any](raw cbor.RawMessage) (zero T) {
+// As decodes a value, or returns the zero T. The raw messages in the result may share the bytes of raw.
+func As[T any](raw cbor.RawMessage) T {
+	var v T
+	if len(raw) == 0 || decodePlain(raw, &v) {
+		return v
+	}
+	return decodeAny[T](raw)
+}
+
+func decodeAny[T any](raw cbor.RawMessage) (zero T) {
 	var v T
 	if replyDecoder.Unmarshal(raw, &v) != nil {
 		return zero
 	}
 	return v
+}
+
+// decodePlain decodes the most frequent types from their usual encoding, several times as fast as the library. It reports
+// whether it could.
+func decodePlain(raw cbor.RawMessage, target any) (ok bool) {
+	isNull := len(raw) == 1 && raw[0] == model.CBORNull
+	switch v := target.(type) {
+	case *string:
+		*v, ok = decode.PlainText(raw)
+	case *Values:
+		*v, ok = decode.SplitMap(raw)
+	case *[]cbor.RawMessage:
+		*v, ok = decode.SplitArray(raw)
+	case *[]Values:
+		*v, ok = splitMaps(raw)
+	case *int64:
+		n, isUint := decode.PlainUint(raw)
+		ok = isUint && n <= math.MaxInt64
+		if ok {
+			*v = int64(n)
+		}
+	case *decode.ElementID:
+		content, _ := decode.PlainBytes(raw)
+		ok = copy(v[:], content) == len(v)
+	case *decode.Key:
+		content, _ := decode.PlainBytes(raw)
+		ok = copy(v[:], content) == len(v)
+	default:
+		return false
+	}
+	return ok || isNull
+}
+
+func splitMaps(raw cbor.RawMessage) (list []Values, ok bool) {
+	items, ok := decode.SplitArray(raw)
+	if !ok {
+		return nil, false
+	}
+	list = make([]Values, len(items))
+	for i, item := range items {
+		list[i], ok = decode.SplitMap(item)
+		if !ok {
+			return nil, false
+		}
+	}
+	return list, true
 }
 
 func (v Values) Has(key string) bool      { return v[key] != nil }

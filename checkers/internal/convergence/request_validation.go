@@ -53,8 +53,8 @@ func validateRequest(h *model.History, catalog *apps.Catalog, r *model.Request) 
 	if cbor.Wellformed(r.Body) != nil || r.Body[0]>>5 != 5 {
 		return "it is not a map", false
 	}
-	var fields map[string]cbor.RawMessage
-	if h.CBOR.Unmarshal(r.Body, &fields) != nil {
+	fields, err := decode.Fields(h.CBOR, r.Body)
+	if err != nil {
 		return "", false
 	}
 	if r.Kind == "sign_in" {

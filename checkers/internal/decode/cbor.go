@@ -45,13 +45,12 @@ func AppendCBORHead(b []byte, major byte, n uint64) []byte {
 	return binary.BigEndian.AppendUint64(append(b, major<<5|27), n)
 }
 
+// encoder has valid options.
+var encoder, _ = cbor.CoreDetEncOptions().EncMode()
+
 // Encode writes core-deterministic CBOR.
 func Encode(v any) []byte {
-	mode, err := cbor.CoreDetEncOptions().EncMode()
-	if err != nil {
-		panic(err)
-	}
-	b, err := mode.Marshal(v)
+	b, err := encoder.Marshal(v)
 	if err != nil {
 		panic(err)
 	}

@@ -51,7 +51,7 @@ type recordID struct {
 // searchDisks searches the disks of the honest hosts that are up. It reads each record once.
 func (c *Checker) searchDisks(at time.Duration, v sim.View) {
 	before := c.records
-	c.records = map[recordID][]holdings.Find{}
+	c.records = make(map[recordID][]holdings.Find, len(before))
 	for h := sim.HostID(1); int(h) <= v.Hosts(); h++ {
 		if !c.history.Truth.Host(h).Honest || !v.Up(h) {
 			continue

@@ -1,6 +1,8 @@
 package model
 
 import (
+	"slices"
+
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
@@ -68,7 +70,15 @@ func (b *History) Mutations(o *Operation) (all []mutation) {
 }
 
 // PropertyChanges returns an operation's mutations of properties that can be decoded.
-func (b *History) PropertyChanges(o *Operation) (all []PropertyChange) {
+func (b *History) PropertyChanges(o *Operation) []PropertyChange {
+	kept := Decoded[[]PropertyChange](o)
+	if *kept == nil {
+		*kept = b.decodePropertyChanges(o)
+	}
+	return slices.Clone(*kept)
+}
+
+func (b *History) decodePropertyChanges(o *Operation) (all []PropertyChange) {
 	for _, x := range b.Mutations(o) {
 		c, m := PropertyChange{Index: x.Index, Code: x.Code}, x.Parts
 		var made uint64 // the index of the operation's own mutation that creates the element

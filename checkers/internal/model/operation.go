@@ -64,6 +64,7 @@ type Operation struct {
 	changes      []Change      // see Changes
 	facts        *opFacts      // see Space.factsOf
 	changesOf    *spec.Reading // the Reading at the time when changes were decoded
+	decoded      decodedBody   // see Decoded
 
 	Payloads []Payload             // as Bytes has them; nil if it has none
 	Holes    []Hole                // of the payloads that its readable body uses

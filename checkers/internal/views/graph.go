@@ -178,6 +178,14 @@ func (g *Graph) Type(id decode.ElementID) (kind string, relation bool) {
 	return "", false
 }
 
+// Origin is like Type, and also returns the schema of the operation that created the element.
+func (g *Graph) Origin(id decode.ElementID) (kind string, relation bool, schema uint64) {
+	if el := g.live(id); el != nil {
+		return el.Kind, el.from != decode.ElementID{}, el.creator.Header.Schema
+	}
+	return "", false, 0
+}
+
 // Source returns the element that a live relation leads from.
 func (g *Graph) Source(relation decode.ElementID) decode.ElementID { return g.live(relation).from }
 

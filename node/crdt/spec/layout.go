@@ -82,6 +82,9 @@ func Rich(ops []Op, element [33]byte, prop string) (rich RichText, err error) {
 	}
 	t := foldCharacters(writes)
 	rich.Text = t.text()
+	count := 0
+	t.each(func(*char) { count++ })
+	rich.Characters = slices.Grow(rich.Characters, count)
 	t.each(func(c *char) { rich.Characters = append(rich.Characters, c.character()) })
 	rich.Marks, err = t.ranges(writes)
 	return rich, err

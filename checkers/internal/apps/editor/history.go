@@ -39,7 +39,26 @@ type change struct {
 	data         []byte
 }
 
-func changesOf(o *model.Operation, document apps.ID) (changes []change) {
+// decodedOnce returns what a function decodes from an operation about an element. Callers must not change the result.
+func decodedOnce[T any](o *model.Operation, e apps.ID, read func(*model.Operation, apps.ID) T) T {
+	kept := model.Decoded[map[apps.ID]T](o)
+	value, known := (*kept)[e]
+	if known {
+		return value
+	}
+	if *kept == nil {
+		*kept = map[apps.ID]T{}
+	}
+	value = read(o, e)
+	(*kept)[e] = value
+	return value
+}
+
+func changesOf(o *model.Operation, document apps.ID) []change {
+	return decodedOnce(o, document, decodeChanges)
+}
+
+func decodeChanges(o *model.Operation, document apps.ID) (changes []change) {
 	element := func(stored []byte) (id apps.ID) {
 		if len(stored) == 1 {
 			return model.ElementOf(o, int(stored[0]))
@@ -84,10 +103,14 @@ type textEdit struct {
 }
 
 // editsOf returns an operation's edits of a document's body. The first of an insertion is its own first character.
-func editsOf(o *model.Operation, document apps.ID) (edits []textEdit) {
+func editsOf(o *model.Operation, document apps.ID) []textEdit {
 	if !writesTo(o, document) {
 		return nil
 	}
+	return decodedOnce(o, document, decodeEdits)
+}
+
+func decodeEdits(o *model.Operation, document apps.ID) (edits []textEdit) {
 	var body struct {
 		Mutations [][]cbor.RawMessage `cbor:"1,keyasint"`
 	}
@@ -130,6 +153,7 @@ type history struct {
 	pending   map[*model.Operation]bool    // changes of proposals that do not count
 	proposals map[*model.Operation]apps.ID // of each change
 	effective []*model.Operation           // those that count, even if undone, by clock and id
+	writers   []*model.Operation           // those of them that write to the document, from schema 5 on
 	changes   map[*model.Operation][]change
 	toggles   map[*model.Operation]toggle // the last undo or redo of each operation
 	pasts     map[*model.Operation]container.Bitset
@@ -173,6 +197,7 @@ func newHistory(s *apps.Scene, document, line apps.ID, past *opSet) *history {
 		if !writesTo(o, document) {
 			continue
 		}
+		h.writers = append(h.writers, o)
 		h.changes[o] = changesOf(o, document)
 		for _, c := range h.changes[o] {
 			for k := 0; (c.action == undo || c.action == redo) && k < len(c.blocks); k++ {
@@ -255,25 +280,22 @@ func (h *history) saw(later, earlier *model.Operation) bool {
 // and undone operations.
 func (h *history) namedMarkers() map[cursor]rune {
 	named, markers := map[apps.ID]bool{}, map[cursor]rune{}
-	for _, o := range h.effective {
+	for _, o := range h.writers {
 		for _, c := range h.changes[o] {
 			for _, id := range slices.Concat(c.blocks, c.seen, []apps.ID{c.to}) {
 				named[id] = true
 			}
 		}
 	}
-	for i := 0; len(named) > 0 && i < len(h.effective); i++ {
-		o, found := h.effective[i], map[rune]bool{}
-		if !writesTo(o, h.document) {
-			continue
-		}
+	for i := 0; len(named) > 0 && i < len(h.writers); i++ {
+		o, found := h.writers[i], map[rune]bool{}
 		_, _, createsFirst := blockOf(h.scene, model.ElementOf(o, 0))
 		for _, e := range editsOf(o, h.document) {
 			for k, value := range e.text {
-				at := advanced(e.first, uint64(k))
 				if value>>8 != markerPlane || found[value] {
 					continue
 				}
+				at := advanced(e.first, uint64(k))
 				found[value] = true
 				_, _, isBlock := blockOf(h.scene, markedBy(at, value))
 				if isBlock && (named[markedBy(at, value)] || len(h.changes[o]) > 0 || h.isUndone(o) && createsFirst) {

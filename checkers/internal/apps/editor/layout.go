@@ -103,7 +103,7 @@ func newLayout(h *history, body state, hidden map[cursor]bool) *layout {
 	l.items[h.document] = &item{block: body.leaves[0].block, origin: l.root, parent: l.root}
 	removed := map[apps.ID]bool{}
 	var recorded []*model.Operation
-	for _, o := range h.effective {
+	for _, o := range h.writers {
 		for _, c := range h.changes[o] {
 			for _, id := range c.blocks {
 				removed[id] = removed[id] || (c.action == remove || c.action == merge) && !h.isUndone(o)

@@ -5,13 +5,13 @@ import (
 	"encoding/binary"
 	"maps"
 	"slices"
+	"unicode/utf8"
 
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
-	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
 )
 
 // block is a container or a leaf, without its content.
@@ -43,15 +43,15 @@ type char struct {
 	value    rune
 	position int // in the body
 	inserter *model.Operation
-	marks    map[string]apps.Object // by name
+	marks    map[string]apps.Object // by name; shared with other characters
 }
 
 func (l leaf) text() string {
-	var runes []rune
+	text := make([]byte, 0, len(l.chars))
 	for _, c := range l.chars {
-		runes = append(runes, c.value)
+		text = utf8.AppendRune(text, c.value)
 	}
-	return string(runes)
+	return string(text)
 }
 
 func (l leaf) has(c char) bool { return l.offsetOf([2]int{c.position, c.position + 1}) >= 0 }
@@ -63,11 +63,11 @@ func (l leaf) within(id apps.ID) bool {
 
 // state is one line of a document.
 type state struct {
-	leaves    []leaf
-	visible   []cursor          // the characters of the body
-	places    map[cursor][2]int // the range of the body that each character takes, which is empty if it is hidden
-	history   *history
-	concealed []char // in deleted blocks
+	leaves   []leaf
+	segments []leaf   // the leaves before the recorded changes; nil before schema 5
+	visible  []cursor // the characters of the body
+	spans    []span   // of the start of the body, and of each character
+	history  *history
 }
 
 func newBlock(id apps.ID, kind string, attrs apps.Values) block {
@@ -133,68 +133,6 @@ func rebuild(s *apps.Scene, document, line apps.ID) state {
 // rebuildWithin returns a line as some operations make it, or as all do if past is nil.
 func rebuildWithin(s *apps.Scene, document, line apps.ID, past *opSet) state {
 	return newHistory(s, document, line, past).read()
-}
-
-// read cuts a document's body at its markers, and in schema 5 applies the recorded changes to the result. The specs have
-// folded the same operations before, so they give no error.
-func (h *history) read() state {
-	s, document := h.scene, h.document
-	body, _ := spec.Rich(h.specOps(), document, "body")
-	text, marks, all := body.Text, body.Marks, body.Characters
-	values, named, hidden := []rune(text), h.namedMarkers(), map[cursor]bool{}
-	x := state{leaves: []leaf{{block: newBlock(document, "paragraph", nil), runs: [][2]int{{0, 0}}}}, places: map[cursor][2]int{{}: {}}, history: h}
-	attrs := make([]apps.Object, len(marks))
-	for k, m := range marks {
-		if slices.Contains(markNames(), m.Name) {
-			attrs[k], _ = typed(m.Name, markAttrs(s, document, m.Value))
-		}
-	}
-	position := 0
-	for _, c := range all {
-		at, i := cursorOf(c.Op, c.Offset), len(x.visible)
-		value, isNamed := named[at]
-		x.places[at] = [2]int{position, position}
-		if c.Hidden && !isNamed {
-			continue
-		}
-		position++
-		x.places[at] = [2]int{position - 1, position}
-		hidden[at] = c.Hidden
-		if !c.Hidden {
-			value = values[i]
-			x.visible = append(x.visible, at)
-		}
-		if value>>8 == markerPlane {
-			l, ok := x.leafAt(s, document, markedBy(at, value))
-			if ok {
-				l.marker = at
-				l.runs = [][2]int{{position, position}}
-				x.leaves = append(x.leaves, l)
-				continue
-			}
-			value = '\uFFFD'
-		}
-		character := char{value, position - 1, s.History.Ops[c.Op], map[string]apps.Object{}}
-		for k, m := range marks {
-			if m.From <= i && i < m.To && slices.Contains(markNames(), m.Name) {
-				character.marks[m.Name] = attrs[k]
-			}
-		}
-		last := &x.leaves[len(x.leaves)-1]
-		last.chars = append(last.chars, character)
-		last.runs[0][1] = position
-	}
-	if hasChanges(s) {
-		shown := newLayout(h, x, hidden).leaves()
-		for _, l := range x.leaves {
-			x.concealed = append(x.concealed, slices.DeleteFunc(slices.Clone(l.chars), func(c char) bool {
-				return slices.ContainsFunc(shown, func(l leaf) bool { return l.has(c) })
-			})...)
-		}
-		x.leaves = shown
-	}
-	x.leaves = withoutEmptyLead(x.leaves, document)
-	return x
 }
 
 // markerPlane is a marker without its last byte.
@@ -265,14 +203,26 @@ func blockOf(s *apps.Scene, id apps.ID) (b block, parent apps.ID, ok bool) {
 	if s.State(id) == "missing" {
 		return b, parent, false
 	}
-	made := s.History.Ops[apps.CreatorOf(id[:])].Changes()[id[32]:]
+	made := decodedOnce(s.History.Ops[apps.CreatorOf(id[:])], id, decodeBlock)
+	return made.block, made.parent, made.ok
+}
+
+// createdBlock is the result of blockOf for a block that is not missing.
+type createdBlock struct {
+	block
+	parent apps.ID
+	ok     bool
+}
+
+func decodeBlock(o *model.Operation, id apps.ID) createdBlock {
+	made := o.Changes()[id[32]:]
 	if len(made) < 3 || made[1].Code != model.SetRegister || made[1].Element != id || made[1].Name != "node" ||
 		made[2].Code != model.CreateRelation || made[2].From != id || made[2].Name != "block_of" {
-		return b, parent, false
+		return createdBlock{}
 	}
 	node := apps.As[apps.Values](made[1].Value)
-	b = newBlock(id, node.Text("type"), node.Map("attrs"))
-	return b, made[2].To, made[0].Name == b.vertexType()
+	b := newBlock(id, node.Text("type"), node.Map("attrs"))
+	return createdBlock{b, made[2].To, made[0].Name == b.vertexType()}
 }
 
 func (b block) vertexType() string {
@@ -350,6 +300,9 @@ func proseMirror(container block, leaves []leaf, depth int) apps.Object {
 
 // shownMarks returns the marks that TipTap's schema lets a character of a leaf have.
 func (l leaf) shownMarks(c char) (marks []apps.Object) {
+	if len(c.marks) == 0 {
+		return nil
+	}
 	for _, name := range markNames() {
 		if c.marks[name] != nil && l.kind != "codeBlock" && (name == "code" || c.marks["code"] == nil) {
 			marks = append(marks, c.marks[name])
@@ -359,21 +312,29 @@ func (l leaf) shownMarks(c char) (marks []apps.Object) {
 }
 
 func inline(l leaf) (content []apps.Object) {
-	open := "" // the marks of the last node, if it is a text
-	for _, c := range l.chars {
-		marks := l.shownMarks(c)
-		key, node := string(apps.EncodeView(marks)), apps.Object{"type": "text", "text": string(c.value)}
-		if c.value == '\n' && l.kind != "codeBlock" {
-			key, node = "", apps.Object{"type": "hardBreak"}
-		} else if key == open {
-			last := content[len(content)-1]
-			last["text"] = last["text"].(string) + string(c.value)
-			continue
+	isBreak := func(c char) bool { return c.value == '\n' && l.kind != "codeBlock" }
+	for rest := l.chars; len(rest) > 0; {
+		marks, length := l.shownMarks(rest[0]), 1
+		node := apps.Object{"type": "hardBreak"}
+		if !isBreak(rest[0]) {
+			key := marksKey(marks)
+			for length < len(rest) && !isBreak(rest[length]) && marksKey(l.shownMarks(rest[length])) == key {
+				length++
+			}
+			node = apps.Object{"type": "text", "text": leaf{chars: rest[:length]}.text()}
 		}
 		if len(marks) > 0 {
 			node["marks"] = marks
 		}
-		open, content = key, append(content, node)
+		content, rest = append(content, node), rest[length:]
 	}
 	return content
+}
+
+// marksKey returns the same text for equal lists of marks.
+func marksKey(marks []apps.Object) string {
+	if len(marks) == 0 {
+		return ""
+	}
+	return string(apps.EncodeView(marks))
 }

@@ -81,11 +81,11 @@ func resolved(s *apps.Scene, comment apps.ID) bool {
 func viewDocuments(s *apps.Scene, f apps.Values) apps.Object {
 	closed := func(e apps.ID) bool { return statusOf(s, e) != "open" }
 	return apps.Object{"total": len(s.All("Document")), "documents": cards(s, f, "document", s.All("Document"), func(e apps.ID, card apps.Object) {
-		text := ""
+		words := 0
 		for _, l := range rebuild(s, e, e).leaves {
-			text += " " + l.text()
+			words += len(strings.Fields(l.text()))
 		}
-		card["words"], card["links"], card["hints"] = len(strings.Fields(text)), s.Links(e), s.Hints(e)
+		card["words"], card["links"], card["hints"] = words, s.Links(e), s.Hints(e)
 		card["open_comments"] = len(slices.DeleteFunc(s.Sources(e, "comment_on", "Comment"), func(c apps.ID) bool { return resolved(s, c) }))
 		card["open_suggestions"] = len(slices.DeleteFunc(s.Sources(e, "proposal_for", "Suggestion"), closed))
 		card["open_branches"] = len(slices.DeleteFunc(s.Sources(e, "proposal_for", "Branch"), closed))
@@ -151,7 +151,7 @@ func (x state) quote(s *apps.Scene, comment apps.ID) (first any, quote string) {
 		if len(named) != model.CursorBytes {
 			return nil, ""
 		}
-		place, known := x.places[cursor(named)]
+		place, known := x.placeOf(cursor(named))
 		if !known {
 			return nil, ""
 		}

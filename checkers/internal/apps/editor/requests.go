@@ -326,7 +326,7 @@ func badReview(s *apps.Scene, f apps.Values) string {
 		return why
 	}
 	x := rebuild(s, documentOf(s, branch), branch)
-	if slices.ContainsFunc(x.concealed, func(c char) bool { return x.history.proposals[c.inserter] == branch }) {
+	if slices.ContainsFunc(x.concealed(), func(c char) bool { return x.history.proposals[c.inserter] == branch }) {
 		return "the reviewer cannot see all of the branch's text"
 	}
 	return ""

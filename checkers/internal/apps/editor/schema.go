@@ -11,10 +11,17 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 )
 
-func among(word, words string) bool { return slices.Contains(strings.Fields(words), word) }
+func among(word, words string) bool {
+	for candidate := range strings.SplitSeq(words, " ") {
+		if candidate == word {
+			return true
+		}
+	}
+	return false
+}
 
 // markNames returns the marks in TipTap's order.
-func markNames() []string { return strings.Fields("link bold code italic strike underline") }
+func markNames() []string { return []string{"link", "bold", "code", "italic", "strike", "underline"} }
 
 func isTextBlock(kind string) bool { return among(kind, "paragraph heading codeBlock") }
 func isLeaf(kind string) bool {
@@ -67,7 +74,6 @@ type attribute struct {
 
 func attributesOf(kind string) map[string]attribute {
 	text := func(most int) attribute { return attribute{nil, apps.TextOf(0, most)} }
-	span, size := attribute{1, apps.IntRange(1, 1000)}, attribute{nil, apps.IntRange(0, 1e6)}
 	switch kind {
 	case "heading":
 		return map[string]attribute{"level": {1, apps.IntRange(1, 6)}}
@@ -76,8 +82,10 @@ func attributesOf(kind string) map[string]attribute {
 	case "orderedList":
 		return map[string]attribute{"start": {1, apps.IntRange(-1e9, 1e9)}, "type": text(100)}
 	case "tableCell", "tableHeader":
+		span := attribute{1, apps.IntRange(1, 1000)}
 		return map[string]attribute{"colspan": span, "rowspan": span, "colwidth": {nil, columnWidths}, "align": text(100)}
 	case "image":
+		size := attribute{nil, apps.IntRange(0, 1e6)}
 		return map[string]attribute{"src": {nil, imageHash}, "alt": text(2000), "title": text(1000), "width": size, "height": size}
 	case "link":
 		return map[string]attribute{

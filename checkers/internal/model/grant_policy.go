@@ -168,6 +168,26 @@ func (b *History) findCreation(by *Operation, e decode.ElementID) (mutation, boo
 // parent returns the source of a relation or, for a node, the first older element to which the operation that created
 // it related it. It returns zero if there is none.
 func (b *History) parent(by *Operation, e decode.ElementID) decode.ElementID {
+	if by == nil {
+		return decode.ElementID{}
+	}
+	kept := Decoded[elementParents](by)
+	found, known := (*kept)[e]
+	if known {
+		return found
+	}
+	if *kept == nil {
+		*kept = elementParents{}
+	}
+	found = b.findParent(by, e)
+	(*kept)[e] = found
+	return found
+}
+
+// elementParents holds the results of parent for the elements of one operation.
+type elementParents map[decode.ElementID]decode.ElementID
+
+func (b *History) findParent(by *Operation, e decode.ElementID) decode.ElementID {
 	made, ok := b.findCreation(by, e)
 	if !ok {
 		return decode.ElementID{}

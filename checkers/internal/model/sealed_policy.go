@@ -46,8 +46,42 @@ func plaintextUse(o *Operation, reads func(*Operation) bool) GrantUse {
 		return x.Sealed == nil || x.Sealed.Opened && inScope && reads(x)
 	}
 	use := useOf(o)
-	use.inside = &plaintext{o.Kind, o.Space.history.scopesSeen(o, legible), o.Space.Sealed()}
+	use.inside = &plaintext{o.Kind, plaintextScopes(o, legible), o.Space.Sealed()}
 	return use
+}
+
+// knownScopes are the scopes of an operation for every reader to whom the same of its ancestors are legible.
+type knownScopes struct {
+	scopes    []mutationScope
+	ancestors []legibility // on which they depend
+}
+
+type legibility struct {
+	op      *Operation
+	legible bool
+}
+
+func (k knownScopes) holdsFor(legible func(*Operation) bool) bool {
+	return !slices.ContainsFunc(k.ancestors, func(was legibility) bool { return legible(was.op) != was.legible })
+}
+
+// plaintextScopes is scopesSeen, but keeps its results: every reference state asks again.
+func plaintextScopes(o *Operation, legible func(*Operation) bool) []mutationScope {
+	kept := Decoded[[]knownScopes](o)
+	i := slices.IndexFunc(*kept, func(k knownScopes) bool { return k.holdsFor(legible) })
+	if i >= 0 {
+		return (*kept)[i].scopes
+	}
+	var known knownScopes
+	known.scopes = o.Space.history.scopesSeen(o, func(x *Operation) bool {
+		answer := legibility{x, legible(x)}
+		if !slices.Contains(known.ancestors, answer) {
+			known.ancestors = append(known.ancestors, answer)
+		}
+		return answer.legible
+	})
+	*kept = append(*kept, known)
+	return known.scopes
 }
 
 func readsAll(*Operation) bool { return true }

@@ -1,6 +1,10 @@
 package sandbox
 
-import "encoding/binary"
+import (
+	"cmp"
+	"encoding/binary"
+	"slices"
+)
 
 // maxGap is the most zeros that joinSegments adds between two segments.
 const maxGap = 64
@@ -15,14 +19,22 @@ func (s segment) end() uint64 { return s.address + uint64(len(s.data)) }
 
 // joinSegments returns a valid data section with its neighbouring segments joined. Go's linker splits data at every few zeros,
 // into tens of thousands of segments, and wazero takes far longer for each than for its bytes. The section stays as it is unless
-// its segments are active, ascending and within the memory's first pages.
+// its segments are active, disjoint and within the memory's first pages.
 func joinSegments(section []byte, pages uint32) []byte {
 	r := &reader{rest: section}
+	segments := make([]segment, r.u32())
+	for i := range segments {
+		var ok bool
+		segments[i], ok = activeSegmentIn(r)
+		if !ok {
+			return section
+		}
+	}
+	slices.SortFunc(segments, func(a, b segment) int { return cmp.Compare(a.address, b.address) })
 	var joined []segment
 	var end uint64
-	for range r.u32() {
-		next, ok := activeSegmentIn(r)
-		if !ok || next.address < end || next.end() > uint64(pages)*pageSize {
+	for _, next := range segments {
+		if next.address < end || next.end() > uint64(pages)*pageSize {
 			return section
 		}
 		if joined == nil || next.address-end > maxGap {

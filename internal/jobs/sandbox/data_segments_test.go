@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/tetratelabs/wazero"
+
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/agents"
 )
 
 func sectionOf(segments ...segment) []byte {
@@ -41,7 +43,7 @@ func TestJoinSegments(t *testing.T) {
 		"near":           {segments: []segment{{64, a}, {66, b}, {69 + maxGap, a}}, joined: 1},
 		"far":            {segments: []segment{{0, a}, {3 + maxGap, b}, {8192, a}, {8200, b}}, joined: 3},
 		"overlapping":    {segments: []segment{{0, b}, {1, a}}, joined: 2},
-		"descending":     {segments: []segment{{8, b}, {0, a}}, joined: 2},
+		"descending":     {segments: []segment{{8, b}, {0, a}}, joined: 1},
 		"beyond the end": {segments: []segment{{pageSize - 8, a}, {pageSize - 2, b}}, joined: 2, refused: true},
 	} {
 		section := sectionOf(c.segments...)
@@ -61,5 +63,19 @@ func TestPooledMemoryStartsEmpty(t *testing.T) {
 	want := append([]byte{2}, make([]byte, 2*pageSize-1)...)
 	if !bytes.Equal(m.Reallocate(2*pageSize), want) {
 		t.Error("a memory shows the bytes of an earlier instance, or loses its own when it grows")
+	}
+}
+
+func TestGoModuleHasFewSegments(t *testing.T) {
+	metered, err := instrument(agents.Module("summary"), agentProfile())
+	if err != nil {
+		t.Fatal(err)
+	}
+	sections, err := splitSections(metered[len(magic):], agentProfile().sectionOrder())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if count, _ := binary.Uvarint(sections[dataSection]); count > 500 {
+		t.Errorf("want at most 500 data segments, got %d", count)
 	}
 }

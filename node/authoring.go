@@ -137,13 +137,17 @@ func (n *Node) onDurable(request uint64, id op.ID) {
 	if compute.Mine(request) {
 		return
 	}
-	n.content.WhenDurable(id, func() {
+	n.content.WhenDurable(id, func(durable bool) {
+		if !durable {
+			n.work.endPart(id, false)
+			return
+		}
 		named, last, isDue := n.work.onPairDurable(request, id)
 		if !isDue {
 			return
 		}
 		n.reply(request, step.Durable, map[string]any{"op": named[:]})
 		n.awaitFinal(request, named, last)
-		n.work.partDurable(id)
+		n.work.endPart(id, true)
 	})
 }

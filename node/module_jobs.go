@@ -17,7 +17,7 @@ type moduleWork struct {
 	lastJob uint64
 	jobs    map[uint64]func([]byte, error) // by the job's id
 	parts   map[uint64]func(op.ID, error)  // by the request's id
-	durable map[op.ID]func()
+	durable map[op.ID]func(durable bool)
 	pairs   map[uint64]*pairedWrite // by the request's id
 }
 
@@ -85,18 +85,18 @@ func (w *moduleWork) takePart(request uint64) func(op.ID, error) {
 }
 
 // OnDurable implements module.Worker.
-func (h host) OnDurable(id op.ID, then func()) {
+func (h host) OnDurable(id op.ID, then func(durable bool)) {
 	if h.n.work.durable == nil {
-		h.n.work.durable = map[op.ID]func(){}
+		h.n.work.durable = map[op.ID]func(bool){}
 	}
 	h.n.work.durable[id] = then
 }
 
-// partDurable calls the function that waits for an operation to become durable, if there is one.
-func (w *moduleWork) partDurable(id op.ID) {
+// endPart calls the function that waits for an operation to become durable, if there is one.
+func (w *moduleWork) endPart(id op.ID, durable bool) {
 	then := w.durable[id]
 	delete(w.durable, id)
 	if then != nil {
-		then()
+		then(durable)
 	}
 }

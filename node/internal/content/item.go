@@ -45,7 +45,7 @@ type item struct {
 	turn        int // among the neighbours
 	rounds      int // of offers since the last progress
 	offerAt     time.Duration
-	whenDurable []func()
+	whenDurable []func(durable bool)
 	renewals    renewals
 
 	// Release.

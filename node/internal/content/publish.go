@@ -160,15 +160,25 @@ func (a *announcement) Saved(id op.ID) {
 }
 
 // WhenDurable calls a function once the content that an own operation published is durable, or now if there is none. It
-// never calls it for abandoned content, which a restoration could not bring back.
-func (s *Store) WhenDurable(id op.ID, then func()) {
+// passes false instead if the content is purged first, since a restoration could not bring that back.
+func (s *Store) WhenDurable(id op.ID, then func(durable bool)) {
 	if slices.Contains(s.abandoned, id) {
+		then(false)
 		return
 	}
 	it := s.items[id]
 	if it == nil || it.Pins&own == 0 || s.durable(it) {
-		then()
+		then(true)
 		return
 	}
 	it.whenDurable = append(it.whenDurable, then)
+}
+
+// endWaiting calls the functions that were given to WhenDurable.
+func (it *item) endWaiting(durable bool) {
+	waiting := it.whenDurable
+	it.whenDurable = nil
+	for _, then := range waiting {
+		then(durable)
+	}
 }

@@ -168,7 +168,7 @@ func (s *Store) purge(it *item) {
 	it.dirty = it.dirty || it.Pins != 0
 	it.Pins = 0
 	it.blocks = blocks{}
-	it.whenDurable = nil
+	it.endWaiting(false)
 	s.dropCache(it)
 }
 

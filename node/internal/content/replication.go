@@ -94,11 +94,7 @@ func (s *Store) suffice(it *item, holders []step.Addr) bool {
 // spread sends an item's claim, or its notice, to the hosts that have not acknowledged it, if that is due.
 func (s *Store) spread(it *item) {
 	if len(it.whenDurable) > 0 && s.durable(it) {
-		waiting := it.whenDurable
-		it.whenDurable = nil
-		for _, then := range waiting {
-			then()
-		}
+		it.endWaiting(true)
 	}
 	now := s.Host.Now()
 	if now < it.offerAt {

@@ -9,6 +9,7 @@ type Worker interface {
 	// AuthorPart is Writer.Author for a request that signs several operations, one after the other. The node sends no reply,
 	// but calls saved once the operation is applied, or its commit has failed.
 	AuthorPart(r Request, d op.Draft, saved func(id op.ID, err error)) error
-	// OnDurable calls a function once such an operation and its content are durable. Call it from saved.
-	OnDurable(id op.ID, then func())
+	// OnDurable calls a function once such an operation and its content are durable, or its content is purged before
+	// that. Call it from saved.
+	OnDurable(id op.ID, then func(durable bool))
 }

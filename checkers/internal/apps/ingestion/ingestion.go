@@ -233,6 +233,8 @@ func (o *oracle) mayFail(x *ingestion, reason string) bool {
 		}
 		_, refused := o.CommitRefusedAt[x.Host]
 		return refused || o.LeftOffDisk[x.Host] || x.hasImages() && o.Truth.UnderFault(x.Host, x.At, truth.Forever, "full-disk")
+	case string(step.DenyNotFound):
+		return x.hasImages() && apps.As[apps.Values](x.Body).Bool("durable") && o.mayBeWithdrawn(x)
 	case string(step.DenyLimit): // of a user's content
 		return x.hasImages()
 	case string(step.DenyRights):
@@ -284,4 +286,19 @@ func (o *oracle) finish(_ *apps.Facts, end sim.End) {
 			o.ends.Fail(apps.OnRequest(end.At, x.Request), "host %d never ended request %d (%s), made at %v", x.Host, x.ID, kind, x.At)
 		}
 	}
+}
+
+// mayBeWithdrawn reports whether somebody has deleted an ingestion's document, or signed a revocation, which may invalidate it.
+func (o *oracle) mayBeWithdrawn(x *ingestion) bool {
+	if len(x.signed) == 0 {
+		return false
+	}
+	isDeletion := func(c model.Change) bool {
+		return c.Code == model.DeleteElement && apps.CreatorOf(c.Element[:]) == x.signed[0].ID
+	}
+	withdraws := func(id decode.Key) bool {
+		op := o.Ops[id]
+		return op.Kind == "rights.revoke" || op.RefuseReason == "" && slices.ContainsFunc(op.Changes(), isDeletion)
+	}
+	return slices.ContainsFunc(decode.SortedKeys(o.Ops), withdraws)
 }

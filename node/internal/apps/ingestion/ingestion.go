@@ -57,6 +57,7 @@ type ingestion struct {
 	signed [][]byte
 
 	undurable int        // of signed, if durable is set
+	purged    bool       // its images will never be durable
 	last      kit.Object // the reply that waits for them
 }
 
@@ -146,11 +147,21 @@ func (x *ingestion) publishImages(d *op.Draft) error {
 	return x.host.Content().Publish(x.request.Log, d, packed)
 }
 
-func (x *ingestion) onDurable() {
+func (x *ingestion) onDurable(durable bool) {
 	x.undurable--
+	x.purged = x.purged || !durable
 	if x.undurable == 0 && x.last != nil {
-		x.host.Show(x.request.ID, x.last)
+		x.reply(x.last)
 	}
+}
+
+// reply sends the last reply, once nothing is awaited.
+func (x *ingestion) reply(last kit.Object) {
+	if x.purged && last["state"] == "done" {
+		const why = "the document was deleted or invalidated before its images were durable"
+		last = kit.Object{"state": "failed", "reason": string(step.DenyNotFound), "why": why, "ops": x.signed}
+	}
+	x.host.Show(x.request.ID, last)
 }
 
 func (x *ingestion) onSaved(id op.ID, err error) {
@@ -193,5 +204,5 @@ func (x *ingestion) end(reply kit.Object) {
 		x.last = reply
 		return
 	}
-	x.host.Show(x.request.ID, reply)
+	x.reply(reply)
 }

@@ -1,0 +1,21 @@
+package ingestion
+
+import (
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+)
+
+func TestImagesAreNotLostWithoutACause(t *testing.T) {
+	written := &model.Operation{ID: decode.Key{1}, Kind: kind}
+	o := &oracle{History: &model.History{Ops: map[decode.Key]*model.Operation{written.ID: written}}}
+	x := &ingestion{signed: []*model.Operation{written}}
+	if o.mayBeWithdrawn(x) {
+		t.Error("a document that nobody deleted or invalidated may lose its images")
+	}
+	o.Ops[decode.Key{2}] = &model.Operation{Kind: "rights.revoke"}
+	if !o.mayBeWithdrawn(x) {
+		t.Error("a revocation does not explain the loss")
+	}
+}

@@ -65,7 +65,7 @@ func (p *Policy) Observe(e *sim.Event) {
 		if n := e.Effect.(*step.Note); n.Kind == step.NoteRefused {
 			p.onRefusal(e, n)
 		} else if o := p.LastNotedOp; n.Kind == step.NoteAuthored && o != nil && o.Honest {
-			p.requests.onSigned(o, p.SpaceByID[decode.ToKey(o.Header.Space)])
+			p.requests.onSigned(o, p.RequestOf(o), p.SpaceByID[decode.ToKey(o.Header.Space)])
 		} else if in := model.AgentRequest(e); in != nil {
 			p.onRequest(e.Host, in)
 		}

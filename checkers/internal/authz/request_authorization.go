@@ -55,7 +55,7 @@ type requestChecker struct {
 	denied   map[replicaKey][]*pendingRequest
 	received map[replicaKey][]*pendingRequest  // all requests since the last sample, of which some get accepted
 	signed   map[replicaKey][]*model.Operation // under a quota: the host's writes that no sample has shown yet
-	epochs   map[replicaKey][]*model.Operation // the host's beginnings of epochs, and its revocations, since its boot
+	epochs   map[replicaKey][]ownChange        // the host's beginnings of epochs, revocations and appointments, since its boot
 
 	denialsChecked, denialsSkipped, acceptancesChecked int
 }
@@ -63,7 +63,7 @@ type requestChecker struct {
 func newRequestChecker(props *policyProperties) requestChecker {
 	return requestChecker{
 		justifiedDenial: props.justifiedDenial, authorizedAcceptance: props.authorizedAcceptance,
-		last: map[replicaKey]rightsState{}, signed: map[replicaKey][]*model.Operation{}, epochs: map[replicaKey][]*model.Operation{},
+		last: map[replicaKey]rightsState{}, signed: map[replicaKey][]*model.Operation{}, epochs: map[replicaKey][]ownChange{},
 		denied: map[replicaKey][]*pendingRequest{}, received: map[replicaKey][]*pendingRequest{},
 	}
 }
@@ -78,14 +78,15 @@ func (c *requestChecker) onRequest(r *model.Request, s *model.Space) {
 }
 
 // onSigned records an operation that an honest host signed. It counts against a quota, or begins its epoch, before it is on the disk.
-func (c *requestChecker) onSigned(o *model.Operation, s *model.Space) {
+func (c *requestChecker) onSigned(o *model.Operation, r *model.Request, s *model.Space) {
 	if s != nil && s.Quota > 0 && s.Charges(o) {
 		key := replicaKey{o.Host, s}
 		c.signed[key] = append(c.signed[key], o)
 	}
-	if s != nil && (o.Kind == model.EpochKind || o.Kind == "rights.revoke") {
+	change := changeOf(o, r)
+	if s != nil && (o.Kind == model.EpochKind || o.Kind == "rights.revoke" || change.appointed != nil) {
 		key := replicaKey{o.Host, s}
-		c.epochs[key] = append(c.epochs[key], o)
+		c.epochs[key] = append(c.epochs[key], change)
 	}
 }
 
@@ -202,13 +203,37 @@ func (c *requestChecker) onSample(k model.Replica, identity decode.Key) {
 }
 
 // awaitsOwnEpoch reports whether a denied request follows an operation that the host is still committing, and that may justify the
-// denial: a revocation, which may be its user's leaving, or the beginning of an epoch if the request names one.
-// Only a later sample shows all that the host decided by.
+// denial. Only a later sample shows all that the host decided by.
 func (c *requestChecker) awaitsOwnEpoch(key replicaKey, set *model.OpSet, x *pendingRequest) bool {
-	return slices.ContainsFunc(c.epochs[key], func(o *model.Operation) bool {
-		matters := o.Kind != model.EpochKind || x.Terms.Epoch > 0
-		return matters && o.At <= x.RepliedAt && !set.Has(o.ID)
+	return slices.ContainsFunc(c.epochs[key], func(o ownChange) bool {
+		return o.mayForbid(x.Request) && o.At <= x.RepliedAt && !set.Has(o.ID)
 	})
+}
+
+// ownChange is a rights operation that a host has signed.
+type ownChange struct {
+	*model.Operation
+	appointed []decode.Key // whom it makes owners
+}
+
+// changeOf returns the change that an operation makes for a request, which may be nil.
+func changeOf(o *model.Operation, r *model.Request) ownChange {
+	if r != nil && o.Kind == "rights.grant" && r.Role == model.RoleOwner {
+		return ownChange{o, r.Named}
+	}
+	return ownChange{Operation: o}
+}
+
+// mayForbid reports whether the change may forbid its host's next request: a revocation, which may be its user's
+// leaving, the beginning of an epoch if the request names one, or the appointment of an owner whom the request names.
+func (o ownChange) mayForbid(r *model.Request) bool {
+	switch o.Kind {
+	case model.EpochKind:
+		return r.Terms.Epoch > 0
+	case "rights.grant":
+		return slices.ContainsFunc(r.Named, func(user decode.Key) bool { return slices.Contains(o.appointed, user) })
+	}
+	return true
 }
 
 // checkDenial checks that some set of rights operations between two samples forbids a denied request.

@@ -76,6 +76,22 @@ type attempt struct {
 // Shrink reduces a failing plan for as long as it fails with the same Kind.
 func Shrink(p *scenarios.PlanFile, o Shrinking) (*Shrunk, error) {
 	started := time.Now()
+	out, err := shrink(p, o, true)
+	if errors.Is(err, errNeedsAllCheckers) {
+		out, err = shrink(p, o, false)
+	}
+	if err != nil {
+		return nil, err
+	}
+	out.Took = time.Since(started).Round(time.Millisecond).Seconds()
+	return out, nil
+}
+
+// errNeedsAllCheckers means that a failure shows differently with its own checker alone, as a panic of another checker does.
+var errNeedsAllCheckers = errors.New("the failure depends on other checkers")
+
+// shrink is Shrink. If focused is set, the candidates run only the checker that fails. The first and the last run have all.
+func shrink(p *scenarios.PlanFile, o Shrinking, focused bool) (*Shrunk, error) {
 	if o.Context == nil {
 		o.Context = context.Background()
 	}
@@ -98,25 +114,50 @@ func Shrink(p *scenarios.PlanFile, o Shrinking) (*Shrunk, error) {
 		return nil, err
 	}
 	s.out.kind = s.kind
+	s.out.trials = s.trialSettings(focused)
 	s.out.Kind, s.out.Before = s.kind.String(), sizeOf(p)
 	if !s.adopt("confirming the failure", p) {
 		if o.Context.Err() != nil {
 			return nil, fmt.Errorf("%w: interrupted", ErrNotFailing)
 		}
+		if focused {
+			return nil, errNeedsAllCheckers
+		}
 		return nil, fmt.Errorf("%w: a second run does not repeat the failure %q", ErrNotFailing, s.out.Why)
 	}
 	s.passes()
 	s.tryOtherSeeds()
-	if s.out.Record, err = s.run(context.Background(), s.cur, ""); err != nil {
+	if s.out.Record, err = s.run(context.Background(), s.cur, trialSettings{}); err != nil {
 		return nil, err
 	}
 	s.out.Tries++
 	if s.shows(s.out.Record) {
 		s.out.Why = s.kind.Why(s.out.Record)
+	} else if focused && o.Context.Err() == nil {
+		return nil, errNeedsAllCheckers
 	}
 	s.out.Plan = s.withWaivers()
-	s.out.Took = time.Since(started).Round(time.Millisecond).Seconds()
 	return &s.out, nil
+}
+
+// trialSettings make a run cheaper, where it only has to show one failure.
+type trialSettings struct {
+	enough      string // see scenarios.Settings
+	onlyChecker string
+}
+
+func (t trialSettings) applyTo(set *scenarios.Settings) {
+	set.Enough, set.OnlyChecker = t.enough, t.onlyChecker
+}
+
+func (s *shrinker) trialSettings(focused bool) (t trialSettings) {
+	if !s.secondary { // otherwise the run must go on after the checker's first violation
+		t.enough = s.kind.Checker
+	}
+	if focused {
+		t.onlyChecker = s.kind.Checker
+	}
+	return t
 }
 
 var errHung = errors.New("a run that hangs cannot be shrunk, since every attempt would keep a core busy: its message has the stack")
@@ -138,7 +179,7 @@ func (s *shrinker) reproduce(p *scenarios.PlanFile) error {
 	}
 	s.out.Tries = 1
 	for s.maxEvents = min(firstBound, cutAt); ; s.maxEvents = min(2*s.maxEvents, cutAt) {
-		r, err := s.run(s.o.Context, p, "")
+		r, err := s.run(s.o.Context, p, trialSettings{})
 		if err != nil {
 			return err
 		}
@@ -188,10 +229,11 @@ func (s *shrinker) chooseFailure(r *results.Record) error {
 	return nil
 }
 
-// run executes a plan and returns its record. The run may end once the checker named by enough has failed.
-func (s *shrinker) run(ctx context.Context, p *scenarios.PlanFile, enough string) (*results.Record, error) {
+// run executes a plan and returns its record.
+func (s *shrinker) run(ctx context.Context, p *scenarios.PlanFile, trial trialSettings) (*results.Record, error) {
 	set := s.o.Base
-	set.Enough, set.Limits.MaxEvents = enough, s.maxEvents
+	set.Limits.MaxEvents = s.maxEvents
+	trial.applyTo(&set)
 	r, err := runCandidate(ctx, p, set, s.o.Run)
 	if err == nil && s.o.Run == nil && r.Problem.Hung() {
 		s.stop()
@@ -284,11 +326,7 @@ func (s *shrinker) cancel(keys [][32]byte) {
 
 // stillFails reports whether a plan fails with the preserved kind.
 func (s *shrinker) stillFails(ctx context.Context, p *scenarios.PlanFile) bool {
-	enough := s.kind.Checker
-	if s.secondary {
-		enough = "" // the run must go on after the checker's first violation
-	}
-	r, err := s.run(ctx, p, enough)
+	r, err := s.run(ctx, p, s.out.trials)
 	return err == nil && ctx.Err() == nil && s.shows(r)
 }
 
@@ -337,7 +375,7 @@ func (s *shrinker) tryOtherSeeds() {
 
 // recurs reports whether a variation of the shrunk plan has the preserved failure.
 func (s *shrinker) recurs(p *scenarios.PlanFile) bool {
-	r, err := s.run(s.o.Context, p, "")
+	r, err := s.run(s.o.Context, p, trialSettings{onlyChecker: s.out.trials.onlyChecker})
 	if err != nil {
 		return false
 	}

@@ -39,7 +39,8 @@ type Shrunk struct {
 	Plan   *scenarios.PlanFile `json:"-"`
 	Record *results.Record     `json:"-"` // of the run of Plan
 
-	kind Kind
+	kind   Kind
+	trials trialSettings // with which the failure shows
 }
 
 // Fragile reports whether the plan passes, or fails in another way, with some other network seed.

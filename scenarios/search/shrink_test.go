@@ -296,3 +296,33 @@ func TestShrinkEndsEarly(t *testing.T) {
 		}
 	}
 }
+
+// TestTrialsRunOnlyTheFailingChecker also checks that shrinking falls back to all checkers if the failure needs them.
+func TestTrialsRunOnlyTheFailingChecker(t *testing.T) {
+	s, _ := scenarios.Find("calm-day")
+	p, err := scenarios.NewPlan(s, scenarios.Settings{Seed: 1, Nodes: 8})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, failsAlone := range []bool{true, false} {
+		var only []string
+		run := func(_ context.Context, _ *scenarios.PlanFile, set scenarios.Settings) (*results.Record, error) {
+			only = append(only, set.OnlyChecker)
+			if set.OnlyChecker != "" && !failsAlone {
+				return &results.Record{Outcome: results.Pass}, nil
+			}
+			return &results.Record{Outcome: results.Fail, Verdicts: []results.Verdict{{Checker: "delivery", Outcome: results.Fail}}}, nil
+		}
+		shrunk, err := Shrink(p, Shrinking{Tries: 12, Jobs: 1, Run: run})
+		if err != nil {
+			t.Fatal(err)
+		}
+		want := []string{"", "delivery", ""}
+		if got := slices.Compact(slices.Clone(only)); !slices.Equal(got, want) || shrunk.After == shrunk.Before {
+			t.Errorf("want a smaller plan from runs with the checkers %q, got %q", want, only)
+		}
+		if focused := only[len(only)-2] != ""; focused != failsAlone {
+			t.Errorf("the failure shows alone: %v, but the runs had the checkers %q", failsAlone, only)
+		}
+	}
+}

@@ -45,6 +45,7 @@ type draft struct {
 type storyWriter struct {
 	o      Shrinking
 	kind   Kind
+	trials trialSettings
 	cast   *cast
 	cur    draft
 	seed   uint64
@@ -62,7 +63,7 @@ func WriteStory(shrunk *Shrunk, o Shrinking) (*Story, error) {
 		return nil, fmt.Errorf("%w: the checker history does not read the steps of external nodes", ErrNoStory)
 	}
 	o.Tries = cmp.Or(o.Tries, shrinkRuns)
-	w := &storyWriter{o: o, kind: shrunk.kind, events: cmp.Or(shrunk.Plan.Bound, max(8*shrunk.Record.Events, 1<<20))}
+	w := &storyWriter{o: o, kind: shrunk.kind, trials: shrunk.trials, events: cmp.Or(shrunk.Plan.Bound, max(8*shrunk.Record.Events, 1<<20))}
 	omitted, err := w.transcribe(shrunk.Plan)
 	if err != nil {
 		return nil, err
@@ -170,10 +171,16 @@ func (w *storyWriter) read(d draft) (scenarios.Scenario, error) {
 var errTooLong = fmt.Errorf("it would have over %d bytes, the limit for a scenario", spec.MaxFile)
 
 func (w *storyWriter) run(d draft, seed uint64) (*scenarios.PlanFile, *results.Record, error) {
-	return w.runObserved(d, seed, w.o.Base.Observe)
+	return w.runWith(d, seed, w.o.Base)
 }
 
 func (w *storyWriter) runObserved(d draft, seed uint64, observer sim.Checker) (*scenarios.PlanFile, *results.Record, error) {
+	set := w.o.Base
+	set.Observe = observer
+	return w.runWith(d, seed, set)
+}
+
+func (w *storyWriter) runWith(d draft, seed uint64, set scenarios.Settings) (*scenarios.PlanFile, *results.Record, error) {
 	s, err := w.read(d)
 	if err != nil {
 		return nil, nil, err
@@ -186,8 +193,6 @@ func (w *storyWriter) runObserved(d draft, seed uint64, observer sim.Checker) (*
 	if w.o.Say != nil {
 		w.o.Say(Step{"writing the story", w.tries, sizeOf(p)})
 	}
-	set := w.o.Base
-	set.Observe = observer
 	set.Limits.MaxEvents = w.events
 	r, err := runCandidate(w.o.Context, p, set, nil)
 	return p, r, err
@@ -206,7 +211,9 @@ func (w *storyWriter) failure(r *results.Record) (Kind, bool) {
 }
 
 func (w *storyWriter) fails(d draft, seed uint64) (bool, error) {
-	_, r, err := w.run(d, seed)
+	set := w.o.Base
+	w.trials.applyTo(&set)
+	_, r, err := w.runWith(d, seed, set)
 	if err != nil {
 		return false, err
 	}

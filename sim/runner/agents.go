@@ -43,13 +43,16 @@ func (h *AgentHosting) Step(input []byte) (out []byte, work uint64, err error) {
 	if err != nil {
 		return nil, 0, err
 	}
-	var outcome *agent.Outcome
-	if p, err := h.program([32]byte(s.Agent)); err != nil {
-		outcome = sandbox.Refusal(err)
-	} else {
-		outcome = p.Step(s)
+	p, err := h.program([32]byte(s.Agent))
+	if err != nil {
+		refusal := sandbox.Refusal(err)
+		return refusal.Encode(), refusal.Fuel, nil
 	}
-	return outcome.Encode(), outcome.Fuel, nil
+	result := sandboxResults.get(agent.StepJob, input, func() sandboxResult {
+		outcome := p.Step(s)
+		return sandboxResult{outcome.Encode(), outcome.Fuel}
+	})
+	return result.out, result.fuel, nil
 }
 
 // CheckAgent says why a module is not a valid agent, or returns nil.

@@ -78,8 +78,11 @@ func (r *Runner) Do(job *step.Run) (out []byte, work uint64, exact bool, err err
 		return out, work, true, err
 	}
 	if job.Kernel == ingest.Job {
-		result := Ingest(job.Input)
-		return result.Encode(), result.Fuel, true, nil
+		result := sandboxResults.get(ingest.Job, job.Input, func() sandboxResult {
+			parsed := Ingest(job.Input)
+			return sandboxResult{parsed.Encode(), parsed.Fuel}
+		})
+		return result.out, result.fuel, true, nil
 	}
 	k, ok := gpu.Find(job.Kernel)
 	if !ok {

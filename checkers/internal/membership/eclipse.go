@@ -131,3 +131,6 @@ func (c *Eclipse) Verdict(end sim.End) sim.Verdict {
 	return c.Build(end, fmt.Sprintf("%d of %d hosts eclipsed (95 %% interval: %.3f to %.3f %%, bound: %.3f %%); "+
 		"%d had no honest peer in their active view", k, n, 100*low, 100*high, 100*bound, len(c.captured)))
 }
+
+// Needs names the checker whose state this one reads.
+func (c *Eclipse) Needs() []string { return []string{c.overlay.Name()} }

@@ -61,6 +61,9 @@ func New(h *model.History) *Checker {
 // Name implements sim.Checker.
 func (c *Checker) Name() string { return c.CheckerName }
 
+// Needs names a checker that fills the history. This one does not, since it also sees the hosts that are left behind.
+func (c *Checker) Needs() []string { return []string{"policy"} }
+
 // Wants implements sim.Checker.
 func (c *Checker) Wants() sim.Kinds { return sim.OnNote | sim.OnBoot }
 

@@ -44,6 +44,10 @@ type Settings struct {
 	NoHashes bool // omit the per-event hashes with which a replay is compared
 	Alone    bool // no other run shares the process, so its CPU time and memory are this run's; otherwise only wall time is reported
 
+	// OnlyChecker, if set, leaves out the checkers that this one does not need, or all if none has the name. The digest stays the same,
+	// but a pass then means little.
+	OnlyChecker string
+
 	// Say receives a one-line notice when the run falls back to something else, with the reason.
 	Say func(string)
 	// Downloading receives a one-line notice before the run downloads a file of a pretrained model, and when that download waits.

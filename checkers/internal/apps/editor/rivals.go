@@ -130,7 +130,7 @@ func (h *history) hasRival(proposal apps.ID) bool {
 // replaceSameText reports whether two operations both type, and delete the same character, under a charter for which that counts.
 func (h *history) replaceSameText(a, b *model.Operation) bool {
 	replaced := func(o *model.Operation) (all []cursor) {
-		edits := editsOf(o, h.document)
+		edits := h.contestedEdits(o)
 		if o.CharterVersion() < branchesConflict || !slices.ContainsFunc(edits, textEdit.types) {
 			return nil
 		}
@@ -143,6 +143,15 @@ func (h *history) replaceSameText(a, b *model.Operation) bool {
 	}
 	theirs := replaced(b)
 	return slices.ContainsFunc(replaced(a), func(c cursor) bool { return slices.Contains(theirs, c) })
+}
+
+// contestedEdits returns the edits by which an operation can have rivals. If it has payloads, the deletions of its own
+// characters are not among them.
+func (h *history) contestedEdits(o *model.Operation) []textEdit {
+	return apps.Where(editsOf(o, h.document), func(e textEdit) bool {
+		deletesOwn := e.deleted > 0 && [32]byte(e.first[:32]) == o.ID
+		return len(o.Payloads) == 0 || !deletesOwn
+	})
 }
 
 // types reports whether an edit inserts text, and not whole blocks.
@@ -161,7 +170,7 @@ type gap struct {
 }
 
 func (h *history) gapsOf(o *model.Operation) (gaps []gap) {
-	for _, e := range editsOf(o, h.document) {
+	for _, e := range h.contestedEdits(o) {
 		if e.types() {
 			gaps = append(gaps, gap{e.left, true}, gap{e.right, false})
 		}

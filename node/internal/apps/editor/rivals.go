@@ -20,9 +20,19 @@ type side struct {
 	after     bool
 }
 
+// stableEdits returns the edits of a document's body that every copy of an operation has. One that lacks a payload also deletes
+// that payload's characters, and an erasure must not change which proposals count.
+func stableEdits(o *op.Operation, doc op.Element) []op.TextEdit {
+	edits := document.EditsOf(o, doc)
+	if len(o.Payloads) == 0 {
+		return edits
+	}
+	return slices.DeleteFunc(edits, func(e op.TextEdit) bool { return !e.Insert && e.At.Op == o.ID })
+}
+
 // sidesOf returns the gaps that an operation changes. Inserting whole blocks changes none.
 func sidesOf(o *op.Operation, doc op.Element) (sides []side) {
-	for _, e := range document.EditsOf(o, doc) {
+	for _, e := range stableEdits(o, doc) {
 		if typesText(e) {
 			sides = append(sides, side{e.Left, true}, side{e.Right, false})
 		}
@@ -62,7 +72,7 @@ type proposedEdit struct {
 
 func newProposedEdit(s *kit.Space, doc op.Element, o *op.Operation, acceptances []op.ID) *proposedEdit {
 	e := &proposedEdit{id: o.ID, sides: sidesOf(o, doc), acceptances: acceptances}
-	edits := document.EditsOf(o, doc)
+	edits := stableEdits(o, doc)
 	if !s.BeforeUpgrade(o.ID) && slices.ContainsFunc(edits, typesText) {
 		e.replaced = slices.DeleteFunc(edits, func(x op.TextEdit) bool { return x.Insert })
 	}

@@ -16,8 +16,8 @@ func (a *activity) mentionsInComment(e *event) bool {
 		return false
 	case link.Code != model.CreateNode || link.Name != "Reference" || apps.As[string](link.initial("label")) != "mentions":
 		return false
-	case profile.Code != model.CreateNode || profile.Name != "UserIdentity" || profile.op.Author != a.User:
+	case profile.Code != model.CreateNode || profile.Name != "UserIdentity" || profile.op.User != a.User:
 		return false
 	}
-	return a.Is(e.subject.Element, "Comment") && e.subject.op.Author == e.op.Author
+	return a.Is(e.subject.Element, "Comment") && e.subject.op.User == e.op.User
 }

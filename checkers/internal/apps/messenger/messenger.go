@@ -179,11 +179,8 @@ func writes() map[string]apps.WriteSpec {
 		"keep_file": {
 			About:    "Announces that this device serves a file that it has fetched, and keeps that from being evicted.",
 			Required: apps.Fields{"file": id}, Names: names("file", "SharedFile"), Effect: onOwnDevice,
-			Denial: func(s *apps.Scene, f apps.Values) string {
-				r, counts := roomOf(s, f.Element("file"))
-				return unless(counts && isMember(s, r, s.User), "the file is not in one of the user's rooms")
-			},
-			Says: apps.Creates("FileCopy", nil, to("copy_of", "file"), onDevice),
+			Denial: mayNotKeep,
+			Says:   apps.Creates("FileCopy", nil, to("copy_of", "file"), onDevice),
 		},
 		"withdraw_file": apps.Deletion("file", creatorOrAdmin, "SharedFile").Described(
 			"Withdraws a file. Its creator and admins may.", nil),
@@ -250,6 +247,15 @@ func mayNotJoin(s *apps.Scene, f apps.Values) string {
 	}
 	others := slices.DeleteFunc(participants(s, f.Element("call")), func(e apps.ID) bool { return s.Creator(e) == s.User })
 	return unless(len(others) < maxParticipants, "the call is full")
+}
+
+func mayNotKeep(s *apps.Scene, f apps.Values) string {
+	file := f.Element("file")
+	if sizeOf(s, file) == 0 { // as in a room that was restored after the file's erasure
+		return "the file has no valid size and hashes"
+	}
+	room, counts := roomOf(s, file)
+	return unless(counts && isMember(s, room, s.User), "the file is not in one of the user's rooms")
 }
 
 func notInCall(s *apps.Scene, f apps.Values) string {

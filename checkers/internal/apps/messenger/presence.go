@@ -94,19 +94,36 @@ func (o *presenceOracle) checkListed(call apps.Values, h sim.HostID, life uint32
 		switch {
 		case !viewerChecked || !joinerChecked:
 			o.noGhosts.Skip(apps.SkipNotPromised)
-		case j.isGhost(at) && o.Truth.HasClockFaults():
+		case o.isGhost(j, at) && o.Truth.HasClockFaults():
 			o.noGhosts.Skip("wrong clocks")
 		default:
 			o.noGhosts.Check()
-			if j.isGhost(at) {
+			if o.isGhost(j, at) {
 				o.noGhosts.Fail(where.Known(known), "host %d listed the user of host %d in call %.6x, %v after that host had crashed",
-					h, j.Host, j.call, at-j.crashedAt)
+					h, j.Host, j.call, at-o.downSince(j))
 			}
 		}
 	}
 }
 
-func (j *join) isGhost(at time.Duration) bool { return j.crashedAt != 0 && at-j.crashedAt > ghostTime }
+func (o *presenceOracle) isGhost(j *join, at time.Duration) bool {
+	return j.crashedAt != 0 && at-o.downSince(j) > ghostTime
+}
+
+// downSince returns when the boot of a join ended. A retired host only counts as down: it runs for as long as it signs operations,
+// and those may still reach others.
+func (o *presenceOracle) downSince(j *join) time.Duration {
+	since := j.crashedAt
+	if !o.IsRetired(j.Host, j.Life) {
+		return since
+	}
+	for _, signed := range o.SpaceByID[j.Space].Ops {
+		if signed.Host == j.Host && signed.Life == j.Life {
+			since = max(since, signed.At)
+		}
+	}
+	return since
+}
 
 // checkOwnJoin looks for the host's last join in a call that it showed. If that is not listed, finish asks why.
 func (o *presenceOracle) checkOwnJoin(call apps.Values, e *sim.Event, where report.Violation) {
@@ -150,7 +167,7 @@ func (o *presenceOracle) finish(_ *apps.Facts, end sim.End) {
 		}
 	}
 	for _, j := range o.joins {
-		if j.isGhost(end.At) {
+		if o.isGhost(j, end.At) {
 			o.checkFinalViews(j, end)
 		}
 	}

@@ -25,8 +25,30 @@ type Stalls struct {
 }
 
 type stallHost struct {
-	conns map[step.Conn]*flow // the open ones
+	conns []openConn // ascending; a host has few, and a map would cost more for every packet
 	flows map[sim.HostID]*flow
+}
+
+type openConn struct {
+	id   step.Conn
+	flow *flow
+}
+
+// search returns the index at which a connection is, or would be.
+func (h *stallHost) search(c step.Conn) (index int, isOpen bool) {
+	for index < len(h.conns) && h.conns[index].id < c {
+		index++
+	}
+	return index, index < len(h.conns) && h.conns[index].id == c
+}
+
+// flowOn returns the flow of an open connection, or nil.
+func (h *stallHost) flowOn(c step.Conn) *flow {
+	i, isOpen := h.search(c)
+	if !isOpen {
+		return nil
+	}
+	return h.conns[i].flow
 }
 
 // flow is the traffic from one host to another, over all their connections.
@@ -49,7 +71,7 @@ type sentMessage struct {
 func NewStalls(t *truth.Truth) *Stalls {
 	s := &Stalls{truth: truth.Index{Truth: t}, crossing: t.Net.Latency + t.Node.StepCPU, hosts: make([]stallHost, len(t.Hosts)+1)}
 	for h := range s.hosts {
-		s.hosts[h] = stallHost{map[step.Conn]*flow{}, map[sim.HostID]*flow{}}
+		s.hosts[h] = stallHost{flows: map[sim.HostID]*flow{}}
 	}
 	return s
 }
@@ -63,24 +85,30 @@ func (s *Stalls) Observe(e *sim.Event) {
 	switch e.Kind {
 	case sim.OnSend:
 		out := e.Effect.(*step.Send)
-		if f := h.conns[out.Conn]; f != nil && out.Channel == step.Reliable {
+		if out.Channel != step.Reliable {
+			return
+		}
+		if f := h.flowOn(out.Conn); f != nil {
 			f.inFlight = append(f.inFlight, sentMessage{conn: out.Conn, due: now + s.crossing, bytes: out.Bytes})
 		}
 	case sim.OnPacket:
 		in := e.Input.(*step.Packet)
-		if f := h.conns[in.Conn]; f != nil && in.Channel == step.Reliable {
+		if in.Channel != step.Reliable {
+			return
+		}
+		if f := h.flowOn(in.Conn); f != nil {
 			f.back.arrive(in.Bytes, now)
 		}
 	case sim.OnDrained: // the credit ran out when the bytes that have now left were sent
-		if f := h.conns[e.Input.(*step.Drained).Conn]; f != nil {
+		if f := h.flowOn(e.Input.(*step.Drained).Conn); f != nil {
 			f.stall(now-s.crossing, now)
 		}
 	case sim.OnConnUp:
 		in := e.Input.(*step.ConnUp)
 		s.connect(e.Host, in.Conn, sim.HostOf(in.Peer))
 	case sim.OnCrash:
-		for _, c := range slices.Sorted(maps.Keys(h.conns)) {
-			h.disconnect(c, now, false)
+		for len(h.conns) > 0 {
+			h.disconnect(h.conns[0].id, now, false)
 		}
 	default:
 		h.disconnect(decode.EndedConn(e), now, e.Kind == sim.OnClose)
@@ -98,15 +126,21 @@ func (s *Stalls) connect(h sim.HostID, c step.Conn, peer sim.HostID) {
 		s.hosts[h].flows[peer] = f
 		s.hosts[peer].flows[h] = f.back
 	}
-	s.hosts[h].conns[c] = f
+	host := &s.hosts[h]
+	i, isOpen := host.search(c)
+	if !isOpen {
+		host.conns = slices.Insert(host.conns, i, openConn{id: c})
+	}
+	host.conns[i].flow = f
 }
 
 func (h *stallHost) disconnect(c step.Conn, now time.Duration, closed bool) {
-	f := h.conns[c]
-	if f == nil {
+	at, isOpen := h.search(c)
+	if !isOpen {
 		return
 	}
-	delete(h.conns, c)
+	f := h.conns[at].flow
+	h.conns = slices.Delete(h.conns, at, at+1)
 	for i := range f.inFlight {
 		if m := &f.inFlight[i]; m.conn == c && !m.closed {
 			f.stall(m.due, now)

@@ -46,6 +46,6 @@ func (k KnownDefect) String() string {
 	case !strings.HasPrefix(fixed, "after "):
 		fixed = "in release " + fixed
 	}
-	return fmt.Sprintf("%s: %s by a known defect: %s %s (fixed %s); first: %s",
-		k.First.Property, plural(k.Count, "violation"), k.Build, k.What, fixed, k.First.What)
+	return fmt.Sprintf("%s: %s by a known defect: %s %s (%s, fixed %s); first: %s",
+		k.First.Property, plural(k.Count, "violation"), k.Build, k.What, k.Defect, fixed, k.First.What)
 }

@@ -77,7 +77,7 @@ type Group struct {
 	Name   string   `yaml:"name"`             // the name by which workloads and faults refer to it; required
 	Count  int      `yaml:"count,omitempty"`  // number of hosts
 	Share  float64  `yaml:"share,omitempty"`  // fraction of the run's nodes
-	Kernel uint8    `yaml:"kernel,omitempty"` // node release, 1 to 5; 0 means node.kernel
+	Kernel uint8    `yaml:"kernel,omitempty"` // node release, 1 to 6; 0 means node.kernel
 	Then   uint8    `yaml:"then,omitempty"`   // node release after a restart, on the same disk; 0 means unchanged
 	Build  string   `yaml:"build,omitempty"`  // instead of Kernel: real code to run, as a release such as v0.1, a git revision, a source folder or a .wasm file
 	Later  []string `yaml:"later,omitempty"`  // instead of Then: the build or release number of each later boot; the last one stays
@@ -116,7 +116,7 @@ type Node struct {
 	Strangers bool `yaml:"strangers,omitempty"` // invitations name no replica, so nodes must find peers by signaling
 	Unvetted  bool `yaml:"unvetted,omitempty"`  // contacts are purely random and eclipse is checked; otherwise two of the first four are honest
 
-	Strategy  string    `yaml:"strategy,omitempty"`  // broadcast of release 3, which is plumtree, flood, gossipsub or one added from Go; empty means plumtree
+	Strategy  string    `yaml:"strategy,omitempty"`  // broadcast from release 3 on, which is plumtree, flood, gossipsub or one added from Go; empty means plumtree
 	Broadcast Broadcast `yaml:"broadcast,omitempty"` // timing of that broadcast
 
 	Receipts int `yaml:"receipts,omitempty"` // receipts from other hosts that make an operation durable; 0 means 2
@@ -127,7 +127,7 @@ type Node struct {
 	Limits NodeLimits `yaml:"limits,omitempty"` // lower limits for queues and caches
 
 	Contacts   string     `yaml:"contacts,omitempty"`   // the group whose hosts invitations name; empty means all hosts
-	Membership Membership `yaml:"membership,omitempty"` // sizes of the membership views of release 3
+	Membership Membership `yaml:"membership,omitempty"` // sizes of the membership views, from release 3 on
 
 	RollbackWindow time.Duration `yaml:"rollback_window,omitempty"` // running time for which release 4 or later keeps its disk whole for releases 1 to 3; 0 means 168h, or no window if no host runs an earlier release
 }

@@ -256,7 +256,7 @@ func (ts *Tasks) restore(disk []step.Record, sealed bool) {
 			continue
 		}
 		left := time.Duration(t.Due)*time.Millisecond - ts.now.Wall
-		t.deadline = ts.now.Mono + min(max(left, time.Millisecond), milliseconds(t.spec.Deadline))
+		t.deadline = ts.now.Mono + min(max(left, 0), milliseconds(t.spec.Deadline))
 		ts.note(step.TaskResumed, t.id)
 		ts.begin(t)
 	}

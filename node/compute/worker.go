@@ -129,6 +129,24 @@ func (c *Compute) Refuse(l *journal.Log, out *step.Effects) {
 // Refused reports whether the user has withdrawn consent for a space.
 func (c *Compute) Refused(l *journal.Log) bool { return c.spaceOf(l).withdrawn }
 
+// WithdrawalWaits reports whether this device's last offer in a space is a withdrawal among early, the operations of earlier
+// boots that still wait for their parents.
+func (c *Compute) WithdrawalWaits(l *journal.Log, early []*op.Operation) bool {
+	var last *op.Operation
+	if at, ok := c.spaceOf(l).offers.last(l, c.device, func(uint32) bool { return true }); ok {
+		last = l.Op(at)
+	}
+	withdraws := false
+	for _, o := range early {
+		isOffer := o.Kind == op.ComputeOffer && o.Space == l.ID
+		if isOffer && (last == nil || later(o, last)) {
+			a, _ := op.OfferOf(o.Args)
+			last, withdraws = o, !a.Consent
+		}
+	}
+	return withdraws
+}
+
 // noteConsent emits a note whenever it changes whether the user allows any tasks on this host.
 func (c *Compute) noteConsent(out *step.Effects) {
 	allowed := false

@@ -29,7 +29,7 @@ type Records struct {
 }
 
 // Restore passes the recorded refusals to the compute layer at boot, after the journal is loaded. If the journal is
-// damaged, every space counts as refused.
+// damaged, every space counts as refused. So does one whose withdrawal a full disk took without its record or its parents.
 func (r *Records) Restore(disk []step.Record, j *journal.Journal, c *compute.Compute, out *step.Effects) {
 	*r = Records{}
 	for _, l := range j.Logs() {
@@ -38,7 +38,7 @@ func (r *Records) Restore(disk []step.Record, j *journal.Journal, c *compute.Com
 		if stored {
 			r.stored = append(r.stored, l)
 		}
-		if stored || j.Damaged() > 0 {
+		if stored || j.Damaged() > 0 || c.WithdrawalWaits(l, j.Early()) {
 			c.Refuse(l, out)
 		}
 	}

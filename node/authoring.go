@@ -27,6 +27,9 @@ func (n *Node) sign(version []op.ID, space op.SpaceID, d *op.Draft, request uint
 	if me := n.keys.Identity(); me != (op.Key{}) && !n.may(n.journal.Log(space), me, d) {
 		return op.ID{}, step.DenyRights.Errorf("%s: you have no right to %s in this space", step.RefuseRights, d.Kind)
 	}
+	if d.Kind == op.Place && !n.staysOwner(n.journal.Log(space)) { // the user may have resigned while the beacons were asked
+		return op.ID{}, step.DenyAppRule.Errorf("only an owner can move a space")
+	}
 	if me := n.keys.Identity(); me != (op.Key{}) {
 		stored, err := n.graphs[n.journal.Log(space)].StoredForm(*d)
 		if err != nil {

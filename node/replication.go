@@ -1,6 +1,8 @@
 package node
 
 import (
+	"slices"
+
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -95,6 +97,12 @@ func (n *Node) connectBeacons() {
 	if n.priorityReplica != nil {
 		n.priorityReplica.Follow(n.now.Mono, n.out)
 	}
+}
+
+// staysOwner reports whether the user is an owner, and has signed no resignation that the next operation would follow.
+func (n *Node) staysOwner(log *journal.Log) bool {
+	resigns := func(o *op.Operation) bool { return o.Kind == op.RightsRevoke && op.Resigns(o.Args) }
+	return n.owns(log, n.keys.Identity()) && !slices.ContainsFunc(n.journal.Pending(log), resigns)
 }
 
 func (n *Node) owns(log *journal.Log, user op.Key) bool { return n.rights.Role(log, user) == op.Owner }

@@ -38,6 +38,16 @@ func (h host) ScopeOf(l *journal.Log, e op.Element) op.Scope {
 	return h.n.plaintext(l, e.Op()).Scope
 }
 
+// TakesPrivateWrites implements remoteapi.Host.
+func (h host) TakesPrivateWrites(l *journal.Log, e op.Element) bool {
+	creator, known := l.Get(e.Op())
+	if !known {
+		return false
+	}
+	isPrivateRoom := e == op.ElementOf(e.Op(), 0) && messenger.CreatesPrivateRoom(creator.Op)
+	return creator.Op.Kind == op.Private || isPrivateRoom && l.Charter().Version >= op.CharterV3
+}
+
 // scopeOfWrite returns the scope to which a draft is confined, or zero if the whole space may read it.
 func (n *Node) scopeOfWrite(l *journal.Log, d *op.Draft, request uint64) (op.Scope, error) {
 	me := n.keys.Identity()

@@ -80,3 +80,14 @@ func (b *History) IsPrivateElement(id []byte) bool {
 	o := b.Ops[creator]
 	return o != nil && o.Private()
 }
+
+// HasPrivateTitle reports whether an id is that of a private room in a space whose charter may keep its title private.
+func (b *History) HasPrivateTitle(id []byte) bool {
+	var room decode.ElementID
+	copy(room[:], id)
+	o := b.Ops[decode.ToKey(room[:len(decode.Key{})])]
+	if o == nil || o.Kind != "create_room" || o.Space == nil || o.Space.CharterVersion() < 3 {
+		return false
+	}
+	return valueOf[string](o, room, "kind") == PrivateRoom
+}

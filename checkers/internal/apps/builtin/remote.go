@@ -59,7 +59,7 @@ func hasBeacons(f *apps.Facts, r *model.Request, args *model.RequestArgs) (strin
 	if r.Kind == "view_quorum" && f.SpaceByID[r.Space].Sealed() {
 		return "beacons cannot read the elements of a sealed space", false
 	}
-	if f.IsPrivateElement(args.Element) {
+	if f.IsPrivateElement(args.Element) || f.HasPrivateTitle(args.Element) {
 		return "", false // it may be denied; an answer must still be linearizable
 	}
 	return "", f.Truth.Spaces[f.SpaceByID[r.Space].Number].Acks > 0 && truth.Speaks(f.Truth.Host(r.Host), 3, r.Life)

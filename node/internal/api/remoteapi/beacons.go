@@ -21,12 +21,12 @@ func viewQuorum(h Host, r module.Request) error {
 	if module.Sealed(r.Log) {
 		return step.DenyUnsupported.Errorf("view_quorum: beacons cannot read the elements of a sealed space")
 	}
-	err = checkNotPrivate(r.Log, e)
+	err = checkNotPrivate(h, r.Log, e)
 	if err != nil {
 		return err
 	}
 	return h.Quorums().Read(r.Log.ID, e, h.Now(), func(entries []*journal.Entry) {
-		err := checkNotPrivate(r.Log, e) // the read may have fetched the element's creation
+		err := checkNotPrivate(h, r.Log, e) // the read may have fetched the element's creation
 		if err != nil {
 			h.Deny(r.ID, err)
 			return
@@ -41,8 +41,8 @@ func viewQuorum(h Host, r module.Request) error {
 }
 
 // checkNotPrivate denies the read of an element that the log shows to be private.
-func checkNotPrivate(log *journal.Log, e op.Element) error {
-	if creator, known := log.Get(e.Op()); known && creator.Op.Kind == op.Private {
+func checkNotPrivate(h Host, log *journal.Log, e op.Element) error {
+	if h.TakesPrivateWrites(log, e) {
 		return step.DenyUnsupported.Errorf("view_quorum: beacons cannot read the elements of a private room")
 	}
 	return nil

@@ -10,6 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/kernel"
+	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/replica"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -31,6 +32,9 @@ type Host interface {
 	Rights() *rights.Rights
 	// Quorums returns the node's client for beacon quorums. It is nil if no space has beacons.
 	Quorums() *replica.Quorums
+	// TakesPrivateWrites reports whether the log shows that writes to an element may be encrypted: it is in a private room, or
+	// is one whose title is private.
+	TakesPrivateWrites(*journal.Log, op.Element) bool
 	// RemoteCache returns the cache of spaces that the node fetches on demand.
 	RemoteCache() *replica.Shelf
 }

@@ -116,6 +116,11 @@ func (p Privacy) roomEverOf(channel op.Element) (room op.Element) {
 // createsRoom reports whether one of the node's own operations creates a room, and does not just give it its title.
 func createsRoom(o *op.Operation) bool { return o.Kind == "create_room" && o.Scope.IsZero() }
 
+// CreatesPrivateRoom reports whether an operation creates a private room as its first element, whatever its effect.
+func CreatesPrivateRoom(o *op.Operation) bool {
+	return createsRoom(o) && written[string](o, "kind") == private
+}
+
 // rosterEverOf returns the roster of a live, deleted or pending room without its pending changes, or nil.
 func (p Privacy) rosterEverOf(room op.Element) *roster {
 	s := p.Space

@@ -49,7 +49,7 @@ type Request struct {
 	DenialCode    step.DenialCode // if the first reply is a denial
 	DenialReason  string          // its text, only for messages
 	statuses      uint8           // one bit for each step.Status among its replies
-	CommitRefused bool            // the first reply came in the step in which the disk refused a commit
+	CommitRefused bool            // the disk refused a commit in the step of the first reply, or since the signing of a write denied for storage
 	RepliedAt     time.Duration
 	HostDown      bool          // its host has gone down since
 	HostDownAt    time.Duration // the first time that it did
@@ -174,6 +174,9 @@ func (b *History) onReply(e *sim.Event, out *step.Reply) {
 		}
 		if r.DenialCode == step.DenyStorage { // also a queued write, in the step in which the disk refuses another
 			r.FromExcerpt = b.ShowsExcerpt(e.Host, r.Space)
+		}
+		if r.DenialCode == step.DenyStorage && r.Signed != nil { // the node gives up only once its later commits have ended
+			r.CommitRefused = r.CommitRefused || b.CommitRefusedAt[e.Host].At > r.Signed.At
 		}
 		b.noteFirstReply(e, r)
 	}

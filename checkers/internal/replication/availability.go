@@ -1,6 +1,7 @@
 package replication
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -234,15 +235,22 @@ func (a *Availability) checkQuorum(x *attempt, due time.Duration, concurrent []*
 			roundTrips, needs = roundTrips+2, append(needs, p)
 		}
 	}
-	inReach := func(h sim.HostID) bool {
-		return a.Truth.Reachable(h, x.Host, x.At, due) && a.Truth.RoundFits(h, x.Host, roundTrips, 0)
+	lacksQuorum := func(wait time.Duration) bool {
+		inReach := func(h sim.HostID) bool {
+			return a.Truth.Reachable(h, x.Host, x.At, due) && a.Truth.RoundFits(h, x.Host, roundTrips, wait)
+		}
+		return slices.ContainsFunc(needs, func(p *model.PlacementProposal) bool { return !truth.QuorumMet(&p.Placement, inReach) })
 	}
 	if x.Kind == "place_space" {
 		a.props.quorumServes.Skip("placement request")
 		return
 	}
-	if slices.ContainsFunc(needs, func(p *model.PlacementProposal) bool { return !truth.QuorumMet(&p.Placement, inReach) }) {
+	if lacksQuorum(0) {
 		a.props.quorumServes.Skip("no quorum reliably reachable")
+		return
+	}
+	if x.served != until && lacksQuorum(a.queueing(x.At, due)) {
+		a.props.quorumServes.Skip("congested by the writes of that time")
 		return
 	}
 	a.props.quorumServes.Check()
@@ -251,6 +259,17 @@ func (a *Availability) checkQuorum(x *attempt, due time.Duration, concurrent []*
 			"host %d did not serve request %d (%s), made at %v in space %s, by %v although %d of the beacons %v were reachable",
 			x.Host, x.ID, x.Kind, x.At, a.Truth.Spaces[a.SpaceByID[x.Space].Number].Name, due, needs[0].Acks, needs[0].Beacons)
 	}
+}
+
+// queueing returns for how much of an interval a link to a beacon may have been busy with writes. It carries each once, in a
+// round or as gossip.
+func (a *Availability) queueing(from, to time.Duration) time.Duration {
+	loads := make([]truth.Load, len(a.writes))
+	for i, o := range a.writes {
+		loads[i] = truth.Load{At: o.At, Bytes: len(o.Bytes)}
+	}
+	slices.SortFunc(loads, func(x, y truth.Load) int { return cmp.Compare(x.At, y.At) })
+	return a.Truth.Queueing(loads, from, to)
 }
 
 // checkMigrations checks that at the end no space still needs its former beacons, and counts the replicas that need

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -17,6 +18,24 @@ func (t Index) RoundFits(server, client sim.HostID, exchanges int, wait time.Dur
 	rto := max(minRTO, 4*latency)
 	network := time.Duration(crossings)*(latency+t.Node.StepCPU) + time.Duration(MaxResends(&t.Net, crossings))*rto
 	return wait+network+time.Duration(2*exchanges)*t.Node.DiskStrict <= t.Node.Round
+}
+
+// Load is a number of bytes that a connection may have to carry from some time on.
+type Load struct {
+	At    time.Duration
+	Bytes int
+}
+
+// Queueing returns for how much of an interval congestion control may keep a connection busy with loads, which must be in
+// order of time.
+func (t Index) Queueing(loads []Load, from, to time.Duration) (busy time.Duration) {
+	var idleAt time.Duration
+	for _, l := range loads {
+		begin := max(idleAt, l.At)
+		idleAt = begin + t.Net.Backlog*time.Duration(l.Bytes)/step.SendCredit
+		busy += max(min(idleAt, to)-max(begin, from), 0)
+	}
+	return busy
 }
 
 // TooFarFrom reports whether a quorum round may time out before a quorum of beacons can answer a client even once.

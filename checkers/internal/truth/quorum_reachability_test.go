@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -34,6 +35,25 @@ func TestBeaconsAreTooFarOnlyIfAQuorumNeedsOneThatIs(t *testing.T) {
 		got := x.TooFarFrom(&Placement{Beacons: []sim.HostID{1, 2, 3}, Acks: acks}, 4)
 		if got != want {
 			t.Errorf("with a quorum of %d: want %v, got %v", acks, want, got)
+		}
+	}
+}
+
+func TestQueueingCountsOnlyLoadsThatOverlapTheInterval(t *testing.T) {
+	const s, credit = time.Second, step.SendCredit
+	for _, c := range []struct {
+		backlog time.Duration
+		loads   []Load
+		want    time.Duration
+	}{
+		{0, []Load{{10 * s, credit}}, 0},
+		{2 * s, []Load{{8 * s, credit}, {18 * s, credit}}, 0},
+		{2 * s, []Load{{7 * s, credit}, {7 * s, credit}}, s},
+		{2 * s, []Load{{12 * s, credit / 2}}, s},
+	} {
+		index := Index{Truth: &Truth{Net: NetFigures{Backlog: c.backlog}}}
+		if got := index.Queueing(c.loads, 10*s, 18*s); got != c.want {
+			t.Errorf("%+v: got %v", c, got)
 		}
 	}
 }

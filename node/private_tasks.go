@@ -30,7 +30,7 @@ func (n *Node) newGraphWorker(entropy [32]byte) tasks.Local {
 	return graphtask.New(graphtask.Config{
 		Store: n.cfg.Store, Router: module.RouterOf(n), Schema: n.cfg.Kernel.Schema, Salt: entropy,
 		Current: n.asHost().Graph, Charge: func(d time.Duration) { n.out.Cost += d },
-		Held: tasksHost{n}.HeldEpochs, Read: n.readSealed,
+		Held: tasksHost{n}.HeldEpochs, Read: n.readSealed, Erasures: n.rights.Erasures,
 	})
 }
 

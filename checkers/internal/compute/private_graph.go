@@ -57,7 +57,7 @@ func (v *privateTasks) decodeGraphInput(s *model.Space, input []byte) (in graphI
 }
 
 // graphReference returns the output of a graph job with a pinned input, if the checker can derive it. It folds exactly
-// the causal past of the version by the specs, with the rights, forks and domain rules that follow from that set.
+// the causal past of the version by the specs, with the rights, forks, domain rules and erasures that follow from that set.
 func (v *privateTasks) graphReference(s *model.Space, name string, input []byte) (out []byte, known bool) {
 	if v.folded >= graphFoldBudget {
 		return nil, false
@@ -67,6 +67,7 @@ func (v *privateTasks) graphReference(s *model.Space, name string, input []byte)
 		return nil, false
 	}
 	v.folded += len(past.Ops)
+	past.Lacks = past.Erasures().Lacks()
 	pinned, _ := s.NamedEpochs(in.Epochs)
 	unread := slices.DeleteFunc(slices.Clone(s.Epochs), func(e *model.KeyEpoch) bool { return slices.Contains(pinned, e) })
 	state := past.StateOf(in.Schema, past.VoidIDs(), unread...)
@@ -206,6 +207,8 @@ func (v *privateTasks) checkGraphAnswer(a *attempt) {
 		}
 	case v.mayLackSchema(a):
 		p.Skip("the worker's release lacks the job's schema")
+	case v.lackedText(a):
+		p.Skip("the worker has erased text of the version")
 	case v.mayExceedWork(t.space, v.inputs[a.job.input]):
 		p.Skip("job may exceed the limit on work")
 	default:
@@ -218,6 +221,13 @@ func (v *privateTasks) checkGraphAnswer(a *attempt) {
 func (v *privateTasks) mayLackSchema(a *attempt) bool {
 	in, _ := v.decodeGraphInput(a.task.space, v.inputs[a.job.input])
 	return slices.ContainsFunc(truth.ReleasesOf(v.Truth.Host(a.peer)), func(r truth.Release) bool { return r.Schema < in.Schema })
+}
+
+// lackedText reports whether a worker that declined a job lacked a payload which the job's version still has.
+func (v *privateTasks) lackedText(a *attempt) bool {
+	_, past := v.decodeGraphInput(a.task.space, v.inputs[a.job.input])
+	inPast := func(id decode.Key) bool { return slices.Contains(past.Ops, v.Ops[id]) }
+	return a.lacks.Exceed(past.Erasures().Erased, inPast)
 }
 
 // mayExceedWork bounds a job's work generously: each step and each condition of a query, or an index, may take two passes

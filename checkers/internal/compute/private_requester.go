@@ -87,7 +87,8 @@ type attempt struct {
 
 	results   []*result
 	delivered bool
-	declined  string // the reason
+	declined  string      // the reason
+	lacks     model.Lacks // of its worker, when the requester learned that it had declined
 	cancelled bool
 	started   int // steps
 
@@ -317,6 +318,7 @@ func (v *privateTasks) requesterReceived(e *sim.Event, h *taskHost, peer sim.Hos
 	switch m.Type {
 	case "decline":
 		a.declined = cmp.Or(a.declined, m.Reason, "unknown")
+		a.lacks = v.LacksOf(peer)
 		v.closeAttempt(h, a, now)
 	case "result":
 		if m.Claim == nil || len(a.results) == maxResults {

@@ -63,6 +63,18 @@ func (x *Erasures) Lacks() (all Lacks) {
 	return all
 }
 
+// Exceed reports whether a host lacks a payload of some operations that is not among the erased ones.
+func (l Lacks) Exceed(erased map[PayloadID]*Checkpoint, has func(decode.Key) bool) bool {
+	for _, x := range l.Among(has) {
+		for _, index := range []byte(x.Payloads) {
+			if erased[PayloadID(append(x.Op[:], index))] == nil {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // Of returns the indexes that an operation lacks. The list must be in the form of Among.
 func (l Lacks) Of(id decode.Key) string {
 	i, found := slices.BinarySearchFunc(l, id, func(x Lack, id decode.Key) int { return bytes.Compare(x.Op[:], id[:]) })

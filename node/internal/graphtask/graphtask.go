@@ -4,7 +4,8 @@
 // The requester pins a version into the input. The output is a function of that input alone, because a worker whose
 // result differs is convicted. It is computed on the state of exactly the version's causal past: rights, equivocations
 // and domain rules are judged within that past, whatever the worker has seen since and whoever is signed in there.
-// In a sealed space the input also pins the keys with which that past is read.
+// In a sealed space the input also pins the keys with which that past is read. A worker that lacks text of that past gives
+// no output.
 package graphtask
 
 import (
@@ -19,6 +20,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/rights"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -55,6 +57,8 @@ type Config struct {
 
 	Current func(*journal.Log) *graph.Graph // the state of all operations of a log
 	Charge  func(time.Duration)             // adds to the virtual CPU time of the current step
+
+	Erasures func(*journal.Log) *rights.Erasures // called from op.CharterV3 on
 
 	// For sealed spaces.
 	Held func(*journal.Log) tasks.Epochs                  // the key epochs of the signed-in user
@@ -143,7 +147,11 @@ func (w *Worker) Do(log *journal.Log, name string, input []byte) ([]byte, error)
 	if !wellFormed || len(epochs) > 0 && !module.Sealed(log) {
 		return nil, fmt.Errorf("%s: epochs must list at most %d key epochs of a sealed space", name, tasks.MaxEpochs)
 	}
-	result, err := j.compute(w.stateAt(log, j.heads, j.Schema, epochs))
+	state, err := w.completeStateAt(log, j.heads, j.Schema, epochs)
+	if err != nil {
+		return nil, err
+	}
+	result, err := j.compute(state)
 	if err != nil {
 		return nil, err
 	}

@@ -2,6 +2,7 @@ package graphtask
 
 import (
 	"crypto/ed25519"
+	"errors"
 	"slices"
 	"time"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/stamps"
+	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
@@ -23,6 +25,7 @@ type pastState struct {
 	source   *journal.Log // the node's replica
 	schema   uint64
 	epochs   []op.Epoch  // under which it decrypts operations
+	erased   int         // payloads that source had erased when this was last used
 	readable readableLog // log, with those operations
 	journal  *journal.Journal
 	log      *journal.Log
@@ -30,6 +33,33 @@ type pastState struct {
 	enforcer *enforce.Enforcer
 	graph    *graph.Graph
 	discard  step.Effects // of that journal, which has no disk and no peers
+}
+
+// errErasedSince means that no replica will have the state of a version again.
+var errErasedSince = errors.New("a later checkpoint has erased text of the version")
+
+// completeStateAt is stateAt for a replica that has every payload of the version, except those erased within it. Any other
+// replica would compute another output than its peers, and be convicted.
+func (w *Worker) completeStateAt(log *journal.Log, version []op.ID, schema uint64, epochs []op.Epoch) (*graph.Graph, error) {
+	if log.Charter().Version < op.CharterV3 {
+		return w.stateAt(log, version, schema, epochs), nil
+	}
+	erasures := w.cfg.Erasures(log)
+	if slices.ContainsFunc(erasures.Withheld(), func(i uint32) bool { return log.In(log.Op(i), version) }) {
+		return nil, tasks.ErrNotYet
+	}
+	if w.last != nil && w.last.erased != erasures.Count() {
+		w.Forget(log) // it may still show the erased text
+	}
+	state, p := w.stateAt(log, version, schema, epochs), w.last
+	if p == nil || p.graph != state { // it is the node's own
+		return state, nil
+	}
+	p.erased = erasures.Count()
+	if len(p.rights.Erasures(p.log).Withheld()) > 0 {
+		return nil, errErasedSince
+	}
+	return state, nil
 }
 
 // stateAt returns the state of a version that the log has. It is valid until the next call or the log's next change.

@@ -49,7 +49,7 @@ type Local interface {
 	Kernels() map[string]step.KernelInfo
 	// Prepare validates a client's input, and returns the input for workers, from which alone the output follows.
 	Prepare(l *journal.Log, name string, input []byte) ([]byte, error)
-	// Do computes a job. It returns ErrNotYet while the replica lacks operations that the input refers to.
+	// Do computes a job. It returns ErrNotYet while the replica lacks operations or payloads that the input refers to.
 	Do(l *journal.Log, name string, input []byte) ([]byte, error)
 	// Epochs returns the key epochs whose operations a job decrypts, given its input for workers.
 	Epochs(input []byte) Epochs

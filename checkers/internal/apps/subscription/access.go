@@ -128,11 +128,11 @@ func period(s *apps.Scene, plan apps.ID) (ms, epochs uint64) {
 }
 
 // periodOf returns the field in which a plan's grants end, and its value in one grant.
-func periodOf(s *apps.Scene, plan apps.ID, r *model.RightsOp) (field string, end uint64) {
+func periodOf(s *apps.Scene, plan apps.ID, g grant) (field string, end uint64) {
 	if ms, _ := period(s, plan); ms > 0 {
-		return "until", r.Terms.Until
+		return "until", g.Terms.Until
 	}
-	return "epoch", r.Terms.Epoch
+	return "epoch", g.Terms.Epoch
 }
 
 // recordedGrant returns the grant that a Subscription names, if its holder has it.

@@ -233,7 +233,7 @@ func (a access) subscription(e apps.ID) apps.Object {
 		return card
 	}
 	series := slices.DeleteFunc(a.records(), func(x apps.ID) bool { return key(s, x, "holder") != holder || planOf(s, x) != plan })
-	field, end := periodOf(s, plan, g.RightsOp)
+	field, end := periodOf(s, plan, g)
 	if renew := planFields(s, plan); renew != nil && last(series) == e && end > 0 && end <= maxEnd {
 		ms, epochs := period(s, plan)
 		renew["who"] = []decode.Key{holder}

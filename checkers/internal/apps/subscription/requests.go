@@ -75,7 +75,7 @@ func updateDenial(s *apps.Scene, f apps.Values) string {
 func unrecorded(s *apps.Scene, plan apps.ID, user decode.Key) *model.RightsOp {
 	offered := planFields(s, plan)
 	for _, g := range accessIn(s).grants(user) {
-		_, end := periodOf(s, plan, g.RightsOp)
+		_, end := periodOf(s, plan, g)
 		if g.Kind == "rights.grant" && end > 0 && offered != nil && equal(offered, g.fields()) &&
 			!slices.ContainsFunc(s.All("Subscription"), func(e apps.ID) bool { return key(s, e, "holder") == user && key(s, e, "grant") == g.Op.ID }) {
 			return g.RightsOp

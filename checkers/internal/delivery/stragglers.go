@@ -114,7 +114,8 @@ func (d *Checker) trackLifecycle(e *sim.Event) {
 	if e.Kind == sim.OnBoot {
 		d.stragglers.up.Add(int(h))
 		harmed := d.Truth.DiskDamaged(h, d.bootedAt[h], at) || d.Truth.RestoreUndid(h, d.bootedAt[h], at, at)
-		diskLost = len(e.Input.(*step.Boot).Disk) == 0 || harmed || d.inheritsNoPeers(h, e.Life)
+		wiped := len(e.Input.(*step.Boot).Disk) == 0 || d.DiskLostAt[h] > d.bootedAt[h] // a retired host's boot is not shown
+		diskLost = wiped || harmed || d.inheritsNoPeers(h, e.Life)
 	} else {
 		d.stragglers.up.Remove(int(h))
 	}

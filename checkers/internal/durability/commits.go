@@ -79,6 +79,16 @@ func (d *Checker) forgetUndoneCopies(e *sim.Event) {
 	}
 }
 
+// forgetLostCopies handles a boot that the history has recorded. Nothing is safe any more on a disk that it found empty.
+func (d *Checker) forgetLostCopies(e *sim.Event) {
+	if e.Key.At == 0 || d.DiskLostAt[e.Host] != e.Key.At {
+		return
+	}
+	for _, p := range d.authored {
+		p.safe.Remove(int(e.Host))
+	}
+}
+
 // readable returns how many of the operations on a host's disk at boot its release can read. The migration checker decides
 // whether format 1 should have had more.
 func (d *Checker) readable(h sim.HostID, life uint32) int {

@@ -54,22 +54,9 @@ func (d *Checker) onReceiptRequest(e *sim.Event) {
 		d.checkStrictCommit(e)
 	}
 	in := e.Input.(*step.Packet)
-	if in.Channel != step.Reliable || decode.FrameKind(in.Bytes) != decode.PushFrame ||
-		!d.Truth.Host(e.Host).Honest || !d.Truth.Host(e.Key.Src).Honest {
-		return
-	}
-	f, _ := decode.OpenFrame(in.Bytes)
-	receipt, ops := f.Push()
-	if !receipt {
-		return
-	}
-	for raw := range ops {
-		p := d.opInValue(raw)
-		if p != nil && p.op.Host == e.Key.Src {
-			p.noteAsked(e.Host, e.Key.At)
-		}
+	for _, p := range d.noteRequests(e) {
 		earlier := slices.IndexFunc(k.owed, func(x owedReceipt) bool { return x.tracked == p && x.conn == in.Conn })
-		if p == nil || earlier >= 0 && !k.owed[earlier].optional {
+		if earlier >= 0 && !k.owed[earlier].optional {
 			continue
 		}
 		if earlier >= 0 {
@@ -95,6 +82,32 @@ func (d *Checker) onReceiptRequest(e *sim.Event) {
 		}
 		d.receiptsOwed++
 	}
+}
+
+// noteRequests returns the tracked operations for which a packet between honest hosts requests receipts, and records
+// their author's requests.
+func (d *Checker) noteRequests(e *sim.Event) (requested []*trackedOp) {
+	in := e.Input.(*step.Packet)
+	if in.Channel != step.Reliable || decode.FrameKind(in.Bytes) != decode.PushFrame ||
+		!d.Truth.Host(e.Host).Honest || !d.Truth.Host(e.Key.Src).Honest {
+		return nil
+	}
+	f, _ := decode.OpenFrame(in.Bytes)
+	receipt, ops := f.Push()
+	if !receipt {
+		return nil
+	}
+	for raw := range ops {
+		p := d.opInValue(raw)
+		if p == nil {
+			continue
+		}
+		if p.op.Host == e.Key.Src {
+			p.noteAsked(e.Host, e.Key.At)
+		}
+		requested = append(requested, p)
+	}
+	return requested
 }
 
 // onlyRelaxed reports whether an operation was written, and no strict commit covers it or is pending.

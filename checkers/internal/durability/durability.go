@@ -118,7 +118,6 @@ func (d *Checker) Observe(e *sim.Event) {
 		d.onReceiptRequest(e)
 		return
 	}
-	lostBefore := d.DiskLostAt[e.Host]
 	d.Record(e)
 	d.trackConnections(e)
 	d.trackDiskQueue(e)
@@ -143,25 +142,22 @@ func (d *Checker) Observe(e *sim.Event) {
 	case sim.OnCrash:
 		d.checkImportFlush(e.Host, e.Key.At, e.ID())
 		d.crashedAt[e.Host] = e.Key.At
-		if e.What == truth.Retirement {
-			d.retired.Add(int(e.Host))
-		}
 		d.cancelOwed(e.Host, skipHostDown, func(*owedReceipt) bool { return true })
 		d.props.commitOnRequest.SkipN(skipHostDown, len(d.hosts[e.Host].needStrict))
 		d.props.ackOnLastReceipt.SkipN(skipHostDown, len(d.quorate[e.Host]))
 		d.quorate[e.Host] = d.quorate[e.Host][:0]
 		d.disks[e.Host] = nil
-		d.hosts[e.Host] = hostState{}
+		if e.What == truth.Retirement {
+			d.retire(e.Host)
+		} else {
+			d.hosts[e.Host] = hostState{}
+		}
 	case sim.OnBoot:
 		d.forgetUndoneCopies(e)
 		d.bootedAt[e.Host] = e.Key.At
 		d.disks[e.Host] = nil
 		d.hosts[e.Host] = hostState{}
-		if d.DiskLostAt[e.Host] != lostBefore || d.DiskLostAt[e.Host] == e.Key.At && e.Key.At > 0 {
-			for _, p := range d.authored {
-				p.safe.Remove(int(e.Host))
-			}
-		}
+		d.forgetLostCopies(e)
 		d.onEstimate(e, e.Input.(*step.Boot).Storage)
 		d.onBoot(e.Host, e.Input.(*step.Boot))
 	case sim.OnReply:

@@ -110,6 +110,22 @@ func (o *Overlay) Observe(e *sim.Event) {
 	}
 }
 
+// ObserveRetired follows the real crash of a retired host, which has answered its peers until then. The time that they have
+// to drop it starts now.
+func (o *Overlay) ObserveRetired(e *sim.Event) {
+	if e.Kind != sim.OnCrash {
+		return
+	}
+	o.hosts[e.Host].retired = false
+	for h := range o.hosts {
+		for i := range o.hosts[h].entries {
+			if x := &o.hosts[h].entries[i]; x.peer == e.Host && x.oneSided != 0 {
+				x.oneSided, x.peerCrashed = e.Key.At, true
+			}
+		}
+	}
+}
+
 func (o *Overlay) onNote(e *sim.Event, h *hostState, n *step.Note) {
 	peer := sim.HostOf(n.Peer)
 	switch {

@@ -120,6 +120,19 @@ func (c *Checker) Wants() sim.Kinds {
 // Observe implements sim.Checker.
 func (c *Checker) Observe(e *sim.Event) {
 	c.Record(e)
+	isRetirement := e.Kind == sim.OnCrash && e.What == truth.Retirement
+	if !isRetirement {
+		c.follow(e)
+	}
+}
+
+// ObserveRetired follows a retired host like any other. It goes on writing to its disk, which must keep its content all the same.
+func (c *Checker) ObserveRetired(e *sim.Event) {
+	c.History.ObserveRetired(e)
+	c.follow(e)
+}
+
+func (c *Checker) follow(e *sim.Event) {
 	note, _ := e.Effect.(*step.Note)
 	if note != nil && note.Kind == step.NoteAuthored {
 		c.reader.learn(c.LastNotedOp)
@@ -156,8 +169,8 @@ func (c *Checker) onNote(e *sim.Event, h *host, n *step.Note) {
 	switch {
 	case n.Kind == step.NoteEvicted:
 		h.evicting, h.gaps = true, h.gaps || h.format == 1
-	case n.Kind == step.NoteDurable && c.LastNotedOp != nil:
-		c.durable[c.LastNotedOp] = true
+	case n.Kind == step.NoteDurable && c.Ops[n.Op] != nil:
+		c.durable[c.Ops[n.Op]] = true
 	case n.Kind != step.NoteDisk:
 	case n.Text == step.DiskMigrating:
 		h.migrating = e.Key.At

@@ -132,6 +132,7 @@ func (b *History) Record(e *sim.Event) {
 		return
 	}
 	b.last = eventKey{e.Key, e.Index, e.Kind, e.Host}
+	b.recordDisk(e)
 	honest := b.Truth.Host(e.Host).Honest
 	switch e.Kind {
 	case sim.OnNote:
@@ -142,27 +143,18 @@ func (b *History) Record(e *sim.Event) {
 			if in := AgentRequest(e); in != nil && honest {
 				b.onRequest(e, in)
 			}
-		case step.NoteEvicted, step.NoteWithheld:
-			b.LeftOffDisk[e.Host] = true
-			b.noteStorage(e.Host, n)
 		case step.NotePayloads:
 			b.notePayloads(e.Host, n)
 		case step.NoteDurable:
 			b.noteStorage(e.Host, n)
 		case step.NoteSaved:
-			b.noteStorage(e.Host, n)
 			if o := b.Ops[n.Op]; o != nil && o.Host == e.Host {
-				if b.device[e.Host] != o.Chain.Device {
-					b.deviceSince[e.Host] = e.Key.At
-				}
-				b.device[e.Host] = o.Chain.Device
 				delete(b.OwnWritesOf(e.Host).unsaved, o)
 			}
 		}
 		b.LastNotedOp = b.Ops[e.Effect.(*step.Note).Op]
 		b.trackPlacements(e, e.Effect.(*step.Note))
 		b.noteGaps(e.Host, e.Effect.(*step.Note))
-		b.noteLateRollback(e)
 		b.noteCheckpoint(e)
 	case sim.OnRequest:
 		if honest {
@@ -172,30 +164,14 @@ func (b *History) Record(e *sim.Event) {
 		if honest {
 			b.onReply(e, e.Effect.(*step.Reply))
 		}
-	case sim.OnCommitted:
-		if in := e.Input.(*step.Committed); in.Err != 0 {
-			b.CommitRefusedAt[e.Host] = e.Key
-			if in.Err == step.QuotaExceeded {
-				b.DiskFullAt[e.Host] = e.Key
-			}
-		} else if in.Strict {
-			b.HasStrictCommits[e.Host] = true
-		}
 	case sim.OnBoot:
 		b.onHostDown(e.Host, e.Key.At)
 		delete(b.ownWrites, e.Host)
 		delete(b.lacks, e.Host)
 		b.forgetCheckpoints(e)
 		b.Lives[e.Host] = e.Life
-		b.bootedAt[e.Host] = e.Key.At
 		b.signInAtBoot(e.Host, e.Life)
-		b.noteMovedJournal(e)
 		b.expectGaps(e)
-		if in := e.Input.(*step.Boot); len(in.Disk) == 0 && b.HasStrictCommits[e.Host] {
-			b.DiskLostAt[e.Host] = e.Key.At
-			delete(b.HasStrictCommits, e.Host)
-			delete(b.device, e.Host)
-		}
 	case sim.OnCrash:
 		b.noteRetirement(e)
 		b.onHostDown(e.Host, e.Key.At)

@@ -25,6 +25,9 @@ func (b *History) noteRetirement(e *sim.Event) {
 	b.retired[hostLife{e.Host, b.Lives[e.Host]}] = true // if that is an earlier one, checkers were shown no boot since
 }
 
+// ObserveRetired records what happens to the disk of a retired host. rollout.Screen calls it for each checker that embeds the history.
+func (b *History) ObserveRetired(e *sim.Event) { b.recordDisk(e) }
+
 // CountLeftBehind returns how many hosts of an upgraded space count as gone now, or 0 for another space.
 func (b *History) CountLeftBehind(space decode.Key) (n int) {
 	s := b.SpaceByID[space]

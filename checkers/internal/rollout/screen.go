@@ -22,14 +22,20 @@ func Screen(c sim.Checker, t *truth.Truth) sim.Checker {
 	if _, seesAll := c.(interface{ SeesRetiredHosts() }); own || seesAll {
 		return c
 	}
-	return &screen{Checker: c, wants: c.Wants(), truth: truth.Index{Truth: t}, hosts: make([]screened, len(t.Hosts)+1)}
+	observer, _ := c.(retiredObserver)
+	return &screen{Checker: c, observer: observer, wants: c.Wants(), truth: truth.Index{Truth: t}, hosts: make([]screened, len(t.Hosts)+1)}
 }
+
+// retiredObserver is a checker that follows what a retired host leaves behind: on its disk, which a later boot finds, or with
+// its peers. ObserveRetired gets the events of the host's node that Observe does not get.
+type retiredObserver interface{ ObserveRetired(e *sim.Event) }
 
 type screen struct {
 	sim.Checker
-	wants sim.Kinds
-	truth truth.Index
-	hosts []screened // by host
+	observer retiredObserver // nil if the checker is none
+	wants    sim.Kinds
+	truth    truth.Index
+	hosts    []screened // by host
 
 	retired bool // the hosts below the minimum have been taken down
 
@@ -70,9 +76,17 @@ func (s *screen) Observe(e *sim.Event) {
 	if h.withheld != nil {
 		s.followRetired(h, e)
 	}
-	if h.blocked && !signs(e) || h.hides(e) || s.wants&e.Kind == 0 {
-		return
+	switch {
+	case h.hides(e) || s.wants&e.Kind == 0:
+	case !h.blocked || signs(e):
+		s.Checker.Observe(withNodeRecords(e))
+	case h.withheld != nil && s.observer != nil:
+		s.observer.ObserveRetired(withNodeRecords(e))
 	}
+}
+
+// withNodeRecords returns an event without the launcher's records.
+func withNodeRecords(e *sim.Event) *sim.Event {
 	switch in := e.Input.(type) {
 	case *step.Boot:
 		boot, shown := *in, *e
@@ -84,7 +98,7 @@ func (s *screen) Observe(e *sim.Event) {
 		loaded.Records, shown.Input = nodeRecords(in.Records), &loaded
 		e = &shown
 	}
-	s.Checker.Observe(e)
+	return e
 }
 
 func (s *screen) belowMinimum(id sim.HostID) bool {

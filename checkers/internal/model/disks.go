@@ -1,0 +1,48 @@
+package model
+
+import (
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// recordDisk records what an event says about its host's disk. Recording an event twice changes nothing.
+func (b *History) recordDisk(e *sim.Event) {
+	switch e.Kind {
+	case sim.OnNote:
+		b.recordDiskNote(e, e.Effect.(*step.Note))
+	case sim.OnCommitted:
+		if in := e.Input.(*step.Committed); in.Err != 0 {
+			b.CommitRefusedAt[e.Host] = e.Key
+			if in.Err == step.QuotaExceeded {
+				b.DiskFullAt[e.Host] = e.Key
+			}
+		} else if in.Strict {
+			b.HasStrictCommits[e.Host] = true
+		}
+	case sim.OnBoot:
+		b.bootedAt[e.Host] = e.Key.At
+		b.noteMovedJournal(e)
+		if in := e.Input.(*step.Boot); len(in.Disk) == 0 && b.HasStrictCommits[e.Host] {
+			b.DiskLostAt[e.Host] = e.Key.At
+			delete(b.HasStrictCommits, e.Host)
+			delete(b.device, e.Host)
+		}
+	}
+}
+
+func (b *History) recordDiskNote(e *sim.Event, n *step.Note) {
+	switch n.Kind {
+	case step.NoteEvicted, step.NoteWithheld:
+		b.LeftOffDisk[e.Host] = true
+		b.noteStorage(e.Host, n)
+	case step.NoteSaved:
+		b.noteStorage(e.Host, n)
+		if o := b.Ops[n.Op]; o != nil && o.Host == e.Host {
+			if b.device[e.Host] != o.Chain.Device {
+				b.deviceSince[e.Host] = e.Key.At
+			}
+			b.device[e.Host] = o.Chain.Device
+		}
+	}
+	b.noteLateRollback(e)
+}

@@ -17,6 +17,15 @@ type backpressure struct {
 	senders   []sender                       // by host
 	waits     [numPriorities][]time.Duration // of operations that were held back
 	overtaken int                            // operations sent after a more urgent one that became ready later
+
+	dueStep sim.Key
+	due     []dueBroadcast // those that a host may forward in dueStep
+}
+
+// dueBroadcast is a broadcast that a host forwards at the end of a step, if other frames have not used up the credit by then.
+type dueBroadcast struct {
+	*broadcast
+	sentTo container.Bitset
 }
 
 // Priorities of operations, the most urgent first.
@@ -98,12 +107,39 @@ func (p *backpressure) markReady(e *sim.Event, b *broadcast) {
 	}
 }
 
+// markDue records that a host may forward a broadcast in this step.
+func (p *backpressure) markDue(e *sim.Event, b *broadcast) {
+	if p.dueStep != e.Key {
+		p.dueStep, p.due = e.Key, p.due[:0]
+	}
+	p.due = append(p.due, dueBroadcast{broadcast: b})
+	b.blocked = b.blocked || p.senders[e.Host].blocked > 0
+}
+
+// markSent records that a broadcast no longer needs the credit of a link.
+func (p *backpressure) markSent(e *sim.Event, l *outLink, b *broadcast) {
+	for i := range p.due {
+		if p.dueStep == e.Key && p.due[i].broadcast == b {
+			p.due[i].sentTo.Add(int(l.peer))
+		}
+	}
+}
+
+// blockDue handles a link that has run out of credit, which holds back the step's broadcasts that it has not carried yet.
+func (p *backpressure) blockDue(e *sim.Event, l *outLink) {
+	for _, b := range p.due {
+		if p.dueStep == e.Key && !b.sentTo.Has(int(l.peer)) {
+			b.blocked = true
+		}
+	}
+}
+
 // checkPriority checks that no less urgent operation was sent on a link while this one was held back.
-func (c *Conservation) checkPriority(e *sim.Event, l *outLink, b *broadcast) {
+func (c *Conservation) checkPriority(e *sim.Event, l *outLink, b *broadcast, size int) {
 	at, priority := e.Key.At, largePriority
 	if strings.HasPrefix(b.op.Kind, "rights.") {
 		priority = rightsPriority
-	} else if len(b.op.Bytes) <= c.Truth.Limit(e.Host, e.Life, truth.SmallOpBytes) {
+	} else if size <= c.Truth.Limit(e.Host, e.Life, truth.SmallOpBytes) {
 		priority = smallPriority
 	}
 	c.Checked++

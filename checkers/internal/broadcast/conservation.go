@@ -145,6 +145,9 @@ func (c *Conservation) Observe(e *sim.Event) {
 			if s := &c.senders[e.Host]; s.blocked > 0 || s.readyAt != nil {
 				c.markReady(e, c.byShortID[[16]byte(n.Op[:])])
 			}
+			if b := c.byShortID[[16]byte(n.Op[:])]; b != nil && b.buffered {
+				c.markDue(e, b)
+			}
 		case step.NoteBuffered:
 			if b := c.byShortID[[16]byte(n.Op[:])]; b != nil {
 				b.buffered = true
@@ -204,12 +207,13 @@ func (c *Conservation) readShortID(f *decode.Frame) *broadcast {
 	return nil
 }
 
-// forEachPayload calls visit for each broadcast in a gossip frame.
-func (c *Conservation) forEachPayload(f decode.Frame, visit func(b *broadcast, hops uint64)) {
+// forEachPayload calls visit for each broadcast in a gossip frame. A copy that lacks erased values has a smaller size.
+func (c *Conservation) forEachPayload(f decode.Frame, visit func(b *broadcast, hops uint64, size int)) {
 	for n := f.Number(0); n > 0 && len(f.Rest) > 0; n-- {
 		hops := f.Number(0)
-		if b := c.find(f.Take(f.Number(0))); b != nil {
-			visit(b, hops)
+		raw := f.Take(f.Number(0))
+		if b := c.find(raw); b != nil {
+			visit(b, hops, len(raw))
 		}
 	}
 }
@@ -222,6 +226,7 @@ func (c *Conservation) markReached(e *sim.Event, b *broadcast, hops uint64) {
 		b.hops = max(b.hops, hops)
 	}
 	c.markReady(e, b)
+	c.markDue(e, b)
 }
 
 func (c *Conservation) markActive(e *sim.Event, b *broadcast) {
@@ -247,7 +252,7 @@ func (c *Conservation) onPacket(e *sim.Event, frame []byte) {
 	space := decode.ToKey(f.Take(32))
 	switch class {
 	case gossipClass:
-		c.forEachPayload(f, func(b *broadcast, hops uint64) {
+		c.forEachPayload(f, func(b *broadcast, hops uint64, _ int) {
 			b.payloads++
 			c.markReached(e, b, hops)
 		})
@@ -297,10 +302,11 @@ func (c *Conservation) onSend(e *sim.Event, out *step.Send) {
 			v := report.On(e, e.Host, l.peer).Want("under %d bytes queued", step.SendCredit).Got("%d", l.spent)
 			c.props.sendCredit.Fail(v, "host %d broadcast operations to host %d without send credit", e.Host, l.peer)
 		}
-		c.forEachPayload(f, func(b *broadcast, _ uint64) {
+		c.forEachPayload(f, func(b *broadcast, _ uint64, size int) {
 			b.sent++
+			c.markSent(e, l, b)
 			c.markActive(e, b)
-			c.checkPriority(e, l, b)
+			c.checkPriority(e, l, b, size)
 		})
 	case graftClass, pruneClass:
 		if g := c.overlayOf(decode.ToKey(space)); g != nil {
@@ -313,6 +319,9 @@ func (c *Conservation) onSend(e *sim.Event, out *step.Send) {
 		}
 	}
 	c.senders[e.Host].spend(l, c.frames.WireBytes(out))
+	if l.spent >= step.SendCredit {
+		c.blockDue(e, l)
+	}
 }
 
 // checkRequest checks that a Plumtree node gives the tree time to deliver an operation before it requests it. Only the

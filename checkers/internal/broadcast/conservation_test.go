@@ -146,3 +146,23 @@ func TestOnlyEvictionExcusesAnIncompleteBroadcast(t *testing.T) {
 		}
 	}
 }
+
+// TestCreditUsedUpInTheStepOfASave has the author send another frame first, and then no payload. Only a frame that uses up the
+// credit, in the same step, excuses that.
+func TestCreditUsedUpInTheStepOfASave(t *testing.T) {
+	for _, c := range []struct {
+		bytes int
+		later time.Duration
+		fails bool
+	}{{step.SendCredit, 0, false}, {step.SendCredit - 1, 0, true}, {step.SendCredit, time.Millisecond, true}} {
+		s := newStar(t, "flood")
+		s.save("held back")
+		checker := s.Checkers[0].(*Conservation)
+		key := checker.dueStep
+		key.At += c.later
+		checker.Observe(&sim.Event{Key: key, Kind: sim.OnSend, Host: 1, Effect: &step.Send{Conn: 2, Bytes: make([]byte, c.bytes)}})
+		if v := s.Finish()["conservation"]; len(v.Violations) > 0 != c.fails {
+			t.Errorf("%+v: %v: %s", c, v.Outcome, v.Why)
+		}
+	}
+}

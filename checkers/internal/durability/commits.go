@@ -22,6 +22,9 @@ type commits struct {
 	pending []transaction
 	relaxed []*trackedOp   // completed, but not yet covered by a strict commit
 	refused []refusedWrite // not yet written again
+
+	evictedIn      sim.Key // the last step that evicted operations
+	retryRefusedIn sim.Key // the last step in which a commit that followed an eviction exceeded the quota
 }
 
 // refusedWrite is an operation that the host must write again, because its disk refused or evicted it.
@@ -36,6 +39,8 @@ type transaction struct {
 	strict bool
 	ops    []*trackedOp
 	stale  int // how many of ops the disk had refused before
+
+	followsEviction bool // it was issued in a step that evicted operations
 }
 
 // onBoot records what a host finds on its disk. A relaxed commit from before the boot survives a crash of the tab, and
@@ -124,7 +129,7 @@ func (d *Checker) commit(e *sim.Event, c *step.Commit) {
 		k = &commits{}
 		d.disks[e.Host] = k
 	}
-	t := transaction{id: c.ID, strict: c.Strict, ops: make([]*trackedOp, 0, len(c.Put))}
+	t := transaction{id: c.ID, strict: c.Strict, ops: make([]*trackedOp, 0, len(c.Put)), followsEviction: k.evictedIn == e.Key}
 	for i := range c.Put {
 		if v := c.Put[i].Value; decode.IsJournalKey(c.Put[i].Key) && len(v) > 0 && v[0] == model.PackMarker {
 			d.packs++
@@ -212,6 +217,9 @@ func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
 		return
 	}
 	var known *truth.KnownGap
+	if disk := d.disks[e.Host]; disk != nil && disk.retryRefusedIn == full {
+		known = truth.GapIn(d.Truth.Host(e.Host), e.Life, truth.EvictsOnlyOnce)
+	}
 	if reclaim, hidden := d.Truth.QuotaRule(e.Host, d.DiskFullAt[e.Host].At); reclaim > 0 {
 		known = truth.GapIn(d.Truth.Host(e.Host), e.Life, truth.NoStorageBudget)
 		if d.checkReserve(e, r, reclaim, hidden); d.awaitsReclaim(e.Host, e.Key.At, reclaim) {
@@ -255,6 +263,7 @@ func (d *Checker) checkEviction(e *sim.Event, p *trackedOp) {
 		d.hosts[e.Host].budget.evicted.Add(p.number)
 	}
 	if k := d.disks[e.Host]; k != nil {
+		k.evictedIn = e.Key
 		if k.relaxed = slices.DeleteFunc(k.relaxed, func(q *trackedOp) bool { return q == p }); !budgeted {
 			k.refused = append(k.refused, refusedWrite{p, e.Key.At, false})
 		}
@@ -329,6 +338,9 @@ func (d *Checker) committed(e *sim.Event, in *step.Committed) {
 	}
 	t := k.pending[i]
 	k.pending = slices.Delete(k.pending, i, i+1)
+	if t.followsEviction && in.Err == step.QuotaExceeded {
+		k.retryRefusedIn = e.Key
+	}
 	switch {
 	case in.Err != 0 && !d.Truth.Host(h).Honest: // it owes no retry
 	case in.Err != 0:

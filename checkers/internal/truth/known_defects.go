@@ -20,6 +20,7 @@ const (
 	NoFragmentation    Gap = "no-fragmentation"
 	SignInPanics       Gap = "sign-in-panics"
 	NoStorageBudget    Gap = "no-storage-budget"
+	EvictsOnlyOnce     Gap = "evicts-only-once"
 	RunsSettledTasks   Gap = "runs-settled-tasks"
 	DeletionsSpread    Gap = "deletions-spread"
 	FalseNotifications Gap = "false-notifications"
@@ -106,6 +107,12 @@ func ReleaseGaps() []KnownGap {
 			What:       "keeps no reserve for its user's writes, and cannot evict where deleted space comes back late",
 			Properties: []string{"durability/room-for-own-writes", "durability/reserve-for-own-writes"},
 			Instead:    "It makes room on a disk that frees space at once, and never loses what it has confirmed. Node releases 1 to 3 have the defect too.",
+		},
+		{
+			Gap: EvictsOnlyOnce, Build: released.V01, FixedIn: released.V02,
+			What:       "denies a write if the quota falls between an eviction and the retry, although it could evict more",
+			Properties: []string{"durability/room-for-own-writes"},
+			Instead:    "It evicts and retries once before it denies a write.",
 		},
 		{
 			Gap: SignInPanics, Build: released.V01, FixedIn: released.V02,

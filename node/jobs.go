@@ -51,6 +51,7 @@ func (n *Node) onTimer(in *step.Timer) {
 	case maintainLinks:
 		n.maintainLinks()
 	case maintainMembership:
+		n.requireUpgradedPeers()
 		n.overlay.Tick(n.out)
 		n.peers.Persist(n.now.Mono, n.overlay, n.journal, n.out)
 		n.maintainLinks()

@@ -54,6 +54,17 @@ func (n *Node) followUpgrade(log *journal.Log, upgrade *journal.Entry) {
 	n.startCheckpoints(log, disk)
 }
 
+// requireUpgradedPeers has the overlay bridge the older releases in each space whose charter they do not know. In a space with
+// beacons, the links to those do that.
+func (n *Node) requireUpgradedPeers() {
+	for _, log := range n.journal.Logs() {
+		_, hasBeacons := n.cfg.Replication.Placements[log.ID]
+		if !hasBeacons && log.Charter().Version >= op.CharterV3 {
+			n.overlay.Require(log.ID, wire.V6)
+		}
+	}
+}
+
 // enforceAgain gives a log a new enforcer, which has seen the entries up to one.
 func (n *Node) enforceAgain(log *journal.Log, last *journal.Entry) {
 	former, enforcer := n.enforcers[log], n.newEnforcer(log)

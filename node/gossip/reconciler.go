@@ -112,9 +112,9 @@ func (s *spaceSync) send(p *partner, f wire.Frame) {
 	s.g.overlay.Send(p.link, step.Reliable, f, s.out)
 }
 
-// comparesOver reports whether this end initiates comparisons on a link: one to a neighbour, an anchor or a pinned beacon.
+// comparesOver reports whether this end initiates comparisons on a link: one to a neighbour, a bridge, an anchor or a pinned beacon.
 func (r *Reconciler) comparesOver(l *overlay.Link, space op.SpaceID) bool {
-	return l.First(space) || l.Open(space) && r.g.overlay.Pinned(l)
+	return l.Serves(space) || l.Open(space) && r.g.overlay.Pinned(l)
 }
 
 // Compare starts a period. In each space it sends the frontier to the neighbours that were sent it least recently. One

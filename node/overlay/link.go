@@ -36,6 +36,7 @@ type Link struct {
 	usesViews           bool          // the peer is a neighbour only in the spaces in active
 	sentFrames          bool          // a frame other than Hello has arrived, or this node awaits one
 	active              []op.SpaceID  // spaces whose active views contain it
+	bridged             []op.SpaceID  // spaces in which it is a bridge
 	lastHeard, lastUsed time.Duration // last packet; last use by either end (undecodable bytes are no use)
 	probedAt            time.Duration // when the peer was sent a liveness probe; 0 once it is heard from
 	*budget                           // nil until it is up

@@ -133,6 +133,9 @@ func (o *Overlay) viewForWalk(l *Link, s op.SpaceID) *view {
 // Tick does the periodic work of membership: it maintains the links, and shuffles once per Cycle. Call Maintain
 // afterwards.
 func (o *Overlay) Tick(out *step.Effects) {
+	for _, v := range o.views {
+		v.maintainBridges(out)
+	}
 	o.maintainLinks(out)
 	o.ticks++
 	for _, v := range o.views {

@@ -103,7 +103,7 @@ func (s *swarm) drain(r *rand.Rand) bool {
 		case *step.ConnDown:
 			p.Down(in, &p.out)
 		case *step.Packet:
-			f, _ := wire.Decode(wire.V3, in.Bytes, new(wire.Holder))
+			f, _ := wire.Decode(wire.Newest, in.Bytes, new(wire.Holder))
 			if l := p.Link(in.Conn); l != nil && p.Heard(l, &p.out) && !p.Take(l, f, &p.out) {
 				p.Hello(l, f.(*wire.Hello), &p.out)
 			}

@@ -266,6 +266,10 @@ func (o *Overlay) Hello(l *Link, h *wire.Hello, out *step.Effects) bool {
 		o.closeLink(l, false, out)
 		return false
 	}
+	if v < wire.V3 && o.dialedForVisit(l) {
+		o.closeLink(l, false, out)
+		return false
+	}
 	if len(l.Shared) == len(o.cfg.Spaces) {
 		l.Shared = o.cfg.Spaces // most links share one slice, which every packet reads
 	}

@@ -27,6 +27,7 @@ type view struct {
 	evictions   bucket
 	remembered  rememberedPeers
 	neighbourSearch
+	bridgeSearch
 }
 
 // member is an entry of the active view.
@@ -166,6 +167,7 @@ func (v *view) removeActive(l *Link, out *step.Effects) {
 	v.active = slices.DeleteFunc(v.active, func(m member) bool { return m.Link == l })
 	v.neighbours, l.active = without(v.neighbours, l), without(l.active, v.space)
 	v.refusals, l.lastUsed = 0, v.now
+	v.lostPeer = v.lostPeer || !v.isOutdated(l)
 	v.changed(l, false, out)
 }
 
@@ -186,10 +188,12 @@ func (v *view) onHello(l *Link, out *step.Effects) {
 	if l.First(v.space) {
 		v.attach(l, out)
 	}
+	v.endVisit(l)
 }
 
 // onLinkDown forgets a link. A peer that fell silent may be behind a partition; any other is down or does not want the link.
 func (v *view) onLinkDown(l *Link, silent bool, out *step.Effects) {
+	v.forgetBridge(l)
 	if slices.Contains(v.neighbours, l) {
 		v.removeActive(l, out)
 		v.onUnreachable(l.Peer, silent)

@@ -42,7 +42,7 @@ func (r *Replica) resume(p *pendingWrite, now time.Duration, out *step.Effects) 
 	}
 	links := r.overlay.Links()
 	p.askedPeers = slices.DeleteFunc(p.askedPeers, func(a step.Addr) bool {
-		return !slices.ContainsFunc(links, func(l *overlay.Link) bool { return l.Peer == a && l.First(p.space) })
+		return !slices.ContainsFunc(links, func(l *overlay.Link) bool { return l.Peer == a && l.Serves(p.space) })
 	})
 	if len(p.askedPeers) == 0 {
 		p.askedAt = now

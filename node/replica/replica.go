@@ -159,7 +159,7 @@ func (r *Replica) addTargets(p *pendingWrite, links []*overlay.Link) {
 			continue
 		}
 		_, has := slices.BinarySearch(p.from, l.Peer)
-		if !has && !slices.Contains(p.askedPeers, l.Peer) && l.First(p.space) && l.Roomy() && len(r.targets) < r.cfg.Receipts+r.cfg.Spare {
+		if !has && !slices.Contains(p.askedPeers, l.Peer) && l.Serves(p.space) && l.Roomy() && len(r.targets) < r.cfg.Receipts+r.cfg.Spare {
 			r.targets = append(r.targets, l)
 			p.askedPeers = append(p.askedPeers, l.Peer)
 		}

@@ -135,6 +135,11 @@
   file: node/overlay/anchor.go
   mutants: [anchors-dialled-at-every-tick]
 
+- defence: The search for bridges dials two peers per tick, and awaits at most six.
+  file: node/overlay/bridges.go
+  untested: The limit on links bounds the search too, and no checker limits its rate.
+  test: TestVisitsAreLimited
+
 - defence: A neighbour's random walks are forwarded at a limited rate.
   file: node/overlay/membership.go
   mutants: [hyparview-walks-by-the-tick]

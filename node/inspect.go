@@ -12,6 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/graphapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -76,6 +77,8 @@ func (n *Node) Inspect(query string) []byte {
 	switch name {
 	case step.InspectOps:
 		return n.cfg.Store.WithScratch(log.InspectUsing)
+	case step.InspectLacks:
+		return appendLacks(answer, log)
 	case step.InspectState:
 		return n.cfg.Store.WithScratch(n.graphs[log].InspectUsing)
 	case step.InspectIndex:
@@ -108,6 +111,17 @@ func (n *Node) Inspect(query string) []byte {
 func appendIDs(b []byte, ids []op.ID) []byte {
 	for i := range ids {
 		b = append(b, ids[i][:]...)
+	}
+	return b
+}
+
+// appendLacks appends the payloads that the copies of a log's operations lack.
+func appendLacks(b []byte, log *journal.Log) []byte {
+	for _, e := range log.Entries {
+		if lacking := e.Op.LackingPayloads(); lacking != nil {
+			b = append(append(b, e.Op.ID[:]...), byte(len(lacking)))
+			b = append(b, lacking...)
+		}
 	}
 	return b
 }

@@ -67,14 +67,8 @@ func (l *Log) replace(e *Entry, o *op.Operation, out *step.Effects) {
 }
 
 func notePayloads(o *op.Operation, out *step.Effects) {
-	var lacking []byte
-	for i := range o.Payloads {
-		if o.Payloads[i].Bytes == nil {
-			lacking = append(lacking, byte(i))
-		}
-	}
 	n := out.Note(step.NotePayloads)
-	n.Op, n.Data = o.ID, lacking
+	n.Op, n.Data = o.ID, o.LackingPayloads()
 }
 
 // TakeReplaced returns the entries whose copy has changed since the last call. What derives from their payloads is outdated.

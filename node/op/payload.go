@@ -160,6 +160,16 @@ func stringSize(n int) int {
 	return len(appendHead(head[:0], majorBytes, uint64(n))) + n
 }
 
+// LackingPayloads returns the indexes of the payloads that this copy lacks, ascending.
+func (o *Operation) LackingPayloads() (indexes []byte) {
+	for i := range o.Payloads {
+		if o.Payloads[i].Bytes == nil {
+			indexes = append(indexes, byte(i))
+		}
+	}
+	return indexes
+}
+
 // LacksPayloads reports whether this copy lacks any payload.
 func (o *Operation) LacksPayloads() bool {
 	for i := range o.Payloads {

@@ -13,6 +13,9 @@ const (
 	InspectOps = "ops"
 	// InspectOp ID: the bytes of one admitted operation, after the version byte.
 	InspectOp = "op"
+	// InspectLacks SPACE: for each admitted operation whose copy lacks payloads, its id, their number in one byte, and their
+	// indexes, ascending, a byte each.
+	InspectLacks = "lacks"
 	// InspectVoid SPACE: the ids of the admitted operations that are invalidated by rights or by an equivocation, given
 	// all admitted operations; 32 bytes each, ascending.
 	InspectVoid = "void"

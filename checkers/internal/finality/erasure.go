@@ -14,11 +14,8 @@ import (
 // refetchTime is what a host is allowed for fetching a withheld payload, beyond the delivery of its operation.
 const refetchTime = 40 * time.Second
 
-// checkDropped checks that the replicas of a snapshot lack every payload that their own operations prove erased. A sample
-// may fall between a step and its notes, so a host is excused at one sample, but not at the next or the last.
-func (c *Checker) checkDropped(s *model.Snapshot, isLast bool) {
-	suspects := map[sim.HostID]bool{}
-	defer func() { c.mayBeDropping = suspects }()
+// checkDropped checks that the replicas of a snapshot lack every payload that their own operations prove erased.
+func (c *Checker) checkDropped(s *model.Snapshot) {
 	seen := map[*model.OpSet]bool{}
 	for _, k := range s.Replicas {
 		if k.Set == nil || seen[k.Set] || len(k.Set.Invalid) > 0 {
@@ -27,11 +24,6 @@ func (c *Checker) checkDropped(s *model.Snapshot, isLast bool) {
 		seen[k.Set] = true
 		for _, erased := range k.Set.Erasures().Lacks() {
 			kept := firstNotIn(erased.Payloads, k.Set.Lacks.Of(erased.Op))
-			if kept >= 0 && !isLast && !c.mayBeDropping[k.Host] {
-				suspects[k.Host] = true
-				c.props.erasedDropped.Skip("the host may be in the step that drops it")
-				continue
-			}
 			c.props.erasedDropped.Check()
 			if kept >= 0 {
 				c.props.erasedDropped.Fail(report.At(s.At, k.Host).Space(k.Space.ID).Ops(erased.Op),

@@ -16,8 +16,6 @@ import (
 
 // Checker is the finality checker.
 type Checker struct {
-	mayBeDropping map[sim.HostID]bool // see checkDropped
-
 	report.Builder
 	*model.History
 	props properties
@@ -81,14 +79,14 @@ func (c *Checker) Observe(e *sim.Event) {
 func (c *Checker) Sample(at time.Duration, v sim.View) {
 	s := c.TakeSnapshot(at, v, false)
 	c.checkVerdicts(s, v)
-	c.checkDropped(s, false)
+	c.checkDropped(s)
 }
 
 // Verdict implements sim.Checker.
 func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	last := c.TakeSnapshot(end.At, end.View, true)
 	c.checkVerdicts(last, end.View)
-	c.checkDropped(last, true)
+	c.checkDropped(last)
 	c.checkProven(last, end)
 	c.resolveCertificates()
 	for _, sent := range c.precommits {

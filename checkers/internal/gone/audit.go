@@ -52,7 +52,7 @@ type audit struct {
 
 	hasByzantineAdmin bool
 	rightsChanges     map[decode.Key][]*model.Request // by the user that they name
-	void              map[decode.Key]bool             // the operations that some replica shows as invalidated
+	void              map[decode.Key]bool             // the operations that have no effect at some replica
 }
 
 // text is one mark of a user's text, with all that holds it.
@@ -82,6 +82,7 @@ func (c *Checker) newAudit(space *model.Space, end sim.End) *audit {
 		a.addHost(sim.HostID(i + 1))
 	}
 	a.omitSpareBeacon()
+	a.findInvalidated()
 	for _, r := range c.history.Requests {
 		for _, user := range r.Named {
 			if r.Space == space.ID && r.FirstStatus != step.Denied {
@@ -106,10 +107,26 @@ func (a *audit) addHost(id sim.HostID) {
 		a.members = append(a.members, id)
 		if a.end.View.Up(id) && truth.Speaks(h, firstRelease, a.end.View.Life(id)) {
 			a.replicas = append(a.replicas, id)
-			ids, _ := model.InspectSpace(a.end.View, id, step.InspectVoid, a.space.ID)
-			for op := range slices.Chunk(ids, len(decode.Key{})) {
-				a.void[decode.ToKey(op)] = true
-			}
+		}
+	}
+}
+
+// findInvalidated records the operations that have no effect at a replica: by its rights, or by the rules of rooms and applications.
+func (a *audit) findInvalidated() {
+	for _, k := range a.history.TakeSnapshot(a.end.At, a.end.View, true).Replicas {
+		if k.Space != a.space || !slices.Contains(a.replicas, k.Host) {
+			continue
+		}
+		ids, _ := model.InspectSpace(a.end.View, k.Host, step.InspectVoid, a.space.ID)
+		for op := range slices.Chunk(ids, len(decode.Key{})) {
+			a.void[decode.ToKey(op)] = true
+		}
+		if k.Set == nil || len(k.Set.Invalid) > 0 {
+			continue
+		}
+		unread := a.history.UnreadableEpochs(k.Set, a.history.SignedIn[k.Host])
+		for _, o := range k.Set.Forbidden(k.Set.StateFor(k.Release, ids, unread...)) {
+			a.void[o.ID] = true
 		}
 	}
 }

@@ -20,6 +20,8 @@ type Fate struct {
 	Swept []Removal
 	// Undone lists the removals of its places that a saved restoration has undone.
 	Undone []UndoneRemoval
+
+	replacements []*Write // that wrote Successors
 }
 
 // UndoneRemoval is a removal and the restoration that undid it.
@@ -62,13 +64,16 @@ func (l *Ledger) FateOf(t *Token, isSaved func(*Write) bool) (f Fate) {
 }
 
 // erasureOf returns a request that may have had a token erased while one of its places was deleted, or nil. Its own user can
-// ask for that, and an edit goes with the text that it changes.
+// ask for that, and an edit goes with the text that it changes. An erased successor hides the token too.
 func (l *Ledger) erasureOf(t *Token, f *Fate) *Write {
 	for depth, p := range t.Places {
 		for _, c := range l.changes[groupOf(p.Element)] {
 			isMeanwhile := func(x UndoneRemoval) bool { return !c.precedes(x.Removal) && !x.Restoration.precedes(c.Write) }
-			mayReach := depth == 0 || l.UserOf(c.Identity) == l.UserOf(t.Identity)
-			if c.effect == erases && mayReach && slices.ContainsFunc(f.Undone, isMeanwhile) {
+			isOwn := func(w *Write) bool { return l.UserOf(c.Identity) == l.UserOf(w.Identity) }
+			mayReach := depth == 0 || isOwn(t.Write) || slices.ContainsFunc(f.replacements, isOwn)
+			mayFollow := func(r Removal) bool { return c.MayFollow(r.Write) }
+			wasDeleted := slices.ContainsFunc(f.Undone, isMeanwhile) || slices.ContainsFunc(f.Swept, mayFollow)
+			if c.effect == erases && mayReach && wasDeleted {
 				return c.Write
 			}
 		}
@@ -154,4 +159,5 @@ func (f *Fate) replace(w *Write, field string) {
 		f.RemovedBy = w
 	}
 	f.Successors = append(f.Successors, texts...)
+	f.replacements = append(f.replacements, w)
 }

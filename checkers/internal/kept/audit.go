@@ -81,6 +81,8 @@ func (a *audit) run() {
 			p.Skip(skipRemoved)
 		case !t.Placed:
 			p.Skip(skipUnplaced)
+		case a.hasLostReader(t):
+			p.Skip(skipLinked)
 		default:
 			a.check(p, t, &fate)
 		}
@@ -90,6 +92,12 @@ func (a *audit) run() {
 // hasLostSource reports whether a token lies in what an agent has derived from something that was deleted or edited since.
 func (a *audit) hasLostSource(t *prose.Token) bool {
 	return slices.ContainsFunc(t.Places, func(p prose.Place) bool { return a.retracted[p.Element] != nil })
+}
+
+// hasLostReader reports whether a token is only for a key that has accepted a link since. The key is then shown its user's texts.
+func (a *audit) hasLostReader(t *prose.Token) bool {
+	creator := t.Places[0].Creator()
+	return t.Kind.Audience == prose.Creator && a.ledger.UserOf(creator) != creator
 }
 
 func (a *audit) isFinal(w *prose.Write) bool { return a.ledger.IsFinal(w) && !a.hasConflict }

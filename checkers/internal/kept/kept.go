@@ -57,6 +57,7 @@ const (
 	skipRemoved   = "an entitled user asked to remove it"
 	skipUnplaced  = "no reply names its container"
 	skipNoReader  = "none of its readers has a running host"
+	skipLinked    = "its only reader has since become another user's linked device"
 	skipNotDue    = "not yet due at its reader"
 	skipDisks     = "its operation was lost with disks, which durability checks"
 	skipByzantine = "a Byzantine user was entitled to remove it"

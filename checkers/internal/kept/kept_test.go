@@ -87,6 +87,16 @@ func (s *stage) call() (room []byte) {
 	return room
 }
 
+// renameAndErase has the admin rename a final module of Mia. A user erases its own texts while the course is deleted.
+func (s *stage) renameAndErase(eraser sim.HostID) {
+	course := s.write(mia, "create_course", fields{"title": "Knots"})
+	module := s.final(mia, "create_module", fields{"course": course, "title": "Basics"})
+	s.write(admin, "update_module", fields{"module": module, "title": "Loops"})
+	s.write(admin, "delete_course", fields{"course": course})
+	s.write(eraser, "erase_text", fields{"element": course})
+	s.final(admin, "restore_element", fields{"element": course})
+}
+
 // passage has Mia type a final passage, between two edits by Tom if those are given. The Byzantine member is then left out.
 func (s *stage) passage(before, after fields) {
 	s.Truth.Hosts[5].Honest = true
@@ -195,6 +205,17 @@ func TestOutcomes(t *testing.T) {
 			s.show(e, "Land")
 		}},
 
+		{"its replacement was erased", skipRemoved, func(s *stage) { s.renameAndErase(admin) }},
+		{"a third user has erased its own texts", fail, func(s *stage) { s.renameAndErase(tom) }},
+		{"a search from before its key became a device", skipLinked, func(s *stage) {
+			s.final(mia, "save_room_search", fields{"phrase": "dates"})
+			s.write(mia, "accept_link", fields{"user": s.Truth.Hosts[tom-1].Identity[:]})
+		}},
+		{"a search from after that", fail, func(s *stage) {
+			s.write(mia, "accept_link", fields{"user": s.Truth.Hosts[tom-1].Identity[:]})
+			s.final(mia, "save_room_search", fields{"phrase": "dates"})
+		}},
+
 		{"an admin deletes its channel", skipRemoved, func(s *stage) {
 			channel, _ := s.message()
 			s.write(admin, "graph_delete", fields{"element": channel})
@@ -206,6 +227,16 @@ func TestOutcomes(t *testing.T) {
 		}},
 		{"its channel is not in the trash", fail, func(s *stage) {
 			channel, _ := s.message()
+			s.write(tom, "graph_delete", fields{"element": channel})
+		}},
+		{"its author has erased it in a deleted channel", skipRemoved, func(s *stage) {
+			channel, _ := s.message()
+			s.write(tom, "graph_delete", fields{"element": channel})
+			s.write(mia, "erase_text", fields{"element": channel})
+		}},
+		{"its author asked for that before the deletion", fail, func(s *stage) {
+			channel, _ := s.message()
+			s.write(mia, "erase_text", fields{"element": channel})
 			s.write(tom, "graph_delete", fields{"element": channel})
 		}},
 		{"its channel has no placeholder", fail, func(s *stage) {

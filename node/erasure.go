@@ -98,6 +98,7 @@ func (n *Node) dropErased(s *erasingSpace, isBoot bool) {
 	if len(erased) > 0 {
 		n.journal.DiscardDamaged()
 		n.content.Changed()
+		n.tasks.Erased(l)
 	}
 	hasLoadedSnapshot := isBoot && n.snapshotSize[l] > 0 // so it agrees with the copies on the disk
 	if len(replaced) > 0 || len(erased) > 0 && !hasLoadedSnapshot {

@@ -57,6 +57,8 @@ func (h tasksHost) Sign(l *journal.Log, d op.Draft, request uint64) error {
 	return h.n.author(l.ID, &d, request)
 }
 
+func (h tasksHost) CountErased(l *journal.Log) int { return h.n.rights.Erasures(l).Count() }
+
 func (h tasksHost) HeldEpochs(l *journal.Log) tasks.Epochs {
 	k := h.n.keyring(l)
 	if k == nil {

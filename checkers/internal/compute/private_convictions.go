@@ -146,6 +146,8 @@ func (v *privateTasks) checkStanding(t *task, end sim.End) {
 		p.Skip("result lost in a crash")
 	case h.keepsMany():
 		p.Skip("task may be forgotten")
+	case v.goesWithErasure(t):
+		p.Skip(skipErased)
 	default:
 		v.checkSupportsTrusted(h, t.last, end.At-slack)
 	}

@@ -15,6 +15,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
+const skipErased = "the task went with erased text"
+
 // slack is how late a host may act on a timer, or on what it reads from its disk.
 const slack = truth.TimerSlack
 
@@ -149,7 +151,18 @@ func (v *privateTasks) checkDenial(h *taskHost, t *task, r *model.Request, code 
 }
 
 func (v *privateTasks) mayBeForgotten(h *taskHost, t *task) bool {
-	return v.MayHaveLostDisk(t.host, t.at) || t.state != taskOpen && h.keepsMany()
+	return v.MayHaveLostDisk(t.host, t.at) || t.state != taskOpen && h.keepsMany() || v.goesWithErasure(t)
+}
+
+// goesWithErasure reports whether a requester must have forgotten a task, because it has erased text since.
+func (v *privateTasks) goesWithErasure(t *task) bool {
+	return t.isErasable() && v.HasErasedSince(t.host, t.space, t.at)
+}
+
+// isErasable reports whether a task may quote text of its space, and has ended or was interrupted by a restart.
+func (t *task) isErasable() bool {
+	isDerived := t.request == nil || model.IsGraphKind(t.info.Kind)
+	return isDerived && (t.state != taskOpen || t.forgotten)
 }
 
 // checkOutcomeKept checks a task that had ended before its requester restarted, and is open again.
@@ -208,6 +221,8 @@ func (v *privateTasks) checkEnd(t *task, end sim.End) {
 	case !t.acknowledged:
 	case !v.attended(t, end.At-slack) || v.MayHaveLostDisk(t.host, t.at):
 		p.Skip(skipUnstable)
+	case v.goesWithErasure(t):
+		p.Skip(skipErased)
 	case t.forgotten:
 		p.Check()
 		p.Fail(t.violation(v.bootedAt[t.host]), "host %d did not resume task %s after its restart", t.host, t)

@@ -45,6 +45,28 @@ func (b *History) forgetCheckpoints(e *sim.Event) {
 	}
 }
 
+// HasErasedSince reports whether a host has applied a checkpoint that erases text of a space, and that it lacked at a time.
+func (b *History) HasErasedSince(h sim.HostID, s *Space, at time.Duration) bool {
+	later := b.checkpointsSince(h, s, at)
+	return len(later) > 0 && slices.ContainsFunc(later, s.ErasuresUpTo(later[len(later)-1]).Erases)
+}
+
+// checkpointsSince returns the checkpoints of a space that a host lacked at a time and has applied since, in that order.
+func (b *History) checkpointsSince(h sim.HostID, s *Space, at time.Duration) (later []*Checkpoint) {
+	had := map[*Checkpoint]bool{}
+	for _, x := range b.certified[h] {
+		o := x.certificate
+		switch {
+		case !b.Resolve(o) || o.Space != s || o.Proves == nil || had[o.Proves]:
+		case x.from >= at:
+			later = append(later, o.Proves)
+		case at < x.until:
+			had[o.Proves] = true
+		}
+	}
+	return later
+}
+
 func (s *Space) checkpointsBranch() bool {
 	return slices.ContainsFunc(s.Checkpoints, func(c *Checkpoint) bool { return len(c.Children) > 1 })
 }

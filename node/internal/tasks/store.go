@@ -33,6 +33,8 @@ type taskRecord struct {
 	Spec   Spec   `cbor:"spec"`
 	Epochs Epochs `cbor:"epochs,omitempty"`
 	Legend []byte `cbor:"legend,omitempty"`
+
+	ForgetAt erasureLimit `cbor:"forget_at,omitempty"`
 }
 
 // status is the part of a task that changes, and its second record.
@@ -102,7 +104,7 @@ func (ts *Tasks) create(t *task) {
 	c := commit{id: ts.nextID(), created: t}
 	r := ts.recordOf(t, "", &taskRecord{
 		Space: t.space.log.ID, User: t.user, Number: t.number, Due: t.Due, Spec: t.spec, Epochs: t.epochs,
-		Legend: t.spec.Legend,
+		Legend: t.spec.Legend, ForgetAt: t.forgetAt,
 	})
 	ts.out.Commit(c.id, true, []step.Record{r}, nil)
 	ts.cfg.Journal.Track(c.id)
@@ -114,9 +116,10 @@ func (ts *Tasks) changed(t *task) {
 	ts.changes, ts.dirty = append(ts.changes, change{task: t, update: t.update()}), true
 }
 
-// saveStatuses commits the changes of this step.
+// saveStatuses commits the changes and the deletions of this step.
 func (ts *Tasks) saveStatuses() {
-	if len(ts.changes) == 0 {
+	isDeletionDue := len(ts.deletes) > 0 && ts.now.Mono >= ts.saveAt
+	if len(ts.changes) == 0 && !isDeletionDue {
 		return
 	}
 	c := commit{id: ts.nextID(), changes: ts.changes, deletes: ts.deletes}
@@ -198,13 +201,23 @@ func (t *task) bytes() int { return len(t.spec.Input) + len(t.spec.Legend) + len
 
 // keep adds a finished task to those that are kept, and forgets the oldest beyond the limits.
 func (ts *Tasks) keep(t *task) {
+	if ts.mayQuoteErased(t.space.log, t.forgetAt) {
+		ts.forgetTask(t)
+		return
+	}
 	ts.kept, ts.keptBytes = append(ts.kept, t), ts.keptBytes+t.bytes()
 	for !ts.cfg.Limits.Allows(limits.KeptTasksLimit, len(ts.kept)) || ts.keptBytes > maxKeptBytes {
 		old := ts.kept[0]
 		ts.kept[0], ts.kept, ts.keptBytes = nil, ts.kept[1:], ts.keptBytes-old.bytes()
-		delete(ts.tasks, old.id)
-		ts.deletes = append(ts.deletes, old.key(), old.key()+statusSuffix)
+		ts.forgetTask(old)
 	}
+}
+
+// forgetTask drops a task that is neither open nor kept, also from the disk.
+func (ts *Tasks) forgetTask(old *task) {
+	delete(ts.tasks, old.id)
+	ts.deletes = append(ts.deletes, old.key(), old.key()+statusSuffix)
+	ts.dirty = true
 }
 
 func (ts *Tasks) unkeep(t *task) {
@@ -244,6 +257,11 @@ func (ts *Tasks) restore(disk []step.Record, sealed bool) {
 		rec.Spec.Legend = rec.Legend
 		t := ts.newTask(ID(id), ts.spaceOf(log), rec.User, rec.Number, rec.Spec)
 		t.epochs = rec.Epochs
+		t.forgetAt = rec.ForgetAt
+		if ts.mayQuoteErased(log, t.forgetAt) {
+			ts.forgetTask(t)
+			continue
+		}
 		if i+1 == len(disk) || disk[i+1].Key != r.Key+statusSuffix || !ts.readRecord(disk[i+1], &t.status) {
 			t.status = status{State: Pending, Due: rec.Due}
 		}

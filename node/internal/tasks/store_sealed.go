@@ -17,6 +17,8 @@ type sealedRecord struct {
 	Space hash   `cbor:"space"`
 	User  hash   `cbor:"user"`
 	Box   []byte `cbor:"box"`
+
+	ForgetAt erasureLimit `cbor:"forget_at,omitempty"` // plain, since its user may never sign in again
 }
 
 // lockedRecord is a record that waits for its user to sign in.
@@ -37,7 +39,7 @@ func (t *task) key() string {
 func (ts *Tasks) recordOf(t *task, suffix string, content any) step.Record {
 	if t.space.sealed {
 		box := ts.encrypt(t.vault, ts.encode(content), []byte(recordKey(t.id)+suffix))
-		content = &sealedRecord{Space: t.space.log.ID, User: t.user, Box: box}
+		content = &sealedRecord{Space: t.space.log.ID, User: t.user, Box: box, ForgetAt: t.forgetAt}
 	}
 	return ts.record(t.key()+suffix, content)
 }

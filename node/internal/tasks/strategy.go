@@ -112,7 +112,7 @@ func (ts *Tasks) needAgreement(t *task, results []*attempt, quorum int) {
 // applyRuling accepts the referee's output, and convicts the workers that it contradicts.
 func (ts *Tasks) applyRuling(t *task, results []*attempt) {
 	ruling := t.referee
-	if t.spec.Verify == SpotCheck {
+	if t.spec.Verify == SpotCheck && !ts.mayQuoteErased(t.space.log, t.forgetAt) {
 		t.space.remember(ruling)
 	}
 	ts.settle(t, ruling.output, byReferee)

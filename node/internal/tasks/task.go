@@ -77,6 +77,7 @@ type task struct {
 	status
 	deadline time.Duration
 	priority uint8 // while it waits: the spec's, and criticalBoost if that applies
+	forgetAt erasureLimit
 
 	attempts     []*attempt // of workers, except those that failed
 	tried        []*owner   // the users of the attempts that failed, each once
@@ -132,6 +133,9 @@ func (ts *Tasks) SubmitFor(request uint64, l *journal.Log, spec Spec, watch func
 	}
 	t := ts.newTask(id, ts.spaceOf(l), ts.user(), ts.nextNumber, spec)
 	t.epochs = epochs
+	if local || request == 0 {
+		t.forgetAt = ts.nextErasure(l)
+	}
 	t.hasClient = request != 0
 	t.watch = watch
 	ts.setDeadline(t, Pending)

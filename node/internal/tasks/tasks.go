@@ -37,6 +37,8 @@ type Host interface {
 	May(l *journal.Log, identity op.Key, kind string) bool
 	// Sign signs and commits an operation. If the commit fails, Failed is called with the request id.
 	Sign(l *journal.Log, d op.Draft, request uint64) error
+	// CountErased returns the number of payloads that a space's checkpoints have erased.
+	CountErased(l *journal.Log) int
 	// HeldEpochs returns the key epochs under which the signed-in user can read operations. A plain space has none.
 	HeldEpochs(l *journal.Log) Epochs
 	// EpochKeys returns the data keys of some epochs, joined, and whether the signed-in user has them all.
@@ -220,7 +222,7 @@ func (ts *Tasks) Flush() {
 	}
 	ts.saveStatuses()
 	ts.dirty = false
-	if len(ts.open)+len(ts.awaited)+len(ts.queue)+len(ts.unsaved)+len(ts.unpublished) > 0 || ts.publicWaits {
+	if len(ts.open)+len(ts.awaited)+len(ts.queue)+len(ts.unsaved)+len(ts.deletes)+len(ts.unpublished) > 0 || ts.publicWaits {
 		ts.wake(ts.now.Mono + timing.TaskTick)
 	}
 }

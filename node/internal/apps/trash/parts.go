@@ -57,8 +57,21 @@ func (b bin) withParts(wholes []op.Element) map[op.Element]bool {
 		}
 		all[whole] = true
 		v, _ := b.graph.Get(whole)
+		var parts []op.Element
 		for _, link := range linksOfParts(v.Type) {
-			queue = b.appendParts(queue, whole, link)
+			parts = b.appendParts(parts, whole, link)
+		}
+		queue = b.appendLaterSections(append(queue, parts...), parts)
+	}
+	return all
+}
+
+// appendLaterSections appends the Sections that the restored headings among some parts have got. Those hang on the heading's first
+// Section, and so outlast its deletion, but not that of its container.
+func (b bin) appendLaterSections(all, parts []op.Element) []op.Element {
+	for _, part := range parts {
+		if v, _ := b.graph.Get(part); v.Type == document.SectionType {
+			all = b.appendParts(all, part, linkFrom(document.BlockOf))
 		}
 	}
 	return all

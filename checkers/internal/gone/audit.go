@@ -303,7 +303,10 @@ func (a *audit) setDeadline(t *text, token *prose.Token, deletions []deletion) (
 func (a *audit) erasedOnRequestAt(token *prose.Token, d deletion) time.Duration {
 	for _, w := range a.writes.Naming("element", d.place.Element, eraseRequest) {
 		sawDeletion := a.precedes(d.Op, w.Op) && a.precedes(token.Op, w.Op) && d.Host == w.Host && d.RepliedAt <= w.At
-		if sawDeletion && w.Identity == token.Identity && a.doubtOfWrite(w) == "" {
+		if !sawDeletion || w.Identity != token.Identity || a.doubtOfWrite(w) != "" {
+			continue
+		}
+		if a.history.Ops[w.Op].User == a.history.Ops[token.Op].User { // else the key has become a linked device in between
 			return a.afterCalm(0, w.DurableAt, certifyingTime)
 		}
 	}

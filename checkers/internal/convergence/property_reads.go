@@ -261,11 +261,15 @@ func (c *Checker) specBlocks(text, marks cbor.RawMessage) cbor.RawMessage {
 
 // toSpecs converts edits for the specs, with their times, and marks those that were invalidated at the host.
 func (x *propertyAccess) toSpecs(edits []*model.Operation) []spec.Op {
-	list := toSpecs(edits)
+	list, latest := toSpecs(edits), int64(0)
 	for i, o := range edits {
 		list[i].Void = x.void.Has(o.Number)
 		if o.Space != nil && o.Space.ID == x.Space {
 			list[i].Time = x.times.Of(o)
+		}
+		latest = max(latest, list[i].Time)
+		if o == x.write && (o.Space == nil || o.Index < 0) { // no disk took it, so it has no time; it follows the edits before it
+			list[i].Time = latest
 		}
 	}
 	return list

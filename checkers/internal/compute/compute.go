@@ -32,6 +32,7 @@ type Checker struct {
 	maxJobs         map[hostSpace]uint64         // the highest job limit that the user ever set
 	reportedConsent map[sim.HostID]bool          // what the host last reported since it booted
 	unreadableIn    map[sim.HostID]uint32        // the last boot in which the host refused to open its disk
+	waitingOffers   []waitingOffer
 
 	running   map[sim.HostID]int // jobs for others
 	bootedAt  map[sim.HostID]time.Duration
@@ -161,7 +162,10 @@ func (c *Checker) note(e *sim.Event, n *step.Note) {
 	switch n.Kind {
 	case step.NoteConsent:
 		c.reportedConsent[e.Host] = n.N == 1
+	case step.NoteBuffered:
+		c.noteWaitingOffer(e, c.Ops[n.Op])
 	case step.NoteApplied:
+		c.waitingOffers = slices.DeleteFunc(c.waitingOffers, func(w waitingOffer) bool { return w.host == e.Host && w.id == n.Op })
 		c.relearnWithdrawal(e.Host, c.Ops[n.Op])
 	case step.NoteDisk:
 		if n.Text == step.DiskUnreadable {
@@ -295,7 +299,8 @@ func (c *Checker) relearnWithdrawal(h sim.HostID, o *model.Operation) {
 func (c *Checker) checkConsent(e *sim.Event, task decode.Key, action string) {
 	c.props.consent.Check()
 	if why := c.missingConsent(e.Host, task); why != "" {
-		c.props.consent.Fail(report.On(e, e.Host).Ops(task), "host %d %s task %s although %s", e.Host, action, decode.ShortID(task), why)
+		c.props.consent.Fail(report.On(e, e.Host).Ops(task).Known(c.consentDefect(e)),
+			"host %d %s task %s although %s", e.Host, action, decode.ShortID(task), why)
 	}
 }
 

@@ -188,7 +188,8 @@ func (v *privateTasks) checkStillWanted(e *sim.Event, t *task, a *attempt) {
 		p.Skip(skipFault)
 	case overdue && t.state == taskOpen:
 		p.Check()
-		p.Fail(t.violation(a.at, a.peer).Event(e.ID()), "host %d gave out work for task %s, whose deadline was at %v", t.host, t, t.deadline())
+		p.Fail(t.violation(a.at, a.peer).Event(e.ID()).Known(v.overdueDefect(a)),
+			"host %d gave out work for task %s, whose deadline was at %v", t.host, t, t.deadline())
 	default:
 		p.Check()
 	}

@@ -36,6 +36,9 @@ const (
 	IgnoresPendingWrites Gap = "ignores-pending-writes"
 	TrustsPendingWrites  Gap = "trusts-pending-writes"
 	EmptyPrivateReads    Gap = "empty-private-reads"
+	ResumesOverdueTasks  Gap = "resumes-overdue-tasks"
+	ForgetsWithdrawals   Gap = "forgets-withdrawals"
+	IgnoresDeviceField   Gap = "ignores-device-field"
 )
 
 // ReleaseName returns the name of the release that a compiled build is, or else the build's own name.
@@ -207,6 +210,16 @@ func ReleaseGaps() []KnownGap {
 			Properties: []string{"linearizability/grow-only-set"},
 			Instead:    "Its reads of all other elements are linearizable.",
 		},
+		{
+			Gap: ResumesOverdueTasks, Build: released.V03, FixedIn: "after " + released.V03,
+			What:       "gives out work for an overdue task as it restarts",
+			Properties: []string{"compute/task-no-work-after-end"},
+			Instead:    "It ends the task at once.",
+		},
+		forgetsWithdrawals(released.V02),
+		forgetsWithdrawals(released.V03),
+		ignoresDeviceField(released.V01),
+		ignoresDeviceField(released.V02),
 	}
 }
 
@@ -225,6 +238,23 @@ func givesUpTasks(build string) KnownGap {
 		What:       "never repeats a failed job or download for a public task",
 		Properties: []string{"compute/served", "compute/worker-responds"},
 		Instead:    "It answers every task whose job succeeds at the first try.",
+	}
+}
+
+func forgetsWithdrawals(build string) KnownGap {
+	return KnownGap{
+		Gap: ForgetsWithdrawals, Build: build, FixedIn: "after " + released.V03,
+		What:       "computes after a restart while its withdrawal of consent lacks parents",
+		Properties: []string{"compute/consent"},
+		Instead:    "It stops once it has them.",
+	}
+}
+
+func ignoresDeviceField(build string) KnownGap {
+	return KnownGap{
+		Gap: IgnoresDeviceField, Build: build, FixedIn: released.V03,
+		What:    "ignores a delegation's unknown field `device`",
+		Instead: "It signs a plain delegation.",
 	}
 }
 

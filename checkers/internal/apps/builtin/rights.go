@@ -12,6 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // Rights describes spaces, grants, revocations, delegations and epochs, and the keys of sealed spaces.
@@ -78,7 +79,7 @@ func Rights() apps.App {
 				},
 				InRelease5: upToMember(model.MaxDelegates, terms),
 				Precondition: func(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
-					if !r.OffersLink() {
+					if !offersLink(f.History, r) {
 						return "", true
 					}
 					return needsThirdCharter(f.SpaceByID[r.Space])
@@ -183,15 +184,20 @@ func rightsChange(w *apps.Write) (why, skip string) {
 	if w.Fields["who"] == nil {
 		return "", apps.SkipIncomplete
 	}
-	return rightsMismatch(w.Request, w.Op), ""
+	return rightsMismatch(w.History, w.Request, w.Op), ""
+}
+
+// offersLink reports whether a request is a delegation to linked devices, as its host's release reads it.
+func offersLink(h *model.History, r *model.Request) bool {
+	return r.OffersLink() && truth.GapIn(h.Truth.Host(r.Host), r.Life, truth.IgnoresDeviceField) == nil
 }
 
 // rightsMismatch says whether a rights operation differs from its request, or returns "".
-func rightsMismatch(r *model.Request, o *model.Operation) string {
+func rightsMismatch(h *model.History, r *model.Request, o *model.Operation) string {
 	named := slices.Clone(r.Named)
 	slices.SortFunc(named, func(x, y decode.Key) int { return bytes.Compare(x[:], y[:]) })
 	want := r.RightsChange()
-	if o.Rights != nil && r.Kind == "delegate" && o.Rights.ToDevice != r.OffersLink() {
+	if o.Rights != nil && r.Kind == "delegate" && o.Rights.ToDevice != offersLink(h, r) {
 		return "it differs in whether its holders may become linked devices"
 	}
 	if want == nil || o.Rights == nil || o.Kind != want.Kind || !slices.Equal(o.Rights.Named, slices.Compact(named)) ||

@@ -1,0 +1,40 @@
+package compute
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// waitingOffer is an offer of a host's own that it holds without its parents in some boot.
+type waitingOffer struct {
+	host sim.HostID
+	life uint32
+	id   decode.Key
+}
+
+func (c *Checker) noteWaitingOffer(e *sim.Event, o *model.Operation) {
+	if o != nil && o.Host == e.Host && o.Kind == "compute.offer" {
+		c.waitingOffers = append(c.waitingOffers, waitingOffer{e.Host, e.Life, o.ID})
+	}
+}
+
+// consentDefect returns the known defect that explains why a host works without consent, or nil.
+func (c *Checker) consentDefect(e *sim.Event) *truth.KnownGap {
+	if !slices.ContainsFunc(c.waitingOffers, func(w waitingOffer) bool { return w.host == e.Host && w.life == e.Life }) {
+		return nil
+	}
+	return truth.GapIn(c.Truth.Host(e.Host), e.Life, truth.ForgetsWithdrawals)
+}
+
+// overdueDefect returns the known defect that explains an attempt of an overdue task, or nil.
+func (v *privateTasks) overdueDefect(a *attempt) *truth.KnownGap {
+	t := a.task
+	if !t.interrupted || a.at > max(v.bootedAt[t.host], v.hosts[t.host].signedInAt)+slack {
+		return nil
+	}
+	return truth.GapIn(v.Truth.Host(t.host), a.life, truth.ResumesOverdueTasks)
+}

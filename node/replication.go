@@ -78,6 +78,7 @@ func (n *Node) remoteCache() *replica.Shelf {
 	if cfg := &n.cfg.Replication; n.remoteSpaces == nil {
 		n.remoteSpaces = replica.NewShelf(replica.ShelfConfig{
 			Links: n.overlay, Store: n.cfg.Store, Signer: &n.keys, Random: n.random, Sources: cfg.Sources, Quota: cfg.Quota,
+			KnowsUpgrades: n.cfg.Kernel.Max >= wire.V6,
 		})
 	}
 	return n.remoteSpaces

@@ -34,6 +34,8 @@ type ShelfConfig struct {
 	Random  *rand.Rand
 	Sources []Source // read-only
 	Quota   int      // bytes of operations that stay cached while no view needs them
+
+	KnowsUpgrades bool // the node's release admits the upgrade of a charter
 }
 
 // Shelf fetches the remote spaces that a view needs (REP-4) and keeps the copies in an in-memory LRU cache. A priority
@@ -78,6 +80,7 @@ func (s *Shelf) Borrow(spaces []op.SpaceID, priority bool, now time.Duration, sh
 			return err
 		}
 		c.wanted = now
+		c.replaceOlderHolder()
 		x.copies, s.copies = append(x.copies, c), append(s.copies, c)
 	}
 	if len(s.views) >= maxReads && len(x.copies) > 0 { // a view of local spaces does not wait
@@ -154,6 +157,7 @@ func (s *Shelf) Supply(l *overlay.Link, f *wire.Supply, now time.Duration, out *
 		if i < 0 {
 			continue
 		}
+		c.fetches[i].older = s.cfg.KnowsUpgrades && l.Version < wire.V6
 		switch w, before := c.fetches[i], c.bytes; {
 		case !s.receivePage(c, w, f.Ops, out):
 			n := out.Note(step.NoteDropped)

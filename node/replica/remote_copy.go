@@ -95,9 +95,32 @@ func (c *Copy) dropFetch(w *holderFetch) {
 // updateFreshness advances freshAsOf from the holders' responses. The two holders that made the copy fresh are the
 // first to be asked next time.
 func (c *Copy) updateFreshness() {
+	c.discountOlderHolders()
 	slices.SortStableFunc(c.fetches, func(a, b *holderFetch) int { return cmp.Compare(b.completeAsOf(), a.completeAsOf()) })
 	if n := min(2, len(c.holders)); len(c.fetches) >= n && c.fetches[n-1].completeAsOf() > c.freshAsOf {
 		c.freshAsOf, c.fetches = c.fetches[n-1].completeAsOf(), c.fetches[:n]
+	}
+}
+
+// isLeftBehind reports whether a holder's release refuses what the copy's space has written since its upgrade.
+func (c *Copy) isLeftBehind(w *holderFetch) bool {
+	return w.older && c.Log.Charter().Version >= op.CharterV3
+}
+
+// discountOlderHolders keeps the holders that an upgrade has left behind from vouching for the copy.
+func (c *Copy) discountOlderHolders() {
+	for _, w := range c.fetches {
+		if c.isLeftBehind(w) {
+			w.currentAt = never
+		}
+	}
+}
+
+// replaceOlderHolder makes room for the next holder if only two older ones have answered. They would never show an upgrade.
+func (c *Copy) replaceOlderHolder() {
+	isOlder := func(w *holderFetch) bool { return w.older && !w.asking }
+	if len(c.holders) > 2 && len(c.fetches) == 2 && isOlder(c.fetches[0]) && isOlder(c.fetches[1]) {
+		c.dropFetch(c.fetches[1])
 	}
 }
 
@@ -134,7 +157,7 @@ func (c *Copy) hasUnconfirmed() bool {
 // hasSingleResponse reports whether some holder has sent its last page since the given time, and none has said since
 // then that it has more.
 func (c *Copy) hasSingleResponse(since time.Duration) bool {
-	return slices.ContainsFunc(c.fetches, func(w *holderFetch) bool { return w.endedAt >= since }) &&
+	return slices.ContainsFunc(c.fetches, func(w *holderFetch) bool { return w.endedAt >= since && !c.isLeftBehind(w) }) &&
 		!slices.ContainsFunc(c.fetches, func(w *holderFetch) bool { return w.moreAt >= since })
 }
 

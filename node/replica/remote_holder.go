@@ -17,6 +17,7 @@ type holderFetch struct {
 	conn    step.Conn // 0 while no page request is in flight
 	number  uint64
 	askedAt time.Duration
+	older   bool // its release refuses an upgrade of the space, and all that follows it
 
 	moreAt    time.Duration // when it said that more is left, if it has not sent that yet
 	endedAt   time.Duration // when the request that yielded its latest final page was sent

@@ -23,6 +23,7 @@ type remoteSpaces struct {
 	spread  map[decode.Key]opSpread        // by operation
 	booted  map[decode.Key][]time.Duration // by space: when its holders restarted
 	down    container.Bitset               // hosts that are down
+	retired container.Bitset               // those of them that go on serving what they have; see truth.Retirement
 
 	sampler container.Sampler // of the queries to recompute
 
@@ -155,7 +156,7 @@ func (a *Availability) checkFullCopy(x *attempt, k *model.OpSet) (owed bool) {
 // reachable returns the servers that a host could reach throughout the round of its request.
 func (a *Availability) reachable(x *attempt, servers []sim.HostID) []sim.HostID {
 	return slices.DeleteFunc(slices.Clone(servers), func(h sim.HostID) bool {
-		return !a.Truth.Reachable(h, x.Host, x.At, x.At+a.Truth.Node.Round)
+		return x.retired.Has(int(h)) || !a.Truth.Reachable(h, x.Host, x.At, x.At+a.Truth.Node.Round)
 	})
 }
 
@@ -201,9 +202,13 @@ func (a *Availability) trackHolders(e *sim.Event) {
 	}
 	if e.Kind == sim.OnCrash {
 		a.remote.down.Add(int(e.Host))
+		if e.What == truth.Retirement {
+			a.remote.retired.Add(int(e.Host))
+		}
 	}
 	if e.Kind == sim.OnBoot && e.Life > 1 {
 		a.remote.down.Remove(int(e.Host))
+		a.remote.retired.Remove(int(e.Host))
 		for _, id := range a.Truth.Host(e.Host).Spaces {
 			a.remote.booted[id] = append(a.remote.booted[id], e.Key.At)
 		}
@@ -228,6 +233,10 @@ func (a *Availability) checkComplete(x *attempt, k *model.OpSet, excused func(ha
 			restarted = true
 			continue
 		}
+		if !k.Members.Has(o.Index) && a.mayHideUpgrade(x, k, had) {
+			a.props.completeAnswers.Skip(truth.SkipRetired)
+			return owed
+		}
 		if owed = 1; !k.Members.Has(o.Index) {
 			a.props.completeAnswers.Fail(x.violation(x.RepliedAt).Ops(o.ID),
 				"host %d answered request %d, made at %v, without operation %s, which all honest replicas had at %v (marked stale: %t)",
@@ -241,6 +250,25 @@ func (a *Availability) checkComplete(x *attempt, k *model.OpSet, excused func(ha
 		a.props.completeAnswers.Check()
 	}
 	return owed
+}
+
+// mayHideUpgrade reports whether an answer may come from retired holders alone, and so lack an operation that the others
+// had at some time after an upgrade. A host that has not seen the upgrade cannot know that those holders are behind.
+func (a *Availability) mayHideUpgrade(x *attempt, k *model.OpSet, had time.Duration) bool {
+	holders := a.holders(k.Space.ID)
+	isEarlier := func(u *model.Operation) bool { return u.At <= had }
+	isInAnswer := func(u *model.Operation) bool { return k.Members.Has(u.Index) }
+	if upgrades := k.Space.Upgrades(); !slices.ContainsFunc(upgrades, isEarlier) || slices.ContainsFunc(upgrades, isInAnswer) {
+		return false
+	}
+	retired := container.CountFunc(holders, func(h sim.HostID) bool { return x.retired.Has(int(h)) })
+	return !slices.Contains(holders, x.Host) && mayVouchAlone(retired, a.countByzantine(holders), x.RepliedAt-x.At, a.Truth.Node.Round)
+}
+
+// mayVouchAlone reports whether retired holders can have ended a fetch without an honest one that is up to date. That takes
+// two holders, or one after three quarters of a round.
+func mayVouchAlone(retired, byzantine int, took, round time.Duration) bool {
+	return retired > 0 && (retired+byzantine >= 2 || took >= round*3/4)
 }
 
 // checkQuery recomputes a query from the reference state of each space. With priority it uses only the elements of the

@@ -20,11 +20,15 @@ const estimatePeriod = time.Second
 func (n *Node) startBudget(in *step.Boot) {
 	if n.cfg.Kernel.DiskFormat() >= 2 && n.cfg.Replication.Beacon == 0 {
 		n.journal.StartBudget(in)
+		n.journal.CountHidden(n.hiddenBytes)
 	}
 	if n.keepsEssentials() {
 		n.journal.KeepEssentials(bodyReader{n})
 	}
 }
+
+// ShareDisk declares, before the boot, the size of the records on the disk that the boot omits: a launcher's. They count against the budget.
+func (n *Node) ShareDisk(bytes int64) { n.hiddenBytes = bytes }
 
 // keepsEssentials reports whether the node keeps what an excerpt needs, and shows one. See excerpt.go.
 func (n *Node) keepsEssentials() bool {

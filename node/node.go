@@ -135,6 +135,7 @@ type Node struct {
 	excerptsDue []*journal.Log // those that may need one; see excerptOf
 	outer       *Node          // of an excerpt's node: the one that shows it
 	readable    []readability  // by log
+	hiddenBytes int64          // see ShareDisk
 
 	effectChanges uint64 // how often an operation has lost or regained its effect, or older ones have become readable
 

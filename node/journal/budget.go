@@ -77,6 +77,13 @@ func (j *Journal) StartBudget(in *step.Boot) {
 	j.budget.start(in.Storage, in.Disk)
 }
 
+// CountHidden counts records that StartBudget was not given. They would otherwise pass for deleted space, which needs no eviction.
+func (j *Journal) CountHidden(bytes int64) {
+	if j.budget.known() {
+		j.budget.live += bytes
+	}
+}
+
 // Account counts the commits that all layers have issued in a step. It reports whether the quota is known; RefreshEstimate
 // must then be called periodically.
 func (j *Journal) Account(out *step.Effects) bool {

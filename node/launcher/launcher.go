@@ -105,12 +105,28 @@ func (l *Launcher) Load(disk []step.Record) {
 			minimum = 0 // an outdated node keeps the peers that still accept it, and may get its update from them
 		}
 		l.node, l.running = l.cfg.Start(l.file(a.Hash), minimum), a
+		l.declareRecords(disk)
 		if !keepCurrent && l.current != a.Hash {
 			l.current = a.Hash
 			l.dirty = true
 		}
 		return
 	}
+}
+
+// declareRecords reports the size of the launcher's records to a node that keeps a storage budget, since its boot omits them.
+func (l *Launcher) declareRecords(disk []step.Record) {
+	node, keepsBudget := l.node.(interface{ ShareDisk(bytes int64) })
+	if !keepsBudget {
+		return
+	}
+	var size int64
+	for _, r := range disk {
+		if isOwn(r) {
+			size += int64(len(r.Key) + len(r.Value))
+		}
+	}
+	node.ShareDisk(size)
 }
 
 // Running returns the artefact that Load has started. It reports false if there is none.

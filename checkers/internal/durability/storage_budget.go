@@ -1,6 +1,7 @@
 package durability
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -28,6 +29,7 @@ type quotaState struct {
 	ownTotal   int64         // the bytes of the user's operations and tasks, and of the content, that it ever began to write
 	freed      bool          // a commit that only deletes records other than caches has succeeded
 	freedAt    time.Duration
+	launcher   map[string]int // the sizes of the records that its launcher found at boot or has written since
 
 	pinsEssentials bool // it has known a quota, in a release that keeps the essential operations
 	essential      essentialOps
@@ -249,15 +251,40 @@ func (d *Checker) checkReserve(e *sim.Event, r *model.Request, reclaim time.Dura
 }
 
 // reserveWasFree reports whether the reserve cannot have been used up for good: by the user's writes since the quota
-// became known, or by records that were promised before it fell. promised counts values only, and keys and copies for a
-// rollback may triple it.
+// became known, or by records that were promised, or a launcher's, before it fell.
 func (d *Checker) reserveWasFree(h sim.HostID, promised int64) bool {
 	q := &d.quotas[h]
 	var own int64
 	for _, w := range q.own {
 		own += w.bytes
 	}
-	return d.knowsPromises(h) && 3*promised <= q.Quota-q.Quota/4 || !q.squeezed && own <= q.Quota/8
+	return d.knowsPromises(h) && q.leavesReserve(promised) || !q.squeezed && own <= q.Quota/8
+}
+
+// leavesReserve reports whether the records that a node cannot evict leave a quarter of the quota. promised counts values
+// only, and keys and copies for a rollback may triple it.
+func (q *quotaState) leavesReserve(promised int64) bool {
+	fixed := 3 * promised
+	for _, key := range slices.Sorted(maps.Keys(q.launcher)) {
+		fixed += int64(q.launcher[key])
+	}
+	return fixed <= q.Quota-q.Quota/4
+}
+
+// MeterLauncher records the sizes of a launcher's records. One that it deletes counts until the next boot.
+func (d *Checker) MeterLauncher(e *sim.Event) {
+	q := &d.quotas[e.Host]
+	var records []step.Record
+	if boot, isBoot := e.Input.(*step.Boot); isBoot && e.Kind == sim.OnBoot {
+		records, q.launcher = boot.Disk, map[string]int{}
+	} else {
+		records = e.Effect.(*step.Commit).Put
+	}
+	for _, r := range records {
+		if strings.HasPrefix(r.Key, step.UpdatePrefix) {
+			q.launcher[r.Key] = len(r.Key) + len(r.Value)
+		}
+	}
 }
 
 // awaitsReclaim reports whether a host has deleted records whose space has not come back yet.

@@ -23,8 +23,15 @@ func Screen(c sim.Checker, t *truth.Truth) sim.Checker {
 		return c
 	}
 	observer, _ := c.(retiredObserver)
-	return &screen{Checker: c, observer: observer, wants: c.Wants(), truth: truth.Index{Truth: t}, hosts: make([]screened, len(t.Hosts)+1)}
+	meter, _ := c.(launcherMeter)
+	return &screen{
+		Checker: c, observer: observer, meter: meter,
+		wants: c.Wants(), truth: truth.Index{Truth: t}, hosts: make([]screened, len(t.Hosts)+1),
+	}
 }
+
+// launcherMeter is a checker that needs the space that launchers take. MeterLauncher gets the boots and commits of their hosts, unchanged.
+type launcherMeter interface{ MeterLauncher(e *sim.Event) }
 
 // retiredObserver is a checker that follows what a retired host leaves behind: on its disk, which a later boot finds, or with
 // its peers. ObserveRetired gets the events of the host's node that Observe does not get.
@@ -33,6 +40,7 @@ type retiredObserver interface{ ObserveRetired(e *sim.Event) }
 type screen struct {
 	sim.Checker
 	observer retiredObserver // nil if the checker is none
+	meter    launcherMeter   // likewise
 	wants    sim.Kinds
 	truth    truth.Index
 	hosts    []screened // by host
@@ -72,6 +80,9 @@ func (s *screen) Observe(e *sim.Event) {
 		}
 	case sim.OnCrash:
 		h.life = 0
+	}
+	if s.meter != nil && h.uncredited != nil && e.Kind&(sim.OnBoot|sim.OnCommit) != 0 {
+		s.meter.MeterLauncher(e)
 	}
 	if h.withheld != nil {
 		s.followRetired(h, e)

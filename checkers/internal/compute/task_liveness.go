@@ -81,10 +81,10 @@ func (d *taskLiveness) due(o *model.Operation) bool {
 	return d.Truth.Due(since, 0) <= d.end.At
 }
 
-// mayWrite reports whether an identity has the right to write at the end.
+// mayWrite reports whether an identity may sign compute operations at the end, by a grant without a policy.
 func (d *taskLiveness) mayWrite(identity decode.Key) bool {
 	spent := d.space.HasQuota(identity) && d.space.AuthorizeSet(d.members).QuotaSpent[identity] >= d.space.Allowance(d.authz.RightsOps)
-	return !spent && d.authz.RoleIn(d.authz.RightsOps)(identity) >= model.RoleMember
+	return !spent && d.authz.RoleFor(d.authz.RightsOps, model.GrantUse{Computes: true, Wary: true})(identity) >= model.RoleMember
 }
 
 // readsTask reports whether a host has been able to read an operation of a public task since a time, if it had it then.

@@ -1,0 +1,237 @@
+# compute: a requester whose remaining rights exclude compute operations need not accept a result.
+lgos-sim-plan: 1
+seed: 3358174379791097
+nodes: 7
+device: ""
+scenario:
+  name: generated
+  about: A randomly generated scenario.
+  nodes: 7
+  duration: 20s
+  sample: 5s
+  network:
+    kind: fixed
+    latency: 129ms
+    jitter: 0.23
+    loss: 0.02
+    congestion: true
+    transport: webrtc
+  spaces:
+    - project
+  groups:
+    - name: owners
+      count: 1
+      all: true
+      role: owner
+      device: laptop
+    - name: people
+      all: true
+      role: member
+      device: phone
+    - name: movers
+      count: 1
+      all: true
+      role: member
+      device: laptop
+    - name: phones
+      count: 1
+      all: true
+      device: laptop
+    - name: liars
+      count: 1
+      all: true
+      role: member
+      device: laptop
+      liar:
+        kind: colluder
+  work:
+    - kind: compute
+      lenders:
+        - people
+        - liars
+      givers:
+        - owners
+      tasks: 10
+      workers: 4
+    - kind: collisions
+      groups:
+        - owners
+        - people
+      apps:
+        - rights
+        - graph
+      operations: 89
+    - kind: turnover
+      groups:
+        - owners
+        - people
+      of:
+        - movers
+      devices:
+        - phones
+      operations: 154
+    - kind: apps
+      groups:
+        - owners
+        - people
+      apps:
+        - subscription
+        - ingest
+      operations: 134
+      agents: true
+      trash: 0.13
+      closes: 0.2
+      tokens: true
+    - kind: membership
+      owners:
+        - owners
+      heirs:
+        - people
+      resign: true
+    - kind: races
+      groups:
+        - owners
+        - people
+      operations: 39
+  faults:
+    - kind: full-disk
+      groups:
+        - owners
+      begin: 2s
+      end: 6.497s
+      reclaim: 3.476s
+    - kind: offline
+      groups:
+        - liars
+        - owners
+      begin: 5.738s
+      end: 7.917s
+    - kind: offline
+      groups:
+        - movers
+      begin: 5.377s
+      end: 11.508s
+  node:
+    kernel: 6
+    fanout: 2
+  durable: 1e-12
+  waive:
+    - checker: compatibility
+      why: a generated scenario need not give it anything to check
+    - checker: policy
+      why: a generated scenario need not give it anything to check
+    - checker: agreement
+      why: a generated scenario need not give it anything to check
+    - checker: no-framing
+      why: a generated scenario need not give it anything to check
+    - checker: evidence
+      why: a generated scenario need not give it anything to check
+    - checker: confidentiality
+      why: a generated scenario need not give it anything to check
+    - checker: compute
+      why: a generated scenario need not give it anything to check
+    - checker: linearizability
+      why: a generated scenario need not give it anything to check
+    - checker: availability
+      why: a generated scenario need not give it anything to check
+    - checker: finality
+      why: a generated scenario need not give it anything to check
+    - checker: overlay
+      why: a generated scenario need not give it anything to check
+    - checker: eclipse
+      why: a generated scenario need not give it anything to check
+    - checker: conservation
+      why: a generated scenario need not give it anything to check
+    - checker: reconciliation
+      why: a generated scenario need not give it anything to check
+    - checker: bounds
+      why: a generated scenario need not give it anything to check
+    - checker: signaling
+      why: a generated scenario need not give it anything to check
+    - checker: rollout
+      why: a generated scenario need not give it anything to check
+    - checker: agents
+      why: a generated scenario need not give it anything to check
+    - checker: intent
+      why: a generated scenario need not give it anything to check
+    - checker: kept
+      why: a generated scenario need not give it anything to check
+    - checker: secret
+      why: a generated scenario need not give it anything to check
+    - checker: gone
+      why: a generated scenario need not give it anything to check
+    - checker: migration
+      why: a generated scenario need not give it anything to check
+    - checker: upgrade
+      why: a generated scenario need not give it anything to check
+    - checker: history
+      why: a generated scenario need not give it anything to check
+  durable_why: in so small a run, one restart of an author can cost most of the replies
+  charters:
+    - space: project
+      retention: 1m0s
+plan: |
+  calm 20s
+  end 1m42.88608s
+  sample 5s
+  sample 10s
+  sample 15s
+  sample 20s
+  sample 25s
+  sample 30s
+  sample 35s
+  sample 40s
+  sample 45s
+  sample 50s
+  sample 55s
+  sample 1m0s
+  sample 1m5s
+  sample 1m10s
+  sample 1m15s
+  sample 1m20s
+  sample 1m25s
+  sample 1m30s
+  sample 1m35s
+  sample 1m40s
+  script 1 compute identity=2814712785cb5e630ac8c3e94f2434e89236f71bd666a641150bc1349d705892 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 most=0 times=2.082s
+  script 2 compute identity=2a5834a798f9b1336d0ce6408c58582114f952e16512e3dd43e4b9f0c0d8f0b0 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 most=1 times=1.305s
+  script 7 compute identity=d21e274c416222d39311fcfd2bad0aef01a0f267444c8a77f693b32fdab0d3f5 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 most=0 times=2.025s
+  script 3 compute identity=d4ada3039d9d07c7b391dcf2d522804625fda7477be3b3c5e514a3c3ca09827d space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 most=1 times=2.867s
+  script 5 compute identity=5dfd4a2663569808362a6001c88340de5500f3ab0a0a14328718fae4e6461b52 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 kernel=components.u32 input=040000000800000003000000030000000100000000000000020000000000000001000000020000000100000001000000000000000300000001000000000000000100000000000000 quorum=2 workers=4 times=6.196s
+  script 5 compute identity=5dfd4a2663569808362a6001c88340de5500f3ab0a0a14328718fae4e6461b52 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 kernel=prefixsum.u32 input=100000000169698ec1e491a5645caf8b283f12d288c55027b76b4c1ad7e0d7e46438adf85ab2e91c9af37cf8b3da5eb5cf8c92a2a984bece034a8d4c78ffba3b6d8f7abb quorum=2 workers=4 times=18.548s
+  script 5 compute identity=5dfd4a2663569808362a6001c88340de5500f3ab0a0a14328718fae4e6461b52 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 kernel=prefixsum.u32 input=1000000039fcf1acf50a5301b493d90a046a9575883408638f6bd54c4b445b97685a7f1bc0e2590e36bef7b877021259d087f16fef3d8b2d05a58790b7f1d9c7d380ff24 quorum=2 workers=4 times=17.507s
+  script 5 compute identity=5dfd4a2663569808362a6001c88340de5500f3ab0a0a14328718fae4e6461b52 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 kernel=pagerank.step input=020000000500000000000000b1f6331e7a63cc1a00000000000000000000000000000000010000000000000001000000000000000000000000000000 quorum=2 workers=4 times=11.448s
+  script 5 compute identity=5dfd4a2663569808362a6001c88340de5500f3ab0a0a14328718fae4e6461b52 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 kernel=pagerank.step input=01000000050000000000000019b0863d00000000000000000000000000000000000000000000000000000000000000000000000000000000 quorum=2 workers=4 times=9.908s
+  script 5 compute identity=5dfd4a2663569808362a6001c88340de5500f3ab0a0a14328718fae4e6461b52 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 kernel=matmul.i8 input=010000000100000001000000afdc quorum=2 workers=4 times=9.908s
+  script 5 compute identity=5dfd4a2663569808362a6001c88340de5500f3ab0a0a14328718fae4e6461b52 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 kernel=chat.classify input=10000000380000003f20776865726520b97d203f20706c6561736520746865206a152062726f6b656e20590920882082e11a6e8bcf206275696c6420b4a7b020600000006275696c64202120e697a5e69cac206275696c642078562077652025b10e90e7202120e697a5e69cac202c2074686520aac8e12052a470bba4b2fb5e207368697070656420f0635a168fa6fd7c20796f75207265706f7274207265706f7274206c00000058f16e5c1a6fb78320776865726520706c65617365200f32b366207768657265206973207768656e20b3c15ae597472040202120e697a5e69cac202c202c202c20159b21de20bb852068656c6c6f207265706f727420e697a5e69cac20609add50cc2063616e207dc175942055000000e697a5e69cac20c39c6ec3af636f646520c39c6ec3af636f646520697320e697a5e69cac2074686520776865726520e697a5e69cac207768656e2063616e207985204e15f2d428c7a9b02062726f6b656e20e50e20030000004853202e000000a83e572068656c6c6f20796f7520706c65617365206275696c6420e697a5e69cac20e697a5e69cac206973202c2070000000f2ed1c7c0655a812206275696c642069732068656c6c6f2073686970706564202c20492bb2324a2063616e2073686970706564207765202c207265706f72742068656c6c6f2073686970706564203f2068656c6c6f20a6e677fa16dc662062726f6b656e20796f75207768656e2021200000000066000000c39c6ec3af636f64652073686970706564206973207765203f207468616e6b7320e697a5e69cac206275696c642091b420247ae831dc6d0b201ed97b60b420c39c6ec3af636f6465207768656e2063616e20901d555020697320e697a5e69cac2021207765205d000000746865204e4362206973202c2063616e2086101c0161039d2b207c71287d20e697a5e69cac20c39c6ec3af636f64652068656c6c6f2068656c6c6f20736869707065642062726f6b656e207468616e6b73202120e820174d41aec47f20340000004d5b606dfa18207765207468652068656c6c6f2074686520796f7520f942c714b713f6e9207265706f72742073686970706564202b0000003f2068656c6c6f207368697070656420746865207768656e202440b82062726f6b656e20746865207da1200000000039000000796f75202120e697a5e69cac2068656c6c6f20c39c6ec3af636f646520d4bc27902074686520798e72a6cf20a1ae0a2039d89dee2b8820e92007000000e697a5e69cac207200000074686520a920796f752063616e203f206275696c64202b7f4c6c207265706f72742077052f7c9a149220746865207765207468616e6b73207768656e20c39c6ec3af636f64652074686520746865202d20c39c6ec3af636f64652062726f6b656e2073686970706564205555cb44e4d24620 quorum=2 workers=4 times=9.908s
+  script 5 compute identity=5dfd4a2663569808362a6001c88340de5500f3ab0a0a14328718fae4e6461b52 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 kernel=bfs.u32 input=0200000008000000000000000200000000000000000000000000000000000000000000000000000000000000000000000100000000000000000000000000000000000000010000000000000000000000 quorum=2 workers=4 times=9.716s
+  script 5 compute identity=5dfd4a2663569808362a6001c88340de5500f3ab0a0a14328718fae4e6461b52 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 kernel=pagerank.step input=02000000050000000000000079d975021578431301000000000000000000000000000000000000000000000001000000000000000000000000000000 quorum=2 workers=4 times=19.584s
+  script 5 compute identity=5dfd4a2663569808362a6001c88340de5500f3ab0a0a14328718fae4e6461b52 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 kernel=components.u32 input=040000000800000001000000000000000000000000000000000000000200000000000000000000000100000000000000020000000000000000000000030000000000000002000000 quorum=2 workers=4 times=14.416s
+  script 5 collisions identity=5dfd4a2663569808362a6001c88340de5500f3ab0a0a14328718fae4e6461b52 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 apps="rights graph" users="8d0d07ad66b5f08ed2cc9e95834415ac4a712a571d75fcdc0c0ef8065e037946 08974cb84dd64e0c367512d8b1e19f26d71393e780136101b7949fe830488c69 2744c30f2fdabf969c409c2c3c4e19b7985b3e1cc27105d6d5bdf02097f1f947 f0eebe5d28d4afb3365cc45d8b77545e295b84829a3014953ea71fb08c8102e0" common=5878271175799972373 together="3.029s 5.579s 7.916s 11.975s 15.21s" times="3.029s 4.113s 4.542s 5.579s 5.768s 7.916s 9.433s 9.571s 11.045s 11.975s 12.592s 13.031s 13.316s 13.696s 14.605s 15.21s 15.583s 16.791s 17.126s 17.738s" release=6
+  script 1 collisions identity=2814712785cb5e630ac8c3e94f2434e89236f71bd666a641150bc1349d705892 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 apps="rights graph" users="8d0d07ad66b5f08ed2cc9e95834415ac4a712a571d75fcdc0c0ef8065e037946 08974cb84dd64e0c367512d8b1e19f26d71393e780136101b7949fe830488c69 2744c30f2fdabf969c409c2c3c4e19b7985b3e1cc27105d6d5bdf02097f1f947 f0eebe5d28d4afb3365cc45d8b77545e295b84829a3014953ea71fb08c8102e0" common=5878271175799972373 together="3.029s 5.579s 7.916s 11.975s 15.21s" times="3.029s 3.175s 3.362s 3.629s 4.134s 5.197s 5.504s 5.579s 6.192s 7.06s 7.418s 7.916s 8.162s 11.594s 11.975s 13.322s 13.579s 15.034s 15.21s 18.98s" release=6
+  script 2 collisions identity=2a5834a798f9b1336d0ce6408c58582114f952e16512e3dd43e4b9f0c0d8f0b0 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 apps="rights graph" users="8d0d07ad66b5f08ed2cc9e95834415ac4a712a571d75fcdc0c0ef8065e037946 08974cb84dd64e0c367512d8b1e19f26d71393e780136101b7949fe830488c69 2744c30f2fdabf969c409c2c3c4e19b7985b3e1cc27105d6d5bdf02097f1f947 f0eebe5d28d4afb3365cc45d8b77545e295b84829a3014953ea71fb08c8102e0" common=5878271175799972373 together="3.029s 5.579s 7.916s 11.975s 15.21s" times="3.029s 5.579s 6.051s 6.251s 7.916s 9.306s 9.564s 9.674s 10.271s 10.515s 10.711s 11.975s 12.31s 12.581s 13.554s 15.21s 15.708s 16.281s 17.158s 17.865s 18.518s 18.591s 18.638s 19.366s 19.486s" release=6
+  script 7 collisions identity=d21e274c416222d39311fcfd2bad0aef01a0f267444c8a77f693b32fdab0d3f5 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 apps="rights graph" users="8d0d07ad66b5f08ed2cc9e95834415ac4a712a571d75fcdc0c0ef8065e037946 08974cb84dd64e0c367512d8b1e19f26d71393e780136101b7949fe830488c69 2744c30f2fdabf969c409c2c3c4e19b7985b3e1cc27105d6d5bdf02097f1f947 f0eebe5d28d4afb3365cc45d8b77545e295b84829a3014953ea71fb08c8102e0" common=5878271175799972373 together="3.029s 5.579s 7.916s 11.975s 15.21s" times="2.906s 3.029s 3.723s 5.041s 5.165s 5.579s 5.684s 6.025s 6.106s 7.233s 7.916s 8.583s 10.092s 11.975s 12.548s 14.139s 14.353s 14.819s 15.21s 15.844s 16.158s 19.823s" release=6
+  script 5 turnover identity=5dfd4a2663569808362a6001c88340de5500f3ab0a0a14328718fae4e6461b52 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 role=owner others="08974cb84dd64e0c367512d8b1e19f26d71393e780136101b7949fe830488c69 2744c30f2fdabf969c409c2c3c4e19b7985b3e1cc27105d6d5bdf02097f1f947 f0eebe5d28d4afb3365cc45d8b77545e295b84829a3014953ea71fb08c8102e0 39da8ac75794672cab0217eb43dfeccd870268a81a64cc00ef530a75308cc79f" moving=39da8ac75794672cab0217eb43dfeccd870268a81a64cc00ef530a75308cc79f links=e6c321f641427833782e109f06a98b7da3e6836776a63da14bc2218e4857f4b2 device=false agents=false tokens=yes times="3.722s 3.787s 4.299s 4.589s 4.883s 5.956s 6.406s 7.958s 8.094s 8.321s 9.604s 11.158s 11.193s 11.332s 11.423s 11.548s 12.549s 14.388s 14.89s 15.835s 15.911s 16.761s 17.147s 17.462s 18.252s 18.381s 19.35s 19.394s"
+  script 1 turnover identity=2814712785cb5e630ac8c3e94f2434e89236f71bd666a641150bc1349d705892 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 role=member others="8d0d07ad66b5f08ed2cc9e95834415ac4a712a571d75fcdc0c0ef8065e037946 2744c30f2fdabf969c409c2c3c4e19b7985b3e1cc27105d6d5bdf02097f1f947 f0eebe5d28d4afb3365cc45d8b77545e295b84829a3014953ea71fb08c8102e0 39da8ac75794672cab0217eb43dfeccd870268a81a64cc00ef530a75308cc79f" moving=39da8ac75794672cab0217eb43dfeccd870268a81a64cc00ef530a75308cc79f links="" device=false agents=false tokens=yes times="2.289s 2.302s 3.867s 5.99s 6.1s 7.178s 7.658s 7.73s 9.145s 9.441s 9.55s 9.792s 9.812s 10.223s 10.708s 11.187s 12.882s 14.541s 15.363s 16.329s 17.072s 17.172s 17.295s 18.714s 19.997s"
+  script 2 turnover identity=2a5834a798f9b1336d0ce6408c58582114f952e16512e3dd43e4b9f0c0d8f0b0 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 role=member others="8d0d07ad66b5f08ed2cc9e95834415ac4a712a571d75fcdc0c0ef8065e037946 08974cb84dd64e0c367512d8b1e19f26d71393e780136101b7949fe830488c69 f0eebe5d28d4afb3365cc45d8b77545e295b84829a3014953ea71fb08c8102e0 39da8ac75794672cab0217eb43dfeccd870268a81a64cc00ef530a75308cc79f" moving=39da8ac75794672cab0217eb43dfeccd870268a81a64cc00ef530a75308cc79f links="" device=false agents=false tokens=yes times="3.208s 3.708s 3.818s 5.25s 6.409s 8.324s 13.631s 14.052s 16.134s 17.54s 17.9s 17.953s 19.22s 19.261s 19.68s 19.925s"
+  script 7 turnover identity=d21e274c416222d39311fcfd2bad0aef01a0f267444c8a77f693b32fdab0d3f5 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 role=member others="8d0d07ad66b5f08ed2cc9e95834415ac4a712a571d75fcdc0c0ef8065e037946 08974cb84dd64e0c367512d8b1e19f26d71393e780136101b7949fe830488c69 2744c30f2fdabf969c409c2c3c4e19b7985b3e1cc27105d6d5bdf02097f1f947 39da8ac75794672cab0217eb43dfeccd870268a81a64cc00ef530a75308cc79f" moving=39da8ac75794672cab0217eb43dfeccd870268a81a64cc00ef530a75308cc79f links="" device=false agents=false tokens=yes times="2.217s 2.294s 3.172s 3.248s 3.734s 3.919s 3.925s 4.082s 4.421s 4.423s 4.635s 5.412s 6.389s 7.396s 7.516s 9.483s 10.7s 11.788s 12.4s 12.941s 13.266s 14.77s 15.7s 16.973s 17.167s 17.19s 17.346s 17.5s 17.554s 18.161s 19.43s 19.876s"
+  script 4 turnover identity=82714ebdddd258826fb304f804a9d09ef630addfb927cbf7acd41af9929b9a47 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 role=member others="8d0d07ad66b5f08ed2cc9e95834415ac4a712a571d75fcdc0c0ef8065e037946 08974cb84dd64e0c367512d8b1e19f26d71393e780136101b7949fe830488c69 2744c30f2fdabf969c409c2c3c4e19b7985b3e1cc27105d6d5bdf02097f1f947 f0eebe5d28d4afb3365cc45d8b77545e295b84829a3014953ea71fb08c8102e0" moving=39da8ac75794672cab0217eb43dfeccd870268a81a64cc00ef530a75308cc79f links="" device=false agents=false tokens=yes times="3.662s 4.417s 7.075s 7.577s 7.672s 7.795s 7.849s 8.457s 11.478s 11.987s 12.369s 13.518s 14.273s 14.331s 15.65s 15.825s 15.996s 16.657s 17.377s 18.348s 18.554s"
+  script 6 turnover identity=c84e2c8d6bb100a953822be5de92dda298b743b4afbaf2829c0252448944fa09 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 role="" others="8d0d07ad66b5f08ed2cc9e95834415ac4a712a571d75fcdc0c0ef8065e037946 08974cb84dd64e0c367512d8b1e19f26d71393e780136101b7949fe830488c69 2744c30f2fdabf969c409c2c3c4e19b7985b3e1cc27105d6d5bdf02097f1f947 f0eebe5d28d4afb3365cc45d8b77545e295b84829a3014953ea71fb08c8102e0 39da8ac75794672cab0217eb43dfeccd870268a81a64cc00ef530a75308cc79f" moving=39da8ac75794672cab0217eb43dfeccd870268a81a64cc00ef530a75308cc79f links="" device=true agents=false tokens=yes times="2.387s 3.009s 3.077s 3.75s 4.683s 5.665s 5.7s 6.407s 7.145s 7.429s 7.454s 7.697s 7.864s 7.916s 8.899s 11.522s 12.249s 12.797s 12.876s 13.151s 13.375s 13.843s 14.223s 15.848s 16.644s 16.809s 18.078s 18.718s 18.852s 19.709s 19.764s 19.795s"
+  script 5 apps identity=5dfd4a2663569808362a6001c88340de5500f3ab0a0a14328718fae4e6461b52 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 apps="subscription ingest" role=owner others="08974cb84dd64e0c367512d8b1e19f26d71393e780136101b7949fe830488c69 2744c30f2fdabf969c409c2c3c4e19b7985b3e1cc27105d6d5bdf02097f1f947 f0eebe5d28d4afb3365cc45d8b77545e295b84829a3014953ea71fb08c8102e0" first=true agents=true byzantine=false canaries=no times="2.639s 3.105s 3.535s 4.362s 4.4s 4.697s 6.099s 6.42s 6.439s 8.104s 8.791s 9.274s 9.766s 9.895s 11.067s 11.303s 11.401s 11.479s 12.476s 12.53s 13.273s 13.401s 14.241s 14.865s 15.088s 15.393s 15.853s 16.405s 16.534s 17.501s 18.56s 18.92s 19.008s 19.41s 19.489s" trash=0.13 closes=0.2 tokens=yes
+  script 1 apps identity=2814712785cb5e630ac8c3e94f2434e89236f71bd666a641150bc1349d705892 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 apps="subscription ingest" role=member others="2744c30f2fdabf969c409c2c3c4e19b7985b3e1cc27105d6d5bdf02097f1f947 f0eebe5d28d4afb3365cc45d8b77545e295b84829a3014953ea71fb08c8102e0 8d0d07ad66b5f08ed2cc9e95834415ac4a712a571d75fcdc0c0ef8065e037946" first=false agents=true byzantine=false canaries=no times="2.731s 2.947s 3.202s 3.793s 3.906s 4.605s 4.633s 5.372s 6.799s 7.114s 7.464s 7.634s 8.012s 8.844s 9.156s 9.272s 9.554s 9.795s 10.542s 11.778s 13.065s 13.604s 13.87s 13.93s 13.942s 14.106s 14.231s 14.355s 14.712s 15.185s 15.856s 15.891s 16.993s 17.115s 17.386s 17.726s 17.973s 17.992s 18.004s 19.243s" trash=0.13 closes=0.2 tokens=yes
+  script 2 apps identity=2a5834a798f9b1336d0ce6408c58582114f952e16512e3dd43e4b9f0c0d8f0b0 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 apps="subscription ingest" role=member others="f0eebe5d28d4afb3365cc45d8b77545e295b84829a3014953ea71fb08c8102e0 8d0d07ad66b5f08ed2cc9e95834415ac4a712a571d75fcdc0c0ef8065e037946 08974cb84dd64e0c367512d8b1e19f26d71393e780136101b7949fe830488c69" first=false agents=true byzantine=false canaries=no times="3.626s 3.919s 4.289s 5.197s 5.519s 6.599s 6.865s 6.963s 7.484s 7.617s 8.956s 10.092s 11.032s 11.782s 12.002s 12.281s 12.475s 12.553s 13.647s 13.705s 14.367s 14.445s 14.628s 15.795s 16.15s 16.337s 16.56s 16.57s 16.806s 17.048s 17.928s 18.604s 19.002s" trash=0.13 closes=0.2 tokens=yes
+  script 7 apps identity=d21e274c416222d39311fcfd2bad0aef01a0f267444c8a77f693b32fdab0d3f5 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 apps="subscription ingest" role=member others="8d0d07ad66b5f08ed2cc9e95834415ac4a712a571d75fcdc0c0ef8065e037946 08974cb84dd64e0c367512d8b1e19f26d71393e780136101b7949fe830488c69 2744c30f2fdabf969c409c2c3c4e19b7985b3e1cc27105d6d5bdf02097f1f947" first=false agents=true byzantine=false canaries=no times="2.555s 3.777s 4.689s 5.596s 6.354s 6.385s 6.525s 7.922s 8.653s 9.154s 9.738s 9.907s 10.686s 12.137s 12.245s 13.303s 13.447s 13.604s 16.123s 16.497s 17.58s 17.619s 18.163s 18.372s 18.788s 19.214s" trash=0.13 closes=0.2 tokens=yes
+  script 5 membership identity=5dfd4a2663569808362a6001c88340de5500f3ab0a0a14328718fae4e6461b52 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 do=appoint whom=08974cb84dd64e0c367512d8b1e19f26d71393e780136101b7949fe830488c69 times="4.705s 5.405s 6.105s 6.805s 7.505s 8.205s"
+  script 5 membership identity=5dfd4a2663569808362a6001c88340de5500f3ab0a0a14328718fae4e6461b52 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 do=appoint whom=2744c30f2fdabf969c409c2c3c4e19b7985b3e1cc27105d6d5bdf02097f1f947 times="7.348s 8.048s 8.748s 9.448s 10.148s 10.848s"
+  script 5 membership identity=5dfd4a2663569808362a6001c88340de5500f3ab0a0a14328718fae4e6461b52 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 do=appoint whom=f0eebe5d28d4afb3365cc45d8b77545e295b84829a3014953ea71fb08c8102e0 times="7.871s 8.571s 9.271s 9.971s 10.671s 11.371s"
+  script 5 membership identity=5dfd4a2663569808362a6001c88340de5500f3ab0a0a14328718fae4e6461b52 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 do=resign whom=8d0d07ad66b5f08ed2cc9e95834415ac4a712a571d75fcdc0c0ef8065e037946 times="15.497s 16.197s 16.897s 17.597s 18.297s 18.997s"
+  script 1 membership identity=2814712785cb5e630ac8c3e94f2434e89236f71bd666a641150bc1349d705892 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 do=resign whom=08974cb84dd64e0c367512d8b1e19f26d71393e780136101b7949fe830488c69 times="15.497s 16.197s 16.897s 17.597s 18.297s 18.997s"
+  script 2 membership identity=2a5834a798f9b1336d0ce6408c58582114f952e16512e3dd43e4b9f0c0d8f0b0 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 do=resign whom=2744c30f2fdabf969c409c2c3c4e19b7985b3e1cc27105d6d5bdf02097f1f947 times="15.497s 16.197s 16.897s 17.597s 18.297s 18.997s"
+  script 7 membership identity=d21e274c416222d39311fcfd2bad0aef01a0f267444c8a77f693b32fdab0d3f5 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 do=resign whom=f0eebe5d28d4afb3365cc45d8b77545e295b84829a3014953ea71fb08c8102e0 times="15.497s 16.197s 16.897s 17.597s 18.297s 18.997s"
+  script 5 races identity=5dfd4a2663569808362a6001c88340de5500f3ab0a0a14328718fae4e6461b52 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 release=6 within=5ms spare=16s peers="1 2 7" devices="" times="3.837s 5.132s 10.11s 11.83s 13.831s 14.648s 15.993s 18.038s 18.082s 19.147s 19.15s 19.775s"
+  script 1 races identity=2814712785cb5e630ac8c3e94f2434e89236f71bd666a641150bc1349d705892 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 release=6 within=5ms spare=16s peers="2 7 5" devices="" times="3.29s 4.605s 6.411s 11.136s 14.698s 15.838s 18.713s"
+  script 2 races identity=2a5834a798f9b1336d0ce6408c58582114f952e16512e3dd43e4b9f0c0d8f0b0 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 release=6 within=5ms spare=16s peers="7 5 1" devices="" times="4.654s 5.671s 9.74s 9.944s 14.682s 19.23s"
+  script 7 races identity=d21e274c416222d39311fcfd2bad0aef01a0f267444c8a77f693b32fdab0d3f5 space=e2ca819f61a3068ee49fe4066eccfa7e4df075c5f21a7b7795d6a0c315cb9717 release=6 within=5ms spare=16s peers="5 1 2" devices="" times="3.651s 3.702s 3.772s 5.166s 6.006s 6.445s 6.675s 6.801s 8.388s 9.642s 10.936s 12.472s 14.531s 16.391s"
+  fault full-disk 2s 6.497s hosts=5 reclaim=3.476s
+  fault offline 5.738s 7.917s from=3,5 to=1-7
+  fault offline 5.377s 11.508s from=4 to=1-7

@@ -97,6 +97,20 @@ func (s *stage) renameAndErase(eraser sim.HostID) {
 	s.final(admin, "restore_element", fields{"element": course})
 }
 
+// restartWithGaps has every host find an operation on its disk without its ancestors, which may come later.
+func (s *stage) restartWithGaps(areFilled bool) {
+	waiting := decode.Key{0xff}
+	for i := range s.Truth.Hosts {
+		h := sim.HostID(i + 1)
+		s.Event(h, sim.OnBoot, &step.Boot{Disk: []step.Record{{Key: "any"}}}, nil)
+		s.Note(h, step.Note{Kind: step.NoteBuffered, Op: waiting})
+		s.Note(h, step.Note{Kind: step.NoteRecovered})
+		if areFilled {
+			s.Note(h, step.Note{Kind: step.NoteApplied, Op: waiting})
+		}
+	}
+}
+
 // passage has Mia type a final passage, between two edits by Tom if those are given. The Byzantine member is then left out.
 func (s *stage) passage(before, after fields) {
 	s.Truth.Hosts[5].Honest = true
@@ -271,6 +285,14 @@ func TestOutcomes(t *testing.T) {
 		{"no host has it, and all are honest", fail, func(s *stage) {
 			s.final(mia, "create_goal", goal())
 			s.gone, s.Truth.Hosts[5].Honest = true, true
+		}},
+		{"every host shows an excerpt", skipNoReader, func(s *stage) {
+			s.final(mia, "create_goal", goal())
+			s.restartWithGaps(false)
+		}},
+		{"their gaps were filled", fail, func(s *stage) {
+			s.final(mia, "create_goal", goal())
+			s.restartWithGaps(true)
 		}},
 		{"its view is full", skipCutOff, func(s *stage) {
 			s.final(mia, "create_goal", goal())

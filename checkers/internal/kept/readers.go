@@ -29,6 +29,7 @@ func (a *audit) findReplicas() []sim.HostID {
 			continue
 		}
 		switch release := truth.ReleaseIn(h, a.end.View.Life(id)); {
+		case a.history.ShowsExcerpt(id, a.space.ID): // its views also apply stranded operations, such as a revocation
 		case release.Protocol < firstRelease:
 		case release.Compiled:
 			compiled = append(compiled, id)

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -91,7 +92,13 @@ func (d *Checker) latencyClasses(end sim.End) [3]latencyClass {
 // checkDurableShare checks that the share of write requests that the scenario requires became durable by the end.
 func (d *Checker) checkDurableShare(end sim.End, done, issued int) {
 	want := d.Truth.MinDurable
-	if float64(done) < want*float64(issued)-1e-9 {
+	fallsShort := func(n int) bool { return float64(n) < want*float64(issued)-1e-9 }
+	isBlocked := func(p *trackedOp) bool { return d.RequestOf(p.op) != nil && d.isAmongFullDisks(p, end) }
+	switch {
+	case !fallsShort(done):
+	case !fallsShort(done + container.CountFunc(d.authored, isBlocked)):
+		d.props.durableShare.Skip(skipFullPeers)
+	default:
 		d.props.durableShare.Check()
 		d.props.durableShare.Fail(report.At(end.At).Shortfall(0, false).
 			Want("at least %.0f %%", 100*want).Got("%.2f %%", report.Percent(done, issued)),
@@ -149,6 +156,8 @@ func (d *Checker) durabilityExcuse(p *trackedOp, end sim.End, stranded *model.St
 		return skipNotDue
 	case d.byzantine && !d.enoughSources(p, due):
 		return skipTooFewPeers
+	case d.isAmongFullDisks(p, end):
+		return skipFullPeers
 	case stranded.Has(p.op):
 		return model.SkipStranded
 	}

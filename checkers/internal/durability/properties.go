@@ -102,5 +102,6 @@ const (
 	skipNotDue        = "not due by the end"
 	skipCommitRefused = "disk refused a commit"
 	skipTooFewHosts   = "too few honest replicas"
+	skipFullPeers     = "too few of its author's neighbours have room on their disks"
 	skipTooFewPeers   = "too few reachable neighbours"
 )

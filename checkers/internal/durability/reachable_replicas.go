@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -167,6 +168,23 @@ func (d *Checker) enoughSources(p *trackedOp, due time.Duration) bool {
 		}
 	}
 	return n >= d.Truth.Receipts
+}
+
+// isAmongFullDisks reports whether an operation is not durable at the end because of its author's neighbours, the only hosts
+// that it asks.
+func (d *Checker) isAmongFullDisks(p *trackedOp, end sim.End) bool {
+	if p.at >= 0 || d.atBeacons(p) {
+		return false
+	}
+	staysFull := func(h sim.HostID) bool { return d.Truth.UnderFault(h, d.finalDeadline(p), end.At, "full-disk") }
+	return d.peers[p.op.Host].lacksRoomAround(decode.ToKey(p.op.Header.Space), d.Truth.Receipts, staysFull)
+}
+
+// lacksRoomAround reports whether a host has the neighbours for some receipts in a space, but not without those that are full.
+func (n *peerState) lacksRoomAround(space decode.Key, receipts int, isFull func(sim.HostID) bool) bool {
+	all := container.CountFunc(n.activeView, func(x viewEntry) bool { return x.space == space })
+	full := container.CountFunc(n.activeView, func(x viewEntry) bool { return x.space == space && isFull(x.peer) })
+	return all >= receipts && all-full < receipts
 }
 
 // lasts reports whether a receipt source stays reachable until a time: neither side loses the other, and no partition

@@ -136,7 +136,16 @@ func (e *ending) hasKeepers(r *model.Request) bool {
 			others++
 		}
 	}
-	return t.Links == nil && able >= t.Receipts && others <= t.Views.Active-t.Receipts
+	return t.Links == nil && neighboursSuffice(able, others, t.Views.Active, t.Receipts)
+}
+
+// neighboursSuffice reports whether every settled active view has enough hosts that are able to keep content. It may have all
+// the others, and its last slot may stay free unless it has room for everybody.
+func neighboursSuffice(able, others, slots, receipts int) bool {
+	if able+others > slots {
+		slots--
+	}
+	return able >= receipts && others <= slots-receipts
 }
 
 // checkCopies checks where durable content is.

@@ -36,6 +36,9 @@ type Room struct {
 // RoomOf returns the room that a token lies in, or that its channel was given at any time.
 func (l *Ledger) RoomOf(t *Token) (r Room, found bool) {
 	r.Place, found = t.Within("room")
+	if r.Creation == t.Write && t.Op == (decode.Key{}) && t.Signed != nil { // a title without a reply; later requests name its room
+		r.Element = firstOf(t.Signed.ID)
+	}
 	channel, inChannel := t.Within("channel")
 	if creations := l.rooms.ofChannel[channel.Element]; inChannel && len(creations) > 0 {
 		w := creations[0]

@@ -150,11 +150,17 @@ func (a *audit) remainingMembers(t *prose.Token, room *prose.Room) (readers []re
 	return readers
 }
 
-// wasGivenKey reports whether a reader needs no key for a token, or its host has one for it. A room's keys are lost if all who
-// have them leave; otherwise their delivery is for confidentiality to check.
+// wasGivenKey reports whether a reader can decrypt a token, and the message that it changes or adds to. That may be from before
+// the reader joined.
 func (a *audit) wasGivenKey(r reader, t *prose.Token) bool {
-	o := cmp.Or(t.Sequel, t.Signed)
-	if r.user == t.Identity || o == nil || o.Sealed == nil {
+	return !slices.ContainsFunc(t.Makers(), func(w *prose.Write) bool { return !a.canDecrypt(r, w) })
+}
+
+// canDecrypt reports whether a reader needs no key for a write, or its host has one for it. A room's keys are lost if all who
+// have them leave; otherwise their delivery is for confidentiality to check.
+func (a *audit) canDecrypt(r reader, w *prose.Write) bool {
+	o := cmp.Or(w.Sequel, w.Signed)
+	if r.user == w.Identity || o == nil || o.Sealed == nil {
 		return true
 	}
 	return slices.ContainsFunc(o.Sealed.Epoch.Shares, func(share *model.Operation) bool {

@@ -127,3 +127,34 @@ func TestEachPropertyFails(t *testing.T) {
 		})
 	}
 }
+
+// TestPullBehindAnotherSpace has a supplier send operations of another space, and answer a pull later. That counts only
+// if they were pulled, and came before the deadline.
+func TestPullBehindAnotherSpace(t *testing.T) {
+	for _, c := range []struct {
+		pulled bool
+		late   time.Duration
+		fails  bool
+	}{{true, 0, false}, {true, time.Millisecond, true}, {false, 0, true}} {
+		s := newSession(t)
+		s.Now = max(s.Now, s.Truth.Calm)
+		s.pull(2)
+		s.Now += s.Truth.Spread() + c.late
+		s.Space[0]++
+		if c.pulled {
+			s.pull(2)
+		}
+		s.supply(s.missing)
+		if c.pulled {
+			s.progress(pullDone)
+		}
+		s.Space[0]--
+		s.Now += time.Second
+		s.supply(s.missing)
+		s.progress(pullDone)
+		isLate := func(v sim.Violation) bool { return v.Property == "reconciliation/pulls-answered" }
+		if v := s.Finish()["reconciliation"]; slices.ContainsFunc(v.Violations, isLate) != c.fails {
+			t.Errorf("%+v: %+v", c, v.Violations)
+		}
+	}
+}

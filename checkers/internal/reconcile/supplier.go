@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -148,12 +149,24 @@ func (r *Checker) checkSuppliedOps(e *sim.Event, h *hostState, l *link, f *decod
 	if !pulled {
 		return
 	}
+	r.postponeOtherPulls(e, h, l)
 	r.props.supplyRate.Check()
 	logLength := 1 + len(h.admitted) // the genesis is in the log, but was never admitted
 	if limit := logLength * r.rateWindows(s, e.Key.At); s.ops > limit {
 		r.props.supplyRate.Fail(report.On(e, e.Host, l.peer).Want("at most %d", limit).Got("%d", s.ops),
 			"host %d, which has %d operations, supplied host %d with too many within %v",
 			e.Host, len(h.admitted), l.peer, e.Key.At-s.since)
+	}
+}
+
+// postponeOtherPulls follows a frame of operations for a pull. The pulls of other spaces on its connection share the send
+// credit with it, so the supplier's time for them starts again, unless it has run out.
+func (r *Checker) postponeOtherPulls(e *sim.Event, h *hostState, served *link) {
+	for _, l := range *h.links.Add(e.Effect.(*step.Send).Conn) {
+		waits := l != served && l.supply != nil && l.supply.owed != ""
+		if waits && e.Key.At <= r.replyDeadline(e.Host, l, e.Key.At) {
+			l.supply.at = e.Key.At
+		}
 	}
 }
 

@@ -43,6 +43,9 @@ func NewCollider(config ColliderConfig) *Collider {
 
 // Move makes a move. Users who make one with equal streams, in equal states, make the same requests.
 func (c *Collider) Move(s *Session, r *rand.Rand) {
+	if len(c.rows) == 0 { // its release has none of its applications
+		return
+	}
 	if c.written == 0 {
 		c.written = s.Rand().IntN(1 << 14)
 	}

@@ -8,16 +8,23 @@ import (
 // commentSchema is the first schema in which a comment can mention a user.
 const commentSchema = 6
 
-// mentionsInComment reports whether an event links a live comment of its own author to the user's profile, as a mention.
+// mentionsInComment reports whether an event made a live link from a live comment of its own author to the user's profile, as a
+// mention.
 func (a *activity) mentionsInComment(e *event) bool {
 	link, profile := a.elements[e.id], a.elements[e.target]
 	switch {
 	case a.Schema() < commentSchema || link == nil || profile == nil:
 		return false
-	case link.Code != model.CreateNode || link.Name != "Reference" || apps.As[string](link.initial("label")) != "mentions":
+	case !a.Is(link.Element, "Reference") || a.labelOf(link) != "mentions":
 		return false
 	case profile.Code != model.CreateNode || profile.Name != "UserIdentity" || profile.op.User != a.User:
 		return false
 	}
 	return a.Is(e.subject.Element, "Comment") && e.subject.op.User == e.op.User
+}
+
+// labelOf returns the label with which a link was made, or "" if the scene's host lacks that payload.
+func (a *activity) labelOf(link *element) string {
+	held := element{Change: link.Change, op: a.Graph.Set.CopyOf(link.op)}
+	return apps.As[string](held.initial("label"))
 }

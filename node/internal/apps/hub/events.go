@@ -203,8 +203,12 @@ func (d *derivation) update(m *op.Mutation) {
 	if subject.Op() == d.op.ID {
 		return
 	}
-	if _, made := d.origin(subject); made != nil && made.Code == op.CreateRelation {
+	switch _, made := d.origin(subject); {
+	case made == nil:
+	case made.Code == op.CreateRelation:
 		subject, detail = made.From, made.Type
+	case made.Type == kit.Reference: // its removal ends a mention in a comment
+		d.doubtMentions()
 	}
 	if !slices.ContainsFunc(d.events, func(e *event) bool { return e.kind == nodeUpdated && e.path[0] == subject }) {
 		e := d.add(m, nodeUpdated, subject, detail)

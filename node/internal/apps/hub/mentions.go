@@ -51,8 +51,9 @@ func (x *index) stillMentions(e *event) bool {
 	if message.Deleted {
 		return false
 	}
-	if e.kind == relationCreated { // a comment's text never changes
-		return true
+	if e.kind == relationCreated { // a comment's text never changes, and the label of a removed link may be erased
+		link, _ := x.graph.Get(e.id)
+		return !link.Deleted
 	}
 	var since op.ID
 	for edit := range mention.Edits(x.graph, message.ID) {

@@ -369,7 +369,8 @@ func (a *audit) excuse() string {
 	ground := a.history.Truth
 	placement := &ground.Spaces[a.space.Number].Placement
 	votes := func(h sim.HostID) bool {
-		return ground.Host(h).Honest && ground.InCore(h) && !a.history.MayHaveLostDisk(h, 0)
+		mayAbstain := a.history.MayHaveLostDisk(h, 0) || restartedWithoutVotes(a.end.View.Life(h), a.end.View.Disk(h), a.space.ID)
+		return ground.Host(h).Honest && ground.InCore(h) && !mayAbstain
 	}
 	hasWrongClock := slices.ContainsFunc(placement.Beacons, ground.ClockDisturbed)
 	hasBranches := slices.ContainsFunc(a.space.Checkpoints, func(c *model.Checkpoint) bool { return len(c.Children) > 1 })

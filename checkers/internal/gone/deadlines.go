@@ -1,12 +1,14 @@
 package gone
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -79,6 +81,13 @@ func (a *audit) omitSpareBeacon() {
 	if isOnlyBeacon && truth.QuorumMet(&beacons, isSound) {
 		a.servers = sound
 	}
+}
+
+// restartedWithoutVotes reports whether a beacon crashed before it first stored its votes for a space, and never has. It cannot
+// tell that from a wiped disk, and abstains.
+func restartedWithoutVotes(life uint32, disk []step.Record, space decode.Key) bool {
+	key := fmt.Sprintf("beacon/votes/%x", space[:])
+	return life > 1 && !slices.ContainsFunc(disk, func(r step.Record) bool { return r.Key == key })
 }
 
 // afterCalm returns the first time at which a host has had some time without an outage, counted from a given time on.

@@ -142,7 +142,7 @@ func (d *Checker) durabilityExcuse(p *trackedOp, end sim.End, stranded *model.St
 		return skipDiskLost
 	case !end.View.Up(h):
 		return skipHostDown
-	case p.at < 0 && d.IsRetired(h, p.op.Life): // checkers may not have been shown its report
+	case p.at < 0 && (p.durableUnseen || d.IsRetired(h, p.op.Life)): // checkers may not have been shown its report
 		return truth.SkipRetired
 	case !d.canBeDurable(decode.ToKey(p.op.Header.Space)):
 		return skipTooFewHosts

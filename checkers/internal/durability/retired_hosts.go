@@ -43,6 +43,8 @@ func (d *Checker) onRetiredNote(h sim.HostID, n *step.Note) {
 	case p == nil:
 	case n.Kind == step.NoteEvicted:
 		p.safe.Remove(int(h))
+	case n.Kind == step.NoteDurable && p.op.Host == h:
+		p.durableUnseen = true
 	case n.Kind == step.NoteSaved:
 		d.quotas[h].ownTotal += int64(len(p.op.Bytes))
 	}

@@ -28,6 +28,7 @@ type trackedOp struct {
 	holders        []receipt                    // the author and the hosts whose receipts it counted
 	needed         int                          // w, the number of receipts required
 	event          string                       // in which it was reported as durable
+	durableUnseen  bool                         // its author reported that while it was retired, so the report was not checked
 }
 
 // receipt records that a host told another that it has strictly committed an operation.

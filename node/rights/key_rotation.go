@@ -26,6 +26,9 @@ func (r *Rights) Roles(l *journal.Log, author op.Key, pending []*op.Operation) m
 			if o.Kind == op.RightsDelegate && user != who && user != author {
 				continue // another user's device
 			}
+			if o.Kind == op.RightsGrant && r.isRemovedMeanwhile(l, who, pending[:i+1]) {
+				continue
+			}
 			if o.Kind == op.RightsRevoke {
 				keeps, terms := pendingRemainder(o)
 				roles[who] = min(roles[who], keeps)
@@ -38,6 +41,28 @@ func (r *Rights) Roles(l *journal.Log, author op.Key, pending []*op.Operation) m
 		}
 	}
 	return roles
+}
+
+// isRemovedMeanwhile reports whether a user's removal was admitted after the last of some pending operations was signed. It is
+// concurrent with that, and so wins over a grant.
+func (r *Rights) isRemovedMeanwhile(l *journal.Log, who op.Key, pending []*op.Operation) bool {
+	var parents []op.ID
+	for _, o := range pending {
+		parents = append(append(parents, o.Prev), o.Deps...)
+	}
+	parents = slices.DeleteFunc(parents, func(id op.ID) bool {
+		_, admitted := l.Number(id)
+		return !admitted
+	})
+	return slices.ContainsFunc(r.Endings(l), func(entry uint32) bool {
+		o := l.Op(entry)
+		if o.Kind != op.RightsRevoke {
+			return false
+		}
+		change, _ := op.ChangeOf(o.Kind, o.Args)
+		keeps, _ := pendingRemainder(o)
+		return keeps == None && slices.Contains(change.Who, who) && !l.In(o, parents)
+	})
 }
 
 // pendingRemainder is op.RemainderOf for one of the node's own operations, which leaves the role Admin only to resign.

@@ -94,7 +94,7 @@ func NewLedger(space decode.Key, founders map[decode.Key]int, requests []*model.
 	}
 	for _, r := range requests {
 		matters := !r.Traits.ReadOnly || r.Kind == roomView().Do
-		if r.Space != space || r.FirstStatus == step.Denied || !matters {
+		if r.Space != space || !mayBeCarriedOut(r) || !matters {
 			continue
 		}
 		w := &Write{Request: r, User: l.userOfRequest(r), fields: entriesOf(r.Body)}
@@ -113,6 +113,12 @@ func NewLedger(space decode.Key, founders map[decode.Key]int, requests []*model.
 		l.place(t)
 	}
 	return l
+}
+
+// mayBeCarriedOut reports whether a request was not denied. A private room also stands if the disk took it, but not its title.
+func mayBeCarriedOut(r *model.Request) bool {
+	hasLeftRoom := r.Kind == "create_room" && r.Signed != nil && r.Signed.Admitted
+	return r.FirstStatus != step.Denied || hasLeftRoom
 }
 
 // add records what a write does to one kind.

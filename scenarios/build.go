@@ -20,6 +20,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/trigger"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
+	"github.com/lifegraph-os/lgos-sim/sim/runner"
 )
 
 // Parameters of every run, which scenarios cannot change.
@@ -171,6 +172,9 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 	b.truth.UsesRooms = slices.ContainsFunc(plan.Scripts, usesRooms)
 	b.truth.UsesCourses = slices.ContainsFunc(plan.Scripts, usesCourses)
 	b.truth.AsksForErasure = slices.ContainsFunc(plan.Scripts, asksForErasure)
+	if b.truth.Agents == nil && slices.ContainsFunc(plan.Scripts, startsAgents) { // a shrunk plan has no workloads
+		b.truth.Agents = runner.Agents()
+	}
 	b.addHistoryTruth(plan)
 	err = checkTriggers(plan.Faults)
 	if err != nil {

@@ -60,3 +60,16 @@ func worksIn(s sim.Script, app string) bool {
 		return a.Name == "apps" && a.Value != "" && !slices.Contains(strings.Fields(a.Value), app)
 	})
 }
+
+// startsAgents reports whether a client may run an agent.
+func startsAgents(s sim.Script) bool {
+	switch s.Kind {
+	case script.StepKind:
+		step, _ := script.ParseStep(s)
+		return step.Do == "run_agent"
+	case "collisions":
+		return worksIn(s, "agents")
+	}
+	onlyIngests := slices.Contains(s.Args, sim.Arg{Name: "apps", Value: "ingest"})
+	return s.Kind == "agents" || slices.Contains(s.Args, sim.Arg{Name: "agents", Value: "true"}) && !onlyIngests
+}

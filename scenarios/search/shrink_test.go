@@ -326,3 +326,18 @@ func TestTrialsRunOnlyTheFailingChecker(t *testing.T) {
 		}
 	}
 }
+
+func TestPlanWithoutGeneratorsKeepsItsAgents(t *testing.T) {
+	s, _ := scenarios.Find("summaries")
+	p, err := scenarios.NewPlan(s, scenarios.Settings{Seed: 1, Nodes: 8})
+	if err != nil {
+		t.Fatal(err)
+	}
+	o, err := withoutGenerators(p).Run(scenarios.Settings{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if v, _ := o.Record.Verdict("agents"); v.Outcome != results.Pass || len(Failures(&o.Record)) > 0 {
+		t.Errorf("want a pass with the checker agents, got %q for it and %s: %s", v.Outcome, o.Record.Outcome, o.Record.Why)
+	}
+}

@@ -33,7 +33,8 @@ func (c *oracle) recordOrder(e *sim.Event, r *model.Request, lists [][]MessageVi
 		}
 	}
 	space := c.SpaceByID[r.Space]
-	if space == nil || !space.OrdersByTime() {
+	mayBeUpgraded := c.Truth.Rollout.UpgradesCharters // the model may learn that only at the next sample
+	if space == nil || !space.OrdersByTime() && !mayBeUpgraded {
 		c.checkOrder(order, nil)
 		return
 	}

@@ -224,6 +224,7 @@ func constants() map[string]string {
 		"node/internal/codec.viewEncoder":      "likewise",
 		"checkers/internal/apps.replyDecoder":  "likewise",
 		"checkers/internal/apps.viewEncoder":   "likewise",
+		"checkers/internal/decode.encoder":     "likewise",
 		"checkers/internal/model.diagnoser":    "likewise",
 		"checkers/internal/model.elementInHex": "likewise",
 		"checkers/internal/model.longHex":      "likewise",

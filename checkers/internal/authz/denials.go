@@ -2,6 +2,7 @@ package authz
 
 import (
 	"cmp"
+
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -29,6 +30,20 @@ func (p *Policy) checkDenials() {
 	}
 }
 
+// isDecidedByRoles reports whether the ranks of the roles alone allow or forbid a request. They do not for the acceptance of a link,
+// an appointment or a resignation, whose denials only requestChecker checks.
+func isDecidedByRoles(r *model.Request) bool {
+	switch r.Kind {
+	case "accept_link":
+		return false
+	case "grant":
+		return r.Role != model.RoleOwner
+	case "demote":
+		return r.Role != model.RoleAdmin
+	}
+	return true
+}
+
 // checkFounderDenial checks that a request was not denied for lack of a right that its user had all along: the genesis
 // gave the role, nobody ever revoked it, and the request needs no more and counts against no quota. The identities
 // whose rights it would change count with the highest role that they were ever granted. It counts no case, because
@@ -40,8 +55,8 @@ func (p *Policy) checkFounderDenial(r *model.Request, s *model.Space) {
 		r.RightsChange() == nil && s.HasQuota(identity) {
 		return
 	}
-	if r.Kind == "accept_link" || r.Kind == "grant" && r.Role == model.RoleOwner {
-		return // roles alone do not decide these
+	if !isDecidedByRoles(r) {
+		return
 	}
 	highestRole := func(id decode.Key) int {
 		if id == identity {

@@ -47,7 +47,8 @@ func (v *privateTasks) openEvidence(o *model.Operation) (x *evidence, ok bool) {
 }
 
 func (v *privateTasks) accused(x *evidence) spaceIdentity {
-	return spaceIdentity{decode.ToKey(x.op.Header.Space), v.DeviceOwner[decode.ToKey(x.Claim.Device)]}
+	user := v.userOf(decode.ToKey(x.Claim.Device), v.Ops[decode.ToKey(x.Worker)])
+	return spaceIdentity{decode.ToKey(x.op.Header.Space), user}
 }
 
 // onEvidenceApplied records the convictions that honest hosts' evidence obliges a host to.
@@ -166,7 +167,7 @@ func (v *privateTasks) checkConvicted(a *attempt, r *result, end sim.End) {
 			return
 		}
 	}
-	_, convicted := v.firstBlamed[verdictKey{t.host, spaceIdentity{t.space.ID, v.author(r)}}]
+	_, convicted := v.firstBlamed[verdictKey{t.host, spaceIdentity{t.space.ID, v.author(a, r)}}]
 	switch {
 	case convicted:
 		p.Check()

@@ -159,7 +159,7 @@ func (v *privateTasks) countAccepted(h *taskHost, s *settlement) {
 			continue
 		}
 		r := a.results[0]
-		who := spaceIdentity{t.space.ID, v.author(r)}
+		who := spaceIdentity{t.space.ID, v.author(a, r)}
 		if who.identity == (decode.Key{}) {
 			who.identity = v.Truth.Host(a.peer).Identity
 		}

@@ -81,6 +81,8 @@ type attempt struct {
 	job    jobID      // from the frame; zero until that is sent
 	device decode.Key // the same
 
+	terms *model.Operation // of an honest peer, by which the requester chose it
+
 	priority int    // the same
 	epochs   []byte // the same, in a sealed space
 	input    []byte // as far as it was sent in chunks, for an analysis
@@ -257,6 +259,7 @@ func (v *privateTasks) endRound(e *sim.Event, h *taskHost, t *task, state taskSt
 
 func (v *privateTasks) onAttempt(e *sim.Event, h *taskHost, t *task, n *step.Note) {
 	a := &attempt{task: t, role: n.Text, peer: sim.HostOf(n.Peer), life: e.Life, at: e.Key.At}
+	a.terms = v.rosterOf(t.space).byHost[a.peer].termsKnownTo(h)
 	v.checkStillWanted(e, t, a)
 	v.checkPriority(e, h, t)
 	v.recordLinkedStart(e, h, a)
@@ -298,7 +301,7 @@ func (v *privateTasks) requesterSent(e *sim.Event, h *taskHost, m *decode.TaskMe
 			v.noteAnalysisInput(t, a.job.input)
 			t.job, t.info = a.job, v.kernelInfo(a.job.name)
 		}
-		v.checkNotConvicted(e, h, a, v.DeviceOwner[a.device])
+		v.checkNotConvicted(e, h, a, v.userOf(a.device, a.terms))
 		switch a.role {
 		case step.TaskProbed:
 			v.checkFreshProbe(e, h, a)

@@ -88,7 +88,19 @@ func verifyClaim(space decode.Key, c *decode.Claim) bool {
 	return len(c.Device) == ed25519.PublicKeySize && ed25519.Verify(c.Device, c.SignedBytes(space), c.Sig)
 }
 
-func (v *privateTasks) author(r *result) decode.Key { return v.DeviceOwner[decode.ToKey(r.Device)] }
+// author returns the identity that answers for a result of an attempt.
+func (v *privateTasks) author(a *attempt, r *result) decode.Key {
+	return v.userOf(decode.ToKey(r.Device), a.terms)
+}
+
+// userOf returns the identity that answers for a device's work under some terms, which may be nil. Several users may
+// certify one device, and the one who signed the terms counts.
+func (v *privateTasks) userOf(device decode.Key, terms *model.Operation) decode.Key {
+	if terms != nil && terms.Honest && terms.Chain.Device == device {
+		return terms.Signer
+	}
+	return v.DeviceOwner[device]
+}
 
 // findResult searches the validly signed results that had arrived before a settlement.
 func (v *privateTasks) findResult(s *settlement, role string, match func(*attempt, *result) bool) *attempt {
@@ -185,7 +197,7 @@ func (v *privateTasks) checkSupport(s *settlement) {
 	}
 	identities := map[decode.Key]bool{}
 	for _, x := range s.supports {
-		if v.findResult(s, step.TaskAssigned, func(a *attempt, r *result) bool { return v.author(r) == x.identity && agrees(a, r) }) == nil {
+		if v.findResult(s, step.TaskAssigned, func(a *attempt, r *result) bool { return v.author(a, r) == x.identity && agrees(a, r) }) == nil {
 			p.Fail(s.violation(x.peer), "host %d based the result of task %s on identity %s of host %d, which had signed no claim of that output",
 				t.host, t, decode.ShortID(x.identity), x.peer)
 			return
@@ -200,8 +212,8 @@ func (v *privateTasks) checkSupport(s *settlement) {
 // supportsNeeded returns how many identities must vouch for a result that no referee computed.
 func (v *privateTasks) supportsNeeded(s *settlement) int {
 	t := s.task
-	beaten := func(_ *attempt, r *result) bool {
-		at, ever := v.firstBlamed[verdictKey{t.host, spaceIdentity{t.space.ID, v.author(r)}}]
+	beaten := func(a *attempt, r *result) bool {
+		at, ever := v.firstBlamed[verdictKey{t.host, spaceIdentity{t.space.ID, v.author(a, r)}}]
 		return ever && at <= s.at || t.info.Unstable
 	}
 	switch t.strategy() {
@@ -225,7 +237,7 @@ func (v *privateTasks) checkDispute(s *settlement) {
 		return
 	}
 	dissenter := v.findResult(s, step.TaskAssigned, func(a *attempt, r *result) bool {
-		at, convicted := v.firstBlamed[verdictKey{t.host, spaceIdentity{t.space.ID, v.author(r)}}]
+		at, convicted := v.firstBlamed[verdictKey{t.host, spaceIdentity{t.space.ID, v.author(a, r)}}]
 		return a.at >= s.round.began && a.life == s.life && r.timely && r.hasData && t.comparator().differs(r, s.output) &&
 			(s.round.audited || !convicted || at > s.at)
 	})

@@ -38,8 +38,8 @@ type candidate struct {
 	offer    *model.Operation // the latest
 	consents bool
 	everOn   bool
-	termsOp  *model.Operation // the latest
-	terms    []model.Terms    // all, in order
+	termsOps []*model.Operation // all, in order
+	terms    []model.Terms      // their arguments
 }
 
 // relation is how a requester stands with one identity.
@@ -120,7 +120,7 @@ func (v *privateTasks) onAuthored(h sim.HostID, o *model.Operation) {
 	case model.TermsKind:
 		terms, _ := v.TermsOf(o)
 		c := v.rosterOf(s).candidate(o)
-		c.termsOp, c.terms = o, append(c.terms, terms)
+		c.termsOps, c.terms = append(c.termsOps, o), append(c.terms, terms)
 	case model.EvidenceKind:
 		x, _ := v.openEvidence(o)
 		v.evidence = append(v.evidence, x)
@@ -135,6 +135,27 @@ func (r *roster) candidate(o *model.Operation) *candidate {
 	}
 	c.identity = o.Signer
 	return c
+}
+
+// latestTerms returns the last terms that the host has signed, or nil.
+func (c *candidate) latestTerms() *model.Operation {
+	if len(c.termsOps) == 0 {
+		return nil
+	}
+	return c.termsOps[len(c.termsOps)-1]
+}
+
+// termsKnownTo returns the last of the host's terms that a requester was seen to apply, or else the latest. c may be nil.
+func (c *candidate) termsKnownTo(h *taskHost) *model.Operation {
+	if c == nil {
+		return nil
+	}
+	for _, o := range slices.Backward(c.termsOps) {
+		if h.applied.Has(o.Number) {
+			return o
+		}
+	}
+	return c.latestTerms()
 }
 
 // fits reports whether terms invite a task, as a worker or as its validator.
@@ -152,10 +173,14 @@ func (v *privateTasks) pool(h *taskHost, t *task, since, now time.Duration) (poo
 	r, taken := v.rosterOf(t.space), map[decode.Key]bool{t.user: true}
 	for _, a := range t.attempts {
 		taken[v.Truth.Host(a.peer).Identity] = true
+		if a.terms != nil {
+			taken[a.terms.Signer] = true
+		}
 	}
 	for _, c := range r.candidates {
-		if !c.consents || c.termsOp == nil || !h.applied.Has(c.offer.Number) || !h.applied.Has(c.termsOp.Number) ||
-			c.offer.Chain.Device != c.termsOp.Chain.Device || c.identity != v.Truth.Host(c.host).Identity ||
+		termsOp := c.latestTerms()
+		if !c.consents || termsOp == nil || !h.applied.Has(c.offer.Number) || !h.applied.Has(termsOp.Number) ||
+			c.offer.Chain.Device != termsOp.Chain.Device || c.identity != v.Truth.Host(c.host).Identity ||
 			taken[c.identity] || r.unsure(c.identity) || !v.Identities[c.identity] {
 			continue
 		}

@@ -106,8 +106,9 @@ type Operation struct {
 	KnownParents []*Operation // the parents known when it was signed, except the genesis, which every host has
 	OpsKnown     int          // how many operations of its space the host had then
 
-	ReportedDurable   bool // by its honest author
-	savedAfterRefusal bool // its author's disk had refused a commit in the boot that saved it
+	reportedDurable   bool         // by its honest author
+	holders           []sim.HostID // the hosts whose receipts those reports counted
+	savedAfterRefusal bool         // its author's disk had refused a commit in the boot that saved it
 }
 
 func (o *Operation) String() string { return decode.ShortID(o.ID) }

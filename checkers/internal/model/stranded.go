@@ -2,6 +2,7 @@ package model
 
 import (
 	"bytes"
+	"encoding/binary"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
@@ -11,13 +12,14 @@ import (
 )
 
 // SkipStranded is the reason for which a property skips an operation that Stranded.Has.
-const SkipStranded = "not durable, and an ancestor that a full disk left out was lost"
+const SkipStranded = "no intact holder, and an ancestor that a full disk left out was lost"
 
 // Stranded finds the operations that no node can apply at the end of a run, although every node kept its promises.
 //
 // A full disk stores its user's write in preference to the operations of others, which may be its ancestors (NODE-4). If
 // such an ancestor is then lost with its own author's disk, the write waits for it forever. Only the network makes a
-// write durable (VM-8), so that is allowed of a write that was merely accepted, and never of a durable one (REP-3).
+// write durable (VM-8), so that is allowed of a write that was merely accepted, and of a durable one only if every host
+// whose receipt made it so has failed (REP-3).
 type Stranded struct {
 	history  *History
 	union    []container.Bitset // see CoreUnion
@@ -32,12 +34,12 @@ func (b *History) StrandedAt(v sim.View, union []container.Bitset) *Stranded {
 }
 
 // Has reports whether an operation is stranded. It is if no honest replica has it, and all of these hold:
-//   - it was never reported as durable;
+//   - it was never reported as durable, or all hosts whose receipts were counted have failed;
 //   - its author is honest, has restarted since, and still has it on its disk;
 //   - that disk had no room for one of its ancestors;
 //   - that ancestor is lost, by a fault of the ancestor's author.
 func (s *Stranded) Has(o *Operation) bool {
-	if !o.Honest || o.ReportedDurable || s.isReplicated(o) || s.history.bootedAt[o.Host] <= o.At {
+	if !o.Honest || s.isReplicated(o) || s.history.bootedAt[o.Host] <= o.At || s.isGuaranteed(o) {
 		return false
 	}
 	stranded, known := s.stranded[o.ID]
@@ -46,6 +48,20 @@ func (s *Stranded) Has(o *Operation) bool {
 		s.stranded[o.ID] = stranded
 	}
 	return stranded
+}
+
+// isGuaranteed reports whether an operation was reported as durable, and is still owed to the replicas for that reason.
+// One holder that has not failed is enough, because it stored the ancestors too.
+func (s *Stranded) isGuaranteed(o *Operation) bool {
+	if len(o.holders) == 0 {
+		return o.reportedDurable
+	}
+	return slices.ContainsFunc(o.holders, func(h sim.HostID) bool { return !s.hasFailed(h, o) })
+}
+
+// hasFailed reports whether a host is Byzantine, is out of reach, or may have lost its disk since an operation was signed.
+func (s *Stranded) hasFailed(h sim.HostID, o *Operation) bool {
+	return !s.history.Truth.Host(h).Honest || !s.inReach(h) || s.history.MayHaveLostDisk(h, o.At)
 }
 
 // isReplicated reports whether a running honest replica has an operation, and with it all its ancestors.
@@ -84,7 +100,7 @@ func (s *Stranded) isLost(id decode.Key) bool {
 	}
 	lost, known := s.lost[id]
 	if !known {
-		authorFailed := !o.Honest || !s.inReach(o.Host) || b.MayHaveLostDisk(o.Host, o.At)
+		authorFailed := !o.Honest || s.hasFailed(o.Host, o)
 		lost = authorFailed && !s.onRunningHost(o)
 		s.lost[id] = lost
 	}
@@ -148,6 +164,12 @@ func (b *History) noteStorage(h sim.HostID, n *step.Note) {
 		refused, ever := b.CommitRefusedAt[h]
 		o.savedAfterRefusal = ever && refused.At >= b.bootedAt[h]
 	case n.Kind == step.NoteDurable:
-		o.ReportedDurable = true
+		o.reportedDurable = true
+		for i := 0; i+4 <= len(n.Data); i += 4 {
+			holder := sim.HostID(binary.BigEndian.Uint32(n.Data[i:]))
+			if !slices.Contains(o.holders, holder) {
+				o.holders = append(o.holders, holder)
+			}
+		}
 	}
 }

@@ -81,7 +81,7 @@ func (n *Node) onHello(l *overlay.Link, h *wire.Hello) {
 	opened := n.overlay.Hello(l, h, n.out)
 	if opened {
 		n.sendHeads(l)
-		n.sendClock(l, false)
+		n.sendClock(l, false, nil)
 		n.replica.Opened(l, n.out)
 		n.tasks.LinkOpened(l.Peer)
 		n.content.LinkOpened(l.Peer)

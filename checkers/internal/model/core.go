@@ -6,7 +6,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -20,13 +19,17 @@ func (b *History) CoreUnion(s *Snapshot) []container.Bitset {
 }
 
 // CoreLacksQuorum reports whether lasting faults leave too few hosts for a host's writes in a space to become durable.
+// A Byzantine beacon that can keep the others from recovering counts as such a fault.
 func (b *History) CoreLacksQuorum(author sim.HostID, space decode.Key) bool {
-	if !b.Truth.HasLastingFaults() {
+	if !b.Truth.HasLastingFaults() && !b.HasByzantine {
 		return false
 	}
 	placements := b.PlacementsInForce(author, space)
 	if len(placements) > 0 {
 		return slices.ContainsFunc(placements, b.coreLacksBeacons)
+	}
+	if !b.Truth.HasLastingFaults() {
+		return false
 	}
 	replicas := 0
 	for i := range b.Truth.Hosts {
@@ -41,16 +44,29 @@ func (b *History) CoreLacksQuorum(author sim.HostID, space decode.Key) bool {
 	return true
 }
 
-// coreLacksBeacons reports whether lasting faults keep a placement from its quorum. A beacon that lost its disk counts only
-// if it can recover, which takes an intact majority.
+// coreLacksBeacons reports whether lasting faults keep a placement from its quorum.
 func (b *History) coreLacksBeacons(p *PlacementProposal) bool {
-	if container.CountFunc(p.Beacons, b.Truth.InCore) == len(p.Beacons) {
-		return false
+	if b.RecoveryIsBlocked(p) {
+		return true
 	}
-	serves := func(h sim.HostID) bool { return b.Truth.Host(h).Honest && b.Truth.InCore(h) }
-	isIntact := func(h sim.HostID) bool { return serves(h) && !b.MayHaveLostDisk(h, 0) && !b.Truth.MayLackMarker(h) }
+	return container.CountFunc(p.Beacons, b.Truth.InCore) < len(p.Beacons) && container.CountFunc(p.Beacons, b.keepsServing) < p.Acks
+}
+
+// RecoveryIsBlocked reports whether a beacon of a placement may have lost its disk and be unable to recover. That takes an intact
+// majority, or true answers from all beacons.
+func (b *History) RecoveryIsBlocked(p *PlacementProposal) bool {
+	isIntact := func(h sim.HostID) bool {
+		return b.keepsServing(h) && !b.MayHaveLostDisk(h, 0) && !b.Truth.MayLackMarker(h)
+	}
+	all := len(p.Beacons)
+	serving := container.CountFunc(p.Beacons, b.keepsServing)
 	intact := container.CountFunc(p.Beacons, isIntact)
-	return !truth.QuorumMet(&p.Placement, serves) || 2*intact <= len(p.Beacons)
+	canRecover := serving == all || 2*intact > all
+	return intact < serving && !canRecover
+}
+
+func (b *History) keepsServing(beacon sim.HostID) bool {
+	return b.Truth.Host(beacon).Honest && b.Truth.InCore(beacon)
 }
 
 // noteLossWithoutBoot records the lost disk of a host that stays down. That of any other host shows at its next boot.

@@ -257,6 +257,10 @@ func (a *Availability) checkQuorum(x *attempt, due time.Duration, concurrent []*
 		a.props.quorumServes.Skip("congested by the writes of that time")
 		return
 	}
+	if x.served != until && slices.ContainsFunc(needs, a.RecoveryIsBlocked) {
+		a.props.quorumServes.Skip("too few intact beacons for the others to recover")
+		return
+	}
 	a.props.quorumServes.Check()
 	if a.owed++; x.served != until {
 		a.props.quorumServes.Fail(x.violation(due).Space(x.Space),

@@ -3,6 +3,7 @@ package node
 import (
 	"crypto/ed25519"
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/internal/stamps"
@@ -67,18 +68,9 @@ func (n *Node) requireUpgradedPeers() {
 
 // enforceAgain gives a log a new enforcer, which has seen the entries up to one.
 func (n *Node) enforceAgain(log *journal.Log, last *journal.Entry) {
-	former, enforcer := n.enforcers[log], n.newEnforcer(log)
+	enforcer, changed := n.enforcers[log].AfterUpgrade(last)
 	n.enforcers[log] = enforcer
-	for _, e := range log.Entries[:last.Index+1] {
-		n.out.Cost += op.CostAdmit
-		enforcer.Admitted(e)
-	}
-	var changed []uint32
-	for i := range last.Index {
-		if former.Forbidden(i) != enforcer.Forbidden(i) {
-			changed = append(changed, i)
-		}
-	}
+	n.out.Cost += op.CostAdmit * time.Duration(last.Index+1)
 	n.updateEffect(log, changed)
 }
 

@@ -47,6 +47,21 @@ func New(rules *module.RuleSet, s Space) *Enforcer {
 // Forbidden reports whether an operation breaks a rule, or its room does not allow it.
 func (f *Enforcer) Forbidden(index uint32) bool { return f.forbidden[index] || f.rooms.refused[index] }
 
+// AfterUpgrade returns a new Enforcer that has checked the entries up to an upgrade under the new charter, and the earlier entries
+// whose verdict differs there.
+func (f *Enforcer) AfterUpgrade(upgrade *journal.Entry) (next *Enforcer, changed []uint32) {
+	next = New(f.rules, f.space)
+	for _, e := range f.space.Log.Entries[:upgrade.Index+1] {
+		next.Admitted(e)
+	}
+	for i := range upgrade.Index {
+		if f.Forbidden(i) != next.Forbidden(i) {
+			changed = append(changed, i)
+		}
+	}
+	return next, changed
+}
+
 // Admitted checks an entry, and returns the entries whose verdict changed, which include e if it is forbidden. Call it for
 // each entry in order, after the rights have evaluated it, and again when its body has been decrypted.
 func (f *Enforcer) Admitted(e *journal.Entry) (changed []uint32) {

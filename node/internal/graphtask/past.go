@@ -133,6 +133,11 @@ func (p *pastState) apply(e *journal.Entry) {
 	p.discard.Reset()
 	byRights := p.rights.Admitted(p.log, e)
 	byRules := p.enforcer.Admitted(e)
+	if e.Op.IsUpgrade() {
+		var byCharter []uint32
+		p.enforcer, byCharter = p.enforcer.AfterUpgrade(e)
+		byRules = append(byRules, byCharter...)
+	}
 	stamps.FollowCharter(p.graph, p.log, p.rights.Checkpoints)
 	p.graph.UpdateTimes()
 	for _, i := range slices.Concat(byRights, byRules) {

@@ -3,6 +3,7 @@ package kit
 import (
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -27,6 +28,7 @@ type cache struct {
 	rights     cell
 	revision   uint64 // of the rights, if a memo has read them
 	heights    heights
+	checkpoint *finality.Point // the latest that the indexes have seen
 	rooms      roomRights
 
 	computing *memo
@@ -117,11 +119,21 @@ func (c *cache) update(s *Space) {
 			x.refreshParts(c)
 		}
 	}
-	if len(changed) > 0 {
+	if c.takeCheckpoint(s) || len(changed) > 0 {
 		for _, index := range c.indexes {
 			index.Update(s, changed)
 		}
 	}
+}
+
+// takeCheckpoint reports whether the indexes have yet to see the latest checkpoint, which need not change any element.
+func (c *cache) takeCheckpoint(s *Space) bool {
+	if len(c.indexes) == 0 {
+		return false
+	}
+	before := c.checkpoint
+	c.checkpoint = s.LatestCheckpoint(op.ID{})
+	return c.checkpoint != before
 }
 
 // refreshStatus compares an element's status with the graph.

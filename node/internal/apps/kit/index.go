@@ -7,8 +7,8 @@ import "github.com/lifegraph-os/lgos-sim/node/op"
 type Index interface {
 	// Build fills in an empty index.
 	Build(s *Space)
-	// Update takes the elements that have changed, which include both ends of a changed relation. It must call
-	// Space.Touch for each part that it changes, and must not use memos.
+	// Update takes the elements that have changed, which include both ends of a changed relation. After a checkpoint
+	// there may be none. It must call Space.Touch for each part that it changes, and must not use memos.
 	Update(s *Space, changed []op.Element)
 }
 

@@ -50,7 +50,8 @@ func (n *Node) route(in *step.Request) error {
 		return err
 	}
 	n.noteIgnored(in.ID, route.Ignored(r.Body))
-	if x := n.excerptOf(r.Log); x != nil && route.Module.Shows(r.Name) {
+	// An agent reads the journal, since what it derives is signed and must name its sources.
+	if x := n.excerptOf(r.Log); x != nil && route.Module.Shows(r.Name) && !n.agents.Makes(in.ID) {
 		n.showExcerpt(x, in)
 		return nil
 	}

@@ -88,6 +88,9 @@ type run struct {
 // current returns the id of the run's job or request.
 func (r *run) current() uint64 { return r.id + uint64(r.calls) }
 
+// Makes reports whether a request is that of a run, and not of a client.
+func (a *Agents) Makes(request uint64) bool { return a.find(request) != nil }
+
 func (a *Agents) find(id uint64) *run {
 	if i := slices.IndexFunc(a.runs, func(r *run) bool { return r.current() == id }); i >= 0 {
 		return a.runs[i]

@@ -338,6 +338,10 @@ func allowsRequest(s *model.Space, r *model.Request, identity decode.Key, state 
 		change.Departs = false
 	}
 	admission := s.AdmissionUnder(state.chain, rightsOps)
+	needsOwner := r.Kind == "force_checkpoint" || r.Kind == "upgrade_space"
+	if needsOwner && !slices.Contains(admission.Owners(), identity) {
+		return false
+	}
 	costsQuota := change == nil && r.Kind != "erase_text"
 	if costsQuota && s.HasQuota(identity) && state.spent >= s.Allowance(rightsOps) && !slices.Contains(admission.Owners(), identity) {
 		return false

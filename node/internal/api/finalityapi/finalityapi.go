@@ -109,7 +109,7 @@ func forceCheckpoint(h Host, r module.Request) error {
 	case index == nil || len(placements) == 0:
 		return step.DenyUnsupported.Errorf("force_checkpoint: the space has no checkpoints")
 	case h.Role(r.Log) != op.Owner:
-		return step.DenyAppRule.Errorf("force_checkpoint: only an owner can force a checkpoint")
+		return errNotOwner
 	}
 	to := placements[len(placements)-1]
 	if f.Beacons != nil {
@@ -129,12 +129,18 @@ func forceCheckpoint(h Host, r module.Request) error {
 			h.Show(r.ID, unknown{true})
 			return
 		}
+		if h.Role(r.Log) != op.Owner { // the user has resigned meanwhile
+			h.Deny(r.ID, errNotOwner)
+			return
+		}
 		err := h.Author(r, draft)
 		if err != nil {
 			h.Deny(r.ID, err)
 		}
 	})
 }
+
+var errNotOwner = step.DenyAppRule.Errorf("force_checkpoint: only an owner can force a checkpoint")
 
 // unknown is the reply to a request that too few beacons answered, or that came before this node had caught up.
 type unknown struct {

@@ -220,7 +220,7 @@ func (o *oracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply) {
 }
 
 // mayFail reports whether an ingestion may fail for a reason. Rights are decided later than the request arrives, so
-// it knows only that a user who has always been able to write must not be denied.
+// it knows only that a user who has always been able to write, without a quota, must not be denied.
 func (o *oracle) mayFail(x *ingestion, reason string) bool {
 	switch reason {
 	case "compute":
@@ -240,7 +240,7 @@ func (o *oracle) mayFail(x *ingestion, reason string) bool {
 	case string(step.DenyRights):
 		s := o.SpaceByID[x.Space]
 		alwaysWriter := len(s.RightsOps) > 0 && s.RightsOps[0].Roles[x.Identity] >= model.RoleMember
-		return !alwaysWriter || len(s.Revokes[x.Identity])+len(s.Grants[x.Identity]) > 0 || s.Sealed()
+		return !alwaysWriter || len(s.Revokes[x.Identity])+len(s.Grants[x.Identity]) > 0 || s.Sealed() || s.HasQuota(x.Identity)
 	}
 	return false
 }

@@ -164,12 +164,20 @@ func (x *ingestion) reply(last kit.Object) {
 	x.host.Show(x.request.ID, last)
 }
 
+// denialOf returns the denial with which an ordinary write would report an error.
+func denialOf(err error) *step.Denial {
+	if d, ok := errors.AsType[*step.Denial](err); ok {
+		return d
+	}
+	if r, ok := errors.AsType[*op.Refusal](err); ok {
+		return &step.Denial{Code: r.DenialCode(), Why: err.Error()}
+	}
+	return &step.Denial{Code: step.DenyInvalid, Why: err.Error()}
+}
+
 func (x *ingestion) onSaved(id op.ID, err error) {
 	if err != nil {
-		d, ok := errors.AsType[*step.Denial](err)
-		if !ok {
-			d = &step.Denial{Code: step.DenyInvalid, Why: err.Error()}
-		}
+		d := denialOf(err)
 		x.fail(string(d.Code), d.Why)
 		return
 	}

@@ -174,6 +174,9 @@ func (b *History) RequestedBeforeUpgrade(space decode.Key, h sim.HostID, at time
 
 // notUnderFirstVersion reports whether an operation has charter version 2 or later in its causal past.
 func (s *Space) notUnderFirstVersion(o *Operation) bool {
+	if o.Resolved && o.Space == s { // it may be in the middle of its admission, and have no index yet
+		return o.CharterVersion() > 1
+	}
 	return s.FoundedVersion() > 1 || !s.MayBeBeforeUpgrade(o)
 }
 

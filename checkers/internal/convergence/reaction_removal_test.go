@@ -34,6 +34,19 @@ func TestReactionRemoval(t *testing.T) {
 			s.Ask(3, map[string]any{"do": "sign_in"})
 			deny(3)
 		}},
+		"after its key became a device": {false, func(s *checktest.Fixture, deny, _ func(sim.HostID)) {
+			acceptLink(s, 3, step.Accepted)
+			deny(3)
+		}},
+		"after its key failed to become a device": {true, func(s *checktest.Fixture, deny, _ func(sim.HostID)) {
+			acceptLink(s, 3, step.Denied)
+			deny(3)
+		}},
+		"after another key became a device": {true, func(s *checktest.Fixture, deny, _ func(sim.HostID)) {
+			acceptLink(s, 2, step.Accepted)
+			last(convergenceOf(s).Requests).Identity[0]++
+			deny(3)
+		}},
 		"after another user was revoked": {true, func(s *checktest.Fixture, deny, _ func(sim.HostID)) {
 			s.Say(1, "revoke", "rights.revoke", optest.Revoke(s.Signers[3]))
 			deny(3)
@@ -71,6 +84,13 @@ func refuseRemoval(s *checktest.Fixture, deny func(sim.HostID), delay time.Durat
 	deny(3)
 	r := last(convergenceOf(s).Requests)
 	r.DenialCode, r.RepliedAt = step.DenyStorage, r.RepliedAt+delay
+}
+
+// acceptLink has a host answer a request to become a linked device, a second later.
+func acceptLink(s *checktest.Fixture, h sim.HostID, status step.Status) {
+	s.Ask(h, map[string]any{"do": "accept_link", "space": s.Space[:]})
+	r := last(convergenceOf(s).Requests)
+	r.FirstStatus, r.RepliedAt = status, r.At+time.Second
 }
 
 func last[T any](all []T) T { return all[len(all)-1] }

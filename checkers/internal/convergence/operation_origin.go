@@ -136,8 +136,16 @@ func (c *Checker) checkTimestamp(e *sim.Event, o *model.Operation) {
 		return
 	}
 	p, wall := c.props.accurateTimestamps, time.Duration(o.Header.Wall)*time.Millisecond
-	if p.Check(); (e.Now.Wall - wall).Abs() > time.Second {
+	p.Check()
+	lag := e.Now.Wall - wall
+	if lag < -clockError || lag > clockError && lag > c.maxLag(e) {
 		p.Fail(report.On(e, o.Host).Ops(o.ID).Want("%v", e.Now.Wall).Got("%v", wall),
 			"host %d gave operation %s (%s) a timestamp that differs from its wall clock", o.Host, o, o.Kind)
 	}
+}
+
+// maxLag returns how far a timestamp may be behind the wall clock at an event. If a tab freezes or sleeps in the middle of a step,
+// the effects of that step carry the time at which it resumes.
+func (c *Checker) maxLag(e *sim.Event) time.Duration {
+	return c.Truth.ClockWithout(e.Host, "frozen-tab", "sleep").Deadline(e.Key.At, clockError) - e.Key.At
 }

@@ -293,6 +293,10 @@ func (r *Checker) checkWant(e *sim.Event, h *hostState, conn step.Conn, f *decod
 		return
 	}
 	for id := range f.IDs {
+		if r.LacksPayloads(e.Host, id) {
+			r.props.noRepeatedWants.Skip("the host has the operation, and asks for a payload of it")
+			continue
+		}
 		r.props.noRepeatedWants.Check()
 		if h.wantedOn[id] == conn {
 			r.props.noRepeatedWants.Fail(report.On(e, e.Host, peer).Ops(id),

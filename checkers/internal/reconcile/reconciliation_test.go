@@ -128,6 +128,36 @@ func TestEachPropertyFails(t *testing.T) {
 	}
 }
 
+// TestWantOfAPayload checks that a host may repeat its request only for an operation whose payload it still lacks.
+func TestWantOfAPayload(t *testing.T) {
+	for _, c := range []struct {
+		name    string
+		lacks   []string // what the host reports of the shared operation, in order
+		missing bool     // it asks for the missing operation instead
+		fails   bool
+	}{
+		{"a lacking payload", []string{"\x00"}, false, false},
+		{"a payload that has arrived", []string{"\x00", ""}, false, true},
+		{"another operation", []string{"\x00"}, true, true},
+	} {
+		s := newSession(t)
+		for _, payloads := range c.lacks {
+			s.Note(1, step.Note{Kind: step.NotePayloads, Op: s.shared.ID, Data: []byte(payloads)})
+		}
+		wanted := s.shared
+		if c.missing {
+			wanted = s.missing
+		}
+		for range 2 {
+			s.send(1, 2, checktest.FrameWriter{Version: 2}.Want(s.Space, wanted))
+		}
+		v := s.Finish()["reconciliation"]
+		if failed := len(v.Violations) > 0; failed != c.fails {
+			t.Errorf("%s: %v: %s", c.name, v.Outcome, v.Why)
+		}
+	}
+}
+
 // TestPullBehindAnotherSpace has a supplier send operations of another space, and answer a pull later. That counts only
 // if they were pulled, and came before the deadline.
 func TestPullBehindAnotherSpace(t *testing.T) {

@@ -2,6 +2,7 @@ package authz
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -44,6 +45,14 @@ func isDecidedByRoles(r *model.Request) bool {
 	return true
 }
 
+// isLeavingDuring reports whether an earlier request revokes the role of r's user, and was still being saved when r arrived.
+// The host then denies r, even if its disk goes on to refuse the revocation.
+func isLeavingDuring(earlier, r *model.Request) bool {
+	isPending := earlier.FirstStatus == 0 || earlier.RepliedAt >= r.At
+	sameProcess := earlier.Host == r.Host && earlier.Life == r.Life
+	return earlier.Kind == "revoke" && isPending && sameProcess && earlier.Space == r.Space && slices.Contains(earlier.Named, r.Identity)
+}
+
 // checkFounderDenial checks that a request was not denied for lack of a right that its user had all along: the genesis
 // gave the role, nobody ever revoked it, and the request needs no more and counts against no quota. The identities
 // whose rights it would change count with the highest role that they were ever granted. It counts no case, because
@@ -55,7 +64,7 @@ func (p *Policy) checkFounderDenial(r *model.Request, s *model.Space) {
 		r.RightsChange() == nil && s.HasQuota(identity) {
 		return
 	}
-	if !isDecidedByRoles(r) {
+	if !isDecidedByRoles(r) || slices.ContainsFunc(p.Requests[:r.Index], func(x *model.Request) bool { return isLeavingDuring(x, r) }) {
 		return
 	}
 	highestRole := func(id decode.Key) int {

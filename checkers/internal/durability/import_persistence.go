@@ -19,6 +19,7 @@ type unflushed struct {
 	step sim.Key       // of the last import request
 	at   time.Duration // of the last import
 	ops  []*trackedOp  // imported
+	cost int           // operations that the imports have applied, including those of Byzantine authors, which are not tracked
 
 	first *trackedOp    // the operation from a neighbour that has waited longest
 	since time.Duration // when first was applied
@@ -27,7 +28,11 @@ type unflushed struct {
 // onRequest records the step in which a host imports a file.
 func (d *Checker) onRequest(e *sim.Event, in *step.Request) {
 	if r := d.RequestByID[model.RequestID{Host: e.Host, ID: in.ID}]; r != nil && r.Kind == "import_space" && d.Truth.Host(e.Host).Honest {
-		d.hosts[e.Host].unflushed.step = e.Key
+		k := &d.hosts[e.Host].unflushed
+		k.step = e.Key
+		if len(k.ops) == 0 {
+			k.cost = 0
+		}
 	}
 }
 
@@ -38,6 +43,9 @@ func (d *Checker) onApplied(e *sim.Event, id decode.Key) {
 		if p := d.tracked[id]; p != nil && !d.hosts[e.Host].found.Has(p.number) {
 			k.first, k.since = p, e.Key.At
 		}
+	}
+	if k.step == e.Key {
+		k.cost++
 	}
 	// An operation that was on the disk at boot may have waited for the imported ones, and needs no write.
 	if k.step != e.Key || d.tracked[id] == nil || d.hosts[e.Host].found.Has(d.tracked[id].number) {
@@ -83,7 +91,7 @@ func (d *Checker) checkBatchFlush(e *sim.Event, k *unflushed) {
 // the run ended.
 func (d *Checker) checkImportFlush(h sim.HostID, now time.Duration, event string) {
 	k, n := &d.hosts[h].unflushed, &d.Truth.Node
-	allowed := n.BatchFlush + n.StepCPU + time.Duration(len(k.ops))*n.OperationCPU
+	allowed := n.BatchFlush + n.StepCPU + time.Duration(k.cost)*n.OperationCPU
 	switch {
 	case len(k.ops) == 0:
 	case now <= k.at+allowed:

@@ -183,6 +183,8 @@ func (d *Checker) checkDurableReplies(end sim.End, stranded *model.Stranded) {
 			excuse = skipHostDown
 		case p.at < 0:
 			excuse = d.durabilityExcuse(p, end, stranded)
+		case r.Sequel != nil && d.isNotDurable(r.Sequel): // the reply waits for both operations
+			excuse = d.durabilityExcuse(d.tracked[r.Sequel.ID], end, stranded)
 		}
 		if excuse != "" {
 			property.Skip(excuse)
@@ -194,4 +196,10 @@ func (d *Checker) checkDurableReplies(end sim.End, stranded *model.Stranded) {
 				"host %d accepted request %d (%s) at %v, stayed up and never answered it as durable", r.Host, r.ID, r.Kind, r.RepliedAt)
 		}
 	}
+}
+
+// isNotDurable reports whether an operation is tracked, and its author has not reported it as durable.
+func (d *Checker) isNotDurable(o *model.Operation) bool {
+	p := d.tracked[o.ID]
+	return p != nil && p.at < 0
 }

@@ -34,11 +34,15 @@ func (x *order) IsSigned(r *model.Request) bool { return len(x.signed[r]) > 0 }
 
 func (x *order) Precedes(earlier, later *model.Request) bool {
 	a, b := x.opOf(earlier), x.opOf(later)
+	if a != nil && b == nil && x.IsSigned(later) { // it never left its host, which signs in order
+		return earlier.Host == later.Host && earlier.Life == later.Life && a.At < x.signed[later][0].At
+	}
 	return a != nil && b != nil && a.Index < b.Index && x.pastOf(b).Has(a.Index)
 }
 
 func (x *order) Knew(later, earlier *model.Request) bool {
-	return x.Precedes(earlier, later) && x.history.CanRead(x.pastOf(x.opOf(later)), later.Identity, x.opOf(earlier))
+	o := x.opOf(later)
+	return o != nil && x.Precedes(earlier, later) && x.history.CanRead(x.pastOf(o), later.Identity, x.opOf(earlier))
 }
 
 func (x *order) MayBeFinalFirst(r, other *model.Request) bool {

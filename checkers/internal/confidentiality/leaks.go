@@ -178,7 +178,7 @@ func (c *Checker) wasGivenKey(reader decode.Key, o *model.Operation) bool {
 	return slices.ContainsFunc(o.Sealed.Epoch.Shares, func(share *model.Operation) bool { return c.ShareGivesKey(share, reader) })
 }
 
-// mayReadCopy reports whether a request had the same canary before it was shown, and the reader made that request
+// mayReadCopy reports whether another request had the same canary before it was shown, and the reader made that request
 // or may read the canary in its operation. Users repeat texts, and name a value to remove it.
 func (c *Checker) mayReadCopy(d disclosure) bool {
 	holds := func(b []byte) (found bool) {
@@ -186,22 +186,12 @@ func (c *Checker) mayReadCopy(d disclosure) bool {
 		return found
 	}
 	return slices.ContainsFunc(c.Requests, func(r *model.Request) bool {
-		if r.At >= c.disclosed[d] || !holds(r.Body) {
+		if r == d.request || r.At >= c.disclosed[d] || !holds(r.Body) {
 			return false
 		}
 		o := c.Ops[r.Op]
 		hasKey := o != nil && o.Sealed != nil && c.wasGivenKey(d.reader, o)
 		return r.Identity == d.reader || hasKey && holds(o.RawBody)
-	})
-}
-
-// hasTyped reports whether the reader of a canary had put it into a request of its own before, as a user who repeats a text does.
-func (c *Checker) hasTyped(d disclosure) bool {
-	return slices.ContainsFunc(c.Requests, func(r *model.Request) (found bool) {
-		if r.Identity == d.reader && r.At < c.disclosed[d] {
-			c.scanner.Search(r.Body, func(s *secret, _ string) { found = found || s == d.secret })
-		}
-		return found
 	})
 }
 

@@ -163,7 +163,7 @@ func (c *Checker) checkReply(reply finalReply) {
 	agrees := func(x *model.Checkpoint) bool {
 		seen, isSampled := c.verdicts[verdictKey{o, x}]
 		mayBreakRule := o.Space.BreachesAtWorst(model.Proposal{ID: o.ID, Author: o.User, Kind: o.Kind, Changes: o.Changes()}) != nil
-		return !isSampled || seen.invalidated == reply.invalidated || reply.invalidated && (mayBreakRule || c.mayLoseInRoom(reply, o))
+		return !isSampled || seen.invalidated == reply.invalidated || reply.invalidated && (mayBreakRule || c.mayLoseAtReaders(reply, o))
 	}
 	switch {
 	case candidates == nil:
@@ -175,9 +175,12 @@ func (c *Checker) checkReply(reply finalReply) {
 	}
 }
 
-// mayLoseInRoom reports whether a room may have refused the operation of a reply, or that which gives a new room its title
-// may be invalidated. The verdicts of the replicas are those of the space's rights alone.
-func (c *Checker) mayLoseInRoom(reply finalReply, o *model.Operation) bool {
+// mayLoseAtReaders reports whether a room or its readers' policy may have refused the operation of a reply, or that which gives
+// a new room its title may be invalidated. The verdicts of the replicas are those of the space's rights alone.
+func (c *Checker) mayLoseAtReaders(reply finalReply, o *model.Operation) bool {
+	if o.HasPolicyForReaders() && c.invalidations.MayBeVoid(o, reply.at) {
+		return true
+	}
 	return c.invalidations.MayBeRefusedByRoom(o, reply.at) || c.invalidations.MayBeVoid(reply.request.Sequel, reply.at)
 }
 

@@ -3,7 +3,7 @@ about: Bob's full disk takes his withdrawal of consent, but neither its parent n
 duration: 14s
 groups:
   - {name: ann, count: 1, role: owner}
-  - {name: bob, count: 1, role: member, device: laptop, build: v0.3}
+  - {name: bob, count: 1, role: member, device: laptop}
   - {name: cat, count: 1, role: member}
 work:
   - {kind: broadcasts, groups: [cat], operations: 1, bytes: 4000, begin: 3s}

@@ -163,6 +163,9 @@ func (a *audit) leaksOfOperation(t *text) (leaks []leak, found bool) {
 		}
 	}
 	hasMark := holdings.MarksOf(t.Text) != nil
+	if !hasMark && t.FirstStatus == step.Denied { // the operation that would hide it may not have been signed
+		return nil, false
+	}
 	for _, f := range slices.Compact(finds) {
 		if hasMark || secrecyOf(f.Key) == best {
 			leaks = append(leaks, a.readersOf(t, f, a.replicas)...)

@@ -207,3 +207,22 @@ func TestByzantineMemberExcusesNoPlainOperation(t *testing.T) {
 		t.Errorf("want %q, got %q", fail, got)
 	}
 }
+
+// TestTitleOfADeniedRoom has a private room's title occur in its public operation. Only a short one of a denied request may do so by chance.
+func TestTitleOfADeniedRoom(t *testing.T) {
+	for _, c := range []struct {
+		title  string
+		status step.Status
+		want   string
+	}{{"a", step.Denied, skipNotFound}, {"a", step.Accepted, fail}, {secretText, step.Denied, fail}} {
+		s := newStage(t, 3)
+		channel := s.write(mia, "create_channel", fields{"name": "room"})
+		s.write(mia, "create_room", fields{"title": c.title, "kind": "private", "channel": channel})
+		s.Sample()
+		requests := s.Checkers[0].(*Checker).history.Requests
+		requests[len(requests)-1].FirstStatus = c.status
+		if got := s.outcome("secret/not-readable"); got != c.want {
+			t.Errorf("%q with the status %v: want %q, got %q", c.title, c.status, c.want, got)
+		}
+	}
+}

@@ -121,11 +121,17 @@ func (a *audit) propertyOf(t *prose.Token) *report.Property {
 	return nil
 }
 
+// isShown reports whether one of some views shows a reader a token, or what has become of it.
+func (a *audit) isShown(r reader, queries []prose.Query, t *prose.Token, fate *prose.Fate) bool {
+	titleLength := a.history.Truth.Limit(r.host, a.end.View.Life(r.host), truth.TitleLength)
+	return slices.ContainsFunc(queries, func(q prose.Query) bool { return a.viewOf(r, q).shows(t, fate, titleLength) })
+}
+
 // check asks the readers of a token for it. If it has none, its author may still be shown that it is lost.
 func (a *audit) check(p *report.Property, t *prose.Token, fate *prose.Fate) {
 	readers, queries := a.readersOf(t), a.queriesFor(t)
 	for _, r := range readers {
-		if !slices.ContainsFunc(queries, func(q prose.Query) bool { return a.viewOf(r, q).shows(t, fate) }) {
+		if !a.isShown(r, queries, t, fate) {
 			a.explain(p, t, fate, r, queries)
 			return
 		}

@@ -75,7 +75,7 @@ func (a *audit) checkOwn(t *prose.Token) {
 		return
 	}
 	queries := a.queriesFor(t)
-	if slices.ContainsFunc(queries, func(q prose.Query) bool { return a.viewOf(author, q).shows(t, &fate) }) {
+	if a.isShown(author, queries, t, &fate) {
 		a.count(p)
 		return
 	}

@@ -2,6 +2,7 @@ package kept
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -89,8 +90,8 @@ func (x *view) add(part replycbor.Item) (longest int) {
 	return longest
 }
 
-// shows reports whether a view has a token, or what entitled users have made of it.
-func (x *view) shows(t *prose.Token, f *prose.Fate) bool {
+// shows reports whether a view has a token, or what entitled users have made of it. titleLength is the limit of its host.
+func (x *view) shows(t *prose.Token, f *prose.Fate, titleLength int) bool {
 	switch {
 	case t.Kind.Body && f.Split:
 		return hasInOrder(x.body, withoutSpace(t.Text))
@@ -99,12 +100,13 @@ func (x *view) shows(t *prose.Token, f *prose.Fate) bool {
 	case f.Merged:
 		return x.texts[label{element: t.Element}]
 	}
-	for _, text := range f.Successors {
-		if x.texts[label{t.Element, text}] {
-			return true
+	has := func(text string) bool {
+		if t.Kind.IsCut && utf8.RuneCountInString(text) > titleLength {
+			text = string([]rune(text)[:titleLength])
 		}
+		return x.texts[label{t.Element, text}]
 	}
-	return x.texts[label{t.Element, t.Text}]
+	return slices.ContainsFunc(f.Successors, has) || has(t.Text)
 }
 
 // hasInOrder reports whether a text has all characters of another in their order, with any others between them.

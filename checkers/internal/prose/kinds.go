@@ -16,6 +16,7 @@ type Kind struct {
 	AnyWriter bool // every writer may replace its prose; otherwise only its creator and admins
 	Merged    bool // replacements are merged, so two of them may give a third text
 	Body      bool // it is text in a document, which edits change in part; see documents.go
+	IsCut     bool // views show it only as the title of a summary, which has a limit of length
 
 	HasPlaceholder bool // under charter version 3 it stays for its contents if its creation is invalidated
 
@@ -196,7 +197,7 @@ func spaceKinds() []Kind {
 	access := []View{{Do: "view_access", Limit: "limit", Most: longestAccessList}}
 	return []Kind{
 		{
-			Name: "feed", Fields: list("name"), Audience: Creator, Views: []View{{Do: "view_feed", Of: "feed"}},
+			Name: "feed", Fields: list("name"), IsCut: true, Audience: Creator, Views: []View{{Do: "view_feed", Of: "feed"}},
 			Creates: list("create_feed"), Replaces: list("configure_feed"), Removes: list("delete_feed"),
 		},
 		{Name: "settings", Fields: list("title", "description"), Views: access, OnePer: list("space"), Creates: list("configure_space")},

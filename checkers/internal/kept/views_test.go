@@ -1,0 +1,22 @@
+package kept
+
+import (
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
+)
+
+func TestOnlyASummaryMayCutATextAtItsLimit(t *testing.T) {
+	const titleLength = 4
+	for _, c := range []struct {
+		isCut bool
+		shown string
+		want  bool
+	}{{true, "Bläu", true}, {true, "Blä", false}, {false, "Bläu", false}} {
+		token := &prose.Token{Kind: &prose.Kind{IsCut: c.isCut}, Text: "Bläue"}
+		x := &view{texts: map[label]bool{{token.Element, c.shown}: true}}
+		if got := x.shows(token, &prose.Fate{}, titleLength); got != c.want {
+			t.Errorf("%+v: got %t", c, got)
+		}
+	}
+}

@@ -42,7 +42,7 @@ type Agents struct {
 	Workers    []string `yaml:"workers,omitempty"`    // groups whose users consent and publish terms; may be empty if another workload names them
 	Validators []string `yaml:"validators,omitempty"` // groups that offer to referee, which counts only for admins and owners
 
-	Optional bool `yaml:"optional,omitempty"` // leave the workload out if no group runs node release 3, as under --set kernel=2
+	Optional bool `yaml:"optional,omitempty"` // leave the workload out if none of its groups runs node release 3, as under --set kernel=2
 }
 
 // Ledger counts of the agents workload. A failure's name follows agentsFailed.
@@ -58,7 +58,7 @@ const hostilePrefix = "hostile/"
 
 func (*Agents) Kind() string { return "agents" }
 
-func (a *Agents) optional() bool { return a.Optional }
+func (a *Agents) optional() (bool, []string) { return a.Optional, a.Groups }
 
 func (*Agents) needs() (string, uint8) { return "agents", 3 }
 

@@ -26,7 +26,7 @@ type Apps struct {
 	Agents     bool     `yaml:"agents,omitempty"`   // users whose hosts have a device also run the applications' agents, and ingest files
 	Canaries   bool     `yaml:"canaries,omitempty"` // texts have markers that must not appear in plaintext outside a sealed space's members
 	Claim      bool     `yaml:"claim,omitempty"`    // the run is invalid unless users meet the cases that each application's oracle needs
-	Optional   bool     `yaml:"optional,omitempty"` // leave the workload out if no host runs node release 4
+	Optional   bool     `yaml:"optional,omitempty"` // leave the workload out if none of its groups runs node release 4
 
 	Deletes float64 `yaml:"deletes,omitempty"` // fraction of moves after which the user deletes an element that it has added to or changed
 	Trash   float64 `yaml:"trash,omitempty"`   // fraction of moves after which the user deletes anything, looks into the trash, and may restore something
@@ -42,7 +42,7 @@ func (*Apps) Kind() string { return "apps" }
 
 func (a *Apps) size() *int { return &a.Operations }
 
-func (a *Apps) optional() bool { return a.Optional }
+func (a *Apps) optional() (bool, []string) { return a.Optional, a.Groups }
 
 func (*Apps) needs() (string, uint8) { return "the applications", wire.V4 }
 

@@ -15,7 +15,9 @@ type (
 	// plaintextOnly marks a workload that cannot run in a sealed space.
 	plaintextOnly interface{ needsPlaintext() }
 	// omissible is a workload that needs a recent node release, and that a scenario may do without.
-	omissible interface{ optional() bool }
+	omissible interface {
+		optional() (is bool, clients []string)
+	}
 	// recent is a workload whose clients may need more than schema 2. needs names the feature and its schema.
 	recent interface {
 		needs() (feature string, schema uint8)
@@ -43,8 +45,22 @@ func NeedsPlaintext(s Spec) bool {
 
 // Optional reports whether a workload is to be left out where no host runs the node release that it needs.
 func Optional(s Spec) bool {
+	is, _ := optionalFor(s)
+	return is
+}
+
+// ClientsOfOptional returns the groups in which an optional workload needs that release. It is empty if any group will do.
+func ClientsOfOptional(s Spec) []string {
+	_, clients := optionalFor(s)
+	return clients
+}
+
+func optionalFor(s Spec) (is bool, clients []string) {
 	w, ok := s.(omissible)
-	return ok && w.optional()
+	if !ok {
+		return false, nil
+	}
+	return w.optional()
 }
 
 // Needs returns the newest feature that a workload's clients use and the schema that has it, or 0 if any release will do.

@@ -47,7 +47,7 @@ type Tasks struct {
 	Withdraw float64         `yaml:"withdraw,omitempty"` // fraction of workers that withdraw consent in the second half of the run; some give it again
 	Once     bool            `yaml:"once,omitempty"`     // users do not repeat their consent and terms after a restart
 
-	Optional bool `yaml:"optional,omitempty"` // leave the workload out if no group runs node release 3, as under --set kernel=2
+	Optional bool `yaml:"optional,omitempty"` // leave the workload out if no requester runs node release 3, as under --set kernel=2
 }
 
 // Ledger counts of the tasks workload.
@@ -70,7 +70,7 @@ const (
 
 func (*Tasks) Kind() string { return "tasks" }
 
-func (t *Tasks) optional() bool { return t.Optional }
+func (t *Tasks) optional() (bool, []string) { return t.Optional, t.Requesters }
 
 func (t *Tasks) needs() (string, uint8) {
 	if t.Linked > 0 || slices.ContainsFunc(t.Kernels, isAnalysis) {

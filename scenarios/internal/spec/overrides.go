@@ -65,9 +65,14 @@ func Apply(s Scenario, set map[string]string) (Scenario, error) {
 	}
 	s.Work = slices.DeleteFunc(s.Work, func(w Work) bool {
 		_, schema := workload.Needs(w.Spec)
+		clients := workload.ClientsOfOptional(w.Spec)
 		// Another build may speak a protocol without having the features of this build's release of that number.
-		supports := func(g Group) bool { return g.Build == "" && Release(&s, g) >= max(schema, wire.V3) }
-		return workload.Optional(w.Spec) && !slices.ContainsFunc(s.Groups, supports)
+		supports := func(g Group) bool {
+			isClient := len(clients) == 0 || slices.Contains(clients, g.Name)
+			return isClient && g.Build == "" && Release(&s, g) >= max(schema, wire.V3)
+		}
+		isUnknown := func(name string) bool { return !slices.Contains(GroupNames(&s), name) } // the workload reports that
+		return workload.Optional(w.Spec) && !slices.ContainsFunc(clients, isUnknown) && !slices.ContainsFunc(s.Groups, supports)
 	})
 	return s, nil
 }

@@ -55,7 +55,10 @@ func finalWithin(metric, limit string) []script.Assertion {
 }
 
 func checkpoints() Scenario {
-	s := withVoters("checkpoints", "Three beacons in different regions certify checkpoints. Writes that ask for it must be final within 2 s.")
+	s := withVoters("checkpoints", "Three beacons in different regions certify checkpoints. Nine in ten writes that ask for it must be final within 2 s.")
+	// Of fewer writes, the 90th percentile is that of a single lost packet.
+	s.Duration, s.Sample = 80*time.Second, 20*time.Second
+	s.Work[1].Spec.(*workload.Finality).Operations = 120
 	s.Assert = finalWithin("time until final p90", "2s")
 	return s
 }

@@ -3,7 +3,6 @@ file: node/compute/round_worker.go
 find: "held && t.space.consent && "
 replace: "held && "
 scenario: commit-reveal-crashes
-seeds: 8
 caught_by: compute
 property: compute/consent
 silent: [policy]

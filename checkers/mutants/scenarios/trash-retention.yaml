@@ -21,6 +21,6 @@ steps:
   - {at: 70s, by: bob, do: view_trash}
   - {by: ann, do: restore_element, with: {element: $second}, reply: not-found}
 assert:
-  - {at: 64s, groups: [ann, bob], view: view_trash, field: items.title, equals: second}
+  - {at: 48s, groups: [ann, bob], view: view_trash, field: items.title, equals: second}
   - {groups: [ann, bob], view: view_trash, field: total, equals: 0}
   - {groups: [ann], view: view_channel, with: {channel: $hall}, field: messages.0.text, equals: first}

@@ -20,8 +20,8 @@ const (
 	guestDir   = "internal/wasmnode/guest"
 )
 
-// sourceRoots are the files and folders from which a node is compiled. A revision may lack the last two.
-var sourceRoots = []string{"go.mod", "go.sum", "node", abiDir, guestDir}
+// sourceRoots are the files and folders from which a node is compiled. A revision may lack the last three.
+var sourceRoots = []string{"go.mod", "go.sum", "node", "internal/fold", abiDir, guestDir}
 
 // source holds the files from which a node is compiled, by their path in the repository.
 type source struct {

@@ -23,9 +23,9 @@ await test(async () => {
   await message('hunter2').hover();
   await message('hunter2').getByRole('button', {name: 'Delete message'}).click();
   await ann.go('Trash');
-  await ann.role('button', 'Erase hunter2 now').waitFor();
+  await ann.role('button', 'Erase now: hunter2').waitFor();
   await ann.look('trash');
-  await ann.press('Erase hunter2 now');
+  await ann.press('Erase now: hunter2');
   await ann.heading('The trash is empty');
   await ann.look('erased');
   await until('the beacon has erased the password', () => !beaconHas('hunter2'));

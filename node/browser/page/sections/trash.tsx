@@ -78,7 +78,7 @@ function Row({ item }: { item: Item }) {
         </button>
       )}
       {canWrite && isMe(item.author) && item.until !== null && (
-        <button aria-label={`Erase ${title} now`} onClick={erase}>
+        <button aria-label={`Erase now: ${title}`} onClick={erase}>
           Erase now
         </button>
       )}

@@ -53,6 +53,8 @@ scenario:
       why: shrunk to what makes convergence fail
     - checker: compute
       why: shrunk to what makes convergence fail
+    - checker: agents
+      why: shrunk to what makes convergence fail
     - checker: gone
       why: shrunk to what makes convergence fail
   durable_why: the plan was shrunk for another failure

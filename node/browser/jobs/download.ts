@@ -53,8 +53,8 @@ const moduleURL = (name: string) => new URL(`${name}.wasm.gz`, location.href);
 async function unpack(response: Response): Promise<Bytes> {
   if (!response.ok) throw new Error(`${response.url}: status ${response.status}; on the server, run scripts/web.sh`);
   const received = await readAll(response.url, response.body, maxModule, progress);
-  const isGzip = received[0] === 0x1f && received[1] === 0x8b;
-  return isGzip ? readAll(response.url, new Blob([received]).stream().pipeThrough(new DecompressionStream("gzip")), maxModule, progress) : received;
+  const isModule = String.fromCharCode(...received.subarray(0, 4)) === "\0asm";
+  return isModule ? received : readAll(response.url, new Blob([received]).stream().pipeThrough(new DecompressionStream("gzip")), maxModule, progress);
 }
 
 /** Returns a WebAssembly module from the worker's folder. */

@@ -3,7 +3,7 @@ file: node/internal/content/release.go
 find: "append(containers(id, first.Created.Mutations), first.ID)"
 replace: "[]op.Element{first.ID}"
 scenario: checkers/mutants/scenarios/containers-deleted.yaml
-seeds: 1
+seeds: 3
 caught_by: convergence
 property: convergence/file-released
 silent: [policy, agreement, delivery, durability]

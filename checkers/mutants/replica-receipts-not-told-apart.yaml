@@ -10,5 +10,6 @@ replace: |-
   		}
 scenario: one-way-cut
 nodes: 8
+seeds: 12
 caught_by: durability
 silent: [policy, compute, convergence]

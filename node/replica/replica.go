@@ -159,7 +159,9 @@ func (r *Replica) addTargets(p *pendingWrite, links []*overlay.Link) {
 			continue
 		}
 		_, has := slices.BinarySearch(p.from, l.Peer)
-		if !has && !slices.Contains(p.askedPeers, l.Peer) && l.Serves(p.space) && l.Roomy() && len(r.targets) < r.cfg.Receipts+r.cfg.Spare {
+		isUnasked := !has && !slices.Contains(p.askedPeers, l.Peer)
+		needsMore := len(r.targets) < r.cfg.Receipts+r.cfg.Spare
+		if isUnasked && needsMore && l.Serves(p.space) && l.Roomy() {
 			r.targets = append(r.targets, l)
 			p.askedPeers = append(p.askedPeers, l.Peer)
 		}

@@ -50,7 +50,8 @@ func isDecidedByRoles(r *model.Request) bool {
 func isLeavingDuring(earlier, r *model.Request) bool {
 	isPending := earlier.FirstStatus == 0 || earlier.RepliedAt >= r.At
 	sameProcess := earlier.Host == r.Host && earlier.Life == r.Life
-	return earlier.Kind == "revoke" && isPending && sameProcess && earlier.Space == r.Space && slices.Contains(earlier.Named, r.Identity)
+	revokesUser := earlier.Kind == "revoke" && earlier.Space == r.Space && slices.Contains(earlier.Named, r.Identity)
+	return revokesUser && isPending && sameProcess
 }
 
 // checkFounderDenial checks that a request was not denied for lack of a right that its user had all along: the genesis

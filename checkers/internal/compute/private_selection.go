@@ -179,9 +179,15 @@ func (v *privateTasks) pool(h *taskHost, t *task, since, now time.Duration) (poo
 	}
 	for _, c := range r.candidates {
 		termsOp := c.latestTerms()
-		if !c.consents || termsOp == nil || !h.applied.Has(c.offer.Number) || !h.applied.Has(termsOp.Number) ||
-			c.offer.Chain.Device != termsOp.Chain.Device || c.identity != v.Truth.Host(c.host).Identity ||
-			taken[c.identity] || r.unsure(c.identity) || !v.Identities[c.identity] {
+		if !c.consents || termsOp == nil {
+			continue
+		}
+		isKnown := h.applied.Has(c.offer.Number) && h.applied.Has(termsOp.Number)
+		isOwnDevice := c.offer.Chain.Device == termsOp.Chain.Device && c.identity == v.Truth.Host(c.host).Identity
+		if !isKnown || !isOwnDevice {
+			continue
+		}
+		if taken[c.identity] || r.unsure(c.identity) || !v.Identities[c.identity] {
 			continue
 		}
 		terms, who := &c.terms[len(c.terms)-1], spaceIdentity{t.space.ID, c.identity}

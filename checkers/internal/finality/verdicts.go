@@ -162,8 +162,11 @@ func (c *Checker) checkReply(reply finalReply) {
 	}
 	agrees := func(x *model.Checkpoint) bool {
 		seen, isSampled := c.verdicts[verdictKey{o, x}]
+		if !isSampled || seen.invalidated == reply.invalidated {
+			return true
+		}
 		mayBreakRule := o.Space.BreachesAtWorst(model.Proposal{ID: o.ID, Author: o.User, Kind: o.Kind, Changes: o.Changes()}) != nil
-		return !isSampled || seen.invalidated == reply.invalidated || reply.invalidated && (mayBreakRule || c.mayLoseAtReaders(reply, o))
+		return reply.invalidated && (mayBreakRule || c.mayLoseAtReaders(reply, o))
 	}
 	switch {
 	case candidates == nil:

@@ -222,14 +222,15 @@ func (d *Checker) checkReserve(e *sim.Event, r *model.Request, reclaim time.Dura
 		recent += w.bytes
 	}
 	promised := q.ownTotal
-	recent += int64(r.ContentBytes)
+	denied := int64(r.ContentBytes)
 	for _, p := range d.authored {
 		if _, asked := p.asked[e.Host]; (asked || p.op.Host != e.Host && d.isEssential(e.Host, p)) && p.safe.Has(int(e.Host)) {
 			promised += int64(len(p.op.Bytes))
 		} else if p.op.Host == e.Host && p.saved == 0 && p.op.At >= r.At-time.Second {
-			recent += recordBytes(p) // the denied write, and those that shared its fate
+			denied += recordBytes(p) // the denied write, and those that shared its fate
 		}
 	}
+	recent += denied
 	switch {
 	case hidden || q.Quota == 0:
 		property.Skip("quota not reported")
@@ -239,7 +240,7 @@ func (d *Checker) checkReserve(e *sim.Event, r *model.Request, reclaim time.Dura
 		property.Skip("quota fell recently")
 	case recent > q.Quota/5:
 		property.Skip("the user's writes used up the reserve")
-	case !d.reserveWasFree(e.Host, promised):
+	case !d.reserveWasFree(e.Host, promised, denied):
 		property.Skip("full of promised records")
 	default:
 		property.Check()
@@ -252,13 +253,19 @@ func (d *Checker) checkReserve(e *sim.Event, r *model.Request, reclaim time.Dura
 
 // reserveWasFree reports whether the reserve cannot have been used up for good: by the user's writes since the quota
 // became known, or by records that were promised, or a launcher's, before it fell.
-func (d *Checker) reserveWasFree(h sim.HostID, promised int64) bool {
+func (d *Checker) reserveWasFree(h sim.HostID, promised, denied int64) bool {
 	q := &d.quotas[h]
+	return d.knowsPromises(h) && q.leavesReserve(promised) || !q.squeezed && q.ownWritesFitReserve(denied)
+}
+
+// ownWritesFitReserve reports whether the reserve has room for all that the user wrote under the quota, with the essential
+// operations, and for a denied write of some bytes.
+func (q *quotaState) ownWritesFitReserve(denied int64) bool {
 	var own int64
 	for _, w := range q.own {
 		own += w.bytes
 	}
-	return d.knowsPromises(h) && q.leavesReserve(promised) || !q.squeezed && own <= q.Quota/8
+	return own <= q.Quota/8 || own+denied <= q.Quota/5
 }
 
 // leavesReserve reports whether the records that a node cannot evict leave a quarter of the quota. promised counts values

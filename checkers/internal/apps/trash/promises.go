@@ -49,7 +49,8 @@ func newOracle(env apps.Env, t *report.Table) apps.Oracle {
 }
 
 func (o *oracle) onSigned(e *sim.Event, r *model.Request, signed *model.Operation) {
-	if o.SpaceByID[r.Space].MayBeBeforeUpgrade(signed) {
+	space := o.SpaceByID[r.Space] // nil if the node has signed for a request that names no space
+	if space == nil || space.MayBeBeforeUpgrade(signed) {
 		return
 	}
 	changes := signed.Changes()
@@ -59,7 +60,7 @@ func (o *oracle) onSigned(e *sim.Event, r *model.Request, signed *model.Operatio
 	o.deletions[r.Host] = append(o.deletions[r.Host], signed)
 	creation := o.Ops[apps.CreatorOf(changes[0].Element[:])]
 	switch {
-	case creation == nil || changes[0].Element != model.ElementOf(creation, 0) || !o.SpaceByID[r.Space].CreatesContainer(creation):
+	case creation == nil || changes[0].Element != model.ElementOf(creation, 0) || !space.CreatesContainer(creation):
 	case len(o.containers) == maxScenes:
 		o.othersWork.Skip(apps.SkipSampled)
 	default:

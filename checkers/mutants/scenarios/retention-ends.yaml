@@ -1,8 +1,9 @@
 about: Ann deletes a message with an attachment, and the sealed space stays idle for longer than its retention.
+# The attachment is older than the upgrade, so no erasure removes it.
 duration: 150s
 sample: 75s
 spaces: [club]
-charters: [{space: club, sealed: shared, retention: 1m}]
+charters: [{space: club, sealed: shared, version: 2}]
 placements: [{space: club, on: [servers]}]
 waive: [{checker: linearizability, why: the story makes no quorum read}]
 groups:
@@ -13,4 +14,5 @@ steps:
   - {at: 3s, by: ann, do: create_channel, with: {name: hall}, as: channel}
   - {by: ann, do: send_message, with: {channel: $channel, text: the draft}, as: draft}
   - {by: ann, do: add_attachment, with: {message: $draft, name: draft, media_type: text/plain, data: 6472616674}, reply: durable}
+  - {at: 9s, by: bob, do: upgrade_space, with: {retention_ms: 60000}, reply: final}
   - {at: 15s, by: ann, do: delete_message, with: {message: $draft}}

@@ -74,7 +74,9 @@ async function editTogether(ann, bob) {
   await openTask(bob, 'Write the texts');
   await fill(details(bob), 'Estimate, days', '2');
   await field(details(bob), 'Assignee').focus();
-  for (const key of ['ArrowDown', 'ArrowDown', 'ArrowUp', 'Tab']) await bob.page.keyboard.press(key); // past Ann, who gets no resource
+  const choices = await field(details(bob), 'Assignee').locator('option').allTextContents();
+  const keys = [...Array(choices.length - 1).fill('ArrowDown'), ...Array(choices.length - 1 - choices.indexOf('Bob')).fill('ArrowUp'), 'Tab'];
+  for (const key of keys) await bob.page.keyboard.press(key); // past Ann, who is not assigned
   await card(ann, 'Write the texts').getByText('Bob').waitFor();
   await field(details(bob), 'Waits for the event').selectOption({index: 1});
   await ann.role('region', 'Planned').getByText('Write the texts').waitFor();

@@ -1,7 +1,7 @@
 # A latency objective: thresholds on the run's metrics. `lgos-sim list metrics` shows them all.
 # Try `--seeds 1..20`, or `--set loss=20%` to see it missed.
-about: Messages reach 40 hosts around the world within a second.
-nodes: 40
+about: Messages reach 16 hosts around the world within a second.
+nodes: 16
 network: {kind: regions, loss: 0.5%}
 work:
   - {kind: chat, operations: 100}

@@ -77,7 +77,7 @@ func TestBisectARepository(t *testing.T) {
 	commit := func(subject string) {
 		shell("git add -A; git -c user.name=test -c user.email=test@example.com -c commit.gpgsign=false commit -qm " + subject)
 	}
-	shell(`git init -q; tar -C "$1" --exclude node/browser -c go.mod go.sum node internal/wasmnode/abi internal/wasmnode/guest | tar -x`)
+	shell(`git init -q; tar -C "$1" --exclude node/browser -c go.mod go.sum node internal/fold internal/wasmnode/abi internal/wasmnode/guest | tar -x`)
 	commit("good")
 	shell("echo 'package node; var _ = missing' > node/broken.go")
 	commit("broken")

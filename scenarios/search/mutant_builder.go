@@ -102,6 +102,7 @@ func Plant(ctx context.Context, file, binary string, tags ...string) (Mutant, er
 // compile runs the go command on a package, with some files of the module replaced or added.
 func (w *mutantBuilder) compile(binary string, files map[string][]byte, verb, pkg string, flags ...string) (why string, err error) {
 	args := append([]string{"-buildvcs=false"}, flags...)
+	unedited := slices.Concat(args, []string{pkg})
 	if len(files) > 0 {
 		edited := binary + ".edited"
 		defer os.RemoveAll(edited)
@@ -124,7 +125,7 @@ func (w *mutantBuilder) compile(binary string, files map[string][]byte, verb, pk
 	out, err := w.goCommand(slices.Concat(strings.Fields(verb), []string{"-o", binary}, args)...).CombinedOutput()
 	buildCache.RUnlock()
 	if err == nil && w.discard {
-		return "", w.discardCompiled(files, args)
+		return "", w.discardCompiled(args, unedited)
 	}
 	var failed *exec.ExitError
 	if errors.As(err, &failed) && w.ctx.Err() == nil {

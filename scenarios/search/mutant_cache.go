@@ -1,56 +1,50 @@
 package search
 
 import (
-	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 )
 
 // buildCache keeps a removal from Go's build cache apart from builds, since two mutants may make the same edit.
 var buildCache sync.RWMutex
 
-// listedPackage is a package as go list describes it.
-type listedPackage struct {
-	ImportPath string
-	Dir        string
-	Imports    []string
-	Export     string // its compiled form, in the build cache
-}
-
-// discardCompiled removes the edited packages of a build, and those that depend on them, from Go's build cache. No other build
-// can use them, and Go would keep them for days: tens of megabytes for each mutant. args are the build's flags and package.
-func (w *mutantBuilder) discardCompiled(files map[string][]byte, args []string) error {
-	buildCache.RLock()
-	out, err := w.goCommand(append([]string{"list", "-deps", "-export", "-json=ImportPath,Dir,Imports,Export"}, args...)...).Output()
-	buildCache.RUnlock()
+// discardCompiled removes from Go's build cache what a build with edits has compiled and the same build without them has not.
+// No other build can use it, and Go would keep it for days: tens of megabytes for each mutant. The two lists are the flags and
+// the package of the two builds.
+func (w *mutantBuilder) discardCompiled(edited, unedited []string) error {
+	own, err := w.compiledPackages(edited)
 	if err != nil {
-		return fmt.Errorf("listing the packages of a mutant: %w", err)
+		return err
 	}
-	editedDirs := map[string]bool{}
-	for name := range files {
-		editedDirs[filepath.Dir(filepath.Join(w.root, filepath.FromSlash(name)))] = true
+	shared, err := w.compiledPackages(unedited)
+	if err != nil {
+		return err
 	}
 	buildCache.Lock()
 	defer buildCache.Unlock()
-	affected := map[string]bool{}
-	for packages := json.NewDecoder(bytes.NewReader(out)); packages.More(); { // a package follows its imports
-		var p listedPackage
-		if err := packages.Decode(&p); err != nil {
-			return fmt.Errorf("listing the packages of a mutant: %w", err)
-		}
-		if !editedDirs[p.Dir] && !slices.ContainsFunc(p.Imports, func(path string) bool { return affected[path] }) {
+	for _, file := range own {
+		if slices.Contains(shared, file) {
 			continue
 		}
-		affected[p.ImportPath] = true
-		if err := os.Remove(p.Export); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		if err := os.Remove(file); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
 	}
 	return nil
+}
+
+// compiledPackages returns the files of the build cache that hold the packages of a build.
+func (w *mutantBuilder) compiledPackages(args []string) ([]string, error) {
+	buildCache.RLock()
+	defer buildCache.RUnlock()
+	out, err := w.goCommand(append([]string{"list", "-e", "-deps", "-export", "-f", "{{.Export}}"}, args...)...).Output()
+	if err != nil {
+		return nil, fmt.Errorf("listing the packages of a mutant: %w", err)
+	}
+	return strings.FieldsFunc(string(out), func(r rune) bool { return r == '\n' }), nil
 }

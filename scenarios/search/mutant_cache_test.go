@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 	"time"
 )
 
@@ -62,4 +63,35 @@ func cachedWith(t *testing.T, cache, marker string, since time.Time) (n int) {
 		}
 	}
 	return n
+}
+
+// TestDiscardKeepsSharedPackages checks that the packages of the unedited program stay in the cache, even after an edit that changes
+// nothing. A build beside the mutant's may be about to link them.
+func TestDiscardKeepsSharedPackages(t *testing.T) {
+	w := &mutantBuilder{ctx: t.Context(), root: t.TempDir(), temp: t.TempDir(), discard: true}
+	const text = "package text\n//go:noinline\nfunc Text() string { return %q }\n"
+	err := os.CopyFS(w.root, fstest.MapFS{
+		"go.mod":       {Data: []byte("module example.com/shared\ngo 1.22\n")},
+		"main.go":      {Data: []byte("package main\nimport \"example.com/shared/page\"\nfunc main() { page.Print() }\n")},
+		"page/page.go": {Data: []byte("package page\nimport \"example.com/shared/text\"\nfunc Print() { print(text.Text()) }\n")},
+		"text/text.go": {Data: fmt.Appendf(nil, text, "old")},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	shared, err := w.compiledPackages([]string{"-buildvcs=false", "."})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, value := range []string{"new", "old"} {
+		edit := map[string][]byte{"text/text.go": fmt.Appendf(nil, text, value)}
+		if why, err := w.compile(filepath.Join(w.temp, "program"), edit, "build", "."); why != "" || err != nil {
+			t.Fatal(why, err)
+		}
+		for _, file := range shared {
+			if _, err := os.Stat(file); err != nil {
+				t.Errorf("after the edit to %q: %v", value, err)
+			}
+		}
+	}
 }

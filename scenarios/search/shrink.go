@@ -114,6 +114,7 @@ func shrink(p *scenarios.PlanFile, o Shrinking, focused bool) (*Shrunk, error) {
 		return nil, err
 	}
 	s.out.kind = s.kind
+	s.out.original = p
 	s.out.trials = s.trialSettings(focused)
 	s.out.Kind, s.out.Before = s.kind.String(), sizeOf(p)
 	if !s.adopt("confirming the failure", p) {

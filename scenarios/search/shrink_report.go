@@ -39,8 +39,9 @@ type Shrunk struct {
 	Plan   *scenarios.PlanFile `json:"-"`
 	Record *results.Record     `json:"-"` // of the run of Plan
 
-	kind   Kind
-	trials trialSettings // with which the failure shows
+	kind     Kind
+	trials   trialSettings       // with which the failure shows
+	original *scenarios.PlanFile // before it was shrunk
 }
 
 // Fragile reports whether the plan passes, or fails in another way, with some other network seed.

@@ -32,6 +32,8 @@ type Story struct {
 const (
 	storySeeds   = 24 // in which a failure is sought, since a story has other identities than its plan
 	checkedSeeds = 4
+
+	maxRetryHosts = 12 // in a plan from which a story is written unshrunk; the story keeps all of them
 )
 
 // draft is a story before it is printed.
@@ -64,11 +66,12 @@ func WriteStory(shrunk *Shrunk, o Shrinking) (*Story, error) {
 	}
 	o.Tries = cmp.Or(o.Tries, shrinkRuns)
 	w := &storyWriter{o: o, kind: shrunk.kind, trials: shrunk.trials, events: cmp.Or(shrunk.Plan.Bound, max(8*shrunk.Record.Events, 1<<20))}
-	omitted, err := w.transcribe(shrunk.Plan)
-	if err != nil {
-		return nil, err
+	err := w.beginWith(shrunk.Plan)
+	// A shrunk plan has no request to spare, so the slightly different times of steps may lose its failure.
+	mayRetry := shrunk.original != nil && shrunk.Before.Hosts <= maxRetryHosts && shrunk.Before.Requests > shrunk.After.Requests
+	if errors.Is(err, ErrNoStory) && mayRetry && w.beginWith(shrunk.original) == nil {
+		err = nil
 	}
-	err = w.findSeed(omitted)
 	if err != nil {
 		return nil, err
 	}
@@ -78,6 +81,15 @@ func WriteStory(shrunk *Shrunk, o Shrinking) (*Story, error) {
 		w.expectReplies()
 	}
 	return w.finish()
+}
+
+// beginWith makes the first draft from a plan, and finds a seed with which it fails.
+func (w *storyWriter) beginWith(p *scenarios.PlanFile) error {
+	omitted, err := w.transcribe(p)
+	if err != nil {
+		return err
+	}
+	return w.findSeed(omitted)
 }
 
 // transcribe runs the plan for the first draft, and returns the number of requests that no step can make.

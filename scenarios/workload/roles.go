@@ -90,6 +90,7 @@ func (w *Roles) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	if w.Watch {
 		scripts = watchLosses(of)
 	}
+	needsAdmin := w.Admins
 	for n := range w.Changes {
 		if err := env.poll(n); err != nil {
 			return nil, err
@@ -99,6 +100,9 @@ func (w *Roles) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		candidates := others(of, space, s)
 		if len(candidates) == 0 {
 			continue
+		}
+		if needsAdmin && n == w.Changes-1 {
+			candidates = preferAdmins(candidates)
 		}
 		target := candidates[r.IntN(len(candidates))]
 		do := "grant"
@@ -111,6 +115,9 @@ func (w *Roles) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 			continue
 		}
 		scripts = append(scripts, roleChange(s, space, do, target, at, 0))
+		if do == "revoke" && target.Role == "admin" {
+			needsAdmin = false
+		}
 		if w.Return > 0 && do == "revoke" && r.Float64() < w.Return {
 			at = later(at, env.Duration, r)
 			scripts = append(scripts, roleChange(s, space, "grant", target, at, restoredRole(s.Role, target.Role, r)))
@@ -125,6 +132,15 @@ func (w *Roles) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 // others returns the hosts that replicate a space, except one.
 func others(seats []Seat, space [32]byte, without Seat) []Seat {
 	return slices.DeleteFunc(slices.Clone(seats), func(o Seat) bool { return !slices.Contains(o.Spaces, space) || o.Host == without.Host })
+}
+
+// preferAdmins returns the admins among some hosts, or all of the hosts if there is none.
+func preferAdmins(seats []Seat) []Seat {
+	admins := slices.DeleteFunc(slices.Clone(seats), func(s Seat) bool { return s.Role != "admin" })
+	if len(admins) == 0 {
+		return seats
+	}
+	return admins
 }
 
 // later returns a random time in the first third of what is left after at, so that three dependent changes fit.

@@ -145,6 +145,7 @@ func (h *stallHost) disconnect(c step.Conn, now time.Duration, closed bool) {
 		if m := &f.inFlight[i]; m.conn == c && !m.closed {
 			f.stall(m.due, now)
 			m.closed = closed
+			m.bytes = bytes.Clone(m.bytes) // it may stay for good, and would keep the whole block that it was sent from
 		}
 	}
 	f.inFlight = slices.DeleteFunc(f.inFlight, func(m sentMessage) bool { return m.conn == c && !m.closed })

@@ -75,7 +75,8 @@ func pageWith(t *testing.T, file, find, replace string) (assets string) {
 	config, err := os.ReadFile(filepath.Join(browser, "tsconfig.json"))
 	errs := []error{
 		err, os.WriteFile(filepath.Join(source, "tsconfig.json"), config, 0o600), os.Symlink(modules, filepath.Join(source, "node_modules")),
-		os.CopyFS(assets, os.DirFS(filepath.Join(root, "bin", "web"))), os.Remove(filepath.Join(assets, "app.js.gz")),
+		os.CopyFS(assets, os.DirFS(filepath.Join(root, "bin", "web"))),
+		os.Remove(filepath.Join(assets, "app.js.gz")), os.Remove(filepath.Join(assets, "app.js.br")),
 	}
 	for _, folder := range []string{"src", "page", "jobs"} {
 		errs = append(errs, os.CopyFS(filepath.Join(source, folder), os.DirFS(filepath.Join(browser, folder))))

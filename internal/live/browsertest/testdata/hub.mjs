@@ -90,7 +90,7 @@ async function feeds(ann, bob) {
   await inspect(ann, 'chat-hub-new-feed');
   await ann.press('Create the feed');
   await ann.heading('Web team');
-  assert.deepEqual(await ann.role('navigation', 'Feeds').getByRole('link').allTextContents(), ['Web team']);
+  await becomes("Ann's list has the feed", () => ann.role('navigation', 'Feeds').getByRole('link').allTextContents(), ['Web team']);
 
   await link(bob.role('navigation', 'Feeds'), 'Web team').click();
   await bob.page.getByText('Team · Ann, Bob').waitFor();

@@ -14,8 +14,8 @@ import (
 var buildCache sync.RWMutex
 
 // discardCompiled removes from Go's build cache what a build with edits has compiled and the same build without them has not.
-// No other build can use it, and Go would keep it for days: tens of megabytes for each mutant. The two lists are the flags and
-// the package of the two builds.
+// No other build can use it, and Go would keep it for days: tens of megabytes for each mutant. Each argument holds the flags and
+// the package of one build.
 func (w *mutantBuilder) discardCompiled(edited, unedited []string) error {
 	own, err := w.compiledPackages(edited)
 	if err != nil {

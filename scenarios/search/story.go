@@ -33,7 +33,7 @@ const (
 	storySeeds   = 24 // in which a failure is sought, since a story has other identities than its plan
 	checkedSeeds = 4
 
-	maxRetryHosts = 12 // in a plan from which a story is written unshrunk; the story keeps all of them
+	maxRetryHosts = 12 // an unshrunk plan with more hosts is too slow to write a story from
 )
 
 // draft is a story before it is printed.

@@ -7,6 +7,7 @@ const (
 	V01 = "v0.1" // its node writes disk format 1
 	V02 = "v0.2" // the first with the seven applications
 	V03 = "v0.3" // the first with charter version 2
+	V04 = "v0.4" // the first with charter version 3
 )
 
 // Release is a released commit.
@@ -22,6 +23,7 @@ func All() []Release {
 		{V01, "4c0cc62", 3},
 		{V02, "6d147ee", 4},
 		{V03, "7570e98", 5},
+		{V04, "d6ac504", 6},
 	}
 }
 

@@ -193,25 +193,25 @@ func ReleaseGaps() []KnownGap {
 			Instead:    "It imports every smaller one.",
 		},
 		{
-			Gap: IgnoresPendingWrites, Build: released.V03, FixedIn: "after " + released.V03,
+			Gap: IgnoresPendingWrites, Build: released.V03, FixedIn: released.V04,
 			What:       "misplaces text if it edits a document while its user's previous edit is being committed, and either changes blocks",
 			Properties: []string{"intent/untouched-blocks", "intent/typed-text-in-place"},
 			Instead:    "Text that neither edit concerns stays in place.",
 		},
 		{
-			Gap: TrustsPendingWrites, Build: released.V03, FixedIn: "after " + released.V03,
+			Gap: TrustsPendingWrites, Build: released.V03, FixedIn: released.V04,
 			What:       "denies a request about an invitation because of a write that it then fails to store",
 			Properties: []string{"convergence/subscription-requests"},
 			Instead:    "The denial would be right if that write had been stored.",
 		},
 		{
-			Gap: EmptyPrivateReads, Build: released.V03, FixedIn: "after " + released.V03,
+			Gap: EmptyPrivateReads, Build: released.V03, FixedIn: released.V04,
 			What:       "answers a quorum read of a private room's element with no operations, instead of denying it",
 			Properties: []string{"linearizability/grow-only-set"},
 			Instead:    "Its reads of all other elements are linearizable.",
 		},
 		{
-			Gap: ResumesOverdueTasks, Build: released.V03, FixedIn: "after " + released.V03,
+			Gap: ResumesOverdueTasks, Build: released.V03, FixedIn: released.V04,
 			What:       "gives out work for an overdue task as it restarts",
 			Properties: []string{"compute/task-no-work-after-end"},
 			Instead:    "It ends the task at once.",
@@ -243,7 +243,7 @@ func givesUpTasks(build string) KnownGap {
 
 func forgetsWithdrawals(build string) KnownGap {
 	return KnownGap{
-		Gap: ForgetsWithdrawals, Build: build, FixedIn: "after " + released.V03,
+		Gap: ForgetsWithdrawals, Build: build, FixedIn: released.V04,
 		What:       "computes after a restart while its withdrawal of consent lacks parents",
 		Properties: []string{"compute/consent"},
 		Instead:    "It stops once it has them.",

@@ -40,7 +40,7 @@ export class Network {
     }
     this.regions = rs.map(a => ({name: run.regions[a.i], hosts: a.m, x: a.x * high, y: a.y * high, r: a.r * high}));
     this.place = [];
-    this.size = 9;
+    this.size = 11;
     for (const g of this.regions) {
       const n = g.hosts.length;
       if (n) this.size = Math.min(this.size, Math.max(2, g.r * .84 / Math.sqrt(n) * .66));
@@ -114,8 +114,22 @@ export class Network {
       c.strokeStyle = pick; c.lineWidth = 2.4;
       c.beginPath(); c.arc(x, y, this.size + 5, 0, 7); c.stroke();
       c.lineWidth = 4; c.strokeStyle = ink('paper'); c.fillStyle = ink('ink');
-      c.strokeText(this.picked, x, y - this.size - 10); c.fillText(this.picked, x, y - this.size - 10);
+      if (this.numbered()) return;
+      const below = y + this.size + 19; // the region's name may be above
+      c.strokeText(this.picked, x, below); c.fillText(this.picked, x, below);
     }
+  }
+
+  // numbered reports whether the symbols are large enough to hold the hosts' numbers.
+  numbered() { return this.size >= 7 && this.run.hosts.length < 100; }
+
+  number(c, h, y, color, ground) {
+    c.save();
+    c.font = `${Math.min(11, this.size + 2)}px system-ui, "Liberation Sans", Arial, sans-serif`;
+    Object.assign(c, {textBaseline: 'middle', lineWidth: 3, lineJoin: 'round', fillStyle: color, strokeStyle: ground});
+    c.strokeText(h, this.place[h][0], y);
+    c.fillText(h, this.place[h][0], y);
+    c.restore();
   }
 
   sign(c, h, ink, peer) {
@@ -129,8 +143,10 @@ export class Network {
     c.fillStyle = gone ? ink('paper') : color; c.fill();
     c.lineWidth = gone ? 1.5 : 1; c.strokeStyle = gone ? color : ink('paper'); c.stroke();
     if (s.down.has(h)) {
-      c.beginPath(); c.moveTo(x - r * .5, y - r * .5); c.lineTo(x + r * .5, y + r * .5); c.moveTo(x + r * .5, y - r * .5); c.lineTo(x - r * .5, y + r * .5); c.stroke();
+      const arm = this.numbered() ? r : r * .5;
+      c.beginPath(); c.moveTo(x - arm, y - arm); c.lineTo(x + arm, y + arm); c.moveTo(x + arm, y - arm); c.lineTo(x - arm, y + arm); c.stroke();
     }
+    if (this.numbered()) this.number(c, h, y + (group.liar ? r * .35 : 1), ink(gone ? 'ink' : 'paper'), gone ? ink('paper') : color);
     if (s.sides.some(side => side.from.has(h))) {
       c.beginPath(); c.strokeStyle = ink('side'); c.lineWidth = Math.max(1, r * .28); c.setLineDash([3, 2]); c.arc(x, y, r + Math.min(2.2, r * .55), 0, 7); c.stroke(); c.setLineDash([]);
     }

@@ -37,7 +37,7 @@ function draw(m) {
   timeline.move(m.at);
   const h = m.host, picked = h?.host ?? m.asleep ?? 0;
   const s = network.show(m.network, picked);
-  $('slider').value = m.at;
+  $('slider').value = timeline.share(m.at);
   $('slider').setAttribute('aria-valuetext', seconds(m.at));
   $('at').value = instant(m.at);
   $('host').value = picked || '';
@@ -166,7 +166,6 @@ function describe() {
   $('faults').append(el('div', {class: 'scroll tall', tabindex: 0, role: 'region', 'aria-label': 'Faults'}, table('Fault windows and their effects', [['fault'], ['from'], ['to'], ['effect', 'wrap']],
     run.faults.map(f => ({cells: [f.kind, el('a', {href: fragment({at: f.begin})}, seconds(f.begin)), el('a', {href: fragment({at: f.end})}, seconds(f.end)), f.effects.join(', ') || 'no effect']})))));
   if (run.recording) for (const id of ['faults', 'regions', 'legend']) $(id).style.display = 'none';
-  $('slider').max = run.end;
   $('host').max = $('s-host').max = run.nodes;
 }
 
@@ -183,7 +182,7 @@ async function start() {
   network = new Network($('canvas'), $('tip'), run, h => show({at: instant(shown.at), host: h}, true));
   legend($('legend'));
   setUpSearch(run);
-  $('slider').addEventListener('input', () => jump(+$('slider').value));
+  $('slider').addEventListener('input', () => jump(timeline.time(+$('slider').value)));
   const press = {first: () => edge(false), last: () => edge(true), back: () => step(-1), forward: () => step(1), minus: () => jump(shown.at - 1e9), plus: () => jump(shown.at + 1e9),
     nohost: () => show({at: instant(shown.at)}, true)};
   for (const [id, deed] of Object.entries(press)) $(id).addEventListener('click', deed);

@@ -24,6 +24,16 @@ const settled = async before => { // until what is shown is another moment, whol
 };
 const press = async key => { const was = await now(); await page.keyboard.press(key); await settled(was); };
 
+// The page notes what it writes on the canvas.
+await page.addInitScript(() => {
+  const {fillText} = CanvasRenderingContext2D.prototype;
+  window.painted = new Set();
+  CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {
+    window.painted.add(String(text));
+    fillText.call(this, text, x, y);
+  };
+});
+
 try {
   // It opens at the first violation, at its host, and says so.
   await page.goto(address);
@@ -41,6 +51,29 @@ try {
   assert.doesNotMatch(shown, /\[object|undefined|NaN/);
   assert.match(await page.locator('#verdicts tbody tr').first().innerText(), /^compute\s+failed as expected/);
   assert.doesNotMatch(await page.locator('.steps').innerText(), /\b\d{19}\b/);
+
+  // Every host has its number.
+  const painted = await page.evaluate(() => [...window.painted]);
+  assert.deepEqual(run.hosts.map((_, i) => String(i + 1)).filter(h => !painted.includes(h)), []);
+
+  // A narrow timeline gives most room to a short active period, and keeps the labels of simultaneous failures apart.
+  const crowded = await page.evaluate(async run => {
+    const {Timeline} = await import('./timeline.js');
+    const verdicts = ['delivery', 'convergence'].map(checker => ({checker, outcome: 'fail', at: run.end}));
+    const box = document.getElementById('timeline').appendChild(document.createElement('div'));
+    box.style.width = '380px';
+    const timeline = new Timeline(box, {...run, calm: run.end / 10, verdicts});
+    timeline.draw();
+    const labels = [...box.querySelectorAll('text')].map(e => e.getBoundingClientRect());
+    const overlap = (a, b) => a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    box.remove();
+    return {
+      overlapping: labels.filter(a => labels.some(b => overlap(a, b))).length,
+      activePercent: Math.round(100 * timeline.x(run.end / 10) / 380),
+      times: [1e9, 9e9].map(ns => Math.round(timeline.time(timeline.share(ns)))),
+    };
+  }, run);
+  assert.deepEqual(crowded, {overlapping: 0, activePercent: 80, times: [1e9, 9e9]});
 
   // Forward and back with the keyboard: the same state again, and an address for each step.
   const panel = () => page.locator('#hostbody').textContent();

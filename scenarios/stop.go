@@ -2,10 +2,10 @@ package scenarios
 
 import (
 	"fmt"
-	"runtime"
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/memlimit"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
@@ -35,12 +35,11 @@ func stopAtLimits(set Settings, started time.Time) func() string {
 		if m := set.Limits.MaxWall; m > 0 && time.Since(started) > m {
 			return fmt.Sprintf("it took longer than --max-wall %v", m)
 		}
-		if m := set.Limits.MaxMem; m > 0 {
-			var stats runtime.MemStats
-			runtime.ReadMemStats(&stats)
-			if int64(stats.HeapAlloc) > m {
-				return fmt.Sprintf("its heap exceeded --max-mem %s", results.Bytes(uint64(m)))
-			}
+		if m := set.Limits.MaxMem; m > 0 && memlimit.HeapExceeds(m) {
+			return fmt.Sprintf("its heap exceeded --max-mem %s", results.Bytes(uint64(m)))
+		}
+		if limit := memlimit.OfProcess(); memlimit.HeapExceeds(limit.Heap) {
+			return fmt.Sprintf("out of memory: its heap exceeded %s, and %v", results.Bytes(uint64(limit.Heap)), limit)
 		}
 		return ""
 	}

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/memlimit"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
@@ -35,7 +36,7 @@ func (f *runFlags) firstGCPercent(jobs []job) int {
 // near the bound, so that garbage does not stop a run. Otherwise, unless GOGC or GOMEMLIMIT is set, it follows gcTargetFor.
 func tuneGC(first int, bound int64) (undo func()) {
 	if bound > 0 {
-		was := debug.SetMemoryLimit(bound - bound/20)
+		was := debug.SetMemoryLimit(min(bound-bound/20, memlimit.OfProcess().Runtime))
 		return func() { debug.SetMemoryLimit(was) }
 	}
 	if os.Getenv("GOGC") != "" || os.Getenv("GOMEMLIMIT") != "" {
@@ -48,6 +49,22 @@ func tuneGC(first int, bound int64) (undo func()) {
 		stop <- struct{}{}
 		setGCTarget(was)
 	}
+}
+
+// respectMemoryLimit makes the collector work harder near the operating system's limit, so that garbage does not end the process.
+// If memory runs out all the same, it exits with the cause in place of Go's stack dump.
+func respectMemoryLimit() {
+	limit := memlimit.OfProcess()
+	if !limit.Exists() {
+		return
+	}
+	current := debug.SetMemoryLimit(-1)
+	debug.SetMemoryLimit(min(current, limit.Runtime))
+	go func() {
+		limit.AwaitExhaustion()
+		printError(os.Stderr, "unknown: out of memory: "+limit.String()+"; raise it, or use fewer nodes or jobs")
+		os.Exit(exitNotGreen)
+	}()
 }
 
 // paceGC adapts the collector's target to the live heap, until it receives from stop.
@@ -78,7 +95,7 @@ type gcTarget struct {
 
 // setGCTarget returns the previous target.
 func setGCTarget(t gcTarget) gcTarget {
-	return gcTarget{debug.SetGCPercent(t.percent), debug.SetMemoryLimit(t.memory)}
+	return gcTarget{debug.SetGCPercent(t.percent), debug.SetMemoryLimit(min(t.memory, memlimit.OfProcess().Runtime))}
 }
 
 // gcTargetFor returns the target for a live heap. Its percent is at most first.

@@ -44,6 +44,7 @@ func main() {
 		stop()
 	}()
 	useHugePages()
+	respectMemoryLimit()
 	wasmnode.Notice = func(line string) { fmt.Fprintln(os.Stderr, "lgos-sim:", line) }
 	os.Exit(execute(ctx, os.Args[1:], os.Stdout, os.Stderr))
 }

@@ -141,6 +141,9 @@ func benchCommand(name, short string, check func() error, measure func(ctx conte
 			if err == nil {
 				err = outputFiles(cmd, flagInputs(cmd, "peers", "trace", "conformance"), "json", "csv", "plot", "save", "save-profile")
 			}
+			if err == nil {
+				err = removeOutputs(cmd, "json", "csv", "plot")
+			}
 			if err != nil {
 				return err
 			}

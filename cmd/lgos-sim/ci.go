@@ -31,7 +31,7 @@ const ciBudget = 10 * time.Minute
 type ciFlags struct {
 	ci.Options
 	plans, known, annotations, compare string
-	shard, base                        string
+	shard, base, maxMem                string
 	against                            againstFlags
 }
 
@@ -50,8 +50,8 @@ folder, the only plans replayed are those of --plans.
 
 In a run whose faults, size, workload or network ci has changed, only the checkers and the
 assertions with invariant: true count. Scenarios that need a pretrained model are left out if it or
-ONNX Runtime is not installed. The scenarios that cover most properties run first, and if the budget
-is too short, ci says which would suffice.
+ONNX Runtime is not installed, but ci does not pass without a file that you named. The scenarios
+that cover most properties run first, and if the budget is too short, ci says what would suffice.
 
 OUT receives ` + ci.JUnitName + `, ` + ci.SummaryName + `, GitLab's ` + ci.QualityName + `, and a folder finds/NAME
 for each failure, with its plan, record and explanation. In GitHub Actions, failures are also
@@ -83,6 +83,7 @@ a vacuous or invalid run; 3 usage or setup error.`,
 	fs.IntVarP(&f.Jobs, "jobs", "j", 0, "parallel runs; 0 is one per core")
 	fs.IntVar(&f.Nodes, "nodes", 0, "the most nodes of a scenario (default 60, or a file's own),\nand the fewest of a generated run (default: random)")
 	fs.StringVar(&f.shard, "shard", "", "do only part `I/N` of the plans, scenarios and --seeds; I is 1 to N")
+	fs.StringVar(&f.maxMem, "max-mem", "", "stop runs as unknown if the heap, which they share, exceeds `SIZE`")
 	fs.BoolVar(&f.Strict, "strict", false, strictUsage)
 	f.against.add(fs)
 	fs.StringVar(&f.Out, "out", ciDir, "write the results to `FOLDER`")
@@ -201,9 +202,9 @@ func (f *ciFlags) comparing(dir string) {
 // sweep returns the flags with which lgos-sim sweep makes the same runs as ci's sweep.
 func (f *ciFlags) sweep(seed uint64) *sweepFlags {
 	if f.Own {
-		return &sweepFlags{seed: seed, maxNodes: cmp.Or(f.Nodes, ci.SmallNodes), against: f.against, strict: f.Strict}
+		return &sweepFlags{seed: seed, maxNodes: cmp.Or(f.Nodes, ci.SmallNodes), against: f.against, strict: f.Strict, maxMem: f.maxMem}
 	}
-	return &sweepFlags{seed: seed, nodes: f.Nodes, generator: search.NewestGenerator, against: f.against}
+	return &sweepFlags{seed: seed, nodes: f.Nodes, generator: search.NewestGenerator, against: f.against, maxMem: f.maxMem}
 }
 
 // loadSources reads the named scenarios, files and folders, and prints their warnings. The error has the mistakes of all.
@@ -224,7 +225,7 @@ func loadSources(stderr io.Writer, args []string, strict bool) (list []ci.Source
 	return list, errors.Join(errs...)
 }
 
-// options reads what the flags name.
+// options reads what the flags name, and replaces earlier results as soon as it knows the commit and the shard.
 func (f *ciFlags) options(stderr io.Writer, args []string) (err error) {
 	if f.annotations == "auto" && os.Getenv("GITHUB_ACTIONS") == "true" {
 		f.annotations = "github"
@@ -242,6 +243,14 @@ func (f *ciFlags) options(stderr io.Writer, args []string) (err error) {
 	}
 	if f.Budget == 0 && f.Runs == 0 {
 		f.Budget = ciBudget
+	}
+	err = ci.Begin(f.Options) // what follows may compile a node
+	if err != nil {
+		return err
+	}
+	f.MaxMem, err = parseMaxMem(f.maxMem)
+	if err != nil {
+		return err
 	}
 	if !(f.Repeat >= 0 && f.Repeat <= 1) {
 		return fmt.Errorf("--repeat %v: give a fraction from 0 to 1", f.Repeat)
@@ -270,6 +279,16 @@ func (f *ciFlags) options(stderr io.Writer, args []string) (err error) {
 	f.Scenarios, err = loadSources(stderr, args, f.Strict)
 	if err != nil {
 		return err
+	}
+	for _, s := range f.Scenarios {
+		if !s.IsFile() || !slices.Contains(args, s.Arg) {
+			continue
+		}
+		f.Required = append(f.Required, s.Arg)
+		err = scenarios.CheckExec(s.Scenario)
+		if err != nil {
+			return err
+		}
 	}
 	if f.Own = len(args) > 0; !f.Own {
 		for _, s := range f.against.mixable(stderr, scenarios.All(), cmp.Or(f.Nodes, ci.SmallNodes)) {

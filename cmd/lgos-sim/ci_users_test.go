@@ -155,6 +155,11 @@ func TestCILeavesOutModels(t *testing.T) {
 	if code != exitNotGreen {
 		t.Errorf("with nothing to run: exit %d\n%s", code, out)
 	}
+	code, out = runCI(t, "s/embed.yaml s/story.yaml --seeds 1")
+	if code != exitNotGreen {
+		t.Errorf("without a file that was named: exit %d\n%s", code, out)
+	}
+	wantAll(t, ciFile(t, ci.JUnitName), `<error type="unknown" message="a pretrained model is needed`)
 	code, out, errs := command(t, "sweep", "s", "--seeds", "2", "--jobs", "1", "--repeat", "1")
 	if code != exitPass || !strings.Contains(errs, "left out s/embed.yaml") {
 		t.Errorf("sweep: exit %d\n%s%s", code, out, errs)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/derived"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/explain"
 )
@@ -50,6 +52,12 @@ both builds behave the same; 3 usage or setup error.`,
 			if opts.Moments < 0 || opts.Moments == 1 || opts.Moments > 1000 || opts.Tries < 1 || opts.Tries > 1000 {
 				return fmt.Errorf("--moments %d, --tries %d: give 0 or 2 to 1000 moments, and 1 to 1000 tries", opts.Moments, opts.Tries)
 			}
+			out = cmp.Or(out, explainDir(t))
+			file := filepath.Join(out, pageName)
+			err = derived.Remove(file, runInputs(args[0], t))
+			if err != nil {
+				return err
+			}
 			opts.Set.Stop = interrupted(cmd.Context())
 			if isTerminal(os.Stderr) {
 				opts.Say = func(what string) { fmt.Fprintln(cmd.ErrOrStderr(), "lgos-sim: "+what) }
@@ -70,9 +78,6 @@ both builds behave the same; 3 usage or setup error.`,
 			if _, err := io.WriteString(cmd.OutOrStdout(), r.Text()); err != nil {
 				return err
 			}
-			if out == "" {
-				out = explainDir(t, r.Record)
-			}
 			page, err := r.Page(args[0])
 			if err != nil {
 				return err
@@ -80,7 +85,6 @@ both builds behave the same; 3 usage or setup error.`,
 			if err := os.MkdirAll(out, 0o755); err != nil {
 				return err
 			}
-			file := filepath.Join(out, pageName)
 			if err := results.WriteFile(file, page); err != nil {
 				return err
 			}
@@ -105,11 +109,11 @@ both builds behave the same; 3 usage or setup error.`,
 
 // explainDir returns the default folder for the page: the run's own, or one named after the run. It is never the folder
 // that make run reuses, where the page would end up beside the record of another run.
-func explainDir(t *target, r *results.Record) string {
+func explainDir(t *target) string {
 	own, err := os.Stat(t.dir)
 	latest, _ := os.Stat(filepath.Join(runsDir, "latest")) // SameFile accepts nil
 	if err != nil || os.SameFile(own, latest) {
-		return r.Dir(runsDir, true)
+		return t.namedFolder()
 	}
 	return t.dir
 }

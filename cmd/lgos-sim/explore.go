@@ -6,11 +6,14 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/derived"
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
@@ -72,6 +75,11 @@ func (f *exploreFlags) run(cmd *cobra.Command, arg string) error {
 	if err != nil {
 		return err
 	}
+	inputs := runInputs(arg, t)
+	err = removeExplored(folder, inputs)
+	if err != nil {
+		return err
+	}
 	status := newStatusLine(cmd.OutOrStdout())
 	f.Context = cmd.Context()
 	f.Say = func(fault string, tried, of int) { status.show(fmt.Sprintf("%s · point %d of %d", fault, tried, of)) }
@@ -91,7 +99,6 @@ func (f *exploreFlags) run(cmd *cobra.Command, arg string) error {
 		points += fault.Points
 		undecided += fault.Undecided
 	}
-	inputs := runInputs(arg, t)
 	for i := range explored.Findings {
 		file := unusedName(filepath.Join(folder, fmt.Sprintf("explored-%d.yaml", i+1)), inputs)
 		err = reportPointFailure(p, &explored.Findings[i], arg, file)
@@ -111,6 +118,21 @@ func (f *exploreFlags) run(cmd *cobra.Command, arg string) error {
 		p.row("pass    ", fmt.Sprintf("no failure at %d of the %s; --tries left out the others", tried, plural(points, "point")))
 	}
 	return nil
+}
+
+// exploredName matches the plans that explore writes.
+var exploredName = regexp.MustCompile(`^explored-\d+(-again)*\.yaml$`)
+
+// removeExplored removes the plans of an earlier exploration.
+func removeExplored(folder string, inputs []string) error {
+	entries, _ := os.ReadDir(folder) // it may be new
+	var errs []error
+	for _, e := range entries {
+		if exploredName.MatchString(e.Name()) {
+			errs = append(errs, derived.RemoveUnedited(filepath.Join(folder, e.Name()), inputs))
+		}
+	}
+	return errors.Join(errs...)
 }
 
 // describeExplored says how often a kind of fault was tried, and with what results.
@@ -147,7 +169,7 @@ func reportPointFailure(p *printer, f *search.PointFailure, of, file string) err
 		return err
 	}
 	comment := fmt.Sprintf("# Found by exploring %q. The last fault makes it fail with %s.\n", of, f.Kind)
-	err = writeInto(file, append([]byte(comment), plan...))
+	err = writeInto(file, derived.WithChecksum(append([]byte(comment), plan...)))
 	if err != nil {
 		return err
 	}

@@ -40,6 +40,7 @@ func TestNoCommandStartsWithoutAllowExec(t *testing.T) {
 		{"replay", "saved", "--host", "1"}, {"replay", "saved", "--until", "3s/1/1"}, {"trace", "saved"}, {"explain", "saved"},
 		{"shrink", "saved"}, {"view", "saved"}, {"explore", "saved"}, {"compare", "guarantees", file},
 		{"sweep", file, "--seeds", "1"}, {"sweep", "nodes", "--seeds", "1"}, {"ci", file, "--commit", "0123456"},
+		{"ci", file, "calm-day", "--nodes", "8", "--commit", "0123456", "--seeds", "1"},
 		{"ci", file, "--plans", "plans", "--commit", "0123456", "--seeds", "1"},
 	} {
 		code, stdout, stderr := command(t, args...)

@@ -39,6 +39,9 @@ of gremlins. A seeded sample of them is tested by the package's unit tests, then
 			if err := checkMutants(cmd, args, auto, o, a); err != nil {
 				return err
 			}
+			if err := removeOutputs(cmd, "json"); err != nil {
+				return err
+			}
 			o.Context = cmd.Context()
 			if isTerminal(cmd.ErrOrStderr()) {
 				o.Say = func(what string) { fmt.Fprintln(cmd.ErrOrStderr(), "… "+what) }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/lifegraph-os/lgos-sim/internal/derived"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
@@ -45,13 +46,13 @@ func (t *target) folder() string {
 	if t.dir != "" {
 		return t.dir
 	}
-	return filepath.Join(runsDir, fmt.Sprintf("%s-%d", t.plan.Scenario.Name, t.plan.Settings.Seed))
+	return t.namedFolder()
 }
 
-// unusedName returns the name of a YAML file, changed if that would overwrite one of the inputs.
+// unusedName returns the name of a YAML file, changed if that would overwrite one of the inputs or a file of the user.
 func unusedName(file string, inputs []string) string {
-	if overwritten(file, inputs) != "" {
-		return strings.TrimSuffix(file, ".yaml") + "-again.yaml"
+	for overwritten(file, inputs) != "" || exists(file) && !derived.Unedited(file) {
+		file = strings.TrimSuffix(file, ".yaml") + "-again.yaml"
 	}
 	return file
 }

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"path/filepath"
 	"runtime"
 	"runtime/debug"
 	"slices"
@@ -117,41 +116,12 @@ func (d jobResult) result() results.Result {
 }
 
 func (f *runFlags) run(cmd *cobra.Command, args []string) error {
-	if _, err := f.against.pin(); err != nil {
-		return err
-	}
-	jobs, err := f.listJobs(cmd.ErrOrStderr(), args)
+	order, err := f.begin(cmd, args)
 	if err != nil {
 		return err
 	}
-	if !slices.ContainsFunc(args, func(arg string) bool { return !hasSeed(arg) }) && !f.all {
-		for _, flag := range []string{"seed", "seeds"} {
-			if cmd.Flags().Changed(flag) {
-				return fmt.Errorf("%s already has a seed: remove --%s", args[0], flag)
-			}
-		}
-	}
-	if f.jobs < 0 {
-		return fmt.Errorf("--jobs %d is negative", f.jobs)
-	}
-	set, err := f.settings()
-	if err != nil {
-		return err
-	}
+	jobs, set, out := order.jobs, order.set, order.out
 	several := len(jobs) > 1
-	if several && f.profile {
-		return fmt.Errorf("--profile covers the whole process: give one scenario and one seed")
-	}
-	out := f.out
-	if out == "" {
-		out = runsDir
-		if !several {
-			out = filepath.Join(runsDir, fmt.Sprintf("%s-%d", jobs[0].scenario.Name, jobs[0].seed))
-		}
-	}
-	if err := f.checkOutputs(jobs, out, flagInputs(cmd)); err != nil {
-		return err
-	}
 	defer tuneGC(f.firstGCPercent(jobs), set.Limits.MaxMem)()
 	set.Stop = interrupted(cmd.Context())
 	every := meter.FirstLine
@@ -268,12 +238,23 @@ func (f *runFlags) settings() (scenarios.Settings, error) {
 	if set.Set, err = parseSet(f.set); err != nil {
 		return set, err
 	}
-	if f.maxMem != "" {
-		if set.Limits.MaxMem, err = parseSize(f.maxMem); err != nil {
-			return set, fmt.Errorf("--max-mem %s: %w", f.maxMem, err)
-		}
+	set.Limits.MaxMem, err = parseMaxMem(f.maxMem)
+	if err != nil {
+		return set, err
 	}
 	return set, checkWorkers(set)
+}
+
+// parseMaxMem returns the bytes of --max-mem, or 0 without the flag.
+func parseMaxMem(text string) (int64, error) {
+	if text == "" {
+		return 0, nil
+	}
+	size, err := parseSize(text)
+	if err != nil {
+		return 0, fmt.Errorf("--max-mem %s: %w", text, err)
+	}
+	return size, nil
 }
 
 const workersUsage = "split one run over `N` threads (default: the sequential engine)"

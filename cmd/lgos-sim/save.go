@@ -15,16 +15,11 @@ import (
 
 // checkOutputs refuses an unwritable --out or --junit, and any output that would replace an input.
 func (f *runFlags) checkOutputs(jobs []job, out string, inputs []string) error {
-	for _, j := range jobs {
-		if j.file != "" && !slices.Contains(inputs, j.file) {
-			inputs = append(inputs, j.file)
-		}
-	}
 	dirs, entries := []string{"."}, []string{results.ReportName}
 	if len(jobs) > 1 {
 		dirs, entries = nil, append(entries, indexName)
 		for _, j := range jobs {
-			dirs = append(dirs, fmt.Sprintf("%s-%d", j.scenario.Name, j.seed))
+			dirs = append(dirs, j.folderName())
 		}
 	}
 	for _, dir := range dirs {
@@ -38,10 +33,10 @@ func (f *runFlags) checkOutputs(jobs []job, out string, inputs []string) error {
 	return firstError(outputFolder("out", out, entries, inputs), outputFile("junit", f.junit, inputs))
 }
 
-// writtenByRun reports whether a run may write a file of this name into its folder. Checkers' evidence is HTML.
+// writtenByRun reports whether a run may write a file of this name into its folder.
 func writtenByRun(name string) bool {
-	return slices.Contains([]string{results.FileName, results.PlanName, hashesName}, name) ||
-		slices.Contains([]string{".html", ".recording", ".pprof"}, filepath.Ext(name))
+	return slices.Contains([]string{results.FileName, results.PlanName, results.ReportName, hashesName}, name) ||
+		strings.HasPrefix(name, "linearizability.") || slices.Contains([]string{".recording", ".pprof"}, filepath.Ext(name))
 }
 
 // save writes a run's files, and drops the parts of its record that a batch of runs need not keep in memory.
@@ -116,9 +111,12 @@ func (f *runFlags) finish(p *printer, finished []jobResult, out string, several 
 	return firstError(firstErr, exitFor(outcome, missing.Why))
 }
 
+// runClass is the JUnit class of the command itself.
+const runClass = "lgos-sim.run"
+
 // missingRuns returns a JUnit case for the jobs that left no record. Its Why is empty if there are none.
 func missingRuns(finished []jobResult) results.Case {
-	c := results.Case{Class: "lgos-sim.run", Name: "run", Outcome: results.Unknown}
+	c := results.Case{Class: runClass, Name: "run", Outcome: results.Unknown}
 	skipped, cause := 0, "interrupted"
 	for _, d := range finished {
 		switch {

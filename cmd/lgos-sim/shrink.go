@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/derived"
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
@@ -70,6 +71,15 @@ func (f *shrinkFlags) run(cmd *cobra.Command, arg string) error {
 		return err
 	}
 	f.out = cmp.Or(f.out, filepath.Join(t.folder(), shrunkName))
+	inputs := runInputs(arg, t)
+	storyFile := filepath.Join(filepath.Dir(f.out), storyName)
+	err = errors.Join(derived.RemoveUnedited(f.out, inputs), removeOutputs(cmd, "json"))
+	if err == nil && f.story {
+		err = derived.RemoveUnedited(unusedName(storyFile, inputs), inputs)
+	}
+	if err != nil {
+		return err
+	}
 	w := cmd.OutOrStdout()
 	status := newStatusLine(w)
 	f.Context, f.Was = cmd.Context(), t.record
@@ -86,7 +96,7 @@ func (f *shrinkFlags) run(cmd *cobra.Command, arg string) error {
 	if err != nil {
 		return err
 	}
-	if err := writeInto(f.out, b); err != nil {
+	if err := writeInto(f.out, derived.WithChecksum(b)); err != nil {
 		return err
 	}
 	if f.json != "" {
@@ -112,7 +122,7 @@ func (f *shrinkFlags) run(cmd *cobra.Command, arg string) error {
 	if !f.story {
 		return nil
 	}
-	file := unusedName(filepath.Join(filepath.Dir(f.out), storyName), append(runInputs(arg, t), f.out, f.json))
+	file := unusedName(storyFile, append(inputs, f.out, f.json))
 	return f.writeStory(p, status, s, file)
 }
 
@@ -125,7 +135,7 @@ func (f *shrinkFlags) writeStory(p *printer, status *statusLine, s *search.Shrun
 	if err != nil {
 		return err
 	}
-	err = writeInto(file, story.Text)
+	err = writeInto(file, derived.WithChecksum(story.Text))
 	if err != nil {
 		return err
 	}

@@ -16,6 +16,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/derived"
 	"github.com/lifegraph-os/lgos-sim/internal/meter"
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -36,6 +37,7 @@ type sweepFlags struct {
 	generator        int
 	strict, failFast bool
 	set              []string
+	maxMem           string
 	out, only        string
 	fresh, repeat    float64
 	resume, history  bool
@@ -81,6 +83,7 @@ goal that a generated sweep of 20,000 runs or more never reached (600 with --gen
 	fs.IntVarP(&f.jobs, "jobs", "j", 0, "local worker processes (default: one per core, or none with --nats)")
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes (default: random, or the scenario's)")
 	fs.IntVar(&f.maxNodes, "max-nodes", 0, "run larger scenarios with this many nodes, if they allow it")
+	fs.StringVar(&f.maxMem, "max-mem", "", "stop a run as unknown if its worker's heap exceeds `SIZE`")
 	fs.IntVar(&f.generator, "generator", 0, "`VERSION` of the generator (default: 3, or 1 with --only)")
 	fs.BoolVar(&f.failFast, "fail-fast", false, "stop at the first run that fails")
 	fs.BoolVar(&f.strict, "strict", false, strictUsage)
@@ -108,6 +111,7 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
+	o.InputFiles = append(o.InputFiles, flagInputs(cmd)...)
 	if !cmd.Flags().Changed("fresh") {
 		o.Fresh = o.DefaultFresh()
 	}
@@ -117,7 +121,7 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 	if f.only != "" {
 		return f.runOnly(cmd.Context(), p, &o, args)
 	}
-	if err := outputFolder("out", f.out, []string{search.HistoryName}, append(flagInputs(cmd), args...)); err != nil {
+	if err := outputFolder("out", f.out, []string{search.HistoryName, unreachedName}, o.InputFiles); err != nil {
 		return err
 	}
 	p.Writer = meter.Plain(p.Writer, 0) // it serializes writes: workers report problems concurrently
@@ -126,6 +130,10 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	o.Open = func(k search.SweepKey) error {
+		err := derived.Remove(filepath.Join(f.out, unreachedName), nil)
+		if err != nil {
+			return err
+		}
 		draws := strings.Join(args, " ")
 		if len(args) == 0 {
 			draws = "generated scenarios"
@@ -170,6 +178,10 @@ func (f *sweepFlags) options(stderr io.Writer, args []string) (o search.SweepOpt
 	if o.Runs == 0 && o.For == 0 {
 		o.Runs = 200
 	}
+	o.Limits.MaxMem, err = parseMaxMem(f.maxMem)
+	if err != nil {
+		return o, nil, err
+	}
 	o.Resume, o.Strict = f.resume, f.strict
 	o.Swarm = search.Swarm{Seed: f.seed, Nodes: f.nodes, MaxNodes: f.maxNodes, Generator: f.generator}
 	if o.Against.SHA256, err = f.against.pin(); err != nil {
@@ -179,7 +191,7 @@ func (f *sweepFlags) options(stderr io.Writer, args []string) (o search.SweepOpt
 	if o.Set, err = parseSet(f.set); err != nil {
 		return o, nil, err
 	}
-	swept, err = f.addBases(stderr, &o.Swarm, args)
+	swept, err = f.addBases(stderr, &o, args)
 	return o, swept, err
 }
 
@@ -212,9 +224,9 @@ func (f *sweepFlags) check(named bool) error {
 	return nil
 }
 
-// addBases adds the named scenarios to a swarm, and returns the arguments that stand for them. Of a folder, it leaves out
+// addBases adds the named scenarios to a sweep, and returns the arguments that stand for them. Of a folder, it leaves out
 // those that need a model that is not installed, unless other machines do the runs or a recipe counts on them.
-func (f *sweepFlags) addBases(stderr io.Writer, w *search.Swarm, args []string) ([]string, error) {
+func (f *sweepFlags) addBases(stderr io.Writer, w *search.SweepOptions, args []string) ([]string, error) {
 	sources, err := loadSources(stderr, args, f.strict)
 	if err != nil {
 		return nil, err
@@ -223,6 +235,9 @@ func (f *sweepFlags) addBases(stderr io.Writer, w *search.Swarm, args []string) 
 	var models scenarios.ModelCheck
 	var kept []string
 	for _, s := range sources {
+		if s.IsFile() {
+			w.InputFiles = append(w.InputFiles, scenarioInputs(s.Arg)...)
+		}
 		if !slices.Contains(args, s.Arg) && f.only == "" && leftOutForExec(stderr, s.Arg, s.Scenario) {
 			continue
 		}
@@ -264,6 +279,9 @@ func (f *sweepFlags) replayArgs(args []string, r search.Recipe) []string {
 	if f.maxNodes != 0 {
 		line = append(line, "--max-nodes", strconv.Itoa(f.maxNodes))
 	}
+	if f.maxMem != "" {
+		line = append(line, "--max-mem", f.maxMem)
+	}
 	if f.strict {
 		line = append(line, "--strict")
 	}
@@ -281,6 +299,15 @@ func (f *sweepFlags) runOnly(ctx context.Context, p *printer, o *search.SweepOpt
 	if err != nil {
 		return fmt.Errorf("--only: %w", err)
 	}
+	s, _, _, err := o.Make(r)
+	if err != nil {
+		return err
+	}
+	dir := filepath.Join(f.out, fmt.Sprintf("%s-%d-only-%s", s.Name, f.seed, r))
+	err = derived.RemoveRun(dir, o.InputFiles)
+	if err != nil {
+		p.row("note    ", err.Error())
+	}
 	out, varied, err := o.Only(r, interrupted(ctx))
 	if err != nil {
 		return err
@@ -288,7 +315,9 @@ func (f *sweepFlags) runOnly(ctx context.Context, p *printer, o *search.SweepOpt
 	rec := &out.Record
 	p.head(fmt.Sprintf("%s seed %d, network seed %d", rec.Scenario, rec.Seed, rec.Luck), rec.Nodes, "cpu")
 	p.run(rec, "lgos-sim "+shell.Join(f.replayArgs(args, r)))
-	dir := filepath.Join(f.out, fmt.Sprintf("%s-%d-only-%s", rec.Scenario, f.seed, r))
+	if out.Plan == nil { // generating it panicked
+		return p.conclude(rec, varied)
+	}
 	err = rec.Save(dir, out.Plan)
 	if err != nil { // the verdict stands, also in a read-only folder
 		p.row("note    ", fmt.Sprintf("the plan was not saved: %v; choose another folder with --out", err))
@@ -309,5 +338,7 @@ func (f *sweepFlags) repeatInSubprocess(ctx context.Context, args []string, r se
 		return "", err
 	}
 	defer os.RemoveAll(dir)
-	return search.DigestOf(ctx, self, append(f.replayArgs(args, r), "--out", dir)...)
+	unlimited := *f // a repetition that the limit cuts short would look like nondeterminism
+	unlimited.maxMem = ""
+	return search.DigestOf(ctx, self, append(unlimited.replayArgs(args, r), "--out", dir)...)
 }

@@ -63,10 +63,12 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 		return err
 	}
 	if n := s.Runs - s.Resumed; n > 0 && s.CPU > 0 {
-		outside, observer, pairs := s.Overhead()
-		cost := fmt.Sprintf("%s, %d workers, %s of CPU: %s seeds per CPU-hour, %s per hour", results.Span(results.Seconds(s.Wall)), s.Jobs, results.Span(results.Seconds(s.CPU)),
+		cost := fmt.Sprintf("%s, %s, %s of CPU: %s seeds per CPU-hour, %s per hour", results.Span(results.Seconds(s.Wall)), plural(s.Jobs, "worker"), results.Span(results.Seconds(s.CPU)),
 			results.Integer(uint64(s.PerCPUHour())), results.Integer(uint64(float64(n)/s.Wall.Hours())))
-		p.row("cost    ", fmt.Sprintf("%s; overhead: %.1f %% between runs, %.1f %% within them (median of %d pairs)", cost, 100*outside, 100*observer, pairs))
+		if p.verbose {
+			cost += overheadText(&s)
+		}
+		p.row("cost    ", cost)
 	}
 	if file := filepath.Join(f.out, search.HistoryName); exists(file) {
 		fmt.Fprintln(p, "history "+file)
@@ -78,6 +80,16 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 		return exitFor(worst, "interrupted: the sweep cannot be resumed, because "+s.Unresumable)
 	}
 	return exitFor(worst, "interrupted: repeat the command to resume")
+}
+
+// overheadText says what the sweep costs on top of its runs.
+func overheadText(s *search.SweepSummary) string {
+	outside, observer, pairs := s.Overhead()
+	text := fmt.Sprintf("; overhead: %.1f %% between runs", 100*outside)
+	if pairs > 0 {
+		text += fmt.Sprintf(", %.1f %% within them (median of %s)", 100*observer, plural(pairs, "pair"))
+	}
+	return text
 }
 
 // printBases prints what the runs of named scenarios left out, and which had nothing to test.

@@ -11,10 +11,12 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 	"unicode/utf8"
 
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
 // broken writes the canary without its expectation: a scenario that fails nearly every time.
@@ -146,4 +148,30 @@ func TestSweepMistakes(t *testing.T) {
 			t.Errorf("over %d columns: %s", results.Columns, line)
 		}
 	}
+}
+
+func TestSweepShowsOverheadOnlyIfVerbose(t *testing.T) {
+	for _, verbose := range []bool{false, true} {
+		var out strings.Builder
+		f := sweepFlags{out: t.TempDir()}
+		summary := search.SweepSummary{Runs: 1, CPU: time.Second, Wall: time.Second, Tally: map[results.Outcome]int{results.Pass: 1}}
+		err := f.finish(&printer{Writer: &out, verbose: verbose}, summary, nil)
+		if err != nil || strings.Contains(out.String(), "overhead") != verbose {
+			t.Errorf("verbose %v: %v\n%s", verbose, err, &out)
+		}
+	}
+}
+
+// TestReplayOfAFixedPanic checks that the record of a panic, which has no digest, is not taken for nondeterminism.
+func TestReplayOfAFixedPanic(t *testing.T) {
+	enterProject(t, map[string]string{})
+	plan, err := os.ReadFile("plans/plan.yaml")
+	record := search.PanicRecord("a bug")
+	record.Scenario = "tiny"
+	err = firstError(err, record.Save("found", plan))
+	if err != nil {
+		t.Fatal(err)
+	}
+	must(t, "replay", "found")
+	must(t, "replay", "found/plan.yaml")
 }

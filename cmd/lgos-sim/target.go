@@ -45,6 +45,15 @@ func (t *target) nodes(set scenarios.Settings) int {
 	return cmp.Or(set.Nodes, t.scenario.Nodes)
 }
 
+// namedFolder returns the folder in which run saves the target by default.
+func (t *target) namedFolder() string {
+	j := job{scenario: t.scenario, seed: t.seed}
+	if t.plan != nil {
+		j = job{scenario: t.plan.Scenario, seed: t.plan.Settings.Seed}
+	}
+	return filepath.Join(runsDir, j.folderName())
+}
+
 // external reports whether the target's hosts run commands.
 func (t *target) external() bool {
 	return scenarios.IsExternal(t.scenario) || t.plan != nil && scenarios.IsExternal(t.plan.Scenario)
@@ -167,7 +176,7 @@ func findRun(arg string) (*target, error) {
 			return nil, err
 		}
 		t := &target{plan: plan, dir: filepath.Dir(arg)}
-		if r, err := results.Load(t.dir); err == nil && r.Plan.SHA256 == hash(b) {
+		if r, err := results.Load(t.dir); err == nil && r.Plan.SHA256 == hash(b) && hasDigest(r) {
 			t.record = r // this plan's record
 		}
 		return t, nil
@@ -191,9 +200,15 @@ func findRecord(file string) (*target, error) {
 	if sum := hash(b); sum != r.Plan.SHA256 {
 		return nil, fmt.Errorf("%s is not the plan of %s: its SHA-256 is %s, the record says %s", path, file, sum, r.Plan.SHA256)
 	}
+	if !hasDigest(r) {
+		t.record = nil
+	}
 	t.plan, err = scenarios.ReadPlan(path, b)
 	return t, err
 }
+
+// hasDigest reports whether a replay can be compared with a record. That of a panic of the simulator has only the panic.
+func hasDigest(r *results.Record) bool { return r.Digest != "" || !r.Problem.Panicked() }
 
 // isPlan distinguishes a plan file from a scenario by its first key.
 func isPlan(b []byte) bool { return bytes.Contains(b[:min(len(b), 4096)], []byte("lgos-sim-plan:")) }

@@ -4,10 +4,12 @@ package main
 
 import (
 	"cmp"
+	"errors"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/derived"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
 )
 
@@ -19,6 +21,20 @@ func tools() []*cobra.Command {
 	}, liveCommands()...)
 }
 
+// removeOutputs removes the files that flags name for results, so that a command that fails or is killed leaves no earlier
+// one. outputFiles must have checked the flags.
+func removeOutputs(cmd *cobra.Command, flags ...string) error {
+	var errs []error
+	for _, flag := range flags {
+		for _, file := range flagValues(cmd, flag) {
+			if file != stdout {
+				errs = append(errs, derived.Remove(file, nil))
+			}
+		}
+	}
+	return errors.Join(errs...)
+}
+
 func ciOutputs(cmd *cobra.Command, args []string) error {
 	replaced := []string{"finds", ci.JUnitName, ci.QualityName, ci.SummaryName}
 	return outputFolder("out", cmd.Flag("out").Value.String(), replaced, append(flagInputs(cmd, "known", "plans"), args...))
@@ -26,7 +42,7 @@ func ciOutputs(cmd *cobra.Command, args []string) error {
 
 func mutantsOutputs(cmd *cobra.Command, _ []string) error {
 	// --keep may update the file that --against reads.
-	return cmp.Or(outputFiles(cmd, flagInputs(cmd, "against", "explained"), "json"), outputFiles(cmd, nil, "keep"))
+	return cmp.Or(outputFiles(cmd, flagInputs(cmd, "against", "explained", "history"), "json"), outputFiles(cmd, nil, "keep"))
 }
 
 // reshrunkName replaces the default output of shrink when that file is the input.

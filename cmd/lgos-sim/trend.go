@@ -5,9 +5,11 @@ package main
 import (
 	"errors"
 	"fmt"
+	"path/filepath"
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/derived"
 	"github.com/lifegraph-os/lgos-sim/internal/trend"
 )
 
@@ -32,6 +34,12 @@ their commits. Run it in the repository, so that git can order the commits and g
 				return errors.New("--out is empty: give a file")
 			case last < 1 || last > maxTrendCommits:
 				return fmt.Errorf("--last %d is not in 1..%d", last, maxTrendCommits)
+			}
+			if filepath.Ext(out) == ".html" { // another file may turn out to be an input
+				err := derived.Remove(out, folders)
+				if err != nil {
+					return err
+				}
 			}
 			found, err := trend.Read(folders)
 			if err != nil {

@@ -44,6 +44,8 @@ type SweepOptions struct {
 	Warn func(scenario, warning string) // receives the warnings about each step and assertion, from the first run with any
 
 	SaveAll bool // every finding gets a directory, however frequent its kind is
+
+	InputFiles []string // are not removed with an earlier finding in whose directory they lie
 }
 
 // defaultAhead is the default of Ahead. Run n is chosen from the results of runs up to n-Ahead, so up to Ahead runs can
@@ -132,6 +134,10 @@ func Sweep(ctx context.Context, o SweepOptions) (SweepSummary, error) {
 	}
 	if o.Resume && len(old) == 0 {
 		return w.sum, fmt.Errorf("--resume: %s has no run of this sweep: the seed, scenarios, data files, settings and build must all match", o.Out)
+	}
+	err = w.removeStaleFindings(old)
+	if err != nil {
+		return w.sum, err
 	}
 	if o.Open != nil {
 		if err := o.Open(w.sum.Key); err != nil {
@@ -251,7 +257,7 @@ func (w *sweep) store(r *SweepRun) error {
 	}
 	w.mu.Unlock()
 	if keep {
-		r.Dir = filepath.Join(w.Out, fmt.Sprintf("%s-%d-%d", r.Scenario, w.Seed, r.Number))
+		r.Dir = filepath.Join(w.Out, w.findingName(r.Scenario, r.Number))
 		if err := r.Record.Save(r.Dir, r.Plan); err != nil {
 			return err
 		}
@@ -339,6 +345,9 @@ func (w *sweep) key() SweepKey {
 	}
 	if w.MaxNodes != 0 {
 		k.Names = append(k.Names, fmt.Sprintf("max-nodes=%d", w.MaxNodes))
+	}
+	if w.Limits.MaxMem != 0 {
+		k.Names = append(k.Names, fmt.Sprintf("max-mem=%d", w.Limits.MaxMem))
 	}
 	if w.Strict {
 		k.Names = append(k.Names, "strict")

@@ -104,6 +104,7 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 		run.Bare = clock() - began
 		away += run.Bare
 		if err != nil {
+			bare = !errors.As(err, new(scenarios.Stopped))
 			return ""
 		}
 		bare = o.Record.Repeatable()
@@ -124,7 +125,13 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 		return nil, run.Took, away, nil
 	case errors.As(err, new(simulatorPanic)):
 		run.Outcome, run.Checker, run.Why = results.Fail, Panic, err.Error()
-		run.Sort = groupKey(run.Outcome, Failures(PanicRecord(run.Why))[0])
+		o = panicOutcome(s, set, run.Why)
+		run.Record, run.Plan = &o.Record, o.Plan
+		run.Sort = groupKey(run.Outcome, Failures(run.Record)[0])
+		return run, run.Took, away, nil
+	case errors.As(err, new(scenarios.Stopped)): // it reached a limit during its setup
+		run.Outcome, run.Checker, run.Why = results.Unknown, "run", err.Error()
+		run.Sort = sortOf(run)
 		return run, run.Took, away, nil
 	case err != nil && w.isPlain(r), errors.Is(err, scenarios.ErrExecNotAllowed):
 		return nil, run.Took, away, err
@@ -188,7 +195,7 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 }
 
 // Only does the run of one recipe, and reports whether it was generated or differs from its scenario in more than its
-// seeds. stop is as in scenarios.Settings.
+// seeds. stop is as in scenarios.Settings. If the simulator panics, the outcome has only a record and perhaps a plan.
 func (w *SweepOptions) Only(r Recipe, stop func() string) (o *scenarios.Outcome, varied bool, err error) {
 	s, set, v, err := w.make(r)
 	if err != nil {
@@ -196,7 +203,12 @@ func (w *SweepOptions) Only(r Recipe, stop func() string) (o *scenarios.Outcome,
 	}
 	set.Stop = stop
 	set.Limits.MaxEvents = SweepEvents
+	set.Limits.MaxMem = w.Limits.MaxMem
+	set.Seat = w.Seat
 	o, err = Do(s, set)
+	if errors.As(err, new(simulatorPanic)) {
+		return panicOutcome(s, set, err.Error()), !v.asWritten(), nil
+	}
 	if err != nil {
 		return nil, false, err
 	}
@@ -217,6 +229,22 @@ func Do(s scenarios.Scenario, set scenarios.Settings) (o *scenarios.Outcome, err
 		}
 	}()
 	return scenarios.Run(s, set)
+}
+
+// panicOutcome returns the record and the plan of a run in which the simulator panicked. It generates the plan again, and
+// leaves it nil if that is what panics.
+func panicOutcome(s scenarios.Scenario, set scenarios.Settings, why string) (o *scenarios.Outcome) {
+	o = &scenarios.Outcome{Record: *PanicRecord(why)}
+	r := &o.Record
+	r.Scenario, r.About, r.Build = s.Name, s.About, scenarios.Build()
+	r.Seed, r.Luck, r.Nodes = set.Seed, set.Luck, set.Nodes
+	defer func() { _ = recover() }() // why already has this panic
+	set.Seat = nil                   // it is no part of a plan
+	plan, err := scenarios.NewPlan(s, set)
+	if err == nil {
+		o.Plan, _ = plan.Bytes()
+	}
+	return o
 }
 
 // sortOf returns the key under which a sweep groups a run that did not pass, so that a bug that is found often is

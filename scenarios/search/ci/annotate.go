@@ -3,7 +3,6 @@ package ci
 import (
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -109,7 +108,7 @@ type location struct {
 
 // codeQuality returns GitLab's report of all annotations. GitLab requires a file for each, so those without one get the
 // summary.
-func (r *Report) codeQuality() ([]byte, error) {
+func (r *Report) codeQuality() []issue {
 	severity := map[string]string{"error": "critical", "warning": "minor", "notice": "info"}
 	list := []issue{}
 	for i, a := range r.Annotations() {
@@ -129,8 +128,7 @@ func (r *Report) codeQuality() ([]byte, error) {
 		e.Location.Lines.Begin = max(1, a.Line)
 		list = append(list, e)
 	}
-	b, err := json.MarshalIndent(list, "", "  ")
-	return append(b, '\n'), err
+	return list
 }
 
 // relativePath returns a path relative to the working folder and with slashes, as CI systems require.

@@ -54,7 +54,7 @@ func report(t *testing.T) *Report {
 // TestQuality checks the fields that GitLab requires of each entry.
 func TestQuality(t *testing.T) {
 	r := report(t)
-	b, err := r.codeQuality()
+	b, err := json.MarshalIndent(r.codeQuality(), "", " ")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -86,7 +86,7 @@ func TestQuality(t *testing.T) {
 	f := *r.Finds[0]
 	f.Why, f.Run = "operation ffffffffffff never reached host 44", "drawn@9"
 	again.Finds = []*Find{&f}
-	b2, _ := again.codeQuality()
+	b2, _ := json.MarshalIndent(again.codeQuality(), "", " ")
 	if first := regexp.MustCompile(`"fingerprint": "[0-9a-f]*"`); first.FindString(string(b)) != first.FindString(string(b2)) {
 		t.Error("one failure in two commits has two fingerprints")
 	}

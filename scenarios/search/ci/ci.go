@@ -9,7 +9,6 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
-	"os"
 	"path/filepath"
 	"regexp"
 	"runtime"
@@ -45,6 +44,8 @@ type Options struct {
 	Today     time.Time // compared with the expiry dates of Known
 	Shard     Shard     // the part of the plans, scenarios and Runs to do
 	Strict    bool      // a warning about a scenario's steps or assertions makes its run invalid
+	Required  []string  // the Arg of each scenario without which ci does not pass
+	MaxMem    int64     // bytes of heap, for all parallel runs together, at which they end as unknown; 0 is unlimited
 
 	// For the sweep, as in search.SweepOptions: the share of runs that Again repeats in another process, and the
 	// command line that reproduces a run.
@@ -207,7 +208,7 @@ func Run(o Options) (*Report, error) {
 	if o.Jobs <= 0 {
 		o.Jobs = runtime.GOMAXPROCS(0)
 	}
-	if err := clearOut(o.Out); err != nil {
+	if err := Begin(o); err != nil {
 		return nil, err
 	}
 	r := &runner{Options: o, ctx: o.Context, time: newBudget(o.Budget), cpu: scenarios.CPUTime(), seen: map[failureKey]*Find{}}
@@ -256,17 +257,17 @@ func (r *runner) checkpoint() {
 	if r.phase == "" {
 		return
 	}
-	err := r.snapshot(fmt.Errorf("ci is still running, or was killed, in the phase %q", r.phase)).Write(r.Out)
+	err := r.snapshot(unfinishedIn(r.phase)).Write(r.Out)
 	if err != nil {
 		r.say("the results so far were not written: " + err.Error())
 	}
 }
 
-// Aborted returns the report of a ci that could not start, and clears the output folder for it.
+// Aborted returns the report of a ci that could not start, and puts it in place of the earlier results in Out.
 func Aborted(o Options, cause error) (*Report, error) {
 	seed, _ := Seed(o.Commit) // 0 if the commit is the mistake
 	r := &Report{Commit: o.Commit, Seed: seed, Budget: o.Budget, Nodes: cmp.Or(o.Nodes, SmallNodes), Shard: o.Shard, Error: cause.Error()}
-	return r, clearOut(o.Out)
+	return r, r.replaceEarlier(o.Out)
 }
 
 func (o *Options) check() error {
@@ -285,8 +286,6 @@ func (o *Options) check() error {
 		return fmt.Errorf("--nodes %d: a run needs 2 or more", o.Nodes)
 	case o.Shard != Shard{} && (o.Shard.Index < 1 || o.Shard.Index > o.Shard.Count):
 		return fmt.Errorf("--shard %v: give I/N with I from 1 to N", o.Shard)
-	case o.Out == "":
-		return fmt.Errorf("--out: name a folder")
 	}
 	return nil
 }
@@ -345,29 +344,4 @@ func (r *Report) sweepOutcome() results.Outcome {
 		return results.Vacuous
 	}
 	return results.Pass
-}
-
-// clearOut creates the output folder or removes an earlier ci's files from it, so that old findings cannot pass for new
-// ones.
-func clearOut(dir string) error {
-	list, err := os.ReadDir(dir)
-	if os.IsNotExist(err) {
-		return os.MkdirAll(dir, 0o755)
-	}
-	if err != nil {
-		return err
-	}
-	own := len(list) == 0
-	for _, e := range list {
-		own = own || e.Name() == SummaryName
-	}
-	if !own {
-		return fmt.Errorf("--out %s: the folder is not empty and has no %s from an earlier ci: name a new or empty folder", dir, SummaryName)
-	}
-	for _, name := range []string{findsName, JUnitName, QualityName, SummaryName} {
-		if err := os.RemoveAll(filepath.Join(dir, name)); err != nil {
-			return err
-		}
-	}
-	return nil
 }

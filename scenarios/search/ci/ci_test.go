@@ -261,7 +261,7 @@ func TestGreen(t *testing.T) {
 	if _, err := Run(o); err == nil || !strings.Contains(err.Error(), "name a new or empty folder") {
 		t.Errorf("another's files: %v", err)
 	}
-	if err := os.WriteFile(filepath.Join(o.Out, SummaryName), nil, 0o644); err != nil {
+	if err := os.WriteFile(filepath.Join(o.Out, SummaryName), []byte("# lgos-sim: pass\n"), 0o644); err != nil {
 		t.Fatal(err)
 	}
 	r := do(t, o)

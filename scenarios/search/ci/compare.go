@@ -123,7 +123,7 @@ func (r *runner) firstDifference(ctx context.Context, t *Trial) (*results.Record
 	if err != nil {
 		return nil, err
 	}
-	return r.before.Compare(ctx, p, scenarios.Settings{Limits: scenarios.Limits{MaxEvents: search.SweepEvents}})
+	return r.before.Compare(ctx, p, scenarios.Settings{Limits: r.limits()})
 }
 
 // investigateChange shrinks a run while it differs from the earlier build in the same way, and explains the difference.

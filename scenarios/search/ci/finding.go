@@ -179,9 +179,9 @@ func reasonOf(k search.Kind, rec *results.Record) string {
 // uniqueName returns a folder name that no earlier finding has.
 func (r *runner) uniqueName(text string) string {
 	text = regexp.MustCompile(`[^A-Za-z0-9._-]+`).ReplaceAllString(text, "-")
-	name := text
+	name := text + r.Shard.suffix()
 	for n := 2; slices.ContainsFunc(r.report.allFindings(), func(f *Find) bool { return f.Name == name }); n++ {
-		name = fmt.Sprintf("%s-%d", text, n)
+		name = fmt.Sprintf("%s-%d%s", text, n, r.Shard.suffix())
 	}
 	return name
 }
@@ -203,6 +203,8 @@ func (r *runner) investigate(f *Find, text []byte, rec *results.Record) error {
 	switch {
 	case rec.Problem.Hung():
 		f.Unshrunk = "a run that hangs cannot be repeated in this process"
+	case simulatorPanicked(rec):
+		f.Unshrunk = "the simulator itself panicked"
 	case share < 0:
 		f.Unshrunk = reserveSpent
 	case !slices.ContainsFunc(search.Failures(rec), func(k search.Kind) bool { return k.Checker == f.Kind.Checker }):
@@ -215,13 +217,19 @@ func (r *runner) investigate(f *Find, text []byte, rec *results.Record) error {
 	return r.save(f, plan, text, rec, share)
 }
 
+// simulatorPanicked reports whether repeating a run would make this process panic.
+func simulatorPanicked(rec *results.Record) bool {
+	return rec.Problem == search.PanicRecord("").Problem
+}
+
 // shrink reduces a plan within two thirds of the finding's share, and returns the result.
 func (r *runner) shrink(f *Find, whole *scenarios.PlanFile, o search.Shrinking, share time.Duration) (*scenarios.PlanFile, error) {
 	ctx, cancel := within(r.ctx, share*2/3)
 	defer cancel()
 	o.Context, o.Jobs = ctx, r.Jobs
+	o.Base.Limits.MaxMem = r.MaxMem
 	s, err := search.Shrink(whole, o)
-	if errors.Is(err, search.ErrNotFailing) {
+	if errors.Is(err, search.ErrNotFailing) || errors.As(err, new(scenarios.Stopped)) {
 		f.Unshrunk = err.Error()
 		return whole, nil
 	}
@@ -256,8 +264,12 @@ func (r *runner) save(f *Find, plan *scenarios.PlanFile, whole []byte, rec *resu
 			return err
 		}
 	}
-	if rec.Problem.Hung() {
+	if rec.Problem.Hung() || simulatorPanicked(rec) {
 		f.Untold = f.Unshrunk
+		return nil
+	}
+	if rec.Outcome == results.Unknown && !rec.Repeatable() {
+		f.Untold = "the run reached a limit before anything failed"
 		return nil
 	}
 	return r.explain(f, plan, rec, share)
@@ -283,6 +295,7 @@ func (r *runner) explain(f *Find, plan *scenarios.PlanFile, rec *results.Record,
 	if f.difference != nil || share > 0 && time.Duration(rec.Cost.Wall)*moments*tries/time.Duration(r.Jobs) > share/6 {
 		o.Moments = 0
 	}
+	o.Set.Limits.MaxMem = r.MaxMem
 	o.Set.Stop = stopWith(ctx, "its share of the budget was used up")
 	story, err := explain.Run(plan.Run, o)
 	if err != nil { // the finding is reported without an explanation

@@ -12,7 +12,7 @@ import (
 )
 
 // suites returns a JUnit suite for each plan and scenario, and one each for the rounds, the comparison and the sweep.
-// A scenario that was left out is a skipped case, and an error that ended ci is a case of its own.
+// A scenario that was left out is a skipped case unless it is required, and an error that ended ci is a case of its own.
 //
 // CI services track a test by its suite, class and name, so none of these depends on the commit. Seeds, replay commands and
 // the earlier build's name go into properties and bodies.
@@ -30,7 +30,10 @@ func (r *Report) suites() (all []results.Suite) {
 		all = append(all, r.Scenarios[i].suite(name, "lgos-sim."+name))
 	}
 	for _, o := range r.Omitted {
-		c := results.Case{Class: "lgos-sim." + o.Scenario, Name: "run", Outcome: results.Unknown, Why: o.Why, Known: "left out: " + o.Why}
+		c := results.Case{Class: "lgos-sim." + o.Scenario, Name: "run", Outcome: results.Unknown, Why: o.Why}
+		if !o.Required {
+			c.Known = "left out: " + o.Why
+		}
 		all = append(all, results.Suite{Name: o.Scenario, Cases: []results.Case{c}})
 	}
 	if len(r.Rounds) > 0 {

@@ -1,40 +1,13 @@
 package ci
 
 import (
-	"bytes"
-	"errors"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
-
-// The files in the output folder, beside the findings.
-const (
-	JUnitName   = "junit.xml"
-	SummaryName = "summary.md"
-	QualityName = "gl-code-quality-report.json" // the name that GitLab's own jobs use
-)
-
-// Write writes the JUnit file, the summary and GitLab's report to a folder.
-func (r *Report) Write(dir string) error {
-	var b bytes.Buffer
-	if err := results.WriteSuites(&b, r.suites()); err != nil {
-		return err
-	}
-	quality, err := r.codeQuality()
-	if err != nil {
-		return err
-	}
-	return errors.Join(
-		results.WriteFile(filepath.Join(dir, JUnitName), b.Bytes()),
-		results.WriteFile(filepath.Join(dir, QualityName), quality),
-		results.WriteFile(filepath.Join(dir, SummaryName), []byte(r.Markdown())),
-	)
-}
 
 // Text formats the totals for a terminal. Findings are printed earlier, as they occur.
 func (r *Report) Text() string {

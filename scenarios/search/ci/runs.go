@@ -124,6 +124,11 @@ func (r *runner) noteUnfinished(runs []Trial) {
 // leftEntry is the run's entry in Report.Left.
 func (r *Trial) leftEntry() string { return r.Name + ": " + r.Why }
 
+// limits returns the limits of a small run.
+func (r *runner) limits() scenarios.Limits {
+	return scenarios.Limits{MaxEvents: search.SweepEvents, MaxMem: r.MaxMem}
+}
+
 // runOne executes and grades a run. If the run hangs, its goroutine is abandoned.
 func (r *runner) runOne(run *Trial, do func(scenarios.Settings) (*scenarios.Outcome, error)) error {
 	run.Outcome = results.Unknown
@@ -161,7 +166,8 @@ func (r *runner) runOne(run *Trial, do func(scenarios.Settings) (*scenarios.Outc
 		return ""
 	}
 	var beat atomic.Int64 // heartbeat: counts the run's calls of Stop
-	set := scenarios.Settings{Device: "cpu", Limits: scenarios.Limits{MaxEvents: maxEvents, MaxWallFailed: r.time.failedRunLimit()}, Stop: func() string {
+	limits := scenarios.Limits{MaxEvents: maxEvents, MaxMem: r.MaxMem, MaxWallFailed: r.time.failedRunLimit()}
+	set := scenarios.Settings{Device: "cpu", Limits: limits, Stop: func() string {
 		beat.Add(1)
 		return cut()
 	}}
@@ -182,6 +188,10 @@ func (r *runner) runOne(run *Trial, do func(scenarios.Settings) (*scenarios.Outc
 			if e.err != nil {
 				if why := cut(); why != "" {
 					run.Why, run.unfinished = why, true
+					return nil
+				}
+				if errors.As(e.err, new(scenarios.Stopped)) { // its setup reached the limit on memory
+					run.Why, run.unfinished = e.err.Error(), true
 					return nil
 				}
 				return e.err

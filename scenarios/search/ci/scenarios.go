@@ -42,7 +42,7 @@ func (r *runner) withoutOmitted(runs []Trial) (rest []Trial) {
 			r.chosen = append(r.chosen, c)
 			continue
 		}
-		r.omit(c.Scenario.Name, runs[i].missing)
+		r.omit(c.Source, runs[i].missing)
 		r.swept = slices.DeleteFunc(r.swept, func(s Source) bool { return s.Arg == c.Arg })
 	}
 	r.sayOmitted(r.report.Omitted[known:])

@@ -14,6 +14,7 @@ import (
 type Omitted struct {
 	Scenario string
 	Why      string
+	Required bool // see Options.Required
 }
 
 // choice is a scenario that this ci runs.
@@ -46,7 +47,7 @@ func (r *runner) choose() {
 			why = scenarios.ErrExecNotAllowed.Error()
 		}
 		if why != "" {
-			r.omit(c.Scenario.Name, why)
+			r.omit(c.Source, why)
 			continue
 		}
 		r.swept = append(r.swept, c.Source)
@@ -57,8 +58,12 @@ func (r *runner) choose() {
 	r.sayOmitted(r.report.Omitted)
 }
 
-func (r *runner) omit(scenario, why string) {
-	r.report.Omitted = append(r.report.Omitted, Omitted{scenario, why})
+func (r *runner) omit(s Source, why string) {
+	required := slices.Contains(r.Required, s.Arg)
+	r.report.Omitted = append(r.report.Omitted, Omitted{Scenario: s.Scenario.Name, Why: why, Required: required})
+	if required {
+		r.report.Left = append(r.report.Left, s.Arg+": named, but left out")
+	}
 }
 
 func (r *runner) sayOmitted(list []Omitted) {

@@ -58,3 +58,11 @@ func (s Shard) qualify(name string) string {
 	}
 	return name + ", shard " + s.String()
 }
+
+// suffix ends the folder names of the shard's findings.
+func (s Shard) suffix() string {
+	if s.whole() {
+		return ""
+	}
+	return fmt.Sprintf("-shard-%d-of-%d", s.Index, s.Count)
+}

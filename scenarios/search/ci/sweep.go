@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
@@ -56,9 +55,11 @@ func (r *runner) sweep() error {
 	ctx, cancel := context.WithCancel(r.ctx)
 	defer cancel()
 	var wrong error
+	limits := r.limits()
+	limits.MaxWall, limits.MaxWallFailed = r.time.runLimit(), r.time.failedRunLimit()
 	o := search.SweepOptions{
 		Swarm: swarm, Strict: r.Strict, Fresh: swarm.DefaultFresh(), Runs: r.Runs, Jobs: r.Jobs, Out: dir, Repeat: r.Repeat, SaveAll: r.hasBase(),
-		Limits: scenarios.Limits{MaxEvents: search.SweepEvents, MaxWall: r.time.runLimit(), MaxWallFailed: r.time.failedRunLimit()}, Say: r.Say,
+		Limits: limits, Say: r.Say,
 		Found: func(s search.SweepRun) {
 			if err := r.sweepFound(s); err != nil && wrong == nil {
 				wrong = err

@@ -17,11 +17,22 @@ import (
 // TestVersion2KeepsItsRecipes compares plans with those that v0.3 makes of the same recipes. A plan has the kinds with their
 // fields, the releases and, in the ids of its spaces, the charters. It does not depend on what nodes do.
 func TestVersion2KeepsItsRecipes(t *testing.T) {
-	swarm := search.Swarm{Seed: 1, Generator: 2}
-	var lines []string
 	const file = "testdata/version2-recipes.txt"
 	want := slow.Cases(t, 5, readGolden(t, file))
-	for _, line := range want {
+	compareWithGolden(t, file, want, hashPlans(t, 2, want))
+}
+
+// TestVersion3KeepsItsRecipes does the same for v0.4. The recipes cover the whole cycle of strategies, and some aimed runs.
+func TestVersion3KeepsItsRecipes(t *testing.T) {
+	const file = "testdata/version3-recipes.txt"
+	want := slow.Cases(t, 7, readGolden(t, file)) // every fifth would always have the same turn
+	compareWithGolden(t, file, want, hashPlans(t, 3, want))
+}
+
+// hashPlans returns the recipe with which each golden line begins, followed by the hash of its plan.
+func hashPlans(t *testing.T, generator int, golden []string) (lines []string) {
+	swarm := search.Swarm{Seed: 1, Generator: generator}
+	for _, line := range golden {
 		recipe, err := search.ParseRecipe(strings.Fields(line)[0])
 		if err != nil {
 			t.Fatal(err)
@@ -43,24 +54,36 @@ func TestVersion2KeepsItsRecipes(t *testing.T) {
 		}
 		lines = append(lines, fmt.Sprintf("%v %.6x", recipe, sha256.Sum256(text)))
 	}
-	compareWithGolden(t, file, want, lines)
+	return lines
 }
 
 // TestVersion2KeepsItsRequests covers the table from which the workload collisions chooses during a run.
 func TestVersion2KeepsItsRequests(t *testing.T) {
-	var lines []string
+	const file = "testdata/version2-requests.txt"
+	compareWithGolden(t, file, readGolden(t, file), hashRequests(wire.V5))
+}
+
+func TestVersion3KeepsItsRequests(t *testing.T) {
+	const file = "testdata/version3-requests.txt"
+	compareWithGolden(t, file, readGolden(t, file), hashRequests(wire.V6))
+}
+
+// hashRequests returns a line for each request of a node release, with the hash of its fields.
+func hashRequests(release uint8) (lines []string) {
 	for _, r := range checkers.Requests() {
-		if r.MinSchema > wire.V5 {
+		if r.MinSchema > release {
 			continue
 		}
+		if release == wire.V5 {
+			r.Fields = r.InRelease5
+		}
 		fields := sha256.New()
-		for _, f := range r.InRelease5 {
+		for _, f := range r.Fields {
 			fmt.Fprintln(fields, f.Name, f.Type, f.Required, f.Types, f.Choices)
 		}
 		lines = append(lines, fmt.Sprintf("%s: %s %.6x", r.App, r.Name, fields.Sum(nil)))
 	}
-	const file = "testdata/version2-requests.txt"
-	compareWithGolden(t, file, readGolden(t, file), lines)
+	return lines
 }
 
 func readGolden(t *testing.T, file string) []string {
@@ -74,7 +97,7 @@ func readGolden(t *testing.T, file string) []string {
 
 func compareWithGolden(t *testing.T, file string, want, got []string) {
 	t.Helper()
-	const advice = "Generator 2 is released: keep the file, and make the change in a new version of the generator."
+	const advice = "This generator is released: keep the file, and make the change in a new version of the generator."
 	for i := range min(len(want), len(got)) {
 		if got[i] != want[i] {
 			t.Fatalf("%s: want %q, got %q. %s", file, want[i], got[i], advice)

@@ -32,7 +32,8 @@ cp internal/release/*.go "$source/internal/release"
 cp cmd/lgos-sim/release_test.go cmd/lgos-sim/release_snapshot_test.go "$source/cmd/lgos-sim"
 cp $scripts/*.mjs "$source/$scripts"
 ln -s "$PWD/third_party" "$source/third_party"
-(cd "$files" && node "$source/$scripts/store-profile.mjs" && node "$source/$scripts/store-sealed.mjs")
+older=$PWD/internal/release/testdata/v0.3/files # has the space that is upgraded
+(cd "$files" && node "$source/$scripts/store-profile.mjs" && node "$source/$scripts/store-sealed.mjs" "$older")
 go -C "$source" test -count=1 -vet=off -tags snapshot -run '^TestSnapshotRelease$' ./cmd/lgos-sim \
 	-args -snapshot-out "$work/new" -snapshot-binary "$source/bin/lgos-sim"
 

@@ -193,10 +193,7 @@ func readSpaces(dir string) (any, error) {
 		if err != nil {
 			return nil, err
 		}
-		reply, err := n.ask("import_space", name, map[string]any{"bundle": file})
-		if damage, ok := reply["damage"]; ok {
-			err = fmt.Errorf("%s%s: %v", name, spaceSuffix, damage)
-		}
+		err = n.importSpace(name, file)
 		if err != nil {
 			return nil, err
 		}
@@ -205,6 +202,15 @@ func readSpaces(dir string) (any, error) {
 		}
 	}
 	return all, nil
+}
+
+// importSpace imports an exported space, which must be undamaged.
+func (n *loneNode) importSpace(name string, bundle []byte) error {
+	reply, err := n.ask("import_space", name, map[string]any{"bundle": bundle})
+	if damage, ok := reply["damage"]; ok {
+		return fmt.Errorf("the export of the %s space: %v", name, damage)
+	}
+	return err
 }
 
 // sorted iterates over a map in the order of its keys.

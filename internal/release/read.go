@@ -75,6 +75,9 @@ func Read(dir string) (Contents, error) {
 		{"story", storyFile, readStory},
 		{"external protocol", transcriptFile, readTranscript},
 		{"tab recording", TabFile, readTabRecording},
+		{"team's data folder", teamData, readDataFolder(teamData)},
+		{"team's profile", teamProfile, readTeam((*storedTeam).openProfile)},
+		{"team's export", teamExport, readTeam((*storedTeam).openExport)},
 	} {
 		if !Has(dir, r.file) {
 			continue
@@ -161,7 +164,15 @@ func readHistory(dir string) (any, error) {
 	}
 	defer db.Close()
 	all := map[string]any{"sweeps": sweeps}
-	for table, order := range map[string]string{"sweep": "id", "run": "sweep, number", "feature": "hash", "session": "rowid", "moment": "sweep, name"} {
+	orders := map[string]string{"sweep": "id", "run": "sweep, number", "feature": "hash", "session": "rowid", "moment": "sweep, name"}
+	cases, err := readRows(db, "SELECT name FROM sqlite_schema WHERE name = 'cases'")
+	if err != nil {
+		return nil, err
+	}
+	if len(cases) > 0 { // from v0.4 on
+		orders["cases"] = "sweep, number"
+	}
+	for table, order := range orders {
 		rows, err := readRows(db, "SELECT * FROM "+table+" ORDER BY "+order)
 		if err != nil {
 			return nil, err

@@ -15,13 +15,17 @@ import (
 // TestReleaseDisksUpgrade upgrades the spaces on each release's stored disks. Their owner must be shown the same as before, by
 // the node that upgrades and by one that imports the upgrade.
 func TestReleaseDisksUpgrade(t *testing.T) {
-	upgraded := 0
+	upgraded, older := 0, 0
 	paths, _ := filepath.Glob(filepath.Join("testdata", "*", "files", diskFile))
 	for _, path := range paths {
 		d, err := loadDisk(filepath.Dir(path))
 		if err != nil {
 			t.Fatal(err)
 		}
+		if d.Release >= wire.V6 { // its spaces were founded with version 3
+			continue
+		}
+		older++
 		t.Run(path, func(t *testing.T) { upgraded += checkUpgrade(t, d, nil) })
 	}
 	stories, _ := filepath.Glob(filepath.Join("testdata", "*", "files", storyFile))
@@ -33,8 +37,8 @@ func TestReleaseDisksUpgrade(t *testing.T) {
 		}
 		t.Run(path, func(t *testing.T) { upgraded += checkUpgrade(t, &story.Disk, story.Reads) })
 	}
-	if upgraded < 2*len(paths) {
-		t.Errorf("%d spaces were upgraded, want the two of each of %d releases", upgraded, len(paths))
+	if upgraded != 2*older+len(stories) {
+		t.Errorf("%d spaces were upgraded, want the two of each of %d releases and those of %d stories", upgraded, older, len(stories))
 	}
 }
 

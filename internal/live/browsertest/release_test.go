@@ -4,34 +4,41 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/released"
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // TestReleaseProfiles opens the browser profile of each release with today's page, which must show the same user the same
 // data, and go on writing.
-func TestReleaseProfiles(t *testing.T) { runOnReleases(t, "stored-profile.mjs", "profile.json") }
+func TestReleaseProfiles(t *testing.T) { runOnReleases(t, wire.V4, wire.Newest, "stored-profile.mjs") }
 
-// TestReleaseRecovery restores each release's backup and recovery file. The owner must read the sealed space again, and write.
-func TestReleaseRecovery(t *testing.T) { runOnReleases(t, "stored-recovery.mjs", "recovery.json") }
-
-// TestReleaseUpgrades upgrades each release's plain and sealed space from the page, which must then show the same data.
-func TestReleaseUpgrades(t *testing.T) {
+// TestReleaseTeamProfiles opens the profiles of an owner and of a linked device, which must have their trash, drafts and link.
+func TestReleaseTeamProfiles(t *testing.T) {
 	slow.Skip(t)
-	runOnReleases(t, "stored-upgrade.mjs", "recovery.json")
+	runOnReleases(t, wire.V6, wire.Newest, "stored-profile.mjs", "team")
 }
 
-// runOnReleases runs a script on the files of each release that has stored a file.
-func runOnReleases(t *testing.T, script, file string) {
+// TestReleaseRecovery restores each release's backup and recovery file. The owner must read the sealed space again, and write.
+func TestReleaseRecovery(t *testing.T) { runOnReleases(t, wire.V5, wire.Newest, "stored-recovery.mjs") }
+
+// TestReleaseUpgrades upgrades a plain and a sealed space of charter version 2 from the page, which must then show the same data.
+func TestReleaseUpgrades(t *testing.T) {
+	slow.Skip(t)
+	runOnReleases(t, wire.V5, wire.V5, "stored-upgrade.mjs")
+}
+
+// runOnReleases runs a script on the files of each release whose node release is in a range.
+func runOnReleases(t *testing.T, first, last uint8, script string, args ...string) {
 	top, err := filepath.Abs(root)
 	if err != nil {
 		t.Fatal(err)
 	}
-	paths, _ := filepath.Glob(filepath.Join(top, "internal/release/testdata/*/files", file))
-	if len(paths) == 0 {
-		t.Fatalf("no release has stored %s", file)
-	}
-	for _, path := range paths {
-		files := filepath.Dir(path)
-		t.Run(filepath.Base(filepath.Dir(files)), func(t *testing.T) { run(t, script, files) })
+	for _, r := range released.All() {
+		if r.Node < first || r.Node > last {
+			continue
+		}
+		files := filepath.Join(top, "internal/release/testdata", r.Name, "files")
+		t.Run(r.Name, func(t *testing.T) { run(t, script, append([]string{files}, args...)...) })
 	}
 }

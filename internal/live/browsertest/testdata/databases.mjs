@@ -6,12 +6,20 @@ export function makeKeysExtractable() {
   crypto.subtle.generateKey = (algorithm, _, usages) => generateKey(algorithm, true, usages);
 }
 
-/** Returns [{name, version, stores: {NAME: [[key, value]]}}] as JSON. Byte strings become {$bytes: BASE64}, and keys {$key: JWK}. */
+/**
+ * Returns [{name, version, stores: {NAME: [[key, value]]}}] as JSON. Byte strings become {$bytes: BASE64}, keys {$key: JWK}, and
+ * the files of drafts {$file: BYTES, name, type}.
+ */
 export const exportDatabases = page => page.evaluate(async () => {
   const resultOf = request => new Promise((resolve, reject) => {
     request.onsuccess = () => resolve(request.result);
     request.onerror = () => reject(request.error);
   });
+  const plain = async value => {
+    if (value instanceof CryptoKey && value.extractable) return {$key: await crypto.subtle.exportKey('jwk', value)};
+    const file = value?.file;
+    return file instanceof File ? {...value, file: {$file: await file.arrayBuffer(), name: file.name, type: file.type}} : value;
+  };
   const all = [];
   for (const {name, version} of await indexedDB.databases()) {
     const database = await resultOf(indexedDB.open(name)), stores = {};
@@ -21,7 +29,6 @@ export const exportDatabases = page => page.evaluate(async () => {
         throw new Error(`${name}/${storeName} has a key path, a key generator or an index, which the export would lose`);
       }
       const [keys, values] = await Promise.all([store.getAllKeys(), store.getAll()].map(resultOf));
-      const plain = async value => value instanceof CryptoKey && value.extractable ? {$key: await crypto.subtle.exportKey('jwk', value)} : value;
       stores[storeName] = await Promise.all(keys.map(async (key, i) => [key, await plain(values[i])]));
     }
     database.close();
@@ -42,6 +49,7 @@ export const importDatabases = (page, json) => page.evaluate(async json => {
   const all = JSON.parse(json, (_, value) => {
     if (value?.$bytes !== undefined) return Uint8Array.fromBase64(value.$bytes);
     if (value?.$buffer !== undefined) return Uint8Array.fromBase64(value.$buffer).buffer;
+    if (value?.$file !== undefined) return new File([value.$file], value.name, {type: value.type});
     return value;
   });
   for (const {name, version, stores} of all) {

@@ -230,3 +230,9 @@ export async function recordingStored(page) {
     await until('the recording has grown', async () => await size() > before);
   }
 }
+
+/** Waits until a checkpoint covers all that a tab has written. A beacon that is stored earlier would sign one when it is opened. */
+export const allFinal = page => until('all writes are final', () => page.evaluate(async () => {
+  const {pending} = await globalThis.lgos.read('view_finality');
+  return pending === 0;
+}));

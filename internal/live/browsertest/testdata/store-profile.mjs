@@ -3,7 +3,7 @@
 import {renameSync, rmSync, writeFileSync} from 'node:fs';
 import {createChannel, send} from './chat.mjs';
 import {exportDatabases, makeKeysExtractable} from './databases.mjs';
-import {Profile, ready, recordingStored, saveRecordings, startLive, test} from './harness.mjs';
+import {allFinal, Profile, ready, recordingStored, saveRecordings, startLive, test} from './harness.mjs';
 
 await test(async () => {
   const live = await startLive({flags: ['--name', 'Stored space']});
@@ -23,6 +23,7 @@ await test(async () => {
   await page.getByRole('status', {name: 'Save state'}).and(page.locator('[data-state=saved]')).waitFor();
   const identity = await page.evaluate(() => globalThis.lgos.identity.toHex());
 
+  await allFinal(page);
   await recordingStored(page);
   await saveRecordings({profile, page}, ['running']);
   renameSync('ann.00.running.lgoslife', 'tab.lgoslife');

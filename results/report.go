@@ -185,6 +185,11 @@ func (v *runView) fill(dir string) {
 	v.Facts = facts(r)
 }
 
+// HasLateWork reports whether any percentile leaves out work that failed or is still open.
+func (v *runView) HasLateWork() bool {
+	return slices.ContainsFunc(v.Delays, func(d Delay) bool { return d.Failed+d.Open > 0 })
+}
+
 // facts lists what identifies the run and where it ran.
 func facts(r *Record) []fact {
 	target := strings.TrimSpace(r.Build.Go + " " + r.Build.Target)

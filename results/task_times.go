@@ -35,7 +35,11 @@ func (r *Record) LocalComparison() string {
 	if 2*tasks < local.Count {
 		winner, tasks = "sharing was faster", local.Count-tasks
 	}
-	text := fmt.Sprintf("%s for %s of %s tasks; locally, p50 is %s", winner, Integer(tasks), Integer(local.Count), Amount(local.At(0.5), local.Unit))
+	noun := "tasks"
+	if all, _ := r.Delay("time to settle"); all.Finished < all.Asked {
+		noun = "settled tasks, but " + Integer(all.Asked-all.Finished) + " did not settle"
+	}
+	text := fmt.Sprintf("%s for %s of %s %s; locally, p50 is %s", winner, Integer(tasks), Integer(local.Count), noun, Amount(local.At(0.5), local.Unit))
 	if count("tasks without a local device") > 0 {
 		text += ", if a requester without a device had its worker's"
 	}

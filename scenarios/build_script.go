@@ -110,7 +110,7 @@ func (b *builder) addScriptVerdicts(r *results.Record, res *sim.Result, end sim.
 	if b.script == nil || res.Problem.Code == sim.Hung {
 		return
 	}
-	verdicts := b.countedVerdicts(b.script.Verdicts(r, end))
+	verdicts := b.countedVerdicts(b.script.Verdicts(r, b.measuredDelays(), end))
 	cut := r.Cut != "" || r.Broke != ""
 	r.Warnings = append(r.Warnings, b.script.Warnings(cut, end)...)
 	if !cut {

@@ -82,6 +82,7 @@ func (b *builder) record(res *sim.Result, m meter) results.Record {
 	r.Metrics = append(r.Metrics, results.Metric{Name: "deliveries", Value: float64(res.Deliveries)})
 	comparePublished(s, &r)
 	r.Distributions = distributions(b.config.Checkers)
+	r.Delays = b.delayCounts()
 	return r
 }
 

@@ -48,7 +48,8 @@ func (b *builder) idleParts(res *sim.Result, verdicts []results.Verdict) (idle [
 		add(results.IdleByzantine, kind, inactiveReason(kind)+": it acts "+cause, fix)
 	}
 	if claim := b.unmetClaim(res.Ledger); claim != "" {
-		add(results.IdleWorkload, claim, unmetReason(claim), remedy.Workload)
+		cause, fix := remedy.Claim(claim, res.Ledger.Counts)
+		add(results.IdleWorkload, claim, strings.TrimSuffix(unmetReason(claim)+"; "+cause, "; "), fix)
 	}
 	if b.tooSequential(res.Ledger) {
 		add(results.IdleWorkload, "concurrent merges", b.concurrencySummary(res.Ledger), remedy.Trace)

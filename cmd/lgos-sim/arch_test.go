@@ -38,7 +38,7 @@ var checkerLayers = []string{"container", "decode", "truth", "report", "model", 
 // checkerRows are the rows for checkers/internal. A package there without a row of its own is a checker family.
 func checkerRows() (rows []row) {
 	const dir = "checkers/internal"
-	may := []string{"=sim", "node/step", spec, "=gpu", "internal/replycbor", "internal/clientlog", "internal/released", "internal/fold"}
+	may := []string{"=sim", "node/step", spec, "=gpu", "internal/replycbor", "internal/clientlog", "internal/delays", "internal/released", "internal/fold"}
 	for _, l := range checkerLayers {
 		rows = append(rows, row{dir + "/" + l, "a shared package knows only those before it, and never the code under test", slices.Clone(may)})
 		may = append(may, dir+"/"+l)
@@ -98,6 +98,7 @@ func table() []row {
 		{"internal/live", "real nodes run without the scenarios and the checkers",
 			[]string{"internal/live", "internal/bounded", "internal/diskimage", "internal/modelstore", "internal/replycbor", "node", "=sim"}},
 		{"internal/clientlog", "clients write it and a checker reads it", []string{"=sim"}},
+		{"internal/delays", "checkers write it and assertions read it", []string{"=sim"}},
 		{"internal/external", "it wraps any program, and knows no LGOS", []string{"=sim", "node/step", "internal/shell"}},
 		{"internal/needs", "it is below every kind of workload, fault and strategy", nil},
 		{"internal/replycbor", "internal/live uses it, so it knows only the limits of a reply", []string{"node/step"}},

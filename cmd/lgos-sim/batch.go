@@ -24,8 +24,9 @@ func batchOutcome(r *results.Record) string {
 // seedsShown is how many seeds a line about an idle checker or fault lists.
 const seedsShown = 8
 
-// excuseMinorities applies results.ExcuseMinorities to the seeds of each scenario and size, and prints the counts.
-func excuseMinorities(p *printer, jobs []job, finished []jobResult) {
+// summarizeSeeds takes the seeds of each scenario and size together. It prints their task times, and applies
+// results.ExcuseMinorities and prints its counts.
+func summarizeSeeds(p *printer, jobs []job, finished []jobResult) {
 	type batch struct {
 		name, file string
 		nodes      int
@@ -43,6 +44,7 @@ func excuseMinorities(p *printer, jobs []job, finished []jobResult) {
 		records[b] = append(records[b], d.record)
 	}
 	for _, b := range order {
+		p.taskTimesOfSeeds(records[b], len(order) == 1 || p.verbose)
 		for _, c := range results.ExcuseMinorities(records[b]) {
 			switch {
 			case c.Minority():

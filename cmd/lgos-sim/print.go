@@ -122,6 +122,7 @@ func (p *printer) details(r *results.Record) {
 		}
 		p.row(fmt.Sprintf("  fault   %-12s %9s  ", s.Kind, fmt.Sprintf("×%d", s.Windows)), text)
 	}
+	p.delays(r)
 	p.taskTimes(r)
 	p.published(r)
 	p.scriptWarnings(r)

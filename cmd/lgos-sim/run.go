@@ -150,7 +150,7 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 	})
 	m.Close()
 	if several {
-		excuseMinorities(p, jobs, finished)
+		summarizeSeeds(p, jobs, finished)
 	}
 	return f.finish(p, finished, out, several)
 }

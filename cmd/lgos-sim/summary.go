@@ -82,7 +82,7 @@ func (p *printer) summary(r *results.Record) {
 		case len(r.Verdicts) > maxCheckerLines && slices.Contains(supporting, v.Checker):
 			folded = append(folded, v.Checker)
 		default:
-			p.row(head(p.mark(v.Outcome, 7)), cmp.Or(properties[v.Checker], "no violation found")+" ("+extent(v)+")")
+			p.row(head(p.mark(v.Outcome, 7)), passLine(r, v, results.Columns-len(head("pass   "))))
 		}
 	}
 	if len(folded) > 0 {

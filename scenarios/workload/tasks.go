@@ -81,7 +81,8 @@ func (t *Tasks) needs() (string, uint8) {
 
 func (t *Tasks) size() *int { return &t.Tasks }
 
-// options offers the total number of tasks, which is divided among the workloads in their present proportions.
+// options offers the total number of tasks, which is divided among the workloads in their present proportions, and
+// their size.
 func (*Tasks) options(all []Spec) []Option {
 	total := 0
 	for _, s := range all {
@@ -108,7 +109,38 @@ func (*Tasks) options(all []Spec) []Option {
 			}
 		}
 		return nil
-	}}}
+	}}, sizeOption(all)}
+}
+
+// sizeOption sets the size in all tasks workloads, of which there must be one. It has no default if they differ.
+func sizeOption(all []Spec) Option {
+	var sizes []int
+	for _, s := range all {
+		if t, ok := s.(*Tasks); ok {
+			sizes = append(sizes, cmp.Or(t.Size, 16))
+		}
+	}
+	present := ""
+	if slices.Min(sizes) == slices.Max(sizes) {
+		present = strconv.Itoa(sizes[0])
+	}
+	return Option{"size", "size of a private task's input, in the compute kernel's own unit", present, func(all []Spec, v string) error {
+		if v == present {
+			return nil
+		}
+		size, err := parseInt(v)
+		if err != nil || size < 1 || size > maxInputSize {
+			return fmt.Errorf("%q is not a count in 1..%d", v, maxInputSize)
+		}
+		for i, s := range all {
+			if t, ok := s.(*Tasks); ok {
+				sized := *t
+				sized.Size = size
+				all[i] = &sized
+			}
+		}
+		return nil
+	}}
 }
 
 func (t *Tasks) Deeds() (int, error) {

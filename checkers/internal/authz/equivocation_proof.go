@@ -10,6 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/internal/delays"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -144,6 +145,9 @@ func (c *Evidence) checkProofDelivered(s *model.Space, f model.Fork, last *model
 	prop := c.props.proofDelivery
 	inCore := slices.ContainsFunc(s.Forks(c.CoreUnion(last)[s.Number]), func(x model.Fork) bool { return x.Chain == f.Chain })
 	for _, k := range last.Replicas {
+		if k.Space == s && !c.seen[blameKey{k.Host, f.Chain.Device}] {
+			c.countUnproven(k.Host, f.Chain.Device, inCore, end.View)
+		}
 		switch due := c.Truth.Due(provenAt, c.bootedAt[k.Host]); {
 		case k.Space != s:
 		case end.Cut != "":
@@ -163,4 +167,17 @@ func (c *Evidence) checkProofDelivered(s *model.Space, f model.Fork, last *model
 			}
 		}
 	}
+}
+
+// countUnproven counts a running host that never reported the proof against a device, once for all of its forks.
+func (c *Evidence) countUnproven(h sim.HostID, device decode.Key, inCore bool, v sim.View) {
+	c.seen[blameKey{h, device}] = true
+	cause := c.CauseAt(h, delays.Open)
+	switch {
+	case blamedBy(v, h).Has(device):
+		cause = delays.Unobserved
+	case !inCore:
+		cause = delays.OutsideCore
+	}
+	c.Miss("time until a proof is held", delays.Work{Host: h}, cause)
 }

@@ -54,8 +54,9 @@ type Checker struct {
 	taken       int // tasks started
 	concurrent  int // of those, started while another job ran
 	results     int
-	open        int             // tasks without an acceptance that were checked at the end
-	settleTimes []time.Duration // from task to acceptance
+	open        int                 // tasks without an acceptance that were checked at the end
+	settleTimes []time.Duration     // from task to acceptance
+	timed       map[decode.Key]bool // the public tasks among those
 
 	frames decode.Reassembler
 }
@@ -93,7 +94,7 @@ func New(b *model.History) *Checker {
 		shown: map[model.RequestID]bool{}, deniedAt: map[model.RequestID]time.Duration{},
 		signed: map[taskDevice]bool{}, committed: map[taskDevice]bool{}, arrivedAt: map[decode.Key]time.Duration{},
 		triggers: make([]startTriggers, len(b.Truth.Hosts)+1), idle: newIdleTracker(),
-		shared: make([]bool, len(b.Truth.Hosts)+1),
+		shared: make([]bool, len(b.Truth.Hosts)+1), timed: map[decode.Key]bool{},
 	}
 	c.props = report.Declare(&c.Builder, declareProperties)
 	c.private = newPrivateTasks(c)
@@ -191,7 +192,8 @@ func (c *Checker) note(e *sim.Event, n *step.Note) {
 		c.recordWork(e, n.Op)
 		c.checkConsent(e, n.Op, "gave a result for")
 	case step.NoteSettled:
-		if t := c.Ops[n.Op]; t != nil && t.Honest {
+		if t := c.Ops[n.Op]; t != nil && t.Honest && !c.timed[n.Op] {
+			c.timed[n.Op] = true
 			c.settleTimes = append(c.settleTimes, e.Key.At-t.At)
 			c.AddHostTime("time to settle", e.Host, e.Key.At-t.At)
 		}
@@ -363,7 +365,8 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 			c.props.validTask.Skip("task unknown")
 		}
 	}
-	tasks, byzantine, wrong := 0, 0, 0
+	var public []*model.Operation
+	byzantine, wrong := 0, 0
 	settled, selected := map[decode.Key]bool{}, map[decode.Key]map[decode.Key]bool{}
 	answered, salts := map[taskDevice]*model.Operation{}, map[string]*model.Operation{}
 	for n, sp := range c.Spaces {
@@ -376,7 +379,7 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 			switch o.Kind {
 			case "compute.task", blindTaskKind:
 				if c.Identities[o.Author] {
-					tasks++
+					public = append(public, o)
 				}
 			case closeKind:
 				if c.Identities[o.Author] {
@@ -409,6 +412,8 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 			d.checkConsentHonoured()
 		}
 	}
+	tasks := len(public)
+	c.countUnsettled(public, settled, end.View)
 	if end.Cut != "" {
 		p := &c.props
 		for _, liveness := range []*report.Property{

@@ -302,12 +302,13 @@ func (v *privateTasks) finish(end sim.End) (tasks int, summary string) {
 			accepted++
 		}
 	}
-	var returned, settled, failed, standing, revisited int
+	var returned, settled, failed, standing, upheld, revisited int
 	for _, t := range v.order {
 		if t.state == taskOpen && t.forgotten && t.last != nil && v.hosts[t.host].up { // the crash lost its reopening
 			t.state, t.watcher = taskSettled, nil
 		}
-		returned += v.checkResults(t, end)
+		wrongResults := v.checkResults(t, end)
+		returned += wrongResults
 		v.checkGraphTask(t)
 		v.checkEnd(t, end)
 		v.checkStanding(t, end)
@@ -324,6 +325,7 @@ func (v *privateTasks) finish(end sim.End) (tasks int, summary string) {
 		case taskSettled:
 			if settled++; t.last.wrong {
 				standing++
+				upheld += wrongResults
 			}
 		}
 		if t.reopened {
@@ -345,6 +347,7 @@ func (v *privateTasks) finish(end sim.End) (tasks int, summary string) {
 	v.Metric("wrong results returned", float64(returned), "")
 	v.Metric("wrong results accepted", float64(accepted), "")
 	v.Metric("wrong results standing", float64(standing), "")
+	v.Metric("wrong results upheld", float64(upheld), "")
 	v.Metric("redundancy", v.executions/float64(max(settled, 1)), "")
 	v.Metric("workers convicted", float64(len(convicted)), "")
 	v.Metric("tasks revisited", float64(revisited), "")

@@ -34,6 +34,7 @@ type task struct {
 
 	state        taskState
 	endedAt      time.Duration
+	resumedAt    time.Duration   // after the last restart of its requester
 	code         step.DenialCode // of a failure
 	settlements  []*settlement
 	last         *settlement
@@ -193,6 +194,7 @@ func (v *privateTasks) onTaskNote(e *sim.Event, h *taskHost, n *step.Note) {
 		t.reopened = true
 		v.beginRound(e, h, t)
 	case step.TaskResumed:
+		t.resumedAt = e.Key.At
 		if t.forgotten = false; t.state != taskOpen { // the crash lost its outcome
 			v.checkOutcomeKept(e, t)
 			began := t.began

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/internal/delays"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -210,6 +211,11 @@ func (v *privateTasks) reportTiming() {
 		transfer = append(transfer, take(input+x.returned-x.answered+t.outputTransfer))
 		verification = append(verification, take(t.settled-x.returned-t.outputTransfer))
 		waiting = append(waiting, left)
+	}
+	for range len(v.settleTimes) - len(tasks) { // settled without the result of an honest worker
+		for _, name := range taskParts() {
+			v.Miss(name, delays.Work{}, delays.Unobserved)
+		}
 	}
 	v.Percentiles("task waiting time", waiting, len(tasks))
 	v.Percentiles("task transfer time", transfer, len(tasks))

@@ -77,7 +77,7 @@ func (d *Checker) onApplied(e *sim.Event, n *step.Note) {
 	}
 	if e.Host != t.op.Host {
 		d.props.readableOperations.Check()
-		_ = d.latency.RecordValue(int64((at - saved) / time.Microsecond)) // a value out of range is not worth plotting
+		_ = d.latency.RecordValue(int64((at - saved) / time.Microsecond)) // every duration is in range
 		d.AddHostTime("delivery", e.Host, at-saved)
 	}
 }

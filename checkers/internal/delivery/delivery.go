@@ -2,6 +2,7 @@
 package delivery
 
 import (
+	"math"
 	"slices"
 	"time"
 
@@ -77,7 +78,7 @@ func New(history *model.History) *Checker {
 		replicas:     make([]container.Bitset, len(history.Spaces)),
 		spread:       history.Truth.Spread(),
 		withAuthor:   map[decode.Key]bool{},
-		latency:      hdrhistogram.New(1, int64(24*time.Hour/time.Microsecond), 2),
+		latency:      hdrhistogram.New(1, math.MaxInt64/int64(time.Microsecond), 2),
 		delivered:    sim.Series{Name: "deliveries made of those owed", Unit: "%"},
 		commitQueues: make([]*commitQueue, slots),
 		sync:         syncState{received: make([]receivedFrame, slots), summarized: map[connSpace]bool{}},
@@ -238,7 +239,7 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 	}
 	replyTimes := d.checkReplies(end)
 	d.addCountMetrics(saved, notDue)
-	everywhere := d.addLatencyMetrics(s, saved, replyTimes)
+	everywhere := d.addLatencyMetrics(s, end.View, saved, replyTimes)
 	return d.Build(end, report.Counts(saved, "operations", d.done, "deliveries", everywhere,
 		"operations on every honest replica", len(replyTimes), "requests answered locally", d.sync.responses,
 		"sync responses", d.conns.linksChecked, "links in use", d.conns.dialsDue, "redials"))

@@ -120,8 +120,13 @@ func (q *commitQueue) markDue(at time.Duration) {
 func (d *Checker) checkReplies(end sim.End) (replyTimes []time.Duration) {
 	answered, local := d.props.requestsAnswered, d.props.localReplies
 	for _, r := range d.replies {
+		if r.Kind == "watch_text" || r.IsRemote() {
+			continue
+		}
+		if r.FirstStatus == 0 {
+			d.Miss("time to first reply", r.Work(), d.WhyUnfinished(r.Request))
+		}
 		switch {
-		case r.Kind == "watch_text", r.IsRemote():
 		case r.FirstStatus != 0:
 			d.Checked++
 			answered.Check()

@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/internal/delays"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -48,8 +49,14 @@ func (d *Checker) addCountMetrics(saved, notDue int) {
 
 // addLatencyMetrics adds the distributions and the series. It returns the number of operations that reached all honest
 // replicas that are up at the end.
-func (d *Checker) addLatencyMetrics(s *model.Snapshot, saved int, replyTimes []time.Duration) (everywhere int) {
-	t50, t99, t100 := d.spreadTimes(s)
+func (d *Checker) addLatencyMetrics(s *model.Snapshot, v sim.View, saved int, replyTimes []time.Duration) (everywhere int) {
+	up := make([]container.Bitset, len(d.Spaces))
+	for i := range s.Replicas {
+		up[s.Replicas[i].Space.Number].Add(int(s.Replicas[i].Host))
+	}
+	d.countUndelivered(s, up, v)
+	d.AddDelay(delays.Measure{Checker: d.CheckerName, Name: "delivery", Finished: int(d.latency.TotalCount()), Ranked: d.rankedLatency}, 0)
+	t50, t99, t100 := d.spreadTimes(up)
 	d.Percentiles("time to 50% of hosts", t50, saved)
 	d.Percentiles("time to 99% of hosts", t99, saved)
 	d.Percentiles("time to 100% of hosts", t100, saved)
@@ -63,13 +70,15 @@ func (d *Checker) addLatencyMetrics(s *model.Snapshot, saved int, replyTimes []t
 	return len(t100)
 }
 
+// rankedLatency returns the latency of the delivery with a rank, to the histogram's precision.
+func (d *Checker) rankedLatency(rank int) time.Duration {
+	percent := 100 * float64(rank) / float64(d.latency.TotalCount())
+	return time.Duration(d.latency.ValueAtQuantile(percent)) * time.Microsecond
+}
+
 // spreadTimes returns how long after it was saved each operation had reached 50, 99 and 100 % of the honest replicas.
 // The last does not count hosts that are down at the end.
-func (d *Checker) spreadTimes(s *model.Snapshot) (t50, t99, t100 []time.Duration) {
-	up := make([]container.Bitset, len(d.Spaces))
-	for i := range s.Replicas {
-		up[s.Replicas[i].Space.Number].Add(int(s.Replicas[i].Host))
-	}
+func (d *Checker) spreadTimes(up []container.Bitset) (t50, t99, t100 []time.Duration) {
 	for _, t := range d.order {
 		sp := d.SpaceByID[decode.ToKey(t.op.Header.Space)]
 		if t.saved < 0 || sp == nil {

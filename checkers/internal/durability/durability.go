@@ -366,6 +366,9 @@ func (d *Checker) canBeDurable(space decode.Key) bool {
 // replied counts as a write, because its fate is what durability is about.
 func (d *Checker) checkRequests() (issued, done int, times []time.Duration) {
 	for _, r := range d.History.Requests {
+		if r.AwaitsDurability() {
+			d.Miss("time to durable", r.Work(), d.WhyUnfinished(r))
+		}
 		switch {
 		case r.Traits.ReadOnly:
 			continue

@@ -125,6 +125,9 @@ func (c *Checker) checkReplies(last *model.Snapshot, end sim.End) {
 	asked := 0
 	for _, r := range c.Requests {
 		s, o := c.SpaceByID[r.Space], c.Ops[r.Op]
+		if r.WantsFinal && !answered[r] {
+			c.countNotFinal(r, s)
+		}
 		if !r.WantsFinal || r.DurableAt == 0 || o == nil || !s.HasCheckpoints() || s.MayBeBeforeUpgrade(o) {
 			continue
 		}
@@ -142,8 +145,20 @@ func (c *Checker) checkReplies(last *model.Snapshot, end sim.End) {
 				"host %d had a checkpoint that covers operation %s, and never told request %d (%s)", r.Host, o, r.ID, r.Kind)
 		}
 	}
-	if asked > 0 {
+	if asked > 0 || c.HasMisses("time until final") {
 		c.Percentiles("time until final", took, asked)
+	}
+}
+
+// countNotFinal counts a request without its third reply, if it is a write in a space that can give one.
+func (c *Checker) countNotFinal(r *model.Request, s *model.Space) {
+	isWrite := r.DurableAt != 0 || r.AwaitsDurability()
+	if !isWrite || s == nil || !s.HasCheckpoints() {
+		return
+	}
+	o := c.Ops[r.Op]
+	if o == nil || !s.MayBeBeforeUpgrade(o) {
+		c.Miss("time until final", r.Work(), c.WhyUnfinished(r))
 	}
 }
 

@@ -1,15 +1,20 @@
 package history
 
 import (
+	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
+	"github.com/lifegraph-os/lgos-sim/internal/delays"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // measureDelays adds the metrics: how soon writes are acknowledged, and how soon clients that poll read what others added.
-func (c *Checker) measureDelays(objects []*object) {
+func (c *Checker) measureDelays(objects []*object, v sim.View) {
 	var acknowledged, visible []time.Duration
-	writes, sightings := 0, 0
+	var unseen []unseenWrite
+	writes := 0
 	for _, o := range objects {
 		for _, write := range o.writes {
 			if write.Outcome != clientlog.Denied {
@@ -17,48 +22,108 @@ func (c *Checker) measureDelays(objects []*object) {
 			}
 			if write.Outcome == clientlog.Answered {
 				acknowledged = append(acknowledged, write.Return-write.Call)
+			} else {
+				c.Miss("write acknowledged", delays.Work{Host: write.Host}, c.whyUnacknowledged(write, v))
 			}
 		}
 		if o.Type == clientlog.Set || o.Type == clientlog.Text {
-			delays, expected := o.sightings()
-			visible = append(visible, delays...)
-			sightings += expected
+			took, missed := o.sightings()
+			visible = append(visible, took...)
+			unseen = append(unseen, missed...)
 		}
 	}
 	c.Percentiles("write acknowledged", acknowledged, writes)
-	if sightings > 0 {
+	slowest := time.Duration(0)
+	if len(visible) > 0 {
+		slowest = slices.Max(visible)
+	}
+	for _, u := range unseen {
+		c.Miss("write visible", delays.Work{Host: u.reader.log.Host}, c.whyUnseen(u, slowest, v))
+	}
+	if sightings := len(visible) + len(unseen); sightings > 0 {
 		c.Percentiles("write visible", visible, sightings)
 	}
 }
 
+func (c *Checker) inCore(h sim.HostID) bool { return truth.Index{Truth: c.truth}.InCore(h) }
+
+func (c *Checker) whyUnacknowledged(write *clientlog.Op, v sim.View) delays.Cause {
+	switch {
+	case write.Outcome == clientlog.Denied:
+		return delays.Denied
+	case !v.Up(write.Host) || v.Life(write.Host) != write.Session:
+		return delays.HostDown
+	case !c.inCore(write.Host):
+		return delays.OutsideCore
+	}
+	return delays.Open
+}
+
+// whyUnseen returns why no poll showed a write. Polls end with the workload, so the last writes show only in the final
+// read. Such a write is late only if the polls had missed it for longer than the slowest one that they saw.
+func (c *Checker) whyUnseen(u unseenWrite, slowest time.Duration, v sim.View) delays.Cause {
+	_, arrived := u.reader.polled[u.write.Value]
+	switch h := u.reader.log.Host; {
+	case arrived && u.reader.lastPoll-u.write.Call <= slowest:
+		return delays.Unobserved
+	case !v.Up(h):
+		return delays.HostDown
+	case !c.inCore(h) || !c.inCore(u.write.Host):
+		return delays.OutsideCore
+	}
+	return delays.Open
+}
+
+// poller is what one client has read of an object.
+type poller struct {
+	log      *clientlog.Log
+	polled   map[int64]bool // by each value that it has read: whether it did so before the final read
+	lastPoll time.Duration
+}
+
+// unseenWrite is a write that no poll of a client showed.
+type unseenWrite struct {
+	write  *clientlog.Op
+	reader *poller
+}
+
 // sightings returns the times from acknowledged additions that nobody removed to the first poll that shows them, at each
-// other client that polls, and how many there would be if every client saw each.
-func (o *object) sightings() (delays []time.Duration, expected int) {
+// other client that polls, and the additions that no poll showed.
+func (o *object) sightings() (took []time.Duration, unseen []unseenWrite) {
 	counts := func(write *clientlog.Op, log *clientlog.Log) bool {
 		return write != nil && write.Outcome == clientlog.Answered && write.Host != log.Host && len(o.removes[write.Value]) == 0
 	}
-	var log *clientlog.Log // its sessions are adjacent
-	var seen map[int64]bool
+	var pollers []*poller
+	var p *poller // its sessions are adjacent
 	for _, s := range o.sessions {
 		if !s.log.Polls {
 			continue
 		}
-		if s.log != log {
-			log, seen = s.log, map[int64]bool{}
-			for _, write := range o.writes {
-				if counts(write, log) {
-					expected++
-				}
-			}
+		if p == nil || s.log != p.log {
+			p = &poller{log: s.log, polled: map[int64]bool{}}
+			pollers = append(pollers, p)
 		}
 		for _, read := range s.ops {
+			if read.Action == clientlog.Read && !read.Final {
+				p.lastPoll = read.Call
+			}
 			for _, value := range read.Seen {
-				if !seen[value] && !read.Final && counts(o.writeOf(value), log) {
-					delays = append(delays, read.Return-o.writeOf(value).Call)
+				if _, seen := p.polled[value]; seen {
+					continue
 				}
-				seen[value] = true
+				p.polled[value] = !read.Final
+				if !read.Final && counts(o.writeOf(value), p.log) {
+					took = append(took, read.Return-o.writeOf(value).Call)
+				}
 			}
 		}
 	}
-	return delays, expected
+	for _, p := range pollers {
+		for _, write := range o.writes {
+			if counts(write, p.log) && !p.polled[write.Value] {
+				unseen = append(unseen, unseenWrite{write, p})
+			}
+		}
+	}
+	return took, unseen
 }

@@ -83,7 +83,7 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 		c.checkObject(o, logs)
 	}
 	c.checkProgress(logs, end)
-	c.measureDelays(objects)
+	c.measureDelays(objects, end.View)
 	operations := 0
 	for _, log := range logs {
 		operations += len(log.Ops)

@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/internal/delays"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -196,6 +197,9 @@ func (c *Checker) onCrash(e *sim.Event, h *host) {
 		c.tornSteps++
 	default:
 		c.crashes++
+	}
+	if h.migrating > 0 {
+		c.Miss("migration", delays.Work{Host: h.id}, delays.HostDown)
 	}
 	h.up, h.powerLost, h.migrating, h.pending, h.unreadable, h.starting = false, power, 0, nil, nil, 0
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/internal/delays"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -127,10 +128,12 @@ func (a *Availability) Verdict(end sim.End) sim.Verdict {
 		}
 		if x.served == 0 && x.HostDown && x.HostDownAt <= late {
 			a.skip(x, skipHostDown)
+			a.miss(x, delays.HostDown)
 			continue
 		}
 		if x.served == 0 && late > end.At {
 			a.skip(x, skipNotDue)
+			a.miss(x, a.WhyUnfinished(x.Request))
 			continue
 		}
 		a.Checked++
@@ -141,6 +144,7 @@ func (a *Availability) Verdict(end sim.End) sim.Verdict {
 				services[sp.Number][2].add(x, due)
 			}
 		case x.FirstStatus == step.Denied:
+			a.miss(x, a.WhyUnfinished(x.Request))
 		case x.Kind == "force_checkpoint", x.Kind == "upgrade_space": // it needs the beacons that it names, and no quorum of the present ones
 		case x.Kind == "view_quorum":
 			a.checkQuorum(x, due, writes[elementOf(a.History, x.Request)])
@@ -310,6 +314,7 @@ func (a *Availability) checkMigrations(s *model.Snapshot) (hosts int) {
 type service struct {
 	asked   int
 	took    []time.Duration // of those served in time
+	late    []*attempt      // the others
 	seconds [][2]int        // for each second: attempts made, and those of them served in time
 }
 
@@ -320,7 +325,21 @@ func (s *service) add(x *attempt, due time.Duration) {
 	if s.seconds[at][0]++; x.served > 0 && x.served <= due {
 		s.took = append(s.took, x.served-x.At)
 		s.seconds[at][1]++
+	} else {
+		s.late = append(s.late, x)
 	}
+}
+
+// miss counts an attempt that was not served in time.
+func (a *Availability) miss(x *attempt, cause delays.Cause) {
+	name := "time of durable writes"
+	switch x.Kind {
+	case "view_quorum":
+		name = "time of quorum reads"
+	case "view_across":
+		name = "time of fetches"
+	}
+	a.Miss(name, x.Work(), a.CauseAt(x.Host, cause))
 }
 
 // addMetrics records each space's served share as a metric and, if it is below 100 %, as a time series. It returns the
@@ -334,6 +353,9 @@ func (a *Availability) addMetrics(services [][3]service) (summary []any) {
 				continue
 			}
 			all.asked, all.took = all.asked+s.asked, append(all.took, s.took...)
+			for _, x := range s.late {
+				a.miss(x, delays.Deadline)
+			}
 			line := sim.Series{Name: fmt.Sprintf("space %s: %s served", a.Truth.Spaces[i].Name, name), Unit: "%"}
 			a.Metric(line.Name, report.Percent(len(s.took), s.asked), "%")
 			for at, n := range s.seconds {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/delays"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -25,6 +26,10 @@ type Builder struct {
 	distributions  []Measured
 	table          *Table                         // set by Declare
 	hostTimes      map[hostMetric][]time.Duration // nil unless KeepHostTimes was called
+
+	delays    []delays.Measure
+	misses    map[string][]delays.Miss // by distribution
+	missIndex map[missKey]int
 }
 
 // Measured is a full distribution: the observed values, and how many were expected.
@@ -46,17 +51,18 @@ func (t *Builder) Metric(name string, value float64, unit string) {
 }
 
 // Percentiles adds the 50th, 90th, 99th and 100th percentile of the durations, in seconds. total is how many were
-// expected. It sorts d.
+// expected, and Miss says what became of the rest. It sorts d.
 func (t *Builder) Percentiles(name string, d []time.Duration, total int) {
 	m := Measured{Name: name, Unit: "s", Total: total}
 	for _, v := range d {
 		m.Values = append(m.Values, v.Seconds())
 	}
 	t.distributions = append(t.distributions, m)
+	slices.Sort(d)
+	t.AddDelay(delays.OfSorted(t.CheckerName, name, d), total)
 	if len(d) == 0 {
 		return
 	}
-	slices.Sort(d)
 	for _, p := range [...]int{50, 90, 99, 100} {
 		t.Metric(fmt.Sprintf("%s p%d", name, p), quantile(d, p).Seconds(), "s")
 	}

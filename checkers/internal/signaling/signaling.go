@@ -10,6 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/internal/delays"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -30,6 +31,7 @@ type Checker struct {
 	hosts   []signaler                                  // by host
 	made    map[decode.SessionDescription]time.Duration // when an honest host last sent each
 	retired container.Bitset                            // see truth.Retirement
+	upSince map[sim.HostID]time.Duration                // of the hosts that are running
 
 	setups                                                []time.Duration
 	offers, served, detoured, rescued, named, due, forged int
@@ -44,6 +46,8 @@ type signaler struct {
 	redials []redial                    // by service
 	last    decode.Signal               // the signal in the packet that it is handling
 	from    sim.HostID                  // the sender of that packet
+
+	connecting map[step.Conn]bool // those of dialed that are not yet up
 
 	negotiates bool             // it has asked its browser for an offer, as from release 4 on
 	described  sim.Key          // the last step in which its browser reported a description
@@ -69,6 +73,7 @@ func New(t *truth.Truth) *Checker {
 	s := &Checker{
 		Builder: report.Builder{CheckerName: "signaling"}, truth: truth.Index{Truth: t},
 		made: map[decode.SessionDescription]time.Duration{}, hosts: make([]signaler, len(t.Hosts)+1),
+		upSince: map[sim.HostID]time.Duration{},
 	}
 	s.props = report.Declare(&s.Builder, declareProperties)
 	return s
@@ -88,7 +93,12 @@ func (s *Checker) Observe(e *sim.Event) {
 	if e = s.frames.Whole(e); e == nil {
 		return
 	}
+	if e.Kind == sim.OnBoot {
+		s.upSince[e.Host] = e.Key.At
+	}
 	if e.Kind == sim.OnCrash {
+		delete(s.upSince, e.Host)
+		s.missSetups(e.Host, delays.HostDown)
 		if e.What == truth.Retirement {
 			s.retired.Add(int(e.Host))
 		}
@@ -111,6 +121,7 @@ func (s *Checker) Observe(e *sim.Event) {
 		s.onSend(e, h, e.Effect.(*step.Send))
 	case sim.OnBoot:
 		*h = signaler{peers: map[step.Conn]sim.HostID{}, dialed: map[step.Conn]time.Duration{}, redials: make([]redial, len(s.truth.Signals.Services))}
+		h.connecting = map[step.Conn]bool{}
 		if h.offered = map[offerID]bool{}; serves {
 			h.clients = map[sim.HostID]*registration{}
 		}
@@ -129,6 +140,7 @@ func (s *Checker) Observe(e *sim.Event) {
 			h.clients[sim.HostOf(in.Peer)] = &registration{conn: in.Conn, heard: e.Key.At}
 		} else if at, ok := h.dialed[in.Conn]; ok {
 			s.setups = append(s.setups, e.Key.At-at)
+			delete(h.connecting, in.Conn)
 		}
 	case sim.OnConnDown:
 		in := e.Input.(*step.ConnDown)
@@ -136,8 +148,10 @@ func (s *Checker) Observe(e *sim.Event) {
 			s.props.noOverflow.Fail(report.On(e, e.Host, h.peers[in.Conn]),
 				"host %d, a signaling service, overflowed its connection to host %d", e.Host, h.peers[in.Conn])
 		}
+		s.missSetup(e.Host, in.Conn, delays.NoAnswer)
 		s.onDisconnect(e, h, in.Conn)
 	case sim.OnClose:
+		s.missSetup(e.Host, e.Effect.(*step.Close).Conn, delays.Cancelled)
 		s.onDisconnect(e, h, e.Effect.(*step.Close).Conn)
 	case sim.OnCommit, sim.OnRun:
 		if serves {
@@ -253,6 +267,7 @@ func (s *Checker) onDial(e *sim.Event, h *signaler, d *step.Dial) {
 	case l == nil:
 		s.offers++
 		h.dialed[d.Conn] = at
+		h.connecting[d.Conn] = true
 	case l.wait > 0:
 		s.due++
 		early, late := at < l.lost+l.wait/2, at > l.lost+l.wait+truth.TimerSlack
@@ -321,6 +336,9 @@ func (s *Checker) checkRegistrations(end sim.End) {
 func (s *Checker) Verdict(end sim.End) sim.Verdict {
 	s.checkRegistrations(end)
 	s.Checked = s.served + s.detoured
+	for h := range s.hosts {
+		s.missSetups(sim.HostID(h), delays.Open)
+	}
 	s.Percentiles("connection set-up", s.setups, s.offers)
 	s.Metric("answers brought by neighbours", float64(s.rescued), "")
 	return s.Build(end, report.Counts(s.served, "descriptions carried by services", s.detoured, "by neighbours", s.named, "holders named", s.due, "redials", s.forged, "forged ones refused"))

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/delays"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -175,8 +176,13 @@ func (r *Run) fail(a *assertion, now time.Duration, wrong []mismatch, v sim.View
 }
 
 // decideMetric checks an assertion about a metric.
-func (a *assertion) decideMetric(metrics []results.Metric, end results.Seconds) {
+func (a *assertion) decideMetric(metrics []results.Metric, measures []delays.Measure, end results.Seconds) {
 	a.decided = true
+	a.violation = a.lateViolation(measures, end)
+	if a.violation != nil {
+		a.property.Checked, a.property.Violated = 1, 1
+		return
+	}
 	m, err := findMetric(metrics, a.Metric)
 	for _, c := range comparisonsOf(&a.Assertion) {
 		var want float64

@@ -89,7 +89,7 @@ assert:
 		for now := time.Duration(0); now < time.Minute; {
 			now = r.Probe(now, v)
 		}
-		r.Verdicts(&results.Record{}, v)
+		r.Verdicts(&results.Record{}, nil, v)
 		r.Warnings(false, v)
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/delays"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -108,13 +109,7 @@ func (m *Meter) Observe(e *sim.Event) {
 // metricsOf returns the metrics of some hosts together, as SOURCE/NAME. A distribution without values has only a count.
 func (m *Meter) metricsOf(hosts []sim.HostID) (list []results.Metric) {
 	for _, t := range groupTimes() {
-		var times []time.Duration
-		for _, h := range hosts {
-			if m.timers[t.source] != nil {
-				times = append(times, m.timers[t.source].HostTimes(t.name, h)...)
-			}
-		}
-		slices.Sort(times)
+		times := m.sortedTimes(t, hosts)
 		name := t.source + "/" + t.name
 		list = append(list, results.Metric{Name: name + " count", Value: float64(len(times))})
 		if len(times) == 0 {
@@ -131,6 +126,36 @@ func (m *Meter) metricsOf(hosts []sim.HostID) (list []results.Metric) {
 			total.Value += float64(c.of(m.counts[h]))
 		}
 		list = append(list, total)
+	}
+	return list
+}
+
+// sortedTimes returns some hosts' values of a distribution.
+func (m *Meter) sortedTimes(t groupTime, hosts []sim.HostID) (times []time.Duration) {
+	if m.timers[t.source] == nil {
+		return nil
+	}
+	for _, h := range hosts {
+		times = append(times, m.timers[t.source].HostTimes(t.name, h)...)
+	}
+	slices.Sort(times)
+	return times
+}
+
+// delaysOf returns the part of the run's measures that belongs to some hosts, which are in ascending order.
+func (m *Meter) delaysOf(hosts []sim.HostID, all []delays.Measure) (list []delays.Measure) {
+	for _, whole := range all {
+		t := groupTime{whole.Checker, whole.Name}
+		if !slices.Contains(groupTimes(), t) {
+			continue
+		}
+		part := delays.OfSorted(t.source, t.name, m.sortedTimes(t, hosts))
+		for _, x := range whole.Misses {
+			if _, belongs := slices.BinarySearch(hosts, x.Host); belongs {
+				part.Misses = append(part.Misses, x)
+			}
+		}
+		list = append(list, part)
 	}
 	return list
 }

@@ -121,7 +121,7 @@ func (s story) verdict(t rapid.TB, m mode, path string) results.Verdict {
 		read.latest.body = encoded(map[string]any{"v": hosts[0].Value})
 		r.Probe(time.Duration(i)*minPoll, v)
 	}
-	return r.Verdicts(&results.Record{Virtual: results.Seconds(time.Minute)}, v)[1]
+	return r.Verdicts(&results.Record{Virtual: results.Seconds(time.Minute)}, nil, v)[1]
 }
 
 // The generators have few values, so that comparisons often hold.
@@ -266,7 +266,7 @@ func TestMetricsFollowTheTable(t *testing.T) {
 		c := claim{rapid.SampledFrom([]string{"equals", "below", "above", "at_least", "at_most"}).Draw(t, "key"), someNumber.Draw(t, "want")}
 		value := rapid.SampledFrom([]float64{-1, 0, 0.5, 2, math.Inf(1), math.NaN()}).Draw(t, "value")
 		a := assertion{Assertion: withClaims(Assertion{Metric: "boots"}, []claim{c})}
-		a.decideMetric([]results.Metric{{Name: "run/boots", Value: value}}, 0)
+		a.decideMetric([]results.Metric{{Name: "run/boots", Value: value}}, nil, 0)
 		if c.compares(value) != (a.violation == nil) || a.unchecked != "" {
 			t.Fatalf("%v of %v: got %+v", c, value, a.outcome)
 		}

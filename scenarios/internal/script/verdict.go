@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/delays"
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -32,7 +33,7 @@ const skipCut = "run cut short"
 
 // Verdicts returns the verdicts on the steps and on the assertions, as far as there are any. The record must have its
 // metrics, and v is the state at the end of the run.
-func (r *Run) Verdicts(record *results.Record, v sim.View) (verdicts []results.Verdict) {
+func (r *Run) Verdicts(record *results.Record, measures []delays.Measure, v sim.View) (verdicts []results.Verdict) {
 	cut := cmp.Or(record.Cut, record.Broke)
 	var steps, assertions []outcome
 	for _, c := range r.clients {
@@ -47,9 +48,10 @@ func (r *Run) Verdicts(record *results.Record, v sim.View) (verdicts []results.V
 			a.skip(skipCut)
 		case a.Metric != "" && len(a.Groups) > 0:
 			hosts, _ := r.env.hostSet(a.Groups)
-			a.decideMetric(r.meter.metricsOf(slices.Collect(hosts.All())), record.Virtual)
+			group := slices.Collect(hosts.All())
+			a.decideMetric(r.meter.metricsOf(group), r.meter.delaysOf(group, measures), record.Virtual)
 		case a.Metric != "":
-			a.decideMetric(metrics, record.Virtual)
+			a.decideMetric(metrics, measures, record.Virtual)
 		case !a.decided && a.isPeriod():
 			r.pollPeriod(a, end, true, v)
 		case !a.decided && a.wait.held != nil:

@@ -1,0 +1,66 @@
+package delivery
+
+import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/internal/delays"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// countUndelivered says why the distributions lack each delivery and operation that they do. up has the running replicas
+// of each space.
+func (d *Checker) countUndelivered(s *model.Snapshot, up []container.Bitset, v sim.View) {
+	union := d.CoreUnion(s)
+	stranded := d.StrandedAt(v, union)
+	for _, t := range d.order {
+		sp := d.SpaceByID[decode.ToKey(t.op.Header.Space)]
+		if t.saved < 0 || sp == nil || t.count == d.numHonest[sp.Number] {
+			continue
+		}
+		cause := delays.Open
+		switch {
+		case t.op.Index >= 0 && union[sp.Number].Has(t.op.Index):
+		case !d.Truth.InCore(t.op.Host):
+			cause = delays.OutsideCore
+		case d.MayHaveLostWrite(t.op.Host, t.saved), !v.Up(t.op.Host), stranded.Has(t.op):
+			cause = delays.Lost
+		}
+		d.countUnreached(t, d.replicas[sp.Number].Members(), up[sp.Number], cause)
+	}
+}
+
+// countUnreached counts the replicas that an operation has not reached, and the shares of them. ofOperation is the cause
+// at a replica that has no excuse of its own.
+func (d *Checker) countUnreached(t *trackedOp, replicas []int, up container.Bitset, ofOperation delays.Cause) {
+	owed, excuse := t.count, delays.HostDown
+	for _, i := range replicas {
+		h := sim.HostID(i)
+		if t.reached.Has(i) || h == t.op.Host {
+			continue
+		}
+		cause := d.CauseAt(h, ofOperation)
+		if !up.Has(i) {
+			cause = delays.HostDown
+		}
+		d.Miss("delivery", delays.Work{Host: h}, cause)
+		if cause.Late() {
+			owed++
+		} else {
+			excuse = cause
+		}
+	}
+	share := func(name string, percent int) {
+		switch {
+		case 100*t.count < percent*owed:
+			d.Miss(name, delays.Work{Host: t.op.Host}, delays.Open)
+		case 100*t.count < percent*len(replicas):
+			d.Miss(name, delays.Work{Host: t.op.Host}, excuse)
+		}
+	}
+	share("time to 50% of hosts", 50)
+	share("time to 99% of hosts", 99)
+	if !t.reached.Covers(up) {
+		share("time to 100% of hosts", 100)
+	}
+}

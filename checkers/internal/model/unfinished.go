@@ -1,0 +1,63 @@
+package model
+
+import (
+	"github.com/lifegraph-os/lgos-sim/internal/delays"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Work identifies the request in a measure of delay. A nil request is unknown work.
+func (r *Request) Work() delays.Work {
+	if r == nil {
+		return delays.Work{}
+	}
+	return delays.Work{Host: r.Host, Request: r.ID}
+}
+
+// CauseOfDenial returns what a denial means for a measure of delay. Whether it was rightful is checked elsewhere.
+func CauseOfDenial(code step.DenialCode) delays.Cause {
+	switch code {
+	case step.DenyDeadline:
+		return delays.Deadline
+	case step.DenyNoQuorum:
+		return delays.NoQuorum
+	case step.DenyCancelled:
+		return delays.Cancelled
+	}
+	return delays.Denied
+}
+
+// CauseAt returns the cause of unfinished work at a host. Outside the core, nothing counts as late.
+func (b *History) CauseAt(h sim.HostID, cause delays.Cause) delays.Cause {
+	if cause.Late() && !b.Truth.InCore(h) {
+		return delays.OutsideCore
+	}
+	return cause
+}
+
+// WhyUnfinished returns why a request lacks an awaited reply at the end of the run.
+func (b *History) WhyUnfinished(r *Request) delays.Cause {
+	cause := delays.Open
+	switch {
+	case r.FirstStatus == step.Denied:
+		cause = CauseOfDenial(r.DenialCode)
+	case r.FirstStatus == step.Shown && r.IsRemote(): // the outcome "unknown"
+		cause = delays.NoQuorum
+	case r.HostDown || b.IsRetired(r.Host, r.Life):
+		cause = delays.HostDown
+	}
+	return b.CauseAt(r.Host, cause)
+}
+
+// AwaitsDurability reports whether a request is a write, or may have been one, that was not reported durable.
+func (r *Request) AwaitsDurability() bool {
+	switch {
+	case r.DurableAt != 0, r.Traits.ReadOnly:
+		return false
+	case r.FirstStatus == step.Shown:
+		return r.IsRemote()
+	case r.FirstStatus == step.Accepted:
+		return r.Op != [32]byte{}
+	}
+	return true
+}

@@ -33,6 +33,7 @@ type Change struct {
 	Sees          float64 // smallest relative change that would be detected with 80 % power
 	Worse         float64 // lower confidence bound on the relative regression; 0 if not significant
 	What          What
+	Better        string // as in Measure
 }
 
 // What is the verdict on one measure.
@@ -83,7 +84,7 @@ func (c *Comparison) Compare(before, after []Measure) error {
 		a := &after[i]
 		b := was[a.Name]
 		switch {
-		case b == nil || b.Kind != a.Kind || b.Unit != a.Unit || b.Better != a.Better:
+		case b == nil || b.Kind != a.Kind || b.Unit != a.Unit || b.Better != a.Better && a.Better != "":
 			c.OnlyAfter = append(c.OnlyAfter, a.Name)
 			continue
 		case !a.Kind.Exact() && !c.CountsOnly:
@@ -104,7 +105,7 @@ func (c *Comparison) Compare(before, after []Measure) error {
 		if !shared[a.Name] || c.CountsOnly && !a.Kind.Exact() {
 			continue
 		}
-		row := Change{Name: a.Name, Unit: a.Unit, Kind: a.Kind}
+		row := Change{Name: a.Name, Unit: a.Unit, Kind: a.Kind, Better: a.Better}
 		if a.Kind.Exact() {
 			row.exact(was[a.Name], a)
 		} else {
@@ -251,7 +252,7 @@ func (c *Comparison) String() string {
 			b.WriteString(Row(head, fmt.Sprintf("%s: %.16s became %.16s", r.What, r.Was, r.Is)))
 			continue
 		case r.Kind == Counted:
-			b.WriteString(Row(head, fmt.Sprintf("%s: %v became %v %s", r.What, r.Before, r.After, r.Unit)))
+			b.WriteString(head + r.countText())
 			continue
 		case r.High > 0:
 			interval, sees = factor(r.Low)+".."+factor(r.High), fmt.Sprintf("%.3g %%", 100*r.Sees)
@@ -284,6 +285,31 @@ func (c *Comparison) String() string {
 		b.WriteString(Row("note    ", r))
 	}
 	return b.String()
+}
+
+// countText formats the columns of a count that is not the same.
+func (r Change) countText() string {
+	ratio := "-"
+	if r.Before != 0 {
+		ratio = factor(r.After / r.Before)
+	}
+	verdict := "worse"
+	switch {
+	case r.What != OtherCount || r.Better == "":
+		verdict = string(r.What)
+	case (r.After > r.Before) == (r.Better == "higher"):
+		verdict = "better"
+	}
+	unit := r.Unit
+	if Width(unit) > 2 { // it would not fit in the columns
+		unit = ""
+	}
+	before, after := Amount(r.Before, unit), Amount(r.After, unit)
+	remark := strings.TrimPrefix(r.Unit, unit)
+	if before == after && r.Before != r.After {
+		remark = fmt.Sprintf("by %s %%", Figure(100*math.Abs(r.After/r.Before-1)))
+	}
+	return fmt.Sprintf("%9s %9s %5s %19s  %s\n", before, after, ratio, remark, verdict)
 }
 
 // factor formats a ratio, with three decimals if it is below 10.

@@ -111,7 +111,7 @@ func TestCompareText(t *testing.T) {
 		t.Fatal(err)
 	}
 	text := c.String()
-	for _, want := range []string{"  slower\n", "no difference seen\n", "different count: 1 became 2", "different count: aa became bb", "1 same count", "in abc: gone", "in this build: new"} {
+	for _, want := range []string{"  slower\n", "no difference seen\n", "1         2 2.000", "different count: aa became bb", "1 same count", "in abc: gone", "in this build: new"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("no %q in\n%s", want, text)
 		}
@@ -143,5 +143,30 @@ func TestAgainstBaseline(t *testing.T) {
 	c.Against(&saved, &now)
 	if err := c.Compare(saved.Rows, now.Rows); err != nil || len(c.Changes) != 1 || c.Changes[0].What != OtherCount || !strings.Contains(c.String(), "not comparable") {
 		t.Errorf("%v %+v\n%s", err, c.Changes, c.String())
+	}
+}
+
+func TestCountsAreRoundedAndRated(t *testing.T) {
+	for _, c := range []struct {
+		before, after      float64
+		unit, better, want string
+	}{
+		{16.0 / 15, 11.0 / 45, "", "lower", "1.07 0.244 0.229 better"},
+		{0.5, 1.25, "s", "lower", "500 ms 1.25 s 2.500 worse"},
+		{100, 80, "%", "higher", "100 % 80 % 0.800 worse"},
+		{0, 3, "", "higher", "0 3 - better"},
+		{2000, 2001, "B", "lower", "2 kB 2 kB 1.000 by 0.05 % worse"},
+		{4, 5, "", "", "4 5 1.250 different count"},
+	} {
+		rows := func(v float64) []Measure {
+			return []Measure{{Name: "n", Kind: Counted, Unit: c.unit, Better: c.better, Values: []float64{v}}}
+		}
+		var comparison Comparison
+		if err := comparison.Compare(rows(c.before), rows(c.after)); err != nil {
+			t.Fatal(err)
+		}
+		if got := strings.Join(strings.Fields(comparison.String()), " "); !strings.Contains(got, c.want) {
+			t.Errorf("want %q in %s", c.want, got)
+		}
 	}
 }

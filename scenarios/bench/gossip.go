@@ -65,6 +65,8 @@ type GossipRow struct {
 	Digest  string           `json:"digest"`
 
 	DefaultDegree int `json:"default_degree,omitempty"` // what the strategy has outside this benchmark
+
+	LowerBounds []string `json:"lower_bounds,omitempty"` // the figures that deliveries still open at the end could raise
 }
 
 // maxWriters caps the users with a role in a large run, because the genesis operation must list them all.
@@ -136,7 +138,7 @@ func (o *GossipOptions) resolvedCases() (all []GossipCase, err error) {
 			if err != nil {
 				return nil, err
 			}
-			if current.Degree != c.Degree {
+			if current.possibleDegree() != c.possibleDegree() {
 				all = append(all, current)
 			}
 		}
@@ -204,8 +206,17 @@ func vary[C, T any](cases []C, values, usual []T, set func(*C, T)) (all []C) {
 	return all
 }
 
+// possibleDegree returns the degree, or the number of other nodes if that is lower.
+func (c GossipCase) possibleDegree() int { return min(c.Degree, c.Nodes-1) }
+
 // words returns the parts of a case's name, starting with the strategy.
 func (c GossipCase) words() []string {
+	c.Degree = c.possibleDegree()
+	return c.settings()
+}
+
+// settings is words with the degree as it was set, which the names in baselines have.
+func (c GossipCase) settings() []string {
 	words := append([]string{c.Strategy, fmt.Sprintf("%d nodes", c.Nodes)}, c.Set...)
 	if c.Fail > 0 {
 		words = append(words, fmt.Sprintf("%.4g %% fail", 100*c.Fail))
@@ -280,7 +291,9 @@ func (o *GossipOptions) measure(c GossipCase, seed uint64) (GossipRow, error) {
 	}
 	if c.Fail == 0 {
 		take("reliability", "relative message redundancy", "last delivery hop", "copies per node and operation", "broadcasts held to their law")
-		row.Figures = slices.Concat(row.Figures, observer.latencies(out.World.Net(), out.HonestReplicas(), set.Until.At), observer.traffic())
+		latencies, bounds := observer.latencies(out.World.Net(), out.HonestReplicas(), set.Until.At)
+		row.LowerBounds = bounds
+		row.Figures = slices.Concat(row.Figures, latencies, observer.traffic())
 		row.Figures = append(row.Figures, results.Metric{Name: "neighbours per node", Value: observer.degree(s.Duration)})
 		if o.Scenario != nil {
 			row.Figures = append(row.Figures, observer.adversity()...)

@@ -121,7 +121,7 @@ func (r GossipRow) measureName() string {
 	if r.Degree == r.DefaultDegree {
 		r.Degree = 0
 	}
-	words := slices.DeleteFunc(r.words(), func(w string) bool {
+	words := slices.DeleteFunc(r.settings(), func(w string) bool {
 		return strings.HasPrefix(w, "bandwidth=") || strings.HasPrefix(w, "congestion=") || strings.HasPrefix(w, "transport=")
 	})
 	if r.Scenario != "" {

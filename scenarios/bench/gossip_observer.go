@@ -13,7 +13,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -22,8 +21,8 @@ import (
 type gossipObserver struct {
 	sent    []*broadcast
 	byID    map[[32]byte]*broadcast
-	total   trafficTotal
 	changes []viewChange
+	trafficMeter
 
 	whole    bool // all operations count as the steady state, since a fault may strike at any time
 	decoded  *op.Store
@@ -34,23 +33,18 @@ type gossipObserver struct {
 	attacks  int
 }
 
-// trafficTotal counts delivered packets, and their bytes by frame class.
-type trafficTotal struct {
-	bytes   [wire.Classes]int
-	packets int
-}
-
 // session is the time from a host's boot to its crash.
 type session struct{ begin, end time.Duration }
 
 type broadcast struct {
-	space   [32]byte
-	host    sim.HostID
-	at      time.Duration
-	before  trafficTotal
-	took    []float64      // seconds until each other host first applied it
-	by      []sim.HostID   // those hosts, in the same order
-	reached netsim.HostSet // the same, as a set
+	space         [32]byte
+	host          sim.HostID
+	at            time.Duration
+	before, after trafficTotal   // when it was saved, and at its last delivery or copy
+	copies        volume         // its share of the gossip frames
+	took          []float64      // seconds until each other host first applied it
+	by            []sim.HostID   // those hosts, in the same order
+	reached       netsim.HostSet // the same, as a set
 }
 
 type viewChange struct {
@@ -64,6 +58,7 @@ func newGossipObserver() *gossipObserver {
 	return &gossipObserver{
 		byID: map[[32]byte]*broadcast{}, decoded: op.NewStore(1 << 20), spaces: map[[32]byte][32]byte{},
 		sessions: map[sim.HostID][]session{}, views: map[sim.HostID][]viewChange{},
+		trafficMeter: trafficMeter{ids: map[signatureEnd][32]byte{}, partial: map[linkEnd]*partialFrame{}},
 	}
 }
 
@@ -77,9 +72,7 @@ func (t *gossipObserver) Verdict(sim.End) sim.Verdict {
 func (t *gossipObserver) Observe(e *sim.Event) {
 	switch e.Kind {
 	case sim.OnPacket:
-		b := e.Input.(*step.Packet).Bytes
-		t.total.bytes[wire.Class(b)] += len(b)
-		t.total.packets++
+		t.packet(e.Host, e.Input.(*step.Packet))
 	case sim.OnBoot:
 		t.endSession(e.Host, e.Key.At)
 		t.sessions[e.Host] = append(t.sessions[e.Host], session{e.Key.At, math.MaxInt64})
@@ -108,6 +101,7 @@ func (t *gossipObserver) note(h sim.HostID, at time.Duration, n *step.Note) {
 	case step.NoteAuthored:
 		if o, err := t.decoded.Open(n.Data); err == nil {
 			t.spaces[n.Op] = o.Space
+			t.ids[endOf(n.Data)] = n.Op
 		}
 	case step.NoteSaved:
 		t.byID[n.Op] = &broadcast{space: t.spaces[n.Op], host: h, at: at, before: t.total}
@@ -118,6 +112,8 @@ func (t *gossipObserver) note(h sim.HostID, at time.Duration, n *step.Note) {
 			s.took = append(s.took, (at - s.at).Seconds())
 			s.by = append(s.by, h)
 			s.reached.Add(h)
+			t.total.deliveries++
+			s.after = t.total
 		}
 	case step.NoteNeighbour:
 		c := viewChange{at, h, sim.HostOf(n.Peer), n.N > 0, n.Op}
@@ -184,13 +180,18 @@ func (t *gossipObserver) delays(s *broadcast, replicas netsim.HostSet, end time.
 // deliveredMetric is the share of the steady state's operations that the other hosts have applied when the run ends.
 const deliveredMetric = "delivered"
 
+// The deliveries that the percentiles cover, and those of them that are outstanding at the end.
+const (
+	owedMetric = "deliveries asked for"
+	openMetric = "deliveries still open"
+)
+
 // latencies returns percentiles of delivery latency. It also compares the 99th with that of the shortest paths from the
 // same authors over the overlay at that time, without jitter, loss or processing time. A delivery that is outstanding at
 // the end counts as made then, since leaving it out would make an overloaded strategy look fast. Only the operations of
-// the given replicas count, and only their deliveries.
-func (t *gossipObserver) latencies(net *netsim.Network, replicas map[[32]byte]netsim.HostSet, end time.Duration) (metrics []results.Metric) {
-	var took, shortest []float64
-	delivered := 0
+// the given replicas count, and only their deliveries. bounds names the metrics that outstanding deliveries could still raise.
+func (t *gossipObserver) latencies(net *netsim.Network, replicas map[[32]byte]netsim.HostSet, end time.Duration) (metrics []results.Metric, bounds []string) {
+	var took, delivered, shortest []float64
 	overlays, changes := map[[32]byte]*simple.WeightedDirectedGraph{}, t.changes
 	for space := range replicas {
 		overlays[space] = simple.NewWeightedDirectedGraph(0, math.Inf(1))
@@ -211,7 +212,7 @@ func (t *gossipObserver) latencies(net *netsim.Network, replicas map[[32]byte]ne
 		}
 		delays, made := t.delays(s, replicas[s.space], end)
 		took = append(took, delays...)
-		delivered += made
+		delivered = append(delivered, delays[:made]...)
 		paths := path.DijkstraFrom(simple.Node(s.host), overlays[s.space])
 		for h := range replicas[s.space].All() {
 			if w := paths.WeightTo(int64(h)); w > 0 && !math.IsInf(w, 1) {
@@ -220,55 +221,27 @@ func (t *gossipObserver) latencies(net *netsim.Network, replicas map[[32]byte]ne
 		}
 	}
 	if len(took) == 0 {
-		return nil
+		return nil, nil
 	}
 	slices.Sort(took)
+	slices.Sort(delivered)
 	slices.Sort(shortest)
-	for _, p := range []float64{50, 90, 99} {
-		metrics = append(metrics, results.Metric{Name: fmt.Sprintf("delivery p%g", p), Value: stat.Quantile(p/100, stat.Empirical, took, nil), Unit: "s"})
+	add := func(name, unit string, percent int, relativeTo float64) {
+		i := int((int64(len(took))*int64(percent)+99)/100) - 1
+		metrics = append(metrics, results.Metric{Name: name, Value: took[i] / relativeTo, Unit: unit})
+		if i >= len(delivered) || delivered[i] > took[i] {
+			bounds = append(bounds, name)
+		}
+	}
+	for _, p := range []int{50, 90, 99} {
+		add(fmt.Sprintf("delivery p%d", p), "s", p, 1)
 	}
 	if len(shortest) > 0 {
-		metrics = append(metrics, results.Metric{Name: "p99 over shortest paths", Value: metrics[2].Value / stat.Quantile(0.99, stat.Empirical, shortest, nil)})
+		add("p99 over shortest paths", "", 99, stat.Quantile(0.99, stat.Empirical, shortest, nil))
 	}
-	return append(metrics, results.Metric{Name: deliveredMetric, Value: 100 * float64(delivered) / float64(len(took)), Unit: "%"})
-}
-
-// kindOf returns the purpose of a frame class.
-func kindOf(class int) string {
-	switch {
-	case class == wire.ClassGossip:
-		return "payload"
-	case class == wire.ClassIHave:
-		return "announcements"
-	case class/8 == wire.ClassGossip/8:
-		return "tree or mesh"
-	case class/8 == wire.ClassShuffle/8, class == wire.ClassHello:
-		return "membership"
-	}
-	return "repair and receipts"
-}
-
-// traffic returns the traffic between the first and last steady-state operations, per delivery of the operations
-// started in that interval.
-func (t *gossipObserver) traffic() []results.Metric {
-	steady, deliveries := t.steady(), 0.0
-	for _, s := range steady[:max(0, len(steady)-1)] {
-		deliveries += float64(len(s.took))
-	}
-	if deliveries == 0 {
-		return nil
-	}
-	from, to := steady[0].before, steady[len(steady)-1].before
-	metrics := []results.Metric{{Name: "packets per delivery", Value: float64(to.packets-from.packets) / deliveries}, {Name: "bytes per delivery", Unit: "B"}}
-	for _, kind := range []string{"payload", "announcements", "tree or mesh", "membership", "repair and receipts"} {
-		m := results.Metric{Name: "bytes of " + kind, Unit: "B"}
-		for class := range wire.Classes {
-			if kindOf(class) == kind {
-				m.Value += float64(to.bytes[class]-from.bytes[class]) / deliveries
-			}
-		}
-		metrics[1].Value += m.Value
-		metrics = append(metrics, m)
-	}
-	return metrics
+	return append(metrics,
+		results.Metric{Name: deliveredMetric, Value: 100 * float64(len(delivered)) / float64(len(took)), Unit: "%"},
+		results.Metric{Name: owedMetric, Value: float64(len(took))},
+		results.Metric{Name: openMetric, Value: float64(len(took) - len(delivered))},
+	), bounds
 }

@@ -38,6 +38,9 @@ func (t GossipTable) Plot(format string) ([]byte, error) {
 	for i, f := range metrics {
 		p := plot.New()
 		p.Title.Text = f.title()
+		if slices.ContainsFunc(t.Cases, func(c GossipSummary) bool { return c.Figure(f.Name).LowerBound }) {
+			p.Title.Text += " (at least)"
+		}
 		p.NominalX(settings...)
 		for k, strategy := range strategies {
 			var points struct {

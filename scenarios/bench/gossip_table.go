@@ -9,9 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"gonum.org/v1/gonum/stat"
-	"gonum.org/v1/gonum/stat/distuv"
-
+	"github.com/lifegraph-os/lgos-sim/internal/confidence"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
@@ -39,6 +37,8 @@ type Estimate struct {
 	Mean   float64 `json:"mean"`
 	StdErr float64 `json:"std_err"` // 0 for a single run
 	Margin float64 `json:"margin"`  // half the width of the 95 % confidence interval, by Student's t
+
+	LowerBound bool `json:"lower_bound,omitempty"` // in some run, see GossipRow.LowerBounds
 }
 
 func summarise(rows []GossipRow) GossipSummary {
@@ -54,11 +54,9 @@ func summarise(rows []GossipRow) GossipSummary {
 	}
 	for i := range s.Figures {
 		e := &s.Figures[i]
-		v := values[e.Name]
-		if e.Runs, e.Mean = len(v), stat.Mean(v, nil); slices.Min(v) < slices.Max(v) {
-			e.StdErr = stat.StdErr(stat.StdDev(v, nil), float64(e.Runs))
-			e.Margin = e.StdErr * distuv.StudentsT{Sigma: 1, Nu: float64(e.Runs - 1)}.Quantile(0.975)
-		}
+		x := confidence.Of(values[e.Name])
+		e.Runs, e.Mean, e.StdErr, e.Margin = len(values[e.Name]), x.Mean, x.StdErr, x.Margin
+		e.LowerBound = slices.ContainsFunc(rows, func(r GossipRow) bool { return slices.Contains(r.LowerBounds, e.Name) })
 	}
 	return s
 }
@@ -97,7 +95,13 @@ func (e Estimate) text(runs int) string {
 		return "-"
 	}
 	places := max(0, 3-int(math.Log10(max(1, e.Mean))))
+	if e.isCount() && e.Margin == 0 {
+		places = 0
+	}
 	text := fmt.Sprintf("%.*f", places, e.Mean)
+	if e.LowerBound {
+		text = "≥ " + text
+	}
 	if e.Runs > 1 {
 		text += fmt.Sprintf(" ± %.*f", places, e.Margin)
 	}
@@ -107,13 +111,19 @@ func (e Estimate) text(runs int) string {
 	return text
 }
 
+// isCount reports whether a metric is a whole number in each run.
+func (e Estimate) isCount() bool {
+	return slices.Contains([]string{owedMetric, openMetric, "crashes and closed tabs", "Byzantine actions", "broadcasts held to their law"}, e.Name)
+}
+
 // internal reports whether a metric only checks the benchmark or breaks down another.
 func (e Estimate) internal() bool {
 	return strings.HasPrefix(e.Name, "bytes of ") ||
 		slices.Contains([]string{"broadcasts held to their law", "neighbours per node", "p99 over shortest paths"}, e.Name)
 }
 
-// shownMetrics returns each metric that any case reports and that the text and the plot show, once.
+// shownMetrics returns each metric that any case reports and that the text and the plot show, once. It omits counts of
+// what never occurred.
 func (t GossipTable) shownMetrics() []Estimate {
 	var all GossipSummary
 	for _, c := range t.Cases {
@@ -123,7 +133,10 @@ func (t GossipTable) shownMetrics() []Estimate {
 			}
 		}
 	}
-	return all.Figures
+	return slices.DeleteFunc(all.Figures, func(e Estimate) bool {
+		occurred := slices.ContainsFunc(t.Cases, func(c GossipSummary) bool { return c.Figure(e.Name).Mean != 0 })
+		return !occurred && (e.isCount() || strings.HasPrefix(e.Name, "bytes of "))
+	})
 }
 
 // String formats the table in at most 100 columns.
@@ -146,7 +159,7 @@ func (t GossipTable) notes() string {
 	var notes []string
 	covered := "times and costs cover the later half of the operations"
 	for _, c := range t.Cases {
-		note := fmt.Sprintf("%s at degree %d is what the nodes run unless you change them", c.Strategy, c.Degree)
+		note := fmt.Sprintf("%s at degree %d is what the nodes run unless you change them", c.Strategy, c.possibleDegree())
 		if c.Current && !slices.Contains(notes, note) {
 			notes = append(notes, note)
 		}
@@ -154,6 +167,9 @@ func (t GossipTable) notes() string {
 			covered = "deliveries are those to honest replicas that stayed up meanwhile;\n" +
 				"redundancy, hops and copies cover the later half of the operations"
 		}
+	}
+	if slices.ContainsFunc(t.Rows, func(r GossipRow) bool { return len(r.LowerBounds) > 0 }) {
+		notes = append(notes, "≥ marks a lower bound: a delivery that was still open at the end counts as made then")
 	}
 	notes = append(notes, "means over runs ± 95 % confidence (in brackets: the number of runs, if not all report the metric)", covered)
 	return strings.Join(notes, ";\n") + "\n"
@@ -179,7 +195,9 @@ func (t GossipTable) columns(n, cellWidth int) string {
 			line("", func(c GossipSummary) string { return append(c.words(), "")[i] })
 		}
 		for _, e := range t.shownMetrics() {
-			line(e.title(), func(c GossipSummary) string { return c.Figure(e.Name).text(c.Runs) })
+			if slices.ContainsFunc(cases, func(c GossipSummary) bool { return c.Figure(e.Name).Runs > 0 }) {
+				line(e.title(), func(c GossipSummary) string { return c.Figure(e.Name).text(c.Runs) })
+			}
 		}
 		b.WriteByte('\n')
 	}
@@ -194,11 +212,11 @@ func (t GossipTable) JSON() ([]byte, error) {
 
 // CSV returns one line per case and metric.
 func (t GossipTable) CSV() ([]byte, error) {
-	lines := [][]string{{"strategy", "nodes", "set", "fail", "figure", "unit", "runs", "mean", "std_err", "margin", "degree", "model"}}
+	lines := [][]string{{"strategy", "nodes", "set", "fail", "figure", "unit", "runs", "mean", "std_err", "margin", "degree", "model", "lower_bound"}}
 	for _, c := range t.Cases {
 		for _, e := range c.Figures {
 			var line []string
-			for _, v := range []any{c.Strategy, c.Nodes, strings.Join(c.Set, " "), c.Fail, e.Name, e.Unit, e.Runs, e.Mean, e.StdErr, e.Margin, c.Degree, c.Model} {
+			for _, v := range []any{c.Strategy, c.Nodes, strings.Join(c.Set, " "), c.Fail, e.Name, e.Unit, e.Runs, e.Mean, e.StdErr, e.Margin, c.Degree, c.Model, e.LowerBound} {
 				line = append(line, fmt.Sprint(v))
 			}
 			lines = append(lines, line)

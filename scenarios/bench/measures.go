@@ -3,7 +3,7 @@ package bench
 import (
 	"fmt"
 	"math"
-	"strings"
+	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/results"
 )
@@ -53,15 +53,30 @@ func (t *GossipTable) measures() (out []results.Measure) {
 		out = append(out, noisy(results.Timed, name+"wall", "s", r.Wall)...)
 		out = append(out, count(name+"events", "", "lower", float64(r.Events)))
 		for _, m := range r.Figures {
-			better := "lower"
-			if m.Unit == "%" || strings.HasPrefix(m.Name, "broadcasts") {
-				better = "higher"
+			if slices.Contains(r.LowerBounds, m.Name) { // no bound is better than another, or comparable with a time
+				out = append(out, count(name+m.Name+" (lower bound)", m.Unit, "", m.Value))
+				continue
 			}
-			out = append(out, count(name+m.Name, m.Unit, better, m.Value))
+			out = append(out, count(name+m.Name, m.Unit, betterDirection(m), m.Value))
 		}
 		out = append(out, digest(name+"digest", r.Digest)...)
 	}
 	return out
+}
+
+// betterDirection returns Measure.Better for a gossip metric. Those that describe the setup or a theory have none.
+func betterDirection(m results.Metric) string {
+	neutral := []string{
+		owedMetric, "neighbours per node", "crashes and closed tabs", "Byzantine actions", "broadcasts held to their law",
+		"by percolation at this size", "in an endless graph", "that views of 5 and 30 allow", "reliability in HyParView's paper",
+	}
+	switch {
+	case slices.Contains(neutral, m.Name):
+		return ""
+	case m.Unit == "%":
+		return "higher"
+	}
+	return "lower"
 }
 
 func (t *CRDTTable) measures() (out []results.Measure) {

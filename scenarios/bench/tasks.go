@@ -45,6 +45,7 @@ type TasksRun struct {
 	Returned   float64 `json:"wrong_returned"` // wrong results that Byzantine workers returned
 	Accepted   float64 `json:"wrong_accepted"`
 	Standing   float64 `json:"wrong_standing"` // accepted, and not revisited by the end
+	Upheld     float64 `json:"wrong_upheld"`   // of Returned, those of the tasks that Standing counts
 	Redundancy float64 `json:"redundancy"`
 	Convicted  float64 `json:"convicted"`
 	Digest     string  `json:"digest"`
@@ -193,6 +194,7 @@ func (o *TasksOptions) measure(c TasksCase, tasks workload.Tasks, seed uint64) (
 	return run, readMetrics(r, map[string]*float64{
 		"private tasks settled": &run.Settled, "wrong results returned": &run.Returned, "wrong results accepted": &run.Accepted,
 		"wrong results standing": &run.Standing, "redundancy": &run.Redundancy, "workers convicted": &run.Convicted,
+		"wrong results upheld": &run.Upheld,
 	})
 }
 

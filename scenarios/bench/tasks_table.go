@@ -57,12 +57,13 @@ func newTasksRow(c TasksCase, runs []TasksRun, formula float64) TasksRow {
 		sum.Returned += r.Returned
 		sum.Accepted += r.Accepted
 		sum.Standing += r.Standing
+		sum.Upheld += r.Upheld
 		sum.Redundancy += r.Redundancy
 	}
 	row := TasksRow{
 		TasksCase: c, Runs: runs, Redundancy: sum.Redundancy / float64(len(runs)),
 		Accepted: newProportion(sum.Accepted, sum.Settled), Standing: newProportion(sum.Standing, sum.Settled),
-		Surviving: newProportion(sum.Standing, sum.Returned),
+		Surviving: newProportion(sum.Upheld, sum.Returned),
 	}
 	if !math.IsNaN(formula) {
 		row.Formula = new(min(formula, 1))
@@ -79,6 +80,9 @@ func percent(share float64) string {
 }
 
 func (p Proportion) String() string {
+	if p == newProportion(0, 0) {
+		return "-"
+	}
 	return fmt.Sprintf("%s (%s-%s)", percent(p.Value), percent(p.Low), percent(p.High))
 }
 
@@ -99,6 +103,7 @@ func (t TasksTable) String() string {
 			}
 		}
 		fmt.Fprintf(&b, line, r.Strategy, fmt.Sprintf("%.4g", 100*r.Byzantine), r.Accepted, r.Standing, formula, r.Surviving, fmt.Sprintf("%.2f", r.Redundancy))
+		b.WriteString(r.unsettledText())
 		if i == len(t.Rows)-1 || r.Cheat != t.Rows[i+1].Cheat {
 			b.WriteByte('\n')
 		}
@@ -109,6 +114,18 @@ func (t TasksTable) String() string {
 	}
 	b.WriteString(overheadText(t.Overhead))
 	return b.String()
+}
+
+// unsettledText returns a line about the tasks that the row's shares leave out, or "" if there are none.
+func (r TasksRow) unsettledText() string {
+	asked, settled := r.Tasks*len(r.Runs), 0
+	for _, run := range r.Runs {
+		settled += int(run.Settled)
+	}
+	if settled >= asked {
+		return ""
+	}
+	return fmt.Sprintf("%-10s covers the %s of %s tasks that settled\n", "", results.Integer(settled), results.Integer(asked))
 }
 
 // JSON encodes the table.

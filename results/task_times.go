@@ -51,6 +51,9 @@ const SoftwareRenderer = " was measured on a software renderer, and says nothing
 
 // taskTimes plots the time to settle and its parts.
 func (v *runView) taskTimes(times []Distribution) figure {
+	for i := range times {
+		times[i].Total = times[0].Total // a task that did not settle has no parts either
+	}
 	f := figure{ID: v.ID + "-tasks", Title: "Time for a task to settle", Distributions: times}
 	f.SVG = cumulative(f.ID, f.Title, times)
 	f.Caption = "The share of tasks by the time that they took, in all and in each part."

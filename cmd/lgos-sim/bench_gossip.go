@@ -141,3 +141,14 @@ func modelRemark(c *results.Comparison) string {
 	}
 	return ""
 }
+
+// trafficRemark warns if the other side counted traffic as v0.4 did, which had no row of deliveries.
+func trafficRemark(c *results.Comparison) string {
+	for _, row := range c.Changes {
+		run, isTraffic := strings.CutSuffix(row.Name, "/bytes per delivery")
+		if isTraffic && slices.Contains(c.OnlyAfter, run+"/deliveries asked for") {
+			return c.Before + " counted traffic only until the last operation was sent, so bytes and packets differ even for equal runs"
+		}
+	}
+	return ""
+}

@@ -130,7 +130,7 @@ func (f *benchRounds) run(cmd *cobra.Command, benchmark string, say func(string)
 		before = rows[0]
 	}
 	err = c.Compare(before, now.Rows)
-	if remark := cmp.Or(degreeRemark(&c), modelRemark(&c)); remark != "" {
+	if remark := cmp.Or(degreeRemark(&c), modelRemark(&c), trafficRemark(&c)); remark != "" {
 		if c.Remarks = append(c.Remarks, remark); err != nil {
 			err = fmt.Errorf("%w; %s", err, remark)
 		}

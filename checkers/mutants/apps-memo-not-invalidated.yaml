@@ -3,7 +3,6 @@ file: node/internal/apps/kit/cells.go
 find: "m.invalidate()"
 replace: "_ = m"
 scenario: subscription-day
-nodes: 21
 caught_by: convergence
 property: convergence/subscription-views
 silent: [policy, agreement, delivery, durability]

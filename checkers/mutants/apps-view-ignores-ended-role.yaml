@@ -3,7 +3,6 @@ file: node/internal/apps/kit/view.go
 find: "if s.Role != op.None {"
 replace: "if s.Role >= op.None {"
 scenario: subscription-day
-nodes: 21
 caught_by: convergence
 property: convergence/app-roles
 silent: [policy, agreement, delivery, durability]

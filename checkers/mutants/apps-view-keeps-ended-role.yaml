@@ -3,7 +3,6 @@ file: node/internal/apps/kit/view.go
 find: "changed := !bytes.Equal(view, shown)"
 replace: "changed := !bytes.Equal(view, shown) && (shown == nil || s.Role != op.None)"
 scenario: subscription-day
-nodes: 21
 caught_by: convergence
 property: convergence/app-role-freshness
 silent: [policy, agreement, delivery, durability]

@@ -3,7 +3,6 @@ file: node/internal/apps/document/node.go
 find: 's.marks = s.marks[i : i+1]'
 replace: 's.marks = s.marks[:i+1]'
 scenario: editor-day
-seeds: 8
 caught_by: convergence
 property: convergence/editor-schema
 silent: [policy]

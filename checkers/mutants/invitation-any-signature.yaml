@@ -3,7 +3,6 @@ file: node/internal/apps/subscription/invitations.go
 find: "case !signed:"
 replace: "case !signed && len(x.users) > maxUses:"
 scenario: subscription-day
-nodes: 21
 caught_by: convergence
 property: convergence/invitation-terms
 says: has not signed

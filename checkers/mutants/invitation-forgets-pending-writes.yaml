@@ -3,7 +3,6 @@ file: node/internal/module/dependence.go
 find: "origin.Module.application() == m.application() {"
 replace: "origin.Module.application() == m.application() && false {"
 scenario: subscription-day
-nodes: 21
 caught_by: convergence
 property: convergence/invitation-terms
 silent: [policy, agreement, delivery, durability]

@@ -3,7 +3,6 @@ file: node/internal/apps/subscription/invitations.go
 find: "host.Wall().Milliseconds() >= x.expires(s)"
 replace: "host.Wall().Milliseconds()/1000 >= x.expires(s)"
 scenario: subscription-day
-nodes: 21
 caught_by: convergence
 property: convergence/invitation-terms
 says: had expired

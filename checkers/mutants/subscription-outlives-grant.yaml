@@ -3,7 +3,6 @@ file: node/internal/apps/subscription/records.go
 find: "\"status\": \"ended\","
 replace: "\"status\": \"active\","
 scenario: subscription-day
-nodes: 21
 seeds: 1
 caught_by: convergence
 property: convergence/access-rights-hold

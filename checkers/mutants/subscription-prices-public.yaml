@@ -3,7 +3,6 @@ file: node/internal/apps/subscription/records.go
 find: "recorded[period] || !seesAccessOf(s, r.holder)"
 replace: "recorded[period]"
 scenario: subscription-day
-nodes: 21
 caught_by: convergence
 property: convergence/access-privacy
 silent: [policy, agreement, delivery, durability]

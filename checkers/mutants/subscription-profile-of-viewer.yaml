@@ -3,7 +3,6 @@ file: node/internal/apps/subscription/members.go
 find: "profiles(s)[m.Identity]"
 replace: "profiles(s)[s.Me]"
 scenario: subscription-day
-nodes: 21
 caught_by: convergence
 property: convergence/access-profiles
 silent: [policy, agreement, delivery, durability]

@@ -40,7 +40,7 @@ func TestShowErrors(t *testing.T) {
 		{"inbox-day@1 --with last=1", exitUsage, "--with needs --view"},
 		{"inbox-day@1 --view view_inbox --element 00", exitUsage, "not known to take an element"},
 		{"inbox-day@1 --host 17", exitUsage, "hosts 1 to 16"},
-		{"inbox-day@1 --at 0s", exitFail, "nobody is signed in on host 1"},
+		{"calm-day@1 --nodes 12 --at 0s", exitFail, "nobody is signed in on host 1"},
 		{"calm-day@1 --nodes 12 --set kernel=3 --at 3s", exitFail, "runs an older release"},
 		{"inbox-day@1 --at 2s --view view_inbox --with limit=0", exitFail, "denied view_inbox: limit must be"},
 		{"inbox-day@1 --at 2s --space none", exitFail, `unknown space "none"`},

@@ -19,5 +19,5 @@ also:
     find: "HubGroups      = 8"
     replace: "HubGroups      = 3"
 against: v0.2
-scenario: all-apps-day
+scenario: all-apps-old-hosts
 caught_by: nothing

@@ -10,14 +10,9 @@ import (
 // It covers APP-HUB, NODE-6.
 func hubDay() Scenario {
 	s := appDay("hub-day", "Users follow feeds while beacons sign digests. No event may count twice, and no digest may mislead.", "hub", 110)
-	s.Nodes += 3
-	for _, g := range []Group{beacons("beacons", 2), beacons("outpost", 1)} {
-		g.Kernel, g.Service, g.Role = 4, true, "member"
-		s.Groups = append(s.Groups, g)
-	}
-	for _, f := range s.Faults {
-		if partition, ok := f.Spec.(*fault.PartitionSpec); ok {
-			partition.Groups = append(partition.Groups, "outpost")
+	for i, g := range s.Groups {
+		if g.Beacon {
+			s.Groups[i].Service, s.Groups[i].Role = true, "member"
 		}
 	}
 	s.Faults = append(s.Faults, Fault{Spec: &fault.TabCrashSpec{

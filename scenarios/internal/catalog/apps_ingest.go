@@ -8,7 +8,7 @@ import (
 // ingestDay gives most hosts a device, since parsing needs one. Ingestion has no rules of its own, so the Byzantine
 // member attacks the links between documents and other elements. It covers INGEST-1.
 func ingestDay() Scenario {
-	s := appDay("ingest-day", "Users ingest HTML and DOCX files, some of them broken. A file must give the same document on every host.", "ingest", 48)
+	s := withOldHosts(workday("ingest-day", "Users ingest HTML and DOCX files, some of them broken. A file must give the same document on every host.", "ingest", 48))
 	for i, g := range s.Groups {
 		if g.Kernel == wire.Newest {
 			s.Groups[i].Device = "laptop"

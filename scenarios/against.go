@@ -59,7 +59,7 @@ func (b *builder) mixReleases(seed sim.Seed, planned bool) error {
 		return fmt.Errorf("--against: %w", err)
 	}
 	b.mix = &mix{release: r}
-	if err := b.checkRunnable(r); err != nil {
+	if err := cmp.Or(b.checkRunnable(r), b.checkOpensAnySpace(r)); err != nil {
 		b.mix.notes = []string{err.Error()}
 		return nil
 	}
@@ -76,13 +76,32 @@ func (b *builder) mixReleases(seed sim.Seed, planned bool) error {
 	return err
 }
 
+// checkOpensAnySpace returns why a release can open none of the run's spaces, or nil.
+func (b *builder) checkOpensAnySpace(r *release) error {
+	byVersion := func(x, y space) int { return cmp.Compare(x.charter, y.charter) }
+	return r.checkOpens(slices.MinFunc(b.layout.spaces, byVersion))
+}
+
+// closedSpace returns why the build cannot open a space that a host replicates or may fetch, or "".
+func (b *builder) closedSpace(m *hostInfo) string {
+	for k, sp := range b.layout.spaces {
+		opens := slices.Contains(m.spaces, k) || b.scenario.Node.Shelf > 0
+		if err := b.mix.release.checkOpens(sp); opens && err != nil {
+			return err.Error()
+		}
+	}
+	return ""
+}
+
 // takeNamedHosts gives the build to those of Settings.AgainstHosts that take part.
 func (b *builder) takeNamedHosts() error {
 	for h := range b.settings.AgainstHosts.All() {
 		if int(h) > len(b.layout.hosts) {
 			return fmt.Errorf("against: there is no host %d", h)
 		}
-		if m := &b.layout.hosts[h-1]; !m.absent && m.group.Liar == nil && !spec.Nodeless(m.group) {
+		m := &b.layout.hosts[h-1]
+		isHonestNode := !m.absent && m.group.Liar == nil && !spec.Nodeless(m.group)
+		if isHonestNode && b.closedSpace(m) == "" {
 			b.mix.hosts.Add(h)
 		}
 	}
@@ -111,7 +130,7 @@ func (b *builder) chooseHosts(seed sim.Seed) error {
 		if m.absent || m.group.Liar != nil || spec.Nodeless(m.group) {
 			continue
 		}
-		pool, why := m.groupIndex, needs[m.host]
+		pool, why := m.groupIndex, cmp.Or(b.closedSpace(m), needs[m.host])
 		if groups[m.group.Name].Len() == 1 {
 			pool = len(b.scenario.Groups)
 		}

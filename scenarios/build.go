@@ -120,7 +120,10 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 	if err := b.openRollout(seed); err != nil {
 		return nil, err
 	}
-	charter, err := b.newestCharter()
+	if err := b.checkCharters(); err != nil {
+		return nil, err
+	}
+	charter, err := b.defaultCharter()
 	if err != nil {
 		return nil, err
 	}

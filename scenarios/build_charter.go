@@ -10,19 +10,34 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 
-// newestCharter returns the newest charter version that every release of the run knows, be it a group's, one that a
-// rollout publishes or that of Settings.Against. It fails if a charter needs a version that a group or a rollout lacks.
-func (b *builder) newestCharter() (op.CharterVersion, error) {
-	releases := slices.Concat(b.paths...)
-	if b.distribution != nil {
-		releases = append(releases, b.distribution.offered...)
-	}
-	newest := op.CharterV3
-	for _, r := range releases {
-		needy := r.unknownCharter(&b.scenario)
-		if needy >= 0 {
-			return 0, fmt.Errorf("charters[%d]: %s %s", needy, checkers.DescribeRelease(r.Release), r.charterLimit())
+// checkCharters fails if a charter needs a version that a host of its space may lack, by its group's releases or by a rollout.
+func (b *builder) checkCharters() error {
+	s := &b.scenario
+	for i, c := range s.Charters {
+		for k, g := range s.Groups {
+			if !spec.MayOpen(s, g, c.Space) {
+				continue
+			}
+			releases := b.paths[k]
+			if spec.HasLauncher(s, g) {
+				releases = slices.Concat(releases, b.published())
+			}
+			for _, r := range releases {
+				if !r.knows(c) {
+					return fmt.Errorf("charters[%d]: %s %s; give group %s a newer release, or other spaces than %s",
+						i, checkers.DescribeRelease(r.Release), r.charterLimit(), g.Name, c.Space)
+				}
+			}
 		}
+	}
+	return nil
+}
+
+// defaultCharter returns the version of a charter that asks for none: the newest that every release of the run knows, be it a
+// group's, one that a rollout publishes or that of Settings.Against. Stored plans rely on the hosts of other spaces counting too.
+func (b *builder) defaultCharter() (op.CharterVersion, error) {
+	newest := op.CharterV3
+	for _, r := range append(slices.Concat(b.paths...), b.published()...) {
 		newest = min(newest, r.charter())
 	}
 	if newest == op.CharterV1 || b.settings.Against == "" {
@@ -32,7 +47,8 @@ func (b *builder) newestCharter() (op.CharterVersion, error) {
 	if err != nil {
 		return 0, fmt.Errorf("--against: %w", err)
 	}
-	if against.unknownCharter(&b.scenario) >= 0 { // checkRunnable keeps it out of such a run
+	isTooNew := func(c Charter) bool { return !against.knows(c) }
+	if slices.ContainsFunc(b.scenario.Charters, isTooNew) { // mixReleases keeps it out of the spaces that it cannot open
 		return newest, nil
 	}
 	return min(newest, against.charter()), nil
@@ -41,9 +57,15 @@ func (b *builder) newestCharter() (op.CharterVersion, error) {
 // charter returns the newest charter version that a release knows.
 func (r *release) charter() op.CharterVersion { return kernel.Release(r.Protocol).Charter() }
 
-// unknownCharter returns the index of a charter that needs a later release, or -1.
-func (r *release) unknownCharter(s *Scenario) int {
-	return slices.IndexFunc(s.Charters, func(c Charter) bool { return spec.LeastVersion(c) > r.charter() })
+// knows reports whether a release knows the least version that a charter needs.
+func (r *release) knows(c Charter) bool { return spec.LeastVersion(c) <= r.charter() }
+
+// checkOpens returns why a release cannot open a space, or nil.
+func (r *release) checkOpens(sp space) error {
+	if sp.charter > r.charter() {
+		return fmt.Errorf("build %s cannot open a space whose charter has version %d", r.Name, sp.charter.Number())
+	}
+	return nil
 }
 
 // charterLimit says what an older release lacks.
@@ -55,14 +77,14 @@ func (r *release) charterLimit() string {
 }
 
 // charterOf returns the charter for a space's genesis. The space's hosts must be assigned already.
-func charterOf(s *Scenario, all *layout, space int, newest op.CharterVersion) op.Charter {
+func charterOf(s *Scenario, all *layout, space int, byDefault op.CharterVersion) op.Charter {
 	i := slices.IndexFunc(s.Charters, func(c Charter) bool { return c.Space == s.Spaces[space] })
 	var c Charter
 	if i >= 0 {
 		c = s.Charters[i]
 	}
 	made := op.Charter{Resolver: op.Resolver(max(0, slices.Index(spec.Resolvers(), c.Resolver))), Delegation: c.Delegation, Secrecy: op.Secrecy(slices.Index(spec.Secrecies(), c.Sealed)), Quota: c.Quota}
-	made.Version = newest
+	made.Version = max(byDefault, spec.LeastVersion(c))
 	if c.Version != 0 {
 		made.Version = spec.LeastVersion(c)
 	}

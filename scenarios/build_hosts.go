@@ -34,6 +34,7 @@ type space struct {
 	name    string
 	id      op.SpaceID
 	genesis []byte
+	charter op.CharterVersion // of the genesis
 	hosts   []sim.HostID
 }
 
@@ -249,6 +250,7 @@ func (c *layout) createSpace(k int, charter op.Charter, r *rand.Rand) error {
 	}
 	sp.genesis = rights.Genesis(founding, owner.seed, device, r.Uint64())
 	sp.id = op.SpaceOf(founding.Args())
+	sp.charter = charter.Version
 	return nil
 }
 

@@ -54,10 +54,6 @@ func (b *builder) checkRunnable(r *release) error {
 	if spec.TopologyOf(&b.scenario) != "" && r.findsOwnPeers() {
 		return fmt.Errorf("build %s cannot keep to a fixed topology", r.Name)
 	}
-	needy := r.unknownCharter(&b.scenario)
-	if needy >= 0 {
-		return fmt.Errorf("build %s cannot open a space whose charter has version %d", r.Name, spec.LeastVersion(b.scenario.Charters[needy]).Number())
-	}
 	return b.checkSettings(r)
 }
 

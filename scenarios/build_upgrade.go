@@ -13,7 +13,7 @@ import (
 // mayHaveCheckpoints returns the spaces that have checkpoints, or would get them from the workload upgrade.
 func (b *builder) mayHaveCheckpoints() map[[32]byte]bool {
 	spaces := maps.Clone(b.layout.checkpoints)
-	newest, _ := b.newestCharter() // the layout has passed it
+	newest, _ := b.defaultCharter() // the layout has passed it
 	upgrades := slices.ContainsFunc(b.scenario.Work, func(w Work) bool {
 		_, isUpgrade := w.Spec.(*workload.Upgrade)
 		return isUpgrade

@@ -46,15 +46,22 @@ func Resolvers() []string {
 // Secrecies returns the values of Charter.Sealed, indexed by op.Secrecy.
 func Secrecies() []string { return []string{"", op.SharedHistory.String(), op.JoinedHistory.String()} }
 
-// plaintextReader names a workload or group that needs to read bodies without a key, or returns "".
-func (s *Scenario) plaintextReader() string {
+// MayOpen reports whether a host of a group may replicate or fetch a space, at any size and seed.
+func MayOpen(s *Scenario, g Group, space string) bool {
+	replicates := len(g.Spaces) == 0 || slices.Contains(g.Spaces, space) || slices.Contains(g.Beside, space)
+	fetches := s.Node.Shelf > 0
+	return !Nodeless(&g) && (replicates || fetches)
+}
+
+// plaintextReader names a workload or group that needs to read the bodies of a space without a key, or returns "".
+func (s *Scenario) plaintextReader(space string) string {
 	for _, w := range s.Work {
 		if workload.NeedsPlaintext(w.Spec) {
 			return "workload " + w.Kind()
 		}
 	}
 	for _, g := range s.Groups {
-		if OldestRelease(s, g) == 1 || g.Keeper {
+		if MayOpen(s, g, space) && (OldestRelease(s, g) == 1 || g.Keeper) {
 			return "group " + g.Name + " (keeper, or node release 1)"
 		}
 	}
@@ -91,8 +98,8 @@ func (s *Scenario) checkCharters() error {
 			return fmt.Errorf("%s.retention: %v is not between 1s and %v", at, c.Retention, op.MaxRetention)
 		case c.Retention != 0 && LeastVersion(c) < op.CharterV3:
 			return fmt.Errorf("%s.retention: version %d has no trash; remove retention or version", at, c.Version)
-		case c.Sealed != "" && s.plaintextReader() != "":
-			return fmt.Errorf("%s.sealed: %s does not support sealed spaces; remove one of the two", at, s.plaintextReader())
+		case c.Sealed != "" && s.plaintextReader(c.Space) != "":
+			return fmt.Errorf("%s.sealed: %s does not support sealed spaces; remove one of the two", at, s.plaintextReader(c.Space))
 		}
 	}
 	return nil

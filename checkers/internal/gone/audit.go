@@ -100,7 +100,7 @@ func (a *audit) addHost(id sim.HostID) {
 		a.servers = append(a.servers, id)
 	}
 	switch {
-	case !slices.Contains(h.Spaces, a.space.ID) && !slices.Contains(ground.Spaces[a.space.Number].Priority.Keepers, id):
+	case !a.replicates(id, a.space):
 	case !h.Honest:
 		a.hasByzantineAdmin = a.hasByzantineAdmin || a.ledger.MayBeAdmin(h.Identity)
 	case ground.InCore(id):
@@ -334,7 +334,7 @@ func (a *audit) isDue(t *text, b boot, at time.Duration) bool {
 
 // check reports the late sightings of a text.
 func (a *audit) check(t *text) {
-	late := slices.DeleteFunc(slices.Clone(a.sightings[t.mark]), func(s *sighting) bool { return !a.isDue(t, s.boot, s.at) })
+	late := slices.DeleteFunc(slices.Clone(a.sightingsOf(t.mark).all), func(s *sighting) bool { return !a.isDue(t, s.boot, s.at) })
 	if len(late) > 0 {
 		if excuse := a.excuse(); excuse != "" {
 			a.skip(excuse)

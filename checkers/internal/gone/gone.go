@@ -15,7 +15,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -30,9 +29,12 @@ type Checker struct {
 	proseFields map[string][]string // by request
 	search      *holdings.Search
 	frames      decode.Reassembler
-	watchFrom   time.Duration // no text can be due earlier
 
-	sightings map[holdings.Mark][]*sighting
+	// No text can be due before these times, so nothing is searched until then. Without an entry, none can be due at all.
+	spaceWatch map[*model.Space]time.Duration
+	hostWatch  map[sim.HostID]time.Duration
+
+	sightings map[holdings.Mark]*sightings
 	records   map[recordID][]holdings.Find // of the disks at the last sample
 	sessions  map[sim.HostID][]session
 	bootedAt  map[boot]time.Duration
@@ -73,7 +75,8 @@ func Applies(h *model.History) bool {
 func New(h *model.History) *Checker {
 	c := &Checker{
 		Builder: report.Builder{CheckerName: "gone"}, history: h, proseFields: prose.FieldsOf(), search: holdings.NewSearch(h),
-		watchFrom: truth.Forever, sightings: map[holdings.Mark][]*sighting{}, sessions: map[sim.HostID][]session{},
+		spaceWatch: map[*model.Space]time.Duration{}, hostWatch: map[sim.HostID]time.Duration{},
+		sightings: map[holdings.Mark]*sightings{}, sessions: map[sim.HostID][]session{},
 		bootedAt: map[boot]time.Duration{}, documents: newDocuments(),
 	}
 	c.props = report.Declare(&c.Builder, declareProperties)
@@ -109,7 +112,7 @@ func (c *Checker) Observe(e *sim.Event) {
 	case sim.OnReply:
 		c.onReply(e, e.Effect.(*step.Reply))
 	case sim.OnSend:
-		if e.Key.At >= c.watchFrom {
+		if c.watches(e.Host, e.Key.At) {
 			c.note(boot{e.Host, e.Life}, e.Key.At, c.props.notSent, "a frame", c.search.InFrame(e.Effect.(*step.Send).Bytes))
 		}
 	}
@@ -128,14 +131,42 @@ func (c *Checker) onRequest(e *sim.Event, r *model.Request) {
 	switch {
 	case r.Kind == "sign_in":
 		c.beginSession(e)
+	case space == nil:
 	case r.Kind == eraseRequest:
-		c.watchFrom = min(c.watchFrom, r.At)
-	case space != nil && c.proseFields[r.Kind] != nil:
+		c.watch(space, r.At)
+	case c.proseFields[r.Kind] != nil:
 		for _, text := range prose.TextsOf(r, c.proseFields[r.Kind]) {
 			c.search.Add(text)
 		}
-		c.watchFrom = min(c.watchFrom, r.At+retentionOf(space))
+		c.watch(space, r.At+retentionOf(space))
 	}
+}
+
+// watch has the hosts of a space searched from the earliest deadline of a text that the beacons may erase at a given time.
+func (c *Checker) watch(space *model.Space, erasableAt time.Duration) {
+	from := erasableAt + certifyingTime
+	if known, found := c.spaceWatch[space]; found && known <= from {
+		return
+	}
+	c.spaceWatch[space] = from
+	for i := range c.history.Truth.Hosts {
+		h := sim.HostID(i + 1)
+		if c.replicates(h, space) && !c.watches(h, from) {
+			c.hostWatch[h] = from
+		}
+	}
+}
+
+// watches reports whether some text may be due at a host.
+func (c *Checker) watches(h sim.HostID, at time.Duration) bool {
+	from, found := c.hostWatch[h]
+	return found && from <= at
+}
+
+// replicates reports whether a host stores a space, or its priority subgraph.
+func (c *Checker) replicates(h sim.HostID, space *model.Space) bool {
+	ground := c.history.Truth
+	return slices.Contains(ground.Host(h).Spaces, space.ID) || slices.Contains(ground.Spaces[space.Number].Priority.Keepers, h)
 }
 
 // retentionOf returns the retention that holds once every replica has all upgrades so far.
@@ -157,7 +188,7 @@ func (c *Checker) onReply(e *sim.Event, reply *step.Reply) {
 		return
 	}
 	c.documents.onReply(r, reply)
-	if e.Key.At < c.watchFrom {
+	if !c.watches(e.Host, e.Key.At) {
 		return
 	}
 	isEcho := func(f holdings.Find) bool { return hasMark(c.search.InBytes(r.Body), f.Mark) }
@@ -169,11 +200,7 @@ func hasMark(finds []holdings.Find, m holdings.Mark) bool {
 }
 
 // Sample implements sim.Checker.
-func (c *Checker) Sample(at time.Duration, v sim.View) {
-	if at >= c.watchFrom {
-		c.searchDisks(at, v)
-	}
-}
+func (c *Checker) Sample(at time.Duration, v sim.View) { c.searchDisks(at, v) }
 
 // Verdict implements sim.Checker.
 func (c *Checker) Verdict(end sim.End) sim.Verdict {

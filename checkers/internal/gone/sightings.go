@@ -29,15 +29,37 @@ type sighting struct {
 	where    string
 }
 
+// sightings holds those of one mark.
+type sightings struct {
+	all      []*sighting // in the order in which they first occurred
+	bySource map[source]*sighting
+}
+
+// source is a boot's views, disk or frames.
+type source struct {
+	boot
+	property *report.Property
+}
+
+func (c *Checker) sightingsOf(m holdings.Mark) *sightings {
+	known := c.sightings[m]
+	if known == nil {
+		known = &sightings{bySource: map[source]*sighting{}}
+		c.sightings[m] = known
+	}
+	return known
+}
+
 func (c *Checker) note(b boot, at time.Duration, p *report.Property, where string, finds []holdings.Find) {
 	for _, f := range finds {
-		known := c.sightings[f.Mark]
-		i := slices.IndexFunc(known, func(s *sighting) bool { return s.boot == b && s.property == p })
-		if i < 0 {
-			i, known = len(known), append(known, new(sighting))
-			c.sightings[f.Mark] = known
+		known := c.sightingsOf(f.Mark)
+		last := known.bySource[source{b, p}]
+		if last == nil {
+			last = new(sighting)
+			known.bySource[source{b, p}] = last
+			known.all = append(known.all, last)
 		}
-		*known[i] = sighting{b, f, p, at, where}
+		*last = sighting{b, f, p, at, where}
 	}
 }
 
@@ -48,12 +70,12 @@ type recordID struct {
 	size  int
 }
 
-// searchDisks searches the disks of the honest hosts that are up. It reads each record once.
+// searchDisks searches the disks of the honest hosts that are up and watched. It reads each record once.
 func (c *Checker) searchDisks(at time.Duration, v sim.View) {
 	before := c.records
 	c.records = make(map[recordID][]holdings.Find, len(before))
 	for h := sim.HostID(1); int(h) <= v.Hosts(); h++ {
-		if !c.history.Truth.Host(h).Honest || !v.Up(h) {
+		if !c.watches(h, at) || !c.history.Truth.Host(h).Honest || !v.Up(h) {
 			continue
 		}
 		for _, r := range v.Disk(h) {

@@ -36,6 +36,8 @@ type KnownDefect struct {
 	FixedIn string    `json:"fixed_in"` // the release that fixes it, or "after v0.3" if none does yet
 	Count   int       `json:"count"`    // how often it showed
 	First   Violation `json:"first"`    // the first time
+
+	SpaceName string `json:"space_name,omitempty"` // the space of all these violations, if they have one and the run has several
 }
 
 func (k KnownDefect) String() string {
@@ -46,6 +48,10 @@ func (k KnownDefect) String() string {
 	case !strings.HasPrefix(fixed, "after "):
 		fixed = "in release " + fixed
 	}
+	count := plural(k.Count, "violation")
+	if k.SpaceName != "" {
+		count += " in space " + k.SpaceName
+	}
 	return fmt.Sprintf("%s: %s by a known defect: %s %s (%s, fixed %s); first: %s",
-		k.First.Property, plural(k.Count, "violation"), k.Build, k.What, k.Defect, fixed, k.First.What)
+		k.First.Property, count, k.Build, k.What, k.Defect, fixed, k.First.What)
 }

@@ -16,7 +16,10 @@ func (b *builder) verdict(v sim.Verdict) results.Verdict {
 	}
 	for _, k := range v.Known {
 		first := violations([]sim.Violation{k.First})[0]
-		out.Known = append(out.Known, results.KnownDefect{Build: k.Build, Defect: k.Defect, What: k.What, FixedIn: k.FixedIn, Count: k.Count, First: first})
+		out.Known = append(out.Known, results.KnownDefect{
+			Build: k.Build, Defect: k.Defect, What: k.What, FixedIn: k.FixedIn, Count: k.Count, First: first,
+			SpaceName: b.layout.nameAmongSpaces(k.First.Space),
+		})
 	}
 	for _, m := range v.Metrics {
 		out.Metrics = append(out.Metrics, results.Metric(m))
@@ -39,6 +42,16 @@ func (b *builder) verdict(v sim.Verdict) results.Verdict {
 		out.Properties = append(out.Properties, kept)
 	}
 	return out
+}
+
+// nameAmongSpaces returns the name of a space, or "" if the run has no other.
+func (c *layout) nameAmongSpaces(id [32]byte) string {
+	for _, sp := range c.spaces {
+		if sp.id == id && len(c.spaces) > 1 {
+			return sp.name
+		}
+	}
+	return ""
 }
 
 func violations(list []sim.Violation) (out []results.Violation) {

@@ -50,7 +50,42 @@ var supporting = []string{
 	"agreement", "no-framing", "evidence", "overlay", "eclipse", "conservation", "reconciliation", "bounds", "signaling", "migration",
 }
 
-const maxCheckerLines = 14
+// secondary lists the checkers that join them if a run has over maxCheckerNames checkers. That line then counts them.
+var secondary = []string{"compatibility", "confidentiality", "delivery", "linearizability", "availability", "rollout", "agents"}
+
+const (
+	maxCheckerLines = 14
+	maxCheckerNames = 21
+)
+
+// isFolded reports whether a checker whose outcome is as expected shares its line with others.
+func isFolded(r *results.Record, v results.Verdict) bool {
+	isSupporting := slices.Contains(supporting, v.Checker)
+	if len(r.Verdicts) > maxCheckerNames {
+		return isSupporting || slices.Contains(secondary, v.Checker)
+	}
+	return len(r.Verdicts) > maxCheckerLines && isSupporting && v.Outcome == results.Pass
+}
+
+// foldedSummary returns the shared line. It always names the checkers that had nothing to check.
+func foldedSummary(r *results.Record, folded []results.Verdict) string {
+	var passed, idle []string
+	for _, v := range folded {
+		if v.Outcome == results.Pass {
+			passed = append(passed, v.Checker)
+		} else {
+			idle = append(idle, v.Checker)
+		}
+	}
+	if len(r.Verdicts) <= maxCheckerNames {
+		return strings.Join(passed, ", ")
+	}
+	line := plural(len(passed), "more checker") + ", which -v lists"
+	if len(idle) > 0 {
+		line += "; nothing to check for " + strings.Join(idle, ", ")
+	}
+	return line
+}
 
 // summary prints the short form of a run: every problem in full, then the remaining checkers, one line for all faults,
 // and the outcome.
@@ -60,7 +95,8 @@ func (p *printer) summary(r *results.Record) {
 	if run.Outcome != results.Pass && run.Why != r.StrictError() { // the conclusion says that
 		p.row(p.mark(run.Outcome, 8), run.Why)
 	}
-	var failed, folded []string
+	var failed []string
+	var folded []results.Verdict
 	for _, i := range worstFirst(r, grades) {
 		v, g := r.Verdicts[i], grades[i]
 		head := func(mark string) string { return fmt.Sprintf("  %s %-15s  ", mark, v.Checker) }
@@ -77,16 +113,16 @@ func (p *printer) summary(r *results.Record) {
 			}
 		case v.Outcome == results.Fail: // the scenario expects it
 			p.row(head(p.mark(v.Outcome, 7)), g.Why)
+		case isFolded(r, v):
+			folded = append(folded, v)
 		case v.Outcome == results.Vacuous:
 			p.row(head("waived "), "nothing to check: "+v.Waived)
-		case len(r.Verdicts) > maxCheckerLines && slices.Contains(supporting, v.Checker):
-			folded = append(folded, v.Checker)
 		default:
 			p.row(head(p.mark(v.Outcome, 7)), passLine(r, v, results.Columns-len(head("pass   "))))
 		}
 	}
 	if len(folded) > 0 {
-		p.row("  "+p.mark(results.Pass, 8), strings.Join(folded, ", "))
+		p.row("  "+p.mark(results.Pass, 8), foldedSummary(r, folded))
 	}
 	p.excused(r)
 	p.against(r)
@@ -150,10 +186,32 @@ func knownSummary(known []results.KnownDefect) string {
 	if len(builds) > maxNamedBuilds {
 		whose = plural(len(builds), "old release")
 	}
-	return fmt.Sprintf("%s by %s of %s; -v lists them", plural(violations, "violation"), plural(len(defects), "known defect"), whose)
+	return fmt.Sprintf("%s%s by %s of %s; -v lists them",
+		plural(violations, "violation"), knownSpaces(known), plural(len(defects), "known defect"), whose)
 }
 
-const maxNamedBuilds = 3
+// knownSpaces says where known defects have shown, as in " in space town". It is empty unless each violation names its space.
+func knownSpaces(known []results.KnownDefect) string {
+	spaces := map[string]bool{}
+	for _, k := range known {
+		spaces[k.SpaceName] = true
+	}
+	names := strings.Join(slices.Sorted(maps.Keys(spaces)), ", ")
+	switch {
+	case spaces[""]:
+		return ""
+	case len(spaces) == 1:
+		return " in space " + names
+	case len(spaces) > maxNamedSpaces:
+		return " in " + plural(len(spaces), "space")
+	}
+	return " in spaces " + names
+}
+
+const (
+	maxNamedBuilds = 3
+	maxNamedSpaces = 2
+)
 
 // extent says how much a checker checked. If it has topics, that includes how many of them had a case.
 func extent(v results.Verdict) string {

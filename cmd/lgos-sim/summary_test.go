@@ -207,3 +207,29 @@ func TestKnownDefectsTakeOneLine(t *testing.T) {
 		t.Errorf("-v must describe each defect:\n%s", text)
 	}
 }
+
+func TestKnownDefectsNameTheirSpace(t *testing.T) {
+	for other, want := range map[string]string{
+		"town":  "3 violations in space town by 1 known defect",
+		"guild": "3 violations in spaces guild, town by 1 known defect",
+		"":      "3 violations by 1 known defect",
+	} {
+		got := knownSummary([]results.KnownDefect{{Defect: "a", Count: 2, SpaceName: "town"}, {Defect: "a", Count: 1, SpaceName: other}})
+		if !strings.HasPrefix(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestSummaryOfEverythingCountsMinorCheckers(t *testing.T) {
+	r := mainJobRecord()
+	for _, name := range strings.Fields("compatibility confidentiality availability finality rollout agents kept secret gone migration") {
+		r.Verdicts = append(r.Verdicts, results.Verdict{Checker: name, Outcome: results.Pass, Checked: 1})
+	}
+	r.Verdicts = append(r.Verdicts, results.Verdict{Checker: "linearizability", Outcome: results.Vacuous, Waived: "no quorum reads"})
+	text := printed(r, false)
+	const want = "\n  pass    14 more checkers, which -v lists; nothing to check for linearizability\n"
+	if !strings.Contains(text, want) || !strings.Contains(text, properties["gone"]) || strings.Count(text, "\n") != 8+1+5 {
+		t.Errorf("want 14 lines, one for gone and one %q:\n%s", want, text)
+	}
+}

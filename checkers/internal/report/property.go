@@ -169,11 +169,13 @@ func (p *Property) Fail(v Violation, format string, args ...any) {
 	}
 }
 
-// countKnown counts a violation that a known defect explains, and keeps the first of each defect.
+// countKnown counts a violation that a known defect explains, and keeps the first of each defect in each space.
 func (p *Property) countKnown(v Violation, format string, args []any) {
 	t, d := p.table, v.known
 	for i := range t.known {
-		if k := &t.known[i]; k.First.Property == p.result.ID && k.Build == d.Build && k.Defect == string(d.Gap) {
+		k := &t.known[i]
+		isSameDefect := k.Build == d.Build && k.Defect == string(d.Gap)
+		if isSameDefect && k.First.Property == p.result.ID && k.First.Space == v.fields.Space {
 			k.Count++
 			return
 		}

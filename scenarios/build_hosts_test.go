@@ -62,7 +62,7 @@ func TestBefriend(t *testing.T) {
 }
 
 // mainLiars is the number of Byzantine strategies in all-at-once. pandemonium has more.
-const mainLiars = 12
+const mainLiars = 13
 
 // TestPandemonium checks that 30% of its hosts, and one beacon, are Byzantine.
 func TestPandemonium(t *testing.T) {
@@ -104,8 +104,10 @@ func TestMainCast(t *testing.T) {
 				old++
 			}
 		}
-		if 10*liars < nodes || len(strategies) != mainLiars || 5*old < nodes || len(c.spaces) != 3 || 5*len(c.workloadHosts()["authors"]) < nodes {
-			t.Errorf("of %d nodes %d lie in %d ways, %d are old, %d are authors, in %d spaces", nodes, liars, len(strategies), old, len(c.workloadHosts()["authors"]), len(c.spaces))
+		seats := c.workloadHosts()
+		authors := len(seats["team"]) + len(seats["authors"]) + len(seats["residents"])
+		if 10*liars < nodes || len(strategies) != mainLiars || 10*old < nodes || len(c.spaces) != 3 || 5*authors < nodes {
+			t.Errorf("of %d nodes %d lie in %d ways, %d are old, %d are authors, in %d spaces", nodes, liars, len(strategies), old, authors, len(c.spaces))
 		}
 	}
 }

@@ -11,7 +11,7 @@ command=$1 nodes=$2 sim=${SIM:-bin/lgos-sim}
 shift 2
 
 # The slowest scenarios, with their sizes under SMALL=1. They start first, so that they overlap the others.
-slowest='all-at-once:60 editing-sprint:16 misfits:20 long-history:20 long-offline:24 lenders-leave:30 drafting:24'
+slowest='all-at-once:60 deployed:60 editing-sprint:16 misfits:20 long-history:20 long-offline:24 lenders-leave:30 drafting:24'
 
 # small_sizes NAME... prints NAME:NODES for each scenario.
 small_sizes() {

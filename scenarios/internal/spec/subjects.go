@@ -47,7 +47,7 @@ func MissingSubject(s *Scenario, checker string) string {
 }
 
 // onlyOtherBuildsBroadcast reports whether the scenario has nodes of this build, and all of them act as a release without
-// the broadcast layer of protocol 3. That is the main job with --set kernel=2. A launcher chooses its own build.
+// the broadcast layer of protocol 3. A launcher chooses its own build.
 func onlyOtherBuildsBroadcast(s *Scenario) bool {
 	thisBuild := func(g Group) bool { return g.Build == "" && !Nodeless(&g) && !HasLauncher(s, g) }
 	broadcasts := func(g Group) bool { return thisBuild(g) && max(Release(s, g), g.Then) >= wire.V3 }

@@ -43,3 +43,15 @@ func TestAllAppsOldHostsHasFirstCharter(t *testing.T) {
 		t.Errorf("want charter version 1, got %d", charter.Version.Number())
 	}
 }
+
+// TestScenariosKeepTheirSmallestSizes has the least --nodes of v0.4, for the scenarios that have gained hosts.
+func TestScenariosKeepTheirSmallestSizes(t *testing.T) {
+	for name, nodes := range map[string]int{
+		"inbox-day": 12, "hub-day": 15, "editor-day": 12, "messenger-day": 12, "goals-day": 12, "learn-day": 12,
+		"subscription-day": 20, "all-apps-day": 18, "all-at-once": 60, "all-releases": 11,
+	} {
+		if _, err := NewPlan(builtin(name), Settings{Seed: 1, Nodes: nodes}); err != nil {
+			t.Errorf("%s at %d nodes: %v", name, nodes, err)
+		}
+	}
+}

@@ -66,6 +66,8 @@ const finalShare = 0.75
 // work therefore arrives after the other two have certified checkpoints without it.
 func withDayBeacons(s Scenario) Scenario {
 	s = withGroups(s, beacons("beacons", 2), beacons("outpost", 1))
+	temps := &s.Groups[slices.IndexFunc(s.Groups, func(g Group) bool { return g.Name == "temps" })]
+	temps.Count, temps.Share = 0, 1.5/float64(s.Nodes) // two hosts, but one in a smaller run, which needs the room for a beacon
 	s.Placements = []Placement{{Space: "project", On: []string{"beacons", "outpost"}}}
 	s.Waive = append(s.Waive, Waiver{Checker: "linearizability", Why: "the users make no quorum read"})
 	s.Work[0].Spec.(*workload.Apps).Final = finalShare

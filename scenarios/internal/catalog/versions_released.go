@@ -52,7 +52,7 @@ func oldRelease() Scenario {
 // It covers VER-4.
 func allReleases() Scenario {
 	s := shortBase("all-releases", "The real nodes of all releases share a space with this build's. Their users chat, compute and work in the applications, through a partition, crashes and a rollout.")
-	s.Nodes, s.Waive = 4+3*len(released.All()), nil
+	s.Nodes, s.Waive = 5+2*len(released.All()), nil
 	s.Groups = []Group{{Name: "owners", Count: 1, Role: "owner"}, {Name: "people", Role: "member", Device: "laptop"}}
 	staying := []string{"people"}
 	var deployed []string
@@ -60,8 +60,12 @@ func allReleases() Scenario {
 		name := strings.ReplaceAll(r.Name, ".", "-")
 		staying = append(staying, name)
 		deployed = append(deployed, name+"-deployed")
+		hosts := 1 // so that all fit into 11 nodes
+		if r == released.Newest() {
+			hosts = 2
+		}
 		s.Groups = append(s.Groups,
-			Group{Name: name, Count: 2, Build: r.Name, Role: "member", Device: "laptop"},
+			Group{Name: name, Count: hosts, Build: r.Name, Role: "member", Device: "laptop"},
 			Group{Name: name + "-deployed", Count: 1, Build: r.Name, Role: "member"})
 	}
 	everyone := slices.Concat([]string{"owners"}, staying, deployed)

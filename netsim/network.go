@@ -22,6 +22,7 @@ type Config struct {
 	// base latency is a lower bound.
 	Jitter      float64
 	JitterSigma float64
+	JitterTime  time.Duration // widens the range of uniform jitter by this much, whatever the base latency
 
 	Loss, Dup, Corrupt, Reorder float64       // fractions of packets
 	Hold                        time.Duration // maximum extra delay of a reordered packet; 0 means 50 ms
@@ -72,7 +73,8 @@ type Network struct {
 	siteRates    *Sites     // nil unless hosts have their site's bandwidth
 	nat          []NAT      // indexed by host
 
-	jitter          uint64     // fraction of the base latency, in units of 2^-32
+	jitter          uint64 // fraction of the base latency, in units of 2^-32
+	jitterTime      int64
 	lognormalJitter *quantiles // fraction of the base latency, in units of 2^-20; nil for uniform jitter
 	loss            probability
 	dup             probability
@@ -132,6 +134,10 @@ func (c *Config) check() error {
 		return errorf("Jitter %v is not in 0..100", c.Jitter)
 	case !(c.JitterSigma >= 0 && c.JitterSigma <= 5):
 		return errorf("JitterSigma %v is not in 0..5", c.JitterSigma)
+	case c.JitterTime < 0 || c.JitterTime > time.Hour:
+		return errorf("JitterTime %v is not in 0s..1h", c.JitterTime)
+	case c.JitterTime > 0 && c.JitterSigma > 0:
+		return errorf("JitterTime is uniform, and cannot be combined with JitterSigma")
 	case c.Hold < 0:
 		return errorf("Hold %v is negative", c.Hold)
 	case checkRate("Up", c.Up) != nil:
@@ -157,8 +163,8 @@ func New(c Config) (*Network, error) {
 	}
 	n := &Network{
 		packetKey: keyedHash(c.Seed, c.Luck, 0), placementKey: keyedHash(c.Seed, 0, 0), hosts: c.Hosts,
-		jitter: uint64(math.Round(c.Jitter * (1 << 32))),
-		loss:   toProbability(c.Loss), dup: toProbability(c.Dup), corrupt: toProbability(c.Corrupt), reorder: toProbability(c.Reorder),
+		jitter: uint64(math.Round(c.Jitter * (1 << 32))), jitterTime: int64(c.JitterTime),
+		loss: toProbability(c.Loss), dup: toProbability(c.Dup), corrupt: toProbability(c.Corrupt), reorder: toProbability(c.Reorder),
 		hold: int64(c.Hold), queue: int64(c.Queue), header: int64(c.Header),
 		uplinks: make([]link, c.Hosts+1), downlinks: make([]link, c.Hosts+1),
 	}
@@ -300,7 +306,7 @@ func (n *Network) Depart(now time.Duration, p Packet, buf []Arrival) []Arrival {
 
 // sampleJitter returns the delay to add to a base latency.
 func (n *Network) sampleJitter(base int64, seed packetSeed) int64 {
-	if n.jitter == 0 {
+	if n.jitter == 0 && n.jitterTime == 0 {
 		return 0
 	}
 	if n.lognormalJitter != nil {
@@ -308,7 +314,7 @@ func (n *Network) sampleJitter(base int64, seed packetSeed) int64 {
 		return int64(uint64(base)/(1<<20)*share + uint64(base)%(1<<20)*share>>20)
 	}
 	most := mul32(uint64(base), n.jitter)
-	return uniformBelow(seed.sample(topicJitter), int64(most)+1)
+	return uniformBelow(seed.sample(topicJitter), int64(most)+n.jitterTime+1)
 }
 
 // applyAnomalies applies the base network's corruption, reordering and duplication to a packet that was not lost.

@@ -24,11 +24,11 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 		leastRTO = sim.WindowRTO
 	}
 	t.Net = checkers.NetFigures{
-		Latency: longest + time.Duration(s.Network.Jitter*float64(longest)) + queue,
+		Latency: longest + time.Duration(s.Network.Jitter*float64(longest)) + s.Network.JitterTime + queue,
 		Loss:    s.Network.Loss,
 		RTO:     max(leastRTO, 2*2*longest),
 		Backlog: backlogDelay(s, 2*longest),
-		DialMax: 10 * time.Second,
+		DialMax: spec.DialTimeout,
 		DownMax: 30 * time.Second,
 
 		Congestion: s.Network.Congestion,
@@ -36,7 +36,7 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 	m := spec.MembershipOf(s.Node)
 	t.Views = checkers.ViewFigures{Active: m.Active, Passive: m.Passive, Cycle: m.Cycle, Answer: timing.ProbeTimeout}
 	t.Net.Between = func(a, b netsim.HostID) time.Duration {
-		return time.Duration((1+s.Network.Jitter)*float64(max(net.Latency(a, b), net.Latency(b, a)))) + queue
+		return time.Duration((1+s.Network.Jitter)*float64(max(net.Latency(a, b), net.Latency(b, a)))) + s.Network.JitterTime + queue
 	}
 	t.Node = checkers.NodeFigures{
 		GossipPeriod: spec.GossipPeriod(s.Node),

@@ -146,7 +146,7 @@ func effectiveLatency(net *netsim.Network, x, y sim.HostID) time.Duration {
 
 func newNetwork(s *Scenario, hosts int, native netsim.HostSet, seed, luck uint64, measured *latencyfile.File) (*netsim.Network, error) {
 	n := &s.Network
-	c := netsim.Config{Seed: seed, Luck: luck, Hosts: hosts, NAT: n.NAT, Jitter: n.Jitter, Loss: n.Loss, Dup: n.Duplicate, Reorder: n.Reorder}
+	c := netsim.Config{Seed: seed, Luck: luck, Hosts: hosts, NAT: n.NAT, Jitter: n.Jitter, JitterTime: n.JitterTime, Loss: n.Loss, Dup: n.Duplicate, Reorder: n.Reorder}
 	switch n.Kind {
 	case "regions":
 		c.Sites, c.SiteBandwidth = netsim.Regions(), n.Bandwidth

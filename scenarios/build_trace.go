@@ -39,6 +39,7 @@ func fitTraces(s *Scenario, data *dataFiles) {
 		if t.Near > 0 || t.Far > 0 {
 			n := &s.Network
 			n.Kind, n.File, n.Unit, n.Jitter, n.Latency = "fixed", "", "", 0, max(traceLatency, t.Near)
+			n.JitterTime = 0
 			if t.Far > 0 {
 				n.Latency = min(n.Latency, t.Far)
 			}

@@ -140,8 +140,8 @@ func TestDeepFilesAreRefused(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]string{
-		"name: &a x\n":                             "x.yaml:1: anchors, aliases",
-		"name: *a\n":                               "anchors, aliases",
+		"name: !a x\n":                             "x.yaml:1: tags are not",
+		"name: *a\n":                               "needs an anchor",
 		"spaces: " + strings.Repeat("[", 33):       "nested too deep",
 		strings.Repeat(" ", 600) + "name: x\n":     "nested too deep",
 		"spaces:\n  - " + strings.Repeat("- ", 70): "nested too deep",

@@ -5,6 +5,7 @@ import (
 	"os"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -20,7 +21,7 @@ func hangLimit(limits Limits) (time.Duration, error) {
 	case text == "off":
 		return -1, nil
 	case text != "":
-		limit, err := time.ParseDuration(text)
+		limit, err := quantity.Duration(text)
 		if err != nil || limit <= 0 || limit > 24*time.Hour {
 			return 0, fmt.Errorf("%s=%s: give a time of up to 24h, such as 2m, or off", hangLimitVar, text)
 		}

@@ -54,5 +54,5 @@ func dryRun(s Scenario) error {
 	return err
 }
 
-// ParseYAML parses the syntax of an untrusted YAML file. It rejects anchors, aliases, tags and deep nesting.
+// ParseYAML parses the syntax of an untrusted YAML file. It expands aliases and merge keys, and rejects tags and deep nesting.
 func ParseYAML(b []byte) (f *ast.File, err error) { return yamlfile.Parse(b) }

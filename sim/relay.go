@@ -13,9 +13,9 @@ import (
 // means no limit. A connection that reaches its time or byte limit ends as Closed.
 type Relay struct {
 	Host     HostID        `yaml:"-"`
-	Circuits int           `yaml:"circuits,omitempty"` // limit on concurrent connections; 0 means no limit
-	Time     time.Duration `yaml:"time,omitempty"`     // limit on the duration of a connection; 0 means no limit
-	Bytes    int           `yaml:"bytes,omitempty"`    // limit on the bytes of a connection in each direction; 0 means no limit
+	Circuits int           `yaml:"circuits,omitempty"`           // limit on concurrent connections; 0 means no limit
+	Time     time.Duration `yaml:"time,omitempty"`               // limit on the duration of a connection; 0 means no limit
+	Bytes    int           `yaml:"bytes,omitempty" unit:"bytes"` // limit on the bytes of a connection in each direction; 0 means no limit
 }
 
 // circuit is an allocation on a relay, identified by the dialer's endpoint. If the dialer crashes, the circuit is held

@@ -72,7 +72,8 @@ func (f *gossipFlags) check() error {
 		if p, err := quantity.Number(l); err != nil || !(p >= 0 && p < 1) {
 			return fmt.Errorf("--loss %s: give a fraction from 0 to below 1, as in 0.05 or 5%%", l)
 		}
-		f.Set["loss"] = append(f.Set["loss"], plainNumber(l))
+		plain, _ := canonicalNumber(l) // it is a number
+		f.Set["loss"] = append(f.Set["loss"], plain)
 	}
 	key := ""
 	for _, value := range f.set {

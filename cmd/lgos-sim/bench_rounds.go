@@ -10,12 +10,12 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
 )
@@ -62,8 +62,8 @@ func (f *benchRounds) enabled(cmd *cobra.Command) (bool, error) {
 		return false, errors.New("--fail-slower is for --compare: give a binary or a revision to compare with")
 	}
 	if cmd.Flags().Changed("fail-slower") {
-		percent, ok := strings.CutSuffix(f.failSlower, "%")
-		v, err := strconv.ParseFloat(percent, 64)
+		percent, ok := quantity.CutPercent(f.failSlower)
+		v, err := quantity.Number(percent)
 		if !ok || err != nil || !(v >= 0 && v < 1000) {
 			return false, fmt.Errorf("--fail-slower %s: write a percentage such as 10%%", f.failSlower)
 		}

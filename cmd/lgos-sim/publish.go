@@ -60,10 +60,10 @@ server. Give it again only to replace a signing key that is lost or stolen.`,
 	fs := cmd.Flags()
 	fs.StringVar(&o.To, "to", "", "the `FOLDER` from which the page is served (default: web, beside this program)")
 	fs.StringVar(&o.From, "from", "", "the `FOLDER` of the built page whose node is released (default: that of --to)")
-	fs.IntVar(&o.Percent, "percent", 100, "give the release to `N` percent of the tabs")
+	fs.IntVar(&o.Percent, "percent", 100, "give the release to this `PERCENT` of the tabs")
 	fs.BoolVar(&rollback, "rollback", false, "withdraw the newest release, and return to the one before")
 	fs.BoolVar(&renew, "renew", false, "only sign the manifest again")
-	fs.IntVar(&days, "days", 90, "the manifest starts downloads for `N` days")
+	fs.IntVar(&days, "days", 90, "the manifest starts downloads for so many `DAYS`")
 	fs.StringVar(&o.Key, "key", "signing-key.json", "the `FILE` of the signing key")
 	fs.StringVar(&o.RootKey, "root-key", "", "appoint a new signing key with the offline key in this `FILE`")
 	return cmd

@@ -9,7 +9,6 @@ import (
 	"runtime"
 	"runtime/debug"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -279,25 +278,6 @@ func parseSet(pairs []string) (map[string]string, error) {
 		set[k] = v
 	}
 	return set, nil
-}
-
-// parseSize parses 500MB, 2GB, 2GiB or plain bytes.
-func parseSize(s string) (int64, error) {
-	text, factor := strings.TrimSuffix(strings.ToUpper(s), "B"), 1.0
-	for _, unit := range []struct {
-		name   string
-		factor float64
-	}{{"KI", 1 << 10}, {"MI", 1 << 20}, {"GI", 1 << 30}, {"K", 1e3}, {"M", 1e6}, {"G", 1e9}} {
-		if rest, ok := strings.CutSuffix(text, unit.name); ok {
-			text, factor = rest, unit.factor
-			break
-		}
-	}
-	n, err := strconv.ParseFloat(text, 64)
-	if err != nil || !(n > 0) || n*factor > 1<<60 {
-		return 0, fmt.Errorf("write a size such as 500MB, 2GB or 2GiB")
-	}
-	return int64(n * factor), nil
 }
 
 // interrupted returns a Stop function that gives a reason once ctx has ended.

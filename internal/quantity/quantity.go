@@ -1,4 +1,4 @@
-// Package quantity parses numbers, durations and switches as people type them, in files and in flags.
+// Package quantity parses numbers, shares, sizes, rates, durations and switches as people type them, in files and in flags.
 package quantity
 
 import (
@@ -64,7 +64,7 @@ func prefixed(s string) (*big.Int, bool) {
 
 // Number parses a finite decimal number, such as 0.05, 0,05 or 5%.
 func Number(text string) (float64, error) {
-	digits, percent := strings.CutSuffix(strings.TrimSpace(text), "%")
+	digits, percent := CutPercent(text)
 	s, err := plain(digits)
 	if err != nil {
 		return 0, err
@@ -102,6 +102,25 @@ func Integer(text string) (i *big.Int, exact bool, err error) {
 	return i, accuracy == big.Exact, nil
 }
 
+// Int parses a whole number that fits an int.
+func Int(text string) (int, error) {
+	i, exact, err := Integer(text)
+	if err != nil || !exact {
+		return 0, fmt.Errorf("%q is not a whole number", text)
+	}
+	n, err := strconv.Atoi(i.String())
+	if err != nil {
+		return 0, fmt.Errorf("%s is too large", text)
+	}
+	return n, nil
+}
+
+// CutPercent returns a text without its percent sign, for a value that is counted in percent.
+func CutPercent(text string) (number string, found bool) {
+	number, found = strings.CutSuffix(strings.TrimSpace(text), "%")
+	return strings.TrimSpace(number), found
+}
+
 var durationPart = regexp.MustCompile(`^([\d.,]+)[\s\p{Zs}]*(\p{L}+)[\s\p{Zs}]*`)
 
 // unitOf returns a unit of time as one that time.ParseDuration knows, and a factor.
@@ -123,11 +142,13 @@ func unitOf(name string) (unit string, factor time.Duration) {
 		return "h", 1
 	case "d", "day":
 		return "h", 24
+	case "w", "wk", "week":
+		return "h", 7 * 24
 	}
 	return "", 0
 }
 
-// Duration parses a time such as 30s, "30 s", "1 min 30 s", "2 days" or 0. Any other number needs a unit.
+// Duration parses a time such as 30s, "30 s", "1 min 30 s", "2 days", "1 week" or 0. Any other number needs a unit.
 func Duration(text string) (time.Duration, error) {
 	if d, err := time.ParseDuration(text); err == nil {
 		return d, nil

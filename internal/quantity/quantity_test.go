@@ -56,6 +56,9 @@ func FuzzQuantity(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		_, _ = Number(text)
 		_, _ = Ranges(text)
+		if size, _ := Size(text); size < 0 {
+			t.Errorf("Size(%q) = %d", text, size)
+		}
 		_, _, _ = Integer(text)
 		got, err := Duration(text)
 		if want, goErr := time.ParseDuration(text); goErr == nil && (err != nil || got != want) {

@@ -9,7 +9,7 @@ import (
 )
 
 // rateUnit matches the end of a rate: a prefix, and bits or bytes with or without "per second".
-var rateUnit = regexp.MustCompile(`((?i:kilo|kibi|mega|mebi|giga|gibi|tera|tebi|[kmgt]i?))?(?:((?i:bits?|bytes?)|[bB])(?:/s|ps|Ps|PS)?)?$`)
+var rateUnit = regexp.MustCompile(unitPrefix + `(?:((?i:bits?|bytes?)|[bB])(?:/s|ps|Ps|PS)?)?$`)
 
 // Rate parses a data rate, such as 20 Mbit/s, 20Mbps, 20M, "1 Gibit" or 2.5 MB/s, and returns it in bit/s. A number alone is in bit/s.
 func Rate(text string) (float64, error) {
@@ -20,15 +20,7 @@ func Rate(text string) (float64, error) {
 	if err != nil || rate < 0 || strings.Contains(digits, "%") {
 		return 0, fmt.Errorf("%q is not a rate such as 20 Mbit/s or 500 kbit/s", text)
 	}
-	if prefix := strings.ToLower(m[1]); prefix != "" {
-		base := 1000.0
-		if strings.HasSuffix(prefix, "i") {
-			base = 1024
-		}
-		for range 1 + strings.IndexByte("kmgt", prefix[0]) {
-			rate *= base
-		}
-	}
+	rate = scale(rate, m[1])
 	if m[2] == "B" || strings.HasPrefix(strings.ToLower(m[2]), "byte") {
 		rate *= 8
 	}

@@ -63,14 +63,18 @@ type Entry struct {
 
 // The types of fields. The fields of requests have further ones.
 const (
-	Text    = "text"
-	Integer = "integer"
-	Number  = "number"
-	Time    = "time"
-	Boolean = "true or false"
-	Hosts   = "host numbers"
-	Any     = "any value"
-	Mapping = "mapping"
+	Text         = "text"
+	Integer      = "integer"
+	Number       = "number"
+	Time         = "time"
+	Size         = "size"
+	Rate         = "rate"
+	Percent      = "percentage"
+	NumberOrTime = "number or time"
+	Boolean      = "true or false"
+	Hosts        = "host numbers"
+	Any          = "any value"
+	Mapping      = "mapping"
 )
 
 // Field describes one key of an entry. Its texts put other keys in backquotes.

@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"slices"
 	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
 )
 
 type object = map[string]any
@@ -33,6 +35,7 @@ func (all Entries) Schema() []byte {
 	delete(definitions, Key+"."+TopLevel)
 	root["$schema"], root["title"], root["definitions"] = "http://json-schema.org/draft-07/schema#", "lgos-sim scenario", definitions
 	root["properties"].(object)["$schema"] = object{"type": "string", "description": "Where an editor finds this schema."}
+	root["patternProperties"] = object{"^" + yamlfile.AnchorsPrefix: object{"description": "A place for anchors."}}
 	addStepRequests(root, definitions, all.Of(Request))
 
 	var b bytes.Buffer
@@ -146,6 +149,12 @@ func valueSchema(f Field) object {
 		return object{"type": []string{"number", "string"}, "pattern": `^[-+]?[0-9.,]+( ?%|e[-+]?[0-9]+)$`}
 	case Time:
 		return object{"type": []string{"string", "integer"}, "pattern": `^(0|-?([0-9.,]+ ?[a-zA-Zµμ]+ ?)+)$`, "minimum": 0, "maximum": 0}
+	case NumberOrTime:
+		return object{"anyOf": []object{valueSchema(Field{Type: Number}), valueSchema(Field{Type: Time})}}
+	case Size, Rate:
+		return object{"type": []string{"number", "string"}, "pattern": `^[0-9.,]+(e[-+]?[0-9]+)? ?[a-zA-Z/]*$`}
+	case Percent:
+		return object{"type": []string{"integer", "string"}, "pattern": `^[0-9]+ ?%$`}
 	case Boolean:
 		return object{"type": "boolean"}
 	case Hosts:

@@ -157,8 +157,10 @@ func Match(name string, choices []string) string {
 
 // Field is one key of a struct.
 type Field struct {
-	Key   string
-	Value reflect.Value
+	Key     string
+	Value   reflect.Value
+	Unit    string // tag unit: what a number counts, which is Bytes, BitsPerSecond, Percent or nothing
+	TimeKey string // tag time: the key that receives this one's value if that is a time
 
 	short bool   // tag short: a single value in place of the struct stands for this key
 	names string // tag names: the key of a list that receives the items of this one that are names and not numbers
@@ -186,7 +188,7 @@ func Fields(v reflect.Value) (fields []Field) {
 		case key == "":
 			fields = append(fields, Field{Key: strings.ToLower(f.Name), Value: v.Field(i)})
 		default:
-			fields = append(fields, Field{key, v.Field(i), f.Tag.Get("short") != "", f.Tag.Get("names")})
+			fields = append(fields, Field{key, v.Field(i), f.Tag.Get("unit"), f.Tag.Get("time"), f.Tag.Get("short") != "", f.Tag.Get("names")})
 		}
 	}
 	return fields
@@ -207,6 +209,9 @@ func (d decoder) fields(entries []entry, v reflect.Value, path string) {
 		if e.name == "$schema" && path == "" { // how a JSON file names its schema to editors
 			continue
 		}
+		if strings.HasPrefix(e.name, AnchorsPrefix) && path == "" {
+			continue
+		}
 		key := Match(e.name, keys)
 		if key == "" {
 			d.mistakes = append(d.mistakes, Problem{d.File, line(e.key), path, suggest.Unknown("field", e.name, keys) + commaHint(e)})
@@ -215,6 +220,9 @@ func (d decoder) fields(entries []entry, v reflect.Value, path string) {
 				continue
 			}
 			given[key] = true
+		}
+		if other := fields[slices.Index(keys, key)].TimeKey; other != "" && isTime(e.value) {
+			key = other
 		}
 		at := join(path, key)
 		switch {
@@ -228,7 +236,7 @@ func (d decoder) fields(entries []entry, v reflect.Value, path string) {
 			if f.names != "" {
 				value, named[f.names] = splitNames(value)
 			}
-			d.value(value, f.Value, at)
+			d.field(value, f, at)
 		}
 	}
 	for _, f := range fields {

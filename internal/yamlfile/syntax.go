@@ -23,8 +23,8 @@ const (
 	maxIndicators = 64  // indicators on one line
 )
 
-// Parse parses the syntax of an untrusted file. It rejects deep nesting, and also anchors, aliases and tags, which can
-// expand a small file enormously and which no file of ours needs. It turns the parser's panics into errors.
+// Parse parses the syntax of an untrusted file. It expands aliases and merge keys up to a limit, rejects tags and deep
+// nesting, and turns the parser's panics into errors.
 func Parse(b []byte) (f *ast.File, err error) {
 	if b, err = textfile.Decode(b); err != nil {
 		return nil, err
@@ -38,7 +38,11 @@ func Parse(b []byte) (f *ast.File, err error) {
 	if err := checkTokens(tokens); err != nil {
 		return nil, err
 	}
-	return parser.Parse(tokens, 0)
+	f, err = parser.Parse(tokens, 0)
+	if err != nil {
+		return nil, err
+	}
+	return f, expandAliases(f)
 }
 
 // limitError is the error for valid YAML that Parse does not accept.
@@ -82,7 +86,7 @@ func syntaxProblem(err error) Problem {
 }
 
 func checkTokens(tokens token.Tokens) error {
-	open, line, indicators := 0, 0, 0
+	open, line, indicators, anchors := 0, 0, 0, 0
 	for _, t := range tokens {
 		at := t.Position
 		refuse := func(why string) error { return &limitError{at.Line, at.Column, why} }
@@ -90,8 +94,13 @@ func checkTokens(tokens token.Tokens) error {
 			line, indicators = at.Line, 0
 		}
 		switch t.Type {
-		case token.AnchorType, token.AliasType, token.MergeKeyType, token.TagType:
-			return refuse("anchors, aliases, merges and tags are not supported: write the values out")
+		case token.TagType:
+			return refuse("tags are not supported; put text that begins with ! in quotes")
+		case token.AnchorType:
+			anchors++
+			if anchors > maxAnchors {
+				return refuse(fmt.Sprintf("a file may have at most %d anchors", maxAnchors))
+			}
 		case token.SequenceStartType, token.MappingStartType:
 			open++
 		case token.SequenceEndType, token.MappingEndType:

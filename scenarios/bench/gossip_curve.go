@@ -84,8 +84,8 @@ func (c GossipCase) position(curve string) float64 {
 		every, _ := quantity.Duration(c.value("every"))
 		return 1 / every.Seconds()
 	}
-	bytes, _ := quantity.Number(c.value("bytes"))
-	return bytes
+	bytes, _ := quantity.Size(c.value("bytes"))
+	return float64(bytes)
 }
 
 // curveBroadcasts returns the number of broadcasts that fill loadTime, or "" if the interval is invalid.

@@ -82,7 +82,11 @@ func describeNetwork(s *scenarios.Scenario) string {
 		limits = "the scenario's rates"
 	}
 	_, control := congestionNames(n)
-	return fmt.Sprintf("%s, jitter %.4g %%, loss %.4g %%,\n%s, %s", latency, 100*n.Jitter, 100*n.Loss, limits, control)
+	jitter := fmt.Sprintf("%.4g %%", 100*n.Jitter)
+	if n.JitterTime > 0 {
+		jitter += " + " + n.JitterTime.String()
+	}
+	return fmt.Sprintf("%s, jitter %s, loss %.4g %%,\n%s, %s", latency, jitter, 100*n.Loss, limits, control)
 }
 
 // transportFlags returns the flags that make bench gossip use the transport on which other rows were measured, unless

@@ -154,12 +154,12 @@ func simplerSetups(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 	}
 	edit(func(s *scenarios.Scenario) {
 		n := &s.Network
-		n.Jitter, n.Loss, n.Duplicate, n.Reorder = 0, 0, 0, 0
+		n.Jitter, n.JitterTime, n.Loss, n.Duplicate, n.Reorder = 0, 0, 0, 0, 0
 		n.Congestion, n.KeepWindow = false, false
 		spec.RemoveRates(s)
 	})
 	edit(func(s *scenarios.Scenario) { s.Network.Loss, s.Network.Duplicate, s.Network.Reorder = 0, 0, 0 })
-	edit(func(s *scenarios.Scenario) { s.Network.Jitter = 0 })
+	edit(func(s *scenarios.Scenario) { s.Network.Jitter, s.Network.JitterTime = 0, 0 })
 	edit(spec.RemoveRates)
 	edit(func(s *scenarios.Scenario) { s.Network.Congestion, s.Network.KeepWindow = false, false })
 	edit(func(s *scenarios.Scenario) {

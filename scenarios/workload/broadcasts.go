@@ -15,12 +15,12 @@ import (
 // Broadcasts sends single operations at a fixed rate, each from a random sender, as papers on gossip do (SIM-8). A sender
 // whose host is down skips its turn.
 type Broadcasts struct {
-	Groups     []string      `yaml:"groups"`            // groups from which the senders are taken
-	Senders    int           `yaml:"senders,omitempty"` // maximum number of senders; 0 means all
-	Operations int           `yaml:"operations"`        // total number of broadcasts
-	Begin      time.Duration `yaml:"begin"`             // time of the first broadcast
-	Every      time.Duration `yaml:"every"`             // interval between broadcasts
-	Bytes      int           `yaml:"bytes,omitempty"`   // padding added to each operation
+	Groups     []string      `yaml:"groups"`                       // groups from which the senders are taken
+	Senders    int           `yaml:"senders,omitempty"`            // maximum number of senders; 0 means all
+	Operations int           `yaml:"operations"`                   // total number of broadcasts
+	Begin      time.Duration `yaml:"begin"`                        // time of the first broadcast
+	Every      time.Duration `yaml:"every"`                        // interval between broadcasts
+	Bytes      int           `yaml:"bytes,omitempty" unit:"bytes"` // padding added to each operation
 }
 
 const maxPadding = 60 << 10
@@ -41,7 +41,7 @@ func (*Broadcasts) options(all []Spec) []Option {
 		fieldOption(all, 0, "broadcasts", "number of broadcasts",
 			func(b *Broadcasts) *int { return &b.Operations }, parseInt),
 		fieldOption(all, 0, "bytes", "bytes of padding in each broadcast",
-			func(b *Broadcasts) *int { return &b.Bytes }, parseInt),
+			func(b *Broadcasts) *int { return &b.Bytes }, parseSize),
 		fieldOption(all, 0, "every", "interval between broadcasts",
 			func(b *Broadcasts) *time.Duration { return &b.Every }, parsePositiveDuration),
 	}

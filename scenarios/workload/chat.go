@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -47,7 +48,7 @@ func (*Chat) options(all []Spec) []Option {
 		return nil
 	}
 	return []Option{{"operations", "total number of chat operations", strconv.Itoa(total), func(all []Spec, v string) error {
-		want, err := strconv.Atoi(v)
+		want, err := quantity.Int(v)
 		if err != nil || want < 1 || want > MaxDeeds {
 			return fmt.Errorf("%q is not a count in 1..%d", v, MaxDeeds)
 		}

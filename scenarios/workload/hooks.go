@@ -2,9 +2,11 @@ package workload
 
 import (
 	"fmt"
+	"math"
 	"slices"
-	"strconv"
 	"time"
+
+	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 )
 
 // A Spec in this package may have the optional methods below. The tools reach them through the functions of this file, so
@@ -140,7 +142,7 @@ func parseString(text string) (string, error) { return text, nil }
 
 // parseInt accepts negative numbers, for fields whose range Spec.Deeds checks.
 func parseInt(text string) (int, error) {
-	n, err := strconv.Atoi(text)
+	n, err := quantity.Int(text)
 	if err != nil {
 		return 0, fmt.Errorf("%q is not a count", text)
 	}
@@ -148,15 +150,23 @@ func parseInt(text string) (int, error) {
 }
 
 func parseCount(text string) (int, error) {
-	n, err := strconv.Atoi(text)
+	n, err := quantity.Int(text)
 	if err != nil || n < 0 {
 		return 0, fmt.Errorf("%q is not a count", text)
 	}
 	return n, nil
 }
 
+func parseSize(text string) (int, error) {
+	size, err := quantity.Size(text)
+	if size > math.MaxInt32 {
+		return 0, fmt.Errorf("%q is too large a size", text)
+	}
+	return int(size), err
+}
+
 func parseDuration(text string) (time.Duration, error) {
-	d, err := time.ParseDuration(text)
+	d, err := quantity.Duration(text)
 	if err != nil || d < 0 {
 		return 0, fmt.Errorf("%q is not a duration such as 100ms", text)
 	}
@@ -164,7 +174,7 @@ func parseDuration(text string) (time.Duration, error) {
 }
 
 func parsePositiveDuration(text string) (time.Duration, error) {
-	d, err := time.ParseDuration(text)
+	d, err := quantity.Duration(text)
 	if err != nil || d <= 0 {
 		return 0, fmt.Errorf("%q is not a positive duration such as 30s", text)
 	}

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -94,7 +95,7 @@ func (*Tasks) options(all []Spec) []Option {
 		return nil
 	}
 	return []Option{{"tasks", "total number of private tasks", strconv.Itoa(total), func(all []Spec, v string) error {
-		want, err := strconv.Atoi(v)
+		want, err := quantity.Int(v)
 		if err != nil || want < 1 || want > maxPrivateTasks {
 			return fmt.Errorf("%q is not a count in 1..%d", v, maxPrivateTasks)
 		}

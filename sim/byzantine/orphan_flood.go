@@ -14,10 +14,10 @@ import (
 // must refuse (SEC-2, VM-6). It also starts more chains at once than an operation can name as parents, so that other
 // nodes need several operations to merge them.
 type Hoarder struct {
-	Orphans int  `yaml:"orphans,omitempty"` // total orphans; 0 means 4500, more than a node buffers for one peer
-	Bytes   int  `yaml:"bytes,omitempty"`   // size of each orphan, from 1 KiB to 64 KiB; 0 means as small as possible
-	Refused int  `yaml:"refused,omitempty"` // further operations to be refused, which nodes remember
-	Pages   bool `yaml:"pages,omitempty"`   // instead, serve 25 MiB of orphans to the nodes that fetch its space
+	Orphans int  `yaml:"orphans,omitempty"`            // total orphans; 0 means 4500, more than a node buffers for one peer
+	Bytes   int  `yaml:"bytes,omitempty" unit:"bytes"` // size of each orphan, from 1 KiB to 64 KiB; 0 means as small as possible
+	Refused int  `yaml:"refused,omitempty"`            // further operations to be refused, which nodes remember
+	Pages   bool `yaml:"pages,omitempty"`              // instead, serve 25 MiB of orphans to the nodes that fetch its space
 }
 
 func (*Hoarder) Kind() string { return "hoarder" }

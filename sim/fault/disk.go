@@ -98,7 +98,7 @@ type FullDiskSpec struct {
 	Who    `yaml:",inline"`
 	When   `yaml:",inline"`
 	Spells `yaml:",inline"`
-	Room   int `yaml:"room,omitempty"` // free bytes
+	Room   int `yaml:"room,omitempty" unit:"bytes"` // free bytes
 
 	Reclaim  time.Duration `yaml:"reclaim,omitempty"`  // selects Chromium's quota rule: a commit gets no credit for what it deletes or overwrites, and that space comes back after this delay; 0 means at once
 	Reported bool          `yaml:"reported,omitempty"` // nodes see the quota and their usage, as with navigator.storage.estimate(); otherwise only a refused commit shows the quota

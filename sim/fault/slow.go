@@ -33,10 +33,10 @@ type SlowSpec struct {
 	Who       `yaml:",inline"`
 	When      `yaml:",inline"`
 	Spells    `yaml:",inline"`
-	To        []string      `yaml:"to,omitempty"`        // groups: only links between the selected hosts and these are affected; empty means all their links
-	Factor    float64       `yaml:"factor,omitempty"`    // multiplies the latency; 0 means 1
-	Extra     time.Duration `yaml:"extra,omitempty"`     // added to the latency
-	Bandwidth float64       `yaml:"bandwidth,omitempty"` // rate limit in bit/s; 0 means unchanged
+	To        []string      `yaml:"to,omitempty"`                     // groups: only links between the selected hosts and these are affected; empty means all their links
+	Factor    float64       `yaml:"factor,omitempty"`                 // multiplies the latency; 0 means 1
+	Extra     time.Duration `yaml:"extra,omitempty"`                  // added to the latency
+	Bandwidth float64       `yaml:"bandwidth,omitempty" unit:"bit/s"` // rate limit in bit/s; 0 means unchanged
 }
 
 func (*SlowSpec) Kind() string { return kindSlow }

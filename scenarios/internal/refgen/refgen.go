@@ -8,6 +8,7 @@
 package refgen
 
 import (
+	"cmp"
 	"encoding"
 	"errors"
 	"fmt"
@@ -91,7 +92,7 @@ func (x *extractor) entry(t reflect.Type, topic, name, prefix string) reference.
 	e.Short = yamlfile.ShortKey(reflect.New(t).Elem())
 	for _, f := range fields {
 		field := x.fieldType(f.Type, prefix+f.key)
-		field.Key = f.key
+		field.Key, field.Type = f.key, cmp.Or(f.quantity, field.Type)
 		describeField(&field, f.Name, x.comment(f.owner, f.Name), keys)
 		e.Fields = append(e.Fields, field)
 	}
@@ -118,6 +119,8 @@ func (x *extractor) fieldType(t reflect.Type, path string) reference.Field {
 	switch zero := reflect.Zero(t); {
 	case t == reflect.TypeFor[time.Duration]():
 		return is(reference.Time)
+	case t == reflect.TypeFor[spec.BitRate]():
+		return is(reference.Rate)
 	case t == reflect.TypeFor[netsim.HostSet]():
 		return is(reference.Hosts)
 	case t.Kind() == reflect.String, reflect.PointerTo(t).Implements(reflect.TypeFor[encoding.TextUnmarshaler]()):
@@ -148,8 +151,16 @@ func (x *extractor) fieldType(t reflect.Type, path string) reference.Field {
 // structField is a field that a file can set.
 type structField struct {
 	reflect.StructField
-	owner reflect.Type // the struct that declares it
-	key   string
+	owner    reflect.Type // the struct that declares it
+	key      string
+	quantity string // its type in the reference, if its tags say more than its Go type
+}
+
+func quantityOf(f yamlfile.Field) string {
+	if f.TimeKey != "" {
+		return reference.NumberOrTime
+	}
+	return map[string]string{yamlfile.Bytes: reference.Size, yamlfile.BitsPerSecond: reference.Rate, yamlfile.Percent: reference.Percent}[f.Unit]
 }
 
 // structFields returns the declarations of the fields that the decoder reads, in the decoder's order.
@@ -162,7 +173,7 @@ func structFields(t reflect.Type) (fields []structField) {
 				if len(f.Index) > 1 {
 					owner = t.FieldByIndex(f.Index[:len(f.Index)-1]).Type
 				}
-				fields = append(fields, structField{f, owner, decoded.Key})
+				fields = append(fields, structField{f, owner, decoded.Key, quantityOf(decoded)})
 			}
 		}
 	}

@@ -7,8 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/dustin/go-humanize"
-
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 	"github.com/lifegraph-os/lgos-sim/internal/suggest"
@@ -140,8 +138,6 @@ type threshold struct {
 	unit  string
 }
 
-var byteCount = regexp.MustCompile(`(?i)^[\d.]+ ?([kmgt]i?b|b|bytes?)$`)
-
 // parseThreshold reads a number, a percentage, a time or a size.
 func parseThreshold(written any) (threshold, error) {
 	v, err := normalize(written, 0)
@@ -159,10 +155,8 @@ func parseThreshold(written any) (threshold, error) {
 	if d, err := quantity.Duration(text); err == nil {
 		return threshold{d.Seconds(), "s"}, nil
 	}
-	if m := byteCount.FindStringSubmatch(text); m != nil {
-		if n, err := humanize.ParseBytes(strings.TrimSuffix(strings.TrimSuffix(strings.ToLower(text), "s"), "yte")); err == nil {
-			return threshold{float64(n), "B"}, nil
-		}
+	if size, err := quantity.Size(text); err == nil {
+		return threshold{float64(size), "B"}, nil
 	}
 	return threshold{}, fmt.Errorf("%s is not a number, a percentage, a time or a size, such as 3, 99%%, 200ms or 2MB", format(v, shortHex))
 }

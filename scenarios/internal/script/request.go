@@ -166,7 +166,10 @@ func (r resolver) convert(f checkers.FieldInfo, v any) (any, error) {
 	case f.Type == checkers.FieldInteger:
 		return r.integer(f.Name, text)
 	case f.Type == checkers.FieldNumber:
-		x, err := strconv.ParseFloat(text, 64)
+		x, err := strconv.ParseFloat(text, 64) // a step may also send NaN and Inf
+		if err != nil {
+			x, err = quantity.Number(text)
+		}
 		if err != nil {
 			return nil, fmt.Errorf("%q is not a number", text)
 		}
@@ -242,7 +245,7 @@ func (r resolver) integers(item any) (list []any, err error) {
 	return list, err
 }
 
-// integer converts a whole number, the name of a role, a duration, or a virtual time in the field "until".
+// integer converts a whole number, the name of a role, a size, a share, a duration, or a virtual time in the field "until".
 func (r resolver) integer(field, text string) (any, error) {
 	if i, exact, err := quantity.Integer(text); err == nil && exact && i.IsInt64() {
 		return i.Int64(), nil
@@ -253,6 +256,12 @@ func (r resolver) integer(field, text string) (any, error) {
 			return int64(i + 1), nil
 		}
 		return nil, errors.New(suggest.Unknown("role", text, r.env.Roles))
+	case "size":
+		return quantity.Size(text)
+	case "battery", "required", "share":
+		return wholeParts(text, 100)
+	case "audit":
+		return wholeParts(text, 1000)
 	case "until":
 		at, err := quantity.Duration(text)
 		return (r.env.Wall0 + at).Milliseconds(), err

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -69,6 +70,19 @@ func wholeUnits(text string, unit time.Duration) (any, error) {
 		return nil, fmt.Errorf("%s is not a multiple of %v", text, unit)
 	}
 	return int64(d / unit), nil
+}
+
+// wholeParts converts a share such as 10%, for a field that counts so many parts to the whole.
+func wholeParts(text string, whole float64) (any, error) {
+	share, err := quantity.Number(text)
+	if err != nil || share < 0 || share > 1 {
+		return nil, fmt.Errorf("%q is neither a whole number nor a share, such as 10%%", text)
+	}
+	parts := math.Round(share * whole)
+	if parts/whole != share {
+		return nil, fmt.Errorf("%s is not a multiple of %v%%", text, 100/whole)
+	}
+	return int64(parts), nil
 }
 
 // pathIn returns the file that a value names, as {path: FILE}.

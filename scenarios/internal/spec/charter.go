@@ -13,12 +13,12 @@ import (
 // Charter holds the rights settings in a space's genesis operation (SEC-1). A space without one uses strong removal and no
 // delegation.
 type Charter struct {
-	Space      string `yaml:"space"`                // name of the space; required
-	Resolver   string `yaml:"resolver,omitempty"`   // rule for mutual revocations: strong-removal, seniority or power; empty means strong-removal
-	Delegation bool   `yaml:"delegation,omitempty"` // admins may add and remove admins, as owners may
-	Sealed     string `yaml:"sealed,omitempty"`     // encrypts bodies, and says whether a new member reads the history too or only later writes: shared or joined
-	Quota      uint64 `yaml:"quota,omitempty"`      // bytes that anyone but an owner may write; each epoch adds as many
-	Version    uint8  `yaml:"version,omitempty"`    // of the rules: 1; 2, which needs node release 5; or 3, which needs 6; 0 means the newest that every host knows
+	Space      string `yaml:"space"`                        // name of the space; required
+	Resolver   string `yaml:"resolver,omitempty"`           // rule for mutual revocations: strong-removal, seniority or power; empty means strong-removal
+	Delegation bool   `yaml:"delegation,omitempty"`         // admins may add and remove admins, as owners may
+	Sealed     string `yaml:"sealed,omitempty"`             // encrypts bodies, and says whether a new member reads the history too or only later writes: shared or joined
+	Quota      uint64 `yaml:"quota,omitempty" unit:"bytes"` // bytes that anyone but an owner may write; each epoch adds as many
+	Version    uint8  `yaml:"version,omitempty"`            // of the rules: 1; 2, which needs node release 5; or 3, which needs 6; 0 means the newest that every host knows
 
 	Retention time.Duration `yaml:"retention,omitempty"` // for how long what was deleted can be restored; needs version 3; 0 means 30 days
 

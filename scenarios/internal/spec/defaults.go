@@ -16,6 +16,8 @@ const (
 	DefaultFanout = 4
 	// Dials is the number of contacts of each space that a node dials first.
 	Dials = 4
+	// DialTimeout is the time after which the simulator fails a dial.
+	DialTimeout = 10 * time.Second
 )
 
 // Quorum returns the write quorum w: an operation with receipts from this many other hosts is durable.

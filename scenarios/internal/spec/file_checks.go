@@ -97,3 +97,19 @@ func warnOfIgnored(s *Scenario, doc *yamlfile.Document) {
 		}
 	}
 }
+
+// warnOfDeadNetwork warns of a network that can deliver nothing, for which the checkers would blame the nodes.
+func warnOfDeadNetwork(s *Scenario, doc *yamlfile.Document) {
+	const dead = "the network can deliver nothing: "
+	n := &s.Network
+	if n.Loss == 1 {
+		doc.Warn("network.loss", dead+"every packet is lost; for one in a hundred, write 1%%")
+	}
+	if n.Kind == "fixed" && 2*n.Latency >= DialTimeout {
+		doc.Warn("network.latency", dead+"a round trip takes %v, and a dial fails after %v", 2*n.Latency, DialTimeout)
+	}
+	forwards := func(g Group) bool { return g.Relay != nil || g.Beacon }
+	if n.NAT.Symmetric+n.NAT.UDPBlocked >= 1 && !slices.ContainsFunc(s.Groups, forwards) {
+		doc.Warn("network.nat", dead+"no two hosts have a direct path; add a group with relay")
+	}
+}

@@ -5,8 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 )
 
 // NodeLimits lowers limits of native nodes, so that a short run reaches them. Each may be from 1 to the build's own value, which
@@ -97,7 +98,7 @@ func setLimits(s *Scenario, v string) error {
 	}
 	for item := range strings.SplitSeq(v, ",") {
 		name, count, _ := strings.Cut(item, ":")
-		n, err := strconv.Atoi(count)
+		n, err := quantity.Int(count)
 		if err != nil {
 			return fmt.Errorf("%q is not a limit and a count, as in quorum_writes:1", item)
 		}

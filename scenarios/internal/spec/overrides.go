@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -168,7 +167,7 @@ func setDuration(field func(*Scenario) *time.Duration) setter {
 }
 
 func setFanout(s *Scenario, v string) error {
-	n, err := strconv.Atoi(v)
+	n, err := quantity.Int(v)
 	if err != nil || n < 1 || n > 64 {
 		return fmt.Errorf("%q is not a count in 1..64", v)
 	}
@@ -177,7 +176,7 @@ func setFanout(s *Scenario, v string) error {
 }
 
 func setRelease(s *Scenario, v string) error {
-	n, err := strconv.Atoi(v)
+	n, err := quantity.Int(v)
 	if err != nil || n < 1 || n > wire.Newest {
 		return fmt.Errorf("%q is not a node release in 1..%d", v, wire.Newest)
 	}
@@ -195,10 +194,11 @@ func setLoss(s *Scenario, v string) error {
 }
 
 func setByzantine(s *Scenario, v string) error {
-	if v != "on" && v != "off" {
+	on, err := quantity.Bool(v)
+	if err != nil {
 		return fmt.Errorf("%q must be on or off", v)
 	}
-	if v == "off" {
+	if !on {
 		s.Groups = slices.Clone(s.Groups)
 		for i := range s.Groups {
 			s.Groups[i].Liar = nil
@@ -215,7 +215,7 @@ func setStrategy(s *Scenario, v string) error {
 
 // setThreshold leaves the range check to CheckBounds.
 func setThreshold(s *Scenario, v string) (err error) {
-	if s.Node.Broadcast.Threshold, err = strconv.Atoi(v); err != nil {
+	if s.Node.Broadcast.Threshold, err = quantity.Int(v); err != nil {
 		return fmt.Errorf("%q is not a count", v)
 	}
 	return nil

@@ -3,7 +3,8 @@ package spec
 import (
 	"cmp"
 	"fmt"
-	"strconv"
+
+	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 )
 
 // Limits of Node.Page. With smaller pages, a boot would spend far longer waiting for reads than verifying, and the
@@ -17,7 +18,7 @@ const (
 func Page(n Node) int { return cmp.Or(n.Page, DeclaredLimits()["boot.page"]) }
 
 func setPage(s *Scenario, v string) error {
-	n, err := strconv.Atoi(v)
+	n, err := quantity.Int(v)
 	if err != nil || n < minPage || n > maxPage {
 		return fmt.Errorf("%q is not a count in %d..%d", v, minPage, maxPage)
 	}

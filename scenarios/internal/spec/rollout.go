@@ -16,26 +16,26 @@ import (
 // Rollout gives hosts a launcher, which downloads what the developer publishes and runs it from the next boot on. Each
 // host begins with its group's build.
 type Rollout struct {
-	Groups  []string      `yaml:"groups,omitempty"` // groups whose hosts have a launcher; empty means all groups of honest nodes without then or later
-	Check   time.Duration `yaml:"check,omitempty"`  // interval at which a launcher fetches the manifest; 0 means 3s
-	Expiry  time.Duration `yaml:"expiry,omitempty"` // lifetime of a manifest, after half of which the developer signs it again; 0 means 168h
-	Size    int           `yaml:"size,omitempty"`   // bytes of the file that stands in for each artefact; 0 means 40960
-	Publish []Publication `yaml:"publish"`          // what the developer publishes, in the order of time
+	Groups  []string      `yaml:"groups,omitempty"`            // groups whose hosts have a launcher; empty means all groups of honest nodes without then or later
+	Check   time.Duration `yaml:"check,omitempty"`             // interval at which a launcher fetches the manifest; 0 means 3s
+	Expiry  time.Duration `yaml:"expiry,omitempty"`            // lifetime of a manifest, after half of which the developer signs it again; 0 means 168h
+	Size    int           `yaml:"size,omitempty" unit:"bytes"` // bytes of the file that stands in for each artefact; 0 means 40960
+	Publish []Publication `yaml:"publish"`                     // what the developer publishes, in the order of time
 
 	OfflineKey bool `yaml:"offline_key,omitempty"` // the root key is never stolen and only appoints the signing keys, which then cannot rotate
 }
 
 // Publication is one change of the manifest. It may combine several keys.
 type Publication struct {
-	At        time.Duration `yaml:"at"`                   // when the static host begins to serve it
-	Release   string        `yaml:"release,omitempty"`    // begins the rollout of this release number or build
-	Percent   int           `yaml:"percent,omitempty"`    // size of the cohort, which may only grow, and resumes a halted rollout; 0 means 100 with release, and otherwise unchanged
-	Halt      bool          `yaml:"halt,omitempty"`       // no further host starts the release that is being rolled out
-	Rollback  string        `yaml:"rollback,omitempty"`   // ends the rollout, and returns every host to this release number or build
-	Withdraw  string        `yaml:"withdraw,omitempty"`   // no host may start this release number or build again
-	RotateKey bool          `yaml:"rotate_key,omitempty"` // replaces the developer's signing key
-	Minimum   uint8         `yaml:"minimum,omitempty"`    // the oldest supported release, once the grace period has passed
-	Grace     time.Duration `yaml:"grace,omitempty"`      // with minimum: length of the grace period
+	At        time.Duration `yaml:"at"`                               // when the static host begins to serve it
+	Release   string        `yaml:"release,omitempty"`                // begins the rollout of this release number or build
+	Percent   int           `yaml:"percent,omitempty" unit:"percent"` // size of the cohort, which may only grow, and resumes a halted rollout; 0 means 100 with release, and otherwise unchanged
+	Halt      bool          `yaml:"halt,omitempty"`                   // no further host starts the release that is being rolled out
+	Rollback  string        `yaml:"rollback,omitempty"`               // ends the rollout, and returns every host to this release number or build
+	Withdraw  string        `yaml:"withdraw,omitempty"`               // no host may start this release number or build again
+	RotateKey bool          `yaml:"rotate_key,omitempty"`             // replaces the developer's signing key
+	Minimum   uint8         `yaml:"minimum,omitempty"`                // the oldest supported release, once the grace period has passed
+	Grace     time.Duration `yaml:"grace,omitempty"`                  // with minimum: length of the grace period
 }
 
 // Limits of a rollout.

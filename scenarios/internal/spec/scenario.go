@@ -119,8 +119,8 @@ type Node struct {
 	Strategy  string    `yaml:"strategy,omitempty"`  // broadcast from release 3 on, which is plumtree, flood, gossipsub or one added from Go; empty means plumtree
 	Broadcast Broadcast `yaml:"broadcast,omitempty"` // timing of that broadcast
 
-	Receipts int `yaml:"receipts,omitempty"` // receipts from other hosts that make an operation durable; 0 means 2
-	Shelf    int `yaml:"shelf,omitempty"`    // size of the remote-space cache in bytes; with 0 a host knows only its own spaces
+	Receipts int `yaml:"receipts,omitempty"`           // receipts from other hosts that make an operation durable; 0 means 2
+	Shelf    int `yaml:"shelf,omitempty" unit:"bytes"` // size of the remote-space cache in bytes; with 0 a host knows only its own spaces
 
 	Page int `yaml:"page,omitempty"` // records in a page of the disk at boot, from release 4 on; a page also has at most 256 bytes for each; 0 means 512
 
@@ -146,16 +146,18 @@ type Disk struct {
 
 // Network configures the links between hosts.
 type Network struct {
-	Kind      string        `yaml:"kind"`                // source of the base latencies: regions, fixed, lognormal or matrix
-	Latency   time.Duration `yaml:"latency,omitempty"`   // for fixed: one-way latency
-	File      string        `yaml:"file,omitempty"`      // for matrix: a file of measured latencies, as a matrix, a list of pairs, nested JSON or a GML graph
-	Unit      string        `yaml:"unit,omitempty"`      // for matrix, the unit of numbers that have none: s, ms, us or ns; empty means the one that the file states, or else s for GML and a printed guess for the rest
-	Times     string        `yaml:"times,omitempty"`     // for matrix, what the file measures: round-trip or one-way; empty means what the file states, or else round-trip, but one-way for GML
-	Jitter    float64       `yaml:"jitter,omitempty"`    // a uniform random delay of up to this fraction of the latency is added
-	Loss      float64       `yaml:"loss,omitempty"`      // fraction of packets that are lost
-	Duplicate float64       `yaml:"duplicate,omitempty"` // fraction of packets that are duplicated
-	Reorder   float64       `yaml:"reorder,omitempty"`   // fraction of packets that are reordered
-	Bandwidth bool          `yaml:"bandwidth,omitempty"` // hosts have finite rates: those of their region or of their node in a GML file, or else 20 Mbit/s up and 50 down
+	Kind      string        `yaml:"kind"`                                // source of the base latencies: regions, fixed, lognormal or matrix
+	Latency   time.Duration `yaml:"latency,omitempty"`                   // for fixed: one-way latency
+	File      string        `yaml:"file,omitempty"`                      // for matrix: a file of measured latencies, as a matrix, a list of pairs, nested JSON or a GML graph
+	Unit      string        `yaml:"unit,omitempty"`                      // for matrix, the unit of numbers that have none: s, ms, us or ns; empty means the one that the file states, or else s for GML and a printed guess for the rest
+	Times     string        `yaml:"times,omitempty"`                     // for matrix, what the file measures: round-trip or one-way; empty means what the file states, or else round-trip, but one-way for GML
+	Jitter    float64       `yaml:"jitter,omitempty" time:"jitter_time"` // a uniform random delay of up to this fraction of the latency is added; a time stands for JitterTime
+	Loss      float64       `yaml:"loss,omitempty"`                      // fraction of packets that are lost
+	Duplicate float64       `yaml:"duplicate,omitempty"`                 // fraction of packets that are duplicated
+	Reorder   float64       `yaml:"reorder,omitempty"`                   // fraction of packets that are reordered
+	Bandwidth bool          `yaml:"bandwidth,omitempty"`                 // hosts have finite rates: those of their region or of their node in a GML file, or else 20 Mbit/s up and 50 down
+
+	JitterTime time.Duration `yaml:"jitter_time,omitempty"` // a uniform random delay of up to this time is added, on any link
 
 	Up        BitRate `yaml:"up,omitempty"`         // rate of every host's uplink, as in 5 Mbit/s; 0 means as Bandwidth says
 	Down      BitRate `yaml:"down,omitempty"`       // rate of every host's downlink; 0 means as Bandwidth says

@@ -127,6 +127,7 @@ func CheckBounds(s *Scenario) error {
 		InRange("sample", s.Sample, 1, MaxDuration),
 		CheckSamples(s, s.Duration),
 		InRange("network.latency", s.Network.Latency, 0, maxDelay),
+		InRange("network.jitter_time", s.Network.JitterTime, 0, maxDelay),
 		InRange("disk.strict", s.Disk.Strict, 0, maxDelay),
 		s.checkServers(),
 		InRange("node.kernel", int(s.Node.Kernel), 0, wire.Newest),

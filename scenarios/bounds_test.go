@@ -21,8 +21,8 @@ var oversized = []struct {
 	{"duration", "duration: 999999h0m0s is not in 1ns..720h0m0s", map[string]string{"duration": "999999h"}, func(s *Scenario) { s.Duration = 999999 * time.Hour }},
 	{"sample", "sample: one every 1ns in 30s is over 100000 samples", map[string]string{"sample": "1ns"}, func(s *Scenario) { s.Sample = 1 }},
 	{"samples", "sample: one every 1s in 700h0m0s is over 100000 samples", map[string]string{"duration": "700h", "sample": "1s"}, func(s *Scenario) { s.Duration, s.Sample = 700*time.Hour, time.Second }},
-	{"operations", "in 1..1000000", map[string]string{"operations": "100000000"}, nil},
-	{"overflow", "in 1..1000000", map[string]string{"operations": "9223372036854775807"}, nil},
+	{"operations", "in 0..1000000", map[string]string{"operations": "100000000"}, nil},
+	{"overflow", "in 0..1000000", map[string]string{"operations": "9223372036854775807"}, nil},
 	{"gossip", "node.gossip: 1ns is not in 1ms..1h0m0s", map[string]string{"gossip": "1ns"}, func(s *Scenario) { s.Node.Gossip = 1 }},
 	{"long gossip", "node.gossip: 999999h0m0s is not in", map[string]string{"gossip": "999999h"}, func(s *Scenario) { s.Node.Gossip = 999999 * time.Hour }},
 	{"chat", "work[0]: operations: 100000000 is not in 0..1000000", nil, func(s *Scenario) {

@@ -37,7 +37,9 @@ const (
 
 // builder holds a prepared run: the simulator's configuration, and what the record needs to know about it.
 type builder struct {
-	scenario Scenario
+	scenario Scenario // without what its zeros turn off
+	written  Scenario // with that
+	position spec.Positions
 	settings Settings
 	layout   *layout
 	paths    []upgradePath // by group
@@ -95,6 +97,8 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 	if err := spec.CheckBounds(&s); err != nil {
 		return nil, err
 	}
+	written := s
+	s, position := spec.Active(written)
 	if s.Network.File == best {
 		s.Network.Unit = cmp.Or(s.Network.Unit, "s")
 	}
@@ -110,7 +114,7 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 	fitTraces(&s, data)
 	nodes := cmp.Or(set.Nodes, s.Nodes)
 	seed := sim.Seed(set.Seed)
-	b := &builder{scenario: s, settings: set, data: data, rehearsal: rehearsal}
+	b := &builder{scenario: s, written: written, position: position, settings: set, data: data, rehearsal: rehearsal}
 	if b.policy, err = spec.BroadcastPolicy(&s, set.Strategies); err != nil {
 		return nil, err
 	}

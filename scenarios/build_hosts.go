@@ -127,7 +127,7 @@ func groupSizes(s *Scenario, nodes int) ([]int, error) {
 	left, rest := nodes, -1
 	for i, g := range s.Groups {
 		switch {
-		case g.Count > 0:
+		case g.Count > 0 || spec.IsEmpty(g):
 			sizes[i] = g.Count
 		case g.Share > 0:
 			sizes[i] = max(1, int(g.Share*float64(nodes)+0.5))

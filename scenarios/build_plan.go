@@ -29,7 +29,8 @@ func (b *builder) plan(seed sim.Seed, net *netsim.Network) (sim.Plan, error) {
 			groups[g.Name] = netsim.HostSet{} // a fault may still name it
 		}
 	}
-	for i, f := range s.Faults {
+	for k, f := range s.Faults {
+		i := b.position.Faults[k]
 		env := fault.DrawEnv{Hosts: len(b.layout.hosts), Calm: s.Duration, Groups: groups, Site: net.Site}
 		if fault.Lasts(f.Spec) {
 			env.Spare = b.layout.serverHosts()
@@ -83,10 +84,16 @@ func (b *builder) scripts(seed sim.Seed) ([]sim.Script, error) {
 	}
 	s, d := &b.scenario, &drawnScripts{}
 	env := workload.Env{Duration: s.Duration, Groups: b.layout.workloadHosts(), Open: b.data.open, Stop: func() error { return checkStop(&b.settings) }}
+	for _, g := range s.Groups {
+		if _, hasHosts := env.Groups[g.Name]; !hasHosts && spec.IsEmpty(g) {
+			env.Groups[g.Name] = nil // a workload may still name it
+		}
+	}
 	env.EarlyFault = spec.HasEarlyFault(s)
 	env.Checkpoints = b.mayHaveCheckpoints()
 	var errs []error
-	for i, w := range s.Work {
+	for k, w := range s.Work {
+		i := b.position.Work[k]
 		scripts, err := w.Scripts(&env, seed.Stream(fmt.Sprintf("work/%d", i)))
 		if _, stopped := errors.AsType[Stopped](err); stopped {
 			return nil, err

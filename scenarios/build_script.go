@@ -25,6 +25,7 @@ func lacksView(r checkers.Release, view string) bool {
 // scriptEnv returns the hosts and spaces to which steps and assertions can refer.
 func (b *builder) scriptEnv() *script.Env {
 	env := spec.ScriptEnv(&b.scenario)
+	env.MetricSources = spec.ScriptEnv(&b.written).MetricSources // an assertion may name a fault that is turned off
 	env.Wall0 = wall0
 	env.StepsMayFail = spec.ChecksOnlyInvariants(b.settings.Set)
 	env.Open = b.data.open

@@ -67,7 +67,10 @@ func (b *builder) addExpectedTexts(t *checkers.Truth) error {
 		if err != nil {
 			return err
 		}
-		seats := b.layout.workloadHosts()[trace.Writers[0]]
+		var seats []workload.Seat
+		for _, group := range trace.Writers {
+			seats = append(seats, b.layout.workloadHosts()[group]...)
+		}
 		if len(seats) == 0 {
 			continue // script generation reports the error
 		}

@@ -29,10 +29,13 @@ func Foresee(s Scenario, set Settings) (warnings []string, _ error) {
 			warnings = append(warnings, fmt.Sprintf("%s: %s: %s", s.Name, path, text))
 		}
 	}
+	if len(b.written.Work) > 0 && len(b.scenario.Work)+len(b.scenario.Steps) == 0 {
+		warn("work", "vacuous", "a 0 or an empty list turns off every workload", "give one of them clients and operations")
+	}
 	for i, f := range b.scenario.Faults {
 		if cause := b.idleFault(f.Kind()); cause != "" {
 			_, fix := remedy.Fault(f.Kind())
-			warn(fmt.Sprintf("faults[%d]", i), "invalid", f.Kind()+" can have no effect, because "+cause, fix)
+			warn(fmt.Sprintf("faults[%d]", b.position.Faults[i]), "invalid", f.Kind()+" can have no effect, because "+cause, fix)
 		}
 	}
 	for i, g := range b.scenario.Groups {
@@ -43,7 +46,7 @@ func Foresee(s Scenario, set Settings) (warnings []string, _ error) {
 	}
 	for i, w := range b.scenario.Work {
 		if w.Kind() == "backups" && b.worksOnly("backups", "queries", "across") {
-			warn(fmt.Sprintf("work[%d]", i), "invalid", "nothing is written that could be backed up", "add a workload that writes")
+			warn(fmt.Sprintf("work[%d]", b.position.Work[i]), "invalid", "nothing is written that could be backed up", "add a workload that writes")
 		}
 	}
 	for i, e := range b.scenario.Expect {

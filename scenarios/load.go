@@ -42,6 +42,9 @@ func Warnings(s Scenario) (warnings []string) {
 	return warnings
 }
 
+// SetWarnings returns the warnings about the overrides of Settings.Set.
+func SetWarnings(set map[string]string) []string { return spec.SetWarnings(set) }
+
 // maxDryRun is the most nodes for which a file that already has a mistake is searched for more.
 const maxDryRun = 1000
 

@@ -76,8 +76,8 @@ func TestAllMistakesOfAFile(t *testing.T) {
 			[]string{`:3: unknown field "duraton" (did you mean duration?)`, `:7: groups[1].role: "membr" is not one of guest, member, admin, owner (did you mean member?)`,
 				`:9: work[0].operations: "ten" is not a whole number`, `:11: faults[0].groups[0]: unknown group "staf" (did you mean staff?)`}},
 		"those that only the plan shows": {
-			[]string{"nodes", "node_s_", "name: office", "nam: office", "share: 0.4", "share: 4", "operations: 10", "operations: 0"},
-			[]string{`:1: unknown field "nam"`, ":9: work[0].operations: 0", ":11: faults[0].share: 4"}},
+			[]string{"nodes", "node_s_", "name: office", "nam: office", "share: 0.4", "share: 4", "operations: 10", "rename: 7"},
+			[]string{`:1: unknown field "nam"`, ":9: work[0].rename: 7", ":11: faults[0].share: 4"}},
 	} {
 		_, err := loadEdited(t, c.edits...)
 		if err == nil {

@@ -42,7 +42,8 @@ type planYAML struct {
 	Against  *againstYAML      `yaml:"against,omitempty"`
 	Builds   map[string]string `yaml:"builds,omitempty"` // compiled build to SHA-256, in hexadecimal
 	Scenario Scenario          `yaml:"scenario"`
-	Plan     string            `yaml:"plan"` // the text form of sim.Plan
+	Zeros    []string          `yaml:"zeros,omitempty"` // the keys of the scenario whose 0 does not stand for the default
+	Plan     string            `yaml:"plan"`            // the text form of sim.Plan
 	Jobs     []jobYAML         `yaml:"jobs,omitempty"`
 	Files    map[string]string `yaml:"files,omitempty"` // file to content, gzipped and in base64
 }
@@ -72,7 +73,7 @@ func (p *PlanFile) Bytes() ([]byte, error) {
 	}
 	y := planYAML{
 		Version: planVersion, Seed: p.Settings.Seed, Luck: p.Settings.Luck, Nodes: p.Settings.Nodes, Hosts: p.Settings.Hosts, Device: p.Settings.Device, Set: p.Settings.Set,
-		Bound: p.Bound, Data: p.Data, Scenario: p.Scenario, Plan: string(text),
+		Bound: p.Bound, Data: p.Data, Scenario: p.Scenario, Zeros: spec.ZeroPaths(&p.Scenario), Plan: string(text),
 	}
 	if y.Builds = spec.PinnedBuilds(&p.Scenario); p.Settings.Against != "" {
 		y.Against = &againstYAML{p.Settings.Against, p.Settings.AgainstShare, p.Settings.AgainstHosts}
@@ -113,6 +114,9 @@ func ReadPlanWith(file string, b []byte, x Extensions) (*PlanFile, error) {
 		return fail("lgos-sim-plan: version %d, this build reads %d", y.Version, planVersion)
 	}
 	y.Scenario.Node.Kernel = cmp.Or(y.Scenario.Node.Kernel, 2) // the default of the builds that did not write it
+	if err := spec.RestoreZeros(&y.Scenario, y.Zeros); err != nil {
+		return fail("zeros: %w", err)
+	}
 	if err := spec.Validate(&y.Scenario); err != nil {
 		return fail("scenario: %w", err)
 	}

@@ -35,6 +35,9 @@ The exit code is 3 if any file has a mistake, or with --strict a warning, and ot
 			if _, err := against.pin(); err != nil {
 				return err
 			}
+			if err := refuseZeroFlags(cmd, strict); err != nil {
+				return err
+			}
 			against.apply(&settings)
 			settings.Stop = interrupted(cmd.Context())
 			args, err = expandFolders(cmd.ErrOrStderr(), args)

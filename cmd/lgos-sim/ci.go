@@ -130,6 +130,9 @@ func (f *ciFlags) run(cmd *cobra.Command, args []string) error {
 
 // test runs ci. It returns an error, a report or both.
 func (f *ciFlags) test(cmd *cobra.Command, p *printer, args []string) (*ci.Report, error) {
+	if err := refuseZeroFlags(cmd, f.Strict); err != nil {
+		return nil, err
+	}
 	err := f.options(cmd.ErrOrStderr(), args)
 	if err != nil {
 		return nil, err

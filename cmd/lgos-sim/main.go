@@ -144,5 +144,6 @@ Exit codes: 0 pass; 1 fail; 2 vacuous, unknown or invalid; 3 usage or setup erro
 	addAllowExec(root)
 	addCompletions(root)
 	useTypedValues(root)
+	root.PersistentPreRun = warnOfZeroFlags
 	return root
 }

@@ -58,8 +58,8 @@ server. Give it again only to replace a signing key that is lost or stolen.`,
 		},
 	}
 	fs := cmd.Flags()
-	fs.StringVar(&o.To, "to", "", "the `FOLDER` from which the page is served (default: web, beside this program)")
-	fs.StringVar(&o.From, "from", "", "the `FOLDER` of the built page whose node is released (default: that of --to)")
+	fs.StringVar(&o.To, "to", "", "the `FOLDER` of the served page (default: web, beside this program)")
+	fs.StringVar(&o.From, "from", "", "the `FOLDER` of the built page whose node is released (default: as --to)")
 	fs.IntVar(&o.Percent, "percent", 100, "give the release to this `PERCENT` of the tabs")
 	fs.BoolVar(&rollback, "rollback", false, "withdraw the newest release, and return to the one before")
 	fs.BoolVar(&renew, "renew", false, "only sign the manifest again")

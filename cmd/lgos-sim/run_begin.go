@@ -27,6 +27,9 @@ type workOrder struct {
 
 // prepare reads the scenarios, and checks the flags and the outputs.
 func (f *runFlags) prepare(cmd *cobra.Command, args []string) (*workOrder, error) {
+	if err := refuseZeroFlags(cmd, f.strict); err != nil {
+		return nil, err
+	}
 	if _, err := f.against.pin(); err != nil {
 		return nil, err
 	}

@@ -107,6 +107,9 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 	if f.history {
 		return f.printHistory(p)
 	}
+	if err := refuseZeroFlags(cmd, f.strict); err != nil {
+		return err
+	}
 	o, args, err := f.options(cmd.ErrOrStderr(), args)
 	if err != nil {
 		return err

@@ -87,7 +87,7 @@ func onSystem(base, system scenarios.Scenario) (scenarios.Scenario, error) {
 	s.Charters, s.Groups, s.Assert = nil, nil, nil
 	for _, g := range base.Groups {
 		s.Groups = append(s.Groups, scenarios.Group{
-			Name: g.Name, Count: g.Count, Share: g.Share, Site: g.Site, Up: g.Up, Down: g.Down, Command: system.Groups[0].Command,
+			Name: g.Name, Count: g.Count, Share: g.Share, Zeros: g.Zeros, Site: g.Site, Up: g.Up, Down: g.Down, Command: system.Groups[0].Command,
 		})
 	}
 	if base.DataFolder != "" && filepath.IsLocal(base.Network.File) {

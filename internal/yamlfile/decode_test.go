@@ -104,7 +104,7 @@ func TestUnreadableFiles(t *testing.T) {
 		"name: a\n---\nname: b":             "one document",
 		"name: a\ntags: [a":                 "f.yaml:2: not valid YAML",
 		"with:\n\ta: b":                     "f.yaml:2: not valid YAML: the line is indented with a tab",
-		"name: &a b":                        "f.yaml:1: anchors",
+		"name: !a b":                        "f.yaml:1: tags",
 		"tags: " + strings.Repeat("[", 100): "f.yaml:1: nested too deep",
 		"- a":                               "f.yaml:1: expected a mapping",
 		"PK\x03\x04\x00":                    "not a text file",

@@ -98,7 +98,8 @@ func fitBroadcasts(b *workload.Broadcasts, own bool, c GossipCase, duration time
 }
 
 // describeScenario returns the lines that GossipCase.Network has for a user's scenario.
-func describeScenario(s *scenarios.Scenario) string {
+func describeScenario(written *scenarios.Scenario) string {
+	s, _ := spec.Active(*written)
 	var faults, strategies []string
 	for _, f := range s.Faults {
 		faults = append(faults, f.Kind())

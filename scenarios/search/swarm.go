@@ -244,5 +244,8 @@ func scaleWorkload(d stream, s *scenarios.Scenario) {
 	if len(s.Work) == 0 { // it has only steps
 		return
 	}
-	workload.Scale(s.Work[d.IntN(len(s.Work))].Spec, func(n int) int { return max(1, n*d.Int("scale", 5, 20)/10) })
+	workload.Scale(s.Work[d.IntN(len(s.Work))].Spec, func(n int) int {
+		least := min(n, 1) // a workload that the user turned off stays off
+		return max(least, n*d.Int("scale", 5, 20)/10)
+	})
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/internal/suggest"
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -43,6 +44,8 @@ type Agents struct {
 	Validators []string `yaml:"validators,omitempty"` // groups that offer to referee, which counts only for admins and owners
 
 	Optional bool `yaml:"optional,omitempty"` // leave the workload out if none of its groups runs node release 3, as under --set kernel=2
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 // Ledger counts of the agents workload. A failure's name follows agentsFailed.
@@ -64,7 +67,7 @@ func (*Agents) needs() (string, uint8) { return "agents", 3 }
 
 func (a *Agents) size() *int { return &a.Operations }
 
-func (a *Agents) messages() int { return cmp.Or(a.Messages, 3) }
+func (a *Agents) messages() int { return explicit.Or(a.Zeros, "messages", a.Messages, 3) }
 
 func (a *Agents) Deeds() (int, error) {
 	ops := a.Operations * (1 + a.messages())

@@ -7,6 +7,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -18,6 +19,8 @@ type Backups struct {
 	Operations int      `yaml:"operations"`       // total number of exports
 	Watch      bool     `yaml:"watch,omitempty"`  // after a restart, watch the channels first and import at the next scheduled time
 	Damage     bool     `yaml:"damage,omitempty"` // overwrite the end of every file before the import, instead of truncating some
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 func (*Backups) Kind() string { return "backups" }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -21,6 +22,8 @@ type Broadcasts struct {
 	Begin      time.Duration `yaml:"begin"`                        // time of the first broadcast
 	Every      time.Duration `yaml:"every"`                        // interval between broadcasts
 	Bytes      int           `yaml:"bytes,omitempty" unit:"bytes"` // padding added to each operation
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 const maxPadding = 60 << 10
@@ -38,13 +41,26 @@ func (*Broadcasts) options(all []Spec) []Option {
 	return []Option{
 		fieldOption(all, 0, "senders", "number of nodes that broadcast; 0 means any",
 			func(b *Broadcasts) *int { return &b.Senders }, parseInt),
-		fieldOption(all, 0, "broadcasts", "number of broadcasts",
-			func(b *Broadcasts) *int { return &b.Operations }, parseInt),
+		{"broadcasts", "number of broadcasts", strconv.Itoa(all[0].(*Broadcasts).Operations), setBroadcasts},
 		fieldOption(all, 0, "bytes", "bytes of padding in each broadcast",
 			func(b *Broadcasts) *int { return &b.Bytes }, parseSize),
 		fieldOption(all, 0, "every", "interval between broadcasts",
 			func(b *Broadcasts) *time.Duration { return &b.Every }, parsePositiveDuration),
 	}
+}
+
+func setBroadcasts(all []Spec, text string) error {
+	n, err := parseInt(text)
+	if err != nil {
+		return err
+	}
+	changed := *all[0].(*Broadcasts)
+	changed.Operations = n
+	if n == 0 {
+		explicit.Add(&changed.Zeros, "operations")
+	}
+	all[0] = &changed
+	return nil
 }
 
 func (b *Broadcasts) Deeds() (int, error) {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/internal/suggest"
 	"github.com/lifegraph-os/lgos-sim/internal/wav"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -27,6 +28,8 @@ type Calls struct {
 	Translate  string   `yaml:"translate,omitempty"` // the job that translates each utterance on its speaker's device: speech.translate, speech.translate.base or speech.translate.small; empty means that users type their captions
 	File       string   `yaml:"file,omitempty"`      // with Translate: a WAV file of 0.1 to 10 s that is each utterance; empty means a built-in sentence in English
 	Claim      bool     `yaml:"claim,omitempty"`     // the run is invalid unless users play audio and see captions
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 // defaultClip says "The release is ready for review.", in the voice of lgos-sim models speak, at the jobs' rate. Stored plans

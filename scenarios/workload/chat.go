@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/quantity"
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -30,6 +30,8 @@ type Chat struct {
 
 	Until time.Duration `yaml:"until,omitempty"` // no operations are scheduled after this time; 0 means the whole duration
 	Final float64       `yaml:"final,omitempty"` // fraction of the writes of prose that ask for the reply final, if the space has checkpoints
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 func (*Chat) Kind() string { return "chat" }
@@ -38,29 +40,8 @@ func (c *Chat) size() *int { return &c.Operations }
 
 // options offers one key for all chat workloads together, which scales them in proportion.
 func (*Chat) options(all []Spec) []Option {
-	total := 0
-	for _, s := range all {
-		if c, ok := s.(*Chat); ok {
-			total += c.Operations
-		}
-	}
-	if total <= 0 {
-		return nil
-	}
-	return []Option{{"operations", "total number of chat operations", strconv.Itoa(total), func(all []Spec, v string) error {
-		want, err := quantity.Int(v)
-		if err != nil || want < 1 || want > MaxDeeds {
-			return fmt.Errorf("%q is not a count in 1..%d", v, MaxDeeds)
-		}
-		for i, s := range all {
-			if c, ok := s.(*Chat); ok {
-				scaled := *c
-				scaled.Operations = max(1, c.Operations*want/total)
-				all[i] = &scaled
-			}
-		}
-		return nil
-	}}}
+	part := func(scale func(int) int, _, size int) int { return scale(size) }
+	return totalOption[Chat](all, "operations", "total number of chat operations", MaxDeeds, part)
 }
 
 func (c *Chat) Deeds() (int, error) {

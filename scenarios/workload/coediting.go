@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/internal/suggest"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload/internal/appuser"
@@ -20,6 +21,8 @@ type Coediting struct {
 	Operations int      `yaml:"operations"`      // total number of moves, each of which reads the document and edits it
 	Users      int      `yaml:"users,omitempty"` // number of clients, taken from the groups in turn; 0 means one on every host
 	Moves      []string `yaml:"moves,omitempty"` // any of type, replace, split, merge, insert, delete, row, column, suggest, accept and branch, and, from node release 5, retype, wrap, indent, move, delete-column, same, undo, restore and rival-branches; a repeated one is made more often; empty means all but the last
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 func (*Coediting) Kind() string { return "coediting" }

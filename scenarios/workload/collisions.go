@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload/internal/appuser"
@@ -25,6 +26,8 @@ type Collisions struct {
 	Operations int      `yaml:"operations"`       // total number of moves, each of which makes a few requests
 	Shared     []string `yaml:"shared,omitempty"` // further groups, on whose hosts the users of groups sign in by turns
 	Final      float64  `yaml:"final,omitempty"`  // fraction of the writes of prose that ask for the reply final, if the space has checkpoints
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 func (*Collisions) Kind() string { return "collisions" }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -31,6 +32,8 @@ type Compute struct {
 	Canaries bool          `yaml:"canaries,omitempty"` // the inputs of prefixsum.u32 and chat.classify hold 32 random letters, which the confidentiality checker searches for
 
 	CommitReveal bool `yaml:"commit_reveal,omitempty"` // workers commit to their results before any is shown; needs release 3 and at least 2 × Quorum − 1 Workers
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 func (*Compute) Kind() string { return "compute" }

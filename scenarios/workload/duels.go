@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -15,6 +16,8 @@ import (
 type Duels struct {
 	Among    []string `yaml:"among"`              // groups of admins; each is in at most one ring
 	Deputies []string `yaml:"deputies,omitempty"` // groups from which one user joins each ring, if any is left; the ring's first admin promotes it
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 func (*Duels) Kind() string { return "duels" }

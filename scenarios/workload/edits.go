@@ -13,6 +13,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -25,6 +26,8 @@ type Edits struct {
 	Operations int      `yaml:"operations"`       // total number of edits
 	Users      int      `yaml:"users,omitempty"`  // members who share the hosts of a space in turn, as their devices; 0 means that each host has its own
 	Merged     bool     `yaml:"merged,omitempty"` // the run is invalid unless a client sees a merged text, which needs node release 4
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 // mergedTextsSeen is the ledger count of views in which a message had the stamps of several edits.

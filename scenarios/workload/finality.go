@@ -9,6 +9,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/internal/needs"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -20,6 +21,8 @@ type Finality struct {
 	Authors    int      `yaml:"authors,omitempty"` // maximum number of clients; 0 means all
 	Operations int      `yaml:"operations"`        // total number of writes
 	Force      []string `yaml:"force,omitempty"`   // groups of owners, of which one forces a checkpoint whenever they stall
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 // Ledger counts.

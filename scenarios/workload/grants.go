@@ -10,6 +10,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -27,6 +28,8 @@ type Passes struct {
 	Renewed  float64  `yaml:"renewed,omitempty"`  // fraction of the grants with an end that are renewed in time, for longer than the run
 	Narrowed float64  `yaml:"narrowed,omitempty"` // fraction of delegations that are later restricted to chat
 	Watch    bool     `yaml:"watch,omitempty"`    // the holders subscribe to their invalidated writes
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 // PassesGiven is a ledger count.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -25,6 +26,8 @@ type Graph struct {
 	Until      time.Duration `yaml:"until,omitempty"`    // latest time of an operation; 0 means the scenario's duration
 	Drafts     float64       `yaml:"drafts,omitempty"`   // fraction of operations that edit an old version of a text
 	Canaries   bool          `yaml:"canaries,omitempty"` // titles, tags, metadata and texts get random letters, which the confidentiality checker searches for
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 func (*Graph) Kind() string { return "graph" }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -22,6 +23,8 @@ type History struct {
 	Keys       int           `yaml:"keys,omitempty"`  // number of objects; 0 means 1
 	Reads      float64       `yaml:"reads,omitempty"` // fraction of operations that are reads; 0 means 0.5
 	Poll       time.Duration `yaml:"poll,omitempty"`  // interval at which each client also reads every object, which measures how soon writes show; 0 means never
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 // Limits of the workload history.
@@ -71,7 +74,7 @@ func (w *History) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	hasCreator := map[[32]byte]bool{} // by space
 	for i, s := range seats {
 		list := []sim.Arg{
-			{Name: "type", Value: w.Type}, {Name: "keys", Value: strconv.Itoa(keys)}, {Name: "reads", Value: fmt.Sprint(cmp.Or(w.Reads, 0.5))},
+			{Name: "type", Value: w.Type}, {Name: "keys", Value: strconv.Itoa(keys)}, {Name: "reads", Value: fmt.Sprint(explicit.Or(w.Zeros, "reads", w.Reads, 0.5))},
 			{Name: "first", Value: strconv.Itoa(env.historyOps + 1)}, {Name: "times", Value: writeTimes(times[i])},
 		}
 		env.historyOps += len(times[i])

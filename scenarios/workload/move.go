@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -19,6 +20,8 @@ type Move struct {
 	To   []string      `yaml:"to"`             // groups of beacons, of which all hosts that replicate the space are used; required
 	Acks int           `yaml:"acks,omitempty"` // write quorum; 0 means a majority
 	At   time.Duration `yaml:"at"`             // time of the move
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 // SpacesMoved is a ledger count.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -19,6 +20,8 @@ import (
 type Clumsy struct {
 	Groups     []string `yaml:"groups"`     // groups whose hosts have a client
 	Operations int      `yaml:"operations"` // number of valid requests
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 func (*Clumsy) Kind() string { return "clumsy" }

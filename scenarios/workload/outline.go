@@ -9,6 +9,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -23,6 +24,8 @@ type Outline struct {
 	Alone      bool     `yaml:"alone,omitempty"`    // each client has its own outline
 	Moves      bool     `yaml:"moves,omitempty"`    // clients only move a few elements in the tree
 	Canaries   bool     `yaml:"canaries,omitempty"` // steps, cells and dates get random letters, which the confidentiality checker searches for
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 func (*Outline) Kind() string { return "outline" }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -17,6 +18,8 @@ type Queries struct {
 	Groups     []string `yaml:"groups"`            // groups whose hosts have a client
 	Authors    int      `yaml:"authors,omitempty"` // maximum number of clients; 0 means all
 	Operations int      `yaml:"operations"`        // total number of queries
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 func (*Queries) Kind() string { return "queries" }

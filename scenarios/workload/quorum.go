@@ -8,6 +8,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -21,6 +22,8 @@ type Quorum struct {
 	Reads      float64       `yaml:"reads"`             // fraction of operations that are reads
 	Begin      time.Duration `yaml:"begin,omitempty"`   // earliest time of an operation; 0 means when other workloads begin
 	End        time.Duration `yaml:"end,omitempty"`     // latest time of an operation; 0 means the scenario's duration
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 const (

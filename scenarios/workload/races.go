@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -22,6 +23,8 @@ type Races struct {
 	Operations int           `yaml:"operations"`        // the most races in a space; each waits for a write on its host
 	Within     time.Duration `yaml:"within,omitempty"`  // the longest gap between requests, 5ms if 0; another host follows no sooner than the network's least latency
 	Devices    []string      `yaml:"devices,omitempty"` // groups on whose hosts the writer signs in, as on a second device; give them no other workload
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 const (

@@ -11,6 +11,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -23,6 +24,8 @@ type Readers struct {
 	Late       time.Duration `yaml:"late,omitempty"`     // delay between a restart and the sign-in
 	Visitors   []string      `yaml:"visitors,omitempty"` // groups whose users take turns with the host's user, one turn per operation
 	Tasks      bool          `yaml:"tasks,omitempty"`    // each operation also submits a public compute task with an empty input, which has no result
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 // watchedBeforeSignIn is a ledger count.

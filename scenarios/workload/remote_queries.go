@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -18,6 +19,8 @@ type Across struct {
 	Queries  `yaml:",inline"`
 	Priority bool `yaml:"priority,omitempty"` // query only the priority subgraphs
 	Messages bool `yaml:"messages,omitempty"` // clients search chat messages for a word, instead of querying notes
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 // remoteSpaces is the number of other spaces that one client queries.

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -27,6 +28,8 @@ type Roles struct {
 	Heirs   []string `yaml:"heirs,omitempty"`  // a user whose role is restored then makes a user of these groups a member
 	Admins  bool     `yaml:"admins,omitempty"` // the run is invalid unless an admin is revoked
 	Beyond  bool     `yaml:"beyond,omitempty"` // the run is invalid unless some change targets an equal or higher role
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 func (*Roles) Kind() string { return "roles" }

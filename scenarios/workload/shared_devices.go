@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -15,6 +16,8 @@ import (
 type Visits struct {
 	Groups     []string `yaml:"groups"`     // groups whose hosts are visited, each by the next user who has the same space
 	Operations int      `yaml:"operations"` // number of scheduled writes
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 func (*Visits) Kind() string { return "visits" }

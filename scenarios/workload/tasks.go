@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/quantity"
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -49,6 +49,8 @@ type Tasks struct {
 	Once     bool            `yaml:"once,omitempty"`     // users do not repeat their consent and terms after a restart
 
 	Optional bool `yaml:"optional,omitempty"` // leave the workload out if no requester runs node release 3, as under --set kernel=2
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 // Ledger counts of the tasks workload.
@@ -85,32 +87,12 @@ func (t *Tasks) size() *int { return &t.Tasks }
 // options offers the total number of tasks, which is divided among the workloads in their present proportions, and
 // their size.
 func (*Tasks) options(all []Spec) []Option {
-	total := 0
-	for _, s := range all {
-		if t, ok := s.(*Tasks); ok {
-			total += t.Tasks
-		}
-	}
-	if total <= 0 {
+	part := func(scale func(int) int, before, size int) int { return scale(before+size) - scale(before) }
+	total := totalOption[Tasks](all, "tasks", "total number of private tasks", maxPrivateTasks, part)
+	if total == nil {
 		return nil
 	}
-	return []Option{{"tasks", "total number of private tasks", strconv.Itoa(total), func(all []Spec, v string) error {
-		want, err := quantity.Int(v)
-		if err != nil || want < 1 || want > maxPrivateTasks {
-			return fmt.Errorf("%q is not a count in 1..%d", v, maxPrivateTasks)
-		}
-		scale := func(n int) int { return int(int64(n) * int64(want) / int64(total)) }
-		before := 0
-		for i, s := range all {
-			if t, ok := s.(*Tasks); ok {
-				scaled := *t
-				scaled.Tasks = max(1, scale(before+t.Tasks)-scale(before))
-				before += t.Tasks
-				all[i] = &scaled
-			}
-		}
-		return nil
-	}}, sizeOption(all)}
+	return append(total, sizeOption(all))
 }
 
 // sizeOption sets the size in all tasks workloads, of which there must be one. It has no default if they differ.

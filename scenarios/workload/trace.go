@@ -16,6 +16,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -37,6 +38,8 @@ type Trace struct {
 	// it the run is invalid, because it replayed sequentially what it claims to replay concurrently. 0 means 0.886, just
 	// above 2,000 of the 2,258 merges of friendsforever.
 	Concurrent float64 `yaml:"concurrent,omitempty"`
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 // defaultConcurrent is the default of Trace.Concurrent.
@@ -44,7 +47,7 @@ const defaultConcurrent = 0.886
 
 // Share returns the fraction of the recorded merges that must be truly concurrent.
 func (t *Trace) Share() float64 {
-	if t.Concurrent > 0 {
+	if t.Concurrent > 0 || explicit.Has(t.Zeros, "concurrent") {
 		return t.Concurrent
 	}
 	return defaultConcurrent

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/internal/needs"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload/internal/appuser"
@@ -26,6 +27,8 @@ type Turnover struct {
 	Agents     bool     `yaml:"agents,omitempty"`  // users whose hosts have a device also have a room's messages summarized
 	Final      float64  `yaml:"final,omitempty"`   // fraction of the writes of prose that ask for the reply final, if the space has checkpoints
 	Claim      bool     `yaml:"claim,omitempty"`   // the run is invalid unless users are removed from a room and from the space, and one is admitted again
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 // maxTurnoverUsers bounds the clients of each list of groups, so that they meet in the same rooms.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -31,6 +32,8 @@ type Typing struct {
 	// Boundaries has clients that support marks do nothing but mark short ranges, delete their first or last characters
 	// and type there.
 	Boundaries bool `yaml:"boundaries,omitempty"`
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 func (*Typing) Kind() string { return "typing" }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/internal/needs"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -19,6 +20,8 @@ type Upgrade struct {
 	Groups    []string      `yaml:"groups"`              // groups of owners
 	At        time.Duration `yaml:"at"`                  // of the first try
 	Retention time.Duration `yaml:"retention,omitempty"` // of the new charter; 0 means 30 days
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 // Ledger counts.

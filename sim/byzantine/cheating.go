@@ -8,6 +8,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -22,6 +23,8 @@ type Cheater struct {
 	Clique bool    `yaml:"clique,omitempty"` // all hosts of the group cheat on the same jobs, with the same output
 	After  int     `yaml:"after,omitempty"`  // jobs that it first does honestly in each boot, to earn trust
 	Error  float64 `yaml:"error,omitempty"`  // size of its error in an output compared with a tolerance, as a multiple of that tolerance, above 1; 0 means a gross error
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 func (*Cheater) Kind() string { return "cheater" }

@@ -1,9 +1,9 @@
 package byzantine
 
 import (
-	"cmp"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -15,6 +15,8 @@ import (
 // ("GossipSub", 2020), which exploits trust that was earned earlier (SEC-2; I12).
 type Sleeper struct {
 	At time.Duration `yaml:"at,omitempty"` // when to defect, after boot; 0 means 10 s
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 func (*Sleeper) Kind() string { return "sleeper" }
@@ -25,7 +27,7 @@ func (*Sleeper) Lies() []string {
 
 func (s *Sleeper) Seat(inner func(uint32) *node.Node, env Env) func(uint32) sim.Process {
 	return wrapNode(inner, env, func() strategy {
-		return &sleeper{at: cmp.Or(s.At, 10*time.Second), forger: forger{every: 4, store: op.NewStore(1 << 20)}}
+		return &sleeper{at: explicit.Or(s.Zeros, "at", s.At, 10*time.Second), forger: forger{every: 4, store: op.NewStore(1 << 20)}}
 	})
 }
 

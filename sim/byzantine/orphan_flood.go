@@ -1,6 +1,7 @@
 package byzantine
 
 import (
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -18,6 +19,8 @@ type Hoarder struct {
 	Bytes   int  `yaml:"bytes,omitempty" unit:"bytes"` // size of each orphan, from 1 KiB to 64 KiB; 0 means as small as possible
 	Refused int  `yaml:"refused,omitempty"`            // further operations to be refused, which nodes remember
 	Pages   bool `yaml:"pages,omitempty"`              // instead, serve 25 MiB of orphans to the nodes that fetch its space
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 func (*Hoarder) Kind() string { return "hoarder" }
@@ -33,10 +36,7 @@ func (s *Hoarder) Seat(inner func(uint32) *node.Node, env Env) func(uint32) sim.
 	if s.Pages {
 		return wrapNode(inner, env, func() strategy { return &pageHoarder{} })
 	}
-	left := s.Orphans
-	if left == 0 {
-		left = 4500
-	}
+	left := explicit.Or(s.Zeros, "orphans", s.Orphans, 4500)
 	return wrapNode(inner, env, func() strategy { return &hoarder{left: left, bytes: s.Bytes, refused: s.Refused} })
 }
 

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -138,6 +139,8 @@ type When struct {
 
 	Trigger *Trigger `yaml:"trigger,omitempty"` // makes the fault begin at an event in that period, instead of a time
 	Lasting bool     `yaml:"lasting,omitempty"` // a cut, crash or full disk never ends, and the other hosts must converge and serve without the selected ones
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys of the whole fault that the user set to 0
 }
 
 func (w When) check(env DrawEnv) error {

@@ -3,7 +3,6 @@
 package publisher
 
 import (
-	"cmp"
 	"crypto/ed25519"
 	"crypto/sha256"
 	"fmt"
@@ -127,7 +126,7 @@ func (p *Publisher) apply(e *Edition, entry spec.Publication) {
 		if e.Percent == 100 && !e.Halted { // a completed rollout is what the next one starts from
 			e.Stable = e.Candidate
 		}
-		e.Candidate, e.Percent, e.Halted = p.list(e, entry.Release).Hash, uint8(cmp.Or(entry.Percent, 100)), false
+		e.Candidate, e.Percent, e.Halted = p.list(e, entry.Release).Hash, uint8(spec.FirstCohort(entry)), false
 	case entry.Rollback != "":
 		e.Stable, e.Candidate, e.Percent, e.Halted = p.list(e, entry.Rollback).Hash, launcher.Hash{}, 0, false
 	case entry.Percent != 0:

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 )
@@ -112,6 +113,9 @@ func IsFullBeaconGroup(s *Scenario, name string) bool {
 
 // setSealed gives every space one mode of secrecy.
 func setSealed(s *Scenario, v string) error {
+	if on, err := quantity.Bool(v); err == nil && !on {
+		v = "off"
+	}
 	if v != "off" && !slices.Contains(Secrecies()[1:], v) {
 		return fmt.Errorf("%q must be shared, joined or off", v)
 	}

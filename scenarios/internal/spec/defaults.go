@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/kernel"
 	"github.com/lifegraph-os/lgos-sim/node/launcher"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -26,8 +27,9 @@ func (n Node) Quorum() int { return cmp.Or(n.Receipts, 2) }
 // LeastDurable returns the fraction of requests that must become durable. Unless Durable is set, that is all of them in a
 // scenario without faults and Byzantine nodes, and otherwise 0: each request is then checked only by what could happen to it.
 func (s Scenario) LeastDurable() float64 {
+	s, _ = Active(s)
 	switch {
-	case s.Durable > 0:
+	case s.Durable > 0 || explicit.Has(s.Zeros, "durable"):
 		return s.Durable
 	case !HasFaults(&s) && !s.hasByzantine():
 		return 1

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"sync"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
@@ -71,7 +72,7 @@ func CheckExtensions(x Extensions) error {
 		v := reflect.ValueOf(spec)
 		return v.Kind() == reflect.Pointer && v.Elem().Kind() == reflect.Struct
 	}
-	names, workloads, faults := append(checkers.Names(), script.Checkers()...), workload.Kinds(), fault.Kinds()
+	names, workloads, faults := append(slices.Clone(builtinCheckers()), script.Checkers()...), workload.Kinds(), fault.Kinds()
 	for i, c := range x.Checkers {
 		if claim(&names, "Checkers", i, c.Name); c.New == nil {
 			errs = append(errs, fmt.Errorf("scenarios.Extensions.Checkers[%d]: set New", i))
@@ -117,9 +118,12 @@ func UnionsWith(x Extensions) yamlfile.Unions {
 
 // CheckerNames returns the names of the built-in checkers and of the scenario's extensions.
 func CheckerNames(s *Scenario) []string {
-	names := append(checkers.Names(), script.Checkers()...)
+	names := append(slices.Clone(builtinCheckers()), script.Checkers()...)
 	for _, c := range ExtensionsOf(s).Checkers {
 		names = append(names, c.Name)
 	}
 	return names
 }
+
+// builtinCheckers returns the names of the built-in checkers. Listing them constructs them all, which takes longer than reading a file.
+var builtinCheckers = sync.OnceValue(checkers.Names)

@@ -76,7 +76,8 @@ func warnOfIgnored(s *Scenario, doc *yamlfile.Document) {
 		ignored("network."+key, kind == "matrix", "it applies only to kind: matrix, and this network is "+kind)
 	}
 	ignored("network.keep_window", s.Network.Congestion, "it applies only with congestion: true")
-	ignored("network.keep_window", !s.Network.KeepWindow || s.Network.Transport != WebRTC, "with transport: webrtc, every idle connection keeps its window")
+	ignored("network.keep_window", s.Network.Transport != WebRTC, "with transport: webrtc, every idle connection keeps its window")
+	ignored("network.file_rates", s.Network.FileRates || !s.Network.Bandwidth, "bandwidth: true implies it")
 	ignored("network.transport", s.Network.Congestion, "it applies only with congestion: true")
 	for i, g := range s.Groups {
 		at := itemPath("groups", i)
@@ -108,7 +109,7 @@ func warnOfDeadNetwork(s *Scenario, doc *yamlfile.Document) {
 	if n.Kind == "fixed" && 2*n.Latency >= DialTimeout {
 		doc.Warn("network.latency", dead+"a round trip takes %v, and a dial fails after %v", 2*n.Latency, DialTimeout)
 	}
-	forwards := func(g Group) bool { return g.Relay != nil || g.Beacon }
+	forwards := func(g Group) bool { return (g.Relay != nil || g.Beacon) && !IsEmpty(g) }
 	if n.NAT.Symmetric+n.NAT.UDPBlocked >= 1 && !slices.ContainsFunc(s.Groups, forwards) {
 		doc.Warn("network.nat", dead+"no two hosts have a direct path; add a group with relay")
 	}

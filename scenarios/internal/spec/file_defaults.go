@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/internal/latencyfile"
 	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
@@ -134,7 +135,7 @@ func defaultWorkers(s *Scenario, item any) any {
 func defaultNodeCount(s *Scenario, _ any) any {
 	counted, open := 0, 0
 	for _, g := range s.Groups {
-		if counted += min(max(g.Count, 0), MaxNodes); g.Count == 0 {
+		if counted += min(max(g.Count, 0), MaxNodes); g.Count == 0 && !IsEmpty(g) {
 			open = defaultNodes - 1
 		}
 	}
@@ -154,8 +155,10 @@ func defaultNetworkKind(s *Scenario, _ any) any {
 // unless returns a default that does not apply to an item in which one of the other keys is set.
 func unless(value any, others ...string) func(*Scenario, any) any {
 	return func(_ *Scenario, item any) any {
-		for _, f := range yamlfile.Fields(reflect.ValueOf(item).Elem()) {
-			if slices.Contains(others, f.Key) && !f.Value.IsZero() {
+		v := reflect.ValueOf(item).Elem()
+		for _, f := range yamlfile.Fields(v) {
+			isSet := !f.Value.IsZero() || explicit.Has(*explicit.Of(v), f.Key)
+			if slices.Contains(others, f.Key) && isSet {
 				return nil
 			}
 		}

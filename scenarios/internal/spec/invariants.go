@@ -75,5 +75,5 @@ func ForVariation(s *Scenario, set map[string]string) map[string]string {
 
 // HasFixedSize reports whether every group has a count, so that the scenario runs with one number of nodes only.
 func HasFixedSize(s *Scenario) bool {
-	return !slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Count == 0 })
+	return !slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Count == 0 && !IsEmpty(g) })
 }

@@ -110,3 +110,16 @@ func setLimits(s *Scenario, v string) error {
 	}
 	return s.Node.Limits.check("")
 }
+
+// SetWarnings returns a warning for each 0 among the overrides that stands for a default. Only limits has any: the other keys
+// obey a 0 or refuse it.
+func SetWarnings(set map[string]string) (warnings []string) {
+	for item := range strings.SplitSeq(set["limits"], ",") {
+		name, count, _ := strings.Cut(item, ":")
+		n, err := quantity.Int(count)
+		if err == nil && n == 0 {
+			warnings = append(warnings, fmt.Sprintf("--set limits: %s: 0 stands for the build's own limit; the lowest is 1", name))
+		}
+	}
+	return warnings
+}

@@ -47,6 +47,9 @@ func Apply(s Scenario, set map[string]string) (Scenario, error) {
 		if name == spanKey && hasSpan(&s, set[name]) {
 			continue
 		}
+		if name == liarsKey && isHonestAlready(&s, set[name]) {
+			continue
+		}
 		i := slices.IndexFunc(known, func(k key) bool { return k.Name == name })
 		if i < 0 {
 			var names []string
@@ -108,7 +111,7 @@ func keys(s *Scenario) []key {
 		add("device", "compute device of the groups that have one: a built-in profile, or a file from bench gpu", "as in the groups", setDevice)
 	}
 	if s.hasByzantine() {
-		add("liars", "off: run the same workload with every Byzantine node made honest", "on", setByzantine)
+		add(liarsKey, "off: run the same workload with every Byzantine node made honest", "on", setByzantine)
 	}
 	if hasClaims(s) {
 		add(ChecksKey, "invariants: only the checkers and the assertions with invariant: true count", checkAll, checkChecks)
@@ -191,6 +194,14 @@ func setLoss(s *Scenario, v string) error {
 	}
 	s.Network.Loss = p
 	return nil
+}
+
+const liarsKey = "liars"
+
+// isHonestAlready reports whether v turns off the Byzantine nodes of a scenario that has none left, as that of a plan.
+func isHonestAlready(s *Scenario, v string) bool {
+	on, err := quantity.Bool(v)
+	return err == nil && !on && !s.hasByzantine()
 }
 
 func setByzantine(s *Scenario, v string) error {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/internal/suggest"
 	"github.com/lifegraph-os/lgos-sim/node/launcher"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
@@ -36,6 +37,8 @@ type Publication struct {
 	RotateKey bool          `yaml:"rotate_key,omitempty"`             // replaces the developer's signing key
 	Minimum   uint8         `yaml:"minimum,omitempty"`                // the oldest supported release, once the grace period has passed
 	Grace     time.Duration `yaml:"grace,omitempty"`                  // with minimum: length of the grace period
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 // Limits of a rollout.
@@ -52,6 +55,9 @@ func RolloutOf(s *Scenario) Rollout {
 	r.Check, r.Expiry, r.Size = cmp.Or(r.Check, 3*time.Second), cmp.Or(r.Expiry, 7*24*time.Hour), cmp.Or(r.Size, 40<<10)
 	return r
 }
+
+// FirstCohort returns the percentage of hosts with which the rollout of a publication's release begins.
+func FirstCohort(p Publication) int { return explicit.Or(p.Zeros, "percent", p.Percent, 100) }
 
 // HasLauncher reports whether the hosts of a group have a launcher.
 func HasLauncher(s *Scenario, g Group) bool {
@@ -126,7 +132,8 @@ func (s *Scenario) checkNeedsNoRollout() error {
 // publications is what earlier entries of Rollout.Publish require of the next.
 type publications struct {
 	at        time.Duration
-	percent   int // of the rollout in progress; 0 if there is none
+	rolling   bool // a rollout is in progress
+	percent   int  // of that rollout; 0 if there is none
 	rotations int
 	withdrawn []string
 }
@@ -135,10 +142,11 @@ type publications struct {
 func (h *publications) add(p Publication) error {
 	before := *h
 	if p.Release != "" {
-		before.percent, h.percent = 0, cmp.Or(p.Percent, 100)
+		before.percent, h.percent = 0, FirstCohort(p)
+		h.rolling = true
 	} else if p.Rollback != "" {
-		h.percent = 0
-	} else if h.percent > 0 {
+		h.rolling, h.percent = false, 0
+	} else if h.rolling {
 		h.percent = max(h.percent, p.Percent)
 	}
 	if p.RotateKey {
@@ -157,9 +165,9 @@ func (h *publications) add(p Publication) error {
 		return errors.New(".rollback: it ends the rollout, so it cannot be combined with release, percent or halt")
 	case p.Halt && (p.Release != "" || p.Percent != 0):
 		return errors.New(".halt: it cannot be combined with release or percent: give it an entry of its own")
-	case p.Halt && h.percent == 0:
+	case p.Halt && !h.rolling:
 		return errors.New(".halt: no rollout is in progress: begin one with release")
-	case p.Percent != 0 && p.Release == "" && before.percent == 0:
+	case p.Percent != 0 && p.Release == "" && !before.rolling:
 		return errors.New(".percent: no rollout is in progress: begin one with release")
 	case p.Percent > 0 && p.Percent < before.percent:
 		return fmt.Errorf(".percent: a cohort can only grow, and this one is already %d: to take a release back, use rollback", before.percent)

@@ -8,6 +8,7 @@ package spec
 import (
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
@@ -65,6 +66,8 @@ type Scenario struct {
 
 	DataFolder string `yaml:"data_folder,omitempty"` // where latency files and traces are looked for first, and commands run; empty means the folder of the scenario's file
 
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
+
 	storedData   map[string][]byte  // the data files that its plan holds, by name; may be nil
 	pinnedBuilds map[string]string  // the SHA-256 of each compiled build, by name, if it comes from a plan
 	source       *yamlfile.Document // the file that it was loaded from; may be nil
@@ -103,6 +106,8 @@ type Group struct {
 
 	Signaling bool       `yaml:"signaling,omitempty"` // each host is a signaling service, not a node; all connections then use WebRTC setup
 	Relay     *sim.Relay `yaml:"relay,omitempty"`     // each host is a relay with these limits, not a node
+
+	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
 // Node holds the settings of every node. A zero field means the default.

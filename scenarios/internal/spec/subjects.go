@@ -58,7 +58,7 @@ func onlyOtherBuildsBroadcast(s *Scenario) bool {
 func startsUniform(s *Scenario) bool {
 	var first []string
 	for _, g := range s.Groups {
-		if g.Liar == nil && !Nodeless(&g) {
+		if g.Liar == nil && !Nodeless(&g) && !IsEmpty(g) {
 			first = append(first, Builds(s, g)[0])
 		}
 	}

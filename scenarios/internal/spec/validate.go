@@ -96,7 +96,7 @@ func (s *Scenario) checkGroups() error {
 		}
 		errs = append(errs, checkDevice(at+".device", g.Device))
 		errs = append(errs, s.checkSpaceNames(at+".beside", g.Beside), s.checkSpaceNames(at+".spaces", g.Spaces))
-		if g.Count == 0 && g.Share == 0 {
+		if g.Count == 0 && g.Share == 0 && !IsEmpty(g) {
 			unsized++
 		}
 	}
@@ -198,6 +198,7 @@ func (s *Scenario) checkServers() error {
 	for i, g := range s.Groups {
 		at := fmt.Sprintf("groups[%d]", i)
 		switch r := g.Relay; {
+		case IsEmpty(g):
 		case Signaled(s) && !Nodeless(&g) && OldestRelease(s, g) < 3:
 			return fmt.Errorf("%s.kernel: node releases before 3 do not support signaling: set it, or node.kernel, to 3", at)
 		case Nodeless(&g) && g.needsNode():
@@ -227,7 +228,7 @@ func (g *Group) needsNode() bool {
 
 func (s *Scenario) checkMembership() error {
 	n := s.Node
-	if n.Contacts != "" && !slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Name == n.Contacts && !Nodeless(&g) }) {
+	if n.Contacts != "" && !slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Name == n.Contacts && !Nodeless(&g) && !IsEmpty(g) }) {
 		return fmt.Errorf("node.contacts: there is no group %q whose hosts run a node", n.Contacts)
 	}
 	if n.Unvetted && (n.Gone+n.Left > 0 || n.Contacts != "" || Signaled(s) || len(s.Spaces) > 3) {

@@ -3,6 +3,7 @@ package spec
 import (
 	"errors"
 	"fmt"
+	"reflect"
 
 	"github.com/goccy/go-yaml"
 
@@ -34,6 +35,7 @@ func Read(file string, b []byte, x Extensions, dryRun func(Scenario) error) (Sce
 		return s, doc.Err()
 	}
 	normalize(&s)
+	readZeros(&s, doc)
 	fillDefaults(&s, doc)
 	warnOfIgnored(&s, doc)
 	warnOfDeadNetwork(&s, doc)
@@ -77,5 +79,12 @@ func (e located) Unwrap() []error { return []error{e.Problems, e.cause} }
 // YAML prints the scenario in the form that Parse reads.
 func (s Scenario) YAML() ([]byte, error) {
 	s.Network = withExplicitTransport(s.Network)
-	return yaml.MarshalWithOptions(withoutLines(s), yaml.IndentSequence(true), yaml.UseLiteralStyleIfMultiline(true))
+	text, err := yaml.MarshalWithOptions(withoutLines(s), yaml.IndentSequence(true), yaml.UseLiteralStyleIfMultiline(true))
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range writtenZeros(reflect.ValueOf(&s).Elem()) {
+		text = fmt.Appendf(text, "%s: %s\n", f.Key, zeroText(f.Value))
+	}
+	return text, nil
 }

@@ -29,12 +29,8 @@ func decodeUnion(into any, n ast.Node) error {
 
 // encodeUnion returns {kind: K, fields of K} for printing.
 func encodeUnion(kind string, value any) (any, error) {
-	text, err := yaml.Marshal(value)
+	fields, err := encodeFields(value)
 	if err != nil {
-		return nil, err
-	}
-	var fields yaml.MapSlice
-	if err := yaml.Unmarshal(text, &fields); err != nil {
 		return nil, err
 	}
 	return append(yaml.MapSlice{{Key: "kind", Value: kind}}, fields...), nil

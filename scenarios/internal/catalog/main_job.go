@@ -77,10 +77,11 @@ func mainGroups() []Group {
 		{Name: "recent", Share: 0.003, Spaces: project, Build: released.Newest().Name, Role: "member"},
 		{Name: "beacons", Count: 3, Spaces: project, Beacon: true},
 		{Name: "double-voter", Count: 1, Spaces: project, Beacon: true, Liar: &Liar{Spec: &byzantine.DoubleVoter{}}},
-		byzantineShare("equivocators", "member", 0.02, &byzantine.Equivocator{}),
+		inLargeSpaces(byzantineShare("equivocators", "member", 0.02, &byzantine.Equivocator{})),
 		inLargeSpaces(byzantineShare("forgers", "", 0.03, &byzantine.Forger{Every: 16})),
 		byzantineShare("trespassers", "", 0.02, &byzantine.Trespasser{Gap: 8 * time.Second}),
-		byzantineShare("misfits", "admin", 0.005, &byzantine.Misfit{Gap: 4 * time.Second}),
+		// Where no old host pushes them on, every host must pull each operation of a misfit, so these are few.
+		{Name: "misfits", Share: 0.002, Spaces: slices.Concat(project, town), Role: "admin", Liar: &Liar{Spec: &byzantine.Misfit{Gap: 4 * time.Second}}},
 		byzantineShare("withholders", "member", 0.02, &byzantine.Withholder{}),
 		{Name: "boasters", Count: 1, Role: "member", Liar: &Liar{Spec: &byzantine.Boaster{}}},
 		{Name: "hoarders", Count: 1, Role: "member", Liar: &Liar{Spec: &byzantine.Hoarder{}}},

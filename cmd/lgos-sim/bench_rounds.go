@@ -62,12 +62,13 @@ func (f *benchRounds) enabled(cmd *cobra.Command) (bool, error) {
 		return false, errors.New("--fail-slower is for --compare: give a binary or a revision to compare with")
 	}
 	if cmd.Flags().Changed("fail-slower") {
-		percent, ok := quantity.CutPercent(f.failSlower)
-		v, err := quantity.Number(percent)
-		if !ok || err != nil || !(v >= 0 && v < 1000) {
-			return false, fmt.Errorf("--fail-slower %s: write a percentage such as 10%%", f.failSlower)
+		share, err := quantity.Number(f.failSlower)
+		_, isPercent := quantity.CutPercent(f.failSlower)
+		isAmbiguous := !isPercent && share >= 1 // 5 may mean 5%
+		if err != nil || isAmbiguous || !(share >= 0 && share < 10) {
+			return false, fmt.Errorf("--fail-slower %s: write a percentage such as 10%%, or a fraction below 1", f.failSlower)
 		}
-		f.share = v / 100
+		f.share = share
 	}
 	return is, nil
 }

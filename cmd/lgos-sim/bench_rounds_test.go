@@ -107,6 +107,7 @@ func TestBenchRoundsMistakes(t *testing.T) {
 		{"gossip --compare nowhere", "nowhere is neither a file nor a revision"}, {"gossip --compare " + dir, "is not a regular file"}, {"gossip --compare " + empty, empty + ":1: the file ends in the middle"},
 		{"gossip --compare " + binary, "is not executable: chmod +x"}, {"gossip --save " + binary, "--save " + binary + ":1: not JSON"}, {"gossip --save " + dir, dir + ": is a directory"},
 		{"gossip --compare " + engine, "has no baseline of gossip"}, {"engine --compare " + engine + " --fail-slower 1%", "--fail-slower needs interleaved rounds"},
+		{"engine --compare " + engine + " --fail-slower 0.01", "--fail-slower needs interleaved rounds"},
 		{"engine --load fog --compare " + engine, "--load fog: there is no such load"}, {"gossip --nodes 1 --save x", "--nodes 1 is not in 3.."}, {"gossip --nodes 8,8 --loss 0 --save x", "is measured twice"},
 		{"gossip --compare /bin/true --nodes 8 --loss 0", "it wrote no table: is this lgos-sim?"},
 	} {

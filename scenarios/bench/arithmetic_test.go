@@ -214,3 +214,10 @@ func TestOutvotedTasksByHand(t *testing.T) {
 		}
 	}
 }
+
+func TestNoBroadcastsAreNoResult(t *testing.T) {
+	_, err := Gossip(GossipOptions{Strategies: []string{"flood"}, Nodes: []int{4}, Set: map[string][]string{"broadcasts": {"0"}}})
+	if err == nil || !strings.Contains(err.Error(), "nothing to measure") {
+		t.Errorf("want an error rather than an empty table, got %v", err)
+	}
+}

@@ -284,6 +284,9 @@ func (o *GossipOptions) measure(c GossipCase, seed uint64) (GossipRow, error) {
 	if g := r.Grade(); g.Outcome == results.Fail || g.Outcome == results.Invalid || o.Stop != nil && o.Stop() != "" {
 		return row, fmt.Errorf("bench: %s: %s: %s: %s", row.Name(), g.Outcome, g.Name, g.Why)
 	}
+	if len(observer.sent) == 0 {
+		return row, fmt.Errorf("bench: %s: no operation was broadcast, so there is nothing to measure; set broadcasts above 0", row.Name())
+	}
 	row.Events, row.Wall, row.CPU, row.Digest = r.Events, time.Duration(r.Cost.Wall).Seconds(), (cpuTime() - began).Seconds(), r.Digest
 	v, _ := r.Verdict("conservation")
 	take := func(names ...string) {

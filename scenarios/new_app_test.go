@@ -49,7 +49,11 @@ func TestNewApp(t *testing.T) {
 	edit("node/modules.go", "node/modules.go",
 		"import (", "import (\n\""+module+"node/internal/apps/poll\"",
 		"chat.Module(),", "chat.Module(),\npoll.App().Module(),")
-	edit("node/internal/kinds/kinds.go", "node/internal/kinds/kinds.go", "// Chat.", `"cast_vote": application(),`)
+	edit("node/internal/kinds/kinds.go", "node/internal/kinds/kinds.go", "// Chat.", `"cast_vote": application(CurrentMembers),`)
+	edit("node/internal/kinds/types.go", "node/internal/kinds/types.go", "// Chat.", `"Vote": {NoApp, Public, NoTrash, NoPlaceholder, nil},`)
+	edit("node/internal/kinds/prose.go", "node/internal/kinds/prose.go", `"about": Erased,`, `"about": Erased, "option": Kept,`)
+	edit("checkers/internal/traits/types.go", "checkers/internal/traits/types.go",
+		"// Chat.", `"Vote": {NoApp, Public, NoTrash, NoPlaceholder, standalone()},`)
 
 	edit("checkers/testdata/poll/poll.go", "checkers/internal/apps/poll/poll.go")
 	edit("checkers/internal/apps/all/all.go", "checkers/internal/apps/all/all.go",

@@ -302,6 +302,7 @@ func TestEveryViewCanBeAsserted(t *testing.T) {
 func TestScriptMistakes(t *testing.T) {
 	for _, c := range [][2]string{
 		{"{by: ann, do: send_mesage}", "did you mean send_message?"},
+		{"{by: ann, do: only_in_the_node}", "table in checkers/internal/apps"},
 		{"{by: an, do: list_channels}", "did you mean ann?"},
 		{"{by: rest, do: list_channels}", `group "rest" has 4 hosts`},
 		{"{by: 7, do: list_channels}", "there is no host 7"},

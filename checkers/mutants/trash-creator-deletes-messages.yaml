@@ -1,7 +1,7 @@
 about: A member can delete its channel although others wrote there.
 file: node/internal/apps/trash/others_work.go
-find: '[]string{"in_channel", "comment_on",'
-replace: '[]string{"comment_on",'
+find: 'if link.IsWork &&'
+replace: 'if link.IsWork && link.Relation != "in_channel" &&'
 scenario: scenarios/examples/trash.yaml
 seeds: 1
 caught_by: convergence

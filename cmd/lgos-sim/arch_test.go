@@ -33,7 +33,7 @@ type row struct {
 var layers = []string{"crdt", "journal", "graph", "rights", "overlay", "gossip", "replica", "kernel", "compute", "agent", "ingest", "app"}
 
 // checkerLayers are the packages of checkers/internal that all checkers share. Each may import those before it.
-var checkerLayers = []string{"container", "decode", "truth", "report", "model", "holdings", "views", "apps", "prose"}
+var checkerLayers = []string{"traits", "container", "decode", "truth", "report", "model", "holdings", "views", "apps", "prose"}
 
 // checkerRows are the rows for checkers/internal. A package there without a row of its own is a checker family.
 func checkerRows() (rows []row) {
@@ -75,7 +75,7 @@ func table() []row {
 		{"node/internal/apps", "an application reads and writes the graph through the kit, and never uses another application",
 			[]string{"node/step", "node/op", "node/wire", "node/crdt", "node/journal", "node/graph", "node/rights", "node/agent", "node/ingest",
 				"node/internal/module", "node/internal/codec", "node/internal/timing", "node/internal/limits", "node/internal/apps/kit", "node/internal/mention", "node/internal/apps/document",
-				"node/internal/content", "node/internal/analysis", "node/internal/finality"}},
+				"node/internal/content", "node/internal/analysis", "node/internal/finality", "node/internal/kinds"}},
 		{"node/internal/analysis", "it is below every application", []string{"node/step", "node/op", "node/graph", "node/internal/codec"}},
 		{"node/internal/apps/chat", "it is an application whose older half is node/app/chat, and never uses another application",
 			[]string{"node/step", "node/op", "node/journal", "node/graph", "node/app/chat", "node/internal/module", "node/internal/lens",
@@ -159,7 +159,7 @@ var testsMay = []row{
 	{"node/internal/lens", "the laws are tested through a graph", []string{"node/graph"}},
 	{"sim/byzantine", "a falsified output is checked against its compute kernel", []string{"=gpu"}},
 	{"checkers/internal", "tests run the checkers on the shared fixture", []string{"=checkers", "checkers/internal/checktest", "checkers/internal/optest"}},
-	{"checkers/internal/apps/all", "a test compares the checkers' tables with the node's", []string{"=node", "=node/agent", "node/op", "node/testdata/nodetest"}},
+	{"checkers/internal/apps/all", "a test compares the checkers' tables with the node's", []string{"=node", "=node/agent", "node/op", "node/testdata/nodetest", "node/testdata/poll"}},
 	{"checkers/internal/model", "tests also compare its decoder and its derivation of rights with the node's",
 		[]string{"=checkers", "checkers/internal/checktest", "checkers/internal/optest", "checkers/internal/apps/all", "node/op", "node/journal", "node/rights"}},
 }
@@ -221,6 +221,9 @@ func constants() map[string]string {
 		"node/step.noteNames":                  "names of constants, indexed by them",
 		"node.router":                          "all nodes share it; it is immutable",
 		"node/internal/kinds.table":            "it is read for every operation that a node applies",
+		"node/internal/kinds.types":            "likewise",
+		"node/internal/kinds.registers":        "likewise",
+		"checkers/internal/traits.types":       "likewise",
 		"node/internal/codec.decoders":         "modes are immutable, and built once",
 		"node/internal/codec.encoder":          "likewise",
 		"node/internal/codec.viewEncoder":      "likewise",

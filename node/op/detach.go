@@ -79,7 +79,7 @@ func (w *skeletonWriter) appendMutation(b []byte, kind string, m *Mutation) []by
 	switch {
 	case m.Code == Register && kinds.ProseProp(m.Prop) && hasContent && fitsRegister(m.Value) && w.add(m.Value):
 		return appendText(appendRef(append(b, majorArray<<5|3, byte(Register)), m.Element), m.Prop)
-	case m.Code == Text && kinds.WritesDocuments(kind):
+	case m.Code == Text && kinds.OfApplication(kind):
 		return appendTextMutation(b, m, w.appendParts)
 	}
 	return appendMutation(b, m)

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/traits"
 )
 
 // TakesOthersWork says what another user wrote that a plain member would take away by deleting a live channel or document. It
@@ -13,13 +14,10 @@ func (s *Scene) TakesOthersWork(container ID) string {
 	if !s.Graph.Set.HasTrash() || s.Role >= model.RoleAdmin || !s.Is(container, "Channel", "Document") {
 		return ""
 	}
-	for _, part := range [][2]string{
-		{"Message", "in_channel"}, {"Thread", "in_channel"}, {"Comment", "comment_on"}, {"Suggestion", "proposal_for"},
-		{"Branch", "proposal_for"}, {"Version", "version_of"}, {"DocumentImage", "image_of"},
-	} {
-		for _, e := range s.Sources(container, part[1], part[0]) {
+	for _, part := range traits.Names() {
+		for _, e := range s.workIn(container, part) {
 			if s.Creator(e) != s.User {
-				return fmt.Sprintf("%s %.6x holds another user's %s %.6x", s.Type(container), container, part[0], e)
+				return fmt.Sprintf("%s %.6x holds another user's %s %.6x", s.Type(container), container, part, e)
 			}
 		}
 	}
@@ -30,6 +28,16 @@ func (s *Scene) TakesOthersWork(container ID) string {
 		}
 	}
 	return ""
+}
+
+// workIn returns a container's live parts of a type, if they count as their creators' work.
+func (s *Scene) workIn(container ID, partType string) (parts []ID) {
+	for _, whole := range traits.Of(partType).PartOf {
+		if whole.IsWork {
+			parts = append(parts, s.Sources(container, whole.Relation, partType)...)
+		}
+	}
+	return parts
 }
 
 // MayHoldOthersWork reports whether the host of a request may have had to deny the deletion of an element for TakesOthersWork.

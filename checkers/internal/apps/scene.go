@@ -8,6 +8,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/traits"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -224,23 +225,11 @@ func (s *Scene) SectionOf(heading ID) ID {
 
 // AppOf returns the application that shows a type, or "".
 func AppOf(vertexType string) string {
-	switch vertexType {
-	case "Channel", "Thread", "Message", "Mention", "Attachment":
-		return "chat"
-	case "ActivityItem", "Notification", "Feed", "Digest":
-		return "hub"
-	case "Document", "Section", "Block", "Comment", "Suggestion":
-		return "editor"
-	case "Room", "CallSession", "MediaStream":
-		return "messenger"
-	case "Goal", "Milestone", "Task", "Event", "Resource":
-		return "goals"
-	case "Course", "Module", "Lesson", "Assignment", "ProgressRecord":
-		return "learn"
-	case "UserIdentity", "Space", "Role", "Policy", "Plan", "Subscription":
-		return "subscription"
+	app := traits.Of(vertexType).App
+	if app == traits.NoApp {
+		return ""
 	}
-	return ""
+	return app
 }
 
 // State returns what a view must say of a vertex: live, deleted or missing.

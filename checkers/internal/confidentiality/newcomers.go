@@ -2,29 +2,15 @@ package confidentiality
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/traits"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
-
-// aboutSharedWork reports whether a request is about something in which a later member must be able to take part. It goes
-// by the last word of the request's name. Messages, files, comments, hints, learners' answers and compute tasks are not among these.
-func aboutSharedWork(request string) bool {
-	if request == "submit_assignment" || request == "complete_lesson" || strings.HasPrefix(request, "compute.") {
-		return false
-	}
-	nouns := strings.Fields(`channel project link feed room member device call
-		document op edit blocks section suggestion branch version image
-		goal milestone task from event resource dependency
-		course module lesson assignment prerequisite
-		profile space policy role plan subscription invitation`)
-	return request == "ingest_file" || slices.Contains(nouns, request[strings.LastIndexByte(request, '_')+1:])
-}
 
 // lasting reports whether later members may read an operation under `sealed: joined`: it is about shared work, or it is a
 // direct edit or a restoration that only changes elements of such work.
@@ -33,11 +19,11 @@ func (c *Checker) lasting(o *model.Operation) bool {
 		return true
 	}
 	if o.Kind != "graph.edit" && o.Kind != model.RestoreKind {
-		return aboutSharedWork(o.Kind)
+		return traits.Lasting(o.Kind)
 	}
 	return !slices.ContainsFunc(o.Changes(), func(x model.Change) bool {
 		origin := c.Ops[decode.Key(x.Element[:32])]
-		return origin == nil || !aboutSharedWork(origin.Kind)
+		return origin == nil || !traits.Lasting(origin.Kind)
 	})
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/traits"
 )
 
 // PrivateSchema is the schema that introduced private operations, which only the members of a scope can read.
@@ -46,10 +47,6 @@ func (s *ReferenceState) Reads(o *Operation) bool { return s.reads(o) }
 
 // staysInScope reports whether a private operation leaves alone what the whole space shares. Nobody reads one that does not.
 func (o *Operation) staysInScope() bool {
-	types := []string{
-		"Thread", "Message", "Mention", "Attachment", "CallSession", "MediaStream", "CallLeave", "SharedFile", "FileCopy",
-		"RoomSearch", "Reference", "Hint",
-	}
 	inside := func(e decode.ElementID) bool {
 		x := o.Space.byID[decode.Key(e[:32])]
 		return x == o || x != nil && x.Private() && x.Sealed.Epoch.Scope == o.Sealed.Epoch.Scope && o.Space.PastOf(o).Has(x.Index)
@@ -58,7 +55,7 @@ func (o *Operation) staysInScope() bool {
 		switch c.Code {
 		case CreateNode:
 			isRecord := c.Name == "ProgressRecord" && o.IsCoursework() && !o.BeforeUpgrade()
-			return !isRecord && !slices.Contains(types, c.Name)
+			return !isRecord && traits.Of(c.Name).Privacy != traits.Private
 		case CreateRelation:
 			return !inside(c.From)
 		case MoveRelation:

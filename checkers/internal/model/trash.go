@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/traits"
 )
 
 // RestoreKind is the kind of operation in which a RemoveValue of the property RestoredProp cancels deletions of its element.
@@ -29,10 +30,8 @@ func (s *Space) AlwaysAdmin(identity decode.Key) bool {
 
 // GoesToTrash reports whether an application's type of vertex can be restored.
 func GoesToTrash(vertexType string) bool {
-	return slices.Contains([]string{
-		"Assignment", "Attachment", "Channel", "Comment", "Course", "Document", "Event", "Feed", "Goal", "Lesson", "Message",
-		"Milestone", "Module", "Resource", "Room", "SharedFile", "Task", "Thread", "UserIdentity",
-	}, vertexType)
+	deletion := traits.Of(vertexType).Deletion
+	return deletion == traits.Trash || deletion == traits.SharedTrash
 }
 
 // allowsRestoration is allows for a restoration.
@@ -74,18 +73,18 @@ func (s *Space) CreatesContainer(o *Operation) bool {
 	if changes[0].Name == "Document" {
 		return s.vocabulary.SchemaOf(o.Kind) >= documentSchema
 	}
-	return slices.Contains([][2]string{{"create_channel", "Channel"}, {"create_branch", "Branch"}}, [2]string{o.Kind, changes[0].Name})
+	creator := traits.Of(changes[0].Name).Placeholder
+	return o.Kind == creator && s.vocabulary.SchemaOf(creator) != 0
 }
 
 // hasPlaceholder reports whether the element of one of an operation's mutations has a placeholder.
 func (s *Space) hasPlaceholder(o *Operation, index int) bool {
 	const applicationSchema = 4
-	records := []string{"Goal", "Milestone", "Task", "Event", "Resource", "Course", "Module", "Lesson", "Assignment", "ProgressRecord"}
 	x := o.Changes()[index]
 	switch {
 	case x.Code != CreateNode || index > 0 && o.Kind != "build_course":
 		return false
-	case x.Name == "Document" || slices.Contains(records, x.Name):
+	case traits.Of(x.Name).Placeholder == traits.AnyKind:
 		return s.vocabulary.SchemaOf(o.Kind) >= applicationSchema
 	}
 	return index == 0 && s.CreatesContainer(o)

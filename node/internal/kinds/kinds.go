@@ -1,5 +1,6 @@
-// Package kinds is the table of operation kinds. It lies below node/op, and not with the applications, because the
-// journal, the rights and the encryption of a space must classify an operation without knowing what it does.
+// Package kinds has the tables of operation kinds, of the applications' types of vertex, and of their registers.
+// It lies below node/op, and not with the applications, because the journal, the rights and the encryption of a space
+// must classify an operation without knowing what it does.
 package kinds
 
 import (
@@ -18,7 +19,22 @@ type Kind struct {
 	// SealsArgs is set for kinds that change no graph, but whose arguments tell of a task's input or output. Node release
 	// 5 encrypts them in a sealed space. Older releases refuse to sign them there, and cannot read them.
 	SealsArgs bool
+	// Readers must be stated for every sealable kind.
+	Readers Readers
 }
+
+// Readers says who can read an operation in a space whose history is secret. Zero is unstated.
+type Readers uint8
+
+// The values of Readers.
+const (
+	CurrentMembers Readers = iota + 1 // the members of its time
+	AllMembers                        // later members too: it is lasting
+	ByElements                        // it is lasting if it changes only what lasting operations created: see op.Draft.Lasting
+)
+
+// applicationSchema is the schema that introduced the applications.
+const applicationSchema = 4
 
 // table has a row for each kind, by name. It is never modified.
 var table = map[string]Kind{
@@ -60,152 +76,162 @@ var table = map[string]Kind{
 	"compute.reveal":     {Schema: 3, SealsArgs: true},
 
 	// Direct edits of the graph.
-	"graph.edit":     {Schema: 1, Sealable: true},
-	"text.edit":      {Schema: 1, Sealable: true},
-	"structure.edit": {Schema: 2, Sealable: true},
+	"graph.edit":     {Schema: 1, Sealable: true, Readers: ByElements},
+	"text.edit":      {Schema: 1, Sealable: true, Readers: CurrentMembers},
+	"structure.edit": {Schema: 2, Sealable: true, Readers: CurrentMembers},
 
 	// Chat.
-	"create_channel":  {Schema: 1, Sealable: true},
-	"create_thread":   {Schema: 1, Sealable: true},
-	"send_message":    {Schema: 1, Sealable: true},
-	"edit_message":    {Schema: 1, Sealable: true},
-	"delete_message":  {Schema: 1, Sealable: true},
-	"add_reaction":    {Schema: 2, Sealable: true},
-	"remove_reaction": {Schema: 2, Sealable: true},
+	"create_channel":  {Schema: 1, Sealable: true, Readers: AllMembers},
+	"create_thread":   {Schema: 1, Sealable: true, Readers: CurrentMembers},
+	"send_message":    {Schema: 1, Sealable: true, Readers: CurrentMembers},
+	"edit_message":    {Schema: 1, Sealable: true, Readers: CurrentMembers},
+	"delete_message":  {Schema: 1, Sealable: true, Readers: CurrentMembers},
+	"add_reaction":    {Schema: 2, Sealable: true, Readers: CurrentMembers},
+	"remove_reaction": {Schema: 2, Sealable: true, Readers: CurrentMembers},
 
 	// Links and hints, which all applications share.
-	"add_link":     application(),
-	"remove_link":  application(),
-	"post_hint":    application(),
-	"dismiss_hint": application(),
+	"add_link":     application(AllMembers),
+	"remove_link":  application(AllMembers),
+	"post_hint":    application(CurrentMembers),
+	"dismiss_hint": application(CurrentMembers),
 
 	// Chat's attachments and read markers.
-	"add_attachment":      application(),
-	"remove_attachment":   application(),
-	"mark_chat_read":      application(),
-	"mark_chat_unread":    application(),
-	"set_channel_project": application(),
-	"archive_channel":     {Schema: 6, Sealable: true},
+	"add_attachment":      application(CurrentMembers),
+	"remove_attachment":   application(CurrentMembers),
+	"mark_chat_read":      application(CurrentMembers),
+	"mark_chat_unread":    application(CurrentMembers),
+	"set_channel_project": application(AllMembers),
+	"archive_channel":     {Schema: 6, Sealable: true, Readers: AllMembers},
 
 	// Hub.
-	"create_feed":             application(),
-	"configure_feed":          application(),
-	"delete_feed":             application(),
-	"follow_element":          application(),
-	"unfollow_element":        application(),
-	"mark_notifications_read": application(),
-	"publish_digest":          application(),
+	"create_feed":             application(AllMembers),
+	"configure_feed":          application(AllMembers),
+	"delete_feed":             application(AllMembers),
+	"follow_element":          application(CurrentMembers),
+	"unfollow_element":        application(CurrentMembers),
+	"mark_notifications_read": application(CurrentMembers),
+	"publish_digest":          application(CurrentMembers),
 
 	// Editor.
-	"create_document":        application(),
-	"rename_document":        application(),
-	"delete_document":        application(),
-	"apply_block_op":         application(),
-	"lock_logical_section":   application(),
-	"unlock_logical_section": application(),
-	"add_comment":            application(),
-	"resolve_comment":        application(),
-	"delete_comment":         application(),
-	"suggest_block_op":       application(),
-	"accept_suggestion":      application(),
-	"reject_suggestion":      application(),
-	"create_branch":          application(),
-	"review_branch":          application(),
-	"merge_branch":           application(),
-	"reject_branch":          application(),
-	"save_version":           application(),
-	"undo_edit":              {Schema: 5, Sealable: true},
-	"redo_edit":              {Schema: 5, Sealable: true},
-	"restore_blocks":         {Schema: 5, Sealable: true},
-	"add_image":              {Schema: 5, Sealable: true},
+	"create_document":        application(AllMembers),
+	"rename_document":        application(AllMembers),
+	"delete_document":        application(AllMembers),
+	"apply_block_op":         application(AllMembers),
+	"lock_logical_section":   application(AllMembers),
+	"unlock_logical_section": application(AllMembers),
+	"add_comment":            application(CurrentMembers),
+	"resolve_comment":        application(CurrentMembers),
+	"delete_comment":         application(CurrentMembers),
+	"suggest_block_op":       application(AllMembers),
+	"accept_suggestion":      application(AllMembers),
+	"reject_suggestion":      application(AllMembers),
+	"create_branch":          application(AllMembers),
+	"review_branch":          application(AllMembers),
+	"merge_branch":           application(AllMembers),
+	"reject_branch":          application(AllMembers),
+	"save_version":           application(AllMembers),
+	"undo_edit":              {Schema: 5, Sealable: true, Readers: AllMembers},
+	"redo_edit":              {Schema: 5, Sealable: true, Readers: AllMembers},
+	"restore_blocks":         {Schema: 5, Sealable: true, Readers: AllMembers},
+	"add_image":              {Schema: 5, Sealable: true, Readers: AllMembers},
 
 	// Messenger.
-	"create_room":        application(),
-	"rename_room":        application(),
-	"delete_room":        application(),
-	"add_room_member":    application(),
-	"remove_room_member": application(),
-	"register_device":    application(),
-	"remove_device":      application(),
-	"start_call":         application(),
-	"join_call":          application(),
-	"stay_in_call":       {Schema: 5, Sealable: true},
-	"leave_call":         application(),
-	"offer_file":         application(),
-	"keep_file":          application(),
-	"withdraw_file":      application(),
-	"create_task_from":   application(),
-	"save_room_search":   application(),
+	"create_room":        application(AllMembers),
+	"rename_room":        application(AllMembers),
+	"delete_room":        application(AllMembers),
+	"add_room_member":    application(AllMembers),
+	"remove_room_member": application(AllMembers),
+	"register_device":    application(AllMembers),
+	"remove_device":      application(AllMembers),
+	"start_call":         application(AllMembers),
+	"join_call":          application(AllMembers),
+	"stay_in_call":       {Schema: 5, Sealable: true, Readers: AllMembers},
+	"leave_call":         application(AllMembers),
+	"offer_file":         application(CurrentMembers),
+	"keep_file":          application(CurrentMembers),
+	"withdraw_file":      application(CurrentMembers),
+	"create_task_from":   application(AllMembers),
+	"save_room_search":   application(CurrentMembers),
 
 	// Goals.
-	"create_goal":       application(),
-	"update_goal":       application(),
-	"delete_goal":       application(),
-	"create_milestone":  application(),
-	"update_milestone":  application(),
-	"delete_milestone":  application(),
-	"create_task":       application(),
-	"update_task":       application(),
-	"delete_task":       application(),
-	"create_event":      application(),
-	"update_event":      application(),
-	"delete_event":      application(),
-	"create_resource":   application(),
-	"update_resource":   application(),
-	"delete_resource":   application(),
-	"move_task":         application(),
-	"assign_task":       application(),
-	"assign_member":     {Schema: 6, Sealable: true},
-	"schedule_task":     application(),
-	"add_dependency":    application(),
-	"remove_dependency": application(),
+	"create_goal":       application(AllMembers),
+	"update_goal":       application(AllMembers),
+	"delete_goal":       application(AllMembers),
+	"create_milestone":  application(AllMembers),
+	"update_milestone":  application(AllMembers),
+	"delete_milestone":  application(AllMembers),
+	"create_task":       application(AllMembers),
+	"update_task":       application(AllMembers),
+	"delete_task":       application(AllMembers),
+	"create_event":      application(AllMembers),
+	"update_event":      application(AllMembers),
+	"delete_event":      application(AllMembers),
+	"create_resource":   application(AllMembers),
+	"update_resource":   application(AllMembers),
+	"delete_resource":   application(AllMembers),
+	"move_task":         application(AllMembers),
+	"assign_task":       application(AllMembers),
+	"assign_member":     {Schema: 6, Sealable: true, Readers: AllMembers},
+	"schedule_task":     application(AllMembers),
+	"add_dependency":    application(AllMembers),
+	"remove_dependency": application(AllMembers),
 
 	// Learn.
-	"create_course":       application(),
-	"update_course":       application(),
-	"delete_course":       application(),
-	"create_module":       application(),
-	"update_module":       application(),
-	"delete_module":       application(),
-	"create_lesson":       application(),
-	"update_lesson":       application(),
-	"delete_lesson":       application(),
-	"create_assignment":   application(),
-	"update_assignment":   application(),
-	"delete_assignment":   application(),
-	"build_course":        application(),
-	"add_prerequisite":    application(),
-	"remove_prerequisite": application(),
-	"complete_lesson":     application(),
-	"submit_assignment":   application(),
-	"grade_submission":    application(),
+	"create_course":       application(AllMembers),
+	"update_course":       application(AllMembers),
+	"delete_course":       application(AllMembers),
+	"create_module":       application(AllMembers),
+	"update_module":       application(AllMembers),
+	"delete_module":       application(AllMembers),
+	"create_lesson":       application(AllMembers),
+	"update_lesson":       application(AllMembers),
+	"delete_lesson":       application(AllMembers),
+	"create_assignment":   application(AllMembers),
+	"update_assignment":   application(AllMembers),
+	"delete_assignment":   application(AllMembers),
+	"build_course":        application(AllMembers),
+	"add_prerequisite":    application(AllMembers),
+	"remove_prerequisite": application(AllMembers),
+	"complete_lesson":     application(CurrentMembers),
+	"submit_assignment":   application(CurrentMembers),
+	"grade_submission":    application(CurrentMembers),
 
 	// Subscription.
-	"set_profile":         application(),
-	"delete_profile":      application(),
-	"configure_space":     application(),
-	"define_policy":       application(),
-	"delete_policy":       application(),
-	"define_role":         application(),
-	"delete_role":         application(),
-	"define_plan":         application(),
-	"update_plan":         application(),
-	"retire_plan":         application(),
-	"record_subscription": application(),
-	"cancel_subscription": application(),
-	"create_invitation":   {Schema: 5, Sealable: true},
-	"withdraw_invitation": {Schema: 5, Sealable: true},
-	"use_invitation":      {Schema: 5, Sealable: true},
+	"set_profile":         application(AllMembers),
+	"delete_profile":      application(AllMembers),
+	"configure_space":     application(AllMembers),
+	"define_policy":       application(AllMembers),
+	"delete_policy":       application(AllMembers),
+	"define_role":         application(AllMembers),
+	"delete_role":         application(AllMembers),
+	"define_plan":         application(AllMembers),
+	"update_plan":         application(AllMembers),
+	"retire_plan":         application(AllMembers),
+	"record_subscription": application(AllMembers),
+	"cancel_subscription": application(AllMembers),
+	"create_invitation":   {Schema: 5, Sealable: true, Readers: AllMembers},
+	"withdraw_invitation": {Schema: 5, Sealable: true, Readers: AllMembers},
+	"use_invitation":      {Schema: 5, Sealable: true, Readers: AllMembers},
 
 	// The trash.
-	"restore_element": {Schema: 6, Sealable: true},
+	"restore_element": {Schema: 6, Sealable: true, Readers: ByElements},
 
 	// Ingestion.
-	"ingest_file": application(),
+	"ingest_file": application(AllMembers),
 }
 
 // application returns the row of a kind that an application of schema 4 signs. Its name has no dot.
-func application() Kind { return Kind{Schema: 4, Sealable: true} }
+func application(readers Readers) Kind {
+	return Kind{Schema: applicationSchema, Sealable: true, Readers: readers}
+}
+
+// Lasting reports whether a kind builds what members go on working in, such as channels, documents and the space's settings.
+// Whoever joins a space later can read such operations even if its history is secret.
+func Lasting(name string) bool { return table[name].Readers == AllMembers }
+
+// OfApplication reports whether a kind came with the applications or later. The texts that it edits are then those of
+// documents, and not of the generic graph.
+func OfApplication(name string) bool { return table[name].Schema >= applicationSchema }
 
 // Lookup returns the row of a kind. For an unknown kind it returns the zero Kind and false.
 func Lookup(name string) (Kind, bool) {

@@ -19,6 +19,9 @@ const AnyReply = "any"
 // failedReply is the expectation of a step whose long work or import begins, and then fails.
 const failedReply = "failed"
 
+// whereRequestsAre stands in for a list of all requests. Steps know only those that the checkers describe.
+const whereRequestsAre = "see docs/reference/requests.md. One that is new in the node needs a row in its application's table in checkers/internal/apps"
+
 // expectsInvalid reports whether a step is meant to be denied as invalid.
 func expectsInvalid(s *Step) bool { return slices.Contains(s.Reply, string(step.DenyInvalid)) }
 
@@ -152,7 +155,7 @@ func (v *validator) checkStep(i int) {
 	case s.Do == "":
 		v.fail("", "the step needs do: a request; the choices are %s", strings.Join(names, ", "))
 	case info.Name == "" && !s.Unchecked:
-		v.fail("do", "%s", suggest.Unknown("request", s.Do, append(names, faultSteps()...)))
+		v.fail("do", "unknown request %q%s; %s", s.Do, suggest.Hint(s.Do, append(names, faultSteps()...)), whereRequestsAre)
 	default:
 		r := v.resolver(s.At)
 		r.verbatim = expectsInvalid(s)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/traits"
 )
 
 // Erasure describes the request with which users have their own text erased. The checker gone verifies that it goes.
@@ -51,6 +52,6 @@ func listsOwnText(w *apps.Write) (why, skip string) {
 // hasLeftEarly reports whether a deleted element has left the trash because its text is erased. One in which others may have
 // written stays.
 func hasLeftEarly(s *apps.Scene, e apps.ID) bool {
-	shared := []string{"Assignment", "Channel", "Course", "Document", "Lesson", "Module", "Room"}
-	return !slices.Contains(shared, s.DeletedType(e)) && s.Graph.Set.Erasures().HasLostText(s.History.Ops[apps.CreatorOf(e[:])], e)
+	isShared := traits.Of(s.DeletedType(e)).Deletion == traits.SharedTrash
+	return !isShared && s.Graph.Set.Erasures().HasLostText(s.History.Ops[apps.CreatorOf(e[:])], e)
 }

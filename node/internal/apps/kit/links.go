@@ -5,6 +5,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/kinds"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -21,23 +22,11 @@ const (
 
 // AppOf returns the application that shows a type of vertex, or "".
 func AppOf(vertexType string) string {
-	switch vertexType {
-	case "Channel", "Thread", "Message", "Mention", "Attachment":
-		return "chat"
-	case "ActivityItem", "Notification", "Feed", "Digest":
-		return "hub"
-	case "Document", "Section", "Block", "Comment", "Suggestion":
-		return "editor"
-	case "Room", "CallSession", "MediaStream":
-		return "messenger"
-	case "Goal", "Milestone", "Task", "Event", "Resource":
-		return "goals"
-	case "Course", "Module", "Lesson", "Assignment", "ProgressRecord":
-		return "learn"
-	case "UserIdentity", "Space", "Role", "Policy", "Plan", "Subscription":
-		return "subscription"
+	app := kinds.TypeOf(vertexType).App
+	if app == kinds.NoApp {
+		return ""
 	}
-	return ""
+	return app
 }
 
 // maxTitle is the number of characters of a title that a summary shows.

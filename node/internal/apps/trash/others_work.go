@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/kinds"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -34,8 +35,8 @@ func (b bin) isOwnContainer(e op.Element) bool {
 // holdsWorkOfOthers reports whether another user has a live part in a container, or has edited its text.
 func (b bin) holdsWorkOfOthers(container op.Element) bool {
 	byOther := func(part op.Element) bool { return b.Creator(part) != b.Me }
-	for _, relation := range []string{"in_channel", "comment_on", "proposal_for", "version_of", "image_of"} {
-		if slices.ContainsFunc(b.Sources(container, relation), byOther) {
+	for _, link := range slices.Concat(kinds.PartsOf("Channel"), kinds.PartsOf("Document")) {
+		if link.IsWork && slices.ContainsFunc(b.Sources(container, link.Relation), byOther) {
 			return true
 		}
 	}

@@ -4,46 +4,9 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
-	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/kinds"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
-
-// partLink is a relation by which a vertex of some types is a part of another, and goes with it.
-type partLink struct {
-	relation string
-	types    []string // of the part; nil permits any of an application
-	fromPart bool
-}
-
-func linkFrom(relation string, types ...string) partLink { return partLink{relation, types, true} }
-
-// linksOfParts returns the links of the parts of a type of vertex.
-func linksOfParts(vertexType string) []partLink {
-	var links []partLink
-	switch vertexType {
-	case "Channel":
-		links = []partLink{linkFrom("in_channel", "Thread", "Message"), linkFrom("project_of")}
-	case "Message":
-		links = []partLink{linkFrom("attached_to")}
-	case "Room":
-		links = []partLink{linkFrom("in_room")}
-	case document.DocumentType:
-		for _, relation := range []string{document.BlockOf, document.ImageOf, "comment_on", "proposal_for", "version_of"} {
-			links = append(links, linkFrom(relation))
-		}
-	case document.BlockType:
-		links = []partLink{linkFrom(document.BlockOf)}
-	case "Branch":
-		links = []partLink{linkFrom("review_of")}
-	case "Course", "Module", "Lesson":
-		links = []partLink{linkFrom(kit.PartOf)}
-	case "Assignment":
-		links = []partLink{linkFrom(kit.PartOf), {"completed_by", []string{"ProgressRecord"}, false}}
-	case "ProgressRecord":
-		links = []partLink{linkFrom("grades")}
-	}
-	return append(links, linkFrom(kit.About, kit.Hint))
-}
 
 // withParts returns some vertices, with their parts and the parts of those. Only a link that the part's own creation made
 // counts, so nobody can have another user's text go with something else.
@@ -58,7 +21,7 @@ func (b bin) withParts(wholes []op.Element) map[op.Element]bool {
 		all[whole] = true
 		v, _ := b.graph.Get(whole)
 		var parts []op.Element
-		for _, link := range linksOfParts(v.Type) {
+		for _, link := range kinds.PartsOf(v.Type) {
 			parts = b.appendParts(parts, whole, link)
 		}
 		queue = b.appendLaterSections(append(queue, parts...), parts)
@@ -71,26 +34,26 @@ func (b bin) withParts(wholes []op.Element) map[op.Element]bool {
 func (b bin) appendLaterSections(all, parts []op.Element) []op.Element {
 	for _, part := range parts {
 		if v, _ := b.graph.Get(part); v.Type == document.SectionType {
-			all = b.appendParts(all, part, linkFrom(document.BlockOf))
+			all = b.appendParts(all, part, kinds.PartLink{Relation: document.BlockOf})
 		}
 	}
 	return all
 }
 
-func (b bin) appendParts(parts []op.Element, whole op.Element, link partLink) []op.Element {
+func (b bin) appendParts(parts []op.Element, whole op.Element, link kinds.PartLink) []op.Element {
 	relations := b.graph.Outgoing
-	if link.fromPart {
+	if !link.FromWhole {
 		relations = b.graph.Incoming
 	}
-	for _, id := range relations(whole, link.relation) {
+	for _, id := range relations(whole, link.Relation) {
 		relation, _ := b.graph.Get(id)
 		part := relation.To
-		if link.fromPart {
+		if !link.FromWhole {
 			part = relation.From
 		}
 		v, _ := b.graph.Get(part)
 		isOfApp := b.TypeOf(part) != "" || b.WasA(part, v.Type)
-		if part.Op() == id.Op() && isOfApp && (link.types == nil || slices.Contains(link.types, v.Type)) {
+		if part.Op() == id.Op() && isOfApp && (link.Types == nil || slices.Contains(link.Types, v.Type)) {
 			parts = append(parts, part)
 		}
 	}
@@ -99,6 +62,4 @@ func (b bin) appendParts(parts []op.Element, whole op.Element, link partLink) []
 
 // isShared reports whether others may have written in a type of vertex. It stays in the trash even if its creator has erased
 // its own text.
-func isShared(vertexType string) bool {
-	return slices.Contains([]string{"Channel", document.DocumentType, "Room", "Course", "Module", "Lesson", "Assignment"}, vertexType)
-}
+func isShared(vertexType string) bool { return kinds.TypeOf(vertexType).Deletion == kinds.SharedTrash }

@@ -4,6 +4,7 @@
 package checkers
 
 //go:generate go test -run PropertyTables -update-docs
+//go:generate go test ./internal/apps/all -run FeatureTable -update-docs
 
 import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/all"

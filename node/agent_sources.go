@@ -1,6 +1,7 @@
 package node
 
 import (
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -10,7 +11,7 @@ import (
 func (n *Node) citeSources(l *journal.Log, d *op.Draft, request uint64) error {
 	sources := n.agents.SourcesRead(request)
 	switch {
-	case len(sources) == 0 || !op.CitesSources(d.Kind) || l.Charter().Version < op.CharterV3:
+	case len(sources) == 0 || !op.CitesSources(d.Kind) || !feature.AgentSources.InCharter(l.Charter().Version):
 	case len(sources) > op.MaxSources:
 		return step.DenyLimit.Errorf("the agent has read %d elements, and what it posts can name at most %d: let it read less",
 			len(sources), op.MaxSources)
@@ -24,7 +25,7 @@ func (n *Node) citeSources(l *journal.Log, d *op.Draft, request uint64) error {
 // draft is work for the whole space, such as a course, which the user has asked for.
 func (n *Node) quotesSecretHistory(l *journal.Log, d *op.Draft, request uint64) bool {
 	read := n.agents.OperationsRead(request)
-	if len(read) == 0 || l.Charter().Version < op.CharterV3 || d.Lasting(func(id op.ID) string { return n.plaintext(l, id).Kind }) {
+	if len(read) == 0 || !feature.AgentSources.InCharter(l.Charter().Version) || d.Lasting(func(id op.ID) string { return n.plaintext(l, id).Kind }) {
 		return false
 	}
 	return n.keyring(l).HidesFromNewcomers(read, n.journal.Pending(l), n.out)

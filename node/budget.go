@@ -6,10 +6,10 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/messenger"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // estimatePeriod is the interval at which a node that knows its quota refreshes its storage estimate.
@@ -32,7 +32,7 @@ func (n *Node) ShareDisk(bytes int64) { n.hiddenBytes = bytes }
 
 // keepsEssentials reports whether the node keeps what an excerpt needs, and shows one. See excerpt.go.
 func (n *Node) keepsEssentials() bool {
-	return n.cfg.Kernel.Max >= wire.V6 && n.cfg.Replication.Beacon == 0
+	return feature.Essentials.InProtocol(n.cfg.Kernel.Max) && n.cfg.Replication.Beacon == 0
 }
 
 // accountCommits runs at the end of every step, so the commits of all layers count against the budget.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/internal/voting"
@@ -40,7 +41,7 @@ func (n *Node) bootCheckpoints(disk []step.Record) {
 		switch {
 		case !log.Charter().Voters.IsZero():
 			n.startCheckpoints(log, disk)
-		case n.mayVote(log) && log.Op(0).Charter.Version < op.CharterV3:
+		case n.mayVote(log) && !feature.Checkpoints.InCharter(log.Op(0).Charter.Version):
 			n.addCandidate(log, disk)
 		}
 	}

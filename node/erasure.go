@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/editor"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/trash"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -56,7 +57,7 @@ const maxWithheldAsked = 256
 // advanceErasure runs at the end of every step, before graphs are rebuilt.
 func (n *Node) advanceErasure(in step.Input) {
 	for _, l := range n.journal.Logs() {
-		if l.Charter().Version < op.CharterV3 || n.keyring(l) == nil {
+		if !feature.Erasure.InCharter(l.Charter().Version) || n.keyring(l) == nil {
 			continue
 		}
 		s := n.erasure.spaces[l]

@@ -5,13 +5,13 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/voting"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // finalKey is the key with which any write asks for a third reply.
@@ -26,7 +26,7 @@ type awaitedWrite struct {
 
 // takeFinalKey removes finalKey from a request's body, which its module decodes, and remembers what it asked for.
 func (n *Node) takeFinalKey(r *module.Request) error {
-	if n.cfg.Kernel.Max < wire.V6 {
+	if !feature.Checkpoints.InProtocol(n.cfg.Kernel.Max) {
 		return nil
 	}
 	value, rest := codec.Cut(r.Body, finalKey)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/content"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/voting"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
@@ -68,7 +69,7 @@ func (n *Node) onDirect(l *overlay.Link, f *wire.Direct) {
 		n.drop(l, "a direct frame about a space that the link does not share", 0)
 		return
 	}
-	if topic == clockTopic && n.cfg.Kernel.Max >= wire.V6 {
+	if topic == clockTopic && feature.SharedClock.InProtocol(n.cfg.Kernel.Max) {
 		if !n.onClockFrame(l, f.Body) {
 			n.drop(l, "a malformed time", len(f.Body))
 		}
@@ -78,7 +79,7 @@ func (n *Node) onDirect(l *overlay.Link, f *wire.Direct) {
 		n.content.OnFrame(l.Peer, log, f.Body)
 		return
 	}
-	if topic == voting.Topic && n.cfg.Kernel.Max >= wire.V6 {
+	if topic == voting.Topic && feature.Checkpoints.InProtocol(n.cfg.Kernel.Max) {
 		if !n.onVotingFrame(l.Peer, log, f.Body) {
 			n.drop(l, "a malformed vote", len(f.Body))
 		}

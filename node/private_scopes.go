@@ -6,6 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/learn"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/messenger"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
@@ -45,7 +46,7 @@ func (h host) TakesPrivateWrites(l *journal.Log, e op.Element) bool {
 		return false
 	}
 	isPrivateRoom := e == op.ElementOf(e.Op(), 0) && messenger.CreatesPrivateRoom(creator.Op)
-	return creator.Op.Kind == op.Private || isPrivateRoom && l.Charter().Version >= op.CharterV3
+	return creator.Op.Kind == op.Private || isPrivateRoom && feature.PrivateTitles.InCharter(l.Charter().Version)
 }
 
 // scopeOfWrite returns the scope to which a draft is confined, or zero if the whole space may read it.
@@ -96,7 +97,7 @@ func (n *Node) confineAgent(l *journal.Log, d *op.Draft, request uint64, scope *
 // scopeOfDraft returns the scope that follows from a draft's mutations. A change of a private element stays in that element's
 // scope. New elements join the closed room that they lead into, unless they are of a type that the whole space shares.
 func (n *Node) scopeOfDraft(l *journal.Log, d *op.Draft) (scope op.Scope, err error) {
-	if learn.IsCoursework(d) && l.Charter().Version >= op.CharterV3 {
+	if learn.IsCoursework(d) && feature.PrivateCoursework.InCharter(l.Charter().Version) {
 		return learn.ScopeOf(kit.Read(n.asHost(), l), d), nil
 	}
 	if room, isTitle := op.Retitled(d.Mutations); isTitle && n.privacy(l).HasPrivateTitle(room) {

@@ -3,6 +3,7 @@ package node
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -78,7 +79,7 @@ func (n *Node) remoteCache() *replica.Shelf {
 	if cfg := &n.cfg.Replication; n.remoteSpaces == nil {
 		n.remoteSpaces = replica.NewShelf(replica.ShelfConfig{
 			Links: n.overlay, Store: n.cfg.Store, Signer: &n.keys, Random: n.random, Sources: cfg.Sources, Quota: cfg.Quota,
-			KnowsUpgrades: n.cfg.Kernel.Max >= wire.V6,
+			KnowsUpgrades: feature.Upgrades.InProtocol(n.cfg.Kernel.Max),
 		})
 	}
 	return n.remoteSpaces

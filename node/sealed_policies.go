@@ -1,6 +1,7 @@
 package node
 
 import (
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -10,7 +11,7 @@ import (
 // readersApplyPolicy reports whether a draft will be encrypted, and its readers will then apply a policy to it. It also returns
 // the draft's scope.
 func (n *Node) readersApplyPolicy(l *journal.Log, user op.Key, d *op.Draft) (scope op.Scope, apply bool) {
-	if l.Charter().Version < op.CharterV3 || !op.Sealable(d.Kind) || !n.rights.MayBeUnderPolicy(l, user) {
+	if !feature.SealedPolicies.InCharter(l.Charter().Version) || !op.Sealable(d.Kind) || !n.rights.MayBeUnderPolicy(l, user) {
 		return scope, false
 	}
 	scope, _ = n.scopeOfDraft(l, d) // scopeOfWrite denies the draft

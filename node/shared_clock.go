@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -50,7 +51,7 @@ func (h *readOnlyHost) SharedWall() time.Duration { return h.n.sharedWall() }
 
 // sendClock tells a neighbour the time, unless the link is full. An answer has the time of a question, and other frames nil.
 func (n *Node) sendClock(l *overlay.Link, wantsAnswer bool, question []byte) {
-	if l.Version < wire.V6 || len(l.Shared) == 0 || !n.overlay.GrantsDirect(l, clockFrameBytes+len(question)+directOverhead) {
+	if !feature.SharedClock.InProtocol(l.Version) || len(l.Shared) == 0 || !n.overlay.GrantsDirect(l, clockFrameBytes+len(question)+directOverhead) {
 		return
 	}
 	body := make([]byte, 1, clockAnswerBytes)

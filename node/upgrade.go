@@ -6,12 +6,12 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/stamps"
 	"github.com/lifegraph-os/lgos-sim/node/internal/voting"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // candidateCommits sets the ids of the candidates' commits apart from the voters'.
@@ -61,7 +61,7 @@ func (n *Node) requireUpgradedPeers() {
 	for _, log := range n.journal.Logs() {
 		_, hasBeacons := n.cfg.Replication.Placements[log.ID]
 		if !hasBeacons && log.Charter().Version >= op.CharterV3 {
-			n.overlay.Require(log.ID, wire.V6)
+			n.overlay.Require(log.ID, feature.Upgrades.Release())
 		}
 	}
 }
@@ -82,7 +82,7 @@ func (h host) Upgrading(log *journal.Log) bool {
 // OlderPeers implements finalityapi.ViewHost.
 func (h host) OlderPeers(log *journal.Log) (peers []step.Addr) {
 	for _, l := range h.n.overlay.Links() {
-		if l.Open(log.ID) && l.Version < wire.V6 {
+		if l.Open(log.ID) && !feature.Upgrades.InProtocol(l.Version) {
 			peers = append(peers, l.Peer)
 		}
 	}

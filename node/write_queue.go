@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // A handler reads the graph, which lacks the operations that are still being committed, yet its operation follows them. Nor can
@@ -39,7 +39,7 @@ func (n *Node) dependsOnPending(r module.Request) bool {
 // mayEndOwnRights reports whether every write must wait for an operation. An upgrade changes the rules, and the revocation of
 // another may close a cycle that removes its author. After the user's own leaving, a write is denied at once.
 func (n *Node) mayEndOwnRights(o *op.Operation) bool {
-	if o.Kind != op.RightsRevoke || n.cfg.Kernel.Max < wire.V6 {
+	if o.Kind != op.RightsRevoke || !feature.WritesAwaitRevocations.InProtocol(n.cfg.Kernel.Max) {
 		return o.IsUpgrade()
 	}
 	change, _ := op.ChangeOf(o.Kind, o.Args)

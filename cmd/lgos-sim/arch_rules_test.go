@@ -35,6 +35,7 @@ func (v *visitor) imports(f *ast.File) {
 }
 
 func (v *visitor) visit(n ast.Node) bool {
+	v.versions(n)
 	switch n := n.(type) {
 	case *ast.GoStmt:
 		v.breach(n.Pos(), "go", "starts a goroutine: the world is one thread")

@@ -33,7 +33,7 @@ type row struct {
 var layers = []string{"crdt", "journal", "graph", "rights", "overlay", "gossip", "replica", "kernel", "compute", "agent", "ingest", "app"}
 
 // checkerLayers are the packages of checkers/internal that all checkers share. Each may import those before it.
-var checkerLayers = []string{"traits", "container", "decode", "truth", "report", "model", "holdings", "views", "apps", "prose"}
+var checkerLayers = []string{"feature", "traits", "container", "decode", "truth", "report", "model", "holdings", "views", "apps", "prose"}
 
 // checkerRows are the rows for checkers/internal. A package there without a row of its own is a checker family.
 func checkerRows() (rows []row) {
@@ -70,20 +70,21 @@ func table() []row {
 		{"node/internal/timing", "it is below every layer", nil},
 		{"node/internal/limits", "it is below every layer", []string{"node/internal/timing"}},
 		{"node/internal/codec", "it knows only ids and the heads of CBOR", []string{"node/op", "=node/crdt"}},
+		{"node/internal/feature", "it is below every layer", []string{"node/op"}},
 		{"node/internal/kinds", "it is below node/op", nil},
-		{"node/internal/module", "it is below every application", []string{"node/step", "node/op", "node/journal", "node/graph", "node/rights", "node/internal/lens", "node/internal/codec"}},
+		{"node/internal/module", "it is below every application", []string{"node/step", "node/op", "node/journal", "node/graph", "node/rights", "node/internal/lens", "node/internal/codec", "node/internal/feature"}},
 		{"node/internal/apps", "an application reads and writes the graph through the kit, and never uses another application",
 			[]string{"node/step", "node/op", "node/wire", "node/crdt", "node/journal", "node/graph", "node/rights", "node/agent", "node/ingest",
 				"node/internal/module", "node/internal/codec", "node/internal/timing", "node/internal/limits", "node/internal/apps/kit", "node/internal/mention", "node/internal/apps/document",
-				"node/internal/content", "node/internal/analysis", "node/internal/finality", "node/internal/kinds"}},
+				"node/internal/content", "node/internal/analysis", "node/internal/finality", "node/internal/kinds", "node/internal/feature"}},
 		{"node/internal/analysis", "it is below every application", []string{"node/step", "node/op", "node/graph", "node/internal/codec"}},
 		{"node/internal/apps/chat", "it is an application whose older half is node/app/chat, and never uses another application",
 			[]string{"node/step", "node/op", "node/journal", "node/graph", "node/app/chat", "node/internal/module", "node/internal/lens",
-				"node/internal/apps/kit", "node/internal/api/graphapi", "node/internal/mention", "node/internal/content", "node/internal/limits", "node/wire"}},
+				"node/internal/apps/kit", "node/internal/api/graphapi", "node/internal/mention", "node/internal/content", "node/internal/limits", "node/wire", "node/internal/feature"}},
 		{"node/internal/content", "it is below every application", []string{"node/step", "node/op", "node/journal", "node/graph", "node/rights",
-			"node/replica", "node/internal/module", "node/internal/codec", "node/internal/timing", "node/internal/limits"}},
+			"node/replica", "node/internal/module", "node/internal/codec", "node/internal/timing", "node/internal/limits", "node/internal/feature"}},
 		{"node/internal/finality", "it indexes a log, and is below every layer that reads one", []string{"node/op", "node/journal"}},
-		{"node/internal/stamps", "it orders a log for its graph, and knows no rights", []string{"node/op", "node/journal", "node/graph", "node/step", "node/internal/finality"}},
+		{"node/internal/stamps", "it orders a log for its graph, and knows no rights", []string{"node/op", "node/journal", "node/graph", "node/step", "node/internal/finality", "node/internal/feature"}},
 		{"node/internal/mention", "it is below Chat and Hub", []string{"node/op", "node/graph", "node/internal/codec"}},
 		{"node/internal/lens", "it is below the graph", []string{"node/op", "node/crdt", "node/journal", "node/internal/lens"}},
 		{spec, "a spec is written apart from what it judges", []string{spec}},
@@ -118,7 +119,7 @@ func table() []row {
 		{"node", "it wires its layers and knows no harness", []string{"node"}},
 	}
 	for i, l := range layers {
-		r := row{"node/" + l, "a layer knows only those before it; it declares an interface for a later one", []string{"node/step", "node/wire", "node/op", "node/internal/timing", "node/internal/limits", "node/" + l}}
+		r := row{"node/" + l, "a layer knows only those before it; it declares an interface for a later one", []string{"node/step", "node/wire", "node/op", "node/internal/timing", "node/internal/limits", "node/internal/feature", "node/" + l}}
 		for _, earlier := range layers[:i] {
 			r.may = append(r.may, "node/"+earlier)
 		}
@@ -159,7 +160,8 @@ var testsMay = []row{
 	{"node/internal/lens", "the laws are tested through a graph", []string{"node/graph"}},
 	{"sim/byzantine", "a falsified output is checked against its compute kernel", []string{"=gpu"}},
 	{"checkers/internal", "tests run the checkers on the shared fixture", []string{"=checkers", "checkers/internal/checktest", "checkers/internal/optest"}},
-	{"checkers/internal/apps/all", "a test compares the checkers' tables with the node's", []string{"=node", "=node/agent", "node/op", "node/testdata/nodetest", "node/testdata/poll"}},
+	{"checkers/internal/apps/all", "a test compares the checkers' tables with the node's", []string{"=node", "=node/agent", "node/op", "node/testdata/nodetest", "node/testdata/poll",
+		"node/kernel", "node/wire"}},
 	{"checkers/internal/model", "tests also compare its decoder and its derivation of rights with the node's",
 		[]string{"=checkers", "checkers/internal/checktest", "checkers/internal/optest", "checkers/internal/apps/all", "node/op", "node/journal", "node/rights"}},
 }
@@ -180,6 +182,9 @@ func exceptions() []exception {
 		{"sim/watchdog.go", "*", "it times calls that may never return, and touches no run in which they do"},
 		{"sim/watchdog_other.go", "*", "the clock of the watchdog"},
 		{"node/browser", "*", "it is the environment of a node in a tab"},
+		{"node/wire", versionsRule, "it is a codec"},
+		{"node/op", versionsRule, "it is a codec, and below the table of features"},
+		{"sim", versionsRule, "it can import neither table of features"},
 		{"node/op/store.go", "sync", "one table serves the workers of several worlds"},
 		{"node/internal/codec/view_encoder.go", "maps", "it sorts the keys in a buffer of its own, which spares an allocation for each map"},
 	}
@@ -224,6 +229,8 @@ func constants() map[string]string {
 		"node/internal/kinds.types":            "likewise",
 		"node/internal/kinds.registers":        "likewise",
 		"checkers/internal/traits.types":       "likewise",
+		"node/internal/feature.table":          "likewise",
+		"checkers/internal/feature.table":      "likewise",
 		"node/internal/codec.decoders":         "modes are immutable, and built once",
 		"node/internal/codec.encoder":          "likewise",
 		"node/internal/codec.viewEncoder":      "likewise",
@@ -258,6 +265,7 @@ func TestArchitecture(t *testing.T) {
 		}
 		found = append(found, inspect(p.Fset, p.Syntax, p.Types, p.TypesInfo, func(file string) string { return folder + "/" + filepath.Base(file) })...)
 	}
+	found = withoutOlderComparisons(t, found)
 	used := map[exception]bool{}
 	for _, b := range found {
 		i := slices.IndexFunc(exceptions(), func(e exception) bool { return (e.rule == "*" || e.rule == b.rule) && covers(e.path, b.file) })

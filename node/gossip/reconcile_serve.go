@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/gossip/setdiff"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -141,7 +142,7 @@ func (s *spaceSync) startSending(p *partner, lacks []uint32) {
 	x := p.server
 	x.decoder, x.search, x.packs = nil, nil, packsPerResume
 	x.remaining = slices.DeleteFunc(lacks, func(i uint32) bool { return i >= x.upto })
-	if p.link.Version < wire.V6 { // it would refuse these, and pull them again and again
+	if !feature.Upgrades.InProtocol(p.link.Version) { // it would refuse these, and pull them again and again
 		x.remaining = slices.DeleteFunc(x.remaining, func(i uint32) bool { return !s.log.BeforeUpgrade(i) })
 	}
 	s.sendPacks(p)

@@ -10,14 +10,12 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/lifegraph-os/lgos-sim/internal/fold"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 )
-
-// foldingSchema is the first schema whose views and queries compare texts by package fold.
-const foldingSchema = 6
 
 // Folds reports whether the graph's views and queries compare texts by package fold. Those of earlier releases only ignore
 // letter case, and workers of any release must give a requester the result that its own node would.
-func (g *Graph) Folds() bool { return g.schema == 0 || g.schema >= foldingSchema }
+func (g *Graph) Folds() bool { return g.schema == 0 || feature.Folding.InSchema(g.schema) }
 
 // Words iterates over the words of a text as queries compare them, without letter case and accents.
 func Words(text string) iter.Seq[string] { return fold.Words(text) }

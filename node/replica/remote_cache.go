@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -157,7 +158,7 @@ func (s *Shelf) Supply(l *overlay.Link, f *wire.Supply, now time.Duration, out *
 		if i < 0 {
 			continue
 		}
-		c.fetches[i].older = s.cfg.KnowsUpgrades && l.Version < wire.V6
+		c.fetches[i].older = s.cfg.KnowsUpgrades && !feature.Upgrades.InProtocol(l.Version)
 		switch w, before := c.fetches[i], c.bytes; {
 		case !s.receivePage(c, w, f.Ops, out):
 			n := out.Note(step.NoteDropped)

@@ -21,6 +21,7 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -188,7 +189,7 @@ func (r *Rights) May(l *journal.Log, identity op.Key, d *op.Draft) bool {
 	}
 	if s.kind == kindWrite {
 		s.write = func() *op.Deed {
-			opaque := isOpaque(d.Kind, d.Mutations) && l.Charter().Version >= op.CharterV3
+			opaque := isOpaque(d.Kind, d.Mutations) && feature.SealedPolicies.InCharter(l.Charter().Version)
 			return &op.Deed{Kind: d.Kind, Mutations: d.Mutations, Opaque: opaque, Past: func(id op.ID) *op.Operation {
 				if e, stored := l.Get(id); stored {
 					return e.Op

@@ -1,13 +1,17 @@
 package apps
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
+)
 
 // MaxLargeFile is the highest limit that an operator can set on the size of a file, under charter version 3.
 const MaxLargeFile = 64 << 20
 
 // FileTooLarge says why the data of a request must be denied, given the request's limit in release 5, or returns "".
 func FileTooLarge(s *Scene, f Values, released int) string {
-	if len(As[[]byte](f["data"])) > released && !s.Graph.Set.HasTrash() {
+	if len(As[[]byte](f["data"])) > released && !feature.LargeFiles.InCharter(s.Graph.Set.CharterVersion()) {
 		return fmt.Sprintf("its data has more than %d bytes", released)
 	}
 	return ""

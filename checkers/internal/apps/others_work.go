@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/traits"
 )
@@ -11,7 +12,7 @@ import (
 // TakesOthersWork says what another user wrote that a plain member would take away by deleting a live channel or document. It
 // returns "" if there is nothing, for other users and elements, and before charter version 3.
 func (s *Scene) TakesOthersWork(container ID) string {
-	if !s.Graph.Set.HasTrash() || s.Role >= model.RoleAdmin || !s.Is(container, "Channel", "Document") {
+	if !feature.OthersWork.InCharter(s.Graph.Set.CharterVersion()) || s.Role >= model.RoleAdmin || !s.Is(container, "Channel", "Document") {
 		return ""
 	}
 	for _, part := range traits.Names() {
@@ -43,7 +44,7 @@ func (s *Scene) workIn(container ID, partType string) (parts []ID) {
 // MayHoldOthersWork reports whether the host of a request may have had to deny the deletion of an element for TakesOthersWork.
 func (f *Facts) MayHoldOthersWork(r *model.Request, e ID) bool {
 	space, made := f.SpaceByID[r.Space], f.Created[e]
-	if made == nil || made.Type != "Channel" || !space.HasTrash() {
+	if made == nil || made.Type != "Channel" || !feature.OthersWork.InCharter(space.CharterVersion()) {
 		return false
 	}
 	leadsThere := func(c model.Change) bool { return c.To == e }

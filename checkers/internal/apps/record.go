@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
@@ -55,7 +56,7 @@ func (r Record) AddTo(p *Projection) {
 
 // ForbidsAll is Forbids for actors that may include model.Successors.
 func (s *Scene) ForbidsAll(who model.Actors, e ID) string {
-	if who&model.Successors != 0 && s.Graph.Set.CharterVersion() >= 3 {
+	if who&model.Successors != 0 && feature.Succession.InCharter(s.Graph.Set.CharterVersion()) {
 		who |= model.OwnersOnly
 	}
 	return s.Forbids(who, e)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
@@ -46,7 +47,7 @@ func (r *room) creator() decode.Key { return r.created.User }
 
 // mayHaveSuccessor reports whether anyone but its creator may ever have managed a room.
 func (r *room) mayHaveSuccessor(s *spaceAtEnd) bool {
-	return s.CharterVersion() >= 3 && (s.doubtful[r.creator()] || r.everRemoved(r.creator()))
+	return feature.RoomRights.InCharter(s.CharterVersion()) && (s.doubtful[r.creator()] || r.everRemoved(r.creator()))
 }
 
 // mayAdd reports whether a user may ever have had the right to add members.
@@ -108,7 +109,7 @@ func (r *room) everRemoved(user decode.Key) bool {
 
 // additionOf returns the operation since which the user of an identity certainly is a member at the end, or nil.
 func (c *Checker) additionOf(s *spaceAtEnd, r *room, identity decode.Key) *model.Operation {
-	user, hasRights := s.authz.UserOf(identity), s.CharterVersion() >= 3
+	user, hasRights := s.authz.UserOf(identity), feature.RoomRights.InCharter(s.CharterVersion())
 	switch {
 	case hasRights && (len(s.Revokes[user]) > 0 || r.everRemoved(user)):
 		return nil

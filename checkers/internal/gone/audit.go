@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/holdings"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
@@ -105,7 +106,7 @@ func (a *audit) addHost(id sim.HostID) {
 		a.hasByzantineAdmin = a.hasByzantineAdmin || a.ledger.MayBeAdmin(h.Identity)
 	case ground.InCore(id):
 		a.members = append(a.members, id)
-		if a.end.View.Up(id) && truth.Speaks(h, firstRelease, a.end.View.Life(id)) {
+		if a.end.View.Up(id) && truth.Speaks(h, feature.Erasure.Release(), a.end.View.Life(id)) {
 			a.replicas = append(a.replicas, id)
 		}
 	}
@@ -328,7 +329,7 @@ func (a *audit) isCopy(o *model.Operation, m holdings.Mark) bool {
 
 // isDue reports whether a text must be gone from a host at some time in one of its boots.
 func (a *audit) isDue(t *text, b boot, at time.Duration) bool {
-	hasErasure := truth.Speaks(a.history.Truth.Host(b.host), firstRelease, b.life)
+	hasErasure := truth.Speaks(a.history.Truth.Host(b.host), feature.Erasure.Release(), b.life)
 	return hasErasure && slices.Contains(a.members, b.host) && a.caughtUpAt(b, t.due) <= at
 }
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -116,7 +117,7 @@ func (a *audit) listedAt(o *model.Operation, deletedAt time.Duration, authorRead
 		for _, s := range a.sessions[h] {
 			isAuthor := s.user == o.Signer && authorReads && a.mayAlwaysWrite(s.user)
 			isAdmin := a.isAlwaysAdmin(s.user) && !o.Private()
-			if !isAuthor && !isAdmin || !truth.Speaks(a.history.Truth.Host(h), firstRelease, s.life) {
+			if !isAuthor && !isAdmin || !truth.Speaks(a.history.Truth.Host(h), feature.Erasure.Release(), s.life) {
 				continue
 			}
 			from := max(deletedAt, s.from, a.connectedAt(boot{h, s.life}))

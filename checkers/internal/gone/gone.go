@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/holdings"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
@@ -58,7 +59,6 @@ func (p *properties) all() []*report.Property {
 }
 
 const (
-	firstRelease     = 6 // the node release from which hosts erase
 	defaultRetention = 30 * 24 * time.Hour
 	eraseRequest     = "erase_text"
 )
@@ -68,7 +68,7 @@ func Applies(h *model.History) bool {
 	mayEnd := func(s *model.Space) bool {
 		return len(s.RightsOps) > 0 && (s.Retention() < defaultRetention || s.Retention() < h.Truth.Calm)
 	}
-	return h.Truth.ProtocolInUse(firstRelease) && (h.Truth.AsksForErasure || slices.ContainsFunc(h.Spaces, mayEnd))
+	return h.Truth.ProtocolInUse(feature.Erasure.Release()) && (h.Truth.AsksForErasure || slices.ContainsFunc(h.Spaces, mayEnd))
 }
 
 // New returns the checker.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -162,7 +163,7 @@ func (a *audit) hasLostRoom(room *prose.Room) bool {
 	if room.Creation == nil || len(a.replicas) == 0 {
 		return false
 	}
-	return a.space.CharterVersion() >= 3 && a.reasonOfLoss(room.Creation, a.replicas[0]) != ""
+	return feature.RoomRights.InCharter(a.space.CharterVersion()) && a.reasonOfLoss(room.Creation, a.replicas[0]) != ""
 }
 
 // wasSentAsMember reports whether the node that accepted a message knew of its closed room, and so took its user for a member.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -58,7 +59,7 @@ func (c *Checker) awaitsAncestors(r *model.Request, v sim.View) bool {
 	case !c.history.LeftOffDisk[h] || c.history.SignedIn[h] != r.Identity:
 		return false
 	}
-	keptEssentials := truth.Speaks(c.history.Truth.Host(h), model.EssentialsRelease, r.Life)
+	keptEssentials := truth.Speaks(c.history.Truth.Host(h), feature.Essentials.Release(), r.Life)
 	return keptEssentials && c.history.KeepsEssentials(h) && !holds(v, h, r.Op)
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -97,12 +98,12 @@ func (a *audit) readersOf(t *prose.Token) []reader {
 		return a.seat(t.Places[0].Creator())
 	case t.Kind.Audience == prose.Admins:
 		return slices.DeleteFunc(slices.Clone(a.readers), func(r reader) bool { return !a.isAdmin(r) })
-	case t.Kind.Audience == prose.Coursework && a.space.CharterVersion() >= 3:
+	case t.Kind.Audience == prose.Coursework && feature.PrivateCoursework.InCharter(a.space.CharterVersion()):
 		return a.readersOfCoursework(t)
 	case t.Kind.Audience == prose.Everyone || !inRoom:
 		return a.readers
 	}
-	if a.space.CharterVersion() >= 3 && (a.ledger.MayHaveLostCreator(&room) || a.hasLostRoom(&room)) {
+	if feature.RoomRights.InCharter(a.space.CharterVersion()) && (a.ledger.MayHaveLostCreator(&room) || a.hasLostRoom(&room)) {
 		return a.remainingMembers(t, &room)
 	}
 	readers := a.seat(room.Creator())

@@ -8,6 +8,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 )
 
 // source is how an operation names an element or an edit that an agent had read: by 7 bytes of the operation's id, and an index.
@@ -102,7 +103,7 @@ func retractions(ops []*Operation, deletions func() map[decode.ElementID][]*Oper
 
 // RetractionsIn returns the retractions among the effective operations of a set. Only charter version 3 has any.
 func (k *OpSet) RetractionsIn(effective []*Operation) map[decode.ElementID][]*Operation {
-	if k.CharterVersion() < 3 {
+	if !feature.AgentSources.InCharter(k.CharterVersion()) {
 		return nil
 	}
 	return retractions(effective, func() map[decode.ElementID][]*Operation { return StandingDeletions(effective) })
@@ -110,7 +111,7 @@ func (k *OpSet) RetractionsIn(effective []*Operation) map[decode.ElementID][]*Op
 
 // PossibleRetractions returns the retractions that a replica would have if all operations took effect, and nothing was restored.
 func (s *Space) PossibleRetractions() map[decode.ElementID][]*Operation {
-	if !s.HasTrash() {
+	if !feature.AgentSources.InCharter(s.CharterVersion()) {
 		return nil
 	}
 	return retractions(s.Ops, func() map[decode.ElementID][]*Operation {

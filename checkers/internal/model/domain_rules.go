@@ -9,6 +9,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 )
 
 // VertexRules are an application's domain rules for one type of vertex. Whatever they do not allow is forbidden, and an
@@ -100,7 +101,7 @@ type Proposal struct {
 	Kind       string
 	Changes    []Change
 	Role       func() int // of the author
-	HasTrash   bool       // of its space
+	Charter    int        // the version that applies to it
 }
 
 // ruleCheck applies the rules to one proposal.
@@ -218,7 +219,7 @@ func (p Permissions) permitsFor(x Change) []Permit {
 
 func (c *ruleCheck) anyPermit(permits []Permit, x Change, made origin) bool {
 	return slices.ContainsFunc(permits, func(p Permit) bool {
-		if p.Third && !c.HasTrash {
+		if p.Third && c.Charter < upgradedVersion {
 			return false
 		}
 		return (p.Kinds == nil || slices.Contains(p.Kinds, c.Kind)) && c.meetsConditions(p, x) && c.isActor(p.Who, made)
@@ -226,12 +227,12 @@ func (c *ruleCheck) anyPermit(permits []Permit, x Change, made origin) bool {
 }
 
 func (c *ruleCheck) isActor(who Actors, made origin) bool {
-	if who&ItsPrincipal != 0 && c.HasTrash && made.principal == c.Author {
+	if who&ItsPrincipal != 0 && feature.Principals.InCharter(c.Charter) && made.principal == c.Author {
 		return true
 	}
 	return who&AnyWriter != 0 || who&CreatingOp != 0 && made.op == c.ID || who&ItsCreator != 0 && made.author == c.Author ||
 		who&AdminsAndUp != 0 && c.Role() >= RoleAdmin || who&OwnersOnly != 0 && c.Role() == RoleOwner ||
-		who&Successors != 0 && c.HasTrash && c.Role() == RoleOwner
+		who&Successors != 0 && feature.Succession.InCharter(c.Charter) && c.Role() == RoleOwner
 }
 
 func (c *ruleCheck) meetsConditions(p Permit, x Change) bool {

@@ -5,13 +5,11 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
-
-// EssentialsRelease is the node release from which a tab keeps the essential operations on a full disk, and shows an excerpt.
-const EssentialsRelease = 6
 
 // SkipExcerpt is the reason for which a property skips a request that is FromExcerpt.
 const SkipExcerpt = "its host showed an excerpt, since its disk had gaps"
@@ -26,7 +24,7 @@ type diskGaps struct {
 // KeepsEssentials reports whether a host's current release keeps the essential operations, and shows excerpts.
 func (b *History) KeepsEssentials(h sim.HostID) bool {
 	host := b.Truth.Host(h)
-	return host.Honest && !host.Beacon && truth.Speaks(host, EssentialsRelease, b.Lives[h])
+	return host.Honest && !host.Beacon && truth.Speaks(host, feature.Essentials.Release(), b.Lives[h])
 }
 
 // Governs reports whether an operation changes the rights or shares a key.

@@ -160,7 +160,7 @@ func (k *OpSet) applyRules(s *ReferenceState, o *Operation) []Breach {
 		v.role = k.Authz.AuthorRole(o)
 		return v.role
 	}
-	p := Proposal{o.ID, o.User, o.Kind, o.Changes(), askRole, !o.BeforeUpgrade()}
+	p := Proposal{o.ID, o.User, o.Kind, o.Changes(), askRole, o.CharterVersion()}
 	v.breaches = k.Space.vocabulary.Breaches(p, func(id decode.Key) *Operation {
 		x := k.Space.byID[id]
 		if !k.applies(s, x) {
@@ -181,7 +181,7 @@ func (k *OpSet) applyRules(s *ReferenceState, o *Operation) []Breach {
 // BreachesAtBest returns the mutations of a proposal that are forbidden given all operations of the space, even if its
 // author has the highest role that it was ever granted.
 func (s *Space) BreachesAtBest(p Proposal) []Breach {
-	p.HasTrash = s.HasTrash()
+	p.Charter = s.CharterVersion()
 	p.Role = func() (role int) {
 		for _, g := range s.Grants[p.Author] {
 			role = max(role, g.Roles[p.Author])
@@ -193,7 +193,7 @@ func (s *Space) BreachesAtBest(p Proposal) []Breach {
 
 // BreachesAtWorst is like BreachesAtBest, but for the role that the author certainly has at every replica.
 func (s *Space) BreachesAtWorst(p Proposal) []Breach {
-	p.HasTrash = s.HasTrash()
+	p.Charter = s.CharterVersion()
 	p.Role = func() int {
 		if len(s.Revokes[p.Author]) > 0 {
 			return RoleMember

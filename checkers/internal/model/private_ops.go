@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/traits"
 )
 
@@ -83,7 +84,7 @@ func (b *History) HasPrivateTitle(id []byte) bool {
 	var room decode.ElementID
 	copy(room[:], id)
 	o := b.Ops[decode.ToKey(room[:len(decode.Key{})])]
-	if o == nil || o.Kind != "create_room" || o.Space == nil || o.Space.CharterVersion() < 3 {
+	if o == nil || o.Kind != "create_room" || o.Space == nil || !feature.PrivateTitles.InCharter(o.Space.CharterVersion()) {
 		return false
 	}
 	return valueOf[string](o, room, "kind") == PrivateRoom

@@ -12,6 +12,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -241,7 +242,7 @@ func (s *Space) DenialReason(o *Operation, r *RightsOp, role func(decode.Key) in
 // allowsAppointments reports whether the charter lets an operation appoint owners. One that stands for a request has no space.
 func (s *Space) allowsAppointments(o *Operation) bool {
 	if o.Space == nil {
-		return s.CharterVersion() >= 3
+		return feature.Succession.InCharter(s.CharterVersion())
 	}
 	return !o.BeforeUpgrade()
 }

@@ -3,11 +3,13 @@ package model
 import (
 	"slices"
 	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 )
 
 // RoomsAtEnd returns the rooms for a reader of all of a space's operations, or nil before charter version 3.
 func (v *Invalidations) RoomsAtEnd(space *Space) *Rooms {
-	if space.CharterVersion() < 3 {
+	if !feature.RoomRights.InCharter(space.CharterVersion()) {
 		return nil
 	}
 	if v.rooms[space] == nil {

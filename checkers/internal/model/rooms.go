@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 )
 
 // Rooms says who is in which room under charter version 3, for one set of operations. Each question is answered from its
@@ -56,7 +57,7 @@ func (k *OpSet) Rooms(s *ReferenceState) *Rooms {
 
 // applyRooms adds the operations that their rooms refuse to those that the domain rules forbid in a state.
 func (k *OpSet) applyRooms(s *ReferenceState, applied func(*Operation) bool) {
-	if k.CharterVersion() < 3 {
+	if !feature.RoomRights.InCharter(k.CharterVersion()) {
 		return
 	}
 	byRules := map[*Operation]bool{}

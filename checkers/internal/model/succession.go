@@ -7,6 +7,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 )
 
 // Under charter version 3, appointments of owners and departures are replayed by clock and id before anything else is
@@ -158,7 +159,7 @@ func (r *Request) ChangeIn(s *Space) *RightsOp {
 	}
 	c := r.RightsChange()
 	lowersOnlySelf := c != nil && c.Kind == "rights.revoke" && !slices.ContainsFunc(c.Named, func(who decode.Key) bool { return who != r.Identity })
-	if lowersOnlySelf && s.CharterVersion() >= 3 {
+	if lowersOnlySelf && feature.Succession.InCharter(s.CharterVersion()) {
 		c.Departs = c.Remainder.Role == 0 || c.Remainder.Role == RoleAdmin
 	}
 	return c

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 )
 
 // ClockTolerance is how far an operation's time may be ahead of that of the first checkpoint that covers it.
@@ -37,7 +38,7 @@ type timeCache struct {
 }
 
 // OrdersByTime reports whether the space's charter gives operations times.
-func (s *Space) OrdersByTime() bool { return s.CharterVersion() >= 3 }
+func (s *Space) OrdersByTime() bool { return feature.OrderByTime.InCharter(s.CharterVersion()) }
 
 // Times returns the times that all operations known by now have at a replica with this set. It reads the whole set.
 func (k *OpSet) Times() Times {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/traits"
 )
 
@@ -14,8 +15,8 @@ const (
 	RestoredProp = "restored"
 )
 
-// HasTrash reports whether the space's charter has the trash and placeholders.
-func (s *Space) HasTrash() bool { return s.CharterVersion() >= 3 }
+// HasTrash reports whether the space's charter has the trash.
+func (s *Space) HasTrash() bool { return feature.Trash.InCharter(s.CharterVersion()) }
 
 // MayLeaveTrash reports whether the retention of a deletion may have ended by a time, if no clock is faulty. Both times are true.
 func (s *Space) MayLeaveTrash(deletedAt, by time.Duration) bool {
@@ -38,7 +39,7 @@ func GoesToTrash(vertexType string) bool {
 func (c *ruleCheck) allowsRestoration(made origin) bool {
 	_, governed := c.rulesOf(made)
 	restorable := governed && made.Code == CreateNode && GoesToTrash(made.Name)
-	return c.HasTrash && restorable && c.isActor(ItsCreator|AdminsAndUp, made)
+	return feature.Trash.InCharter(c.Charter) && restorable && c.isActor(ItsCreator|AdminsAndUp, made)
 }
 
 // StandingDeletions returns, by element, those of some effective operations whose deletion of it none of them cancels. It keeps
@@ -101,7 +102,7 @@ func (k *OpSet) markPlaceholders(s *ReferenceState, ops []foldedOp) {
 			}
 		}
 	}
-	if len(orphaned) == 0 || !k.Space.HasTrash() {
+	if len(orphaned) == 0 || !feature.Placeholders.InCharter(k.Space.CharterVersion()) {
 		return
 	}
 	var used []decode.ElementID

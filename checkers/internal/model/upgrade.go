@@ -8,6 +8,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -115,7 +116,7 @@ func (k *OpSet) CharterVersion() int {
 func (s *Space) AwaitsUpgrade(chain Chain) bool { return len(s.upgrades.all) > 0 && len(chain) < 2 }
 
 // HasTrash reports whether a replica with this set has the trash.
-func (k *OpSet) HasTrash() bool { return k.CharterVersion() >= upgradedVersion }
+func (k *OpSet) HasTrash() bool { return feature.Trash.InCharter(k.CharterVersion()) }
 
 // Retention returns the retention at a replica with this set. Of concurrent upgrades, the shortest counts.
 func (k *OpSet) Retention() time.Duration {

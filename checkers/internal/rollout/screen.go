@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -135,7 +136,7 @@ func (s *screen) retire(now time.Duration) {
 func (s *screen) leftBehind(id sim.HostID) bool {
 	t := s.truth.Host(id)
 	isUpgraded := func(space [32]byte) bool { return slices.Contains(s.upgraded, space) }
-	return t.Honest && slices.ContainsFunc(t.Spaces, isUpgraded) && !truth.Speaks(t, truth.ReleaseWithUpgrades, s.hosts[id].life)
+	return t.Honest && slices.ContainsFunc(t.Spaces, isUpgraded) && !truth.Speaks(t, feature.Upgrades.Release(), s.hosts[id].life)
 }
 
 // followUpgrades shows a crash of each host that an upgrade leaves behind, when that is signed.

@@ -13,12 +13,9 @@ type Rollout struct {
 	Minimum   uint8
 	RetiredAt time.Duration
 
-	// UpgradesCharters says that a client may upgrade a space. From then on its hosts below ReleaseWithUpgrades count as gone.
+	// UpgradesCharters says that a client may upgrade a space. From then on its hosts without feature.Upgrades count as gone.
 	UpgradesCharters bool
 }
-
-// ReleaseWithUpgrades is the first node release that knows charter version 3, and the upgrade to it.
-const ReleaseWithUpgrades = 6
 
 // PublishedFile is a file that the static host serves from a virtual time on.
 type PublishedFile struct {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -47,7 +48,7 @@ func declareProperties(t *report.Table) properties {
 
 // Applies reports whether a client may upgrade a space, and an honest host may run a release that does not know that.
 func Applies(t *truth.Truth) bool {
-	isOld := func(h truth.Host) bool { return h.Honest && !truth.AlwaysSpeaks(&h, truth.ReleaseWithUpgrades) }
+	isOld := func(h truth.Host) bool { return h.Honest && !truth.AlwaysSpeaks(&h, feature.Upgrades.Release()) }
 	return t.Rollout.UpgradesCharters && slices.ContainsFunc(t.Hosts, isOld)
 }
 
@@ -80,7 +81,7 @@ func (c *Checker) Observe(e *sim.Event) {
 	if !isNote || !host.Honest {
 		return
 	}
-	isOld := func() bool { return !truth.Speaks(host, truth.ReleaseWithUpgrades, e.Life) }
+	isOld := func() bool { return !truth.Speaks(host, feature.Upgrades.Release(), e.Life) }
 	switch note.Kind {
 	case step.NoteAuthored:
 		if space, isUpgrade := model.IsUpgradeBytes(note.Data); isUpgrade {

@@ -12,6 +12,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
@@ -64,7 +65,7 @@ func GraphOf(h *model.History, set *model.OpSet, state *model.ReferenceState) (*
 		return nil, err
 	}
 	g = &Graph{Set: set, State: state, Rendered: map[any]any{}, catalog: catalogOf(set.Space), byType: map[string][]decode.ElementID{}}
-	g.folds = state.Schema() >= FoldingSchema
+	g.folds = feature.Folding.InSchema(state.Schema())
 	for _, v := range state.Elements {
 		if v != nil && v.Decoded == nil {
 			g.catalog.add(h, v)
@@ -84,7 +85,7 @@ func GraphOf(h *model.History, set *model.OpSet, state *model.ReferenceState) (*
 func Union(elements []*Element, schema uint8) *Graph {
 	sorted := append([]*Element{}, elements...)
 	slices.SortFunc(sorted, (*Element).Compare)
-	return &Graph{elements: sorted, folds: schema >= FoldingSchema}
+	return &Graph{elements: sorted, folds: feature.Folding.InSchema(schema)}
 }
 
 // at returns the version of the element with a number, or nil if that is not visible.

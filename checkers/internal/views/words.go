@@ -12,11 +12,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/fold"
 )
 
-// FoldingSchema is the first schema that compares texts by package fold. That package defines when two texts are the same,
-// as Unicode does for earlier schemas, so the checkers share it with the node. Its own tests state what users expect of it.
-const FoldingSchema = 6
-
-// Folds reports whether the graph is that of a release which compares texts by package fold.
+// Folds reports whether the graph is that of a release which compares texts by package fold. That package defines when two texts
+// are the same, as Unicode does for earlier schemas, so the checkers share it with the node. Its own tests state what users expect.
 func (g *Graph) Folds() bool { return g.folds }
 
 // Words returns the words of a text. Unless it folds, they are its case-folded UAX #29 segments that contain a letter or a number.

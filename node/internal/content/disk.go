@@ -37,7 +37,7 @@ type head struct {
 	Notice       *notice       `cbor:"6,keyasint,omitempty"`
 	ReleasedAt   time.Duration `cbor:"7,keyasint,omitempty"` // by the wall clock
 
-	// From repairSchema on.
+	// With feature.FileRepair.
 	Origin   step.Addr   `cbor:"8,keyasint,omitempty"` // the host on which it was added, if that is known
 	Partners []step.Addr `cbor:"9,keyasint,omitempty"` // without beacons: other holders, by their own word or another's
 

@@ -27,7 +27,7 @@ const (
 	pleaseRelease                      // a notice
 	releaseNoted                       // the signature of the notice
 
-	// From repairSchema on.
+	// With feature.FileRepair.
 	pleaseRenew   // an offer
 	whichBoot     // the id is zero
 	thisBoot      // a bootID; the id is zero
@@ -107,7 +107,7 @@ func (s *Store) OnFrame(peer step.Addr, log *journal.Log, body []byte) {
 	}
 }
 
-// onLaterFrame takes a frame that nodes before repairSchema ignore.
+// onLaterFrame takes a frame that nodes without feature.FileRepair ignore.
 func (s *Store) onLaterFrame(peer step.Addr, log *journal.Log, kind frameKind, id op.ID, rest []byte) {
 	switch kind {
 	case pleaseRenew:

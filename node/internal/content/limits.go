@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
-	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
 // Sizes of content, in bytes, on which nodes must agree.
@@ -35,7 +35,7 @@ func (l Limits) perUser() int { return orDefault(l.PerUser, authorQuota) }
 func (l Limits) cache() int { return max(cacheQuota, 2*int(min(l.File, MaxLargeSize))) }
 
 // allowsLarge reports whether all nodes of a space can transfer content above MaxSize.
-func allowsLarge(log *journal.Log) bool { return log.Charter().Version >= op.CharterV3 }
+func allowsLarge(log *journal.Log) bool { return feature.LargeFiles.InCharter(log.Charter().Version) }
 
 func maxSizeIn(log *journal.Log) int {
 	if allowsLarge(log) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -13,9 +14,6 @@ import (
 //
 // Without beacons, the origin renews the receipts of all keepers, and each keeper that of the origin. Keepers renew each
 // other's only while the origin is silent. With beacons, the origin and the beacons renew over the links that they have anyway.
-
-// repairSchema is the first schema whose nodes renew receipts.
-const repairSchema = 6
 
 // maxRenewalDoublings limits the delay between unanswered renewals, which doubles from timing.Retry after every fourth, to
 // about an hour.
@@ -47,7 +45,7 @@ func (r *renewals) forget(peer step.Addr) {
 }
 
 // repairs reports whether the node's release renews receipts.
-func (s *Store) repairs() bool { return s.Host.Schema() >= repairSchema }
+func (s *Store) repairs() bool { return feature.FileRepair.InSchema(s.Host.Schema()) }
 
 // isOrigin reports whether an item was added on this host, even if on a disk that is lost.
 func (s *Store) isOrigin(it *item) bool {
@@ -76,7 +74,7 @@ func (s *Store) renewalOf(it *item) []byte {
 // impliedRoster returns the roster of a first offer, which only the origin and beacons make. An origin of an older release
 // takes no part in repairs.
 func (s *Store) impliedRoster(sender step.Addr, it *item) roster {
-	if s.Host.LinkVersion(sender, it.log) < repairSchema || slices.Contains(s.beacons(it.log), sender) {
+	if !feature.FileRepair.InProtocol(s.Host.LinkVersion(sender, it.log)) || slices.Contains(s.beacons(it.log), sender) {
 		return roster{}
 	}
 	return roster{Origin: sender}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -23,7 +24,7 @@ type finalRelease struct {
 }
 
 // hasTrash reports whether a space's charter lets users restore what was deleted.
-func hasTrash(log *journal.Log) bool { return log.Charter().Version >= op.CharterV3 }
+func hasTrash(log *journal.Log) bool { return feature.Trash.InCharter(log.Charter().Version) }
 
 func hasCheckpoints(log *journal.Log) bool { return !log.Charter().Voters.IsZero() }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -122,7 +123,7 @@ func (s *Store) ask(w *watch) {
 	if w.askedSince == 0 {
 		w.askedSince = now
 	}
-	w.old = w.linked && s.Host.LinkVersion(w.peer, w.log) < repairSchema
+	w.old = w.linked && !feature.FileRepair.InProtocol(s.Host.LinkVersion(w.peer, w.log))
 	if w.old {
 		s.onAnswer(w, true)
 		return

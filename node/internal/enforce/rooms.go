@@ -3,6 +3,7 @@ package enforce
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -36,7 +37,7 @@ func (f *Enforcer) ChangedMembers() bool { return f.rooms.changedMembers }
 // reviewRooms takes the next entry, the earlier ones whose domain rules were checked again, and whether that changed any
 // verdict. It returns the entries on which the rooms have another verdict now.
 func (f *Enforcer) reviewRooms(e *journal.Entry, rechecked []uint32, anyChanged bool) (changed []uint32) {
-	if f.space.Log.Charter().Version < op.CharterV3 {
+	if !feature.RoomRights.InCharter(f.space.Log.Charter().Version) {
 		return nil
 	}
 	r := &f.rooms

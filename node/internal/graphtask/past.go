@@ -8,6 +8,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/enforce"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/stamps"
@@ -41,7 +42,7 @@ var errErasedSince = errors.New("a later checkpoint has erased text of the versi
 // completeStateAt is stateAt for a replica that has every payload of the version, except those erased within it. Any other
 // replica would compute another output than its peers, and be convicted.
 func (w *Worker) completeStateAt(log *journal.Log, version []op.ID, schema uint64, epochs []op.Epoch) (*graph.Graph, error) {
-	if log.Charter().Version < op.CharterV3 {
+	if !feature.Erasure.InCharter(log.Charter().Version) {
 		return w.stateAt(log, version, schema, epochs), nil
 	}
 	erasures := w.cfg.Erasures(log)

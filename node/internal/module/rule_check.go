@@ -6,6 +6,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -142,7 +143,7 @@ func (c *check) mutation(m *op.Mutation, e element) (rule *Rule, unmet requireme
 // mayRestore is the one rule for restorations, in all applications: a vertex's creator and admins may take it out of the trash.
 func (c *check) mayRestore(e element) bool {
 	inTrash := e.created.Code == op.CreateNode && op.Restorable(e.created.Type) && e.governing(c.rules.vertices) != nil
-	return inTrash && c.facts.Charter() >= op.CharterV3 && c.permitsAuthor(Who{Creator: true, Role: op.Admin}, e)
+	return inTrash && feature.Trash.InCharter(c.facts.Charter()) && c.permitsAuthor(Who{Creator: true, Role: op.Admin}, e)
 }
 
 // mayBeGoverned reports whether the source of a relation is governed or unknown. An unknown one may be in another space,
@@ -171,12 +172,12 @@ func (c *check) unmet(r *Rule, m *op.Mutation, e element) requirement {
 }
 
 func (c *check) permitsAuthor(by Who, e element) bool {
-	if by.Principal && e.principal != nil && *e.principal == *c.Author && c.facts.Charter() >= op.CharterV3 {
+	if by.Principal && e.principal != nil && *e.principal == *c.Author && feature.Principals.InCharter(c.facts.Charter()) {
 		return true
 	}
 	return by.Anyone || by.AtCreation && e.op == c.ID || by.Creator && *e.creator == *c.Author ||
 		by.Role != op.None && c.facts.AuthorRole() >= by.Role ||
-		by.Successor && c.facts.Charter() >= op.CharterV3 && c.facts.AuthorRole() == op.Owner
+		by.Successor && feature.Succession.InCharter(c.facts.Charter()) && c.facts.AuthorRole() == op.Owner
 }
 
 // mayBeVertex reports whether an element is a vertex of a type, or unknown. A member who joined a sealed space late

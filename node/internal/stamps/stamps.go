@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -23,7 +24,7 @@ const Tolerance = 10 * time.Second
 type Checkpoints func(*journal.Log) *finality.Index
 
 // Applies reports whether a log's charter orders by time.
-func Applies(log *journal.Log) bool { return log.Charter().Version >= op.CharterV3 }
+func Applies(log *journal.Log) bool { return feature.OrderByTime.InCharter(log.Charter().Version) }
 
 // table holds the times of one log.
 type table struct {

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // Limits of a worker (I16).
@@ -81,7 +81,7 @@ func (ts *Tasks) replaceClosedLink(a *assignment) {
 		return
 	}
 	for _, l := range ts.cfg.Overlay.Links() {
-		if l.Peer == a.peer && l.Version >= wire.V6 && l.Open(a.space.log.ID) {
+		if l.Peer == a.peer && feature.TaskRelinking.InProtocol(l.Version) && l.Open(a.space.log.ID) {
 			a.conn = l.Conn
 		}
 	}

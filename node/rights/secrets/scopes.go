@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -73,7 +74,7 @@ func (v *pendingView) narrow(scope op.Scope) *pendingView {
 
 // isBeingRevoked reports whether a pending operation ends a member's place in a room, which no grant after it gives back.
 func (v *pendingView) isBeingRevoked(who op.Key, scope op.Scope) bool {
-	isRoom := op.Element(scope).Index() == 0 && v.Log.Charter().Version >= op.CharterV3
+	isRoom := op.Element(scope).Index() == 0 && feature.RoomRights.InCharter(v.Log.Charter().Version)
 	return isRoom && slices.ContainsFunc(v.pending, func(o *op.Operation) bool {
 		if o.Kind != op.RightsRevoke {
 			return false

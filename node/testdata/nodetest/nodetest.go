@@ -6,6 +6,7 @@ import (
 	"math"
 
 	"github.com/lifegraph-os/lgos-sim/node"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/kinds"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 )
@@ -21,6 +22,9 @@ func LenientFields(n *node.Node, request string) (fields []string, ok bool) {
 
 // Kinds returns the sorted names of all operation kinds. op.SchemaOf and op.Sealable give the rest of each row.
 func Kinds() []string { return kinds.Names() }
+
+// Features returns the table of features.
+func Features() []feature.Row { return feature.Rows() }
 
 // Install adds modules to one node, such as the example in node/testdata/poll. Call it on each new node, before
 // the node boots.

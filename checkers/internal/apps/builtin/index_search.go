@@ -5,6 +5,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -59,7 +60,7 @@ func decodeSearch(h *model.History, r *model.Request) (index *views.WordIndex, w
 		return nil, "", "its index is malformed"
 	}
 	release := truth.ReleaseIn(h.Truth.Host(r.Host), r.Life)
-	if release.Compiled && release.Schema < views.FoldingSchema {
+	if release.Compiled && !feature.Folding.InSchema(release.Schema) {
 		index.Folded = false // a released build ignores that field
 	}
 	return index, args.Words, ""

@@ -5,6 +5,7 @@ import (
 	"math"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
@@ -24,7 +25,7 @@ func Session() apps.App {
 				About:         "Ends a subscription, if it still runs. It then gets no more replies, and frees its place. Needs release 6.",
 				Meanings:      apps.Meanings{"request": "the id of the request that subscribed"},
 				RequestTraits: model.RequestTraits{ReadOnly: true},
-				MinSchema:     6,
+				MinSchema:     feature.EndSubscription.Release(),
 				Schema:        apps.Schema{Required: apps.Fields{"request": apps.IntRange(0, math.MaxInt64)}, Strict: true},
 				Precondition:  apps.FreeSubscription,
 			},

@@ -2,16 +2,14 @@ package chat
 
 import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
-
-// archiveSchema is the schema that added the archive of channels.
-const archiveSchema = 6
 
 func archivalRules() model.VertexRules {
 	registers := apps.Registers(apps.Registers(nil, model.CreatingOp, "archived"), model.AdminsAndUp, "by_admin")
 	return model.VertexRules{
-		FromSchema:  archiveSchema,
+		FromSchema:  feature.ChannelArchive.Release(),
 		Permissions: model.Permissions{Create: apps.By(model.AnyWriter), Props: registers},
 		Relations: map[string]model.RelationRules{
 			"archival_of": {Target: "Channel", Permissions: model.Permissions{Create: apps.By(model.CreatingOp)}},
@@ -23,7 +21,7 @@ func archiveChannel() apps.WriteSpec {
 	return apps.WriteSpec{
 		About:    "Puts a channel into the archive, or takes it out. Its creator and admins may. Needs release 6 and charter version 3.",
 		Meanings: apps.Meanings{"archived": "whether it is in the archive"},
-		Since:    archiveSchema,
+		Since:    feature.ChannelArchive.Release(),
 		Required: apps.Fields{"channel": apps.ElementID, "archived": apps.Boolean},
 		Names:    map[string][]string{"channel": {"Channel"}},
 		Denial:   denyArchival,
@@ -38,7 +36,7 @@ func archiveChannel() apps.WriteSpec {
 
 func denyArchival(s *apps.Scene, f apps.Values) string {
 	switch channel := f.Element("channel"); {
-	case !s.Graph.Set.HasTrash():
+	case !feature.ChannelArchive.InCharter(s.Graph.Set.CharterVersion()):
 		return "the space's charter has no archive"
 	case archived(s, channel) == f.Bool("archived"):
 		return "the channel is in that state"
@@ -60,9 +58,9 @@ func archived(s *apps.Scene, channel apps.ID) (is bool) {
 func viewArchive() apps.ViewSpec {
 	return apps.ViewSpec{
 		About: "Lists the channels with their creators, and says which are archived. Needs release 6.",
-		Since: archiveSchema,
+		Since: feature.ChannelArchive.Release(),
 		Render: func(s *apps.Scene, _ apps.Values) apps.Object {
-			enabled := s.Graph.Set.HasTrash()
+			enabled := feature.ChannelArchive.InCharter(s.Graph.Set.CharterVersion())
 			var rows []apps.Object
 			for _, e := range s.All("Channel") {
 				rows = append(rows, apps.Object{"channel": e, "creator": s.Creator(e), "archived": enabled && archived(s, e)})

@@ -5,6 +5,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
@@ -58,7 +59,7 @@ func mayEditMessage(f *apps.Facts, r *model.Request, args *arguments, allowed bo
 // mayChangeMessage requires the user to be the message's author or an admin.
 func mayChangeMessage(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (string, bool) {
 	space, o := f.SpaceByID[r.Space], f.Created[decode.ElementID(args.Message)].Op
-	isPrincipal := space.CharterVersion() >= 3 && o.Principal != decode.Key{} && space.MayActFor(r.Identity, o.Principal)
+	isPrincipal := feature.Principals.InCharter(space.CharterVersion()) && o.Principal != decode.Key{} && space.MayActFor(r.Identity, o.Principal)
 	if space.MayBeDevice(r.Identity) && (isPrincipal || space.MayActFor(r.Identity, o.User)) {
 		return "", false // it depends on whether the key was linked then
 	}
@@ -139,7 +140,7 @@ func reactionPrecondition(f *apps.Facts, r *model.Request, args *arguments, allo
 		x = &reactionHistory{host: r.Host, boot: r.Life, spelling: args.Emoji}
 	}
 	x.respelled = x.respelled || args.Emoji != x.spelling
-	if x.respelled && truth.SchemaIn(f.Truth.Host(r.Host), r.Life) < views.FoldingSchema {
+	if x.respelled && !feature.Folding.InSchema(truth.SchemaIn(f.Truth.Host(r.Host), r.Life)) {
 		x.added, x.removed, x.roamed = nil, nil, true
 		return "", false // to that release the spellings are different reactions
 	}

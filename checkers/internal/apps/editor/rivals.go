@@ -5,11 +5,9 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
-
-// branchesConflict is the first charter version under which branches have rivals.
-const branchesConflict = 3
 
 // superseded returns the accepted proposals that the main line leaves out.
 func superseded(s *apps.Scene, document apps.ID) map[apps.ID]bool {
@@ -21,8 +19,8 @@ func mayHaveRivals(s *apps.Scene, proposal apps.ID) bool {
 	if s.Is(proposal, "Suggestion") {
 		return true
 	}
-	isOldMerge := func(r apps.ID) bool { return s.Graph.Creator(r).CharterVersion() < branchesConflict }
-	return s.Graph.Set.CharterVersion() >= branchesConflict && !slices.ContainsFunc(s.Out(proposal, "accepted_in", "Document"), isOldMerge)
+	isOldMerge := func(r apps.ID) bool { return !feature.BranchConflicts.InCharter(s.Graph.Creator(r).CharterVersion()) }
+	return feature.BranchConflicts.InCharter(s.Graph.Set.CharterVersion()) && !slices.ContainsFunc(s.Out(proposal, "accepted_in", "Document"), isOldMerge)
 }
 
 // settleRivals takes the accepted proposals by the height and then in the order of their acceptance, and leaves out those with
@@ -131,7 +129,7 @@ func (h *history) hasRival(proposal apps.ID) bool {
 func (h *history) replaceSameText(a, b *model.Operation) bool {
 	replaced := func(o *model.Operation) (all []cursor) {
 		edits := h.contestedEdits(o)
-		if o.CharterVersion() < branchesConflict || !slices.ContainsFunc(edits, textEdit.types) {
+		if !feature.BranchConflicts.InCharter(o.CharterVersion()) || !slices.ContainsFunc(edits, textEdit.types) {
 			return nil
 		}
 		for _, e := range edits {

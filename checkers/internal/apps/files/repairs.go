@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -12,8 +13,7 @@ import (
 
 // The contract of repairs.
 const (
-	repairRelease = 6
-	pollInterval  = time.Minute // without beacons, a holder may take this long to notice another's loss
+	pollInterval = time.Minute // without beacons, a holder may take this long to notice another's loss
 )
 
 // mayLack returns the test of whether a host may have lost its copy of durable content, which no repair had to replace by a time.
@@ -58,7 +58,7 @@ func (e *ending) lastRepair(u *upload, limit time.Duration) time.Duration {
 // promisesRepair reports whether the hosts that may keep some content must replace each other's copies.
 func (e *ending) promisesRepair(u *upload, keepers []sim.HostID) bool {
 	t := e.Truth
-	isOld := func(h sim.HostID) bool { return !truth.AlwaysSpeaks(t.Host(h), repairRelease) }
+	isOld := func(h sim.HostID) bool { return !truth.AlwaysSpeaks(t.Host(h), feature.FileRepair.Release()) }
 	moves := func(p *model.PlacementProposal) bool { return p.Acks > 0 && p.Op.Space == u.op.Space }
 	switch {
 	case e.end.Cut != "" || e.isLost(u.op):

@@ -5,11 +5,9 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
-
-// assigneeSchema is the schema that introduced assign_member.
-const assigneeSchema = 6
 
 // addAssignees adds the resources that stand for users to a projection that has the others.
 func addAssignees(p *apps.Projection) {
@@ -17,7 +15,7 @@ func addAssignees(p *apps.Projection) {
 	p.Writes["assign_member"] = apps.WriteSpec{
 		About:    "Gives a task to a user, whom the Hub notifies. Needs release 6 and charter version 3.",
 		Meanings: apps.Meanings{"user": "the identity of someone with a role"},
-		Since:    assigneeSchema, Required: apps.Fields{"task": apps.ElementID, "user": apps.Identity},
+		Since:    feature.Assignees.Release(), Required: apps.Fields{"task": apps.ElementID, "user": apps.Identity},
 		Names: map[string][]string{"task": {"Task"}}, Denial: denyAssignee, Effect: assigned,
 	}
 }
@@ -49,7 +47,7 @@ func ownerOf(s *apps.Scene, f apps.Values) apps.ID {
 
 func denyAssignee(s *apps.Scene, f apps.Values) string {
 	switch user := assigneeOf(s, f); {
-	case s.Graph.Set.CharterVersion() < 3:
+	case !feature.Assignees.InCharter(s.Graph.Set.CharterVersion()):
 		return "the space's charter has no assignees"
 	case s.RoleOf(user) == 0:
 		return "the user has no role"

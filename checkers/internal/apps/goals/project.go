@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 )
 
 // project answers questions about the tasks of a scene from their definitions, by recursion and search.
@@ -33,7 +34,7 @@ func (p project) priority(e apps.ID) int64   { return p.Int(e, "priority", 0, 3)
 
 // left returns the days that an open task still takes: under charter version 3 those that were not spent, and at least one.
 func (p project) left(task apps.ID) int64 {
-	if p.Graph.Set.CharterVersion() < 3 {
+	if !feature.DaysSpent.InCharter(p.Graph.Set.CharterVersion()) {
 		return p.days(task)
 	}
 	return max(1, p.days(task)-p.Int(task, "spent", 0, longestTask))

@@ -2,18 +2,16 @@ package hub
 
 import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
-
-// commentSchema is the first schema in which a comment can mention a user.
-const commentSchema = 6
 
 // mentionsInComment reports whether an event made a live link from a live comment of its own author to the user's profile, as a
 // mention.
 func (a *activity) mentionsInComment(e *event) bool {
 	link, profile := a.elements[e.id], a.elements[e.target]
 	switch {
-	case a.Schema() < commentSchema || link == nil || profile == nil:
+	case !feature.CommentMentions.InSchema(a.Schema()) || link == nil || profile == nil:
 		return false
 	case !a.Is(link.Element, "Reference") || a.labelOf(link) != "mentions":
 		return false

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
@@ -114,7 +115,7 @@ func (u student) transcriptOf(course apps.ID) *transcript {
 	}
 	t = &transcript{finished: map[apps.ID]bool{}}
 	u.transcripts[course] = t
-	if !isThird(u.Scene) || !u.Is(course, "Course") {
+	if !feature.FinishedLessons.InCharter(u.Graph.Set.CharterVersion()) || !u.Is(course, "Course") {
 		return t
 	}
 	y := syllabusOf(u.Scene, course)
@@ -172,7 +173,7 @@ func (u student) hasFinished(e apps.ID) bool {
 // learner had finished by that state's course alone must be shown as finished.
 func checkStaysFinished(u student, f, got apps.Values) string {
 	course := f.Element("course")
-	if !isThird(u.Scene) || !u.Is(course, "Course") {
+	if !feature.FinishedLessons.InCharter(u.Graph.Set.CharterVersion()) || !u.Is(course, "Course") {
 		return ""
 	}
 	before := u.withoutLaterChanges(syllabusOf(u.Scene, course))

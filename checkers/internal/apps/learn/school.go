@@ -7,6 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 )
 
 // school answers questions about the courses of a scene from their definitions.
@@ -181,7 +182,7 @@ func (u student) hasBegun(lesson apps.ID) bool {
 
 // isLocked reports whether a prerequisite is incomplete. Under charter version 3 that locks no lesson that is begun.
 func (u student) isLocked(lesson apps.ID) bool {
-	if isThird(u.Scene) && u.hasBegun(lesson) {
+	if feature.FinishedLessons.InCharter(u.Graph.Set.CharterVersion()) && u.hasBegun(lesson) {
 		return false
 	}
 	return len(apps.Where(u.needs(lesson), u.isComplete)) < len(u.needs(lesson))

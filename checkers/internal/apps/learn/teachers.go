@@ -5,14 +5,12 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
 // teachers are those who may change a course and its parts.
 const teachers = model.ItsCreator | model.Successors
-
-// isThird reports whether the host of a scene has charter version 3.
-func isThird(s *apps.Scene) bool { return s.Graph.Set.CharterVersion() >= 3 }
 
 // creation returns the operation that created a live or deleted element.
 func creation(s *apps.Scene, e apps.ID) *model.Operation { return s.History.Ops[apps.CreatorOf(e[:])] }
@@ -31,7 +29,7 @@ func wholeOf(s *apps.Scene, e apps.ID) (whole apps.ID) {
 // teacherOf returns the creator of an element or, under charter version 3, of its course.
 func teacherOf(s *apps.Scene, e apps.ID) decode.Key {
 	whole := wholeOf(s, e)
-	if whole == (apps.ID{}) || !isThird(s) {
+	if whole == (apps.ID{}) || !feature.Succession.InCharter(s.Graph.Set.CharterVersion()) {
 		return creation(s, e).User
 	}
 	return teacherOf(s, whole)
@@ -45,7 +43,7 @@ func isByTeacher(s *apps.Scene, e, taught apps.ID) bool {
 
 // notTaught says why the user may not add to an element or grade in it, or returns "".
 func notTaught(s *apps.Scene, e apps.ID) string {
-	if teacherOf(s, e) == s.User || isThird(s) && s.Role == model.RoleOwner {
+	if teacherOf(s, e) == s.User || feature.Succession.InCharter(s.Graph.Set.CharterVersion()) && s.Role == model.RoleOwner {
 		return ""
 	}
 	return "the user does not teach the course"
@@ -78,9 +76,9 @@ func gradedPrivately(s, _ *apps.Scene, f apps.Values, o *model.Operation) string
 // wrongScope says how the scope of a submission or a grade differs from the one that the charter calls for, or returns "".
 func wrongScope(s *apps.Scene, o *model.Operation, learner decode.Key, assignment apps.ID) string {
 	switch {
-	case !isThird(s) && o.Private():
+	case !feature.PrivateCoursework.InCharter(s.Graph.Set.CharterVersion()) && o.Private():
 		return "that is private before charter version 3"
-	case isThird(s) && (!o.Private() || o.Sealed.Epoch.Scope != model.CourseworkScope(learner, teacherOf(s, assignment))):
+	case feature.PrivateCoursework.InCharter(s.Graph.Set.CharterVersion()) && (!o.Private() || o.Sealed.Epoch.Scope != model.CourseworkScope(learner, teacherOf(s, assignment))):
 		return "that is not encrypted for the learner, the teacher and the owners"
 	}
 	return ""

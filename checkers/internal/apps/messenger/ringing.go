@@ -4,19 +4,19 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 )
 
-// From ringingSchema on, a call that nobody joins stops ringing, calls that users start at once are one call, and both
+// With feature.Ringing, a call that nobody joins stops ringing, calls that users start at once are one call, and both
 // those and leases follow the clock that a node shares with its neighbours.
 const (
-	ringingSchema = 6
-	ringTime      = 2 * time.Minute
-	mergeWindow   = 30 * time.Second
+	ringTime    = 2 * time.Minute
+	mergeWindow = 30 * time.Second
 )
 
 // passed reports whether a deadline of a call has passed for the scene's host.
 func passed(s *apps.Scene, unixMS int64) bool {
-	if s.Schema() >= ringingSchema {
+	if feature.Ringing.InSchema(s.Schema()) {
 		return s.PassedOnSharedClock(unixMS)
 	}
 	return s.Passed(unixMS)
@@ -36,7 +36,7 @@ func startOf(s *apps.Scene, call apps.ID) int64 {
 }
 
 func rings(s *apps.Scene, call apps.ID) bool {
-	return s.Schema() < ringingSchema || !passed(s, startOf(s, call)+ringTime.Milliseconds())
+	return !feature.Ringing.InSchema(s.Schema()) || !passed(s, startOf(s, call)+ringTime.Milliseconds())
 }
 
 // mergedCallsKey is the key of a room's mergedCalls in a graph's cache.
@@ -66,7 +66,7 @@ func mergedCalls(s *apps.Scene, room apps.ID) map[apps.ID]apps.ID {
 
 func beganAtOnce(s *apps.Scene, older, call apps.ID) bool {
 	apart := startOf(s, older) - startOf(s, call)
-	if s.Schema() < ringingSchema || max(apart, -apart) > mergeWindow.Milliseconds() {
+	if !feature.Ringing.InSchema(s.Schema()) || max(apart, -apart) > mergeWindow.Milliseconds() {
 		return false
 	}
 	first, second := s.Graph.Creator(older), s.Graph.Creator(call)

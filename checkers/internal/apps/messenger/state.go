@@ -7,6 +7,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
@@ -235,7 +236,7 @@ func joined(s *apps.Scene, call apps.ID) (streams []apps.ID) {
 func sizeOf(s *apps.Scene, file apps.ID) int {
 	size, hashes := int(s.Int(file, "size", 0, 1<<30)), len(bytesAt(s, file, "chunks"))
 	isLarge := size > maxFileBytes && size <= apps.MaxLargeFile && hashes == 0
-	if isLarge && s.Graph.Set.Space.HasTrash() && len(bytesAt(s, file, "hash")) == 32 {
+	if isLarge && feature.LargeFiles.InCharter(s.Graph.Set.Space.CharterVersion()) && len(bytesAt(s, file, "hash")) == 32 {
 		return size
 	}
 	covered := hashes / 32 * chunkBytes

@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 )
 
 func tail[T any](s *apps.Scene, all []T, f apps.Values) []T {
@@ -38,7 +39,7 @@ func viewRooms(s *apps.Scene, f apps.Values) apps.Object {
 		}
 	}
 	view := apps.Object{"rooms": each(s, rooms[:min(len(rooms), s.PageLength(f, "limit"))], roomEntry), "total": len(rooms), "devices": devices, "search": nil}
-	if s.Graph.Set.CharterVersion() >= 3 {
+	if feature.RoomRights.InCharter(s.Graph.Set.CharterVersion()) {
 		view["hidden_channels"] = hiddenChannels(s)
 	}
 	for _, e := range s.All("RoomSearch") {

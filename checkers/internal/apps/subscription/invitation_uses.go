@@ -6,15 +6,13 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
-// membershipSchema is the schema from which views show final invitations, linked devices and the names of former members.
-const membershipSchema = 6
-
 // hasCheckpoints reports whether the replica's charter names voters.
 func hasCheckpoints(s *apps.Scene) bool {
-	return s.Graph.Set.CharterVersion() >= 3 && s.Graph.Set.Space.HasCheckpoints()
+	return feature.Checkpoints.InCharter(s.Graph.Set.CharterVersion()) && s.Graph.Set.Space.HasCheckpoints()
 }
 
 // withdrawalsOf returns the effective operations that withdraw an invitation with a key.
@@ -64,7 +62,7 @@ func (x invitation) addFinality(s *apps.Scene, card apps.Object) {
 
 // withinUses checks a view by itself: what it tells an admin to grant is final, and within the invitation's terms.
 func withinUses(s *apps.Scene, _ string, _, got apps.Values) string {
-	if !hasCheckpoints(s) || s.Graph.Set.Space.FoundedVersion() < 3 { // the uses from before an upgrade all count
+	if !hasCheckpoints(s) || !feature.Checkpoints.InCharter(s.Graph.Set.Space.FoundedVersion()) { // the uses from before an upgrade all count
 		return ""
 	}
 	for _, x := range got.Maps("invitations") {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
@@ -172,12 +173,12 @@ func viewInvitations(s *apps.Scene, f apps.Values) apps.Object {
 			"uses": s.Int(x.id, "uses", 0, maxUses), "note": s.Text(x.id, "note"), "creator": s.Creator(x.id),
 			"users": x.users, "status": x.status(s),
 		}
-		if s.Schema() >= membershipSchema {
+		if feature.MembershipViews.InSchema(s.Schema()) {
 			x.addFinality(s, card)
 		}
 		return card
 	})}
-	if s.Schema() >= membershipSchema {
+	if feature.MembershipViews.InSchema(s.Schema()) {
 		view["checkpoints"] = hasCheckpoints(s)
 	}
 	return view

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
@@ -19,7 +20,7 @@ func viewAccess(s *apps.Scene, f apps.Values) apps.Object {
 		"id": nullable(space), "title": s.Text(space, "title"), "description": s.Text(space, "description"),
 		"epoch": a.epoch(), "timekeepers": len(genesis.Timekeepers), "sealed": genesis.Secrecy != 0,
 	}
-	if s.Schema() >= membershipSchema {
+	if feature.MembershipViews.InSchema(s.Schema()) {
 		card["version"] = s.Graph.Set.CharterVersion()
 	}
 	return apps.Object{
@@ -96,7 +97,7 @@ func viewDelegates(s *apps.Scene, f apps.Values) apps.Object {
 			link, since = "accepted", acceptance.Op.Header.Wall
 		}
 		card := apps.Object{"issuer": pair[0], "user": pair[1], "role": apps.RoleName(roles[pair]), "sole": sole}
-		if s.Schema() >= membershipSchema {
+		if feature.MembershipViews.InSchema(s.Schema()) {
 			card["link"], card["since"] = link, since
 		}
 		return card

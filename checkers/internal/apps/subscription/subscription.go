@@ -9,6 +9,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
@@ -60,7 +61,7 @@ func App() apps.App {
 			"view_names": {
 				About:    "Shows the names that users have chosen, also those of former members, and who founded the space. Needs release 6.",
 				Meanings: apps.Meanings{"limit": "the most names; 2000 if left out", "offset": "how many names to skip"},
-				Since:    membershipSchema, Render: viewNames,
+				Since:    feature.MembershipViews.Release(), Render: viewNames,
 				Optional: apps.Fields{"offset": apps.IntRange(0, 1<<30), "limit": apps.IntRange(1, maxNames)},
 			},
 			"view_delegates": {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/traits"
 )
@@ -12,13 +13,13 @@ import (
 func Erasure() apps.App {
 	return apps.App{
 		Name:  "erasure",
-		Kinds: map[string]model.Kind{model.ErasureKind: {Schema: schema}},
+		Kinds: map[string]model.Kind{model.ErasureKind: {Schema: feature.Erasure.Release()}},
 		Requests: map[string]apps.Request{
 			"erase_text": {
 				About: "Has every replica erase the user's own deleted text and files in an element and its parts, without waiting for " +
 					"the retention. They cannot be restored. Needs a space with checkpoints.",
 				Meanings:     apps.Meanings{"element": "a deleted element, or a live one with deleted parts or passages"},
-				MinSchema:    schema,
+				MinSchema:    feature.Erasure.Release(),
 				Schema:       apps.Schema{Required: apps.Fields{"element": apps.ElementID}, Strict: true, ExactCase: true},
 				Precondition: erasurePrecondition,
 				Writes:       listsOwnText,

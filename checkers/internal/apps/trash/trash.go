@@ -7,11 +7,9 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
-
-// schema is the schema that introduced the trash.
-const schema = 6
 
 // App describes it.
 func App() apps.App {
@@ -22,7 +20,7 @@ func App() apps.App {
 				About: "Takes a deleted element out of the trash, with its parts. Its creator and admins may. " +
 					"Needs release 6 and charter version 3.",
 				Meanings: apps.Meanings{"element": "the deleted element"},
-				Since:    schema, Required: apps.Fields{"element": apps.ElementID},
+				Since:    feature.Trash.Release(), Required: apps.Fields{"element": apps.ElementID},
 				Denial: denyRestoration, Effect: restored,
 				Says: apps.Mutations(apps.Mutation{model.RemoveValue, apps.Field("element"), model.RestoredProp, true, apps.Anything{}}),
 			},
@@ -31,7 +29,7 @@ func App() apps.App {
 			"view_trash": {
 				About:    "Lists the deleted elements that the user may restore, the last deleted first. Needs release 6.",
 				Meanings: apps.Meanings{"limit": "how many elements; 50 by default", "skip": "how many of the first to leave out"},
-				Since:    schema, Optional: apps.Fields{"limit": apps.IntRange(1, 1000), "skip": apps.IntRange(0, math.MaxInt32)},
+				Since:    feature.Trash.Release(), Optional: apps.Fields{"limit": apps.IntRange(1, 1000), "skip": apps.IntRange(0, math.MaxInt32)},
 				Render: viewTrash,
 			},
 		},

@@ -3,6 +3,7 @@ package finalityapi
 
 import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/voting"
@@ -10,7 +11,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/replica"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // ViewHost is what the views need from the node.
@@ -37,14 +37,14 @@ type Host interface {
 // ViewModule returns the module of view_finality and view_charter, which assertions can read too.
 func ViewModule() module.Module {
 	m := module.Stateless("finality", module.Handlers[ViewHost]{"view_finality": viewFinality, "view_charter": viewCharter})
-	m.MinProtocol = wire.V6
+	m.MinProtocol = feature.Checkpoints.Release()
 	return m
 }
 
 // ForceModule returns the module of force_checkpoint and upgrade_space.
 func ForceModule() module.Module {
 	m := module.Stateless("forced checkpoints", module.Handlers[Host]{"force_checkpoint": forceCheckpoint, "upgrade_space": upgradeSpace})
-	m.MinProtocol = wire.V6
+	m.MinProtocol = feature.Checkpoints.Release()
 	return m
 }
 

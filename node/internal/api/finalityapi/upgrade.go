@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/voting"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -33,7 +34,7 @@ func viewCharter(h ViewHost, r module.Request) error {
 		Version: charter.Version.Number(), Founded: r.Log.Op(0).Charter.Version.Number(), Newest: op.CharterV3.Number(),
 		OlderPeers: append([]step.Addr{}, h.OlderPeers(r.Log)...),
 	}
-	if charter.Version >= op.CharterV3 {
+	if feature.Trash.InCharter(charter.Version) {
 		v.RetentionMS = charter.Retention().Milliseconds()
 	}
 	h.Show(r.ID, v)

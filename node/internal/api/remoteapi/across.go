@@ -9,6 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/graphapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/enforce"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/stamps"
@@ -90,7 +91,7 @@ func union(h Host, copies []*replica.Copy) (g *graph.Graph, heads []op.ID) {
 			if version.Known(e.Op) && staysInSpace(c.Log, e.Op) {
 				inPart := func(x op.Element) bool { return c.Part.Has(c.Log, x) }
 				g.ApplyPart(e.Op, *c.Log.Author(e), c.Rights.IsVoid(c.Log, e.Index) || rules.Forbidden(e.Index), inPart)
-				if !c.Rights.IsVoid(c.Log, e.Index) && !rules.Forbidden(e.Index) && c.Log.Charter().Version >= op.CharterV3 {
+				if !c.Rights.IsVoid(c.Log, e.Index) && !rules.Forbidden(e.Index) && feature.AgentSources.InCharter(c.Log.Charter().Version) {
 					g.FollowSources(e.Op, +1)
 				}
 			}

@@ -7,17 +7,17 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // LinkModule returns the module of the request by which a key becomes a linked device.
 func LinkModule() module.Module {
 	m := module.Stateless("links", module.Handlers[Host]{"accept_link": acceptLink})
-	m.MinProtocol = wire.V6
+	m.MinProtocol = feature.LinkedDevices.Release()
 	return m
 }
 
@@ -33,7 +33,7 @@ func acceptLink(h Host, r module.Request) error {
 	switch {
 	case len(f.User) != len(op.Key{}):
 		return r.Wrap(errors.New("user must be an identity key of 32 bytes"))
-	case r.Log.Charter().Version < op.CharterV3:
+	case !feature.LinkedDevices.InCharter(r.Log.Charter().Version):
 		return r.Wrap(errNeedsV3())
 	}
 	return h.Author(r, rights.Change(op.RightsAccept, op.Change{Who: []op.Key{op.Key(f.User)}}))

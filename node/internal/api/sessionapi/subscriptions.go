@@ -4,8 +4,8 @@ import (
 	"errors"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
-	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // SubscriptionHost is what end_subscription needs from the node.
@@ -19,7 +19,7 @@ type SubscriptionHost interface {
 // towards the limit. It succeeds if there is no such subscription, since a denial may be on its way to the client.
 func SubscriptionModule() module.Module {
 	m := module.Stateless("subscriptions", module.Handlers[SubscriptionHost]{"end_subscription": endSubscription})
-	m.MinProtocol = wire.V6
+	m.MinProtocol = feature.EndSubscription.Release()
 	return m
 }
 

@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // An archival puts a channel into the archive, or takes it out. Rules cannot read who created the target of a relation, so anyone
@@ -20,7 +20,7 @@ const (
 // ArchiveModule returns the module that archives channels. An archived channel keeps its messages, also concurrent ones.
 func ArchiveModule() module.Module {
 	return kit.App{
-		Name: "channel archive", Extends: "chat", Since: wire.V6,
+		Name: "channel archive", Extends: "chat", Since: feature.ChannelArchive.Release(),
 		Types: []kit.Type{{
 			Name: archivalType, Create: kit.Anyone(),
 			Registers: append(kit.Registers(kit.AtCreation(), "archived"), kit.Registers(kit.Admins(), "by_admin")...),
@@ -33,7 +33,7 @@ func ArchiveModule() module.Module {
 	}.Module()
 }
 
-func hasArchive(s *kit.Space) bool { return s.CharterVersion() >= op.CharterV3 }
+func hasArchive(s *kit.Space) bool { return feature.ChannelArchive.InCharter(s.CharterVersion()) }
 
 func isArchived(s *kit.Space, channel op.Element) bool {
 	for _, e := range slices.Backward(s.ByTime(s.Sources(channel, archivalOf, archivalType))) {

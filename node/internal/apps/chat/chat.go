@@ -11,6 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/graphapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -99,7 +100,7 @@ func (a *app) scene(log *journal.Log) *chat.Scene {
 	me := kit.UserOf(h, log)
 	byDelegate := func(o *op.Operation) bool {
 		e, stored := log.Get(o.ID)
-		return stored && log.Charter().Version >= op.CharterV3 && log.Principal(e) != nil && *log.Principal(e) == me
+		return stored && feature.Principals.InCharter(log.Charter().Version) && log.Principal(e) != nil && *log.Principal(e) == me
 	}
 	return &chat.Scene{Graph: h.Graph(log), Pending: h.Pending(log), Authors: authors{log}, Me: me, Role: h.Role(log), ByDelegate: byDelegate}
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -32,7 +33,7 @@ func status(s *kit.Space, proposal op.Element) string {
 
 func acceptedStatus(s *kit.Space, proposal op.Element) string {
 	isBranch := s.TypeOf(proposal) == branchType
-	if isBranch && s.CharterVersion() < op.CharterV3 {
+	if isBranch && !feature.BranchConflicts.InCharter(s.CharterVersion()) {
 		return "merged"
 	}
 	doc, _ := documentOf(s, proposal)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -136,7 +137,7 @@ func contendersOf(s *kit.Space, doc op.Element, asOf op.ID) (all []*contender) {
 		return nil
 	}
 	types := []string{suggestionType}
-	if s.CharterVersion() >= op.CharterV3 {
+	if feature.BranchConflicts.InCharter(s.CharterVersion()) {
 		types = append(types, branchType)
 	}
 	byProposal := map[op.Element]*contender{}
@@ -224,7 +225,7 @@ func (c *contest) hasRival(s *kit.Space, edits []*proposedEdit) bool {
 
 // hasRival reports whether an open proposal would lose against an accepted one.
 func hasRival(s *kit.Space, doc, proposal op.Element) bool {
-	if s.TypeOf(proposal) == branchType && s.CharterVersion() < op.CharterV3 {
+	if s.TypeOf(proposal) == branchType && !feature.BranchConflicts.InCharter(s.CharterVersion()) {
 		return false
 	}
 	return currentContest(s, doc).hasRival(s, editsOf(s, doc, &contender{proposal: proposal}))

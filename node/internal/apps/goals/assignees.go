@@ -2,10 +2,10 @@ package goals
 
 import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // userProp is the register of a resource that stands for a user, from op.CharterV3 on. Such a resource needs no name, since
@@ -13,13 +13,13 @@ import (
 const userProp = "user"
 
 func userRule() module.Rule {
-	return module.Rule{Codes: []op.Code{op.Register}, Prop: userProp, By: kit.AtCreation(), Charter: op.CharterV3}
+	return module.Rule{Codes: []op.Code{op.Register}, Prop: userProp, By: kit.AtCreation(), Charter: feature.Assignees.Charter()}
 }
 
 // AssigneeModule returns the module that assigns tasks to users.
 func AssigneeModule() module.Module {
 	return kit.App{
-		Name: "assignees", Extends: "goals", Since: wire.V6,
+		Name: "assignees", Extends: "goals", Since: feature.Assignees.Release(),
 		Writes: map[string]kit.Write{
 			"assign_member": {Fields: kit.Fields{"task": kit.Element(taskType), "user": kit.Identity()}, Draft: assignMember},
 		},
@@ -50,7 +50,7 @@ func withUser(s *kit.Space, view kit.Object, key string, resource op.Element) ki
 func assignMember(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	task, user := a.Element("task"), s.Roster().User(a.Identity("user"))
 	switch {
-	case s.CharterVersion() < op.CharterV3:
+	case !feature.Assignees.InCharter(s.CharterVersion()):
 		return step.DenyUnsupported.Errorf("only a space with charter version 3 can assign a task to a user; assign it to a resource")
 	case s.Roster().Role(user) == op.None:
 		return step.DenyNotFound.Errorf("user has no role in this space")

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -32,7 +33,7 @@ func readTask(s *kit.Space, e op.Element) *task {
 			id: e, title: s.Text(e, "title"), status: s.OneOf(e, "status", todo, doing, done), deadline: s.Int(e, "deadline", 0, maxDate),
 			priority: s.Int(e, "priority", 0, maxPriority), estimate: s.Int(e, "estimate", 0, maxDays),
 		}
-		if s.CharterVersion() >= op.CharterV3 {
+		if feature.DaysSpent.InCharter(s.CharterVersion()) {
 			t.progress = s.Int(e, "spent", 0, t.days()-1)
 		}
 		t.parent = parentOf(s, e)

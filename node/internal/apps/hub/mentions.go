@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/mention"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -16,13 +17,10 @@ func (x *index) mentionsAtCreation(o *op.Operation) bool {
 	})
 }
 
-// commentSchema is the first schema in which a comment can mention a user.
-const commentSchema = 6
-
 // linksMention reports whether the event of a new link mentions the user: the link has the label "mentions", and leads from a
 // comment by its own author to a profile of the user.
 func (d *derivation) linksMention(link op.Element, e *event) bool {
-	if e.subjectType != "Comment" || d.graph.Schema() < commentSchema || string(initial(d.op, link, "label")) != "\x68mentions" {
+	if e.subjectType != "Comment" || !feature.CommentMentions.InSchema(d.graph.Schema()) || string(initial(d.op, link, "label")) != "\x68mentions" {
 		return false
 	}
 	comment, _ := d.origin(e.path[0])

@@ -1,6 +1,7 @@
 package kit
 
 import (
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
@@ -16,7 +17,7 @@ type roomRights struct {
 // Room returns the rights of a room, and records that the caller depends on those of all rooms and of the space. It returns
 // nil before op.CharterV3.
 func (s *Space) Room(e op.Element) *rights.Group {
-	if s.CharterVersion() < op.CharterV3 {
+	if !feature.RoomRights.InCharter(s.CharterVersion()) {
 		return nil
 	}
 	groups := s.host.(module.Rosters).Rooms(s.log)

@@ -1,9 +1,12 @@
 package kit
 
-import "github.com/lifegraph-os/lgos-sim/node/op"
+import (
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
 
 // OrdersByTime reports whether the space's charter gives operations times. See package stamps.
-func (s *Space) OrdersByTime() bool { return s.CharterVersion() >= op.CharterV3 }
+func (s *Space) OrdersByTime() bool { return feature.OrderByTime.InCharter(s.CharterVersion()) }
 
 // Time returns the time of a visible element's creation, or 0. A checkpoint may lower it. It must not decide rights.
 func (s *Space) Time(e op.Element) int64 { return s.statusOf(e).time }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -37,7 +38,7 @@ func (f *finished) by(e op.Element, version int) bool { return f.has(e) && f.sin
 
 func readFinished(s *kit.Space, learner op.Key) *finished {
 	f := &finished{map[op.Element]int{}, map[op.Element]tally{}}
-	if s.CharterVersion() < op.CharterV3 {
+	if !feature.FinishedLessons.InCharter(s.CharterVersion()) {
 		return f
 	}
 	for _, course := range s.All(courseType) {

@@ -4,6 +4,7 @@ package learn
 
 import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -47,7 +48,7 @@ func Module() module.Module {
 			Name: recordType, Create: kit.Anyone(), Registers: kit.Registers(kit.AtCreation(), "answer", "score", "feedback"),
 			Relations: []kit.Relation{{Name: grades, To: recordType, Create: kit.AtCreation()}},
 			Rules: []module.Rule{{ // a private operation cannot create a relation from the assignment
-				Type: kit.PartOf, From: recordType, To: assignmentType, Codes: []op.Code{op.CreateRelation}, By: kit.AtCreation(), Charter: op.CharterV3,
+				Type: kit.PartOf, From: recordType, To: assignmentType, Codes: []op.Code{op.CreateRelation}, By: kit.AtCreation(), Charter: feature.PrivateCoursework.Charter(),
 			}},
 		}},
 		Writes: map[string]kit.Write{

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -160,7 +161,7 @@ func readProgress(s *kit.Space, learner op.Key) *progress {
 					at.results[k].state = passed
 				}
 			}
-			at.state = p.stateOf(i, s.CharterVersion() >= op.CharterV3)
+			at.state = p.stateOf(i, feature.FinishedLessons.InCharter(s.CharterVersion()))
 		}
 		return p
 	})

@@ -2,6 +2,7 @@ package learn
 
 import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -20,7 +21,7 @@ func wholeOf(s *kit.Space, e op.Element) op.Element {
 // teacherOf returns the creator of a course, or of the course of a module, a lesson or an assignment.
 func teacherOf(s *kit.Space, e op.Element) op.Key {
 	const depth = 3 // of an assignment
-	for i := 0; i < depth && s.CharterVersion() >= op.CharterV3; i++ {
+	for i := 0; i < depth && feature.Succession.InCharter(s.CharterVersion()); i++ {
 		whole := wholeOf(s, e)
 		if whole == (op.Element{}) {
 			break
@@ -37,7 +38,7 @@ func isByTeacher(s *kit.Space, e, taught op.Element) bool {
 
 // teaches reports whether the user may add parts to an element, and grade the answers in it.
 func teaches(s *kit.Space, e op.Element) bool {
-	return s.Me == teacherOf(s, e) || s.Role == op.Owner && s.CharterVersion() >= op.CharterV3
+	return s.Me == teacherOf(s, e) || s.Role == op.Owner && feature.Succession.InCharter(s.CharterVersion())
 }
 
 // assignmentOf returns the live assignment that a record answers and the user teaches.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -70,7 +71,7 @@ func submitAssignment(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	}
 	record := d.Create(recordType)
 	d.SetGiven(record, a, "answer")
-	if s.CharterVersion() >= op.CharterV3 {
+	if feature.PrivateCoursework.InCharter(s.CharterVersion()) {
 		d.Relate(record, kit.PartOf, assignment)
 	} else {
 		d.Relate(assignment, completedBy, record)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -122,7 +123,7 @@ func startCall(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	call := d.Create(callType)
 	d.SetGiven(call, a, "title")
 	d.Relate(call, inRoom, a.Element("room"))
-	if s.Schema() >= ringingSchema {
+	if feature.Ringing.InSchema(s.Schema()) {
 		d.Args = codec.Encode(startArgs{s.NowMS()})
 	}
 	return nil

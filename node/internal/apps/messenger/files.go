@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/internal/content"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -41,7 +42,7 @@ func manifestOf(s *kit.Space, e op.Element) *manifest {
 	size, hash, chunks := s.Int(e, "size", 0, maxLargeSize+1), kit.Decode[[]byte](s, e, "hash"), kit.Decode[[]byte](s, e, "chunks")
 	f := &manifest{size: int(size), chunks: string(chunks)}
 	listed := size > 0 && size <= maxFileSize && len(chunks) == f.count()*sha256.Size
-	large := size > maxFileSize && size <= maxLargeSize && len(chunks) == 0 && s.CharterVersion() >= op.CharterV3
+	large := size > maxFileSize && size <= maxLargeSize && len(chunks) == 0 && feature.LargeFiles.InCharter(s.CharterVersion())
 	if len(hash) != len(f.hash) || !listed && !large {
 		return nil
 	}

@@ -6,6 +6,7 @@ package messenger
 
 import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -63,8 +64,8 @@ func types() []kit.Type {
 	room := record(roomType, []string{"kind"}, fixed(talksIn, channelType))
 	room.Delete, room.Registers = kit.Creator(), append(room.Registers, kit.Registers(kit.Creator(), "title")...)
 	room.Rules = []module.Rule{ // package enforce narrows these to the room's manager
-		{Codes: []op.Code{op.Delete}, By: kit.Anyone(), Charter: op.CharterV3},
-		{Codes: []op.Code{op.Register}, Prop: "title", By: kit.Anyone(), Charter: op.CharterV3},
+		{Codes: []op.Code{op.Delete}, By: kit.Anyone(), Charter: feature.RoomRights.Charter()},
+		{Codes: []op.Code{op.Register}, Prop: "title", By: kit.Anyone(), Charter: feature.RoomRights.Charter()},
 	}
 	device := record(deviceType, []string{"address", "key"})
 	device.Delete, device.Registers = kit.Creator(), append(device.Registers, kit.Registers(kit.Creator(), "name")...)

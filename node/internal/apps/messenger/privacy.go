@@ -7,6 +7,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -47,7 +48,7 @@ func (p Privacy) ScopeOf(d *op.Draft) op.Scope {
 
 // HasPrivateTitle reports whether an element is a room whose title is for its members only: a private one, from op.CharterV3 on.
 func (p Privacy) HasPrivateTitle(e op.Element) bool {
-	if p.Space.CharterVersion() < op.CharterV3 {
+	if !feature.PrivateTitles.InCharter(p.Space.CharterVersion()) {
 		return false
 	}
 	r := p.rosterEverOf(e)

@@ -7,14 +7,14 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// From ringingSchema on, a call that nobody joins stops ringing, and calls that users start at once are one call.
+// With feature.Ringing, a call that nobody joins stops ringing, and calls that users start at once are one call.
 const (
-	ringingSchema = 6
-	ringTime      = 2 * time.Minute
-	mergeWindow   = 30 * time.Second
+	ringTime    = 2 * time.Minute
+	mergeWindow = 30 * time.Second
 )
 
 // startArgs are the arguments of a start_call.
@@ -35,7 +35,7 @@ func startOf(s *kit.Space, call op.Element) int64 {
 
 // rings reports whether a call that nobody has joined is still ringing.
 func rings(s *kit.Space, call op.Element) bool {
-	return s.Schema() < ringingSchema || !s.Passed(startOf(s, call)+ringTime.Milliseconds())
+	return !feature.Ringing.InSchema(s.Schema()) || !s.Passed(startOf(s, call)+ringTime.Milliseconds())
 }
 
 // mergedCalls returns the calls of a room in groups, each of which is one call under the id of its first. A call belongs to
@@ -56,7 +56,7 @@ func mergedCalls(s *kit.Space, room op.Element) [][]op.Element {
 
 func beganAtOnce(s *kit.Space, first, second op.Element) bool {
 	apart := startOf(s, first) - startOf(s, second)
-	if s.Schema() < ringingSchema || max(apart, -apart) > mergeWindow.Milliseconds() {
+	if !feature.Ringing.InSchema(s.Schema()) || max(apart, -apart) > mergeWindow.Milliseconds() {
 		return false
 	}
 	_, log := s.Log()

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -251,7 +252,7 @@ func createRoom(s *kit.Space, a kit.Args, d *kit.Draft) error {
 		return step.DenyAppRule.Errorf("channel must be one that you created and that has no room: make one with create_channel")
 	}
 	room := d.Create(roomType)
-	if a.Text("kind") == private && s.CharterVersion() >= op.CharterV3 {
+	if a.Text("kind") == private && feature.PrivateTitles.InCharter(s.CharterVersion()) {
 		d.Sequel = func(first op.ID, sequel *kit.Draft) { sequel.SetGiven(op.ElementOf(first, 0), a, "title") }
 	} else {
 		d.SetGiven(room, a, "title")

@@ -7,6 +7,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -51,7 +52,7 @@ func viewRooms(s *kit.Space, a kit.Args) kit.Object {
 		}),
 		"search": kit.Memo(s, "search", op.Element{}, func() any { return latestSearch(s) }),
 	}
-	if s.CharterVersion() >= op.CharterV3 {
+	if feature.RoomRights.InCharter(s.CharterVersion()) {
 		view["hidden_channels"] = hiddenChannels(s)
 	}
 	return view

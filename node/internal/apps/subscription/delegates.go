@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
 )
@@ -62,7 +63,7 @@ func (d delegate) card(s *kit.Space) any {
 	shown := shownDelegate{d.user, d.issuer, kit.RoleName(d.role), d.sole}
 	acceptance := s.Roster().Acceptance(d.user)
 	switch {
-	case s.Schema() < membershipSchema:
+	case !feature.MembershipViews.InSchema(s.Schema()):
 		return shown
 	case acceptance != nil:
 		return shownWithLink{shown, "accepted", acceptance.WallMS}

@@ -4,15 +4,13 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
 // In a space with checkpoints, uses count in the order of their heights. One that comes after the last permitted use, or does
 // not precede a withdrawal, is refused. Later operations cannot change that once a checkpoint covers the use, so whoever
 // waits for it before granting never admits too many, whatever other admins do meanwhile.
-
-// membershipSchema is the schema from which views show final invitations, linked devices and the names of former members.
-const membershipSchema = 6
 
 // use is the first record that a user has used an invitation.
 type use struct {
@@ -51,7 +49,7 @@ type shownWithUses struct {
 
 // card returns the item of view_invitations that the node's release shows.
 func (x invitation) card(s *kit.Space) any {
-	if s.Schema() < membershipSchema {
+	if !feature.MembershipViews.InSchema(s.Schema()) {
 		return x.shown(s)
 	}
 	shown := shownWithUses{shownInvitation: x.shown(s), Refused: x.refused}

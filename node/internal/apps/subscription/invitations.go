@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -220,7 +221,7 @@ func viewInvitations(s *kit.Space, a kit.Args) kit.Object {
 		}
 	}
 	view := kit.Object{"invitations": list}
-	if s.Schema() >= membershipSchema {
+	if feature.MembershipViews.InSchema(s.Schema()) {
 		view["checkpoints"] = s.HasCheckpoints()
 	}
 	return view

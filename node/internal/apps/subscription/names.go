@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/op"
-	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // maxNames is the default and the greatest limit of view_names.
@@ -18,7 +18,7 @@ const maxNames = 2000
 func NamesModule() module.Module {
 	fields := kit.Fields{"offset": kit.Int(0, 1<<30).Optional(), "limit": kit.Int(1, maxNames).Optional()}
 	return kit.App{
-		Name: "subscription", Since: wire.V6,
+		Name: "subscription", Since: feature.MembershipViews.Release(),
 		Views: map[string]kit.View{"view_names": {Fields: fields, Render: viewNames}},
 	}.Module()
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -37,7 +38,7 @@ func viewAccess(s *kit.Space, a kit.Args) kit.Object {
 		"id": idOrNull(space, found), "title": s.Text(space, "title"), "description": s.Text(space, "description"),
 		"epoch": s.Roster().Epoch(), "timekeepers": len(charter.Timekeepers), "sealed": charter.Secrecy != op.Plain,
 	}
-	if s.Schema() >= membershipSchema {
+	if feature.MembershipViews.InSchema(s.Schema()) {
 		spaceCard["version"] = charter.Version.Number()
 	}
 	return kit.Object{

@@ -2,16 +2,16 @@ package trash
 
 import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // EraseModule returns the module with which users have their own deleted text erased before the retention ends.
 func EraseModule() module.Module {
 	m := module.Stateless("erasure", module.Handlers[Host]{"erase_text": eraseText}).WithWrites(module.OnApplication, "erase_text")
-	m.MinProtocol = wire.V6
+	m.MinProtocol = feature.Erasure.Release()
 	return m
 }
 

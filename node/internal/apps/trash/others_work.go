@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/kinds"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
@@ -20,7 +21,8 @@ func CheckDeletions(h module.Host, log *journal.Log, d *op.Draft) error {
 		if m.Code != op.Delete {
 			continue
 		}
-		b, enabled := binOf(kit.Read(h, log))
+		b, _ := binOf(kit.Read(h, log))
+		enabled := feature.OthersWork.InCharter(b.CharterVersion())
 		if enabled && b.Role < op.Admin && b.isOwnContainer(m.Element) && b.holdsWorkOfOthers(m.Element) {
 			return step.DenyAppRule.Errorf("others have written in this %s, so only an admin can delete it", strings.ToLower(b.TypeOf(m.Element)))
 		}

@@ -13,17 +13,17 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // Module returns the module.
 func Module() module.Module {
 	return kit.App{
-		Name: "trash", Since: wire.V6,
+		Name: "trash", Since: feature.Trash.Release(),
 		Writes: map[string]kit.Write{op.RestoreElement: {Fields: kit.Fields{"element": anyElement()}, Draft: restore}},
 		Views: map[string]kit.View{
 			"view_trash": {Fields: kit.Fields{"limit": kit.ListLimit(), "skip": kit.Int(0, math.MaxInt32).Optional()}, Render: viewTrash},
@@ -46,7 +46,7 @@ type bin struct {
 // binOf returns the trash of a space, and whether its charter has one. The caller then depends on every operation.
 func binOf(s *kit.Space) (_ bin, enabled bool) {
 	host, log := s.Log()
-	return bin{s, log, host.Graph(log)}, log.Charter().Version >= op.CharterV3
+	return bin{s, log, host.Graph(log)}, feature.Trash.InCharter(log.Charter().Version)
 }
 
 // deleted is a deleted vertex of a type that goes to the trash.

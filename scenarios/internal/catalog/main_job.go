@@ -82,7 +82,7 @@ func mainGroups() []Group {
 		byzantineShare("trespassers", "", 0.02, &byzantine.Trespasser{Gap: 8 * time.Second}),
 		// Where no old host pushes them on, every host must pull each operation of a misfit, so these are few.
 		{Name: "misfits", Share: 0.002, Spaces: slices.Concat(project, town), Role: "admin", Liar: &Liar{Spec: &byzantine.Misfit{Gap: 4 * time.Second}}},
-		byzantineShare("withholders", "member", 0.02, &byzantine.Withholder{}),
+		byzantineShare("withholders", "member", 0.023, &byzantine.Withholder{}),
 		{Name: "boasters", Count: 1, Role: "member", Liar: &Liar{Spec: &byzantine.Boaster{}}},
 		{Name: "hoarders", Count: 1, Role: "member", Liar: &Liar{Spec: &byzantine.Hoarder{}}},
 		{Name: "meddlers", Count: 2, Role: "member", Liar: &Liar{Spec: &byzantine.Meddler{}}},
@@ -127,12 +127,12 @@ func mainWork() []Work {
 }
 
 // mainFaults returns the faults of the main job. The power fails twice because at 60 nodes one failure strikes only 2 hosts,
-// and 1 host in 40 is already down at any time.
+// and about 1 host in 40 is already down at any time.
 func mainFaults() []Fault {
 	return []Fault{
 		{Spec: &fault.PartitionSpec{Who: fault.Who{Share: 0.35}, When: between(10*time.Second, 22*time.Second)}},
-		{Spec: &fault.TabCrashSpec{Who: fault.Who{Share: 0.1}, When: between(4*time.Second, 36*time.Second), Restart: restart(time.Second, 8*time.Second)}},
-		{Spec: &fault.PowerLossSpec{Who: fault.Who{Share: 0.03}, When: between(22*time.Second, 34*time.Second), Times: 2, Restart: restart(time.Second, 5*time.Second)}},
+		{Spec: &fault.TabCrashSpec{Who: fault.Who{Share: 0.1}, When: between(4*time.Second, 36*time.Second), Restart: restart(time.Second, 5*time.Second)}},
+		{Spec: &fault.PowerLossSpec{Who: fault.Who{Share: 0.03}, When: between(22*time.Second, 34*time.Second), Times: 2, Restart: restart(time.Second, 3*time.Second)}},
 		{Spec: &fault.LostDiskSpec{When: between(6*time.Second, 36*time.Second), Times: 4, Restart: restart(time.Second, 4*time.Second)}},
 		{Spec: &fault.TornStepSpec{Who: fault.Who{Share: 0.03}, When: between(4*time.Second, 36*time.Second), Restart: restart(time.Second, 3*time.Second)}},
 		{Spec: &fault.LossySpec{Who: fault.Who{Share: 0.2}, When: between(24*time.Second, 34*time.Second), Loss: 0.2}},

@@ -89,7 +89,7 @@ func TestKnownMistakes(t *testing.T) {
 		{"# a comment\n", "a: b\n---\n", ""},
 		{knownText, "a: b\n", `:1: unknown field "a"`},
 		{knownText, "", "write a list"},
-		{"seeds: 1..50", "seeds: &a 1..50", "anchors"},
+		{"seeds: 1..50", "seeds: *a", "anchor"},
 		{"checker: compute", "checker: compute\n  checker: policy", "checker"},
 	} {
 		if _, err := readKnown(t, strings.Replace(knownText, c.old, c.new, 1)); err == nil || !strings.Contains(err.Error(), c.want) {

@@ -37,6 +37,7 @@ func TestShrink(t *testing.T) {
 			t.Error(err)
 		}
 		_, plan, _ := strings.Cut(string(b), "lgos-sim-plan")
+		plan, _, _ = strings.Cut(plan, "Checksum:") // it also covers the first comment, which names the run
 		least = append(least, plan)
 		if n := len(regexp.MustCompile(`(?m)^  (script|fault) `).FindAllString(plan, -1)); n == 0 || n > 5 {
 			t.Errorf("%d entries are left:\n%s", n, plan)

@@ -186,6 +186,13 @@ func (w *World) Hosts() int { return len(w.cfg.Seats) }
 // Up reports whether a host is running and has finished opening its disk.
 func (w *World) Up(h HostID) bool { return w.hosts[h].up && !w.hosts[h].opening }
 
+// MidStep reports whether a host has taken a step whose effects still wait for its CPU time. Its state is then ahead of the
+// events that checkers have seen.
+func (w *World) MidStep(h HostID) bool {
+	extra := w.hosts[h].extra
+	return extra != nil && extra.deferred != nil
+}
+
 // Life returns the number of times that a host has booted.
 func (w *World) Life(h HostID) uint32 { return w.hosts[h].life }
 

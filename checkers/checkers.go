@@ -36,3 +36,13 @@ func Properties() (list []sim.Property) {
 	}
 	return list
 }
+
+// Excuses lists the circumstances in which checkers accept a violation, in the order of Names.
+func Excuses() (list []sim.Excuse) {
+	for _, c := range suite.Candidates(&Truth{}, all.Catalog()) {
+		if d, ok := c.Checker.(interface{ Excuses() []sim.Excuse }); ok {
+			list = append(list, d.Excuses()...)
+		}
+	}
+	return list
+}

@@ -33,8 +33,19 @@ type Property struct {
 	Topic     string        `json:"topic,omitempty"`    // the part of its checker that it belongs to, such as goals; absent if the checker has no parts
 	Checked   int           `json:"checked"`            // cases that were decided, the violated ones included
 	Violated  int           `json:"violated,omitempty"` // cases in which it did not hold
-	Skipped   []Skip        `json:"skipped,omitempty"`  // cases that were left undecided, by reason
+	Skipped   []Skip        `json:"skipped,omitempty"`  // cases that were excused or not evaluated, by reason
 	Waived    string        `json:"waived,omitempty"`   // why the scenario excuses its violations
+
+	Held         int            `json:"held,omitempty"`          // checked cases in which it held; absent up to v0.4
+	Excused      []ExcusedCases `json:"excused,omitempty"`       // the skipped cases that were violations, by excuse; only from checkers that declare excuses
+	NotEvaluated []Skip         `json:"not_evaluated,omitempty"` // the other skipped cases of such a checker: not due, not covered or not observable
+}
+
+// ExcusedCases counts the violations of a property that one of its checker's excuses hid.
+type ExcusedCases struct {
+	Excuse string `json:"excuse"` // its id, which --no-excuse takes
+	Reason string `json:"reason"` // the circumstance in which the checker accepts a violation
+	Count  int    `json:"count"`  // how many
 }
 
 // PropertyClass says what a violation of a property means.
@@ -148,7 +159,8 @@ func Attribute(checker, why string) string {
 	return checker + ": " + why
 }
 
-// Counts summarizes what was done about the property: "1,200 checked, 2 violated, 7 skipped (host down)".
+// Counts summarizes what was done about the property: "1,200 checked, 2 violated, 7 skipped (host down)". Where
+// the skipped cases are divided, it ends like "4 excused (gone/no-quorum), 3 not evaluated (not yet due)".
 func (p Property) Counts() string {
 	text := Integer(p.Checked) + " checked"
 	if p.Violated > 0 {
@@ -157,22 +169,30 @@ func (p Property) Counts() string {
 	if p.Waived != "" {
 		text += ", waived"
 	}
-	if len(p.Skipped) > 0 {
-		text += ", " + p.skipSummary()
+	if len(p.Excused) == 0 && len(p.NotEvaluated) == 0 {
+		return text + skipClause("skipped", p.Skipped)
 	}
-	return text
+	var excused []Skip
+	for _, x := range p.Excused {
+		excused = append(excused, Skip{Reason: x.Excuse, Count: x.Count})
+	}
+	return text + skipClause("excused", excused) + skipClause("not evaluated", p.NotEvaluated)
 }
 
-func (p Property) skipSummary() string {
-	if len(p.Skipped) == 1 {
-		return fmt.Sprintf("%s skipped (%s)", Integer(p.Skipped[0].Count), p.Skipped[0].Reason)
+// skipClause returns a clause like ", 7 skipped (host down)", or "" if there are no cases.
+func skipClause(verb string, skips []Skip) string {
+	switch len(skips) {
+	case 0:
+		return ""
+	case 1:
+		return fmt.Sprintf(", %s %s (%s)", Integer(skips[0].Count), verb, skips[0].Reason)
 	}
-	total, reasons := 0, make([]string, len(p.Skipped))
-	for i, s := range p.Skipped {
+	total, reasons := 0, make([]string, len(skips))
+	for i, s := range skips {
 		total += s.Count
 		reasons[i] = s.Reason + ": " + Integer(s.Count)
 	}
-	return fmt.Sprintf("%s skipped (%s)", Integer(total), strings.Join(reasons, "; "))
+	return fmt.Sprintf(", %s %s (%s)", Integer(total), verb, strings.Join(reasons, "; "))
 }
 
 // Excuses describes each waived property that was violated, in a sentence that gives the waiver's reason.

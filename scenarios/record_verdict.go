@@ -3,6 +3,7 @@ package scenarios
 import (
 	"encoding/hex"
 
+	"github.com/lifegraph-os/lgos-sim/internal/casecount"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -32,14 +33,7 @@ func (b *builder) verdict(v sim.Verdict) results.Verdict {
 		out.Series = append(out.Series, line)
 	}
 	for _, p := range v.Properties {
-		kept := results.Property{
-			ID: p.ID, Class: results.PropertyClass(p.Class), Statement: p.Statement, Topic: p.Topic,
-			Checked: p.Checked, Violated: p.Violated, Waived: p.Waived,
-		}
-		for _, s := range p.Skipped {
-			kept.Skipped = append(kept.Skipped, results.Skip(s))
-		}
-		out.Properties = append(out.Properties, kept)
+		out.Properties = append(out.Properties, casecount.Of(p))
 	}
 	return out
 }

@@ -61,8 +61,27 @@ type PropertyResult struct {
 	Property
 	Checked  int    // cases that were decided, the violated ones included
 	Violated int    // cases in which the property did not hold
-	Skipped  []Skip // cases that were left undecided, sorted by reason
+	Skipped  []Skip // cases that were excused or not evaluated, sorted by reason
 	Waived   string // why the scenario excuses its violations; empty if it does not
+
+	Held int // checked cases in which the property held
+
+	// A checker that declares excuses divides Skipped into these two. The others leave both empty.
+	Excused      []ExcusedCases // violations that an excuse hid, sorted by excuse
+	NotEvaluated []Skip         // cases that were not due, not covered or not observable, sorted by reason
+}
+
+// Excuse is a circumstance in which a checker accepts a violation. Unlike a waiver, it is the checker's and not the scenario's.
+type Excuse struct {
+	ID     string // the checker's name, a slash and the excuse's name, such as "gone/no-quorum"
+	Reason string // the circumstance
+}
+
+// ExcusedCases counts the violations of a property that one excuse hid.
+type ExcusedCases struct {
+	Excuse string // its ID
+	Reason string
+	Count  int
 }
 
 // Skip counts the cases of a property that were not checked for one reason.

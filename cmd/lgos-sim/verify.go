@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/casecount"
 	"github.com/lifegraph-os/lgos-sim/internal/live/recording"
 	"github.com/lifegraph-os/lgos-sim/internal/realrun"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -138,11 +139,7 @@ func (p *printer) recordedVerdict(run *realrun.Run, v sim.Verdict) {
 		if !p.verbose || x.Checked == 0 && len(x.Skipped) == 0 {
 			continue
 		}
-		counted := results.Property{Checked: x.Checked, Violated: x.Violated}
-		for _, s := range x.Skipped {
-			counted.Skipped = append(counted.Skipped, results.Skip(s))
-		}
-		p.row(fmt.Sprintf("          %-38s", x.ID), counted.Counts())
+		p.row(fmt.Sprintf("          %-38s", x.ID), casecount.Of(x).Counts())
 	}
 }
 

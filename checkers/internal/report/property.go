@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
@@ -20,6 +19,7 @@ type Table struct {
 type declared struct {
 	builder    *Builder
 	properties []*Property
+	excuses    []*Excuse
 	violated   []*Property // those that are not waived, in the order of their first violations
 	known      []sim.KnownDefect
 }
@@ -30,6 +30,7 @@ type Property struct {
 	result sim.PropertyResult
 	first  sim.Violation
 	quiet  bool // see OnlyCount
+	known  int  // violations that known defects explain
 }
 
 // Declare gives a builder its properties. The function declares them in the table and returns them as the fields of a
@@ -88,15 +89,22 @@ func (t *Table) Conformance(name, statement string) *Property {
 // usualReasons is how many reasons for skipping a property has room for before it allocates.
 const usualReasons = 6
 
-func (t *Table) declare(name string, class sim.PropertyClass, statement string) *Property {
+// newID returns the id of a new property or excuse, which share their names.
+func (t *Table) newID(kind, name string) string {
 	id := t.builder.CheckerName + "/" + name
 	switch {
 	case name == "" || strings.Trim(name, "abcdefghijklmnopqrstuvwxyz0123456789-") != "":
-		panic("property " + id + ": a name is lower-case words joined by hyphens")
-	case !strings.HasSuffix(statement, "."):
+		panic(kind + " " + id + ": a name is lower-case words joined by hyphens")
+	case t.find(id) != nil || t.findExcuse(id) != nil:
+		panic(kind + " " + id + " is declared twice")
+	}
+	return id
+}
+
+func (t *Table) declare(name string, class sim.PropertyClass, statement string) *Property {
+	id := t.newID("property", name)
+	if !strings.HasSuffix(statement, ".") {
 		panic("property " + id + ": a statement is a sentence with a full stop")
-	case t.find(id) != nil:
-		panic("property " + id + " is declared twice")
 	}
 	p := &Property{table: t}
 	p.result.Property = sim.Property{ID: id, Class: class, Statement: statement, Topic: t.topic}
@@ -119,19 +127,25 @@ func (p *Property) Check() { p.result.Checked++ }
 func (p *Property) CheckN(n int) { p.result.Checked += n }
 
 // Skip counts one case that the property covers and the checker leaves undecided. The reason is a short constant.
+// For a violation that the checker accepts, see FailUnless.
 func (p *Property) Skip(reason string) { p.SkipN(reason, 1) }
 
 // SkipN counts n undecided cases.
 func (p *Property) SkipN(reason string, n int) {
-	for i := range p.result.Skipped {
-		if s := &p.result.Skipped[i]; s.Reason == reason {
-			s.Count += n
-			return
+	p.result.Skipped = addSkips(p.result.Skipped, reason, n)
+}
+
+func addSkips(skips []sim.Skip, reason string, n int) []sim.Skip {
+	for i := range skips {
+		if skips[i].Reason == reason {
+			skips[i].Count += n
+			return skips
 		}
 	}
 	if n > 0 {
-		p.result.Skipped = append(p.result.Skipped, sim.Skip{Reason: reason, Count: n})
+		return append(skips, sim.Skip{Reason: reason, Count: n})
 	}
+	return skips
 }
 
 // OnlyCount makes the property's violations counted, but neither described nor failing. It must be called before the run.
@@ -172,6 +186,7 @@ func (p *Property) Fail(v Violation, format string, args ...any) {
 // countKnown counts a violation that a known defect explains, and keeps the first of each defect in each space.
 func (p *Property) countKnown(v Violation, format string, args []any) {
 	t, d := p.table, v.known
+	p.known++
 	for i := range t.known {
 		k := &t.known[i]
 		isSameDefect := k.Build == d.Build && k.Defect == string(d.Gap)
@@ -215,9 +230,7 @@ func (t *Table) fill(v *sim.Verdict) {
 		return
 	}
 	for _, p := range t.properties {
-		r := p.result
-		r.Checked = max(r.Checked, r.Violated) // a violation is a decided case even where nothing counted it
-		r.Skipped = slices.SortedFunc(slices.Values(r.Skipped), func(a, b sim.Skip) int { return cmp.Compare(a.Reason, b.Reason) })
+		r := p.counts()
 		v.Properties = append(v.Properties, r)
 		if r.Waived != "" && r.Violated > 0 && !p.quiet {
 			v.Excused = append(v.Excused, p.first)

@@ -30,7 +30,7 @@ func TestCountsByProperty(t *testing.T) {
 	p.order.SkipN("host down", 0)
 	v := b.Build(sim.End{}, "all")
 	want := []sim.PropertyResult{
-		{Property: b.Properties()[0], Checked: 3, Skipped: []sim.Skip{{Reason: "fault open", Count: 4}, {Reason: "host down", Count: 2}}},
+		{Property: b.Properties()[0], Checked: 3, Held: 3, Skipped: []sim.Skip{{Reason: "fault open", Count: 4}, {Reason: "host down", Count: 2}}},
 		{Property: sim.Property{ID: "demo/order", Class: sim.Conformance, Statement: "Peers take turns."}},
 	}
 	if v.Outcome != sim.Pass || v.Checked != 1 || !reflect.DeepEqual(v.Properties, want) {

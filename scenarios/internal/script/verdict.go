@@ -93,6 +93,7 @@ func verdict(checker string, outcomes []outcome, cut, noun, verb string) results
 	v := results.Verdict{Checker: checker, Outcome: results.Pass}
 	var reasons, unchecked []string
 	for _, o := range outcomes {
+		o.property.Held = max(0, o.property.Checked-o.property.Violated)
 		v.Properties = append(v.Properties, o.property)
 		v.Checked += min(o.property.Checked, 1)
 		if o.violation != nil {

@@ -160,6 +160,7 @@ var testsMay = []row{
 	{"node/internal/lens", "the laws are tested through a graph", []string{"node/graph"}},
 	{"sim/byzantine", "a falsified output is checked against its compute kernel", []string{"=gpu"}},
 	{"checkers/internal", "tests run the checkers on the shared fixture", []string{"=checkers", "checkers/internal/checktest", "checkers/internal/optest"}},
+	{"checkers/internal/truth", "a test asks what each kind of fault leaves working", []string{"sim/fault"}},
 	{"checkers/internal/apps/all", "a test compares the checkers' tables with the node's", []string{"=node", "=node/agent", "node/op", "node/testdata/nodetest", "node/testdata/poll",
 		"node/kernel", "node/wire"}},
 	{"checkers/internal/model", "tests also compare its decoder and its derivation of rights with the node's",

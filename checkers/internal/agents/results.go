@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -105,7 +106,7 @@ func (c *Checker) checkRunsEnded(end sim.End) {
 			p.Skip("host down")
 		case end.Cut != "":
 			p.Skip("run cut short")
-		case r.waiting.job, (r.waiting.task || r.waiting.reply) && end.At < max(c.Truth.ClockWithout(r.Host, "sleep").Deadline(r.At, r.deadline()), c.Truth.Calm)+slack:
+		case r.waiting.job, (r.waiting.task || r.waiting.reply) && end.At < max(c.Truth.Clock(r.Host, truth.MonotonicClock).Deadline(r.At, r.deadline()), c.Truth.Calm)+slack:
 			p.Skip("still computing")
 		default:
 			p.Check()

@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // checkScopedGrants checks expiry against true time, which no node knows: if most timekeepers are honest and no fault
@@ -80,9 +81,9 @@ func (p *Policy) checkExpiry(grant *model.RightsOp, expired bool, excuse string,
 // coreLacksTimekeepers reports whether lasting faults leave a space without an honest majority of its timekeepers.
 func (p *Policy) coreLacksTimekeepers(s *model.Space) bool {
 	outside := map[decode.Key]bool{}
-	for _, w := range p.Truth.Faults {
-		for h := range w.Lasting.All() {
-			outside[p.Truth.Host(h).Identity] = true
+	for i := range p.Truth.Hosts {
+		if !p.Truth.InCore(sim.HostID(i + 1)) {
+			outside[p.Truth.Hosts[i].Identity] = true
 		}
 	}
 	timekeepers := s.RightsOps[0].Timekeepers

@@ -11,6 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -56,7 +57,7 @@ func New(h *model.History) *Checker {
 		Builder: report.Builder{CheckerName: "compatibility"}, History: h,
 		hosts:  make([]hostState, len(h.Truth.Hosts)+1),
 		intact: map[storedValue]bool{},
-		frames: newFrameEvidence(h.Truth), ops: newOpEvidence(), oldestSchema: oldestSchemaOf(h.Truth),
+		frames: newFrameEvidence(), ops: newOpEvidence(), oldestSchema: oldestSchemaOf(h.Truth),
 	}
 	c.props = report.Declare(&c.Builder, declareProperties)
 	return c
@@ -68,7 +69,7 @@ func (c *Checker) Name() string { return c.CheckerName }
 // Wants implements sim.Checker.
 func (c *Checker) Wants() sim.Kinds {
 	kinds := c.WantedEvents() | sim.OnConnUp | sim.OnConnDown | sim.OnClose | sim.OnPacket
-	if c.hasBadDisks() {
+	if !c.Truth.AllWork(truth.IntactRecords, truth.Forever) {
 		kinds |= sim.OnCommit
 	}
 	return kinds

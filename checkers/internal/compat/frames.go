@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/fxamacker/cbor/v2"
 
@@ -55,7 +54,6 @@ type frameCase struct {
 // frameEvidence is what the checker has seen on links between releases.
 type frameEvidence struct {
 	received    int
-	corruptFrom time.Duration // when the first fault begins that alters packets
 	samplers    map[stream]*container.Sampler
 	samples     []frameCase
 	dropped     []frameCase
@@ -63,17 +61,8 @@ type frameEvidence struct {
 	misread     map[stream]bool
 }
 
-func newFrameEvidence(t truth.Index) frameEvidence {
-	f := frameEvidence{
-		corruptFrom: truth.Forever, samplers: map[stream]*container.Sampler{},
-		undecodable: map[stream]bool{}, misread: map[stream]bool{},
-	}
-	for _, w := range t.Faults {
-		if w.Kind == "corrupt" {
-			f.corruptFrom = min(f.corruptFrom, w.Begin)
-		}
-	}
-	return f
+func newFrameEvidence() frameEvidence {
+	return frameEvidence{samplers: map[stream]*container.Sampler{}, undecodable: map[stream]bool{}, misread: map[stream]bool{}}
 }
 
 // cause returns the packet in whose step an effect was emitted, or nil if the step had another input.
@@ -98,7 +87,7 @@ func (p *packet) stream(h *hostState) stream {
 func (c *Checker) onPacket(e *sim.Event, h *hostState, in *step.Packet) {
 	f, p := &c.frames, &c.packet
 	*p = packet{key: e.Key, host: e.Host, conn: in.Conn, bytes: in.Bytes}
-	p.suspect = in.Channel != step.Reliable && e.Key.At >= f.corruptFrom
+	p.suspect = in.Channel != step.Reliable && !c.Truth.AllWork(truth.IntactPackets, e.Key.At)
 	if l := h.conns.Get(in.Conn); l != nil {
 		p.link = *l
 	}

@@ -17,11 +17,6 @@ type storedValue struct {
 	sum  [sha256.Size]byte
 }
 
-// hasBadDisks reports whether a fault of the run damages records.
-func (c *Checker) hasBadDisks() bool {
-	return slices.ContainsFunc(c.Truth.Faults, func(w sim.Window) bool { return w.Kind == "bad-disk" })
-}
-
 // onCommit remembers what a host writes, if a fault damages its disk at some time. A damaged value stays damaged when the host
 // copies it to another key.
 func (c *Checker) onCommit(h sim.HostID, commit *step.Commit) {

@@ -116,6 +116,6 @@ func (d *taskLiveness) checkIdleWorkers(t *model.Operation) bool {
 // mayIdle reports whether a worker's own faults excuse it from starting a task in [from, to]. After one, it may have to
 // repeat a commit or a download.
 func (d *taskLiveness) mayIdle(h sim.HostID, from, to time.Duration) bool {
-	clock := d.Truth.Clock(h, truth.Storage).Without(d.Truth.Periods(h, "gpu-loss", "poisoned-model", "bad-hosting")...)
+	clock := d.Truth.Clock(h, truth.Storage|truth.Jobs)
 	return clock.Paused(from, to) && to < clock.Uninterrupted(from, idleThreshold+d.Truth.Node.Retry)
 }

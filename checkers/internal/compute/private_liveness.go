@@ -47,7 +47,7 @@ func (t *task) deadline() time.Duration {
 
 // latestDeadline is the task's deadline without the time in which its requester slept. That counts only after a restart.
 func (v *privateTasks) latestDeadline(t *task) time.Duration {
-	return v.Truth.ClockWithout(t.host, "sleep").Deadline(t.began, t.deadline()-t.began)
+	return v.Truth.Clock(t.host, truth.MonotonicClock).Deadline(t.began, t.deadline()-t.began)
 }
 
 // attended reports whether a task's requester is up, and its user has been signed in there since a given time.
@@ -59,8 +59,8 @@ func (v *privateTasks) attended(t *task, since time.Duration) bool {
 // timersUnreliable reports whether a fault may have shifted a task's deadline or delayed its timer, or the
 // commit with which it starts.
 func (v *privateTasks) timersUnreliable(t *task, now time.Duration) bool {
-	startedLate := v.Truth.UnderFault(t.host, t.began-slack, t.began+slack, "stalled-disk")
-	return startedLate || v.Truth.HasClockFaults() || v.Truth.Backgrounded(t.host, t.began, now)
+	startedLate := !v.Truth.Works(t.host, truth.DiskAnswers, t.began-slack, t.began+slack)
+	return startedLate || v.Truth.HasClockFaults() || !v.Truth.Works(t.host, truth.PromptTimers, t.began, now)
 }
 
 func (v *privateTasks) onTaskRequest(h *taskHost, r *model.Request) {
@@ -168,7 +168,7 @@ func (t *task) isErasable() bool {
 // checkOutcomeKept checks a task that had ended before its requester restarted, and is open again.
 func (v *privateTasks) checkOutcomeKept(e *sim.Event, t *task) {
 	p := v.p.outcomeShown
-	undone := v.Truth.RestoreUndid(t.host, t.endedAt, v.Truth.CommitClock(t.host).Deadline(t.endedAt, slack), e.Key.At)
+	undone := v.Truth.RestoreUndid(t.host, t.endedAt, v.Truth.Clock(t.host, truth.Commits).Deadline(t.endedAt, slack), e.Key.At)
 	if undone || v.Truth.DiskDamaged(t.host, t.at, e.Key.At) || v.CommitRefusedAt[t.host].At >= t.endedAt {
 		p.Skip(skipDiskFault)
 	} else if p.Check(); t.promised {
@@ -202,7 +202,7 @@ func (v *privateTasks) checkDeadline(e *sim.Event, h *taskHost, t *task) {
 		p.Skip(skipNoSpec)
 		return
 	}
-	due := v.Truth.CommitClock(t.host).Deadline(max(v.latestDeadline(t), min(h.signedInAt, now)), slack)
+	due := v.Truth.Clock(t.host, truth.Commits).Deadline(max(v.latestDeadline(t), min(h.signedInAt, now)), slack)
 	if now > due && v.Truth.HasClockFaults() {
 		p.Skip(skipFault)
 	} else if p.Check(); now > due {

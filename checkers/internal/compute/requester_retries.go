@@ -49,7 +49,7 @@ func (d *taskLiveness) hadTimeToAskAll(t *model.Operation, own *model.OpSet, mor
 
 // timeoutClock returns the clock of a task's timeouts. They are monotonic, and start when the task or an extension is on disk.
 func (d *taskLiveness) timeoutClock(t *model.Operation) truth.Clock {
-	return d.Truth.ClockWithout(t.Host, "sleep", "stalled-disk")
+	return d.Truth.Clock(t.Host, truth.MonotonicClock|truth.DiskAnswers)
 }
 
 // neverAsked counts the devices that are not selected, although they have offered without a break since before a task.

@@ -162,7 +162,7 @@ func (c *Checker) hadTime(host sim.HostID, consent *model.Request, t *model.Oper
 		return false
 	}
 	return c.served.failures[assignment{host, t.ID}] < owedTries && !c.MayHaveLostDisk(host, 0) && c.Truth.Host(host).Device != "" &&
-		!c.Truth.UnderFault(host, since, now, "gpu-loss", "poisoned-model", "bad-hosting", "full-disk", "stalled-disk", "hidden-tab", "frozen-tab", "sleep")
+		c.Truth.Works(host, truth.PromptTimers|truth.Jobs|truth.WritableDisk, since, now)
 }
 
 // checkServed checks that a task was not denied while a quorum of workers could have served it. An acceptance that

@@ -348,7 +348,7 @@ func (d *taskLiveness) survivesRestart(r *model.Request) bool {
 		return false
 	}
 	return d.hadTimeToPersist(r, r.HostDownAt-(r.RepliedAt-r.At)) &&
-		!d.Truth.UnderFault(r.Host, 0, d.end.At, "full-disk", "power-loss")
+		d.Truth.Works(r.Host, truth.Power|truth.DiskSpace, 0, d.end.At)
 }
 
 // recordProgress records the facts that the final state does not show.

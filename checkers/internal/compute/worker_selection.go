@@ -10,6 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // selected returns the devices that the lottery selects for a task and for its extensions in before, under every
@@ -65,7 +66,7 @@ func (c *Checker) possibleAuthz(s *model.Space, authz *model.AuthzResult, past, 
 	at *model.Operation) []*model.AuthzResult {
 	all := []*model.AuthzResult{authz, nil, s.AuthorizeSet(past)}
 	known := slices.Clone(past)
-	saved := c.Truth.ClockWithout(at.Host, "stalled-disk").Deadline(at.At, c.Truth.Node.DiskStrict)
+	saved := c.Truth.Clock(at.Host, truth.DiskAnswers).Deadline(at.At, c.Truth.Node.DiskStrict)
 	for _, r := range s.RightsOps {
 		if i := r.Op.Index; before.Has(i) && !past.Has(i) && r.Op.At <= saved {
 			known.Add(i)

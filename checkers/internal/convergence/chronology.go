@@ -9,6 +9,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -58,7 +59,7 @@ func newChronology(h *model.History, space *model.Space) *chronology {
 func votersRight(h *model.History, space *model.Space) bool {
 	isWrong := func(host sim.HostID) bool {
 		isHost := host >= 1 && int(host) <= len(h.Truth.Hosts)
-		return !isHost || !h.Truth.Host(host).Honest || len(h.Truth.Periods(host, "clock-skew", "clock-jump")) > 0
+		return !isHost || !h.Truth.Host(host).Honest || !h.Truth.Works(host, truth.WallClock, 0, truth.Forever)
 	}
 	return !slices.ContainsFunc(space.Checkpoints, func(c *model.Checkpoint) bool {
 		byVoters := slices.ContainsFunc(c.Voters.Members, func(v model.Voter) bool { return isWrong(sim.HostID(v.Addr)) })

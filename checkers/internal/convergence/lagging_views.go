@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -80,7 +81,7 @@ func (c *Checker) showableStates(at time.Duration, k model.Replica) (states []ap
 	}
 	states = c.recentStates(k, at)
 	switch {
-	case c.Truth.Backgrounded(k.Host, since, at): // it may still show a state from before recentStates
+	case !c.Truth.Works(k.Host, truth.PromptTimers, since, at): // it may still show a state from before recentStates
 		return nil, "tab in the background"
 	case slices.ContainsFunc(c.Requests, isRecentSignIn): // it may still show what the last user could read
 		return nil, "a user has just signed in"

@@ -147,5 +147,5 @@ func (c *Checker) checkTimestamp(e *sim.Event, o *model.Operation) {
 // maxLag returns how far a timestamp may be behind the wall clock at an event. If a tab freezes or sleeps in the middle of a step,
 // the effects of that step carry the time at which it resumes.
 func (c *Checker) maxLag(e *sim.Event) time.Duration {
-	return c.Truth.ClockWithout(e.Host, "frozen-tab", "sleep").Deadline(e.Key.At, clockError) - e.Key.At
+	return c.Truth.Clock(e.Host, truth.Scheduled).Deadline(e.Key.At, clockError) - e.Key.At
 }

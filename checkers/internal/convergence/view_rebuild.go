@@ -142,7 +142,7 @@ func (c *Checker) subscriberScene(at time.Duration, h sim.HostID, graph *views.G
 	if c.Truth.HasClockFaults() || c.RefreshDeadline(h, at-model.ViewRefreshDelay) > at {
 		s.WallError = math.MaxInt64
 	} else if !truth.ReleaseIn(c.Truth.Host(h), c.Lives[h]).Fixed { // its timers may leave out a sleep
-		s.WallError += at - c.Truth.ClockWithout(h, "sleep").Elapsed(0, at)
+		s.WallError += at - c.Truth.Clock(h, truth.MonotonicClock).Elapsed(0, at)
 	}
 	return s
 }

@@ -60,7 +60,7 @@ func (d *Checker) expectRequest(e *sim.Event, in *step.Packet, r *receivedFrame)
 		p.Skip(skipNoCredit)
 	case !c.ends[c.find(in.Conn)].greeted:
 		p.Skip("handshake incomplete")
-	case d.mayBeCorrupted(e.Key.At):
+	case !d.Truth.AllWork(truth.IntactPackets, e.Key.At):
 		p.Skip(skipCorruption)
 	case e.Key.At < d.catchUps.streaks[hostSpace{e.Host, space}].last+2*d.Truth.Node.CatchUp*11/10:
 		p.Skip("catch-up may be in progress")

@@ -20,7 +20,7 @@ func (d *Checker) checkClose(e *sim.Event, x *endpoint) {
 		return
 	}
 	p := d.props.keepsConnections
-	if d.mayBeCorrupted(e.Key.At) {
+	if !d.Truth.AllWork(truth.IntactPackets, e.Key.At) {
 		p.Skip(skipCorruption)
 		return
 	}

@@ -181,7 +181,7 @@ func (d *Checker) checkReadable(e *sim.Event, refusal *step.Note) {
 	if refusal.Text != step.RefuseMalformed || refusal.Peer == 0 || !d.honest(e.Host) || !d.honest(from) {
 		return
 	}
-	if d.mayBeCorrupted(e.Key.At) {
+	if !d.Truth.AllWork(truth.IntactPackets, e.Key.At) {
 		d.props.readableOperations.Skip(skipCorruption)
 		return
 	}

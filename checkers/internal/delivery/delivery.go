@@ -3,7 +3,6 @@ package delivery
 
 import (
 	"math"
-	"slices"
 	"time"
 
 	"github.com/HdrHistogram/hdrhistogram-go"
@@ -203,11 +202,6 @@ func (d *Checker) onBoot(e *sim.Event) {
 }
 
 func (d *Checker) honest(h sim.HostID) bool { return d.Truth.Host(h).Honest }
-
-// mayBeCorrupted reports whether a fault may have altered bytes on the network by the given time.
-func (d *Checker) mayBeCorrupted(at time.Duration) bool {
-	return slices.ContainsFunc(d.Truth.Faults, func(w sim.Window) bool { return w.Kind == "corrupt" && w.Begin <= at })
-}
 
 // Sample implements sim.Checker.
 func (d *Checker) Sample(time.Duration, sim.View) {}

@@ -85,7 +85,7 @@ func (d *Checker) retire(h sim.HostID, p *knownPeer, at time.Duration) {
 	}
 	refused, ever := d.CommitRefusedAt[h]
 	saveTime := d.Truth.Views.Cycle*5/4 + truth.TimerSlack + diskFlush
-	hadTime := at >= d.Truth.CommitClock(h).Deadline(p.added, saveTime)
+	hadTime := at >= d.Truth.Clock(h, truth.Commits).Deadline(p.added, saveTime)
 	p.lasted = p.lasted || hadTime && (!ever || refused.At < p.added)
 	p.active, p.owed = false, nil
 }

@@ -174,7 +174,7 @@ func (d *Checker) checkRetries(e *sim.Event, k *commits, t *transaction) {
 		t.stale++
 		op, limit := r.tracked.op, n.Retry+n.BatchFlush+n.StepCPU
 		late := e.Key.At > r.at+limit
-		if d.rewritten++; late && e.Key.At <= d.Truth.CommitClock(e.Host).Deadline(r.at, limit) {
+		if d.rewritten++; late && e.Key.At <= d.Truth.Clock(e.Host, truth.Commits).Deadline(r.at, limit) {
 			d.props.writeRetry.Skip(truth.SkipPaused)
 		} else if d.props.writeRetry.Check(); late {
 			d.props.writeRetry.Fail(report.On(e, e.Host).Ops(op.ID).Want("at most %v", limit).Got("%v", e.Key.At-r.at),

@@ -1,13 +1,11 @@
 package durability
 
 import (
-	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -78,7 +76,7 @@ func (d *Checker) checkContentReply(e *sim.Event, out *step.Reply) {
 			d.props.contentOnDisk.Fail(where.Ops(r.Op), "host %d accepted request %d (%s) before a strict commit covered its content", r.Host, r.ID, r.Kind)
 		}
 	case step.Durable:
-		replicated := d.contentIsReplicated(r, has)
+		replicated := d.HasQuorum(r.Host, r.Space, has)
 		if !replicated && d.contentDeleted[contentCopy{r.Op, r.Host}] {
 			d.props.contentOnDisk.Skip("content deleted before it was durable")
 			return
@@ -91,21 +89,6 @@ func (d *Checker) checkContentReply(e *sim.Event, out *step.Reply) {
 	case step.Denied:
 		d.checkContentDenial(where, r)
 	}
-}
-
-func (d *Checker) contentIsReplicated(r *model.Request, has func(sim.HostID) bool) bool {
-	placements := d.PlacementsInForce(r.Host, r.Space)
-	if len(placements) > 0 {
-		return !slices.ContainsFunc(placements, func(p *model.PlacementProposal) bool { return !truth.QuorumMet(&p.Placement, has) })
-	}
-	copies := 0
-	for i := range d.Truth.Hosts {
-		h := sim.HostID(i + 1)
-		if h != r.Host && has(h) {
-			copies++
-		}
-	}
-	return copies >= d.Truth.Receipts
 }
 
 // checkContentDenial checks that content which the disk has not refused is denied for storage only if it exceeds the budget.

@@ -163,7 +163,7 @@ func (d *Checker) receiptSources(p *trackedOp) (all []receiptSource) {
 func (d *Checker) enoughSources(p *trackedOp, due time.Duration) bool {
 	n := 0
 	for _, w := range p.receiptSources {
-		if d.lasts(p, w, due) && !d.Truth.UnderFault(w.host, p.saved, due, "full-disk", "stalled-disk") {
+		if d.lasts(p, w, due) && d.Truth.Works(w.host, truth.WritableDisk, p.saved, due) {
 			n++
 		}
 	}
@@ -176,7 +176,7 @@ func (d *Checker) isAmongFullDisks(p *trackedOp, end sim.End) bool {
 	if p.at >= 0 || d.atBeacons(p) {
 		return false
 	}
-	staysFull := func(h sim.HostID) bool { return d.Truth.UnderFault(h, d.finalDeadline(p), end.At, "full-disk") }
+	staysFull := func(h sim.HostID) bool { return !d.Truth.Works(h, truth.DiskSpace, d.finalDeadline(p), end.At) }
 	return d.peers[p.op.Host].lacksRoomAround(decode.ToKey(p.op.Header.Space), d.Truth.Receipts, staysFull)
 }
 

@@ -97,7 +97,7 @@ func (d *Checker) retryDeadline(r *model.Request, p *trackedOp, now time.Duratio
 			allowed += queuedRetries * d.Truth.Node.Retry
 		}
 		due := clock.Uninterrupted(r.RepliedAt, allowed)
-		if d.lasts(p, w, due) && !d.mayCorrupt(r.Host, w.host, p.saved, due) {
+		if d.lasts(p, w, due) && d.Truth.PathWorks(r.Host, w.host, truth.IntactPackets, p.saved, due) {
 			answers = append(answers, due)
 		}
 	}
@@ -107,11 +107,6 @@ func (d *Checker) retryDeadline(r *model.Request, p *trackedOp, now time.Duratio
 	}
 	slices.Sort(answers)
 	return answers[needed-1]
-}
-
-// mayCorrupt reports whether a fault may alter the frames between two hosts at some time in [from, to].
-func (d *Checker) mayCorrupt(a, b sim.HostID, from, to time.Duration) bool {
-	return d.Truth.UnderFault(a, from, to, "corrupt") || d.Truth.UnderFault(b, from, to, "corrupt")
 }
 
 // receiptClock returns the clock for an operation's receipts from some peers. It pauses while the author cannot ask, a link

@@ -93,7 +93,7 @@ func (d *Checker) onEstimate(e *sim.Event, now step.Estimate) {
 func (d *Checker) recovering(h sim.HostID, at time.Duration) bool {
 	q := &d.quotas[h]
 	reclaim, _ := d.Truth.QuotaRule(h, at)
-	return q.squeezed && at-d.Truth.CommitClock(h).Deadline(q.squeezedAt, reactionTime) <= reclaim
+	return q.squeezed && at-d.Truth.Clock(h, truth.Commits).Deadline(q.squeezedAt, reactionTime) <= reclaim
 }
 
 // budgetCommit records a commit, and checks that it does not write back what was evicted under the same quota.
@@ -324,7 +324,7 @@ func (d *Checker) sampleBudgets(at time.Duration, v sim.View) {
 			waiting = k.withheld[0].op.String()
 		}
 		over, spare := k.excess.holds(victim, at), k.spare.holds(waiting, at)
-		clock := d.Truth.CommitClock(h)
+		clock := d.Truth.Clock(h, truth.Commits)
 		switch since := min(over, spare); {
 		case clock.Paused(since, at) && at < clock.Deadline(since, reactionTime):
 			d.props.withinBudget.Skip(truth.SkipPaused)

@@ -177,7 +177,7 @@ func (d *Checker) checkPersisted(s *model.Snapshot, disks map[sim.HostID]contain
 		case d.MayHaveLostDisk(k.Host, d.appliedAt[k.Host]):
 			d.props.eventualPersistence.Skip(skipDiskLost)
 			continue
-		case !d.Truth.InCore(k.Host) && d.Truth.UnderFault(k.Host, end.At, end.At, "full-disk"):
+		case !d.Truth.InCore(k.Host) && !d.Truth.Works(k.Host, truth.DiskSpace, end.At, end.At):
 			d.props.eventualPersistence.Skip(truth.SkipOutsideCore)
 			continue
 		case max(d.appliedAt[k.Host], d.CommitRefusedAt[k.Host].At)+n.Retry+n.BatchFlush+2*n.DiskStrict > end.At:

@@ -85,7 +85,7 @@ func newlyCovered(s *model.Space, x *model.Checkpoint) (ops []*model.Operation) 
 
 func (c *Checker) checkTime(s *model.Space, x *model.Checkpoint) {
 	p, voters := c.props.truthfulTime, x.Parent.Voters
-	hasWrongClock := func(m model.Voter) bool { return c.Truth.ClockDisturbed(hostOf(m)) }
+	hasWrongClock := func(m model.Voter) bool { return !c.Truth.Works(hostOf(m), truth.Clocks, 0, truth.Forever) }
 	tolerated := min(2*voters.Quorum-len(voters.Members)-1, len(voters.Members)-voters.Quorum)
 	if c.byzantineAmong(voters)+container.CountFunc(voters.Members, hasWrongClock) > tolerated {
 		p.Skip("too many voters are Byzantine or have wrong clocks")

@@ -15,17 +15,6 @@ import (
 // of proposers that are silent.
 const votingTime = 20 * time.Second
 
-// isWell reports whether a host is honest and up for good.
-func (c *Checker) isWell(h sim.HostID, v sim.View) bool {
-	return c.Truth.Host(h).Honest && c.Truth.InCore(h) && v.Up(h)
-}
-
-// hasVotes reports whether a beacon's disk must still have the record that it stored last.
-func (c *Checker) hasVotes(h sim.HostID, s *model.Space) bool {
-	storedAt := c.voter(h, s).storedAt
-	return storedAt > 0 && !c.MayHaveLostDisk(h, storedAt)
-}
-
 // checkProgress checks what the voters of a space owe by the end.
 func (c *Checker) checkProgress(s *model.Space, last *model.Snapshot, end sim.End) {
 	core := c.CoreUnion(last)[s.Number]
@@ -79,7 +68,10 @@ func firstHeldAt(o *model.Operation) time.Duration {
 
 // stallExcuse returns why a checkpoint may have no successor, or "".
 func (c *Checker) stallExcuse(s *model.Space, tip *model.Checkpoint, core container.Bitset, end sim.End) string {
-	canVote := func(m model.Voter) bool { return c.isWell(hostOf(m), end.View) && c.hasVotes(hostOf(m), s) }
+	canVote := func(m model.Voter) bool {
+		storedAt := c.voter(hostOf(m), s).storedAt
+		return storedAt > 0 && c.CanVote(hostOf(m), s.ID, storedAt, end.View)
+	}
 	isProven := func(x *model.Checkpoint) bool {
 		return slices.ContainsFunc(x.Certificates, func(o *model.Operation) bool { return core.Has(o.Index) })
 	}
@@ -108,7 +100,7 @@ func (c *Checker) checkReturns(s *model.Space, tip *model.Checkpoint, excuse str
 			p.Check()
 		case excuse != "":
 			p.Skip(excuse)
-		case !c.isWell(h, end.View):
+		case !c.Truth.ServesNow(h, end.View):
 			p.Skip(truth.SkipOutsideCore)
 		default:
 			p.Check()
@@ -119,7 +111,7 @@ func (c *Checker) checkReturns(s *model.Space, tip *model.Checkpoint, excuse str
 
 // checkVotersFollow checks that the well beacons of a placement that an owner has made are voters, if no other is in force.
 func (c *Checker) checkVotersFollow(s *model.Space, tip *model.Checkpoint, excuse string, isDue func(time.Duration) bool, end sim.End) {
-	isWell := func(m model.Voter) bool { return c.isWell(hostOf(m), end.View) }
+	isWell := func(m model.Voter) bool { return c.Truth.ServesNow(hostOf(m), end.View) }
 	witness := slices.IndexFunc(tip.Voters.Members, isWell)
 	if witness < 0 {
 		return
@@ -131,7 +123,7 @@ func (c *Checker) checkVotersFollow(s *model.Space, tip *model.Checkpoint, excus
 	p, placement := c.props.votersFollow, placements[0]
 	var well []sim.HostID
 	for _, h := range placement.Beacons {
-		if c.isWell(h, end.View) && c.Truth.Due(0, c.bootedAt[h]) <= end.At {
+		if c.Truth.ServesNow(h, end.View) && c.Truth.Due(0, c.bootedAt[h]) <= end.At {
 			well = append(well, h)
 		}
 	}

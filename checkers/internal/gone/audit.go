@@ -49,7 +49,7 @@ type audit struct {
 	servers  []sim.HostID // on which erasure depends: beacons and hosts without a node
 	members  []sim.HostID // the honest hosts of the core that replicate the space
 	replicas []sim.HostID // those that run a release with erasure at the end
-	outages  map[sim.HostID][]outage
+	clocks   map[sim.HostID]truth.Clock
 
 	hasByzantineAdmin bool
 	rightsChanges     map[decode.Key][]*model.Request // by the user that they name
@@ -75,7 +75,7 @@ type deletion struct {
 func (c *Checker) newAudit(space *model.Space, end sim.End) *audit {
 	a := &audit{
 		Checker: c, space: space, end: end, ledger: prose.NewLedger(space.ID, space.RightsOps[0].Roles, c.history.Requests),
-		outages: map[sim.HostID][]outage{}, rightsChanges: map[decode.Key][]*model.Request{}, void: map[decode.Key]bool{},
+		clocks: map[sim.HostID]truth.Clock{}, rightsChanges: map[decode.Key][]*model.Request{}, void: map[decode.Key]bool{},
 	}
 	a.writes = prose.WritesOf(space.ID, c.history.Requests,
 		eraseRequest, "apply_block_op", "suggest_block_op", "undo_edit", "redo_edit", "restore_blocks", "save_version")
@@ -369,11 +369,8 @@ func (a *audit) fail(t *text, s *sighting) {
 func (a *audit) excuse() string {
 	ground := a.history.Truth
 	placement := &ground.Spaces[a.space.Number].Placement
-	votes := func(h sim.HostID) bool {
-		mayAbstain := a.history.MayHaveLostDisk(h, 0) || restartedWithoutVotes(a.end.View.Life(h), a.end.View.Disk(h), a.space.ID)
-		return ground.Host(h).Honest && ground.InCore(h) && !mayAbstain
-	}
-	hasWrongClock := slices.ContainsFunc(placement.Beacons, ground.ClockDisturbed)
+	votes := func(h sim.HostID) bool { return a.history.CanVote(h, a.space.ID, 0, a.end.View) }
+	hasWrongClock := slices.ContainsFunc(placement.Beacons, func(h sim.HostID) bool { return !ground.Works(h, truth.Clocks, 0, truth.Forever) })
 	hasBranches := slices.ContainsFunc(a.space.Checkpoints, func(c *model.Checkpoint) bool { return len(c.Children) > 1 })
 	mayRestore := func(o *model.Operation) bool {
 		return !o.Honest && slices.Contains([]string{model.RestoreKind, "rights.erasure", "undo_edit", "restore_blocks", "save_version"}, o.Kind)

@@ -1,7 +1,6 @@
 package gone
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -9,7 +8,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
-	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -43,38 +41,13 @@ func (c *Checker) endSession(e *sim.Event) {
 	}
 }
 
-// outage is the time for which a fault is an excuse: until connections have been made again.
-type outage struct{ from, until time.Duration }
-
-// outagesOf returns the outages of a host, of the servers, and of the paths between these. Host 0 stands for none.
-func (a *audit) outagesOf(h sim.HostID) []outage {
-	if known, found := a.outages[h]; found {
-		return known
-	}
-	ground, hosts := a.history.Truth, slices.Clone(a.servers)
-	if h != 0 {
-		hosts = append(hosts, h)
-	}
-	var all []outage
-	for i, w := range ground.Faults {
-		disturbs := func(x sim.HostID) bool {
-			return slices.ContainsFunc(hosts, func(y sim.HostID) bool { return ground.Reach[i].Parts(x, y) })
-		}
-		if slices.ContainsFunc(hosts, disturbs) {
-			all = append(all, outage{w.Begin, ground.HealedAt(w) + ground.Settle()})
-		}
-	}
-	a.outages[h] = all
-	return all
-}
-
 // omitSpareBeacon takes a beacon off the servers if it is the only one that ever fails, and the others are a quorum.
 func (a *audit) omitSpareBeacon() {
 	ground := a.history.Truth
 	if slices.ContainsFunc(a.servers, func(h sim.HostID) bool { return ground.Host(h).Beacon && !ground.Host(h).Honest }) {
 		return
 	}
-	fails := func(h sim.HostID) bool { return ground.UnderFault(h, 0, truth.Forever, "tab-crash", "power-loss") }
+	fails := func(h sim.HostID) bool { return !ground.Works(h, truth.Up, 0, truth.Forever) }
 	sound := slices.DeleteFunc(slices.Clone(a.servers), fails)
 	isSound := func(h sim.HostID) bool { return slices.Contains(sound, h) }
 	beacons := ground.Spaces[a.space.Number].Placement
@@ -84,21 +57,17 @@ func (a *audit) omitSpareBeacon() {
 	}
 }
 
-// restartedWithoutVotes reports whether a beacon crashed before it first stored its votes for a space, and never has. It cannot
-// tell that from a wiped disk, and abstains.
-func restartedWithoutVotes(life uint32, disk []step.Record, space decode.Key) bool {
-	key := fmt.Sprintf("beacon/votes/%x", space[:])
-	return life > 1 && !slices.ContainsFunc(disk, func(r step.Record) bool { return r.Key == key })
-}
-
-// afterCalm returns the first time at which a host has had some time without an outage, counted from a given time on.
+// afterCalm returns when a host and the servers have first had some time without a fault, from a given time on. Host 0 stands
+// for none.
 func (a *audit) afterCalm(h sim.HostID, from, length time.Duration) time.Duration {
-	for _, o := range a.outagesOf(h) {
-		if o.from < from+length && from < o.until {
-			return a.afterCalm(h, o.until, length)
+	if _, known := a.clocks[h]; !known {
+		hosts := slices.Clone(a.servers)
+		if h != 0 {
+			hosts = append(hosts, h)
 		}
+		a.clocks[h] = a.history.Truth.GroupClock(hosts)
 	}
-	return from + length
+	return a.clocks[h].Uninterrupted(from, length)
 }
 
 // connectedAt returns the time by which a host that has booted has its connections.

@@ -65,7 +65,7 @@ func (c *Checker) dueWrites(o *object) (due []*clientlog.Op) {
 	for _, write := range o.writes {
 		switch {
 		case write.Outcome != clientlog.Answered:
-		case truth.Index{Truth: c.truth}.UnderFault(write.Host, write.Call, truth.Forever, "lost-disk", "bad-disk"),
+		case !truth.Index{Truth: c.truth}.Works(write.Host, truth.KeptDisk|truth.IntactRecords, write.Call, truth.Forever),
 			truth.Index{Truth: c.truth}.RestoreUndoes(write.Host, write.Call, write.Return):
 			c.props.noLostWrite.Skip(skipDisk)
 		case !(truth.Index{Truth: c.truth}).InCore(write.Host):

@@ -239,9 +239,9 @@ func (o *Overlay) checkSymmetry(h sim.HostID, x *viewEntry, at time.Duration) {
 		p.Skip(truth.SkipRetired)
 	case x.peerCrashed && at <= o.truth.Clock(h, truth.Timers).Uninterrupted(x.oneSided, limit):
 		p.Skip(truth.SkipPaused) // a tab that resumes reads the peer's last packets, so the silence starts again
-	case x.peerCrashed && o.truth.UnderFault(h, x.oneSided, at, "slow"):
+	case x.peerCrashed && !o.truth.Works(h, truth.UsualLatency, x.oneSided, at):
 		p.Skip("slow host")
-	case x.peerCrashed && o.truth.Held(h, x.peer, x.oneSided, at):
+	case x.peerCrashed && !o.truth.PathWorks(h, x.peer, truth.Flow, x.oneSided, at):
 		p.Skip("packets held")
 	case x.peerCrashed:
 		p.Check()

@@ -13,9 +13,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// newerDisk is the fault that stamps a disk with a later format.
-const newerDisk = "newer-disk"
-
 // The checker keeps a copy of each disk that it follows, so it follows only so many.
 const (
 	maxChanging = 256 // hosts that run releases of several formats
@@ -70,7 +67,7 @@ type host struct {
 
 // Applies reports whether a run has an honest host of disk format 2, and a rollback window or a disk of a later format.
 func Applies(t *truth.Truth) bool {
-	stamps := slices.ContainsFunc(t.Faults, func(w sim.Window) bool { return w.Kind == newerDisk })
+	stamps := !truth.Index{Truth: t}.AllWork(truth.KnownFormat, truth.Forever)
 	return (t.RollbackWindow > 0 || stamps) && slices.ContainsFunc(t.Hosts, func(h truth.Host) bool { return h.Honest && runs(&h, 2) })
 }
 
@@ -95,7 +92,7 @@ func New(history *model.History) *Checker {
 			continue
 		}
 		count, most := &steady, maxSteady
-		if runs(t, 1) || c.Truth.UnderFault(id, 0, truth.Forever, newerDisk) {
+		if runs(t, 1) || !c.Truth.Works(id, truth.KnownFormat, 0, truth.Forever) {
 			count, most = &changing, maxChanging
 		}
 		if *count++; *count > most {
@@ -112,7 +109,7 @@ func (c *Checker) Name() string { return c.CheckerName }
 
 // Wants implements sim.Checker.
 func (c *Checker) Wants() sim.Kinds {
-	if slices.ContainsFunc(c.Truth.Faults, func(w sim.Window) bool { return w.Kind == newerDisk }) {
+	if !c.Truth.AllWork(truth.KnownFormat, truth.Forever) {
 		return c.WantedEvents() | sim.OnCommit | sim.OnSend | sim.OnDial
 	}
 	return c.WantedEvents() | sim.OnCommit
@@ -193,7 +190,7 @@ func (c *Checker) onCrash(e *sim.Event, h *host) {
 	case h.migrating == 0:
 	case power:
 		c.powerLosses++
-	case c.Truth.UnderFault(h.id, at, at, "torn-step") && !c.Truth.UnderFault(h.id, at, at, "tab-crash"):
+	case !c.Truth.Works(h.id, truth.WholeSteps, at, at) && c.Truth.Works(h.id, truth.Up, at, at):
 		c.tornSteps++
 	default:
 		c.crashes++
@@ -207,7 +204,7 @@ func (c *Checker) onCrash(e *sim.Event, h *host) {
 // onBoot compares the disk that a host finds with the one that it left.
 func (c *Checker) onBoot(e *sim.Event, h *host, in *step.Boot) {
 	found := c.reader.read(in.Disk)
-	harmed := c.Truth.UnderFault(h.id, h.bootedAt, e.Key.At, "bad-disk", "lost-disk", "restored-disk")
+	harmed := !c.Truth.Works(h.id, truth.DiskContents, h.bootedAt, e.Key.At)
 	if h.harmed = h.harmed || harmed; harmed {
 		h.counted, h.gaps = 0, true
 	}
@@ -251,7 +248,7 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 			continue
 		}
 		final[h.id] = c.reader.read(end.View.Disk(h.id))
-		c.checkCarriedOver(report.At(end.At, h.id), h, final[h.id], c.Truth.UnderFault(h.id, h.bootedAt, end.At, "bad-disk", "lost-disk", "restored-disk"))
+		c.checkCarriedOver(report.At(end.At, h.id), h, final[h.id], !c.Truth.Works(h.id, truth.DiskContents, h.bootedAt, end.At))
 		c.checkAnnounced(h)
 		c.checkCompletion(end.At, h, final[h.id])
 	}

@@ -28,8 +28,7 @@ func (h *host) running(at time.Duration) time.Duration {
 
 // hindered reports whether a host's timers or commits may have been held up since its boot.
 func (c *Checker) hindered(h *host, at time.Duration) bool {
-	stalled := c.Truth.UnderFault(h.id, h.bootedAt, at, "stalled-disk")
-	return stalled || c.Truth.Backgrounded(h.id, h.bootedAt, at) || c.CommitRefusedAt[h.id].At > h.bootedAt
+	return !c.Truth.Works(h.id, truth.PromptTimers|truth.DiskAnswers, h.bootedAt, at) || c.CommitRefusedAt[h.id].At > h.bootedAt
 }
 
 // countedTime returns how much of a boot that ends the node must have recorded on its disk.
@@ -60,7 +59,7 @@ func (c *Checker) checkWhole(e *sim.Event, h *host, ops []touched) {
 		return
 	}
 	switch c.props.wholeForRollback.CheckN(len(ops)); {
-	case reader == 2 && !c.Truth.UnderFault(h.id, 0, e.Key.At, newerDisk):
+	case reader == 2 && c.Truth.Works(h.id, truth.KnownFormat, 0, e.Key.At):
 		c.props.wholeForRollback.Fail(report.On(e, h.id).Want("%v", c.window).Got("%v", ran), "host %d closed its rollback window early", h.id)
 	case i >= 0:
 		c.props.wholeForRollback.Fail(report.On(e, h.id).Ops(ops[i].op.ID),

@@ -1,11 +1,14 @@
 package model
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -28,20 +31,42 @@ func (b *History) CoreLacksQuorum(author sim.HostID, space decode.Key) bool {
 	if len(placements) > 0 {
 		return slices.ContainsFunc(placements, b.coreLacksBeacons)
 	}
-	if !b.Truth.HasLastingFaults() {
-		return false
+	serves := func(h sim.HostID) bool {
+		return b.Truth.Serves(h) && slices.Contains(b.Truth.Host(h).Spaces, [32]byte(space))
 	}
-	replicas := 0
-	for i := range b.Truth.Hosts {
-		h := &b.Truth.Hosts[i]
-		if h.Honest && b.Truth.InCore(sim.HostID(i+1)) && slices.Contains(h.Spaces, [32]byte(space)) {
-			replicas++
-		}
-		if replicas > b.Truth.Receipts {
-			return false
+	return b.Truth.HasLastingFaults() && !b.HasQuorum(author, space, serves)
+}
+
+// HasQuorum reports whether the hosts that pass a test suffice for an author's writes in a space: a quorum of each placement in
+// force or, without beacons, enough other hosts for the receipts.
+func (b *History) HasQuorum(author sim.HostID, space decode.Key, passes func(sim.HostID) bool) bool {
+	if placements := b.PlacementsInForce(author, space); len(placements) > 0 {
+		return QuorumsMet(placements, passes)
+	}
+	missing := b.Truth.Receipts
+	for h := sim.HostID(1); missing > 0 && int(h) <= len(b.Truth.Hosts); h++ {
+		if h != author && passes(h) {
+			missing--
 		}
 	}
-	return true
+	return missing == 0
+}
+
+// QuorumsMet reports whether a quorum of each placement passes a test.
+func QuorumsMet(all []*PlacementProposal, passes func(sim.HostID) bool) bool {
+	return !slices.ContainsFunc(all, func(p *PlacementProposal) bool { return !truth.QuorumMet(&p.Placement, passes) })
+}
+
+// CanVote reports whether a beacon serves, and has kept its votes for a space since a time.
+func (b *History) CanVote(h sim.HostID, space decode.Key, since time.Duration, v sim.View) bool {
+	return b.Truth.ServesNow(h, v) && !b.MayHaveLostDisk(h, since) && !restartedWithoutVotes(v.Life(h), v.Disk(h), space)
+}
+
+// restartedWithoutVotes reports whether a beacon crashed before it first stored its votes for a space, and never has. It cannot
+// tell that from a wiped disk, and abstains.
+func restartedWithoutVotes(life uint32, disk []step.Record, space decode.Key) bool {
+	key := fmt.Sprintf("beacon/votes/%x", space[:])
+	return life > 1 && !slices.ContainsFunc(disk, func(r step.Record) bool { return r.Key == key })
 }
 
 // coreLacksBeacons reports whether lasting faults keep a placement from its quorum.
@@ -49,29 +74,25 @@ func (b *History) coreLacksBeacons(p *PlacementProposal) bool {
 	if b.RecoveryIsBlocked(p) {
 		return true
 	}
-	return container.CountFunc(p.Beacons, b.Truth.InCore) < len(p.Beacons) && container.CountFunc(p.Beacons, b.keepsServing) < p.Acks
+	return container.CountFunc(p.Beacons, b.Truth.InCore) < len(p.Beacons) && container.CountFunc(p.Beacons, b.Truth.Serves) < p.Acks
 }
 
 // RecoveryIsBlocked reports whether a beacon of a placement may have lost its disk and be unable to recover. That takes an intact
 // majority, or true answers from all beacons.
 func (b *History) RecoveryIsBlocked(p *PlacementProposal) bool {
 	isIntact := func(h sim.HostID) bool {
-		return b.keepsServing(h) && !b.MayHaveLostDisk(h, 0) && !b.Truth.MayLackMarker(h)
+		return b.Truth.Serves(h) && !b.MayHaveLostDisk(h, 0) && !b.Truth.MayLackMarker(h)
 	}
 	all := len(p.Beacons)
-	serving := container.CountFunc(p.Beacons, b.keepsServing)
+	serving := container.CountFunc(p.Beacons, b.Truth.Serves)
 	intact := container.CountFunc(p.Beacons, isIntact)
 	canRecover := serving == all || 2*intact > all
 	return intact < serving && !canRecover
 }
 
-func (b *History) keepsServing(beacon sim.HostID) bool {
-	return b.Truth.Host(beacon).Honest && b.Truth.InCore(beacon)
-}
-
 // noteLossWithoutBoot records the lost disk of a host that stays down. That of any other host shows at its next boot.
 func (b *History) noteLossWithoutBoot(h sim.HostID, at time.Duration, v sim.View) {
-	if !b.Truth.InCore(h) && !v.Up(h) && b.Truth.UnderFault(h, b.bootedAt[h], at, "lost-disk") {
+	if !b.Truth.InCore(h) && !v.Up(h) && !b.Truth.Works(h, truth.KeptDisk, b.bootedAt[h], at) {
 		b.DiskLostAt[h] = at
 	}
 }

@@ -198,7 +198,7 @@ func (a *Availability) skip(x *attempt, reason string) {
 func (a *Availability) checkWait(x *attempt, unpaused, end time.Duration) {
 	clock := a.Truth.Clock(x.Host, truth.Timers)
 	if !x.Traits.ReadOnly {
-		clock = a.Truth.CommitClock(x.Host)
+		clock = a.Truth.Clock(x.Host, truth.Commits)
 	}
 	deadline := clock.Deadline(x.At, unpaused-x.At)
 	interrupted := deadline > end || x.HostDown && x.HostDownAt <= deadline
@@ -247,7 +247,7 @@ func (a *Availability) checkQuorum(x *attempt, due time.Duration, concurrent []*
 		inReach := func(h sim.HostID) bool {
 			return a.Truth.Reachable(h, x.Host, x.At, due) && a.Truth.RoundFits(h, x.Host, roundTrips, wait)
 		}
-		return slices.ContainsFunc(needs, func(p *model.PlacementProposal) bool { return !truth.QuorumMet(&p.Placement, inReach) })
+		return !model.QuorumsMet(needs, inReach)
 	}
 	if x.Kind == "place_space" {
 		a.props.quorumServes.Skip("placement request")
@@ -294,7 +294,7 @@ func (a *Availability) checkMigrations(s *model.Snapshot) (hosts int) {
 			hosts++
 			a.props.migrationCompletes.Check()
 		case len(all) == 0:
-		case slices.ContainsFunc(all, func(p *model.PlacementProposal) bool { return !truth.QuorumMet(&p.Placement, honest) }):
+		case !model.QuorumsMet(all, honest):
 			a.props.migrationCompletes.Skip("no honest quorum")
 		case !a.Truth.InCore(k.Host) || !a.Truth.InCore(all[len(all)-1].Op.Host): // the core may have no owner to finish the move
 			a.props.migrationCompletes.Skip(truth.SkipOutsideCore)

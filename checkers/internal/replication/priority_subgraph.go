@@ -10,6 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -32,14 +33,14 @@ func (a *Availability) subgraphServers(s *model.Space) []sim.HostID {
 func (a *Availability) mustHaveCaughtUp(beacon sim.HostID, s *model.Space, had, at time.Duration) bool {
 	n := &a.Truth.Node
 	due := had + max(n.Round, 2*n.GossipPeriod+n.Round*3/4)
-	return due < at && !a.Truth.UnderFault(beacon, had, at, "lost-disk", "restored-disk", "bad-disk", "full-disk") && a.reachesSources(beacon, s, had, due)
+	return due < at && a.Truth.Works(beacon, truth.DiskContents|truth.DiskSpace, had, at) && a.reachesSources(beacon, s, had, due)
 }
 
 // mustHaveRecovered reports whether a priority beacon must have, at time at, what all replicas had at time had, whatever
 // happened to its own disk: it could catch up once all faults had ended, and no source can have lost the operation.
 func (a *Availability) mustHaveRecovered(beacon sim.HostID, s *model.Space, had, at time.Duration) bool {
 	damaged := func(h sim.HostID) bool {
-		return a.Truth.UnderFault(h, 0, at, "lost-disk", "restored-disk", "bad-disk", "full-disk")
+		return !a.Truth.Works(h, truth.DiskContents|truth.DiskSpace, 0, at)
 	}
 	reconnected := a.Truth.Calm + a.Truth.Net.DialMax + a.Truth.Node.BackoffMax + time.Second
 	return !slices.ContainsFunc(a.fullBeacons(s), damaged) && a.mustHaveCaughtUp(beacon, s, max(had, reconnected), at)

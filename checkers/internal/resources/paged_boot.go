@@ -193,7 +193,7 @@ func (b *Bounds) failReads(s *bootState, where report.Violation, format string, 
 // checkBootStep checks the step of a boot that has just ended.
 func (b *Bounds) checkBootStep(h sim.HostID, s *bootState) {
 	b.boots.admitted = max(b.boots.admitted, s.admitted)
-	took, p := b.truth.ClockWithout(h, "frozen-tab", "sleep").Elapsed(s.key.At, s.ended), b.props.bootStep
+	took, p := b.truth.Clock(h, truth.Scheduled).Elapsed(s.key.At, s.ended), b.props.bootStep
 	if b.boots.step = max(b.boots.step, took); !s.paged {
 		return
 	}
@@ -222,7 +222,7 @@ func (b *Bounds) finishBoot(h sim.HostID, s *bootState) {
 // checkBootTime checks a boot that lasted until the given time.
 func (b *Bounds) checkBootTime(h sim.HostID, s *bootState, until time.Duration) {
 	took, p := until-s.began, b.props.bootTime
-	frozen := b.truth.UnderFault(h, s.began, until, "frozen-tab", "sleep")
+	frozen := !b.truth.Works(h, truth.Scheduled, s.began, until)
 	if frozen && (!s.paged || until <= b.truth.Clock(h, truth.CPU).Deadline(s.began, s.limit)) {
 		if s.paged {
 			p.Skip(skipFrozen)

@@ -67,7 +67,7 @@ func (c *Checker) checkManifestKept(e *sim.Event, h *host, found *manifest, empt
 	case h.disk.manifest == nil:
 	case !found.olderThan(h.disk.manifest):
 		p.Check()
-	case empty || c.truth.UnderFault(e.Host, h.bootedAt, e.Key.At, "lost-disk", "restored-disk", "bad-disk"):
+	case empty || !c.truth.Works(e.Host, truth.DiskContents, h.bootedAt, e.Key.At):
 		p.Skip("disk lost or damaged")
 	default:
 		p.Check()

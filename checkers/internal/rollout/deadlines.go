@@ -22,32 +22,18 @@ func (c *Checker) staticDeadline() time.Duration {
 	return c.truth.Rollout.Check + 2*sim.DownloadTime(max(c.largest, maxManifest)) + 4*n.DiskStrict + n.StepCPU + truth.TimerSlack
 }
 
-// undisturbedSince returns the end of the last fault, begun by a time, that affects either of two hosts or the path between
-// them. That may be in the future. Faults of the static host do not count.
-func (c *Checker) undisturbedSince(a, b sim.HostID, by time.Duration) (since time.Duration) {
-	for i, w := range c.truth.Faults {
-		ofStaticHost := w.Kind == "bad-hosting" || w.Kind == "poisoned-model"
-		inPeriod := w.Begin <= by && w.End > since
-		if !inPeriod || ofStaticHost || w.Kind == truth.MinimumCut {
-			continue
-		}
-		if reach := c.truth.Reach[i]; reach.Parts(a, b) || reach.Parts(b, a) || reach.Parts(a, a) || reach.Parts(b, b) {
-			since = w.End
-		}
-	}
-	return since
-}
+// peerTransfers is what two launchers need to exchange files. They do so without the static host, and below the minimum version.
+const peerTransfers = truth.Everything &^ (truth.Downloads | truth.SharedVersion)
 
 // downloadsHindered reports whether a fault may have kept a host from storing a file of the static host in [from, to]. That
 // host is outside the network, whose faults count only while the launcher may be waiting for a peer.
 func (c *Checker) downloadsHindered(h *host, from, to time.Duration) bool {
-	refusals := c.truth.Periods(h.id, "bad-hosting", "poisoned-model", "clock-skew", "clock-jump")
-	if c.truth.Clock(h.id, truth.Storage).Without(refusals...).Paused(from, to) {
+	if c.truth.Clock(h.id, truth.Storage|truth.Downloads|truth.WallClock).Paused(from, to) {
 		return true
 	}
 	for _, peer := range slices.Sorted(maps.Keys(h.askedAt)) {
 		awaited := h.askedAt[peer]+truth.DelayOf(c.truth.Limits, truth.PeerTimeoutMS) > from
-		if awaited && c.undisturbedSince(h.id, peer, to) > from {
+		if awaited && c.truth.PathWorksSince(h.id, peer, peerTransfers, to) > from {
 			return true
 		}
 	}
@@ -116,7 +102,7 @@ func (c *Checker) checkPeerSupply(at time.Duration, h *host, artefact bool) {
 		} else if m := peer.disk.manifest; !h.disk.manifest.olderThan(m) || !m.published {
 			continue
 		}
-		since = max(since, l.greetedAt, c.undisturbedSince(h.id, peer.id, at)+c.truth.Net.RTO)
+		since = max(since, l.greetedAt, c.truth.PathWorksSince(h.id, peer.id, peerTransfers, at)+c.truth.Net.RTO)
 		if limit := c.peerDeadline(h, peer, since, chunks); at > since+limit {
 			c.props.peerSupply.Check()
 			c.props.peerSupply.Fail(report.At(at, h.id, peer.id), "host %d did not get %s within %v from its neighbour, host %d",

@@ -8,15 +8,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Need is what a host needs to meet a deadline. Each includes those before it.
-type Need uint8
-
-const (
-	CPU     Need = iota // it is not down, frozen or asleep
-	Timers              // its tab is not hidden either
-	Storage             // its disk is neither full nor stalled
-)
-
 // SkipPaused is the reason for skipping a case that is late only by the time for which its host's Clock was paused.
 const SkipPaused = "host down, in the background or unable to store"
 
@@ -31,13 +22,9 @@ func (t Index) Clock(h sim.HostID, need Need) Clock { return Clock{}.Without(t.P
 
 // Pauses lists the times in which a fault denies a host what it needs, unordered.
 func (t Index) Pauses(h sim.HostID, need Need) (all []Pause) {
-	for i := range t.faultsAt(h, h) {
-		w := &t.Faults[i]
-		if !denies(w.Kind, need) || !t.Reach[i].Parts(h, h) {
-			continue
-		}
+	for w := range t.outages(h, h, need) {
 		p := Pause{w.Begin, w.End}
-		if w.Kind == "frozen-tab" || w.Kind == "sleep" {
+		if !leaves(w.Kind, need&Responsive) {
 			p.End += TimerSlack // for the inputs that have queued up
 		}
 		all = append(all, p)
@@ -45,37 +32,22 @@ func (t Index) Pauses(h sim.HostID, need Need) (all []Pause) {
 	return all
 }
 
-// Periods lists the windows of a host's faults of some kinds, unordered.
-func (t Index) Periods(h sim.HostID, kinds ...string) (all []Pause) {
-	for i := range t.faultsAt(h, h) {
-		w := &t.Faults[i]
-		if slices.Contains(kinds, w.Kind) && t.Reach[i].Parts(h, h) {
-			all = append(all, Pause{w.Begin, w.End})
+// CoreClock returns the clock that pauses while any fault is an excuse for the core.
+func (t Index) CoreClock() Clock { return Clock{t.faultIndex().unhealed} }
+
+// GroupClock returns the clock for work that takes some hosts and the paths between them. After each of their faults it stays
+// paused until connections have been made again.
+func (t Index) GroupClock(hosts []sim.HostID) Clock {
+	var all []Pause
+	settle := t.Settle()
+	for _, a := range hosts {
+		for _, b := range hosts {
+			for w := range t.outages(a, b, Everything) {
+				all = append(all, Pause{w.Begin, t.HealedAt(*w) + settle})
+			}
 		}
 	}
-	return all
-}
-
-// ClockWithout returns a clock that pauses only for a host's faults of some kinds.
-func (t Index) ClockWithout(h sim.HostID, kinds ...string) Clock {
-	return Clock{}.Without(t.Periods(h, kinds...)...)
-}
-
-// CommitClock returns the clock for work that needs timers and the disk's answers, even if those are refusals.
-func (t Index) CommitClock(h sim.HostID) Clock {
-	return t.Clock(h, Timers).Without(t.Periods(h, "stalled-disk")...)
-}
-
-func denies(fault string, need Need) bool {
-	switch fault {
-	case "frozen-tab", "sleep", "tab-crash", "power-loss", "closed-tab", "late-tab", "lost-disk", "bad-disk", "restored-disk":
-		return true
-	case "hidden-tab":
-		return need >= Timers
-	case "full-disk", "stalled-disk":
-		return need >= Storage
-	}
-	return false
+	return Clock{}.Without(all...)
 }
 
 // Without returns a clock that has some more pauses.

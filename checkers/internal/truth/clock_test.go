@@ -26,7 +26,7 @@ func TestClockPausesForItsHostAndNeed(t *testing.T) {
 			Reach:  []Cut{{Parts: func(a, _ sim.HostID) bool { return a == 1 }}},
 		}}
 		for need, want := range byNeed {
-			if got := x.Clock(1, Need(need)).Deadline(s, 2*s); got != want {
+			if got := x.Clock(1, []Need{CPU, Timers, Storage}[need]).Deadline(s, 2*s); got != want {
 				t.Errorf("%s, need %d: want %v, got %v", kind, need, want, got)
 			}
 		}

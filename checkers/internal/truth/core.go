@@ -36,3 +36,20 @@ func (t Index) CoreDisturbed(from, to time.Duration) bool {
 	_, open := t.faultIndex().unhealed.firstOverlap(from, to)
 	return open
 }
+
+// Serves reports whether others can count on a host once the faults have ended: it is honest and in the core.
+func (t Index) Serves(h sim.HostID) bool { return t.Host(h).Honest && t.InCore(h) }
+
+// ServesNow reports whether a host Serves and is up.
+func (t Index) ServesNow(h sim.HostID, v sim.View) bool { return t.Serves(h) && v.Up(h) }
+
+// Disruptions returns the time of each fault. One that lasts takes its hosts out of the core when it begins, and takes no time.
+func (t Index) Disruptions() (all []Pause) {
+	for _, w := range t.Faults {
+		if w.Lasts() {
+			w.End = w.Begin
+		}
+		all = append(all, Pause{w.Begin, w.End})
+	}
+	return all
+}

@@ -17,6 +17,7 @@ type faultIndex struct {
 	unhealed       intervals            // from its begin until HealedAt
 	outside        container.Bitset     // the hosts on which a fault lasts
 	byHost         map[sim.HostID][]int // indexes into Reach, by Cut.Only
+	firstOfKind    []sim.Window         // the earliest fault of each kind
 	faults         int                  // how many faults it was built from
 }
 
@@ -52,6 +53,9 @@ func (t *Truth) faultIndex() *faultIndex {
 	settle := t.Settle()
 	byBegin := func(a, b sim.Window) int { return cmp.Compare(a.Begin, b.Begin) }
 	for _, w := range slices.SortedFunc(slices.Values(t.Faults), byBegin) {
+		if !slices.ContainsFunc(x.firstOfKind, func(first sim.Window) bool { return first.Kind == w.Kind }) {
+			x.firstOfKind = append(x.firstOfKind, w)
+		}
 		healed := Index{t}.HealedAt(w)
 		x.open = x.open.add(w.Begin, w.End)
 		x.unhealed = x.unhealed.add(w.Begin, healed)

@@ -1,7 +1,6 @@
 package truth
 
 import (
-	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -52,10 +51,8 @@ const minRTO = 200 * time.Millisecond
 
 // Severed reports whether a single fault cut a client off from a server for the whole of an interval.
 func (t Index) Severed(client, server sim.HostID, from, to time.Duration) bool {
-	for i := range t.faultsAt(client, server) {
-		w := t.Faults[i]
-		if w.Begin < from && w.End > to && slices.Contains([]string{"partition", "partial-partition", "offline"}, w.Kind) &&
-			t.Reach[i].Parts(client, server) {
+	for w := range t.outages(client, server, Contact) {
+		if w.Begin < from && w.End > to {
 			return true
 		}
 	}
@@ -73,7 +70,7 @@ func (t Index) Reachable(server, client sim.HostID, from, to time.Duration) bool
 			continue
 		}
 		if t.takesMarker(w) && t.Reach[i].Parts(server, server) {
-			w.End = t.nextQuietPeriod(w.End, 2*t.Node.Round) + 2*t.Node.Round
+			w.End = Clock{t.faultIndex().open}.Uninterrupted(w.End, 2*t.Node.Round)
 		}
 		if w.End+redial >= from {
 			return false
@@ -84,8 +81,8 @@ func (t Index) Reachable(server, client sim.HostID, from, to time.Duration) bool
 
 // MayLackMarker reports whether a beacon may have had to recover from the others.
 func (t Index) MayLackMarker(beacon sim.HostID) bool {
-	for i := range t.faultsAt(beacon, beacon) {
-		if t.takesMarker(t.Faults[i]) && t.Reach[i].Parts(beacon, beacon) {
+	for w := range t.outages(beacon, beacon, Everything) {
+		if t.takesMarker(*w) {
 			return true
 		}
 	}
@@ -95,21 +92,6 @@ func (t Index) MayLackMarker(beacon sim.HostID) bool {
 // takesMarker reports whether a fault leaves a beacon without the record that its disk is intact. That is among the first
 // commits of its first boot.
 func (t Index) takesMarker(w sim.Window) bool {
-	switch w.Kind {
-	case "lost-disk", "bad-disk", "restored-disk":
-		return true
-	case "late-tab", "tab-crash", "power-loss", "torn-step":
-		return w.Begin <= 2*t.Node.DiskStrict
-	}
-	return false
-}
-
-// nextQuietPeriod returns the first time, not before from, after which no fault is open for the given length.
-func (t Index) nextQuietPeriod(from, length time.Duration) time.Duration {
-	for _, w := range t.Faults {
-		if w.Begin < from+length && w.End > from {
-			return t.nextQuietPeriod(w.End, length)
-		}
-	}
-	return from
+	crashesEarly := !leaves(w.Kind, Up|WholeSteps) && w.Begin <= 2*t.Node.DiskStrict
+	return crashesEarly || !leaves(w.Kind, DiskContents)
 }

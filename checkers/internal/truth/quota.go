@@ -9,9 +9,8 @@ import (
 // QuotaRule describes the full-disk faults that a host is under at a time. reclaim is how long deleted space stays in
 // use, or 0. hidden reports whether some quota is missing from the host's storage estimates.
 func (t Index) QuotaRule(h sim.HostID, at time.Duration) (reclaim time.Duration, hidden bool) {
-	for i := range t.faultsAt(h, h) {
-		w := &t.Faults[i]
-		if w.Kind != "full-disk" || w.Begin > at || w.End < at || !t.Reach[i].Parts(h, h) {
+	for w := range t.outages(h, h, DiskSpace) {
+		if w.Begin > at || w.End < at {
 			continue
 		}
 		reported := false

@@ -13,10 +13,8 @@ func (t Index) RestoreUndoes(h sim.HostID, from, to time.Duration) bool {
 
 // RestoreUndid is RestoreUndoes for the restores until a time.
 func (t Index) RestoreUndid(h sim.HostID, from, to, by time.Duration) bool {
-	for i := range t.faultsAt(h, h) {
-		w := &t.Faults[i]
-		restored := w.Kind == "restored-disk" && from <= w.Begin && w.Begin <= by
-		if restored && backupTime(w) <= to && t.Reach[i].Parts(h, h) {
+	for w := range t.outages(h, h, CurrentDisk) {
+		if from <= w.Begin && w.Begin <= by && backupTime(w) <= to {
 			return true
 		}
 	}

@@ -5,7 +5,6 @@ package truth
 import (
 	"iter"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
@@ -276,17 +275,6 @@ func (t Index) Partitioned(a, b sim.HostID, from, to time.Duration) bool {
 	return slices.ContainsFunc(t.Cuts, func(c Cut) bool { return c.Begin <= to && c.End >= from && c.Parts(a, b) })
 }
 
-// Held reports whether a fault holds the packets between two hosts at some time in [from, to]. They may then arrive long
-// after their sender has crashed.
-func (t Index) Held(a, b sim.HostID, from, to time.Duration) bool {
-	for i := range t.faultsAt(a, b) {
-		if w := &t.Faults[i]; w.Kind == "hold" && w.Begin <= to && w.End >= from && t.Reach[i].Parts(a, b) {
-			return true
-		}
-	}
-	return false
-}
-
 // UndisturbedSince returns the earliest time in [from, to] since which no fault has affected the path between two
 // hosts, which may lead through any relay. A connection that a fault stalled may stay stalled until it times out.
 func (t Index) UndisturbedSince(a, b sim.HostID, from, to time.Duration) time.Duration {
@@ -318,48 +306,6 @@ func (t *Truth) Due(saved, booted time.Duration) time.Duration {
 // FromUnixMS returns the virtual time at which a correct clock shows the given Unix milliseconds.
 func (t Index) FromUnixMS(unixMS uint64) time.Duration {
 	return time.Duration(min(unixMS, 1<<42))*time.Millisecond - t.Wall0
-}
-
-// HasClockFaults reports whether any fault makes a clock wrong.
-func (t Index) HasClockFaults() bool {
-	return slices.ContainsFunc(t.Faults, func(w sim.Window) bool { return strings.HasPrefix(w.Kind, "clock-") })
-}
-
-// ClockDisturbed reports whether any fault makes a host's clock wrong, or stops it.
-func (t Index) ClockDisturbed(h sim.HostID) bool {
-	for i := range t.faultsAt(h, h) {
-		kind := t.Faults[i].Kind
-		if (strings.HasPrefix(kind, "clock-") || kind == "sleep") && t.Reach[i].Parts(h, h) {
-			return true
-		}
-	}
-	return false
-}
-
-// DiskDamaged reports whether a fault damaged a host's disk in [from, to]. The disk may then have lost any record.
-func (t Index) DiskDamaged(h sim.HostID, from, to time.Duration) bool {
-	for i := range t.faultsAt(h, h) {
-		if w := &t.Faults[i]; w.Kind == "bad-disk" && w.Begin >= from && w.Begin <= to && t.Reach[i].Parts(h, h) {
-			return true
-		}
-	}
-	return false
-}
-
-// Backgrounded reports whether a host's tab was throttled, frozen or asleep at some time in [from, to]. For a deadline, use Clock.
-func (t Index) Backgrounded(h sim.HostID, from, to time.Duration) bool {
-	return t.UnderFault(h, from, to, "hidden-tab", "frozen-tab", "sleep")
-}
-
-// UnderFault reports whether a fault of one of these kinds affects a host at some time in [from, to].
-func (t Index) UnderFault(h sim.HostID, from, to time.Duration, kinds ...string) bool {
-	for i := range t.faultsAt(h, h) {
-		w := &t.Faults[i]
-		if slices.Contains(kinds, w.Kind) && w.Begin <= to && w.End >= from && t.Reach[i].Parts(h, h) {
-			return true
-		}
-	}
-	return false
 }
 
 // Host returns the ground truth about a host. An unknown host is not honest and belongs to no space.

@@ -129,7 +129,7 @@ func (c *Checker) checkWrite(w signed, owner sim.HostID, sets replicas, end sim.
 	case own == nil:
 		c.props.kept.Skip("host down")
 		return
-	case t.UnderFault(w.host, 0, truth.Forever, diskFaults()...):
+	case !t.Works(w.host, truth.DiskContents|truth.KnownFormat, 0, truth.Forever):
 		c.props.kept.Skip("a fault has struck its disk")
 		return
 	}
@@ -154,9 +154,6 @@ func (c *Checker) checkWrite(w signed, owner sim.HostID, sets replicas, end sim.
 		p.Fail(where.Missing(end.At), "operation %s, which host %d saved at %v, never reached host %d", decode.ShortID(w.id), w.host, w.at, owner)
 	}
 }
-
-// diskFaults lists the faults after which a disk may lack what was saved on it.
-func diskFaults() []string { return []string{"lost-disk", "restored-disk", "bad-disk", "newer-disk"} }
 
 // replicas has the ids of hosts' operations at one time.
 type replicas struct {

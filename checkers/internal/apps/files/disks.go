@@ -3,7 +3,6 @@ package files
 import (
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
@@ -80,20 +79,8 @@ func (e *ending) checkStorage() {
 // keeps reports whether a host must take the content that it is offered.
 func (e *ending) keeps(h sim.HostID) bool {
 	t := e.Truth
-	inReach := e.end.View.Up(h) && t.InCore(h)
-	canStore := e.hasStore(h) && !t.UnderFault(h, 0, e.end.At, "full-disk", "bad-disk") && e.total <= quota
-	return t.Host(h).Honest && inReach && canStore
-}
-
-// settled returns when the last fault that begins before a time plus a span has been over for long enough, or that time.
-func (e *ending) settled(at, span time.Duration) time.Duration {
-	for _, w := range e.Truth.Faults {
-		healed := e.Truth.HealedAt(w)
-		if w.Begin <= at+span && healed > at {
-			return e.settled(healed, span)
-		}
-	}
-	return at
+	canStore := e.hasStore(h) && t.Works(h, truth.DiskSpace|truth.IntactRecords, 0, e.end.At) && e.total <= quota
+	return t.ServesNow(h, e.end.View) && canStore
 }
 
 func (e *ending) checkBecameDurable(r *model.Request, size int, reported bool) {
@@ -108,7 +95,7 @@ func (e *ending) checkBecameDurable(r *model.Request, size int, reported bool) {
 		p.Skip(truth.SkipOutsideCore)
 	case e.CoreLacksQuorum(r.Host, r.Space):
 		p.Skip(truth.SkipNoCoreQuorum)
-	case e.end.Cut != "" || e.settled(r.At, span)+span > e.end.At:
+	case e.end.Cut != "" || e.Truth.CoreClock().Uninterrupted(r.At, span) > e.end.At:
 		p.Skip("not due by the end")
 	case !e.hasKeepers(r):
 		p.Skip("too few hosts that keep content")
@@ -123,7 +110,7 @@ func (e *ending) hasKeepers(r *model.Request) bool {
 	t := e.Truth
 	placements := e.PlacementsInForce(r.Host, r.Space)
 	if len(placements) > 0 {
-		return !slices.ContainsFunc(placements, func(p *model.PlacementProposal) bool { return !truth.QuorumMet(&p.Placement, e.keeps) })
+		return model.QuorumsMet(placements, e.keeps)
 	}
 	able, others := 0, 0
 	for i := range t.Hosts {
@@ -215,7 +202,7 @@ func (e *ending) checkReleased(u *upload) {
 	case start == truth.Forever:
 		p.Skip("the deletion is not final")
 		return
-	case e.end.Cut != "" || t.HasClockFaults() || e.settled(start, span)+span > e.end.At:
+	case e.end.Cut != "" || t.HasClockFaults() || e.Truth.CoreClock().Uninterrupted(start, span) > e.end.At:
 		p.Skip("not due by the end")
 		return
 	}

@@ -49,5 +49,5 @@ func (e *ending) checkErased(u *upload) {
 
 func (e *ending) isSureToPurge(h sim.HostID, by *model.Checkpoint) bool {
 	span := e.Truth.Liveness()
-	return e.end.Cut == "" && e.Truth.InCore(h) && by.Certificates[0].Honest && e.settled(by.Certificates[0].At, span)+span <= e.end.At
+	return e.end.Cut == "" && e.Truth.InCore(h) && by.Certificates[0].Honest && e.Truth.CoreClock().Uninterrupted(by.Certificates[0].At, span) <= e.end.At
 }

@@ -20,13 +20,9 @@ const (
 func (e *ending) mayLack(u *upload, at time.Duration) func(sim.HostID) bool {
 	whole := e.lastRepair(u, at)
 	return func(h sim.HostID) bool {
-		repaired := whole > u.At && e.keeps(h) && !e.losesDisk(h, whole, truth.Forever)
+		repaired := whole > u.At && e.keeps(h) && e.Truth.Works(h, truth.DiskContents, whole, truth.Forever)
 		return e.MayHaveLostDisk(h, u.At) && !repaired
 	}
-}
-
-func (e *ending) losesDisk(h sim.HostID, from, to time.Duration) bool {
-	return e.Truth.UnderFault(h, from, to, "lost-disk", "restored-disk", "bad-disk")
 }
 
 // lastRepair returns the last time, up to a limit, by which all lost copies of durable content had to be replaced, or else
@@ -46,7 +42,7 @@ func (e *ending) lastRepair(u *upload, limit time.Duration) time.Duration {
 		if calm < max(whole, u.durableAt) || calm+span > limit || e.quietFrom(calm, span) > calm {
 			continue
 		}
-		failed := func(h sim.HostID) bool { return !e.keeps(h) || e.losesDisk(h, whole, calm) }
+		failed := func(h sim.HostID) bool { return !e.keeps(h) || !e.Truth.Works(h, truth.DiskContents, whole, calm) }
 		if container.CountFunc(keepers, failed) > w {
 			break
 		}
@@ -77,19 +73,11 @@ func (e *ending) promisesRepair(u *upload, keepers []sim.HostID) bool {
 
 func (e *ending) onBeacons(u *upload) bool { return e.Truth.Spaces[u.op.Space.Number].Acks > 0 }
 
-// endOf returns when a fault stops delaying repairs. One that lasts takes its hosts out of the core when it begins.
-func endOf(w sim.Window) time.Duration {
-	if w.Lasts() {
-		return w.Begin
-	}
-	return w.End
-}
-
 // quietFrom returns the first time, from a given one on, after which no fault delays repairs for a span.
 func (e *ending) quietFrom(at, span time.Duration) time.Duration {
-	for _, w := range e.Truth.Faults {
-		if w.Begin <= at+span && endOf(w) > at {
-			return e.quietFrom(endOf(w), span)
+	for _, w := range e.Truth.Disruptions() {
+		if w.Begin <= at+span && w.End > at {
+			return e.quietFrom(w.End, span)
 		}
 	}
 	return at
@@ -97,8 +85,8 @@ func (e *ending) quietFrom(at, span time.Duration) time.Duration {
 
 // healings returns the times at which faults end, ascending.
 func (e *ending) healings() (all []time.Duration) {
-	for _, w := range e.Truth.Faults {
-		all = append(all, endOf(w))
+	for _, w := range e.Truth.Disruptions() {
+		all = append(all, w.End)
 	}
 	slices.Sort(all)
 	return slices.Compact(all)
@@ -108,8 +96,8 @@ func (e *ending) healings() (all []time.Duration) {
 // of the time for which they have failed.
 func (e *ending) repairTime(u *upload, whole, calm time.Duration) time.Duration {
 	began := calm
-	for _, w := range e.Truth.Faults {
-		if endOf(w) > whole {
+	for _, w := range e.Truth.Disruptions() {
+		if w.End > whole {
 			began = min(began, max(w.Begin, whole))
 		}
 	}

@@ -232,7 +232,7 @@ func (o *oracle) mayFail(x *ingestion, reason string) bool {
 			return true // a removal may wait beyond a gap, so that the host cannot know for whom to encrypt
 		}
 		_, refused := o.CommitRefusedAt[x.Host]
-		return refused || o.LeftOffDisk[x.Host] || x.hasImages() && o.Truth.UnderFault(x.Host, x.At, truth.Forever, "full-disk")
+		return refused || o.LeftOffDisk[x.Host] || x.hasImages() && !o.Truth.Works(x.Host, truth.DiskSpace, x.At, truth.Forever)
 	case string(step.DenyNotFound):
 		return x.hasImages() && apps.As[apps.Values](x.Body).Bool("durable") && o.mayBeWithdrawn(x)
 	case string(step.DenyLimit): // of a user's content

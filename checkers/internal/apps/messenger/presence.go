@@ -178,11 +178,9 @@ const maxMissing = 4
 
 // checkMissing checks that a user who was not listed had been removed, or had no place.
 func (o *presenceOracle) checkMissing(m missingUser) {
-	hindersWrites := func(w sim.Window) bool {
-		return !slices.Contains([]string{"tab-crash", "power-loss", "partition", "offline"}, w.Kind)
-	}
+	const promptWrites = truth.Everything &^ (truth.Up | truth.Power | truth.Contact)
 	space := o.SpaceByID[m.Space]
-	if slices.ContainsFunc(o.Truth.Faults, hindersWrites) || space.HasScopedGrant(m.Identity) || space.HasQuota(m.Identity) ||
+	if !o.Truth.AllWork(promptWrites, truth.Forever) || space.HasScopedGrant(m.Identity) || space.HasQuota(m.Identity) ||
 		len(space.Revokes[m.Identity]) > 0 {
 		o.stays.Skip("the host may have been unable to write")
 		return

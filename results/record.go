@@ -125,7 +125,7 @@ type Record struct {
 // Problem is why a run fails or is invalid apart from its checkers. Runs with the same code and subject have the same
 // problem.
 type Problem struct {
-	Code    string `json:"code"`              // panic, hang, livelock, broken-contract or unconserved fail a run; idle-fault, idle-byzantine or unmet-workload make it invalid; unmixed makes it vacuous
+	Code    string `json:"code"`              // panic, crash, hang, livelock, broken-contract or unconserved fail a run; idle-fault, idle-byzantine or unmet-workload make it invalid; unmixed makes it vacuous
 	Subject string `json:"subject,omitempty"` // what the code applies to: a source line, a rule, a packet class, fault kinds, a strategy or a workload's purpose
 	Host    int    `json:"host,omitempty"`    // where it happened, if at a host
 	Event   string `json:"event,omitempty"`   // identity of the event in which a process panicked; --until takes it
@@ -133,6 +133,12 @@ type Problem struct {
 
 // Panicked reports whether a process or the simulator panicked, as opposed to a broken invariant or an invalid run.
 func (p Problem) Panicked() bool { return p.Code == "panic" }
+
+// Crash is the code of the problem that an external node's process ended. Its subject tells one crash from another.
+const Crash = "crash"
+
+// Crashed reports whether the process of an external node ended during the run.
+func (p Problem) Crashed() bool { return p.Code == Crash }
 
 // Hung reports whether a call never returned. Its goroutine cannot be stopped, so the process that did the run should
 // start no other, and exit.

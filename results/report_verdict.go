@@ -68,6 +68,8 @@ func (v *runView) Summary() string {
 		return "There is no verdict: the run was stopped early, or was too large to check."
 	case outcome == Invalid:
 		return "The run did not test what its scenario describes, so it does not count as a pass."
+	case v.Problem.Crashed():
+		return "An external node crashed."
 	case v.Broke != "":
 		return "A node panicked or broke an invariant of the simulator."
 	case len(failed) > 0:

@@ -41,15 +41,17 @@ func Wrap(head, margin, text string, columns int) []string {
 }
 
 // Row wraps text to Columns after head. Later lines are indented to match head, or by margin if it is given. Every line
-// ends in a newline. A stack trace at the end of text keeps one line for each frame.
+// ends in a newline. A stack trace at the end of text keeps its lines, and so does output that is quoted with "  |".
 func Row(head, text string, margin ...string) string {
 	indent := strings.Repeat(" ", Width(head))
 	if len(margin) > 0 {
 		indent = margin[0]
 	}
 	stack := ""
-	if at := strings.Index(text, "\n  at "); at >= 0 {
-		text, stack = text[:at], strings.ReplaceAll(text[at:], "\n", "\n"+indent)
+	for _, start := range []string{"\n  at ", "\n  |"} {
+		if at := strings.Index(text, start); at >= 0 {
+			text, stack = text[:at], strings.ReplaceAll(text[at:], "\n", "\n"+indent)+stack
+		}
 	}
 	return strings.Join(Wrap(head, indent, text, Columns), "\n") + stack + "\n"
 }

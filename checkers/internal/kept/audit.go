@@ -78,12 +78,10 @@ func (a *audit) run() {
 		switch {
 		case a.end.Cut != "":
 			p.Skip(skipRunCut)
-		case fate.RemovedBy != nil, a.hasLostSource(t):
+		case fate.RemovedBy != nil:
 			p.Skip(skipRemoved)
 		case !t.Placed:
 			p.Skip(skipUnplaced)
-		case a.hasLostReader(t):
-			p.Skip(skipLinked)
 		default:
 			a.check(p, t, &fate)
 		}
@@ -186,40 +184,56 @@ func (a *audit) explain(p *report.Property, t *prose.Token, fate *prose.Fate, r 
 		a.count(p)
 		return
 	}
-	if excuse := a.excuse(t, fate, r, queries); reason == "" && excuse != "" {
-		p.Skip(excuse)
+	if skip := a.whyUndecided(t, r, queries); reason == "" && skip != "" {
+		p.Skip(skip)
 		return
 	}
 	got := "it is not in its author's view_invalidated either"
 	if reason != "" {
 		got = "its author's view_invalidated lists it as " + reason
 	}
-	a.count(p)
-	p.Fail(report.At(a.end.At, r.host, t.Host).Ops(t.Op).Space(a.space.ID).Known(a.knownDefect(t, fate, r.host)),
+	excuse := a.excuse(t, fate, r, reason != "")
+	if excuse == nil {
+		a.Checked++
+	}
+	p.FailUnless(excuse, report.At(a.end.At, r.host, t.Host).Ops(t.Op).Space(a.space.ID).Known(a.knownDefect(t, fate, r.host)),
 		"%s at host %d does not show %s, the %s of %s by host %d, which was %s; %s",
 		queries[0].Do, r.host, quote(t.Text), t.Field, t.Write.Kind, t.Host, a.promise(t), got)
 }
 
-// excuse returns why a reader need not be shown a token that is not listed as lost, or "".
-func (a *audit) excuse(t *prose.Token, fate *prose.Fate, r reader, queries []prose.Query) string {
-	if slices.ContainsFunc(fate.Swept, a.mayHaveLeftTrash) || slices.ContainsFunc(fate.Undone, a.mayHaveComeTooLate) {
-		return skipRetention
-	}
-	if slices.ContainsFunc(queries, func(q prose.Query) bool { return a.viewOf(r, q).isCutOff }) {
+// whyUndecided returns why it proves nothing that a reader is not shown a token, or "".
+func (a *audit) whyUndecided(t *prose.Token, r reader, queries []prose.Query) string {
+	switch {
+	case a.isCutOff(r, queries):
 		return skipCutOff
-	}
-	if !holds(a.end.View, r.host, t.Op) {
-		switch {
-		case a.history.Truth.Due(t.DurableAt, 0) > a.end.At:
-			return skipNotDue
-		case a.mayHaveLostCopies(t):
-			return skipDisks
-		}
-	}
-	if a.isAtByzantineMercy(t) {
-		return skipByzantine
+	case a.history.Truth.Due(t.DurableAt, 0) > a.end.At && !holds(a.end.View, r.host, t.Op):
+		return skipNotDue
 	}
 	return ""
+}
+
+// isCutOff reports whether one of some views may have more than it shows.
+func (a *audit) isCutOff(r reader, queries []prose.Query) bool {
+	return slices.ContainsFunc(queries, func(q prose.Query) bool { return a.viewOf(r, q).isCutOff })
+}
+
+// excuse returns why a reader need not be shown a token, or nil.
+func (a *audit) excuse(t *prose.Token, fate *prose.Fate, r reader, isListedAsLost bool) *report.Excuse {
+	switch excuses := &a.props.excuses; {
+	case a.hasLostSource(t):
+		return excuses.sourceChanged
+	case a.hasLostReader(t):
+		return excuses.linked
+	case isListedAsLost:
+		return nil
+	case slices.ContainsFunc(fate.Swept, a.mayHaveLeftTrash), slices.ContainsFunc(fate.Undone, a.mayHaveComeTooLate):
+		return excuses.retention
+	case !holds(a.end.View, r.host, t.Op) && a.mayHaveLostCopies(t):
+		return excuses.disksLost
+	case a.isAtByzantineMercy(t):
+		return excuses.byzantine
+	}
+	return nil
 }
 
 // isInTrash reports whether an owner could restore a container that its creator has deleted.

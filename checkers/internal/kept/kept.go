@@ -39,10 +39,14 @@ type Checker struct {
 	auditedLife map[sim.HostID]uint32   // the last in which its user's own texts were sought
 }
 
-type properties struct{ final, durable, own *report.Property }
+type properties struct {
+	final, durable, own *report.Property
+	excuses             excuses
+}
 
 func declareProperties(t *report.Table) properties {
 	return properties{
+		excuses: declareExcuses(t),
 		final: t.Safety("final-text-shown",
 			"At the end, a text that was final is in its readers' application views, unless an entitled user asked to remove or replace it, or its container is in the trash."),
 		durable: t.Safety("durable-text-recoverable",
@@ -51,20 +55,6 @@ func declareProperties(t *report.Table) properties {
 			"After a restart, a tab that was over its storage budget shows the texts that it accepted from its user, also before it has caught up."),
 	}
 }
-
-// The reasons for which a text is skipped.
-const (
-	skipRemoved   = "an entitled user asked to remove it"
-	skipUnplaced  = "no reply names its container"
-	skipNoReader  = "none of its readers has a running host"
-	skipLinked    = "its only reader has since become another user's linked device"
-	skipNotDue    = "not yet due at its reader"
-	skipDisks     = "its operation was lost with disks, which durability checks"
-	skipByzantine = "a Byzantine user was entitled to remove it"
-	skipRetention = "it may have outlasted its time in the trash"
-	skipCutOff    = "beyond the limit of its view"
-	skipRunCut    = "run cut short"
-)
 
 // firstRelease is the node release from which hosts have view_invalidated.
 const firstRelease = 5

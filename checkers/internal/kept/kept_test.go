@@ -140,13 +140,16 @@ func (s *stage) Inspect(_ sim.HostID, query string) []byte {
 	return append([]byte{step.InspectLayout, byte(step.Shown)}, decode.Encode(view)...)
 }
 
-// outcome returns "fail", the known defect, the reason for which a text was skipped, or "pass".
+// outcome returns "fail", the known defect, the excuse, the reason for which a text was skipped, or "pass".
 func (s *stage) outcome() string {
 	v := s.Checkers[0].Verdict(sim.End{At: time.Hour, View: s})
 	if len(v.Known) > 0 {
 		return v.Known[0].Defect
 	}
 	for _, p := range v.Properties {
+		if len(p.Excused) > 0 && v.Outcome != sim.Fail {
+			return p.Excused[0].Excuse
+		}
 		if len(p.Skipped) > 0 && v.Outcome != sim.Fail {
 			return p.Skipped[0].Reason
 		}
@@ -221,7 +224,7 @@ func TestOutcomes(t *testing.T) {
 
 		{"its replacement was erased", skipRemoved, func(s *stage) { s.renameAndErase(admin) }},
 		{"a third user has erased its own texts", fail, func(s *stage) { s.renameAndErase(tom) }},
-		{"a search from before its key became a device", skipLinked, func(s *stage) {
+		{"a search from before its key became a device", "kept/linked-device", func(s *stage) {
 			s.final(mia, "save_room_search", fields{"phrase": "dates"})
 			s.write(mia, "accept_link", fields{"user": s.Truth.Hosts[tom-1].Identity[:]})
 		}},
@@ -276,9 +279,9 @@ func TestOutcomes(t *testing.T) {
 		}},
 		{"nobody is removed from its room", fail, func(s *stage) { s.call() }},
 
-		{"a Byzantine member may rename a task", skipByzantine, func(s *stage) { s.final(mia, "create_task", goal()) }},
+		{"a Byzantine member may rename a task", "kept/byzantine-remover", func(s *stage) { s.final(mia, "create_task", goal()) }},
 		{"but not invalidate it", fail, func(s *stage) { s.invalidate(s.final(mia, "create_task", goal())) }},
-		{"no host has it, and one is Byzantine", skipDisks, func(s *stage) {
+		{"no host has it, and one is Byzantine", "kept/disks-lost", func(s *stage) {
 			s.final(mia, "create_goal", goal())
 			s.gone = true
 		}},

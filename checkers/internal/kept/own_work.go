@@ -14,15 +14,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// The reasons for which a text is not sought at its own host.
-const (
-	skipOwnDisk  = "its host's disk was lost, damaged or restored"
-	skipRefused  = "its host's disk refused a commit, so the budget was not known in time"
-	skipCrowded  = "its host's pinned records filled the quota"
-	skipMayBeOut = "its user, or the creator of its container, may have lost a right"
-	skipQuota    = "a write since the restart may have taken its place in the user's quota"
-)
-
 // checkOwnWork looks for the texts that a tab accepted before its last boot, and has not applied since. It asks each boot once.
 func (c *Checker) checkOwnWork(at time.Duration, v sim.View) {
 	if len(c.history.LeftOffDisk) == 0 {
@@ -80,38 +71,40 @@ func (a *audit) checkOwn(t *prose.Token) {
 		a.count(p)
 		return
 	}
-	if excuse := a.excuseOwn(t, queries); excuse != "" {
-		p.Skip(excuse)
+	if a.isCutOff(author, queries) {
+		p.Skip(skipCutOff)
 		return
 	}
-	a.count(p)
-	p.Fail(report.At(a.end.At, t.Host).Ops(t.Op).Space(a.space.ID),
+	excuse := a.excuseOwn(t)
+	if excuse == nil {
+		a.Checked++
+	}
+	p.FailUnless(excuse, report.At(a.end.At, t.Host).Ops(t.Op).Space(a.space.ID),
 		"%s at host %d does not show %s, the %s of %s, which that host accepted at %v before it restarted",
 		queries[0].Do, t.Host, quote(t.Text), t.Field, t.Write.Kind, t.RepliedAt)
 }
 
-// excuseOwn returns why a token's own host need not show it, or "".
-func (a *audit) excuseOwn(t *prose.Token, queries []prose.Query) string {
+// excuseOwn returns why a token's own host need not show it, or nil.
+func (a *audit) excuseOwn(t *prose.Token) *report.Excuse {
+	excuses := &a.props.excuses
 	_, wasRefused := a.history.CommitRefusedAt[t.Host]
 	room, inRoom := a.ledger.RoomOf(t)
 	mayBeOut := func(p prose.Place) bool { return a.mayHaveLostRight(p.Creator()) }
 	switch {
 	case a.history.MayHaveLostDisk(t.Host, 0):
-		return skipOwnDisk
+		return excuses.ownDisk
 	case wasRefused:
-		return skipRefused
+		return excuses.refused
 	case a.crowded[t.Host]:
-		return skipCrowded
+		return excuses.crowded
 	case a.mayHaveLostRight(t.Identity), slices.ContainsFunc(t.Places, mayBeOut), inRoom && room.HasRemovals():
-		return skipMayBeOut
+		return excuses.rightLost
 	case a.space.HasQuota(t.Identity) && a.wroteSinceRestart(t):
-		return skipQuota
+		return excuses.quota
 	case a.isAtByzantineMercy(t):
-		return skipByzantine
-	case slices.ContainsFunc(queries, func(q prose.Query) bool { return a.viewOf(reader{t.Host, t.Identity}, q).isCutOff }):
-		return skipCutOff
+		return excuses.byzantine
 	}
-	return ""
+	return nil
 }
 
 // mayHaveLostRight reports whether a user's role is not steady, in a space in which somebody asked to end or limit a right.

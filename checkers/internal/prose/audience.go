@@ -39,6 +39,8 @@ type Circle struct {
 	space   map[decode.Key]bool   // nil if anyone may have a role
 	scopes  []map[decode.Key]bool // a reader is in one of these too, unless there are none
 	namesOf func(decode.Key) []decode.Key
+
+	ignoresDoubt bool // see DespiteDoubt
 }
 
 // The values of Circle.Doubt.
@@ -74,7 +76,15 @@ func (c *Circle) Has(who decode.Key) bool {
 
 // Of returns who may read a token under the rules of a charter version that has some defects.
 func (a *Audiences) Of(t *Token, defects ...truth.Gap) *Circle {
-	c := &Circle{writers: a.namesOf(t.Identity), namesOf: a.namesOf}
+	return a.circleOf(t, false, defects)
+}
+
+// DespiteDoubt returns who may read a token if its room counts, although that is contested or was unknown to its writer. The
+// doubt remains for what was written before the room.
+func (a *Audiences) DespiteDoubt(t *Token) *Circle { return a.circleOf(t, true, nil) }
+
+func (a *Audiences) circleOf(t *Token, ignoresDoubt bool, defects []truth.Gap) *Circle {
+	c := &Circle{writers: a.namesOf(t.Identity), namesOf: a.namesOf, ignoresDoubt: ignoresDoubt}
 	isJoined := a.Joined && isForItsTime(t.Kind) && !slices.Contains(defects, truth.AgentsQuoteToNewcomers)
 	c.space = a.membersOf(&a.space, t, a.space.removals, isJoined)
 	switch name := t.Kind.Name; {
@@ -145,7 +155,9 @@ func (a *Audiences) limitToRoom(c *Circle, t *Token, isJoined, mayReturn bool) {
 		return
 	}
 	isUnaware := func(w *Write) bool { return w != room.Creation && !a.order.Knew(w.Request, room.Creation.Request) }
+	isEarlier := func(w *Write) bool { return w != room.Creation && a.order.Precedes(w.Request, room.Creation.Request) }
 	switch {
+	case c.ignoresDoubt && !slices.ContainsFunc(t.Makers(), isEarlier):
 	case room.Contested:
 		c.Doubt = DoubtContested
 		return

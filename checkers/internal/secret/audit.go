@@ -37,7 +37,11 @@ type text struct {
 	circle *prose.Circle
 	marks  []holdings.Mark // those that the run was searched for
 	skip   string          // why it has no audience after all
+	excuse *report.Excuse  // why outsiders may read it
 }
+
+// isPromised reports whether a text has an audience, and no excuse for leaving it.
+func (t *text) isPromised() bool { return !t.circle.IsPublic() && t.skip == "" && t.excuse == nil }
 
 // leak is a text that some users can read.
 type leak struct {
@@ -82,12 +86,19 @@ func (a *audit) run() {
 	}
 	a.probe()
 	for _, t := range a.texts {
+		if t.isPromised() {
+			a.check(t)
+		}
+	}
+	for _, t := range a.texts { // only now, since a text's audience may explain what looks like the leak of another
+		a.narrow(t)
+	}
+	for _, t := range a.texts {
 		switch {
-		case t.circle.IsPublic() && t.circle.Doubt == "":
 		case t.skip != "":
 			a.props.notReadable.Skip(t.skip)
 			a.props.notShown.Skip(t.skip)
-		default:
+		case t.excuse != nil:
 			a.check(t)
 		}
 	}
@@ -108,9 +119,9 @@ func (a *audit) newText(t *prose.Token) *text {
 	case a.opOf(t.Request) == nil:
 		x.skip = skipUnsigned
 	case isScoped && slices.ContainsFunc(t.Makers(), isOld):
-		x.skip = skipOldWriter
+		x.excuse = a.props.excuses.oldWriter
 	case x.circle.MayLackRoom && slices.ContainsFunc(t.Makers(), isPlain):
-		x.skip = skipRoomVoid
+		x.excuse = a.props.excuses.roomInvalidated
 	}
 	for _, m := range holdings.MarksOf(t.Text) {
 		// The users of Byzantine hosts write the same phrases as others, but never the same tokens.
@@ -127,8 +138,10 @@ func (a *audit) check(t *text) {
 		a.props.notReadable.Skip(skipNotFound)
 		return
 	}
-	a.Checked++
-	marks := slices.DeleteFunc(slices.Clone(t.marks), func(m holdings.Mark) bool { return !a.isConfined(m) })
+	if t.isPromised() {
+		a.Checked++
+	}
+	marks := slices.DeleteFunc(slices.Clone(t.marks), func(m holdings.Mark) bool { return !a.isConfined(m, t) })
 	a.decide(a.props.notReadable, t, append(own, a.leaksOfCopies(t, marks)...))
 	switch {
 	case len(t.marks) == 0:
@@ -141,8 +154,9 @@ func (a *audit) check(t *text) {
 }
 
 // isConfined reports whether users have put a mark only into texts that have an audience, and into searches of their own replica.
-func (a *audit) isConfined(m holdings.Mark) bool {
-	isOpen := func(t *text) bool { return t.circle.IsPublic() || t.skip != "" }
+// For a text without an excuse, those texts must have none either.
+func (a *audit) isConfined(m holdings.Mark, of *text) bool {
+	isOpen := func(t *text) bool { return !t.isPromised() && (t.excuse == nil || of.excuse == nil) }
 	return len(a.sources[m]) > 0 && !slices.ContainsFunc(a.sources[m], func(r *model.Request) bool {
 		staysLocal := r.FirstStatus == step.Denied || r.Kind == "query" || r.Kind == "search_index"
 		return !staysLocal && (a.textsOf[r] == nil || slices.ContainsFunc(a.textsOf[r], isOpen))
@@ -248,19 +262,25 @@ func (a *audit) leaksOfReplies(t *text, marks []holdings.Mark) (leaks []leak) {
 // decide counts one case of a property. It reports the first leak that nothing explains, or else the first that a known defect does.
 func (a *audit) decide(p *report.Property, t *text, leaks []leak) {
 	leaks = slices.DeleteFunc(leaks, a.hasOtherSource)
-	found := len(leaks)
-	leaks = slices.DeleteFunc(leaks, func(x leak) bool { return !x.isOwnPlaintext && a.mayBeBetrayed(t, x.mark) })
-	if len(leaks) == 0 && found > 0 {
-		p.Skip(skipByzantine)
-		return
-	}
-	p.Check()
 	if len(leaks) == 0 {
+		p.Check()
 		return
 	}
-	x := leaks[max(0, slices.IndexFunc(leaks, func(x leak) bool { return a.knownDefect(t, x) == nil }))]
+	excuse := t.excuse
+	unbetrayed := slices.DeleteFunc(slices.Clone(leaks), func(x leak) bool { return !x.isOwnPlaintext && a.mayBeBetrayed(t, x.mark) })
+	if len(unbetrayed) > 0 {
+		leaks = unbetrayed
+	} else if excuse == nil {
+		excuse = a.props.excuses.byzantine
+	}
+	x := leaks[0]
+	var known *truth.KnownGap
+	if excuse == nil {
+		x = leaks[max(0, slices.IndexFunc(leaks, func(x leak) bool { return a.knownDefect(t, x) == nil }))]
+		known = a.knownDefect(t, x)
+	}
 	where := report.At(a.end.At, x.host, t.Host).Ops(a.opOf(t.Request).ID).Space(a.space.ID)
-	p.Fail(where.Known(a.knownDefect(t, x)), "%.60q, the %s of %s by host %d, is for its %s alone, but host %d %s",
+	p.FailUnless(excuse, where.Known(known), "%.60q, the %s of %s by host %d, is for its %s alone, but host %d %s",
 		strings.TrimSpace(t.Text), t.Field, t.Write.Kind, t.Host, t.circle.Name, x.host, x.what)
 }
 

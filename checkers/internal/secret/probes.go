@@ -54,7 +54,7 @@ func (a *audit) probe() {
 // queriesOf returns the requests that would show a user the last texts that are not for that user, and whether there are such texts.
 func (a *audit) queriesOf(user decode.Key) (queries []prose.Query, isOutsider bool) {
 	for _, t := range slices.Backward(a.texts) {
-		if t.skip != "" || len(t.marks) == 0 || t.circle.Has(user) {
+		if !t.isPromised() || len(t.marks) == 0 || t.circle.Has(user) {
 			continue
 		}
 		isOutsider = true

@@ -64,27 +64,20 @@ type showKey struct {
 	user decode.Key
 }
 
-type properties struct{ notShown, notReadable *report.Property }
+type properties struct {
+	notShown, notReadable *report.Property
+	excuses               excuses
+}
 
 func declareProperties(t *report.Table) properties {
 	return properties{
+		excuses: declareExcuses(t),
 		notShown: t.Safety("not-shown",
 			"No reply shows a text to a user outside its audience, and neither do the graph and the views of such a user at the end."),
 		notReadable: t.Safety("not-readable",
 			"No host outside a text's audience can read its operation, or any copy in its frames and on its disk, with the keys that its users were given."),
 	}
 }
-
-// The reasons for which a text is skipped, besides the doubts of package prose.
-const (
-	skipUnsigned  = "its operation reached no replica"
-	skipNotFound  = "it is not in its operation as it was written"
-	skipNoMark    = "it is too common to search for"
-	skipRepeated  = "a user has repeated it elsewhere"
-	skipByzantine = "a Byzantine user was in its audience"
-	skipRoomVoid  = "its room may have been invalidated"
-	skipOldWriter = "its writer's release has no private operations"
-)
 
 // firstRelease is the node release from which rooms are private.
 const firstRelease = 5

@@ -150,7 +150,7 @@ func TestKnownDefects(t *testing.T) {
 func TestExcuses(t *testing.T) {
 	revokeMia := func(s *stage) { s.change(admin, "revoke", mia) }
 	checkShowings(t, 3, []showing{
-		{"a Byzantine member", owner, skipByzantine, then("private", func(s *stage) { s.turnByzantine(); s.add(mia, lara) })},
+		{"a Byzantine member", owner, "secret/byzantine-reader", then("private", func(s *stage) { s.turnByzantine(); s.add(mia, lara) })},
 		{"a Byzantine outsider", owner, fail, then("private", (*stage).turnByzantine)},
 
 		{"repeated in public", owner, skipRepeated, then("private", func(s *stage) { s.write(tom, "create_goal", fields{"title": secretText}) })},
@@ -162,17 +162,17 @@ func TestExcuses(t *testing.T) {
 			s.tell()
 			s.write(mia, "create_room", fields{"kind": "private", "channel": s.channel})
 		}},
-		{"a second room", owner, prose.DoubtContested, then("private", func(s *stage) {
+		{"a second room", owner, "secret/several-rooms", then("private", func(s *stage) {
 			s.write(mia, "create_room", fields{"kind": "guild", "channel": s.channel})
 		})},
-		{"its room's creator was removed meanwhile", owner, skipRoomVoid, func(s *stage) {
+		{"its room's creator was removed meanwhile", owner, "secret/room-invalidated", func(s *stage) {
 			s.concurrently(func() { s.open("private") }, func() { revokeMia(s) })
 			s.tell()
 		}},
 		{"and its writer did not know that", owner, fail, func(s *stage) {
 			s.concurrently(func() { s.open("private"); s.tell() }, func() { revokeMia(s) })
 		}},
-		{"written by release 4", owner, skipOldWriter, then("private", func(s *stage) { s.Truth.Hosts[mia-1].Schema = 4 })},
+		{"written by release 4", owner, "secret/old-writer", then("private", func(s *stage) { s.Truth.Hosts[mia-1].Schema = 4 })},
 		{"written by release 5", owner, fail, then("private", func(s *stage) { s.Truth.Hosts[mia-1].Schema = 5 })},
 	})
 }

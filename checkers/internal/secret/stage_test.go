@@ -145,6 +145,9 @@ func (s *stage) outcome(property string) string {
 		if p.ID == property && p.Violated > 0 {
 			return fail
 		}
+		if p.ID == property && len(p.Excused) > 0 {
+			return p.Excused[0].Excuse
+		}
 		for _, skipped := range p.Skipped {
 			if p.ID == property && skipped.Reason != skipNoMark {
 				outcome = skipped.Reason

@@ -8,6 +8,9 @@ import (
 
 // Truth is the ground truth of a run: what the builder of a scenario knows and no node does. It says which hosts are
 // honest, and holds the parameters from which the checkers compute every deadline and bound.
+// Its fields are those of [truth.Truth]:
+//
+//	go doc github.com/lifegraph-os/lgos-sim/checkers/internal/truth.Truth
 type Truth = truth.Truth
 
 // Host is the ground truth about one host.

@@ -40,3 +40,18 @@ func (b *builder) faultOf(w sim.Window) (sim.Fault, error) {
 	}
 	return fault.New(w)
 }
+
+// customSeat passes a host's seat through the processes of the extensions, and then through Settings.Seat.
+func (b *builder) customSeat(h sim.HostID, seat sim.Seat) sim.Seat {
+	for _, kind := range spec.ExtensionsOf(&b.scenario).Processes {
+		seat = kind.Seat(h, seat)
+	}
+	if b.settings.Seat != nil {
+		seat = b.settings.Seat(h, seat)
+	}
+	return seat
+}
+
+func (b *builder) hasCustomSeats() bool {
+	return b.settings.Seat != nil || len(spec.ExtensionsOf(&b.scenario).Processes) > 0
+}

@@ -51,9 +51,7 @@ func (b *builder) externalProcesses(seed sim.Seed) (seats []sim.Seat) {
 		seat := sim.Seat{New: func(life uint32) sim.Process {
 			return programs[min(int(life), len(programs))-1].Node(m.host, links[m.host])
 		}}
-		if b.settings.Seat != nil {
-			seat = b.settings.Seat(m.host, seat)
-		}
+		seat = b.customSeat(m.host, seat)
 		seats = append(seats, seat)
 	}
 	return seats

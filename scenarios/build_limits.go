@@ -64,7 +64,7 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 		Jobs:         jobs,
 	}
 	b.addDeclaredLimits(t)
-	if page := spec.Page(s.Node); b.settings.Seat == nil { // a user's wrapper need not forward sim.Pager
+	if page := spec.Page(s.Node); !b.hasCustomSeats() { // a user's wrapper need not forward sim.Pager
 		t.Node.Boot = checkers.BootFigures{
 			Records: page, Bytes: 256 * page, Slice: 4 * page,
 			Read: diskProfile(s.Disk).Read, Verify: timing.BootVerify, Replay: timing.BootReplay,

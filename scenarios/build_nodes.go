@@ -97,9 +97,7 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 			inner := func(life uint32) *node.Node { return path.at(life).newNode(configAt(life)) }
 			seat.Liar, seat.New = m.group.Liar.Kind(), adv.wrap(m, inner)
 		}
-		if b.settings.Seat != nil {
-			seat = b.settings.Seat(m.host, seat)
-		}
+		seat = b.customSeat(m.host, seat)
 		if m.absent {
 			seat = sim.Seat{Liar: absent, New: func(uint32) sim.Process { return idleProcess{} }}
 		}

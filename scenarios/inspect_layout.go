@@ -48,6 +48,9 @@ func (p *PlanFile) Stage() (*Stage, error) {
 		m := &b.layout.hosts[i]
 		s.Hosts = append(s.Hosts, StageHost{Group: m.group.Name, Role: m.group.Role, Liar: strategyOf(m.group), Device: m.group.Device, Site: b.config.Net.Site(m.host),
 			Kernel: m.group.Kernel, Spaces: m.spaces, Absent: m.absent, Nodeless: spec.Nodeless(m.group), Identity: m.identity})
+		if !m.absent && !spec.Nodeless(m.group) {
+			s.Hosts[i].Liar = s.seats[i].Liar // a custom process may be Byzantine in an honest group
+		}
 	}
 	for i := range b.layout.spaces {
 		s.Spaces = append(s.Spaces, StageSpace{b.layout.spaces[i].name, b.layout.spaces[i].id})

@@ -12,7 +12,7 @@ import (
 // file: errors of a run name their lines too, and Warnings returns the file's warnings.
 func Load(path string) (Scenario, error) { return LoadWith(path, Extensions{}) }
 
-// LoadWith is Load for a file that may use the workloads and faults of extensions. The scenario keeps the extensions.
+// LoadWith is Load for a file that may use extensions, which the scenario keeps.
 func LoadWith(path string, x Extensions) (Scenario, error) {
 	b, err := bounded.ReadRegular(path, bounded.Limit{Bytes: spec.MaxFile, Of: "a scenario"})
 	if err != nil {
@@ -23,8 +23,11 @@ func LoadWith(path string, x Extensions) (Scenario, error) {
 }
 
 // Parse is Load for the content of a file. The scenario is plain data, and does not remember the file.
-func Parse(file string, b []byte) (Scenario, error) {
-	s, err := spec.Read(file, b, Extensions{}, dryRun)
+func Parse(file string, b []byte) (Scenario, error) { return ParseWith(file, b, Extensions{}) }
+
+// ParseWith is Parse with extensions, which the scenario keeps.
+func ParseWith(file string, b []byte, x Extensions) (Scenario, error) {
+	s, err := spec.Read(file, b, x, dryRun)
 	return spec.WithoutSource(s), err
 }
 

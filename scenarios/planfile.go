@@ -26,6 +26,8 @@ type PlanFile struct {
 	Plan     sim.Plan
 	Jobs     []sim.JobResult
 	Bound    uint64 // event limit for a run that has failed by then and may never become quiescent; 0 means none
+
+	code userCode // of the run that left it, see Outcome.PlanFile
 }
 
 // planYAML is the on-disk form of a PlanFile.
@@ -40,7 +42,8 @@ type planYAML struct {
 	Set      map[string]string `yaml:"set,omitempty"`
 	Data     map[string]string `yaml:"data,omitempty"` // file to SHA-256, in hexadecimal
 	Against  *againstYAML      `yaml:"against,omitempty"`
-	Builds   map[string]string `yaml:"builds,omitempty"` // compiled build to SHA-256, in hexadecimal
+	Builds   map[string]string `yaml:"builds,omitempty"`     // compiled build to SHA-256, in hexadecimal
+	Needs    []string          `yaml:"extensions,omitempty"` // see Extensions.Names
 	Scenario Scenario          `yaml:"scenario"`
 	Zeros    []string          `yaml:"zeros,omitempty"` // the keys of the scenario whose 0 does not stand for the default
 	Plan     string            `yaml:"plan"`            // the text form of sim.Plan
@@ -78,6 +81,7 @@ func (p *PlanFile) Bytes() ([]byte, error) {
 	if y.Builds = spec.PinnedBuilds(&p.Scenario); p.Settings.Against != "" {
 		y.Against = &againstYAML{p.Settings.Against, p.Settings.AgainstShare, p.Settings.AgainstHosts}
 	}
+	y.Needs = spec.NeededExtensions(&p.Scenario, p.Settings.Set, &p.Plan)
 	y.Scenario.Node.Kernel = spec.Release(&p.Scenario, Group{}) // pin it: a later build has a different default
 	if y.Files, err = packFiles(spec.StoredData(&p.Scenario)); err != nil {
 		return nil, err
@@ -88,10 +92,12 @@ func (p *PlanFile) Bytes() ([]byte, error) {
 	return yaml.MarshalWithOptions(y, yaml.IndentSequence(true), yaml.UseLiteralStyleIfMultiline(true))
 }
 
-// ReadPlan reads a plan file. An error names the file and the field.
+// ReadPlan reads a plan file. An error names the file and the field. For the plan of a run in this process, use
+// Outcome.PlanFile, which keeps its extensions.
 func ReadPlan(file string, b []byte) (*PlanFile, error) { return ReadPlanWith(file, b, Extensions{}) }
 
-// ReadPlanWith is ReadPlan for the plan of a scenario with extensions.
+// ReadPlanWith is ReadPlan for the plan of a scenario with extensions. x must have those that the plan names; any further
+// checkers and processes join its runs.
 func ReadPlanWith(file string, b []byte, x Extensions) (*PlanFile, error) {
 	if err := spec.CheckExtensions(x); err != nil {
 		return nil, err
@@ -107,6 +113,9 @@ func ReadPlanWith(file string, b []byte, x Extensions) (*PlanFile, error) {
 		y.Scenario = y.Scenario.With(x)
 	}
 	doc, _ := yamlfile.Decode(file, b, &y, spec.UnionsWith(x))
+	if _, err := x.Select(y.Needs); err != nil {
+		return fail("extensions: %w; open it from Go, with simtest.Replay or scenarios.ReadPlanWith", err)
+	}
 	if err := doc.Err(); err != nil && (y.Version == 0 || y.Version == planVersion) {
 		return nil, err
 	}
@@ -163,6 +172,7 @@ func (p *PlanFile) Run(set Settings) (*Outcome, error) {
 	if p.Bound > 0 {
 		set.Limits.MaxEvents = min(p.Bound, cmp.Or(set.Limits.MaxEvents, p.Bound))
 	}
+	p.code.complete(&set)
 	return run(p.Scenario, set, p)
 }
 

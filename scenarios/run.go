@@ -29,6 +29,7 @@ type Outcome struct {
 	Workloads []string                  // the kind of workload of each of the plan's first scripts, or ""; nil in a replay
 
 	hosts []checkers.Host
+	code  userCode
 }
 
 // Run generates a plan for the scenario and runs it. An error means that the scenario or the settings are wrong, or that a
@@ -112,6 +113,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 		return nil, err
 	}
 	out := &Outcome{Plan: text, Result: res, World: w, Evidence: evidence(b.config.Checkers), hosts: b.truth.Hosts}
+	out.code = userCodeOf(&s, set)
 	out.Groups = b.layout.groups()
 	if p == nil {
 		out.Workloads = b.workloadOfEachScript()
@@ -193,10 +195,15 @@ func Check(s Scenario, set Settings) error {
 	if err != nil {
 		return err
 	}
-	if ok, why := Expected(o); !ok {
-		return fmt.Errorf("%s: %s; %s", results.Decide(o.Record.Result()), why, o.Record.Command())
+	ok, why := Expected(o)
+	if ok {
+		return nil
 	}
-	return nil
+	repeat := o.Record.Command()
+	if !o.code.isEmpty() { // the command would run without it, and might pass
+		repeat = fmt.Sprintf("repeat %s from Go, since lgos-sim lacks this program's code", o.Record.Name())
+	}
+	return fmt.Errorf("%s: %s; %s", results.Decide(o.Record.Result()), why, repeat)
 }
 
 // GCPercent is the garbage collection target for small runs, where memory is cheaper than time: at Go's default of 100,

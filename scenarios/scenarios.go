@@ -3,6 +3,9 @@
 //
 // Use Find or All for a built-in scenario, Load for a file, or Draw for a random one. docs/reference/keys.md describes
 // every field.
+//
+// [Extensions] adds a program's own code. [CheckerKind], [WorkloadKind], [FaultKind], [Strategies] and [ProcessKind] each
+// have an example. In a Go test, start with package simtest.
 package scenarios
 
 //go:generate go test ./internal/refgen -run TestGeneratedFilesAreCurrent -update
@@ -13,7 +16,9 @@ import (
 
 // The types that describe a scenario. Each is documented field by field in package scenarios/internal/spec.
 type (
-	// Scenario describes one simulation. It prints to YAML and parses back.
+	// Scenario describes one simulation. It prints to YAML and parses back. Its fields are those of [spec.Scenario]:
+	//
+	//	go doc github.com/lifegraph-os/lgos-sim/scenarios/internal/spec.Scenario
 	Scenario = spec.Scenario
 	// Group describes a set of hosts that are configured alike.
 	Group = spec.Group
@@ -57,7 +62,9 @@ type (
 
 // The types that describe one run of a scenario.
 type (
-	// Settings holds the seed, size, overrides, limits and hooks of a run.
+	// Settings holds the seed, size, overrides, limits and hooks of a run. Its fields are those of [spec.Settings]:
+	//
+	//	go doc github.com/lifegraph-os/lgos-sim/scenarios/internal/spec.Settings
 	Settings = spec.Settings
 	// Limits holds the resource limits that end a run with the outcome unknown.
 	Limits = spec.Limits
@@ -69,14 +76,27 @@ type (
 
 // The types with which a program adds to the built-in kinds. See Scenario.With and LoadWith.
 type (
-	// Extensions holds the checkers, workloads and faults that a program adds.
+	// Extensions holds the checkers, workloads, faults, gossip strategies and processes that a program adds.
+	// Its fields are those of [spec.Extensions]:
+	//
+	//	go doc github.com/lifegraph-os/lgos-sim/scenarios/internal/spec.Extensions
 	Extensions = spec.Extensions
-	// CheckerKind is a checker that joins every run.
+	// CheckerKind is a checker that joins every run. Its fields are those of [spec.CheckerKind]:
+	//
+	//	go doc github.com/lifegraph-os/lgos-sim/scenarios/internal/spec.CheckerKind
 	CheckerKind = spec.CheckerKind
-	// WorkloadKind is a kind of workload: its spec and its client.
+	// WorkloadKind is a kind of workload: its spec and its client. Its fields are those of [spec.WorkloadKind]:
+	//
+	//	go doc github.com/lifegraph-os/lgos-sim/scenarios/internal/spec.WorkloadKind
 	WorkloadKind = spec.WorkloadKind
-	// FaultKind is a kind of fault: its spec and the fault itself.
+	// FaultKind is a kind of fault: its spec and the fault itself. Its fields are those of [spec.FaultKind]:
+	//
+	//	go doc github.com/lifegraph-os/lgos-sim/scenarios/internal/spec.FaultKind
 	FaultKind = spec.FaultKind
+	// ProcessKind replaces or wraps the processes of some hosts. Its fields are those of [spec.ProcessKind]:
+	//
+	//	go doc github.com/lifegraph-os/lgos-sim/scenarios/internal/spec.ProcessKind
+	ProcessKind = spec.ProcessKind
 )
 
 // Keys returns the keys that --set accepts for a scenario.

@@ -339,7 +339,7 @@ func (f *replayFlags) replayHost(cmd *cobra.Command, t *target, set scenarios.Se
 				return err
 			}
 		}
-		if plan, err = scenarios.ReadPlan("plan", o.Plan); err != nil {
+		if plan, err = o.PlanFile(); err != nil {
 			return err
 		}
 	}

@@ -20,7 +20,7 @@ type shownRun struct {
 }
 
 func newShownRun(o *scenarios.Outcome) (*shownRun, error) {
-	plan, err := scenarios.ReadPlan("plan", o.Plan)
+	plan, err := o.PlanFile()
 	if err != nil {
 		return nil, err
 	}

@@ -18,7 +18,7 @@ import (
 // finite rates and congestion control, unless the settings bandwidth and congestion say otherwise.
 type GossipOptions struct {
 	Strategies []string
-	Own        scenarios.Strategies // custom strategies, which Strategies may name
+	Own        scenarios.Strategies // custom strategies, beside those of Scenario's extensions; all run unless Strategies selects
 	Nodes      []int
 	Degrees    []int               // sizes of the active view, where 0 is each strategy's default; nil gives all strategies the same one
 	Set        map[string][]string // values to try for each scenario setting
@@ -158,10 +158,19 @@ func (o *GossipOptions) cases() []GossipCase {
 }
 
 func (o *GossipOptions) strategies() []string {
-	if len(o.Strategies) == 0 {
-		return []string{"plumtree", "gossipsub", "flood"}
+	if len(o.Strategies) > 0 {
+		return o.Strategies
 	}
-	return o.Strategies
+	own := scenarios.Strategies{}
+	maps.Copy(own, o.Own)
+	if o.Scenario != nil {
+		maps.Copy(own, spec.ExtensionsOf(o.Scenario).Strategies)
+	}
+	names := []string{"plumtree", "gossipsub", "flood"}
+	for _, name := range names {
+		delete(own, name)
+	}
+	return append(names, slices.Sorted(maps.Keys(own))...)
 }
 
 // degree returns the degree of a case that has none. Unless each strategy's default was asked for, all get the largest

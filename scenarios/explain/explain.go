@@ -85,7 +85,7 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 		return nil, err
 	}
 	x.rec, x.view = &o.Record, o.World
-	err = x.readPlan(o.Plan)
+	err = x.readPlan(o)
 	if err != nil {
 		return nil, err
 	}
@@ -134,8 +134,8 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 }
 
 // readPlan reads the plan that the first run left, with its hosts and spaces.
-func (x *explainer) readPlan(text []byte) (err error) {
-	x.plan, err = scenarios.ReadPlan("plan", text)
+func (x *explainer) readPlan(o *scenarios.Outcome) (err error) {
+	x.plan, err = o.PlanFile()
 	if err != nil {
 		return err
 	}

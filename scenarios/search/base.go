@@ -5,12 +5,15 @@ import (
 	"fmt"
 
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 
-// BaseText is a scenario of a sweep in a form that can be sent to another process.
+// BaseText is a scenario of a sweep in a form that can be copied, and sent to another process.
 type BaseText struct {
 	YAML  string
 	Lines Lines
+
+	Extensions scenarios.Extensions `json:"-"` // another process gets their names, and must have its own
 }
 
 // Lines holds the lines of a scenario's steps and assertions in the user's file, which differ from those in its text.
@@ -22,7 +25,7 @@ type Lines struct {
 // TextOf returns the text of a scenario.
 func TextOf(s scenarios.Scenario) (BaseText, error) {
 	text, err := s.YAML()
-	b := BaseText{YAML: string(text)}
+	b := BaseText{YAML: string(text), Extensions: spec.ExtensionsOf(&s)}
 	for _, step := range s.Steps {
 		b.Lines.Steps = append(b.Lines.Steps, step.Line)
 	}
@@ -32,9 +35,9 @@ func TextOf(s scenarios.Scenario) (BaseText, error) {
 	return b, err
 }
 
-// Parse returns a new copy of the scenario. It is an element of Swarm.Bases.
+// Parse returns a new copy of the scenario, with its extensions. It is an element of Swarm.Bases.
 func (b BaseText) Parse() (scenarios.Scenario, error) {
-	s, err := scenarios.Parse("scenario of the sweep", []byte(b.YAML))
+	s, err := scenarios.ParseWith("scenario of the sweep", []byte(b.YAML), b.Extensions)
 	if err != nil {
 		return s, err
 	}
@@ -53,6 +56,7 @@ func (b BaseText) Parse() (scenarios.Scenario, error) {
 // AddBase adds a scenario to Bases. It returns an error if the scenario cannot run with the swarm's settings, with the
 // lines of the file that the scenario was loaded from.
 func (w *Swarm) AddBase(s scenarios.Scenario) error {
+	s = spec.Extend(s, w.Extensions)
 	_, err := scenarios.NewPlan(s, scenarios.Settings{Seed: 1, Nodes: w.NodesOf(s), Set: w.Set})
 	err = cmp.Or(err, scenarios.CheckExec(s))
 	if err != nil {

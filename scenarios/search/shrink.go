@@ -76,6 +76,7 @@ type attempt struct {
 // Shrink reduces a failing plan for as long as it fails with the same Kind.
 func Shrink(p *scenarios.PlanFile, o Shrinking) (*Shrunk, error) {
 	started := time.Now()
+	p = withStrategies(p, o.Base)
 	out, err := shrink(p, o, true)
 	if errors.Is(err, errNeedsAllCheckers) {
 		out, err = shrink(p, o, false)

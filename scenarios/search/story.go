@@ -53,6 +53,8 @@ type storyWriter struct {
 	seed   uint64
 	tries  int
 	events uint64 // limit of each run
+
+	custom []scenarios.Fault // of extensions. They stay as written, since only their code knows what a window means
 }
 
 // WriteStory turns a shrunk plan into a scenario with steps. It records the requests that the clients make, replaces their ids
@@ -66,6 +68,7 @@ func WriteStory(shrunk *Shrunk, o Shrinking) (*Story, error) {
 	}
 	o.Tries = cmp.Or(o.Tries, shrinkRuns)
 	w := &storyWriter{o: o, kind: shrunk.kind, trials: shrunk.trials, events: cmp.Or(shrunk.Plan.Bound, max(8*shrunk.Record.Events, 1<<20))}
+	w.custom = extensionFaults(&cmp.Or(shrunk.original, shrunk.Plan).Scenario)
 	err := w.beginWith(shrunk.Plan)
 	// A shrunk plan has no request to spare, so the slightly different times of steps may lose its failure.
 	mayRetry := shrunk.original != nil && shrunk.Before.Hosts <= maxRetryHosts && shrunk.Before.Requests > shrunk.After.Requests
@@ -149,7 +152,15 @@ func (w *storyWriter) firstSignIn(s *scenarios.Scenario) scenarios.Step {
 // text prints a draft.
 func (w *storyWriter) text(d draft) ([]byte, error) {
 	s := d.scenario
+	for _, f := range w.custom {
+		if slices.ContainsFunc(d.windows, func(window sim.Window) bool { return window.Kind == f.Kind() }) {
+			s.Faults = append(s.Faults, f)
+		}
+	}
 	for _, window := range d.windows {
+		if slices.ContainsFunc(w.custom, func(f scenarios.Fault) bool { return f.Kind() == window.Kind }) {
+			continue
+		}
 		f, err := faultOf(window, w.cast.groupsOf)
 		if err != nil {
 			return nil, err
@@ -168,7 +179,7 @@ func (w *storyWriter) read(d draft) (scenarios.Scenario, error) {
 		return scenarios.Scenario{}, err
 	}
 	if len(text) <= spec.MaxFile {
-		return scenarios.Parse("story.yaml", text)
+		return scenarios.ParseWith("story.yaml", text, spec.ExtensionsOf(&d.scenario))
 	}
 	steps := d.scenario.Steps
 	if len(steps) == 1 {
@@ -197,7 +208,7 @@ func (w *storyWriter) runWith(d draft, seed uint64, set scenarios.Settings) (*sc
 	if err != nil {
 		return nil, nil, err
 	}
-	p, err := scenarios.NewPlan(s, scenarios.Settings{Seed: seed})
+	p, err := scenarios.NewPlan(s, scenarios.Settings{Seed: seed, Strategies: set.Strategies})
 	if err != nil {
 		return nil, nil, err
 	}

@@ -69,6 +69,10 @@ type Swarm struct {
 
 	Against Against
 
+	// Extensions join every run, beside those of its base. A generated run uses one of their gossip strategies, if there are
+	// any, unless Set selects a strategy. It has only built-in workloads and faults.
+	Extensions scenarios.Extensions
+
 	Generator int // the version that generates scenarios if there are no Bases; 0 means 1
 }
 
@@ -120,8 +124,12 @@ func (w *Swarm) make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, v 
 		if err != nil {
 			return s, set, v, err
 		}
+		s = spec.Extend(s, w.Extensions)
 		set.Nodes = w.NodesOf(s)
 		v.resized = set.Nodes != s.Nodes
+	}
+	if v.generated {
+		s = w.extendGenerated(s, r[0])
 	}
 	for _, n := range r[1:] {
 		d := w.streamFor("mutate", n)
@@ -215,7 +223,11 @@ func (w *Swarm) addFault(d stream, s *scenarios.Scenario, hosts int) {
 
 // shiftFault moves a fault's window, and may resize it. It reports whether the window changed.
 func shiftFault(d stream, f fault.Spec, calm time.Duration, hosts int) bool {
-	when, ok := reflect.ValueOf(f).Elem().FieldByName("When").Addr().Interface().(*fault.When)
+	field := reflect.ValueOf(f).Elem().FieldByName("When")
+	if !field.IsValid() { // an extension need not have one
+		return false
+	}
+	when, ok := field.Addr().Interface().(*fault.When)
 	if !ok {
 		return false
 	}

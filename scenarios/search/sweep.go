@@ -14,6 +14,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -95,6 +96,9 @@ type sweep struct {
 // Sweep runs until it reaches a limit and returns a summary. Runs that an earlier sweep with the same key left in Out
 // count as done. An error means that the options or the setup are wrong.
 func Sweep(ctx context.Context, o SweepOptions) (SweepSummary, error) {
+	if err := spec.CheckExtensions(o.Extensions); err != nil {
+		return SweepSummary{}, err
+	}
 	if o.Jobs <= 0 {
 		o.Jobs = runtime.GOMAXPROCS(0)
 	}
@@ -348,6 +352,9 @@ func (w *sweep) key() SweepKey {
 	}
 	if w.Limits.MaxMem != 0 {
 		k.Names = append(k.Names, fmt.Sprintf("max-mem=%d", w.Limits.MaxMem))
+	}
+	if w.Seat != nil {
+		k.Names = append(k.Names, "seat")
 	}
 	if w.Strict {
 		k.Names = append(k.Names, "strict")

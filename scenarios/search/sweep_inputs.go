@@ -26,6 +26,8 @@ func (w *Swarm) inputsOf(r Recipe) (inputs, error) {
 		return inputs{}, err
 	case scenarios.IsExternal(s): // a hash of the command's files would miss their imports
 		return inputs{}, fmt.Errorf("the external nodes of %s may depend on any file", s.Name)
+	case !spec.ExtensionsOf(&s).IsEmpty(): // the hash of the binary misses what their functions capture
+		return inputs{}, fmt.Errorf("no hash pins the parameters of the extensions of %s", s.Name)
 	case s.Embedding != nil:
 		return inputs{}, fmt.Errorf("no hash pins the embedding model of %s", s.Name)
 	}
@@ -52,7 +54,7 @@ func (w *Swarm) readInputs() (all []inputs, err error) {
 		return nil, errors.New("this binary cannot be read")
 	}
 	n := len(w.Bases)
-	if n == 0 && len(w.Set) > 0 {
+	if n == 0 && (len(w.Set) > 0 || !w.Extensions.IsEmpty()) {
 		n = 1
 	}
 	for i := range n {

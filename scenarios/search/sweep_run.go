@@ -12,7 +12,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"
-	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
 // SweepRun is one run of a sweep, as stored in the history.
@@ -114,7 +113,7 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 	if bare && first {
 		digest = alone()
 	}
-	seen := newBehaviour(fault.Kinds())
+	seen := newBehaviour(faultKinds(&s))
 	set.Observe = seen
 	began := clock()
 	o, err := do(s, set)

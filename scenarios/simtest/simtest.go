@@ -128,7 +128,7 @@ func (r *runner) run(t *testing.T, seed uint64) string {
 // shrink shrinks a failing run, and returns the lines that describe the result.
 func (r *runner) shrink(t *testing.T, o *scenarios.Outcome, seed uint64) []string {
 	failed := func(err error) []string { return []string{"not shrunk: " + err.Error()} }
-	p, err := scenarios.ReadPlanWith("plan", o.Plan, r.Extensions)
+	p, err := o.PlanFile()
 	if err != nil {
 		return failed(err)
 	}

@@ -34,7 +34,7 @@ func TestAPlanNeedsItsExtensions(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := scenarios.ReadPlan("plan.yaml", b); err == nil || !strings.Contains(err.Error(), `unknown workload "notes"`) {
+	if _, err := scenarios.ReadPlan("plan.yaml", b); err == nil || !strings.Contains(err.Error(), "lacks: checker uptime, workload notes, fault reboot") {
 		t.Errorf("without the extensions: %v", err)
 	}
 	p, err := scenarios.ReadPlanWith("plan.yaml", b, r.Extensions)

@@ -75,7 +75,7 @@ func open(name string, run func(scenarios.Settings) (*scenarios.Outcome, error),
 	if err := x.finish(); err != nil {
 		return nil, err
 	}
-	plan, err := scenarios.ReadPlan("plan", o.Plan)
+	plan, err := o.PlanFile()
 	if err != nil {
 		return nil, err
 	}

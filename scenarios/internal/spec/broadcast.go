@@ -37,19 +37,25 @@ func BroadcastFigures(n Node) checkers.BroadcastFigures {
 	return f
 }
 
-// BroadcastPolicy returns the nodes' broadcast configuration. The strategy is a built-in one or one of custom.
-func BroadcastPolicy(s *Scenario, custom Strategies) (gossip.Policy, error) {
-	n, rebuildEvery := s.Node, Timing().TreeRebuild
+func builtinStrategies(n Node) Strategies {
+	rebuildEvery := Timing().TreeRebuild
 	if n.Broadcast.Unsurveyed {
 		rebuildEvery = 0
 	}
-	all := Strategies{
+	return Strategies{
 		"flood":     func() gossip.Strategy { return gossip.Flood{} },
 		"gossipsub": func() gossip.Strategy { return &gossip.GossipSub{NoIDontWant: n.Broadcast.NoIDontWant} },
 		"plumtree": func() gossip.Strategy {
 			return &gossip.Plumtree{Threshold: n.Broadcast.Threshold, Survey: rebuildEvery}
 		},
 	}
+}
+
+// BroadcastPolicy returns the nodes' broadcast configuration. The strategy is built in, an extension, or one of custom.
+func BroadcastPolicy(s *Scenario, custom Strategies) (gossip.Policy, error) {
+	n := s.Node
+	all := builtinStrategies(n)
+	maps.Copy(all, ExtensionsOf(s).Strategies)
 	maps.Copy(all, custom)
 	f := BroadcastFigures(n)
 	p := gossip.Policy{Strategy: all[f.Strategy], Timeout: f.Timeout, Batch: f.Batch}

@@ -3,6 +3,7 @@ package spec
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"sync"
@@ -15,11 +16,14 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// Extensions holds the checkers, workloads and faults that a program adds to the built-in ones.
+// Extensions holds the code that a program adds to the built-in kinds. Checkers and processes join every run; a scenario
+// selects the others by name. Tools do several runs at once, so the functions must be safe for concurrent use.
 type Extensions struct {
-	Checkers  []CheckerKind
-	Workloads []WorkloadKind
-	Faults    []FaultKind
+	Checkers   []CheckerKind
+	Workloads  []WorkloadKind
+	Faults     []FaultKind
+	Strategies Strategies
+	Processes  []ProcessKind
 }
 
 // CheckerKind is a checker that joins every run.
@@ -41,8 +45,17 @@ type FaultKind struct {
 	NewFault func(sim.Window) (sim.Fault, error)
 }
 
-// With returns the scenario with extensions, in place of any that it had. Plans made from it keep them, but plan files do
-// not: read those with the same extensions.
+// ProcessKind replaces or wraps the processes of some hosts.
+type ProcessKind struct {
+	Name string // by which plans refer to it
+
+	// Seat is called for every host, several times a run, and returns s for a host that it leaves alone. The checkers expect
+	// nothing of a host whose seat has a Liar. New must return a fresh process each time, since tools replay hosts.
+	Seat func(h sim.HostID, s sim.Seat) sim.Seat
+}
+
+// With returns the scenario with extensions, in place of any that it had. Plans made from it keep them. A plan file names
+// those that it needs, and cannot be read without them.
 func (s Scenario) With(x Extensions) Scenario {
 	s.extensions = &x
 	return s
@@ -57,7 +70,7 @@ func ExtensionsOf(s *Scenario) Extensions {
 }
 
 // IsEmpty reports whether there are no extensions.
-func (x Extensions) IsEmpty() bool { return len(x.Checkers)+len(x.Workloads)+len(x.Faults) == 0 }
+func (x Extensions) IsEmpty() bool { return len(x.Names()) == 0 }
 
 // CheckExtensions rejects extensions that are incomplete, or whose names are taken.
 func CheckExtensions(x Extensions) error {
@@ -91,6 +104,21 @@ func CheckExtensions(x Extensions) error {
 			continue
 		}
 		claim(&faults, "Faults", i, f.NewSpec().Kind())
+	}
+	var processes []string
+	for i, p := range x.Processes {
+		claim(&processes, "Processes", i, p.Name)
+		if p.Seat == nil {
+			errs = append(errs, fmt.Errorf("scenarios.Extensions.Processes[%d]: set Seat", i))
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(x.Strategies)) {
+		switch {
+		case name == "" || builtinStrategies(Node{})[name] != nil:
+			errs = append(errs, fmt.Errorf("scenarios.Extensions.Strategies: the name %q is empty or taken; choose another", name))
+		case x.Strategies[name] == nil:
+			errs = append(errs, fmt.Errorf("scenarios.Extensions.Strategies[%q]: set a constructor", name))
+		}
 	}
 	return errors.Join(errs...)
 }

@@ -25,7 +25,7 @@ type Settings struct {
 	AgainstHosts netsim.HostSet // instead of a share: exactly these hosts. A plan names them
 
 	Workers    int        // workers of the parallel engine, see sim.Config.Workers; 0 selects the sequential engine
-	Strategies Strategies // custom broadcast strategies, in addition to the built-in ones; not stored in the plan
+	Strategies Strategies // custom broadcast strategies for this run alone; those of Extensions stay with the scenario
 
 	// ConcurrentCheckers uses a second core for the checkers, see sim.Config. It is ignored with Enough or
 	// Limits.MaxWallFailed, which read the checkers during the run.
@@ -56,6 +56,7 @@ type Settings struct {
 	Transfer func(name string, size int64) (update func(have int64), done func())
 	// Seat can replace a host's process with a custom one. If the returned seat's Liar is not empty, checkers expect
 	// nothing of that host. It is called a second time if the plan has a triggered fault, for the run after its rehearsal.
+	// A plan file does not mention it, unlike Extensions.Processes, and so replays without it.
 	Seat func(h sim.HostID, s sim.Seat) sim.Seat
 }
 

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
@@ -58,7 +57,7 @@ func (r *runner) notViolatedByBase(shrunk *search.Shrunk, whole []byte, rec *res
 	if err != nil {
 		return nil, err
 	}
-	plan, err := scenarios.ReadPlan(results.PlanName, whole)
+	plan, err := r.readPlan(results.PlanName, whole, rec.Scenario)
 	if err != nil {
 		return nil, err
 	}

@@ -119,7 +119,7 @@ func (r *runner) parallel(n int, do func(i int)) {
 
 // firstDifference finds where a run first differs from that of the earlier build.
 func (r *runner) firstDifference(ctx context.Context, t *Trial) (*results.Record, error) {
-	p, err := scenarios.ReadPlan(t.Name, t.plan)
+	p, err := r.readPlan(t.Name, t.plan, t.Scenario)
 	if err != nil {
 		return nil, err
 	}
@@ -137,7 +137,7 @@ func (r *runner) investigateChange(t *Trial, parted *results.Record, kind search
 	f.Name = r.uniqueName(fmt.Sprintf("%s-%s-%d", kind.Checker, t.Scenario, t.Seed))
 	c := &r.report.Compared
 	c.Changes = append(c.Changes, f)
-	whole, err := scenarios.ReadPlan(t.Name, t.plan)
+	whole, err := r.readPlan(t.Name, t.plan, t.Scenario)
 	if err != nil {
 		return err
 	}

@@ -195,7 +195,7 @@ func (r *runner) investigate(f *Find, text []byte, rec *results.Record) error {
 		f.Unshrunk, f.Untold = "the run left no plan", "the run left no plan"
 		return nil
 	}
-	whole, err := scenarios.ReadPlan(f.Run, text)
+	whole, err := r.readPlan(f.Run, text, rec.Scenario)
 	if err != nil {
 		return err
 	}

@@ -5,6 +5,7 @@ package fleet
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"time"
 
@@ -65,8 +66,13 @@ func (s *sweepWorker) attach(ctx context.Context) error {
 			switch _, led, err := s.alive(ctx, id, sp.Session); {
 			case err != nil || !led:
 			case same:
+				swarm, err := sp.Draws.swarm(s.Extensions)
+				if err != nil {
+					refused = fmt.Errorf("%w: sweep %s: %w; run a fleet.Worker with these Extensions", ErrRefused, id, err)
+					continue
+				}
 				s.id, s.spec = id, sp
-				return s.begin()
+				return s.begin(swarm)
 			default:
 				refused = build().mismatchError(id, sp.Build)
 			}
@@ -92,8 +98,8 @@ func sortedKeys(m map[string][]byte) []string {
 func (s *sweepWorker) idleTooLong() bool { return s.Idle > 0 && time.Since(*s.lastWork) > s.Idle }
 
 // begin prepares the worker for the sweep.
-func (s *sweepWorker) begin() error {
-	s.sweep = search.SweepOptions{Swarm: s.spec.Draws.swarm(), Limits: s.spec.Limits, Repeat: s.spec.Repeat, Strict: s.spec.Strict}
+func (s *sweepWorker) begin(swarm search.Swarm) error {
+	s.sweep = search.SweepOptions{Swarm: swarm, Limits: s.spec.Limits, Repeat: s.spec.Repeat, Strict: s.spec.Strict}
 	if s.Again != nil {
 		s.sweep.Again = func(ctx context.Context, r search.Recipe) (string, error) {
 			return s.Worker.Again(ctx, s.spec.Draws, r)

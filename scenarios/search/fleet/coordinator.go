@@ -79,7 +79,7 @@ func New(o Options) (search.Crew, error) {
 // Begin connects, becomes the sweep's coordinator, and starts the local workers.
 func (f *Fleet) Begin(ctx context.Context, k search.SweepKey, o *search.SweepOptions) (waiting int, err error) {
 	if o.Seat != nil {
-		return 0, errors.New("a custom Seat function cannot run in another process")
+		return 0, errors.New("a custom Seat function cannot run in another process: use Extensions.Processes")
 	}
 	f.id, f.draws = sweepID(k), o.Swarm
 	to := f.Link
@@ -123,6 +123,7 @@ func (f *Fleet) claimLeadership(ctx context.Context, o *search.SweepOptions) err
 	}
 	s := spec{Build: f.Build(), Session: f.session, Lead: processName(), Draws: Draws{Seed: o.Seed, Nodes: o.Nodes, Set: o.Set, Against: o.Against, Generator: o.Generator}, Limits: o.Limits, Repeat: o.Repeat, AckWait: f.AckWait, Tries: f.Tries}
 	s.Draws.MaxNodes, s.Strict = o.MaxNodes, o.Strict
+	s.Draws.Extensions = o.Extensions.Names()
 	for _, base := range o.Bases {
 		b, err := base()
 		if err != nil {
@@ -134,6 +135,7 @@ func (f *Fleet) claimLeadership(ctx context.Context, o *search.SweepOptions) err
 		}
 		s.Draws.Scenarios = append(s.Draws.Scenarios, text.YAML)
 		s.Draws.Lines = append(s.Draws.Lines, text.Lines)
+		s.Draws.BaseExtensions = append(s.Draws.BaseExtensions, text.Extensions.Names())
 	}
 	old, err := f.kv.Get(ctx, f.id)
 	var revision uint64

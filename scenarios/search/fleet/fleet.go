@@ -80,7 +80,7 @@ const (
 // defaultTries is how many processes a run may crash before the crash is recorded as its result.
 const defaultTries = 3
 
-// ErrRefused means that a worker's build differs from the sweep's.
+// ErrRefused means that a worker's build differs from the sweep's, or lacks one of its extensions.
 var ErrRefused = errors.New("refused")
 
 // Build identifies a program. A worker and its sweep must have the same one, or their results would not be comparable.
@@ -140,6 +140,9 @@ type Worker struct {
 	Say   func(what string)
 	Told  func(Done) // called after each run
 	Begun func(sweep string, d Draws, b Build)
+
+	// Extensions must include those of a sweep, with the same parameters. The worker refuses a sweep that names another.
+	Extensions scenarios.Extensions
 
 	build func() Build              // test hook
 	event func(stage string, n int) // test hook: taken, begun, ran, stored, doubled, acknowledged

@@ -27,19 +27,32 @@ type Draws struct {
 	Lines     []search.Lines    `json:"lines,omitempty"` // by index of Scenarios
 	MaxNodes  int               `json:"max_nodes,omitempty"`
 	Generator int               `json:"generator,omitempty"`
+
+	Extensions     []string   `json:"extensions,omitempty"`      // the names of those that join every run
+	BaseExtensions [][]string `json:"base_extensions,omitempty"` // those of each scenario, by index of Scenarios
 }
 
-// swarm returns the equivalent search.Swarm.
-func (d *Draws) swarm() search.Swarm {
-	w := search.Swarm{Seed: d.Seed, Nodes: d.Nodes, Set: d.Set, Against: d.Against, MaxNodes: d.MaxNodes, Generator: d.Generator}
+// swarm returns the equivalent search.Swarm, with those of a worker's extensions that the sweep names.
+func (d *Draws) swarm(have scenarios.Extensions) (w search.Swarm, err error) {
+	w = search.Swarm{Seed: d.Seed, Nodes: d.Nodes, Set: d.Set, Against: d.Against, MaxNodes: d.MaxNodes, Generator: d.Generator}
+	w.Extensions, err = have.Select(d.Extensions)
+	if err != nil {
+		return w, err
+	}
 	for i, text := range d.Scenarios {
 		base := search.BaseText{YAML: text}
 		if i < len(d.Lines) {
 			base.Lines = d.Lines[i]
 		}
+		if i < len(d.BaseExtensions) {
+			base.Extensions, err = have.Select(d.BaseExtensions[i])
+			if err != nil {
+				return w, err
+			}
+		}
 		w.Bases = append(w.Bases, base.Parse)
 	}
-	return w
+	return w, nil
 }
 
 // spec describes a sweep to its workers. Workers of another build read only the first three fields.

@@ -26,7 +26,7 @@ func (c *Checker) checkSources() {
 	if len(c.postings) == 0 {
 		return
 	}
-	p, deleted, lost := c.props.namesSources, c.firstDeletions(), &model.Invalidations{}
+	p, deleted := c.props.namesSources, c.firstDeletions()
 	for _, x := range c.postings {
 		o := c.Ops[x.Op]
 		if o == nil || o.Index < 0 || o.BeforeUpgrade() {
@@ -38,7 +38,7 @@ func (c *Checker) checkSources() {
 			creation := c.Ops[apps.CreatorOf(e[:])]
 			at, wasDeleted := deleted[e]
 			// A link names an element that is gone too, and another may have the same text.
-			mayBeGone := wasDeleted && at <= o.At || !past.Has(creation.Index) || creation.IsDerived() || lost.MayBeVoid(creation, o.At)
+			mayBeGone := wasDeleted && at <= o.At || !past.Has(creation.Index) || creation.IsDerived() || c.IsValid(creation, o.Host, o.At) != model.Yes
 			if !o.Cites(e) && !mayBeGone {
 				p.Fail(report.At(o.At, o.Host).Event(x.Event).Ops(o.ID, creation.ID),
 					"host %d signed operation %s (%s) for an agent that it had shown the text of element %.6x, which is not among its sources",

@@ -14,7 +14,6 @@ import (
 // Facts is an index of all operations of a run. It is built at the end, when the creator of every element is known.
 type Facts struct {
 	*model.History
-	*model.Invalidations
 	Shown *Shown
 
 	Created       map[decode.ElementID]*Creation
@@ -46,7 +45,6 @@ type Creation struct {
 func NewFacts(h *model.History, shown *Shown) *Facts {
 	f := &Facts{
 		History:            h,
-		Invalidations:      &model.Invalidations{},
 		Shown:              shown,
 		Created:            map[decode.ElementID]*Creation{},
 		RelationTypes:      map[string]bool{},

@@ -37,7 +37,7 @@ func (f *Facts) lacksVertex(r *model.Request, e ID, types []string) string {
 		return why
 	}
 	mayBeUnreadable := deletion.Sealed != nil && deletion.Signer != r.Identity // as in a private room
-	if mayBeUnreadable || f.MayLackEffectAt(deletion, r.Host, r.At) {
+	if mayBeUnreadable || f.HasEffect(deletion, r.Host, r.At) != model.Yes {
 		f.CitedOp = decode.Key{}
 		return ""
 	}

@@ -118,14 +118,14 @@ func (f *Facts) elementIsLive(r *model.Request, e decode.ElementID, kind string)
 		return fmt.Sprintf("element %.6x is a %s, not a %s", e, x.Type, kind), false
 	case kind != "" && x.Relation:
 		return fmt.Sprintf("element %.6x is a relation, not a %s", e, kind), false
-	case f.MayLackEffectAt(x.Op, r.Host, r.At):
+	case f.HasEffect(x.Op, r.Host, r.At) != model.Yes:
 		return "", false
 	}
 	for _, o := range f.DeletionsFor(r, e) {
 		if f.MayBeRestored(e, o, r) {
 			continue
 		}
-		if !x.Relation && f.OwnEarlierWrite(o, r) && !f.MayBeVoidAt(o, r.Host, r.At) { // a relation may only have been moved
+		if !x.Relation && f.OwnEarlierWrite(o, r) && f.IsValid(o, r.Host, r.At) == model.Yes { // a relation may only have been moved
 			f.CitedOp = o.ID
 			return fmt.Sprintf("element %.6x was already deleted by operation %s", e, o), false
 		}

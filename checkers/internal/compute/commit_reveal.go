@@ -133,12 +133,12 @@ func (c *Checker) opens(reveal, commitment *model.Operation) bool {
 }
 
 // counts reports whether a result needs no commitment, as r is nil, or opens a counted one that is valid.
-func (c *Checker) counts(r *round, authz *model.AuthzResult, result *model.Operation) bool {
+func (c *Checker) counts(r *round, result *model.Operation) bool {
 	if r == nil {
 		return true
 	}
 	commitment := r.commitmentOf(result.Chain.Device)
-	return commitment != nil && !authz.IsVoid(commitment) && c.opens(result, commitment)
+	return commitment != nil && commitment.IsAlwaysValid() && c.opens(result, commitment)
 }
 
 // checkCommittedInTime checks that each reveal that an acceptance cites opens a commitment which its device made before
@@ -228,7 +228,7 @@ func (d *taskLiveness) checkRoundClosed(t *model.Operation, ta *model.TaskArgs, 
 	identities := map[decode.Key]bool{}
 	for _, i := range own.Members.Members() {
 		o := d.space.Ops[i]
-		if o.Kind != commitmentKind || !selected[o.Chain.Device] || d.authz.IsVoid(o) || !d.due(o) || d.taskNamedBy(o) != t {
+		if o.Kind != commitmentKind || !selected[o.Chain.Device] || !o.IsAlwaysValid() || !d.due(o) || d.taskNamedBy(o) != t {
 			continue
 		}
 		if a, ok := model.DecodeArgs[commitmentArgs](d.CBOR, o); ok && len(a.Digest) == sha256.Size {

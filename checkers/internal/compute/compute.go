@@ -371,9 +371,9 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	answered, salts := map[taskDevice]*model.Operation{}, map[string]*model.Operation{}
 	for n, sp := range c.Spaces {
 		authz := sp.AuthorizeSet(union[n]).Strictest()
-		c.checkLateWork(sp, authz)
+		c.checkLateWork(sp)
 		for _, o := range sp.Ops {
-			if !union[n].Has(o.Index) || authz.IsVoid(o) {
+			if !union[n].Has(o.Index) || !o.IsAlwaysValid() {
 				continue
 			}
 			switch o.Kind {

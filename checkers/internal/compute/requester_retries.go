@@ -169,7 +169,7 @@ func (d *taskLiveness) checkResultShown(t, acceptance *model.Operation) bool {
 		p.Skip(skipUnstable)
 	case !d.due(acceptance):
 		p.Skip(skipNotDue)
-	case d.authz.IsVoid(acceptance):
+	case !acceptance.IsAlwaysValid():
 		p.Skip("acceptance invalidated")
 	default:
 		p.Check()
@@ -252,7 +252,7 @@ func (d *taskLiveness) quorumTime(t *model.Operation, output []byte) time.Durati
 		o := d.space.Ops[i]
 		a, ok := model.DecodeArgs[model.ResultArgs](d.CBOR, o)
 		since, asked := selected[o.Chain.Device]
-		if !isResultKind(o, t) || !ok || decode.ToKey(a.Task) != t.ID || !asked || d.authz.IsVoid(o) || !d.counts(round, d.authz, o) {
+		if !isResultKind(o, t) || !ok || decode.ToKey(a.Task) != t.ID || !asked || !o.IsAlwaysValid() || !d.counts(round, o) {
 			continue
 		}
 		if !d.space.PastOf(o).Has(t.Index) { // an acceptance may not cite it

@@ -54,7 +54,7 @@ func (c *Checker) newTaskLiveness(s *model.Snapshot, n int, members container.Bi
 	for _, i := range members.Members() {
 		if o := d.space.Ops[i]; o.Kind == "compute.offer" {
 			d.offers[o.Chain.Device] = append(d.offers[o.Chain.Device], o)
-			d.voidOffer = d.voidOffer || d.authz.IsVoid(o)
+			d.voidOffer = d.voidOffer || !o.IsAlwaysValid()
 		}
 	}
 	return d
@@ -62,7 +62,7 @@ func (c *Checker) newTaskLiveness(s *model.Snapshot, n int, members container.Bi
 
 // selectionUnknown reports whether the lottery for a task depends on an offer that only some hosts may have invalidated.
 func (d *taskLiveness) selectionUnknown(t *model.Operation) bool {
-	return d.voidOffer && d.drawsFromVoidOffer(d.authz, d.members, t)
+	return d.voidOffer && d.drawsFromVoidOffer(d.members, t)
 }
 
 // stable reports whether an honest host has been up long enough to have caught up, and has kept its disk since a given
@@ -174,10 +174,10 @@ func (d *taskLiveness) checkQuorumAccepted(t *model.Operation, ta *model.TaskArg
 	round := d.roundOf(t, own.Members)
 	for _, i := range own.Members.Members() {
 		o := d.space.Ops[i]
-		if !isResultKind(o, t) || !selected[o.Chain.Device] || d.authz.IsVoid(o) || !d.space.PastOf(o).Has(t.Index) {
+		if !isResultKind(o, t) || !selected[o.Chain.Device] || !o.IsAlwaysValid() || !d.space.PastOf(o).Has(t.Index) {
 			continue
 		}
-		if a, ok := model.DecodeArgs[model.ResultArgs](d.CBOR, o); !ok || decode.ToKey(a.Task) != t.ID || !d.counts(round, d.authz, o) {
+		if a, ok := model.DecodeArgs[model.ResultArgs](d.CBOR, o); !ok || decode.ToKey(a.Task) != t.ID || !d.counts(round, o) {
 			continue
 		}
 		if p := first[o.Author]; p == nil || cmp.Or(cmp.Compare(o.Header.Clock, p.Header.Clock), bytes.Compare(o.ID[:], p.ID[:])) < 0 {
@@ -265,7 +265,7 @@ func (d *taskLiveness) checkTasks(members container.Bitset) {
 	}
 	for _, i := range members.Members() {
 		t := d.space.Ops[i]
-		if !isTask(t) || !t.Honest || d.authz.IsVoid(t) {
+		if !isTask(t) || !t.Honest || !t.IsAlwaysValid() {
 			continue
 		}
 		var ok bool

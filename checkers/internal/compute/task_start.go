@@ -165,15 +165,11 @@ func (c *Checker) recordWork(e *sim.Event, task decode.Key) {
 
 // checkLateWork checks that no host worked on a task that it knew to be settled (TASK-1). If its author may lose its
 // rights, only a checkpoint makes an acceptance final.
-func (c *Checker) checkLateWork(s *model.Space, authz *model.AuthzResult) {
-	mayBeVoid := func(o *model.Operation) bool { return authz.IsVoid(o) || s.PossiblyVoidAuthors()[o.Author] }
-	isFinal := func(o *model.Operation, v lateWork) bool {
-		return c.IsFinalAt(o, v.host, v.at-1, v.at) && !s.AuthorizeSet(s.Checkpoints[len(s.Checkpoints)-1].Cut).IsVoid(o)
-	}
+func (c *Checker) checkLateWork(s *model.Space) {
 	for _, v := range c.lateWork {
 		switch o, p := v.accepted, c.props.noWorkAfterAcceptance; {
 		case o.Space != s:
-		case mayBeVoid(o) && !isFinal(o, v):
+		case !c.StaysValid(o, v.host, v.at):
 			p.Skip("acceptance may be invalidated")
 		default:
 			p.Check()

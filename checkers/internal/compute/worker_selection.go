@@ -39,12 +39,12 @@ func (c *Checker) selected(s *model.Space, authz *model.AuthzResult, before cont
 
 // drawsFromVoidOffer reports whether an invalidated offer is in the causal past of a task, or of one of its extensions
 // among members.
-func (c *Checker) drawsFromVoidOffer(authz *model.AuthzResult, members container.Bitset, t *model.Operation) bool {
+func (c *Checker) drawsFromVoidOffer(members container.Bitset, t *model.Operation) bool {
 	s, draws := t.Space, []*model.Operation{t}
 	var void []*model.Operation
 	for _, i := range members.Members() {
 		switch o := s.Ops[i]; {
-		case o.Kind == "compute.offer" && authz.IsVoid(o):
+		case o.Kind == "compute.offer" && !o.IsAlwaysValid():
 			void = append(void, o)
 		case len(void) > 0 && o.Kind == "compute.extend" && o.Chain.Device == t.Chain.Device: // parents come first
 			if a, ok := model.DecodeArgs[model.ExtendArgs](c.CBOR, o); ok && decode.ToKey(a.Task) == t.ID {
@@ -142,7 +142,7 @@ func (c *Checker) checkSelected(s *model.Space, authz *model.AuthzResult, member
 	}
 	all, known := memo[t.ID]
 	if !known {
-		if !c.drawsFromVoidOffer(authz, members, t) {
+		if !c.drawsFromVoidOffer(members, t) {
 			all = c.selected(s, authz, members, t, ta.Workers)
 		}
 		memo[t.ID] = all

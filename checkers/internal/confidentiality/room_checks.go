@@ -28,14 +28,6 @@ func (s *spaceAtEnd) held(o *model.Operation) bool {
 	return o.Index >= 0 && s.union.Has(o.Index) && !s.authz.VoidOrBeyondPolicy(o)
 }
 
-// mayBeVoidFor reports whether the host of a write may have treated an operation as invalidated. It may not if the operation
-// was final and valid there.
-func (c *Checker) mayBeVoidFor(s *spaceAtEnd, o *model.Operation, w *roomWrite) bool {
-	isFinal := func() bool { return s.held(o) && c.IsFinalAt(o, w.Host, w.At-1, w.At) }
-	isRefused := o.Index >= 0 && c.rooms.invalidations.RoomsAtEnd(s.Space).Refuses(o)
-	return isRefused || (s.doubtful[o.Author] || c.mayBeRefused(o)) && !isFinal()
-}
-
 // checkRooms checks all writes in closed rooms, and all denials of them.
 func (c *Checker) checkRooms(last *model.Snapshot, union []container.Bitset, cutShort bool) {
 	if len(c.rooms.writes) == 0 {
@@ -57,7 +49,7 @@ func (c *Checker) checkRooms(last *model.Snapshot, union []container.Bitset, cut
 }
 
 // whyNotSecret returns the reason why a signed write need not be secret, or "".
-func (c *Checker) whyNotSecret(s *spaceAtEnd, w *roomWrite) string {
+func (c *Checker) whyNotSecret(w *roomWrite) string {
 	switch {
 	case w.signed.Index < 0:
 		return apps.SkipUnknownOps
@@ -69,7 +61,7 @@ func (c *Checker) whyNotSecret(s *spaceAtEnd, w *roomWrite) string {
 		return "it refers to what was written in plaintext"
 	case !c.knewOf(w, w.room.created):
 		return "the writer did not know of the room"
-	case !w.signed.Private() && c.mayBeVoidFor(s, w.room.created, w):
+	case !w.signed.Private() && !c.StaysValid(w.room.created, w.Host, w.At):
 		return "the room may have been invalidated"
 	}
 	return ""
@@ -82,7 +74,7 @@ func (c *Checker) checkRoomWrite(s *spaceAtEnd, w *roomWrite) {
 	}
 	encrypted := c.props.roomWritesEncrypted
 	known, promised := apps.Promised(c.Truth.Host(w.Host), w.Life, truth.RoomsInPlaintext)
-	skip := c.whyNotSecret(s, w)
+	skip := c.whyNotSecret(w)
 	if !promised {
 		skip = apps.SkipNotPromised
 	}

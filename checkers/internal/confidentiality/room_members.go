@@ -84,7 +84,7 @@ func (c *Checker) mayBeInside(s *spaceAtEnd, w *roomWrite, user decode.Key) bool
 	}
 	removedSince := func(addition *model.Operation) bool {
 		return slices.ContainsFunc(r.changes, func(x roomChange) bool {
-			entitled := x.op.Honest && (x.op.User == r.creator() || x.op.User == user) && !c.mayBeVoidFor(s, x.op, w)
+			entitled := x.op.Honest && (x.op.User == r.creator() || x.op.User == user) && c.StaysValid(x.op, w.Host, w.At)
 			return !x.add && x.user == user && entitled && x.op.Space.PastOf(x.op).Has(addition.Index) && c.knewOf(w, x.op)
 		})
 	}
@@ -117,7 +117,7 @@ func (c *Checker) additionOf(s *spaceAtEnd, r *room, identity decode.Key) *model
 		return r.created
 	}
 	i := slices.IndexFunc(r.changes, func(x roomChange) bool {
-		return x.add && x.user == user && x.op.Honest && x.op.User == r.creator() && s.held(x.op) && !c.mayBeRefused(x.op)
+		return x.add && x.user == user && x.op.Honest && x.op.User == r.creator() && s.held(x.op) && !x.op.MayBeRefusedByRoom(truth.Forever)
 	})
 	if i < 0 || r.everRemoved(user) {
 		return nil
@@ -125,14 +125,9 @@ func (c *Checker) additionOf(s *spaceAtEnd, r *room, identity decode.Key) *model
 	return r.changes[i].op
 }
 
-// mayBeRefused reports whether some host may ever have taken an operation for one that its room does not allow.
-func (c *Checker) mayBeRefused(o *model.Operation) bool {
-	return o.Index >= 0 && c.rooms.invalidations.MayBeRefusedByRoom(o, truth.Forever-1)
-}
-
 // mayLoseAddition reports whether the user of a write may have been shown as a member by an addition that was invalidated later.
 func (c *Checker) mayLoseAddition(s *spaceAtEnd, w *roomWrite) bool {
 	return slices.ContainsFunc(w.room.changes, func(x roomChange) bool {
-		return x.add && s.MayActFor(w.Identity, x.user) && c.rooms.invalidations.MayBeVoid(x.op, w.At)
+		return x.add && s.MayActFor(w.Identity, x.user) && c.IsValid(x.op, model.AnyHost, w.At) != model.Yes
 	})
 }

@@ -20,7 +20,6 @@ type rooms struct {
 
 	shownMember map[membership]time.Duration // when a view first said so
 
-	invalidations model.Invalidations
 }
 
 func newRooms() rooms {

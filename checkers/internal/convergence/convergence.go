@@ -50,7 +50,6 @@ type Checker struct {
 	queries        querySample
 	later          laterWins
 	shown          *apps.Shown
-	invalidations  model.Invalidations
 
 	count                         counters
 	completeSeries, missingSeries sim.Series

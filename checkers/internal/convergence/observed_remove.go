@@ -99,7 +99,7 @@ func (c *Checker) checkRemoval(o *model.Operation, target model.RemovalTarget, c
 		}
 		switch {
 		case !observed(a.op) || slices.ContainsFunc(log.removedBy[a.id], removed):
-		case c.invalidations.MayBeVoidAt(a.op, o.Host, o.At):
+		case c.IsValid(a.op, o.Host, o.At) != model.Yes:
 			skip = skipMaybeVoid
 		case !c.CanRead(past, o.Author, a.op):
 			skip = apps.SkipNoKey

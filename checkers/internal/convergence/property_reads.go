@@ -141,7 +141,7 @@ func (c *Checker) selectEdits(x *propertyAccess, edits []*model.Operation) (skip
 		if !o.Honest {
 			return apps.SkipByzantine // such an edit may be read in more than one way
 		}
-		if !c.invalidations.MayBeVoidAt(o, x.Host, x.at) {
+		if c.IsValid(o, x.Host, x.at) == model.Yes {
 			continue
 		}
 		if x.write != nil || o.Space != set.Space {

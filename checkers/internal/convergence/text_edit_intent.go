@@ -83,7 +83,7 @@ func (c *Checker) baseEdits(o *model.Operation, edits []*model.Operation) (base 
 		if x.Sealed != nil && r.Version == nil && !c.HasEpochKey(past, o.Author, x.Sealed.Epoch) { // an edit of a named version need not follow its key
 			return nil, "the key of an earlier edit had not arrived"
 		}
-		maybeVoid := c.invalidations.MayBeVoidAt(x, o.Host, o.At)
+		maybeVoid := c.IsValid(x, o.Host, o.At) != model.Yes
 		if maybeVoid && r.Version != nil {
 			return nil, skipMaybeVoid
 		}

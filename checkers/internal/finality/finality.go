@@ -28,8 +28,6 @@ type Checker struct {
 	views      []shownView
 	charters   []shownCharter
 	bootedAt   map[sim.HostID]time.Duration
-
-	invalidations model.Invalidations
 }
 
 // Applies reports whether a space of the run has checkpoints, or may get one by an upgrade.

@@ -196,10 +196,10 @@ func (c *Checker) checkReply(reply finalReply) {
 // mayLoseAtReaders reports whether a room or its readers' policy may have refused the operation of a reply, or that which gives
 // a new room its title may be invalidated. The verdicts of the replicas are those of the space's rights alone.
 func (c *Checker) mayLoseAtReaders(reply finalReply, o *model.Operation) bool {
-	if o.HasPolicyForReaders() && c.invalidations.MayBeVoid(o, reply.at) {
+	if o.HasPolicyForReaders() && c.IsValid(o, model.AnyHost, reply.at) != model.Yes {
 		return true
 	}
-	return c.invalidations.MayBeRefusedByRoom(o, reply.at) || c.invalidations.MayBeVoid(reply.request.Sequel, reply.at)
+	return o.MayBeRefusedByRoom(reply.at) || c.IsValid(reply.request.Sequel, model.AnyHost, reply.at) != model.Yes
 }
 
 // isSignedAfter reports whether all certificates of a checkpoint are known to be later than a time.

@@ -9,72 +9,84 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Invalidations says which operations a revocation, an ended grant, a quota or a fork may have invalidated at some
-// host, and from when on. It caches what it derives, so use it only at the end of a run, when all operations are known.
-type Invalidations struct {
-	spaces map[*Space]*spaceInvalidations
-	rooms  map[*Space]*Rooms
-}
+// AnyHost asks a query about all hosts at once.
+const AnyHost sim.HostID = 0
 
 // spaceInvalidations bounds what any host can have invalidated in one space.
 type spaceInvalidations struct {
+	ops       int                  // how many operations it is derived from
+	rooms     *Rooms               // see roomsAtEnd
 	all       *AuthzResult         // for all operations of the space
 	signed    []time.Duration      // when honest hosts signed revocations and ends of grants, ascending
 	overQuota container.Bitset     // see mayExceedQuota
 	byCount   map[int]*AuthzResult // the strictest result while only that many of those existed
 }
 
-// MayBeVoid reports whether some host may have treated an operation as invalidated at or before a time. If it returns
-// false, the operation has had effect until then wherever it was applied. It returns false for nil.
-func (v *Invalidations) MayBeVoid(o *Operation, by time.Duration) bool {
-	return v.mayLackRights(o, by) || o != nil && v.MayBeRefusedByRoom(o, by)
+// IsValid answers whether an operation counts at a host that has applied it, at a time. It is Yes if no revocation, ended grant,
+// quota, fork or room can have invalidated it at any host by then, and for nil. Otherwise only a checkpoint that the host's views
+// must reflect decides. Ask at the end of a run, when Byzantine operations are known too.
+func (b *History) IsValid(o *Operation, h sim.HostID, at time.Duration) Answer {
+	if o == nil || !o.mayLackRights(at) && !o.MayBeRefusedByRoom(at) {
+		return Yes
+	}
+	return b.finalVerdict(o, h, at-ViewRefreshDelay, at)
 }
 
-// mayLackRights is MayBeVoid for the rights in the space alone.
-func (v *Invalidations) mayLackRights(o *Operation, by time.Duration) bool {
+// HasEffect is IsValid, but doubts a valid operation if one whose elements it refers to may be invalidated.
+func (b *History) HasEffect(o *Operation, h sim.HostID, at time.Duration) Answer {
+	own := b.IsValid(o, h, at)
+	isInDoubt := func(x *Operation) bool { return b.IsValid(x, h, at) != Yes }
+	if o != nil && own == Yes && slices.ContainsFunc(o.Referenced, isInDoubt) {
+		return Unknown
+	}
+	return own
+}
+
+// IsAlwaysValid reports whether IsValid is Yes for all hosts and times.
+func (o *Operation) IsAlwaysValid() bool {
+	return !o.mayLackRights(truth.Forever) && !o.MayBeRefusedByRoom(truth.Forever)
+}
+
+// StaysValid reports whether an operation is certainly valid at a host from a time on.
+func (b *History) StaysValid(o *Operation, h sim.HostID, from time.Duration) bool {
+	return o.IsAlwaysValid() || b.finalVerdict(o, h, from-1, from) == Yes
+}
+
+// finalVerdict answers whether an operation is valid by a checkpoint that a host had throughout an interval.
+func (b *History) finalVerdict(o *Operation, h sim.HostID, from, to time.Duration) Answer {
 	switch {
-	case o == nil:
-		return false
+	case o.Index < 0 || !b.IsFinalAt(o, h, from, to):
+		return Unknown
+	case o.endsVoid():
+		return No
+	}
+	return Yes
+}
+
+// endsVoid reports whether an operation is invalidated for a reader of all operations.
+func (o *Operation) endsVoid() bool {
+	return o.Index < 0 || o.Space.invalidations().all.VoidOrBeyondPolicy(o) || o.Space.roomsAtEnd().Refuses(o)
+}
+
+// mayLackRights reports whether the rights in its space may have invalidated an operation at some host by a time.
+func (o *Operation) mayLackRights(by time.Duration) bool {
+	switch {
 	case o.Index < 0: // no snapshot showed it, so its place in the causal order is unknown
 		return true
 	case !o.Space.MayHaveVoidOps() && len(o.Space.ForkedSeqs) == 0:
 		return false
 	}
-	s := v.of(o.Space)
-	known, _ := slices.BinarySearch(s.signed, by+1)
+	s := o.Space.invalidations()
+	known, _ := slices.BinarySearch(s.signed, min(by, truth.Forever-1)+1)
 	// The result for the whole run comes first, because it clears most operations and all times share it.
 	return s.strictest(len(s.signed)).VoidOrBeyondPolicy(o) && s.strictest(known).VoidOrBeyondPolicy(o)
 }
 
-// MayBeVoidAt is MayBeVoid for what one host shows or decides at a time. It excuses no operation that is final there.
-func (v *Invalidations) MayBeVoidAt(o *Operation, h sim.HostID, at time.Duration) bool {
-	if !v.MayBeVoid(o, at) {
-		return false
-	}
-	isFinal := o.Index >= 0 && o.Space.history.IsFinalAt(o, h, at-ViewRefreshDelay, at)
-	return !isFinal || v.of(o.Space).all.VoidOrBeyondPolicy(o) || v.RoomsAtEnd(o.Space).Refuses(o)
-}
-
-// MayLackEffectAt is MayLackEffect for what one host shows or decides at a time.
-func (v *Invalidations) MayLackEffectAt(o *Operation, h sim.HostID, at time.Duration) bool {
-	mayBeVoid := func(x *Operation) bool { return v.MayBeVoidAt(x, h, at) }
-	return o != nil && (mayBeVoid(o) || slices.ContainsFunc(o.Referenced, mayBeVoid))
-}
-
-// MayLackEffect reports whether an operation, or one whose elements it refers to, may have been invalidated by a time.
-func (v *Invalidations) MayLackEffect(o *Operation, by time.Duration) bool {
-	mayBeVoid := func(x *Operation) bool { return v.MayBeVoid(x, by) }
-	return o != nil && (mayBeVoid(o) || slices.ContainsFunc(o.Referenced, mayBeVoid))
-}
-
 // InEffectSince returns since when an honest host has had a certificate that makes an operation, and those whose elements it
 // refers to, valid for good. It returns Forever if none has.
-func (v *Invalidations) InEffectSince(o *Operation) time.Duration {
-	isVoid := func(x *Operation) bool {
-		return x.Index < 0 || v.of(x.Space).all.VoidOrBeyondPolicy(x) || v.RoomsAtEnd(x.Space).Refuses(x)
-	}
+func (o *Operation) InEffectSince() time.Duration {
 	since := truth.Forever
-	if isVoid(o) || slices.ContainsFunc(o.Referenced, isVoid) || o.Space.checkpointsBranch() {
+	if o.endsVoid() || slices.ContainsFunc(o.Referenced, (*Operation).endsVoid) || o.Space.checkpointsBranch() {
 		return since
 	}
 	for _, c := range o.Space.Checkpoints {
@@ -87,27 +99,24 @@ func (v *Invalidations) InEffectSince(o *Operation) time.Duration {
 	return since
 }
 
-func (v *Invalidations) of(space *Space) *spaceInvalidations {
-	if s := v.spaces[space]; s != nil {
-		return s
+func (s *Space) invalidations() *spaceInvalidations {
+	if v := s.invalidated; v != nil && v.ops == len(s.Ops) {
+		return v
 	}
 	var members container.Bitset
-	for i := range space.Ops {
+	for i := range s.Ops {
 		members.Add(i)
 	}
-	s := &spaceInvalidations{all: space.AuthorizeSet(members), byCount: map[int]*AuthzResult{}}
-	s.overQuota = s.all.mayExceedQuota()
-	for _, r := range space.RightsOps {
+	v := &spaceInvalidations{ops: len(s.Ops), all: s.AuthorizeSet(members), byCount: map[int]*AuthzResult{}}
+	v.overQuota = v.all.mayExceedQuota()
+	for _, r := range s.RightsOps {
 		if r.takesRightsAtKnownTime() {
-			s.signed = append(s.signed, r.Op.At)
+			v.signed = append(v.signed, r.Op.At)
 		}
 	}
-	slices.Sort(s.signed)
-	if v.spaces == nil {
-		v.spaces = map[*Space]*spaceInvalidations{}
-	}
-	v.spaces[space] = s
-	return s
+	slices.Sort(v.signed)
+	s.invalidated = v
+	return v
 }
 
 // strictest returns the strictest result without the honest revocations and ends of grants after the first n. Forks and

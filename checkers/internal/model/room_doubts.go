@@ -7,36 +7,33 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 )
 
-// RoomsAtEnd returns the rooms for a reader of all of a space's operations, or nil before charter version 3.
-func (v *Invalidations) RoomsAtEnd(space *Space) *Rooms {
-	if !feature.RoomRights.InCharter(space.CharterVersion()) {
+// roomsAtEnd returns the rooms for a reader of all of a space's operations, or nil before charter version 3.
+func (s *Space) roomsAtEnd() *Rooms {
+	if !feature.RoomRights.InCharter(s.CharterVersion()) {
 		return nil
 	}
-	if v.rooms[space] == nil {
-		if v.rooms == nil {
-			v.rooms = map[*Space]*Rooms{}
-		}
-		v.rooms[space] = space.newRooms(space.Ops, v.of(space).all, space.findApplicable, space.AlwaysForbidden)
+	v := s.invalidations()
+	if v.rooms == nil {
+		v.rooms = s.newRooms(s.Ops, v.all, s.findApplicable, s.AlwaysForbidden)
 	}
-	return v.rooms[space]
+	return v.rooms
 }
 
 // roomDoubt asks what a host may have concluded about rooms by a time, whichever operations it had. Any attempt to remove a
 // user counts, and only the creator is certainly a manager.
 type roomDoubt struct {
-	*Invalidations
 	*roomIndex
 	by      time.Duration
 	certain map[*roomChange]bool
 }
 
 // MayBeRefusedByRoom reports whether some host may have treated an operation as invalidated by a room, at or before a time.
-func (v *Invalidations) MayBeRefusedByRoom(o *Operation, by time.Duration) bool {
-	rooms := v.RoomsAtEnd(o.Space)
+func (o *Operation) MayBeRefusedByRoom(by time.Duration) bool {
+	rooms := o.Space.roomsAtEnd()
 	if rooms == nil || len(rooms.byID) == 0 || rooms.isOld(o) {
 		return false
 	}
-	d := &roomDoubt{Invalidations: v, roomIndex: rooms.roomIndex, by: by}
+	d := &roomDoubt{roomIndex: rooms.roomIndex, by: by}
 	n := rooms.needsOf(o, false)
 	mayBeOutside := func(room *roomHistory) bool { return !d.isMember(room, o) }
 	mayBeNoManager := func(room *roomHistory) bool { return !d.isManager(room, o) }
@@ -84,7 +81,7 @@ func (d *roomDoubt) isManager(room *roomHistory, o *Operation) bool {
 func (d *roomDoubt) stands(c *roomChange) bool {
 	stands, isKnown := d.certain[c]
 	if !isKnown {
-		stands = c.Honest && !d.mayLackRights(c.Operation, d.by) && d.isEntitled(c)
+		stands = c.Honest && !c.mayLackRights(d.by) && d.isEntitled(c)
 		if d.certain == nil {
 			d.certain = map[*roomChange]bool{}
 		}

@@ -35,6 +35,7 @@ type Space struct {
 	Epochs       []*KeyEpoch   // of a sealed space, in the order of learning
 	Checkpoints  []*Checkpoint // parents first
 	ancestry     ancestry
+	invalidated  *spaceInvalidations // see invalidations
 	upgrades     upgrades
 	roomPasts    map[*Operation]container.Bitset // see follows
 }

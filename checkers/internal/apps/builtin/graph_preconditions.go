@@ -86,7 +86,7 @@ func hasOutgoingRelation(f *apps.Facts, r *model.Request, from decode.ElementID,
 	}
 	return slices.ContainsFunc(f.Outgoing[views.Adjacency{Element: from, Kind: kind}], func(e decode.ElementID) bool {
 		o := f.Created[e].Op
-		return f.OwnEarlierWrite(o, r) && !f.MayLackEffectAt(o, r.Host, r.At) && !slices.ContainsFunc(f.DeletionsFor(r, e), mayHaveDeleted)
+		return f.OwnEarlierWrite(o, r) && f.HasEffect(o, r.Host, r.At) == model.Yes && !slices.ContainsFunc(f.DeletionsFor(r, e), mayHaveDeleted)
 	})
 }
 
@@ -122,7 +122,7 @@ func soleWriterOps(f *apps.Facts, writes []*model.Operation, r *model.Request) (
 	}
 	for _, o := range writes {
 		if f.OwnEarlierWrite(o, r) {
-			if f.MayLackEffectAt(o, r.Host, r.At) {
+			if f.HasEffect(o, r.Host, r.At) != model.Yes {
 				return nil, false
 			}
 			applied = append(applied, o.ToSpec())

@@ -145,7 +145,7 @@ func reactionPrecondition(f *apps.Facts, r *model.Request, args *arguments, allo
 		return "", false // to that release the spellings are different reactions
 	}
 	x.roamed = x.roamed || x.host != r.Host || x.boot != r.Life
-	certain := !slices.ContainsFunc(x.writes, func(o *model.Operation) bool { return f.MayBeVoidAt(o, r.Host, r.At) })
+	certain := !slices.ContainsFunc(x.writes, func(o *model.Operation) bool { return f.IsValid(o, r.Host, r.At) != model.Yes })
 	if o := f.SignedFor[r.RequestID]; o != nil {
 		x.writes = append(x.writes, o)
 	}

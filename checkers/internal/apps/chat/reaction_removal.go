@@ -67,7 +67,7 @@ func (c *oracle) checkReactionRemovals(f *apps.Facts) {
 			p.Skip("an earlier removal is unanswered")
 		case linkedAt[r.Identity] > added.At:
 			p.Skip("its key has since become another user's linked device")
-		case f.MayLackEffectAt(c.Ops[added.Op], r.Host, r.At):
+		case f.HasEffect(c.Ops[added.Op], r.Host, r.At) != model.Yes:
 			p.Skip(apps.SkipMaybeVoid)
 		case len(args.Message) == len(decode.ElementID{}) && f.ByzantineEdit[decode.ElementID(args.Message)]:
 			p.Skip(apps.SkipByzantine)

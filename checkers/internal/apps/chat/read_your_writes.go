@@ -80,7 +80,7 @@ func (c *oracle) checkReadYourWrites(f *apps.Facts) {
 		switch o := c.Ops[m.message.Op]; {
 		case o == nil:
 			p.Skip(apps.SkipUnknownOps)
-		case f.MayLackEffectAt(o, m.view.Host, m.at):
+		case f.HasEffect(o, m.view.Host, m.at) != model.Yes:
 			p.Skip(apps.SkipMaybeVoid)
 		case o.Sealed != nil && m.view.Identity != m.message.Identity: // another user has signed in
 			p.Skip(apps.SkipNoKey)

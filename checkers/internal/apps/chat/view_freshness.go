@@ -110,7 +110,7 @@ func (c *oracle) checkViewFreshness(f *apps.Facts, end sim.End) {
 	}
 	for _, u := range c.freshness.late {
 		switch r := u.view; {
-		case f.MayLackEffectAt(u.message, r.Host, c.RefreshDeadline(r.Host, u.appliedAt)):
+		case f.HasEffect(u.message, r.Host, c.RefreshDeadline(r.Host, u.appliedAt)) != model.Yes:
 			p.Skip(apps.SkipMaybeVoid)
 		case !c.couldRead(u):
 			p.Skip(apps.SkipNoKey)

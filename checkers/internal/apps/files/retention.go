@@ -175,10 +175,10 @@ func (e *ending) undoneAt(u *upload, d *model.Operation) time.Duration {
 // mayLackEffect reports whether some host may treat an operation as invalidated between two times. None may once a
 // certificate that makes it valid has had the time to spread.
 func (e *ending) mayLackEffect(o *model.Operation, from, to time.Duration) bool {
-	if !e.facts.MayLackEffect(o, to) {
+	if e.HasEffect(o, model.AnyHost, to) == model.Yes {
 		return false
 	}
-	final, span := e.facts.InEffectSince(o), e.Truth.Liveness()
+	final, span := o.InEffectSince(), e.Truth.Liveness()
 	return final == truth.Forever || e.quietFrom(final, span) > from-span
 }
 

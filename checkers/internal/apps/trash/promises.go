@@ -129,7 +129,7 @@ func (o *oracle) checkListed(f *apps.Facts, x listing, deletion *model.Operation
 	case space.MayBeDevice(x.Identity) && x.followsAcceptance(space.Ops):
 		o.listed.Skip("its key has since become another user's linked device")
 	case made.Op.IsDerived() && len(f.Deletions[e]) > 1: // it went with a source, and only that can bring it back
-	case f.MayLackEffectAt(deletion, x.Host, x.at) || mayLoseRole:
+	case f.HasEffect(deletion, x.Host, x.at) != model.Yes || mayLoseRole:
 		o.listed.Skip(apps.SkipMaybeVoid)
 	case space.HasCheckpoints() && slices.ContainsFunc(f.Deletions[e], mayHaveExpired),
 		slices.ContainsFunc(made.Op.Schedules(), mayHaveExpired): // as a part of something that was deleted earlier

@@ -95,8 +95,8 @@ func (c *Checker) checkReadRights() {
 			continue
 		}
 		scoped := s.HasScopedGrant(q.Identity)
-		hasRole := scoped || s.RightsOps[0].Roles[q.Identity] > 0 || len(s.Grants[q.Identity]) > 0
-		if len(s.Revokes[q.Identity]) > 0 && (q.Life > 1 || c.HasByzantine || scoped) {
+		hasRole := s.HasRole(q.Identity, model.RoleGuest, q.RepliedAt) != model.No
+		if s.MayBeRevoked(q.Identity, q.RepliedAt) && (q.Life > 1 || c.HasByzantine || scoped) {
 			p.Skip("the host's rights operations are not known")
 			continue
 		}

@@ -78,7 +78,7 @@ func addForNamed(byUser map[decode.Key][]*model.Request, r *model.Request) {
 // undisputed reports whether a user has had at least a role since the genesis.
 func (a *accessLog) undisputed(who decode.Key, role int) bool {
 	founded := a.space.RightsOps[0].Roles[who]
-	return a.space.AlwaysOwner(who) || founded >= role && len(a.withdrawals[who]) == 0 && !a.attacked[who]
+	return a.space.HasRole(who, model.RoleOwner, truth.Forever) == model.Yes || founded >= role && len(a.withdrawals[who]) == 0 && !a.attacked[who]
 }
 
 // endOf returns the earliest true time at which a node may take the role and terms of a request to have ended for a write.

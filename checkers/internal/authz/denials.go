@@ -2,7 +2,6 @@ package authz
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -45,38 +44,26 @@ func isDecidedByRoles(r *model.Request) bool {
 	return true
 }
 
-// isLeavingDuring reports whether an earlier request revokes the role of r's user, and was still being saved when r arrived.
-// The host then denies r, even if its disk goes on to refuse the revocation.
-func isLeavingDuring(earlier, r *model.Request) bool {
-	isPending := earlier.FirstStatus == 0 || earlier.RepliedAt >= r.At
-	sameProcess := earlier.Host == r.Host && earlier.Life == r.Life
-	revokesUser := earlier.Kind == "revoke" && earlier.Space == r.Space && slices.Contains(earlier.Named, r.Identity)
-	return revokesUser && isPending && sameProcess
-}
-
 // checkFounderDenial checks that a request was not denied for lack of a right that its user had all along: the genesis
-// gave the role, nobody ever revoked it, and the request needs no more and counts against no quota. The identities
-// whose rights it would change count with the highest role that they were ever granted. It counts no case, because
+// gave the role, nobody had revoked it, and the request needs no more and counts against no quota. The identities
+// whose rights it would change count with the highest role that they had been granted. It counts no case, because
 // requestChecker has counted each of these denials.
 func (p *Policy) checkFounderDenial(r *model.Request, s *model.Space) {
 	identity := cmp.Or(r.Identity, p.Truth.Host(r.Host).Identity) // another user may have signed in
-	ownRole := s.RightsOps[0].Roles[identity]
-	if ownRole < model.RoleMember || len(s.Revokes[identity]) > 0 || r.Terms.Narrow() && r.Kind != "begin_epoch" ||
-		r.RightsChange() == nil && s.HasQuota(identity) {
-		return
+	ownRole := model.RoleOwner
+	for ownRole > 0 && s.HasRole(identity, ownRole, r.RepliedAt) != model.Yes {
+		ownRole--
 	}
-	if !isDecidedByRoles(r) || slices.ContainsFunc(p.Requests[:r.Index], func(x *model.Request) bool { return isLeavingDuring(x, r) }) {
+	hasTerms := r.Terms.Narrow() && r.Kind != "begin_epoch"
+	mayLackQuota := r.RightsChange() == nil && s.MayWrite(identity, r.RepliedAt) != model.Yes
+	if ownRole < model.RoleMember || hasTerms || mayLackQuota || !isDecidedByRoles(r) {
 		return
 	}
 	highestRole := func(id decode.Key) int {
 		if id == identity {
 			return ownRole
 		}
-		highest := s.RightsOps[0].Roles[id]
-		for _, g := range s.Grants[id] {
-			highest = max(highest, g.Roles[id])
-		}
-		return highest
+		return s.HighestRole(id, r.RepliedAt)
 	}
 	if s.DenialReason(&model.Operation{Author: identity}, r.RightsChange(), highestRole) == "" {
 		p.props.justifiedDenial.Fail(atReply(r),

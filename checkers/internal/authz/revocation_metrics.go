@@ -2,7 +2,6 @@ package authz
 
 import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 )
@@ -13,7 +12,8 @@ func (p *Policy) measureRevocations(union []container.Bitset) (summary string) {
 	invalidated, spared := 0, 0
 	var cycles, removed [model.PowerResolver + 1]int // by resolver
 	for n, s := range p.Spaces {
-		if len(s.Revokes) == 0 {
+		revoked := s.Revoked()
+		if len(revoked) == 0 {
 			continue
 		}
 		authz, resolver := s.AuthorizeSet(union[n]), s.RightsOps[0].Charter.Resolver
@@ -26,7 +26,7 @@ func (p *Policy) measureRevocations(union []container.Bitset) (summary string) {
 			}
 		}
 		cycles[resolver] += len(authz.Cycles)
-		for _, id := range decode.SortedKeys(s.Revokes) {
+		for _, id := range revoked {
 			if len(authz.Cycles) > 0 && authz.RoleIn(authz.RightsOps)(id) == 0 {
 				removed[resolver]++
 			}

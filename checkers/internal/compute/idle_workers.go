@@ -54,7 +54,7 @@ func (d *taskLiveness) checkIdleWorkers(t *model.Operation) bool {
 	if !ok {
 		return true
 	}
-	if d.selectionUnknown(t) || d.losesRights[t.Author] {
+	if d.selectionUnknown(t) || d.space.MayLoseRights(t.Author) {
 		p.Skip("task or offer may be invalidated")
 		return true
 	}
@@ -80,7 +80,7 @@ func (d *taskLiveness) checkIdleWorkers(t *model.Operation) bool {
 			p.Skip(skipUnstable)
 			continue
 		case d.jobFailed[k.host] || d.served.failures[k] > 0 || d.shared[k.host] || d.idle.everWithdrew[user] ||
-			request == nil || request.FirstStatus != step.Accepted || !d.mayWrite(offer.Author) || d.losesRights[offer.Author]:
+			request == nil || request.FirstStatus != step.Accepted || !d.mayWrite(offer.Author) || d.space.MayLoseRights(offer.Author):
 			p.Skip(skipUnable)
 			continue
 		}

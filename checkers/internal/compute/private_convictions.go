@@ -55,7 +55,7 @@ func (v *privateTasks) accused(x *evidence) spaceIdentity {
 func (v *privateTasks) onEvidenceApplied(e *sim.Event, h *taskHost, o *model.Operation) {
 	x, ok := v.openEvidence(o)
 	s := v.SpaceByID[decode.ToKey(o.Header.Space)]
-	if !ok || !o.Honest || s == nil || v.rosterOf(s).unsure(o.Signer) {
+	if !ok || !o.Honest || s == nil || s.MayLoseRights(o.Signer) {
 		return
 	}
 	if !v.ReadsOnArrival(v.Truth.Host(e.Host).Identity, o) || o.Sealed != nil && truth.SchemaIn(v.Truth.Host(e.Host), e.Life) < model.SealedComputeSchema {
@@ -68,7 +68,7 @@ func (v *privateTasks) onEvidenceApplied(e *sim.Event, h *taskHost, o *model.Ope
 		provable = !comparator{info.Compare, info.Tolerance}.same(x.Outputs[0], x.Outputs[1])
 	}
 	terms := v.Ops[decode.ToKey(x.Referee)]
-	if !own && !(provable && terms != nil && terms.Honest && v.rosterOf(s).sureAdmin(terms.Signer)) {
+	if !own && !(provable && terms != nil && terms.Honest && s.HasRole(terms.Signer, model.RoleAdmin, e.Key.At) == model.Yes) {
 		return
 	}
 	who := v.accused(x)
@@ -189,15 +189,10 @@ func (v *privateTasks) hasByzantineValidator(s *model.Space) bool {
 	for ; r.scanned < len(s.Ops); r.scanned++ {
 		if o := s.Ops[r.scanned]; o.Kind == model.TermsKind && !v.Identities[o.Author] {
 			terms, _ := v.TermsOf(o)
-			r.badValidator = r.badValidator || terms.Validator && everHadRole(s, o.Author, model.RoleAdmin)
+			r.badValidator = r.badValidator || terms.Validator && s.HasRole(o.Author, model.RoleAdmin, truth.Forever) != model.No
 		}
 	}
 	return r.badValidator
-}
-
-// everHadRole reports whether an identity was ever granted a role or a higher one, with or without a scope.
-func everHadRole(s *model.Space, identity decode.Key, role int) bool {
-	return slices.ContainsFunc(s.RightsOps, func(g *model.RightsOp) bool { return !g.Revoke && g.Roles[identity] >= role })
 }
 
 // checkConvictions checks all convictions and honest hosts' evidence at the end.
@@ -236,7 +231,7 @@ func (v *privateTasks) checkConvictions(end sim.End) {
 			p.Skip(skipHostDown)
 		case v.CommitRefusedAt[c.host].At > 0:
 			p.Skip(skipDiskFault)
-		case v.rosterOf(s).unsure(v.Truth.Host(c.host).Identity):
+		case s.MayLoseRights(v.Truth.Host(c.host).Identity):
 			p.Skip("requester may lack rights")
 		default:
 			p.Check()
@@ -248,7 +243,7 @@ func (v *privateTasks) checkConvictions(end sim.End) {
 // everHadValidator reports whether evidence cites the terms of a referee that may have been an admin.
 func (v *privateTasks) everHadValidator(s *model.Space, x *evidence) bool {
 	terms := v.Ops[decode.ToKey(x.Referee)]
-	return terms != nil && everHadRole(s, terms.Author, model.RoleAdmin)
+	return terms != nil && s.HasRole(terms.Author, model.RoleAdmin, truth.Forever) != model.No
 }
 
 // checkEvidence checks that an honest host's evidence would convince a stranger who trusts its referee.

@@ -76,7 +76,7 @@ func (v *privateTasks) termsInForce(host sim.HostID, space decode.Key) (list []*
 		if list = append(list, &r.terms); r.Life == h.life {
 			return list
 		}
-		if v.MayHaveLostDisk(host, r.At) || v.rosterOf(v.SpaceByID[space]).unsure(r.Identity) {
+		if v.MayHaveLostDisk(host, r.At) || v.SpaceByID[space].MayLoseRights(r.Identity) {
 			return nil
 		}
 		if r.FirstStatus == step.Accepted {

@@ -298,9 +298,8 @@ func (v *privateTasks) checkFailure(e *sim.Event, h *taskHost, t *task) {
 
 // willing reports whether an honest host has been able and allowed to work on a task, without limits, since a time.
 func (v *privateTasks) willing(host sim.HostID, t *task, since time.Duration) bool {
-	r := v.rosterOf(t.space)
 	return v.offers(host, t, since) && !v.hosts[host].failed && (!t.space.Sealed() || v.unlocks(host, t, since)) &&
-		r.mayCompute(t.user) && r.mayCompute(v.Truth.Host(host).Identity)
+		t.space.MayWrite(t.user, truth.Forever) == model.Yes && t.space.MayWrite(v.Truth.Host(host).Identity, truth.Forever) == model.Yes
 }
 
 // offers reports whether an honest host has been up, with a device and its user's consent and without limits, since a time.

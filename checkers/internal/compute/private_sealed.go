@@ -90,12 +90,12 @@ func (v *privateTasks) checkSealedSends() {
 	p := v.p.membersOnly
 	for _, x := range v.sealedSends {
 		switch r := x.revocation; {
-		case !everHadRole(x.space, x.reader, model.RoleMember):
+		case x.space.HasRole(x.reader, model.RoleMember, truth.Forever) == model.No:
 			p.Check()
 			p.Fail(x.at, "host %d gave data of a sealed task to %s, who was never a member", x.sender, decode.ShortID(x.reader))
 		case r == nil:
 			p.Check()
-		case !v.removes(x.space, r, x.reader):
+		case !x.space.Removes(r, x.reader):
 			p.Skip("revocation may not bind")
 		default:
 			p.Check()
@@ -103,12 +103,6 @@ func (v *privateTasks) checkSealedSends() {
 				x.sender, decode.ShortID(x.reader), r)
 		}
 	}
-}
-
-// removes reports whether a revocation certainly leaves an identity without a role, at every host that has it.
-func (v *privateTasks) removes(s *model.Space, r *model.Operation, identity decode.Key) bool {
-	return r.Rights != nil && !v.rosterOf(s).unsure(r.Signer) && !s.HasScopedGrant(identity) &&
-		!slices.ContainsFunc(s.Grants[identity], func(g *model.RightsOp) bool { return !r.RightsPast.Has(g.Number) })
 }
 
 // unlocks reports whether a host has been able to decrypt a sealed task since a time: its own user is signed in, and

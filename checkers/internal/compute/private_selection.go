@@ -22,11 +22,7 @@ type roster struct {
 	draws      []trials     // for each of identities
 	rounds     int
 	borrowed   map[sim.HostID]bool // addresses that another host's terms name
-	granted    bool                // an honest host has granted a role
 
-	revoked      map[decode.Key]bool // by an honest host, whether or not a sample has shown that yet
-	mayBeVoid    map[decode.Key]bool
-	rightsOps    int // how many mayBeVoid is derived from
 	scanned      int // operations that badValidator is derived from
 	badValidator bool
 }
@@ -55,7 +51,7 @@ func (v *privateTasks) rosterOf(s *model.Space) *roster {
 	if r != nil {
 		return r
 	}
-	r = &roster{space: s, byHost: map[sim.HostID]*candidate{}, revoked: map[decode.Key]bool{}}
+	r = &roster{space: s, byHost: map[sim.HostID]*candidate{}}
 	seen := map[decode.Key]bool{}
 	for i := range v.Truth.Hosts {
 		if h := &v.Truth.Hosts[i]; !seen[h.Identity] && slices.Contains(h.Spaces, s.ID) {
@@ -67,30 +63,6 @@ func (v *privateTasks) rosterOf(s *model.Space) *roster {
 	}
 	v.workers[s.ID] = r
 	return r
-}
-
-// unsure reports whether some host may think that an identity lacks the right to write.
-func (r *roster) unsure(identity decode.Key) bool {
-	if r.rightsOps != len(r.space.RightsOps) {
-		r.rightsOps, r.mayBeVoid = len(r.space.RightsOps), r.space.PossiblyVoidAuthors()
-	}
-	return r.revoked[identity] || r.mayBeVoid[identity]
-}
-
-// mayCompute reports whether every host knows that an identity may submit tasks and give results. A quota may have run
-// out.
-func (r *roster) mayCompute(identity decode.Key) bool {
-	if len(r.space.RightsOps) == 0 {
-		return false
-	}
-	genesis := r.space.RightsOps[0]
-	role := genesis.Roles[identity]
-	return role >= model.RoleMember && !r.unsure(identity) && (r.space.Quota == 0 || role == model.RoleOwner)
-}
-
-// sureAdmin reports whether every host knows an identity to be an admin or an owner.
-func (r *roster) sureAdmin(identity decode.Key) bool {
-	return len(r.space.RightsOps) > 0 && r.space.RightsOps[0].Roles[identity] >= model.RoleAdmin && !r.unsure(identity)
 }
 
 // onAuthored records an operation that a host has signed.
@@ -105,14 +77,6 @@ func (v *privateTasks) onAuthored(h sim.HostID, o *model.Operation) {
 		return
 	}
 	switch o.Kind {
-	case "rights.grant", model.DelegateKind:
-		v.rosterOf(s).granted = true
-	case "rights.revoke":
-		if r := v.RequestOf(o); r != nil {
-			for _, identity := range r.Named {
-				v.rosterOf(s).revoked[identity] = true
-			}
-		}
 	case "compute.offer":
 		a, _ := model.DecodeArgs[model.OfferArgs](v.CBOR, o)
 		c := v.rosterOf(s).candidate(o)
@@ -187,7 +151,7 @@ func (v *privateTasks) pool(h *taskHost, t *task, since, now time.Duration) (poo
 		if !isKnown || !isOwnDevice {
 			continue
 		}
-		if taken[c.identity] || r.unsure(c.identity) || !v.Identities[c.identity] {
+		if taken[c.identity] || t.space.MayLoseRights(c.identity) || !v.Identities[c.identity] {
 			continue
 		}
 		terms, who := &c.terms[len(c.terms)-1], spaceIdentity{t.space.ID, c.identity}
@@ -271,7 +235,7 @@ func (v *privateTasks) unfit(t *task, peer sim.HostID, validator bool) string {
 	r := v.rosterOf(t.space)
 	c := r.byHost[peer]
 	fits := func(terms model.Terms) bool {
-		return t.fits(&terms, validator) && (validator || !terms.Validator || !r.sureAdmin(c.identity))
+		return t.fits(&terms, validator) && (validator || !terms.Validator || t.space.HasRole(c.identity, model.RoleAdmin, truth.Forever) != model.Yes)
 	}
 	switch {
 	case peer == t.host:
@@ -293,7 +257,7 @@ func (v *privateTasks) checkReferee(e *sim.Event, a *attempt) {
 	case a.peer == 0 && t.strategy() == model.VerifyValidator:
 		why = "its strategy requires a validator"
 	case a.peer == 0:
-	case len(t.space.RightsOps) == 1 && !v.rosterOf(t.space).granted && !everHadRole(t.space, v.Truth.Host(a.peer).Identity, model.RoleAdmin):
+	case t.space.HasRole(v.Truth.Host(a.peer).Identity, model.RoleAdmin, truth.Forever) == model.No:
 		why = "its user is neither admin nor owner"
 	default:
 		why = v.unfit(t, a.peer, true)

@@ -197,8 +197,7 @@ func (v *privateTasks) checkRefusals() {
 	p := v.p.workerServes
 	for _, x := range v.refusals {
 		t := x.task
-		r := v.rosterOf(t.space)
-		if !r.mayCompute(t.user) || !r.mayCompute(v.Truth.Host(x.peer).Identity) {
+		if t.space.MayWrite(t.user, truth.Forever) != model.Yes || t.space.MayWrite(v.Truth.Host(x.peer).Identity, truth.Forever) != model.Yes {
 			p.Skip(skipRights)
 			continue
 		}

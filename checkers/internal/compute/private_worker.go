@@ -272,7 +272,7 @@ func (v *privateTasks) recordRequester(e *sim.Event, x *assigned, requester sim.
 		p.Check()
 		p.Fail(report.On(e, e.Host, requester), "host %d ran a job for host %d with a pass that user %s had not signed",
 			e.Host, requester, decode.ShortID(x.user))
-	case x.revocation == nil && len(x.space.RightsOps) > 0 && x.space.RightsOps[0].Roles[x.user] >= model.RoleMember:
+	case x.revocation == nil && x.space.HasRole(x.user, model.RoleMember, e.Key.At) == model.Yes:
 		p.Check()
 	default:
 		v.suspects = append(v.suspects, suspectStart{x, report.On(e, e.Host, requester).Space(x.space.ID), e.Host, requester})
@@ -285,12 +285,12 @@ func (v *privateTasks) checkRequesterRights() {
 	for _, x := range v.suspects {
 		r := x.revocation
 		switch {
-		case !everHadRole(x.space, x.user, model.RoleMember):
+		case x.space.HasRole(x.user, model.RoleMember, truth.Forever) == model.No:
 			p.Check()
 			p.Fail(x.at, "host %d ran a job for user %s of host %d, who never had the right to submit tasks", x.worker, decode.ShortID(x.user), x.requester)
 		case r == nil:
 			p.Check()
-		case !v.removes(x.space, r, x.user):
+		case !x.space.Removes(r, x.user):
 			p.Skip("revocation may not bind")
 		default:
 			p.Check()

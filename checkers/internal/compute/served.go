@@ -176,12 +176,12 @@ func (d *taskLiveness) checkServed(t *model.Operation, accepted bool) bool {
 		return true
 	}
 	ta, _ := model.DecodeArgs[model.TaskArgs](d.CBOR, t)
-	want, roster := d.reference(ta.Kernel, ta.Input), d.private.rosterOf(d.space)
+	want := d.reference(ta.Kernel, ta.Input)
 	switch {
 	case want.err != nil || len(want.out) > maxOutput:
 		p.Skip("task has no valid output")
 		return true
-	case d.voidOffer || !roster.mayCompute(t.Author):
+	case d.voidOffer || t.Space.MayWrite(t.Author, truth.Forever) != model.Yes:
 		p.Skip(skipRights)
 		return true
 	}
@@ -190,7 +190,7 @@ func (d *taskLiveness) checkServed(t *model.Operation, accepted bool) bool {
 	identities := map[decode.Key]bool{}
 	for _, w := range x.able {
 		offer := d.Ops[w.offer]
-		if offer == nil || offer.Index < 0 || !d.space.PastOf(t).Has(offer.Index) || !roster.mayCompute(offer.Author) ||
+		if offer == nil || offer.Index < 0 || !d.space.PastOf(t).Has(offer.Index) || t.Space.MayWrite(offer.Author, truth.Forever) != model.Yes ||
 			identities[offer.Author] || !d.wouldCount(t, x, w, offer, want.out) {
 			continue
 		}

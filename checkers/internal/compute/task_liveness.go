@@ -33,8 +33,7 @@ type taskLiveness struct {
 	offers    map[decode.Key][]*model.Operation // by device
 	voidOffer bool                              // an offer is invalidated
 
-	members     container.Bitset    // the operations that honest hosts have
-	losesRights map[decode.Key]bool // the identities that may be without the right to write at some time
+	members container.Bitset // the operations that honest hosts have
 }
 
 // taskDevice identifies one device's work on one task.
@@ -42,7 +41,7 @@ type taskDevice struct{ task, device decode.Key }
 
 func (c *Checker) newTaskLiveness(s *model.Snapshot, n int, members container.Bitset, end sim.End) *taskLiveness {
 	d := &taskLiveness{
-		Checker: c, space: c.Spaces[n], end: end, members: members, losesRights: c.Spaces[n].PossiblyVoidAuthors(),
+		Checker: c, space: c.Spaces[n], end: end, members: members,
 		sets: map[sim.HostID]*model.OpSet{}, offers: map[decode.Key][]*model.Operation{},
 	}
 	d.authz = d.space.AuthorizeSet(members).Strictest()
@@ -310,9 +309,9 @@ func (d *taskLiveness) checkConsentHonoured() {
 			p.Check()
 			p.Fail(report.At(r.RepliedAt, h).Event(r.Event),
 				"host %d still reported that it may compute after its user withdrew consent at %v", h, r.RepliedAt)
-		case r.FirstStatus != step.Accepted || !known && !r.HostDown || !d.mayWrite(d.Truth.Host(h).Identity):
+		case r.FirstStatus != step.Accepted || !known && !r.HostDown || !d.mayWrite(r.Identity):
 			p.Skip("no right or no report")
-		case d.voidOffer && d.losesRights[d.Truth.Host(h).Identity]:
+		case d.voidOffer && d.space.MayLoseRights(r.Identity):
 			p.Skip(skipVoidOffer)
 		case !d.Truth.InCore(h):
 			p.Skip(truth.SkipOutsideCore)

@@ -111,7 +111,7 @@ func (c *Checker) checkSealed(o *model.Operation) {
 		}
 	}
 	for _, id := range s.Identities() {
-		if (len(s.Revokes[id]) > 0 || s.HasScopedGrant(id)) && role(id) == 0 {
+		if (s.MayBeRevoked(id, truth.Forever) || s.HasScopedGrant(id)) && role(id) == 0 {
 			c.withheld++
 		}
 	}
@@ -127,16 +127,16 @@ func (c *Checker) editsEarlierVersion(o *model.Operation) bool {
 
 // mayOmitRemoval reports whether an operation's host may have known of a user's removal that is not in its causal past.
 func (c *Checker) mayOmitRemoval(o *model.Operation, user decode.Key) bool {
-	isOmitted := func(r *model.RightsOp) bool { return !o.RightsPast.Has(r.Number) && r.Op.At <= o.At }
-	return c.editsEarlierVersion(o) && slices.ContainsFunc(o.Space.Revokes[user], isOmitted)
+	isOmitted := func(r *model.RightsOp) bool { return r.Op.At <= o.At }
+	return c.editsEarlierVersion(o) && slices.ContainsFunc(o.Space.RevocationsUnseenBy(o, user), isOmitted)
 }
 
 // missedRemoval reports whether a share was made without knowing that a holder lost its role, as operation o with the
 // given causal past knows: the share lacks a revocation, or a scoped grant is still valid by what both knew.
 func missedRemoval(share, o *model.Operation, past container.Bitset, holder decode.Key) bool {
 	s := o.Space
-	missed := func(r *model.RightsOp) bool { return o.RightsPast.Has(r.Number) && !share.RightsPast.Has(r.Number) }
-	if slices.ContainsFunc(s.Revokes[holder], missed) {
+	missed := func(r *model.RightsOp) bool { return o.RightsPast.Has(r.Number) }
+	if slices.ContainsFunc(s.RevocationsUnseenBy(share, holder), missed) {
 		return true
 	}
 	if !s.HasScopedGrant(holder) {

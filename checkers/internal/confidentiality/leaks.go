@@ -156,8 +156,7 @@ func (c *Checker) checkDisclosures() {
 			prop.Check()
 		case d.request.Kind == "run_task": // it is no operation; the compute checker follows who was removed when
 			prop.Check()
-			isMember := func(g *model.RightsOp) bool { return !g.Revoke && g.Roles[d.reader] >= model.RoleMember }
-			if !slices.ContainsFunc(c.SpaceByID[d.request.Space].RightsOps, isMember) {
+			if c.SpaceByID[d.request.Space].HasRole(d.reader, model.RoleMember, c.disclosed[d]) == model.No {
 				prop.Fail(d.leakedBy(d.host, d.request.At).Event(d.request.Event),
 					"host %d showed %s to %s, which was never a member", d.host, d.name, decode.ShortID(d.reader))
 			}

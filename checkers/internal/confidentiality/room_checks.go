@@ -17,7 +17,6 @@ type spaceAtEnd struct {
 	*model.Space
 	union    container.Bitset // the operations of all honest replicas
 	authz    *model.AuthzResult
-	doubtful map[decode.Key]bool // the authors whose operations may be invalidated at some host
 	last     *model.Snapshot
 	cutShort bool
 	core     *spaceAtEnd // the same for the operations that have reached the core
@@ -36,7 +35,7 @@ func (c *Checker) checkRooms(last *model.Snapshot, union []container.Bitset, cut
 	coreUnion := c.CoreUnion(last)
 	for _, space := range c.Spaces {
 		c.collectChanges(space)
-		s := &spaceAtEnd{space, union[space.Number], space.AuthorizeSet(union[space.Number]), space.PossiblyVoidAuthors(), last, cutShort, nil}
+		s := &spaceAtEnd{space, union[space.Number], space.AuthorizeSet(union[space.Number]), last, cutShort, nil}
 		s.core = new(*s)
 		s.core.union = coreUnion[space.Number]
 		s.core.authz = space.AuthorizeSet(s.core.union)
@@ -164,7 +163,7 @@ func (c *Checker) checkRoomHistory(s *spaceAtEnd, w *roomWrite) {
 		switch {
 		case c.HasEpochKey(s.union, user, epoch):
 			p.Check()
-		case secretHistory && (!c.knewOf(w, c.additionOf(s, w.room, user)) || s.doubtful[user] || s.RoleAt(w.signed, s.PastOf(w.signed))(user) == 0):
+		case secretHistory && (!c.knewOf(w, c.additionOf(s, w.room, user)) || s.MayLoseRights(user) || s.RoleAt(w.signed, s.PastOf(w.signed))(user) == 0):
 		case s.cutShort:
 			p.Skip(apps.SkipRunCut)
 		case !c.Truth.InCore(k.Host):
@@ -192,7 +191,7 @@ func (c *Checker) checkMemberMayWrite(s *spaceAtEnd, w *roomWrite) {
 	switch {
 	case w.room.contested || c.additionOf(s, w.room, w.Identity) == nil:
 		p.Skip("the user may have been removed")
-	case s.doubtful[w.Identity] || s.doubtful[w.room.creator()] || c.mayLoseAddition(s, w):
+	case s.MayLoseRights(w.Identity) || s.MayLoseRights(w.room.creator()) || c.mayLoseAddition(s, w):
 		p.Skip("rights may have changed")
 	default:
 		p.Check()

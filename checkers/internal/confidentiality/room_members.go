@@ -47,7 +47,7 @@ func (r *room) creator() decode.Key { return r.created.User }
 
 // mayHaveSuccessor reports whether anyone but its creator may ever have managed a room.
 func (r *room) mayHaveSuccessor(s *spaceAtEnd) bool {
-	return feature.RoomRights.InCharter(s.CharterVersion()) && (s.doubtful[r.creator()] || r.everRemoved(r.creator()))
+	return feature.RoomRights.InCharter(s.CharterVersion()) && (s.MayLoseRights(r.creator()) || r.everRemoved(r.creator()))
 }
 
 // mayAdd reports whether a user may ever have had the right to add members.
@@ -72,7 +72,9 @@ func (c *Checker) isOutsider(s *spaceAtEnd, w *roomWrite, reader decode.Key) boo
 			users = append(users, x.user)
 		}
 	}
-	return !slices.ContainsFunc(users, func(user decode.Key) bool { return s.MayActFor(reader, user) && c.mayBeInside(s, w, user) })
+	return !slices.ContainsFunc(users, func(user decode.Key) bool {
+		return s.ActsFor(reader, user, truth.Forever) != model.No && c.mayBeInside(s, w, user)
+	})
 }
 
 // mayBeInside reports whether a user made a write, or somebody entitled has added the user to its room, other than before a
@@ -111,7 +113,7 @@ func (r *room) everRemoved(user decode.Key) bool {
 func (c *Checker) additionOf(s *spaceAtEnd, r *room, identity decode.Key) *model.Operation {
 	user, hasRights := s.authz.UserOf(identity), feature.RoomRights.InCharter(s.CharterVersion())
 	switch {
-	case hasRights && (len(s.Revokes[user]) > 0 || r.everRemoved(user)):
+	case hasRights && (s.MayBeRevoked(user, truth.Forever) || r.everRemoved(user)):
 		return nil
 	case user == r.creator():
 		return r.created
@@ -128,6 +130,6 @@ func (c *Checker) additionOf(s *spaceAtEnd, r *room, identity decode.Key) *model
 // mayLoseAddition reports whether the user of a write may have been shown as a member by an addition that was invalidated later.
 func (c *Checker) mayLoseAddition(s *spaceAtEnd, w *roomWrite) bool {
 	return slices.ContainsFunc(w.room.changes, func(x roomChange) bool {
-		return x.add && s.MayActFor(w.Identity, x.user) && c.IsValid(x.op, model.AnyHost, w.At) != model.Yes
+		return x.add && s.ActsFor(w.Identity, x.user, truth.Forever) != model.No && c.IsValid(x.op, model.AnyHost, w.At) != model.Yes
 	})
 }

@@ -82,7 +82,7 @@ func (c *Checker) traceOrigin(o *model.Operation) (r *model.Request, invented st
 	}
 	// A Byzantine node may make up an identity and give it a role.
 	honest, known := c.Identities[o.Author]
-	if !known && len(o.Space.Grants[o.Author]) == 0 && !o.Space.HasScopedGrant(o.Author) {
+	if !known && o.Space.HasRole(o.Author, model.RoleGuest, truth.Forever) == model.No {
 		return nil, "its author " + decode.ShortID(o.Author) + " is an unknown identity"
 	}
 	if !honest {

@@ -77,7 +77,7 @@ func (c *Checker) baseEdits(o *model.Operation, edits []*model.Operation) (base 
 		if !x.Honest {
 			return nil, "text has Byzantine edits"
 		}
-		if x.Sealed != nil && mayLackKeys(o.Space, o.Author) {
+		if x.Sealed != nil && o.Space.HasRole(o.Author, model.RoleGuest, o.At) != model.Yes {
 			return nil, "its user may be unable to read earlier edits"
 		}
 		if x.Sealed != nil && r.Version == nil && !c.HasEpochKey(past, o.Author, x.Sealed.Epoch) { // an edit of a named version need not follow its key
@@ -95,11 +95,6 @@ func (c *Checker) baseEdits(o *model.Operation, edits []*model.Operation) (base 
 		base = append(base, edit)
 	}
 	return base, ""
-}
-
-// mayLackKeys reports whether a user has not been a member of a space throughout.
-func mayLackKeys(s *model.Space, user decode.Key) bool {
-	return s.RightsOps[0].Roles[user] == 0 || len(s.Revokes[user]) > 0
 }
 
 // checkTextEdit compares the effect of an edit on its base text with the effect of the requested patches.

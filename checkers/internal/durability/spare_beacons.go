@@ -74,7 +74,7 @@ func (d *Checker) Sample(at time.Duration, v sim.View) {
 	for i := range d.Truth.Spaces {
 		for _, h := range d.Truth.Spaces[i].Reserve.Owners {
 			t := d.Truth.Host(h)
-			if t.Honest && d.SignedIn[h] == t.Identity && d.Spaces[i].AlwaysOwner(t.Identity) {
+			if t.Honest && d.SignedIn[h] == t.Identity && d.Spaces[i].HasRole(t.Identity, model.RoleOwner, at) == model.Yes {
 				d.checkRepair(&d.Truth.Spaces[i], h, at)
 			}
 		}

@@ -51,6 +51,9 @@ func (b *History) noteSigned(e *sim.Event, o *Operation) {
 	case r.Signed == nil:
 		r.Signed = o
 		r.decide(e)
+		if s := b.SpaceByID[r.Space]; s != nil && (r.Named != nil || r.Kind == "accept_link") {
+			s.changes = append(s.changes, r)
+		}
 	case r.Kind == "create_room" && r.Sequel == nil:
 		r.Sequel = o
 	}

@@ -88,7 +88,7 @@ func (v *AuthzResult) scopedRoles(past container.Bitset, u GrantUse) map[decode.
 
 // ownRole returns the role for a use that is left of an identity's grants without terms in a causal past.
 func (v *AuthzResult) ownRole(who decode.Key, past container.Bitset, u GrantUse) (role int) {
-	for _, g := range v.space.Grants[who] {
+	for _, g := range v.space.grants[who] {
 		role = max(role, v.roleLeft(g, who, past, u))
 	}
 	return role
@@ -123,7 +123,7 @@ func (v *AuthzResult) roleLeft(p *RightsOp, who decode.Key, past container.Bitse
 // count.
 func (v *AuthzResult) withdrawals(p *RightsOp, who decode.Key, past container.Bitset, u GrantUse) (all []*RightsOp) {
 	counts := func(r *RightsOp) bool { return !p.Op.RightsPast.Has(r.Number) && v.appliesTo(r, u) }
-	for _, r := range v.space.Revokes[who] {
+	for _, r := range v.space.revokes[who] {
 		if (u.write != nil || past.Has(r.Number)) && counts(r) && v.binds(r, who) {
 			all = append(all, r)
 		}

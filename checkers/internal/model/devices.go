@@ -2,6 +2,7 @@ package model
 
 import (
 	"slices"
+	"time"
 
 	"github.com/fxamacker/cbor/v2"
 
@@ -37,7 +38,7 @@ func (v *AuthzResult) wasGranted(who decode.Key, past container.Bitset) bool {
 	grants := func(g *RightsOp) bool {
 		return g.Kind != DelegateKind && g.Roles[who] > 0 && past.Has(g.Number) && v.standing.Has(g.Number)
 	}
-	return slices.ContainsFunc(v.space.Grants[who], grants) || slices.ContainsFunc(v.space.ScopedGrants, grants)
+	return slices.ContainsFunc(v.space.grants[who], grants) || slices.ContainsFunc(v.space.ScopedGrants, grants)
 }
 
 // acceptanceIn returns the acceptance that makes a key a linked device according to some rights operations, or nil.
@@ -75,26 +76,40 @@ func (v *AuthzResult) Devices(user decode.Key) []decode.Key {
 	})
 }
 
-// MayActFor reports whether a key is a user's own, or has accepted to be its device at any time.
-func (s *Space) MayActFor(key, user decode.Key) bool {
-	return slices.Contains(s.UsersOf(key), user)
+// ActsFor answers whether a key acts for a user at a time. After it has accepted a link, that depends on what a host has applied.
+func (s *Space) ActsFor(key, user decode.Key, at time.Duration) Answer {
+	users := s.UsersOf(key, at)
+	switch {
+	case !slices.Contains(users, user):
+		return No
+	case len(users) == 1:
+		return Yes
+	}
+	return Unknown
 }
 
-// UsersOf returns a key and the users whose linked device it has accepted to be.
-func (s *Space) UsersOf(key decode.Key) []decode.Key {
+// UsersOf returns a key, and then the users whose linked device it has accepted to be by a time. It may repeat those.
+func (s *Space) UsersOf(key decode.Key, by time.Duration) []decode.Key {
 	users := []decode.Key{key}
 	for _, r := range s.acceptances[key] {
-		users = append(users, r.LinksTo)
+		if r.Op.mayExistBy(by) {
+			users = append(users, r.LinksTo)
+		}
+	}
+	for _, r := range s.signedChanges(key, by, "accept_link") {
+		users = append(users, r.LinksTo())
 	}
 	return users
 }
 
-// MayBeDevice reports whether a key has accepted to be a linked device at any time.
-func (s *Space) MayBeDevice(key decode.Key) bool { return len(s.acceptances[key]) > 0 }
+// MayBeDevice reports whether a key has accepted to be a linked device by a time.
+func (s *Space) MayBeDevice(key decode.Key, by time.Duration) bool {
+	return s.ActsFor(key, key, by) != Yes
+}
 
 // SharesUser reports whether a key is a linked device, or has one, at any time.
 func (s *Space) SharesUser(key decode.Key) bool {
-	return s.MayBeDevice(key) || slices.ContainsFunc(s.endings, func(r *RightsOp) bool { return r.Kind == AcceptKind && r.LinksTo == key })
+	return len(s.acceptances[key]) > 0 || slices.ContainsFunc(s.endings, func(r *RightsOp) bool { return r.Kind == AcceptKind && r.LinksTo == key })
 }
 
 // AcceptanceError returns why some rights operations do not let a key become a device of a user, or "". v must be the

@@ -183,7 +183,7 @@ func (k *OpSet) applyRules(s *ReferenceState, o *Operation) []Breach {
 func (s *Space) BreachesAtBest(p Proposal) []Breach {
 	p.Charter = s.CharterVersion()
 	p.Role = func() (role int) {
-		for _, g := range s.Grants[p.Author] {
+		for _, g := range s.grants[p.Author] {
 			role = max(role, g.Roles[p.Author])
 		}
 		return role
@@ -195,7 +195,7 @@ func (s *Space) BreachesAtBest(p Proposal) []Breach {
 func (s *Space) BreachesAtWorst(p Proposal) []Breach {
 	p.Charter = s.CharterVersion()
 	p.Role = func() int {
-		if len(s.Revokes[p.Author]) > 0 {
+		if len(s.revokes[p.Author]) > 0 {
 			return RoleMember
 		}
 		return s.RightsOps[0].Roles[p.Author]

@@ -13,7 +13,7 @@ import (
 
 // HasQuota reports whether a quota may apply to an identity. What it writes as an owner is exempt.
 func (s *Space) HasQuota(who decode.Key) bool {
-	return s.Quota > 0 && !s.AlwaysOwner(who)
+	return s.Quota > 0 && !s.alwaysOwner(who)
 }
 
 // Charges reports whether an operation counts against its author's quota, if it has one. Rights operations do not, nor,

@@ -26,7 +26,7 @@ func (v *AuthzResult) resolve(low, high *AuthzResult) {
 			continue
 		}
 		o, roleInDoubt := r.Op, !low.roleSuffices(r.Op)
-		for _, by := range v.space.Revokes[o.Author] {
+		for _, by := range v.space.revokes[o.Author] {
 			if _, resolved := v.resolutions[removal{by, o.Author}]; resolved || !undecided(by) {
 				continue
 			}
@@ -37,7 +37,7 @@ func (v *AuthzResult) resolve(low, high *AuthzResult) {
 				depend(r, by)
 			}
 		}
-		for _, g := range v.space.Grants[o.Author] {
+		for _, g := range v.space.grants[o.Author] {
 			if roleInDoubt && undecided(g) && o.RightsPast.Has(g.Number) && g.Roles[o.Author] >= o.requiredRole() {
 				depend(r, g)
 			}
@@ -89,7 +89,7 @@ func (v *AuthzResult) precedence(a, b MutualRevocation) int {
 func (r *RightsOp) adminGrants() (grants []*RightsOp) {
 	o := r.Op
 	then := o.Space.admissionOf(o)
-	for _, g := range o.Space.Grants[o.Author] {
+	for _, g := range o.Space.grants[o.Author] {
 		if then.plainRole(g, o.Author, o.RightsPast) >= RoleAdmin {
 			grants = append(grants, g)
 		}

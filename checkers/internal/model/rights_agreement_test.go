@@ -380,7 +380,7 @@ func (h *randomHistory) count(v *AuthzResult) {
 			h.fired(scopedGrantRule(v, o))
 		case !v.roleSuffices(o):
 			h.fired("void by a void grant")
-		case r != nil && slices.ContainsFunc(v.space.Revokes[r.Named[0]], func(by *RightsOp) bool { return by.concurrentWith(o) && v.binds(by, r.Named[0]) }):
+		case r != nil && slices.ContainsFunc(v.space.revokes[r.Named[0]], func(by *RightsOp) bool { return by.concurrentWith(o) && v.binds(by, r.Named[0]) }):
 			h.fired("grant loses to a concurrent revoke")
 		}
 	}

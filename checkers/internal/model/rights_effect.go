@@ -190,7 +190,7 @@ func (v *AuthzResult) Forked(o *Operation) bool {
 
 // concurrentlyRevoked reports whether a revocation that opposes an operation binds its author.
 func (v *AuthzResult) concurrentlyRevoked(o *Operation) bool {
-	return slices.ContainsFunc(v.space.Revokes[o.Author], func(r *RightsOp) bool {
+	return slices.ContainsFunc(v.space.revokes[o.Author], func(r *RightsOp) bool {
 		return r.opposes(o) && v.binds(r, o.Author)
 	})
 }
@@ -251,7 +251,7 @@ func (v *AuthzResult) RoleFor(past container.Bitset, u GrantUse) func(decode.Key
 func (v *AuthzResult) Granted(past container.Bitset) func(decode.Key) int {
 	return func(who decode.Key) int {
 		best := 0
-		for _, g := range v.space.Grants[who] {
+		for _, g := range v.space.grants[who] {
 			if g.Roles[who] > best {
 				best = max(best, v.plainRole(g, who, past))
 			}
@@ -267,7 +267,7 @@ func (v *AuthzResult) plainRole(g *RightsOp, who decode.Key, past container.Bits
 		return 0
 	}
 	role := g.Roles[who]
-	for _, r := range v.space.Revokes[who] {
+	for _, r := range v.space.revokes[who] {
 		switch {
 		case !past.Has(r.Number) || g.Op.RightsPast.Has(r.Number) || !v.binds(r, who):
 		case r.Remainder.Terms.Narrow():

@@ -63,7 +63,7 @@ func (d *roomDoubt) mayBeBarred(room *roomHistory, o *Operation) bool {
 func (d *roomDoubt) lasts(a *roomChange, o *Operation) bool {
 	mayEnd := func(r *Operation) bool { return d.mayPrecede(r, o) && !d.space.follows(a.Operation, r) }
 	return !slices.ContainsFunc(d.roomOf[a.Operation].naming[a.user], func(r *roomChange) bool { return !r.adds && mayEnd(r.Operation) }) &&
-		!slices.ContainsFunc(d.space.Revokes[a.user], func(r *RightsOp) bool { return r.Remainder.Role == 0 && d.space.follows(o, r.Op) && mayEnd(r.Op) })
+		!slices.ContainsFunc(d.space.revokes[a.user], func(r *RightsOp) bool { return r.Remainder.Role == 0 && d.space.follows(o, r.Op) && mayEnd(r.Op) })
 }
 
 func (d *roomDoubt) isMember(room *roomHistory, o *Operation) bool {

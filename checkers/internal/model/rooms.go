@@ -189,7 +189,7 @@ func (v *Rooms) seniorAddition(room *roomHistory, user decode.Key, o, from *Oper
 		}
 		ends := func(r *Operation) bool { return v.knows(o, r) && !v.space.follows(a.Operation, r) }
 		isRemoved := slices.ContainsFunc(room.naming[user], func(r *roomChange) bool { return !r.adds && ends(r.Operation) && v.stands(r, nil) })
-		hasGone := slices.ContainsFunc(v.space.Revokes[user], func(r *RightsOp) bool { return ends(r.Op) && v.endsMemberships(r, user) })
+		hasGone := slices.ContainsFunc(v.space.revokes[user], func(r *RightsOp) bool { return ends(r.Op) && v.endsMemberships(r, user) })
 		if !isRemoved && !hasGone && (first == nil || v.bySeniority(a, first) < 0) {
 			first = a
 		}

@@ -22,13 +22,15 @@ type Space struct {
 	Ops          []*Operation              // parents first
 	byID         map[decode.Key]*Operation // the same
 	RightsOps    []*RightsOp
-	Grants       map[decode.Key][]*RightsOp
-	Revokes      map[decode.Key][]*RightsOp
-	ScopedGrants []*RightsOp                // these are not in Grants
+	grants       map[decode.Key][]*RightsOp
+	revokes      map[decode.Key][]*RightsOp
+	ScopedGrants []*RightsOp                // these are not in grants
 	demoted      []decode.Key               // those that a revocation with a remainder names
 	endings      []*RightsOp                // recalls, times, epochs and acceptances
 	successions  []*RightsOp                // appointments and departures
 	acceptances  map[decode.Key][]*RightsOp // by author
+	changes      []*Request                 // see signedChanges
+	voidAuthors  map[decode.Key]bool        // see possiblyVoidAuthors; nil after each new operation
 	authzCache   map[authzKey]*AuthzResult
 	seqs         map[ChainSeq]*Operation
 	ForkedSeqs   []*forkedChain
@@ -56,7 +58,7 @@ type forkedChain struct {
 
 func newSpace(id decode.Key, number int) *Space {
 	return &Space{
-		ID: id, Number: number, Grants: map[decode.Key][]*RightsOp{}, Revokes: map[decode.Key][]*RightsOp{},
+		ID: id, Number: number, grants: map[decode.Key][]*RightsOp{}, revokes: map[decode.Key][]*RightsOp{},
 		acceptances: map[decode.Key][]*RightsOp{},
 		authzCache:  map[authzKey]*AuthzResult{}, seqs: map[ChainSeq]*Operation{}, byID: map[decode.Key]*Operation{},
 	}
@@ -65,6 +67,7 @@ func newSpace(id decode.Key, number int) *Space {
 // add appends an admissible operation whose parents have all been added.
 func (s *Space) add(o *Operation) {
 	o.Index = len(s.Ops)
+	s.voidAuthors = nil
 	s.Ops, s.byID[o.ID] = append(s.Ops, o), o
 	if r := o.Rights; r != nil {
 		r.Number = len(s.RightsOps)
@@ -90,7 +93,7 @@ func (s *Space) indexRightsOp(r *RightsOp) {
 	if r.Kind == AcceptKind {
 		s.acceptances[r.Op.Author] = append(s.acceptances[r.Op.Author], r)
 	}
-	by := s.Grants
+	by := s.grants
 	switch {
 	case r.isScoped():
 		s.ScopedGrants = append(s.ScopedGrants, r)
@@ -99,7 +102,7 @@ func (s *Space) indexRightsOp(r *RightsOp) {
 		s.endings = append(s.endings, r)
 		return
 	case r.Revoke:
-		by = s.Revokes
+		by = s.revokes
 	}
 	for _, who := range r.Named {
 		by[who] = append(by[who], r)
@@ -112,7 +115,7 @@ func (s *Space) indexRightsOp(r *RightsOp) {
 // HasScopedGrant reports whether an identity was ever given a scoped grant, or demoted to a role on terms.
 func (s *Space) HasScopedGrant(who decode.Key) bool {
 	return slices.ContainsFunc(s.ScopedGrants, func(r *RightsOp) bool { return r.Roles[who] > 0 }) ||
-		slices.ContainsFunc(s.Revokes[who], func(r *RightsOp) bool { return r.Remainder.Terms.Narrow() })
+		slices.ContainsFunc(s.revokes[who], func(r *RightsOp) bool { return r.Remainder.Terms.Narrow() })
 }
 
 // Identities returns every identity that was ever given a role, ascending.
@@ -126,8 +129,11 @@ func (s *Space) Identities() []decode.Key {
 	return decode.SortedKeys(all)
 }
 
+// Revoked returns every identity that a revocation names, ascending.
+func (s *Space) Revoked() []decode.Key { return decode.SortedKeys(s.revokes) }
+
 // MayHaveVoidOps reports whether anything other than a fork may have invalidated an operation.
-func (s *Space) MayHaveVoidOps() bool { return len(s.Revokes)+len(s.endings) > 0 || s.Quota > 0 }
+func (s *Space) MayHaveVoidOps() bool { return len(s.revokes)+len(s.endings) > 0 || s.Quota > 0 }
 
 // recordFork records that two operations have the same chain and seq.
 func (s *Space) recordFork(first, o *Operation) {
@@ -213,11 +219,15 @@ func (s *Space) CountStable(members container.Bitset) int {
 	return len(stable)
 }
 
-// PossiblyVoidAuthors returns the identities whose operations may be invalidated at some host: those whose rights were
+// possiblyVoidAuthors returns the identities whose operations may be invalidated at some host: those whose rights were
 // revoked, scoped, limited by a quota or granted below member, and those that got rights from such an identity or
 // through a forked chain.
-func (s *Space) PossiblyVoidAuthors() map[decode.Key]bool {
+func (s *Space) possiblyVoidAuthors() map[decode.Key]bool {
+	if s.voidAuthors != nil {
+		return s.voidAuthors
+	}
 	list := map[decode.Key]bool{}
+	s.voidAuthors = list
 	for before := -1; before != len(list); {
 		before = len(list)
 		for _, r := range s.RightsOps {

@@ -72,9 +72,9 @@ func (s *Space) everOwners() (all []decode.Key) {
 	return all
 }
 
-// AlwaysOwner reports whether an identity is an owner at every replica, at all times.
-func (s *Space) AlwaysOwner(who decode.Key) bool {
-	return s.RightsOps[0].Roles[who] == RoleOwner && len(s.Revokes[who]) == 0
+// alwaysOwner reports whether an identity is an owner at every replica, at all times.
+func (s *Space) alwaysOwner(who decode.Key) bool {
+	return s.RightsOps[0].Roles[who] == RoleOwner && len(s.revokes[who]) == 0
 }
 
 // Owners returns the owners over the whole set, ascending.
@@ -107,7 +107,7 @@ func (v *AuthzResult) replaySuccession() {
 	}
 	for _, who := range candidates {
 		for _, title := range v.titles(who) {
-			for _, r := range s.Revokes[who] {
+			for _, r := range s.revokes[who] {
 				if isOpen(r) && !r.Departs && !title.Op.RightsPast.Has(r.Number) {
 					v.resolutions[removal{r, who}] = false
 				}
@@ -118,12 +118,12 @@ func (v *AuthzResult) replaySuccession() {
 
 // titles returns the genesis or the appointments that make an identity an owner, by what is fixed or has been replayed.
 func (v *AuthzResult) titles(who decode.Key) (all []*RightsOp) {
-	for _, g := range v.space.Grants[who] {
+	for _, g := range v.space.grants[who] {
 		stands := g.Genesis || v.replayed[g] || v.isFixed(g) && v.fixed.standing.Has(g.Number)
 		ends := func(r *RightsOp) bool {
 			return !g.Op.RightsPast.Has(r.Number) && (v.replayed[r] || v.isFixed(r) && v.binds(r, who))
 		}
-		if g.Roles[who] == RoleOwner && stands && !slices.ContainsFunc(v.space.Revokes[who], ends) {
+		if g.Roles[who] == RoleOwner && stands && !slices.ContainsFunc(v.space.revokes[who], ends) {
 			all = append(all, g)
 		}
 	}

@@ -24,11 +24,6 @@ func (s *Space) MayLeaveTrash(deletedAt, by time.Duration) bool {
 	return s.HasCheckpoints() && by+tolerance >= deletedAt+s.Retention()
 }
 
-// AlwaysAdmin reports whether an identity is an admin or an owner at every replica, at all times.
-func (s *Space) AlwaysAdmin(identity decode.Key) bool {
-	return s.RightsOps[0].Roles[identity] >= RoleAdmin && len(s.Revokes[identity]) == 0
-}
-
 // GoesToTrash reports whether an application's type of vertex can be restored.
 func GoesToTrash(vertexType string) bool {
 	deletion := traits.Of(vertexType).Deletion

@@ -68,7 +68,7 @@ func mayUpgrade(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why stri
 	switch {
 	case space.FoundedVersion() >= truth.CharterWithCheckpoints:
 		return "the space was founded with charter version 3", false
-	case space.RightsOps[0].Roles[r.Identity] != model.RoleOwner:
+	case space.HasRole(r.Identity, model.RoleOwner, r.At) == model.No:
 		return "its user is no owner", false
 	}
 	return undecided(f, r, nil)

@@ -2,6 +2,7 @@ package builtin
 
 import (
 	"slices"
+	"time"
 
 	"github.com/fxamacker/cbor/v2"
 
@@ -41,7 +42,7 @@ func withinDomainRules(code uint64, first apps.Precondition) apps.Precondition {
 		space := f.SpaceByID[r.Space]
 		p := model.Proposal{Author: r.Identity, Kind: kindOf(code), Changes: []model.Change{x}}
 		if breaches := space.BreachesAtBest(p); breaches != nil {
-			if mayBeAllowedAsDevice(space, p) {
+			if mayBeAllowedAsDevice(space, p, r.At) {
 				return "", false
 			}
 			f.KnownDefect = f.GapFor(r, truth.NoDomainRules)
@@ -50,13 +51,13 @@ func withinDomainRules(code uint64, first apps.Precondition) apps.Precondition {
 		// The host chooses the additions to cancel and the relation to move.
 		hostChooses := code == model.RemoveValue || code == model.MoveRelation && x.Element == decode.ElementID{} ||
 			code >= model.AssignValue && code <= model.RemoveEntry
-		return "", allowed && !hostChooses && !space.MayBeDevice(r.Identity) && space.BreachesAtWorst(p) == nil
+		return "", allowed && !hostChooses && !space.MayBeDevice(r.Identity, r.At) && space.BreachesAtWorst(p) == nil
 	}
 }
 
 // mayBeAllowedAsDevice reports whether the rules may allow a proposal to a user whose linked device its author has been.
-func mayBeAllowedAsDevice(space *model.Space, p model.Proposal) bool {
-	for _, user := range space.UsersOf(p.Author)[1:] {
+func mayBeAllowedAsDevice(space *model.Space, p model.Proposal, at time.Duration) bool {
+	for _, user := range space.UsersOf(p.Author, at)[1:] {
 		p.Author = user
 		if space.BreachesAtBest(p) == nil {
 			return true

@@ -40,11 +40,10 @@ func needsThirdCharter(s *model.Space) (why string, allowed bool) {
 // appointmentPrecondition requires that the users of a grant of the role of owner have roles.
 func appointmentPrecondition(s *model.Space, r *model.Request) (why string, allowed bool) {
 	why, allowed = needsThirdCharter(s)
-	known := s.Identities()
-	if slices.ContainsFunc(r.Named, func(who decode.Key) bool { return !slices.Contains(known, who) }) {
+	if slices.ContainsFunc(r.Named, func(who decode.Key) bool { return s.HasRole(who, model.RoleGuest, r.At) == model.No }) {
 		return "it appoints somebody who never had a role", false
 	}
-	mayLackRole := func(who decode.Key) bool { return s.RightsOps[0].Roles[who] == 0 || len(s.Revokes[who]) > 0 }
+	mayLackRole := func(who decode.Key) bool { return s.HasRole(who, model.RoleGuest, r.At) != model.Yes }
 	return why, allowed && !slices.ContainsFunc(r.Named, mayLackRole)
 }
 

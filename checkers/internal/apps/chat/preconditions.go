@@ -59,8 +59,9 @@ func mayEditMessage(f *apps.Facts, r *model.Request, args *arguments, allowed bo
 // mayChangeMessage requires the user to be the message's author or an admin.
 func mayChangeMessage(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (string, bool) {
 	space, o := f.SpaceByID[r.Space], f.Created[decode.ElementID(args.Message)].Op
-	isPrincipal := feature.Principals.InCharter(space.CharterVersion()) && o.Principal != decode.Key{} && space.MayActFor(r.Identity, o.Principal)
-	if space.MayBeDevice(r.Identity) && (isPrincipal || space.MayActFor(r.Identity, o.User)) {
+	hasPrincipal := feature.Principals.InCharter(space.CharterVersion()) && o.Principal != decode.Key{}
+	isPrincipal := hasPrincipal && space.ActsFor(r.Identity, o.Principal, r.At) != model.No
+	if space.MayBeDevice(r.Identity, r.At) && (isPrincipal || space.ActsFor(r.Identity, o.User, r.At) != model.No) {
 		return "", false // it depends on whether the key was linked then
 	}
 	if isPrincipal {
@@ -69,22 +70,14 @@ func mayChangeMessage(f *apps.Facts, r *model.Request, args *arguments, allowed 
 	if o.Honest && o.Signer == r.Identity {
 		return "", allowed
 	}
-	if highestRole(space, r.Identity) < model.RoleAdmin {
+	isAdmin := space.HasRole(r.Identity, model.RoleAdmin, r.At)
+	if isAdmin == model.No {
 		if !o.Honest { // no note names its signer
 			return "", allowed && o.Author == r.Identity
 		}
 		return "the message is another user's", false
 	}
-	grants := space.Grants[r.Identity]
-	return "", allowed && len(grants) == 1 && grants[0].Op.ID == space.Genesis && len(space.Revokes[r.Identity]) == 0
-}
-
-// highestRole returns the highest role that an identity was ever granted.
-func highestRole(space *model.Space, identity decode.Key) (role int) {
-	for _, g := range space.Grants[identity] {
-		role = max(role, g.Roles[identity])
-	}
-	return role
+	return "", allowed && isAdmin == model.Yes
 }
 
 // threadInChannel requires a message in a thread to name the channel in which the thread was created, unless somebody

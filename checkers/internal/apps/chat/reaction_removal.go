@@ -29,11 +29,7 @@ func (c *oracle) checkReactionRemovals(f *apps.Facts) {
 	p := c.props.reactionRemoval
 	additions := map[hostReaction]*model.Request{}
 	deniedAt := map[hostReaction]time.Duration{} // when the last of the earlier removals was denied
-	linkedAt := map[decode.Key]time.Duration{}   // when a key became a device, which acts for another user
 	for _, r := range c.Requests {
-		if r.Kind == "accept_link" && r.FirstStatus == step.Accepted {
-			linkedAt[r.Identity] = r.RepliedAt
-		}
 		if r.Kind == "sign_in" { // this may be a different client
 			maps.DeleteFunc(additions, func(k hostReaction, _ *model.Request) bool { return k.host == r.Host })
 		}
@@ -65,7 +61,7 @@ func (c *oracle) checkReactionRemovals(f *apps.Facts) {
 			p.Check()
 		case deniedAt[key] > r.At:
 			p.Skip("an earlier removal is unanswered")
-		case linkedAt[r.Identity] > added.At:
+		case s.MayBeDevice(r.Identity, r.RepliedAt) && added.Signed != nil && added.Signed.User == r.Identity:
 			p.Skip("its key has since become another user's linked device")
 		case f.HasEffect(c.Ops[added.Op], r.Host, r.At) != model.Yes:
 			p.Skip(apps.SkipMaybeVoid)

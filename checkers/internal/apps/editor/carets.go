@@ -90,7 +90,7 @@ func (o *caretOracle) finish(*apps.Facts, sim.End) {
 		switch {
 		case shared[x.caret]:
 			o.asShared.Check()
-		case !known[x.user] || o.hasByzantineHost(x.user):
+		case !known[x.user] || !o.Identities[x.user]:
 			o.asShared.Skip("the user's requests are not known")
 		case interrupted[x.user]: // a recording may lack the last requests before a crash
 			o.asShared.Skip("host down")
@@ -100,13 +100,4 @@ func (o *caretOracle) finish(*apps.Facts, sim.End) {
 				x.to.Host, x.text, x.user, x.document)
 		}
 	}
-}
-
-func (o *caretOracle) hasByzantineHost(user decode.Key) bool {
-	for i := range o.Truth.Hosts {
-		if !o.Truth.Hosts[i].Honest && o.Truth.Hosts[i].Identity == user {
-			return true
-		}
-	}
-	return false
 }

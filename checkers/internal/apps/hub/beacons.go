@@ -147,7 +147,7 @@ func (c *beaconOracle) checkCoverage(k model.Replica, end sim.End) {
 		c.liveness.Skip(apps.SkipRunCut)
 	case !c.Truth.InCore(k.Host):
 		c.liveness.Skip(truth.SkipOutsideCore)
-	case s.Role < model.RoleMember || k.Space.HasScopedGrant(s.User) || k.Space.HasQuota(s.User):
+	case s.Role < model.RoleMember || k.Space.MayLoseRights(s.Key):
 		c.liveness.Skip("the beacon may lack the right")
 	case quiet < 3*requestedPeriod(s)+slack:
 		c.liveness.Skip("digest not yet due")

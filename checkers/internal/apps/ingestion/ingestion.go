@@ -239,8 +239,7 @@ func (o *oracle) mayFail(x *ingestion, reason string) bool {
 		return x.hasImages()
 	case string(step.DenyRights):
 		s := o.SpaceByID[x.Space]
-		alwaysWriter := len(s.RightsOps) > 0 && s.RightsOps[0].Roles[x.Identity] >= model.RoleMember
-		return !alwaysWriter || len(s.Revokes[x.Identity])+len(s.Grants[x.Identity]) > 0 || s.Sealed() || s.HasQuota(x.Identity)
+		return s.MayWrite(x.Identity, truth.Forever) != model.Yes || s.Sealed() || o.HasByzantine
 	}
 	return false
 }

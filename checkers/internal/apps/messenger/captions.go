@@ -160,7 +160,7 @@ func (o *mediaOracle) onCaptionShown(e *sim.Event, p *player, shown apps.Values)
 	}
 	o.captions.lastSeen[pair] = id.seq
 	c := o.captions.byID[id]
-	isSpeaker := c != nil && o.speaksFor(c.request, shown.Identity("user"))
+	isSpeaker := c != nil && o.SpaceByID[p.request.Space].ActsFor(c.request.Identity, shown.Identity("user"), e.Key.At) != model.No
 	switch {
 	case !o.isHonest(id.stream):
 		o.captionIntact.Skip(apps.SkipByzantine)
@@ -261,12 +261,4 @@ func (o *mediaOracle) crashedDuring(h sim.HostID, from, to time.Duration) bool {
 // onCaptionFrame checks a caption or an acknowledgement that an honest host sends.
 func (o *mediaOracle) onCaptionFrame(e *sim.Event, space decode.Key, from, to apps.ID) {
 	o.expect(o.captionAudience, e, space, "sent a caption between streams that do not both take part in a call", betweenParticipants(from, to))
-}
-
-// speaksFor reports whether a request is a user's own, or that of a key that has accepted to be the user's device.
-func (o *mediaOracle) speaksFor(r *model.Request, user decode.Key) bool {
-	return r.Identity == user || slices.ContainsFunc(o.Requests[:r.Index], func(link *model.Request) bool {
-		isOwnLink := link.Kind == "accept_link" && link.Identity == r.Identity && link.Signed != nil
-		return isOwnLink && apps.As[apps.Values](link.Body).Identity("user") == user
-	})
 }

@@ -180,8 +180,7 @@ const maxMissing = 4
 func (o *presenceOracle) checkMissing(m missingUser) {
 	const promptWrites = truth.Everything &^ (truth.Up | truth.Power | truth.Contact)
 	space := o.SpaceByID[m.Space]
-	if !o.Truth.AllWork(promptWrites, truth.Forever) || space.HasScopedGrant(m.Identity) || space.HasQuota(m.Identity) ||
-		len(space.Revokes[m.Identity]) > 0 {
+	if !o.Truth.AllWork(promptWrites, truth.Forever) || space.MayLoseRights(m.Identity) {
 		o.stays.Skip("the host may have been unable to write")
 		return
 	}

@@ -121,12 +121,12 @@ func (o *oracle) checkListed(f *apps.Facts, x listing, deletion *model.Operation
 	mayHaveExpired := func(d *model.Operation) bool {
 		return !d.Honest || o.Truth.HasClockFaults() || space.MayLeaveTrash(d.At, x.at)
 	}
-	mayLoseRole := made.Op.User != x.Identity && space.MayHaveVoidOps() && !space.AlwaysAdmin(x.Identity)
+	mayLoseRole := made.Op.User != x.Identity && space.MayHaveVoidOps() && space.HasRole(x.Identity, model.RoleAdmin, x.at) != model.Yes
 	switch {
 	case f.MayBeRestored(e, deletion, x.Request), made.Op.MayBeErasedEarly(): // the promise has ended
 	case len(space.Upgrades()) > 0 && slices.ContainsFunc(f.Deletions[e], space.MayBeBeforeUpgrade):
 		o.listed.Skip("it was also deleted before an upgrade")
-	case space.MayBeDevice(x.Identity) && x.followsAcceptance(space.Ops):
+	case space.MayBeDevice(x.Identity, x.at):
 		o.listed.Skip("its key has since become another user's linked device")
 	case made.Op.IsDerived() && len(f.Deletions[e]) > 1: // it went with a source, and only that can bring it back
 	case f.HasEffect(deletion, x.Host, x.at) != model.Yes || mayLoseRole:
@@ -141,13 +141,6 @@ func (o *oracle) checkListed(f *apps.Facts, x listing, deletion *model.Operation
 				"host %d showed the trash for request %d without %s %.6x, which its user deleted at %v", x.Host, x.ID, made.Type, e, deletion.At)
 		}
 	}
-}
-
-// followsAcceptance reports whether a listing's key had accepted a link by then. It is then shown the trash of that link's user.
-func (x listing) followsAcceptance(ops []*model.Operation) bool {
-	return slices.ContainsFunc(ops, func(o *model.Operation) bool {
-		return o.Kind == model.AcceptKind && o.Signer == x.Identity && o.At <= x.at
-	})
 }
 
 // goesToTrash reports whether an element is an application's vertex of a type that can be restored.

@@ -33,7 +33,7 @@ func (c *Checker) onReply(e *sim.Event, r *run, reply *step.Reply) {
 	if c.WideCBOR.Unmarshal(reply.Body, &x) == nil && x.State == "running" && !r.ended {
 		return
 	}
-	if c.props.ownUser.Check(); c.SignedIn[r.Host] != r.Identity && (len(x.Output) > 0 || x.Log != "") {
+	if c.props.ownUser.Check(); c.SignedIn(r.Host) != r.Identity && (len(x.Output) > 0 || x.Log != "") {
 		c.props.ownUser.Fail(on(e, r), "host %d showed the output or log of request %d (run_agent) after another user had signed in",
 			r.Host, r.ID)
 	}
@@ -84,7 +84,7 @@ func (c *Checker) justified(r *run, x *result, at time.Duration) bool {
 		}
 		return size > maxAnswers-1<<16 // the sizes of denials are not known
 	case "session":
-		return c.SignedIn[r.Host] != r.Identity
+		return c.SignedIn(r.Host) != r.Identity
 	case "deadline":
 		return at-r.At >= r.deadline()*9/10 || c.Truth.HasClockFaults()
 	case "compute": // a task may be refused at once, for the user's rights, or fail for the disk

@@ -12,6 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 )
 
@@ -84,7 +85,7 @@ func (s *Scene) withOnly(ops []*model.Operation) *Scene {
 		set.Members.Add(o.Index)
 	}
 	set.Authz = set.Space.AuthorizeSet(set.Members)
-	state := set.StateOf(s.Schema(), set.VoidIDs(), s.History.UnreadableEpochs(set, s.Key)...)
+	state := set.StateSeenBy(s.Key, truth.Release{Schema: s.Schema()}, set.VoidIDs())
 	graph, err := views.GraphOf(s.History, set, state)
 	if err != nil {
 		return nil

@@ -49,7 +49,7 @@ func isDecidedByRoles(r *model.Request) bool {
 // whose rights it would change count with the highest role that they had been granted. It counts no case, because
 // requestChecker has counted each of these denials.
 func (p *Policy) checkFounderDenial(r *model.Request, s *model.Space) {
-	identity := cmp.Or(r.Identity, p.Truth.Host(r.Host).Identity) // another user may have signed in
+	identity := cmp.Or(r.Identity, p.ActorAt(r.Host, r.At))
 	ownRole := model.RoleOwner
 	for ownRole > 0 && s.HasRole(identity, ownRole, r.RepliedAt) != model.Yes {
 		ownRole--

@@ -40,7 +40,7 @@ func (p *Policy) checkDomainRules(at time.Duration, k model.Replica, v sim.View,
 		p.props.skipDomainRules(skipInvalidOps)
 		return
 	}
-	state := k.Set.StateOf(k.Schema, k.Set.VoidIDs(), p.UnreadableEpochs(k.Set, p.SignedIn[k.Host])...)
+	state := k.Set.StateSeenBy(p.SignedIn(k.Host), truth.Release{Schema: k.Schema}, k.Set.VoidIDs())
 	if !state.RulesApplied {
 		if *budget < len(k.Set.Ops) {
 			p.props.skipDomainRules("sampling cap")

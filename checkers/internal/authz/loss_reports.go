@@ -12,6 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -70,11 +71,11 @@ func (p *Policy) checkLossReports(end sim.End) {
 	}
 	losers := map[*model.ReferenceState]map[decode.Key]bool{}
 	for _, k := range p.TakeSnapshot(end.At, end.View, true).Replicas {
-		user := p.SignedIn[k.Host]
+		user := p.SignedIn(k.Host)
 		if k.Set == nil || len(k.Set.Invalid) > 0 || user == (decode.Key{}) {
 			continue
 		}
-		state := k.Set.StateOf(k.Schema, k.Set.VoidIDs(), p.UnreadableEpochs(k.Set, user)...)
+		state := k.Set.StateSeenBy(user, truth.Release{Schema: k.Schema}, k.Set.VoidIDs())
 		a := &lossAudit{Policy: p, Replica: k, user: user, forbidden: map[*model.Operation]bool{}, rooms: k.Set.Rooms(state)}
 		for _, o := range k.Set.Forbidden(state) {
 			a.forbidden[o.Operation] = true

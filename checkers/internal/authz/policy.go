@@ -106,7 +106,7 @@ func (p *Policy) checkSnapshot(s *model.Snapshot, v sim.View, maxRoleChecks, rul
 		p.Checked++
 		p.checkAdmitted(s.At, k)
 		p.checkInvalidated(s.At, k, v)
-		p.requests.onSample(k, p.Truth.Host(k.Host).Identity)
+		p.requests.onSample(k, p.ActorAt(k.Host, s.At))
 	}
 	for i := range s.Replicas {
 		k := s.Replicas[(i+p.roleOffset)%len(s.Replicas)]

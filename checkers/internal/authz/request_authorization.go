@@ -30,7 +30,7 @@ type rightsState struct {
 	forks     []model.Fork
 	chain     model.Chain
 	heads     int
-	spent     uint64 // bytes of quota that the host's identity has used
+	spent     map[decode.Key]uint64 // bytes of quota, by identity
 }
 
 // pendingRequest is a request that waits for the next sample of its replica. What the host had when it decided lies
@@ -136,15 +136,6 @@ func (c *requestChecker) skipUnsampled() {
 
 func (x *pendingRequest) accepted() bool { return x.FirstStatus == step.Accepted }
 
-const skipVisitorQuota = "another user's quota"
-
-// user returns the identity that made the request, which is not the host's own if another user has signed in there.
-// known is false if the decision may depend on such a user's quota, which samples do not record.
-func (x *pendingRequest) user(s *model.Space, own decode.Key) (user decode.Key, known bool) {
-	user = cmp.Or(x.Identity, own)
-	return user, user == own || !s.HasQuota(user)
-}
-
 // unseenBytes returns the size of the writes that a host has signed but does not have in its set yet.
 func (c *requestChecker) unseenBytes(key replicaKey, set *model.OpSet) (total uint64) {
 	if len(c.signed[key]) > 0 {
@@ -165,7 +156,7 @@ func (c *requestChecker) lastState(key replicaKey) rightsState {
 	return state
 }
 
-// onSample checks the requests that waited for a sample of this replica, whose user has the given identity.
+// onSample checks the requests that waited for a sample of this replica. The identity is for those without a known sign-in.
 func (c *requestChecker) onSample(k model.Replica, identity decode.Key) {
 	key := replicaKey{k.Host, k.Space}
 	if len(k.Set.Invalid) > 0 {
@@ -174,25 +165,21 @@ func (c *requestChecker) onSample(k model.Replica, identity decode.Key) {
 	}
 	now := rightsState{
 		rightsOps: k.Set.Authz.RightsOps, forks: k.Space.Forks(k.Set.Members), chain: k.Set.Authz.Chain,
-		heads: len(k.Set.Frontier()) / 32, spent: k.Set.Authz.QuotaSpent[identity],
+		heads: len(k.Set.Frontier()) / 32, spent: k.Set.Authz.QuotaSpent,
 	}
-	mostSpent := now.spent + c.unseenBytes(key, k.Set)
+	unseen := c.unseenBytes(key, k.Set)
 	var postponed []*pendingRequest
 	for _, x := range c.denied[key] {
 		if c.awaitsOwnEpoch(key, k.Set, x) {
 			postponed = append(postponed, x)
-		} else if user, known := x.user(k.Space, identity); known {
-			c.checkDenial(k.Space, x, user, now, mostSpent)
 		} else {
-			c.denialsSkipped++
-			c.justifiedDenial.Skip(skipVisitorQuota)
+			user := cmp.Or(x.Identity, identity)
+			c.checkDenial(k.Space, x, user, now, now.spent[user]+unseen)
 		}
 	}
 	for _, x := range c.received[key] {
-		if user, known := x.user(k.Space, identity); x.accepted() && known {
-			c.checkAcceptance(k.Space, x, user, now)
-		} else if x.accepted() {
-			c.authorizedAcceptance.Skip(skipVisitorQuota)
+		if x.accepted() {
+			c.checkAcceptance(k.Space, x, cmp.Or(x.Identity, identity), now)
 		} else if x.FirstStatus == 0 {
 			c.authorizedAcceptance.Skip("not answered by the next sample")
 		}
@@ -270,7 +257,7 @@ func (c *requestChecker) checkAcceptance(s *model.Space, x *pendingRequest, iden
 		return
 	}
 	c.acceptancesChecked++
-	sets, allowed := searchRightsSets(s, x, identity, now, x.before.spent, true)
+	sets, allowed := searchRightsSets(s, x, identity, now, x.before.spent[identity], true)
 	if sets > maxSets {
 		c.authorizedAcceptance.Skip(skipTooManySets)
 		return
@@ -304,7 +291,7 @@ func searchRightsSets(
 	chains := s.ChainsBetween(x.before.chain, now.chain)
 	fits := func(set container.Bitset) bool {
 		return slices.ContainsFunc(chains, func(chain model.Chain) bool {
-			state := rightsState{rightsOps: set, forks: now.forks, chain: chain, spent: spent}
+			state := rightsState{rightsOps: set, forks: now.forks, chain: chain, spent: map[decode.Key]uint64{identity: spent}}
 			return set.Covers(s.RightsOpsUnder(chain)) && allowsRequest(s, x.Request, identity, state, !wantAllowed) == wantAllowed
 		})
 	}
@@ -343,7 +330,7 @@ func allowsRequest(s *model.Space, r *model.Request, identity decode.Key, state 
 		return false
 	}
 	costsQuota := change == nil && r.Kind != "erase_text"
-	if costsQuota && s.HasQuota(identity) && state.spent >= s.Allowance(rightsOps) && !slices.Contains(admission.Owners(), identity) {
+	if costsQuota && s.HasQuota(identity) && state.spent[identity] >= s.Allowance(rightsOps) && !slices.Contains(admission.Owners(), identity) {
 		return false
 	}
 	computes := r.Traits.RunsTask || slices.Contains([]string{"consent", "submit_task", "set_terms"}, r.Kind)

@@ -70,7 +70,7 @@ func (c *Checker) ask(v sim.View, k model.Replica) *answer {
 		}
 		*x.into = bytes.Clone(b)
 	}
-	a.reference = k.Set.StateFor(k.Release, a.void, c.UnreadableEpochs(k.Set, c.SignedIn[k.Host])...)
+	a.reference = k.Set.StateSeenBy(c.SignedIn(k.Host), k.Release, a.void)
 	return a
 }
 

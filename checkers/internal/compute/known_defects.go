@@ -33,7 +33,7 @@ func (c *Checker) consentDefect(e *sim.Event) *truth.KnownGap {
 // overdueDefect returns the known defect that explains an attempt of an overdue task, or nil.
 func (v *privateTasks) overdueDefect(a *attempt) *truth.KnownGap {
 	t := a.task
-	if !t.interrupted || a.at > max(v.bootedAt[t.host], v.hosts[t.host].signedInAt)+slack {
+	if !t.interrupted || a.at > max(v.bootedAt[t.host], v.SessionAt(t.host, a.at).From)+slack {
 		return nil
 	}
 	return truth.GapIn(v.Truth.Host(t.host), a.life, truth.ResumesOverdueTasks)

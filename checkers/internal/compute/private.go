@@ -81,11 +81,10 @@ func (h *taskHost) keepsMany() bool {
 
 // thisBoot is the part of a taskHost that a restart clears.
 type thisBoot struct {
-	peers      []sim.HostID     // by connection
-	applied    container.Bitset // the operations that it has applied, by Operation.Number
-	learnedAt  time.Duration    // when it applied the last offer or terms
-	signedInAt time.Duration
-	power      *powerStatus
+	peers     []sim.HostID     // by connection
+	applied   container.Bitset // the operations that it has applied, by Operation.Number
+	learnedAt time.Duration    // when it applied the last offer or terms
+	power     *powerStatus
 
 	attempts   map[uint64]*attempt
 	relations  map[spaceIdentity]*relation
@@ -226,7 +225,7 @@ func (v *privateTasks) onRestart(e *sim.Event, h *taskHost) {
 	}
 	v.checkNotIdle(e.Host, e.Key.At)
 	t := v.Truth.Host(e.Host)
-	h.thisBoot = thisBoot{signedInAt: truth.Forever}
+	h.thisBoot = thisBoot{}
 	if e.Kind == sim.OnBoot {
 		h.limits = v.Truth.LimitsIn(e.Host, e.Life)
 	}
@@ -235,8 +234,6 @@ func (v *privateTasks) onRestart(e *sim.Event, h *taskHost) {
 
 func (v *privateTasks) onRequest(h *taskHost, r *model.Request) {
 	switch r.Kind {
-	case "sign_in":
-		h.signedInAt = r.At
 	case "set_terms":
 		if terms, ok := v.RequestedTerms(r); ok {
 			put(&h.terms, r.Space, append(h.terms[r.Space], &termsRequest{r, terms}))

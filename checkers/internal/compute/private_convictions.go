@@ -58,11 +58,12 @@ func (v *privateTasks) onEvidenceApplied(e *sim.Event, h *taskHost, o *model.Ope
 	if !ok || !o.Honest || s == nil || s.MayLoseRights(o.Signer) {
 		return
 	}
-	if !v.ReadsOnArrival(v.Truth.Host(e.Host).Identity, o) || o.Sealed != nil && truth.SchemaIn(v.Truth.Host(e.Host), e.Life) < model.SealedComputeSchema {
+	user := v.ActorAt(e.Host, e.Key.At)
+	if !v.ReadsOnArrival(user, o) || o.Sealed != nil && truth.SchemaIn(v.Truth.Host(e.Host), e.Life) < model.SealedComputeSchema {
 		v.p.evidenceBinds.Skip(skipNoKey)
 		return
 	}
-	own := o.Host == e.Host && o.Signer == v.Truth.Host(e.Host).Identity && !v.MayHaveLostDisk(e.Host, o.At)
+	own := o.Host == e.Host && o.Signer == user && !v.MayHaveLostDisk(e.Host, o.At)
 	provable := v.kernelInfo(x.Claim.Job.Name).Compare == step.CompareExact
 	if info := v.kernelInfo(x.Claim.Job.Name); len(x.Outputs) == 2 {
 		provable = !comparator{info.Compare, info.Tolerance}.same(x.Outputs[0], x.Outputs[1])
@@ -231,7 +232,7 @@ func (v *privateTasks) checkConvictions(end sim.End) {
 			p.Skip(skipHostDown)
 		case v.CommitRefusedAt[c.host].At > 0:
 			p.Skip(skipDiskFault)
-		case s.MayLoseRights(v.Truth.Host(c.host).Identity):
+		case s.MayLoseRights(v.ActorAt(c.host, c.at)):
 			p.Skip("requester may lack rights")
 		default:
 			p.Check()

@@ -47,7 +47,7 @@ func (v *privateTasks) undisturbed(s *settlement) bool {
 		}
 		return a.peer != 0 && !v.Truth.Host(a.peer).Honest || a.declined != "" || answeredAt >= a.at+s.task.lease() ||
 			a.confirmedLate(s.at) ||
-			a.peer != 0 && (v.Truth.Disturbed(a.at, s.at) || a.task.space.Sealed() && a.task.space.MayLoseRights(v.Truth.Host(a.peer).Identity))
+			a.peer != 0 && (v.Truth.Disturbed(a.at, s.at) || a.task.space.Sealed() && a.task.space.MayLoseRights(v.workerOf(a)))
 	})
 }
 

@@ -70,7 +70,7 @@ func (v *privateTasks) termsInForce(host sim.HostID, space decode.Key) (list []*
 		if !r.heeded() {
 			continue
 		}
-		if user, signedIn := v.SignedIn[host]; signedIn && user != r.Identity {
+		if user := v.SignedIn(host); user != (decode.Key{}) && user != r.Identity {
 			return nil
 		}
 		if list = append(list, &r.terms); r.Life == h.life {

@@ -52,8 +52,7 @@ func (v *privateTasks) latestDeadline(t *task) time.Duration {
 
 // attended reports whether a task's requester is up, and its user has been signed in there since a given time.
 func (v *privateTasks) attended(t *task, since time.Duration) bool {
-	h := &v.hosts[t.host]
-	return h.up && v.SignedIn[t.host] == t.user && h.signedInAt <= since
+	return v.hosts[t.host].up && v.SignedInSince(t.host, t.user, since)
 }
 
 // timersUnreliable reports whether a fault may have shifted a task's deadline or delayed its timer, or the
@@ -196,13 +195,13 @@ func (v *privateTasks) checkStillWanted(e *sim.Event, t *task, a *attempt) {
 }
 
 // checkDeadline checks that a round which ends now does so in time.
-func (v *privateTasks) checkDeadline(e *sim.Event, h *taskHost, t *task) {
+func (v *privateTasks) checkDeadline(e *sim.Event, t *task) {
 	p, now := v.p.taskEnds, e.Key.At
 	if t.spec == nil {
 		p.Skip(skipNoSpec)
 		return
 	}
-	due := v.Truth.Clock(t.host, truth.Commits).Deadline(max(v.latestDeadline(t), min(h.signedInAt, now)), slack)
+	due := v.Truth.Clock(t.host, truth.Commits).Deadline(max(v.latestDeadline(t), min(v.SessionAt(t.host, now).From, now)), slack)
 	if now > due && v.Truth.HasClockFaults() {
 		p.Skip(skipFault)
 	} else if p.Check(); now > due {
@@ -249,7 +248,7 @@ func (v *privateTasks) checkOutcomeShown(t *task, end sim.End) {
 	switch {
 	case t.shown:
 		p.Check()
-	case r.HostDown || v.SignedIn[t.host] != t.user:
+	case r.HostDown || v.SignedIn(t.host) != t.user:
 		p.Skip(skipHostDown)
 	case v.Truth.Clock(t.host, truth.Timers).Deadline(since, 2*v.Truth.Node.DiskStrict+slack) > end.At:
 		p.Skip(skipNotDue)
@@ -299,7 +298,7 @@ func (v *privateTasks) checkFailure(e *sim.Event, h *taskHost, t *task) {
 // willing reports whether an honest host has been able and allowed to work on a task, without limits, since a time.
 func (v *privateTasks) willing(host sim.HostID, t *task, since time.Duration) bool {
 	return v.offers(host, t, since) && !v.hosts[host].failed && (!t.space.Sealed() || v.unlocks(host, t, since)) &&
-		t.space.MayWrite(t.user, truth.Forever) == model.Yes && t.space.MayWrite(v.Truth.Host(host).Identity, truth.Forever) == model.Yes
+		t.space.MayWrite(t.user, truth.Forever) == model.Yes && t.space.MayWrite(v.ActorAt(host, truth.Forever), truth.Forever) == model.Yes
 }
 
 // offers reports whether an honest host has been up, with a device and its user's consent and without limits, since a time.

@@ -161,7 +161,7 @@ func (v *privateTasks) countAccepted(h *taskHost, s *settlement) {
 		r := a.results[0]
 		who := spaceIdentity{t.space.ID, v.author(a, r)}
 		if who.identity == (decode.Key{}) {
-			who.identity = v.Truth.Host(a.peer).Identity
+			who.identity = v.workerOf(a)
 		}
 		if t.strategy() == model.VerifyAdaptive && a.life == s.life && r.timely && r.hasData && t.comparator().differs(r, s.output) && v.signed(a, r) {
 			delete(h.accepted, who)

@@ -205,7 +205,7 @@ func (v *privateTasks) onTaskNote(e *sim.Event, h *taskHost, n *step.Note) {
 }
 
 func (v *privateTasks) onSubmitted(e *sim.Event, h *taskHost, n *step.Note) {
-	t := &task{id: n.Op, host: e.Host, space: v.SpaceByID[decode.ToKey(n.Data)], user: v.SignedIn[e.Host], at: e.Key.At}
+	t := &task{id: n.Op, host: e.Host, space: v.SpaceByID[decode.ToKey(n.Data)], user: v.SignedIn(e.Host), at: e.Key.At}
 	if t.space == nil {
 		return
 	}
@@ -246,7 +246,7 @@ func (v *privateTasks) interrupt(t *task) {
 }
 
 func (v *privateTasks) endRound(e *sim.Event, h *taskHost, t *task, state taskState) {
-	v.checkDeadline(e, h, t)
+	v.checkDeadline(e, t)
 	v.rates.endRound(t, state == taskSettled && t.last.checked == checkedNone)
 	v.unqueue(h, t)
 	for _, a := range t.attempts[t.first:] {

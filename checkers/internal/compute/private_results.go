@@ -93,6 +93,14 @@ func (v *privateTasks) author(a *attempt, r *result) decode.Key {
 	return v.userOf(decode.ToKey(r.Device), a.terms)
 }
 
+// workerOf returns the identity that a requester chose for an attempt. On a shared device it need not be the host's own.
+func (v *privateTasks) workerOf(a *attempt) decode.Key {
+	if a.terms != nil {
+		return a.terms.Signer
+	}
+	return v.ActorAt(a.peer, a.at)
+}
+
 // userOf returns the identity that answers for a device's work under some terms, which may be nil. Several users may
 // certify one device, and the one who signed the terms counts.
 func (v *privateTasks) userOf(device decode.Key, terms *model.Operation) decode.Key {

@@ -20,7 +20,7 @@ type moment struct {
 }
 
 func (v *privateTasks) capture(host sim.HostID, space decode.Key) moment {
-	m := moment{host: host, life: v.hosts[host].life, user: v.SignedIn[host]}
+	m := moment{host: host, life: v.hosts[host].life, user: v.SignedIn(host)}
 	if v.CaptureApplied != nil {
 		m.applied = v.CaptureApplied(host, space)
 	}
@@ -52,7 +52,7 @@ func (b *sceneBuilder) sceneOf(m moment) (_ *apps.Scene, skip string) {
 		b.folded += len(set.Ops)
 	}
 	release := truth.ReleaseIn(b.Truth.Host(m.host), m.life)
-	state := b.last.StateFor(release, b.last.VoidIDs(), b.UnreadableEpochs(b.last, m.user)...)
+	state := b.last.StateSeenBy(m.user, release, b.last.VoidIDs())
 	g, err := views.GraphOf(b.History, b.last, state)
 	if err != nil {
 		return nil, skipNoReference

@@ -109,7 +109,7 @@ func (v *privateTasks) checkSealedSends() {
 // has every key from which the task may derive.
 func (v *privateTasks) unlocks(host sim.HostID, t *task, since time.Duration) bool {
 	h, user := &v.hosts[host], v.Truth.Host(host).Identity
-	if v.SignedIn[host] != user || h.signedInAt > since || truth.SchemaIn(v.Truth.Host(host), h.life) < model.SealedComputeSchema {
+	if !v.SignedInSince(host, user, since) || truth.SchemaIn(v.Truth.Host(host), h.life) < model.SealedComputeSchema {
 		return false
 	}
 	fromGraph := t.request == nil || t.readsGraph()

@@ -199,11 +199,11 @@ func (v *privateTasks) closeAttempt(h *taskHost, a *attempt, now time.Duration) 
 
 // checkDraw checks the choice of a worker, before the attempt is recorded.
 func (v *privateTasks) checkDraw(e *sim.Event, h *taskHost, a *attempt) {
-	t, identity := a.task, v.Truth.Host(a.peer).Identity
+	t, identity := a.task, v.workerOf(a)
 	v.testDraw(h, t, identity, a.at)
 	why := v.unfit(t, a.peer, false)
 	if v.Identities[identity] && slices.ContainsFunc(t.attempts[t.first:], func(b *attempt) bool {
-		return b.role == step.TaskAssigned && b.life == a.life && v.Truth.Host(b.peer).Identity == identity &&
+		return b.role == step.TaskAssigned && b.life == a.life && v.workerOf(b) == identity &&
 			(b.awaited(a.at) || len(b.results) > 0 && b.results[0].timely && b.results[0].hasData && !t.multiStep())
 	}) {
 		why = "its identity already had the task"
@@ -257,7 +257,7 @@ func (v *privateTasks) checkReferee(e *sim.Event, a *attempt) {
 	case a.peer == 0 && t.strategy() == model.VerifyValidator:
 		why = "its strategy requires a validator"
 	case a.peer == 0:
-	case t.space.HasRole(v.Truth.Host(a.peer).Identity, model.RoleAdmin, truth.Forever) == model.No:
+	case t.space.HasRole(v.workerOf(a), model.RoleAdmin, truth.Forever) == model.No:
 		why = "its user is neither admin nor owner"
 	default:
 		why = v.unfit(t, a.peer, true)

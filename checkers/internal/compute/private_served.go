@@ -45,7 +45,7 @@ func (v *privateTasks) answered(a *attempt) bool {
 // have served it. Each other worker may cost it time and a retry, but only once.
 func (v *privateTasks) checkServed(h *taskHost, t *task, at report.Violation, now time.Duration) {
 	p := v.p.served
-	since := max(t.began, h.learnedAt, h.signedInAt, h.crowdedAt)
+	since := max(t.began, h.learnedAt, v.SessionAt(t.host, now).From, h.crowdedAt)
 	quorum := t.strategy() == model.VerifyQuorum
 	switch {
 	case v.timersUnreliable(t, now):
@@ -86,7 +86,7 @@ func (v *privateTasks) excusedCost(h *taskHost, t *task, since, now time.Duratio
 	slowNetwork := false // then an absent worker cannot be told from a slow one, and may get its whole lease
 	var asked []decode.Key
 	for _, a := range t.attempts[t.first:] {
-		identity := v.Truth.Host(a.peer).Identity
+		identity := v.workerOf(a)
 		again := slices.Contains(asked, identity) && !v.rosterOf(t.space).borrowed[a.peer]
 		if a.life != h.life || a.role != step.TaskAssigned || again && a.at > since {
 			continue

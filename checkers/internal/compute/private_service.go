@@ -186,10 +186,10 @@ func (v *privateTasks) owes(host sim.HostID, s *service, now time.Duration) bool
 	}
 	user := v.Truth.Host(host).Identity
 	lacks := func(e *model.KeyEpoch) bool {
-		return !slices.ContainsFunc(e.Shares, func(o *model.Operation) bool { return h.applied.Has(o.Number) && v.ShareGivesKey(o, user) })
+		return !v.HasKey(user, e, func(o *model.Operation) bool { return h.applied.Has(o.Number) })
 	}
 	epochs, known := t.space.NamedEpochs(s.epochs)
-	return v.SignedIn[host] == user && known && !slices.ContainsFunc(epochs, lacks)
+	return v.SignedIn(host) == user && known && !slices.ContainsFunc(epochs, lacks)
 }
 
 // checkRefusals reports the declines that no loss of rights explains.
@@ -197,7 +197,7 @@ func (v *privateTasks) checkRefusals() {
 	p := v.p.workerServes
 	for _, x := range v.refusals {
 		t := x.task
-		if t.space.MayWrite(t.user, truth.Forever) != model.Yes || t.space.MayWrite(v.Truth.Host(x.peer).Identity, truth.Forever) != model.Yes {
+		if t.space.MayWrite(t.user, truth.Forever) != model.Yes || t.space.MayWrite(v.workerOf(x.attempt), truth.Forever) != model.Yes {
 			p.Skip(skipRights)
 			continue
 		}

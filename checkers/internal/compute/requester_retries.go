@@ -202,6 +202,7 @@ func (d *taskLiveness) checkPromptAcceptance(t, acceptance *model.Operation) boo
 	}
 	since, until := d.space.PastOf(t), d.space.PastOf(acceptance)
 	sinceTask := func(r *model.RightsOp) bool { return until.Has(r.Op.Index) && !since.Has(r.Op.Index) }
+	user := d.ActorAt(t.Host, ready)
 	switch p, wait := d.props.promptAcceptance, acceptance.At-ready; {
 	case !ok || !acceptance.Honest:
 	case slices.ContainsFunc(d.space.RightsOps, sinceTask):
@@ -214,7 +215,7 @@ func (d *taskLiveness) checkPromptAcceptance(t, acceptance *model.Operation) boo
 		p.Check()
 	case d.Truth.Clock(t.Host, truth.Storage).Paused(ready, acceptance.At):
 		p.Skip(truth.SkipPaused)
-	case waitedForWriter(d.Requests, acceptance, ready, d.mayWrite):
+	case user != acceptance.Signer && !d.mayWrite(user):
 		p.Skip("the user at the requester could not write")
 	default:
 		p.Check()
@@ -275,15 +276,4 @@ func (d *taskLiveness) quorumTime(t *model.Operation, output []byte) time.Durati
 		return 0
 	}
 	return times[ta.Quorum-1]
-}
-
-// waitedForWriter reports whether the user who was signed in at an acceptance's host at a time is not the one who signed it later,
-// and may not write.
-func waitedForWriter(requests []*model.Request, acceptance *model.Operation, at time.Duration, mayWrite func(decode.Key) bool) bool {
-	for _, r := range slices.Backward(requests) {
-		if r.Host == acceptance.Host && r.Kind == "sign_in" && r.At <= at {
-			return r.Identity != acceptance.Signer && !mayWrite(r.Identity)
-		}
-	}
-	return false
 }

@@ -154,7 +154,7 @@ func (c *Checker) hadTime(host sim.HostID, consent *model.Request, t *model.Oper
 	}
 	limited := func(r *termsRequest) bool { return !unlimited(&r.terms) || r.terms.Kinds != nil }
 	switch {
-	case !h.up || consent.Life != h.life || c.SignedIn[host] != consent.Identity || h.signedInAt > since:
+	case !h.up || consent.Life != h.life || !c.SignedInSince(host, consent.Identity, since):
 		return false
 	case h.running > 0 || h.workedAt > since || slices.ContainsFunc(h.terms[consent.Space], limited):
 		return false

@@ -94,7 +94,7 @@ func (c *Checker) readsTask(h sim.HostID, o *model.Operation, since time.Duratio
 	}
 	state, user := &c.private.hosts[h], c.Truth.Host(h).Identity
 	return truth.SchemaIn(c.Truth.Host(h), state.life) >= model.SealedComputeSchema &&
-		c.SignedIn[h] == user && state.signedInAt <= since && c.ReadsOnArrival(user, o)
+		c.SignedInSince(h, user, since) && c.ReadsOnArrival(user, o)
 }
 
 // taskViolation starts a violation that concerns a task, its requester and some workers.
@@ -117,7 +117,7 @@ func (d *taskLiveness) openTaskExcuse(t *model.Operation, ta *model.TaskArgs) st
 		return truth.SkipOutsideCore
 	case !d.stable(t.Host, t.At) || !d.sets[t.Host].Members.Has(t.Index):
 		return skipUnstable
-	case d.SignedIn[t.Host] != t.Author && d.SignedIn[t.Host] != decode.Key{}:
+	case d.SignedIn(t.Host) != t.Author && d.SignedIn(t.Host) != decode.Key{}:
 		return "another user has signed in at the requester"
 	case !d.knowsTask(t.Host, t):
 		return skipOldNode
@@ -309,9 +309,9 @@ func (d *taskLiveness) checkConsentHonoured() {
 			p.Check()
 			p.Fail(report.At(r.RepliedAt, h).Event(r.Event),
 				"host %d still reported that it may compute after its user withdrew consent at %v", h, r.RepliedAt)
-		case r.FirstStatus != step.Accepted || !known && !r.HostDown || !d.mayWrite(r.Identity):
+		case r.FirstStatus != step.Accepted || !known && !r.HostDown || !d.mayWrite(d.ActorAt(h, r.At)):
 			p.Skip("no right or no report")
-		case d.voidOffer && d.space.MayLoseRights(r.Identity):
+		case d.voidOffer && d.space.MayLoseRights(d.ActorAt(h, r.At)):
 			p.Skip(skipVoidOffer)
 		case !d.Truth.InCore(h):
 			p.Skip(truth.SkipOutsideCore)

@@ -152,7 +152,7 @@ func (c *Checker) recordWork(e *sim.Event, task decode.Key) {
 		c.props.noWorkAfterAcceptance.Check()
 		return
 	}
-	if !c.ReadsOnArrival(c.SignedIn[e.Host], p.accepted[task]) {
+	if !c.ReadsOnArrival(c.SignedIn(e.Host), p.accepted[task]) {
 		c.props.noWorkAfterAcceptance.Skip(skipNoKey)
 		return
 	}

@@ -168,7 +168,7 @@ func (c *Checker) checkKeyDelivery(s *model.Space, union container.Bitset, last 
 		available[epoch] = slices.ContainsFunc(readers, func(k model.Replica) bool {
 			forwards := s.RightsOps[0].Secrecy == model.SharedHistory || k.Schema >= model.PrivateSchema
 			forwards = forwards && c.Truth.InCore(k.Host)
-			return forwards && roleNow(c.SignedIn[k.Host]) >= model.RoleMember && c.HasEpochKey(k.Set.Members, c.SignedIn[k.Host], epoch)
+			return forwards && roleNow(c.SignedIn(k.Host)) >= model.RoleMember && c.HasEpochKey(k.Set.Members, c.SignedIn(k.Host), epoch)
 		})
 	}
 	prop, secrecy := c.props.keyDelivery, s.RightsOps[0].Secrecy

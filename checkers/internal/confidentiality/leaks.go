@@ -134,7 +134,7 @@ func (c *Checker) checkRecords(e *sim.Event, records []step.Record) {
 func (c *Checker) checkReply(e *sim.Event, body []byte) {
 	c.props.noKeysInReplies.Check()
 	c.scanner.Search(body, func(s *secret, form string) {
-		if d := (disclosure{s, c.SignedIn[e.Host], e.Host}); s.request == nil {
+		if d := (disclosure{s, c.SignedIn(e.Host), e.Host}); s.request == nil {
 			c.props.noKeysInReplies.Fail(report.On(e, e.Host, s.owner), "host %d put %s into a reply, %s", e.Host, s.name, form)
 		} else if _, known := c.disclosed[d]; !known {
 			c.disclosed[d], c.disclosures = e.Key.At, append(c.disclosures, d)
@@ -164,17 +164,12 @@ func (c *Checker) checkDisclosures() {
 			prop.Skip("sealed operation unknown")
 		default:
 			prop.Check()
-			if !c.wasGivenKey(d.reader, o) && !c.wasQuotedTo(d, o) && !c.mayReadCopy(d) {
+			if !c.MayRead(d.reader, o) && !c.wasQuotedTo(d, o) && !c.mayReadCopy(d) {
 				prop.Fail(d.leakedBy(d.host, o.At).Event(d.request.Event),
 					"host %d showed %s to %s, which was never given its key", d.host, d.name, decode.ShortID(d.reader))
 			}
 		}
 	}
-}
-
-// wasGivenKey reports whether an identity was given the key of a sealed operation.
-func (c *Checker) wasGivenKey(reader decode.Key, o *model.Operation) bool {
-	return slices.ContainsFunc(o.Sealed.Epoch.Shares, func(share *model.Operation) bool { return c.ShareGivesKey(share, reader) })
 }
 
 // mayReadCopy reports whether another request had the same canary before it was shown, and the reader made that request
@@ -189,7 +184,7 @@ func (c *Checker) mayReadCopy(d disclosure) bool {
 			return false
 		}
 		o := c.Ops[r.Op]
-		hasKey := o != nil && o.Sealed != nil && c.wasGivenKey(d.reader, o)
+		hasKey := o != nil && o.Sealed != nil && c.MayRead(d.reader, o)
 		return r.Identity == d.reader || hasKey && holds(o.RawBody)
 	})
 }
@@ -204,7 +199,7 @@ func (c *Checker) wasQuotedTo(d disclosure, source *model.Operation) bool {
 	quoted := false
 	for _, o := range c.SpaceByID[d.request.Space].Ops {
 		mayQuote := o.Honest && model.OfAgent(o.Request) && (o.BeforeUpgrade() || c.lasting(o))
-		if mayQuote && o.Sealed != nil && c.wasGivenKey(o.Signer, source) && c.wasGivenKey(d.reader, o) {
+		if mayQuote && o.Sealed != nil && c.MayRead(o.Signer, source) && c.MayRead(d.reader, o) {
 			c.scanner.Search(o.RawBody, func(s *secret, _ string) { quoted = quoted || s == d.secret })
 		}
 	}

@@ -144,13 +144,13 @@ func (c *Checker) checkRoomHistory(s *spaceAtEnd, w *roomWrite) {
 	role := s.authz.RoleIn(s.authz.RightsOps)
 	var members []model.Replica
 	for _, k := range s.last.Replicas {
-		user := c.SignedIn[k.Host]
+		user := c.SignedIn(k.Host)
 		if k.Space == s.Space && k.Set != nil && role(user) > 0 && c.additionOf(s, w.room, user) != nil {
 			members = append(members, k)
 		}
 	}
 	available := slices.ContainsFunc(members, func(k model.Replica) bool {
-		user := c.SignedIn[k.Host]
+		user := c.SignedIn(k.Host)
 		if !c.Truth.InCore(k.Host) {
 			return false
 		}
@@ -158,7 +158,7 @@ func (c *Checker) checkRoomHistory(s *spaceAtEnd, w *roomWrite) {
 			(s.Quota == 0 || s.FoundedVersion() > 1) && c.HasEpochKey(k.Set.Members, user, epoch)
 	})
 	for _, k := range members {
-		user := c.SignedIn[k.Host]
+		user := c.SignedIn(k.Host)
 		secretHistory := s.RightsOps[0].Secrecy == model.JoinedHistory && !c.lasting(w.signed)
 		switch {
 		case c.HasEpochKey(s.union, user, epoch):

@@ -134,7 +134,7 @@ func (c *Checker) followRoomReply(e *sim.Event, reply *step.Reply) {
 		return
 	}
 	view := apps.As[apps.Values](reply.Body)
-	m := membership{c.rooms.byElement[view.Element("room")], e.Host, e.Life, c.SignedIn[e.Host]}
+	m := membership{c.rooms.byElement[view.Element("room")], e.Host, e.Life, c.SignedIn(e.Host)}
 	_, seen := c.rooms.shownMember[m]
 	if m.room != nil && !seen && apps.As[bool](view["member"]) {
 		c.rooms.shownMember[m] = e.Key.At

@@ -73,7 +73,7 @@ func (c *Checker) offerAppCase(kind string, p *report.Property, x appCase) {
 		return
 	}
 	x.wall = x.at + c.wallOffset[x.Host]
-	x.user, x.applied = c.SignedIn[x.Host], c.applied.snapshot(x.Host, x.Space)
+	x.user, x.applied = c.SignedIn(x.Host), c.applied.snapshot(x.Host, x.Space)
 	if s.kept = append(s.kept, x); len(s.kept) == maxAppCases {
 		s.halvings++
 		s.halve()

@@ -96,7 +96,7 @@ func (c *Checker) graphAt(r *model.Request, user decode.Key, applied appliedSnap
 		set.Authz, *last = s.AuthorizeSet(set.Members), set
 	}
 	set = *last
-	state := set.StateFor(truth.ReleaseIn(c.Truth.Host(r.Host), r.Life), set.VoidIDs(), c.UnreadableEpochs(set, user)...)
+	state := set.StateSeenBy(user, truth.ReleaseIn(c.Truth.Host(r.Host), r.Life), set.VoidIDs())
 	graph, err := views.GraphOf(c.History, set, state)
 	if err != nil {
 		return nil, skipNotFolded // Checker.fold reports such sets

@@ -84,7 +84,7 @@ func (c *Checker) checkRecentViews(at time.Duration, k model.Replica, subscripti
 		var graph *views.Graph // built when a view first needs it
 		scenes = append(scenes, func() *apps.Scene {
 			if graph == nil {
-				graph, _ = c.graphAt(subscriptions[0], c.SignedIn[k.Host], applied, new(*model.OpSet))
+				graph, _ = c.graphAt(subscriptions[0], c.SignedIn(k.Host), applied, new(*model.OpSet))
 			}
 			return c.subscriberScene(at, k.Host, cmp.Or(graph, newest))
 		})

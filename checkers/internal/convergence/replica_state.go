@@ -83,7 +83,7 @@ func (c *Checker) checkState(at time.Duration, k model.Replica, v sim.View, void
 		p.Skip(skipInvalidOps)
 		return
 	}
-	s := k.Set.StateFor(k.Release, void, c.UnreadableEpochs(k.Set, c.SignedIn[k.Host])...)
+	s := k.Set.StateSeenBy(c.SignedIn(k.Host), k.Release, void)
 	if s.Want == nil && !c.fold(at, k, s, budget) || s.Want == nil && k.Set.Holders < 2 {
 		p.Skip(skipNotFolded)
 		return

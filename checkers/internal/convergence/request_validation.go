@@ -25,15 +25,12 @@ type requestValidator struct {
 	catalog *apps.Catalog
 	props   *properties
 
-	signedInBoot   map[sim.HostID]uint32 // as the requests are checked in order
-	invalid, valid int                   // requests that had to be denied, and that could not be denied
+	invalid, valid int // requests that had to be denied, and that could not be denied
 }
 
 // checkRequests checks all requests at the end, and then lets the applications' oracles finish.
 func (c *Checker) checkRequests(end sim.End) {
-	v := &requestValidator{
-		Facts: apps.NewFacts(c.History, c.shown), catalog: c.catalog, props: &c.props, signedInBoot: map[sim.HostID]uint32{},
-	}
+	v := &requestValidator{Facts: apps.NewFacts(c.History, c.shown), catalog: c.catalog, props: &c.props}
 	for _, r := range c.Requests {
 		v.checkRequest(r.AsDecided(), end)
 	}
@@ -114,9 +111,6 @@ func (v *requestValidator) checkRequest(r *model.Request, end sim.End) {
 	}
 	switch {
 	case why == "" && r.Kind == "sign_in":
-		if r.FirstStatus == step.Shown {
-			v.signedInBoot[r.Host] = r.Life
-		}
 	case why == "" && !wellFormed:
 		v.skipValidity(r, "no schema for the request")
 	case why == "" && !allowed && row.Projected && !row.ReadOnly:
@@ -167,7 +161,7 @@ func (v *requestValidator) checkNoWriteOnDenial(r *model.Request, signed *model.
 // checkValidRequest checks that a well-formed request that meets its preconditions was not denied.
 func (v *requestValidator) checkValidRequest(r *model.Request, signed *model.Operation) {
 	p := v.props.noSpuriousDenial
-	if v.signedInBoot[r.Host] != r.Life {
+	if r.Identity == (decode.Key{}) || !v.SessionAt(r.Host, r.At).IsConfirmed() {
 		return
 	}
 	if r.DenialCode == step.DenyRights {

@@ -60,7 +60,7 @@ func (f *roleFreshness) close(h sim.HostID, at time.Duration) {
 
 // roleWatches returns a host's open watches, after closing those of an earlier user.
 func (c *Checker) roleWatches(e *sim.Event) []*roleWatch {
-	if open := c.roles.open[e.Host]; len(open) > 0 && open[0].user != c.SignedIn[e.Host] {
+	if open := c.roles.open[e.Host]; len(open) > 0 && open[0].user != c.SignedIn(e.Host) {
 		c.roles.close(e.Host, e.Key.At)
 	}
 	return c.roles.open[e.Host]
@@ -84,7 +84,7 @@ func (c *Checker) recordShownRole(e *sim.Event, r *model.Request, reply *step.Re
 	open := c.roleWatches(e)
 	i := slices.IndexFunc(open, func(w *roleWatch) bool { return w.space == r.Space })
 	if i < 0 {
-		w := &roleWatch{replicaID: replicaID{e.Host, r.Space}, user: c.SignedIn[e.Host], start: c.applied.snapshot(e.Host, r.Space)}
+		w := &roleWatch{replicaID: replicaID{e.Host, r.Space}, user: c.SignedIn(e.Host), start: c.applied.snapshot(e.Host, r.Space)}
 		i, c.roles.open[e.Host], c.roles.all = len(open), append(open, w), append(c.roles.all, w)
 	}
 	w, shown := c.roles.open[e.Host][i], timed[string]{e.Key.At, role}

@@ -38,12 +38,6 @@ func (c *Checker) checkFinalViews(s *model.Snapshot, end sim.End) {
 // rotation. It prefers replicas with a subscription whose latest view was rendered from all of their operations.
 func (c *Checker) checkSampledViews(s *model.Snapshot, v sim.View) {
 	subscriptions, left, before := c.activeSubscriptions(), replicasPerSample, c.count.subscriptions
-	signedInAt := map[sim.HostID]time.Duration{}
-	for _, r := range c.Requests {
-		if r.Kind == "sign_in" {
-			signedInAt[r.Host] = r.At
-		}
-	}
 	for _, preferred := range []bool{true, false} {
 		for i := range s.Replicas {
 			k := s.Replicas[(i+c.rotation)%len(s.Replicas)]
@@ -53,7 +47,7 @@ func (c *Checker) checkSampledViews(s *model.Snapshot, v sim.View) {
 			all := subscriptions[replicaID{k.Host, k.Space.ID}]
 			// A sign-in changes what the host may read in a sealed space, and the applications' views in any space. They
 			// follow within the refresh delay.
-			signedIn := signedInAt[k.Host]
+			signedIn := min(c.SessionAt(k.Host, s.At).From, s.At)
 			settled := func(r *model.Request) bool {
 				if r.At > signedIn { // no view of it is from before
 					return signedIn+model.ViewRefreshDelay <= s.At
@@ -137,7 +131,7 @@ func (c *Checker) checkViews(at time.Duration, k model.Replica, subscriptions []
 // subscriberScene returns the scene that a host's subscriptions must show at a time. They follow its clock with a delay,
 // and with any delay if that jumps or the tab sleeps.
 func (c *Checker) subscriberScene(at time.Duration, h sim.HostID, graph *views.Graph) *apps.Scene {
-	s := apps.NewScene(c.History, graph, c.SignedIn[h])
+	s := apps.NewScene(c.History, graph, c.SignedIn(h))
 	s.Wall, s.WallError = at+c.wallOffset[h], model.ViewRefreshDelay
 	if c.Truth.HasClockFaults() || c.RefreshDeadline(h, at-model.ViewRefreshDelay) > at {
 		s.WallError = math.MaxInt64
@@ -156,7 +150,7 @@ func (c *Checker) referenceGraph(k model.Replica, v sim.View) (graph *views.Grap
 		return nil, skipInvalidOps
 	}
 	void, ok := model.InspectSpace(v, k.Host, step.InspectVoid, k.Space.ID)
-	state := k.Set.StateFor(k.Release, void, c.UnreadableEpochs(k.Set, c.SignedIn[k.Host])...)
+	state := k.Set.StateSeenBy(c.SignedIn(k.Host), k.Release, void)
 	if !ok {
 		return nil, skipNoAnswer // inspectVoid reports it
 	}

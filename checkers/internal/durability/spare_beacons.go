@@ -74,7 +74,7 @@ func (d *Checker) Sample(at time.Duration, v sim.View) {
 	for i := range d.Truth.Spaces {
 		for _, h := range d.Truth.Spaces[i].Reserve.Owners {
 			t := d.Truth.Host(h)
-			if t.Honest && d.SignedIn[h] == t.Identity && d.Spaces[i].HasRole(t.Identity, model.RoleOwner, at) == model.Yes {
+			if t.Honest && d.SignedIn(h) == t.Identity && d.Spaces[i].HasRole(t.Identity, model.RoleOwner, at) == model.Yes {
 				d.checkRepair(&d.Truth.Spaces[i], h, at)
 			}
 		}
@@ -98,7 +98,7 @@ func (d *Checker) checkRepair(s *truth.Space, owner sim.HostID, at time.Duration
 	})
 	excuse := ""
 	switch {
-	case from < d.LastSignIn(owner):
+	case from < d.SessionAt(owner, at).From:
 		excuse = "owner signed in recently"
 	case changed: // by a client, or by an owner that reaches other beacons
 		excuse = "placement changed"

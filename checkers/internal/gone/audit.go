@@ -125,8 +125,7 @@ func (a *audit) findInvalidated() {
 		if k.Set == nil || len(k.Set.Invalid) > 0 {
 			continue
 		}
-		unread := a.history.UnreadableEpochs(k.Set, a.history.SignedIn[k.Host])
-		for _, o := range k.Set.Forbidden(k.Set.StateFor(k.Release, ids, unread...)) {
+		for _, o := range k.Set.Forbidden(k.Set.StateSeenBy(a.history.SignedIn(k.Host), k.Release, ids)) {
 			a.void[o.ID] = true
 		}
 	}

@@ -26,7 +26,7 @@ type session struct {
 }
 
 func (c *Checker) beginSession(e *sim.Event) {
-	user, all := c.history.SignedIn[e.Host], c.sessions[e.Host]
+	user, all := c.history.SignedIn(e.Host), c.sessions[e.Host]
 	if len(all) > 0 && all[len(all)-1].until == truth.Forever && all[len(all)-1].user == user {
 		return
 	}

@@ -57,7 +57,7 @@ func (c *Checker) newAudit(space *model.Space, end sim.End) *audit {
 	a.retracted = space.PossibleRetractions()
 	a.replicas = a.findReplicas()
 	for _, h := range slices.Backward(a.replicas) {
-		a.signedInAt[c.history.SignedIn[h]] = h
+		a.signedInAt[c.history.SignedIn(h)] = h
 	}
 	delete(a.signedInAt, decode.Key{})
 	a.readers = a.findReaders()

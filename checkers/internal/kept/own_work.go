@@ -47,7 +47,7 @@ func (c *Checker) awaitsAncestors(r *model.Request, v sim.View) bool {
 		return false
 	case !v.Up(h) || v.Life(h) == r.Life || v.Life(h) == c.auditedLife[h]:
 		return false
-	case !c.history.LeftOffDisk[h] || c.history.SignedIn[h] != r.Identity:
+	case !c.history.LeftOffDisk[h] || c.history.SignedIn(h) != r.Identity:
 		return false
 	}
 	keptEssentials := truth.Speaks(c.history.Truth.Host(h), feature.Essentials.Release(), r.Life)

@@ -45,7 +45,7 @@ func (a *audit) findReplicas() []sim.HostID {
 func (a *audit) findReaders() (readers []reader) {
 	var candidates []reader
 	for _, h := range a.replicas {
-		user := cmp.Or(a.history.SignedIn[h], a.history.Truth.Host(h).Identity)
+		user := cmp.Or(a.history.SignedIn(h), a.history.Truth.Host(h).Identity)
 		if r := (reader{h, user}); user != (decode.Key{}) && (!a.space.Sealed() || a.hasKeys(r)) {
 			candidates = append(candidates, r)
 		}
@@ -66,7 +66,7 @@ func (a *audit) findReaders() (readers []reader) {
 // hasKeys reports whether a reader is signed in and, in a sealed space, has been owed every key.
 func (a *audit) hasKeys(r reader) bool {
 	switch {
-	case a.history.SignedIn[r.host] != r.user:
+	case a.history.SignedIn(r.host) != r.user:
 		return false
 	case !a.space.Sealed() || a.ledger.IsOwner(r.user):
 		return true
@@ -164,9 +164,7 @@ func (a *audit) canDecrypt(r reader, w *prose.Write) bool {
 	if r.user == w.Identity || o == nil || o.Sealed == nil {
 		return true
 	}
-	return slices.ContainsFunc(o.Sealed.Epoch.Shares, func(share *model.Operation) bool {
-		return a.history.ShareGivesKey(share, r.user) && holds(a.end.View, r.host, share.ID)
-	})
+	return a.history.HasKey(r.user, o.Sealed.Epoch, func(share *model.Operation) bool { return holds(a.end.View, r.host, share.ID) })
 }
 
 func (a *audit) isAdmin(r reader) bool {

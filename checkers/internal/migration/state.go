@@ -66,7 +66,7 @@ func (c *Checker) checkState(at time.Duration, k model.Replica, v sim.View) {
 		p.Skip("invalid operations") // the convergence checker reports them
 		return
 	}
-	s := k.Set.StateFor(k.Release, void, c.UnreadableEpochs(k.Set, c.SignedIn[k.Host])...)
+	s := k.Set.StateSeenBy(c.SignedIn(k.Host), k.Release, void)
 	if s.Want == nil {
 		if c.foldsLeft < len(k.Set.Ops) {
 			p.Skip("not sampled")

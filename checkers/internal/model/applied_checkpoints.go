@@ -21,7 +21,7 @@ func (b *History) noteCheckpoint(e *sim.Event) {
 		return
 	}
 	if o.IsUpgrade() {
-		b.noteUpgrade(e.Host, o)
+		b.noteUpgrade(e, o)
 	}
 	if b.certified == nil {
 		b.certified = map[sim.HostID][]appliedCheckpoint{}
@@ -30,10 +30,10 @@ func (b *History) noteCheckpoint(e *sim.Event) {
 }
 
 // noteUpgrade makes an upgrade known before any sample shows it. A beacon signs in to vote.
-func (b *History) noteUpgrade(h sim.HostID, o *Operation) {
+func (b *History) noteUpgrade(e *sim.Event, o *Operation) {
 	b.Resolve(o)
-	if t := b.Truth.Host(h); t.Beacon && len(o.Certificate.Value.Next.Members) > 0 {
-		b.SignedIn[h] = t.Identity
+	if t := b.Truth.Host(e.Host); t.Beacon && len(o.Certificate.Value.Next.Members) > 0 {
+		b.beginSession(e, t.Identity, nil)
 	}
 }
 

@@ -65,7 +65,7 @@ func (b *History) noteFirstReply(e *sim.Event, r *Request) {
 	delete(b.OwnWritesOf(e.Host).unsaved, r.Sequel)
 	if r.Waited && r.Signed == nil {
 		r.CommitRefused = false // the commit was another request's
-		r.Abandoned = r.DenialCode == step.DenyNotSignedIn && b.SignedIn[e.Host] != r.Identity
+		r.Abandoned = r.DenialCode == step.DenyNotSignedIn && b.SignedIn(e.Host) != r.Identity
 	}
 }
 

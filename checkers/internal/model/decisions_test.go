@@ -25,7 +25,7 @@ func TestLateDenial(t *testing.T) {
 		r := &Request{Traits: RequestTraits{ReadOnly: c.view}, DenialCode: step.DenyNotSignedIn}
 		h.noteArrival(&sim.Event{Host: 1}, r)
 		if c.otherUser {
-			h.SignedIn[1] = decode.Key{1}
+			h.beginSession(&sim.Event{Host: 1}, decode.Key{1}, nil)
 		}
 		h.noteFirstReply(&sim.Event{Host: 1, Key: sim.Key{At: time.Millisecond}}, r)
 		if waited := r.AsDecided().At > 0; waited != c.waited || r.Abandoned != c.abandoned {

@@ -47,9 +47,9 @@ type History struct {
 	gaps               map[sim.HostID]*diskGaps        // while a host boots, or shows an excerpt
 	bootedAt           map[sim.HostID]time.Duration    // the latest boot
 	DiskFullAt         map[sim.HostID]sim.Key          // the last one that it refused for lack of space
-	SignedIn           map[sim.HostID]decode.Key       // the identity that is signed in
-	device             map[sim.HostID]decode.Key       // the key that signed its saved operations
-	deviceSince        map[sim.HostID]time.Duration    // when the first of them was saved
+	sessions           map[sim.HostID][]Session
+	device             map[sim.HostID]decode.Key    // the key that signed its saved operations
+	deviceSince        map[sim.HostID]time.Duration // when the first of them was saved
 	retired            map[hostLife]bool
 	certified          map[sim.HostID][]appliedCheckpoint
 	lacks              map[sim.HostID]Lacks
@@ -89,7 +89,7 @@ func NewHistory(t *truth.Truth, v Vocabulary) *History {
 		DiskLostAt: map[sim.HostID]time.Duration{}, movedAt: map[sim.HostID]time.Duration{}, HasStrictCommits: map[sim.HostID]bool{},
 		CommitRefusedAt: map[sim.HostID]sim.Key{}, DiskFullAt: map[sim.HostID]sim.Key{}, LeftOffDisk: map[sim.HostID]bool{},
 		leftOffDisks: map[decode.Key]container.Bitset{}, bootedAt: map[sim.HostID]time.Duration{}, deviceSince: map[sim.HostID]time.Duration{},
-		SignedIn: map[sim.HostID]decode.Key{}, device: map[sim.HostID]decode.Key{}, ownWrites: map[sim.HostID]*OwnWrites{},
+		sessions: map[sim.HostID][]Session{}, device: map[sim.HostID]decode.Key{}, ownWrites: map[sim.HostID]*OwnWrites{},
 		gaps: map[sim.HostID]*diskGaps{}, Lives: map[sim.HostID]uint32{}, sets: [2]map[uint64][]*OpSet{{}, {}},
 	}
 	for i, s := range t.Spaces {
@@ -170,9 +170,12 @@ func (b *History) Record(e *sim.Event) {
 		delete(b.lacks, e.Host)
 		b.forgetCheckpoints(e)
 		b.Lives[e.Host] = e.Life
-		b.signInAtBoot(e.Host, e.Life)
+		b.signInAtBoot(e)
 		b.expectGaps(e)
 	case sim.OnCrash:
+		if e.What != truth.Retirement {
+			b.endSession(e)
+		}
 		b.noteRetirement(e)
 		b.onHostDown(e.Host, e.Key.At)
 	}
@@ -184,7 +187,7 @@ func (b *History) onAuthored(e *sim.Event, n *step.Note, honest bool) {
 		return
 	}
 	o.Honest, o.Host, o.Life, o.At = true, e.Host, e.Life, e.Key.At
-	o.Request, o.Signer = uint64(n.N), b.SignedIn[e.Host]
+	o.Request, o.Signer = uint64(n.N), b.SignedIn(e.Host)
 	b.noteSigned(e, o)
 	for _, id := range append([][]byte{o.Header.Prev}, o.Header.Deps...) {
 		if parent := b.Ops[decode.ToKey(id)]; parent != nil && parent.Kind != "space.create" {

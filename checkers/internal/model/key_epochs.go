@@ -14,6 +14,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // Kinds of operations in a sealed space. The checkers know all private keys, and decrypt with the standard library's
@@ -202,11 +203,19 @@ func (e *KeyEpoch) aead() cipher.AEAD {
 	return gcm
 }
 
-// HasEpochKey reports whether a set of operations gives an identity the key of an epoch.
+// HasKey reports whether one of some key shares gives an identity the key of an epoch.
+func (b *History) HasKey(who decode.Key, e *KeyEpoch, among func(share *Operation) bool) bool {
+	return slices.ContainsFunc(e.Shares, func(o *Operation) bool { return among(o) && b.ShareGivesKey(o, who) })
+}
+
+// HasEpochKey is HasKey for the shares in a set.
 func (b *History) HasEpochKey(members container.Bitset, who decode.Key, e *KeyEpoch) bool {
-	return slices.ContainsFunc(e.Shares, func(o *Operation) bool {
-		return o.Index >= 0 && members.Has(o.Index) && b.ShareGivesKey(o, who)
-	})
+	return b.HasKey(who, e, func(o *Operation) bool { return o.Index >= 0 && members.Has(o.Index) })
+}
+
+// MayRead reports whether an operation is not sealed, or any known share gives an identity its key.
+func (b *History) MayRead(who decode.Key, o *Operation) bool {
+	return o.Sealed == nil || b.HasKey(who, o.Sealed.Epoch, func(*Operation) bool { return true })
 }
 
 // CanRead reports whether an operation is not sealed, or a set of operations gives an identity its key.
@@ -214,7 +223,8 @@ func (b *History) CanRead(members container.Bitset, who decode.Key, o *Operation
 	return o.Sealed == nil || b.HasEpochKey(members, who, o.Sealed.Epoch)
 }
 
-// UnreadableEpochs returns the epochs whose keys a set does not give to an identity.
-func (b *History) UnreadableEpochs(k *OpSet, who decode.Key) []*KeyEpoch {
-	return slices.DeleteFunc(slices.Clone(k.Space.Epochs), func(e *KeyEpoch) bool { return b.HasEpochKey(k.Members, who, e) })
+// StateSeenBy is StateFor with the keys that the set gives to an identity.
+func (k *OpSet) StateSeenBy(who decode.Key, r truth.Release, void []byte) *ReferenceState {
+	hasKey := func(e *KeyEpoch) bool { return k.Space.history.HasEpochKey(k.Members, who, e) }
+	return k.StateFor(r, void, slices.DeleteFunc(slices.Clone(k.Space.Epochs), hasKey)...)
 }

@@ -2,11 +2,8 @@ package model
 
 import (
 	"crypto/sha256"
-	"slices"
-	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -40,14 +37,4 @@ func (b *History) IsAccusation(e *sim.Event) (device decode.Key, ok bool) {
 		return device, false
 	}
 	return decode.Key(n.Data), b.Truth.Host(e.Host).Honest
-}
-
-// LastSignIn returns the time of the last sign-in at a host, or truth.Forever if there was none.
-func (b *History) LastSignIn(h sim.HostID) time.Duration {
-	for _, r := range slices.Backward(b.Requests) {
-		if r.Host == h && r.Kind == "sign_in" {
-			return r.At
-		}
-	}
-	return truth.Forever
 }

@@ -78,9 +78,9 @@ func (b *History) onRequest(e *sim.Event, in *step.Request) {
 	}
 	b.takeFinalKey(r)
 	if r.Kind == "sign_in" {
-		b.signIn(e.Host, in.Body)
+		b.signIn(e, r)
 	}
-	r.Identity = b.SignedIn[e.Host]
+	r.Identity = b.SignedIn(e.Host)
 	if slices.Contains([]string{"grant", "revoke", "demote", "delegate", "recall", "narrow", "begin_epoch"}, r.Kind) {
 		var change struct {
 			Who    [][]byte `cbor:"who"`

@@ -97,9 +97,7 @@ func (b *History) TaskNoteData(space, user, task decode.Key, data []byte) []byte
 // HoldsFromStart reports whether an identity got the key of an epoch in the share that began it. That share precedes
 // all that is sealed under the key, so the identity never has to wait for it.
 func (b *History) HoldsFromStart(who decode.Key, e *KeyEpoch) bool {
-	return slices.ContainsFunc(e.Shares, func(o *Operation) bool {
-		return o.Honest && o.KeyShare.Begins && b.ShareGivesKey(o, who)
-	})
+	return b.HasKey(who, e, func(o *Operation) bool { return o.Honest && o.KeyShare.Begins })
 }
 
 // ReadsOnArrival reports whether an identity that is signed in can read an operation as soon as its node has it.

@@ -33,7 +33,7 @@ func overviews() []prose.Query {
 func (a *audit) probe() {
 	outsiders := 0
 	for _, h := range slices.Backward(a.replicas) {
-		host, user := a.history.Truth.Host(h), a.history.SignedIn[h]
+		host, user := a.history.Truth.Host(h), a.history.SignedIn(h)
 		if outsiders == maxOutsiders || !host.Honest || !a.end.View.Up(h) || user == (decode.Key{}) || host.Beacon {
 			continue
 		}

@@ -43,8 +43,7 @@ func (c *oracle) expectRefresh(h sim.HostID, o *model.Operation, now time.Durati
 	if r := c.RequestOf(o); r == nil || r.Kind != "send_message" || c.CBOR.Unmarshal(r.Body, &args) != nil {
 		return
 	}
-	givesKey := func(share *model.Operation) bool { return c.ShareGivesKey(share, c.SignedIn[h]) }
-	if o.Sealed != nil && !slices.ContainsFunc(o.Sealed.Epoch.Shares, givesKey) { // whoever is signed in cannot read it
+	if !c.MayRead(c.SignedIn(h), o) {
 		return
 	}
 	for _, r := range subscriptions {

@@ -243,7 +243,7 @@ func (e *ending) isLost(o *model.Operation) bool {
 
 // staysToTell reports whether the user who deleted or restored content is still there to send its notice.
 func (e *ending) staysToTell(u *upload, o *model.Operation) bool {
-	return e.hasStore(o.Host) && e.end.View.Up(o.Host) && e.SignedIn[o.Host] == o.Author && !u.op.Space.MayBeRevoked(o.Author, e.end.At)
+	return e.hasStore(o.Host) && e.end.View.Up(o.Host) && e.SignedIn(o.Host) == o.Author && !u.op.Space.MayBeRevoked(o.Author, e.end.At)
 }
 
 // isTold reports whether a host must learn of the deletion of content even if it cannot read that: the user who deleted it

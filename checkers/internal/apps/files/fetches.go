@@ -168,14 +168,7 @@ func (o *oracle) serves(h holder, u *upload, x *fetch) bool {
 	// Otherwise both ends must know of each other's devices, and the holder's user must be signed in.
 	known := x.At - o.Truth.Spread()
 	return h.since <= known && !o.Truth.Disturbed(known, x.At) && !o.accessMayChange(x.Space, x.endedAt) &&
-		(byStores || o.signedIn(h, x.At) && !o.hasRequest(x.Host, "register_device", known, x.At))
-}
-
-// signedIn reports whether a holder's user was signed in on its host at a time.
-func (o *oracle) signedIn(h holder, at time.Duration) bool {
-	return slices.ContainsFunc(o.Requests, func(r *model.Request) bool {
-		return r.Host == h.Host && r.Kind == "sign_in" && r.At <= at && (!r.HostDown || r.HostDownAt > at)
-	})
+		(byStores || o.SessionAt(h.Host, x.At).Identity == h.Identity && !o.hasRequest(x.Host, "register_device", known, x.At))
 }
 
 func (o *oracle) hasRequest(h sim.HostID, kind string, from, to time.Duration) bool {

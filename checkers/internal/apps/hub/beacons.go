@@ -80,7 +80,7 @@ func (c *beaconOracle) sceneOf(set *model.OpSet, user decode.Key, schema uint8) 
 	if set == nil {
 		return nil
 	}
-	state := set.StateOf(schema, set.VoidIDs(), c.UnreadableEpochs(set, user)...)
+	state := set.StateSeenBy(user, truth.Release{Schema: schema}, set.VoidIDs())
 	graph, err := views.GraphOf(c.History, set, state)
 	if err != nil {
 		return nil
@@ -138,7 +138,7 @@ func requestedPeriod(s *apps.Scene) (period time.Duration) {
 // checkCoverage checks the final replica of a host with services. The host may need two rounds of 1.5 periods each.
 func (c *beaconOracle) checkCoverage(k model.Replica, end sim.End) {
 	const slack = 2 * time.Second // for timers and commits
-	s := c.sceneOf(k.Set, c.Truth.Host(k.Host).Identity, k.Schema)
+	s := c.sceneOf(k.Set, c.ActorAt(k.Host, end.At), k.Schema)
 	if s == nil || requestedPeriod(s) == 0 {
 		return
 	}

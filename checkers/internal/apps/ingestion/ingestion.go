@@ -226,7 +226,7 @@ func (o *oracle) mayFail(x *ingestion, reason string) bool {
 	case "compute":
 		return x.jobDone && x.parsed == nil
 	case "session":
-		return o.SignedIn[x.Host] != x.Identity
+		return o.SignedIn(x.Host) != x.Identity
 	case string(step.DenyStorage):
 		if o.ShowsExcerpt(x.Host, x.Space) && o.SpaceByID[x.Space].Sealed() {
 			return true // a removal may wait beyond a gap, so that the host cannot know for whom to encrypt

@@ -23,7 +23,7 @@ func goneStory(beacons int, charter string, steps ...string) string {
 	return text
 }
 
-// TestGone compares how the checker gone accounts for each deleted text. Each skip has a case just outside it.
+// TestGone compares how the checker gone accounts for each deleted text. Each excuse has a case just outside it.
 func TestGone(t *testing.T) {
 	const (
 		short   = "retention: 15s"
@@ -43,13 +43,13 @@ func TestGone(t *testing.T) {
 		return fmt.Sprintf("by: bob, do: apply_block_op, with: {document: $d, block: $v.blocks.1.block, op: type, at: %d, length: %d, text: x}", at, 37-at)
 	}
 	for _, c := range []struct{ name, story, want string }{
-		{"without checkpoints", goneStory(0, short, channel, send, remove), "its space has no checkpoints"},
+		{"without checkpoints", goneStory(0, short, channel, send, remove), "gone/no-checkpoints"},
 		{"with one beacon", goneStory(1, short+", sealed: shared", channel, send, remove), checked},
-		{"before the upgrade", goneStory(1, "version: 2", channel, send, upgrade, remove), "it was written before its space's upgrade"},
+		{"before the upgrade", goneStory(1, "version: 2", channel, send, upgrade, remove), "gone/before-upgrade"},
 		{"after the upgrade", goneStory(1, "version: 2", channel, upgrade, send, remove), checked},
-		{"a version shows it", goneStory(1, short, document, version, view, cutBlock), "a saved version may show it"},
+		{"a version shows it", goneStory(1, short, document, version, view, cutBlock), "gone/saved-version"},
 		{"a version follows its deletion", goneStory(1, short, document, view, cutBlock, version), checked},
-		{"a character is left", goneStory(1, short, document, view, typeOver(1)), "its paragraph may be only partly deleted"},
+		{"a character is left", goneStory(1, short, document, view, typeOver(1)), "gone/partly-deleted"},
 		{"none is left", goneStory(1, short, document, view, typeOver(0)), checked},
 		{"restored", goneStory(1, short, channel, send, remove, restore), "somebody asked to restore it"},
 		{"deleted again", goneStory(1, short, channel, send, remove, restore, remove), checked},
@@ -69,16 +69,18 @@ func TestGone(t *testing.T) {
 	}
 }
 
-// goneCounts returns the checked texts, and the skipped ones by reason. All properties of the checker count the same.
+// goneCounts returns the cases of gone/not-stored: the checked ones, the excused ones by excuse, and the others by reason.
 func goneCounts(v results.Verdict) map[string]int {
 	counts := map[string]int{}
-	for _, p := range v.Properties[:min(1, len(v.Properties))] {
-		if p.Checked > 0 {
-			counts["checked"] = p.Checked
-		}
-		for _, s := range p.Skipped {
-			counts[s.Reason] = s.Count
-		}
+	p, _ := v.Property("gone/not-stored")
+	if p.Held > 0 {
+		counts["checked"] = p.Held
+	}
+	for _, x := range p.Excused {
+		counts[x.Excuse] = x.Count
+	}
+	for _, s := range p.NotEvaluated {
+		counts[s.Reason] = s.Count
 	}
 	return counts
 }

@@ -173,20 +173,21 @@ func (d *Checker) checkRetries(e *sim.Event, k *commits, t *transaction) {
 		}
 		t.stale++
 		op, limit := r.tracked.op, n.Retry+n.BatchFlush+n.StepCPU
-		late := e.Key.At > r.at+limit
-		if d.rewritten++; late && e.Key.At <= d.Truth.Clock(e.Host, truth.Commits).Deadline(r.at, limit) {
-			d.props.writeRetry.Skip(truth.SkipPaused)
-		} else if d.props.writeRetry.Check(); late {
-			d.props.writeRetry.Fail(report.On(e, e.Host).Ops(op.ID).Want("at most %v", limit).Got("%v", e.Key.At-r.at),
+		d.rewritten++
+		if e.Key.At <= r.at+limit {
+			d.props.writeRetry.Check()
+		} else {
+			excuse := d.props.excuses.paused.If(e.Key.At <= d.Truth.Clock(e.Host, truth.Commits).Deadline(r.at, limit))
+			d.props.writeRetry.FailUnless(excuse, report.On(e, e.Host).Ops(op.ID).Want("at most %v", limit).Got("%v", e.Key.At-r.at),
 				"host %d was late to retry the write of operation %s, which its disk refused at %v", e.Host, op, r.at)
 		}
 		if !r.strict || !slices.ContainsFunc(d.hosts[e.Host].owed, func(x owedReceipt) bool { return !x.optional && x.tracked == r.tracked }) {
 			return true
 		}
-		if !t.strict && len(k.pending) > 0 {
-			d.props.strictRetry.Skip("another commit pending")
-		} else if d.props.strictRetry.Check(); !t.strict {
-			d.props.strictRetry.Fail(report.On(e, e.Host).Ops(op.ID),
+		if t.strict {
+			d.props.strictRetry.Check()
+		} else {
+			d.props.strictRetry.FailUnless(d.props.excuses.commitPending.If(len(k.pending) > 0), report.On(e, e.Host).Ops(op.ID),
 				"host %d owed a receipt for operation %s, which its disk refused at %v, and retried with a relaxed commit", e.Host, op, r.at)
 		}
 		return true
@@ -212,33 +213,28 @@ func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
 		return
 	}
 	d.checkCachesEvicted(e, "denied a request")
-	if d.readable(e.Host, e.Life) < d.hosts[e.Host].found.Count() {
-		d.props.roomForOwnWrites.Skip("records of a later disk format")
-		return
-	}
+	excuse := d.props.excuses.laterFormat.If(d.readable(e.Host, e.Life) < d.hosts[e.Host].found.Count())
 	var known *truth.KnownGap
 	if disk := d.disks[e.Host]; disk != nil && disk.retryRefusedIn == full {
 		known = truth.GapIn(d.Truth.Host(e.Host), e.Life, truth.EvictsOnlyOnce)
 	}
-	if reclaim, hidden := d.Truth.QuotaRule(e.Host, d.DiskFullAt[e.Host].At); reclaim > 0 {
+	if reclaim, hidden := d.Truth.QuotaRule(e.Host, d.DiskFullAt[e.Host].At); reclaim > 0 && excuse == nil {
 		known = truth.GapIn(d.Truth.Host(e.Host), e.Life, truth.NoStorageBudget)
-		if d.checkReserve(e, r, reclaim, hidden); d.awaitsReclaim(e.Host, e.Key.At, reclaim) {
-			d.props.roomForOwnWrites.Skip("evicted space not yet reclaimed")
-			return
-		}
+		d.checkReserve(e, r, reclaim, hidden)
+		excuse = d.props.excuses.unreclaimed.If(d.awaitsReclaim(e.Host, e.Key.At, reclaim))
 	}
-	d.props.roomForOwnWrites.Check()
 	damaged, k := d.Truth.DiskDamaged(e.Host, 0, e.Key.At), &d.hosts[e.Host]
 	for _, p := range d.authored {
 		_, asked := p.asked[e.Host]
 		mayBePinned := p.op.Host == e.Host || asked || d.isEssential(e.Host, p)
 		if old := k.found.Has(p.number); p.safe.Has(int(e.Host)) && !mayBePinned &&
 			(old && !k.buffered.Has(p.number) || !old && !damaged) {
-			d.props.roomForOwnWrites.Fail(report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID).Ops(p.op.ID).Known(known),
+			d.props.roomForOwnWrites.FailUnless(excuse, report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID).Ops(p.op.ID).Known(known),
 				"host %d denied request %d (%s) because its disk was full, but could have evicted operation %s", e.Host, r.ID, r.Kind, p.op)
 			return
 		}
 	}
+	d.props.roomForOwnWrites.Check()
 }
 
 // checkEviction checks that the operation evicted to make room for a user's write is not one that any host relies on

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -41,21 +40,23 @@ func (d *Checker) checkReceiptRequestsFor(author sim.HostID, awaiting []*tracked
 				continue
 			}
 			since := d.Truth.UndisturbedSince(author, peer, max(p.saved, from, handshakeAt, p.asked[peer]), until)
-			if until-since > round && until <= d.stalls.Clock(author, peer, until).Deadline(since, round) {
-				d.props.receiptRequests.Skip(model.SkipStalled)
+			var excuse *report.Excuse
+			switch {
+			case until-since <= round:
+				d.askablePeers++
+				d.props.receiptRequests.Check()
 				continue
+			case until <= d.stalls.Clock(author, peer, until).Deadline(since, round):
+				excuse = d.props.excuses.stalled
+			case until <= d.repeatDue(p, peer):
+				excuse = d.props.excuses.queued
+			default:
+				d.askablePeers++
 			}
-			if until-since > round && until <= d.repeatDue(p, peer) {
-				d.props.receiptRequests.Skip("the last request may still be queued")
-				continue
-			}
-			d.props.receiptRequests.Check()
-			if d.askablePeers++; until-since > round {
-				d.props.receiptRequests.Fail(report.At(since, author, peer).Ops(p.op.ID).
-					Want("at most %v with %d neighbours", round, most).Got("%v", until-since),
-					"host %d needed receipts for operation %s, saved at %v, and did not ask its neighbour host %d from %v to %v",
-					author, p.op, p.saved, peer, since, until)
-			}
+			d.props.receiptRequests.FailUnless(excuse, report.At(since, author, peer).Ops(p.op.ID).
+				Want("at most %v with %d neighbours", round, most).Got("%v", until-since),
+				"host %d needed receipts for operation %s, saved at %v, and did not ask its neighbour host %d from %v to %v",
+				author, p.op, p.saved, peer, since, until)
 		}
 	}
 }

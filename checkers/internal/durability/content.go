@@ -10,9 +10,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// skipContent is the reason to leave a write out of the timing of operations. The convergence checker times content.
-const skipContent = "durability waits for content"
-
 // contentCommit is a strict commit in flight that writes the blocks of some content.
 type contentCommit struct {
 	id    uint64
@@ -76,14 +73,11 @@ func (d *Checker) checkContentReply(e *sim.Event, out *step.Reply) {
 			d.props.contentOnDisk.Fail(where.Ops(r.Op), "host %d accepted request %d (%s) before a strict commit covered its content", r.Host, r.ID, r.Kind)
 		}
 	case step.Durable:
-		replicated := d.HasQuorum(r.Host, r.Space, has)
-		if !replicated && d.contentDeleted[contentCopy{r.Op, r.Host}] {
-			d.props.contentOnDisk.Skip("content deleted before it was durable")
-			return
-		}
-		d.props.contentOnDisk.Check()
-		if !replicated {
-			d.props.contentOnDisk.Fail(where.Ops(r.Op),
+		if d.HasQuorum(r.Host, r.Space, has) {
+			d.props.contentOnDisk.Check()
+		} else {
+			excuse := d.props.excuses.contentDeleted.If(d.contentDeleted[contentCopy{r.Op, r.Host}])
+			d.props.contentOnDisk.FailUnless(excuse, where.Ops(r.Op),
 				"host %d reported request %d (%s) as durable before enough other hosts had committed its content", r.Host, r.ID, r.Kind)
 		}
 	case step.Denied:

@@ -20,7 +20,7 @@ import (
 
 // Checker verifies the durability guarantee: the author has strictly committed the operation, and so had w other hosts
 // when they gave their receipts. The operation survives while at most w-1 of these holders lose their disks or are
-// Byzantine (REP-3; I3). Operations with more faulty holders are counted, not checked.
+// Byzantine (REP-3; I3). The loss of an operation with more faulty holders is excused.
 type Checker struct {
 	report.Builder
 	*model.History
@@ -266,13 +266,13 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 			continue
 		}
 		durable++
-		if d.faultyHolders(p, end.View) >= p.needed {
+		excuse := d.props.excuses.faultyHolders.If(d.faultyHolders(p, end.View) >= p.needed)
+		if excuse != nil {
 			out++
-			d.props.noLoss.Skip("too many faulty holders")
-			d.props.holderRetention.Skip("too many faulty holders")
-			continue
+		} else {
+			d.Checked++
 		}
-		d.checkSurvival(p, union, disks, end)
+		d.checkSurvival(p, excuse, union, disks, end)
 	}
 	if end.Cut == "" {
 		d.checkPersisted(s, disks, end)

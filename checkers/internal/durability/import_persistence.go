@@ -1,6 +1,7 @@
 package durability
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -75,13 +76,11 @@ func (d *Checker) checkBatchFlush(e *sim.Event, k *unflushed) {
 	switch {
 	case now <= k.since+n.BatchFlush+truth.TimerSlack:
 		d.props.batchFlush.Check()
-	case now <= d.Truth.Clock(e.Host, truth.Timers).Deadline(k.since, n.BatchFlush+truth.TimerSlack):
-		d.props.batchFlush.Skip(truth.SkipPaused)
-	case refused != 0 && refused+n.Retry >= k.since:
-		d.props.batchFlush.Skip(skipCommitRefused)
 	default:
-		d.props.batchFlush.Check()
-		d.props.batchFlush.Fail(report.On(e, e.Host).Ops(k.first.op.ID).Want("at most %v", n.BatchFlush).Got("%v", now-k.since),
+		wasPaused := now <= d.Truth.Clock(e.Host, truth.Timers).Deadline(k.since, n.BatchFlush+truth.TimerSlack)
+		wasRefused := refused != 0 && refused+n.Retry >= k.since
+		excuse := cmp.Or(d.props.excuses.paused.If(wasPaused), d.props.excuses.commitRefused.If(wasRefused))
+		d.props.batchFlush.FailUnless(excuse, report.On(e, e.Host).Ops(k.first.op.ID).Want("at most %v", n.BatchFlush).Got("%v", now-k.since),
 			"host %d was late to begin writing operation %s, which it applied at %v", e.Host, k.first.op, k.since)
 	}
 	k.first = nil
@@ -96,13 +95,11 @@ func (d *Checker) checkImportFlush(h sim.HostID, now time.Duration, event string
 	case len(k.ops) == 0:
 	case now <= k.at+allowed:
 		d.props.importFlush.Check()
-	case now <= d.Truth.Clock(h, truth.Timers).Deadline(k.at, allowed):
-		d.props.importFlush.Skip(truth.SkipPaused)
-	case d.CommitRefusedAt[h].At+n.Retry >= k.at && d.CommitRefusedAt[h].At > 0:
-		d.props.importFlush.Skip(skipCommitRefused)
 	default:
-		d.props.importFlush.Check()
-		d.props.importFlush.Fail(report.At(now, h).Event(event).Ops(k.ops[0].op.ID).Want("at most %v", n.BatchFlush).Got("%v", now-k.at),
+		wasPaused := now <= d.Truth.Clock(h, truth.Timers).Deadline(k.at, allowed)
+		wasRefused := d.CommitRefusedAt[h].At+n.Retry >= k.at && d.CommitRefusedAt[h].At > 0
+		excuse := cmp.Or(d.props.excuses.paused.If(wasPaused), d.props.excuses.commitRefused.If(wasRefused))
+		d.props.importFlush.FailUnless(excuse, report.At(now, h).Event(event).Ops(k.ops[0].op.ID).Want("at most %v", n.BatchFlush).Got("%v", now-k.at),
 			"host %d kept %d operations imported at %v only in memory, the first being %s", h, len(k.ops), k.at, k.ops[0].op)
 	}
 }

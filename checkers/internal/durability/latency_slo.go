@@ -94,13 +94,9 @@ func (d *Checker) checkDurableShare(end sim.End, done, issued int) {
 	want := d.Truth.MinDurable
 	fallsShort := func(n int) bool { return float64(n) < want*float64(issued)-1e-9 }
 	isBlocked := func(p *trackedOp) bool { return d.RequestOf(p.op) != nil && d.isAmongFullDisks(p, end) }
-	switch {
-	case !fallsShort(done):
-	case !fallsShort(done + container.CountFunc(d.authored, isBlocked)):
-		d.props.durableShare.Skip(skipFullPeers)
-	default:
-		d.props.durableShare.Check()
-		d.props.durableShare.Fail(report.At(end.At).Shortfall(0, false).
+	if fallsShort(done) {
+		excuse := d.props.excuses.fullPeers.If(!fallsShort(done + container.CountFunc(d.authored, isBlocked)))
+		d.props.durableShare.FailUnless(excuse, report.At(end.At).Shortfall(0, false).
 			Want("at least %.0f %%", 100*want).Got("%.2f %%", report.Percent(done, issued)),
 			"%d of %d requests became durable", done, issued)
 	}
@@ -115,14 +111,17 @@ func (d *Checker) checkEventuallyDurable(end sim.End, stranded *model.Stranded) 
 		if p.saved == 0 {
 			continue
 		}
-		if excuse := d.durabilityExcuse(p, end, stranded); excuse != "" {
-			property.Skip(excuse)
-			continue
+		skip, excuse := d.whyNotOwed(p, end), d.durabilityExcuse(p, end, stranded)
+		if skip == "" && excuse == nil {
+			d.dueDurable++
 		}
-		property.Check()
-		d.dueDurable++
-		if h, due := p.op.Host, d.finalDeadline(p); p.at < 0 {
-			property.Fail(report.At(due, h).Ops(p.op.ID),
+		switch h, due := p.op.Host, d.finalDeadline(p); {
+		case p.at >= 0:
+			property.Check()
+		case skip != "":
+			property.Skip(skip)
+		default:
+			property.FailUnless(excuse, report.At(due, h).Ops(p.op.ID),
 				"operation %s (%s), which host %d saved at %v, never became durable; the deadline was %v, after all faults",
 				p.op, p.op.Kind, h, p.saved, due)
 		}
@@ -134,32 +133,39 @@ func (d *Checker) finalDeadline(p *trackedOp) time.Duration {
 	return d.Truth.Due(p.saved, d.bootedAt[p.op.Host]) + d.Truth.Promise(truth.DurabilityTries)
 }
 
-// durabilityExcuse says why a saved operation need not be durable at the end, or returns "".
-func (d *Checker) durabilityExcuse(p *trackedOp, end sim.End, stranded *model.Stranded) string {
+// whyNotOwed says why the durability of a saved operation is not covered or not due at the end, or returns "".
+func (d *Checker) whyNotOwed(p *trackedOp, end sim.End) string {
+	switch {
+	case !end.View.Up(p.op.Host):
+		return skipHostDown
+	case d.finalDeadline(p) > end.At:
+		return skipNotDue
+	}
+	return ""
+}
+
+// durabilityExcuse says why a saved operation need not be durable at the end, or returns nil.
+func (d *Checker) durabilityExcuse(p *trackedOp, end sim.End, stranded *model.Stranded) *report.Excuse {
 	isTooFar := func(x *model.PlacementProposal) bool { return d.Truth.TooFarFrom(&x.Placement, p.op.Host) }
 	switch h, due := p.op.Host, d.finalDeadline(p); {
 	case d.MayHaveLostWrite(h, p.saved):
-		return skipDiskLost
-	case !end.View.Up(h):
-		return skipHostDown
+		return d.props.excuses.diskLost
 	case p.at < 0 && (p.durableUnseen || d.IsRetired(h, p.op.Life)): // checkers may not have been shown its report
-		return truth.SkipRetired
+		return d.props.excuses.retired
 	case !d.canBeDurable(decode.ToKey(p.op.Header.Space)):
-		return skipTooFewHosts
+		return d.props.excuses.tooFewHosts
 	case !d.Truth.InCore(h):
-		return truth.SkipOutsideCore
+		return d.props.excuses.outsideCore
 	case d.CoreLacksQuorum(h, decode.ToKey(p.op.Header.Space)):
-		return truth.SkipNoCoreQuorum
+		return d.props.excuses.noCoreQuorum
 	case slices.ContainsFunc(d.PlacementsInForce(h, decode.ToKey(p.op.Header.Space)), isTooFar):
-		return "a round trip to its beacons outlasts a round"
-	case due > end.At:
-		return skipNotDue
+		return d.props.excuses.farBeacons
 	case d.byzantine && !d.enoughSources(p, due):
-		return skipTooFewPeers
+		return d.props.excuses.tooFewPeers
 	case d.isAmongFullDisks(p, end):
-		return skipFullPeers
+		return d.props.excuses.fullPeers
 	case stranded.Has(p.op):
-		return model.SkipStranded
+		return d.props.excuses.stranded
 	}
-	return ""
+	return nil
 }

@@ -13,10 +13,13 @@ type properties struct {
 	writeRetry, strictRetry, separateRetry, cachesEvictedFirst                             *report.Property
 	reserveForOwnWrites, withinBudget, budgetUsed, budgetView, noEvictionChurn             *report.Property
 	contentOnDisk, contentBudget                                                           *report.Property
+
+	excuses excuses
 }
 
 func declareProperties(t *report.Table) properties {
 	return properties{
+		excuses: declareExcuses(t),
 		noLoss: t.Safety("no-loss",
 			"A durable operation survives at an honest host unless w of its holders are Byzantine or lose their disks."),
 		holderRetention: t.Safety("holder-retention",
@@ -96,12 +99,7 @@ func declareProperties(t *report.Table) properties {
 
 // Reasons for skipping a case that several properties share.
 const (
-	skipCutShort      = "run cut short"
-	skipHostDown      = "host down"
-	skipDiskLost      = "disk lost"
-	skipNotDue        = "not due by the end"
-	skipCommitRefused = "disk refused a commit"
-	skipTooFewHosts   = "too few honest replicas"
-	skipFullPeers     = "too few of its author's neighbours have room on their disks"
-	skipTooFewPeers   = "too few reachable neighbours"
+	skipCutShort = "run cut short"
+	skipHostDown = "host down"
+	skipNotDue   = "not due by the end"
 )

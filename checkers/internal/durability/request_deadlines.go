@@ -1,6 +1,7 @@
 package durability
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -20,10 +21,6 @@ func (d *Checker) checkLatency(end sim.End) {
 		case !isAcceptedWrite(r) || p == nil:
 		case end.Cut != "":
 			property.Skip(skipCutShort)
-		case !d.canBeDurable(r.Space):
-			property.Skip(skipTooFewHosts)
-		case r.ContentBytes > 0:
-			property.Skip(skipContent)
 		case d.atBeacons(p): // the availability checker times it
 		case timeToDurable(r) <= d.Truth.Promise(1):
 			property.Check()
@@ -33,12 +30,24 @@ func (d *Checker) checkLatency(end sim.End) {
 	}
 }
 
-// checkSlowWrite checks a request that took more than one attempt.
+// checkSlowWrite checks a request that took more than one attempt. If no deadline applies, it is due after a round of retries,
+// and has an excuse.
 func (d *Checker) checkSlowWrite(r *model.Request, p *trackedOp, now time.Duration) {
 	due := min(d.firstAttemptDeadline(r, p, now), d.calmDeadline(r, p, now), d.retryDeadline(r, p, now))
-	switch property, allowed := d.props.durableLatency, due-r.RepliedAt; {
+	var excuse *report.Excuse
+	switch {
+	case !d.canBeDurable(r.Space):
+		excuse = d.props.excuses.tooFewHosts
+	case r.ContentBytes > 0:
+		excuse = d.props.excuses.content
 	case due == truth.Forever:
-		property.Skip(skipTooFewPeers)
+		excuse = d.props.excuses.tooFewPeers
+	}
+	if due == truth.Forever {
+		_, round := d.askInterval(r.Host)
+		due = r.RepliedAt + round
+	}
+	switch property, allowed := d.props.durableLatency, due-r.RepliedAt; {
 	case timeToDurable(r) <= allowed:
 		property.Check()
 	case due > now:
@@ -52,8 +61,7 @@ func (d *Checker) checkSlowWrite(r *model.Request, p *trackedOp, now time.Durati
 		}
 		allowed = allowed.Round(time.Millisecond)
 		v := report.At(now, r.Host).Event(r.Event).Request(r.ID).Ops(r.Op).Shortfall(allowed, !d.Truth.Disturbed(r.RepliedAt, due))
-		property.Check()
-		property.Fail(v.Want("within %v", allowed).Got("%s", got),
+		property.FailUnless(excuse, v.Want("within %v", allowed).Got("%s", got),
 			"request %d (%s), which host %d accepted at %v, did not become durable in time", r.ID, r.Kind, r.Host, r.RepliedAt)
 	}
 }
@@ -169,25 +177,23 @@ func (d *Checker) checkDurableReplies(end sim.End, stranded *model.Stranded) {
 		if !isAcceptedWrite(r) || p == nil {
 			continue
 		}
-		excuse := ""
+		if p.at >= 0 && r.Sequel != nil && d.isNotDurable(r.Sequel) { // the reply waits for both operations
+			p = d.tracked[r.Sequel.ID]
+		}
 		switch {
 		case r.DurableAt > 0:
-		case r.ContentBytes > 0:
-			excuse = skipContent
+			property.Check()
 		case r.HostDown: // its operation must still become durable
-			excuse = skipHostDown
-		case p.at < 0:
-			excuse = d.durabilityExcuse(p, end, stranded)
-		case r.Sequel != nil && d.isNotDurable(r.Sequel): // the reply waits for both operations
-			excuse = d.durabilityExcuse(d.tracked[r.Sequel.ID], end, stranded)
-		}
-		if excuse != "" {
-			property.Skip(excuse)
-			continue
-		}
-		property.Check()
-		if r.DurableAt == 0 {
-			property.Fail(report.At(end.At, r.Host).Event(r.Event).Request(r.ID).Ops(r.Op).Shortfall(0, false),
+			property.Skip(skipHostDown)
+		case p.at < 0 && d.whyNotOwed(p, end) != "":
+			property.Skip(d.whyNotOwed(p, end))
+		default:
+			var excuse *report.Excuse
+			if p.at < 0 {
+				excuse = d.durabilityExcuse(p, end, stranded)
+			}
+			excuse = cmp.Or(excuse, d.props.excuses.content.If(r.ContentBytes > 0))
+			property.FailUnless(excuse, report.At(end.At, r.Host).Event(r.Event).Request(r.ID).Ops(r.Op).Shortfall(0, false),
 				"host %d accepted request %d (%s) at %v, stayed up and never answered it as durable", r.Host, r.ID, r.Kind, r.RepliedAt)
 		}
 	}

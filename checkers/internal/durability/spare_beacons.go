@@ -1,6 +1,7 @@
 package durability
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -96,40 +97,43 @@ func (d *Checker) checkRepair(s *truth.Space, owner sim.HostID, at time.Duration
 		return p.Acks > 0 && decode.ToKey(p.Op.Header.Space) == s.ID && p.Op.At > from &&
 			(p.Replaces == nil || p.Op.Host != owner && container.CountFunc(p.Beacons, reachable) < n)
 	})
-	excuse := ""
+	var excuse *report.Excuse
 	switch {
 	case from < d.SessionAt(owner, at).From:
-		excuse = "owner signed in recently"
-	case changed: // by a client, or by an owner that reaches other beacons
-		excuse = "placement changed"
-	case 2*lost >= n || container.CountFunc(then.Beacons, reachable)+lost < n:
-		excuse = "beacons unreachable"
-	case container.CountFunc(s.Reserve.Spares, free) < lost:
-		excuse = "too few spares"
-	}
-	if excuse != "" {
-		d.props.beaconRepair.Skip(excuse)
+		d.props.beaconRepair.Skip("owner signed in recently")
 		return
+	case changed: // by a client, or by an owner that reaches other beacons
+		d.props.beaconRepair.Skip("placement changed")
+		return
+	case 2*lost >= n || container.CountFunc(then.Beacons, reachable)+lost < n:
+		excuse = d.props.excuses.beaconsUnreachable
+	case container.CountFunc(s.Reserve.Spares, free) < lost:
+		excuse = d.props.excuses.tooFewSpares
 	}
 	for _, p := range d.PlacementsInForce(owner, s.ID) {
 		if 2*container.CountFunc(p.Beacons, reachable) <= len(p.Beacons) ||
 			slices.ContainsFunc(p.Beacons, func(h sim.HostID) bool { return !reachable(h) && !dead(h) }) {
-			d.props.beaconRepair.Skip("beacons unreachable")
-			return
+			excuse = cmp.Or(excuse, d.props.excuses.beaconsUnreachable)
 		}
 		complete := container.CountFunc(p.Beacons, func(h sim.HostID) bool {
 			return !dead(h) && !slices.ContainsFunc(d.authored, func(x *trackedOp) bool {
 				return x.at >= 0 && x.at < from && decode.ToKey(x.op.Header.Space) == s.ID && !x.safe.Has(int(h))
 			})
 		})
-		d.props.beaconRepair.Check()
-		if d.Checked++; complete < len(p.Beacons) {
-			d.props.beaconRepair.Fail(report.At(at, owner).Space(s.ID).Want("%d", len(p.Beacons)).Got("%d", complete),
-				"host %d kept space %s on the beacons %v despite reachable spares, and too few were up with all that was durable at %v",
+		if excuse == nil {
+			d.Checked++
+		}
+		if complete == len(p.Beacons) {
+			d.props.beaconRepair.Check()
+		} else {
+			d.props.beaconRepair.FailUnless(excuse, report.At(at, owner).Space(s.ID).Want("%d", len(p.Beacons)).Got("%d", complete),
+				"host %d kept space %s on the beacons %v despite its spares, and too few were up with all that was durable at %v",
 				owner, s.Name, p.Beacons, from)
 		}
 	}
-	d.restored += min(lost, 1)
+	if excuse == nil {
+		d.restored += min(lost, 1)
+	}
 }
 
 // placedAt returns the last placement of a space that was proposed by a given time.

@@ -1,6 +1,7 @@
 package durability
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -231,24 +232,25 @@ func (d *Checker) checkReserve(e *sim.Event, r *model.Request, reclaim time.Dura
 		}
 	}
 	recent += denied
+	var excuse *report.Excuse
 	switch {
 	case hidden || q.Quota == 0:
 		property.Skip("quota not reported")
+		return
 	case d.Truth.Host(e.Host).Beacon:
 		property.Skip("beacon")
+		return
 	case d.recovering(e.Host, e.Key.At):
-		property.Skip("quota fell recently")
+		excuse = d.props.excuses.quotaFell
 	case recent > q.Quota/5:
-		property.Skip("the user's writes used up the reserve")
+		excuse = d.props.excuses.reserveUsed
 	case !d.reserveWasFree(e.Host, promised, denied):
-		property.Skip("full of promised records")
-	default:
-		property.Check()
-		known := truth.GapIn(d.Truth.Host(e.Host), e.Life, truth.NoStorageBudget)
-		property.Fail(report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID).Known(known),
-			"host %d denied request %d (%s) for lack of room, although its user had written only %d of its quota of %d bytes in the last %v",
-			e.Host, r.ID, r.Kind, recent, q.Quota, reclaim)
+		excuse = d.props.excuses.promised
 	}
+	known := truth.GapIn(d.Truth.Host(e.Host), e.Life, truth.NoStorageBudget)
+	property.FailUnless(excuse, report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID).Known(known),
+		"host %d denied request %d (%s) for lack of room, although its user had written only %d of its quota of %d bytes in the last %v",
+		e.Host, r.ID, r.Kind, recent, q.Quota, reclaim)
 }
 
 // reserveWasFree reports whether the reserve cannot have been used up for good: by the user's writes since the quota
@@ -325,17 +327,18 @@ func (d *Checker) sampleBudgets(at time.Duration, v sim.View) {
 		}
 		over, spare := k.excess.holds(victim, at), k.spare.holds(waiting, at)
 		clock := d.Truth.Clock(h, truth.Commits)
-		switch since := min(over, spare); {
-		case clock.Paused(since, at) && at < clock.Deadline(since, reactionTime):
-			d.props.withinBudget.Skip(truth.SkipPaused)
-		case d.MayHaveLostDisk(h, d.bootedAt[h]+1):
-			d.props.withinBudget.Skip(skipDiskLost)
-		case at >= clock.Deadline(over, reactionTime):
-			d.props.withinBudget.Check()
-			d.props.withinBudget.Fail(report.At(at, h).Want("at most %d bytes", budget).Got("%d", used),
+		since := min(over, spare)
+		wasPaused := clock.Paused(since, at) && at < clock.Deadline(since, reactionTime)
+		excuse := cmp.Or(d.props.excuses.paused.If(wasPaused), d.props.excuses.diskLost.If(d.MayHaveLostDisk(h, d.bootedAt[h]+1)))
+		isLate := func(from time.Duration) bool {
+			return at >= clock.Deadline(from, reactionTime) || wasPaused && at >= from+reactionTime
+		}
+		switch {
+		case isLate(over):
+			d.props.withinBudget.FailUnless(excuse, report.At(at, h).Want("at most %d bytes", budget).Got("%d", used),
 				"host %d was over its storage budget since %v, and did not evict record %.60s", h, over, victim)
-		case at >= clock.Deadline(spare, reactionTime):
-			d.props.budgetUsed.Fail(report.At(at, h).Ops(k.withheld[0].op.ID),
+		case isLate(spare):
+			d.props.budgetUsed.FailUnless(excuse, report.At(at, h).Ops(k.withheld[0].op.ID),
 				"host %d kept operation %s off its disk since %v, although it used only %d of %d bytes", h, waiting, spare, q.Usage, q.Quota)
 		default:
 			d.props.withinBudget.Check()

@@ -126,10 +126,7 @@ func (d *Checker) faultyHolders(p *trackedOp, v sim.View) (n int) {
 
 // checkSurvival checks that a durable operation still exists, at an honest host that is up or on the disk of one that
 // is down, and that each holder with an intact disk still has it there.
-func (d *Checker) checkSurvival(p *trackedOp, union []container.Bitset, disks map[sim.HostID]container.Bitset, end sim.End) {
-	d.Checked++
-	d.props.noLoss.Check()
-	d.props.holderRetention.Check()
+func (d *Checker) checkSurvival(p *trackedOp, excuse *report.Excuse, union []container.Bitset, disks map[sim.HostID]container.Bitset, end sim.End) {
 	found := false
 	var gone []sim.HostID
 	if p.op.Index >= 0 {
@@ -147,10 +144,15 @@ func (d *Checker) checkSurvival(p *trackedOp, union []container.Bitset, disks ma
 	}
 	switch {
 	case !found:
-		d.props.noLoss.Fail(report.At(end.At, p.op.Host).Event(p.event).Ops(p.op.ID),
+		d.props.noLoss.FailUnless(excuse, report.At(end.At, p.op.Host).Event(p.event).Ops(p.op.ID),
 			"operation %s (%s) of host %d, durable since %v, was lost from every honest host", p.op, p.op.Kind, p.op.Host, p.at)
-	case len(gone) > 0:
-		d.props.holderRetention.Fail(report.At(end.At, gone[0]).Event(p.event).Ops(p.op.ID),
+		d.props.holderRetention.Skip("lost everywhere, which no-loss reports")
+	case len(gone) == 0:
+		d.props.noLoss.Check()
+		d.props.holderRetention.Check()
+	default:
+		d.props.noLoss.Check()
+		d.props.holderRetention.FailUnless(excuse, report.At(end.At, gone[0]).Event(p.event).Ops(p.op.ID),
 			"operation %s, durable since %v, disappeared from the intact disk of host %d", p.op, p.at, gone[0])
 	}
 }
@@ -171,20 +173,18 @@ func (d *Checker) checkPersisted(s *model.Snapshot, disks map[sim.HostID]contain
 	n := &d.Truth.Node
 	held := map[*model.OpSet]container.Bitset{}
 	for _, k := range s.Replicas {
+		var excuse *report.Excuse
+		isDue := max(d.appliedAt[k.Host], d.CommitRefusedAt[k.Host].At)+n.Retry+n.BatchFlush+2*n.DiskStrict <= end.At
 		switch {
 		case k.Set == nil:
 			continue
 		case d.MayHaveLostDisk(k.Host, d.appliedAt[k.Host]):
-			d.props.eventualPersistence.Skip(skipDiskLost)
-			continue
+			excuse = d.props.excuses.diskLost
 		case !d.Truth.InCore(k.Host) && !d.Truth.Works(k.Host, truth.DiskSpace, end.At, end.At):
-			d.props.eventualPersistence.Skip(truth.SkipOutsideCore)
-			continue
-		case max(d.appliedAt[k.Host], d.CommitRefusedAt[k.Host].At)+n.Retry+n.BatchFlush+2*n.DiskStrict > end.At:
-			d.props.eventualPersistence.Skip(skipNotDue)
-			continue
+			excuse = d.props.excuses.outsideCore
+		case isDue:
+			d.replicasOnDisk++
 		}
-		d.props.eventualPersistence.Check()
 		all, known := held[k.Set]
 		if !known {
 			all = make(container.Bitset, (len(d.authored)+63)/64)
@@ -195,12 +195,16 @@ func (d *Checker) checkPersisted(s *model.Snapshot, disks map[sim.HostID]contain
 			}
 			held[k.Set] = all
 		}
-		if on := d.opsOnDisk(k.Host, disks, end); !on.Covers(all) {
+		switch on := d.opsOnDisk(k.Host, disks, end); {
+		case on.Covers(all):
+			d.props.eventualPersistence.Check()
+		case !isDue:
+			d.props.eventualPersistence.Skip(skipNotDue)
+		default:
 			i := slices.IndexFunc(d.authored, func(p *trackedOp) bool { return all.Has(p.number) && !on.Has(p.number) })
-			d.props.eventualPersistence.Fail(report.At(end.At, k.Host).Event(d.authored[i].event).Ops(d.authored[i].op.ID),
+			d.props.eventualPersistence.FailUnless(excuse, report.At(end.At, k.Host).Event(d.authored[i].event).Ops(d.authored[i].op.ID),
 				"host %d never wrote operation %s to its disk, although it applied nothing after %v",
 				k.Host, d.authored[i].op, d.appliedAt[k.Host])
 		}
-		d.replicasOnDisk++
 	}
 }

@@ -62,15 +62,18 @@ func about(s *model.Space, x *model.Checkpoint) report.Violation {
 
 func (c *Checker) checkOnlySuccessor(s *model.Space, x *model.Checkpoint) {
 	p, siblings := c.props.oneChain, x.Parent.Children
-	if c.canBeSplit(x.Parent.Voters) {
-		p.Skip(skipByzantine)
+	first := siblings[slices.IndexFunc(siblings, func(y *model.Checkpoint) bool { return y.Term == 0 })]
+	if first == x {
+		p.Check()
 		return
 	}
-	p.Check()
-	first := siblings[slices.IndexFunc(siblings, func(y *model.Checkpoint) bool { return y.Term == 0 })]
-	if first != x {
-		p.Fail(about(s, x), "the voters certified both %s and %s at height %d", decode.ShortID(first.ID), decode.ShortID(x.ID), x.Height)
-	}
+	p.FailUnless(c.splitExcuse(x), about(s, x),
+		"the voters certified both %s and %s at height %d", decode.ShortID(first.ID), decode.ShortID(x.ID), x.Height)
+}
+
+// splitExcuse returns why a checkpoint may have a rival, or nil.
+func (c *Checker) splitExcuse(x *model.Checkpoint) *report.Excuse {
+	return c.props.excuses.byzantine.If(c.canBeSplit(x.Parent.Voters))
 }
 
 // newlyCovered returns the operations that a checkpoint covers and its parent does not.
@@ -87,31 +90,28 @@ func (c *Checker) checkTime(s *model.Space, x *model.Checkpoint) {
 	p, voters := c.props.truthfulTime, x.Parent.Voters
 	hasWrongClock := func(m model.Voter) bool { return !c.Truth.Works(hostOf(m), truth.Clocks, 0, truth.Forever) }
 	tolerated := min(2*voters.Quorum-len(voters.Members)-1, len(voters.Members)-voters.Quorum)
-	if c.byzantineAmong(voters)+container.CountFunc(voters.Members, hasWrongClock) > tolerated {
-		p.Skip("too many voters are Byzantine or have wrong clocks")
-		return
-	}
+	faulty := c.byzantineAmong(voters) + container.CountFunc(voters.Members, hasWrongClock)
 	earliest := time.Duration(0)
 	for _, o := range newlyCovered(s, x) {
 		earliest = max(earliest, o.At)
 	}
 	at, latest := c.Truth.FromUnixMS(uint64(x.TimeMS)), min(signedAt(x), truth.Forever-timeTolerance)
-	p.Check()
-	if at < earliest-timeTolerance || at > latest+timeTolerance {
-		p.Fail(about(s, x).Want("%v to %v", earliest, latest).Got("%v", at), "the checkpoint at height %d has a wrong time", x.Height)
+	if earliest-timeTolerance <= at && at <= latest+timeTolerance {
+		p.Check()
+		return
 	}
+	p.FailUnless(c.props.excuses.wrongClocks.If(faulty > tolerated), about(s, x).Want("%v to %v", earliest, latest).Got("%v", at),
+		"the checkpoint at height %d has a wrong time", x.Height)
 }
 
 func (c *Checker) checkNeeded(s *model.Space, x *model.Checkpoint, erasures map[*model.Checkpoint]*model.Erasures) {
 	p := c.props.idle
-	if c.byzantineAmong(x.Parent.Voters) > 0 {
-		p.Skip("a Byzantine voter may have proposed it")
-		return
-	}
-	p.Check()
 	isWork := func(o *model.Operation) bool { return o.Certificate == nil || o.IsUpgrade() }
 	coversWork := slices.ContainsFunc(newlyCovered(s, x), isWork)
-	if !coversWork && len(x.Next.Members) == 0 && len(x.Nonces) == 0 && !erases(s, x, erasures) {
-		p.Fail(about(s, x), "the checkpoint at height %d covers no new work", x.Height)
+	if coversWork || len(x.Next.Members) > 0 || len(x.Nonces) > 0 || erases(s, x, erasures) {
+		p.Check()
+		return
 	}
+	excuse := c.props.excuses.byzantineProposer.If(c.byzantineAmong(x.Parent.Voters) > 0)
+	p.FailUnless(excuse, about(s, x), "the checkpoint at height %d covers no new work", x.Height)
 }

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -58,21 +58,30 @@ func (c *Checker) checkProven(last *model.Snapshot, end sim.End) {
 				p.Check()
 			case end.Cut != "":
 				p.Skip(skipCut)
-			case !c.Truth.InCore(k.Host):
-				p.Skip(truth.SkipOutsideCore)
 			case c.Truth.Due(firstHeldAt(o), c.bootedAt[k.Host]) > end.At || firstHeldAt(o)+refetchTime > end.At:
 				p.Skip(skipNotDue)
-			case len(k.Space.ChainIn(core[k.Space.Number])) < len(k.Space.Checkpoints) && !c.isHeldInCore(last, o, unproven):
-				p.Skip("a checkpoint that may have erased it no longer counts")
-			case c.HasByzantine && (!o.Honest || !c.Truth.InCore(o.Host) || c.MayHaveLostDisk(o.Host, o.At)) && !c.isHeldInCore(last, o, unproven):
-				p.Skip("no honest host may ever have had it from its author")
 			default:
-				p.Check()
-				p.Fail(report.At(end.At, k.Host).Space(k.Space.ID).Ops(o.ID).Missing(end.At),
+				excuse := c.lackExcuse(k, o, core[k.Space.Number], c.isHeldInCore(last, o, unproven))
+				p.FailUnless(excuse, report.At(end.At, k.Host).Space(k.Space.ID).Ops(o.ID).Missing(end.At),
 					"host %d lacked payload %d of operation %s (%s) at the end, which no checkpoint has erased", k.Host, unproven, o, o.Kind)
 			}
 		}
 	}
+}
+
+// lackExcuse returns why a replica may lack a payload of an operation without the proof of its erasure, or nil.
+func (c *Checker) lackExcuse(k model.Replica, o *model.Operation, core container.Bitset, isHeldInCore bool) *report.Excuse {
+	switch {
+	case !c.Truth.InCore(k.Host):
+		return c.props.excuses.outsideCore
+	case isHeldInCore:
+		return nil
+	case len(k.Space.ChainIn(core)) < len(k.Space.Checkpoints):
+		return c.props.excuses.checkpointLost
+	case c.HasByzantine && (!o.Honest || !c.Truth.InCore(o.Host) || c.MayHaveLostDisk(o.Host, o.At)):
+		return c.props.excuses.withheld
+	}
+	return nil
 }
 
 // isHeldInCore reports whether a replica in the core has a payload.

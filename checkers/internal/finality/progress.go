@@ -1,13 +1,13 @@
 package finality
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -40,22 +40,18 @@ func (c *Checker) checkProgress(s *model.Space, last *model.Snapshot, end sim.En
 		case i == 0 || o.Certificate != nil && !o.IsUpgrade():
 		case tip.Cut.Has(i):
 			p.Check()
-		case excuse != "":
-			p.Skip(excuse)
+		case end.Cut != "":
+			p.Skip(skipCut)
 		case !isDue(firstHeldAt(o)):
 			p.Skip(skipNotDue)
 		default:
-			p.Check()
-			p.Fail(report.At(end.At).Space(s.ID).Ops(o.ID).Missing(end.At),
-				"no checkpoint covered operation %s (%s) of %v, although %d of the voters could vote; the last has height %d",
+			p.FailUnless(excuse, report.At(end.At).Space(s.ID).Ops(o.ID).Missing(end.At),
+				"no checkpoint covered operation %s (%s) of %v, which takes %d of the voters; the last has height %d",
 				o, o.Kind, firstHeldAt(o), tip.Voters.Quorum, tip.Height)
 		}
 	}
-	if excuse == "" && !isDue(booted) {
-		excuse = skipNotDue
-	}
-	c.checkReturns(s, tip, excuse, end)
-	c.checkVotersFollow(s, tip, excuse, isDue, end)
+	c.checkReturns(s, tip, excuse, isDue(booted), end)
+	c.checkVotersFollow(s, tip, excuse, func(at time.Duration) bool { return isDue(booted) && isDue(at) }, end)
 }
 
 // firstHeldAt returns a time by which an honest host had an operation.
@@ -66,8 +62,8 @@ func firstHeldAt(o *model.Operation) time.Duration {
 	return o.AdmittedAt
 }
 
-// stallExcuse returns why a checkpoint may have no successor, or "".
-func (c *Checker) stallExcuse(s *model.Space, tip *model.Checkpoint, core container.Bitset, end sim.End) string {
+// stallExcuse returns why a checkpoint may have no successor, or nil.
+func (c *Checker) stallExcuse(s *model.Space, tip *model.Checkpoint, core container.Bitset, end sim.End) *report.Excuse {
 	canVote := func(m model.Voter) bool {
 		storedAt := c.voter(hostOf(m), s).storedAt
 		return storedAt > 0 && c.CanVote(hostOf(m), s.ID, storedAt, end.View)
@@ -76,20 +72,18 @@ func (c *Checker) stallExcuse(s *model.Space, tip *model.Checkpoint, core contai
 		return slices.ContainsFunc(x.Certificates, func(o *model.Operation) bool { return core.Has(o.Index) })
 	}
 	switch {
-	case end.Cut != "":
-		return skipCut
 	case len(tip.Voters.Members) == 0:
-		return "no upgrade counts in the core"
+		return c.props.excuses.noUpgrade
 	case container.CountFunc(tip.Voters.Members, canVote) < tip.Voters.Quorum:
-		return skipNoQuorum
+		return c.props.excuses.noQuorum
 	case c.canBeSplit(tip.Voters) && slices.ContainsFunc(tip.Children, isProven):
-		return skipByzantine
+		return c.props.excuses.byzantine
 	}
-	return ""
+	return nil
 }
 
 // checkReturns checks that each voter that has lost its disk has stored a record since.
-func (c *Checker) checkReturns(s *model.Space, tip *model.Checkpoint, excuse string, end sim.End) {
+func (c *Checker) checkReturns(s *model.Space, tip *model.Checkpoint, stall *report.Excuse, isDue bool, end sim.End) {
 	p := c.props.voterReturns
 	for _, m := range tip.Voters.Members {
 		h := hostOf(m)
@@ -98,19 +92,20 @@ func (c *Checker) checkReturns(s *model.Space, tip *model.Checkpoint, excuse str
 		case !lost || !c.Truth.Host(h).Honest:
 		case c.voter(h, s).storedAt > lostAt:
 			p.Check()
-		case excuse != "":
-			p.Skip(excuse)
-		case !c.Truth.ServesNow(h, end.View):
-			p.Skip(truth.SkipOutsideCore)
+		case end.Cut != "":
+			p.Skip(skipCut)
+		case !isDue:
+			p.Skip(skipNotDue)
 		default:
-			p.Check()
-			p.Fail(report.At(end.At, h).Space(s.ID).Missing(end.At), "host %d lost its disk at %v, and could not vote again by the end", h, lostAt)
+			excuse := cmp.Or(stall, c.props.excuses.outsideCore.If(!c.Truth.ServesNow(h, end.View)))
+			p.FailUnless(excuse, report.At(end.At, h).Space(s.ID).Missing(end.At),
+				"host %d lost its disk at %v, and could not vote again by the end", h, lostAt)
 		}
 	}
 }
 
 // checkVotersFollow checks that the well beacons of a placement that an owner has made are voters, if no other is in force.
-func (c *Checker) checkVotersFollow(s *model.Space, tip *model.Checkpoint, excuse string, isDue func(time.Duration) bool, end sim.End) {
+func (c *Checker) checkVotersFollow(s *model.Space, tip *model.Checkpoint, stall *report.Excuse, isDue func(time.Duration) bool, end sim.End) {
 	isWell := func(m model.Voter) bool { return c.Truth.ServesNow(hostOf(m), end.View) }
 	witness := slices.IndexFunc(tip.Voters.Members, isWell)
 	if witness < 0 {
@@ -131,17 +126,15 @@ func (c *Checker) checkVotersFollow(s *model.Space, tip *model.Checkpoint, excus
 		return !slices.ContainsFunc(tip.Voters.Members, func(m model.Voter) bool { return hostOf(m) == h })
 	}
 	switch {
-	case excuse != "":
-		p.Skip(excuse)
-	case len(well) < placement.Acks:
-		p.Skip("too few of the new beacons are well")
+	case len(well) > 0 && !slices.ContainsFunc(well, isLeftOut) && tip.Voters.Quorum == placement.Acks:
+		p.Check()
+	case end.Cut != "":
+		p.Skip(skipCut)
 	case !isDue(placement.Op.At):
 		p.Skip(skipNotDue)
 	default:
-		p.Check()
-		if slices.ContainsFunc(well, isLeftOut) || tip.Voters.Quorum != placement.Acks {
-			p.Fail(report.At(end.At).Space(s.ID).Ops(placement.Op.ID).Missing(end.At),
-				"the space moved to %d of the beacons %v at %v, but they were not its voters at the end", placement.Acks, placement.Beacons, placement.Op.At)
-		}
+		excuse := cmp.Or(stall, c.props.excuses.newBeacons.If(len(well) < placement.Acks))
+		p.FailUnless(excuse, report.At(end.At).Space(s.ID).Ops(placement.Op.ID).Missing(end.At),
+			"the space moved to %d of the beacons %v at %v, but they were not its voters at the end", placement.Acks, placement.Beacons, placement.Op.At)
 	}
 }

@@ -8,10 +8,13 @@ type properties struct {
 	storedVotes, oneVote, lockRespected, provenLocks                        *report.Property
 	progress, voterReturns, votersFollow, replied                           *report.Property
 	erasedDropped, erasureProven                                            *report.Property
+
+	excuses excuses
 }
 
 func declareProperties(t *report.Table) properties {
 	return properties{
+		excuses: declareExcuses(t),
 		oneChain: t.Safety("one-chain",
 			"The voters certify at most one successor of each checkpoint, and of concurrent upgrades that name them."),
 		verdictStays: t.Safety("verdict-stays",
@@ -49,8 +52,6 @@ func declareProperties(t *report.Table) properties {
 
 // Reasons for skipping a case that several properties share.
 const (
-	skipByzantine = "more Byzantine voters than the quorum tolerates"
-	skipNoQuorum  = "too few honest voters have their votes"
-	skipNotDue    = "not due by the end"
-	skipCut       = "run cut short"
+	skipNotDue = "not due by the end"
+	skipCut    = "run cut short"
 )

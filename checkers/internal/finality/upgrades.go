@@ -13,15 +13,17 @@ import (
 func (c *Checker) checkOneUpgradeLasts(s *model.Space) {
 	first := map[decode.Key]*model.Checkpoint{} // by election
 	for _, x := range s.Checkpoints {
-		if x.Term != 0 || x.Parent == nil || !x.Parent.IsUpgrade() || c.canBeSplit(x.Parent.Voters) {
+		if x.Term != 0 || x.Parent == nil || !x.Parent.IsUpgrade() {
 			continue
 		}
 		election := x.Parent.ElectionIn(s.ID)
-		c.props.oneChain.Check()
 		if first[election] == nil {
 			first[election] = x
-		} else if first[election].Parent != x.Parent {
-			c.props.oneChain.Fail(about(s, x), "the voters certified both %s and %s, after concurrent upgrades",
+		}
+		if first[election].Parent == x.Parent {
+			c.props.oneChain.Check()
+		} else {
+			c.props.oneChain.FailUnless(c.splitExcuse(x), about(s, x), "the voters certified both %s and %s, after concurrent upgrades",
 				decode.ShortID(first[election].ID), decode.ShortID(x.ID))
 		}
 	}

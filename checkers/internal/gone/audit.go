@@ -17,27 +17,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// The reasons for which a deleted text is skipped.
-const (
-	skipNoCheckpoints = "its space has no checkpoints"
-	skipBeforeUpgrade = "it was written before its space's upgrade"
-	skipVersion       = "a saved version may show it"
-	skipPartly        = "its paragraph may be only partly deleted"
-	skipProposed      = "it was proposed in a branch or a suggestion"
-	skipRestored      = "somebody asked to restore it"
-	skipSwept         = "a member who did not write it deleted its container"
-	skipNotDurable    = "it or its deletion was not reported durable"
-	skipInvalidated   = "it, its container or its deletion may be invalidated"
-	skipNoMark        = "it is too common to search for"
-	skipCopied        = "a user has copied it"
-	skipTask          = "it is in the input or the result of a task"
-	skipNoEraser      = "neither its author nor an admin who can read it was connected for long enough"
-	skipNotDue        = "not yet due"
-	skipNoQuorum      = "the beacons may have been unable to certify"
-	skipByzantine     = "a Byzantine user may have restored it"
-	skipRunCut        = "run cut short"
-)
-
 // audit looks for the deleted texts of one space at the end of a run.
 type audit struct {
 	*Checker
@@ -62,14 +41,16 @@ type text struct {
 	tokens   []*prose.Token     // several if an edit repeats it
 	carriers []*model.Operation // theirs, and those that nodes and agents derived from them
 
-	deletion *prose.Write  // the one that decides due
-	due      time.Duration // by when the beacons must have erased it
+	deletion *prose.Write   // the one that decides due
+	due      time.Duration  // by when the beacons must have erased it
+	excuse   *report.Excuse // why they may not have
 }
 
 // deletion is a request that deletes a token, at one of its places.
 type deletion struct {
 	*prose.Write
 	place prose.Place
+	doubt *report.Excuse // why it may erase nothing
 }
 
 func (c *Checker) newAudit(space *model.Space, end sim.End) *audit {
@@ -132,17 +113,20 @@ func (a *audit) findInvalidated() {
 }
 
 func (a *audit) run() {
-	var due []*text
+	var due, excused []*text
 	for _, t := range a.texts() {
 		isDeleted, skip := a.decide(t)
 		switch {
 		case !isDeleted:
 		case skip != "":
 			a.skip(skip)
+		case t.excuse != nil:
+			excused = append(excused, t)
 		default:
 			due = append(due, t)
 		}
 	}
+	due = append(due, excused...) // last, since only the first texts get views of their own
 	if len(due) > 0 {
 		a.probe(due)
 	}
@@ -186,109 +170,128 @@ func (a *audit) texts() (all []*text) {
 	return all
 }
 
-// decide reports whether users asked to delete a text. If so, it sets its deadline, or returns why it need not be gone by the end.
+// decide reports whether users asked to delete a text. If so, it sets its deadline and excuse, or returns why it is not evaluated.
 func (a *audit) decide(t *text) (isDeleted bool, skip string) {
-	listedAt := time.Duration(0)
+	var deletions [][]deletion // by token
 	for _, token := range t.tokens {
-		deletions, doubt := a.deletionsOf(token, t)
-		if deletions == nil && doubt == "" {
+		own, isRestored := a.deletionsOf(token, t)
+		deletions = append(deletions, own)
+		isDeleted = isDeleted || len(own) > 0 || isRestored
+		switch {
+		case len(own) > 0:
+			t.excuse = cmp.Or(t.excuse, a.exemption(token), own[0].doubt)
+		case isRestored:
+			skip = cmp.Or(skip, skipRestored)
+		default:
 			skip = cmp.Or(skip, skipCopied)
-			continue
-		}
-		isDeleted = true
-		if skip = cmp.Or(skip, a.exemption(token, t), doubt); skip == "" {
-			listedAt = max(listedAt, a.setDeadline(t, token, deletions))
 		}
 	}
-	if !isDeleted || skip != "" {
+	switch {
+	case !isDeleted || skip != "":
 		return isDeleted, skip
+	case t.mark == "":
+		return true, skipNoMark
 	}
+	var derived []*model.Operation
 	for _, o := range t.carriers {
 		switch {
 		case slices.ContainsFunc(t.tokens, func(token *prose.Token) bool { return a.history.RequestOf(o) == token.Request }):
 		case strings.HasPrefix(o.Kind, "compute."):
-			return true, skipTask
+			t.excuse = cmp.Or(t.excuse, a.props.excuses.task)
 		case a.isCopy(o, t.mark):
 			return true, skipCopied
 		default:
-			t.due = max(t.due, a.erasedAt(a.listedAt(o, max(listedAt, o.At), !o.Private())))
+			derived = append(derived, o)
 		}
+	}
+	a.setDeadline(t, deletions, derived, a.listedAt)
+	if t.due == truth.Forever {
+		t.excuse = cmp.Or(t.excuse, a.props.excuses.noEraser)
+		a.setDeadline(t, deletions, derived, a.listedAtBest)
 	}
 	switch {
 	case a.end.Cut != "":
 		return true, skipRunCut
-	case t.due == truth.Forever:
-		return true, skipNoEraser
 	case !slices.ContainsFunc(a.replicas, func(h sim.HostID) bool { return a.isDue(t, boot{h, a.end.View.Life(h)}, a.end.At) }):
 		return true, skipNotDue
 	}
 	return true, ""
 }
 
-// exemption returns why no deletion erases a token, or "".
-func (a *audit) exemption(token *prose.Token, t *text) string {
+// exemption returns why no deletion erases a token, or nil.
+func (a *audit) exemption(token *prose.Token) *report.Excuse {
 	o := a.history.Ops[token.Op]
 	isLost := func(p prose.Place) bool { return a.void[p.Op()] }
 	switch {
 	case !a.space.HasCheckpoints():
-		return skipNoCheckpoints
+		return a.props.excuses.noCheckpoints
 	case o != nil && a.space.MayBeBeforeUpgrade(o):
-		return skipBeforeUpgrade
-	case t.mark == "":
-		return skipNoMark
+		return a.props.excuses.beforeUpgrade
 	case slices.ContainsFunc(token.Places, isLost):
-		return skipInvalidated
+		return a.props.excuses.invalidated
 	}
 	return a.doubtOfWrite(token.Write)
 }
 
-// doubtOfWrite returns why the replicas may not all apply a write, or "".
-func (a *audit) doubtOfWrite(w *prose.Write) string {
+// doubtOfWrite returns why the replicas may not all apply a write, or nil.
+func (a *audit) doubtOfWrite(w *prose.Write) *report.Excuse {
 	o := a.history.Ops[w.Op]
 	switch {
 	case w.DurableAt == 0 || o == nil || o.Index < 0:
-		return skipNotDurable
+		return a.props.excuses.notDurable
 	case a.void[w.Op]:
-		return skipInvalidated
+		return a.props.excuses.invalidated
 	}
-	return ""
+	return nil
 }
 
-// deletionsOf returns the deletions of a token that stand. If there were only others, it says what is wrong with one.
-func (a *audit) deletionsOf(token *prose.Token, t *text) (standing []deletion, doubt string) {
+// deletionsOf returns the deletions of a token that are beyond doubt, or else the others. It leaves out those that somebody asked
+// to restore, and reports whether there were any.
+func (a *audit) deletionsOf(token *prose.Token, t *text) (all []deletion, isRestored bool) {
 	if len(t.tokens) == 1 {
-		standing, doubt = a.cutsOf(token, cmp.Or(string(t.mark), token.Text))
+		all = a.cutsOf(token, cmp.Or(string(t.mark), token.Text))
 	}
 	for _, d := range a.ledger.DeletionsOf(token) {
 		user := d.User
 		isOwn := user == d.Place.Creator() && (d.Depth == 0 || user == token.User)
+		doubt := a.doubtOfWrite(d.Write)
 		switch {
 		case d.Restored:
-			doubt = skipRestored
+			isRestored = true
+			continue
 		case !isOwn && !a.ledger.MayBeAdmin(user):
-			doubt = skipSwept
+			doubt = a.props.excuses.swept
 		case !isOwn && !a.isAlwaysAdmin(user):
-			doubt = skipInvalidated
-		case a.doubtOfWrite(d.Write) != "":
-			doubt = a.doubtOfWrite(d.Write)
-		default:
-			standing = append(standing, deletion{d.Write, d.Place})
+			doubt = a.props.excuses.invalidated
 		}
+		all = append(all, deletion{d.Write, d.Place, doubt})
 	}
-	if standing != nil {
-		return standing, ""
+	if slices.ContainsFunc(all, func(d deletion) bool { return d.doubt == nil }) {
+		all = slices.DeleteFunc(all, func(d deletion) bool { return d.doubt != nil })
 	}
-	return nil, doubt
+	return all, isRestored
 }
 
-// setDeadline raises a text's deadline to that of one of its tokens, and returns by when that token must have been listed.
-func (a *audit) setDeadline(t *text, token *prose.Token, deletions []deletion) (listedAt time.Duration) {
+// setDeadline sets a text's deadline, given the deletions of each of its tokens and the operations that were derived from them.
+func (a *audit) setDeadline(t *text, deletions [][]deletion, derived []*model.Operation, list listing) {
+	t.due = 0
+	listedAt := time.Duration(0)
+	for i, token := range t.tokens {
+		listedAt = max(listedAt, a.raiseDeadline(t, token, deletions[i], list))
+	}
+	for _, o := range derived {
+		t.due = max(t.due, a.erasedAt(list(o, max(listedAt, o.At), !o.Private())))
+	}
+}
+
+// raiseDeadline raises a text's deadline to that of one of its tokens, and returns by when that token must have been listed.
+func (a *audit) raiseDeadline(t *text, token *prose.Token, deletions []deletion, list listing) (listedAt time.Duration) {
 	o, due := a.history.Ops[token.Op], truth.Forever
 	room, inRoom := a.ledger.RoomOf(token)
 	mayHaveLeftRoom := inRoom && room.HasRemovals()
 	listedAt = truth.Forever
 	for _, d := range deletions {
-		listed := a.listedAt(o, max(d.DurableAt, token.DurableAt), !mayHaveLeftRoom || d.Identity == token.Identity)
+		listed := list(o, max(d.At, d.DurableAt, token.DurableAt), !mayHaveLeftRoom || d.Identity == token.Identity)
 		listedAt = min(listedAt, listed)
 		if erased := min(a.erasedAt(listed), a.erasedOnRequestAt(token, d)); erased <= due {
 			due, t.deletion = erased, d.Write
@@ -303,7 +306,7 @@ func (a *audit) setDeadline(t *text, token *prose.Token, deletions []deletion) (
 func (a *audit) erasedOnRequestAt(token *prose.Token, d deletion) time.Duration {
 	for _, w := range a.writes.Naming("element", d.place.Element, eraseRequest) {
 		sawDeletion := a.precedes(d.Op, w.Op) && a.precedes(token.Op, w.Op) && d.Host == w.Host && d.RepliedAt <= w.At
-		if !sawDeletion || w.Identity != token.Identity || a.doubtOfWrite(w) != "" {
+		if !sawDeletion || w.Identity != token.Identity || a.doubtOfWrite(w) != nil {
 			continue
 		}
 		if a.history.Ops[w.Op].User == a.history.Ops[token.Op].User { // else the key has become a linked device in between
@@ -335,17 +338,17 @@ func (a *audit) isDue(t *text, b boot, at time.Duration) bool {
 // check reports the late sightings of a text.
 func (a *audit) check(t *text) {
 	late := slices.DeleteFunc(slices.Clone(a.sightingsOf(t.mark).all), func(s *sighting) bool { return !a.isDue(t, s.boot, s.at) })
-	if len(late) > 0 {
-		if excuse := a.excuse(); excuse != "" {
-			a.skip(excuse)
-			return
-		}
+	if len(late) > 0 && t.excuse == nil {
+		t.excuse = a.excuse()
 	}
-	a.Checked++
+	if len(late) == 0 || t.excuse == nil {
+		a.Checked++
+	}
 	for _, p := range a.props.all() {
-		p.Check()
 		if i := slices.IndexFunc(late, func(s *sighting) bool { return s.property == p }); i >= 0 {
 			a.fail(t, late[i])
+		} else {
+			p.Check()
 		}
 	}
 }
@@ -358,14 +361,14 @@ func (a *audit) fail(t *text, s *sighting) {
 	if s.Op != nil {
 		form += ", in " + s.Op.Kind + " " + s.Op.String()
 	}
-	s.property.Fail(report.At(s.at, s.host, token.Host).Ops(token.Op, t.deletion.Op).Space(a.space.ID).
+	s.property.FailUnless(t.excuse, report.At(s.at, s.host, token.Host).Ops(token.Op, t.deletion.Op).Space(a.space.ID).
 		Want("gone by %v", a.caughtUpAt(s.boot, t.due).Round(time.Millisecond)).Got("there at %v", s.at),
 		"host %d has %.60q, the %s of %s, in %s (%s), although %s deleted it at %v",
 		s.host, token.Text, token.Field, token.Write.Kind, s.where, form, t.deletion.Kind, t.deletion.RepliedAt)
 }
 
-// excuse returns why the space may erase nothing, or not what honest users have deleted, or "".
-func (a *audit) excuse() string {
+// excuse returns why the space may erase nothing, or not what honest users have deleted, or nil.
+func (a *audit) excuse() *report.Excuse {
 	ground := a.history.Truth
 	placement := &ground.Spaces[a.space.Number].Placement
 	votes := func(h sim.HostID) bool { return a.history.CanVote(h, a.space.ID, 0, a.end.View) }
@@ -376,9 +379,9 @@ func (a *audit) excuse() string {
 	}
 	switch {
 	case !truth.QuorumMet(placement, votes) || hasWrongClock || hasBranches:
-		return skipNoQuorum
+		return a.props.excuses.noQuorum
 	case slices.ContainsFunc(a.space.Ops, mayRestore):
-		return skipByzantine
+		return a.props.excuses.byzantine
 	}
-	return ""
+	return nil
 }

@@ -78,9 +78,20 @@ func (a *audit) connectedAt(b boot) time.Duration {
 	return a.bootedAt[b] + a.history.Truth.Settle()
 }
 
+// listing is listedAt or listedAtBest.
+type listing func(o *model.Operation, deletedAt time.Duration, authorReads bool) time.Duration
+
+// listedAtBest is listedAt as if a node that may ask for the erasure had been connected throughout.
+func (a *audit) listedAtBest(_ *model.Operation, deletedAt time.Duration, _ bool) time.Duration {
+	return a.afterCalm(0, deletedAt, a.history.Truth.Spread()+listingTime)
+}
+
 // listedAt returns the time by which some node must have asked to erase an operation's text, if the beacons had its deletion at
 // a given time. It is truth.Forever if no such node ran for long enough.
 func (a *audit) listedAt(o *model.Operation, deletedAt time.Duration, authorReads bool) time.Duration {
+	if o == nil {
+		return truth.Forever
+	}
 	earliest := truth.Forever
 	for _, h := range a.members {
 		for _, s := range a.sessions[h] {

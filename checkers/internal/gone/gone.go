@@ -42,10 +42,14 @@ type Checker struct {
 	documents documents
 }
 
-type properties struct{ notShown, notStored, notSent *report.Property }
+type properties struct {
+	notShown, notStored, notSent *report.Property
+	excuses                      excuses
+}
 
 func declareProperties(t *report.Table) properties {
 	return properties{
+		excuses: declareExcuses(t),
 		notShown: t.Liveness("not-shown",
 			"After its deletion and the retention, or after its author has had it erased, a text is in no reply or view of an honest host that has caught up."),
 		notStored: t.Liveness("not-stored",

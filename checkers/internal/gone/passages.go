@@ -10,6 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -91,27 +92,24 @@ func (d *documents) addCut(o *model.Operation, edit apps.Values, shown map[decod
 	}
 }
 
-// cutsOf returns the edits that delete all that a passage's request wrote in its block. Otherwise it says why there is none,
-// or "" if nobody deleted any of the passage.
-func (a *audit) cutsOf(t *prose.Token, mark string) (all []deletion, skip string) {
+// cutsOf returns the edits that delete a passage's mark.
+func (a *audit) cutsOf(t *prose.Token, mark string) (all []deletion) {
 	document, inDocument := t.Within("document")
 	if !t.Kind.Body || !inDocument {
-		return nil, ""
+		return nil
 	}
 	for _, c := range a.documents.cuts[document.Element] {
 		w := a.writes.WriteOf("apply_block_op", c.op.ID)
 		if w == nil || !strings.Contains(c.text, mark) {
 			continue
 		}
-		if skip = a.doubtOfCut(t, c, w, document.Element); skip == "" {
-			all = append(all, deletion{w, document})
-		}
+		all = append(all, deletion{w, document, a.doubtOfCut(t, c, w, document.Element)})
 	}
-	return all, skip
+	return all
 }
 
-// doubtOfCut returns why an edit that deletes a passage's mark need not have it erased, or "".
-func (a *audit) doubtOfCut(t *prose.Token, c cut, w *prose.Write, document decode.ElementID) string {
+// doubtOfCut returns why an edit that deletes a passage's mark need not have it erased, or nil.
+func (a *audit) doubtOfCut(t *prose.Token, c cut, w *prose.Write, document decode.ElementID) *report.Excuse {
 	isAfterCut := func(x *prose.Write) bool { return a.precedes(c.op.ID, x.Op) }
 	mayShowPassage := func(version *prose.Write) bool { return version.MayFollow(t.Write) && !isAfterCut(version) }
 	mayRescue := func(edit *prose.Write) bool {
@@ -120,15 +118,15 @@ func (a *audit) doubtOfCut(t *prose.Token, c cut, w *prose.Write, document decod
 	undoes := a.writes.Naming("document", document, "undo_edit", "redo_edit", "restore_blocks")
 	switch {
 	case t.IsProposed():
-		return skipProposed
+		return a.props.excuses.proposed
 	case !strings.Contains(c.text, t.Paragraph()):
-		return skipPartly
+		return a.props.excuses.partly
 	case c.isBlock && slices.ContainsFunc(a.writes.Naming("document", document, "apply_block_op", "suggest_block_op"), mayRescue):
-		return skipPartly
+		return a.props.excuses.partly
 	case slices.ContainsFunc(undoes, func(x *prose.Write) bool { return x.MayFollow(w) }):
-		return skipRestored
+		return a.props.excuses.undone
 	case slices.ContainsFunc(a.writes.Naming("document", document, "save_version"), mayShowPassage):
-		return skipVersion
+		return a.props.excuses.version
 	}
 	return a.doubtOfWrite(w)
 }

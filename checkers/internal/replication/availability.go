@@ -123,7 +123,7 @@ func (a *Availability) Verdict(end sim.End) sim.Verdict {
 		due := x.At + a.Truth.Node.Round
 		late := due + a.Truth.Node.Round/8
 		if x.ContentBytes > 0 {
-			a.skip(x, "durability waits for content")
+			a.checkContentWrite(x, due, end.At)
 			continue
 		}
 		if x.served == 0 && x.HostDown && x.HostDownAt <= late {
@@ -194,6 +194,21 @@ func (a *Availability) skip(x *attempt, reason string) {
 	}
 }
 
+// checkContentWrite checks a write with content. No round bounds its transfer, so it has no part in the metrics.
+func (a *Availability) checkContentWrite(x *attempt, due, end time.Duration) {
+	switch {
+	case x.served > 0 && x.served <= due:
+		a.props.quorumServes.Check()
+	case x.HostDown && x.HostDownAt <= due:
+		a.skip(x, skipHostDown)
+	case due > end:
+		a.skip(x, skipNotDue)
+	default:
+		a.props.quorumServes.FailUnless(a.props.excuses.content, x.violation(due).Space(x.Space),
+			"host %d did not serve request %d (%s), made at %v with %d bytes of content, by %v", x.Host, x.ID, x.Kind, x.At, x.ContentBytes, due)
+	}
+}
+
 // checkWait checks that a request which waits for other hosts got some reply by the deadline.
 func (a *Availability) checkWait(x *attempt, unpaused, end time.Duration) {
 	clock := a.Truth.Clock(x.Host, truth.Timers)
@@ -253,24 +268,24 @@ func (a *Availability) checkQuorum(x *attempt, due time.Duration, concurrent []*
 		a.props.quorumServes.Skip("placement request")
 		return
 	}
-	if lacksQuorum(0) {
-		a.props.quorumServes.Skip("no quorum reliably reachable")
+	var excuse *report.Excuse
+	switch {
+	case lacksQuorum(0):
+		excuse = a.props.excuses.noQuorum
+	case x.served != until && lacksQuorum(a.queueing(x.At, due)):
+		excuse = a.props.excuses.congested
+	case x.served != until && slices.ContainsFunc(needs, a.RecoveryIsBlocked):
+		excuse = a.props.excuses.recoveryBlocked
+	default:
+		a.owed++
+	}
+	if x.served == until {
+		a.props.quorumServes.Check()
 		return
 	}
-	if x.served != until && lacksQuorum(a.queueing(x.At, due)) {
-		a.props.quorumServes.Skip("congested by the writes of that time")
-		return
-	}
-	if x.served != until && slices.ContainsFunc(needs, a.RecoveryIsBlocked) {
-		a.props.quorumServes.Skip("too few intact beacons for the others to recover")
-		return
-	}
-	a.props.quorumServes.Check()
-	if a.owed++; x.served != until {
-		a.props.quorumServes.Fail(x.violation(due).Space(x.Space),
-			"host %d did not serve request %d (%s), made at %v in space %s, by %v although %d of the beacons %v were reachable",
-			x.Host, x.ID, x.Kind, x.At, a.Truth.Spaces[a.SpaceByID[x.Space].Number].Name, due, needs[0].Acks, needs[0].Beacons)
-	}
+	a.props.quorumServes.FailUnless(excuse, x.violation(due).Space(x.Space),
+		"host %d did not serve request %d (%s), made at %v in space %s, by %v although it was not cut off from %d of the beacons %v",
+		x.Host, x.ID, x.Kind, x.At, a.Truth.Spaces[a.SpaceByID[x.Space].Number].Name, due, needs[0].Acks, needs[0].Beacons)
 }
 
 // queueing returns for how much of an interval a link to a beacon may have been busy with writes. It carries each once, in a
@@ -287,27 +302,33 @@ func (a *Availability) queueing(from, to time.Duration) time.Duration {
 // checkMigrations checks that at the end no space still needs its former beacons, and counts the replicas that need
 // only one placement.
 func (a *Availability) checkMigrations(s *model.Snapshot) (hosts int) {
-	honest := func(h sim.HostID) bool { return a.Truth.Host(h).Honest }
 	for _, k := range s.Replicas {
 		switch all := a.PlacementsInForce(k.Host, k.Space.ID); {
 		case len(all) == 1:
 			hosts++
 			a.props.migrationCompletes.Check()
 		case len(all) == 0:
-		case !model.QuorumsMet(all, honest):
-			a.props.migrationCompletes.Skip("no honest quorum")
-		case !a.Truth.InCore(k.Host) || !a.Truth.InCore(all[len(all)-1].Op.Host): // the core may have no owner to finish the move
-			a.props.migrationCompletes.Skip(truth.SkipOutsideCore)
-		case a.CoreLacksQuorum(k.Host, k.Space.ID):
-			a.props.migrationCompletes.Skip(truth.SkipNoCoreQuorum)
 		default:
-			a.props.migrationCompletes.Check()
-			a.props.migrationCompletes.Fail(report.At(s.At, k.Host).Space(k.Space.ID),
+			a.props.migrationCompletes.FailUnless(a.migrationExcuse(k, all), report.At(s.At, k.Host).Space(k.Space.ID),
 				"host %d still needed the beacons %v at the end, although their move to %v began at %v",
 				k.Host, all[0].Beacons, all[1].Beacons, all[1].Op.At)
 		}
 	}
 	return hosts
+}
+
+// migrationExcuse returns why a replica may still need several placements, or nil.
+func (a *Availability) migrationExcuse(k model.Replica, all []*model.PlacementProposal) *report.Excuse {
+	honest := func(h sim.HostID) bool { return a.Truth.Host(h).Honest }
+	switch {
+	case !model.QuorumsMet(all, honest):
+		return a.props.excuses.noHonestQuorum
+	case !a.Truth.InCore(k.Host) || !a.Truth.InCore(all[len(all)-1].Op.Host): // the core may have no owner to finish the move
+		return a.props.excuses.outsideCore
+	case a.CoreLacksQuorum(k.Host, k.Space.ID):
+		return a.props.excuses.noCoreQuorum
+	}
+	return nil
 }
 
 // service collects the outcomes of one kind of attempt in one space.

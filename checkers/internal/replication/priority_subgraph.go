@@ -31,9 +31,13 @@ func (a *Availability) subgraphServers(s *model.Space) []sim.HostID {
 // reach its sources for a round after had, and its disk suffered no fault. It polls, and writes what it got, once per
 // period. With long periods, the fetch between the two gets three quarters of a round.
 func (a *Availability) mustHaveCaughtUp(beacon sim.HostID, s *model.Space, had, at time.Duration) bool {
-	n := &a.Truth.Node
-	due := had + max(n.Round, 2*n.GossipPeriod+n.Round*3/4)
+	due := had + a.catchUpTime()
 	return due < at && a.Truth.Works(beacon, truth.DiskContents|truth.DiskSpace, had, at) && a.reachesSources(beacon, s, had, due)
+}
+
+func (a *Availability) catchUpTime() time.Duration {
+	n := &a.Truth.Node
+	return max(n.Round, 2*n.GossipPeriod+n.Round*3/4)
 }
 
 // mustHaveRecovered reports whether a priority beacon must have, at time at, what all replicas had at time had, whatever
@@ -67,10 +71,9 @@ func (a *Availability) trustworthy(x *attempt, s *model.Space) bool {
 func (a *Availability) checkSubgraph(x *attempt, k *model.OpSet) (owed bool) {
 	s, round := k.Space, a.Truth.Node.Round
 	from, to, priorityBeacons := x.At-round, x.At+round, a.Truth.Spaces[s.Number].Priority.Keepers
-	if x.served > 0 && a.trustworthy(x, s) {
-		a.remote.freshSubgraphs += a.checkComplete(x, k, func(had time.Duration) bool { return priorityBeacons != nil && had+round >= x.At })
-	} else if x.served > 0 {
-		a.props.completeAnswers.Skip(skipByzantine)
+	if x.served > 0 {
+		mayLag := func(had time.Duration) bool { return priorityBeacons != nil && had+round >= x.At }
+		a.remote.freshSubgraphs += a.checkComplete(x, k, a.props.excuses.byzantine.If(!a.trustworthy(x, s)), mayLag)
 	}
 	isPriority, all, stale := func(h sim.HostID) bool { return slices.Contains(priorityBeacons, h) }, a.subgraphServers(s), 0
 	for _, asked := range [...][]sim.HostID{priorityBeacons, all} { // priority beacons are asked first, without waiting for a full beacon
@@ -78,7 +81,7 @@ func (a *Availability) checkSubgraph(x *attempt, k *model.OpSet) (owed bool) {
 			return isPriority(h) && !a.mustHaveCaughtUp(h, s, 0, x.At)
 		})
 		if x.served == 0 && a.servesInTime(x, near, asked, pages(s), round/4) {
-			stale |= a.checkComplete(x, k, func(had time.Duration) bool {
+			stale |= a.checkComplete(x, k, nil, func(had time.Duration) bool {
 				return !slices.ContainsFunc(near, func(h sim.HostID) bool { return !isPriority(h) || a.mustHaveCaughtUp(h, s, had, x.At) })
 			})
 		}
@@ -163,11 +166,11 @@ func (a *Availability) checkPriorityDisks(s *model.Space, end sim.End) (bodies i
 				a.props.onlyPriorityBodies.Check()
 			case had == 0:
 				a.props.priorityReplication.Skip("not yet at all replicas")
-			case !a.mustHaveCaughtUp(h, s, had, end.At) && !a.mustHaveRecovered(h, s, had, end.At):
-				a.props.priorityReplication.Skip("fault open or not due")
+			case had+a.catchUpTime() >= end.At:
+				a.props.priorityReplication.Skip(skipNotDue)
 			default:
-				a.props.priorityReplication.Check()
-				a.props.priorityReplication.Fail(report.At(end.At, h).Ops(o.ID).Missing(0),
+				isOwed := a.mustHaveCaughtUp(h, s, had, end.At) || a.mustHaveRecovered(h, s, had, end.At)
+				a.props.priorityReplication.FailUnless(a.props.excuses.priorityFault.If(!isOwed), report.At(end.At, h).Ops(o.ID).Missing(0),
 					"priority beacon %d never stored operation %s (%s) of its subgraph, which all replicas had at %v", h, o, o.Kind, had)
 			}
 		}

@@ -22,10 +22,13 @@ type availabilityProperties struct {
 	cacheQuota, onlyPriorityBodies                                                      *report.Property
 	boundedWait, quorumServes, migrationCompletes, queriesAccepted, remoteFetch         *report.Property
 	priorityReplication                                                                 *report.Property
+
+	excuses excuses
 }
 
 func declareAvailability(t *report.Table) availabilityProperties {
 	return availabilityProperties{
+		excuses: declareExcuses(t),
 		quorumRequired: t.Safety("quorum-required",
 			"A node that is cut off from a quorum of beacons serves no quorum read and reports no write as durable."),
 		admissibleAnswers: t.Safety("admissible-answers",
@@ -57,7 +60,6 @@ func declareAvailability(t *report.Table) availabilityProperties {
 
 // Reasons for skipping a case that several properties share.
 const (
-	skipHostDown  = "host down"
-	skipNotDue    = "not due by the end"
-	skipByzantine = "Byzantine replicas"
+	skipHostDown = "host down"
+	skipNotDue   = "not due by the end"
 )

@@ -2,6 +2,7 @@ package replication
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 	"time"
 
@@ -25,7 +26,8 @@ type remoteSpaces struct {
 	down    container.Bitset               // hosts that are down
 	retired container.Bitset               // those of them that go on serving what they have; see truth.Retirement
 
-	sampler container.Sampler // of the queries to recompute
+	sampler   container.Sampler // of the queries to recompute
+	untrusted container.Sampler // of the queries that Byzantine replicas may have answered
 
 	// Metrics.
 	compared              int // queries recomputed
@@ -87,28 +89,28 @@ func (a *Availability) checkViewAcross(x *attempt, due time.Duration) (spaces []
 		case asked.Priority && a.Truth.Spaces[k.Space.Number].Priority.Types != nil:
 			spaces, inReach, trustworthy = append(spaces, k.Space), a.checkSubgraph(x, k) && inReach, trustworthy && a.trustworthy(x, k.Space)
 		case slices.Contains(a.Truth.Host(x.Host).Spaces, k.Space.ID):
-			a.checkComplete(x, k, nil)
+			a.checkComplete(x, k, nil, nil)
 		default:
 			spaces, inReach = append(spaces, k.Space), a.checkFullCopy(x, k) && inReach
 		}
 	}
 	if inReach {
+		a.owed++
+	}
+	if x.served > 0 {
 		a.props.remoteFetch.Check()
-		if a.owed++; x.served == 0 {
-			a.props.remoteFetch.Fail(x.violation(due),
-				"host %d did not fetch the spaces for request %d, made at %v, although replicas of each were reachable", x.Host, x.ID, x.At)
-		}
 	} else {
-		a.props.remoteFetch.Skip("replicas not reliably reachable")
+		a.props.remoteFetch.FailUnless(a.props.excuses.unreachable.If(!inReach), x.violation(due),
+			"host %d did not fetch the spaces for request %d, made at %v, from their replicas", x.Host, x.ID, x.At)
 	}
 	switch {
 	case !isQuery:
-	case !trustworthy:
-		a.props.correctQueries.Skip(skipByzantine)
-	case !a.remote.sampler.Take(remoteQueryDensity):
-		a.props.correctQueries.Skip("sampling cap")
+	case trustworthy && a.remote.sampler.Take(remoteQueryDensity):
+		a.checkQuery(x, q, parts, asked.Priority, nil)
+	case !trustworthy && a.remote.untrusted.Take(remoteQueryDensity):
+		a.checkQuery(x, q, parts, asked.Priority, a.props.excuses.byzantine)
 	default:
-		a.checkQuery(x, q, parts, asked.Priority)
+		a.props.correctQueries.Skip("sampling cap")
 	}
 	return spaces
 }
@@ -143,10 +145,9 @@ func (a *Availability) canFetch(x *attempt, spaces []decode.Key) bool {
 func (a *Availability) checkFullCopy(x *attempt, k *model.OpSet) (owed bool) {
 	all := a.holders(k.Space.ID)
 	near, byzantine := a.reachable(x, all), a.countByzantine(all)
-	if x.served > 0 && (byzantine == 0 || byzantine == 1 && a.servesInTime(x, near, all, 0, a.Truth.Node.Round/4)) {
-		a.remote.freshDespiteByzantine += min(a.checkComplete(x, k, nil), byzantine)
-	} else if x.served > 0 {
-		a.props.completeAnswers.Skip(skipByzantine)
+	if x.served > 0 {
+		trustworthy := byzantine == 0 || byzantine == 1 && a.servesInTime(x, near, all, 0, a.Truth.Node.Round/4)
+		a.remote.freshDespiteByzantine += min(a.checkComplete(x, k, a.props.excuses.byzantine.If(!trustworthy), nil), byzantine)
 	} else {
 		a.props.completeAnswers.Skip("marked stale")
 	}
@@ -216,39 +217,35 @@ func (a *Availability) trackHolders(e *sim.Event) {
 }
 
 // checkComplete checks that an answer has what all honest holders had at the time of the request. The optional function
-// excuses operations by when the holders had them. Operations older than a holder's restart are excused too, as that
-// holder may lack them. It returns 1 if any operation was required, else 0.
-func (a *Availability) checkComplete(x *attempt, k *model.OpSet, excused func(had time.Duration) bool) (owed int) {
+// exempts operations by when the holders had them. Operations older than a holder's restart are excused, as that holder may lack
+// them. It returns 1 if any operation was required without an excuse, else 0.
+func (a *Availability) checkComplete(x *attempt, k *model.OpSet, excuse *report.Excuse, mayLag func(had time.Duration) bool) (owed int) {
 	var booted time.Duration
 	if i, _ := slices.BinarySearch(a.remote.booted[k.Space.ID], x.RepliedAt); i > 0 {
 		booted = a.remote.booted[k.Space.ID][i-1]
 	}
-	restarted := false
+	var missing *model.Operation // the first since the restart, or else an older one
 	for _, o := range k.Space.Ops {
 		had := a.remote.spread[o.ID].all
-		if had == 0 || had >= x.At || excused != nil && excused(had) {
+		if had == 0 || had >= x.At || mayLag != nil && mayLag(had) {
 			continue
 		}
-		if o.At <= booted {
-			restarted = true
-			continue
+		if o.At > booted && excuse == nil {
+			owed = 1
 		}
-		if !k.Members.Has(o.Index) && a.mayHideUpgrade(x, k, had) {
-			a.props.completeAnswers.Skip(truth.SkipRetired)
-			return owed
-		}
-		if owed = 1; !k.Members.Has(o.Index) {
-			a.props.completeAnswers.Fail(x.violation(x.RepliedAt).Ops(o.ID),
-				"host %d answered request %d, made at %v, without operation %s, which all honest replicas had at %v (marked stale: %t)",
-				x.Host, x.ID, x.At, o, had, x.answer.Stale)
-			break
+		if !k.Members.Has(o.Index) && (missing == nil || missing.At <= booted) {
+			missing = o
 		}
 	}
-	if owed == 0 && restarted {
-		a.props.completeAnswers.Skip("replica restarted")
-	} else {
+	if missing == nil {
 		a.props.completeAnswers.Check()
+		return owed
 	}
+	had := a.remote.spread[missing.ID].all
+	excuse = cmp.Or(excuse, a.props.excuses.restarted.If(missing.At <= booted), a.props.excuses.retired.If(a.mayHideUpgrade(x, k, had)))
+	a.props.completeAnswers.FailUnless(excuse, x.violation(x.RepliedAt).Ops(missing.ID),
+		"host %d answered request %d, made at %v, without operation %s, which all honest replicas had at %v (marked stale: %t)",
+		x.Host, x.ID, x.At, missing, had, x.answer.Stale)
 	return owed
 }
 
@@ -273,7 +270,7 @@ func mayVouchAlone(retired, byzantine int, took, round time.Duration) bool {
 
 // checkQuery recomputes a query from the reference state of each space. With priority it uses only the elements of the
 // priority types.
-func (a *Availability) checkQuery(x *attempt, q *views.Query, parts []*model.OpSet, priority bool) {
+func (a *Availability) checkQuery(x *attempt, q *views.Query, parts []*model.OpSet, priority bool, excuse *report.Excuse) {
 	var elements []*views.Element
 	for _, k := range parts {
 		k.Authz = k.Space.AuthorizeSet(k.Members)
@@ -294,11 +291,12 @@ func (a *Availability) checkQuery(x *attempt, q *views.Query, parts []*model.OpS
 			}
 		}
 	}
-	a.props.correctQueries.Check()
 	a.remote.compared++
 	want := apps.FitResult(a.props.correctQueries, x.Kind, decode.Encode(views.Union(elements, truth.SchemaIn(a.Truth.Host(x.Host), x.Life)).Evaluate(q)), x.answer.View)
-	if !bytes.Equal(x.answer.View, want) {
-		a.props.correctQueries.Fail(x.violation(x.RepliedAt).
+	if bytes.Equal(x.answer.View, want) {
+		a.props.correctQueries.Check()
+	} else {
+		a.props.correctQueries.FailUnless(excuse, x.violation(x.RepliedAt).
 			Want("%s", views.FormatResult(a.History, want)).Got("%s", views.FormatResult(a.History, x.answer.View)),
 			"host %d answered request %d, a query across %d spaces, with a wrong result", x.Host, x.ID, len(parts))
 	}
@@ -365,7 +363,7 @@ func (a *Availability) Sample(at time.Duration, v sim.View) {
 	}
 	for _, h := range viewers.Members() {
 		cached := a.checkCache(at, v, sim.HostID(h))
-		if busy.Has(h) {
+		if busy.Has(h) && cached.Bytes > a.Truth.Node.Shelf {
 			a.props.cacheQuota.Skip("view waiting")
 		} else if a.props.cacheQuota.Check(); cached.Bytes > a.Truth.Node.Shelf {
 			a.props.cacheQuota.Fail(report.At(at, sim.HostID(h)).Want("at most %d bytes", a.Truth.Node.Shelf).Got("%d", cached.Bytes),

@@ -21,6 +21,14 @@ func (t *Table) Excuse(name, reason string) *Excuse {
 	return e
 }
 
+// If returns the excuse if it applies, or else nil.
+func (e *Excuse) If(applies bool) *Excuse {
+	if !applies {
+		return nil
+	}
+	return e
+}
+
 func (t *Table) findExcuse(id string) *Excuse {
 	if i := slices.IndexFunc(t.excuses, func(e *Excuse) bool { return e.id == id }); i >= 0 {
 		return t.excuses[i]
@@ -93,6 +101,3 @@ func (p *Property) counts() sim.PropertyResult {
 	slices.SortFunc(r.Skipped, byReason)
 	return r
 }
-
-// Reason returns the excuse's circumstance, for skipping a case that cannot be evaluated in it.
-func (e *Excuse) Reason() string { return e.reason }

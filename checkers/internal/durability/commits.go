@@ -1,8 +1,6 @@
 package durability
 
 import (
-	"crypto/sha256"
-	"encoding/binary"
 	"iter"
 	"slices"
 	"strings"
@@ -49,20 +47,19 @@ func (d *Checker) onBoot(h sim.HostID, in *step.Boot) {
 	k := &commits{}
 	d.hosts[h].caches.keys = cacheKeys(in.Disk)
 	var found container.Bitset
-	inFormat1 := -1
-	for i := range in.Disk {
-		if inFormat1 < 0 && decode.IsFormat2Key(in.Disk[i].Key) { // these keys follow those of format 1
-			inFormat1 = found.Count()
+	disk, inFormat1 := d.DiskAtBoot(h), 0
+	for i, o := range disk.Ops {
+		p := d.tracked[o.ID]
+		if p == nil {
+			continue
 		}
-		for p := range d.opsInRecord(&in.Disk[i]) {
-			if !found.Has(p.number) && !p.safe.Has(int(h)) {
-				k.relaxed = append(k.relaxed, p)
-			}
-			found.Add(p.number)
+		if !p.safe.Has(int(h)) {
+			k.relaxed = append(k.relaxed, p)
 		}
-	}
-	if inFormat1 < 0 {
-		inFormat1 = found.Count()
+		if i < disk.InFormat1 {
+			inFormat1++
+		}
+		found.Add(p.number)
 	}
 	d.hosts[h].found, d.hosts[h].inFormat1 = found, inFormat1
 	d.hosts[h].unread = d.readable(h, in.Life) > 0
@@ -154,12 +151,12 @@ func (d *Checker) commit(e *sim.Event, c *step.Commit) {
 }
 
 // isCopy reports whether a record only stores an operation in a second disk format: beside the record before it, or by
-// migrating one that the boot found. Nobody waits for such a write.
+// migrating one that has been on the disk since the boot. Nobody waits for such a write.
 func (d *Checker) isCopy(e *sim.Event, k *commits, t *transaction, r *step.Record, p *trackedOp) bool {
 	if n := len(t.ops); n > 0 && t.ops[n-1] == p {
 		return true
 	}
-	return !t.strict && d.hosts[e.Host].found.Has(p.number) && decode.IsJournalKey(r.Key) &&
+	return !t.strict && d.OnDiskSinceBoot(e.Host, p.op) && decode.IsJournalKey(r.Key) &&
 		truth.ReleaseIn(d.Truth.Host(e.Host), e.Life).DiskFormat() > 1 &&
 		!slices.ContainsFunc(k.refused, func(x refusedWrite) bool { return x.tracked == p })
 }
@@ -266,53 +263,21 @@ func (d *Checker) checkEviction(e *sim.Event, p *trackedOp) {
 	}
 }
 
-// opsInRecord yields the tracked operations in a record. It ignores quarantined copies of damaged records, which nodes
-// never read.
+// opsInRecord yields the tracked operations in a record.
 func (d *Checker) opsInRecord(r *step.Record) iter.Seq[*trackedOp] {
 	return func(yield func(*trackedOp) bool) {
-		if strings.HasPrefix(r.Key, "bad/") {
-			return
-		}
-		if len(r.Value) > 0 && r.Value[0] == model.PackMarker {
-			slices.Values(d.inPack(r.Value))(yield)
-		} else if p := d.opInValue(r.Value); p != nil {
-			yield(p)
-		}
-	}
-}
-
-// inPack returns the tracked operations in a pack. The result is cached for all disks and boots that have the same
-// bytes.
-func (d *Checker) inPack(pack []byte) []*trackedOp {
-	sum := sha256.Sum256(pack)
-	held, known := d.packed[sum]
-	if !known {
-		d.PackReader.Read(pack, func(raw []byte) bool {
-			if p := d.opInValue(raw); p != nil {
-				held = append(held, p)
+		for o := range d.OpsInRecord(r) {
+			if p := d.tracked[o.ID]; p != nil && !yield(p) {
+				return
 			}
-			return true
-		})
-		d.packed[sum] = held
+		}
 	}
-	return held
 }
 
-// opInValue returns the tracked operation that ends a record's value, optionally followed by a checksum of 4, 8 or 32
-// bytes.
+// opInValue returns the tracked operation that ends a record's value, or nil.
 func (d *Checker) opInValue(value []byte) *trackedOp {
-	for _, sum := range [...]int{0, 4, 8, 32} {
-		n := len(value) - sum
-		if n < 8 {
-			return nil
-		}
-		p := d.byTail[binary.LittleEndian.Uint64(value[n-8:n])]
-		if p != nil && p.op.Is(value[:n]) {
-			return p
-		}
-		if p != nil && n >= len(p.op.Bytes) && string(value[n-len(p.op.Bytes):n]) == string(p.op.Bytes) {
-			return p
-		}
+	if o := d.OpInValue(value); o != nil {
+		return d.tracked[o.ID]
 	}
 	return nil
 }

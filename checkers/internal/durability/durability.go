@@ -3,7 +3,6 @@
 package durability
 
 import (
-	"encoding/binary"
 	"fmt"
 	"maps"
 	"slices"
@@ -26,11 +25,9 @@ type Checker struct {
 	*model.History
 	props          properties
 	tracked        map[decode.Key]*trackedOp
-	authored       []*trackedOp                // in the order of signing
-	byTail         map[uint64]*trackedOp       // by the operation's last 8 bytes, which belong to its signature
-	packed         map[decode.Key][]*trackedOp // the contents of the packs read so far, by SHA-256
-	honestReplicas map[decode.Key]int          // by space
-	contentBytes   map[contentCopy]int         // that strict commits have written
+	authored       []*trackedOp        // in the order of signing
+	honestReplicas map[decode.Key]int  // by space
+	contentBytes   map[contentCopy]int // that strict commits have written
 	contentDeleted map[contentCopy]bool
 
 	// By host.
@@ -69,7 +66,7 @@ func New(b *model.History) *Checker {
 	hosts := len(b.Truth.Hosts) + 1
 	d := &Checker{
 		Builder: report.Builder{CheckerName: "durability"}, History: b,
-		tracked: map[decode.Key]*trackedOp{}, byTail: map[uint64]*trackedOp{}, packed: map[decode.Key][]*trackedOp{},
+		tracked:        map[decode.Key]*trackedOp{},
 		honestReplicas: map[decode.Key]int{}, cacheEvents: map[string]int{}, contentBytes: map[contentCopy]int{}, contentDeleted: map[contentCopy]bool{},
 		disks: make([]*commits, hosts), peers: make([]peerState, hosts), hosts: make([]hostState, hosts),
 		quorate: make([][]quorateOp, hosts), appliedAt: make([]time.Duration, hosts), quotas: make([]quotaState, hosts),
@@ -190,7 +187,6 @@ func (d *Checker) onNote(e *sim.Event, n *step.Note) {
 			p := &trackedOp{op: o, number: len(d.authored), at: -1}
 			d.tracked[n.Op] = p
 			d.authored = append(d.authored, p)
-			d.byTail[binary.LittleEndian.Uint64(o.Bytes[len(o.Bytes)-8:])] = p
 		}
 	case step.NoteSaved:
 		if p := d.tracked[n.Op]; p != nil && p.op.Host == e.Host {

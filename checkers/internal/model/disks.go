@@ -22,6 +22,7 @@ func (b *History) recordDisk(e *sim.Event) {
 	case sim.OnBoot:
 		b.bootedAt[e.Host] = e.Key.At
 		b.noteMovedJournal(e)
+		b.readBootDisk(e.Host, e.Input.(*step.Boot).Disk)
 		if in := e.Input.(*step.Boot); len(in.Disk) == 0 && b.HasStrictCommits[e.Host] {
 			b.DiskLostAt[e.Host] = e.Key.At
 			delete(b.HasStrictCommits, e.Host)
@@ -33,6 +34,9 @@ func (b *History) recordDisk(e *sim.Event) {
 func (b *History) recordDiskNote(e *sim.Event, n *step.Note) {
 	switch n.Kind {
 	case step.NoteEvicted, step.NoteWithheld:
+		if n.Kind == step.NoteEvicted {
+			b.disks.noteEvicted(e.Host, b.Ops[n.Op])
+		}
 		b.LeftOffDisk[e.Host] = true
 		b.noteStorage(e.Host, n)
 	case step.NoteSaved:

@@ -29,6 +29,7 @@ type History struct {
 	Ops         map[decode.Key]*Operation
 	packs       []openedPack // the most recently read
 	PackReader  packReader
+	disks       diskContents
 	Identities  map[decode.Key]bool       // those known before the run; true if only honest hosts have it
 	DeviceOwner map[decode.Key]decode.Key // by device: the identity that certified it
 
@@ -80,6 +81,7 @@ type eventKey struct {
 // NewHistory returns a history that holds the genesis of each space.
 func NewHistory(t *truth.Truth, v Vocabulary) *History {
 	b := &History{
+		disks:      newDiskContents(),
 		Vocabulary: v,
 		Truth:      truth.Index{Truth: t},
 		CBOR:       decode.NewDecMode(decode.MaxDepth+4, 1<<17), WideCBOR: decode.NewDecMode(step.MaxReplyDepth, math.MaxInt32),
@@ -189,6 +191,7 @@ func (b *History) onAuthored(e *sim.Event, n *step.Note, honest bool) {
 	o.Honest, o.Host, o.Life, o.At = true, e.Host, e.Life, e.Key.At
 	o.Request, o.Signer = uint64(n.N), b.SignedIn(e.Host)
 	b.noteSigned(e, o)
+	b.disks.noteSigned(o)
 	for _, id := range append([][]byte{o.Header.Prev}, o.Header.Deps...) {
 		if parent := b.Ops[decode.ToKey(id)]; parent != nil && parent.Kind != "space.create" {
 			o.KnownParents = append(o.KnownParents, parent)

@@ -1,7 +1,6 @@
 package model
 
 import (
-	"bytes"
 	"encoding/binary"
 	"slices"
 
@@ -131,24 +130,6 @@ func (o *Operation) parentIDs() (ids []decode.Key) {
 		ids = append(ids, decode.ToKey(id))
 	}
 	return ids
-}
-
-// OnDisk reports whether the journal on a disk has an intact copy of an operation, alone or in a pack.
-func (b *History) OnDisk(disk []step.Record, o *Operation) bool {
-	return slices.ContainsFunc(disk, func(r step.Record) bool {
-		if !decode.IsJournalKey(r.Key) {
-			return false
-		}
-		if len(r.Value) == 0 || r.Value[0] != PackMarker {
-			return bytes.Contains(r.Value, o.Bytes) || o.Is(r.Value)
-		}
-		found := false
-		b.PackReader.Read(r.Value, func(raw []byte) bool {
-			found = o.Is(raw)
-			return !found
-		})
-		return found
-	})
 }
 
 // noteStorage records what a note says about where an operation is stored.

@@ -13,7 +13,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 )
 
 // Once a view is known to be wrong, this file looks for the operation that it fails to reflect: one without which the wrong
@@ -85,13 +84,11 @@ func (s *Scene) withOnly(ops []*model.Operation) *Scene {
 		set.Members.Add(o.Index)
 	}
 	set.Authz = set.Space.AuthorizeSet(set.Members)
-	state := set.StateSeenBy(s.Key, truth.Release{Schema: s.Schema()}, set.VoidIDs())
-	graph, err := views.GraphOf(s.History, set, state)
-	if err != nil {
+	earlier := SceneOf(s.History, set, truth.Release{Schema: s.Schema()}, s.Key)
+	if earlier == nil {
 		return nil
 	}
-	graph.IgnoresDeleted = s.Graph.IgnoresDeleted
-	earlier := NewScene(s.History, graph, s.Key)
+	earlier.Graph.IgnoresDeleted = s.Graph.IgnoresDeleted
 	earlier.Wall = s.Wall
 	earlier.Limits = s.Limits
 	return earlier

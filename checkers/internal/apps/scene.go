@@ -66,6 +66,18 @@ func (s *Scene) Uncommitted() (all []*model.Request) {
 	return all
 }
 
+// SceneOf returns what an identity sees in a set of operations under a release, or nil if the set is nil or the specs reject it.
+func SceneOf(h *model.History, set *model.OpSet, r truth.Release, key decode.Key) *Scene {
+	if set == nil {
+		return nil
+	}
+	graph, err := views.GraphOf(h, set, set.StateSeenBy(key, r, set.VoidIDs()))
+	if err != nil {
+		return nil
+	}
+	return NewScene(h, graph, key)
+}
+
 // NewScene returns the scene of a signed-in identity.
 func NewScene(h *model.History, g *views.Graph, key decode.Key) *Scene {
 	s := &Scene{History: h, Graph: g, User: g.Set.Authz.UserOf(key), Key: key}

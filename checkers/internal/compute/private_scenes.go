@@ -7,7 +7,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -51,13 +50,10 @@ func (b *sceneBuilder) sceneOf(m moment) (_ *apps.Scene, skip string) {
 		b.last = set
 		b.folded += len(set.Ops)
 	}
-	release := truth.ReleaseIn(b.Truth.Host(m.host), m.life)
-	state := b.last.StateSeenBy(m.user, release, b.last.VoidIDs())
-	g, err := views.GraphOf(b.History, b.last, state)
-	if err != nil {
+	s := apps.SceneOf(b.History, b.last, truth.ReleaseIn(b.Truth.Host(m.host), m.life), m.user)
+	if s == nil {
 		return nil, skipNoReference
 	}
-	s := apps.NewScene(b.History, g, m.user)
 	s.Limits = b.Truth.LimitsIn(m.host, m.life)
 	return s, ""
 }

@@ -179,8 +179,8 @@ func (c *Checker) mayReadCopy(d disclosure) bool {
 		c.scanner.Search(b, func(s *secret, _ string) { found = found || s == d.secret })
 		return found
 	}
-	return slices.ContainsFunc(c.Requests, func(r *model.Request) bool {
-		if r == d.request || r.At >= c.disclosed[d] || !holds(r.Body) {
+	return slices.ContainsFunc(c.scanner.SourcesOf(c.History, d.secret), func(r *model.Request) bool {
+		if r == d.request || r.At >= c.disclosed[d] {
 			return false
 		}
 		o := c.Ops[r.Op]

@@ -30,9 +30,7 @@ type audit struct {
 	replicas []sim.HostID // those that run a release with erasure at the end
 	clocks   map[sim.HostID]truth.Clock
 
-	hasByzantineAdmin bool
-	rightsChanges     map[decode.Key][]*model.Request // by the user that they name
-	void              map[decode.Key]bool             // the operations that have no effect at some replica
+	void map[decode.Key]bool // the operations that have no effect at some replica
 }
 
 // text is one mark of a user's text, with all that holds it.
@@ -55,8 +53,8 @@ type deletion struct {
 
 func (c *Checker) newAudit(space *model.Space, end sim.End) *audit {
 	a := &audit{
-		Checker: c, space: space, end: end, ledger: prose.NewLedger(space.ID, space.RightsOps[0].Roles, c.history.Requests),
-		clocks: map[sim.HostID]truth.Clock{}, rightsChanges: map[decode.Key][]*model.Request{}, void: map[decode.Key]bool{},
+		Checker: c, space: space, end: end, ledger: prose.NewLedger(c.history, space),
+		clocks: map[sim.HostID]truth.Clock{}, void: map[decode.Key]bool{},
 	}
 	a.writes = prose.WritesOf(space.ID, c.history.Requests,
 		eraseRequest, "apply_block_op", "suggest_block_op", "undo_edit", "redo_edit", "restore_blocks", "save_version")
@@ -65,13 +63,6 @@ func (c *Checker) newAudit(space *model.Space, end sim.End) *audit {
 	}
 	a.omitSpareBeacon()
 	a.findInvalidated()
-	for _, r := range c.history.Requests {
-		for _, user := range r.Named {
-			if r.Space == space.ID && r.FirstStatus != step.Denied {
-				a.rightsChanges[user] = append(a.rightsChanges[user], r)
-			}
-		}
-	}
 	return a
 }
 
@@ -82,9 +73,7 @@ func (a *audit) addHost(id sim.HostID) {
 		a.servers = append(a.servers, id)
 	}
 	switch {
-	case !a.replicates(id, a.space):
-	case !h.Honest:
-		a.hasByzantineAdmin = a.hasByzantineAdmin || a.ledger.MayBeAdmin(h.Identity)
+	case !a.replicates(id, a.space), !h.Honest:
 	case ground.InCore(id):
 		a.members = append(a.members, id)
 		if a.end.View.Up(id) && truth.Speaks(h, feature.Erasure.Release(), a.end.View.Life(id)) {
@@ -261,7 +250,7 @@ func (a *audit) deletionsOf(token *prose.Token, t *text) (all []deletion, isRest
 			continue
 		case !isOwn && !a.ledger.MayBeAdmin(user):
 			doubt = a.props.excuses.swept
-		case !isOwn && !a.isAlwaysAdmin(user):
+		case !isOwn && !a.ledger.IsAlwaysAdmin(user):
 			doubt = a.props.excuses.invalidated
 		}
 		all = append(all, deletion{d.Write, d.Place, doubt})
@@ -326,7 +315,7 @@ func (a *audit) isCopy(o *model.Operation, m holdings.Mark) bool {
 		return false
 	}
 	copiesByItself := r.Kind == "create_task_from" || r.Kind == "record_subscription" // a record keeps the name of its plan
-	return copiesByItself || hasMark(a.search.InBytes(r.Body), m)
+	return copiesByItself || slices.Contains(a.search.SourcesOf(m), r)
 }
 
 // isDue reports whether a text must be gone from a host at some time in one of its boots.

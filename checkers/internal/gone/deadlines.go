@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -17,29 +16,6 @@ const (
 	certifyingTime = 30 * time.Second // for the beacons, to erase what is due
 	maxBatching    = time.Hour        // by which they may wait for more; at most a sixteenth of the retention
 )
-
-// session is the time for which a user was signed in at a host.
-type session struct {
-	user        decode.Key
-	life        uint32
-	from, until time.Duration
-}
-
-func (c *Checker) beginSession(e *sim.Event) {
-	user, all := c.history.SignedIn(e.Host), c.sessions[e.Host]
-	if len(all) > 0 && all[len(all)-1].until == truth.Forever && all[len(all)-1].user == user {
-		return
-	}
-	c.endSession(e)
-	c.sessions[e.Host] = append(all, session{user, e.Life, e.Key.At, truth.Forever})
-}
-
-func (c *Checker) endSession(e *sim.Event) {
-	delete(c.documents.shown, e.Host)
-	if all := c.sessions[e.Host]; len(all) > 0 {
-		all[len(all)-1].until = min(all[len(all)-1].until, e.Key.At)
-	}
-}
 
 // omitSpareBeacon takes a beacon off the servers if it is the only one that ever fails, and the others are a quorum.
 func (a *audit) omitSpareBeacon() {
@@ -94,14 +70,14 @@ func (a *audit) listedAt(o *model.Operation, deletedAt time.Duration, authorRead
 	}
 	earliest := truth.Forever
 	for _, h := range a.members {
-		for _, s := range a.sessions[h] {
-			isAuthor := s.user == o.Signer && authorReads && a.mayAlwaysWrite(s.user)
-			isAdmin := a.isAlwaysAdmin(s.user) && !o.Private()
-			if !isAuthor && !isAdmin || !truth.Speaks(a.history.Truth.Host(h), feature.Erasure.Release(), s.life) {
+		for _, s := range a.history.Sessions(h) {
+			isAuthor := s.Identity == o.Signer && authorReads && a.ledger.MayAlwaysWrite(s.Identity)
+			isAdmin := a.ledger.IsAlwaysAdmin(s.Identity) && !o.Private()
+			if !isAuthor && !isAdmin || s.SignIn == nil || !truth.Speaks(a.history.Truth.Host(h), feature.Erasure.Release(), s.Life) {
 				continue
 			}
-			from := max(deletedAt, s.from, a.connectedAt(boot{h, s.life}))
-			if done := a.afterCalm(h, from, a.history.Truth.Spread()+listingTime); done <= s.until {
+			from := max(deletedAt, s.From, a.connectedAt(boot{h, s.Life}))
+			if done := a.afterCalm(h, from, a.history.Truth.Spread()+listingTime); done <= s.Until {
 				earliest = min(earliest, done)
 			}
 		}
@@ -121,27 +97,4 @@ func (a *audit) erasedAt(listedAt time.Duration) time.Duration {
 // caughtUpAt returns the time by which a host must have what the beacons had at a given time.
 func (a *audit) caughtUpAt(b boot, at time.Duration) time.Duration {
 	return a.afterCalm(b.host, max(at, a.connectedAt(b)), a.history.Truth.Spread())
-}
-
-func (a *audit) isAlwaysAdmin(user decode.Key) bool {
-	return a.ledger.IsOwner(user) || a.space.RightsOps[0].Roles[user] >= model.RoleAdmin && a.mayAlwaysWrite(user)
-}
-
-// mayAlwaysWrite reports whether a user is a founder or was granted a role, and nobody asked to limit or end that.
-func (a *audit) mayAlwaysWrite(user decode.Key) bool {
-	switch {
-	case a.ledger.IsOwner(user):
-		return true
-	case a.hasByzantineAdmin:
-		return false
-	}
-	hasRole := a.space.RightsOps[0].Roles[user] >= model.RoleMember
-	for _, r := range a.rightsChanges[user] {
-		isPlainGrant := r.Kind == "grant" && r.Terms.Until == 0 && r.Terms.Epoch == 0 && r.Terms.Policy == nil
-		if !isPlainGrant {
-			return false
-		}
-		hasRole = hasRole || r.Role >= model.RoleMember && r.DurableAt > 0 && a.ledger.IsOwner(r.Identity)
-	}
-	return hasRole
 }

@@ -37,7 +37,6 @@ type Checker struct {
 
 	sightings map[holdings.Mark]*sightings
 	records   map[recordID][]holdings.Find // of the disks at the last sample
-	sessions  map[sim.HostID][]session
 	bootedAt  map[boot]time.Duration
 	documents documents
 }
@@ -80,8 +79,8 @@ func New(h *model.History) *Checker {
 	c := &Checker{
 		Builder: report.Builder{CheckerName: "gone"}, history: h, proseFields: prose.FieldsOf(), search: holdings.NewSearch(h),
 		spaceWatch: map[*model.Space]time.Duration{}, hostWatch: map[sim.HostID]time.Duration{},
-		sightings: map[holdings.Mark]*sightings{}, sessions: map[sim.HostID][]session{},
-		bootedAt: map[boot]time.Duration{}, documents: newDocuments(),
+		sightings: map[holdings.Mark]*sightings{},
+		bootedAt:  map[boot]time.Duration{}, documents: newDocuments(),
 	}
 	c.props = report.Declare(&c.Builder, declareProperties)
 	return c
@@ -106,9 +105,9 @@ func (c *Checker) Observe(e *sim.Event) {
 	switch e.Kind {
 	case sim.OnBoot:
 		c.bootedAt[boot{e.Host, e.Life}] = e.Key.At
-		c.endSession(e)
+		delete(c.documents.shown, e.Host)
 	case sim.OnCrash:
-		c.endSession(e)
+		delete(c.documents.shown, e.Host)
 	case sim.OnRequest:
 		c.onRequest(e, c.requestOf(e, e.Input.(*step.Request).ID))
 	case sim.OnNote:
@@ -133,8 +132,8 @@ func (c *Checker) onRequest(e *sim.Event, r *model.Request) {
 	}
 	space := c.history.SpaceByID[r.Space]
 	switch {
-	case r.Kind == "sign_in":
-		c.beginSession(e)
+	case c.history.SessionAt(e.Host, r.At).SignIn == r:
+		delete(c.documents.shown, e.Host)
 	case space == nil:
 	case r.Kind == eraseRequest:
 		c.watch(space, r.At)

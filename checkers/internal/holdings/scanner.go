@@ -7,7 +7,10 @@ import (
 	"encoding/binary"
 	"encoding/hex"
 	"io"
+	"slices"
 	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
 // pattern is one encoding of a value that is sought.
@@ -26,12 +29,13 @@ type alignment[T any] struct {
 // Scanner finds values in bytes: raw, in hex or in base64, and any of these inside a gzip or zlib stream. It looks only at
 // the words at multiples of its stride, of which every occurrence has one near its end. A filter with one bit per hash
 // of such a word rejects most at once. A coarse one, which stays in the processor's cache, is asked first.
-type Scanner[T any] struct {
+type Scanner[T comparable] struct {
 	stride   int
 	patterns map[uint64][]alignment[T] // by the word
 	filter   []uint64
 	coarse   [1 << coarseBits / 64]uint64 // one bit for several of the filter
 	inflater io.ReadCloser
+	sources  map[T][]*model.Request // see SourcesOf
 
 	Values, Searched, Inflated int // the last two in bytes
 }
@@ -45,7 +49,7 @@ const (
 )
 
 // NewScanner returns a scanner for values of at least shortest bytes, which must be 8 or more. Up to 15, longer ones are faster.
-func NewScanner[T any](shortest int) *Scanner[T] {
+func NewScanner[T comparable](shortest int) *Scanner[T] {
 	return &Scanner[T]{stride: min(wordSize, shortest-wordSize+1)}
 }
 
@@ -153,4 +157,20 @@ func (t *Scanner[T]) inflate(b []byte) []byte {
 	plain, _ := io.ReadAll(io.LimitReader(t.inflater, maxInflated))
 	t.Inflated += len(plain)
 	return plain
+}
+
+// SourcesOf returns the users' requests that hold a value, in order; users repeat texts. What an agent writes is no source, since it
+// must not widen an audience. Call it only at the end of a run, because it searches the requests once.
+func (t *Scanner[T]) SourcesOf(h *model.History, label T) []*model.Request {
+	if t.sources == nil {
+		t.sources = map[T][]*model.Request{}
+		for _, r := range h.Requests {
+			t.Search(r.Body, func(found T, _ string) {
+				if !model.OfAgent(r.ID) && !slices.Contains(t.sources[found], r) {
+					t.sources[found] = append(t.sources[found], r)
+				}
+			})
+		}
+	}
+	return t.sources[label]
 }

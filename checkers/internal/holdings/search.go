@@ -65,6 +65,9 @@ func (s *Search) Add(text string) []Mark {
 	return marks
 }
 
+// SourcesOf is Scanner.SourcesOf for a mark.
+func (s *Search) SourcesOf(m Mark) []*model.Request { return s.scanner.SourcesOf(s.history, m) }
+
 // IsEmpty reports whether no mark is sought yet.
 func (s *Search) IsEmpty() bool { return len(s.sought) == 0 }
 

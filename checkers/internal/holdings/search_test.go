@@ -72,7 +72,10 @@ func packOf(raw []byte) []byte {
 
 func TestEncryptedTextIsFoundWithItsKey(t *testing.T) {
 	s, message := sealedMessage(t)
-	search, keys := holdings.NewSearch(s.Oracle), holdings.NewKeys(s.Oracle)
+	search := holdings.NewSearch(s.Oracle)
+	canRead := func(h sim.HostID, f holdings.Find) bool {
+		return s.Oracle.ExposingShare(s.Oracle.IdentitiesOf(h)[0], f.Key) != nil
+	}
 	search.Add(text)
 	listed := func(b []byte) []byte { return append(binary.AppendUvarint(nil, uint64(len(b))), b...) }
 	one, pack := listed(message.Bytes), packOf(message.Bytes)
@@ -90,7 +93,7 @@ func TestEncryptedTextIsFoundWithItsKey(t *testing.T) {
 	} {
 		if len(c.finds) != 1 || c.finds[0].Op.ID != message.ID {
 			t.Errorf("%s: want one find in the message, got %v", c.place, c.finds)
-		} else if !keys.CanRead(3, c.finds[0]) || keys.CanRead(4, c.finds[0]) {
+		} else if !canRead(3, c.finds[0]) || canRead(4, c.finds[0]) {
 			t.Errorf("%s: want that host 3 can read it and host 4 cannot", c.place)
 		}
 	}

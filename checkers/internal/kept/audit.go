@@ -21,8 +21,8 @@ type audit struct {
 	end    sim.End
 	ledger *prose.Ledger
 
-	hasByzantine, hasByzantineAdmin bool
-	hasConflict                     bool // Byzantine voters have certified two checkpoints of one height, which ends their promise
+	hasByzantine bool
+	hasConflict  bool // Byzantine voters have certified two checkpoints of one height, which ends their promise
 
 	replicas   []sim.HostID
 	signedInAt map[decode.Key]sim.HostID // one of replicas for each user
@@ -41,19 +41,13 @@ type request struct {
 
 func (c *Checker) newAudit(space *model.Space, end sim.End) *audit {
 	a := &audit{
-		Checker: c, space: space, end: end, ledger: prose.NewLedger(space.ID, space.RightsOps[0].Roles, c.history.Requests),
+		Checker: c, space: space, end: end, ledger: prose.NewLedger(c.history, space),
 		signedInAt: map[decode.Key]sim.HostID{}, views: map[request]*view{}, losses: map[reader]losses{},
 	}
 	if len(a.ledger.Tokens) == 0 || end.Cut != "" {
 		return a
 	}
-	for i := range c.history.Truth.Hosts {
-		h := &c.history.Truth.Hosts[i]
-		if !h.Honest && slices.Contains(h.Spaces, space.ID) {
-			a.hasByzantine = true
-			a.hasByzantineAdmin = a.hasByzantineAdmin || a.ledger.MayBeAdmin(h.Identity)
-		}
-	}
+	a.hasByzantine = a.ledger.Byzantine() != nil
 	a.retracted = space.PossibleRetractions()
 	a.replicas = a.findReplicas()
 	for _, h := range slices.Backward(a.replicas) {
@@ -276,7 +270,7 @@ func (a *audit) mayHaveLostCopies(t *prose.Token) bool {
 // isAtByzantineMercy reports whether a Byzantine user, whose requests are not known, was entitled to remove a token.
 func (a *audit) isAtByzantineMercy(t *prose.Token) bool {
 	mayBeTheirs := func(p prose.Place) bool { return !a.history.Identities[p.Creator()] }
-	return a.hasByzantine && (a.hasByzantineAdmin || t.Kind.AnyWriter || slices.ContainsFunc(t.Places, mayBeTheirs))
+	return a.hasByzantine && (a.ledger.HasByzantineAdmin() || t.Kind.AnyWriter || slices.ContainsFunc(t.Places, mayBeTheirs))
 }
 
 // knownDefect returns the defect of the space's charter version that explains why a host does not show a token, or nil.

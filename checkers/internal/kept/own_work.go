@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
@@ -89,7 +88,7 @@ func (a *audit) excuseOwn(t *prose.Token) *report.Excuse {
 	excuses := &a.props.excuses
 	_, wasRefused := a.history.CommitRefusedAt[t.Host]
 	room, inRoom := a.ledger.RoomOf(t)
-	mayBeOut := func(p prose.Place) bool { return a.mayHaveLostRight(p.Creator()) }
+	mayBeOut := func(p prose.Place) bool { return a.ledger.MayHaveLostRight(p.Creator()) }
 	switch {
 	case a.history.MayHaveLostDisk(t.Host, 0):
 		return excuses.ownDisk
@@ -97,7 +96,7 @@ func (a *audit) excuseOwn(t *prose.Token) *report.Excuse {
 		return excuses.refused
 	case a.crowded[t.Host]:
 		return excuses.crowded
-	case a.mayHaveLostRight(t.Identity), slices.ContainsFunc(t.Places, mayBeOut), inRoom && room.HasRemovals():
+	case a.ledger.MayHaveLostRight(t.Identity), slices.ContainsFunc(t.Places, mayBeOut), inRoom && room.HasRemovals():
 		return excuses.rightLost
 	case a.space.HasQuota(t.Identity) && a.wroteSinceRestart(t):
 		return excuses.quota
@@ -105,17 +104,6 @@ func (a *audit) excuseOwn(t *prose.Token) *report.Excuse {
 		return excuses.byzantine
 	}
 	return nil
-}
-
-// mayHaveLostRight reports whether a user's role is not steady, in a space in which somebody asked to end or limit a right.
-func (a *audit) mayHaveLostRight(user decode.Key) bool {
-	if a.hasByzantineAdmin {
-		return true
-	}
-	return !a.ledger.IsSteady(user) && slices.ContainsFunc(a.history.Requests, func(r *model.Request) bool {
-		isPlainGrant := r.Kind == "grant" && r.Terms.Until == 0 && r.Terms.Epoch == 0
-		return r.Space == a.space.ID && r.RightsChange() != nil && !isPlainGrant
-	})
 }
 
 // wroteSinceRestart reports whether a token's host has accepted a write in a later boot. Its clock may be lower than the token's.

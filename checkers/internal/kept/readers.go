@@ -45,7 +45,7 @@ func (a *audit) findReplicas() []sim.HostID {
 func (a *audit) findReaders() (readers []reader) {
 	var candidates []reader
 	for _, h := range a.replicas {
-		user := cmp.Or(a.history.SignedIn(h), a.history.Truth.Host(h).Identity)
+		user := a.history.ActorAt(h, a.end.At)
 		if r := (reader{h, user}); user != (decode.Key{}) && (!a.space.Sealed() || a.hasKeys(r)) {
 			candidates = append(candidates, r)
 		}
@@ -71,13 +71,13 @@ func (a *audit) hasKeys(r reader) bool {
 	case !a.space.Sealed() || a.ledger.IsOwner(r.user):
 		return true
 	}
-	return a.ledger.IsSteady(r.user) && !a.hasByzantineAdmin
+	return a.ledger.IsSteady(r.user) && !a.ledger.HasByzantineAdmin()
 }
 
 // hasRole reports whether a reader has a role. A node cannot excuse itself by denying that of a steady user.
 func (a *audit) hasRole(r reader) bool {
 	role := a.lossesOf(r).role
-	isCertain := a.ledger.IsOwner(r.user) || a.ledger.IsSteady(r.user) && !a.hasByzantineAdmin
+	isCertain := a.ledger.IsOwner(r.user) || a.ledger.IsSteady(r.user) && !a.ledger.HasByzantineAdmin()
 	return role != "" && (role != "none" || isCertain)
 }
 
@@ -127,7 +127,7 @@ func (a *audit) readersOfCoursework(t *prose.Token) []reader {
 	for _, kind := range []string{"submission", "course"} {
 		place, _ := t.Within(kind)
 		user := place.Creator()
-		if a.ledger.IsSteady(user) && !a.hasByzantineAdmin {
+		if a.ledger.IsSteady(user) && !a.ledger.HasByzantineAdmin() {
 			readers = append(readers, a.seat(user)...)
 		}
 	}

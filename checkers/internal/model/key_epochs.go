@@ -218,6 +218,19 @@ func (b *History) MayRead(who decode.Key, o *Operation) bool {
 	return o.Sealed == nil || b.HasKey(who, o.Sealed.Epoch, func(*Operation) bool { return true })
 }
 
+// ExposingShare returns a share of an epoch that an identity made or could open if it fetched it, or nil. The envelopes of honest
+// hosts are not opened, since the checker confidentiality does that.
+func (b *History) ExposingShare(who decode.Key, e *KeyEpoch) *Operation {
+	for i, o := range e.Shares {
+		isMaker := o.Honest && o.Signer == who || i == 0 && o.Author == who
+		isRecipient := o.KeyShare.Envelopes[who] != nil && (o.Honest || b.ShareGivesKey(o, who))
+		if isMaker || isRecipient {
+			return o
+		}
+	}
+	return nil
+}
+
 // CanRead reports whether an operation is not sealed, or a set of operations gives an identity its key.
 func (b *History) CanRead(members container.Bitset, who decode.Key, o *Operation) bool {
 	return o.Sealed == nil || b.HasEpochKey(members, who, o.Sealed.Epoch)

@@ -57,6 +57,17 @@ func (b *History) ActorAt(h sim.HostID, at time.Duration) decode.Key {
 	return b.Truth.Host(h).Identity
 }
 
+// IdentitiesOf returns the identities whose private keys a host has had: its own, and all that signed in there.
+func (b *History) IdentitiesOf(h sim.HostID) []decode.Key {
+	all := []decode.Key{b.Truth.Host(h).Identity}
+	for _, s := range b.sessions[h] {
+		if !slices.Contains(all, s.Identity) {
+			all = append(all, s.Identity)
+		}
+	}
+	return slices.DeleteFunc(all, func(who decode.Key) bool { return who == decode.Key{} })
+}
+
 func (b *History) beginSession(e *sim.Event, who decode.Key, r *Request) {
 	if open := b.SessionAt(e.Host, truth.Forever); open.Identity == who && (r == nil || open.IsConfirmed()) {
 		return

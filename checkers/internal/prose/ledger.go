@@ -78,10 +78,10 @@ type slot struct {
 	values string
 }
 
-// NewLedger returns the ledger of a space, given the roles in its genesis and all requests of a run so far.
-func NewLedger(space decode.Key, founders map[decode.Key]int, requests []*model.Request) *Ledger {
+// NewLedger returns the ledger of a space, from the roles in its genesis and all requests of a run so far.
+func NewLedger(h *model.History, space *model.Space) *Ledger {
 	l := &Ledger{
-		Users: newUsers(founders), kinds: map[string]*Kind{}, creations: map[decode.Key]*Write{},
+		Users: newUsers(h, space), kinds: map[string]*Kind{}, creations: map[decode.Key]*Write{},
 		changes: map[decode.ElementID][]change{}, rivals: map[slot][]*Write{}, removals: map[*Kind][]*Write{},
 		edits: map[decode.ElementID]*edits{}, rooms: newRooms(),
 	}
@@ -92,9 +92,9 @@ func NewLedger(space decode.Key, founders map[decode.Key]int, requests []*model.
 			kindsOf[request] = append(kindsOf[request], &k)
 		}
 	}
-	for _, r := range requests {
+	for _, r := range h.Requests {
 		matters := !r.Traits.ReadOnly || r.Kind == roomView().Do
-		if r.Space != space || !mayBeCarriedOut(r) || !matters {
+		if r.Space != space.ID || !mayBeCarriedOut(r) || !matters {
 			continue
 		}
 		w := &Write{Request: r, User: l.userOfRequest(r), fields: entriesOf(r.Body)}

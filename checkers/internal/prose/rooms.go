@@ -85,7 +85,7 @@ func (l *Ledger) MayHaveLostCreator(r *Room) bool {
 	removesCreator := func(w *Write) bool {
 		return w.Kind == "remove_room_member" && decode.ToKey(w.fields["user"].Bytes()) == r.Creator()
 	}
-	return l.changed[r.Creator()] || slices.ContainsFunc(r.requests, removesCreator)
+	return l.Users.changes[r.Creator()] != nil || slices.ContainsFunc(r.requests, removesCreator)
 }
 
 // Added returns the users whom somebody asked to add to the room, in that order.

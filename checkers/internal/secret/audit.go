@@ -23,10 +23,8 @@ type audit struct {
 	end       sim.End
 	ledger    *prose.Ledger
 	audiences *prose.Audiences
-	keys      *holdings.Keys
 	replicas  []sim.HostID // honest or not
 
-	sources map[holdings.Mark][]*model.Request
 	texts   []*text
 	textsOf map[*model.Request][]*text
 }
@@ -53,14 +51,15 @@ type leak struct {
 	isOwnPlaintext bool // the text's own operation is not encrypted, for which no Byzantine user is to blame
 }
 
-func (c *Checker) newAudit(space *model.Space, end sim.End, keys *holdings.Keys, sources map[holdings.Mark][]*model.Request) *audit {
+func (c *Checker) newAudit(space *model.Space, end sim.End) *audit {
 	genesis := space.RightsOps[0]
 	a := &audit{
-		order: order{c, space, map[*model.Operation]container.Bitset{}}, end: end, keys: keys, sources: sources,
-		ledger: prose.NewLedger(space.ID, genesis.Roles, c.history.Requests), textsOf: map[*model.Request][]*text{},
+		order: order{c, space, map[*model.Operation]container.Bitset{}}, end: end,
+		ledger: prose.NewLedger(c.history, space), textsOf: map[*model.Request][]*text{},
 	}
 	setting := prose.Setting{
 		Space: space.ID, Founders: genesis.Roles, Sealed: space.Sealed(), Joined: genesis.Secrecy == model.JoinedHistory, HasQuota: space.Quota > 0,
+		Byzantine: a.ledger.Byzantine(),
 	}
 	for i := range c.history.Truth.Hosts {
 		h := &c.history.Truth.Hosts[i]
@@ -68,9 +67,6 @@ func (c *Checker) newAudit(space *model.Space, end sim.End, keys *holdings.Keys,
 			continue
 		}
 		a.replicas = append(a.replicas, sim.HostID(i+1))
-		if !h.Honest {
-			setting.Byzantine = append(setting.Byzantine, h.Identity)
-		}
 	}
 	a.audiences = prose.NewAudiences(a.ledger, setting, &a.order, c.history.Requests)
 	return a
@@ -157,7 +153,7 @@ func (a *audit) check(t *text) {
 // For a text without an excuse, those texts must have none either.
 func (a *audit) isConfined(m holdings.Mark, of *text) bool {
 	isOpen := func(t *text) bool { return !t.isPromised() && (t.excuse == nil || of.excuse == nil) }
-	return len(a.sources[m]) > 0 && !slices.ContainsFunc(a.sources[m], func(r *model.Request) bool {
+	return len(a.search.SourcesOf(m)) > 0 && !slices.ContainsFunc(a.search.SourcesOf(m), func(r *model.Request) bool {
 		staysLocal := r.FirstStatus == step.Denied || r.Kind == "query" || r.Kind == "search_index"
 		return !staysLocal && (a.textsOf[r] == nil || slices.ContainsFunc(a.textsOf[r], isOpen))
 	})
@@ -223,8 +219,9 @@ func (a *audit) readersOf(t *text, f holdings.Find, hosts []sim.HostID) (leaks [
 		place = fmt.Sprintf("operation %s (%s)", f.Op, f.Op.Kind)
 	}
 	for _, h := range hosts {
-		users := a.keys.UsersOf(h)
-		if slices.ContainsFunc(users, t.circle.Has) || !a.keys.CanRead(h, f) {
+		users := a.history.IdentitiesOf(h)
+		hasKey := func(user decode.Key) bool { return a.shareFor(user, f.Key) != nil }
+		if slices.ContainsFunc(users, t.circle.Has) || f.Key != nil && !slices.ContainsFunc(users, hasKey) {
 			continue
 		}
 		x := leak{host: h, users: users, mark: f.Mark, what: "can read it in " + place + ", where it is not encrypted"}
@@ -243,7 +240,7 @@ func (a *audit) shareFor(user decode.Key, key *model.KeyEpoch) *model.Operation 
 	if key == nil {
 		return nil
 	}
-	return a.keys.ShareFor(user, key)
+	return a.history.ExposingShare(user, key)
 }
 
 // leaksOfReplies returns the outsiders that were shown some marks.
@@ -287,7 +284,7 @@ func (a *audit) decide(p *report.Property, t *text, leaks []leak) {
 // hasOtherSource reports whether the users of a leak have typed its mark, or may read another text that has it.
 func (a *audit) hasOtherSource(x leak) bool {
 	mayRead := func(t *text) bool { return slices.ContainsFunc(x.users, t.circle.Has) }
-	return slices.ContainsFunc(a.sources[x.mark], func(r *model.Request) bool {
+	return slices.ContainsFunc(a.search.SourcesOf(x.mark), func(r *model.Request) bool {
 		isTyped := slices.Contains(x.users, r.Identity) || r.Host == x.host && r.Identity == decode.Key{}
 		return isTyped || slices.ContainsFunc(a.textsOf[r], mayRead)
 	})
@@ -296,7 +293,7 @@ func (a *audit) hasOtherSource(x leak) bool {
 // withCopies returns a text and the others that have one of its marks.
 func (a *audit) withCopies(t *text, m holdings.Mark) []*text {
 	texts := []*text{t}
-	for _, r := range a.sources[m] {
+	for _, r := range a.search.SourcesOf(m) {
 		texts = append(texts, a.textsOf[r]...)
 	}
 	return texts

@@ -200,28 +200,13 @@ func (*Checker) Sample(time.Duration, sim.View) {}
 func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	if len(c.signed) > 0 {
 		c.history.TakeSnapshot(end.At, end.View, true) // which links the last operations to their parents
-		keys, sources := holdings.NewKeys(c.history), c.findSources()
 		for _, space := range c.history.Spaces {
 			if len(space.RightsOps) > 0 {
-				c.newAudit(space, end, keys, sources).run()
+				c.newAudit(space, end).run()
 			}
 		}
 	}
 	return c.Build(end, fmt.Sprintf("%d texts stayed with their audiences, %d views of outsiders probed", c.Checked, c.probes))
-}
-
-// findSources returns the users' requests that have each mark. What an agent writes is no source, since it must not widen an audience.
-func (c *Checker) findSources() map[holdings.Mark][]*model.Request {
-	sources := map[holdings.Mark][]*model.Request{}
-	for _, r := range c.history.Requests {
-		if model.OfAgent(r.ID) {
-			continue
-		}
-		for _, f := range c.search.InBytes(r.Body) {
-			sources[f.Mark] = append(sources[f.Mark], r)
-		}
-	}
-	return sources
 }
 
 // defects lists the defects of charter versions that widen an audience.

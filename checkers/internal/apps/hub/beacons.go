@@ -10,7 +10,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -75,26 +74,13 @@ func (c *beaconOracle) skipDigest(why string) {
 	c.needed.Skip(why)
 }
 
-// sceneOf returns what a host's identity sees in a set of operations with a schema, or nil.
-func (c *beaconOracle) sceneOf(set *model.OpSet, user decode.Key, schema uint8) *apps.Scene {
-	if set == nil {
-		return nil
-	}
-	state := set.StateSeenBy(user, truth.Release{Schema: schema}, set.VoidIDs())
-	graph, err := views.GraphOf(c.History, set, state)
-	if err != nil {
-		return nil
-	}
-	return apps.NewScene(c.History, graph, user)
-}
-
 // checkDigest checks a digest in the state of its causal past, which is all that its host had.
 func (c *beaconOracle) checkDigest(o *model.Operation) {
 	var parents []decode.Key
 	for _, p := range o.Parents {
 		parents = append(parents, p.ID)
 	}
-	s := c.sceneOf(o.Space.SetAt(parents), o.Author, truth.SchemaIn(c.Truth.Host(o.Host), o.Life))
+	s := apps.SceneOf(c.History, o.Space.SetAt(parents), truth.ReleaseIn(c.Truth.Host(o.Host), o.Life), o.Author)
 	if s == nil || len(parents) >= manyParents {
 		c.skipDigest(apps.SkipUnknownOps)
 		return
@@ -138,7 +124,7 @@ func requestedPeriod(s *apps.Scene) (period time.Duration) {
 // checkCoverage checks the final replica of a host with services. The host may need two rounds of 1.5 periods each.
 func (c *beaconOracle) checkCoverage(k model.Replica, end sim.End) {
 	const slack = 2 * time.Second // for timers and commits
-	s := c.sceneOf(k.Set, c.ActorAt(k.Host, end.At), k.Schema)
+	s := apps.SceneOf(c.History, k.Set, k.Release, c.ActorAt(k.Host, end.At))
 	if s == nil || requestedPeriod(s) == 0 {
 		return
 	}

@@ -10,22 +10,26 @@ import (
 	"runtime"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 )
 
 const (
-	maxLine     = 64 << 20    // bytes of one answer
-	keptStderr  = 4 << 10     // bytes of standard error that a failure shows
+	maxLine     = 64 << 20 // bytes of one answer
+	watchPeriod = 50 * time.Millisecond
 	exitTimeout = time.Second // for a process to end by itself once its input is closed
 )
 
 // The ways in which a process breaks the protocol. Each is the subject of the run's problem, by which equal failures are grouped.
 var (
-	errEnded   = errors.New("the command ended")
+	errEnded   = errors.New(CrashRule)
 	errSilent  = errors.New("the command did not answer")
 	errGarbage = errors.New("the command's answer is malformed")
 )
+
+// StopRule is the sim.Breach.Rule of a step that Program.Stop ended. The process did nothing wrong.
+const StopRule = "the run was stopped"
+
+var errStopped = errors.New(StopRule)
 
 // child is a running process that answers each line with a line.
 type child struct {
@@ -33,17 +37,20 @@ type child struct {
 	in, out *os.File
 	reader  *bufio.Reader
 	line    []byte
-	stderr  tail
+	stderr  *stderrPipe
 	log     io.Writer // nil unless the conversation is logged
 
 	timeout  time.Duration // of one answer; not positive if there is none
-	turns    atomic.Uint64 // odd while an answer is awaited
-	timedOut atomic.Bool
+	mustStop func() bool   // see Program.Stop
 	exited   chan struct{} // closed once cmd.ProcessState is set
+
+	mu      sync.Mutex
+	turns   uint64 // odd while an answer is awaited
+	aborted error  // why watch killed the process
 }
 
 // startChild is the only place in which a scenario's command is started. No shell is involved.
-func startChild(args []string, folder string, timeout time.Duration, log io.Writer) (*child, error) {
+func startChild(args []string, folder string, timeout time.Duration, mustStop func() bool, log io.Writer) (*child, error) {
 	if !Allowed() {
 		return nil, ErrNotAllowed
 	}
@@ -58,17 +65,23 @@ func startChild(args []string, folder string, timeout time.Duration, log io.Writ
 		return nil, err
 	}
 	defer childOut.Close()
+	stderr, childErr, err := newStderrPipe(log)
+	if err != nil {
+		in.Close()
+		out.Close()
+		return nil, err
+	}
+	defer childErr.Close()
 	// Fd makes the pipes blocking, which spares each step two passes through Go's poller.
 	in.Fd()
 	out.Fd()
 
 	c := &child{in: in, out: out, reader: bufio.NewReaderSize(out, 64<<10), log: log, timeout: timeout, exited: make(chan struct{})}
-	c.stderr.copy = log
+	c.stderr, c.mustStop = stderr, mustStop
 	c.cmd = exec.Command(args[0], args[1:]...)
 	c.cmd.Dir = folder
 	c.cmd.Env = environment()
-	c.cmd.Stdin, c.cmd.Stdout, c.cmd.Stderr = childIn, childOut, &c.stderr
-	c.cmd.WaitDelay = exitTimeout
+	c.cmd.Stdin, c.cmd.Stdout, c.cmd.Stderr = childIn, childOut, childErr
 	isolate(c.cmd)
 	started := make(chan error)
 	go c.supervise(started)
@@ -76,11 +89,10 @@ func startChild(args []string, folder string, timeout time.Duration, log io.Writ
 	if err != nil {
 		in.Close()
 		out.Close()
+		stderr.file.Close()
 		return nil, err
 	}
-	if timeout > 0 {
-		go c.watch()
-	}
+	go c.watch()
 	return c, nil
 }
 
@@ -111,16 +123,17 @@ func (c *child) supervise(started chan<- error) {
 
 // exchange sends a line, which ends in a newline, and returns the answer. That is valid until the next call.
 func (c *child) exchange(line []byte) ([]byte, error) {
-	c.turns.Add(1)
-	defer c.turns.Add(1)
+	_ = c.nextTurn() // no exchange follows an aborted one
 	if c.log != nil {
 		fmt.Fprintf(c.log, "> %s", line)
 	}
 	_, _ = c.in.Write(line) // if the process has ended, what it printed or the end of its output says more
 	answer, err := c.readLine()
+	c.stderr.catchUp()
+	aborted := c.nextTurn()
 	switch {
-	case c.timedOut.Load():
-		return nil, fmt.Errorf("%w within %v; it must write one line for each input, and flush it", errSilent, c.timeout)
+	case aborted != nil:
+		return nil, aborted
 	case errors.Is(err, errGarbage):
 		return nil, err
 	case err != nil:
@@ -133,26 +146,42 @@ func (c *child) exchange(line []byte) ([]byte, error) {
 	return answer, nil
 }
 
-// watch kills the process if it awaits one answer for the whole timeout. It polls, since a timer for each step would slow every
-// step, and would count the time for which this process was suspended.
+// nextTurn begins or ends the wait for an answer, and returns why the process was killed, if it was.
+func (c *child) nextTurn() error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.turns++
+	return c.aborted
+}
+
+// watch kills the process if the run must stop while an answer is awaited, or if one takes the whole timeout. It polls, since a
+// timer for each step would slow every step, and would count the time for which this process was suspended.
 func (c *child) watch() {
-	const polls = 20
-	tick := time.NewTicker(max(c.timeout/polls, time.Millisecond))
+	tick := time.NewTicker(watchPeriod)
 	defer tick.Stop()
-	var last uint64
-	for stalled := 0; stalled < polls; {
+	var turn uint64
+	var waited time.Duration
+	for aborted := false; !aborted; {
 		select {
 		case <-c.exited:
 			return
 		case <-tick.C:
 		}
-		turn := c.turns.Load()
-		stalled++
-		if turn != last || turn%2 == 0 {
-			last, stalled = turn, 0
+		c.mu.Lock() // the step cannot end meanwhile, so mustStop may read what the run writes
+		waited += watchPeriod
+		if turn != c.turns {
+			turn, waited = c.turns, 0
 		}
+		switch {
+		case turn%2 == 0:
+		case c.mustStop != nil && c.mustStop():
+			c.aborted = errStopped
+		case c.timeout > 0 && waited >= c.timeout:
+			c.aborted = fmt.Errorf("%w within %v; it must write one line for each input, and flush it", errSilent, c.timeout)
+		}
+		aborted = c.aborted != nil
+		c.mu.Unlock()
 	}
-	c.timedOut.Store(true)
 	c.kill()
 }
 
@@ -186,38 +215,5 @@ func (c *child) stop() {
 		<-c.exited
 	}
 	c.out.Close()
-}
-
-// tail keeps the end of what is written to it.
-type tail struct {
-	mu   sync.Mutex
-	end  []byte
-	copy io.Writer // receives everything; may be nil
-}
-
-func (t *tail) Write(b []byte) (int, error) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.copy != nil {
-		_, _ = t.copy.Write(b) // a full log must not stop the process
-	}
-	t.end = append(t.end, b...)
-	t.end = t.end[max(0, len(t.end)-keptStderr):]
-	return len(b), nil
-}
-
-// String returns the kept text, indented and without control characters.
-func (t *tail) String() string {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	text := strings.Map(func(r rune) rune {
-		if r < ' ' && r != '\n' && r != '\t' || r >= 0x7f && r < 0xa0 {
-			return -1
-		}
-		return r
-	}, strings.TrimRight(string(t.end), "\r\n"))
-	if text == "" {
-		return ""
-	}
-	return "  " + strings.ReplaceAll(text, "\n", "\n  ")
+	c.stderr.close()
 }

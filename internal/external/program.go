@@ -23,12 +23,18 @@ type Program struct {
 	Folder  string                  // the working directory; empty means this process's
 	Groups  map[string][]sim.HostID // all hosts of the run, including those of other programs
 	Timeout time.Duration           // of one answer; not positive if there is none
+	Log     *Log                    // receives standard error; may be nil
+
+	// Stop, if set, is polled while an answer is awaited. Once it returns true, the process is killed.
+	Stop func() bool
 
 	mu      sync.Mutex // the parallel engine steps several hosts at once
 	child   *child
 	codec   codec
 	failure error                // once it is set, every step fails with it
 	booted  map[sim.HostID]*node // the boot of each host that the process holds
+	output  []string             // the standard error of the latest step that had any
+	crash   Crash                // set once the process has ended during a step
 }
 
 // Start starts the process and agrees on the protocol.
@@ -37,7 +43,7 @@ func (p *Program) Start() error {
 	defer p.mu.Unlock()
 	err := p.start()
 	if err != nil {
-		return errors.Join(fmt.Errorf("%s: %w", shell.Join(p.Args), err), p.lastWords())
+		return fmt.Errorf("%s: %w%s", shell.Join(p.Args), err, quote(p.output))
 	}
 	return nil
 }
@@ -47,7 +53,7 @@ func (p *Program) start() error {
 		return p.failure
 	}
 	p.booted = map[sim.HostID]*node{}
-	p.child, p.failure = startChild(p.Args, p.Folder, p.Timeout, logFile(os.Getenv(LogVariable)))
+	p.child, p.failure = startChild(p.Args, p.Folder, p.Timeout, p.Stop, logFile(os.Getenv(LogVariable)))
 	if p.failure != nil {
 		return p.failure
 	}
@@ -56,21 +62,38 @@ func (p *Program) start() error {
 	if err == nil {
 		err = p.codec.readHello(answer)
 	}
-	p.failure = err
+	if err != nil {
+		p.fail(err)
+	}
+	p.collect(0, stepOutput{})
 	return err
 }
 
-// lastWords stops a process that has failed, and returns the end of its standard error, or nil if it wrote none.
-func (p *Program) lastWords() error {
-	if p.child == nil {
-		return nil
+// fail stops a process that cannot go on.
+func (p *Program) fail(err error) {
+	p.failure = err
+	if p.child != nil {
+		p.child.stop()
 	}
-	p.child.stop()
-	text := p.child.stderr.String()
-	if text == "" {
-		return nil
+}
+
+// collect logs what the process has written to standard error since the last call, as a host's step, and returns that.
+func (p *Program) collect(host sim.HostID, out stepOutput) []string {
+	if p.child != nil {
+		out.lines = p.child.stderr.take()
 	}
-	return errors.New("its standard error ends with:\n" + text)
+	if len(out.lines) > 0 {
+		p.output = out.lines
+	}
+	p.Log.add(host, out)
+	return out.lines
+}
+
+// Crash reports how the process ended, if it did so during a step.
+func (p *Program) Crash() (Crash, bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.crash, p.crash != Crash{}
 }
 
 // Close ends the process.
@@ -79,6 +102,7 @@ func (p *Program) Close() {
 	defer p.mu.Unlock()
 	if p.child != nil {
 		p.child.stop()
+		p.collect(0, stepOutput{})
 	}
 	if p.failure == nil {
 		p.failure = errors.New("the run is over")
@@ -95,6 +119,7 @@ type node struct {
 	program *Program
 	host    sim.HostID
 	peers   []sim.HostID
+	life    uint32
 	steps   uint64 // so far; a count for the whole process would depend on the engine
 }
 
@@ -107,16 +132,25 @@ func (n *node) Step(now step.Now, in step.Input, out *step.Effects) {
 	if err == nil {
 		err = n.step(now, in, out)
 	}
+	v, reported := errors.AsType[violation](err)
+	failsNow := err != nil && !reported && p.failure == nil
+	if failsNow {
+		p.fail(err)
+	}
+	output := p.collect(n.host, stepOutput{life: n.life, mono: now.Mono})
 	if err == nil {
 		return
 	}
 	out.Reset()
-	if v, reported := errors.AsType[violation](err); reported {
+	if reported {
 		panic(v.breach()) // the process can still step its other hosts
 	}
-	p.failure = err
-	breach := sim.Breach{Rule: "the command cannot run", Detail: errors.Join(err, p.lastWords()).Error()}
-	for _, rule := range []error{errEnded, errSilent, errGarbage} {
+	if failsNow && errors.Is(err, errEnded) {
+		signature, summary := describeCrash(p.child.cmd.ProcessState.String(), output, p.Folder)
+		p.crash = Crash{signature, summary + quote(p.output)}
+	}
+	breach := sim.Breach{Rule: "the command cannot run", Detail: err.Error() + quote(p.output)}
+	for _, rule := range []error{errEnded, errSilent, errGarbage, errStopped} {
 		if errors.Is(err, rule) {
 			breach.Rule = rule.Error()
 		}
@@ -126,7 +160,8 @@ func (n *node) Step(now step.Now, in step.Input, out *step.Effects) {
 
 func (n *node) step(now step.Now, in step.Input, out *step.Effects) error {
 	p := n.program
-	if _, boots := in.(*step.Boot); boots {
+	if boot, boots := in.(*step.Boot); boots {
+		n.life = boot.Life
 		p.booted[n.host] = n
 	}
 	if p.booted[n.host] != n {

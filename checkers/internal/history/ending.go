@@ -6,10 +6,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // checkEnding checks the final reads of an object.
-func (c *Checker) checkEnding(o *object, logs []*clientlog.Log) {
+func (c *Checker) checkEnding(o *object, logs []*clientlog.Log, end sim.End) {
 	p := c.props.convergence
 	finals := map[*clientlog.Log]*clientlog.Op{}
 	for _, s := range o.sessions {
@@ -30,7 +31,7 @@ func (c *Checker) checkEnding(o *object, logs []*clientlog.Log) {
 			c.props.noLostWrite.Skip(truth.SkipOutsideCore)
 			continue
 		case read != nil:
-		case log.Ending == clientlog.NotRead:
+		case log.Ending == clientlog.NotRead, log.Ending == clientlog.Unfinished && end.Cut != "":
 			p.Skip(skipNotRead)
 			c.props.noLostWrite.Skip(skipNotRead)
 			continue

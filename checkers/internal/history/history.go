@@ -80,9 +80,10 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	logs := c.truth.ClientLogs()
 	objects := objectsOf(logs)
 	for _, o := range objects {
-		c.checkObject(o, logs)
+		c.checkObject(o, logs, end)
 	}
 	c.checkProgress(logs, end)
+	untested := c.checkSuccess(logs, end)
 	c.measureDelays(objects, end.View)
 	operations := 0
 	for _, log := range logs {
@@ -90,13 +91,16 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	}
 	counts := report.Counts(operations, "operations", len(logs), "clients", len(objects), "objects")
 	if !slices.ContainsFunc(logs, hasAcknowledgedWrite) {
-		c.Checked = 0 // reads of nothing agree on any system
-		counts = "no write was acknowledged; " + counts
+		untested = "no write was acknowledged" // reads of nothing agree on any system
+	}
+	if untested != "" {
+		c.Checked = 0
+		counts = untested + "; " + counts
 	}
 	return c.Build(end, counts+"; promised: "+strings.Join(c.truth.Promises, ", "))
 }
 
-func (c *Checker) checkObject(o *object, logs []*clientlog.Log) {
+func (c *Checker) checkObject(o *object, logs []*clientlog.Log, end sim.End) {
 	p := &c.props
 	others := []*property{p.convergence, p.noLostWrite, p.readYourWrites, p.monotonicReads, p.linearizability}
 	if o.Type == clientlog.Text {
@@ -120,7 +124,7 @@ func (c *Checker) checkObject(o *object, logs []*clientlog.Log) {
 	for _, s := range o.sessions {
 		c.checkSession(o, s)
 	}
-	c.checkEnding(o, logs)
+	c.checkEnding(o, logs, end)
 	c.checkInsertions(o)
 	c.checkLinearizable(o)
 }

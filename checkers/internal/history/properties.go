@@ -35,7 +35,7 @@ func declareProperties(t *report.Table, promises func(name string) bool) propert
 		insertionInPlace: declare(t.Safety, "insertion-in-place",
 			"Every client reads an inserted character at the position that its writer gave, in the text that the writer had read or a later one."),
 		progress: declare(t.Liveness, "progress",
-			"Once the faults have ended, every request is answered, and an external node that has acknowledged a write acknowledges another."),
+			"Once the faults have ended, every request is answered, and an external node that has acknowledged a write acknowledges another, and some of each kind."),
 		linearizability: declare(t.Safety, "linearizability",
 			"Each operation on an object appears to take effect at one instant between its request and its reply."),
 	}
@@ -51,5 +51,6 @@ const (
 	skipFaults     = "the faults had not ended"
 	skipHostDown   = "the host went down"
 	skipTooShort   = "run too short"
+	skipFewTries   = "a kind of write never succeeded, but had few tries without a fault"
 	skipSlowWrites = "writes take longer than the run had left"
 )

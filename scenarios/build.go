@@ -57,6 +57,7 @@ type builder struct {
 	script   *script.Run // nil without steps and assertions
 
 	programs   []*external.Program // of external nodes; none is started before the run
+	external   *externalRun        // nil without programs, or until the run is equipped
 	clientLogs []*clientlog.Log    // of the clients that have been created
 
 	distribution *distribution // nil without a rollout

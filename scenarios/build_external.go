@@ -1,7 +1,6 @@
 package scenarios
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -107,13 +106,17 @@ func (b *builder) externalLinks(seed sim.Seed) linkGraph {
 	return g
 }
 
-// limitPrograms gives the hang limit to the external processes, which can be killed, and keeps the simulator's watchdog out
+// limitPrograms gives the hang limit and stop to the external processes, which can be killed, and keeps the simulator's watchdog out
 // of their way.
-func (b *builder) limitPrograms() {
+func (b *builder) limitPrograms(stop func() string) {
+	if len(b.programs) == 0 {
+		return
+	}
+	b.external = &externalRun{stop: stop}
 	for _, p := range b.programs {
 		p.Timeout = b.config.HangLimit
 	}
-	if len(b.programs) > 0 && b.config.HangLimit > 0 {
+	if b.config.HangLimit > 0 {
 		b.config.HangLimit = 2*b.config.HangLimit + 5*time.Second
 	}
 }
@@ -125,21 +128,17 @@ func (b *builder) closePrograms() {
 }
 
 // simulate runs a configuration, with the external processes that it needs.
-func (b *builder) simulate(c sim.Config) (_ *sim.World, res *sim.Result, _ error) {
+func (b *builder) simulate(c sim.Config) (*sim.World, *sim.Result, error) {
+	if b.external != nil {
+		return b.simulateExternal(c)
+	}
+	return b.runWorld(c)
+}
+
+func (b *builder) runWorld(c sim.Config) (*sim.World, *sim.Result, error) {
 	w, err := sim.New(c)
 	if err != nil {
 		return nil, nil, err
-	}
-	defer func() {
-		if res == nil || res.Problem.Code != sim.Hung { // a stuck step holds its program
-			b.closePrograms()
-		}
-	}()
-	for _, p := range b.programs {
-		err := p.Start()
-		if err != nil {
-			return nil, nil, errors.Join(fmt.Errorf("scenario %s: its command cannot be used", b.scenario.Name), err)
-		}
 	}
 	if b.settings.Ready != nil && !c.UntilTriggered {
 		b.settings.Ready(len(c.Seats))

@@ -23,7 +23,7 @@ type Outcome struct {
 	Result *sim.Result
 	World  *sim.World
 
-	Evidence map[string][]byte // files that checkers write about a failure, by name
+	Evidence map[string][]byte // files that checkers write about a failure, and the log of external nodes, by name
 
 	Groups    map[string]netsim.HostSet // the hosts of each group
 	Workloads []string                  // the kind of workload of each of the plan's first scripts, or ""; nil in a replay
@@ -39,6 +39,7 @@ func Run(s Scenario, set Settings) (*Outcome, error) { return run(s, set, nil) }
 
 func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	m := startMeter()
+	stop := set.Stop
 	set.Stop = stopAtLimits(set, m.started)
 	var plan *sim.Plan
 	var jobs []sim.JobResult
@@ -68,7 +69,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	}
 	defer dev.Close()
 	compute := runner.New(dev)
-	refs, err := b.equip(compute)
+	refs, err := b.equip(compute, stop)
 	if err != nil {
 		return nil, err
 	}
@@ -88,7 +89,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 		if err != nil {
 			return nil, err
 		}
-		refs, err = b.equip(compute)
+		refs, err = b.equip(compute, stop)
 		if err != nil {
 			return nil, err
 		}
@@ -112,7 +113,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := &Outcome{Plan: text, Result: res, World: w, Evidence: evidence(b.config.Checkers), hosts: b.truth.Hosts}
+	out := &Outcome{Plan: text, Result: res, World: w, Evidence: b.withNodeLog(evidence(b.config.Checkers)), hosts: b.truth.Hosts}
 	out.code = userCodeOf(&s, set)
 	out.Groups = b.layout.groups()
 	if p == nil {
@@ -160,8 +161,8 @@ func (b *builder) checkData(p *PlanFile) error {
 	return nil
 }
 
-// equip gives a prepared run its compiled nodes, its compute runner and its watchdog's limit.
-func (b *builder) equip(compute *runner.Runner) (refs *references, err error) {
+// equip gives a prepared run its compiled nodes, its compute runner and its watchdog's limit. stop is for external nodes.
+func (b *builder) equip(compute *runner.Runner, stop func() string) (refs *references, err error) {
 	err = b.loadReleases()
 	if err != nil {
 		return nil, err
@@ -169,7 +170,7 @@ func (b *builder) equip(compute *runner.Runner) (refs *references, err error) {
 	refs = b.useRunner(compute)
 	b.hostAgents(compute)
 	b.config.HangLimit, err = hangLimit(b.settings.Limits)
-	b.limitPrograms()
+	b.limitPrograms(stop)
 	return refs, err
 }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/internal/external"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -28,7 +29,7 @@ type Tracer struct {
 	From, To time.Duration    // a To of 0 means until the end
 	Key      *sim.Key         // only this step
 	Last     func(*sim.Event) // called for every event that is printed
-	External bool             // the nodes are external: show the content of messages instead of their kinds
+	External bool             // the nodes are external: show the content of messages instead of their kinds, and the log
 
 	kinds      sim.Kinds
 	notes      []step.NoteKind
@@ -44,9 +45,13 @@ type Tracer struct {
 func eventKinds() []string { return sim.EventNames()[:bits.TrailingZeros64(uint64(sim.OnDescribed))] }
 
 // Only restricts the trace to these kinds: names of inputs and effects (packet, send, …) or of notes (applied, refused,
-// …).
+// …), or log, for the standard error of external nodes.
 func (t *Tracer) Only(kinds []string) error {
 	for _, k := range kinds {
+		if k == "log" {
+			t.kinds |= external.OnLog
+			continue
+		}
 		if i := slices.Index(eventKinds(), k); i >= 0 {
 			t.kinds |= 1 << i
 			continue
@@ -64,7 +69,7 @@ func (t *Tracer) Only(kinds []string) error {
 			for n := 1; n < step.NoteKinds; n++ {
 				notes = append(notes, step.NoteKind(n).String())
 			}
-			return fmt.Errorf("--kind %s: known are %s; and of notes %s", k, strings.Join(eventKinds(), ", "), strings.Join(notes, ", "))
+			return fmt.Errorf("--kind %s: known are %s, log; and of notes %s", k, strings.Join(eventKinds(), ", "), strings.Join(notes, ", "))
 		}
 	}
 	return nil
@@ -96,13 +101,16 @@ func (t *Tracer) Wants() sim.Kinds {
 	if t.kinds == 0 || t.op != nil {
 		return 1<<len(eventKinds()) - 1
 	}
-	return t.kinds
+	return t.kinds &^ external.OnLog
 }
 
 // Observe prints an event that passes every filter.
 func (t *Tracer) Observe(e *sim.Event) {
 	if t.To > 0 && e.Key.At > t.To || t.Key != nil && e.Key.Compare(*t.Key) > 0 {
 		t.past = true
+		return
+	}
+	if e.Kind == sim.OnPanic && e.What == external.StopRule { // not an event of the run
 		return
 	}
 	if t.op != nil && !t.mentionsOp(cmp.Or(t.frames.Whole(e), e)) { // a signature may span two fragments

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/lifegraph-os/lgos-sim/internal/cbortext"
+	"github.com/lifegraph-os/lgos-sim/internal/external"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -13,6 +14,9 @@ const maxTraced = 300
 
 // Line formats an event as the tracer prints it.
 func (t *Tracer) Line(e *sim.Event) string {
+	if e.Kind == sim.OnPanic && e.What == external.CrashRule {
+		return fmt.Sprintf("%s host %d.%d crashed: %s", e.ID(), e.Host, e.Life, e.What)
+	}
 	if t.External {
 		return sim.FormatEvent(e) + content(e)
 	}

@@ -48,7 +48,7 @@ func (f *bisectFlags) run(cmd *cobra.Command, arg string) error {
 	if f.Good == "" {
 		return errors.New("--good is required: name a revision or a release whose node does not fail, as in --good v0.2")
 	}
-	t, err := f.replay.findPlan(arg)
+	t, err := f.replay.findPlan(cmd, arg)
 	if err != nil {
 		return err
 	}

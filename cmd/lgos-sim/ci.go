@@ -134,6 +134,9 @@ func (f *ciFlags) test(cmd *cobra.Command, p *printer, args []string) (*ci.Repor
 		return nil, err
 	}
 	err := f.options(cmd.ErrOrStderr(), args)
+	if err == nil && f.plans != "" {
+		err = f.findPrograms(cmd)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -309,6 +312,24 @@ func (f *ciFlags) options(stderr io.Writer, args []string) (err error) {
 		f.Plans = nil // only now, since a known failure may name a built-in plan
 	}
 	return err
+}
+
+// findPrograms points the regression plans of external nodes at their programs.
+func (f *ciFlags) findPrograms(cmd *cobra.Command) error {
+	for i, p := range f.Plans {
+		plan, err := scenarios.ReadPlan(p.File, p.Text)
+		if err != nil || !scenarios.IsExternal(plan.Scenario) {
+			continue // the replay reports a broken plan
+		}
+		err = findProgram(cmd, plan, p.File)
+		if err == nil {
+			f.Plans[i].Text, err = plan.Bytes()
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // publish tells the system that runs this.

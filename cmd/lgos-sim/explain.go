@@ -42,7 +42,7 @@ both builds behave the same; 3 usage or setup error.`,
   lgos-sim explain roles-change@3 --compare HEAD~1`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			t, err := findRun(args[0])
+			t, err := findRunnable(cmd, args[0])
 			if err != nil {
 				return err
 			}

@@ -62,7 +62,7 @@ run itself fails or has no points, or a try was undecided or interrupted; 3 usag
 }
 
 func (f *exploreFlags) run(cmd *cobra.Command, arg string) error {
-	t, err := f.replay.findPlan(arg)
+	t, err := f.replay.findPlan(cmd, arg)
 	if err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"github.com/lifegraph-os/lgos-sim/internal/derived"
@@ -26,9 +27,9 @@ func (f *replayFlags) addForSeed(fs *pflag.FlagSet) {
 	f.against.add(fs)
 }
 
-// findPlan is findRun, and generates the plan of a NAME@SEED.
-func (f *replayFlags) findPlan(arg string) (*target, error) {
-	t, err := findRun(arg)
+// findPlan is findRunnable, and generates the plan of a NAME@SEED.
+func (f *replayFlags) findPlan(cmd *cobra.Command, arg string) (*target, error) {
+	t, err := findRunnable(cmd, arg)
 	if err != nil {
 		return nil, err
 	}

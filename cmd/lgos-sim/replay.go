@@ -90,7 +90,7 @@ func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
 	if isRecording(arg) {
 		return f.replayRecording(cmd, arg)
 	}
-	t, err := findRun(arg)
+	t, err := findRunnable(cmd, arg)
 	if err != nil {
 		return err
 	}

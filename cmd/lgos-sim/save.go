@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/external"
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -35,7 +36,7 @@ func (f *runFlags) checkOutputs(jobs []job, out string, inputs []string) error {
 
 // writtenByRun reports whether a run may write a file of this name into its folder.
 func writtenByRun(name string) bool {
-	return slices.Contains([]string{results.FileName, results.PlanName, results.ReportName, hashesName}, name) ||
+	return slices.Contains([]string{results.FileName, results.PlanName, results.ReportName, hashesName, external.LogName}, name) ||
 		strings.HasPrefix(name, "linearizability.") || slices.Contains([]string{".recording", ".pprof"}, filepath.Ext(name))
 }
 
@@ -105,6 +106,10 @@ func (f *runFlags) finish(p *printer, finished []jobResult, out string, several 
 		} else {
 			p.run(records[0], finished[0].replay)
 			fmt.Fprintln(p, "record  "+filepath.Join(finished[0].dir, results.FileName))
+			log := filepath.Join(finished[0].dir, external.LogName)
+			if info, err := os.Stat(log); err == nil && info.Size() > 0 {
+				fmt.Fprintln(p, "log     "+log)
+			}
 		}
 		fmt.Fprintln(p, "report  "+report)
 	}

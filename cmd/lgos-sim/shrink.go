@@ -66,7 +66,7 @@ func (f *shrinkFlags) run(cmd *cobra.Command, arg string) error {
 	if f.Tries <= 0 {
 		return fmt.Errorf("--tries %d: give the maximum number of runs, such as 200", f.Tries)
 	}
-	t, err := f.replay.findPlan(arg)
+	t, err := f.replay.findPlan(cmd, arg)
 	if err != nil {
 		return err
 	}
@@ -135,11 +135,11 @@ func (f *shrinkFlags) writeStory(p *printer, status *statusLine, s *search.Shrun
 	if err != nil {
 		return err
 	}
-	err = writeInto(file, derived.WithChecksum(story.Text))
+	err = writeInto(file, derived.WithChecksum(story.TextIn(filepath.Dir(file))))
 	if err != nil {
 		return err
 	}
 	p.row("story   ", fmt.Sprintf("%s; fails in the same way with %d of the first %d seeds", plural(story.Steps, "step"), story.Failing, story.Seeds))
-	fmt.Fprintf(p, "run     lgos-sim run %s --seed %d\n", shell.Path(file), story.Seed)
+	fmt.Fprintln(p, withExec(fmt.Sprintf("run     lgos-sim run %s --seed %d", shell.Path(file), story.Seed)))
 	return nil
 }

@@ -293,6 +293,8 @@ func conclusion(r *results.Record, failed []string) string {
 		return "the watchdog ended the run; if the call is only slow, raise LGOS_HANG_LIMIT"
 	case r.Problem.Code == string(sim.Livelock):
 		return "virtual time stopped advancing"
+	case r.Problem.Crashed():
+		return "a node crashed: " + r.Problem.Subject
 	case r.Broke != "":
 		return "a process panicked, or an invariant of a node or of the simulator broke"
 	case len(failed) > 1 && failed[0] == "compatibility":

@@ -322,6 +322,9 @@ func (f *sweepFlags) runOnly(ctx context.Context, p *printer, o *search.SweepOpt
 		return p.conclude(rec, varied)
 	}
 	err = rec.Save(dir, out.Plan)
+	for name, content := range out.Evidence {
+		err = firstError(err, results.WriteFile(filepath.Join(dir, name), content))
+	}
 	if err != nil { // the verdict stands, also in a read-only folder
 		p.row("note    ", fmt.Sprintf("the plan was not saved: %v; choose another folder with --out", err))
 	} else {

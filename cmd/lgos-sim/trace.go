@@ -25,7 +25,8 @@ func newTrace() *cobra.Command {
 		Short: "Replay a run and print its events, one per line",
 		Long: `trace replays a run and prints the events that match all the filters. A line has the event's id
 (TIME/SENDER/NUMBER.INDEX), the host and its boot number, and then <- for an input or -> for an
-effect. Pass an event's id to replay --until to see the host's state at that point.
+effect. Pass an event's id to replay --until to see the host's state at that point. What an
+external node writes to standard error has the kind log.
 
 Timers, commits, jobs and requests have numeric ids. Add --names to print their names instead.
 
@@ -88,7 +89,7 @@ recording of a real tab or beacon, or a folder of them, with the hosts that veri
 
 // traceRun shows the events of a simulated run to a tracer, until that has seen enough or the output has failed.
 func (f *replayFlags) traceRun(cmd *cobra.Command, arg string, hosts []string, tracer *scenarios.Tracer, failed func() bool) error {
-	t, err := findRun(arg)
+	t, err := findRunnable(cmd, arg)
 	if err != nil {
 		return err
 	}

@@ -104,7 +104,7 @@ func (f *replayFlags) viewerOf(cmd *cobra.Command, arg string) (func() (*view.Vi
 			return v, err
 		}, f.checkForRecording(cmd)
 	}
-	t, err := findRun(arg)
+	t, err := findRunnable(cmd, arg)
 	if err != nil {
 		return nil, err
 	}

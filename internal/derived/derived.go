@@ -18,7 +18,7 @@ import (
 
 var (
 	// generatedName matches the files beside a record that nobody edits.
-	generatedName = regexp.MustCompile(`^(report\.html|events\.gz|host-\d+\.recording|(cpu|heap)\.pprof|` +
+	generatedName = regexp.MustCompile(`^(report\.html|events\.gz|nodes\.log|host-\d+\.recording|(cpu|heap)\.pprof|` +
 		`linearizability\.(tsv|html)|explain\.(html|txt)|unshrunk\.yaml)$`)
 	// editableName matches those that a user may have written or edited. They are derived only with a valid checksum.
 	editableName = regexp.MustCompile(`^(shrunk|story|explored-\d+)(-again)*\.yaml$`)

@@ -27,7 +27,6 @@ type Log struct {
 	waiting map[sim.HostID][]stepOutput // the parallel engine shows events some time after their steps
 	input   sim.Event                   // the latest that was observed
 	text    []byte
-	cut     bool // text has lost its beginning
 }
 
 // stepOutput is what one step wrote.
@@ -103,9 +102,8 @@ func (l *Log) write(e sim.Event, lines []string) {
 			l.Line(&e)
 		}
 	}
-	if len(l.text) > maxLog {
-		_, l.text, _ = bytes.Cut(l.text[len(l.text)-maxLog:], []byte("\n"))
-		l.cut = true
+	if len(l.text) > 2*maxLog {
+		l.text = LogTail(l.text, maxLog)
 	}
 }
 
@@ -113,9 +111,14 @@ func (l *Log) write(e sim.Event, lines []string) {
 func (l *Log) Text() []byte {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	text := []byte{}
-	if l.cut {
-		text = fmt.Appendf(text, "… the last %d MiB follow; lgos-sim trace --kind log prints all\n", maxLog>>20)
+	return LogTail(l.text, maxLog)
+}
+
+// LogTail returns the lines in the last bytes of a log, after one that says so if there were more.
+func LogTail(log []byte, most int) []byte {
+	if len(log) <= most {
+		return log
 	}
-	return append(text, l.text...)
+	_, tail, _ := bytes.Cut(log[len(log)-most:], []byte("\n"))
+	return append([]byte("… earlier lines are left out; lgos-sim trace --kind log prints all\n"), tail...)
 }

@@ -169,8 +169,12 @@ func (x *explainer) chooseWatched(s *subject, t *trace, wrong int32) {
 	}
 }
 
-// panicChecker takes the place of a checker's name if a process panicked.
-const panicChecker = "panic"
+// These take the place of a checker's name if a process ended the run, as in search.Kind.
+const (
+	panicChecker  = "panic"
+	crashChecker  = results.Crash
+	breachChecker = "ledger" // an external node broke the protocol, or reported a violation
+)
 
 // chooseVerdict picks the violation to explain: the one that the options name, or that the plan was shrunk for, or else
 // the earliest.
@@ -196,14 +200,22 @@ func (x *explainer) chooseVerdict() (*results.Verdict, error) {
 	return nil, fmt.Errorf("%w: the outcome is %s: %s", ErrNothing, x.rec.Outcome, x.rec.Why)
 }
 
-// panicked returns a verdict for a process that panicked, in a step or when a checker inspected it, or nil if none did.
-func panicked(r *results.Record) *results.Verdict {
+// aborted returns a verdict for a process that ended the run, in a step or when a checker inspected it, or nil if none did.
+func aborted(r *results.Record) *results.Verdict {
 	p := r.Problem
-	if !p.Panicked() {
+	var name string
+	switch {
+	case p.Panicked():
+		name = panicChecker
+	case p.Crashed():
+		name = crashChecker
+	case p.Code == string(sim.BrokenContract) && p.Event != "":
+		name = breachChecker
+	default:
 		return nil
 	}
 	x := results.Violation{What: r.Broke, At: r.Virtual, Event: p.Event, Hosts: []int{p.Host}}
-	return &results.Verdict{Checker: panicChecker, Outcome: results.Fail, Why: x.What, At: x.At, Event: x.Event, Violations: []results.Violation{x}}
+	return &results.Verdict{Checker: name, Outcome: results.Fail, Why: x.What, At: x.At, Event: x.Event, Violations: []results.Violation{x}}
 }
 
 // earliest returns the violation that the options name, or else the run's first. A panic takes precedence. Among
@@ -215,7 +227,7 @@ func (x *explainer) earliest(r *results.Record) (best *results.Verdict) {
 	if x.opts.Checker != "" {
 		return failure(r, x.opts.Checker)
 	}
-	if v := panicked(r); v != nil {
+	if v := aborted(r); v != nil {
 		return v
 	}
 	for i := range r.Verdicts {
@@ -250,10 +262,10 @@ func (x *explainer) run(p *scenarios.PlanFile, observe sim.Checker, luck *sim.Pe
 	return o, err
 }
 
-// failure returns the failing verdict of a checker, a property or panicChecker, or nil if there is none.
+// failure returns the failing verdict of a checker, a property or an aborted run, or nil if there is none.
 func failure(r *results.Record, name string) *results.Verdict {
-	if name == panicChecker {
-		return panicked(r)
+	if v := aborted(r); v != nil && v.Checker == name {
+		return v
 	}
 	if v, ok := r.Failure(name); ok {
 		return &v

@@ -37,10 +37,10 @@ func (x *explainer) stability(name string) (s shrunk.Stability, err error) {
 	return s, nil
 }
 
-// recurs reports whether a rerun violates the same property, or panics on the same line.
+// recurs reports whether a rerun violates the same property, or panics or crashes on the same line.
 func (x *explainer) recurs(r *results.Record, name string) bool {
-	if name == panicChecker {
-		return r.Problem.Panicked() && r.Problem.Subject == x.rec.Problem.Subject
+	if v := aborted(x.rec); v != nil && v.Checker == name {
+		return r.Problem.Code == x.rec.Problem.Code && r.Problem.Subject == x.rec.Problem.Subject
 	}
 	return shrunk.Recurs(r, name)
 }

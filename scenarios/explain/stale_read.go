@@ -133,6 +133,10 @@ func (w *storyBuilder) addMissedWrite() {
 		w.conclude("value", "the read shows %s", w.describeClientWrite(source))
 	}
 	missed := history.missedBy(read)
+	if read.Object.Type == clientlog.Counter && len(missed) > 0 {
+		w.conclude("value", "the read shows %d, but the increments that had taken effect add up to %d", cmp.Or(read.Seen...), sumOf(missed))
+		missed = w.t.provenMissing(read, history, missed)
+	}
 	if len(missed) == 0 {
 		return
 	}
@@ -154,7 +158,7 @@ func (w *storyBuilder) addMissedWrite() {
 	w.addCause(Line{At: witness.Return, Host: witness.Host, Text: proof + w.describeClientWrite(write), step: -1, context: true})
 	what := w.describeClientWrite(write)
 	if write.Action == clientlog.Increment && len(missed) > 1 {
-		what = fmt.Sprintf("some of %d increments, such as %s", len(missed), what)
+		what = fmt.Sprintf("at least %d increments, such as %s", len(missed), what)
 	}
 	w.conclude("value", "the read misses %s, which had taken effect %v before the read began%s",
 		what, (read.Call - witness.Return).Round(time.Microsecond), w.describeContact(write, read))

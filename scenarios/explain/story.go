@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
@@ -70,6 +71,11 @@ func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 	}
 	if len(s.hosts) > 0 {
 		w.hosts = append(w.hosts, s.hosts[0])
+	}
+	if s.endsExternalRun() {
+		w.addLastInputs()
+		w.complete(r)
+		return
 	}
 	w.focusOnView()
 	if w.wrong >= 0 && len(s.ops) == 0 {
@@ -310,7 +316,8 @@ func (w *storyBuilder) finish(r *Report) []Line {
 	if w.x.opts.Parted != nil {
 		return w.lines // nothing is violated
 	}
-	return append(w.lines, Line{At: last, Host: host, Text: results.Attribute(w.s.checker, w.s.why), End: true, step: -1})
+	why, _, _ := strings.Cut(w.s.why, "\n  |") // without an external node's output
+	return append(w.lines, Line{At: last, Host: host, Text: results.Attribute(w.s.checker, why), End: true, step: -1})
 }
 
 // hostName names a host, or the run as a whole for host 0.

@@ -83,8 +83,13 @@ func (r *Report) storyRow(n int, l *Line) string {
 
 // endText is the last line of a story.
 func endText(checker string) string {
-	if checker == panicChecker {
+	switch checker {
+	case panicChecker:
 		return "panics"
+	case crashChecker:
+		return "crashes"
+	case breachChecker:
+		return "ends the run"
 	}
 	return "fails the " + checker + " check"
 }

@@ -35,6 +35,7 @@ type trace struct {
 	byzantineInputs  map[int32]string            // kind of Byzantine action, by the step that received its packet
 
 	state      hostSamples
+	inputs     []hostInput
 	attempts   []attempt
 	rounds     writeRounds
 	clientLogs func() []*clientlog.Log
@@ -235,6 +236,9 @@ func (t *trace) onInput(e *sim.Event, h *hostState) {
 	}
 	h.last = i
 	t.steps = append(t.steps, r)
+	if t.subject.endsExternalRun() && e.Host == t.subject.hosts[0] {
+		t.keepInput(e, h)
+	}
 }
 
 // maxTransit is how long a packet may be in flight: a reliable channel retransmits for this long.
@@ -327,21 +331,30 @@ func (t *trace) addMark(m mark) {
 
 // causalPast counts the steps that happened before a step, including itself.
 func (t *trace) causalPast(last int32) (n int) {
-	if last < 0 {
-		return 0
+	for _, precedes := range t.pastOf(last) {
+		if precedes {
+			n++
+		}
 	}
-	seen := make([]bool, last+1)
+	return n
+}
+
+// pastOf returns, for each step, whether it is a given one or happened before that.
+func (t *trace) pastOf(last int32) []bool {
+	seen := make([]bool, len(t.steps))
+	if last < 0 {
+		return seen
+	}
 	seen[last] = true
 	for i := last; i >= 0; i-- { // causes have smaller indexes
 		if !seen[i] {
 			continue
 		}
-		n++
 		for _, c := range [...]int32{t.steps[i].before, t.steps[i].from} {
 			if c >= 0 {
 				seen[c] = true
 			}
 		}
 	}
-	return n
+	return seen
 }

@@ -4,16 +4,20 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/external"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
+// Crash takes the place of a checker's name if the process of an external node ended.
+const Crash = results.Crash
+
 // Kind identifies a failure. Two runs that fail with the same kind are taken to show the same bug.
 type Kind struct {
-	Checker string // a checker's name, Ledger or Panic
+	Checker string // a checker's name, Ledger, Panic or Crash
 	// Reason is the id of the violated property, or empty if the checker declares none. For Panic it is the source line,
-	// and for Ledger the code and the subject of the run's problem.
+	// for Crash the exception and its line, and for Ledger the code and the subject of the run's problem.
 	Reason string
 }
 
@@ -38,7 +42,7 @@ func KindOf(checker, why string) Kind {
 }
 
 // Failures lists why a run fails: the first violation of each failing checker, and any problem of the run itself.
-// Failures that the scenario expects come last.
+// A crash comes first, and failures that the scenario expects come last.
 func Failures(r *results.Record) []Kind {
 	var unexpected, expected []Kind
 	for _, v := range r.Verdicts {
@@ -50,7 +54,9 @@ func Failures(r *results.Record) []Kind {
 			unexpected = append(unexpected, k)
 		}
 	}
-	if k, ok := problemKind(r); ok {
+	if k, ok := problemKind(r); k.Checker == Crash {
+		unexpected = slices.Insert(unexpected, 0, k)
+	} else if ok {
 		unexpected = append(unexpected, k)
 	}
 	return append(unexpected, expected...)
@@ -61,6 +67,8 @@ func problemKind(r *results.Record) (Kind, bool) {
 	switch p := r.Problem; {
 	case p.Panicked():
 		return Kind{Panic, p.Subject}, true
+	case p.Crashed():
+		return Kind{Crash, p.Subject}, true
 	case r.Broke != "" || r.Outcome == results.Invalid:
 		return Kind{Ledger, strings.TrimSpace(p.Code + " " + p.Subject)}, true
 	}
@@ -104,7 +112,7 @@ func (k Kind) violation(r *results.Record) results.Violation {
 }
 
 // recordedIn reports whether a stored record shows this failure. The record may be of another build, so the line of a
-// panic is not compared. A record of layout 1 has no properties and does not tell a panic from a broken invariant.
+// panic or a crash is not compared. A record of layout 1 has no properties and does not tell a panic from a broken invariant.
 func (k Kind) recordedIn(r *results.Record) bool {
 	if v, ok := r.Failure(k.Checker); ok {
 		_, violated := v.Focus(k.Reason)
@@ -115,6 +123,11 @@ func (k Kind) recordedIn(r *results.Record) bool {
 		return false
 	case r.Problem == results.Problem{}:
 		return k.Checker == Ledger || k.Checker == Panic && r.Broke != ""
+	case r.Problem.Subject == external.CrashRule: // up to v0.4, all crashes were one broken contract
+		return k.Checker == Crash
+	case k.Checker == Crash:
+		const digits = "0123456789"
+		return strings.TrimRight(k.Reason, digits) == strings.TrimRight(was.Reason, digits)
 	default:
 		return k == was || k.Checker == Panic && was.Checker == Panic
 	}

@@ -27,6 +27,8 @@ type Story struct {
 	Steps int
 
 	Seeds, Failing int // it was run with the seeds from 1 to Seeds, and fails with Failing of them
+
+	programFolder string // of external nodes
 }
 
 const (
@@ -54,6 +56,9 @@ type storyWriter struct {
 	tries  int
 	events uint64 // limit of each run
 
+	filler      scenarios.Step // for external nodes, in place of a sign-in
+	keepsGroups bool           // hosts get no groups of their own, since an external node may read the names
+
 	custom []scenarios.Fault // of extensions. They stay as written, since only their code knows what a window means
 }
 
@@ -63,13 +68,21 @@ func WriteStory(shrunk *Shrunk, o Shrinking) (*Story, error) {
 	if o.Context == nil {
 		o.Context = context.Background()
 	}
-	if scenarios.IsExternal(shrunk.Plan.Scenario) {
+	isExternal := scenarios.IsExternal(shrunk.Plan.Scenario)
+	if isExternal && shrunk.kind.Checker == "history" {
 		return nil, fmt.Errorf("%w: the checker history does not read the steps of external nodes", ErrNoStory)
 	}
 	o.Tries = cmp.Or(o.Tries, shrinkRuns)
 	w := &storyWriter{o: o, kind: shrunk.kind, trials: shrunk.trials, events: cmp.Or(shrunk.Plan.Bound, max(8*shrunk.Record.Events, 1<<20))}
 	w.custom = extensionFaults(&cmp.Or(shrunk.original, shrunk.Plan).Scenario)
+	if isExternal {
+		w.filler = externalFiller(cmp.Or(shrunk.original, shrunk.Plan))
+	}
 	err := w.beginWith(shrunk.Plan)
+	if isExternal && errors.Is(err, ErrNoStory) {
+		w.keepsGroups = true
+		err = w.beginWith(shrunk.Plan)
+	}
 	// A shrunk plan has no request to spare, so the slightly different times of steps may lose its failure.
 	mayRetry := shrunk.original != nil && shrunk.Before.Hosts <= maxRetryHosts && shrunk.Before.Requests > shrunk.After.Requests
 	if errors.Is(err, ErrNoStory) && mayRetry && w.beginWith(shrunk.original) == nil {
@@ -97,7 +110,7 @@ func (w *storyWriter) beginWith(p *scenarios.PlanFile) error {
 
 // transcribe runs the plan for the first draft, and returns the number of requests that no step can make.
 func (w *storyWriter) transcribe(p *scenarios.PlanFile) (omitted int, err error) {
-	w.cast, err = newCast(p)
+	w.cast, err = newCast(p, w.keepsGroups)
 	if err != nil {
 		return 0, err
 	}
@@ -113,6 +126,7 @@ func (w *storyWriter) transcribe(p *scenarios.PlanFile) (omitted int, err error)
 		return 0, err
 	}
 	s = w.cast.apply(s)
+	s.NodeRange = nil
 	s.About, s.Work, s.Faults, s.Expect, s.Published = "", nil, nil, nil, nil
 	s.Waive = slices.DeleteFunc(slices.Clone(s.Waive), func(x scenarios.Waiver) bool { return x.Property == "" })
 	s.Duration = p.Plan.End // clients may go on into the quiescent period
@@ -142,8 +156,11 @@ func (w *storyWriter) withCharterVersion(p *scenarios.PlanFile) *scenarios.PlanF
 	return p
 }
 
-// firstSignIn returns a step that only signs in a user, an honest one if possible.
+// firstSignIn returns a step that only signs in a user, an honest one if possible. External nodes have no users.
 func (w *storyWriter) firstSignIn(s *scenarios.Scenario) scenarios.Step {
+	if spec.External(s) {
+		return w.filler
+	}
 	i := slices.IndexFunc(s.Groups, func(g scenarios.Group) bool { return g.Liar == nil && !spec.Nodeless(&g) })
 	name := s.Groups[max(i, 0)].Name
 	return scenarios.Step{At: time.Second, By: name, Do: "sign_in", With: map[string]any{"seed": name}, Reply: []string{script.AnyReply}}
@@ -323,6 +340,9 @@ func (w *storyWriter) finish() (*Story, error) {
 	}
 	w.o.Context = context.WithoutCancel(w.o.Context) // after Ctrl-C the story so far is still checked
 	story := &Story{Steps: len(s.Steps), Seeds: max(checkedSeeds, int(w.seed))}
+	if spec.External(s) {
+		story.programFolder = s.DataFolder
+	}
 	for seed := range uint64(story.Seeds) {
 		p, r, err := w.run(w.cur, seed+1)
 		if err != nil {

@@ -27,15 +27,17 @@ func userNames() []string {
 	return []string{"ann", "bob", "cat", "dan", "eve", "fay", "gus", "hal", "ivy", "jon", "kim", "lee"}
 }
 
-func newCast(p *scenarios.PlanFile) (*cast, error) {
+func newCast(p *scenarios.PlanFile, keepsGroups bool) (*cast, error) {
 	stage, err := p.Stage()
 	if err != nil {
 		return nil, err
 	}
 	c := &cast{stage: stage, names: make([]string, len(stage.Hosts))}
-	c.restoreNeededHosts(&p.Scenario)
-	// Steps and assertions may already name a host by its group.
-	keepsNames := len(p.Scenario.Assert)+len(script.StepsOf(&p.Plan)) > 0
+	if !stage.External {
+		c.restoreNeededHosts(&p.Scenario)
+	}
+	// Steps, assertions and external nodes may already name a host by its group.
+	keepsNames := stage.External || len(p.Scenario.Assert)+len(script.StepsOf(&p.Plan)) > 0
 	taken, users := spec.GroupNames(&p.Scenario), 0
 	for _, g := range p.Scenario.Groups {
 		hosts := c.hostsOf(g.Name)
@@ -43,7 +45,7 @@ func newCast(p *scenarios.PlanFile) (*cast, error) {
 		switch {
 		case len(hosts) == 0 || c.names[hosts[0]-1] != "": // an earlier group has the same name
 			continue
-		case spec.Nodeless(&g) || g.Liar != nil && !hasClient:
+		case keepsGroups, spec.Nodeless(&g), g.Liar != nil && !hasClient:
 			c.add(g, hosts...)
 			continue
 		}

@@ -12,7 +12,9 @@ import (
 
 // simplify rounds the times, and drops the fields, hosts and settings that the failure does not need.
 func (w *storyWriter) simplify() {
-	w.removeFields()
+	if !w.cast.stage.External { // once it is fixed, an external node may need the fields that it did not reach
+		w.removeFields()
+	}
 	w.removeSteps()
 	w.roundTimes()
 	w.edit(func(s *scenarios.Scenario) { s.Rates = nil })

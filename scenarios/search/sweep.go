@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/external"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
@@ -266,7 +267,12 @@ func (w *sweep) store(r *SweepRun) error {
 			return err
 		}
 	}
-	r.Record, r.Plan = nil, nil
+	if keep && len(r.Log) > 0 {
+		if err := results.WriteFile(filepath.Join(r.Dir, external.LogName), r.Log); err != nil {
+			return err
+		}
+	}
+	r.Record, r.Plan, r.Log = nil, nil, nil
 	return w.history.add(r)
 }
 

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/external"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -42,7 +43,8 @@ type SweepRun struct {
 	Names  []string        // names of the features; released, like Record and Plan, once the history has the run
 	Record *results.Record // only for a finding
 	Plan   []byte
-	hung   bool // it left a goroutine spinning in this process
+	Log    []byte // of a finding with external nodes: the end of their standard error
+	hung   bool   // it left a goroutine spinning in this process
 
 	// The remaining fields are set for a run that a worker pool did.
 	Worker string
@@ -189,9 +191,13 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 		run.Record, run.Plan = nil, nil
 	} else {
 		run.Sort = sortOf(run)
+		run.Log = external.LogTail(o.Evidence[external.LogName], maxFindingLog)
 	}
 	return run, run.Took, away, nil
 }
+
+// maxFindingLog limits SweepRun.Log, which travels in a worker's result.
+const maxFindingLog = 128 << 10
 
 // Only does the run of one recipe, and reports whether it was generated or differs from its scenario in more than its
 // seeds. stop is as in scenarios.Settings. If the simulator panics, the outcome has only a record and perhaps a plan.

@@ -53,6 +53,9 @@ const stepResolution = time.Millisecond
 // group that each host is to have in the story. A step of the plan stays as it is. omitted counts the requests that no step can
 // make: those that are not maps with a name, or come from a host that does not have a group to itself.
 func (t *Transcript) Steps(env *Env, plan *sim.Plan) (steps []Step, omitted int) {
+	if env.External {
+		return t.externalSteps(env, plan)
+	}
 	x := &transcriber{env: env, users: map[[keyBytes]byte]string{}, ops: map[[keyBytes]byte]source{}, shown: map[string]source{}}
 	x.latest = map[sim.HostID]stepTime{}
 	for _, h := range env.Hosts {
@@ -79,6 +82,39 @@ func (t *Transcript) Steps(env *Env, plan *sim.Plan) (steps []Step, omitted int)
 	}
 	slices.SortStableFunc(steps, func(a, b Step) int { return cmp.Compare(a.At, b.At) })
 	markInvalid(env, steps)
+	return steps, omitted
+}
+
+// externalSteps is Steps for external nodes, whose requests have no ids. A host that shares its group is named by the number
+// that it has without the absent hosts.
+func (t *Transcript) externalSteps(env *Env, plan *sim.Plan) (steps []Step, omitted int) {
+	names := map[sim.HostID]string{}
+	for _, h := range env.Hosts {
+		if h.Absent {
+			continue
+		}
+		name := h.Group
+		if _, err := env.host(name); err != nil {
+			name = strconv.Itoa(len(names) + 1)
+		}
+		names[h.ID] = name
+	}
+	for _, p := range StepsOf(plan) {
+		p.By, p.Line = names[p.Host], 0
+		steps = append(steps, p.Step)
+	}
+	for _, c := range t.requests {
+		do, fields := decodeRequest(c.body)
+		switch {
+		case Owns(plan.Scripts[c.request>>32-1].Kind):
+		case do == "":
+			omitted++
+		default:
+			at := (c.At + stepResolution - 1).Truncate(stepResolution)
+			steps = append(steps, Step{At: at, By: names[c.Host], Do: do, With: fields, Reply: []string{AnyReply}})
+		}
+	}
+	slices.SortStableFunc(steps, func(a, b Step) int { return cmp.Compare(a.At, b.At) })
 	return steps, omitted
 }
 

@@ -177,7 +177,7 @@ func planName(file string) string { return strings.TrimSuffix(filepath.Base(file
 
 // Judges lists the checker names that a known failure may use, including those for failures of the run itself.
 func Judges() []string {
-	return append(search.Judges(), script.StepsChecker, script.AssertionsChecker, search.Ledger, search.Panic, "determinism", "run")
+	return append(search.Judges(), script.StepsChecker, script.AssertionsChecker, search.Ledger, search.Panic, search.Crash, "determinism", "run")
 }
 
 var hexadecimal = regexp.MustCompile(`^[0-9a-f]{7,64}$`)

@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/external"
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -250,7 +252,7 @@ func (r *runner) save(f *Find, plan *scenarios.PlanFile, whole []byte, rec *resu
 		if left, err = f.Shrunk.Bytes(f.Run); err != nil {
 			return err
 		}
-		o, err := plan.Run(scenarios.Settings{Limits: scenarios.Limits{MaxEvents: search.SweepEvents}})
+		o, err := savingLog(plan, f.Dir)(scenarios.Settings{Limits: scenarios.Limits{MaxEvents: search.SweepEvents}})
 		if err != nil {
 			return err
 		}
@@ -275,6 +277,21 @@ func (r *runner) save(f *Find, plan *scenarios.PlanFile, whole []byte, rec *resu
 	return r.explain(f, plan, rec, share)
 }
 
+// savingLog returns a function that runs a plan, and writes the log of its external nodes to a folder. The log of a run that
+// was stopped is incomplete, and is left out.
+func savingLog(plan *scenarios.PlanFile, dir string) func(scenarios.Settings) (*scenarios.Outcome, error) {
+	return func(set scenarios.Settings) (*scenarios.Outcome, error) {
+		o, err := plan.Run(set)
+		if err != nil || len(o.Evidence[external.LogName]) == 0 || o.Record.Outcome == results.Unknown {
+			return o, err
+		}
+		if err := os.MkdirAll(dir, 0o755); err != nil {
+			return nil, err
+		}
+		return o, results.WriteFile(filepath.Join(dir, external.LogName), o.Evidence[external.LogName])
+	}
+}
+
 // Points in time and seeds per point for the likelihood, which is computed only if there is time.
 const (
 	moments = 8
@@ -297,7 +314,7 @@ func (r *runner) explain(f *Find, plan *scenarios.PlanFile, rec *results.Record,
 	}
 	o.Set.Limits.MaxMem = r.MaxMem
 	o.Set.Stop = stopWith(ctx, "its share of the budget was used up")
-	story, err := explain.Run(plan.Run, o)
+	story, err := explain.Run(savingLog(plan, f.Dir), o)
 	if err != nil { // the finding is reported without an explanation
 		f.Untold = err.Error()
 		return nil

@@ -151,7 +151,7 @@ func (f *Fleet) Take(ctx context.Context) (*search.SweepRun, func() error, error
 			}
 			run := r.run()
 			if r.Find != "" {
-				run.Record, run.Plan = r.record, r.plan
+				run.Record, run.Plan, run.Log = r.record, r.plan, r.Log
 			}
 			f.mu.Lock()
 			delete(f.pending, r.Number)

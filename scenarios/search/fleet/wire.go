@@ -106,6 +106,7 @@ type result struct {
 	Find     string          `json:"find,omitempty"` // object store directory with the plan and record
 
 	Cases search.CaseTally `json:"cases,omitempty"`
+	Log   []byte           `json:"log,omitempty"`
 
 	recipe search.Recipe
 	record *results.Record
@@ -116,7 +117,7 @@ func newResult(session, find string, r *search.SweepRun) *result {
 	return &result{
 		Session: session, Number: r.Number, Recipe: r.Recipe.String(), Worker: r.Worker, Scenario: r.Scenario, Seed: r.Seed, Luck: r.Luck, Nodes: r.Nodes,
 		Outcome: r.Outcome, Checker: r.Checker, Why: r.Why, Sort: r.Sort, Digest: r.Digest, Events: r.Events, Virtual: r.Virtual, Took: r.Took, Bare: r.Bare,
-		Around: r.Around, Spent: r.Spent, Repeated: r.Repeated, Names: r.Names, Data: r.Data, Find: find, Warnings: r.Warnings, Cases: r.Cases,
+		Around: r.Around, Spent: r.Spent, Repeated: r.Repeated, Names: r.Names, Data: r.Data, Find: find, Warnings: r.Warnings, Cases: r.Cases, Log: r.Log,
 	}
 }
 

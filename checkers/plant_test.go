@@ -557,8 +557,8 @@ func TestLinksThatCannotBe(t *testing.T) {
 		deed  sim.Event
 		words string
 	}{
-		{membership.NewOverlay(truth), sim.Event{Kind: sim.OnNote, Effect: &step.Note{Kind: step.NoteNeighbour, Peer: 2, N: 9}}, "overlay/live-connections:"},
-		{resources.NewBounds(truth), sim.Event{Kind: sim.OnSend, Effect: &step.Send{Conn: 1, Bytes: make([]byte, step.SendLimit+1)}}, "bytes waiting"},
+		{membership.NewOverlay(truth, model.NewConnections(truth)), sim.Event{Kind: sim.OnNote, Effect: &step.Note{Kind: step.NoteNeighbour, Peer: 2, N: 9}}, "overlay/live-connections:"},
+		{resources.NewBounds(truth, model.NewConnections(truth)), sim.Event{Kind: sim.OnSend, Effect: &step.Send{Conn: 1, Bytes: make([]byte, step.SendLimit+1)}}, "bytes waiting"},
 	} {
 		for _, e := range []sim.Event{{Kind: sim.OnBoot, Input: &step.Boot{}}, {Kind: sim.OnConnUp, Input: &step.ConnUp{Conn: 1, Peer: 2}}, c.deed} {
 			e.Host, e.Key.At = 1, time.Second

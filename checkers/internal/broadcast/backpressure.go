@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -41,9 +42,8 @@ func priorityName(priority int) string {
 	return [numPriorities]string{"changes of rights", "small operations", "large operations"}[priority]
 }
 
-// sender holds the open connections of one host since its last boot.
+// sender is the state of one host since its last boot.
 type sender struct {
-	links   container.ConnTable[outLink]
 	blocked int // links without credit
 
 	// readyAt is when the host last had a reason to send each operation. It is kept only while a link is blocked.
@@ -52,7 +52,7 @@ type sender struct {
 
 // outLink is the sending side of an open connection.
 type outLink struct {
-	peer      sim.HostID
+	model.ConnState
 	spent     int                          // bytes sent, less the credit that Drained returned
 	sentAt    [numPriorities]time.Duration // when an operation of each priority was last sent
 	heldSince [numPriorities]time.Duration // when the last one that was held back had become ready
@@ -71,27 +71,17 @@ func (s *sender) spend(l *outLink, bytes int) {
 	}
 }
 
-func (s *sender) close(c step.Conn) {
-	if l := s.links.Get(c); l != nil {
+// trackCredit records the events that end or drain connections.
+func (c *Conservation) trackCredit(e *sim.Event) {
+	s := &c.senders[e.Host]
+	for _, l := range model.StatesOf[outLink](c.Conns.Record(e).Ended) {
 		s.spend(l, -l.spent)
-		s.links.Remove(c)
 	}
-}
-
-// trackLinks records the events that open, close or drain connections.
-func (p *backpressure) trackLinks(e *sim.Event) {
-	switch s := &p.senders[e.Host]; e.Kind {
+	switch e.Kind {
 	case sim.OnBoot:
 		*s = sender{}
-	case sim.OnConnUp:
-		in := e.Input.(*step.ConnUp)
-		s.links.Add(in.Conn).peer = sim.HostOf(in.Peer)
-	case sim.OnConnDown:
-		s.close(e.Input.(*step.ConnDown).Conn)
-	case sim.OnClose:
-		s.close(e.Effect.(*step.Close).Conn)
 	case sim.OnDrained:
-		s.spend(s.links.Get(e.Input.(*step.Drained).Conn), -step.SendCredit)
+		s.spend(model.StateOf[outLink](c.Conns.Open(e.Host, e.Input.(*step.Drained).Conn)), -step.SendCredit)
 	}
 }
 
@@ -120,7 +110,7 @@ func (p *backpressure) markDue(e *sim.Event, b *broadcast) {
 func (p *backpressure) markSent(e *sim.Event, l *outLink, b *broadcast) {
 	for i := range p.due {
 		if p.dueStep == e.Key && p.due[i].broadcast == b {
-			p.due[i].sentTo.Add(int(l.peer))
+			p.due[i].sentTo.Add(int(l.Peer))
 		}
 	}
 }
@@ -128,7 +118,7 @@ func (p *backpressure) markSent(e *sim.Event, l *outLink, b *broadcast) {
 // blockDue handles a link that has run out of credit, which holds back the step's broadcasts that it has not carried yet.
 func (p *backpressure) blockDue(e *sim.Event, l *outLink) {
 	for _, b := range p.due {
-		if p.dueStep == e.Key && !b.sentTo.Has(int(l.peer)) {
+		if p.dueStep == e.Key && !b.sentTo.Has(int(l.Peer)) {
 			b.blocked = true
 		}
 	}
@@ -152,10 +142,10 @@ func (c *Conservation) checkPriority(e *sim.Event, l *outLink, b *broadcast, siz
 	c.props.priorityOrder.Check()
 	for lower := priority + 1; lower < numPriorities; lower++ {
 		if l.sentAt[lower] > since {
-			v := report.On(e, e.Host, l.peer).Ops(b.op.ID).Want("%s first", priorityName(priority))
+			v := report.On(e, e.Host, l.Peer).Ops(b.op.ID).Want("%s first", priorityName(priority))
 			c.props.priorityOrder.Fail(v.Got("%s at %v", priorityName(lower), l.sentAt[lower]),
 				"host %d held operation %s (%s) back from host %d from %v on, and sent a less urgent one",
-				e.Host, b.op, b.op.Kind, l.peer, since)
+				e.Host, b.op, b.op.Kind, l.Peer, since)
 		}
 	}
 	if priority > rightsPriority && max(l.heldSince[rightsPriority], l.heldSince[priority-1]) > since {

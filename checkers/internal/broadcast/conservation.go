@@ -109,7 +109,7 @@ func (c *Conservation) Name() string { return c.CheckerName }
 
 // Wants implements sim.Checker.
 func (c *Conservation) Wants() sim.Kinds {
-	return c.History.WantedEvents() | sim.OnPacket | sim.OnSend | sim.OnDrained | sim.OnConnUp | sim.OnConnDown | sim.OnClose
+	return c.History.WantedEvents() | sim.OnPacket | sim.OnSend | sim.OnDrained | model.ConnEvents
 }
 
 // Sample implements sim.Checker.
@@ -129,7 +129,7 @@ func (c *Conservation) Observe(e *sim.Event) {
 		return
 	}
 	c.Record(e)
-	c.trackLinks(e)
+	c.trackCredit(e)
 	switch e.Kind {
 	case sim.OnBoot, sim.OnCrash:
 		for _, id := range c.Truth.Host(e.Host).Spaces {
@@ -289,7 +289,7 @@ func (c *Conservation) onPacket(e *sim.Event, frame []byte) {
 
 // onSend checks a frame that an honest host sends.
 func (c *Conservation) onSend(e *sim.Event, out *step.Send) {
-	l := c.senders[e.Host].links.Get(out.Conn)
+	l := model.StateOf[outLink](c.Conns.Open(e.Host, out.Conn))
 	if l == nil || !c.Truth.Host(e.Host).Honest {
 		return
 	}
@@ -299,8 +299,8 @@ func (c *Conservation) onSend(e *sim.Event, out *step.Send) {
 	case gossipClass:
 		c.props.sendCredit.Check()
 		if l.spent >= step.SendCredit { // whoever authored the operations
-			v := report.On(e, e.Host, l.peer).Want("under %d bytes queued", step.SendCredit).Got("%d", l.spent)
-			c.props.sendCredit.Fail(v, "host %d broadcast operations to host %d without send credit", e.Host, l.peer)
+			v := report.On(e, e.Host, l.Peer).Want("under %d bytes queued", step.SendCredit).Got("%d", l.spent)
+			c.props.sendCredit.Fail(v, "host %d broadcast operations to host %d without send credit", e.Host, l.Peer)
 		}
 		c.forEachPayload(f, func(b *broadcast, _ uint64, size int) {
 			b.sent++
@@ -310,7 +310,7 @@ func (c *Conservation) onSend(e *sim.Event, out *step.Send) {
 		})
 	case graftClass, pruneClass:
 		if g := c.overlayOf(decode.ToKey(space)); g != nil {
-			g.setEager(e, l.peer, class == graftClass)
+			g.setEager(e, l.Peer, class == graftClass)
 		}
 	case iwantClass:
 		for n := f.Number(0); n > 0 && len(f.Rest) > 0; n-- {

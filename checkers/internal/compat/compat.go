@@ -7,7 +7,6 @@ import (
 	"math"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -44,7 +43,6 @@ type hostState struct {
 	release  *release // nil before the first boot, and for a Byzantine host
 	up       bool     // it is an honest node and running
 	bootedAt time.Duration
-	conns    container.ConnTable[link]
 	format   uint8 // the newest disk format that any of its boots wrote
 
 	carriers map[decode.Key]*release // by buffered operation: the release that sent it
@@ -68,7 +66,7 @@ func (c *Checker) Name() string { return c.CheckerName }
 
 // Wants implements sim.Checker.
 func (c *Checker) Wants() sim.Kinds {
-	kinds := c.WantedEvents() | sim.OnConnUp | sim.OnConnDown | sim.OnClose | sim.OnPacket
+	kinds := c.WantedEvents() | model.ConnEvents | sim.OnPacket
 	if !c.Truth.AllWork(truth.IntactRecords, truth.Forever) {
 		kinds |= sim.OnCommit
 	}
@@ -81,6 +79,9 @@ func (c *Checker) Observe(e *sim.Event) {
 		return
 	}
 	c.Record(e)
+	if l := model.StateOf[link](c.Conns.Record(e).Opened); l != nil && int(l.Peer) < len(c.hosts) {
+		l.release = c.hosts[l.Peer].release
+	}
 	if e.Kind == sim.OnBoot {
 		c.onBoot(e)
 		return
@@ -94,13 +95,6 @@ func (c *Checker) Observe(e *sim.Event) {
 		c.onCommit(e.Host, e.Effect.(*step.Commit))
 	case sim.OnCrash:
 		c.setUp(e, h, false)
-	case sim.OnConnUp:
-		in := e.Input.(*step.ConnUp)
-		if peer := sim.HostOf(in.Peer); int(peer) < len(c.hosts) {
-			*h.conns.Add(in.Conn) = link{peer: peer, release: c.hosts[peer].release}
-		}
-	case sim.OnConnDown, sim.OnClose:
-		h.conns.Remove(decode.EndedConn(e))
 	case sim.OnPacket:
 		c.onPacket(e, h, e.Input.(*step.Packet))
 	case sim.OnNote:

@@ -11,6 +11,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -22,7 +23,7 @@ const frameDensity = 6
 
 // link is one end of a connection.
 type link struct {
-	peer    sim.HostID
+	model.ConnState
 	release *release // the peer's; nil if it is Byzantine
 	greeted bool     // this end has completed the handshake
 }
@@ -30,6 +31,7 @@ type link struct {
 // packet is the input of a step.
 type packet struct {
 	link
+	peer    sim.HostID
 	key     sim.Key
 	host    sim.HostID
 	conn    step.Conn
@@ -88,8 +90,8 @@ func (c *Checker) onPacket(e *sim.Event, h *hostState, in *step.Packet) {
 	f, p := &c.frames, &c.packet
 	*p = packet{key: e.Key, host: e.Host, conn: in.Conn, bytes: in.Bytes}
 	p.suspect = in.Channel != step.Reliable && !c.Truth.AllWork(truth.IntactPackets, e.Key.At)
-	if l := h.conns.Get(in.Conn); l != nil {
-		p.link = *l
+	if l := model.StateOf[link](c.Conns.Open(e.Host, in.Conn)); l != nil {
+		p.link, p.peer = *l, l.Peer
 	}
 	switch {
 	case !p.crosses(h):
@@ -117,7 +119,7 @@ func (c *Checker) onHandshake(e *sim.Event, h *hostState) {
 	if p == nil {
 		return
 	}
-	if l := h.conns.Get(p.conn); l != nil {
+	if l := model.StateOf[link](c.Conns.Open(e.Host, p.conn)); l != nil {
 		l.greeted = true
 	}
 	if p.crosses(h) {

@@ -118,8 +118,9 @@ func (c *Checker) Observe(e *sim.Event) {
 	if e = c.frames.Whole(e); e == nil {
 		return
 	}
+	change := c.Conns.Record(e)
 	if e.Kind&linkEvents != 0 {
-		c.private.observeLink(e)
+		c.private.observeLink(e, change.Ended)
 		return
 	}
 	c.Record(e)

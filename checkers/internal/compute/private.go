@@ -81,7 +81,6 @@ func (h *taskHost) keepsMany() bool {
 
 // thisBoot is the part of a taskHost that a restart clears.
 type thisBoot struct {
-	peers     []sim.HostID     // by connection
 	applied   container.Bitset // the operations that it has applied, by Operation.Number
 	learnedAt time.Duration    // when it applied the last offer or terms
 	power     *powerStatus
@@ -108,7 +107,7 @@ type thisBoot struct {
 type spaceIdentity struct{ space, identity decode.Key }
 
 // linkEvents are the events that only the checks of private tasks need.
-const linkEvents = sim.OnSend | sim.OnPacket | sim.OnConnUp | sim.OnConnDown | sim.OnClose | sim.OnCommit
+const linkEvents = sim.OnSend | sim.OnPacket | model.ConnEvents&^(sim.OnBoot|sim.OnCrash) | sim.OnCommit
 
 func newPrivateTasks(c *Checker) *privateTasks {
 	return &privateTasks{
@@ -127,7 +126,14 @@ func put[K comparable, V any](m *map[K]V, k K, v V) {
 }
 
 // observeLink handles the linkEvents, of which a large run has many millions.
-func (v *privateTasks) observeLink(e *sim.Event) {
+func (v *privateTasks) observeLink(e *sim.Event, ended []*model.Conn) {
+	for _, conn := range ended {
+		if h := &v.hosts[e.Host]; h.up {
+			v.checkNotIdle(e.Host, e.Key.At)
+			h.serving = slices.DeleteFunc(h.serving, func(s *service) bool { return s.conn == conn.ID }) // no answer can be seen
+			h.dropQueued(conn.ID)
+		}
+	}
 	switch e.Kind {
 	case sim.OnPacket:
 		if in := e.Input.(*step.Packet); decode.IsTaskFrame(in.Bytes) {
@@ -136,20 +142,6 @@ func (v *privateTasks) observeLink(e *sim.Event) {
 	case sim.OnSend:
 		if out := e.Effect.(*step.Send); decode.IsTaskFrame(out.Bytes) {
 			v.onFrame(e, out.Conn, out.Bytes)
-		}
-	case sim.OnConnUp:
-		if h, in := &v.hosts[e.Host], e.Input.(*step.ConnUp); h.up {
-			for int(in.Conn) >= len(h.peers) {
-				h.peers = append(h.peers, 0)
-			}
-			h.peers[in.Conn] = sim.HostOf(in.Peer)
-		}
-	case sim.OnConnDown, sim.OnClose:
-		if h, conn := &v.hosts[e.Host], decode.EndedConn(e); int(conn) < len(h.peers) {
-			v.checkNotIdle(e.Host, e.Key.At)
-			h.serving = slices.DeleteFunc(h.serving, func(s *service) bool { return s.conn == conn }) // no answer can be seen
-			h.peers[conn] = 0
-			h.dropQueued(conn)
 		}
 	case sim.OnCommit:
 		if h := &v.hosts[e.Host]; len(h.poisoned) > 0 {
@@ -161,11 +153,11 @@ func (v *privateTasks) observeLink(e *sim.Event) {
 // onFrame handles a task frame that an honest host sends or receives.
 func (v *privateTasks) onFrame(e *sim.Event, conn step.Conn, frame []byte) {
 	h := &v.hosts[e.Host]
-	if !h.up || int(conn) >= len(h.peers) {
+	if !h.up {
 		return
 	}
 	space, outer, ok := decode.OpenTaskFrame(v.CBOR, frame)
-	peer := h.peers[conn]
+	peer := v.Conns.Peer(e.Host, conn)
 	s := v.SpaceByID[space]
 	if !ok || peer == 0 || s == nil {
 		return

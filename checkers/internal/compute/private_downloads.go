@@ -116,7 +116,7 @@ func (v *privateTasks) checkNotStuck(a *attempt, now time.Duration) {
 	}
 	open := func(host, peer sim.HostID, end linkEnd) bool {
 		h := &v.hosts[host]
-		return h.up && h.life == end.life && h.peers[end.conn] == peer
+		return h.up && h.life == end.life && v.Conns.Peer(host, end.conn) == peer
 	}
 	switch {
 	case !open(t.host, a.peer, x.requester) || !open(a.peer, t.host, x.worker) || x.assignments > maxReconnections:

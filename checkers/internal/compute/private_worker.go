@@ -60,7 +60,7 @@ type suspectStart struct {
 }
 
 func (v *privateTasks) workerReceived(e *sim.Event, h *taskHost, conn step.Conn, space decode.Key, m *decode.TaskMessage) {
-	k := assignKey{h.peers[conn], m.ID}
+	k := assignKey{v.Conns.Peer(e.Host, conn), m.ID}
 	x := h.assigned[k]
 	if s := h.serviceOf(k); s != nil && m.Type == "input" {
 		v.onInput(e, h, s, m)
@@ -79,7 +79,7 @@ func (v *privateTasks) workerReceived(e *sim.Event, h *taskHost, conn step.Conn,
 }
 
 func (v *privateTasks) onAssign(e *sim.Event, h *taskHost, conn step.Conn, s *model.Space, m *decode.TaskMessage) {
-	k := assignKey{h.peers[conn], m.ID}
+	k := assignKey{v.Conns.Peer(e.Host, conn), m.ID}
 	x := &assigned{conn: conn, space: s, user: decode.ToKey(m.User), job: jobOf(&m.Job), size: m.Job.Size, priority: m.Priority, at: e.Key.At}
 	if truth.SchemaIn(v.Truth.Host(e.Host), e.Life) < model.AnalysisSchema {
 		x.priority = min(x.priority, criticalBoost-1)
@@ -237,7 +237,7 @@ func (v *privateTasks) checkNotCancelled(e *sim.Event, x *assigned, requester si
 	switch t := x.attempt.task; {
 	case now <= t.endedAt+v.crossing(requester, e.Host):
 		p.Check()
-	case x.attempt.cancelled || v.hosts[e.Host].peers[x.conn] == 0 || v.Truth.Disturbed(x.attempt.at, now):
+	case x.attempt.cancelled || v.Conns.Open(e.Host, x.conn) == nil || v.Truth.Disturbed(x.attempt.at, now):
 		p.Skip("cancellation on its way")
 	default:
 		p.Check()

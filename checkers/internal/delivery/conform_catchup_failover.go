@@ -66,12 +66,12 @@ func (t *catchUpTracker) forget(h sim.HostID) {
 // for a clock that is off by a tenth.
 func (d *Checker) checkCatchUpPeer(e *sim.Event, out *step.Send) {
 	c, now, timeout := &d.conns.hosts[e.Host], e.Key.At, d.Truth.Node.CatchUp
-	i := c.find(out.Conn)
-	if i < 0 || timeout == 0 {
+	peer := d.Conns.Peer(e.Host, out.Conn)
+	if peer == 0 || timeout == 0 {
 		return
 	}
 	_, space := decode.OpenFrame(out.Bytes)
-	k, peer := hostSpace{e.Host, space}, c.ends[i].peer
+	k := hostSpace{e.Host, space}
 	s := d.catchUps.streaks[k]
 	longStreak := now >= s.since+9*timeout
 	if longStreak {
@@ -123,8 +123,8 @@ func (d *Checker) checkCatchUpPeer(e *sim.Event, out *step.Send) {
 // has completed the handshake and whose connections have not changed for a timeout.
 func (d *Checker) hasOtherNeighbour(c *connSet, space decode.Key, except sim.HostID, at time.Duration) bool {
 	s := d.SpaceByID[space]
-	return s != nil && slices.ContainsFunc(c.ends, func(x endpoint) bool {
-		return x.up && x.greeted && x.peer != except && d.replicas[s.Number].Has(int(x.peer)) &&
+	return s != nil && slices.ContainsFunc(c.ends, func(x *endpoint) bool {
+		return x.Up && x.greeted && x.Peer != except && d.replicas[s.Number].Has(int(x.Peer)) &&
 			x.since+d.Truth.Node.CatchUp < at
 	})
 }

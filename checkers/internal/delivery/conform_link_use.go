@@ -58,8 +58,8 @@ func (d *Checker) mustUseLink(from, to sim.HostID) bool {
 func (c *connSet) peers(earliest time.Duration) func(func(sim.HostID, time.Duration) bool) {
 	return func(yield func(sim.HostID, time.Duration) bool) {
 		for i := range c.ends {
-			peer := c.ends[i].peer
-			first := slices.IndexFunc(c.ends, func(x endpoint) bool { return x.peer == peer }) == i
+			peer := c.ends[i].Peer
+			first := slices.IndexFunc(c.ends, func(x *endpoint) bool { return x.Peer == peer }) == i
 			if first && !yield(peer, c.stableSince(peer, earliest)) {
 				return
 			}
@@ -71,8 +71,8 @@ func (c *connSet) peers(earliest time.Duration) func(func(sim.HostID, time.Durat
 // returns truth.Forever if no open connection to the peer serves as a neighbour's.
 func (c *connSet) stableSince(peer sim.HostID, earliest time.Duration) time.Duration {
 	at := truth.Forever
-	for i := range c.ends {
-		if x := &c.ends[i]; x.peer == peer && x.up && (!c.hasViews || x.views > 0) {
+	for _, x := range c.ends {
+		if x.Peer == peer && x.Up && (!c.hasViews || x.views > 0) {
 			at = max(x.since, earliest)
 		}
 	}
@@ -82,7 +82,7 @@ func (c *connSet) stableSince(peer sim.HostID, earliest time.Duration) time.Dura
 // packetsFrom returns the number of packets that have arrived from a peer since stableSince.
 func (c *connSet) packetsFrom(peer sim.HostID) (n int) {
 	for i := range c.ends {
-		if c.ends[i].peer == peer {
+		if c.ends[i].Peer == peer {
 			n += c.ends[i].packets
 		}
 	}

@@ -18,7 +18,7 @@ const (
 func (c *connSet) needsDial(want int) bool {
 	n := 0
 	for i := range c.ends {
-		if c.ends[i].dialed {
+		if c.ends[i].Dialed {
 			n++
 		}
 	}
@@ -39,16 +39,16 @@ func (d *Checker) expectRedial(e *sim.Event, c *connSet, ended *endpoint) {
 	wait := max(n.Relink, min(n.BackoffMax, n.BackoffMin<<min(c.rounds, 16)))
 	c.nextRound = max(c.nextRound, e.Key.At+wait)
 	switch {
-	case !ended.dialed || !c.needsDial(n.Dials):
+	case !ended.Dialed || !c.needsDial(n.Dials):
 	case !c.roundsKnown:
 		if !c.hasViews && d.honest(e.Host) {
 			d.props.redial.Skip(skipRoundsUnknown)
 		}
-	case slices.ContainsFunc(c.ends, func(x endpoint) bool { return x.peer == ended.peer }):
+	case slices.ContainsFunc(c.ends, func(x *endpoint) bool { return x.Peer == ended.Peer }):
 		c.roundsKnown = false
 		d.props.redial.Skip(skipPeerConnected)
 	case c.dialDue == 0:
-		c.dialDue, c.lostEvent, c.lostPeer = c.nextRound, e.ID(), ended.peer
+		c.dialDue, c.lostEvent, c.lostPeer = c.nextRound, e.ID(), ended.Peer
 		d.conns.dialsDue++
 	}
 }

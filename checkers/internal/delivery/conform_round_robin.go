@@ -23,8 +23,8 @@ type roundRobin struct {
 // send credit, so the count restarts when there is one.
 func (d *Checker) checkRoundRobin(e *sim.Event, out *step.Send, kind byte) {
 	c := &d.conns.hosts[e.Host]
-	i := c.find(out.Conn)
-	if e.Key.Src != e.Host || i < 0 || c.hasViews { // the reconciliation checker covers release 3
+	peer := d.Conns.Peer(e.Host, out.Conn)
+	if e.Key.Src != e.Host || peer == 0 || c.hasViews { // the reconciliation checker covers release 3
 		return
 	}
 	p, what := d.props.headsRoundRobin, "its heads"
@@ -41,7 +41,7 @@ func (d *Checker) checkRoundRobin(e *sim.Event, out *step.Send, kind byte) {
 		r, spaces, turnsPerRound = c.wantTurns[space], [][32]byte{space}, 1
 	}
 	if r.lastRound != e.Key {
-		if slices.ContainsFunc(c.ends, func(x endpoint) bool { return x.up && !c.hasCredit(x.conn) }) {
+		if slices.ContainsFunc(c.ends, func(x *endpoint) bool { return x.Up && !x.hasCredit() }) {
 			d.skipTurns(p, c, r, spaces, skipNoCredit)
 			*r = roundRobin{served: r.served[:0]}
 		} else if r.rounds*turnsPerRound >= 2*len(c.ends) {
@@ -51,29 +51,28 @@ func (d *Checker) checkRoundRobin(e *sim.Event, out *step.Send, kind byte) {
 		r.lastRound = e.Key
 		r.rounds++
 	}
-	if peer := c.ends[i].peer; !slices.Contains(r.served, peer) {
+	if !slices.Contains(r.served, peer) {
 		r.served = append(r.served, peer)
 	}
 }
 
 // deservesTurn reports whether a connection leads to an honest neighbour in one of the spaces.
 func (d *Checker) deservesTurn(x *endpoint, spaces [][32]byte) bool {
-	peer := d.Truth.Host(x.peer)
-	return x.up && x.greeted && peer.Honest && replicatesAny(peer, spaces)
+	peer := d.Truth.Host(x.Peer)
+	return x.Up && x.greeted && peer.Honest && replicatesAny(peer, spaces)
 }
 
 func (d *Checker) checkAllServed(e *sim.Event, p *report.Property, r *roundRobin, spaces [][32]byte, what string) {
 	c := &d.conns.hosts[e.Host]
-	for i := range c.ends {
-		x := &c.ends[i]
+	for _, x := range c.ends {
 		if !d.deservesTurn(x, spaces) {
 			continue
 		}
 		d.conns.turnsChecked++
 		p.Check()
-		if !slices.Contains(r.served, x.peer) {
-			p.Fail(report.On(e, e.Host, x.peer), "host %d did not send %s to host %d, one of its %d connections, in %d rounds",
-				e.Host, what, x.peer, len(c.ends), r.rounds)
+		if !slices.Contains(r.served, x.Peer) {
+			p.Fail(report.On(e, e.Host, x.Peer), "host %d did not send %s to host %d, one of its %d connections, in %d rounds",
+				e.Host, what, x.Peer, len(c.ends), r.rounds)
 		}
 	}
 }
@@ -84,7 +83,7 @@ func (d *Checker) skipTurns(p *report.Property, c *connSet, r *roundRobin, space
 		return
 	}
 	for i := range c.ends {
-		if d.deservesTurn(&c.ends[i], spaces) {
+		if d.deservesTurn(c.ends[i], spaces) {
 			p.Skip(reason)
 		}
 	}

@@ -35,7 +35,7 @@ func (d *Checker) expectReceiptRequest(e *sim.Event, t *trackedOp, s *model.Spac
 		return
 	}
 	d.checkReceiptRequested(e.Host)
-	if slices.ContainsFunc(c.ends, func(x endpoint) bool { return x.views > 0 && c.hasCredit(x.conn) }) {
+	if slices.ContainsFunc(c.ends, func(x *endpoint) bool { return x.views > 0 && x.hasCredit() }) {
 		o.saveStep, o.needReceipt = e.Key, t
 	} else if c.hasViews {
 		d.props.receiptsRequested.Skip("no neighbour with send credit")

@@ -111,7 +111,7 @@ func (d *Checker) checkWantResponse(e *sim.Event, r *receivedFrame, ops func(fun
 		delete(requested, o.ID)
 		r.pending = slices.DeleteFunc(r.pending, func(id decode.Key) bool { return id == o.ID })
 	}
-	if !d.conns.hosts[e.Host].hasCredit(r.conn) {
+	if !d.endpoint(e, r.conn).hasCredit() {
 		d.excuseReaction(e.Host, skipNoCredit) // the rest waits until it is requested again
 	}
 }

@@ -15,7 +15,7 @@ func (d *Checker) expectResponse(e *sim.Event, in *step.Packet, r *receivedFrame
 	if r.kind == decode.SummaryFrame {
 		duty = d.props.summaryResponse
 	}
-	if !d.conns.hosts[e.Host].hasCredit(in.Conn) {
+	if !d.endpoint(e, in.Conn).hasCredit() {
 		duty.Skip(skipNoCredit)
 		return
 	}
@@ -55,10 +55,10 @@ func (d *Checker) expectRequest(e *sim.Event, in *step.Packet, r *receivedFrame)
 	if missing == nil {
 		return
 	}
-	switch c, p := &d.conns.hosts[e.Host], d.props.requestsAdvertised; {
-	case !c.hasCredit(in.Conn):
+	switch p := d.props.requestsAdvertised; {
+	case !d.endpoint(e, in.Conn).hasCredit():
 		p.Skip(skipNoCredit)
-	case !c.ends[c.find(in.Conn)].greeted:
+	case !d.endpoint(e, in.Conn).greeted:
 		p.Skip("handshake incomplete")
 	case !d.Truth.AllWork(truth.IntactPackets, e.Key.At):
 		p.Skip(skipCorruption)

@@ -15,8 +15,8 @@ const handshakeSlack = 5 * time.Second
 // checkClose checks that an honest host keeps an open connection to another honest replica: it may close it only once
 // the handshake has timed out. Corrupted bytes may fail the handshake sooner.
 func (d *Checker) checkClose(e *sim.Event, x *endpoint) {
-	host, peer := d.Truth.Host(e.Host), d.Truth.Host(x.peer)
-	if !x.up || x.opened == e.Key || !host.Honest || !peer.Honest || !replicatesAny(peer, host.Spaces) {
+	host, peer := d.Truth.Host(e.Host), d.Truth.Host(x.Peer)
+	if !x.Up || x.Opened == e.Key || !host.Honest || !peer.Honest || !replicatesAny(peer, host.Spaces) {
 		return
 	}
 	p := d.props.keepsConnections
@@ -24,15 +24,15 @@ func (d *Checker) checkClose(e *sim.Event, x *endpoint) {
 		p.Skip(skipCorruption)
 		return
 	}
-	if peer.Launched != nil && !truth.Speaks(host, peer.Launched(d.Lives[x.peer]).Minimum, e.Life) {
+	if peer.Launched != nil && !truth.Speaks(host, peer.Launched(d.Lives[x.Peer]).Minimum, e.Life) {
 		p.Skip("below the peer's minimum version")
 		return
 	}
 	d.conns.honestCloses++
 	p.Check()
-	if open, timeout := e.Key.At-x.opened.At, d.Truth.Node.Greet; open < timeout {
-		p.Fail(report.On(e, e.Host, x.peer).Want("at least %v", timeout).Got("%v", open),
-			"host %d closed its connection to host %d before the handshake timeout", e.Host, x.peer)
+	if open, timeout := e.Key.At-x.Opened.At, d.Truth.Node.Greet; open < timeout {
+		p.Fail(report.On(e, e.Host, x.Peer).Want("at least %v", timeout).Got("%v", open),
+			"host %d closed its connection to host %d before the handshake timeout", e.Host, x.Peer)
 	}
 }
 
@@ -44,13 +44,13 @@ func replicatesAny(h *truth.Host, spaces [][32]byte) bool {
 // peer that it is dialling, or two hosts that dial each other at once would refuse each other forever. The host may
 // reserve half of its slots for its own dials, and may leave free as many as its other spaces need.
 func (d *Checker) checkRefusal(e *sim.Event, c *connSet, x *endpoint) {
-	if x.dialed || x.opened != e.Key || !d.honest(e.Host) {
+	if x.Dialed || x.Opened != e.Key || !d.honest(e.Host) {
 		return
 	}
 	incoming, fromPeer := 0, 0
-	for i := range c.ends {
-		if y := &c.ends[i]; !y.dialed {
-			if incoming++; y.peer == x.peer {
+	for _, y := range c.ends {
+		if !y.Dialed {
+			if incoming++; y.Peer == x.Peer {
 				fromPeer++
 			}
 		}
@@ -58,9 +58,9 @@ func (d *Checker) checkRefusal(e *sim.Event, c *connSet, x *endpoint) {
 	n := &d.Truth.Node
 	free := min(n.Degree/2, d.Truth.Receipts*(len(d.Truth.Host(e.Host).Spaces)-1))
 	if len(c.ends) < n.Degree-free && incoming < n.Degree/2 && fromPeer < n.PerPeer {
-		d.props.acceptsConnections.Fail(report.On(e, e.Host, x.peer),
+		d.props.acceptsConnections.Fail(report.On(e, e.Host, x.Peer),
 			"host %d refused a connection from host %d with %d of %d slots in use, %d of them incoming and %d from that peer",
-			e.Host, x.peer, len(c.ends), n.Degree, incoming, fromPeer)
+			e.Host, x.Peer, len(c.ends), n.Degree, incoming, fromPeer)
 	}
 }
 
@@ -72,22 +72,21 @@ func (d *Checker) checkConnLimits(h sim.HostID, now sim.Key) {
 		return
 	}
 	all, incoming, from := 0, 0, map[sim.HostID]int{}
-	for i := range c.ends {
-		x := &c.ends[i]
-		if x.opened == now {
+	for _, x := range c.ends {
+		if x.Opened == now && !x.Dialed {
 			continue
 		}
-		if all++; !x.dialed {
+		if all++; !x.Dialed {
 			incoming++
-			from[x.peer]++
+			from[x.Peer]++
 		}
-		if x.up {
+		if x.Up && x.Opened != now {
 			d.checkHandshakeTimeout(h, x, now.At)
 		}
 		d.props.connectionsPerPeer.Check()
-		if from[x.peer] > n.PerPeer {
-			d.props.connectionsPerPeer.Fail(report.At(now.At, h, x.peer).Want("at most %d", n.PerPeer).Got("%d", from[x.peer]),
-				"host %d accepted too many connections from host %d", h, x.peer)
+		if from[x.Peer] > n.PerPeer {
+			d.props.connectionsPerPeer.Fail(report.At(now.At, h, x.Peer).Want("at most %d", n.PerPeer).Got("%d", from[x.Peer]),
+				"host %d accepted too many connections from host %d", h, x.Peer)
 		}
 	}
 	d.props.reservedDialSlots.Check()
@@ -105,13 +104,13 @@ func (d *Checker) checkConnLimits(h sim.HostID, now sim.Key) {
 // checkHandshakeTimeout checks that an open connection has not been silent from its start for longer than the timeout.
 func (d *Checker) checkHandshakeTimeout(h sim.HostID, x *endpoint, now time.Duration) {
 	switch p, timeout := d.props.handshakeTimeout, d.Truth.Node.Greet; {
-	case x.received || now <= x.opened.At+timeout+handshakeSlack:
+	case x.received || now <= x.Opened.At+timeout+handshakeSlack:
 		p.Check()
-	case now <= d.Truth.Clock(h, truth.Timers).Deadline(x.opened.At, timeout+handshakeSlack):
+	case now <= d.Truth.Clock(h, truth.Timers).Deadline(x.Opened.At, timeout+handshakeSlack):
 		p.Skip(truth.SkipPaused)
 	default:
 		p.Check()
-		p.Fail(report.At(now, h, x.peer).Want("closed after %v", timeout).Got("open after %v", now-x.opened.At),
-			"host %d kept a connection to host %d on which nothing had ever arrived", h, x.peer)
+		p.Fail(report.At(now, h, x.Peer).Want("closed after %v", timeout).Got("open after %v", now-x.Opened.At),
+			"host %d kept a connection to host %d on which nothing had ever arrived", h, x.Peer)
 	}
 }

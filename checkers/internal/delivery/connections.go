@@ -2,10 +2,10 @@ package delivery
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -23,10 +23,10 @@ type connTracker struct {
 
 // connSet holds the connections of one host since its last boot.
 type connSet struct {
-	ends     []endpoint
-	hasViews bool      // it runs release 3, so the overlay and bounds checkers cover its connections
-	peak     int       // the most connections that it had at once in the liveness phase
-	lastConn step.Conn // carried the last packet
+	ends     []*endpoint // of Conns.All, as of the last event that the checker has handled
+	hasViews bool        // it runs release 3, so the overlay and bounds checkers cover its connections
+	peak     int         // the most connections that it had at once in the liveness phase
+	lastConn step.Conn   // carried the last packet
 
 	headsTurns roundRobin                 // the neighbours that were sent heads
 	wantTurns  map[decode.Key]*roundRobin // by space: the neighbours that were asked for missing causal parents
@@ -41,13 +41,9 @@ type connSet struct {
 	lostPeer    sim.HostID    // can be dialled, until another connection leads to it
 }
 
-// endpoint is one connection as its host sees it.
+// endpoint is what the checker keeps for a connection.
 type endpoint struct {
-	conn     step.Conn
-	peer     sim.HostID
-	dialed   bool // by this host
-	up       bool
-	opened   sim.Key       // the step in which it came up
+	model.ConnState
 	greeted  bool          // the handshake is complete
 	views    int           // the number of active views that it is in
 	received bool          // a packet has arrived on it
@@ -56,57 +52,57 @@ type endpoint struct {
 	spent    int           // bytes sent, less the credit that Drained returned
 }
 
-// find returns the index of a connection in ends, or -1.
-func (c *connSet) find(conn step.Conn) int {
-	return slices.IndexFunc(c.ends, func(x endpoint) bool { return x.conn == conn })
+// endpoint returns the state of a connection or a dial of an event's host, or nil.
+func (d *Checker) endpoint(e *sim.Event, conn step.Conn) *endpoint {
+	return model.StateOf[endpoint](d.Conns.Get(e.Host, conn))
 }
 
 // restartCount restarts the count of packets from a peer, after a change among the connections to it.
 func (c *connSet) restartCount(peer sim.HostID, at time.Duration) {
-	for i := range c.ends {
-		if x := &c.ends[i]; x.peer == peer {
+	for _, x := range c.ends {
+		if x.Peer == peer {
 			x.since, x.packets = at, 0
 		}
 	}
 }
 
 // onViewChange records that a connection entered or left an active view.
-func (c *connSet) onViewChange(n *step.Note, at time.Duration) {
-	if i := c.find(step.Conn(max(n.N, -n.N))); i >= 0 {
-		c.ends[i].views += cmp.Compare(n.N, 0)
-		c.restartCount(c.ends[i].peer, at)
+func (d *Checker) onViewChange(e *sim.Event, n *step.Note) {
+	if x := d.endpoint(e, step.Conn(max(n.N, -n.N))); x != nil {
+		x.views += cmp.Compare(n.N, 0)
+		d.conns.hosts[e.Host].restartCount(x.Peer, e.Key.At)
 	}
 }
 
 // onPacket records a packet, and counts it in the liveness phase.
-func (c *connSet) onPacket(conn step.Conn, livenessPhase bool) {
-	c.lastConn = conn
-	if i := c.find(conn); i >= 0 {
-		c.ends[i].received = true
-		if livenessPhase {
-			c.ends[i].packets++
+func (d *Checker) onPacket(e *sim.Event, conn step.Conn) {
+	d.conns.hosts[e.Host].lastConn = conn
+	if x := d.endpoint(e, conn); x != nil {
+		x.received = true
+		if e.Key.At >= d.Truth.Calm {
+			x.packets++
 		}
 	}
 }
 
-// spend uses up n bytes of a connection's send credit, or returns them if n is negative.
-func (c *connSet) spend(conn step.Conn, n int) {
-	if i := c.find(conn); i >= 0 {
-		c.ends[i].spent += n
+// spend uses up n bytes of send credit, or returns them if n is negative. x may be nil.
+func (x *endpoint) spend(n int) {
+	if x != nil {
+		x.spent += n
 	}
 }
 
-// hasCredit reports whether the host may send frames that are not urgent on a connection.
-func (c *connSet) hasCredit(conn step.Conn) bool {
-	i := c.find(conn)
-	return i >= 0 && c.ends[i].up && c.ends[i].spent < step.SendCredit
-}
+// hasCredit reports whether the host may send frames that are not urgent. x may be nil.
+func (x *endpoint) hasCredit() bool { return x != nil && x.Up && x.spent < step.SendCredit }
 
 // onConnEvent records an event that changes a host's connections or its back-off.
 func (d *Checker) onConnEvent(e *sim.Event) {
 	c, at := &d.conns.hosts[e.Host], e.Key.At
+	change := d.Conns.Record(e)
 	d.restartRoundRobins(e.Host)
 	d.checkConnLimits(e.Host, e.Key)
+	neededDial := c.needsDial(d.Truth.Node.Dials)
+	c.ends = model.StatesOf[endpoint](d.Conns.All(e.Host))
 	switch e.Kind {
 	case sim.OnBoot, sim.OnCrash:
 		d.checkRedial(e.Host, at, skipHostDown)
@@ -115,19 +111,13 @@ func (d *Checker) onConnEvent(e *sim.Event) {
 		d.catchUps.forget(e.Host)
 		d.excuseObligations(e.Host, skipHostDown) // the crash may have torn the step
 	case sim.OnDial:
-		out := e.Effect.(*step.Dial)
 		if c.lastRound != e.Key {
 			d.checkRedial(e.Host, at, "")
 			c.rounds, c.lastRound, c.dialDue, c.nextRound = c.rounds+1, e.Key, 0, 0
 		}
-		c.ends = append(c.ends, endpoint{conn: out.Conn, peer: sim.HostOf(out.Peer), dialed: true, since: at})
 	case sim.OnConnUp:
-		in := e.Input.(*step.ConnUp)
-		i := c.find(in.Conn)
-		if i < 0 {
-			i = len(c.ends)
-			c.ends = append(c.ends, endpoint{conn: in.Conn, peer: sim.HostOf(in.Peer)})
-			if c.dialDue > 0 && c.lostPeer == sim.HostOf(in.Peer) {
+		if !change.Opened.Dialed {
+			if c.dialDue > 0 && c.lostPeer == change.Opened.Peer {
 				d.checkRedial(e.Host, at, skipPeerConnected)
 				c.dialDue, c.roundsKnown = 0, false // the host may now be connected to every peer that it knows
 			}
@@ -135,15 +125,14 @@ func (d *Checker) onConnEvent(e *sim.Event) {
 				d.props.acceptsConnections.Check() // checkRefusal reports a violation
 			}
 		}
-		c.ends[i].up, c.ends[i].opened = true, e.Key
-		c.restartCount(c.ends[i].peer, at)
-	case sim.OnConnDown:
-		d.onConnEnded(e, c, e.Input.(*step.ConnDown).Conn)
-	case sim.OnClose:
-		d.onConnEnded(e, c, e.Effect.(*step.Close).Conn)
+		c.restartCount(change.Opened.Peer, at)
+	case sim.OnConnDown, sim.OnClose:
+		for _, ended := range model.StatesOf[endpoint](change.Ended) {
+			d.onConnEnded(e, c, ended, neededDial)
+		}
 	case sim.OnNote: // a handshake is complete
-		if i := c.find(c.lastConn); i >= 0 {
-			c.ends[i].greeted = true
+		if x := d.endpoint(e, c.lastConn); x != nil {
+			x.greeted = true
 		}
 		if c.rounds = 0; !c.needsDial(d.Truth.Node.Dials) {
 			c.roundsKnown = d.dialsPredictably(e.Host)
@@ -154,21 +143,15 @@ func (d *Checker) onConnEvent(e *sim.Event) {
 	}
 }
 
-// onConnEnded records a connection that was lost or closed.
-func (d *Checker) onConnEnded(e *sim.Event, c *connSet, conn step.Conn) {
-	i := c.find(conn)
-	if i < 0 {
-		return
-	}
-	if c.dialDue == 0 && c.needsDial(d.Truth.Node.Dials) {
+// onConnEnded records a connection that was lost or closed. neededDial says that the host had too few before.
+func (d *Checker) onConnEnded(e *sim.Event, c *connSet, ended *endpoint, neededDial bool) {
+	if c.dialDue == 0 && neededDial {
 		c.roundsKnown = false // the last round found too few peers to dial, so more rounds follow unseen
 	}
-	ended := c.ends[i]
-	c.ends = slices.Delete(c.ends, i, i+1)
 	if e.Kind == sim.OnClose && !c.hasViews {
-		d.checkClose(e, &ended)
-		d.checkRefusal(e, c, &ended)
+		d.checkClose(e, ended)
+		d.checkRefusal(e, c, ended)
 	}
-	c.restartCount(ended.peer, e.Key.At)
-	d.expectRedial(e, c, &ended)
+	c.restartCount(ended.Peer, e.Key.At)
+	d.expectRedial(e, c, ended)
 }

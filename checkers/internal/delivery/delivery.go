@@ -105,8 +105,7 @@ func (d *Checker) Name() string { return d.CheckerName }
 
 // Wants implements sim.Checker.
 func (d *Checker) Wants() sim.Kinds {
-	return d.History.WantedEvents() | sim.OnUnissued | sim.OnLoaded | sim.OnCommit | sim.OnPacket | sim.OnSend | sim.OnDrained |
-		sim.OnDial | sim.OnConnUp | sim.OnConnDown | sim.OnClose
+	return d.History.WantedEvents() | sim.OnUnissued | sim.OnLoaded | sim.OnCommit | sim.OnPacket | sim.OnSend | sim.OnDrained | model.ConnEvents
 }
 
 // Observe implements sim.Checker.
@@ -121,16 +120,16 @@ func (d *Checker) Observe(e *sim.Event) {
 	case sim.OnPacket:
 		in := e.Input.(*step.Packet)
 		d.onFrame(e, in, d.catchUps.onResponse(e, in, d.Truth.Node.CatchUp))
-		d.conns.hosts[e.Host].onPacket(in.Conn, e.Key.At >= d.Truth.Calm)
+		d.onPacket(e, in.Conn)
 		return
 	case sim.OnSend:
 		out := e.Effect.(*step.Send)
-		d.conns.hosts[e.Host].spend(out.Conn, d.frames.WireBytes(out))
+		d.endpoint(e, out.Conn).spend(d.frames.WireBytes(out))
 		d.onSend(e, out)
 		d.countIfAbandons(e, out)
 		return
 	case sim.OnDrained:
-		d.conns.hosts[e.Host].spend(e.Input.(*step.Drained).Conn, -step.SendCredit)
+		d.endpoint(e, e.Input.(*step.Drained).Conn).spend(-step.SendCredit)
 		return
 	}
 	d.Record(e)
@@ -184,7 +183,7 @@ func (d *Checker) onNote(e *sim.Event, n *step.Note) {
 		d.excuseResponse(e.Host, skipDropped)
 		d.checkReadable(e, n)
 	case step.NoteNeighbour:
-		d.conns.hosts[e.Host].onViewChange(n, e.Key.At)
+		d.onViewChange(e, n)
 		d.trackNeighbour(e, n)
 	case step.NoteVersion:
 		d.onConnEvent(e)

@@ -70,7 +70,7 @@ func (d *Checker) onFrame(e *sim.Event, in *step.Packet, mustContinue bool) {
 		if !mustContinue || !d.honest(e.Host) {
 			return
 		}
-		if d.conns.hosts[e.Host].hasCredit(in.Conn) {
+		if d.endpoint(e, in.Conn).hasCredit() {
 			r.duty, r.owed = d.props.catchUpContinues, e.ID()
 		} else {
 			d.props.catchUpContinues.Skip(skipNoCredit)
@@ -121,12 +121,7 @@ func (d *Checker) onSend(e *sim.Event, out *step.Send) {
 
 // checkSpaceIsolation checks that a node sends a space's frames only to the space's replicas (SEC-1).
 func (d *Checker) checkSpaceIsolation(e *sim.Event, out *step.Send) {
-	c := &d.conns.hosts[e.Host]
-	i := c.find(out.Conn)
-	if i < 0 {
-		return
-	}
-	to := c.ends[i].peer
+	to := d.Conns.Peer(e.Host, out.Conn)
 	peer := d.Truth.Host(to)
 	if !peer.Honest {
 		return

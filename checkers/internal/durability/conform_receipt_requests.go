@@ -46,7 +46,7 @@ func (d *Checker) checkReceiptRequestsFor(author sim.HostID, awaiting []*tracked
 				d.askablePeers++
 				d.props.receiptRequests.Check()
 				continue
-			case until <= d.stalls.Clock(author, peer, until).Deadline(since, round):
+			case until <= d.Conns.Stalls.Clock(author, peer, until).Deadline(since, round):
 				excuse = d.props.excuses.stalled
 			case until <= d.repeatDue(p, peer):
 				excuse = d.props.excuses.queued

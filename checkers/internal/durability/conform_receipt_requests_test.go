@@ -35,7 +35,7 @@ func TestAuthorKeepsAskingForReceipts(t *testing.T) {
 		{"it has more neighbours to ask", func(d *Checker, p *trackedOp, round time.Duration) { d.peers[author].maxPeers = 3 }, 1, false},
 		{"a Byzantine peer", func(d *Checker, p *trackedOp, round time.Duration) { d.Truth.Hosts[peer-1].Honest = false }, 0, false},
 		{"of another space", func(d *Checker, p *trackedOp, round time.Duration) { d.Truth.Hosts[peer-1].Spaces = nil }, 0, false},
-		{"a peer that has lost the author", func(d *Checker, p *trackedOp, round time.Duration) { d.peers[peer].disconnect(author, saved) }, 0, false},
+		{"a peer that has lost the author", func(d *Checker, p *trackedOp, round time.Duration) { d.peers[peer].lose(author, saved) }, 0, false},
 		{"a late handshake", func(d *Checker, p *trackedOp, round time.Duration) { d.peers[peer].since[author] = saved + 2 }, 1, false},
 		{"under a fault", func(d *Checker, p *trackedOp, round time.Duration) {
 			d.Truth.Reach = []truth.Cut{{End: saved + 2 - d.Truth.Net.DownMax, Parts: between(author, peer)}}
@@ -53,7 +53,6 @@ func TestAuthorKeepsAskingForReceipts(t *testing.T) {
 	} {
 		d := New(all.NewHistory(fixtureTruth(t)))
 		for _, x := range [...][2]sim.HostID{{author, peer}, {peer, author}} {
-			d.peers[x[0]].connect(step.Conn(x[1]), x[1])
 			d.peers[x[0]].onHandshake(x[1], saved/2)
 		}
 		op := &model.Operation{Host: author}

@@ -56,7 +56,6 @@ type Checker struct {
 	restored       int            // samples at which a dead beacon had to have been replaced
 
 	frames decode.Reassembler
-	stalls *model.Stalls
 
 	byzantine bool // some node is not honest; set for the verdict
 }
@@ -70,8 +69,8 @@ func New(b *model.History) *Checker {
 		honestReplicas: map[decode.Key]int{}, cacheEvents: map[string]int{}, contentBytes: map[contentCopy]int{}, contentDeleted: map[contentCopy]bool{},
 		disks: make([]*commits, hosts), peers: make([]peerState, hosts), hosts: make([]hostState, hosts),
 		quorate: make([][]quorateOp, hosts), appliedAt: make([]time.Duration, hosts), quotas: make([]quotaState, hosts),
-		stalls: model.NewStalls(b.Truth.Truth), diskQueues: make([]diskQueue, hosts),
-		crashedAt: map[sim.HostID]time.Duration{}, bootedAt: map[sim.HostID]time.Duration{},
+		diskQueues: make([]diskQueue, hosts),
+		crashedAt:  map[sim.HostID]time.Duration{}, bootedAt: map[sim.HostID]time.Duration{},
 	}
 	d.props = report.Declare(&d.Builder, declareProperties)
 	for i := range b.Truth.Hosts {
@@ -82,10 +81,7 @@ func New(b *model.History) *Checker {
 		}
 	}
 	for h := range d.peers {
-		d.peers[h] = peerState{
-			connCount: map[sim.HostID]int{}, conns: map[step.Conn]sim.HostID{},
-			since: map[sim.HostID]time.Duration{}, lost: map[sim.HostID][]time.Duration{},
-		}
+		d.peers[h] = peerState{since: map[sim.HostID]time.Duration{}, lost: map[sim.HostID][]time.Duration{}}
 	}
 	return d
 }
@@ -95,12 +91,12 @@ func (d *Checker) Name() string { return d.CheckerName }
 
 // Wants implements sim.Checker.
 func (d *Checker) Wants() sim.Kinds {
-	return d.History.WantedEvents() | sim.OnCommit | sim.OnUnissued | model.StallEvents
+	return d.History.WantedEvents() | sim.OnCommit | sim.OnUnissued | model.ConnEvents | model.StallEvents
 }
 
 // Observe implements sim.Checker.
 func (d *Checker) Observe(e *sim.Event) {
-	d.stalls.Observe(e)
+	d.Conns.Stalls.Observe(e)
 	if e.Kind == sim.OnSend || e.Kind == sim.OnDrained {
 		return
 	}
@@ -130,12 +126,6 @@ func (d *Checker) Observe(e *sim.Event) {
 		d.budgetCommitted(e, e.Input.(*step.Committed))
 		d.committed(e, e.Input.(*step.Committed))
 		d.onContentCommitted(e, e.Input.(*step.Committed))
-	case sim.OnConnDown:
-		c := e.Input.(*step.ConnDown).Conn
-		d.cancelOwed(e.Host, "connection closed", func(x *owedReceipt) bool { return x.conn == c })
-	case sim.OnClose:
-		c := e.Effect.(*step.Close).Conn
-		d.cancelOwed(e.Host, "connection closed", func(x *owedReceipt) bool { return x.conn == c })
 	case sim.OnCrash:
 		d.checkImportFlush(e.Host, e.Key.At, e.ID())
 		d.crashedAt[e.Host] = e.Key.At

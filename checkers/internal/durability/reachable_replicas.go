@@ -14,12 +14,10 @@ import (
 
 // peerState is one host's own view of the peers that it is connected to and has lost.
 type peerState struct {
-	conns     map[step.Conn]sim.HostID       // open connections
-	connCount map[sim.HostID]int             // of conns, by peer
-	since     map[sim.HostID]time.Duration   // the first handshake with each connected peer
-	lost      map[sim.HostID][]time.Duration // when it lost each peer, ascending
-	maxPeers  int                            // the greatest size of since
-	awaiting  []*trackedOp                   // operations saved since the boot that lack receipts
+	since    map[sim.HostID]time.Duration   // the first handshake with each connected peer
+	lost     map[sim.HostID][]time.Duration // when it lost each peer, ascending
+	maxPeers int                            // the greatest size of since
+	awaiting []*trackedOp                   // operations saved since the boot that lack receipts
 
 	activeView []viewEntry // of all spaces, from node release 3 on
 	maxActive  int         // the greatest length of activeView
@@ -65,25 +63,21 @@ func (p *trackedOp) noteDeclined(h sim.HostID, at time.Duration) {
 	}
 }
 
-// trackConnections records the events that open or close a host's connections.
+// trackConnections follows the events that end a host's connections.
 func (d *Checker) trackConnections(e *sim.Event) {
-	n := &d.peers[e.Host]
-	switch e.Kind {
-	case sim.OnConnUp:
-		in := e.Input.(*step.ConnUp)
-		n.connect(in.Conn, sim.HostOf(in.Peer))
-	case sim.OnConnDown:
+	n, ended := &d.peers[e.Host], d.Conns.Record(e).Ended
+	if len(ended) > 0 || e.Kind == sim.OnCrash {
 		d.checkReceiptRequests(e.Host, e.Key.At)
-		n.disconnect(e.Input.(*step.ConnDown).Conn, e.Key.At)
-	case sim.OnClose:
-		d.checkReceiptRequests(e.Host, e.Key.At)
-		n.disconnect(e.Effect.(*step.Close).Conn, e.Key.At)
-	case sim.OnCrash:
-		d.checkReceiptRequests(e.Host, e.Key.At)
-		n.awaiting, n.activeView = nil, nil
-		for _, c := range slices.Sorted(maps.Keys(n.conns)) {
-			n.disconnect(c, e.Key.At)
+	}
+	for _, c := range ended {
+		if c.Up && d.Conns.To(e.Host, c.Peer) == nil {
+			n.lose(c.Peer, e.Key.At)
 		}
+	}
+	if e.Kind == sim.OnCrash {
+		n.awaiting, n.activeView = nil, nil
+	} else if len(ended) > 0 {
+		d.cancelOwed(e.Host, "connection closed", func(x *owedReceipt) bool { return x.conn == ended[0].ID })
 	}
 }
 
@@ -123,24 +117,10 @@ func (n *peerState) onHandshake(peer sim.HostID, at time.Duration) {
 	}
 }
 
-// connect records a new connection.
-func (n *peerState) connect(c step.Conn, peer sim.HostID) {
-	n.conns[c] = peer
-	n.connCount[peer]++
-}
-
-// disconnect records the end of a connection.
-func (n *peerState) disconnect(c step.Conn, at time.Duration) {
-	peer, up := n.conns[c]
-	delete(n.conns, c)
-	if !up {
-		return
-	}
-	if n.connCount[peer]--; n.connCount[peer] == 0 {
-		delete(n.connCount, peer)
-		delete(n.since, peer)
-		n.lost[peer] = append(n.lost[peer], at)
-	}
+// lose records the end of the last connection to a peer.
+func (n *peerState) lose(peer sim.HostID, at time.Duration) {
+	delete(n.since, peer)
+	n.lost[peer] = append(n.lost[peer], at)
 }
 
 // lostBetween reports whether the host lost a peer between two times.

@@ -87,7 +87,7 @@ func (d *Checker) calmDeadline(r *model.Request, p *trackedOp, now time.Duration
 	if d.Truth.MinDurable < 1 || d.classOf(r) != faultFree {
 		return truth.Forever
 	}
-	due := d.receiptClock(p, now, d.stalls.Peers(r.Host)...).Deadline(r.RepliedAt, d.Truth.Promise(2))
+	due := d.receiptClock(p, now, d.Conns.Stalls.Peers(r.Host)...).Deadline(r.RepliedAt, d.Truth.Promise(2))
 	if d.Truth.Disturbed(r.RepliedAt, due) {
 		return truth.Forever
 	}
@@ -122,7 +122,7 @@ func (d *Checker) retryDeadline(r *model.Request, p *trackedOp, now time.Duratio
 func (d *Checker) receiptClock(p *trackedOp, now time.Duration, peers ...sim.HostID) truth.Clock {
 	var pauses []truth.Pause
 	for _, peer := range peers {
-		pauses = append(pauses, d.stalls.Between(p.op.Host, peer, now)...)
+		pauses = append(pauses, d.Conns.Stalls.Between(p.op.Host, peer, now)...)
 		pauses = append(pauses, d.Truth.Pauses(peer, truth.Storage)...)
 		pauses = append(pauses, d.diskQueues[peer].stalls...)
 		if w := p.source(peer); w != nil {

@@ -80,12 +80,12 @@ func TestRequestDeadline(t *testing.T) {
 		"a later cut":             {first, cut(first + 1)},
 		"a crash":                 {none, crash(first)},
 		"a later crash":           {first, crash(first + 1)},
-		"a neighbour is lost":     {none, func(s oneWrite) { s.peers[1].disconnect(3, first) }},
-		"it is lost later":        {first, func(s oneWrite) { s.peers[1].disconnect(3, first+1) }},
-		"it loses the author":     {none, func(s oneWrite) { s.peers[3].disconnect(1, saved/2) }},
+		"a neighbour is lost":     {none, func(s oneWrite) { s.peers[1].lose(3, first) }},
+		"it is lost later":        {first, func(s oneWrite) { s.peers[1].lose(3, first+1) }},
+		"it loses the author":     {none, func(s oneWrite) { s.peers[3].lose(1, saved/2) }},
 		"one of two connections is lost": {first, func(s oneWrite) {
-			s.peers[1].connect(9, 3)
-			s.peers[1].disconnect(9, first)
+			s.Observe(&sim.Event{Kind: sim.OnConnUp, Host: 1, Input: &step.ConnUp{Conn: 9, Peer: sim.AddrOf(3)}})
+			s.Observe(&sim.Event{Key: sim.Key{At: first}, Kind: sim.OnConnDown, Host: 1, Input: &step.ConnDown{Conn: 9}})
 		}},
 		"no neighbours in a calm run": {saved + base.Promise(2), func(s oneWrite) {
 			s.Truth.MinDurable = 1

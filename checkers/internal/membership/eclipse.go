@@ -71,7 +71,7 @@ func (c *Eclipse) Sample(at time.Duration, _ sim.View) {
 			if c.sampled[k] = true; len(views.edges[i]) == 0 {
 				c.captured[k] = true
 			}
-			if len(conns.edges[i]) == 0 && len(c.overlay.hosts[h].conns) > 0 {
+			if len(conns.edges[i]) == 0 && len(c.overlay.conns.AllOpen(h)) > 0 {
 				c.eclipsed[k], c.lastHost, c.lastAt = true, h, at
 			}
 		}

@@ -21,10 +21,10 @@ import (
 // connectivity too (I17). The delivery checker verifies that those carry what the Byzantine hosts withhold.
 type Overlay struct {
 	report.Builder
-	props  overlayProperties
-	truth  truth.Index
-	hosts  []hostState // by host
-	stalls *model.Stalls
+	props overlayProperties
+	truth truth.Index
+	hosts []hostState // by host
+	conns *model.Connections
 
 	changes        int           // of active views
 	removals       int           // from active views, since the last sample
@@ -36,36 +36,35 @@ type Overlay struct {
 	connected      sim.Series
 }
 
-// hostState holds the connections and the active views of a host since its last boot.
+// hostState holds the active views of a host since its last boot.
 type hostState struct {
 	up       bool
 	hasViews bool // it runs release 3; in older releases every connection leads to a neighbour
 	retired  bool // see truth.Retirement
-	conns    []peerConn
 	entries  []viewEntry
 }
 
 type peerConn struct {
-	conn         step.Conn
-	peer         sim.HostID
+	model.ConnState
 	peerHasViews bool // when the connection came up; the peer may boot another release later
 }
 
 // viewEntry is one entry of an active view.
 type viewEntry struct {
-	peerConn
-	space       decode.Key
-	oneSided    time.Duration // since when the peer has had no matching entry; 0 while it has one
-	peerCrashed bool          // that is because the peer went down
+	peer         sim.HostID
+	peerHasViews bool
+	space        decode.Key
+	oneSided     time.Duration // since when the peer has had no matching entry; 0 while it has one
+	peerCrashed  bool          // that is because the peer went down
 }
 
 // NewOverlay returns the overlay checker for a run.
-func NewOverlay(t *truth.Truth) *Overlay {
+func NewOverlay(t *truth.Truth, conns *model.Connections) *Overlay {
 	o := &Overlay{
 		Builder:   report.Builder{CheckerName: "overlay"},
 		truth:     truth.Index{Truth: t},
 		hosts:     make([]hostState, len(t.Hosts)+1),
-		stalls:    model.NewStalls(t),
+		conns:     conns,
 		connected: sim.Series{Name: "hosts in the largest part of their overlay", Unit: "%"},
 	}
 	o.props = report.Declare(&o.Builder, declareOverlayProperties)
@@ -77,7 +76,7 @@ func (o *Overlay) Name() string { return o.CheckerName }
 
 // Wants implements sim.Checker.
 func (o *Overlay) Wants() sim.Kinds {
-	kinds := sim.OnBoot | sim.OnCrash | sim.OnConnUp | sim.OnConnDown | sim.OnClose | sim.OnNote
+	kinds := model.ConnEvents | sim.OnNote
 	if o.truth.Net.Loss > 0 || o.truth.Net.Congestion { // otherwise the bound covers an undisturbed link, and packets are not worth their cost
 		kinds |= model.StallEvents
 	}
@@ -86,7 +85,10 @@ func (o *Overlay) Wants() sim.Kinds {
 
 // Observe implements sim.Checker.
 func (o *Overlay) Observe(e *sim.Event) {
-	o.stalls.Observe(e)
+	o.conns.Stalls.Observe(e)
+	if c := model.StateOf[peerConn](o.conns.Record(e).Opened); c != nil {
+		c.peerHasViews = o.hosts[c.Peer].hasViews
+	}
 	h := &o.hosts[e.Host]
 	switch e.Kind {
 	case sim.OnNote:
@@ -99,14 +101,8 @@ func (o *Overlay) Observe(e *sim.Event) {
 		for len(h.entries) > 0 {
 			o.onRemove(e, h.entries[0])
 		}
-		h.up, h.conns = false, nil
+		h.up = false
 		h.retired = e.What == truth.Retirement
-	case sim.OnConnUp:
-		in := e.Input.(*step.ConnUp)
-		h.conns = append(h.conns, peerConn{in.Conn, sim.HostOf(in.Peer), o.hosts[sim.HostOf(in.Peer)].hasViews})
-	case sim.OnConnDown, sim.OnClose:
-		ended := decode.EndedConn(e)
-		h.conns = slices.DeleteFunc(h.conns, func(c peerConn) bool { return c.conn == ended })
 	}
 }
 
@@ -130,15 +126,12 @@ func (o *Overlay) onNote(e *sim.Event, h *hostState, n *step.Note) {
 	peer := sim.HostOf(n.Peer)
 	switch {
 	case n.Kind == step.NoteVersion && n.N < 3: // the peer may have restarted with a newer release since it dialled
-		for i := range slices.Backward(h.conns) {
-			if h.conns[i].peer == peer {
-				h.conns[i].peerHasViews = false
-				break
-			}
+		if c := model.StateOf[peerConn](o.conns.To(e.Host, peer)); c != nil {
+			c.peerHasViews = false
 		}
 	case n.Kind != step.NoteNeighbour:
 	case n.N > 0:
-		o.onAdd(e, viewEntry{peerConn: peerConn{conn: step.Conn(n.N), peer: peer}, space: n.Op})
+		o.onAdd(e, step.Conn(n.N), viewEntry{peer: peer, space: n.Op})
 	case h.entry(n.Op, peer) != nil:
 		o.onRemove(e, *h.entry(n.Op, peer))
 	}
@@ -167,13 +160,13 @@ func (h *hostState) degree(space decode.Key) (all, withViews int) {
 }
 
 // onAdd checks and records a new entry of an active view.
-func (o *Overlay) onAdd(e *sim.Event, x viewEntry) {
+func (o *Overlay) onAdd(e *sim.Event, conn step.Conn, x viewEntry) {
 	h, at := &o.hosts[e.Host], e.Key.At
 	o.changes++
 	o.Checked++
 	o.props.liveConnections.Check()
-	i := slices.IndexFunc(h.conns, func(c peerConn) bool { return c.conn == x.conn && c.peer == x.peer })
-	if i < 0 {
+	c := model.StateOf[peerConn](o.conns.Open(e.Host, conn))
+	if c == nil || c.Peer != x.peer {
 		o.props.liveConnections.Fail(report.On(e, e.Host, x.peer),
 			"host %d added host %d to an active view over a connection that it does not have", e.Host, x.peer)
 		return
@@ -184,7 +177,7 @@ func (o *Overlay) onAdd(e *sim.Event, x viewEntry) {
 			"host %d added host %d to its active view of space %s twice", e.Host, x.peer, decode.ShortID(x.space))
 	}
 	o.checkLinkAllowed(e, x)
-	x.peerHasViews = h.conns[i].peerHasViews
+	x.peerHasViews = c.peerHasViews
 	if reverse := o.hosts[x.peer].entry(x.space, e.Host); reverse != nil {
 		o.checkSymmetry(x.peer, reverse, at)
 		reverse.oneSided, reverse.peerCrashed = 0, false
@@ -249,7 +242,7 @@ func (o *Overlay) checkSymmetry(h sim.HostID, x *viewEntry, at time.Duration) {
 			"host %d kept host %d in its active view for too long after that host crashed", h, x.peer)
 	case o.truth.UndisturbedSince(h, x.peer, x.oneSided, at) != x.oneSided:
 		p.Skip(skipFault)
-	case at <= o.stalls.Clock(h, x.peer, at).Deadline(x.oneSided, limit):
+	case o.Wants()&model.StallEvents != 0 && at <= o.conns.Stalls.Clock(h, x.peer, at).Deadline(x.oneSided, limit):
 		p.Skip(model.SkipStalled)
 	default:
 		p.Check()

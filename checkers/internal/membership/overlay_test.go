@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -19,7 +20,7 @@ type ring struct {
 
 func newRing(t *testing.T) *ring {
 	build := func(tr *truth.Truth) []sim.Checker {
-		o := NewOverlay(tr)
+		o := NewOverlay(tr, model.NewConnections(tr))
 		return []sim.Checker{o, NewEclipse(o)}
 	}
 	s := &ring{passive: 3, Fixture: checktest.New(t, build, func(tr *truth.Truth) {

@@ -36,8 +36,8 @@ func (o *Overlay) topology(space decode.Key, anyConn bool) (g topology) {
 	}
 	g.edges = make([][]int, len(g.hosts))
 	for i, h := range g.hosts {
-		for _, c := range o.hosts[h].conns {
-			if k := position[c.peer] - 1; k > i && uses(h, c.peer) && uses(c.peer, h) && !slices.Contains(g.edges[i], k) {
+		for _, c := range o.conns.AllOpen(h) {
+			if k := position[c.Peer] - 1; k > i && uses(h, c.Peer) && uses(c.Peer, h) && !slices.Contains(g.edges[i], k) {
 				g.edges[i], g.edges[k] = append(g.edges[i], k), append(g.edges[k], i)
 			}
 		}

@@ -22,6 +22,7 @@ import (
 type History struct {
 	Vocabulary  Vocabulary
 	Truth       truth.Index
+	Conns       *Connections
 	CBOR        cbor.DecMode // for one operation or request
 	WideCBOR    cbor.DecMode // for whole states and views, which are larger
 	Spaces      []*Space     // in the order of Truth.Spaces
@@ -78,13 +79,15 @@ type eventKey struct {
 	host  sim.HostID
 }
 
+func keyOf(e *sim.Event) eventKey { return eventKey{e.Key, e.Index, e.Kind, e.Host} }
+
 // NewHistory returns a history that holds the genesis of each space.
 func NewHistory(t *truth.Truth, v Vocabulary) *History {
 	b := &History{
 		disks:      newDiskContents(),
-		Vocabulary: v,
-		Truth:      truth.Index{Truth: t},
-		CBOR:       decode.NewDecMode(decode.MaxDepth+4, 1<<17), WideCBOR: decode.NewDecMode(step.MaxReplyDepth, math.MaxInt32),
+		Vocabulary: v, Conns: NewConnections(t),
+		Truth: truth.Index{Truth: t},
+		CBOR:  decode.NewDecMode(decode.MaxDepth+4, 1<<17), WideCBOR: decode.NewDecMode(step.MaxReplyDepth, math.MaxInt32),
 		SpaceByID: map[decode.Key]*Space{}, Ops: map[decode.Key]*Operation{}, RequestByID: map[RequestID]*Request{},
 		Identities: map[decode.Key]bool{}, DeviceOwner: map[decode.Key]decode.Key{},
 		Seeds:      map[decode.Key]decode.Key{},

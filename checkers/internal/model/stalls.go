@@ -6,14 +6,13 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// StallEvents are the events that Stalls must see.
-const StallEvents = sim.OnConnUp | sim.OnConnDown | sim.OnClose | sim.OnCrash | sim.OnSend | sim.OnPacket | sim.OnDrained
+// StallEvents are the events that a checker which asks for stalls must pass to Observe. It must also record the ConnEvents.
+const StallEvents = sim.OnSend | sim.OnPacket | sim.OnDrained
 
 // Stalls records when the link between two honest hosts was stalled: a reliable message had been on its way for longer than
 // the network's latency, or the sender had no credit. No formula bounds that time, because a message also waits for the
@@ -21,34 +20,9 @@ const StallEvents = sim.OnConnUp | sim.OnConnDown | sim.OnClose | sim.OnCrash | 
 type Stalls struct {
 	truth    truth.Index
 	crossing time.Duration
-	hosts    []stallHost
-}
-
-type stallHost struct {
-	conns []openConn // ascending; a host has few, and a map would cost more for every packet
-	flows map[sim.HostID]*flow
-}
-
-type openConn struct {
-	id   step.Conn
-	flow *flow
-}
-
-// search returns the index at which a connection is, or would be.
-func (h *stallHost) search(c step.Conn) (index int, isOpen bool) {
-	for index < len(h.conns) && h.conns[index].id < c {
-		index++
-	}
-	return index, index < len(h.conns) && h.conns[index].id == c
-}
-
-// flowOn returns the flow of an open connection, or nil.
-func (h *stallHost) flowOn(c step.Conn) *flow {
-	i, isOpen := h.search(c)
-	if !isOpen {
-		return nil
-	}
-	return h.conns[i].flow
+	conns    *Connections
+	flows    []map[sim.HostID]*flow // by host, then by peer
+	last     eventKey
 }
 
 // flow is the traffic from one host to another, over all their connections.
@@ -67,80 +41,65 @@ type sentMessage struct {
 	closed bool
 }
 
-// NewStalls returns the stalls of a run that has not begun.
-func NewStalls(t *truth.Truth) *Stalls {
-	s := &Stalls{truth: truth.Index{Truth: t}, crossing: t.Net.Latency + t.Node.StepCPU, hosts: make([]stallHost, len(t.Hosts)+1)}
-	for h := range s.hosts {
-		s.hosts[h] = stallHost{flows: map[sim.HostID]*flow{}}
+func newStalls(t *truth.Truth, conns *Connections) *Stalls {
+	s := &Stalls{truth: truth.Index{Truth: t}, crossing: t.Net.Latency + t.Node.StepCPU, conns: conns}
+	for range len(t.Hosts) + 1 {
+		s.flows = append(s.flows, map[sim.HostID]*flow{})
 	}
 	return s
 }
 
-// Observe records an event. It must see fragments as they are sent.
+// Observe records an event, unless another checker has already passed it. It must see fragments as they are sent.
 func (s *Stalls) Observe(e *sim.Event) {
-	if e.Kind&StallEvents == 0 {
+	if e.Kind&StallEvents == 0 || s.last == keyOf(e) {
 		return
 	}
-	h, now := &s.hosts[e.Host], e.Key.At
-	switch e.Kind {
+	s.last = keyOf(e)
+	switch now := e.Key.At; e.Kind {
 	case sim.OnSend:
 		out := e.Effect.(*step.Send)
-		if out.Channel != step.Reliable {
-			return
-		}
-		if f := h.flowOn(out.Conn); f != nil {
+		if f := s.flowOn(e.Host, out.Conn); f != nil && out.Channel == step.Reliable {
 			f.inFlight = append(f.inFlight, sentMessage{conn: out.Conn, due: now + s.crossing, bytes: out.Bytes})
 		}
 	case sim.OnPacket:
 		in := e.Input.(*step.Packet)
-		if in.Channel != step.Reliable {
-			return
-		}
-		if f := h.flowOn(in.Conn); f != nil {
+		if f := s.flowOn(e.Host, in.Conn); f != nil && in.Channel == step.Reliable {
 			f.back.arrive(in.Bytes, now)
 		}
 	case sim.OnDrained: // the credit ran out when the bytes that have now left were sent
-		if f := h.flowOn(e.Input.(*step.Drained).Conn); f != nil {
+		if f := s.flowOn(e.Host, e.Input.(*step.Drained).Conn); f != nil {
 			f.stall(now-s.crossing, now)
 		}
-	case sim.OnConnUp:
-		in := e.Input.(*step.ConnUp)
-		s.connect(e.Host, in.Conn, sim.HostOf(in.Peer))
-	case sim.OnCrash:
-		for len(h.conns) > 0 {
-			h.disconnect(h.conns[0].id, now, false)
+	}
+}
+
+func (s *Stalls) flowOn(h sim.HostID, id step.Conn) *flow {
+	if c := s.conns.Get(h, id); c != nil {
+		return c.flow
+	}
+	return nil
+}
+
+func (s *Stalls) follow(e *sim.Event, change ConnChange) {
+	for _, c := range change.Ended {
+		if c.flow != nil {
+			c.flow.disconnect(c.ID, e.Key.At, e.Kind == sim.OnClose)
 		}
-	default:
-		h.disconnect(decode.EndedConn(e), now, e.Kind == sim.OnClose)
 	}
-}
-
-func (s *Stalls) connect(h sim.HostID, c step.Conn, peer sim.HostID) {
-	if !s.truth.Host(h).Honest || !s.truth.Host(peer).Honest {
+	c := change.Opened
+	if c == nil || !s.truth.Host(e.Host).Honest || !s.truth.Host(c.Peer).Honest {
 		return
 	}
-	f := s.hosts[h].flows[peer]
-	if f == nil {
-		f = &flow{}
+	if s.flows[e.Host][c.Peer] == nil {
+		f := &flow{}
 		f.back = &flow{back: f}
-		s.hosts[h].flows[peer] = f
-		s.hosts[peer].flows[h] = f.back
+		s.flows[e.Host][c.Peer] = f
+		s.flows[c.Peer][e.Host] = f.back
 	}
-	host := &s.hosts[h]
-	i, isOpen := host.search(c)
-	if !isOpen {
-		host.conns = slices.Insert(host.conns, i, openConn{id: c})
-	}
-	host.conns[i].flow = f
+	c.flow = s.flows[e.Host][c.Peer]
 }
 
-func (h *stallHost) disconnect(c step.Conn, now time.Duration, closed bool) {
-	at, isOpen := h.search(c)
-	if !isOpen {
-		return
-	}
-	f := h.conns[at].flow
-	h.conns = slices.Delete(h.conns, at, at+1)
+func (f *flow) disconnect(c step.Conn, now time.Duration, closed bool) {
 	for i := range f.inFlight {
 		if m := &f.inFlight[i]; m.conn == c && !m.closed {
 			f.stall(m.due, now)
@@ -184,7 +143,7 @@ func (f *flow) stall(begin, end time.Duration) {
 
 // Between returns the stalls so far of the link between two hosts, in either direction.
 func (s *Stalls) Between(a, b sim.HostID, now time.Duration) (all []truth.Pause) {
-	there := s.hosts[a].flows[b]
+	there := s.flows[a][b]
 	if there == nil {
 		return nil
 	}
@@ -201,7 +160,7 @@ func (s *Stalls) Between(a, b sim.HostID, now time.Duration) (all []truth.Pause)
 }
 
 // Peers returns the honest hosts with which a host has had a link, ascending.
-func (s *Stalls) Peers(h sim.HostID) []sim.HostID { return slices.Sorted(maps.Keys(s.hosts[h].flows)) }
+func (s *Stalls) Peers(h sim.HostID) []sim.HostID { return slices.Sorted(maps.Keys(s.flows[h])) }
 
 // SkipStalled is the reason for skipping a case that is late only by the time for which its link was stalled.
 const SkipStalled = "link stalled"

@@ -48,16 +48,20 @@ type Checker struct {
 	frames decode.Reassembler
 }
 
-// hostState is the state of an honest host that runs protocol 3. For any other host, peers is nil.
+// hostState is the state of an honest host that runs protocol 3. For any other host, totals is nil.
 type hostState struct {
-	admitted []int32 // operation numbers of all spaces, in order of admission; -1 for one that is not in byNumber
-	links    container.ConnTable[[]*link]
-	peers    map[step.Conn]sim.HostID
+	admitted []int32                  // operation numbers of all spaces, in order of admission; -1 for one that is not in byNumber
 	pulledOn []*link                  // the links on which it has started a pull
 	wantedOn map[decode.Key]step.Conn // where it last requested each missing operation
 	totals   map[spacePeer]*pullTotals
 	boot     sim.Key
 	syncStep sim.Key // the last step that received a want or a summary: its pushes answer that, and not a pull
+}
+
+// connLinks holds the links of a connection.
+type connLinks struct {
+	model.ConnState
+	all []*link
 }
 
 // link is one end of a connection, in one space.
@@ -124,15 +128,18 @@ func (h *hostState) totalsFor(l *link) *pullTotals {
 }
 
 // link returns the link of a connection in a space, and creates it if necessary.
-func (h *hostState) link(conn step.Conn, space decode.Key) *link {
-	all := h.links.Add(conn)
-	for _, l := range *all {
+func (r *Checker) link(h sim.HostID, conn step.Conn, space decode.Key) *link {
+	c := model.StateOf[connLinks](r.Conns.Open(h, conn))
+	if c == nil {
+		return &link{space: space}
+	}
+	for _, l := range c.all {
 		if l.space == space {
 			return l
 		}
 	}
-	l := &link{space: space, peer: h.peers[conn]}
-	*all = append(*all, l)
+	l := &link{space: space, peer: c.Peer}
+	c.all = append(c.all, l)
 	return l
 }
 
@@ -141,7 +148,7 @@ func (r *Checker) Name() string { return r.CheckerName }
 
 // Wants implements sim.Checker.
 func (r *Checker) Wants() sim.Kinds {
-	return r.WantedEvents() | sim.OnLoaded | sim.OnPacket | sim.OnSend | sim.OnConnUp | sim.OnConnDown | sim.OnClose
+	return r.WantedEvents() | sim.OnLoaded | sim.OnPacket | sim.OnSend | model.ConnEvents
 }
 
 // Observe implements sim.Checker.
@@ -159,13 +166,13 @@ func (r *Checker) Observe(e *sim.Event) {
 		return
 	}
 	h := &r.hosts[e.Host]
-	if t := r.Truth.Host(e.Host); e.Kind == sim.OnBoot && t.Honest && truth.Speaks(t, 3, e.Life) {
-		*h = hostState{
-			peers: map[step.Conn]sim.HostID{}, wantedOn: map[decode.Key]step.Conn{},
-			totals: map[spacePeer]*pullTotals{}, boot: e.Key,
-		}
+	for _, c := range r.Conns.Record(e).Ended {
+		r.onConnEnded(e, h, model.StateOf[connLinks](c).all)
 	}
-	if h.peers == nil {
+	if t := r.Truth.Host(e.Host); e.Kind == sim.OnBoot && t.Honest && truth.Speaks(t, 3, e.Life) {
+		*h = hostState{wantedOn: map[decode.Key]step.Conn{}, totals: map[spacePeer]*pullTotals{}, boot: e.Key}
+	}
+	if h.totals == nil {
 		return
 	}
 	switch e.Kind {
@@ -177,28 +184,18 @@ func (r *Checker) Observe(e *sim.Event) {
 		r.onNote(e, h, e.Effect.(*step.Note))
 	case sim.OnLoaded: // the boot goes on in this step
 		h.boot = e.Key
-	case sim.OnConnUp:
-		in := e.Input.(*step.ConnUp)
-		h.peers[in.Conn] = sim.HostOf(in.Peer)
-	case sim.OnConnDown:
-		r.onConnEnded(h, e.Input.(*step.ConnDown).Conn)
-	case sim.OnClose:
-		r.onConnEnded(h, e.Effect.(*step.Close).Conn)
 	case sim.OnCrash:
-		for _, conn := range h.links.Conns() {
-			r.excusePulls(*h.links.Get(conn), "host down")
-		}
 		*h = hostState{}
 	}
 }
 
-func (r *Checker) onConnEnded(h *hostState, conn step.Conn) {
-	if all := h.links.Get(conn); all != nil {
-		r.excusePulls(*all, "connection ended")
-		h.pulledOn = slices.DeleteFunc(h.pulledOn, func(l *link) bool { return slices.Contains(*all, l) })
+func (r *Checker) onConnEnded(e *sim.Event, h *hostState, links []*link) {
+	reason := "connection ended"
+	if e.Kind == sim.OnCrash {
+		reason = "host down"
 	}
-	h.links.Remove(conn)
-	delete(h.peers, conn)
+	r.excusePulls(links, reason)
+	h.pulledOn = slices.DeleteFunc(h.pulledOn, func(l *link) bool { return slices.Contains(links, l) })
 }
 
 func (r *Checker) onNote(e *sim.Event, h *hostState, n *step.Note) {
@@ -215,8 +212,8 @@ func (r *Checker) onNote(e *sim.Event, h *hostState, n *step.Note) {
 	case step.NoteForgotten:
 		clear(h.wantedOn)
 	case step.NoteNeighbour:
-		if conn := step.Conn(max(n.N, -n.N)); h.peers[conn] != 0 {
-			l := h.link(conn, n.Op)
+		if conn := step.Conn(max(n.N, -n.N)); r.Conns.Peer(e.Host, conn) != 0 {
+			l := r.link(e.Host, conn, n.Op)
 			l.neighbour, l.headsAt = n.N > 0, e.Key.At
 		}
 	}
@@ -224,25 +221,25 @@ func (r *Checker) onNote(e *sim.Event, h *hostState, n *step.Note) {
 
 func (r *Checker) onPacket(e *sim.Event, h *hostState, in *step.Packet) {
 	switch class, f := decode.OpenV3Frame(in.Bytes); {
-	case decode.FrameKind(in.Bytes) == decode.WantFrame && h.peers[in.Conn] != 0:
+	case decode.FrameKind(in.Bytes) == decode.WantFrame && r.Conns.Peer(e.Host, in.Conn) != 0:
 		h.syncStep = e.Key
 		f, space := decode.OpenFrame(in.Bytes)
 		for id := range f.IDs {
 			if o := r.Ops[id]; o != nil {
-				h.link(in.Conn, space).wanted.Add(o.Number)
+				r.link(e.Host, in.Conn, space).wanted.Add(o.Number)
 			}
 		}
 	case decode.FrameKind(in.Bytes) == decode.SummaryFrame:
 		h.syncStep = e.Key
 	case class == frontierClass:
 		r.heal.onContact(e)
-	case class < pullClass || class > resumeClass || in.Channel != step.Reliable || h.peers[in.Conn] == 0:
+	case class < pullClass || class > resumeClass || in.Channel != step.Reliable || r.Conns.Peer(e.Host, in.Conn) == 0:
 	case class == rangesClass || class == progressClass:
-		if p := h.link(in.Conn, decode.ToKey(f.Take(32))).pull; p != nil {
+		if p := r.link(e.Host, in.Conn, decode.ToKey(f.Take(32))).pull; p != nil {
 			p.waiting = false
 		}
 	default:
-		r.onPullerFrame(e, h, h.link(in.Conn, decode.ToKey(f.Take(32))), class, &f)
+		r.onPullerFrame(e, h, r.link(e.Host, in.Conn, decode.ToKey(f.Take(32))), class, &f)
 	}
 }
 
@@ -257,7 +254,7 @@ func (r *Checker) onSend(e *sim.Event, h *hostState, out *step.Send) {
 	default:
 		return
 	}
-	l := h.link(out.Conn, space)
+	l := r.link(e.Host, out.Conn, space)
 	if kind == decode.PushFrame {
 		r.checkSuppliedOps(e, h, l, &f)
 		return
@@ -288,7 +285,7 @@ func (r *Checker) onSend(e *sim.Event, h *hostState, out *step.Send) {
 // queue up behind a partition are all served when it heals. A want in reaction to the heads of an older release follows
 // that release's protocol.
 func (r *Checker) checkWant(e *sim.Event, h *hostState, conn step.Conn, f *decode.Frame) {
-	peer := h.peers[conn]
+	peer := r.Conns.Peer(e.Host, conn)
 	if e.Key.Src != e.Host || !r.Truth.Host(peer).Honest {
 		return
 	}
@@ -312,17 +309,17 @@ func (r *Checker) Sample(time.Duration, sim.View) {}
 // Verdict implements sim.Checker.
 func (r *Checker) Verdict(end sim.End) sim.Verdict {
 	for i := range r.hosts {
-		h, links := sim.HostID(i), &r.hosts[i].links
-		for _, conn := range links.Conns() {
-			all := *links.Get(conn)
+		h := sim.HostID(i)
+		used := slices.DeleteFunc(model.StatesOf[connLinks](r.Conns.All(h)), func(c *connLinks) bool { return c.all == nil })
+		for _, c := range used {
 			if end.Cut != "" {
-				r.excusePulls(all, skipCutShort)
+				r.excusePulls(c.all, skipCutShort)
 			}
-			for _, l := range all {
+			for _, l := range c.all {
 				if end.Cut == "" {
 					r.checkPullAnswered(h, l, end.At)
 				}
-				r.checkHeadsSent(h, l, links.Len, end)
+				r.checkHeadsSent(h, l, len(used), end)
 			}
 		}
 	}

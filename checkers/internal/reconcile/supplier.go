@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -149,7 +150,7 @@ func (r *Checker) checkSuppliedOps(e *sim.Event, h *hostState, l *link, f *decod
 	if !pulled {
 		return
 	}
-	r.postponeOtherPulls(e, h, l)
+	r.postponeOtherPulls(e, l)
 	r.props.supplyRate.Check()
 	logLength := 1 + len(h.admitted) // the genesis is in the log, but was never admitted
 	if limit := logLength * r.rateWindows(s, e.Key.At); s.ops > limit {
@@ -161,8 +162,8 @@ func (r *Checker) checkSuppliedOps(e *sim.Event, h *hostState, l *link, f *decod
 
 // postponeOtherPulls follows a frame of operations for a pull. The pulls of other spaces on its connection share the send
 // credit with it, so the supplier's time for them starts again, unless it has run out.
-func (r *Checker) postponeOtherPulls(e *sim.Event, h *hostState, served *link) {
-	for _, l := range *h.links.Add(e.Effect.(*step.Send).Conn) {
+func (r *Checker) postponeOtherPulls(e *sim.Event, served *link) {
+	for _, l := range model.StateOf[connLinks](r.Conns.Open(e.Host, e.Effect.(*step.Send).Conn)).all {
 		waits := l != served && l.supply != nil && l.supply.owed != ""
 		if waits && e.Key.At <= r.replyDeadline(e.Host, l, e.Key.At) {
 			l.supply.at = e.Key.At

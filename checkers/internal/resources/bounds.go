@@ -9,6 +9,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -24,6 +25,7 @@ type Bounds struct {
 	truth truth.Index
 	hosts []usage // by host
 
+	connections *model.Connections
 	frames      decode.Reassembler
 	negotiators []negotiator // by host
 	large       largeMessages
@@ -43,9 +45,7 @@ type usage struct {
 	queueCaps map[string]int
 	boot      *bootState // nil once the boot is over
 	newest    sim.HostID // the peer that connected in the last step, in which the host may have closed another connection
-	pipes     container.ConnTable[pipe]
 	timers    []step.TimerID
-	from      map[sim.HostID]int        // connections that each peer opened
 	waiting   map[decode.Key]sim.HostID // buffered operations, with the peer that sent each
 	shares    map[sim.HostID]int        // buffered operations by peer
 	walk      step.Conn                 // the connection on which a walk arrived in the step walked
@@ -63,7 +63,7 @@ type usage struct {
 
 // pipe is an open connection.
 type pipe struct {
-	caller      sim.HostID    // 0 where the host dialled
+	model.ConnState
 	silentSince time.Duration // when it came up; 0 once a packet has arrived
 	unsent      int           // bytes that were handed over, less what Drained gave back
 	walks       time.Duration // the instant up to which its walks have used the peer's rate
@@ -79,9 +79,9 @@ const (
 )
 
 // NewBounds returns the bounds checker.
-func NewBounds(t *truth.Truth) *Bounds {
+func NewBounds(t *truth.Truth, conns *model.Connections) *Bounds {
 	b := &Bounds{
-		Builder: report.Builder{CheckerName: "bounds"}, truth: truth.Index{Truth: t},
+		Builder: report.Builder{CheckerName: "bounds"}, truth: truth.Index{Truth: t}, connections: conns,
 		hosts: make([]usage, len(t.Hosts)+1), negotiators: make([]negotiator, len(t.Hosts)+1), queues: map[string]*gauge{},
 	}
 	b.props = report.Declare(&b.Builder, declareProperties)
@@ -98,7 +98,7 @@ func (b *Bounds) Name() string { return b.CheckerName }
 
 // Wants implements sim.Checker.
 func (b *Bounds) Wants() sim.Kinds {
-	return sim.OnBoot | sim.OnRead | sim.OnLoaded | sim.OnCrash | sim.OnDial | sim.OnConnUp | sim.OnConnDown | sim.OnClose | sim.OnPacket | sim.OnSend | sim.OnDrained | sim.OnSetTimer | sim.OnTimer | sim.OnNote
+	return model.ConnEvents | sim.OnRead | sim.OnLoaded | sim.OnPacket | sim.OnSend | sim.OnDrained | sim.OnSetTimer | sim.OnTimer | sim.OnNote
 }
 
 // Observe implements sim.Checker.
@@ -109,11 +109,12 @@ func (b *Bounds) Observe(e *sim.Event) {
 	if e = b.frames.Whole(e); e == nil {
 		return
 	}
+	change := b.connections.Record(e)
 	b.checkNegotiation(e)
 	h := &b.hosts[e.Host]
 	if !h.tracked {
 		if t := b.truth.Host(e.Host); e.Kind == sim.OnBoot && t.Honest && truth.Speaks(t, 3, e.Life) {
-			*h = usage{tracked: true, from: map[sim.HostID]int{}, shares: map[sim.HostID]int{}}
+			*h = usage{tracked: true, shares: map[sim.HostID]int{}}
 			h.walksUsed, h.dials = map[sim.HostID]time.Duration{}, map[sim.HostID]int{}
 			h.life = e.Life
 			h.limits = b.truth.LimitsIn(e.Host, e.Life)
@@ -127,7 +128,7 @@ func (b *Bounds) Observe(e *sim.Event) {
 		b.followBoot(e, h)
 	}
 	if h.newest != 0 && e.Index < 0 && e.Kind != sim.OnCrash {
-		b.checkConnections(e, h)
+		b.checkConnections(e, h, change)
 	}
 	switch e.Kind {
 	case sim.OnPacket:
@@ -135,7 +136,7 @@ func (b *Bounds) Observe(e *sim.Event) {
 		if h.lastConn = in.Conn; decode.FrameKind(in.Bytes) == decode.PushFrame {
 			h.lastPush = pushReceipts{step: e.Key}
 		}
-		if l := h.pipes.Get(in.Conn); l != nil {
+		if l := b.pipe(e, in.Conn); l != nil {
 			b.checkReceiveRate(e, &l.rates, in.Bytes)
 			l.silentSince = 0
 			h.onFrame(e, l, in)
@@ -147,7 +148,7 @@ func (b *Bounds) Observe(e *sim.Event) {
 	case sim.OnSend:
 		b.onSend(e, h, e.Effect.(*step.Send))
 	case sim.OnDrained:
-		if l := h.pipes.Get(e.Input.(*step.Drained).Conn); l != nil {
+		if l := b.pipe(e, e.Input.(*step.Drained).Conn); l != nil {
 			l.unsent -= step.SendCredit
 		}
 	case sim.OnTimer:
@@ -158,7 +159,7 @@ func (b *Bounds) Observe(e *sim.Event) {
 		switch n := e.Effect.(*step.Note); n.Kind {
 		case step.NoteVersion:
 			b.checkProtocol(e, h, n)
-			if l := h.pipes.Get(h.lastConn); l != nil {
+			if l := b.pipe(e, h.lastConn); l != nil {
 				l.protocol = n.N
 			}
 		case step.NoteNeighbour:
@@ -168,26 +169,24 @@ func (b *Bounds) Observe(e *sim.Event) {
 			b.checkReceipts(e, &h.lastPush, n)
 		}
 	case sim.OnConnUp:
-		in := e.Input.(*step.ConnUp)
-		l := h.pipes.Add(in.Conn)
-		l.rates.peer = sim.HostOf(in.Peer)
+		l := model.StateOf[pipe](change.Opened)
+		l.rates.peer, l.silentSince, h.newest = l.Peer, e.Key.At, l.Peer
 		if e.Key.At >= h.crowded {
-			l.walks = h.walksUsed[l.rates.peer]
-		}
-		if l.silentSince, h.newest = e.Key.At, sim.HostOf(in.Peer); !in.Dialed {
-			l.caller = h.newest
-			h.from[l.caller]++
+			l.walks = h.walksUsed[l.Peer]
 		}
 	case sim.OnConnDown, sim.OnClose:
-		if l := h.pipes.Get(decode.EndedConn(e)); l != nil {
-			b.checkHandshakeTimeout(e.Host, l, e.Key.At)
-			release(h.from, l.caller)
-			h.retainWalks(l, e.Key.At, b.truth.Views.Cycle)
-			h.pipes.Remove(decode.EndedConn(e))
+		if ended := model.StatesOf[pipe](change.Ended); len(ended) > 0 && ended[0].Up {
+			b.checkHandshakeTimeout(e.Host, ended[0], e.Key.At)
+			h.retainWalks(ended[0], e.Key.At, b.truth.Views.Cycle)
 		}
 	case sim.OnCrash:
 		*h = usage{}
 	}
+}
+
+// pipe returns an open connection of an event's host, or nil.
+func (b *Bounds) pipe(e *sim.Event, id step.Conn) *pipe {
+	return model.StateOf[pipe](b.connections.Open(e.Host, id))
 }
 
 // onFrame notes the frames whose consequences in the same step are checked.
@@ -212,29 +211,32 @@ func release(held map[sim.HostID]int, peer sim.HostID) {
 	}
 }
 
-// checkConnections checks a host's connections after a step in which one came up.
-func (b *Bounds) checkConnections(e *sim.Event, h *usage) {
+// checkConnections checks a host's connections after a step in which one came up, so without the change of the next input.
+func (b *Bounds) checkConnections(e *sim.Event, h *usage, next model.ConnChange) {
+	open := slices.Concat(b.connections.All(e.Host), next.Ended)
+	open = slices.DeleteFunc(open, func(c *model.Conn) bool { return !c.Up || c == next.Opened })
+	isFromNewest := func(c *model.Conn) bool { return !c.Dialed && c.Peer == h.newest }
 	t, views := b.truth.Host(e.Host), &b.truth.Views
 	side, links := b.truth.Limit(e.Host, h.life, truth.SideLinks), b.truth.Limit(e.Host, h.life, truth.TabLinks)
 	most := cmp.Or(t.Degree, min(side+views.Active*len(t.Spaces), links)) + len(b.truth.Signals.Services)
 	b.props.connections.Check()
-	if h.pipes.Len > most {
-		b.props.connections.Fail(report.At(e.Key.At, e.Host).Want("at most %d", most).Got("%d", h.pipes.Len),
+	if len(open) > most {
+		b.props.connections.Fail(report.At(e.Key.At, e.Host).Want("at most %d", most).Got("%d", len(open)),
 			"host %d kept too many connections", e.Host)
 	}
 	b.props.connectionsPerPeer.Check()
-	if n := h.from[h.newest]; n > b.truth.Node.PerPeer {
+	if n := container.CountFunc(open, isFromNewest); n > b.truth.Node.PerPeer {
 		b.props.connectionsPerPeer.Fail(report.At(e.Key.At, e.Host, h.newest).Want("at most %d", b.truth.Node.PerPeer).Got("%d", n),
 			"host %d accepted too many connections from host %d", e.Host, h.newest)
 	}
-	b.conns, h.newest = max(b.conns, h.pipes.Len), 0
+	b.conns, h.newest = max(b.conns, len(open)), 0
 	b.Checked++
 }
 
 // checkHandshakeTimeout checks, when an incoming connection or the run ends, that the host did not keep a silent peer
 // for longer than it waits for a handshake.
 func (b *Bounds) checkHandshakeTimeout(h sim.HostID, l *pipe, at time.Duration) {
-	if l.caller == 0 {
+	if l.Dialed {
 		return
 	}
 	wait := b.truth.Node.Greet
@@ -246,8 +248,8 @@ func (b *Bounds) checkHandshakeTimeout(h sim.HostID, l *pipe, at time.Duration) 
 	}
 	b.props.handshakeTimeout.Check()
 	if late {
-		b.props.handshakeTimeout.Fail(report.At(at, h, l.caller).Want("about %v", wait).Got("%v", at-l.silentSince),
-			"host %d waited too long for a handshake from host %d", h, l.caller)
+		b.props.handshakeTimeout.Fail(report.At(at, h, l.Peer).Want("about %v", wait).Got("%v", at-l.silentSince),
+			"host %d waited too long for a handshake from host %d", h, l.Peer)
 	}
 }
 
@@ -260,7 +262,7 @@ func isWalk(frame []byte) bool {
 // their rate. A burst of two cycles' worth is allowed, because a busy host handles packets later than they arrive.
 func (b *Bounds) onSend(e *sim.Event, h *usage, out *step.Send) {
 	at, views := e.Key.At, &b.truth.Views
-	if l := h.pipes.Get(out.Conn); l != nil {
+	if l := b.pipe(e, out.Conn); l != nil {
 		b.checkSendRates(e, &l.rates, out.Bytes)
 		b.checkCatchUpResponse(e, l, out.Bytes)
 		if decode.IsDirectFrame(out.Bytes) {
@@ -276,7 +278,7 @@ func (b *Bounds) onSend(e *sim.Event, h *usage, out *step.Send) {
 	if isWalk(out.Bytes) && h.walked == e.Key {
 		b.walks++
 		b.props.walkRate.Check()
-		l := cmp.Or(h.pipes.Get(h.walk), &pipe{}) // one that this step closed brings no more
+		l := cmp.Or(b.pipe(e, h.walk), &pipe{}) // one that this step closed brings no more
 		walks := b.truth.Limit(e.Host, h.life, truth.WalksPerCycle)
 		l.walks = max(l.walks, at) + views.Cycle/time.Duration(walks)
 		if l.walks > at+2*views.Cycle {
@@ -344,8 +346,11 @@ func (b *Bounds) Sample(at time.Duration, v sim.View) {
 // Verdict implements sim.Checker.
 func (b *Bounds) Verdict(end sim.End) sim.Verdict {
 	for host, h := range b.hosts {
-		for _, c := range h.pipes.Conns() {
-			b.checkHandshakeTimeout(sim.HostID(host), h.pipes.Get(c), end.At)
+		if !h.tracked {
+			continue
+		}
+		for _, l := range model.StatesOf[pipe](b.connections.AllOpen(sim.HostID(host))) {
+			b.checkHandshakeTimeout(sim.HostID(host), l, end.At)
 		}
 	}
 	b.Sample(end.At, end.View)

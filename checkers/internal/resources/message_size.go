@@ -27,7 +27,7 @@ func (b *Bounds) checkMessageSize(e *sim.Event, out *step.Send) {
 		}
 		return
 	}
-	l := b.hosts[e.Host].pipes.Get(out.Conn)
+	l := b.pipe(e, out.Conn)
 	known := truth.GapIn(host, e.Life, truth.NoFragmentation) // a released build's own defect is shown under its name
 	if !serves && (!truth.Speaks(host, 4, e.Life) || l != nil && l.protocol > 0 && l.protocol < 4) {
 		if b.large.legacy++; known == nil {
@@ -37,7 +37,7 @@ func (b *Bounds) checkMessageSize(e *sim.Event, out *step.Send) {
 	}
 	hosts := []sim.HostID{e.Host}
 	if l != nil {
-		hosts = append(hosts, l.rates.peer)
+		hosts = append(hosts, l.Peer)
 	}
 	b.props.messageSize.Check()
 	b.props.messageSize.Fail(report.On(e, hosts...).Known(known).Want("at most %d bytes", decode.MaxMessage).Got("%d", len(out.Bytes)),

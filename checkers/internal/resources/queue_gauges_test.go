@@ -21,7 +21,7 @@ func TestQueuesAreHeldToTheTruth(t *testing.T) {
 		{"journal.refused 1 8\njournal.refusals 1 8\n", "does not know", 1},
 		{"journal.refused many 8\n", "without a length", 0},
 	} {
-		b := NewBounds(&truth.Truth{})
+		b := NewBounds(&truth.Truth{}, nil)
 		b.checkQueues(time.Second, 1, map[string]int{"journal.refused": 8}, []byte("\x01"+c.answer))
 		v := b.Verdict(sim.End{})
 		if (v.Outcome == sim.Fail) != (c.words != "") || !strings.Contains(v.Why, c.words) {

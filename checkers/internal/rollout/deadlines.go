@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -85,9 +86,8 @@ func (c *Checker) trackExpiry(h *host, at time.Duration) {
 
 // checkPeerSupply checks a host that lacks its artefact, or else the newest manifest, against the peers that have it.
 func (c *Checker) checkPeerSupply(at time.Duration, h *host, artefact bool) {
-	for _, conn := range h.links.Conns() {
-		l := h.links.Get(conn)
-		peer := c.hosts[l.peer]
+	for _, l := range model.StatesOf[link](c.conns.AllOpen(h.id)) {
+		peer := c.hosts[l.Peer]
 		if peer == nil || !peer.up || !l.greeted || peer.bootedAt > l.greetedAt {
 			continue
 		}
@@ -118,7 +118,7 @@ func (c *Checker) checkPeerSupply(at time.Duration, h *host, artefact bool) {
 func (c *Checker) peerDeadline(h, peer *host, since time.Duration, chunks int) time.Duration {
 	net, n := &c.truth.Net, time.Duration(chunks)
 	serveRate, peerTimeout := truth.LimitOf(c.truth.Limits, truth.ServeRate), truth.DelayOf(c.truth.Limits, truth.PeerTimeoutMS)
-	each := 2*(net.Latency+c.truth.Node.StepCPU) + time.Duration(peer.links.Len)*chunkBytes*time.Second/time.Duration(serveRate)
+	each := 2*(net.Latency+c.truth.Node.StepCPU) + time.Duration(len(c.conns.AllOpen(peer.id)))*chunkBytes*time.Second/time.Duration(serveRate)
 	limit := c.staticDeadline() + n*each + time.Duration(truth.MaxResends(net, 2*chunks))*min(net.RTO, peerTimeout)
 	for _, other := range slices.Sorted(maps.Keys(h.askedAt)) {
 		if other != peer.id && h.askedAt[other] > since-peerTimeout {

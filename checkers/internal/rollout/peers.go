@@ -3,7 +3,7 @@ package rollout
 import (
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -28,23 +28,16 @@ const (
 
 // link is an open connection.
 type link struct {
-	peer      sim.HostID
+	model.ConnState
 	greeted   bool // a node's handshake has arrived
 	greetedAt time.Duration
 }
 
 func (c *Checker) onTraffic(e *sim.Event, h *host) {
 	switch e.Kind {
-	case sim.OnConnUp:
-		in := e.Input.(*step.ConnUp)
-		h.links.Add(in.Conn).peer = sim.HostOf(in.Peer)
-	case sim.OnConnDown, sim.OnClose:
-		if h.links.Get(decode.EndedConn(e)) != nil {
-			h.links.Remove(decode.EndedConn(e))
-		}
 	case sim.OnPacket:
 		in := e.Input.(*step.Packet)
-		switch l := h.links.Get(in.Conn); {
+		switch l := model.StateOf[link](c.conns.Open(e.Host, in.Conn)); {
 		case l == nil || len(in.Bytes) < 2 || in.Bytes[0] != 0:
 		case in.Bytes[1] == helloFrame && !l.greeted:
 			l.greeted, l.greetedAt = true, e.Key.At
@@ -53,7 +46,7 @@ func (c *Checker) onTraffic(e *sim.Event, h *host) {
 		}
 	case sim.OnSend:
 		if out := e.Effect.(*step.Send); step.IsUpdateFrame(out.Bytes) {
-			c.checkFrame(e, h, h.links.Get(out.Conn), out.Bytes)
+			c.checkFrame(e, h, model.StateOf[link](c.conns.Open(e.Host, out.Conn)), out.Bytes)
 		}
 	}
 }
@@ -66,21 +59,21 @@ func (c *Checker) checkFrame(e *sim.Event, h *host, l *link, frame []byte) {
 		return
 	}
 	if len(frame) > maxFrame {
-		p.Fail(report.On(e, e.Host, l.peer).Want("at most %d bytes", maxFrame).Got("%d", len(frame)), "the launcher of host %d sent too large a frame", e.Host)
+		p.Fail(report.On(e, e.Host, l.Peer).Want("at most %d bytes", maxFrame).Got("%d", len(frame)), "the launcher of host %d sent too large a frame", e.Host)
 	}
 	switch frame[1] {
 	case manifestFrame, chunkFrame:
 		serveRate := truth.LimitOf(c.truth.Limits, truth.ServeRate) // every launcher is this build's
 		if h.servedTo > at+time.Millisecond {
-			p.Fail(report.On(e, e.Host, l.peer), "the launcher of host %d served its peers faster than %d bytes a second", e.Host, serveRate)
+			p.Fail(report.On(e, e.Host, l.Peer), "the launcher of host %d served its peers faster than %d bytes a second", e.Host, serveRate)
 		}
 		h.servedTo = max(h.servedTo, at) + time.Duration(len(frame))*time.Second/time.Duration(serveRate)
 	case wantManifestFrame, wantChunkFrame:
-		if h.askedAt[l.peer] = at; len(h.poisoners) > 0 {
+		if h.askedAt[l.Peer] = at; len(h.poisoners) > 0 {
 			c.props.poisonerAvoided.Check()
 		}
-		if h.poisoners[l.peer] {
-			c.props.poisonerAvoided.Fail(report.On(e, e.Host, l.peer), "host %d asked host %d again, which had served it a false artefact", e.Host, l.peer)
+		if h.poisoners[l.Peer] {
+			c.props.poisonerAvoided.Fail(report.On(e, e.Host, l.Peer), "host %d asked host %d again, which had served it a false artefact", e.Host, l.Peer)
 		}
 	}
 }

@@ -8,8 +8,8 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -23,6 +23,7 @@ type Checker struct {
 	truth truth.Index
 	cbor  cbor.DecMode
 
+	conns     *model.Connections
 	published []*manifest
 	opened    map[string]*manifest
 	artefacts map[decode.Key]*truth.Artefact
@@ -63,16 +64,15 @@ type boot struct {
 	mustDeny     *request // the request of the current step, if it must be denied
 	rescue       uint64   // the last request that must not be denied as outdated
 
-	links     container.ConnTable[link]
 	askedAt   map[sim.HostID]time.Duration // when it last asked each peer for a manifest or a chunk
 	poisoners map[sim.HostID]bool
 	servedTo  time.Duration // the instant up to which its responses have used their rate
 }
 
 // New returns the rollout checker.
-func New(t *truth.Truth) *Checker {
+func New(t *truth.Truth, conns *model.Connections) *Checker {
 	c := &Checker{
-		Builder: report.Builder{CheckerName: "rollout"}, truth: truth.Index{Truth: t}, cbor: decode.NewDecMode(8, 1<<10),
+		Builder: report.Builder{CheckerName: "rollout"}, truth: truth.Index{Truth: t}, cbor: decode.NewDecMode(8, 1<<10), conns: conns,
 		opened: map[string]*manifest{}, artefacts: map[decode.Key]*truth.Artefact{}, hosts: make([]*host, len(t.Hosts)+1),
 	}
 	c.props = report.Declare(&c.Builder, declareProperties)
@@ -100,12 +100,13 @@ func (c *Checker) Name() string { return c.CheckerName }
 
 // Wants implements sim.Checker.
 func (c *Checker) Wants() sim.Kinds {
-	return sim.OnBoot | sim.OnCrash | sim.OnCommit | sim.OnCommitted | sim.OnRun | sim.OnJobDone | sim.OnRequest | sim.OnReply | sim.OnNote |
-		sim.OnConnUp | sim.OnConnDown | sim.OnClose | sim.OnPacket | sim.OnSend
+	return sim.OnCommit | sim.OnCommitted | sim.OnRun | sim.OnJobDone | sim.OnRequest | sim.OnReply | sim.OnNote |
+		model.ConnEvents | sim.OnPacket | sim.OnSend
 }
 
 // Observe implements sim.Checker.
 func (c *Checker) Observe(e *sim.Event) {
+	c.conns.Record(e)
 	h := c.hosts[e.Host]
 	if h == nil {
 		return

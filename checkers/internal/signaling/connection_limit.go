@@ -3,11 +3,11 @@ package signaling
 import (
 	"encoding/binary"
 	"encoding/hex"
-	"maps"
 	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -54,10 +54,10 @@ func (s *Checker) Sample(at time.Duration, v sim.View) {
 // checkPeersKept checks that a passive view still has the peers whose dials failed only because of the local limit.
 func (s *Checker) checkPeersKept(at time.Duration, host sim.HostID, space decode.Key, passive []sim.HostID) {
 	h, p := &s.hosts[host], s.props.peersKeptAtLimit
-	l, connected := h.limited, slices.Sorted(maps.Values(h.peers))
+	l, connected := h.limited, s.conns.All(host)
 	for _, peer := range l.passive[space] {
 		switch {
-		case !l.onlyLimit[peer] || slices.Contains(connected, peer):
+		case !l.onlyLimit[peer] || slices.ContainsFunc(connected, func(c *model.Conn) bool { return c.Peer == peer }):
 		case slices.Contains(passive, peer):
 			p.Check()
 		case l.pruned:

@@ -47,9 +47,9 @@ func (s *Checker) onDescribe(e *sim.Event, h *signaler, d *step.Describe) {
 	}
 	if at, made := s.made[l.Description(peer, e.Host)]; made && d.Type == step.Answer {
 		s.props.freshAnswers.Check()
-		if offered := h.dialed[d.Session]; at < offered {
+		if c := s.conns.Get(e.Host, d.Session); c != nil && at < c.DialedAt {
 			s.props.freshAnswers.Fail(report.On(e, e.Host, peer, h.from),
-				"host %d accepted an answer that host %d had made %v before the offer", e.Host, peer, offered-at)
+				"host %d accepted an answer that host %d had made %v before the offer", e.Host, peer, c.DialedAt-at)
 		}
 	}
 	s.props.authenticDescriptions.Check()

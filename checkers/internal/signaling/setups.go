@@ -1,36 +1,32 @@
 package signaling
 
 import (
-	"maps"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/internal/delays"
-	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// missSetup counts a dial that has not led to a connection. It ignores any other connection.
-func (s *Checker) missSetup(host sim.HostID, conn step.Conn, cause delays.Cause) {
-	h := &s.hosts[host]
-	if !h.connecting[conn] {
-		return
-	}
-	delete(h.connecting, conn)
-	peer := h.peers[conn]
-	upSince, isUp := s.upSince[peer]
-	switch {
-	case !cause.Late():
-	case !isUp || upSince > h.dialed[conn]:
-		cause = delays.HostDown
-	case !s.truth.InCore(host) || !s.truth.InCore(peer):
-		cause = delays.OutsideCore
-	}
-	s.Miss("connection set-up", delays.Work{Host: host}, cause)
+// isSetup reports whether an honest host has dialled a connection to a peer that is no signaling service.
+func (s *Checker) isSetup(host sim.HostID, c *model.Conn) bool {
+	return c.Dialed && s.truth.Host(host).Honest && !slices.Contains(s.truth.Signals.Services, c.Peer)
 }
 
-// missSetups counts all dials that a host has in progress.
-func (s *Checker) missSetups(host sim.HostID, cause delays.Cause) {
-	for _, conn := range slices.Sorted(maps.Keys(s.hosts[host].connecting)) {
-		s.missSetup(host, conn, cause)
+// missSetups counts the dials, among some connections of a host, that have not come up.
+func (s *Checker) missSetups(host sim.HostID, conns []*model.Conn, otherwise delays.Cause) {
+	for _, c := range conns {
+		cause := otherwise
+		upSince, isUp := s.upSince[c.Peer]
+		switch {
+		case c.Up || !s.isSetup(host, c):
+			continue
+		case !cause.Late():
+		case !isUp || upSince > c.DialedAt:
+			cause = delays.HostDown
+		case !s.truth.InCore(host) || !s.truth.InCore(c.Peer):
+			cause = delays.OutsideCore
+		}
+		s.Miss("connection set-up", delays.Work{Host: host}, cause)
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/internal/delays"
@@ -28,6 +29,7 @@ type Checker struct {
 	report.Builder
 	props   properties
 	truth   truth.Index
+	conns   *model.Connections
 	hosts   []signaler                                  // by host
 	made    map[decode.SessionDescription]time.Duration // when an honest host last sent each
 	retired container.Bitset                            // see truth.Retirement
@@ -41,13 +43,9 @@ type Checker struct {
 
 // signaler is a host's signaling state since its last boot.
 type signaler struct {
-	peers   map[step.Conn]sim.HostID
-	dialed  map[step.Conn]time.Duration // when it dialled each connection to a peer
-	redials []redial                    // by service
-	last    decode.Signal               // the signal in the packet that it is handling
-	from    sim.HostID                  // the sender of that packet
-
-	connecting map[step.Conn]bool // those of dialed that are not yet up
+	redials []redial      // by service
+	last    decode.Signal // the signal in the packet that it is handling
+	from    sim.HostID    // the sender of that packet
 
 	negotiates bool             // it has asked its browser for an offer, as from release 4 on
 	described  sim.Key          // the last step in which its browser reported a description
@@ -69,9 +67,9 @@ type registration struct {
 }
 
 // New returns the signaling checker.
-func New(t *truth.Truth) *Checker {
+func New(t *truth.Truth, conns *model.Connections) *Checker {
 	s := &Checker{
-		Builder: report.Builder{CheckerName: "signaling"}, truth: truth.Index{Truth: t},
+		Builder: report.Builder{CheckerName: "signaling"}, truth: truth.Index{Truth: t}, conns: conns,
 		made: map[decode.SessionDescription]time.Duration{}, hosts: make([]signaler, len(t.Hosts)+1),
 		upSince: map[sim.HostID]time.Duration{},
 	}
@@ -84,8 +82,7 @@ func (s *Checker) Name() string { return s.CheckerName }
 
 // Wants implements sim.Checker.
 func (s *Checker) Wants() sim.Kinds {
-	return sim.OnBoot | sim.OnCrash | sim.OnDial | sim.OnDescribe | sim.OnDescribed | sim.OnConnUp | sim.OnConnDown | sim.OnClose |
-		sim.OnPacket | sim.OnSend | sim.OnCommit | sim.OnRun
+	return model.ConnEvents | sim.OnDescribe | sim.OnDescribed | sim.OnPacket | sim.OnSend | sim.OnCommit | sim.OnRun
 }
 
 // Observe implements sim.Checker.
@@ -93,12 +90,13 @@ func (s *Checker) Observe(e *sim.Event) {
 	if e = s.frames.Whole(e); e == nil {
 		return
 	}
+	change := s.conns.Record(e)
 	if e.Kind == sim.OnBoot {
 		s.upSince[e.Host] = e.Key.At
 	}
 	if e.Kind == sim.OnCrash {
 		delete(s.upSince, e.Host)
-		s.missSetups(e.Host, delays.HostDown)
+		s.missSetups(e.Host, change.Ended, delays.HostDown)
 		if e.What == truth.Retirement {
 			s.retired.Add(int(e.Host))
 		}
@@ -120,8 +118,7 @@ func (s *Checker) Observe(e *sim.Event) {
 	case sim.OnSend:
 		s.onSend(e, h, e.Effect.(*step.Send))
 	case sim.OnBoot:
-		*h = signaler{peers: map[step.Conn]sim.HostID{}, dialed: map[step.Conn]time.Duration{}, redials: make([]redial, len(s.truth.Signals.Services))}
-		h.connecting = map[step.Conn]bool{}
+		*h = signaler{redials: make([]redial, len(s.truth.Signals.Services))}
 		if h.offered = map[offerID]bool{}; serves {
 			h.clients = map[sim.HostID]*registration{}
 		}
@@ -132,38 +129,36 @@ func (s *Checker) Observe(e *sim.Event) {
 	case sim.OnDescribed:
 		h.described, h.last.Peer = e.Key, 0
 	case sim.OnConnUp:
-		in := e.Input.(*step.ConnUp)
-		if h.peers[in.Conn] = sim.HostOf(in.Peer); serves {
-			if former := h.clients[sim.HostOf(in.Peer)]; former != nil {
+		if c := change.Opened; serves {
+			if former := h.clients[c.Peer]; former != nil {
 				h.replaced = former.conn
 			}
-			h.clients[sim.HostOf(in.Peer)] = &registration{conn: in.Conn, heard: e.Key.At}
-		} else if at, ok := h.dialed[in.Conn]; ok {
-			s.setups = append(s.setups, e.Key.At-at)
-			delete(h.connecting, in.Conn)
+			h.clients[c.Peer] = &registration{conn: c.ID, heard: e.Key.At}
+		} else if s.isSetup(e.Host, c) {
+			s.setups = append(s.setups, e.Key.At-c.DialedAt)
 		}
 	case sim.OnConnDown:
-		in := e.Input.(*step.ConnDown)
-		if serves && in.Reason == step.Overflow {
-			s.props.noOverflow.Fail(report.On(e, e.Host, h.peers[in.Conn]),
-				"host %d, a signaling service, overflowed its connection to host %d", e.Host, h.peers[in.Conn])
+		if serves && len(change.Ended) > 0 && e.Input.(*step.ConnDown).Reason == step.Overflow {
+			s.props.noOverflow.Fail(report.On(e, e.Host, change.Ended[0].Peer),
+				"host %d, a signaling service, overflowed its connection to host %d", e.Host, change.Ended[0].Peer)
 		}
-		s.missSetup(e.Host, in.Conn, delays.NoAnswer)
-		s.onDisconnect(e, h, in.Conn)
+		s.missSetups(e.Host, change.Ended, delays.NoAnswer)
 	case sim.OnClose:
-		s.missSetup(e.Host, e.Effect.(*step.Close).Conn, delays.Cancelled)
-		s.onDisconnect(e, h, e.Effect.(*step.Close).Conn)
+		s.missSetups(e.Host, change.Ended, delays.Cancelled)
 	case sim.OnCommit, sim.OnRun:
 		if serves {
 			s.props.statelessService.Fail(report.On(e, e.Host), "host %d, a signaling service, wrote to disk or computed", e.Host)
 		}
+	}
+	for _, c := range change.Ended {
+		s.onDisconnect(e, h, c)
 	}
 }
 
 // checkReplaced checks, after the step in which a client connected again, that the service closed its former connection.
 func (s *Checker) checkReplaced(e *sim.Event, h *signaler) {
 	s.props.oneConnection.Check()
-	if peer, open := h.peers[h.replaced]; open {
+	if peer := s.conns.Peer(e.Host, h.replaced); peer != 0 {
 		s.props.oneConnection.Fail(report.At(e.Key.At, e.Host, peer),
 			"host %d, a signaling service, kept two connections from host %d", e.Host, peer)
 	}
@@ -186,7 +181,7 @@ func (s *Checker) onPacket(e *sim.Event, h *signaler, in *step.Packet) {
 	if h.last.Peer = 0; class < signalFrame || class > registeredFrame {
 		return
 	}
-	if h.from = h.peers[in.Conn]; class == signalFrame {
+	if h.from = s.conns.Peer(e.Host, in.Conn); class == signalFrame {
 		s.onSignal(e.Host, h, f.Signal())
 	}
 	if l := s.redialState(h, h.from); l != nil {
@@ -203,7 +198,7 @@ func (s *Checker) onPacket(e *sim.Event, h *signaler, in *step.Packet) {
 
 func (s *Checker) onSend(e *sim.Event, h *signaler, out *step.Send) {
 	class, f := decode.OpenV3Frame(out.Bytes)
-	to, serves := h.peers[out.Conn], h.clients != nil
+	to, serves := s.conns.Peer(e.Host, out.Conn), h.clients != nil
 	viaService := serves || s.redialState(h, to) != nil
 	if serves {
 		s.props.noOverflow.Check()
@@ -262,12 +257,10 @@ func (s *Checker) checkIntroductions(e *sim.Event, h *signaler, f decode.Frame, 
 // onDial checks the back-off before a service is dialled again. A background tab may be late, but not early.
 func (s *Checker) onDial(e *sim.Event, h *signaler, d *step.Dial) {
 	at := e.Key.At
-	h.peers[d.Conn], h.negotiates = sim.HostOf(d.Peer), h.negotiates || d.Negotiate
+	h.negotiates = h.negotiates || d.Negotiate
 	switch l := s.redialState(h, sim.HostOf(d.Peer)); {
 	case l == nil:
 		s.offers++
-		h.dialed[d.Conn] = at
-		h.connecting[d.Conn] = true
 	case l.wait > 0:
 		s.due++
 		early, late := at < l.lost+l.wait/2, at > l.lost+l.wait+truth.TimerSlack
@@ -284,15 +277,13 @@ func (s *Checker) onDial(e *sim.Event, h *signaler, d *step.Dial) {
 }
 
 // onDisconnect records the end of a connection, and checks that a service keeps an honest client for its lease.
-func (s *Checker) onDisconnect(e *sim.Event, h *signaler, conn step.Conn) {
-	at, peer, f := e.Key.At, h.peers[conn], &s.truth.Signals
+func (s *Checker) onDisconnect(e *sim.Event, h *signaler, conn *model.Conn) {
+	at, peer, f := e.Key.At, conn.Peer, &s.truth.Signals
 	h.recordEnd(e, peer)
-	delete(h.peers, conn)
-	delete(h.dialed, conn)
 	if l := s.redialState(h, peer); l != nil {
 		l.lost, l.wait = at, min(max(2*l.wait, f.RedialMin), f.RedialMax)
 	}
-	if c := h.clients[peer]; c != nil && c.conn == conn {
+	if c := h.clients[peer]; c != nil && c.conn == conn.ID {
 		delete(h.clients, peer)
 		if e.Kind != sim.OnClose || !s.truth.Host(peer).Honest {
 			return
@@ -337,7 +328,7 @@ func (s *Checker) Verdict(end sim.End) sim.Verdict {
 	s.checkRegistrations(end)
 	s.Checked = s.served + s.detoured
 	for h := range s.hosts {
-		s.missSetups(sim.HostID(h), delays.Open)
+		s.missSetups(sim.HostID(h), s.conns.All(sim.HostID(h)), delays.Open)
 	}
 	s.Percentiles("connection set-up", s.setups, s.offers)
 	s.Metric("answers brought by neighbours", float64(s.rescued), "")

@@ -46,7 +46,8 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 	if t.External {
 		return []Candidate{blackBox}
 	}
-	history, overlay, index := model.NewHistory(t, catalog.Vocabulary), membership.NewOverlay(t), truth.Index{Truth: t}
+	history, index := model.NewHistory(t, catalog.Vocabulary), truth.Index{Truth: t}
+	overlay := membership.NewOverlay(t, history.Conns)
 	charterVersion := func(space decode.Key) int { return history.SpaceByID[space].CharterVersion() }
 	intents := intent.New(t, charterVersion).WithUpgrades(history.RequestedBeforeUpgrade)
 	intents.ShowsExcerpt = history.ShowsExcerpt
@@ -68,9 +69,9 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 		{membership.NewEclipse(overlay), index.ProtocolInUse(3) && t.Unvetted},
 		{broadcast.NewConservation(history), index.ProtocolInUse(3)},
 		{reconcile.New(history), index.ProtocolInUse(3)},
-		{resources.NewBounds(t), index.ProtocolInUse(3)},
-		{signaling.New(t), len(t.Signals.Services) > 0},
-		{rollout.New(t), len(t.Rollout.Manifests) > 0},
+		{resources.NewBounds(t, history.Conns), index.ProtocolInUse(3)},
+		{signaling.New(t, history.Conns), len(t.Signals.Services) > 0},
+		{rollout.New(t, history.Conns), len(t.Rollout.Manifests) > 0},
 		{agents.New(history, catalog), t.Agents != nil},
 		{intents, intent.Applies(t)},
 		{kept.New(history), kept.Applies(t)},

@@ -220,6 +220,7 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 	if err := waiveProperties(s.Waive, b.config.Checkers); err != nil {
 		return nil, err
 	}
+	turnOffExcuses(s.NoExcuse, b.config.Checkers)
 	b.dropUnneededCheckers()
 	if err := b.addScript(); err != nil {
 		return nil, err

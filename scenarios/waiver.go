@@ -103,3 +103,14 @@ func waivedProperty(w Waiver) (string, error) {
 	}
 	return "", fmt.Errorf("checker %s has no property %q; its properties are %s", w.Checker, w.Property, strings.Join(known, ", "))
 }
+
+// turnOffExcuses hands the excuses that a scenario turns off to the run's checkers, each of which knows its own.
+func turnOffExcuses(ids []string, running []sim.Checker) {
+	for _, c := range running {
+		if target, ok := c.(interface{ TurnOff(id string) }); ok {
+			for _, id := range ids {
+				target.TurnOff(id)
+			}
+		}
+	}
+}

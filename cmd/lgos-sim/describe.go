@@ -54,7 +54,7 @@ where two things have the same name. "describe scenario" explains the top-level 
 				p.entries(found)
 				noteChecker(cmd, name)
 				return nil
-			case p.checker(name), p.property(name):
+			case p.checker(name), p.property(name), p.excuse(name):
 				return nil
 			case isTopic && len(args) == 1:
 				return p.listTopic(t, nil, false)

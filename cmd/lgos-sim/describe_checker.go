@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/excuses"
 	"github.com/lifegraph-os/lgos-sim/internal/reference"
 	"github.com/lifegraph-os/lgos-sim/internal/suggest"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -37,7 +38,7 @@ func checkNames() (names []string) {
 	return append(names, reference.Checkers()...)
 }
 
-// checker prints a checker with its properties, and reports whether there is one of that name.
+// checker prints a checker with its properties and excuses, and reports whether there is one of that name.
 func (p *printer) checker(name string) bool {
 	name = strings.ToLower(name)
 	if !slices.Contains(reference.Checkers(), name) {
@@ -52,6 +53,22 @@ func (p *printer) checker(name string) bool {
 			p.row("    ", x.Statement)
 		}
 	}
+	for _, x := range excuses.Of(name) {
+		fmt.Fprintf(p, "  %s (excuse)\n", x.ID)
+		p.row("    ", "Accepts a violation: "+x.Reason+".")
+	}
+	return true
+}
+
+// excuse prints the excuse with an id, and reports whether there is one.
+func (p *printer) excuse(id string) bool {
+	x, err := excuses.Find(strings.ToLower(id))
+	if err != nil {
+		return false
+	}
+	fmt.Fprintln(p, "excuse "+x.ID)
+	p.row("  ", "Accepts a violation: "+x.Reason+".")
+	p.row("  ", "With --no-excuse "+x.ID+", such a violation fails the run.")
 	return true
 }
 

@@ -103,6 +103,7 @@ both builds behave the same; 3 usage or setup error.`,
 	fs.StringVar(&f.device, "device", "cpu", "compute device: cpu, webgpu or auto")
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes, for NAME@SEED")
 	f.against.add(fs)
+	f.noExcuse.add(fs)
 	fs.StringArrayVar(&f.set, "set", nil, "scenario setting as `KEY=VALUE`, for NAME@SEED")
 	return cmd
 }

@@ -20,13 +20,14 @@ import (
 )
 
 type replayFlags struct {
-	until   string
-	host    hostFlag
-	device  string
-	nodes   int
-	workers int
-	set     []string
-	against againstFlags
+	until    string
+	host     hostFlag
+	device   string
+	nodes    int
+	workers  int
+	set      []string
+	against  againstFlags
+	noExcuse noExcuseFlag
 }
 
 func newReplay() *cobra.Command {
@@ -59,10 +60,11 @@ step has its recorded digest, and 1 at the first that does not. --until also tak
 	cmd.Flags().IntVar(&f.nodes, "nodes", 0, "number of nodes, if RUN is NAME@SEED")
 	cmd.Flags().StringArrayVar(&f.set, "set", nil, "set `KEY=VALUE` of the scenario, if RUN is NAME@SEED")
 	f.against.add(cmd.Flags())
+	f.noExcuse.add(cmd.Flags())
 	return cmd
 }
 
-// settings returns the settings of a replay. Flags cannot override what a plan fixes.
+// settings returns the settings of a replay. Flags cannot override what a plan fixes, but --no-excuse changes the target.
 func (f *replayFlags) settings(t *target) (scenarios.Settings, error) {
 	if t.plan != nil && (f.nodes != 0 || len(f.set) > 0) {
 		return scenarios.Settings{}, fmt.Errorf("the plan fixes nodes and settings: remove --nodes and --set")
@@ -71,10 +73,11 @@ func (f *replayFlags) settings(t *target) (scenarios.Settings, error) {
 		return scenarios.Settings{}, fmt.Errorf("the plan fixes the builds of its hosts: remove --against")
 	}
 	set, err := parseSet(f.set)
-	out := scenarios.Settings{Nodes: f.nodes, Set: set, Device: f.device, Workers: f.workers}
+	out := scenarios.Settings{Nodes: f.nodes, Set: f.noExcuse.addTo(set), Device: f.device, Workers: f.workers}
 	if f.against.apply(&out); t.record != nil {
 		out.Limits.MaxEvents = t.record.Bound // a run that --max-events ended stops at the same event
 	}
+	f.noExcuse.applyTo(t)
 	return out, firstError(err, checkWorkers(out))
 }
 
@@ -120,7 +123,7 @@ func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
 	}
 	o.Record.Strict = t.record != nil && t.record.Strict
 	p := printerOf(cmd)
-	p.run(&o.Record, "lgos-sim replay "+shell.Path(arg))
+	p.run(&o.Record, f.noExcuse.after("lgos-sim replay "+shell.Path(arg)))
 	if t.record == nil {
 		return p.conclude(&o.Record, t.plan != nil && t.plan.Generated())
 	}

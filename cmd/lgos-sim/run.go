@@ -40,6 +40,7 @@ type runFlags struct {
 	all, poison       bool
 	profile, strict   bool
 	against           againstFlags
+	noExcuse          noExcuseFlag
 }
 
 func newRun() *cobra.Command {
@@ -76,6 +77,7 @@ scenario's seeds is counted and excused.`,
 	fs.StringVar(&f.maxMem, "max-mem", "", "stop a run as unknown if the heap exceeds `SIZE`, such as 2GB")
 	fs.StringSliceVar(&f.record, "record", nil, "save the inputs of `HOSTS`, such as 3,7-9 or a group, for replay --host")
 	f.against.add(fs)
+	f.noExcuse.add(fs)
 	fs.BoolVar(&f.all, "all", false, "run every built-in scenario")
 	fs.BoolVar(&f.strict, "strict", false, strictUsage)
 	fs.BoolVar(&f.poison, "poison", false, "overwrite buffers after use, to find code that retains them")
@@ -237,6 +239,7 @@ func (f *runFlags) settings() (scenarios.Settings, error) {
 	if set.Set, err = parseSet(f.set); err != nil {
 		return set, err
 	}
+	set.Set = f.noExcuse.addTo(set.Set)
 	set.Limits.MaxMem, err = parseMaxMem(f.maxMem)
 	if err != nil {
 		return set, err

@@ -59,6 +59,7 @@ as it does; 3 usage or setup error.`,
 	fs.StringVar(&f.json, "json", "", "also write the reason, sizes and run counts to `FILE` as JSON")
 	fs.BoolVar(&f.story, "story", false, "also write the requests as a scenario with steps, to "+storyName)
 	f.replay.addForSeed(fs)
+	f.replay.noExcuse.add(fs)
 	return cmd
 }
 

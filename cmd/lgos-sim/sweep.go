@@ -44,6 +44,7 @@ type sweepFlags struct {
 	link             fleet.Link
 	replicas, ahead  int
 	against          againstFlags
+	noExcuse         noExcuseFlag
 }
 
 func newSweep() *cobra.Command {
@@ -89,6 +90,7 @@ goal that a generated sweep of 20,000 runs or more never reached (600 with --gen
 	fs.BoolVar(&f.strict, "strict", false, strictUsage)
 	fs.StringArrayVar(&f.set, "set", nil, "override a setting of the scenarios, as `KEY=VALUE`")
 	f.against.add(fs)
+	f.noExcuse.add(fs)
 	fs.StringVar(&f.out, "out", sweepDir, "`FOLDER` for the history and findings")
 	fs.Float64Var(&f.fresh, "fresh", 0, "fraction of runs that are new rather than mutated\n(default: 0.9 from generator 2 on, otherwise 0.5)")
 	fs.Float64Var(&f.repeat, "repeat", 0.05, "fraction of runs repeated to check determinism")
@@ -124,7 +126,7 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 	if f.only != "" {
 		return f.runOnly(cmd.Context(), p, &o, args)
 	}
-	if err := outputFolder("out", f.out, []string{search.HistoryName, unreachedName}, o.InputFiles); err != nil {
+	if err := outputFolder("out", f.out, []string{search.HistoryName, unreachedName, excusesName}, o.InputFiles); err != nil {
 		return err
 	}
 	p.Writer = meter.Plain(p.Writer, 0) // it serializes writes: workers report problems concurrently
@@ -133,9 +135,11 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	o.Open = func(k search.SweepKey) error {
-		err := derived.Remove(filepath.Join(f.out, unreachedName), nil)
-		if err != nil {
-			return err
+		for _, name := range []string{unreachedName, excusesName} {
+			err := derived.Remove(filepath.Join(f.out, name), nil)
+			if err != nil {
+				return err
+			}
 		}
 		draws := strings.Join(args, " ")
 		if len(args) == 0 {
@@ -194,6 +198,7 @@ func (f *sweepFlags) options(stderr io.Writer, args []string) (o search.SweepOpt
 	if o.Set, err = parseSet(f.set); err != nil {
 		return o, nil, err
 	}
+	o.Set = f.noExcuse.addTo(o.Set)
 	swept, err = f.addBases(stderr, &o, args)
 	return o, swept, err
 }
@@ -292,6 +297,7 @@ func (f *sweepFlags) replayArgs(args []string, r search.Recipe) []string {
 		line = append(line, "--set", kv)
 	}
 	line = append(line, f.against.args()...)
+	line = append(line, f.noExcuse.args()...)
 	line = append(line, execArgs()...)
 	return append(line, "--only", r.String())
 }

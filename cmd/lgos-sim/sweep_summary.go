@@ -39,6 +39,10 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 			fmt.Fprintf(p, "  seen  %6d  %s\n", m.Seen, m.Name)
 		}
 	}
+	err := f.reportExcuses(p, &s, args)
+	if err != nil {
+		return err
+	}
 	for _, sort := range slices.Sorted(maps.Keys(s.Sorts)) {
 		r := s.First[sort]
 		why, _, _ := strings.Cut(r.Why, "\n") // a stack trace may follow
@@ -58,7 +62,7 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 		}
 		p.row("goals   ", text)
 	}
-	err := f.reportReach(p, &s)
+	err = f.reportReach(p, &s)
 	if err != nil {
 		return err
 	}

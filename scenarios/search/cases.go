@@ -13,6 +13,7 @@ import (
 type Cases struct {
 	Checked int            `json:"checked,omitempty"`
 	Skipped map[string]int `json:"skipped,omitempty"` // by reason
+	Excused map[string]int `json:"excused,omitempty"` // those of Skipped that would have failed their runs, by excuse
 }
 
 // TotalSkipped returns the number of skipped cases, whatever their reason.
@@ -43,6 +44,13 @@ func (c *Cases) skip(reason string, n int) {
 	c.Skipped[reason] += n
 }
 
+func (c *Cases) excuse(id string, n int) {
+	if c.Excused == nil {
+		c.Excused = map[string]int{}
+	}
+	c.Excused[id] += n
+}
+
 // CaseTally holds the cases of a run or a sweep, by property id. It omits the properties that had none.
 type CaseTally map[string]Cases
 
@@ -66,6 +74,11 @@ func casesOf(rec *results.Record) CaseTally {
 					c.skip(s.Reason, s.Count)
 				}
 			}
+			if p.Waived == "" && !slices.Contains(rec.Expect, "fail "+v.Checker) {
+				for _, x := range p.Excused {
+					c.excuse(x.Excuse, x.Count)
+				}
+			}
 			if c.Checked > 0 || len(c.Skipped) > 0 {
 				tally[p.ID] = c
 			}
@@ -83,6 +96,9 @@ func (t *CaseTally) add(other CaseTally) {
 		sum.Checked += c.Checked
 		for reason, n := range c.Skipped {
 			sum.skip(reason, n)
+		}
+		for excuse, n := range c.Excused {
+			sum.excuse(excuse, n)
 		}
 		(*t)[id] = sum
 	}

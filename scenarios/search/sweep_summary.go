@@ -77,6 +77,7 @@ type SweepSummary struct {
 	Moments     []Moment
 	Reach       []Reach
 	Cases       CaseTally
+	Excuses     ExcuseTally
 	Bases       []BaseTally // by index of Swarm.Bases
 	LeftOut     LeftOut
 	Jobs        int
@@ -95,6 +96,7 @@ func (s *SweepSummary) add(r *SweepRun) {
 	s.Tally[r.Outcome]++
 	s.Events += r.Events
 	s.Cases.add(r.Cases)
+	s.Excuses.add(r)
 	s.count(r)
 	if r.Repeated {
 		s.Repeated++

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/excuses"
 	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 	"github.com/lifegraph-os/lgos-sim/internal/suggest"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -104,6 +105,7 @@ func keys(s *Scenario) []key {
 	add("transport", "with congestion control, webrtc: tabs follow Chromium and beacons pion; rfc4960: all hosts follow the RFC",
 		transportSetting(&s.Network), setTransport)
 	add("sealed", "shared or joined: seal every space in that mode; off: seal none", "as in the charters", setSealed)
+	add(excuses.Key, "excuses of checkers to turn off, as --no-excuse does; none: allow all", noExcuseSetting(s), setNoExcuse)
 	if len(s.Gaps) > 0 {
 		add(spanKey, "the duration with the gaps, which all grow or shrink by one factor", AfterGaps(s, s.Duration), setSpan)
 	}

@@ -46,6 +46,8 @@ type Scenario struct {
 	// read-your-writes, monotonic-reads, insertion-in-place, progress and linearizability. Empty means all but linearizability.
 	Promises []string `yaml:"promises,omitempty"`
 
+	NoExcuse []string `yaml:"no_excuse,omitempty"` // excuses of checkers that are turned off, as in gone/no-quorum: the violations that they hide fail the run
+
 	NodeRange []int `yaml:"node_range,omitempty"` // for external nodes: the least and the most nodes that a sweep may choose, as in [3, 7]; empty means that it keeps their number
 
 	Steps  []script.Step      `yaml:"steps,omitempty"`  // requests that named hosts make at fixed times

@@ -30,7 +30,7 @@ func (pull) Hear(t *gossip.Topic, e gossip.Event) {
 	}
 }
 
-// A custom strategy is two methods and a name. A scenario gets it through Settings.Strategies.
+// A custom strategy is two methods and a name. A scenario gets it through Extensions.Strategies.
 func ExampleGossip() {
 	table, err := Gossip(GossipOptions{
 		Own:        scenarios.Strategies{"pull": func() gossip.Strategy { return pull{} }},

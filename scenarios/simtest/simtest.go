@@ -1,4 +1,5 @@
-// Package simtest runs scenarios in Go tests.
+// Package simtest runs scenarios in Go tests: [Run] with a few seeds, [Sweep] in a search for failures, and [Replay] from
+// a saved plan. Each takes [scenarios.Extensions].
 package simtest
 
 import (
@@ -23,7 +24,7 @@ import (
 type Options struct {
 	Seeds      string               // such as "7", "1..50" or "1,2,3"
 	Settings   scenarios.Settings   // of every run, apart from the seed
-	Extensions scenarios.Extensions // checkers, workloads and faults to add
+	Extensions scenarios.Extensions // added to the scenario's own
 	Shrink     int                  // the most runs to spend on shrinking a failure; 0 means 200, and a negative number none
 	Out        string               // the folder for the plans of failures; empty means a new one in the system's temporary folder
 }
@@ -91,10 +92,8 @@ func (r *runner) load(scenario any) (err error) {
 			}
 		}
 	}
-	if r.Extensions.IsEmpty() {
-		r.Extensions = spec.ExtensionsOf(&r.scenario)
-	}
-	r.scenario = r.scenario.With(r.Extensions)
+	r.scenario = spec.Extend(r.scenario, r.Extensions)
+	r.Extensions = spec.ExtensionsOf(&r.scenario)
 	return err
 }
 
@@ -118,22 +117,24 @@ func (r *runner) run(t *testing.T, seed uint64) string {
 		t.Skip("idle: " + why)
 	}
 	lines := []string{fmt.Sprintf("%s: %s", results.Decide(o.Record.Result()), why), repeat, r.save(file, o.Plan)}
-	if o.Record.Outcome == results.Fail && r.Shrink >= 0 && !r.shrunk {
-		r.shrunk = true
-		lines = append(lines, r.shrink(t, o, seed)...)
-	}
+	lines = append(lines, r.shrinkFirst(t, &o.Record, o.PlanFile, file)...)
 	return strings.Join(lines, "\n")
 }
 
-// shrink shrinks a failing run, and returns the lines that describe the result.
-func (r *runner) shrink(t *testing.T, o *scenarios.Outcome, seed uint64) []string {
+// shrinkFirst shrinks a run if it is the first that failed, and returns the lines that describe the result. name is that of
+// the file with the whole plan.
+func (r *runner) shrinkFirst(t *testing.T, was *results.Record, plan func() (*scenarios.PlanFile, error), name string) []string {
+	if was.Outcome != results.Fail || r.Shrink < 0 || r.shrunk {
+		return nil
+	}
+	r.shrunk = true
 	failed := func(err error) []string { return []string{"not shrunk: " + err.Error()} }
-	p, err := o.PlanFile()
+	p, err := plan()
 	if err != nil {
 		return failed(err)
 	}
-	base := scenarios.Settings{Seat: r.Settings.Seat, Strategies: r.Settings.Strategies, Device: r.Settings.Device}
-	s, err := search.Shrink(p, search.Shrinking{Context: t.Context(), Was: &o.Record, Tries: r.Shrink, Base: base})
+	base := scenarios.Settings{Device: r.Settings.Device}
+	s, err := search.Shrink(p, search.Shrinking{Context: t.Context(), Was: was, Tries: r.Shrink, Base: base})
 	if err != nil {
 		return failed(err)
 	}
@@ -148,7 +149,7 @@ func (r *runner) shrink(t *testing.T, o *scenarios.Outcome, seed uint64) []strin
 	return []string{
 		fmt.Sprintf("shrunk from %v\n         to %v (%s):", s.Before, s.After, s.Effort()),
 		"    " + strings.ReplaceAll(strings.TrimSpace(string(steps)), "\n", "\n    "),
-		r.save(fmt.Sprintf("%s-%d-shrunk.yaml", r.scenario.Name, seed), file),
+		r.save(strings.TrimSuffix(name, ".yaml")+"-shrunk.yaml", file),
 	}
 }
 
@@ -164,7 +165,7 @@ func (r *runner) save(name string, plan []byte) string {
 		return "the plan could not be saved: " + err.Error()
 	}
 	if !r.Extensions.IsEmpty() || r.Settings.Seat != nil || len(r.Settings.Strategies) > 0 {
-		return "plan:   " + path + " (it needs this test's code: read it with scenarios.ReadPlanWith)"
+		return "plan:   " + path + " (it needs this test's code: run it with simtest.Replay)"
 	}
 	return "replay: lgos-sim replay " + shell.Path(path)
 }

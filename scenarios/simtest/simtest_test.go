@@ -53,9 +53,29 @@ func TestAPlanNeedsItsExtensions(t *testing.T) {
 func TestBadExtensions(t *testing.T) {
 	taken, incomplete := user.Extensions(1), user.Extensions(1)
 	taken.Checkers[0].Name, incomplete.Faults[0].NewFault = "policy", nil
-	for want, x := range map[string]scenarios.Extensions{`Checkers[0]: the name "policy" is empty or taken`: taken, "Faults[0]: set NewFault": incomplete} {
+	for want, x := range map[string]scenarios.Extensions{
+		"Processes[0]: set Seat":                           {Processes: []scenarios.ProcessKind{{Name: "mine"}}},
+		`Strategies: the name "flood" is empty or taken`:   {Strategies: scenarios.Strategies{"flood": nil}},
+		`Strategies["mine"]: set a constructor`:            {Strategies: scenarios.Strategies{"mine": nil}},
+		`Checkers[0]: the name "policy" is empty or taken`: taken,
+		"Faults[0]: set NewFault":                          incomplete,
+	} {
 		if _, err := scenarios.LoadWith("testdata/user/notes.yaml", x); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q", err, want)
 		}
+	}
+}
+
+func TestOptionsKeepTheScenariosChecker(t *testing.T) {
+	s, err := scenarios.LoadWith("testdata/user/notes.yaml", user.Extensions(1))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := runner{Options: Options{Extensions: scenarios.Extensions{Faults: user.Extensions(1).Faults}, Shrink: -1, Out: t.TempDir()}}
+	if err := r.load(s); err != nil {
+		t.Fatal(err)
+	}
+	if got := r.run(t, 1); !strings.HasPrefix(got, "fail: uptime") {
+		t.Errorf("got %q", got)
 	}
 }

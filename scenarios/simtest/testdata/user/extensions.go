@@ -1,4 +1,4 @@
-// Package user stands for a program in another module. It adds a workload, a fault and a checker through the public API.
+// Package user stands for a program in another module. It adds each kind of extension through the public API.
 package user
 
 import (
@@ -120,6 +120,7 @@ func (u *uptime) Verdict(sim.End) sim.Verdict  { return u.verdict }
 
 func (u *uptime) Observe(e *sim.Event) {
 	if u.verdict.Checked++; e.Life > u.most && u.verdict.Outcome == sim.Pass {
+		u.verdict.Event = e.ID()
 		u.verdict.Outcome, u.verdict.At, u.verdict.Why = sim.Fail, e.Key.At, fmt.Sprintf("host %d booted %d times", e.Host, e.Life)
 	}
 }

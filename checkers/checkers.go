@@ -16,7 +16,8 @@ import (
 // All lists the checkers of one run.
 func All(t *Truth) []sim.Checker { return suite.For(t, all.Catalog()) }
 
-// WithoutLaunchers returns a checker that shows c the hosts of a rollout as if they ran only their nodes.
+// WithoutLaunchers returns a checker that shows c the hosts of a rollout as if they ran only their nodes. In any
+// run, it keeps c from inspecting a host between a step and its effects.
 func WithoutLaunchers(c sim.Checker, t *Truth) sim.Checker { return rollout.Screen(c, t) }
 
 // Names returns the names of all checkers that a run may have.

@@ -257,13 +257,10 @@ func (b *builder) addMinimumCut(plan *sim.Plan) {
 }
 
 // simConfig returns the simulator's configuration. With a rollout it has the static host, the ledger has a class for the
-// launchers' frames, and the checkers of nodes see the hosts without their launchers. Nor do they see those that an upgrade of a
-// charter leaves behind.
+// launchers' frames, and the checkers of nodes see the hosts without their launchers.
 func (b *builder) simConfig() sim.Config {
 	c := b.config
-	if b.distribution != nil || b.truth.Rollout.UpgradesCharters {
-		c.Checkers = b.screened(c.Checkers)
-	}
+	c.Checkers = b.screened(c.Checkers)
 	if b.distribution == nil {
 		return c
 	}

@@ -24,7 +24,6 @@ type Facts struct {
 	TextEdits     map[model.PropertyRef][]*model.Operation
 	TreeMoves     map[model.PropertyRef][]*model.Operation
 	ByzantineEdit map[decode.ElementID]bool // a Byzantine operation created or changed the element
-	SignedFor     map[model.RequestID]*model.Operation
 
 	forbiddenDeletions map[decode.ElementID][]*model.Operation // likewise, those that domain rules forbid
 
@@ -54,7 +53,6 @@ func NewFacts(h *model.History, shown *Shown) *Facts {
 		TextEdits:          map[model.PropertyRef][]*model.Operation{},
 		TreeMoves:          map[model.PropertyRef][]*model.Operation{},
 		ByzantineEdit:      map[decode.ElementID]bool{},
-		SignedFor:          map[model.RequestID]*model.Operation{},
 		forbiddenDeletions: map[decode.ElementID][]*model.Operation{},
 		state:              map[reflect.Type]any{},
 	}
@@ -86,9 +84,6 @@ func (f *Facts) index(o *model.Operation) {
 	space := f.SpaceByID[decode.ToKey(o.Header.Space)]
 	if space == nil || o.RefuseReason == step.RefuseMalformed {
 		return
-	}
-	if o.Honest {
-		f.SignedFor[model.RequestID{Host: o.Host, ID: o.Request}] = o
 	}
 	for _, m := range f.Mutations(o) {
 		target := decode.ReferencedElement(m.Parts[1])

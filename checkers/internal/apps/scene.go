@@ -52,14 +52,13 @@ func (s *Scene) PassedOnSharedClock(unixMS int64) bool {
 // write. It leaves out those that were never stored, which justify no denial. It is only for the scene of that write.
 func (s *Scene) Uncommitted() (all []*model.Request) {
 	r := s.write
-	for _, q := range s.History.Requests[:r.Index] {
-		if q.Signed == nil || q.Host != r.Host || q.Life != r.Life || q.Space != r.Space {
+	for _, o := range r.Pending {
+		q := s.History.RequestOf(o)
+		if q == nil || q.Signed != o || q.Space != r.Space {
 			continue
 		}
-		stored := q.Signed.Space != nil && q.Signed.Index >= 0
-		applied := stored && s.Graph.Set.Members.Has(q.Signed.Index)
 		givenUp := q.FirstStatus == step.Denied && q.RepliedAt <= r.DecidedAt
-		if !applied && !givenUp && (stored || s.countsLost) {
+		if !givenUp && (o.Stored() || s.countsLost) {
 			all = append(all, q)
 		}
 	}

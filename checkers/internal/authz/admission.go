@@ -18,6 +18,7 @@ type refusal struct {
 	at     time.Duration
 	reason string
 	event  string
+	life   uint32
 }
 
 // onRefusal records an honest host's refusal by its bytes, since refusing a bad copy says nothing about a good one.
@@ -31,8 +32,10 @@ func (p *Policy) onRefusal(e *sim.Event, n *step.Note) {
 		return
 	}
 	p.refusals++
-	if p.refused[hash] == nil {
-		p.refused[hash] = &refusal{n.Data, e.Host, e.Key.At, n.Text, e.ID()}
+	first := p.refused[hash]
+	hasFewerReasons := first != nil && p.Truth.LacksUpgrades(first.host, first.life) && !p.Truth.LacksUpgrades(e.Host, e.Life)
+	if first == nil || hasFewerReasons {
+		p.refused[hash] = &refusal{n.Data, e.Host, e.Key.At, n.Text, e.ID(), e.Life}
 	}
 }
 
@@ -55,7 +58,7 @@ func (p *Policy) checkRefusals() {
 			continue
 		}
 		prop.Check()
-		if o != nil && o.RefuseReason == "" {
+		if o != nil && o.RefuseReason == "" && !p.MayRefuse(r.host, r.life, o) {
 			prop.Fail(report.At(r.at, r.host).Event(r.event).Ops(o.ID),
 				"host %d refused operation %s (%s), which the rules admit, with the reason %q",
 				r.host, o, p.DescribeOp(o), r.reason)

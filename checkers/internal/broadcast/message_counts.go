@@ -3,7 +3,9 @@ package broadcast
 import (
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -74,6 +76,8 @@ func (c *Conservation) whyUnpredictable(b *broadcast, end time.Duration) string 
 	switch {
 	case b.overlay.mixed:
 		return skipMixed
+	case c.Truth.CountRetired(decode.ToKey(b.op.Header.Space), b.began, finished) > 0:
+		return truth.SkipRetired
 	case finished >= end:
 		return skipUnfinished
 	case b.sent != b.payloads || !c.undisturbed(b, finished):

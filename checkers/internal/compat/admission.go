@@ -62,6 +62,7 @@ func (o *opRecord) useBy(r *release) *use {
 type refusal struct {
 	release *release
 	host    sim.HostID
+	life    uint32
 	at      time.Duration
 	event   string
 	reason  string
@@ -112,7 +113,7 @@ func (c *Checker) onRefused(e *sim.Event, h *hostState, n *step.Note) {
 	if n.Text == step.RefuseCause || c.Misdirected(n) {
 		return
 	}
-	r := refusal{release: h.release, host: e.Host, reason: n.Text, id: n.Op, decoded: n.Op != decode.Key{}}
+	r := refusal{release: h.release, host: e.Host, life: e.Life, reason: n.Text, id: n.Op, decoded: n.Op != decode.Key{}}
 	if p := c.cause(e); p != nil && !p.suspect && p.peer == sim.HostOf(n.Peer) {
 		r.peer, r.sender = p.peer, p.release
 	}
@@ -137,7 +138,7 @@ func (c *Checker) checkRefusals(v sim.View) {
 			return false
 		}
 		if o != nil && (r.decoded || bytes.Equal(r.bytes, o.op.Bytes)) {
-			return c.checkAdmission(v, r, o)
+			return c.MayRefuse(r.host, r.life, o.op) || c.checkAdmission(v, r, o)
 		}
 		if r.sender != nil && !r.decoded {
 			return c.checkAltered(r)

@@ -104,16 +104,6 @@ func (c *Checker) Observe(e *sim.Event) {
 	}
 }
 
-// ObserveRetired follows the boots of a retired host, whose frames come from the release that it runs now.
-func (c *Checker) ObserveRetired(e *sim.Event) {
-	c.History.ObserveRetired(e)
-	if e.Kind == sim.OnBoot {
-		h := &c.hosts[e.Host]
-		h.release = c.releaseIn(c.Truth.Host(e.Host), e.Life)
-		h.format = max(h.format, h.release.DiskFormat())
-	}
-}
-
 func (c *Checker) onBoot(e *sim.Event) {
 	t, h := c.Truth.Host(e.Host), &c.hosts[e.Host]
 	if !t.Honest && !t.Nodeless {

@@ -81,8 +81,7 @@ func (h *taskHost) keepsMany() bool {
 
 // thisBoot is the part of a taskHost that a restart clears.
 type thisBoot struct {
-	applied   container.Bitset // the operations that it has applied, by Operation.Number
-	learnedAt time.Duration    // when it applied the last offer or terms
+	learnedAt time.Duration // when it applied the last offer or terms
 	power     *powerStatus
 
 	attempts   map[uint64]*attempt
@@ -243,9 +242,8 @@ func (v *privateTasks) onRequest(h *taskHost, r *model.Request) {
 func (v *privateTasks) onNote(e *sim.Event, h *taskHost, n *step.Note) {
 	o := v.LastNotedOp
 	if n.Kind == step.NoteApplied && o != nil {
-		h.applied.Add(o.Number)
 		for _, s := range h.serving {
-			v.noteReady(h, s, e.Key.At)
+			v.noteReady(e.Host, s, e.Key.At)
 		}
 	}
 	switch {

@@ -87,7 +87,7 @@ func (v *privateTasks) onInput(e *sim.Event, h *taskHost, s *service, m *decode.
 		if s.arrived == s.size {
 			v.p.downloadCompletes.Check()
 		}
-		v.noteReady(h, s, now)
+		v.noteReady(e.Host, s, now)
 	}
 	s.inputStuckAfter = s.expires
 	if s.arrived == s.size {

@@ -135,10 +135,7 @@ func (v *privateTasks) checkPinnedInput(t *task) {
 		return
 	}
 	if want.Version == nil {
-		var applied *model.OpSet
-		if t.request.Applied != nil {
-			applied = t.request.Applied()
-		}
+		applied := t.request.Applied.OpSet()
 		if applied == nil {
 			p.Skip(apps.SkipUnknownOps)
 			return

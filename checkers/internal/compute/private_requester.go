@@ -261,7 +261,7 @@ func (v *privateTasks) endRound(e *sim.Event, h *taskHost, t *task, state taskSt
 
 func (v *privateTasks) onAttempt(e *sim.Event, h *taskHost, t *task, n *step.Note) {
 	a := &attempt{task: t, role: n.Text, peer: sim.HostOf(n.Peer), life: e.Life, at: e.Key.At}
-	a.terms = v.rosterOf(t.space).byHost[a.peer].termsKnownTo(h)
+	a.terms = v.rosterOf(t.space).byHost[a.peer].termsKnownTo(v.History, t.host)
 	v.checkStillWanted(e, t, a)
 	v.checkPriority(e, h, t)
 	v.recordLinkedStart(e, h, a)

@@ -15,15 +15,11 @@ type moment struct {
 	host    sim.HostID
 	life    uint32
 	user    decode.Key
-	applied func() *model.OpSet // nil in a run without the convergence checker
+	applied model.Applied
 }
 
 func (v *privateTasks) capture(host sim.HostID, space decode.Key) moment {
-	m := moment{host: host, life: v.hosts[host].life, user: v.SignedIn(host)}
-	if v.CaptureApplied != nil {
-		m.applied = v.CaptureApplied(host, space)
-	}
-	return m
+	return moment{host: host, life: v.hosts[host].life, user: v.SignedIn(host), applied: v.AppliedBy(host, space)}
 }
 
 // sceneBuilder rebuilds the scenes of moments at the end of a run, until it has folded graphFoldBudget operations.
@@ -38,10 +34,7 @@ func (b *sceneBuilder) sceneOf(m moment) (_ *apps.Scene, skip string) {
 	if b.folded >= graphFoldBudget {
 		return nil, skipSampled
 	}
-	var set *model.OpSet
-	if m.applied != nil {
-		set = m.applied()
-	}
+	set := m.applied.OpSet()
 	if set == nil {
 		return nil, apps.SkipUnknownOps
 	}

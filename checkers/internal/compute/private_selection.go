@@ -110,12 +110,12 @@ func (c *candidate) latestTerms() *model.Operation {
 }
 
 // termsKnownTo returns the last of the host's terms that a requester was seen to apply, or else the latest. c may be nil.
-func (c *candidate) termsKnownTo(h *taskHost) *model.Operation {
+func (c *candidate) termsKnownTo(history *model.History, requester sim.HostID) *model.Operation {
 	if c == nil {
 		return nil
 	}
 	for _, o := range slices.Backward(c.termsOps) {
-		if h.applied.Has(o.Number) {
+		if history.HasApplied(requester, o) {
 			return o
 		}
 	}
@@ -146,7 +146,7 @@ func (v *privateTasks) pool(h *taskHost, t *task, since, now time.Duration) (poo
 		if !c.consents || termsOp == nil {
 			continue
 		}
-		isKnown := h.applied.Has(c.offer.Number) && h.applied.Has(termsOp.Number)
+		isKnown := v.HasApplied(t.host, c.offer) && v.HasApplied(t.host, termsOp)
 		isOwnDevice := c.offer.Chain.Device == termsOp.Chain.Device && c.identity == v.Truth.Host(c.host).Identity
 		if !isKnown || !isOwnDevice {
 			continue

@@ -88,12 +88,12 @@ func (v *privateTasks) beginService(e *sim.Event, h *taskHost, k assignKey, x *a
 		s.missing = append(s.missing, decode.ToKey(head))
 	}
 	h.serving = append(h.serving, s)
-	v.noteReady(h, s, e.Key.At)
+	v.noteReady(e.Host, s, e.Key.At)
 }
 
 // noteReady records when a worker first has a job's whole input and, for a graph job, its version.
-func (v *privateTasks) noteReady(h *taskHost, s *service, now time.Duration) {
-	s.missing = slices.DeleteFunc(s.missing, func(id decode.Key) bool { return v.Ops[id] != nil && h.applied.Has(v.Ops[id].Number) })
+func (v *privateTasks) noteReady(host sim.HostID, s *service, now time.Duration) {
+	s.missing = slices.DeleteFunc(s.missing, func(id decode.Key) bool { return v.Ops[id] != nil && v.HasApplied(host, v.Ops[id]) })
 	if s.arrived == s.size && len(s.missing) == 0 {
 		s.readyAt = min(s.readyAt, now)
 		mark(&s.execution.ready, now)
@@ -186,7 +186,7 @@ func (v *privateTasks) owes(host sim.HostID, s *service, now time.Duration) bool
 	}
 	user := v.Truth.Host(host).Identity
 	lacks := func(e *model.KeyEpoch) bool {
-		return !v.HasKey(user, e, func(o *model.Operation) bool { return h.applied.Has(o.Number) })
+		return !v.HasKey(user, e, func(o *model.Operation) bool { return v.HasApplied(host, o) })
 	}
 	epochs, known := t.space.NamedEpochs(s.epochs)
 	return v.SignedIn(host) == user && known && !slices.ContainsFunc(epochs, lacks)

@@ -87,7 +87,7 @@ func (c *Checker) checkSealed(o *model.Operation) {
 	role := s.RoleAt(o, past)
 	begunHonestly := slices.ContainsFunc(epoch.Shares, func(x *model.Operation) bool { return x.Honest && x.KeyShare.Begins })
 	for _, share := range epoch.Shares {
-		if share.Index < 0 {
+		if !share.Stored() {
 			continue
 		}
 		holders := share.KeyShare.To

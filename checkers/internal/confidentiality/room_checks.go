@@ -50,7 +50,7 @@ func (c *Checker) checkRooms(last *model.Snapshot, union []container.Bitset, cut
 // whyNotSecret returns the reason why a signed write need not be secret, or "".
 func (c *Checker) whyNotSecret(w *roomWrite) string {
 	switch {
-	case w.signed.Index < 0:
+	case !w.signed.Stored():
 		return apps.SkipUnknownOps
 	case w.room == nil:
 		return ""
@@ -128,7 +128,7 @@ func (c *Checker) checkRoomKey(s *spaceAtEnd, w *roomWrite) {
 			holders = append(slices.Clone(holders), share.Author)
 		}
 		for _, holder := range holders {
-			if share.Index >= 0 && c.isOutsider(s, w, holder) {
+			if share.Stored() && c.isOutsider(s, w, holder) {
 				p.Fail(apps.OnRequest(w.At, w.Request).Ops(w.signed.ID, share.ID),
 					"host %d encrypted request %d (%s) under a key that %s, who is not in its room, holds through operation %s",
 					w.Host, w.ID, w.Kind, decode.ShortID(holder), share)

@@ -97,7 +97,7 @@ func (c *Checker) mayBeInside(s *spaceAtEnd, w *roomWrite, user decode.Key) bool
 
 // knewOf reports whether a write follows an operation that its author could read.
 func (c *Checker) knewOf(w *roomWrite, o *model.Operation) bool {
-	if w.signed == nil || w.signed.Index < 0 || o.Index < 0 {
+	if w.signed == nil || !w.signed.Stored() || o.Index < 0 {
 		return false
 	}
 	past := o.Space.PastOf(w.signed)

@@ -27,7 +27,7 @@ type appCase struct {
 	at      time.Duration
 	wall    time.Duration // the wall clock of the host at that time
 	user    decode.Key
-	applied appliedSnapshot
+	applied model.Applied
 	view    []byte           // nil for a write
 	signed  *model.Operation // nil unless a write was accepted
 }
@@ -73,7 +73,7 @@ func (c *Checker) offerAppCase(kind string, p *report.Property, x appCase) {
 		return
 	}
 	x.wall = x.at + c.wallOffset[x.Host]
-	x.user, x.applied = c.SignedIn(x.Host), c.applied.snapshot(x.Host, x.Space)
+	x.user, x.applied = c.SignedIn(x.Host), c.AppliedBy(x.Host, x.Space)
 	if s.kept = append(s.kept, x); len(s.kept) == maxAppCases {
 		s.halvings++
 		s.halve()
@@ -100,7 +100,7 @@ func thinAppSamples(samples []*appSample) {
 		work := 0
 		for _, s := range samples {
 			for i := range s.kept {
-				work += s.kept[i].applied.numbers.Count()
+				work += s.kept[i].applied.Numbers.Count()
 			}
 		}
 		large := slices.DeleteFunc(slices.Clone(samples), (*appSample).isMinimal)
@@ -148,7 +148,7 @@ func (c *Checker) checkAppCase(x *appCase, last **model.OpSet) (skip string) {
 	if truth.SchemaIn(c.Truth.Host(x.Request.Host), x.Request.Life) < row.MinSchema {
 		return "request of a later release" // likewise
 	}
-	sceneAt := func(applied appliedSnapshot) (*apps.Scene, string) {
+	sceneAt := func(applied model.Applied) (*apps.Scene, string) {
 		graph, skip := c.graphAt(x.Request, x.user, applied, last)
 		if skip != "" {
 			return nil, skip
@@ -169,7 +169,9 @@ func (c *Checker) checkAppCase(x *appCase, last **model.OpSet) (skip string) {
 		if slices.ContainsFunc(x.signed.Parents, func(p *model.Operation) bool { return !scene.Graph.Set.Members.Has(p.Index) }) {
 			return nil, "follows an uncommitted operation"
 		}
-		after, skip := sceneAt(appliedSnapshot{x.applied.numbers.With(x.signed.Number), x.applied.unknown, x.applied.lacks})
+		applied := x.applied
+		applied.Numbers = applied.Numbers.With(x.signed.Number)
+		after, skip := sceneAt(applied)
 		if skip == "" && after.Graph.Set.Authz.VoidOrBeyondPolicy(x.signed) {
 			return nil, apps.SkipMaybeVoid
 		}

@@ -1,7 +1,6 @@
 package convergence
 
 import (
-	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
@@ -28,9 +27,8 @@ func (c *Checker) checkCausalOrder(e *sim.Event, o *model.Operation) {
 	}
 	p.Check()
 	c.count.appliedInOrder++
-	applied := c.applied.byReplica[replicaID{e.Host, decode.ToKey(o.Header.Space)}] // it has o at least
 	for _, parent := range o.KnownParents {
-		if !applied.Has(parent.Number) && !slices.Contains(c.applied.unknown[e.Host], parent.ID) {
+		if !c.HasApplied(e.Host, parent) {
 			p.Fail(report.On(e, e.Host).Ops(o.ID, parent.ID),
 				"host %d applied operation %s before its parent %s", e.Host, o, parent)
 		}

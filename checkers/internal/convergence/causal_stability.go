@@ -23,7 +23,7 @@ func (c *Checker) checkOperationCount(r *model.Request, body []byte, at time.Dur
 		Operations int `cbor:"operations"`
 		Stable     int `cbor:"stable"`
 	}
-	p, applied := c.props.operationCount, c.applied.known(r.Host, r.Space)
+	p, applied := c.props.operationCount, c.AppliedBy(r.Host, r.Space).Known()
 	if applied == nil {
 		p.Skip(skipUnknownOps)
 		c.props.causalStability.Skip(skipUnknownOps)

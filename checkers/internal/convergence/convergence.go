@@ -38,8 +38,7 @@ type Checker struct {
 	recent        [][]recentOp    // by host
 	wallOffset    []time.Duration // by host: its wall clock minus the simulated time, at its last event
 	lastSampleAt  time.Duration
-	rotation      int // which replica comes first at the next sample
-	applied       appliedOps
+	rotation      int              // which replica comes first at the next sample
 	closureBuffer container.Bitset // see closure
 
 	validChecked   container.Bitset    // valid operations whose origin was checked, by number
@@ -53,6 +52,12 @@ type Checker struct {
 
 	count                         counters
 	completeSeries, missingSeries sim.Series
+}
+
+// replicaID names one host's copy of a space.
+type replicaID struct {
+	host  sim.HostID
+	space decode.Key
 }
 
 // counters feed the checker's metrics and sampling caps.
@@ -83,7 +88,6 @@ func New(h *model.History, catalog *apps.Catalog) *Checker {
 		wallOffset:     make([]time.Duration, len(h.Truth.Hosts)+1),
 		lastAppliedAt:  make([]time.Duration, len(h.Truth.Hosts)+1),
 		recent:         make([][]recentOp, len(h.Truth.Hosts)+1),
-		applied:        newAppliedOps(),
 		invalidChecked: map[decode.Key]bool{},
 		latestSaved:    map[replicaID]savedOp{},
 		reads:          propertyReads{editCounts: map[model.PropertyRef]int{}, samplers: map[accessClass]*container.Sampler{}},
@@ -94,7 +98,6 @@ func New(h *model.History, catalog *apps.Catalog) *Checker {
 		completeSeries: sim.Series{Name: "replicas that hold every known operation", Unit: "%"},
 		missingSeries:  sim.Series{Name: "operations missing per replica", Unit: ""},
 	}
-	h.CaptureApplied = c.captureApplied
 	c.props = report.Declare(&c.Builder, func(t *report.Table) properties {
 		own := declareProperties(t)
 		c.startOracles(t)
@@ -130,7 +133,6 @@ func (c *Checker) Observe(e *sim.Event) {
 		c.onCrash(e)
 	case sim.OnBoot:
 		c.bootedAt[e.Host] = e.Key.At
-		c.applied.reset(c.Truth, e.Host)
 	case sim.OnNote:
 		switch n := e.Effect.(*step.Note); n.Kind {
 		case step.NotePayloads:
@@ -140,11 +142,8 @@ func (c *Checker) Observe(e *sim.Event) {
 			c.lastAppliedAt[e.Host] = e.Key.At
 			c.recordRecent(e, o)
 			c.onApplied(e, o)
-			c.applied.add(e.Host, n.Op, o)
 			c.recordPossibleRoleChange(e, n.Op, o)
 			c.checkCausalOrder(e, o)
-		case step.NoteTask:
-			c.recordTaskVersion(e, n)
 		case step.NoteSaved:
 			c.checkMonotonicClock(e, c.Ops[n.Op])
 		case step.NoteAuthored:
@@ -165,7 +164,6 @@ func (c *Checker) Observe(e *sim.Event) {
 // Sample implements sim.Checker.
 func (c *Checker) Sample(at time.Duration, v sim.View) {
 	s := c.TakeSnapshot(at, v, false)
-	c.applied.learn(c.History)
 	c.checkReplicas(s, v, foldBudget)
 	c.checkSampledViews(s, v)
 }

@@ -24,7 +24,7 @@ func (c *Checker) onSend(e *sim.Event) {
 // captureScene implements apps.Env.CaptureScene.
 func (c *Checker) captureScene(e *sim.Event, space decode.Key) func() (*apps.Scene, string) {
 	replica := &model.Request{RequestID: model.RequestID{Host: e.Host}, Life: e.Life, Space: space}
-	user, applied := c.SignedIn(e.Host), c.applied.snapshot(e.Host, space)
+	user, applied := c.SignedIn(e.Host), c.AppliedBy(e.Host, space)
 	return func() (*apps.Scene, string) {
 		graph, skip := c.graphAt(replica, user, applied, new(*model.OpSet))
 		if skip != "" {

@@ -2,10 +2,8 @@ package convergence
 
 import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -39,9 +37,6 @@ func (c *Checker) describe(kind string) apps.Row {
 
 func (c *Checker) onCrash(e *sim.Event) {
 	c.roles.close(e.Host, e.Key.At)
-	if e.What == truth.Retirement { // it goes on applying operations, which checkers are not shown
-		c.applied.add(e.Host, decode.Key{}, nil)
-	}
 	for i := range c.oracles {
 		if hook := c.oracles[i].OnCrash; hook != nil {
 			hook(e.Host, e.Key.At)
@@ -96,9 +91,6 @@ func (c *Checker) onAuthored(e *sim.Event, o *model.Operation) {
 	}
 	c.reads.uncounted = append(c.reads.uncounted, o)
 	c.checkTimestamp(e, o)
-	if !c.IsRetired(o.Host, o.Life) {
-		o.OpsKnown = c.applied.count(o.Host, decode.ToKey(o.Header.Space))
-	}
 }
 
 // onReply hands a reply to the checks for its kind of request.
@@ -116,7 +108,7 @@ func (c *Checker) onReply(e *sim.Event, reply *step.Reply) {
 		return
 	}
 	if r.Watched || r.WatchedUntilEnd() {
-		r.OpsKnown = c.applied.count(r.Host, r.Space)
+		r.OpsKnown = c.CountApplied(r.Host, r.Space)
 	}
 	if r.Traits.MayPatch && r.Watched && reply.Status == step.Shown {
 		reply = c.patches.onShown(e, r, reply)

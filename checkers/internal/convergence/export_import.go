@@ -13,7 +13,7 @@ import (
 // checkExport checks that an exported file has exactly the operations of the space that its host has applied (VM-3,
 // VM-7).
 func (c *Checker) checkExport(r *model.Request, body []byte, at time.Duration) {
-	p, applied := c.props.completeExport, c.applied.known(r.Host, r.Space)
+	p, applied := c.props.completeExport, c.AppliedBy(r.Host, r.Space).Known()
 	var reply struct {
 		Bundle []byte `cbor:"bundle"`
 	}
@@ -51,7 +51,7 @@ func (c *Checker) checkExport(r *model.Request, body []byte, at time.Duration) {
 
 // checkImport checks that a host has applied every valid operation of a file that it imported (VM-3, VM-7).
 func (c *Checker) checkImport(r *model.Request, at time.Duration) {
-	p, applied := c.props.completeImport, c.applied.known(r.Host, r.Space)
+	p, applied := c.props.completeImport, c.AppliedBy(r.Host, r.Space).Known()
 	var args model.RequestArgs
 	if applied == nil {
 		p.Skip(skipUnknownOps)

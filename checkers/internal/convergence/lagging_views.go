@@ -73,7 +73,7 @@ func (c *Checker) shows(r *model.Request, graph *views.Graph) bool {
 }
 
 // showableStates returns the states that a replica's subscriptions may show, newest first, or the reason why they are not known.
-func (c *Checker) showableStates(at time.Duration, k model.Replica) (states []appliedSnapshot, skip string) {
+func (c *Checker) showableStates(at time.Duration, k model.Replica) (states []model.Applied, skip string) {
 	since := at - model.ViewRefreshDelay
 	signIn := c.SessionAt(k.Host, at).SignIn
 	states = c.recentStates(k, at)
@@ -84,7 +84,7 @@ func (c *Checker) showableStates(at time.Duration, k model.Replica) (states []ap
 		return nil, "a user has just signed in"
 	case states == nil:
 		return nil, skipNotRefreshed
-	case len(states[0].unknown) > 0, c.applied.count(k.Host, k.Space.ID) < k.Set.Size():
+	case len(states[0].Unknown) > 0:
 		return nil, skipUnknownOps
 	}
 	return states, ""

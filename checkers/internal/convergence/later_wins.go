@@ -37,7 +37,7 @@ type shownList struct {
 	request  *model.Request
 	at       time.Duration
 	messages []decode.Key // their operations
-	applied  appliedSnapshot
+	applied  model.Applied
 }
 
 func newLaterWins() laterWins {
@@ -78,7 +78,7 @@ func (c *Checker) recordMessages(e *sim.Event, reply *step.Reply) {
 	if c.WideCBOR.Unmarshal(body, &view) != nil || len(view.Messages) < 2 {
 		return
 	}
-	list := shownList{request: r, at: e.Key.At, applied: c.applied.snapshot(e.Host, r.Space)}
+	list := shownList{request: r, at: e.Key.At, applied: c.AppliedBy(e.Host, r.Space)}
 	for _, m := range view.Messages[max(len(view.Messages)-messagesPerList, 0):] {
 		list.messages = append(list.messages, apps.CreatorOf(m.Message))
 	}
@@ -115,7 +115,7 @@ func (c *Checker) checkLaterWins() {
 
 // checkLaterShownLast checks that no message is listed before one that it must follow.
 func (c *Checker) checkLaterShownLast(times *chronology, list shownList) {
-	p, set := c.props.laterWins, list.applied.opSet(c.History, times.space)
+	p, set := c.props.laterWins, list.applied.OpSet()
 	var ops []*model.Operation
 	for _, id := range list.messages {
 		if o := c.Ops[id]; o != nil && o.Space == times.space && o.Index >= 0 {

@@ -29,7 +29,7 @@ type propertyReads struct {
 type propertyAccess struct {
 	*model.Request
 	model.PropertyRef
-	applied appliedSnapshot
+	applied model.Applied
 	edits   []*model.Operation // see selectEdits
 	void    container.Bitset   // by Operation.Number
 	times   model.Times
@@ -99,7 +99,7 @@ func (c *Checker) recordPropertyAccess(r *model.Request, body []byte, write *mod
 		p.Skip(skipSampled)
 	default:
 		reads.kept = append(reads.kept, propertyAccess{
-			Request: r, PropertyRef: args.Property(), applied: c.applied.snapshot(r.Host, r.Space),
+			Request: r, PropertyRef: args.Property(), applied: c.AppliedBy(r.Host, r.Space),
 			body: bytes.Clone(body), write: write, at: at,
 		})
 	}
@@ -123,7 +123,7 @@ func (c *Checker) editsByProperty() map[model.PropertyRef][]*model.Operation {
 // selectEdits sets x.edits to the element's creation and those of the property's edits that the host had applied and
 // could decrypt, and x.void to those that were invalidated there. It returns a reason to skip the access, or "".
 func (c *Checker) selectEdits(x *propertyAccess, edits []*model.Operation) (skip string) {
-	set := x.applied.opSet(c.History, c.SpaceByID[x.Space])
+	set := x.applied.OpSet()
 	if set == nil {
 		return skipUnknownOps
 	}
@@ -261,15 +261,11 @@ func (c *Checker) specBlocks(text, marks cbor.RawMessage) cbor.RawMessage {
 
 // toSpecs converts edits for the specs, with their times, and marks those that were invalidated at the host.
 func (x *propertyAccess) toSpecs(edits []*model.Operation) []spec.Op {
-	list, latest := toSpecs(edits), int64(0)
+	list := toSpecs(edits)
 	for i, o := range edits {
 		list[i].Void = x.void.Has(o.Number)
 		if o.Space != nil && o.Space.ID == x.Space {
 			list[i].Time = x.times.Of(o)
-		}
-		latest = max(latest, list[i].Time)
-		if o == x.write && (o.Space == nil || o.Index < 0) { // no disk took it, so it has no time; it follows the edits before it
-			list[i].Time = latest
 		}
 	}
 	return list

@@ -23,7 +23,7 @@ type querySample struct {
 type queryResult struct {
 	*model.Request
 	reply   []byte
-	applied appliedSnapshot
+	applied model.Applied
 	at      time.Duration
 }
 
@@ -33,7 +33,7 @@ func (c *Checker) recordQueryResult(r *model.Request, reply []byte, at time.Dura
 	if s.offered++; s.offered&(1<<s.halvings-1) != 0 {
 		return
 	}
-	s.kept = append(s.kept, queryResult{r, bytes.Clone(reply), c.applied.snapshot(r.Host, r.Space), at})
+	s.kept = append(s.kept, queryResult{r, bytes.Clone(reply), c.AppliedBy(r.Host, r.Space), at})
 	if len(s.kept) == views.MaxQueryResults {
 		s.halvings++
 		for i := range views.MaxQueryResults / 2 {
@@ -86,9 +86,9 @@ func (c *Checker) checkQueryResults() {
 
 // graphAt rebuilds the graph that a request's host showed to a user when it had applied some operations, or returns the
 // reason why it cannot. last holds the set of the previous call, which is reused while it stays the same.
-func (c *Checker) graphAt(r *model.Request, user decode.Key, applied appliedSnapshot, last **model.OpSet) (_ *views.Graph, skip string) {
+func (c *Checker) graphAt(r *model.Request, user decode.Key, applied model.Applied, last **model.OpSet) (_ *views.Graph, skip string) {
 	s := c.SpaceByID[r.Space]
-	set := applied.opSet(c.History, s)
+	set := applied.OpSet()
 	if set == nil {
 		return nil, skipUnknownOps
 	}

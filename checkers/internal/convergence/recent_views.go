@@ -33,9 +33,9 @@ func (c *Checker) recordRecent(e *sim.Event, o *model.Operation) { c.addRecent(e
 func (c *Checker) recordPayloads(e *sim.Event, o *model.Operation) {
 	last := len(c.recent[e.Host]) - 1
 	if last < 0 || !c.recent[e.Host][last].changesCopy || c.recent[e.Host][last].at != e.Key.At { // views show a step's changes together
-		c.addRecent(e, recentOp{op: o, changesCopy: true, lacked: c.applied.lacks[e.Host]})
+		lacks := c.LacksOf(e.Host)
+		c.addRecent(e, recentOp{op: o, changesCopy: true, lacked: lacks[:len(lacks)-1]})
 	}
-	c.applied.lacks[e.Host] = c.LacksOf(e.Host)
 }
 
 func (c *Checker) addRecent(e *sim.Event, x recentOp) {
@@ -49,8 +49,8 @@ func (c *Checker) addRecent(e *sim.Event, x recentOp) {
 
 // recentStates returns what a replica had applied during the refresh delay before a time, newest first. It returns nil if
 // that is not known, or if there are too many states.
-func (c *Checker) recentStates(k model.Replica, at time.Duration) []appliedSnapshot {
-	states := []appliedSnapshot{c.applied.snapshot(k.Host, k.Space.ID)}
+func (c *Checker) recentStates(k model.Replica, at time.Duration) []model.Applied {
+	states := []model.Applied{c.AppliedBy(k.Host, k.Space.ID)}
 	for _, x := range slices.Backward(c.recent[k.Host]) {
 		switch {
 		case x.at+model.ViewRefreshDelay <= at:
@@ -59,12 +59,12 @@ func (c *Checker) recentStates(k model.Replica, at time.Duration) []appliedSnaps
 			return nil
 		case x.changesCopy:
 			before := states[len(states)-1]
-			before.lacks = x.lacked
+			before.Lacks = x.lacked
 			states = append(states, before)
 		case x.op.Space == k.Space:
 			before := states[len(states)-1]
-			before.numbers = slices.Clone(before.numbers)
-			before.numbers.Remove(x.op.Number)
+			before.Numbers = slices.Clone(before.Numbers)
+			before.Numbers.Remove(x.op.Number)
 			states = append(states, before)
 		}
 	}
@@ -75,7 +75,7 @@ func (c *Checker) recentStates(k model.Replica, at time.Duration) []appliedSnaps
 func (c *Checker) checkRecentViews(at time.Duration, k model.Replica, subscriptions []*model.Request, v sim.View) {
 	newest, _ := c.referenceGraph(k, v)
 	states := c.recentStates(k, at)
-	if newest == nil || states == nil || len(states[0].unknown) > 0 || c.applied.count(k.Host, k.Space.ID) < k.Set.Size() {
+	if newest == nil || states == nil || len(states[0].Unknown) > 0 {
 		c.skipSubscriptions(subscriptions, skipNotRefreshed)
 		return
 	}

@@ -5,23 +5,25 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // A view may lag by the refresh delay, and no more.
 func TestRecentStates(t *testing.T) {
 	space := &model.Space{}
-	c := &Checker{applied: newAppliedOps(), recent: make([][]recentOp, 2)}
+	c := &Checker{History: model.NewHistory(&truth.Truth{Hosts: make([]truth.Host, 1)}, model.Vocabulary{}), recent: make([][]recentOp, 2)}
 	apply := func(number int, at time.Duration) {
 		o := &model.Operation{Number: number, Space: space}
 		c.recordRecent(&sim.Event{Host: 1, Key: sim.Key{At: at}}, o)
-		c.applied.add(1, decode.Key{}, o)
+		c.Ops[o.ID] = o
+		c.Record(&sim.Event{Host: 1, Index: o.Number, Kind: sim.OnNote, Effect: &step.Note{Kind: step.NoteApplied, Op: o.ID}})
 	}
 	statesAt := func(at time.Duration) (all [][]int) {
 		for _, s := range c.recentStates(model.Replica{Host: 1, Space: space}, at) {
-			all = append(all, s.numbers.Members())
+			all = append(all, s.Numbers.Members())
 		}
 		return all
 	}

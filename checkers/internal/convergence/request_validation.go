@@ -105,7 +105,7 @@ func (v *requestValidator) checkRequest(r *model.Request, end sim.End) {
 	if v.CitedOp, v.KnownDefect = (decode.Key{}), nil; wellFormed {
 		why, allowed = v.preconditions(r, &args)
 	}
-	signed := v.SignedFor[r.RequestID]
+	signed := r.Signed
 	if r.FirstStatus == step.Denied && !v.checkNoWriteOnDenial(r, signed) {
 		return
 	}
@@ -133,7 +133,7 @@ func (v *requestValidator) checkRequest(r *model.Request, end sim.End) {
 // skipValidity counts a request that is not known to be either valid or invalid. One that was denied cannot have been wrongly
 // accepted.
 func (v *requestValidator) skipValidity(r *model.Request, reason string) {
-	if r.FirstStatus != step.Denied || v.SignedFor[r.RequestID] != nil {
+	if r.FirstStatus != step.Denied || r.Signed != nil {
 		v.props.invalidRequestsDenied.Skip(reason)
 	}
 	v.props.noSpuriousDenial.Skip(reason)

@@ -29,7 +29,7 @@ type roleFreshness struct {
 type roleWatch struct {
 	replicaID
 	user     decode.Key
-	start    appliedSnapshot
+	start    model.Applied
 	applied  []timed[decode.Key] // the later operations that may be about rights
 	views    []*shownRoles
 	closedAt time.Duration // 0 while it is open
@@ -84,7 +84,7 @@ func (c *Checker) recordShownRole(e *sim.Event, r *model.Request, reply *step.Re
 	open := c.roleWatches(e)
 	i := slices.IndexFunc(open, func(w *roleWatch) bool { return w.space == r.Space })
 	if i < 0 {
-		w := &roleWatch{replicaID: replicaID{e.Host, r.Space}, user: c.SignedIn(e.Host), start: c.applied.snapshot(e.Host, r.Space)}
+		w := &roleWatch{replicaID: replicaID{e.Host, r.Space}, user: c.SignedIn(e.Host), start: c.AppliedBy(e.Host, r.Space)}
 		i, c.roles.open[e.Host], c.roles.all = len(open), append(open, w), append(c.roles.all, w)
 	}
 	w, shown := c.roles.open[e.Host][i], timed[string]{e.Key.At, role}
@@ -133,7 +133,7 @@ func (c *Checker) checkRoleFreshness(end sim.End) {
 
 // roleChanges replays the rights operations and certificates of a watch, or returns the reason why it cannot.
 func (c *Checker) roleChanges(w *roleWatch, s *model.Space) (changes []timed[roleChange], skip string) {
-	set := w.start.opSet(c.History, s)
+	set := w.start.OpSet()
 	if set == nil {
 		return nil, skipUnknownOps
 	}

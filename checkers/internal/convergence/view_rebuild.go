@@ -54,9 +54,7 @@ func (c *Checker) checkSampledViews(s *model.Snapshot, v sim.View) {
 				}
 				return c.RefreshDeadline(k.Host, signedIn) <= s.At
 			}
-			// A sample in the middle of a step sees operations whose application has not been reported yet.
-			reported := c.applied.count(k.Host, k.Space.ID) >= k.Set.Size()
-			quiet := reported && c.RefreshDeadline(k.Host, c.lastAppliedAt[k.Host]) <= s.At
+			quiet := c.RefreshDeadline(k.Host, c.lastAppliedAt[k.Host]) <= s.At
 			current := func(r *model.Request) bool {
 				if c.projectionOf(r) != nil { // most operations leave such a view as it is, so it gets no reply
 					return settled(r) && (r.OpsKnown == k.Set.Size() || quiet)

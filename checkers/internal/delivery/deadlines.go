@@ -186,6 +186,9 @@ func (d *Checker) checkReadable(e *sim.Event, refusal *step.Note) {
 		return
 	}
 	d.props.readableOperations.Check()
+	if o := d.LearnCached(refusal.Data); o.Verified() && d.MayRefuse(e.Host, e.Life, o) {
+		return
+	}
 	d.props.readableOperations.Fail(report.On(e, e.Host, from),
 		"host %d could not decode the %d bytes that host %d sent it as an operation", e.Host, len(refusal.Data), from)
 }

@@ -114,7 +114,7 @@ func (d *Checker) trackLifecycle(e *sim.Event) {
 	if e.Kind == sim.OnBoot {
 		d.stragglers.up.Add(int(h))
 		harmed := d.Truth.DiskDamaged(h, d.bootedAt[h], at) || d.Truth.RestoreUndid(h, d.bootedAt[h], at, at)
-		wiped := len(e.Input.(*step.Boot).Disk) == 0 || d.DiskLostAt[h] > d.bootedAt[h] // a retired host's boot is not shown
+		wiped := len(e.Input.(*step.Boot).Disk) == 0
 		diskLost = wiped || harmed || d.inheritsNoPeers(h, e.Life)
 	} else {
 		d.stragglers.up.Remove(int(h))
@@ -229,6 +229,8 @@ func (d *Checker) cannotFetch(h sim.HostID, p *knownPeer, isAhead bool, neighbou
 	switch {
 	case !isAhead || !d.stragglers.up.Has(int(p.peer)):
 		return skipPeersBehind
+	case d.Truth.IsRetired(h), d.Truth.IsRetired(p.peer):
+		return truth.SkipRetired
 	case !d.conns.hosts[p.peer].hasViews:
 		return skipOlderRelease
 	case d.Truth.UndisturbedSince(h, p.peer, since, at) != since:

@@ -3,6 +3,7 @@
 package durability
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -39,7 +40,6 @@ type Checker struct {
 	quorate             [][]quorateOp                // in the host's last step
 	appliedAt           []time.Duration              // when the host last applied an operation
 	crashedAt, bootedAt map[sim.HostID]time.Duration // the latest of each
-	retired             container.Bitset             // see truth.Retirement
 
 	// Metrics.
 	unissued       int
@@ -134,11 +134,7 @@ func (d *Checker) Observe(e *sim.Event) {
 		d.props.ackOnLastReceipt.SkipN(skipHostDown, len(d.quorate[e.Host]))
 		d.quorate[e.Host] = d.quorate[e.Host][:0]
 		d.disks[e.Host] = nil
-		if e.What == truth.Retirement {
-			d.retire(e.Host)
-		} else {
-			d.hosts[e.Host] = hostState{}
-		}
+		d.hosts[e.Host] = hostState{}
 	case sim.OnBoot:
 		d.forgetUndoneCopies(e)
 		d.bootedAt[e.Host] = e.Key.At
@@ -344,7 +340,7 @@ func (d *Checker) canBeDurable(space decode.Key) bool {
 	if s := d.SpaceByID[space]; s != nil && d.Truth.Spaces[s.Number].Acks > 0 {
 		return truth.QuorumMet(&d.Truth.Spaces[s.Number].Placement, func(h sim.HostID) bool { return d.Truth.Host(h).Honest })
 	}
-	return d.honestReplicas[space]-d.CountLeftBehind(space) > d.Truth.Receipts
+	return d.honestReplicas[space]-d.Truth.CountRetired(space, truth.Forever, truth.Forever) > d.Truth.Receipts
 }
 
 // checkRequests checks that no request was reported as durable before its operation. It counts the write requests that
@@ -358,7 +354,7 @@ func (d *Checker) checkRequests() (issued, done int, times []time.Duration) {
 		switch {
 		case r.Traits.ReadOnly:
 			continue
-		case r.DurableAt == 0 && d.IsRetired(r.Host, r.Life): // its replies are not shown
+		case r.DurableAt == 0 && d.Truth.WasRetired(r.Host, r.At, cmp.Or(r.HostDownAt, truth.Forever)):
 			continue
 		case r.FirstStatus == step.Denied || r.FirstStatus == step.Shown:
 			continue

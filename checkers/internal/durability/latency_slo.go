@@ -150,8 +150,6 @@ func (d *Checker) durabilityExcuse(p *trackedOp, end sim.End, stranded *model.St
 	switch h, due := p.op.Host, d.finalDeadline(p); {
 	case d.MayHaveLostWrite(h, p.saved):
 		return d.props.excuses.diskLost
-	case p.at < 0 && (p.durableUnseen || d.IsRetired(h, p.op.Life)): // checkers may not have been shown its report
-		return d.props.excuses.retired
 	case !d.canBeDurable(decode.ToKey(p.op.Header.Space)):
 		return d.props.excuses.tooFewHosts
 	case !d.Truth.InCore(h):

@@ -167,10 +167,11 @@ func (n *peerState) lacksRoomAround(space decode.Key, receipts int, isFull func(
 	return all >= receipts && all-full < receipts
 }
 
-// lasts reports whether a receipt source stays reachable until a time: neither side loses the other, and no partition
+// lasts reports whether a receipt source stays reachable until a time: neither side loses the other or is retired, and no partition
 // separates them.
 func (d *Checker) lasts(p *trackedOp, w receiptSource, until time.Duration) bool {
 	author := p.op.Host
 	lost := d.peers[author].lostBetween(w.host, p.saved, until) || d.peers[w.host].lostBetween(author, w.handshakeAt, until)
-	return !lost && !d.Truth.Partitioned(author, w.host, p.saved, until)
+	retired := d.Truth.WasRetired(author, p.saved, until) || d.Truth.WasRetired(w.host, p.saved, until)
+	return !lost && !retired && !d.Truth.Partitioned(author, w.host, p.saved, until)
 }

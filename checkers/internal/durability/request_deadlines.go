@@ -88,7 +88,7 @@ func (d *Checker) calmDeadline(r *model.Request, p *trackedOp, now time.Duration
 		return truth.Forever
 	}
 	due := d.receiptClock(p, now, d.Conns.Stalls.Peers(r.Host)...).Deadline(r.RepliedAt, d.Truth.Promise(2))
-	if d.Truth.Disturbed(r.RepliedAt, due) {
+	if d.Truth.Disturbed(r.RepliedAt, due) || d.Truth.WasRetired(r.Host, r.RepliedAt, due) {
 		return truth.Forever
 	}
 	return due

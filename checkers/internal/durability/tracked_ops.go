@@ -28,7 +28,6 @@ type trackedOp struct {
 	holders        []receipt                    // the author and the hosts whose receipts it counted
 	needed         int                          // w, the number of receipts required
 	event          string                       // in which it was reported as durable
-	durableUnseen  bool                         // its author reported that while it was retired, so the report was not checked
 }
 
 // receipt records that a host told another that it has strictly committed an operation.
@@ -59,9 +58,6 @@ func (d *Checker) checkDurable(e *sim.Event, n *step.Note, p *trackedOp) {
 		switch {
 		case !d.Truth.Host(h).Honest:
 			d.props.genuineReceipts.Skip("receipt of a Byzantine host")
-			p.holders = append(p.holders, receipt{host: h})
-		case given < 0 && d.retired.Has(int(h)):
-			d.props.genuineReceipts.Skip(truth.SkipRetired)
 			p.holders = append(p.holders, receipt{host: h})
 		case given < 0 && p.safe.Has(int(h)) && d.crashedAt[h] >= p.op.At: // it crashed between sending the receipt and noting it
 			d.props.genuineReceipts.Skip(skipHostDown)

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -86,7 +85,6 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	c.checkVerdicts(last, end.View)
 	c.checkDropped(last)
 	c.checkProven(last, end)
-	c.resolveCertificates()
 	for _, sent := range c.precommits {
 		c.checkPrevoted(sent)
 	}
@@ -105,13 +103,4 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	c.Checked += checkpoints + len(c.verdicts) + len(c.Spaces)
 	c.Metric("checkpoints", float64(checkpoints), "")
 	return c.Build(end, report.Counts(checkpoints, "checkpoints", len(c.verdicts), "final operations", len(c.replies), "final replies"))
-}
-
-// resolveCertificates adds the checkpoints whose certificates honest hosts signed, but no sample has shown.
-func (c *Checker) resolveCertificates() {
-	for _, id := range decode.SortedKeys(c.Ops) {
-		if c.Ops[id].Certificate != nil {
-			c.Resolve(c.Ops[id])
-		}
-	}
 }

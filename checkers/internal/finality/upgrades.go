@@ -32,14 +32,14 @@ func (c *Checker) checkOneUpgradeLasts(s *model.Space) {
 // shownCharter is a reply to view_charter.
 type shownCharter struct {
 	request     *model.Request
-	applied     func() *model.OpSet
+	applied     model.Applied
 	Version     int   `cbor:"version"`
 	Founded     int   `cbor:"founded"`
 	RetentionMS int64 `cbor:"retention_ms"`
 }
 
 func (c *Checker) recordCharter(e *sim.Event, r *model.Request, body []byte) {
-	view := shownCharter{request: r, applied: c.CaptureApplied(e.Host, r.Space)}
+	view := shownCharter{request: r, applied: c.AppliedBy(e.Host, r.Space)}
 	_ = c.CBOR.Unmarshal(body, &view) // a malformed one shows no version
 	c.charters = append(c.charters, view)
 }
@@ -48,7 +48,7 @@ func (c *Checker) recordCharter(e *sim.Event, r *model.Request, body []byte) {
 func (c *Checker) checkCharterViews() {
 	p := c.props.truthfulView
 	for _, view := range c.charters {
-		r, set := view.request, view.applied()
+		r, set := view.request, view.applied.OpSet()
 		if set == nil {
 			p.Skip("its host's operations are not known")
 			continue

@@ -260,7 +260,7 @@ func (a *audit) mayHaveLostCopies(t *prose.Token) bool {
 		return false
 	}
 	for i := range ground.Hosts {
-		if h := sim.HostID(i + 1); !ground.InCore(h) || a.history.MayHaveLostDisk(h, 0) {
+		if h := sim.HostID(i + 1); ground.FaultLastsOn(h) || h == t.Host && ground.IsRetired(h) || a.history.MayHaveLostDisk(h, 0) {
 			return true
 		}
 	}

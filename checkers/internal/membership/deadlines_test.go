@@ -44,20 +44,3 @@ func TestFailureDetectionAfterAFreeze(t *testing.T) {
 		}
 	}
 }
-
-// TestFailureDetectionOfARetiredHost has host 2 crash a minute after its retirement. The deadline counts from the crash.
-func TestFailureDetectionOfARetiredHost(t *testing.T) {
-	for kept, fails := range map[time.Duration]bool{10 * time.Second: false, 15 * time.Second: true} {
-		s := newRing(t)
-		o := s.Checkers[0].(*Overlay)
-		o.Observe(&sim.Event{Key: sim.Key{At: s.Now}, Kind: sim.OnCrash, Host: 2, What: truth.Retirement})
-		s.Now += time.Minute
-		o.ObserveRetired(&sim.Event{Key: sim.Key{At: s.Now}, Kind: sim.OnCrash, Host: 2})
-		s.Event(2, sim.OnBoot, &step.Boot{}, nil)
-		s.Now += kept
-		s.remove(1, 2)
-		if o.Violations > 0 != fails {
-			t.Errorf("kept for %v: %d violations: %s", kept, o.Violations, o.FirstViolation)
-		}
-	}
-}

@@ -40,7 +40,6 @@ type Overlay struct {
 type hostState struct {
 	up       bool
 	hasViews bool // it runs release 3; in older releases every connection leads to a neighbour
-	retired  bool // see truth.Retirement
 	entries  []viewEntry
 }
 
@@ -102,23 +101,6 @@ func (o *Overlay) Observe(e *sim.Event) {
 			o.onRemove(e, h.entries[0])
 		}
 		h.up = false
-		h.retired = e.What == truth.Retirement
-	}
-}
-
-// ObserveRetired follows the real crash of a retired host, which has answered its peers until then. The time that they have
-// to drop it starts now.
-func (o *Overlay) ObserveRetired(e *sim.Event) {
-	if e.Kind != sim.OnCrash {
-		return
-	}
-	o.hosts[e.Host].retired = false
-	for h := range o.hosts {
-		for i := range o.hosts[h].entries {
-			if x := &o.hosts[h].entries[i]; x.peer == e.Host && x.oneSided != 0 {
-				x.oneSided, x.peerCrashed = e.Key.At, true
-			}
-		}
 	}
 }
 
@@ -228,8 +210,6 @@ func (o *Overlay) checkSymmetry(h sim.HostID, x *viewEntry, at time.Duration) {
 	switch {
 	case age <= limit:
 		p.Check()
-	case o.hosts[x.peer].retired:
-		p.Skip(truth.SkipRetired)
 	case x.peerCrashed && at <= o.truth.Clock(h, truth.Timers).Uninterrupted(x.oneSided, limit):
 		p.Skip(truth.SkipPaused) // a tab that resumes reads the peer's last packets, so the silence starts again
 	case x.peerCrashed && !o.truth.Works(h, truth.UsualLatency, x.oneSided, at):

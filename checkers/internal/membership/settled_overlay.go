@@ -21,12 +21,13 @@ func (o *Overlay) hasSettled(at time.Duration) bool {
 	return at >= repair && !o.truth.Disturbed(at-repair, at)
 }
 
-// topology returns the overlay of a space among the honest hosts that are up. Two hosts are linked if each has the
+// topology returns the overlay of a space among the honest hosts that are up and not retired. Two hosts are linked if each has the
 // other as a neighbour or, with anyConn, if they have any connection.
 func (o *Overlay) topology(space decode.Key, anyConn bool) (g topology) {
 	position := make([]int, len(o.hosts)) // in g.hosts, from 1
 	for h := range o.hosts {
-		if t := o.truth.Host(sim.HostID(h)); o.hosts[h].up && t.Honest && slices.Contains(t.Spaces, [32]byte(space)) {
+		takesPart := o.hosts[h].up && !o.truth.IsRetired(sim.HostID(h))
+		if t := o.truth.Host(sim.HostID(h)); takesPart && t.Honest && slices.Contains(t.Spaces, [32]byte(space)) {
 			g.hosts = append(g.hosts, sim.HostID(h))
 			position[h] = len(g.hosts)
 		}
@@ -68,7 +69,7 @@ func (o *Overlay) checkConnectivity(at time.Duration, space decode.Key, hosts, s
 	switch p := o.props.connectivity; {
 	case outside == 0:
 		p.Check()
-	case slices.ContainsFunc(o.hosts, func(h hostState) bool { return h.retired }): // the path may lead through one
+	case o.truth.CountRetired(space, at, at) > 0: // the path may lead through one
 		p.Skip(truth.SkipRetired)
 	case hosts-size <= o.truth.Exposed: // the eclipse checker covers these
 		p.Skip("hosts with only Byzantine anchors")
@@ -80,12 +81,16 @@ func (o *Overlay) checkConnectivity(at time.Duration, space decode.Key, hosts, s
 	}
 }
 
-// checkPassiveViewSizes checks the limit on the passive views of a space, which no fault lifts. It returns the sum of their sizes.
+// checkPassiveViewSizes checks the limit on the passive views of a space, which no fault lifts. It returns a bound on the sum of their sizes.
 func (o *Overlay) checkPassiveViewSizes(at time.Duration, space decode.Key, hosts []sim.HostID, v sim.View) (sum int) {
 	p, limit := o.props.passiveViewSize, o.truth.Views.Passive
 	query := step.InspectPassive + " " + hex.EncodeToString(space[:])
 	for _, h := range hosts {
 		if !o.hosts[h].hasViews {
+			continue
+		}
+		if !v.Up(h) { // it is in the middle of a step
+			sum += limit
 			continue
 		}
 		known := len(v.Inspect(h, query)) / 4

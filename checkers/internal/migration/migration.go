@@ -118,19 +118,6 @@ func (c *Checker) Wants() sim.Kinds {
 // Observe implements sim.Checker.
 func (c *Checker) Observe(e *sim.Event) {
 	c.Record(e)
-	isRetirement := e.Kind == sim.OnCrash && e.What == truth.Retirement
-	if !isRetirement {
-		c.follow(e)
-	}
-}
-
-// ObserveRetired follows a retired host like any other. It goes on writing to its disk, which must keep its content all the same.
-func (c *Checker) ObserveRetired(e *sim.Event) {
-	c.History.ObserveRetired(e)
-	c.follow(e)
-}
-
-func (c *Checker) follow(e *sim.Event) {
 	note, _ := e.Effect.(*step.Note)
 	if note != nil && note.Kind == step.NoteAuthored {
 		c.reader.learn(c.LastNotedOp)

@@ -92,7 +92,7 @@ func (b *History) RecoveryIsBlocked(p *PlacementProposal) bool {
 
 // noteLossWithoutBoot records the lost disk of a host that stays down. That of any other host shows at its next boot.
 func (b *History) noteLossWithoutBoot(h sim.HostID, at time.Duration, v sim.View) {
-	if !b.Truth.InCore(h) && !v.Up(h) && !b.Truth.Works(h, truth.KeptDisk, b.bootedAt[h], at) {
+	if b.Truth.FaultLastsOn(h) && !v.Up(h) && !b.Truth.Works(h, truth.KeptDisk, b.bootedAt[h], at) {
 		b.DiskLostAt[h] = at
 	}
 }

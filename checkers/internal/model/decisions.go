@@ -1,6 +1,7 @@
 package model
 
 import (
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -15,22 +16,25 @@ type Decision struct {
 	Waited    bool // it was allowed to wait, and was decided in a later step
 	Abandoned bool // it waited, and was denied because another user had signed in
 	DecidedAt time.Duration
-	Signed    *Operation // the first operation for it, even if that was never stored
-	Sequel    *Operation // the private one that gives a new room its title, or nil
+
+	Pending    []*Operation // that its host had signed, and neither saved nor given up, when it decided
+	Operations []*Operation // all that were signed for it, in order, even if they were never stored
+	Signed     *Operation   // the first of them, or nil
+	Sequel     *Operation   // the private one that gives a new room its title, or nil
 
 	arrival sim.Key
 }
 
 // OwnWrites describes the operations that a host has signed since its boot.
 type OwnWrites struct {
-	LastSigned sim.Key // the step
-	unsaved    map[*Operation]bool
+	LastSigned sim.Key      // the step
+	unsaved    []*Operation // in order; requests share the array
 }
 
 // OwnWritesOf returns those of a host's current boot.
 func (b *History) OwnWritesOf(h sim.HostID) *OwnWrites {
 	if b.ownWrites[h] == nil {
-		b.ownWrites[h] = &OwnWrites{unsaved: map[*Operation]bool{}}
+		b.ownWrites[h] = &OwnWrites{}
 	}
 	return b.ownWrites[h]
 }
@@ -44,36 +48,43 @@ func (b *History) noteArrival(e *sim.Event, r *Request) {
 func (b *History) noteSigned(e *sim.Event, o *Operation) {
 	own := b.OwnWritesOf(e.Host)
 	own.LastSigned = e.Key
-	own.unsaved[o] = true
-	r := b.RequestOf(o)
-	switch {
-	case r == nil:
-	case r.Signed == nil:
-		r.Signed = o
-		r.decide(e)
-		if s := b.SpaceByID[r.Space]; s != nil && (r.Named != nil || r.Kind == "accept_link") {
-			s.changes = append(s.changes, r)
+	if r := b.RequestOf(o); r != nil {
+		r.decide(e, own)
+		r.Operations = append(r.Operations, o)
+		r.Signed = r.Operations[0]
+		if r.Kind == "create_room" && len(r.Operations) == 2 {
+			r.Sequel = o
 		}
-	case r.Kind == "create_room" && r.Sequel == nil:
-		r.Sequel = o
+	}
+	own.unsaved = append(own.unsaved, o)
+}
+
+// settle records that an operation, which may be nil, was saved or given up.
+func (w *OwnWrites) settle(o *Operation) {
+	if i := slices.Index(w.unsaved, o); i == 0 {
+		w.unsaved = w.unsaved[1:]
+	} else if i > 0 {
+		w.unsaved = slices.Concat(w.unsaved[:i], w.unsaved[i+1:])
 	}
 }
 
 func (b *History) noteFirstReply(e *sim.Event, r *Request) {
-	r.decide(e)
-	delete(b.OwnWritesOf(e.Host).unsaved, r.Signed)
-	delete(b.OwnWritesOf(e.Host).unsaved, r.Sequel)
+	own := b.OwnWritesOf(e.Host)
+	r.decide(e, own)
+	own.settle(r.Signed)
+	own.settle(r.Sequel)
 	if r.Waited && r.Signed == nil {
 		r.CommitRefused = false // the commit was another request's
 		r.Abandoned = r.DenialCode == step.DenyNotSignedIn && b.SignedIn(e.Host) != r.Identity
 	}
 }
 
-func (d *Decision) decide(e *sim.Event) {
+func (d *Decision) decide(e *sim.Event, own *OwnWrites) {
 	if d.Decided {
 		return
 	}
 	d.Decided = true
+	d.Pending = own.unsaved
 	d.DecidedAt = e.Key.At
 	d.Waited = d.MayWait && e.Key != d.arrival
 }

@@ -5,7 +5,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// recordDisk records what an event says about its host's disk. Recording an event twice changes nothing.
+// recordDisk records what an event says about its host's disk.
 func (b *History) recordDisk(e *sim.Event) {
 	switch e.Kind {
 	case sim.OnNote:

@@ -52,17 +52,14 @@ type History struct {
 	sessions           map[sim.HostID][]Session
 	device             map[sim.HostID]decode.Key    // the key that signed its saved operations
 	deviceSince        map[sim.HostID]time.Duration // when the first of them was saved
-	retired            map[hostLife]bool
 	certified          map[sim.HostID][]appliedCheckpoint
+	applied            []appliedOps // by host
+	unresolved         []*Operation // signed by honest hosts, after an operation that no snapshot has shown
 	lacks              map[sim.HostID]Lacks
 	ownWrites          map[sim.HostID]*OwnWrites
 	Lives              map[sim.HostID]uint32
 	DeviceChanges      []DeviceChange
 	PlacementProposals []*PlacementProposal
-
-	// CaptureApplied records what a host has applied of a space by now. Its result, which must be called at the end of the run,
-	// returns those operations without their authorization, or nil if some are not known. The convergence checker sets it.
-	CaptureApplied func(h sim.HostID, space decode.Key) func() *OpSet
 
 	last        eventKey
 	LastNotedOp *Operation // the subject of the last note; nil if unknown
@@ -90,7 +87,7 @@ func NewHistory(t *truth.Truth, v Vocabulary) *History {
 		CBOR:  decode.NewDecMode(decode.MaxDepth+4, 1<<17), WideCBOR: decode.NewDecMode(step.MaxReplyDepth, math.MaxInt32),
 		SpaceByID: map[decode.Key]*Space{}, Ops: map[decode.Key]*Operation{}, RequestByID: map[RequestID]*Request{},
 		Identities: map[decode.Key]bool{}, DeviceOwner: map[decode.Key]decode.Key{},
-		Seeds:      map[decode.Key]decode.Key{},
+		Seeds: map[decode.Key]decode.Key{}, applied: make([]appliedOps, len(t.Hosts)+1),
 		DiskLostAt: map[sim.HostID]time.Duration{}, movedAt: map[sim.HostID]time.Duration{}, HasStrictCommits: map[sim.HostID]bool{},
 		CommitRefusedAt: map[sim.HostID]sim.Key{}, DiskFullAt: map[sim.HostID]sim.Key{}, LeftOffDisk: map[sim.HostID]bool{},
 		leftOffDisks: map[decode.Key]container.Bitset{}, bootedAt: map[sim.HostID]time.Duration{}, deviceSince: map[sim.HostID]time.Duration{},
@@ -154,7 +151,14 @@ func (b *History) Record(e *sim.Event) {
 			b.noteStorage(e.Host, n)
 		case step.NoteSaved:
 			if o := b.Ops[n.Op]; o != nil && o.Host == e.Host {
-				delete(b.OwnWritesOf(e.Host).unsaved, o)
+				o.saved = true
+				b.OwnWritesOf(e.Host).settle(o)
+			}
+		case step.NoteApplied:
+			b.applied[e.Host].add(n.Op, b.Ops[n.Op])
+		case step.NoteTask:
+			if r := b.RequestByID[RequestID{e.Host, uint64(n.N)}]; r != nil && n.Text == step.TaskSubmitted {
+				r.Applied = b.AppliedBy(r.Host, r.Space)
 			}
 		}
 		b.LastNotedOp = b.Ops[e.Effect.(*step.Note).Op]
@@ -173,15 +177,13 @@ func (b *History) Record(e *sim.Event) {
 		b.onHostDown(e.Host, e.Key.At)
 		delete(b.ownWrites, e.Host)
 		delete(b.lacks, e.Host)
+		b.applied[e.Host] = appliedOps{}
 		b.forgetCheckpoints(e)
 		b.Lives[e.Host] = e.Life
 		b.signInAtBoot(e)
 		b.expectGaps(e)
 	case sim.OnCrash:
-		if e.What != truth.Retirement {
-			b.endSession(e)
-		}
-		b.noteRetirement(e)
+		b.endSession(e)
 		b.onHostDown(e.Host, e.Key.At)
 	}
 }
@@ -195,10 +197,17 @@ func (b *History) onAuthored(e *sim.Event, n *step.Note, honest bool) {
 	o.Request, o.Signer = uint64(n.N), b.SignedIn(e.Host)
 	b.noteSigned(e, o)
 	b.disks.noteSigned(o)
+	o.OpsKnown = b.CountApplied(e.Host, decode.ToKey(o.Header.Space))
+	canResolve := true // until a snapshot shows a Byzantine parent, the history may have a forged copy of it, or none
 	for _, id := range append([][]byte{o.Header.Prev}, o.Header.Deps...) {
-		if parent := b.Ops[decode.ToKey(id)]; parent != nil && parent.Kind != "space.create" {
+		parent := b.Ops[decode.ToKey(id)]
+		if parent != nil && parent.Kind != "space.create" {
 			o.KnownParents = append(o.KnownParents, parent)
 		}
+		canResolve = canResolve && (id == nil || parent != nil && parent.Resolved)
+	}
+	if !canResolve || !b.Resolve(o) {
+		b.unresolved = append(b.unresolved, o)
 	}
 	if was, ever := b.device[e.Host]; ever && was != o.Chain.Device && !b.mayHaveLostDevice(e.Host, e.Key.At) {
 		b.DeviceChanges = append(b.DeviceChanges, DeviceChange{o, was})

@@ -71,7 +71,7 @@ func (o *Operation) endsVoid() bool {
 // mayLackRights reports whether the rights in its space may have invalidated an operation at some host by a time.
 func (o *Operation) mayLackRights(by time.Duration) bool {
 	switch {
-	case o.Index < 0: // no snapshot showed it, so its place in the causal order is unknown
+	case !o.Stored():
 		return true
 	case !o.Space.MayHaveVoidOps() && len(o.Space.ForkedSeqs) == 0:
 		return false

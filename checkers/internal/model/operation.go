@@ -106,10 +106,15 @@ type Operation struct {
 	KnownParents []*Operation // the parents known when it was signed, except the genesis, which every host has
 	OpsKnown     int          // how many operations of its space the host had then
 
+	saved             bool         // by its honest author
 	reportedDurable   bool         // by its honest author
 	holders           []sim.HostID // the hosts whose receipts those reports counted
 	savedAfterRefusal bool         // its author's disk had refused a commit in the boot that saved it
 }
+
+// Stored reports whether an operation is in its space and has been more than signed. Space.Ops also has the operations of
+// honest hosts that no disk ever took.
+func (o *Operation) Stored() bool { return o.Index >= 0 && (o.saved || o.Admitted || !o.Honest) }
 
 func (o *Operation) String() string { return decode.ShortID(o.ID) }
 

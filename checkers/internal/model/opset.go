@@ -108,6 +108,10 @@ func (b *History) TakeSnapshot(at time.Duration, v sim.View, final bool) *Snapsh
 			}
 		}
 	}
+	b.learnApplied()
+	if final {
+		b.unresolved = slices.DeleteFunc(b.unresolved, b.Resolve)
+	}
 	return &b.snap
 }
 
@@ -120,29 +124,10 @@ func InspectSpace(v sim.View, h sim.HostID, query string, space decode.Key) ([]b
 	return a[1:], true
 }
 
-// inspectLacks returns the payloads that a host lacks now. Its notes may be behind, since a sample can fall between a step and
-// the effects of that step. They suffice in a space that erases nothing.
-func (b *History) inspectLacks(v sim.View, h sim.HostID, s *Space) (all Lacks) {
-	const idBytes = len(decode.Key{})
-	if !s.HasCheckpoints() {
-		return b.LacksOf(h)
-	}
-	rest, answered := InspectSpace(v, h, step.InspectLacks, s.ID)
-	if !answered {
-		return b.LacksOf(h)
-	}
-	for len(rest) > idBytes {
-		end := min(idBytes+1+int(rest[idBytes]), len(rest))
-		all = append(all, Lack{decode.Key(rest), string(rest[idBytes+1 : end])})
-		rest = rest[end:]
-	}
-	return all
-}
-
 // intern returns the set with these ids and with what the host lacks, creating it if necessary. The hash only picks a bucket; the ids decide
 // equality.
 func (b *History) intern(v sim.View, h sim.HostID, s *Space, ids []byte) *OpSet {
-	hash, lacks := uint64(s.Number), b.inspectLacks(v, h, s).Among((&OpSet{IDs: ids}).Has)
+	hash, lacks := uint64(s.Number), b.LacksOf(h).Among((&OpSet{IDs: ids}).Has)
 	for i := 0; i+8 <= len(ids); i += 32 {
 		hash = hash*0x9e3779b97f4a7c15 + binary.LittleEndian.Uint64(ids[i:])
 	}

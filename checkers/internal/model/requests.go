@@ -59,10 +59,7 @@ type Request struct {
 	DurableAt     time.Duration // 0 until it is durable
 	ContentBytes  int           // of the data that it gives to a content store; it is durable only once that is
 	Event         string
-
-	// Applied, for a graph task, returns the operations that the host had applied at the request, or nil if some are not
-	// known. The convergence checker sets it. Call it at the end of the run.
-	Applied func() *OpSet
+	Applied       Applied // of a task: what its host had when it submitted that
 }
 
 func (b *History) onRequest(e *sim.Event, in *step.Request) {

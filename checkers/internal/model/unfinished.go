@@ -43,7 +43,7 @@ func (b *History) WhyUnfinished(r *Request) delays.Cause {
 		cause = CauseOfDenial(r.DenialCode)
 	case r.FirstStatus == step.Shown && r.IsRemote(): // the outcome "unknown"
 		cause = delays.NoQuorum
-	case r.HostDown || b.IsRetired(r.Host, r.Life):
+	case r.HostDown:
 		cause = delays.HostDown
 	}
 	return b.CauseAt(r.Host, cause)

@@ -258,6 +258,11 @@ func (r *Checker) checkDone(e *sim.Event, l *link) {
 		r.skipUnknown(p, l)
 		return
 	}
+	for _, n := range s.must.Members() {
+		if r.MayRefuse(l.peer, r.Lives[l.peer], r.byNumber[n]) {
+			s.must.Remove(n)
+		}
+	}
 	p.Check()
 	switch {
 	case s.must.Count() > 0:

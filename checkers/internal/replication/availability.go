@@ -8,7 +8,6 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -39,8 +38,7 @@ type attempt struct {
 	mayNeed []*model.PlacementProposal // the placements that its host did not know to be retired when asked
 	needed  []*model.PlacementProposal // those in force at its host when it was served or given up
 	answer  remoteAnswer
-	served  time.Duration    // 0 until it is served
-	retired container.Bitset // the hosts that were retired when it was made or answered
+	served  time.Duration // 0 until it is served
 }
 
 // remoteAnswer is the reply to a view request that needs other hosts.
@@ -89,7 +87,6 @@ func (a *Availability) Observe(e *sim.Event) {
 func (a *Availability) begin(r *model.Request) {
 	x := &attempt{Request: r, mayNeed: a.ActivePlacements(r.Host, r.Space, func(*model.PlacementProposal) bool { return true })}
 	if x.mayNeed != nil || r.Kind == "view_across" {
-		x.retired = slices.Clone(a.remote.retired)
 		a.attempts, a.awaited[r.RequestID] = append(a.attempts, x), x
 	}
 }
@@ -107,7 +104,6 @@ func (a *Availability) onReply(e *sim.Event, out *step.Reply) {
 		return
 	}
 	delete(a.awaited, r.RequestID)
-	x.retired = x.retired.Union(slices.Clone(a.remote.retired))
 	x.needed = a.PlacementsInForce(r.Host, r.Space)
 	if out.Status != step.Denied && a.WideCBOR.Unmarshal(out.Body, &x.answer) == nil && !x.answer.Unknown && !x.answer.Stale {
 		x.served = e.Key.At

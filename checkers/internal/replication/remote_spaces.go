@@ -24,7 +24,6 @@ type remoteSpaces struct {
 	spread  map[decode.Key]opSpread        // by operation
 	booted  map[decode.Key][]time.Duration // by space: when its holders restarted
 	down    container.Bitset               // hosts that are down
-	retired container.Bitset               // those of them that go on serving what they have; see truth.Retirement
 
 	sampler   container.Sampler // of the queries to recompute
 	untrusted container.Sampler // of the queries that Byzantine replicas may have answered
@@ -157,7 +156,7 @@ func (a *Availability) checkFullCopy(x *attempt, k *model.OpSet) (owed bool) {
 // reachable returns the servers that a host could reach throughout the round of its request.
 func (a *Availability) reachable(x *attempt, servers []sim.HostID) []sim.HostID {
 	return slices.DeleteFunc(slices.Clone(servers), func(h sim.HostID) bool {
-		return x.retired.Has(int(h)) || !a.Truth.Reachable(h, x.Host, x.At, x.At+a.Truth.Node.Round)
+		return !a.Truth.Reachable(h, x.Host, x.At, x.At+a.Truth.Node.Round)
 	})
 }
 
@@ -193,7 +192,7 @@ func (a *Availability) trackHolders(e *sim.Event) {
 		s := a.remote.spread[n.Op]
 		s.hosts.Add(int(e.Host))
 		lacks := func(h sim.HostID) bool {
-			return !s.hosts.Has(int(h)) && !a.remote.down.Has(int(h)) && a.Truth.Host(h).Honest
+			return !s.hosts.Has(int(h)) && !a.remote.down.Has(int(h)) && !a.Truth.IsRetired(h) && a.Truth.Host(h).Honest
 		}
 		if sp := a.SpaceByID[decode.ToKey(a.Ops[n.Op].Header.Space)]; s.all == 0 && sp != nil &&
 			!slices.ContainsFunc(a.holders(sp.ID), lacks) {
@@ -203,13 +202,9 @@ func (a *Availability) trackHolders(e *sim.Event) {
 	}
 	if e.Kind == sim.OnCrash {
 		a.remote.down.Add(int(e.Host))
-		if e.What == truth.Retirement {
-			a.remote.retired.Add(int(e.Host))
-		}
 	}
 	if e.Kind == sim.OnBoot && e.Life > 1 {
 		a.remote.down.Remove(int(e.Host))
-		a.remote.retired.Remove(int(e.Host))
 		for _, id := range a.Truth.Host(e.Host).Spaces {
 			a.remote.booted[id] = append(a.remote.booted[id], e.Key.At)
 		}
@@ -252,13 +247,16 @@ func (a *Availability) checkComplete(x *attempt, k *model.OpSet, excuse *report.
 // mayHideUpgrade reports whether an answer may come from retired holders alone, and so lack an operation that the others
 // had at some time after an upgrade. A host that has not seen the upgrade cannot know that those holders are behind.
 func (a *Availability) mayHideUpgrade(x *attempt, k *model.OpSet, had time.Duration) bool {
+	if a.Truth.WasRetired(x.Host, x.At, x.RepliedAt) {
+		return true
+	}
 	holders := a.holders(k.Space.ID)
 	isEarlier := func(u *model.Operation) bool { return u.At <= had }
 	isInAnswer := func(u *model.Operation) bool { return k.Members.Has(u.Index) }
 	if upgrades := k.Space.Upgrades(); !slices.ContainsFunc(upgrades, isEarlier) || slices.ContainsFunc(upgrades, isInAnswer) {
 		return false
 	}
-	retired := container.CountFunc(holders, func(h sim.HostID) bool { return x.retired.Has(int(h)) })
+	retired := a.Truth.CountRetired(k.Space.ID, x.At, x.RepliedAt)
 	return !slices.Contains(holders, x.Host) && mayVouchAlone(retired, a.countByzantine(holders), x.RepliedAt-x.At, a.Truth.Node.Round)
 }
 

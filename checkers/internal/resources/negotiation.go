@@ -48,13 +48,6 @@ func (b *Bounds) checkNegotiation(e *sim.Event) {
 	}
 }
 
-// ObserveRetired follows the boots of a retired host, whose peers negotiate with the release that it runs now.
-func (b *Bounds) ObserveRetired(e *sim.Event) {
-	if e.Kind == sim.OnBoot {
-		b.negotiators[e.Host].life = e.Life
-	}
-}
-
 func (b *Bounds) checkAgreedProtocol(e *sim.Event, h *negotiator, peer sim.HostID, agreed int64) {
 	if !b.truth.Host(e.Host).Honest || !b.truth.Host(peer).Honest {
 		return

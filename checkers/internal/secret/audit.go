@@ -106,7 +106,7 @@ func (a *audit) newText(t *prose.Token) *text {
 		return truth.SchemaIn(a.history.Truth.Host(w.Host), w.Life) < model.PrivateSchema
 	}
 	isPlain := func(w *prose.Write) bool {
-		return !slices.ContainsFunc(a.signed[w.Request], (*model.Operation).Private)
+		return !slices.ContainsFunc(writesOf(w.Request), (*model.Operation).Private)
 	}
 	isScoped := !x.circle.IsPublic() && x.circle.Name != "space"
 	switch {
@@ -164,7 +164,7 @@ func (a *audit) isConfined(m holdings.Mark, of *text) bool {
 func (a *audit) leaksOfOperation(t *text) (leaks []leak, found bool) {
 	var finds []holdings.Find
 	best := 0
-	for _, o := range a.signed[t.Request] {
+	for _, o := range writesOf(t.Request) {
 		for _, p := range a.search.PartsOf(o.Bytes) {
 			if bytes.Contains(p.Bytes, []byte(t.Text)) {
 				finds = append(finds, holdings.Find{Op: o, Key: p.Key})
@@ -199,7 +199,7 @@ func secrecyOf(key *model.KeyEpoch) int {
 func (a *audit) leaksOfCopies(t *text, marks []holdings.Mark) (leaks []leak) {
 	for _, m := range marks {
 		for _, c := range a.copies[m] {
-			if slices.Contains(a.signed[t.Request], c.Op) && c.Key != nil {
+			if slices.Contains(writesOf(t.Request), c.Op) && c.Key != nil {
 				continue // leaksOfOperation has it
 			}
 			var hosts []sim.HostID

@@ -14,10 +14,10 @@ type order struct {
 	pasts map[*model.Operation]container.Bitset
 }
 
-// opOf returns the operation of a request, or nil if no replica has been seen with it.
+// opOf returns the operation of a request, or nil if it was never stored.
 func (x *order) opOf(r *model.Request) *model.Operation {
-	ops := x.signed[r]
-	if len(ops) == 0 || ops[0].Index < 0 {
+	ops := writesOf(r)
+	if len(ops) == 0 || !ops[0].Stored() {
 		return nil
 	}
 	return ops[0]
@@ -30,12 +30,12 @@ func (x *order) pastOf(o *model.Operation) container.Bitset {
 	return x.pasts[o]
 }
 
-func (x *order) IsSigned(r *model.Request) bool { return len(x.signed[r]) > 0 }
+func (x *order) IsSigned(r *model.Request) bool { return len(writesOf(r)) > 0 }
 
 func (x *order) Precedes(earlier, later *model.Request) bool {
 	a, b := x.opOf(earlier), x.opOf(later)
 	if a != nil && b == nil && x.IsSigned(later) { // it never left its host, which signs in order
-		return earlier.Host == later.Host && earlier.Life == later.Life && a.At < x.signed[later][0].At
+		return earlier.Host == later.Host && earlier.Life == later.Life && a.At < writesOf(later)[0].At
 	}
 	return a != nil && b != nil && a.Index < b.Index && x.pastOf(b).Has(a.Index)
 }

@@ -21,8 +21,8 @@ func TestOrderOfAnUnseenOperation(t *testing.T) {
 		removal, addition := &model.Request{}, &model.Request{}
 		unseen := &model.Operation{Index: -1, At: 2 * time.Second}
 		c.change(addition, unseen)
-		signed := map[*model.Request][]*model.Operation{removal: {{At: time.Second}}, addition: {unseen}}
-		x := &order{Checker: &Checker{signed: signed}}
+		removal.Operations, addition.Operations = []*model.Operation{{At: time.Second}}, []*model.Operation{unseen}
+		x := &order{}
 		if got := x.Precedes(removal, addition); got != c.want {
 			t.Errorf("%s: want %t, got %t", name, c.want, got)
 		}

@@ -35,7 +35,6 @@ type Checker struct {
 
 	proseFields   map[string][]string // by request
 	privateWrites map[string]bool     // the requests whose prose may have a smaller audience than its space
-	signed        map[*model.Request][]*model.Operation
 
 	search *holdings.Search
 	frames decode.Reassembler
@@ -92,7 +91,7 @@ func Applies(h *model.History) bool {
 func New(h *model.History) *Checker {
 	c := &Checker{
 		Builder: report.Builder{CheckerName: "secret"}, history: h, proseFields: prose.FieldsOf(), privateWrites: map[string]bool{},
-		signed: map[*model.Request][]*model.Operation{}, search: holdings.NewSearch(h),
+		search: holdings.NewSearch(h),
 		copies: map[holdings.Mark][]*copies{}, shows: map[holdings.Mark][]show{}, shown: map[showKey]bool{},
 	}
 	for _, k := range prose.Kinds() {
@@ -120,8 +119,6 @@ func (c *Checker) Observe(e *sim.Event) {
 	switch e = c.frames.Whole(e); e.Kind {
 	case sim.OnRequest:
 		c.onRequest(c.history.RequestByID[model.RequestID{Host: e.Host, ID: e.Input.(*step.Request).ID}])
-	case sim.OnNote:
-		c.onNote(e.Effect.(*step.Note))
 	case sim.OnReply:
 		c.onReply(e, e.Effect.(*step.Reply))
 	case sim.OnPacket:
@@ -147,15 +144,9 @@ func (c *Checker) onRequest(r *model.Request) {
 	}
 }
 
-func (c *Checker) onNote(n *step.Note) {
-	o := c.history.LastNotedOp
-	if n.Kind != step.NoteAuthored || o == nil || !o.Honest || o.KeyShare != nil {
-		return
-	}
-	r := c.history.RequestOf(o)
-	if r != nil && !slices.Contains(c.signed[r], o) {
-		c.signed[r] = append(c.signed[r], o)
-	}
+// writesOf returns the operations of a request, without its shares of keys.
+func writesOf(r *model.Request) []*model.Operation {
+	return slices.DeleteFunc(slices.Clone(r.Operations), func(o *model.Operation) bool { return o.KeyShare != nil })
 }
 
 // onReply records what a reply shows. A subscription serves whoever is signed in by then.
@@ -198,7 +189,7 @@ func (*Checker) Sample(time.Duration, sim.View) {}
 
 // Verdict implements sim.Checker.
 func (c *Checker) Verdict(end sim.End) sim.Verdict {
-	if len(c.signed) > 0 {
+	if slices.ContainsFunc(c.history.Requests, func(r *model.Request) bool { return r.Signed != nil }) {
 		c.history.TakeSnapshot(end.At, end.View, true) // which links the last operations to their parents
 		for _, space := range c.history.Spaces {
 			if len(space.RightsOps) > 0 {

@@ -65,5 +65,5 @@ func (s *Checker) onDescribe(e *sim.Event, h *signaler, d *step.Describe) {
 // impersonates reports whether a host received a description in the name of an honest peer that never made it.
 func (s *Checker) impersonates(to sim.HostID, x *decode.Signal) bool {
 	_, made := s.made[x.Description(x.Peer, to)]
-	return x.Carried && x.Kind != step.Rollback && s.truth.Host(x.Peer).Honest && !made && !s.retired.Has(int(x.Peer))
+	return x.Carried && x.Kind != step.Rollback && s.truth.Host(x.Peer).Honest && !made
 }

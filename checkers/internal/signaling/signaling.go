@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -32,7 +31,6 @@ type Checker struct {
 	conns   *model.Connections
 	hosts   []signaler                                  // by host
 	made    map[decode.SessionDescription]time.Duration // when an honest host last sent each
-	retired container.Bitset                            // see truth.Retirement
 	upSince map[sim.HostID]time.Duration                // of the hosts that are running
 
 	setups                                                []time.Duration
@@ -97,9 +95,6 @@ func (s *Checker) Observe(e *sim.Event) {
 	if e.Kind == sim.OnCrash {
 		delete(s.upSince, e.Host)
 		s.missSetups(e.Host, change.Ended, delays.HostDown)
-		if e.What == truth.Retirement {
-			s.retired.Add(int(e.Host))
-		}
 		return
 	}
 	h, serves := &s.hosts[e.Host], truth.IsHonestService(&s.truth.Signals, e.Host)

@@ -6,7 +6,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// The core is the hosts on which no fault lasts, so in most runs all of them. Once the other faults have ended, it must
+// The core is the hosts on which no fault lasts and that are not retired, so in most runs all of them.
+// Once the other faults have ended, it must
 // converge and serve without any other host. Truth.Due is a deadline for the core alone. All other queries, such as
 // Truth.Disturbed, see a lasting fault as open until the end.
 
@@ -17,11 +18,16 @@ const (
 	SkipNoCoreQuorum = "no quorum in the core"
 )
 
-// InCore reports whether no fault lasts on a host.
-func (t Index) InCore(h sim.HostID) bool { return !t.faultIndex().outside.Has(int(h)) }
+// InCore reports whether a host is in the core.
+func (t Index) InCore(h sim.HostID) bool { return !t.FaultLastsOn(h) && !t.IsRetired(h) }
 
-// HasLastingFaults reports whether some host is outside the core.
-func (t Index) HasLastingFaults() bool { return len(t.faultIndex().outside) > 0 }
+// FaultLastsOn reports whether a fault on a host never ends.
+func (t Index) FaultLastsOn(h sim.HostID) bool { return t.faultIndex().outside.Has(int(h)) }
+
+// HasLastingFaults reports whether some host may be outside the core.
+func (t Index) HasLastingFaults() bool {
+	return len(t.faultIndex().outside)+len(t.retirements.periods) > 0
+}
 
 // HealedAt returns when a fault stops being an excuse for the core.
 func (t Index) HealedAt(w sim.Window) time.Duration {

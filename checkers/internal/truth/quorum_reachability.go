@@ -64,6 +64,9 @@ func (t Index) Severed(client, server sim.HostID, from, to time.Duration) bool {
 // whose disk was lost, restored or damaged needs two more fault-free rounds, to recover from the other beacons.
 func (t Index) Reachable(server, client sim.HostID, from, to time.Duration) bool {
 	redial := t.Net.DialMax + t.Node.BackoffMax
+	if t.WasRetired(server, from, to) || t.WasRetired(client, from, to) {
+		return false
+	}
 	for i := range t.faultsAt(client, server) {
 		w := t.Faults[i]
 		if w.Begin > to || !t.Reach[i].Parts(client, server) {

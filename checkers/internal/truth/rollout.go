@@ -9,11 +9,11 @@ type Rollout struct {
 	Artefacts []Artefact      // the bundled ones, and those that a manifest names
 	Check     time.Duration   // a launcher fetches the manifest this often
 
-	// Minimum is the oldest release that is supported at the end. From RetiredAt on, hosts below it count as gone.
+	// Minimum is the oldest release that is supported at the end. From RetiredAt on, hosts below it are retired.
 	Minimum   uint8
 	RetiredAt time.Duration
 
-	// UpgradesCharters says that a client may upgrade a space. From then on its hosts without feature.Upgrades count as gone.
+	// UpgradesCharters says that a client may upgrade a space. From then on its hosts without feature.Upgrades are retired.
 	UpgradesCharters bool
 }
 
@@ -34,13 +34,6 @@ type Launch struct {
 	File    []byte // the bytes that run; nil if it started nothing
 	Minimum uint8  // the node refuses links to releases below this
 }
-
-// Retirement is the What of the crash that checkers are shown for a host below the minimum version. The host goes on running,
-// and peers that started before the minimum was published keep their links to it.
-const Retirement = "retirement"
-
-// SkipRetired is the reason to skip a check that depends on what such a host does.
-const SkipRetired = "host below the minimum version, or that of an upgrade"
 
 // MinimumCut is the kind of the entry in Truth.Faults that stands for the partition that a minimum version causes. The
 // plan has no such window.

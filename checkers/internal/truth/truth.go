@@ -81,7 +81,8 @@ type Truth struct {
 	// that was decoded from them. Nil means that there is no such table.
 	Stored iter.Seq[[]byte]
 
-	indexed faultIndex
+	indexed     faultIndex
+	retirements retirements
 }
 
 // Index adds the queries that only checkers need to a Truth. They are not methods of Truth, because package checkers

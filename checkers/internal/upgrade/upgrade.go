@@ -1,4 +1,4 @@
-// Package upgrade checks the hosts that an upgrade of a charter leaves behind, which appear to be down to the other checkers. It
+// Package upgrade checks the hosts that an upgrade of a charter leaves behind. It
 // goes by the ids of the operations that hosts save and hold.
 package upgrade
 
@@ -19,7 +19,7 @@ import (
 // Checker is the checker upgrade.
 type Checker struct {
 	report.Builder
-	history *model.History // only to read, since it must not see the events of those hosts
+	history *model.History
 	props   properties
 
 	upgrades []signed
@@ -62,26 +62,20 @@ func New(h *model.History) *Checker {
 // Name implements sim.Checker.
 func (c *Checker) Name() string { return c.CheckerName }
 
-// Needs names a checker that fills the history. This one does not, since it also sees the hosts that are left behind.
-func (c *Checker) Needs() []string { return []string{"policy"} }
-
 // Wants implements sim.Checker.
-func (c *Checker) Wants() sim.Kinds { return sim.OnNote | sim.OnBoot }
-
-// SeesRetiredHosts keeps rollout.Screen from hiding them.
-func (*Checker) SeesRetiredHosts() {}
+func (c *Checker) Wants() sim.Kinds { return c.history.WantedEvents() }
 
 // Observe implements sim.Checker.
 func (c *Checker) Observe(e *sim.Event) {
-	host := c.history.Truth.Host(e.Host)
+	c.history.Record(e)
 	if e.Kind == sim.OnBoot {
 		c.bootedAt[e.Host] = e.Key.At
 	}
 	note, isNote := e.Effect.(*step.Note)
-	if !isNote || !host.Honest {
+	if !isNote || !c.history.Truth.Host(e.Host).Honest {
 		return
 	}
-	isOld := func() bool { return !truth.Speaks(host, feature.Upgrades.Release(), e.Life) }
+	isOld := func() bool { return c.history.Truth.LacksUpgrades(e.Host, e.Life) }
 	switch note.Kind {
 	case step.NoteAuthored:
 		if space, isUpgrade := model.IsUpgradeBytes(note.Data); isUpgrade {
@@ -143,7 +137,7 @@ func (c *Checker) checkWrite(w signed, owner sim.HostID, sets replicas, end sim.
 	switch {
 	case owners != nil && owners.Has(w.id):
 		p.Check()
-	case owners == nil || !t.InCore(w.host) || !t.InCore(owner):
+	case owners == nil || t.FaultLastsOn(w.host) || t.FaultLastsOn(owner):
 		p.Skip(truth.SkipOutsideCore)
 	case end.Cut != "" || t.Due(w.at, slices.Max(slices.Sorted(maps.Values(c.bootedAt)))) > end.At:
 		p.Skip("not due by the end")

@@ -15,7 +15,7 @@ type shownOrder struct {
 	host    sim.HostID
 	where   report.Violation
 	lists   [][]listedMessage // of the channel and of each thread
-	applied func() *model.OpSet
+	applied model.Applied
 }
 
 type listedMessage struct {
@@ -38,13 +38,13 @@ func (c *oracle) recordOrder(e *sim.Event, r *model.Request, lists [][]MessageVi
 		c.checkOrder(order, nil)
 		return
 	}
-	order.applied = c.CaptureApplied(e.Host, r.Space)
+	order.applied = c.AppliedBy(e.Host, r.Space)
 	c.orders = append(c.orders, order)
 }
 
 func (c *oracle) checkOrdersByTime() {
 	for _, order := range c.orders {
-		set := order.applied()
+		set := order.applied.OpSet()
 		if set == nil {
 			c.props.messageOrder.Skip(apps.SkipUnknownOps)
 			continue

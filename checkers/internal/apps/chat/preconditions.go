@@ -139,7 +139,7 @@ func reactionPrecondition(f *apps.Facts, r *model.Request, args *arguments, allo
 	}
 	x.roamed = x.roamed || x.host != r.Host || x.boot != r.Life
 	certain := !slices.ContainsFunc(x.writes, func(o *model.Operation) bool { return f.IsValid(o, r.Host, r.At) != model.Yes })
-	if o := f.SignedFor[r.RequestID]; o != nil {
+	if o := r.Signed; o != nil {
 		x.writes = append(x.writes, o)
 	}
 	if r.Kind == "remove_reaction" {

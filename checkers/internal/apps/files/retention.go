@@ -44,7 +44,7 @@ func (e *ending) mayBeRestored(u *upload, deletion *model.Operation) bool {
 // certifiedAt returns the earliest time at which a host can have had a certificate that covers an operation, or Forever.
 func certifiedAt(o *model.Operation) time.Duration {
 	at := truth.Forever
-	if o.Index < 0 { // no snapshot showed it, so it has no space
+	if !o.Stored() {
 		return at
 	}
 	for _, c := range o.Space.Checkpoints {

@@ -80,17 +80,17 @@ func (got *outline) read(h *model.History, o *model.Operation, document decode.E
 // known is the defect of the host's release that explains it.
 func (o *oracle) mismatch(x *ingestion, reply apps.Values) (why string, known *truth.KnownGap) {
 	listed := apps.As[[]decode.Key](reply["ops"])
-	if len(listed) == 0 || !slices.EqualFunc(listed, x.signed, func(id decode.Key, o *model.Operation) bool { return id == o.ID }) {
+	if len(listed) == 0 || !slices.EqualFunc(listed, x.Operations, func(id decode.Key, o *model.Operation) bool { return id == o.ID }) {
 		return "its reply does not list exactly those", nil
 	}
-	document, leafStart := model.ElementOf(x.signed[0], 0), regexp.MustCompile(" ?"+markers)
+	document, leafStart := model.ElementOf(x.Operations[0], 0), regexp.MustCompile(" ?"+markers)
 	var want, got outline
 	want.title = cmp.Or(x.parsed.Title, string(x.name), "Untitled")
 	want.add(x.parsed.Content.Content, regexp.MustCompile(markers))
 	if len(want.blocks) == 0 {
 		want.add([]*node{{Type: "paragraph"}}, nil)
 	}
-	for _, signed := range x.signed {
+	for _, signed := range x.Operations {
 		got.read(o.History, signed, document, leafStart)
 	}
 	switch {

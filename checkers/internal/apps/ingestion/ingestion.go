@@ -89,7 +89,6 @@ type ingestion struct {
 	jobStarted, jobDone bool
 	parsed              *parsed // nil if the job failed
 	isLong              bool    // the parsed content has over maxOldContent bytes
-	signed              []*model.Operation
 	ended               bool
 }
 
@@ -155,16 +154,10 @@ func hasLongContent(output []byte) bool {
 
 func (o *oracle) onSigned(e *sim.Event, r *model.Request, signed *model.Operation) {
 	x := o.byRequest[r.RequestID]
-	if o.IsRetired(e.Host, e.Life) { // its jobs are not shown
-		o.refusals.Skip(truth.SkipRetired)
-		return
-	}
 	if o.refusals.Check(); x == nil || x.ended || x.parsed == nil || x.parsed.Content == nil {
 		o.refusals.Fail(apps.OnRequest(e.Key.At, r).Ops(signed.ID),
 			"host %d signed operation %s for request %d (%s), whose file is refused, not parsed or finished", r.Host, signed, r.ID, kind)
-		return
 	}
-	x.signed = append(x.signed, signed)
 }
 
 func (o *oracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply) {
@@ -210,7 +203,7 @@ func (o *oracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply) {
 		o.faithful.Check()
 		why, known := o.mismatch(x, got)
 		if why != "" {
-			o.faithful.Fail(where.Known(known), "host %d finished request %d (%s) in %d operations, but %s", r.Host, r.ID, kind, len(x.signed), why)
+			o.faithful.Fail(where.Known(known), "host %d finished request %d (%s) in %d operations, but %s", r.Host, r.ID, kind, len(x.Operations), why)
 		}
 		if known != nil {
 			defect = known.Gap
@@ -248,7 +241,7 @@ func (o *oracle) mayFail(x *ingestion, reason string) bool {
 // replaces by their number. An outcome that shows a known defect is compared only with others that show it.
 func (o *oracle) compareHosts(where report.Violation, x *ingestion, state string, defect truth.Gap) {
 	form := []byte(state)
-	for _, signed := range x.signed {
+	for _, signed := range x.Operations {
 		var body struct { // without its arguments, which have the random key of the images
 			Mutations cbor.RawMessage `cbor:"1,keyasint"`
 		}
@@ -256,7 +249,7 @@ func (o *oracle) compareHosts(where report.Violation, x *ingestion, state string
 			form = append(form, body.Mutations...)
 		}
 	}
-	for i, signed := range x.signed {
+	for i, signed := range x.Operations {
 		form = bytes.ReplaceAll(form, signed.ID[:], decode.Encode(i))
 	}
 	key, own := decode.Key(sha256.Sum256(decode.Encode([][]byte{x.name, x.file, []byte(defect)}))), outcome{x.Host, sha256.Sum256(form)}
@@ -278,7 +271,7 @@ func (o *oracle) finish(_ *apps.Facts, end sim.End) {
 			o.ends.Skip(apps.SkipRunCut)
 		case x.jobStarted && !x.jobDone:
 			o.ends.Skip("still computing")
-		case len(x.signed) > 0 && apps.As[apps.Values](x.Body).Bool("durable"):
+		case len(x.Operations) > 0 && apps.As[apps.Values](x.Body).Bool("durable"):
 			o.ends.Skip("waits for durability") // see file-becomes-durable
 		default:
 			o.ends.Check()
@@ -289,11 +282,11 @@ func (o *oracle) finish(_ *apps.Facts, end sim.End) {
 
 // mayBeWithdrawn reports whether somebody has deleted an ingestion's document, or signed a revocation, which may invalidate it.
 func (o *oracle) mayBeWithdrawn(x *ingestion) bool {
-	if len(x.signed) == 0 {
+	if len(x.Operations) == 0 {
 		return false
 	}
 	isDeletion := func(c model.Change) bool {
-		return c.Code == model.DeleteElement && apps.CreatorOf(c.Element[:]) == x.signed[0].ID
+		return c.Code == model.DeleteElement && apps.CreatorOf(c.Element[:]) == x.Operations[0].ID
 	}
 	withdraws := func(id decode.Key) bool {
 		op := o.Ops[id]

@@ -10,7 +10,8 @@ import (
 func TestImagesAreNotLostWithoutACause(t *testing.T) {
 	written := &model.Operation{ID: decode.Key{1}, Kind: kind}
 	o := &oracle{History: &model.History{Ops: map[decode.Key]*model.Operation{written.ID: written}}}
-	x := &ingestion{signed: []*model.Operation{written}}
+	x := &ingestion{Request: &model.Request{}}
+	x.Operations = []*model.Operation{written}
 	if o.mayBeWithdrawn(x) {
 		t.Error("a document that nobody deleted or invalidated may lose its images")
 	}

@@ -13,7 +13,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -164,8 +163,6 @@ func (o *mediaOracle) onCaptionShown(e *sim.Event, p *player, shown apps.Values)
 	switch {
 	case !o.isHonest(id.stream):
 		o.captionIntact.Skip(apps.SkipByzantine)
-	case c == nil && o.isRetired(id.stream):
-		o.captionIntact.Skip(truth.SkipRetired)
 	case c == nil:
 		o.captionIntact.Fail(where, "host %d showed caption %d of stream %.6x, which nobody sent", e.Host, id.seq, id.stream)
 	case c.text != text || shown.Bool("translated") != (c.request.Kind == "translate_speech") || !isSpeaker:

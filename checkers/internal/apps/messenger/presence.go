@@ -94,36 +94,19 @@ func (o *presenceOracle) checkListed(call apps.Values, h sim.HostID, life uint32
 		switch {
 		case !viewerChecked || !joinerChecked:
 			o.noGhosts.Skip(apps.SkipNotPromised)
-		case o.isGhost(j, at) && o.Truth.HasClockFaults():
+		case j.isGhost(at) && o.Truth.HasClockFaults():
 			o.noGhosts.Skip("wrong clocks")
 		default:
 			o.noGhosts.Check()
-			if o.isGhost(j, at) {
+			if j.isGhost(at) {
 				o.noGhosts.Fail(where.Known(known), "host %d listed the user of host %d in call %.6x, %v after that host had crashed",
-					h, j.Host, j.call, at-o.downSince(j))
+					h, j.Host, j.call, at-j.crashedAt)
 			}
 		}
 	}
 }
 
-func (o *presenceOracle) isGhost(j *join, at time.Duration) bool {
-	return j.crashedAt != 0 && at-o.downSince(j) > ghostTime
-}
-
-// downSince returns when the boot of a join ended. A retired host only counts as down: it runs for as long as it signs operations,
-// and those may still reach others.
-func (o *presenceOracle) downSince(j *join) time.Duration {
-	since := j.crashedAt
-	if !o.IsRetired(j.Host, j.Life) {
-		return since
-	}
-	for _, signed := range o.SpaceByID[j.Space].Ops {
-		if signed.Host == j.Host && signed.Life == j.Life {
-			since = max(since, signed.At)
-		}
-	}
-	return since
-}
+func (j *join) isGhost(at time.Duration) bool { return j.crashedAt != 0 && at-j.crashedAt > ghostTime }
 
 // checkOwnJoin looks for the host's last join in a call that it showed. If that is not listed, finish asks why.
 func (o *presenceOracle) checkOwnJoin(call apps.Values, e *sim.Event, where report.Violation) {
@@ -167,7 +150,7 @@ func (o *presenceOracle) finish(_ *apps.Facts, end sim.End) {
 		}
 	}
 	for _, j := range o.joins {
-		if o.isGhost(j, end.At) {
+		if j.isGhost(end.At) {
 			o.checkFinalViews(j, end)
 		}
 	}

@@ -70,21 +70,7 @@ func (o *mediaOracle) isHonest(stream apps.ID) bool {
 
 // isAltered reports whether a frame of an honest stream differs from what was spoken.
 func (o *mediaOracle) isAltered(id frameID, frame apps.Values) bool {
-	spoken, known := o.spoken[id]
-	switch {
-	case !o.isHonest(id.stream):
-		return false
-	case !known && o.isRetired(id.stream):
-		o.faithful.Skip(truth.SkipRetired)
-		return false
-	}
-	return !bytes.Equal(spoken, apps.As[[]byte](frame["audio"]))
-}
-
-// isRetired reports whether the host of an honest stream counts as gone, so that checkers are not shown what it speaks.
-func (o *mediaOracle) isRetired(stream apps.ID) bool {
-	join := o.Ops[apps.CreatorOf(stream[:])]
-	return o.IsRetired(join.Host, join.Life)
+	return o.isHonest(id.stream) && !bytes.Equal(o.spoken[id], apps.As[[]byte](frame["audio"]))
 }
 
 // betweenParticipants returns the claim that the user's stream and another take part in the same call.

@@ -52,7 +52,7 @@ func (c *Checker) checkSources() {
 func (c *Checker) firstDeletions() map[decode.ElementID]time.Duration {
 	first := map[decode.ElementID]time.Duration{}
 	for _, s := range c.Spaces {
-		for _, o := range s.Ops {
+		for _, o := range s.StoredOps() {
 			for _, x := range o.Changes() {
 				at, known := first[x.Element]
 				if x.Code == model.DeleteElement && (!known || o.At < at) {

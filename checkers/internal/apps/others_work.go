@@ -48,7 +48,7 @@ func (f *Facts) MayHoldOthersWork(r *model.Request, e ID) bool {
 		return false
 	}
 	leadsThere := func(c model.Change) bool { return c.To == e }
-	return space.HasRole(r.Identity, model.RoleAdmin, r.At) != model.Yes && slices.ContainsFunc(space.Ops, func(o *model.Operation) bool {
+	return space.HasRole(r.Identity, model.RoleAdmin, r.At) != model.Yes && slices.ContainsFunc(space.StoredOps(), func(o *model.Operation) bool {
 		return o.Author != r.Identity && slices.ContainsFunc(o.Changes(), leadsThere)
 	})
 }

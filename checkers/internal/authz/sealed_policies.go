@@ -1,15 +1,13 @@
 package authz
 
-import (
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-)
+import "github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 
 // checkSealedPolicies checks the encrypted writes of honest hosts, which admission could not, against the policies that they
 // knew of.
 func (p *Policy) checkSealedPolicies() {
 	prop := p.props.sealedPolicies
 	for _, s := range p.Spaces {
-		for _, o := range s.Ops {
+		for _, o := range s.StoredOps() {
 			if !o.Honest || !o.HasPolicyForReaders() {
 				continue
 			}

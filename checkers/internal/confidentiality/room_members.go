@@ -21,7 +21,7 @@ type roomChange struct {
 
 // collectChanges fills in the changes of all rooms of a space.
 func (c *Checker) collectChanges(s *model.Space) {
-	for _, o := range s.Ops {
+	for _, o := range s.StoredOps() {
 		changes := o.Changes()
 		for _, x := range changes {
 			r := c.rooms.byElement[x.To]

@@ -32,7 +32,7 @@ func (c *Checker) checkMarkBoundaries(edits []*model.Operation) {
 		if len(edits) == 0 {
 			return
 		}
-		for _, o := range s.Ops {
+		for _, o := range s.StoredOps() {
 			for _, x := range c.PropertyChanges(o) {
 				text := spaceText{s, x.PropertyRef}
 				if x.Code == model.EditText || x.Code == model.MarkText {

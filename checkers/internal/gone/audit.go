@@ -149,7 +149,7 @@ func (a *audit) texts() (all []*text) {
 	if !a.space.HasCheckpoints() {
 		return all
 	}
-	for _, o := range a.space.Ops {
+	for _, o := range a.space.StoredOps() {
 		for _, f := range a.search.InOp(o.Bytes) {
 			if t := byMark[f.Mark]; t != nil && !slices.Contains(t.carriers, o) {
 				t.carriers = append(t.carriers, o)

@@ -42,7 +42,8 @@ func (c *Checker) checkStates(at time.Duration, v sim.View, final []*disk) {
 	}
 }
 
-// checkLoaded checks that a replica has each operation that its release can read on the disk, unless a parent is missing.
+// checkLoaded checks that a replica has each operation that its release can read on the disk, unless a parent is missing
+// or it may refuse the operation.
 func (c *Checker) checkLoaded(at time.Duration, k model.Replica, h *host, d *disk) {
 	lacks := func(id []byte) bool { return len(id) > 0 && !k.Set.Has(decode.ToKey(id)) }
 	for _, o := range d.order {
@@ -50,7 +51,8 @@ func (c *Checker) checkLoaded(at time.Duration, k model.Replica, h *host, d *dis
 			continue
 		}
 		c.props.rebuiltState.Check()
-		if !k.Set.Has(o.ID) && !lacks(o.Header.Prev) && !slices.ContainsFunc(o.Header.Deps, lacks) {
+		hasParents := !lacks(o.Header.Prev) && !slices.ContainsFunc(o.Header.Deps, lacks)
+		if !k.Set.Has(o.ID) && hasParents && !c.MayRefuse(h.id, c.Lives[h.id], o) {
 			c.props.rebuiltState.Fail(report.At(at, h.id).Ops(o.ID).Space(k.Space.ID), "host %d lacked operation %s, which is on its disk", h.id, o)
 			return
 		}

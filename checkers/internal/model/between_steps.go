@@ -19,10 +19,14 @@ func (c betweenSteps) Verdict(end sim.End) sim.Verdict {
 	return c.Checker.Verdict(end)
 }
 
+type stepper interface{ MidStep(sim.HostID) bool }
+
+var _ stepper = (*sim.World)(nil)
+
 type steadyView struct{ sim.View }
 
 func (v steadyView) Up(h sim.HostID) bool {
-	world, hasSteps := v.View.(interface{ MidStep(sim.HostID) bool })
+	world, hasSteps := v.View.(stepper)
 	return v.View.Up(h) && (!hasSteps || !world.MidStep(h))
 }
 

@@ -151,11 +151,13 @@ func (b *History) Record(e *sim.Event) {
 			b.noteStorage(e.Host, n)
 		case step.NoteSaved:
 			if o := b.Ops[n.Op]; o != nil && o.Host == e.Host {
-				o.saved = true
+				o.markStored()
 				b.OwnWritesOf(e.Host).settle(o)
 			}
 		case step.NoteApplied:
-			b.applied[e.Host].add(n.Op, b.Ops[n.Op])
+			o := b.Ops[n.Op]
+			o.markStored()
+			b.applied[e.Host].add(n.Op, o)
 		case step.NoteTask:
 			if r := b.RequestByID[RequestID{e.Host, uint64(n.N)}]; r != nil && n.Text == step.TaskSubmitted {
 				r.Applied = b.AppliedBy(r.Host, r.Space)

@@ -65,7 +65,7 @@ func (b *History) finalVerdict(o *Operation, h sim.HostID, from, to time.Duratio
 
 // endsVoid reports whether an operation is invalidated for a reader of all operations.
 func (o *Operation) endsVoid() bool {
-	return o.Index < 0 || o.Space.invalidations().all.VoidOrBeyondPolicy(o) || o.Space.roomsAtEnd().Refuses(o)
+	return !o.Stored() || o.Space.invalidations().all.VoidOrBeyondPolicy(o) || o.Space.roomsAtEnd().Refuses(o)
 }
 
 // mayLackRights reports whether the rights in its space may have invalidated an operation at some host by a time.
@@ -104,8 +104,8 @@ func (s *Space) invalidations() *spaceInvalidations {
 		return v
 	}
 	var members container.Bitset
-	for i := range s.Ops {
-		members.Add(i)
+	for _, o := range s.StoredOps() {
+		members.Add(o.Index)
 	}
 	v := &spaceInvalidations{ops: len(s.Ops), all: s.AuthorizeSet(members), byCount: map[int]*AuthzResult{}}
 	v.overQuota = v.all.mayExceedQuota()
@@ -125,7 +125,7 @@ func (s *spaceInvalidations) strictest(n int) *AuthzResult {
 	if s.byCount[n] == nil {
 		subset := AuthzResult{space: s.all.space, forks: s.all.forks, OverQuota: s.overQuota}
 		for _, r := range s.all.space.RightsOps {
-			if !r.takesRightsAtKnownTime() || n > 0 && r.Op.At <= s.signed[n-1] {
+			if !r.takesRightsAtKnownTime() || n > 0 && r.Op.Stored() && r.Op.At <= s.signed[n-1] {
 				subset.RightsOps.Add(r.Number)
 			}
 		}

@@ -106,7 +106,7 @@ type Operation struct {
 	KnownParents []*Operation // the parents known when it was signed, except the genesis, which every host has
 	OpsKnown     int          // how many operations of its space the host had then
 
-	saved             bool         // by its honest author
+	saved             bool         // its author has saved it, or a host has applied it
 	reportedDurable   bool         // by its honest author
 	holders           []sim.HostID // the hosts whose receipts those reports counted
 	savedAfterRefusal bool         // its author's disk had refused a commit in the boot that saved it
@@ -114,7 +114,23 @@ type Operation struct {
 
 // Stored reports whether an operation is in its space and has been more than signed. Space.Ops also has the operations of
 // honest hosts that no disk ever took.
-func (o *Operation) Stored() bool { return o.Index >= 0 && (o.saved || o.Admitted || !o.Honest) }
+func (o *Operation) Stored() bool { return o.Index >= 0 && (o.saved || !o.Honest) }
+
+// markStored records that a host has an operation, which may be nil.
+func (o *Operation) markStored() {
+	if o == nil || o.saved {
+		return
+	}
+	o.saved = true
+	if o.Space != nil {
+		o.Space.invalidated = nil
+	}
+}
+
+// StoredOps returns the operations that are Stored, parents first. Only those can have had an effect.
+func (s *Space) StoredOps() []*Operation {
+	return slices.DeleteFunc(slices.Clone(s.Ops), func(o *Operation) bool { return !o.Stored() })
+}
 
 func (o *Operation) String() string { return decode.ShortID(o.ID) }
 

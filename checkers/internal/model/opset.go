@@ -183,6 +183,7 @@ func (b *History) FillSet(v sim.View, h sim.HostID, k *OpSet) {
 			k.Invalid = append(k.Invalid, InvalidOp{o.ID, o, step.RefuseSpace, "it belongs to another space"})
 		default:
 			b.unseal(o)
+			o.markStored()
 			if k.Ops = append(k.Ops, o); !o.Admitted {
 				o.Admitted, o.AdmittedAt = true, b.snap.At
 			}

@@ -14,7 +14,7 @@ func (s *Space) roomsAtEnd() *Rooms {
 	}
 	v := s.invalidations()
 	if v.rooms == nil {
-		v.rooms = s.newRooms(s.Ops, v.all, s.findApplicable, s.AlwaysForbidden)
+		v.rooms = s.newRooms(s.StoredOps(), v.all, s.findApplicable, s.AlwaysForbidden)
 	}
 	return v.rooms
 }

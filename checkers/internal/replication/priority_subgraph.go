@@ -115,8 +115,8 @@ func (a *Availability) omittedBytes(k *model.OpSet) (bytes int) {
 
 // priorityOps returns the indexes of the operations that change a space's priority subgraph or its rights.
 func (a *Availability) priorityOps(s *model.Space) (priority container.Bitset) {
-	changes := byElement(a.History, s.Ops)
-	for _, o := range s.Ops {
+	changes := byElement(a.History, s.StoredOps())
+	for _, o := range s.StoredOps() {
 		if strings.HasPrefix(o.Kind, "rights.") {
 			priority.Add(o.Index)
 		}
@@ -151,7 +151,7 @@ func (a *Availability) checkPriorityDisks(s *model.Space, end sim.End) (bodies i
 			}
 		}
 		has, all := 0, 0
-		for _, o := range s.Ops {
+		for _, o := range s.StoredOps() {
 			has, all = has+sizes[o.ID], all+len(o.Bytes)
 			switch had := a.remote.spread[o.ID].all; {
 			case !o.Honest || !a.Truth.Host(h).Honest:

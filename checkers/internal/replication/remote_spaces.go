@@ -382,7 +382,7 @@ func (a *Availability) largestShare(s *model.Snapshot, v sim.View) float64 {
 		}
 	}
 	for _, sp := range a.Spaces {
-		all += len(sp.Ops)
+		all += len(sp.StoredOps())
 	}
 	most := report.Percent(slices.Max(has), all)
 	a.Metric("greatest share of the graph at one host", most, "%")

@@ -48,7 +48,7 @@ func (c *beaconOracle) finish(_ *apps.Facts, end sim.End) {
 	}
 	for _, space := range c.Spaces {
 		var signed []*model.Operation
-		for _, o := range space.Ops {
+		for _, o := range space.StoredOps() {
 			if o.Kind == digestKind && o.Honest && c.RequestOf(o) == nil {
 				signed = append(signed, o)
 			}

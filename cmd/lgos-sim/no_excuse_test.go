@@ -49,8 +49,8 @@ func TestFromAnExcuseToItsExplanation(t *testing.T) {
 	}
 	const printed = `lgos-sim (.*no-excuse.*)`
 
-	expect("sweep club.yaml -j 1 --seeds 1", exitPass, "gone/no-checkpoints, 1 case in 1 run")
-	out := expect("sweep club.yaml -j 1 --seeds 2 --resume", exitPass, "gone/no-checkpoints, 2 cases in 2 runs")
+	expect("sweep club.yaml -j 1 --seeds 1 --repeat 0", exitPass, "gone/no-checkpoints, 2 cases in 1 run")
+	out := expect("sweep club.yaml -j 1 --seeds 2 --repeat 0 --resume", exitPass, "gone/no-checkpoints, 4 cases in 2 runs")
 	out = expect(find(printed, out), exitFail, violation)
 	expect("replay "+find(`plan    (.*)`, out), exitPass, violation)
 	expect("sweep club.yaml -j 1 --seeds 1 --repeat 1"+flag, exitFail, violation)

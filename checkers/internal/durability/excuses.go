@@ -9,7 +9,7 @@ import (
 // excuses are the circumstances in which a write may be lost, denied or late.
 type excuses struct {
 	faultyHolders, diskLost, outsideCore, noCoreQuorum, tooFewHosts   *report.Excuse
-	tooFewPeers, fullPeers, farBeacons, stranded, retired             *report.Excuse
+	tooFewPeers, fullPeers, farBeacons, stranded                      *report.Excuse
 	content, contentDeleted, paused, stalled, queued                  *report.Excuse
 	commitRefused, commitPending, laterFormat, unreclaimed, quotaFell *report.Excuse
 	reserveUsed, promised, beaconsUnreachable, tooFewSpares           *report.Excuse
@@ -26,7 +26,6 @@ func declareExcuses(t *report.Table) excuses {
 		fullPeers:          t.Excuse("full-neighbours", "too few of its author's neighbours have room on their disks"),
 		farBeacons:         t.Excuse("far-beacons", "a round trip to its beacons outlasts a round"),
 		stranded:           t.Excuse("stranded", model.SkipStranded),
-		retired:            t.Excuse("retired", truth.SkipRetired),
 		content:            t.Excuse("waits-for-content", "durability waits for content"),
 		contentDeleted:     t.Excuse("content-deleted", "content deleted before it was durable"),
 		paused:             t.Excuse("paused", truth.SkipPaused),

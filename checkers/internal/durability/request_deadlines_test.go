@@ -132,6 +132,10 @@ func TestMissingDurableReply(t *testing.T) {
 	}
 }
 
+type allUp struct{ sim.View }
+
+func (allUp) Up(sim.HostID) bool { return true }
+
 // TestDurableReplyWaitsForATitle checks that a lost disk excuses the reply to create_room only if the room's title is not durable.
 func TestDurableReplyWaitsForATitle(t *testing.T) {
 	for _, titleDurableAt := range []time.Duration{-1, 2 * time.Second} {
@@ -141,7 +145,7 @@ func TestDurableReplyWaitsForATitle(t *testing.T) {
 		s.tracked[s.request.Sequel.ID] = &trackedOp{op: s.request.Sequel, saved: time.Second, at: titleDurableAt}
 		s.request.Sequel.Header.Space = s.request.Space[:]
 		s.DiskLostAt[1] = 3 * time.Second
-		s.checkDurableReplies(sim.End{At: time.Hour}, nil)
+		s.checkDurableReplies(sim.End{At: time.Hour, View: allUp{}}, nil)
 		if _, failed := violation(s.Checker, "durability/durable-share"); failed != (titleDurableAt > 0) {
 			t.Errorf("the title is durable at %v, and failed is %v", titleDurableAt, failed)
 		}

@@ -27,9 +27,8 @@ type Checker struct {
 	byRequest map[model.RequestID]*run // by its run_agent request
 	byTask    map[decode.Key]*run      // until the task first ends
 
-	rightsApplied map[sim.HostID][]*model.Operation
-	reads         []read
-	postings      []posting
+	reads    []read
+	postings []posting
 
 	finished, failed, steps, requests, refused int
 	fuel                                       uint64
@@ -60,7 +59,6 @@ func New(h *model.History, catalog *apps.Catalog) *Checker {
 	c := &Checker{
 		Builder: report.Builder{CheckerName: "agents"}, History: h, catalog: catalog,
 		byID: map[model.RequestID]*run{}, byRequest: map[model.RequestID]*run{}, byTask: map[decode.Key]*run{},
-		rightsApplied: map[sim.HostID][]*model.Operation{},
 	}
 	c.props = report.Declare(&c.Builder, declareProperties)
 	return c
@@ -108,8 +106,6 @@ func (c *Checker) runOf(e *sim.Event, id uint64) *run {
 
 func (c *Checker) onNote(e *sim.Event, n *step.Note) {
 	switch {
-	case n.Kind == step.NoteApplied:
-		c.recordRights(e.Host, c.LastNotedOp)
 	case n.Kind == step.NoteTask && (n.Text == step.TaskSettled || n.Text == step.TaskFailed):
 		if r := c.byTask[n.Op]; r != nil && r.Host == e.Host && r.Life == e.Life {
 			delete(c.byTask, n.Op)

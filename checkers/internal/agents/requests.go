@@ -3,11 +3,9 @@ package agents
 import (
 	"bytes"
 	"maps"
-	"strings"
 
 	"github.com/fxamacker/cbor/v2"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -15,10 +13,10 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// read is a query of an agent, with the number of rights operations that its host had applied.
+// read is a query of an agent, with what its host had applied.
 type read struct {
 	*model.Request
-	rightsOps int
+	applied model.Applied
 }
 
 // onRequest checks a request q that a host makes for a run.
@@ -48,7 +46,7 @@ func (c *Checker) onRequest(e *sim.Event, r *run, q *model.Request) {
 		c.postings = append(c.postings, posting{q, r.answers})
 	}
 	if !proposes {
-		c.reads = append(c.reads, read{q, len(c.rightsApplied[r.Host])})
+		c.reads = append(c.reads, read{q, c.AppliedBy(r.Host, q.Space)})
 	}
 }
 
@@ -78,15 +76,8 @@ func (c *Checker) onAnswer(r *run, reply *step.Reply) {
 	}
 }
 
-func (c *Checker) recordRights(h sim.HostID, o *model.Operation) {
-	if o != nil && strings.HasPrefix(o.Kind, "rights.") {
-		c.rightsApplied[h] = append(c.rightsApplied[h], o)
-	}
-}
-
 // checkReadRights checks that the user had a role at each answered query, by the rights operations that the host had
-// applied. Notes tell those only in a host's first boot, and forks and scoped grants complicate roles. Otherwise it
-// checks only that the user was ever given one.
+// applied. A host whose disk has gaps may answer from an excerpt instead.
 func (c *Checker) checkReadRights() {
 	p := c.props.readRights
 	for _, q := range c.reads {
@@ -94,23 +85,15 @@ func (c *Checker) checkReadRights() {
 		if q.FirstStatus != step.Shown || s == nil || len(s.RightsOps) == 0 {
 			continue
 		}
-		scoped := s.HasScopedGrant(q.Identity)
-		hasRole := s.HasRole(q.Identity, model.RoleGuest, q.RepliedAt) != model.No
-		if s.MayBeRevoked(q.Identity, q.RepliedAt) && (q.Life > 1 || c.HasByzantine || scoped) {
+		hasRole := s.HasRole(q.Identity, model.RoleGuest, q.RepliedAt)
+		if hasRole == model.Unknown && (q.Life == 1 || !c.LeftOffDisk[q.Host]) {
+			hasRole = q.applied.HasRole(q.Identity, model.RoleGuest)
+		}
+		if hasRole == model.Unknown {
 			p.Skip("the host's rights operations are not known")
 			continue
 		}
-		if q.Life == 1 && !c.HasByzantine && !scoped {
-			var known container.Bitset
-			known.Add(0) // the genesis
-			for _, o := range c.rightsApplied[q.Host][:q.rightsOps] {
-				if o.Space == s && o.Rights != nil {
-					known.Add(o.Rights.Number)
-				}
-			}
-			hasRole = s.Authorize(known, nil).RoleFor(known, model.GrantUse{})(q.Identity) > 0
-		}
-		if p.Check(); !hasRole {
+		if p.Check(); hasRole == model.No {
 			p.Fail(report.At(q.At, q.Host).Event(q.Event).Space(q.Space), "host %d answered %s for an agent of %s, who had no role in space %s",
 				q.Host, q.Kind, decode.ShortID(q.Identity), decode.ShortID(q.Space))
 		}

@@ -6,6 +6,8 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/optest"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -44,7 +46,6 @@ func TestReactionRemoval(t *testing.T) {
 		}},
 		"after another key became a device": {true, func(s *checktest.Fixture, deny, _ func(sim.HostID)) {
 			acceptLink(s, 2, step.Accepted)
-			last(convergenceOf(s).Requests).Identity[0]++
 			deny(3)
 		}},
 		"after another user was revoked": {true, func(s *checktest.Fixture, deny, _ func(sim.HostID)) {
@@ -59,6 +60,7 @@ func TestReactionRemoval(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := checktest.New(t, alone, nil)
+			s.Ask(3, map[string]any{"do": "sign_in", "seed": s.Signers[2].Identity.Seed()})
 			s.Channel(1)
 			w := s.Message(3, "hello")
 			ask := func(h sim.HostID, do string) uint64 {
@@ -86,11 +88,14 @@ func refuseRemoval(s *checktest.Fixture, deny func(sim.HostID), delay time.Durat
 	r.DenialCode, r.RepliedAt = step.DenyStorage, r.RepliedAt+delay
 }
 
-// acceptLink has a host answer a request to become a linked device, a second later.
+// acceptLink has a host answer a request to become a linked device.
 func acceptLink(s *checktest.Fixture, h sim.HostID, status step.Status) {
-	s.Ask(h, map[string]any{"do": "accept_link", "space": s.Space[:]})
-	r := last(convergenceOf(s).Requests)
-	r.FirstStatus, r.RepliedAt = status, r.At+time.Second
+	id := s.Ask(h, map[string]any{"do": "accept_link", "space": s.Space[:]})
+	if status == step.Accepted {
+		unseenOffer := &optest.Op{ID: decode.Key{1}}
+		s.Sign(h, id, s.Signers[h-1].Write(s.Space, model.AcceptKind, nil, nil, unseenOffer))
+	}
+	last(convergenceOf(s).Requests).FirstStatus = status
 }
 
 func last[T any](all []T) T { return all[len(all)-1] }

@@ -71,9 +71,9 @@ func (s *Space) checkpointsBranch() bool {
 	return slices.ContainsFunc(s.Checkpoints, func(c *Checkpoint) bool { return len(c.Children) > 1 })
 }
 
-// IsFinalAt reports whether a host is known to have had a checkpoint that covers an operation throughout an interval. It
+// isFinalAt reports whether a host is known to have had a checkpoint that covers an operation throughout an interval. It
 // returns false if the space's checkpoints branch, since any may then have ceased to count.
-func (b *History) IsFinalAt(o *Operation, h sim.HostID, from, to time.Duration) bool {
+func (b *History) isFinalAt(o *Operation, h sim.HostID, from, to time.Duration) bool {
 	return !o.Space.checkpointsBranch() && slices.ContainsFunc(b.certified[h], func(x appliedCheckpoint) bool {
 		c := x.certificate.Proves
 		return x.from <= from && to < x.until && x.certificate.Space == o.Space && c != nil && c.Cut.Has(o.Index)

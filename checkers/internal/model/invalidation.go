@@ -55,7 +55,7 @@ func (b *History) StaysValid(o *Operation, h sim.HostID, from time.Duration) boo
 // finalVerdict answers whether an operation is valid by a checkpoint that a host had throughout an interval.
 func (b *History) finalVerdict(o *Operation, h sim.HostID, from, to time.Duration) Answer {
 	switch {
-	case o.Index < 0 || !b.IsFinalAt(o, h, from, to):
+	case o.Index < 0 || !b.isFinalAt(o, h, from, to):
 		return Unknown
 	case o.endsVoid():
 		return No

@@ -109,9 +109,7 @@ func (b *History) TakeSnapshot(at time.Duration, v sim.View, final bool) *Snapsh
 		}
 	}
 	b.learnApplied()
-	if final {
-		b.unresolved = slices.DeleteFunc(b.unresolved, b.Resolve)
-	}
+	b.unresolved = slices.DeleteFunc(b.unresolved, func(o *Operation) bool { return o.Resolved || final && b.Resolve(o) })
 	return &b.snap
 }
 

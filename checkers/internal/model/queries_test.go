@@ -47,7 +47,10 @@ func TestRightToWriteByTime(t *testing.T) {
 	space := s.sayAt(5, "r: adam revokes mia").Space
 	s.sayAt(5, "n: adam grants nina")
 	s.say("byzantine: olga revokes ada")
-	space.changes = []*Request{{Kind: "demote", Named: []decode.Key{s.signers["max"].ID()}, Decision: Decision{DecidedAt: 5}}}
+	s.b.RequestByID[RequestID{}] = &Request{Kind: "demote", Space: s.id, Named: []decode.Key{s.signers["max"].ID()}}
+	s.b.unresolved = []*Operation{{At: 5}}
+	wantAnswer(t, "at a host that lacks the revocation", Applied{space: space}.HasRole(s.signers["mia"].ID(), RoleMember), Yes)
+	wantAnswer(t, "at a host that lacks the grant", Applied{space: space}.HasRole(s.signers["nina"].ID(), RoleMember), No)
 	for name, want := range map[string][2]Answer{
 		"adam": {Yes, Yes}, "gus": {No, No}, "mia": {Yes, Unknown}, "max": {Yes, Unknown}, "nina": {No, Unknown}, "ada": {Unknown, Unknown},
 	} {
@@ -67,7 +70,7 @@ func TestRightToWriteByTime(t *testing.T) {
 
 func TestLinkedDeviceByTime(t *testing.T) {
 	device, user := decode.Key{1}, decode.Key{2}
-	s := &Space{acceptances: map[decode.Key][]*RightsOp{device: {{Op: &Operation{Honest: true, At: 5}, LinksTo: user}}}}
+	s := &Space{history: &History{}, acceptances: map[decode.Key][]*RightsOp{device: {{Op: &Operation{Honest: true, At: 5}, LinksTo: user}}}}
 	wantAnswer(t, "for itself, before", s.ActsFor(device, device, 4), Yes)
 	wantAnswer(t, "for the user, before", s.ActsFor(device, user, 4), No)
 	wantAnswer(t, "for the user, after", s.ActsFor(device, user, 5), Unknown)

@@ -9,7 +9,7 @@ import (
 )
 
 // HasRole answers whether an identity has had at least a role up to a time: Yes if it has at every host since the genesis, and No
-// if it never has at any. Otherwise that depends on what a host has applied; see AuthzResult. What an honest host signed counts from
+// if it never has at any. Otherwise that depends on what a host has applied; see Applied.HasRole. What an honest host signed counts from
 // then on, even if it is never stored. A Byzantine operation counts from the start, once a sample has shown it.
 func (s *Space) HasRole(who decode.Key, role int, by time.Duration) Answer {
 	isFounder := len(s.RightsOps) > 0 && s.RightsOps[0].Roles[who] >= role
@@ -22,7 +22,19 @@ func (s *Space) HasRole(who decode.Key, role int, by time.Duration) Answer {
 	return Unknown
 }
 
-// MayWrite is HasRole for the right to write, which a quota may also end.
+// HasRole answers whether an identity had at least a role at one host and instant. It is Unknown if some operations are.
+func (a Applied) HasRole(who decode.Key, role int) Answer {
+	set := a.OpSet()
+	if set == nil {
+		return Unknown
+	}
+	if v := set.Space.AuthorizeSet(set.Members); v.RoleIn(v.RightsOps)(who) < role {
+		return No
+	}
+	return Yes
+}
+
+// MayWrite is Space.HasRole for the right to write, which a quota may also end.
 func (s *Space) MayWrite(who decode.Key, by time.Duration) Answer {
 	isMember := s.HasRole(who, RoleMember, by)
 	if isMember == Yes && s.HasQuota(who) {
@@ -69,12 +81,16 @@ func (s *Space) RevocationsUnseenBy(o *Operation, who decode.Key) []*RightsOp {
 
 func (o *Operation) mayExistBy(at time.Duration) bool { return !o.Honest || o.At <= at }
 
-// signedChanges returns the requests of some kinds that concern an identity, and were signed by a time. Their operations may not
-// be in the space yet, since an ancestor is unknown.
+// signedChanges returns the requests of some kinds that concern an identity, and were signed by a time. Their operations are not
+// in the space yet, since an ancestor is unknown.
 func (s *Space) signedChanges(who decode.Key, by time.Duration, kinds ...string) (all []*Request) {
-	for _, r := range s.changes {
+	for _, o := range s.history.unresolved {
+		r := s.history.RequestOf(o)
+		if r == nil || r.Space != s.ID {
+			continue
+		}
 		concerns := slices.Contains(r.Named, who) || r.Kind == "accept_link" && r.Identity == who
-		if concerns && r.DecidedAt <= by && slices.Contains(kinds, r.Kind) {
+		if concerns && o.At <= by && slices.Contains(kinds, r.Kind) {
 			all = append(all, r)
 		}
 	}

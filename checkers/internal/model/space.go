@@ -29,7 +29,6 @@ type Space struct {
 	endings      []*RightsOp                // recalls, times, epochs and acceptances
 	successions  []*RightsOp                // appointments and departures
 	acceptances  map[decode.Key][]*RightsOp // by author
-	changes      []*Request                 // see signedChanges
 	voidAuthors  map[decode.Key]bool        // see possiblyVoidAuthors; nil after each new operation
 	authzCache   map[authzKey]*AuthzResult
 	seqs         map[ChainSeq]*Operation

@@ -39,7 +39,6 @@ func newOracle(env apps.Env, t *report.Table) apps.Oracle {
 		Env: env,
 		freshness: viewFreshness{
 			views: map[sim.HostID][]viewRequest{}, pending: map[sim.HostID][]pendingRefresh{},
-			keyShares: map[sim.HostID][]*model.Operation{},
 		},
 		sentMessages: map[channelSession][]*model.Request{},
 	}

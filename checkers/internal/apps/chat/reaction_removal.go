@@ -61,7 +61,7 @@ func (c *oracle) checkReactionRemovals(f *apps.Facts) {
 			p.Check()
 		case deniedAt[key] > r.At:
 			p.Skip("an earlier removal is unanswered")
-		case s.MayBeDevice(r.Identity, r.RepliedAt) && added.Signed != nil && added.Signed.User == r.Identity:
+		case s.MayBeDevice(r.Identity, r.RepliedAt) && c.Ops[added.Op] != nil && c.Ops[added.Op].User == r.Identity:
 			p.Skip("its key has since become another user's linked device")
 		case f.HasEffect(c.Ops[added.Op], r.Host, r.At) != model.Yes:
 			p.Skip(apps.SkipMaybeVoid)

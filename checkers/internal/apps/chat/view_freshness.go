@@ -1,11 +1,11 @@
 package chat
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -17,8 +17,6 @@ type viewFreshness struct {
 	views   map[sim.HostID][]viewRequest
 	pending map[sim.HostID][]pendingRefresh
 	late    []pendingRefresh
-
-	keyShares map[sim.HostID][]*model.Operation // applied since the last boot
 }
 
 // pendingRefresh is a message that a host has applied but not yet shown to a subscriber of its channel.
@@ -26,15 +24,12 @@ type pendingRefresh struct {
 	view      viewRequest
 	message   *model.Operation
 	appliedAt time.Duration
-	endedAt   time.Duration      // when the next view came, or the subscription ended
-	keyShares []*model.Operation // that the host had applied before the message
+	endedAt   time.Duration // when the next view came, or the subscription ended
+	applied   model.Applied // by the host, with the message
 }
 
 // expectRefresh records which subscriptions need a new view now that a host has applied an operation.
 func (c *oracle) expectRefresh(h sim.HostID, o *model.Operation, now time.Duration) {
-	if o != nil && o.KeyShare != nil {
-		c.freshness.keyShares[h] = append(c.freshness.keyShares[h], o)
-	}
 	subscriptions := c.freshness.views[h]
 	if len(subscriptions) == 0 || o == nil || !o.Honest {
 		return
@@ -48,7 +43,7 @@ func (c *oracle) expectRefresh(h sim.HostID, o *model.Operation, now time.Durati
 	}
 	for _, r := range subscriptions {
 		if string(args.Channel) == string(r.Channel[:]) {
-			u := pendingRefresh{view: r, message: o, appliedAt: now, keyShares: c.freshness.keyShares[h]}
+			u := pendingRefresh{view: r, message: o, appliedAt: now, applied: c.AppliedBy(h, r.Space)}
 			c.freshness.pending[h] = append(c.freshness.pending[h], u)
 		}
 	}
@@ -79,7 +74,6 @@ func (c *oracle) recordRefresh(h sim.HostID, view viewRequest, now time.Duration
 	})
 	if view.Request == nil {
 		delete(f.views, h)
-		delete(f.keyShares, h)
 	}
 }
 
@@ -128,12 +122,7 @@ func (c *oracle) checkViewFreshness(f *apps.Facts, end sim.End) {
 // couldRead reports whether a subscriber had the keys of a message, and of its channel and thread, when its host applied
 // the message.
 func (c *oracle) couldRead(u pendingRefresh) bool {
-	var shares container.Bitset
-	for _, o := range u.keyShares {
-		if o.Space == u.message.Space && o.Index >= 0 {
-			shares.Add(o.Index)
-		}
-	}
-	unreadable := func(o *model.Operation) bool { return !c.CanRead(shares, u.view.Identity, o) }
+	set := cmp.Or(u.applied.OpSet(), &model.OpSet{})
+	unreadable := func(o *model.Operation) bool { return !c.CanRead(set.Members, u.view.Identity, o) }
 	return !unreadable(u.message) && !slices.ContainsFunc(u.message.Referenced, unreadable)
 }

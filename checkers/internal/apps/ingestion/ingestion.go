@@ -280,7 +280,7 @@ func (o *oracle) finish(_ *apps.Facts, end sim.End) {
 	}
 }
 
-// mayBeWithdrawn reports whether somebody has deleted an ingestion's document, or signed a revocation, which may invalidate it.
+// mayBeWithdrawn reports whether somebody has deleted an ingestion's document, or it may be invalidated.
 func (o *oracle) mayBeWithdrawn(x *ingestion) bool {
 	if len(x.Operations) == 0 {
 		return false
@@ -290,7 +290,8 @@ func (o *oracle) mayBeWithdrawn(x *ingestion) bool {
 	}
 	withdraws := func(id decode.Key) bool {
 		op := o.Ops[id]
-		return op.Kind == "rights.revoke" || op.RefuseReason == "" && slices.ContainsFunc(op.Changes(), isDeletion)
+		return op.RefuseReason == "" && slices.ContainsFunc(op.Changes(), isDeletion)
 	}
-	return slices.ContainsFunc(decode.SortedKeys(o.Ops), withdraws)
+	mayBeVoid := o.HasByzantine || o.HasEffect(x.Operations[0], model.AnyHost, truth.Forever) != model.Yes
+	return mayBeVoid || slices.ContainsFunc(decode.SortedKeys(o.Ops), withdraws)
 }

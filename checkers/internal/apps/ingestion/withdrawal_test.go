@@ -8,15 +8,15 @@ import (
 )
 
 func TestImagesAreNotLostWithoutACause(t *testing.T) {
-	written := &model.Operation{ID: decode.Key{1}, Kind: kind}
+	written := &model.Operation{ID: decode.Key{1}, Kind: kind, Space: &model.Space{}}
 	o := &oracle{History: &model.History{Ops: map[decode.Key]*model.Operation{written.ID: written}}}
 	x := &ingestion{Request: &model.Request{}}
 	x.Operations = []*model.Operation{written}
 	if o.mayBeWithdrawn(x) {
 		t.Error("a document that nobody deleted or invalidated may lose its images")
 	}
-	o.Ops[decode.Key{2}] = &model.Operation{Kind: "rights.revoke"}
+	written.Index = -1 // not known to be admissible
 	if !o.mayBeWithdrawn(x) {
-		t.Error("a revocation does not explain the loss")
+		t.Error("a doubt about its effect does not explain the loss")
 	}
 }

@@ -92,3 +92,29 @@ func TestToolsTakeExternalNodes(t *testing.T) {
 		}
 	}
 }
+
+func TestACrashReplaysInAnotherCheckout(t *testing.T) {
+	_, stdout, _ := command(t, "run", externalScenario(t, "dies"), "--allow-exec", "--device", "cpu", "--out", "out")
+	wantAll(t, stdout, "a node crashed", "  | last words\n", "nodes.log")
+	wantAll(t, ciFile(t, "nodes.log"), "log last words")
+	err := os.Rename("nodes", "moved")
+	if err != nil {
+		t.Fatal(err)
+	}
+	replay := func(want int, says string, args ...string) {
+		t.Helper()
+		code, stdout, stderr := command(t, append([]string{"replay", "--allow-exec"}, args...)...)
+		if code != want || !strings.Contains(stderr, says) {
+			t.Errorf("%v: exit %d, want %d and %q:\n%s%s", args, code, want, says, stdout, stderr)
+		}
+	}
+	replay(exitUsage, "--exec-folder", "out")
+	t.Chdir("moved")
+	replay(exitPass, "moved; the plan was made in", "../out")
+	node, err := os.ReadFile("node.py")
+	if err != nil {
+		t.Fatal(err)
+	}
+	writeScripts(t, "fixed", map[string]string{"node.py": strings.Replace(string(node), "sys.argv[1]", "'none'", 1)})
+	replay(exitFail, "lacks the recorded crash", "../out", "--exec-folder", "fixed")
+}

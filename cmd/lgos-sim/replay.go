@@ -191,6 +191,10 @@ func comparePrefix(p *printer, t *target, is *results.Record) error {
 		printCause(p, t, nodeChanged)
 		return exit{exitFail, fmt.Sprintf("the replay differs in the virtual second that ends at %s", results.Span(at))}
 	}
+	if was.Problem.Crashed() && (!is.Problem.Crashed() || is.Problem.Event != was.Problem.Event) {
+		printCause(p, t, nodeChanged)
+		return exit{exitFail, "the replay lacks the recorded crash at " + was.Problem.Event}
+	}
 	p.row("same    ", fmt.Sprintf("digests up to %s, where the recorded run was cut short (%s)", results.Span(was.Virtual), was.Cut))
 	return nil
 }

@@ -44,14 +44,15 @@ func (s Search) Folder() string {
 }
 
 // below returns the folder that has one of the files, if there are any, and whose path from one of the bases repeats the
-// longest end of the recorded path.
+// longest end of the recorded path. It passes over the recorded folder of a worktree inside the bases' checkout.
 func (s Search) below(bases, files []string) string {
 	parts := strings.FieldsFunc(s.Recorded, func(r rune) bool { return r == '/' || r == '\\' })
 	for i := range len(parts) + 1 {
 		for _, base := range bases {
 			folder := filepath.Join(base, filepath.Join(parts[i:]...))
 			has := func(file string) bool { return exists(filepath.Join(folder, file)) }
-			if exists(folder) && (len(files) == 0 || slices.ContainsFunc(files, has)) {
+			isNested := checkoutOf(base) != "" && checkoutOf(folder) != checkoutOf(base) && folder == s.Recorded
+			if !isNested && exists(folder) && (len(files) == 0 || slices.ContainsFunc(files, has)) {
 				return folder
 			}
 		}

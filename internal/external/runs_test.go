@@ -134,6 +134,37 @@ func TestARunWithoutAnAcknowledgedWriteDoesNotPass(t *testing.T) {
 	}
 }
 
+func TestEachKindOfWriteMustSucceed(t *testing.T) {
+	const (
+		long   = "work: [{kind: history, type: set, operations: 120}]\n"
+		short  = "work: [{kind: history, type: set, operations: 30}]\n"
+		tiny   = "work: [{kind: history, type: set, operations: 12}]\n"
+		mixed  = "work: [{kind: history, type: set}, {kind: history, type: counter}]\n"
+		faults = "faults: [{kind: tab-crash, hosts: '1', begin: 1s, end: 2s, restart: 50ms}]"
+	)
+	for _, c := range []struct {
+		node, scenario string
+		want           results.Outcome
+		why            string
+	}{
+		{"only-grows", long, results.Fail, "no remove ever succeeded"},
+		{"cannot-count", mixed, results.Fail, "no increment ever succeeded"},
+		{"only-grows", long + faults, results.Vacuous, "no remove succeeded"},
+		{"only-grows", long + "promises: [convergence]", results.Pass, ""},
+		{"only-grows", short + faults, results.Pass, ""},
+		{"only-grows", tiny, results.Pass, ""},
+		{"has-leader", short, results.Pass, ""},
+		{"busy", short, results.Pass, ""},
+	} {
+		s, with := faulty(t, c.node, "set"), parse(t, "nodes: 3\nduration: 8s\ngroups: [{name: peers, command: [x]}]\n"+c.scenario)
+		s.Work, s.Faults, s.Promises = with.Work, with.Faults, with.Promises
+		r := &run(t, s, scenarios.Settings{}).Record
+		if r.Outcome != c.want || !strings.Contains(r.Why, c.why) {
+			t.Errorf("%s with %s\n%s: %s; want %s: %s", c.node, c.scenario, r.Outcome, r.Why, c.want, c.why)
+		}
+	}
+}
+
 func TestRequestsAreAnsweredOnceFaultsEnd(t *testing.T) {
 	crash := func(begin, end string) string {
 		return fmt.Sprintf("{kind: tab-crash, hosts: '1', begin: %s, end: %s, restart: {least: 50ms, most: 100ms}}", begin, end)
@@ -166,13 +197,16 @@ func TestRequestsAreAnsweredOnceFaultsEnd(t *testing.T) {
 
 func TestABrokenProcessEndsTheRun(t *testing.T) {
 	for fault, want := range map[string]string{"dies": "ended (exit status 7)", "hangs": "did not answer", "babbles": `"hello, world"`} {
-		limit := "1m"
+		limit, code := "1m", string(sim.BrokenContract)
+		if fault == "dies" {
+			code = results.Crash
+		}
 		if fault == "hangs" {
 			limit = "3s"
 		}
 		t.Setenv("LGOS_HANG_LIMIT", limit)
 		r := &run(t, faulty(t, fault, "set"), scenarios.Settings{}).Record
-		if r.Outcome != results.Fail || r.Problem.Code != string(sim.BrokenContract) || r.Problem.Host == 0 ||
+		if r.Outcome != results.Fail || r.Problem.Code != code || r.Problem.Host == 0 ||
 			!strings.Contains(r.Why, want) || !strings.Contains(r.Why, "last words") {
 			t.Errorf("%s: %s, %+v: %s", fault, r.Outcome, r.Problem, r.Why)
 		}

@@ -54,12 +54,23 @@ def serve(m):
         if fault == "invents" and m["mono"] > 20000:
             shown = {"register": 77777, "counter": 77777, "set": [77777], "text": "?"}[body["type"]]
         return {"status": "shown", "value": {"wrong": "type"} if fault == "mistypes" else shown}
-    if fault == "refuses-after-crash" and lives[m["host"]] > 1:
+    if denies(m):
         return {"status": "denied", "why": "no"}
     if fault != "refuses":
         where = place(visible(m), body["at"]) if "at" in body else 0
         log.append({**body, "host": m["host"], "time": m["mono"], "number": len(log), "place": where})
     return {"status": "denied", "why": "no"} if fault in ("refuses", "denies") else {"status": "accepted"}
+
+
+def denies(m):
+    """Reports whether a write is denied."""
+    return {
+        "refuses-after-crash": lives[m["host"]] > 1,
+        "only-grows": m["body"]["do"] == "remove",
+        "cannot-count": m["body"]["do"] == "increment",
+        "has-leader": m["host"] != 1,
+        "busy": m["mono"] < 20000 and m["mono"] % 10 < 7,
+    }.get(fault, False)
 
 
 def ignores(m):
@@ -98,6 +109,8 @@ for line in sys.stdin:
     m, effects = json.loads(line), []
     if m["type"] == "request" and fault in ("dies", "hangs", "babbles"):
         break_protocol()
+    if fault == "dies-late" and m["mono"] > 20000:
+        sys.exit(7)
     if m["type"] == "request" and not ignores(m):
         effect = {"type": "reply", "id": m["id"], **serve(m)}
         if delay(m):

@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/results"
 )
 
 // undeletable is a story whose deleted message stays on disk, because no beacon can certify its erasure.
@@ -55,14 +57,18 @@ func TestFromAnExcuseToItsExplanation(t *testing.T) {
 	expect("replay "+find(`plan    (.*)`, out), exitPass, violation)
 	expect("sweep club.yaml -j 1 --seeds 1 --repeat 1"+flag, exitFail, violation)
 
-	out = expect("run club.yaml --device cpu"+flag, exitFail, violation)
-	expect(find(printed, out), exitFail, violation)
+	expect("run club.yaml --device cpu --out failed"+flag, exitFail, violation)
+	record, err := results.Load("failed")
+	if err != nil {
+		t.Fatal(err)
+	}
+	expect(find(printed, record.Command()), exitFail, violation)
 
 	expect("run club.yaml --device cpu --out passed -v", exitPass, "not-stored 0 checked, 1 excused (gone/no-checkpoints)")
 	out = expect("replay passed"+flag, exitFail, violation)
 	expect(find(printed, out), exitFail, violation)
 	expect("explain club.yaml@1 --moments 0"+flag, exitPass, violation)
-	expect("shrink passed --tries 4"+flag, exitPass, violation)
+	expect("shrink passed --tries 6"+flag, exitPass, violation)
 	expect("explain passed/shrunk.yaml --moments 0", exitPass, violation)
 
 	expect("run club.yaml --no-excuse gone/no-checkpoint", exitUsage, "did you mean gone/no-checkpoints?")

@@ -10,10 +10,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// sayAt is say for an operation that an honest host signs at a time.
+// sayAt is say for an operation that an honest host signs and stores at a time.
 func (s *script) sayAt(at time.Duration, line string) *Operation {
 	o := s.say(line)
 	o.Honest, o.At = true, at
+	o.markStored()
 	return o
 }
 

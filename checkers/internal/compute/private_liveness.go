@@ -309,6 +309,9 @@ func (v *privateTasks) offers(host sim.HostID, t *task, since time.Duration) boo
 		request.At > since || len(list) != 1 || h.terms[t.space.ID][len(h.terms[t.space.ID])-1].At > since {
 		return false
 	}
+	if v.eitherRetired(host, t.host, since) {
+		return false
+	}
 	return unlimited(list[0]) && list[0].AllowsKind(t.info.Kind) && v.Truth.Host(host).Device != ""
 }
 

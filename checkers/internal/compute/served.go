@@ -144,6 +144,11 @@ func (c *Checker) gaveUp(host sim.HostID, t *model.Operation) *truth.KnownGap {
 	return truth.GapIn(c.Truth.Host(host), c.Lives[host], truth.GivesUpTasks)
 }
 
+// eitherRetired reports whether a worker or a requester has been retired since a time, so that one may refuse the other's operations.
+func (c *Checker) eitherRetired(worker, requester sim.HostID, since time.Duration) bool {
+	return c.Truth.WasRetired(worker, since, truth.Forever) || c.Truth.WasRetired(requester, since, truth.Forever)
+}
+
 // hadTime reports whether a worker has known all about a task, and has been idle, in order and without limits, for the
 // last two timeouts.
 func (c *Checker) hadTime(host sim.HostID, consent *model.Request, t *model.Operation, now time.Duration) bool {
@@ -155,6 +160,8 @@ func (c *Checker) hadTime(host sim.HostID, consent *model.Request, t *model.Oper
 	limited := func(r *termsRequest) bool { return !unlimited(&r.terms) || r.terms.Kinds != nil }
 	switch {
 	case !h.up || consent.Life != h.life || !c.SignedInSince(host, consent.Identity, since):
+		return false
+	case c.eitherRetired(host, t.Host, since):
 		return false
 	case h.running > 0 || h.workedAt > since || slices.ContainsFunc(h.terms[consent.Space], limited):
 		return false

@@ -6,6 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -40,6 +41,7 @@ func (c *Checker) checkCausalOrder(e *sim.Event, o *model.Operation) {
 //
 // A clock is one more than those of the parents, and writes never wait (VM-9). So a new chain is excused if:
 //   - another client signed in and began it before the earlier write was saved;
+//   - the host has gone back to a release that refuses the earlier write;
 //   - it begins with an edit of an older version;
 //   - the host restarted, and its disk may have lost, refused or had no room for the earlier write or one of that write's ancestors.
 func (c *Checker) checkMonotonicClock(e *sim.Event, o *model.Operation) {
@@ -57,6 +59,8 @@ func (c *Checker) checkMonotonicClock(e *sim.Event, o *model.Operation) {
 		c.count.clockAdvanced++
 	case o.Chain != last.Chain && o.At <= last.savedAt:
 		p.Skip("earlier write not yet saved")
+	case o.Life != last.Life && c.MayRefuse(e.Host, e.Life, last.Operation):
+		p.Skip(truth.SkipRetired)
 	case o.Chain != last.Chain && r != nil && r.Version != nil:
 		p.Skip("edit of a named version")
 		c.count.clockExcused++

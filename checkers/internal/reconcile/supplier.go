@@ -29,6 +29,7 @@ type supply struct {
 // incomingPull is the peer's last pull on a link.
 type incomingPull struct {
 	number        uint64
+	pullerLife    uint32
 	open          bool
 	accepted      bool          // the supplier has replied with something other than a refusal
 	owed          string        // the event of the frame that the supplier has not answered
@@ -62,6 +63,7 @@ func (r *Checker) onPullerFrame(e *sim.Event, h *hostState, l *link, class byte,
 		if i := slices.IndexFunc(theirs, func(o *link) bool {
 			return o.peer == e.Host && o.space == l.space && o.pull.number == number && o.pull.salt == salt
 		}); i >= 0 {
+			s.pullerLife = r.Lives[l.peer]
 			r.computeDifference(s, l.space, h.admitted, theirs[i].pull.admitted, upTo)
 		} else {
 			r.props.pullsAnswered.Skip("the puller has given up")
@@ -259,7 +261,7 @@ func (r *Checker) checkDone(e *sim.Event, l *link) {
 		return
 	}
 	for _, n := range s.must.Members() {
-		if r.MayRefuse(l.peer, r.Lives[l.peer], r.byNumber[n]) {
+		if r.MayRefuse(l.peer, s.pullerLife, r.byNumber[n]) {
 			s.must.Remove(n)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -236,6 +237,8 @@ func (o *mediaOracle) checkCaptionsDelivered(end sim.End) {
 				o.captionDelivered.Skip("one end did not play the call throughout")
 			case receiver.playbacks[c.stream] == nil || receiver.playbacks[c.stream].firstShown > c.at+captionDeadline/3:
 				o.captionDelivered.Skip("the receiver had not heard the sender")
+			case o.Truth.WasRetired(c.request.Host, c.at, due), o.Truth.WasRetired(receiver.request.Host, c.at, due):
+				o.captionDelivered.Skip(truth.SkipRetired)
 			case o.Truth.UndisturbedSince(c.request.Host, receiver.request.Host, c.at, due) > c.at+captionDeadline/3:
 				o.captionDelivered.Skip("a fault was in the way")
 			default:

@@ -55,10 +55,12 @@ func TestNeighboursOweAndWaste(t *testing.T) {
 			s.Packet(4, 3, 1, []byte{l.Version, 9})
 		}},
 		{"a receipt for who is gone", "durability", pass, func(s *checktest.Fixture, l checktest.FrameWriter) {
+			s.Event(4, sim.OnConnUp, &step.ConnUp{Conn: 1, Peer: sim.AddrOf(3)}, nil)
 			asked(s, l, func(*optest.Op) { s.Event(4, sim.OnConnDown, &step.ConnDown{Conn: 1}, nil) })
 			s.Packet(4, 3, 2, []byte{l.Version, 9})
 		}},
 		{"a receipt to one connection where another ended", "durability", "durability/receipt-on-commit:", func(s *checktest.Fixture, l checktest.FrameWriter) {
+			s.Event(4, sim.OnConnUp, &step.ConnUp{Conn: 2, Peer: sim.AddrOf(3)}, nil)
 			asked(s, l, func(*optest.Op) { s.Event(4, sim.OnConnDown, &step.ConnDown{Conn: 2}, nil) })
 			s.Packet(4, 3, 1, []byte{l.Version, 9})
 		}},

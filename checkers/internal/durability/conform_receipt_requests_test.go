@@ -53,6 +53,7 @@ func TestAuthorKeepsAskingForReceipts(t *testing.T) {
 	} {
 		d := New(all.NewHistory(fixtureTruth(t)))
 		for _, x := range [...][2]sim.HostID{{author, peer}, {peer, author}} {
+			d.Conns.Record(&sim.Event{Kind: sim.OnConnUp, Host: x[0], Input: &step.ConnUp{Conn: step.Conn(x[1]), Peer: sim.AddrOf(x[1])}})
 			d.peers[x[0]].onHandshake(x[1], saved/2)
 		}
 		op := &model.Operation{Host: author}

@@ -45,7 +45,7 @@ func TestRequestDeadline(t *testing.T) {
 	fault := func(kind string, h sim.HostID) func(oneWrite) {
 		return func(s oneWrite) {
 			s.Truth.Faults = []sim.Window{{Kind: kind, Begin: saved, End: resumed}}
-			s.Truth.Reach = []truth.Cut{{Parts: func(a, _ sim.HostID) bool { return a == h }}}
+			s.Truth.Reach = []truth.Cut{{Parts: func(a, b sim.HostID) bool { return a == h || b == h }}}
 		}
 	}
 	message := func(arrival time.Duration) func(oneWrite) {

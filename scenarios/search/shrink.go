@@ -209,7 +209,7 @@ func (s *shrinker) isFirstRecorded() bool {
 func (s *shrinker) chooseFailure(r *results.Record) error {
 	all := Failures(r)
 	if s.o.Checker != "" {
-		all = slices.DeleteFunc(all, func(k Kind) bool { return k.Name() != s.o.Checker && k.Checker != s.o.Checker })
+		all = slices.DeleteFunc(all, func(k Kind) bool { return !k.isCalled(s.o.Checker) })
 	}
 	v, violated := r.Failure(s.o.Checker)
 	if s.secondary = violated && len(all) == 0; s.secondary {

@@ -80,6 +80,11 @@ func PanicRecord(why string) *results.Record {
 	return &results.Record{Outcome: results.Fail, Why: why, Broke: why, Problem: results.Problem{Code: string(sim.Panicked), Subject: "simulator"}}
 }
 
+// isCalled reports whether a value of Shrinking.Checker selects the failure. Up to v0.4, a crash was called Ledger.
+func (k Kind) isCalled(name string) bool {
+	return name == k.Name() || name == k.Checker || name == Ledger && k.Checker == Crash
+}
+
 // Name returns the most specific name that Shrinking.Checker takes for the failure: the property, or else the checker.
 func (k Kind) Name() string {
 	if strings.HasPrefix(k.Reason, k.Checker+"/") && k.Checker != Panic {

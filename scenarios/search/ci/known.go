@@ -66,7 +66,8 @@ func (k *Known) covers(scenario string, seed uint64) bool {
 
 // matches reports whether the entry is about a kind of failure.
 func (k *Known) matches(kind search.Kind) bool {
-	return k.Checker == kind.Checker && (k.Property == "" || k.Property == kind.Reason)
+	usesOlderName := k.Checker == search.Ledger && kind.Checker == search.Crash // as up to v0.4
+	return (k.Checker == kind.Checker || usesOlderName) && (k.Property == "" || k.Property == kind.Reason)
 }
 
 // subject returns the entry's property, or else its checker.

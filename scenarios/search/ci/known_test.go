@@ -142,3 +142,10 @@ func FuzzKnown(f *testing.F) {
 		}
 	})
 }
+
+func TestCrashMatchesItsNameOfV04(t *testing.T) {
+	older, newer := Known{Checker: search.Ledger}, Known{Checker: search.Crash}
+	if !older.matches(search.Kind{Checker: search.Crash}) || newer.matches(search.Kind{Checker: search.Ledger}) {
+		t.Error("an entry for ledger must cover a crash, and one for crash nothing else")
+	}
+}

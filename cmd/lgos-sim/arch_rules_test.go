@@ -36,6 +36,7 @@ func (v *visitor) imports(f *ast.File) {
 
 func (v *visitor) visit(n ast.Node) bool {
 	v.versions(n)
+	v.queries(n)
 	switch n := n.(type) {
 	case *ast.GoStmt:
 		v.breach(n.Pos(), "go", "starts a goroutine: the world is one thread")

@@ -266,7 +266,8 @@ func TestArchitecture(t *testing.T) {
 		}
 		found = append(found, inspect(p.Fset, p.Syntax, p.Types, p.TypesInfo, func(file string) string { return folder + "/" + filepath.Base(file) })...)
 	}
-	found = withoutOlderComparisons(t, found)
+	found = withoutAllowed(t, found, versionsRule, olderComparisons)
+	found = withoutAllowed(t, found, queriesRule, rawFactUses)
 	used := map[exception]bool{}
 	for _, b := range found {
 		i := slices.IndexFunc(exceptions(), func(e exception) bool { return (e.rule == "*" || e.rule == b.rule) && covers(e.path, b.file) })

@@ -1,16 +1,12 @@
 package main
 
 import (
-	"fmt"
 	"go/ast"
 	"go/constant"
 	"go/token"
 	"go/types"
-	"os"
 	"regexp"
 	"slices"
-	"strings"
-	"testing"
 )
 
 const (
@@ -74,30 +70,4 @@ func (v *visitor) lastName(e ast.Expr) string {
 		return v.lastName(e.Fun)
 	}
 	return ""
-}
-
-// withoutOlderComparisons removes the comparisons of the files that have no more than olderComparisons allows.
-func withoutOlderComparisons(t *testing.T, found []breach) []breach {
-	text, err := os.ReadFile(olderComparisons)
-	if err != nil {
-		t.Fatal(err)
-	}
-	counts := map[string]int{}
-	for _, b := range found {
-		if b.rule == versionsRule {
-			counts[b.file]++
-		}
-	}
-	allowed := map[string]int{}
-	for line := range strings.Lines(string(text)) {
-		file, limit := "", 0
-		if _, err := fmt.Sscan(line, &file, &limit); err != nil {
-			t.Fatalf("%s: want a file and a number, got %q", olderComparisons, line)
-		}
-		allowed[file] = limit
-		if counts[file] < limit {
-			t.Errorf("%s has only %d comparisons of versions left: lower its number in %s", file, counts[file], olderComparisons)
-		}
-	}
-	return slices.DeleteFunc(found, func(b breach) bool { return b.rule == versionsRule && counts[b.file] <= allowed[b.file] })
 }

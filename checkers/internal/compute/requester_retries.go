@@ -130,7 +130,7 @@ func timeoutsToAskAll(candidates int) time.Duration {
 // checkGivingUp checks that a waiting client is told that no worker will answer once its host has asked all and waited
 // for a few more timeouts, and no earlier.
 func (d *taskLiveness) checkGivingUp(t *model.Operation, own *model.OpSet) bool {
-	n, r := &d.Truth.Node, d.RequestByID[model.RequestID{Host: t.Host, ID: t.Request}]
+	n, r := &d.Truth.Node, d.RequestOf(t)
 	if r == nil || r.FirstStatus != step.Accepted {
 		return true
 	}
@@ -159,7 +159,7 @@ func (d *taskLiveness) checkGivingUp(t *model.Operation, own *model.OpSet) bool 
 
 // checkResultShown checks that a waiting client was shown the output that its host accepted.
 func (d *taskLiveness) checkResultShown(t, acceptance *model.Operation) bool {
-	r := d.RequestByID[model.RequestID{Host: t.Host, ID: t.Request}]
+	r := d.RequestOf(t)
 	own := d.sets[t.Host]
 	switch p := d.props.resultShown; {
 	case r == nil:

@@ -30,7 +30,7 @@ func (b *History) trackPlacements(e *sim.Event, n *step.Note) {
 		if o := b.Ops[n.Op]; o != nil && o.Honest && o.Kind == PlaceKind {
 			if p := (&PlacementProposal{Op: o, known: map[sim.HostID]uint32{}}); b.CBOR.Unmarshal(o.Args, p) == nil {
 				all := b.PlacementsInForce(e.Host, decode.ToKey(o.Header.Space))
-				if p.Acks > 0 && len(all) == 1 && b.RequestByID[RequestID{o.Host, o.Request}] == nil {
+				if p.Acks > 0 && len(all) == 1 && b.RequestOf(o) == nil {
 					p.Replaces = all[0]
 				}
 				b.PlacementProposals = append(b.PlacementProposals, p)

@@ -20,9 +20,9 @@ func FollowRetirements(t truth.Index, e *sim.Event) {
 // MayRefuse reports whether a host may refuse an admissible operation in one of its boots, so that it need not be sent it
 // either. A release without upgrades refuses an upgrade and all that follows it.
 func (b *History) MayRefuse(h sim.HostID, life uint32, o *Operation) bool {
-	s := b.SpaceByID[decode.ToKey(o.Header.Space)]
-	if s == nil || !b.Truth.Rollout.UpgradesCharters || !b.Truth.LacksUpgrades(h, life) {
+	if !b.Truth.Rollout.UpgradesCharters || !b.Truth.LacksUpgrades(h, life) {
 		return false
 	}
-	return o.IsUpgrade() || len(s.Upgrades()) > 0 && (o.Index < 0 || !o.BeforeUpgrade())
+	mayFollow := b.Truth.IsUpgraded(decode.ToKey(o.Header.Space)) && (o.Index < 0 || !o.BeforeUpgrade())
+	return o.IsUpgrade() || mayFollow
 }

@@ -209,6 +209,10 @@ func (r *Checker) onNote(e *sim.Event, h *hostState, n *step.Note) {
 		}
 		h.admitted = append(h.admitted, int32(number))
 		delete(h.wantedOn, n.Op)
+	case step.NoteRefused:
+		if o := r.LastNotedOp; o != nil && r.MayRefuse(e.Host, e.Life, o) { // it drops the buffered descendants too
+			clear(h.wantedOn)
+		}
 	case step.NoteForgotten:
 		clear(h.wantedOn)
 	case step.NoteNeighbour:

@@ -1,6 +1,7 @@
 package truth
 
 import (
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -64,6 +65,12 @@ func (t Index) Severed(client, server sim.HostID, from, to time.Duration) bool {
 // whose disk was lost, restored or damaged needs two more fault-free rounds, to recover from the other beacons.
 func (t Index) Reachable(server, client sim.HostID, from, to time.Duration) bool {
 	redial := t.Net.DialMax + t.Node.BackoffMax
+	failsAsRelay := func(relay sim.HostID) bool { // a client whose NAT blocks UDP needs one even for a beacon
+		return !t.PathWorks(client, relay, Everything, from-redial, to) || !t.PathWorks(relay, server, Everything, from-redial, to)
+	}
+	if server != client && slices.ContainsFunc(t.Signals.Relays, failsAsRelay) {
+		return false
+	}
 	if t.WasRetired(server, from, to) || t.WasRetired(client, from, to) {
 		return false
 	}

@@ -41,11 +41,14 @@ func (t Index) Advance(e *sim.Event) {
 
 // NoteUpgrade records that the upgrade of a space was signed.
 func (t Index) NoteUpgrade(space [32]byte, at time.Duration) {
-	if r := &t.retirements; !slices.Contains(r.upgraded, space) {
+	if r := &t.retirements; !t.IsUpgraded(space) {
 		r.upgraded = append(r.upgraded, space)
 		t.reviewAll(at)
 	}
 }
+
+// IsUpgraded reports whether the upgrade of a space has been signed, even if some of its ancestors are not known yet.
+func (t Index) IsUpgraded(space [32]byte) bool { return slices.Contains(t.retirements.upgraded, space) }
 
 func (t Index) reviewAll(at time.Duration) {
 	for i := range t.Hosts {
@@ -59,8 +62,7 @@ func (t Index) review(h sim.HostID, at time.Duration) {
 	if !host.Honest || r.lives[h] == 0 {
 		return
 	}
-	isUpgraded := func(space [32]byte) bool { return slices.Contains(r.upgraded, space) }
-	leftBehind := slices.ContainsFunc(host.Spaces, isUpgraded) && t.LacksUpgrades(h, r.lives[h])
+	leftBehind := slices.ContainsFunc(host.Spaces, t.IsUpgraded) && t.LacksUpgrades(h, r.lives[h])
 	belowMinimum := r.minimumHolds && !Speaks(host, t.Rollout.Minimum, r.lives[h])
 	switch retired := leftBehind || belowMinimum; {
 	case retired == t.IsRetired(h):

@@ -148,7 +148,12 @@ func writes() map[string]apps.WriteSpec {
 				if len(named(s, f)) == 0 {
 					return "there is no such prerequisite"
 				}
-				return s.ForbidsAll(teachers, f.Element("lesson"))
+				for _, e := range named(s, f) { // an owner may have added it to another's lesson
+					if why := s.ForbidsAll(teachers, e); why != "" {
+						return why
+					}
+				}
+				return ""
 			},
 			Effect: func(s, _ *apps.Scene, f apps.Values, o *model.Operation) string {
 				return apps.DeletesRelations(o, named(s, f), 0)

@@ -3,17 +3,16 @@ package scenarios
 import (
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// TestExcusedPlans replays results that a user would call wrong, each with the excuse that hides it turned off.
-func TestExcusedPlans(t *testing.T) {
+// TestFailingPlans replays open faults of the node. Where an excuse hides one, its plan turns that off.
+func TestFailingPlans(t *testing.T) {
 	slow.Skip(t)
-	files, err := filepath.Glob("testdata/excused-plans/*.yaml")
+	files, err := filepath.Glob("testdata/failing-plans/*.yaml")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no plans: %v", err)
 	}
@@ -30,8 +29,8 @@ func TestExcusedPlans(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if r := o.Record; r.Outcome != results.Fail || !strings.Contains(r.Why, "[excuse ") {
-			t.Errorf("%s no longer needs its excuse (%s: %s): narrow the excuse, and make this a regression plan", file, r.Outcome, r.Why)
+		if r := o.Record; r.Outcome != results.Fail {
+			t.Errorf("%s no longer fails (%s: %s): make it a regression plan, and narrow the excuse that it names", file, r.Outcome, r.Why)
 		}
 	}
 }

@@ -249,7 +249,7 @@ func (d *Checker) checkReserve(e *sim.Event, r *model.Request, reclaim time.Dura
 	}
 	known := truth.GapIn(d.Truth.Host(e.Host), e.Life, truth.NoStorageBudget)
 	property.FailUnless(excuse, report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID).Known(known),
-		"host %d denied request %d (%s) for lack of room, although its user had written only %d of its quota of %d bytes in the last %v",
+		"host %d denied request %d (%s) for lack of room; its user had written %d bytes, with a quota of %d, in the last %v",
 		e.Host, r.ID, r.Kind, recent, q.Quota, reclaim)
 }
 

@@ -228,7 +228,8 @@ func (d *taskLiveness) checkRoundClosed(t *model.Operation, ta *model.TaskArgs, 
 	identities := map[decode.Key]bool{}
 	for _, i := range own.Members.Members() {
 		o := d.space.Ops[i]
-		if o.Kind != commitmentKind || !selected[o.Chain.Device] || !o.IsAlwaysValid() || !d.due(o) || d.taskNamedBy(o) != t {
+		isValidCommitment := o.Kind == commitmentKind && selected[o.Chain.Device] && o.IsAlwaysValid()
+		if !isValidCommitment || !d.due(o) || d.taskNamedBy(o) != t {
 			continue
 		}
 		if a, ok := model.DecodeArgs[commitmentArgs](d.CBOR, o); ok && len(a.Digest) == sha256.Size {

@@ -69,7 +69,9 @@ func (v *privateTasks) onEvidenceApplied(e *sim.Event, h *taskHost, o *model.Ope
 		provable = !comparator{info.Compare, info.Tolerance}.same(x.Outputs[0], x.Outputs[1])
 	}
 	terms := v.Ops[decode.ToKey(x.Referee)]
-	if !own && !(provable && terms != nil && terms.Honest && s.HasRole(terms.Signer, model.RoleAdmin, e.Key.At) == model.Yes) {
+	hasHonestReferee := provable && terms != nil && terms.Honest
+	isTrusted := own || hasHonestReferee && s.HasRole(terms.Signer, model.RoleAdmin, e.Key.At) == model.Yes
+	if !isTrusted {
 		return
 	}
 	who := v.accused(x)

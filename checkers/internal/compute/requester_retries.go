@@ -253,7 +253,8 @@ func (d *taskLiveness) quorumTime(t *model.Operation, output []byte) time.Durati
 		o := d.space.Ops[i]
 		a, ok := model.DecodeArgs[model.ResultArgs](d.CBOR, o)
 		since, asked := selected[o.Chain.Device]
-		if !isResultKind(o, t) || !ok || decode.ToKey(a.Task) != t.ID || !asked || !o.IsAlwaysValid() || !d.counts(round, o) {
+		isRequestedResult := isResultKind(o, t) && ok && decode.ToKey(a.Task) == t.ID && asked
+		if !isRequestedResult || !o.IsAlwaysValid() || !d.counts(round, o) {
 			continue
 		}
 		if !d.space.PastOf(o).Has(t.Index) { // an acceptance may not cite it

@@ -197,8 +197,9 @@ func (d *taskLiveness) checkServed(t *model.Operation, accepted bool) bool {
 	identities := map[decode.Key]bool{}
 	for _, w := range x.able {
 		offer := d.Ops[w.offer]
-		if offer == nil || offer.Index < 0 || !d.space.PastOf(t).Has(offer.Index) || t.Space.MayWrite(offer.Author, truth.Forever) != model.Yes ||
-			identities[offer.Author] || !d.wouldCount(t, x, w, offer, want.out) {
+		precedesTask := offer != nil && offer.Index >= 0 && d.space.PastOf(t).Has(offer.Index)
+		isEligible := precedesTask && t.Space.MayWrite(offer.Author, truth.Forever) == model.Yes
+		if !isEligible || identities[offer.Author] || !d.wouldCount(t, x, w, offer, want.out) {
 			continue
 		}
 		identities[offer.Author] = true

@@ -119,7 +119,8 @@ func (c *Checker) additionOf(s *spaceAtEnd, r *room, identity decode.Key) *model
 		return r.created
 	}
 	i := slices.IndexFunc(r.changes, func(x roomChange) bool {
-		return x.add && x.user == user && x.op.Honest && x.op.User == r.creator() && s.held(x.op) && !x.op.MayBeRefusedByRoom(truth.Forever)
+		addedByCreator := x.add && x.user == user && x.op.Honest && x.op.User == r.creator()
+		return addedByCreator && s.held(x.op) && !x.op.MayBeRefusedByRoom(truth.Forever)
 	})
 	if i < 0 || r.everRemoved(user) {
 		return nil

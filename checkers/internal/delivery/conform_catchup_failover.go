@@ -124,7 +124,7 @@ func (d *Checker) checkCatchUpPeer(e *sim.Event, out *step.Send) {
 func (d *Checker) hasOtherNeighbour(c *connSet, space decode.Key, except sim.HostID, at time.Duration) bool {
 	s := d.SpaceByID[space]
 	return s != nil && slices.ContainsFunc(c.ends, func(x *endpoint) bool {
-		return x.Up && x.greeted && x.Peer != except && d.replicas[s.Number].Has(int(x.Peer)) &&
-			x.since+d.Truth.Node.CatchUp < at
+		isOtherNeighbour := x.Up && x.greeted && x.Peer != except
+		return isOtherNeighbour && d.replicas[s.Number].Has(int(x.Peer)) && x.since+d.Truth.Node.CatchUp < at
 	})
 }

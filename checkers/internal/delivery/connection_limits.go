@@ -16,7 +16,9 @@ const handshakeSlack = 5 * time.Second
 // the handshake has timed out. Corrupted bytes may fail the handshake sooner.
 func (d *Checker) checkClose(e *sim.Event, x *endpoint) {
 	host, peer := d.Truth.Host(e.Host), d.Truth.Host(x.Peer)
-	if !x.Up || x.Opened == e.Key || !host.Honest || !peer.Honest || !replicatesAny(peer, host.Spaces) {
+	wasEstablished := x.Up && x.Opened != e.Key
+	bothHonest := host.Honest && peer.Honest
+	if !wasEstablished || !bothHonest || !replicatesAny(peer, host.Spaces) {
 		return
 	}
 	p := d.props.keepsConnections

@@ -69,6 +69,12 @@ type KnownGap struct {
 // compiled build: never to another revision, nor to this build's node acting as an old release unless it says so. It takes effect only
 // where a checker asks for it, about the host and the boot whose own doing a violation is.
 func ReleaseGaps() []KnownGap {
+	return slices.Concat(
+		gapsClosedByV04(),
+	)
+}
+
+func gapsClosedByV04() []KnownGap {
 	return []KnownGap{
 		{
 			Gap: NoDenialCodes, Build: released.V01, FixedIn: released.V02,

@@ -29,21 +29,29 @@ type moment struct {
 }
 
 // allGoals lists the coverage goals of the newest generator, which include those of the others.
-var allGoals = sync.OnceValue(func() []moment {
-	all := sometimes(nil)
-	for _, action := range generate.Actions() {
+var allGoals = sync.OnceValue(func() []moment { return goalsOf(NewestGenerator) })
+
+var version3Goals = sync.OnceValue(func() []moment { return goalsOf(3) })
+
+// goalsOf lists the coverage goals of a generator from version 3 on.
+func goalsOf(version int) []moment {
+	all := sometimes(generate.FaultsAfter(version))
+	for _, action := range generate.Actions(version) {
 		goal := actionGoal(action)
 		if !slices.ContainsFunc(all, func(m moment) bool { return m.name == goal.name }) {
 			all = append(all, goal)
 		}
 	}
 	return all
-})
+}
 
 // goals lists the coverage goals that the swarm's generator can reach.
 func (w *Swarm) goals() []moment {
-	if w.version() >= 3 {
+	switch w.version() {
+	case NewestGenerator:
 		return allGoals()
+	case 3:
+		return version3Goals()
 	}
 	return sometimes(w.omittedKinds())
 }

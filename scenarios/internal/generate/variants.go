@@ -58,10 +58,10 @@ func (x *draft) strategyShape() string {
 // maxVariantDraws is how often a strategy chooses its fields in the search for its variants, or for one of them.
 const maxVariantDraws = 400
 
-func variantsOf(kind string) (all []variant) {
+func variantsOf(kind string, version int) (all []variant) {
 	d := Stream{sim.Seed(1).Stream("variants/" + kind)}
 	for range maxVariantDraws {
-		x := newDraft(d, 3)
+		x := newDraft(d, version)
 		x.addStrategy(kind)
 		shape := x.strategyShape()
 		if !slices.ContainsFunc(all, func(v variant) bool { return v.shape == shape }) {
@@ -71,21 +71,27 @@ func variantsOf(kind string) (all []variant) {
 	return all
 }
 
-// variantCycle has every variant at least once, and every strategy at least twice as often as its weight.
-var variantCycle = sync.OnceValue(func() (cycle []variant) {
-	for _, kind := range strategyKindsOf(3) {
-		variants := variantsOf(kind)
+// variantCycles holds the cycle of each version.
+var variantCycles = map[int]func() []variant{
+	3: sync.OnceValue(func() []variant { return newVariantCycle(3) }),
+	4: sync.OnceValue(func() []variant { return newVariantCycle(4) }),
+}
+
+// newVariantCycle lists every variant at least once, and every strategy at least twice as often as its weight.
+func newVariantCycle(version int) (cycle []variant) {
+	for _, kind := range strategyKindsOf(version) {
+		variants := variantsOf(kind, version)
 		for i := range max(len(variants), 2*weightOf(byzantine.NewSpec(kind))) {
 			cycle = append(cycle, variants[i%len(variants)])
 		}
 	}
 	sim.Seed(1).Stream("cycle").Shuffle(len(cycle), reflect.Swapper(cycle))
 	return cycle
-})
+}
 
-// Actions lists the Byzantine actions of all variants, sorted.
-func Actions() (actions []string) {
-	for _, v := range variantCycle() {
+// Actions lists the Byzantine actions of all variants of a version from 3 on, sorted.
+func Actions(version int) (actions []string) {
+	for _, v := range variantCycles[version]() {
 		actions = append(actions, v.actions...)
 	}
 	slices.Sort(actions)
@@ -94,7 +100,7 @@ func Actions() (actions []string) {
 
 // addStrategyInTurn adds the variant whose turn it is, if any. It comes first in a draft, so that nothing can conflict with it.
 func (x *draft) addStrategyInTurn() {
-	cycle := variantCycle()
+	cycle := variantCycles[x.Version]()
 	turn := x.Int(turnChoice, 0, Turns*len(cycle)-1)
 	if turn%Turns >= byzantineTurns {
 		return

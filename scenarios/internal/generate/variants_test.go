@@ -14,18 +14,18 @@ func TestConsecutiveRunsHaveEveryVariant(t *testing.T) {
 	d := Stream{sim.Seed(2).Stream("test")}
 	seen := map[string]bool{}
 	for n := range runs {
-		x := newDraft(InTurn{d, first + n}, 3)
+		x := newDraft(InTurn{d, first + n}, 4)
 		x.addStrategyInTurn()
 		if x.strategy != nil {
 			seen[x.strategy.Kind()+x.strategyShape()] = true
 		}
 	}
-	for _, v := range variantCycle() {
+	for _, v := range variantCycles[4]() {
 		if !seen[v.kind+v.shape] {
-			t.Errorf("no run has %s (%s), of %d places in the cycle", v.kind, v.shape, len(variantCycle()))
+			t.Errorf("no run has %s (%s), of %d places in the cycle", v.kind, v.shape, len(variantCycles[4]()))
 		}
 	}
-	if n := len(variantsOf("flooder")); n != 8 {
+	if n := len(variantsOf("flooder", 4)); n != 8 {
 		t.Errorf("flooder has %d variants, want 8", n)
 	}
 }

@@ -62,6 +62,7 @@ func (n *Node) createLayers(in *step.Boot, spaces []op.SpaceID, contacts []overl
 	n.gossip = gossip.New(gossip.Config{Fanout: n.cfg.Fanout, Heads: cmp.Or(n.cfg.Heads, defaultHeads), Limits: n.limits}, n.journal, n.overlay)
 	n.bootBroadcast()
 	n.replica = replica.New(replica.Config{Receipts: n.cfg.Receipts, Spare: spareReceipts, Retry: retryDelay, Limits: n.limits}, n.overlay)
+	n.replica.OnCarried(n.broadcast.Carried)
 	n.bootReconciler()
 	n.bootTasks(in)
 	n.agents.Boot(in.Entropy)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
@@ -41,6 +42,7 @@ type Broadcast struct {
 	topics     []*Topic
 	busy       []*Peer       // peers with a non-empty outbox
 	announceAt time.Duration // when the batched announcements are sent; 0 if there are none
+	carried    []carriedOp   // empty between steps
 
 	now time.Duration
 	out *step.Effects
@@ -67,6 +69,7 @@ func (b *Broadcast) Flush() (announce, overdue time.Duration) {
 			overdue = wait
 		}
 	}
+	b.referToCarried()
 	b.send()
 	b.out = nil // the simulator owns and reuses it
 	return max(0, b.announceAt-b.now), overdue
@@ -97,6 +100,7 @@ func (b *Broadcast) Changed(l *overlay.Link, space op.SpaceID, up bool) {
 		p = &Peer{Link: l, outbox: outbox{topic: t}}
 		t.Peers = append(t.Peers, p)
 		t.inherit(p)
+		t.inviteReferences(p)
 		t.notify(Joined, p, wire.ShortID{})
 	case !up && p != nil:
 		p.gone, p.outbox = true, outbox{}
@@ -142,6 +146,12 @@ func (b *Broadcast) Awaited(space op.SpaceID, id op.ID) bool {
 func (b *Broadcast) Gossip(l *overlay.Link, f *wire.Gossip, receive func(raw []byte)) {
 	t, p := b.peer(l, f.Space)
 	for _, x := range f.Ops {
+		if x.IsReference() && feature.References.InProtocol(l.Version) {
+			if t != nil {
+				t.onReference(p, x)
+			}
+			continue
+		}
 		if receive(x.Op); t != nil {
 			t.onArrived(p, x)
 		}
@@ -152,6 +162,9 @@ func (b *Broadcast) Gossip(l *overlay.Link, f *wire.Gossip, receive func(raw []b
 func (b *Broadcast) Control(l *overlay.Link, f wire.Frame) {
 	switch f := f.(type) {
 	case *wire.IHave:
+		if len(f.Ops) == 0 {
+			l.TakesReferences = true
+		}
 		if t, p := b.peer(l, f.Space); p != nil {
 			for _, m := range f.Ops {
 				t.onAnnounced(p, m)
@@ -162,7 +175,7 @@ func (b *Broadcast) Control(l *overlay.Link, f wire.Frame) {
 			for _, m := range f.Ops {
 				if e, ok := t.log.Find(m.ID); ok && b.overlay.Grants(l, len(e.Op.Bytes)) {
 					p.cancel(m.ID)
-					t.enqueue(p, queuedOp{e.Op, m.Hops})
+					t.enqueue(p, queuedOp{op: e.Op, hops: m.Hops})
 				}
 			}
 		}

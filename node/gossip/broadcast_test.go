@@ -125,6 +125,15 @@ func (c *caster) do(line string) string {
 		c.Changed(l, space, words[0] == "join")
 	case "older":
 		l.Version = wire.V2
+	case "newer":
+		l.Version = wire.V6
+	case "carry": // an own operation, which goes to the peer with a request for a receipt
+		c.Carried(l, space, [][]byte{f.Ops[0].Op})
+		c.Push(space, c.side.journal.Receive(0, f.Ops[0].Op, out), 0, out)
+	case "refer":
+		whole := c.id(words[2])
+		f.Ops[0].Op = whole[:]
+		fallthrough
 	case "gossip":
 		c.Broadcast.Gossip(l, &f, func(raw []byte) { c.side.journal.Receive(l.Peer, raw, out) })
 	case "push": // peer 0 means the node's own operation
@@ -160,10 +169,14 @@ func (c *caster) do(line string) string {
 
 func (c *caster) read(b []byte) string {
 	text, f := wire.KindName(b), wire.IHave{}
-	frame, _ := wire.Decode(wire.V3, b, &c.holder)
+	frame, _ := wire.Decode(wire.Newest, b, &c.holder)
 	switch x := frame.(type) {
 	case *wire.Gossip:
 		for _, p := range x.Ops {
+			if p.IsReference() {
+				text += " id of " + c.called(wire.ShortID(p.Op))
+				continue
+			}
 			o, _ := c.store.Open(p.Op)
 			f.Ops = append(f.Ops, wire.Mention{ID: shortID(o.ID), Hops: p.Hops})
 		}

@@ -35,6 +35,8 @@ type outbox struct {
 type queuedOp struct {
 	op   *op.Operation
 	hops uint16
+
+	byReference bool // the link has carried it already
 }
 
 func priority(o *op.Operation) int {
@@ -49,7 +51,9 @@ func priority(o *op.Operation) int {
 
 // Push sends an operation to a peer as soon as the link has credit and nothing more urgent is queued. If the queue
 // overflows, the least urgent operations are announced instead.
-func (t *Topic) Push(p *Peer, r *Rumour) { t.enqueue(p, queuedOp{r.Entry.Op, r.Mention().Hops}) }
+func (t *Topic) Push(p *Peer, r *Rumour) {
+	t.enqueue(p, queuedOp{op: r.Entry.Op, hops: r.Mention().Hops})
+}
 
 // Announce announces an operation to a peer, in the next batch for which the link has credit.
 func (t *Topic) Announce(p *Peer, m wire.Mention) {
@@ -128,7 +132,7 @@ func (b *Broadcast) push(p *Peer, k int) {
 		if len(f.Ops) == pushOps || len(f.Ops) > 0 && size+len(x.op.Bytes) > pushBytes {
 			break
 		}
-		f.Ops = append(f.Ops, wire.Payload{Hops: x.hops, Op: x.op.Bytes})
+		f.Ops = append(f.Ops, x.payload())
 		size += len(x.op.Bytes)
 	}
 	p.queues[k], p.bytes = slices.Delete(p.queues[k], 0, len(f.Ops)), p.bytes-size

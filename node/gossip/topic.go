@@ -148,6 +148,11 @@ func (t *Topic) onArrived(p *Peer, x wire.Payload) {
 		t.notify(Invalid, p, wire.ShortID{})
 		return
 	}
+	t.onCopy(p, o, x.Hops)
+}
+
+// onCopy is onArrived for an operation that is well-formed.
+func (t *Topic) onCopy(p *Peer, o *op.Operation, hops uint16) {
 	id := shortID(o.ID)
 	e, admitted := t.log.Get(o.ID)
 	switch r := t.rumours[id]; {
@@ -165,7 +170,7 @@ func (t *Topic) onArrived(p *Peer, x wire.Payload) {
 		if r == nil {
 			r = &Rumour{ID: id}
 		}
-		r.received, r.From, r.Hops, r.Stray = o, p, x.Hops, x.Hops == 0
+		r.received, r.From, r.Hops, r.Stray = o, p, hops, hops == 0
 		if admitted {
 			t.spread(r, e)
 			t.processAdmitted()

@@ -309,6 +309,17 @@ func (j *Journal) Blamed() []op.Key { return slices.SortedFunc(maps.Keys(j.blame
 // Waiting reports whether an operation is buffered until its parents arrive.
 func (l *Log) Waiting(id op.ID) bool { return l.buffer.waiting[id] != nil }
 
+// Held returns an operation that is admitted or waits for its parents, or nil.
+func (l *Log) Held(id op.ID) *op.Operation {
+	if e, admitted := l.Get(id); admitted {
+		return e.Op
+	}
+	if w := l.buffer.waiting[id]; w != nil {
+		return w.op
+	}
+	return nil
+}
+
 // Waits reports whether there are any operations to request.
 func (l *Log) Waits() bool { return len(l.buffer.wanted) > 0 }
 

@@ -21,6 +21,8 @@ type Link struct {
 	ClockOffset time.Duration
 	KnowsClock  bool
 
+	TakesReferences bool // the neighbour resolves references in a broadcast; maintained by the caller
+
 	expectedSpaces []op.SpaceID // the peer's spaces according to the contact list, until its Hello arrives
 	dialed         bool         // this end opened it
 	up             bool

@@ -50,6 +50,7 @@ type Host struct {
 	Compare func(l *overlay.Link, space op.SpaceID)                   // starts reconciliation over the link
 	Durable func(request uint64, id op.ID)
 	Limits  *limits.Lowered // may be nil
+	Carried CarriedFunc     // may be nil
 
 	// ByOwner reports whether an entry's author is an owner in its causal past. It may be nil if owners never change.
 	ByOwner func(*journal.Log, *journal.Entry) bool
@@ -249,7 +250,9 @@ func (q *Quorums) ask(r *round, v *vote, now time.Duration, out *step.Effects) {
 	}
 	q.asks++
 	v.conn, v.number, v.retryAt = l.Conn, q.asks, now+Pace
-	q.host.Links.Send(l, step.Reliable, &wire.Ask{Space: s.log.ID, Number: v.number, Topic: r.topic, Element: r.element, From: v.offset, Ops: r.lacking(v)}, out)
+	ops := r.lacking(v)
+	q.host.Carried.report(l, s.log.ID, ops...)
+	q.host.Links.Send(l, step.Reliable, &wire.Ask{Space: s.log.ID, Number: v.number, Topic: r.topic, Element: r.element, From: v.offset, Ops: ops}, out)
 }
 
 // retire completes a reconfiguration. Any owner's node does this, whichever node started it.

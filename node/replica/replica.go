@@ -58,6 +58,7 @@ type Replica struct {
 	backlog []*journal.Entry // own operations from earlier boots that are not in waiting yet
 	owed    []owedReceipt
 	turn    int
+	carried CarriedFunc // may be nil
 	targets []*overlay.Link
 	quorums *Quorums // nil if no space has beacons
 
@@ -141,6 +142,7 @@ func (r *Replica) ask(p *pendingWrite, now time.Duration, out *step.Effects) {
 func (r *Replica) send(p *pendingWrite, out *step.Effects) {
 	for _, l := range r.targets {
 		r.noteSent(p, l)
+		r.carried.report(l, p.space, p.entry.Op.Bytes)
 	}
 	if len(r.targets) > 0 {
 		r.overlay.Broadcast(r.targets, step.Reliable, &wire.Push{Space: p.space, Receipt: true, Ops: [][]byte{p.entry.Op.Bytes}}, out)

@@ -24,11 +24,14 @@ type Mention struct {
 	Hops uint16
 }
 
-// Payload is a full operation, with Hops as in Mention.
+// Payload is a full operation or a reference to one, with Hops as in Mention.
 type Payload struct {
 	Hops uint16
 	Op   []byte
 }
+
+// IsReference reports whether Op is only the id of an operation that the link has carried before. No operation is so short.
+func (p Payload) IsReference() bool { return len(p.Op) == 32 }
 
 // Gossip carries up to MaxIDs operations that are being broadcast.
 type Gossip struct {
@@ -36,7 +39,7 @@ type Gossip struct {
 	Ops   []Payload
 }
 
-// IHave announces up to MaxIDs operations.
+// IHave announces up to MaxIDs operations. An empty one says that its sender resolves references.
 type IHave struct {
 	Space [32]byte
 	Ops   []Mention

@@ -228,7 +228,9 @@ func asPush(f wire.Frame) (p *wire.Push, ok bool) {
 	}
 	p = &wire.Push{Space: g.Space}
 	for _, x := range g.Ops {
-		p.Ops = append(p.Ops, x.Op)
+		if !x.IsReference() {
+			p.Ops = append(p.Ops, x.Op)
+		}
 	}
 	return p, true
 }

@@ -38,6 +38,7 @@ const (
 	EndSubscription
 	WritesAwaitRevocations
 	TaskRelinking
+	References
 
 	Checkpoints
 	Erasure
@@ -101,6 +102,7 @@ var table = [count]Row{
 	EndSubscription:        {"EndSubscription", 6, 1},
 	WritesAwaitRevocations: {"WritesAwaitRevocations", 6, 1},
 	TaskRelinking:          {"TaskRelinking", 6, 1},
+	References:             {"References", 6, 1},
 
 	Checkpoints:       {"Checkpoints", 6, 3},
 	Erasure:           {"Erasure", 6, 3},

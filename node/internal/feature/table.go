@@ -40,6 +40,7 @@ const (
 	EndSubscription
 	WritesAwaitRevocations
 	TaskRelinking
+	References
 
 	Checkpoints
 	Erasure
@@ -103,6 +104,7 @@ var table = [count]Row{
 	EndSubscription:        {"EndSubscription", 6, op.CharterV1, "A client can end a subscription"},
 	WritesAwaitRevocations: {"WritesAwaitRevocations", 6, op.CharterV1, "Writes [wait](apps.md#writes-in-quick-succession) for their node's pending revocation"},
 	TaskRelinking:          {"TaskRelinking", 6, op.CharterV1, "A worker answers on another link if its assignment's has closed"},
+	References:             {"References", 6, op.CharterV1, "After v0.4, gossip only names what a receipt request carried"},
 
 	Checkpoints:       {"Checkpoints", 6, op.CharterV3, "[Checkpoints](checkpoints.md), and final replies"},
 	Erasure:           {"Erasure", 6, op.CharterV3, "[Erasure](erasure.md) of deleted text"},

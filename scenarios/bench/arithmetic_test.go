@@ -45,8 +45,8 @@ func checkRows(t *testing.T, rows []results.Metric, want map[string]between) {
 	}
 }
 
-// In a flood each host gets an operation from the author and from both others. A fourth copy comes with the author's request
-// for a receipt. Plumtree floods until its first prunes arrive, which a burst does not wait for, and GossipSub's mesh is the
+// In a flood each host gets an operation from the author and from both others. The author's copy comes with its request for a
+// receipt, and is gossiped as an id. Plumtree floods until its first prunes arrive, which a burst does not wait for, and GossipSub's mesh is the
 // whole clique. Headers, signatures and the background of heartbeats are allowed 400 bytes a copy.
 func TestEveryGossipRowByHand(t *testing.T) {
 	const size, overhead = 3000, 400 // no link runs out of send credit
@@ -68,12 +68,12 @@ func TestEveryGossipRowByHand(t *testing.T) {
 			gossiped, oneHop := (c.first+3*c.later)/4, between{0.1, 0.101}
 			want := map[string]between{
 				"reliability": exactly(100), deliveredMetric: exactly(100), owedMetric: exactly(4 * 3), openMetric: exactly(0),
-				"relative message redundancy": exactly(c.later - 1), "copies per node and operation": exactly(c.later + 1),
+				"relative message redundancy": exactly(c.later - 1), "copies per node and operation": exactly(c.later),
 				"last delivery hop": exactly(1), "neighbours per node": exactly(3), "broadcasts held to their law": exactly(c.counted),
 				"delivery p50": oneHop, "delivery p90": oneHop, "delivery p99": oneHop, "p99 over shortest paths": {1, 1.01},
-				"bytes of payload": copies(gossiped), "bytes of repair and receipts": {size, size + 2*overhead},
+				"bytes of payload": {copies(gossiped - 1).low, copies(gossiped-1).high + 100}, "bytes of repair and receipts": {size, size + 2*overhead},
 				"bytes of announcements": {0, (3 - c.later) * 60}, "bytes of tree or mesh": {0, overhead}, "bytes of membership": {0, overhead},
-				"bytes per delivery": {(gossiped + 1) * size, copies(gossiped+1).high + overhead}, "packets per delivery": {gossiped + 1, gossiped + 11},
+				"bytes per delivery": {gossiped * size, copies(gossiped).high + overhead}, "packets per delivery": {gossiped + 1, gossiped + 11},
 				"crashes and closed tabs": exactly(0), "Byzantine actions": exactly(0),
 			}
 			checkRows(t, table.Rows[0].Figures, want)

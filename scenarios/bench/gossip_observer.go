@@ -102,6 +102,7 @@ func (t *gossipObserver) note(h sim.HostID, at time.Duration, n *step.Note) {
 		if o, err := t.decoded.Open(n.Data); err == nil {
 			t.spaces[n.Op] = o.Space
 			t.ids[endOf(n.Data)] = n.Op
+			t.ids[endOf(n.Op[:])] = n.Op // a reference
 		}
 	case step.NoteSaved:
 		t.byID[n.Op] = &broadcast{space: t.spaces[n.Op], host: h, at: at, before: t.total}

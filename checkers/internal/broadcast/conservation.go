@@ -16,7 +16,7 @@ import (
 
 // Classes of broadcast frames. Each starts with its space. A short id is the first half of an operation's id.
 const (
-	gossipClass    = iota + 16 // a count, then for each: hops, length, operation
+	gossipClass    = iota + 16 // a count, then for each: hops, length, operation or its id
 	ihaveClass                 // a count, then for each: short id, hops
 	iwantClass                 // likewise
 	idontwantClass             // a short id
@@ -58,6 +58,7 @@ type broadcast struct {
 	next    *broadcast // in its space
 
 	reached  container.Bitset
+	pushedTo container.Bitset
 	hosts    int    // in reached, including the author
 	sent     int    // payloads sent
 	payloads int    // payloads received
@@ -208,14 +209,25 @@ func (c *Conservation) readShortID(f *decode.Frame) *broadcast {
 }
 
 // forEachPayload calls visit for each broadcast in a gossip frame. A copy that lacks erased values has a smaller size.
-func (c *Conservation) forEachPayload(f decode.Frame, visit func(b *broadcast, hops uint64, size int)) {
+// A reference, which is only the id, stands for the whole operation.
+func (c *Conservation) forEachPayload(f decode.Frame, visit func(b *broadcast, hops uint64, size int, isReference bool)) {
 	for n := f.Number(0); n > 0 && len(f.Rest) > 0; n-- {
 		hops := f.Number(0)
 		raw := f.Take(f.Number(0))
 		if b := c.find(raw); b != nil {
-			visit(b, hops, len(raw))
+			visit(b, hops, len(raw), false)
+		} else if b := c.findByID(raw); b != nil {
+			visit(b, hops, len(b.op.Bytes), true)
 		}
 	}
+}
+
+// findByID returns the broadcast of the operation with this id, or nil.
+func (c *Conservation) findByID(id []byte) *broadcast {
+	if len(id) != len(decode.Key{}) {
+		return nil
+	}
+	return c.byShortID[[16]byte(id)]
 }
 
 func (c *Conservation) markReached(e *sim.Event, b *broadcast, hops uint64) {
@@ -242,6 +254,7 @@ func (c *Conservation) onPacket(e *sim.Event, frame []byte) {
 		for raw := range c.PushedOps(ops) {
 			if b := c.find(raw); b != nil {
 				b.others++
+				b.pushedTo.Add(int(e.Host))
 			}
 		}
 	}
@@ -252,7 +265,10 @@ func (c *Conservation) onPacket(e *sim.Event, frame []byte) {
 	space := decode.ToKey(f.Take(32))
 	switch class {
 	case gossipClass:
-		c.forEachPayload(f, func(b *broadcast, hops uint64, _ int) {
+		c.forEachPayload(f, func(b *broadcast, hops uint64, _ int, isReference bool) {
+			if isReference && b.pushedTo.Has(int(e.Host)) { // that copy counts as the payload
+				b.others--
+			}
 			b.payloads++
 			c.markReached(e, b, hops)
 		})
@@ -302,7 +318,7 @@ func (c *Conservation) onSend(e *sim.Event, out *step.Send) {
 			v := report.On(e, e.Host, l.Peer).Want("under %d bytes queued", step.SendCredit).Got("%d", l.spent)
 			c.props.sendCredit.Fail(v, "host %d broadcast operations to host %d without send credit", e.Host, l.Peer)
 		}
-		c.forEachPayload(f, func(b *broadcast, _ uint64, size int) {
+		c.forEachPayload(f, func(b *broadcast, _ uint64, size int, _ bool) {
 			b.sent++
 			c.markSent(e, l, b)
 			c.markActive(e, b)

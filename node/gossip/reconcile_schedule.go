@@ -38,6 +38,7 @@ func (s *spaceSync) onFrontier(p *partner, f *wire.Frontier) {
 // addClaim records a claim. A later claim replaces the peer's unsatisfied one, keeping its place in the queue, but only
 // if it is due sooner.
 func (s *spaceSync) addClaim(p *partner, f *wire.Frontier) {
+	p.claimedAt = s.now
 	c := claim{*f, s.now, s.now + broadcastDelay}
 	if !p.receivedFrontier || len(f.Pulled) > 0 {
 		c.due = s.now + shortDelay
@@ -99,7 +100,7 @@ func (s *spaceSync) startNextPull() (pending bool) {
 	var next *partner
 	for _, p := range s.claimants {
 		free := !s.busy() || s.turnHolder.suspect && !p.suspect
-		if free && p.pull == nil && s.now >= p.backoffUntil && p.link.Roomy() && (next == nil || p.rank() < next.rank()) && s.isDue(p.claim) {
+		if free && p.pull == nil && s.now >= p.backoffUntil && p.link.Roomy() && (next == nil || s.rank(p) < s.rank(next)) && s.isDue(p.claim) {
 			next = p
 		}
 	}
@@ -109,9 +110,15 @@ func (s *spaceSync) startNextPull() (pending bool) {
 	return len(s.claimants) > 0
 }
 
-func (p *partner) rank() time.Duration {
+// rank orders the claimants. After a pull has gone unanswered, those that have been silent since rank lower: the same outage
+// may have taken them, and each would hold the turn for another timeout.
+func (s *spaceSync) rank(p *partner) time.Duration {
 	if p.suspect {
 		return p.claim.at + 2*syncTimeout
+	}
+	isUnanswered := s.turnHolder != nil && s.now >= s.turnHolder.pull.deadline
+	if isUnanswered && p.claimedAt <= s.turnHolder.pull.since {
+		return p.claim.at + syncTimeout
 	}
 	return p.claim.at
 }

@@ -62,6 +62,8 @@ type partner struct {
 	receivedFrontier bool // it has sent its own frontier
 	agreedCount      int  // the count at which both ends last had the same operations
 
+	claimedAt time.Duration // when it last made or renewed a claim
+
 	claim  *claim
 	pull   *pull
 	pulls  uint32

@@ -1,7 +1,5 @@
-# Shrunk from /tmp/sw2/generated-9902-616/plan.yaml: availability/quorum-serves: host 11 did not
-# serve request 12884901922 (send_message), made at 11.665s in space project, by 19.665s although it
-# was not cut off from 3 of the beacons [3 5 9 1].
-# Fragile: it fails with only 0 of 3 other network seeds.
+# Right: a beacon that is behind catches up within a quorum round, although two of the peers from which it would pull have
+# just gone offline. It must not wait for one after the other.
 lgos-sim-plan: 1
 seed: 2334017172703155
 nodes: 12

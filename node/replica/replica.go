@@ -37,6 +37,7 @@ type pendingWrite struct {
 	request    uint64
 	recovered  bool // from an earlier boot, so no client is waiting for it
 	askedAt    time.Duration
+	attempts   int
 	askedPeers []step.Addr // cleared once all neighbours have been asked
 	from       []step.Addr // the hosts that gave receipts, sorted
 	sent       []sentRequest
@@ -63,11 +64,15 @@ type Replica struct {
 	quorums *Quorums // nil if no space has beacons
 
 	answered map[step.Conn]time.Duration // when the latest request that a connection has answered was first sent
+	searches map[op.SpaceID]*search
 }
 
 // New returns the replication state of a node.
 func New(cfg Config, o *overlay.Overlay) *Replica {
-	return &Replica{cfg: cfg, overlay: o, own: map[op.ID]*pendingWrite{}, answered: map[step.Conn]time.Duration{}}
+	return &Replica{
+		cfg: cfg, overlay: o,
+		own: map[op.ID]*pendingWrite{}, answered: map[step.Conn]time.Duration{}, searches: map[op.SpaceID]*search{},
+	}
 }
 
 // Saved starts collecting receipts for an own operation.
@@ -126,6 +131,7 @@ func (r *Replica) Oldest() (oldest *journal.Entry) {
 // credit, which could overflow.
 func (r *Replica) ask(p *pendingWrite, now time.Duration, out *step.Effects) {
 	p.askedAt = now
+	p.attempts++
 	r.targets = r.targets[:0]
 	links := r.overlay.Links()
 	if r.addTargets(p, links); len(r.targets) < r.cfg.Receipts+r.cfg.Spare {
@@ -279,6 +285,7 @@ func (r *Replica) Receipt(l *overlay.Link, f *wire.Receipt, durable func(request
 		}
 		p.from = slices.Insert(p.from, i, l.Peer)
 		r.noteAnswered(p, l)
+		r.extendTurn(p.space, l.Peer, p.askedAt)
 		if len(p.from) < r.cfg.Receipts {
 			continue
 		}
@@ -302,6 +309,7 @@ func (r *Replica) Retry(now time.Duration, out *step.Effects) (wait time.Duratio
 	for _, p := range r.waiting {
 		if now >= p.askedAt+r.cfg.Retry {
 			r.ask(p, now, out)
+			r.askPassivePeers(p, now, out)
 		}
 		if w := p.askedAt + r.cfg.Retry - now; wait == 0 || w < wait {
 			wait = w

@@ -1,0 +1,104 @@
+package replica
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/overlay"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// A neighbour without room gives no receipt, and stays a neighbour. So an author whose requests go unanswered also asks the
+// peers of its passive view, a few at a time.
+
+const (
+	neighbourAttempts = 5 // at an operation, before other peers are asked too
+	searchRetries     = 2 // retry periods in which such a peer must connect, and then again in which it must answer
+)
+
+// search is the state of asking a space's passive view for receipts.
+type search struct {
+	peers []*searchedPeer
+	tried []step.Addr // those of the passive view that have had their turn
+}
+
+// searchedPeer is a peer whose turn it is.
+type searchedPeer struct {
+	addr     step.Addr
+	until    time.Duration // the end of its turn
+	wasAsked bool
+	hasRoom  bool // it has given a receipt in this turn
+}
+
+// askPassivePeers sends the peers whose turn it is an operation that the neighbours have not made durable. A peer gets a
+// single operation until it gives a receipt, in case the real cause is a congested uplink.
+func (r *Replica) askPassivePeers(p *pendingWrite, now time.Duration, out *step.Effects) {
+	isAlone := len(r.overlay.Neighbours(p.space)) == 0 // the overlay is dialling them already
+	if p.attempts <= neighbourAttempts || isAlone || !p.entry.Strict() {
+		return
+	}
+	if r.searches[p.space] == nil {
+		r.searches[p.space] = &search{}
+	}
+	s, until := r.searches[p.space], now+searchRetries*r.cfg.Retry
+	s.peers = slices.DeleteFunc(s.peers, func(x *searchedPeer) bool { return now > x.until })
+	s.fill(r.overlay.Holders(p.space), r.cfg.Receipts+r.cfg.Spare, until)
+	r.targets = r.targets[:0]
+	for _, x := range s.peers {
+		l := r.overlay.Await(x.addr, out)
+		isOnTrial := x.wasAsked && !x.hasRoom
+		if l == nil || isOnTrial || !r.mayAskPassive(p, l) {
+			continue
+		}
+		if !x.wasAsked {
+			x.wasAsked = true
+			x.until = until
+		}
+		r.targets = append(r.targets, l)
+	}
+	r.send(p, out)
+}
+
+func (r *Replica) mayAskPassive(p *pendingWrite, l *overlay.Link) bool {
+	isPassive := l.Open(p.space) && !l.Serves(p.space)
+	return isPassive && l.Roomy() && !slices.Contains(p.from, l.Peer) && !r.seemsQueued(p, l)
+}
+
+// fill gives the turn to untried peers of a passive view, until n have it. Once all are tried, it starts over.
+func (s *search) fill(passive []step.Addr, n int, until time.Duration) {
+	if len(s.peers) >= n {
+		return
+	}
+	s.tried = slices.DeleteFunc(s.tried, func(a step.Addr) bool { return !slices.Contains(passive, a) })
+	for _, addr := range passive {
+		if len(s.peers) < n && !slices.Contains(s.tried, addr) && s.peer(addr) == nil {
+			s.peers = append(s.peers, &searchedPeer{addr: addr, until: until})
+			s.tried = append(s.tried, addr)
+		}
+	}
+	if len(s.peers) < n {
+		s.tried = s.tried[:0]
+	}
+}
+
+// peer returns the peer with an address if it has the turn, or else nil.
+func (s *search) peer(addr step.Addr) *searchedPeer {
+	for _, x := range s.peers {
+		if x.addr == addr {
+			return x
+		}
+	}
+	return nil
+}
+
+// extendTurn keeps a passive peer that has answered a request, for the operations that follow.
+func (r *Replica) extendTurn(space op.SpaceID, addr step.Addr, askedAt time.Duration) {
+	s := r.searches[space]
+	if s == nil || s.peer(addr) == nil {
+		return
+	}
+	x := s.peer(addr)
+	x.hasRoom = true
+	x.until = max(x.until, askedAt+2*neighbourAttempts*r.cfg.Retry)
+}

@@ -81,7 +81,7 @@ func (s *Shelf) Borrow(spaces []op.SpaceID, priority bool, now time.Duration, sh
 			return err
 		}
 		c.wanted = now
-		c.replaceOlderHolder()
+		c.forgetOlderHolders()
 		x.copies, s.copies = append(x.copies, c), append(s.copies, c)
 	}
 	if len(s.views) >= maxReads && len(x.copies) > 0 { // a view of local spaces does not wait

@@ -97,9 +97,28 @@ func (c *Copy) dropFetch(w *holderFetch) {
 func (c *Copy) updateFreshness() {
 	c.discountOlderHolders()
 	slices.SortStableFunc(c.fetches, func(a, b *holderFetch) int { return cmp.Compare(b.completeAsOf(), a.completeAsOf()) })
-	if n := min(2, len(c.holders)); len(c.fetches) >= n && c.fetches[n-1].completeAsOf() > c.freshAsOf {
+	if n := c.selectWitnesses(); len(c.fetches) >= n && c.fetches[n-1].completeAsOf() > c.freshAsOf {
 		c.freshAsOf, c.fetches = c.fetches[n-1].completeAsOf(), c.fetches[:n]
 	}
+}
+
+// selectWitnesses returns how many of the sorted fetches must vouch for the copy. Those are two, and it moves a holder that
+// would show an upgrade among them. Older holders alone suffice only if the space has no others.
+func (c *Copy) selectWitnesses() int {
+	updated := slices.IndexFunc(c.fetches, func(w *holderFetch) bool { return !c.mayMissUpgrade(w) })
+	if updated < 0 {
+		return len(c.holders)
+	}
+	if updated > 1 {
+		c.fetches[1], c.fetches[updated] = c.fetches[updated], c.fetches[1]
+	}
+	return min(2, len(c.holders))
+}
+
+// mayMissUpgrade reports whether a holder could be behind an upgrade without knowing it. A keeper would know, since it could
+// no longer catch up with the beacons.
+func (c *Copy) mayMissUpgrade(w *holderFetch) bool {
+	return w.older && c.Part == nil || c.isLeftBehind(w)
 }
 
 // isLeftBehind reports whether a holder's release refuses what the copy's space has written since its upgrade.
@@ -116,12 +135,19 @@ func (c *Copy) discountOlderHolders() {
 	}
 }
 
-// replaceOlderHolder makes room for the next holder if only two older ones have answered. They would never show an upgrade.
-func (c *Copy) replaceOlderHolder() {
-	isOlder := func(w *holderFetch) bool { return w.older && !w.asking }
-	if len(c.holders) > 2 && len(c.fetches) == 2 && isOlder(c.fetches[0]) && isOlder(c.fetches[1]) {
-		c.dropFetch(c.fetches[1])
-	}
+// maxOlderHolders bounds the older holders that are asked again for each view.
+const maxOlderHolders = 8
+
+// forgetOlderHolders drops the older holders beyond that bound. The search for an updated one goes on with the next.
+func (c *Copy) forgetOlderHolders() {
+	older := 0
+	c.fetches = slices.DeleteFunc(c.fetches, func(w *holderFetch) bool {
+		if !w.older || w.asking {
+			return false
+		}
+		older++
+		return older > maxOlderHolders
+	})
 }
 
 // scheduleFetches selects the holders to ask: those that answered before, and one more when the hedge timer expires. If
@@ -157,7 +183,7 @@ func (c *Copy) hasUnconfirmed() bool {
 // hasSingleResponse reports whether some holder has sent its last page since the given time, and none has said since
 // then that it has more.
 func (c *Copy) hasSingleResponse(since time.Duration) bool {
-	return slices.ContainsFunc(c.fetches, func(w *holderFetch) bool { return w.endedAt >= since && !c.isLeftBehind(w) }) &&
+	return slices.ContainsFunc(c.fetches, func(w *holderFetch) bool { return w.endedAt >= since && !c.mayMissUpgrade(w) }) &&
 		!slices.ContainsFunc(c.fetches, func(w *holderFetch) bool { return w.moreAt >= since })
 }
 

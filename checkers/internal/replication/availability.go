@@ -159,6 +159,7 @@ func (a *Availability) Verdict(end sim.End) sim.Verdict {
 	if a.Truth.Node.Shelf > 0 {
 		summary = append(summary, a.remote.compared,
 			fmt.Sprintf("queries recomputed; no host stores more than %.1f %% of the graph", a.largestShare(s, end.View)))
+		a.checkCachedHeads()
 		a.Metric("copies up to date though a holder lies", float64(a.remote.freshDespiteByzantine), "")
 		a.Metric("priority subgraphs up to date", float64(a.remote.freshSubgraphs), "")
 		a.Metric("priority subgraphs stale, with all that was in reach", float64(a.remote.staleSubgraphs), "")

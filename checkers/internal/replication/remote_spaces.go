@@ -25,6 +25,8 @@ type remoteSpaces struct {
 	booted  map[decode.Key][]time.Duration // by space: when its holders restarted
 	down    container.Bitset               // hosts that are down
 
+	unexplained []cachedHead // of the caches that were not sound at a sample
+
 	sampler   container.Sampler // of the queries to recompute
 	untrusted container.Sampler // of the queries that Byzantine replicas may have answered
 
@@ -150,7 +152,7 @@ func (a *Availability) checkFullCopy(x *attempt, k *model.OpSet) (owed bool) {
 	} else {
 		a.props.completeAnswers.Skip("marked stale")
 	}
-	return a.servesInTime(x, near, all, pages(k.Space), 0)
+	return a.servesInTime(x, a.mayVouch(x, near), all, pages(k.Space), 0) || a.allServeInTime(x, k.Space, near, all)
 }
 
 // reachable returns the servers that a host could reach throughout the round of its request.
@@ -237,15 +239,21 @@ func (a *Availability) checkComplete(x *attempt, k *model.OpSet, excuse *report.
 		return owed
 	}
 	had := a.remote.spread[missing.ID].all
-	excuse = cmp.Or(excuse, a.props.excuses.restarted.If(missing.At <= booted), a.props.excuses.retired.If(a.mayHideUpgrade(x, k, had)))
-	a.props.completeAnswers.FailUnless(excuse, x.violation(x.RepliedAt).Ops(missing.ID),
+	var known *truth.KnownGap
+	isMisled := a.mayHideUpgrade(x, k, had)
+	if isWhole := mayLag == nil; isMisled && isWhole && a.mustDoubtOldHolders(x, k.Space) {
+		isMisled = false
+		known = truth.GapIn(a.Truth.Host(x.Host), x.Life, truth.TrustsOldHolders)
+	}
+	excuse = cmp.Or(excuse, a.props.excuses.restarted.If(missing.At <= booted), a.props.excuses.retired.If(isMisled))
+	a.props.completeAnswers.FailUnless(excuse, x.violation(x.RepliedAt).Ops(missing.ID).Known(known),
 		"host %d answered request %d, made at %v, without operation %s, which all honest replicas had at %v (marked stale: %t)",
 		x.Host, x.ID, x.At, missing, had, x.answer.Stale)
 	return owed
 }
 
 // mayHideUpgrade reports whether an answer may come from retired holders alone, and so lack an operation that the others
-// had at some time after an upgrade. A host that has not seen the upgrade cannot know that those holders are behind.
+// had at some time after an upgrade.
 func (a *Availability) mayHideUpgrade(x *attempt, k *model.OpSet, had time.Duration) bool {
 	if a.Truth.WasRetired(x.Host, x.At, x.RepliedAt) {
 		return true
@@ -321,70 +329,4 @@ func (a *Availability) setsOfHeads(heads []decode.Key) (parts []*model.OpSet, so
 		k.Lacks = k.Erasures().Lacks()
 	}
 	return parts, true
-}
-
-// checkCache checks that a host's cached copies of remote spaces and priority subgraphs are admissible, and returns
-// their volume.
-func (a *Availability) checkCache(at time.Duration, v sim.View, h sim.HostID) (cached model.OpVolume) {
-	for _, query := range [...]string{step.InspectShelf, step.InspectParts} {
-		var heads []decode.Key
-		if answer := v.Inspect(h, query); len(answer) > 0 {
-			for id := range slices.Chunk(answer[1:], len(decode.Key{})) {
-				heads = append(heads, decode.ToKey(id))
-			}
-		}
-		parts, sound := a.setsOfHeads(heads)
-		if a.props.admissibleCache.Check(); !sound {
-			a.props.admissibleCache.Fail(report.At(at, h), "host %d cached inadmissible operations of a remote space", h)
-		}
-		for _, k := range parts {
-			for _, o := range k.Ops {
-				cached.Add(o)
-			}
-			if query == step.InspectParts {
-				cached.Bytes -= a.omittedBytes(k)
-			}
-		}
-	}
-	return cached
-}
-
-// Sample implements sim.Checker. It checks that a host with no waiting view keeps its cache within the quota.
-func (a *Availability) Sample(at time.Duration, v sim.View) {
-	var viewers, busy container.Bitset
-	for _, x := range a.attempts {
-		if x.Kind == "view_across" && !x.HostDown {
-			if viewers.Add(int(x.Host)); x.FirstStatus == 0 {
-				busy.Add(int(x.Host))
-			}
-		}
-	}
-	for _, h := range viewers.Members() {
-		cached := a.checkCache(at, v, sim.HostID(h))
-		if busy.Has(h) && cached.Bytes > a.Truth.Node.Shelf {
-			a.props.cacheQuota.Skip("view waiting")
-		} else if a.props.cacheQuota.Check(); cached.Bytes > a.Truth.Node.Shelf {
-			a.props.cacheQuota.Fail(report.At(at, sim.HostID(h)).Want("at most %d bytes", a.Truth.Node.Shelf).Got("%d", cached.Bytes),
-				"host %d cached more of remote spaces than its quota allows", h)
-		}
-	}
-}
-
-// largestShare returns the largest percentage of all operations that one host replicates or caches.
-func (a *Availability) largestShare(s *model.Snapshot, v sim.View) float64 {
-	has, all := make([]int, v.Hosts()+1), 0
-	for _, k := range s.Replicas {
-		if has[k.Host] == 0 {
-			has[k.Host] = a.checkCache(s.At, v, k.Host).Ops
-		}
-		if k.Set != nil {
-			has[k.Host] += k.Set.Size()
-		}
-	}
-	for _, sp := range a.Spaces {
-		all += len(sp.StoredOps())
-	}
-	most := report.Percent(slices.Max(has), all)
-	a.Metric("greatest share of the graph at one host", most, "%")
-	return most
 }

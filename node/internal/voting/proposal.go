@@ -120,7 +120,7 @@ func (v *Voter) keyAt(peer step.Addr) (key op.Key, known bool) {
 	switch {
 	case voter >= 0:
 		return v.tip.Voters.Members[voter].Key, true
-	case v.heard[peer] != nil:
+	case v.hasIntroduced(peer):
 		return v.heard[peer].Key, true
 	}
 	return key, false

@@ -21,7 +21,7 @@ type record struct {
 	Term   uint64          `cbor:"0,keyasint"` // of the last forced checkpoint below the votes
 	Forced op.CheckpointID `cbor:"1,keyasint"` // its id
 	Votes  Votes           `cbor:"2,keyasint"`
-	Nonce  *[16]byte       `cbor:"3,keyasint,omitempty"` // of a Candidate, whose record has nothing else
+	Nonce  *[16]byte       `cbor:"3,keyasint,omitempty"` // of a beacon that is no voter yet, whose record has nothing else
 }
 
 // recordAbove returns the record of a voter that has not voted on a checkpoint's successor.
@@ -29,7 +29,7 @@ func recordAbove(p *finality.Point) record {
 	return record{Term: p.Forced().Term, Forced: p.Forced().ID, Votes: Votes{Previous: p.Election(), Height: p.Height + 1}}
 }
 
-// compare orders records by the checkpoint that they are about. A voter never returns to an earlier one.
+// compare orders records by the checkpoint that they are about. Within a term, a voter never returns to an earlier one.
 func (r record) compare(other record) int {
 	return cmp.Or(
 		cmp.Compare(r.Term, other.Term),

@@ -56,7 +56,9 @@ type Voter struct {
 	stored    record  // what the disk has; or empty votes for a later checkpoint, which need not be stored
 	storing   *record // in a commit
 	mustStore bool    // the disk lacks a record
+	hasRecord bool    // the disk has one, if only with a nonce
 	retryAt   time.Duration
+	terms     terms
 
 	heard   map[step.Addr]*heard // of the voters and the beacons of the newest placement
 	urgent  []urgentEntry        // entries that should be certified at once
@@ -99,6 +101,8 @@ type height struct {
 func New(cfg Config, first bool, disk []step.Record) *Voter {
 	v := &Voter{cfg: cfg, heard: map[step.Addr]*heard{}, dirty: true}
 	stored, found := findRecord(disk, cfg.Log.ID)
+	v.hasRecord = found
+	v.terms.left = map[op.CheckpointID]record{}
 	if stored.Nonce != nil {
 		v.cfg.Nonce = *stored.Nonce
 		stored, found = record{}, false
@@ -170,6 +174,10 @@ func (v *Voter) Committed(in *step.Committed, now step.Now) {
 		v.retryAt = now.Mono + timing.Retry
 		return
 	}
+	v.hasRecord = true
+	if written.Nonce != nil || written.Forced != v.stored.Forced {
+		return
+	}
 	v.mustStore = false
 	if written.compare(v.stored) >= 0 {
 		v.stored = written
@@ -188,7 +196,7 @@ func (v *Voter) Advance(now step.Now, out *step.Effects) (wakeAt time.Duration) 
 	v.dirty = false
 	v.wakeAt = 0
 	for _, e := range v.cfg.Log.Entries[v.seen.admitted:] {
-		if e.Op.IsRights() {
+		if e.Op.IsRights() || e.Op.Certified != nil {
 			v.hurry(e.Index, 0)
 		}
 	}
@@ -203,7 +211,7 @@ func (v *Voter) Advance(now step.Now, out *step.Effects) (wakeAt time.Duration) 
 		v.run()
 	}
 	v.store()
-	if running || v.mustIntroduce() {
+	if running || v.mustIntroduce() && !v.storesNonce() {
 		v.tell(wants)
 	}
 	return v.wakeAt
@@ -229,6 +237,11 @@ func (v *Voter) enter(known *finality.Known) {
 		v.known, v.tip = known, tip // a concurrent upgrade counts now, and the votes go on
 		return
 	}
+	if v.isBoundToForce(known) {
+		v.known = known
+		return
+	}
+	v.changeTerm(tip)
 	hasNonce := func(p *finality.Point) bool { return slices.Contains(p.Nonces, v.cfg.Nonce) }
 	if v.forgotten && slices.ContainsFunc(tip.Since(v.tip), hasNonce) {
 		v.forgotten = false
@@ -304,6 +317,9 @@ func (v *Voter) decide() {
 
 // store commits the votes that the disk lacks.
 func (v *Voter) store() {
+	if v.seen.stored < v.terms.returnedAt {
+		return
+	}
 	next := v.stored
 	if v.ballot != nil {
 		next.Votes = v.ballot.own

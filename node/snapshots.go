@@ -5,6 +5,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/stamps"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
@@ -14,11 +15,7 @@ import (
 
 // A snapshot of a space's graph is cached whenever its log has grown by a quarter, so that all snapshots together cost
 // at most five times the last one.
-const (
-	snapshotPrefix = "state/" // of the cache key; the space's id follows
-	minGrowth      = 256      // operations between two snapshots
-	longText       = 256      // characters; a shorter text is replayed instead of saved
-)
+const snapshotPrefix = "state/" // of the cache key; the space's id follows
 
 // lenses returns the lenses of the node's schema.
 func (n *Node) lenses() lens.Set { return module.RouterOf(n).Lenses(n.cfg.Kernel.Schema) }
@@ -61,7 +58,8 @@ func (n *Node) loadGraph(l *journal.Log) *graph.Graph {
 
 // snapshotDue reports whether a log needs a new snapshot. A sealed one never does: it would put plaintext on the disk.
 func (n *Node) snapshotDue(l *journal.Log) bool {
-	return l.Count()-n.snapshotSize[l] >= max(minGrowth, n.snapshotSize[l]/4) && !module.Sealed(l)
+	growth := l.Count() - n.snapshotSize[l]
+	return growth >= n.snapshotSize[l]/4 && !module.Sealed(l) && n.limits.Reaches(limits.SnapshotThresholdLimit, growth)
 }
 
 // scheduleCaches schedules writeCaches if it has work to do.
@@ -81,7 +79,7 @@ func (n *Node) writeCaches() {
 			continue
 		}
 		n.snapshotSize[l] = l.Count()
-		if saved := n.graphs[l].Save(l.Heads(), longText); saved != nil {
+		if saved := n.graphs[l].Save(l.Heads(), n.limits.Of(limits.SnapshotThresholdLimit)); saved != nil {
 			n.journal.Cache(snapshotPrefix+l.ID.String(), saved, n.out)
 		}
 	}

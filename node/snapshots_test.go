@@ -8,9 +8,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
+
+const minGrowth = limits.SnapshotThreshold
 
 // regular returns a peer that has written the given number of operations, half of them messages and half edits of one
 // text, and has restarted once since.

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -21,9 +22,8 @@ import (
 // record with no operation left is deleted. One flipped bit can destroy the rest of a pack, which is then fetched from
 // peers again.
 const (
-	packOps        = 256       // operations per pack
-	packBytes      = 128 << 10 // their size before packing; a single operation may exceed it
-	minPackRecords = 16        // fewer records than this are not compacted
+	packOps   = 256       // operations per pack
+	packBytes = 128 << 10 // their size before packing; a single operation may exceed it
 )
 
 // stored is an operation on disk, with the number of its record.
@@ -133,7 +133,8 @@ func (j *Journal) planCompaction(s *recovery) {
 		slices.Sort(records)
 		records = slices.Compact(records)
 		lists := slices.Collect(packBatches(ops))
-		if len(records) < max(d.minRecords, 2*len(lists)) { // too few records, or large ones that packing would not shrink
+		shrinks := len(records) >= 2*len(lists) // large records would not
+		if !shrinks || !j.limits.Reaches(limits.CompactionThresholdLimit, len(records)) {
 			continue
 		}
 		for _, r := range records[len(lists):] {

@@ -70,7 +70,6 @@ type disk struct {
 	damaged      int             // number of damaged records found at boot
 	orphans      []*op.Operation // this device's operations found at boot with ancestors missing
 	packs        map[uint32]int  // size in bytes of the pack in each slot
-	minRecords   int             // minPackRecords, except in tests
 	sharedSlots  []uint32        // slots in which concurrent writers left both a pinned and an unpinned record
 	evictedPacks []string        // keys of evicted packs, until a commit that deletes them completes
 	packsDeleted int             // number of evicted packs whose deletion has completed

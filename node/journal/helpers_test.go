@@ -123,6 +123,8 @@ type host struct {
 	window time.Duration
 }
 
+const minPackRecords = limits.CompactionThreshold
+
 func newHost(t testing.TB, store *op.Store, who uint64) *host {
 	h := &host{t: t, store: store, who: newPerson(who), disk: map[string][]byte{}}
 	h.boot()
@@ -142,7 +144,7 @@ func (h *host) boot() (notes []string) {
 		h.l.buffer.limits = waitingLimit(h.most) // before recovery, which also buffers operations with lost parents
 	}
 	if h.few > 0 {
-		h.j.disk.minRecords = h.few
+		h.j.limits = limits.Lower(map[string]int{"compaction.threshold": h.few})
 	}
 	boot := &step.Boot{Life: uint32(h.life), Entropy: [32]byte{h.life, op.KeyOf(h.who.device)[0]}}
 	for k, v := range h.disk {

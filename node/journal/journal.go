@@ -79,7 +79,7 @@ type Proof struct{ A, B op.ID }
 // New returns a journal that has no spaces and has not booted.
 func New(cfg Config, judge Judge, signer Signer) *Journal {
 	return &Journal{store: cfg.Store, limits: cfg.Limits, authorizer: judge, signer: signer, blamed: map[op.Key]Proof{},
-		disk: disk{minRecords: minPackRecords, layout: newLayout(cfg)}}
+		disk: disk{layout: newLayout(cfg)}}
 }
 
 // Found adds a space, given its genesis. Call it before Boot, which admits the genesis without authorizing it. If the

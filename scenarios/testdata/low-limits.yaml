@@ -25,3 +25,5 @@ node:
     reconcile_wanted: 1
     replica_debts: 1
     quorum_writes: 1
+    snapshot_threshold: 1
+    compaction_threshold: 2

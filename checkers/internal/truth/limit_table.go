@@ -10,6 +10,8 @@ const (
 	BootPage
 	MigrationRecords
 	MigrationStepMS
+	SnapshotThreshold
+	CompactionThreshold
 
 	TabLinks
 	SideLinks
@@ -103,6 +105,9 @@ func limitRows() [limitCount]limitRow {
 		BootPage:         {"boot.page", 512, 16, 8192},
 		MigrationRecords: {"migration.step-records", 32, 8, 512},
 		MigrationStepMS:  {"migration.step-ms", 100, 1, 1000},
+
+		SnapshotThreshold:   {"snapshot.threshold", 256, 1, 65_536},
+		CompactionThreshold: {"compaction.threshold", 16, 1, 4096},
 
 		TabLinks:          {"overlay.links", 250, 200, 500},
 		SideLinks:         {"overlay.side-links", 40, 16, 100},

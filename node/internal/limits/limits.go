@@ -16,6 +16,12 @@ const (
 	MigrationRecords = 32      // records that one step of a migration copies
 )
 
+// Snapshots and compaction.
+const (
+	SnapshotThreshold   = 256 // least operations between two snapshots, and least characters of a text that is saved and not replayed
+	CompactionThreshold = 16  // least records that a boot compacts
+)
+
 // Connections.
 const (
 	TabLinks          = 250     // connections of a tab
@@ -113,6 +119,8 @@ func All() map[string]int {
 		"boot.page":              BootPage,
 		"migration.step-records": MigrationRecords,
 		"migration.step-ms":      int(timing.MigrationStep.Milliseconds()),
+		"snapshot.threshold":     SnapshotThreshold,
+		"compaction.threshold":   CompactionThreshold,
 
 		"overlay.links":            TabLinks,
 		"overlay.side-links":       SideLinks,

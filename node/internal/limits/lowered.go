@@ -15,6 +15,8 @@ const (
 	KeptTasksLimit
 	BusyWorkersLimit
 	QueuedJobsLimit
+	SnapshotThresholdLimit
+	CompactionThresholdLimit
 
 	settableCount
 )
@@ -42,6 +44,10 @@ func (s Settable) declaration() (name string, value int) {
 		return "tasks.busy-workers", BusyWorkers
 	case QueuedJobsLimit:
 		return "tasks.assigned", QueuedJobs
+	case SnapshotThresholdLimit:
+		return "snapshot.threshold", SnapshotThreshold
+	case CompactionThresholdLimit:
+		return "compaction.threshold", CompactionThreshold
 	}
 	panic("limits: not a settable limit")
 }
@@ -88,6 +94,9 @@ func (l *Lowered) Allows(s Settable, count int) bool {
 	}
 	return false
 }
+
+// Reaches reports whether a count has reached a threshold. As with Allows, test other conditions first.
+func (l *Lowered) Reaches(s Settable, count int) bool { return !l.Allows(s, count+1) }
 
 // Report calls reached for each lowered limit that has been reached and not yet reported.
 func (l *Lowered) Report(reached func(name string, value int)) {

@@ -23,6 +23,8 @@ type NodeLimits struct {
 	TasksKept              int `yaml:"tasks_kept,omitempty"`              // finished private tasks that a requester keeps
 	TasksBusyWorkers       int `yaml:"tasks_busy_workers,omitempty"`      // busy workers at which a requester starts no further task
 	TasksAssigned          int `yaml:"tasks_assigned,omitempty"`          // jobs of others that a worker queues
+	SnapshotThreshold      int `yaml:"snapshot_threshold,omitempty"`      // least operations between two snapshots, and least characters of a text in one
+	CompactionThreshold    int `yaml:"compaction_threshold,omitempty"`    // least records that a boot compacts
 }
 
 // LimitField is one field of a NodeLimits.
@@ -44,6 +46,8 @@ func LimitFields(l *NodeLimits) []LimitField {
 		{"tasks.kept", &l.TasksKept},
 		{"tasks.busy-workers", &l.TasksBusyWorkers},
 		{"tasks.assigned", &l.TasksAssigned},
+		{"snapshot.threshold", &l.SnapshotThreshold},
+		{"compaction.threshold", &l.CompactionThreshold},
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/all"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/holdings"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
 )
 
@@ -62,3 +63,6 @@ func ProseFields() map[string][]ProseField {
 	}
 	return fields
 }
+
+// IsSearchable reports whether a text is rare enough for the checkers to search for it in what hosts store and send.
+func IsSearchable(text string) bool { return holdings.MarksOf(text) != nil }

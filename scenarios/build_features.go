@@ -51,7 +51,7 @@ func usesCourses(s sim.Script) bool {
 
 // mayRunTasks reports whether a client may start a private task or an agent. An unknown kind of client may.
 func mayRunTasks(s sim.Script) bool {
-	return !isProbe(s) && !slices.Contains([]string{"chat", "graph", "compute", "roles", "quorum", "across", "passes", "typing", "outline", "broadcasts", "history", "races", "upgrade", "membership", "finality"}, s.Kind)
+	return !isProbe(s) && !slices.Contains([]string{"chat", "graph", "compute", "roles", "quorum", "across", "passes", "typing", "outline", "broadcasts", "history", "races", "upgrade", "membership", "finality", "contests"}, s.Kind)
 }
 
 // worksIn reports whether a client of the workload "apps" or "collisions" uses an application.

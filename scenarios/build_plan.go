@@ -100,6 +100,9 @@ func (b *builder) scripts(seed sim.Seed) ([]sim.Script, error) {
 		} else if err != nil {
 			errs = append(errs, fmt.Errorf("work[%d] (%s): %w", i, w.Kind(), err))
 		}
+		if s.Searchable {
+			workload.MakeSearchable(scripts)
+		}
 		d.all, d.byWorkload = append(d.all, scripts...), append(d.byWorkload, scripts)
 	}
 	steps, err := b.stepScripts()

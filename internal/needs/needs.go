@@ -55,6 +55,7 @@ const (
 	Referees       Feature = "tasks that validators check"
 	LongJobs       Feature = "jobs of many steps"
 	Inference      Feature = "inference jobs"
+	NewestCharter  Feature = "newest charter from the start"
 	LostDisk       Feature = "lost disk"
 	LargeQuorum    Feature = "quorums of three"
 	DeviceJobs     Feature = "jobs that run on a device"

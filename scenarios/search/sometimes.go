@@ -35,7 +35,7 @@ var version3Goals = sync.OnceValue(func() []moment { return goalsOf(3) })
 
 // goalsOf lists the coverage goals of a generator from version 3 on.
 func goalsOf(version int) []moment {
-	all := sometimes(generate.FaultsAfter(version))
+	all := sometimes(append(generate.FaultsAfter(version), generate.LimitsAfter(version)...))
 	for _, action := range generate.Actions(version) {
 		goal := actionGoal(action)
 		if !slices.ContainsFunc(all, func(m moment) bool { return m.name == goal.name }) {
@@ -111,7 +111,9 @@ func sometimes(omitted []string) []moment {
 	}
 	if !slices.Contains(omitted, loweredLimits) {
 		for _, f := range spec.LimitFields(&spec.NodeLimits{}) {
-			happens("limit "+f.Name+" is reached", "limit: "+f.Name)
+			if !slices.Contains(omitted, f.Name) {
+				happens("limit "+f.Name+" is reached", "limit: "+f.Name)
+			}
 		}
 	}
 	happens("an operation is refused", "refused:")

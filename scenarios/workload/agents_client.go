@@ -130,7 +130,7 @@ func (c *agentClient) findThread(h *sim.Hands, view []byte) {
 		if len(t.Messages) > 0 {
 			c.foreign = t.Messages[0].Message
 		}
-		if c.thread == nil && t.Title == c.topic.title {
+		if c.thread == nil && c.isTopic(t.Title) {
 			c.thread = t.Thread
 		}
 	}
@@ -214,4 +214,9 @@ func (c *agentClient) countOutput(h *sim.Hands, output []byte) {
 	} else {
 		h.Count("searches whose best hit is on another topic", 1)
 	}
+}
+
+// isTopic reports whether a thread has the title of the client's topic, to which a token may have been added.
+func (c *agentClient) isTopic(title string) bool {
+	return title == c.topic.title || c.searchable && strings.HasPrefix(title, c.topic.title)
 }

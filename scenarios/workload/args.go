@@ -3,6 +3,7 @@ package workload
 import (
 	"encoding/hex"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -114,4 +115,13 @@ func (a args) keys(name string) (all [][]byte, err error) {
 		all = append(all, key)
 	}
 	return all, nil
+}
+
+const searchableArg = "searchable"
+
+// MakeSearchable has the clients of some scripts lengthen each text that is too common for the checkers to search for.
+func MakeSearchable(scripts []sim.Script) {
+	for i := range scripts {
+		scripts[i].Args = append(slices.Clip(scripts[i].Args), sim.Arg{Name: searchableArg, Value: "yes"})
+	}
 }

@@ -26,6 +26,7 @@ type user struct {
 	delayedBoot uint32        // the boot for which signInAt was set
 	life        uint32
 	canaries    bool
+	searchable  bool              // see MakeSearchable
 	fallback    bool              // see Env.EarlyFault
 	final       float64           // see Apps.Final
 	asked       map[uint64]string // the name of each pending request
@@ -37,6 +38,7 @@ const signInDelay = 50 * time.Millisecond
 
 func newUser(a args) (user, error) {
 	u := user{asked: map[uint64]string{}, canaries: a.text("canaries") == "yes", fallback: a.text("fallback") == "yes"}
+	u.searchable = a.text(searchableArg) == "yes"
 	var err error
 	if u.identity, err = a.key("identity"); err != nil {
 		return u, err
@@ -63,6 +65,9 @@ func newUser(a args) (user, error) {
 
 // ask sends a request. If the host is down, the simulator records that and issued is false.
 func (u *user) ask(h *sim.Hands, do string, fields map[string]any) (id uint64, issued bool) {
+	if u.searchable {
+		fields = appuser.Searchable(h.Time(), do, fields)
+	}
 	m := maps.Clone(fields)
 	if m == nil {
 		m = map[string]any{}

@@ -177,6 +177,7 @@ func kinds() []kind {
 		{"finality", func() Spec { return &Finality{} }, newFinalityClient},
 		{"membership", func() Spec { return &Membership{} }, newMembershipClient},
 		{"upgrade", func() Spec { return &Upgrade{} }, newUpgradeClient},
+		{"contests", func() Spec { return &Contests{} }, newContestClient},
 	}
 }
 

@@ -15,6 +15,7 @@ import (
 // of random walks that request slots for it (SEC-2, VM-6).
 type Squatter struct {
 	Future bool `yaml:"future,omitempty"` // on those connections, offer only a protocol that no release supports
+	Focus  bool `yaml:"focus,omitempty"`  // dial only hosts 1 to 3, so that a short run exceeds their limits
 }
 
 func (*Squatter) Kind() string { return "squatter" }
@@ -24,22 +25,28 @@ func (*Squatter) Lies() []string {
 }
 
 func (s *Squatter) Seat(inner func(uint32) *node.Node, env Env) func(uint32) sim.Process {
+	addresses := uint64(addressRange)
+	if s.Focus {
+		addresses = focusedRange
+	}
 	return wrapNode(inner, env, func() strategy {
-		return &squatter{squatted: map[step.Conn]bool{}, next: uint64(env.Host), future: s.Future}
+		return &squatter{squatted: map[step.Conn]bool{}, next: uint64(env.Host), addresses: addresses, future: s.Future}
 	})
 }
 
 type squatter struct {
-	squatted map[step.Conn]bool // connections hidden from the wrapped node; true if it sends Hello on them
-	hello    []byte             // the wrapped node's Hello
-	next     uint64             // the next address to dial
-	future   bool
+	squatted  map[step.Conn]bool // connections hidden from the wrapped node; true if it sends Hello on them
+	hello     []byte             // the wrapped node's Hello
+	next      uint64             // the next address to dial
+	addresses uint64             // how many it dials in turn
+	future    bool
 }
 
 // Each second a Squatter makes this many dials, to addresses in this range, and sends this many walks.
 const (
 	dialsPerSecond = 4
 	addressRange   = 61
+	focusedRange   = 3
 	walksPerSecond = 30
 )
 
@@ -91,7 +98,7 @@ func (s *squatter) after(l *wrapper, in step.Input, out *step.Effects) {
 		}
 		for n := range dialsPerSecond {
 			s.next += 7
-			s.squatted[out.Dial(step.Addr(s.next%addressRange+1))] = n%2 == 0 && s.hello != nil
+			s.squatted[out.Dial(step.Addr(s.next%s.addresses+1))] = n%2 == 0 && s.hello != nil
 			if n%2 > 0 {
 				noteByzantine(out, "connection without a greeting", -1)
 			}

@@ -9,6 +9,9 @@ import (
 // Each strategy chooses its fields for a generated scenario, and declares what it needs. One that acts as a single member in any
 // run needs no method.
 
+// floodTime is long enough for all the rounds of a flood.
+const floodTime = 16 * time.Second
+
 // Generate implements needs.Generator.
 func (*Amnesiac) Generate(r *needs.Run) {
 	r.Require(needs.Beacons)
@@ -158,20 +161,29 @@ func (s *Sleeper) Generate(r *needs.Run) {
 // Generate implements needs.Generator.
 func (s *Squatter) Generate(r *needs.Run) {
 	s.Future = r.OneIn("future", 3)
+	s.Focus = r.Version >= 4
 }
 
 // Generate implements needs.Generator.
 func (s *Sybil) Generate(r *needs.Run) {
 	s.Of = needs.People
 	r.Attackers.Role = ""
-	r.Attackers.Count = 2
+	r.Attackers.Count = ringSize(r)
 }
 
 // Generate implements needs.Generator.
 func (s *Eclipser) Generate(r *needs.Run) {
 	s.Of = needs.Owners
 	r.Attackers.Role = ""
-	r.Attackers.Count = 2
+	r.Attackers.Count = ringSize(r)
+}
+
+// ringSize returns the number of hosts that attack others' views.
+func ringSize(r *needs.Run) int {
+	if r.Version >= 4 {
+		return 7 // more than an active view holds
+	}
+	return 2
 }
 
 // Generate implements needs.Generator.
@@ -200,6 +212,10 @@ func (s *Hoarder) Generate(r *needs.Run) {
 	switch r.Int("variant", 0, 3) {
 	case 1:
 		s.Bytes = 16 << 10
+		if r.Version >= 4 { // over the 4 MiB that a node buffers for one peer
+			s.Orphans, s.Bytes = 90, 60<<10
+			r.Last(floodTime)
+		}
 	case 2:
 		s.Refused = 200
 	case 3:
@@ -211,6 +227,9 @@ func (s *Hoarder) Generate(r *needs.Run) {
 // Generate implements needs.Generator.
 func (s *Flooder) Generate(r *needs.Run) {
 	r.Require(needs.Bandwidth)
+	if r.Version >= 4 {
+		r.Last(floodTime)
+	}
 	switch r.Int("variant", 0, 7) {
 	case 1:
 		s.Requests = true
@@ -237,6 +256,11 @@ func (s *Flooder) Generate(r *needs.Run) {
 func (s *Fragmenter) Generate(r *needs.Run) {
 	r.Exclude(needs.Signaling)
 	s.Of = needs.People
+	if r.Version >= 4 { // each leaves 2 MiB unfinished, and a node keeps 8 MiB
+		s.Of = needs.Owners
+		r.Attackers.Count = 5
+		r.Last(floodTime)
+	}
 }
 
 // Generate implements needs.Generator.

@@ -25,7 +25,8 @@ func MarksOf(text string) (marks []Mark) {
 		}
 	}
 	isPhrase := len(text) >= shortestPhrase && strings.Contains(text, " ")
-	if marks == nil && (isPhrase || len(text) >= shortestWord) {
+	isRare := len(text) >= shortestPhrase && strings.TrimFunc(text, isRareIdeograph) == ""
+	if marks == nil && (isPhrase || isRare || len(text) >= shortestWord) {
 		return []Mark{Mark(text)}
 	}
 	return marks
@@ -34,3 +35,6 @@ func MarksOf(text string) (marks []Mark) {
 func isToken(word string) bool {
 	return len(word) == tokenLetters && !strings.ContainsFunc(word, func(c rune) bool { return c < 'A' || c > 'Z' })
 }
+
+// isRareIdeograph reports whether a character is in Unicode's extension B. Three of them are as rare as a token.
+func isRareIdeograph(c rune) bool { return 0x20000 <= c && c <= 0x2A6DF }

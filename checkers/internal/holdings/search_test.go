@@ -117,6 +117,8 @@ func TestMarksOf(t *testing.T) {
 	for text, want := range map[string][]holdings.Mark{
 		"a #QWERTYUIOP b #ASDFGHJKLZ": {"QWERTYUIOP", "ASDFGHJKLZ"},
 		"the new secret":              {"the new secret"},
+		"𠀁𠀂𠀃":                         {"𠀁𠀂𠀃"},
+		"𠀁𠀂":                          nil,
 		"#general":                    nil,
 		"submit_assignment":           nil,
 	} {

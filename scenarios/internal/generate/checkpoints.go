@@ -17,7 +17,11 @@ func (x *draft) hasOldHosts() bool { return x.Has(needs.OldRelease) || x.Has(nee
 // addCheckpoints gives more runs beacons, so that over a third of all runs have checkpoints. Those are compact, so that
 // most runs stay small. Runs whose settings or kinds ask for beacons have any size.
 func (x *draft) addCheckpoints() {
-	if !x.hasOldHosts() && x.OneIn("checkpoints", 2) {
+	oneIn := 2
+	if x.Version >= 4 { // deployments have them too
+		oneIn = 3
+	}
+	if !x.hasOldHosts() && x.OneIn("checkpoints", oneIn) {
 		x.compact = x.try(func(x *draft) { x.Require(needs.Beacons) })
 	}
 }

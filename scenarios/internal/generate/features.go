@@ -97,6 +97,9 @@ func allFeatures(version int) (all []feature) {
 		all = append(all, feature{name: WorkPrefix + "membership", add: func(x *draft) { x.addWork("membership") }})
 		all = append(all, feature{name: WorkPrefix + upgradeKind, add: func(x *draft) { x.addWork(upgradeKind) }})
 	}
+	if version >= 4 {
+		all = append(all, feature{name: WorkPrefix + contestsKind, add: func(x *draft) { x.addWork(contestsKind) }})
+	}
 	if version >= 3 { // any run can have them
 		all = append(all, feature{name: WorkPrefix + "races", add: func(*draft) {}})
 	}

@@ -64,6 +64,9 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 	if version >= 3 {
 		x.addStrategyInTurn()
 	}
+	if version >= 4 {
+		x.addDeployment()
+	}
 	for _, s := range settings() {
 		if x.OneIn(string(s.feature), s.oneIn) {
 			x.try(func(x *draft) { x.addSetting(s.feature) })
@@ -99,7 +102,11 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 		x.fitDuration()
 		x.addAimedFaults()
 	}
+	if version >= 4 {
+		x.addContests()
+	}
 	s := x.scenario()
+	s.Searchable = version >= 4
 	if version >= 3 {
 		x.supplyRaces(&s)
 		x.supplyInvitations(&s)

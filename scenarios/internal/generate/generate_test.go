@@ -25,7 +25,7 @@ func TestEveryKindIsGenerated(t *testing.T) {
 		for _, feature := range generate.FeaturesOf(&s) {
 			seen[feature] = true
 		}
-		if s.Nodes <= 8 {
+		if s.Nodes <= 10 {
 			small++
 		}
 	}
@@ -44,7 +44,7 @@ func TestEveryKindIsGenerated(t *testing.T) {
 		}
 	}
 	if small < runs/2 {
-		t.Errorf("%d of %d runs have at most 8 hosts, want most", small, runs)
+		t.Errorf("%d of %d runs have at most 10 hosts, want most", small, runs)
 	}
 }
 

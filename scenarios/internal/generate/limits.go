@@ -19,6 +19,10 @@ func (x *draft) supplyLimits(s *spec.Scenario) {
 	if x.OneIn("low limits", 3) {
 		x.lowerLimits(&s.Node)
 	}
+	if x.Version >= 4 {
+		x.supplyThresholds(s)
+		x.lowerAttackedLimits(&s.Node.Limits)
+	}
 	if s.Node.Limits.TasksKept > 0 && x.OneIn("restart after evictions", 2) { // only a boot shows what they have left on the disk
 		x.restart(s, needs.Owners, s.Duration*3/4, 1)
 	}

@@ -18,12 +18,17 @@ func (x *draft) addUpgrade() {
 }
 
 // upgradesTooLate reports whether a run has an upgrade, and a kind that needs charter version 3 from the start. Those are the
-// kinds that generator 2 lacks.
+// kinds that generator 2 lacks, except contests.
 func (x *draft) upgradesTooLate() bool {
 	if !slices.Contains(x.Work, upgradeKind) {
 		return false
 	}
-	isNew := func(kind string) bool { return kind != upgradeKind && !slices.Contains(workloadKinds(), kind) }
+	if x.Has(needs.NewestCharter) {
+		return true
+	}
+	isNew := func(kind string) bool {
+		return kind != upgradeKind && kind != contestsKind && !slices.Contains(workloadKinds(), kind)
+	}
 	return slices.ContainsFunc(x.Work, isNew) || x.strategy != nil && !slices.Contains(strategyKinds(), x.strategy.Kind())
 }
 

@@ -23,7 +23,7 @@ func (x *draft) supplyLastingFaults(s *spec.Scenario) {
 	}
 	peersOneIn := 14
 	if toleratesBeaconLoss(s) && x.OneIn("lasting fault of a beacon", 4) {
-		x.addLastingFault(s, x.splitOffBeacon(s))
+		x.addLastingFault(s, x.splitOffBeacon(s, outsideBeaconGroup))
 		peersOneIn = 3
 	}
 	if x.OneIn("lasting fault of peers", peersOneIn) {
@@ -41,18 +41,18 @@ func toleratesBeaconLoss(s *spec.Scenario) bool {
 }
 
 // splitOffBeacon moves the first or the last beacon of the placement to a group of its own, whose name it returns.
-func (x *draft) splitOffBeacon(s *spec.Scenario) string {
+func (x *draft) splitOffBeacon(s *spec.Scenario, name string) string {
 	others := groupNamed(s, needs.BeaconGroup)
 	others.Count--
-	addHostLike(s, *others, outsideBeaconGroup)
-	on := slices.Insert([]string{needs.BeaconGroup}, x.Int("position", 0, 1), outsideBeaconGroup)
+	addHostLike(s, *others, name)
+	on := slices.Insert([]string{needs.BeaconGroup}, x.Int("position", 0, 1), name)
 	s.Placements[0].On = on
 	for i := range s.Charters {
 		if len(s.Charters[i].Timekeepers) > 0 {
 			s.Charters[i].Timekeepers = on
 		}
 	}
-	return outsideBeaconGroup
+	return name
 }
 
 func addHostLike(s *spec.Scenario, g spec.Group, name string) {

@@ -1,9 +1,9 @@
 about: Checkpoints are dated a minute back, and voters accept that.
 file: node/internal/voting/proposal.go
-find: "TimeMS: v.medianClock(),"
-replace: "TimeMS: v.medianClock() - 60_000,"
+find: "TimeMS: v.proposedTime(),"
+replace: "TimeMS: max(v.tip.TimeMS, v.present().earliest-60_000),"
 also:
-  - file: node/internal/voting/proposal.go
+  - file: node/internal/voting/clocks.go
     find: tolerance := clockTolerance.Milliseconds()
     replace: tolerance := 20 * clockTolerance.Milliseconds()
 scenario: checkpoints

@@ -36,8 +36,7 @@ func Force(log *journal.Log, index *finality.Index, beacons []Introduction, quor
 	if c.Next.IsZero() {
 		return d, false
 	}
-	slices.Sort(clocks)
-	c.TimeMS = clocks[(len(clocks)-1)/2]
+	c.TimeMS = forcedTime(log, index, clocks)
 	return draftOf(&c), true
 }
 

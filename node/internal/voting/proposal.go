@@ -15,7 +15,6 @@ import (
 
 const (
 	maxUrgent      = 64               // entries that a voter remembers as urgent; any checkpoint covers others too
-	clockTolerance = 5 * time.Second  // between a proposal's time and the voters' clocks
 	maxErasureWait = 10 * time.Minute // between two looks at the clocks while an erasure is scheduled
 )
 
@@ -73,18 +72,13 @@ func (v *Voter) isErasureDue() bool {
 	if v.cfg.Erasure == nil || v.cfg.Erasure() == 0 {
 		return false
 	}
-	waitMS := min(v.cfg.Erasure()-v.medianClock(), maxErasureWait.Milliseconds())
+	waitMS := min(v.cfg.Erasure()-v.leastTime(), maxErasureWait.Milliseconds())
 	return waitMS <= 0 || v.reached(v.now.Mono+time.Duration(waitMS)*time.Millisecond)
 }
 
 // erases reports whether a checkpoint erases something.
 func (v *Voter) erases(c *op.Checkpoint) bool {
 	return v.cfg.Erasure != nil && v.cfg.Erasure() != 0 && v.cfg.Erasure() <= c.TimeMS
-}
-
-func (v *Voter) medianClock() int64 {
-	clocks := v.clocks()
-	return clocks[(len(clocks)-1)/2]
 }
 
 func (v *Voter) peerWantsCheckpoint() bool {
@@ -158,23 +152,13 @@ func votersOf(members []op.Voter, quorum int) op.Voters {
 	return op.Voters{Members: members, Quorum: quorum}
 }
 
-// clocks returns the present time by the clocks of the voters that this one has heard, itself too, ascending.
-func (v *Voter) clocks() []int64 {
-	clocks := []int64{v.now.Wall.Milliseconds()}
-	for _, m := range v.tip.Voters.Members {
-		h := v.heard[m.Addr]
-		if h != nil && m.Addr != v.cfg.Self {
-			clocks = append(clocks, h.ClockMS+(v.now.Mono-h.at).Milliseconds())
-		}
-	}
-	slices.Sort(clocks)
-	return clocks
-}
-
 func (v *Voter) draft(round uint64) *op.Checkpoint {
+	if round == 0 && v.awaitsClocks() {
+		return nil
+	}
 	c := &op.Checkpoint{
 		Height: v.tip.Height + 1, Previous: v.tip.ID,
-		Heads: openHeads(v.cfg.Log, v.cfg.Index), TimeMS: v.medianClock(), Nonces: v.nonces(),
+		Heads: openHeads(v.cfg.Log, v.cfg.Index), TimeMS: v.proposedTime(), Nonces: v.nonces(),
 	}
 	hasOpen := v.cfg.Index.HasOpen()
 	if round%2 == 0 || !hasOpen { // if the voters disagree about their successors, the other rounds still certify work
@@ -189,16 +173,6 @@ func (v *Voter) draft(round uint64) *op.Checkpoint {
 func (v *Voter) approves(c *op.Checkpoint) bool {
 	hasWork := v.cfg.Index.HasOpen() || v.hasVotersWork() || v.erases(c)
 	return hasWork && v.isPlausibleTime(c.TimeMS) && (c.Next.IsZero() || v.followsPlacement(c.Next))
-}
-
-// isPlausibleTime reports whether a time lies between the clocks of two honest voters, within a tolerance.
-func (v *Voter) isPlausibleTime(ms int64) bool {
-	clocks, byzantine := v.clocks(), tolerated(v.tip.Voters)
-	if len(clocks) <= 2*byzantine {
-		return false
-	}
-	tolerance := clockTolerance.Milliseconds()
-	return clocks[byzantine]-tolerance <= ms && ms <= clocks[len(clocks)-1-byzantine]+tolerance
 }
 
 // followsPlacement reports whether some voters are beacons of the newest placement, with their keys and its quorum.

@@ -16,10 +16,9 @@ import (
 
 // Timing of the votes.
 const (
-	maxRoundTimeout = 8 * timing.VoteRound
-	maxRepeat       = 8 * timing.VoteRepeat
-	wantsLasts      = 2 * maxRepeat           // for how long a peer's wish for a checkpoint keeps this voter going
-	standInDelay    = 1500 * time.Millisecond // before a voter other than the proposer signs a certificate
+	maxRepeat    = 8 * timing.VoteRepeat
+	wantsLasts   = 2 * maxRepeat           // for how long a peer's wish for a checkpoint keeps this voter going
+	standInDelay = 1500 * time.Millisecond // before a voter other than the proposer signs a certificate
 )
 
 // CommitTag marks the ids of the commits of votes.
@@ -52,6 +51,9 @@ type Voter struct {
 	now step.Now
 	out *step.Effects
 
+	steady steadyClock
+	disk   diskTimer
+
 	forgotten bool
 	stored    record  // what the disk has; or empty votes for a later checkpoint, which need not be stored
 	storing   *record // in a commit
@@ -82,7 +84,8 @@ type progress struct{ admitted, stored int }
 type height struct {
 	known      *finality.Known
 	tip        *finality.Point
-	ballot     *ballot       // nil if this beacon has no vote
+	ballot     *ballot // nil if this beacon has no vote
+	enteredAt  time.Duration
 	earliestAt time.Duration // for an urgent checkpoint
 	began      bool
 	dueAt      time.Duration // when the work that it has seen needs a checkpoint; 0 while there is none
@@ -169,6 +172,7 @@ func (v *Voter) Committed(in *step.Committed, now step.Now) {
 	}
 	written := *v.storing
 	v.storing = nil
+	v.disk.end(now.Mono)
 	v.dirty = true
 	if in.Err != 0 {
 		v.retryAt = now.Mono + timing.Retry
@@ -187,6 +191,7 @@ func (v *Voter) Committed(in *step.Committed, now step.Now) {
 // Advance does any work that has become possible; call it after every input. It returns the monotonic time at which it
 // must be called again, or 0.
 func (v *Voter) Advance(now step.Now, out *step.Effects) (wakeAt time.Duration) {
+	v.steady.observe(now)
 	seen := progress{v.cfg.Log.Count(), v.cfg.Stored()}
 	isDue := v.wakeAt != 0 && now.Mono >= v.wakeAt
 	if !v.dirty && !isDue && seen == v.seen {
@@ -198,6 +203,9 @@ func (v *Voter) Advance(now step.Now, out *step.Effects) (wakeAt time.Duration) 
 	for _, e := range v.cfg.Log.Entries[v.seen.admitted:] {
 		if e.Op.IsRights() || e.Op.Certified != nil {
 			v.hurry(e.Index, 0)
+		}
+		if v.steady.hasJumped && isWitness(v.cfg.Log, e, v.tip.Voters) {
+			v.steady.confirm(now, e.Op.WallMS)
 		}
 	}
 	v.seen = seen
@@ -247,7 +255,7 @@ func (v *Voter) enter(known *finality.Known) {
 		v.forgotten = false
 		v.mustStore = true
 	}
-	v.height = height{known: known, tip: tip, earliestAt: v.beganAt + timing.CheckpointGap}
+	v.height = height{known: known, tip: tip, enteredAt: v.now.Mono, earliestAt: v.beganAt + timing.CheckpointGap}
 	v.finishUrgent()
 	next := recordAbove(tip)
 	if next.compare(v.stored) > 0 {
@@ -298,8 +306,7 @@ func (v *Voter) timeRound() {
 		v.timeoutAt = 0
 	}
 	if v.timeoutAt == 0 && b.hasQuorum() {
-		growth := time.Duration(min(b.own.Round, 64)) * timing.VoteRound / 2
-		v.timeoutAt = v.now.Mono + min(timing.VoteRound+growth, maxRoundTimeout)
+		v.timeoutAt = v.now.Mono + roundTimeout(b.own.Round, v.disk.latency())
 		v.reached(v.timeoutAt)
 	}
 }
@@ -328,6 +335,7 @@ func (v *Voter) store() {
 		return
 	}
 	v.storing = &next
+	v.disk.begin(v.now.Mono)
 	v.out.Commit(v.cfg.CommitID, true, []step.Record{next.onDisk(v.cfg.Log.ID)}, nil)
 }
 

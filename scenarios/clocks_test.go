@@ -1,0 +1,33 @@
+package scenarios_test
+
+import (
+	"path/filepath"
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+)
+
+// TestCheckpointsKeepTime runs stories in which beacons have wrong clocks or slow disks.
+func TestCheckpointsKeepTime(t *testing.T) { checkEachFile(t, "testdata/clocks/*.yaml") }
+
+// TestOtherReplicasAreAsked runs stories in which the replicas that a node asks first are full or outdated.
+func TestOtherReplicasAreAsked(t *testing.T) { checkEachFile(t, "testdata/replicas/*.yaml") }
+
+func checkEachFile(t *testing.T, pattern string) {
+	files, err := filepath.Glob(pattern)
+	if err != nil || len(files) == 0 {
+		t.Fatalf("no stories: %v", err)
+	}
+	for _, file := range files {
+		t.Run(filepath.Base(file), func(t *testing.T) {
+			s, err := scenarios.Load(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			err = scenarios.Check(s, scenarios.Settings{Seed: 1})
+			if err != nil {
+				t.Error(err)
+			}
+		})
+	}
+}

@@ -37,7 +37,7 @@ func (f *benchRounds) register(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.save, "save", "", "run several rounds and save them in `FILE` as this machine's baseline")
 	cmd.Flags().StringVar(&f.compare, "compare", "", "compare with `OTHER`: a lgos-sim binary, a git revision, or a baseline")
 	cmd.Flags().IntVar(&f.rounds, "rounds", 10, fmt.Sprintf("rounds per build for --save and --compare, at most %d", results.MaxRounds))
-	cmd.Flags().StringVar(&f.failSlower, "fail-slower", "", "exit 1 if a row is significantly slower by over `PERCENT`, as in 10%")
+	cmd.Flags().StringVar(&f.failSlower, "fail-slower", "", "exit 1 if a time or virtual delay grows by over `PERCENT`, as in 10%")
 }
 
 // enabled validates the flags and reports whether the benchmark is to be repeated.
@@ -62,15 +62,24 @@ func (f *benchRounds) enabled(cmd *cobra.Command) (bool, error) {
 		return false, errors.New("--fail-slower is for --compare: give a binary or a revision to compare with")
 	}
 	if cmd.Flags().Changed("fail-slower") {
-		share, err := quantity.Number(f.failSlower)
-		_, isPercent := quantity.CutPercent(f.failSlower)
-		isAmbiguous := !isPercent && share >= 1 // 5 may mean 5%
-		if err != nil || isAmbiguous || !(share >= 0 && share < 10) {
-			return false, fmt.Errorf("--fail-slower %s: write a percentage such as 10%%, or a fraction below 1", f.failSlower)
+		share, err := parseFailSlower(f.failSlower)
+		if err != nil {
+			return false, err
 		}
 		f.share = share
 	}
 	return is, nil
+}
+
+// parseFailSlower reads the value of --fail-slower as a share.
+func parseFailSlower(text string) (float64, error) {
+	share, err := quantity.Number(text)
+	_, isPercent := quantity.CutPercent(text)
+	isAmbiguous := !isPercent && share >= 1 // 5 may mean 5%
+	if err != nil || isAmbiguous || !(share >= 0 && share < 10) {
+		return 0, fmt.Errorf("--fail-slower %s: write a percentage such as 10%%, or a fraction below 1", text)
+	}
+	return share, nil
 }
 
 // run repeats a benchmark, saves it if asked to, and prints the comparison.
@@ -145,7 +154,8 @@ func (f *benchRounds) run(cmd *cobra.Command, benchmark string, say func(string)
 	}
 	p.row(fmt.Sprintf("%-7s ", benchmark), fmt.Sprintf("%s, against %s: %s, load %.1f", c.After, c.Before, how, now.Load))
 	fmt.Fprint(p, &c)
-	if slower := c.SlowerThan(f.share); f.failSlower != "" && len(slower) > 0 {
+	slower := append(c.SlowerThan(f.share), bench.LongerDelays(before, now.Rows, f.share)...)
+	if f.failSlower != "" && len(slower) > 0 {
 		return exit{exitFail, fmt.Sprintf("slower by more than %s: %s", f.failSlower, strings.Join(slower, ", "))}
 	}
 	return nil

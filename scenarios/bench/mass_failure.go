@@ -34,7 +34,7 @@ func recoveryMetrics(reliability results.Series, failure results.Seconds, p perc
 	last := reliability.Y[from+(len(reliability.Y)-from)*2/3:]
 	metrics = append(metrics, results.Metric{Name: "reliability once mended", Value: stat.Mean(last, nil), Unit: "%"})
 	if i := slices.IndexFunc(reliability.Y[from:], func(y float64) bool { return y >= healedPercent }); i >= 0 {
-		metrics = append(metrics, results.Metric{Name: "healing time", Value: time.Duration(reliability.At[from+i] - failure).Seconds(), Unit: "s"})
+		metrics = append(metrics, results.Metric{Name: healingMetric, Value: time.Duration(reliability.At[from+i] - failure).Seconds(), Unit: "s"})
 	}
 	return metrics
 }

@@ -54,7 +54,7 @@ func (t *GossipTable) measures() (out []results.Measure) {
 		out = append(out, count(name+"events", "", "lower", float64(r.Events)))
 		for _, m := range r.Figures {
 			if slices.Contains(r.LowerBounds, m.Name) { // no bound is better than another, or comparable with a time
-				out = append(out, count(name+m.Name+" (lower bound)", m.Unit, "", m.Value))
+				out = append(out, count(name+m.Name+lowerBoundSuffix, m.Unit, "", m.Value))
 				continue
 			}
 			out = append(out, count(name+m.Name, m.Unit, betterDirection(m), m.Value))

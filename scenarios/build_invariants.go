@@ -14,16 +14,25 @@ const leftOutWhy = " left out, because the run checks only invariants"
 
 // countedAssertions returns the assertions that the run checks.
 func (b *builder) countedAssertions() []Assertion {
-	if !spec.ChecksOnlyInvariants(b.settings.Set) {
+	if !b.leavesOutClaims() {
 		return b.scenario.Assert
 	}
-	return slices.DeleteFunc(script.Named(b.scenario.Assert), func(a Assertion) bool { return !a.Invariant })
+	return slices.DeleteFunc(script.Named(b.scenario.Assert), b.leavesOut)
 }
 
-// countedVerdicts returns the verdicts on steps and assertions as they count. In a run that checks only invariants,
-// they say what was left out.
+// leavesOut reports whether an assertion does not apply to the run.
+func (b *builder) leavesOut(a Assertion) bool {
+	tooLarge := a.MaxNodes > 0 && len(b.layout.hosts) > a.MaxNodes
+	return tooLarge || spec.ChecksOnlyInvariants(b.settings.Set) && !a.Invariant
+}
+
+func (b *builder) leavesOutClaims() bool {
+	return spec.ChecksOnlyInvariants(b.settings.Set) || slices.ContainsFunc(b.scenario.Assert, b.leavesOut)
+}
+
+// countedVerdicts returns the verdicts on steps and assertions as they count. They say what was left out.
 func (b *builder) countedVerdicts(verdicts []results.Verdict) []results.Verdict {
-	if !spec.ChecksOnlyInvariants(b.settings.Set) {
+	if !b.leavesOutClaims() {
 		return verdicts
 	}
 	waived := func(checker, why string) results.Verdict {
@@ -31,11 +40,16 @@ func (b *builder) countedVerdicts(verdicts []results.Verdict) []results.Verdict 
 	}
 	var counted []results.Verdict
 	steps := len(script.StepsOf(&b.config.Plan))
-	if steps > 0 {
+	because := leftOutWhy
+	switch {
+	case !spec.ChecksOnlyInvariants(b.settings.Set):
+		because = " left out, because the run exceeds max_nodes"
+		counted = slices.DeleteFunc(slices.Clone(verdicts), func(v results.Verdict) bool { return v.Checker != script.StepsChecker })
+	case steps > 0:
 		counted = append(counted, waived(script.StepsChecker, "the results of "+plural.Count(steps, "step")+leftOutWhy))
 	}
 	leftOut := len(b.scenario.Assert) - len(b.countedAssertions())
-	why := plural.Count(leftOut, "assertion") + leftOutWhy
+	why := plural.Count(leftOut, "assertion") + because
 	i := slices.IndexFunc(verdicts, func(v results.Verdict) bool { return v.Checker == script.AssertionsChecker })
 	switch {
 	case i >= 0:

@@ -120,6 +120,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 		out.Workloads = b.workloadOfEachScript()
 	}
 	out.Record = b.record(res, m)
+	addBytesStored(&out.Record, w)
 	b.addScriptVerdicts(&out.Record, res, w)
 	out.Record.Idle = b.idleParts(res, out.Record.Verdicts)
 	b.addMix(&out.Record)

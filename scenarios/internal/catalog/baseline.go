@@ -10,6 +10,7 @@ import (
 func baselineTopic() Topic {
 	return Topic{"Baseline and combined", []Entry{
 		portable(calmDay()), portable(allAtOnce()), newestOnly(deployedSystem()), newestOnly(pandemonium()), portable(canary()),
+		newestOnly(calmGossip()), newestOnly(calmCheckpoints()), newestOnly(calmTasks()),
 	}}
 }
 

@@ -37,6 +37,7 @@ type Assertion struct {
 	Groups     []string      `yaml:"groups,omitempty"`     // the groups or host numbers on which it must hold, or whose metric it reads; empty means all honest hosts
 	Space      string        `yaml:"space,omitempty"`      // the space that it reads; empty means the first that its hosts replicate
 	Invariant  bool          `yaml:"invariant,omitempty"`  // it must hold whatever the faults and the size, so it also counts when ci or sweep varies them
+	MaxNodes   int           `yaml:"max_nodes,omitempty"`  // it is left out of runs with more nodes; 0 means no limit
 
 	Query  string         `yaml:"query,omitempty"`  // a graph query, in which $name selects the element of a step
 	View   string         `yaml:"view,omitempty"`   // a request that only reads, such as view_chat

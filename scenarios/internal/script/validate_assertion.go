@@ -15,6 +15,9 @@ import (
 var assertionName = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
 
 func (v *validator) checkAssertion(a *Assertion) {
+	if a.MaxNodes < 0 {
+		v.fail("max_nodes", "%d is negative; give a number of nodes, or remove the key", a.MaxNodes)
+	}
 	if a.Name != "" && !assertionName.MatchString(a.Name) {
 		v.fail("name", "%q is not lower-case words joined by hyphens", a.Name)
 	}

@@ -31,7 +31,7 @@ const ciBudget = 10 * time.Minute
 type ciFlags struct {
 	ci.Options
 	plans, known, annotations, compare string
-	shard, base, maxMem                string
+	shard, base, maxMem, failSlower    string
 	against                            againstFlags
 }
 
@@ -59,6 +59,8 @@ printed as annotations, and the summary is appended to $GITHUB_STEP_SUMMARY.
 
 If nothing fails, the runs are compared with those of an earlier build, event for event. A
 difference is reported as "changed", with a small plan that shows it. It does not fail the job.
+Virtual delays and bytes are compared too, over many seeds of three calm scenarios, or of those that
+you name. With --fail-slower, the job fails if one is worse by more than that, with confidence.
 
 With --base, a failure of a generated run is shrunk and tried with that build at several network
 seeds. If it violates the same properties, it is reported as "older", and does not fail the job.
@@ -90,7 +92,8 @@ a vacuous or invalid run; 3 usage or setup error.`,
 	fs.StringVar(&f.plans, "plans", "", "replay the plans in `FOLDER` instead of the built-in regression plans")
 	fs.StringVar(&f.known, "known", "", "`FILE` of known failures")
 	fs.Float64Var(&f.Repeat, "repeat", 0.05, "fraction of sweep runs repeated in a second process")
-	fs.StringVar(&f.compare, "compare", "auto", "compare with `OTHER`: an lgos-sim binary, a git revision, none,\nor auto (the previous commit, if there is a budget)")
+	fs.StringVar(&f.compare, "compare", "auto", "compare with `OTHER`: an lgos-sim binary, a git revision, none,\nor auto (the previous commit, given a budget\nor --fail-slower)")
+	fs.StringVar(&f.failSlower, "fail-slower", "", "exit 1 if delays or bytes exceed OTHER's by over `PERCENT`, as in 25%")
 	fs.StringVar(&f.base, "base", "", "do not count failures of generated runs that `REV` has too:\na git revision or an lgos-sim binary")
 	fs.StringVar(&f.annotations, "annotations", "auto", "`FORMAT` of annotations: github, none,\nor auto (github if $GITHUB_ACTIONS is true)")
 	return cmd
@@ -134,6 +137,9 @@ func (f *ciFlags) test(cmd *cobra.Command, p *printer, args []string) (*ci.Repor
 		return nil, err
 	}
 	err := f.options(cmd.ErrOrStderr(), args)
+	if err == nil && cmd.Flags().Changed("fail-slower") {
+		err = f.readFailSlower()
+	}
 	if err == nil && f.plans != "" {
 		err = f.findPrograms(cmd)
 	}
@@ -176,6 +182,15 @@ func (f *ciFlags) test(cmd *cobra.Command, p *printer, args []string) (*ci.Repor
 	return ci.Run(f.Options)
 }
 
+func (f *ciFlags) readFailSlower() error {
+	if f.compare == "none" {
+		return errors.New("--fail-slower needs an earlier build: give --compare a binary, a revision or auto")
+	}
+	share, err := parseFailSlower(f.failSlower)
+	f.FailSlower = &share
+	return err
+}
+
 func (f *ciFlags) shardText() string {
 	if f.shard == "" {
 		return ""
@@ -185,7 +200,8 @@ func (f *ciFlags) shardText() string {
 
 // comparing says with what the runs are compared, if with anything. That auto finds nothing is said, and no mistake.
 func (f *ciFlags) comparing(dir string) {
-	if f.compare == "none" || f.compare == "auto" && f.Budget == 0 {
+	autoApplies := f.Budget > 0 || f.FailSlower != nil
+	if f.compare == "none" || f.compare == "auto" && !autoApplies {
 		return
 	}
 	f.Before = func(ctx context.Context) (*search.Predecessor, error) {

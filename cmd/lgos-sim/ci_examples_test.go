@@ -22,7 +22,7 @@ func TestCIExamples(t *testing.T) {
 		t.Error(err)
 	}
 	wanted := map[string][]string{
-		"github-actions.yml": {"ci", "ci --base"}, "gitlab-ci.yml": {"ci", "ci --base"}, "other-repository.yml": {"check", "ci", "engine", "sweep"},
+		"github-actions.yml": {"ci", "ci --base"}, "gitlab-ci.yml": {"ci", "ci --base"}, "other-repository.yml": {"check", "ci", "ci", "engine", "sweep"},
 	}
 	files, err := filepath.Glob(filepath.Join(dir, "*.yml"))
 	if err != nil || len(files) != len(wanted) {
@@ -93,6 +93,9 @@ func checkExampleCommand(t *testing.T, cmd *cobra.Command, workflow string) {
 	}
 	if cmd.Name() != "ci" {
 		return
+	}
+	if cmd.Flag("base").Changed && !cmd.Flag("fail-slower").Changed {
+		t.Error("the ci of a pull request lacks --fail-slower")
 	}
 	_, err := os.Stat(filepath.Join("..", "..", cmd.Flag("known").Value.String()))
 	if err == nil && cmd.Flag("shard").Changed {

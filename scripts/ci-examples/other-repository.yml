@@ -46,12 +46,20 @@ jobs:
           git fetch --quiet --depth 1 origin "$GITHUB_BASE_REF"
           before=$(git show FETCH_HEAD:lgos-sim.rev) || exit 0 # the pull request that adds the file
           [ "$before" != "$(cat lgos-sim.rev)" ] || exit 0
-          cd "$RUNNER_TEMP/lgos-sim"
-          export CGO_ENABLED=0 # the other revision is built like this one
-          lgos-sim bench engine --load nodes --hosts 100 --rounds 10 --compare "$before" --fail-slower 10%
+          git -C "$RUNNER_TEMP/lgos-sim" checkout --quiet "$before"
+          CGO_ENABLED=0 go -C "$RUNNER_TEMP/lgos-sim" build -o "$RUNNER_TEMP/before" ./cmd/lgos-sim
+          lgos-sim ci scenarios --strict --budget 20m --commit "$GITHUB_SHA" --compare "$RUNNER_TEMP/before" --fail-slower 25% --out lgos-sim-update
+          lgos-sim bench engine --load nodes --hosts 100 --rounds 10 --compare "$RUNNER_TEMP/before" --fail-slower 10%
       - name: Upload the results
         if: always()
         uses: actions/upload-artifact@v4
         with:
           name: lgos-sim-results-${{ matrix.shard }}
           path: lgos-sim-results
+      - name: Upload the comparison
+        if: always()
+        uses: actions/upload-artifact@v4
+        with:
+          name: lgos-sim-update
+          path: lgos-sim-update
+          if-no-files-found: ignore

@@ -46,6 +46,7 @@ func (r *Report) Annotations() (list []Annotation) {
 		}
 		list = append(list, a)
 	}
+	list = append(list, r.performance.regressions()...)
 	if r.Untold > 0 {
 		list = append(list, Annotation{Level: "error", Title: "more failures", Text: plural.Count(r.Untold, "more distinct failure") + ", not shrunk or explained"})
 	}

@@ -57,6 +57,9 @@ type Options struct {
 	// build.
 	Before func(context.Context) (*search.Predecessor, error)
 
+	// FailSlower, if set, is the share by which a delay or a count of bytes may be worse than in the build of Before.
+	FailSlower *float64
+
 	// Base, if set, returns the build that the commit is based on. A failure of a generated run that this build shows too
 	// is an older finding, and does not count. It is called at the first such failure.
 	Base func(context.Context) (*search.Predecessor, error)
@@ -112,7 +115,8 @@ type Report struct {
 
 	Older []*Find // failures that Options.Base shows too; they are not among Finds
 
-	untold []results.Result // of the Untold failures
+	untold      []results.Result // of the Untold failures
+	performance performance
 }
 
 // SmallNodes is the default size of scenarios in ci. All built-in ones must pass at this size.
@@ -303,6 +307,7 @@ func (r *Report) Outcome() results.Outcome {
 	for _, f := range r.Finds {
 		add(f.Outcome)
 	}
+	add(r.performance.outcome())
 	if r.Swept {
 		add(r.sweepOutcome())
 	}

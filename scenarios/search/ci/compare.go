@@ -44,15 +44,10 @@ func (r *runner) compareBuilds(runs []Trial, phase string) error {
 	}
 	ctx, cancel := within(r.ctx, share)
 	defer cancel()
-	if r.before == nil {
+	if c.With == "" {
 		r.begin("behaviour")
-		var err error
-		if r.before, err = r.Before(ctx); r.before == nil {
-			r.Before = nil
-			if err != nil && ctx.Err() != nil { // without an error, the comparison was optional
-				r.report.Left = append(r.report.Left, "the comparison with an earlier build: "+cutBudget)
-				return nil
-			}
+		err := r.findEarlierBuild(ctx)
+		if r.before == nil {
 			return err
 		}
 		c.With = r.before.Name
@@ -101,6 +96,23 @@ func (r *runner) compareBuilds(runs []Trial, phase string) error {
 		}
 	}
 	return nil
+}
+
+// findEarlierBuild sets r.before, if there is an earlier build. It asks for one only once.
+func (r *runner) findEarlierBuild(ctx context.Context) (err error) {
+	if r.before != nil || r.Before == nil {
+		return nil
+	}
+	r.before, err = r.Before(ctx)
+	if r.before != nil {
+		return nil
+	}
+	r.Before = nil
+	if err != nil && ctx.Err() != nil { // without an error, the comparison was optional
+		r.report.Left = append(r.report.Left, "the comparison with an earlier build: "+cutBudget)
+		return nil
+	}
+	return err
 }
 
 // parallel calls do for 0..n-1 on Jobs goroutines.

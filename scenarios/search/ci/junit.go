@@ -49,6 +49,7 @@ func (r *Report) suites() (all []results.Suite) {
 			Cases: []results.Case{{Class: "lgos-sim." + search.Behaviour, Name: r.Shard.qualify("compared with an earlier build"), Outcome: results.Pass, Why: why}},
 		})
 	}
+	all = append(all, r.performance.suites(r.Shard)...)
 	if r.Swept {
 		all = append(all, r.searchSuite("sweep", sweepPhase, results.Case{Took: results.Seconds(r.Sweep.Wall), Outcome: r.sweepOutcome(), Why: r.SweepText()}))
 	}

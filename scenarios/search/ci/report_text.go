@@ -24,6 +24,7 @@ func (r *Report) Text() string {
 	if len(r.Rounds) > 0 {
 		b.WriteString(results.Row("rounds  ", phaseText(r.Rounds)+" (the scenarios with more seeds)"))
 	}
+	b.WriteString(r.performance.text())
 	if c := &r.Compared; c.With != "" {
 		b.WriteString(results.Row("compare ", c.String()))
 	}
@@ -46,7 +47,11 @@ func (r *Report) Text() string {
 	if r.Needed > 0 {
 		b.WriteString(results.Row("budget  ", r.advice()))
 	}
-	b.WriteString(results.Row(fmt.Sprintf("%-8s", r.Outcome()), fmt.Sprintf("%s in %s (%s of CPU)", plural.Count(len(r.Finds)+r.Untold, "distinct failure"), results.Span(results.Seconds(r.Took)), results.Span(results.Seconds(r.CPU)))))
+	found := plural.Count(len(r.Finds)+r.Untold, "distinct failure")
+	if n := len(r.performance.regressions()); n > 0 {
+		found += " and " + plural.Count(n, "performance regression")
+	}
+	b.WriteString(results.Row(fmt.Sprintf("%-8s", r.Outcome()), fmt.Sprintf("%s in %s (%s of CPU)", found, results.Span(results.Seconds(r.Took)), results.Span(results.Seconds(r.CPU)))))
 	return b.String()
 }
 

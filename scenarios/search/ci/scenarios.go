@@ -28,6 +28,10 @@ func (r *runner) scenarios() error {
 	if err != nil {
 		return err
 	}
+	err = r.comparePerformance()
+	if err != nil {
+		return err
+	}
 	return r.compareBuilds(slices.Concat(r.report.Plans, runs), "a scenario")
 }
 

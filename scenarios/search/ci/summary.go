@@ -34,6 +34,7 @@ func (r *Report) Markdown() string {
 		fmt.Fprintf(&b, "| behaviour | %s |\n", cell(r.Compared.String()))
 	}
 	r.writeNotPassed(&b)
+	r.performance.markdown(&b)
 	r.writeNotes(&b)
 	for i, f := range r.Finds {
 		f.markdown(&b, fmt.Sprintf("Failure %d: %s", i+1, cell(f.Kind.Checker)))

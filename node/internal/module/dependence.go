@@ -11,7 +11,7 @@ import (
 type Dependence uint8
 
 const (
-	// OnDeletions is for a write that needs the elements that it names to be live, and reads Reader.Pending for the rest.
+	// OnDeletions is for a write that needs the elements that it names to be live and not archived, and reads Reader.Pending for the rest.
 	OnDeletions Dependence = iota + 1
 	// OnApplication is for a write that may read all of its application's state. It depends on that application's operations,
 	// on changes of the elements that it names, and on all deletions, restorations and changes of rights.
@@ -37,6 +37,9 @@ func (r *Router) Depends(write Request, o *op.Operation) bool {
 	m := r.routes[write.Name].Module
 	if m.dependence == OnDeletions {
 		return slices.ContainsFunc(o.Mutations, func(x op.Mutation) bool {
+			if o.Kind == "archive_channel" {
+				return write.names(x.To)
+			}
 			return (x.Code == op.Delete || x.Restores(o.Kind)) && write.names(x.Element)
 		})
 	}

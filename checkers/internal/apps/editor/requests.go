@@ -336,7 +336,7 @@ func badReview(s *apps.Scene, f apps.Values) string {
 // document has been edited since. The checker intent verifies that such a proposal does no harm.
 func mayBeOutdated(s *apps.Scene, proposal apps.ID) bool {
 	if s.Is(proposal, "Branch") {
-		return !slices.ContainsFunc(reviewsOf(s, proposal), func(r apps.Object) bool {
+		return mayBeOvertaken(s, proposal) || !slices.ContainsFunc(reviewsOf(s, proposal), func(r apps.Object) bool {
 			seen := pastOf(s, r["review"].(apps.ID))
 			return !slices.ContainsFunc(s.Out(proposal, "change_to", "Document"), func(c apps.ID) bool { return !seen.has(s.Graph.Creator(c)) })
 		})

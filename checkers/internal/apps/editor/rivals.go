@@ -161,6 +161,25 @@ func isInConflict(s *apps.Scene, branch apps.ID) bool {
 	return mayHaveRivals(s, branch) && rebuild(s, document, document).history.hasRival(branch)
 }
 
+// mayBeOvertaken reports whether an edit of a branch changes the same place as a direct edit that it does not follow. Either may
+// have been undone or invalidated.
+func mayBeOvertaken(s *apps.Scene, branch apps.ID) bool {
+	document := documentOf(s, branch)
+	h := rebuild(s, document, document).history
+	proposed := map[*model.Operation]bool{}
+	for _, r := range s.In(document, "change_to", "Branch", "Suggestion") {
+		proposed[s.Graph.Creator(r)] = true
+	}
+	overtakes := func(o *model.Operation) bool {
+		gaps := h.gapsOf(o)
+		return !proposed[o] && slices.ContainsFunc(h.proposedBy(branch), func(e proposedEdit) bool {
+			touches := slices.ContainsFunc(gaps, func(g gap) bool { return slices.Contains(e.gaps, g) })
+			return touches && !h.follows(e.op, o)
+		})
+	}
+	return mayHaveRivals(s, branch) && slices.ContainsFunc(s.Graph.Set.Ops, overtakes)
+}
+
 // gap is the place before or after a character.
 type gap struct {
 	character cursor

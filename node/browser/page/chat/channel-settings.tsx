@@ -50,7 +50,7 @@ export function ChannelSettings({ card: { channel, name }, close }: { card: Chan
         </form>
         {archivable && (
           <>
-            <p class="muted">An archived channel leaves the list and takes no new messages in the page. It can still be read and searched.</p>
+            <p class="muted">An archived channel leaves the list and takes no new messages. It can still be read and searched.</p>
             <p>
               <button onClick={() => void archive()}>{archived ? "Reopen the channel" : "Archive the channel"}</button>
             </p>

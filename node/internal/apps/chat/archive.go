@@ -3,6 +3,7 @@ package chat
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/app/chat"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
@@ -42,6 +43,17 @@ func isArchived(s *kit.Space, channel op.Element) bool {
 		}
 	}
 	return false
+}
+
+// checkOpen denies a draft that puts a message or a thread into an archived channel.
+func checkOpen(s *kit.Space, d *op.Draft) error {
+	entersArchive := func(m op.Mutation) bool {
+		return m.Code == op.CreateRelation && m.Type == chat.InChannel && isArchived(s, m.To)
+	}
+	if hasArchive(s) && slices.ContainsFunc(d.Mutations, entersArchive) {
+		return step.DenyAppRule.Errorf("the channel is archived; its creator or an admin can reopen it")
+	}
+	return nil
 }
 
 func archiveChannel(s *kit.Space, a kit.Args, d *kit.Draft) error {

@@ -51,6 +51,10 @@ func (a *app) write(r module.Request) error {
 	if err != nil {
 		return err
 	}
+	err = checkOpen(kit.Read(a.host, r.Log), &d)
+	if err != nil {
+		return err
+	}
 	return a.host.Author(r, d)
 }
 

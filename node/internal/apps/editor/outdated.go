@@ -6,6 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -66,6 +67,45 @@ func isOutdated(s *kit.Space, doc, suggestion op.Element) bool {
 		return !endsBlock(now, end)
 	}
 	return end == len(now) || now[end] != before[to]
+}
+
+// isOvertaken reports whether a direct edit of the main line has changed text in or next to an edit of a branch that was not made
+// on top of it. A merge would combine the two into a text that nobody wrote.
+func isOvertaken(s *kit.Space, doc, branch op.Element) bool {
+	if !feature.BranchConflicts.InCharter(s.CharterVersion()) {
+		return false
+	}
+	history := document.ReadHistory(s.Graph, line{doc, branch}.describe(s))
+	editors := map[side][]op.ID{} // the branch's operations, by the gaps that they change
+	for _, e := range editsOf(s, doc, &contender{proposal: branch}) {
+		for _, gap := range e.sides {
+			editors[gap] = append(editors[gap], e.id)
+		}
+	}
+	for _, direct := range directEdits(s, doc) {
+		missedIt := func(id op.ID) bool { return !history.IsUndone(id) && !s.InPastOf(direct.ID, id) }
+		isContested := func(gap side) bool { return slices.ContainsFunc(editors[gap], missedIt) }
+		if !history.IsUndone(direct.ID) && slices.ContainsFunc(sidesOf(direct, doc), isContested) {
+			return true
+		}
+	}
+	return false
+}
+
+// directEdits returns the operations with effect that edit a document's body, other than for a proposal.
+func directEdits(s *kit.Space, doc op.Element) (edits []*op.Operation) {
+	g, operations := s.Unrecorded()
+	proposed := map[op.ID]bool{}
+	for _, relation := range g.Incoming(doc, changeTo) {
+		proposed[relation.Op()] = true
+	}
+	for i := s.Entry(doc); int(i) < operations; i++ {
+		o := g.Effective(i)
+		if o != nil && !proposed[o.ID] && len(document.EditsOf(o, doc)) > 0 {
+			edits = append(edits, o)
+		}
+	}
+	return edits
 }
 
 // hasConcealedText reports whether a branch has typed into blocks that are deleted. That text would come with the blocks if they

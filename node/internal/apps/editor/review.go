@@ -93,6 +93,9 @@ func checkCurrent(s *kit.Space, doc, proposal op.Element) error {
 	if hasRival(s, doc, proposal) {
 		return errors.New("branch is in conflict with a merged branch or an accepted suggestion that changes the same text; reject it, and branch again")
 	}
+	if isOvertaken(s, doc, proposal) {
+		return errors.New("branch is outdated, because the text that it edits has changed; reject it, and branch again")
+	}
 	changes := s.Out(proposal, changeTo, document.DocumentType)
 	sawAll := func(review op.Element) bool {
 		return !slices.ContainsFunc(changes, func(c kit.Edge) bool { return !s.InPastOf(c.Relation.Op(), review.Op()) })

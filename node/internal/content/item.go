@@ -39,14 +39,15 @@ type item struct {
 	unreadCache int           // the size of that cache, if it is from an earlier boot and has not been read
 
 	// Replication.
-	offerers    []step.Addr // they wait for a receipt
-	confirmed   []step.Addr // on a beacon: the beacons that gave a receipt since their links opened
-	asked       []askedPeer
-	turn        int // among the neighbours
-	rounds      int // of offers since the last progress
-	offerAt     time.Duration
-	whenDurable []func(durable bool)
-	renewals    renewals
+	offerers     []step.Addr // they wait for a receipt
+	confirmed    []step.Addr // on a beacon: the beacons that gave a receipt since their links opened
+	asked        []askedPeer
+	turn         int // among the neighbours
+	rounds       int // of offers since the last progress
+	offerAt      time.Duration
+	whenDurable  []func(durable bool)
+	whenStranded func()
+	renewals     renewals
 
 	// Release.
 	concealed            bool // the node has read its Ref, which other hosts may be unable to

@@ -96,6 +96,7 @@ func (s *Store) review(it *item, views voidViews) {
 	void := known && it.Pins&own == 0 && s.Host.Rights().IsVoid(it.log, entry.Index) // its author's copy may be needed again
 	erased := known && s.isErased(it.log, entry.Op)
 	s.setReleased(it, deleted || void || erased || it.Notice.releases())
+	s.reportStranded(it)
 
 	if !it.released && it.Pins&announced != 0 {
 		withdrawn, _ := it.announcement.deletedIn(g, it.Announcement)

@@ -57,7 +57,7 @@ type ingestion struct {
 	signed [][]byte
 
 	undurable int        // of signed, if durable is set
-	purged    bool       // its images will never be durable
+	purged    bool       // no keeper takes its images
 	last      kit.Object // the reply that waits for them
 }
 
@@ -155,11 +155,20 @@ func (x *ingestion) onDurable(durable bool) {
 	}
 }
 
+func (x *ingestion) onStranded() {
+	x.purged = true
+	x.reply(x.last)
+}
+
 // reply sends the last reply, once nothing is awaited.
 func (x *ingestion) reply(last kit.Object) {
 	if x.purged && last["state"] == "done" {
 		const why = "the document was deleted or invalidated before its images were durable"
 		last = kit.Object{"state": "failed", "reason": string(step.DenyNotFound), "why": why, "ops": x.signed}
+	}
+	if x.last != nil {
+		x.last = nil
+		x.host.Content().WhenStranded(x.writer.Document().Op(), nil)
 	}
 	x.host.Show(x.request.ID, last)
 }
@@ -210,6 +219,7 @@ func (x *ingestion) end(reply kit.Object) {
 	reply["ops"] = x.signed
 	if x.undurable > 0 && reply["state"] == "done" {
 		x.last = reply
+		x.host.Content().WhenStranded(x.writer.Document().Op(), x.onStranded)
 		return
 	}
 	x.reply(reply)

@@ -1,6 +1,4 @@
-# Shrunk from /tmp/sw2/generated-9902-1321/plan.yaml: convergence/file-becomes-durable: host 3 never
-# reported request 8589934635 (ingest_file) as durable, which was made at 4.797s.
-# It also fails with each of 3 other network seeds.
+# convergence: an ingestion fails once it is invalidated, since no keeper then takes its images.
 lgos-sim-plan: 1
 seed: 1952699241218187
 nodes: 7

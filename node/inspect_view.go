@@ -66,7 +66,7 @@ func (h *readOnlyHost) Author(module.Request, op.Draft) error            { retur
 func (h *readOnlyHost) AuthorAt([]op.ID, module.Request, op.Draft) error { return errNotAView() }
 func (h *readOnlyHost) Subscribe(uint64, func() (any, bool)) error       { return errNotAView() }
 
-func (h *readOnlyHost) SubscribeOps(module.Request, func(*op.Operation) bool, func([]*journal.Entry) any) error {
+func (h *readOnlyHost) SubscribeOps(module.Request, func(*op.Operation) bool, func([]*journal.Entry, bool) any) error {
 	return errNotAView()
 }
 

@@ -111,7 +111,7 @@ func (h host) AuthorAt(version []op.ID, r module.Request, d op.Draft) error {
 	return err
 }
 
-func (h host) SubscribeOps(r module.Request, match func(*op.Operation) bool, render func([]*journal.Entry) any) error {
+func (h host) SubscribeOps(r module.Request, match func(*op.Operation) bool, render func([]*journal.Entry, bool) any) error {
 	return h.n.subscribeOps(r.ID, r.Log, match, render)
 }
 

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -88,8 +89,11 @@ func (h host) EndSubscription(request uint64) {
 }
 
 // subscribeOps subscribes to the matching operations of a log. Each update renders those that are new since the last.
-func (n *Node) subscribeOps(request uint64, log *journal.Log, match func(*op.Operation) bool, render func([]*journal.Entry) any) error {
+// If one is decrypted after a later one was rendered, the update resets the subscriber and has them all, so that they stay in
+// causal order. The later one cannot be held back instead: the graph shows it, and the earlier key may never come.
+func (n *Node) subscribeOps(request uint64, log *journal.Log, match func(*op.Operation) bool, render func(entries []*journal.Entry, reset bool) any) error {
 	next := 0
+	var rendered []*journal.Entry  // in the order of the log
 	var encrypted []*journal.Entry // examined again at each update, since their keys may arrive
 	return n.subscribe(request, func() (any, bool) {
 		var matched []*journal.Entry
@@ -105,6 +109,12 @@ func (n *Node) subscribeOps(request uint64, log *journal.Log, match func(*op.Ope
 		if len(matched) == 0 {
 			return nil, false
 		}
-		return render(matched), true
+		isLate := len(rendered) > 0 && matched[0].Index < rendered[len(rendered)-1].Index
+		rendered = append(rendered, matched...)
+		if isLate {
+			slices.SortFunc(rendered, func(a, b *journal.Entry) int { return cmp.Compare(a.Index, b.Index) })
+			return render(rendered, true), true
+		}
+		return render(matched, false), true
 	})
 }

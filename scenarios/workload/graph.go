@@ -149,6 +149,7 @@ func (g *graphClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 		Ops      []struct {
 			ID []byte `cbor:"id"`
 		} `cbor:"ops"`
+		Reset bool `cbor:"reset"`
 	}
 	if do == "graph_relate" && r.Status == step.Accepted {
 		if id, ok := operationID(r); ok {
@@ -165,6 +166,9 @@ func (g *graphClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 		}
 	case "watch_text":
 		if t := g.watches[r.Request]; t != nil {
+			if v.Reset {
+				t.edits = nil
+			}
 			for i := range v.Ops {
 				t.edits = append(t.edits, v.Ops[i].ID)
 			}

@@ -16,8 +16,8 @@ type Host interface {
 	// AuthorAt is Author with the given version as the operation's dependencies. A nil version means the current heads.
 	AuthorAt(version []op.ID, r module.Request, d op.Draft) error
 	// SubscribeOps adds a subscription that shows the matching operations of the request's space as they are admitted,
-	// starting with those that the node already has. Each is rendered once.
-	SubscribeOps(r module.Request, match func(*op.Operation) bool, render func([]*journal.Entry) any) error
+	// starting with those that the node already has. Each is rendered once, except that an update with reset replaces all before it.
+	SubscribeOps(r module.Request, match func(*op.Operation) bool, render func(entries []*journal.Entry, reset bool) any) error
 }
 
 // Module returns the module.

@@ -54,10 +54,13 @@ func watchText(h Host, r module.Request) error {
 	}
 	editsText := func(m op.Mutation) bool { return m.Code == op.Text && m.Element == e && m.Prop == prop }
 	match := func(o *op.Operation) bool { return slices.ContainsFunc(o.Mutations, editsText) }
-	return r.Wrap(h.SubscribeOps(r, match, func(entries []*journal.Entry) any {
+	return r.Wrap(h.SubscribeOps(r, match, func(entries []*journal.Entry, reset bool) any {
 		ops := make([]map[string]any, len(entries))
 		for i, x := range entries {
 			ops[i] = map[string]any{"id": x.Op.ID[:], "author": r.Log.Author(x)[:]}
+		}
+		if reset {
+			return map[string]any{"ops": ops, "reset": true}
 		}
 		return map[string]any{"ops": ops}
 	}))

@@ -60,6 +60,7 @@ func (n *Node) sign(version []op.ID, space op.SpaceID, d *op.Draft, request uint
 	d.Enclosure = enclosure
 	if version == nil {
 		n.followLastWriter(n.journal.Log(space), d)
+		n.followOwnChains(n.journal.Log(space), d, request)
 	}
 	if n.keyUnsaved {
 		n.saveDeviceKey(false) // the operation's strict commit follows and covers it

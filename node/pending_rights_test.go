@@ -50,3 +50,19 @@ func TestPendingOperationsForbidLaterWrites(t *testing.T) {
 		})
 	}
 }
+
+// TestChangesOfRolesAwaitResignation checks that an owner who is resigning keeps an admin's rights, and no more.
+func TestChangesOfRolesAwaitResignation(t *testing.T) {
+	d := desk{newStageWith(t, op.Charter{Version: op.CharterV3}, "ann:owner", "bob:owner").add("desk", wire.Newest)}
+	d.boot()
+	d.signIn("ann")
+	cat := []op.Key{keyOf("cat")}
+	outcomes := d.burst(
+		deskWrite{"demote", deskFields{"who": []op.Key{keyOf("ann")}, "role": op.Admin}},
+		deskWrite{"grant", deskFields{"who": cat, "role": op.Member}},
+		deskWrite{"grant", deskFields{"who": cat, "role": op.Admin}},
+		deskWrite{"revoke", deskFields{"who": cat}})
+	if got, want := outcomes(), "ok ok rights ok"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -20,7 +20,7 @@ type requestHeader struct {
 	Seed []byte `cbor:"seed"` // only sign_in reads it, but any request is denied if it is not a byte string
 }
 
-// onRequest serves a client request or denies it. Nothing here waits for another host (VM-9).
+// onRequest serves a client request or denies it. Only a departure may wait here for another host (VM-9).
 func (n *Node) onRequest(in *step.Request) {
 	if err := n.route(in); err != nil {
 		n.deny(in.ID, err)
@@ -54,6 +54,9 @@ func (n *Node) route(in *step.Request) error {
 	if x := n.excerptOf(r.Log); x != nil && route.Module.Shows(r.Name) && !n.agents.Makes(in.ID) {
 		n.showExcerpt(x, in)
 		return nil
+	}
+	if n.mustCatchUp(r) {
+		return n.departAfterCatchUp(queuedWrite{r, route, n.keys.Identity()})
 	}
 	if n.mustQueue(route, r) {
 		n.writeQueue = append(n.writeQueue, queuedWrite{r, route, n.keys.Identity()})

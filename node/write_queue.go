@@ -22,10 +22,25 @@ type queuedWrite struct {
 
 // mustQueue reports whether a request has to wait. No write overtakes one that waits.
 func (n *Node) mustQueue(route *module.Route, r module.Request) bool {
+	if changesRoles(r) {
+		return n.awaitsResignation(r)
+	}
 	if n.cfg.Kernel.Schema < kit.PromiseSchema || !route.Module.IsWrite(r.Name) {
 		return false
 	}
 	return len(n.writeQueue) > 0 || n.dependsOnPending(r)
+}
+
+func changesRoles(r module.Request) bool {
+	return r.Name == "grant" || r.Name == "revoke" || r.Name == "demote"
+}
+
+// awaitsResignation reports whether a change of roles has to wait for the user's resignation, which leaves an admin's rights, or
+// behind another such change.
+func (n *Node) awaitsResignation(r module.Request) bool {
+	resigns := func(o *op.Operation) bool { return o.Kind == op.RightsRevoke && op.Resigns(o.Args) }
+	isChange := func(w queuedWrite) bool { return changesRoles(w.Request) }
+	return slices.ContainsFunc(n.journal.Pending(r.Log), resigns) || slices.ContainsFunc(n.writeQueue, isChange)
 }
 
 func (n *Node) dependsOnPending(r module.Request) bool {
@@ -61,7 +76,7 @@ func (n *Node) serveQueuedWrites() {
 
 func (n *Node) serveQueued(w queuedWrite) error {
 	if w.user != n.keys.Identity() {
-		return step.DenyNotSignedIn.Errorf("another user signed in while this write waited for the disk; sign in and repeat it")
+		return step.DenyNotSignedIn.Errorf("another user signed in while this write waited; sign in and repeat it")
 	}
 	n.rebuildSealedGraphs()
 	return w.route.Serve(n.asHost(), &n.instances, w.Request)

@@ -138,6 +138,18 @@ func (r Roster) Devices(user op.Key) (devices []op.Key) {
 	return devices
 }
 
+// DevicesOfAny returns the linked devices of some users, whether or not they have a role now, in the order of their acceptance.
+func (r Roster) DevicesOfAny(users []op.Key) (devices []op.Key) {
+	for _, x := range r.index.devices {
+		key := r.index.identities[x].key
+		user := r.User(key)
+		if user != key && slices.Contains(users, user) {
+			devices = append(devices, key)
+		}
+	}
+	return devices
+}
+
 // Acceptance returns the operation by which a key became a linked device, or nil if it is none.
 func (r Roster) Acceptance(key op.Key) *op.Operation {
 	l := r.index.linkNow(key)

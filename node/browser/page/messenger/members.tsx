@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import { clip, hex } from "../bytes.ts";
+import { useDeparture } from "../departure.ts";
 import { routeTo, useSpace, useWrite } from "../state.ts";
 import { Avatar, IconButton, maxTitle, submitTo } from "../widgets.tsx";
 import { managerOf, type Room, roomKinds, type RoomView } from "./views.ts";
@@ -19,6 +20,7 @@ export function useMayDelete(room: Room): boolean {
 export function Members({ room }: { room: RoomView }) {
   const { canWrite, isMe, nameOf } = useSpace();
   const write = useWrite();
+  const [depart, isLeaving] = useDeparture();
   const manager = managerOf(room);
   const isManager = useIsManager(room);
   const mayDelete = useMayDelete(room);
@@ -28,9 +30,12 @@ export function Members({ room }: { room: RoomView }) {
     return isManager ? `Leave ${room.title}? Its longest-serving member will manage it.` : `Leave ${room.title}?`;
   };
   const remove = async (user: Uint8Array) => {
-    if (!confirm(isMe(user) ? questionOfLeaving() : `Remove ${nameOf(user)} from ${room.title}?`)) return;
-    const done = await write(isMe(user) ? "leave the room" : "remove the member", "remove_room_member", { room: room.room, user });
-    if (done && isMe(user) && room.kind === "private") location.hash = routeTo("messenger");
+    if (confirm(`Remove ${nameOf(user)} from ${room.title}?`)) await write("remove the member", "remove_room_member", { room: room.room, user });
+  };
+  const leave = async (user: Uint8Array) => {
+    if (!confirm(questionOfLeaving())) return;
+    const hasLeft = await depart("leave the room", "remove_room_member", { room: room.room, user });
+    if (hasLeft && room.kind === "private") location.hash = routeTo("messenger");
   };
   return (
     <div class="room-part">
@@ -45,8 +50,8 @@ export function Members({ room }: { room: RoomView }) {
             </div>
             {isManager && !isMe(user) && <IconButton icon="trash" label={`Remove ${nameOf(user)}`} onClick={() => void remove(user)} />}
             {mayLeave && isMe(user) && (
-              <button type="button" onClick={() => void remove(user)}>
-                Leave the room
+              <button type="button" disabled={isLeaving} onClick={() => void leave(user)}>
+                {isLeaving ? "Leaving…" : "Leave the room"}
               </button>
             )}
           </li>

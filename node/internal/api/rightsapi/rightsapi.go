@@ -146,8 +146,23 @@ func revoke(f *rightsFields) (op.Draft, error) {
 	if f.hasV3() && f.namesOnlySelf() && f.isLastOwner() {
 		return op.Draft{}, errLastOwner()
 	}
-	return f.withdrawal(op.RightsRevoke)
+	if f.namesOnlySelf() { // with any other name it would be no departure
+		return f.withdrawal(op.RightsRevoke)
+	}
+	who, err := f.identities()
+	if err != nil {
+		return op.Draft{}, err
+	}
+	// A device's delegation outlasts its user's role, so the next grant would let a stolen one back in.
+	devices := f.roster.DevicesOfAny(who)
+	room := max(maxRevoked-len(who), 0)
+	who = append(who, devices[:min(len(devices), room)]...)
+	return rights.Change(op.RightsRevoke, op.Change{Who: who}), nil
 }
+
+// maxRevoked is the number of names up to which a revocation takes in devices. Without it, a user could link so many that no
+// operation can hold its removal.
+const maxRevoked = 1024
 
 func recall(f *rightsFields) (op.Draft, error) { return f.withdrawal(op.RightsRecall) }
 

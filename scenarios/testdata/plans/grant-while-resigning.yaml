@@ -1,7 +1,4 @@
-# Shrunk from /tmp/sw2/generated-9902-933/plan.yaml: policy/justified-denial: host 1 denied request
-# 4294967393 (grant) of 2dce5f1e5421, which all 3 sets of rights operations that it may have had
-# allow: rights: you have no right to rights.grant in this space.
-# It also fails with each of 3 other network seeds.
+# policy: an owner whose resignation is being committed may still grant what an admin may.
 lgos-sim-plan: 1
 seed: 3438863272386781
 nodes: 7

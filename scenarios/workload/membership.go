@@ -24,6 +24,9 @@ type Membership struct {
 	Owners  []string `yaml:"owners,omitempty"`  // groups of owners, who appoint the heirs
 	Heirs   []string `yaml:"heirs,omitempty"`   // groups with a role
 	Resign  bool     `yaml:"resign,omitempty"`  // late in the run the owners resign, and in half of the runs the heirs try at the same moment
+
+	Stolen     float64 `yaml:"stolen,omitempty"`      // fraction of the devices whose user one of the owners revokes, and then makes a member again
+	LeaveFinal bool    `yaml:"leave_final,omitempty"` // the leavers ask for the reply final
 }
 
 // Ledger counts.
@@ -44,6 +47,9 @@ const (
 	acceptLink   membershipAction = "accept"
 	removeDevice membershipAction = "remove"
 	leaveSpace   membershipAction = "leave"
+	leaveFinal   membershipAction = "leave-final"
+	revokeUser   membershipAction = "revoke"
+	readmitUser  membershipAction = "readmit"
 	appointOwner membershipAction = "appoint"
 	resignOwner  membershipAction = "resign"
 )
@@ -88,6 +94,23 @@ func (w *Membership) Generate(r *needs.Run) {
 		}
 		w.Resign = !r.OneIn("stay", 4)
 	}
+	if r.Version >= 4 && parts != "heirs" && !r.OneIn("devices of those who stay", 3) {
+		w.generateRemovals(r)
+	}
+}
+
+// generateRemovals gives the devices to a user who leaves, or is revoked and admitted again.
+func (w *Membership) generateRemovals(r *needs.Run) {
+	writers := []needs.Part{needs.Writers}
+	w.Users = r.Add(needs.Group{Name: "leavers", Role: "member", Count: 1, Parts: writers})
+	w.Devices = r.Add(needs.Group{Name: "phones", Count: 1, Parts: writers})
+	if w.Leavers != nil {
+		r.Require(needs.Beacons)
+		w.LeaveFinal = true
+		return
+	}
+	w.Owners = []string{needs.Owners}
+	w.Stolen = 1
 }
 
 // membershipPlan collects the scripts of a Membership.
@@ -123,6 +146,8 @@ func (w *Membership) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	switch {
 	case !(w.Removed >= 0 && w.Removed <= 1):
 		return nil, fmt.Errorf("removed: %v is not a fraction in 0..1", w.Removed)
+	case !(w.Stolen >= 0 && w.Stolen <= 1):
+		return nil, fmt.Errorf("stolen: %v is not a fraction in 0..1", w.Stolen)
 	case len(w.Devices)+len(w.Leavers)+len(w.Heirs) == 0:
 		return nil, errors.New("devices, leavers, heirs: name groups in at least one of them")
 	}
@@ -156,7 +181,30 @@ func (w *Membership) planDevices(p *membershipPlan) error {
 			p.act(stray, offerLink, device, later(firstOpTime, 2*p.Duration, p.r))
 			p.act(stray, offerLink, user, later(firstOpTime, p.Duration, p.r))
 		}
+		err = w.planTheft(p, user)
+		if err != nil {
+			return err
+		}
 	}
+	return nil
+}
+
+// planTheft may have an owner apply the remedy for a user's stolen device.
+func (w *Membership) planTheft(p *membershipPlan, user Seat) error {
+	if w.Stolen == 0 || p.r.Float64() >= w.Stolen {
+		return nil
+	}
+	owners, err := p.group("owners", w.Owners...)
+	if err != nil {
+		return err
+	}
+	owner, found := p.pick(owners, user)
+	if !found {
+		return fmt.Errorf("owners: no other has the same first space as host %d, whose device is stolen", user.Host)
+	}
+	at := later(p.Duration/2, p.Duration, p.r)
+	p.act(owner, revokeUser, user, at)
+	p.act(owner, readmitUser, user, later(at+retryInterval, p.Duration, p.r))
 	return nil
 }
 
@@ -165,8 +213,12 @@ func (w *Membership) planLeavers(p *membershipPlan) error {
 		return nil
 	}
 	leavers, err := p.group("leavers", w.Leavers...)
+	action := leaveSpace
+	if w.LeaveFinal {
+		action = leaveFinal
+	}
 	for _, s := range leavers {
-		p.act(s, leaveSpace, s, later(p.Duration/2, p.Duration, p.r))
+		p.act(s, action, s, later(p.Duration/2, p.Duration, p.r))
 	}
 	return err
 }
@@ -222,12 +274,18 @@ func newMembershipClient(a args) (sim.Person, error) {
 		c.do, c.count = "recall", devicesRemoved
 	case leaveSpace:
 		c.do, c.count = "revoke", usersLeft
+	case leaveFinal:
+		c.do, c.fields["final"], c.count = "revoke", true, usersLeft
+	case revokeUser:
+		c.do = "revoke"
+	case readmitUser:
+		c.do, c.fields["role"] = "grant", roleNumber("member")
 	case appointOwner:
 		c.do, c.fields["role"], c.count = "grant", roleNumber("owner"), ownersAppointed
 	case resignOwner:
 		c.do, c.fields["role"], c.count = "demote", roleNumber("admin"), ownersResigned
 	default:
-		return nil, fmt.Errorf("do: %q is not one of offer, accept, remove, leave, appoint, resign", a.text("do"))
+		return nil, fmt.Errorf("do: %q is not one of offer, accept, remove, leave, leave-final, revoke, readmit, appoint, resign", a.text("do"))
 	}
 	return c, cmp.Or(err, keyErr)
 }

@@ -28,6 +28,8 @@ type Turnover struct {
 	Final      float64  `yaml:"final,omitempty"`   // fraction of the writes of prose that ask for the reply final, if the space has checkpoints
 	Claim      bool     `yaml:"claim,omitempty"`   // the run is invalid unless users are removed from a room and from the space, and one is admitted again
 
+	LeaveFinal bool `yaml:"leave_final,omitempty"` // users also leave rooms, and leave those and the space with the reply final, if it has checkpoints
+
 	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
 
@@ -62,6 +64,7 @@ func (t *Turnover) Generate(r *needs.Run) {
 	}
 	t.Operations = r.Int("moves", 100, 180)
 	t.Agents = r.OneIn("agents", 6)
+	t.LeaveFinal = r.Version >= 4 && !r.OneIn("leave at once", 4)
 }
 
 func (t *Turnover) Scripts(env *Env, r *rand.Rand) (scripts []sim.Script, err error) {
@@ -113,6 +116,9 @@ func (t *Turnover) Scripts(env *Env, r *rand.Rand) (scripts []sim.Script, err er
 			sim.Arg{Name: "tokens", Value: "yes"},
 			sim.Arg{Name: "times", Value: writeTimes(times[i])})
 		x.Args = append(x.Args, env.finalArgs(space, t.Final)...)
+		if t.LeaveFinal && env.Checkpoints[space] {
+			x.Args = append(x.Args, sim.Arg{Name: "leave", Value: "final"})
+		}
 		scripts = append(scripts, x)
 	}
 	return scripts, nil
@@ -139,7 +145,7 @@ func newTurnoverClient(a args) (sim.Person, error) {
 	if err = cmp.Or(err, badMoving, badLinks); err != nil {
 		return nil, err
 	}
-	part := appuser.Turnover{Moving: moving, Links: links, IsDevice: a.text("device") == "true"}
+	part := appuser.Turnover{Moving: moving, Links: links, IsDevice: a.text("device") == "true", LeaveFinal: a.text("leave") == "final"}
 	p.(*appsClient).routines = []appuser.Routine{part.Routine()}
 	return p, nil
 }

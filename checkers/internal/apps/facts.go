@@ -19,6 +19,7 @@ type Facts struct {
 	Created       map[decode.ElementID]*Creation
 	RelationTypes map[string]bool
 	Outgoing      map[views.Adjacency][]decode.ElementID  // relations, by the source that they were created with
+	Incoming      map[views.Adjacency][]*model.Operation  // the creators of relations, by the target
 	Deletions     map[decode.ElementID][]*model.Operation // and moves of relations
 	Restorations  map[decode.ElementID][]*model.Operation
 	TextEdits     map[model.PropertyRef][]*model.Operation
@@ -48,6 +49,7 @@ func NewFacts(h *model.History, shown *Shown) *Facts {
 		Created:            map[decode.ElementID]*Creation{},
 		RelationTypes:      map[string]bool{},
 		Outgoing:           map[views.Adjacency][]decode.ElementID{},
+		Incoming:           map[views.Adjacency][]*model.Operation{},
 		Deletions:          map[decode.ElementID][]*model.Operation{},
 		Restorations:       map[decode.ElementID][]*model.Operation{},
 		TextEdits:          map[model.PropertyRef][]*model.Operation{},
@@ -97,6 +99,8 @@ func (f *Facts) index(o *model.Operation) {
 				x.To, f.RelationTypes[x.Type] = decode.ReferencedElement(m.Parts[3]), true
 				from := views.Adjacency{Element: decode.ReferencedElement(m.Parts[2]), Kind: x.Type}
 				f.Outgoing[from] = append(f.Outgoing[from], id)
+				to := views.Adjacency{Element: x.To, Kind: x.Type}
+				f.Incoming[to] = append(f.Incoming[to], o)
 			}
 			f.Created[id] = x
 		case model.DeleteElement, model.MoveRelation:

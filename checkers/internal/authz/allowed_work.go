@@ -70,7 +70,7 @@ func (p *Policy) newAccessLog(s *model.Space, union container.Bitset) *accessLog
 }
 
 func addForNamed(byUser map[decode.Key][]*model.Request, r *model.Request) {
-	for _, who := range r.Named {
+	for _, who := range r.Targets() {
 		byUser[who] = append(byUser[who], r)
 	}
 }

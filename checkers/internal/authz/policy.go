@@ -129,6 +129,7 @@ func (p *Policy) Verdict(end sim.End) sim.Verdict {
 	p.countAdmissions()
 	p.requests.skipUnsampled()
 	p.checkDenials()
+	p.checkRemovals()
 	p.checkSealedPolicies()
 	p.checkRefusals()
 	p.checkAuthors()

@@ -24,6 +24,7 @@ type policyProperties struct {
 	grantExpiry, truthfulTime                                                         *report.Property
 	allowedWorkKept, lossesReported, lossesWatched                                    *report.Property
 	sealedPolicies                                                                    *report.Property
+	devicesRevoked, departureKeepsWork                                                *report.Property
 	signedInAuthor, stableDeviceKey                                                   *report.Property
 }
 
@@ -67,6 +68,10 @@ func declarePolicyProperties(t *report.Table) policyProperties {
 			"An honest timekeeper with a correct clock never attests a time more than a second ahead."),
 		allowedWorkKept: t.Safety("allowed-work-kept",
 			"No node invalidates a write that the accepted grants, demotions and renewals permitted until the end of the run."),
+		devicesRevoked: t.Safety("devices-revoked",
+			"A revocation of other users also names their linked devices that its node knows."),
+		departureKeepsWork: t.Safety("departure-keeps-work",
+			"A departure from a space or room that asks for `final` follows its user's writes that were durable on beacons."),
 		lossesReported: t.Safety("losses-reported",
 			"At the end, a node shows its user exactly their writes that lost their effect, each with a true reason and its content."),
 		lossesWatched: t.Liveness("losses-watched",

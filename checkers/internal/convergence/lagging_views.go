@@ -97,7 +97,7 @@ func (c *Checker) checkSubscription(at time.Duration, r *model.Request, graph *v
 	if r.Kind == "watch_text" {
 		why, ops := c.diffTextUpdates(r, c.editsByText(graph.Set)[r.Text], graph.State)
 		if why != "" {
-			p.Fail(apps.OnRequest(at, r).Ops(ops...), "host %d sent wrong updates of text %q of element %.6x for request %d: %s",
+			p.Fail(apps.OnRequest(at, r).Ops(ops...).Known(c.defectOfUpdates(r, ops)), "host %d sent wrong updates of text %q of element %.6x for request %d: %s",
 				r.Host, r.Text.Prop, r.Text.Element, r.ID, why)
 		}
 		return

@@ -85,6 +85,8 @@ func (v *requestValidator) preconditions(r *model.Request, args *model.RequestAr
 	switch row, _ := v.catalog.Lookup(r.Kind); {
 	case truth.SchemaIn(v.Truth.Host(r.Host), r.Life) < max(row.MinSchema, 1):
 		return "the host's release does not support it", false
+	case r.FinalDeparture && r.DenialCode == step.DenyNoQuorum:
+		return "", false
 	case row.Precondition == nil:
 		return "", true
 	default:
@@ -146,12 +148,12 @@ func (v *requestValidator) checkNoWriteOnDenial(r *model.Request, signed *model.
 		p.Skip(skipDiskFault)
 		return true
 	}
+	var known *truth.KnownGap
 	if signed != nil && r.Kind == "create_room" && r.DenialCode == step.DenyRights && v.SpaceByID[r.Space].Quota > 0 {
-		p.Skip("the quota may have ended between a room and its title")
-		return true
+		known = v.GapFor(r, truth.UntitledRooms)
 	}
 	if p.Check(); signed != nil {
-		p.Fail(apps.OnRequest(r.RepliedAt, r).Ops(signed.ID),
+		p.Fail(apps.OnRequest(r.RepliedAt, r).Ops(signed.ID).Known(known),
 			"host %d denied request %d (%s) after signing operation %s for it, though its disk refused nothing: %s",
 			r.Host, r.ID, r.Kind, signed, r.DenialReason)
 	}

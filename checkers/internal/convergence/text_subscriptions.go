@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // editsByText returns a set's edits of each text, in causal order.
@@ -29,9 +30,13 @@ func (c *Checker) diffTextUpdates(r *model.Request, edits []*model.Operation, st
 				ID     []byte `cbor:"id"`
 				Author []byte `cbor:"author"`
 			} `cbor:"ops"`
+			Reset bool `cbor:"reset"`
 		}
 		if err := c.WideCBOR.Unmarshal(body, &update); err != nil {
 			return "an update is malformed", nil
+		}
+		if update.Reset && c.SpaceByID[r.Space].Sealed() { // only there can an edit be decrypted late
+			clear(position)
 		}
 		for _, x := range update.Ops {
 			id := decode.ToKey(x.ID)
@@ -67,4 +72,12 @@ func (c *Checker) diffTextUpdates(r *model.Request, edits []*model.Operation, st
 		}
 	}
 	return "", nil
+}
+
+// defectOfUpdates returns the known defect that explains a difference with these operations, or nil. Only a wrong order has two.
+func (c *Checker) defectOfUpdates(r *model.Request, ops [][32]byte) *truth.KnownGap {
+	if len(ops) != 2 || !c.SpaceByID[r.Space].Sealed() {
+		return nil
+	}
+	return truth.GapIn(c.Truth.Host(r.Host), r.Life, truth.ReordersLateEdits)
 }

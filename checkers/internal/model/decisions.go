@@ -17,6 +17,8 @@ type Decision struct {
 	Abandoned bool // it waited, and was denied because another user had signed in
 	DecidedAt time.Duration
 
+	FinalDeparture bool // it may also wait for the beacons; see noteDeparture
+
 	Pending    []*Operation // that its host had signed, and neither saved nor given up, when it decided
 	Operations []*Operation // all that were signed for it, in order, even if they were never stored
 	Signed     *Operation   // the first of them, or nil
@@ -43,6 +45,7 @@ func (b *History) noteArrival(e *sim.Event, r *Request) {
 	isWrite := !r.Traits.ReadOnly && !r.Traits.Remote && !r.Traits.RunsTask && !r.Traits.MayEndDenied
 	r.MayWait = isWrite && len(b.OwnWritesOf(e.Host).unsaved) > 0
 	r.arrival = e.Key
+	b.noteDeparture(r)
 }
 
 func (b *History) noteSigned(e *sim.Event, o *Operation) {

@@ -142,6 +142,7 @@ func (a *Availability) Verdict(end sim.End) sim.Verdict {
 		case x.FirstStatus == step.Denied:
 			a.miss(x, a.WhyUnfinished(x.Request))
 		case x.Kind == "force_checkpoint", x.Kind == "upgrade_space": // it needs the beacons that it names, and no quorum of the present ones
+		case x.FinalDeparture && x.IsRemote(): // a majority is enough; policy checks what it has fetched
 		case x.Kind == "view_quorum":
 			a.checkQuorum(x, due, writes[elementOf(a.History, x.Request)])
 			services[a.SpaceByID[x.Space].Number][0].add(x, due)

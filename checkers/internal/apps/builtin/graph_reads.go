@@ -44,7 +44,7 @@ func graphReads() map[string]apps.Request {
 			Check:         apps.CheckQuery,
 		},
 		"watch_text": {
-			About:         "Subscribes to the operations on a text, in the order in which the node admits them.",
+			About:         "Subscribes to the operations on a text, in the order in which the node admits them. After a late decryption, an update with `reset: true` replaces all earlier ones.",
 			RequestTraits: model.RequestTraits{ReadOnly: true},
 			Schema: apps.Schema{
 				Required: apps.Fields{"element": apps.ElementID},

@@ -88,7 +88,7 @@ func Rights() apps.App {
 			},
 			"accept_link": acceptLink(),
 			"revoke": {
-				About:  "Takes away users' roles. From charter version 3 on, anyone but the last owner can leave by naming only themselves.",
+				About:  "Takes away users' roles, and unlinks their devices. From charter version 3 on, anyone but the last owner can leave by naming only themselves.",
 				Schema: apps.Schema{Required: apps.Fields{"who": apps.KeyList(1, math.MaxInt)}},
 				Writes: rightsChange,
 			},
@@ -194,7 +194,7 @@ func offersLink(h *model.History, r *model.Request) bool {
 
 // rightsMismatch says whether a rights operation differs from its request, or returns "".
 func rightsMismatch(h *model.History, r *model.Request, o *model.Operation) string {
-	named := slices.Clone(r.Named)
+	named := slices.Clone(r.Targets())
 	slices.SortFunc(named, func(x, y decode.Key) int { return bytes.Compare(x[:], y[:]) })
 	want := r.RightsChange()
 	if o.Rights != nil && r.Kind == "delegate" && o.Rights.ToDevice != offersLink(h, r) {

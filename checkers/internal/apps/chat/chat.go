@@ -61,7 +61,7 @@ func App() apps.App {
 					Required: apps.Fields{"channel": apps.ElementID, "title": apps.TextOf(1, maxName)},
 					Strict:   true,
 				},
-				Precondition: liveAnd(nil),
+				Precondition: liveAnd(notArchived),
 				Writes: apps.Mutations(
 					apps.Mutation{model.CreateNode, "Thread"},
 					apps.Mutation{model.SetRegister, 0, "title", apps.Field("title")},
@@ -80,7 +80,7 @@ func App() apps.App {
 					Optional: apps.Fields{"thread": apps.ElementID, "mentions": apps.KeyList(0, maxMentions)},
 					Strict:   true,
 				},
-				Precondition: liveAnd(threadInChannel),
+				Precondition: liveAnd(maySend),
 				Writes:       sentMessage,
 			},
 			"edit_message": {

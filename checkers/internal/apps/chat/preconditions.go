@@ -23,8 +23,8 @@ type arguments struct {
 	Mentions [][]byte `cbor:"mentions"`
 }
 
-// liveAnd requires the channel, thread and message of a request to be live, and then whatever next requires, if it is
-// not nil. next receives whether they certainly were.
+// liveAnd requires the channel, thread and message of a request to be live, and then whatever next requires.
+// next receives whether they certainly were.
 func liveAnd(next func(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (string, bool)) apps.Precondition {
 	return func(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (string, bool) {
 		var args arguments
@@ -33,7 +33,7 @@ func liveAnd(next func(f *apps.Facts, r *model.Request, args *arguments, allowed
 		}
 		why, allowed := f.AllLive(r, apps.Ref{ID: args.Channel, Type: "Channel"}, apps.Ref{ID: args.Thread, Type: "Thread"},
 			apps.Ref{ID: args.Message, Type: "Message"})
-		if why != "" || next == nil {
+		if why != "" {
 			return why, allowed
 		}
 		return next(f, r, &args, allowed)
@@ -78,6 +78,33 @@ func mayChangeMessage(f *apps.Facts, r *model.Request, args *arguments, allowed 
 		return "the message is another user's", false
 	}
 	return "", allowed && isAdmin == model.Yes
+}
+
+// notArchived requires a channel to be out of the archive. The host certainly knew better if the channel's only archival so far is
+// in the causal past of what it signed.
+func notArchived(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (string, bool) {
+	archivals := f.Incoming[views.Adjacency{Element: decode.ElementID(args.Channel), Kind: "archival_of"}]
+	archivals = apps.Where(archivals, func(o *model.Operation) bool { return !o.Honest || o.At <= r.At })
+	if len(archivals) != 1 || r.Signed == nil {
+		return "", allowed && len(archivals) == 0
+	}
+	space, o := f.SpaceByID[r.Space], archivals[0]
+	counts := o.Honest && o.Kind == "archive_channel" && o.IsAlwaysValid() && !space.MayLoseRights(o.Author)
+	wasRead := counts && !space.Sealed() && !o.Private() && space.PastOf(r.Signed).Has(o.Index)
+	if !counts || !wasRead && !f.OwnEarlierWrite(o, r) {
+		return "", false
+	}
+	f.CitedOp, f.KnownDefect = o.ID, f.GapFor(r, truth.WritesIntoArchive)
+	return "the channel is archived", false
+}
+
+// maySend is the precondition of a message whose channel and thread are live.
+func maySend(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (string, bool) {
+	why, allowed := threadInChannel(f, r, args, allowed)
+	if why != "" {
+		return why, false
+	}
+	return notArchived(f, r, args, allowed)
 }
 
 // threadInChannel requires a message in a thread to name the channel in which the thread was created, unless somebody

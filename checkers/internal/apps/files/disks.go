@@ -101,7 +101,11 @@ func (e *ending) checkBecameDurable(r *model.Request, size int, reported bool) {
 		p.Skip("too few hosts that keep content")
 	default:
 		p.Check()
-		p.Fail(apps.OnRequest(e.end.At, r), "host %d never reported request %d (%s) as durable, which was made at %v", r.Host, r.ID, r.Kind, r.At)
+		var known *truth.KnownGap
+		if r.Kind == "ingest_file" && r.Signed != nil && !r.Signed.IsAlwaysValid() {
+			known = truth.GapIn(t.Host(r.Host), r.Life, truth.EndlessImports)
+		}
+		p.Fail(apps.OnRequest(e.end.At, r).Known(known), "host %d never reported request %d (%s) as durable, which was made at %v", r.Host, r.ID, r.Kind, r.At)
 	}
 }
 

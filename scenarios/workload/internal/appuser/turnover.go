@@ -28,6 +28,8 @@ type Turnover struct {
 	Moving   [][]byte // the users who are removed from the space, and admitted again
 	Links    [][]byte // a user's devices or, for a device, the user whose link it accepts
 	IsDevice bool
+
+	LeaveFinal bool // its departures ask for the reply final
 }
 
 // Routine returns the routine of that part.
@@ -53,7 +55,7 @@ func (u *confidant) move(s *Session) {
 	case isAdmin && choice < 7:
 		u.changeRole()
 	case choice == 7 && u.roll(4) == 0 && has(u.Moving, s.Me):
-		s.Write("revoke", Fields{"who": [][]byte{s.Me}}, nil)
+		u.leave("revoke", Fields{"who": [][]byte{s.Me}})
 	case choice == 8 || choice == 9:
 		u.pry()
 	case choice == 10 || choice == 11:
@@ -61,6 +63,13 @@ func (u *confidant) move(s *Session) {
 	default:
 		u.visitRoom()
 	}
+}
+
+func (u *confidant) leave(do string, fields Fields) {
+	if u.LeaveFinal {
+		fields["final"] = true
+	}
+	u.Write(do, fields, nil)
 }
 
 func has(users [][]byte, user []byte) bool {
@@ -171,6 +180,12 @@ func (u *confidant) actInRoom(v View) {
 	case choice == 13 && u.Agents && !u.summarized:
 		u.summarized = true
 		u.RunAgent("triage", Fields{"channel": channel}, nil)
+	case choice == 14 && u.LeaveFinal:
+		user := u.Me
+		if u.IsDevice && u.linked {
+			user = u.Links[0]
+		}
+		u.leave("remove_room_member", Fields{"room": room, "user": user})
 	default:
 		u.say(channel)
 	}

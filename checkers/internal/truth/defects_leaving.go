@@ -1,0 +1,60 @@
+package truth
+
+import "github.com/lifegraph-os/lgos-sim/internal/released"
+
+// The defects of removals, departures and applications.
+const (
+	DevicesReturn     Gap = "devices-return"
+	LeavesUnsynced    Gap = "leaves-unsynced"
+	UntitledRooms     Gap = "untitled-rooms"
+	WritesIntoArchive Gap = "writes-into-archive"
+	ReordersLateEdits Gap = "reorders-late-edits"
+	EndlessImports    Gap = "endless-imports"
+)
+
+func defectsOfLeaving() []KnownGap {
+	const fixedIn = "after " + released.V04
+	rows := []KnownGap{
+		{
+			Gap: DevicesReturn, Build: released.V04, FixedIn: fixedIn,
+			What:       "revokes a user without its linked devices, which return with the next grant",
+			Properties: []string{"policy/devices-revoked"},
+			Instead:    "They have no rights until then.",
+		},
+		{
+			Gap: LeavesUnsynced, Build: released.V04, FixedIn: fixedIn,
+			What:       "leaves a space or room without fetching its user's durable writes",
+			Properties: []string{"policy/departure-keeps-work"},
+			Instead:    "It answers at once.",
+		},
+		{
+			Gap: UntitledRooms, Build: released.V04, FixedIn: fixedIn,
+			What:       "denies a private room whose title exceeds the quota, but creates it",
+			Properties: []string{"convergence/no-write-on-denial"},
+			Instead:    "The room has no title.",
+		},
+		{
+			Gap: WritesIntoArchive, Build: released.V04, FixedIn: fixedIn,
+			What:       "accepts messages and threads for an archived channel",
+			Properties: []string{"convergence/invalid-requests-denied"},
+			Instead:    "All replicas show them.",
+		},
+	}
+	for _, build := range []string{released.V03, released.V04} {
+		rows = append(rows, KnownGap{
+			Gap: EndlessImports, Build: build, FixedIn: fixedIn,
+			What:       "does not end an import that is invalidated before its images are durable",
+			Properties: []string{"convergence/file-becomes-durable"},
+			Instead:    "Other imports end.",
+		})
+	}
+	for _, build := range []string{released.V01, released.V02, released.V03, released.V04} {
+		rows = append(rows, KnownGap{
+			Gap: ReordersLateEdits, Build: build, FixedIn: fixedIn,
+			What:       "reports an edit that it decrypts late after those that follow it",
+			Properties: []string{"convergence/text-subscriptions"},
+			Instead:    "It reports each once.",
+		})
+	}
+	return rows
+}

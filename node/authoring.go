@@ -40,6 +40,7 @@ func (n *Node) sign(version []op.ID, space op.SpaceID, d *op.Draft, request uint
 			return op.ID{}, step.DenyAppRule.Errorf("%s", v)
 		}
 	}
+	n.sweepBeforeLeaving(n.journal.Log(space), d)
 	scope, err := n.scopeOfWrite(n.journal.Log(space), d, request)
 	if err != nil {
 		return op.ID{}, err

@@ -4,11 +4,13 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/editor"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/trash"
 	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
+	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -87,6 +89,7 @@ func (e *erasure) add(l *journal.Log) *erasingSpace {
 func (n *Node) dropErased(s *erasingSpace, isBoot bool) {
 	l := s.log
 	erased := n.rights.Erasures(l).TakeErased()
+	n.rewriteRestored(s, erased)
 	for _, i := range erased {
 		n.journal.Erase(l, l.Entry(i), n.out)
 	}
@@ -105,6 +108,27 @@ func (n *Node) dropErased(s *erasingSpace, isBoot bool) {
 	if len(replaced) > 0 || len(erased) > 0 && !hasLoadedSnapshot {
 		n.journal.Discard(snapshotPrefix + l.ID.String())
 		n.snapshotSize[l] = 0
+	}
+}
+
+// rewriteRestored writes again what this device has restored in time, if some entries are about to lose it all the same.
+func (n *Node) rewriteRestored(s *erasingSpace, erased []uint32) {
+	l := s.log
+	if len(erased) == 0 || n.rights.Role(l, n.keys.Identity()) < op.Member {
+		return
+	}
+	isWanted := func(w crdt.Write) bool {
+		isSame := func(m op.Mutation) bool { return m.Element == w.Mutation().Element && m.Prop == w.Mutation().Prop }
+		isBeingReplaced := slices.ContainsFunc(n.pending(l), func(o *op.Operation) bool { return slices.ContainsFunc(o.Mutations, isSame) })
+		return !isBeingReplaced && !n.keyring(l).HidesFromNewcomers([]op.ID{w.Op.ID}, n.journal.Pending(l), n.out)
+	}
+	n.signUnasked(l, s.sweeper.Rewrites(host{n}, l, erased, op.KeyOf(n.keys.device), isWanted))
+}
+
+// signUnasked signs those of some drafts that the user's rights and the domain rules allow.
+func (n *Node) signUnasked(l *journal.Log, drafts []op.Draft) {
+	for i := range drafts {
+		_ = n.author(l.ID, &drafts[i], replica.Unasked)
 	}
 }
 
@@ -144,7 +168,7 @@ func (n *Node) scheduleSweep(s *erasingSpace) {
 	s.followed, s.reader = l.Count(), reader
 	switch {
 	case reader.role < op.Member || l.Charter().Voters.IsZero():
-	case !isBoot && hasSigned(restores), s.awaitsCommit:
+	case !isBoot && hasSigned(trash.Restores), s.awaitsCommit:
 		s.awaitsCommit = false
 		n.sweepBy(s, n.now.Mono)
 	case !isBoot && hasSigned(deletes):
@@ -152,10 +176,6 @@ func (n *Node) scheduleSweep(s *erasingSpace) {
 	case s.sweepAt == 0:
 		n.sweepLater(s)
 	}
-}
-
-func restores(o *op.Operation) bool {
-	return slices.Contains([]string{op.RestoreElement, "undo_edit", "redo_edit", "restore_blocks"}, o.Kind)
 }
 
 func deletes(o *op.Operation) bool {
@@ -193,12 +213,31 @@ func (n *Node) sweep(s *erasingSpace) {
 		return
 	}
 	lists := s.sweeper.Sweep(host{n}, l)
-	for i := range lists {
-		_ = n.author(l.ID, &lists[i], replica.Unasked)
-	}
+	n.signUnasked(l, lists)
 	if len(lists) > 0 {
 		n.sweepLater(s)
 	}
+}
+
+// sweepBeforeLeaving signs the lists that are due, if a draft gives up the user's role. Nobody else may have the right to.
+func (n *Node) sweepBeforeLeaving(l *journal.Log, d *op.Draft) {
+	if d.Kind != op.RightsRevoke {
+		return
+	}
+	s, me := n.erasure.spaces[l], n.keys.Identity()
+	change, _ := op.ChangeOf(d.Kind, d.Args)
+	isLeaving := slices.Contains(change.Who, me) || slices.Contains(change.Who, n.rights.Roster(l).User(me))
+	if s != nil && isLeaving && !l.Charter().Voters.IsZero() {
+		n.signUnasked(l, s.sweeper.Sweep(host{n}, l))
+	}
+}
+
+// awaitsSweep reports whether a departure from a space must wait for the disk, so that sweepBeforeLeaving sees the user's last write.
+func (n *Node) awaitsSweep(r module.Request) bool {
+	if r.Name != "revoke" || r.Log.Charter().Voters.IsZero() || !n.isDeparture(r) {
+		return false
+	}
+	return slices.ContainsFunc(n.pending(r.Log), func(o *op.Operation) bool { return deletes(o) || trash.Restores(o) })
 }
 
 // askForWithheld asks the next neighbour for operations whose payloads are missing without a proof. It passes over the newest,
@@ -241,6 +280,14 @@ func (h host) Plaintext(log *journal.Log) graph.Log { return h.n.decrypted(log) 
 // DeletedText implements trash.Host.
 func (h host) DeletedText(s *kit.Space, document op.Element) trash.DeletedText {
 	return editor.ReadDeletedText(s, document).Has
+}
+
+// LacksEffect implements trash.Host.
+func (h host) LacksEffect(log *journal.Log, entry uint32) bool { return h.n.isVoid(log, entry) }
+
+// Retyping implements trash.Host.
+func (h host) Retyping(s *kit.Space, document op.Element, runs map[op.ID][]*op.Payload) [][]op.TextEdit {
+	return editor.Retyping(s, document, runs)
 }
 
 // countEntries returns the number of operations in all spaces.

@@ -23,7 +23,7 @@ type queuedWrite struct {
 // mustQueue reports whether a request has to wait. No write overtakes one that waits.
 func (n *Node) mustQueue(route *module.Route, r module.Request) bool {
 	if changesRoles(r) {
-		return n.awaitsResignation(r)
+		return n.awaitsResignation(r) || n.awaitsSweep(r)
 	}
 	if n.cfg.Kernel.Schema < kit.PromiseSchema || !route.Module.IsWrite(r.Name) {
 		return false
@@ -44,6 +44,9 @@ func (n *Node) awaitsResignation(r module.Request) bool {
 }
 
 func (n *Node) dependsOnPending(r module.Request) bool {
+	if n.awaitsSweep(r) {
+		return true
+	}
 	pending := n.journal.Pending(r.Log)
 	if k := n.keyring(r.Log); k != nil && len(pending) > 0 {
 		pending = slices.Concat(pending, k.ReadOwn(pending, new(step.Effects))) // the step is not charged for its own plaintext

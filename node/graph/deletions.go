@@ -161,15 +161,20 @@ func (g *Graph) RegisterIfRestored(id op.Element, prop string) (cbor.RawMessage,
 	return v.(register).Value()
 }
 
-// RegisterWrites returns the effective writes to a register that has no lens, the winner last. The element may be deleted.
+// RegisterWrites returns the effective writes to a register as they are stored, the winner last. The element may be deleted.
 func (g *Graph) RegisterWrites(id op.Element, prop string) []crdt.Write {
 	e, found := g.find(&id)
 	if !found || g.made(e) == nil {
 		return nil
 	}
-	r, written := g.written(e, prop, op.Register).(*crdt.Register)
-	if !written {
-		return nil
+	var writes []crdt.Write
+	switch r := g.written(e, prop, op.Register).(type) {
+	case *crdt.Register:
+		writes = r.Writes()
+	case *lensedRegister:
+		for _, w := range r.writes {
+			writes = append(writes, crdt.Write{Op: w.Op, Index: w.Index, Time: w.Time})
+		}
 	}
-	return r.Writes()
+	return writes
 }

@@ -189,6 +189,9 @@ func (s *Store) Usage(log *journal.Log) (u Usage) {
 		case len(it.keys) == 0: // it is still on its way
 		case it.released:
 			u.Released += it.Claim.size()
+			if s.keepsTrash(it) && !s.suffice(it, it.confirmed) {
+				u.Undurable++
+			}
 		case it.Pins&own == 0:
 			u.Kept += it.Claim.size()
 			if s.Beacon && !s.suffice(it, it.confirmed) {

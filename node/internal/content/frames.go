@@ -199,7 +199,7 @@ func (s *Store) flushOutbox() {
 // onWant answers a request for a block. Anyone who replicates the space may have ciphertext.
 func (s *Store) onWant(peer step.Addr, log *journal.Log, id op.ID, number int) {
 	it := s.find(log, id)
-	if it == nil || !s.serves(it) || it.block(number) == nil {
+	if it == nil || !s.servesTo(peer, it) || it.block(number) == nil {
 		s.send(peer, log, frame(lacking, id))
 		return
 	}
@@ -209,6 +209,18 @@ func (s *Store) onWant(peer step.Addr, log *journal.Log, id op.ID, number int) {
 
 // serves reports whether the node gives an item's blocks to others.
 func (s *Store) serves(it *item) bool {
+	return s.isIntact(it) && !it.released
+}
+
+// servesTo is serves for one peer. A beacon also gets what is in the trash.
+func (s *Store) servesTo(peer step.Addr, it *item) bool {
+	if it.inTrash && slices.Contains(s.beacons(it.log), peer) {
+		return s.isIntact(it)
+	}
+	return s.serves(it)
+}
+
+func (s *Store) isIntact(it *item) bool {
 	it.verify(s.Host.Effects())
-	return it.complete() && !it.unchecked && !it.released
+	return it.complete() && !it.unchecked
 }

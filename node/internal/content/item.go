@@ -55,6 +55,7 @@ type item struct {
 	vertex, announcement liveVertex
 	released             bool
 	releasedSince        time.Duration
+	inTrash              bool          // it is released by a deletion that can still be restored
 	final                bool          // a checkpoint covers head.Final.Cause, which is why it is released
 	finalSince           time.Duration // head.Final.At by the monotonic clock
 	informed             []step.Addr   // they have acknowledged head.Notice in this boot

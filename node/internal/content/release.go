@@ -115,11 +115,13 @@ func (s *Store) review(it *item, views voidViews) {
 	case it.Notice.releases():
 		releasedBy = it.Notice.Basis
 	}
+	it.inTrash = !void && !erased && s.isRestorable(it.log, releasedBy)
 	left := s.retentionLeft(it, releasedBy)
 	if erased {
 		left = 0
 	}
-	if it.Pins == 0 || len(it.keys) == 0 || left <= 0 || s.isSpare(it) && s.Host.Journal().ShortOfRoom() {
+	isKept := it.Pins != 0 && (len(it.keys) > 0 || s.keepsTrash(it))
+	if !isKept || left <= 0 || s.isSpare(it) && s.Host.Journal().ShortOfRoom() {
 		s.purge(it)
 	} else {
 		s.wakeIn(left)
@@ -143,6 +145,7 @@ func (s *Store) setReleased(it *item, released bool) {
 	if !released {
 		it.ReleasedAt = 0
 		it.final = false
+		it.inTrash = false
 		it.confirmed = nil
 		it.renewals = renewals{}
 		return

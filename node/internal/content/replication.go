@@ -136,7 +136,7 @@ func (s *Store) recipients(it *item) (peers []step.Addr, pending bool) {
 		return slices.DeleteFunc(all, func(peer step.Addr) bool { return slices.Contains(have, peer) })
 	}
 	switch {
-	case it.released || !it.stored:
+	case !it.stored, it.released && !s.keepsTrash(it):
 	case s.Beacon && it.Pins&(own|promised) != 0:
 		peers = lacking(s.beacons(it.log), it.confirmed)
 	case s.lacksPartners(it):
@@ -214,6 +214,9 @@ func (s *Store) onReceipt(peer step.Addr, it *item) {
 	beacons := s.beacons(it.log)
 	if len(beacons) > 0 && !slices.Contains(beacons, peer) {
 		return
+	}
+	if s.keepsTrash(it) && !slices.Contains(it.confirmed, peer) { // it ignored the notice while it lacked the content
+		it.informed = without(it.informed, peer)
 	}
 	if s.Beacon {
 		it.confirmed = addPeer(retain(it.confirmed, beacons), peer)
@@ -293,11 +296,13 @@ func (s *Store) onClaim(peer step.Addr, log *journal.Log, id op.ID, x offer) {
 	it = s.open(log, id)
 	s.review(it, voidViews{})
 	s.Changed() // which forgets the item, if it stays unused
-	switch {
-	case it.Notice.releases():
+	if it.Notice.releases() {
 		s.send(peer, log, it.Notice.frame(id))
+	}
+	switch isUnwanted := it.released && !s.keepsTrash(it); {
+	case isUnwanted && it.Notice.releases():
 		return
-	case it.released || !s.promise(it, c, *log.Author(entry), s.returnsToOrigin(peer, it, x.Roster)):
+	case isUnwanted || !s.promise(it, c, *log.Author(entry), s.returnsToOrigin(peer, it, x.Roster)):
 		s.send(peer, log, frame(declined, id))
 		return
 	}
@@ -336,7 +341,8 @@ func (s *Store) promise(it *item, c claim, author op.Key, returned bool) bool {
 	}
 	byAuthor := func(x *item) bool { return x.Pins&promised != 0 && x.log == it.log && x.Author == author }
 	byAnyone := func(x *item) bool { return x.Pins&promised != 0 }
-	if !s.withinQuota(c.size(), s.Limits.perUser(), byAuthor, s.yieldsToAuthor) || !s.withinQuota(c.size(), total, byAnyone, s.isSpare) {
+	yields := func(x *item) bool { return !it.released && s.yieldsToAuthor(x) } // deleted files do not displace each other
+	if !s.withinQuota(c.size(), s.Limits.perUser(), byAuthor, yields) || !s.withinQuota(c.size(), total, byAnyone, s.isSpare) {
 		return false
 	}
 	if !it.stored && !s.makeRoom(c.size(), false) {

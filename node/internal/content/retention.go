@@ -12,8 +12,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// retention is how long released content stays on a disk that has room, in a space without checkpoints, because a late
-// revocation or a restoration may undo the deletion.
+// retention is how long released content stays on a disk that has room, in a space without checkpoints, unless it is in
+// the trash, because a late revocation may undo the deletion.
 const retention = 5 * time.Minute
 
 // finalRelease records when a node first saw that the release of an item was final. The charter's retention counts from then,
@@ -72,9 +72,30 @@ func (s *Store) heightOf(log *journal.Log, id op.ID) uint64 {
 	return checkpoints.Covering(i).Height
 }
 
+// isRestorable reports whether a deletion is still in the trash. All holders go by its checkpoint's time, so that they do not
+// return content to each other when their own retentions end.
+func (s *Store) isRestorable(log *journal.Log, deletion op.ID) bool {
+	entry, known := log.Number(deletion)
+	if !known || !hasTrash(log) || log.Inherited(entry) {
+		return false
+	}
+	if s.heightOf(log, deletion) == notFinal {
+		return true
+	}
+	finalAt := s.Host.Rights().Checkpoints(log).Covering(entry).TimeMS
+	return (s.Host.Wall() - log.Charter().Retention()).Milliseconds() < finalAt
+}
+
+// keepsTrash reports whether the node replicates a released item as if it were live. Beacons do, so that the trash follows a move,
+// and returns to a lost disk.
+func (s *Store) keepsTrash(it *item) bool { return s.Beacon && it.inTrash && hasCheckpoints(it.log) }
+
 // retentionLeft returns for how long a released item must still be kept. While that is open, it returns when to ask again.
 func (s *Store) retentionLeft(it *item, cause op.ID) time.Duration {
 	now := s.Host.Now()
+	if it.inTrash && !hasCheckpoints(it.log) { // nothing leaves that trash, so it stays until its room is needed
+		return retention
+	}
 	if !hasCheckpoints(it.log) {
 		return it.releasedSince + retention - now
 	}

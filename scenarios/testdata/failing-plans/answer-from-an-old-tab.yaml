@@ -1,9 +1,7 @@
-# Shrunk from /tmp/ex/secret-old-writer/generated-9901-only-17: secret/not-readable: "Model answer
-# canary:tifuvrueyfcjiuucdujtzcvkvlrmvefk #WVIKDL", the answer of submit_assignment by host 2, is
-# for its coursework alone, but host 4 can decrypt it in operation 5a8d5413ed77 (submit_assignment)
-# with the key that operation 10d858fa348e gave to c0b78b98f81f [excuse secret/old-writer is off:
-# its writer's release has no private operations] (and 1 more).
-# It also fails with each of 3 other network seeds.
+# A tab of v0.2 encrypts an answer for the whole space, so a classmate can read it (secret/not-readable).
+# No other node can take that back, and under the space's charter version all must admit it. Only a later
+# version helps: 3 has private answers, and shuts such tabs out.
+# See docs/lgos/upgrades.md, "What needs a new charter version".
 lgos-sim-plan: 1
 seed: 832205479152095
 nodes: 6

@@ -1,9 +1,7 @@
-# Shrunk from /tmp/ex/gone-before-upgrade/generated-9901-only-87: gone/not-stored: host 1 has "needs
-# a #ZUZEXATHXN", the title of create_document, in its journal in memory (unencoded, in
-# create_document c2493c26c917), although delete_document deleted it at 2.06831066s [excuse
-# gone/before-upgrade is off: it was written before its space's upgrade] (want gone by 1m33.054s,
-# got there at 2m3s) (and 6 more).
-# It also fails with each of 3 other network seeds.
+# A title that was written concurrently with an upgrade outlasts its deletion (gone/not-stored). Its node
+# knew only charter version 2, under which the signature covers the text itself, so a copy without it would
+# not verify. Replicas would have to agree on another proof for such copies.
+# See docs/lgos/upgrades.md, "What needs a new charter version".
 lgos-sim-plan: 1
 seed: 1537997114189172
 nodes: 7

@@ -1,9 +1,7 @@
-# Shrunk from /tmp/ex/gone-no-checkpoints/generated-9902-only-1274: gone/not-stored: host 1 has
-# "Launch canary:zyelldaimwnfpwijrpvjgahiprciqmkv #EXZMPEHHMV", the title of create_goal, in the
-# record op2/370ec7d6/0000000005-0000010c6a33697e (encrypted, in create_goal 5b68d8c3e52c), although
-# delete_goal deleted it at 3.90903614s [excuse gone/no-checkpoints is off: its space has no
-# checkpoints] (want gone by 2m52.959s, got there at 3m24.459409952s).
-# It also fails with each of 3 other network seeds.
+# A deleted title stays in a space without beacons (gone/not-stored). The only proof of an erasure is a
+# checkpoint. Without one, replicas take a missing text for withheld and fetch it again, and no clock ends
+# the retention. They would have to agree on another proof, here also for text from before an upgrade.
+# See docs/lgos/upgrades.md, "What needs a new charter version".
 lgos-sim-plan: 1
 seed: 698816120797532
 nodes: 6

@@ -3,6 +3,7 @@ package trash
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/kinds"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -58,6 +59,48 @@ func (b bin) appendParts(parts []op.Element, whole op.Element, link kinds.PartLi
 		}
 	}
 	return parts
+}
+
+// withWholes returns a vertex and those of which it is a part, from the inside out. It follows the links of withParts.
+func (b bin) withWholes(e op.Element) []op.Element {
+	all := []op.Element{e}
+	for next := 0; next < len(all); next++ {
+		part, visible := b.graph.Get(all[next])
+		for i := 0; visible && i < len(part.Created.Mutations); i++ {
+			whole, found := b.wholeBy(&part.Created.Mutations[i], &part)
+			if found && !slices.Contains(all, whole) {
+				all = append(all, whole)
+			}
+		}
+	}
+	return all
+}
+
+// wholeBy returns the vertex of which a mutation of its creation makes another a part.
+func (b bin) wholeBy(m *op.Mutation, part *graph.View) (_ op.Element, found bool) {
+	isLink := m.Code == op.CreateRelation && (m.From == part.ID || m.To == part.ID)
+	if !isLink || !b.graph.Live(m.Element) {
+		return op.Element{}, false
+	}
+	relation, _ := b.graph.Get(m.Element)
+	near, far, fromWhole := relation.From, relation.To, relation.To == part.ID
+	if fromWhole {
+		near, far = far, near
+	}
+	whole, _ := b.graph.Get(far)
+	return far, near == part.ID && slices.ContainsFunc(kinds.PartsOf(whole.Type), func(link kinds.PartLink) bool {
+		return link.Relation == m.Type && link.FromWhole == fromWhole && (link.Types == nil || slices.Contains(link.Types, part.Type))
+	})
+}
+
+// deletedWholeOf returns the outermost deleted vertex of which another is a part.
+func (b bin) deletedWholeOf(e op.Element) (_ graph.View, found bool) {
+	for _, whole := range slices.Backward(b.withWholes(e)[1:]) {
+		if v, _ := b.graph.Get(whole); v.Deleted {
+			return v, true
+		}
+	}
+	return graph.View{}, false
 }
 
 // isShared reports whether others may have written in a type of vertex. It stays in the trash even if its creator has erased

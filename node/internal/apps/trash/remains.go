@@ -5,9 +5,11 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/kinds"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -21,6 +23,12 @@ type Host interface {
 	Plaintext(*journal.Log) graph.Log
 	// DeletedText reads a live document.
 	DeletedText(s *kit.Space, document op.Element) DeletedText
+	// Rights returns the verdicts on which all replicas agree.
+	Rights() *rights.Rights
+	// LacksEffect reports whether an entry is invalidated, or breaks a rule that only its readers can apply.
+	LacksEffect(log *journal.Log, entry uint32) bool
+	// Retyping returns the edits that replace some characters of a live document's main line by copies; see editor.Retyping.
+	Retyping(s *kit.Space, document op.Element, runs map[op.ID][]*op.Payload) [][]op.TextEdit
 	// AuthorUnasked is Author without a request or replies.
 	AuthorUnasked(*journal.Log, op.Draft) error
 }
@@ -51,18 +59,24 @@ func readRemains(h Host, log *journal.Log, examines func(doc op.Element) bool) *
 	}
 }
 
-// payload is a payload that the user can read, or could if it were not missing.
+// payload is a payload with its place.
 type payload struct {
 	*op.Payload
 	id      op.PayloadID
 	op      *op.Operation
 	entry   uint32
-	subject op.Element // the vertex whose text it is
+	subject op.Element // the vertex whose text it is; zero unless it isReadable
 	state   rights.PayloadState
 }
 
+// isReadable reports whether the user can read a payload, or could if it were not missing.
+func (p payload) isReadable() bool { return p.Hole != op.NoHole }
+
 func subjectOf(o *op.Operation, p *op.Payload) op.Element {
-	if p.Hole == op.ArgsHole {
+	switch p.Hole {
+	case op.NoHole:
+		return op.Element{}
+	case op.ArgsHole:
 		return op.ElementOf(o.ID, 0)
 	}
 	return o.Mutations[p.Mutation].Element
@@ -76,7 +90,7 @@ func (r *remains) payloads() iter.Seq[payload] {
 			for i := range o.Payloads {
 				p, id := &o.Payloads[i], op.PayloadOf(o.ID, i)
 				state := r.outlook(id)
-				if p.Hole != op.NoHole && state != rights.Erased && !yield(payload{p, id, o, n, subjectOf(o, p), state}) {
+				if state != rights.Erased && !yield(payload{p, id, o, n, subjectOf(o, p), state}) {
 					return
 				}
 			}
@@ -93,6 +107,8 @@ const (
 	undecided verdict = iota
 	inUse
 	unused
+	invalidated // for good, and not deleted
+	unreadable
 )
 
 func verdictOf(isDeleted bool) verdict {
@@ -106,6 +122,10 @@ func (r *remains) verdictOn(p payload) verdict {
 	switch {
 	case r.gone[p.subject]:
 		return unused
+	case r.isInvalidated(p):
+		return invalidated
+	case !p.isReadable():
+		return unreadable
 	case p.Hole == op.TextHole:
 		return r.verdictOnRun(p)
 	case op.SourcesOf(p.op) != nil:
@@ -115,6 +135,20 @@ func (r *remains) verdictOn(p payload) verdict {
 		return verdictOf(string(current) != string(p.op.Mutations[p.Mutation].Value))
 	}
 	return inUse
+}
+
+// isInvalidated reports whether a checkpoint has settled that a payload has no effect. Nobody can delete such text, so its author
+// has the retention to recover it from view_invalidated.
+func (r *remains) isInvalidated(p payload) bool {
+	lacksEffect := r.host.Rights().IsVoid(r.log, p.entry) || r.isOwn(p) && r.host.LacksEffect(r.log, p.entry)
+	if !lacksEffect {
+		return false
+	}
+	if v, _ := r.graph.Get(p.subject); v.Placeholder && kinds.TypeOf(v.Type).Deletion == kinds.Trash {
+		return false // it can be deleted, and without its first text it could not be restored
+	}
+	checkpoints := r.Roster().Checkpoints()
+	return checkpoints.Covering(p.entry) != nil && !checkpoints.Now().Conflict
 }
 
 // document returns the deleted text of a document, or nil if it is not examined.
@@ -192,7 +226,7 @@ func sortedElements(set map[op.Element]bool) []op.Element {
 	return slices.SortedFunc(maps.Keys(set), op.Element.Compare)
 }
 
-// hasLostText reports whether some text with which a vertex was created is erased, or about to be.
+// hasLostText reports whether some text with which a vertex was created is erased, or about to be, and was not rewritten.
 func (b bin) hasLostText(e op.Element, outlook func(op.PayloadID) rights.PayloadState) bool {
 	v, visible := b.graph.Get(e)
 	if !visible {
@@ -201,10 +235,21 @@ func (b bin) hasLostText(e op.Element, outlook func(op.PayloadID) rights.Payload
 	for i := range v.Created.Payloads {
 		p := &v.Created.Payloads[i]
 		if p.Hole == op.RegisterHole && subjectOf(v.Created, p) == e && outlook(op.PayloadOf(e.Op(), i)) == rights.Erased {
-			return true
+			return !b.hasTextSinceRestoration(e, v.Created.Mutations[p.Mutation].Prop, outlook)
 		}
 	}
 	return false
+}
+
+// hasTextSinceRestoration reports whether a device that restored a vertex has then given a register a text that is not erased.
+func (b bin) hasTextSinceRestoration(e op.Element, prop string, outlook func(op.PayloadID) rights.PayloadState) bool {
+	return slices.ContainsFunc(b.graph.RegisterWrites(e, prop), func(w crdt.Write) bool {
+		isEarlier := func(restoration *op.Operation) bool {
+			return restoration.Device == w.Op.Device && restoration.Clock < w.Op.Clock
+		}
+		i := slices.IndexFunc(w.Op.Payloads, func(p op.Payload) bool { return p.Hole == op.RegisterHole && p.Mutation == w.Index })
+		return i >= 0 && outlook(op.PayloadOf(w.Op.ID, i)) != rights.Erased && slices.ContainsFunc(b.graph.Restorations(e), isEarlier)
+	})
 }
 
 // isPastRestoring reports whether a deleted vertex has left the trash early, because its text is erased.

@@ -14,6 +14,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
+	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -39,14 +40,15 @@ func anyElement() kit.Field {
 // bin is the trash of one space, as the signed-in user sees it.
 type bin struct {
 	*kit.Space
-	log   *journal.Log
-	graph *graph.Graph
+	log    *journal.Log
+	graph  *graph.Graph
+	recent *recentWork
 }
 
 // binOf returns the trash of a space, and whether its charter has one. The caller then depends on every operation.
 func binOf(s *kit.Space) (_ bin, enabled bool) {
 	host, log := s.Log()
-	return bin{s, log, host.Graph(log)}, feature.Trash.InCharter(log.Charter().Version)
+	return bin{s, log, host.Graph(log), new(recentWork)}, feature.Trash.InCharter(log.Charter().Version)
 }
 
 // deleted is a deleted vertex of a type that goes to the trash.
@@ -71,9 +73,27 @@ func (b bin) isInherited(deletion *op.Operation) bool {
 
 func (b bin) mayRestore(x deleted) bool { return b.Role >= op.Admin || b.Creator(x.id) == b.Me }
 
-// until returns the checkpoint time, in Unix milliseconds, at which a vertex leaves the trash. It is nil while no checkpoint
-// covers a deletion of it. The deleter's own clock does not count, or a back-dated deletion would bypass the trash.
-func (b bin) until(x deleted) (end *int64) {
+// until returns the checkpoint time, in Unix milliseconds, at which a vertex leaves the trash, or nil if that is open. Once its
+// own retention is over, a container stays for that of the work which has reached it late.
+func (b bin) until(x deleted) *int64 {
+	end := b.retainedUntil(x)
+	if !b.isOver(end) || !isShared(x.vertexType) {
+		return end
+	}
+	if later, hasLateWork := b.recentWork()[x.id]; hasLateWork {
+		return later
+	}
+	return end
+}
+
+// retentionAfter returns the end of the retention that begins with a checkpoint.
+func (b bin) retentionAfter(p *finality.Point) int64 {
+	return p.TimeMS + b.log.Charter().Retention().Milliseconds()
+}
+
+// retainedUntil returns the end of the retention of a vertex's deletion. It is nil while no checkpoint
+// covers one. The deleter's own clock does not count, or a back-dated deletion would bypass the trash.
+func (b bin) retainedUntil(x deleted) (end *int64) {
 	checkpoints := b.Roster().Checkpoints()
 	if checkpoints == nil {
 		return nil
@@ -84,7 +104,7 @@ func (b bin) until(x deleted) (end *int64) {
 		if covering == nil {
 			continue
 		}
-		at := int64(covering.TimeMS) + b.log.Charter().Retention().Milliseconds()
+		at := b.retentionAfter(covering)
 		if end == nil || at < *end {
 			end = &at
 		}
@@ -92,8 +112,9 @@ func (b bin) until(x deleted) (end *int64) {
 	return end
 }
 
-func (b bin) hasExpired(x deleted) bool {
-	end := b.until(x)
+func (b bin) hasExpired(x deleted) bool { return b.isOver(b.until(x)) }
+
+func (b bin) isOver(end *int64) bool {
 	return end != nil && int64(b.Roster().Checkpoints().Now().Latest.TimeMS) >= *end
 }
 
@@ -113,6 +134,9 @@ func restore(s *kit.Space, a kit.Args, d *kit.Draft) error {
 		return step.DenyNotFound.Errorf("the text of the %s is erased, so it has left the trash", x.vertexType)
 	case b.hasExpired(x):
 		return step.DenyNotFound.Errorf("the %s was deleted more than %v ago, and has left the trash", x.vertexType, b.log.Charter().Retention())
+	}
+	if whole, isInside := b.deletedWholeOf(x.id); isInside { // it would stay out of sight, and be erased with that
+		return step.DenyAppRule.Errorf("the %s is in the deleted %s %q, which must be restored first", x.vertexType, whole.Type, b.titleOf(whole.ID))
 	}
 	d.Add(b.graph.Restoration(x.id))
 	return nil
@@ -154,17 +178,25 @@ type card struct {
 	Until     *int64     `cbor:"until"`
 }
 
-func (b bin) cardOf(x deleted) card {
-	title := kit.TitleOf(func(prop string) (text string) {
-		value, _ := b.graph.RegisterIfRestored(x.id, prop)
+func (b bin) titleOf(e op.Element) string {
+	return kit.TitleOf(func(prop string) (text string) {
+		value, _ := b.graph.RegisterIfRestored(e, prop)
 		_ = cbor.Unmarshal(value, &text) // a value of another type counts as ""
 		return text
 	})
+}
+
+func (b bin) cardOf(x deleted) card {
 	first := x.deletions[0]
-	return card{x.id, x.vertexType, title, b.Creator(x.id), b.authorOf(first), first.WallMS, b.until(x)}
+	return card{x.id, x.vertexType, b.titleOf(x.id), b.Creator(x.id), b.authorOf(first), first.WallMS, b.until(x)}
 }
 
 func (b bin) authorOf(o *op.Operation) op.Key {
 	entry, _ := b.log.Get(o.ID)
 	return *b.log.User(entry)
+}
+
+func (b bin) entryOf(o *op.Operation) uint32 {
+	entry, _ := b.log.Number(o.ID)
+	return entry
 }

@@ -1,17 +1,12 @@
-# Shrunk from /tmp/ex/gone-invalidated/generated-9901-only-408: gone/not-shown: host 4 has "My
-# answer #ZJGQTCLKPX", the answer of submit_assignment, in view_invalidated (unencoded), although
-# delete_assignment deleted it at 20.80213474s [excuse gone/invalidated is off: it, its container or
-# its deletion may be invalidated] (want gone by 1m52.079s, got there at 3m25s) (and 1 more; also
-# violated: liveness property gone/not-stored).
-# It also fails with each of 3 other network seeds.
+# An answer is invalidated, and its assignment deleted. It must leave view_invalidated and every disk after
+# the retention, without any excuse.
 lgos-sim-plan: 1
 seed: 3572137633621985
 nodes: 6
-hosts: 1-2,4
 device: ""
 scenario:
   name: generated
-  about: "Shrunk from a run that failed with gone/not-shown: host 4 has \"My answer #ZJGQTCLKPX\", the answer of submit_assignment, in view_invalidated (unencoded), although delete_assignment deleted it at 20.80213474s [excuse gone/invalidated is off: it, its container or its deletion may be invalidated] (want gone by 1m52.079s, got there at 3m25s) (and 1 more; also violated: liveness property gone/not-stored)"
+  about: An invalidated answer is erased.
   nodes: 6
   duration: 25s
   sample: 6.25s
@@ -53,13 +48,7 @@ scenario:
   waive:
     - checker: compute
       why: shrunk to what makes gone fail
-    - checker: durability
-      why: shrunk to what makes gone fail
     - checker: linearizability
-      why: shrunk to what makes gone fail
-    - checker: kept
-      why: shrunk to what makes gone fail
-    - checker: gone
       why: shrunk to what makes gone fail
   tail: 3m0s
   durable_why: the plan was shrunk for another failure
@@ -103,4 +92,4 @@ plan: |
   script 1 turnover identity=598c2a6eaf1a9a84c165e9da54ccbcdf7075f9f549ecc1f23d0299f83fb5f629 space=7c581c4173918ec25c3d36d19aa79ce3c44a9f083b2d7ff5db4697c16bd05426 role=member others="4d532a5f7e6e41b79119bffe45acc0b7978bdb8723f0186ecc6118205b96a50e 8ff4111253090a644282e5bb2c6c5655fe283b9b0e78eedcef56e9093dd1666d d3f084d9200ef9c01e300d9a1984322a76d9c4a3cf11507411a0cffc0f1b77bd" moving=d3f084d9200ef9c01e300d9a1984322a76d9c4a3cf11507411a0cffc0f1b77bd links=e75036bb91e6f8090ad00c51f84b7de9226c5777b9b6acc484dbee1afe84c2b7 device=false agents=false tokens=yes times="3.723s 4.655s 4.681s 20.753s 22.139s 22.215s 23.432s" final=0.1
   script 4 turnover identity=ab2146ab1e3b3e3329b315549cd51d81e50e77e3ae03a64cab75fd410d5eaa81 space=7c581c4173918ec25c3d36d19aa79ce3c44a9f083b2d7ff5db4697c16bd05426 role=member others="4d532a5f7e6e41b79119bffe45acc0b7978bdb8723f0186ecc6118205b96a50e 1c26243aff2f00bde75a957117fc7b10c2b9ee10c974b8905e3753e32bc6092e 8ff4111253090a644282e5bb2c6c5655fe283b9b0e78eedcef56e9093dd1666d" moving=d3f084d9200ef9c01e300d9a1984322a76d9c4a3cf11507411a0cffc0f1b77bd links="" device=false agents=false tokens=yes times="2.151s 3.244s 5.314s 5.495s 7.081s 7.415s 10.336s 20.729s 20.962s 21.738s 22.316s 24.617s" final=0.1
   script 1 races identity=598c2a6eaf1a9a84c165e9da54ccbcdf7075f9f549ecc1f23d0299f83fb5f629 space=7c581c4173918ec25c3d36d19aa79ce3c44a9f083b2d7ff5db4697c16bd05426 release=6 within=5ms spare=20s peers="3 2" devices="" times="2.421s 6.726s 10.481s 11.676s 14.918s 17.755s"
-  fault partition 5.249s 8.803s from=2-3 to=1,4-6
+  fault partition 5.249s 14s from=2-3,5-6 to=1,4

@@ -81,6 +81,7 @@ type expectedView struct {
 func (o *ProjectionOracle) rebuild(r *model.Request, s *Scene, reply []byte) expectedView {
 	spec, view := o.spec.Views[r.Kind], Object{"role": RoleName(s.Role)}
 	s.Limits = o.history.Truth.LimitsIn(r.Host, r.Life)
+	s.Release = truth.ReleaseIn(o.history.Truth.Host(r.Host), r.Life)
 	if s.Role != 0 {
 		maps.Copy(view, spec.Render(s, As[Values](r.Body)))
 	}
@@ -144,6 +145,7 @@ func (o *ProjectionOracle) checkView(at time.Duration, r *model.Request, s *Scen
 func (o *ProjectionOracle) CheckWrite(r *model.Request, s *Scene, signed *model.Operation, after func() (*Scene, string)) {
 	w, f, where := o.spec.Writes[r.Kind], As[Values](r.Body), OnRequest(r.At, r).Space(r.Space)
 	s.Limits = o.history.Truth.LimitsIn(r.Host, r.Life)
+	s.Release = truth.ReleaseIn(o.history.Truth.Host(r.Host), r.Life)
 	s.write = r
 	why := w.denial(s, f)
 	breaksPromise := why == "" && o.checkWriteInvariants(r, s, signed != nil)

@@ -26,6 +26,7 @@ type Scene struct {
 	Key     decode.Key     // the signed-in identity: the user, or one of its linked devices
 	Role    int            // of Key; 0 for none
 	Limits  *truth.Limits  // of the host's build, in the scene of a request
+	Release truth.Release  // likewise
 	write   *model.Request // that the host decided in the scene, or nil
 
 	countsLost bool // Uncommitted includes the writes that were never stored

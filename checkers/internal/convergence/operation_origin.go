@@ -107,6 +107,9 @@ func (c *Checker) traceOrigin(o *model.Operation) (r *model.Request, invented st
 	if o.Erasure != nil && c.RequestOf(o) == nil {
 		return nil, "" // a reader's duty; kept and gone check what it lists
 	}
+	if c.RequestOf(o) == nil && rewritesRestoredText(o) {
+		return nil, "" // a restorer's duty
+	}
 	if c.describe(o.Kind).ByService && c.Truth.Host(o.Host).Service && c.RequestOf(o) == nil {
 		return nil, ""
 	}
@@ -117,6 +120,28 @@ func (c *Checker) traceOrigin(o *model.Operation) (r *model.Request, invented st
 		return nil, fmt.Sprintf("host %d signed it for request %d, which it never received", o.Host, o.Request)
 	}
 	return r, ""
+}
+
+// rewritesRestoredText reports whether an operation only writes again what was scheduled for erasure, for a user who has restored
+// something. The checker intent verifies that of a document's text.
+func rewritesRestoredText(o *model.Operation) bool {
+	isRestoration := func(x *model.Operation) bool {
+		return x.User == o.User && x.Header.Clock < o.Header.Clock &&
+			slices.Contains([]string{model.RestoreKind, "undo_edit", "redo_edit", "restore_blocks"}, x.Kind)
+	}
+	if o.Kind != model.RestoreKind && o.Kind != "edit_message" || !slices.ContainsFunc(o.Space.Ops, isRestoration) {
+		return false
+	}
+	return !slices.ContainsFunc(o.Changes(), func(c model.Change) bool {
+		isSame := func(old model.Change) bool {
+			return old.Element == c.Element && old.Name == c.Name && slices.Equal(old.Value, c.Value)
+		}
+		isOriginal := func(x *model.Operation) bool {
+			return x != o && slices.ContainsFunc(x.Changes(), isSame) && x.Schedules() != nil
+		}
+		isCopy := c.Code == model.SetRegister && (c.Name == "edited" || slices.ContainsFunc(o.Space.Ops, isOriginal))
+		return c.Code != model.EditText && !isCopy
+	})
 }
 
 // latestConsent returns the last consent request for an offer's space that its host received before signing it, or nil.

@@ -30,7 +30,8 @@ type audit struct {
 	replicas []sim.HostID // those that run a release with erasure at the end
 	clocks   map[sim.HostID]truth.Clock
 
-	void map[decode.Key]bool // the operations that have no effect at some replica
+	void         map[decode.Key]bool // the operations that have no effect at some replica
+	unauthorized map[decode.Key]bool // those of them whose authors lacked the right
 }
 
 // text is one mark of a user's text, with all that holds it.
@@ -39,9 +40,10 @@ type text struct {
 	tokens   []*prose.Token     // several if an edit repeats it
 	carriers []*model.Operation // theirs, and those that nodes and agents derived from them
 
-	deletion *prose.Write   // the one that decides due
-	due      time.Duration  // by when the beacons must have erased it
-	excuse   *report.Excuse // why they may not have
+	deletion      *prose.Write   // the one that decides due
+	due           time.Duration  // by when the beacons must have erased it
+	excuse        *report.Excuse // why they may not have
+	isMissedByV04 bool           // see truth.MissesErasures
 }
 
 // deletion is a request that deletes a token, at one of its places.
@@ -54,10 +56,10 @@ type deletion struct {
 func (c *Checker) newAudit(space *model.Space, end sim.End) *audit {
 	a := &audit{
 		Checker: c, space: space, end: end, ledger: prose.NewLedger(c.history, space),
-		clocks: map[sim.HostID]truth.Clock{}, void: map[decode.Key]bool{},
+		clocks: map[sim.HostID]truth.Clock{}, void: map[decode.Key]bool{}, unauthorized: map[decode.Key]bool{},
 	}
 	a.writes = prose.WritesOf(space.ID, c.history.Requests,
-		eraseRequest, "apply_block_op", "suggest_block_op", "undo_edit", "redo_edit", "restore_blocks", "save_version")
+		eraseRequest, "revoke", "apply_block_op", "suggest_block_op", "undo_edit", "redo_edit", "restore_blocks", "save_version")
 	for i := range c.history.Truth.Hosts {
 		a.addHost(sim.HostID(i + 1))
 	}
@@ -91,6 +93,7 @@ func (a *audit) findInvalidated() {
 		ids, _ := model.InspectSpace(a.end.View, k.Host, step.InspectVoid, a.space.ID)
 		for op := range slices.Chunk(ids, len(decode.Key{})) {
 			a.void[decode.ToKey(op)] = true
+			a.unauthorized[decode.ToKey(op)] = true
 		}
 		if k.Set == nil || len(k.Set.Invalid) > 0 {
 			continue
@@ -167,6 +170,8 @@ func (a *audit) decide(t *text) (isDeleted bool, skip string) {
 		deletions = append(deletions, own)
 		isDeleted = isDeleted || len(own) > 0 || isRestored
 		switch {
+		case len(own) > 0 && (a.invalidatedAt(token) != truth.Forever || a.isOldButPromised(token, own)):
+			t.isMissedByV04 = true
 		case len(own) > 0:
 			t.excuse = cmp.Or(t.excuse, a.exemption(token), own[0].doubt)
 		case isRestored:
@@ -192,6 +197,9 @@ func (a *audit) decide(t *text) (isDeleted bool, skip string) {
 		default:
 			derived = append(derived, o)
 		}
+	}
+	if derived != nil && slices.ContainsFunc(t.tokens, func(token *prose.Token) bool { return a.void[token.Op] }) {
+		t.excuse = cmp.Or(t.excuse, a.props.excuses.invalidated) // what was derived from it has effect, and is not deleted
 	}
 	a.setDeadline(t, deletions, derived, a.listedAt)
 	if t.due == truth.Forever {
@@ -278,9 +286,21 @@ func (a *audit) raiseDeadline(t *text, token *prose.Token, deletions []deletion,
 	o, due := a.history.Ops[token.Op], truth.Forever
 	room, inRoom := a.ledger.RoomOf(token)
 	mayHaveLeftRoom := inRoom && room.HasRemovals()
+	keptAt, isStubborn := a.keptUnreadAt(o)
+	t.isMissedByV04 = t.isMissedByV04 || isStubborn
+	if settledAt := a.invalidatedAt(token); settledAt != truth.Forever {
+		t.deletion = deletions[0].Write
+		listedAt = list(o, max(settledAt, keptAt, t.deletion.At), true)
+		t.due = max(t.due, a.erasedAt(listedAt))
+		return listedAt
+	}
 	listedAt = truth.Forever
 	for _, d := range deletions {
-		listed := list(o, max(d.At, d.DurableAt, token.DurableAt), !mayHaveLeftRoom || d.Identity == token.Identity)
+		authorReads := !mayHaveLeftRoom || d.Identity == token.Identity && keptAt == 0
+		listed := list(o, max(d.At, d.DurableAt, token.DurableAt, keptAt), authorReads)
+		if leftAt := a.leftAfter(token, d); listed == truth.Forever && leftAt != truth.Forever && keptAt == 0 {
+			listed, t.isMissedByV04 = a.listedAtBest(o, leftAt, true), true
+		}
 		listedAt = min(listedAt, listed)
 		if erased := min(a.erasedAt(listed), a.erasedOnRequestAt(token, d)); erased <= due {
 			due, t.deletion = erased, d.Write
@@ -350,7 +370,7 @@ func (a *audit) fail(t *text, s *sighting) {
 	if s.Op != nil {
 		form += ", in " + s.Op.Kind + " " + s.Op.String()
 	}
-	s.property.FailUnless(t.excuse, report.At(s.at, s.host, token.Host).Ops(token.Op, t.deletion.Op).Space(a.space.ID).
+	s.property.FailUnless(t.excuse, report.At(s.at, s.host, token.Host).Ops(token.Op, t.deletion.Op).Space(a.space.ID).Known(a.knownDefect(t)).
 		Want("gone by %v", a.caughtUpAt(s.boot, t.due).Round(time.Millisecond)).Got("there at %v", s.at),
 		"host %d has %.60q, the %s of %s, in %s (%s), although %s deleted it at %v",
 		s.host, token.Text, token.Field, token.Write.Kind, s.where, form, t.deletion.Kind, t.deletion.RepliedAt)

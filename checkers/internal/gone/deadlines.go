@@ -72,7 +72,7 @@ func (a *audit) listedAt(o *model.Operation, deletedAt time.Duration, authorRead
 	for _, h := range a.members {
 		for _, s := range a.history.Sessions(h) {
 			isAuthor := s.Identity == o.Signer && authorReads && a.ledger.MayAlwaysWrite(s.Identity)
-			isAdmin := a.ledger.IsAlwaysAdmin(s.Identity) && !o.Private()
+			isAdmin := a.ledger.IsAlwaysAdmin(s.Identity) && (!o.Private() || a.unauthorized[o.ID])
 			if !isAuthor && !isAdmin || s.SignIn == nil || !truth.Speaks(a.history.Truth.Host(h), feature.Erasure.Release(), s.Life) {
 				continue
 			}

@@ -21,7 +21,7 @@ func declareExcuses(t *report.Table) excuses {
 		undone:        t.Excuse("maybe-undone", "an undo, a redo or a restoration in its document may have brought it back"),
 		swept:         t.Excuse("swept", "a member who did not write it deleted its container"),
 		notDurable:    t.Excuse("not-durable", "it or its deletion was not reported durable"),
-		invalidated:   t.Excuse("invalidated", "it, its container or its deletion may be invalidated"),
+		invalidated:   t.Excuse("invalidated", "its container or its deletion may be invalidated, or it is and something of it remains in effect"),
 		task:          t.Excuse("in-task", "it is in the input or the result of a task"),
 		noEraser:      t.Excuse("no-eraser", "neither its author nor an admin who can read it was connected for long enough"),
 		noQuorum:      t.Excuse("no-quorum", "the beacons may have been unable to certify"),

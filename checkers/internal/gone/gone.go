@@ -1,5 +1,5 @@
 // Package gone checks that deleted means erased. It takes what users wrote and deleted from package prose, and what hosts hold
-// from package holdings. It never reads the operations by which nodes agree on an erasure, so it also checks that they sign them.
+// from package holdings. No deadline depends on the lists by which nodes schedule an erasure, so it also checks that they sign them.
 //
 // It unpacks and decrypts frames and records first, and also finds a token in a cache or an index. At the end it probes all journals
 // in memory, and the graphs and views of six hosts. It follows a passage only if the deleting host had just shown its document.

@@ -3,7 +3,6 @@ package kept
 import (
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
@@ -220,7 +219,7 @@ func (a *audit) excuse(t *prose.Token, fate *prose.Fate, r reader, isListedAsLos
 		return excuses.linked
 	case isListedAsLost:
 		return nil
-	case slices.ContainsFunc(fate.Swept, a.mayHaveLeftTrash), slices.ContainsFunc(fate.Undone, a.mayHaveComeTooLate):
+	case a.mayHaveOutlastedTrash(t, fate):
 		return excuses.retention
 	case !holds(a.end.View, r.host, t.Op) && a.mayHaveLostCopies(t):
 		return excuses.disksLost
@@ -235,22 +234,6 @@ func (a *audit) isInTrash(fate *prose.Fate, h sim.HostID) bool {
 	return slices.ContainsFunc(fate.Swept, func(r prose.Removal) bool {
 		return a.viewOf(reader{h, a.ledger.Owner()}, prose.Trash()).texts[label{element: r.Element}]
 	})
-}
-
-// mayHaveLeftTrash reports whether the retention of what was removed may have ended. It runs by the beacons' clocks.
-func (a *audit) mayHaveLeftTrash(r prose.Removal) bool {
-	return a.space.HasCheckpoints() && (r.At+a.space.Retention() <= a.end.At || a.history.Truth.HasClockFaults())
-}
-
-// mayHaveComeTooLate reports whether the beacons may have erased what was removed before they learned of its restoration. That
-// follows the restoration at once, unless a fault holds it up.
-func (a *audit) mayHaveComeTooLate(x prose.UndoneRemoval) bool {
-	const margin = 2 * time.Second
-	ground, ends := a.history.Truth, x.Removal.At+a.space.Retention()
-	if !a.mayHaveLeftTrash(prose.Removal{Write: x.Removal}) {
-		return false
-	}
-	return ends < x.Restoration.DurableAt+margin || ground.HasClockFaults() || ground.Disturbed(x.Restoration.At, x.Restoration.DurableAt+margin)
 }
 
 // mayHaveLostCopies reports whether a token's own host no longer offers it, in a run in which hosts lost what they held.
@@ -273,7 +256,7 @@ func (a *audit) isAtByzantineMercy(t *prose.Token) bool {
 	return a.hasByzantine && (a.ledger.HasByzantineAdmin() || t.Kind.AnyWriter || slices.ContainsFunc(t.Places, mayBeTheirs))
 }
 
-// knownDefect returns the defect of the space's charter version that explains why a host does not show a token, or nil.
+// knownDefect returns the defect of the charter version, or of a release, that explains why a host does not show a token, or nil.
 func (a *audit) knownDefect(t *prose.Token, fate *prose.Fate, h sim.HostID) *truth.KnownGap {
 	isLost := func(w *prose.Write) bool { return w != nil && a.reasonOfLoss(w, h) != "" }
 	room, inRoom := a.ledger.RoomOf(t)
@@ -301,7 +284,7 @@ func (a *audit) knownDefect(t *prose.Token, fate *prose.Fate, h sim.HostID) *tru
 			return known
 		}
 	}
-	return nil
+	return a.defectOfTrash(t, fate, h)
 }
 
 // versionOf returns the charter version that decides whether a token may suffer from a defect. That is the version under which it

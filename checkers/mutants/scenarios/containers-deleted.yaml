@@ -2,6 +2,7 @@ about: Users delete the rooms and messages to which they have added files. The c
 nodes: 4
 duration: 10s
 tail: 10m
+charters: [{space: project, version: 2}] # which has no trash
 groups:
   - {name: people, role: owner}
 work:

@@ -1,5 +1,6 @@
 about: Outsiders keep the file of a private room. Bob fetches it, Cat cannot, and Ann then withdraws it.
 duration: 7m
+charters: [{space: project, version: 2}] # which has no trash
 groups:
   - {name: ann, count: 1, role: owner}
   - {name: bob, count: 1, role: member}

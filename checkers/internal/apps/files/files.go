@@ -115,9 +115,9 @@ func newOracle(env apps.Env, t *report.Table) apps.Oracle {
 		copies: t.Liveness("file-copies",
 			"In the end durable content is on its author's disk, and on every beacon of its space or else on w other hosts. From release 6 on, lost copies are replaced."),
 		retained: t.Safety("file-retained",
-			"In a space with checkpoints, the beacons keep durable content until its deletion has been final for the charter's retention."),
+			"Every beacon keeps durable content until its deletion has been final for the charter's retention. In a trash without checkpoints, its author keeps it."),
 		released: t.Liveness("file-released",
-			"The content of a deleted file, attachment or document leaves the disks after that retention or, without checkpoints, after five minutes."),
+			"The content of a deleted file, attachment or document leaves the disks after that retention or, without a trash, after five minutes."),
 
 		byOp: map[decode.Key]*upload{}, byRequest: map[*model.Request]*fetch{},
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// retention is that of a space without checkpoints. It counts from the deletion.
+// retention is that of a space without a trash. It counts from the deletion.
 const retention = 5 * time.Minute
 
 // deletionsOf returns the deletions of some content and of its container.
@@ -65,8 +65,16 @@ func certifiedAt(o *model.Operation) time.Duration {
 // deletion is not final.
 func (e *ending) retentionOf(u *upload, deletion *model.Operation) (start, length time.Duration) {
 	space, start := u.op.Space, max(deletion.At, u.At)
-	if !space.HasCheckpoints() {
+	switch {
+	case !space.HasCheckpoints() && space.HasTrash(): // nothing leaves that
+		return truth.Forever, 0
+	case !space.HasCheckpoints():
 		return start, retention
+	}
+	for _, p := range e.PlacementProposals { // a new beacon counts from when it gets the content
+		if p.Op.Space == space {
+			start = max(start, p.Op.At)
+		}
 	}
 	chain := space.ChainIn(e.heldIn(space))
 	if len(chain) < len(space.Checkpoints) { // a certificate is lost or in conflict
@@ -107,7 +115,10 @@ func (e *ending) keptUntil(u *upload) time.Duration {
 func (e *ending) checkRetained(u *upload) {
 	p, t := e.retained, e.Truth
 	switch {
-	case !e.SpaceByID[u.Space].HasCheckpoints() || u.durableAt == 0 || e.keptUntil(u) <= e.end.At:
+	case !e.SpaceByID[u.Space].HasTrash() || u.durableAt == 0 || e.keptUntil(u) <= e.end.At:
+		return
+	case !e.SpaceByID[u.Space].HasCheckpoints():
+		e.checkRetainedByAuthor(u)
 		return
 	case u.op.MayBeErasedEarly():
 		p.Skip("its author had it erased")
@@ -127,6 +138,37 @@ func (e *ending) checkRetained(u *upload) {
 	if copies < w {
 		p.Fail(report.At(e.end.At, u.Host).Ops(u.op.ID).Want("%d", w).Got("%d", copies),
 			"too few beacons have the deleted content of request %d (%s) of host %d, whose retention has not ended", u.ID, u.Kind, u.Host)
+	}
+	e.checkRetainedByEachBeacon(u, keepers)
+}
+
+// checkRetainedByAuthor checks that deleted content stays on a disk with room, in a trash that nothing leaves.
+func (e *ending) checkRetainedByAuthor(u *upload) {
+	if e.mayEndWithoutEffect(u.op) || !e.keeps(u.Host) || e.MayHaveLostDisk(u.Host, u.At) {
+		return
+	}
+	e.retained.Check()
+	if e.stored[copyOf{u.op.ID, u.Host}] < u.size {
+		known := e.Truth.GapAmong([]sim.HostID{u.Host}, e.end.View, truth.DropsTrashedFiles)
+		e.retained.Fail(report.At(e.end.At, u.Host).Ops(u.op.ID).Known(known),
+			"host %d has dropped the deleted content of its request %d (%s), which can still be restored", u.Host, u.ID, u.Kind)
+	}
+}
+
+// checkRetainedByEachBeacon checks that content in the trash has reached the beacons that are new, or that lost it.
+func (e *ending) checkRetainedByEachBeacon(u *upload, keepers []sim.HostID) {
+	has := func(h sim.HostID) bool { return e.stored[copyOf{u.op.ID, h}] >= u.size }
+	hasSource := slices.ContainsFunc(keepers, func(h sim.HostID) bool { return has(h) && e.keeps(h) })
+	isDue := e.end.Cut == "" && e.Truth.Calm+e.Truth.Liveness()+e.transferTime(u.size) <= e.end.At+e.transferTime(0)
+	if !hasSource || !isDue || e.mayEndWithoutEffect(u.op) {
+		return
+	}
+	for _, h := range keepers {
+		isPlaced := slices.ContainsFunc(e.PlacementsInForce(h, u.Space), func(x *model.PlacementProposal) bool { return slices.Contains(x.Beacons, h) })
+		if isPlaced && e.keeps(h) && !has(h) {
+			e.retained.Fail(report.At(e.end.At, h).Ops(u.op.ID).Known(e.Truth.GapAmong(keepers, e.end.View, truth.DropsTrashedFiles)),
+				"beacon %d lacks the deleted content of request %d (%s) of host %d, whose retention has not ended", h, u.ID, u.Kind, u.Host)
+		}
 	}
 }
 

@@ -4,9 +4,11 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/traits"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // Erasure describes the request with which users have their own text erased. The checker gone verifies that it goes.
@@ -54,5 +56,26 @@ func listsOwnText(w *apps.Write) (why, skip string) {
 // written stays.
 func hasLeftEarly(s *apps.Scene, e apps.ID) bool {
 	isShared := traits.Of(s.DeletedType(e)).Deletion == traits.SharedTrash
-	return !isShared && s.Graph.Set.Erasures().HasLostText(s.History.Ops[apps.CreatorOf(e[:])], e)
+	return !isShared && s.Graph.Set.Erasures().HasLostText(s.History.Ops[apps.CreatorOf(e[:])], e) && !hasTextSinceRestoration(s, e)
+}
+
+// hasTextSinceRestoration reports whether a device that restored an element has then given it a text that is not erased.
+func hasTextSinceRestoration(s *apps.Scene, e apps.ID) bool {
+	if truth.GapOf(s.Release, truth.ErasesRestoredText) != nil {
+		return false
+	}
+	erasures, hasRestored := s.Graph.Set.Erasures(), map[decode.Key]bool{}
+	for _, o := range apps.Effective(s.Graph) {
+		for i, hole := range o.Holes {
+			id := model.ElementOf(o, i)
+			isIntact := erasures.Erased[id] == nil && !erasures.Promised[id]
+			if hasRestored[o.Chain.Device] && isIntact && hole.Mutation >= 0 && o.Changes()[hole.Mutation].Element == e {
+				return true
+			}
+		}
+		if slices.ContainsFunc(o.Changes(), func(c model.Change) bool { return c.Restores && c.Element == e }) {
+			hasRestored[o.Chain.Device] = true
+		}
+	}
+	return false
 }

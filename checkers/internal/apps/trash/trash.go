@@ -9,6 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // App describes it.
@@ -61,7 +62,10 @@ func contents(s *apps.Scene) (all []item) {
 			}
 			delete(standing, c.Element)
 			x := item{c.Element, o, retainedUntil(set, chain, deletions)}
-			expired := x.until != nil && int64(chain[len(chain)-1].TimeMS) >= *x.until
+			if isOver(x.until, chain) {
+				x.until = extendedByLateWork(s, chain, x)
+			}
+			expired := isOver(x.until, chain)
 			if !expired && retracted[x.id] == nil && !slices.ContainsFunc(deletions, isInherited) && mayRestore(s, x.id) && !hasLeftEarly(s, x.id) {
 				all = append(all, x)
 			}
@@ -93,6 +97,10 @@ func mayRestore(s *apps.Scene, e apps.ID) bool {
 func denyRestoration(s *apps.Scene, f apps.Values) string {
 	if !slices.ContainsFunc(contents(s), func(x item) bool { return x.id == f.Element("element") }) {
 		return "its element is not in the user's trash"
+	}
+	isDeleted := func(whole apps.ID) bool { return s.DeletedType(whole) != "" }
+	if slices.ContainsFunc(withWholes(s, f.Element("element"))[1:], isDeleted) && truth.GapOf(s.Release, truth.RestoresIntoTrash) == nil {
+		return "its element is a part of something that is deleted"
 	}
 	return ""
 }

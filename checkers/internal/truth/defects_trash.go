@@ -1,0 +1,75 @@
+package truth
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/internal/released"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// The defects of v0.4 in the trash and in erasure.
+const (
+	ErasesRestoredText Gap = "erases-restored-text"
+	ExpiresLateWork    Gap = "expires-late-work"
+	RestoresIntoTrash  Gap = "restores-into-trash"
+	MissesErasures     Gap = "misses-erasures"
+	DropsTrashedFiles  Gap = "drops-trashed-files"
+)
+
+func trashDefects() []KnownGap {
+	const fixedIn = "after " + released.V04
+	kept := []string{"kept/final-text-shown", "kept/durable-text-recoverable"}
+	return []KnownGap{
+		{
+			Gap: ErasesRestoredText, Build: released.V04, FixedIn: fixedIn,
+			What:       "lets text be erased that was restored offline, or while its readers were away",
+			Properties: kept,
+			Instead:    "A connected reader keeps it.",
+		},
+		{
+			Gap: ExpiresLateWork, Build: released.V04, FixedIn: fixedIn,
+			What:       "drops a container from the trash although work has reached it late",
+			Properties: kept,
+			Instead:    "The deletion's retention holds.",
+		},
+		{
+			Gap: RestoresIntoTrash, Build: released.V04, FixedIn: fixedIn,
+			What:    "restores a part of a deleted container",
+			Instead: "It must accept that request.",
+		},
+		{
+			Gap: MissesErasures, Build: released.V04, FixedIn: fixedIn,
+			What:       "keeps invalidated text, a leaver's last deletions and a former room's, and accepts `erase_text` for text from before an upgrade",
+			Properties: []string{"gone/not-shown", "gone/not-stored", "gone/not-sent"},
+			Instead:    "It erases other deleted text.",
+		},
+		{
+			Gap: DropsTrashedFiles, Build: released.V04, FixedIn: fixedIn,
+			What:       "does not replicate deleted files, and without checkpoints drops them after five minutes",
+			Properties: []string{"convergence/file-retained"},
+			Instead:    "A beacon keeps those that it has.",
+		},
+	}
+}
+
+// GapAmong is GapIn for the boots so far of some hosts, any of which may have caused a violation.
+func (t *Truth) GapAmong(hosts []sim.HostID, v sim.View, g Gap) *KnownGap {
+	for _, h := range hosts {
+		for life := uint32(1); life <= v.Life(h); life++ {
+			if known := GapIn(&t.Hosts[h-1], life, g); known != nil {
+				return known
+			}
+		}
+	}
+	return nil
+}
+
+// HostsOf returns the hosts that replicate a space.
+func (t *Truth) HostsOf(space [32]byte) (hosts []sim.HostID) {
+	for i := range t.Hosts {
+		if slices.Contains(t.Hosts[i].Spaces, space) {
+			hosts = append(hosts, sim.HostID(i+1))
+		}
+	}
+	return hosts
+}

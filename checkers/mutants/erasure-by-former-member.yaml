@@ -1,0 +1,8 @@
+about: A former member of a room schedules a message again whose restoration it cannot read.
+file: node/internal/apps/trash/sight.go
+find: "return !isInDoubt"
+replace: "return isInDoubt || p.isReadable()"
+scenario: scenarios/testdata/trash/former-member-erases-restored.yaml
+seeds: 1
+caught_by: kept
+silent: [policy, delivery]

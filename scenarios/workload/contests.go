@@ -40,11 +40,11 @@ func (*Contests) Deeds() (int, error) { return (contestants + 1) * len(contested
 
 // Generate implements needs.Generator.
 func (c *Contests) Generate(r *needs.Run) {
-	r.Last(10 * time.Second)
+	r.Last(12 * time.Second)
 	c.Groups = members()
 	c.By = []string{needs.Owners}
 	c.Of = r.Add(needs.Group{Name: "rival", Role: "member", Count: 1})
-	c.At = r.Time("contests", r.Duration/2, r.Duration-ContestsLength-time.Second)
+	c.At = r.Time("contests", r.Duration*3/5, r.Duration-ContestsLength-time.Second)
 }
 
 func (c *Contests) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
@@ -72,7 +72,7 @@ func (c *Contests) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	write := func(s Seat, value string, times ...time.Duration) {
 		scripts = append(scripts, script(s, c.Kind(), space, sim.Arg{Name: "value", Value: value}, sim.Arg{Name: "times", Value: writeTimes(times)}))
 	}
-	write(owner, contestSetup, begin/4, begin/2)
+	write(owner, contestSetup, begin/3, begin*2/3)
 	at := begin + predecessorLead
 	for _, value := range contestedValues() {
 		for _, s := range writers[:contestants] {

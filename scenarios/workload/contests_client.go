@@ -22,8 +22,9 @@ const (
 
 // contestedValue is a property of one CRDT.
 type contestedValue struct {
-	name string
-	// writes returns requests that conflict with those of others. The first also works on an empty value.
+	name    string
+	initial int // how many of the writes make its first state
+	// writes returns requests that conflict with those of others.
 	writes func(x contestState) []rawRequest
 }
 
@@ -41,35 +42,36 @@ const contestedList = "list"
 func contestedValues() []contestedValue {
 	type fields = appuser.Fields
 	return []contestedValue{
-		{"register", func(x contestState) []rawRequest { return []rawRequest{{"graph_set", fields{"value": x.own}}} }},
-		{"values", func(x contestState) []rawRequest { return []rawRequest{{"graph_assign", fields{"value": x.own}}} }},
-		{"counter", func(x contestState) []rawRequest {
+		{"register", 1, func(x contestState) []rawRequest { return []rawRequest{{"graph_set", fields{"value": x.own}}} }},
+		{"values", 1, func(x contestState) []rawRequest { return []rawRequest{{"graph_assign", fields{"value": x.own}}} }},
+		{"counter", 1, func(x contestState) []rawRequest {
 			return []rawRequest{{"graph_count", fields{"delta": oneOf(x.rand, -7, 1, 100)}}}
 		}},
-		{"set", func(contestState) []rawRequest {
+		{"set", 1, func(contestState) []rawRequest {
 			return []rawRequest{{"graph_add", fields{"value": "shared"}}, {"graph_remove", fields{"value": "shared"}}}
 		}},
-		{"map", func(x contestState) []rawRequest {
+		{"map", 1, func(x contestState) []rawRequest {
 			put := rawRequest{"map_put", fields{"key": "shared", "value": x.own}}
 			return []rawRequest{put, put, {"map_remove", fields{"key": "shared"}}}
 		}},
-		{"text", func(x contestState) []rawRequest {
+		{"text", 1, func(x contestState) []rawRequest {
 			return []rawRequest{
 				{"edit_text", fields{"patches": [][]any{{0, 0, x.own}}}},
 				{"edit_text", fields{"patches": [][]any{{1, 2, x.own}}}},
 				{"mark_text", fields{"at": 0, "length": 4, "key": "colour", "value": x.own}},
 			}
 		}},
-		{"tree", func(x contestState) []rawRequest {
+		{"tree", 2, func(x contestState) []rawRequest {
 			root, a, b := x.Elements[0], x.Elements[1], x.Elements[2]
 			return []rawRequest{
 				{"tree_move", fields{"child": a, "parent": root, "value": x.own}},
+				{"tree_move", fields{"child": b, "parent": root, "value": x.own}},
 				{"tree_move", fields{"child": a, "parent": b, "value": x.own}},
 				{"tree_move", fields{"child": b, "parent": a, "value": x.own}},
 				{"tree_remove", fields{"child": a}},
 			}
 		}},
-		{contestedList, func(x contestState) []rawRequest {
+		{contestedList, 1, func(x contestState) []rawRequest {
 			if len(x.Items) == 0 {
 				return []rawRequest{{"list_insert", fields{"value": x.own}}}
 			}
@@ -145,7 +147,9 @@ func (c *contestClient) setUp(h *sim.Hands) {
 		return
 	}
 	for _, value := range contestedValues() {
-		c.send(h, value, value.writes(c.state)[0])
+		for _, x := range value.writes(c.state)[:value.initial] {
+			c.send(h, value, x)
+		}
 	}
 }
 

@@ -1,5 +1,6 @@
 about: Four users write to one value of each CRDT at once, on two sides of a partition. The writes of one are then invalidated.
 duration: 8s
+network: {latency: 20ms}
 groups:
   - {name: owner, count: 1, role: owner}
   - {name: people, count: 2, role: member}

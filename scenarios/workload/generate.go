@@ -353,6 +353,8 @@ func (*Edits) Weight() int { return 2 }
 func (t *Tasks) generateJobs(r *needs.Run) {
 	choice := r.Int("jobs", 0, 7)
 	switch {
+	case wantsInexactJobs(r):
+		t.generateInexactJobs(r)
 	case r.Has(needs.Inference):
 		t.Kernels, t.Size = []string{gpu.Classify}, 4
 	case r.Has(needs.LongJobs) || choice <= 2:

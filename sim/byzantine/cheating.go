@@ -3,10 +3,13 @@ package byzantine
 import (
 	"bytes"
 	"cmp"
+	"crypto/sha256"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/node"
@@ -16,13 +19,16 @@ import (
 
 const wrongOutput = "wrong output of a private task"
 
-// Cheater signs a wrong but well-formed output, beyond any tolerance, for some of the private tasks that it runs. In a job
+// Cheater signs a wrong output, by default well-formed and beyond any tolerance, for some of the private tasks that it runs. In a job
 // of many steps it falsifies one step at random, and defends the outcome truthfully in a bisection (SEC-3, TASK-3).
 type Cheater struct {
 	Rate   float64 `yaml:"rate,omitempty"`   // fraction of jobs on which it cheats; 0 means all
 	Clique bool    `yaml:"clique,omitempty"` // all hosts of the group cheat on the same jobs, with the same output
 	After  int     `yaml:"after,omitempty"`  // jobs that it first does honestly in each boot, to earn trust
 	Error  float64 `yaml:"error,omitempty"`  // size of its error in an output compared with a tolerance, as a multiple of that tolerance, above 1; 0 means a gross error
+
+	Numbers   string  `yaml:"numbers,omitempty"`   // what it puts into numeric outputs instead: nan, infinity, negative-zero, denormal, shape (wrong length or order), inside or outside (the tolerance, barely), or all at random
+	Tolerance float64 `yaml:"tolerance,omitempty"` // the tolerance that numbers aims at; 0 means the compute kernel's own
 
 	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
@@ -38,6 +44,18 @@ func (s *Cheater) Check() error {
 	}
 	if s.Error != 0 && !(s.Error > 1 && s.Error <= 1e9) {
 		return fmt.Errorf("error: %v is not above 1 and at most 1e9", s.Error)
+	}
+	if s.Numbers != "" && s.Numbers != allNumbers && !slices.Contains(hostileNumbers(), s.Numbers) {
+		return fmt.Errorf("numbers: %q is not %s or all", s.Numbers, strings.Join(hostileNumbers(), ", "))
+	}
+	if s.Numbers != "" && s.Error != 0 {
+		return errors.New("error: leave out either it or numbers")
+	}
+	if !(s.Tolerance >= 0 && s.Tolerance <= 1e9) {
+		return fmt.Errorf("tolerance: %v is not in 0..1e9", s.Tolerance)
+	}
+	if s.Tolerance != 0 && s.Numbers == "" {
+		return errors.New("tolerance: it needs numbers, as in numbers: outside")
 	}
 	if s.After < 0 {
 		return fmt.Errorf("after: %d is negative", s.After)
@@ -102,11 +120,32 @@ func (c *cheater) input(l *wrapper, in step.Input) step.Input {
 		return in
 	}
 	wrong := *done
-	wrong.Out, c.altered = falsify(l.env.Kernels[run.name], run.input, done.Out, c.variant), true
-	if info := l.env.Kernels[run.name]; c.Error > 0 && info.Compare == step.CompareTolerance && len(done.Out) >= 4 {
-		wrong.Out = nudge(done.Out, c.Error*info.Tolerance, c.variant)
-	}
+	wrong.Out = c.alter(l, run, done.Out)
+	c.altered = !bytes.Equal(wrong.Out, done.Out)
 	return &wrong
+}
+
+// alter returns what the device is made to return in the place of an output.
+func (c *cheater) alter(l *wrapper, run cheatedRun, output []byte) []byte {
+	info := l.env.Kernels[run.name]
+	isList := isNumeric(info) && !info.Iterable && len(output) >= entrySize(info) // a spoiled state would fail its next step
+	switch {
+	case c.Numbers != "" && isList:
+		r := l.env.Seed.Stream(fmt.Sprintf("cheater/numbers/%d/%x", c.variant, sha256.Sum256(run.input)))
+		how := c.Numbers
+		if how == allNumbers {
+			how = hostileNumbers()[r.IntN(len(hostileNumbers()))]
+		}
+		info.Tolerance = cmp.Or(c.Tolerance, info.Tolerance)
+		return spoil(how, info, output, r)
+	case c.Error > 0 && info.Compare == step.CompareTolerance && len(output) >= 4:
+		return nudge(output, c.Error*info.Tolerance, c.variant)
+	}
+	return falsify(info, run.input, output, c.variant)
+}
+
+func isNumeric(k step.KernelInfo) bool {
+	return k.Kind == step.KindKernel || k.Kind == step.KindInference && !k.Unstable
 }
 
 // nudge adds delta to one f32 of an output. Different variants change different numbers.
@@ -189,7 +228,6 @@ func falsify(info step.KernelInfo, input, output []byte, variant uint32) []byte 
 		le.PutUint32(wrong[at:], math.Float32bits(x))
 		return wrong
 	}
-	numeric := info.Kind == step.KindKernel || info.Kind == step.KindInference && !info.Unstable
 	switch {
 	case info.Compare == step.CompareTopK && len(wrong) >= 8:
 		return raise(4) // the best score, so that the order holds
@@ -202,7 +240,7 @@ func falsify(info step.KernelInfo, input, output []byte, variant uint32) []byte 
 			}
 		}
 	}
-	if numeric && len(wrong) >= 4 {
+	if isNumeric(info) && len(wrong) >= 4 {
 		return raise(len(wrong)/4*4 - 4)
 	}
 	// Text or CBOR: shift the last letters, which keeps both valid.

@@ -325,6 +325,10 @@ func (s *Cheater) Generate(r *needs.Run) {
 		r.Attackers.Count = 2
 		r.Require(needs.LargeQuorum)
 	}
+	if r.Version >= 4 && r.OneIn("hostile numbers", 2) {
+		s.Numbers, s.Tolerance = allNumbers, generatedTolerance
+		r.Require(needs.Inexact)
+	}
 }
 
 // Generate implements needs.Generator.

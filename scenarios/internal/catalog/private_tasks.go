@@ -18,7 +18,7 @@ func privateTaskEntries() []Entry {
 		newestOnly(bisection()), newestOnly(falseEvidence()), newestOnly(freeloaders()), newestOnly(lostGPUs()),
 		newestOnly(poisonedModels()), newestOnly(taskCrashes()), newestOnly(largeInputs()), newestOnly(workerLimits()),
 		newestOnly(mixedTasks()), newestOnly(cancelledTasks()), newestOnly(absentWorkers()), newestOnly(passingFailures()),
-		newestOnly(forgottenTasks()),
+		newestOnly(forgottenTasks()), newestOnly(hostileNumbers()),
 	}
 }
 
@@ -69,6 +69,21 @@ func cheatingClique() Scenario {
 	s = withGroups(s, byzantineWorkers("clique", 2, &byzantine.Cheater{Clique: true}))
 	s.Faults = []Fault{{Spec: &fault.LostDiskSpec{Groups: []string{"clique"}, When: between(8*time.Second, 20*time.Second), Times: 2, Restart: restart(200*time.Millisecond, 500*time.Millisecond)}}}
 	return withTasks(s, &workload.Tasks{Workers: []string{"workers", "clique"}, Tasks: 80, Quorum: 3})
+}
+
+// hostileNumbers has a faulty worker that only quorums check, so that it stays in use, and some that a validator checks too.
+// It covers TASK-3, SEC-3, I23, I25.
+func hostileNumbers() Scenario {
+	s := taskBase("hostile-numbers", "Workers return NaN, infinities, wrong shapes and errors at the tolerance's edge. Only what is within it may count.", 1, 3)
+	faulty := byzantineWorkers("faulty", 1, &byzantine.Cheater{Numbers: "all", Tolerance: gpu.CosineTolerance})
+	faulty.Device = "phone"
+	s = withGroups(s, validatorGroup(1), faulty,
+		byzantineWorkers("inside", 1, &byzantine.Cheater{Numbers: "inside"}), byzantineWorkers("outside", 1, &byzantine.Cheater{Numbers: "outside"}))
+	cosine := []string{gpu.CosineTopK}
+	return withTasks(s,
+		&workload.Tasks{Workers: []string{"workers", "faulty", "inside", "outside"}, Tasks: 60, Kernels: cosine},
+		&workload.Tasks{Tasks: 60, Size: 4, Kernels: []string{gpu.MatMul}, Compare: "tolerance", Tolerance: gpu.CosineTolerance},
+		&workload.Tasks{Validators: []string{"validators"}, Tasks: 20, Kernels: cosine, Verify: []string{"validator", "adaptive"}, Devices: []string{"laptop"}})
 }
 
 // spotChecks has no validator, so each requester computes its own known answers and convicts only for itself.

@@ -8,8 +8,13 @@ import (
 )
 
 // TestEverydayStories runs the stories about searches, reactions and calls, whose assertions are what users expect.
-func TestEverydayStories(t *testing.T) {
-	files, err := filepath.Glob("testdata/everyday/*.yaml")
+func TestEverydayStories(t *testing.T) { checkStoriesIn(t, "everyday") }
+
+// TestTaskStories runs the stories about leases, deadlines, slow links and erasures in private tasks.
+func TestTaskStories(t *testing.T) { checkStoriesIn(t, "tasks") }
+
+func checkStoriesIn(t *testing.T, folder string) {
+	files, err := filepath.Glob(filepath.Join("testdata", folder, "*.yaml"))
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no stories: %v", err)
 	}

@@ -38,6 +38,7 @@ const (
 	TaskSupported = "supported" // the result of the next TaskSettled rests on the worker Peer. Data: its identity
 	TaskSettled   = "settled"   // Data: the output. N: 0 unchecked, 1 checked by other workers, 2 by a referee
 	TaskReopened  = "reopened"  // the result no longer stands, because it rests on a convicted worker
+	TaskRepinned  = "repinned"  // a graph job starts again at the current heads, because text has been erased
 	TaskFailed    = "failed"    // the task ended without a result. Data: the DenialCode
 	TaskConvicted = "convicted" // Op: the space. Data: the identity that this node no longer trusts
 	TaskStarted   = "started"   // a job or one of its steps starts, for the requester Peer. Op: the space. N: the attempt. Data: the job's name

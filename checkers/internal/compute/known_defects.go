@@ -2,6 +2,7 @@ package compute
 
 import (
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -33,8 +34,20 @@ func (c *Checker) consentDefect(e *sim.Event) *truth.KnownGap {
 // overdueDefect returns the known defect that explains an attempt of an overdue task, or nil.
 func (v *privateTasks) overdueDefect(a *attempt) *truth.KnownGap {
 	t := a.task
+	if defect := v.sleepDefect(t, a.at); defect != nil {
+		return defect
+	}
 	if !t.interrupted || a.at > max(v.bootedAt[t.host], v.SessionAt(t.host, a.at).From)+slack {
 		return nil
 	}
 	return truth.GapIn(v.Truth.Host(t.host), a.life, truth.ResumesOverdueTasks)
+}
+
+// sleepDefect returns the known defect that explains why a task is open after its deadline, or nil.
+func (v *privateTasks) sleepDefect(t *task, now time.Duration) *truth.KnownGap {
+	postponed := v.Truth.Clock(t.host, truth.MonotonicClock).Deadline(t.began, t.deadline()-t.began)
+	if postponed == t.deadline() || now > v.Truth.Clock(t.host, truth.Commits).Deadline(postponed, slack) {
+		return nil
+	}
+	return truth.GapIn(v.Truth.Host(t.host), v.hosts[t.host].life, truth.DeadlinesIgnoreSleep)
 }

@@ -106,7 +106,7 @@ type thisBoot struct {
 type spaceIdentity struct{ space, identity decode.Key }
 
 // linkEvents are the events that only the checks of private tasks need.
-const linkEvents = sim.OnSend | sim.OnPacket | model.ConnEvents&^(sim.OnBoot|sim.OnCrash) | sim.OnCommit
+const linkEvents = sim.OnSend | sim.OnPacket | model.ConnEvents&^(sim.OnBoot|sim.OnCrash) | sim.OnCommit | sim.OnDrained
 
 func newPrivateTasks(c *Checker) *privateTasks {
 	return &privateTasks{
@@ -139,9 +139,13 @@ func (v *privateTasks) observeLink(e *sim.Event, ended []*model.Conn) {
 			v.onFrame(e, in.Conn, in.Bytes)
 		}
 	case sim.OnSend:
-		if out := e.Effect.(*step.Send); decode.IsTaskFrame(out.Bytes) {
+		out := e.Effect.(*step.Send)
+		if decode.IsTaskFrame(out.Bytes) {
 			v.onFrame(e, out.Conn, out.Bytes)
 		}
+		v.spendCredit(e, out.Conn, v.frames.WireBytes(out))
+	case sim.OnDrained:
+		v.spendCredit(e, e.Input.(*step.Drained).Conn, -step.SendCredit)
 	case sim.OnCommit:
 		if h := &v.hosts[e.Host]; len(h.poisoned) > 0 {
 			v.checkCommit(e, h, e.Effect.(*step.Commit))

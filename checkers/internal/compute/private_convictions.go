@@ -51,6 +51,12 @@ func (v *privateTasks) accused(x *evidence) spaceIdentity {
 	return spaceIdentity{decode.ToKey(x.op.Header.Space), user}
 }
 
+// outputsAgree reports whether evidence holds two outputs that the job's own comparator takes for the same.
+func (v *privateTasks) outputsAgree(x *evidence) bool {
+	info := v.kernelInfo(x.Claim.Job.Name)
+	return len(x.Outputs) == 2 && comparator{info.Compare, info.Tolerance}.same(x.Outputs[0], x.Outputs[1])
+}
+
 // onEvidenceApplied records the convictions that honest hosts' evidence obliges a host to.
 func (v *privateTasks) onEvidenceApplied(e *sim.Event, h *taskHost, o *model.Operation) {
 	x, ok := v.openEvidence(o)
@@ -64,9 +70,9 @@ func (v *privateTasks) onEvidenceApplied(e *sim.Event, h *taskHost, o *model.Ope
 		return
 	}
 	own := o.Host == e.Host && o.Signer == user && !v.MayHaveLostDisk(e.Host, o.At)
-	provable := v.kernelInfo(x.Claim.Job.Name).Compare == step.CompareExact
-	if info := v.kernelInfo(x.Claim.Job.Name); len(x.Outputs) == 2 {
-		provable = !comparator{info.Compare, info.Tolerance}.same(x.Outputs[0], x.Outputs[1])
+	provable := v.kernelInfo(x.Claim.Job.Name).Compare == step.CompareExact || x.Claim.Size != x.Ruling.Size
+	if len(x.Outputs) == 2 {
+		provable = !v.outputsAgree(x)
 	}
 	terms := v.Ops[decode.ToKey(x.Referee)]
 	hasHonestReferee := provable && terms != nil && terms.Honest
@@ -157,19 +163,21 @@ func (v *privateTasks) checkStanding(t *task, end sim.End) {
 	}
 }
 
+// isOverruled reports whether a referee rightly decided the task with an output that contradicts a result, however narrowly.
+func (a *attempt) isOverruled(r *result) bool {
+	t := a.task
+	i := slices.IndexFunc(t.settlements, func(s *settlement) bool { return s.at >= r.at })
+	if i < 0 {
+		return false
+	}
+	s := t.settlements[i]
+	return s.checked == checkedByReferee && s.considers(a) && !s.wrong && t.comparator().differs(r, s.output)
+}
+
 // checkConvicted checks that a wrong result convicted its worker if it answered a probe, or if a referee then decided
 // the task. The result must be one that the requester has certainly looked at.
 func (v *privateTasks) checkConvicted(a *attempt, r *result, end sim.End) {
 	t, p := a.task, v.p.cheaterConvicted
-	if a.role != step.TaskProbed {
-		i := slices.IndexFunc(t.settlements, func(s *settlement) bool { return s.at >= r.at })
-		if i < 0 {
-			return
-		}
-		if s := t.settlements[i]; s.checked != checkedByReferee || s.life != a.life || s.round.began > a.at || s.wrong {
-			return
-		}
-	}
 	_, convicted := v.firstBlamed[verdictKey{t.host, spaceIdentity{t.space.ID, v.author(a, r)}}]
 	switch {
 	case convicted:
@@ -264,6 +272,8 @@ func (v *privateTasks) checkEvidence(x *evidence) {
 		why = "the claims are about different jobs"
 	case x.Step == 0 && bytes.Equal(x.Claim.Output, x.Ruling.Output):
 		why = "the claims agree"
+	case v.outputsAgree(x):
+		why = "the outputs agree within the tolerance"
 	}
 	if v.p.evidencePublished.Check(); why != "" {
 		v.p.evidencePublished.Fail(report.At(o.At, o.Host).Ops(o.ID), "host %d signed evidence %s, but %s", o.Host, o, why)

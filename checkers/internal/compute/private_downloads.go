@@ -123,6 +123,8 @@ func (v *privateTasks) checkNotStuck(a *attempt, now time.Duration) {
 		p.Skip("link lost")
 	case x.requester.sent != x.worker.received || x.worker.sent != x.requester.received || now-x.lastAt < slack:
 		p.Skip("transfer under way")
+	case max(v.hasCreditSince(t.host, x.requester.conn), v.hasCreditSince(a.peer, x.worker.conn)) > x.lastAt:
+		p.Skip("chunks waited for send credit")
 	case what == "input" && x.lastAt >= a.inputStuckAfter:
 		p.Skip("a chunk took longer than the lease")
 	default:

@@ -134,8 +134,12 @@ func (v *privateTasks) checkPinnedInput(t *task) {
 		p.Skip("input not seen")
 		return
 	}
+	had, life := t.request.Applied, t.request.Life
+	if t.jobRepin != nil {
+		had, life = t.jobRepin.applied, t.jobRepin.life
+	}
 	if want.Version == nil {
-		applied := t.request.Applied.OpSet()
+		applied := had.OpSet()
 		if applied == nil {
 			p.Skip(apps.SkipUnknownOps)
 			return
@@ -143,7 +147,7 @@ func (v *privateTasks) checkPinnedInput(t *task) {
 		want.Version = slices.Collect(slices.Chunk(applied.Frontier(), len(decode.Key{})))
 	}
 	slices.SortFunc(want.Version, bytes.Compare)
-	want.Version, want.Schema = slices.CompactFunc(want.Version, bytes.Equal), truth.SchemaIn(v.Truth.Host(t.host), t.request.Life)
+	want.Version, want.Schema = slices.CompactFunc(want.Version, bytes.Equal), truth.SchemaIn(v.Truth.Host(t.host), life)
 	err := v.CBOR.Unmarshal(pinned, &got)
 	want.Epochs = got.Epochs
 	v.checkPinnedEpochs(t, pinned)

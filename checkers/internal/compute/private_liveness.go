@@ -45,11 +45,6 @@ func (t *task) deadline() time.Duration {
 	return t.began + time.Duration(t.spec.Deadline)*time.Millisecond
 }
 
-// latestDeadline is the task's deadline without the time in which its requester slept. That counts only after a restart.
-func (v *privateTasks) latestDeadline(t *task) time.Duration {
-	return v.Truth.Clock(t.host, truth.MonotonicClock).Deadline(t.began, t.deadline()-t.began)
-}
-
 // attended reports whether a task's requester is up, and its user has been signed in there since a given time.
 func (v *privateTasks) attended(t *task, since time.Duration) bool {
 	return v.hosts[t.host].up && v.SignedInSince(t.host, t.user, since)
@@ -179,7 +174,7 @@ func (v *privateTasks) checkOutcomeKept(e *sim.Event, t *task) {
 // checkStillWanted checks that a requester gives out no work for a task that has ended or is overdue.
 func (v *privateTasks) checkStillWanted(e *sim.Event, t *task, a *attempt) {
 	p := v.p.noWorkAfterEnd
-	switch overdue := t.spec != nil && a.at > v.latestDeadline(t)+slack; {
+	switch overdue := t.spec != nil && a.at > t.deadline()+slack; {
 	case t.state == taskFailed:
 		p.Check()
 		p.Fail(t.violation(a.at, a.peer).Event(e.ID()), "host %d gave out work for task %s, which had ended with code %s", t.host, t, t.code)
@@ -201,11 +196,12 @@ func (v *privateTasks) checkDeadline(e *sim.Event, t *task) {
 		p.Skip(skipNoSpec)
 		return
 	}
-	due := v.Truth.Clock(t.host, truth.Commits).Deadline(max(v.latestDeadline(t), min(v.SessionAt(t.host, now).From, now)), slack)
+	due := v.Truth.Clock(t.host, truth.Commits).Deadline(max(t.deadline(), min(v.SessionAt(t.host, now).From, now)), slack)
 	if now > due && v.Truth.HasClockFaults() {
 		p.Skip(skipFault)
 	} else if p.Check(); now > due {
-		p.Fail(t.violation(now).Event(e.ID()).Want("by %v", due).Got("%v", now), "host %d ended task %s after its deadline", t.host, t)
+		p.Fail(t.violation(now).Event(e.ID()).Want("by %v", due).Got("%v", now).Known(v.sleepDefect(t, now)),
+			"host %d ended task %s after its deadline", t.host, t)
 	}
 }
 
@@ -228,14 +224,15 @@ func (v *privateTasks) checkEnd(t *task, end sim.End) {
 		p.Fail(t.violation(v.bootedAt[t.host]), "host %d did not resume task %s after its restart", t.host, t)
 	case v.Truth.HasClockFaults():
 		p.Skip(skipFault)
-	case v.Truth.Clock(t.host, truth.Timers).Deadline(v.latestDeadline(t), slack) > end.At:
+	case v.Truth.Clock(t.host, truth.Timers).Deadline(t.deadline(), slack) > end.At:
 		p.Skip(skipNotDue)
 		if !v.timersUnreliable(t, end.At) {
 			v.checkNotStalled(&v.hosts[t.host], t, t.violation(t.activeAt), end.At)
 		}
 	default:
 		p.Check()
-		p.Fail(t.violation(t.deadline()).SlowReply(), "host %d never ended task %s, whose deadline was at %v", t.host, t, t.deadline())
+		p.Fail(t.violation(t.deadline()).SlowReply().Known(v.sleepDefect(t, end.At)),
+			"host %d never ended task %s, whose deadline was at %v", t.host, t, t.deadline())
 	}
 }
 

@@ -104,20 +104,19 @@ func (c comparator) near(a, b []byte) bool {
 
 func f32(b []byte) float64 { return float64(math.Float32frombits(binary.LittleEndian.Uint32(b))) }
 
-// ranksWithin reports whether each entry of list a is in b with about the same score, or ties with b's last place.
+// ranksWithin reports whether each entry of list a has about the score of its rank in b, and is in b with about that score
+// or ties with b's last place.
 func (c comparator) ranksWithin(a, b []byte) bool {
-	scores, last := map[uint32][]byte{}, b[4:]
+	scores, last := map[uint32][]byte{}, b[len(b)-4:]
 	for i := 0; i < len(b); i += 8 {
-		if scores[binary.LittleEndian.Uint32(b[i:])] = b[i+4:]; f32(b[i+4:]) < f32(last) {
-			last = b[i+4:]
-		}
+		scores[binary.LittleEndian.Uint32(b[i:])] = b[i+4:]
 	}
 	for i := 0; i < len(a); i += 8 {
 		score, listed := scores[binary.LittleEndian.Uint32(a[i:])]
 		if !listed {
 			score = last
 		}
-		if !c.near(a[i+4:], score) {
+		if !c.near(a[i+4:], score) || !c.near(a[i+4:], b[i+4:]) {
 			return false
 		}
 	}
@@ -125,11 +124,11 @@ func (c comparator) ranksWithin(a, b []byte) bool {
 }
 
 // differs reports whether a result certainly differs from an output. An output that travelled in chunks is known only
-// by its hash, which decides only under the exact comparator.
+// by its size and its hash, which decides only under the exact comparator.
 func (c comparator) differs(r *result, output []byte) bool {
 	if r.hasData {
 		return !c.same(r.data, output)
 	}
 	hash := sha256.Sum256(output)
-	return c.name == step.CompareExact && !bytes.Equal(hash[:], r.Output)
+	return r.Size != uint64(len(output)) || c.name == step.CompareExact && !bytes.Equal(hash[:], r.Output)
 }

@@ -30,6 +30,9 @@ type task struct {
 	info    step.KernelInfo
 	at      time.Duration
 
+	repin    *repin // the latest in this boot of its requester, or nil
+	jobRepin *repin // the one from which job stems, or nil
+
 	agentStrategy string // if it is a job of an agent: the strategy that the run's request asked for
 
 	state        taskState
@@ -193,7 +196,10 @@ func (v *privateTasks) onTaskNote(e *sim.Event, h *taskHost, n *step.Note) {
 	case step.TaskReopened:
 		t.reopened = true
 		v.beginRound(e, h, t)
+	case step.TaskRepinned:
+		v.onRepinned(e, h, t)
 	case step.TaskResumed:
+		t.repin = nil
 		t.resumedAt = e.Key.At
 		if t.forgotten = false; t.state != taskOpen { // the crash lost its outcome
 			v.checkOutcomeKept(e, t)
@@ -302,6 +308,7 @@ func (v *privateTasks) requesterSent(e *sim.Event, h *taskHost, m *decode.TaskMe
 		if a.role == step.TaskAssigned && (t.spec == nil || t.readsGraph()) {
 			v.noteAnalysisInput(t, a.job.input)
 			t.job, t.info = a.job, v.kernelInfo(a.job.name)
+			t.jobRepin = t.repin
 		}
 		v.checkNotConvicted(e, h, a, v.userOf(a.device, a.terms))
 		switch a.role {

@@ -49,6 +49,11 @@ func (s *settlement) violation(others ...sim.HostID) report.Violation {
 	return s.task.violation(s.at, others...).Event(s.event)
 }
 
+// considers reports whether an attempt belongs to the round, the boot and the job that a settlement ended.
+func (s *settlement) considers(a *attempt) bool {
+	return a.at >= s.round.began && a.life == s.life && a.job == s.job
+}
+
 // onSettled records a result, and runs the checks that depend on what the requester knows at that moment.
 func (v *privateTasks) onSettled(e *sim.Event, h *taskHost, t *task, n *step.Note) {
 	s := &settlement{
@@ -193,7 +198,7 @@ func (v *privateTasks) honestVoucher(s *settlement) (honest sim.HostID, found bo
 func (v *privateTasks) checkSupport(s *settlement) {
 	t, p := s.task, v.p.signedSupport
 	agrees := func(a *attempt, r *result) bool {
-		return a.job == s.job && !t.comparator().doubled().differs(r, s.output)
+		return a.job == s.job && !t.comparator().differs(r, s.output)
 	}
 	p.Check()
 	if s.checked == checkedByReferee {
@@ -246,7 +251,7 @@ func (v *privateTasks) checkDispute(s *settlement) {
 	}
 	dissenter := v.findResult(s, step.TaskAssigned, func(a *attempt, r *result) bool {
 		at, convicted := v.firstBlamed[verdictKey{t.host, spaceIdentity{t.space.ID, v.author(a, r)}}]
-		return a.at >= s.round.began && a.life == s.life && r.timely && r.hasData && t.comparator().differs(r, s.output) &&
+		return s.considers(a) && r.timely && r.hasData && t.comparator().differs(r, s.output) &&
 			(s.round.audited || !convicted || at > s.at)
 	})
 	switch {
@@ -277,13 +282,15 @@ func (v *privateTasks) checkResults(t *task, end sim.End) (wrong int) {
 			continue
 		}
 		r, want := a.results[0], v.expected(t.space, a.job)
-		if errors.Is(want.err, errNoReference) || want.err == nil && !t.comparator().doubled().differs(r, want.out) {
+		if errors.Is(want.err, errNoReference) {
 			continue
 		}
-		if a.role == step.TaskAssigned {
+		isWrong := want.err != nil || t.comparator().doubled().differs(r, want.out)
+		if isWrong && a.role == step.TaskAssigned {
 			wrong++
 		}
-		if r.timely && r.hasData && v.signed(a, r) {
+		isExposed := a.role == step.TaskProbed && isWrong || a.role == step.TaskAssigned && a.isOverruled(r)
+		if isExposed && r.timely && r.hasData && v.signed(a, r) {
 			v.checkConvicted(a, r, end)
 		}
 	}

@@ -46,6 +46,9 @@ func (v *privateTasks) answered(a *attempt) bool {
 func (v *privateTasks) checkServed(h *taskHost, t *task, at report.Violation, now time.Duration) {
 	p := v.p.served
 	since := max(t.began, h.learnedAt, v.SessionAt(t.host, now).From, h.crowdedAt)
+	if t.repin != nil {
+		since = max(since, t.repin.at)
+	}
 	quorum := t.strategy() == model.VerifyQuorum
 	switch {
 	case v.timersUnreliable(t, now):
@@ -98,6 +101,9 @@ func (v *privateTasks) excusedCost(h *taskHost, t *task, since, now time.Duratio
 			answers++
 		case a.unsent() && a.at > since && t.lease() > maxReach && !slowNetwork:
 			spent += maxReach
+		case a.declined == "failed" && model.IsGraphKind(t.info.Kind): // the requester waits for a checkpoint that may explain it
+			spent += 2 * slack
+			failures++
 		case a.declined != "":
 			failures++
 		default:

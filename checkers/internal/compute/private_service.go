@@ -131,6 +131,9 @@ func (v *privateTasks) checkNotIdle(host sim.HostID, now time.Duration) {
 	h.serving = slices.DeleteFunc(h.serving, func(s *service) bool {
 		p, t := v.p.workerServes, s.task
 		from, until := max(s.readyAt, h.workedAt), min(now, s.expires)
+		if s.started >= s.job.steps { // only the result is left to send
+			from = max(from, v.hasCreditSince(host, s.conn))
+		}
 		rests := func(r *termsRequest) bool { return r.terms.Share < 100 }
 		switch {
 		case h.running > 0 || from == truth.Forever || until < v.Truth.Clock(host, truth.Timers).Deadline(from, slack):

@@ -66,6 +66,7 @@ type pipe struct {
 	model.ConnState
 	silentSince time.Duration // when it came up; 0 once a packet has arrived
 	unsent      int           // bytes that were handed over, less what Drained gave back
+	unsentTasks int           // an upper bound on the bytes of task frames among those
 	walks       time.Duration // the instant up to which its walks have used the peer's rate
 	protocol    int64         // 0 before the handshake
 	rates       peerRates
@@ -150,6 +151,7 @@ func (b *Bounds) Observe(e *sim.Event) {
 	case sim.OnDrained:
 		if l := b.pipe(e, e.Input.(*step.Drained).Conn); l != nil {
 			l.unsent -= step.SendCredit
+			l.unsentTasks = min(l.unsentTasks, l.unsent)
 		}
 	case sim.OnTimer:
 		h.unset(e.Input.(*step.Timer).ID)
@@ -253,6 +255,14 @@ func (b *Bounds) checkHandshakeTimeout(h sim.HostID, l *pipe, at time.Duration) 
 	}
 }
 
+// bufferDefect returns the known defect that explains an overfull connection, or nil.
+func (b *Bounds) bufferDefect(e *sim.Event, l *pipe) *truth.KnownGap {
+	if l.unsent-l.unsentTasks > step.SendLimit/2 {
+		return nil
+	}
+	return truth.GapIn(b.truth.Host(e.Host), e.Life, truth.TasksIgnoreCredit)
+}
+
 func isWalk(frame []byte) bool {
 	class, _ := decode.OpenV3Frame(frame)
 	return class == forwardJoinClass || class == shuffleClass
@@ -269,9 +279,12 @@ func (b *Bounds) onSend(e *sim.Event, h *usage, out *step.Send) {
 			b.checkDirectFrame(e, l, out.Bytes)
 		}
 		l.unsent += b.frames.WireBytes(out)
+		if decode.IsTaskFrame(out.Bytes) {
+			l.unsentTasks += b.frames.WireBytes(out)
+		}
 		b.props.sendBuffer.Check()
 		if b.bytes = max(b.bytes, l.unsent); l.unsent > step.SendLimit {
-			b.props.sendBuffer.Fail(report.On(e, e.Host).Want("at most %d", step.SendLimit).Got("%d", l.unsent),
+			b.props.sendBuffer.Fail(report.On(e, e.Host).Want("at most %d", step.SendLimit).Got("%d", l.unsent).Known(b.bufferDefect(e, l)),
 				"host %d had too many bytes waiting on one connection", e.Host)
 		}
 	}

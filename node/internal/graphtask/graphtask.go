@@ -127,6 +127,22 @@ func (w *Worker) Prepare(log *journal.Log, name string, input []byte) ([]byte, e
 	return codec.Encode(&j.input), nil
 }
 
+// NamesVersion reports whether a client's input has a version.
+func (w *Worker) NamesVersion(body []byte) bool {
+	var in input
+	return codec.Strict.Decode(body, &in) == nil && in.Version != nil
+}
+
+// Repin prepares the result of Prepare again, at the log's current heads.
+func (w *Worker) Repin(log *journal.Log, name string, pinned []byte) ([]byte, error) {
+	var in input
+	if err := codec.Strict.Decode(pinned, &in); err != nil {
+		return nil, err
+	}
+	in.Version, in.Schema, in.Epochs = nil, 0, nil
+	return w.Prepare(log, name, codec.Encode(&in))
+}
+
 // Do computes a job from the result of Prepare, or from whatever a Byzantine requester sends instead. The output is a
 // CBOR map: the version, and the result under "elements" or "total" for a query, "index" or "view". If that would exceed
 // the size limit, the map has "too_large" instead, with the size in bytes, so that the requester can verify this too.

@@ -46,6 +46,7 @@ type assignment struct {
 
 	input    *download
 	states   [][]byte // the input once it has arrived, then the state after each step
+	begun    bool     // its device has started on it
 	running  bool
 	fetching bool // the running job downloads the model
 
@@ -66,12 +67,18 @@ func (ts *Tasks) findAssignment(s *space, peer step.Addr, id uint64) *assignment
 }
 
 func (ts *Tasks) reply(a *assignment, m message) {
+	ts.replaceClosedLink(a)
+	if !ts.hold(heldMessage{assignment: a, conn: a.conn, message: &m}) {
+		ts.replyNow(a, &m)
+	}
+}
+
+func (ts *Tasks) replyNow(a *assignment, m *message) {
 	if ts.requesterRemoved(a) {
-		m = message{Type: msgDecline, Reason: declineRights}
+		m = &message{Type: msgDecline, Reason: declineRights}
 	}
 	m.ID = a.id
-	ts.replaceClosedLink(a)
-	ts.send(a.conn, a.space, a.channel, &m)
+	ts.send(a.conn, a.space, a.channel, m)
 }
 
 // replaceClosedLink moves an assignment to another link to its requester. A repetition may have arrived late on a link that the
@@ -273,6 +280,7 @@ func (a *assignment) stateWith(h hash) []byte {
 func (ts *Tasks) forget(a *assignment) {
 	ts.queue, ts.answered = without(ts.queue, a), without(ts.answered, a)
 	ts.park(a.input)
+	ts.dropHeldOutput(a)
 	a.input = nil
 }
 
@@ -281,14 +289,15 @@ func (ts *Tasks) decline(a *assignment, reason string) {
 	if a.peer != 0 {
 		ts.reply(a, message{Type: msgDecline, Reason: reason})
 	} else if own := ts.attempts[a.id]; own != nil {
+		ts.suspectErasure(own)
 		ts.fail(own, true)
 	}
 }
 
-// expireAssignments drops the jobs whose requesters have stopped waiting.
+// expireAssignments drops the jobs that are abandoned. One that is running may still give a late result.
 func (ts *Tasks) expireAssignments() {
 	for _, a := range slices.Clone(ts.queue) {
-		if a.peer != 0 && ts.now.Mono >= a.expires {
+		if a.peer != 0 && !a.running && ts.isAbandoned(a) {
 			ts.forget(a)
 		}
 	}

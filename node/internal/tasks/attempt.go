@@ -32,6 +32,8 @@ type attempt struct {
 
 	confirmBy time.Duration // when it is replaced unless its worker has shown a sign of life; 0 if it is not
 
+	late *lateness // nil unless it is in requesterState.late
+
 	claim    *claim
 	output   []byte
 	answered bool
@@ -78,6 +80,12 @@ func (a *attempt) epochs() Epochs {
 
 // tell sends a message to an attempt's worker.
 func (ts *Tasks) tell(a *attempt, m *message) {
+	if !ts.hold(heldMessage{attempt: a, conn: a.conn, message: m}) {
+		ts.tellNow(a, m)
+	}
+}
+
+func (ts *Tasks) tellNow(a *attempt, m *message) {
 	if !hasContent(m.Type) || !ts.workerRemoved(a) {
 		ts.send(a.conn, a.task.space, a.channel, m)
 	}
@@ -85,15 +93,21 @@ func (ts *Tasks) tell(a *attempt, m *message) {
 
 // ask sends a worker a question, which it must answer within the lease.
 func (ts *Tasks) ask(a *attempt, m message) {
+	m.ID = a.id
+	ts.await(a, &m)
+	a.conn = 0
+	ts.connect(a)
+}
+
+// await starts the lease for the answer to a question.
+func (ts *Tasks) await(a *attempt, question *message) {
 	if a.question == nil {
 		ts.awaited = append(ts.awaited, a)
 		if a.worker.load++; a.worker.load == 1 {
 			ts.busyWorkers++
 		}
 	}
-	m.ID = a.id
-	a.question, a.conn, a.expires = &m, 0, ts.now.Mono+a.lease
-	ts.connect(a)
+	a.question, a.expires = question, ts.now.Mono+a.lease
 }
 
 // stopWaiting records that no answer is due.
@@ -102,6 +116,7 @@ func (ts *Tasks) stopWaiting(a *attempt) {
 		return
 	}
 	ts.park(a.download)
+	ts.dropHeldInput(a)
 	a.question, a.download = nil, nil
 	ts.awaited, ts.canDispatch = without(ts.awaited, a), true
 	if a.worker.load--; a.worker.load == 0 {
@@ -131,14 +146,14 @@ func (ts *Tasks) checkAttempts() {
 		case ts.workerRemoved(a):
 			ts.fail(a, false)
 		case ts.now.Mono >= a.expires:
-			a.worker.retryAt, a.worker.silent = ts.now.Mono+timing.TaskSilent, true
-			ts.fail(a, true)
+			ts.endLease(a)
 		case ts.outOfReach(a):
 			ts.replace(a)
 		default:
 			ts.connect(a)
 		}
 	}
+	ts.keepLateLinks()
 	for _, t := range ts.waiting {
 		if t.wantsReferee { // the last validator may have gone
 			ts.touch(t)
@@ -152,6 +167,7 @@ func (ts *Tasks) release(a *attempt) {
 		return
 	}
 	delete(ts.attempts, a.id)
+	ts.late, a.late = without(ts.late, a), nil
 	ts.stopWaiting(a)
 	if a.worker == nil {
 		if own := ts.findAssignment(a.task.space, 0, a.id); own != nil {
@@ -165,6 +181,11 @@ func (ts *Tasks) release(a *attempt) {
 // fail removes an attempt from its task, with its result if it has one. counts says whether that uses up a retry.
 func (ts *Tasks) fail(a *attempt, counts bool) {
 	ts.release(a)
+	ts.detach(a, counts)
+}
+
+// detach is fail without ending the attempt.
+func (ts *Tasks) detach(a *attempt, counts bool) {
 	t := a.task
 	switch {
 	case a == t.referee:
@@ -194,6 +215,10 @@ func (ts *Tasks) reject(a *attempt) {
 // fromWorker handles a message about an attempt.
 func (ts *Tasks) fromWorker(a *attempt, m *message) {
 	m = ts.unwrap(a.task.space, a.channel, m)
+	if a.late != nil && m != nil {
+		ts.fromLateWorker(a, m)
+		return
+	}
 	if a.question == nil || m == nil {
 		return
 	}
@@ -203,6 +228,9 @@ func (ts *Tasks) fromWorker(a *attempt, m *message) {
 	case m.Type == msgDecline:
 		if a.worker.retryAt = ts.now.Mono + timing.TaskDeclined; m.Reason == declineBusy {
 			a.worker.retryAt = ts.now.Mono + timing.TaskBusy
+		}
+		if m.Reason == declineFailed {
+			ts.suspectErasure(a)
 		}
 		ts.fail(a, m.Reason == declineFailed || m.Reason == declineModel || asked != msgAssign)
 	case m.Type == msgWantInput && asked == msgAssign:

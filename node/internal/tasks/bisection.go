@@ -163,5 +163,6 @@ func (ts *Tasks) dropDispute(t *task) {
 	if t.referee != nil {
 		ts.release(t.referee)
 	}
+	ts.releaseLate(func(a *attempt) bool { return a.task == t && a.late.wasReferee })
 	t.dispute, t.referee, t.wantsReferee = nil, nil, false
 }

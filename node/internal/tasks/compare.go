@@ -33,6 +33,9 @@ func near(x, y, tolerance float64) bool { return x == y || math.Abs(x-y) <= tole
 
 func withinTolerance(a, b []byte, tolerance float64) bool {
 	for i := 0; i < len(a); i += 4 {
+		if bytes.Equal(a[i:i+4], b[i:i+4]) { // also a NaN that both have computed
+			continue
+		}
 		if !near(floatAt(a, i), floatAt(b, i), tolerance) {
 			return false
 		}

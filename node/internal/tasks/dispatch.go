@@ -40,7 +40,8 @@ func (ts *Tasks) dispatch() {
 	ts.waiting = slices.DeleteFunc(ts.waiting, func(t *task) bool {
 		p, fresh := pool{t.space, t.kernel.Kind}, len(t.attempts) == 0
 		blocked := fresh && (slices.Contains(exhausted, p) || ts.crowded())
-		if t.user == user && ts.now.Mono < t.deadline && !blocked {
+		isPaused := t.user != user || ts.now.Mono < t.pin.pauseUntil
+		if !isPaused && !ts.isOverdue(t) && !blocked {
 			if ts.staff(t); len(t.attempts) == 0 && t.wantsWorkers > 0 && len(t.spec.Devices) == 0 {
 				exhausted = append(exhausted, p)
 			}

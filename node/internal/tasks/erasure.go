@@ -26,7 +26,13 @@ func (ts *Tasks) mayQuoteErased(l *journal.Log, limit erasureLimit) bool {
 }
 
 // Erased must be called when a space has erased payloads. It forgets the finished tasks and the known answers that may quote them.
+// Open ones may need a newer version.
 func (ts *Tasks) Erased(l *journal.Log) {
+	for _, t := range ts.open {
+		if t.space.log == l && t.pin.outdatedAt != 0 {
+			ts.touch(t)
+		}
+	}
 	isOutdated := func(t *task) bool { return t.space.log == l && ts.mayQuoteErased(l, t.forgetAt) }
 	ts.kept = slices.DeleteFunc(ts.kept, func(t *task) bool {
 		if !isOutdated(t) {

@@ -20,7 +20,7 @@ func (ts *Tasks) startJobs() {
 				ts.decline(a, reason)
 				continue
 			}
-			if a.input != nil || ts.now.Mono >= a.expires || ts.running >= ts.cfg.Compute.Slots(a.space.log) || !ts.rested(a.space.own) {
+			if a.input != nil || ts.isAbandoned(a) || ts.running >= ts.cfg.Compute.Slots(a.space.log) || !ts.rested(a.space.own) {
 				continue
 			}
 		}
@@ -44,6 +44,7 @@ func (ts *Tasks) runOnDevice(a *assignment) {
 	}
 	id := ts.nextID()
 	ts.jobs[id], a.running = a, true
+	a.begun = true
 	if a.peer != 0 {
 		ts.private++
 		ts.Started()
@@ -145,6 +146,7 @@ func (ts *Tasks) keepAnswered(a *assignment) {
 	for len(ts.answered) > maxAnswered || memoryOf(ts.answered) > maxMemory {
 		i := slices.IndexFunc(ts.answered, func(a *assignment) bool { return !a.result.Claim.needsRelease() })
 		i = max(i, 0)
+		ts.dropHeldOutput(ts.answered[i])
 		ts.answered = slices.Delete(ts.answered, i, i+1)
 	}
 }

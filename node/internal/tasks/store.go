@@ -35,6 +35,7 @@ type taskRecord struct {
 	Legend []byte `cbor:"legend,omitempty"`
 
 	ForgetAt erasureLimit `cbor:"forget_at,omitempty"`
+	RepinAt  erasureLimit `cbor:"repin_at,omitempty"`
 }
 
 // status is the part of a task that changes, and its second record.
@@ -104,7 +105,7 @@ func (ts *Tasks) create(t *task) {
 	c := commit{id: ts.nextID(), created: t}
 	r := ts.recordOf(t, "", &taskRecord{
 		Space: t.space.log.ID, User: t.user, Number: t.number, Due: t.Due, Spec: t.spec, Epochs: t.epochs,
-		Legend: t.spec.Legend, ForgetAt: t.forgetAt,
+		Legend: t.spec.Legend, ForgetAt: t.forgetAt, RepinAt: t.pin.outdatedAt,
 	})
 	ts.out.Commit(c.id, true, []step.Record{r}, nil)
 	ts.cfg.Journal.Track(c.id)
@@ -258,6 +259,7 @@ func (ts *Tasks) restore(disk []step.Record, sealed bool) {
 		t := ts.newTask(ID(id), ts.spaceOf(log), rec.User, rec.Number, rec.Spec)
 		t.epochs = rec.Epochs
 		t.forgetAt = rec.ForgetAt
+		t.pin.outdatedAt = rec.RepinAt
 		if ts.mayQuoteErased(log, t.forgetAt) {
 			ts.forgetTask(t)
 			continue

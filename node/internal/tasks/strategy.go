@@ -68,10 +68,11 @@ func (ts *Tasks) advanceTouched() {
 
 // advance settles a task if its results allow that, and otherwise says what it needs next.
 func (ts *Tasks) advance(t *task) {
+	ts.repinIfErased(t)
 	results := t.results()
 	ruled := t.referee != nil && t.referee.answered
 	switch {
-	case ts.now.Mono >= t.deadline:
+	case ts.isOverdue(t):
 		ts.abandon(t, step.DenyDeadline)
 	case ruled && t.dispute != nil:
 		ts.decideDispute(t)
@@ -87,7 +88,7 @@ func (ts *Tasks) advance(t *task) {
 		ts.advanceBisection(t, results)
 	case len(results) == 0:
 		ts.request(t, 1-len(t.attempts), false)
-	case len(t.attempts) == 1 && !results[0].audited:
+	case len(results) == 1 && !results[0].audited: // after a late result, its replacement may be under way
 		ts.settle(t, results[0].output, unchecked, results[0])
 	case t.spec.Verify != Adaptive || len(t.majority(results)) < len(results) && ts.hasReferee(t):
 		ts.request(t, 0, true)

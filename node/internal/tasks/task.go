@@ -57,6 +57,7 @@ type requesterState struct {
 	reorder     bool    // the priority of a waiting task may have changed
 	attempts    map[uint64]*attempt
 	awaited     []*attempt // an answer is due
+	late        []*attempt // their leases have ended, but their results would still count
 	replaced    []*attempt // the latest whose workers were out of reach
 	busyWorkers int
 	unpublished []*unpublished
@@ -78,6 +79,7 @@ type task struct {
 	deadline time.Duration
 	priority uint8 // while it waits: the spec's, and criticalBoost if that applies
 	forgetAt erasureLimit
+	pin      pin
 
 	attempts     []*attempt // of workers, except those that failed
 	tried        []*owner   // the users of the attempts that failed, each once
@@ -116,6 +118,7 @@ func (ts *Tasks) SubmitFor(request uint64, l *journal.Log, spec Spec, watch func
 	if err := cmp.Or(spec.complete(info), ts.MaySubmit(l), ts.checkLink(l, &spec)); err != nil {
 		return id, err
 	}
+	choosesVersion := local && !ts.cfg.Local.NamesVersion(spec.Input)
 	if local {
 		if spec.Input, err = ts.cfg.Local.Prepare(l, spec.Name, spec.Input); err != nil {
 			return id, err
@@ -135,6 +138,9 @@ func (ts *Tasks) SubmitFor(request uint64, l *journal.Log, spec Spec, watch func
 	t.epochs = epochs
 	if local || request == 0 {
 		t.forgetAt = ts.nextErasure(l)
+	}
+	if choosesVersion {
+		t.pin.outdatedAt = ts.nextErasure(l)
 	}
 	t.hasClient = request != 0
 	t.watch = watch
@@ -176,6 +182,12 @@ func (ts *Tasks) newTask(id ID, s *space, user op.Key, number uint64, spec Spec)
 func (ts *Tasks) setDeadline(t *task, state string) {
 	d := milliseconds(t.spec.Deadline)
 	t.State, t.deadline, t.Due = state, ts.now.Mono+d, (ts.now.Wall + d).Milliseconds()
+}
+
+// isOverdue reports whether a task's deadline has come by either clock. The monotonic one stands still while the machine
+// sleeps, and the wall clock may be set back.
+func (ts *Tasks) isOverdue(t *task) bool {
+	return ts.now.Mono >= t.deadline || ts.now.Wall.Milliseconds() > t.Due
 }
 
 // begin starts work on a task that is new, resumed or revisited.
@@ -236,7 +248,7 @@ func (ts *Tasks) Cancel(l *journal.Log, id ID, stored func(error)) error {
 func (ts *Tasks) expireTasks() {
 	next := ts.now.Mono + maxDeadline
 	for _, t := range slices.Clone(ts.open) {
-		if ts.now.Mono >= t.deadline {
+		if ts.isOverdue(t) {
 			ts.abandon(t, step.DenyDeadline)
 		} else {
 			next = min(next, t.deadline)
@@ -278,15 +290,21 @@ func (ts *Tasks) settle(t *task, output []byte, checked uint8, support ...*attem
 
 // end releases what an open task holds, and saves its outcome.
 func (ts *Tasks) end(t *task) {
+	ts.dropAttempts(t)
+	ts.open = without(ts.open, t)
+	ts.keep(t)
+	ts.changed(t)
+}
+
+// dropAttempts ends all work on a task, and drops its results.
+func (ts *Tasks) dropAttempts(t *task) {
+	ts.releaseLate(func(a *attempt) bool { return a.task == t })
 	for _, a := range t.attempts {
 		ts.release(a)
 	}
 	ts.dropDispute(t)
 	ts.replaced = slices.DeleteFunc(ts.replaced, func(a *attempt) bool { return a.task == t })
 	t.attempts, t.wantsWorkers, t.wantsReferee = nil, 0, false
-	ts.open = without(ts.open, t)
-	ts.keep(t)
-	ts.changed(t)
 }
 
 // reopen runs a finished task again. It keeps the old output, so that a different one is checked.

@@ -51,6 +51,10 @@ type Local interface {
 	Kernels() map[string]step.KernelInfo
 	// Prepare validates a client's input, and returns the input for workers, from which alone the output follows.
 	Prepare(l *journal.Log, name string, input []byte) ([]byte, error)
+	// NamesVersion reports whether a valid input of a client asks for a certain version.
+	NamesVersion(input []byte) bool
+	// Repin returns an input for workers with the log's current heads in the place of its version.
+	Repin(l *journal.Log, name string, input []byte) ([]byte, error)
 	// Do computes a job. It returns ErrNotYet while the replica lacks operations or payloads that the input refers to.
 	Do(l *journal.Log, name string, input []byte) ([]byte, error)
 	// Epochs returns the key epochs whose operations a job decrypts, given its input for workers.
@@ -92,7 +96,8 @@ type Tasks struct {
 	requesterState
 	workerState
 	usage
-	partials []*download // unfinished downloads that a later attempt may resume
+	partials []*download   // unfinished downloads that a later attempt may resume
+	held     []heldMessage // oldest first
 }
 
 // space is the layer's state in one space.
@@ -126,8 +131,12 @@ func (ts *Tasks) nextID() uint64 {
 // Begin must be called at the start of every step.
 func (ts *Tasks) Begin(now step.Now, out *step.Effects) { ts.now, ts.out = now, out }
 
-// End must be called at the end of every step. It lets go of the step's effects, whose pools may be large.
-func (ts *Tasks) End() { ts.out = nil }
+// End must be called at the end of every step. It uses the send credit that the other layers have left, and lets go of
+// the step's effects, whose pools may be large.
+func (ts *Tasks) End() {
+	ts.sendHeld()
+	ts.out = nil
+}
 
 // Boot configures the layer. It must precede the replay of the journal, and Restore must follow it.
 func (ts *Tasks) Boot(cfg Config) { *ts = Tasks{cfg: cfg, now: ts.now, out: ts.out} }

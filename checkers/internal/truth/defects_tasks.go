@@ -1,0 +1,26 @@
+package truth
+
+import "github.com/lifegraph-os/lgos-sim/internal/released"
+
+// The defects of private tasks in v0.2 to v0.4.
+const (
+	DeadlinesIgnoreSleep Gap = "deadlines-ignore-sleep"
+	TasksIgnoreCredit    Gap = "tasks-ignore-credit"
+)
+
+func taskDefects() (rows []KnownGap) {
+	for _, build := range []string{released.V02, released.V03, released.V04} {
+		rows = append(rows, KnownGap{
+			Gap: DeadlinesIgnoreSleep, Build: build, FixedIn: "after " + released.V04,
+			What:       "postpones a task's deadline while it sleeps",
+			Properties: []string{"compute/task-ends", "compute/task-no-work-after-end"},
+			Instead:    "It meets the postponed one.",
+		}, KnownGap{
+			Gap: TasksIgnoreCredit, Build: build, FixedIn: "after " + released.V04,
+			What:       "sends tasks' data without send credit",
+			Properties: []string{"bounds/send-buffer"},
+			Instead:    "Its other frames fit the buffer.",
+		})
+	}
+	return rows
+}

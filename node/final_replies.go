@@ -70,16 +70,19 @@ func (n *Node) awaitFinal(request uint64, named, id op.ID) {
 	}
 }
 
-// finalizing returns the checkpoint that makes an entry final, or nil. For a certificate that is its own.
+// finalizing returns the checkpoint that makes an entry final, or nil.
 func (s *checkpointedSpace) finalizing(entry uint32) *finality.Point {
-	o := s.log.Op(entry)
-	switch {
-	case !finality.NeedsCover(o):
-		return s.index.Point(o.Certified.ID(s.log.ID))
-	case s.index.Now().Latest.Upgrade: // a concurrent one may still displace it
-		return nil
+	certified := s.index.Now().Latest
+	for certified.IsProvisional() {
+		certified = certified.Parent
 	}
-	return s.index.Covering(entry)
+	return s.index.CoveringUnder(certified, entry)
+}
+
+// isFailedForce reports whether an entry is a forced checkpoint that does not count.
+func (s *checkpointedSpace) isFailedForce(entry uint32) bool {
+	c := s.log.Op(entry).Certified
+	return c != nil && c.Term != 0 && !s.index.Now().Latest.Extends(s.index.Point(c.ID(s.log.ID)))
 }
 
 // finalReply is the body of the replies final and invalidated.
@@ -96,7 +99,7 @@ func (n *Node) answerFinal(s *checkpointedSpace) {
 			return false
 		}
 		status := step.Final
-		if n.isVoid(s.log, w.entry) {
+		if n.isVoid(s.log, w.entry) || s.isFailedForce(w.entry) {
 			status = step.Invalidated
 		}
 		n.reply(w.request, status, finalReply{w.named, p.Height})

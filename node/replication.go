@@ -17,7 +17,7 @@ type Replication struct {
 	Placements map[op.SpaceID]replica.Placement // the initial placement of each space that has beacons
 	Reserves   map[op.SpaceID]replica.Reserve   // the spare beacons of some of these spaces
 	Beacon     step.Addr                        // the node's own address, if it is a beacon
-	FirstStart bool                             // the operator asserts that this beacon has never served
+	FirstStart bool                             // the operator asserts that this beacon has never served, unless its disk shows that it has
 	Sources    []replica.Source                 // spaces that the node may fetch on demand
 	Quota      int                              // how many bytes of fetched spaces it caches
 	Keeps      []op.SpaceID                     // the sources whose priority subgraphs it serves as a beacon
@@ -51,6 +51,7 @@ func (n *Node) bootReplication(disk []step.Record) {
 	n.quorums = replica.NewQuorums(replica.Host{
 		Links: n.overlay, Random: n.random, Self: cfg.Beacon, Limits: n.limits, Carried: n.broadcast.Carried,
 		Person: n.keys.Identity, Owner: n.owns, ByOwner: n.rights.ByOwner, Author: n.author, Durable: n.onDurable, Withheld: n.isWithheld,
+		Checkpoints: n.rights.Checkpoints, ByFormerOwner: n.rights.ByFormerOwner,
 		Compare: func(l *overlay.Link, space op.SpaceID) { n.reconciler.Greet(l, space, n.now.Mono, n.out) },
 	})
 	for _, log := range n.journal.Logs() {
@@ -69,6 +70,7 @@ func (n *Node) bootReplication(disk []step.Record) {
 		}
 	}
 	if cfg.Beacon != 0 {
+		cfg.FirstStart = cfg.FirstStart && !n.hasCompletedFirstStart(disk)
 		n.beacon = replica.NewBeacon(n.quorums, n.journal, cfg.FirstStart, disk, n.out)
 	}
 	n.scheduler.Every(connectBeacons, n.cfg.Period, n.out)

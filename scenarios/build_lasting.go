@@ -144,7 +144,7 @@ func (b *builder) coreWarnings() (warnings []string) {
 		}
 		left := len(b.coreOf(hosts, outside))
 		if left < needed && slices.ContainsFunc(hosts, outside.Has) {
-			warnings = append(warnings, fmt.Sprintf("lasting faults leave space %s %d of the %d %s that a quorum needs, so its writes need not become durable",
+			warnings = append(warnings, fmt.Sprintf("lasting faults leave space %s %d of the %d %s that a quorum needs, so writes that wait for them need not become durable",
 				sp.Name, left, needed, noun))
 		}
 	}

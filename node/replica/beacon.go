@@ -69,10 +69,16 @@ func NewBeacon(q *Quorums, j *journal.Journal, first bool, disk []step.Record, o
 		case j.Damaged() > 0 || s.log.Waits():
 			k.clearIntact(out)
 		default:
-			k.intact = slices.ContainsFunc(disk, func(r step.Record) bool { return r.Key == k.intactKey() })
+			k.intact = IsMarkedIntact(disk, k.log.ID)
 		}
 	}
 	return b
+}
+
+// IsMarkedIntact reports whether a beacon's disk says that it has all that the beacon acknowledged in a space.
+func IsMarkedIntact(disk []step.Record, space op.SpaceID) bool {
+	key := intactRecord + space.String()
+	return slices.ContainsFunc(disk, func(r step.Record) bool { return r.Key == key })
 }
 
 func (k *beaconSpace) intactKey() string { return intactRecord + k.log.ID.String() }

@@ -31,7 +31,7 @@ type failureDetector struct {
 	lastHeard     map[step.Addr]time.Duration // last answer from each probed beacon; 0 means never
 	noMajorityAt  time.Duration               // when it last lacked a live majority; earlier silence proves nothing
 	since         map[step.Addr]time.Duration // when it learned that each beacon is in the newest placement
-	placementOp   *op.Operation               // the operation that proposed that placement
+	placement     proposal                    // that placement
 	nextReplaceAt time.Duration               // no other replacement starts before this time
 }
 
@@ -55,7 +55,7 @@ func (q *Quorums) Watch(now time.Duration, out *step.Effects) (watches bool) {
 		if absent := slices.DeleteFunc(slices.Clone(p.Beacons), alive); 2*len(absent) >= len(p.Beacons) {
 			w.noMajorityAt = now
 		}
-		if w.placementOp != p.op {
+		if w.placement.op != p.op || !slices.Equal(w.placement.Beacons, p.Beacons) {
 			w.setPlacement(p, now)
 		}
 		free := slices.DeleteFunc(slices.Clone(w.Spares), func(b step.Addr) bool { return slices.Contains(p.Beacons, b) })
@@ -75,7 +75,7 @@ func (w *failureDetector) setPlacement(p proposal, now time.Duration) {
 	for _, b := range p.Beacons {
 		since[b] = cmp.Or(w.since[b], now)
 	}
-	w.since, w.placementOp, w.nextReplaceAt = since, p.op, 0
+	w.since, w.placement, w.nextReplaceAt = since, p, 0
 }
 
 // onProbeAnswer records an answer if it belongs to a probe.

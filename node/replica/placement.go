@@ -51,7 +51,7 @@ func (c placementChange) draft() op.Draft {
 	return op.Draft{Kind: op.Place, Args: args}
 }
 
-// proposal is a placement and the operation that proposed it. For the first placement that is the genesis.
+// proposal is a placement and the operation that proposed it. For the first placement, and a forced one, that is the genesis.
 type proposal struct {
 	Placement
 	op *op.Operation
@@ -70,33 +70,71 @@ type placementState struct {
 	beacons []step.Addr // of all active placements, sorted
 	epoch   [16]byte    // XOR of the ids of all changes
 	scanned int         // log entries processed
+
+	first   proposal
+	changes []loggedChange // in the order of the log
+	final   finalPlacements
 }
 
 func newPlacementState(log *journal.Log, first Placement) placementState {
-	return placementState{log: log, active: []proposal{{first, log.Op(0)}}, beacons: slices.Sorted(slices.Values(first.Beacons))}
+	p := placementState{log: log, first: proposal{first, log.Op(0)}}
+	p.final.active = []proposal{p.first}
+	p.setActive(p.final.active)
+	return p
 }
 
-// update applies the changes that owners have made since the last call.
+// loggedChange is an owner's op.Place.
+type loggedChange struct {
+	placementChange
+	entry *journal.Entry
+}
+
+// update applies the changes that owners have made since the last call, and the new checkpoints.
 func (p *placementState) update(h *Host) {
+	known := len(p.changes)
 	for ; p.scanned < p.log.Count(); p.scanned++ {
 		if e := p.log.Entries[p.scanned]; e.Op.Kind == op.Place && h.signedByOwner(p.log, e) {
-			p.apply(e.Op)
+			p.record(e)
 		}
+	}
+	index := h.checkpoints(p.log)
+	hasNewCheckpoint := index != nil && index.Now().Latest != p.final.tip
+	if hasNewCheckpoint {
+		p.followCheckpoints(h, index)
+	}
+	if !hasNewCheckpoint && len(p.changes) == known {
+		return
+	}
+	active := p.final.active
+	for _, c := range p.changes {
+		if index == nil || index.Covering(c.entry.Index) == nil && !h.ByFormerOwner(p.log, c.entry) {
+			active = c.applyTo(active)
+		}
+	}
+	p.setActive(active)
+}
+
+func (p *placementState) record(e *journal.Entry) {
+	c := loggedChange{entry: e}
+	if cbor.Unmarshal(e.Op.Args, &c.placementChange) == nil {
+		subtle.XORBytes(p.epoch[:], p.epoch[:], e.Op.ID[:])
+		p.changes = append(p.changes, c)
 	}
 }
 
-func (p *placementState) apply(o *op.Operation) {
-	var c placementChange
-	if cbor.Unmarshal(o.Args, &c) != nil {
-		return
-	}
-	subtle.XORBytes(p.epoch[:], p.epoch[:], o.ID[:])
+// applyTo returns the placements that are active after the change.
+func (c loggedChange) applyTo(before []proposal) []proposal {
+	active := slices.Clone(before)
 	if c.Check() == nil {
-		p.active = append(p.active, proposal{c.Placement, o})
-		slices.SortFunc(p.active, func(a, b proposal) int { return cmp.Or(cmp.Compare(a.op.Clock, b.op.Clock), a.op.ID.Compare(b.op.ID)) })
+		active = append(active, proposal{c.Placement, c.entry.Op})
+		slices.SortFunc(active, func(a, b proposal) int { return cmp.Or(cmp.Compare(a.op.Clock, b.op.Clock), a.op.ID.Compare(b.op.ID)) })
 	}
-	newest := p.newest().op
-	p.active = slices.DeleteFunc(p.active, func(x proposal) bool { return x.op != newest && slices.Contains(c.Retires, x.op.ID) })
+	newest := active[len(active)-1].op
+	return slices.DeleteFunc(active, func(x proposal) bool { return x.op != newest && slices.Contains(c.Retires, x.op.ID) })
+}
+
+func (p *placementState) setActive(active []proposal) {
+	p.active = active
 	var all []step.Addr
 	for _, x := range p.active {
 		all = append(all, x.Beacons...)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
@@ -54,6 +55,10 @@ type Host struct {
 
 	// ByOwner reports whether an entry's author is an owner in its causal past. It may be nil if owners never change.
 	ByOwner func(*journal.Log, *journal.Entry) bool
+	// Checkpoints returns the index of a space's checkpoints, or nil. It may be nil if no space has any.
+	Checkpoints func(*journal.Log) *finality.Index
+	// ByFormerOwner reports whether an entry was signed behind its author's final departure. It goes with Checkpoints.
+	ByFormerOwner func(*journal.Log, *journal.Entry) bool
 	// Withheld reports whether a copy lacks a payload that is not erased. It may be nil.
 	Withheld func(*op.Operation) bool
 }

@@ -171,7 +171,9 @@ func (s *space) add(o *opSummary) {
 }
 
 // allowed reports whether an operation is authorized by the rights operations in its past, resolved over that set alone.
-func (s *space) allowed(o *opSummary) bool { return s.may(s.past(o.parents), o) }
+func (s *space) allowed(o *opSummary) bool {
+	return s.inEitherPast(o.parents, func(past uint32) bool { return s.may(past, o) })
+}
 
 func (s *space) may(past uint32, o *opSummary) bool {
 	role := s.roleAt(o.author, past)

@@ -16,7 +16,7 @@ const (
 	GrantInvalidated Reason = "grant-invalidated" // the grant or the delegation that allowed it is void
 	Forked           Reason = "fork"              // its device signed two operations for one position of its chain
 	OverQuota        Reason = "quota"             // its author's earlier writes have spent the quota
-	Overruled        Reason = "overruled"         // a revoke that lost in a cycle or against an owner, or a failed appointment or departure
+	Overruled        Reason = "overruled"         // a revoke that lost in a cycle or against an owner, a failed appointment or departure, or a former owner's epoch
 )
 
 // Cause explains why an operation has no effect.
@@ -43,7 +43,7 @@ func (r *Rights) CauseOf(l *journal.Log, index uint32) Cause {
 	o := b.opInfo(index)
 	isRevoke := o.rightsOp != 0 && b.rightsOps[o.rightsOp-1].kind == kindRevoke
 	switch {
-	case o.rightsOp != 0 && b.rightsOps[o.rightsOp-1].succession:
+	case o.rightsOp != 0 && b.rightsOps[o.rightsOp-1].succession, l.Op(index).Kind == op.RightsEpoch:
 		return Cause{Reason: Overruled}
 	case b.isForked(index) && !isRevoke:
 		return Cause{Reason: Forked}

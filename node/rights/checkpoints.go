@@ -48,24 +48,24 @@ func (b *index) indexCheckpoints(e *journal.Entry, parents []uint32) {
 	case e.Index == 0:
 		b.useCheckpoints(finality.New(b.log))
 	case b.checkpoints != nil:
-		added := b.checkpoints.Add(e, parents)
-		if added != nil {
-			b.addStage(added)
-			b.known = b.sets.atStage(b.known, b.stages.of[b.checkpoints.Added().Latest])
-		}
+		b.noteForce(e, parents)
+		b.checkpoints.Add(e, parents)
+		b.known = b.sets.atStage(b.known, b.stages.of[b.checkpoints.Added().Latest])
 	}
 }
 
 // useCheckpoints takes an index that has only its root, or nil.
-func (s *space) useCheckpoints(index *finality.Index) {
-	s.checkpoints = index
+func (b *index) useCheckpoints(index *finality.Index) {
+	b.checkpoints = index
 	if index != nil {
-		s.stages = stages{of: map[*finality.Point]uint32{}, sets: []uint32{s.sets.add(0, 0)}}
+		index.Rights = b
+		b.forces = map[uint32]ownersAct{}
+		b.stages = stages{of: map[*finality.Point]uint32{}, sets: []uint32{b.sets.add(0, 0)}}
 	}
 }
 
-// addStage gives a new checkpoint its stage.
-func (s *space) addStage(p *finality.Point) {
+// AddStage gives a new checkpoint its stage.
+func (s *space) AddStage(p *finality.Point) {
 	stage := s.stages.of[p.Parent]
 	before := s.coveredBy(p.Parent)
 	covered := slices.Clone(before)

@@ -161,7 +161,7 @@ func (s *space) expiryTicks(t *op.Terms, c *claim) (ticks []uint32) {
 	}
 	for _, k := range s.ticks {
 		switch r := &s.rightsOps[k]; {
-		case !r.reaches(t) || !s.countsAgainst(k, c):
+		case !r.reaches(t) || !s.countsAgainst(k, c) || c.resolution.valid(k) == no:
 		case r.kind == kindEpoch:
 			return []uint32{k}
 		case !slices.ContainsFunc(ticks, func(j uint32) bool { return s.rightsOps[j].author == r.author }):

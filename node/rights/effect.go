@@ -190,9 +190,10 @@ func (s *space) reevaluate(counted bitset, before precedes) {
 				s.reviewEnded(r, s.recalledHolders(k), before)
 			}
 		case kindTime, kindEpoch:
-			if !counted.has(k) {
+			if !counted.has(k) || was.valid(k) != f.resolution.valid(k) {
 				s.reviewEnded(r, s.expiringHolders(r), before)
 			}
+			f.mark(r.at, f.resolution.valid(k) == no)
 		}
 	})
 }

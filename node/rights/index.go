@@ -14,9 +14,10 @@ type index struct {
 	*space
 	log             *journal.Log
 	identityNumbers map[op.Key]uint32
-	authors         []uint32        // by journal chain: the author of its first operation
-	spent           []uint64        // by entry, under a quota: bytes written in its chain up to and including it
-	founders        []op.Membership // from the genesis, sorted; most never act and get no identity number
+	authors         []uint32             // by journal chain: the author of its first operation
+	spent           []uint64             // by entry, under a quota: bytes written in its chain up to and including it
+	founders        []op.Membership      // from the genesis, sorted; most never act and get no identity number
+	forces          map[uint32]ownersAct // the forced certificates, by entry
 	erasures        Erasures
 	scratch         opSummary
 	authorized      *op.Operation // the operation that scratch describes, if it passed Judge; otherwise nil

@@ -54,7 +54,7 @@ func (s *space) decide(set, void bitset, final resolution) *resolution {
 		if final.set.has(i) {
 			return
 		}
-		if void.has(i) {
+		if void.has(i) || s.isFormerOwnersEpoch(i, &final) {
 			v.void.set(i)
 		}
 		if !s.rightsOps[i].kind.irrevocable() && !void.has(i) {

@@ -37,7 +37,7 @@ func opKindOf(kind string) opKind {
 }
 
 // irrevocable reports whether operations of this kind stay valid whatever happens to their author. Otherwise the author
-// could revive a right that the operation ended.
+// could revive a right that the operation ended. For the one exception, see former_owners.go.
 func (d opKind) irrevocable() bool { return d == kindGenesis || d >= kindRecall }
 
 // requiredRole returns the lowest role that may author an operation of kind d that grants the given role.

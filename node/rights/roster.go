@@ -70,7 +70,7 @@ func (r Roster) Epoch() (epoch uint64) {
 	b := r.index
 	now := b.claimNow()
 	for _, k := range b.ticks {
-		if tick := &b.rightsOps[k]; tick.kind == kindEpoch && now.all.has(k) {
+		if tick := &b.rightsOps[k]; tick.kind == kindEpoch && now.all.has(k) && now.valid(k) {
 			epoch = max(epoch, uint64(tick.tick))
 		}
 	}

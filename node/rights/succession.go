@@ -135,7 +135,7 @@ func (r *Rights) ByOwner(l *journal.Log, e *journal.Entry) bool {
 func (b *index) isOwnerAfter(key op.Key, parents []uint32) bool {
 	b.beginTrial()
 	defer b.rollback()
-	return b.ownsAt(b.identityNumber(key), b.past(parents))
+	return b.inEitherPast(parents, func(past uint32) bool { return b.ownsAt(b.identityNumber(key), past) })
 }
 
 // endsSomeGrantFirst reports whether a departure is the first at this node to end one of its author's grants. Anyone who

@@ -56,6 +56,10 @@ func (d *Checker) checkRetirements() {
 			if p.op.Space != x.Op.Space || p.at < 0 || p.at >= began || !truth.Speaks(d.Truth.Host(p.op.Host), 3, p.op.Life) {
 				continue
 			}
+			if !past.Has(p.op.Index) && d.WasMovedByForce(x.Op.Space.ID, x.Op.At) {
+				d.props.safeRetirement.Skip(model.SkipMovedByForce)
+				continue
+			}
 			d.props.safeRetirement.Check()
 			if d.Checked++; !past.Has(p.op.Index) {
 				d.props.safeRetirement.Fail(report.At(x.Op.At, x.Op.Host).Event(p.event).Ops(x.Op.ID, p.op.ID),

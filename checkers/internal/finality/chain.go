@@ -106,7 +106,7 @@ func (c *Checker) checkTime(s *model.Space, x *model.Checkpoint) {
 
 func (c *Checker) checkNeeded(s *model.Space, x *model.Checkpoint, erasures map[*model.Checkpoint]*model.Erasures) {
 	p := c.props.idle
-	isWork := func(o *model.Operation) bool { return o.Certificate == nil || o.IsUpgrade() }
+	isWork := func(o *model.Operation) bool { return o.Certificate == nil || o.IsUpgrade() || o.IsForce() }
 	coversWork := slices.ContainsFunc(newlyCovered(s, x), isWork)
 	if coversWork || len(x.Next.Members) > 0 || len(x.Nonces) > 0 || erases(s, x, erasures) {
 		p.Check()

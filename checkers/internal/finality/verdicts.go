@@ -137,7 +137,7 @@ func (c *Checker) checkReplies(last *model.Snapshot, end sim.End) {
 			p.Check()
 		case r.HostDown:
 			p.Skip("host down")
-		case chains[voterKey{r.Host, s}].Covering(o) == nil, chains[voterKey{r.Host, s}].Last().IsUpgrade():
+		case chains[voterKey{r.Host, s}].Certified().Covering(o) == nil:
 			p.Skip("its host has no checkpoint that covers it")
 		default:
 			p.Check()
@@ -176,6 +176,9 @@ func (c *Checker) checkReply(reply finalReply) {
 		}
 	}
 	agrees := func(x *model.Checkpoint) bool {
+		if o.IsForce() {
+			return x.Extends(o.Proves) != reply.invalidated
+		}
 		seen, isSampled := c.verdicts[verdictKey{o, x}]
 		if !isSampled || seen.invalidated == reply.invalidated {
 			return true

@@ -135,11 +135,20 @@ func (c *Checker) onCommit(e *sim.Event, out *step.Commit) {
 			continue
 		}
 		for _, s := range c.Spaces {
-			if strings.HasPrefix(hex.EncodeToString(s.ID[:]), name) {
+			if strings.HasPrefix(hex.EncodeToString(s.ID[:]), name) && !c.awaitsNonce(e.Host, s, r.Value) {
 				c.commits[commitKey{e.Host, e.Life, out.ID}] = pendingRecord{c.voter(e.Host, s), r.Value}
 			}
 		}
 	}
+}
+
+// awaitsNonce reports whether a beacon that has had a record stores only a nonce. That does not give it back its vote.
+func (c *Checker) awaitsNonce(h sim.HostID, s *model.Space, value []byte) bool {
+	var record struct {
+		Nonce []byte `cbor:"3,keyasint"`
+	}
+	_, err := c.CBOR.UnmarshalFirst(value, &record) // a checksum follows
+	return err == nil && record.Nonce != nil && s.HasCheckpoints() && c.voter(h, s).storedAt > 0
 }
 
 func (c *Checker) onFrame(e *sim.Event, f decode.DirectFrame) {

@@ -173,7 +173,7 @@ func TestOutcomes(t *testing.T) {
 		{"durable and listed as lost", pass, func(s *stage) { s.invalidate(s.durable(mia, "create_goal", goal())) }},
 		{"durable and not listed", fail, func(s *stage) { s.durable(mia, "create_goal", goal()) }},
 		{"final and listed as lost", fail, func(s *stage) { s.invalidate(s.final(mia, "create_goal", goal())) }},
-		{"final, and missed by a forced checkpoint", pass, func(s *stage) {
+		{"final, and a request for a forced checkpoint signs none", fail, func(s *stage) {
 			s.invalidate(s.final(mia, "create_goal", goal()))
 			s.write(owner, "force_checkpoint", fields{})
 		}},

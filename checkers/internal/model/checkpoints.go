@@ -73,9 +73,12 @@ func (s *Space) ChainWithin(members, rightsOps container.Bitset) Chain {
 	return chain[:n]
 }
 
-// ChainOf returns the chain among some checkpoints. It leads through the forced one with the highest (term, id), and
+// ChainOf returns the chain among some checkpoints.
+func (s *Space) ChainOf(proven container.Bitset) Chain { return s.chainByTerm(s.eligible(proven)) }
+
+// chainByTerm returns the chain if all of some checkpoints are eligible. It leads through the forced one with the highest (term, id), and
 // ends at the first after it that has no successor, or several.
-func (s *Space) ChainOf(proven container.Bitset) Chain {
+func (s *Space) chainByTerm(proven container.Bitset) Chain {
 	if len(s.Checkpoints) == 0 {
 		return nil
 	}
@@ -145,6 +148,9 @@ func (s *Space) checkpointOf(certificate *Certificate) *Checkpoint {
 		heads = append(heads, s.byID[head])
 	}
 	c.Cut = s.Closure(nil, heads).Union(parent.Cut)
+	if c.Term != 0 {
+		s.forced = append(s.forced, c)
+	}
 	parent.Children = append(parent.Children, c)
 	s.Checkpoints = append(s.Checkpoints, c)
 	return c

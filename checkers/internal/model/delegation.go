@@ -20,7 +20,7 @@ const (
 func (r *RightsOp) isScoped() bool { return r.Kind == DelegateKind || r.Terms.Narrow() }
 
 // EndsGrants reports whether a rights operation ends scoped grants. It then takes effect whatever happens to its
-// author. An acceptance ends those of its author that its user did not issue.
+// author, unless that is a former owner. An acceptance ends those of its author that its user did not issue.
 func (r *RightsOp) EndsGrants() bool {
 	return r.Kind == RecallKind || r.Kind == TimeKind || r.Kind == EpochKind || r.Kind == AcceptKind
 }
@@ -162,7 +162,7 @@ func (v *AuthzResult) Expired(t *GrantTerms, u GrantUse) bool {
 	clocks := make([]uint64, max(len(keepers), 1))
 	for _, r := range v.space.endings {
 		switch {
-		case !v.appliesTo(r, u):
+		case !v.appliesTo(r, u) || v.lapsed.Has(r.Number):
 		case r.Kind == EpochKind:
 			epoch = max(epoch, r.Tick)
 		case r.Kind == TimeKind:

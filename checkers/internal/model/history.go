@@ -60,6 +60,7 @@ type History struct {
 	Lives              map[sim.HostID]uint32
 	DeviceChanges      []DeviceChange
 	PlacementProposals []*PlacementProposal
+	Forces             []*Force
 
 	last        eventKey
 	LastNotedOp *Operation // the subject of the last note; nil if unknown

@@ -27,6 +27,7 @@ type PlacementProposal struct {
 func (b *History) trackPlacements(e *sim.Event, n *step.Note) {
 	switch n.Kind {
 	case step.NoteAuthored:
+		b.trackForce(e.Host, b.Ops[n.Op])
 		if o := b.Ops[n.Op]; o != nil && o.Honest && o.Kind == PlaceKind {
 			if p := (&PlacementProposal{Op: o, known: map[sim.HostID]uint32{}}); b.CBOR.Unmarshal(o.Args, p) == nil {
 				all := b.PlacementsInForce(e.Host, decode.ToKey(o.Header.Space))
@@ -48,27 +49,38 @@ func (b *History) trackPlacements(e *sim.Event, n *step.Note) {
 // PlacementsInForce returns the placements of a space according to what a host has admitted. There are none if the
 // space has no beacons or the host's release does not know placement.
 func (b *History) PlacementsInForce(h sim.HostID, space decode.Key) []*PlacementProposal {
-	return b.ActivePlacements(h, space, func(p *PlacementProposal) bool { return p.known[h] == b.Lives[h] })
+	return b.ActivePlacements(h, space, func(*PlacementProposal) bool { return false })
 }
 
-// ActivePlacements returns the founding placement and the proposals that match a filter, without those that a host
-// knows to be retired.
+// ActivePlacements returns the placements in force at a host, and those of the proposals that it lacks which match a filter.
 func (b *History) ActivePlacements(h sim.HostID, space decode.Key, include func(*PlacementProposal) bool) []*PlacementProposal {
 	s := b.SpaceByID[space]
 	if s == nil || b.Truth.Spaces[s.Number].Acks == 0 || !truth.Speaks(b.Truth.Host(h), 3, b.Lives[h]) {
 		return nil
 	}
 	all := []*PlacementProposal{{Placement: b.Truth.Spaces[s.Number].Placement, Op: b.Ops[s.Genesis]}}
+	chain := b.chainForPlacements(h, s)
+	var replaced []*PlacementProposal
+	if force := b.lastForceAt(h, s, chain); force != nil {
+		all[0], replaced = force.leaves, force.covers
+	}
 	for _, p := range b.PlacementProposals {
-		if p.Acks > 0 && decode.ToKey(p.Op.Header.Space) == space && include(p) {
+		if decode.ToKey(p.Op.Header.Space) != space || slices.Contains(replaced, p) || s.hasLapsed(p.Op, chain) {
+			continue
+		}
+		isKnown := p.known[h] == b.Lives[h]
+		if p.Acks > 0 && (isKnown || include(p)) {
 			all = append(all, p)
 		}
-		if p.known[h] == b.Lives[h] {
-			all = slices.DeleteFunc(all, func(x *PlacementProposal) bool { return slices.Contains(p.Retires, x.Op.ID) })
+		if isKnown {
+			newest := slices.MaxFunc(all, compareProposals)
+			all = slices.DeleteFunc(all, func(x *PlacementProposal) bool { return x != newest && slices.Contains(p.Retires, x.Op.ID) })
 		}
 	}
 	return all
 }
+
+func compareProposals(a, b *PlacementProposal) int { return compareClocks(a.Op, b.Op) }
 
 // IsPlacementUpkeep reports whether an operation completes a move or replaces beacons, which no client requests.
 func (b *History) IsPlacementUpkeep(o *Operation) bool {

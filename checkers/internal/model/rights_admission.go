@@ -280,7 +280,21 @@ func (b *History) admit(o *Operation) (reason, detail string) {
 	case o.Payloads != nil && o.BeforeUpgrade():
 		return step.RefuseBody, "only charter version 3 has payloads"
 	}
-	then, wanted := s.admissionOf(o), GrantUse{}
+	then := s.admissionOf(o)
+	reason, detail = s.admitUnder(then, o)
+	if reason == "" || len(s.forced) == 0 {
+		return reason, detail
+	}
+	// What v0.4 has admitted stays admitted. For it, every forced checkpoint is eligible.
+	reason, detail = s.admitUnder(s.AdmissionUnder(s.chainByTerm(o.CheckpointsPast), o.RightsPast), o)
+	o.Principal = decode.Key{}
+	then.attribute(o)
+	return reason, detail
+}
+
+// admitUnder checks the rights of an operation by a result for its causal past.
+func (s *Space) admitUnder(then *AuthzResult, o *Operation) (reason, detail string) {
+	wanted := GrantUse{}
 	then.attribute(o)
 	if o.Rights == nil && s.HasScopedGrant(o.Author) {
 		wanted = useOf(o)

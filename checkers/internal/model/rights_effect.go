@@ -22,6 +22,7 @@ type AuthzResult struct {
 	forks        map[decode.ChainID]uint64 // the lowest seq at which the set has two operations
 	standing     container.Bitset          // the rights operations that take effect
 	binding      container.Bitset          // the revocations among these bind, unless resolutions says otherwise
+	lapsed       container.Bitset          // the epochs of former owners, which end no grant
 	resolutions  map[removal]bool
 	replayed     map[*RightsOp]bool   // whether each appointment and departure stands that is not fixed
 	noRenewals   bool                 // see Strictest
@@ -92,6 +93,7 @@ func (s *Space) authorizeAbove(fixed *AuthzResult, rightsOps container.Bitset, f
 // bind. Where the two bounds do not meet, the resolver decides.
 func (v *AuthzResult) solve() {
 	v.replaySuccession()
+	v.findLapsedEpochs()
 	sure, possible := &AuthzResult{}, &AuthzResult{standing: v.RightsOps}
 	for {
 		low := v.assuming(possible.standing)
@@ -116,7 +118,7 @@ func (v *AuthzResult) assuming(binding container.Bitset) *AuthzResult {
 	}
 	for _, n := range v.RightsOps.Members() { // parents first
 		r := v.space.RightsOps[n]
-		if v.isFixed(r) {
+		if v.isFixed(r) || v.lapsed.Has(n) {
 			continue
 		}
 		stands, replayed := v.replayed[r]
@@ -140,6 +142,7 @@ func (v *AuthzResult) Strictest() *AuthzResult {
 	w := (&AuthzResult{space: v.space, RightsOps: v.RightsOps, forks: v.forks}).assuming(v.RightsOps)
 	w.OverQuota = v.mayExceedQuota()
 	w.noRenewals = true
+	w.doubtEpochs()
 	return w
 }
 

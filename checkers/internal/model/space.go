@@ -35,6 +35,7 @@ type Space struct {
 	ForkedSeqs   []*forkedChain
 	Epochs       []*KeyEpoch   // of a sealed space, in the order of learning
 	Checkpoints  []*Checkpoint // parents first
+	forced       []*Checkpoint // those that owners have forced
 	ancestry     ancestry
 	invalidated  *spaceInvalidations // see invalidations
 	upgrades     upgrades

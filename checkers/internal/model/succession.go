@@ -130,11 +130,11 @@ func (v *AuthzResult) titles(who decode.Key) (all []*RightsOp) {
 	return all
 }
 
-// LosesToSuccession reports whether an invalidated rights operation is an appointment or a departure, or a revocation of
+// LosesToSuccession reports whether an invalidated rights operation is an appointment, a departure or an epoch, or a revocation of
 // somebody who has been an owner.
 func (s *Space) LosesToSuccession(r *RightsOp) bool {
 	owners := s.everOwners()
-	return r.IsSuccession() || r.Revoke && slices.ContainsFunc(r.Named, func(who decode.Key) bool { return slices.Contains(owners, who) })
+	return r.IsSuccession() || r.Kind == EpochKind || r.Revoke && slices.ContainsFunc(r.Named, func(who decode.Key) bool { return slices.Contains(owners, who) })
 }
 
 // RightsDenial is DenialReason with all that a causal past decides. v must be the result for just that past.

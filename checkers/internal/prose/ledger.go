@@ -21,7 +21,7 @@ type Ledger struct {
 	removals  map[*Kind][]*Write          // of such kinds
 	edits     map[decode.ElementID]*edits // by document
 	rooms     rooms
-	forced    []*Write // the requests for a forced checkpoint
+	history   *model.History
 }
 
 // Write is a request that was not denied. Without a reply, it may or may not have been carried out.
@@ -83,7 +83,7 @@ func NewLedger(h *model.History, space *model.Space) *Ledger {
 	l := &Ledger{
 		Users: newUsers(h, space), kinds: map[string]*Kind{}, creations: map[decode.Key]*Write{},
 		changes: map[decode.ElementID][]change{}, rivals: map[slot][]*Write{}, removals: map[*Kind][]*Write{},
-		edits: map[decode.ElementID]*edits{}, rooms: newRooms(),
+		edits: map[decode.ElementID]*edits{}, rooms: newRooms(), history: h,
 	}
 	kindsOf := map[string][]*Kind{} // by request
 	for _, k := range Kinds() {
@@ -105,9 +105,6 @@ func NewLedger(h *model.History, space *model.Space) *Ledger {
 		l.addEdit(w)
 		l.rooms.add(w)
 		l.Users.add(r)
-		if r.Kind == "force_checkpoint" {
-			l.forced = append(l.forced, w)
-		}
 	}
 	for _, t := range l.Tokens {
 		l.place(t)
@@ -223,10 +220,10 @@ func (l *Ledger) placeOf(k *Kind, e decode.ElementID) Place {
 	return Place{Kind: k, Element: e, Creation: l.creations[opOf(e)]}
 }
 
-// IsFinal reports whether a write had the reply final, and no owner forced a checkpoint that may have missed it.
+// IsFinal reports whether a write had the reply final, and correct nodes keep that promise despite any forced checkpoint.
 func (l *Ledger) IsFinal(w *Write) bool {
-	mayHaveMissed := func(force *Write) bool { return !w.precedes(force) || force.At <= w.FinalAt }
-	return w.FinalAt > 0 && !slices.ContainsFunc(l.forced, mayHaveMissed)
+	mayUndo := func(f *model.Force) bool { return f.Space.ID == w.Space && l.history.MayUndo(f.Op, w.Request) }
+	return w.FinalAt > 0 && !slices.ContainsFunc(l.history.Forces, mayUndo)
 }
 
 // Within returns the place of a token that has some kind.

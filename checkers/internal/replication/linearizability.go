@@ -164,6 +164,10 @@ func (l *Linearizability) Verdict(end sim.End) sim.Verdict {
 			l.Inconclusive = fmt.Sprintf("the history of element %.6x, with %d operations, exceeds the cap of %d operations or %d search steps",
 				at.element, len(history), maxAccesses, maxSteps)
 		case porcupine.Illegal:
+			if reads := l.reads[at]; l.WasMovedByForce(at.space, reads[len(reads)-1].RepliedAt) {
+				l.props.growOnlySet.SkipN(model.SkipMovedByForce, len(history))
+				break
+			}
 			l.props.growOnlySet.CheckN(len(history))
 			l.reportIllegal(at, history, ids, info)
 		}

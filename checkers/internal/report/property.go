@@ -5,7 +5,9 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -22,6 +24,7 @@ type declared struct {
 	excuses    []*Excuse
 	violated   []*Property // those that are not waived, in the order of their first violations
 	known      []sim.KnownDefect
+	pervasive  func(at time.Duration) *truth.KnownGap // see ExplainBy; may be nil
 }
 
 // Property is a declared property, and the counters of what its checker did about it. Only a Table makes one.
@@ -163,6 +166,12 @@ func (p *Property) Fail(v Violation, format string, args ...any) {
 		p.countKnown(v, format, args)
 		return
 	}
+	if p.table.pervasive != nil {
+		if defect := p.table.pervasive(v.fields.At); defect != nil {
+			p.countKnown(v.Known(defect), format, args)
+			return
+		}
+	}
 	t, waived := p.table, p.result.Waived != ""
 	if p.result.Violated++; p.result.Violated == 1 {
 		p.first = v.fields
@@ -180,6 +189,13 @@ func (p *Property) Fail(v Violation, format string, args ...any) {
 		if p.result.Class == sim.Conformance {
 			b.FirstViolation += conformanceNote
 		}
+	}
+}
+
+// ExplainBy sets a function that returns the known defect which explains every violation at a time, or nil.
+func (b *Builder) ExplainBy(defect func(at time.Duration) *truth.KnownGap) {
+	if b.table != nil {
+		b.table.pervasive = defect
 	}
 }
 

@@ -3,6 +3,7 @@ package suite
 
 import (
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/agents"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
@@ -51,7 +52,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 	charterVersion := func(space decode.Key) int { return history.SpaceByID[space].CharterVersion() }
 	intents := intent.New(t, charterVersion).WithUpgrades(history.RequestedBeforeUpgrade)
 	intents.ShowsExcerpt = history.ShowsExcerpt
-	return []Candidate{
+	all := []Candidate{
 		{compat.New(history), compat.Applies(t)}, // first, so that a run is blamed on an incompatibility and not on its effects
 		{convergence.New(history, catalog), true},
 		{authz.NewPolicy(history), true},
@@ -81,6 +82,26 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 		{upgrade.New(history), upgrade.Applies(t)},
 		blackBox,
 	}
+	for _, c := range all {
+		explainDivergence(c.Checker, history)
+	}
+	return all
+}
+
+// explainDivergence has a checker count what follows from the other rules of a released build as its known defect. Agreement
+// must return with the last update.
+func explainDivergence(c sim.Checker, h *model.History) {
+	switch c := c.(type) {
+	case *authz.Agreement:
+		c.ExplainBy(h.DivergesAt)
+	case explainable:
+		c.ExplainBy(h.DivergedBy)
+	}
+}
+
+// explainable is a checker with a report.Builder.
+type explainable interface {
+	ExplainBy(func(time.Duration) *truth.KnownGap)
 }
 
 // For returns the checkers that apply to a run.

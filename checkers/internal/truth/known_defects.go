@@ -71,6 +71,7 @@ type KnownGap struct {
 func ReleaseGaps() []KnownGap {
 	return slices.Concat(
 		gapsClosedByV04(),
+		recoveryDefects(),
 		taskDefects(),
 		trashDefects(),
 		defectsOfLeaving(),

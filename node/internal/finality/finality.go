@@ -3,12 +3,10 @@
 //
 // Checkpoints form a chain unless a quorum has signed twice or an owner has forced one, and a tree in general. Those
 // count that lead to the forced checkpoint with the highest (term, id), and from there on until the tree branches. For
-// concurrent upgrades, see upgrade.go.
+// the forced ones that are left out of that, see forces.go, and for concurrent upgrades, upgrade.go.
 package finality
 
 import (
-	"bytes"
-	"cmp"
 	"iter"
 	"slices"
 
@@ -29,7 +27,7 @@ type Point struct {
 	forced   *Point // the nearest forced checkpoint among it and its ancestors, or else the root
 	branch   *Point // the first point of its branch, which each first child continues
 	hasChild bool
-	only     Known // it and its ancestors
+	covers   *Known // what the operations that it covers prove
 
 	election op.CheckpointID // of an upgrade
 }
@@ -55,56 +53,11 @@ func (p *Point) Since(ancestor *Point) (path []*Point) {
 // Forced returns the nearest forced checkpoint among p and its ancestors, or else the root.
 func (p *Point) Forced() *Point { return p.forced }
 
-// Known is a set of checkpoints that includes their ancestors. It never changes.
-type Known struct {
-	Tips     []*Point // those without a child in the set, in an order that is specific to this node
-	Latest   *Point   // the last one that counts
-	Conflict bool     // Latest has several children
-}
-
-// Term returns the highest term in the set.
-func (k *Known) Term() uint64 { return k.Latest.forced.Term }
-
-func (k *Known) has(p *Point) bool {
-	return slices.ContainsFunc(k.Tips, func(tip *Point) bool { return tip.Extends(p) })
-}
-
-func (k *Known) includes(other *Known) bool {
-	return k == other || !slices.ContainsFunc(other.Tips, func(tip *Point) bool { return !k.has(tip) })
-}
-
-func (k *Known) union(other *Known) *Known {
-	switch {
-	case k.includes(other):
-		return k
-	case other.includes(k):
-		return other
-	}
-	tips := slices.Clone(k.Tips)
-	for _, tip := range other.Tips {
-		if !k.has(tip) {
-			tips = append(slices.DeleteFunc(tips, tip.Extends), tip)
-		}
-	}
-	certified := slices.DeleteFunc(slices.Clone(tips), func(p *Point) bool { return p.Upgrade })
-	if len(certified) == 0 {
-		return &Known{Tips: tips, Latest: slices.MaxFunc(tips, compareUpgrades)}
-	}
-	best := slices.MaxFunc(certified, func(a, b *Point) int {
-		return cmp.Or(cmp.Compare(a.forced.Term, b.forced.Term), bytes.Compare(a.forced.ID[:], b.forced.ID[:]))
-	})
-	latest := best
-	for _, tip := range certified {
-		for tip.forced == best.forced && !tip.Extends(latest) {
-			latest = latest.Parent
-		}
-	}
-	return &Known{Tips: tips, Latest: latest, Conflict: latest != best}
-}
-
 // Index holds the checkpoints of one log. Admission may run ahead of the node's state, so each entry is first added and
 // later applied.
 type Index struct {
+	Rights Rights // nil if owners never change
+
 	log     *journal.Log
 	points  map[op.CheckpointID]*Point
 	through []*Known            // by entry: what it and its causal past prove
@@ -128,10 +81,10 @@ func New(log *journal.Log) *Index {
 func newIndex(log *journal.Log, voters op.Voters) *Index {
 	root := &Point{Checkpoint: new(op.Checkpoint), Voters: voters, Covered: []uint32{0}}
 	root.forced, root.branch = root, root
-	root.only = Known{Tips: []*Point{root}, Latest: root}
+	root.covers = &Known{Tips: []*Point{root}, Latest: root, ByTerm: root}
 	return &Index{
 		log: log, points: map[op.CheckpointID]*Point{root.ID: root}, rivals: map[uint32][]*Point{},
-		through: []*Known{&root.only}, cover: []*Point{root}, added: &root.only, applied: &root.only,
+		through: []*Known{root.covers}, cover: []*Point{root}, added: root.covers, applied: root.covers,
 	}
 }
 
@@ -139,7 +92,7 @@ func newIndex(log *journal.Log, voters op.Voters) *Index {
 func (x *Index) Past(parents []uint32) *Known {
 	known := x.through[0]
 	for _, i := range parents {
-		known = known.union(x.through[i])
+		known = x.union(known, x.through[i])
 	}
 	return known
 }
@@ -210,27 +163,21 @@ func InPast(log *journal.Log, ids []op.ID, parents []uint32) bool {
 	return len(left) == 0
 }
 
-// Add indexes the next admitted entry after the genesis. If that is the first certificate of a checkpoint, it returns
-// the checkpoint.
-func (x *Index) Add(e *journal.Entry, parents []uint32) (added *Point) {
+// Add indexes the next admitted entry after the genesis.
+func (x *Index) Add(e *journal.Entry, parents []uint32) {
 	known := x.Past(parents)
 	if e.Op.Certified != nil {
-		p := x.pointOf(e)
-		if p.Entry == e.Index {
-			added = p
-		}
-		known = known.union(&p.only)
-		x.added = x.added.union(known)
+		known = x.with(known, x.pointOf(e), e.Index)
+		x.added = x.union(x.added, known)
 	}
 	x.through = append(x.through, known)
 	x.cover = append(x.cover, nil)
-	return added
 }
 
 // Apply makes an added entry count for Now.
 func (x *Index) Apply(entry uint32) {
 	was := x.applied.Latest
-	x.applied = x.applied.union(x.through[entry])
+	x.applied = x.union(x.applied, x.through[entry])
 	if !x.applied.Latest.Extends(was) {
 		x.firstOpen = 0
 	}
@@ -268,7 +215,6 @@ func (x *Index) pointOf(e *journal.Entry) *Point {
 	}
 	parent := x.points[c.Previous]
 	p := &Point{Checkpoint: c, ID: id, Parent: parent, Voters: parent.Voters, Entry: e.Index, forced: parent.forced, branch: parent.branch}
-	p.only = Known{Tips: []*Point{p}, Latest: p}
 	if !c.Next.IsZero() {
 		p.Voters = c.Next
 	}
@@ -285,6 +231,9 @@ func (x *Index) pointOf(e *journal.Entry) *Point {
 	parent.hasChild = true
 	x.points[id] = p
 	x.markCovered(p)
+	if x.Rights != nil {
+		x.Rights.AddStage(p)
+	}
 	return p
 }
 
@@ -295,6 +244,7 @@ func (x *Index) markCovered(p *Point) {
 		i, _ := x.log.Number(id)
 		stack = append(stack, i)
 	}
+	p.covers = x.union(x.Past(stack), p.Parent.covers)
 	for len(stack) > 0 {
 		i := stack[len(stack)-1]
 		stack = stack[:len(stack)-1]

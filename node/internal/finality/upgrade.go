@@ -43,5 +43,7 @@ func (k *Known) hasVoters() bool {
 	return slices.ContainsFunc(k.Tips, func(tip *Point) bool { return !tip.Voters.IsZero() })
 }
 
-// NeedsCover reports whether an operation calls for a checkpoint. A certificate does not, but an upgrade does.
-func NeedsCover(o *op.Operation) bool { return o.Certified == nil || o.IsUpgrade() }
+// NeedsCover reports whether an operation calls for a checkpoint. A certificate does only if it is an upgrade or forced.
+func NeedsCover(o *op.Operation) bool {
+	return o.Certified == nil || o.IsUpgrade() || o.Certified.Term != 0
+}

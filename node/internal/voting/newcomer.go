@@ -21,7 +21,14 @@ func (v *Voter) storesNonce() bool {
 	}
 	if v.storing == nil && v.reached(v.retryAt) {
 		v.storing = &record{Nonce: &v.cfg.Nonce}
+		v.disk.begin(v.now.Mono)
 		v.out.Commit(v.cfg.CommitID, true, []step.Record{v.storing.onDisk(v.cfg.Log.ID)}, nil)
 	}
 	return true
+}
+
+// HasRecord reports whether a disk has a beacon's record for a space.
+func HasRecord(disk []step.Record, space op.SpaceID) bool {
+	_, found := findRecord(disk, space)
+	return found
 }

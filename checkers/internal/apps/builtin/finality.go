@@ -43,10 +43,10 @@ func Finality() apps.App {
 				Writes:       upgrade,
 			},
 			"force_checkpoint": {
-				About: "Lets an owner name the voters anew, after too many were lost or a conflict. " +
-					"Checkpoints that the node has not seen no longer count.",
+				About: "Lets an owner name the beacons anew, after too many were lost or a conflict. " +
+					"It changes nothing if they have gone on meanwhile.",
 				Meanings: apps.Meanings{
-					"beacons": "the new voters, as groups or addresses; by default the space's beacons",
+					"beacons": "the new beacons, as groups or addresses; by default the space's beacons",
 					"acks":    "their quorum; by default the space's write quorum, or a majority of beacons",
 				},
 				RequestTraits: model.RequestTraits{Remote: true},

@@ -213,11 +213,9 @@ func (o *oracle) keepersOf(u *upload) (hosts []sim.HostID, w int) {
 		return hosts, o.Truth.Receipts
 	}
 	hosts, w = slices.Clone(space.Beacons), space.Acks
-	for _, p := range o.PlacementProposals {
-		if p.Acks > 0 && p.Op.Space == u.op.Space {
-			hosts = append(hosts, p.Beacons...)
-			w = min(w, p.Acks)
-		}
+	for _, p := range o.LaterPlacements(u.op.Space) {
+		hosts = append(hosts, p.Beacons...)
+		w = min(w, p.Acks)
 	}
 	slices.Sort(hosts)
 	return slices.Compact(hosts), w

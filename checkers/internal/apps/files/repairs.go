@@ -6,7 +6,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -55,7 +54,6 @@ func (e *ending) lastRepair(u *upload, limit time.Duration) time.Duration {
 func (e *ending) promisesRepair(u *upload, keepers []sim.HostID) bool {
 	t := e.Truth
 	isOld := func(h sim.HostID) bool { return !truth.AlwaysSpeaks(t.Host(h), feature.FileRepair.Release()) }
-	moves := func(p *model.PlacementProposal) bool { return p.Acks > 0 && p.Op.Space == u.op.Space }
 	switch {
 	case e.end.Cut != "" || e.isLost(u.op):
 		return false
@@ -63,7 +61,7 @@ func (e *ending) promisesRepair(u *upload, keepers []sim.HostID) bool {
 		return false
 	case isOld(u.Host) || slices.ContainsFunc(keepers, isOld):
 		return false
-	case slices.ContainsFunc(e.PlacementProposals, moves):
+	case len(e.LaterPlacements(u.op.Space)) > 0:
 		return false
 	case e.onBeacons(u): // the author has a link to only one of them
 		return container.CountFunc(keepers, e.keeps) == len(keepers)

@@ -45,7 +45,7 @@ func (a access) grants(user decode.Key) (all []grant) {
 
 func (a access) epoch() (highest uint64) {
 	for _, n := range a.authz.RightsOps.Members() {
-		if r := a.space.RightsOps[n]; r.Kind == model.EpochKind {
+		if r := a.space.RightsOps[n]; r.Kind == model.EpochKind && !a.authz.IsVoid(r.Op) {
 			highest = max(highest, r.Tick)
 		}
 	}

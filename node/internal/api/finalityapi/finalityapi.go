@@ -2,6 +2,8 @@
 package finalityapi
 
 import (
+	"slices"
+
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
@@ -91,8 +93,8 @@ func viewFinality(h ViewHost, r module.Request) error {
 	return nil
 }
 
-// forceCheckpoint lets an owner name the voters anew, without the consent of the present ones. Checkpoints that this node
-// has not seen no longer count.
+// forceCheckpoint lets an owner name the beacons anew, without the consent of the present ones. Once they continue it,
+// checkpoints that neither they nor this node have seen no longer count.
 func forceCheckpoint(h Host, r module.Request) error {
 	var f struct {
 		codec.Header
@@ -111,20 +113,25 @@ func forceCheckpoint(h Host, r module.Request) error {
 	case h.Role(r.Log) != op.Owner:
 		return errNotOwner
 	}
-	to := placements[len(placements)-1]
 	if f.Beacons != nil {
-		to = replica.Placement{Beacons: f.Beacons, Acks: len(f.Beacons)/2 + 1}
+		placements = []replica.Placement{{Beacons: f.Beacons, Acks: len(f.Beacons)/2 + 1}}
 	}
 	if f.Acks != 0 {
-		to.Acks = f.Acks
+		placements = []replica.Placement{{Beacons: placements[len(placements)-1].Beacons, Acks: f.Acks}}
 	}
-	err = to.Check()
-	if err != nil {
-		return r.Wrap(err)
+	var beacons []step.Addr
+	for _, p := range placements {
+		err = p.Check()
+		if err != nil {
+			return r.Wrap(err)
+		}
+		beacons = slices.DeleteFunc(beacons, func(b step.Addr) bool { return slices.Contains(p.Beacons, b) })
+		beacons = append(beacons, p.Beacons...)
 	}
 	owner := h.Identity()
-	return h.Inquire(r.Log, to.Beacons, func(answers []voting.Introduction) {
-		draft, ok := voting.Force(r.Log, index, answers, to.Acks)
+	return h.Inquire(r.Log, beacons, func(answers []voting.Introduction) {
+		voters, quorum := newestQuorum(placements, answers)
+		draft, ok := voting.Force(r.Log, index, voters, quorum)
 		if !ok || h.Identity() != owner {
 			h.Show(r.ID, unknown{true})
 			return
@@ -138,6 +145,18 @@ func forceCheckpoint(h Host, r module.Request) error {
 			h.Deny(r.ID, err)
 		}
 	})
+}
+
+// newestQuorum returns the answers of the newest placement of which a quorum has answered, or else those of the oldest.
+func newestQuorum(placements []replica.Placement, answers []voting.Introduction) (voters []voting.Introduction, quorum int) {
+	for _, p := range slices.Backward(placements) {
+		isOutside := func(a voting.Introduction) bool { return !slices.Contains(p.Beacons, a.Addr) }
+		voters, quorum = slices.DeleteFunc(slices.Clone(answers), isOutside), p.Acks
+		if len(voters) >= quorum {
+			break
+		}
+	}
+	return voters, quorum
 }
 
 var errNotOwner = step.DenyAppRule.Errorf("force_checkpoint: only an owner can force a checkpoint")

@@ -1,8 +1,5 @@
-# Shrunk from /tmp/sw2/generated-9902-576/plan.yaml: gone/not-shown: host 6 has "the budget is
-# broken #ACLHUCBSBY", the text of send_message, in view_trash (unencoded), although delete_message
-# deleted it at 17.61806674s (want gone by 2m50.726s, got there at 3m20s) (and 7 more; also
-# violated: liveness property gone/not-stored).
-# Fragile: it fails with only 2 of 3 other network seeds.
+# gone: a space moves to a single beacon that has restarted without a record of votes. The checkpoint that makes it the voter
+# must have its nonce, so that checkpoints go on and deleted text is erased.
 lgos-sim-plan: 1
 seed: 1811267822499351
 nodes: 11

@@ -1,0 +1,104 @@
+package model
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Force is a checkpoint that an honest host has forced, with what it does to the placements of its space.
+type Force struct {
+	Op    *Operation
+	Space *Space
+	Moves bool // it ends a placement, without the handover of a move
+
+	leaves *PlacementProposal // the only placement after it. If no operation has proposed that, it has the genesis's
+	covers []*PlacementProposal
+}
+
+// trackForce records an operation that a host has just signed, if it is a forced checkpoint.
+func (b *History) trackForce(h sim.HostID, o *Operation) {
+	if o == nil || !o.Honest || !o.IsForce() {
+		return
+	}
+	s, voters := b.SpaceByID[decode.ToKey(o.Header.Space)], o.Certificate.Value.Next
+	named := truth.Placement{Acks: voters.Quorum}
+	for _, m := range voters.Members {
+		named.Beacons = append(named.Beacons, sim.HostOf(step.Addr(m.Addr)))
+	}
+	f := &Force{Op: o, Space: s, Moves: true, leaves: &PlacementProposal{Placement: named, Op: b.Ops[s.Genesis]}}
+	before := b.PlacementsInForce(h, s.ID)
+	slices.SortFunc(before, compareProposals)
+	for _, p := range before {
+		isOutside := func(voter sim.HostID) bool { return !slices.Contains(p.Beacons, voter) }
+		if p.Acks == named.Acks && !slices.ContainsFunc(named.Beacons, isOutside) {
+			f.leaves, f.Moves = p, len(before) > 1
+		}
+	}
+	for _, p := range b.PlacementProposals {
+		if p.known[h] == b.Lives[h] {
+			f.covers = append(f.covers, p)
+		}
+	}
+	b.Forces = append(b.Forces, f)
+}
+
+// LaterPlacements returns the placements of a space that honest owners have proposed or forced.
+func (b *History) LaterPlacements(s *Space) (all []truth.Placement) {
+	for _, p := range b.PlacementProposals {
+		if p.Acks > 0 && p.Op.Space == s {
+			all = append(all, p.Placement)
+		}
+	}
+	for _, f := range b.Forces {
+		if f.Moves && f.Space == s {
+			all = append(all, f.leaves.Placement)
+		}
+	}
+	return all
+}
+
+// SkipMovedByForce is the reason to skip what only the beacons that were left behind may have known.
+const SkipMovedByForce = "a forced checkpoint replaced the beacons"
+
+// WasMovedByForce reports whether a forced checkpoint that was signed by some time has ended a placement of a space.
+func (b *History) WasMovedByForce(space decode.Key, by time.Duration) bool {
+	return slices.ContainsFunc(b.Forces, func(f *Force) bool { return f.Moves && f.Space.ID == space && f.Op.At <= by })
+}
+
+// chainForPlacements returns the chain that a host has now, or nil if no placement depends on it.
+func (b *History) chainForPlacements(h sim.HostID, s *Space) Chain {
+	if len(b.Forces) == 0 && len(b.PlacementProposals) == 0 {
+		return nil
+	}
+	var proven container.Bitset
+	for _, x := range b.certified[h] {
+		if o := x.certificate; x.until == truth.Forever && b.Resolve(o) && o.Space == s && o.Proves != nil {
+			proven.Add(o.Proves.Number)
+		}
+	}
+	return s.ChainOf(proven)
+}
+
+// lastForceAt returns the last force in a host's chain, or nil. One that follows Byzantine operations which no sample has shown yet
+// is taken to count.
+func (b *History) lastForceAt(h sim.HostID, s *Space, chain Chain) *Force {
+	for _, f := range slices.Backward(b.Forces) {
+		isApplied := func(x appliedCheckpoint) bool { return x.certificate == f.Op && x.until == truth.Forever }
+		counts := !f.Op.Resolved || slices.Contains(chain, f.Op.Proves)
+		if f.Space == s && counts && slices.ContainsFunc(b.certified[h], isApplied) {
+			return f
+		}
+	}
+	return nil
+}
+
+// hasLapsed reports whether an owner signed an operation behind a departure that a chain makes final before it.
+func (s *Space) hasLapsed(o *Operation, chain Chain) bool {
+	return len(chain) > 0 && s.history.Resolve(o) && o.Index > 0 && s.IsByFormerOwner(o, chain[chain.Height(o)-1])
+}

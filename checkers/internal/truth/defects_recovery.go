@@ -1,0 +1,26 @@
+package truth
+
+import "github.com/lifegraph-os/lgos-sim/internal/released"
+
+// The defects of forced checkpoints.
+const (
+	RecoveryUndoesFinal Gap = "recovery-undoes-final"
+	LeavesForcesOpen    Gap = "leaves-forces-open"
+)
+
+func recoveryDefects() []KnownGap {
+	return []KnownGap{
+		{
+			Gap: RecoveryUndoesFinal, Build: released.V04, FixedIn: "after " + released.V04,
+			What:       "counts late forced checkpoints and former owners' acts, and waits for beacons that a force has replaced",
+			Properties: []string{"kept/final-text-shown", "availability/quorum-serves"},
+			Instead:    "Everything until such an act; after it, any violation counts as this defect. Once all are updated, they agree.",
+		},
+		{
+			Gap: LeavesForcesOpen, Build: released.V04, FixedIn: "after " + released.V04,
+			What:       "does not continue a forced checkpoint in an idle space",
+			Properties: []string{"finality/progress"},
+			Instead:    "It does with the next write.",
+		},
+	}
+}

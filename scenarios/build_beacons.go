@@ -163,15 +163,14 @@ func (c *layout) addSpares(s *Scenario, k int, p Placement, placed []step.Addr) 
 	return spec.InRange("silence", r.After, replica.LeastSilence, spec.MaxDuration)
 }
 
-// configureReplication sets one host's replication configuration. An operator marks a beacon's first start, and no later
-// one.
-func (c *layout) configureReplication(cfg *node.Config, m *hostInfo, life uint32) {
+// configureReplication sets one host's replication configuration.
+func (c *layout) configureReplication(cfg *node.Config, m *hostInfo, isFirstStart bool) {
 	cfg.Replication = c.replication
 	for _, k := range m.keeps {
 		cfg.Replication.Keeps = append(cfg.Replication.Keeps, c.spaces[k].id)
 	}
 	if m.group.Beacon {
-		cfg.Degree, cfg.Replication.Beacon, cfg.Replication.FirstStart = serverDegree, sim.AddrOf(m.host), life == 1
+		cfg.Degree, cfg.Replication.Beacon, cfg.Replication.FirstStart = serverDegree, sim.AddrOf(m.host), isFirstStart
 		cfg.Replication.VoterIdentity = m.seed[:]
 	}
 	if m.group.Service {

@@ -83,7 +83,7 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 		path := b.pathOf(m)
 		configAt := func(life uint32) node.Config {
 			c := cfg
-			b.layout.configureReplication(&c, m, life)
+			b.layout.configureReplication(&c, m, life == 1 || b.repeatsFirstStart(m))
 			return c
 		}
 		seat := sim.Seat{Device: m.group.Device, New: func(life uint32) sim.Process { return path.at(life).start(configAt(life)) }}

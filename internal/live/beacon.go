@@ -55,7 +55,7 @@ func OpenBeacon(o NodeOptions, server string) (*native.Node, error) {
 	}
 	options.Setup.Files = o.Files.WithDefaults()
 	options.Store, options.Server, options.Backups = filepath.Join(o.Data, beaconStore), u.String(), true
-	return native.Open(options)
+	return openNative(options)
 }
 
 // StartBeacon runs a further server of a space: a beacon with a signaling service, which also admits members' new devices and
@@ -110,8 +110,13 @@ func (s *Server) startFurther(firstServer string) error {
 	if err != nil {
 		return err
 	}
-	if !exists(filepath.Join(o.Data, beaconStore)) {
-		node.FirstStart = s.askForFirstStart(space, node, servers[0].URL)
+	store := filepath.Join(o.Data, beaconStore)
+	if !exists(store) && !node.FirstStart && s.askForFirstStart(space, node, servers[0].URL) {
+		node.FirstStart = true
+		err = beginFirstStart(store)
+		if err != nil {
+			return err
+		}
 	}
 	return s.startNode(space, node, beaconStore, servers[0].URL)
 }
@@ -126,13 +131,17 @@ func beaconSetup(o *NodeOptions) (*setup.Setup, error) {
 	if len(o.ICEServers) > 0 {
 		s.ICEServers = o.ICEServers
 	}
-	// FirstStart lets a beacon trust an empty store. It is withdrawn before the beacon can acknowledge anything, so that it
-	// never vouches for a store that was lost later.
 	store := filepath.Join(o.Data, beaconStore)
 	_, err = os.Stat(store)
-	if err == nil {
-		s.FirstStart = false
-	} else if k.IssuerSecret == nil && !s.FirstStart && errors.Is(err, fs.ErrNotExist) {
+	isMissing := errors.Is(err, fs.ErrNotExist)
+	if k.FirstStart && isMissing {
+		err = beginFirstStart(store)
+		if err != nil {
+			return nil, err
+		}
+	}
+	s.FirstStart = exists(store + firstStartSuffix)
+	if k.IssuerSecret == nil && !s.FirstStart && isMissing {
 		o.log(store + " is missing: the beacon starts empty, and has only what its peers still hold")
 	}
 	if !k.FirstStart {

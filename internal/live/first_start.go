@@ -6,6 +6,7 @@ import (
 	"context"
 	"crypto/hmac"
 	"errors"
+	"os"
 	"path/filepath"
 	"slices"
 	"time"
@@ -21,6 +22,25 @@ import (
 // good. So the first server grants each beacon one first start.
 
 const firstStartTimeout = 10 * time.Second
+
+// firstStartSuffix names a file beside a beacon's store, which lets the beacon trust that store while it is empty. It stays until
+// the store has the records of the first start, so that a crash before does not look like a lost disk. No backup has it.
+const firstStartSuffix = ".first-start"
+
+func beginFirstStart(store string) error { return keyfile.Write(store+firstStartSuffix, struct{}{}) }
+
+// openNative starts a node, and ends its first start, so that it never vouches for a store that is lost later.
+func openNative(o native.Options) (*native.Node, error) {
+	n, err := native.Open(o) // it waits for the commits of a first start
+	if err != nil || !o.Setup.FirstStart {
+		return n, err
+	}
+	err = os.Remove(o.Store + firstStartSuffix)
+	if err != nil {
+		return nil, errors.Join(err, n.Close())
+	}
+	return n, nil
+}
 
 func firstStartProof(identitySeed secret) []byte { return identitySeed.derive("first start") }
 

@@ -261,7 +261,7 @@ func (s *Server) openNode(own *setup.Setup, store, firstServer string) (*native.
 	if s.relay != nil {
 		o.Relay = s.ownRelay
 	}
-	n, err := native.Open(o)
+	n, err := openNative(o)
 	if err != nil {
 		return nil, err
 	}

@@ -99,6 +99,7 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 		x.addUpgrade()
 		x.addFinality()
 		x.addMembership()
+		x.addOperator()
 		x.fitDuration()
 		x.addAimedFaults()
 	}
@@ -114,6 +115,7 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 		x.supplyTime(&s)
 		x.supplyStaleRemoval(&s)
 		x.supplyLastingFaults(&s)
+		x.supplyOperator(&s)
 		x.supplyRetention(&s)
 		x.supplyFinalReplies(&s)
 		x.supplyTrash(&s)

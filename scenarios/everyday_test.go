@@ -10,7 +10,7 @@ import (
 // TestEverydayStories runs the stories about searches, reactions and calls, whose assertions are what users expect.
 func TestEverydayStories(t *testing.T) { checkStoriesIn(t, "everyday") }
 
-// TestTaskStories runs the stories about leases, deadlines, slow links and erasures in private tasks.
+// TestTaskStories runs the stories about leases, deadlines and erasures in private tasks.
 func TestTaskStories(t *testing.T) { checkStoriesIn(t, "tasks") }
 
 func checkStoriesIn(t *testing.T, folder string) {

@@ -8,7 +8,7 @@ import (
 
 // wantsInexactJobs decides whether a generated run's tasks are compared within a tolerance.
 func wantsInexactJobs(r *needs.Run) bool {
-	needsOtherJobs := r.Has(needs.Inference) || r.Has(needs.LongJobs) || r.Has(needs.DeviceJobs)
+	needsOtherJobs := r.Has(needs.Inference) || r.Has(needs.LongJobs) || r.Has(needs.Referees)
 	if r.Version < 4 || needsOtherJobs {
 		return false
 	}
@@ -19,7 +19,7 @@ func wantsInexactJobs(r *needs.Run) bool {
 func (t *Tasks) generateInexactJobs(r *needs.Run) {
 	hasHostileWorker := r.Has(needs.Inexact)
 	if hasHostileWorker && !r.OneIn("referees", 3) { // a quorum convicts nobody, so that worker gets jobs throughout
-		t.Verify = []string{"quorum"}
+		t.Verify, t.Quorum = []string{"quorum"}, 2
 		t.Tasks += 16
 	}
 	if hasHostileWorker && r.OneIn("lists of numbers", 2) { // honest devices compute these exactly

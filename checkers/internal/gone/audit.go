@@ -381,6 +381,7 @@ func (a *audit) excuse() *report.Excuse {
 	ground := a.history.Truth
 	placement := &ground.Spaces[a.space.Number].Placement
 	votes := func(h sim.HostID) bool { return a.history.CanVote(h, a.space.ID, 0, a.end.View) }
+	remains := func(h sim.HostID) bool { return ground.ServesNow(h, a.end.View) && !a.history.MayHaveLostDisk(h, 0) }
 	hasWrongClock := slices.ContainsFunc(placement.Beacons, func(h sim.HostID) bool { return !ground.Works(h, truth.Clocks, 0, truth.Forever) })
 	hasBranches := slices.ContainsFunc(a.space.Checkpoints, func(c *model.Checkpoint) bool { return len(c.Children) > 1 })
 	mayRestore := func(o *model.Operation) bool {
@@ -389,8 +390,18 @@ func (a *audit) excuse() *report.Excuse {
 	switch {
 	case !truth.QuorumMet(placement, votes) || hasWrongClock || hasBranches:
 		return a.props.excuses.noQuorum
+	case !truth.QuorumMet(a.lastVoters(), remains): // the space has moved to beacons that are lost
+		return a.props.excuses.noQuorum
 	case slices.ContainsFunc(a.space.Ops, mayRestore):
 		return a.props.excuses.byzantine
 	}
 	return nil
+}
+
+// lastVoters returns the beacons that would certify the space's next checkpoint, unless its checkpoints branch.
+func (a *audit) lastVoters() *truth.Placement {
+	if !a.space.HasCheckpoints() {
+		return &a.history.Truth.Spaces[a.space.Number].Placement
+	}
+	return new(a.space.Checkpoints[len(a.space.Checkpoints)-1].Voters.Placement())
 }

@@ -26,11 +26,7 @@ func (b *History) trackForce(h sim.HostID, o *Operation) {
 	if o == nil || !o.Honest || !o.IsForce() {
 		return
 	}
-	s, voters := b.SpaceByID[decode.ToKey(o.Header.Space)], o.Certificate.Value.Next
-	named := truth.Placement{Acks: voters.Quorum}
-	for _, m := range voters.Members {
-		named.Beacons = append(named.Beacons, sim.HostOf(step.Addr(m.Addr)))
-	}
+	s, named := b.SpaceByID[decode.ToKey(o.Header.Space)], o.Certificate.Value.Next.Placement()
 	f := &Force{Op: o, Space: s, Moves: true, leaves: &PlacementProposal{Placement: named, Op: b.Ops[s.Genesis]}}
 	before := b.PlacementsInForce(h, s.ID)
 	slices.SortFunc(before, compareProposals)
@@ -61,6 +57,26 @@ func (b *History) LaterPlacements(s *Space) (all []truth.Placement) {
 		}
 	}
 	return all
+}
+
+// PlacementsForcedOn returns the placements to which forces moved a space that a host applied within an interval.
+func (b *History) PlacementsForcedOn(h sim.HostID, space decode.Key, from, to time.Duration) (all []*PlacementProposal) {
+	for _, f := range b.Forces {
+		arrived := func(x appliedCheckpoint) bool { return x.certificate == f.Op && from <= x.from && x.from < to }
+		if f.Moves && f.Space.ID == space && slices.ContainsFunc(b.certified[h], arrived) {
+			all = append(all, f.leaves)
+		}
+	}
+	return all
+}
+
+// Placement returns the hosts of some voters, and their quorum.
+func (v Voters) Placement() truth.Placement {
+	p := truth.Placement{Acks: v.Quorum}
+	for _, m := range v.Members {
+		p.Beacons = append(p.Beacons, sim.HostOf(step.Addr(m.Addr)))
+	}
+	return p
 }
 
 // SkipMovedByForce is the reason to skip what only the beacons that were left behind may have known.

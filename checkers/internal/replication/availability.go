@@ -256,6 +256,9 @@ func (a *Availability) checkQuorum(x *attempt, due time.Duration, concurrent []*
 			roundTrips, needs = roundTrips+2, append(needs, p)
 		}
 	}
+	for _, p := range a.PlacementsForcedOn(x.Host, x.Space, x.At, due) {
+		roundTrips, needs = roundTrips+2, append(needs, p)
+	}
 	lacksQuorum := func(wait time.Duration) bool {
 		inReach := func(h sim.HostID) bool {
 			return a.Truth.Reachable(h, x.Host, x.At, due) && a.Truth.RoundFits(h, x.Host, roundTrips, wait)

@@ -5,5 +5,5 @@ replace: DevicesOfAny(nil)
 scenario: checkers/mutants/scenarios/stale-departures.yaml
 seeds: 1
 caught_by: policy
-property: devices-revoked
+property: policy/devices-revoked
 silent: [convergence, delivery]

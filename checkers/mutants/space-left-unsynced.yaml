@@ -5,5 +5,5 @@ replace: len(f.Who) > 1
 scenario: checkers/mutants/scenarios/stale-departures.yaml
 seeds: 1
 caught_by: policy
-property: departure-keeps-work
+property: policy/departure-keeps-work
 silent: [convergence, delivery]

@@ -6,12 +6,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// One operation cannot be both public and private. A request that needs both signs a sequel in the same step as its first
+// One operation cannot be both public and private. A request that needs both commits a sequel together with its first
 // operation. Its replies name the first, and each waits until it is true of both.
 
 // pairedWrite is a request with a sequel, until its last reply.
 type pairedWrite struct {
-	first, sequel op.ID // the sequel is zero if it could not be signed
+	first, sequel op.ID
 	unsaved       int
 	undurable     int
 	denied        bool
@@ -20,22 +20,27 @@ type pairedWrite struct {
 // AuthorWithSequel implements module.Sequels.
 func (h host) AuthorWithSequel(r module.Request, d op.Draft, sequel func(first op.ID) op.Draft) error {
 	n := h.n
-	if n.awaitsChangeOfReaders(r.Log) { // the sequel would be denied after the first was signed
+	if n.awaitsChangeOfReaders(r.Log) {
 		return errBehind("who may read this")
 	}
-	first, err := n.sign(nil, r.Log.ID, &d, r.ID)
+	w := &pairedWrite{unsaved: 2, undurable: 2}
+	err := n.journal.Together(r.Log, n.out, func() (err error) {
+		w.first, err = n.sign(nil, r.Log.ID, &d, r.ID)
+		if err != nil {
+			return err
+		}
+		second := sequel(w.first)
+		w.sequel, err = n.sign(nil, r.Log.ID, &second, r.ID) // the first may have used up the quota
+		return err
+	})
 	if err != nil {
 		return err
 	}
-	w := &pairedWrite{first: first, unsaved: 2, undurable: 2}
 	if n.work.pairs == nil {
 		n.work.pairs = map[uint64]*pairedWrite{}
 	}
 	n.work.pairs[r.ID] = w
-	second := sequel(first)
-	w.sequel, err = n.sign(nil, r.Log.ID, &second, r.ID) // the first may have used up the quota
-	w.denied = err != nil
-	return err
+	return nil
 }
 
 // onPairSaved accepts a request once both its operations are saved.

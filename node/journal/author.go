@@ -41,6 +41,7 @@ type pendingOp struct {
 	request uint64
 	record  uint32
 	failed  bool
+	next    *pendingOp // shares its commit; see Together
 
 	enclosure op.Enclosure
 	enclosed  []step.Record // its records
@@ -99,14 +100,26 @@ func (j *Journal) AuthorAt(version []op.ID, space op.SpaceID, d *op.Draft, reque
 		p.enclosed = d.Enclosure.Records(o.ID)
 	}
 	w.pending = append(w.pending, p)
-	n := out.Note(step.NoteAuthored)
-	n.Op, n.N, n.Data = o.ID, int64(request), o.Bytes
-	if j.keepsEssentials() {
-		j.keep(l, j.essentials.reader.Names(l, o))
+	if j.batch.open {
+		j.batch.ops = append(j.batch.ops, p)
+	} else {
+		j.commitLocal(p, out)
+	}
+	return o.ID, nil
+}
+
+// commitLocal strictly commits an operation that has just been signed, and those that share its commit.
+func (j *Journal) commitLocal(p *pendingOp, out *step.Effects) {
+	for x := p; x != nil; x = x.next {
+		n := out.Note(step.NoteAuthored)
+		n.Op, n.N, n.Data = x.op.ID, int64(x.request), x.op.Bytes
+		if j.keepsEssentials() {
+			j.keep(x.log, j.essentials.reader.Names(x.log, x.op))
+		}
 	}
 	if j.disk.failing {
 		j.disk.deferred = append(j.disk.deferred, p)
-		return o.ID, nil
+		return
 	}
 	// Write the operation's unwritten ancestors in the same commit, unless the disk has just rejected a write.
 	c := commit{local: p}
@@ -114,7 +127,6 @@ func (j *Journal) AuthorAt(version []op.ID, space op.SpaceID, d *op.Draft, reque
 		c.entries, j.disk.needStrict = j.takeUnwritten(out), false
 	}
 	j.disk.issue(c, nil, true, out)
-	return o.ID, nil
 }
 
 // deps returns the parents other than prev, ascending: the given version, or else the heads. It omits those that the
@@ -270,7 +282,8 @@ func (j *Journal) failCommit(c commit, at int, aborted bool) (requests []uint64)
 	return requests
 }
 
-// fail fails the operation, ends its chain and appends its request. It does nothing if p is nil or has already failed.
+// fail fails the operation and the rest of its commit, ends their chain and appends their requests.
+// It does nothing if p is nil or has already failed.
 func (p *pendingOp) fail(requests []uint64) []uint64 {
 	if p == nil || p.failed {
 		return requests
@@ -280,7 +293,7 @@ func (p *pendingOp) fail(requests []uint64) []uint64 {
 	if p.op.Incarnation == p.log.local.incarnation {
 		p.log.local.open = false
 	}
-	return append(requests, p.request)
+	return p.next.fail(append(requests, p.request))
 }
 
 // newIncarnation generates the id of a new chain. It is never read from disk, because a rolled-back disk cannot be

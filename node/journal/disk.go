@@ -187,10 +187,10 @@ func (d *disk) issue(c commit, deletes []string, strict bool, out *step.Effects)
 		}
 		put = append(put, step.Record{Key: recordKey(x.log.ID, x.number), Value: x.entry.Op.Bytes})
 	}
-	if c.local != nil {
-		c.local.record = d.nextRecord() | 1
-		put = append(put, step.Record{Key: recordKey(c.local.log.ID, c.local.record), Value: c.local.op.Bytes})
-		put = append(put, c.local.enclosed...)
+	for p := c.local; p != nil; p = p.next {
+		p.record = d.nextRecord() | 1
+		put = append(put, step.Record{Key: recordKey(p.log.ID, p.record), Value: p.op.Bytes})
+		put = append(put, p.enclosed...)
 	}
 	if d.writtenMark != d.durableMark {
 		d.writtenMark = d.durableMark
@@ -355,11 +355,14 @@ func (j *Journal) handleCommitted(in *step.Committed, out *step.Effects) (own []
 		return nil, j.failCommit(c, at, false), strict
 	}
 	d.evictions = 0
-	e := j.admitCommitted(c.local, out)
-	if e == nil {
-		return nil, j.failCommit(c, at, false), strict
+	for ; c.local != nil; c.local = c.local.next {
+		e := j.admitCommitted(c.local, out)
+		if e == nil {
+			return own, j.failCommit(c, at, false), strict
+		}
+		own = append(own, Saved{e, c.local.request, c.local.enclosure})
 	}
-	return []Saved{{e, c.local.request, c.local.enclosure}}, nil, strict
+	return own, nil, strict
 }
 
 // Older reports whether a local entry was saved before another.

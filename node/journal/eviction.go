@@ -38,7 +38,9 @@ func (j *Journal) retryDeferred(out *step.Effects) (failed []uint64) {
 	if evicts {
 		need, evicted := d.overhead(), false // the durable mark may be written too
 		for _, p := range d.deferred {
-			need += d.storedBytes(p.log.ID, 0, len(p.op.Bytes)) + int(sizeOf(p.enclosed))
+			for ; p != nil; p = p.next {
+				need += d.storedBytes(p.log.ID, 0, len(p.op.Bytes)) + int(sizeOf(p.enclosed))
+			}
 		}
 		if deletes, evicted = j.makeRoom(need, out); !evicted {
 			return d.failDeferred()

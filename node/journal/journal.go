@@ -56,6 +56,7 @@ type Journal struct {
 	limits       *limits.Lowered
 	authorizer   Judge
 	signer       Signer
+	batch        batch
 	devices      []op.Key // see AddDevices
 	logs         []*Log   // ascending by space
 	blamed       map[op.Key]Proof

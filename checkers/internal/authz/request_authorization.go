@@ -174,7 +174,7 @@ func (c *requestChecker) onSample(k model.Replica, identity decode.Key) {
 			postponed = append(postponed, x)
 		} else {
 			user := cmp.Or(x.Identity, identity)
-			c.checkDenial(k.Space, x, user, now, now.spent[user]+unseen)
+			c.checkDenial(k.Space, x, user, now, now.spent[user]+unseen+bytesBeforeTitle(x.Request))
 		}
 	}
 	for _, x := range c.received[key] {
@@ -187,6 +187,16 @@ func (c *requestChecker) onSample(k model.Replica, identity decode.Key) {
 	c.denied[key] = postponed
 	delete(c.received, key)
 	c.last[key] = now
+}
+
+// bytesBeforeTitle bounds what the creation of a room spends of a quota before a private title. If the title does not fit, the
+// host discards both operations, so no note shows their sizes.
+func bytesBeforeTitle(r *model.Request) uint64 {
+	const withoutDeps, perDep = 1024, 34
+	if r.Kind != "create_room" {
+		return 0
+	}
+	return withoutDeps + perDep*maxHeads
 }
 
 // awaitsOwnEpoch reports whether a denied request follows an operation that the host is still committing, and that may justify the

@@ -13,9 +13,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// timeTolerance is how far a checkpoint's time may be off: what voters accept, and the error of a right clock.
-const timeTolerance = 6 * time.Second
-
 func hostOf(v model.Voter) sim.HostID { return sim.HostOf(step.Addr(v.Addr)) }
 
 // byzantineAmong returns how many voters are not honest.
@@ -36,7 +33,6 @@ func (c *Checker) checkChain(s *model.Space) {
 			continue
 		}
 		c.checkOnlySuccessor(s, x)
-		c.checkTime(s, x)
 		c.checkNeeded(s, x, erasures)
 	}
 }
@@ -84,24 +80,6 @@ func newlyCovered(s *model.Space, x *model.Checkpoint) (ops []*model.Operation) 
 		}
 	}
 	return ops
-}
-
-func (c *Checker) checkTime(s *model.Space, x *model.Checkpoint) {
-	p, voters := c.props.truthfulTime, x.Parent.Voters
-	hasWrongClock := func(m model.Voter) bool { return !c.Truth.Works(hostOf(m), truth.Clocks, 0, truth.Forever) }
-	tolerated := min(2*voters.Quorum-len(voters.Members)-1, len(voters.Members)-voters.Quorum)
-	faulty := c.byzantineAmong(voters) + container.CountFunc(voters.Members, hasWrongClock)
-	earliest := time.Duration(0)
-	for _, o := range newlyCovered(s, x) {
-		earliest = max(earliest, o.At)
-	}
-	at, latest := c.Truth.FromUnixMS(uint64(x.TimeMS)), min(signedAt(x), truth.Forever-timeTolerance)
-	if earliest-timeTolerance <= at && at <= latest+timeTolerance {
-		p.Check()
-		return
-	}
-	p.FailUnless(c.props.excuses.wrongClocks.If(faulty > tolerated), about(s, x).Want("%v to %v", earliest, latest).Got("%v", at),
-		"the checkpoint at height %d has a wrong time", x.Height)
 }
 
 func (c *Checker) checkNeeded(s *model.Space, x *model.Checkpoint, erasures map[*model.Checkpoint]*model.Erasures) {

@@ -93,6 +93,7 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 		if s.HasCheckpoints() {
 			checkpoints += len(s.Checkpoints) - 1
 			c.checkChain(s)
+			c.checkTimes(s, end.At)
 			c.checkProgress(s, last, end)
 		}
 		c.checkOneUpgradeLasts(s)

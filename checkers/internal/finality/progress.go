@@ -46,7 +46,8 @@ func (c *Checker) checkProgress(s *model.Space, last *model.Snapshot, end sim.En
 		case !isDue(firstHeldAt(o)):
 			p.Skip(skipNotDue)
 		default:
-			p.FailUnless(excuse, report.At(end.At).Space(s.ID).Ops(o.ID).Missing(end.At).Known(c.openForceDefect(o, tip)),
+			defect := cmp.Or(c.openForceDefect(o, tip), c.slowDiskDefect(tip.Voters))
+			p.FailUnless(excuse, report.At(end.At).Space(s.ID).Ops(o.ID).Missing(end.At).Known(defect),
 				"no checkpoint covered operation %s (%s) of %v, which takes %d of the voters; the last has height %d",
 				o, o.Kind, firstHeldAt(o), tip.Voters.Quorum, tip.Height)
 		}

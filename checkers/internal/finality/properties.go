@@ -7,7 +7,7 @@ type properties struct {
 	oneChain, verdictStays, truthfulReply, truthfulView, truthfulTime, idle *report.Property
 	storedVotes, oneVote, lockRespected, provenLocks                        *report.Property
 	progress, voterReturns, votersFollow, replied                           *report.Property
-	erasedDropped, erasureProven                                            *report.Property
+	erasedDropped, erasureProven, timeOrder                                 *report.Property
 
 	excuses excuses
 }
@@ -25,6 +25,8 @@ func declareProperties(t *report.Table) properties {
 			"view_finality shows a checkpoint that was certified, with its time and its voters. view_charter shows the charter that the host has."),
 		truthfulTime: t.Safety("truthful-time",
 			"A checkpoint's time is within 6 s of the span from the writes that it covers to its certificate."),
+		timeOrder: t.Safety("time-never-goes-back",
+			"No checkpoint is dated before its predecessor."),
 		idle: t.Safety("no-idle-checkpoints",
 			"A checkpoint covers new work, erases text, changes the voters, or lets one vote again."),
 		storedVotes: t.Safety("stored-votes",

@@ -119,7 +119,7 @@ func (o *oracle) checkListed(f *apps.Facts, x listing, deletion *model.Operation
 		return
 	}
 	mayHaveExpired := func(d *model.Operation) bool {
-		return !d.Honest || o.Truth.HasClockFaults() || space.MayLeaveTrash(d.At, x.at)
+		return !d.Honest || space.MayLeaveTrash(d.At, x.at) || space.ClocksMayEndRetention(x.at)
 	}
 	mayLoseRole := made.Op.User != x.Identity && space.MayHaveVoidOps() && space.HasRole(x.Identity, model.RoleAdmin, x.at) != model.Yes
 	switch {
@@ -137,7 +137,7 @@ func (o *oracle) checkListed(f *apps.Facts, x listing, deletion *model.Operation
 	default:
 		o.listed.Check()
 		if !slices.Contains(x.elements, e) {
-			o.listed.Fail(apps.OnRequest(x.at, x.Request).Space(x.Space).Ops(deletion.ID),
+			o.listed.Fail(apps.OnRequest(x.at, x.Request).Space(x.Space).Ops(deletion.ID).Known(space.ClockDefect()),
 				"host %d showed the trash for request %d without %s %.6x, which its user deleted at %v", x.Host, x.ID, made.Type, e, deletion.At)
 		}
 	}

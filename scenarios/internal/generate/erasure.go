@@ -26,6 +26,7 @@ func (x *draft) supplyErasure(s *spec.Scenario) {
 			s.Charters[i].Retention = 15 * time.Second
 		}
 	}
+	x.supplyBeaconClocks(s)
 	for _, g := range s.Groups {
 		if g.Liar == nil {
 			continue

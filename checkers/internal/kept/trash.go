@@ -19,7 +19,13 @@ func (a *audit) mayHaveOutlastedTrash(t *prose.Token, fate *prose.Fate) bool {
 
 // mayHaveLeftTrash reports whether the retention that follows a write may have ended. It runs by the beacons' clocks.
 func (a *audit) mayHaveLeftTrash(w *prose.Write) bool {
-	return a.space.HasCheckpoints() && (w.At+a.space.Retention() <= a.end.At || a.history.Truth.HasClockFaults())
+	switch {
+	case !a.space.HasCheckpoints():
+		return false
+	case !a.history.Truth.HasClockFaults():
+		return w.At+a.space.Retention() <= a.end.At
+	}
+	return a.space.MayLeaveTrash(w.At, a.end.At) || !a.space.KeepsTime(a.end.At) || a.space.ClockDefect() != nil
 }
 
 // holdsInTrash reports whether a token has reached a deleted channel or document so late that this must still be in the trash.

@@ -188,9 +188,13 @@ func (m *Mutant) ownScenario() bool {
 	return strings.HasSuffix(m.Scenario, ".yaml") && filepath.IsLocal(filepath.FromSlash(m.Scenario))
 }
 
-// caughtByScript reports whether the steps or the assertions of the mutant's own scenario must catch it.
+// caughtByScript reports whether the steps or the assertions of the mutant's scenario must catch it.
 func (m *Mutant) caughtByScript() bool {
-	return m.ownScenario() && (m.CaughtBy == script.StepsChecker || m.CaughtBy == script.AssertionsChecker)
+	if m.CaughtBy != script.StepsChecker && m.CaughtBy != script.AssertionsChecker {
+		return false
+	}
+	builtIn, _ := scenarios.Find(m.Scenario)
+	return m.ownScenario() || len(builtIn.Steps)+len(builtIn.Assert) > 0
 }
 
 // Judges returns the names of the checkers.

@@ -4,8 +4,8 @@ find: "\tlist(c, &f.Ops, MaxIDs, func(c *coder, p *Payload) {"
 replace: "\tc.flag(new(bool))\n\tlist(c, &f.Ops, MaxIDs, func(c *coder, p *Payload) {"
 also:
   - file: checkers/internal/broadcast/conservation.go
-    find: "visit func(b *broadcast, hops uint64, size int)) {"
-    replace: "visit func(b *broadcast, hops uint64, size int)) {\n\tf.Take(1)"
+    find: "visit func(b *broadcast, hops uint64, size int, isReference bool)) {"
+    replace: "visit func(b *broadcast, hops uint64, size int, isReference bool)) {\n\tf.Take(1)"
 scenario: calm-day
 nodes: 10
 against: v0.1

@@ -46,7 +46,8 @@ func checkRows(t *testing.T, rows []results.Metric, want map[string]between) {
 }
 
 // In a flood each host gets an operation from the author and from both others. The author's copy comes with its request for a
-// receipt, and is gossiped as an id. Plumtree floods until its first prunes arrive, which a burst does not wait for, and GossipSub's mesh is the
+// receipt, and is gossiped as an id, which has the overhead of a copy.
+// Plumtree floods until its first prunes arrive, which a burst does not wait for, and GossipSub's mesh is the
 // whole clique. Headers, signatures and the background of heartbeats are allowed 400 bytes a copy.
 func TestEveryGossipRowByHand(t *testing.T) {
 	const size, overhead = 3000, 400 // no link runs out of send credit
@@ -73,7 +74,7 @@ func TestEveryGossipRowByHand(t *testing.T) {
 				"delivery p50": oneHop, "delivery p90": oneHop, "delivery p99": oneHop, "p99 over shortest paths": {1, 1.01},
 				"bytes of payload": {copies(gossiped - 1).low, copies(gossiped-1).high + 100}, "bytes of repair and receipts": {size, size + 2*overhead},
 				"bytes of announcements": {0, (3 - c.later) * 60}, "bytes of tree or mesh": {0, overhead}, "bytes of membership": {0, overhead},
-				"bytes per delivery": {gossiped * size, copies(gossiped).high + overhead}, "packets per delivery": {gossiped + 1, gossiped + 11},
+				"bytes per delivery": {gossiped * size, copies(gossiped).high + 2*overhead}, "packets per delivery": {gossiped + 1, gossiped + 11},
 				"crashes and closed tabs": exactly(0), "Byzantine actions": exactly(0),
 			}
 			checkRows(t, table.Rows[0].Figures, want)

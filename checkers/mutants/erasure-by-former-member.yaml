@@ -2,7 +2,7 @@ about: A former member of a room schedules a message again whose restoration it 
 file: node/internal/apps/trash/sight.go
 find: "return !isInDoubt"
 replace: "return isInDoubt || p.isReadable()"
-scenario: scenarios/testdata/trash/former-member-erases-restored.yaml
+scenario: checkers/mutants/scenarios/restored-unseen.yaml
 seeds: 1
 caught_by: kept
 silent: [policy, delivery]

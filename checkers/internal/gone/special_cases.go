@@ -60,7 +60,7 @@ func (a *audit) leftAfter(token *prose.Token, d deletion) time.Duration {
 
 // keptUnreadAt returns by when the beacons had the last list with which the restorer of a container kept an encrypted operation's
 // text, or 0. One who cannot read everything keeps too much, and the retention then begins anew. But it may only answer a schedule
-// that did not know of the restoration. isStubborn reports whether it has done more.
+// that knew of the deletion and not of the restoration. isStubborn reports whether it has done more.
 func (a *audit) keptUnreadAt(o *model.Operation) (at time.Duration, isStubborn bool) {
 	if o == nil || !o.Stored() || !o.Private() && a.space.RightsOps[0].Secrecy != model.JoinedHistory {
 		return 0, false
@@ -68,14 +68,17 @@ func (a *audit) keptUnreadAt(o *model.Operation) (at time.Duration, isStubborn b
 	isOwn := func(id model.PayloadID) bool { return decode.Key(id[:len(o.ID)]) == o.ID }
 	var restorations, keeps []*model.Operation
 	for _, x := range a.space.StoredOps() {
-		if x.Kind == model.RestoreKind {
+		if x.Kind == model.RestoreKind && len(x.Changes()) > 0 {
 			restorations = append(restorations, x)
 		}
 		if !x.Honest || x.Erasure == nil || x.Erasure.Action != model.KeepPayloads || !slices.ContainsFunc(x.Erasure.Payloads, isOwn) {
 			continue
 		}
 		isNews := func(schedule *model.Operation) bool {
-			wasMissed := func(r *model.Operation) bool { return !a.precedes(r.ID, schedule.ID) }
+			wasKnown := func(deletion decode.ElementID) bool { return a.precedes(decode.Key(deletion[:len(o.ID)]), schedule.ID) }
+			wasMissed := func(r *model.Operation) bool {
+				return !a.precedes(r.ID, schedule.ID) && slices.ContainsFunc(r.Changes()[0].Cancels, wasKnown)
+			}
 			hasAnswered := func(k *model.Operation) bool { return a.precedes(schedule.ID, k.ID) && a.precedes(k.ID, x.ID) }
 			return slices.ContainsFunc(restorations, wasMissed) && !slices.ContainsFunc(keeps, hasAnswered)
 		}

@@ -43,6 +43,8 @@ scenario:
     page: 16
   durable: 1e-12
   waive:
+    - checker: agents
+      why: whether an agent starts depends on timing, and the plan is about ingestion
     - checker: convergence
       why: shrunk to what makes convergence fail
     - checker: compute

@@ -102,7 +102,9 @@ func TestCapAndRaise(t *testing.T) {
 	}
 	s.certify(nil, 4000, 0, fast)
 	want("conflicting checkpoints", 1000, 1000, math.MaxInt64, math.MaxInt64)
-	s.certify(nil, 5000, 1, reply)
+	forced := s.certify(nil, 5000, 1, reply)
+	want("a force that misses them", 1000, 1000, math.MaxInt64, math.MaxInt64)
+	s.certify(forced, 6000, 0, reply)
 	want("a forced checkpoint", 1000, 1000, 15_000, 15_000)
 }
 

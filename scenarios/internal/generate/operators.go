@@ -109,6 +109,7 @@ func (o *operator) losesNewServers() {
 
 // losesServers loses the space's beacons for good, perhaps during a move, and forces the space onto the refuge.
 func (o *operator) losesServers() {
+	o.at = max(o.at, o.Duration-8*time.Second) // after the other faults have had the beacons to act on
 	refuge := o.addRefuge()
 	if o.OneIn("during a move", 2) {
 		o.do(operatorGroup, "place_space", refuge)

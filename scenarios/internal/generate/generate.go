@@ -105,6 +105,7 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 	}
 	if version >= 4 {
 		x.addContests()
+		x.outlastFaults()
 	}
 	s := x.scenario()
 	s.Searchable = version >= 4

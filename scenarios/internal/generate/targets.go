@@ -82,3 +82,17 @@ func (x *draft) fitDuration() {
 		}
 	}
 }
+
+// outlastFaults lengthens a run that is valid only if some work gets through, if its faults may leave no time for that.
+func (x *draft) outlastFaults() {
+	var disturbed time.Duration
+	for _, f := range x.faults {
+		when := reflect.ValueOf(f).Elem().FieldByName("When").Interface().(fault.When)
+		disturbed += when.End - when.Begin
+	}
+	needsPeers := x.hasJobs() || slices.Contains(x.Work, "move") || x.Has(needs.PeerUpdates)
+	if needsPeers && disturbed > x.Duration/2 {
+		x.Duration += 10 * time.Second
+		x.fitDuration()
+	}
+}

@@ -163,15 +163,20 @@ func InPast(log *journal.Log, ids []op.ID, parents []uint32) bool {
 	return len(left) == 0
 }
 
-// Add indexes the next admitted entry after the genesis.
-func (x *Index) Add(e *journal.Entry, parents []uint32) {
+// Add indexes the next admitted entry after the genesis. It returns the checkpoint that the entry is the first to certify, or nil.
+func (x *Index) Add(e *journal.Entry, parents []uint32) (added *Point) {
 	known := x.Past(parents)
 	if e.Op.Certified != nil {
-		known = x.with(known, x.pointOf(e), e.Index)
+		p := x.pointOf(e)
+		if p.Entry == e.Index {
+			added = p
+		}
+		known = x.with(known, p, e.Index)
 		x.added = x.union(x.added, known)
 	}
 	x.through = append(x.through, known)
 	x.cover = append(x.cover, nil)
+	return added
 }
 
 // Apply makes an added entry count for Now.

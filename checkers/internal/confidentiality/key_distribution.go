@@ -132,10 +132,12 @@ func (c *Checker) mayOmitRemoval(o *model.Operation, user decode.Key) bool {
 }
 
 // missedRemoval reports whether a share was made without knowing that a holder lost its role, as operation o with the
-// given causal past knows: the share lacks a revocation, or a scoped grant is still valid by what both knew.
+// given causal past knows: the share lacks a valid revocation, or a scoped grant is still valid by what both knew.
 func missedRemoval(share, o *model.Operation, past container.Bitset, holder decode.Key) bool {
 	s := o.Space
-	missed := func(r *model.RightsOp) bool { return o.RightsPast.Has(r.Number) }
+	missed := func(r *model.RightsOp) bool {
+		return o.RightsPast.Has(r.Number) && !s.AuthorizeSet(past).IsVoid(r.Op)
+	}
 	if slices.ContainsFunc(s.RevocationsUnseenBy(share, holder), missed) {
 		return true
 	}

@@ -13,6 +13,11 @@ func TestCheckpointsKeepTime(t *testing.T) { checkEachFile(t, "testdata/clocks/*
 // TestOtherReplicasAreAsked runs stories in which the replicas that a node asks first are full or outdated.
 func TestOtherReplicasAreAsked(t *testing.T) { checkEachFile(t, "testdata/replicas/*.yaml") }
 
+// TestInvalidatedImportEnds runs the story of a user who is removed during an import.
+func TestInvalidatedImportEnds(t *testing.T) {
+	checkEachFile(t, "testdata/defects/invalidated-import.yaml")
+}
+
 func checkEachFile(t *testing.T, pattern string) {
 	files, err := filepath.Glob(pattern)
 	if err != nil || len(files) == 0 {

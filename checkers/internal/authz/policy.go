@@ -47,7 +47,7 @@ func NewPolicy(h *model.History) *Policy {
 		watches: map[model.RequestID][]byte{},
 	}
 	p.props = report.Declare(&p.Builder, declarePolicyProperties)
-	p.requests = newRequestChecker(&p.props)
+	p.requests = newRequestChecker(h, &p.props)
 	return p
 }
 

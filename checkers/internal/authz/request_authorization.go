@@ -51,6 +51,7 @@ const (
 type requestChecker struct {
 	justifiedDenial, authorizedAcceptance *report.Property
 
+	history  *model.History
 	last     map[replicaKey]rightsState
 	denied   map[replicaKey][]*pendingRequest
 	received map[replicaKey][]*pendingRequest  // all requests since the last sample, of which some get accepted
@@ -60,9 +61,9 @@ type requestChecker struct {
 	denialsChecked, denialsSkipped, acceptancesChecked int
 }
 
-func newRequestChecker(props *policyProperties) requestChecker {
+func newRequestChecker(h *model.History, props *policyProperties) requestChecker {
 	return requestChecker{
-		justifiedDenial: props.justifiedDenial, authorizedAcceptance: props.authorizedAcceptance,
+		history: h, justifiedDenial: props.justifiedDenial, authorizedAcceptance: props.authorizedAcceptance,
 		last: map[replicaKey]rightsState{}, signed: map[replicaKey][]*model.Operation{}, epochs: map[replicaKey][]ownChange{},
 		denied: map[replicaKey][]*pendingRequest{}, received: map[replicaKey][]*pendingRequest{},
 	}
@@ -254,7 +255,7 @@ func (c *requestChecker) checkDenial(s *model.Space, x *pendingRequest, identity
 	c.denialsChecked++
 	c.justifiedDenial.Check()
 	if !forbidden {
-		c.justifiedDenial.Fail(atReply(x.Request),
+		c.justifiedDenial.Fail(atReply(x.Request).Known(defectWhileResigning(c.history, x.Request)),
 			"host %d denied request %d (%s) of %s, which all %d sets of rights operations that it may have had allow: %s",
 			x.Host, x.ID, x.Kind, decode.ShortID(identity), sets, x.DenialReason)
 	}

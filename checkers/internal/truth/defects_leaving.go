@@ -4,12 +4,13 @@ import "github.com/lifegraph-os/lgos-sim/internal/released"
 
 // The defects of removals, departures and applications.
 const (
-	DevicesReturn     Gap = "devices-return"
-	LeavesUnsynced    Gap = "leaves-unsynced"
-	UntitledRooms     Gap = "untitled-rooms"
-	WritesIntoArchive Gap = "writes-into-archive"
-	ReordersLateEdits Gap = "reorders-late-edits"
-	EndlessImports    Gap = "endless-imports"
+	DevicesReturn        Gap = "devices-return"
+	LeavesUnsynced       Gap = "leaves-unsynced"
+	UntitledRooms        Gap = "untitled-rooms"
+	WritesIntoArchive    Gap = "writes-into-archive"
+	ReordersLateEdits    Gap = "reorders-late-edits"
+	DeniesWhileResigning Gap = "denies-while-resigning"
+	EndlessImports       Gap = "endless-imports"
 )
 
 func defectsOfLeaving() []KnownGap {
@@ -26,6 +27,12 @@ func defectsOfLeaving() []KnownGap {
 			What:       "leaves a space or room without fetching its user's durable writes",
 			Properties: []string{"policy/departure-keeps-work"},
 			Instead:    "It answers at once.",
+		},
+		{
+			Gap: DeniesWhileResigning, Build: released.V04, FixedIn: fixedIn,
+			What:       "denies a resigning owner what admins may do",
+			Properties: []string{"policy/justified-denial"},
+			Instead:    "Its other denials are justified.",
 		},
 		{
 			Gap: UntitledRooms, Build: released.V04, FixedIn: fixedIn,

@@ -27,7 +27,7 @@ func comingsAndGoings() Scenario {
 	s.Work = []Work{
 		{Spec: &workload.Membership{
 			Users: []string{"users"}, Devices: []string{"phones"}, Removed: 0.6, Strays: true, Leavers: []string{"leavers"},
-			Owners: []string{"owners"}, Heirs: []string{"heirs"}, Resign: true,
+			Owners: []string{"owners"}, Heirs: []string{"heirs"}, Resign: true, LeaveFinal: true,
 		}},
 		{Spec: &workload.Apps{Groups: slices.Concat(admins, []string{"users", "phones", "leavers"}), Operations: 120, Tokens: true}},
 		{Spec: &workload.Apps{Groups: []string{"users", "phones"}, Apps: []string{"chat", "messenger"}, Operations: 100, Tokens: true}},

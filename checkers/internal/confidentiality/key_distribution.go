@@ -135,9 +135,7 @@ func (c *Checker) mayOmitRemoval(o *model.Operation, user decode.Key) bool {
 // given causal past knows: the share lacks a valid revocation, or a scoped grant is still valid by what both knew.
 func missedRemoval(share, o *model.Operation, past container.Bitset, holder decode.Key) bool {
 	s := o.Space
-	missed := func(r *model.RightsOp) bool {
-		return o.RightsPast.Has(r.Number) && !s.AuthorizeSet(past).IsVoid(r.Op)
-	}
+	missed := func(r *model.RightsOp) bool { return r.IsValidIn(past) }
 	if slices.ContainsFunc(s.RevocationsUnseenBy(share, holder), missed) {
 		return true
 	}

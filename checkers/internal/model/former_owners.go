@@ -50,3 +50,13 @@ func (v *AuthzResult) doubtEpochs() {
 		}
 	}
 }
+
+// LatestEpoch returns the highest epoch that has begun with effect, or 0.
+func (v *AuthzResult) LatestEpoch() (highest uint64) {
+	for _, n := range v.RightsOps.Members() {
+		if r := v.space.RightsOps[n]; r.Kind == EpochKind && !v.IsVoid(r.Op) {
+			highest = max(highest, r.Tick)
+		}
+	}
+	return highest
+}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
@@ -77,6 +78,11 @@ func (s *Space) Removes(r *Operation, who decode.Key) bool {
 // RevocationsUnseenBy returns the revocations and demotions of an identity that are not in an operation's causal past.
 func (s *Space) RevocationsUnseenBy(o *Operation, who decode.Key) []*RightsOp {
 	return slices.DeleteFunc(slices.Clone(s.revokes[who]), func(r *RightsOp) bool { return o.RightsPast.Has(r.Number) })
+}
+
+// IsValidIn reports whether a set of operations, such as a causal past, has a rights operation and does not invalidate it.
+func (r *RightsOp) IsValidIn(set container.Bitset) bool {
+	return set.Has(r.Op.Index) && !r.Op.Space.AuthorizeSet(set).IsVoid(r.Op)
 }
 
 func (o *Operation) mayExistBy(at time.Duration) bool { return !o.Honest || o.At <= at }

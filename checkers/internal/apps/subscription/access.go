@@ -43,15 +43,6 @@ func (a access) grants(user decode.Key) (all []grant) {
 	return all
 }
 
-func (a access) epoch() (highest uint64) {
-	for _, n := range a.authz.RightsOps.Members() {
-		if r := a.space.RightsOps[n]; r.Kind == model.EpochKind && !a.authz.IsVoid(r.Op) {
-			highest = max(highest, r.Tick)
-		}
-	}
-	return highest
-}
-
 // mayRevoke reports whether the rights would admit the viewer's revocation of a user.
 func (a access) mayRevoke(user decode.Key) bool {
 	revocation := &model.RightsOp{Kind: "rights.revoke", Named: []decode.Key{user}}

@@ -18,7 +18,7 @@ func viewAccess(s *apps.Scene, f apps.Values) apps.Object {
 	genesis, members := a.space.RightsOps[0], a.members()
 	card := apps.Object{
 		"id": nullable(space), "title": s.Text(space, "title"), "description": s.Text(space, "description"),
-		"epoch": a.epoch(), "timekeepers": len(genesis.Timekeepers), "sealed": genesis.Secrecy != 0,
+		"epoch": a.authz.LatestEpoch(), "timekeepers": len(genesis.Timekeepers), "sealed": genesis.Secrecy != 0,
 	}
 	if feature.MembershipViews.InSchema(s.Schema()) {
 		card["version"] = s.Graph.Set.CharterVersion()
@@ -195,9 +195,9 @@ func (a access) plan(e apps.ID) apps.Object {
 		"id": e, "name": a.Text(e, "name"), "price": price(a.Scene, e), "currency": a.Text(e, "currency"), "period_ms": ms, "epochs": epochs,
 		"role_name": a.Text(role, "name"), "grant": nil, "links": a.Links(e), "hints": a.Hints(e),
 	}
-	if fields := planFields(a.Scene, e); fields != nil && (ms > 0 || a.epoch() <= maxEnd) {
+	if fields := planFields(a.Scene, e); fields != nil && (ms > 0 || a.authz.LatestEpoch() <= maxEnd) {
 		if epochs > 0 {
-			fields["epoch"] = a.epoch() + epochs
+			fields["epoch"] = a.authz.LatestEpoch() + epochs
 		}
 		card["grant"] = apps.Exact(fields)
 	}

@@ -74,7 +74,7 @@ func cheatingClique() Scenario {
 // hostileNumbers has a faulty worker that only quorums check, so that it stays in use, and some that a validator checks too.
 // It covers TASK-3, SEC-3, I23, I25.
 func hostileNumbers() Scenario {
-	s := taskBase("hostile-numbers", "Workers return NaN, infinities, wrong shapes and errors at the tolerance's edge. Only what is within it may count.", 1, 3)
+	s := taskBase("hostile-numbers", "Workers return NaN, infinities and wrong shapes. Of their errors at the tolerance's edge, only those within it may count.", 1, 3)
 	faulty := byzantineWorkers("faulty", 1, &byzantine.Cheater{Numbers: "all", Tolerance: gpu.CosineTolerance})
 	faulty.Device = "phone"
 	s = withGroups(s, validatorGroup(1), faulty,

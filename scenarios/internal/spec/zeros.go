@@ -83,6 +83,7 @@ func zeroRules() []zeroRule {
 		{"strategy/hoarder", "orphans", zeroOff, "refused pages"},
 		{"strategy/hoarder", "orphans", zeroLiteral, ""},
 		{"strategy/hoarder", "bytes", zeroPlain, ""},
+		{"workload/contests", "at", zeroLiteral, ""},
 		{"strategy/sleeper", "at", zeroLiteral, ""},
 	}
 }

@@ -35,8 +35,13 @@ func TestTasks(t *testing.T) {
 		t.Fatal(err)
 	}
 	quorum, adaptive := table.Rows[0], table.Rows[1]
-	if p := quorum.Standing; p.Low == 0 || *quorum.Formula < p.Low || *quorum.Formula > p.High || quorum.Redundancy < 2 {
-		t.Errorf("quorum: %v %% stand at a redundancy of %v, and the formula gives %v", p, quorum.Redundancy, *quorum.Formula)
+	// The formula draws with replacement, and nodes without: of the 1,140 triples of 20 workers, 230 have two of the 6 cheaters.
+	const exact = 230.0 / 1140
+	if *quorum.Formula != outvoted(2, 0.3) {
+		t.Errorf("quorum: the formula gives %v", *quorum.Formula)
+	}
+	if p := quorum.Standing; p.Low == 0 || exact < p.Low || exact > p.High || quorum.Redundancy < 2 {
+		t.Errorf("quorum: %v %% stand at a redundancy of %v, want about %v", p, quorum.Redundancy, exact)
 	}
 	if adaptive.Standing.Value != 0 || adaptive.Runs[0].Convicted != 6 {
 		t.Errorf("adaptive: %+v", adaptive.Runs)

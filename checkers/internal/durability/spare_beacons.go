@@ -102,7 +102,7 @@ func (d *Checker) checkRepair(s *truth.Space, owner sim.HostID, at time.Duration
 	case from < d.SessionAt(owner, at).From:
 		d.props.beaconRepair.Skip("owner signed in recently")
 		return
-	case changed || d.WasMovedByForce(s.ID, at): // by a client, or by an owner that reaches other beacons
+	case changed: // by a client, or by an owner that reaches other beacons
 		d.props.beaconRepair.Skip("placement changed")
 		return
 	case 2*lost >= n || container.CountFunc(then.Beacons, reachable)+lost < n:

@@ -184,8 +184,12 @@ func (d *taskLiveness) checkResultShown(t, acceptance *model.Operation) bool {
 func (d *taskLiveness) checkPromptAcceptance(t, acceptance *model.Operation) bool {
 	a, ok := model.DecodeArgs[model.AcceptArgs](d.CBOR, acceptance)
 	boot, ready := d.bootedAt[t.Host], time.Duration(0)
+	selected := d.selectionTimes(t)
 	for _, id := range a.Results {
 		ready = max(ready, d.arrivedAt[decode.ToKey(id)])
+		if result := d.Ops[decode.ToKey(id)]; result != nil { // a Byzantine worker may answer before it is selected
+			ready = max(ready, selected[result.Chain.Device])
+		}
 	}
 	// The history learns what a strategy signs only from samples, so the arrival of such a result is not recorded.
 	unknown := slices.ContainsFunc(a.Results, func(id []byte) bool { return d.arrivedAt[decode.ToKey(id)] == 0 })
@@ -225,14 +229,12 @@ func (d *taskLiveness) checkPromptAcceptance(t, acceptance *model.Operation) boo
 	return true
 }
 
-// quorumTime returns when the requester first had an output from as many identities as the task requires, each from a
-// device selected by then. It returns 0 if that is unknown: the selection is unknown, or the requester has too few
-// results.
-func (d *taskLiveness) quorumTime(t *model.Operation, output []byte) time.Duration {
+// selectionTimes returns when the requester selected each device for a task, or nil if that is unknown.
+func (d *taskLiveness) selectionTimes(t *model.Operation) map[decode.Key]time.Duration {
 	ta, ok := model.DecodeArgs[model.TaskArgs](d.CBOR, t)
 	own := d.sets[t.Host]
 	if !ok || d.selectionUnknown(t) || own == nil {
-		return 0
+		return nil
 	}
 	selected := map[decode.Key]time.Duration{}
 	selectBy := func(by *model.Operation, workers uint64, at time.Duration) {
@@ -246,6 +248,19 @@ func (d *taskLiveness) quorumTime(t *model.Operation, output []byte) time.Durati
 	for _, x := range d.extensions(t, own.Members) {
 		a, _ := model.DecodeArgs[model.ExtendArgs](d.CBOR, x)
 		selectBy(x, a.Workers, d.arrivedAt[x.ID])
+	}
+	return selected
+}
+
+// quorumTime returns when the requester first had an output from as many identities as the task requires, each from a
+// device selected by then. It returns 0 if that is unknown: the selection is unknown, or the requester has too few
+// results.
+func (d *taskLiveness) quorumTime(t *model.Operation, output []byte) time.Duration {
+	ta, ok := model.DecodeArgs[model.TaskArgs](d.CBOR, t)
+	own := d.sets[t.Host]
+	selected := d.selectionTimes(t)
+	if !ok || selected == nil {
+		return 0
 	}
 	round := d.roundOf(t, own.Members)
 	gave := map[decode.Key][]time.Duration{} // when each identity's results counted

@@ -48,7 +48,13 @@ func (n *never) Observe(e *sim.Event) {
 func createsNote(e *sim.Event) bool {
 	return bytes.Contains(e.Input.(*step.Request).Body, []byte("graph_create"))
 }
-func announces(e *sim.Event) bool { return wire.Class(e.Effect.(*step.Send).Bytes) == wire.ClassIHave }
+
+// announces ignores the empty announcement with which every node greets a neighbour.
+func announces(e *sim.Event) bool {
+	frame, _ := wire.Decode(wire.Newest, e.Effect.(*step.Send).Bytes, new(wire.Holder))
+	announcement, ok := frame.(*wire.IHave)
+	return ok && len(announcement.Ops) > 0
+}
 
 // trial is a scenario in which a checker fails only because of one extension.
 type trial struct {

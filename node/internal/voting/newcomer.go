@@ -11,7 +11,20 @@ import (
 // hasIntroduced reports whether the next checkpoint could make a beacon a voter, and would have any nonce that it needs.
 func (v *Voter) hasIntroduced(peer step.Addr) bool {
 	h := v.heard[peer]
-	return h != nil && (h.Nonce == nil || v.current(peer) != nil)
+	if h == nil {
+		return false
+	}
+	return v.current(peer) != nil || h.Nonce == nil && v.isInTerm(h.Votes)
+}
+
+// isInTerm reports whether some votes belong to this voter's term. A beacon that has yet to enter the term may get there by way
+// of a rival's forced checkpoint, and would then need a nonce: see changeTerm.
+func (v *Voter) isInTerm(votes Votes) bool {
+	previous := v.cfg.Index.Point(votes.Previous)
+	if previous == nil {
+		return v.known.Term() == 0
+	}
+	return previous.Forced() == v.tip.Forced()
 }
 
 // storesNonce reports whether a new beacon has yet to store its nonce before it introduces itself, and begins that.

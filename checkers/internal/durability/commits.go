@@ -222,7 +222,7 @@ func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
 	}
 	damaged, k := d.Truth.DiskDamaged(e.Host, 0, e.Key.At), &d.hosts[e.Host]
 	for _, p := range d.authored {
-		_, asked := p.asked[e.Host]
+		asked := p.askedToKeep.Has(int(e.Host))
 		mayBePinned := p.op.Host == e.Host || asked || d.isEssential(e.Host, p)
 		if old := k.found.Has(p.number); p.safe.Has(int(e.Host)) && !mayBePinned &&
 			(old && !k.buffered.Has(p.number) || !old && !damaged) {

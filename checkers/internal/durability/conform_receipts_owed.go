@@ -85,11 +85,10 @@ func (d *Checker) onReceiptRequest(e *sim.Event) {
 }
 
 // noteRequests returns the tracked operations for which a packet between honest hosts requests receipts, and records
-// their author's requests.
+// the requests of any sender.
 func (d *Checker) noteRequests(e *sim.Event) (requested []*trackedOp) {
 	in := e.Input.(*step.Packet)
-	if in.Channel != step.Reliable || decode.FrameKind(in.Bytes) != decode.PushFrame ||
-		!d.Truth.Host(e.Host).Honest || !d.Truth.Host(e.Key.Src).Honest {
+	if in.Channel != step.Reliable || decode.FrameKind(in.Bytes) != decode.PushFrame || !d.Truth.Host(e.Host).Honest {
 		return nil
 	}
 	f, _ := decode.OpenFrame(in.Bytes)
@@ -100,6 +99,10 @@ func (d *Checker) noteRequests(e *sim.Event) (requested []*trackedOp) {
 	for raw := range ops {
 		p := d.opInValue(raw)
 		if p == nil {
+			continue
+		}
+		p.askedToKeep.Add(int(e.Host))
+		if !d.Truth.Host(e.Key.Src).Honest {
 			continue
 		}
 		if p.op.Host == e.Key.Src {

@@ -126,7 +126,7 @@ func (d *Checker) budgetCommit(e *sim.Event, c *step.Commit, ops []*trackedOp) {
 		k.withheld = slices.DeleteFunc(k.withheld, func(p *trackedOp) bool { return slices.Contains(ops, p) })
 	}
 	for _, p := range ops {
-		if _, asked := p.asked[e.Host]; k.evicted.Has(p.number) && !asked && !d.isEssential(e.Host, p) {
+		if asked := p.askedToKeep.Has(int(e.Host)); k.evicted.Has(p.number) && !asked && !d.isEssential(e.Host, p) {
 			k.evicted.Remove(p.number)
 			d.props.noEvictionChurn.Fail(report.On(e, e.Host).Ops(p.op.ID),
 				"host %d wrote operation %s again after evicting it, although its quota had not grown", e.Host, p.op)
@@ -225,7 +225,7 @@ func (d *Checker) checkReserve(e *sim.Event, r *model.Request, reclaim time.Dura
 	promised := q.ownTotal
 	denied := int64(r.ContentBytes)
 	for _, p := range d.authored {
-		if _, asked := p.asked[e.Host]; (asked || p.op.Host != e.Host && d.isEssential(e.Host, p)) && p.safe.Has(int(e.Host)) {
+		if asked := p.askedToKeep.Has(int(e.Host)); (asked || p.op.Host != e.Host && d.isEssential(e.Host, p)) && p.safe.Has(int(e.Host)) {
 			promised += int64(len(p.op.Bytes))
 		} else if p.op.Host == e.Host && p.saved == 0 && p.op.At >= r.At-time.Second {
 			denied += recordBytes(p) // the denied write, and those that shared its fate
@@ -354,7 +354,7 @@ func (d *Checker) evictable(h sim.HostID, r *step.Record) bool {
 	}
 	found := false
 	for p := range d.opsInRecord(r) {
-		if _, asked := p.asked[h]; asked || p.op.Host == h || d.hosts[h].buffered.Has(p.number) || d.isEssential(h, p) {
+		if asked := p.askedToKeep.Has(int(h)); asked || p.op.Host == h || d.hosts[h].buffered.Has(p.number) || d.isEssential(h, p) {
 			return false
 		}
 		found = true

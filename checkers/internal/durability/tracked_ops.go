@@ -28,6 +28,8 @@ type trackedOp struct {
 	holders        []receipt                    // the author and the hosts whose receipts it counted
 	needed         int                          // w, the number of receipts required
 	event          string                       // in which it was reported as durable
+
+	askedToKeep container.Bitset // the hosts that any peer asked for a receipt, which pins their copies
 }
 
 // receipt records that a host told another that it has strictly committed an operation.

@@ -6,7 +6,7 @@ set:
   checks: invariants
 scenario:
   name: generated
-  about: A write is denied although the checker finds an operation to evict. The cause is open.
+  about: A host keeps what it gave a Byzantine peer a receipt for, even on a full disk.
   nodes: 15
   duration: 2m51.703s
   sample: 7.5s

@@ -4,6 +4,7 @@ package model
 
 import (
 	"math"
+	"slices"
 	"strings"
 	"time"
 
@@ -36,7 +37,8 @@ type History struct {
 
 	Seeds map[decode.Key]decode.Key // private keys, by identity
 
-	HasByzantine bool // some host is not honest
+	HasByzantine      bool     // some host is not honest
+	byzantineRequests [][]byte // the bodies of the requests to such hosts
 
 	RequestByID        map[RequestID]*Request
 	Requests           []*Request
@@ -171,6 +173,8 @@ func (b *History) Record(e *sim.Event) {
 	case sim.OnRequest:
 		if honest {
 			b.onRequest(e, e.Input.(*step.Request))
+		} else {
+			b.byzantineRequests = append(b.byzantineRequests, slices.Clone(e.Input.(*step.Request).Body))
 		}
 	case sim.OnReply:
 		if honest {

@@ -120,7 +120,7 @@ func (a *audit) newText(t *prose.Token) *text {
 		x.excuse = a.props.excuses.roomInvalidated
 	}
 	for _, m := range holdings.MarksOf(t.Text) {
-		// The users of Byzantine hosts write the same phrases as others, but never the same tokens.
+		// The users of Byzantine hosts write the same phrases as others, but rarely the same tokens.
 		if !a.history.HasByzantine || string(m) != t.Text {
 			x.marks = append(x.marks, m)
 		}
@@ -282,7 +282,11 @@ func (a *audit) decide(p *report.Property, t *text, leaks []leak) {
 }
 
 // hasOtherSource reports whether the users of a leak have typed its mark, or may read another text that has it.
+// What a Byzantine user has typed too, anyone may have from there.
 func (a *audit) hasOtherSource(x leak) bool {
+	if a.history.IsTypedOnByzantineHost(string(x.mark)) {
+		return true
+	}
 	mayRead := func(t *text) bool { return slices.ContainsFunc(x.users, t.circle.Has) }
 	return slices.ContainsFunc(a.search.SourcesOf(x.mark), func(r *model.Request) bool {
 		isTyped := slices.Contains(x.users, r.Identity) || r.Host == x.host && r.Identity == decode.Key{}

@@ -156,6 +156,10 @@ func TestExcuses(t *testing.T) {
 		{"repeated in public", owner, skipRepeated, then("private", func(s *stage) { s.write(tom, "create_goal", fields{"title": secretText}) })},
 		{"sought by a member", owner, fail, then("private", func(s *stage) { s.Ask(tom, fields{"do": "query", "query": secretText}) })},
 		{"typed by its reader", owner, pass, then("private", func(s *stage) { s.Ask(owner, fields{"do": "query", "query": secretText}) })},
+		{"typed by a Byzantine user", owner, pass, then("private", func(s *stage) {
+			s.turnByzantine()
+			s.Ask(lara, fields{"do": "query", "query": secretText})
+		})},
 
 		{"written before the room", owner, prose.DoubtUnknownRoom, func(s *stage) {
 			s.channel = s.write(mia, "create_channel", fields{"name": "room"})

@@ -9,7 +9,7 @@ builds:
   v0.4: 604e0fce0f46dc13d22a72bb00dd516d0c3c9e0b1099fc655f9a2dc244b3f182
 scenario:
   name: generated
-  about: A Byzantine user writes the same title as a room's member, which secret takes for a leak. Probably a false alarm.
+  about: A Byzantine user writes the same title as a room's member, which is no leak.
   nodes: 4
   duration: 16s
   sample: 4s

@@ -9,7 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu/device/internal/vector"
 )
 
-// NewCPU returns the CPU device, which is always available. It uses AVX2 if the processor has it, and up to GOMAXPROCS
+// NewCPU returns the CPU device, which is always available. It uses AVX2 and AVX-512 if the processor has them, and up to GOMAXPROCS
 // cores; neither changes a bit of any result. Its code is written independently of the References.
 func NewCPU() Device { return cpu{ops: vector.Best()} }
 

@@ -2,6 +2,7 @@ package device
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"fmt"
 	"math"
@@ -18,12 +19,13 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu/device/internal/vector"
 )
 
-// cpuPaths returns the vector path and the fallback, each undivided and divided.
+// cpuPaths returns the vector paths and the fallback, each undivided and divided.
 func cpuPaths() map[string]cpu {
 	paths := map[string]cpu{}
 	for _, parts := range []int{1, 3} {
-		paths[fmt.Sprint("best/", parts)] = cpu{vector.Best(), parts}
-		paths[fmt.Sprint("portable/", parts)] = cpu{vector.Portable(), parts}
+		for _, ops := range vector.Supported() {
+			paths[fmt.Sprint(cmp.Or(ops.Name, "portable"), "/", parts)] = cpu{ops, parts}
+		}
 	}
 	return paths
 }
@@ -59,10 +61,16 @@ func mustBeSameOnEveryPath(t *testing.T, k gpu.Kernel, what string, input []byte
 
 func wordInput(lists ...[]uint32) []byte { return asBytes(slices.Concat(lists...)) }
 
-func TestCPUUsesAVX2WhereItExists(t *testing.T) {
-	want := runtime.GOARCH == "amd64" && syscpu.X86.HasAVX2
-	if got := NewCPU().Info().Backend; (got == "AVX2") != want {
-		t.Errorf("the processor has AVX2: %t; the device uses %q", want, got)
+func TestCPUUsesTheWidestRegisters(t *testing.T) {
+	want := ""
+	if runtime.GOARCH == "amd64" && syscpu.X86.HasAVX2 {
+		want = "AVX2"
+		if syscpu.X86.HasAVX512F {
+			want = "AVX-512"
+		}
+	}
+	if got := NewCPU().Info().Backend; got != want {
+		t.Errorf("the processor has %q; the device uses %q", want, got)
 	}
 }
 
@@ -241,8 +249,8 @@ func BenchmarkCPU(b *testing.B) {
 		if k.Name == gpu.BFS { // a random depth may end the search at once
 			binary.LittleEndian.PutUint32(input[12:], 1024)
 		}
-		for name, ops := range map[string]*vector.Ops{"vector": vector.Best(), "portable": vector.Portable()} {
-			b.Run(k.Name+"/"+name, func(b *testing.B) {
+		for _, ops := range vector.Supported() {
+			b.Run(k.Name+"/"+cmp.Or(ops.Name, "portable"), func(b *testing.B) {
 				b.SetBytes(int64(len(input)))
 				fastest := time.Duration(math.MaxInt64)
 				for range b.N {

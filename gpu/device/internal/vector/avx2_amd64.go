@@ -2,20 +2,15 @@
 
 package vector
 
-import "golang.org/x/sys/cpu"
-
 // lanes is the number of 32-bit elements in a register.
 const lanes = 8
 
 // tailMasks holds, from index lanes-n on, a mask that selects the first n lanes.
 var tailMasks = [2 * lanes]int32{-1, -1, -1, -1, -1, -1, -1, -1}
 
-// native returns the AVX2 implementation, if the processor has it. The assembly checks no bounds and takes only whole
+// avx2 returns the AVX2 implementation. The assembly checks no bounds and takes only whole
 // registers, so these wrappers check the slices and leave the remainders to the portable code.
-func native() *Ops {
-	if !cpu.X86.HasAVX2 {
-		return nil
-	}
+func avx2() *Ops {
 	return &Ops{
 		Name: "AVX2",
 		TileF32: func(c []float32, stride int, a, panel []float32) {

@@ -2,4 +2,4 @@
 
 package vector
 
-func native() *Ops { return nil }
+func native() []*Ops { return nil }

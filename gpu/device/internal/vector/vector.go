@@ -1,4 +1,4 @@
-// Package vector holds the inner loops of the CPU device, once in portable Go and once in AVX2 assembly. Both give the
+// Package vector holds the inner loops of the CPU device, in portable Go and in AVX2 and AVX-512 assembly. All give the
 // same bits: the assembly never fuses a multiplication with an addition, and each lane holds a sum of its own, so no
 // floating-point sum is reordered. Every function panics if a slice is too short.
 package vector
@@ -37,9 +37,7 @@ type Ops struct {
 }
 
 // Best returns the fastest implementation that this processor supports.
-func Best() *Ops {
-	if ops := native(); ops != nil {
-		return ops
-	}
-	return Portable()
-}
+func Best() *Ops { return Supported()[0] }
+
+// Supported returns all implementations that this processor supports, the fastest first.
+func Supported() []*Ops { return append(native(), Portable()) }

@@ -34,6 +34,9 @@ func TestCIExamples(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+			if old := regexp.MustCompile(`actions/[\w-]+@v[1-5]\b`).Find(b); old != nil {
+				t.Errorf("%s may name Node.js 20, which GitHub has retired; use version 6 or later", old)
+			}
 			var called []string
 			for _, cmd := range commandsOf(t, b) {
 				name := cmd.Name()

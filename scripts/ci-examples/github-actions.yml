@@ -10,10 +10,10 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           fetch-depth: 2 # a pull request is checked out as a merge, whose first parent is its base
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v6
         with:
           go-version-file: go.mod
       - name: Build
@@ -26,7 +26,7 @@ jobs:
         run: bin/lgos-sim ci --strict --budget 10m --commit "$GITHUB_SHA" --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
       - name: Upload the results
         if: always()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: lgos-sim-ci
           path: lgos-sim-ci

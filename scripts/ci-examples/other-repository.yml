@@ -18,8 +18,8 @@ jobs:
     env:
       SHARD: ${{ matrix.shard }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-go@v5
+      - uses: actions/checkout@v6
+      - uses: actions/setup-go@v6
         with:
           go-version: "1.26"
           check-latest: true
@@ -52,13 +52,13 @@ jobs:
           lgos-sim bench engine --load nodes --hosts 100 --rounds 10 --compare "$RUNNER_TEMP/before" --fail-slower 10%
       - name: Upload the results
         if: always()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: lgos-sim-results-${{ matrix.shard }}
           path: lgos-sim-results
       - name: Upload the comparison
         if: always()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: lgos-sim-update
           path: lgos-sim-update

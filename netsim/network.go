@@ -37,7 +37,8 @@ type Config struct {
 	// Congestion selects the simulator's model of a connection. With any but NoCongestion, messages travel in packets of at
 	// most SegmentBytes, and the headers of SCTP and DTLS are added to Header.
 	Congestion Congestion
-	Native     *HostSet // the hosts that are no tabs, or nil; see DCSCTP
+	Native     *HostSet      // the hosts that are no tabs, or nil; see DCSCTP
+	TabTimeout time.Duration // with DCSCTP, the limit of a tab's retransmission backoff; 0 means that of other hosts
 }
 
 // Congestion is a kind of congestion control.
@@ -90,6 +91,7 @@ type Network struct {
 	queue       int64
 	header      int64
 	congestion  Congestion
+	tabTimeout  time.Duration
 	native      HostSet
 	pairLimits  []pairLimit
 	pairs       []map[HostID]*link // by sender and receiver; nil without pairLimits
@@ -144,6 +146,8 @@ func (c *Config) check() error {
 		return checkRate("Up", c.Up)
 	case checkRate("Down", c.Down) != nil:
 		return checkRate("Down", c.Down)
+	case c.TabTimeout < 0:
+		return errorf("TabTimeout %v is negative", c.TabTimeout)
 	case c.Congestion > DCSCTP:
 		return errorf("Congestion %d is unknown", c.Congestion)
 	case c.SiteBandwidth && (c.Up != 0 || c.Down != 0 || c.Sites == nil || c.Sites.Up == nil):
@@ -169,6 +173,7 @@ func New(c Config) (*Network, error) {
 		uplinks: make([]link, c.Hosts+1), downlinks: make([]link, c.Hosts+1),
 	}
 	n.congestion = c.Congestion
+	n.tabTimeout = c.TabTimeout
 	if c.Native != nil {
 		n.native = *c.Native
 	}

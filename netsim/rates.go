@@ -162,3 +162,6 @@ func (n *Network) ArriveSegments(now time.Duration, h HostID, size int) time.Dur
 	d.free = done + n.DownlinkTime(h, size-(segments-1)*SegmentBytes)
 	return done
 }
+
+// TabTimeout returns Config.TabTimeout.
+func (n *Network) TabTimeout() time.Duration { return n.tabTimeout }

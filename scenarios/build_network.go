@@ -171,5 +171,6 @@ func newNetwork(s *Scenario, hosts int, native netsim.HostSet, seed, luck uint64
 	}
 	c.Congestion = spec.CongestionOf(n)
 	c.Native = &native
+	c.TabTimeout = n.TabTimeout
 	return netsim.New(c)
 }

@@ -25,7 +25,7 @@ func (w *World) ensureStream(id HostID, c *conn) *stream {
 			there = w.net.Latency(id, r.Host) + w.net.Latency(r.Host, c.peer)
 			back = w.net.Latency(c.peer, r.Host) + w.net.Latency(r.Host, id)
 		}
-		o.stream = &stream{window: newWindow(there, back, w.net.CongestionOf(id))}
+		o.stream = &stream{window: newWindow(there, back, w.net.CongestionOf(id), w.net.TabTimeout())}
 	}
 	return o.stream
 }

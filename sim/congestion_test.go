@@ -228,6 +228,22 @@ func TestTabSendsNoProbe(t *testing.T) {
 	}
 }
 
+// During a cut from 1 s to 6 s, a tab's timeouts are 0.4, 0.8, 1.6 and then 3.2 s, unless the limit is lower.
+func TestTabTimeoutLimitsTheBackoff(t *testing.T) {
+	gain := func(native netsim.HostSet) time.Duration {
+		arrival := func(limit time.Duration) time.Duration {
+			a, b := &bulkSender{peers: []HostID{2}, channel: step.Reliable, sizes: []int{100}, pause: time.Second}, &bulkReceiver{}
+			net := bulkNetwork(t, netsim.Config{Congestion: netsim.DCSCTP, Native: &native, TabTimeout: limit})
+			carryOut(t, withLinkFault(bulkConfig(net, a, b), netsim.Rule{Cut: true}, time.Second, 6*time.Second))
+			return b.last()
+		}
+		return arrival(0) - arrival(3*time.Second)
+	}
+	if tab, native := gain(netsim.Hosts(2)), gain(netsim.Hosts(1)); tab != 200*time.Millisecond || native != 0 {
+		t.Errorf("a limit of 3 s makes a tab's message arrive %v sooner, and a native host's %v; want 200ms and 0s", tab, native)
+	}
+}
+
 // An unreliable message of ten segments survives 10 % loss with probability 0.9^10 = 0.35.
 func TestDatagramLosesSegments(t *testing.T) {
 	a, b := &bulkSender{peers: []HostID{2}, channel: step.Unreliable, sizes: slices.Repeat([]int{10 * netsim.SegmentBytes}, 1000)}, &bulkReceiver{}

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"time"
@@ -48,6 +49,7 @@ type window struct {
 
 	back, rtt int64 // base latency of an acknowledgement, and of a round trip
 	rto       int64 // the current retransmission timeout, with its backoff
+	maxRTO    int64 // the limit of the backoff
 
 	acks  []ack  // on their way, ordered by due time
 	holes []hole // in the order of their first transmission
@@ -88,9 +90,11 @@ const (
 	holeQueued                    // it is retransmitted when the window has room
 )
 
-func newWindow(there, back time.Duration, rules netsim.Congestion) window {
+func newWindow(there, back time.Duration, rules netsim.Congestion, tabTimeout time.Duration) window {
 	x := window{size: initialWindow, threshold: receiveWindow, keep: rules != netsim.SCTP, back: int64(back), rtt: int64(there + back)}
+	x.maxRTO = maxRTO
 	if rules == netsim.DCSCTP {
+		x.maxRTO = cmp.Or(int64(tabTimeout), maxRTO)
 		x.tab = true
 		x.size = tabInitialWindow
 	}
@@ -224,7 +228,7 @@ func (x *window) detect(now int64) {
 		x.burst = tabBurst
 		x.shrink()
 		x.size = mtu
-		x.rto = min(2*x.rto, max(maxRTO, x.baseRTO()))
+		x.rto = min(2*x.rto, max(x.maxRTO, x.baseRTO()))
 		for i := range x.holes {
 			x.markLost(&x.holes[i], holeQueued)
 		}

@@ -33,7 +33,7 @@ func allAtOnce() Scenario {
 			"Another has two old node releases, of which one is being upgraded. " +
 			"Amid thirteen Byzantine strategies, lost disks, bad links and wrong clocks, users work in all seven applications, " +
 			"text becomes final and is erased, tasks run under all five verification strategies and agents summarize threads.",
-		Network: Network{Kind: "regions", Jitter: 0.2, Loss: 0.005, Bandwidth: true, Congestion: true, Transport: "webrtc"},
+		Network: Network{Kind: "regions", Jitter: 0.2, Loss: 0.005, Bandwidth: true, Congestion: true, Transport: "webrtc", TabTimeout: spec.BrowserTimeout},
 		Spaces:  []string{"project", "guild", "town"},
 		Charters: []Charter{
 			{Space: "project", Version: newest, Sealed: "shared", Delegation: true, Timekeepers: mainBeacons(), Retention: 15 * time.Second},

@@ -76,6 +76,9 @@ func (x *draft) network() spec.Network {
 	if n.Congestion && x.Version >= 3 {
 		n.Transport = spec.WebRTC
 	}
+	if n.Congestion && x.Version >= 4 {
+		n.TabTimeout = spec.BrowserTimeout
+	}
 	if n.Kind == "fixed" {
 		n.Latency = x.Time("latency", time.Millisecond, 200*time.Millisecond)
 	}

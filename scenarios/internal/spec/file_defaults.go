@@ -48,6 +48,7 @@ func FileDefaults() []FileDefault {
 		{"", "", []string{"nodes"}, "the sum of the groups' counts, plus 19 if a group has no count", defaultNodeCount},
 		{"network", "", []string{"kind"}, "matrix if there is a file, fixed if there is a latency, otherwise regions", defaultNetworkKind},
 		{"network", "", []string{"transport"}, "webrtc, unless keep_window is set", func(s *Scenario, _ any) any { return defaultTransport(&s.Network) }},
+		{"network", "", []string{"tab_timeout"}, "3s", func(s *Scenario, _ any) any { return defaultTabTimeout(&s.Network) }},
 
 		{"work", "", []string{"groups", "givers", "writers", "requesters"}, "every honest group with the role member or above, or with a command",
 			groups(func(g *Group) bool { return slices.Index(Roles(), g.Role) >= 1 || len(g.Command) > 0 })},

@@ -40,6 +40,7 @@ func Apply(s Scenario, set map[string]string) (Scenario, error) {
 	s.Work = slices.Clone(s.Work)
 	known := keys(&s)
 	hadCongestion := s.Network.Congestion
+	followedBrowsers := followsBrowsers(&s.Network)
 	if !hasClaims(&s) { // a folder may mix stories with other scenarios, and a shrunk plan may have lost its assertions
 		set = maps.Clone(set)
 		delete(set, ChecksKey)
@@ -65,6 +66,9 @@ func Apply(s Scenario, set map[string]string) (Scenario, error) {
 	}
 	if !hadCongestion && s.Network.Transport == "" { // a plan's overrides are applied again, and must leave it its transport
 		s.Network.Transport = defaultTransport(&s.Network)
+	}
+	if !followedBrowsers && s.Network.TabTimeout == 0 {
+		s.Network.TabTimeout = defaultTabTimeout(&s.Network)
 	}
 	s.Work = slices.DeleteFunc(s.Work, func(w Work) bool {
 		_, schema := workload.Needs(w.Spec)

@@ -177,6 +177,8 @@ type Network struct {
 
 	Transport string `yaml:"transport,omitempty"` // with Congestion, whether tabs follow Chromium and beacons pion, or all hosts the RFC: webrtc or rfc4960; empty means rfc4960
 
+	TabTimeout time.Duration `yaml:"tab_timeout,omitempty"` // with the transport webrtc, a tab's longest retransmission timeout, from 1s to 4s; 0 means 4s
+
 	NAT         netsim.NATShares `yaml:"nat,omitempty"`         // fractions of hosts behind each type of NAT; needs signaling
 	Connections int              `yaml:"connections,omitempty"` // needs signaling: connection limit of a browser; 0 means 500
 

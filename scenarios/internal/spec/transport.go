@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/netsim"
@@ -14,6 +15,13 @@ import (
 const (
 	WebRTC  = "webrtc"
 	RFC4960 = "rfc4960"
+)
+
+// Values of Network.TabTimeout.
+const (
+	BrowserTimeout = 3 * time.Second // of Chromium (kMaxTimerBackoffDuration) and Firefox
+	minTabTimeout  = time.Second
+	maxTabTimeout  = 4 * time.Second // that of other hosts, and of the stored plans and released generators that name none
 )
 
 // Transports returns the values of Network.Transport.
@@ -40,6 +48,16 @@ func defaultTransport(n *Network) string {
 	return ""
 }
 
+func followsBrowsers(n *Network) bool { return CongestionOf(n) == netsim.DCSCTP }
+
+// defaultTabTimeout returns the limit that a user gets without naming one.
+func defaultTabTimeout(n *Network) time.Duration {
+	if followsBrowsers(n) {
+		return BrowserTimeout
+	}
+	return 0
+}
+
 // withExplicitTransport returns a network that means the same when it is read from a scenario file.
 func withExplicitTransport(n Network) Network {
 	switch CongestionOf(&n) {
@@ -48,10 +66,17 @@ func withExplicitTransport(n Network) Network {
 	case netsim.SCTP:
 		n.Transport = cmp.Or(n.Transport, RFC4960)
 	}
+	n.TabTimeout = cmp.Or(n.TabTimeout, maxTabTimeout)
+	if !followsBrowsers(&n) || n.TabTimeout == BrowserTimeout {
+		n.TabTimeout = 0
+	}
 	return n
 }
 
 func checkTransport(n *Network) error {
+	if limit := cmp.Or(n.TabTimeout, maxTabTimeout); limit < minTabTimeout || limit > maxTabTimeout {
+		return fmt.Errorf("network.tab_timeout: %v must be from %v to %v", limit, minTabTimeout, maxTabTimeout)
+	}
 	if n.Transport == "" || slices.Contains(Transports(), n.Transport) {
 		return nil
 	}

@@ -3,6 +3,7 @@ package spec
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
 )
@@ -53,5 +54,42 @@ func TestTransport(t *testing.T) {
 	_, err := readText("work: [{kind: chat}]\nnetwork: {congestion: true, transport: quic}")
 	if err == nil || !strings.Contains(err.Error(), "s.yaml:2") || !strings.Contains(err.Error(), "rfc4960") {
 		t.Errorf("an unknown transport: %v", err)
+	}
+}
+
+func TestTabTimeout(t *testing.T) {
+	for _, c := range []struct {
+		network string
+		stored  bool // it names no limit, like a plan of v0.4
+		want    time.Duration
+	}{
+		{"congestion: true", false, 3 * time.Second},
+		{"loss: 0", false, 3 * time.Second},
+		{"congestion: true, tab_timeout: 2s", false, 2 * time.Second},
+		{"congestion: true", true, 4 * time.Second},
+	} {
+		s, err := readText("work: [{kind: chat}]\nnetwork: {" + c.network + "}")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if c.stored {
+			s.Network.TabTimeout = 0
+		}
+		s, err = Apply(s, map[string]string{"congestion": "on"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		text, err := s.YAML()
+		if err != nil {
+			t.Fatal(err)
+		}
+		again, err := readText(string(text))
+		if err != nil || again.Network.TabTimeout != c.want {
+			t.Errorf("%+v: got %v after printing: %v", c, again.Network.TabTimeout, err)
+		}
+	}
+	_, err := readText("work: [{kind: chat}]\nnetwork: {congestion: true, tab_timeout: 5s}")
+	if err == nil || !strings.Contains(err.Error(), "s.yaml:2") || !strings.Contains(err.Error(), "1s to 4s") {
+		t.Errorf("too long a timeout: %v", err)
 	}
 }

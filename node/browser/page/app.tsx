@@ -6,6 +6,7 @@ import { resumeAttaching } from "./chat/unsent.ts";
 import { Locate } from "./elements.tsx";
 import { namer, useNames } from "./names.ts";
 import { LeftBehindNotice } from "./members/upgrade.tsx";
+import { useRoomTitles } from "./messenger/channels.tsx";
 import { Elsewhere, Failed, Joining, NoRole, Outdated, Starting, Unreachable } from "./screens.tsx";
 import { Chat } from "./sections/chat.tsx";
 import { Documents } from "./sections/documents.tsx";
@@ -56,7 +57,11 @@ function Running({ client, status }: { client: Client; status: Status }) {
   const access = useReply(client, "view_access", { limit: 200 });
   const delegates = useReply(client, "view_delegates", { limit: 200 })?.delegates;
   const names = useNames(client);
-  const space = useMemo(() => (access && access.role !== "none" ? spaceOf(client, access, names, delegates) : undefined), [client, access, names, delegates]);
+  const roomTitles = useRoomTitles(client);
+  const space = useMemo(
+    () => (access && access.role !== "none" ? spaceOf(client, access, names, roomTitles, delegates) : undefined),
+    [client, access, names, roomTitles, delegates],
+  );
   const { section } = useSection();
   const [joining, setJoining] = useState(true);
   useEffect(() => {
@@ -89,7 +94,7 @@ function Running({ client, status }: { client: Client; status: Status }) {
   );
 }
 
-function spaceOf(client: Client, access: Views["view_access"] & { role: Role }, names: Names, delegates: Delegate[] = []): Space {
+function spaceOf(client: Client, access: Views["view_access"] & { role: Role }, names: Names, roomTitles: Space["roomTitles"], delegates: Delegate[] = []): Space {
   const { role, space, members, member_count } = access;
   const me = hex(access.me.user);
   return {
@@ -105,6 +110,7 @@ function spaceOf(client: Client, access: Views["view_access"] & { role: Role }, 
     me: access.me.user,
     isDevice: me !== hex(client.identity),
     hasSuccession: (space.version ?? 0) >= 3,
+    roomTitles,
     isMe: (user) => hex(user) === me,
     nameOf: namer(members, names, delegates, space.sealed),
   };

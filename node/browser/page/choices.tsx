@@ -1,7 +1,7 @@
 // A field that chooses one of the space's channels, documents, goals and courses.
 import { fromHex } from "../src/bytes.ts";
 import { hex } from "./bytes.ts";
-import { useChannels } from "./messenger/channels.tsx";
+import { channelLabel, useChannels } from "./messenger/channels.tsx";
 import { useRead } from "./read.ts";
 
 const fields = { limit: 1000 };
@@ -20,7 +20,7 @@ export function ProjectChoice({ label, none, value, choose }: Props) {
   const goals = useRead<{ goals: { goal: Uint8Array; title: string }[] }>("view_goals", fields);
   const courses = useRead<{ courses: { course: Uint8Array; title: string }[] }>("view_courses", fields);
   const groups = Object.entries({
-    Channels: channels?.map(({ channel, name }) => ({ id: hex(channel), title: `#${name}` })),
+    Channels: channels?.map((card) => ({ id: hex(card.channel), title: channelLabel(card) })),
     Documents: documents?.documents.map(({ document, title }) => ({ id: hex(document), title })),
     Goals: goals?.goals.map(({ goal, title }) => ({ id: hex(goal), title })),
     Courses: courses?.courses.map(({ course, title }) => ({ id: hex(course), title })),

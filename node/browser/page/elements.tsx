@@ -2,8 +2,9 @@
 import { useEffect, useState } from "preact/hooks";
 import { fromHex } from "../src/bytes.ts";
 import type { Client } from "../src/client.ts";
+import { hex } from "./bytes.ts";
 import { isElementID, reach } from "./read.ts";
-import { report, routeTo, useSpace } from "./state.ts";
+import { report, routeTo, type Space, useSpace } from "./state.ts";
 import type { Summary } from "./views.ts";
 import { Empty } from "./widgets.tsx";
 
@@ -78,9 +79,13 @@ export function titleOf({ state, type, title }: Summary): string {
   return `${type === "Channel" ? "#" : ""}${title || "Untitled"}${[...title].length < maxSummary ? "" : "…"}`;
 }
 
+/** Is titleOf for an element that may be a room or a room's channel. */
+export const titleIn = ({ roomTitles }: Space, summary: Summary): string => roomTitles.get(hex(summary.element)) || titleOf(summary);
+
 export function ElementLink({ to }: { to: Summary }) {
   const href = routeOf(to);
-  return href ? <a href={href}>{titleOf(to)}</a> : <em>{titleOf(to)}</em>;
+  const title = titleIn(useSpace(), to);
+  return href ? <a href={href}>{title}</a> : <em>{title}</em>;
 }
 
 async function locate(client: Client, id: string): Promise<string | undefined> {

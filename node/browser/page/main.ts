@@ -4,6 +4,7 @@ import "./styles/shell.css";
 import "./styles/chat.css";
 import "./styles/documents.css";
 import "./styles/sections.css";
+import "./styles/narrow.css";
 import "./styles/print.css";
 import { type ComponentChild, h, render } from "preact";
 import { Account } from "../src/account.ts";

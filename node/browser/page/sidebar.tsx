@@ -1,7 +1,7 @@
-import type { ComponentChildren } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import type { Status } from "../src/client.ts";
 import { Icon, type IconName } from "./icons.tsx";
+import { PhoneMenu } from "./layout.tsx";
 import { unreadBySection, useChannels } from "./messenger/channels.tsx";
 import { Connection } from "./screens.tsx";
 import { useKeyAtRisk } from "./settings/recovery.tsx";
@@ -43,6 +43,13 @@ export function Sidebar(props: { title: string; status: Status; sections: readon
     </a>
   );
   const others = sections.slice(inBar);
+  const more = (
+    <>
+      <Icon name="more" />
+      <span class="label">More</span>
+      {atRisk && <span class="badge warn" aria-hidden="true">!</span>}
+    </>
+  );
   return (
     <header class="sidebar">
       <div class="brand">
@@ -51,9 +58,9 @@ export function Sidebar(props: { title: string; status: Status; sections: readon
       </div>
       <nav aria-label="Sections">
         {sections.slice(0, inBar).map(link)}
-        <More hasCurrent={others.some((entry) => entry === current)} warning={atRisk ? keyAtRisk : undefined}>
+        <PhoneMenu class={others.some((entry) => entry === current) ? "current" : ""} face={more} description={atRisk ? keyAtRisk : undefined}>
           {others.map(link)}
-        </More>
+        </PhoneMenu>
       </nav>
       <a class="me" href={routeTo("members")}>
         <Avatar user={me} />
@@ -64,39 +71,5 @@ export function Sidebar(props: { title: string; status: Status; sections: readon
       </a>
       <Connection status={status} />
     </header>
-  );
-}
-
-/** On a wide screen, only its links. On a phone, a button that shows them until the user chooses one or turns elsewhere. */
-function More(props: { hasCurrent: boolean; warning?: string; children: ComponentChildren }) {
-  const [open, setOpen] = useState(false);
-  const whole = useRef<HTMLDivElement>(null);
-  const button = useRef<HTMLButtonElement>(null);
-  useEffect(() => {
-    if (!open) return;
-    const closeIfOutside = (event: Event) => whole.current?.contains(event.target as Node) || setOpen(false);
-    const listening = new AbortController();
-    for (const type of ["pointerdown", "focusin"]) addEventListener(type, closeIfOutside, { signal: listening.signal });
-    return () => listening.abort();
-  }, [open]);
-  const close = () => {
-    if (open) button.current?.focus();
-    setOpen(false);
-  };
-  return (
-    <div class="more" ref={whole} onKeyDown={(event) => event.key === "Escape" && close()}>
-      <button
-        ref={button}
-        class={props.hasCurrent ? "current" : undefined}
-        aria-description={props.warning}
-        aria-expanded={open}
-        onClick={() => setOpen(!open)}
-      >
-        <Icon name="more" />
-        <span class="label">More</span>
-        {props.warning && <span class="badge warn" aria-hidden="true">!</span>}
-      </button>
-      <div onClick={close}>{props.children}</div>
-    </div>
   );
 }

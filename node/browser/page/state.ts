@@ -48,6 +48,8 @@ export interface Space {
   isDevice: boolean;
   /** Whether the charter lets users leave and owners change. */
   hasSuccession: boolean;
+  /** By the id of a room or its channel. The node's summaries lack a private room's title. */
+  roomTitles: ReadonlyMap<string, string>;
   isMe: (user: Uint8Array) => boolean;
   nameOf: (user: Uint8Array) => string;
 }

@@ -111,20 +111,6 @@ export function Creator({ label, create }: { label: string; create: (title: stri
   );
 }
 
-/** A section with a list beside its content. */
-export function Split(props: { title: string; list: string; links: ComponentChildren; creator: ComponentChildren; children: ComponentChildren }) {
-  return (
-    <div class="split">
-      <div class="list">
-        <h1>{props.title}</h1>
-        {props.creator}
-        <nav aria-label={props.list}>{props.links}</nav>
-      </div>
-      <div class="pane">{props.children}</div>
-    </div>
-  );
-}
-
 /** Links to the parts of a section. The first part has the name "". */
 export function Tabs(props: { label: string; section: string; current: string; tabs: readonly { name: string; label: string }[] }) {
   return (

@@ -179,6 +179,7 @@ async function roles(ann, bob) {
   });
   await find(bob, 'heading', 'You have no role in this space').waitFor();
   assert.equal(await find(bob, 'textbox', 'Your text').inputValue(), 'Lost\nToo late');
+  await ann.getByText('Bring back a former member').click();
   await enter(ann, 'Key of a removed member', await bob.locator('.key').textContent());
   await find(bob, 'link', 'See why, and copy your text').click();
   await find(bob, 'region', 'Undone changes').getByText('Ann took away the role').waitFor();

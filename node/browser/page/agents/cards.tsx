@@ -1,6 +1,7 @@
 // What the card of each kind of hint shows.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
+import { hex } from "../bytes.ts";
 import { formatEnd } from "../goals/days.ts";
 import { routeTo, useSpace, useWrite } from "../state.ts";
 import { count } from "../widgets.tsx";
@@ -17,8 +18,10 @@ const sectionOf = new Map([["Document", "documents"], ["Goal", "goals"], ["Cours
 
 function Named({ element, type, title }: { element: unknown; type: unknown; title: unknown }) {
   const section = sectionOf.get(textOf(type));
-  const name = textOf(title) || "Untitled";
-  return section && elementOf(element) ? <a href={routeTo(section, elementOf(element))}>{name}</a> : <span>{name}</span>;
+  const { roomTitles } = useSpace();
+  const id = elementOf(element);
+  const name = (id && roomTitles.get(hex(id))) || textOf(title) || "Untitled";
+  return section && id ? <a href={routeTo(section, id)}>{name}</a> : <span>{name}</span>;
 }
 
 function Items({ list, show }: { list: unknown; show: (item: Record<string, unknown>) => ComponentChildren }) {

@@ -73,7 +73,7 @@ export function AgentButton(props: { label: string; agent: string; args: Fields;
   return (
     <button type="button" class="agent-button" aria-busy={running} onClick={() => running || void start()}>
       <Icon name="agent" />
-      {props.label}
+      <span>{props.label}</span>
     </button>
   );
 }

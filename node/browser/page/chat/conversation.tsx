@@ -6,7 +6,8 @@ import { Hints } from "../agents/hints.tsx";
 import { AgentButton } from "../agents/run.tsx";
 import { hex } from "../bytes.ts";
 import { Icon, type IconName } from "../icons.tsx";
-import { ChannelMark, type ListedChannel } from "../messenger/channels.tsx";
+import { BackToList } from "../layout.tsx";
+import { channelLabel, ChannelMark, type ListedChannel } from "../messenger/channels.tsx";
 import { isElementID } from "../read.ts";
 import { report, routeTo, useRoute, useSpace, useView } from "../state.ts";
 import type { Channel } from "../views.ts";
@@ -15,7 +16,7 @@ import { ChannelSettings, useStandings } from "./channel-settings.tsx";
 import { isVisible, latestShown } from "./history.ts";
 import { Log } from "./log.tsx";
 import { Search } from "./search.tsx";
-import { newReplies } from "./thread-row.tsx";
+import { newReplies, noteOwnReplies } from "./thread-row.tsx";
 import { NewThread, OpenThread, ThreadList } from "./threads.tsx";
 import type { ChatMessage, MessageView } from "./views.ts";
 
@@ -70,6 +71,8 @@ export function Conversation({ channel: card, channels, aside, setAside }: Props
   const { channel, name } = card;
   const reply = useView("view_channel", { channel, last: latestShown });
   const view = reply?.found ? reply : undefined;
+  const { isMe } = useSpace();
+  if (view) noteOwnReplies(view, isMe);
   const latest = useMemo(() => view && { messages: view.messages, earlier: view.count - view.messages.length, later: 0 }, [view]);
   const { thread, message } = usePlace(channel);
   // A room's channel shows the room's title, which a new name would make public.
@@ -108,6 +111,7 @@ export function Conversation({ channel: card, channels, aside, setAside }: Props
     <div class="conversation">
       <div class="chat-column" ref={column}>
         <div class="pane-header">
+          <BackToList />
           <h2>
             <ChannelMark channel={card} />{" "}
             {name}
@@ -128,7 +132,7 @@ export function Conversation({ channel: card, channels, aside, setAside }: Props
             unread={view.unread}
             threads={view.threads}
             target={thread ? undefined : message}
-            placeholder={`Write to #${name}`}
+            placeholder={`Write to ${channelLabel(card)}`}
             startThread={startThread}
           >
             <Empty icon="chat" title="No messages yet">

@@ -65,7 +65,7 @@ function Body({ message, continues, target, threadFollows, state, startThread }:
   const removable = canWrite && (isAdmin || mine);
   const onlyFiles = message.attachments.length > 0 && message.text === textForFiles(message.attachments.map(({ name }) => name));
   const links = message.links.filter((link) => link.state === "live" && !(threadFollows && link === answer)).slice(0, maxLinks);
-  const delivery = state === "durable" ? "Durable: a beacon has stored it" : "Sent: saved in this browser, not yet on a beacon";
+  const delivery = state === "durable" ? "Saved on the server" : "Saved in this browser, not yet on the server";
   const classes = ["message", continues && "continues", message.mentions.some(isMe) && "mentioned", target && "target", threadFollows && "answered"];
   return (
     <article

@@ -5,6 +5,7 @@ import { useAgent } from "../agents/run.tsx";
 import { hex } from "../bytes.ts";
 import { Matches } from "../find/matches.tsx";
 import { Icon } from "../icons.tsx";
+import { channelLabel } from "../messenger/channels.tsx";
 import { same } from "../read.ts";
 import { report, routeTo, Shared, useSpace } from "../state.ts";
 import { When } from "../times.tsx";
@@ -109,7 +110,7 @@ export function Search({ channel, channels, close, leave }: Props) {
           </button>
           <label class="check">
             <input type="checkbox" checked={onlyHere} onChange={() => search.update((state) => ({ ...state, onlyHere: !onlyHere }))} />
-            <span class="label">Only in #{channel.name}</span>
+            <span class="label">Only in {channelLabel(channel)}</span>
           </label>
         </form>
         <p class="muted" role="status">
@@ -120,7 +121,7 @@ export function Search({ channel, channels, close, leave }: Props) {
             <li key={hex(hit.message)}>
               <a class="chat-quote" href={routeTo("chat", hit.channel, hit.message)} onClick={leave}>
                 <span>
-                  <strong>{nameOf(hit.author)}</strong> in #{channels.find((other) => same(other.channel, hit.channel))?.name} <When time={hit.time} />
+                  <strong>{nameOf(hit.author)}</strong> in {channels.filter((other) => same(other.channel, hit.channel)).map(channelLabel)} <When time={hit.time} />
                 </span>{" "}
                 <Matches text={hit.text} words={results.words} />
               </a>

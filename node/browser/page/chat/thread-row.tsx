@@ -3,7 +3,7 @@ import { Icon } from "../icons.tsx";
 import { routeTo, useRoute, useSpace } from "../state.ts";
 import { When } from "../times.tsx";
 import { excerpt } from "./text.ts";
-import type { ChatMessage, Thread } from "./views.ts";
+import type { ChannelView, ChatMessage, Thread } from "./views.ts";
 
 /** How many of its latest replies a thread shows in its channel. */
 const previewed = 2;
@@ -18,7 +18,20 @@ export function noteSeen({ thread, count }: Thread): void {
   seen.set(hex(thread), count);
 }
 
-/** Returns how many replies were unread when the tab first listed the thread, or have come since. */
+/** The user's own replies that `seen` includes. */
+const ownReplies = new Set<string>();
+
+/** Counts the user's own replies as seen. They may arrive after their thread was closed, or from another device. */
+export function noteOwnReplies({ messages }: ChannelView, isMe: (user: Uint8Array) => boolean): void {
+  for (const { message, thread, author } of messages) {
+    if (!thread || !isMe(author) || ownReplies.has(hex(message))) continue;
+    ownReplies.add(hex(message));
+    const before = seen.get(hex(thread));
+    if (before !== undefined) seen.set(hex(thread), before + 1);
+  }
+}
+
+/** Returns how many replies were unread when the tab first listed the thread, or have come from others since. */
 export function newReplies({ thread, count, unread }: Thread): number {
   const before = Math.min(seen.get(hex(thread)) ?? count - unread, count);
   seen.set(hex(thread), before);
@@ -33,7 +46,7 @@ export function ThreadRow({ channel, thread, replies }: { channel: Uint8Array; t
   const [, , detail] = useRoute();
   if (detail === hex(thread.thread)) noteSeen(thread);
   const fresh = newReplies(thread);
-  const mentioned = fresh > 0 && replies.slice(-fresh).some(({ mentions }) => mentions.some(isMe));
+  const mentioned = fresh > 0 && replies.filter(({ author }) => !isMe(author)).slice(-fresh).some(({ mentions }) => mentions.some(isMe));
   return (
     <a class={mentioned ? "thread-row mentioned" : "thread-row"} href={routeTo("chat", channel, thread.thread)}>
       <span class="thread-title">

@@ -3,6 +3,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/ho
 import type { Status } from "../../src/client.ts";
 import { clip, hex } from "../bytes.ts";
 import { Icon } from "../icons.tsx";
+import { BackToList, onPhone, PhoneMenu } from "../layout.tsx";
 import { explain, routeTo, Shared, useSpace, useStatus, useWrite } from "../state.ts";
 import type { DocumentCard } from "../views.ts";
 import { count, IconButton, maxTitle } from "../widgets.tsx";
@@ -15,7 +16,7 @@ import type { Line } from "./lines.ts";
 import { CommentHighlights } from "./panels/comments.tsx";
 import { Panel, PanelBar } from "./panels/panels.tsx";
 import { leaveSession, openSession, type Session } from "./sessions.ts";
-import { Toolbar } from "./toolbar.tsx";
+import { Toolbar, ToolbarSwitch } from "./toolbar.tsx";
 import { leavesOf } from "./track.ts";
 import { type Compared, openPanel, storedDraft, usePart, usePartOf, useWorkspace, type Workspace, WorkspaceContext } from "./workspace.ts";
 
@@ -28,6 +29,13 @@ const saveWords = {
   saved: "Saved",
   blocked: "Not saved",
 };
+
+const menuFace = (
+  <>
+    <Icon name="more" />
+    <span class="visually-hidden">Document menu</span>
+  </>
+);
 
 /** Returns how far the writes have got that the node has accepted. */
 function progressOf(status: Status | undefined): keyof typeof saveWords {
@@ -50,6 +58,8 @@ export function OpenDocument({ card }: { card: DocumentCard }) {
   const [line, setLine] = useState<Line>();
   const [compared, compare] = useState<Compared>();
   const [showsDeleted, setShowsDeleted] = useState(false);
+  const phone = onPhone.use();
+  const [formats, setFormats] = useState(false);
   const workspace = useMemo((): Workspace => {
     const session = openSession(client, card.document, line);
     return {
@@ -107,18 +117,23 @@ export function OpenDocument({ card }: { card: DocumentCard }) {
   return (
     <WorkspaceContext.Provider value={workspace}>
       <div class="pane-header document-header">
+        <BackToList />
         <Title card={card} />
         {still.present}
         <span class={`save ${phase}`} role="status" aria-label="Save state" aria-live="off" data-state={phase}>
           {writable ? saveWords[phase] : "Read only"}
         </span>
-        <button class="icon-button" aria-label="Deleted blocks" title="Deleted blocks" aria-expanded={showsDeleted} onClick={() => setShowsDeleted(!showsDeleted)}>
-          <Icon name="history" />
-        </button>
-        {canWrite && (isAdmin || isMe(card.author)) && <IconButton icon="trash" label="Delete document" onClick={() => void remove()} />}
+        {phone && writable && !compared && <ToolbarSwitch on={formats} set={setFormats} />}
+        <PhoneMenu class="icon-button" face={menuFace}>
+          {phone && bar}
+          <button class="icon-button" aria-label="Deleted blocks" title="Deleted blocks" aria-expanded={showsDeleted} onClick={() => setShowsDeleted(!showsDeleted)}>
+            <Icon name="history" />
+          </button>
+          {canWrite && (isAdmin || isMe(card.author)) && <IconButton icon="trash" label="Delete document" onClick={() => void remove()} />}
+        </PhoneMenu>
       </div>
-      {bar}
-      {writable && !compared && toolbar}
+      {!phone && bar}
+      {writable && !compared && (formats || !phone) && toolbar}
       {line && !compared && <LineBanner line={line} />}
       {phase === "blocked" && (
         <div class="notice">

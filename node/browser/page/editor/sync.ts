@@ -243,7 +243,7 @@ export class DocumentSync {
     }
     this.change(() => this.replace(edit, request?.without?.(edit.leaves) ?? this.outbox.base));
     if (this.denial?.code === "no-change") return;
-    this.listener.refused(request?.action ?? "save this change", this.denial ?? new Error("the node cannot store it"));
+    this.listener.refused(request?.action ?? "save this change", this.denial ?? new Error("a document cannot hold it"));
   }
 
   /** Makes the oldest edit lead to another document. */

@@ -90,6 +90,15 @@ const tableTools: Tool[] = [
 
 const imageTools: Tool[] = [{ label: "Describe image", face: "Describe", run: describeImage }];
 
+/** Shows and hides the toolbar on a phone. The text keeps the focus. */
+export function ToolbarSwitch({ on, set }: { on: boolean; set: (on: boolean) => void }) {
+  return (
+    <button class="icon-button" aria-label="Format" aria-pressed={on} onMouseDown={(event) => event.preventDefault()} onClick={() => set(!on)}>
+      {glyph("Aa")}
+    </button>
+  );
+}
+
 export function Toolbar({ enabled }: { enabled: boolean }) {
   const workspace = useWorkspace();
   const { editor } = workspace.session;

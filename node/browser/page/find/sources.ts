@@ -2,7 +2,7 @@
 import type { Client } from "../../src/client.ts";
 import type { MessageView } from "../chat/views.ts";
 import type { Comment } from "../editor/views.ts";
-import { nounOf, routeOf, titleOf } from "../elements.tsx";
+import { nounOf, routeOf, titleIn, titleOf } from "../elements.tsx";
 import { fold } from "../fold.ts";
 import { readChannels } from "../messenger/channels.tsx";
 import { maxListed } from "../messenger/views.ts";
@@ -47,14 +47,15 @@ const titled = (...paths: [path: string, register: string][]): Source => async (
   return found.flat().map((element) => summarized(client, element));
 };
 
-const messages: Source = async ({ client, nameOf }, words) => {
+const messages: Source = async (space, words) => {
+  const { client, nameOf } = space;
   const found = await query(client, "Channel <-in_channel Message", "text", words);
   return found.map((message) => async () => {
     const view = (await client.read("view_message", { message })) as unknown as MessageView;
     if (!view.found) return undefined;
     const [{ author, channel, text }] = view.messages;
     const place = (await client.read("view_links", { element: channel })) as unknown as Summary;
-    return { href: routeTo("open", message), title: nameOf(author), note: `in ${titleOf(place)}`, text };
+    return { href: routeTo("open", message), title: nameOf(author), note: `in ${titleIn(space, place)}`, text };
   });
 };
 

@@ -1,6 +1,7 @@
 // One goal, or all tasks: its four screens, and beside them the details of one element.
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { hex } from "../bytes.ts";
+import { BackToList } from "../layout.tsx";
 import { Switch } from "../records/parts.tsx";
 import { Shared, useView } from "../state.ts";
 import { count, IconButton } from "../widgets.tsx";
@@ -42,6 +43,7 @@ export function GoalPane(props: { plan: Plan; goal?: Goal; opened?: string; setO
       <div class="plan">
         <div class="plan-main" ref={main} tabIndex={-1}>
           <div class="pane-header">
+            <BackToList />
             <h2>{goal?.title ?? "All tasks"}</h2>
             {goal && <IconButton icon="edit" label="Open goal" onClick={() => open(goal.goal)} />}
             <span class="muted">{`${done} of ${count(total, "task")} done`}</span>

@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { hex } from "../bytes.ts";
 import { ElementLink } from "../elements.tsx";
 import { formatEnd, useToday } from "../goals/days.ts";
-import { useChannels } from "../messenger/channels.tsx";
+import { channelLabel, useChannels } from "../messenger/channels.tsx";
 import { useRead } from "../read.ts";
 import { routeTo, useSpace } from "../state.ts";
 import { When } from "../times.tsx";
@@ -85,10 +85,11 @@ function Tasks() {
 
 function Unread() {
   const channels = useChannels()?.filter(({ unread }) => unread > 0).sort((a, b) => b.unread_mentions - a.unread_mentions);
-  const rows = channels?.map(({ channel, name, unread, unread_mentions: mentions }) => (
-    <li key={hex(channel)}>
-      <a href={routeTo("chat", channel)}>#{name}</a> {mentions > 0 && <small>{count(mentions, "mention")}</small>}
-      <Badge unread={unread} />
+  const rows = channels?.map((card) => (
+    <li key={hex(card.channel)}>
+      <a href={routeTo("chat", card.channel)}>{channelLabel(card)}</a>{" "}
+      {card.unread_mentions > 0 && <small>{count(card.unread_mentions, "mention")}</small>}
+      <Badge unread={card.unread} />
     </li>
   ));
   return <Card title="Unread" icon="chat" section="chat" rows={rows} empty="You have read everything." />;

@@ -4,7 +4,7 @@ import { Hints } from "../agents/hints.tsx";
 import { AgentButton } from "../agents/run.tsx";
 import { hex } from "../bytes.ts";
 import { ProjectChoice } from "../choices.tsx";
-import { ElementLink, titleOf } from "../elements.tsx";
+import { ElementLink, titleIn, titleOf } from "../elements.tsx";
 import { isElementID, useRead } from "../read.ts";
 import { routeTo, useSpace, useWrite } from "../state.ts";
 import { Empty, IconButton, submitTo } from "../widgets.tsx";
@@ -111,7 +111,8 @@ function OpenFeed({ id }: { id: Uint8Array }) {
 }
 
 function Follows({ feed: { feed, follows, creator } }: { feed: Feed }) {
-  const { canWrite, isMe } = useSpace();
+  const space = useSpace();
+  const { canWrite, isMe } = space;
   const write = useWrite();
   const [chosen, setChosen] = useState<Uint8Array>();
   const editable = canWrite && isMe(creator);
@@ -133,7 +134,7 @@ function Follows({ feed: { feed, follows, creator } }: { feed: Feed }) {
             {editable && (
               <IconButton
                 icon="close"
-                label={`Stop following ${titleOf(followed)}`}
+                label={`Stop following ${titleIn(space, followed)}`}
                 onClick={() => void write("stop following it", "unfollow_element", { feed: feed.element, element: followed.element })}
               />
             )}

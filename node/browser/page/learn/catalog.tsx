@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import type { Fields } from "../../src/client.ts";
 import { AgentButton } from "../agents/run.tsx";
 import { hex } from "../bytes.ts";
+import { BackToList } from "../layout.tsx";
 import { options } from "../records/fields.tsx";
 import { Group, Meter, Tag } from "../records/parts.tsx";
 import { routeTo, useSpace, useView } from "../state.ts";
@@ -16,6 +17,7 @@ export function Catalog({ courses }: { courses: Course[] }) {
   return (
     <>
       <div class="pane-header">
+        <BackToList />
         <h2>All courses</h2>
         <span class="muted">{count(courses.length, "course")}</span>
       </div>

@@ -2,6 +2,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { hex } from "../bytes.ts";
 import { Icon } from "../icons.tsx";
+import { BackToList } from "../layout.tsx";
 import { Links } from "../records/links.tsx";
 import { Figure, Group, Switch } from "../records/parts.tsx";
 import { routeTo, useSpace, useView, useWrite } from "../state.ts";
@@ -39,6 +40,7 @@ export function CoursePane({ syllabus }: { syllabus: Syllabus }) {
   return (
     <>
       <div class="pane-header learn-header">
+        <BackToList />
         <h2 ref={heading} tabIndex={-1}>
           {title || "Untitled"}
         </h2>

@@ -59,7 +59,7 @@ function Given({ access }: { access: Access }) {
       <p class="muted">
         {access.space.timekeepers > 0
           ? "Access with an end stops by the servers' clocks, without any admin being online."
-          : "This space has no timekeepers, so access cannot end at a time. It can end when the owner begins the next epoch."}
+          : "This space has no shared clock, so access cannot end at a time. It can end when the owner begins the next period."}
       </p>
       <ul class="rows wrapping" aria-label="Temporary and limited access">
         {members.filter((member) => limited(member).length > 0).map((member) => (

@@ -17,7 +17,7 @@ const maxDays = 3660;
 const maxEpochs = 1000;
 
 function periodOf({ period_ms: ms, epochs }: Plan): string {
-  if (ms === 0) return count(epochs, "epoch");
+  if (ms === 0) return count(epochs, "period");
   return ms % dayMs === 0 ? count(ms / dayMs, "day") : count(Math.ceil(ms / 60_000), "minute");
 }
 
@@ -25,7 +25,7 @@ export function Plans({ access }: { access: Access }) {
   const { isAdmin, role, epoch } = useSpace();
   const write = useWrite();
   const beginEpoch = () => {
-    if (confirm(`Begin epoch ${epoch + 1}? All access that lasts until then ends.`)) void write("begin the epoch", "begin_epoch", { epoch: epoch + 1 });
+    if (confirm(`Begin period ${epoch + 1}? All access that lasts until then ends.`)) void write("begin the period", "begin_epoch", { epoch: epoch + 1 });
   };
   return (
     <>
@@ -43,7 +43,7 @@ export function Plans({ access }: { access: Access }) {
         {isAdmin && <Adding label="New plan" form={(done) => <NewPlan access={access} done={done} />} />}
         {access.plans.some(({ epochs }) => epochs > 0) && (
           <p class="muted">
-            This is epoch {epoch}. It ends when the owner begins the next. {role === "owner" && <button onClick={beginEpoch}>Begin epoch {epoch + 1}</button>}
+            This is period {epoch}. It ends when the owner begins the next. {role === "owner" && <button onClick={beginEpoch}>Begin period {epoch + 1}</button>}
           </p>
         )}
       </section>
@@ -180,7 +180,7 @@ function NewPlan({ access, done }: { access: Access; done: () => void }) {
           <input required pattern="[A-Za-z]{3}" title="Three letters, such as EUR" maxLength={3} value={currency} onInput={(e) => setCurrency(e.currentTarget.value)} />
         </label>
         <label>
-          {timed ? "Days" : "Epochs"}
+          {timed ? "Days" : "Periods"}
           <input type="number" required min={1} max={timed ? maxDays : maxEpochs} value={length} onInput={(e) => setLength(e.currentTarget.value)} />
         </label>
       </div>

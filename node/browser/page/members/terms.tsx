@@ -25,7 +25,7 @@ export const nameOfGrant = (grant: Grant): string => (hasPolicy(grant) ? grant.n
 
 /** Returns when a right ends, as in "until …", or "". */
 export function endOf({ until, epoch }: Grant): string {
-  const ends = [until > 0 && moment(until), epoch > 0 && `epoch ${epoch} begins`].filter(Boolean);
+  const ends = [until > 0 && moment(until), epoch > 0 && `period ${epoch} begins`].filter(Boolean);
   return ends.length > 0 ? `until ${ends.join(", or ")}` : "";
 }
 
@@ -43,7 +43,7 @@ function Under({ element }: { element: Uint8Array }) {
 }
 
 function ClauseText({ clause: { kinds, types, fields, under } }: { clause: Clause }) {
-  if (kinds && !types && !fields && !under) return <>Sign operations of the kinds {kinds.join(", ")} that change nothing visible</>;
+  if (kinds && !types && !fields && !under) return <>Write records of the kinds {kinds.join(", ")} that change nothing visible</>;
   return (
     <>
       Change {fields && `${fields.join(", ")} of `}
@@ -131,7 +131,7 @@ export function useTerms(access: Access, labels: { role: string; duration: strin
         <select value={duration} onChange={(e) => setDuration(e.currentTarget.value)}>
           <option value="">No end</option>
           {timed && durations.map(({ label, ms }) => <option key={label} value={ms}>{label}</option>)}
-          {timed ? <option value="date">Until a date</option> : <option value="epoch">Until the next epoch</option>}
+          {timed ? <option value="date">Until a date</option> : <option value="epoch">Until the next period</option>}
         </select>
       </label>
       {duration === "date" && (

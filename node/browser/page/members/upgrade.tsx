@@ -83,7 +83,7 @@ function Offer({ onAsked }: { onAsked: () => void }) {
       onAsked();
       const done = role === "owner" ? !(await client.write("upgrade_space", {})).body.unknown : await client.upgrader.askServer();
       if (done) return; // the offer goes once this node has the upgrade
-      report("upgrade the space", "not all of its beacons answered; every server must run and be up to date");
+      report("upgrade the space", "not all of its servers answered; each must run and be up to date");
     } catch (error) {
       if (error instanceof Denial && error.code === "no-change") return;
       report("upgrade the space", error);

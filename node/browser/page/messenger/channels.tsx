@@ -1,9 +1,10 @@
 // Chat's channels as rooms change them. A private room's channel has a neutral name, since a channel's name is never private.
+import { useMemo } from "preact/hooks";
 import type { Client } from "../../src/client.ts";
 import { hex } from "../bytes.ts";
 import { Icon } from "../icons.tsx";
-import { readView } from "../read.ts";
-import { useView } from "../state.ts";
+import { readView, useStable } from "../read.ts";
+import { useReply, useView } from "../state.ts";
 import type { Channel } from "../views.ts";
 import { maxListed, type Overview, type Room } from "./views.ts";
 
@@ -39,6 +40,16 @@ export async function readChannels(client: Client): Promise<ListedChannel[]> {
   const [inbox, overview] = await Promise.all([readView(client, "view_inbox", fields), readView(client, "view_rooms", fields)]);
   return inbox && overview ? withRooms(inbox.channels, overview) : [];
 }
+
+/** Returns the titles of the rooms that the user sees, by the ids of the rooms and of their channels. */
+export function useRoomTitles(client: Client): ReadonlyMap<string, string> {
+  const rooms = useReply(client, "view_rooms", { limit: maxListed })?.rooms ?? [];
+  const titles = useStable(rooms.flatMap(({ room, channel, title }) => [room, channel ?? room].map((id) => [hex(id), title] as const)));
+  return useMemo(() => new Map(titles), [titles]);
+}
+
+/** Returns what a sentence calls a channel. */
+export const channelLabel = ({ name, room }: ListedChannel): string => (room ? name : `#${name}`);
 
 /** What stands before a channel's name: a lock if only its room's members can read it. */
 export function ChannelMark({ channel: { room } }: { channel: ListedChannel }) {

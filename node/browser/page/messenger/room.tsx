@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import { AgentButton } from "../agents/run.tsx";
 import { Calls, StartCall } from "../call/panel.tsx";
+import { BackToList } from "../layout.tsx";
 import { routeTo, useSpace, useView } from "../state.ts";
 import { Empty } from "../widgets.tsx";
 import { Conversation } from "./conversation.tsx";
@@ -27,6 +28,7 @@ export function RoomPane({ room }: { room: Room }) {
   return (
     <>
       <div class="pane-header room-header">
+        <BackToList />
         <h2>{room.title || "Untitled"}</h2>
         <small class="chip" title={roomKinds[room.kind].about}>
           {roomKinds[room.kind].label}

@@ -67,5 +67,5 @@ export const maxListed = 1000;
 export const roomKinds: Record<RoomKind, { label: string; about: string }> = {
   private: { label: "Private", about: "Only its members see it and can read it. Its manager adds them." },
   team: { label: "Team", about: "Everyone sees that it exists, and only its members can read it. Any of them adds others." },
-  guild: { label: "Guild", about: "Everyone in this space can read it and join it." },
+  guild: { label: "Open", about: "Everyone in this space can read it and join it." },
 };

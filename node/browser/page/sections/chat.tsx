@@ -4,9 +4,10 @@ import "../chat/chat.css";
 import { useStandings } from "../chat/channel-settings.tsx";
 import { type Aside, Conversation } from "../chat/conversation.tsx";
 import { Locate } from "../elements.tsx";
+import { oneColumn, Split } from "../layout.tsx";
 import { ChannelMark, type ListedChannel, useChannels } from "../messenger/channels.tsx";
 import { routeTo, useSpace, useWrite } from "../state.ts";
-import { Badge, Creator, Empty, Split } from "../widgets.tsx";
+import { Badge, Creator, Empty } from "../widgets.tsx";
 
 /** The element is a channel, or a thread or a message, which then opens in its channel. */
 export function Chat({ element }: { element: string }) {
@@ -19,7 +20,8 @@ export function Chat({ element }: { element: string }) {
   const current = channels.filter(({ channel }) => !standingOf(channel).archived);
   const archived = channels.filter(({ channel }) => standingOf(channel).archived);
   const [showsArchived, setShowsArchived] = useState(false);
-  const open = element ? channels.find(({ channel }) => hex(channel) === element) : (current.at(0) ?? channels.at(0));
+  const byDefault = oneColumn.use() ? undefined : (current.at(0) ?? channels.at(0));
+  const open = element ? channels.find(({ channel }) => hex(channel) === element) : byDefault;
   useEffect(() => {
     // Another user's new channel must not replace the one that opened by itself.
     if (open && !element) location.replace(routeTo("chat", open.channel));
@@ -49,7 +51,7 @@ export function Chat({ element }: { element: string }) {
     </>
   );
   return (
-    <Split title="Chat" list="Channels" links={links} creator={<Creator label="New channel" create={create} />}>
+    <Split title="Chat" list="Channels" chosen={element !== ""} links={links} creator={<Creator label="New channel" create={create} />}>
       {open && <Conversation key={hex(open.channel)} channel={open} channels={channels} aside={aside} setAside={setAside} />}
       {listed && !open && element && <Locate element={element} />}
       {listed && !open && !element && (

@@ -2,15 +2,17 @@ import { useEffect } from "preact/hooks";
 import { firstElement, hex } from "../bytes.ts";
 import { OpenDocument } from "../editor/document.tsx";
 import { Icon } from "../icons.tsx";
+import { oneColumn, Split } from "../layout.tsx";
 import { routeTo, useSpace, useView, useWrite } from "../state.ts";
-import { Creator, Empty, Split } from "../widgets.tsx";
+import { Creator, Empty } from "../widgets.tsx";
 
 export function Documents({ element }: { element: string }) {
   const { canWrite } = useSpace();
   const write = useWrite();
   const view = useView("view_documents", { limit: 1000 });
   const documents = view?.documents.toReversed() ?? [];
-  const open = element ? documents.find((card) => hex(card.document) === element) : documents.at(0);
+  const byDefault = oneColumn.use() ? undefined : documents.at(0);
+  const open = element ? documents.find((card) => hex(card.document) === element) : byDefault;
   useEffect(() => {
     // Another user's new document must not replace the one that opened by itself.
     if (open && !element) location.replace(routeTo("documents", open.document));
@@ -28,7 +30,7 @@ export function Documents({ element }: { element: string }) {
     </a>
   ));
   return (
-    <Split title="Documents" list="Documents" links={links} creator={<Creator label="New document" create={create} />}>
+    <Split title="Documents" list="Documents" chosen={element !== ""} links={links} creator={<Creator label="New document" create={create} />}>
       {open && <OpenDocument key={hex(open.document)} card={open} />}
       {view && !open && (
         <Empty icon="documents" title={documents.length > 0 ? "Choose a document" : "No documents yet"}>

@@ -3,11 +3,14 @@ import { firstElement, hex } from "../bytes.ts";
 import { GoalPane } from "../goals/pane.tsx";
 import { type Plan, useWholePlan } from "../goals/plan.ts";
 import { Icon } from "../icons.tsx";
+import { Split } from "../layout.tsx";
 import { isElementID, reach, useLoaded } from "../read.ts";
 import { routeTo, useSpace, useWrite } from "../state.ts";
-import { Creator, Split } from "../widgets.tsx";
+import { Creator } from "../widgets.tsx";
 
-/** The element is a goal, or a task or a milestone, whose details then open in its goal. */
+const allTasks = "#/goals/all";
+
+/** The element is "all", a goal, or a task or a milestone, whose details then open in its goal. */
 export function Goals({ element }: { element: string }) {
   const write = useWrite();
   const plan = useWholePlan();
@@ -32,7 +35,7 @@ export function Goals({ element }: { element: string }) {
   };
   const close = () => setOpened(undefined);
   const links = [
-    <a key="all" href={routeTo("goals")} aria-current={open ? undefined : "page"} onClick={close}>
+    <a key="all" href={allTasks} aria-current={open ? undefined : "page"} onClick={close}>
       <Icon name="goals" />
       <span class="label">All tasks</span>
     </a>,
@@ -45,7 +48,7 @@ export function Goals({ element }: { element: string }) {
     )),
   ];
   return (
-    <Split title="Goals" list="Goals" links={links} creator={<Creator label="New goal" create={create} />}>
+    <Split title="Goals" list="Goals" chosen={element !== ""} links={links} creator={<Creator label="New goal" create={create} />}>
       {plan && <GoalPane key={open && hex(open.goal)} plan={plan} goal={open} opened={opened} setOpened={setOpened} />}
     </Split>
   );
@@ -57,9 +60,9 @@ function useHome(plan: Plan | undefined, element: string): string | undefined {
   const find = async () => {
     if (!plan || !isElementID(element)) return undefined;
     const card = plan.cards.get(element);
-    if (card) return routeTo("goals", card.goal?.element);
+    if (card) return card.goal ? routeTo("goals", card.goal.element) : allTasks;
     const shared = [...plan.events.map(({ event }) => event), ...plan.resources.map(({ resource }) => resource)];
-    if (shared.some((id) => hex(id) === element)) return routeTo("goals");
+    if (shared.some((id) => hex(id) === element)) return allTasks;
     const goal = await reach(client, element, "->part_of:2 Goal");
     return goal && routeTo("goals", goal);
   };

@@ -114,7 +114,7 @@ function Row({ invitation, checkpoints }: { invitation: Invitation; checkpoints:
       ) : (
         <span class="muted">
           {closed[status]}
-          {settles && (final ? " for good" : ", not yet final")}
+          {settles && (final ? " for good" : ", not yet confirmed")}
         </span>
       )}
     </li>

@@ -1,6 +1,7 @@
 import { useMemo } from "preact/hooks";
 import { firstElement, hex } from "../bytes.ts";
 import { Icon } from "../icons.tsx";
+import { Split } from "../layout.tsx";
 import { Catalog } from "../learn/catalog.tsx";
 import { CoursePane } from "../learn/course.tsx";
 import "../learn/learn.css";
@@ -8,20 +9,21 @@ import { LessonPane } from "../learn/lesson.tsx";
 import { type Course, lessonsOf, limit } from "../learn/views.ts";
 import { isElementID, reach, useLoaded } from "../read.ts";
 import { routeTo, useSpace, useView, useWrite } from "../state.ts";
-import { Creator, Empty, Split } from "../widgets.tsx";
+import { Creator, Empty } from "../widgets.tsx";
 
-/** The element is a course, or any part of one. */
+/** The element is "all", a course, or any part of one. */
 export function Learn({ element }: { element: string }) {
   const write = useWrite();
   const courses = useView("view_courses", { limit })?.courses;
   const home = useCourseOf(element, courses);
+  const showsAll = element === "" || element === "all";
   const create = async (title: string) => {
     const accepted = await write("create the course", "create_course", { title });
     if (accepted) location.hash = routeTo("learn", firstElement(accepted.body.op as Uint8Array));
     return accepted !== undefined;
   };
   const links = [
-    <a key="all" href={routeTo("learn")} aria-current={element ? undefined : "page"}>
+    <a key="all" href="#/learn/all" aria-current={showsAll ? "page" : undefined}>
       <Icon name="learn" />
       <span class="label">All courses</span>
     </a>,
@@ -34,10 +36,10 @@ export function Learn({ element }: { element: string }) {
     )),
   ];
   return (
-    <Split title="Learn" list="Courses" links={links} creator={<Creator label="New course" create={create} />}>
-      {courses && !element && <Catalog courses={courses} />}
+    <Split title="Learn" list="Courses" chosen={element !== ""} links={links} creator={<Creator label="New course" create={create} />}>
+      {courses && showsAll && <Catalog courses={courses} />}
       {courses && home && <OpenCourse key={hex(home)} id={home} element={element} courses={courses} />}
-      {element && home === null && <Gone />}
+      {!showsAll && home === null && <Gone />}
     </Split>
   );
 }

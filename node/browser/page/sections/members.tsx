@@ -40,6 +40,7 @@ export function Members({ element }: { element: string }) {
 
 function People() {
   const { client, members, memberCount, canWrite, isAdmin, isDevice, hasSuccession, isMe, nameOf, role } = useSpace();
+  const [showsKeys, setShowsKeys] = useState(false);
   return (
     <>
       <Undone client={client} nameOf={nameOf} />
@@ -48,14 +49,20 @@ function People() {
       <div class="heading">
         <h2>{role === "guest" ? "Guests see only themselves" : count(memberCount, "member")}</h2>
         {memberCount > members.length && <span class="muted">The first {members.length} are shown</span>}
+        <button onClick={() => setShowsKeys(!showsKeys)}>{showsKeys ? "Hide keys" : "Show keys"}</button>
       </div>
       <ul class="rows" aria-label="Members">
         {members.map((member) => (
-          <Row key={hex(member.user)} member={member} />
+          <Row key={hex(member.user)} member={member} showsKey={showsKeys} />
         ))}
       </ul>
       {isAdmin && <Invitations />}
-      {isAdmin && <AddByKey />}
+      {isAdmin && (
+        <details>
+          <summary>Bring back a former member</summary>
+          <AddByKey />
+        </details>
+      )}
       {client.quota > 0 && <Quota />}
       {hasSuccession && !isDevice && <Leaving />}
     </>
@@ -85,7 +92,7 @@ function Profile({ name }: { name: string }) {
   );
 }
 
-function Row({ member }: { member: Member }) {
+function Row({ member, showsKey }: { member: Member; showsKey: boolean }) {
   const { user, role, about, manageable } = member;
   const { client, nameOf, isMe, hasSuccession, role: ownRole } = useSpace();
   const levels = hasSuccession && ownRole === "owner" ? [...grantable, "owner"] : grantable;
@@ -135,9 +142,8 @@ function Row({ member }: { member: Member }) {
       <Avatar user={user} />
       <div>
         <strong>{name}</strong> {isMe(user) && <span class="chip">You</span>}
-        <p class="muted">
-          <code title={hex(user)}>{hex(user.subarray(0, 8))}</code> {about}
-        </p>
+        {about && <p class="muted">{about}</p>}
+        {showsKey && <code class="key">{hex(user)}</code>}
         {limits.length > 0 && (
           <p>
             <a href="#/members/access">{limits.join("; ")}</a>
@@ -194,7 +200,7 @@ function AddByKey() {
     >
       <label>
         Key of a removed member
-        <input value={key} required pattern="[0-9a-fA-F]{64}" placeholder="64 hexadecimal digits" onInput={(e) => setKey(e.currentTarget.value.trim())} />
+        <input value={key} required pattern="[0-9a-fA-F]{64}" placeholder="Their page shows it" onInput={(e) => setKey(e.currentTarget.value.trim())} />
       </label>
       <button>Add again</button>
     </form>

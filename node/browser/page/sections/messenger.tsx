@@ -1,13 +1,14 @@
 import { useEffect } from "preact/hooks";
 import { hex } from "../bytes.ts";
 import { Icon, type IconName } from "../icons.tsx";
+import { oneColumn, Split } from "../layout.tsx";
 import { Devices } from "../messenger/devices.tsx";
 import { NewRoom } from "../messenger/new-room.tsx";
 import { RoomPane } from "../messenger/room.tsx";
 import { Search } from "../messenger/search.tsx";
 import { maxListed } from "../messenger/views.ts";
 import { routeTo, useSpace, useView } from "../state.ts";
-import { Badge, Empty, Split } from "../widgets.tsx";
+import { Badge, Empty } from "../widgets.tsx";
 import "../messenger/messenger.css";
 
 /** The pages beside the rooms, each with its place in the address. */
@@ -22,7 +23,8 @@ export function Messenger({ element }: { element: string }) {
   const overview = useView("view_rooms", { limit: maxListed });
   const inbox = useView("view_inbox", { limit: maxListed });
   const rooms = overview?.rooms ?? [];
-  const open = element ? rooms.find(({ room }) => hex(room) === element) : rooms.at(0);
+  const byDefault = oneColumn.use() ? undefined : rooms.at(0);
+  const open = element ? rooms.find(({ room }) => hex(room) === element) : byDefault;
   useEffect(() => {
     // Another user's new room must not replace the one that opened by itself.
     if (open && !element) location.replace(routeTo("messenger", open.room));
@@ -60,7 +62,7 @@ export function Messenger({ element }: { element: string }) {
     );
   };
   return (
-    <Split title="Messenger" list="Rooms" links={links} creator={toolLinks}>
+    <Split title="Messenger" list="Rooms" chosen={element !== ""} links={links} creator={toolLinks}>
       {pane()}
     </Split>
   );

@@ -13,12 +13,15 @@ import { Sheet } from "../widgets.tsx";
 export function Settings() {
   const { client } = useSpace();
   return (
-    <Sheet title="Settings" about="These apply to this browser profile only.">
+    <Sheet title="Settings" about="These apply to this browser only.">
       <section class="panel">
-        <h2>Your key</h2>
-        <p class="muted">Others know you by this public key. Its secret half is only in this browser, and in the recovery files that you save.</p>
-        <code class="key">{hex(client.identity)}</code>
+        <h2>Your account</h2>
+        <p class="muted">You have no password. Your account is a secret key, which is only in this browser and in the recovery files that you save.</p>
         <Recovery client={client} />
+        <details>
+          <summary>Show my public key</summary>
+          <code class="key">{hex(client.identity)}</code>
+        </details>
       </section>
       <section class="panel">
         <h2>Devices</h2>

@@ -25,19 +25,19 @@ export function Recordings({ client }: { client: Client }) {
     });
   };
   const remove = () => {
-    if (confirm("Delete all recordings of this profile?")) client.deleteRecordings().then(() => setLives([]), fail);
+    if (confirm("Delete all recordings in this browser?")) client.deleteRecordings().then(() => setLives([]), fail);
   };
   return (
     <div class="recordings">
       <p class="muted">
-        A recording has every input of the node from its start until its tab closes. <code>lgos-sim replay</code> repeats it exactly.
+        A recording helps a developer find a fault. It has all that a tab receives until it closes, and <code>lgos-sim replay</code> repeats it exactly.
       </p>
       <p class="notice" id="recording-warning">
-        A recording holds your secret keys and the plaintext of the space. Whoever gets one can read everything and act as you.
+        A recording holds your secret keys and the content of the space, unencrypted. Whoever gets one can read everything and act as you.
       </p>
       <label class="check">
         <input type="checkbox" checked={wanted} aria-describedby="recording-warning" onChange={(e) => choose(e.currentTarget.checked)} />
-        Record this profile's tabs
+        Record this browser's tabs
       </label>
       {wanted !== active && (
         <p>

@@ -1,3 +1,5 @@
+import { onPhone } from "../../layout.tsx";
+import { IconButton } from "../../widgets.tsx";
 import { openPanel, type PanelName } from "../workspace.ts";
 import { Assistant, useHints } from "./assistant.tsx";
 import { Branches } from "./branches.tsx";
@@ -36,15 +38,21 @@ export function PanelBar({ counts }: { counts: Partial<Record<PanelName, number>
 
 export function Panel() {
   const name = openPanel.use();
+  const phone = onPhone.use();
   if (!name) return null;
   const Content = panels[name];
-  const closeOnEscape = (event: KeyboardEvent) => {
-    if (event.key !== "Escape") return;
+  const close = () => {
     openPanel.update(() => undefined);
-    document.getElementById(`open-${name}`)?.focus();
+    document.querySelector<HTMLElement>(phone ? ".document-header .more > button" : `#open-${name}`)?.focus();
   };
   return (
-    <aside key={name} id="document-panel" class="document-panel" aria-label={name} tabIndex={-1} onKeyDown={closeOnEscape}>
+    <aside key={name} id="document-panel" class="document-panel" aria-label={name} tabIndex={-1} onKeyDown={(event) => event.key === "Escape" && close()}>
+      {phone && (
+        <div class="panel-title">
+          <h2>{name}</h2>
+          <IconButton icon="close" label="Close the panel" onClick={close} />
+        </div>
+      )}
       <Content />
     </aside>
   );

@@ -117,9 +117,10 @@ type channelView struct {
 	watch    *graph.Watch
 	requests []uint64
 	items    map[op.Element]*item // the live messages and threads of the channel
-	messages []*item              // sorted by item.compare, as are threads
-	threads  []*item
-	shown    []byte // the last rendering
+	messages pages
+	threads  []*item // sorted by item.compare
+	outer    content // the messages in no live thread
+	shown    []byte  // the last rendering
 }
 
 // item is a message or a thread.
@@ -131,7 +132,7 @@ type item struct {
 	thread   op.Element // of an encoded message; zero if none
 	isThread bool
 	bytes    cbor.RawMessage // the message, or the thread's title; nil until it is shown
-	content  []*item         // a thread's messages; valid only during render
+	content  *content        // of a thread
 }
 
 func (it *item) compare(o *item) int {
@@ -171,10 +172,7 @@ func (cv *channelView) apply(changed []op.Element) bool {
 func (cv *channelView) refresh(e op.Element) bool {
 	old := cv.items[e]
 	if old != nil {
-		list := cv.list(old)
-		at, _ := slices.BinarySearchFunc(*list, old, (*item).compare)
-		*list = slices.Delete(*list, at, at+1)
-		delete(cv.items, e)
+		cv.remove(old)
 	}
 	v, ok := cv.graph.Get(e)
 	if !ok || !isItem(&v) || !cv.contains(e) {
@@ -190,20 +188,25 @@ func isItem(v *graph.View) bool { return !v.Deleted && (v.Type == Message || v.T
 // add inserts the item of an element that has none.
 func (cv *channelView) add(v *graph.View) {
 	it := &item{clock: v.Created.Clock, created: v.Created, id: v.ID, isThread: v.Type == Thread}
+	cv.items[v.ID] = it
 	if !it.isThread {
 		it.time = cv.graph.Time(v.Created)
+		cv.messages.insert(it)
+		return
 	}
-	cv.items[v.ID] = it
-	list := cv.list(it)
-	at, _ := slices.BinarySearchFunc(*list, it, (*item).compare)
-	*list = slices.Insert(*list, at, it)
+	it.content = new(content)
+	at, _ := slices.BinarySearchFunc(cv.threads, it, (*item).compare)
+	cv.threads = slices.Insert(cv.threads, at, it)
 }
 
-func (cv *channelView) list(it *item) *[]*item {
-	if it.isThread {
-		return &cv.threads
+func (cv *channelView) remove(it *item) {
+	delete(cv.items, it.id)
+	if !it.isThread {
+		cv.messages.remove(it)
+		return
 	}
-	return &cv.messages
+	at, _ := slices.BinarySearchFunc(cv.threads, it, (*item).compare)
+	cv.threads = slices.Delete(cv.threads, at, at+1)
 }
 
 // contains reports whether an element is in the channel.
@@ -225,24 +228,18 @@ func (cv *channelView) render() []byte {
 		cv.shown = codec.Encode(map[string]any{"channel": cv.channel[:], "deleted": true, "name": nil, "threads": []any{}, "messages": []any{}})
 		return cv.shown
 	}
-	messages := cv.messages
-	if cv.last > 0 && len(messages) > cv.last {
-		messages = messages[len(messages)-cv.last:]
+	partial, whole := []*item(nil), cv.messages
+	if cv.last > 0 {
+		partial, whole = cv.messages.latest(cv.last)
+	}
+	cv.collect(partial)
+	for _, p := range whole {
+		cv.collectPage(p)
 	}
 	name := cv.register(cv.channel, propName)
-	size := framingBytes + len(name)
-	rest := make([]*item, 0, len(messages))
+	size := framingBytes + len(name) + cv.outer.size
 	for _, t := range cv.threads {
-		size += framingBytes + len(cv.encoded(t))
-		t.content = t.content[:0]
-	}
-	for _, it := range messages {
-		size += len(cv.encoded(it))
-		if t := cv.items[it.thread]; t != nil && t.isThread {
-			t.content = append(t.content, it)
-		} else {
-			rest = append(rest, it)
-		}
+		size += framingBytes + len(cv.encoded(t)) + t.content.size
 	}
 	b := make([]byte, 0, size)
 	b = append(appendText(crdt.AppendHead(b, crdt.MajorMap, 4), "name"), name...)
@@ -251,18 +248,10 @@ func (cv *channelView) render() []byte {
 	for _, t := range cv.threads {
 		b = append(appendText(crdt.AppendHead(b, crdt.MajorMap, 3), "title"), t.bytes...)
 		b = append(crdt.AppendHead(appendText(b, "thread"), crdt.MajorBytes, uint64(len(t.id))), t.id[:]...)
-		b = appendItems(appendText(b, "messages"), t.content)
+		b = t.content.moveTo(appendText(b, "messages"))
 	}
-	cv.shown = appendItems(appendText(b, "messages"), rest)
+	cv.shown = cv.outer.moveTo(appendText(b, "messages"))
 	return cv.shown
-}
-
-func appendItems(b []byte, items []*item) []byte {
-	b = crdt.AppendHead(b, crdt.MajorArray, uint64(len(items)))
-	for _, it := range items {
-		b = append(b, it.bytes...)
-	}
-	return b
 }
 
 func appendText(b []byte, s string) []byte {

@@ -43,19 +43,26 @@ type remains struct {
 	plain   graph.Log
 	outlook func(op.PayloadID) rights.PayloadState
 
-	gone        map[op.Element]bool       // deleted vertices and their parts
-	goneSources map[op.Source]bool        // the same, as agents cite them; nil until they are needed
-	listedRuns  map[op.Source][]listedRun // by document; likewise
-	examines    func(doc op.Element) bool
-	documents   map[op.Element]DeletedText
+	goneVertices
+	runs      *listedRuns
+	examines  func(doc op.Element) bool
+	documents map[op.Element]DeletedText
 }
 
 // readRemains reads a space. It decides on the text of only those live documents that examines accepts.
 func readRemains(h Host, log *journal.Log, examines func(doc op.Element) bool) *remains {
+	r := newRemains(h, log, examines)
+	r.goneVertices, r.runs = newGoneVertices(), new(listedRuns)
+	r.goneVertices.update(r.bin, r.graph.DeletedVertices())
+	return r
+}
+
+// newRemains is readRemains for a caller that keeps the gone vertices and the listed runs.
+func newRemains(h Host, log *journal.Log, examines func(doc op.Element) bool) *remains {
 	b, _ := binOf(kit.Read(h, log))
 	return &remains{
 		bin: b, host: h, plain: h.Plaintext(log), outlook: b.Roster().Erasures().Outlook(),
-		gone: b.withParts(b.graph.DeletedVertices()), examines: examines, documents: map[op.Element]DeletedText{},
+		examines: examines, documents: map[op.Element]DeletedText{},
 	}
 }
 
@@ -84,8 +91,13 @@ func subjectOf(o *op.Operation, p *op.Payload) op.Element {
 
 // payloads yields those that are not erased, nor about to be.
 func (r *remains) payloads() iter.Seq[payload] {
+	return r.payloadsOf(kit.Each(r.log.Entries, func(e *journal.Entry) uint32 { return e.Index }))
+}
+
+// payloadsOf is payloads for some entries.
+func (r *remains) payloadsOf(entries []uint32) iter.Seq[payload] {
 	return func(yield func(payload) bool) {
-		for n := range uint32(r.log.Count()) {
+		for _, n := range entries {
 			o := r.plain.Op(n)
 			for i := range o.Payloads {
 				p, id := &o.Payloads[i], op.PayloadOf(o.ID, i)
@@ -170,13 +182,7 @@ func (r *remains) verdictOnRun(p payload) verdict {
 // outlivesSource reports whether an agent derived a payload from something that is gone. The graph retracts an agent's output
 // only if a source itself is deleted. It also goes with a source's container, and a hint goes with a document's deleted text.
 func (r *remains) outlivesSource(p payload) bool {
-	if r.goneSources == nil {
-		r.goneSources = map[op.Source]bool{}
-		for _, e := range sortedElements(r.gone) {
-			r.goneSources[op.SourceOf(e)] = true
-		}
-	}
-	isGone := func(s op.Source) bool { return r.goneSources[s] }
+	isGone := func(s op.Source) bool { return r.goneSources[s] > 0 }
 	return slices.ContainsFunc(op.SourcesOf(p.op), isGone) || r.hasReadRun(p, rights.Scheduled)
 }
 
@@ -186,16 +192,20 @@ type listedRun struct {
 	list op.ID
 }
 
+// listedRuns has those of a log's first entries.
+type listedRuns struct {
+	read       int
+	byDocument map[op.Source][]listedRun
+}
+
 // hasReadRun reports whether the agent behind a hint may have read a run of a document that has since reached a state.
 func (r *remains) hasReadRun(hint payload, state rights.PayloadState) bool {
 	if v, _ := r.graph.Get(hint.subject); v.Type != kit.Hint {
 		return false
 	}
-	if r.listedRuns == nil {
-		r.readListedRuns()
-	}
+	r.readListedRuns()
 	for _, source := range op.SourcesOf(hint.op) {
-		for _, run := range slices.Backward(r.listedRuns[source]) {
+		for _, run := range slices.Backward(r.runs.byDocument[source]) {
 			if r.outlook(run.id) >= state && !r.InPastOf(run.list, hint.op.ID) && r.InPastOf(run.id.Op(), hint.op.ID) {
 				return true
 			}
@@ -205,8 +215,12 @@ func (r *remains) hasReadRun(hint payload, state rights.PayloadState) bool {
 }
 
 func (r *remains) readListedRuns() {
-	r.listedRuns = map[op.Source][]listedRun{}
-	for _, e := range r.log.Entries {
+	if r.runs.byDocument == nil {
+		r.runs.byDocument = map[op.Source][]listedRun{}
+	}
+	fresh := r.log.Entries[r.runs.read:]
+	r.runs.read = r.log.Count()
+	for _, e := range fresh {
 		list, _ := op.ErasureOf(e.Op)
 		for _, id := range list.Payloads {
 			target, known := r.log.Number(id.Op())
@@ -216,13 +230,13 @@ func (r *remains) readListedRuns() {
 			o := r.plain.Op(target)
 			if id.Index() < len(o.Payloads) && o.Payloads[id.Index()].Hole == op.TextHole {
 				doc := op.SourceOf(subjectOf(o, &o.Payloads[id.Index()]))
-				r.listedRuns[doc] = append(r.listedRuns[doc], listedRun{id, e.Op.ID})
+				r.runs.byDocument[doc] = append(r.runs.byDocument[doc], listedRun{id, e.Op.ID})
 			}
 		}
 	}
 }
 
-func sortedElements(set map[op.Element]bool) []op.Element {
+func sortedElements[V any](set map[op.Element]V) []op.Element {
 	return slices.SortedFunc(maps.Keys(set), op.Element.Compare)
 }
 

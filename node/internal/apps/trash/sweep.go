@@ -3,6 +3,8 @@ package trash
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
@@ -11,24 +13,57 @@ import (
 // Sweeper keeps the lists of one space in line with what its user sees. It schedules the erasure of deleted text where the user
 // may, and cancels that of text which is in use. The zero value has examined nothing.
 type Sweeper struct {
-	settled uint32 // the entries before it were final at a sweep that found nothing to do
 	history history
+
+	premises  premises
+	tip       *finality.Point // the latest checkpoint at the last sweep
+	revisions graph.Revisions
+	agenda    agenda
+	gone      goneVertices
+	runs      listedRuns
+}
+
+// premises is what any verdict may depend on. It seldom changes, and then a sweep examines the whole log.
+type premises struct {
+	user     op.Key
+	role     op.Role
+	charter  *op.Charter
+	erased   int
+	conflict bool
+}
+
+// read returns the remains of a space, and the entries whose payloads may need a list.
+func (w *Sweeper) read(h Host, log *journal.Log) (*remains, []uint32) {
+	r := newRemains(h, log, w.agenda.examines)
+	now := r.Roster().Checkpoints().Now()
+	current := premises{user: r.Me, role: r.Role, charter: log.Charter(), erased: r.Roster().Erasures().Count(), conflict: now.Conflict}
+	revised, isRebuilt := w.revisions.Take(r.graph)
+	if isRebuilt || current != w.premises || !now.Latest.Extends(w.tip) {
+		w.agenda, w.gone, w.runs = newAgenda(), newGoneVertices(), listedRuns{}
+	}
+	w.premises, w.tip = current, now.Latest
+	r.goneVertices, r.runs = w.gone, &w.runs
+	return r, w.agenda.take(r, revised)
 }
 
 // Sweep returns the operations that are due. It repeats those that are still pending.
 func (w *Sweeper) Sweep(h Host, log *journal.Log) []op.Draft {
-	touched := touchedSince(h, log, w.settled)
-	r := readRemains(h, log, func(doc op.Element) bool { return touched[doc] })
+	r, entries := w.read(h, log)
 	w.history.follow(log, r.plain)
 	sight := sight{r, &w.history}
 	var keep, schedule, now []op.PayloadID
 	var unread []payload
-	for p := range r.payloads() {
+	busy := map[op.Element]bool{}
+	for p := range r.payloadsOf(entries) {
 		h.Effects().Cost += op.CostLookup
 		if p.state == rights.Unlisted && r.Role < op.Admin && !r.isOwn(p) {
 			continue
 		}
-		switch v := r.verdictOn(p); {
+		v := r.verdictOn(p)
+		if r.isOpen(p, v) {
+			w.agenda.add(p.entry)
+		}
+		switch {
 		case v == unused && r.isOwn(p) && r.followsErased(p):
 			now = append(now, p.id)
 		case v == unused && p.state == rights.Unlisted && sight.maySchedule(p),
@@ -38,42 +73,30 @@ func (w *Sweeper) Sweep(h Host, log *journal.Log) []op.Draft {
 			keep = append(keep, p.id)
 		case v == unreadable && p.state == rights.Scheduled:
 			unread = append(unread, p)
+		default:
+			continue
 		}
+		w.agenda.add(p.entry) // the list may never be saved
+		busy[p.subject] = true
 	}
 	keep = append(keep, sight.restoredUnread(unread)...)
 	drafts := slices.Concat(op.KeepPayloads.Drafts(keep), op.EraseNow.Drafts(now), op.ScheduleErasure.Drafts(schedule))
-	drafts = append(drafts, sight.withdrawSecondCopies()...)
-	if len(drafts) == 0 {
-		w.settled = uint32(log.Count())
-		for e := range r.Roster().Checkpoints().Open() {
-			w.settled = e.Index
-			break
-		}
+	for _, d := range sight.withdrawSecondCopies() {
+		drafts = append(drafts, d)
+		busy[d.Mutations[0].Element] = true
 	}
+	w.agenda.settleDocuments(r, busy)
 	return drafts
 }
 
-// touchedSince returns the elements that the entries from one on write, lead to, or list a payload of.
-func touchedSince(h Host, log *journal.Log, first uint32) map[op.Element]bool {
-	touched, plain := map[op.Element]bool{}, h.Plaintext(log)
-	add := func(o *op.Operation) {
-		for i := range o.Mutations {
-			switch m := &o.Mutations[i]; m.Code {
-			case op.CreateRelation:
-				touched[m.To] = true
-			case op.Text, op.SetAdd, op.SetRemove:
-				touched[m.Element] = true
-			}
-		}
+// isOpen reports whether a payload may come to need a list although nothing happens to its vertex: its state differs from its
+// verdict, or a checkpoint has yet to settle that it has no effect.
+func (r *remains) isOpen(p payload, v verdict) bool {
+	switch {
+	case v == unused || v == invalidated:
+		return p.state == rights.Unlisted
+	case v == inUse && p.state == rights.Scheduled:
+		return true
 	}
-	for n := first; int(n) < log.Count(); n++ {
-		add(plain.Op(n))
-		list, _ := op.ErasureOf(plain.Op(n))
-		for _, id := range list.Payloads {
-			if target, known := log.Number(id.Op()); known {
-				add(plain.Op(target))
-			}
-		}
-	}
-	return touched
+	return !r.isFinal(p.entry) && r.host.LacksEffect(r.log, p.entry)
 }

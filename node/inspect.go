@@ -18,6 +18,10 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
+// InspectScrubbing is a query for a driver whose store keeps replaced data. After the layout, its answer has one byte: 1 while
+// the node is removing erased text from its records, and 0 once those commits are done.
+const InspectScrubbing = "scrubbing"
+
 // Inspect answers a query from a checker or a tool, or returns nil if the query is invalid or names nothing that the node
 // has. It changes nothing that a peer or a client could observe.
 func (n *Node) Inspect(query string) []byte {
@@ -60,6 +64,11 @@ func (n *Node) Inspect(query string) []byte {
 		return append(answer, user[:]...)
 	case step.InspectShelf, step.InspectParts:
 		return n.inspectRemoteCache(answer, name == step.InspectParts)
+	case InspectScrubbing:
+		if n.journal.Scrubbing() {
+			return append(answer, 1)
+		}
+		return append(answer, 0)
 	case step.InspectQueues:
 		return n.inspectQueues(answer)
 	}

@@ -24,16 +24,20 @@ type disk struct {
 	busy         bool
 	finished     int  // how much work has left the queue
 	full         bool // the last commit found no space
+	scrubbing    bool // after the last step, the process was removing erased text
+	hasVotes     bool // the store has a record under votesPrefix, or is about to
 }
 
-// diskWork is either a commit or a read.
+// diskWork is a commit, a read or a wipe.
 type diskWork struct {
 	commit  *step.Commit
 	read    *step.Read
+	wipe    bool
 	aborted bool
 }
 
 func (n *Node) commit(c *step.Commit) {
+	n.hasVotes = n.hasVotes || slices.ContainsFunc(c.Put, isVotes)
 	own := &step.Commit{ID: c.ID, Strict: c.Strict, Put: slices.Clone(c.Put), Delete: slices.Clone(c.Delete)}
 	n.queue = append(n.queue, diskWork{commit: own})
 	n.startDiskWork()
@@ -67,9 +71,13 @@ func (n *Node) startDiskWork() {
 	n.workers.Go(func() {
 		var page *step.Loaded
 		var err error
-		if work.read != nil {
+		switch {
+		case work.wipe:
+			n.store.unwiped.Store(true)
+			n.store.wipe()
+		case work.read != nil:
 			page, err = n.store.read(work.read)
-		} else if !work.aborted {
+		case !work.aborted:
 			err = n.store.commit(work.commit)
 		}
 		n.post(func() { n.finishDiskWork(page, err) })
@@ -84,6 +92,7 @@ func (n *Node) finishDiskWork(page *step.Loaded, err error) {
 	n.queue, n.busy = n.queue[1:], false
 	n.finished++
 	switch {
+	case work.wipe:
 	case work.read != nil && err != nil:
 		n.stop(err)
 		return

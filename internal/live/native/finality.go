@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"maps"
+	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -16,12 +17,25 @@ type Finality struct {
 	Height      uint64 `cbor:"height"`
 	Pending     int    `cbor:"pending"` // the node's own writes that no checkpoint covers
 	Stalled     bool   `cbor:"stalled"`
+	Conflict    bool   `cbor:"conflict"`
+	Quorum      int    `cbor:"quorum"`
 }
 
 // Finality returns the state of the space's checkpoints, as far as the node knows.
 func (n *Node) Finality(ctx context.Context) (f Finality, err error) {
 	err = n.Read(ctx, "view_finality", nil, &f)
 	return f, err
+}
+
+// votesPrefix begins the record of a beacon's last votes.
+const votesPrefix = intactPrefix + "votes/"
+
+func isVotes(r step.Record) bool { return strings.HasPrefix(r.Key, votesPrefix) }
+
+// LostVotes reports whether the node is a beacon without a record of its votes. It then abstains from checkpoints.
+func (n *Node) LostVotes() (lost bool) {
+	n.call(func() { lost = n.options.Setup.Beacon && !n.hasVotes })
+	return lost
 }
 
 // Errors of WriteFinal.

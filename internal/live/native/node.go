@@ -138,6 +138,12 @@ func (n *Node) boot() {
 		n.stop(err)
 		return
 	}
+	votes, err := n.store.read(&step.Read{Prefix: votesPrefix})
+	if err != nil {
+		n.stop(err)
+		return
+	}
+	n.hasVotes = len(votes.Records) > 0
 	boot := &step.Boot{Life: n.store.life, Disk: first.Records, More: first.More}
 	rand.Read(boot.Entropy[:])
 	n.booted, n.opening = time.Now(), boot.More
@@ -253,6 +259,7 @@ func (n *Node) step(in step.Input) {
 			n.note(e)
 		}
 	}
+	n.followScrub()
 }
 
 func (n *Node) setTimer(id step.TimerID, after time.Duration) {

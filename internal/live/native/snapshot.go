@@ -71,6 +71,9 @@ func (n *Node) serveSnapshots() error {
 				return
 			}
 			n.sendSnapshot(conn)
+			if n.store.unwiped.Load() {
+				n.post(n.queueWipe)
+			}
 		}
 	})
 	return nil

@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"runtime/debug"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -37,7 +38,7 @@ type store struct {
 	life uint32
 
 	file    *os.File     // that of db
-	unwiped bool         // free pages may hold text that was removed; see wipe
+	unwiped atomic.Bool  // free pages may hold text that was erased; see wipe
 	copying sync.RWMutex // read-locked while a backup is made
 }
 
@@ -62,7 +63,8 @@ func openStore(path string) (*store, error) {
 	}
 	if err == nil {
 		_ = keyfile.InheritOwner(path) // this process can use the store either way
-		s.file, s.unwiped = file, true // the last process may have ended before it wiped
+		s.file = file
+		s.unwiped.Store(true) // the last process may have ended before it wiped
 		s.wipe()
 		return s, nil
 	}
@@ -192,7 +194,9 @@ func (s *store) commit(c *step.Commit) error {
 	}
 	apply := func(tx *bolt.Tx) error {
 		b := tx.Bucket([]byte(recordBucket))
-		s.unwiped = s.unwiped || removesText(b, c)
+		if erases(b, c) {
+			s.unwiped.Store(true)
+		}
 		for _, key := range c.Delete {
 			if err := b.Delete([]byte(keyPrefix + key)); err != nil {
 				return err

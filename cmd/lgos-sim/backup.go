@@ -47,7 +47,13 @@ written since from the tabs and the other beacons. Never run it beside the beaco
 			if err != nil {
 				return err
 			}
-			newPrinter(cmd.OutOrStdout()).row("wrote   ", fmt.Sprintf("%s in %s", strings.Join(restored, ", "), data))
+			p := newPrinter(cmd.OutOrStdout())
+			p.row("wrote   ", fmt.Sprintf("%s in %s", strings.Join(restored, ", "), data))
+			warning, cure := live.StallAfterRestore(data)
+			if warning != "" {
+				p.row("stall   ", warning)
+				p.row("cure    ", cure)
+			}
 			return nil
 		},
 	}

@@ -24,6 +24,9 @@ type health struct {
 	Peers            int `json:"peers"`             // the tabs and other clients to which the node has a connection
 	Beacons          int `json:"beacons"`           // of the space
 	ReachableBeacons int `json:"reachable_beacons"` // with the server's own; no write is durable without a majority
+
+	// Stall changes neither Status nor the HTTP status: a supervisor that takes the server away would prevent the cure.
+	Stall *stall `json:"stall,omitempty"`
 }
 
 func (s *Server) health(w http.ResponseWriter, r *http.Request) {
@@ -46,6 +49,10 @@ func (s *Server) checkHealth(ctx context.Context) (h health, working bool) {
 	if err != nil {
 		return health{Status: "unresponsive"}, false
 	}
+	finality, err := s.node.Finality(ctx)
+	if err != nil {
+		return health{Status: "unresponsive"}, false
+	}
 	beacons := s.space.beacons()
 	h = health{Status: "ok", Beacons: len(beacons)}
 	if s.nodeIsBeacon {
@@ -58,6 +65,7 @@ func (s *Server) checkHealth(ctx context.Context) (h health, working bool) {
 			h.ReachableBeacons++
 		}
 	}
+	h.Stall = diagnoseStall(finality, h, s.node.LostVotes(), s.Sealed)
 	if status.DiskFull {
 		h.Status = "disk-full"
 	}

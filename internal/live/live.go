@@ -243,6 +243,7 @@ func (s *Server) startNode(space *space, own *setup.Setup, store, firstServer st
 	}
 	s.space, s.node, s.nodeIsBeacon = space, n, own.Beacon
 	close(s.ready)
+	go s.watchStalls()
 	return nil
 }
 

@@ -121,6 +121,7 @@ func (s *Server) serve(w *web, issuer secret, otherServers []string) {
 	c.Pages, c.AnyPage = slices.Concat(c.Pages, otherServers), s.Sealed
 	s.routes = server.New(c)
 	s.routes.Handle("GET "+healthPath, http.HandlerFunc(s.health))
+	s.routes.Share(stallPath, s.serveStall)
 	h := s.routes.HTTP()
 	h.ErrorLog = log.New(logWriter(s.options.log), "", 0)
 	for _, l := range w.listeners {

@@ -102,6 +102,12 @@ func New(c Config) *Server {
 // Handle adds a route, as http.ServeMux does.
 func (s *Server) Handle(pattern string, h http.Handler) { s.mux.Handle(pattern, h) }
 
+// Share adds a route for GET that the space's pages on other origins may read too. Call it before serving.
+func (s *Server) Share(path string, h http.HandlerFunc) {
+	s.shared[path] = true
+	s.mux.Handle("GET "+path, h)
+}
+
 // HTTP returns an HTTP server with limits on slow and large requests.
 func (s *Server) HTTP() *http.Server {
 	return &http.Server{Handler: s, ReadTimeout: s.config.Limits.Timeout, IdleTimeout: time.Minute, MaxHeaderBytes: maxHeaderBytes}

@@ -1,0 +1,113 @@
+//go:build !wasm
+
+package live
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"path/filepath"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/internal/live/native"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
+
+const (
+	stallPath = "/stall"
+	stallPoll = 5 * time.Second
+
+	stallEffects = "nothing becomes final, and invitations and erasures wait"
+)
+
+// stall says why a space gets no checkpoints.
+type stall struct {
+	Cause string `json:"cause"` // for programs
+	Why   string `json:"why"`
+	Cure  string `json:"cure"`
+}
+
+// forceAdvice says how to force a checkpoint.
+func forceAdvice(sealed bool) string {
+	if sealed {
+		return `have everyone open the space, and then an owner press "Resume confirming" at the top of the page`
+	}
+	return "have everyone open the space, and start `lgos-sim live` once with --force-checkpoint"
+}
+
+// diagnoseStall returns nil unless checkpoints have stalled. If every quorum needs a beacon that has lost its votes, that is
+// certain before any work has waited.
+func diagnoseStall(f native.Finality, h health, lostVotes, sealed bool) *stall {
+	force := forceAdvice(sealed)
+	switch {
+	case !f.Checkpoints:
+		return nil
+	case f.Conflict:
+		return &stall{"conflict", "the beacons have certified two histories", force}
+	case lostVotes && f.Quorum == h.Beacons:
+		return &stall{"lost-votes", "this beacon was restored or wiped, and has forgotten its votes", force}
+	case !f.Stalled:
+		return nil
+	case h.ReachableBeacons < f.Quorum:
+		why := fmt.Sprintf("this server reaches %d of %d beacons, and a quorum is %d", h.ReachableBeacons, h.Beacons, f.Quorum)
+		return &stall{"beacons-down", why, "start the beacons that are down"}
+	}
+	return &stall{"too-few-votes", "too few beacons vote", "check that all run and have disk space; if most were restored or wiped, " + force}
+}
+
+// serveStall tells a page whether checkpoints have stalled. A newcomer has no node to ask, and a member's knows it only once work
+// has waited. Unlike the rest of the health, the space's pages on other origins may read this.
+func (s *Server) serveStall(w http.ResponseWriter, r *http.Request) {
+	ctx, cancel := context.WithTimeout(r.Context(), healthTimeout)
+	defer cancel()
+	h, _ := s.checkHealth(ctx)
+	w.Header().Set("Content-Type", "application/json")
+	w.Header().Set("Cache-Control", "no-store")
+	json.NewEncoder(w).Encode(struct { // it fails only if the client has gone
+		Stalled bool `json:"stalled"`
+	}{h.Stall != nil})
+}
+
+// watchStalls logs each stall and its end, until the node stops.
+func (s *Server) watchStalls() {
+	logged := ""
+	for {
+		select {
+		case <-s.node.Done():
+			return
+		case <-time.After(stallPoll):
+		}
+		h, working := s.checkHealth(context.Background())
+		switch {
+		case h.Stall != nil && h.Stall.Cause != logged:
+			logged = h.Stall.Cause
+			s.options.log(fmt.Sprintf("checkpoints have stalled, so %s: %s. To resume them, %s", stallEffects, h.Stall.Why, h.Stall.Cure))
+		case h.Stall == nil && logged != "" && working:
+			logged = ""
+			s.options.log("checkpoints have resumed")
+		}
+	}
+}
+
+// StallAfterRestore describes the stall that awaits a restored data folder, and its cure. Both are empty if it has no beacon.
+func StallAfterRestore(data string) (warning, cure string) {
+	k, err := readBeaconKeys(data)
+	if err != nil || !exists(filepath.Join(data, beaconStore)) {
+		return "", ""
+	}
+	space, err := newSpace(k.Genesis, nil, k.Servers)
+	if err != nil {
+		return "", ""
+	}
+	condition := ""
+	if space.Voters.IsZero() {
+		condition = " if the space was upgraded to have them"
+	}
+	othersAreQuorum := len(space.beacons()) > 2
+	if othersAreQuorum {
+		condition += " unless most beacons run and have kept their disks"
+	}
+	warning = fmt.Sprintf("a restored beacon has forgotten its votes, so checkpoints will stall%s: %s", condition, stallEffects)
+	return warning, forceAdvice(space.Secrecy != op.Plain)
+}

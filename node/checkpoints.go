@@ -176,6 +176,10 @@ func (h host) Finality(log *journal.Log) (index *finality.Index, stalled bool) {
 	return s.index, s.stallsAt != 0 && h.Now() >= s.stallsAt
 }
 
+func (h *readOnlyHost) LacksEffect(log *journal.Log, entry uint32) bool {
+	return h.n.isVoid(log, entry)
+}
+
 func (h *readOnlyHost) Finality(log *journal.Log) (*finality.Index, bool) {
 	return host{h.n}.Finality(log)
 }

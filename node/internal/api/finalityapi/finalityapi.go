@@ -12,6 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/replica"
+	"github.com/lifegraph-os/lgos-sim/node/rights"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -23,6 +24,8 @@ type ViewHost interface {
 	Finality(*journal.Log) (index *finality.Index, stalled bool)
 	// OlderPeers returns the connected peers of a space whose release does not know op.CharterV3, ascending.
 	OlderPeers(*journal.Log) []step.Addr
+	Roster(*journal.Log) rights.Roster
+	LacksEffect(log *journal.Log, entry uint32) bool
 }
 
 // Host is what the writes need.
@@ -60,6 +63,7 @@ type view struct {
 	Pending     int         `cbor:"pending"` // the user's operations that no checkpoint covers
 	Stalled     bool        `cbor:"stalled"`
 	Conflict    bool        `cbor:"conflict"` // two checkpoints follow the one at Height
+	Removal     *removal    `cbor:"removal,omitempty"`
 }
 
 // viewFinality shows how far a space's history is final.
@@ -81,6 +85,7 @@ func viewFinality(h ViewHost, r module.Request) error {
 	v.Quorum = latest.Voters.Quorum
 	v.Stalled = stalled
 	v.Conflict = index.Now().Conflict
+	v.Removal = removalOf(h, r.Log, index)
 	for _, m := range latest.Voters.Members {
 		v.Voters = append(v.Voters, m.Addr)
 	}

@@ -3,7 +3,7 @@
 # Runtime and playwright-core (with npm, into third_party/, which git ignores), and the embedding model (from Hugging Face, into
 # the user's cache folder). It is quick when all are installed.
 #   scripts/setup.sh         if something cannot be installed, prints the command that would and exits 3
-#   scripts/setup.sh --all   also Firefox ESR, iproute2, OpenSSL and espeak-ng, for the slow tests of a real space and of speech
+#   scripts/setup.sh --all   also Firefox ESR, iproute2, OpenSSL, unzip and espeak-ng, for the slow tests of a real space and of speech
 #   scripts/setup.sh --soft  Vulkan and ONNX Runtime only; reports what is missing and continues, so runs fall back to the CPU
 #   scripts/setup.sh --onnx  ONNX Runtime only; exits 3 if it cannot be installed
 #   GPU=off, BROWSER=off     skips the GPU or the browser dependencies, and says so
@@ -152,6 +152,7 @@ if [ ! "$soft" ]; then
     setup_browser
     there+=("Chromium and playwright-core $playwright")
     [ -z "$all" ] || setup_second_browser
+    [ -z "$all" ] || command -v unzip >/dev/null || apt_install unzip unzip "unzip, for the test of exports"
   fi
 fi
 [ "$soft" ] || [ "$lacking" ] || [ ${#there[@]} = 0 ] || { printf -v list '%s, ' "${there[@]}"; echo "setup: found ${list%, }"; }

@@ -13,7 +13,7 @@ export async function readFileLimits(client: Client): Promise<FileLimits> {
 }
 
 /** Under the type that its author claims, a file could run as a page of this origin. */
-export function saveAs(name: string, ...parts: (Uint8Array | string)[]): void {
+export function saveAs(name: string, ...parts: (Uint8Array | Blob | string)[]): void {
   const link = document.createElement("a");
   link.href = URL.createObjectURL(new Blob(parts as BlobPart[], { type: "application/octet-stream" }));
   link.download = name;

@@ -1,4 +1,4 @@
-// axe-core finds nothing serious on any screen, wide or narrow, light or dark, and none scrolls sideways.
+// axe-core finds nothing serious on any screen, wide or narrow, light or dark, and none scrolls sideways or uses jargon.
 import assert from 'node:assert/strict';
 import {setTimeout as sleep} from 'node:timers/promises';
 import {startLive, test} from './harness.mjs';
@@ -16,6 +16,12 @@ function violations() {
     .flatMap(({id, nodes}) => nodes.map(({html, any}) => `${id}: ${html.slice(0, 110)} ${any[0]?.message.slice(0, 130) ?? ''}`)));
 }
 
+/** Returns the protocol's terms and the keys that the screen shows, also in tooltips and labels. */
+function jargon() {
+  const labels = [...document.querySelectorAll('[title], [aria-label]')].map(({title, ariaLabel}) => `${title} ${ariaLabel}`);
+  return [document.body.innerText, ...labels].join(' ').match(/\b((peer|beacon|checkpoint|node|epoch|replica)s?|durable|quorum|[0-9a-f]{16,})\b/gi) ?? [];
+}
+
 async function check(user, name) {
   const {page} = user;
   for (const [size, colorScheme] of [[wide, 'light'], [narrow, 'dark']]) {
@@ -25,6 +31,7 @@ async function check(user, name) {
     await sleep(200);
     await user.look(`screen-${name}-${size.width}`);
     const found = await page.evaluate(violations);
+    for (const word of await page.evaluate(jargon)) found.push(`it says "${word}"`);
     if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)) found.push(`${name} scrolls sideways`);
     for (const finding of found) findings.set(finding, findings.get(finding) ?? `${name} at ${size.width} px`);
   }
@@ -81,7 +88,12 @@ await test(async () => {
   await ann.role('textbox', 'Reply').pressSequentially('@');
   await check(ann, 'mention');
   await screen('document', `documents/${plan}`, 'The café opens', 'Outline', 'Comments', 'Suggestions', 'Branches', 'Versions', 'Assistant', 'Export');
+  await page.setViewportSize(narrow);
+  await ann.press('Format');
+  await ann.press('Document menu');
+  await check(ann, 'document-menu');
   await screen('goal', `goals/${goal}`, 'Paint the café', 'Timeline', 'Dependencies', 'Dashboard');
+  await screen('goals', 'goals', 'All tasks');
   await screen('task', `goals/${task}`, 'Priority');
   await screen('course', `learn/${course}`, 'Water', 'Learners', 'Edit');
   await screen('lesson-editor', `learn/${lesson}`, 'Lesson title', 'Read');

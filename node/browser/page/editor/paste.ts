@@ -112,13 +112,13 @@ function lossesIn(root: HTMLElement): string[] {
   return Object.entries(losses).flatMap(([what, lost]) => (lost ? what : []));
 }
 
-/** DOMParser's documents run no script and load nothing. */
+/** DOMParser's documents run no script and load nothing. A copy from this editor has nothing to convert, and stays as it is. */
 function prepare(html: string): string {
-  if (html.includes("data-pm-slice") && !html.includes("data-checked")) return html; // from an editor like this one
   const beginsInTable = /^\s*(<meta[^>]*>\s*)*<t(r|d|h|head|body)\b/i.test(html);
   const { body, documentElement } = new DOMParser().parseFromString(beginsInTable ? `<table>${html}</table>` : html, "text/html");
   const losses = lossesIn(body);
   if (losses.length > 0) tell(`The paste could not keep ${new Intl.ListFormat("en").format(losses)}.`);
+  for (const meta of documentElement.querySelectorAll("meta")) meta.remove(); // ProseMirror seeks copied cells in the first element
   const before = body.outerHTML;
   for (const rendering of body.querySelectorAll(".katex-mathml + .katex-html")) rendering.remove(); // it repeats the MathML
   for (const math of body.querySelectorAll("math")) math.replaceWith(lineOf(math));

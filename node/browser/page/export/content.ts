@@ -1,6 +1,6 @@
 // The input of the exports: documents as the node shows them, and builders that put other things into the same form.
 import type { JSONContent } from "@tiptap/core";
-import { isSafeLink } from "../links.ts";
+import { isSafeLink, splitLinks } from "../links.ts";
 
 export type Content = JSONContent;
 
@@ -43,6 +43,16 @@ export function hrefOf({ type, attrs }: Mark): string | undefined {
   return type === "file" || (type === "link" && isSafeLink(href)) ? href : undefined;
 }
 
+/** Returns a block's content without empty texts, and with a link for each address outside links and code. */
+export function contentOf({ content = [] }: Content): Content[] {
+  const split = (node: Content): Content[] => {
+    const { text, marks = [] } = node;
+    if (!text || marks.some((mark) => mark.type === "code" || hrefOf(mark))) return [node];
+    return splitLinks(text).map(({ text, link }) => ({ type: "text", text, marks: link ? [...marks, { type: "link", attrs: { href: text } }] : marks }));
+  };
+  return content.flatMap<Content>(split).filter(({ text }) => text !== "");
+}
+
 export const altOf = ({ attrs }: Content): string => String(attrs?.alt || attrs?.title || "");
 
 /** What stands for an image whose content is not at hand. */
@@ -52,5 +62,11 @@ export const imagesIn = (nodes: Content[] = []): Content[] => nodes.flatMap<Cont
 
 export const textOf = ({ type, text, content = [] }: Content): string => (type === "hardBreak" ? "\n" : (text ?? content.map(textOf).join("")));
 
-/** Returns a number among a block's attributes, or 1. */
+/** Returns a level or a span among a block's attributes, or 1. */
 export const numberOf = ({ attrs }: Content, name: string): number => Math.trunc(Number(attrs?.[name] ?? 1)) || 1;
+
+/** Returns a list's first number, which may be 0 or less. */
+export const startOf = ({ attrs }: Content): number => (Number.isInteger(attrs?.start) ? Number(attrs?.start) : 1);
+
+/** Returns HTML's `type` of a list that counts in letters or Roman numerals. */
+export const letteringOf = ({ attrs }: Content): string | undefined => ["a", "A", "i", "I"].find((type) => type === attrs?.type);

@@ -1,9 +1,9 @@
 // Writes HTML that needs nothing else. It builds elements in an inert document, so users' text stays text.
-import { altOf, type Content, hrefOf, type Images, missingImage, numberOf, textOf } from "./content.ts";
+import { altOf, type Content, contentOf, hrefOf, type Images, letteringOf, missingImage, numberOf, startOf, textOf } from "./content.ts";
 
 const tags = new Map(
   Object.entries({
-    paragraph: "p", blockquote: "blockquote", bulletList: "ul", orderedList: "ol", listItem: "li", horizontalRule: "hr", hardBreak: "br",
+    paragraph: "p", blockquote: "blockquote", bulletList: "ul", listItem: "li", horizontalRule: "hr", hardBreak: "br",
     table: "table", tableRow: "tr", tableCell: "td", tableHeader: "th",
     bold: "strong", italic: "em", strike: "s", underline: "u", code: "code",
   }),
@@ -35,7 +35,7 @@ class Builder {
   }
 
   build(node: Content): Node | string {
-    const children = () => (node.content ?? []).map((child) => this.build(child));
+    const children = () => contentOf(node).map((child) => this.build(child));
     const unlessOne = (name: string) => (numberOf(node, name) === 1 ? undefined : numberOf(node, name));
     switch (node.type) {
       case "text":
@@ -44,12 +44,14 @@ class Builder {
         return this.element(`h${Math.min(Math.max(numberOf(node, "level"), 1), 6)}`, {}, ...children());
       case "codeBlock":
         return this.element("pre", {}, this.element("code", {}, textOf(node)));
+      case "orderedList":
+        return this.element("ol", { start: startOf(node) === 1 ? undefined : startOf(node), type: letteringOf(node) }, ...children());
       case "image": {
         const src = this.images.get(String(node.attrs?.src));
         return this.element("p", {}, src ? this.element("img", { src, alt: altOf(node) }) : missingImage(node));
       }
       default: {
-        const attributes = { start: unlessOne("start"), colspan: unlessOne("colspan"), rowspan: unlessOne("rowspan") };
+        const attributes = { colspan: unlessOne("colspan"), rowspan: unlessOne("rowspan") };
         return this.element(tags.get(node.type ?? "") ?? "div", attributes, ...children());
       }
     }

@@ -60,7 +60,7 @@ async function saveSpace(space: Space, show: (part: string) => void): Promise<vo
   const { missing } = archive;
   if (missing.length > 0) index.push(heading(2, "Missing from this archive"), ...list(missing.map((line) => paragraph(line))));
   archive.addPage("index", title, index);
-  saveAs(`${fileName(title)} ${day}.zip`, ...archive.finish());
+  saveAs(`${fileName(title)} ${day}.zip`, archive.finish());
   if (missing.length > 0) tell(`The archive lacks ${count(missing.length, "item")}. Its index.html names them.`);
 }
 

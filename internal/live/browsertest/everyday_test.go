@@ -1,6 +1,7 @@
 package browsertest
 
 import (
+	"os/exec"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
@@ -20,8 +21,24 @@ func TestMishaps(t *testing.T) {
 	}
 }
 
-// TestScreens runs axe-core on each screen, at 1,100 and 390 px.
+// TestScreens runs axe-core and looks for jargon on each screen, at 1,100 and 390 px.
 func TestScreens(t *testing.T) {
 	slow.Skip(t)
 	run(t, "screens.mjs")
+}
+
+// TestComfort uses each section on a phone, and checks rooms' titles, the count of new replies and keys on request.
+func TestComfort(t *testing.T) {
+	slow.Skip(t)
+	run(t, "comfort.mjs")
+}
+
+// TestFormats reads an export with unzip, as a stream and with a Markdown renderer, and pastes from other editors.
+func TestFormats(t *testing.T) {
+	slow.Skip(t)
+	prepare(t)
+	if _, err := exec.LookPath("unzip"); err != nil {
+		t.Fatal("unzip is missing: run scripts/setup.sh --all")
+	}
+	run(t, "formats.mjs")
 }

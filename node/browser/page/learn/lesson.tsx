@@ -32,7 +32,7 @@ export function LessonPane({ syllabus, lesson, courses }: { syllabus: Syllabus; 
   return (
     <>
       <div class="pane-header learn-header">
-        <a class="icon-button" href={routeTo("learn", course)} aria-label={`Back to ${title}`} title={`Back to ${title}`}>
+        <a class="icon-button back to-course" href={routeTo("learn", course)} aria-label={`Back to ${title}`} title={`Back to ${title}`}>
           <Icon name="left" />
         </a>
         <h2 ref={heading} tabIndex={-1}>

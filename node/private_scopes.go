@@ -62,6 +62,10 @@ func (n *Node) scopeOfWrite(l *journal.Log, d *op.Draft, request uint64) (op.Sco
 	if err != nil {
 		return scope, err
 	}
+	addsToChat := d.Kind == op.SendMessage || d.Kind == op.CreateThread
+	if addsToChat && !scope.IsZero() && kit.Read(n.asHost(), l).IsDeletedRoom(scope) {
+		return scope, step.DenyAppRule.Errorf("the channel's room is deleted; its creator or an admin can restore it")
+	}
 	err = n.confineAgent(l, d, request, &scope)
 	if err != nil {
 		return scope, err

@@ -128,8 +128,8 @@ func (o *ProjectionOracle) checkView(at time.Duration, r *model.Request, s *Scen
 	}
 	got.Walk(func(part Values) {
 		if e := part.Element("element"); part.Has("element") && part.Has("state") {
-			if o.shared.links.Check(); part.Text("state") != s.State(e) {
-				o.shared.links.Fail(Blame(o.shared.links, where, missed).Want("%s", s.State(e)).Got("%s", part.Text("state")),
+			if o.shared.links.Check(); part.Text("state") != s.ShownState(e) {
+				o.shared.links.Fail(Blame(o.shared.links, where, missed).Want("%s", s.ShownState(e)).Got("%s", part.Text("state")),
 					"host %d showed element %.6x in the wrong state in %s for request %d", r.Host, e, r.Kind, r.ID)
 			}
 		}
@@ -172,7 +172,7 @@ func (o *ProjectionOracle) CheckWrite(r *model.Request, s *Scene, signed *model.
 			o.Requests.Skip(skip)
 			return
 		}
-		result.Limits = s.Limits
+		result.Limits, result.Release = s.Limits, s.Release
 		o.Requests.Check()
 		if why := w.Effect(s, result, f, signed); why != "" {
 			o.Requests.Fail(where.Ops(signed.ID), "host %d signed operation %s for request %d (%s), but %s", r.Host, signed, r.ID, r.Kind, why)

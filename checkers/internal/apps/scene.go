@@ -244,7 +244,7 @@ func AppOf(vertexType string) string {
 	return app
 }
 
-// State returns what a view must say of a vertex: live, deleted or missing.
+// State returns whether a vertex is live, deleted or missing.
 func (s *Scene) State(e ID) string {
 	if s.Is(e) {
 		return "live"
@@ -257,12 +257,20 @@ func (s *Scene) State(e ID) string {
 
 // Summary returns the description of an element of any application.
 func (s *Scene) Summary(e ID) Object {
-	kind := s.Type(e)
-	var title []rune
-	if kind != "" {
-		title = []rune(cmp.Or(s.Text(e, "title"), s.Text(e, "name"), s.Text(e, "text")))
+	state, kind, title := s.ShownState(e), "", ""
+	if state == "live" {
+		kind, title = s.Type(e), s.Title(e)
 	}
-	return Object{"element": e, "state": s.State(e), "type": kind, "app": AppOf(kind), "title": string(title[:min(len(title), s.Limit(truth.TitleLength))])}
+	return Object{"element": e, "state": state, "type": kind, "app": AppOf(kind), "title": title}
+}
+
+// Title returns the beginning of a live vertex's title, name or text, or "".
+func (s *Scene) Title(e ID) string {
+	if !s.Is(e) {
+		return ""
+	}
+	title := []rune(cmp.Or(s.Text(e, "title"), s.Text(e, "name"), s.Text(e, "text")))
+	return string(title[:min(len(title), s.Limit(truth.TitleLength))])
 }
 
 // Links returns the links from an element and those to it.

@@ -44,6 +44,7 @@ type text struct {
 	due           time.Duration  // by when the beacons must have erased it
 	excuse        *report.Excuse // why they may not have
 	isMissedByV04 bool           // see truth.MissesErasures
+	goesWithRoom  bool           // see truth.KeepsDeletedRooms
 }
 
 // deletion is a request that deletes a token, at one of its places.
@@ -251,6 +252,7 @@ func (a *audit) deletionsOf(token *prose.Token, t *text) (all []deletion, isRest
 	for _, d := range a.ledger.DeletionsOf(token) {
 		user := d.User
 		isOwn := user == d.Place.Creator() && (d.Depth == 0 || user == token.User)
+		isOfRoom := d.Depth == len(token.Places)
 		doubt := a.doubtOfWrite(d.Write)
 		switch {
 		case d.Restored:
@@ -258,9 +260,10 @@ func (a *audit) deletionsOf(token *prose.Token, t *text) (all []deletion, isRest
 			continue
 		case !isOwn && !a.ledger.MayBeAdmin(user):
 			doubt = a.props.excuses.swept
-		case !isOwn && !a.ledger.IsAlwaysAdmin(user):
+		case !isOwn && !a.ledger.IsAlwaysAdmin(user), isOfRoom && a.void[d.Place.Op()]:
 			doubt = a.props.excuses.invalidated
 		}
+		t.goesWithRoom = t.goesWithRoom || isOfRoom
 		all = append(all, deletion{d.Write, d.Place, doubt})
 	}
 	if slices.ContainsFunc(all, func(d deletion) bool { return d.doubt == nil }) {

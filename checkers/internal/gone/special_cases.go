@@ -97,8 +97,12 @@ func (a *audit) keptUnreadAt(o *model.Operation) (at time.Duration, isStubborn b
 
 // knownDefect returns the defect of a released build that explains why a text is still there, or nil.
 func (a *audit) knownDefect(t *text) *truth.KnownGap {
-	if !t.isMissedByV04 {
-		return nil
+	ground := a.history.Truth
+	switch {
+	case t.goesWithRoom:
+		return ground.GapAmong(ground.HostsOf(a.space.ID), a.end.View, truth.KeepsDeletedRooms)
+	case t.isMissedByV04:
+		return ground.GapAmong(ground.HostsOf(a.space.ID), a.end.View, truth.MissesErasures)
 	}
-	return a.history.Truth.GapAmong(a.history.Truth.HostsOf(a.space.ID), a.end.View, truth.MissesErasures)
+	return nil
 }

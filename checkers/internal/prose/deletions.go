@@ -16,13 +16,13 @@ import (
 type Deletion struct {
 	*Write
 	Place    Place
-	Depth    int  // the index of that in Places
+	Depth    int  // the index of that in Places; their number for the room of a message
 	Restored bool // somebody asked to restore the place afterwards
 }
 
 // DeletionsOf returns the deletions of a token's element and of its containers.
 func (l *Ledger) DeletionsOf(t *Token) (all []Deletion) {
-	for depth, p := range t.Places {
+	for depth, p := range l.holdersOf(t) {
 		changes := l.changes[groupOf(p.Element)]
 		standsForOthers := depth == 0 && (t.Kind.Body || t.creates != nil && t.creates != t.Kind)
 		if !standsForOthers {

@@ -43,7 +43,7 @@ func (l *Ledger) FateOf(t *Token, isSaved func(*Write) bool) (f Fate) {
 	default:
 		l.applyChanges(t, &f)
 	}
-	for depth, p := range t.Places {
+	for depth, p := range l.holdersOf(t) {
 		standing, undone := l.removalsOf(p, isSaved)
 		f.Undone = append(f.Undone, undone...)
 		for _, r := range standing {
@@ -66,7 +66,7 @@ func (l *Ledger) FateOf(t *Token, isSaved func(*Write) bool) (f Fate) {
 // erasureOf returns a request that may have had a token erased while one of its places was deleted, or nil. Its own user can
 // ask for that, and an edit goes with the text that it changes. An erased successor hides the token too.
 func (l *Ledger) erasureOf(t *Token, f *Fate) *Write {
-	for depth, p := range t.Places {
+	for depth, p := range l.holdersOf(t) {
 		for _, c := range l.changes[groupOf(p.Element)] {
 			isMeanwhile := func(x UndoneRemoval) bool { return !c.precedes(x.Removal) && !x.Restoration.precedes(c.Write) }
 			isOwn := func(w *Write) bool { return l.UserOf(c.Identity) == l.UserOf(w.Identity) }

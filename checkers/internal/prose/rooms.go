@@ -103,3 +103,21 @@ func (l *Ledger) mayHaveInherited(user decode.Key, t *Token) bool {
 	room, _ := l.RoomOf(t)
 	return t.Kind.Name == "room" && l.MayHaveLostCreator(&room) && len(room.Additions(user)) > 0
 }
+
+// holdersOf returns the places whose removal takes a token along. In a space with a trash, those end with the room for which its
+// message or thread was encrypted. Only the operation says which that is, since a node may not have known of the channel's room.
+func (l *Ledger) holdersOf(t *Token) []Place {
+	last := len(t.Places) - 1
+	if last == 0 || t.Places[last].Kind.Name != "channel" {
+		return t.Places
+	}
+	o := l.history.Ops[t.Places[last-1].Op()]
+	if o == nil || !o.Private() || !l.history.SpaceByID[t.Space].HasTrash() {
+		return t.Places
+	}
+	room := l.placeOf(l.kinds["room"], o.Sealed.Epoch.Scope)
+	if room.Creation != nil && room.Creation.element("channel") != t.Places[last].Element {
+		return t.Places
+	}
+	return append(slices.Clip(t.Places), room)
+}

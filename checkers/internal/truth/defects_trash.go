@@ -14,6 +14,9 @@ const (
 	RestoresIntoTrash  Gap = "restores-into-trash"
 	MissesErasures     Gap = "misses-erasures"
 	DropsTrashedFiles  Gap = "drops-trashed-files"
+	KeepsDeletedRooms  Gap = "keeps-deleted-rooms"
+	ShowsDeletedParts  Gap = "shows-deleted-parts"
+	RestoresModerated  Gap = "restores-moderated"
 )
 
 func trashDefects() []KnownGap {
@@ -48,6 +51,22 @@ func trashDefects() []KnownGap {
 			What:       "does not replicate deleted files, and without checkpoints drops them after five minutes",
 			Properties: []string{"convergence/file-retained"},
 			Instead:    "A beacon keeps those that it has.",
+		},
+		{
+			Gap: KeepsDeletedRooms, Build: released.V04, FixedIn: fixedIn,
+			What:       "shows, accepts and keeps messages of a deleted room",
+			Properties: []string{"gone/not-shown", "gone/not-stored", "gone/not-sent"},
+			Instead:    "They stay encrypted.",
+		},
+		{
+			Gap: ShowsDeletedParts, Build: released.V04, FixedIn: fixedIn,
+			What:    "summarizes parts of deleted elements",
+			Instead: "They count as live.",
+		},
+		{
+			Gap: RestoresModerated, Build: released.V04, FixedIn: fixedIn,
+			What:    "lets members undo an admin's deletion",
+			Instead: "Its trash has fewer fields.",
 		},
 	}
 }

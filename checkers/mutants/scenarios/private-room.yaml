@@ -19,9 +19,11 @@ steps:
   - {by: bob, do: send_message, with: {channel: $pay, text: "second canary:yxcnebencxyfslkparorapklsfyxcneb"}}
   - {by: ann, do: add_room_member, with: {room: $room, user: $eve}}
   - {by: bob, do: save_room_search, with: {phrase: "canary:fflxpnrbrnpxlfflxpnrbrnpxlfflxpn", ranking: lexical, hits: [$first]}}
-  - {by: ann, do: delete_room, with: {room: $room}}
   - {by: bob, do: send_message, with: {channel: $pay, text: "third canary:mnuhazepgdgpezahunmrctqtcrmnuhaz"}}
+  - {by: ann, do: delete_room, with: {room: $room}}
+  - {by: ann, do: send_message, with: {channel: $pay, text: "fourth canary:qwbdkzrvhtmcjxlgpnsaeyoufiqwbdkz"}, reply: any}
   - {by: cat, do: send_message, with: {channel: $pay, text: let me in}, reply: any}
+  - {by: ann, do: restore_element, with: {element: $room}}
   - {by: dan, do: view_channel, with: {channel: $pay}}
   - {by: cat, do: view_inbox}
   - {by: cat, do: view_hub}

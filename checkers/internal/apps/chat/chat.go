@@ -61,7 +61,7 @@ func App() apps.App {
 					Required: apps.Fields{"channel": apps.ElementID, "title": apps.TextOf(1, maxName)},
 					Strict:   true,
 				},
-				Precondition: liveAnd(notArchived),
+				Precondition: liveAnd(isOpen),
 				Writes: apps.Mutations(
 					apps.Mutation{model.CreateNode, "Thread"},
 					apps.Mutation{model.SetRegister, 0, "title", apps.Field("title")},

@@ -19,11 +19,15 @@ type post struct {
 }
 
 // scanOf is the key of a scan among a graph's cached views.
-type scanOf struct{ user decode.Key }
+type scanOf struct {
+	user    decode.Key
+	release string
+}
 
 // scan returns all messages, in the order in which views list them. The result must not be modified.
 func scan(s *apps.Scene) []post {
-	if all, cached := s.Graph.Rendered[scanOf{s.User}].([]post); cached {
+	key := scanOf{s.User, s.Release.Name}
+	if all, cached := s.Graph.Rendered[key].([]post); cached {
 		return all
 	}
 	var all []post
@@ -44,12 +48,15 @@ func scan(s *apps.Scene) []post {
 			all = append(all, p)
 		}
 	}
-	s.Graph.Rendered[scanOf{s.User}] = all
+	s.Graph.Rendered[key] = all
 	return all
 }
 
-// filedUnder returns the target of an element's oldest relation of a type, or zero.
+// filedUnder returns the target of an element's oldest relation of a type, or zero if it has none or has gone with its room.
 func filedUnder(s *apps.Scene, e apps.ID, relation string) (target apps.ID) {
+	if _, isGone := s.DeletedRoomOf(e); isGone {
+		return target
+	}
 	for _, r := range slices.Backward(s.Graph.Outgoing(e, relation)) {
 		target = s.Graph.Target(r)
 	}

@@ -80,6 +80,35 @@ func mayChangeMessage(f *apps.Facts, r *model.Request, args *arguments, allowed 
 	return "", allowed && isAdmin == model.Yes
 }
 
+// isOpen requires a channel to take new messages and threads. That of a deleted room does not, in a space with a trash.
+func isOpen(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (string, bool) {
+	if !f.SpaceByID[r.Space].HasTrash() {
+		return notArchived(f, r, args, allowed)
+	}
+	for _, creation := range f.Incoming[views.Adjacency{Element: decode.ElementID(args.Channel), Kind: "talks_in"}] {
+		room := model.ElementOf(creation, 0)
+		for _, deletion := range f.DeletionsFor(r, room) {
+			if ignoresOwnDeletion(f, r, room, deletion) {
+				f.CitedOp = deletion.ID
+				return "the channel's room is deleted", false
+			}
+			allowed = false
+		}
+	}
+	return notArchived(f, r, args, allowed)
+}
+
+// ignoresOwnDeletion reports whether a host has signed a write for a room that it had surely deleted itself.
+func ignoresOwnDeletion(f *apps.Facts, r *model.Request, room apps.ID, deletion *model.Operation) bool {
+	switch o := r.Signed; {
+	case o == nil || !o.Private() || o.Sealed.Epoch.Scope != room:
+		return false
+	case f.SpaceByID[r.Space].MayBeBeforeUpgrade(o) || f.GapFor(r, truth.KeepsDeletedRooms) != nil:
+		return false
+	}
+	return f.OwnEarlierWrite(deletion, r) && f.HasEffect(deletion, r.Host, r.At) == model.Yes && !f.MayBeRestored(room, deletion, r)
+}
+
 // notArchived requires a channel to be out of the archive. The host certainly knew better if the channel's only archival so far is
 // in the causal past of what it signed.
 func notArchived(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (string, bool) {
@@ -104,7 +133,7 @@ func maySend(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (st
 	if why != "" {
 		return why, false
 	}
-	return notArchived(f, r, args, allowed)
+	return isOpen(f, r, args, allowed)
 }
 
 // threadInChannel requires a message in a thread to name the channel in which the thread was created, unless somebody

@@ -10,7 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// mayGoWithChannel reports whether an attachment may have been erased by a time, because its message's channel was deleted.
+// mayGoWithChannel reports whether an attachment may have been erased by a time, because its message's channel or room was deleted.
 func (e *ending) mayGoWithChannel(u *upload, by time.Duration) bool {
 	message := e.Ops[apps.CreatorOf(u.elements[len(u.elements)-1][:])]
 	if u.Kind != "add_attachment" || message == nil || !e.SpaceByID[u.Space].HasCheckpoints() {
@@ -18,6 +18,9 @@ func (e *ending) mayGoWithChannel(u *upload, by time.Duration) bool {
 	}
 	mayHaveErased := func(d *model.Operation) bool {
 		return !d.Honest || u.op.MayBeErasedEarly() || e.Truth.HasClockFaults() || d.At+e.SpaceByID[u.Space].Retention() <= by
+	}
+	if message.Private() && slices.ContainsFunc(e.facts.Deletions[message.Sealed.Epoch.Scope], mayHaveErased) {
+		return true
 	}
 	return slices.ContainsFunc(message.Changes(), func(c model.Change) bool {
 		return c.Name == "in_channel" && slices.ContainsFunc(e.facts.Deletions[c.To], mayHaveErased)

@@ -185,7 +185,7 @@ func (a *activity) page(events []*event, limit int) apps.Object {
 	}
 	one := func(*event) int { return 1 }
 	score := a.scorer(recent)
-	live := slices.DeleteFunc(slices.Clone(recent), func(e *event) bool { return !a.Is(e.subject.Element) })
+	live := slices.DeleteFunc(slices.Clone(recent), func(e *event) bool { return a.ShownState(e.subject.Element) != "live" })
 	return apps.Object{
 		"items": items, "more": len(events) > limit, "digests": digests, "pending": inPeriod(-1),
 		"by_project": a.groups(recent, "count", one, func(e *event) apps.Object { return apps.Object{"project": a.Summary(a.project(e))} }),

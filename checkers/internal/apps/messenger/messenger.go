@@ -130,7 +130,7 @@ func writes() map[string]apps.WriteSpec {
 			Denial: notManager,
 		},
 		"delete_room": {
-			About:    "Deletes a room, but not its channel. Its manager may, or an admin if it has none.",
+			About:    "Deletes a room, and under charter version 3 its encrypted messages. Its manager may, or an admin if it has none.",
 			Required: apps.Fields{"room": id}, Names: room, Denial: mayNotDelete,
 			Says: apps.Mutations(apps.Mutation{model.DeleteElement, apps.Field("room")}),
 		},

@@ -1,7 +1,6 @@
 package trash
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
@@ -9,29 +8,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/traits"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
-
-func typeOf(s *apps.Scene, e apps.ID) string { return cmp.Or(s.Type(e), s.DeletedType(e)) }
-
-// withWholes returns a live or deleted vertex, and then all of which the relations of its creation make it a part.
-func withWholes(s *apps.Scene, e apps.ID) []apps.ID {
-	all := []apps.ID{e}
-	for i := 0; i < len(all); i++ {
-		part := all[i]
-		for _, whole := range traits.Of(typeOf(s, part)).PartOf {
-			relations, farEnd := s.Graph.Outgoing(part, whole.Relation), s.Graph.Target
-			if whole.Relation == "completed_by" {
-				relations, farEnd = s.Graph.Incoming(part, whole.Relation), s.Graph.Source
-			}
-			for _, r := range relations {
-				isOriginal := apps.CreatorOf(r[:]) == apps.CreatorOf(part[:])
-				if outer := farEnd(r); isOriginal && typeOf(s, outer) == whole.Type && !slices.Contains(all, outer) {
-					all = append(all, outer)
-				}
-			}
-		}
-	}
-	return all
-}
 
 // isOver reports whether the checkpoints have reached a time, if there is one.
 func isOver(until *int64, chain model.Chain) bool {
@@ -63,11 +39,35 @@ func extendedByLateWork(s *apps.Scene, chain model.Chain, x item) *int64 {
 
 // writesIn reports whether an operation has a payload in a container or its parts. Hints are not among those.
 func writesIn(s *apps.Scene, o *model.Operation, container apps.ID) bool {
-	return slices.ContainsFunc(o.Holes, func(hole model.Hole) bool {
-		subject := model.ElementOf(o, 0)
-		if hole.Mutation >= 0 {
-			subject = o.Changes()[hole.Mutation].Element
+	return slices.ContainsFunc(o.Holes, func(hole model.Hole) bool { return slices.Contains(s.WithWholes(subjectOf(o, hole)), container) })
+}
+
+// subjectOf returns the vertex whose text a payload is.
+func subjectOf(o *model.Operation, hole model.Hole) apps.ID {
+	if hole.Mutation < 0 {
+		return model.ElementOf(o, 0)
+	}
+	return o.Changes()[hole.Mutation].Element
+}
+
+// ownTexts says for each vertex in which the user has written a payload whether one is "kept", or all are "erased". What only
+// repeats other text does not count.
+func ownTexts(s *apps.Scene) map[apps.ID]string {
+	states, erasures := map[apps.ID]string{}, s.Graph.Set.Erasures()
+	for _, o := range apps.Where(apps.Effective(s.Graph), func(o *model.Operation) bool { return o.User == s.User }) {
+		for i, hole := range o.Holes {
+			id, subject := model.ElementOf(o, i), subjectOf(o, hole)
+			if slices.Contains([]string{"Section", "Block"}, s.TypeEver(subject)) {
+				continue
+			}
+			for _, e := range s.WithWholes(subject) {
+				if erasures.Erased[id] == nil && !erasures.Promised[id] {
+					states[e] = "kept"
+				} else if states[e] == "" {
+					states[e] = "erased"
+				}
+			}
 		}
-		return slices.Contains(withWholes(s, subject), container)
-	})
+	}
+	return states
 }

@@ -2,6 +2,7 @@
 package trash
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -18,7 +19,7 @@ func App() apps.App {
 		Name: "trash", NewOracle: newOracle,
 		Writes: map[string]apps.WriteSpec{
 			model.RestoreKind: {
-				About: "Takes a deleted element out of the trash, with its parts. Its creator and admins may. " +
+				About: "Takes a deleted element out of the trash, with its parts. Admins may, and its creator unless an admin deleted it. " +
 					"Needs release 6 and charter version 3.",
 				Meanings: apps.Meanings{"element": "the deleted element"},
 				Since:    feature.Trash.Release(), Required: apps.Fields{"element": apps.ElementID},
@@ -28,7 +29,7 @@ func App() apps.App {
 		},
 		Views: map[string]apps.ViewSpec{
 			"view_trash": {
-				About:    "Lists the deleted elements that the user may restore, the last deleted first. Needs release 6.",
+				About:    "Lists the user's deleted elements, or for an admin all, the last deleted first. Needs release 6.",
 				Meanings: apps.Meanings{"limit": "how many elements; 50 by default", "skip": "how many of the first to leave out"},
 				Since:    feature.Trash.Release(), Optional: apps.Fields{"limit": apps.IntRange(1, 1000), "skip": apps.IntRange(0, math.MaxInt32)},
 				Render: viewTrash,
@@ -37,11 +38,13 @@ func App() apps.App {
 	}.App()
 }
 
-// item is an element that the scene's user may restore.
+// item is an element in the trash of the scene's user.
 type item struct {
 	id       apps.ID
 	deletion *model.Operation // the first that stands
 	until    *int64           // in checkpoint time
+
+	isModerated bool // only an admin may restore it
 }
 
 // contents returns the trash of a scene, the last deleted first.
@@ -61,7 +64,7 @@ func contents(s *apps.Scene) (all []item) {
 				continue
 			}
 			delete(standing, c.Element)
-			x := item{c.Element, o, retainedUntil(set, chain, deletions)}
+			x := item{c.Element, o, retainedUntil(set, chain, deletions), isModerated(s, deletions)}
 			if isOver(x.until, chain) {
 				x.until = extendedByLateWork(s, chain, x)
 			}
@@ -94,12 +97,21 @@ func mayRestore(s *apps.Scene, e apps.ID) bool {
 	return model.GoesToTrash(s.DeletedType(e)) && (s.Role >= model.RoleAdmin || s.History.Ops[apps.CreatorOf(e[:])].User == s.User)
 }
 
+// isModerated reports whether the user is no admin, and another has made one of some deletions as an admin.
+func isModerated(s *apps.Scene, deletions []*model.Operation) bool {
+	return s.Role < model.RoleAdmin && slices.ContainsFunc(deletions, func(o *model.Operation) bool {
+		return o.User != s.User && s.Graph.Set.Authz.AuthorRole(o) >= model.RoleAdmin
+	})
+}
+
 func denyRestoration(s *apps.Scene, f apps.Values) string {
-	if !slices.ContainsFunc(contents(s), func(x item) bool { return x.id == f.Element("element") }) {
+	e := f.Element("element")
+	switch found := apps.Where(contents(s), func(x item) bool { return x.id == e }); {
+	case len(found) == 0:
 		return "its element is not in the user's trash"
-	}
-	isDeleted := func(whole apps.ID) bool { return s.DeletedType(whole) != "" }
-	if slices.ContainsFunc(withWholes(s, f.Element("element"))[1:], isDeleted) && truth.GapOf(s.Release, truth.RestoresIntoTrash) == nil {
+	case found[0].isModerated && !s.Release.Has(truth.RestoresModerated):
+		return "an admin has deleted its element"
+	case s.IsInDeleted(e) && !s.Release.Has(truth.RestoresIntoTrash):
 		return "its element is a part of something that is deleted"
 	}
 	return ""
@@ -118,13 +130,21 @@ func viewTrash(s *apps.Scene, f apps.Values) apps.Object {
 	var cards []apps.Object
 	page := apps.Leading(s, f, all[min(len(all), int(f.Int("skip"))):])
 	intact := s.IfNoneDeleted(func(e apps.ID) bool { return slices.ContainsFunc(page, func(x item) bool { return x.id == e }) })
+	var texts map[apps.ID]string
+	if len(page) > 0 && !s.Release.Has(truth.RestoresModerated) {
+		texts = ownTexts(s)
+	}
 	for _, x := range page {
 		card := apps.Object{
 			"element": x.id, "type": s.DeletedType(x.id), "author": s.History.Ops[apps.CreatorOf(x.id[:])].User,
 			"deleted_by": x.deletion.User, "time": x.deletion.Header.Wall, "until": x.until,
 		}
 		if intact != nil {
-			card["title"] = intact.Summary(x.id)["title"]
+			card["title"] = intact.Title(x.id)
+		}
+		if texts != nil {
+			card["moderated"], card["own_text"] = x.isModerated, cmp.Or(texts[x.id], "none")
+			card["before_upgrade"] = s.History.Ops[apps.CreatorOf(x.id[:])].BeforeUpgrade()
 		}
 		cards = append(cards, card)
 	}

@@ -10,13 +10,14 @@ import (
 
 // index holds the messages of a space by channel, thread and participant, and which of them one user has not read. Its
 // parts, for kit.Space.Use, are channels, threads and messages. It does not look whether a message's channel or thread is
-// live; the views do.
+// live; the views do. It leaves out the conversations of deleted rooms.
 type index struct {
 	messages map[op.Element]*message // the live ones that are in a channel
 	threads  map[op.Element]thread   // likewise
 	markers  map[op.Element]*marker  // the user's
 	streams  map[place]*stream
 	channels map[op.Element]*channel
+	rooms    map[op.Scope]bool // whether each scope of a message or a thread is a deleted room
 
 	unsettled []*stream // during an update: see stream.settleFrom
 }
@@ -61,7 +62,7 @@ func indexOf(s *kit.Space) *index { return kit.IndexOf[index](s) }
 func (x *index) Build(s *kit.Space) {
 	*x = index{
 		messages: map[op.Element]*message{}, threads: map[op.Element]thread{}, markers: map[op.Element]*marker{},
-		streams: map[place]*stream{}, channels: map[op.Element]*channel{},
+		streams: map[place]*stream{}, channels: map[op.Element]*channel{}, rooms: map[op.Scope]bool{},
 	}
 	for _, e := range s.All(threadType) {
 		x.refreshThread(s, e)
@@ -79,7 +80,10 @@ func (x *index) Build(s *kit.Space) {
 func (x *index) Update(s *kit.Space, changed []op.Element) {
 	for _, e := range changed {
 		_, wasThread := x.threads[e]
+		wasDeleted, isRoom := x.rooms[op.Scope(e)]
 		switch kind := s.TypeOf(e); {
+		case isRoom && wasDeleted != s.IsDeletedRoom(op.Scope(e)):
+			x.refreshRoom(s, op.Scope(e))
 		case kind == messageType || x.messages[e] != nil:
 			x.refreshMessage(s, e)
 		case kind == threadType || wasThread:
@@ -113,8 +117,41 @@ func filedIn(s *kit.Space, e op.Element, relation string) op.Element {
 	return op.Element{}
 }
 
+// channelOf returns the channel of a live message or thread, or zero if it has none or has gone with its room.
+func (x *index) channelOf(s *kit.Space, e op.Element) op.Element {
+	channel := filedIn(s, e, inChannel)
+	if isZero(channel) || s.Creation(e).Scope.IsZero() {
+		return channel
+	}
+	scope := s.Creation(e).Scope
+	if _, known := x.rooms[scope]; !known {
+		x.rooms[scope] = s.IsDeletedRoom(scope)
+	}
+	if x.rooms[scope] {
+		if _, isHeld := s.RoomHolding(e); isHeld {
+			return op.Element{}
+		}
+	}
+	return channel
+}
+
+// refreshRoom follows the deletion or the restoration of a closed room.
+func (x *index) refreshRoom(s *kit.Space, scope op.Scope) {
+	x.rooms[scope] = s.IsDeletedRoom(scope)
+	for _, e := range s.All(threadType) {
+		if s.Creation(e).Scope == scope {
+			x.refreshThread(s, e)
+		}
+	}
+	for _, e := range s.All(messageType) {
+		if s.Creation(e).Scope == scope {
+			x.refreshMessage(s, e)
+		}
+	}
+}
+
 func (x *index) refreshThread(s *kit.Space, e op.Element) {
-	old, now := x.threads[e], thread{position{clock: s.Clock(e), id: e}, filedIn(s, e, inChannel)}
+	old, now := x.threads[e], thread{position{clock: s.Clock(e), id: e}, x.channelOf(s, e)}
 	if old.channel == now.channel {
 		return
 	}
@@ -134,7 +171,7 @@ func (x *index) refreshThread(s *kit.Space, e op.Element) {
 }
 
 func (x *index) refreshMessage(s *kit.Space, e op.Element) {
-	old, now := x.messages[e], readMessage(s, e)
+	old, now := x.messages[e], x.readMessage(s, e)
 	if old != nil && now != nil && old.position == now.position && old.place == now.place &&
 		slices.Equal(old.mentioned, now.mentioned) && slices.Equal(old.reasons, now.reasons) {
 		return
@@ -148,8 +185,8 @@ func (x *index) refreshMessage(s *kit.Space, e op.Element) {
 }
 
 // readMessage returns the entry of a message, or nil if that is not live or in no channel.
-func readMessage(s *kit.Space, e op.Element) *message {
-	channel := filedIn(s, e, inChannel)
+func (x *index) readMessage(s *kit.Space, e op.Element) *message {
+	channel := x.channelOf(s, e)
 	if isZero(channel) {
 		return nil
 	}

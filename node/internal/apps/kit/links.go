@@ -41,12 +41,12 @@ type Description struct {
 	Title   string     `cbor:"title"` // the first of the registers title, name and text that has one
 }
 
-// Describe describes an element.
+// Describe describes an element. A part of a deleted one counts as deleted.
 func (s *Space) Describe(e op.Element) Description {
 	d := Description{Element: e, State: "missing"}
 	switch t := s.statusOf(e); {
 	case t.created == nil || t.relation:
-	case t.deleted:
+	case !s.IsShown(e):
 		d.State = "deleted"
 	default:
 		d.State, d.Type, d.App = "live", t.kind, AppOf(t.kind)

@@ -28,6 +28,9 @@ func (g goneVertices) update(b bin, touched []op.Element) (changed []op.Element)
 		for _, whole := range g.wholes[e] {
 			stale[whole] = true
 		}
+		if room, found := b.RoomHolding(e); found && b.isDeletedVertex(room) { // no relation leads from a message to its room
+			stale[room] = true
+		}
 	}
 	var affected []op.Element
 	for _, e := range sortedElements(stale) {

@@ -12,6 +12,7 @@ import (
 // so it keeps no erased text. It includes invalidated entries.
 type history struct {
 	read         uint32                     // the number of entries so far
+	firstNew     uint32                     // the number of entries when it began
 	lists        map[op.PayloadID][]listing // those that name each payload, in the order of the log
 	lastUnread   map[op.Scope]uint32        // the entry with the greatest clock that stays encrypted
 	restorations map[op.Element][]uint32    // of a vertex, or of text in a document
@@ -34,7 +35,8 @@ func Restores(o *op.Operation) bool {
 func (h *history) follow(log *journal.Log, plain graph.Log) {
 	if h.read == 0 {
 		*h = history{
-			lists: map[op.PayloadID][]listing{}, lastUnread: map[op.Scope]uint32{},
+			firstNew: uint32(log.Count()),
+			lists:    map[op.PayloadID][]listing{}, lastUnread: map[op.Scope]uint32{},
 			restorations: map[op.Element][]uint32{}, ancestry: map[[2]uint32]bool{},
 		}
 	}

@@ -9,8 +9,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-// withParts returns some vertices, with their parts and the parts of those. Only a link that the part's own creation made
-// counts, so nobody can have another user's text go with something else.
+const roomType = "Room"
+
+// withParts returns some vertices, with their parts and the parts of those. It follows the links of WithWholes.
 func (b bin) withParts(wholes []op.Element) map[op.Element]bool {
 	all, queue := map[op.Element]bool{}, slices.Clone(wholes)
 	for len(queue) > 0 {
@@ -24,6 +25,9 @@ func (b bin) withParts(wholes []op.Element) map[op.Element]bool {
 		var parts []op.Element
 		for _, link := range kinds.PartsOf(v.Type) {
 			parts = b.appendParts(parts, whole, link)
+		}
+		if v.Type == roomType {
+			parts = b.appendConversation(parts, whole)
 		}
 		queue = b.appendLaterSections(append(queue, parts...), parts)
 	}
@@ -61,41 +65,21 @@ func (b bin) appendParts(parts []op.Element, whole op.Element, link kinds.PartLi
 	return parts
 }
 
-// withWholes returns a vertex and those of which it is a part, from the inside out. It follows the links of withParts.
-func (b bin) withWholes(e op.Element) []op.Element {
-	all := []op.Element{e}
-	for next := 0; next < len(all); next++ {
-		part, visible := b.graph.Get(all[next])
-		for i := 0; visible && i < len(part.Created.Mutations); i++ {
-			whole, found := b.wholeBy(&part.Created.Mutations[i], &part)
-			if found && !slices.Contains(all, whole) {
-				all = append(all, whole)
+// appendConversation appends the messages and threads of a closed room.
+func (b bin) appendConversation(parts []op.Element, room op.Element) []op.Element {
+	for _, channel := range b.AllOut(room, "talks_in") {
+		for _, e := range b.appendParts(nil, channel.Vertex, kinds.PartLink{Relation: "in_channel"}) {
+			if holder, found := b.RoomHolding(e); found && holder == room {
+				parts = append(parts, e)
 			}
 		}
 	}
-	return all
-}
-
-// wholeBy returns the vertex of which a mutation of its creation makes another a part.
-func (b bin) wholeBy(m *op.Mutation, part *graph.View) (_ op.Element, found bool) {
-	isLink := m.Code == op.CreateRelation && (m.From == part.ID || m.To == part.ID)
-	if !isLink || !b.graph.Live(m.Element) {
-		return op.Element{}, false
-	}
-	relation, _ := b.graph.Get(m.Element)
-	near, far, fromWhole := relation.From, relation.To, relation.To == part.ID
-	if fromWhole {
-		near, far = far, near
-	}
-	whole, _ := b.graph.Get(far)
-	return far, near == part.ID && slices.ContainsFunc(kinds.PartsOf(whole.Type), func(link kinds.PartLink) bool {
-		return link.Relation == m.Type && link.FromWhole == fromWhole && (link.Types == nil || slices.Contains(link.Types, part.Type))
-	})
+	return parts
 }
 
 // deletedWholeOf returns the outermost deleted vertex of which another is a part.
 func (b bin) deletedWholeOf(e op.Element) (_ graph.View, found bool) {
-	for _, whole := range slices.Backward(b.withWholes(e)[1:]) {
+	for _, whole := range slices.Backward(b.WithWholes(e)[1:]) {
 		if v, _ := b.graph.Get(whole); v.Deleted {
 			return v, true
 		}

@@ -40,7 +40,7 @@ func (b bin) addWork(entry uint32, end *int64) {
 		if v, visible := b.graph.Get(subject); isKnown || !visible || v.Type == kit.Hint {
 			continue
 		}
-		for _, e := range b.withWholes(subject) {
+		for _, e := range b.WithWholes(subject) {
 			if _, hasLater := work[e]; !hasLater {
 				work[e] = end
 			}

@@ -73,7 +73,7 @@ func (s sight) wasRestoredInTime(p payload, device op.Key) bool {
 	if slices.ContainsFunc(s.listsOf(p, op.EraseNow), isByAuthor) {
 		return false
 	}
-	for _, n := range s.restorationsOf(s.withWholes(p.subject)) {
+	for _, n := range s.restorationsOf(s.WithWholes(p.subject)) {
 		restoration := s.log.Op(n)
 		isOutrun := func(schedule uint32) bool {
 			covering := s.Roster().Checkpoints().Covering(schedule)

@@ -35,11 +35,14 @@ func (s sight) hasUnreadAfter(o *op.Operation) bool {
 
 // maySchedule reports whether the user can rely on some deletion of an unused payload, which nobody has restored unseen.
 func (s sight) maySchedule(p payload) bool {
+	if s.isDisputed(p) {
+		return false
+	}
 	if s.isOpenToAll(p.op) || !s.hasUnreadAfter(p.op) {
 		return true
 	}
 	isInDoubt := false
-	for _, e := range s.withWholes(p.subject) {
+	for _, e := range s.WithWholes(p.subject) {
 		v, _ := s.graph.Get(e)
 		for _, deletion := range s.graph.Deletions(e) {
 			if v.Created == nil || s.isOpenToAll(v.Created) || !s.mayBeUndoneUnseen(p, deletion) {
@@ -77,7 +80,7 @@ func (s sight) mayKeep(p payload) bool {
 	case !s.hasUnreadAfter(p.op):
 		return true
 	}
-	return s.isOvertaken(p, s.restorationsOf(s.withWholes(p.subject)))
+	return s.isOvertaken(p, s.restorationsOf(s.WithWholes(p.subject)))
 }
 
 // isOvertaken reports whether an unanswered schedule of a payload knew of a deletion, but not of the restoration that cancels it.
@@ -130,7 +133,7 @@ func (s sight) mayHold(e op.Element, scope op.Scope) bool {
 		return true
 	case scope.IsCoursework():
 		mayTeach := func(whole op.Element) bool { return scope.IsLearnerOrTeacher(s.Creator(whole)) }
-		return kinds.TypeOf(vertexType).App == "learn" && slices.ContainsFunc(s.withWholes(e), mayTeach)
+		return kinds.TypeOf(vertexType).App == "learn" && slices.ContainsFunc(s.WithWholes(e), mayTeach)
 	}
 	room := op.Element(scope)
 	return e == room || slices.ContainsFunc(s.AllOut(room, "talks_in"), func(x kit.Edge) bool { return x.Vertex == e })

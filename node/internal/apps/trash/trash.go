@@ -18,6 +18,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/rights"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -72,6 +73,14 @@ func (b bin) isInherited(deletion *op.Operation) bool {
 }
 
 func (b bin) mayRestore(x deleted) bool { return b.Role >= op.Admin || b.Creator(x.id) == b.Me }
+
+// isModerated reports whether the user must leave a restoration to the admins, because one of them has deleted the vertex. It is
+// no domain rule, since those are frozen.
+func (b bin) isModerated(x deleted) bool {
+	return b.Role < op.Admin && slices.ContainsFunc(x.deletions, func(o *op.Operation) bool {
+		return b.authorOf(o) != b.Me && b.Roster().AuthorRole(b.entryOf(o)) >= op.Admin
+	})
+}
 
 // until returns the checkpoint time, in Unix milliseconds, at which a vertex leaves the trash, or nil if that is open. Once its
 // own retention is over, a container stays for that of the work which has reached it late.
@@ -134,6 +143,8 @@ func restore(s *kit.Space, a kit.Args, d *kit.Draft) error {
 		return step.DenyNotFound.Errorf("the text of the %s is erased, so it has left the trash", x.vertexType)
 	case b.hasExpired(x):
 		return step.DenyNotFound.Errorf("the %s was deleted more than %v ago, and has left the trash", x.vertexType, b.log.Charter().Retention())
+	case b.isModerated(x):
+		return step.DenyAppRule.Errorf("an admin has deleted the %s, so only an admin can restore it", x.vertexType)
 	}
 	if whole, isInside := b.deletedWholeOf(x.id); isInside { // it would stay out of sight, and be erased with that
 		return step.DenyAppRule.Errorf("the %s is in the deleted %s %q, which must be restored first", x.vertexType, whole.Type, b.titleOf(whole.ID))
@@ -142,7 +153,7 @@ func restore(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	return nil
 }
 
-// viewTrash lists what the user may restore, the last deleted first.
+// viewTrash lists the deleted vertices of the user, and for an admin all, the last deleted first.
 func viewTrash(s *kit.Space, a kit.Args) kit.Object {
 	b, enabled := binOf(s)
 	var all []deleted
@@ -150,7 +161,9 @@ func viewTrash(s *kit.Space, a kit.Args) kit.Object {
 		all = b.restorable()
 	}
 	page := kit.Leading(a, all[min(len(all), int(a.Int("skip"))):])
-	return kit.Object{"enabled": enabled, "total": len(all), "items": kit.Each(page, b.cardOf)}
+	outlook := b.Roster().Erasures().Outlook()
+	cards := kit.Each(page, func(x deleted) card { return b.cardOf(x, outlook) })
+	return kit.Object{"enabled": enabled, "total": len(all), "items": cards}
 }
 
 func (b bin) restorable() (all []deleted) {
@@ -176,6 +189,10 @@ type card struct {
 	DeletedBy op.Key     `cbor:"deleted_by"`
 	Time      int64      `cbor:"time"` // the deleter's unverified wall clock
 	Until     *int64     `cbor:"until"`
+
+	Moderated     bool   `cbor:"moderated"`
+	BeforeUpgrade bool   `cbor:"before_upgrade"` // its first text cannot be erased
+	OwnText       string `cbor:"own_text"`       // see ownTextIn
 }
 
 func (b bin) titleOf(e op.Element) string {
@@ -186,9 +203,13 @@ func (b bin) titleOf(e op.Element) string {
 	})
 }
 
-func (b bin) cardOf(x deleted) card {
+func (b bin) cardOf(x deleted, outlook func(op.PayloadID) rights.PayloadState) card {
 	first := x.deletions[0]
-	return card{x.id, x.vertexType, b.titleOf(x.id), b.Creator(x.id), b.authorOf(first), first.WallMS, b.until(x)}
+	return card{
+		Element: x.id, Type: x.vertexType, Title: b.titleOf(x.id), Author: b.Creator(x.id),
+		DeletedBy: b.authorOf(first), Time: first.WallMS, Until: b.until(x),
+		Moderated: b.isModerated(x), BeforeUpgrade: b.BeforeUpgrade(x.id.Op()), OwnText: b.ownTextIn(x.id, outlook),
+	}
 }
 
 func (b bin) authorOf(o *op.Operation) op.Key {

@@ -23,6 +23,7 @@ import { UpdateNotice } from "./settings/updates.tsx";
 import { Sidebar } from "./sidebar.tsx";
 import { StallNotice } from "./stall.tsx";
 import { explain, notice, problem, type Space, SpaceContext, useReply, useRoute, useStatus } from "./state.ts";
+import { DeletionNotice } from "./trash/deletion.tsx";
 import { UndoneNotice } from "./undone.tsx";
 import type { Delegate, Names, Role, Views } from "./views.ts";
 import { Empty, IconButton } from "./widgets.tsx";
@@ -81,7 +82,10 @@ function Running({ client, status }: { client: Client; status: Status }) {
     <SpaceContext.Provider value={space}>
       <div class="shell">
         <Sidebar title={access.space.title || client.spaceName} status={status} sections={sections} current={section} />
-        <main>{content}</main>
+        <main>
+          {content}
+          <DeletionNotice />
+        </main>
         <UndoneNotice client={client} />
         <UpdateNotice status={status} />
         <StallNotice status={status} />

@@ -48,11 +48,11 @@ async function talk(ann, bob) {
   await act(message(ann, 'A mistake'), 'Delete message');
   await message(bob, 'A mistake').waitFor({state: 'detached'});
 
-  // Bob takes his message out of the trash, and Ann deletes it again.
+  // Bob finds his message in the trash. Ann undoes her deletion, and repeats it.
   await bob.go('Trash');
   await bob.role('list', 'Deleted things').getByText('message by Bob, deleted by Ann').waitFor();
   await inspect(bob, 'trash');
-  await bob.press('Restore A mistake');
+  await ann.press('Undo the deletion');
   await bob.heading('The trash is empty');
   await bob.go('Chat');
   await message(bob, 'A mistake').waitFor();

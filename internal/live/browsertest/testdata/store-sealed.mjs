@@ -99,6 +99,7 @@ async function deleteAndErase(ann) {
   }
   await ann.go('Trash');
   await ann.press('Erase now: Erased');
+  await ann.press('Erase');
   await until('the text is erased', async () => await ann.storage('erased') > 0);
 }
 

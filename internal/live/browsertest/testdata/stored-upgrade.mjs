@@ -21,6 +21,20 @@ async function upgrade(user) {
 
 const writeFinal = user => user.page.evaluate(async () => (await globalThis.lgos.write('graph_create', {type: 'note', final: true})).final);
 
+/** The page must not offer to erase a document from before the upgrade, although it has newer text too. */
+async function deleteOldDocument(user) {
+  const words = "Text from before this space's upgrade cannot be erased.";
+  const assertNoOffer = async () => assert.equal(await user.page.getByRole('button', {name: 'Erase now'}).count(), 0);
+  await user.type(' And more.');
+  await user.press('Delete document');
+  await user.role('status', 'Deletion').getByText(words).waitFor();
+  await assertNoOffer();
+  await user.go('Trash');
+  await user.role('list', 'Deleted things').getByText(words).waitFor();
+  await assertNoOffer();
+  await user.look('upgrade-trash');
+}
+
 async function plainSpace() {
   const stored = read('profile.json');
   cpSync(join(files, 'live'), 'live', {recursive: true});
@@ -44,6 +58,7 @@ async function plainSpace() {
 
   await ann.go('Members');
   await ann.role('list', 'Users of older releases').getByText('Bob').waitFor();
+  await ann.page.getByText('text from before the upgrade can never be erased').waitFor();
   await ann.look('upgrade-offer');
   await upgrade(ann);
   await ann.look('upgrade-done');
@@ -58,6 +73,7 @@ async function plainSpace() {
   await ann.go('Documents');
   await ann.role('textbox', 'Document text').getByText(stored.documentText, {exact: true}).waitFor();
   await writeFinal(ann);
+  await deleteOldDocument(ann);
   await ann.profile.close();
   await live.kill();
 }

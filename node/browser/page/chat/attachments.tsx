@@ -4,7 +4,8 @@ import type { Client } from "../../src/client.ts";
 import { saveAs } from "../files.ts";
 import { Icon } from "../icons.tsx";
 import { loadPicture, pictureTypes } from "../pictures.ts";
-import { explain, report, useSpace, useWrite } from "../state.ts";
+import { explain, report, useSpace } from "../state.ts";
+import { useDeletion } from "../trash/deletion.tsx";
 import { IconButton, size } from "../widgets.tsx";
 import type { Attachment } from "./views.ts";
 
@@ -103,7 +104,7 @@ function Preview({ file }: { file: Attachment }) {
 
 export function AttachedFile({ file, removable }: { file: Attachment; removable: boolean }) {
   const { client } = useSpace();
-  const write = useWrite();
+  const discard = useDeletion();
   const [fetching, setFetching] = useState(false);
   const name = shownName(file);
   const download = async () => {
@@ -116,9 +117,7 @@ export function AttachedFile({ file, removable }: { file: Attachment; removable:
       setFetching(false);
     }
   };
-  const remove = () => {
-    if (confirm(`Remove ${name} for everyone?`)) void write("remove the file", "remove_attachment", { attachment: file.attachment });
-  };
+  const remove = () => void discard({ noun: "file", element: file.attachment, request: ["remove_attachment", "attachment"] });
   const isPicture = pictureTypes.includes(file.media_type) && file.size <= maxPreview;
   return (
     <div class="attachment">

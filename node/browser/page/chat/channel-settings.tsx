@@ -1,8 +1,9 @@
-// Renames and archives channels.
+// Renames, archives and deletes channels.
 import { useState } from "preact/hooks";
 import { clip, hex } from "../bytes.ts";
 import { useOptional } from "../read.ts";
-import { useSpace, useWrite } from "../state.ts";
+import { routeTo, useSpace, useWrite } from "../state.ts";
+import { useDeletion } from "../trash/deletion.tsx";
 import type { Channel } from "../views.ts";
 import { maxTitle, submitTo } from "../widgets.tsx";
 import { Panel } from "./panel.tsx";
@@ -27,6 +28,7 @@ export function useStandings(): (channel: Uint8Array) => { archived: boolean; ma
 
 export function ChannelSettings({ card: { channel, name }, close }: { card: Channel; close: () => void }) {
   const write = useWrite();
+  const discard = useDeletion();
   const { archived, archivable } = useStandings()(channel);
   const [typed, setTyped] = useState<string>();
   const wanted = clip((typed ?? name).trim(), maxTitle);
@@ -35,6 +37,10 @@ export function ChannelSettings({ card: { channel, name }, close }: { card: Chan
   };
   const archive = async () => {
     if (await write(archived ? "reopen the channel" : "archive the channel", "archive_channel", { channel, archived: !archived })) close();
+  };
+  const remove = async () => {
+    const consequence = "Its messages and files go with it.";
+    if (await discard({ noun: "channel", element: channel, request: ["graph_delete", "element"], consequence })) location.hash = routeTo("chat");
   };
   return (
     <Panel label="Channel settings" title="Channel settings" close={close}>
@@ -53,6 +59,11 @@ export function ChannelSettings({ card: { channel, name }, close }: { card: Chan
             <p class="muted">An archived channel leaves the list and takes no new messages. It can still be read and searched.</p>
             <p>
               <button onClick={() => void archive()}>{archived ? "Reopen the channel" : "Archive the channel"}</button>
+            </p>
+            <p>
+              <button class="error" onClick={() => void remove()}>
+                Delete the channel
+              </button>
             </p>
           </>
         )}

@@ -8,7 +8,7 @@ import { Icon } from "../icons.tsx";
 import { MentionField } from "../mentions/field.tsx";
 import { usersIn } from "../mentions/names.ts";
 import { report, Shared, useSpace, useWrite } from "../state.ts";
-import { IconButton, size, submitTo } from "../widgets.tsx";
+import { count, IconButton, size, submitTo } from "../widgets.tsx";
 import { fits, submits } from "./text.ts";
 import { attachAll, changeUnsent, nameOf, newUnsent, unsentFiles } from "./unsent.ts";
 
@@ -44,8 +44,8 @@ const drafts = new Map<string, Draft>();
 
 const maxFiles = 10;
 
-/** Returns the text of a message that has only files, since the node takes no empty one. */
-export const textForFiles = (names: string[]): string => names.join(", ");
+/** Returns the text of a message that has only files, since the node takes no empty one. A name in it would outlast its file. */
+export const textForFiles = (files: number): string => (files === 0 ? "" : `Sent ${count(files, "file")}`);
 
 function whyNot(file: File, before: number, most: number): string | undefined {
   if (file.size === 0) return "it is empty";
@@ -100,7 +100,7 @@ export function Composer({ channel, thread, placeholder, onSend }: Props) {
   const send = async () => {
     if (adding.current) await adding.current;
     const sent = { text: draft.text.trim(), files: draft.files };
-    const text = sent.text || textForFiles(sent.files.map(({ file }) => nameOf(file)));
+    const text = sent.text || textForFiles(sent.files.length);
     if (!text || !fits("send the message", text)) return;
     draft.sending.add(sent);
     setText("");

@@ -9,6 +9,7 @@ import { usersIn } from "../mentions/names.ts";
 import { same, useStable } from "../read.ts";
 import { routeTo, useSpace, useWrite } from "../state.ts";
 import { When } from "../times.tsx";
+import { useDeletion } from "../trash/deletion.tsx";
 import { Avatar, IconButton, Linked, submitTo } from "../widgets.tsx";
 import { AttachedFile } from "./attachments.tsx";
 import { type Delivery, textForFiles } from "./composer.tsx";
@@ -39,11 +40,16 @@ export function MessageRow(props: Props) {
 
 export const isAnswer = ({ type, direction, label }: Link): boolean => type === "Thread" && direction === "in" && label === startedFrom;
 
+/** Earlier releases listed the files' names. */
+function standsForFiles({ text, attachments }: ChatMessage): boolean {
+  return text === textForFiles(attachments.length) || text === attachments.map(({ name }) => name).join(", ");
+}
+
 const editOf = ({ message }: ChatMessage) => `edit ${hex(message)}`;
 
 function Body({ message, continues, target, threadFollows, state, startThread }: Props) {
   const { client, nameOf, isMe, isAdmin, canWrite } = useSpace();
-  const write = useWrite();
+  const discard = useDeletion();
   const article = useRef<HTMLElement>(null);
   const [reached, setReached] = useState(false); // its buttons are made once the pointer or the focus has been there
   const [mode, setMode] = useState<"editing" | "reacting" | undefined>(() => (client.drafts.text(editOf(message)) === undefined ? undefined : "editing"));
@@ -54,16 +60,15 @@ function Body({ message, continues, target, threadFollows, state, startThread }:
     setMode(undefined);
   };
   const remove = () => {
-    if (!confirm("Delete this message for everyone?")) return;
     article.current?.parentElement?.focus();
-    void write("delete the message", "delete_message", { message: message.message });
+    void discard({ noun: "message", element: message.message });
   };
   const answer = message.links.find(isAnswer);
   const reply = () => (answer ? location.assign(routeTo("chat", message.channel, answer.element)) : startThread?.(message));
 
   const mine = isMe(message.author);
   const removable = canWrite && (isAdmin || mine);
-  const onlyFiles = message.attachments.length > 0 && message.text === textForFiles(message.attachments.map(({ name }) => name));
+  const onlyFiles = message.attachments.length > 0 && standsForFiles(message);
   const links = message.links.filter((link) => link.state === "live" && !(threadFollows && link === answer)).slice(0, maxLinks);
   const delivery = state === "durable" ? "Saved on the server" : "Saved in this browser, not yet on the server";
   const classes = ["message", continues && "continues", message.mentions.some(isMe) && "mentioned", target && "target", threadFollows && "answered"];
@@ -99,7 +104,7 @@ function Body({ message, continues, target, threadFollows, state, startThread }:
         ) : (
           <>
             <span class="message-text" hidden={onlyFiles}>
-              <Linked text={message.text} />
+              {message.text === "" ? <em class="muted">Erased</em> : <Linked text={message.text} />}
             </span>
             {message.edited && <small class="muted"> (edited)</small>}
             {state && (

@@ -3,7 +3,7 @@ import { Icon } from "../icons.tsx";
 import { routeTo, useRoute, useSpace } from "../state.ts";
 import { When } from "../times.tsx";
 import { excerpt } from "./text.ts";
-import type { ChannelView, ChatMessage, Thread } from "./views.ts";
+import { type ChannelView, type ChatMessage, type Thread, titleOfThread } from "./views.ts";
 
 /** How many of its latest replies a thread shows in its channel. */
 const previewed = 2;
@@ -51,7 +51,7 @@ export function ThreadRow({ channel, thread, replies }: { channel: Uint8Array; t
     <a class={mentioned ? "thread-row mentioned" : "thread-row"} href={routeTo("chat", channel, thread.thread)}>
       <span class="thread-title">
         <Icon name="threads" />
-        <strong class="label">{thread.title || "Untitled"}</strong> <small>{repliesOf(thread)}</small>
+        <strong class="label">{titleOfThread(thread)}</strong> <small>{repliesOf(thread)}</small>
         {fresh > 0 && <span class="badge"> {fresh} new</span>}
       </span>
       {replies.slice(-previewed).map((reply) => (

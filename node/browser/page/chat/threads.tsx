@@ -6,13 +6,14 @@ import { clip, firstElement, hex } from "../bytes.ts";
 import { same, useRead } from "../read.ts";
 import { routeTo, useSpace, useWrite } from "../state.ts";
 import { When } from "../times.tsx";
-import { Empty, maxTitle, submitTo } from "../widgets.tsx";
+import { useDeletion } from "../trash/deletion.tsx";
+import { Empty, IconButton, maxTitle, submitTo } from "../widgets.tsx";
 import { latestShown } from "./history.ts";
 import { Log } from "./log.tsx";
 import { Panel } from "./panel.tsx";
 import { excerpt } from "./text.ts";
 import { noteSeen, ThreadRow } from "./thread-row.tsx";
-import { type ChannelView, type ChatMessage, type MessageView, startedFrom, type Thread } from "./views.ts";
+import { type ChannelView, type ChatMessage, type MessageView, rootOf, startedFrom, type Thread, titleOfThread, unnamedThread } from "./views.ts";
 
 /** The node lists this many of a channel's threads. */
 const maxThreads = 100;
@@ -53,11 +54,11 @@ function Quoted({ message }: { message: ChatMessage }) {
 export function NewThread({ channel, from, close }: { channel: Uint8Array; from?: ChatMessage; close: () => void }) {
   const { client } = useSpace();
   const write = useWrite();
-  const [title, setTitle] = useState(from ? excerpt(from.text, 60) : "");
+  const [title, setTitle] = useState("");
   const [busy, setBusy] = useState(false);
   const start = async () => {
     setBusy(true);
-    const accepted = await write("start the thread", "create_thread", { channel, title: clip(title.trim(), maxTitle) });
+    const accepted = await write("start the thread", "create_thread", { channel, title: clip(title.trim(), maxTitle) || unnamedThread });
     if (!accepted) return setBusy(false);
     const thread = firstElement(accepted.body.op as Uint8Array);
     // The thread is of use without the link, which a policy may forbid.
@@ -71,16 +72,46 @@ export function NewThread({ channel, from, close }: { channel: Uint8Array; from?
         <div class="field">
           <label>
             Title of the thread
-            <input value={title} maxLength={maxTitle} onFocus={(e) => e.currentTarget.select()} onInput={(e) => setTitle(e.currentTarget.value)} />
+            <input value={title} maxLength={maxTitle} placeholder={from && "Optional"} onInput={(e) => setTitle(e.currentTarget.value)} />
           </label>
         </div>
         <p>
-          <button class="primary" disabled={busy || title.trim() === ""}>
+          <button class="primary" disabled={busy || (!from && title.trim() === "")}>
             Start the thread
           </button>
         </p>
       </form>
     </Panel>
+  );
+}
+
+function ThreadSettings({ thread, title, onRenamed, onDeleted }: { thread: Uint8Array; title: string; onRenamed: () => void; onDeleted: () => void }) {
+  const write = useWrite();
+  const discard = useDeletion();
+  const [typed, setTyped] = useState(title);
+  const wanted = clip(typed.trim(), maxTitle);
+  const rename = async () => {
+    if (await write("rename the thread", "graph_set", { element: thread, prop: "title", value: wanted })) onRenamed();
+  };
+  const remove = async () => {
+    if (await discard({ noun: "thread", element: thread, request: ["graph_delete", "element"], consequence: "Its replies stay in the channel." })) onDeleted();
+  };
+  return (
+    <div class="thread-settings">
+      <form class="field" onSubmit={submitTo(rename)}>
+        <label>
+          Title of the thread
+          <input value={typed} maxLength={maxTitle} onInput={(e) => setTyped(e.currentTarget.value)} />
+        </label>
+        <button disabled={wanted === "" || wanted === title}>Rename</button>
+      </form>
+      <small class="muted">Whoever started the thread and admins can change it. Earlier titles are erased only with the thread.</small>
+      <p>
+        <button class="error" onClick={() => void remove()}>
+          Delete the thread
+        </button>
+      </p>
+    </div>
   );
 }
 
@@ -93,13 +124,15 @@ interface ThreadProps {
 }
 
 export function OpenThread({ view, thread, target, close }: ThreadProps) {
+  const { canWrite } = useSpace();
+  const [managing, setManaging] = useState(false);
   const { channel } = view;
   const listed = view.threads.find((other) => same(other.thread, thread));
   // A thread that is older than those listed has no card.
   const summary = useRead<Pick<Thread, "title" | "links" | "hints">>("view_links", listed ? undefined : { element: thread });
   const card = listed ?? summary;
   const reply = useRead<ChannelView | { found: false }>("view_channel", { channel, thread, last: latestShown });
-  const rootID = card?.links.find(({ type, direction, label }) => type === "Message" && direction === "out" && label === startedFrom)?.element;
+  const rootID = card && rootOf(card)?.element;
   const root = useRead<MessageView>("view_message", rootID && { message: rootID });
   const messages = reply?.found ? reply.messages : undefined;
   const count = listed?.count ?? (messages?.length === latestShown ? Infinity : 0);
@@ -112,9 +145,16 @@ export function OpenThread({ view, thread, target, close }: ThreadProps) {
     if (untouched && !target) body.current?.querySelector("textarea")?.focus();
   }, [latest === undefined]);
   const summarize = messages && messages.length > 0 && <AgentButton label="Summarize" agent="triage" args={{ channel, thread }} />;
+  const actions = (
+    <>
+      {summarize}
+      {canWrite && messages && <IconButton icon="edit" label="Rename or delete the thread" onClick={() => setManaging(!managing)} />}
+    </>
+  );
   return (
-    <Panel label="Thread" title={card ? card.title || "Untitled" : ""} close={close} actions={summarize}>
+    <Panel label="Thread" title={card ? titleOfThread(card) : ""} close={close} actions={actions}>
       <div class="chat-column" ref={body}>
+        {managing && card && <ThreadSettings thread={thread} title={card.title} onRenamed={() => setManaging(false)} onDeleted={close} />}
         <div class="chat-hints">
           {root?.found && <Quoted message={root.messages[0]} />}
           <Hints hints={card?.hints} />

@@ -1,6 +1,7 @@
 // The parts of Chat's views that its screens read, beyond those in ../views.ts.
 import type { Time } from "../times.tsx";
 import type { Channel, Hint, Message, Summary } from "../views.ts";
+import { excerpt } from "./text.ts";
 
 export interface Reaction {
   emoji: string;
@@ -63,6 +64,17 @@ export type MessageView = { message: Uint8Array } & ({ found: false } | (Page & 
 
 /** The label of the link from a thread to the message that it answers. */
 export const startedFrom = "started from";
+
+/** The stored title of a thread that goes by the message that it answers. A copy of that would outlast the message's erasure. */
+export const unnamedThread = "Replies";
+
+export const rootOf = ({ links }: Pick<Thread, "links">): Link | undefined => links.find(({ direction, label }) => direction === "out" && label === startedFrom);
+
+export function titleOfThread(thread: Pick<Thread, "title" | "links">): string {
+  const root = thread.title === unnamedThread ? rootOf(thread) : undefined;
+  if (root?.state === "deleted") return "Replies to a deleted message";
+  return root?.title ? excerpt(root.title, 60) : thread.title || "Untitled";
+}
 
 declare module "../views.ts" {
   interface Views {

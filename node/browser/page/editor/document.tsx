@@ -5,6 +5,7 @@ import { clip, hex } from "../bytes.ts";
 import { Icon } from "../icons.tsx";
 import { BackToList, onPhone, PhoneMenu } from "../layout.tsx";
 import { explain, routeTo, Shared, useSpace, useStatus, useWrite } from "../state.ts";
+import { useDeletion } from "../trash/deletion.tsx";
 import type { DocumentCard } from "../views.ts";
 import { count, IconButton, maxTitle } from "../widgets.tsx";
 import { findPassage, type Passage, positionOf } from "./anchors.ts";
@@ -54,7 +55,7 @@ function reveal({ editor }: Session, passage: Passage): void {
 
 export function OpenDocument({ card }: { card: DocumentCard }) {
   const { client, canWrite, isAdmin, isMe, nameOf } = useSpace();
-  const write = useWrite();
+  const discard = useDeletion();
   const [line, setLine] = useState<Line>();
   const [compared, compare] = useState<Compared>();
   const [showsDeleted, setShowsDeleted] = useState(false);
@@ -111,8 +112,8 @@ export function OpenDocument({ card }: { card: DocumentCard }) {
   const bar = useMemo(() => <PanelBar counts={counts} />, Object.values(counts));
 
   const remove = async () => {
-    if (!confirm(`Delete “${card.title}” for everyone?`)) return;
-    if (await write("delete the document", "delete_document", { document: card.document })) location.hash = routeTo("documents");
+    await sync.idle(); // Undo must bring back all that the user has typed
+    if (await discard({ noun: "document", element: card.document })) location.hash = routeTo("documents");
   };
   return (
     <WorkspaceContext.Provider value={workspace}>

@@ -22,7 +22,7 @@ interface Tool {
 }
 
 function editLink(chain: ChainedCommands, editor: Editor): ChainedCommands {
-  const href = prompt("Address of the link (empty to remove it)", String(editor.getAttributes("link").href ?? "https://"))?.trim();
+  const href = prompt("Address of the link (empty to remove it). Addresses cannot be erased, so leave out secrets.", String(editor.getAttributes("link").href ?? "https://"))?.trim();
   if (href === undefined) return chain;
   if (href === "") return chain.unsetLink();
   if (isSafeLink(href)) return chain.extendMarkRange("link").setLink({ href });
@@ -31,7 +31,7 @@ function editLink(chain: ChainedCommands, editor: Editor): ChainedCommands {
 }
 
 function describeImage(chain: ChainedCommands, editor: Editor): ChainedCommands {
-  const alt = prompt("Description of the image, for those who cannot see it", String(editor.getAttributes("image").alt ?? ""));
+  const alt = prompt("Description of the image, for those who cannot see it. It cannot be erased later.", String(editor.getAttributes("image").alt ?? ""));
   return alt === null ? chain : chain.updateAttributes("image", { alt: clip(alt.trim(), 2000) });
 }
 

@@ -2,7 +2,7 @@
 import type { Client } from "../../src/client.ts";
 import { hex } from "../bytes.ts";
 import { fetchData } from "../chat/attachments.tsx";
-import type { ChatMessage, MessageView } from "../chat/views.ts";
+import { type ChatMessage, type MessageView, type Thread, titleOfThread } from "../chat/views.ts";
 import { readChannels } from "../messenger/channels.tsx";
 import { withDevice } from "../messenger/devices.tsx";
 import { maxListed, type RoomView } from "../messenger/views.ts";
@@ -72,7 +72,10 @@ class Conversation {
   }
 
   private async titleOf(thread: Uint8Array): Promise<string> {
-    if (!this.threads.has(hex(thread))) this.threads.set(hex(thread), (await this.space.client.read("view_links", { element: thread })).title as string);
+    if (!this.threads.has(hex(thread))) {
+      const summary = await this.space.client.read("view_links", { element: thread });
+      this.threads.set(hex(thread), summary.state === "live" ? titleOfThread(summary as unknown as Thread) : "(deleted)");
+    }
     return this.threads.get(hex(thread)) ?? "";
   }
 }

@@ -2,6 +2,7 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { hex } from "../bytes.ts";
 import { Tag } from "../records/parts.tsx";
 import { useSpace, useWrite } from "../state.ts";
+import { useDeletion } from "../trash/deletion.tsx";
 import { count, Creator, IconButton } from "../widgets.tsx";
 import { formatEnd } from "./days.ts";
 import { isOverdue, priorities, statusNames, useScope } from "./plan.ts";
@@ -101,12 +102,11 @@ export function Board({ columns }: { columns: Column[] }) {
 function TaskCard(props: { card: Card; stage: Stage; move: (to?: Stage) => void; onDrag: () => void }) {
   const { canWrite } = useSpace();
   const write = useWrite();
+  const discard = useDeletion();
   const { opened, open } = useScope();
   const { task, title, priority } = props.card;
   const [left, right] = neighbours[props.stage];
-  const remove = () => {
-    if (confirm(`Delete “${title}” for everyone?`)) void write("delete the task", "delete_task", { task });
-  };
+  const remove = () => void discard({ noun: "task", element: task });
   return (
     <li
       class={opened === hex(task) ? "task opened" : "task"}

@@ -3,7 +3,8 @@ import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { hex } from "../bytes.ts";
 import { CheckField, NumberField, TitleField } from "../records/fields.tsx";
-import { routeTo, useSpace, useWrite } from "../state.ts";
+import { routeTo, useSpace } from "../state.ts";
+import { useDeletion } from "../trash/deletion.tsx";
 import { IconButton } from "../widgets.tsx";
 import { DayField, DeadlineField, type Kind, PriorityField, useUpdate } from "./editing.tsx";
 import { useScope } from "./plan.ts";
@@ -37,15 +38,15 @@ function useFound(element: string, columns: Column[]): Found | undefined {
 
 const afterDeletion: Record<Kind, string> = {
   task: "",
-  goal: " Its tasks stay, without a goal.",
-  milestone: " Its tasks stay in the goal.",
-  event: " Its tasks no longer wait for it.",
-  resource: " Its tasks become unassigned.",
+  goal: "Its tasks stay, without a goal.",
+  milestone: "Its tasks stay in the goal.",
+  event: "Its tasks no longer wait for it.",
+  resource: "Its tasks become unassigned.",
 };
 
 export function Details({ element, columns, close }: { element: string; columns: Column[]; close: () => void }) {
   const { canWrite, isAdmin } = useSpace();
-  const write = useWrite();
+  const discard = useDeletion();
   const found = useFound(element, columns);
   const panel = useRef<HTMLElement>(null);
   useLayoutEffect(() => panel.current?.focus(), []);
@@ -54,10 +55,8 @@ export function Details({ element, columns, close }: { element: string; columns:
     panel.current?.focus(); // a field saves when it loses the focus
     close();
   };
-  const remove = async ({ kind, id, title }: Found) => {
-    if (!confirm(`Delete “${title}” for everyone?${afterDeletion[kind]}`)) return;
-    const accepted = await write(`delete the ${kind}`, `delete_${kind}`, { [kind]: id });
-    if (!accepted) return;
+  const remove = async ({ kind, id }: Found) => {
+    if (!(await discard({ noun: kind, element: id, consequence: afterDeletion[kind] }))) return;
     close();
     if (kind === "goal") location.hash = routeTo("goals");
   };

@@ -7,6 +7,7 @@ import { ProjectChoice } from "../choices.tsx";
 import { ElementLink, titleIn, titleOf } from "../elements.tsx";
 import { isElementID, useRead } from "../read.ts";
 import { routeTo, useSpace, useWrite } from "../state.ts";
+import { useDeletion } from "../trash/deletion.tsx";
 import { Empty, IconButton, submitTo } from "../widgets.tsx";
 import { Periods, Priorities, Projects } from "./cards.tsx";
 import { condensed, Items } from "./items.tsx";
@@ -58,7 +59,7 @@ export function Feeds({ hub, element }: { hub: HubView; element: string }) {
 
 function OpenFeed({ id }: { id: Uint8Array }) {
   const { canWrite, isAdmin, isMe, nameOf } = useSpace();
-  const write = useWrite();
+  const discard = useDeletion();
   const feed = useRead<FeedView>("view_feed", { feed: id, limit: pageItems });
   const [editing, setEditing] = useState(false);
   const heading = useRef<HTMLHeadingElement>(null);
@@ -71,8 +72,7 @@ function OpenFeed({ id }: { id: Uint8Array }) {
     );
   }
   const remove = async () => {
-    if (!confirm(`Delete the feed “${titleOf(feed.feed)}”? Its events stay in the Hub.`)) return;
-    if (await write("delete the feed", "delete_feed", { feed: id })) location.hash = routeTo("hub");
+    if (await discard({ noun: "feed", element: id, consequence: "Its events stay in the Hub." })) location.hash = routeTo("hub");
   };
   const endEditing = () => {
     setEditing(false);

@@ -33,7 +33,9 @@ function describe(item: Item): [verb: string, object?: Summary] {
   const noun = nounOf(type);
   if (project.type === "Document" && (type === "Block" || type === "Section" || detail === "body")) return ["edited", project];
   if (event === "node_updated" && detail === "deleted") return [`deleted ${withArticle(noun)}`];
-  if (subject.state !== "live") return [`${event === "node_created" ? "created" : "changed"} ${withArticle(noun)} that is now deleted`];
+  const isInDeletedDocument = type === "Section" && project.state === "deleted"; // a restored heading is only indirectly its part
+  if (subject.state !== "live" || isInDeletedDocument) return [`${event === "node_created" ? "created" : "changed"} ${withArticle(noun)} that is now deleted`];
+  if (event === "node_updated" && detail === "restored") return [`restored the ${noun}`, subject];
   if (event === "agent_event") return [`posted an agent's ${detail.slice(0, 40)} about`, subject];
   if (isMentionInComment(item)) return [`mentioned ${titleOf(item.target ?? subject)} in a comment on`, project];
   if (event === "relation_created" && detail === "owned_by") return ["assigned the task", subject];

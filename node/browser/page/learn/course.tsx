@@ -5,7 +5,8 @@ import { Icon } from "../icons.tsx";
 import { BackToList } from "../layout.tsx";
 import { Links } from "../records/links.tsx";
 import { Figure, Group, Switch } from "../records/parts.tsx";
-import { routeTo, useSpace, useView, useWrite } from "../state.ts";
+import { routeTo, useSpace, useView } from "../state.ts";
+import { useDeletion } from "../trash/deletion.tsx";
 import { count, IconButton } from "../widgets.tsx";
 import { CourseEditor } from "./course-editor.tsx";
 import { Learners } from "./learners.tsx";
@@ -28,13 +29,12 @@ export function useArrival() {
 export function CoursePane({ syllabus }: { syllabus: Syllabus }) {
   const space = useSpace();
   const { isAdmin, isMe, nameOf } = space;
-  const write = useWrite();
+  const discard = useDeletion();
   const heading = useArrival();
   const { course, title, teacher } = syllabus.course;
   const teaches = manages(space, syllabus.course);
   const remove = async () => {
-    if (!confirm(`Delete “${title}” for everyone, with its lessons and the learners' progress?`)) return;
-    const accepted = await write("delete the course", "delete_course", { course });
+    const accepted = await discard({ noun: "course", element: course, consequence: "Its lessons and the learners' progress go with it." });
     if (accepted) location.hash = routeTo("learn");
   };
   return (

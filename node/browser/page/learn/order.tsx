@@ -6,6 +6,7 @@ import { Icon } from "../icons.tsx";
 import { readNumber } from "../read.ts";
 import { keepFocus } from "../records/parts.tsx";
 import { report, useSpace, useWrite } from "../state.ts";
+import { useDeletion } from "../trash/deletion.tsx";
 import { Creator, IconButton } from "../widgets.tsx";
 
 type Kind = "module" | "lesson" | "assignment";
@@ -31,7 +32,7 @@ let moving = false;
 
 export function PartTools({ kind, part, title, siblings }: { kind: Kind; part: Uint8Array; title: string; siblings: Uint8Array[] }) {
   const { client } = useSpace();
-  const write = useWrite();
+  const discard = useDeletion();
   const index = siblings.findIndex((sibling) => hex(sibling) === hex(part));
 
   // An element that moves in the page loses the focus.
@@ -57,9 +58,8 @@ export function PartTools({ kind, part, title, siblings }: { kind: Kind; part: U
     }
   };
   const remove = () => {
-    if (!confirm(`Delete “${title}” for everyone?`)) return;
     keepFocus();
-    void write(`delete the ${kind}`, `delete_${kind}`, { [kind]: part });
+    void discard({ noun: kind, element: part });
   };
   const mover = (direction: "up" | "down", to: number) => {
     const possible = to >= 0 && to < siblings.length;

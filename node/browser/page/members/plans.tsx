@@ -5,6 +5,7 @@ import { clip, hex } from "../bytes.ts";
 import { same, useRead } from "../read.ts";
 import { useSpace, useWrite } from "../state.ts";
 import { dayMs } from "../times.tsx";
+import { useDeletion } from "../trash/deletion.tsx";
 import type { Clause } from "../views.ts";
 import { Avatar, count, IconButton, submitTo } from "../widgets.tsx";
 import { Adding } from "./adding.tsx";
@@ -60,10 +61,11 @@ interface Sales {
 
 function PlanCard({ plan }: { plan: Plan }) {
   const { isAdmin } = useSpace();
-  const write = useWrite();
+  const discard = useDeletion();
   const sales = useRead<{ sales: Sales | null }>("view_plan", isAdmin ? { plan: plan.id, limit: 1 } : undefined)?.sales;
   const retire = () => {
-    if (confirm(`Retire the plan “${plan.name}”? Its subscriptions run out and cannot be renewed.`)) void write("retire the plan", "retire_plan", { plan: plan.id });
+    const question = `Retire the plan “${plan.name}”? Its subscriptions run out and cannot be renewed.`;
+    void discard({ noun: "plan", element: plan.id, request: ["retire_plan", "plan"], question, consequence: "Past subscriptions keep its name for good." });
   };
   const policy = plan.grant?.policy as Clause[] | undefined;
   return (

@@ -4,6 +4,7 @@ import { clip, hex } from "../bytes.ts";
 import { Checks, ProjectChoice } from "../choices.tsx";
 import { same } from "../read.ts";
 import { useSpace, useWrite } from "../state.ts";
+import { useDeletion } from "../trash/deletion.tsx";
 import type { Clause } from "../views.ts";
 import { IconButton, submitTo } from "../widgets.tsx";
 import { abilities, clausesOf, maxClauses } from "./abilities.ts";
@@ -20,9 +21,9 @@ function useHasPolicies(): boolean {
 export function Roles({ access }: { access: Access }) {
   const { isAdmin } = useSpace();
   const hasPolicies = useHasPolicies();
-  const write = useWrite();
+  const discard = useDeletion();
   const remove = (noun: "policy" | "role", name: string, id: Uint8Array) => {
-    if (confirm(`Delete the ${noun} “${name}”? Those who have it keep their rights.`)) void write(`delete the ${noun}`, `delete_${noun}`, { [noun]: id });
+    void discard({ noun, element: id, question: `Delete the ${noun} “${name}”? Those who have it keep their rights.` });
   };
   const policyOf = ({ policy }: NamedRole) => access.policies.find(({ id }) => same(id, policy));
   const about = (role: NamedRole) => {

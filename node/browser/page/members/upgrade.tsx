@@ -95,7 +95,7 @@ function Offer({ onAsked }: { onAsked: () => void }) {
       <h2>Upgrade this space</h2>
       <p class="muted">
         An earlier release founded this space. With an upgrade, saved changes become final, what is deleted goes to a trash and is then erased, and
-        users can leave. All that it has stays as it is.
+        users can leave. All that it has stays as it is, and text from before the upgrade can never be erased.
       </p>
       <OlderTabs census={census} />
       {!told && (

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { type Client, Denial } from "../../src/client.ts";
 import { clip, hex } from "../bytes.ts";
 import { report, useSpace, useWrite } from "../state.ts";
+import { useDeletion } from "../trash/deletion.tsx";
 import { IconButton, maxTitle, Sheet, submitTo } from "../widgets.tsx";
 import type { Overview } from "./views.ts";
 
@@ -38,10 +39,12 @@ export function useDeviceRequest(): <T>(action: string, request: () => Promise<T
 export function Devices({ devices }: { devices: Overview["devices"] }) {
   const { canWrite } = useSpace();
   const write = useWrite();
+  const discard = useDeletion();
   const [name, setName] = useState(defaultName);
   const save = () => write("name this browser", "register_device", { name: clip(name.trim(), maxTitle) });
   const remove = (device: Uint8Array, name: string) => {
-    if (confirm(`Remove ${name}? Its calls end, and it no longer counts as keeping any file.`)) void write("remove the device", "remove_device", { device });
+    const question = `Remove ${name}? Its calls end, and it no longer counts as keeping any file.`;
+    void discard({ noun: "device", element: device, request: ["remove_device", "device"], question });
   };
   return (
     <Sheet title="Devices" about="The browsers in which you take calls and exchange files. One is added when you first do either in it.">

@@ -4,6 +4,7 @@ import { readFileLimits, saveAs } from "../files.ts";
 import { Icon } from "../icons.tsx";
 import { useLoaded } from "../read.ts";
 import { report, Shared, useSpace, useWrite } from "../state.ts";
+import { useDeletion } from "../trash/deletion.tsx";
 import { count, Empty, IconButton, maxTitle, size } from "../widgets.tsx";
 import { useDeviceRequest } from "./devices.tsx";
 import type { RoomFile, RoomView } from "./views.ts";
@@ -53,6 +54,7 @@ export function Files({ room }: { room: RoomView }) {
 function FileRow({ file: { file, name, author, size: bytes, holders }, member }: { file: RoomFile; member: boolean }) {
   const { client, canWrite, isAdmin, isMe, nameOf } = useSpace();
   const write = useWrite();
+  const discard = useDeletion();
   const onDevice = useDeviceRequest();
   const [fetching, setFetching] = useState(false);
   const isKept = kept.use().includes(hex(file));
@@ -72,9 +74,7 @@ function FileRow({ file: { file, name, author, size: bytes, holders }, member }:
   const keep = async () => {
     if ((await fetchFile()) && (await write(`keep ${name}`, "keep_file", { file }))) kept.update((all) => [...all, hex(file)]);
   };
-  const withdraw = () => {
-    if (confirm(`Withdraw ${name} for everyone?`)) void write(`withdraw ${name}`, "withdraw_file", { file });
-  };
+  const withdraw = () => void discard({ noun: "file", element: file, request: ["withdraw_file", "file"] });
   return (
     <li>
       <div>

@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { clip, hex } from "../bytes.ts";
 import { useDeparture } from "../departure.ts";
 import { routeTo, useSpace, useWrite } from "../state.ts";
+import { useDeletion } from "../trash/deletion.tsx";
 import { Avatar, IconButton, maxTitle, submitTo } from "../widgets.tsx";
 import { managerOf, type Room, roomKinds, type RoomView } from "./views.ts";
 
@@ -109,10 +110,13 @@ function Rename({ room }: { room: Room }) {
 }
 
 export function DeleteRoom({ room }: { room: Room }) {
-  const write = useWrite();
+  const discard = useDeletion();
+  const { hasSuccession, isAdmin, isMe } = useSpace();
   const remove = async () => {
-    if (!confirm(`Delete ${room.title} for everyone, with its calls and files?`)) return;
-    if (await write("delete the room", "delete_room", { room: room.room })) location.hash = routeTo("messenger");
+    const takesMessages = hasSuccession && room.kind !== "guild";
+    const consequence = takesMessages ? "Its messages, calls and files go with it." : "Its calls and files go with it, but its name and messages stay in Chat.";
+    const question = isAdmin || isMe(room.creator) ? undefined : `Delete ${room.title} for everyone? Only its creator and admins can restore it.`;
+    if (await discard({ noun: "room", element: room.room, consequence, question })) location.hash = routeTo("messenger");
   };
   return (
     <button type="button" class="error" onClick={() => void remove()}>

@@ -12,7 +12,9 @@ export function NewRoom({ hasPrivateTitles }: { hasPrivateTitles: boolean }) {
   const busy = useRef(false);
   const create = async () => {
     const name = clip(title.trim(), maxTitle);
-    const channel = await write("create the room", "create_channel", { name: kind === "private" && hasPrivateTitles ? privateChannelName : name });
+    // A closed room's channel outlives it unseen, so a copy of the title could not be erased.
+    const channelName = hasPrivateTitles ? { private: privateChannelName, team: "Team room", guild: name }[kind] : name;
+    const channel = await write("create the room", "create_channel", { name: channelName });
     const room = channel && (await write("create the room", "create_room", { title: name, kind, channel: firstElement(channel.body.op as Uint8Array) }));
     if (room) location.hash = routeTo("messenger", firstElement(room.body.op as Uint8Array));
   };

@@ -17,7 +17,7 @@ export function Search({ overview: { rooms, search } }: { overview: Overview }) 
   };
   const titleOf = (id: Uint8Array) => rooms.find(({ room }) => hex(room) === hex(id))?.title ?? "a room";
   return (
-    <Sheet title="Search" about="An agent in this browser searches the latest 255 messages of your rooms. Your last search is saved, and only you can read it.">
+    <Sheet title="Search" about="An agent in this browser searches the latest 255 messages of your rooms. Your searches are saved and cannot be erased, but only you can read them.">
       {canWrite ? (
         <form class="field" role="search" onSubmit={submitTo(submit)}>
           <label>

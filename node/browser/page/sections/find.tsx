@@ -15,12 +15,16 @@ interface Group {
   rest: Found[];
 }
 
-/** It outlives the section, so that the user can return from a hit. */
+/** It outlives the section, so that the user can return from a hit. The hits do not, since they may be deleted by then. */
 const search = new Shared<{ text: string; words: string[]; groups?: Group[] }>({ text: "", words: [] });
 
 async function readMore({ name, hits, rest }: Group): Promise<Group> {
-  const read = await Promise.all(rest.slice(0, hitsAtOnce).map((found) => found()));
-  return { name, hits: [...hits, ...read.filter((hit) => hit !== undefined)], rest: rest.slice(hitsAtOnce) };
+  const [longer, unread] = [[...hits], [...rest]];
+  while (unread.length > 0 && longer.length < hits.length + hitsAtOnce) {
+    const read = await Promise.all(unread.splice(0, hits.length + hitsAtOnce - longer.length).map((found) => found()));
+    longer.push(...read.filter((hit) => hit !== undefined));
+  }
+  return { name, hits: longer, rest: unread };
 }
 
 const sizeOf = ({ hits, rest }: Group) => hits.length + rest.length;
@@ -29,21 +33,25 @@ export function Find() {
   const space = useSpace();
   const { text, words, groups } = search.use();
   const [busy, setBusy] = useState(false);
+  const last = useRef(Promise.resolve());
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => field.current?.focus(), []);
 
   const whileBusy = async (work: () => Promise<void>) => {
-    if (busy) return;
     setBusy(true);
-    await work().catch((error) => report("search", error));
-    setBusy(false);
+    const own = (last.current = last.current.then(work).catch((error) => report("search", error)));
+    await own;
+    if (last.current === own) setBusy(false);
   };
-  const find = async () => {
-    const words = [...new Set(text.trim().split(/\s+/))];
+  const find = async (words = [...new Set(text.trim().split(/\s+/))]) => {
     const found = await findAll(space, words);
     const groups = await Promise.all(found.map(({ name, found }) => readMore({ name, hits: [], rest: found })));
     search.update((state) => ({ ...state, words, groups: groups.filter((group) => sizeOf(group) > 0) }));
   };
+  useEffect(() => {
+    if (words.length > 0) void whileBusy(() => find(words));
+    return () => search.update((state) => ({ ...state, groups: undefined }));
+  }, []);
   const extend = async (group: Group) => {
     const longer = await readMore(group);
     search.update((state) => ({ ...state, groups: state.groups?.map((other) => (other === group ? longer : other)) }));

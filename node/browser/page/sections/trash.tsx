@@ -1,36 +1,23 @@
 import { useState } from "preact/hooks";
 import { hex } from "../bytes.ts";
 import { nounOf, titleOf } from "../elements.tsx";
-import { useRead } from "../read.ts";
-import { report, tell, useSpace, useWrite } from "../state.ts";
-import "../styles/trash.css";
-import { moment, type Time, When } from "../times.tsx";
+import { same, useLoaded, useRead } from "../read.ts";
+import { useSpace, useWrite } from "../state.ts";
+import { moment, When } from "../times.tsx";
+import { followErasure } from "../trash/deletion.tsx";
+import { EraseButton } from "../trash/erasing.tsx";
+import { isShared, mayErase, neverErased, oldTextStays, readTerms, type Terms, type TrashItem, type TrashView } from "../trash/terms.ts";
 import { Empty, Sheet } from "../widgets.tsx";
-
-interface Item {
-  element: Uint8Array;
-  type: string;
-  title: string;
-  author: Uint8Array;
-  deleted_by: Uint8Array;
-  time: Time;
-  until: Time | null;
-}
-
-interface TrashView {
-  enabled: boolean;
-  total: number;
-  items: Item[];
-}
 
 const pageLength = 50;
 
-/** What the user may restore: its own things, and for an admin everyone's. */
+/** The user's own deleted things, and for an admin everyone's. */
 export function Trash() {
-  const { isAdmin } = useSpace();
+  const { client, isAdmin } = useSpace();
   const [skip, setSkip] = useState(0);
   const view = useRead<TrashView>("view_trash", { limit: pageLength, skip });
-  if (!view) return null;
+  const terms = useLoaded("terms", () => readTerms(client), [view?.enabled]);
+  if (!view || !terms) return null;
   if (view.total === 0) {
     return (
       <Empty icon="trash" title={view.enabled ? "The trash is empty" : "This space has no trash"}>
@@ -38,50 +25,67 @@ export function Trash() {
       </Empty>
     );
   }
+  const whose = isAdmin ? "What anyone has deleted." : "Deleted things of yours, which admins with access see too.";
+  const end = terms.retention ? `Each can be restored for ${terms.retention}, and is then erased.` : "This space erases nothing.";
   return (
-    <Sheet title="Trash" about={isAdmin ? "What anyone has deleted. It comes back with its parts." : "Deleted things of yours. They come back with their parts."}>
+    <Sheet title="Trash" about={`${whose} ${end}`}>
       <ul class="trash" aria-label="Deleted things">
         {view.items.map((item) => (
-          <Row key={hex(item.element)} item={item} />
+          <Row key={hex(item.element)} item={item} terms={terms} />
         ))}
       </ul>
       {skip > 0 && <button onClick={() => setSkip(skip - pageLength)}>Newer</button>}
       {skip + pageLength < view.total && <button onClick={() => setSkip(skip + pageLength)}>Older</button>}
+      {terms.retention && <Limits />}
     </Sheet>
   );
 }
 
-function Row({ item }: { item: Item }) {
-  const { client, canWrite, isMe, nameOf } = useSpace();
+function Limits() {
+  return (
+    <details class="trash-limits muted">
+      <summary>What stays after erasing</summary>
+      <ul>
+        {Object.values(neverErased).map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+        <li>Who wrote when, and what cannot be deleted: members' names, the notes of invitations, the rules of policies, and searches of rooms.</li>
+      </ul>
+    </details>
+  );
+}
+
+function Row({ item, terms }: { item: TrashItem; terms: Terms }) {
+  const { canWrite, isMe, nameOf } = useSpace();
   const write = useWrite();
-  const [noun, title] = [nounOf(item.type), titleOf({ ...item, state: "live" })];
+  const noun = nounOf(item.type);
+  const isErased = item.own_text === "erased";
+  // A private room has no title for those who are not in it.
+  const hasLostTitle = item.title === "" && isShared(noun) && (isErased || noun !== "room");
+  const title = hasLostTitle ? `Erased ${noun}` : titleOf({ ...item, state: "live" });
+  const notes = [
+    item.until !== null && `${isErased ? "Your text is erased; the rest is here" : "Here"} until ${moment(item.until)}.`,
+    item.before_upgrade && oldTextStays,
+    item.moderated && "Only an admin can restore it.",
+  ];
   const restore = () => void write(`restore the ${noun}`, "restore_element", { element: item.element });
-  const erase = () => {
-    if (!confirm(`Erase what you wrote in this ${noun} from every device? Nobody can restore it.`)) return;
-    client.write("erase_text", { element: item.element }).then(
-      () => tell("Your text is being erased. Devices that are offline drop it when they reconnect."),
-      (error) => report(`erase the ${noun}`, error),
-    );
-  };
   return (
     <li>
       <span>
-        {title}{" "}
+        {hasLostTitle ? <em>{title}</em> : title}{" "}
         <small class="muted">
-          {noun} by {nameOf(item.author)}, deleted by {nameOf(item.deleted_by)} <When time={item.time} />
-          {item.until !== null && `, kept until ${moment(item.until)}`}
+          {noun} by {nameOf(item.author)}, deleted{same(item.author, item.deleted_by) ? "" : ` by ${nameOf(item.deleted_by)}`} <When time={item.time} />
         </small>
+        <small class="muted">{notes.filter(Boolean).join(" ")}</small>
       </span>
-      {canWrite && (
-        <button aria-label={`Restore ${title}`} onClick={restore}>
-          Restore
-        </button>
-      )}
-      {canWrite && isMe(item.author) && item.until !== null && (
-        <button aria-label={`Erase now: ${title}`} onClick={erase}>
-          Erase now
-        </button>
-      )}
+      <div class="trash-actions">
+        {canWrite && !item.moderated && (
+          <button aria-label={`Restore ${title}`} onClick={restore}>
+            Restore
+          </button>
+        )}
+        {canWrite && mayErase(item, isMe) && <EraseButton element={item.element} noun={noun} title={title} terms={terms} onAccepted={followErasure} />}
+      </div>
     </li>
   );
 }

@@ -2,6 +2,7 @@ import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { firstElement, hex } from "../../bytes.ts";
 import { mentionsIn } from "../../mentions/names.ts";
 import { report, useSpace, useWrite } from "../../state.ts";
+import { useDeletion } from "../../trash/deletion.tsx";
 import { IconButton, Linked } from "../../widgets.tsx";
 import type { Passage } from "../anchors.ts";
 import { type Highlight, setHighlights } from "../highlights.ts";
@@ -103,6 +104,7 @@ function ThreadCard({ thread }: { thread: Thread }) {
   const { canWrite, isAdmin, isMe, nameOf } = useSpace();
   const workspace = useWorkspace();
   const write = useWrite();
+  const discard = useDeletion();
   const name = `reply ${id}`;
   const [replying, setReplying] = useState(() => workspace.tab.drafts.text(name) !== undefined);
   const active = workspace.activeThread.use() === id;
@@ -120,9 +122,8 @@ function ThreadCard({ thread }: { thread: Thread }) {
     for (const { comment } of comments) void write(resolved ? "resolve the comment" : "reopen the comment", "resolve_comment", { comment, resolved });
   };
   const remove = ({ comment }: Comment) => {
-    if (!confirm("Delete this comment for everyone?")) return;
     focusPanel();
-    void write("delete the comment", "delete_comment", { comment });
+    void discard({ noun: "comment", element: comment });
   };
   const reply = useComment("reply");
   const canReply = passage && isOpen(thread) && !workspace.line;

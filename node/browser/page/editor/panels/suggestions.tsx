@@ -13,10 +13,11 @@ const maxSuggested = 16 << 10;
 /** The characters that a card shows on each side of a change. */
 const context = 40;
 
+/** It does not quote the old text, which could then not be erased. */
 function titleOf(before: string, after: string): string {
   const quoted = (text: string) => `“${clip(text, 80)}${clip(text, 80) === text ? "" : "…"}”`;
   if (before === "") return `Add ${quoted(after)}`;
-  return after === "" ? `Delete ${quoted(before)}` : `Replace ${quoted(before)} with ${quoted(after)}`;
+  return after === "" ? "Delete a passage" : `Replace a passage with ${quoted(after)}`;
 }
 
 export function Suggestions() {

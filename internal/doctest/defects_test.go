@@ -28,7 +28,10 @@ func TestKnownDefectsAreShown(t *testing.T) {
 			got = append(got, release+" "+row[1])
 		}
 	}
-	missingFeatures := []string{"no-denial-codes", "no-read-only-views", "no-deleted-view", "ignores-device-field", "restores-into-trash"} // these violate no property
+	missingFeatures := []string{ // these violate no property
+		"no-denial-codes", "no-read-only-views", "no-deleted-view", "ignores-device-field",
+		"restores-into-trash", "shows-deleted-parts", "restores-moderated",
+	}
 	for _, row := range tableUnder(t, "docs/reference/checkers.md", "Released builds") {
 		if !slices.Contains(missingFeatures, row[1]) {
 			want = append(want, row[0]+" "+row[1])

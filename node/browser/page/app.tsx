@@ -7,7 +7,8 @@ import { Locate } from "./elements.tsx";
 import { namer, useNames } from "./names.ts";
 import { LeftBehindNotice } from "./members/upgrade.tsx";
 import { useRoomTitles } from "./messenger/channels.tsx";
-import { Elsewhere, Failed, Joining, NoRole, Outdated, Starting, Unreachable } from "./screens.tsx";
+import { Outside } from "./outside.tsx";
+import { Elsewhere, Failed, Outdated, Starting } from "./screens.tsx";
 import { Chat } from "./sections/chat.tsx";
 import { Documents } from "./sections/documents.tsx";
 import { Find } from "./sections/find.tsx";
@@ -21,7 +22,7 @@ import { Settings } from "./sections/settings.tsx";
 import { Trash } from "./sections/trash.tsx";
 import { UpdateNotice } from "./settings/updates.tsx";
 import { Sidebar } from "./sidebar.tsx";
-import { StallNotice } from "./stall.tsx";
+import { StallBanner } from "./stall.tsx";
 import { explain, notice, problem, type Space, SpaceContext, useReply, useRoute, useStatus } from "./state.ts";
 import { DeletionNotice } from "./trash/deletion.tsx";
 import { UndoneNotice } from "./undone.tsx";
@@ -74,12 +75,10 @@ function Running({ client, status }: { client: Client; status: Status }) {
   const content = useMemo(() => <Section />, []);
   const ringing = useMemo(() => <Ringing />, []);
   if (!access) return <Starting />;
-  if (!space) {
-    const Waiting = joining ? Joining : status.beacon ? NoRole : Unreachable;
-    return <Waiting client={client} status={status} />;
-  }
+  if (!space) return <Outside client={client} status={status} joining={joining} />;
   return (
     <SpaceContext.Provider value={space}>
+      <StallBanner status={status} />
       <div class="shell">
         <Sidebar title={access.space.title || client.spaceName} status={status} sections={sections} current={section} />
         <main>
@@ -88,7 +87,6 @@ function Running({ client, status }: { client: Client; status: Status }) {
         </main>
         <UndoneNotice client={client} />
         <UpdateNotice status={status} />
-        <StallNotice status={status} />
         {ringing}
         <Notice />
         <LeftBehindNotice />

@@ -8,11 +8,13 @@ import "./styles/narrow.css";
 import "./styles/print.css";
 import { type ComponentChild, h, render } from "preact";
 import { Account } from "../src/account.ts";
+import { isLink } from "../src/link.ts";
 import { start } from "../src/start.ts";
 import { reportPower } from "./agents/power.ts";
 import { App } from "./app.tsx";
 import { keepFields } from "./drafts.ts";
 import { followOwnLinks } from "./navigation.ts";
+import { CopyDeleted, takeDeletedCopy } from "./outside.tsx";
 import { AwaitingAdmission, StartFailure } from "./screens.tsx";
 
 function show(content: ComponentChild): void {
@@ -24,7 +26,10 @@ function show(content: ComponentChild): void {
 
 async function main(): Promise<void> {
   let account: Account | undefined;
+  addEventListener("hashchange", () => isLink(location.hash) && location.reload()); // a link pasted into this tab
   try {
+    const deleted = takeDeletedCopy();
+    if (deleted !== null) return show(h(CopyDeleted, { name: deleted }));
     account = await Account.open();
     let shown = false;
     const client = await start(account, (waiting) => {

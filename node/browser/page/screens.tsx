@@ -5,8 +5,10 @@ import type { Account } from "../src/account.ts";
 import type { Client, Status } from "../src/client.ts";
 import type { Waiting } from "../src/join.ts";
 import { forgetLink } from "../src/link.ts";
+import { reportsStall } from "../src/servers.ts";
 import { hex } from "./bytes.ts";
 import { Icon } from "./icons.tsx";
+import { usePolling } from "./polling.ts";
 import { Restore } from "./settings/recovery.tsx";
 import { Recordings } from "./settings/recordings.tsx";
 import { Spaces } from "./settings/spaces.tsx";
@@ -14,7 +16,7 @@ import { explain } from "./state.ts";
 import { Undone } from "./undone.tsx";
 import { count } from "./widgets.tsx";
 
-function Screen({ title, busy, children }: { title: string; busy?: boolean; children?: ComponentChildren }) {
+export function Screen({ title, busy, children }: { title: string; busy?: boolean; children?: ComponentChildren }) {
   return (
     <main class="screen">
       {busy ? <div class="spinner" /> : <Icon name="logo" />}
@@ -79,15 +81,29 @@ export function Connection({ status }: { status: Status }) {
 
 export const Starting = () => <Screen title="Starting your node" busy />;
 
+const stallPollMs = 5_000;
+
 export function AwaitingAdmission({ waiting }: { waiting: Waiting }) {
+  const [stalled, setStalled] = useState(false);
+  const poll = async () => setStalled(await reportsStall(waiting.servers));
+  usePolling(stallPollMs, () => (waiting.on === "admin" ? poll : undefined), [waiting]); // a device's link needs no checkpoint
   const cancel = () => {
     forgetLink();
     location.reload();
   };
+  if (stalled) {
+    return (
+      <Screen title="Waiting for the server" busy>
+        <p role="alert">The server is not confirming changes, so nobody can join. That happens after it was restored from a backup, or while other servers are down.</p>
+        <p>Tell whoever invited you: the top of their page says how to fix it. Keep this page open, or open the link again later.</p>
+        <button onClick={cancel}>Cancel</button>
+      </Screen>
+    );
+  }
   return (
-    <Screen title={waiting === "admin" ? "Waiting for an admin" : "Waiting for your other device"} busy>
+    <Screen title={waiting.on === "admin" ? "Waiting for an admin" : "Waiting for your other device"} busy>
       <p>
-        {waiting === "admin"
+        {waiting.on === "admin"
           ? "You are let in as soon as an admin has the space open. Keep this page open, or open the link again later."
           : "The tab in which you made this link lets this device in. It must be open and connected."}
       </p>
@@ -122,7 +138,7 @@ export function StartFailure({ error, account }: { error: unknown; account?: Acc
 }
 
 /** For a user who cannot get to Settings. */
-function OtherSpaces({ client }: { client: Client }) {
+export function OtherSpaces({ client }: { client: Client }) {
   return (
     <details>
       <summary>Your spaces</summary>

@@ -15,6 +15,8 @@ export interface SpaceSummary {
   host: string;
   /** Whether a recovery file has it. */
   recoverable: boolean;
+  /** Whether this browser is a linked device there, and so lacks the user's key. */
+  isDevice: boolean;
 }
 
 /** The key in sessionStorage of the space that this tab shows. Other tabs may show others. */
@@ -87,9 +89,22 @@ export class Account {
     if (ids.includes(sessionStorage.getItem(tabSpaceKey) ?? "")) reloadAtStart();
   }
 
-  /** Returns a file with which another profile becomes this user in all of its spaces. */
+  async deviceNames(id: string): Promise<Record<string, string>> {
+    return (await this.profile.space(id))?.deviceNames ?? {};
+  }
+
+  /** Names a linked device, whose key is in base64. The empty name deletes the old one. */
+  nameDevice(id: string, key: string, name: string): Promise<void> {
+    return this.profile.updateSpace(id, (stored) => {
+      const names = Object.entries({ ...stored?.deviceNames, [key]: name }).filter(([, name]) => name !== "");
+      return stored && { ...stored, deviceNames: Object.fromEntries(names) };
+    });
+  }
+
+  /** Returns a file with which another profile becomes this user. A linked device's key cannot do that, so its spaces are left out. */
   async saveRecovery(passphrase: string): Promise<File> {
-    const spaces = await this.profile.spaces();
+    const spaces = (await this.profile.spaces()).filter((space) => !summaryOf(space).isDevice);
+    if (spaces.length === 0) throw new Error("This is a linked device. Save the file in the browser that linked it.");
     const describe = async (stored: StoredSpace): Promise<RecoveredSpace> => ({
       name: stored.admission.name,
       space: stored.admission.space,
@@ -139,8 +154,8 @@ export class Account {
   }
 }
 
-function summaryOf({ admission, servers, recoverable = false }: StoredSpace): SpaceSummary {
-  return { id: admission.space, name: admission.name, host: new URL(servers[0].url).host, recoverable };
+function summaryOf({ admission, servers, recoverable = false, linksTo, isDevice = linksTo !== undefined }: StoredSpace): SpaceSummary {
+  return { id: admission.space, name: admission.name, host: new URL(servers[0].url).host, recoverable, isDevice };
 }
 
 /** Takes stores from the tabs that run them, for the time of an action. */

@@ -19,6 +19,7 @@ const doubtTimeout = 10_000; // for operations that may be on their way, before 
 
 interface DeviceLink {
   expires: number;
+  name: string;
   /** The device that has used it. */
   user?: string;
 }
@@ -65,9 +66,9 @@ export class Admitter {
   }
 
   /** Returns a link for one more device. It works once, while this tab is open. */
-  async linkDevice(): Promise<string> {
+  async linkDevice(name = ""): Promise<string> {
     const { key, link } = await this.newLink("device");
-    this.deviceLinks.set(toBase64(key), { expires: Date.now() + deviceLinkLifetime });
+    this.deviceLinks.set(toBase64(key), { expires: Date.now() + deviceLinkLifetime, name });
     for (const old of [...this.deviceLinks.keys()].slice(0, -16)) this.deviceLinks.delete(old); // a request must hold all keys
     this.restart();
     return link;
@@ -152,6 +153,7 @@ export class Admitter {
     if (!(await this.worker.checkApplication(application, fromBase64(this.servers.member.space)))) return "This link is damaged.";
     const { space } = await this.client.read("view_access", { limit: 1 });
     const offer = Number((space as Fields).version ?? 0) >= 3 ? { device: true } : {}; // older charters know only delegates
+    await this.client.account.nameDevice(this.client.spaceID, application.identity, link.name);
     await this.client.write("delegate", { who: [fromBase64(application.identity)], role: grantable.indexOf(this.role === "guest" ? "guest" : "member") + 1, ...offer });
     link.user = application.identity;
     return undefined;

@@ -4,6 +4,7 @@ import type { Account } from "./account.ts";
 import type { Admitter } from "./admitter.ts";
 import type { Drafts } from "./drafts.ts";
 import type { Releases } from "./releases.ts";
+import type { Servers } from "./servers.ts";
 import type { Upgrader } from "./upgrader.ts";
 
 /** A CBOR value. Ids of elements and keys of users are bytes. Integers beyond 2^53 are bigints. */
@@ -73,6 +74,7 @@ export interface Client {
   readonly account: Account;
   readonly admitter: Admitter;
   readonly releases: Releases;
+  readonly servers: Servers;
   readonly drafts: Drafts;
   readonly upgrader: Upgrader;
   /** Resolves with the first reply whose `state` is not "running". */

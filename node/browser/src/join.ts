@@ -7,8 +7,11 @@ import type { Profile, Seeds, StoredSpace } from "./profile.ts";
 import { type Admission, type Application, checkAdmission, type Member, pageServer, type Pending, post, Refused, serversOf, sleep } from "./protocol.ts";
 import { newestCharter } from "./servers.ts";
 
-/** Who must come online before a link admits. */
-export type Waiting = "admin" | "device";
+export interface Waiting {
+  /** Who must come online before a link admits. */
+  on: "admin" | "device";
+  servers: string[];
+}
 
 type Entered = Pick<StoredSpace, "admission" | "servers">;
 
@@ -82,7 +85,7 @@ export class Joiner {
     const device = link.kind === "device";
     // Anyone can write a link, so one for a space that the profile has does not say where the user's proof goes.
     const servers = stored ? stored.servers.map(({ url }) => url) : link.servers;
-    return this.enter(servers, member, { ...application, device }, () => onWaiting(device ? "device" : "admin"));
+    return this.enter(servers, member, { ...application, device }, () => onWaiting({ on: device ? "device" : "admin", servers }));
   }
 
   private async presentToken({ token, servers: [server] }: TokenLink): Promise<Entered> {

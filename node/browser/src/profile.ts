@@ -21,6 +21,10 @@ export interface StoredSpace {
   recoverable?: boolean;
   /** The key, in base64, of the user whose link for a device this profile has opened. */
   linksTo?: string;
+  /** Whether the key is only a device of its user there. If it is absent, `linksTo` says so. */
+  isDevice?: boolean;
+  /** What the user calls their linked devices, by key in base64. */
+  deviceNames?: Record<string, string>;
 }
 
 interface Entries {

@@ -15,6 +15,18 @@ const bootWaitMs = 1_500;
 /** The newest charter version that the page's own node knows. */
 export const newestCharter = 3;
 
+const stallTimeoutMs = 5_000;
+
+/** Reports whether one of some servers says that checkpoints have stalled. */
+export async function reportsStall(urls: string[]): Promise<boolean> {
+  const ask = async (url: string) => {
+    const response = await fetch(new URL("/stall", url), { signal: AbortSignal.timeout(stallTimeoutMs) });
+    return ((await response.json()) as { stalled?: unknown }).stalled === true;
+  };
+  const answers = await Promise.all(urls.map((url) => ask(url).catch(() => false)));
+  return answers.includes(true);
+}
+
 export class Servers {
   /** The first server's limits on files, as it last stated them. */
   files: Admission["files"];
@@ -67,6 +79,12 @@ export class Servers {
     } catch (error) {
       if (retries > 0 && !(error instanceof Refused)) setTimeout(() => void this.refresh(service, retries - 1), retryMs * (0.5 + Math.random()));
     }
+  }
+
+  /** Reports whether some server refuses this profile now, and none admits it. */
+  async refuseMember(): Promise<boolean> {
+    const answers = await Promise.allSettled(this.current.map(({ url }) => post(url, "/admission", { ...this.member, knows_charter: newestCharter })));
+    return answers.every((answer) => answer.status === "rejected") && answers.some(({ reason }) => reason instanceof Refused);
   }
 
   private refreshAll(): Promise<unknown> {

@@ -3,9 +3,9 @@
 import type { Account } from "./account.ts";
 import { fromBase64 } from "./bytes.ts";
 import type { Client } from "./client.ts";
-import { acceptLinkOf } from "./device-link.ts";
+import { acceptLinkOf, noteWhetherDevice } from "./device-link.ts";
 import type { Waiting } from "./join.ts";
-import { forgetLink, InvalidInvitation, isLink, parseLink } from "./link.ts";
+import { forgetLink, InvalidInvitation, parseLink } from "./link.ts";
 import { Releases } from "./releases.ts";
 import { Servers } from "./servers.ts";
 import { Tab } from "./tab.ts";
@@ -19,7 +19,6 @@ class NoInvitation extends Error {
  * runs, and also if another tab owns the store. The client is also the global `lgos`.
  */
 export async function start(account: Account, onWaiting: (waiting: Waiting) => void): Promise<Client> {
-  addEventListener("hashchange", () => isLink(location.hash) && location.reload()); // a link pasted into this tab
   const releases = new Releases(account.profile);
   await followLink(account, onWaiting);
   const stored = await account.current();
@@ -28,6 +27,7 @@ export async function start(account: Account, onWaiting: (waiting: Waiting) => v
   const member = await account.joiner.member(seeds, fromBase64(stored.admission.space));
   const client = new Tab(account, seeds, stored.admission, new Servers(account.profile, stored, member), releases);
   if (stored.linksTo) acceptLinkOf(client, stored.linksTo);
+  noteWhetherDevice(client, stored);
   Object.assign(globalThis, { lgos: client });
   return client;
 }

@@ -42,7 +42,7 @@ export class Tab implements Client {
     readonly account: Account,
     private readonly seeds: Seeds,
     private readonly admission: Admission,
-    private readonly servers: Servers,
+    readonly servers: Servers,
     readonly releases: Releases,
   ) {
     this.identity = fromBase64(servers.member.identity);

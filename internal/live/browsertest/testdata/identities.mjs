@@ -21,7 +21,7 @@ await test(async () => {
   const phone = await User.open('phone', deviceLink);
   await phone.message('From the laptop');
   await phone.say('From the phone');
-  await ann.role('list', 'Devices').getByText(/^Ann \(device/).waitFor();
+  await ann.role('list', 'Devices').getByText('Phone').waitFor();
   await ann.page.getByRole('note').filter({hasText: 'may delete your key'}).waitFor();
   await ann.look('settings');
   const other = await User.open('other', deviceLink);
@@ -31,14 +31,13 @@ await test(async () => {
     await alert(other, text);
   }
 
-  // A removed device still replicates, and reads nothing new.
-  await ann.page.getByRole('button', {name: /^Remove Ann \(device/}).click();
-  await phone.heading('You have no role in this space');
+  // A device that is removed while it is off deletes its copy when it returns.
+  await phone.page.goto('about:blank');
+  await ann.press('Remove Phone');
   await ann.go('Chat');
   await ann.say('After the phone was lost');
-  await until('the phone has all operations', async () => await phone.storage('operations') === await ann.storage('operations'));
-  assert.deepEqual(await phone.canRead(['From the laptop', 'After the phone was lost']), ['From the laptop']);
-  await phone.profile.close();
+  await phone.page.goto(team.url);
+  await phone.page.getByText('It has deleted its copy').waitFor();
 
   // A second space, at another server, in the same profile. Two tabs show one each.
   const club = await startLive({data: 'club', flags: ['--sealed', '--name', 'Club']});
@@ -51,6 +50,40 @@ await test(async () => {
   const file = await ann.saveRecovery(passphrase);
   await ann.press('Open Team');
   await ann.message('From the phone');
+
+  // The phone is a member of the club, and again Ann's device in the team. Its recovery file has only the club, which outlasts
+  // its next removal.
+  await ann.go('Settings');
+  await ann.press('Open Club');
+  await ann.message('In the club');
+  await phone.page.goto(await ann.invite({note: 'Phone'}));
+  await phone.message('In the club');
+  await ann.go('Settings');
+  await ann.press('Open Team');
+  await ann.message('From the phone');
+  const linkAgain = async () => {
+    await ann.go('Settings');
+    await ann.press('Link a device');
+    await phone.page.goto(await ann.role('textbox', 'Link for the other device').inputValue());
+    await phone.message('After the phone was lost');
+    await ann.role('list', 'Devices').getByText('Linked').waitFor();
+  };
+  await linkAgain();
+  const phoneKey = await phone.identity();
+  assert.deepEqual(await phone.page.evaluate(async passphrase => {
+    const {account} = globalThis.lgos;
+    const {restored} = await account.restore(await account.saveRecovery(passphrase), passphrase);
+    return (await account.spaces()).filter(({id}) => restored.includes(id)).map(({name}) => name);
+  }, passphrase), ['Club']);
+  await ann.press('Remove Phone');
+  await phone.press('Continue');
+  await phone.message('In the club');
+
+  // So it keeps its key, whose old removal it finds in the history when it is linked once more.
+  await linkAgain();
+  await phone.say('Found again');
+  assert.equal(await phone.identity(), phoneKey);
+  await phone.profile.close();
   const identity = await ann.identity();
   await ann.profile.close();
 

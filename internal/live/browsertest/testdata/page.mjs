@@ -177,7 +177,7 @@ async function roles(ann, bob) {
     await find(ann, 'button', `Remove ${markup}`).click();
     await find(ann, 'button', `Remove ${markup}`).waitFor({state: 'detached'});
   });
-  await find(bob, 'heading', 'You have no role in this space').waitFor();
+  await find(bob, 'heading', 'You were removed from LifeGraph').waitFor();
   assert.equal(await find(bob, 'textbox', 'Your text').inputValue(), 'Lost\nToo late');
   await ann.getByText('Bring back a former member').click();
   await enter(ann, 'Key of a removed member', await bob.locator('.key').textContent());

@@ -1,6 +1,7 @@
 // axe-core finds nothing serious on any screen, wide or narrow, light or dark, and none scrolls sideways or uses jargon.
 import assert from 'node:assert/strict';
 import {setTimeout as sleep} from 'node:timers/promises';
+import {violations} from './accessible.mjs';
 import {startLive, test} from './harness.mjs';
 import {addMember, createRoom} from './rooms.mjs';
 import {attach, make, makeDocument, narrow, node, ownerAndMember, pinned, visit, wide} from './team.mjs';
@@ -8,13 +9,6 @@ import {attach, make, makeDocument, narrow, node, ownerAndMember, pinned, visit,
 const {source: axeSource} = pinned('axe-core');
 
 const findings = new Map();
-
-function violations() {
-  const rules = {'label-content-name-mismatch': {enabled: true}}; // it is experimental, and so off by default
-  return globalThis.axe.run({rules, resultTypes: ['violations'], preload: false}).then(({violations}) => violations
-    .filter(({impact}) => impact === 'serious' || impact === 'critical')
-    .flatMap(({id, nodes}) => nodes.map(({html, any}) => `${id}: ${html.slice(0, 110)} ${any[0]?.message.slice(0, 130) ?? ''}`)));
-}
 
 /** Returns the protocol's terms and the keys that the screen shows, also in tooltips and labels. */
 function jargon() {

@@ -44,7 +44,7 @@ await test(async () => {
   await ann.go('Members');
   await ann.press('Remove Bob');
   await ann.role('list', 'Invitations').getByText('Withdrawn').waitFor();
-  await bob.heading('You have no role in this space');
+  await bob.heading(/^You were removed from/);
   const later = [newToken(), newToken()];
   await ann.go('Chat');
   await ann.say(later[0], 'sent'); // of two beacons, a durable write needs both

@@ -64,14 +64,16 @@ async function saveSpace(space: Space, show: (part: string) => void): Promise<vo
   if (missing.length > 0) tell(`The archive lacks ${count(missing.length, "item")}. Its index.html names them.`);
 }
 
-export function ExportSpace() {
+export function ExportSpace({ onBusy }: { onBusy?: (isBusy: boolean) => void }) {
   const space = useSpace();
   const [part, setPart] = useState<string>();
   const save = async () => {
     setPart("space");
+    onBusy?.(true);
     warnOfLeaving(saveSpace, true);
     await saveSpace(space, setPart).catch((error) => report("export the space", error));
     warnOfLeaving(saveSpace, false);
+    onBusy?.(false);
     setPart(undefined);
   };
   return (

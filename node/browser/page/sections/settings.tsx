@@ -16,7 +16,6 @@ export function Settings() {
     <Sheet title="Settings" about="These apply to this browser only.">
       <section class="panel">
         <h2>Your account</h2>
-        <p class="muted">You have no password. Your account is a secret key, which is only in this browser and in the recovery files that you save.</p>
         <Recovery client={client} />
         <details>
           <summary>Show my public key</summary>

@@ -1,6 +1,6 @@
 // Saving a recovery file, restoring from one, and the warning that the browser may delete the key.
 import { useEffect, useState } from "preact/hooks";
-import type { Account } from "../../src/account.ts";
+import type { Account, SpaceSummary } from "../../src/account.ts";
 import type { Client } from "../../src/client.ts";
 import { minPassphrase } from "../../src/recovery.ts";
 import { explain, Shared } from "../state.ts";
@@ -9,13 +9,19 @@ import { submitTo } from "../widgets.tsx";
 interface Safety {
   persisted: boolean;
   recoverable: boolean;
+  isDevice: boolean;
+  /** The spaces in which this browser is a linked device. */
+  leftOut: SpaceSummary[];
 }
+
+export const namesOf = (spaces: SpaceSummary[]) => new Intl.ListFormat("en").format(spaces.map(({ name }) => name));
 
 const safety = new Shared<Safety | undefined>(undefined);
 
 async function checkSafety({ account, spaceID }: Client): Promise<void> {
   const [persisted, spaces] = await Promise.all([account.persisted(), account.spaces()]);
-  safety.update(() => ({ persisted, recoverable: spaces.some(({ id, recoverable }) => id === spaceID && recoverable) }));
+  const { recoverable = false, isDevice = false } = spaces.find(({ id }) => id === spaceID) ?? {};
+  safety.update(() => ({ persisted, recoverable, isDevice, leftOut: spaces.filter((space) => space.isDevice) }));
 }
 
 function useSafety(client: Client): Safety | undefined {
@@ -26,7 +32,7 @@ function useSafety(client: Client): Safety | undefined {
 /** Reports whether the browser may delete the only copy of the user's key. */
 export function useKeyAtRisk(client: Client): boolean {
   const known = useSafety(client);
-  return known !== undefined && !known.persisted && !known.recoverable;
+  return known !== undefined && !known.persisted && !known.recoverable && !known.isDevice;
 }
 
 function download(file: File): void {
@@ -83,9 +89,18 @@ export function Recovery({ client }: { client: Client }) {
     setDeclined(!(await client.account.persist()));
     await checkSafety(client);
   };
+  if (!known) return null;
+  if (known.isDevice) {
+    return (
+      <p class="notice" role="note">
+        Save your recovery file in the browser that linked this device. Only that one has your own key, so a file from here could not bring back your role.
+      </p>
+    );
+  }
   return (
     <>
-      {known?.persisted === false && (
+      <p class="muted">You have no password. Your account is a secret key, which is only in this browser and in the recovery files that you save.</p>
+      {!known.persisted && (
         <p class="notice" role="note">
           This browser has not promised to keep this site's data, and may delete your key when space is short or after weeks without a visit.
           {declined ? " It has declined again." : <button onClick={() => void askAgain()}>Ask it again</button>}
@@ -93,8 +108,9 @@ export function Recovery({ client }: { client: Client }) {
       )}
       <SaveRecovery client={client} />
       <p class="muted">
-        {known?.recoverable ? "A recovery file has this space." : "No recovery file has this space yet."} With the file and its passphrase, any
-        browser becomes you in all your spaces.
+        {known.recoverable ? "A recovery file has this space." : "No recovery file has this space yet."} With the file and its passphrase, any
+        browser becomes you in all your spaces
+        {known.leftOut.length > 0 && ` except ${namesOf(known.leftOut)}, where this is a linked device`}.
       </p>
     </>
   );

@@ -4,7 +4,7 @@ import type { SpaceSummary } from "../../src/account.ts";
 import type { Client } from "../../src/client.ts";
 import { setOffload } from "../agents/offload.ts";
 import { explain } from "../state.ts";
-import { SaveRecovery } from "./recovery.tsx";
+import { namesOf, SaveRecovery } from "./recovery.tsx";
 
 export interface Removal {
   space: SpaceSummary;
@@ -12,13 +12,12 @@ export interface Removal {
   others: SpaceSummary[];
 }
 
-const namesOf = (spaces: SpaceSummary[]) => new Intl.ListFormat("en").format(spaces.map(({ name }) => name));
-
 export function RemovalDialog({ client, space, others, onClose }: Removal & { client: Client; onClose: () => void }) {
   const all = [space, ...others];
+  const withOwnKey = all.filter(({ isDevice }) => !isDevice);
   const shared = others.length > 0;
   const dialog = useRef<HTMLDialogElement>(null);
-  const [unsaved, setUnsaved] = useState(all.filter(({ recoverable }) => !recoverable));
+  const [unsaved, setUnsaved] = useState(withOwnKey.filter(({ recoverable }) => !recoverable));
   const [busy, setBusy] = useState(false);
   const [failure, setFailure] = useState<string>();
   useEffect(() => dialog.current?.showModal(), []);
@@ -46,12 +45,17 @@ export function RemovalDialog({ client, space, others, onClose }: Removal & { cl
       ) : (
         <p>Your key is removed too, so that the next user of this browser cannot act as you.</p>
       )}
-      <p class={unsaved.length > 0 ? "notice" : "muted"} role="status">
-        {unsaved.length > 0
-          ? `No recovery file has ${namesOf(unsaved)}. Without your key you can return only as a new user, and only an owner can appoint another.`
-          : "A recovery file has your key. Check that you have the file, and take it with you."}
-      </p>
-      <SaveRecovery client={client} onSaved={() => setUnsaved([])} />
+      {space.isDevice && <p class="muted">This is a linked device. To come back, link it again from your other browser.</p>}
+      {withOwnKey.length > 0 && (
+        <>
+          <p class={unsaved.length > 0 ? "notice" : "muted"} role="status">
+            {unsaved.length > 0
+              ? `No recovery file has ${namesOf(unsaved)}. Without your key you can return only as a new user, and only an owner can appoint another.`
+              : "A recovery file has your key. Check that you have the file, and take it with you."}
+          </p>
+          <SaveRecovery client={client} onSaved={() => setUnsaved([])} />
+        </>
+      )}
       {failure && (
         <p class="error" role="alert">
           Could not remove it: {failure}

@@ -33,7 +33,7 @@ const Reload = () => (
 );
 
 const noWebRTC =
-  "The server answers, but this browser gets no WebRTC connection to a beacon. A firewall may block UDP, and Firefox needs a network even for a server on this computer. The server's operator can start it with --relay.";
+  "The server answers, but this browser gets no WebRTC connection to it. A firewall may block UDP, and Firefox needs a network even for a server on this computer. The server's operator can start it with --relay.";
 
 /** How long the first connection may take before the page says that there is none. */
 const connectingMs = 10_000;
@@ -48,18 +48,18 @@ function useOverdue(connecting: boolean): boolean {
 }
 
 function describeConnection({ quorum, beacon, peers, signaling }: Status, overdue: boolean): [tone: string, word: string, about: string] {
-  if (quorum) return ["good", "Connected", "Beacons keep what you write."];
-  if (beacon) return ["warn", "Too few beacons", "Others get what you write, but it is not durable until most beacons are in reach."];
-  if (peers > 0) return ["warn", "Peers only", "Others get what you write, but no beacon is in reach."];
-  if (signaling && overdue) return ["bad", "No beacon in reach", noWebRTC];
-  if (signaling) return ["warn", "Connecting", "What you write stays in this browser until a peer is found."];
+  if (quorum) return ["good", "Connected", "The server saves what you write."];
+  if (beacon) return ["warn", "Too few servers", "Others get what you write, but it is not safely stored until most servers are in reach."];
+  if (peers > 0) return ["warn", "Devices only", "Others get what you write, but no server is in reach."];
+  if (signaling && overdue) return ["bad", "No server in reach", noWebRTC];
+  if (signaling) return ["warn", "Connecting", "What you write stays in this browser until it reaches the server or another device."];
   return ["bad", "Offline", "What you write stays in this browser, and is sent when the connection returns."];
 }
 
 export function Connection({ status }: { status: Status }) {
   const [tone, word, about] = describeConnection(status, useOverdue(status.signaling && status.peers === 0));
   const details = [
-    status.peers > 0 && count(status.peers, "peer"),
+    !status.beacon && status.peers > 0 && `${count(status.peers, "device")} in reach`,
     status.pending > 0 && `${count(status.pending, "change")} to sync`,
     status.recording && "recording",
   ];
@@ -74,12 +74,12 @@ export function Connection({ status }: { status: Status }) {
       data-peers={status.peers}
       data-pending={status.pending}
     >
-      <strong aria-live="polite">{word}</strong> <span>{details.filter(Boolean).join(" · ") || "You can keep working"}</span>
+      <strong aria-live="polite">{word}</strong> <span>{details.filter(Boolean).join(" · ") || (status.quorum ? "to the server" : "You can keep working")}</span>
     </div>
   );
 }
 
-export const Starting = () => <Screen title="Starting your node" busy />;
+export const Starting = () => <Screen title="Opening your space" busy />;
 
 const stallPollMs = 5_000;
 
@@ -130,7 +130,7 @@ export function StartFailure({ error, account }: { error: unknown; account?: Acc
   }
   const refused = error instanceof Error && error.name === "InvalidInvitation";
   return (
-    <Screen title={refused ? "This invitation does not work" : "The node could not start"}>
+    <Screen title={refused ? "This invitation does not work" : "The space could not be opened"}>
       <p role="alert">{explain(error)}</p>
       <Reload />
     </Screen>
@@ -172,7 +172,7 @@ export function Elsewhere({ client }: { client: Client }) {
 
 export function Failed({ client, why }: { client: Client; why: string }) {
   return (
-    <Screen title="The node has stopped">
+    <Screen title="This tab has stopped">
       <p role="alert">{why}</p>
       <p>What was saved is still in this browser.</p>
       <Reload />

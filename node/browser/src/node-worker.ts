@@ -72,7 +72,7 @@ export class NodeWorker {
   }
 
   private fail(why: string): void {
-    const error = (this.failure ??= `The node's worker has failed (${why}). Reload the page.`);
+    const error = (this.failure ??= `The page's worker has failed (${why}). Reload the page.`);
     this.worker.terminate();
     for (const answer of this.unanswered.splice(0)) answer({ error });
   }

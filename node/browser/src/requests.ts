@@ -195,7 +195,7 @@ export class Requests {
   detach(): void {
     this.send = undefined;
     this.inherited = 0;
-    const denial = new Denial("interrupted", "The node stopped before it answered. A write may still take effect.");
+    const denial = new Denial("interrupted", "This tab stopped before it finished. Your change may still take effect.");
     for (const [id, request] of this.pending) {
       if (request.restart) {
         request.sent = false;

@@ -189,7 +189,7 @@ export class Tab implements Client {
     console.error(error);
     if (this.onTrial !== undefined) return location.reload(); // the launcher then passes over that release
     const problem = error instanceof Error ? error.message.split("\n")[0] : String(error); // the rest is Go's stack
-    this.requests.refuse(new Denial("interrupted", `The node has stopped: ${problem}`));
+    this.requests.refuse(new Denial("interrupted", `This tab has stopped: ${problem}`));
     this.lock.release();
     this.stop({ phase: "failed", problem });
   }

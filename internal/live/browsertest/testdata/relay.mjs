@@ -41,8 +41,8 @@ await test(async () => {
     User.open('ann', live.admin, {executablePath: annsHost, args: [trust]}),
     User.open('bob', plain.invite, {executablePath: bobsHost, args: [trust, ...noUDP]}),
   ]);
-  await ann.role('status', 'Connection').getByText('No beacon in reach').waitFor();
-  await bob.heading('No beacon of LifeGraph is in reach');
+  await ann.role('status', 'Connection').getByText('No server in reach').waitFor();
+  await bob.heading('No server of LifeGraph is in reach');
   await bob.look('unreachable');
 
   // With it, the same tab connects.

@@ -94,9 +94,9 @@ await test(async () => {
     await new Promise(stored => { entries.transaction.oncomplete = stored; });
   });
   await second.reload();
-  await heading(second, 'The node has stopped');
+  await heading(second, 'This tab has stopped');
   assert.match(ann.problems.pop(), /issuer: 0 bytes, want 32.*open an invitation link again/);
-  await assert.rejects(texts(second, channel), /The node has stopped/);
+  await assert.rejects(texts(second, channel), /This tab has stopped/);
   await until('the lock is free', () => second.evaluate(async () => (await navigator.locks.query()).held.length === 0));
   await second.goto(live.invite);
   await until('the link has repaired it', async () => (await status(second)).beacon);

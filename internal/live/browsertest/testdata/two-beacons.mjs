@@ -26,7 +26,7 @@ await test(async () => {
   const ann = await User.open('ann', first.admin, {browser: 'firefox-esr', record: true});
   await ann.enter('New channel', 'general');
   await ann.role('textbox', 'Message').waitFor();
-  await ann.role('status', 'Connection').getByText('Too few beacons').waitFor();
+  await ann.role('status', 'Connection').getByText('Too few servers').waitFor();
   cpSync('live/beacon-2', 'second', {recursive: true});
   await startLive({command: 'beacon', data: 'second', listen: '127.0.0.1:8480', flags: record});
 

@@ -197,7 +197,7 @@ export function Joining({ client, status }: { client: Client; status: Status }) 
 /** A node that has no role and reaches no beacon may simply not know of its role. */
 export function Unreachable({ client, status }: { client: Client; status: Status }) {
   return (
-    <Screen title={`No beacon of ${client.spaceName} is in reach`} busy>
+    <Screen title={`No server of ${client.spaceName} is in reach`} busy>
       <p role="alert">{status.signaling ? noWebRTC : "None of the space's servers answers. Check your connection, or ask whoever runs them."}</p>
       <p>This tab keeps trying.</p>
       <Connection status={status} />
@@ -209,7 +209,7 @@ export function Unreachable({ client, status }: { client: Client; status: Status
 export function NoRole({ client, status }: { client: Client; status: Status }) {
   return (
     <Screen title="You have no role in this space">
-      <p>If you have just joined, the space opens as soon as a beacon has sent your role. If you have left or were removed, an admin can add you again by this key:</p>
+      <p>If you have just joined, the space opens as soon as the server has sent your role. If you have left or were removed, an admin can add you again by this key:</p>
       <code class="key">{hex(client.identity)}</code>
       <Undone client={client} nameOf={(user) => `User ${hex(user.subarray(0, 3))}`} />
       <Connection status={status} />

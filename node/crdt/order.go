@@ -19,6 +19,7 @@ type run struct {
 	left, right   char // origins of the first char; right applies to all
 	deletions     uint32
 	flags         uint8
+	unchanged     bool   // no sum in its subtree has changed since Text.chunks got its text
 	lefts, rights uint32 // child lists: the first char's left, the last char's right
 
 	priority           uint32
@@ -216,7 +217,9 @@ func (o *order) insertBefore(at, r uint32) {
 func (o *order) rebalance(at, r uint32) {
 	x := &o.runs[r]
 	x.priority, x.parent, x.sumVisible, x.sumAll = priority(r), at, x.visible(), x.n
+	x.unchanged = false
 	for p := at; p != 0; p = o.runs[p].parent {
+		o.runs[p].unchanged = false
 		o.runs[p].sumVisible += x.sumVisible
 		o.runs[p].sumAll += x.sumAll
 	}
@@ -268,6 +271,7 @@ func (o *order) update(r uint32, f func(*run)) {
 		return
 	}
 	for ; r != 0; r = o.runs[r].parent {
+		o.runs[r].unchanged = false
 		o.runs[r].sumVisible += v
 		o.runs[r].sumAll += n
 	}

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"encoding/binary"
 	"slices"
-	"strings"
 	"unicode/utf8"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -40,6 +39,9 @@ type Text struct {
 	released     uint32               // see Released
 	earlyDeletes map[op.ID][]deletion // by target operation, if some of its characters were missing
 	marks        []writeRef           // effective marks, ascending
+	markIndex    *markIndex           // nil until marks are read, and after one is invalidated
+	hidesMarks   func(op.ID) bool     // nil outside Without and Hiding
+	chunks       chunks               // of the last call of String
 	writes       uint32               // number of effective writes
 	parts        []part               // buffer for the next draft
 	target       *op.Mutation         // any write to this text; gives its element and property
@@ -95,6 +97,9 @@ func (t *Text) Apply(w Write) {
 			m := writeRef{w.Op, w.Index}
 			at, _ := slices.BinarySearchFunc(t.marks, m, writeRef.compare)
 			t.marks = slices.Insert(t.marks, at, m)
+			if t.markIndex != nil {
+				t.markIndex.pending = append(t.markIndex.pending, m)
+			}
 		}
 		return
 	}
@@ -135,6 +140,7 @@ func (t *Text) Void(w Write) {
 	if w.Mutation().Code == op.TextMark {
 		if at, ok := slices.BinarySearchFunc(t.marks, writeRef{w.Op, w.Index}, writeRef.compare); ok {
 			t.marks = slices.Delete(t.marks, at, at+1)
+			t.markIndex = nil
 		}
 		return
 	}
@@ -179,14 +185,6 @@ func (t *Text) Present() bool { return t.writes > 0 }
 // Len returns the number of visible characters.
 func (t *Text) Len() int { return int(t.visible()) }
 
-// String returns the visible text.
-func (t *Text) String() string {
-	var b strings.Builder
-	b.Grow(t.Len())
-	t.each(func(s string) { b.WriteString(s) })
-	return b.String()
-}
-
 // AppendCBOR appends the visible text or, if it has marks, an array of the text and its marks, each [from, to, name,
 // value].
 func (t *Text) AppendCBOR(dst []byte) []byte {
@@ -216,11 +214,7 @@ func (t *Text) each(f func(string)) {
 		f(t.loaded.text)
 		return
 	}
-	for r := t.firstRun(); r != 0; r = t.next(r) {
-		if x := &t.runs[r]; x.hidden() == 0 {
-			t.read(x.start, x.n, f)
-		}
-	}
+	t.eachUnder(t.root, f)
 }
 
 // read passes the content of n consecutive chars of a run to f.

@@ -21,7 +21,7 @@ var ErrPosition = errors.New("crdt: position beyond the end of the text")
 // Edit converts a sequence of patches into the text edits of one operation. The patches refer to a version: the
 // causally closed set of operations that in accepts, or all operations if in is nil. Edit does not change the text; the
 // edits take effect when their operation is applied. Each patch costs O(log n), and so does each operation outside the
-// version, which is undone and redone. An insertion next to hidden characters also costs O(log n) per mark.
+// version, which is undone and redone. An insertion next to hidden characters also costs O(log n) per mark on them.
 //
 // The operation must have no other text mutation, since its character offsets are counted across all of them.
 func (t *Text) Edit(in func(*op.Operation) bool, patches []Patch) ([]op.TextEdit, error) {

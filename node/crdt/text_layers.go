@@ -1,7 +1,6 @@
 package crdt
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -42,10 +41,10 @@ func (t *Text) without(hidden []uint32, hidesMarks func(op.ID) bool, use func())
 		t.loaded.unchanged = false
 		t.updateOpRuns(i, conceal, reveal)
 	}
-	marks := t.marks
-	t.marks = slices.DeleteFunc(slices.Clone(marks), func(m writeRef) bool { return hidesMarks(m.op.ID) })
+	outer := t.hidesMarks
+	t.hidesMarks = func(id op.ID) bool { return hidesMarks(id) || outer != nil && outer(id) }
 	use()
-	t.marks = marks
+	t.hidesMarks = outer
 	for _, i := range hidden {
 		t.updateOpRuns(i, reveal, conceal)
 	}

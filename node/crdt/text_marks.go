@@ -20,18 +20,56 @@ type Marked struct {
 // Marks returns the marked ranges, ascending by (from, to, name). As in Peritext (Litt et al., "Peritext: A CRDT for
 // Collaborative Rich Text Editing", 2022), a mark is anchored to characters, and where marks of the same name overlap
 // the last writer wins. A mark is ignored until its anchors have arrived.
-func (t *Text) Marks() []Marked { return t.MarksOf(t.marks) }
+//
+// Writes that are overwritten or cover only deleted text cost nothing, unless Without hides a write that would win.
+func (t *Text) Marks() []Marked {
+	var all []Marked
+	hidesWinner := false
+	for _, k := range t.markTracks() {
+		t.eachVisibleStretch(k.stretches, 0, t.visible(), func(winner writeRef, from, to uint32) {
+			if winner.op != nil {
+				hidesWinner = hidesWinner || t.isHiddenMark(winner)
+				all = appendMarked(all, Marked{int(from), int(to), k.name, winner.mutation().Value})
+			}
+		})
+	}
+	if hidesWinner {
+		return t.MarksOf(t.AllMarks())
+	}
+	slices.SortFunc(all, Marked.compare)
+	return all
+}
+
+// appendMarked adds a range, or extends the last one with it. It drops one whose value is null.
+func appendMarked(all []Marked, m Marked) []Marked {
+	if bytes.Equal(m.Value, []byte{0xf6}) {
+		return all
+	}
+	if len(all) > 0 {
+		last := &all[len(all)-1]
+		if last.To == m.From && last.Name == m.Name && bytes.Equal(last.Value, m.Value) {
+			last.To = m.To
+			return all
+		}
+	}
+	return append(all, m)
+}
 
 // MarkSet is some of the writes of a text's marks.
 type MarkSet []writeRef
 
 // AllMarks returns the effective writes of marks. The result is valid until the text changes.
-func (t *Text) AllMarks() MarkSet { return t.marks }
+func (t *Text) AllMarks() MarkSet {
+	if t.hidesMarks == nil {
+		return t.marks
+	}
+	return slices.DeleteFunc(slices.Clone(t.marks), t.isHiddenMark)
+}
 
 // MarksOver returns the effective writes of marks that can cover a character from one rank to another, including those
-// that are inserted between them later.
+// that are inserted between them later. It may leave out those that are overwritten there.
 func (t *Text) MarksOver(from, to uint32) (over MarkSet) {
-	for _, m := range t.marks {
+	for _, m := range t.decidingMarks(gapAfter*point(from), gapAfter*(point(to)+1)) {
 		first, last, anchored := t.Covered(&m.mutation().Edits[0])
 		if anchored && first <= to && from <= last {
 			over = append(over, m)
@@ -65,8 +103,8 @@ func (t *Text) MarksOf(marks MarkSet) []Marked {
 	edges := map[string][]edge{}
 	for _, m := range marks {
 		x := m.mutation()
-		from, here := t.boundPosition(&x.Edits[0].Left, 0)
-		to, there := t.boundPosition(&x.Edits[0].Right, t.visible())
+		from, here := t.boundPosition(&x.Edits[0].Left, false)
+		to, there := t.boundPosition(&x.Edits[0].Right, true)
 		if here && there && from < to {
 			edges[x.Key] = append(edges[x.Key], edge{from, m, false}, edge{to, m, true})
 		}
@@ -76,7 +114,6 @@ func (t *Text) MarksOf(marks MarkSet) []Marked {
 		list := edges[name]
 		slices.SortFunc(list, func(a, b edge) int { return cmp.Or(cmp.Compare(a.at, b.at), a.compare(b.writeRef)) })
 		var open []writeRef // ascending: the last one wins
-		first := len(all)
 		for i, e := range list {
 			k, _ := slices.BinarySearchFunc(open, e.writeRef, writeRef.compare)
 			if e.ends {
@@ -87,12 +124,7 @@ func (t *Text) MarksOf(marks MarkSet) []Marked {
 			if len(open) == 0 || i+1 == len(list) || list[i+1].at == e.at {
 				continue
 			}
-			value, next := open[len(open)-1].mutation().Value, int(list[i+1].at)
-			if n := len(all); n > first && all[n-1].To == int(e.at) && bytes.Equal(all[n-1].Value, value) {
-				all[n-1].To = next
-			} else if !bytes.Equal(value, []byte{0xf6}) {
-				all = append(all, Marked{int(e.at), next, name, value})
-			}
+			all = appendMarked(all, Marked{int(e.at), int(list[i+1].at), name, open[len(open)-1].mutation().Value})
 		}
 	}
 	slices.SortFunc(all, Marked.compare)
@@ -100,15 +132,16 @@ func (t *Text) MarksOf(marks MarkSet) []Marked {
 }
 
 func (m Marked) compare(o Marked) int {
-	return cmp.Or(cmp.Compare(m.From, o.From), cmp.Compare(m.To, o.To), cmp.Compare(m.Name, o.Name))
+	if m.From != o.From {
+		return cmp.Compare(m.From, o.From)
+	}
+	return cmp.Or(cmp.Compare(m.To, o.To), cmp.Compare(m.Name, o.Name))
 }
 
 // boundPosition returns the number of visible characters before a mark's bound, or false if its anchor has not arrived.
-func (t *Text) boundPosition(a *op.Anchor, none uint32) (uint32, bool) {
-	if a.Nil {
-		return none, true
-	}
-	return t.positionOf(&op.Anchor{Op: a.Op, Offset: a.Offset / 2}, a.Offset%2 == 1)
+func (t *Text) boundPosition(a *op.Anchor, ends bool) (uint32, bool) {
+	b, arrived := t.borderOf(a, ends)
+	return t.positionAt(b), arrived
 }
 
 // Mark returns the bounds for a mark on the n visible characters at a position. If grows is set, the mark extends to

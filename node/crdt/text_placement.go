@@ -3,7 +3,6 @@ package crdt
 import (
 	"bytes"
 	"cmp"
-	"math"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -40,25 +39,31 @@ type markBound struct {
 
 // bound locates a mark's bound. It returns false if the anchor is not in the version that is checked out.
 func (t *Text) bound(m writeRef, a *op.Anchor, ends bool) (markBound, bool) {
-	if a.Nil && ends {
-		return markBound{m, math.MaxInt64, 0, ends}, true
-	} else if a.Nil {
-		return markBound{m, math.MinInt64, 0, ends}, true
-	}
-	c := t.charOf(&op.Anchor{Op: a.Op, Offset: a.Offset / 2})
-	if c == 0 || t.runs[t.runOf[c]].flags&isExcluded != 0 {
+	b, arrived := t.borderOf(a, ends)
+	if !arrived || b.char != 0 && t.runs[t.runOf[b.char]].flags&isExcluded != 0 {
 		return markBound{}, false
 	}
-	which := boundBefore
-	if a.Offset%2 == 1 {
-		which = boundAfter
-	}
-	return markBound{m, t.point(c, which), c, ends}, true
+	return markBound{m, t.pointAt(b), b.char, ends}, true
 }
 
-// boundsBetween returns the bounds of a version's marks that overlap the points from left to right, ascending.
+// marksOfVersion is decidingMarks for the version that is checked out. If that lacks a winner, any write may take its place.
+func (t *Text) marksOfVersion(in func(*op.Operation) bool, left, right point) MarkSet {
+	isMissing := func(m writeRef) bool {
+		e := &m.mutation().Edits[0]
+		_, begins := t.bound(m, &e.Left, false)
+		_, ends := t.bound(m, &e.Right, true)
+		return !begins || !ends || !in(m.op)
+	}
+	marks := t.decidingMarks(left, right)
+	if in != nil && slices.ContainsFunc(marks, isMissing) {
+		return t.AllMarks()
+	}
+	return marks
+}
+
+// boundsBetween returns the bounds of a version's marks that decide about the points from left to right, ascending.
 func (t *Text) boundsBetween(in func(*op.Operation) bool, left, right point) (bounds []markBound) {
-	for _, m := range t.marks {
+	for _, m := range t.marksOfVersion(in, left, right) {
 		e := &m.mutation().Edits[0]
 		begin, ok := t.bound(m, &e.Left, false)
 		if !ok || begin.at > right {
@@ -115,7 +120,7 @@ func (o openMarks) value(name string) (value []byte, grows bool) {
 //
 // For each name, the text should get the mark of its left neighbour if that mark grows or the right neighbour has the
 // same value, and otherwise none. If no place gives all that, extending a mark that does not grow is the worst error.
-// Among equals the first place wins. The cost is O(m log n) for a text with m marks.
+// Among equals the first place wins.
 func (t *Text) place(in func(*op.Operation) bool, first char, left, right point) char {
 	start := t.point(first, gapAfter)
 	if right <= start+onChar { // no hidden character lies between

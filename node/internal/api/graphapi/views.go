@@ -101,11 +101,18 @@ func viewBlocks(c *call, e op.Element) (any, error) {
 	return map[string]any{"blocks": blocks}, nil
 }
 
-// markRanges returns marks as the client sees them: [from, to, name, value].
-func markRanges(marks []crdt.Marked) [][]any {
-	list := [][]any{}
-	for _, m := range marks {
-		list = append(list, []any{m.From, m.To, m.Name, m.Value})
+// markRange is a mark as the client sees it.
+type markRange struct {
+	_        struct{} `cbor:",toarray"`
+	From, To int
+	Name     string
+	Value    cbor.RawMessage
+}
+
+func markRanges(marks []crdt.Marked) []markRange {
+	list := make([]markRange, len(marks))
+	for i, m := range marks {
+		list[i] = markRange{From: m.From, To: m.To, Name: m.Name, Value: m.Value}
 	}
 	return list
 }

@@ -9,11 +9,12 @@ const tableDepth = 3
 type arranger struct {
 	reading
 	*Tree
-	opened map[*element]bool // the wrappers that have been shown
+	opened  map[*element]bool // the wrappers that have been shown
+	blockOf func(leaf *element) *Block
 }
 
-func arrange(r reading) *Tree {
-	a := &arranger{r, newTree(r.Document, len(r.elements)), map[*element]bool{}}
+func arrange(r reading, blockOf func(leaf *element) *Block) *Tree {
+	a := &arranger{r, newTree(r.Document, len(r.elements)), map[*element]bool{}, blockOf}
 	entries := a.shownEntries(r.root)
 	if len(entries) == 0 {
 		entries = []*element{r.segments[0].own}
@@ -80,7 +81,7 @@ func (a *arranger) addFlow(flow *Block, entries []*element) {
 		if e.Type == Table {
 			a.addTable(a.adopt(parent.Block, &Block{ID: e.id, Stored: e.id, Type: Table}, e), e)
 		} else {
-			a.Leaves = append(a.Leaves, a.adopt(parent.Block, a.leaf(e), e))
+			a.Leaves = append(a.Leaves, a.adopt(parent.Block, a.blockOf(e), e))
 		}
 	}
 }
@@ -162,7 +163,7 @@ func (a *arranger) addTable(b *Block, table *element) {
 	}
 	for i, row := range rows {
 		if row.segment != nil {
-			a.Leaves = append(a.Leaves, a.attach(b, a.leaf(row)))
+			a.Leaves = append(a.Leaves, a.attach(b, a.blockOf(row)))
 			continue
 		}
 		a.addCells(a.attach(b, &Block{ID: row.id, Stored: row.id, Type: TableRow}), cells[i], columns, regular)

@@ -28,9 +28,12 @@ func (b *Block) Revision() uint64 { return b.derived.revision }
 
 // isLeafLike reports whether a block and another, which may be nil, are leaves with the same type, attributes and content.
 func (b *Block) isLeafLike(other *Block) bool {
-	return other != nil && len(b.Children)+len(other.Children) == 0 && b.Type == other.Type &&
-		(b.Attrs == nil && other.Attrs == nil || reflect.DeepEqual(b.Attrs, other.Attrs)) &&
+	return other != nil && len(b.Children)+len(other.Children) == 0 && b.hasNode(other.Type, other.Attrs) &&
 		slices.EqualFunc(b.spans, other.spans, span.equal) && bytes.Equal(b.names, other.names)
+}
+
+func (b *Block) hasNode(nodeType string, attrs Attrs) bool {
+	return b.Type == nodeType && (b.Attrs == nil && attrs == nil || reflect.DeepEqual(b.Attrs, attrs))
 }
 
 // Words returns the number of words in a leaf.

@@ -13,6 +13,11 @@ type folder struct {
 	*reader
 	op    op.ID                // that is being applied; zero for the operations before the first recorded one
 	twins map[string]*creation // the last creation with each Data that repeats no other
+
+	settled *op.Operation // the latest that cannot be rolled back; may be nil
+	steps   []*foldStep   // the later ones, ascending
+	step    *foldStep     // that is being applied; nil while the layout is made
+	hasGone bool          // a segment is gone, which a later removal may change
 }
 
 // element returns a block, or nil if it has no valid vertex. The document's id names the text before the first marker.
@@ -86,18 +91,24 @@ func (f *folder) fold() {
 		}
 	}
 	f.layOut(first)
-	slices.SortFunc(all, func(a, b Recorded) int { return compareOps(a.Operation, b.Operation) })
+	slices.SortFunc(all, compareRecorded)
 	for _, r := range all {
-		f.op = r.ID
-		if !HasAction(r.Changes, Create) {
-			f.create(nil)
-		}
-		for _, c := range r.Changes {
-			f.apply(c)
-		}
+		f.applyOperation(r)
 	}
 	f.op = op.ID{}
 	f.apply(f.Next)
+}
+
+func compareRecorded(a, b Recorded) int { return compareOps(a.Operation, b.Operation) }
+
+func (f *folder) applyOperation(r Recorded) {
+	f.op = r.ID
+	if !HasAction(r.Changes, Create) {
+		f.create(nil)
+	}
+	for _, c := range r.Changes {
+		f.apply(c)
+	}
 }
 
 // apply applies a change of the current operation. An undone operation still creates its blocks, which others may have used.
@@ -139,8 +150,8 @@ func (f *folder) retype(c Change) {
 	for _, id := range c.Blocks {
 		e := f.element(id).resolved()
 		if e != nil && MayBecome(e.Type, nodeType) {
-			e.Type = nodeType
-			e.Attrs = attrs
+			set(f, &e.Type, nodeType)
+			set(f, &e.Attrs, attrs)
 		}
 	}
 }
@@ -149,7 +160,7 @@ func (f *folder) keep(c Change) {
 	for _, id := range c.Blocks {
 		e := f.placed(id)
 		if e != nil {
-			e.kept = true
+			set(f, &e.kept, true)
 		}
 	}
 }

@@ -15,7 +15,7 @@ type creation struct {
 func (f *folder) layOut(segments []*segment) {
 	lead := f.segments[0]
 	f.begin(lead, &creation{})
-	f.root.insert(lead.own, nil)
+	f.insert(f.root, lead.own, nil)
 	firstLeaf, ranks := map[*element]int{}, map[*segment][]int{}
 	for _, s := range segments {
 		for e := s.own; e != f.root; e = e.origin {
@@ -32,7 +32,7 @@ func (f *folder) layOut(segments []*segment) {
 		f.begin(s, &creation{undone: f.IsUndone(s.created.ID)})
 		f.attach(s.own, place{after: previous.own})
 		if s.isSplit() && previous.own.origin == s.own.origin {
-			s.root = previous.root
+			set(f, &s.root, previous.root)
 		}
 		previous = s
 	}
@@ -40,9 +40,9 @@ func (f *folder) layOut(segments []*segment) {
 
 // begin makes a segment a leaf of its own.
 func (f *folder) begin(s *segment, made *creation) {
-	s.leaf = s.own
-	s.own.segments = []*segment{s}
-	s.own.made = made
+	set(f, &s.leaf, s.own)
+	set(f, &s.own.segments, []*segment{s})
+	set(f, &s.own.made, made)
 	made.leaves = append(made.leaves, s.own)
 }
 
@@ -85,14 +85,18 @@ func (f *folder) register(signature string, made *creation) {
 	first := f.twinOf(signature)
 	switch {
 	case first == nil:
+		before := f.twins[signature]
+		if f.step != nil {
+			f.step.rollback = append(f.step.rollback, func() { f.twins[signature] = before })
+		}
 		f.twins[signature] = made
 	case first.twins == nil:
-		first.first = first
-		first.twins = []*creation{first}
+		set(f, &first.first, first)
+		set(f, &first.twins, []*creation{first})
 		fallthrough
 	default:
 		made.first = first
-		first.twins = append(first.twins, made)
+		set(f, &first.twins, append(first.twins, made))
 	}
 }
 
@@ -115,20 +119,20 @@ func (f *folder) split(s *segment, made *creation, c *Change) bool {
 	}
 	inherits := source.own.origin == s.own.origin
 	if inherits {
-		s.root = source.root
+		set(f, &s.root, source.root)
 	}
 	if c != nil && !c.Before && !made.undone && f.joinTwin(s, source, f.twinOf(string(c.Data))) {
 		return true
 	}
 	f.begin(s, made)
 	rest := slices.Index(leaf.segments, source) + 1
-	s.own.take(1, leaf.segments[rest:])
-	leaf.segments = slices.Clip(leaf.segments[:rest])
-	s.own.needsText = source.deletedBy != nil
+	f.take(s.own, 1, leaf.segments[rest:])
+	set(f, &leaf.segments, slices.Clip(leaf.segments[:rest]))
+	set(f, &s.own.needsText, source.deletedBy != nil)
 	if inherits {
-		s.own.parent = leaf.parent
-		s.own.wrapped = leaf.wrapped
-		leaf.owner.insert(s.own, leaf)
+		set(f, &s.own.parent, leaf.parent)
+		set(f, &s.own.wrapped, leaf.wrapped)
+		f.insert(leaf.owner, s.own, leaf)
 	} else {
 		f.attach(s.own, place{after: leaf})
 	}
@@ -151,18 +155,18 @@ func (f *folder) joinTwin(s, source *segment, first *creation) bool {
 	} else if other.index < s.index {
 		return false
 	}
-	leaf.take(at, []*segment{s})
-	s.own.alias = leaf
-	s.twin = other
-	s.deletedBy = other.deletedBy
+	f.take(leaf, at, []*segment{s})
+	set(f, &s.own.alias, leaf)
+	set(f, &s.twin, other)
+	set(f, &s.deletedBy, other.deletedBy)
 	return true
 }
 
 // take inserts segments into a leaf.
-func (e *element) take(at int, segments []*segment) {
-	e.segments = slices.Insert(slices.Clip(e.segments), at, segments...)
+func (f *folder) take(e *element, at int, segments []*segment) {
+	set(f, &e.segments, slices.Insert(slices.Clip(e.segments), at, segments...))
 	for _, s := range segments {
-		s.leaf = e
+		set(f, &s.leaf, e)
 	}
 }
 
@@ -186,8 +190,8 @@ func (f *folder) rejoin(s *segment) {
 			continue
 		}
 		if p.isLive() {
-			p.leaf.take(slices.Index(p.leaf.segments, p)+1, s.own.segments)
-			s.own.segments = nil
+			f.take(p.leaf, slices.Index(p.leaf.segments, p)+1, s.own.segments)
+			set(f, &s.own.segments, nil)
 		}
 		return
 	}

@@ -13,29 +13,29 @@ type place struct {
 	owner  *element // the flow that its author saw; nil if that is not recorded
 }
 
-// insert adds an entry after another, or first if that is nil.
-func (e *element) insert(entry, after *element) {
-	entry.owner = e
-	entry.prev = after
-	link := &e.first
+// insert adds an entry to an owner after another, or first if that is nil.
+func (f *folder) insert(owner, entry, after *element) {
+	set(f, &entry.owner, owner)
+	set(f, &entry.prev, after)
+	link := &owner.first
 	if after != nil {
 		link = &after.next
 	}
-	entry.next = *link
-	*link = entry
+	set(f, &entry.next, *link)
+	set(f, link, entry)
 	if entry.next != nil {
-		entry.next.prev = entry
+		set(f, &entry.next.prev, entry)
 	}
 }
 
-func (e *element) remove(entry *element) {
+func (f *folder) remove(entry *element) {
 	if entry.prev != nil {
-		entry.prev.next = entry.next
+		set(f, &entry.prev.next, entry.next)
 	} else {
-		e.first = entry.next
+		set(f, &entry.owner.first, entry.next)
 	}
 	if entry.next != nil {
-		entry.next.prev = entry.prev
+		set(f, &entry.next.prev, entry.prev)
 	}
 }
 
@@ -117,10 +117,10 @@ func (f *folder) attach(e *element, at place) {
 	}
 	anchor := at.after.in(owner)
 	if anchor == nil {
-		owner.insert(e, nil)
+		f.insert(owner, e, nil)
 		return
 	}
-	owner.insert(e, beside(e.wrappers(), anchor, at.before))
+	f.insert(owner, e, beside(e.wrappers(), anchor, at.before))
 }
 
 // beside returns the entry after which one with some wrappers goes, so that it is next to an anchor and interrupts none of the
@@ -171,11 +171,11 @@ func (f *folder) move(c Change) {
 		return
 	}
 	for _, e := range entries {
-		e.owner.remove(e)
+		f.remove(e)
 	}
 	previous := beside(block.wrappers(), at.after, at.before)
 	for _, e := range entries {
-		at.after.owner.insert(e, previous)
+		f.insert(at.after.owner, e, previous)
 		previous = e
 	}
 }
@@ -194,8 +194,8 @@ func (f *folder) nest(c Change) {
 		if IsWrapper(parent.Type) && (parent == e || slices.Contains(parent.wrappers(), e)) {
 			continue
 		}
-		e.parent = parent
-		e.wrapped = c.To.Op() == f.op
+		set(f, &e.parent, parent)
+		set(f, &e.wrapped, c.To.Op() == f.op)
 	}
 }
 
@@ -206,9 +206,9 @@ func (f *folder) unify(mine, theirs *element) {
 		if !IsWrapper(mine.Type) || !MayBecome(mine.Type, theirs.Type) || slices.Contains(theirs.wrappers(), mine) {
 			return
 		}
-		mine.alias = theirs
-		theirs.Type = mine.Type
-		theirs.Attrs = mine.Attrs
+		set(f, &mine.alias, theirs)
+		set(f, &theirs.Type, mine.Type)
+		set(f, &theirs.Attrs, mine.Attrs)
 		mine = mine.parent.resolved()
 		theirs = theirs.parent.resolved()
 	}

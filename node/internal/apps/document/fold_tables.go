@@ -14,9 +14,9 @@ type column struct {
 	deletedBy []op.ID
 }
 
-func (c *column) add(cell *element) {
-	cell.column = c
-	c.cells = append(c.cells, cell)
+func (f *folder) addToColumn(c *column, cell *element) {
+	set(f, &cell.column, c)
+	set(f, &c.cells, append(c.cells, cell))
 }
 
 // tableOf returns the table of a cell.
@@ -63,27 +63,27 @@ func (f *folder) assignColumns(c Change) {
 		switch {
 		case anchor == nil:
 		case c.Action == Align:
-			anchor.add(cell)
+			f.addToColumn(anchor, cell)
 		case c.Action == AddCell:
 			f.addBeside(cell, anchor, c.Before)
 		case added == nil:
-			added = newColumn(cell, anchor, c.Before)
+			added = f.newColumn(cell, anchor, c.Before)
 		default:
-			added.add(cell)
+			f.addToColumn(added, cell)
 		}
 	}
 }
 
 // newColumn begins a column with a cell, beside another column or, if that is nil, as the first.
-func newColumn(cell *element, anchor *column, before bool) *column {
+func (f *folder) newColumn(cell *element, anchor *column, before bool) *column {
 	table := tableOf(cell)
 	c := &column{id: cell.id, table: table}
-	c.add(cell)
+	f.addToColumn(c, cell)
 	at := slices.Index(table.columns, anchor)
 	if !before {
 		at++
 	}
-	table.columns = slices.Insert(table.columns, at, c)
+	set(f, &table.columns, slices.Insert(slices.Clip(table.columns), at, c))
 	return c
 }
 
@@ -103,10 +103,10 @@ func (f *folder) addBeside(cell *element, anchor *column, before bool) {
 		if slices.ContainsFunc(cell.origin.cells, func(other *element) bool { return other.column == c && other.isFilled() }) {
 			break
 		}
-		c.add(cell)
+		f.addToColumn(c, cell)
 		return
 	}
-	newColumn(cell, anchor, before)
+	f.newColumn(cell, anchor, before)
 }
 
 // attachCell adds a cell to its row, if it is not there yet. It gets no column for a leaf that a node of schema 4 has
@@ -117,7 +117,7 @@ func (f *folder) attachCell(cell *element, at place, isGone bool) {
 		f.attach(row, at)
 	}
 	if !slices.Contains(row.cells, cell) {
-		row.cells = append(row.cells, cell)
+		set(f, &row.cells, append(row.cells, cell))
 	}
 	if cell.column != nil || isGone {
 		return
@@ -132,6 +132,6 @@ func (f *folder) attachCell(cell *element, at place, isGone bool) {
 func (f *folder) deleteColumn(c Change) {
 	e := f.element(c.To)
 	if e != nil && e.column != nil {
-		e.column.deletedBy = append(e.column.deletedBy, f.op)
+		set(f, &e.column.deletedBy, append(e.column.deletedBy, f.op))
 	}
 }

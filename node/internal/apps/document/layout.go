@@ -23,6 +23,7 @@ type Layout struct {
 	markers  map[op.ID][]*segment // by their operation
 	hidden   []crdt.Cursor        // the markers of segments that are deleted in the body
 	missing  map[op.ID]bool       // the operations in which it has looked for a block in vain
+	later    *folder              // takes in further operations; nil if that is not possible
 }
 
 // element is a block of a layout.
@@ -105,6 +106,7 @@ func NewLayout(source Source, line Line) *Layout {
 		body.Revealing(l.hidden, func() { f.findSegments(body) })
 	})
 	f.fold()
+	f.keepForLater()
 	return l
 }
 
@@ -114,14 +116,12 @@ func (f *folder) namedMarkers() (markers []crdt.Cursor) {
 	named := make(map[*vertex]bool, len(f.Cache.vertices))
 	name := func(id op.Element) {
 		v := f.vertex(id)
-		if v == nil || named[v] || !f.counts(id.Op()) {
+		if named[v] {
 			return
 		}
 		named[v] = true
-		all := f.Cache.markersOf(v.created, f.Document)
-		i := slices.IndexFunc(all, func(m marker) bool { return m.index == id.Index() })
-		if i >= 0 {
-			markers = append(markers, crdt.CursorAfter(op.Anchor{Op: id.Op(), Offset: all[i].offset}))
+		if marker, marked := f.markerOf(v); marked {
+			markers = append(markers, marker)
 		}
 	}
 	nameCreated := func(o *op.Operation) {
@@ -150,21 +150,39 @@ func (f *folder) namedMarkers() (markers []crdt.Cursor) {
 	return markers
 }
 
+// markerOf returns the marker that a block has in the line, if any. v may be nil.
+func (f *folder) markerOf(v *vertex) (cursor crdt.Cursor, marked bool) {
+	if v == nil || !f.counts(v.id.Op()) {
+		return cursor, false
+	}
+	for _, m := range f.Cache.markersOf(v.created, f.Document) {
+		if m.index == v.id.Index() {
+			return crdt.CursorAfter(op.Anchor{Op: v.id.Op(), Offset: m.offset}), true
+		}
+	}
+	return cursor, false
+}
+
 // marker is a marker that an operation inserts.
 type marker struct {
-	index  uint8 // of the mutation that it names
-	offset uint32
+	index    uint8 // of the mutation that it names
+	offset   uint32
+	repeated bool // the operation inserts it again
 }
 
 // markersOf returns the first marker that an operation inserts into a document for each id.
 func markersOf(o *op.Operation, document op.Element) (markers []marker) {
-	var seen [op.MaxMutations]bool
+	var number [op.MaxMutations]int // in markers, plus one
 	for _, e := range EditsOf(o, document) {
 		offset := e.Offset
 		for _, c := range e.Text {
-			if IsMarker(c) && !seen[c-firstMarker] {
-				seen[c-firstMarker] = true
-				markers = append(markers, marker{uint8(c - firstMarker), offset})
+			switch {
+			case !IsMarker(c):
+			case number[c-firstMarker] > 0:
+				markers[number[c-firstMarker]-1].repeated = true
+			default:
+				markers = append(markers, marker{index: uint8(c - firstMarker), offset: offset})
+				number[c-firstMarker] = len(markers)
 			}
 			offset++
 		}
@@ -193,7 +211,7 @@ func (f *folder) findSegments(body *crdt.Text) {
 	removed := map[op.Element]bool{} // by a change
 	for _, r := range f.Recorded {
 		for _, c := range r.Changes {
-			if c.Action != Delete && c.Action != Merge || f.IsUndone(r.ID) {
+			if !c.removes() || f.IsUndone(r.ID) {
 				continue
 			}
 			for _, id := range c.Blocks {
@@ -203,7 +221,7 @@ func (f *folder) findSegments(body *crdt.Text) {
 	}
 	lead := &element{id: f.Document, Type: Paragraph, origin: f.root, parent: f.root}
 	f.elements[f.Document] = lead
-	f.addSegment(&segment{own: lead})
+	f.addSegment(0, &segment{own: lead})
 	for _, b := range f.Leaves {
 		if b.ID == f.Document {
 			continue
@@ -211,17 +229,21 @@ func (f *folder) findSegments(body *crdt.Text) {
 		s := &segment{cursor: body.Cursor(uint32(b.Runs[0].From)), own: f.element(b.ID), created: f.vertex(b.ID).created}
 		s.isHidden = hidden[s.cursor]
 		s.isGone = s.isHidden && !removed[b.ID] && !f.IsUndone(b.ID.Op())
-		f.addSegment(s)
+		f.addSegment(len(f.segments), s)
 		f.markers[b.ID.Op()] = append(f.markers[b.ID.Op()], s)
 	}
 }
 
-func (l *Layout) addSegment(s *segment) {
-	s.index = len(l.segments)
+func (l *Layout) addSegment(at int, s *segment) {
 	s.root = s
 	s.own.segment = s
-	l.segments = append(l.segments, s)
+	l.segments = slices.Insert(l.segments, at, s)
+	for i := at; i < len(l.segments); i++ {
+		l.segments[i].index = i
+	}
 }
+
+func compareSegments(a, b *segment) int { return a.index - b.index }
 
 // released returns how many insertions into the body have stopped waiting. They may have markers.
 func (l *Layout) released(source Source) (n uint32) {
@@ -238,12 +260,21 @@ func (l *Layout) survives(o *op.Operation) bool {
 			return false
 		}
 	}
-	return !slices.ContainsFunc(EditsOf(o, l.Document), func(e op.TextEdit) bool {
+	insertsMarker := func(e op.TextEdit) bool { return e.Insert && strings.ContainsFunc(e.Text, IsMarker) }
+	return !slices.ContainsFunc(EditsOf(o, l.Document), insertsMarker) && len(l.unmarkedBy(o)) == 0
+}
+
+// unmarkedBy returns the segments whose markers an operation deletes.
+func (l *Layout) unmarkedBy(o *op.Operation) (segments []*segment) {
+	for _, e := range EditsOf(o, l.Document) {
 		if e.Insert {
-			return strings.ContainsFunc(e.Text, IsMarker)
+			continue
 		}
-		return slices.ContainsFunc(l.markers[e.At.Op], func(s *segment) bool {
-			return binary.BigEndian.Uint32(s.cursor[len(op.ID{}):])-e.At.Offset < e.N
-		})
-	})
+		for _, s := range l.markers[e.At.Op] {
+			if binary.BigEndian.Uint32(s.cursor[len(op.ID{}):])-e.At.Offset < e.N {
+				segments = append(segments, s)
+			}
+		}
+	}
+	return segments
 }

@@ -37,7 +37,8 @@ func (l *Layout) WithTree(source Source, use func(*Tree, *crdt.Text)) {
 
 func (l *Layout) tree(source Source, body *crdt.Text) *Tree {
 	if l.Schema >= ChangesSchema {
-		return arrange(reading{l, body, map[*creation]bool{}})
+		r := reading{l, body, map[*creation]bool{}}
+		return arrange(r, r.leaf)
 	}
 	r := newReader(source, l.Line, NestingIn(l.Schema))
 	r.scan(body)
@@ -107,13 +108,22 @@ func (r reading) leaf(e *element) *Block {
 }
 
 func (r reading) describe(s *segment) *Segment {
-	x := &Segment{ID: s.own.id, Visible: s.index > 0 && !s.isHidden, Origin: s.own.origin.id, Next: r.Document, cursor: s.cursor}
+	x := r.outline(s)
 	x.From, x.To = r.bounds(s)
-	_, x.End = r.bounds(r.segments[r.endOfOverflow(s)-1])
-	if s.index+1 < len(r.segments) {
-		x.Next = r.segments[s.index+1].own.id
+	x.End = x.To
+	if last := r.segments[r.endOfOverflow(s)-1]; last != s {
+		_, x.End = r.bounds(last)
 	}
-	for _, p := range slices.Backward(r.segments[:s.index]) {
+	return &x
+}
+
+// outline describes a segment without its positions.
+func (l *Layout) outline(s *segment) Segment {
+	x := Segment{ID: s.own.id, Visible: s.index > 0 && !s.isHidden, Origin: s.own.origin.id, Next: l.Document, cursor: s.cursor}
+	if s.index+1 < len(l.segments) {
+		x.Next = l.segments[s.index+1].own.id
+	}
+	for _, p := range slices.Backward(l.segments[:s.index]) {
 		if p.isLive() {
 			x.Previous = p.own.id
 			break

@@ -2,7 +2,6 @@ package document
 
 import (
 	"slices"
-	"sort"
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -12,16 +11,21 @@ import (
 const maxEditedLeaves = 8
 
 // LiveTree keeps the tree of a line while users type. An edit of text or marks makes it read only the leaves that the edit has
-// touched. After any other change it reads all, and those that are as before keep their Revision and what was derived from them.
+// touched. A change of structure extends the layout, and the other leaves move to a new tree unread. Only if the layout must be made
+// again does it read all, and those that are as before keep their Revision and what was derived from them.
 type LiveTree struct {
-	layout *Layout // nil if it is out of date
-	tree   *Tree   // nil before the first Read
+	layout  *Layout         // nil if it is out of date
+	tree    *Tree           // nil before the first Read
+	pending []*op.Operation // that the layout has yet to take in
 
-	// While current is set, the tree is that of the layout, except for the edited leaves and the positions of the others.
+	// While current is set, the tree is that of the layout, except for what the last four of these fields say.
 	current   bool
 	formatted bool // the leaves have their marks and their characters' names
 	wanted    bool // a caller has asked for that since all leaves were read
 	edited    []*Block
+	touched   map[*segment]bool // by edits
+	reshaped  bool              // the tree may have other blocks, or another order
+	shifted   bool              // the positions of the leaves are out of date
 
 	released   uint32       // of the body, when the layout was made
 	unanchored crdt.MarkSet // the marks that wait for a character
@@ -33,6 +37,10 @@ func (t *LiveTree) Layout(source Source, describe func() Line) *Layout {
 	if t.layout != nil && t.layout.released(source) != t.released {
 		t.Invalidate()
 	}
+	if len(t.pending) > 0 && !t.layout.extend(source, t.pending) {
+		t.Invalidate()
+	}
+	t.pending = nil
 	if t.layout == nil {
 		t.layout = NewLayout(source, describe())
 		t.released = t.layout.released(source)
@@ -43,6 +51,7 @@ func (t *LiveTree) Layout(source Source, describe func() Line) *Layout {
 // Invalidate says that the layout is out of date.
 func (t *LiveTree) Invalidate() {
 	t.layout = nil
+	t.pending = nil
 	t.current = false
 }
 
@@ -69,8 +78,12 @@ func (t *LiveTree) Follow(source Source, o *op.Operation) {
 	}
 	counts := l.counts(o.ID)
 	if counts && !l.survives(o) {
-		t.Invalidate()
-		return
+		if l.later == nil || len(t.pending) == maxSteps {
+			t.Invalidate()
+			return
+		}
+		t.pending = append(t.pending, o)
+		t.reshaped = true
 	}
 	for i := 0; t.current && i < len(o.Mutations); i++ {
 		m := &o.Mutations[i]
@@ -89,6 +102,7 @@ func (t *LiveTree) Follow(source Source, o *op.Operation) {
 
 // touch notes the leaves that a mutation of the body has edited.
 func (t *LiveTree) touch(body *crdt.Text, by op.ID, m *op.Mutation) {
+	t.shifted = true
 	for i := range m.Edits {
 		if m.Code == op.Text {
 			body.Touched(by, &m.Edits[i], func(first, last uint32) { t.touchRanks(body, first, last) })
@@ -106,20 +120,18 @@ func (t *LiveTree) touch(body *crdt.Text, by op.ID, m *op.Mutation) {
 // touchRanks notes the leaves that have the characters from one rank to another.
 func (t *LiveTree) touchRanks(body *crdt.Text, first, last uint32) {
 	segments := t.layout.segments
-	indexOf := func(rank uint32) int {
-		return sort.Search(len(segments)-1, func(i int) bool { return body.Rank(segments[i+1].cursor) > rank })
-	}
-	from := indexOf(first)
+	from := t.layout.segmentAt(body, first)
 	for from > 0 && !segments[from].isLive() { // its text may overflow into the live one before it
 		from--
 	}
-	for _, s := range segments[from:max(from, indexOf(last)+1)] {
-		if !t.current || !s.isLive() {
+	for _, s := range segments[from:max(from, t.layout.segmentAt(body, last)+1)] {
+		put(&t.touched, s, true)
+		if !s.isLive() {
 			continue
 		}
 		leaf := t.tree.byID[s.leaf.id]
 		if leaf == nil || s.leaf.isTentative() || leaf.ID == t.layout.Document { // its text may decide what is shown
-			t.current = false
+			t.reshaped = true
 		} else if !leaf.edited {
 			leaf.edited = true
 			t.edited = append(t.edited, leaf)
@@ -128,7 +140,7 @@ func (t *LiveTree) touchRanks(body *crdt.Text, first, last uint32) {
 }
 
 // Read returns the tree, which is valid until the next call and must not be changed. Unless formatted is set, its leaves may
-// lack their marks and the names of their characters.
+// lack their marks and the names of their characters, and have outdated positions.
 func (t *LiveTree) Read(source Source, describe func() Line, formatted bool) *Tree {
 	l := t.Layout(source, describe)
 	if formatted && !t.formatted {
@@ -147,11 +159,18 @@ func (t *LiveTree) Read(source Source, describe func() Line, formatted bool) *Tr
 	switch {
 	case !t.current:
 		l.WithText(source, func(body *crdt.Text) { t.readAll(source, body) })
+	case t.reshaped:
+		l.WithText(source, func(body *crdt.Text) { t.rearrange(source, body) })
 	case len(t.edited) > 0:
 		l.WithText(source, func(body *crdt.Text) { t.readEdited(source, body) })
 	}
+	if formatted && t.shifted {
+		l.WithText(source, t.shift)
+	}
 	t.current = true
 	t.edited = nil
+	t.touched = nil
+	t.reshaped = false
 	return t.tree
 }
 
@@ -160,6 +179,7 @@ func (t *LiveTree) readAll(source Source, body *crdt.Text) {
 	t.tree = t.layout.tree(source, body)
 	f := newFormatter(source, t.layout.Document, body)
 	t.unanchored = nil
+	t.shifted = false
 	if t.formatted {
 		f.use(body.Marks())
 		t.unanchored = body.Unanchored(body.AllMarks())
@@ -167,44 +187,93 @@ func (t *LiveTree) readAll(source Source, body *crdt.Text) {
 	for _, leaf := range t.tree.Leaves {
 		t.fill(f, leaf)
 	}
+	t.inherit(before)
+}
+
+// inherit gives each new block a Revision. A leaf that is as in an earlier tree, which may be nil, keeps what it had there.
+func (t *LiveTree) inherit(before *Tree) {
 	t.tree.Root.Walk(func(b *Block) {
-		if before != nil && b.isLeafLike(before.byID[b.ID]) {
+		switch {
+		case b.Revision() != 0:
+		case before != nil && b.isLeafLike(before.byID[b.ID]):
 			b.derived = before.byID[b.ID].derived
-		} else {
+		default:
 			t.revise(b)
 		}
 	})
 }
 
+// rearrange makes a new tree, with those leaves of the old one that are unchanged.
+func (t *LiveTree) rearrange(source Source, body *crdt.Text) {
+	before, r := t.tree, reading{t.layout, body, map[*creation]bool{}}
+	var changed []*Block
+	t.tree = arrange(r, func(e *element) *Block {
+		leaf := before.byID[e.id]
+		if leaf == nil || !t.isUnchanged(leaf, e) {
+			leaf = r.leaf(e)
+			changed = append(changed, leaf)
+		}
+		return leaf
+	})
+	t.fillSome(source, r, changed)
+	t.inherit(before)
+}
+
+// isUnchanged reports whether a leaf is still that of an element, apart from its place. It does not compare text that may
+// overflow from deleted segments.
+func (t *LiveTree) isUnchanged(leaf *Block, e *element) bool {
+	if leaf.edited || leaf.Tentative != e.isTentative() || !leaf.hasNode(e.Type, e.Attrs) {
+		return false
+	}
+	rest := leaf.Segments
+	for _, s := range e.segments {
+		if !s.isLive() {
+			continue
+		}
+		precedesDeleted := t.layout.endOfOverflow(s) > s.index+1
+		if len(rest) == 0 || t.touched[s] || precedesDeleted {
+			return false
+		}
+		x := t.layout.outline(s)
+		x.From, x.To, x.End = rest[0].From, rest[0].To, rest[0].To
+		if x != *rest[0] {
+			return false
+		}
+		rest = rest[1:]
+	}
+	return len(rest) == 0
+}
+
 func (t *LiveTree) readEdited(source Source, body *crdt.Text) {
 	r := reading{Layout: t.layout, body: body}
-	for _, leaf := range t.tree.Leaves {
-		if !leaf.edited {
-			r.shift(leaf)
-		}
-	}
-	f := newFormatter(source, t.layout.Document, body)
-	separately := len(t.edited) <= maxEditedLeaves
-	if t.formatted && !separately {
-		f.use(body.Marks())
-	}
 	for _, leaf := range t.edited {
-		e := t.layout.elements[leaf.ID]
-		now := r.leaf(e)
+		now := r.leaf(t.layout.elements[leaf.ID])
 		leaf.Runs = now.Runs
 		leaf.Segments = now.Segments
 		leaf.edited = false
-		if t.formatted && separately {
-			if leaf.marks == nil {
-				marks := r.marksOver(e)
-				leaf.marks = &marks
-			}
-			f.use(body.MarksOf(*leaf.marks))
-		}
-		t.fill(f, leaf)
 		for b := leaf; b != nil; b = b.Parent {
 			t.revise(b)
 		}
+	}
+	t.fillSome(source, r, t.edited)
+}
+
+// fillSome reads the texts and the marks of some leaves.
+func (t *LiveTree) fillSome(source Source, r reading, leaves []*Block) {
+	f := newFormatter(source, r.Document, r.body)
+	separately := len(leaves) <= maxEditedLeaves
+	if t.formatted && !separately {
+		f.use(r.body.Marks())
+	}
+	for _, leaf := range leaves {
+		if t.formatted && separately {
+			if leaf.marks == nil {
+				marks := r.marksOver(r.elements[leaf.ID])
+				leaf.marks = &marks
+			}
+			f.use(r.body.MarksOf(*leaf.marks))
+		}
+		t.fill(f, leaf)
 	}
 }
 
@@ -221,10 +290,17 @@ func (t *LiveTree) revise(b *Block) {
 	b.derived = derived{revision: t.revisions}
 }
 
-// shift moves the positions of a leaf whose text is unchanged.
-func (r reading) shift(leaf *Block) {
+// shift brings the positions of all leaves up to date.
+func (t *LiveTree) shift(body *crdt.Text) {
+	for _, leaf := range t.tree.Leaves {
+		shiftLeaf(body, leaf)
+	}
+	t.shifted = false
+}
+
+func shiftLeaf(body *crdt.Text, leaf *Block) {
 	for _, x := range leaf.Segments {
-		from, _ := r.body.Position(x.cursor)
+		from, _ := body.Position(x.cursor)
 		by := int(from) - x.From
 		x.From += by
 		x.To += by
@@ -240,8 +316,7 @@ func (r reading) shift(leaf *Block) {
 
 // marksOver returns the marks that may cover text of a leaf, whatever is typed into it.
 func (r reading) marksOver(e *element) crdt.MarkSet {
-	byIndex := func(a, b *segment) int { return a.index - b.index }
-	first, end := slices.MinFunc(e.segments, byIndex), r.endOfOverflow(slices.MaxFunc(e.segments, byIndex))
+	first, end := slices.MinFunc(e.segments, compareSegments), r.endOfOverflow(slices.MaxFunc(e.segments, compareSegments))
 	from, to := uint32(0), ^uint32(0)
 	if first.index > 0 {
 		from = r.body.Rank(first.cursor)

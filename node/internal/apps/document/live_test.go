@@ -2,6 +2,7 @@ package document
 
 import (
 	"bytes"
+	"fmt"
 	"math/rand/v2"
 	"reflect"
 	"slices"
@@ -23,6 +24,8 @@ func (r *replica) scrawl(t *testing.T, random *rand.Rand, document op.Element) {
 		m := op.Mutation{Code: op.Text, Element: document, Prop: Body}
 		var err error
 		switch choice := random.IntN(12); {
+		case choice < 1: // as if it were erased
+			m.Edits, err = body.Edit(nil, []crdt.Patch{{Pos: at, Insert: "  "}, {Pos: at, Del: 2}})
 		case choice < 5:
 			m.Edits, err = body.Edit(nil, []crdt.Patch{{Pos: at, Insert: "aж c"}})
 		case choice < 7:
@@ -74,21 +77,26 @@ func TestLiveTreeEqualsTreeFromScratch(t *testing.T) {
 			if random.IntN(3) == 0 {
 				continue
 			}
-			got := live.Read(source, describe, true)
-			NewLayout(source, describe()).WithTree(source, func(want *Tree, body *crdt.Text) {
-				if !bytes.Equal(codec.EncodeNilAsEmpty(got.Root.Container()), codec.EncodeNilAsEmpty(want.Root.Node())) {
-					t.Fatalf("seed %d, operation %d: the content is\n%v, want\n%v", seed, i, got.Root.Node(), want.Root.Node())
-				}
-				for k, leaf := range got.Leaves {
-					other := want.Leaves[k]
-					if !reflect.DeepEqual(leaf.Runs, other.Runs) || !bytes.Equal(leaf.Characters(), CharactersOf(body, other)) ||
-						leaf.Words() != len(strings.Fields(other.Text)) {
-						t.Fatalf("seed %d, operation %d: leaf %d is %+v, want %+v", seed, i, k, leaf, other)
-					}
-				}
-			})
+			checkAgainstScratch(t, fmt.Sprintf("seed %d, operation %d", seed, i), &live, source, describe())
 		}
 	}
+}
+
+func checkAgainstScratch(t *testing.T, when string, live *LiveTree, source Source, line Line) {
+	got := live.Read(source, func() Line { return line }, true)
+	place := func(b *Block) [5]any { return [...]any{b.ID, b.Parent.ID, b.StoredParent, b.Misplaced, b.Tentative} }
+	NewLayout(source, line).WithTree(source, func(want *Tree, body *crdt.Text) {
+		if !bytes.Equal(codec.EncodeNilAsEmpty(got.Root.Container()), codec.EncodeNilAsEmpty(want.Root.Node())) {
+			t.Fatalf("%s: the content is\n%v, want\n%v", when, got.Root.Node(), want.Root.Node())
+		}
+		for k, leaf := range got.Leaves {
+			other := want.Leaves[k]
+			sameText := bytes.Equal(leaf.Characters(), CharactersOf(body, other)) && leaf.Words() == len(strings.Fields(other.Text))
+			if !sameText || !reflect.DeepEqual(leaf.Runs, other.Runs) || place(leaf) != place(other) {
+				t.Fatalf("%s: leaf %d is %+v, want %+v", when, k, leaf, other)
+			}
+		}
+	})
 }
 
 func TestLiveTreeFollowsMarkInDeletedDocument(t *testing.T) {

@@ -16,10 +16,12 @@ type document struct {
 
 	edits        []*edit
 	toggles      []*toggle
-	lastTexts    map[id][]rune        // of each block, as holders has last taken it in
-	holders      map[rune]id          // the block in which each character was first shown in the main line
+	open         []*edit // see openEdits
+	characters   map[rune]*character
+	inView       []*character         // those of the last view that was inspected
+	cards        map[string]*block    // the latest form of each block, by its encoding
+	latest       map[id]*block        // the same, by id
 	columns      *families            // cells that were shown in one column
-	typedBy      map[rune][]*edit     // once for each time that an edit types the character
 	creators     map[decode.Key]*edit // of blocks, by the beginning of their ids
 	shown        map[id]bool          // the blocks that a view has had, or whose text an edit has changed
 	blocks       []id                 // the same, in the order in which they became known
@@ -29,13 +31,17 @@ type document struct {
 	kinds        map[id]string // as each block was last shown
 	placeholders map[id]bool   // the paragraphs that were shown in place of a missing cell's; an edit of one creates a block
 	firstIn      map[id]*view  // the first view of the main line that had each block
+
+	editIndex
+	kinship kinship
 }
 
 func newDocument(e id, space decode.Key) *document {
 	return &document{
-		holders: map[rune]id{}, lastTexts: map[id][]rune{},
-		kinds: map[id]string{}, placeholders: map[id]bool{}, columns: &families{next: map[id]id{}},
-		id: e, space: space, typedBy: map[rune][]*edit{}, creators: map[decode.Key]*edit{},
+		characters: map[rune]*character{}, cards: map[string]*block{}, latest: map[id]*block{},
+		editIndex: editIndex{textEdits: map[id][]*edit{}}, kinship: kinship{certain: newFamilies(nil), createdAt: map[id][]id{}},
+		kinds: map[id]string{}, placeholders: map[id]bool{}, columns: newFamilies(nil),
+		id: e, space: space, creators: map[decode.Key]*edit{},
 		firstIn: map[id]*view{}, shown: map[id]bool{}, parents: map[id][]id{}, texts: map[id][]rune{}, tables: map[id]*table{},
 	}
 }
@@ -47,6 +53,8 @@ type edit struct {
 	block    id        // zero for the creation of the document
 	proposal *proposal // nil in the main line
 	typed    []rune
+
+	characters []*character // of typed
 
 	known       bool   // the block's text was known, and so the following are
 	removed     []rune // by type
@@ -93,9 +101,9 @@ func (c *Checker) addEdit(r *request) {
 	}
 	e.behind = d.unanswered(r)
 	blocksKnown := !slices.ContainsFunc(e.behind, (*edit).changesBlocks)
-	if r.basis != nil && r.basis.line == line && r.basis.byID[e.block] != nil {
+	if r.basis != nil && r.basis.line == line && r.basis.find(e.block) != nil {
 		e.known = true
-		e.locate(r.basis.byID[e.block].text)
+		e.locate(r.basis.find(e.block).text)
 		before := r.basis.textBefore(e.block)
 		if before != nil && e.op == "merge" && blocksKnown {
 			e.into = before.id
@@ -144,17 +152,13 @@ func (e *edit) locate(text []rune) {
 
 func (d *document) add(e *edit) {
 	d.edits = append(d.edits, e)
-	for _, character := range e.typed {
-		d.typedBy[character] = append(d.typedBy[character], e)
+	d.open = append(d.open, e)
+	d.list(e)
+	for _, value := range e.typed {
+		c := d.character(value)
+		c.typedBy = append(c.typedBy, e)
+		e.characters = append(e.characters, c)
 	}
-}
-
-// typist returns the edit that typed a token, or nil if the character is none.
-func (d *document) typist(character rune) *edit {
-	if len(d.typedBy[character]) != 1 {
-		return nil
-	}
-	return d.typedBy[character][0]
 }
 
 // creator returns the edit that created a block, or nil if its client never learnt of that.
@@ -168,84 +172,47 @@ func (d *document) creator(b id) *edit {
 // mayHaveChanged reports whether some of the edits may have changed the text with which a block was inserted.
 func (d *document) mayHaveChanged(b id, counts func(*edit) bool) bool {
 	creator := d.creator(b)
-	return creator == nil || !creator.inserts() || d.mayBeUndone(creator) || slices.ContainsFunc(d.edits, func(e *edit) bool {
-		return e.changesText() && (e.block == b || e.op == "merge" && (e.into == b || e.into == id{})) && counts(e)
-	})
+	if creator == nil || !creator.inserts() {
+		return true
+	}
+	return slices.ContainsFunc(d.textEdits[b], counts) || slices.ContainsFunc(d.blindMerges, counts) || d.mayBeUndone(creator)
 }
 
 func (d *document) addBlock(b id) {
 	if !d.shown[b] {
 		d.shown[b] = true
 		d.blocks = append(d.blocks, b)
+		d.kinship.orphans = append(d.kinship.orphans, b)
 	}
 }
 
 func (d *document) learnBlocks(v *view) {
 	for _, b := range v.blocks {
-		d.addBlock(b.id)
-		d.kinds[b.id] = b.kind
-		d.placeholders[b.id] = b.placeholder && holdsText(b.kind)
-		if v.line == d.id && d.firstIn[b.id] == nil {
-			d.firstIn[b.id] = v
-		}
-		if v.line == d.id && !slices.Equal(d.lastTexts[b.id], b.text) {
-			d.lastTexts[b.id] = b.text
-			for _, character := range b.text {
-				d.holders[character] = cmp.Or(d.holders[character], b.id)
-			}
+		if !b.learnt {
+			d.learnBlock(v, b)
 		}
 		if b.kind == "table" {
 			d.learnColumns(v.grid(b.id))
 		}
-		if b.parent != d.id && !slices.Contains(d.parents[b.id], b.parent) {
-			d.parents[b.id] = append(d.parents[b.id], b.parent)
-		}
 	}
 }
 
-// families groups the blocks between which splits and merges may have moved text.
-type families struct {
-	next    map[id]id // towards the block that names a family
-	unknown bool      // some split or merge may have joined any two
-}
-
-func (f *families) of(b id) id {
-	for {
-		next, joined := f.next[b]
-		if !joined {
-			return b
-		}
-		b = next
+func (d *document) learnBlock(v *view, b *block) {
+	d.addBlock(b.id)
+	d.kinds[b.id] = b.kind
+	d.placeholders[b.id] = b.placeholder && holdsText(b.kind)
+	if b.placeholder && !slices.Contains(d.kinship.placeholders, b.id) {
+		d.kinship.placeholders = append(d.kinship.placeholders, b.id)
 	}
-}
-
-func (f *families) join(a, b id) {
-	a, b = f.of(a), f.of(b)
-	if a != b {
-		f.next[a] = b
+	if b.parent != d.id && !slices.Contains(d.parents[b.id], b.parent) {
+		d.parents[b.id] = append(d.parents[b.id], b.parent)
 	}
-}
-
-// families returns those of the blocks that a view or an edit names. It counts proposed edits too, since a later edit of
-// the same branch may name their blocks.
-func (d *document) families() *families {
-	f := &families{next: map[id]id{}}
-	for _, e := range d.edits {
-		switch {
-		case e.denied:
-		case e.op == "merge" && e.into != id{}:
-			f.join(e.block, e.into)
-		case e.op == "merge":
-			f.unknown = f.unknown || e.mayCount()
-		case e.acceptedAt == 0 && (e.op == "split" || d.placeholders[e.block]):
-			f.unknown = f.unknown || e.mayCount()
-		}
+	if v.line != d.id {
+		return
 	}
-	for _, b := range d.blocks {
-		creator := d.creator(b)
-		if creator != nil && (creator.op == "split" || d.placeholders[creator.block] && holdsText(d.kinds[b])) {
-			f.join(b, creator.block)
-		}
+	b.learnt = true
+	d.firstIn[b.id] = cmp.Or(d.firstIn[b.id], v)
+	for _, c := range b.characters {
+		c.firstIn = cmp.Or(c.firstIn, b.id)
 	}
-	return f
 }

@@ -40,6 +40,7 @@ type Checker struct {
 
 	rightsChanged map[decode.Key]bool // by space
 	findings      []finding
+	due           []*character // the buffer of dueCharacters
 }
 
 // id is that of a document, a block or a proposal.
@@ -60,6 +61,7 @@ type finding struct {
 	space    decode.Key
 	where    report.Violation
 	what     string
+	about    rune // orders the findings of checkEach
 }
 
 // Applies reports whether clients edit documents in a run without Byzantine nodes, whose writes follow no request.

@@ -48,12 +48,13 @@ func (r *request) endWait(onlyTyping bool) {
 		e.deleted = nil
 		e.unseenChanges = true
 	}
+	e.document.list(e)
 }
 
 // unanswered returns the edits that a request's host is still working on. No view has them yet, but the request follows them.
 func (d *document) unanswered(r *request) (edits []*edit) {
-	for _, e := range d.edits {
-		if e.host == r.host && e.life == r.life && !e.denied && e.acceptedAt == 0 {
+	for _, e := range d.openEdits() {
+		if e.host == r.host && e.life == r.life {
 			edits = append(edits, e)
 		}
 	}
@@ -93,7 +94,8 @@ func (x *inspection) ignoredPendingEdit(characters ...rune) *truth.KnownGap {
 // concerns reports whether an edit typed a character, or is about a block that may have held it.
 func (x *inspection) concerns(e *edit, character rune) bool {
 	d := x.document
-	holder, shown := d.holders[character]
+	holder := d.character(character).firstIn
+	shown := holder != id{}
 	holds := func(b id) bool { return x.families.of(b) == x.families.of(holder) }
 	return slices.Contains(e.typed, character) || shown && (holds(e.block) || d.mayContain(e.block, holds))
 }

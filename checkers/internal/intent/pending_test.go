@@ -15,7 +15,7 @@ func twoParagraphs() (*document, func(op string, block byte, typed string) *edit
 	for i, character := range "ab" {
 		b := id{byte(i + 1)}
 		d.addBlock(b)
-		d.holders[character] = b
+		d.character(character).firstIn = b
 		d.kinds[b] = "paragraph"
 	}
 	return d, func(op string, block byte, typed string) *edit {

@@ -66,7 +66,7 @@ func (x *inspection) checkRivals() {
 	d := x.document
 	isToken := func(character rune) bool { return d.typist(character) != nil }
 	var earlier []*edit
-	for _, e := range d.edits {
+	for _, e := range d.replacements.edits {
 		if e.proposal == nil || e.denied || len(e.removed) == 0 || !slices.ContainsFunc(e.typed, isToken) {
 			continue
 		}
@@ -87,7 +87,7 @@ func (x *inspection) checkReplacements(a, b *edit) {
 		p = x.props.rivalBranches
 	}
 	isShown := func(e *edit) bool {
-		return slices.ContainsFunc(e.typed, func(character rune) bool { return x.document.typist(character) != nil && x.counts[character] > 0 })
+		return slices.ContainsFunc(e.characters, func(c *character) bool { return c.typist() != nil && c.count > 0 })
 	}
 	p.Check()
 	if !isShown(a) || !isShown(b) {
@@ -98,5 +98,6 @@ func (x *inspection) checkReplacements(a, b *edit) {
 		x.fail(p, slices.Concat(b.proposal.acceptances, a.proposal.acceptances), "%s", what)
 		return
 	}
-	x.findings = append(x.findings, finding{p, x.document.space, x.where.Known(x.defectOfMerges(a.proposal, b.proposal)), fmt.Sprintf("host %d %s", x.host, what)})
+	where := x.where.Known(x.defectOfMerges(a.proposal, b.proposal))
+	x.findings = append(x.findings, finding{property: p, space: x.document.space, where: where, what: fmt.Sprintf("host %d %s", x.host, what)})
 }

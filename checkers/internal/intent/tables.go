@@ -81,8 +81,8 @@ func (x *inspection) learnTables() {
 func (x *inspection) showsInsertedCell(grid [][]id) bool {
 	return slices.ContainsFunc(slices.Concat(grid...), func(cell id) bool {
 		creator := x.document.creator(cell)
-		isKnown := x.hasColumns() && (x.view.byID[cell].placeholder || creator != nil && creator.op != "insert")
-		return !isKnown && creator != x.document.creator(x.view.byID[cell].parent)
+		isKnown := x.hasColumns() && (x.view.find(cell).placeholder || creator != nil && creator.op != "insert")
+		return !isKnown && creator != x.document.creator(x.view.find(cell).parent)
 	})
 }
 
@@ -152,12 +152,12 @@ func (d *document) changedOnlyWholeLines(table id) bool {
 		if d.shown[e.block] && !d.mayContain(table, func(b id) bool { return b == e.block }) {
 			continue
 		}
-		if e.seen == nil || e.seen.byID[e.block] == nil || e.proposal != nil || e.acceptedAt == 0 || e.deletesSeveral() {
+		if e.seen == nil || e.seen.find(e.block) == nil || e.proposal != nil || e.acceptedAt == 0 || e.deletesSeveral() {
 			return false
 		}
-		b, grid := e.seen.byID[e.block], e.seen.grid(table)
+		b, grid := e.seen.find(e.block), e.seen.grid(table)
 		isRow := b.parent == table
-		isCell := !isRow && e.seen.byID[b.parent] != nil && e.seen.byID[b.parent].parent == table
+		isCell := !isRow && e.seen.find(b.parent) != nil && e.seen.find(b.parent).parent == table
 		switch {
 		case isRow && e.op == "insert":
 			row := parseContent(e.fields.Text("content"))

@@ -35,7 +35,7 @@ func TestSpanningCellExcusesOnlyItsTable(t *testing.T) {
 		list(c.content, id{})
 		body := decode.Encode(object{"exists": true, "blocks": blocks, "content": c.content})
 		checker := New(&truth.Truth{Hosts: []truth.Host{{Honest: true, Protocol: 5, Schema: 5}}}, nil)
-		x := &inspection{Checker: checker, view: decodeView(&document{}, id{}, body), host: 1, life: 1}
+		x := &inspection{Checker: checker, view: decodeView(newDocument(id{}, decode.Key{}), id{}, body), host: 1, life: 1}
 		x.checkRectangles()
 		if len(x.findings) != c.violations {
 			t.Errorf("%s: %d violations, want %d", name, len(x.findings), c.violations)

@@ -3,7 +3,6 @@ package intent
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -14,15 +13,15 @@ import (
 // memory is what one host's user has done in a document and seen of it.
 type memory struct {
 	last      *view
-	lastShown int           // the number of requests before that view
-	lastAsked int           // the number of the latest request that was answered with a view
-	seen      map[rune]bool // the characters of all its views
-	own       []*edit       // its accepted edits of the main line
+	lastShown int          // the number of requests before that view
+	lastAsked int          // the number of the latest request that was answered with a view
+	seen      characterSet // the characters of all its views
+	own       []*edit      // its accepted edits of the main line
 }
 
 func (user *client) memoryOf(d *document) *memory {
 	if user.memory[d] == nil {
-		user.memory[d] = &memory{seen: map[rune]bool{}}
+		user.memory[d] = new(memory)
 	}
 	return user.memory[d]
 }
@@ -58,9 +57,10 @@ func (x *inspection) check(asked int) {
 		return
 	}
 	x.Checked++
+	x.document.countCharacters(x.view)
 	x.checkUntouchedBlocks()
-	x.checkCounts()
-	x.checkPlaces()
+	x.checkEach(x.document.inView, x.checkCount)
+	x.checkEach(x.document.inView, x.checkPlace)
 	x.checkOwnEdits(asked)
 	x.checkUndone(asked)
 	x.checkSplits()
@@ -70,8 +70,8 @@ func (x *inspection) check(asked int) {
 	x.learnTables()
 	x.memory.last = x.view
 	x.memory.lastShown = x.requests
-	for _, character := range x.sortedCharacters() {
-		x.memory.seen[character] = true
+	for _, c := range x.document.inView {
+		x.memory.seen.add(c)
 	}
 }
 
@@ -93,7 +93,7 @@ func (x *inspection) failMisplaced(p *report.Property, misplaced []rune, blamed 
 		}
 	}
 	what := fmt.Sprintf("host %d ", x.host) + fmt.Sprintf(format, args...)
-	x.findings = append(x.findings, finding{p, x.document.space, x.where.Known(known), what})
+	x.findings = append(x.findings, finding{property: p, space: x.document.space, where: x.where.Known(known), what: what})
 }
 
 func (x *inspection) checkUntouchedBlocks() {
@@ -115,38 +115,32 @@ func (x *inspection) checkUntouchedBlocks() {
 	}
 }
 
-// sortedCharacters returns the distinct characters of the view.
-func (x *inspection) sortedCharacters() []rune { return slices.Sorted(maps.Keys(x.counts)) }
-
-// checkCounts compares how often each character is shown with how often it was typed, and by which edits.
-func (x *inspection) checkCounts() {
-	for _, character := range x.sortedCharacters() {
-		typed, allowed := 0, 0
-		var unapproved *edit
-		for _, e := range x.document.typedBy[character] {
-			if e.denied {
-				continue
-			}
-			typed++
-			if x.isApproved(e, character) {
-				allowed++
-			} else {
-				unapproved = e
-			}
-			if e.proposal != nil {
-				x.props.approvedOnly.Check()
-			}
+// checkCount compares how often a character is shown with how often it was typed, and by which edits.
+func (x *inspection) checkCount(c *character) {
+	typed, allowed := 0, 0
+	var unapproved *edit
+	for _, e := range c.typedBy {
+		if e.denied {
+			continue
 		}
-		x.props.typedOnce.Check()
-		text := string(x.places[character].block.text)
-		switch count := x.counts[character]; {
-		case character == '\uFFFD': // it stands for the characters that a node does not store
-		case count > typed:
-			x.fail(x.props.typedOnce, nil, "shows %q %d times, as in %.60q, but users typed it %d times", character, count, text, typed)
-		case count > allowed:
-			x.fail(x.props.approvedOnly, unapproved.proposal.acceptances, "shows %.60q with the text %.60q, which host %d proposed and nobody approved",
-				text, string(unapproved.typed), unapproved.host)
+		typed++
+		if x.isApproved(e, c.value) {
+			allowed++
+		} else {
+			unapproved = e
 		}
+		if e.proposal != nil {
+			x.props.approvedOnly.Check()
+		}
+	}
+	x.props.typedOnce.Check()
+	switch {
+	case c.value == '\uFFFD': // it stands for the characters that a node does not store
+	case c.count > typed:
+		x.fail(x.props.typedOnce, nil, "shows %q %d times, as in %.60q, but users typed it %d times", c.value, c.count, c.context(), typed)
+	case c.count > allowed:
+		x.fail(x.props.approvedOnly, unapproved.proposal.acceptances, "shows %.60q with the text %.60q, which host %d proposed and nobody approved",
+			c.context(), string(unapproved.typed), unapproved.host)
 	}
 }
 
@@ -160,44 +154,32 @@ func (x *inspection) isApproved(e *edit, character rune) bool {
 			return false
 		}
 		sawBranch := review.basis != nil && review.basis.line == e.proposal.id
-		return !sawBranch || review.basis.counts[character] > 0
+		return !sawBranch || review.basis.has(character)
 	})
 }
 
-// checkPlaces checks the block and the neighbours of each token.
-func (x *inspection) checkPlaces() {
-	for _, token := range x.sortedCharacters() {
-		e, at := x.document.typist(token), x.places[token]
-		if e == nil || x.document.holder(token) == x.document.id {
-			continue
-		}
-		if x.families.unknown {
-			x.props.typedInPlace.Skip(skipUnknownMerge)
-			continue
-		}
-		x.props.typedInPlace.Check()
-		text := string(at.block.text)
-		switch {
-		case x.families.of(at.block.id) != x.families.of(x.document.holder(token)):
-			x.failMisplaced(x.props.typedInPlace, []rune{token}, append(x.document.changesOfStructure(), e.request),
-				"shows %q in the %s %.60q, but host %d typed it into another block", token, at.block.kind, text, e.host)
-		case e.op != "type" || !x.follows(e.left, token) && !x.follows(token, e.right):
-		case x.mayBeReordered(at.block.id):
-			x.props.typedInPlace.Skip(skipReordered)
-		default:
-			x.failMisplaced(x.props.typedInPlace, []rune{token}, x.document.changesOfStructure(),
-				"shows %.60q, but host %d typed %q between %q and %q", text, e.host, token, e.left, e.right)
-		}
+// checkPlace checks the block and the neighbours of a character, if it is a token.
+func (x *inspection) checkPlace(token *character) {
+	d, e, b := x.document, token.typist(), token.place.block
+	if e == nil || token.holder() == d.id {
+		return
 	}
-}
-
-// holder returns the block into which a token was typed or inserted, or zero if no view has shown that.
-func (d *document) holder(token rune) id {
-	e := d.typist(token)
-	if e.op == "type" {
-		return e.block
+	if x.families.unknown {
+		x.props.typedInPlace.Skip(skipUnknownMerge)
+		return
 	}
-	return d.holders[token]
+	x.props.typedInPlace.Check()
+	switch {
+	case !x.families.related(b.id, token.holder()):
+		x.failMisplaced(x.props.typedInPlace, []rune{token.value}, append(d.changesOfStructure(), e.request),
+			"shows %q in the %s %.60q, but host %d typed it into another block", token.value, b.kind, token.context(), e.host)
+	case e.op != "type" || !d.character(e.left).follows(token) && !token.follows(d.character(e.right)):
+	case x.mayBeReordered(b.id):
+		x.props.typedInPlace.Skip(skipReordered)
+	default:
+		x.failMisplaced(x.props.typedInPlace, []rune{token.value}, d.changesOfStructure(),
+			"shows %.60q, but host %d typed %q between %q and %q", token.context(), e.host, token.value, e.left, e.right)
+	}
 }
 
 // changesOfStructure returns the requests that add or remove blocks.
@@ -221,55 +203,73 @@ func (x *inspection) mayBeReordered(b id) bool {
 	return (has("split", false) || has("merge", false)) && (has("move", true) || len(d.toggles) > 0)
 }
 
-// follows reports whether one token comes after another in the same block.
-func (x *inspection) follows(later, earlier rune) bool {
-	a, b := x.places[later], x.places[earlier]
-	return x.document.typist(later) != nil && x.document.typist(earlier) != nil && a.block != nil && a.block == b.block && a.index > b.index
-}
-
 // checkOwnEdits checks that the user keeps what it typed or was shown, and does not get back what it deleted. A
 // subscription may lag behind the user's other views, so it is held only to what preceded its request.
 func (x *inspection) checkOwnEdits(asked int) {
-	due := map[rune]bool{}
+	for _, e := range x.memory.own {
+		if e.acceptedAt < asked {
+			x.checkRemoved(e)
+		}
+	}
+	followsUndo := x.followsUndo() && x.memory.last != nil
+	x.checkEach(x.dueCharacters(asked), func(c *character) { x.checkKept(c, followsUndo) })
+}
+
+func (x *inspection) checkRemoved(e *edit) {
+	for _, value := range e.removed {
+		token := x.document.character(value)
+		if token.typist() == nil || x.document.mayBeUndone(e) {
+			continue
+		}
+		x.props.deletedGone.Check()
+		if token.count > 0 {
+			x.fail(x.props.deletedGone, nil, "shows %.60q, although its user deleted %q", token.context(), value)
+		}
+	}
+}
+
+// dueCharacters returns those that the user typed or was shown before a request. The result is valid until the next call.
+func (x *inspection) dueCharacters(asked int) []*character {
+	x.due = x.due[:0]
+	add := func(characters []*character) {
+		for _, c := range characters {
+			if !c.isDue {
+				c.isDue = true
+				x.due = append(x.due, c)
+			}
+		}
+	}
 	if asked >= x.memory.lastAsked {
 		x.memory.lastAsked = asked
-		due = maps.Clone(x.memory.seen)
+		add(x.memory.seen.all)
 	}
 	for _, e := range x.memory.own {
-		if e.acceptedAt >= asked {
-			continue
-		}
-		for _, character := range e.typed {
-			due[character] = true
-		}
-		for _, token := range e.removed {
-			if x.document.typist(token) == nil || x.document.mayBeUndone(e) {
-				continue
-			}
-			x.props.deletedGone.Check()
-			if x.counts[token] > 0 {
-				x.fail(x.props.deletedGone, nil, "shows %.60q, although its user deleted %q", string(x.places[token].block.text), token)
-			}
+		if e.acceptedAt < asked {
+			add(e.characters)
 		}
 	}
-	followsUndo := x.followsUndo()
-	for _, token := range slices.Sorted(maps.Keys(due)) {
-		e := x.document.typist(token)
-		if e == nil || isReserved(token) {
-			continue
-		}
-		isLost := x.counts[token] == 0 && !x.mayBeDeleted(token) && !x.document.mayBeUndone(e) && !x.mayBeSuperseded(e)
-		x.props.typedKept.Check()
-		if isLost {
-			x.fail(x.props.typedKept, nil, "does not show %q, which host %d typed and nobody deleted", token, e.host)
-		}
-		if !followsUndo || x.memory.last == nil || x.memory.last.counts[token] == 0 {
-			continue
-		}
-		x.props.undoOwnOnly.Check()
-		if isLost {
-			x.fail(x.props.undoOwnOnly, nil, "does not show %q after an undo by its user, although host %d typed it", token, e.host)
-		}
+	for _, c := range x.due {
+		c.isDue = false
+	}
+	return x.due
+}
+
+func (x *inspection) checkKept(token *character, followsUndo bool) {
+	e := token.typist()
+	if e == nil || isReserved(token.value) {
+		return
+	}
+	isLost := token.count == 0 && !x.document.mayBeUndone(e) && !x.mayBeDeleted(token) && !x.mayBeSuperseded(e)
+	x.props.typedKept.Check()
+	if isLost {
+		x.fail(x.props.typedKept, nil, "does not show %q, which host %d typed and nobody deleted", token.value, e.host)
+	}
+	if !followsUndo || !x.memory.last.has(token.value) {
+		return
+	}
+	x.props.undoOwnOnly.Check()
+	if isLost {
+		x.fail(x.props.undoOwnOnly, nil, "does not show %q after an undo by its user, although host %d typed it", token.value, e.host)
 	}
 }
 
@@ -277,31 +277,41 @@ func (x *inspection) checkOwnEdits(asked int) {
 func isReserved(character rune) bool { return character >= 0xF0000 }
 
 // mayBeDeleted reports whether some edit may have deleted a token, or a block that has held it.
-func (x *inspection) mayBeDeleted(token rune) bool {
-	d := x.document
-	holder := d.holder(token)
-	mayHold := func(b id) bool {
-		return x.families.unknown || holder == id{} || x.families.of(holder) == x.families.of(b)
+func (x *inspection) mayBeDeleted(token *character) bool {
+	if token.deleter != nil && x.mayDelete(token.deleter, token) {
+		return true
 	}
-	return slices.ContainsFunc(d.edits, func(e *edit) bool {
-		switch {
-		case !e.mayCount():
-			return false
-		case e.op == "type" && e.known:
-			return slices.Contains(e.removed, token)
-		case e.op == "type":
-			return e.fields.Int("length") > 0 && mayHold(e.block)
-		case e.mayDeleteMoved():
+	for _, e := range slices.Backward(x.document.edits) {
+		if x.mayDelete(e, token) {
+			token.deleter = e
 			return true
-		case e.deletesSeveral():
-			return e.deleted == nil || slices.ContainsFunc(e.deleted, func(b id) bool { return mayHold(b) || d.mayContain(b, mayHold) })
-		case e.op == "delete_column":
-			return !d.shown[e.block] || slices.ContainsFunc(d.blocks, func(cell id) bool {
-				return d.columns.of(cell) == d.columns.of(e.block) && d.mayContain(cell, mayHold)
-			})
 		}
-		return e.op == "delete" && (mayHold(e.block) || d.mayContain(e.block, mayHold))
-	})
+	}
+	return false
+}
+
+func (x *inspection) mayDelete(e *edit, token *character) bool {
+	d := x.document
+	mayHold := func(b id) bool {
+		return x.families.unknown || token.holder() == id{} || x.families.related(token.holder(), b)
+	}
+	switch {
+	case !e.mayCount():
+		return false
+	case e.op == "type" && e.known:
+		return slices.Contains(e.removed, token.value)
+	case e.op == "type":
+		return e.fields.Int("length") > 0 && mayHold(e.block)
+	case e.mayDeleteMoved():
+		return true
+	case e.deletesSeveral():
+		return e.deleted == nil || slices.ContainsFunc(e.deleted, func(b id) bool { return mayHold(b) || d.mayContain(b, mayHold) })
+	case e.op == "delete_column":
+		return !d.shown[e.block] || slices.ContainsFunc(d.blocks, func(cell id) bool {
+			return d.columns.of(cell) == d.columns.of(e.block) && d.mayContain(cell, mayHold)
+		})
+	}
+	return e.op == "delete" && (mayHold(e.block) || d.mayContain(e.block, mayHold))
 }
 
 // mayContain reports whether a container may have a block that matches. Of one that no view has shown, anything is possible.

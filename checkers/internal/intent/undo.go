@@ -84,10 +84,10 @@ func (x *inspection) checkUndone(asked int) {
 				return other.do == "redo_edit" && other.concerns(e) && (other.number > t.number || other.host != t.host)
 			}
 			for i := 0; i < len(e.typed) && !slices.ContainsFunc(d.toggles, mayRedo); i++ {
-				token := e.typed[i]
+				token := e.characters[i]
 				x.props.undoneGone.Check()
-				if d.typist(token) != nil && x.counts[token] > 0 {
-					x.fail(x.props.undoneGone, nil, "shows %.60q, although its user undid the typing of %q", string(x.places[token].block.text), token)
+				if token.typist() != nil && token.count > 0 {
+					x.fail(x.props.undoneGone, nil, "shows %.60q, although its user undid the typing of %q", token.context(), token.value)
 				}
 			}
 		}

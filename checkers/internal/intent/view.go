@@ -3,7 +3,6 @@ package intent
 import (
 	"bytes"
 	"slices"
-	"unicode/utf8"
 
 	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
 )
@@ -11,56 +10,51 @@ import (
 // view is one line of a document, as a client was shown it.
 type view struct {
 	document *document
-	line     id      // the document, or what as_of named
-	blocks   []block // in reading order, containers too
-	byID     map[id]*block
-	places   map[rune]place // the last occurrence of each character
-	counts   map[rune]int
-	spanning map[id]bool // the tables of which a cell spans several rows or columns
+	line     id            // the document, or what as_of named
+	blocks   []*block      // in reading order, containers too
+	values   map[rune]bool // of its characters; nil until has needs them
+	spanning map[id]bool   // the tables of which a cell spans several rows or columns
 }
 
+// block is a block as it was shown. Consecutive views share those that are equal.
 type block struct {
 	id, parent  id
 	kind        string
 	text        []rune
 	placeholder bool
+
+	encoded    string       // while it is the latest form
+	characters []*character // of its text
+	learnt     bool         // from a view of the main line
 }
 
-// place is where a character is.
-type place struct {
-	block *block
-	index int
+// find returns a block, or nil.
+func (v *view) find(wanted id) *block {
+	for _, b := range slices.Backward(v.blocks) {
+		if b.id == wanted {
+			return b
+		}
+	}
+	return nil
 }
 
-// index finds the view's blocks and characters. Most characters are ASCII, and those are counted in an array first.
-func (v *view) index() {
-	var places [utf8.RuneSelf]place
-	var counts [utf8.RuneSelf]int
-	for i := range v.blocks {
-		b := &v.blocks[i]
-		v.byID[b.id] = b
-		for k, character := range b.text {
-			if character < utf8.RuneSelf {
-				places[character] = place{b, k}
-				counts[character]++
-			} else {
-				v.places[character] = place{b, k}
-				v.counts[character]++
+// has reports whether an earlier view has a character.
+func (v *view) has(value rune) bool {
+	if v.values == nil {
+		v.values = map[rune]bool{}
+		for _, b := range v.blocks {
+			for _, c := range b.text {
+				v.values[c] = true
 			}
 		}
 	}
-	for character, count := range counts {
-		if count > 0 {
-			v.places[rune(character)] = places[character]
-			v.counts[rune(character)] = count
-		}
-	}
+	return v.values[value]
 }
 
 // between returns the blocks from one up to another in reading order, or nil if the view lacks one.
 func (v *view) between(first, last id) (ids []id) {
-	from := slices.IndexFunc(v.blocks, func(b block) bool { return b.id == first })
-	to := slices.IndexFunc(v.blocks, func(b block) bool { return b.id == last })
+	from := slices.IndexFunc(v.blocks, func(b *block) bool { return b.id == first })
+	to := slices.IndexFunc(v.blocks, func(b *block) bool { return b.id == last })
 	for i := from; from >= 0 && i <= to; i++ {
 		ids = append(ids, v.blocks[i].id)
 	}
@@ -84,15 +78,32 @@ func decodeView(d *document, line id, body []byte) *view {
 	if !exists {
 		return nil
 	}
-	v := &view{document: d, line: line, places: map[rune]place{}, counts: map[rune]int{}}
-	v.blocks = make([]block, 0, len(d.blocks))
+	v := &view{document: d, line: line, blocks: make([]*block, 0, len(d.blocks))}
 	for item := range blocks.Items() {
-		v.blocks = append(v.blocks, decodeBlock(item))
+		v.blocks = append(v.blocks, d.blockOf(item))
 	}
-	v.byID = make(map[id]*block, len(v.blocks))
-	v.index()
 	v.findSpanningTables(content)
 	return v
+}
+
+// blockOf decodes an item of a view's blocks, unless the block was last shown so.
+func (d *document) blockOf(item replycbor.Item) *block {
+	if known := d.cards[string(item)]; known != nil {
+		return known
+	}
+	b := decodeBlock(item)
+	b.encoded = string(item)
+	b.characters = make([]*character, len(b.text))
+	for i, value := range b.text {
+		b.characters[i] = d.character(value)
+	}
+	if before := d.latest[b.id]; before != nil {
+		delete(d.cards, before.encoded)
+		before.encoded = ""
+	}
+	d.latest[b.id] = &b
+	d.cards[b.encoded] = &b
+	return &b
 }
 
 func decodeBlock(item replycbor.Item) (b block) {
@@ -174,7 +185,7 @@ func (v *view) textBefore(b id) (before *block) {
 			return before
 		}
 		if holdsText(v.blocks[i].kind) {
-			before = &v.blocks[i]
+			before = v.blocks[i]
 		}
 	}
 	return nil
@@ -182,7 +193,7 @@ func (v *view) textBefore(b id) (before *block) {
 
 // surroundings returns a block's parent, and the blocks from the leaf before it to the leaf after it.
 func (v *view) surroundings(b id) []id {
-	from := slices.IndexFunc(v.blocks, func(x block) bool { return x.id == b })
+	from := slices.IndexFunc(v.blocks, func(x *block) bool { return x.id == b })
 	if from < 0 {
 		return nil
 	}

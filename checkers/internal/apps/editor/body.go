@@ -56,6 +56,7 @@ func (h *history) cutAtMarkers() (x state, hidden map[cursor]bool) {
 	x = state{leaves: []leaf{{block: newBlock(document, "paragraph", nil), runs: [][2]int{{0, 0}}}}, history: h}
 	x.spans, x.visible = make([]span, 1, 1+len(body.Characters)), make([]cursor, 0, len(values))
 	hidden = map[cursor]bool{}
+	taken := map[apps.ID]bool{document: true}
 	chars := make([]char, 0, len(values)) // of all leaves
 	var inserter *model.Operation
 	position := 0
@@ -76,8 +77,12 @@ func (h *history) cutAtMarkers() (x state, hidden map[cursor]bool) {
 		position++
 		x.spans = append(x.spans, span{at, int32(position - 1), int32(position)})
 		if value>>8 == markerPlane {
-			l, ok := x.leafAt(s, document, markedBy(at, value))
+			l, ok := x.leafAt(s, document, markedBy(at, value), taken)
 			if ok {
+				taken[l.id] = true
+				for _, container := range l.path {
+					taken[container.id] = true
+				}
 				l.marker = at
 				l.runs = [][2]int{{position, position}}
 				x.leaves = append(x.leaves, l)

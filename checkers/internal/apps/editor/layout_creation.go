@@ -58,9 +58,10 @@ func (l *layout) create(c *change) {
 			continue
 		}
 		source := l.segments[0]
-		for _, p := range l.segments[1:i] {
+		for _, p := range slices.Backward(l.segments[1:i]) {
 			if p.holder != nil && !p.gone && !slices.ContainsFunc(p.deletedBy, l.hasSeen) {
 				source = p
+				break
 			}
 		}
 		if s.isSplit() && s.kind != "tableRow" && source.holder.kind != "tableRow" {
@@ -132,6 +133,7 @@ func (l *layout) rejoinSplits(c change) {
 			for _, p := range l.segments[:i] {
 				if p.family == s.family && p.holder != nil && !p.gone && p.holder != s.own {
 					source = p
+					break
 				}
 			}
 			if source != nil && source.isLive() {

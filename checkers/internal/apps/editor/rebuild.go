@@ -170,10 +170,10 @@ func markAttrs(s *apps.Scene, document apps.ID, value cbor.RawMessage) apps.Valu
 	return apps.As[apps.Values](value)
 }
 
-// leafAt returns the leaf that a marker starts after the leaves so far, if it starts one.
-func (x state) leafAt(s *apps.Scene, document, id apps.ID) (l leaf, ok bool) {
+// leafAt returns the leaf that a marker starts after the leaves so far, if it starts one. taken has these and their containers.
+func (x state) leafAt(s *apps.Scene, document, id apps.ID, taken map[apps.ID]bool) (l leaf, ok bool) {
 	b, parent, ok := blockOf(s, id)
-	if !ok || !isLeaf(b.kind) || slices.ContainsFunc(x.leaves, func(l leaf) bool { return l.within(id) }) {
+	if !ok || !isLeaf(b.kind) || taken[id] {
 		return l, false
 	}
 	path, ok := x.pathOf(s, document, b, parent)

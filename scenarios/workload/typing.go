@@ -179,9 +179,9 @@ func (t *typingClient) Wake(_ step.Now, h *sim.Hands) {
 func (t *typingClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	do := t.answered(r)
 	var v struct {
-		Elements [][]byte    `cbor:"elements"`
-		Text     string      `cbor:"text"`
-		Marks    []markRange `cbor:"marks"`
+		Elements [][]byte        `cbor:"elements"`
+		Text     string          `cbor:"text"`
+		Marks    cbor.RawMessage `cbor:"marks"`
 	}
 	next, follows := t.followUps[r.Request]
 	delete(t.followUps, r.Request)
@@ -217,9 +217,11 @@ func (t *typingClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 }
 
 // write makes one edit of the visible text.
-func (t *typingClient) write(h *sim.Hands, text string, marks []markRange) {
+func (t *typingClient) write(h *sim.Hands, text string, encodedMarks cbor.RawMessage) {
 	r, length := h.Rand(), utf8.RuneCountInString(text)
 	if t.followUps != nil {
+		var marks []markRange
+		_ = cbor.Unmarshal(encodedMarks, &marks) // a text without marks has no list
 		t.editBoundary(h, length, marks)
 		return
 	}

@@ -59,7 +59,7 @@ func (u *Coeditor) Move(s *Session) {
 func (u *Coeditor) edit(s *Session, document []byte) {
 	name, _ := Pick(s, u.Edits)
 	s.Read("view_document", Fields{"document": document}, func(v View) {
-		if len(blocksOfType(v, "paragraph", "heading")) > 0 {
+		if len(firstParagraphs(v, 1)) > 0 {
 			coeditorMoves()[name](s, v)
 		}
 	})
@@ -103,6 +103,19 @@ func blocksOfType(v View, kinds ...string) []View {
 	return slices.DeleteFunc(v.Maps("blocks"), func(b View) bool { return !slices.Contains(kinds, b.Text("type")) })
 }
 
+// firstParagraphs returns up to n paragraphs and headings.
+func firstParagraphs(v View, n int) (first []View) {
+	for b := range v.eachMap("blocks") {
+		if len(first) == n {
+			break
+		}
+		if b.Text("type") == "paragraph" || b.Text("type") == "heading" {
+			first = append(first, b)
+		}
+	}
+	return first
+}
+
 func childrenOf(v, parent View) []View {
 	return slices.DeleteFunc(v.Maps("blocks"), func(b View) bool { return !slices.Equal(b.Bytes("parent"), parent.Bytes("block")) })
 }
@@ -113,8 +126,7 @@ func blockOp(v, block View, op string) Fields {
 
 // pickParagraph prefers the first blocks that hold text, so that users meet. A document always has one.
 func pickParagraph(s *Session, v View) (block View, length int) {
-	all := blocksOfType(v, "paragraph", "heading")
-	block, _ = Pick(s, all[:min(len(all), 1+s.Rand().IntN(16))])
+	block, _ = Pick(s, firstParagraphs(v, 1+s.Rand().IntN(16)))
 	return block, utf8.RuneCountInString(block.Text("text"))
 }
 

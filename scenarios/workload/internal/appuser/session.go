@@ -4,6 +4,7 @@ package appuser
 
 import (
 	"fmt"
+	"iter"
 	"maps"
 	"math/rand/v2"
 	"slices"
@@ -294,6 +295,22 @@ func (v View) Bytes(key string) []byte { return get[[]byte](v, key) }
 func (v View) Bool(key string) bool    { return get[bool](v, key) }
 func (v View) Map(key string) View     { return get[map[any]any](v, key) }
 func (v View) Int(key string) int      { return int(get[uint64](v, key)) + int(get[int64](v, key)) }
+
+// eachMap is like Maps, but decodes only as far as the caller reads.
+func (v View) eachMap(key string) iter.Seq[View] {
+	list, encoded := v[key].(replycbor.Item)
+	if !encoded {
+		return slices.Values(v.Maps(key))
+	}
+	keysRead.Read(key, true)
+	return func(yield func(View) bool) {
+		for item := range list.Items() {
+			if item.IsMap() && !yield(Decode(item)) {
+				return
+			}
+		}
+	}
+}
 
 // Maps returns the maps in a list.
 func (v View) Maps(key string) (all []View) {

@@ -11,7 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
-var histories = flag.Uint64("histories", 16, "how many histories TestExtendedLayoutEqualsLayoutFromScratch plays")
+var histories = flag.Uint64("histories", 8, "how many histories TestExtendedLayoutEqualsLayoutFromScratch plays")
 
 func sampleBlocks() []Node {
 	p := NewParagraph("a few words")

@@ -25,20 +25,21 @@ type characterRange struct{ from, to uint32 }
 
 // ReadDeletedText reads a live document.
 func ReadDeletedText(s *kit.Space, doc op.Element) *DeletedText {
-	x := &DeletedText{space: s, main: mainLine(doc).describe(s), proposed: map[op.ID]bool{}}
+	layout := mainLine(doc).layout(s)
+	x := &DeletedText{space: s, main: layout.Line, proposed: map[op.ID]bool{}}
 	for _, id := range slices.Concat(x.main.Hidden, x.main.Overruled) {
 		x.proposed[id] = true
 	}
-	x.shown = x.textOf(x.main)
+	x.shown = x.textOf(layout)
 	return x
 }
 
-func (x *DeletedText) textOf(l document.Line) shownText {
+func (x *DeletedText) textOf(l *document.Layout) shownText {
 	shown := shownText{}
 	add := func(first op.Anchor, n uint32) {
 		shown[first.Op] = append(shown[first.Op], characterRange{first.Offset, first.Offset + n})
 	}
-	document.NewLayout(x.space.Graph, l).WithTree(x.space.Graph, func(t *document.Tree, body *crdt.Text) {
+	l.WithTree(x.space.Graph, func(t *document.Tree, body *crdt.Text) {
 		for _, leaf := range t.Leaves {
 			for _, r := range leaf.Runs {
 				body.Origins(r.From, r.To, add)
@@ -60,7 +61,8 @@ func (x *DeletedText) Has(id op.ID, p *op.Payload) bool {
 	if x.saved == nil {
 		x.saved = []shownText{}
 		for _, version := range x.space.Sources(x.main.Document, versionOf, versionType) {
-			x.saved = append(x.saved, x.textOf(line{x.main.Document, version}.describe(x.space)))
+			described := line{x.main.Document, version}.describe(x.space)
+			x.saved = append(x.saved, x.textOf(document.NewLayout(x.space.Graph, described)))
 		}
 	}
 	return !slices.ContainsFunc(x.saved, func(t shownText) bool { return t.hasAny(id, p) })

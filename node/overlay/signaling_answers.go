@@ -59,6 +59,9 @@ func (s *Signaler) onOffer(f *wire.Signal, from route, charged step.Addr, out *s
 	if s.negotiate {
 		id.digest = sha256.Sum256(f.SDP)
 	}
+	if s.callers.isConnected(id) {
+		return
+	}
 	again := slices.Contains(answered[charged], id)
 	if !again && (len(answered[charged]) == maxAnswersPerPeer || len(answered) == maxAnsweredPeers) {
 		return
@@ -69,6 +72,9 @@ func (s *Signaler) onOffer(f *wire.Signal, from route, charged step.Addr, out *s
 	}
 	if !again {
 		answered[charged] = append(answered[charged], id)
+	}
+	if s.negotiate {
+		s.callers.onOffer(id, s.now)
 	}
 	o := receivedOffer{offerID: id, nonce: [nonceBytes]byte(f.SDP), sdp: sdp, routes: []route{from}}
 	if sdp == "" { // one end is of release 3, and leaves the descriptions to the environment

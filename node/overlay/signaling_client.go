@@ -36,6 +36,7 @@ type Signaler struct {
 	offers    []offer                      // awaiting answers
 	answered  map[step.Conn]answeredOffers // by service connection; key 0 is for offers relayed by neighbours
 	answering map[sessionID]*pendingAnswers
+	callers   callers       // empty without negotiate, where an offerID does not tell boots apart
 	periodEnd time.Duration // when answered is next reset
 	now       time.Duration
 	overlay   *Overlay
@@ -81,7 +82,7 @@ const (
 
 // NewSignaler returns a Signaler that calls learn with the replicas of a space that services introduce.
 func NewSignaler(cfg Signaling, random *rand.Rand, learn func(op.SpaceID, ...step.Addr)) *Signaler {
-	s := &Signaler{servers: cfg.Servers, address: cfg.Address, random: random, learn: learn}
+	s := &Signaler{servers: cfg.Servers, address: cfg.Address, random: random, learn: learn, callers: callers{}}
 	s.negotiate, s.answering = cfg.Negotiate, map[sessionID]*pendingAnswers{}
 	for i := range s.nonce {
 		s.nonce[i] = byte(random.Uint32())
@@ -144,6 +145,7 @@ func (s *Signaler) Step(now time.Duration, in step.Input, out *step.Effects) (ow
 	if s.now = now; now >= s.periodEnd {
 		s.answered, s.periodEnd = map[step.Conn]answeredOffers{}, now+renewInterval
 		maps.DeleteFunc(s.answering, func(_ sessionID, p *pendingAnswers) bool { return now >= p.expires })
+		s.callers.expire(now)
 	}
 	i := -1
 	switch in := in.(type) {
@@ -164,6 +166,7 @@ func (s *Signaler) Step(now time.Duration, in step.Input, out *step.Effects) (ow
 		}
 		return true
 	case *step.ConnUp:
+		s.callers.onConnUp(in)
 		if i = s.serviceIndex(in.Conn); i >= 0 {
 			s.services[i].up = true
 			s.renew(i, out)
@@ -212,7 +215,7 @@ func (s *Signaler) relayViaNeighbours(out *step.Effects) {
 		o := &s.offers[i]
 		if o.fallbackAt <= s.now {
 			o.fallbackAt = never
-			relays := slices.DeleteFunc(slices.Clone(s.overlay.Links()), func(l *Link) bool { return !canRelay(l) })
+			relays := s.relaysTo(o.Peer)
 			s.overlay.Broadcast(relays[:min(len(relays), maxRelays)], step.Reliable, o.Signal, out)
 		}
 		next = min(next, o.fallbackAt)
@@ -220,6 +223,23 @@ func (s *Signaler) relayViaNeighbours(out *step.Effects) {
 	if next != never {
 		out.SetTimer(offerTimer, next-s.now)
 	}
+}
+
+// relaysTo returns one link to each neighbour that might relay an offer to a peer. Of two links it takes the one last
+// heard, since the other may date from before the neighbour's restart.
+func (s *Signaler) relaysTo(recipient step.Addr) (relays []*Link) {
+	for _, l := range s.overlay.Links() {
+		if !canRelay(l) || l.Peer == recipient {
+			continue
+		}
+		i := slices.IndexFunc(relays, func(k *Link) bool { return k.Peer == l.Peer })
+		if i < 0 {
+			relays = append(relays, l)
+		} else if l.lastHeard >= relays[i].lastHeard {
+			relays[i] = l
+		}
+	}
+	return relays
 }
 
 // renew dials a service, or registers with it if connected.

@@ -15,7 +15,7 @@ import (
 //	nonce (32 bytes) | length of the SDP (2, big-endian) | SDP | trailer
 //
 // The nonce is new at each boot. Where addresses have certificates, the trailer is the sender's key and certificate.
-// Otherwise it is zeros that fill the body up to SDPBytes.
+// Otherwise it is zeros that fill the body up to SDPBytes, or nothing in an answer with SDP, which release 3 is never sent.
 //
 // Release 3 sends no SDP, so its body is the nonce and zeros. It accepts any signed body of exactly SDPBytes. One signal
 // therefore serves both releases, and a relay has no weaker form to choose: to remove the SDP is to break the signature.
@@ -77,7 +77,10 @@ func (s *Signaler) sign(f *wire.Signal, sdp string, offered []byte, out *step.Ef
 		own := op.KeyOf(a.Key)
 		body, parties = append(append(body, own[:]...), a.Certificate...), a.certifiedParties(a.Self, f.Peer)
 	} else {
-		body, parties = body[:max(len(body), SDPBytes)], listedParties(a.KeyOf(f.Peer))
+		parties = listedParties(a.KeyOf(f.Peer))
+		if mayReachRelease3 := f.Type == step.Offer || sdp == ""; mayReachRelease3 {
+			body = body[:max(len(body), SDPBytes)]
+		}
 	}
 	f.SDP = append(body, ed25519.Sign(s.address.Key, signedBytes(f, parties, offered, body))...)
 	out.Cost += op.CostSign

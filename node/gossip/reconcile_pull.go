@@ -153,7 +153,14 @@ func (s *spaceSync) endPull(p *partner) {
 	n.Peer, n.N = p.link.Peer, int64(x.received)
 	for _, l := range s.g.overlay.Links() {
 		if l == p.link || s.comparesOver(l, s.log.ID) {
-			s.sendFrontier(s.partner(l), x.first)
+			s.reportPull(s.partner(l), x)
 		}
+	}
+}
+
+// reportPull sends the frontier after a pull, unless the partner has advertised the same operations.
+func (s *spaceSync) reportPull(p *partner, x *pull) {
+	if p.digest != s.log.HeadsDigest() {
+		s.sendFrontier(p, x.first)
 	}
 }

@@ -32,7 +32,7 @@ func (s *spaceSync) onFrontier(p *partner, f *wire.Frontier) {
 	if !s.satisfied(f) {
 		s.addClaim(p, f)
 	}
-	p.receivedFrontier = true
+	p.receivedFrontier, p.digest = true, f.Digest
 }
 
 // addClaim records a claim. A later claim replaces the peer's unsatisfied one, keeping its place in the queue, but only

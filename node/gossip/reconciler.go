@@ -62,6 +62,7 @@ type partner struct {
 	receivedFrontier bool // it has sent its own frontier
 	agreedCount      int  // the count at which both ends last had the same operations
 
+	digest    [16]byte      // of the heads in its last frontier
 	claimedAt time.Duration // when it last made or renewed a claim
 
 	claim  *claim
@@ -141,7 +142,8 @@ func (r *Reconciler) Compare(now time.Duration, out *step.Effects) {
 	}
 }
 
-// nextPartner returns the partner that is next due a frontier, or nil.
+// nextPartner returns the partner that is next due a frontier, or nil. An anchor or a pinned beacon usually sends no
+// frontiers of its own, so it is not known to agree and keeps its turns. That polling is how an eclipsed node learns of news.
 func (s *spaceSync) nextPartner() (next *partner) {
 	for _, l := range s.g.overlay.Links() {
 		if !s.comparesOver(l, s.log.ID) || !l.Roomy() {

@@ -283,3 +283,31 @@ func TestFarBehindTakesAll(t *testing.T) {
 		}
 	}
 }
+
+// TestPullIsReportedWhereItIsNews checks that a pull is reported at once to all neighbours but those that have advertised
+// the resulting state.
+func TestPullIsReportedWhereItIsNews(t *testing.T) {
+	for own, want := range [][]step.Conn{{3}, {1, 2, 3}} {
+		s := newStar(3, 0)
+		supplier := s.rays[0]
+		supplier.write(5)
+		s.hub.write(own)
+		claim := &wire.Frontier{Space: s.hub.log.ID, Count: uint32(supplier.log.Count()), Digest: supplier.log.HeadsDigest(), Settled: true}
+		s.hub.hear(1, wire.Append(nil, wire.V3, claim))
+		s.hub.hear(2, wire.Append(nil, wire.V3, claim))
+		var reported []step.Conn
+		deliver := func(c step.Conn, b []byte) {
+			if wire.Class(b) == wire.ClassFrontier {
+				reported = append(reported, c)
+			} else {
+				supplier.hear(1, b)
+			}
+		}
+		for s.hub.flush(deliver) {
+			supplier.flush(s.hub.hear)
+		}
+		if s.hub.copies != 5 || !slices.Equal(reported, want) {
+			t.Errorf("with %d own operations, a pull of %d was reported over %v, want 5 over %v", own, s.hub.copies, reported, want)
+		}
+	}
+}

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import {rmSync} from 'node:fs';
 import {assertAccessible} from './accessible.mjs';
 import {lgosSim, startLive, test, until} from './harness.mjs';
+import {make} from './team.mjs';
 import {User} from './user.mjs';
 
 await test(async () => {
@@ -48,7 +49,7 @@ await test(async () => {
   await typeUnconfirmed(' Offline.');
   await live.restart();
   await saveState('Saved');
-  assert.equal(await ann.page.evaluate(() => globalThis.warned), false, 'a warning flashed');
+  assert.ok(!await ann.page.evaluate(() => globalThis.warned), 'a warning flashed');
 
   // After a restoration the warning comes before anyone has written, and covers nothing.
   await live.kill();
@@ -70,6 +71,9 @@ await test(async () => {
   const bob = await User.open('bob', invitation);
   await bob.heading('Waiting for the server');
   await assertAccessible(bob, 'stalled-invitation');
+  await make(ann, 'delete_document', {}, {document: await make(ann, 'create_document', {title: 'Mistake'})});
+  await ann.go('Trash');
+  await ann.role('button', 'Erase now: Mistake').waitFor();
 
   // A removal that is not final deletes nothing.
   await ann.go('Settings');

@@ -91,11 +91,14 @@ func TestGrantLosesToUnseenRevocation(t *testing.T) {
 	check(t, s.Close())
 	check(t, os.Remove(filepath.Join(o.Data, beaconStore)))
 
-	var logged []string
-	o.Log = func(line string) { logged = append(logged, line) }
+	logged := make(chan string, 16) // the server later reports its stall
+	o.Log = func(line string) { logged <- line }
 	s = start(t, o) // on another port, so the admin's node cannot reach it
-	if len(logged) != 1 || !strings.Contains(logged[0], "beacon.db is missing") {
-		t.Errorf("logged %q", logged)
+	if len(logged) != 1 {
+		t.Fatalf("logged %d lines, want 1", len(logged))
+	}
+	if line := <-logged; !strings.Contains(line, "beacon.db is missing") {
+		t.Errorf("logged %q", line)
 	}
 	check(t, bob.present(t, s.URL, s.MemberToken))
 	var export struct {

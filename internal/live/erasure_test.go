@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
@@ -22,9 +23,11 @@ func TestErasedTextLeavesTheRunningBeacon(t *testing.T) {
 		check(t, err)
 		return bytes.Contains(file, []byte(secret))
 	}
-	message := op.ElementOf(write(t, ann, "send_message", native.Fields{"channel": createChannel(t, ann), "text": secret}), 0)
+	text := strings.Repeat(secret, 640) // more pages than later commits happen to reuse
+	content := `{"type":"doc","content":[{"type":"paragraph","content":[{"type":"text","text":"` + text + `"}]}]}`
+	document := op.ElementOf(write(t, ann, "create_document", native.Fields{"title": "Keys", "content": content}), 0)
 	eventually(t, "the beacon's file has the text", isStored)
-	write(t, ann, "delete_message", native.Fields{"message": message[:]})
-	check(t, ann.WriteFinal(contextOf(t), "erase_text", native.Fields{"element": message[:]}))
+	write(t, ann, "delete_document", native.Fields{"document": document[:]})
+	check(t, ann.WriteFinal(contextOf(t), "erase_text", native.Fields{"element": document[:]}))
 	eventually(t, "the text has left the beacon's file", func() bool { return !isStored() })
 }

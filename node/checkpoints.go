@@ -72,6 +72,7 @@ func (n *Node) voterConfig(s *checkpointedSpace) voting.Config {
 		Log: s.log, Index: s.index, Key: ed25519.NewKeyFromSeed(n.cfg.Replication.VoterIdentity), Self: n.cfg.Replication.Beacon,
 		Nonce: n.voterNonce(s.log), CommitID: voting.CommitTag | uint64(len(n.checkpoints.spaces)),
 		Placement: func() replica.Placement { return n.quorums.Newest(s.log.ID) },
+		Store:     n.cfg.Store,
 		Erasure:   func() int64 { return n.rights.Erasures(s.log).NextDue() },
 		Stored:    func() int { return n.beacon.Stored(s.log.ID) },
 		Send:      func(peer step.Addr, body []byte) { n.sendToVoter(peer, s.log, body) },

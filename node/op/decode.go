@@ -92,7 +92,7 @@ func (o *Operation) verify(header, sig []byte, signer *Key, certs *certificates)
 		return nil, badCertificate()
 	}
 	for _, p := range o.precommits() {
-		if !p.Valid() {
+		if !certs.votes.verify(p) {
 			return nil, badPrecommit()
 		}
 	}

@@ -288,6 +288,7 @@ func (g *genCache) add(h uint64, e *cacheEntry) {
 type certificates struct {
 	mu    sync.Mutex
 	valid map[certificate]struct{}
+	votes votes // of which the certificates of checkpoints consist
 }
 
 type certificate struct {

@@ -34,6 +34,7 @@ const (
 	name  = "partition-heal"
 	seed  = 7
 	small = 60
+	few   = 12
 	alone = 17 // the host that is replayed alone
 )
 
@@ -66,6 +67,9 @@ func TestOneDigest(t *testing.T) {
 		t.Errorf("two processes came to other verdicts or plans:\n%v\n%v", record.Verdicts, again.Verdicts)
 	}
 	add("a store of operations a node", *nodes, want, w.exec(nil, with(native, run(*nodes, "private", "--set", "store=private"))...))
+	voting := []string{"run", "double-voters", "--nodes", strconv.Itoa(few), "--device", "cpu", "--out", "votes"}
+	shared := digestOf(w.exec(nil, with(native, voting)...).text)
+	add("double-voters, a store of votes a node", few, shared, w.exec(nil, with(native, append(voting, "--set", "store=private"))...))
 	add("containers poisoned after use", *nodes, want, w.exec(nil, with(native, run(*nodes, "poison", "--poison"))...))
 
 	few, wantFew := "one", want

@@ -12,6 +12,7 @@ import (
 // ballot is one voter's part in the agreement on one checkpoint. It has all the rules on which safety depends, and knows
 // nothing of time, disks or operations.
 type ballot struct {
+	store  *op.Store
 	space  op.SpaceID
 	voters op.Voters
 	key    ed25519.PrivateKey
@@ -36,13 +37,13 @@ type signed struct {
 const maxVerified = 256
 
 // newBallot returns nil if the key is no voter's.
-func newBallot(space op.SpaceID, voters op.Voters, key ed25519.PrivateKey, own Votes) *ballot {
+func newBallot(store *op.Store, space op.SpaceID, voters op.Voters, key ed25519.PrivateKey, own Votes) *ballot {
 	self := slices.IndexFunc(voters.Members, func(m op.Voter) bool { return m.Key == op.KeyOf(key) })
 	if self < 0 {
 		return nil
 	}
 	return &ballot{
-		space: space, voters: voters, key: key, self: self, own: own,
+		store: store, space: space, voters: voters, key: key, self: self, own: own,
 		peers: make([]*Votes, len(voters.Members)), verified: map[signed]bool{},
 	}
 }
@@ -118,7 +119,7 @@ func (b *ballot) verify(voter op.Key, message []byte, signature Signature) bool 
 		return true
 	}
 	b.cost += op.CostVerify
-	if !ed25519.Verify(voter[:], message, signature[:]) {
+	if !b.store.VerifyVote(op.Signature{Key: voter, Value: signature, Message: message}) {
 		return false
 	}
 	if len(b.verified) >= maxVerified {
@@ -217,7 +218,7 @@ func (b *ballot) prevote(p policy) {
 		return
 	}
 	b.cost += op.CostSign
-	b.own.Prevote = SignPrevote(b.key, id, b.own.Round)
+	b.own.Prevote = &Prevote{Voter: op.KeyOf(b.key), Checkpoint: id, Signature: b.store.SignVote(b.key, prevoteMessage(id, b.own.Round))}
 }
 
 func (b *ballot) isLockedInRound() bool { return b.own.Lock != nil && b.own.Lock.Round == b.own.Round }
@@ -248,7 +249,8 @@ func (b *ballot) precommit(p policy) {
 	c, id, _ := b.open(b.own.Lock.Proposal)
 	if p.stores(&c) {
 		b.cost += op.CostSign
-		b.own.Precommit = SignPrecommit(b.key, id, b.own.Round)
+		signature := b.store.SignVote(b.key, op.PrecommitMessage(id, b.own.Round))
+		b.own.Precommit = &signature
 	}
 }
 

@@ -40,7 +40,7 @@ func playElection(r *rand.Rand, n, quorum, twins int) (decided []int64) {
 	var ballots []*ballot
 	verified := map[signed]bool{}
 	start := func(key ed25519.PrivateKey, own Votes) *ballot {
-		b := newBallot(op.SpaceID{}, voters, key, own)
+		b := newBallot(op.NewStore(0), op.SpaceID{}, voters, key, own)
 		b.verified = verified
 		return b
 	}
@@ -130,7 +130,7 @@ func FuzzVotes(f *testing.F) {
 		if err != nil || m.Status == nil {
 			return
 		}
-		b := newBallot(op.SpaceID{}, voters, keys[0], Votes{Height: 1})
+		b := newBallot(op.NewStore(0), op.SpaceID{}, voters, keys[0], Votes{Height: 1})
 		b.receive(1, m.Status.Votes)
 		b.vote(anything{new(int64)})
 		if b.own.Lock != nil || b.certificate(&b.own) != nil {

@@ -90,17 +90,6 @@ func encode(v any) []byte {
 	return b
 }
 
-// SignPrevote returns a voter's prevote.
-func SignPrevote(key ed25519.PrivateKey, id op.CheckpointID, round uint64) *Prevote {
-	return &Prevote{Voter: op.KeyOf(key), Checkpoint: id, Signature: Signature(ed25519.Sign(key, prevoteMessage(id, round)))}
-}
-
-// SignPrecommit returns a voter's precommit.
-func SignPrecommit(key ed25519.PrivateKey, id op.CheckpointID, round uint64) *Signature {
-	signature := Signature(ed25519.Sign(key, op.PrecommitMessage(id, round)))
-	return &signature
-}
-
 func prevoteMessage(id op.CheckpointID, round uint64) []byte {
 	return binary.BigEndian.AppendUint64(slices.Concat([]byte("lgos-prevote-1"), id[:]), round)
 }

@@ -26,6 +26,7 @@ const CommitTag = uint64('Q') << 56
 
 // Config is what a Voter needs from its beacon.
 type Config struct {
+	Store    *op.Store
 	Log      *journal.Log
 	Index    *finality.Index
 	Key      ed25519.PrivateKey
@@ -265,7 +266,7 @@ func (v *Voter) enter(known *finality.Known) {
 	if v.forgotten || known.Conflict || hasLeftIt {
 		return
 	}
-	v.ballot = newBallot(v.cfg.Log.ID, tip.Voters, v.cfg.Key, v.stored.Votes)
+	v.ballot = newBallot(v.cfg.Store, v.cfg.Log.ID, tip.Voters, v.cfg.Key, v.stored.Votes)
 	if v.ballot != nil {
 		v.ballot.afterUpgrade = tip.Upgrade
 	}

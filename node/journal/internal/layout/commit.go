@@ -55,13 +55,13 @@ func (l *Layout) Translate(put []step.Record, deletes []string) Commit {
 // record's other keys.
 func (l *Layout) put(c *Commit, r step.Record, number uint32) {
 	c.Put = append(c.Put, step.Record{Key: l.ownKey(r.Key), Value: r.Value})
-	x, open := l.records[r.Key], l.stamp.open
+	x, open := l.records.activate(r.Key), l.stamp.open
 	if x == nil && !open {
 		return
 	}
 	if x == nil {
 		x = &record{key: r.Key, number: number}
-		l.records[r.Key] = x
+		l.records.active[r.Key] = x
 	}
 	if open {
 		c.Put = append(c.Put, r)
@@ -76,7 +76,7 @@ func (l *Layout) put(c *Commit, r step.Record, number uint32) {
 
 // delete deletes every key under which a record may be stored.
 func (l *Layout) delete(c *Commit, key string) {
-	x := l.records[key]
+	x := l.records.activate(key)
 	if x == nil || x.own || x.busy > 0 {
 		c.Delete = append(c.Delete, l.ownKey(key))
 	}
@@ -108,7 +108,9 @@ func (l *Layout) Done(c *Commit, succeeded bool) {
 			}
 		}
 		if r.busy == 0 && !r.format1 && r.found == "" {
-			delete(l.records, r.key)
+			delete(l.records.active, r.key)
+		} else if len(l.migration.queue) == 0 {
+			l.records.rest(r)
 		}
 	}
 	if succeeded {

@@ -59,9 +59,7 @@ type Layout struct {
 	lastSlot   uint32
 	slots      map[uint32]bool // in use; nil after Settle
 
-	// records holds, by the journal's key, each record that may be stored otherwise than only under this writer's id.
-	records map[string]*record
-
+	records   records
 	stamp     stamp
 	marks     marks
 	migration migration
@@ -84,7 +82,7 @@ func (r *record) format2() bool { return r.own || r.found != "" }
 
 // New returns a layout whose rollback window lasts for the given running time. With a negative one there is no window.
 func New(window time.Duration) *Layout {
-	return &Layout{records: map[string]*record{}, slots: map[uint32]bool{}, stamp: stamp{window: window, open: window >= 0}}
+	return &Layout{records: newRecords(), slots: map[uint32]bool{}, stamp: stamp{window: window, open: window >= 0}}
 }
 
 // Read takes the next record of the disk, in ascending order of keys, and returns it as the journal knows it. ok is
@@ -121,7 +119,7 @@ func (l *Layout) readFormat2(r step.Record) (_ step.Record, ok bool) {
 	w := l.marks.writer(writerOf(r.Key))
 	w.lastSlot = max(w.lastSlot, number/2)
 	durable := number/2 <= w.mark
-	if twin := l.records[key]; twin != nil && twin.found == "" && string(twin.value) == string(r.Value) {
+	if twin := l.records.active[key]; twin != nil && twin.found == "" && string(twin.value) == string(r.Value) {
 		twin.found, twin.value, twin.durable = r.Key, nil, durable || twin.durable && l.marks.byFormat1()
 		return r, false
 	}
@@ -139,7 +137,7 @@ func (l *Layout) readFormat2(r step.Record) (_ step.Record, ok bool) {
 }
 
 func (l *Layout) add(r *record) {
-	l.records[r.key], l.slots[r.number/2], l.lastSlot = r, true, max(l.lastSlot, r.number/2)
+	l.records.active[r.key], l.slots[r.number/2], l.lastSlot = r, true, max(l.lastSlot, r.number/2)
 }
 
 // Settle follows the last Read. It chooses the writer's id and plans the migration. It returns the durable mark in the
@@ -149,13 +147,14 @@ func (l *Layout) Settle(entropy [32]byte) (mark, skip uint32) {
 	id := min(l.generation+1, maxGeneration)<<randomBits | binary.BigEndian.Uint64(sum[:])>>(64-randomBits)
 	l.self, l.slots = hex.EncodeToString(binary.BigEndian.AppendUint64(nil, id)), nil
 	mark = l.lastSlot
-	for _, r := range l.sorted() {
+	all := l.records.activateAll()
+	for _, r := range all {
 		if !r.durable {
 			mark = min(mark, r.number/2-1)
 		}
 	}
 	l.marks.current = mark
-	l.plan()
+	l.plan(all)
 	if l.stamp.open && l.lastSlot < skipLimit {
 		skip = binary.BigEndian.Uint32(sum[8:]) % maxSkip
 	}
@@ -164,32 +163,41 @@ func (l *Layout) Settle(entropy [32]byte) (mark, skip uint32) {
 
 // Durable reports whether a mark covered a record when the boot found it. With several writers, such a record can be
 // above the mark that Settle returns.
-func (l *Layout) Durable(key string) bool { r := l.records[key]; return r != nil && r.durable }
+func (l *Layout) Durable(key string) bool {
+	r, _ := l.records.get(key)
+	return r.durable
+}
 
 // Outranks reports whether record a is to be kept in preference to record b, if both hold an operation. All writers
 // agree on this order, and a rewritten record rises in it, so they cannot delete all copies between them.
 func (l *Layout) Outranks(a, b string) bool {
-	x, y := l.records[a].found, l.records[b].found
-	return cmp.Or(strings.Compare(writerOf(x), writerOf(y)), strings.Compare(x, y)) > 0
+	x, _ := l.records.get(a)
+	y, _ := l.records.get(b)
+	return cmp.Or(strings.Compare(writerOf(x.found), writerOf(y.found)), strings.Compare(x.found, y.found)) > 0
 }
 
 // Needed reports whether a record with a duplicate must stay for now, because a release of format 1 would not find the
 // record that outranks it.
 func (l *Layout) Needed(duplicate, kept string) bool {
-	return l.stamp.open && l.records[duplicate].format1 && !l.records[kept].format1
+	x, _ := l.records.get(duplicate)
+	y, _ := l.records.get(kept)
+	return l.stamp.open && x.format1 && !y.format1
 }
 
 // Spare notes that a record holds only duplicates.
-func (l *Layout) Spare(key string) { l.records[key].spare = true }
+func (l *Layout) Spare(key string) { l.records.activate(key).spare = true }
 
 // Unmigrated reports whether a record is stored only in format 1.
-func (l *Layout) Unmigrated(key string) bool { r := l.records[key]; return r != nil && !r.format2() }
+func (l *Layout) Unmigrated(key string) bool {
+	r, found := l.records.get(key)
+	return found && !r.format2()
+}
 
 // Bytes returns the space that a record takes whose value has n bytes. For an unknown key, that is the space that it
 // would take if it were written now.
 func (l *Layout) Bytes(key string, n int) (total int) {
 	format1, format2 := l.stamp.open, true
-	if r := l.records[key]; r != nil && r.busy == 0 {
+	if r, found := l.records.get(key); found && r.busy == 0 {
 		format1, format2 = r.format1, r.format2()
 	}
 	if format1 {
@@ -234,4 +242,6 @@ func parseWriter(id string) (generation uint64, ok bool) {
 func writerOf(key string) string { return key[max(0, len(key)-writerDigits):] }
 
 // ownKey returns this writer's key for one of the journal's.
-func (l *Layout) ownKey(key string) string { return prefix2 + key[len(prefix1):] + "-" + l.self }
+func (l *Layout) ownKey(key string) string { return keyOfWriter(key, l.self) }
+
+func keyOfWriter(key, writer string) string { return prefix2 + key[len(prefix1):] + "-" + writer }

@@ -1,8 +1,6 @@
 package layout
 
 import (
-	"maps"
-	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
@@ -30,13 +28,6 @@ type migration struct {
 	savedAt  time.Duration
 }
 
-func (l *Layout) sorted() (all []*record) {
-	for _, key := range slices.Sorted(maps.Keys(l.records)) {
-		all = append(all, l.records[key])
-	}
-	return all
-}
-
 // pending reports whether a record is not stored as the window requires.
 func (l *Layout) pending(r *record) bool {
 	if l.stamp.open {
@@ -49,9 +40,9 @@ func (l *Layout) pending(r *record) bool {
 func (l *Layout) redundant(r *record) bool { return !l.stamp.open && (r.format2() || r.spare) }
 
 // plan queues the records that need work. Those that only lose a copy come first, since that makes room for the others.
-func (l *Layout) plan() {
+func (l *Layout) plan(all []*record) {
 	var deletes, copies []*record
-	for _, r := range l.sorted() {
+	for _, r := range all {
 		switch {
 		case !l.pending(r) && r.busy == 0:
 		case l.redundant(r):
@@ -61,6 +52,9 @@ func (l *Layout) plan() {
 		}
 	}
 	l.migration.queue, l.migration.limit = append(deletes, copies...), stepRecords
+	if len(l.migration.queue) == 0 {
+		l.records.restAll(all)
+	}
 }
 
 // Room reports whether the disk has room for so many more bytes, as far as is known. If they are for a move, as many
@@ -70,7 +64,7 @@ type Room func(bytes int, move bool) bool
 // Idle reports whether Migrate has nothing to do in this boot.
 func (l *Layout) Idle() bool {
 	m := &l.migration
-	return !l.stamp.open && len(m.queue) == 0 && !m.running && !m.inFlight && !l.marks.remains1 && (l.stamp.stored || len(l.records) == 0)
+	return !l.stamp.open && len(m.queue) == 0 && !m.running && !m.inFlight && !l.marks.remains1 && (l.stamp.stored || l.records.count() == 0)
 }
 
 // Migrate closes the window when it is due, and returns the next step of the migration, if there is one. now is the
@@ -87,7 +81,7 @@ func (l *Layout) Migrate(now time.Duration, fits Room, out *step.Effects) (c Com
 	if s.open && s.elapsed >= s.window-now {
 		s.open, s.stored = false, false
 		out.Note(step.NoteDisk).Text = step.DiskWindowClosed
-		l.plan()
+		l.plan(l.records.activateAll())
 	}
 	for len(m.queue) > 0 && m.queue[0].busy == 0 && !l.pending(m.queue[0]) {
 		m.queue = m.queue[1:]
@@ -108,7 +102,7 @@ func (l *Layout) Migrate(now time.Duration, fits Room, out *step.Effects) (c Com
 			wait = min(m.savedAt+interval-now, s.window-s.elapsed-now)
 		}
 	}
-	if len(c.Put)+len(c.Delete) > 0 || len(l.records) > 0 {
+	if len(c.Put)+len(c.Delete) > 0 || l.records.count() > 0 {
 		s.put(&c)
 	}
 	c.step = len(c.Put)+len(c.Delete) > 0
@@ -127,6 +121,7 @@ func (l *Layout) noteProgress(out *step.Effects) {
 		n.Text, n.N = step.DiskMigrating, int64(len(m.queue))
 	} else {
 		n.Text, m.queue = step.DiskMigrated, nil
+		l.records.restAll(l.records.activateAll())
 	}
 }
 

@@ -41,19 +41,6 @@ type rightsOp struct {
 	rank         rank   // zero until a resolver needs it
 }
 
-// identity holds what the index knows about one identity.
-type identity struct {
-	key                   op.Key
-	founder               Role        // its role in the genesis
-	grants                []roleGrant // grants without terms that name it
-	revokes               []uint32    // including demotions
-	demoted               bool        // one of revokes is a demotion
-	scopedGrants, recalls []uint32    // rights operations that name it
-	delegates             []uint32    // identities to which it has delegated
-	acceptances           []uint32    // its own
-	chains                []uint32    // chains that contain its evaluated operations
-}
-
 // scoped reports whether the identity's right to write can depend on more than its role in the write's past.
 func (p *identity) scoped() bool { return len(p.scopedGrants) > 0 || p.demoted }
 
@@ -85,6 +72,7 @@ type space struct {
 	ticks       []uint32   // rights operations that attest a time or begin an epoch
 	timed       []uint32   // rights operations with terms that a tick may end
 	identities  []identity // by identity number
+	unmentioned mentions   // stays empty
 	hasPolicies bool       // some rights operation has one
 	roleCache   map[uint64]Role
 	resolutions map[uint32]*resolution // by set handle, each over that set alone
@@ -128,10 +116,10 @@ func (s *space) add(o *opSummary) {
 		i := uint32(len(s.rightsOps))
 		r := rightsOp{opSummary: *o, at: s.count, past: h, requiredRole: s.requiredRole(o.kind, o.highestRole())}
 		r.parents, r.write = nil, nil // the next summary reuses their memory
-		s.rightsOps = append(s.rightsOps, r)
+		s.rightsOps = appendTight(s.rightsOps, r)
 		n.rightsOp, n.set, s.known = i+1, s.sets.add(h, i), s.sets.add(s.known, i)
 		for j, x := range o.targets {
-			p := s.identity(x)
+			p := s.mention(x)
 			switch {
 			case o.kind == kindGenesis:
 				p.founder = o.roles[j]
@@ -150,10 +138,10 @@ func (s *space) add(o *opSummary) {
 		case o.kind == kindTime || o.kind == kindEpoch:
 			s.ticks = append(s.ticks, i)
 		case o.kind == kindDelegate:
-			p := s.identity(o.author)
+			p := s.mention(o.author)
 			p.delegates = append(p.delegates, o.targets...)
 		case o.kind == kindAccept:
-			p := s.identity(o.author)
+			p := s.mention(o.author)
 			if len(p.acceptances) == 0 {
 				s.devices = append(s.devices, o.author)
 			}
@@ -226,6 +214,10 @@ func (s *space) may(past uint32, o *opSummary) bool {
 
 // roleAt returns the role of an identity according to the given set of rights operations alone.
 func (s *space) roleAt(x, set uint32) Role {
+	if int(x) < len(s.identities) && s.identities[x].mentions == &s.unmentioned {
+		r, _ := s.role(x, s.sets.all[set], nil) // no resolution concerns it
+		return r
+	}
 	key := uint64(set)<<32 | uint64(x)
 	r, ok := s.roleCache[key]
 	if !ok {
@@ -301,16 +293,10 @@ func (s *space) resolutionOf(set uint32) *resolution {
 	return v
 }
 
-// identity returns the record with number x, growing the table if necessary.
-func (s *space) identity(x uint32) *identity {
-	s.identities = grow(s.identities, x)
-	return &s.identities[x]
-}
-
 func grow[T any](s []T, i uint32) []T {
 	for len(s) <= int(i) {
 		var zero T
-		s = append(s, zero)
+		s = appendTight(s, zero)
 	}
 	return s
 }

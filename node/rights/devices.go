@@ -110,7 +110,7 @@ func (b *index) linkNow(key op.Key) link {
 	if len(b.devices) == 0 {
 		return link{}
 	}
-	x, numbered := b.identityNumbers[key]
+	x, numbered := b.numberOf(key)
 	if !numbered {
 		return link{}
 	}

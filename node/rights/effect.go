@@ -18,8 +18,10 @@ type effectState struct {
 	voided     bitset      // void operations
 	overQuota  bitset      // the void writes that exceed the quota; only a checkpoint can undo this
 	accounts   []account   // by identity, under a quota
-	chains     []chain
-	changed    []uint32 // operations whose status the current call changed
+	chains     []chainState
+	extra      map[uint32][]uint32 // by forked chain; see chain
+	branches   map[uint32][]uint32 // by identity: the chains that another began, and that it has forked at seq 1
+	changed    []uint32            // operations whose status the current call changed
 	roleMemo   map[uint64]Role
 	roles      []byte // cached result of Inspect; nil once the resolution changes
 	final      finalState
@@ -32,8 +34,29 @@ type chain struct {
 	fork  uint32   // the lowest seq with two operations; 0 if there is none
 }
 
+// chainState is what a space stores of every chain.
+type chainState struct {
+	length, fork uint32 // see chain
+	previous     uint32 // 1 + the chain that its author began before, or 0
+}
+
+// chain returns the evaluated part of a chain.
+func (s *space) chain(n uint32) chain {
+	c := s.effect.chains[n]
+	return chain{line: s.source.line(n)[:c.length], extra: s.effect.extra[n], fork: c.fork}
+}
+
+// chainsOf returns the chains that contain the evaluated operations of an identity.
+func (s *space) chainsOf(x uint32) (all []uint32) {
+	for n := s.identity(x).lastChain; n != 0; n = s.effect.chains[n-1].previous {
+		all = append(all, n-1)
+	}
+	slices.Reverse(all)
+	return append(all, s.effect.branches[x]...)
+}
+
 func newEffectState() effectState {
-	return effectState{resolution: &resolution{}, roleMemo: map[uint64]Role{}}
+	return effectState{resolution: &resolution{}, roleMemo: map[uint64]Role{}, extra: map[uint32][]uint32{}, branches: map[uint32][]uint32{}}
 }
 
 // precedes reports whether operation a is in the causal past of b.
@@ -88,14 +111,16 @@ func (s *space) addToChain(i uint32, o *opInfo) {
 	f := &s.effect
 	f.chains = grow(f.chains, o.chain)
 	c, p := &f.chains[o.chain], s.identity(o.author)
-	if o.seq == 1 && !slices.Contains(p.chains, o.chain) {
-		p.chains = append(p.chains, o.chain)
+	if c.length == 0 {
+		c.previous, p.lastChain = p.lastChain, o.chain+1
+	} else if o.seq == 1 && !slices.Contains(s.chainsOf(o.author), o.chain) {
+		f.branches[o.author] = append(f.branches[o.author], o.chain)
 	}
-	duplicate := o.seq <= uint32(len(c.line))
+	duplicate := o.seq <= c.length
 	if duplicate {
-		c.extra = append(c.extra, i)
+		f.extra[o.chain] = append(f.extra[o.chain], i)
 	} else {
-		c.line = s.source.line(o.chain)[:o.seq] // parents are admitted first, so seq is the next one
+		c.length = o.seq // parents are admitted first, so seq is the next one
 	}
 	if c.fork != 0 && o.seq >= c.fork {
 		s.voidForked(i)
@@ -106,6 +131,11 @@ func (s *space) addToChain(i uint32, o *opInfo) {
 	}
 	c.fork = o.seq
 	f.hasFork = true
+	s.voidBranches(s.chain(o.chain))
+}
+
+// voidBranches voids a chain from its fork onward.
+func (s *space) voidBranches(c chain) {
 	for _, j := range c.line[c.fork-1:] {
 		s.voidForked(j)
 	}
@@ -214,9 +244,9 @@ func (s *space) reviewWrites(x uint32, unaffected func(i uint32) bool, before pr
 // writesOf returns the writes of x that are neither in a fork nor over the quota, from the end of each chain back to its
 // last operation that is unaffected or final.
 func (s *space) writesOf(x uint32, unaffected func(i uint32) bool) (writes []uint32) {
-	f, p := &s.effect, s.identity(x)
-	for _, n := range p.chains {
-		c := &f.chains[n]
+	f := &s.effect
+	for _, n := range s.chainsOf(x) {
+		c := s.chain(n)
 		line := c.line
 		if c.fork != 0 {
 			line = line[:c.fork-1]

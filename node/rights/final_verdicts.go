@@ -61,7 +61,7 @@ func (s *space) isForked(i uint32) bool {
 
 // forkUnder returns the lowest seq with two operations in a part of a chain, or 0.
 func (s *space) forkUnder(cut chainCut) (fork uint32) {
-	final, c := &s.effect.final, &s.effect.chains[cut.chain]
+	final, c := &s.effect.final, s.chain(cut.chain)
 	fork, cached := final.forks[cut]
 	if cached {
 		return fork

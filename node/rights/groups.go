@@ -233,14 +233,14 @@ func (g *Groups) add(e groupEvent, summary opSummary, required Role) uint32 {
 	s, n, o := g.inner, uint32(len(g.events)), g.outer.log.Op(e.entry)
 	summary.clock, summary.id = o.Clock, o.ID
 	last := &s.runs[len(s.runs)-1]
-	s.rightsOps = append(s.rightsOps, rightsOp{opSummary: summary, at: e.entry, past: last.set, requiredRole: required})
+	s.rightsOps = appendTight(s.rightsOps, rightsOp{opSummary: summary, at: e.entry, past: last.set, requiredRole: required})
 	if with := s.sets.add(last.set, n); last.from == e.entry {
 		last.set = with
 	} else {
-		s.runs = append(s.runs, run{from: e.entry, set: with})
+		s.runs = appendTight(s.runs, run{from: e.entry, set: with})
 	}
 	e.outerVerdict, e.allowed = g.outerVerdictOn(&e), maybe
-	g.events = append(g.events, e)
+	g.events = appendTight(g.events, e)
 	g.all.set(n)
 	g.verdicts.void.set(n) // until it is settled
 	return n
@@ -253,7 +253,7 @@ func (x *Group) seat(user op.Key) uint32 {
 		return number
 	}
 	number = uint32(len(x.inner.identities))
-	x.inner.identities = append(x.inner.identities, identity{key: user})
+	x.inner.mention(number).key = user
 	x.seatOf[user] = number
 	x.users = append(x.users, user)
 	x.seats[user] = append(x.seats[user], seat{x, number})
@@ -306,7 +306,7 @@ func (g *Groups) outerVerdictOn(e *groupEvent) outerVerdict {
 
 // roleBefore returns the role that an entry's causal past gives an identity, as admission sees it.
 func (b *index) roleBefore(entry uint32, identity op.Key) Role {
-	x, numbered := b.identityNumbers[identity]
+	x, numbered := b.numberOf(identity)
 	if !numbered {
 		return b.founderRole(identity)
 	}

@@ -2,6 +2,7 @@ package rights
 
 import (
 	"bytes"
+	"hash/maphash"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/journal"
@@ -12,15 +13,15 @@ import (
 // entries and keys.
 type index struct {
 	*space
-	log             *journal.Log
-	identityNumbers map[op.Key]uint32
-	authors         []uint32             // by journal chain: the author of its first operation
-	spent           []uint64             // by entry, under a quota: bytes written in its chain up to and including it
-	founders        []op.Membership      // from the genesis, sorted; most never act and get no identity number
-	forces          map[uint32]ownersAct // the forced certificates, by entry
-	erasures        Erasures
-	scratch         opSummary
-	authorized      *op.Operation // the operation that scratch describes, if it passed Judge; otherwise nil
+	log        *journal.Log
+	numbers    identityNumbers
+	authors    []uint32             // by journal chain: the author of its first operation
+	spent      []uint64             // by entry, under a quota: bytes written in its chain up to and including it
+	founders   []op.Membership      // from the genesis, sorted; most never act and get no identity number
+	forces     map[uint32]ownersAct // the forced certificates, by entry
+	erasures   Erasures
+	scratch    opSummary
+	authorized *op.Operation // the operation that scratch describes, if it passed Judge; otherwise nil
 }
 
 func (r *Rights) indexOf(l *journal.Log) *index {
@@ -29,7 +30,7 @@ func (r *Rights) indexOf(l *journal.Log) *index {
 	}
 	b, ok := r.indexes[l]
 	if !ok {
-		b = &index{log: l, identityNumbers: map[op.Key]uint32{}}
+		b = &index{log: l, numbers: identityNumbers{seed: maphash.MakeSeed()}}
 		b.space = newSpace(b)
 		b.erasures = Erasures{rights: r, log: l}
 		r.indexes[l] = b
@@ -40,6 +41,7 @@ func (r *Rights) indexOf(l *journal.Log) *index {
 
 // beginTrial starts a tentative authorization, which rollback can undo.
 func (b *index) beginTrial() {
+	b.settleNumbers()
 	b.trial = trial{on: true, sets: len(b.sets.all), identities: len(b.identities)}
 }
 
@@ -48,7 +50,7 @@ func (b *index) rollback() {
 	t := b.trial
 	b.trial, b.authorized = trial{}, nil
 	for _, p := range b.identities[t.identities:] {
-		delete(b.identityNumbers, p.key)
+		delete(b.numbers.recent, p.key)
 	}
 	b.identities = b.identities[:t.identities]
 	b.sets.truncate(t.sets)
@@ -113,7 +115,7 @@ func (b *index) summarize(e *journal.Entry) *opSummary {
 func (b *index) origin(i uint32) (author, chain, seq uint32) {
 	e := b.log.Entries[i]
 	if author = b.authors[e.Chain]; e.Forked { // a fork's branch may begin with another identity
-		author = b.identityNumbers[*b.log.Author(e)]
+		author, _ = b.numberOf(*b.log.Author(e))
 	}
 	return author, e.Chain, uint32(e.Op.Seq)
 }
@@ -190,17 +192,6 @@ func isAcceptance(o *op.Operation) bool {
 	schema, _ := op.SchemaOf(op.RightsAccept)
 	_, wellFormed := op.AcceptedUser(o.Args)
 	return wellFormed && o.Schema == schema && len(o.Mutations) == 0
-}
-
-// identityNumber returns the number of an identity, assigning one if it is new.
-func (b *index) identityNumber(k op.Key) uint32 {
-	x, ok := b.identityNumbers[k]
-	if !ok {
-		x = uint32(len(b.identities))
-		b.identityNumbers[k] = x
-		b.identities = append(b.identities, identity{key: k, founder: b.founderRole(k)})
-	}
-	return x
 }
 
 // founderRole returns the role that the genesis gives to an identity.

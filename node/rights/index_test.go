@@ -35,7 +35,7 @@ func TestRefusedLeaveNothing(t *testing.T) {
 	}
 	b := cat.rights.indexOf(cat.log)
 	count := func() [4]int {
-		return [4]int{len(b.identityNumbers), len(b.identities), len(b.authors), len(b.sets.all) + len(b.sets.index)}
+		return [4]int{int(b.numbers.settled) + len(b.numbers.recent), len(b.identities), len(b.authors), len(b.sets.all) + len(b.sets.index)}
 	}
 	before := count()
 	for _, d := range []op.Draft{g.draft("write", nil, ""), g.draft("grant", []string{"fay", "gus"}, "member")} {
@@ -49,7 +49,7 @@ func TestRefusedLeaveNothing(t *testing.T) {
 			t.Errorf("%v people, chains and sets are remembered, before %v", after, before)
 		}
 	}
-	if said := g.receive(cat, g.sign(bob, "in", g.draft("grant", []string{"fay"}, "member"), other).Bytes); len(said) != 1 || b.roleNow(b.identityNumbers[g.player("fay").Identity()]) != Member {
+	if said := g.receive(cat, g.sign(bob, "in", g.draft("grant", []string{"fay"}, "member"), other).Bytes); len(said) != 1 || b.roleNow(b.identityNumber(g.player("fay").Identity())) != Member {
 		t.Error(said)
 	}
 }

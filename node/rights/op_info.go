@@ -39,7 +39,7 @@ func (s *space) opInfo(i uint32) opInfo {
 // add appends the next operation, extending the last run if possible.
 func (r *runs) add(next run) {
 	if n := len(*r); n == 0 || (*r)[n-1].set != next.set || (*r)[n-1].rightsOp != next.rightsOp {
-		*r = append(*r, next)
+		*r = appendTight(*r, next)
 	}
 }
 

@@ -144,7 +144,7 @@ func (b *index) allRoles(c claim) iter.Seq2[op.Key, Role] {
 			}
 		}
 		for _, m := range b.founders {
-			if _, ok := b.identityNumbers[m.Identity]; !ok && !yield(m.Identity, m.Role) {
+			if _, ok := b.numberOf(m.Identity); !ok && !yield(m.Identity, m.Role) {
 				return
 			}
 		}

@@ -40,7 +40,7 @@ func (r Roster) Members() iter.Seq2[op.Key, Role] { return r.index.allRoles(r.in
 
 // Role returns the role of an identity. It is None for a user who has left or was removed.
 func (r Roster) Role(identity op.Key) Role {
-	x, numbered := r.index.identityNumbers[identity]
+	x, numbered := r.index.numberOf(identity)
 	if !numbered {
 		return r.index.founderRole(identity)
 	}
@@ -50,7 +50,7 @@ func (r Roster) Role(identity op.Key) Role {
 // NamedSince reports whether a grant or a revoke outside the causal past of an evaluated operation names an identity.
 func (r Roster) NamedSince(identity op.Key, since op.ID) bool {
 	b := r.index
-	x, numbered := b.identityNumbers[identity]
+	x, numbered := b.numberOf(identity)
 	entry, stored := b.log.Number(since)
 	if !numbered || !stored {
 		return false
@@ -82,7 +82,7 @@ func (r Roster) Epoch() (epoch uint64) {
 func (r Roster) Holdings(identity op.Key) (all []Holding) {
 	b := r.index
 	now := b.claimNow()
-	x, numbered := b.identityNumbers[identity]
+	x, numbered := b.numberOf(identity)
 	if !numbered {
 		genesis := &b.rightsOps[0]
 		role := b.founderRole(identity)

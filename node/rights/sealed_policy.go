@@ -62,7 +62,7 @@ func (p Plaintext) pending(id op.ID) *op.Operation {
 // MayBeUnderPolicy reports whether a policy may restrict what an identity writes.
 func (r *Rights) MayBeUnderPolicy(l *journal.Log, identity op.Key) bool {
 	b := r.indexOf(l)
-	x, numbered := b.identityNumbers[identity]
+	x, numbered := b.numberOf(identity)
 	return b.hasPolicies && numbered && b.identities[x].scoped()
 }
 
@@ -83,7 +83,8 @@ func (r *Rights) PermitsDraft(l *journal.Log, identity op.Key, p Plaintext) bool
 	c.role = Member
 	c.link = b.linkNow(identity)
 	c.deed = func() *op.Deed { return b.deedOf(p, stored) }
-	return b.holds(b.identityNumbers[identity], &c)
+	x, _ := b.numberOf(identity)
+	return b.holds(x, &c)
 }
 
 // PermitsPlaintext reports whether the policies permit the plaintext of an evaluated entry that is not void.
@@ -109,8 +110,8 @@ func (r *Rights) WritesUnderPolicy(l *journal.Log, before uint32, final bool) (w
 		if !b.identities[x].scoped() {
 			continue
 		}
-		for _, n := range b.identities[x].chains {
-			chain := &b.effect.chains[n]
+		for _, n := range b.chainsOf(uint32(x)) {
+			chain := b.chain(n)
 			writes = append(writes, chain.extra...)
 			for _, i := range slices.Backward(chain.line) {
 				if !final && b.isFinal(i) {

@@ -103,7 +103,7 @@ func (d *disk) growth(t *transaction) int {
 	touch := func(k string, n int) {
 		if _, seen := size[k]; !seen && len(d.store.blocks) > 0 {
 			if i, at, ok := d.store.find(k); ok {
-				before += len(k) + len(d.store.blocks[i][at].Value)
+				before += len(k) + len(d.store.blocks[i][at].value)
 			}
 		}
 		size[k] = n

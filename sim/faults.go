@@ -181,7 +181,7 @@ func (w *World) DamageDisk(h HostID, share float64, how Damage) { w.DamageRecord
 func (w *World) DamageRecords(h HostID, prefix string, share float64, how Damage) {
 	r, s := w.Rand(fmt.Sprintf("damage/%d", h)), &w.hosts[h].ensureExtra().disk.store
 	n := int64(0)
-	for _, x := range slices.Concat(s.blocks...) {
+	for _, x := range s.list("") {
 		u, at := r.Float64(), r.Uint64()
 		if u >= share || len(x.Value) == 0 || !strings.HasPrefix(x.Key, prefix) {
 			continue

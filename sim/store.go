@@ -3,7 +3,6 @@ package sim
 import (
 	"iter"
 	"slices"
-	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -12,17 +11,22 @@ const blockSize = 256 // maximum number of records per block
 
 // store holds records sorted by key. They are split into blocks, so that an insertion moves few of them.
 type store struct {
-	blocks [][]step.Record // all non-empty
-	bytes  int             // total size of keys and values
+	blocks [][]storedRecord // all non-empty
+	bytes  int              // total size of keys and values
 	count  int
+}
+
+type storedRecord struct {
+	key   storedKey
+	value []byte
 }
 
 // find returns the position of a key, or the position at which to insert it.
 func (s *store) find(key string) (block, at int, ok bool) {
-	if n := len(s.blocks) - 1; n >= 0 && key > s.blocks[n][len(s.blocks[n])-1].Key { // fast path for ascending keys, as in a journal
+	if n := len(s.blocks) - 1; n >= 0 && s.blocks[n][len(s.blocks[n])-1].key.compare(key) < 0 { // fast path for ascending keys, as in a journal
 		return n, len(s.blocks[n]), false
 	}
-	block, ok = slices.BinarySearchFunc(s.blocks, key, func(b []step.Record, k string) int { return strings.Compare(b[0].Key, k) })
+	block, ok = slices.BinarySearchFunc(s.blocks, key, func(b []storedRecord, k string) int { return b[0].key.compare(k) })
 	if ok {
 		return block, 0, true
 	}
@@ -30,7 +34,7 @@ func (s *store) find(key string) (block, at int, ok bool) {
 		return 0, 0, false
 	}
 	block--
-	at, ok = slices.BinarySearchFunc(s.blocks[block], key, func(r step.Record, k string) int { return strings.Compare(r.Key, k) })
+	at, ok = slices.BinarySearchFunc(s.blocks[block], key, func(r storedRecord, k string) int { return r.key.compare(k) })
 	return block, at, ok
 }
 
@@ -40,19 +44,24 @@ func (s *store) put(key string, value []byte) (old []byte, existed bool) {
 	if len(s.blocks) == 0 {
 		s.bytes += len(key)
 		s.count++
-		s.blocks = append(s.blocks, []step.Record{{Key: key, Value: value}})
+		s.blocks = append(s.blocks, []storedRecord{{storeKey(key, nil), value}})
 		return nil, false
 	}
 	i, at, ok := s.find(key)
 	if ok {
 		r := &s.blocks[i][at]
-		old, r.Value = r.Value, value
+		old, r.value = r.value, value
 		s.bytes -= len(old)
 		return old, true
 	}
 	s.bytes += len(key)
 	s.count++
-	s.blocks[i] = slices.Insert(s.blocks[i], at, step.Record{Key: key, Value: value})
+	block := s.blocks[i]
+	if len(block) == cap(block) { // doubling would leave much of each disk's memory unused
+		block = append(slices.Grow([]storedRecord(nil), len(block)+len(block)/4+4), block...)
+	}
+	neighbours := block[max(at-1, 0):min(at+1, len(block))]
+	s.blocks[i] = slices.Insert(block, at, storedRecord{storeKey(key, neighbours), value})
 	if n := len(s.blocks[i]); n > blockSize {
 		cut := n / 2
 		if at == n-1 { // with ascending keys, leave the block full
@@ -74,7 +83,7 @@ func (s *store) delete(key string) (old []byte, existed bool) {
 	if !ok {
 		return nil, false
 	}
-	old = s.blocks[i][at].Value
+	old = s.blocks[i][at].value
 	s.bytes -= len(key) + len(old)
 	s.count--
 	s.blocks[i] = slices.Delete(s.blocks[i], at, at+1)
@@ -92,7 +101,7 @@ func (s *store) list(prefix string) []step.Record {
 		return nil
 	}
 	if prefix == "" {
-		return slices.Concat(s.blocks...)
+		return slices.AppendSeq(make([]step.Record, 0, s.count), s.from(""))
 	}
 	records, _ := takePage(s.from(prefix), &step.Read{Prefix: prefix})
 	return records
@@ -106,7 +115,7 @@ func (s *store) from(key string) iter.Seq[step.Record] {
 		}
 		for i, at, _ := s.find(key); i < len(s.blocks); i, at = i+1, 0 {
 			for _, r := range s.blocks[i][at:] {
-				if !yield(r) {
+				if !yield(step.Record{Key: r.key.String(), Value: r.value}) {
 					return
 				}
 			}

@@ -24,8 +24,15 @@ import (
 // trash), drops what checkpoints have erased (rights.Erasures), and fetches what a peer has left out without that proof.
 type erasure struct {
 	spaces  map[*journal.Log]*erasingSpace
+	inputs  erasureInputs // before the last followErasures
 	scrubAt time.Duration // the disk is not scrubbed before then
 	wakeAt  time.Duration // of the last timer for the scrub
+}
+
+// erasureInputs changes whenever followErasures may have something to do.
+type erasureInputs struct {
+	user                   op.Key
+	journal, effectChanges uint64
 }
 
 // erasingSpace is that state for one space.
@@ -58,6 +65,15 @@ const maxWithheldAsked = 256
 
 // advanceErasure runs at the end of every step, before graphs are rebuilt.
 func (n *Node) advanceErasure(in step.Input) {
+	inputs := erasureInputs{user: n.keys.Identity(), journal: n.journal.Revision(), effectChanges: n.effectChanges}
+	if inputs != n.erasure.inputs {
+		n.erasure.inputs = inputs
+		n.followErasures()
+	}
+	n.scrubDisk(in)
+}
+
+func (n *Node) followErasures() {
 	for _, l := range n.journal.Logs() {
 		if !feature.Erasure.InCharter(l.Charter().Version) || n.keyring(l) == nil {
 			continue
@@ -74,7 +90,6 @@ func (n *Node) advanceErasure(in step.Input) {
 			host{n}.After(timing.Retry, func() { n.askForWithheld(s) })
 		}
 	}
-	n.scrubDisk(in)
 }
 
 func (e *erasure) add(l *journal.Log) *erasingSpace {
@@ -288,12 +303,4 @@ func (h host) LacksEffect(log *journal.Log, entry uint32) bool { return h.n.isVo
 // Retyping implements trash.Host.
 func (h host) Retyping(s *kit.Space, document op.Element, runs map[op.ID][]*op.Payload) [][]op.TextEdit {
 	return editor.Retyping(s, document, runs)
-}
-
-// countEntries returns the number of operations in all spaces.
-func (n *Node) countEntries() (count int) {
-	for _, l := range n.journal.Logs() {
-		count += l.Count()
-	}
-	return count
 }

@@ -251,9 +251,9 @@ func (n *Node) endStep(in step.Input) {
 	for n.agents.Flush(out) { // a run may have submitted a task
 		n.tasks.Flush()
 	}
-	before := n.countEntries()
+	before := n.journal.Revision()
 	n.advanceReplication(in)
-	if n.countEntries() != before { // the node's own voter has made a checkpoint, which may erase text
+	if n.journal.Revision() != before { // the node's own voter has made a checkpoint, which may erase text
 		n.advanceErasure(nil)
 		n.rebuildSealedGraphs()
 	}

@@ -59,6 +59,7 @@ type Journal struct {
 	batch        batch
 	devices      []op.Key // see AddDevices
 	logs         []*Log   // ascending by space
+	revision     uint64
 	blamed       map[op.Key]Proof
 	seed         [32]byte // from Boot.Entropy
 	incarnations uint64   // number of incarnations derived from seed
@@ -284,6 +285,7 @@ func (j *Journal) admit(l *Log, e *Entry, out *step.Effects) {
 	}
 	e.Chain = l.chainNumber(e.Op, prev)
 	l.admit(e)
+	j.revision++
 	conflict := l.link(e)
 	j.admitted = append(j.admitted, e)
 	if e.Op.LacksPayloads() {

@@ -30,7 +30,7 @@ func (j *Journal) Erase(l *Log, e *Entry, out *step.Effects) {
 		return o.Payloads[i].Bytes
 	})
 	if erased != o {
-		l.replace(e, erased, out)
+		j.replace(l, e, erased, out)
 	}
 	if erased != o && e.record > 1 || j.disk.scrub.copies[o.ID] != nil {
 		j.disk.scrub.entries = append(j.disk.scrub.entries, entryWrite{log: l, entry: e})
@@ -54,12 +54,16 @@ func (j *Journal) complete(l *Log, other *op.Operation, out *step.Effects) {
 		return other.Payloads[i].Bytes
 	})
 	if fuller != o {
-		l.replace(e, fuller, out)
+		j.replace(l, e, fuller, out)
 		j.disk.writeAgain(l, e)
 	}
 }
 
-func (l *Log) replace(e *Entry, o *op.Operation, out *step.Effects) {
+// Revision changes whenever a log admits an entry, or replaces its copy of one.
+func (j *Journal) Revision() uint64 { return j.revision }
+
+func (j *Journal) replace(l *Log, e *Entry, o *op.Operation, out *step.Effects) {
+	j.revision++
 	out.Cost += op.HashCost(len(o.Bytes))
 	e.Op = o
 	l.replaced = append(l.replaced, e.Index)

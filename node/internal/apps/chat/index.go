@@ -3,6 +3,7 @@ package chat
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/internal/mention"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -60,14 +61,16 @@ func indexOf(s *kit.Space) *index { return kit.IndexOf[index](s) }
 
 // Build implements kit.Index.
 func (x *index) Build(s *kit.Space) {
+	g, _ := s.Unrecorded()
+	messages := g.ByType(messageType)
 	*x = index{
-		messages: map[op.Element]*message{}, threads: map[op.Element]thread{}, markers: map[op.Element]*marker{},
+		messages: make(map[op.Element]*message, len(messages)), threads: map[op.Element]thread{}, markers: map[op.Element]*marker{},
 		streams: map[place]*stream{}, channels: map[op.Element]*channel{}, rooms: map[op.Scope]bool{},
 	}
 	for _, e := range s.All(threadType) {
 		x.refreshThread(s, e)
 	}
-	for _, e := range s.All(messageType) {
+	for _, e := range messages {
 		x.refreshMessage(s, e)
 	}
 	for _, e := range s.All(markerType) {
@@ -108,9 +111,8 @@ func (x *index) channel(e op.Element) *channel {
 }
 
 // filedIn returns the target of a live element's oldest relation of a type, even if the target is gone, or else zero.
-func filedIn(s *kit.Space, e op.Element, relation string) op.Element {
-	g := s.Graph(e)
-	if relations := g.Outgoing(e, relation); len(relations) > 0 && s.TypeOf(e) != "" {
+func filedIn(g *graph.Graph, e op.Element, relation string) op.Element {
+	if relations := g.Outgoing(e, relation); len(relations) > 0 {
 		v, _ := g.Get(relations[0])
 		return v.To
 	}
@@ -119,11 +121,15 @@ func filedIn(s *kit.Space, e op.Element, relation string) op.Element {
 
 // channelOf returns the channel of a live message or thread, or zero if it has none or has gone with its room.
 func (x *index) channelOf(s *kit.Space, e op.Element) op.Element {
-	channel := filedIn(s, e, inChannel)
-	if isZero(channel) || s.Creation(e).Scope.IsZero() {
+	g := s.Graph(e)
+	v, visible := g.Get(e)
+	if !visible || v.Deleted || v.Relation {
+		return op.Element{}
+	}
+	channel, scope := filedIn(g, e, inChannel), v.Created.Scope
+	if isZero(channel) || scope.IsZero() {
 		return channel
 	}
-	scope := s.Creation(e).Scope
 	if _, known := x.rooms[scope]; !known {
 		x.rooms[scope] = s.IsDeletedRoom(scope)
 	}
@@ -184,17 +190,27 @@ func (x *index) refreshMessage(s *kit.Space, e op.Element) {
 	}
 }
 
-// readMessage returns the entry of a message, or nil if that is not live or in no channel.
+// readMessage returns the entry of a message, or nil if that is not live or in no channel. A tab reads all before it shows one, so
+// this leaves a plain message out of the space's cache.
 func (x *index) readMessage(s *kit.Space, e op.Element) *message {
 	channel := x.channelOf(s, e)
 	if isZero(channel) {
 		return nil
 	}
-	m := &message{position: position{s.Time(e), s.Clock(e), e}, place: place{channel, filedIn(s, e, inThread)}, author: s.Creator(e)}
+	g := s.Graph(e)
+	_, log := s.Log()
+	creation := log.Entry(logIndex(s, e))
+	m := &message{
+		position: position{g.Time(creation.Op), creation.Op.Clock, e},
+		place:    place{channel, filedIn(g, e, inThread)}, author: *log.User(creation),
+	}
 	m.mentioned = mentionedBy(s, e)
 	m.mentionsUser = slices.Contains(m.mentioned, s.Me)
 	if m.author != s.Me {
-		m.reasons = append(m.reasons, logIndex(s, e))
+		m.reasons = append(m.reasons, creation.Index)
+	}
+	if !g.IsTarget(e) {
+		return m
 	}
 	for _, mark := range s.Sources(e, marksUnread, unreadType) {
 		if s.Creator(mark) == s.Me {
@@ -208,6 +224,9 @@ func (x *index) readMessage(s *kit.Space, e op.Element) *message {
 func mentionedBy(s *kit.Space, message op.Element) []op.Key {
 	users, replaced := mention.Edited(s.Graph(message), message)
 	if replaced {
+		return users
+	}
+	if len(s.Graph(message).Outgoing(message, mentions)) == 0 {
 		return users
 	}
 	for _, e := range s.Targets(message, mentions, mentionType) {

@@ -12,7 +12,7 @@ import (
 // the last sweep left open. Whatever a verdict reads must be followed here, or be part of the Sweeper's premises.
 type agenda struct {
 	read      uint32                  // the number of entries so far
-	due       map[uint32]bool         // entries
+	due       []uint32                // entries, with repetitions
 	openLists []uint32                // their checkpoints may still apply them in another order
 	documents map[op.Element]uint32   // those whose text is examined, with the last entry at their last change
 	edits     map[op.Element][]uint32 // the entries with text of a vertex, other than its creation; ascending
@@ -21,8 +21,8 @@ type agenda struct {
 
 func newAgenda() agenda {
 	return agenda{
-		due: map[uint32]bool{}, documents: map[op.Element]uint32{},
-		edits: map[op.Element][]uint32{}, derived: map[op.Source][]uint32{},
+		documents: map[op.Element]uint32{},
+		edits:     map[op.Element][]uint32{}, derived: map[op.Source][]uint32{},
 	}
 }
 
@@ -41,6 +41,12 @@ func (a *agenda) take(r *remains, revised []uint32) []uint32 {
 	}
 	for ; int(a.read) < r.log.Count(); a.read++ {
 		touched = a.follow(r, a.read, touched)
+		if isFirst {
+			touched = touched[:0]
+		}
+	}
+	if isFirst {
+		touched = r.graph.ByType(document.DocumentType)
 	}
 	for _, n := range a.openLists {
 		touched = a.followList(r, n, touched)
@@ -64,16 +70,13 @@ func (a *agenda) take(r *remains, revised []uint32) []uint32 {
 		a.addTextsOf(r, e)
 		a.add(a.derived[op.SourceOf(e)]...)
 	}
-	due := slices.Sorted(maps.Keys(a.due))
-	a.due = map[uint32]bool{}
+	slices.Sort(a.due)
+	due := slices.Compact(a.due)
+	a.due = nil
 	return due
 }
 
-func (a *agenda) add(entries ...uint32) {
-	for _, n := range entries {
-		a.due[n] = true
-	}
-}
+func (a *agenda) add(entries ...uint32) { a.due = append(a.due, entries...) }
 
 func (a *agenda) addTextsOf(r *remains, e op.Element) {
 	if creation, known := r.log.Number(e.Op()); known {

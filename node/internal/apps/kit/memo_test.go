@@ -10,6 +10,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -26,6 +27,7 @@ type graphHost struct {
 
 func (h *graphHost) Shared() *any                    { return &h.shared }
 func (h *graphHost) Identity() op.Key                { return op.Key{1} }
+func (h *graphHost) Schema() uint64                  { return uint64(feature.Trash.Release()) }
 func (h *graphHost) Role(*journal.Log) op.Role       { return op.Member }
 func (h *graphHost) Graph(*journal.Log) *graph.Graph { return h.graph }
 

@@ -276,7 +276,7 @@ func (b bin) isPastRestoring(e op.Element, outlook func(op.PayloadID) rights.Pay
 // that, and nothing is left to restore it for.
 func (r *remains) followsErased(p payload) bool {
 	isLateEdit := p.Hole == op.RegisterHole && r.gone[p.subject] && r.isPastRestoring(p.subject, r.outlook)
-	if isLateEdit || r.hasReadRun(p, rights.Erased) {
+	if isLateEdit || r.hasReadRun(p, rights.Erased) || r.quotesErasedRoom(p) {
 		return true
 	}
 	return r.graph.IsRetracted(p.subject) && slices.ContainsFunc(r.graph.Deletions(p.subject), func(o *op.Operation) bool {

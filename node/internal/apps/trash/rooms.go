@@ -3,6 +3,7 @@ package trash
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -40,4 +41,16 @@ func (s sight) deletedAround(p payload) []op.Element {
 		}
 	}
 	return slices.DeleteFunc(all, func(e op.Element) bool { return !s.isDeletedVertex(e) })
+}
+
+// quotesErasedRoom reports whether an agent derived a hint in a deleted room from text of that room which is erased. A summary
+// hangs on the channel, so it is no part of the room, and a restoration would show it again.
+func (r *remains) quotesErasedRoom(p payload) bool {
+	sources := op.SourcesOf(p.op)
+	if sources == nil || r.TypeOf(p.subject) != kit.Hint || !r.IsDeletedRoom(p.op.Scope) {
+		return false
+	}
+	return slices.ContainsFunc(r.parts[op.Element(p.op.Scope)], func(e op.Element) bool {
+		return slices.Contains(sources, op.SourceOf(e)) && r.hasLostText(e, r.outlook)
+	})
 }

@@ -6,7 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
-// TestErasure has a user erase a message through the trash, and searches the beacon's file for it.
+// TestErasure erases a word from every text field, and searches the screens, the export, the server's files and a backup.
 func TestErasure(t *testing.T) {
 	slow.Skip(t)
 	run(t, "erasure.mjs")

@@ -60,9 +60,10 @@ function Row({ item, terms }: { item: TrashItem; terms: Terms }) {
   const write = useWrite();
   const noun = nounOf(item.type);
   const isErased = item.own_text === "erased";
+  const hasLostTitle = item.title === "" && isShared(noun);
   // A private room has no title for those who are not in it.
-  const hasLostTitle = item.title === "" && isShared(noun) && (isErased || noun !== "room");
-  const title = hasLostTitle ? `Erased ${noun}` : titleOf({ ...item, state: "live" });
+  const standIn = noun === "room" && !isErased ? "Private or erased room" : `Erased ${noun}`;
+  const title = hasLostTitle ? standIn : titleOf({ ...item, state: "live" });
   const notes = [
     item.until !== null && `${isErased ? "Your text is erased; the rest is here" : "Here"} until ${moment(item.until)}.`,
     item.before_upgrade && oldTextStays,

@@ -37,9 +37,10 @@ function whatStays({ noun, terms: { retention, isUpgraded }, stays }: Props): st
     all.push("Text that was typed or pasted in one go, while any of it is still shown. To be sure, first delete its whole paragraph.");
     all.push(`What saved versions, suggestions and branches hold, and for ${retention} the deleted text of others.`);
   } else if (isShared(noun)) {
-    const condition = noun === "room" ? " Those count from when its author, or an admin in the room, is next online." : "";
-    all.push(`What others wrote in it, for ${retention}.${condition} Restoring the ${noun} brings that back.`);
+    const condition = noun === "room" ? " from when they are next online" : "";
+    all.push(`What others wrote in it, for ${retention}${condition}. Restoring the ${noun} brings that back.`);
   }
+  if (noun === "room") all.push("If it is a guild, its name and all its messages: those are an open channel of Chat.");
   if (noun === "document") all.push(neverErased.addresses);
   if (isUpgraded) all.push(oldTextStays);
   return [...all, neverErased.copies, neverErased.traces];

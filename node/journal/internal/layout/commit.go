@@ -48,6 +48,7 @@ func (l *Layout) Translate(put []step.Record, deletes []string) Commit {
 	if mark || records {
 		l.stamp.put(&c)
 	}
+	l.records.shrink()
 	return c
 }
 
@@ -113,6 +114,7 @@ func (l *Layout) Done(c *Commit, succeeded bool) {
 			l.records.rest(r)
 		}
 	}
+	l.records.shrink()
 	if succeeded {
 		l.marks.written(c.marks)
 		l.stamp.written(c.stamps)

@@ -13,6 +13,8 @@ type records struct {
 	resting map[shortKey]uint32 // indices in states
 	states  []state
 	indices map[state]uint32 // the reverse
+
+	mostActive, mostResting int // see shrunk
 }
 
 // shortKey is one of the journal's keys.
@@ -45,6 +47,24 @@ func newRecords() records {
 }
 
 func (t *records) count() int { return len(t.active) + len(t.resting) }
+
+// shrink releases the room that a large commit or a compaction has left empty.
+func (t *records) shrink() {
+	t.active = shrunk(t.active, &t.mostActive)
+	t.resting = shrunk(t.resting, &t.mostResting)
+}
+
+// shrunk returns a copy of a map that has lost most of its entries, or else the map. most follows its greatest length.
+func shrunk[K comparable, V any](m map[K]V, most *int) map[K]V {
+	const spare = 8
+	if *most = max(*most, len(m)); *most <= 2*len(m)+spare {
+		return m
+	}
+	small := make(map[K]V, len(m))
+	maps.Copy(small, m)
+	*most = len(m)
+	return small
+}
 
 // get returns a copy of a record.
 func (t *records) get(key string) (_ record, found bool) {
@@ -114,4 +134,5 @@ func (t *records) restAll(all []*record) {
 	for _, r := range all {
 		t.rest(r)
 	}
+	t.shrink()
 }

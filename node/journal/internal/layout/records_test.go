@@ -50,5 +50,15 @@ func TestRecordsAreSmall(t *testing.T) {
 		if slices.Sort(deleted); !slices.Equal(deleted, lastKeys) {
 			t.Errorf("reboot %v: want a deletion of %v, got %v", reboots, lastKeys, deleted)
 		}
+		var all []string
+		for i := range records {
+			all = append(all, withNumber(lastKeys[0], uint32(2+2*i)))
+		}
+		c := l.Translate(nil, all)
+		l.Done(&c, true)
+		if left := liveBytes() - before; left > 8*records {
+			t.Errorf("reboot %v: %d bytes are left of %d deleted records", reboots, left, records)
+		}
+		runtime.KeepAlive(l)
 	}
 }

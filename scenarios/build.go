@@ -31,7 +31,7 @@ const (
 	jobs            = 2                // jobs that a host computes for others at a time
 	storeSize       = 256 << 20        // bytes of decoded operations that a run's store may hold
 	wall0           = 1_800_000_000e9  // time on a correct wall clock at the start: 2027-01-15
-	maxEventHashes  = 1 << 20          // per-event hashes kept in a result
+	maxEventHashes  = 1 << 16          // per-event hashes kept in a result: as many as a record's folder holds
 	minLiveness     = 20 * time.Second // so that some samples see a quiescent network
 )
 

@@ -44,7 +44,22 @@ func (c *Checker) addRecent(e *sim.Event, x recentOp) {
 	for len(recent) > 0 && recent[0].at+model.ViewRefreshDelay <= e.Key.At {
 		recent = recent[1:]
 	}
-	c.recent[e.Host] = append(recent, x)
+	recent = append(recent, x)
+	if oldest := len(recent) - maxRecentStates - 1; oldest >= 0 && isBurst(recent[oldest:]) {
+		recent = slices.Delete(recent, oldest, oldest+1) // recentStates gives up before it gets there
+	}
+	c.recent[e.Host] = recent
+}
+
+// isBurst reports whether all entries add an operation to the same space, as at a boot.
+func isBurst(entries []recentOp) bool {
+	for _, x := range entries {
+		addsOp := x.op != nil && x.op.Space != nil && !x.changesCopy
+		if !addsOp || x.op.Space != entries[0].op.Space {
+			return false
+		}
+	}
+	return true
 }
 
 // recentStates returns what a replica had applied during the refresh delay before a time, newest first. It returns nil if

@@ -47,4 +47,10 @@ func TestRecentStates(t *testing.T) {
 	if got != nil {
 		t.Errorf("a burst gave %d states, want none, so that its views are counted as skipped", len(got))
 	}
+	for i := range 100 {
+		apply(100+i, 7*time.Second)
+	}
+	if kept, got := len(c.recent[1]), statesAt(7*time.Second); kept > maxRecentStates || got != nil {
+		t.Errorf("a long burst left %d entries and %d states, want at most %d and none", kept, len(got), maxRecentStates)
+	}
 }

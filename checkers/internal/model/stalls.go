@@ -1,7 +1,7 @@
 package model
 
 import (
-	"bytes"
+	"hash/crc32"
 	"maps"
 	"slices"
 	"time"
@@ -33,12 +33,19 @@ type flow struct {
 }
 
 type sentMessage struct {
-	conn  step.Conn
-	due   time.Duration
-	bytes []byte // sent bytes never change, so this is no copy
+	due     time.Duration
+	content fingerprint
+	conn    step.Conn
 
 	// closed says that the sender has closed the connection. The message still arrives, unless the receiver has done so too.
 	closed bool
+}
+
+// fingerprint distinguishes the messages in flight on one link. Their bytes would keep the blocks alive that they were sent from.
+type fingerprint struct{ size, checksum uint32 }
+
+func fingerprintOf(message []byte) fingerprint {
+	return fingerprint{uint32(len(message)), crc32.Checksum(message, crc32.MakeTable(crc32.Castagnoli))}
 }
 
 func newStalls(t *truth.Truth, conns *Connections) *Stalls {
@@ -59,12 +66,12 @@ func (s *Stalls) Observe(e *sim.Event) {
 	case sim.OnSend:
 		out := e.Effect.(*step.Send)
 		if f := s.flowOn(e.Host, out.Conn); f != nil && out.Channel == step.Reliable {
-			f.inFlight = append(f.inFlight, sentMessage{conn: out.Conn, due: now + s.crossing, bytes: out.Bytes})
+			f.inFlight = append(f.inFlight, sentMessage{conn: out.Conn, due: now + s.crossing, content: fingerprintOf(out.Bytes)})
 		}
 	case sim.OnPacket:
 		in := e.Input.(*step.Packet)
 		if f := s.flowOn(e.Host, in.Conn); f != nil && in.Channel == step.Reliable {
-			f.back.arrive(in.Bytes, now)
+			f.back.arrive(fingerprintOf(in.Bytes), now)
 		}
 	case sim.OnDrained: // the credit ran out when the bytes that have now left were sent
 		if f := s.flowOn(e.Host, e.Input.(*step.Drained).Conn); f != nil {
@@ -104,18 +111,18 @@ func (f *flow) disconnect(c step.Conn, now time.Duration, closed bool) {
 		if m := &f.inFlight[i]; m.conn == c && !m.closed {
 			f.stall(m.due, now)
 			m.closed = closed
-			m.bytes = bytes.Clone(m.bytes) // it may stay for good, and would keep the whole block that it was sent from
 		}
 	}
 	f.inFlight = slices.DeleteFunc(f.inFlight, func(m sentMessage) bool { return m.conn == c && !m.closed })
 	f.back.inFlight = slices.DeleteFunc(f.back.inFlight, func(m sentMessage) bool { return m.closed })
+	f.inFlight = append([]sentMessage(nil), f.inFlight...) // frees the room that a burst took
 }
 
 // arrive ends the flight of a message, and of those before it on its connection, which a fault has altered.
-func (f *flow) arrive(message []byte, now time.Duration) {
-	i := slices.IndexFunc(f.inFlight, func(m sentMessage) bool { return !m.closed && bytes.Equal(m.bytes, message) })
+func (f *flow) arrive(message fingerprint, now time.Duration) {
+	i := slices.IndexFunc(f.inFlight, func(m sentMessage) bool { return !m.closed && m.content == message })
 	if i < 0 {
-		i = slices.IndexFunc(f.inFlight, func(m sentMessage) bool { return bytes.Equal(m.bytes, message) })
+		i = slices.IndexFunc(f.inFlight, func(m sentMessage) bool { return m.content == message })
 	}
 	if i < 0 {
 		return

@@ -109,10 +109,15 @@ func (s *secret) leakedBy(h sim.HostID, at time.Duration) report.Violation {
 
 // checkNoLeak checks that no secret is in the parts of something that a host emitted.
 func (c *Checker) checkNoLeak(prop *report.Property, e *sim.Event, place string, parts ...[]byte) {
+	c.checkNoLeakAt(prop, e, func() string { return place }, parts...)
+}
+
+// checkNoLeakAt is checkNoLeak for a place that costs more to describe than to search.
+func (c *Checker) checkNoLeakAt(prop *report.Property, e *sim.Event, place func() string, parts ...[]byte) {
 	prop.Check()
 	for _, b := range parts {
 		c.scanner.Search(b, func(s *secret, form string) {
-			c.failLeak(prop, s, s.leakedBy(e.Host, e.Key.At).Event(e.ID()), "host %d put %s into %s, %s", e.Host, s.name, place, form)
+			c.failLeak(prop, s, s.leakedBy(e.Host, e.Key.At).Event(e.ID()), "host %d put %s into %s, %s", e.Host, s.name, place(), form)
 		})
 	}
 }
@@ -121,7 +126,8 @@ func (c *Checker) checkNoLeak(prop *report.Property, e *sim.Event, place string,
 func (c *Checker) checkRecords(e *sim.Event, records []step.Record) {
 	for _, r := range records {
 		if r.Key != "device" || len(r.Value) != 32 {
-			c.checkNoLeak(c.props.noLeakOnDisk, e, fmt.Sprintf("the disk record %.12q", r.Key), []byte(r.Key), r.Value)
+			place := func() string { return fmt.Sprintf("the disk record %.12q", r.Key) }
+			c.checkNoLeakAt(c.props.noLeakOnDisk, e, place, []byte(r.Key), r.Value)
 		} else if !c.deviceKeys[string(r.Value)] {
 			c.checkNoLeak(c.props.noLeakOnDisk, e, "the record of its device key", r.Value)
 			c.deviceKeys[string(r.Value)] = true

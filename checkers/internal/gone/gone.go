@@ -36,7 +36,7 @@ type Checker struct {
 	hostWatch  map[sim.HostID]time.Duration
 
 	sightings map[holdings.Mark]*sightings
-	records   map[recordID][]holdings.Find // of the disks at the last sample
+	records   map[sim.HostID][]searchedRecord // of the disks at the last sample
 	bootedAt  map[boot]time.Duration
 	documents documents
 }

@@ -70,29 +70,46 @@ type recordID struct {
 	size  int
 }
 
+type searchedRecord struct {
+	recordID
+	finds []holdings.Find
+}
+
 // searchDisks searches the disks of the honest hosts that are up and watched. It reads each record once.
 func (c *Checker) searchDisks(at time.Duration, v sim.View) {
 	before := c.records
-	c.records = make(map[recordID][]holdings.Find, len(before))
+	c.records = make(map[sim.HostID][]searchedRecord, len(before))
 	for h := sim.HostID(1); int(h) <= v.Hosts(); h++ {
 		if !c.watches(h, at) || !c.history.Truth.Host(h).Honest || !v.Up(h) {
 			continue
 		}
-		for _, r := range v.Disk(h) {
-			id := recordID{key: r.Key, size: len(r.Value)}
-			if len(r.Value) > 0 {
-				id.first = &r.Value[0]
-			}
-			finds, known := before[id]
-			if !known {
-				finds = c.search.InRecord(r)
-			}
-			c.records[id] = finds
-			if len(finds) > 0 {
-				c.note(boot{h, v.Life(h)}, at, c.props.notStored, fmt.Sprintf("the record %.40s", r.Key), finds)
+		c.records[h] = c.searchDisk(v.Disk(h), before[h])
+		for _, r := range c.records[h] {
+			if len(r.finds) > 0 {
+				c.note(boot{h, v.Life(h)}, at, c.props.notStored, "the record "+r.key[:min(len(r.key), 40)], r.finds)
 			}
 		}
 	}
+}
+
+// searchDisk searches the records that an earlier search of a disk has not seen. Both lists are sorted by key.
+func (c *Checker) searchDisk(disk []step.Record, before []searchedRecord) []searchedRecord {
+	all := make([]searchedRecord, len(disk))
+	for i, r := range disk {
+		id := recordID{key: r.Key, size: len(r.Value)}
+		if len(r.Value) > 0 {
+			id.first = &r.Value[0]
+		}
+		for len(before) > 0 && before[0].key < r.Key {
+			before = before[1:]
+		}
+		if len(before) > 0 && before[0].recordID == id {
+			all[i], before = before[0], before[1:]
+		} else {
+			all[i] = searchedRecord{id, c.search.InRecord(r)}
+		}
+	}
+	return all
 }
 
 // Every host's journal is probed at the end, but only some graphs and views.

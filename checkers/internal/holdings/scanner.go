@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"encoding/binary"
 	"encoding/hex"
+	"hash/crc32"
 	"io"
 	"slices"
 	"strings"
@@ -33,12 +34,33 @@ type Scanner[T comparable] struct {
 	stride   int
 	patterns map[uint64][]alignment[T] // by the word
 	filter   []uint64
-	coarse   [1 << coarseBits / 64]uint64 // one bit for several of the filter
+	coarse   coarseFilter
 	inflater io.ReadCloser
 	sources  map[T][]*model.Request // see SourcesOf
+	recent   [recentScans]scan[T]   // by a checksum of the bytes
 
 	Values, Searched, Inflated int // the last two in bytes
 }
+
+// scan is the result of a search. Gossip carries the same bytes to many hosts and disks at about the same time.
+type scan[T any] struct {
+	bytes    []byte // a copy
+	values   int    // how many were sought
+	hits     []hit[T]
+	inflated int
+}
+
+type hit[T any] struct {
+	label T
+	form  string
+}
+
+// The number of results that are kept, and the sizes of input for which that pays.
+const (
+	recentScans   = 512
+	minRemembered = 96
+	maxRemembered = 16 << 10
+)
 
 const (
 	filterBits  = 21
@@ -91,7 +113,27 @@ func (t *Scanner[T]) addPattern(label T, form, text string) {
 // Search calls found for each occurrence of a value in b, with the form that it has there.
 func (t *Scanner[T]) Search(b []byte, found func(label T, form string)) {
 	t.Searched += len(b)
-	t.scan(b, "", found)
+	if len(b) < minRemembered || len(b) > maxRemembered || t.Values == 0 {
+		t.scan(b, "", found)
+		return
+	}
+	for _, h := range t.hitsIn(b) {
+		found(h.label, h.form)
+	}
+}
+
+// hitsIn scans b, unless it has scanned equal bytes for the same values recently.
+func (t *Scanner[T]) hitsIn(b []byte) []hit[T] {
+	last := &t.recent[crc32.ChecksumIEEE(b[len(b)%16:])%recentScans] // whole blocks are faster
+	if last.values == t.Values && bytes.Equal(last.bytes, b) {
+		t.Inflated += last.inflated
+		return last.hits
+	}
+	before := t.Inflated
+	var hits []hit[T]
+	t.scan(b, "", func(label T, form string) { hits = append(hits, hit[T]{label, form}) })
+	*last = scan[T]{append(last.bytes[:0], b...), t.Values, hits, t.Inflated - before}
+	return hits
 }
 
 // scan searches b. Nesting has one ", compressed" for each stream that b came out of.
@@ -100,11 +142,9 @@ func (t *Scanner[T]) scan(b []byte, nesting string, found func(T, string)) {
 	if t.filter == nil {
 		return
 	}
-	for i := 0; i+wordSize <= len(b); i += t.stride {
+	for i := t.coarse.next(b, 0, t.stride); i >= 0; i = t.coarse.next(b, i+t.stride, t.stride) {
 		word := binary.LittleEndian.Uint64(b[i:])
-		bit := filterBit(word)
-		coarse := bit >> (filterBits - coarseBits)
-		if t.coarse[coarse/64]>>(coarse%64)&1 == 0 || t.filter[bit/64]>>(bit%64)&1 == 0 {
+		if bit := filterBit(word); t.filter[bit/64]>>(bit%64)&1 == 0 {
 			continue
 		}
 		for _, a := range t.patterns[word] {
@@ -123,6 +163,22 @@ func (t *Scanner[T]) scan(b []byte, nesting string, found func(T, string)) {
 			}
 		}
 	}
+}
+
+// coarseFilter has one bit for several of a scanner's filter.
+type coarseFilter [1 << coarseBits / 64]uint64
+
+// next returns the first offset, in strides from one, at which b has a word that passes, or -1. On its own, the loop fits in registers.
+//
+//go:noinline
+func (f *coarseFilter) next(b []byte, from, stride int) int {
+	for i := from; i <= len(b)-wordSize; i += stride {
+		bit := filterBit(binary.LittleEndian.Uint64(b[i:i+wordSize])) >> (filterBits - coarseBits)
+		if f[bit/64]&(1<<(bit%64)) != 0 {
+			return i
+		}
+	}
+	return -1
 }
 
 // cutBefore returns the part of b that begins at the first occurrence of a byte, or nil.

@@ -45,3 +45,28 @@ func TestScanner(t *testing.T) {
 		}
 	}
 }
+
+func TestEqualBytesAreScannedOnce(t *testing.T) {
+	first, second := sha256.Sum256([]byte{1}), sha256.Sum256([]byte{2})
+	frame := bytes.NewBuffer(make([]byte, minRemembered))
+	w := zlib.NewWriter(frame)
+	fmt.Fprintf(w, "%x %x", first, second)
+	w.Close()
+	x, in := NewScanner[int](len(first)), frame.Bytes()
+	labels := func() (all int) {
+		x.Search(in, func(label int, _ string) { all |= label })
+		return all
+	}
+	x.Add(1, first[:])
+	if n := testing.AllocsPerRun(3, func() { labels() }); n > 0 || labels() != 1 {
+		t.Errorf("a repeated search made %v allocations and found %b, want none and the first value", n, labels())
+	}
+	x.Add(2, second[:])
+	if got := labels(); got != 3 {
+		t.Errorf("with a new value the search found %b, want both values", got)
+	}
+	clear(in)
+	if got := labels(); got != 0 {
+		t.Errorf("in an overwritten buffer the search found %b, want nothing", got)
+	}
+}

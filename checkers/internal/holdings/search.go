@@ -4,7 +4,6 @@ package holdings
 
 import (
 	"crypto/sha256"
-	"iter"
 	"slices"
 	"strings"
 
@@ -79,7 +78,11 @@ func (s *Search) InFrame(frame []byte) []Find {
 	if s.IsEmpty() {
 		return nil
 	}
-	return s.appendOthers(s.inOps(s.history.PushedOps(decode.OpsIn(frame))), frame)
+	var finds []Find
+	for raw := range decode.OpsIn(frame) {
+		finds = s.appendOps(finds, raw)
+	}
+	return s.appendOthers(finds, frame)
 }
 
 // InRecord returns the marks in the key and the value of a disk record.
@@ -88,7 +91,7 @@ func (s *Search) InRecord(r step.Record) (finds []Find) {
 		return nil
 	}
 	if decode.IsJournalKey(strings.TrimPrefix(r.Key, "bad/")) {
-		finds = s.inOps(s.history.PushedOps(slices.Values([][]byte{r.Value})))
+		finds = s.appendOps(nil, r.Value)
 	}
 	return s.appendOthers(s.appendOthers(finds, r.Value), []byte(r.Key))
 }
@@ -113,8 +116,12 @@ func (s *Search) InOp(raw []byte) []Find {
 // PartsOf returns what the bytes of one operation hold, for a text that is too common to have a mark.
 func (s *Search) PartsOf(raw []byte) []Part { return s.open(raw).parts }
 
-func (s *Search) inOps(ops iter.Seq[[]byte]) (finds []Find) {
-	for raw := range ops {
+// appendOps appends the marks in one operation, or in those of a pack.
+func (s *Search) appendOps(finds []Find, b []byte) []Find {
+	if len(b) == 0 || b[0] != model.PackMarker {
+		return append(finds, s.InOp(b)...)
+	}
+	for _, raw := range s.history.OpsOfPack(b) {
 		finds = append(finds, s.InOp(raw)...)
 	}
 	return finds

@@ -1,10 +1,10 @@
 package migration
 
 import (
-	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
 	"hash/crc32"
+	"hash/maphash"
 	"maps"
 	"slices"
 	"strconv"
@@ -28,7 +28,7 @@ type record struct {
 
 // content identifies the value and the pin of a record.
 type content struct {
-	sum    [sha256.Size]byte
+	sum    uint64
 	pinned bool
 }
 
@@ -67,12 +67,13 @@ func newDisk() *disk {
 // reader recognises the operations that were authored in the run.
 type reader struct {
 	history *model.History
+	seed    maphash.Seed                // of the records' sums, which are only compared with each other
 	byTail  map[uint64]*model.Operation // by the last bytes
-	packs   map[[sha256.Size]byte][]*model.Operation
+	packs   map[uint64][]*model.Operation
 }
 
 func newReader(h *model.History) reader {
-	return reader{h, map[uint64]*model.Operation{}, map[[sha256.Size]byte][]*model.Operation{}}
+	return reader{h, maphash.MakeSeed(), map[uint64]*model.Operation{}, map[uint64][]*model.Operation{}}
 }
 
 func (r *reader) learn(o *model.Operation) {
@@ -99,7 +100,7 @@ func (r *reader) parse(x step.Record) *record {
 	}
 	digits, writer, _ := strings.Cut(parts[2], "-")
 	number, err := strconv.ParseUint(digits, 10, 31)
-	rec := &record{content: content{sha256.Sum256(x.Value), number%2 == 1}, slot: uint32(number / 2), writer: writer}
+	rec := &record{content: content{maphash.Bytes(r.seed, x.Value), number%2 == 1}, slot: uint32(number / 2), writer: writer}
 	switch {
 	case err != nil || len(digits) != 10 || number < 2:
 		return nil

@@ -37,23 +37,28 @@ func (b *History) PushedOps(ops iter.Seq[[]byte]) iter.Seq[[]byte] {
 				}
 				continue
 			}
-			i := slices.IndexFunc(b.packs, func(p openedPack) bool { return len(p.raw) == len(raw) && &p.raw[0] == &raw[0] })
-			if i < 0 {
-				p := openedPack{raw: raw}
-				b.PackReader.Read(raw, func(o []byte) bool {
-					p.ops = append(p.ops, b.retain(b.PackReader.id(), o))
-					return true
-				})
-				b.packs = append(b.packs[max(0, len(b.packs)-recentPacks+1):], p)
-				i = len(b.packs) - 1
-			}
-			for _, o := range b.packs[i].ops {
+			for _, o := range b.OpsOfPack(raw) {
 				if !yield(o) {
 					return
 				}
 			}
 		}
 	}
+}
+
+// OpsOfPack returns the operations of a pack. The result must not be modified.
+func (b *History) OpsOfPack(raw []byte) [][]byte {
+	i := slices.IndexFunc(b.packs, func(p openedPack) bool { return len(p.raw) == len(raw) && &p.raw[0] == &raw[0] })
+	if i < 0 {
+		p := openedPack{raw: raw}
+		b.PackReader.Read(raw, func(o []byte) bool {
+			p.ops = append(p.ops, b.retain(b.PackReader.id(), o))
+			return true
+		})
+		b.packs = append(b.packs[max(0, len(b.packs)-recentPacks+1):], p)
+		i = len(b.packs) - 1
+	}
+	return b.packs[i].ops
 }
 
 // retain returns bytes that the caller may keep: the history's own if it has the same under this id, or else a copy.

@@ -108,7 +108,9 @@ func (g digraph) add(from, to ID) {
 }
 
 func (g digraph) reaches(from, to ID) bool {
-	return from == to || topo.PathExistsIn(g, g.node(from), g.node(to))
+	start, hasStart := g.nodes[from]
+	end, hasEnd := g.nodes[to]
+	return from == to || hasStart && hasEnd && topo.PathExistsIn(g, start, end)
 }
 
 // Between returns the relations of a type from one vertex to another.

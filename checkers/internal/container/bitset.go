@@ -75,14 +75,38 @@ func (s Bitset) With(i int) Bitset {
 }
 
 // Members returns the numbers in s, ascending.
-func (s Bitset) Members() []int {
+func (s Bitset) Members() []int { return s.MembersNotIn(nil) }
+
+// MembersNotIn returns the numbers in s that o lacks, ascending.
+func (s Bitset) MembersNotIn(o Bitset) []int {
 	var m []int
 	for i, w := range s {
+		if i < len(o) {
+			w &^= o[i]
+		}
 		for ; w != 0; w &= w - 1 {
 			m = append(m, i<<6+bits.TrailingZeros64(w))
 		}
 	}
 	return m
+}
+
+// NextMissing returns the lowest number from i on that s lacks.
+func (s Bitset) NextMissing(i int) int {
+	for ; i>>6 < len(s); i = i&^63 + 64 {
+		if missing := ^s[i>>6] >> (i & 63); missing != 0 {
+			return i + bits.TrailingZeros64(missing)
+		}
+	}
+	return i
+}
+
+// AddRange adds the numbers from first to last.
+func (s *Bitset) AddRange(first, last int) {
+	s.Add(last)
+	for i := first; i <= last; i = i&^63 + 64 {
+		(*s)[i>>6] |= (1<<min(last-i+1, 64) - 1) << (i & 63)
+	}
 }
 
 // AppendKey appends bytes that are equal exactly for equal sets, for use as a map key.

@@ -22,6 +22,9 @@ type Checkpoint struct {
 	Cut          container.Bitset // the indexes of all operations that it covers
 	Certificates []*Operation
 
+	pathStart *Checkpoint // all checkpoints from that one's number to this one's lie on the path to it
+	termStart *Checkpoint // the nearest on that path that is forced, or else that of height 0
+
 	authz, admission *AuthzResult // for the cut, with and without its forks; nil until they are needed
 }
 
@@ -74,17 +77,10 @@ func (s *Space) ChainWithin(members, rightsOps container.Bitset) Chain {
 }
 
 // ChainOf returns the chain among some checkpoints.
-func (s *Space) ChainOf(proven container.Bitset) Chain { return s.chainByTerm(s.eligible(proven)) }
-
-// chainByTerm returns the chain if all of some checkpoints are eligible. It leads through the forced one with the highest (term, id), and
-// ends at the first after it that has no successor, or several.
-func (s *Space) chainByTerm(proven container.Bitset) Chain {
-	if len(s.Checkpoints) == 0 {
+func (s *Space) ChainOf(proven container.Bitset) Chain {
+	last := s.lastByTerm(s.eligible(proven))
+	if last == nil {
 		return nil
-	}
-	last := s.lastForced(proven)
-	for next := s.contenders(last, proven); len(next) == 1; next = s.contenders(last, proven) {
-		last = next[0]
 	}
 	chain := make(Chain, last.Height+1)
 	for c := last; c != nil; c = c.Parent {
@@ -93,11 +89,24 @@ func (s *Space) chainByTerm(proven container.Bitset) Chain {
 	return chain
 }
 
+// lastByTerm returns the end of the chain if all of some checkpoints are eligible, or nil if the space has none. The chain leads
+// through the forced one with the highest (term, id), and ends at the first after it that has no successor, or several.
+func (s *Space) lastByTerm(proven container.Bitset) *Checkpoint {
+	if len(s.Checkpoints) == 0 {
+		return nil
+	}
+	last := s.followRun(s.lastForced(proven), proven)
+	for next := s.contenders(last, proven); len(next) == 1; next = s.contenders(last, proven) {
+		last = s.followRun(next[0], proven)
+	}
+	return last
+}
+
 // lastForced returns the forced checkpoint with the highest (term, id), or else that of height 0.
 func (s *Space) lastForced(proven container.Bitset) *Checkpoint {
 	last := s.Checkpoints[0]
-	for _, c := range s.Checkpoints {
-		if c.Term == 0 || !proven.Has(c.Number) {
+	for _, c := range s.forced {
+		if !proven.Has(c.Number) {
 			continue
 		}
 		if cmp.Or(cmp.Compare(c.Term, last.Term), bytes.Compare(c.ID[:], last.ID[:])) > 0 {
@@ -108,21 +117,14 @@ func (s *Space) lastForced(proven container.Bitset) *Checkpoint {
 }
 
 // CheckpointByID returns a known checkpoint, or nil.
-func (s *Space) CheckpointByID(id decode.Key) *Checkpoint {
-	for _, c := range slices.Backward(s.Checkpoints) {
-		if c.ID == id {
-			return c
-		}
-	}
-	return nil
-}
+func (s *Space) CheckpointByID(id decode.Key) *Checkpoint { return s.checkpointByID[id] }
 
 // addCheckpoint records the checkpoint that a newly added operation proves, if any.
 func (s *Space) addCheckpoint(o *Operation) {
 	switch {
 	case o.Rights != nil && len(o.Rights.Voters.Members) > 0:
 		o.Proves = &Checkpoint{Voters: o.Rights.Voters, Cut: s.Closure(nil, []*Operation{o})}
-		s.Checkpoints = append(s.Checkpoints, o.Proves)
+		s.appendCheckpoint(o.Proves)
 	case o.Certificate != nil:
 		if o.IsUpgrade() {
 			s.addUpgrade(o)
@@ -139,7 +141,7 @@ func (s *Space) checkpointOf(certificate *Certificate) *Checkpoint {
 		return known
 	}
 	parent := s.CheckpointByID(certificate.Value.Previous)
-	c := &Checkpoint{CheckpointValue: certificate.Value, ID: id, Number: len(s.Checkpoints), Parent: parent, Voters: parent.Voters}
+	c := &Checkpoint{CheckpointValue: certificate.Value, ID: id, Parent: parent, Voters: parent.Voters}
 	if len(c.Next.Members) > 0 {
 		c.Voters = c.Next
 	}
@@ -148,11 +150,7 @@ func (s *Space) checkpointOf(certificate *Certificate) *Checkpoint {
 		heads = append(heads, s.byID[head])
 	}
 	c.Cut = s.Closure(nil, heads).Union(parent.Cut)
-	if c.Term != 0 {
-		s.forced = append(s.forced, c)
-	}
-	parent.Children = append(parent.Children, c)
-	s.Checkpoints = append(s.Checkpoints, c)
+	s.appendCheckpoint(c)
 	return c
 }
 

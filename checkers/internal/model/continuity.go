@@ -69,7 +69,7 @@ func (v *AuthzResult) KeptByRenewal(o *Operation) bool {
 // ConcurrentDemotions returns the binding demotions of an operation's author that are concurrent with it.
 func (v *AuthzResult) ConcurrentDemotions(o *Operation) (all []*RightsOp) {
 	v = v.deciding(o)
-	for _, r := range v.space.revokes[o.Author] {
+	for _, r := range v.space.revokesSince(o, o.Author) {
 		if r.Remainder.Role > 0 && v.RightsOps.Has(r.Number) && r.concurrentWith(o) && v.binds(r, o.Author) {
 			all = append(all, r)
 		}

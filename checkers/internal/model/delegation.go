@@ -56,6 +56,9 @@ func (v *AuthzResult) appliesTo(r *RightsOp, u GrantUse) bool {
 // scopedRoles returns the roles that the scoped grants in a causal past give for a use, and those that demotions leave.
 // It propagates them along delegations to a fixpoint.
 func (v *AuthzResult) scopedRoles(past container.Bitset, u GrantUse) map[decode.Key]int {
+	if len(v.space.demoted)+len(v.space.ScopedGrants) == 0 {
+		return nil
+	}
 	roles := map[decode.Key]int{}
 	for _, who := range v.space.demoted {
 		roles[who] = v.ownRole(who, past, u)
@@ -123,7 +126,7 @@ func (v *AuthzResult) roleLeft(p *RightsOp, who decode.Key, past container.Bitse
 // count.
 func (v *AuthzResult) withdrawals(p *RightsOp, who decode.Key, past container.Bitset, u GrantUse) (all []*RightsOp) {
 	counts := func(r *RightsOp) bool { return !p.Op.RightsPast.Has(r.Number) && v.appliesTo(r, u) }
-	for _, r := range v.space.revokes[who] {
+	for _, r := range v.space.revokesSince(p.Op, who) {
 		if (u.write != nil || past.Has(r.Number)) && counts(r) && v.binds(r, who) {
 			all = append(all, r)
 		}

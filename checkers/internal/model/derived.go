@@ -22,6 +22,9 @@ func sourceOf(e decode.ElementID) (s source) {
 
 // sources returns those of the hint or the message that an operation creates first.
 func (o *Operation) sources() (all []source) {
+	if o.facts != nil && o.facts.reading == o.Reading {
+		return o.facts.sources
+	}
 	if len(o.Args) == 0 || o.Kind != "post_hint" && o.Kind != "send_message" {
 		return nil
 	}
@@ -52,9 +55,12 @@ func (x Change) editedBy(o *Operation) (edited []decode.ElementID) {
 	if o.Kind == "edit_message" && x.Code == SetRegister {
 		return []decode.ElementID{x.Element}
 	}
+	if x.Code != AddValue || x.Name != "long_marks" {
+		return nil
+	}
 	var parts []cbor.RawMessage
 	var blocks [][]byte
-	isRecord := x.Code == AddValue && x.Name == "long_marks" && x.Value[0]>>5 == 4 && cbor.Unmarshal(x.Value, &parts) == nil && len(parts) == 6
+	isRecord := x.Value[0]>>5 == 4 && cbor.Unmarshal(x.Value, &parts) == nil && len(parts) == 6
 	if !isRecord || !bytes.Equal(parts[0], []byte{deleteAction}) || cbor.Unmarshal(parts[1], &blocks) != nil {
 		return nil
 	}
@@ -127,7 +133,7 @@ func (k *OpSet) applyRetractions(s *ReferenceState, versions []*ElementVersion, 
 	}
 	var effective []*Operation
 	for _, o := range ops {
-		if s.takesEffect(o) {
+		if s.takesEffect(o) && (o.facts.mayRetract || o.IsDerived()) {
 			effective = append(effective, o.Operation)
 		}
 	}
@@ -136,19 +142,31 @@ func (k *OpSet) applyRetractions(s *ReferenceState, versions []*ElementVersion, 
 		if retracted[ElementOf(o, 0)] == nil {
 			continue
 		}
-		var e StateElement
 		number, _ := k.Space.ElementNumber(ElementOf(o, 0))
-		err := decode.NewDecMode(64, maxStateElements).Unmarshal(versions[number].Encoded, &e)
+		deleted, err := versions[number].asRetracted()
 		if err != nil {
 			return err
 		}
-		e.Deleted = true
-		clear(e.Props)
-		clear(e.Meta)
-		versions[number] = &ElementVersion{Number: number, Encoded: decode.Encode(&e)}
+		versions[number] = deleted
 	}
 	isRetracted := func(r *Register) bool { return retracted[r.Element] != nil }
 	s.Edited = slices.DeleteFunc(s.Edited, isRetracted)
 	s.Merged = slices.DeleteFunc(s.Merged, isRetracted)
 	return nil
+}
+
+func (v *ElementVersion) asRetracted() (*ElementVersion, error) {
+	if v.retracted != nil {
+		return v.retracted, nil
+	}
+	var e StateElement
+	err := decode.NewDecMode(64, maxStateElements).Unmarshal(v.Encoded, &e)
+	if err != nil {
+		return nil, err
+	}
+	e.Deleted = true
+	clear(e.Props)
+	clear(e.Meta)
+	v.retracted = &ElementVersion{Number: v.Number, Encoded: decode.Encode(&e)}
+	return v.retracted, nil
 }

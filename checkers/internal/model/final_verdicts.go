@@ -1,6 +1,11 @@
 package model
 
-import "github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+import (
+	"slices"
+	"sort"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+)
 
 // The cut of each checkpoint is a set with a result of its own, in which the rights operations of the previous cut keep
 // their verdicts. An operation has the verdict that the first cut with it gives.
@@ -19,17 +24,23 @@ func (s *Space) AuthorizeUnder(chain Chain, rightsOps container.Bitset, forks []
 // AdmissionUnder returns the result by which an operation is admitted that follows these checkpoints and rights
 // operations. It ignores forks.
 func (s *Space) AdmissionUnder(chain Chain, rightsOps container.Bitset) *AuthzResult {
-	return s.authorizeAbove(s.admissionOfCut(chain.Last()), rightsOps, nil)
+	return s.admissionAfter(chain.Last(), rightsOps)
+}
+
+// admissionAfter is AdmissionUnder for the chain that ends at a checkpoint, which may be nil.
+func (s *Space) admissionAfter(last *Checkpoint, rightsOps container.Bitset) *AuthzResult {
+	return s.authorizeAbove(s.admissionOfCut(last), rightsOps, nil)
 }
 
 func (s *Space) admissionOf(o *Operation) *AuthzResult {
-	return s.AdmissionUnder(s.ChainOf(o.CheckpointsPast), o.RightsPast)
+	return s.admissionAfter(s.lastByTerm(s.eligible(o.CheckpointsPast)), o.RightsPast)
 }
 
 // authorizeCut returns the result for the cut of a checkpoint, or nil at height 0.
 func (s *Space) authorizeCut(c *Checkpoint) *AuthzResult {
 	if c.Height > 0 && c.authz == nil {
-		c.authz = s.authorizeAbove(s.authorizeCut(c.Parent), s.rightsOpsIn(c.Cut), s.Forks(c.Cut))
+		parent := s.authorizeCut(c.Parent)
+		c.authz = s.authorizeAbove(parent, s.rightsOpsOfCut(c, parent), s.Forks(c.Cut))
 	}
 	return c.authz
 }
@@ -40,9 +51,24 @@ func (s *Space) admissionOfCut(c *Checkpoint) *AuthzResult {
 		return nil
 	}
 	if c.Height > 0 && c.admission == nil {
-		c.admission = s.authorizeAbove(s.admissionOfCut(c.Parent), s.rightsOpsIn(c.Cut), nil)
+		parent := s.admissionOfCut(c.Parent)
+		c.admission = s.authorizeAbove(parent, s.rightsOpsOfCut(c, parent), nil)
 	}
 	return c.admission
+}
+
+// rightsOpsOfCut returns the rights operations that a checkpoint covers, given a result for its parent's cut, or nil.
+func (s *Space) rightsOpsOfCut(c *Checkpoint, parent *AuthzResult) container.Bitset {
+	if parent == nil {
+		return s.rightsOpsIn(c.Cut)
+	}
+	rightsOps := slices.Clone(parent.RightsOps)
+	for _, index := range c.Cut.MembersNotIn(c.Parent.Cut) {
+		if r := s.Ops[index].Rights; r != nil {
+			rightsOps.Add(r.Number)
+		}
+	}
+	return rightsOps
 }
 
 // deciding returns the result that decides on an operation, apart from a quota.
@@ -73,10 +99,7 @@ func (s *Space) RightsOpsUnder(chain Chain) container.Bitset {
 // the one before.
 func (s *Space) ChainsBetween(first, last Chain) []Chain {
 	chains := []Chain{first}
-	start := 0
-	for start < min(len(first), len(last)) && first[start] == last[start] {
-		start++
-	}
+	start := sort.Search(min(len(first), len(last)), func(i int) bool { return first[i] != last[i] })
 	if start < len(first) { // a conflict or a forced checkpoint
 		chains = append(chains, first[:start])
 	}

@@ -103,7 +103,11 @@ func (k *OpSet) Forbidden(s *ReferenceState) []ForbiddenOp {
 
 // beyondCheckpoint returns the mutations of a final operation that refer to an operation outside its checkpoint.
 func (k *OpSet) beyondCheckpoint(o *Operation) (breaches []Breach) {
-	checkpoint := k.Authz.Chain.Covering(o)
+	chain := k.Authz.Chain
+	if c := o.facts.within; c != nil && int(c.Height) < len(chain) && chain[c.Height] == c {
+		return nil
+	}
+	checkpoint := chain.Covering(o)
 	if checkpoint == nil {
 		return nil
 	}
@@ -119,6 +123,9 @@ func (k *OpSet) beyondCheckpoint(o *Operation) (breaches []Breach) {
 			x.Code == RemoveValue && slices.ContainsFunc(x.Cancels, isBeyond):
 			breaches = append(breaches, Breach{x, "element beyond its checkpoint"})
 		}
+	}
+	if breaches == nil {
+		o.facts.within = checkpoint
 	}
 	return breaches
 }

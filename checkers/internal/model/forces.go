@@ -16,23 +16,15 @@ func (c *Checkpoint) IsCertified() bool { return c.Height > 0 && c.Term == 0 && 
 
 // Extends reports whether another checkpoint is this one or its ancestor.
 func (c *Checkpoint) Extends(other *Checkpoint) bool {
-	for c.Height > other.Height {
-		c = c.Parent
+	for c != nil && c.pathStart.Number > other.Number {
+		c = c.pathStart.Parent
 	}
-	return c == other
+	return c != nil && other.Number <= c.Number
 }
 
 // unforced returns the nearest of a checkpoint and its ancestors that is not forced.
 func (c *Checkpoint) unforced() *Checkpoint {
 	for c.Term != 0 {
-		c = c.Parent
-	}
-	return c
-}
-
-// startOfTerm returns the nearest that is forced, or else that of height 0.
-func (c *Checkpoint) startOfTerm() *Checkpoint {
-	for c.Term == 0 && c.Parent != nil {
 		c = c.Parent
 	}
 	return c
@@ -62,16 +54,19 @@ func (s *Space) eligible(proven container.Bitset) container.Bitset {
 func (s *Space) withoutForces(proven, evidence container.Bitset, fails func(*Checkpoint, []*Checkpoint) bool) container.Bitset {
 	isEvidence := func(c *Checkpoint) bool { return evidence.Has(c.Number) }
 	var ends []*Checkpoint
-	for _, c := range s.Checkpoints {
+	for n := 0; n < len(s.Checkpoints); {
+		c := s.followRun(s.Checkpoints[n], evidence)
+		n = c.Number + 1
 		if isEvidence(c) && !slices.ContainsFunc(c.Children, isEvidence) {
 			ends = append(ends, c.unforced())
 		}
 	}
 	var rest container.Bitset
-	rest.Add(0)
-	for _, c := range s.Checkpoints[1:] { // parents first
-		if proven.Has(c.Number) && rest.Has(c.Parent.Number) && (c.Term == 0 || !fails(c, ends)) {
-			rest.Add(c.Number)
+	for n := 0; n < len(s.Checkpoints); n = s.nextRun(n) { // parents first
+		c := s.Checkpoints[n]
+		isReached := n == 0 || proven.Has(n) && rest.Has(c.Parent.Number)
+		if isReached && (c.Term == 0 || !fails(c, ends)) {
+			rest.AddRange(n, s.followRun(c, proven).Number)
 		}
 	}
 	return rest
@@ -88,10 +83,10 @@ func (s *Space) isAccused(forced *Checkpoint, ends []*Checkpoint) bool {
 // isOvertaken reports whether no voters have continued a forced checkpoint, and those of the term that it ends, or of a later one,
 // have certified one that it misses.
 func isOvertaken(forced *Checkpoint, ends []*Checkpoint) (overtaken bool) {
-	ended := forced.unforced().startOfTerm()
+	ended := forced.unforced().termStart
 	isCovered := func(o *Operation) bool { return forced.Cut.Has(o.Index) }
 	for _, c := range ends {
-		term := c.startOfTerm()
+		term := c.termStart
 		switch {
 		case c.Extends(forced):
 			return false

@@ -3,6 +3,7 @@
 package model
 
 import (
+	"crypto/hpke"
 	"math"
 	"slices"
 	"strings"
@@ -35,7 +36,8 @@ type History struct {
 	Identities  map[decode.Key]bool       // those known before the run; true if only honest hosts have it
 	DeviceOwner map[decode.Key]decode.Key // by device: the identity that certified it
 
-	Seeds map[decode.Key]decode.Key // private keys, by identity
+	Seeds        map[decode.Key]decode.Key      // private keys, by identity
+	exchangeKeys map[decode.Key]hpke.PrivateKey // by seed
 
 	HasByzantine      bool     // some host is not honest
 	byzantineRequests [][]byte // the bodies of the requests to such hosts
@@ -90,7 +92,7 @@ func NewHistory(t *truth.Truth, v Vocabulary) *History {
 		CBOR:  decode.NewDecMode(decode.MaxDepth+4, 1<<17), WideCBOR: decode.NewDecMode(step.MaxReplyDepth, math.MaxInt32),
 		SpaceByID: map[decode.Key]*Space{}, Ops: map[decode.Key]*Operation{}, RequestByID: map[RequestID]*Request{},
 		Identities: map[decode.Key]bool{}, DeviceOwner: map[decode.Key]decode.Key{},
-		Seeds: map[decode.Key]decode.Key{}, applied: make([]appliedOps, len(t.Hosts)+1),
+		Seeds: map[decode.Key]decode.Key{}, exchangeKeys: map[decode.Key]hpke.PrivateKey{}, applied: make([]appliedOps, len(t.Hosts)+1),
 		DiskLostAt: map[sim.HostID]time.Duration{}, movedAt: map[sim.HostID]time.Duration{}, HasStrictCommits: map[sim.HostID]bool{},
 		CommitRefusedAt: map[sim.HostID]sim.Key{}, DiskFullAt: map[sim.HostID]sim.Key{}, LeftOffDisk: map[sim.HostID]bool{},
 		leftOffDisks: map[decode.Key]container.Bitset{}, bootedAt: map[sim.HostID]time.Duration{}, deviceSince: map[sim.HostID]time.Duration{},

@@ -134,20 +134,28 @@ func (b *History) ShareGivesKey(o *Operation, who decode.Key) bool {
 	if tried || !known {
 		return opens
 	}
-	private, err := hpke.DHKEM(ecdh.X25519()).NewPrivateKey(X25519Scalar(seed))
-	if err != nil {
-		panic(err)
-	}
 	info := slices.Concat([]byte("lgos-envelope-1"), o.Header.Space, x.Epoch.Name[:])
 	if x.Epoch.Private() {
 		info = append(info, x.Epoch.Scope[:]...)
 	}
-	data, err := hpke.Open(private, hpke.HKDFSHA256(), hpke.AES128GCM(), info, x.Envelopes[who])
+	data, err := hpke.Open(b.exchangeKey(seed), hpke.HKDFSHA256(), hpke.AES128GCM(), info, x.Envelopes[who])
 	x.opens[who] = err == nil && sha256.Sum256(append([]byte("lgos-epoch-1"), data...)) == x.Epoch.Name
 	if x.opens[who] {
 		x.Epoch.Key = data
 	}
 	return x.opens[who]
+}
+
+// exchangeKey returns the key that opens an identity's envelopes. Deriving it costs as much as opening one.
+func (b *History) exchangeKey(seed decode.Key) hpke.PrivateKey {
+	if b.exchangeKeys[seed] == nil {
+		private, err := hpke.DHKEM(ecdh.X25519()).NewPrivateKey(X25519Scalar(seed))
+		if err != nil {
+			panic(err)
+		}
+		b.exchangeKeys[seed] = private
+	}
+	return b.exchangeKeys[seed]
 }
 
 // X25519Scalar derives the X25519 private key of an identity from its seed (RFC 8032 §5.1.5).

@@ -83,6 +83,10 @@ func (s *ReferenceState) Schema() uint8 { return s.schema }
 
 // foldedOps returns the operations that the specs fold for a state. One that breaks a domain rule counts as invalidated.
 func (k *OpSet) foldedOps(s *ReferenceState) []foldedOp {
+	return k.appendFoldedOps(make([]foldedOp, 0, len(k.Ops)), s, k.Times())
+}
+
+func (k *OpSet) appendFoldedOps(ops []foldedOp, s *ReferenceState, times Times) []foldedOp {
 	var void container.Bitset
 	for i := 0; i+32 <= len(s.void); i += 32 {
 		o := k.Space.byID[decode.Key(s.void[i:])]
@@ -93,7 +97,6 @@ func (k *OpSet) foldedOps(s *ReferenceState) []foldedOp {
 	for _, o := range k.Forbidden(s) {
 		void.Add(o.Index)
 	}
-	ops, times := make([]foldedOp, 0, len(k.Ops)), k.Times()
 	for _, o := range k.Ops {
 		if k.Space.factsOf(o).schema != 0 && s.reads(o) {
 			ops = append(ops, foldedOp{Operation: o, held: k.CopyOf(o), void: void.Has(o.Index), time: times.Of(o)})
@@ -142,7 +145,9 @@ func (k *OpSet) FoldElements(s *ReferenceState) error {
 		return nil
 	}
 	s.Times = k.Times()
-	ops, store := k.foldedOps(s), &k.Space.elements
+	store := &k.Space.elements
+	ops := k.appendFoldedOps(store.folded[:0], s, s.Times)
+	store.folded = ops
 	schemaOf := k.Space.vocabulary.SchemaOf
 	versions, err := store.versions(ops, s.schema, func(kind string) bool { n := schemaOf(kind); return n != 0 && n <= s.schema })
 	if err != nil {
@@ -150,7 +155,7 @@ func (k *OpSet) FoldElements(s *ReferenceState) error {
 	}
 	var lensed []*Operation
 	for _, o := range ops {
-		if s.takesEffect(o) && slices.ContainsFunc(o.facts.written, func(n int) bool { return store.elements[n].lensed }) {
+		if s.takesEffect(o) && slices.ContainsFunc(o.facts.written, store.lensed.Has) {
 			lensed = append(lensed, o.Operation)
 		}
 	}

@@ -286,7 +286,7 @@ func (b *History) admit(o *Operation) (reason, detail string) {
 		return reason, detail
 	}
 	// What v0.4 has admitted stays admitted. For it, every forced checkpoint is eligible.
-	reason, detail = s.admitUnder(s.AdmissionUnder(s.chainByTerm(o.CheckpointsPast), o.RightsPast), o)
+	reason, detail = s.admitUnder(s.admissionAfter(s.lastByTerm(o.CheckpointsPast), o.RightsPast), o)
 	o.Principal = decode.Key{}
 	then.attribute(o)
 	return reason, detail

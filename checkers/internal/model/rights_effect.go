@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"sort"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
@@ -112,13 +113,15 @@ func (v *AuthzResult) solve() {
 // assuming returns the result that would follow if the revocations among some rights operations were binding.
 func (v *AuthzResult) assuming(binding container.Bitset) *AuthzResult {
 	w := &AuthzResult{space: v.space, RightsOps: v.RightsOps, forks: v.forks, resolutions: v.resolutions, binding: binding}
+	var fixedOps container.Bitset
 	if v.fixed != nil {
+		fixedOps = v.fixed.RightsOps
 		w.fixed = v.fixed
 		w.standing = slices.Clone(v.fixed.standing)
 	}
-	for _, n := range v.RightsOps.Members() { // parents first
+	for _, n := range v.RightsOps.MembersNotIn(fixedOps) { // parents first
 		r := v.space.RightsOps[n]
-		if v.isFixed(r) || v.lapsed.Has(n) {
+		if v.lapsed.Has(n) {
 			continue
 		}
 		stands, replayed := v.replayed[r]
@@ -161,11 +164,11 @@ func (v *AuthzResult) IsVoid(o *Operation) bool {
 }
 
 func (v *AuthzResult) computeVoid(o *Operation) bool {
-	switch r := o.Rights; {
+	switch r, deciding := o.Rights, v.deciding(o); {
 	case o.Certificate != nil:
 		return false
-	case v.deciding(o) != v:
-		return v.deciding(o).IsVoid(o) || v.OverQuota.Has(o.Index)
+	case deciding != v:
+		return deciding.IsVoid(o) || v.OverQuota.Has(o.Index)
 	case r == nil:
 		return v.Forked(o) || v.concurrentlyRevoked(o) || !v.roleSuffices(o) || v.OverQuota.Has(o.Index)
 	case r.Revoke:
@@ -193,7 +196,7 @@ func (v *AuthzResult) Forked(o *Operation) bool {
 
 // concurrentlyRevoked reports whether a revocation that opposes an operation binds its author.
 func (v *AuthzResult) concurrentlyRevoked(o *Operation) bool {
-	return slices.ContainsFunc(v.space.revokes[o.Author], func(r *RightsOp) bool {
+	return slices.ContainsFunc(v.space.revokesSince(o, o.Author), func(r *RightsOp) bool {
 		return r.opposes(o) && v.binds(r, o.Author)
 	})
 }
@@ -254,13 +257,38 @@ func (v *AuthzResult) RoleFor(past container.Bitset, u GrantUse) func(decode.Key
 func (v *AuthzResult) Granted(past container.Bitset) func(decode.Key) int {
 	return func(who decode.Key) int {
 		best := 0
-		for _, g := range v.space.grants[who] {
+		for _, g := range v.unrevokedGrants(who, past) {
 			if g.Roles[who] > best {
 				best = max(best, v.plainRole(g, who, past))
 			}
 		}
 		return best
 	}
+}
+
+// unrevokedGrants returns those of an identity's grants that may give it a role in a causal past. Numbers go parents first, so a
+// revocation that leaves no role ends all grants with lower ones.
+func (v *AuthzResult) unrevokedGrants(who decode.Key, past container.Bitset) []*RightsOp {
+	grants := numberedBelow(v.space.grants[who], 64*len(past))
+	for _, r := range slices.Backward(numberedBelow(v.space.revokes[who], 64*len(past))) {
+		if past.Has(r.Number) && r.Remainder.Role == 0 && v.binds(r, who) {
+			return numberedFrom(grants, r.Number)
+		}
+	}
+	return grants
+}
+
+// revokesSince returns an identity's revocations from the first rights operation on that an operation does not follow.
+func (s *Space) revokesSince(o *Operation, who decode.Key) []*RightsOp {
+	return numberedFrom(s.revokes[who], o.RightsPast.NextMissing(0))
+}
+
+func numberedBelow(ascending []*RightsOp, number int) []*RightsOp {
+	return ascending[:sort.Search(len(ascending), func(i int) bool { return ascending[i].Number >= number })]
+}
+
+func numberedFrom(ascending []*RightsOp, number int) []*RightsOp {
+	return ascending[len(numberedBelow(ascending, number)):]
 }
 
 // plainRole returns the role without terms that a grant of a causal past gives an identity, after the binding
@@ -270,7 +298,7 @@ func (v *AuthzResult) plainRole(g *RightsOp, who decode.Key, past container.Bits
 		return 0
 	}
 	role := g.Roles[who]
-	for _, r := range v.space.revokes[who] {
+	for _, r := range numberedBelow(v.space.revokesSince(g.Op, who), 64*len(past)) {
 		switch {
 		case !past.Has(r.Number) || g.Op.RightsPast.Has(r.Number) || !v.binds(r, who):
 		case r.Remainder.Terms.Narrow():

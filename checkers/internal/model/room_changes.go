@@ -48,6 +48,40 @@ type roomIndex struct {
 	find      func(decode.Key) *Operation // nil for an operation that is not there to be read
 }
 
+// roomFacts is what an operation says about rooms, in any set.
+type roomFacts struct {
+	vertex    *roomVertex // that its first mutation creates, or nil
+	mutations []int       // the indexes of those that may need something of a room
+}
+
+// roomVertex is a decoded Room or RoomMembership.
+type roomVertex struct {
+	kind   string           // of a room; "" for a change of members
+	target decode.ElementID // the channel of a room, or the room of a change
+	user   []byte
+	adds   bool
+}
+
+func (s *Space) roomFactsOf(o *Operation) (f roomFacts) {
+	switch own := ElementOf(o, 0); s.roomVertexAt(o, 0) {
+	case "Room":
+		f.vertex = &roomVertex{kind: PrivateRoom, target: o.targetOf(own, "talks_in")}
+		if kind := valueOf[string](o, own, "kind"); kind == TeamRoom || kind == GuildRoom {
+			f.vertex.kind = kind
+		}
+	case "RoomMembership":
+		f.vertex = &roomVertex{target: o.targetOf(own, "in_room"), user: valueOf[[]byte](o, own, "user"), adds: valueOf[bool](o, own, "member")}
+	}
+	for i, c := range o.Changes() {
+		changesOlder := decode.Key(c.Element[:32]) != o.ID
+		places := c.Code == CreateRelation && (c.Name == "in_room" || c.Name == "in_channel" || c.Name == "attached_to")
+		if changesOlder || places || c.Code == MoveRelation || s.roomVertexAt(o, i) != "" {
+			f.mutations = append(f.mutations, i)
+		}
+	}
+	return f
+}
+
 // indexRooms indexes the operations among some that find returns.
 func (s *Space) indexRooms(ops []*Operation, find func(decode.Key) *Operation) *roomIndex {
 	x := &roomIndex{
@@ -56,26 +90,23 @@ func (s *Space) indexRooms(ops []*Operation, find func(decode.Key) *Operation) *
 	}
 	var relevant []*Operation
 	for _, o := range ops {
-		if s.roomVertexAt(o, 0) != "" && find(o.ID) != nil {
+		if s.factsOf(o).rooms.vertex != nil && find(o.ID) != nil {
 			relevant = append(relevant, o)
 		}
 	}
 	slices.SortFunc(relevant, func(a, b *Operation) int { return a.Index - b.Index })
 	for _, o := range relevant {
-		own := ElementOf(o, 0)
-		if s.roomVertexAt(o, 0) == "Room" {
-			room := &roomHistory{ID: own, Channel: o.targetOf(own, "talks_in"), Kind: PrivateRoom, naming: map[decode.Key][]*roomChange{}}
-			if kind := valueOf[string](o, own, "kind"); kind == TeamRoom || kind == GuildRoom {
-				room.Kind = kind
-			}
+		own, v := ElementOf(o, 0), o.facts.rooms.vertex
+		if v.kind != "" {
+			room := &roomHistory{ID: own, Channel: v.target, Kind: v.kind, naming: map[decode.Key][]*roomChange{}}
 			room.creation = x.add(room, &roomChange{o, o.User, true})
 			x.byID[own] = room
 			x.ofChannel[room.Channel] = append(x.ofChannel[room.Channel], room)
 			continue
 		}
-		room, user := x.byID[o.targetOf(own, "in_room")], valueOf[[]byte](o, own, "user")
-		if room != nil && len(user) == len(decode.Key{}) && s.follows(o, room.creation.Operation) {
-			x.add(room, &roomChange{o, decode.Key(user), valueOf[bool](o, own, "member")})
+		room := x.byID[v.target]
+		if room != nil && len(v.user) == len(decode.Key{}) && s.follows(o, room.creation.Operation) {
+			x.add(room, &roomChange{o, decode.Key(v.user), v.adds})
 		}
 	}
 	return x
@@ -123,8 +154,9 @@ func (s *Space) areConcurrent(a, b *Operation) bool {
 
 // targetOf returns the target of the last relation of a type that an operation creates from an element, or zero.
 func (o *Operation) targetOf(from decode.ElementID, relation string) (target decode.ElementID) {
-	for _, c := range o.Changes() {
-		if c.Code == CreateRelation && c.From == from && c.Name == relation {
+	changes := o.Changes()
+	for i := range changes {
+		if c := &changes[i]; c.Code == CreateRelation && c.Name == relation && c.From == from {
 			target = c.To
 		}
 	}
@@ -171,11 +203,12 @@ func (x *roomIndex) needsOf(o *Operation, isOld bool) (n roomNeeds) {
 	var scope decode.ElementID
 	if o.Private() {
 		scope = o.Sealed.Epoch.Scope
+		if room := x.byID[scope]; room != nil && !isOld && x.space.follows(o, room.creation.Operation) {
+			n.scope = room
+		}
 	}
-	if room := x.byID[scope]; room != nil && !isOld && x.space.follows(o, room.creation.Operation) {
-		n.scope = room
-	}
-	for i, c := range o.Changes() {
+	for _, i := range x.space.factsOf(o).rooms.mutations {
+		c := o.Changes()[i]
 		isManaging := c.Code == DeleteElement || c.Code == SetRegister && c.Name == "title"
 		if isManaging && decode.Key(c.Element[:32]) != o.ID {
 			x.addManaging(&n, o, c, scope, isOld)

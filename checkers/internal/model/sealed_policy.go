@@ -32,11 +32,10 @@ func (t *GrantTerms) permitsPlaintext(p *plaintext) bool {
 
 // HasPolicyForReaders reports whether an operation is encrypted, and its readers may have to apply a policy to it.
 func (o *Operation) HasPolicyForReaders() bool {
-	if o.Sealed == nil || !o.Sealed.Opened || o.Index < 0 || !o.Space.HasScopedGrant(o.Author) {
+	if o.Sealed == nil || o.Index < 0 || !o.Space.hasPolicies {
 		return false
 	}
-	hasPolicy := func(r *RightsOp) bool { return len(r.Terms.Policy)+len(r.Remainder.Terms.Policy) > 0 }
-	return !o.BeforeUpgrade() && len(o.Changes()) > 0 && slices.ContainsFunc(o.Space.RightsOps, hasPolicy)
+	return o.Sealed.Opened && o.Space.HasScopedGrant(o.Author) && !o.BeforeUpgrade() && len(o.Changes()) > 0
 }
 
 // plaintextUse returns the use of a grant by an encrypted operation, for one who reads some of the others.

@@ -40,6 +40,11 @@ type Space struct {
 	invalidated  *spaceInvalidations // see invalidations
 	upgrades     upgrades
 	roomPasts    map[*Operation]container.Bitset // see follows
+
+	checkpointByID map[decode.Key]*Checkpoint
+	continuesRun   container.Bitset    // the checkpoints that do not begin a run, by number
+	onTerms        map[decode.Key]bool // see HasScopedGrant
+	hasPolicies    bool                // some rights operation states a policy
 }
 
 // ChainSeq is a position in a chain.
@@ -58,6 +63,7 @@ type forkedChain struct {
 
 func newSpace(id decode.Key, number int) *Space {
 	return &Space{
+		checkpointByID: map[decode.Key]*Checkpoint{}, onTerms: map[decode.Key]bool{},
 		ID: id, Number: number, grants: map[decode.Key][]*RightsOp{}, revokes: map[decode.Key][]*RightsOp{},
 		acceptances: map[decode.Key][]*RightsOp{},
 		authzCache:  map[authzKey]*AuthzResult{}, seqs: map[ChainSeq]*Operation{}, byID: map[decode.Key]*Operation{},
@@ -87,11 +93,19 @@ func (s *Space) add(o *Operation) {
 }
 
 func (s *Space) indexRightsOp(r *RightsOp) {
+	if len(r.Terms.Policy)+len(r.Remainder.Terms.Policy) > 0 {
+		s.hasPolicies = true
+	}
 	if r.IsSuccession() {
 		s.successions = append(s.successions, r)
 	}
 	if r.Kind == AcceptKind {
 		s.acceptances[r.Op.Author] = append(s.acceptances[r.Op.Author], r)
+	}
+	for _, who := range r.Named {
+		if r.isScoped() && r.Roles[who] > 0 || r.Revoke && r.Remainder.Terms.Narrow() {
+			s.onTerms[who] = true
+		}
 	}
 	by := s.grants
 	switch {
@@ -113,10 +127,7 @@ func (s *Space) indexRightsOp(r *RightsOp) {
 }
 
 // HasScopedGrant reports whether an identity was ever given a scoped grant, or demoted to a role on terms.
-func (s *Space) HasScopedGrant(who decode.Key) bool {
-	return slices.ContainsFunc(s.ScopedGrants, func(r *RightsOp) bool { return r.Roles[who] > 0 }) ||
-		slices.ContainsFunc(s.revokes[who], func(r *RightsOp) bool { return r.Remainder.Terms.Narrow() })
-}
+func (s *Space) HasScopedGrant(who decode.Key) bool { return s.onTerms[who] }
 
 // Identities returns every identity that was ever given a role, ascending.
 func (s *Space) Identities() []decode.Key {

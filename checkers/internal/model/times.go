@@ -93,8 +93,8 @@ func (s *Space) timesUnder(chain Chain) Times {
 func (s *Space) capsAny(c *Checkpoint) bool {
 	caps, known := s.elements.times.caps[c]
 	if !known && c.Parent != nil {
-		caps = slices.ContainsFunc(s.Ops, func(o *Operation) bool {
-			return statedTime(o) > c.timeLimit() && c.Cut.Has(o.Index) && !c.Parent.Cut.Has(o.Index)
+		caps = slices.ContainsFunc(c.Cut.MembersNotIn(c.Parent.Cut), func(index int) bool {
+			return statedTime(s.Ops[index]) > c.timeLimit()
 		})
 		s.elements.times.caps[c] = caps
 	}

@@ -91,7 +91,7 @@ func (s *Space) addUpgrade(o *Operation) {
 	genesis := s.RightsOps[0]
 	if len(s.upgrades.all) == 0 {
 		s.upgrades.founded = s.CharterVersion()
-		s.Checkpoints = append(s.Checkpoints, &Checkpoint{Cut: s.Closure(nil, []*Operation{genesis.Op})})
+		s.appendCheckpoint(&Checkpoint{Cut: s.Closure(nil, []*Operation{genesis.Op})})
 	}
 	s.upgrades.all = append(s.upgrades.all, o)
 	genesis.Charter.Second, genesis.Charter.Third = true, true

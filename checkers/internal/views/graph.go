@@ -45,7 +45,8 @@ type Graph struct {
 	catalog  *catalog
 	elements []*Element // nil until Elements
 	byType   map[string][]decode.ElementID
-	index    []byte // nil until Index
+	index    []byte        // nil until Index
+	recent   [256]*Element // see find
 }
 
 // Adjacency names the relations of one type that lead from an element, or to it.
@@ -96,13 +97,21 @@ func (g *Graph) at(number int) *Element {
 	return g.State.Elements[number].Decoded.(*Element)
 }
 
+// find returns an element, or nil if it is not visible. Views ask about the same few many times.
 func (g *Graph) find(id decode.ElementID) *Element {
+	slot := g.slotOf(&id)
+	if el := *slot; el != nil && el.id == id {
+		return el
+	}
 	number, known := g.Set.Space.ElementNumber(id)
 	if !known {
 		return nil
 	}
-	return g.at(number)
+	*slot = g.at(number)
+	return *slot
 }
+
+func (g *Graph) slotOf(id *decode.ElementID) **Element { return &g.recent[id[0]+id[32]] }
 
 // live returns a live element, or nil.
 func (g *Graph) live(id decode.ElementID) *Element {
@@ -155,6 +164,7 @@ func (g *Graph) ByType(kind string) []decode.ElementID {
 func (g *Graph) Outgoing(from decode.ElementID, kind string) (ids []decode.ElementID) {
 	for el := range g.liveAmong(g.catalog.out[Adjacency{from, kind}]) {
 		if el.from == from {
+			*g.slotOf(&el.id) = el
 			ids = append(ids, el.id)
 		}
 	}
@@ -165,6 +175,7 @@ func (g *Graph) Outgoing(from decode.ElementID, kind string) (ids []decode.Eleme
 func (g *Graph) Incoming(to decode.ElementID, kind string) (ids []decode.ElementID) {
 	for el := range g.liveAmong(g.catalog.in[Adjacency{to, kind}]) {
 		if el.to == to {
+			*g.slotOf(&el.id) = el
 			ids = append(ids, el.id)
 		}
 	}

@@ -13,6 +13,11 @@ import (
 // school answers questions about the courses of a scene from their definitions.
 type school struct {
 	*apps.Scene
+	*curriculum
+}
+
+// curriculum is the part of a school that is the same for all users of a graph.
+type curriculum struct {
 	lessons []apps.ID // of all courses, in order
 	arcs    []apps.Arc
 	inside  map[part][]apps.ID
@@ -25,8 +30,14 @@ type part struct {
 	kind  string
 }
 
+type curriculumKey struct{}
+
 func newSchool(s *apps.Scene) *school {
-	c := &school{Scene: s, inside: map[part][]apps.ID{}, pasts: map[apps.ID]container.Bitset{}}
+	if known, cached := s.Graph.Rendered[curriculumKey{}].(*curriculum); cached {
+		return &school{s, known}
+	}
+	c := &school{s, &curriculum{inside: map[part][]apps.ID{}, pasts: map[apps.ID]container.Bitset{}}}
+	s.Graph.Rendered[curriculumKey{}] = c.curriculum
 	for _, kind := range []string{"Module", "Lesson", "Assignment"} {
 		all := s.All(kind)
 		position := func(e apps.ID) int64 { return s.Int(e, "position", -farthest, farthest) }

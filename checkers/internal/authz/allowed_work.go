@@ -120,8 +120,9 @@ func (a *accessLog) links(write *model.Operation) (all []link) {
 		if a.attacked[who] {
 			continue
 		}
+		ofGrants := a.limit(who, nil, write)
 		if a.space.RightsOps[0].Roles[who] >= model.RoleMember {
-			all = append(all, link{who, nil, a.limit(who, nil, write)})
+			all = append(all, link{who, nil, ofGrants})
 		}
 		for _, g := range a.grants[who] {
 			delegated := g.Kind == "delegate"
@@ -132,7 +133,11 @@ func (a *accessLog) links(write *model.Operation) (all []link) {
 			if needsAdmin && !a.undisputed(g.Identity, model.RoleAdmin) || delegated && write.Computes() {
 				continue
 			}
-			all = append(all, link{who, g, min(a.endOf(g, write), a.limit(who, g, write))})
+			limit := ofGrants
+			if delegated {
+				limit = a.limit(who, g, write)
+			}
+			all = append(all, link{who, g, min(a.endOf(g, write), limit)})
 			if delegated && !slices.Contains(holders, g.Identity) {
 				holders = append(holders, g.Identity)
 			}

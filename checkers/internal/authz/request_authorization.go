@@ -57,6 +57,7 @@ type requestChecker struct {
 	received map[replicaKey][]*pendingRequest  // all requests since the last sample, of which some get accepted
 	signed   map[replicaKey][]*model.Operation // under a quota: the host's writes that no sample has shown yet
 	epochs   map[replicaKey][]ownChange        // the host's beginnings of epochs, revocations and appointments, since its boot
+	searches map[searchKey]searchResult        // of the sample that is being checked
 
 	denialsChecked, denialsSkipped, acceptancesChecked int
 }
@@ -65,7 +66,7 @@ func newRequestChecker(h *model.History, props *policyProperties) requestChecker
 	return requestChecker{
 		history: h, justifiedDenial: props.justifiedDenial, authorizedAcceptance: props.authorizedAcceptance,
 		last: map[replicaKey]rightsState{}, signed: map[replicaKey][]*model.Operation{}, epochs: map[replicaKey][]ownChange{},
-		denied: map[replicaKey][]*pendingRequest{}, received: map[replicaKey][]*pendingRequest{},
+		denied: map[replicaKey][]*pendingRequest{}, received: map[replicaKey][]*pendingRequest{}, searches: map[searchKey]searchResult{},
 	}
 }
 
@@ -168,6 +169,7 @@ func (c *requestChecker) onSample(k model.Replica, identity decode.Key) {
 		rightsOps: k.Set.Authz.RightsOps, forks: k.Space.Forks(k.Set.Members), chain: k.Set.Authz.Chain,
 		heads: len(k.Set.Frontier()) / 32, spent: k.Set.Authz.QuotaSpent,
 	}
+	clear(c.searches)
 	unseen := c.unseenBytes(key, k.Set)
 	var postponed []*pendingRequest
 	for _, x := range c.denied[key] {
@@ -236,7 +238,7 @@ func (o ownChange) mayForbid(r *model.Request) bool {
 
 // checkDenial checks that some set of rights operations between two samples forbids a denied request.
 func (c *requestChecker) checkDenial(s *model.Space, x *pendingRequest, identity decode.Key, now rightsState, spent uint64) {
-	sets, forbidden := searchRightsSets(s, x, identity, now, spent, false)
+	sets, forbidden := c.search(s, x, identity, now, spent, false)
 	excuse := ""
 	switch {
 	case sets > maxSets:
@@ -268,7 +270,7 @@ func (c *requestChecker) checkAcceptance(s *model.Space, x *pendingRequest, iden
 		return
 	}
 	c.acceptancesChecked++
-	sets, allowed := searchRightsSets(s, x, identity, now, x.before.spent[identity], true)
+	sets, allowed := c.search(s, x, identity, now, x.before.spent[identity], true)
 	if sets > maxSets {
 		c.authorizedAcceptance.Skip(skipTooManySets)
 		return
@@ -284,79 +286,4 @@ func (c *requestChecker) checkAcceptance(s *model.Space, x *pendingRequest, iden
 // atReply starts a violation at the first reply to a request.
 func atReply(r *model.Request) report.Violation {
 	return report.At(r.RepliedAt, r.Host).Event(r.Event).Request(r.ID)
-}
-
-// searchRightsSets searches the causally closed sets between two samples for one that allows the request (wantAllowed)
-// or forbids it, and returns how many it tried. Rights operations are numbered parents first, so each set is visited
-// once. After maxSets it gives up and reports success. Spent is the quota usage that best fits the wanted outcome.
-func searchRightsSets(
-	s *model.Space, x *pendingRequest, identity decode.Key, now rightsState, spent uint64, wantAllowed bool,
-) (sets int, found bool) {
-	var added []*model.RightsOp
-	for _, n := range now.rightsOps.Members() {
-		if !x.before.rightsOps.Has(n) {
-			added = append(added, s.RightsOps[n])
-		}
-	}
-	// The host had one of the checkpoints from the earlier sample's last on, and all rights operations that it covers.
-	chains := s.ChainsBetween(x.before.chain, now.chain)
-	fits := func(set container.Bitset) bool {
-		return slices.ContainsFunc(chains, func(chain model.Chain) bool {
-			state := rightsState{rightsOps: set, forks: now.forks, chain: chain, spent: map[decode.Key]uint64{identity: spent}}
-			return set.Covers(s.RightsOpsUnder(chain)) && allowsRequest(s, x.Request, identity, state, !wantAllowed) == wantAllowed
-		})
-	}
-	var try func(set container.Bitset, rest []*model.RightsOp) bool
-	try = func(set container.Bitset, rest []*model.RightsOp) bool {
-		sets++
-		if sets > maxSets || fits(set) {
-			return true
-		}
-		for i, r := range rest {
-			if set.Covers(r.Op.RightsPast) && try(set.With(r.Number), rest[i+1:]) {
-				return true
-			}
-		}
-		return false
-	}
-	found = try(x.before.rightsOps, added)
-	return sets, found
-}
-
-// allowsRequest reports whether a set of rights operations lets an identity do what a request asks: the operation would
-// be admitted and, given the known forks, take effect. A grant's policy decides on an operation, and a denied request
-// has none, so policies are assumed to forbid the request if policiesForbid is set and to permit it otherwise.
-func allowsRequest(s *model.Space, r *model.Request, identity decode.Key, state rightsState, policiesForbid bool) bool {
-	rightsOps := state.rightsOps
-	o, change := &model.Operation{Author: identity}, r.ChangeIn(s)
-	if change != nil && s.AwaitsUpgrade(state.chain) {
-		if change.Appoints() {
-			return false
-		}
-		change.Departs = false
-	}
-	admission := s.AdmissionUnder(state.chain, rightsOps)
-	needsOwner := r.Kind == "force_checkpoint" || r.Kind == "upgrade_space"
-	if needsOwner && !slices.Contains(admission.Owners(), identity) {
-		return false
-	}
-	costsQuota := change == nil && r.Kind != "erase_text"
-	if costsQuota && s.HasQuota(identity) && state.spent[identity] >= s.Allowance(rightsOps) && !slices.Contains(admission.Owners(), identity) {
-		return false
-	}
-	computes := r.Traits.RunsTask || slices.Contains([]string{"consent", "submit_task", "set_terms"}, r.Kind)
-	use := model.GrantUse{Wary: policiesForbid && change == nil, Computes: computes}
-	if admission.Moot(change) || admission.RightsDenial(o, change, use) != "" {
-		return false
-	}
-	if change != nil && (change.EndsGrants() || change.Kind == model.DelegateKind || change.Departs) {
-		return true
-	}
-	ownRole := s.AuthorizeUnder(state.chain, rightsOps, state.forks).RoleFor(rightsOps, use)(identity)
-	return s.DenialReason(o, change, func(id decode.Key) int {
-		if id == identity {
-			return ownRole
-		}
-		return 0
-	}) == ""
 }

@@ -42,6 +42,14 @@ type stragglerTracker struct {
 	known    map[hostSpace][]knownPeer // the latest change first
 	up       container.Bitset
 	lastScan time.Duration
+	progress scanProgress // since the last boot of any host
+}
+
+// scanProgress lets a scan leave out the operations that all running replicas had at an earlier one.
+type scanProgress struct {
+	seen   int              // how many of Checker.order
+	open   []*trackedOp     // those of them that are young, or that a running replica lacks
+	hasOld container.Bitset // the spaces in which some operation has had time to spread
 }
 
 // knownPeer is a current or former neighbour of a host in one space.
@@ -113,6 +121,7 @@ func (d *Checker) trackLifecycle(e *sim.Event) {
 	diskLost := false
 	if e.Kind == sim.OnBoot {
 		d.stragglers.up.Add(int(h))
+		d.stragglers.progress = scanProgress{}
 		harmed := d.Truth.DiskDamaged(h, d.bootedAt[h], at) || d.Truth.RestoreUndid(h, d.bootedAt[h], at, at)
 		wiped := len(e.Input.(*step.Boot).Disk) == 0
 		diskLost = wiped || harmed || d.inheritsNoPeers(h, e.Life)
@@ -138,16 +147,38 @@ func (d *Checker) trackLifecycle(e *sim.Event) {
 	}
 }
 
-// scanStragglers checks every honest replica that is up. It runs once per scanInterval, whatever the plan's samples.
-func (d *Checker) scanStragglers(at time.Duration) {
-	old := make([][]*trackedOp, len(d.Spaces)) // by space: the operations that have had time to spread
-	for _, t := range d.order {
-		if s := d.SpaceByID[decode.ToKey(t.op.Header.Space)]; s != nil && d.isOld(t, at) {
-			old[s.Number] = append(old[s.Number], t)
+// oldOpsLacked returns, by space, the operations that have had time to spread and that some running replica lacks.
+func (d *Checker) oldOpsLacked(at time.Duration) [][]*trackedOp {
+	p := &d.stragglers.progress
+	p.open = append(p.open, d.order[p.seen:]...)
+	p.seen = len(d.order)
+	running := make([]container.Bitset, len(d.Spaces))
+	for i := range running {
+		running[i] = slices.Clone(d.replicas[i])
+		for _, h := range d.replicas[i].MembersNotIn(d.stragglers.up) {
+			running[i].Remove(h)
 		}
 	}
+	old, open := make([][]*trackedOp, len(d.Spaces)), p.open[:0]
+	for _, t := range p.open {
+		if s := d.SpaceByID[decode.ToKey(t.op.Header.Space)]; s != nil && d.isOld(t, at) {
+			p.hasOld.Add(s.Number)
+			if t.holders.Covers(running[s.Number]) {
+				continue
+			}
+			old[s.Number] = append(old[s.Number], t)
+		}
+		open = append(open, t)
+	}
+	p.open = open
+	return old
+}
+
+// scanStragglers checks every honest replica that is up. It runs once per scanInterval, whatever the plan's samples.
+func (d *Checker) scanStragglers(at time.Duration) {
+	old := d.oldOpsLacked(at)
 	for i, s := range d.Spaces {
-		if len(old[i]) == 0 {
+		if !d.stragglers.progress.hasOld.Has(i) {
 			continue
 		}
 		current := slices.Clone(d.replicas[i]) // the hosts that have them all

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/signal"
 	"regexp"
+	"runtime"
 	"runtime/debug"
 	"strings"
 	"syscall"
@@ -43,6 +44,7 @@ func main() {
 		<-ctx.Done()
 		stop()
 	}()
+	runtime.MemProfileRate = 0
 	useHugePages()
 	respectMemoryLimit()
 	wasmnode.Notice = func(line string) { fmt.Fprintln(os.Stderr, "lgos-sim:", line) }

@@ -10,9 +10,13 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
+// heapSampleBytes is Go's default for runtime.MemProfileRate. Without --profile, main turns that sampling off.
+const heapSampleBytes = 512 << 10
+
 // profiled is scenarios.Run with two more output files for go tool pprof: a CPU profile, and the heap at the end of the
 // run.
 func profiled(s scenarios.Scenario, set scenarios.Settings) (*scenarios.Outcome, error) {
+	runtime.MemProfileRate = heapSampleBytes
 	var cpu, heap bytes.Buffer
 	if err := pprof.StartCPUProfile(&cpu); err != nil {
 		return nil, fmt.Errorf("--profile: %w", err)

@@ -150,14 +150,14 @@ func (s *Scene) All(vertexType string) []ID {
 
 // Out returns the live relations of a type from an element to live vertices of some types, or of any.
 func (s *Scene) Out(from ID, relation string, types ...string) []ID {
-	return slices.DeleteFunc(slices.Clone(s.Graph.Outgoing(from, relation)), func(r ID) bool {
+	return slices.DeleteFunc(s.Graph.Outgoing(from, relation), func(r ID) bool {
 		return !s.ofApp(r) || !s.Is(s.Graph.Target(r), types...)
 	})
 }
 
 // In is like Out for the relations that lead to an element.
 func (s *Scene) In(to ID, relation string, types ...string) []ID {
-	return slices.DeleteFunc(slices.Clone(s.Graph.Incoming(to, relation)), func(r ID) bool {
+	return slices.DeleteFunc(s.Graph.Incoming(to, relation), func(r ID) bool {
 		return !s.ofApp(r) || !s.Is(s.Graph.Source(r), types...)
 	})
 }

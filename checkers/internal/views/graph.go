@@ -160,7 +160,7 @@ func (g *Graph) ByType(kind string) []decode.ElementID {
 	return ids
 }
 
-// Outgoing returns the live relations of a type that lead from an element.
+// Outgoing returns a new list of the live relations of a type that lead from an element.
 func (g *Graph) Outgoing(from decode.ElementID, kind string) (ids []decode.ElementID) {
 	for el := range g.liveAmong(g.catalog.out[Adjacency{from, kind}]) {
 		if el.from == from {
@@ -171,7 +171,7 @@ func (g *Graph) Outgoing(from decode.ElementID, kind string) (ids []decode.Eleme
 	return ids
 }
 
-// Incoming returns the live relations of a type that lead to an element.
+// Incoming returns a new list of the live relations of a type that lead to an element.
 func (g *Graph) Incoming(to decode.ElementID, kind string) (ids []decode.ElementID) {
 	for el := range g.liveAmong(g.catalog.in[Adjacency{to, kind}]) {
 		if el.to == to {

@@ -186,16 +186,24 @@ func (a *activity) page(events []*event, limit int) apps.Object {
 	one := func(*event) int { return 1 }
 	score := a.scorer(recent)
 	live := slices.DeleteFunc(slices.Clone(recent), func(e *event) bool { return a.ShownState(e.subject.Element) != "live" })
+	type agent struct {
+		author decode.Key
+		name   string
+	}
+	agentOf := func(e *event) agent {
+		if e.name != "agent_event" {
+			return agent{author: e.op.User}
+		}
+		return agent{e.op.User, e.detail}
+	}
+	typeOf := func(e *event) string { return e.subject.Name }
+	subjectOf := func(e *event) apps.ID { return e.subject.Element }
 	return apps.Object{
 		"items": items, "more": len(events) > limit, "digests": digests, "pending": inPeriod(-1),
-		"by_project": a.groups(recent, "count", one, func(e *event) apps.Object { return apps.Object{"project": a.Summary(a.project(e))} }),
-		"by_type": a.groups(recent, "count", one, func(e *event) apps.Object {
-			return apps.Object{"app": apps.AppOf(e.subject.Name), "type": e.subject.Name}
-		}),
-		"by_agent": a.groups(recent, "count", one, func(e *event) apps.Object {
-			return apps.Object{"author": e.op.User, "agent": map[string]string{"agent_event": e.detail}[e.name]}
-		}),
-		"priorities": a.groups(live, "score", score, func(e *event) apps.Object { return apps.Object{"subject": a.Summary(e.subject.Element)} }),
+		"by_project": groups(a, recent, "count", one, a.project, func(e apps.ID) apps.Object { return apps.Object{"project": a.Summary(e)} }),
+		"by_type":    groups(a, recent, "count", one, typeOf, func(t string) apps.Object { return apps.Object{"app": apps.AppOf(t), "type": t} }),
+		"by_agent":   groups(a, recent, "count", one, agentOf, func(x agent) apps.Object { return apps.Object{"author": x.author, "agent": x.name} }),
+		"priorities": groups(a, live, "score", score, subjectOf, func(e apps.ID) apps.Object { return apps.Object{"subject": a.Summary(e)} }),
 	}
 }
 
@@ -219,19 +227,24 @@ func (a *activity) scorer(recent []*event) func(*event) int {
 	}
 }
 
-// groups merges the equal rows of some events, sums their weights in a field, and expects the heaviest.
-func (a *activity) groups(events []*event, field string, weight func(*event) int, rowOf func(*event) apps.Object) apps.Choice {
-	var rows []apps.Object
-	var keys []string
+// groups makes a row for each key of some events, sums their weights in a field, and expects the heaviest.
+func groups[K comparable](
+	a *activity, events []*event, field string, weight func(*event) int, keyOf func(*event) K, rowOf func(K) apps.Object,
+) apps.Choice {
+	var keys []K
+	sums := map[K]int{}
 	for _, e := range events {
-		row := rowOf(e)
-		key := string(apps.EncodeView(row))
-		if !slices.Contains(keys, key) {
-			row[field] = 0
-			keys, rows = append(keys, key), append(rows, row)
+		key := keyOf(e)
+		if _, seen := sums[key]; !seen {
+			keys = append(keys, key)
 		}
-		row = rows[slices.Index(keys, key)]
-		row[field] = row[field].(int) + weight(e)
+		sums[key] += weight(e)
+	}
+	var rows []apps.Object
+	for _, key := range keys {
+		row := rowOf(key)
+		row[field] = sums[key]
+		rows = append(rows, row)
 	}
 	heavierFirst := func(x, y apps.Object) int { return y[field].(int) - x[field].(int) }
 	return apps.Ranked(rows, a.Limit(truth.HubGroups), heavierFirst, func(row apps.Object) apps.Object { return row })

@@ -18,10 +18,11 @@ type school struct {
 
 // curriculum is the part of a school that is the same for all users of a graph.
 type curriculum struct {
-	lessons []apps.ID // of all courses, in order
-	arcs    []apps.Arc
-	inside  map[part][]apps.ID
-	pasts   map[apps.ID]container.Bitset // of records; see pastOf
+	lessons  []apps.ID // of all courses, in order
+	arcs     []apps.Arc
+	inside   map[part][]apps.ID
+	pasts    map[apps.ID]container.Bitset // of records; see pastOf
+	recorded map[apps.ID][]apps.ID        // see records
 }
 
 // part names the parts of one type that an element has.
@@ -36,7 +37,7 @@ func newSchool(s *apps.Scene) *school {
 	if known, cached := s.Graph.Rendered[curriculumKey{}].(*curriculum); cached {
 		return &school{s, known}
 	}
-	c := &school{s, &curriculum{inside: map[part][]apps.ID{}, pasts: map[apps.ID]container.Bitset{}}}
+	c := &school{s, &curriculum{inside: map[part][]apps.ID{}, pasts: map[apps.ID]container.Bitset{}, recorded: map[apps.ID][]apps.ID{}}}
 	s.Graph.Rendered[curriculumKey{}] = c.curriculum
 	for _, kind := range []string{"Module", "Lesson", "Assignment"} {
 		all := s.All(kind)
@@ -91,12 +92,16 @@ func (c *school) isOptional(lesson apps.ID) bool {
 
 // records returns the records whose own operation says that they complete a lesson or an assignment, oldest first.
 func (c *school) records(e apps.ID) []apps.ID {
+	if known, cached := c.recorded[e]; cached {
+		return known
+	}
 	all := apps.Where(c.Targets(e, "completed_by", "ProgressRecord"), func(record apps.ID) bool {
 		return slices.ContainsFunc(c.Between(e, "completed_by", record), func(r apps.ID) bool { return c.Graph.Creator(r) == c.Graph.Creator(record) })
 	})
 	all = append(all, c.Sources(e, "part_of", "ProgressRecord")...)
 	slices.SortFunc(all, c.CompareAge)
-	return slices.Compact(all)
+	c.recorded[e] = slices.Compact(all)
+	return c.recorded[e]
 }
 
 // pastOf returns the causal past of a record.

@@ -17,7 +17,8 @@ func Finality() apps.App {
 			"view_finality": {
 				About: "Shows whether the space has `checkpoints`, and the `height`, `time`, `voters` and `quorum` of the latest. " +
 					"`pending` counts the user's operations that none covers, `stalled` says that work has waited 15 s for one, " +
-					"and `conflict` that the latest has two successors.",
+					"and `conflict` that the latest has two successors. " +
+					"`removal` has the `reason` why the requester lost its role (`left`, `removed` or `unlinked`), and whether that is `final`.",
 				RequestTraits: model.RequestTraits{ReadOnly: true},
 				Schema:        apps.Schema{Strict: true},
 				MinSchema:     model.CheckpointSchema,

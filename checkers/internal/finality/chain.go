@@ -74,10 +74,8 @@ func (c *Checker) splitExcuse(x *model.Checkpoint) *report.Excuse {
 
 // newlyCovered returns the operations that a checkpoint covers and its parent does not.
 func newlyCovered(s *model.Space, x *model.Checkpoint) (ops []*model.Operation) {
-	for _, i := range x.Cut.Members() {
-		if !x.Parent.Cut.Has(i) {
-			ops = append(ops, s.Ops[i])
-		}
+	for _, i := range x.Cut.MembersNotIn(x.Parent.Cut) {
+		ops = append(ops, s.Ops[i])
 	}
 	return ops
 }

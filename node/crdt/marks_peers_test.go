@@ -138,7 +138,7 @@ func typedByRule(before string, s markStep) string {
 	return strings.Join(rows, " ")
 }
 
-// TestMarksAgainstPeers compares marks with Automerge's and Loro's. The fixed cases are those of docs/lgos/text.md. On
+// TestMarksAgainstPeers compares marks with Automerge's and Loro's. The last fixed cases show where they differ. On
 // generated sequences, a result on which both agree must be ours too, unless ours follows the rule and theirs does not.
 // A sequence ends at its first disagreement.
 func TestMarksAgainstPeers(t *testing.T) {

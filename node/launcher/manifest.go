@@ -113,7 +113,8 @@ func (m *signed) continues(earlier *signed) bool {
 		len(m.rotations) >= len(earlier.rotations) && slices.EqualFunc(m.rotations[:len(earlier.rotations)], earlier.rotations, sameKey)
 }
 
-// The prefixes of the texts that the two kinds of rotation sign.
+// The prefixes of the texts that the two kinds of rotation sign. The rotation's index (one byte), the replaced key and
+// the new key follow.
 const (
 	rotationPrefix    = "lgos-rotation-1"
 	appointmentPrefix = "lgos-appointment-1"

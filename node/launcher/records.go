@@ -12,7 +12,12 @@ import (
 
 const deviceBytes = 16
 
-// records is the launcher's part of the disk, and what it has yet to write there.
+// records is the launcher's part of the disk, and what it has yet to write there. The disk has:
+//
+//	update/manifest       the newest manifest, as it was served
+//	update/artefact/HASH  an artefact that the host may run; others are deleted
+//	update/current        the hash of the artefact that was last started
+//	update/device         the device id
 type records struct {
 	device    []byte
 	current   Hash           // the artefact that was last started

@@ -32,7 +32,7 @@ func (m *Mutation) Revises(kind string) (elements []Element) {
 	if kind == EditMessage && m.Code == Register {
 		return []Element{m.Element}
 	}
-	const removal = "\x86\x06" // begins a recorded change with the action delete; see docs/lgos/apps/document-format.md
+	const removal = "\x86\x06" // begins a recorded change with the action delete; see node/internal/apps/document
 	if m.Code != SetAdd || m.Prop != "long_marks" || !bytes.HasPrefix(m.Value, []byte(removal)) {
 		return nil
 	}

@@ -13,8 +13,26 @@ import (
 // MergedText returns the Get of a lens that makes a collaborative text of a register that holds a string. Each write
 // stores the whole text. What it changed is derived by comparing words, and concurrent changes are all kept.
 //
-// The last writer wins if a concurrent value is not a string, or if a merged text would be empty or longer than maxBytes,
-// because a client could not write such a text back.
+// This definition is part of the graph format. A head is an effective edit that no other follows.
+//
+//  1. Edits are ordered by their stamps, and only an operation's last write counts. The sent text precedes all edits. An
+//     edit that loses to it is ignored.
+//  2. Heads are merged in pairs, from the last writer down. The base of a merge is the text that results, by the same
+//     definition, from the edits that both sides follow.
+//  3. Words end after a space, tab, carriage return or line feed, and after each character from U+2E80 to U+9FFF (Chinese
+//     and Japanese). A space is appended before the merge, and one white-space character is removed from the end after it.
+//  4. Each side is compared with the base. It keeps the common prefix and a longest common subsequence of the rest. That is
+//     chosen from the end: equal words are kept, and where both are as good a deletion is preferred to an insertion.
+//  5. The result has the words of the base that both sides kept, and the insertions of both. An insertion that replaces
+//     words stands at the first of them. Of two at one place the earlier writer's comes first, and words with which both
+//     begin or end appear once. So if both sides replace one word differently, both replacements are shown.
+//
+// The last writer wins in these cases:
+//
+//   - A head is not a string. A base that is not a string counts as empty.
+//   - A merged text would be empty or longer than maxBytes, so that a client could not write it back.
+//   - The budget of merges is too small. A read has 64, which allows 65 heads. What the heads do not need is divided equally
+//     among their bases.
 func MergedText(maxBytes int) func(History) cbor.RawMessage {
 	merge := func(base, earlier, later cbor.RawMessage) (cbor.RawMessage, bool) {
 		from, _ := textOf(base)

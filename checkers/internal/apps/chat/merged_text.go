@@ -11,7 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
-// This file is the reference for a message's text in schema 4. It follows the definition in docs/lgos/lenses.md, naively.
+// This file is the reference for a message's text in schema 4. It follows the definition at lens.MergedText, naively.
 
 const (
 	mergingSchema = 4

@@ -12,7 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
 )
 
-// The actions of changes, as docs/lgos/apps/document-format.md numbers them.
+// The actions of changes, as node/internal/apps/document numbers them.
 const (
 	create = iota + 1
 	move

@@ -7,7 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
-// layout applies the changes of a line to its segments, by the rules in docs/lgos/apps/document-format.md. It only shows that
+// layout applies the changes of a line to its segments, by the rules in package document's doc comment. It only shows that
 // a node follows those rules. Whether they keep the promises to users is for the checker intent.
 type layout struct {
 	*history

@@ -15,6 +15,45 @@
 // and its text are a segment, also after the marker is deleted, and a leaf is a list of segments. Type, parent and position
 // then belong to the layout, and the vertex only has their first values. A node of schema 4 ignores the changes, and still
 // shows all text.
+//
+// # Encoding
+//
+// A marker is the character U+F0000 plus the index of its vertex in the operation that inserts both.
+//
+// In schema 5 an operation also records its changes in the document's set long_marks, which schema 4 lets any writer grow,
+// so older nodes agree on the graph. Only undo_edit, redo_edit and restore_blocks are new kinds.
+//
+// A change is the CBOR array [action, blocks, to, seen, before, data]. An element of the same operation is its index as one
+// byte, and the document's id stands for none. Lists longer than 50 are spread over several changes. [Action] lists the
+// actions. The data of a creation is a hash of the neighbours and the content, if that has no text. A neighbour that has
+// such a hash is named by it.
+//
+// An operation that deletes or merges still deletes the characters and markers, for older nodes. A marker that a change
+// names goes on beginning its segment.
+//
+// # Layout
+//
+// A reader lays out the operations before the first recorded one as schema 4 does. It applies the others by (clock, id), as
+// in Kleppmann's movable tree (2021). A change that no longer makes sense has no effect. A deletion also hides all that is
+// added to what it deletes. Of an operation's undos and redos, the last wins.
+//
+//   - Order comes before containers. Leaves and tables are in a sequence, one for the document and one for each cell.
+//     Quotes, lists and items only group neighbours, so nesting never reorders text. A container that another block
+//     interrupts is shown again as a piece, with a derived id, and a piece of a list joins a neighbouring list of its type.
+//     The next change of structure records the pieces as its user saw them.
+//   - An anchor follows splits. What goes after a block, or merges into it, goes after the parts that others split from it
+//     concurrently.
+//   - Equal changes are one. A split with the data of a concurrent one adds its segment to that leaf. If a block was put
+//     into other new containers concurrently, the later operation's like containers stand for those. Of equal insertions,
+//     and equal splits at the end of a text, those with text are shown, or else the first.
+//   - Undone operations keep their blocks in the layout, since others may have used them. Their characters, deletions, marks
+//     and other changes do not count. Their splits are merged back, and their inserted blocks are shown only with text.
+//   - Unrecorded operations of older nodes are placed by the body. A marker that they delete joins its text to the segment
+//     before it. So does text that they type into a deleted segment after they have seen the deletion. Their cells take the
+//     next column that their author knew.
+//
+// A derived id is the SHA-256 of two ids and the byte 255: a container and its piece's first leaf, a row and a column for a
+// placeholder, and that placeholder and the column for its paragraph.
 package document
 
 import (

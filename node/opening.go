@@ -19,6 +19,13 @@ import (
 // background tab, and it keeps the driver holding back other inputs.
 //
 // Until the last step, the node emits only reads and notes. A crash before that leaves the disk as it was.
+//
+// Pages do not limit these costs:
+//   - A larger record, such as a model or a state cache, is one input.
+//   - One step sorts all operations and another scans all keys, at no virtual cost. The last verifies all private tasks and
+//     priority subgraphs.
+//   - The compaction is one commit of all that was written since the previous boot.
+//   - A sealed space is decrypted in one step, at sign-in.
 const (
 	defaultPage    = limits.BootPage // records
 	bytesPerRecord = 256             // of a page's limit on bytes

@@ -38,6 +38,10 @@ const notDue = math.MaxInt64
 // missing, and the receiver takes no part. The acknowledgements of a burst are all handled when the first is due. That
 // changes little, since the uplink spaces out what they release just as they would have. So a transfer takes one event
 // for each round trip and each loss, and a message that fits the window, and a tab's burst, takes none.
+//
+// Acknowledgements follow every second segment, or after ackDelay. Below the threshold, each grows a tab's window by one
+// segment, and a server's by what it acknowledges. Above it, the window grows by one segment per round trip. A server's
+// timeout doubles from 1 to 4 s.
 type window struct {
 	size      int  // cwnd, in bytes of data; mtu <= size <= receiveWindow
 	threshold int  // ssthresh

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// FrameKind is the second byte of a frame between launchers. The first is 0.
+// FrameKind is the second byte of a frame between launchers, from 2 to 15. The first is 0.
 type FrameKind uint8
 
 // The kinds of frames. Integers are big-endian.

@@ -109,7 +109,7 @@ func must[T any](v T, err error) T {
 }
 
 // vault returns the cipher for what the signed-in user's tasks in a sealed space leave on the disk and in notes. It
-// returns nil in a plain space.
+// returns nil in a plain space. Its key derives from the user's identity key.
 func (ts *Tasks) vault(s *space) cipher.AEAD {
 	if !s.sealed {
 		return nil

@@ -8,6 +8,8 @@
 //	durable/<writer>                the durable mark of that writer's records (marks.go)
 //	format/…                        the disk's format, and how much of the rollback window has passed (stamp.go)
 //
+// The space is 8 hexadecimal digits, and the number 10 decimal ones. A mark covers the records up to twice its value, plus one.
+//
 // A release of format 1 ignores all these keys. While the rollback window is open, every record and the mark are also
 // kept under their format 1 keys, so that such a release finds the whole journal. A boot reads both formats, and the
 // migration (migration.go) then adds the copies that are missing or, once the window has closed, removes format 1.

@@ -53,7 +53,7 @@ await test(async () => {
 
   await cat.go('Messenger');
   await cat.role('link', 'Search').click();
-  await cat.page.getByText('Your last search is saved, and only you can read it.').waitFor();
+  await cat.page.getByText('Your searches are saved and cannot be erased, but only you can read them.').waitFor();
 
   // Cat takes over when its creator is removed from the space, and Chat follows the new title.
   await ann.go('Members');

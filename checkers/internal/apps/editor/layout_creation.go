@@ -130,7 +130,7 @@ func (l *layout) rejoinSplits(c change) {
 				continue
 			}
 			var source *segment
-			for _, p := range l.segments[:i] {
+			for _, p := range slices.Backward(l.segments[:i]) {
 				if p.family == s.family && p.holder != nil && !p.gone && p.holder != s.own {
 					source = p
 					break

@@ -23,7 +23,7 @@ steps:
   - {by: ann, do: delete_room, with: {room: $room}}
   - {by: ann, do: send_message, with: {channel: $pay, text: "fourth canary:qwbdkzrvhtmcjxlgpnsaeyoufiqwbdkz"}, reply: any}
   - {by: cat, do: send_message, with: {channel: $pay, text: let me in}, reply: any}
-  - {by: ann, do: restore_element, with: {element: $room}}
+  - {by: ann, do: restore_element, with: {element: $room}, reply: any} # v0.2 lacks it; the assertions show its effect
   - {by: dan, do: view_channel, with: {channel: $pay}}
   - {by: cat, do: view_inbox}
   - {by: cat, do: view_hub}

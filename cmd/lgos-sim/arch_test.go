@@ -187,6 +187,7 @@ func exceptions() []exception {
 		{"node/op", versionsRule, "it is a codec, and below the table of features"},
 		{"sim", versionsRule, "it can import neither table of features"},
 		{"node/op/store.go", "sync", "one table serves the workers of several worlds"},
+		{"node/op/votes.go", "sync", "it is a part of that table"},
 		{"node/internal/codec/view_encoder.go", "maps", "it sorts the keys in a buffer of its own, which spares an allocation for each map"},
 	}
 }

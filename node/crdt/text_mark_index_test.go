@@ -58,7 +58,8 @@ func checkAgainstScans(t *testing.T, x *Text, in func(*op.Operation) bool, r *ra
 		for _, m := range x.AllMarks() {
 			begin, begins := x.bound(m, &m.mutation().Edits[0].Left, false)
 			end, ends := x.bound(m, &m.mutation().Edits[0].Right, true)
-			if begins && ends && begin.at < at && at < end.at && (in == nil || in(m.op)) {
+			covers := begins && ends && begin.at < at && at < end.at
+			if covers && (in == nil || in(m.op)) {
 				want[m.mutation().Key] = m
 			}
 		}

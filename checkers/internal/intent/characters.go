@@ -56,7 +56,8 @@ func (c *character) holder() id {
 // follows reports whether one token comes after another in the same block.
 func (c *character) follows(earlier *character) bool {
 	a, b := c.place, earlier.place
-	return a.block != nil && a.block == b.block && a.index > b.index && c.typist() != nil && earlier.typist() != nil
+	isLaterInBlock := a.block != nil && a.block == b.block && a.index > b.index
+	return isLaterInBlock && c.typist() != nil && earlier.typist() != nil
 }
 
 // context returns the text of the block that has a character.

@@ -152,7 +152,9 @@ func (d *document) changedOnlyWholeLines(table id) bool {
 		if d.shown[e.block] && !d.mayContain(table, func(b id) bool { return b == e.block }) {
 			continue
 		}
-		if e.seen == nil || e.seen.find(e.block) == nil || e.proposal != nil || e.acceptedAt == 0 || e.deletesSeveral() {
+		sawBlock := e.seen != nil && e.seen.find(e.block) != nil
+		isAcceptedEdit := e.proposal == nil && e.acceptedAt != 0
+		if !sawBlock || !isAcceptedEdit || e.deletesSeveral() {
 			return false
 		}
 		b, grid := e.seen.find(e.block), e.seen.grid(table)

@@ -64,7 +64,9 @@ type Room func(bytes int, move bool) bool
 // Idle reports whether Migrate has nothing to do in this boot.
 func (l *Layout) Idle() bool {
 	m := &l.migration
-	return !l.stamp.open && len(m.queue) == 0 && !m.running && !m.inFlight && !l.marks.remains1 && (l.stamp.stored || l.records.count() == 0)
+	isMigrating := len(m.queue) > 0 || m.running || m.inFlight
+	needsStamp := !l.stamp.stored && l.records.count() > 0
+	return !l.stamp.open && !isMigrating && !l.marks.remains1 && !needsStamp
 }
 
 // Migrate closes the window when it is due, and returns the next step of the migration, if there is one. now is the

@@ -103,7 +103,11 @@ func TestLossRecovery(t *testing.T) {
 			}
 			return mean
 		}
-		model, real := delay(c.model(t)), median(func() float64 { return delay(c.real(t)) })
+		calls := 3
+		if row.loss > 0.01 {
+			calls = 25 // a few timeouts decide a call's mean, and some calls have none
+		}
+		model, real := delay(c.model(t)), medianOf(calls, func() float64 { return delay(c.real(t)) })
 		c.congestion = netsim.SCTP
 		sctp := delay(c.model(t))
 		t.Logf("loss %v: mean delay in the model %.0f ms, with congestion control %.0f, with pion %.0f", row.loss, model, sctp, real)
@@ -113,8 +117,15 @@ func TestLossRecovery(t *testing.T) {
 }
 
 // median returns the median of three measurements, because pion's goroutines race even in virtual time.
-func median(measure func() float64) float64 {
-	return slices.Sorted(slices.Values([]float64{measure(), measure(), measure()}))[1]
+func median(measure func() float64) float64 { return medianOf(3, measure) }
+
+func medianOf(n int, measure func() float64) float64 {
+	values := make([]float64, n)
+	for i := range values {
+		values[i] = measure()
+	}
+	slices.Sort(values)
+	return values[n/2]
 }
 
 // within checks that the ratio of the model's value to pion's is in a range.

@@ -7,6 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/internal/voting"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/replica"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -77,7 +78,8 @@ func (n *Node) advanceInquiries() (wakeAt time.Duration) {
 			q.askAt = now + replica.Pace
 			n.ask(q)
 		}
-		if len(q.silent) == 0 || now >= q.deadline {
+		isOver := len(q.silent) == 0 || now >= q.deadline
+		if isOver && !n.savesCertificate(q.log) {
 			q.done(q.answers)
 			return true
 		}
@@ -85,4 +87,9 @@ func (n *Node) advanceInquiries() (wakeAt time.Duration) {
 		return false
 	})
 	return wakeAt
+}
+
+// savesCertificate reports whether a certificate of this node is being committed. The next one must build on it.
+func (n *Node) savesCertificate(log *journal.Log) bool {
+	return slices.ContainsFunc(n.journal.Pending(log), func(o *op.Operation) bool { return o.Certified != nil })
 }

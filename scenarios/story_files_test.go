@@ -18,6 +18,9 @@ func TestInvalidatedImportEnds(t *testing.T) {
 	checkEachFile(t, "testdata/defects/invalidated-import.yaml")
 }
 
+// TestRegressionStories runs the stories of failures that generated runs have found.
+func TestRegressionStories(t *testing.T) { checkEachFile(t, "testdata/stories/*.yaml") }
+
 func checkEachFile(t *testing.T, pattern string) {
 	files, err := filepath.Glob(pattern)
 	if err != nil || len(files) == 0 {

@@ -62,6 +62,7 @@ type disk struct {
 	failedAt     uint64          // value of commits when a write last failed; 0 after recovery
 	needStrict   bool            // the next flush must be strict, for example to retry a failed strict commit
 	durableMark  uint32          // local operations in slots up to this one are durable
+	refusedSlot  uint32          // the first slot above durableMark with a local operation that this boot refused, or 0
 	writtenMark  uint32          // the last durableMark written to disk
 	failing      bool            // the disk was full, and commits in flight will abort, along with any issued now
 	deferred     []*pendingOp    // local operations that wait until failing ends
@@ -385,6 +386,9 @@ func (j *Journal) Durable(except *Entry) {
 		if number, waits := j.Log(o.Space).records[o.ID]; waits { // no receipt could be requested for it yet
 			mark = min(mark, number/2-1)
 		}
+	}
+	if d.refusedSlot != 0 {
+		mark = min(mark, d.refusedSlot-1)
 	}
 	d.durableMark = max(d.durableMark, mark)
 }

@@ -212,6 +212,7 @@ func (j *Journal) endRecovery(s *recovery, out *step.Effects) {
 			l.records = map[op.ID]uint32{} // a Go map never shrinks
 		}
 	}
+	d.refusedSlot = j.firstRefusedSlot(s.found)
 	d.orphans = slices.DeleteFunc(d.orphans, func(o *op.Operation) bool { return !j.Log(o.Space).Waiting(o.ID) })
 	if d.damaged = len(s.bad); len(s.found)+len(s.bad) == 0 {
 		return
@@ -220,6 +221,23 @@ func (j *Journal) endRecovery(s *recovery, out *step.Effects) {
 	if n.N = int64(len(s.found)); len(s.bad) > 0 {
 		n.Text = fmt.Sprintf("%d damaged, the first %q", len(s.bad), s.bad[0].Key)
 	}
+}
+
+// firstRefusedSlot returns the first slot with a local operation that may lack receipts and was refused, or 0. After a rollback,
+// the release that signed it must still ask for them when it returns.
+func (j *Journal) firstRefusedSlot(found []stored) (first uint32) {
+	device := op.KeyOf(j.signer.Device())
+	for _, x := range found {
+		slot := x.record / 2
+		if slot <= j.disk.durableMark || !j.ownsDevice(x.op.Device, device) {
+			continue
+		}
+		_, isAdmitted := x.log.Number(x.op.ID)
+		if !isAdmitted && !x.log.Waiting(x.op.ID) {
+			first = min(cmp.Or(first, slot), slot)
+		}
+	}
+	return first
 }
 
 // read opens the operations of a record, whose space id must begin with the given digits. ok is false if any is

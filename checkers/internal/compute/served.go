@@ -2,8 +2,11 @@ package compute
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
@@ -52,6 +55,13 @@ type ableWorker struct {
 	offer  decode.Key
 	answer *model.Operation // nil if there is none
 	known  *truth.KnownGap  // the defect of its release that explains that
+}
+
+func (w ableWorker) String() string {
+	if w.answer == nil {
+		return fmt.Sprintf("host %d was idle and willing", w.host)
+	}
+	return fmt.Sprintf("host %d had answered with operation %s as user %s", w.host, w.answer, decode.ShortID(w.answer.Author))
 }
 
 // trackServed records an event of an honest host that does not concern a private job.
@@ -193,17 +203,23 @@ func (d *taskLiveness) checkServed(t *model.Operation, accepted bool) bool {
 		return true
 	}
 	var able []sim.HostID
+	var evidence []string
 	var known *truth.KnownGap
 	identities := map[decode.Key]bool{}
 	for _, w := range x.able {
 		offer := d.Ops[w.offer]
 		precedesTask := offer != nil && offer.Index >= 0 && d.space.PastOf(t).Has(offer.Index)
 		isEligible := precedesTask && t.Space.MayWrite(offer.Author, truth.Forever) == model.Yes
-		if !isEligible || identities[offer.Author] || !d.wouldCount(t, x, w, offer, want.out) {
+		if !isEligible || !d.wouldCount(t, x, w, offer, want.out) {
 			continue
 		}
-		identities[offer.Author] = true
+		voter := cmp.Or(w.answer, offer).Author // another user may have signed in since the offer
+		if identities[voter] || t.Space.MayWrite(voter, truth.Forever) != model.Yes {
+			continue
+		}
+		identities[voter] = true
 		able = append(able, w.host)
+		evidence = append(evidence, w.String())
 		if w.known != nil {
 			known = w.known
 		}
@@ -214,7 +230,7 @@ func (d *taskLiveness) checkServed(t *model.Operation, accepted bool) bool {
 	}
 	p.Check()
 	return d.fail(p, taskViolation(t, able...).Known(known), t,
-		"was denied at %v, although %d honest workers had answered or were idle and willing, and its quorum is %d", x.at, len(able), ta.Quorum)
+		"was denied at %v, although its quorum is %d and %s", x.at, ta.Quorum, strings.Join(evidence[:ta.Quorum], " and "))
 }
 
 // wouldCount reports whether a worker's answer, or the one that it owes, is a vote for the right output.

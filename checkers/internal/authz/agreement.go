@@ -106,9 +106,10 @@ func (a *Agreement) compareInvalidated(s *model.Snapshot, v sim.View) {
 		a.compared++
 		a.props.sameInvalidation.Check()
 		if !bytes.Equal(invalidated, first.invalidated) {
-			a.props.sameInvalidation.Fail(report.At(s.At, first.host, k.Host).Space(k.Space.ID),
-				"host %d and host %d had the same %d operations of space %s but invalidated different ones",
-				first.host, k.Host, k.Set.Size(), decode.ShortID(k.Space.ID))
+			id := firstInOnlyOne(invalidated, first.invalidated)
+			a.props.sameInvalidation.Fail(report.At(s.At, first.host, k.Host).Space(k.Space.ID).Ops(id),
+				"host %d and host %d had the same %d operations of space %s but invalidated different ones, such as %s",
+				first.host, k.Host, k.Set.Size(), decode.ShortID(k.Space.ID), decode.ShortID(id))
 		}
 	}
 }
@@ -145,4 +146,15 @@ func (a *Agreement) Verdict(end sim.End) sim.Verdict {
 	a.Metric("operations refused", float64(len(a.refused)), "")
 	return a.Build(end, report.Counts(a.compared, "replica pairs compared",
 		a.mostInvalidated, "invalidated operations at most", len(a.refused), "refused operations that no node admitted"))
+}
+
+// firstInOnlyOne returns an id that one of two ascending lists has and the other lacks, or zero.
+func firstInOnlyOne(a, b []byte) decode.Key {
+	inA, inB := model.OpSet{IDs: a}, model.OpSet{IDs: b}
+	for raw := range slices.Chunk(slices.Concat(a, b), len(decode.Key{})) {
+		if id := decode.ToKey(raw); inA.Has(id) != inB.Has(id) {
+			return id
+		}
+	}
+	return decode.Key{}
 }

@@ -73,7 +73,7 @@ func (c *Evidence) checkSnapshot(s *model.Snapshot, v sim.View) {
 			c.Checked++
 			c.props.forkDetection.Check()
 			if !blamed.Has(f.Chain.Device) {
-				c.props.forkDetection.Fail(report.At(s.At, k.Host),
+				c.props.forkDetection.Fail(report.At(s.At, k.Host).Space(k.Space.ID).Ops(k.Set.Branches(f)...),
 					"host %d had two operations of device %s with sequence number %d and did not blame it",
 					k.Host, decode.ShortID(f.Chain.Device), f.Seq)
 			}

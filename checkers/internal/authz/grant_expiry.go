@@ -99,7 +99,7 @@ func (p *Policy) checkAttestedTime(o *model.Operation, excuse string) {
 	}
 	p.props.truthfulTime.Check()
 	if attested, latest := p.Truth.FromUnixMS(o.Rights.Tick), o.At+time.Second; attested > latest {
-		p.props.truthfulTime.Fail(report.At(o.At, o.Host).Want("at most %v", latest).Got("%v", attested),
+		p.props.truthfulTime.Fail(report.At(o.At, o.Host).Ops(o.ID).Want("at most %v", latest).Got("%v", attested),
 			"host %d attested a time in the future", o.Host)
 	}
 }

@@ -1,6 +1,7 @@
 package durability
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 	"strings"
@@ -47,8 +48,7 @@ func (d *Checker) onBoot(h sim.HostID, in *step.Boot) {
 	k := &commits{}
 	d.hosts[h].caches.keys = cacheKeys(in.Disk)
 	var found container.Bitset
-	disk, inFormat1 := d.DiskAtBoot(h), 0
-	for i, o := range disk.Ops {
+	for _, o := range d.DiskAtBoot(h).Ops {
 		p := d.tracked[o.ID]
 		if p == nil {
 			continue
@@ -56,12 +56,9 @@ func (d *Checker) onBoot(h sim.HostID, in *step.Boot) {
 		if !p.safe.Has(int(h)) {
 			k.relaxed = append(k.relaxed, p)
 		}
-		if i < disk.InFormat1 {
-			inFormat1++
-		}
 		found.Add(p.number)
 	}
-	d.hosts[h].found, d.hosts[h].inFormat1 = found, inFormat1
+	d.hosts[h].found = found
 	d.hosts[h].unread = d.readable(h, in.Life) > 0
 	if len(k.relaxed) > 0 {
 		d.disks[h] = k
@@ -94,10 +91,8 @@ func (d *Checker) forgetLostCopies(e *sim.Event) {
 // readable returns how many of the operations on a host's disk at boot its release can read. The migration checker decides
 // whether format 1 should have had more.
 func (d *Checker) readable(h sim.HostID, life uint32) int {
-	if truth.ReleaseIn(d.Truth.Host(h), life).DiskFormat() == 1 {
-		return d.hosts[h].inFormat1
-	}
-	return d.hosts[h].found.Count()
+	ops := d.DiskAtBoot(h).ReadableBy(truth.ReleaseIn(d.Truth.Host(h), life))
+	return container.CountFunc(ops, func(o *model.Operation) bool { return d.tracked[o.ID] != nil })
 }
 
 // checkRecovery checks that a host reads back every intact operation on its disk, even if other records are damaged
@@ -108,7 +103,7 @@ func (d *Checker) checkRecovery(e *sim.Event, n *step.Note) {
 	want := d.readable(e.Host, e.Life)
 	if k.unread = false; int(n.N) < want {
 		d.props.completeRecovery.Fail(report.On(e, e.Host).Want("%d", want).Got("%d", n.N),
-			"host %d read back fewer operations than are intact on its disk", e.Host)
+			"host %d read back fewer operations than are intact on its disk, and reported %s", e.Host, cmp.Or(n.Text, "no damage"))
 	}
 }
 

@@ -28,8 +28,6 @@ type owedReceipt struct {
 
 // hostState is what the checker tracks of one host between a boot and the next crash.
 type hostState struct {
-	inFormat1 int // how many of found are in records of disk format 1
-
 	otherCommitAt time.Duration // when it last committed its device key or its user's consent to compute
 	caches        caches
 	budget        budgetState

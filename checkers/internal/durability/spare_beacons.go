@@ -27,7 +27,7 @@ func (d *Checker) checkReplacements() {
 		d.Checked++
 		r, o := &d.Truth.Spaces[d.SpaceByID[decode.ToKey(x.Op.Header.Space)].Number].Reserve, x.Op
 		if len(x.Beacons) != len(x.Replaces.Beacons) || x.Acks != x.Replaces.Acks {
-			d.props.validReplacement.Fail(report.At(o.At, o.Host).
+			d.props.validReplacement.Fail(report.At(o.At, o.Host).Ops(o.ID).
 				Want("%d of %v", x.Replaces.Acks, x.Replaces.Beacons).Got("%d of %v", x.Acks, x.Beacons),
 				"host %d changed the size of the placement or its quorum in an automatic replacement", o.Host)
 			continue
@@ -36,7 +36,7 @@ func (d *Checker) checkReplacements() {
 			switch silent := o.At - r.After; {
 			case x.Beacons[i] == h:
 			case !slices.Contains(r.Spares, x.Beacons[i]) || d.mustHaveAnswered(h, o.Host, silent, o.At):
-				d.props.validReplacement.Fail(report.At(o.At, o.Host, x.Beacons[i], h),
+				d.props.validReplacement.Fail(report.At(o.At, o.Host, x.Beacons[i], h).Ops(o.ID),
 					"host %d replaced beacon %d with host %d, which is not among the spares %v or came before %v of silence",
 					o.Host, h, x.Beacons[i], r.Spares, r.After)
 			case d.Truth.Reachable(h, h, silent, o.At):

@@ -10,6 +10,8 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -28,6 +30,18 @@ type BootDisk struct {
 	InFormat1 int          // how many of the first are in records of disk format 1
 
 	kept container.Bitset // the numbers of those that it has not evicted since
+}
+
+// ReadableBy returns the operations that a release can decode. After a rollback, it may know neither their disk format nor payloads.
+func (d BootDisk) ReadableBy(r truth.Release) []*Operation {
+	ops := d.Ops
+	if r.DiskFormat() == 1 {
+		ops = ops[:d.InFormat1]
+	}
+	if feature.Erasure.InSchema(r.Schema) {
+		return ops
+	}
+	return slices.DeleteFunc(slices.Clone(ops), func(o *Operation) bool { return len(o.Payloads) > 0 })
 }
 
 func newDiskContents() diskContents {

@@ -168,6 +168,17 @@ func (s *Space) recordFork(first, o *Operation) {
 	f.siblings = append(f.siblings, []*Operation{first, o})
 }
 
+// Branches returns the set's operations that make one of its forks.
+func (k *OpSet) Branches(f Fork) (ids [][32]byte) {
+	chain := k.Space.ForkedSeqs[f.number]
+	for _, o := range chain.siblings[slices.Index(chain.seqs, f.Seq)] {
+		if k.Members.Has(o.Index) {
+			ids = append(ids, o.ID)
+		}
+	}
+	return ids
+}
+
 // Forks returns the first fork of each chain that is forked within a set of operations.
 func (s *Space) Forks(members container.Bitset) []Fork {
 	var all []Fork

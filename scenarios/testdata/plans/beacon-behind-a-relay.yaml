@@ -1,4 +1,4 @@
-# Shrunk from /tmp/ev/old/generated-77-15/plan.yaml: availability/quorum-serves: host 5 did not
+# Shrunk from generated-77-15: availability/quorum-serves: host 5 did not
 # serve request 4294967299 (create_channel), made at 2.013s in space project, by 10.013s although it
 # was not cut off from 1 of the beacons [6] (and 4 more).
 # Fragile: it fails with only 2 of 3 other network seeds.

@@ -1,4 +1,4 @@
-# Shrunk from /tmp/sw1/generated-9901-233/plan.yaml: convergence/learn-requests: host 1 denied
+# Shrunk from generated-9901-233: convergence/learn-requests: host 1 denied
 # request 8589934723 (remove_prerequisite), which its state allows: cannot delete this prerequisite:
 # only the creator of the prerequisite can.
 # It also fails with each of 3 other network seeds.

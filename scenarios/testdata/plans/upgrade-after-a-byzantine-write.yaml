@@ -1,4 +1,4 @@
-# Shrunk from /tmp/sw1/generated-9901-31/plan.yaml: reconciliation/complete-supply: host 1 told host
+# Shrunk from generated-9901-31: reconciliation/complete-supply: host 1 told host
 # 6 that its pull was done, but omitted 1 operations, the first being 9e08034b83ef (text.edit) (and
 # 5 more).
 # It also fails with each of 3 other network seeds.

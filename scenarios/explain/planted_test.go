@@ -30,6 +30,7 @@ func TestPlantedBugs(t *testing.T) {
 		{"replica-one-receipt-less", "durability", `reports operation [0-9a-f]{12} \(create_channel\) durable`, 1},
 		{"compute-quorum-one-less", "compute", `signs operation [0-9a-f]{12} \(compute.accept\)`, 1},
 		{"crdt-register-tie-by-arrival", "convergence", `applies operation [0-9a-f]{12} \(graph.edit\)`, 1},
+		{"shelf-quota-for-each", "availability", `goes wrong while handling a packet from host \d+`, 1},
 		{"node-panics-on-rubbish", "panic", `goes wrong while handling a packet from (Byzantine )?host \d+`, 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {

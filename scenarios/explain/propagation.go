@@ -61,7 +61,7 @@ func (w *storyBuilder) addNotes(i int, h sim.HostID) {
 		if m.op != i || m.host != h || said[m.what] {
 			continue
 		}
-		text := ""
+		text, rank := "", 1
 		switch m.what {
 		case "durable":
 			text = fmt.Sprintf("reports %s durable, with receipts from %s", w.opName(i), m.text)
@@ -80,10 +80,11 @@ func (w *storyBuilder) addNotes(i int, h sim.HostID) {
 			text = "evicts " + w.opName(i) + " from its buffer"
 		case "refused":
 			text = fmt.Sprintf("refuses %s: %s", w.opName(i), m.text)
+			rank = 0
 		}
 		if text != "" {
 			said[m.what] = true
-			w.add(Line{At: m.at, Host: h, Text: text, step: m.step, rank: 1, order: 2})
+			w.add(Line{At: m.at, Host: h, Text: text, step: m.step, rank: rank, order: 2})
 		}
 	}
 }

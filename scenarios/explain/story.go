@@ -81,7 +81,8 @@ func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 	if w.wrong >= 0 && len(s.ops) == 0 {
 		w.addCausalChain(w.wrong)
 	}
-	if w.wrong < 0 && len(s.ops) > 0 && !w.s.isMissing() { // it was signed at the time of the violation, so signing is the wrong step
+	isOmission := s.isMissing() || s.liveness
+	if w.wrong < 0 && len(s.ops) > 0 && !isOmission { // it was signed at the time of the violation, so signing is the wrong step
 		if a, ok := t.authored[s.ops[0].id]; ok && t.steps[a.step].at == int64(s.at) {
 			w.wrong = a.step
 		}
@@ -93,12 +94,8 @@ func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 	if w.view != nil {
 		w.addChangeOfUser()
 	}
-	if s.dependsOnState() {
-		ops := decodeOperations(t, x.view)
-		w.addRightsChanges(ops)
-		if s.isAboutValue() {
-			w.addCompetingWrites(ops, r.Differ)
-		}
+	if s.dependsOnCheckpoints() {
+		w.addOtherOperations(r)
 	}
 	w.addMissedWrite()
 	if w.view != nil && s.isStale() {
@@ -112,6 +109,19 @@ func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 		w.addSteps()
 	}
 	w.complete(r)
+}
+
+// addOtherOperations adds the operations that decide what the host should have done.
+func (w *storyBuilder) addOtherOperations(r *Report) {
+	ops := decodeOperations(w.t, w.x.view)
+	if w.s.dependsOnState() {
+		w.addRightsChanges(ops)
+	}
+	if w.s.isAboutValue() {
+		w.addCompetingWrites(ops, r.Differ)
+	}
+	w.addCheckpoints(ops)
+	w.addErasures(ops)
 }
 
 // isAboutValue reports whether a host has or shows a wrong value.

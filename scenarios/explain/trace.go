@@ -29,6 +29,7 @@ type trace struct {
 	authored         map[op.ID]authoredOp
 	order            []op.ID // keys of written, in the order of signing
 	applied          []appliedOp
+	payloads         []payloadChange
 	requests         []clientRequest
 	marks            []mark
 	byzantineActions map[int32][]byzantineAction // by the step that took them
@@ -309,6 +310,9 @@ func (t *trace) onNote(h *hostState, host sim.HostID, at time.Duration, n *step.
 		}
 	case step.NoteApplied:
 		t.applied = append(t.applied, appliedOp{h.last, n.Op})
+		t.steps[h.last].changed = true
+	case step.NotePayloads:
+		t.payloads = append(t.payloads, payloadChange{appliedOp{h.last, n.Op}, len(n.Data)})
 		t.steps[h.last].changed = true
 	case step.NoteLie:
 		t.byzantineActions[h.last] = append(t.byzantineActions[h.last], byzantineAction{n.Text, int32(n.N)})

@@ -37,7 +37,7 @@ func (x *explainer) findWrongStep(r *Report, s *subject, t *trace) (int32, error
 	}
 	var wrong []int32 // candidate steps, in order of time
 	for i := range t.steps {
-		if p := &t.steps[i]; p.changed && p.at >= int64(low) && p.at < int64(high) {
+		if p := &t.steps[i]; s.mayBeWrong(p) && p.at >= int64(low) && p.at < int64(high) {
 			wrong = append(wrong, int32(i))
 		}
 	}
@@ -81,6 +81,13 @@ func (x *explainer) findWrongStep(r *Report, s *subject, t *trace) (int32, error
 		wrong = wrong[max(0, last-stride+1) : last+1]
 	}
 	return -1, nil
+}
+
+// mayBeWrong reports whether a step may have caused what a sample shows. A host announces changes of its replicas, but not those
+// of its caches, queues and connections.
+func (s *subject) mayBeWrong(p *stepRecord) bool {
+	isAtFailingHost := len(s.hosts) > 0 && sim.HostID(p.host) == s.hosts[0]
+	return p.changed || isAtFailingHost && !s.liveness
 }
 
 // findStep returns the step with a key, or -1. For an event of the world it must be at one of the hosts, if any are

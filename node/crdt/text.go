@@ -75,7 +75,7 @@ type chain struct {
 	device      op.Key
 	incarnation uint64
 	last        uint32 // operation number plus one
-	forked      bool   // its operations here are not in seq order; not every fork shows here
+	forked      bool   // its operations here are not in seq order, or NoteForks said so
 }
 
 // piece maps a range of an operation's offsets to chars.

@@ -45,6 +45,15 @@ func (t *Text) At(in func(*op.Operation) bool) string {
 	return t.String()
 }
 
+// NoteForks tells the text which operations belong to forked chains. Call it before Edit or At with a version: edits from two
+// branches may have ascending seqs, so the text cannot see every fork itself.
+func (t *Text) NoteForks(isForked func(*op.Operation) bool) {
+	for i := range t.chains {
+		c := &t.chains[i]
+		c.forked = c.forked || isForked(t.operation(c.last-1))
+	}
+}
+
 // checkout rolls the text back to a version, and returns a function that restores it.
 func (t *Text) checkout(in func(*op.Operation) bool) func() {
 	if in == nil {

@@ -239,13 +239,27 @@ type Past interface {
 	In(o *op.Operation, version []op.ID) bool
 }
 
+// forkAware is a Past that knows which chains are forked, as a journal's log does.
+type forkAware interface {
+	InForkedChain(*op.Operation) bool
+}
+
+// selectVersion prepares a text for a look at a version, and returns the test for that version's operations.
+func selectVersion(t *crdt.Text, version []op.ID, past Past) func(*op.Operation) bool {
+	if log, ok := past.(forkAware); ok {
+		t.NoteForks(log.InForkedChain)
+	}
+	return func(o *op.Operation) bool { return past.In(o, version) }
+}
+
 // TextAt returns a text at a version, without the operations that are invalidated now.
 func (g *Graph) TextAt(e op.Element, prop string, version []op.ID, past Past) (string, bool) {
 	v := g.value(e, prop, op.Text)
 	if v == nil {
 		return "", false
 	}
-	return v.(*crdt.Text).At(func(o *op.Operation) bool { return past.In(o, version) }), true
+	t := v.(*crdt.Text)
+	return t.At(selectVersion(t, version, past)), true
 }
 
 // TextEdit converts patches into the text edits of one operation, against a version or, if that is nil, the current
@@ -258,5 +272,5 @@ func (g *Graph) TextEdit(e op.Element, prop string, version []op.ID, past Past, 
 	if version == nil {
 		return t.Edit(nil, patches)
 	}
-	return t.Edit(func(o *op.Operation) bool { return past.In(o, version) }, patches)
+	return t.Edit(selectVersion(t, version, past), patches)
 }

@@ -54,6 +54,12 @@ func (l *Log) In(o *op.Operation, version []op.ID) bool {
 	return ok && l.closure.set.has(i)
 }
 
+// InForkedChain reports whether an operation is admitted, and its chain has two operations with one seq.
+func (l *Log) InForkedChain(o *op.Operation) bool {
+	i, ok := l.index.find(o.ID, l.Entries)
+	return ok && l.chains[l.Entries[i].Chain].fork != 0
+}
+
 // Past iterates over the causal closure of a version, parents first. It yields nothing unless the log holds the
 // version.
 func (l *Log) Past(version []op.ID) iter.Seq[*Entry] {

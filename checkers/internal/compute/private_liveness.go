@@ -148,9 +148,9 @@ func (v *privateTasks) mayBeForgotten(h *taskHost, t *task) bool {
 	return v.MayHaveLostDisk(t.host, t.at) || t.state != taskOpen && h.keepsMany() || v.goesWithErasure(t)
 }
 
-// goesWithErasure reports whether a requester must have forgotten a task, because it has erased text since.
+// goesWithErasure reports whether a requester may have forgotten a task, because it has erased text since.
 func (v *privateTasks) goesWithErasure(t *task) bool {
-	return t.isErasable() && v.HasErasedSince(t.host, t.space, t.at)
+	return t.isErasable() && v.MayHaveErasedSince(t.host, t.space, t.at)
 }
 
 // isErasable reports whether a task may quote text of its space, and has ended or was interrupted by a restart.

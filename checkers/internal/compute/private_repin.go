@@ -19,7 +19,7 @@ type repin struct {
 func (v *privateTasks) onRepinned(e *sim.Event, h *taskHost, t *task) {
 	now := e.Key.At
 	v.p.graphVersion.Check()
-	if !v.HasErasedSince(t.host, t.space, t.at) {
+	if !v.MayHaveErasedSince(t.host, t.space, t.at) {
 		v.p.graphVersion.Fail(t.violation(now).Event(e.ID()), "host %d moved task %s to another version, although it had erased nothing", t.host, t)
 	}
 	v.rates.endRound(t, false)

@@ -30,7 +30,7 @@ type Checker struct {
 	deviceKeys    map[string]bool          // likewise
 	lastSent      []byte                   // the sends of one broadcast share their bytes, which are searched once
 	disclosures   []disclosure             // in order
-	disclosed     map[disclosure]time.Duration
+	disclosed     map[disclosure]sighting
 
 	canaries, envelopes, sealed int
 	withheld, readable          int // pairs of a sealed operation and a removed identity, or a replica with its key
@@ -43,7 +43,7 @@ type Checker struct {
 func New(h *model.History) *Checker {
 	c := &Checker{
 		Builder: report.Builder{CheckerName: "confidentiality"}, History: h,
-		trackedEpochs: map[*model.KeyEpoch]bool{}, deviceKeys: map[string]bool{}, disclosed: map[disclosure]time.Duration{},
+		trackedEpochs: map[*model.KeyEpoch]bool{}, deviceKeys: map[string]bool{}, disclosed: map[disclosure]sighting{},
 		rooms: newRooms(), scanner: holdings.NewScanner[*secret](secretBytes),
 	}
 	c.props = report.Declare(&c.Builder, declareProperties)
@@ -87,7 +87,7 @@ func (c *Checker) Observe(e *sim.Event) {
 	case *step.Commit:
 		c.checkRecords(e, x.Put)
 	case *step.Run:
-		c.checkReply(e, x.Input) // the device of a host may be shown what its user may
+		c.checkReply(e, 0, x.Input) // the device of a host may be shown what its user may
 	case *step.Note:
 		c.trackEpochKey(c.LastNotedOp)
 		if x.Kind == step.NoteAuthored {
@@ -97,7 +97,7 @@ func (c *Checker) Observe(e *sim.Event) {
 			c.checkNoLeak(c.props.noLeakInOutput, e, "a note", x.Data, []byte(x.Text))
 		}
 	case *step.Reply:
-		c.checkReply(e, x.Body)
+		c.checkReply(e, x.Request, x.Body)
 		c.followRoomReply(e, x)
 	}
 }

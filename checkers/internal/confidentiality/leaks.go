@@ -38,6 +38,19 @@ type disclosure struct {
 	host   sim.HostID
 }
 
+// sighting is the first reply or job with a disclosure.
+type sighting struct {
+	at      time.Duration
+	event   string
+	request uint64 // 0 for a job
+}
+
+// shownIn starts a violation in which a disclosure should not have happened.
+func (c *Checker) shownIn(d disclosure) report.Violation {
+	first := c.disclosed[d]
+	return report.At(first.at, d.host, d.owner).Event(first.event).Request(first.request).Ops(d.request.Op)
+}
+
 // trackKey starts searching for a key of a host. The format describes it.
 func (c *Checker) trackKey(key []byte, format string, h sim.HostID) {
 	c.scanner.Add(&secret{name: fmt.Sprintf(format, h), owner: h}, key)
@@ -137,13 +150,14 @@ func (c *Checker) checkRecords(e *sim.Event, records []step.Record) {
 }
 
 // checkReply checks that a reply contains no key, and records the canaries that it shows.
-func (c *Checker) checkReply(e *sim.Event, body []byte) {
+func (c *Checker) checkReply(e *sim.Event, request uint64, body []byte) {
 	c.props.noKeysInReplies.Check()
 	c.scanner.Search(body, func(s *secret, form string) {
 		if d := (disclosure{s, c.SignedIn(e.Host), e.Host}); s.request == nil {
 			c.props.noKeysInReplies.Fail(report.On(e, e.Host, s.owner), "host %d put %s into a reply, %s", e.Host, s.name, form)
 		} else if _, known := c.disclosed[d]; !known {
-			c.disclosed[d], c.disclosures = e.Key.At, append(c.disclosures, d)
+			c.disclosed[d] = sighting{e.Key.At, e.ID(), request}
+			c.disclosures = append(c.disclosures, d)
 		}
 	})
 }
@@ -162,8 +176,8 @@ func (c *Checker) checkDisclosures() {
 			prop.Check()
 		case d.request.Kind == "run_task": // it is no operation; the compute checker follows who was removed when
 			prop.Check()
-			if c.SpaceByID[d.request.Space].HasRole(d.reader, model.RoleMember, c.disclosed[d]) == model.No {
-				prop.Fail(d.leakedBy(d.host, d.request.At).Event(d.request.Event),
+			if c.SpaceByID[d.request.Space].HasRole(d.reader, model.RoleMember, c.disclosed[d].at) == model.No {
+				prop.Fail(c.shownIn(d),
 					"host %d showed %s to %s, which was never a member", d.host, d.name, decode.ShortID(d.reader))
 			}
 		case o == nil || o.Sealed == nil:
@@ -171,7 +185,7 @@ func (c *Checker) checkDisclosures() {
 		default:
 			prop.Check()
 			if !c.MayRead(d.reader, o) && !c.wasQuotedTo(d, o) && !c.mayReadCopy(d) {
-				prop.Fail(d.leakedBy(d.host, o.At).Event(d.request.Event),
+				prop.Fail(c.shownIn(d),
 					"host %d showed %s to %s, which was never given its key", d.host, d.name, decode.ShortID(d.reader))
 			}
 		}
@@ -186,7 +200,7 @@ func (c *Checker) mayReadCopy(d disclosure) bool {
 		return found
 	}
 	return slices.ContainsFunc(c.scanner.SourcesOf(c.History, d.secret), func(r *model.Request) bool {
-		if r == d.request || r.At >= c.disclosed[d] {
+		if r == d.request || r.At >= c.disclosed[d].at {
 			return false
 		}
 		o := c.Ops[r.Op]
@@ -197,15 +211,18 @@ func (c *Checker) mayReadCopy(d disclosure) bool {
 
 // wasQuotedTo reports whether the agent of a user who may read a canary has repeated it in a write that the reader may read,
 // as a summary does after a newcomer has joined. Agents may not quote out of a closed room, and under charter version 3 a
-// newcomer reads no such quotation either.
+// newcomer reads no such quotation either, except on a newer device of the same user.
 func (c *Checker) wasQuotedTo(d disclosure, source *model.Operation) bool {
 	if d.write != nil {
 		return false
 	}
 	quoted := false
 	for _, o := range c.SpaceByID[d.request.Space].Ops {
-		mayQuote := o.Honest && model.OfAgent(o.Request) && (o.BeforeUpgrade() || c.lasting(o))
-		if mayQuote && o.Sealed != nil && c.MayRead(o.Signer, source) && c.MayRead(d.reader, o) {
+		if !o.Honest || !model.OfAgent(o.Request) || o.Sealed == nil {
+			continue
+		}
+		mayQuote := o.BeforeUpgrade() || c.lasting(o) || o.IsPersonalTo(d.reader, c.disclosed[d].at)
+		if mayQuote && c.MayRead(o.Signer, source) && c.MayRead(d.reader, o) {
 			c.scanner.Search(o.RawBody, func(s *secret, _ string) { quoted = quoted || s == d.secret })
 		}
 	}

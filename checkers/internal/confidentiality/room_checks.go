@@ -106,7 +106,7 @@ func (c *Checker) checkRoomSecret(s *spaceAtEnd, w *roomWrite) {
 	p.Check()
 	for _, d := range w.shownTo {
 		if c.isOutsider(s, w, d.reader) && !c.mayReadCopy(d) {
-			p.Fail(d.leakedBy(d.host, w.At).Event(w.Event), "host %d showed %s to %s, who is not in its room", d.host, d.name, decode.ShortID(d.reader))
+			p.Fail(c.shownIn(d), "host %d showed %s to %s, who is not in its room", d.host, d.name, decode.ShortID(d.reader))
 		}
 	}
 	if w.leak != "" {

@@ -31,8 +31,8 @@ type requestValidator struct {
 // checkRequests checks all requests at the end, and then lets the applications' oracles finish.
 func (c *Checker) checkRequests(end sim.End) {
 	v := &requestValidator{Facts: apps.NewFacts(c.History, c.shown), catalog: c.catalog, props: &c.props}
-	for _, r := range c.Requests {
-		v.checkRequest(r.AsDecided(), end)
+	for _, r := range c.DecidedRequests() {
+		v.checkRequest(r, end)
 	}
 	for i := range c.oracles {
 		if finish := c.oracles[i].Finish; finish != nil {
@@ -151,6 +151,9 @@ func (v *requestValidator) checkNoWriteOnDenial(r *model.Request, signed *model.
 	var known *truth.KnownGap
 	if signed != nil && r.Kind == "create_room" && r.DenialCode == step.DenyRights && v.SpaceByID[r.Space].Quota > 0 {
 		known = v.GapFor(r, truth.UntitledRooms)
+	}
+	if signed != nil && signed.IsForce() && r.DenialCode == step.DenyStorage {
+		known = v.GapFor(r, truth.RefusesOwnForce)
 	}
 	if p.Check(); signed != nil {
 		p.Fail(apps.OnRequest(r.RepliedAt, r).Ops(signed.ID).Known(known),

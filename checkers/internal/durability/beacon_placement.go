@@ -19,6 +19,10 @@ func (d *Checker) atBeacons(p *trackedOp) bool {
 // checkBeaconQuorum checks that w beacons of each placement in force hold an operation that its author reports as
 // durable (REP-3). It returns the smallest w.
 func (d *Checker) checkBeaconQuorum(at time.Duration, p *trackedOp) int {
+	if d.HasUndecidedForce(p.op.Host, decode.ToKey(p.op.Header.Space)) {
+		d.props.beaconQuorum.Skip(model.SkipUndecidedForce)
+		return min(1, len(p.holders)-1) // the least that any placement takes
+	}
 	least := d.Truth.Receipts
 	for i, x := range d.PlacementsInForce(p.op.Host, decode.ToKey(p.op.Header.Space)) {
 		needed := x.Acks

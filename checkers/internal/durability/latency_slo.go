@@ -121,11 +121,22 @@ func (d *Checker) checkEventuallyDurable(end sim.End, stranded *model.Stranded) 
 		case skip != "":
 			property.Skip(skip)
 		default:
-			property.FailUnless(excuse, report.At(due, h).Ops(p.op.ID),
+			property.FailUnless(excuse, report.At(due, h).Ops(p.op.ID).Known(d.rollbackDefect(p.op)),
 				"operation %s (%s), which host %d saved at %v, never became durable; the deadline was %v, after all faults",
 				p.op, p.op.Kind, h, p.saved, due)
 		}
 	}
+}
+
+// rollbackDefect returns the known defect of a later boot of an operation's author that refused it, or nil.
+func (d *Checker) rollbackDefect(o *model.Operation) (defect *truth.KnownGap) {
+	if !d.Resolve(o) || o.BeforeUpgrade() && !o.IsUpgrade() {
+		return nil
+	}
+	for life := o.Life + 1; life <= d.Lives[o.Host] && defect == nil; life++ {
+		defect = truth.GapIn(d.Truth.Host(o.Host), life, truth.SkipsRefusedWrites)
+	}
+	return defect
 }
 
 // finalDeadline returns when an operation must be durable whatever faults came before.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -80,7 +81,7 @@ func firstHeldAt(o *model.Operation) time.Duration {
 func (c *Checker) stallExcuse(s *model.Space, tip *model.Checkpoint, core container.Bitset, end sim.End) *report.Excuse {
 	canVote := func(m model.Voter) bool {
 		storedAt := c.voter(hostOf(m), s).storedAt
-		return storedAt > 0 && c.CanVote(hostOf(m), s.ID, storedAt, end.View)
+		return storedAt > 0 && c.CanVote(hostOf(m), s.ID, storedAt, end.View) && !c.forgotTerm(hostOf(m), s, tip)
 	}
 	isProven := func(x *model.Checkpoint) bool {
 		return slices.ContainsFunc(x.Certificates, func(o *model.Operation) bool { return core.Has(o.Index) })
@@ -94,6 +95,17 @@ func (c *Checker) stallExcuse(s *model.Space, tip *model.Checkpoint, core contai
 		return c.props.excuses.byzantine
 	}
 	return nil
+}
+
+// forgotTerm reports whether a voter that has restarted has only the votes of a forced checkpoint that no longer counts. It may
+// have voted above the tip before, and must abstain.
+func (c *Checker) forgotTerm(h sim.HostID, s *model.Space, tip *model.Checkpoint) bool {
+	var record struct {
+		Forced decode.Key `cbor:"1,keyasint"`
+	}
+	_, err := c.CBOR.UnmarshalFirst(c.voter(h, s).record, &record)
+	forced := s.CheckpointByID(record.Forced)
+	return err == nil && c.bootedAt[h] > 0 && forced != nil && forced.Term > tip.CurrentTerm()
 }
 
 // checkReturns checks that each voter that has lost its disk has stored a record since.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -45,10 +46,19 @@ func (b *History) forgetCheckpoints(e *sim.Event) {
 	}
 }
 
-// HasErasedSince reports whether a host has applied a checkpoint that erases text of a space, and that it lacked at a time.
-func (b *History) HasErasedSince(h sim.HostID, s *Space, at time.Duration) bool {
+// MayHaveErasedSince reports whether a host has applied a checkpoint that may erase text of a space, and that it lacked at a time.
+func (b *History) MayHaveErasedSince(h sim.HostID, s *Space, at time.Duration) bool {
 	later := b.checkpointsSince(h, s, at)
-	return len(later) > 0 && slices.ContainsFunc(later, s.ErasuresUpTo(later[len(later)-1]).Erases)
+	erases := len(later) > 0 && slices.ContainsFunc(later, s.ErasuresUpTo(later[len(later)-1]).Erases)
+	return erases || b.hasUnresolvedCertificate(h, s.ID, at)
+}
+
+// hasUnresolvedCertificate reports whether a host has applied a certificate since a time that follows a Byzantine operation that no
+// sample has shown yet. What that checkpoint covers, and whether it counts, is not known.
+func (b *History) hasUnresolvedCertificate(h sim.HostID, space decode.Key, since time.Duration) bool {
+	return slices.ContainsFunc(b.certified[h], func(x appliedCheckpoint) bool {
+		return x.from >= since && decode.ToKey(x.certificate.Header.Space) == space && !b.Resolve(x.certificate)
+	})
 }
 
 // checkpointsSince returns the checkpoints of a space that a host lacked at a time and has applied since, in that order.

@@ -28,6 +28,9 @@ type Checkpoint struct {
 	authz, admission *AuthzResult // for the cut, with and without its forks; nil until they are needed
 }
 
+// CurrentTerm returns that of the last forced checkpoint on the path to this one, or 0.
+func (c *Checkpoint) CurrentTerm() uint64 { return c.termStart.Term }
+
 // Chain is the checkpoints that count in a set of operations, by height. It is empty if the space has none.
 type Chain []*Checkpoint
 

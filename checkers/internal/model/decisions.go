@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -100,4 +101,14 @@ func (r *Request) AsDecided() *Request {
 	late := *r
 	late.At = r.DecidedAt
 	return &late
+}
+
+// DecidedRequests returns all requests as they were decided, in that order. One that waited may follow later ones of other hosts.
+func (b *History) DecidedRequests() []*Request {
+	decided := make([]*Request, len(b.Requests))
+	for i, r := range b.Requests {
+		decided[i] = r.AsDecided()
+	}
+	slices.SortStableFunc(decided, func(x, y *Request) int { return cmp.Compare(x.At, y.At) })
+	return decided
 }

@@ -87,6 +87,19 @@ func (b *History) WasMovedByForce(space decode.Key, by time.Duration) bool {
 	return slices.ContainsFunc(b.Forces, func(f *Force) bool { return f.Moves && f.Space.ID == space && f.Op.At <= by })
 }
 
+// SkipUndecidedForce is the reason to skip what depends on the placements in force while HasUndecidedForce.
+const SkipUndecidedForce = "not known yet whether a force counts"
+
+// HasUndecidedForce reports whether the placements in force at a host may differ from PlacementsInForce, because it is not known
+// whether a force that moves the space is overtaken there.
+func (b *History) HasUndecidedForce(h sim.HostID, space decode.Key) bool {
+	movesIt := func(f *Force) bool {
+		isApplied := func(x appliedCheckpoint) bool { return x.certificate == f.Op }
+		return f.Moves && f.Space.ID == space && slices.ContainsFunc(b.certified[h], isApplied)
+	}
+	return slices.ContainsFunc(b.Forces, movesIt) && b.hasUnresolvedCertificate(h, space, 0)
+}
+
 // chainForPlacements returns the chain that a host has now, or nil if no placement depends on it.
 func (b *History) chainForPlacements(h sim.HostID, s *Space) Chain {
 	if len(b.Forces) == 0 && len(b.PlacementProposals) == 0 {

@@ -2,6 +2,7 @@ package model
 
 import (
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
@@ -16,6 +17,15 @@ func (e *KeyEpoch) Private() bool { return e.Scope != decode.ElementID{} }
 
 // Private reports whether the operation is encrypted for a scope.
 func (o *Operation) Private() bool { return o.Sealed != nil && o.Sealed.Epoch.Private() }
+
+// userMark is the last byte of a user's own scope.
+const userMark = 255
+
+// IsPersonalTo reports whether a resolved operation is encrypted for its user alone, for whom a key may act by a time.
+func (o *Operation) IsPersonalTo(key decode.Key, by time.Duration) bool {
+	isPersonal := o.Private() && o.Sealed.Epoch.Scope == decode.ElementID(append(o.User[:], userMark))
+	return isPersonal && slices.Contains(o.Space.UsersOf(key, by), o.User)
+}
 
 // courseworkMark is the last byte of a scope of coursework.
 const courseworkMark = 254

@@ -168,6 +168,11 @@ func (s *Space) recordFork(first, o *Operation) {
 	f.siblings = append(f.siblings, []*Operation{first, o})
 }
 
+// HasFork reports whether two known operations of a chain have one seq.
+func (s *Space) HasFork(chain decode.ChainID) bool {
+	return slices.ContainsFunc(s.ForkedSeqs, func(f *forkedChain) bool { return f.chain == chain })
+}
+
 // Branches returns the set's operations that make one of its forks.
 func (k *OpSet) Branches(f Fork) (ids [][32]byte) {
 	chain := k.Space.ForkedSeqs[f.number]
@@ -253,7 +258,7 @@ func (s *Space) possiblyVoidAuthors() map[decode.Key]bool {
 	for before := -1; before != len(list); {
 		before = len(list)
 		for _, r := range s.RightsOps {
-			forks := slices.ContainsFunc(s.ForkedSeqs, func(f *forkedChain) bool { return f.chain == r.Op.Chain })
+			forks := s.HasFork(r.Op.Chain)
 			for _, who := range r.Named {
 				if r.Revoke || r.isScoped() || s.HasQuota(who) || forks || list[r.Op.Author] ||
 					r.Roles[who] < RoleMember && !r.Genesis {

@@ -148,3 +148,19 @@ func (k *OpSet) Placeholders(s *ReferenceState) (all []decode.Key) {
 	}
 	return all
 }
+
+// RetentionStart returns the earliest time from which the retention of a deletion may count, if it was first certified at a time.
+// The checkpoint may state an earlier one, as when a sole voter has slept, which it cannot tell from a jump of its clock.
+func (b *History) RetentionStart(deletion *Operation, certified time.Duration) time.Duration {
+	if !deletion.Stored() {
+		return certified
+	}
+	start := certified
+	for _, c := range deletion.Space.Checkpoints {
+		if c.Cut.Has(deletion.Index) {
+			stated := time.Duration(c.TimeMS)*time.Millisecond - b.Truth.Wall0
+			start = min(start, max(stated, deletion.At.Truncate(time.Millisecond)))
+		}
+	}
+	return start
+}

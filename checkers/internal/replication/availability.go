@@ -104,7 +104,11 @@ func (a *Availability) onReply(e *sim.Event, out *step.Reply) {
 		return
 	}
 	delete(a.awaited, r.RequestID)
-	x.needed = a.PlacementsInForce(r.Host, r.Space)
+	if a.HasUndecidedForce(r.Host, r.Space) {
+		a.props.quorumRequired.Skip(model.SkipUndecidedForce)
+	} else {
+		x.needed = a.PlacementsInForce(r.Host, r.Space)
+	}
 	if out.Status != step.Denied && a.WideCBOR.Unmarshal(out.Body, &x.answer) == nil && !x.answer.Unknown && !x.answer.Stale {
 		x.served = e.Key.At
 	}

@@ -258,7 +258,7 @@ func (a *audit) leaksOfReplies(t *text, marks []holdings.Mark) (leaks []leak) {
 
 // decide counts one case of a property. It reports the first leak that nothing explains, or else the first that a known defect does.
 func (a *audit) decide(p *report.Property, t *text, leaks []leak) {
-	leaks = slices.DeleteFunc(leaks, a.hasOtherSource)
+	leaks = slices.DeleteFunc(leaks, func(x leak) bool { return a.hasOtherSource(x) || a.isOwnHint(t, x) })
 	if len(leaks) == 0 {
 		p.Check()
 		return
@@ -291,6 +291,18 @@ func (a *audit) hasOtherSource(x leak) bool {
 	return slices.ContainsFunc(a.search.SourcesOf(x.mark), func(r *model.Request) bool {
 		isTyped := slices.Contains(x.users, r.Identity) || r.Host == x.host && r.Identity == decode.Key{}
 		return isTyped || slices.ContainsFunc(a.textsOf[r], mayRead)
+	})
+}
+
+// isOwnHint reports whether a device that may read a text has had an agent quote it for its user alone, and a leak is to another
+// device of that user.
+func (a *audit) isOwnHint(t *text, x leak) bool {
+	return slices.ContainsFunc(a.copies[x.mark], func(c *copies) bool {
+		o := c.Op
+		if o == nil || !model.OfAgent(o.Request) || !o.Stored() || !t.circle.Has(o.Author) {
+			return false
+		}
+		return slices.ContainsFunc(x.users, func(device decode.Key) bool { return o.IsPersonalTo(device, a.end.At) })
 	})
 }
 

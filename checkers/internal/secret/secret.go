@@ -4,7 +4,7 @@
 // An audience follows from requests, replies and the causal order of their operations. A removal counts once the writer's node has it,
 // unless its author may have been removed concurrently. It also excludes those whom its target added concurrently, unless a checkpoint
 // covered that first. An admission counts whenever it is made, but under secret history not for earlier messages, files and comments.
-// An agent's quotation widens no audience.
+// An agent's quotation widens no audience, but a user's own hints reach all of that user's devices.
 //
 // The checker unpacks and decrypts what each host receives and stores, and searches that and all replies for a text's token, or for a
 // phrase of at least 12 bytes. At the end it probes the graphs and views of four outsiders.

@@ -6,6 +6,7 @@ import "github.com/lifegraph-os/lgos-sim/internal/released"
 const (
 	RecoveryUndoesFinal Gap = "recovery-undoes-final"
 	LeavesForcesOpen    Gap = "leaves-forces-open"
+	RefusesOwnForce     Gap = "refuses-own-force"
 )
 
 func recoveryDefects() []KnownGap {
@@ -21,6 +22,12 @@ func recoveryDefects() []KnownGap {
 			What:       "does not continue a forced checkpoint in an idle space",
 			Properties: []string{"finality/progress"},
 			Instead:    "It does with the next write.",
+		},
+		{
+			Gap: RefusesOwnForce, Build: released.V04, FixedIn: "after " + released.V04,
+			What:       "signs a forced checkpoint while it saves another, refuses it, and blames the disk",
+			Properties: []string{"convergence/no-write-on-denial"},
+			Instead:    "The first one counts.",
 		},
 	}
 }

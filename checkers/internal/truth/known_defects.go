@@ -76,6 +76,8 @@ func ReleaseGaps() []KnownGap {
 		trashDefects(),
 		defectsOfLeaving(),
 		clockDefects(),
+		textDefects(),
+		rollbackDefects(),
 	)
 }
 

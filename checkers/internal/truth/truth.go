@@ -42,7 +42,7 @@ type Truth struct {
 	ClientLogs func() []*clientlog.Log
 
 	Unvetted bool // the anchors of invitations are random; otherwise each has two honest ones
-	Exposed  int  // honest hosts whose anchors in some space are all Byzantine
+	Exposed  int  // honest hosts that Byzantine ones can surround in some space, for lack of an honest anchor
 
 	// Links returns the peers to which a fixed topology links a host in a space. It is nil if nodes find their own peers.
 	Links func(space [32]byte, h sim.HostID) []sim.HostID

@@ -103,7 +103,7 @@ func (e *ending) keptUntil(u *upload) time.Duration {
 	}
 	until := truth.Forever
 	for _, o := range causes {
-		final := certifiedAt(o)
+		final := e.RetentionStart(o, certifiedAt(o))
 		if final != truth.Forever {
 			until = min(until, final+o.Space.Retention())
 		}

@@ -26,6 +26,7 @@ type catchUpCost struct {
 	lastWant   stepSpace
 
 	pulledAt  time.Duration // of its last pull, until a response arrives; then 0
+	pulledOn  step.Conn     // its connection; late responses to earlier pulls come on others
 	abandoned int           // pulls that it gave up after a whole timeout without a response
 }
 
@@ -58,6 +59,7 @@ func (d *Checker) countIfAbandons(e *sim.Event, out *step.Send) {
 		c.abandoned++
 	}
 	c.pulledAt = e.Key.At
+	c.pulledOn = out.Conn
 }
 
 // onPush records the new and the duplicate operations in a response between honest hosts, before the receiver
@@ -92,6 +94,8 @@ func (d *Checker) onPush(e *sim.Event, in *step.Packet) {
 	}
 	if old > 0 {
 		c.responses++
+	}
+	if old > 0 && in.Conn == c.pulledOn {
 		c.pulledAt = 0
 	}
 	if old > 0 && duplicates == old {

@@ -66,13 +66,14 @@ type connLinks struct {
 
 // link is one end of a connection, in one space.
 type link struct {
-	space     decode.Key
-	peer      sim.HostID
-	neighbour bool
-	headsAt   time.Duration    // when the host last sent its heads, or the link entered or left its active view
-	pull      *outgoingPull    // the host's last pull
-	supply    *supply          // the peer's pulls
-	wanted    container.Bitset // operations that the peer has requested by id and has not been sent yet
+	space        decode.Key
+	peer         sim.HostID
+	neighbour    bool
+	headsAt      time.Duration    // when the host last sent its heads, or the link entered or left its active view
+	pull         *outgoingPull    // the host's last pull
+	supply       *supply          // the peer's pulls
+	wanted       container.Bitset // operations that the peer has requested by id and has not been sent yet
+	wantedOthers int              // how many ids that are no honest operation's the peer has wanted, and not been sent
 }
 
 type spacePeer struct {
@@ -229,8 +230,11 @@ func (r *Checker) onPacket(e *sim.Event, h *hostState, in *step.Packet) {
 		h.syncStep = e.Key
 		f, space := decode.OpenFrame(in.Bytes)
 		for id := range f.IDs {
-			if o := r.Ops[id]; o != nil {
-				r.link(e.Host, in.Conn, space).wanted.Add(o.Number)
+			l := r.link(e.Host, in.Conn, space)
+			if o := r.Ops[id]; o != nil && o.Honest {
+				l.wanted.Add(o.Number)
+			} else {
+				l.wantedOthers++
 			}
 		}
 	case decode.FrameKind(in.Bytes) == decode.SummaryFrame:

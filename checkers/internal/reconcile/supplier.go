@@ -119,7 +119,7 @@ func (r *Checker) checkSuppliedOps(e *sim.Event, h *hostState, l *link, f *decod
 	s := l.supply
 	wantsReceipt, ops := f.Push()
 	pulled := s != nil && s.open && h.syncStep != e.Key
-	if wantsReceipt || !pulled && l.wanted.Count() == 0 {
+	if wantsReceipt || !pulled && l.wanted.Count()+l.wantedOthers == 0 {
 		return
 	}
 	for raw := range r.PushedOps(ops) {
@@ -128,11 +128,19 @@ func (r *Checker) checkSuppliedOps(e *sim.Event, h *hostState, l *link, f *decod
 			l.wanted.Remove(o.Number)
 			continue
 		}
+		mayBeWanted := o == nil && l.wantedOthers > 0
+		if mayBeWanted {
+			l.wantedOthers--
+		}
 		if !pulled {
 			continue
 		}
 		r.checkReplyInTime(e, l)
-		if s.ops, s.at = s.ops+1, e.Key.At; o == nil {
+		s.at = e.Key.At
+		if !mayBeWanted {
+			s.ops++
+		}
+		if o == nil {
 			continue
 		}
 		if !s.known {

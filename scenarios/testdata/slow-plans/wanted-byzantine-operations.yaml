@@ -1,0 +1,141 @@
+# The answer to a want for Byzantine operations waits for credit, and is sent during a pull.
+lgos-sim-plan: 1
+seed: 72664056680385
+nodes: 12
+device: ""
+scenario:
+  name: generated
+  about: "Shrunk from a run that failed with reconciliation/supply-rate: host 8, which has 90 operations, supplied host 6 with too many within 1.803386396s (want at most 91, got 100)"
+  nodes: 12
+  duration: 32s
+  sample: 8s
+  network:
+    kind: regions
+    jitter: 0.32
+    loss: 0.01
+    congestion: true
+    transport: webrtc
+    tab_timeout: 3s
+    nat:
+      full_cone: 0.2
+      restricted: 0.2
+      port_restricted: 0.3
+      symmetric: 0.2
+      udp_blocked: 0.1
+  spaces:
+    - project
+  groups:
+    - name: owners
+      count: 1
+      all: true
+      role: owner
+      device: laptop
+    - name: people
+      all: true
+      role: member
+      device: laptop
+    - name: shared
+      count: 2
+      all: true
+      role: member
+      device: laptop
+    - name: movers
+      count: 1
+      all: true
+      role: member
+      device: laptop
+    - name: validators
+      count: 1
+      all: true
+      role: admin
+      device: laptop
+    - name: liars
+      count: 1
+      all: true
+      role: admin
+      device: laptop
+      liar:
+        kind: misfit
+        gap: 271ms
+    - name: signaling
+      count: 1
+      signaling: true
+    - name: relays
+      count: 1
+      relay: {}
+  node:
+    kernel: 6
+    page: 16
+    limits:
+      journal_refused: 4
+      broadcast_announcements: 2
+      broadcast_leaders: 2
+      replica_debts: 2
+      tasks_kept: 4
+      tasks_busy_workers: 2
+  durable: 1e-12
+  waive:
+    - checker: reconciliation
+      why: shrunk to what makes reconciliation fail
+    - checker: gone
+      why: shrunk to what makes reconciliation fail
+  durable_why: the plan was shrunk for another failure
+  searchable: true
+  charters:
+    - space: project
+      sealed: shared
+      retention: 2m0s
+plan: |
+  calm 32s
+  end 2m48.85656s
+  sample 8s
+  sample 16s
+  sample 24s
+  sample 32s
+  sample 40s
+  sample 48s
+  sample 56s
+  sample 1m4s
+  sample 1m12s
+  sample 1m20s
+  sample 1m28s
+  sample 1m36s
+  sample 1m44s
+  sample 1m52s
+  sample 2m0s
+  sample 2m8s
+  sample 2m16s
+  sample 2m24s
+  sample 2m32s
+  sample 2m40s
+  sample 2m48s
+  script 3 collisions identity=0258573b8a6aa0d652929d75ba367fb8b86bbb316d2b8b6ab36ea02623160aaf space=46f830eb40b0ee0e11e2b492b3ea63bb79ec36fa6a93e6b5e49fc073c1db15e3 apps="analyses erasure" users="49a101e16020ce1181558319908f58f5bf627c533d5e16ca92d1f1cd397d9d3e 34eed5f1a3f38899651f7f82017c2fa1d92fbbfe2554d7b411045c8d09a45f0d 52fbd21a4d7ec203197611fba75b4778f877f36f24826e86e273a9670f233d42 884ea676e4f13c96df2ff8047c5959a435384f26b6c8021bfb9e6a858894055d 92e8fdfaabda9c2d69ad87becb6f945b51e97c5747e32876e71b4de52a10f8e6 9d28a9442730a676cd3532c3e25473046e5548d3faa49b409cbfc57793fc3bdf f0c94430b1c31c6f412f58a2735bb282192f6f28400236ae7a7804fecfe14c5f" common=8953004945555229479 together="19.737s 29.234s" times="3.856s 4.527s 9.164s 12.154s 14.195s 14.197s 15.79s 19.389s 19.737s 29.234s 29.549s" release=6 searchable=yes
+  script 2 collisions identity=3a4ef348190e829034163546aaa7c108fb362beb7555207859f930ebc3b09827 space=46f830eb40b0ee0e11e2b492b3ea63bb79ec36fa6a93e6b5e49fc073c1db15e3 apps="analyses erasure" users="49a101e16020ce1181558319908f58f5bf627c533d5e16ca92d1f1cd397d9d3e 34eed5f1a3f38899651f7f82017c2fa1d92fbbfe2554d7b411045c8d09a45f0d 52fbd21a4d7ec203197611fba75b4778f877f36f24826e86e273a9670f233d42 884ea676e4f13c96df2ff8047c5959a435384f26b6c8021bfb9e6a858894055d 92e8fdfaabda9c2d69ad87becb6f945b51e97c5747e32876e71b4de52a10f8e6 9d28a9442730a676cd3532c3e25473046e5548d3faa49b409cbfc57793fc3bdf f0c94430b1c31c6f412f58a2735bb282192f6f28400236ae7a7804fecfe14c5f" common=8953004945555229479 together="19.737s 29.234s" times="6.561s 7.561s 9.915s 12.927s 13.214s 14.225s 16.395s 19.454s 19.737s 20.385s 20.541s 21.971s 29.234s" release=6 searchable=yes
+  script 4 collisions identity=7729935fad8bebd20c2a874f591a573db237e3d450b531d503f65fbed589086e space=46f830eb40b0ee0e11e2b492b3ea63bb79ec36fa6a93e6b5e49fc073c1db15e3 apps="analyses erasure" users="49a101e16020ce1181558319908f58f5bf627c533d5e16ca92d1f1cd397d9d3e 34eed5f1a3f38899651f7f82017c2fa1d92fbbfe2554d7b411045c8d09a45f0d 52fbd21a4d7ec203197611fba75b4778f877f36f24826e86e273a9670f233d42 884ea676e4f13c96df2ff8047c5959a435384f26b6c8021bfb9e6a858894055d 92e8fdfaabda9c2d69ad87becb6f945b51e97c5747e32876e71b4de52a10f8e6 9d28a9442730a676cd3532c3e25473046e5548d3faa49b409cbfc57793fc3bdf f0c94430b1c31c6f412f58a2735bb282192f6f28400236ae7a7804fecfe14c5f" common=8953004945555229479 together="19.737s 29.234s" times="2.378s 3.675s 6.526s 19.737s 26.824s 27.511s 29.234s" release=6 searchable=yes
+  script 6 collisions identity=290111186aeb0615e6a3c649fd6cb62cef1f9dd997592bd20991a0d5532ac64b space=46f830eb40b0ee0e11e2b492b3ea63bb79ec36fa6a93e6b5e49fc073c1db15e3 apps="analyses erasure" users="49a101e16020ce1181558319908f58f5bf627c533d5e16ca92d1f1cd397d9d3e 34eed5f1a3f38899651f7f82017c2fa1d92fbbfe2554d7b411045c8d09a45f0d 52fbd21a4d7ec203197611fba75b4778f877f36f24826e86e273a9670f233d42 884ea676e4f13c96df2ff8047c5959a435384f26b6c8021bfb9e6a858894055d 92e8fdfaabda9c2d69ad87becb6f945b51e97c5747e32876e71b4de52a10f8e6 9d28a9442730a676cd3532c3e25473046e5548d3faa49b409cbfc57793fc3bdf f0c94430b1c31c6f412f58a2735bb282192f6f28400236ae7a7804fecfe14c5f" common=8953004945555229479 together="19.737s 29.234s" times="3.58s 5.04s 5.429s 5.933s 8.306s 10.366s 14.787s 16.959s 17.533s 19.737s 25.956s 26.791s 29.234s" release=6 searchable=yes
+  script 7 collisions identity=8d7589e32009e6537e2f1b88abbfbdef7055f19e23679933d9b48e0ae3f46b20 space=46f830eb40b0ee0e11e2b492b3ea63bb79ec36fa6a93e6b5e49fc073c1db15e3 apps="analyses erasure" users="49a101e16020ce1181558319908f58f5bf627c533d5e16ca92d1f1cd397d9d3e 34eed5f1a3f38899651f7f82017c2fa1d92fbbfe2554d7b411045c8d09a45f0d 52fbd21a4d7ec203197611fba75b4778f877f36f24826e86e273a9670f233d42 884ea676e4f13c96df2ff8047c5959a435384f26b6c8021bfb9e6a858894055d 92e8fdfaabda9c2d69ad87becb6f945b51e97c5747e32876e71b4de52a10f8e6 9d28a9442730a676cd3532c3e25473046e5548d3faa49b409cbfc57793fc3bdf f0c94430b1c31c6f412f58a2735bb282192f6f28400236ae7a7804fecfe14c5f" common=8953004945555229479 together="19.737s 29.234s" times="12.19s 12.931s 17.929s 19.737s 29.234s" release=6 searchable=yes
+  script 8 collisions identity=559bf7410a032c33093fcb7b634990292971f612dc472559931af7519a022219 space=46f830eb40b0ee0e11e2b492b3ea63bb79ec36fa6a93e6b5e49fc073c1db15e3 apps="analyses erasure" users="49a101e16020ce1181558319908f58f5bf627c533d5e16ca92d1f1cd397d9d3e 34eed5f1a3f38899651f7f82017c2fa1d92fbbfe2554d7b411045c8d09a45f0d 52fbd21a4d7ec203197611fba75b4778f877f36f24826e86e273a9670f233d42 884ea676e4f13c96df2ff8047c5959a435384f26b6c8021bfb9e6a858894055d 92e8fdfaabda9c2d69ad87becb6f945b51e97c5747e32876e71b4de52a10f8e6 9d28a9442730a676cd3532c3e25473046e5548d3faa49b409cbfc57793fc3bdf f0c94430b1c31c6f412f58a2735bb282192f6f28400236ae7a7804fecfe14c5f" common=8953004945555229479 together="19.737s 29.234s" times="5.945s 6.729s 9.608s 19.737s 25.787s 26.875s 28.728s 29.234s" release=6 visitors="0258573b8a6aa0d652929d75ba367fb8b86bbb316d2b8b6ab36ea02623160aaf 3a4ef348190e829034163546aaa7c108fb362beb7555207859f930ebc3b09827 7729935fad8bebd20c2a874f591a573db237e3d450b531d503f65fbed589086e 290111186aeb0615e6a3c649fd6cb62cef1f9dd997592bd20991a0d5532ac64b 8d7589e32009e6537e2f1b88abbfbdef7055f19e23679933d9b48e0ae3f46b20" searchable=yes
+  script 11 collisions identity=f1b7e8c863749b74d2371ca83b6d918f964be84d0925e5df473069101328cd45 space=46f830eb40b0ee0e11e2b492b3ea63bb79ec36fa6a93e6b5e49fc073c1db15e3 apps="analyses erasure" users="49a101e16020ce1181558319908f58f5bf627c533d5e16ca92d1f1cd397d9d3e 34eed5f1a3f38899651f7f82017c2fa1d92fbbfe2554d7b411045c8d09a45f0d 52fbd21a4d7ec203197611fba75b4778f877f36f24826e86e273a9670f233d42 884ea676e4f13c96df2ff8047c5959a435384f26b6c8021bfb9e6a858894055d 92e8fdfaabda9c2d69ad87becb6f945b51e97c5747e32876e71b4de52a10f8e6 9d28a9442730a676cd3532c3e25473046e5548d3faa49b409cbfc57793fc3bdf f0c94430b1c31c6f412f58a2735bb282192f6f28400236ae7a7804fecfe14c5f" common=8953004945555229479 together="19.737s 29.234s" times="11.888s 15.629s 18.821s 19.064s 19.737s 20.697s 26.739s 28.168s 28.629s 29.234s 31.707s" release=6 visitors="0258573b8a6aa0d652929d75ba367fb8b86bbb316d2b8b6ab36ea02623160aaf 3a4ef348190e829034163546aaa7c108fb362beb7555207859f930ebc3b09827 7729935fad8bebd20c2a874f591a573db237e3d450b531d503f65fbed589086e 290111186aeb0615e6a3c649fd6cb62cef1f9dd997592bd20991a0d5532ac64b 8d7589e32009e6537e2f1b88abbfbdef7055f19e23679933d9b48e0ae3f46b20" searchable=yes
+  script 3 turnover identity=0258573b8a6aa0d652929d75ba367fb8b86bbb316d2b8b6ab36ea02623160aaf space=46f830eb40b0ee0e11e2b492b3ea63bb79ec36fa6a93e6b5e49fc073c1db15e3 role=owner others="34eed5f1a3f38899651f7f82017c2fa1d92fbbfe2554d7b411045c8d09a45f0d 52fbd21a4d7ec203197611fba75b4778f877f36f24826e86e273a9670f233d42 884ea676e4f13c96df2ff8047c5959a435384f26b6c8021bfb9e6a858894055d 92e8fdfaabda9c2d69ad87becb6f945b51e97c5747e32876e71b4de52a10f8e6 1a315686f9b3897b4189b3998cf7762f9f991451f02b0dc0a73a48c521bc6e50" moving=1a315686f9b3897b4189b3998cf7762f9f991451f02b0dc0a73a48c521bc6e50 links="" device=false agents=false tokens=yes times="2.751s 3.671s 5.383s 7.83s 14.042s 15.204s 18.296s 18.79s 19.607s 19.918s 25.527s 26.39s 28.353s 28.592s 28.996s 29.29s 29.617s" searchable=yes
+  script 2 turnover identity=3a4ef348190e829034163546aaa7c108fb362beb7555207859f930ebc3b09827 space=46f830eb40b0ee0e11e2b492b3ea63bb79ec36fa6a93e6b5e49fc073c1db15e3 role=member others="49a101e16020ce1181558319908f58f5bf627c533d5e16ca92d1f1cd397d9d3e 52fbd21a4d7ec203197611fba75b4778f877f36f24826e86e273a9670f233d42 884ea676e4f13c96df2ff8047c5959a435384f26b6c8021bfb9e6a858894055d 92e8fdfaabda9c2d69ad87becb6f945b51e97c5747e32876e71b4de52a10f8e6 1a315686f9b3897b4189b3998cf7762f9f991451f02b0dc0a73a48c521bc6e50" moving=1a315686f9b3897b4189b3998cf7762f9f991451f02b0dc0a73a48c521bc6e50 links="" device=false agents=false tokens=yes times="2.425s 3.136s 3.28s 3.818s 4.821s 6.952s 7.093s 7.182s 8.485s 11.884s 13.087s 13.456s 13.595s 16.535s 17.452s 17.712s 18.614s 28.768s 30.381s" searchable=yes
+  script 4 turnover identity=7729935fad8bebd20c2a874f591a573db237e3d450b531d503f65fbed589086e space=46f830eb40b0ee0e11e2b492b3ea63bb79ec36fa6a93e6b5e49fc073c1db15e3 role=member others="49a101e16020ce1181558319908f58f5bf627c533d5e16ca92d1f1cd397d9d3e 34eed5f1a3f38899651f7f82017c2fa1d92fbbfe2554d7b411045c8d09a45f0d 884ea676e4f13c96df2ff8047c5959a435384f26b6c8021bfb9e6a858894055d 92e8fdfaabda9c2d69ad87becb6f945b51e97c5747e32876e71b4de52a10f8e6 1a315686f9b3897b4189b3998cf7762f9f991451f02b0dc0a73a48c521bc6e50" moving=1a315686f9b3897b4189b3998cf7762f9f991451f02b0dc0a73a48c521bc6e50 links="" device=false agents=false tokens=yes times="2.904s 4.131s 5.457s 6.887s 7.572s 8.643s 10.864s 11.926s 12.903s 13.687s 14.243s 14.307s 15.615s 16.642s 17.762s 18.707s 22.411s 23.249s 23.833s 24.208s 26.63s 27.316s 28.078s 28.936s 29.145s 29.915s 31.659s" searchable=yes
+  script 6 turnover identity=290111186aeb0615e6a3c649fd6cb62cef1f9dd997592bd20991a0d5532ac64b space=46f830eb40b0ee0e11e2b492b3ea63bb79ec36fa6a93e6b5e49fc073c1db15e3 role=member others="49a101e16020ce1181558319908f58f5bf627c533d5e16ca92d1f1cd397d9d3e 34eed5f1a3f38899651f7f82017c2fa1d92fbbfe2554d7b411045c8d09a45f0d 52fbd21a4d7ec203197611fba75b4778f877f36f24826e86e273a9670f233d42 92e8fdfaabda9c2d69ad87becb6f945b51e97c5747e32876e71b4de52a10f8e6 1a315686f9b3897b4189b3998cf7762f9f991451f02b0dc0a73a48c521bc6e50" moving=1a315686f9b3897b4189b3998cf7762f9f991451f02b0dc0a73a48c521bc6e50 links="" device=false agents=false tokens=yes times="3.888s 4.373s 7.532s 9.825s 10.809s 11.278s 12.151s 12.63s 14.273s 14.409s 17.138s 23.443s 23.938s 25.493s 26.804s 29.033s 29.79s 30.737s 31.768s" searchable=yes
+  script 7 turnover identity=8d7589e32009e6537e2f1b88abbfbdef7055f19e23679933d9b48e0ae3f46b20 space=46f830eb40b0ee0e11e2b492b3ea63bb79ec36fa6a93e6b5e49fc073c1db15e3 role=member others="49a101e16020ce1181558319908f58f5bf627c533d5e16ca92d1f1cd397d9d3e 34eed5f1a3f38899651f7f82017c2fa1d92fbbfe2554d7b411045c8d09a45f0d 52fbd21a4d7ec203197611fba75b4778f877f36f24826e86e273a9670f233d42 884ea676e4f13c96df2ff8047c5959a435384f26b6c8021bfb9e6a858894055d 1a315686f9b3897b4189b3998cf7762f9f991451f02b0dc0a73a48c521bc6e50" moving=1a315686f9b3897b4189b3998cf7762f9f991451f02b0dc0a73a48c521bc6e50 links="" device=false agents=false tokens=yes times="3.487s 4.503s 6.792s 9.348s 9.695s 13.345s 14.327s 15.049s 16.251s 16.361s 16.476s 18.113s 20.248s 21.324s 22.851s 23.721s 26.877s 27.594s 27.945s 30.489s" searchable=yes
+  script 1 turnover identity=a87fd7e3957d5475f08335a4e307be8ba46a31c7dbb27afccb5ac6f59641fc19 space=46f830eb40b0ee0e11e2b492b3ea63bb79ec36fa6a93e6b5e49fc073c1db15e3 role=member others="49a101e16020ce1181558319908f58f5bf627c533d5e16ca92d1f1cd397d9d3e 34eed5f1a3f38899651f7f82017c2fa1d92fbbfe2554d7b411045c8d09a45f0d 52fbd21a4d7ec203197611fba75b4778f877f36f24826e86e273a9670f233d42 884ea676e4f13c96df2ff8047c5959a435384f26b6c8021bfb9e6a858894055d 92e8fdfaabda9c2d69ad87becb6f945b51e97c5747e32876e71b4de52a10f8e6" moving=1a315686f9b3897b4189b3998cf7762f9f991451f02b0dc0a73a48c521bc6e50 links="" device=false agents=false tokens=yes times="2.115s 8.147s 9.821s 11.024s 12.305s 12.329s 16.391s 18.39s 20.406s 22.777s 23.301s 23.564s 24.436s 24.671s 25.968s 26.864s 28.795s 30.621s 31.273s 31.673s" searchable=yes
+  script 12 tasks identity=3665fdc04db6eaea490a5a52335a4a0e4eaef61b8a7ed409aafd25941ae99c43 space=46f830eb40b0ee0e11e2b492b3ea63bb79ec36fa6a93e6b5e49fc073c1db15e3 role=worker validator=yes times=1.476s searchable=yes
+  script 2 tasks identity=3a4ef348190e829034163546aaa7c108fb362beb7555207859f930ebc3b09827 space=46f830eb40b0ee0e11e2b492b3ea63bb79ec36fa6a93e6b5e49fc073c1db15e3 role=worker times=2.79s searchable=yes
+  script 4 tasks identity=7729935fad8bebd20c2a874f591a573db237e3d450b531d503f65fbed589086e space=46f830eb40b0ee0e11e2b492b3ea63bb79ec36fa6a93e6b5e49fc073c1db15e3 role=worker times=1.891s searchable=yes
+  script 6 tasks identity=290111186aeb0615e6a3c649fd6cb62cef1f9dd997592bd20991a0d5532ac64b space=46f830eb40b0ee0e11e2b492b3ea63bb79ec36fa6a93e6b5e49fc073c1db15e3 role=worker times=2.34s searchable=yes
+  script 7 tasks identity=8d7589e32009e6537e2f1b88abbfbdef7055f19e23679933d9b48e0ae3f46b20 space=46f830eb40b0ee0e11e2b492b3ea63bb79ec36fa6a93e6b5e49fc073c1db15e3 role=worker times=1.114s searchable=yes
+  script 3 tasks identity=0258573b8a6aa0d652929d75ba367fb8b86bbb316d2b8b6ab36ea02623160aaf space=46f830eb40b0ee0e11e2b492b3ea63bb79ec36fa6a93e6b5e49fc073c1db15e3 role=requester seed=e0ed23d28bad96d6 kernels=pagerank.step size=48 verify="adaptive quorum spot-check bisection" steps=8 priorities="4 9 0" deadline=60000 lease=3000 canaries=yes times="7.573s 7.574s 7.575s 7.576s 11.672s 11.673s 11.674s 11.675s 15.448s 15.449s 15.45s 15.451s 20.132s 20.133s 20.134s 20.135s 22.583s 22.584s 22.585s 22.586s 24.93s 24.931s 24.932s 24.933s 27.792s 27.793s 27.794s 27.795s" searchable=yes
+  fault partition 1.16s 10.649s from=1,4-6,9,11 to=2-3,7-8,10,12
+  fault nat-rebinding 14.85155348s 19.85155348s hosts=1
+  fault nat-rebinding 10.474416556s 15.474416556s hosts=3
+  fault nat-rebinding 17.877336658s 22.877336658s hosts=4
+  fault nat-rebinding 10.479322239s 15.479322239s hosts=5
+  fault nat-rebinding 12.902828001s 17.902828001s hosts=8
+  fault nat-rebinding 11.447898068s 16.447898068s hosts=9
+  fault nat-rebinding 15.726172366s 20.726172366s hosts=10
+  fault nat-rebinding 17.662926333s 22.662926333s hosts=12
+  fault partition 5.207s 11.259s from=1 to=2-12
+# lgos-sim may replace this file unless you edit or rename it. Checksum: 5c3320ffbfe3

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -171,14 +172,16 @@ func (c *Checker) checkLaterFormats(e *sim.Event, h *host, x *step.Commit) {
 
 // checkCarriedOver checks that a disk, as read at a boot or at the end, has all that the commits before have left on it. A
 // power loss may take what was not flushed.
-func (c *Checker) checkCarriedOver(where report.Violation, h *host, found *disk, harmed bool) {
+func (c *Checker) checkCarriedOver(where report.Violation, h *host, found *disk, now time.Duration) {
 	old := h.disk
 	c.Checked++
-	if harmed {
+	if !c.Truth.Works(h.id, truth.DiskContents, h.bootedAt, now) {
 		c.props.operationsKept.SkipN(skipHarmed, len(old.order))
 		return
 	}
-	kept := func(since int) bool { return !h.powerLost || since <= old.flushed }
+	ranNoNode := !h.up && c.Truth.Host(h.id).Launched != nil // no event shows a power loss while only its launcher runs
+	mayHaveLostPower := h.powerLost || ranNoNode && !c.Truth.Works(h.id, truth.Power, h.crashedAt, now)
+	kept := func(since int) bool { return !mayHaveLostPower || since <= old.flushed }
 	for _, o := range old.order {
 		was, is := old.ops[o], found.ops[o]
 		switch {

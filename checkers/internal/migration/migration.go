@@ -49,6 +49,7 @@ type host struct {
 	starting uint32 // the number of that boot, until its release is known
 
 	bootedAt  time.Duration
+	crashedAt time.Duration
 	ran       time.Duration // in releases of format 2 on this disk, before this boot
 	counted   time.Duration // the part of ran that the node must have recorded
 	powerLost bool          // since the last boot
@@ -185,6 +186,7 @@ func (c *Checker) onCrash(e *sim.Event, h *host) {
 	if h.migrating > 0 {
 		c.Miss("migration", delays.Work{Host: h.id}, delays.HostDown)
 	}
+	h.crashedAt = at
 	h.up, h.powerLost, h.migrating, h.pending, h.unreadable, h.starting = false, power, 0, nil, nil, 0
 }
 
@@ -195,7 +197,7 @@ func (c *Checker) onBoot(e *sim.Event, h *host, in *step.Boot) {
 	if h.harmed = h.harmed || harmed; harmed {
 		h.counted, h.gaps = 0, true
 	}
-	c.checkCarriedOver(report.On(e, h.id), h, found, harmed)
+	c.checkCarriedOver(report.On(e, h.id), h, found, e.Key.At)
 	found.inherit(h.disk, h.powerLost)
 	h.disk, h.up, h.bootedAt, h.boot, h.starting = found, true, e.Key.At, e.ID(), in.Life
 	h.mark1, h.strays = found.mark(""), found.hasStrays()
@@ -235,7 +237,7 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 			continue
 		}
 		final[h.id] = c.reader.read(end.View.Disk(h.id))
-		c.checkCarriedOver(report.At(end.At, h.id), h, final[h.id], !c.Truth.Works(h.id, truth.DiskContents, h.bootedAt, end.At))
+		c.checkCarriedOver(report.At(end.At, h.id), h, final[h.id], end.At)
 		c.checkAnnounced(h)
 		c.checkCompletion(end.At, h, final[h.id])
 	}

@@ -53,6 +53,7 @@ type edit struct {
 	block    id        // zero for the creation of the document
 	proposal *proposal // nil in the main line
 	typed    []rune
+	lostText bool // a host lacks some payload of its operation
 
 	characters []*character // of typed
 

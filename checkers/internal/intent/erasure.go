@@ -24,7 +24,15 @@ func (c *Checker) noteErasedOperation(op decode.Key) {
 		if decode.Key(d.id[:len(op)]) == op {
 			d.mayBeErased = true
 		}
+		if e := d.creators[op]; e != nil {
+			e.lostText = true
+		}
 	}
+}
+
+// mayBeBackEmpty reports whether a block may have been restored, or its deletion undone, after its text was erased.
+func (d *document) mayBeBackEmpty(b *block) bool {
+	return len(b.text) == 0 && d.creator(b.id).lostText && len(d.toggles) > 0
 }
 
 // excusesErasure reports whether a violation of a property may only show that erased text is missing.

@@ -102,6 +102,10 @@ func (x *inspection) checkUntouchedBlocks() {
 		if d.mayHaveChanged(b.id, (*edit).mayCount) {
 			continue
 		}
+		if d.mayBeBackEmpty(b) {
+			x.props.untouchedBlocks.Skip(skipErased)
+			continue
+		}
 		first, shownBefore := d.texts[b.id]
 		if !shownBefore {
 			d.texts[b.id] = b.text

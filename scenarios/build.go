@@ -66,7 +66,7 @@ type builder struct {
 	webRTC    *sim.WebRTC // nil without signaling
 	signaling overlay.Signaling
 	addresses []ed25519.PrivateKey // by host: the key to which its address is bound
-	exposed   int                  // honest hosts whose anchors in some space are all Byzantine
+	exposed   int                  // honest hosts that Byzantine ones can surround in some space, for lack of an honest anchor
 }
 
 // prepare turns a scenario into a simulator configuration. It generates a plan unless it is given one.

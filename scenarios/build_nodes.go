@@ -54,6 +54,8 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 			case b.topology != nil:
 				held.Contacts = b.topology.contacts(k, m.host)
 			case m.group.Liar != nil:
+			case b.scenario.Node.Strangers && b.liarsCanFillView(sp): // it has no anchors
+				b.exposed++
 			case !b.scenario.Node.Unvetted:
 				b.layout.ensureHonestAnchors(held.Contacts)
 			case len(anchors) > 0 && !slices.ContainsFunc(anchors, b.layout.honest):
@@ -131,6 +133,17 @@ func sampleContacts(to sim.HostID, hosts []sim.HostID, r *rand.Rand) (chosen []s
 		}
 	}
 	return chosen
+}
+
+// liarsCanFillView reports whether a space has as many Byzantine replicas as an active view has places.
+func (b *builder) liarsCanFillView(sp *space) bool {
+	liars := 0
+	for _, h := range sp.hosts {
+		if !b.layout.honest(sim.AddrOf(h)) {
+			liars++
+		}
+	}
+	return liars >= spec.MembershipOf(b.scenario.Node).Active
 }
 
 // ensureHonestAnchors reorders contacts so that at least two of those dialed first are honest, if possible: the checkers

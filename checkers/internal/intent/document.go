@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 )
 
@@ -53,7 +54,7 @@ type edit struct {
 	block    id        // zero for the creation of the document
 	proposal *proposal // nil in the main line
 	typed    []rune
-	lostText bool // a host lacks some payload of its operation
+	lackedBy container.Bitset // the hosts that lack some payload of its operation
 
 	characters []*character // of typed
 

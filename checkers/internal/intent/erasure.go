@@ -3,6 +3,8 @@ package intent
 import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // A document that is restored after an erasure comes back without that text. The checker kept verifies that no other text goes.
@@ -18,21 +20,26 @@ func (c *Checker) noteErasureRequest(r *request) {
 	}
 }
 
-// noteErasedOperation takes in that a host lacks text of an operation. At the end of the retention a document's title goes too.
-func (c *Checker) noteErasedOperation(op decode.Key) {
+// noteErasedOperation takes in which text of an operation a host lacks. At the end of the retention a document's title goes too.
+func (c *Checker) noteErasedOperation(h sim.HostID, n *step.Note) {
 	for _, d := range c.documents {
-		if decode.Key(d.id[:len(op)]) == op {
+		if decode.Key(d.id[:len(n.Op)]) == n.Op {
 			d.mayBeErased = true
 		}
-		if e := d.creators[op]; e != nil {
-			e.lostText = true
+		switch e := d.creators[n.Op]; {
+		case e == nil:
+		case len(n.Data) > 0:
+			e.lackedBy.Add(int(h))
+		default:
+			e.lackedBy.Remove(int(h))
 		}
 	}
 }
 
-// mayBeBackEmpty reports whether a block may have been restored, or its deletion undone, after its text was erased.
-func (d *document) mayBeBackEmpty(b *block) bool {
-	return len(b.text) == 0 && d.creator(b.id).lostText && len(d.toggles) > 0
+// mayLackText reports whether a block may be empty because its text is erased. It shows if it is restored, or if the host
+// has got an erased copy before the deletion.
+func (x *inspection) mayLackText(b *block) bool {
+	return len(b.text) == 0 && x.document.creator(b.id).lackedBy.Has(int(x.host))
 }
 
 // excusesErasure reports whether a violation of a property may only show that erased text is missing.

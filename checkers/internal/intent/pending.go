@@ -15,7 +15,7 @@ func (c *Checker) onNote(e *sim.Event, n *step.Note) {
 	user := c.clients[e.Host]
 	switch {
 	case n.Kind == step.NotePayloads:
-		c.noteErasedOperation(n.Op)
+		c.noteErasedOperation(e.Host, n)
 	case user == nil:
 	case n.Kind == step.NoteApplied:
 		user.changes++

@@ -102,7 +102,7 @@ func (x *inspection) checkUntouchedBlocks() {
 		if d.mayHaveChanged(b.id, (*edit).mayCount) {
 			continue
 		}
-		if d.mayBeBackEmpty(b) {
+		if x.mayLackText(b) {
 			x.props.untouchedBlocks.Skip(skipErased)
 			continue
 		}

@@ -28,6 +28,7 @@ type claim struct {
 	deed         func() *op.Deed              // the write that policies must permit; nil skips policies
 	followsWrite func(r *rightsOp) bool       // whether r follows the write and so cannot affect it; may be nil
 	endsPending  func(*rightsOp, uint32) bool // whether a pending operation ends a holder's grant; may be nil
+	pendingRoles map[uint32]Role              // those that pending operations give; may be nil
 	blame        func(Reason, uint32)         // is told of the rights operations that defeat a grant; may be nil
 	visited      bitset
 	cachedDeed   *op.Deed // the result of deed
@@ -40,6 +41,9 @@ func (s *space) claimIn(set uint32, role Role) *claim {
 
 // holds reports whether any grant or delegation to x satisfies the claim.
 func (s *space) holds(x uint32, c *claim) bool {
+	if role, isPending := c.pendingRoles[x]; isPending && role >= c.role {
+		return true
+	}
 	return s.hasPlainGrant(x, c) || s.hasScopedGrant(x, c)
 }
 

@@ -40,7 +40,43 @@ func (r *Rights) Roles(l *journal.Log, author op.Key, pending []*op.Operation) m
 			}
 		}
 	}
+	b.addRevivedDelegates(roles, pending, c)
 	return roles
+}
+
+// addRevivedDelegates adds the holders of earlier delegations by those to whom pending operations give a role again.
+func (b *index) addRevivedDelegates(roles map[op.Key]Role, pending []*op.Operation, c claim) {
+	var issuers []uint32
+	for _, who := range namedIn(pending, op.RightsGrant, op.RightsDelegate) {
+		if x, isKnown := b.numberOf(who); isKnown && b.roleBy(x, c) == None {
+			issuers = append(issuers, x)
+		}
+	}
+	if len(issuers) == 0 {
+		return
+	}
+	c.pendingRoles = map[uint32]Role{}
+	for _, x := range issuers {
+		c.pendingRoles[x] = roles[b.identities[x].key]
+	}
+	revoked := namedIn(pending, op.RightsRevoke)
+	for _, x := range b.withDelegates(issuers) {
+		who, role := b.identities[x].key, b.roleBy(x, c)
+		if role > roles[who] && !slices.Contains(revoked, who) {
+			roles[who] = role
+		}
+	}
+}
+
+// namedIn returns the identities that the changes of some kinds name.
+func namedIn(ops []*op.Operation, kinds ...string) (who []op.Key) {
+	for _, o := range ops {
+		if slices.Contains(kinds, o.Kind) {
+			change, _ := op.ChangeOf(o.Kind, o.Args)
+			who = append(who, change.Who...)
+		}
+	}
+	return who
 }
 
 // isRemovedMeanwhile reports whether a user's removal was admitted after the last of some pending operations was signed. It is

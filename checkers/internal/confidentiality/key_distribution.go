@@ -207,10 +207,20 @@ func (c *Checker) checkKeyDelivery(s *model.Space, union container.Bitset, last 
 				prop.Skip(skipEarlierVersion)
 			case secrecy == model.SharedHistory, secrecy == model.JoinedHistory && roleThen(reader) > 0:
 				prop.Check()
-				prop.Fail(report.At(last.At, k.Host).Ops(o.ID),
+				prop.Fail(report.At(last.At, k.Host).Ops(o.ID).Known(c.delegateDefect(o, reader)),
 					"%s (%s) at host %d never got the key of epoch %s, under which operation %s (%s) is sealed",
 					decode.ShortID(reader), model.RoleName(roleNow(reader)), k.Host, decode.ShortID(epoch.Name), o, o.Kind)
 			}
 		}
 	}
+}
+
+// delegateDefect returns the known defect that explains why a write was not sealed for a delegate, or nil.
+func (c *Checker) delegateDefect(o *model.Operation, reader decode.Key) *truth.KnownGap {
+	givesRole := func(x *model.Operation) bool { return x.Kind == "rights.grant" || x.Kind == model.DelegateKind }
+	r := c.RequestOf(o)
+	if r == nil || !o.Space.HasScopedGrant(reader) || !slices.ContainsFunc(r.Pending, givesRole) {
+		return nil
+	}
+	return truth.GapIn(c.Truth.Host(o.Host), o.Life, truth.OmitsRevivedDelegates)
 }

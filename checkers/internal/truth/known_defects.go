@@ -77,6 +77,7 @@ func ReleaseGaps() []KnownGap {
 		defectsOfLeaving(),
 		clockDefects(),
 		textDefects(),
+		keyDefects(),
 		rollbackDefects(),
 	)
 }

@@ -60,8 +60,16 @@ func TestDraw(t *testing.T) {
 	}
 }
 
+// maxPlanEvents limits the regression plans that ci replays, so that they fit the budget of the README's command.
+const maxPlanEvents = 2_500_000
+
 // TestKeptPlans replays every plan that once failed.
-func TestKeptPlans(t *testing.T) { runPlans(t, plansDir) }
+func TestKeptPlans(t *testing.T) {
+	events := runPlans(t, plansDir)
+	if events > maxPlanEvents {
+		t.Errorf("the plans have %d events, and ci has time for %d: shrink the largest, or move it to testdata/slow-plans", events, maxPlanEvents)
+	}
+}
 
 // TestSlowPlans runs the regression plans that take too long for every commit.
 func TestSlowPlans(t *testing.T) {
@@ -69,7 +77,7 @@ func TestSlowPlans(t *testing.T) {
 	runPlans(t, filepath.Join("testdata", "slow-plans"))
 }
 
-func runPlans(t *testing.T, folder string) {
+func runPlans(t *testing.T, folder string) (events uint64) {
 	files, err := filepath.Glob(filepath.Join(folder, "*.yaml"))
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no plans in %s: %v", folder, err)
@@ -88,11 +96,13 @@ func runPlans(t *testing.T, folder string) {
 			if err != nil {
 				t.Fatal(err)
 			}
+			events += o.Record.Events
 			if ok, why := Expected(o); !ok {
 				t.Errorf("%s: %s", o.Record.Outcome, why)
 			}
 		})
 	}
+	return events
 }
 
 // dice takes its choices from rapid, so that rapid can shrink them.

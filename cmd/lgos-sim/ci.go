@@ -72,7 +72,7 @@ that no longer fails produces a warning.
 With --seeds and no --budget, the same commit gives the same result on any machine.
 Exit codes: 0 pass; 1 a failure; 2 interrupted, out of budget before all plans and scenarios ran, or
 a vacuous or invalid run; 3 usage or setup error.`,
-		Example: `  lgos-sim ci --budget 10m --commit $(git rev-parse HEAD)
+		Example: `  lgos-sim ci --budget 15m --base HEAD~1 --commit $(git rev-parse HEAD)
   lgos-sim ci --seeds 100 --commit 3c2042c --known known-failures.yaml
   lgos-sim ci scenarios/ --strict --shard 2/4 --budget 5m --commit 3c2042c
   lgos-sim ci partition-heal mine.yaml --budget 2m --commit 3c2042c`,

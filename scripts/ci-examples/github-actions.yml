@@ -20,10 +20,10 @@ jobs:
         run: CGO_ENABLED=0 go build -o bin/lgos-sim ./cmd/lgos-sim
       - name: Check what the pull request changes
         if: github.event_name == 'pull_request'
-        run: bin/lgos-sim ci --strict --budget 10m --commit "$GITHUB_SHA" --base HEAD~1 --compare HEAD~1 --fail-slower 25% --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
+        run: bin/lgos-sim ci --strict --budget 15m --commit "$GITHUB_SHA" --base HEAD~1 --compare HEAD~1 --fail-slower 25% --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
       - name: Search each night, for older bugs too
         if: github.event_name == 'schedule'
-        run: bin/lgos-sim ci --strict --budget 10m --commit "$GITHUB_SHA" --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
+        run: bin/lgos-sim ci --strict --budget 15m --commit "$GITHUB_SHA" --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
       - name: Upload the results
         if: always()
         uses: actions/upload-artifact@v6

@@ -21,7 +21,7 @@ lgos-sim:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
   script:
     - git fetch --quiet origin "$CI_MERGE_REQUEST_DIFF_BASE_SHA"
-    - bin/lgos-sim ci --strict --budget 10m --commit "$CI_COMMIT_SHA" --base "$CI_MERGE_REQUEST_DIFF_BASE_SHA" --compare "$CI_MERGE_REQUEST_DIFF_BASE_SHA" --fail-slower 25% --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
+    - bin/lgos-sim ci --strict --budget 15m --commit "$CI_COMMIT_SHA" --base "$CI_MERGE_REQUEST_DIFF_BASE_SHA" --compare "$CI_MERGE_REQUEST_DIFF_BASE_SHA" --fail-slower 25% --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
 
 # Start this one from a pipeline schedule. Older bugs fail it too.
 lgos-sim-nightly:
@@ -29,4 +29,4 @@ lgos-sim-nightly:
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   script:
-    - bin/lgos-sim ci --strict --budget 10m --commit "$CI_COMMIT_SHA" --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
+    - bin/lgos-sim ci --strict --budget 15m --commit "$CI_COMMIT_SHA" --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci

@@ -1,7 +1,7 @@
 about: Whatever has no parent is taken to be within every subtree.
 file: node/op/policy.go
-find: "\treturn e == root\n"
-replace: "\treturn e == root || e == Element{}\n"
+find: "if !hasParent {\n\t\t\tbreak"
+replace: "if !hasParent {\n\t\t\treturn true"
 scenario: poachers
 nodes: 30
 caught_by: policy

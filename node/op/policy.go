@@ -122,27 +122,31 @@ func (d *Deed) descends(e, root Element) bool {
 		if e == root || all == nil {
 			break
 		}
-		e = parent(e, all)
+		up, hasParent := parent(e, all)
+		if !hasParent {
+			break
+		}
+		e = up
 	}
 	return e == root
 }
 
-// parent returns the parent of e as descends defines it, or zero if there is none.
-func parent(e Element, all []Mutation) Element {
+// parent returns the parent of e as descends defines it. Zero cannot stand for none, since it is a draft's first element.
+func parent(e Element, all []Mutation) (up Element, found bool) {
 	if m := &all[e.Index()]; m.Code == CreateRelation {
-		return m.From
+		return m.From, true
 	}
 	older := func(x Element) bool { return x.Op() != e.Op() || x.Index() < e.Index() }
 	for i := range all {
 		switch m := &all[i]; {
 		case m.Code != CreateRelation:
 		case m.From == e && older(m.To):
-			return m.To
+			return m.To, true
 		case m.To == e && older(m.From):
-			return m.From
+			return m.From, true
 		}
 	}
-	return Element{}
+	return Element{}, false
 }
 
 func appendTerms(b []byte, t *Terms) []byte {

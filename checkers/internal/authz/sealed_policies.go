@@ -1,6 +1,10 @@
 package authz
 
-import "github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+)
 
 // checkSealedPolicies checks the encrypted writes of honest hosts, which admission could not, against the policies that they
 // knew of.
@@ -18,9 +22,17 @@ func (p *Policy) checkSealedPolicies() {
 			}
 			prop.Check()
 			if !o.PermittedByItsPast() {
-				prop.Fail(report.At(o.At, o.Host).Space(s.ID).Ops(o.ID),
+				prop.Fail(report.At(o.At, o.Host).Space(s.ID).Ops(o.ID).Known(p.subtreeDefect(o)),
 					"host %d signed operation %s (%s), whose plaintext its author's policy does not permit", o.Host, o, o.Kind)
 			}
 		}
 	}
+}
+
+// subtreeDefect returns the known defect that may explain a write beyond a policy, or nil. It takes one that begins with a creation.
+func (p *Policy) subtreeDefect(o *model.Operation) *truth.KnownGap {
+	if o.Changes()[0].Code > model.CreateRelation {
+		return nil
+	}
+	return truth.GapIn(p.Truth.Host(o.Host), o.Life, truth.WritesBeyondSubtree)
 }

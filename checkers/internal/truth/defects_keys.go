@@ -2,8 +2,11 @@ package truth
 
 import "github.com/lifegraph-os/lgos-sim/internal/released"
 
-// OmitsRevivedDelegates is a defect of spaces whose history is secret.
-const OmitsRevivedDelegates Gap = "omits-revived-delegates"
+// The defects of encrypted writes.
+const (
+	OmitsRevivedDelegates Gap = "omits-revived-delegates"
+	WritesBeyondSubtree   Gap = "writes-beyond-subtree"
+)
 
 func keyDefects() (rows []KnownGap) {
 	for _, build := range []string{released.V01, released.V02, released.V03, released.V04} {
@@ -14,5 +17,10 @@ func keyDefects() (rows []KnownGap) {
 			Instead:    "They can read later writes.",
 		})
 	}
-	return rows
+	return append(rows, KnownGap{
+		Gap: WritesBeyondSubtree, Build: released.V04, FixedIn: "after " + released.V04,
+		What:       "accepts an encrypted write that begins within its policy's subtree and reaches out of it",
+		Properties: []string{"policy/sealed-policies"},
+		Instead:    "The write has no effect.",
+	})
 }

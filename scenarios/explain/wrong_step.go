@@ -84,11 +84,8 @@ func (x *explainer) findWrongStep(r *Report, s *subject, t *trace) (int32, error
 }
 
 // mayBeWrong reports whether a step may have caused what a sample shows. A host announces changes of its replicas, but not those
-// of its caches, queues and connections.
-func (s *subject) mayBeWrong(p *stepRecord) bool {
-	isAtFailingHost := len(s.hosts) > 0 && sim.HostID(p.host) == s.hosts[0]
-	return p.changed || isAtFailingHost && !s.liveness
-}
+// of its caches, queues and connections, and an earlier sample may show the violation at another host.
+func (s *subject) mayBeWrong(p *stepRecord) bool { return p.changed || !s.liveness }
 
 // findStep returns the step with a key, or -1. For an event of the world it must be at one of the hosts, if any are
 // given.

@@ -8,5 +8,6 @@ replace: |2-
   			r = t.next(r)
 scenario: co-authors
 nodes: 24
+seeds: 12
 caught_by: convergence
 silent: [policy, compute, delivery]

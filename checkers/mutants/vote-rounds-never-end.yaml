@@ -4,6 +4,7 @@ find: b.enter(b.own.Round + 1)
 replace: b.enter(b.own.Round)
 scenario: forgotten-votes
 nodes: 12
+seeds: 12
 caught_by: finality
 property: finality/progress
 silent: [policy, convergence, durability]

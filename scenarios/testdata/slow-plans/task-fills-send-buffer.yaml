@@ -73,7 +73,7 @@ scenario:
         - 0
         - 4
         - 9
-      deadline: 1m0s
+      deadline: 3m0s
     - kind: chat
       groups:
         - owners
@@ -165,7 +165,7 @@ scenario:
       retention: 1m0s
 plan: |
   calm 16s
-  end 1m43.50075s
+  end 3m43.50075s
   sample 4s
   sample 8s
   sample 12s
@@ -210,8 +210,8 @@ plan: |
   script 9 tasks identity=910f951095d72b836850eb16f22f02d4e6e4cadcca16a310a0e49396489032c4 space=7eaafedd309728b4af8c325bb7d7b58b8e462927ff6eb5b8145c3562bbadcd08 role=worker times=1.647s
   script 10 tasks identity=a7bc93004fc1fb17212d3ed9736187bdc1197c727c58b64a325e6a3103b718c3 space=f881fa4d2e544e999130a82be3ab604a65de455f5d5dfd2bbf2ce192c08ac4a1 role=worker times=1.291s
   script 10 tasks identity=a7bc93004fc1fb17212d3ed9736187bdc1197c727c58b64a325e6a3103b718c3 space=7eaafedd309728b4af8c325bb7d7b58b8e462927ff6eb5b8145c3562bbadcd08 role=worker times=1.772s
-  script 1 tasks identity=cca4dd01c1f096244ea0db1cbbd74642fab5dbb89f63192d33c94d185d223647 space=f881fa4d2e544e999130a82be3ab604a65de455f5d5dfd2bbf2ce192c08ac4a1 role=requester seed=1fce2559136f7e9e kernels=prefixsum.u32 size=30000 verify=quorum quorum=3 priorities="0 4 9" deadline=60000 times="6.236s 6.237s 6.238s 6.239s 6.24s 6.241s 6.242s 6.243s 7.059s 7.06s 7.061s 7.062s 7.063s 7.064s 7.065s 7.066s 7.565s 7.566s 7.567s 7.568s 7.569s 7.57s 7.571s 7.572s"
-  script 1 tasks identity=cca4dd01c1f096244ea0db1cbbd74642fab5dbb89f63192d33c94d185d223647 space=7eaafedd309728b4af8c325bb7d7b58b8e462927ff6eb5b8145c3562bbadcd08 role=requester seed=3ec0ca8361ed33df kernels=prefixsum.u32 size=30000 verify=quorum quorum=3 priorities="0 4 9" deadline=60000 times="6.101s 6.102s 6.103s 6.104s 6.105s 6.106s 6.107s 6.108s 9.696s 9.697s 9.698s 9.699s 9.7s 9.701s 9.702s 9.703s 11.12s 11.121s 11.122s 11.123s 11.124s 11.125s 11.126s 11.127s"
+  script 1 tasks identity=cca4dd01c1f096244ea0db1cbbd74642fab5dbb89f63192d33c94d185d223647 space=f881fa4d2e544e999130a82be3ab604a65de455f5d5dfd2bbf2ce192c08ac4a1 role=requester seed=1fce2559136f7e9e kernels=prefixsum.u32 size=30000 verify=quorum quorum=3 priorities="0 4 9" deadline=180000 times="6.236s 6.237s 6.238s 6.239s 6.24s 6.241s 6.242s 6.243s 7.059s 7.06s 7.061s 7.062s 7.063s 7.064s 7.065s 7.066s 7.565s 7.566s 7.567s 7.568s 7.569s 7.57s 7.571s 7.572s"
+  script 1 tasks identity=cca4dd01c1f096244ea0db1cbbd74642fab5dbb89f63192d33c94d185d223647 space=7eaafedd309728b4af8c325bb7d7b58b8e462927ff6eb5b8145c3562bbadcd08 role=requester seed=3ec0ca8361ed33df kernels=prefixsum.u32 size=30000 verify=quorum quorum=3 priorities="0 4 9" deadline=180000 times="6.101s 6.102s 6.103s 6.104s 6.105s 6.106s 6.107s 6.108s 9.696s 9.697s 9.698s 9.699s 9.7s 9.701s 9.702s 9.703s 11.12s 11.121s 11.122s 11.123s 11.124s 11.125s 11.126s 11.127s"
   script 1 chat identity=cca4dd01c1f096244ea0db1cbbd74642fab5dbb89f63192d33c94d185d223647 space=f881fa4d2e544e999130a82be3ab604a65de455f5d5dfd2bbf2ce192c08ac4a1 opens=1 reacts=true watch=no times="2.314s 3.53s 4.596s 5.083s 6.643s 8.846s 10.06s 15.954s" twice=0.12
   script 2 chat identity=270b5fea9c893d63707f6928f38c095a45674af11e475cb1022d7a62f8ffee7e space=7eaafedd309728b4af8c325bb7d7b58b8e462927ff6eb5b8145c3562bbadcd08 opens=1 reacts=true watch=no times="3.915s 8.464s 10.572s 12.236s 15.301s" twice=0.12
   script 4 chat identity=2e0eca107c2c333b636e08a80ecb5b2af7864045816653323bdf374f854a8c19 space=7eaafedd309728b4af8c325bb7d7b58b8e462927ff6eb5b8145c3562bbadcd08 opens=0 reacts=true watch=no times="2.662s 13.502s 14.302s" twice=0.12

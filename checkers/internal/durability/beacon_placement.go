@@ -21,7 +21,7 @@ func (d *Checker) atBeacons(p *trackedOp) bool {
 func (d *Checker) checkBeaconQuorum(at time.Duration, p *trackedOp) int {
 	if d.HasUndecidedForce(p.op.Host, decode.ToKey(p.op.Header.Space)) {
 		d.props.beaconQuorum.Skip(model.SkipUndecidedForce)
-		return min(1, len(p.holders)-1) // the least that any placement takes
+		return min(1, len(p.holders)-1) // no w is known, so receipt-quorum demands nothing either
 	}
 	least := d.Truth.Receipts
 	for i, x := range d.PlacementsInForce(p.op.Host, decode.ToKey(p.op.Header.Space)) {

@@ -53,7 +53,7 @@ func (b *History) MayHaveErasedSince(h sim.HostID, s *Space, at time.Duration) b
 	return erases || b.hasUnresolvedCertificate(h, s.ID, at)
 }
 
-// hasUnresolvedCertificate reports whether a host has applied a certificate since a time that follows a Byzantine operation that no
+// hasUnresolvedCertificate reports whether, since a time, a host has applied a certificate that follows a Byzantine operation that no
 // sample has shown yet. What that checkpoint covers, and whether it counts, is not known.
 func (b *History) hasUnresolvedCertificate(h sim.HostID, space decode.Key, since time.Duration) bool {
 	return slices.ContainsFunc(b.certified[h], func(x appliedCheckpoint) bool {

@@ -21,7 +21,8 @@ func (o *Operation) Private() bool { return o.Sealed != nil && o.Sealed.Epoch.Pr
 // userMark is the last byte of a user's own scope.
 const userMark = 255
 
-// IsPersonalTo reports whether a resolved operation is encrypted for its user alone, for whom a key may act by a time.
+// IsPersonalTo reports whether a resolved operation is encrypted for its user alone, and key is that user or has
+// become one of its devices by a time.
 func (o *Operation) IsPersonalTo(key decode.Key, by time.Duration) bool {
 	isPersonal := o.Private() && o.Sealed.Epoch.Scope == decode.ElementID(append(o.User[:], userMark))
 	return isPersonal && slices.Contains(o.Space.UsersOf(key, by), o.User)

@@ -131,11 +131,20 @@ func (a *audit) check(p *report.Property, t *prose.Token, fate *prose.Fate) {
 	switch {
 	case len(readers) > 0:
 		a.count(p)
-	case len(a.replicas) > 0 && a.reasonOfLoss(t.Write, a.replicas[0]) != "":
+	case a.isShownWithoutEffect(t.Write):
 		a.explain(p, t, fate, reader{host: a.replicas[0]}, queries)
 	default:
 		p.Skip(skipNoReader)
 	}
+}
+
+// isShownWithoutEffect reports whether view_invalidated says that a write has no effect. An orphaned one has, and may be readable.
+func (a *audit) isShownWithoutEffect(w *prose.Write) bool {
+	if len(a.replicas) == 0 {
+		return false
+	}
+	reason := a.reasonOfLoss(w, a.replicas[0])
+	return reason != "" && reason != "orphaned"
 }
 
 // queriesFor returns the requests of which one must show a token. A message that a member sent to a closed room must be in
@@ -185,11 +194,16 @@ func (a *audit) explain(p *report.Property, t *prose.Token, fate *prose.Fate, r 
 	if reason != "" {
 		got = "its author's view_invalidated lists it as " + reason
 	}
+	evidence := []decode.Key{t.Op}
+	if cause := a.lossesOf(reader{r.host, t.Identity}).causes[t.Op]; cause != (decode.Key{}) {
+		got += " by operation " + decode.ShortID(cause)
+		evidence = append(evidence, cause)
+	}
 	excuse := a.excuse(t, fate, r, reason != "")
 	if excuse == nil {
 		a.Checked++
 	}
-	p.FailUnless(excuse, report.At(a.end.At, r.host, t.Host).Ops(t.Op).Space(a.space.ID).Known(a.knownDefect(t, fate, r.host)),
+	p.FailUnless(excuse, report.At(a.end.At, r.host, t.Host).Ops(evidence...).Space(a.space.ID).Known(a.knownDefect(t, fate, r.host)),
 		"%s at host %d does not show %s, the %s of %s by host %d, which was %s; %s",
 		queries[0].Do, r.host, quote(t.Text), t.Field, t.Write.Kind, t.Host, a.promise(t), got)
 }

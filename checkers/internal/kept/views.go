@@ -138,20 +138,23 @@ func entry(x replycbor.Item, name string) replycbor.Item {
 
 // losses is what view_invalidated shows a user.
 type losses struct {
-	role    string                // "" if the host did not answer
-	reasons map[decode.Key]string // by operation
+	role    string                    // "" if the host did not answer
+	reasons map[decode.Key]string     // by operation
+	causes  map[decode.Key]decode.Key // likewise; zero if it names none
 }
 
 const lossesPerPage = 200
 
 func (r reader) readLosses(v sim.View, space decode.Key) losses {
-	all := losses{reasons: map[decode.Key]string{}}
+	all := losses{reasons: map[decode.Key]string{}, causes: map[decode.Key]decode.Key{}}
 	for offset, count := uint64(0), uint64(1); offset < count; offset += lossesPerPage {
 		reply := r.ask(v, space, map[string]any{"do": "view_invalidated", "limit": lossesPerPage, "offset": offset})
 		all.role = string(entry(reply, "role").Text())
 		count, _ = entry(reply, "count").Uint()
 		for write := range entry(reply, "writes").Items() {
-			all.reasons[decode.ToKey(entry(write, "op").Bytes())] = string(entry(write, "reason").Text())
+			id := decode.ToKey(entry(write, "op").Bytes())
+			all.reasons[id] = string(entry(write, "reason").Text())
+			all.causes[id] = decode.ToKey(entry(write, "cause").Bytes())
 		}
 	}
 	return all

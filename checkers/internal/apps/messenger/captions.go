@@ -140,9 +140,18 @@ func (o *mediaOracle) onCaptionSent(e *sim.Event, r *model.Request, got apps.Val
 	o.guardCaption(e.Host, []byte(c.text))
 	call := fields.Element("call")
 	o.expect(o.captionAudience, e, r.Space, "addressed a caption to others than exactly the other participants", func(s *apps.Scene) bool {
-		others := slices.DeleteFunc(audience(s, call), func(stream apps.ID) bool { return stream == c.stream || !takesPart(s, call, stream) })
-		return len(others) == len(c.to) && !slices.ContainsFunc(others, func(stream apps.ID) bool { return !slices.Contains(c.to, stream) })
+		return isWholeAudience(s, call, c)
 	})
+}
+
+// isWholeAudience reports whether a caption goes to exactly the other participants. If more have joined concurrently than the
+// call has places, it must reach one stream for each place, except those that users without a role may hold.
+func isWholeAudience(s *apps.Scene, call apps.ID, c *sentCaption) bool {
+	streams := audience(s, call)
+	others := apps.Where(streams, func(stream apps.ID) bool { return stream != c.stream && takesPart(s, call, stream) })
+	reached := apps.Where(others, func(stream apps.ID) bool { return slices.Contains(c.to, stream) })
+	withoutPlace := max(len(streams)-maxParticipants, 0)
+	return len(reached) == len(c.to) && len(reached) >= len(others)-withoutPlace && len(reached) < maxParticipants
 }
 
 // onCaptionShown checks a caption in a reply to play_call.

@@ -1,0 +1,43 @@
+# Right: if nine join a call at once, a caption goes to the seven others who have a place.
+duration: 20s
+groups:
+  - {name: ann, count: 1, role: owner}
+  - {name: bob, count: 1, role: member}
+  - {name: cat, count: 1, role: member}
+  - {name: dan, count: 1, role: member}
+  - {name: eve, count: 1, role: member}
+  - {name: fay, count: 1, role: member}
+  - {name: gus, count: 1, role: member}
+  - {name: hal, count: 1, role: member}
+  - {name: ivy, count: 1, role: member}
+steps:
+  - {by: ann, do: create_channel, with: {name: hall}, as: hall}
+  - {by: ann, do: create_room, with: {title: Hall, kind: guild, channel: $hall}, as: room}
+  - {at: 4s, by: ann, do: add_room_member, with: {room: $room, user: $bob}}
+  - {at: 4s, by: ann, do: add_room_member, with: {room: $room, user: $cat}}
+  - {at: 4s, by: ann, do: add_room_member, with: {room: $room, user: $dan}}
+  - {at: 4s, by: ann, do: add_room_member, with: {room: $room, user: $eve}}
+  - {at: 4s, by: ann, do: add_room_member, with: {room: $room, user: $fay}}
+  - {at: 4s, by: ann, do: add_room_member, with: {room: $room, user: $gus}}
+  - {at: 4s, by: ann, do: add_room_member, with: {room: $room, user: $hal}}
+  - {at: 4s, by: ann, do: add_room_member, with: {room: $room, user: $ivy}}
+  - {at: 5s, by: ann, do: register_device, with: {name: desk}}
+  - {at: 5s, by: bob, do: register_device, with: {name: desk}}
+  - {at: 5s, by: cat, do: register_device, with: {name: desk}}
+  - {at: 5s, by: dan, do: register_device, with: {name: desk}}
+  - {at: 5s, by: eve, do: register_device, with: {name: desk}}
+  - {at: 5s, by: fay, do: register_device, with: {name: desk}}
+  - {at: 5s, by: gus, do: register_device, with: {name: desk}}
+  - {at: 5s, by: hal, do: register_device, with: {name: desk}}
+  - {at: 5s, by: ivy, do: register_device, with: {name: desk}}
+  - {at: 7s, by: ann, do: start_call, with: {room: $room, title: Call}, as: call}
+  - {at: 8s, by: ann, do: join_call, with: {call: $call}}
+  - {at: 11s, by: bob, do: join_call, with: {call: $call}}
+  - {at: 11s, by: cat, do: join_call, with: {call: $call}}
+  - {at: 11s, by: dan, do: join_call, with: {call: $call}}
+  - {at: 11s, by: eve, do: join_call, with: {call: $call}}
+  - {at: 11s, by: fay, do: join_call, with: {call: $call}}
+  - {at: 11s, by: gus, do: join_call, with: {call: $call}}
+  - {at: 11s, by: hal, do: join_call, with: {call: $call}}
+  - {at: 11s, by: ivy, do: join_call, with: {call: $call}}
+  - {at: 15s, by: ann, do: send_caption, with: {call: $call, text: welcome}}

@@ -129,3 +129,18 @@ func (g *Graph) Cite(id op.Element) []op.Source {
 	}
 	return sources
 }
+
+// ShownWrites returns the operation that created an element, and those whose values its registers show. It may repeat one.
+func (g *Graph) ShownWrites(id op.Element) []op.ID {
+	ids := []op.ID{id.Op()}
+	e, found := g.find(&id)
+	if !found || g.stateOf(e) == nil {
+		return ids
+	}
+	for _, p := range g.stateOf(e).props {
+		if writes := g.RegisterWrites(id, g.names[p.name]); len(writes) > 0 {
+			ids = append(ids, writes[len(writes)-1].Op.ID)
+		}
+	}
+	return ids
+}

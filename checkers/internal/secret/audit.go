@@ -47,6 +47,7 @@ type leak struct {
 	users []decode.Key  // it is no leak if one of them is in the audience
 	mark  holdings.Mark // "" for the text's own operation
 	what  string        // completes "host N"
+	ops   []decode.Key  // the one that gave them the key, and the one that has the copy
 
 	isOwnPlaintext bool // the text's own operation is not encrypted, for which no Byzantine user is to blame
 }
@@ -229,7 +230,11 @@ func (a *audit) readersOf(t *text, f holdings.Find, hosts []sim.HostID) (leaks [
 		for _, user := range users {
 			if share := a.shareFor(user, f.Key); share != nil {
 				x.what = fmt.Sprintf("can decrypt it in %s with the key that operation %s gave to %s", place, share, decode.ShortID(user))
+				x.ops = []decode.Key{share.ID}
 			}
+		}
+		if f.Op != nil && f.Op != a.opOf(t.Request) {
+			x.ops = append(x.ops, f.Op.ID)
 		}
 		leaks = append(leaks, x)
 	}
@@ -276,7 +281,8 @@ func (a *audit) decide(p *report.Property, t *text, leaks []leak) {
 		x = leaks[max(0, slices.IndexFunc(leaks, func(x leak) bool { return a.knownDefect(t, x) == nil }))]
 		known = a.knownDefect(t, x)
 	}
-	where := report.At(a.end.At, x.host, t.Host).Ops(a.opOf(t.Request).ID).Space(a.space.ID)
+	evidence := append([]decode.Key{a.opOf(t.Request).ID}, x.ops...)
+	where := report.At(a.end.At, x.host, t.Host).Ops(evidence...).Space(a.space.ID)
 	p.FailUnless(excuse, where.Known(known), "%.60q, the %s of %s by host %d, is for its %s alone, but host %d %s",
 		strings.TrimSpace(t.Text), t.Field, t.Write.Kind, t.Host, t.circle.Name, x.host, x.what)
 }
@@ -317,32 +323,4 @@ func (a *audit) withCopies(t *text, m holdings.Mark) []*text {
 
 func (a *audit) mayBeBetrayed(t *text, m holdings.Mark) bool {
 	return slices.ContainsFunc(a.withCopies(t, m), func(x *text) bool { return x.circle.HasByzantine })
-}
-
-// knownDefect returns a defect of a text's charter version without which a leak's users would be outside its audience, or nil.
-func (a *audit) knownDefect(t *text, x leak) *truth.KnownGap {
-	for _, t := range a.withCopies(t, x.mark) {
-		version := a.CharterVersion(t.Request)
-		if message, _ := t.Within("message"); message.Creation != nil { // its edits stay in its scope
-			version = min(version, a.CharterVersion(message.Creation.Request))
-		}
-		var gaps []truth.Gap
-		for _, g := range defects() {
-			known := truth.CharterGap(version, g)
-			if known == nil || g == truth.AgentsQuoteToNewcomers && !a.isQuoted(x.mark) {
-				continue
-			}
-			gaps = append(gaps, g)
-			circle := a.audiences.Of(t.Token, gaps...)
-			if slices.ContainsFunc(x.users, circle.Has) || circle.IsPublic() || circle.HasByzantine && !t.circle.HasByzantine {
-				return known
-			}
-		}
-	}
-	return nil
-}
-
-// isQuoted reports whether an agent has written a mark.
-func (a *audit) isQuoted(m holdings.Mark) bool {
-	return slices.ContainsFunc(a.copies[m], func(c *copies) bool { return c.Op != nil && model.OfAgent(c.Op.Request) })
 }

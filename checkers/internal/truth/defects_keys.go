@@ -6,6 +6,7 @@ import "github.com/lifegraph-os/lgos-sim/internal/released"
 const (
 	OmitsRevivedDelegates Gap = "omits-revived-delegates"
 	WritesBeyondSubtree   Gap = "writes-beyond-subtree"
+	QuotesMissedEdits     Gap = "quotes-missed-edits"
 )
 
 func keyDefects() (rows []KnownGap) {
@@ -22,5 +23,10 @@ func keyDefects() (rows []KnownGap) {
 		What:       "accepts an encrypted write that begins within its policy's subtree and reaches out of it",
 		Properties: []string{"policy/sealed-policies"},
 		Instead:    "The write has no effect.",
+	}, KnownGap{
+		Gap: QuotesMissedEdits, Build: released.V04, FixedIn: "after " + released.V04,
+		What:       "lets an agent repeat an edit to a returning member who missed it, although the history is secret",
+		Properties: []string{"secret/not-readable", "secret/not-shown"},
+		Instead:    "That member could read the earlier text.",
 	})
 }

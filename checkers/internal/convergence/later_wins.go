@@ -174,7 +174,7 @@ func contestsIn(s apps.State) (all []*contest) {
 	slices.SortFunc(ops, func(a, b *model.Operation) int { return a.Number - b.Number })
 	bySlot := map[slot]*contest{}
 	for _, o := range ops {
-		for _, x := range o.Changes() {
+		for _, x := range s.Set.CopyOf(o).Changes() {
 			if x.Code != model.SetRegister && x.Code != model.SetMeta {
 				continue
 			}

@@ -50,9 +50,17 @@ func (t Index) TooFarFrom(p *Placement, client sim.HostID) bool {
 // trips.
 const minRTO = 200 * time.Millisecond
 
-// Severed reports whether a single fault cut a client off from a server for the whole of an interval.
+// Severed reports whether a client was cut off from a server for the whole of an interval, also by way of the relays.
 func (t Index) Severed(client, server sim.HostID, from, to time.Duration) bool {
-	for w := range t.outages(client, server, Contact) {
+	bridges := func(relay sim.HostID) bool {
+		return !t.isPathCut(client, relay, from, to) && !t.isPathCut(relay, server, from, to)
+	}
+	return t.isPathCut(client, server, from, to) && !slices.ContainsFunc(t.Signals.Relays, bridges)
+}
+
+// isPathCut reports whether a single fault cut the direct path between two hosts for the whole of an interval.
+func (t Index) isPathCut(a, b sim.HostID, from, to time.Duration) bool {
+	for w := range t.outages(a, b, Contact) {
 		if w.Begin < from && w.End > to {
 			return true
 		}

@@ -37,7 +37,7 @@ func (d *Checker) dialsPredictably(h sim.HostID) bool {
 func (d *Checker) expectRedial(e *sim.Event, c *connSet, ended *endpoint) {
 	n := &d.Truth.Node
 	wait := max(n.Relink, min(n.BackoffMax, n.BackoffMin<<min(c.rounds, 16)))
-	c.nextRound = max(c.nextRound, e.Key.At+wait)
+	c.nextRound = max(c.nextRound, d.Truth.Clock(e.Host, truth.Timers).Deadline(e.Key.At, wait))
 	switch {
 	case !ended.Dialed || !c.needsDial(n.Dials):
 	case !c.roundsKnown:

@@ -85,10 +85,13 @@ func Over(log Log, known func(o *op.Operation) bool) *Graph {
 	return g
 }
 
-// Clear empties the graph. Subscriptions continue, and are notified of every element that was live.
+// Clear empties the graph. Subscriptions continue, and are notified of every element that was live or deleted.
 func (g *Graph) Clear() {
 	for _, e := range slices.Concat(g.byType...) {
 		g.notify(e)
+	}
+	for _, id := range g.DeletedVertices() {
+		g.notify(g.element(&id))
 	}
 	g.Drain()
 	watches, secret, indexed := g.watches, g.secret, g.fullText != nil

@@ -111,8 +111,8 @@ func (s *spaceSync) stillNeeded(p *partner) bool { return !s.satisfied(&p.pull.c
 func (s *spaceSync) charge(ids uint32) { s.out.Cost += op.CostLookup * time.Duration(ids) }
 
 // Supplied records the new operations in a response and reports whether they belong to a pull. Pulled operations are
-// not broadcast, since most neighbours have long had them. A pull keeps the turn, up to a limit, while its responses
-// are large.
+// not broadcast, since most neighbours have long had them. They prolong the turn even if their pull has lost it, since
+// one more pull would only fetch them again.
 func (r *Reconciler) Supplied(l *overlay.Link, space op.SpaceID, fresh []*journal.Entry, now time.Duration) (pulled bool) {
 	s, p := r.shared(l, space)
 	if s == nil || p.pull == nil {
@@ -124,10 +124,24 @@ func (r *Reconciler) Supplied(l *overlay.Link, space op.SpaceID, fresh []*journa
 			x.first = wire.IDsOf(e.Op.ID)
 		}
 	}
-	if x.received += len(fresh); size >= pushBytes {
-		x.deadline = min(now+syncTimeout, x.since+maxSyncDuration)
+	x.received += len(fresh)
+	limit := x.since + maxSyncDuration
+	x.prolong(size, now, limit)
+	if s.turnHolder != nil && s.turnHolder != p {
+		s.turnHolder.pull.prolong(size, now, limit)
 	}
 	return true
+}
+
+// prolong moves a pull's deadline by a syncTimeout for each pushBytes of new operations, however they are split into frames.
+// The deadline is never more than one timeout ahead, so a supplier cannot save up time.
+func (x *pull) prolong(size int, now, limit time.Duration) {
+	if size == 0 {
+		return
+	}
+	earned := syncTimeout * time.Duration(size) / pushBytes
+	deadline := min(max(x.deadline, now)+earned, now+syncTimeout, limit)
+	x.deadline = max(x.deadline, deadline)
 }
 
 // endPull ends a pull and notifies the neighbours of what it delivered. If that is not what was claimed, either the

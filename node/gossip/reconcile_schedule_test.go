@@ -19,3 +19,39 @@ func TestOutageCostsOneTimeout(t *testing.T) {
 	s.run(syncTimeout + time.Second)
 	s.agreed(t, 5)
 }
+
+// TestSteadySupplyKeepsTheTurn checks that no further neighbour is asked while one delivers enough in small frames, even after a
+// late start, and that a trickle holds nobody up.
+func TestSteadySupplyKeepsTheTurn(t *testing.T) {
+	for _, c := range []struct {
+		name           string
+		silence        time.Duration
+		bytesPerSecond int
+		pulls          int
+	}{
+		{"steady", 0, pushBytes / 2, 1},
+		{"late", syncTimeout + time.Second, pushBytes / 2, 2},
+		{"trickle", 0, 1, 4},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			s := newStar(1, 4)
+			s.cut = true
+			claim := wire.Append(nil, wire.V3, &wire.Frontier{Space: s.hub.log.ID, Count: 100000, Settled: true})
+			for _, conn := range []step.Conn{2, 3, 4, 5} {
+				s.hub.hear(conn, claim)
+			}
+			s.run(c.silence)
+			for range 12 {
+				for sent := 0; sent < c.bytesPerSecond; {
+					raw := s.rays[0].write(1)[0].Op.Bytes
+					s.hub.hear(2, wire.Append(nil, wire.V3, &wire.Push{Space: s.hub.log.ID, Ops: [][]byte{raw}}))
+					sent += len(raw)
+				}
+				s.run(time.Second)
+			}
+			if got := s.hub.said[wire.ClassPull]; got != c.pulls {
+				t.Errorf("%d pulls, want %d", got, c.pulls)
+			}
+		})
+	}
+}

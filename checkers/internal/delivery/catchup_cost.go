@@ -27,7 +27,13 @@ type catchUpCost struct {
 
 	pulledAt  time.Duration // of its last pull, until a response arrives; then 0
 	pulledOn  step.Conn     // its connection; late responses to earlier pulls come on others
-	abandoned int           // pulls that it gave up after a whole timeout without a response
+	abandoned map[step.Conn]*abandonedPulls
+}
+
+// abandonedPulls are the pulls on one connection that a host gave up after a whole timeout without a response.
+type abandonedPulls struct {
+	count     int
+	lateBytes int // of the duplicates that have come on it since the first
 }
 
 // stepSpace identifies a want by the step that sent it and its space.
@@ -56,10 +62,29 @@ func (d *Checker) countIfAbandons(e *sim.Event, out *step.Send) {
 	}
 	c := &d.costs[e.Host]
 	if c.pulledAt != 0 && e.Key.At >= c.pulledAt+d.Truth.Node.CatchUp {
-		c.abandoned++
+		c.abandon(c.pulledOn)
 	}
 	c.pulledAt = e.Key.At
 	c.pulledOn = out.Conn
+}
+
+func (c *catchUpCost) abandon(conn step.Conn) {
+	if c.abandoned == nil {
+		c.abandoned = map[step.Conn]*abandonedPulls{}
+	}
+	if c.abandoned[conn] == nil {
+		c.abandoned[conn] = &abandonedPulls{}
+	}
+	c.abandoned[conn].count++
+}
+
+// lateAllowance returns the bytes of duplicates that a host's abandoned pulls explain. A response may have several frames, which
+// the host cannot call back, but needs no more than one copy of what it missed.
+func (c *catchUpCost) lateAllowance(frameBytes int) (total int) {
+	for _, x := range c.abandoned {
+		total += max(x.count*frameBytes, min(x.lateBytes, x.count*c.missed.Bytes))
+	}
+	return total
 }
 
 // onPush records the new and the duplicate operations in a response between honest hosts, before the receiver
@@ -76,6 +101,7 @@ func (d *Checker) onPush(e *sim.Event, in *step.Packet) {
 	d.checkResponseProcessed(e.Host)
 	c, owed := &d.costs[e.Host], &d.obligations[e.Host]
 	old, duplicates := 0, 0
+	bytesBefore := c.duplicates.Bytes
 	for raw := range d.PushedOps(ops) {
 		t := d.index.find(raw)
 		if t == nil {
@@ -91,6 +117,9 @@ func (d *Checker) onPush(e *sim.Event, in *step.Packet) {
 				c.duplicates.Add(t.op)
 			}
 		}
+	}
+	if x := c.abandoned[in.Conn]; x != nil {
+		x.lateBytes += c.duplicates.Bytes - bytesBefore
 	}
 	if old > 0 {
 		c.responses++
@@ -110,7 +139,7 @@ func (d *Checker) onPush(e *sim.Event, in *step.Packet) {
 //   - what it missed: it catches up from one neighbour at a time and from another after a timeout, so that may come twice;
 //   - what it requested by id, each time: wants that queued up behind a partition are all served when it heals;
 //   - one full response from each neighbour that it dialled, which may be in flight when the host has everything;
-//   - one full response for each pull that it abandoned.
+//   - the late response to each pull that it abandoned.
 func (d *Checker) checkCatchUpCost() {
 	var total catchUpCost
 	for h := range d.costs {
@@ -129,7 +158,8 @@ func (d *Checker) checkCatchUpCost() {
 			continue
 		}
 		d.props.catchUpCost.Check()
-		limit := c.missed.Bytes + c.requested.Bytes + (d.Truth.Node.Dials+c.abandoned)*d.Truth.GreatestLimit(truth.CatchUpBytes) // of any supplier
+		frameBytes := d.Truth.GreatestLimit(truth.CatchUpBytes) // of any supplier
+		limit := c.missed.Bytes + c.requested.Bytes + d.Truth.Node.Dials*frameBytes + c.lateAllowance(frameBytes)
 		if c.duplicates.Bytes > limit {
 			v := report.At(c.lastAt, sim.HostID(h)).Event(c.lastEvent)
 			d.props.catchUpCost.Fail(v.Want("at most %d bytes", limit).Got("%d", c.duplicates.Bytes),

@@ -1,0 +1,314 @@
+# Right: a pull that a host has given up may still be answered with several frames.
+lgos-sim-plan: 1
+seed: 19
+nodes: 14
+device: cpu
+builds:
+  v0.3: 8163ca4e5c90ba4a398a4f26cb7e0905572c55c88608c829f070870c72515196
+scenario:
+  name: generated
+  about: A randomly generated scenario.
+  nodes: 14
+  duration: 22s
+  sample: 5.5s
+  network:
+    kind: regions
+    jitter: 0.13
+    loss: 0.02
+    bandwidth: true
+    congestion: true
+    transport: webrtc
+    tab_timeout: 3s
+    nat:
+      full_cone: 0.2
+      restricted: 0.2
+      port_restricted: 0.3
+      symmetric: 0.2
+      udp_blocked: 0.1
+  spaces:
+    - project
+  groups:
+    - name: owners
+      count: 2
+      all: true
+      role: owner
+      device: laptop
+    - name: people
+      all: true
+      role: member
+      device: laptop
+    - name: shared
+      count: 2
+      all: true
+      role: member
+      device: laptop
+    - name: signaling
+      count: 1
+      signaling: true
+    - name: relays
+      count: 1
+      relay: {}
+    - name: old
+      count: 1
+      build: v0.3
+      later:
+        - "6"
+      all: true
+      role: member
+      device: laptop
+  work:
+    - kind: collisions
+      groups:
+        - owners
+        - people
+        - old
+      apps:
+        - finality
+        - learn
+      operations: 67
+      shared:
+        - shared
+    - kind: compute
+      lenders:
+        - people
+      givers:
+        - owners
+      tasks: 4
+      withdraw: 0.94
+      commit_reveal: true
+    - kind: broadcasts
+      groups:
+        - owners
+        - people
+        - old
+      operations: 24
+      begin: 2s
+      every: 285.714285ms
+      bytes: 24576
+    - kind: apps
+      groups:
+        - owners
+        - people
+        - old
+      apps:
+        - goals
+        - learn
+      operations: 118
+      closes: 0.2
+      curates: 0.15
+      assigns: 0.15
+      tokens: true
+    - kind: races
+      groups:
+        - owners
+        - people
+        - old
+      operations: 35
+  faults:
+    - kind: tab-crash
+      groups:
+        - old
+      begin: 4s
+      end: 22s
+      times: 1
+      restart:
+        least: 50ms
+        most: 400ms
+    - kind: bad-disk
+      groups:
+        - shared
+        - owners
+      begin: 11.311s
+      end: 21.45s
+      records: 0.32
+      are: vanished
+      restart:
+        least: 50ms
+        most: 335ms
+    - kind: tab-crash
+      groups:
+        - relays
+        - owners
+      begin: 17.672s
+      end: 20.959s
+      times: 1
+      restart:
+        least: 50ms
+        most: 194ms
+    - kind: lost-disk
+      begin: 17.509s
+      end: 20.685s
+      restart:
+        least: 50ms
+        most: 475ms
+    - kind: one-way-cut
+      share: 0.3
+      begin: 6.316s
+      end: 19.754s
+      inward: true
+    - kind: stalled-disk
+      groups:
+        - old
+      begin: 5.5s
+      end: 18.813s
+  node:
+    kernel: 6
+    strategy: flood
+    page: 16
+    rollback_window: 926ms
+  durable: 1e-12
+  waive:
+    - checker: compatibility
+      why: a generated scenario need not give it anything to check
+    - checker: policy
+      why: a generated scenario need not give it anything to check
+    - checker: agreement
+      why: a generated scenario need not give it anything to check
+    - checker: no-framing
+      why: a generated scenario need not give it anything to check
+    - checker: evidence
+      why: a generated scenario need not give it anything to check
+    - checker: confidentiality
+      why: a generated scenario need not give it anything to check
+    - checker: compute
+      why: a generated scenario need not give it anything to check
+    - checker: linearizability
+      why: a generated scenario need not give it anything to check
+    - checker: availability
+      why: a generated scenario need not give it anything to check
+    - checker: finality
+      why: a generated scenario need not give it anything to check
+    - checker: overlay
+      why: a generated scenario need not give it anything to check
+    - checker: eclipse
+      why: a generated scenario need not give it anything to check
+    - checker: conservation
+      why: a generated scenario need not give it anything to check
+    - checker: reconciliation
+      why: a generated scenario need not give it anything to check
+    - checker: bounds
+      why: a generated scenario need not give it anything to check
+    - checker: signaling
+      why: a generated scenario need not give it anything to check
+    - checker: rollout
+      why: a generated scenario need not give it anything to check
+    - checker: agents
+      why: a generated scenario need not give it anything to check
+    - checker: intent
+      why: a generated scenario need not give it anything to check
+    - checker: kept
+      why: a generated scenario need not give it anything to check
+    - checker: secret
+      why: a generated scenario need not give it anything to check
+    - checker: gone
+      why: a generated scenario need not give it anything to check
+    - checker: migration
+      why: a generated scenario need not give it anything to check
+    - checker: upgrade
+      why: a generated scenario need not give it anything to check
+    - checker: history
+      why: a generated scenario need not give it anything to check
+  durable_why: in so small a run, one restart of an author can cost most of the replies
+  searchable: true
+  charters:
+    - space: project
+plan: |
+  calm 22s
+  end 3m7.50848s
+  sample 5.5s
+  sample 11s
+  sample 16.5s
+  sample 22s
+  sample 27.5s
+  sample 33s
+  sample 38.5s
+  sample 44s
+  sample 49.5s
+  sample 55s
+  sample 1m0.5s
+  sample 1m6s
+  sample 1m11.5s
+  sample 1m17s
+  sample 1m22.5s
+  sample 1m28s
+  sample 1m33.5s
+  sample 1m39s
+  sample 1m44.5s
+  sample 1m50s
+  sample 1m55.5s
+  sample 2m1s
+  sample 2m6.5s
+  sample 2m12s
+  sample 2m17.5s
+  sample 2m23s
+  sample 2m28.5s
+  sample 2m34s
+  sample 2m39.5s
+  sample 2m45s
+  sample 2m50.5s
+  sample 2m56s
+  sample 3m1.5s
+  sample 3m7s
+  script 3 collisions identity=2748c6a06fdb0722a6d46ee09d1f4a8f1bb894aa2a65f4fb2f39669432f17b85 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="finality learn" users="554aebf8b6d0e6cd82e43cd258bc1b98df6a5792c1729b2a273a44aff0380744 67f3a6d6fc817a3d8088a92e7da538961bab2bec322a7e0e94eeed298ae373e9 3622d4b556ed51b7fd52265188b7a72d865dc1065b919bbc6f7fa623bf99a3b1 6bba1c5f86afde025f8217665b48a410b2236e85f0090b5e51c6e57a8077ea4e 92f09c03869bd2047a3c4ea422999acd41a153852a002ac114a845cb79d8b02a 9ca8d14f459befafaad6c03ea5396e9d76ab3421403ce89b75d90aafa93db3f6 a804fd391ad77f9a845974003dac6c42e33f31a8d9681839c0592a432c466451 e1ccde093f157088b4869b079c2e3b9d7ede04e43e8c7a78555efbcf4e3372e6" common=12776275092890827624 together=9.282s times="3.698s 9.282s 18.965s" release=6 searchable=yes
+  script 5 collisions identity=1a19bcc1ca0b23a312e5c6c800928acb13768e1293e92c70ad1ab4b727d25122 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="finality learn" users="554aebf8b6d0e6cd82e43cd258bc1b98df6a5792c1729b2a273a44aff0380744 67f3a6d6fc817a3d8088a92e7da538961bab2bec322a7e0e94eeed298ae373e9 3622d4b556ed51b7fd52265188b7a72d865dc1065b919bbc6f7fa623bf99a3b1 6bba1c5f86afde025f8217665b48a410b2236e85f0090b5e51c6e57a8077ea4e 92f09c03869bd2047a3c4ea422999acd41a153852a002ac114a845cb79d8b02a 9ca8d14f459befafaad6c03ea5396e9d76ab3421403ce89b75d90aafa93db3f6 a804fd391ad77f9a845974003dac6c42e33f31a8d9681839c0592a432c466451 e1ccde093f157088b4869b079c2e3b9d7ede04e43e8c7a78555efbcf4e3372e6" common=12776275092890827624 together=9.282s times="3.631s 5.731s 9.282s 11.866s 16.934s 17.463s 19.079s 20.181s 20.686s" release=6 searchable=yes
+  script 2 collisions identity=2228d983ce071f680bcb9f7a2411b4c5cc60fa848c4d73dc4e7340f44770497b space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="finality learn" users="554aebf8b6d0e6cd82e43cd258bc1b98df6a5792c1729b2a273a44aff0380744 67f3a6d6fc817a3d8088a92e7da538961bab2bec322a7e0e94eeed298ae373e9 3622d4b556ed51b7fd52265188b7a72d865dc1065b919bbc6f7fa623bf99a3b1 6bba1c5f86afde025f8217665b48a410b2236e85f0090b5e51c6e57a8077ea4e 92f09c03869bd2047a3c4ea422999acd41a153852a002ac114a845cb79d8b02a 9ca8d14f459befafaad6c03ea5396e9d76ab3421403ce89b75d90aafa93db3f6 a804fd391ad77f9a845974003dac6c42e33f31a8d9681839c0592a432c466451 e1ccde093f157088b4869b079c2e3b9d7ede04e43e8c7a78555efbcf4e3372e6" common=12776275092890827624 together=9.282s times="9.282s 21.236s" release=6 searchable=yes
+  script 6 collisions identity=7ef788be400ef2582d8c326c0c95481191d972be8269ab5d495e0669fd8b68da space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="finality learn" users="554aebf8b6d0e6cd82e43cd258bc1b98df6a5792c1729b2a273a44aff0380744 67f3a6d6fc817a3d8088a92e7da538961bab2bec322a7e0e94eeed298ae373e9 3622d4b556ed51b7fd52265188b7a72d865dc1065b919bbc6f7fa623bf99a3b1 6bba1c5f86afde025f8217665b48a410b2236e85f0090b5e51c6e57a8077ea4e 92f09c03869bd2047a3c4ea422999acd41a153852a002ac114a845cb79d8b02a 9ca8d14f459befafaad6c03ea5396e9d76ab3421403ce89b75d90aafa93db3f6 a804fd391ad77f9a845974003dac6c42e33f31a8d9681839c0592a432c466451 e1ccde093f157088b4869b079c2e3b9d7ede04e43e8c7a78555efbcf4e3372e6" common=12776275092890827624 together=9.282s times="7.539s 9.282s 13.276s 14.575s" release=6 searchable=yes
+  script 8 collisions identity=0fd53d057a87a7443b824bff8ab0cdeeb2e2f1a4038937f7ebf02a30ddb84ab9 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="finality learn" users="554aebf8b6d0e6cd82e43cd258bc1b98df6a5792c1729b2a273a44aff0380744 67f3a6d6fc817a3d8088a92e7da538961bab2bec322a7e0e94eeed298ae373e9 3622d4b556ed51b7fd52265188b7a72d865dc1065b919bbc6f7fa623bf99a3b1 6bba1c5f86afde025f8217665b48a410b2236e85f0090b5e51c6e57a8077ea4e 92f09c03869bd2047a3c4ea422999acd41a153852a002ac114a845cb79d8b02a 9ca8d14f459befafaad6c03ea5396e9d76ab3421403ce89b75d90aafa93db3f6 a804fd391ad77f9a845974003dac6c42e33f31a8d9681839c0592a432c466451 e1ccde093f157088b4869b079c2e3b9d7ede04e43e8c7a78555efbcf4e3372e6" common=12776275092890827624 together=9.282s times="9.282s 9.669s 9.749s 11.83s" release=6 searchable=yes
+  script 9 collisions identity=77938fcdda1032d066da7ddd094659c5c536a5ea7de5a05953c12fe31e7ca32a space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="finality learn" users="554aebf8b6d0e6cd82e43cd258bc1b98df6a5792c1729b2a273a44aff0380744 67f3a6d6fc817a3d8088a92e7da538961bab2bec322a7e0e94eeed298ae373e9 3622d4b556ed51b7fd52265188b7a72d865dc1065b919bbc6f7fa623bf99a3b1 6bba1c5f86afde025f8217665b48a410b2236e85f0090b5e51c6e57a8077ea4e 92f09c03869bd2047a3c4ea422999acd41a153852a002ac114a845cb79d8b02a 9ca8d14f459befafaad6c03ea5396e9d76ab3421403ce89b75d90aafa93db3f6 a804fd391ad77f9a845974003dac6c42e33f31a8d9681839c0592a432c466451 e1ccde093f157088b4869b079c2e3b9d7ede04e43e8c7a78555efbcf4e3372e6" common=12776275092890827624 together=9.282s times="9.282s 10.25s 15.69s 18.633s 19.37s" release=6 searchable=yes
+  script 10 collisions identity=8da1562ba15734028dec3b614a2a4380dc8fbef249fe53b4f71912c8088f44bf space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="finality learn" users="554aebf8b6d0e6cd82e43cd258bc1b98df6a5792c1729b2a273a44aff0380744 67f3a6d6fc817a3d8088a92e7da538961bab2bec322a7e0e94eeed298ae373e9 3622d4b556ed51b7fd52265188b7a72d865dc1065b919bbc6f7fa623bf99a3b1 6bba1c5f86afde025f8217665b48a410b2236e85f0090b5e51c6e57a8077ea4e 92f09c03869bd2047a3c4ea422999acd41a153852a002ac114a845cb79d8b02a 9ca8d14f459befafaad6c03ea5396e9d76ab3421403ce89b75d90aafa93db3f6 a804fd391ad77f9a845974003dac6c42e33f31a8d9681839c0592a432c466451 e1ccde093f157088b4869b079c2e3b9d7ede04e43e8c7a78555efbcf4e3372e6" common=12776275092890827624 together=9.282s times="9.282s 11.093s 11.52s 21.441s" release=6 searchable=yes
+  script 12 collisions identity=21c03486d87889945b12e76b3da52563172d39e0c603758374d9c1f4ca892e3c space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="finality learn" users="554aebf8b6d0e6cd82e43cd258bc1b98df6a5792c1729b2a273a44aff0380744 67f3a6d6fc817a3d8088a92e7da538961bab2bec322a7e0e94eeed298ae373e9 3622d4b556ed51b7fd52265188b7a72d865dc1065b919bbc6f7fa623bf99a3b1 6bba1c5f86afde025f8217665b48a410b2236e85f0090b5e51c6e57a8077ea4e 92f09c03869bd2047a3c4ea422999acd41a153852a002ac114a845cb79d8b02a 9ca8d14f459befafaad6c03ea5396e9d76ab3421403ce89b75d90aafa93db3f6 a804fd391ad77f9a845974003dac6c42e33f31a8d9681839c0592a432c466451 e1ccde093f157088b4869b079c2e3b9d7ede04e43e8c7a78555efbcf4e3372e6" common=12776275092890827624 together=9.282s times="7.6s 9.282s" release=6 searchable=yes
+  script 14 collisions identity=04860bd8e1d5c7170ec4ba3db64e8f44e347f4001697b8e291a922511fbd368a space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="finality learn" users="554aebf8b6d0e6cd82e43cd258bc1b98df6a5792c1729b2a273a44aff0380744 67f3a6d6fc817a3d8088a92e7da538961bab2bec322a7e0e94eeed298ae373e9 3622d4b556ed51b7fd52265188b7a72d865dc1065b919bbc6f7fa623bf99a3b1 6bba1c5f86afde025f8217665b48a410b2236e85f0090b5e51c6e57a8077ea4e 92f09c03869bd2047a3c4ea422999acd41a153852a002ac114a845cb79d8b02a 9ca8d14f459befafaad6c03ea5396e9d76ab3421403ce89b75d90aafa93db3f6 a804fd391ad77f9a845974003dac6c42e33f31a8d9681839c0592a432c466451 e1ccde093f157088b4869b079c2e3b9d7ede04e43e8c7a78555efbcf4e3372e6" common=12776275092890827624 together=9.282s times="6.404s 9.282s 9.606s 10.334s 10.421s 15.672s 17.992s 19.464s 20.347s" release=6 searchable=yes
+  script 13 collisions identity=96ccc12039817ce43ca3e0588360dc74a023a253c3574407aeac395007503e40 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="finality learn" users="554aebf8b6d0e6cd82e43cd258bc1b98df6a5792c1729b2a273a44aff0380744 67f3a6d6fc817a3d8088a92e7da538961bab2bec322a7e0e94eeed298ae373e9 3622d4b556ed51b7fd52265188b7a72d865dc1065b919bbc6f7fa623bf99a3b1 6bba1c5f86afde025f8217665b48a410b2236e85f0090b5e51c6e57a8077ea4e 92f09c03869bd2047a3c4ea422999acd41a153852a002ac114a845cb79d8b02a 9ca8d14f459befafaad6c03ea5396e9d76ab3421403ce89b75d90aafa93db3f6 a804fd391ad77f9a845974003dac6c42e33f31a8d9681839c0592a432c466451 e1ccde093f157088b4869b079c2e3b9d7ede04e43e8c7a78555efbcf4e3372e6" common=12776275092890827624 together=9.282s times="6.331s 9.282s 10.134s 10.854s 13.807s 16.925s 18.215s 20.442s" searchable=yes
+  script 7 collisions identity=fd95ca88356df115780c010a143fa1f9ef227df7d321a6d5642c2292380fb9c5 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="finality learn" users="554aebf8b6d0e6cd82e43cd258bc1b98df6a5792c1729b2a273a44aff0380744 67f3a6d6fc817a3d8088a92e7da538961bab2bec322a7e0e94eeed298ae373e9 3622d4b556ed51b7fd52265188b7a72d865dc1065b919bbc6f7fa623bf99a3b1 6bba1c5f86afde025f8217665b48a410b2236e85f0090b5e51c6e57a8077ea4e 92f09c03869bd2047a3c4ea422999acd41a153852a002ac114a845cb79d8b02a 9ca8d14f459befafaad6c03ea5396e9d76ab3421403ce89b75d90aafa93db3f6 a804fd391ad77f9a845974003dac6c42e33f31a8d9681839c0592a432c466451 e1ccde093f157088b4869b079c2e3b9d7ede04e43e8c7a78555efbcf4e3372e6" common=12776275092890827624 together=9.282s times="7.941s 8.909s 9.282s 15.302s 15.922s 16.01s 20.969s" release=6 visitors="2748c6a06fdb0722a6d46ee09d1f4a8f1bb894aa2a65f4fb2f39669432f17b85 1a19bcc1ca0b23a312e5c6c800928acb13768e1293e92c70ad1ab4b727d25122 2228d983ce071f680bcb9f7a2411b4c5cc60fa848c4d73dc4e7340f44770497b 7ef788be400ef2582d8c326c0c95481191d972be8269ab5d495e0669fd8b68da 0fd53d057a87a7443b824bff8ab0cdeeb2e2f1a4038937f7ebf02a30ddb84ab9 77938fcdda1032d066da7ddd094659c5c536a5ea7de5a05953c12fe31e7ca32a 8da1562ba15734028dec3b614a2a4380dc8fbef249fe53b4f71912c8088f44bf 21c03486d87889945b12e76b3da52563172d39e0c603758374d9c1f4ca892e3c" searchable=yes
+  script 11 collisions identity=bbc764592128bb26de83b9827793b476a42f44d728a29196432fa342dead9680 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="finality learn" users="554aebf8b6d0e6cd82e43cd258bc1b98df6a5792c1729b2a273a44aff0380744 67f3a6d6fc817a3d8088a92e7da538961bab2bec322a7e0e94eeed298ae373e9 3622d4b556ed51b7fd52265188b7a72d865dc1065b919bbc6f7fa623bf99a3b1 6bba1c5f86afde025f8217665b48a410b2236e85f0090b5e51c6e57a8077ea4e 92f09c03869bd2047a3c4ea422999acd41a153852a002ac114a845cb79d8b02a 9ca8d14f459befafaad6c03ea5396e9d76ab3421403ce89b75d90aafa93db3f6 a804fd391ad77f9a845974003dac6c42e33f31a8d9681839c0592a432c466451 e1ccde093f157088b4869b079c2e3b9d7ede04e43e8c7a78555efbcf4e3372e6" common=12776275092890827624 together=9.282s times="4.801s 5.212s 5.697s 9.282s 16.358s 19.52s" release=6 visitors="2748c6a06fdb0722a6d46ee09d1f4a8f1bb894aa2a65f4fb2f39669432f17b85 1a19bcc1ca0b23a312e5c6c800928acb13768e1293e92c70ad1ab4b727d25122 2228d983ce071f680bcb9f7a2411b4c5cc60fa848c4d73dc4e7340f44770497b 7ef788be400ef2582d8c326c0c95481191d972be8269ab5d495e0669fd8b68da 0fd53d057a87a7443b824bff8ab0cdeeb2e2f1a4038937f7ebf02a30ddb84ab9 77938fcdda1032d066da7ddd094659c5c536a5ea7de5a05953c12fe31e7ca32a 8da1562ba15734028dec3b614a2a4380dc8fbef249fe53b4f71912c8088f44bf 21c03486d87889945b12e76b3da52563172d39e0c603758374d9c1f4ca892e3c" searchable=yes
+  script 2 compute identity=2228d983ce071f680bcb9f7a2411b4c5cc60fa848c4d73dc4e7340f44770497b space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb most=0 times=2.752s searchable=yes
+  script 6 compute identity=7ef788be400ef2582d8c326c0c95481191d972be8269ab5d495e0669fd8b68da space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb most=1 times="2.595s 19.115s 20.096s" searchable=yes
+  script 8 compute identity=0fd53d057a87a7443b824bff8ab0cdeeb2e2f1a4038937f7ebf02a30ddb84ab9 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb most=0 times="2.711s 20.557s" searchable=yes
+  script 9 compute identity=77938fcdda1032d066da7ddd094659c5c536a5ea7de5a05953c12fe31e7ca32a space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb most=1 times="1.335s 16.418s" searchable=yes
+  script 10 compute identity=8da1562ba15734028dec3b614a2a4380dc8fbef249fe53b4f71912c8088f44bf space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb most=0 times="2.528s 17.341s 18.714s" searchable=yes
+  script 12 compute identity=21c03486d87889945b12e76b3da52563172d39e0c603758374d9c1f4ca892e3c space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb most=1 times="2.591s 15.755s 19.424s" searchable=yes
+  script 14 compute identity=04860bd8e1d5c7170ec4ba3db64e8f44e347f4001697b8e291a922511fbd368a space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb most=0 times="2.426s 17.624s" searchable=yes
+  script 3 compute identity=2748c6a06fdb0722a6d46ee09d1f4a8f1bb894aa2a65f4fb2f39669432f17b85 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb kernel=components.u32 input=080000000800000000000000000000000200000005000000020000000600000004000000010000000400000002000000050000000700000003000000010000000200000000000000 quorum=2 workers=3 times=14.159s commit_reveal=yes searchable=yes
+  script 5 compute identity=1a19bcc1ca0b23a312e5c6c800928acb13768e1293e92c70ad1ab4b727d25122 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb kernel=pagerank.step input=010000000500000000000000b8499e1100000000000000000000000000000000000000000000000000000000000000000000000000000000 quorum=2 workers=3 times=6.704s commit_reveal=yes searchable=yes
+  script 5 compute identity=1a19bcc1ca0b23a312e5c6c800928acb13768e1293e92c70ad1ab4b727d25122 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb kernel=matmul.i8 input=0100000001000000030000005fc8ba4c quorum=2 workers=3 times=14.773s commit_reveal=yes searchable=yes
+  script 3 compute identity=2748c6a06fdb0722a6d46ee09d1f4a8f1bb894aa2a65f4fb2f39669432f17b85 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb kernel=chat.classify input=10000000560000006275696c64207265706f72742062726f6b656e2077686572652062726f6b656e206275696c6420b4205920c39c6ec3af636f6465203f207265706f72742077652062726f6b656e206275696c642085ff7de69d44ab20000000006d000000f6bc85e120f07118a6ebc40fbd2068656c6c6f2073686970706564204591402f63e9eb6c20f7a12062726f6b656e20e697a5e69cac20e697a5e69cac20706c65617365203f20776520ed95258cc818db0020776865726520706c656173652068656c6c6f203f207768657265206a00000068656c6c6f2074686520fbeef704d001793a208bb48820ad77c320776865726520f3bbe3a63220706c65617365207768656e2074686520706c6561736520e697a5e69cac20c39c6ec3af636f646520c39c6ec3af636f6465207468616e6b73206973207468616e6b7320760000002c203f207265706f72742077652068656c6c6f2021207768656e2073686970706564206275696c642073686970706564206973202c2081c5d1b6943571692063616e2077652007798f19702068656c6c6f20706c6561736520741c5ad8ca2073686970706564202c2062726f6b656e206275696c64202600000068656c6c6f20c19ea6e505dee5742068656c6c6f207768656e20133792202e7462020a202c20300000006275696c6420e697a5e69cac20a1e3653ebb4d207468616e6b73209e207265706f7274209db82041b8f7e357c3a23c203c000000796f752000207265706f7274203f1aa6a91c2ab4bf2068656c6c6f2051235c20776865726520110bbbc2203f207368697070656420706c65617365201200000021204c207368697070656420776865726520640000001a6957cc207768657265206820bae629fb222062726f6b656e20e697a5e69cac20736869707065642063616e2063616e206275696c64202c20706c65617365207768657265207265706f72742077652073686970706564207265706f7274207768656e20440000002fc803890220e697a5e69cac20697320212077652077652068656c6c6f20706c65617365206973206275696c64206973200ba3615eb2bd60a920ad400fc24020746865204d000000e112b32062726f6b656e2063616e206275696c64207765203f20706c6561736520e697a5e69cac2077686572652068656c6c6f207468616e6b73206275696c64203f20c39c6ec3af636f6465202400000063616e20e697a5e69cac20e697a5e69cac20212062726f6b656e2069732068656c6c6f203e000000aae885d1ccff8b1220e82e8aa1d84fcc75203f20706c65617365206275696c64207265706f72742062726f6b656e207368697070656420746865206ffe206a0000007a8acc61a62df63e20162063616e207768656e2062726f6b656e2073686970706564207768657265202120779066ee97da2068656c6c6f20e697a5e69cac20c39c6ec3af636f6465207265706f7274205b72ea5c87a3b4712068656c6c6f20706c6561736520746865204000000068656c6c6f2068656c6c6f20212063616e2063616e202120746865207468616e6b7320c39c6ec3af636f6465207468616e6b73206275696c64202c2074686520 quorum=2 workers=3 times=15.256s commit_reveal=yes searchable=yes
+  script 3 broadcasts identity=2748c6a06fdb0722a6d46ee09d1f4a8f1bb894aa2a65f4fb2f39669432f17b85 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb times="2.857s 3.429s 4.571s 4.857s" bytes=24576 searchable=yes
+  script 2 broadcasts identity=2228d983ce071f680bcb9f7a2411b4c5cc60fa848c4d73dc4e7340f44770497b space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb times=6.571s bytes=24576 searchable=yes
+  script 6 broadcasts identity=7ef788be400ef2582d8c326c0c95481191d972be8269ab5d495e0669fd8b68da space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb times="4s 7.429s 7.714s 8s" bytes=24576 searchable=yes
+  script 8 broadcasts identity=0fd53d057a87a7443b824bff8ab0cdeeb2e2f1a4038937f7ebf02a30ddb84ab9 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb times=6s bytes=24576 searchable=yes
+  script 9 broadcasts identity=77938fcdda1032d066da7ddd094659c5c536a5ea7de5a05953c12fe31e7ca32a space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb times=2.286s bytes=24576 searchable=yes
+  script 10 broadcasts identity=8da1562ba15734028dec3b614a2a4380dc8fbef249fe53b4f71912c8088f44bf space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb times="2.571s 4.286s" bytes=24576 searchable=yes
+  script 12 broadcasts identity=21c03486d87889945b12e76b3da52563172d39e0c603758374d9c1f4ca892e3c space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb times="3.143s 3.714s 5.429s 6.286s 6.857s 7.143s" bytes=24576 searchable=yes
+  script 14 broadcasts identity=04860bd8e1d5c7170ec4ba3db64e8f44e347f4001697b8e291a922511fbd368a space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb times="5.143s 8.286s" bytes=24576 searchable=yes
+  script 13 broadcasts identity=96ccc12039817ce43ca3e0588360dc74a023a253c3574407aeac395007503e40 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb times="2s 5.714s 8.571s" bytes=24576 searchable=yes
+  script 3 apps identity=2748c6a06fdb0722a6d46ee09d1f4a8f1bb894aa2a65f4fb2f39669432f17b85 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="goals learn" role=owner others="67f3a6d6fc817a3d8088a92e7da538961bab2bec322a7e0e94eeed298ae373e9 3622d4b556ed51b7fd52265188b7a72d865dc1065b919bbc6f7fa623bf99a3b1 6bba1c5f86afde025f8217665b48a410b2236e85f0090b5e51c6e57a8077ea4e 92f09c03869bd2047a3c4ea422999acd41a153852a002ac114a845cb79d8b02a 9ca8d14f459befafaad6c03ea5396e9d76ab3421403ce89b75d90aafa93db3f6 a804fd391ad77f9a845974003dac6c42e33f31a8d9681839c0592a432c466451 e1ccde093f157088b4869b079c2e3b9d7ede04e43e8c7a78555efbcf4e3372e6 eec16235368152b1f841747f178809d7dd665bcadb889a48161adeb7b2189bd5" first=true agents=false byzantine=false canaries=no times="3.39s 4.787s 5.376s 6.726s 10.336s 21.529s" closes=0.2 curates=0.15 assigns=0.15 tokens=yes searchable=yes
+  script 5 apps identity=1a19bcc1ca0b23a312e5c6c800928acb13768e1293e92c70ad1ab4b727d25122 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="goals learn" role=owner others="3622d4b556ed51b7fd52265188b7a72d865dc1065b919bbc6f7fa623bf99a3b1 6bba1c5f86afde025f8217665b48a410b2236e85f0090b5e51c6e57a8077ea4e 92f09c03869bd2047a3c4ea422999acd41a153852a002ac114a845cb79d8b02a 9ca8d14f459befafaad6c03ea5396e9d76ab3421403ce89b75d90aafa93db3f6 a804fd391ad77f9a845974003dac6c42e33f31a8d9681839c0592a432c466451 e1ccde093f157088b4869b079c2e3b9d7ede04e43e8c7a78555efbcf4e3372e6 eec16235368152b1f841747f178809d7dd665bcadb889a48161adeb7b2189bd5 e2adec60f39deec6134634d6745a9645c013c14960f88c7def3cd323ba59bdd6" first=false agents=false byzantine=false canaries=no times="2.572s 2.656s 3.728s 4.199s 4.75s 6.72s 7.289s 7.617s 9.532s 9.877s 11.55s 11.9s 16.065s 17.97s 20.594s" closes=0.2 curates=0.15 assigns=0.15 tokens=yes searchable=yes
+  script 2 apps identity=2228d983ce071f680bcb9f7a2411b4c5cc60fa848c4d73dc4e7340f44770497b space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="goals learn" role=member others="6bba1c5f86afde025f8217665b48a410b2236e85f0090b5e51c6e57a8077ea4e 92f09c03869bd2047a3c4ea422999acd41a153852a002ac114a845cb79d8b02a 9ca8d14f459befafaad6c03ea5396e9d76ab3421403ce89b75d90aafa93db3f6 a804fd391ad77f9a845974003dac6c42e33f31a8d9681839c0592a432c466451 e1ccde093f157088b4869b079c2e3b9d7ede04e43e8c7a78555efbcf4e3372e6 eec16235368152b1f841747f178809d7dd665bcadb889a48161adeb7b2189bd5 e2adec60f39deec6134634d6745a9645c013c14960f88c7def3cd323ba59bdd6 554aebf8b6d0e6cd82e43cd258bc1b98df6a5792c1729b2a273a44aff0380744" first=false agents=false byzantine=false canaries=no times="6.255s 9.376s 10.425s 14.206s 14.587s 15.779s 16.246s 16.348s 17.395s 18.927s 21.51s" closes=0.2 curates=0.15 assigns=0.15 tokens=yes searchable=yes
+  script 6 apps identity=7ef788be400ef2582d8c326c0c95481191d972be8269ab5d495e0669fd8b68da space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="goals learn" role=member others="92f09c03869bd2047a3c4ea422999acd41a153852a002ac114a845cb79d8b02a 9ca8d14f459befafaad6c03ea5396e9d76ab3421403ce89b75d90aafa93db3f6 a804fd391ad77f9a845974003dac6c42e33f31a8d9681839c0592a432c466451 e1ccde093f157088b4869b079c2e3b9d7ede04e43e8c7a78555efbcf4e3372e6 eec16235368152b1f841747f178809d7dd665bcadb889a48161adeb7b2189bd5 e2adec60f39deec6134634d6745a9645c013c14960f88c7def3cd323ba59bdd6 554aebf8b6d0e6cd82e43cd258bc1b98df6a5792c1729b2a273a44aff0380744 67f3a6d6fc817a3d8088a92e7da538961bab2bec322a7e0e94eeed298ae373e9" first=false agents=false byzantine=false canaries=no times="3.539s 4.015s 4.044s 5.363s 8.726s 8.754s 13.487s 17.392s 19.765s 19.87s 21.013s 21.45s" closes=0.2 curates=0.15 assigns=0.15 tokens=yes searchable=yes
+  script 8 apps identity=0fd53d057a87a7443b824bff8ab0cdeeb2e2f1a4038937f7ebf02a30ddb84ab9 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="goals learn" role=member others="9ca8d14f459befafaad6c03ea5396e9d76ab3421403ce89b75d90aafa93db3f6 a804fd391ad77f9a845974003dac6c42e33f31a8d9681839c0592a432c466451 e1ccde093f157088b4869b079c2e3b9d7ede04e43e8c7a78555efbcf4e3372e6 eec16235368152b1f841747f178809d7dd665bcadb889a48161adeb7b2189bd5 e2adec60f39deec6134634d6745a9645c013c14960f88c7def3cd323ba59bdd6 554aebf8b6d0e6cd82e43cd258bc1b98df6a5792c1729b2a273a44aff0380744 67f3a6d6fc817a3d8088a92e7da538961bab2bec322a7e0e94eeed298ae373e9 3622d4b556ed51b7fd52265188b7a72d865dc1065b919bbc6f7fa623bf99a3b1" first=false agents=false byzantine=false canaries=no times="4.134s 7.227s 7.438s 9.486s 10.808s 11.447s 11.577s 11.938s 17.226s 19.733s 21.87s" closes=0.2 curates=0.15 assigns=0.15 tokens=yes searchable=yes
+  script 9 apps identity=77938fcdda1032d066da7ddd094659c5c536a5ea7de5a05953c12fe31e7ca32a space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="goals learn" role=member others="a804fd391ad77f9a845974003dac6c42e33f31a8d9681839c0592a432c466451 e1ccde093f157088b4869b079c2e3b9d7ede04e43e8c7a78555efbcf4e3372e6 eec16235368152b1f841747f178809d7dd665bcadb889a48161adeb7b2189bd5 e2adec60f39deec6134634d6745a9645c013c14960f88c7def3cd323ba59bdd6 554aebf8b6d0e6cd82e43cd258bc1b98df6a5792c1729b2a273a44aff0380744 67f3a6d6fc817a3d8088a92e7da538961bab2bec322a7e0e94eeed298ae373e9 3622d4b556ed51b7fd52265188b7a72d865dc1065b919bbc6f7fa623bf99a3b1 6bba1c5f86afde025f8217665b48a410b2236e85f0090b5e51c6e57a8077ea4e" first=false agents=false byzantine=false canaries=no times="2.457s 3.608s 4.284s 5.021s 5.759s 7.187s 7.425s 9.202s 10.24s 15.04s 16.266s 16.307s 19.273s" closes=0.2 curates=0.15 assigns=0.15 tokens=yes searchable=yes
+  script 10 apps identity=8da1562ba15734028dec3b614a2a4380dc8fbef249fe53b4f71912c8088f44bf space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="goals learn" role=member others="e1ccde093f157088b4869b079c2e3b9d7ede04e43e8c7a78555efbcf4e3372e6 eec16235368152b1f841747f178809d7dd665bcadb889a48161adeb7b2189bd5 e2adec60f39deec6134634d6745a9645c013c14960f88c7def3cd323ba59bdd6 554aebf8b6d0e6cd82e43cd258bc1b98df6a5792c1729b2a273a44aff0380744 67f3a6d6fc817a3d8088a92e7da538961bab2bec322a7e0e94eeed298ae373e9 3622d4b556ed51b7fd52265188b7a72d865dc1065b919bbc6f7fa623bf99a3b1 6bba1c5f86afde025f8217665b48a410b2236e85f0090b5e51c6e57a8077ea4e 92f09c03869bd2047a3c4ea422999acd41a153852a002ac114a845cb79d8b02a" first=false agents=false byzantine=false canaries=no times="2.184s 2.262s 2.768s 3.922s 6.011s 8.964s 9.41s 9.66s 10.873s 15.663s 16.054s 17.671s 17.887s 18.549s 18.59s 20.561s 21.88s" closes=0.2 curates=0.15 assigns=0.15 tokens=yes searchable=yes
+  script 12 apps identity=21c03486d87889945b12e76b3da52563172d39e0c603758374d9c1f4ca892e3c space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="goals learn" role=member others="eec16235368152b1f841747f178809d7dd665bcadb889a48161adeb7b2189bd5 e2adec60f39deec6134634d6745a9645c013c14960f88c7def3cd323ba59bdd6 554aebf8b6d0e6cd82e43cd258bc1b98df6a5792c1729b2a273a44aff0380744 67f3a6d6fc817a3d8088a92e7da538961bab2bec322a7e0e94eeed298ae373e9 3622d4b556ed51b7fd52265188b7a72d865dc1065b919bbc6f7fa623bf99a3b1 6bba1c5f86afde025f8217665b48a410b2236e85f0090b5e51c6e57a8077ea4e 92f09c03869bd2047a3c4ea422999acd41a153852a002ac114a845cb79d8b02a 9ca8d14f459befafaad6c03ea5396e9d76ab3421403ce89b75d90aafa93db3f6" first=false agents=false byzantine=false canaries=no times="3.237s 3.993s 5.439s 6.147s 6.972s 7.581s 11.245s 14.372s 14.499s 15.291s 15.904s 16.344s 18.71s 18.819s 20.862s" closes=0.2 curates=0.15 assigns=0.15 tokens=yes searchable=yes
+  script 14 apps identity=04860bd8e1d5c7170ec4ba3db64e8f44e347f4001697b8e291a922511fbd368a space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="goals learn" role=member others="e2adec60f39deec6134634d6745a9645c013c14960f88c7def3cd323ba59bdd6 554aebf8b6d0e6cd82e43cd258bc1b98df6a5792c1729b2a273a44aff0380744 67f3a6d6fc817a3d8088a92e7da538961bab2bec322a7e0e94eeed298ae373e9 3622d4b556ed51b7fd52265188b7a72d865dc1065b919bbc6f7fa623bf99a3b1 6bba1c5f86afde025f8217665b48a410b2236e85f0090b5e51c6e57a8077ea4e 92f09c03869bd2047a3c4ea422999acd41a153852a002ac114a845cb79d8b02a 9ca8d14f459befafaad6c03ea5396e9d76ab3421403ce89b75d90aafa93db3f6 a804fd391ad77f9a845974003dac6c42e33f31a8d9681839c0592a432c466451" first=false agents=false byzantine=false canaries=no times="2.562s 8.314s 9.572s 12.956s 17.999s 19.043s 20.95s" closes=0.2 curates=0.15 assigns=0.15 tokens=yes searchable=yes
+  script 13 apps identity=96ccc12039817ce43ca3e0588360dc74a023a253c3574407aeac395007503e40 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb apps="goals learn" role=member others="554aebf8b6d0e6cd82e43cd258bc1b98df6a5792c1729b2a273a44aff0380744 67f3a6d6fc817a3d8088a92e7da538961bab2bec322a7e0e94eeed298ae373e9 3622d4b556ed51b7fd52265188b7a72d865dc1065b919bbc6f7fa623bf99a3b1 6bba1c5f86afde025f8217665b48a410b2236e85f0090b5e51c6e57a8077ea4e 92f09c03869bd2047a3c4ea422999acd41a153852a002ac114a845cb79d8b02a 9ca8d14f459befafaad6c03ea5396e9d76ab3421403ce89b75d90aafa93db3f6 a804fd391ad77f9a845974003dac6c42e33f31a8d9681839c0592a432c466451 e1ccde093f157088b4869b079c2e3b9d7ede04e43e8c7a78555efbcf4e3372e6" first=false agents=false byzantine=false canaries=no times="2.597s 2.616s 2.68s 4.866s 6.137s 10.093s 11.598s 11.969s 18.012s 21.064s 21.461s" tokens=yes searchable=yes
+  script 3 races identity=2748c6a06fdb0722a6d46ee09d1f4a8f1bb894aa2a65f4fb2f39669432f17b85 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb release=6 within=5ms spare=17.6s peers="5 2 6 8 9 10 12 14" devices="" times="4.262s 5.208s 14.985s 20.49s" searchable=yes
+  script 5 races identity=1a19bcc1ca0b23a312e5c6c800928acb13768e1293e92c70ad1ab4b727d25122 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb release=6 within=5ms spare=17.6s peers="2 6 8 9 10 12 14 13" devices="" times="11.075s 14.807s 14.955s 18.752s" searchable=yes
+  script 2 races identity=2228d983ce071f680bcb9f7a2411b4c5cc60fa848c4d73dc4e7340f44770497b space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb release=6 within=5ms spare=17.6s peers="6 8 9 10 12 14 13 3" devices="" times=7.389s searchable=yes
+  script 6 races identity=7ef788be400ef2582d8c326c0c95481191d972be8269ab5d495e0669fd8b68da space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb release=6 within=5ms spare=17.6s peers="8 9 10 12 14 13 3 5" devices="" times="4.401s 6.154s 11.812s 17.98s 18.745s" searchable=yes
+  script 8 races identity=0fd53d057a87a7443b824bff8ab0cdeeb2e2f1a4038937f7ebf02a30ddb84ab9 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb release=6 within=5ms spare=17.6s peers="9 10 12 14 13 3 5 2" devices="" times="10.417s 17.601s 17.707s 18.192s" searchable=yes
+  script 9 races identity=77938fcdda1032d066da7ddd094659c5c536a5ea7de5a05953c12fe31e7ca32a space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb release=6 within=5ms spare=17.6s peers="10 12 14 13 3 5 2 6" devices="" times="10.189s 11.758s" searchable=yes
+  script 10 races identity=8da1562ba15734028dec3b614a2a4380dc8fbef249fe53b4f71912c8088f44bf space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb release=6 within=5ms spare=17.6s peers="12 14 13 3 5 2 6 8" devices="" times="3.813s 4.464s 12.296s 13.124s 13.192s" searchable=yes
+  script 12 races identity=21c03486d87889945b12e76b3da52563172d39e0c603758374d9c1f4ca892e3c space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb release=6 within=5ms spare=17.6s peers="14 13 3 5 2 6 8 9" devices="" times="2.071s 3.861s 6.896s 13.913s 17.086s" searchable=yes
+  script 14 races identity=04860bd8e1d5c7170ec4ba3db64e8f44e347f4001697b8e291a922511fbd368a space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb release=6 within=5ms spare=17.6s peers="13 3 5 2 6 8 9 10" devices="" times=6.755s searchable=yes
+  script 13 races identity=96ccc12039817ce43ca3e0588360dc74a023a253c3574407aeac395007503e40 space=aeba784763a51fb9c74818477d815af78a1503e2108435852b33daa6c1984ffb release=5 within=5ms spare=17.6s peers="3 5 2 6 8 9 10 12" devices="" times="5.087s 15.086s 15.699s 21.272s" searchable=yes
+  fault tab-crash 5.77522893s 5.989696713s hosts=13
+  fault bad-disk 19.680743026s 19.952725387s hosts=3 records=0.32 are=vanished
+  fault bad-disk 12.432968704s 12.511204087s hosts=5 records=0.32 are=vanished
+  fault bad-disk 11.530380075s 11.698525378s hosts=7 records=0.32 are=vanished
+  fault bad-disk 12.604109334s 12.72005506s hosts=11 records=0.32 are=vanished
+  fault tab-crash 19.80884674s 19.94937987s hosts=1
+  fault tab-crash 18.753687739s 18.932672694s hosts=3
+  fault tab-crash 17.723743911s 17.834179578s hosts=5
+  fault lost-disk 18.63984549s 19.008083613s hosts=2
+  fault one-way-cut 6.316s 19.754s from=2-7,11-14 to=1,8-10
+  fault stalled-disk 5.5s 18.813s hosts=13

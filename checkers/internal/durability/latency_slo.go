@@ -130,7 +130,8 @@ func (d *Checker) checkEventuallyDurable(end sim.End, stranded *model.Stranded) 
 
 // rollbackDefect returns the known defect of a later boot of an operation's author that refused it, or nil.
 func (d *Checker) rollbackDefect(o *model.Operation) (defect *truth.KnownGap) {
-	if !d.Resolve(o) || o.BeforeUpgrade() && !o.IsUpgrade() {
+	isAdmissible := d.Resolve(o) && o.RefuseReason == ""
+	if !isAdmissible || o.BeforeUpgrade() && !o.IsUpgrade() {
 		return nil
 	}
 	for life := o.Life + 1; life <= d.Lives[o.Host] && defect == nil; life++ {

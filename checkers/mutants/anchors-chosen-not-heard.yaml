@@ -5,5 +5,6 @@ replace: "slices.Contains(o.pinned, l.Peer) || o.isAnchor(l.Peer) && len(l.activ
 scenario: eclipse-one
 nodes: 69
 opens_to: eclipser
-caught_by: delivery
+caught_by: overlay
+property: overlay/connectivity
 silent: [policy, no-framing]

@@ -7,3 +7,4 @@ replace: |2-
 scenario: drafting
 caught_by: convergence
 silent: [policy, delivery, durability]
+seeds: 12

@@ -6,4 +6,4 @@ scenario: mark-boundaries
 caught_by: convergence
 property: convergence/mark-boundaries
 silent: [policy, delivery, durability]
-seeds: 12
+seeds: 40

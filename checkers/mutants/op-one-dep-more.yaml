@@ -9,4 +9,4 @@ nodes: 24
 opens_to: misfit
 caught_by: policy
 property: policy/well-formed-admission
-silent: [delivery, durability]
+silent: [durability]

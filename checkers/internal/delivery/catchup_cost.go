@@ -25,9 +25,9 @@ type catchUpCost struct {
 	lastEvent  string
 	lastWant   stepSpace
 
-	pulledAt  time.Duration // of its last pull, until a response arrives; then 0
-	pulledOn  step.Conn     // its connection; late responses to earlier pulls come on others
-	abandoned map[step.Conn]*abandonedPulls
+	pulledAt  time.Duration     // of its last pull, until a response arrives; then 0
+	pulledOn  *endpoint         // its connection; late responses to earlier pulls come on others
+	abandoned []*abandonedPulls // of each connection that has any
 }
 
 // abandonedPulls are the pulls on one connection that a host gave up after a whole timeout without a response.
@@ -57,25 +57,23 @@ func (d *Checker) countIfMissed(e *sim.Event, t *trackedOp) {
 // countIfAbandons counts a pull that replaces one without a response. On a slow link, that response may still come.
 func (d *Checker) countIfAbandons(e *sim.Event, out *step.Send) {
 	class, _ := decode.OpenV3Frame(out.Bytes)
-	if class != decode.PullClass {
+	if class != decode.PullClass || d.endpoint(e, out.Conn) == nil {
 		return
 	}
 	c := &d.costs[e.Host]
 	if c.pulledAt != 0 && e.Key.At >= c.pulledAt+d.Truth.Node.CatchUp {
-		c.abandon(c.pulledOn)
+		c.abandonPull()
 	}
 	c.pulledAt = e.Key.At
-	c.pulledOn = out.Conn
+	c.pulledOn = d.endpoint(e, out.Conn)
 }
 
-func (c *catchUpCost) abandon(conn step.Conn) {
-	if c.abandoned == nil {
-		c.abandoned = map[step.Conn]*abandonedPulls{}
+func (c *catchUpCost) abandonPull() {
+	x := &c.pulledOn.abandoned
+	if x.count == 0 {
+		c.abandoned = append(c.abandoned, x)
 	}
-	if c.abandoned[conn] == nil {
-		c.abandoned[conn] = &abandonedPulls{}
-	}
-	c.abandoned[conn].count++
+	x.count++
 }
 
 // lateAllowance returns the bytes of duplicates that a host's abandoned pulls explain. A response may have several frames, which
@@ -118,13 +116,14 @@ func (d *Checker) onPush(e *sim.Event, in *step.Packet) {
 			}
 		}
 	}
-	if x := c.abandoned[in.Conn]; x != nil {
-		x.lateBytes += c.duplicates.Bytes - bytesBefore
+	end := d.endpoint(e, in.Conn)
+	if end != nil && end.abandoned.count > 0 {
+		end.abandoned.lateBytes += c.duplicates.Bytes - bytesBefore
 	}
 	if old > 0 {
 		c.responses++
 	}
-	if old > 0 && in.Conn == c.pulledOn {
+	if old > 0 && end == c.pulledOn {
 		c.pulledAt = 0
 	}
 	if old > 0 && duplicates == old {

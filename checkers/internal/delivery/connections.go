@@ -50,6 +50,8 @@ type endpoint struct {
 	since    time.Duration // the last change among the connections to this peer
 	packets  int           // received since then, in the liveness phase
 	spent    int           // bytes sent, less the credit that Drained returned
+
+	abandoned abandonedPulls
 }
 
 // endpoint returns the state of a connection or a dial of an event's host, or nil.

@@ -43,3 +43,25 @@ func TestQueuedRequestIsNotRepeated(t *testing.T) {
 		}
 	}
 }
+
+// TestStalledWritesShareATimer checks that a node without receipts wakes once a retry period, however many writes wait, and
+// still asks about each of them every time.
+func TestStalledWritesShareATimer(t *testing.T) {
+	h := newHost(1, op.NewStore(1<<20), 1)
+	for i := range 30 {
+		h.Saved(h.log.ID, h.write(), uint64(i), time.Duration(i)*30*time.Millisecond, &h.out)
+	}
+	now := time.Second
+	for now < 2*time.Minute {
+		now += h.Retry(now, &h.out)
+		h.carry()
+	}
+	if wait := h.Retry(now, &h.out); wait != time.Second {
+		t.Errorf("the next retry is in %v, want 1s", wait)
+	}
+	for i, p := range h.waiting {
+		if p.askedAt != now {
+			t.Fatalf("write %d was last asked about at %v, want %v", i, p.askedAt, now)
+		}
+	}
+}

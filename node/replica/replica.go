@@ -30,6 +30,10 @@ type Config struct {
 // backlog.
 const maxRecovered = 64
 
+// stalledAttempts is the number of attempts after which a write is retried together with others, up to a period late. Otherwise
+// a node that is offline for hours would wake once a period for each write.
+const stalledAttempts = 60
+
 // pendingWrite is an own operation that is waiting for receipts.
 type pendingWrite struct {
 	entry      *journal.Entry
@@ -311,7 +315,11 @@ func (r *Replica) Retry(now time.Duration, out *step.Effects) (wait time.Duratio
 			r.ask(p, now, out)
 			r.askPassivePeers(p, now, out)
 		}
-		if w := p.askedAt + r.cfg.Retry - now; wait == 0 || w < wait {
+		w := p.askedAt + r.cfg.Retry - now
+		if p.attempts >= stalledAttempts {
+			w = r.cfg.Retry
+		}
+		if wait == 0 || w < wait {
 			wait = w
 		}
 	}

@@ -35,17 +35,19 @@ func (x *explainer) findWrongStep(r *Report, s *subject, t *trace) (int32, error
 			low = at
 		}
 	}
-	var wrong []int32 // candidate steps, in order of time
+	var moments []time.Duration // just before and after the candidate steps begin
 	for i := range t.steps {
 		if p := &t.steps[i]; s.mayBeWrong(p) && p.at >= int64(low) && p.at < int64(high) {
-			wrong = append(wrong, int32(i))
+			moments = append(moments, time.Duration(p.at), time.Duration(p.at)+1)
 		}
 	}
-	for len(wrong) > 0 {
-		stride := (len(wrong) + samplesPerRun - 1) / samplesPerRun
+	slices.Sort(moments)
+	moments = slices.Compact(moments)
+	for len(moments) > 0 {
+		stride := (len(moments) + samplesPerRun - 1) / samplesPerRun
 		samples := slices.Clone(x.plan.Plan.Samples)
-		for i := stride - 1; i < len(wrong); i += stride {
-			samples = append(samples, time.Duration(t.steps[wrong[i]].at)+1)
+		for i := stride - 1; i < len(moments); i += stride {
+			samples = append(samples, moments[i])
 		}
 		slices.Sort(samples)
 		x.opts.Say("running again with more samples")
@@ -63,24 +65,33 @@ func (x *explainer) findWrongStep(r *Report, s *subject, t *trace) (int32, error
 			s2.resolve(t, x.view)
 			*s, r.narrowed, r.Verdict = *s2, true, *v
 		}
-		last := 0
-		for i, w := range wrong {
-			if t.steps[w].at < int64(at) {
-				last = i
-			}
-		}
 		if stride == 1 {
-			w := wrong[last]
-			for i := last; i >= 0 && t.steps[wrong[i]].at == t.steps[w].at; i-- {
-				if slices.Contains(s.hosts, sim.HostID(t.steps[wrong[i]].host)) {
-					w = wrong[i]
-				}
+			w := s.lastCandidate(t, low, at)
+			if w < 0 {
+				return -1, nil
 			}
 			return w, x.findDivergence(r, s, t, w)
 		}
-		wrong = wrong[max(0, last-stride+1) : last+1]
+		later, _ := slices.BinarySearch(moments, at+1)
+		moments = moments[max(0, later-2*stride):later] // the previous sample may have found the host busy
 	}
 	return -1, nil
+}
+
+// lastCandidate returns the last candidate step of an interval, if possible at a host that the violation names, or -1. A sample
+// leaves out a host until its step has used its CPU time, and other hosts take steps meanwhile.
+func (s *subject) lastCandidate(t *trace, from, to time.Duration) int32 {
+	elsewhere := int32(-1)
+	for i := int32(len(t.steps)) - 1; i >= 0 && t.steps[i].at >= int64(from); i-- {
+		switch p := &t.steps[i]; {
+		case p.at >= int64(to) || !s.mayBeWrong(p):
+		case slices.Contains(s.hosts, sim.HostID(p.host)):
+			return i
+		default:
+			elsewhere = max(elsewhere, i)
+		}
+	}
+	return elsewhere
 }
 
 // mayBeWrong reports whether a step may have caused what a sample shows. A host announces changes of its replicas, but not those

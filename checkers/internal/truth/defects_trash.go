@@ -54,8 +54,8 @@ func trashDefects() []KnownGap {
 		},
 		{
 			Gap: KeepsDeletedRooms, Build: released.V04, FixedIn: fixedIn,
-			What:       "shows, accepts and keeps messages of a deleted room",
-			Properties: []string{"gone/not-shown", "gone/not-stored", "gone/not-sent"},
+			What:       "shows, accepts and keeps messages and files of a deleted room",
+			Properties: []string{"gone/not-shown", "gone/not-stored", "gone/not-sent", "convergence/file-released"},
 			Instead:    "They stay encrypted.",
 		},
 		{

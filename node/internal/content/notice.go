@@ -82,10 +82,23 @@ func (s *Store) mayRelease(it *item, signer, steward op.Key) bool {
 	return role >= op.Admin || role >= op.Member && (user == *it.log.User(entry) || user == steward)
 }
 
+// hasDeletedRoom reports whether a notice names its signer's own standing deletion of the room for which an item is encrypted.
+// That entitles a manager who has inherited the room, unless the deletion is sealed and so no keeper could check it.
+func (s *Store) hasDeletedRoom(it *item, n *notice) bool {
+	offer, known := it.log.Get(it.op)
+	basis, hasBasis := it.log.Get(n.Basis)
+	if n.Restores || !known || !hasBasis || basis.Op.Kind == op.Sealed || *it.log.Author(basis) != n.Signer {
+		return false
+	}
+	box, isBox := op.BoxOf(offer.Op)
+	isBasis := func(o *op.Operation) bool { return o.ID == basis.Op.ID }
+	return isBox && slices.ContainsFunc(s.Host.Graph(it.log).Deletions(op.Element(box.Scope)), isBasis)
+}
+
 // holds reports whether a notice with a valid signature is in force. A restoration that the node has taken outlasts its
 // signer's role, or else the deletion's notice could return.
 func (s *Store) holds(it *item, n *notice, views voidViews) bool {
-	entitled := n.Restores && n == it.Notice || s.mayRelease(it, n.Signer, it.Claim.Steward)
+	entitled := n.Restores && n == it.Notice || s.mayRelease(it, n.Signer, it.Claim.Steward) || s.hasDeletedRoom(it, n)
 	if !hasTrash(it.log) {
 		return entitled && !n.Restores && n.Basis == s.voidView(it.log, views)
 	}

@@ -226,7 +226,7 @@ func (e *ending) checkReleased(u *upload) {
 		}
 		p.Check()
 		if left > 0 {
-			p.Fail(report.At(e.end.At, h).Ops(u.op.ID, deletion.ID).Want("0 bytes").Got("%d", left),
+			p.Fail(report.At(e.end.At, h).Ops(u.op.ID, deletion.ID).Want("0 bytes").Got("%d", left).Known(e.defectOfRelease(h, u, deletion)),
 				"host %d still has the content of request %d (%s) of host %d, which was deleted at %v", h, u.ID, u.Kind, u.Host, deletion.At)
 		}
 	}
@@ -250,11 +250,29 @@ func (e *ending) staysToTell(u *upload, o *model.Operation) bool {
 	return e.hasStore(o.Host) && e.end.View.Up(o.Host) && e.SignedIn(o.Host) == o.Author && !u.op.Space.MayBeRevoked(o.Author, e.end.At)
 }
 
+// isByHeir reports whether a user could delete a file's room only by having inherited it. A keeper can check that only if it can
+// read the deletion.
+func (e *ending) isByHeir(u *upload, deletion *model.Operation) bool {
+	room := e.Ops[apps.CreatorOf(u.elements[len(u.elements)-1][:])]
+	if u.Kind != "offer_file" || room == nil || deletion.User == room.User || deletion.User == u.op.User {
+		return false
+	}
+	return u.op.Space.AuthorizeSet(e.heldIn(u.op.Space)).AuthorRole(deletion) < model.RoleAdmin
+}
+
+// defectOfRelease returns the known defect that explains why a host has kept deleted content, or nil.
+func (e *ending) defectOfRelease(h sim.HostID, u *upload, deletion *model.Operation) *truth.KnownGap {
+	if u.op.Sealed == nil || !e.isByHeir(u, deletion) {
+		return nil
+	}
+	return e.Truth.GapAmong([]sim.HostID{h, deletion.Host}, e.end.View, truth.KeepsDeletedRooms)
+}
+
 // isTold reports whether a host must learn of the deletion of content even if it cannot read that: the user who deleted it
 // is still there to tell it, and it keeps the content for others.
 func (e *ending) isTold(h sim.HostID, u *upload, deletion *model.Operation) bool {
 	t, by := e.Truth, deletion.Host
-	if !e.staysToTell(u, deletion) {
+	if !e.staysToTell(u, deletion) || deletion.Sealed != nil && e.isByHeir(u, deletion) {
 		return false
 	}
 	if h == by || t.Host(h).Beacon {

@@ -99,7 +99,17 @@ func (a *audit) isSaved(w *prose.Write) bool {
 	if a.isFinal(w) {
 		return true
 	}
-	return w.DurableAt > 0 && len(a.replicas) > 0 && holds(a.end.View, a.replicas[0], w.Op) && a.reasonOfLoss(w, a.replicas[0]) == ""
+	return w.DurableAt > 0 && len(a.replicas) > 0 && holds(a.end.View, a.replicas[0], w.Op) && !a.isListedAsLost(w)
+}
+
+// isListedAsLost reports whether a replica would list a write in its author's view_invalidated. Only those that can read an encrypted
+// write know whether it breaks a rule of its room.
+func (a *audit) isListedAsLost(w *prose.Write) bool {
+	witnesses := a.replicas[:1]
+	if o := a.history.Ops[w.Op]; o != nil && o.Sealed != nil {
+		witnesses = a.replicas
+	}
+	return slices.ContainsFunc(witnesses, func(h sim.HostID) bool { return a.reasonOfLoss(w, h) != "" })
 }
 
 // propertyOf returns the property that covers a token, or nil if its user was promised nothing.

@@ -33,7 +33,8 @@ type Room struct {
 	requests  []*Write
 }
 
-// RoomOf returns the room that a token lies in, or that its channel was given at any time.
+// RoomOf returns the room that a token lies in, or that its channel was given at any time. Of several, it is the one for which
+// the token was encrypted, or else the first.
 func (l *Ledger) RoomOf(t *Token) (r Room, found bool) {
 	r.Place, found = t.Within("room")
 	if r.Creation == t.Write && t.Op == (decode.Key{}) && t.Signed != nil { // a title without a reply; later requests name its room
@@ -41,7 +42,9 @@ func (l *Ledger) RoomOf(t *Token) (r Room, found bool) {
 	}
 	channel, inChannel := t.Within("channel")
 	if creations := l.rooms.ofChannel[channel.Element]; inChannel && len(creations) > 0 {
-		w := creations[0]
+		o := l.history.Ops[t.Op]
+		isScope := func(w *Write) bool { return o != nil && o.Private() && o.Sealed.Epoch.Scope == firstOf(w.Op) }
+		w := creations[max(slices.IndexFunc(creations, isScope), 0)]
 		r.Place, found = Place{Kind: w.creates, Element: firstOf(w.Op), Creation: w}, true
 		r.Contested = len(creations) > 1 || w.Op == decode.Key{}
 	}

@@ -19,6 +19,7 @@ type Force struct {
 
 	leaves *PlacementProposal // the only placement after it. If no operation has proposed that, it has the genesis's
 	covers []*PlacementProposal
+	before []*PlacementProposal // in force at its host when it was signed
 }
 
 // trackForce records an operation that a host has just signed, if it is a forced checkpoint.
@@ -28,12 +29,12 @@ func (b *History) trackForce(h sim.HostID, o *Operation) {
 	}
 	s, named := b.SpaceByID[decode.ToKey(o.Header.Space)], o.Certificate.Value.Next.Placement()
 	f := &Force{Op: o, Space: s, Moves: true, leaves: &PlacementProposal{Placement: named, Op: b.Ops[s.Genesis]}}
-	before := b.PlacementsInForce(h, s.ID)
-	slices.SortFunc(before, compareProposals)
-	for _, p := range before {
+	f.before = b.PlacementsInForce(h, s.ID)
+	slices.SortFunc(f.before, compareProposals)
+	for _, p := range f.before {
 		isOutside := func(voter sim.HostID) bool { return !slices.Contains(p.Beacons, voter) }
 		if p.Acks == named.Acks && !slices.ContainsFunc(named.Beacons, isOutside) {
-			f.leaves, f.Moves = p, len(before) > 1
+			f.leaves, f.Moves = p, len(f.before) > 1
 		}
 	}
 	for _, p := range b.PlacementProposals {
@@ -59,15 +60,31 @@ func (b *History) LaterPlacements(s *Space) (all []truth.Placement) {
 	return all
 }
 
-// PlacementsForcedOn returns the placements to which forces moved a space that a host applied within an interval.
+// PlacementsForcedOn returns the placements to which forces moved a space that a host applied within an interval, and those
+// that returned then because the voters had gone on without a force.
 func (b *History) PlacementsForcedOn(h sim.HostID, space decode.Key, from, to time.Duration) (all []*PlacementProposal) {
 	for _, f := range b.Forces {
-		arrived := func(x appliedCheckpoint) bool { return x.certificate == f.Op && from <= x.from && x.from < to }
-		if f.Moves && f.Space.ID == space && slices.ContainsFunc(b.certified[h], arrived) {
-			all = append(all, f.leaves)
+		if !f.Moves || f.Space.ID != space {
+			continue
+		}
+		hasForce := false
+		for _, x := range b.certified[h] {
+			hasForce = hasForce || x.certificate == f.Op
+			switch {
+			case x.from < from || x.from >= to:
+			case x.certificate == f.Op:
+				all = append(all, f.leaves)
+			case hasForce && f.hasRival(x.certificate):
+				all = append(all, f.before...)
+			}
 		}
 	}
 	return all
+}
+
+// hasRival reports whether voters have signed a certificate for the height of the force.
+func (f *Force) hasRival(o *Operation) bool {
+	return !o.IsForce() && decode.ToKey(o.Header.Space) == f.Space.ID && o.Certificate.Value.Height == f.Op.Certificate.Value.Height
 }
 
 // Placement returns the hosts of some voters, and their quorum.

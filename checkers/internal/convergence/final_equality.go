@@ -74,10 +74,12 @@ func (c *Checker) checkAcknowledged(s *model.Snapshot, end sim.End) {
 		if r.Op == (decode.Key{}) {
 			continue
 		}
-		switch o := c.Ops[r.Op]; {
+		o := c.Ops[r.Op]
+		discarded := c.DiscardedByRollback(o)
+		switch {
 		case o != nil && o.Index >= 0 && union[o.Space.Number].Has(o.Index):
 			p.Check()
-		case c.MayHaveLostWrite(r.Host, r.RepliedAt):
+		case discarded == nil && c.MayHaveLostWrite(r.Host, r.RepliedAt):
 			p.Skip(skipDiskFault)
 		case o != nil && cannotCatchUp(r.Host) && c.OnDisk(end.View.Disk(r.Host), o):
 			p.Check()
@@ -85,7 +87,7 @@ func (c *Checker) checkAcknowledged(s *model.Snapshot, end sim.End) {
 			p.Skip(model.SkipStranded)
 		default:
 			p.Check()
-			p.Fail(apps.OnRequest(r.RepliedAt, r).Ops(r.Op).Missing(0),
+			p.Fail(apps.OnRequest(r.RepliedAt, r).Ops(r.Op).Missing(0).Known(discarded),
 				"operation %s, acknowledged by host %d at %v for request %d (%s), is missing at the end",
 				decode.ShortID(r.Op), r.Host, r.RepliedAt, r.ID, r.Kind)
 		}

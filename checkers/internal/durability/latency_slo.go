@@ -129,15 +129,12 @@ func (d *Checker) checkEventuallyDurable(end sim.End, stranded *model.Stranded) 
 }
 
 // rollbackDefect returns the known defect of a later boot of an operation's author that refused it, or nil.
-func (d *Checker) rollbackDefect(o *model.Operation) (defect *truth.KnownGap) {
+func (d *Checker) rollbackDefect(o *model.Operation) *truth.KnownGap {
 	isAdmissible := d.Resolve(o) && o.RefuseReason == ""
 	if !isAdmissible || o.BeforeUpgrade() && !o.IsUpgrade() {
 		return nil
 	}
-	for life := o.Life + 1; life <= d.Lives[o.Host] && defect == nil; life++ {
-		defect = truth.GapIn(d.Truth.Host(o.Host), life, truth.SkipsRefusedWrites)
-	}
-	return defect
+	return d.GapAfter(o, truth.SkipsRefusedWrites)
 }
 
 // finalDeadline returns when an operation must be durable whatever faults came before.

@@ -92,7 +92,11 @@ func (c *Checker) checkKept(e *sim.Event, h *host, t touched) {
 	} else if !now.held() && h.evicting && !t.before.isPinned() {
 		c.props.operationsKept.Skip(skipEvicted)
 	} else if c.props.operationsKept.Check(); !now.held() {
-		c.props.operationsKept.Fail(report.On(e, h.id).Ops(t.op.ID), "host %d deleted the last copy of operation %s from its disk", h.id, t.op)
+		violation := report.On(e, h.id).Ops(t.op.ID)
+		if len(t.op.Payloads) > 0 {
+			violation = violation.Known(truth.GapIn(c.Truth.Host(h.id), e.Life, truth.DiscardsPayloads))
+		}
+		c.props.operationsKept.Fail(violation, "host %d deleted the last copy of operation %s from its disk", h.id, t.op)
 	}
 	if !t.before.isPinned() {
 		now.pinnedSince = h.disk.commits

@@ -39,6 +39,8 @@ func (b *History) recordDiskNote(e *sim.Event, n *step.Note) {
 		}
 		b.LeftOffDisk[e.Host] = true
 		b.noteStorage(e.Host, n)
+	case step.NoteRecovered:
+		b.noteDiscardedPayloads(e)
 	case step.NoteSaved:
 		b.noteStorage(e.Host, n)
 		if o := b.Ops[n.Op]; o != nil && o.Host == e.Host {

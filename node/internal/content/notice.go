@@ -106,6 +106,12 @@ func (s *Store) holds(it *item, n *notice, views voidViews) bool {
 	return entitled && known && !s.Host.Rights().IsVoid(it.log, basis.Index)
 }
 
+// hasEarlyNotice reports whether the node lacks an operation that an item's notice names, as after a boot on a damaged disk. The
+// notice must wait for that, since its signer sends it only once.
+func (it *item) hasEarlyNotice() bool {
+	return it.Notice != nil && hasTrash(it.log) && !it.log.Holds([]op.ID{it.op, it.Notice.Basis})
+}
+
 func (it *item) setNotice(n *notice) {
 	it.Notice = n
 	it.informed = nil

@@ -81,7 +81,8 @@ func (s *Store) review(it *item, views voidViews) {
 	g := s.Host.Graph(it.log)
 	deleted, visible := it.vertex.deletedIn(g, it.op)
 	cause := s.causeOf(it, g, deleted)
-	if it.Notice != nil {
+	isEarly := !visible && it.hasEarlyNotice()
+	if it.Notice != nil && !isEarly {
 		contradicted := visible && deleted == it.Notice.Restores
 		outdated := cause != nil && it.Notice.precedes(it.log, cause.ID)
 		if contradicted || outdated || !s.holds(it, it.Notice, views) {
@@ -95,7 +96,8 @@ func (s *Store) review(it *item, views voidViews) {
 	entry, known := it.log.Get(it.op)
 	void := known && it.Pins&own == 0 && s.Host.Rights().IsVoid(it.log, entry.Index) // its author's copy may be needed again
 	erased := known && s.isErased(it.log, entry.Op)
-	s.setReleased(it, deleted || void || erased || it.Notice.releases())
+	isNoticed := it.Notice.releases() && !isEarly
+	s.setReleased(it, deleted || void || erased || isNoticed)
 	s.reportStranded(it)
 
 	if !it.released && it.Pins&announced != 0 {
@@ -112,7 +114,7 @@ func (s *Store) review(it *item, views voidViews) {
 	switch {
 	case deleted && cause != nil:
 		releasedBy = cause.ID
-	case it.Notice.releases():
+	case isNoticed:
 		releasedBy = it.Notice.Basis
 	}
 	it.inTrash = !void && !erased && s.isRestorable(it.log, releasedBy)

@@ -191,10 +191,14 @@ func insertRow(s *Session, v View) {
 // insertColumn inserts a column after the first. A node that knows no columns gets a request for each row.
 func insertColumn(s *Session, v View) {
 	rows := blocksOfType(v, "tableRow")
-	if len(rows) == 0 || len(childrenOf(v, rows[0])) >= maxTableSide {
+	if len(rows) == 0 {
 		return
 	}
-	f := blockOp(v, childrenOf(v, rows[0])[0], "insert_column")
+	cells := childrenOf(v, rows[0])
+	if len(cells) == 0 || len(cells) >= maxTableSide {
+		return
+	}
+	f := blockOp(v, cells[0], "insert_column")
 	f["content"] = editorJSON(tokenRow(s, len(rows)))
 	s.Request("apply_block_op", f, func(r *step.Reply) bool {
 		if r.Status == step.Denied && Decode(r.Body).Text("code") == string(step.DenyInvalid) {

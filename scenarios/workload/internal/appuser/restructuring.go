@@ -66,17 +66,21 @@ func deleteColumn(s *Session, v View) Fields {
 func sameChange(s *Session, v View) Fields {
 	choice, texts, rows := int(s.Now()/(4*time.Second)), blocksOfType(v, "paragraph", "heading"), blocksOfType(v, "tableRow")
 	block := texts[len(texts)-1]
+	var cells []View // of the first row, which may have none
+	if len(rows) > 0 {
+		cells = childrenOf(v, rows[0])
+	}
 	f := blockOp(v, block, "split")
 	switch {
 	case choice%5 == 0:
 		f["op"], f["content"] = "wrap", editorJSON(editorNode("orderedList"))
 	case choice%5 == 1:
 		f["op"], f["content"] = "insert", editorJSON(editorNode("paragraph"))
-	case choice%5 == 2 && len(rows) > 0 && len(childrenOf(v, rows[0])) < maxTableSide:
-		f = blockOp(v, childrenOf(v, rows[0])[0], "insert_column")
+	case choice%5 == 2 && len(cells) > 0 && len(cells) < maxTableSide:
+		f = blockOp(v, cells[0], "insert_column")
 	case choice%5 == 3 && len(rows) > 0 && len(rows) < maxTableSide:
 		f = blockOp(v, rows[0], "insert")
-		f["content"] = editorJSON(editorNode("tableRow", slices.Repeat([]Fields{editorNode("tableCell")}, len(childrenOf(v, rows[0])))...))
+		f["content"] = editorJSON(editorNode("tableRow", slices.Repeat([]Fields{editorNode("tableCell")}, len(cells))...))
 	default:
 		f["at"] = min(1, len(block.Text("text")))
 	}

@@ -87,7 +87,8 @@ func (s *Store) mayRelease(it *item, signer, steward op.Key) bool {
 func (s *Store) hasDeletedRoom(it *item, n *notice) bool {
 	offer, known := it.log.Get(it.op)
 	basis, hasBasis := it.log.Get(n.Basis)
-	if n.Restores || !known || !hasBasis || basis.Op.Kind == op.Sealed || *it.log.Author(basis) != n.Signer {
+	isOwnPlainWrite := hasBasis && basis.Op.Kind != op.Sealed && *it.log.Author(basis) == n.Signer
+	if n.Restores || !known || !isOwnPlainWrite {
 		return false
 	}
 	box, isBox := op.BoxOf(offer.Op)

@@ -45,6 +45,7 @@ type hoarder struct {
 	left     int // orphans still to send
 	refused  int // likewise, of operations to be refused
 	bytes    int
+	large    pacedPushes // the orphans, if bytes is set
 	chains   uint64      // number started
 	template *unsignedOp // the first operation of each chain, for the space used last
 	frame    wire.Holder
@@ -54,6 +55,12 @@ type hoarder struct {
 const orphansPerFrame = 64
 
 func (s *hoarder) after(l *wrapper, in step.Input, out *step.Effects) {
+	s.answerPush(l, in, out)
+	s.large.send(l, in, "made-up cause", out)
+}
+
+// answerPush makes the next operations whenever the node receives a push.
+func (s *hoarder) answerPush(l *wrapper, in step.Input, out *step.Effects) {
 	p, ok := in.(*step.Packet)
 	if !ok || s.left <= 0 && s.refused <= 0 {
 		return
@@ -90,6 +97,10 @@ func (s *hoarder) after(l *wrapper, in step.Input, out *step.Effects) {
 		orphans = append(orphans, o.sign(device))
 	}
 	s.left -= len(orphans)
+	if s.bytes > 0 {
+		s.large.add(log.ID, orphans)
+		orphans = nil
+	}
 	var refused [][]byte
 	for ; s.refused > 0 && len(refused) < 4*orphansPerFrame; s.refused-- {
 		o := s.newChain(l, log)

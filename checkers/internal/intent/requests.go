@@ -30,7 +30,8 @@ type request struct {
 
 	patched    []byte // the sum of the replies, if it subscribes with patches
 	denied     bool
-	acceptedAt int // the number of requests before its acceptance; 0 until then
+	operation  decode.Key // that its acceptance names
+	acceptedAt int        // the number of requests before its acceptance; 0 until then
 }
 
 // proposal is a suggestion or a branch.
@@ -117,6 +118,7 @@ func (c *Checker) onReply(e *sim.Event, reply *step.Reply) {
 // onAccepted learns the ids of what a request created. They begin with the id that its reply has.
 func (c *Checker) onAccepted(r *request, prefix decode.Key) {
 	r.acceptedAt = c.requests
+	r.operation = prefix
 	var created id
 	copy(created[:], prefix[:])
 	if r.do == "create_document" {

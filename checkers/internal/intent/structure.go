@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"github.com/fxamacker/cbor/v2"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // checkSplits checks the splits that two users made between the same two tokens. If nothing else touched the blocks that
@@ -70,9 +72,12 @@ func (e *edit) mayBeRepeated() bool {
 	return addsEmptyBlocks && e.basis != nil && e.proposal == nil
 }
 
+func (e *edit) hasFieldsOf(other *edit) bool {
+	return maps.EqualFunc(e.fields, other.fields, func(a, b cbor.RawMessage) bool { return bytes.Equal(a, b) })
+}
+
 func (e *edit) repeats(other *edit) bool {
-	sameValue := func(a, b cbor.RawMessage) bool { return bytes.Equal(a, b) }
-	if e.host == other.host || !maps.EqualFunc(e.fields, other.fields, sameValue) {
+	if e.host == other.host || !e.hasFieldsOf(other) {
 		return false
 	}
 	sawOther := slices.ContainsFunc(e.basis.blocks, func(b *block) bool { return e.document.creator(b.id) == other })
@@ -98,6 +103,23 @@ func (x *inspection) checkRepetition(a, b *edit) {
 	}
 	x.props.sameChangeOnce.Check()
 	if slices.ContainsFunc(shown, isMadeBy(a)) && slices.ContainsFunc(shown, isMadeBy(b)) {
-		x.fail(x.props.sameChangeOnce, []*request{a.request, b.request}, "shows the result of the same %s by hosts %d and %d twice", a.op, a.host, b.host)
+		x.failUnlessKnown(x.props.sameChangeOnce, x.keptRepetition(a, b), []*request{a.request, b.request},
+			"shows the result of the same %s by hosts %d and %d twice", a.op, a.host, b.host)
 	}
+}
+
+// keptRepetition returns the known defect that explains why two equal insertions both show, or nil: there is a third, and a
+// released build has changed blocks since.
+func (x *inspection) keptRepetition(a, b *edit) *truth.KnownGap {
+	isThird := func(e *edit) bool { return e != a && e != b && !e.denied && e.hasFieldsOf(a) }
+	if !a.inserts() || !slices.ContainsFunc(x.document.edits, isThird) {
+		return nil
+	}
+	for _, e := range x.document.edits {
+		known := truth.GapIn(&x.truth.Hosts[e.host-1], e.life, truth.RepeatsInsertions)
+		if known != nil && e.number > a.number && !e.denied && e.changesBlocks() {
+			return known
+		}
+	}
+	return nil
 }

@@ -77,23 +77,35 @@ func (x *inspection) check(asked int) {
 
 // fail records a violation. It is a known defect if the host that shows it has that, or one that made a blamed request.
 func (x *inspection) fail(p *report.Property, blamed []*request, format string, args ...any) {
-	x.failMisplaced(p, nil, blamed, format, args...)
+	x.failUnlessKnown(p, nil, blamed, format, args...)
 }
 
 // failMisplaced is fail for a violation in which some characters are in the wrong place.
 func (x *inspection) failMisplaced(p *report.Property, misplaced []rune, blamed []*request, format string, args ...any) {
+	x.failUnlessKnown(p, x.ignoredPendingEdit(misplaced...), blamed, format, args...)
+}
+
+// maxEvidence is the most blamed requests whose operations a violation names.
+const maxEvidence = 4
+
+// failUnlessKnown is fail with a further known defect that explains the violation, or nil.
+func (x *inspection) failUnlessKnown(p *report.Property, defect *truth.KnownGap, blamed []*request, format string, args ...any) {
 	if x.excusesErasure(p) {
 		p.Skip(skipErased)
 		return
 	}
-	known := cmp.Or(truth.GapIn(&x.truth.Hosts[x.host-1], x.life, truth.EditsLoseIntent), x.ignoredPendingEdit(misplaced...))
+	known := cmp.Or(truth.GapIn(&x.truth.Hosts[x.host-1], x.life, truth.EditsLoseIntent), defect)
 	for _, r := range blamed {
 		if known == nil && !r.denied {
 			known = truth.GapIn(&x.truth.Hosts[r.host-1], r.life, truth.EditsLoseIntent)
 		}
 	}
+	where := x.where.Known(known)
+	for _, r := range slices.Backward(blamed[max(0, len(blamed)-maxEvidence):]) {
+		where = where.Ops(r.operation)
+	}
 	what := fmt.Sprintf("host %d ", x.host) + fmt.Sprintf(format, args...)
-	x.findings = append(x.findings, finding{property: p, space: x.document.space, where: x.where.Known(known), what: what})
+	x.findings = append(x.findings, finding{property: p, space: x.document.space, where: where, what: what})
 }
 
 func (x *inspection) checkUntouchedBlocks() {

@@ -22,7 +22,7 @@ func (e *blockEdit) repair() {
 	keep := document.Change{Action: document.Keep, To: e.document}
 	pieces := 0
 	e.tree.Root.Walk(func(b *document.Block) {
-		if b.Tentative {
+		if b.Tentative && e.reliesOn(b.ID.Op()) {
 			keep.Blocks = append(keep.Blocks, b.ID)
 		}
 		switch isPiece := !b.Placeholder && b.ID != b.Stored; {
@@ -42,6 +42,13 @@ func (e *blockEdit) repair() {
 	if len(keep.Blocks) > 0 {
 		e.record(keep)
 	}
+}
+
+// reliesOn reports whether the request names a block that an operation created, or one of those has text. Otherwise they are
+// shown only as the first of equal insertions. Another user may see another as the first, and keeping both would repeat it.
+func (e *blockEdit) reliesOn(creation op.ID) bool {
+	hasText := func(leaf *document.Block) bool { return leaf.ID.Op() == creation && leaf.Length() > 0 }
+	return e.block.ID.Op() == creation || slices.ContainsFunc(e.tree.Leaves, hasText)
 }
 
 // newWrapper creates a quote, a list or an item.

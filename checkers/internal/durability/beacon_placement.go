@@ -45,7 +45,7 @@ func (d *Checker) checkBeaconQuorum(at time.Duration, p *trackedOp) int {
 
 // checkRetirements checks that a retirement causally follows all that was durable before the move began. A host that
 // applies the retirement then has all of it, so the old beacons are no longer needed (REP-2).
-func (d *Checker) checkRetirements() {
+func (d *Checker) checkRetirements(v sim.View) {
 	for _, x := range d.PlacementProposals {
 		if len(x.Retires) == 0 || !d.Resolve(x.Op) || x.Op.Index < 0 {
 			continue
@@ -64,9 +64,11 @@ func (d *Checker) checkRetirements() {
 				d.props.safeRetirement.Skip(model.SkipMovedByForce)
 				continue
 			}
-			d.props.safeRetirement.Check()
-			if d.Checked++; !past.Has(p.op.Index) {
-				d.props.safeRetirement.Fail(report.At(x.Op.At, x.Op.Host).Event(p.event).Ops(x.Op.ID, p.op.ID),
+			d.Checked++
+			if past.Has(p.op.Index) {
+				d.props.safeRetirement.Check()
+			} else {
+				d.props.safeRetirement.FailUnless(d.excuseForLoss(p, v), report.At(x.Op.At, x.Op.Host).Event(p.event).Ops(x.Op.ID, p.op.ID),
 					"host %d retired beacons with operation %s, which does not follow operation %s, durable since %v", x.Op.Host, x.Op, p.op, p.at)
 			}
 		}

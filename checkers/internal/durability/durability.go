@@ -248,7 +248,7 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 			continue
 		}
 		durable++
-		excuse := d.props.excuses.faultyHolders.If(d.faultyHolders(p, end.View) >= p.needed)
+		excuse := d.excuseForLoss(p, end.View)
 		if excuse != nil {
 			out++
 		} else {
@@ -261,7 +261,7 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 	} else {
 		d.props.eventualPersistence.SkipN(skipCutShort, len(s.Replicas))
 	}
-	d.checkRetirements()
+	d.checkRetirements(end.View)
 	d.checkReplacements()
 	issued, done, times := d.checkRequests()
 	for h := range d.peers {

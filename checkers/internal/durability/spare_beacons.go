@@ -33,12 +33,16 @@ func (d *Checker) checkReplacements() {
 			continue
 		}
 		for i, h := range x.Replaces.Beacons {
+			where := report.At(o.At, o.Host, x.Beacons[i], h).Ops(o.ID)
 			switch silent := o.At - r.After; {
 			case x.Beacons[i] == h:
-			case !slices.Contains(r.Spares, x.Beacons[i]) || d.mustHaveAnswered(h, o.Host, silent, o.At):
-				d.props.validReplacement.Fail(report.At(o.At, o.Host, x.Beacons[i], h).Ops(o.ID),
-					"host %d replaced beacon %d with host %d, which is not among the spares %v or came before %v of silence",
-					o.Host, h, x.Beacons[i], r.Spares, r.After)
+			case !slices.Contains(r.Spares, x.Beacons[i]):
+				d.props.validReplacement.Fail(where,
+					"host %d replaced beacon %d with host %d, which is not among the spares %v", o.Host, h, x.Beacons[i], r.Spares)
+			case d.mustHaveAnswered(h, o.Host, silent, o.At, nil):
+				stalled := !d.mustHaveAnswered(h, o.Host, silent, o.At, d.Conns.Stalls.Between(h, o.Host, o.At))
+				d.props.validReplacement.FailUnless(d.props.excuses.stalled.If(stalled), where,
+					"host %d replaced beacon %d with host %d before %v of silence", o.Host, h, x.Beacons[i], r.After)
 			case d.Truth.Reachable(h, h, silent, o.At):
 				mistaken++
 			}
@@ -58,11 +62,14 @@ func (d *Checker) checkReplacements() {
 }
 
 // mustHaveAnswered reports whether a beacon must have answered an owner between two times: it was reachable for a
-// round, and then for half a round within that interval, enough for a probe and its reply.
-func (d *Checker) mustHaveAnswered(beacon, owner sim.HostID, from, to time.Duration) bool {
+// round, and then for half a round within that interval, enough for a probe and its reply. None of the stalls may fall
+// into that time.
+func (d *Checker) mustHaveAnswered(beacon, owner sim.HostID, from, to time.Duration, stalls []truth.Pause) bool {
 	round := d.Truth.Node.Round
 	for at := from; at == from || at+round/2 <= to; at += round / 8 {
-		if d.Truth.Reachable(beacon, owner, at-round, at+round/2) {
+		begin, end := at-round, at+round/2
+		overlaps := func(p truth.Pause) bool { return max(p.Begin, begin) < min(p.End, end) }
+		if d.Truth.Reachable(beacon, owner, begin, end) && !slices.ContainsFunc(stalls, overlaps) {
 			return true
 		}
 	}

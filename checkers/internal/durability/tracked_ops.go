@@ -111,6 +111,11 @@ func (d *Checker) checkPendingCount(e *sim.Event, out *step.Reply) {
 	}
 }
 
+// excuseForLoss returns the excuse for the loss of a durable operation, or nil if enough of its holders are sound.
+func (d *Checker) excuseForLoss(p *trackedOp, v sim.View) *report.Excuse {
+	return d.props.excuses.faultyHolders.If(d.faultyHolders(p, v) >= max(1, p.needed)) // a sole beacon needs no receipt
+}
+
 // faultyHolders counts the holders that are Byzantine or lost their disk after they stored the operation.
 func (d *Checker) faultyHolders(p *trackedOp, v sim.View) (n int) {
 	for _, r := range p.holders {

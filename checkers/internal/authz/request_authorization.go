@@ -56,7 +56,7 @@ type requestChecker struct {
 	denied   map[replicaKey][]*pendingRequest
 	received map[replicaKey][]*pendingRequest  // all requests since the last sample, of which some get accepted
 	signed   map[replicaKey][]*model.Operation // under a quota: the host's writes that no sample has shown yet
-	epochs   map[replicaKey][]ownChange        // the host's beginnings of epochs, revocations and appointments, since its boot
+	epochs   map[replicaKey][]ownChange        // the host's beginnings of epochs, revocations, links and appointments, since its boot
 	searches map[searchKey]searchResult        // of the sample that is being checked
 
 	denialsChecked, denialsSkipped, acceptancesChecked int
@@ -86,7 +86,8 @@ func (c *requestChecker) onSigned(o *model.Operation, r *model.Request, s *model
 		c.signed[key] = append(c.signed[key], o)
 	}
 	change := changeOf(o, r)
-	if s != nil && (o.Kind == model.EpochKind || o.Kind == "rights.revoke" || change.appointed != nil) {
+	mayEndOwnRights := o.Kind == model.EpochKind || o.Kind == "rights.revoke" || o.Kind == model.AcceptKind
+	if s != nil && (mayEndOwnRights || change.appointed != nil) {
 		key := replicaKey{o.Host, s}
 		c.epochs[key] = append(c.epochs[key], change)
 	}
@@ -225,7 +226,8 @@ func changeOf(o *model.Operation, r *model.Request) ownChange {
 }
 
 // mayForbid reports whether the change may forbid its host's next request: a revocation, which may be its user's
-// leaving, the beginning of an epoch if the request names one, or the appointment of an owner whom the request names.
+// leaving, a link to another user, the beginning of an epoch if the request names one, or the appointment of an owner whom
+// the request names.
 func (o ownChange) mayForbid(r *model.Request) bool {
 	switch o.Kind {
 	case model.EpochKind:

@@ -157,7 +157,7 @@ func (v *AuthzResult) attribute(o *Operation) {
 
 // linkFields are those of the requests that make a linked device.
 type linkFields struct {
-	Device bool   `cbor:"device"`
+	Device *bool  `cbor:"device"`
 	User   []byte `cbor:"user"`
 }
 
@@ -167,7 +167,10 @@ func (r *Request) linkFields() (f linkFields) {
 }
 
 // OffersLink reports whether a request is a delegation whose holders may become the requester's linked devices.
-func (r *Request) OffersLink() bool { return r.Kind == "delegate" && r.linkFields().Device }
+func (r *Request) OffersLink() bool { return r.HasDeviceField() && *r.linkFields().Device }
+
+// HasDeviceField reports whether a request is a delegation that says whether it offers a link.
+func (r *Request) HasDeviceField() bool { return r.Kind == "delegate" && r.linkFields().Device != nil }
 
 // LinksTo returns the user that an accept_link names.
 func (r *Request) LinksTo() decode.Key { return decode.ToKey(r.linkFields().User) }

@@ -80,7 +80,8 @@ func Rights() apps.App {
 				InRelease5: upToMember(model.MaxDelegates, terms),
 				Precondition: func(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
 					if !offersLink(f.History, r) {
-						return "", true
+						knowsField := truth.SchemaIn(f.Truth.Host(r.Host), r.Life) >= model.AcceptSchema
+						return "", knowsField || !r.HasDeviceField()
 					}
 					return needsThirdCharter(f.SpaceByID[r.Space])
 				},

@@ -31,6 +31,7 @@ type checkpointedSpace struct {
 	voter *voting.Voter // nil unless the node is a beacon
 
 	latest   *finality.Point // at the end of the last step
+	user     op.Key          // who was signed in when the awaited writes were last examined
 	stallsAt time.Duration   // unless a checkpoint comes first; 0 while all is final
 	awaited  []awaitedWrite
 }
@@ -162,6 +163,8 @@ func (n *Node) followCheckpoints(s *checkpointedSpace) {
 	if latest != s.latest {
 		s.latest = latest
 		s.stallsAt = 0
+		n.answerFinal(s)
+	} else if len(s.awaited) > 0 && s.user != n.keys.Identity() {
 		n.answerFinal(s)
 	}
 	if s.stallsAt == 0 && s.index.HasOpen() {

@@ -93,6 +93,7 @@ type finalReply struct {
 
 // answerFinal tells the clients the verdicts of the awaited writes that a checkpoint covers.
 func (n *Node) answerFinal(s *checkpointedSpace) {
+	s.user = n.keys.Identity()
 	s.awaited = slices.DeleteFunc(s.awaited, func(w awaitedWrite) bool {
 		p := s.finalizing(w.entry)
 		if p == nil {
@@ -101,8 +102,16 @@ func (n *Node) answerFinal(s *checkpointedSpace) {
 		status := step.Final
 		if n.isVoid(s.log, w.entry) || s.isFailedForce(w.entry) {
 			status = step.Invalidated
+		} else if n.isHiddenFromUser(s.log, w.entry) {
+			return false // only a reader can tell whether its room and the domain rules allow it
 		}
 		n.reply(w.request, status, finalReply{w.named, p.Height})
 		return true
 	})
+}
+
+// isHiddenFromUser reports whether an entry is another user's, and the signed-in user cannot decrypt it.
+func (n *Node) isHiddenFromUser(l *journal.Log, entry uint32) bool {
+	kind := n.decrypted(l).Op(entry).Kind
+	return (kind == op.Sealed || kind == op.Private) && *l.Author(l.Entry(entry)) != n.keys.Identity()
 }

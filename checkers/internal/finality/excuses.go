@@ -8,7 +8,7 @@ import (
 // excuses are the circumstances in which checkpoints may be wrong or missing.
 type excuses struct {
 	byzantine, wrongClocks, byzantineProposer, noQuorum, noUpgrade *report.Excuse
-	newBeacons, outsideCore, checkpointLost, withheld              *report.Excuse
+	newBeacons, outsideCore, checkpointLost, withheld, otherUser   *report.Excuse
 }
 
 func declareExcuses(t *report.Table) excuses {
@@ -22,5 +22,6 @@ func declareExcuses(t *report.Table) excuses {
 		outsideCore:       t.Excuse("outside-core", truth.SkipOutsideCore),
 		checkpointLost:    t.Excuse("checkpoint-lost", "a checkpoint that may have erased it no longer counts"),
 		withheld:          t.Excuse("payload-withheld", "no honest host may ever have had it from its author"),
+		otherUser:         t.Excuse("other-user", "it is encrypted, and another user has signed in"),
 	}
 }

@@ -140,8 +140,9 @@ func (c *Checker) checkReplies(last *model.Snapshot, end sim.End) {
 		case chains[voterKey{r.Host, s}].Certified().Covering(o) == nil:
 			p.Skip("its host has no checkpoint that covers it")
 		default:
-			p.Check()
-			p.Fail(report.At(end.At, r.Host).Request(r.ID).Ops(o.ID).Missing(end.At),
+			isEncrypted := o.Sealed != nil || r.Kind == "create_room" // whose title may be
+			excuse := c.props.excuses.otherUser.If(isEncrypted && c.SignedIn(r.Host) != r.Identity)
+			p.FailUnless(excuse, report.At(end.At, r.Host).Request(r.ID).Ops(o.ID).Missing(end.At),
 				"host %d had a checkpoint that covers operation %s, and never told request %d (%s)", r.Host, o, r.ID, r.Kind)
 		}
 	}

@@ -308,6 +308,10 @@ func (a *audit) knownDefect(t *prose.Token, fate *prose.Fate, h sim.HostID) *tru
 			return known
 		}
 	}
+	wasFinalForOtherUser := t.FinalAt > 0 && a.history.ActorAt(t.Host, t.FinalAt) != t.Request.Identity
+	if wasFinalForOtherUser && isLost(t.Write) {
+		return truth.GapIn(a.history.Truth.Host(t.Host), t.Life, truth.FinalWithoutKey)
+	}
 	return a.defectOfTrash(t, fate, h)
 }
 

@@ -7,6 +7,7 @@ const (
 	OmitsRevivedDelegates Gap = "omits-revived-delegates"
 	WritesBeyondSubtree   Gap = "writes-beyond-subtree"
 	QuotesMissedEdits     Gap = "quotes-missed-edits"
+	FinalWithoutKey       Gap = "final-without-key"
 )
 
 func keyDefects() (rows []KnownGap) {
@@ -28,5 +29,10 @@ func keyDefects() (rows []KnownGap) {
 		What:       "lets an agent repeat an edit to a returning member who missed it, although the history is secret",
 		Properties: []string{"secret/not-readable", "secret/not-shown"},
 		Instead:    "That member could read the earlier text.",
+	}, KnownGap{
+		Gap: FinalWithoutKey, Build: released.V04, FixedIn: "after " + released.V04,
+		What:       "answers final to a write that its room has invalidated, if a user who cannot read it has signed in",
+		Properties: []string{"kept/final-text-shown"},
+		Instead:    "Its author finds it among the invalidated writes.",
 	})
 }

@@ -227,11 +227,11 @@ func (b *History) MayRead(who decode.Key, o *Operation) bool {
 }
 
 // ExposingShare returns a share of an epoch that an identity made or could open if it fetched it, or nil. The envelopes of honest
-// hosts are not opened, since the checker confidentiality does that.
+// hosts are not opened, since the checker confidentiality does that. Nobody can fetch a share that its host never saved.
 func (b *History) ExposingShare(who decode.Key, e *KeyEpoch) *Operation {
 	for i, o := range e.Shares {
 		isMaker := o.Honest && o.Signer == who || i == 0 && o.Author == who
-		isRecipient := o.KeyShare.Envelopes[who] != nil && (o.Honest || b.ShareGivesKey(o, who))
+		isRecipient := o.KeyShare.Envelopes[who] != nil && (o.Honest && o.saved || !o.Honest && b.ShareGivesKey(o, who))
 		if isMaker || isRecipient {
 			return o
 		}

@@ -239,8 +239,12 @@ func (a *Availability) checkQuorum(x *attempt, due time.Duration, concurrent []*
 	if x.served > 0 {
 		until = min(due, x.served)
 	}
-	for _, p := range x.needed {
-		if !truth.QuorumMet(&p.Placement, func(h sim.HostID) bool { return !a.Truth.Severed(x.Host, h, x.At, until) }) {
+	for _, proposal := range x.needed {
+		p := proposal.Placement
+		if x.Kind == "place_space" { // it only reads from them, and a majority has all that is durable
+			p.Acks = min(p.Acks, len(p.Beacons)/2+1)
+		}
+		if !truth.QuorumMet(&p, func(h sim.HostID) bool { return !a.Truth.Severed(x.Host, h, x.At, until) }) {
 			a.props.quorumRequired.Check()
 			if a.cutOff++; x.served == until {
 				a.props.quorumRequired.Fail(x.violation(until),

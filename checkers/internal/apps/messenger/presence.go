@@ -38,8 +38,9 @@ type join struct {
 // missingUser is a view of a call that did not list the join of its own host.
 type missingUser struct {
 	*join
-	where report.Violation
-	scene func() (*apps.Scene, string)
+	shownAt time.Duration
+	where   report.Violation
+	scene   func() (*apps.Scene, string)
 }
 
 func newPresenceOracle(env apps.Env, t *report.Table) apps.Oracle {
@@ -117,7 +118,7 @@ func (o *presenceOracle) checkOwnJoin(call apps.Values, e *sim.Event, where repo
 		if slices.ContainsFunc(call.Maps("participants"), func(p apps.Values) bool { return p.Element("stream") == j.stream }) {
 			o.stays.Check()
 		} else if !j.endedBy(o.Requests) {
-			o.missing = append(o.missing, missingUser{j, where, o.CaptureScene(e, j.Space)})
+			o.missing = append(o.missing, missingUser{j, e.Key.At, where, o.CaptureScene(e, j.Space)})
 		}
 		return
 	}
@@ -177,10 +178,28 @@ func (o *presenceOracle) checkMissing(m missingUser) {
 		o.stays.Skip("the user was removed from the room after joining")
 		return
 	}
+	if o.mayHaveLapsedInTrash(placeOf(s, m.call), m) {
+		o.stays.Skip("the room was deleted after joining")
+		return
+	}
 	o.stays.Check()
 	if s.Role >= model.RoleMember && len(streams) <= maxParticipants && slices.Contains(streams, m.stream) {
-		o.stays.Fail(m.where, "host %d did not list its own user in call %.6x, which the user had joined and not left", m.Host, m.call)
+		o.stays.Fail(m.where.Ops(m.Op), "host %d did not list its own user in call %.6x, which the user had joined and not left", m.Host, m.call)
 	}
+}
+
+// mayHaveLapsedInTrash reports whether a room was deleted so long before a view that a lease may have run out. Nothing is renewed
+// in a deleted room, so the user may be missing from the call after its restoration.
+func (o *presenceOracle) mayHaveLapsedInTrash(room apps.ID, m missingUser) bool {
+	const leastLeaseLeft = 2 * time.Minute
+	return slices.ContainsFunc(o.Requests, func(r *model.Request) bool {
+		isDeletion := r.Kind == "delete_room" || r.Kind == "graph_delete"
+		if !isDeletion || r.Signed == nil || r.At+leastLeaseLeft > m.shownAt {
+			return false
+		}
+		fields := apps.As[apps.Values](r.Body)
+		return fields.Element("room") == room || fields.Element("element") == room
+	})
 }
 
 // removedSince reports whether a stream's user was out of the room at some later change of its members. Its node could then

@@ -11,6 +11,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
@@ -80,7 +81,7 @@ func Rights() apps.App {
 				InRelease5: upToMember(model.MaxDelegates, terms),
 				Precondition: func(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
 					if !offersLink(f.History, r) {
-						knowsField := truth.SchemaIn(f.Truth.Host(r.Host), r.Life) >= model.AcceptSchema
+						knowsField := feature.LinkedDevices.InSchema(truth.SchemaIn(f.Truth.Host(r.Host), r.Life))
 						return "", knowsField || !r.HasDeviceField()
 					}
 					return needsThirdCharter(f.SpaceByID[r.Space])

@@ -46,6 +46,7 @@ export class Timeline {
     const failing = run.verdicts.filter(v => v.outcome === 'fail');
     const lanesTop = paceTop + paceHigh + 6, marksTop = lanesTop + kinds.length * lane + 4;
     const axis = marksTop + failing.length * lane + 4, high = axis + 18;
+    const compressedLabel = width < 500 ? 'compressed' : 'quiet period, compressed';
     const svg = el('svg:svg', {viewBox: `0 0 ${width} ${high}`, role: 'img', 'aria-label': this.summary(failing)});
     const defs = el('svg:defs', {}, el('svg:pattern', {id: 'hatch', width: 6, height: 6, patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)'},
       el('svg:rect', {width: 6, height: 6, class: 't-hatch', fill: 'var(--fault)'}), el('svg:line', {x1: 0, y1: 0, x2: 0, y2: 6, stroke: 'var(--faultline)', 'stroke-width': 1.2})));
@@ -72,7 +73,7 @@ export class Timeline {
       svg.append(el('svg:text', {x: from, y: y + lane - 6, class: 'name'}, of.length > 1 ? `${kind} ×${of.length}` : kind));
     });
     if (!run.recording && run.calm < run.end) svg.append(el('svg:line', {x1: this.x(run.calm), x2: this.x(run.calm), y1: paceTop, y2: axis, class: 't-calm'}),
-      el('svg:text', {x: width - 8, y: paceTop - 6, class: 'name', 'text-anchor': 'end'}, this.compressed ? 'quiet period, compressed' : 'quiet period'));
+      el('svg:text', {x: width - 8, y: paceTop - 6, class: 'name', 'text-anchor': 'end'}, this.compressed ? compressedLabel : 'quiet period'));
     for (const [i, v] of failing.entries()) {
       const x = this.x(v.at), y = marksTop + i * lane + 8, left = x > width - 160;
       svg.append(el('svg:path', {d: `M${x - 4} ${y - 4}L${x + 4} ${y + 4}M${x + 4} ${y - 4}L${x - 4} ${y + 4}`, class: 't-bad'}),

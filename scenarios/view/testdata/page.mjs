@@ -10,12 +10,24 @@ import {checkRecording} from './recording.mjs';
 const [library, address, report, appsAddress, recordingAddress] = process.argv.slice(2);
 const {chromium} = createRequire(import.meta.url)(library);
 const browser = await chromium.launch({executablePath: execFileSync('which', ['chromium'], {encoding: 'utf8'}).trim(), args: ['--no-sandbox', '--disable-dev-shm-usage']});
-const context = await browser.newContext({viewport: {width: 1280, height: 900}});
-const page = await context.newPage();
-const asked = [], wrong = [];
-context.on('request', r => asked.push(r.url()));
-page.on('console', m => { if (['error', 'warning'].includes(m.type())) wrong.push(m.text()); });
-page.on('pageerror', e => wrong.push(String(e)));
+
+// Each site gets a context of its own: Chromium may ask for a page's icon after the page was left.
+async function openPage() {
+  const context = await browser.newContext({viewport: {width: 1280, height: 900}});
+  const page = await context.newPage();
+  const asked = [], wrong = [];
+  context.on('request', r => asked.push(r.url()));
+  page.on('console', m => { if (['error', 'warning'].includes(m.type())) wrong.push(m.text()); });
+  page.on('pageerror', e => wrong.push(String(e)));
+  return {page, asked, wrong};
+}
+
+let {page, asked, wrong} = await openPage();
+
+async function replacePage() {
+  await page.context().close();
+  ({page, asked, wrong} = await openPage());
+}
 
 const now = () => page.locator('#now').textContent();
 const fragment = () => page.evaluate(() => location.hash);
@@ -96,7 +108,7 @@ try {
   assert.match(await now(), /step 1 of /);
 
   // A link names the moment: another page that is opened with it shows the same.
-  const other = await context.newPage();
+  const other = await page.context().newPage();
   await other.goto(address + '/' + step);
   await other.waitForFunction(() => /step/.test(document.getElementById('now').textContent));
   await page.goto(address + '/' + step);
@@ -190,19 +202,18 @@ try {
   assert.deepEqual(wrong, []);
   console.log(`${asked.length} requests, all to ${address}`);
 
-  asked.length = 0;
+  await replacePage();
   await checkApps(page, appsAddress);
   assert.deepEqual(asked.filter(u => new URL(u).origin !== appsAddress), []);
   assert.deepEqual(wrong, []);
 
-  asked.length = 0;
+  await replacePage();
   await checkRecording(page, recordingAddress);
   assert.deepEqual(asked.filter(u => new URL(u).origin !== recordingAddress), []);
   assert.deepEqual(wrong, []);
 
   // The report: the verdict, every failure, the replay command and the timeline are on the first screen, and no counter is.
-  asked.length = 0;
-  await page.setViewportSize({width: 1280, height: 900});
+  await replacePage();
   await page.goto(pathToFileURL(report).href);
   assert.equal(await page.locator('.problem').count(), 3);
   for (const part of ['h1', '.summary', '.problem >> nth=2', '.commands', '.timeline svg[role=img]:visible']) {

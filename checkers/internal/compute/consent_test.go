@@ -32,3 +32,22 @@ func TestConsentOnAnUnreadableDisk(t *testing.T) {
 		}
 	}
 }
+
+// TestLateReplyToAWithdrawal has a host accept the first of two withdrawals, crash, and run a task.
+func TestLateReplyToAWithdrawal(t *testing.T) {
+	const worker = 2
+	for _, consentsBetween := range []bool{false, true} {
+		s := checktest.New(t, checkers.All, nil)
+		s.Say(worker, "consent", "compute.offer", map[int]any{0: true, 1: 2, 2: "cpu"})
+		first := s.Ask(worker, map[string]any{"do": "consent", "on": false})
+		s.Ask(worker, map[string]any{"do": "consent", "on": consentsBetween})
+		s.Ask(worker, map[string]any{"do": "consent", "on": false})
+		s.Reply(worker, first, step.Accepted, map[string]any{})
+		s.Event(worker, sim.OnCrash, nil, nil)
+		s.Boot(worker)
+		s.Taken(worker)
+		if got := violates(s, "compute/consent"); got == consentsBetween {
+			t.Errorf("with consent in between %v: violated is %v", consentsBetween, got)
+		}
+	}
+}

@@ -73,9 +73,12 @@ func (d *Checker) checkContentReply(e *sim.Event, out *step.Reply) {
 			d.props.contentOnDisk.Fail(where.Ops(r.Op), "host %d accepted request %d (%s) before a strict commit covered its content", r.Host, r.ID, r.Kind)
 		}
 	case step.Durable:
-		if d.HasQuorum(r.Host, r.Space, has) {
+		switch {
+		case d.HasQuorum(r.Host, r.Space, has):
 			d.props.contentOnDisk.Check()
-		} else {
+		case d.HasUndecidedForce(r.Host, r.Space):
+			d.props.contentOnDisk.Skip(model.SkipUndecidedForce)
+		default:
 			excuse := d.props.excuses.contentDeleted.If(d.contentDeleted[contentCopy{r.Op, r.Host}])
 			d.props.contentOnDisk.FailUnless(excuse, where.Ops(r.Op),
 				"host %d reported request %d (%s) as durable before enough other hosts had committed its content", r.Host, r.ID, r.Kind)

@@ -189,16 +189,24 @@ func (o *presenceOracle) checkMissing(m missingUser) {
 }
 
 // mayHaveLapsedInTrash reports whether a room was deleted so long before a view that a lease may have run out. Nothing is renewed
-// in a deleted room, so the user may be missing from the call after its restoration.
+// in a deleted room, so the user may be missing from the call after its restoration, until the next renewal.
 func (o *presenceOracle) mayHaveLapsedInTrash(room apps.ID, m missingUser) bool {
 	const leastLeaseLeft = 2 * time.Minute
 	return slices.ContainsFunc(o.Requests, func(r *model.Request) bool {
 		isDeletion := r.Kind == "delete_room" || r.Kind == "graph_delete"
-		if !isDeletion || r.Signed == nil || r.At+leastLeaseLeft > m.shownAt {
+		if !isDeletion || r.Signed == nil || max(r.At, m.At)+leastLeaseLeft > m.shownAt || o.hadTimeToRenew(m, r.At) {
 			return false
 		}
 		fields := apps.As[apps.Values](r.Body)
 		return fields.Element("room") == room || fields.Element("element") == room
+	})
+}
+
+// hadTimeToRenew reports whether a host had shown the call, and so had its room, after some time and a renewal before a view.
+func (o *presenceOracle) hadTimeToRenew(m missingUser, after time.Duration) bool {
+	const renewalTime = time.Minute + 10*time.Second
+	return slices.ContainsFunc(o.missing, func(earlier missingUser) bool {
+		return earlier.join == m.join && earlier.shownAt > after && earlier.shownAt+renewalTime < m.shownAt
 	})
 }
 

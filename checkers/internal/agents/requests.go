@@ -30,7 +30,7 @@ func (c *Checker) onRequest(e *sim.Event, r *run, q *model.Request) {
 	proposes := r.last != nil && r.last.Action == "propose"
 	row, _ := c.catalog.Lookup(q.Kind)
 	allowed := row.ForAgents && row.ReadOnly != proposes
-	if c.props.allowedRequests.Check(); !allowed || q.Watched || proposes && r.ReadOnly {
+	if c.props.allowedRequests.Check(); !allowed || q.Subscribes || proposes && r.ReadOnly {
 		c.props.allowedRequests.Fail(on(e, r), "host %d served a request %s that the agent of request %d (run_agent) may not make",
 			r.Host, q.Kind, r.ID)
 	}

@@ -38,6 +38,7 @@ type Request struct {
 	Terms         GrantTerms
 	Version       []decode.Key // the version that a text edit applies to; nil if it names none
 	Watched       bool         // the view is a subscription
+	Subscribes    bool         // it asks for a subscription, whether or not that is Watched
 	FromExcerpt   bool         // an excerpt served the view, or made the host deny the write; see ShowsExcerpt
 	Patched       bool         // the subscription's replies after the first are patches
 	LastView      []byte       // the last view of a subscription, with its patches applied
@@ -104,7 +105,8 @@ func (b *History) onRequest(e *sim.Event, in *step.Request) {
 	b.noteArrival(e, r)
 	r.ContentBytes = b.contentBytes(r)
 	r.FromExcerpt = r.isApplicationView() && b.ShowsExcerpt(e.Host, r.Space)
-	r.Watched = !r.FromExcerpt && r.Traits.Subscribes != nil && r.Traits.Subscribes(b.CBOR, in.Body)
+	r.Subscribes = b.subscribes(r)
+	r.Watched = r.Subscribes && r.Traits.Subscribes != nil && !r.FromExcerpt
 	if r.Watched {
 		var subscription struct {
 			Patches bool `cbor:"patches"`

@@ -28,20 +28,20 @@ func (b *History) noteEnding(e *sim.Event, r *Request, out *step.Reply) {
 		return
 	}
 	named := b.RequestByID[RequestID{r.Host, fields.Request}]
-	if named == nil || named.Life != r.Life || named.Ended() || !b.subscribed(named) {
+	if named == nil || named.Life != r.Life || named.Ended() || !named.Subscribes || named.FirstStatus == step.Denied {
 		return
 	}
 	r.Ends, named.EndedAt = named, max(e.Key.At, 1)
 }
 
-// subscribed reports whether a request began a subscription of any kind.
-func (b *History) subscribed(r *Request) bool {
-	if r.FirstStatus == step.Denied {
-		return false
+// subscribes reports whether a request asks for a subscription of any kind.
+func (b *History) subscribes(r *Request) bool {
+	if r.Traits.Subscribes != nil {
+		return r.Traits.Subscribes(b.CBOR, r.Body)
 	}
 	var fields struct {
 		Subscribe bool `cbor:"subscribe"`
 	}
 	takesField := r.Kind == "view_carets" || r.Kind == "view_invalidated"
-	return r.Watched || r.Kind == "watch_text" || takesField && b.CBOR.Unmarshal(r.Body, &fields) == nil && fields.Subscribe
+	return r.Kind == "watch_text" || takesField && b.CBOR.Unmarshal(r.Body, &fields) == nil && fields.Subscribe
 }

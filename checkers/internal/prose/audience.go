@@ -39,6 +39,7 @@ type Circle struct {
 	space   map[decode.Key]bool   // nil if anyone may have a role
 	scopes  []map[decode.Key]bool // a reader is in one of these too, unless there are none
 	namesOf func(decode.Key) []decode.Key
+	rosters []*roster // of its space, and of its room
 
 	ignoresDoubt bool // see DespiteDoubt
 }
@@ -74,6 +75,24 @@ func (c *Circle) Has(who decode.Key) bool {
 	})
 }
 
+// RequestsAbout returns the requests that let an identity into the circle's space or room, or put it out.
+func (c *Circle) RequestsAbout(who decode.Key) (requests []*model.Request) {
+	names := c.namesOf(who)
+	for _, r := range c.rosters {
+		for _, x := range r.admissions {
+			if x.by != nil && slices.Contains(names, x.user) {
+				requests = append(requests, x.by)
+			}
+		}
+		for _, x := range r.removals {
+			if slices.Contains(names, x.user) {
+				requests = append(requests, x.by)
+			}
+		}
+	}
+	return requests
+}
+
 // Of returns who may read a token under the rules of a charter version that has some defects.
 func (a *Audiences) Of(t *Token, defects ...truth.Gap) *Circle {
 	return a.circleOf(t, false, defects)
@@ -84,7 +103,7 @@ func (a *Audiences) Of(t *Token, defects ...truth.Gap) *Circle {
 func (a *Audiences) DespiteDoubt(t *Token) *Circle { return a.circleOf(t, true, nil) }
 
 func (a *Audiences) circleOf(t *Token, ignoresDoubt bool, defects []truth.Gap) *Circle {
-	c := &Circle{writers: a.namesOf(t.Identity), namesOf: a.namesOf, ignoresDoubt: ignoresDoubt}
+	c := &Circle{writers: a.namesOf(t.Identity), namesOf: a.namesOf, rosters: []*roster{&a.space}, ignoresDoubt: ignoresDoubt}
 	isJoined := a.Joined && isForItsTime(t.Kind) && !slices.Contains(defects, truth.AgentsQuoteToNewcomers)
 	c.space = a.membersOf(&a.space, t, a.space.removals, isJoined)
 	switch name := t.Kind.Name; {
@@ -169,6 +188,7 @@ func (a *Audiences) limitToRoom(c *Circle, t *Token, isJoined, mayReturn bool) {
 		a.rooms[room.Element] = a.ofRoom(&room)
 	}
 	r := a.rooms[room.Element]
+	c.rosters = append(c.rosters, r)
 	var removals []removal
 	for _, x := range r.removals {
 		isOld := mayReturn || a.order.CharterVersion(x.by) < a.order.CharterVersion(t.Request)

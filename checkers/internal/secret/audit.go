@@ -281,10 +281,30 @@ func (a *audit) decide(p *report.Property, t *text, leaks []leak) {
 		x = leaks[max(0, slices.IndexFunc(leaks, func(x leak) bool { return a.knownDefect(t, x) == nil }))]
 		known = a.knownDefect(t, x)
 	}
-	evidence := append([]decode.Key{a.opOf(t.Request).ID}, x.ops...)
-	where := report.At(a.end.At, x.host, t.Host).Ops(evidence...).Space(a.space.ID)
+	where := report.At(a.end.At, x.host, t.Host).Ops(a.evidenceOf(t, x)...).Space(a.space.ID)
 	p.FailUnless(excuse, where.Known(known), "%.60q, the %s of %s by host %d, is for its %s alone, but host %d %s",
 		strings.TrimSpace(t.Text), t.Field, t.Write.Kind, t.Host, t.circle.Name, x.host, x.what)
+}
+
+// evidenceOf returns the operations of a leak: the text's own, those that carried or copied it, and those that decide whether
+// the outsider may read it.
+func (a *audit) evidenceOf(t *text, x leak) []decode.Key {
+	evidence := append([]decode.Key{a.opOf(t.Request).ID}, x.ops...)
+	var related []*model.Operation
+	for _, c := range a.copies[x.mark] {
+		related = append(related, c.Op)
+	}
+	for _, user := range x.users {
+		for _, r := range t.circle.RequestsAbout(user) {
+			related = append(related, a.opOf(r))
+		}
+	}
+	for _, o := range related {
+		if o != nil && !slices.Contains(evidence, o.ID) {
+			evidence = append(evidence, o.ID)
+		}
+	}
+	return evidence
 }
 
 // hasOtherSource reports whether the users of a leak have typed its mark, or may read another text that has it.

@@ -156,8 +156,7 @@ func (c *Checker) onReply(e *sim.Event, reply *step.Reply) {
 		return
 	}
 	user := r.Identity
-	followsSignIn := r.Watched || r.Kind == "view_invalidated" // its subscription is not among the watched ones
-	if followsSignIn || user == (decode.Key{}) {
+	if r.Subscribes || user == (decode.Key{}) {
 		user = c.history.SignedIn(e.Host)
 	}
 	c.noteShown(e.Host, user, e.Key.At, r.Kind, reply.Body)

@@ -69,7 +69,7 @@ func (o *oracle) onSigned(e *sim.Event, r *model.Request, signed *model.Operatio
 }
 
 func (o *oracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply) {
-	if reply.Status != step.Shown || r.Watched {
+	if reply.Status != step.Shown || r.Subscribes {
 		return
 	}
 	view := apps.As[apps.Values](reply.Body)

@@ -29,7 +29,7 @@ func (c *oracle) checkReactionRemovals(f *apps.Facts) {
 	p := c.props.reactionRemoval
 	additions := map[hostReaction]*model.Request{}
 	deniedAt := map[hostReaction]time.Duration{} // when the last of the earlier removals was denied
-	for _, r := range c.Requests {
+	for _, r := range c.DecidedRequests() {
 		if r.Kind == "sign_in" { // this may be a different client
 			maps.DeleteFunc(additions, func(k hostReaction, _ *model.Request) bool { return k.host == r.Host })
 		}
@@ -63,13 +63,15 @@ func (c *oracle) checkReactionRemovals(f *apps.Facts) {
 			p.Skip("an earlier removal is unanswered")
 		case s.MayBeDevice(r.Identity, r.RepliedAt) && c.Ops[added.Op] != nil && c.Ops[added.Op].User == r.Identity:
 			p.Skip("its key has since become another user's linked device")
+		case s.MayBeDevice(r.Identity, added.At) && s.MayLoseRights(r.Identity):
+			p.Skip("its device may have been unlinked since")
 		case f.HasEffect(c.Ops[added.Op], r.Host, r.At) != model.Yes:
 			p.Skip(apps.SkipMaybeVoid)
 		case len(args.Message) == len(decode.ElementID{}) && f.ByzantineEdit[decode.ElementID(args.Message)]:
 			p.Skip(apps.SkipByzantine)
 		default:
 			p.Check()
-			p.Fail(apps.OnRequest(r.RepliedAt, r),
+			p.Fail(apps.OnRequest(r.RepliedAt, r).Ops(added.Op),
 				"host %d denied the removal of reaction %q, which its client had added and nobody had removed: %s",
 				r.Host, args.Emoji, r.DenialReason)
 		}

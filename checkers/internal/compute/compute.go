@@ -28,7 +28,6 @@ type Checker struct {
 	lastGranted     map[hostSpace]int            // the index of the latest one that gave consent
 	maxJobs         map[hostSpace]uint64         // the highest job limit that the user ever set
 	reportedConsent map[sim.HostID]bool          // what the host last reported since it booted
-	unreadableIn    map[sim.HostID]uint32        // the last boot in which the host refused to open its disk
 	waitingOffers   []waitingOffer
 
 	running   map[sim.HostID]int // jobs for others
@@ -76,7 +75,7 @@ func New(b *model.History) *Checker {
 		Builder: report.Builder{CheckerName: "compute"}, History: b,
 		models: map[sim.HostID][]decode.Key{}, references: map[decode.Key]reference{},
 		consents: map[hostSpace]consent{}, lastConsent: map[hostSpace]*model.Request{}, lastGranted: map[hostSpace]int{},
-		maxJobs: map[hostSpace]uint64{}, reportedConsent: map[sim.HostID]bool{}, unreadableIn: map[sim.HostID]uint32{},
+		maxJobs: map[hostSpace]uint64{}, reportedConsent: map[sim.HostID]bool{},
 		running: map[sim.HostID]int{}, bootedAt: map[sim.HostID]time.Duration{}, jobFailed: map[sim.HostID]bool{},
 		shown: map[model.RequestID]bool{}, deniedAt: map[model.RequestID]time.Duration{},
 		signed: map[taskDevice]bool{}, committed: map[taskDevice]bool{}, arrivedAt: map[decode.Key]time.Duration{},
@@ -156,10 +155,6 @@ func (c *Checker) note(e *sim.Event, n *step.Note) {
 	case step.NoteApplied:
 		c.waitingOffers = slices.DeleteFunc(c.waitingOffers, func(w waitingOffer) bool { return w.host == e.Host && w.id == n.Op })
 		c.relearnWithdrawal(e.Host, c.Ops[n.Op])
-	case step.NoteDisk:
-		if n.Text == step.DiskUnreadable {
-			c.unreadableIn[e.Host] = e.Life
-		}
 	case step.NoteTaken:
 		c.taken++
 		c.Checked++

@@ -31,7 +31,7 @@ func (c *Checker) onConsentRequest(h sim.HostID, in *step.Request, life uint32) 
 	if r == nil || r.Kind != "consent" || r.Life != life || !c.isWellFormedConsent(r) {
 		return
 	}
-	if c.unreadableIn[h] == life { // the host may not write to its disk, and must reply that nothing was changed
+	if c.RefusedDiskIn(h, life) { // the host may not write to its disk, and must reply that nothing was changed
 		return
 	}
 	k := hostSpace{h, r.Space}

@@ -44,7 +44,7 @@ func (c *Checker) awaitsAncestors(r *model.Request, v sim.View) bool {
 	switch {
 	case r.FirstStatus != step.Accepted || c.proseFields[r.Kind] == nil:
 		return false
-	case !v.Up(h) || v.Life(h) == r.Life || v.Life(h) == c.auditedLife[h]:
+	case !v.Up(h) || v.Life(h) == r.Life || v.Life(h) == c.auditedLife[h] || c.history.RefusedDiskIn(h, v.Life(h)):
 		return false
 	case !c.history.LeftOffDisk[h] || c.history.SignedIn(h) != r.Identity:
 		return false

@@ -39,6 +39,10 @@ func (b *History) recordDiskNote(e *sim.Event, n *step.Note) {
 		}
 		b.LeftOffDisk[e.Host] = true
 		b.noteStorage(e.Host, n)
+	case step.NoteDisk:
+		if n.Text == step.DiskUnreadable {
+			b.unreadableIn[e.Host] = e.Life
+		}
 	case step.NoteRecovered:
 		b.noteDiscardedPayloads(e)
 	case step.NoteSaved:
@@ -52,3 +56,6 @@ func (b *History) recordDiskNote(e *sim.Event, n *step.Note) {
 	}
 	b.noteLateRollback(e)
 }
+
+// RefusedDiskIn reports whether a host's current boot found a disk of a later format. It must then deny every request.
+func (b *History) RefusedDiskIn(h sim.HostID, life uint32) bool { return b.unreadableIn[h] == life }

@@ -46,6 +46,7 @@ type History struct {
 	Requests           []*Request
 	DiskLostAt         map[sim.HostID]time.Duration    // the last boot that found strict commits gone, or could not see them
 	movedAt            map[sim.HostID]time.Duration    // see noteLateRollback
+	unreadableIn       map[sim.HostID]uint32           // the last boot in which the host refused to open its disk
 	HasStrictCommits   map[sim.HostID]bool             // the disk holds a strict commit
 	CommitRefusedAt    map[sim.HostID]sim.Key          // the last commit that the disk refused
 	LeftOffDisk        map[sim.HostID]bool             // it has evicted an operation, or its storage budget had no room for one
@@ -97,7 +98,8 @@ func NewHistory(t *truth.Truth, v Vocabulary) *History {
 		CommitRefusedAt: map[sim.HostID]sim.Key{}, DiskFullAt: map[sim.HostID]sim.Key{}, LeftOffDisk: map[sim.HostID]bool{},
 		leftOffDisks: map[decode.Key]container.Bitset{}, bootedAt: map[sim.HostID]time.Duration{}, deviceSince: map[sim.HostID]time.Duration{},
 		sessions: map[sim.HostID][]Session{}, device: map[sim.HostID]decode.Key{}, ownWrites: map[sim.HostID]*OwnWrites{},
-		gaps: map[sim.HostID]*diskGaps{}, Lives: map[sim.HostID]uint32{}, sets: [2]map[uint64][]*OpSet{{}, {}},
+		unreadableIn: map[sim.HostID]uint32{},
+		gaps:         map[sim.HostID]*diskGaps{}, Lives: map[sim.HostID]uint32{}, sets: [2]map[uint64][]*OpSet{{}, {}},
 	}
 	for i, s := range t.Spaces {
 		sp := newSpace(s.ID, i)

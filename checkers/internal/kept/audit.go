@@ -277,7 +277,10 @@ func (a *audit) mayHaveLostCopies(t *prose.Token) bool {
 // isAtByzantineMercy reports whether a Byzantine user, whose requests are not known, was entitled to remove a token.
 func (a *audit) isAtByzantineMercy(t *prose.Token) bool {
 	mayBeTheirs := func(p prose.Place) bool { return !a.history.Identities[p.Creator()] }
-	return a.hasByzantine && (a.ledger.HasByzantineAdmin() || t.Kind.AnyWriter || slices.ContainsFunc(t.Places, mayBeTheirs))
+	if !a.hasByzantine {
+		return false
+	}
+	return a.ledger.HasByzantineAdmin() || t.Kind.AnyWriter || slices.ContainsFunc(t.Places, mayBeTheirs) || a.ledger.MayHaveByzantineHeir(t)
 }
 
 // knownDefect returns the defect of the charter version, or of a release, that explains why a host does not show a token, or nil.

@@ -107,6 +107,11 @@ func (l *Ledger) mayHaveInherited(user decode.Key, t *Token) bool {
 	return t.Kind.Name == "room" && l.MayHaveLostCreator(&room) && len(room.Additions(user)) > 0
 }
 
+// MayHaveByzantineHeir reports whether a Byzantine user may have come to manage the room whose title a token is.
+func (l *Ledger) MayHaveByzantineHeir(t *Token) bool {
+	return slices.ContainsFunc(l.Byzantine(), func(user decode.Key) bool { return l.mayHaveInherited(user, t) })
+}
+
 // holdersOf returns the places whose removal takes a token along. In a space with a trash, those end with the room for which its
 // message or thread was encrypted. Only the operation says which that is, since a node may not have known of the channel's room.
 func (l *Ledger) holdersOf(t *Token) []Place {

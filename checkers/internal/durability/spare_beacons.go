@@ -127,6 +127,13 @@ func (d *Checker) checkRepair(s *truth.Space, owner sim.HostID, at time.Duration
 				return x.at >= 0 && x.at < from && decode.ToKey(x.op.Header.Space) == s.ID && !x.safe.Has(int(h))
 			})
 		})
+		isDelayed := func(h sim.HostID) bool {
+			peers := slices.DeleteFunc(slices.Concat(p.Beacons, s.Reserve.Spares), dead)
+			return dead(h) && d.unstalledTime(owner, peers, d.crashedAt[h], at) < at-from
+		}
+		if excuse == nil && complete < len(p.Beacons) && slices.ContainsFunc(p.Beacons, isDelayed) {
+			excuse = d.props.excuses.stalled
+		}
 		if excuse == nil {
 			d.Checked++
 		}
@@ -141,6 +148,15 @@ func (d *Checker) checkRepair(s *truth.Space, owner sim.HostID, at time.Duration
 	if excuse == nil {
 		d.restored += min(lost, 1)
 	}
+}
+
+// unstalledTime returns for how long since some time the worst of a host's links to some peers was not stalled.
+func (d *Checker) unstalledTime(h sim.HostID, peers []sim.HostID, since, now time.Duration) time.Duration {
+	least := now - since
+	for _, peer := range peers {
+		least = min(least, d.Conns.Stalls.Clock(h, peer, now).Elapsed(since, now))
+	}
+	return least
 }
 
 // placedAt returns the last placement of a space that was proposed by a given time.

@@ -125,10 +125,13 @@ func (c *Checker) editsEarlierVersion(o *model.Operation) bool {
 	return r != nil && r.Version != nil
 }
 
-// mayOmitRemoval reports whether an operation's host may have known of a user's removal that is not in its causal past.
-func (c *Checker) mayOmitRemoval(o *model.Operation, user decode.Key) bool {
+// mayOmitRemoval reports whether an operation's host may have known of a removal that is not in its causal past: of a reader, or
+// of the user whose device that is.
+func (c *Checker) mayOmitRemoval(o *model.Operation, reader decode.Key) bool {
 	isOmitted := func(r *model.RightsOp) bool { return r.Op.At <= o.At }
-	return c.editsEarlierVersion(o) && slices.ContainsFunc(o.Space.RevocationsUnseenBy(o, user), isOmitted)
+	return c.editsEarlierVersion(o) && slices.ContainsFunc(o.Space.UsersOf(reader, o.At), func(user decode.Key) bool {
+		return slices.ContainsFunc(o.Space.RevocationsUnseenBy(o, user), isOmitted)
+	})
 }
 
 // missedRemoval reports whether a share was made without knowing that a holder lost its role, as operation o with the

@@ -16,6 +16,11 @@ type Ending struct {
 // Ended reports whether the client has ended the subscription.
 func (e *Ending) Ended() bool { return e.EndedAt != 0 }
 
+// isOpenSubscription reports whether a request is for a subscription that was neither denied nor ended.
+func (r *Request) isOpenSubscription() bool {
+	return r.Subscribes && r.FirstStatus != step.Denied && !r.Ended()
+}
+
 // noteEnding follows a reply to end_subscription. That affects only a subscription of the same boot which still runs.
 func (b *History) noteEnding(e *sim.Event, r *Request, out *step.Reply) {
 	if r.Kind != "end_subscription" || out.Status != step.Shown {
@@ -28,7 +33,7 @@ func (b *History) noteEnding(e *sim.Event, r *Request, out *step.Reply) {
 		return
 	}
 	named := b.RequestByID[RequestID{r.Host, fields.Request}]
-	if named == nil || named.Life != r.Life || named.Ended() || !named.Subscribes || named.FirstStatus == step.Denied {
+	if named == nil || named.Life != r.Life || !named.isOpenSubscription() {
 		return
 	}
 	r.Ends, named.EndedAt = named, max(e.Key.At, 1)

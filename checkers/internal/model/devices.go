@@ -107,6 +107,15 @@ func (s *Space) MayBeDevice(key decode.Key, by time.Duration) bool {
 	return s.ActsFor(key, key, by) != Yes
 }
 
+// MayHaveLeftUser reports whether a linked device may have ceased to act for its user by a time: it got a grant of its own, or
+// accepted another link concurrently. A recall only ends its rights.
+func (s *Space) MayHaveLeftUser(key decode.Key, by time.Duration) bool {
+	grants := func(g *RightsOp) bool { return g.Kind != DelegateKind && g.Roles[key] > 0 && g.Op.mayExistBy(by) }
+	hasOwnGrant := slices.ContainsFunc(slices.Concat(s.grants[key], s.ScopedGrants), grants) || s.signedChanges(key, by, "grant") != nil
+	links := len(s.UsersOf(key, by)) - 1
+	return links > 1 || links == 1 && hasOwnGrant
+}
+
 // SharesUser reports whether a key is a linked device, or has one, at any time.
 func (s *Space) SharesUser(key decode.Key) bool {
 	return len(s.acceptances[key]) > 0 || slices.ContainsFunc(s.endings, func(r *RightsOp) bool { return r.Kind == AcceptKind && r.LinksTo == key })

@@ -63,7 +63,7 @@ func (c *oracle) checkReactionRemovals(f *apps.Facts) {
 			p.Skip("an earlier removal is unanswered")
 		case s.MayBeDevice(r.Identity, r.RepliedAt) && c.Ops[added.Op] != nil && c.Ops[added.Op].User == r.Identity:
 			p.Skip("its key has since become another user's linked device")
-		case s.MayBeDevice(r.Identity, added.At) && s.MayLoseRights(r.Identity):
+		case s.MayHaveLeftUser(r.Identity, r.RepliedAt) && c.Ops[added.Op] != nil && c.Ops[added.Op].User != r.Identity:
 			p.Skip("its device may have been unlinked since")
 		case f.HasEffect(c.Ops[added.Op], r.Host, r.At) != model.Yes:
 			p.Skip(apps.SkipMaybeVoid)

@@ -135,12 +135,15 @@ func (l *Ledger) applyChanges(t *Token, f *Fate) {
 	f.Merged = t.Kind.Merged && replacements > 1
 }
 
-// applyRivals applies the other creations in a token's slot, and their removals.
+// applyRivals applies the other creations in a token's slot, and their removals and restorations.
 func (l *Ledger) applyRivals(t *Token, f *Fate) {
 	rivals := l.rivals[t.slot()]
 	for _, w := range rivals {
 		if w != t.Write && !w.precedes(t.Write) {
 			f.replace(w, t.Field)
+		}
+		for _, restored := range l.restoredOver(t, w) {
+			f.replace(restored, t.Field)
 		}
 	}
 	for _, w := range l.removals[t.Kind] {
@@ -150,6 +153,25 @@ func (l *Ledger) applyRivals(t *Token, f *Fate) {
 			f.RemovedBy = w
 		}
 	}
+}
+
+// restoredOver returns the writes that a rival element may hold, if it was deleted before a token was written and restored afterwards.
+// Only one element of a slot is shown.
+func (l *Ledger) restoredOver(t *Token, creation *Write) (writes []*Write) {
+	rival := Place{Kind: t.Kind, Element: firstOf(creation.Op), Creation: creation}
+	restores := func(c change) bool { return c.effect == restores && !c.precedes(t.Write) }
+	if !slices.ContainsFunc(l.changes[rival.Element], restores) {
+		return nil
+	}
+	for _, deletion := range l.deletionsOf(rival) {
+		for _, w := range l.rivals[t.slot()] {
+			mayBeInRival := w != t.Write && !w.precedes(creation) && !deletion.precedes(w)
+			if mayBeInRival && t.MayFollow(deletion) {
+				writes = append(writes, w)
+			}
+		}
+	}
+	return writes
 }
 
 // replace notes that a write sets a token's field, or clears it.

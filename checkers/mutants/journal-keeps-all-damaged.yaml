@@ -1,6 +1,6 @@
 about: A boot keeps every damaged record that it finds.
 file: node/journal/recovery.go
-find: "if i < maxBad/2 {"
+find: "if i < s.quarantineRoom() {"
 replace: "if i >= 0 {"
 scenario: checkers/mutants/scenarios/damaged-again-and-again.yaml
 seeds: 1

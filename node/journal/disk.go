@@ -29,7 +29,7 @@ import (
 // It is written along with other transactions and may lag, in which case some receipts are requested again.
 //
 // A damaged record is moved to "bad/" plus its key, where a limited number are kept. Its operations come back by
-// gossip.
+// gossip, or from there if the record proves intact (quarantine.go).
 //
 // These are the keys of disk format 1. Format 2 stores the same records under other keys (format.go).
 const (
@@ -70,6 +70,7 @@ type disk struct {
 	evictions    int             // rounds of eviction since a local operation was last saved or failed
 	damaged      int             // number of damaged records found at boot
 	orphans      []*op.Operation // this device's operations found at boot with ancestors missing
+	reclaimed    []stored        // operations that the boot found only under "bad/", until it commits them
 	packs        map[uint32]int  // size in bytes of the pack in each slot
 	sharedSlots  []uint32        // slots in which concurrent writers left both a pinned and an unpinned record
 	evictedPacks []string        // keys of evicted packs, until a commit that deletes them completes

@@ -21,6 +21,7 @@ import (
 func (j *Journal) Undurable(out *step.Effects) (own []*Entry) {
 	d := &j.disk
 	device := op.KeyOf(j.signer.Device())
+	own = j.storeReclaimed(out)
 	for _, e := range slices.Concat(d.unsynced[:]...) {
 		if j.ownsDevice(e.Op.Device, device) && e.record/2 > d.durableMark && !d.foundDurable(e) {
 			own = append(own, e)
@@ -61,7 +62,8 @@ type recovery struct {
 	previous    uint32            // number of the last record read
 	verified    map[checksum]bool // packs that an earlier boot verified
 	bad         []step.Record     // damaged records
-	quarantined int               // records that earlier boots set aside
+	quarantined int               // damaged records that earlier boots set aside
+	intact      []intactRecord    // the others that they set aside
 	held        map[uint32]bool   // records that disk format 2 keeps out of the compaction
 
 	// The commit that repairs and compacts the disk.
@@ -102,10 +104,7 @@ func (j *Journal) Scan(records []step.Record, out *step.Effects) {
 			d.lastSlot = max(d.lastSlot, number/2)
 		}
 		if isBad {
-			d.scrub.damaged = append(d.scrub.damaged, r.Key)
-			if s.quarantined++; s.quarantined > maxBad/2 {
-				s.deletes = append(s.deletes, r.Key)
-			}
+			j.scanQuarantined(r, rest, out)
 			continue
 		}
 		var ops []*op.Operation
@@ -168,7 +167,7 @@ func (j *Journal) Settle(entropy [32]byte, out *step.Effects) {
 		if !slices.ContainsFunc(s.put, func(p step.Record) bool { return p.Key == r.Key }) {
 			s.deletes = append(s.deletes, r.Key)
 		}
-		if i < maxBad/2 {
+		if i < s.quarantineRoom() {
 			s.put = append(s.put, step.Record{Key: badPrefix + r.Key, Value: r.Value})
 			d.scrub.damaged = append(d.scrub.damaged, badPrefix+r.Key)
 		}
@@ -177,6 +176,7 @@ func (j *Journal) Settle(entropy [32]byte, out *step.Effects) {
 	d.settleLayout(s, entropy)
 	d.durableMark = min(d.writtenMark, d.lastSlot) // higher slots are unused, whatever a damaged record claims
 	j.planCompaction(s)
+	d.reclaim(s)
 	slices.SortStableFunc(s.found, func(a, b stored) int { return cmp.Compare(a.op.Clock, b.op.Clock) })
 }
 
@@ -190,7 +190,9 @@ func (j *Journal) Advance(limit int, out *step.Effects) (entries []*Entry, done 
 	slice := s.found[s.offered:]
 	slice = slice[:min(limit, len(slice))]
 	for _, x := range slice {
-		x.log.records[x.op.ID] = x.record
+		if x.record != 0 { // otherwise it is reclaimed
+			x.log.records[x.op.ID] = x.record
+		}
 		if j.offer(x.log, x.op, 0, out); j.ownsDevice(x.op.Device, device) {
 			d.orphans = append(d.orphans, x.op)
 		}

@@ -109,8 +109,8 @@ func (b *History) OnDisk(disk []step.Record, o *Operation) bool {
 	})
 }
 
-// OpsInRecord yields the honest operations in a record. It ignores quarantined copies of damaged records, which nodes
-// never read.
+// OpsInRecord yields the honest operations in a record. It ignores quarantined records, which a node may delete
+// at any time.
 func (b *History) OpsInRecord(r *step.Record) iter.Seq[*Operation] {
 	return func(yield func(*Operation) bool) {
 		if strings.HasPrefix(r.Key, "bad/") {

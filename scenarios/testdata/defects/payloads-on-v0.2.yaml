@@ -4,7 +4,7 @@ charters: [{space: project, version: 1}]
 placements: [{space: project, on: [beacons]}]
 groups:
   - {name: ann, count: 1, role: owner}
-  - {name: bob, count: 1, role: member, kernel: 6, later: [v0.2, "6"], all: true}
+  - {name: bob, count: 1, role: member, kernel: 6, later: [v0.2], all: true}
   - {name: beacons, count: 3, beacon: true}
 waive: [{checker: linearizability, why: the story makes no quorum read}]
 faults: [{kind: partition, groups: [bob], begin: 11s, end: 14s}]
@@ -15,5 +15,3 @@ steps:
   - {at: 12s, by: bob, do: send_message, with: {channel: $hall, text: just before the rollback}}
   - {at: 13s, by: bob, do: crash}
   - {at: 15s, by: bob, do: restart}
-  - {at: 25s, by: bob, do: crash}
-  - {at: 26s, by: bob, do: restart}

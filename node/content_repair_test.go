@@ -1,6 +1,8 @@
 package node
 
 import (
+	"maps"
+	"strings"
 	"testing"
 	"time"
 
@@ -69,5 +71,27 @@ func TestSilentKeeperIsReplacedAfterHours(t *testing.T) {
 		if got := g.usage(cat).Kept; got != c.kept {
 			t.Errorf("after another %v, cat keeps %d bytes, want %d", c.later, got, c.kept)
 		}
+	}
+}
+
+// TestNoticeOutlastsALostJournal restarts a keeper without its operations, in a space without a trash.
+func TestNoticeOutlastsALostJournal(t *testing.T) {
+	g := newContentStage(t, "ann:owner", "bob:member", "cat:member")
+	ann, cat, bob := g.add("ann", 5), g.add("cat", 5, "ann"), g.add("bob", 5, "cat")
+	g.startAll()
+	room := g.create(ann, "create_room", map[string]any{"title": "Pay", "kind": "private", "channel": g.channel})
+	g.create(ann, "register_device", map[string]any{"name": "desk"})
+	file := g.create(ann, "offer_file", map[string]any{"room": room, "name": "salaries", "data": randomBytes(100)})
+	g.create(ann, "withdraw_file", map[string]any{"file": file})
+	g.tick(3 * time.Second)
+
+	ann.crash()
+	bob.crash()
+	maps.DeleteFunc(cat.disk, func(key string, _ []byte) bool { return strings.HasPrefix(key, "op") })
+	g.start(cat)
+	g.start(bob) // who has the operations, but repeats no notice
+	g.tick(10 * time.Second)
+	if got, want := g.usage(cat), (content.Usage{Released: 100}); got != want {
+		t.Errorf("cat has %+v, want %+v", got, want)
 	}
 }

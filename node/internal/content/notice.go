@@ -108,9 +108,16 @@ func (s *Store) holds(it *item, n *notice, views voidViews) bool {
 }
 
 // hasEarlyNotice reports whether the node lacks an operation that an item's notice names, as after a boot on a damaged disk. The
-// notice must wait for that, since its signer sends it only once.
-func (it *item) hasEarlyNotice() bool {
-	return it.Notice != nil && hasTrash(it.log) && !it.log.Holds([]op.ID{it.op, it.Notice.Basis})
+// notice must wait for that, since its signer sends it only once. Without a trash the basis does not say what is lacking, so any
+// notice that does not hold waits while the content is kept.
+func (s *Store) hasEarlyNotice(it *item, views voidViews) bool {
+	switch {
+	case it.Notice == nil:
+		return false
+	case hasTrash(it.log):
+		return !it.log.Holds([]op.ID{it.op, it.Notice.Basis})
+	}
+	return it.Pins != 0 && !s.holds(it, it.Notice, views)
 }
 
 func (it *item) setNotice(n *notice) {
@@ -172,7 +179,7 @@ func (s *Store) onNoticeFrame(peer step.Addr, log *journal.Log, kind frameKind, 
 func (s *Store) onNotice(peer step.Addr, log *journal.Log, id op.ID, n *notice) {
 	it, views := s.find(log, id), voidViews{}
 	concerned := it != nil && (it.Pins != 0 || it.Notice != nil && hasTrash(log))
-	if concerned && (it.Notice == nil || it.Notice.Basis != n.Basis || it.Notice.Restores != n.Restores) {
+	if concerned && !s.hasEqualNotice(it, n, views) {
 		s.Host.Effects().Cost += op.CostVerify
 		if !s.holds(it, n, views) || !ed25519.Verify(n.Signer[:], n.message(id), n.Signature[:]) {
 			return
@@ -189,6 +196,13 @@ func (s *Store) onNotice(peer step.Addr, log *journal.Log, id op.ID, n *notice) 
 		}
 	}
 	s.send(peer, log, frame(releaseNoted, id, n.Signature))
+}
+
+// hasEqualNotice reports whether an item's notice says the same as another. Without a trash it must also hold, since its signer may
+// have lost the right.
+func (s *Store) hasEqualNotice(it *item, n *notice, views voidViews) bool {
+	isEqual := it.Notice != nil && it.Notice.Basis == n.Basis && it.Notice.Restores == n.Restores
+	return isEqual && (hasTrash(it.log) || !s.hasEarlyNotice(it, views))
 }
 
 // isNews reports whether a peer's notice is to replace an item's, in a space with a trash. If the item's is newer, the peer

@@ -81,7 +81,7 @@ func (s *Store) review(it *item, views voidViews) {
 	g := s.Host.Graph(it.log)
 	deleted, visible := it.vertex.deletedIn(g, it.op)
 	cause := s.causeOf(it, g, deleted)
-	isEarly := !visible && it.hasEarlyNotice()
+	isEarly := !visible && s.hasEarlyNotice(it, views)
 	if it.Notice != nil && !isEarly {
 		contradicted := visible && deleted == it.Notice.Restores
 		outdated := cause != nil && it.Notice.precedes(it.log, cause.ID)

@@ -97,12 +97,9 @@ func (s *spaceSync) startNextPull() (pending bool) {
 		}
 		return p.claim == nil
 	})
-	if s.turnHolder != nil && s.now >= s.turnHolder.pull.deadline {
-		s.silentBefore = s.turnHolder.pull.since + time.Nanosecond
-	}
 	var next *partner
 	for _, p := range s.claimants {
-		free := !s.busy() || s.turnHolder.suspect && !p.suspect || s.preemptsSilent(p)
+		free := !s.busy() || s.turnHolder.suspect && !p.suspect
 		if free && p.pull == nil && s.now >= p.backoffUntil && p.link.Roomy() && (next == nil || s.rank(p) < s.rank(next)) && s.isDue(p.claim) {
 			next = p
 		}
@@ -119,20 +116,11 @@ func (s *spaceSync) rank(p *partner) time.Duration {
 	if p.suspect {
 		return p.claim.at + 2*syncTimeout
 	}
-	if s.isSilent(p) {
+	isUnanswered := s.turnHolder != nil && s.now >= s.turnHolder.pull.deadline
+	if isUnanswered && p.claimedAt <= s.turnHolder.pull.since {
 		return p.claim.at + syncTimeout
 	}
 	return p.claim.at
-}
-
-// isSilent reports whether a partner has claimed nothing since the last unanswered pull began.
-func (s *spaceSync) isSilent(p *partner) bool { return p.claimedAt < s.silentBefore }
-
-// preemptsSilent reports whether a claimant may take the turn from a silent one that has not answered its pull.
-func (s *spaceSync) preemptsSilent(p *partner) bool {
-	x := s.turnHolder.pull
-	isUnanswered := x.received == 0 && x.cells == 0 && x.ranges == 0
-	return isUnanswered && s.isSilent(s.turnHolder) && !s.isSilent(p) && !p.suspect
 }
 
 // busy reports whether a pull has the turn.

@@ -20,28 +20,6 @@ func TestOutageCostsOneTimeout(t *testing.T) {
 	s.agreed(t, 5)
 }
 
-// TestOutageIsRememberedAfterAPull checks that the silent claimants stay behind once another has been served.
-func TestOutageIsRememberedAfterAPull(t *testing.T) {
-	s := newStar(2, 3)
-	claim := wire.Append(nil, wire.V3, &wire.Frontier{Space: s.hub.log.ID, Count: 20, Settled: true})
-	for _, conn := range []step.Conn{3, 4, 5} {
-		s.hub.hear(conn, claim)
-	}
-	before := s.hub.log.Count()
-	s.rays[0].write(5)
-	s.rays[1].write(5)
-	s.run(syncTimeout + time.Second)
-	if got := s.hub.log.Count() - before; got != 10 {
-		t.Errorf("the hub has pulled %d of 10 operations", got)
-	}
-	s.rays[0].write(20) // by now a silent claimant has the turn
-	s.hub.hear(1, wire.Append(nil, wire.V3, &wire.Frontier{Space: s.hub.log.ID, Count: uint32(s.rays[0].log.Count()), Settled: true}))
-	s.run(time.Second)
-	if got := s.hub.log.Count() - before; got != 30 {
-		t.Errorf("the hub has pulled %d of 30 operations", got)
-	}
-}
-
 // TestSteadySupplyKeepsTheTurn checks that no further neighbour is asked while one delivers enough in small frames, even after a
 // late start, and that a trickle holds nobody up.
 func TestSteadySupplyKeepsTheTurn(t *testing.T) {

@@ -50,7 +50,6 @@ type spaceSync struct {
 	turnHolder     *partner      // its pull has the turn, unless overdue
 	urgentUntil    time.Duration // claims are due at once until then: a node that was far behind has missed the broadcast
 	slowStartUntil time.Duration // pulls start with small frames until then
-	silentBefore   time.Duration // just after the last unanswered pull began
 	missingParents map[op.ID]missingParent
 }
 

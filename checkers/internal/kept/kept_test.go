@@ -97,6 +97,13 @@ func (s *stage) renameAndErase(eraser sim.HostID) {
 	s.final(admin, "restore_element", fields{"element": course})
 }
 
+// deletedProfile has Mia create a profile and delete it.
+func (s *stage) deletedProfile(name string) []byte {
+	profile := s.write(mia, "set_profile", fields{"name": name})
+	s.write(mia, "delete_profile", fields{"profile": profile})
+	return profile
+}
+
 // restartWithGaps has every host find an operation on its disk without its ancestors, which may come later.
 func (s *stage) restartWithGaps(areFilled bool) {
 	waiting := decode.Key{0xff}
@@ -220,6 +227,21 @@ func TestOutcomes(t *testing.T) {
 			s.write(mia, "update_goal", fields{"goal": e, "title": "Land"})
 			s.final(mia, "update_goal", fields{"goal": e, "title": "Orbit"})
 			s.show(e, "Land")
+		}},
+
+		{"a newer profile is restored over it", pass, func(s *stage) {
+			older := s.deletedProfile("Maria")
+			newer := s.deletedProfile("Marie")
+			s.write(mia, "restore_element", fields{"element": older})
+			s.final(mia, "set_profile", fields{"name": "Mia"})
+			s.write(mia, "restore_element", fields{"element": newer})
+			s.show(newer, "Marie")
+		}},
+		{"an older profile is restored over it", fail, func(s *stage) {
+			older := s.deletedProfile("Maria")
+			s.final(mia, "set_profile", fields{"name": "Mia"})
+			s.write(mia, "restore_element", fields{"element": older})
+			s.show(older, "Maria")
 		}},
 
 		{"its replacement was erased", skipRemoved, func(s *stage) { s.renameAndErase(admin) }},

@@ -156,11 +156,12 @@ func (l *Ledger) applyRivals(t *Token, f *Fate) {
 }
 
 // restoredOver returns the writes that a rival element may hold, if it was deleted before a token was written and restored afterwards.
-// Only one element of a slot is shown.
+// Only the newest element of a slot is shown, so the token must be in an older one.
 func (l *Ledger) restoredOver(t *Token, creation *Write) (writes []*Write) {
 	rival := Place{Kind: t.Kind, Element: firstOf(creation.Op), Creation: creation}
 	restores := func(c change) bool { return c.effect == restores && !c.precedes(t.Write) }
-	if !slices.ContainsFunc(l.changes[rival.Element], restores) {
+	mayBeOlder := func(w *Write) bool { return w != creation && !creation.precedes(w) }
+	if !slices.ContainsFunc(l.changes[rival.Element], restores) || !slices.ContainsFunc(l.rivals[t.slot()], mayBeOlder) {
 		return nil
 	}
 	for _, deletion := range l.deletionsOf(rival) {

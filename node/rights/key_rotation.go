@@ -20,13 +20,16 @@ func (r *Rights) Roles(l *journal.Log, author op.Key, pending []*op.Operation) m
 		if o.Kind != op.RightsGrant && o.Kind != op.RightsDelegate && o.Kind != op.RightsRevoke {
 			continue
 		}
+		if r.hasLostRightToGive(l, author, pending[:i+1]) {
+			continue
+		}
 		change, _ := op.ChangeOf(o.Kind, o.Args)
 		for _, who := range change.Who {
 			user := r.Roster(l).User(who)
 			if o.Kind == op.RightsDelegate && user != who && user != author {
 				continue // another user's device
 			}
-			if o.Kind == op.RightsGrant && r.isRemovedMeanwhile(l, who, pending[:i+1]) {
+			if o.Kind == op.RightsGrant && r.isRevokedMeanwhile(l, who, None, pending[:i+1]) {
 				continue
 			}
 			if o.Kind == op.RightsRevoke {
@@ -79,9 +82,21 @@ func namedIn(ops []*op.Operation, kinds ...string) (who []op.Key) {
 	return who
 }
 
-// isRemovedMeanwhile reports whether a user's removal was admitted after the last of some pending operations was signed. It is
-// concurrent with that, and so wins over a grant.
-func (r *Rights) isRemovedMeanwhile(l *journal.Log, who op.Key, pending []*op.Operation) bool {
+// hasLostRightToGive reports whether the last of some pending operations is a grant or a delegation that a concurrent revocation
+// of its author invalidates.
+func (r *Rights) hasLostRightToGive(l *journal.Log, author op.Key, pending []*op.Operation) bool {
+	switch pending[len(pending)-1].Kind {
+	case op.RightsGrant:
+		return r.isRevokedMeanwhile(l, r.Roster(l).User(author), Member, pending)
+	case op.RightsDelegate:
+		return r.isRevokedMeanwhile(l, author, None, pending)
+	}
+	return false
+}
+
+// isRevokedMeanwhile reports whether a revocation that leaves a user at most some role was admitted after the last of some pending
+// operations was signed. It is concurrent with that, and so wins over it.
+func (r *Rights) isRevokedMeanwhile(l *journal.Log, who op.Key, atMost Role, pending []*op.Operation) bool {
 	var parents []op.ID
 	for _, o := range pending {
 		parents = append(append(parents, o.Prev), o.Deps...)
@@ -97,7 +112,7 @@ func (r *Rights) isRemovedMeanwhile(l *journal.Log, who op.Key, pending []*op.Op
 		}
 		change, _ := op.ChangeOf(o.Kind, o.Args)
 		keeps, _ := pendingRemainder(o)
-		return keeps == None && slices.Contains(change.Who, who) && !l.In(o, parents)
+		return keeps <= atMost && slices.Contains(change.Who, who) && !l.In(o, parents)
 	})
 }
 

@@ -46,7 +46,7 @@ func (c *Checker) checkShare(o *model.Operation) {
 		c.envelopes++
 		c.props.keysForMembers.Check()
 		if role(recipient) == 0 {
-			c.props.keysForMembers.Fail(report.At(o.At, o.Host).Ops(o.ID),
+			c.props.keysForMembers.Fail(c.onShareTo(o, recipient),
 				"host %d gave the key of epoch %s to %s, which has no role in the causal past of that share, operation %s",
 				o.Host, decode.ShortID(o.KeyShare.Epoch.Name), decode.ShortID(recipient), o)
 			continue
@@ -62,6 +62,17 @@ func (c *Checker) checkShare(o *model.Operation) {
 				o.Host, decode.ShortID(recipient), o)
 		}
 	}
+}
+
+// onShareTo returns the violation by a share for an outsider. It names the outsider's grant, if the host was still saving one.
+func (c *Checker) onShareTo(share *model.Operation, outsider decode.Key) report.Violation {
+	v := report.At(share.At, share.Host)
+	for _, o := range share.Pending {
+		if o.Space == share.Space && o.Rights != nil && o.Rights.Roles[outsider] > 0 {
+			return v.Ops(share.ID, o.ID).Known(truth.GapIn(c.Truth.Host(share.Host), share.Life, truth.KeysForVoidGrants))
+		}
+	}
+	return v.Ops(share.ID)
 }
 
 // checkSealed checks that a sealed operation can be decrypted, and who holds its key. An identity without a role in the

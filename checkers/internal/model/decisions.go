@@ -60,6 +60,7 @@ func (b *History) noteSigned(e *sim.Event, o *Operation) {
 			r.Sequel = o
 		}
 	}
+	o.Pending = own.unsaved
 	own.unsaved = append(own.unsaved, o)
 }
 

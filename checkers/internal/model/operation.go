@@ -105,6 +105,7 @@ type Operation struct {
 	Signer       decode.Key   // the identity that was signed in at its host
 	KnownParents []*Operation // the parents known when it was signed, except the genesis, which every host has
 	OpsKnown     int          // how many operations of its space the host had then
+	Pending      []*Operation // what the host had signed and not yet saved then
 
 	saved             bool         // its author has saved it, or a host has applied it
 	reportedDurable   bool         // by its honest author

@@ -5,6 +5,7 @@ import "github.com/lifegraph-os/lgos-sim/internal/released"
 // The defects of encrypted writes.
 const (
 	OmitsRevivedDelegates Gap = "omits-revived-delegates"
+	KeysForVoidGrants     Gap = "keys-for-void-grants"
 	WritesBeyondSubtree   Gap = "writes-beyond-subtree"
 	QuotesMissedEdits     Gap = "quotes-missed-edits"
 	FinalWithoutKey       Gap = "final-without-key"
@@ -17,6 +18,11 @@ func keyDefects() (rows []KnownGap) {
 			What:       "while it saves a user's readmission, seals writes without that user's earlier delegates",
 			Properties: []string{"confidentiality/key-delivery"},
 			Instead:    "They can read later writes.",
+		}, KnownGap{
+			Gap: KeysForVoidGrants, Build: build, FixedIn: "after " + released.V04,
+			What:       "while it saves a grant or delegation that a revocation has invalidated, shares keys with its holder",
+			Properties: []string{"confidentiality/keys-for-members"},
+			Instead:    "It stops once that is saved.",
 		})
 	}
 	return append(rows, KnownGap{

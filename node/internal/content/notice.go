@@ -107,10 +107,10 @@ func (s *Store) holds(it *item, n *notice, views voidViews) bool {
 	return entitled && known && !s.Host.Rights().IsVoid(it.log, basis.Index)
 }
 
-// hasEarlyNotice reports whether the node lacks an operation that an item's notice names, as after a boot on a damaged disk. The
-// notice must wait for that, since its signer sends it only once. Without a trash the basis does not say what is lacking, so any
-// notice that does not hold waits while the content is kept.
-func (s *Store) hasEarlyNotice(it *item, views voidViews) bool {
+// hasWaitingNotice reports whether an item's notice may still come to hold, as after a boot on a damaged disk. It must wait for
+// the operations that it names, since its signer sends it only once. Without a trash the basis does not say what is lacking, so
+// any notice that does not hold waits while the content is kept.
+func (s *Store) hasWaitingNotice(it *item, views voidViews) bool {
 	switch {
 	case it.Notice == nil:
 		return false
@@ -202,7 +202,7 @@ func (s *Store) onNotice(peer step.Addr, log *journal.Log, id op.ID, n *notice) 
 // have lost the right.
 func (s *Store) hasEqualNotice(it *item, n *notice, views voidViews) bool {
 	isEqual := it.Notice != nil && it.Notice.Basis == n.Basis && it.Notice.Restores == n.Restores
-	return isEqual && (hasTrash(it.log) || !s.hasEarlyNotice(it, views))
+	return isEqual && (hasTrash(it.log) || !s.hasWaitingNotice(it, views))
 }
 
 // isNews reports whether a peer's notice is to replace an item's, in a space with a trash. If the item's is newer, the peer

@@ -81,8 +81,8 @@ func (s *Store) review(it *item, views voidViews) {
 	g := s.Host.Graph(it.log)
 	deleted, visible := it.vertex.deletedIn(g, it.op)
 	cause := s.causeOf(it, g, deleted)
-	isEarly := !visible && s.hasEarlyNotice(it, views)
-	if it.Notice != nil && !isEarly {
+	isWaiting := !visible && s.hasWaitingNotice(it, views)
+	if it.Notice != nil && !isWaiting {
 		contradicted := visible && deleted == it.Notice.Restores
 		outdated := cause != nil && it.Notice.precedes(it.log, cause.ID)
 		if contradicted || outdated || !s.holds(it, it.Notice, views) {
@@ -96,7 +96,7 @@ func (s *Store) review(it *item, views voidViews) {
 	entry, known := it.log.Get(it.op)
 	void := known && it.Pins&own == 0 && s.Host.Rights().IsVoid(it.log, entry.Index) // its author's copy may be needed again
 	erased := known && s.isErased(it.log, entry.Op)
-	isNoticed := it.Notice.releases() && !isEarly
+	isNoticed := it.Notice.releases() && !isWaiting
 	s.setReleased(it, deleted || void || erased || isNoticed)
 	s.reportStranded(it)
 

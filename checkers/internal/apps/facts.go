@@ -29,7 +29,7 @@ type Facts struct {
 	forbiddenDeletions map[decode.ElementID][]*model.Operation // likewise, those that domain rules forbid
 
 	KnownDefect *truth.KnownGap      // of a released build that ignores the current request's failed precondition, if any
-	CitedOp     decode.Key           // the operation that the current request's failed precondition mentions, if any
+	CitedOp     decode.Key           // the operation on which the current request's precondition was decided, if any
 	state       map[reflect.Type]any // see StateOf
 }
 

@@ -130,7 +130,8 @@ func (f *Facts) elementIsLive(r *model.Request, e decode.ElementID, kind string)
 			return fmt.Sprintf("element %.6x was already deleted by operation %s", e, o), false
 		}
 	}
-	since, shown := f.Shown.firstShown[f.Shown.elementFor(r, e)]
+	f.CitedOp = x.Op.ID
+	since, shown := f.Shown.firstShown[f.Shown.elementFor(r, r.Identity, e)]
 	return "", len(f.DeletionsFor(r, e)) == 0 && (shown && since <= r.Index || f.OwnEarlierWrite(x.Op, r))
 }
 

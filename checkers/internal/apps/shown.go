@@ -29,19 +29,20 @@ type shownElement struct {
 	element decode.ElementID
 }
 
-func (s *Shown) elementFor(r *model.Request, e decode.ElementID) shownElement {
+func (s *Shown) elementFor(r *model.Request, reader decode.Key, e decode.ElementID) shownElement {
 	shown := shownElement{host: r.Host, boot: r.Life, element: e}
 	space := s.history.SpaceByID[r.Space]
 	if space != nil && space.Sealed() || s.history.IsPrivateElement(e[:]) {
-		shown.reader = r.Identity
+		shown.reader = reader
 	}
 	return shown
 }
 
-// RecordElement records an element in the reply to a request.
+// RecordElement records an element in the reply to a request. A subscription shows what the user who is signed in now can read.
 func (s *Shown) RecordElement(r *model.Request, id []byte) {
 	if len(id) == len(decode.ElementID{}) {
-		container.KeepEarliest(s.firstShown, s.elementFor(r, decode.ElementID(id)), len(s.history.Requests))
+		shown := s.elementFor(r, s.history.SignedIn(r.Host), decode.ElementID(id))
+		container.KeepEarliest(s.firstShown, shown, len(s.history.Requests))
 	}
 }
 

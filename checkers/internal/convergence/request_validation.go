@@ -189,7 +189,7 @@ func (v *requestValidator) checkValidRequest(r *model.Request, signed *model.Ope
 	if r.FirstStatus == step.Denied && signed != nil {
 		p.Skip(skipDiskFault)
 	} else if p.Check(); r.FirstStatus == step.Denied {
-		p.Fail(apps.OnRequest(r.RepliedAt, r),
+		p.Fail(apps.OnRequest(r.RepliedAt, r).Ops(v.CitedOp),
 			"host %d denied request %d (%s), which is well-formed and meets its preconditions: %s",
 			r.Host, r.ID, r.Kind, r.DenialReason)
 	}

@@ -91,7 +91,7 @@ func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 	for i := range s.ops {
 		w.addOperation(i)
 	}
-	if w.view != nil {
+	if w.view != nil || w.isDenied() {
 		w.addChangeOfUser()
 	}
 	if s.dependsOnCheckpoints() {

@@ -64,7 +64,12 @@ func (w *storyBuilder) addMissedOperation() {
 	w.add(Line{At: w.stepAt(), Host: host, Text: text, Wrong: true, Lacks: true, step: w.wrong, order: 4})
 }
 
-// addChangeOfUser adds the last sign-in before a wrong view that changed the host's user, if there is one in that boot.
+// isDenied reports whether the subject's request was denied.
+func (w *storyBuilder) isDenied() bool {
+	return slices.ContainsFunc(w.t.marks, func(m mark) bool { return m.what == markReply && m.text == step.Denied.String() })
+}
+
+// addChangeOfUser adds the last sign-in before a wrong reply that changed the host's user, if there is one in that boot.
 func (w *storyBuilder) addChangeOfUser() {
 	var signedIn, change *clientRequest
 	booted := int32(0)

@@ -82,3 +82,39 @@ func TestWrongViews(t *testing.T) {
 		}
 	}
 }
+
+// deniedViews denies view_documents.
+type deniedViews struct{ sim.Process }
+
+func (p *deniedViews) Step(now step.Now, in step.Input, out *step.Effects) {
+	if r, isRequest := in.(*step.Request); isRequest {
+		unknown := *r
+		unknown.Body = bytes.Replace(r.Body, []byte("view_documents"), []byte("view_something"), 1)
+		in = &unknown
+	}
+	p.Process.Step(now, in, out)
+}
+
+// TestDenialAfterAChangeOfUser checks that the story of a wrong denial says who was signed in.
+func TestDenialAfterAChangeOfUser(t *testing.T) {
+	s, err := scenarios.Parse("story.yaml", []byte(viewStory+`
+  - {by: bob, do: sign_in, with: {seed: cat}}
+  - {by: bob, do: view_documents, reply: denied}
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	seat := func(_ sim.HostID, seat sim.Seat) sim.Seat {
+		start := seat.New
+		seat.New = func(life uint32) sim.Process { return &deniedViews{start(life)} }
+		return seat
+	}
+	run := func(set scenarios.Settings) (*scenarios.Outcome, error) { return scenarios.Run(s, set) }
+	r, err := Run(run, Options{Set: scenarios.Settings{Seed: 1, Seat: seat}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !strings.Contains(r.Text(), "changes its user: sign_in") {
+		t.Errorf("the story lacks the sign-in:\n%s", r.Text())
+	}
+}

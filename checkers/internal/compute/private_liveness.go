@@ -45,9 +45,9 @@ func (t *task) deadline() time.Duration {
 	return t.began + time.Duration(t.spec.Deadline)*time.Millisecond
 }
 
-// attended reports whether a task's requester is up, and its user has been signed in there since a given time.
+// attended reports whether a task's requester is up on a release that can run it, and its user has been signed in there since a time.
 func (v *privateTasks) attended(t *task, since time.Duration) bool {
-	return v.hosts[t.host].up && v.SignedInSince(t.host, t.user, since)
+	return v.hosts[t.host].up && v.SignedInSince(t.host, t.user, since) && !v.LostTasksByRollback(t.host, t.space, t.at)
 }
 
 // timersUnreliable reports whether a fault may have shifted a task's deadline or delayed its timer, or the

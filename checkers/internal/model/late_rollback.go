@@ -3,7 +3,9 @@ package model
 import (
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -57,4 +59,11 @@ func (b *History) GapAfter(o *Operation, g truth.Gap) (defect *truth.KnownGap) {
 		defect = truth.GapIn(b.Truth.Host(o.Host), life, g)
 	}
 	return defect
+}
+
+// LostTasksByRollback reports whether a host has restarted since a time, and now runs a release without private tasks in a space.
+func (b *History) LostTasksByRollback(h sim.HostID, s *Space, since time.Duration) bool {
+	schema := truth.SchemaIn(b.Truth.Host(h), b.Lives[h])
+	hasTasks := feature.PrivateTasks.InSchema(schema) && (!s.Sealed() || feature.SealedCompute.InSchema(schema))
+	return b.bootedAt[h] > since && !hasTasks
 }

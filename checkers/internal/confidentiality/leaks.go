@@ -211,17 +211,15 @@ func (c *Checker) mayReadCopy(d disclosure) bool {
 
 // wasQuotedTo reports whether the agent of a user who may read a canary has repeated it in a write that the reader may read,
 // as a summary does after a newcomer has joined. Agents may not quote out of a closed room, and under charter version 3 a
-// newcomer reads no such quotation either, except on a newer device of the same user.
+// newcomer reads no such quotation either. Neither rule covers what is for the user alone, which its newer devices read too.
 func (c *Checker) wasQuotedTo(d disclosure, source *model.Operation) bool {
-	if d.write != nil {
-		return false
-	}
 	quoted := false
 	for _, o := range c.SpaceByID[d.request.Space].Ops {
 		if !o.Honest || !model.OfAgent(o.Request) || o.Sealed == nil {
 			continue
 		}
-		mayQuote := o.BeforeUpgrade() || c.lasting(o) || o.IsPersonalTo(d.reader, c.disclosed[d].at)
+		mayPublish := d.write == nil && (o.BeforeUpgrade() || c.lasting(o))
+		mayQuote := mayPublish || o.IsPersonalTo(d.reader, c.disclosed[d].at)
 		if mayQuote && c.MayRead(o.Signer, source) && c.MayRead(d.reader, o) {
 			c.scanner.Search(o.RawBody, func(s *secret, _ string) { quoted = quoted || s == d.secret })
 		}

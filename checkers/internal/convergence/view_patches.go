@@ -83,9 +83,12 @@ func (v *viewPatches) begin(r *model.Request) {
 // finish finds patches that never came. A twin that has shown nothing new may have been one update behind from the start.
 func (v *viewPatches) finish(end sim.End) {
 	for _, p := range v.pairs {
-		if p.Ended() || p.twin.Ended() {
+		switch {
+		case p.Ended() || p.twin.Ended():
 			v.property.Skip(apps.SkipEnded)
-		} else if !bytes.Equal(p.firstTwin, p.twin.LastView) {
+		case p.twin.CrashedWhileShowing():
+			v.property.Skip("the host crashed between the view and its patch")
+		case !bytes.Equal(p.firstTwin, p.twin.LastView):
 			v.compare(apps.OnRequest(end.At, p.Request), p)
 		}
 	}

@@ -54,6 +54,7 @@ type Request struct {
 	RepliedAt     time.Duration
 	HostDown      bool          // its host has gone down since
 	HostDownAt    time.Duration // the first time that it did
+	lastViewAt    time.Duration // of LastView
 	Op            decode.Key
 	WantsFinal    bool          // it asked for a third reply
 	FinalAt       time.Duration // of the reply final; 0 without one
@@ -186,6 +187,7 @@ func (b *History) onReply(e *sim.Event, out *step.Reply) {
 	}
 	if out.Status == step.Shown && r.Watched {
 		r.show(out.Body)
+		r.lastViewAt = e.Key.At
 	}
 	if out.Status == step.Shown && r.Kind == "watch_text" {
 		r.TextViews = append(r.TextViews, bytes.Clone(out.Body))
@@ -197,6 +199,10 @@ func (b *History) onReply(e *sim.Event, out *step.Reply) {
 		r.DurableAt = max(e.Key.At, 1)
 	}
 }
+
+// CrashedWhileShowing reports whether the host went down in the step of a subscription's last view, and so may have lost the other
+// replies of that step.
+func (r *Request) CrashedWhileShowing() bool { return r.HostDown && r.HostDownAt == r.lastViewAt }
 
 // show records a reply to a subscription.
 func (r *Request) show(body []byte) {

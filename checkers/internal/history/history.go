@@ -29,6 +29,9 @@ type Checker struct {
 
 	replies       map[uint64]reply // the first to each request
 	rightsChanged map[decode.Key]bool
+
+	// MayExceedQuota reports whether a quota may have invalidated the write of a request. It is nil for systems without quotas.
+	MayExceedQuota func(host sim.HostID, request uint64) bool
 }
 
 // reply identifies the event of a reply.
@@ -100,6 +103,10 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	return c.Build(end, counts+"; promised: "+strings.Join(c.truth.Promises, ", "))
 }
 
+func (c *Checker) mayExceedQuota(w *clientlog.Op) bool {
+	return c.MayExceedQuota != nil && c.MayExceedQuota(w.Host, w.Request)
+}
+
 func (c *Checker) checkObject(o *object, logs []*clientlog.Log, end sim.End) {
 	p := &c.props
 	others := []*property{p.convergence, p.noLostWrite, p.readYourWrites, p.monotonicReads, p.linearizability}
@@ -111,6 +118,8 @@ func (c *Checker) checkObject(o *object, logs []*clientlog.Log, end sim.End) {
 	switch {
 	case c.rightsChanged[o.Space]:
 		skip = skipRights
+	case slices.ContainsFunc(o.writes, c.mayExceedQuota):
+		skip = skipQuota
 	case !slices.ContainsFunc(o.writes, func(w *clientlog.Op) bool { return w.Outcome != clientlog.Denied }):
 		skip = skipUnwritten
 	}

@@ -44,6 +44,7 @@ func declareProperties(t *report.Table, promises func(name string) bool) propert
 // The reasons for which a case is skipped.
 const (
 	skipRights     = "a change of rights may have invalidated writes"
+	skipQuota      = "a quota may have invalidated one of its writes"
 	skipUnwritten  = "no write, or every one denied"
 	skipNotRead    = "no final read: host out of service, or run too short"
 	skipDisk       = "the writer's disk was lost or damaged"

@@ -42,6 +42,17 @@ func (b *History) HasEffect(o *Operation, h sim.HostID, at time.Duration) Answer
 	return own
 }
 
+// MayExceedQuota reports whether a quota may have invalidated the write of a request, or one whose elements it refers to, at some
+// host. Two devices of one user can each stay within the quota, and exceed it together.
+func (b *History) MayExceedQuota(h sim.HostID, request uint64) bool {
+	r := b.RequestByID[RequestID{h, request}]
+	if r == nil || r.Signed == nil || !r.Signed.Stored() || r.Signed.Space.Quota == 0 {
+		return false
+	}
+	isOver := func(o *Operation) bool { return o.Stored() && o.Space.invalidations().overQuota.Has(o.Index) }
+	return isOver(r.Signed) || slices.ContainsFunc(r.Signed.Referenced, isOver)
+}
+
 // IsAlwaysValid reports whether IsValid is Yes for all hosts and times.
 func (o *Operation) IsAlwaysValid() bool {
 	return !o.mayLackRights(truth.Forever) && !o.MayBeRefusedByRoom(truth.Forever)

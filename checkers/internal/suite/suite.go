@@ -43,7 +43,8 @@ type Candidate struct {
 
 // Candidates lists every checker. They share one history. A new checker is a package and a line here.
 func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
-	blackBox := Candidate{history.New(t), history.Applies(t)}
+	clients := history.New(t)
+	blackBox := Candidate{clients, history.Applies(t)}
 	if t.External {
 		return []Candidate{blackBox}
 	}
@@ -52,6 +53,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 	charterVersion := func(space decode.Key) int { return history.SpaceByID[space].CharterVersion() }
 	intents := intent.New(t, charterVersion).WithUpgrades(history.RequestedBeforeUpgrade)
 	intents.ShowsExcerpt = history.ShowsExcerpt
+	clients.MayExceedQuota = history.MayExceedQuota
 	all := []Candidate{
 		{compat.New(history), compat.Applies(t)}, // first, so that a run is blamed on an incompatibility and not on its effects
 		{convergence.New(history, catalog), true},

@@ -297,6 +297,11 @@ func (h host) DeletedText(s *kit.Space, document op.Element) trash.DeletedText {
 	return editor.ReadDeletedText(s, document).Has
 }
 
+// RestoredText implements trash.Host.
+func (h host) RestoredText(s *kit.Space, document op.Element) trash.RestoredText {
+	return editor.ReadDeletedText(s, document).WasRestoredBy
+}
+
 // LacksEffect implements trash.Host.
 func (h host) LacksEffect(log *journal.Log, entry uint32) bool { return h.n.isVoid(log, entry) }
 

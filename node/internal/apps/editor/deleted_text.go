@@ -15,7 +15,8 @@ type DeletedText struct {
 	main     document.Line
 	proposed map[op.ID]bool // operations that do not count in the main line
 	shown    shownText
-	saved    []shownText // by the versions; nil until they are needed
+	saved    []shownText          // by the versions; nil until they are needed
+	effects  map[op.ID]editEffect // of the edits that WasRestoredBy was asked about
 }
 
 // shownText lists the characters that a line shows, by the operation that inserted them.
@@ -26,7 +27,7 @@ type characterRange struct{ from, to uint32 }
 // ReadDeletedText reads a live document.
 func ReadDeletedText(s *kit.Space, doc op.Element) *DeletedText {
 	layout := mainLine(doc).layout(s)
-	x := &DeletedText{space: s, main: layout.Line, proposed: map[op.ID]bool{}}
+	x := &DeletedText{space: s, main: layout.Line, proposed: map[op.ID]bool{}, effects: map[op.ID]editEffect{}}
 	for _, id := range slices.Concat(x.main.Hidden, x.main.Overruled) {
 		x.proposed[id] = true
 	}

@@ -23,6 +23,8 @@ type Host interface {
 	Plaintext(*journal.Log) graph.Log
 	// DeletedText reads a live document.
 	DeletedText(s *kit.Space, document op.Element) DeletedText
+	// RestoredText reads a live document and its history.
+	RestoredText(s *kit.Space, document op.Element) RestoredText
 	// Rights returns the verdicts on which all replicas agree.
 	Rights() *rights.Rights
 	// LacksEffect reports whether an entry is invalidated, or breaks a rule that only its readers can apply.
@@ -32,6 +34,9 @@ type Host interface {
 	// AuthorUnasked is Author without a request or replies.
 	AuthorUnasked(*journal.Log, op.Draft) error
 }
+
+// RestoredText reports whether an edit has brought back text of an operation's payload that one document still shows.
+type RestoredText func(edit, id op.ID, p *op.Payload) bool
 
 // DeletedText reports whether a payload of an effective operation holds only text that was removed from one document.
 type DeletedText func(op.ID, *op.Payload) bool

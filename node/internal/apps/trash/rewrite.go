@@ -27,9 +27,11 @@ func (w *Sweeper) Rewrites(h Host, log *journal.Log, erased []uint32, device op.
 	}
 	s := sight{readRemains(h, log, func(op.Element) bool { return false }), &w.history}
 	runs := map[op.Element]map[op.ID][]*op.Payload{}
+	documents := restoredDocuments{host: h, space: s.Space, texts: map[op.Element]RestoredText{}}
 	for _, p := range s.lastCopies(erased) {
+		bringsBack := func(restoration *op.Operation) bool { return documents.bringsBack(restoration, p) }
 		switch {
-		case !s.wasRestoredInTime(p, device):
+		case !slices.ContainsFunc(s.restorationsInTime(p, device), bringsBack):
 		case p.Hole == op.TextHole:
 			if runs[p.subject] == nil {
 				runs[p.subject] = map[op.ID][]*op.Payload{}
@@ -45,6 +47,26 @@ func (w *Sweeper) Rewrites(h Host, log *journal.Log, erased []uint32, device op.
 		}
 	}
 	return drafts
+}
+
+// restoredDocuments reads each document once.
+type restoredDocuments struct {
+	host  Host
+	space *kit.Space
+	texts map[op.Element]RestoredText
+}
+
+// bringsBack reports whether a restoration concerns a payload. Most undos in a document are of other text. If they counted, each of
+// their devices would write a copy.
+func (d restoredDocuments) bringsBack(restoration *op.Operation, p payload) bool {
+	isOfWholeElement := restoration.Kind == op.RestoreElement && !isRewrite(restoration)
+	if isOfWholeElement || p.Hole != op.TextHole {
+		return true
+	}
+	if d.texts[p.subject] == nil {
+		d.texts[p.subject] = d.host.RestoredText(d.space, p.subject)
+	}
+	return d.texts[p.subject](restoration.ID, p.op.ID, p.Payload)
 }
 
 // lastCopies returns the erased payloads of live vertices that some entries still have, other than what agents have derived.
@@ -66,12 +88,12 @@ func (s sight) lastCopies(entries []uint32) (all []payload) {
 	return all
 }
 
-// wasRestoredInTime reports whether a device restored an erased payload within the retention of a schedule that did not know of
-// that, by its own clock. What its author has had erased stays so.
-func (s sight) wasRestoredInTime(p payload, device op.Key) bool {
+// restorationsInTime returns a device's restorations in an erased payload's vertex that came within the retention of a schedule
+// which did not know of them, by its own clock. What its author has had erased stays so.
+func (s sight) restorationsInTime(p payload, device op.Key) (all []*op.Operation) {
 	isByAuthor := func(list uint32) bool { return s.authorOf(s.log.Op(list)) == s.authorOf(p.op) }
 	if slices.ContainsFunc(s.listsOf(p, op.EraseNow), isByAuthor) {
-		return false
+		return nil
 	}
 	for _, n := range s.restorationsOf(s.WithWholes(p.subject)) {
 		restoration := s.log.Op(n)
@@ -80,10 +102,10 @@ func (s sight) wasRestoredInTime(p payload, device op.Key) bool {
 			return covering != nil && restoration.WallMS <= s.retentionAfter(covering) && !s.precedes(n, schedule)
 		}
 		if restoration.Device == device && slices.ContainsFunc(s.listsOf(p, op.ScheduleErasure), isOutrun) {
-			return true
+			all = append(all, s.plain.Op(n))
 		}
 	}
-	return false
+	return all
 }
 
 func (s sight) isCurrentValue(p payload) bool {

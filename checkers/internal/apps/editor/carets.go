@@ -16,9 +16,8 @@ func Carets() apps.App {
 	request := func(required, optional apps.Fields) apps.Request {
 		return apps.Request{
 			RequestTraits: model.RequestTraits{ReadOnly: true}, MinSchema: changesSchema,
-			Schema: apps.Schema{Required: required, Optional: optional, Strict: true, ExactCase: true},
-			// Whether they are served depends on the host's state.
-			Precondition: func(*apps.Facts, *model.Request, *model.RequestArgs) (string, bool) { return "", false },
+			Schema:       apps.Schema{Required: required, Optional: optional, Strict: true, ExactCase: true},
+			Precondition: caretPrecondition,
 		}
 	}
 	return apps.App{Name: "carets", NewOracle: newCaretOracle, Requests: map[string]apps.Request{
@@ -28,6 +27,14 @@ func Carets() apps.App {
 		"view_carets": request(nil, apps.Fields{"subscribe": apps.Boolean}).Described(
 			"Shows the carets that other users have shared. Needs release 5.", apps.Meanings{"subscribe": "show the view again after every change"}),
 	}}
+}
+
+// caretPrecondition only counts a subscription towards the host's limit. Whether a request is served depends on the host's state.
+func caretPrecondition(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
+	if r.Subscribes {
+		apps.FarFromViewLimit(f, r)
+	}
+	return "", false
 }
 
 // caret is what a client shares, or is shown.

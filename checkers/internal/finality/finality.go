@@ -65,6 +65,7 @@ func (c *Checker) Observe(e *sim.Event) {
 	switch {
 	case e.Kind == sim.OnBoot:
 		c.bootedAt[e.Host] = e.Key.At
+		c.noteRecordsAtBoot(e.Host, e.Input.(*step.Boot).Disk)
 	case e.Kind == sim.OnCommitted && isHonestBeacon:
 		c.observeVoter(e)
 	case e.Kind == sim.OnReply && host.Honest:

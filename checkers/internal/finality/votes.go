@@ -67,11 +67,12 @@ type voterKey struct {
 
 // voter is what one honest beacon has stored and sent in one space, in all its boots.
 type voter struct {
-	record   []byte        // the last that its disk acknowledged strictly
-	storedAt time.Duration // of that; 0 without one
-	lastSent []byte
-	cast     map[ballotKey]decode.Key    // the checkpoint of each vote
-	locked   map[decode.Key]precommitted // by the previous checkpoint: the precommit of the highest round
+	record         []byte        // the last that its disk has stored strictly
+	unacknowledged [][]byte      // the records of later strict commits, which a crash may have left on the disk
+	storedAt       time.Duration // when the disk last acknowledged one; 0 if it never has
+	lastSent       []byte
+	cast           map[ballotKey]decode.Key    // the checkpoint of each vote
+	locked         map[decode.Key]precommitted // by the previous checkpoint: the precommit of the highest round
 }
 
 // ballotKey names one vote that a voter may cast.
@@ -117,7 +118,7 @@ func (c *Checker) observeVoter(e *sim.Event) {
 		pending, isRecord := c.commits[key]
 		delete(c.commits, key)
 		if isRecord && in.Err == 0 {
-			pending.voter.record = pending.value
+			pending.voter.noteStored(pending.value)
 			pending.voter.storedAt = e.Key.At
 		}
 	case sim.OnSend:
@@ -136,8 +137,32 @@ func (c *Checker) onCommit(e *sim.Event, out *step.Commit) {
 		}
 		for _, s := range c.Spaces {
 			if strings.HasPrefix(hex.EncodeToString(s.ID[:]), name) && !c.awaitsNonce(e.Host, s, r.Value) {
-				c.commits[commitKey{e.Host, e.Life, out.ID}] = pendingRecord{c.voter(e.Host, s), r.Value}
+				v := c.voter(e.Host, s)
+				v.unacknowledged = append(v.unacknowledged, r.Value)
+				c.commits[commitKey{e.Host, e.Life, out.ID}] = pendingRecord{v, r.Value}
 			}
+		}
+	}
+}
+
+// noteStored takes a value that the voter's disk has. It counts if a strict commit wrote it as the voter's record.
+func (v *voter) noteStored(value []byte) {
+	i := slices.IndexFunc(v.unacknowledged, func(record []byte) bool { return bytes.Equal(record, value) })
+	if i >= 0 {
+		v.record = v.unacknowledged[i]
+		v.unacknowledged = v.unacknowledged[i+1:]
+	}
+}
+
+// noteRecordsAtBoot finds the records whose commits succeeded, although their host went down before it was told.
+func (c *Checker) noteRecordsAtBoot(h sim.HostID, disk []step.Record) {
+	for _, s := range c.Spaces {
+		v := c.voters[voterKey{h, s}]
+		if v == nil {
+			continue
+		}
+		for _, r := range disk {
+			v.noteStored(r.Value)
 		}
 	}
 }

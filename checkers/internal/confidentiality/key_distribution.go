@@ -68,7 +68,7 @@ func (c *Checker) checkShare(o *model.Operation) {
 func (c *Checker) onShareTo(share *model.Operation, outsider decode.Key) report.Violation {
 	v := report.At(share.At, share.Host)
 	for _, o := range share.Pending {
-		if o.Space == share.Space && o.Rights != nil && o.Rights.Roles[outsider] > 0 {
+		if o.Space == share.Space && o.GivesRoleTo(outsider) {
 			return v.Ops(share.ID, o.ID).Known(truth.GapIn(c.Truth.Host(share.Host), share.Life, truth.KeysForVoidGrants))
 		}
 	}

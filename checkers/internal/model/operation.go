@@ -117,6 +117,11 @@ type Operation struct {
 // honest hosts that no disk ever took.
 func (o *Operation) Stored() bool { return o.Index >= 0 && (o.saved || !o.Honest) }
 
+// GivesRoleTo reports whether an operation grants or delegates a role to an identity, whether or not it is valid.
+func (o *Operation) GivesRoleTo(who decode.Key) bool {
+	return o.Rights != nil && o.Rights.Roles[who] > 0
+}
+
 // markStored records that a host has an operation, which may be nil.
 func (o *Operation) markStored() {
 	if o == nil || o.saved {

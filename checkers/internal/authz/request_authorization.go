@@ -26,6 +26,7 @@ func (k replicaKey) compare(other replicaKey) int {
 
 // rightsState is the part of a replica that decides on requests, as a sample showed it.
 type rightsState struct {
+	members   container.Bitset // all operations
 	rightsOps container.Bitset
 	forks     []model.Fork
 	chain     model.Chain
@@ -167,7 +168,7 @@ func (c *requestChecker) onSample(k model.Replica, identity decode.Key) {
 		return
 	}
 	now := rightsState{
-		rightsOps: k.Set.Authz.RightsOps, forks: k.Space.Forks(k.Set.Members), chain: k.Set.Authz.Chain,
+		members: k.Set.Members, rightsOps: k.Set.Authz.RightsOps, forks: k.Space.Forks(k.Set.Members), chain: k.Set.Authz.Chain,
 		heads: len(k.Set.Frontier()) / 32, spent: k.Set.Authz.QuotaSpent,
 	}
 	clear(c.searches)

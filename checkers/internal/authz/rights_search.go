@@ -51,6 +51,7 @@ func searchRightsSets(
 	}
 	// The host had one of the checkpoints from the earlier sample's last on, and all rights operations that it covers.
 	chains := s.ChainsBetween(x.before.chain, now.chain)
+	chains = append(chains, s.PassingChains(x.before.members, now.members, now.chain)...)
 	spentBy := map[decode.Key]uint64{identity: spent}
 	fits := func(set container.Bitset) bool {
 		return slices.ContainsFunc(chains, func(chain model.Chain) bool {

@@ -65,7 +65,7 @@ func (s *Space) HasCheckpoints() bool {
 func (s *Space) ChainIn(members container.Bitset) Chain {
 	var proven container.Bitset
 	for _, c := range s.Checkpoints {
-		if slices.ContainsFunc(c.Certificates, func(o *Operation) bool { return members.Has(o.Index) }) {
+		if c.isProvenIn(members) {
 			proven.Add(c.Number)
 		}
 	}
@@ -85,11 +85,21 @@ func (s *Space) ChainOf(proven container.Bitset) Chain {
 	if last == nil {
 		return nil
 	}
-	chain := make(Chain, last.Height+1)
-	for c := last; c != nil; c = c.Parent {
-		chain[c.Height] = c
+	return last.path()
+}
+
+// path returns the chain that ends in a checkpoint.
+func (c *Checkpoint) path() Chain {
+	chain := make(Chain, c.Height+1)
+	for x := c; x != nil; x = x.Parent {
+		chain[x.Height] = x
 	}
 	return chain
+}
+
+// isProvenIn reports whether a set of operations has a certificate of a checkpoint.
+func (c *Checkpoint) isProvenIn(members container.Bitset) bool {
+	return slices.ContainsFunc(c.Certificates, func(o *Operation) bool { return members.Has(o.Index) })
 }
 
 // lastByTerm returns the end of the chain if all of some checkpoints are eligible, or nil if the space has none. The chain leads

@@ -110,3 +110,15 @@ func (s *Space) ChainsBetween(first, last Chain) []Chain {
 	}
 	return chains
 }
+
+// PassingChains returns the chains on other branches than the last, which a replica may have had on its way from one set of
+// operations to another. A branch counts until the checkpoints that defeat it arrive.
+func (s *Space) PassingChains(before, after container.Bitset, last Chain) (chains []Chain) {
+	for _, c := range s.Checkpoints {
+		isOnLast := int(c.Height) < len(last) && last[c.Height] == c
+		if !isOnLast && c.isProvenIn(after) && !c.isProvenIn(before) {
+			chains = append(chains, c.path())
+		}
+	}
+	return chains
+}

@@ -60,7 +60,7 @@ func (c *Checker) whyNotSecret(w *roomWrite) string {
 		return "it refers to what was written in plaintext"
 	case !c.knewOf(w, w.room.created):
 		return "the writer did not know of the room"
-	case !w.signed.Private() && !c.StaysValid(w.room.created, w.Host, w.At):
+	case !w.isEncryptedForRoom() && !c.StaysValid(w.room.created, w.Host, w.At):
 		return "the room may have been invalidated"
 	}
 	return ""

@@ -60,6 +60,11 @@ type roomWrite struct {
 	shownTo   []disclosure
 }
 
+// isEncryptedForRoom reports whether a signed write has the scope of its room. A link may have that of its other end instead.
+func (w *roomWrite) isEncryptedForRoom() bool {
+	return w.signed.Private() && w.signed.Sealed.Epoch.Scope == w.room.id
+}
+
 // placeField returns the field by which a request names the place of what it writes, or "".
 func placeField(request string) string {
 	switch request {

@@ -110,11 +110,20 @@ const SkipUndecidedForce = "not known yet whether a force counts"
 // HasUndecidedForce reports whether the placements in force at a host may differ from PlacementsInForce, because it is not known
 // whether a force that moves the space is overtaken there.
 func (b *History) HasUndecidedForce(h sim.HostID, space decode.Key) bool {
-	movesIt := func(f *Force) bool {
+	return len(b.UndecidedPlacements(h, space)) > 0
+}
+
+// UndecidedPlacements returns the placements before and after each such force. Any of them may be in force at the host.
+func (b *History) UndecidedPlacements(h sim.HostID, space decode.Key) (all []*PlacementProposal) {
+	for _, f := range b.Forces {
 		isApplied := func(x appliedCheckpoint) bool { return x.certificate == f.Op }
-		return f.Moves && f.Space.ID == space && slices.ContainsFunc(b.certified[h], isApplied)
+		movesIt := f.Moves && f.Space.ID == space && slices.ContainsFunc(b.certified[h], isApplied)
+		if movesIt && b.hasUnresolvedCertificate(h, space, 0) {
+			all = append(all, f.leaves)
+			all = append(all, f.before...)
+		}
 	}
-	return slices.ContainsFunc(b.Forces, movesIt) && b.hasUnresolvedCertificate(h, space, 0)
+	return all
 }
 
 // chainForPlacements returns the chain that a host has now, or nil if no placement depends on it.

@@ -86,6 +86,9 @@ func (a *Availability) Observe(e *sim.Event) {
 
 func (a *Availability) begin(r *model.Request) {
 	x := &attempt{Request: r, mayNeed: a.ActivePlacements(r.Host, r.Space, func(*model.PlacementProposal) bool { return true })}
+	if x.mayNeed != nil {
+		x.mayNeed = slices.Concat(x.mayNeed, a.UndecidedPlacements(r.Host, r.Space))
+	}
 	if x.mayNeed != nil || r.Kind == "view_across" {
 		a.attempts, a.awaited[r.RequestID] = append(a.attempts, x), x
 	}

@@ -45,6 +45,10 @@ func (h contentHost) Placements(log *journal.Log) []replica.Placement {
 	return h.n.quorums.Placements(log.ID)
 }
 
+func (h contentHost) FormerBeacons(log *journal.Log) []step.Addr {
+	return h.n.quorums.FormerBeacons(log.ID)
+}
+
 func (h contentHost) Acquaintances(log *journal.Log) []step.Addr { return h.n.overlay.Holders(log.ID) }
 
 func (h contentHost) LinkVersion(peer step.Addr, log *journal.Log) uint8 {

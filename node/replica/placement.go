@@ -155,3 +155,17 @@ func (p *placementState) retirement() (c placementChange) {
 	}
 	return c
 }
+
+// FormerBeacons returns the beacons of a space's first and proposed placements that are in no active one.
+func (q *Quorums) FormerBeacons(id op.SpaceID) []step.Addr {
+	if q.Placements(id) == nil {
+		return nil
+	}
+	s := q.space(id)
+	all := slices.Clone(s.first.Beacons)
+	for _, c := range s.changes {
+		all = append(all, c.Beacons...)
+	}
+	slices.Sort(all)
+	return slices.DeleteFunc(slices.Compact(all), func(beacon step.Addr) bool { return slices.Contains(s.beacons, beacon) })
+}

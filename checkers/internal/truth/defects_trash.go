@@ -15,9 +15,22 @@ const (
 	MissesErasures     Gap = "misses-erasures"
 	DropsTrashedFiles  Gap = "drops-trashed-files"
 	KeepsDeletedRooms  Gap = "keeps-deleted-rooms"
+	SkipsFormerBeacons Gap = "skips-former-beacons"
 	ShowsDeletedParts  Gap = "shows-deleted-parts"
 	RestoresModerated  Gap = "restores-moderated"
 )
+
+func noticeDefects() (rows []KnownGap) {
+	for _, build := range []string{released.V03, released.V04} {
+		rows = append(rows, KnownGap{
+			Gap: SkipsFormerBeacons, Build: build, FixedIn: "after " + released.V04,
+			What:       "does not tell the beacons from which a space has moved that an encrypted file is deleted",
+			Properties: []string{"convergence/file-released"},
+			Instead:    "Their copies stay encrypted.",
+		})
+	}
+	return rows
+}
 
 func trashDefects() []KnownGap {
 	const fixedIn = "after " + released.V04

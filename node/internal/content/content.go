@@ -55,6 +55,8 @@ type Host interface {
 
 	// Placements returns the active placements of a space. There are none if it has no beacons.
 	Placements(*journal.Log) []replica.Placement
+	// FormerBeacons returns the beacons from which a space has moved.
+	FormerBeacons(*journal.Log) []step.Addr
 	// ContentNeighbours returns the neighbours in a space whose release has a store.
 	ContentNeighbours(*journal.Log) []step.Addr
 	// Acquaintances returns other peers that may replicate a space.

@@ -165,7 +165,14 @@ func (s *Store) noticeRecipients(it *item) []step.Addr {
 	if len(peers) == 0 {
 		peers = it.partners()
 	}
+	peers = append(peers, s.linkedFormerBeacons(it.log)...)
 	return slices.DeleteFunc(peers, func(peer step.Addr) bool { return slices.Contains(it.informed, peer) })
+}
+
+// linkedFormerBeacons returns those that may still keep content from before a move. One without a link may be off for good, so it is
+// not dialled.
+func (s *Store) linkedFormerBeacons(log *journal.Log) []step.Addr {
+	return slices.DeleteFunc(s.Host.FormerBeacons(log), func(peer step.Addr) bool { return s.Host.LinkVersion(peer, log) == 0 })
 }
 
 func (s *Store) onNoticeFrame(peer step.Addr, log *journal.Log, kind frameKind, id op.ID, rest []byte) {
@@ -222,7 +229,8 @@ func (s *Store) onNoticeNoted(peer step.Addr, it *item, signature []byte) {
 	if it.Notice == nil || !bytes.Equal(signature, it.Notice.Signature[:]) {
 		return
 	}
-	if it.Notice.Restores || slices.Contains(s.beacons(it.log), peer) || slices.Contains(it.Partners, peer) {
+	isBeacon := slices.Contains(s.beacons(it.log), peer) || slices.Contains(s.Host.FormerBeacons(it.log), peer)
+	if it.Notice.Restores || isBeacon || slices.Contains(it.Partners, peer) {
 		it.informed = addPeer(it.informed, peer)
 	}
 	if it.Notice.releases() && slices.Contains(it.Holders, peer) {

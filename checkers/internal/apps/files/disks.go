@@ -262,10 +262,18 @@ func (e *ending) isByHeir(u *upload, deletion *model.Operation) bool {
 
 // defectOfRelease returns the known defect that explains why a host has kept deleted content, or nil.
 func (e *ending) defectOfRelease(h sim.HostID, u *upload, deletion *model.Operation) *truth.KnownGap {
-	if u.op.Sealed == nil || !e.isByHeir(u, deletion) {
-		return nil
+	var beacons []sim.HostID
+	for _, p := range e.PlacementsInForce(h, u.Space) {
+		beacons = append(beacons, p.Beacons...)
 	}
-	return e.Truth.GapAmong([]sim.HostID{h, deletion.Host}, e.end.View, truth.KeepsDeletedRooms)
+	switch {
+	case u.op.Sealed == nil:
+	case e.isByHeir(u, deletion):
+		return e.Truth.GapAmong([]sim.HostID{h, deletion.Host}, e.end.View, truth.KeepsDeletedRooms)
+	case e.Truth.Host(h).Beacon && !slices.Contains(beacons, h):
+		return e.Truth.GapAmong(beacons, e.end.View, truth.SkipsFormerBeacons)
+	}
+	return nil
 }
 
 // isTold reports whether a host must learn of the deletion of content even if it cannot read that: the user who deleted it

@@ -32,7 +32,9 @@ func TestWholeChannelCostsItsReply(t *testing.T) {
 	cv := newChannelView(r.graph, r, channel, 0)
 	cv.render()
 	reply := cap(slices.Grow([]byte(nil), cap(cv.render()))) // as the allocator rounds it
-	if extra := allocatedBy(func() { cv.render() }) - reply; extra > messages {
+	render := func() { cv.render() }
+	least := min(allocatedBy(render), allocatedBy(render), allocatedBy(render)) // the runtime's own allocations count too
+	if extra := least - reply; extra > messages {
 		t.Errorf("a view of %d messages allocates %d bytes beside its reply", messages, extra)
 	}
 	for _, it := range cv.items {

@@ -6,6 +6,7 @@ package replica
 
 import (
 	"encoding/binary"
+	"maps"
 	"slices"
 	"time"
 
@@ -67,8 +68,9 @@ type Replica struct {
 	targets []*overlay.Link
 	quorums *Quorums // nil if no space has beacons
 
-	answered map[step.Conn]time.Duration // when the latest request that a connection has answered was first sent
-	searches map[op.SpaceID]*search
+	answered   map[step.Conn]time.Duration // when the latest request that a connection has answered was first sent
+	unanswered map[linkSpace]unanswered
+	searches   map[op.SpaceID]*search
 }
 
 // New returns the replication state of a node.
@@ -76,6 +78,7 @@ func New(cfg Config, o *overlay.Overlay) *Replica {
 	return &Replica{
 		cfg: cfg, overlay: o,
 		own: map[op.ID]*pendingWrite{}, answered: map[step.Conn]time.Duration{}, searches: map[op.SpaceID]*search{},
+		unanswered: map[linkSpace]unanswered{},
 	}
 }
 
@@ -152,6 +155,7 @@ func (r *Replica) ask(p *pendingWrite, now time.Duration, out *step.Effects) {
 func (r *Replica) send(p *pendingWrite, out *step.Effects) {
 	for _, l := range r.targets {
 		r.noteSent(p, l)
+		r.noteUnanswered(p, l)
 		r.carried.report(l, p.space, p.entry.Op.Bytes)
 	}
 	if len(r.targets) > 0 {
@@ -167,7 +171,7 @@ func (r *Replica) addTargets(p *pendingWrite, links []*overlay.Link) {
 	}
 	for i := range links {
 		l := links[(r.turn+i)%len(links)]
-		if r.seemsQueued(p, l) {
+		if r.seemsQueued(p, l) || r.backsOff(p, l) {
 			continue
 		}
 		_, has := slices.BinarySearch(p.from, l.Peer)
@@ -235,6 +239,7 @@ func (r *Replica) Decline(id op.ID) {
 // ConnDown forgets the receipts owed on a closed connection.
 func (r *Replica) ConnDown(in *step.ConnDown) {
 	delete(r.answered, in.Conn)
+	maps.DeleteFunc(r.unanswered, func(key linkSpace, _ unanswered) bool { return key.conn == in.Conn })
 	r.owed = slices.DeleteFunc(r.owed, func(d owedReceipt) bool { return d.conn == in.Conn })
 }
 
@@ -289,6 +294,7 @@ func (r *Replica) Receipt(l *overlay.Link, f *wire.Receipt, durable func(request
 		}
 		p.from = slices.Insert(p.from, i, l.Peer)
 		r.noteAnswered(p, l)
+		delete(r.unanswered, linkSpace{l.Conn, p.space})
 		r.extendTurn(p.space, l.Peer, p.askedAt)
 		if len(p.from) < r.cfg.Receipts {
 			continue

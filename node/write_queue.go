@@ -48,6 +48,9 @@ func (n *Node) dependsOnPending(r module.Request) bool {
 		return true
 	}
 	pending := n.journal.Pending(r.Log)
+	if slices.ContainsFunc(pending, func(o *op.Operation) bool { return n.rights.RevivesRevocation(r.Log, n.keys.Identity(), o) }) {
+		return true
+	}
 	if k := n.keyring(r.Log); k != nil && len(pending) > 0 {
 		pending = slices.Concat(pending, k.ReadOwn(pending, new(step.Effects))) // the step is not charged for its own plaintext
 	}

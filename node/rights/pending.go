@@ -16,6 +16,9 @@ func (r *Rights) PendingForbids(l *journal.Log, author op.Key, pending []*op.Ope
 	if slices.ContainsFunc(pending, func(o *op.Operation) bool { return precludes(o, author, d) || contradicts(o, d) }) {
 		return true
 	}
+	if slices.ContainsFunc(pending, func(o *op.Operation) bool { return r.RevivesRevocation(l, author, o) }) {
+		return true
+	}
 	least := Member
 	switch d.Kind {
 	case op.RightsGrant, op.RightsDelegate:
@@ -45,6 +48,20 @@ func (r *Rights) PendingForbids(l *journal.Log, author op.Key, pending []*op.Ope
 		return slices.Contains(change.Who, author)
 	}
 	return slices.ContainsFunc(pending, revokesAuthor) && r.Roles(l, author, pending)[author] < least
+}
+
+// RevivesRevocation reports whether a pending operation is the resignation of an owner who is protected from a revocation.
+// Unless it is final, the protection ends with the ownership, so the author may be left without any role.
+func (r *Rights) RevivesRevocation(l *journal.Log, author op.Key, pending *op.Operation) bool {
+	if pending.Kind != op.RightsRevoke || !op.Resigns(pending.Args) {
+		return false
+	}
+	b := r.indexOf(l)
+	x, numbered := b.numberOf(author)
+	return numbered && slices.ContainsFunc(b.identities[x].revokes, func(k uint32) bool {
+		removes, isOverridden := b.effect.resolution.overrides[removal{k, x}]
+		return isOverridden && removes == no
+	})
 }
 
 // precludes reports whether an author's pending acceptance or resignation may forbid a draft: another acceptance, or

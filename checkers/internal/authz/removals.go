@@ -78,16 +78,3 @@ func (p *Policy) beaconsMayHaveForgotten(w *model.Request, departure *model.Oper
 		return r.Kind == "force_checkpoint" && r.Signed != nil && r.At <= departure.At
 	})
 }
-
-// defectWhileResigning returns the known defect that explains a denial during its user's resignation, or nil.
-func defectWhileResigning(h *model.History, denied *model.Request) *truth.KnownGap {
-	for _, r := range h.Requests {
-		resigns := r.Kind == "demote" && slices.Contains(r.Named, denied.Identity)
-		isSameTab := r.Host == denied.Host && r.Life == denied.Life
-		isPending := r.At <= denied.RepliedAt && (r.FirstStatus == 0 || r.RepliedAt >= denied.RepliedAt)
-		if resigns && isSameTab && isPending {
-			return truth.GapIn(h.Truth.Host(r.Host), r.Life, truth.DeniesWhileResigning)
-		}
-	}
-	return nil
-}

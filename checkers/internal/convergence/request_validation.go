@@ -152,6 +152,9 @@ func (v *requestValidator) checkNoWriteOnDenial(r *model.Request, signed *model.
 	if signed != nil && r.Kind == "create_room" && r.DenialCode == step.DenyRights && v.SpaceByID[r.Space].Quota > 0 {
 		known = v.GapFor(r, truth.UntitledRooms)
 	}
+	if signed != nil && r.DenialCode == step.DenyStorage {
+		known = v.DefectWhileResigning(r)
+	}
 	if signed != nil && signed.IsForce() && r.DenialCode == step.DenyStorage {
 		known = v.GapFor(r, truth.RefusesOwnForce)
 	}

@@ -30,8 +30,8 @@ func defectsOfLeaving() []KnownGap {
 		},
 		{
 			Gap: DeniesWhileResigning, Build: released.V04, FixedIn: fixedIn,
-			What:       "denies a resigning owner what admins may do",
-			Properties: []string{"policy/justified-denial"},
+			What:       "denies a resigning owner what admins may do, and signs writes that the resignation forbids",
+			Properties: []string{"policy/justified-denial", "convergence/no-write-on-denial"},
 			Instead:    "Its other denials are justified.",
 		},
 		{

@@ -92,6 +92,7 @@ func addNights(s *Scenario, users []string) {
 func teamEvents() []script.Step {
 	type with = map[string]any
 	const morning, afternoon = 2500 * time.Millisecond, 5 * time.Second
+	const beforeNoon = 3 * time.Second // for requests that wait up to 4 s for the beacons, so that the tab is still open
 	say := func(at time.Duration, by, text string) script.Step {
 		return script.Step{At: at, By: by, Do: "send_message", With: with{"channel": "$hall", "text": text}}
 	}
@@ -101,12 +102,12 @@ func teamEvents() []script.Step {
 		{At: onDay(1, morning), By: "owner", Do: "create_channel", With: with{"name": "hall"}, As: "hall"},
 		{At: onDay(3, morning), By: "owner", Do: "grant", With: with{"who": "joiner", "role": "member"}},
 		say(onDay(departure, afternoon), "traveller", "written on the train"),
-		{At: onDay(upgradeDay, afternoon), By: "owner", Do: "upgrade_space", With: with{"retention_ms": 30_000}},
+		{At: onDay(upgradeDay, beforeNoon), By: "owner", Do: "upgrade_space", With: with{"retention_ms": 30_000}},
 		password,
 		{At: onDay(9, 3*time.Second), By: "admin", Do: "delete_message", With: with{"message": "$password"}},
 		say(onDay(10, morning), "leaver", "thank you all, and goodbye"),
 		{At: onDay(10, afternoon), By: "leaver", Do: "revoke", With: with{"who": "leaver"}},
-		{At: onDay(beaconDeath+1, afternoon), By: "owner", Do: "place_space", With: with{"beacons": []any{"others", "spare"}, "acks": 2}},
+		{At: onDay(beaconDeath+1, beforeNoon), By: "owner", Do: "place_space", With: with{"beacons": []any{"others", "spare"}, "acks": 2}},
 		{At: onDay(15, afternoon), By: "admin", Do: "revoke", With: with{"who": "removed"}},
 		{At: onDay(19, afternoon), By: "admin", Do: "grant", With: with{"who": "latecomer", "role": "member"}},
 		say(onDay(21, afternoon), "latecomer", "glad to be here at last"),

@@ -1,7 +1,7 @@
-# A requester of v0.4 sleeps through a task's deadline, and ends the task a minute after it wakes.
+# A requester sleeps through a task's deadline. Up to v0.4, it ends the task a minute after it wakes.
 duration: 200s
 groups:
-  - {name: ann, count: 1, role: owner, device: laptop, build: v0.4}
+  - {name: ann, count: 1, role: owner, device: laptop}
   - {name: rest, count: 2, role: member}
 faults:
   - {kind: sleep, groups: [ann], begin: 5s, end: 126s, least: 120s}

@@ -48,7 +48,7 @@ func (n *Node) dependsOnPending(r module.Request) bool {
 		return true
 	}
 	pending := n.journal.Pending(r.Log)
-	if slices.ContainsFunc(pending, func(o *op.Operation) bool { return n.rights.RevivesRevocation(r.Log, n.keys.Identity(), o) }) {
+	if n.rights.RevivesRevocation(r.Log, n.keys.Identity(), pending) {
 		return true
 	}
 	if k := n.keyring(r.Log); k != nil && len(pending) > 0 {

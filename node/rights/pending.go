@@ -16,7 +16,7 @@ func (r *Rights) PendingForbids(l *journal.Log, author op.Key, pending []*op.Ope
 	if slices.ContainsFunc(pending, func(o *op.Operation) bool { return precludes(o, author, d) || contradicts(o, d) }) {
 		return true
 	}
-	if slices.ContainsFunc(pending, func(o *op.Operation) bool { return r.RevivesRevocation(l, author, o) }) {
+	if r.RevivesRevocation(l, author, pending) {
 		return true
 	}
 	least := Member
@@ -51,9 +51,10 @@ func (r *Rights) PendingForbids(l *journal.Log, author op.Key, pending []*op.Ope
 }
 
 // RevivesRevocation reports whether a pending operation is the resignation of an owner who is protected from a revocation.
-// Unless it is final, the protection ends with the ownership, so the author may be left without any role.
-func (r *Rights) RevivesRevocation(l *journal.Log, author op.Key, pending *op.Operation) bool {
-	if pending.Kind != op.RightsRevoke || !op.Resigns(pending.Args) {
+// That protection can end with the ownership, and leave the author without any role.
+func (r *Rights) RevivesRevocation(l *journal.Log, author op.Key, pending []*op.Operation) bool {
+	resigns := func(o *op.Operation) bool { return o.Kind == op.RightsRevoke && op.Resigns(o.Args) }
+	if !slices.ContainsFunc(pending, resigns) {
 		return false
 	}
 	b := r.indexOf(l)

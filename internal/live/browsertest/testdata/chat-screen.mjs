@@ -3,16 +3,12 @@ import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {annAndBob, becomes, focused, inspect, keepRecordings, makeGuest, markup} from './forms.mjs';
 import {test, until} from './harness.mjs';
+import {pressAndFocus, pressOnHover as act} from './user.mjs';
 
 const log = (user, name = 'Messages') => user.role('log', name);
 const message = (user, text, name) => log(user, name).locator('article').filter({hasText: text});
 const button = (scope, name) => scope.getByRole('button', {name, exact: true});
 const hits = user => user.role('list', 'Found messages').getByRole('link');
-
-async function act(row, name) {
-  await row.hover();
-  await button(row, name).click();
-}
 
 async function talk(ann, bob) {
   await ann.go('Chat');
@@ -44,7 +40,12 @@ async function talk(ann, bob) {
   await log(ann).locator('article.mentioned').filter({hasText: 'since yesterday, @Ann (edited)'}).waitFor();
   assert.match(await focused(bob), /The build fails/);
 
-  await bob.say('A mistake');
+  await bob.say('A slip');
+  await act(message(bob, 'A slip'), 'Edit message');
+  await bob.role('textbox', 'Edited message').fill('A mistake');
+  await pressAndFocus(button(log(bob), 'Save'), bob.role('textbox', 'Message'));
+  await bob.role('textbox', 'Edited message').waitFor({state: 'detached'});
+  assert.equal(await focused(bob), 'Message', 'the saved edit took the focus');
   await act(message(ann, 'A mistake'), 'Delete message');
   await message(bob, 'A mistake').waitFor({state: 'detached'});
 

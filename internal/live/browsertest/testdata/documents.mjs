@@ -1,7 +1,8 @@
 // Ann and Bob take a document from its first draft to a course, with all that the section Documents offers.
 import assert from 'node:assert/strict';
+import {focused} from './forms.mjs';
 import {ready, recordingStored, saveRecordings, startLive, test, until} from './harness.mjs';
-import {all, User} from './user.mjs';
+import {all, pressAndFocus, User} from './user.mjs';
 
 const text = user => user.role('textbox', 'Document text');
 const shows = (user, words) => text(user).getByText(words).waitFor();
@@ -162,7 +163,9 @@ async function suggestions(ann, bob) {
   await equal('Ann sees both', () => cards.locator('del, ins').allTextContents(), ['north', 'east', 'lamp', 'piano']);
   assert.doesNotMatch(await ann.document(), /east|piano/);
   await ann.look('editor-suggestions');
-  await press(cards.filter({hasText: 'piano'}), 'Reject');
+  await pressAndFocus(cards.filter({hasText: 'piano'}).getByRole('button', {name: 'Reject'}), text(ann));
+  await all([ann, bob], user => user.page.getByText('Decided (1)').waitFor());
+  assert.equal(await focused(ann), 'Document text', 'the saved rejection took the focus');
   await press(cards.filter({hasText: 'east'}), 'Accept');
   await shows(bob, 'We walk far north and then east again.');
   await shows(bob, 'a rope and a lamp.');

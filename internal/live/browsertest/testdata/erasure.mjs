@@ -6,7 +6,7 @@ import {assertAccessible} from './accessible.mjs';
 import {allFinal, lgosSim, startLive, test, until} from './harness.mjs';
 import {addMember, createRoom, openRoom} from './rooms.mjs';
 import {attach, download, pinned, runSteps, visit, wide} from './team.mjs';
-import {all, User} from './user.mjs';
+import {all, pressOnHover, User} from './user.mjs';
 import {listsOf, shows, typed, word, wordsFound, wordsIn, wordsOn, wordsUnder} from './words.mjs';
 
 const {unzipSync} = pinned('fflate');
@@ -30,10 +30,7 @@ const pressFirst = (user, name) => user.page.getByRole('main').getByRole('button
 /** The addresses of what the users have made. */
 const places = [];
 
-async function act(user, text, name) {
-  await message(user, text).hover();
-  await message(user, text).getByRole('button', {name}).click();
-}
+const act = (user, text, name) => pressOnHover(message(user, text), name);
 
 async function create(user, field, name) {
   await user.enter(field, word(name));

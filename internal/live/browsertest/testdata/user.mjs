@@ -121,6 +121,25 @@ export class User {
   }
 }
 
+/** Presses a button that a row shows only under the pointer. It hovers again if new content has moved the row away. */
+export async function pressOnHover(row, name) {
+  const button = row.getByRole('button', {name, exact: true});
+  await until(`a row shows ${name}`, async () => {
+    await row.hover();
+    await button.evaluate(element => element.focus(), undefined, {timeout: 2000}); // the focus keeps it visible
+    return button.isVisible();
+  });
+  await button.click();
+}
+
+/** Presses a button, and moves the focus to a field before the node can reply. */
+export async function pressAndFocus(button, field) {
+  await button.evaluate((pressed, next) => {
+    pressed.click();
+    next.focus();
+  }, await field.elementHandle());
+}
+
 export const all = (users, action) => Promise.all(users.map(action));
 
 /** Waits until all users are shown the same, with each of the parts exactly once. */

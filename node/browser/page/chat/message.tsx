@@ -3,6 +3,7 @@ import { Hints } from "../agents/hints.tsx";
 import { hex } from "../bytes.ts";
 import { keepDraft, useDraft } from "../drafts.ts";
 import { ElementLink, nounOf } from "../elements.tsx";
+import { isTypingElsewhere } from "../focus.ts";
 import { Icon } from "../icons.tsx";
 import { MentionField } from "../mentions/field.tsx";
 import { usersIn } from "../mentions/names.ts";
@@ -56,7 +57,7 @@ function Body({ message, continues, target, threadFollows, state, startThread }:
   const refocus = () => article.current?.focus({ preventScroll: true });
   const finish = () => {
     keepDraft(client, editOf(message), undefined);
-    refocus();
+    if (!isTypingElsewhere(article.current)) refocus();
     setMode(undefined);
   };
   const remove = () => {

@@ -5,6 +5,7 @@ import { Hints } from "../agents/hints.tsx";
 import { AgentButton } from "../agents/run.tsx";
 import { hex } from "../bytes.ts";
 import { ElementLink, nounOf } from "../elements.tsx";
+import { isTypingElsewhere } from "../focus.ts";
 import { readChannels } from "../messenger/channels.tsx";
 import { useSpace, useWrite } from "../state.ts";
 import type { Hint, Summary } from "../views.ts";
@@ -63,7 +64,7 @@ function LinkAdder({ from, links, done }: { from: Uint8Array; links: Link[]; don
   const submit = async () => {
     const accepted = chosen && (await write("add the link", "add_link", { from, to: chosen.element }));
     if (!accepted) return;
-    keepFocus();
+    if (!isTypingElsewhere()) keepFocus();
     done();
   };
   return (

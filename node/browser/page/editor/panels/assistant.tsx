@@ -2,6 +2,7 @@ import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { Fields } from "../../../src/client.ts";
 import { Hints } from "../../agents/hints.tsx";
 import { AgentButton, useAgent } from "../../agents/run.tsx";
+import { isTypingElsewhere } from "../../focus.ts";
 import { Icon } from "../../icons.tsx";
 import { Links } from "../../records/links.tsx";
 import { report, routeTo, useSpace } from "../../state.ts";
@@ -57,7 +58,9 @@ function Continuation() {
   const { running, run } = useAgent("writer");
   const [offer, setOffer] = useState<Offer>();
   const card = useRef<HTMLDivElement>(null);
-  useEffect(() => card.current?.querySelector("button")?.focus(), [offer]);
+  useEffect(() => {
+    if (!isTypingElsewhere()) card.current?.querySelector("button")?.focus();
+  }, [offer]);
 
   const ask = async () => {
     setOffer(undefined);

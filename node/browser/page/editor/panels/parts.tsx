@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { utf8Length } from "../../bytes.ts";
 import { useDraft } from "../../drafts.ts";
+import { isTypingElsewhere } from "../../focus.ts";
 import { MentionField } from "../../mentions/field.tsx";
 import { report, useSpace } from "../../state.ts";
 import { beginDraft, type Draft, setDraft, useWorkspace } from "../workspace.ts";
@@ -10,8 +11,10 @@ import { beginDraft, type Draft, setDraft, useWorkspace } from "../workspace.ts"
 /** The node's limit for comments and reviews, in bytes. */
 export const maxRemark = 2000;
 
-/** Keeps the focus in the panel when the control that has it is about to go. */
-export const focusPanel = (): void => document.getElementById("document-panel")?.focus({ preventScroll: true });
+/** Keeps the focus in the panel when the control that has it is about to go. It takes it from no text field but `closing`. */
+export function focusPanel(closing?: Element | null): void {
+  if (!isTypingElsewhere(closing)) document.getElementById("document-panel")?.focus({ preventScroll: true });
+}
 
 interface TextFormProps {
   /** Names its draft, which lasts until it is sent or cancelled. */
@@ -43,7 +46,7 @@ export function TextForm(props: TextFormProps) {
   }, []);
   const finish = () => {
     setText();
-    focusPanel();
+    focusPanel(field.current);
     close();
   };
   const submit = async () => {

@@ -3,7 +3,6 @@ file: node/internal/apps/carets/carets.go
 find: "shownCaret{r.user, doc,"
 replace: "shownCaret{s.Me, doc,"
 scenario: editor-day
-nodes: 24
 caught_by: convergence
 property: convergence/carets-as-shared
 silent: [policy, agreement, delivery, durability]

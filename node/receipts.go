@@ -6,7 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 )
 
-// maxReceiptsPerPush limits the operations of one push that get receipts. An honest author asks for one at a time.
+// maxReceiptsPerPush limits the operations of one push that get receipts. An honest author asks for no more.
 const maxReceiptsPerPush = limits.ReceiptsPerPush
 
 // issueReceipts sends, or records as owed, a receipt for each requested operation. A receipt needs a strict commit, so

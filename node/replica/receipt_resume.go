@@ -17,6 +17,7 @@ func (r *Replica) Resume(now time.Duration, out *step.Effects) {
 	for _, p := range r.waiting {
 		r.resume(p, now, out)
 	}
+	r.flushBatches(out)
 }
 
 // Refill requests receipts for further operations from the backlog. Call it when receipts have arrived or a strict
@@ -32,6 +33,7 @@ func (r *Replica) Refill(now time.Duration, out *step.Effects) {
 			r.resume(p, now, out)
 		}
 	}
+	r.flushBatches(out)
 }
 
 func (r *Replica) isDurable(p *pendingWrite) bool { return r.own[p.entry.Op.ID] != p }

@@ -6,7 +6,6 @@ package replica
 
 import (
 	"encoding/binary"
-	"maps"
 	"slices"
 	"time"
 
@@ -66,11 +65,11 @@ type Replica struct {
 	turn    int
 	carried CarriedFunc // may be nil
 	targets []*overlay.Link
-	quorums *Quorums // nil if no space has beacons
+	batches []*requestBatch // empty between steps
+	quorums *Quorums        // nil if no space has beacons
 
-	answered   map[step.Conn]time.Duration // when the latest request that a connection has answered was first sent
-	unanswered map[linkSpace]unanswered
-	searches   map[op.SpaceID]*search
+	answered map[step.Conn]time.Duration // when the latest request that a connection has answered was first sent
+	searches map[op.SpaceID]*search
 }
 
 // New returns the replication state of a node.
@@ -78,7 +77,6 @@ func New(cfg Config, o *overlay.Overlay) *Replica {
 	return &Replica{
 		cfg: cfg, overlay: o,
 		own: map[op.ID]*pendingWrite{}, answered: map[step.Conn]time.Duration{}, searches: map[op.SpaceID]*search{},
-		unanswered: map[linkSpace]unanswered{},
 	}
 }
 
@@ -155,10 +153,11 @@ func (r *Replica) ask(p *pendingWrite, now time.Duration, out *step.Effects) {
 func (r *Replica) send(p *pendingWrite, out *step.Effects) {
 	for _, l := range r.targets {
 		r.noteSent(p, l)
-		r.noteUnanswered(p, l)
 		r.carried.report(l, p.space, p.entry.Op.Bytes)
 	}
-	if len(r.targets) > 0 {
+	if p.isBatched() {
+		r.addToBatches(p, out)
+	} else if len(r.targets) > 0 {
 		r.overlay.Broadcast(r.targets, step.Reliable, &wire.Push{Space: p.space, Receipt: true, Ops: [][]byte{p.entry.Op.Bytes}}, out)
 	}
 }
@@ -171,7 +170,7 @@ func (r *Replica) addTargets(p *pendingWrite, links []*overlay.Link) {
 	}
 	for i := range links {
 		l := links[(r.turn+i)%len(links)]
-		if r.seemsQueued(p, l) || r.backsOff(p, l) {
+		if r.seemsQueued(p, l) {
 			continue
 		}
 		_, has := slices.BinarySearch(p.from, l.Peer)
@@ -193,6 +192,7 @@ func (r *Replica) Opened(l *overlay.Link, out *step.Effects) {
 			r.send(p, out)
 		}
 	}
+	r.flushBatches(out)
 }
 
 // Asked handles a neighbour's receipt request. If the operation is strictly on disk, it sends the receipt at once.
@@ -239,7 +239,6 @@ func (r *Replica) Decline(id op.ID) {
 // ConnDown forgets the receipts owed on a closed connection.
 func (r *Replica) ConnDown(in *step.ConnDown) {
 	delete(r.answered, in.Conn)
-	maps.DeleteFunc(r.unanswered, func(key linkSpace, _ unanswered) bool { return key.conn == in.Conn })
 	r.owed = slices.DeleteFunc(r.owed, func(d owedReceipt) bool { return d.conn == in.Conn })
 }
 
@@ -294,7 +293,6 @@ func (r *Replica) Receipt(l *overlay.Link, f *wire.Receipt, durable func(request
 		}
 		p.from = slices.Insert(p.from, i, l.Peer)
 		r.noteAnswered(p, l)
-		delete(r.unanswered, linkSpace{l.Conn, p.space})
 		r.extendTurn(p.space, l.Peer, p.askedAt)
 		if len(p.from) < r.cfg.Receipts {
 			continue
@@ -329,6 +327,7 @@ func (r *Replica) Retry(now time.Duration, out *step.Effects) (wait time.Duratio
 			wait = w
 		}
 	}
+	r.flushBatches(out)
 	return wait
 }
 

@@ -110,15 +110,25 @@ const SkipUndecidedForce = "not known yet whether a force counts"
 // HasUndecidedForce reports whether the placements in force at a host may differ from PlacementsInForce, because it is not known
 // whether a force that moves the space is overtaken there.
 func (b *History) HasUndecidedForce(h sim.HostID, space decode.Key) bool {
-	return len(b.UndecidedPlacements(h, space)) > 0
+	return slices.ContainsFunc(b.Forces, func(f *Force) bool { return b.isUndecided(f, h, space) })
 }
 
-// UndecidedPlacements returns the placements before and after each such force. Any of them may be in force at the host.
+func (b *History) isUndecided(f *Force, h sim.HostID, space decode.Key) bool {
+	isApplied := func(x appliedCheckpoint) bool { return x.certificate == f.Op }
+	movesIt := f.Moves && f.Space.ID == space && slices.ContainsFunc(b.certified[h], isApplied)
+	return movesIt && b.hasUnresolvedCertificate(h, space, 0)
+}
+
+// UndecidedPlacements returns the placements before and after each undecided force that another certificate at the host may
+// overtake. Any of them may be in force there.
 func (b *History) UndecidedPlacements(h sim.HostID, space decode.Key) (all []*PlacementProposal) {
 	for _, f := range b.Forces {
-		isApplied := func(x appliedCheckpoint) bool { return x.certificate == f.Op }
-		movesIt := f.Moves && f.Space.ID == space && slices.ContainsFunc(b.certified[h], isApplied)
-		if movesIt && b.hasUnresolvedCertificate(h, space, 0) {
+		mayOvertake := func(x appliedCheckpoint) bool {
+			o := x.certificate
+			isOtherForce := o != f.Op && o.IsForce() && decode.ToKey(o.Header.Space) == space
+			return isOtherForce || f.hasRival(o)
+		}
+		if b.isUndecided(f, h, space) && slices.ContainsFunc(b.certified[h], mayOvertake) {
 			all = append(all, f.leaves)
 			all = append(all, f.before...)
 		}

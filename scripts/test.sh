@@ -15,15 +15,15 @@ esac
 for name in ${STAGES:-}; do
   [[ " $stages " == *" $name "* ]] || { echo "test: STAGES names '$name', which is not one of: $stages" >&2; exit 3; }
 done
-short=-short setup_flag=
-[ "$mode" != all ] || short= setup_flag=--all
+short=-short setup_flag= timeout=60m
+[ "$mode" != all ] || short= setup_flag=--all timeout=180m # on 2 slow cores the browser tests alone take 45 minutes
 
 # Between them, these reach storage, NAT, beacons, encryption, compute, agents, rollouts and an application.
 sample='crash-storm nat-hell beacon-loss sealed-day lying-workers summaries rolling-upgrade goals-day'
 sample_nodes=24
 
 run_make() { make --no-print-directory "$@"; }
-go_test() { go test -vet=off -timeout 60m $short ${TEST_FLAGS:-} "$@"; } # the stage lint runs vet
+go_test() { go test -vet=off -timeout $timeout $short ${TEST_FLAGS:-} "$@"; } # the stage lint runs vet
 
 # Each stage is a function.
 stage_setup() { scripts/setup.sh $setup_flag && scripts/external.sh && scripts/tiptap.sh && scripts/readers.sh && install_page; }

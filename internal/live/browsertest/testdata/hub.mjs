@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import {annAndBob, becomes, field, inspect, keepRecordings, makeGuest, markup} from './forms.mjs';
 import {test, until} from './harness.mjs';
+import {pressAndFocus} from './user.mjs';
 
 const card = (user, title) => user.role('region', title);
 const link = (scope, name) => scope.getByRole('link', {name, exact: true});
@@ -110,7 +111,12 @@ async function feeds(ann, bob) {
 
   await ann.press('Change the feed');
   await ann.role('checkbox', 'New things').uncheck();
-  await ann.press('Save the feed');
+  await ann.press('New feed');
+  const nextName = ann.role('form', 'New feed').getByRole('textbox');
+  await pressAndFocus(ann.role('button', 'Save the feed'), nextName);
+  await ann.role('form', 'Settings of the feed').waitFor({state: 'detached'});
+  assert.ok(await nextName.evaluate(input => input.matches(':focus')), 'the saved feed took the focus');
+  await ann.press('Cancel');
   await becomes('the feed has no creations', () => events(bob).filter({hasText: 'created'}).count(), 0);
   await ann.press('Delete the feed');
   await bob.page.getByText('This feed was deleted').waitFor();

@@ -26,9 +26,9 @@ export function Feeds({ hub, element }: { hub: HubView; element: string }) {
     // Another user's new feed must not replace the one that opened by itself.
     if (first && !isElementID(element)) location.replace(routeTo("hub", first));
   }, [first, element]);
-  const endCreating = () => {
+  const endCreating = (mayMoveFocus: boolean) => {
     setCreating(false);
-    button.current?.focus();
+    if (mayMoveFocus) button.current?.focus();
   };
   return (
     <>
@@ -74,9 +74,9 @@ function OpenFeed({ id }: { id: Uint8Array }) {
   const remove = async () => {
     if (await discard({ noun: "feed", element: id, consequence: "Its events stay in the Hub." })) location.hash = routeTo("hub");
   };
-  const endEditing = () => {
+  const endEditing = (mayMoveFocus: boolean) => {
     setEditing(false);
-    heading.current?.focus();
+    if (mayMoveFocus) heading.current?.focus();
   };
   const manageable = canWrite && (isAdmin || isMe(feed.creator));
   const team = feed.scope === "team" ? [...new Set([feed.creator, ...feed.members].map(nameOf))] : [];

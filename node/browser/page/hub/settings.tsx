@@ -1,6 +1,7 @@
 // The form that creates a feed or changes one.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { fromHex } from "../../src/bytes.ts";
+import { isTypingElsewhere } from "../focus.ts";
 import { clip, firstElement, hex } from "../bytes.ts";
 import { Checks } from "../choices.tsx";
 import { routeTo, useSpace, useWrite } from "../state.ts";
@@ -31,7 +32,7 @@ const periods = new Map([
   [86_400, "After a day"],
 ]);
 
-export function FeedSettings({ feed, done }: { feed?: Feed; done: () => void }) {
+export function FeedSettings({ feed, done }: { feed?: Feed; done: (mayMoveFocus: boolean) => void }) {
   const { me, members, nameOf, sealed } = useSpace();
   const write = useWrite();
   const [name, setName] = useState(feed?.feed.title ?? "");
@@ -54,7 +55,7 @@ export function FeedSettings({ feed, done }: { feed?: Feed; done: () => void }) 
       : await write("create the feed", "create_feed", { ...settings, scope });
     if (!accepted) return;
     if (!feed) location.hash = routeTo("hub", firstElement(accepted.body.op as Uint8Array));
-    done();
+    done(!isTypingElsewhere(first.current?.form));
   };
   const creator = hex(feed?.creator ?? me);
   const others = members.filter(({ user }) => hex(user) !== creator).map(({ user }) => ({ value: hex(user), label: nameOf(user) }));
@@ -97,7 +98,7 @@ export function FeedSettings({ feed, done }: { feed?: Feed; done: () => void }) 
         <button class="primary" disabled={name.trim() === "" || kinds.length === 0 || tooMany}>
           {feed ? "Save the feed" : "Create the feed"}
         </button>
-        <button type="button" onClick={done}>
+        <button type="button" onClick={() => done(true)}>
           Cancel
         </button>
       </p>

@@ -51,10 +51,13 @@ func TestReleaseReplay(t *testing.T) {
 		run := filepath.Join(files, release.RunDir)
 		remedy := "../lgos-sim-" + wasmnode.Released(filepath.Base(dir)).Commit[:7] + "/bin/lgos-sim replay"
 		replays := [][]string{{"replay", run}, {"replay", run, "--host", strconv.Itoa(release.RecordedHost)}}
-		for _, name := range []string{release.MixedDir, release.TabFile} {
+		for _, name := range []string{release.MixedDir, release.ZerosDir, release.DelaysDir, release.TabFile} {
 			if release.Has(files, name) {
 				replays = append(replays, []string{"replay", filepath.Join(files, name)})
 			}
+		}
+		if release.Has(files, release.ExternalDir) {
+			replays = append(replays, []string{"replay", filepath.Join(files, release.ExternalDir), "--allow-exec"})
 		}
 		for _, args := range replays {
 			code, out, errs := command(t, args...)

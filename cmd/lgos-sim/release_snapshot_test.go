@@ -22,7 +22,7 @@ func TestSnapshotRelease(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(*snapshotOut, release.NamesFile), currentNames(t).Bytes(), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if err := release.Write(filepath.Join(*snapshotOut, release.FilesDir), *snapshotBinary, t.TempDir()); err != nil {
+	if err := release.Write(filepath.Join(*snapshotOut, release.FilesDir), filepath.Join("..", ".."), *snapshotBinary, t.TempDir()); err != nil {
 		t.Fatal(err)
 	}
 	contents, err := readStored(copyStored(t, *snapshotOut))

@@ -38,6 +38,10 @@ const (
 	deviceFile     = "device.yaml"
 	storyFile      = "story.json.gz"
 	transcriptFile = "external.txt"
+
+	ZerosDir    = "zeros"    // record and plan of a scenario with explicit zeros
+	DelaysDir   = "delays"   // record and plan of a run with finished and unfinished work
+	ExternalDir = "external" // record and plan of a run of external nodes, whose program is beside the folder
 )
 
 // RecordedHost is the host whose inputs RunDir keeps.
@@ -59,6 +63,12 @@ func Read(dir string) (Contents, error) {
 		{"plan", RunDir, readPlan(filepath.Join(RunDir, results.PlanName))},
 		{"mixed record", MixedDir, readRecord(MixedDir)},
 		{"mixed plan", MixedDir, readPlan(filepath.Join(MixedDir, results.PlanName))},
+		{"record with zeros", ZerosDir, readRecord(ZerosDir)},
+		{"plan with zeros", ZerosDir, readPlan(filepath.Join(ZerosDir, results.PlanName))},
+		{"record with delays", DelaysDir, readRecord(DelaysDir)},
+		{"plan with delays", DelaysDir, readPlan(filepath.Join(DelaysDir, results.PlanName))},
+		{"external record", ExternalDir, readRecord(ExternalDir)},
+		{"external plan", ExternalDir, readPlan(filepath.Join(ExternalDir, results.PlanName))},
 		{"shrunk plan", ShrunkFile, readPlan(ShrunkFile)},
 		{"sweep history", SweepDir, readHistory},
 		{"baseline", baselineFile, readBaseline},

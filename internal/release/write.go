@@ -85,13 +85,79 @@ assert:
   - {at: end, query: 'Message | count', equals: 2}
 `
 
-// Write has this build write one file of each kind into the folder dir, except those of the agent and the browser, which
-// scripts/snapshot-release.sh adds. binary is this build's lgos-sim command, and scratch an empty folder.
-func Write(dir, binary, scratch string) error {
-	for name, text := range map[string]string{"run.yaml": runScenario, "failing.yaml": FailingScenario, "mixed.yaml": mixedScenario} {
+// zerosScenario sets keys to 0 whose default is another value.
+const zerosScenario = `name: stored-zeros
+about: A group, a workload and a fault are switched off.
+nodes: 4
+duration: 3s
+disk: {strict: 0}
+groups:
+  - {name: owners, count: 1, role: owner}
+  - {name: members, role: member}
+  - {name: cheaters, count: 0, role: member, liar: cheater}
+work:
+  - {kind: chat, groups: [owners, members], operations: 10}
+  - {kind: graph, operations: 0}
+faults:
+  - {kind: lossy, loss: 0}
+  - {kind: offline, groups: []}
+`
+
+// delaysScenario has work that finishes, and tasks that fail for want of workers.
+const delaysScenario = `name: stored-delays
+about: The workers go offline while users still submit tasks.
+nodes: 7
+duration: 16s
+network: {kind: fixed, latency: 20ms}
+groups:
+  - {name: owners, count: 1, role: owner}
+  - {name: members, role: member}
+  - {name: workers, count: 4, role: member, device: laptop}
+work:
+  - {kind: chat, groups: [owners, members], operations: 20}
+  - {kind: tasks, workers: [workers], requesters: [members], tasks: 12, deadline: 3s}
+faults:
+  - {kind: offline, groups: [workers], begin: 10s, end: 16s}
+`
+
+// externalScenario runs the example program, which is stored beside its plan.
+const externalScenario = `name: stored-external
+about: A set written in Python, through a crash.
+nodes: 3
+duration: 6s
+groups:
+  - {name: peers, command: [python3, -S, set.py], later_commands: [[python3, -S, set.py, restarted]]}
+work:
+  - {kind: history, type: set, operations: 20}
+faults:
+  - {kind: tab-crash, hosts: "1", begin: 2s, end: 3s}
+`
+
+// externalProgram is the program of externalScenario, relative to the root of the module.
+const externalProgram = "scenarios/examples/external/set.py"
+
+// writeInputs writes the files that the commands of Write read.
+func writeInputs(root, scratch string) error {
+	program, err := os.ReadFile(filepath.Join(root, externalProgram))
+	if err != nil {
+		return err
+	}
+	for name, text := range map[string]string{
+		"run.yaml": runScenario, "failing.yaml": FailingScenario, "mixed.yaml": mixedScenario, "zeros.yaml": zerosScenario,
+		"delays.yaml": delaysScenario, "external.yaml": externalScenario, filepath.Base(externalProgram): string(program),
+	} {
 		if err := os.WriteFile(filepath.Join(scratch, name), []byte(text), 0o644); err != nil {
 			return err
 		}
+	}
+	return nil
+}
+
+// Write has this build write one file of each kind into the folder dir, except those of the agent and the browser, which
+// scripts/snapshot-release.sh adds. root is that of the module, binary this build's lgos-sim command, and scratch an empty folder.
+func Write(dir, root, binary, scratch string) error {
+	if err := writeInputs(root, scratch); err != nil {
+		return err
 	}
 	for _, c := range []struct {
 		line string
@@ -99,6 +165,9 @@ func Write(dir, binary, scratch string) error {
 	}{
 		{"run run.yaml --luck 5 --set fanout=2 --device cpu --record " + strconv.Itoa(RecordedHost) + " --out " + RunDir, 0},
 		{"run mixed.yaml --against 4c0cc62 --device cpu --out " + MixedDir, 1},
+		{"run zeros.yaml --device cpu --out " + ZerosDir, 0},
+		{"run delays.yaml --device cpu --out " + DelaysDir, 0},
+		{"run external.yaml --allow-exec --out " + ExternalDir, 0},
 		{"shrink failing.yaml@1 --tries 40 --jobs 1 --out " + ShrunkFile, 0},
 		{"sweep run.yaml failing.yaml --seeds 4 --fresh 1 --repeat 0.5 --jobs 1 --out " + SweepDir, 1},
 		{"bench engine --hosts 100 --load jitter --rounds 2 --save " + baselineFile, 0},
@@ -116,10 +185,11 @@ func Write(dir, binary, scratch string) error {
 	if err := os.CopyFS(filepath.Join(dir, RunDir), os.DirFS(filepath.Join(scratch, RunDir))); err != nil {
 		return err
 	}
-	for _, name := range []string{
-		ShrunkFile, baselineFile, deviceFile, filepath.Join(SweepDir, search.HistoryName),
-		filepath.Join(MixedDir, results.FileName), filepath.Join(MixedDir, results.PlanName),
-	} {
+	names := []string{ShrunkFile, baselineFile, deviceFile, filepath.Join(SweepDir, search.HistoryName), filepath.Base(externalProgram)}
+	for _, run := range []string{MixedDir, ZerosDir, DelaysDir, ExternalDir} {
+		names = append(names, filepath.Join(run, results.FileName), filepath.Join(run, results.PlanName))
+	}
+	for _, name := range names {
 		b, err := os.ReadFile(filepath.Join(scratch, name))
 		file := filepath.Join(dir, name)
 		if err = cmp.Or(err, os.MkdirAll(filepath.Dir(file), 0o755), os.WriteFile(file, b, 0o644)); err != nil {

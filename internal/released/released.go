@@ -8,6 +8,7 @@ const (
 	V02 = "v0.2" // the first with the seven applications
 	V03 = "v0.3" // the first with charter version 2
 	V04 = "v0.4" // the first with charter version 3
+	V05 = "v0.5" // it corrects the node of v0.4, and has the same node release
 )
 
 // Release is a released commit.
@@ -24,6 +25,7 @@ func All() []Release {
 		{V02, "6d147ee", 4},
 		{V03, "7570e98", 5},
 		{V04, "d6ac504", 6},
+		{V05, "f074e06", 6},
 	}
 }
 

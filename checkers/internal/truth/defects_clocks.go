@@ -10,22 +10,21 @@ const (
 )
 
 func clockDefects() []KnownGap {
-	const fixedIn = "after " + released.V04
 	return []KnownGap{
 		{
-			Gap: TrustsWrongClocks, Build: released.V04, FixedIn: fixedIn,
+			Gap: TrustsWrongClocks, Build: released.V04, FixedIn: released.V05,
 			What:       "lets one wrong clock date a checkpoint, even before its predecessor, and so empties the trash",
 			Properties: []string{"finality/time-never-goes-back", "finality/truthful-time", "convergence/deleted-in-trash"},
 			Instead:    "It tolerates as many wrong clocks as Byzantine voters.",
 		},
 		{
-			Gap: OutrunsSlowDisks, Build: released.V04, FixedIn: fixedIn,
+			Gap: OutrunsSlowDisks, Build: released.V04, FixedIn: released.V05,
 			What:       "certifies nothing if commits take seconds",
 			Properties: []string{"finality/progress"},
 			Instead:    "It makes progress with commits of up to 2.5 s.",
 		},
 		{
-			Gap: TrustsOldHolders, Build: released.V04, FixedIn: fixedIn,
+			Gap: TrustsOldHolders, Build: released.V04, FixedIn: released.V05,
 			What:       "calls a view across spaces fresh that only old nodes have answered",
 			Properties: []string{"availability/complete-answers"},
 			Instead:    "The view has all that precedes the upgrade.",

@@ -14,29 +14,29 @@ const (
 func keyDefects() (rows []KnownGap) {
 	for _, build := range []string{released.V01, released.V02, released.V03, released.V04} {
 		rows = append(rows, KnownGap{
-			Gap: OmitsRevivedDelegates, Build: build, FixedIn: "after " + released.V04,
+			Gap: OmitsRevivedDelegates, Build: build, FixedIn: released.V05,
 			What:       "while it saves a user's readmission, seals writes without that user's earlier delegates",
 			Properties: []string{"confidentiality/key-delivery"},
 			Instead:    "They can read later writes.",
 		}, KnownGap{
-			Gap: KeysForVoidGrants, Build: build, FixedIn: "after " + released.V04,
+			Gap: KeysForVoidGrants, Build: build, FixedIn: released.V05,
 			What:       "while it saves a grant or delegation that a revocation has invalidated, shares keys with its holder",
 			Properties: []string{"confidentiality/keys-for-members"},
 			Instead:    "It stops once that is saved.",
 		})
 	}
 	return append(rows, KnownGap{
-		Gap: WritesBeyondSubtree, Build: released.V04, FixedIn: "after " + released.V04,
+		Gap: WritesBeyondSubtree, Build: released.V04, FixedIn: released.V05,
 		What:       "accepts an encrypted write that begins within its policy's subtree and reaches out of it",
 		Properties: []string{"policy/sealed-policies"},
 		Instead:    "The write has no effect.",
 	}, KnownGap{
-		Gap: QuotesMissedEdits, Build: released.V04, FixedIn: "after " + released.V04,
+		Gap: QuotesMissedEdits, Build: released.V04, FixedIn: released.V05,
 		What:       "lets an agent repeat an edit to a returning member who missed it, although the history is secret",
 		Properties: []string{"secret/not-readable", "secret/not-shown"},
 		Instead:    "That member could read the earlier text.",
 	}, KnownGap{
-		Gap: FinalWithoutKey, Build: released.V04, FixedIn: "after " + released.V04,
+		Gap: FinalWithoutKey, Build: released.V04, FixedIn: released.V05,
 		What:       "answers final to a write that its room has invalidated, if a user who cannot read it has signed in",
 		Properties: []string{"kept/final-text-shown"},
 		Instead:    "Its author finds it among the invalidated writes.",

@@ -14,34 +14,33 @@ const (
 )
 
 func defectsOfLeaving() []KnownGap {
-	const fixedIn = "after " + released.V04
 	rows := []KnownGap{
 		{
-			Gap: DevicesReturn, Build: released.V04, FixedIn: fixedIn,
+			Gap: DevicesReturn, Build: released.V04, FixedIn: released.V05,
 			What:       "revokes a user without its linked devices, which return with the next grant",
 			Properties: []string{"policy/devices-revoked"},
 			Instead:    "They have no rights until then.",
 		},
 		{
-			Gap: LeavesUnsynced, Build: released.V04, FixedIn: fixedIn,
+			Gap: LeavesUnsynced, Build: released.V04, FixedIn: released.V05,
 			What:       "leaves a space or room without fetching its user's durable writes",
 			Properties: []string{"policy/departure-keeps-work"},
 			Instead:    "It answers at once.",
 		},
 		{
-			Gap: DeniesWhileResigning, Build: released.V04, FixedIn: fixedIn,
+			Gap: DeniesWhileResigning, Build: released.V04, FixedIn: released.V05,
 			What:       "denies a resigning owner what admins may do, and signs writes that the resignation forbids",
 			Properties: []string{"policy/justified-denial", "convergence/no-write-on-denial"},
 			Instead:    "Its other denials are justified.",
 		},
 		{
-			Gap: UntitledRooms, Build: released.V04, FixedIn: fixedIn,
+			Gap: UntitledRooms, Build: released.V04, FixedIn: released.V05,
 			What:       "denies a private room whose title exceeds the quota, but creates it",
 			Properties: []string{"convergence/no-write-on-denial"},
 			Instead:    "The room has no title.",
 		},
 		{
-			Gap: WritesIntoArchive, Build: released.V04, FixedIn: fixedIn,
+			Gap: WritesIntoArchive, Build: released.V04, FixedIn: released.V05,
 			What:       "accepts messages and threads for an archived channel",
 			Properties: []string{"convergence/invalid-requests-denied"},
 			Instead:    "All replicas show them.",
@@ -49,7 +48,7 @@ func defectsOfLeaving() []KnownGap {
 	}
 	for _, build := range []string{released.V03, released.V04} {
 		rows = append(rows, KnownGap{
-			Gap: EndlessImports, Build: build, FixedIn: fixedIn,
+			Gap: EndlessImports, Build: build, FixedIn: released.V05,
 			What:       "does not end an import that is invalidated before its images are durable",
 			Properties: []string{"convergence/file-becomes-durable"},
 			Instead:    "Other imports end.",
@@ -57,7 +56,7 @@ func defectsOfLeaving() []KnownGap {
 	}
 	for _, build := range []string{released.V01, released.V02, released.V03, released.V04} {
 		rows = append(rows, KnownGap{
-			Gap: ReordersLateEdits, Build: build, FixedIn: fixedIn,
+			Gap: ReordersLateEdits, Build: build, FixedIn: released.V05,
 			What:       "reports an edit that it decrypts late after those that follow it",
 			Properties: []string{"convergence/text-subscriptions"},
 			Instead:    "It reports each once.",

@@ -11,12 +11,12 @@ const (
 func taskDefects() (rows []KnownGap) {
 	for _, build := range []string{released.V02, released.V03, released.V04} {
 		rows = append(rows, KnownGap{
-			Gap: DeadlinesIgnoreSleep, Build: build, FixedIn: "after " + released.V04,
+			Gap: DeadlinesIgnoreSleep, Build: build, FixedIn: released.V05,
 			What:       "postpones a task's deadline while it sleeps",
 			Properties: []string{"compute/task-ends", "compute/task-no-work-after-end"},
 			Instead:    "It meets the postponed one.",
 		}, KnownGap{
-			Gap: TasksIgnoreCredit, Build: build, FixedIn: "after " + released.V04,
+			Gap: TasksIgnoreCredit, Build: build, FixedIn: released.V05,
 			What:       "sends tasks' data without send credit",
 			Properties: []string{"bounds/send-buffer"},
 			Instead:    "Its other frames fit the buffer.",

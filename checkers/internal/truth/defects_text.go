@@ -11,7 +11,7 @@ const RepeatsInsertions Gap = "repeats-insertions"
 func textDefects() (rows []KnownGap) {
 	for _, build := range []string{released.V03, released.V04} {
 		rows = append(rows, KnownGap{
-			Gap: RepeatsInsertions, Build: build, FixedIn: "after " + released.V04,
+			Gap: RepeatsInsertions, Build: build, FixedIn: released.V05,
 			What:       "keeps the one that it shows of three or more equal insertions, whenever it changes other blocks",
 			Properties: []string{"intent/same-change-once"},
 			Instead:    "Two equal insertions still act as one.",
@@ -19,7 +19,7 @@ func textDefects() (rows []KnownGap) {
 	}
 	for _, build := range []string{released.V01, released.V02, released.V03, released.V04} {
 		rows = append(rows, KnownGap{
-			Gap: VersionsMixForks, Build: build, FixedIn: "after " + released.V04,
+			Gap: VersionsMixForks, Build: build, FixedIn: released.V05,
 			What:       "may count edits from the other branch of a forked chain as part of a text's version",
 			Properties: []string{"convergence/causal-references"},
 			Instead:    "Replicas still converge.",

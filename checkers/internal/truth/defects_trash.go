@@ -23,7 +23,7 @@ const (
 func noticeDefects() (rows []KnownGap) {
 	for _, build := range []string{released.V03, released.V04} {
 		rows = append(rows, KnownGap{
-			Gap: SkipsFormerBeacons, Build: build, FixedIn: "after " + released.V04,
+			Gap: SkipsFormerBeacons, Build: build, FixedIn: released.V05,
 			What:       "does not tell the beacons from which a space has moved that an encrypted file is deleted",
 			Properties: []string{"convergence/file-released"},
 			Instead:    "Their copies stay encrypted.",
@@ -33,51 +33,50 @@ func noticeDefects() (rows []KnownGap) {
 }
 
 func trashDefects() []KnownGap {
-	const fixedIn = "after " + released.V04
 	kept := []string{"kept/final-text-shown", "kept/durable-text-recoverable"}
 	return []KnownGap{
 		{
-			Gap: ErasesRestoredText, Build: released.V04, FixedIn: fixedIn,
+			Gap: ErasesRestoredText, Build: released.V04, FixedIn: released.V05,
 			What:       "lets text be erased that was restored offline, or while its readers were away",
 			Properties: kept,
 			Instead:    "A connected reader keeps it.",
 		},
 		{
-			Gap: ExpiresLateWork, Build: released.V04, FixedIn: fixedIn,
+			Gap: ExpiresLateWork, Build: released.V04, FixedIn: released.V05,
 			What:       "drops a container from the trash although work has reached it late",
 			Properties: kept,
 			Instead:    "The deletion's retention holds.",
 		},
 		{
-			Gap: RestoresIntoTrash, Build: released.V04, FixedIn: fixedIn,
+			Gap: RestoresIntoTrash, Build: released.V04, FixedIn: released.V05,
 			What:    "restores a part of a deleted container",
 			Instead: "It must accept that request.",
 		},
 		{
-			Gap: MissesErasures, Build: released.V04, FixedIn: fixedIn,
+			Gap: MissesErasures, Build: released.V04, FixedIn: released.V05,
 			What:       "keeps invalidated text, a leaver's last deletions and a former room's, and accepts `erase_text` for text from before an upgrade",
 			Properties: []string{"gone/not-shown", "gone/not-stored", "gone/not-sent"},
 			Instead:    "It erases other deleted text.",
 		},
 		{
-			Gap: DropsTrashedFiles, Build: released.V04, FixedIn: fixedIn,
+			Gap: DropsTrashedFiles, Build: released.V04, FixedIn: released.V05,
 			What:       "does not replicate deleted files, and without checkpoints drops them after five minutes",
 			Properties: []string{"convergence/file-retained"},
 			Instead:    "A beacon keeps those that it has.",
 		},
 		{
-			Gap: KeepsDeletedRooms, Build: released.V04, FixedIn: fixedIn,
+			Gap: KeepsDeletedRooms, Build: released.V04, FixedIn: released.V05,
 			What:       "shows, accepts and keeps messages and files of a deleted room",
 			Properties: []string{"gone/not-shown", "gone/not-stored", "gone/not-sent", "convergence/file-released"},
 			Instead:    "They stay encrypted.",
 		},
 		{
-			Gap: ShowsDeletedParts, Build: released.V04, FixedIn: fixedIn,
+			Gap: ShowsDeletedParts, Build: released.V04, FixedIn: released.V05,
 			What:    "summarizes parts of deleted elements",
 			Instead: "They count as live.",
 		},
 		{
-			Gap: RestoresModerated, Build: released.V04, FixedIn: fixedIn,
+			Gap: RestoresModerated, Build: released.V04, FixedIn: released.V05,
 			What:    "lets members undo an admin's deletion",
 			Instead: "Its trash has fewer fields.",
 		},

@@ -48,25 +48,23 @@ func oldRelease() Scenario {
 	return s
 }
 
-// allReleases has two groups for each release: one stays with it, and the other takes part in a rollout of this build.
+// allReleases has two hosts for each release: one stays with it, and the other takes part in a rollout of this build. So that all
+// fit into 11 nodes, none stays with the first release, which oldRelease covers.
 // It covers VER-4.
 func allReleases() Scenario {
 	s := shortBase("all-releases", "The real nodes of all releases share a space with this build's. Their users chat, compute and work in the applications, through a partition, crashes and a rollout.")
-	s.Nodes, s.Waive = 5+2*len(released.All()), nil
+	s.Nodes, s.Waive = 3+2*len(released.All()), nil
 	s.Groups = []Group{{Name: "owners", Count: 1, Role: "owner"}, {Name: "people", Role: "member", Device: "laptop"}}
 	staying := []string{"people"}
 	var deployed []string
 	for _, r := range released.All() {
 		name := strings.ReplaceAll(r.Name, ".", "-")
-		staying = append(staying, name)
-		deployed = append(deployed, name+"-deployed")
-		hosts := 1 // so that all fit into 11 nodes
-		if r == released.Newest() {
-			hosts = 2
+		if r.Name != firstRelease {
+			staying = append(staying, name)
+			s.Groups = append(s.Groups, Group{Name: name, Count: 1, Build: r.Name, Role: "member", Device: "laptop"})
 		}
-		s.Groups = append(s.Groups,
-			Group{Name: name, Count: hosts, Build: r.Name, Role: "member", Device: "laptop"},
-			Group{Name: name + "-deployed", Count: 1, Build: r.Name, Role: "member"})
+		deployed = append(deployed, name+"-deployed")
+		s.Groups = append(s.Groups, Group{Name: name + "-deployed", Count: 1, Build: r.Name, Role: "member"})
 	}
 	everyone := slices.Concat([]string{"owners"}, staying, deployed)
 	s.Work = []Work{

@@ -8,6 +8,8 @@ type order struct {
 	runs  []run
 	runOf []uint32 // the run of each char
 	root  uint32
+
+	reveals uint64 // how often a hidden run has become visible
 }
 
 // run is a range of adjacent chars that were inserted consecutively and are all visible or all hidden. Each char but
@@ -19,7 +21,8 @@ type run struct {
 	left, right   char // origins of the first char; right applies to all
 	deletions     uint32
 	flags         uint8
-	unchanged     bool   // no sum in its subtree has changed since Text.chunks got its text
+	unchanged     bool   // no sum in its subtree has changed since Text.String read it
+	sameText      bool   // nor has its own length or visibility
 	lefts, rights uint32 // child lists: the first char's left, the last char's right
 
 	priority           uint32
@@ -117,6 +120,38 @@ func (o *order) visibleBefore(c char) uint32 {
 	}
 	return n
 }
+
+// charCount is a number of chars, and how many of them are visible. Differences wrap around.
+type charCount struct{ all, visible uint32 }
+
+func (a charCount) plus(b charCount) charCount {
+	return charCount{a.all + b.all, a.visible + b.visible}
+}
+func (a charCount) minus(b charCount) charCount {
+	return charCount{a.all - b.all, a.visible - b.visible}
+}
+
+// countUpTo returns rank and visibleBefore together. If after is set, they include c.
+func (o *order) countUpTo(c char, after bool) charCount {
+	r := o.runOf[c]
+	x := &o.runs[r]
+	n := charCount{all: uint32(c - x.start)}
+	if after {
+		n.all++
+	}
+	if x.hidden() == 0 {
+		n.visible = n.all
+	}
+	n = n.plus(o.runs[x.low].sums())
+	for ; x.parent != 0; r, x = x.parent, &o.runs[x.parent] {
+		if parent := &o.runs[x.parent]; parent.high == r {
+			n = n.plus(parent.sums().minus(x.sums()))
+		}
+	}
+	return n
+}
+
+func (r *run) sums() charCount { return charCount{r.sumAll, r.sumVisible} }
 
 // at returns the visible char at a position, which must exist.
 func (o *order) at(position uint32) char {
@@ -218,6 +253,7 @@ func (o *order) rebalance(at, r uint32) {
 	x := &o.runs[r]
 	x.priority, x.parent, x.sumVisible, x.sumAll = priority(r), at, x.visible(), x.n
 	x.unchanged = false
+	x.sameText = false
 	for p := at; p != 0; p = o.runs[p].parent {
 		o.runs[p].unchanged = false
 		o.runs[p].sumVisible += x.sumVisible
@@ -266,10 +302,14 @@ func (o *order) update(r uint32, f func(*run)) {
 	x := &o.runs[r]
 	v, n := x.visible(), x.n
 	f(x)
+	if v == 0 && x.visible() > 0 {
+		o.reveals++
+	}
 	v, n = x.visible()-v, x.n-n
 	if v|n == 0 {
 		return
 	}
+	x.sameText = false
 	for ; r != 0; r = o.runs[r].parent {
 		o.runs[r].unchanged = false
 		o.runs[r].sumVisible += v

@@ -41,7 +41,7 @@ type Text struct {
 	marks        []writeRef           // effective marks, ascending
 	markIndex    *markIndex           // nil until marks are read, and after one is invalidated
 	hidesMarks   func(op.ID) bool     // nil outside Without and Hiding
-	chunks       chunks               // of the last call of String
+	lastString   *lastString          // nil unless String has read a long text
 	writes       uint32               // number of effective writes
 	parts        []part               // buffer for the next draft
 	target       *op.Mutation         // any write to this text; gives its element and property
@@ -192,12 +192,7 @@ func (t *Text) AppendCBOR(dst []byte) []byte {
 	if len(marked) == 0 {
 		return t.appendText(dst)
 	}
-	dst = AppendHead(t.appendText(AppendHead(dst, MajorArray, 2)), MajorArray, uint64(len(marked)))
-	for _, m := range marked {
-		dst = AppendHead(AppendHead(AppendHead(dst, MajorArray, 4), MajorUint, uint64(m.From)), MajorUint, uint64(m.To))
-		dst = append(append(AppendHead(dst, MajorText, uint64(len(m.Name))), m.Name...), m.Value...)
-	}
-	return dst
+	return AppendMarks(t.appendText(AppendHead(dst, MajorArray, 2)), marked)
 }
 
 func (t *Text) appendText(dst []byte) []byte {

@@ -1,6 +1,7 @@
 package crdt
 
 import (
+	"math/bits"
 	"runtime"
 	"strings"
 	"testing"
@@ -17,7 +18,7 @@ func TestStringRereadsOnlyWhatChanged(t *testing.T) {
 		o.Mutations[0].Edits[0].Text = "bbbbb"
 	}
 	x.edit(t, Patch{Pos: size / 2, Insert: "c"})
-	if reread := strings.Count(x.String(), "b"); reread > size/10 {
+	if reread := strings.Count(x.String(), "b"); reread > size/100 {
 		t.Errorf("after one edit, %d of %d characters were read again", reread, size)
 	}
 }
@@ -51,5 +52,20 @@ func TestOverwrittenMarksCostNothing(t *testing.T) {
 		if few, many := cost(50), cost(500); many > 2*few {
 			t.Errorf("%s allocates %d bytes after 500 marks, and %d after 50", name, many, few)
 		}
+	}
+}
+
+func TestMarksLooksUpOnlyBoundsNearAnEdit(t *testing.T) {
+	const marks = 500
+	var x markedText
+	x.edit(t, Patch{Insert: strings.Repeat("word ", marks)})
+	for i := range marks {
+		x.play(t, markStep{At: 5 * i, N: 3, Name: "bold", Text: "b"})
+	}
+	x.Marks()
+	x.edit(t, Patch{Pos: 700, Insert: "new"}, Patch{Pos: 1900, Del: 3})
+	ranges := x.Marks()
+	if lookups := x.markIndex.last.lookups; lookups > 2*bits.Len(2*marks) || len(ranges) < marks-1 {
+		t.Errorf("after two patches, %d ranges need %d lookups", len(ranges), lookups)
 	}
 }

@@ -6,6 +6,8 @@ import (
 	"sort"
 	"strings"
 
+	"github.com/fxamacker/cbor/v2"
+
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -14,6 +16,8 @@ import (
 type markIndex struct {
 	tracks  []markTrack // ascending by name
 	pending []writeRef  // the effective writes that are new, or wait for a character
+
+	last markReading
 }
 
 // markTrack divides a text among the writes of one name.
@@ -25,7 +29,11 @@ type markTrack struct {
 // stretch lasts up to the next one, or to the end of the text.
 type stretch struct {
 	from   border
-	winner writeRef // zero where no write covers it
+	winner writeRef        // zero where no write covers it
+	value  cbor.RawMessage // of the winner, so that a reading need not visit its operation
+
+	at     charCount // of from, in the reading with the number readIn
+	readIn uint64
 }
 
 // border is the place just before or after a character. For char 0 that is before or after the whole text.
@@ -55,17 +63,15 @@ func (t *Text) pointAt(b border) point {
 	return t.point(b.char, boundBefore)
 }
 
-// positionAt returns the number of visible characters before a border.
-func (t *Text) positionAt(b border) uint32 {
+// countBefore returns the characters before a border.
+func (t *Text) countBefore(b border) charCount {
 	switch {
-	case b.char == 0 && b.after:
-		return t.visible()
-	case b.char == 0:
-		return 0
-	case b.after && t.runs[t.runOf[b.char]].hidden() == 0:
-		return t.visibleBefore(b.char) + 1
+	case b.char != 0:
+		return t.countUpTo(b.char, b.after)
+	case b.after:
+		return charCount{uint32(t.chars()), t.visible()}
 	}
-	return t.visibleBefore(b.char)
+	return charCount{}
 }
 
 // markTracks brings the index up to date, and returns its tracks.
@@ -109,6 +115,7 @@ func (k *markTrack) add(t *Text, m writeRef, from, to border) {
 		s := &k.stretches[i]
 		if s.winner.op == nil || s.winner.compare(m) < 0 {
 			s.winner = m
+			s.value = m.mutation().Value
 		}
 	}
 	first = max(first-1, 0)
@@ -122,28 +129,13 @@ func (k *markTrack) cut(t *Text, b border) int {
 	if k.stretches[i].from == b {
 		return i
 	}
-	k.stretches = slices.Insert(k.stretches, i+1, stretch{b, k.stretches[i].winner})
+	k.stretches = slices.Insert(k.stretches, i+1, stretch{from: b, winner: k.stretches[i].winner, value: k.stretches[i].value})
 	return i + 1
 }
 
 // find returns the index of the stretch that has a point.
 func (k *markTrack) find(t *Text, at point) int {
 	return sort.Search(len(k.stretches)-1, func(i int) bool { return t.pointAt(k.stretches[i+1].from) > at })
-}
-
-// eachVisibleStretch calls f for those of some consecutive stretches that have visible characters. Together they reach from one
-// position to another. Halving them passes over deleted text in logarithmic time.
-func (t *Text) eachVisibleStretch(stretches []stretch, from, to uint32, f func(winner writeRef, from, to uint32)) {
-	switch {
-	case from == to:
-	case len(stretches) == 1:
-		f(stretches[0].winner, from, to)
-	default:
-		half := len(stretches) / 2
-		middle := t.positionAt(stretches[half].from)
-		t.eachVisibleStretch(stretches[:half], from, middle, f)
-		t.eachVisibleStretch(stretches[half:], middle, to, f)
-	}
 }
 
 // decidingMarks returns writes, ascending, that give the points from left to right the same marks as AllMarks. These are the

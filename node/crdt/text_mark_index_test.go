@@ -40,7 +40,7 @@ func concurrentWrites(r *rand.Rand, n int) (writes []Write) {
 	return writes
 }
 
-// checkAgainstScans compares what chunks and the index of marks give with a pass over all runs and all marks.
+// checkAgainstScans compares what the last string and the index of marks give with a pass over all runs and all marks.
 func checkAgainstScans(t *testing.T, x *Text, in func(*op.Operation) bool, r *rand.Rand) {
 	t.Helper()
 	defer x.checkout(in)()
@@ -103,8 +103,8 @@ func TestKeptReadsEqualScans(t *testing.T) {
 				checkAgainstScans(t, x, func(o *op.Operation) bool { return o.Seq < recent.Seq }, r)
 			}
 		}
-		if len(x.chunks) < 2 {
-			t.Errorf("seed %d: the text is too short for chunks", seed)
+		if x.lastString == nil {
+			t.Errorf("seed %d: the text is too short to be kept", seed)
 		}
 	}
 }

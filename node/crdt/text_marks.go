@@ -21,23 +21,65 @@ type Marked struct {
 // Collaborative Rich Text Editing", 2022), a mark is anchored to characters, and where marks of the same name overlap
 // the last writer wins. A mark is ignored until its anchors have arrived.
 //
-// Writes that are overwritten or cover only deleted text cost nothing, unless Without hides a write that would win.
+// Writes that are overwritten or cover only deleted text cost nothing, unless Without hides a write that would win. Only
+// the bounds near an edit are looked up again.
 func (t *Text) Marks() []Marked {
-	var all []Marked
-	hidesWinner := false
-	for _, k := range t.markTracks() {
-		t.eachVisibleStretch(k.stretches, 0, t.visible(), func(winner writeRef, from, to uint32) {
-			if winner.op != nil {
-				hidesWinner = hidesWinner || t.isHiddenMark(winner)
-				all = appendMarked(all, Marked{int(from), int(to), k.name, winner.mutation().Value})
-			}
-		})
+	tracks := t.markTracks()
+	if len(tracks) == 0 {
+		return nil
 	}
-	if hidesWinner {
+	r := t.newMarkReader()
+	ends := make([]int, len(tracks))
+	for i := range tracks {
+		r.addTrack(&tracks[i])
+		ends[i] = len(r.marked)
+	}
+	t.markIndex.last = r.markReading
+	t.markIndex.last.ranges = len(r.marked)
+	switch {
+	case r.hidesWinner:
 		return t.MarksOf(t.AllMarks())
+	case len(r.marked) == 0:
+		return nil
 	}
-	slices.SortFunc(all, Marked.compare)
+	return mergeMarked(r.marked, ends)
+}
+
+// mergeMarked sorts ranges that consist of sorted lists, which end at some indexes. It overwrites both arguments.
+func mergeMarked(all []Marked, ends []int) []Marked {
+	var merged []Marked
+	for len(ends) > 1 {
+		merged = slices.Grow(merged[:0], len(all))
+		for i := 0; i < len(ends); i += 2 {
+			middle, end := ends[i], ends[min(i+1, len(ends)-1)]
+			merged = appendMerged(merged, all[len(merged):middle], all[middle:end])
+			ends[i/2] = end
+		}
+		ends = ends[:(len(ends)+1)/2]
+		all, merged = merged, all
+	}
 	return all
+}
+
+func appendMerged(merged, a, b []Marked) []Marked {
+	for len(a) > 0 && len(b) > 0 {
+		if b[0].compare(a[0]) < 0 {
+			a, b = b, a
+		}
+		merged = append(merged, a[0])
+		a = a[1:]
+	}
+	return append(append(merged, a...), b...)
+}
+
+// AppendMarks appends marked ranges as a CBOR array, each [from, to, name, value].
+func AppendMarks(dst []byte, marked []Marked) []byte {
+	dst = AppendHead(dst, MajorArray, uint64(len(marked)))
+	for _, m := range marked {
+		dst = AppendHead(AppendHead(AppendHead(dst, MajorArray, 4), MajorUint, uint64(m.From)), MajorUint, uint64(m.To))
+		dst = append(append(AppendHead(dst, MajorText, uint64(len(m.Name))), m.Name...), m.Value...)
+	}
+	return dst
 }
 
 // appendMarked adds a range, or extends the last one with it. It drops one whose value is null.
@@ -141,7 +183,7 @@ func (m Marked) compare(o Marked) int {
 // boundPosition returns the number of visible characters before a mark's bound, or false if its anchor has not arrived.
 func (t *Text) boundPosition(a *op.Anchor, ends bool) (uint32, bool) {
 	b, arrived := t.borderOf(a, ends)
-	return t.positionAt(b), arrived
+	return t.countBefore(b).visible, arrived
 }
 
 // Mark returns the bounds for a mark on the n visible characters at a position. If grows is set, the mark extends to

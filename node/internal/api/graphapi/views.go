@@ -5,6 +5,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -82,10 +83,14 @@ func elementView(read func(*call, op.Element) (any, error)) View {
 func viewText(c *call, e op.Element) (any, error) {
 	text, _ := c.graph.Text(e, c.Prop)
 	view := map[string]any{"text": text}
-	if marks := c.graph.Marks(e, c.Prop); len(marks) > 0 {
-		view["marks"] = markRanges(marks)
+	var marks cbor.RawMessage
+	if ranges := c.graph.Marks(e, c.Prop); len(ranges) > 0 {
+		marks = encodeMarks(ranges)
+		view["marks"] = marks
 	}
-	return view, nil
+	const framing = 32
+	reply := make([]byte, 0, framing+len(text)+len(marks))
+	return cbor.RawMessage(new(codec.ViewEncoder).Append(reply, view)), nil
 }
 
 func viewBlocks(c *call, e op.Element) (any, error) {
@@ -96,25 +101,14 @@ func viewBlocks(c *call, e op.Element) (any, error) {
 	}
 	blocks := [][]any{}
 	for _, b := range all {
-		blocks = append(blocks, []any{b.At, b.Depth, b.Kind, b.Text, markRanges(b.Marks)})
+		blocks = append(blocks, []any{b.At, b.Depth, b.Kind, b.Text, encodeMarks(b.Marks)})
 	}
 	return map[string]any{"blocks": blocks}, nil
 }
 
-// markRange is a mark as the client sees it.
-type markRange struct {
-	_        struct{} `cbor:",toarray"`
-	From, To int
-	Name     string
-	Value    cbor.RawMessage
-}
-
-func markRanges(marks []crdt.Marked) []markRange {
-	list := make([]markRange, len(marks))
-	for i, m := range marks {
-		list[i] = markRange{From: m.From, To: m.To, Name: m.Name, Value: m.Value}
-	}
-	return list
+func encodeMarks(marks []crdt.Marked) cbor.RawMessage {
+	const usualSize = 24
+	return crdt.AppendMarks(make([]byte, 0, 1+usualSize*len(marks)), marks)
 }
 
 func viewSet(c *call, e op.Element) (any, error) {

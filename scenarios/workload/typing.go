@@ -12,6 +12,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/internal/explicit"
+	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -196,7 +197,7 @@ func (t *typingClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	case do == "view_text":
 		t.write(h, v.Text, v.Marks)
 		if t.presence != nil {
-			t.ask(h, "view_cursors", t.presence.request(h, t.page, utf8.RuneCountInString(v.Text)))
+			t.ask(h, "view_cursors", t.presence.request(h, t.page, replycbor.RuneCount(v.Text)))
 			t.ask(h, "view_storage", nil)
 		}
 	case do == "view_cursors" || do == "view_storage":
@@ -218,7 +219,7 @@ func (t *typingClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 
 // write makes one edit of the visible text.
 func (t *typingClient) write(h *sim.Hands, text string, encodedMarks cbor.RawMessage) {
-	r, length := h.Rand(), utf8.RuneCountInString(text)
+	r, length := h.Rand(), replycbor.RuneCount(text)
 	if t.followUps != nil {
 		var marks []markRange
 		_ = cbor.Unmarshal(encodedMarks, &marks) // a text without marks has no list
@@ -226,7 +227,7 @@ func (t *typingClient) write(h *sim.Hands, text string, encodedMarks cbor.RawMes
 		return
 	}
 	if t.blocks && r.IntN(3) == 0 {
-		t.editBlocks(h, []rune(text))
+		t.editBlocks(h, text, length)
 		return
 	}
 	if t.blocks && r.IntN(8) == 0 {
@@ -246,13 +247,13 @@ func (t *typingClient) write(h *sim.Hands, text string, encodedMarks cbor.RawMes
 	switch r.IntN(8) {
 	case 0, 1, 2:
 		if i := strings.Index(text, t.last); t.last != "" && i >= 0 {
-			at = utf8.RuneCountInString(text[:i+len(t.last)])
+			at = replycbor.RuneCount(text[:i+len(t.last)])
 		}
 	case 3, 4: // after one of the last words, where others type too
 		for range r.IntN(4) {
 			text = text[:strings.LastIndexByte(strings.TrimSuffix(text, " "), ' ')+1]
 		}
-		at = utf8.RuneCountInString(text)
+		at = replycbor.RuneCount(text)
 	case 5:
 		at = 0
 	case 6:
@@ -293,12 +294,15 @@ func (t *typingClient) replaceAll(h *sim.Hands, text string) {
 	from, to := vocabulary()[r.IntN(len(vocabulary()))], vocabulary()[r.IntN(len(vocabulary()))]
 	var patches []any
 	at := 0
-	for i, before := range strings.Split(text, from) {
-		if i > 0 && len(patches) < 40 {
-			patches = append(patches, []any{at, utf8.RuneCountInString(from), to})
-			at += utf8.RuneCountInString(to)
+	for len(patches) < 40 {
+		before, after, found := strings.Cut(text, from)
+		if !found {
+			break
 		}
-		at += utf8.RuneCountInString(before)
+		at += replycbor.RuneCount(before)
+		patches = append(patches, []any{at, utf8.RuneCountInString(from), to})
+		at += utf8.RuneCountInString(to)
+		text = after
 	}
 	if len(patches) > 0 {
 		t.ask(h, "edit_text", map[string]any{"element": t.page, "prop": "body", "patches": patches})
@@ -331,21 +335,27 @@ func (t *typingClient) mark(h *sim.Hands, length, most int) {
 // separator begins a block of a text.
 const separator = '\u2029'
 
-// editBlocks splits a block of the visible text, joins two, sets the type of some, or views them all.
-func (t *typingClient) editBlocks(h *sim.Hands, text []rune) {
-	r := h.Rand()
-	var begins []int
-	for i, c := range text {
-		if c == separator {
-			begins = append(begins, i)
-		}
+// separatorsIn returns their positions.
+func separatorsIn(text string) (positions []int) {
+	at := 0
+	for block := range strings.SplitSeq(text, string(separator)) {
+		at += replycbor.RuneCount(block)
+		positions = append(positions, at)
+		at++
 	}
+	return positions[:len(positions)-1]
+}
+
+// editBlocks splits a block of the visible text, joins two, sets the type of some, or views them all.
+func (t *typingClient) editBlocks(h *sim.Hands, text string, length int) {
+	r := h.Rand()
+	begins := separatorsIn(text)
 	m := map[string]any{"element": t.page, "prop": "body"}
 	switch d := r.IntN(8); {
 	case d < 2:
 		t.ask(h, "view_blocks", m)
 	case d < 4 || len(begins) == 0:
-		at := r.IntN(len(text) + 1)
+		at := r.IntN(length + 1)
 		if r.IntN(4) == 0 { // repeated splits at the very top
 			at = 0
 		}

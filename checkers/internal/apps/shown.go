@@ -2,11 +2,11 @@ package apps
 
 import (
 	"time"
-	"unicode/utf8"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -75,7 +75,7 @@ func (s *Shown) RecordTextLength(r *model.Request, body []byte, at time.Duration
 	}
 	if s.history.CBOR.Unmarshal(r.Body, &args) == nil && len(args.Element) == len(decode.ElementID{}) &&
 		s.history.WideCBOR.Unmarshal(body, &reply) == nil {
-		s.textLengths[shownText{r.Host, r.Life, args.Property(), at}] = utf8.RuneCountInString(reply.Text)
+		s.textLengths[shownText{r.Host, r.Life, args.Property(), at}] = replycbor.RuneCount(reply.Text)
 	}
 }
 

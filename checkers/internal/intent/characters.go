@@ -8,7 +8,9 @@ import (
 // character is what is known of one code point in a document.
 type character struct {
 	value   rune
-	number  int     // among those of its document
+	number  int   // among those of its document
+	typist  *edit // the only one of typedBy; nil if the character is no token
+	settled settledToken
 	typedBy []*edit // once for each time that an edit types it
 	firstIn id      // the block in which the main line first showed it
 	deleter *edit   // the edit that last explained its absence, which is tried first
@@ -34,19 +36,21 @@ func (d *document) character(value rune) *character {
 	return c
 }
 
-// typist returns the edit that typed a token, or nil if the character is none.
-func (c *character) typist() *edit {
-	if len(c.typedBy) != 1 {
-		return nil
+// addTypist notes that an edit types the character.
+func (c *character) addTypist(e *edit) {
+	c.typedBy = append(c.typedBy, e)
+	c.typist = nil
+	c.settled = settledToken{}
+	if len(c.typedBy) == 1 {
+		c.typist = e
 	}
-	return c.typedBy[0]
 }
 
-func (d *document) typist(value rune) *edit { return d.character(value).typist() }
+func (d *document) typist(value rune) *edit { return d.character(value).typist }
 
 // holder returns the block into which a token was typed or inserted, or zero if no view has shown that.
 func (c *character) holder() id {
-	e := c.typist()
+	e := c.typist
 	if e.op == "type" {
 		return e.block
 	}
@@ -57,7 +61,7 @@ func (c *character) holder() id {
 func (c *character) follows(earlier *character) bool {
 	a, b := c.place, earlier.place
 	isLaterInBlock := a.block != nil && a.block == b.block && a.index > b.index
-	return isLaterInBlock && c.typist() != nil && earlier.typist() != nil
+	return isLaterInBlock && c.typist != nil && earlier.typist != nil
 }
 
 // context returns the text of the block that has a character.

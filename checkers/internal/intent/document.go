@@ -158,7 +158,7 @@ func (d *document) add(e *edit) {
 	d.list(e)
 	for _, value := range e.typed {
 		c := d.character(value)
-		c.typedBy = append(c.typedBy, e)
+		c.addTypist(e)
 		e.characters = append(e.characters, c)
 	}
 }

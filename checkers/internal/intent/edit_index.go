@@ -23,7 +23,7 @@ type gap struct{ left, right rune }
 
 func (x *editIndex) list(e *edit) {
 	if e.changesText() {
-		x.textEdits[e.block] = append(x.textEdits[e.block], e)
+		x.addTextEdit(e.block, e)
 	}
 	if e.op == "merge" {
 		x.merges = append(x.merges, e)
@@ -32,7 +32,7 @@ func (x *editIndex) list(e *edit) {
 	case e.op == "merge" && e.into == id{}:
 		x.blindMerges = append(x.blindMerges, e)
 	case e.op == "merge":
-		x.textEdits[e.into] = append(x.textEdits[e.into], e)
+		x.addTextEdit(e.into, e)
 	case e.op == "split" && e.known:
 		x.splits.add(gap{e.left, e.right}, e)
 	case e.mayBeRepeated():
@@ -42,6 +42,11 @@ func (x *editIndex) list(e *edit) {
 			x.replacements.add(character, e)
 		}
 	}
+}
+
+func (x *editIndex) addTextEdit(b id, e *edit) {
+	x.textEdits[b] = append(x.textEdits[b], e)
+	e.document.unsettle(b)
 }
 
 // collisions finds the edits that share a key with another.

@@ -87,7 +87,7 @@ func (x *inspection) checkReplacements(a, b *edit) {
 		p = x.props.rivalBranches
 	}
 	isShown := func(e *edit) bool {
-		return slices.ContainsFunc(e.characters, func(c *character) bool { return c.typist() != nil && c.count > 0 })
+		return slices.ContainsFunc(e.characters, func(c *character) bool { return c.typist != nil && c.count > 0 })
 	}
 	p.Check()
 	if !isShown(a) || !isShown(b) {

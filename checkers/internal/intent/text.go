@@ -111,28 +111,43 @@ func (x *inspection) failUnlessKnown(p *report.Property, defect *truth.KnownGap,
 func (x *inspection) checkUntouchedBlocks() {
 	d := x.document
 	for _, b := range x.blocks {
-		if d.mayHaveChanged(b.id, (*edit).mayCount) {
-			continue
-		}
-		if x.mayLackText(b) {
+		switch {
+		case b.standing == changed:
+		case d.staysUntouched(b):
+			x.props.untouchedBlocks.Check()
+		case d.mayHaveChanged(b.id, (*edit).mayCount):
+			b.standing = d.standingOf(b)
+		case x.mayLackText(b):
 			x.props.untouchedBlocks.Skip(skipErased)
-			continue
+		default:
+			x.checkFirstText(b)
 		}
-		first, shownBefore := d.texts[b.id]
-		if !shownBefore {
-			d.texts[b.id] = b.text
-			continue
-		}
-		x.props.untouchedBlocks.Check()
-		if !slices.Equal(first, b.text) {
-			x.failMisplaced(x.props.untouchedBlocks, differing(first, b.text), d.changesOfStructure(),
-				"shows %.60q in a %s that had %.60q, and that nobody edited", string(b.text), b.kind, string(first))
-		}
+	}
+}
+
+// checkFirstText compares the text of a block that nobody edited with that of its first view.
+func (x *inspection) checkFirstText(b *block) {
+	d := x.document
+	first, shownBefore := d.texts[b.id]
+	if !shownBefore {
+		d.texts[b.id] = b.text
+		return
+	}
+	x.props.untouchedBlocks.Check()
+	if !slices.Equal(first, b.text) {
+		x.failMisplaced(x.props.untouchedBlocks, differing(first, b.text), d.changesOfStructure(),
+			"shows %.60q in a %s that had %.60q, and that nobody edited", string(b.text), b.kind, string(first))
+	} else if len(b.text) > 0 && len(d.textEdits[b.id]) == 0 {
+		b.standing = untouched
 	}
 }
 
 // checkCount compares how often a character is shown with how often it was typed, and by which edits.
 func (x *inspection) checkCount(c *character) {
+	if c.count == 1 && c.isSettled() {
+		x.props.typedOnce.Check()
+		return
+	}
 	typed, allowed := 0, 0
 	var unapproved *edit
 	for _, e := range c.typedBy {
@@ -176,7 +191,11 @@ func (x *inspection) isApproved(e *edit, character rune) bool {
 
 // checkPlace checks the block and the neighbours of a character, if it is a token.
 func (x *inspection) checkPlace(token *character) {
-	d, e, b := x.document, token.typist(), token.place.block
+	if token.isAtHome() && !x.families.unknown {
+		x.props.typedInPlace.Check()
+		return
+	}
+	d, e, b := x.document, token.typist, token.place.block
 	if e == nil || token.holder() == d.id {
 		return
 	}
@@ -190,6 +209,7 @@ func (x *inspection) checkPlace(token *character) {
 		x.failMisplaced(x.props.typedInPlace, []rune{token.value}, append(d.changesOfStructure(), e.request),
 			"shows %q in the %s %.60q, but host %d typed it into another block", token.value, b.kind, token.context(), e.host)
 	case e.op != "type" || !d.character(e.left).follows(token) && !token.follows(d.character(e.right)):
+		d.settle(token)
 	case x.mayBeReordered(b.id):
 		x.props.typedInPlace.Skip(skipReordered)
 	default:
@@ -234,7 +254,7 @@ func (x *inspection) checkOwnEdits(asked int) {
 func (x *inspection) checkRemoved(e *edit) {
 	for _, value := range e.removed {
 		token := x.document.character(value)
-		if token.typist() == nil || x.document.mayBeUndone(e) {
+		if token.typist == nil || x.document.mayBeUndone(e) {
 			continue
 		}
 		x.props.deletedGone.Check()
@@ -271,7 +291,7 @@ func (x *inspection) dueCharacters(asked int) []*character {
 }
 
 func (x *inspection) checkKept(token *character, followsUndo bool) {
-	e := token.typist()
+	e := token.typist
 	if e == nil || isReserved(token.value) {
 		return
 	}

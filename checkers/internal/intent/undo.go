@@ -86,7 +86,7 @@ func (x *inspection) checkUndone(asked int) {
 			for i := 0; i < len(e.typed) && !slices.ContainsFunc(d.toggles, mayRedo); i++ {
 				token := e.characters[i]
 				x.props.undoneGone.Check()
-				if token.typist() != nil && token.count > 0 {
+				if token.typist != nil && token.count > 0 {
 					x.fail(x.props.undoneGone, nil, "shows %.60q, although its user undid the typing of %q", token.context(), token.value)
 				}
 			}

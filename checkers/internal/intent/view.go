@@ -26,6 +26,7 @@ type block struct {
 	encoded    string       // while it is the latest form
 	characters []*character // of its text
 	learnt     bool         // from a view of the main line
+	standing   standing
 }
 
 // find returns a block, or nil.
@@ -126,6 +127,9 @@ func decodeBlock(item replycbor.Item) (b block) {
 
 // findSpanningTables fills spanning. The view's content has no ids, but its tables are in the order of the blocks.
 func (v *view) findSpanningTables(content replycbor.Item) {
+	if !maySpan(content) {
+		return
+	}
 	var tables []id
 	for _, b := range v.blocks {
 		if b.kind == "table" {
@@ -159,6 +163,11 @@ func (v *view) findSpanningTables(content replycbor.Item) {
 		}
 	}
 	visit(content, id{})
+}
+
+// maySpan reports whether the name of a span may be followed by another value than 1, without decoding the content.
+func maySpan(content []byte) bool {
+	return bytes.Count(content, []byte("span")) > bytes.Count(content, []byte("span\x01"))
 }
 
 // spans reports whether attributes are those of a cell that spans several rows or columns.

@@ -167,3 +167,27 @@ func TestLinkedGoalIsTheProjectWhileItLives(t *testing.T) {
 	c.sign(c.ann, op.Mutation{Code: op.Delete, Element: op.Element(goal)})
 	c.expect(`0 unread in "launch":`)
 }
+
+// TestInspectionsShareAnIndexUntilTheNextStep also shows that another user does not get it.
+func TestInspectionsShareAnIndexUntilTheNextStep(t *testing.T) {
+	c := newInboxStage(t)
+	n, request := c.laptop.node, c.request(0, "view_channel", map[string]any{"channel": c.channel, "last": 1})
+	inspect := func(user op.Key) []byte { return n.inspectView(nil, n.journal.Log(c.space), user, request.Body) }
+	var allocations []float64
+	for _, messages := range []int{4, 36} {
+		for range messages {
+			c.send("hello")
+		}
+		for _, user := range []op.Key{keyOf("bob"), keyOf("ann"), keyOf("bob")} {
+			got := inspect(user)
+			n.inspected = nil
+			if !bytes.Equal(got, inspect(user)) {
+				t.Fatalf("after %d more messages, the view differs from one with a new index", messages)
+			}
+		}
+		allocations = append(allocations, testing.AllocsPerRun(3, func() { inspect(keyOf("bob")) }))
+	}
+	if allocations[1] > allocations[0]+5 {
+		t.Errorf("an inspection allocates %v objects, and with ten times the messages %v", allocations[0], allocations[1])
+	}
+}

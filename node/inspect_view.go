@@ -1,9 +1,11 @@
 package node
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
@@ -46,6 +48,22 @@ type readOnlyHost struct {
 	user   op.Key
 	out    step.Effects
 	shared any
+}
+
+// inspectedIndexes holds the indexes that the last views of inspectView have built, until the next step.
+type inspectedIndexes struct {
+	log     *journal.Log
+	user    op.Key
+	indexes []kit.Index
+}
+
+// Indexes implements kit.StillHost. The node of an excerpt changes in the steps of the outer one, which therefore keeps them.
+func (h *readOnlyHost) Indexes(log *journal.Log) *[]kit.Index {
+	n := cmp.Or(h.n.outer, h.n)
+	if n.inspected == nil || n.inspected.log != log || n.inspected.user != h.user {
+		n.inspected = &inspectedIndexes{log: log, user: h.user}
+	}
+	return &n.inspected.indexes
 }
 
 func (h *readOnlyHost) Identity() op.Key                    { return h.user }

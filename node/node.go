@@ -170,6 +170,7 @@ type Node struct {
 	direct        directState
 	listeners     []func(*step.Effects) // see module.Host.OnChange
 	appsShared    any                   // see module.Host.Shared
+	inspected     *inspectedIndexes     // nil unless a view was inspected since the last step
 }
 
 // New returns a node that has not booted.
@@ -179,6 +180,7 @@ func New(cfg Config) *Node {
 
 // Step handles one input.
 func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
+	n.inspected = nil
 	if boot, ok := in.(*step.Boot); ok && boot.More || n.opening != nil {
 		n.stepOpening(now, in, out)
 		return

@@ -39,6 +39,12 @@ type openDocuments struct {
 // share it, and each has its own openDocuments.
 type follower struct{ all []*openDocuments }
 
+func (f *follower) add(x *openDocuments) {
+	if !slices.Contains(f.all, x) {
+		f.all = append(f.all, x)
+	}
+}
+
 func (*follower) Build(*kit.Space) {}
 
 func (f *follower) Update(s *kit.Space, _ []op.Element) {
@@ -49,9 +55,9 @@ func (f *follower) Update(s *kit.Space, _ []op.Element) {
 
 // open returns the state of a live document, and records that the caller depends on it.
 func open(s *kit.Space, doc op.Element) *openDocument {
-	x, f := kit.State[openDocuments](s, "open documents"), kit.IndexOf[follower](s)
-	if !slices.Contains(f.all, x) {
-		f.all = append(f.all, x)
+	x := kit.State[openDocuments](s, "open documents")
+	if s.HasMemos() {
+		kit.IndexOf[follower](s).add(x)
 	}
 	x.followLog(s)
 	s.Graph(doc)

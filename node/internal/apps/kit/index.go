@@ -1,6 +1,9 @@
 package kit
 
-import "github.com/lifegraph-os/lgos-sim/node/op"
+import (
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+)
 
 // Index is a structure that an application updates itself. It is for lists that are too long for a Memo to compute again
 // after each change. What its methods read through the space is not recorded.
@@ -12,8 +15,14 @@ type Index interface {
 	Update(s *Space, changed []op.Element)
 }
 
-// IndexOf returns the application's index of a type, which is up to date. Without a subscription it is built for each call.
-// A memo that reads a part of it must call Space.Use.
+// StillHost is a host whose space does not change between its requests, so that they can share indexes without a subscription.
+type StillHost interface {
+	// Indexes returns the place for those of a space, as the host's user sees it.
+	Indexes(*journal.Log) *[]Index
+}
+
+// IndexOf returns the application's index of a type, which is up to date. Without a subscription or a StillHost it is built
+// for each call. A memo that reads a part of it must call Space.Use.
 func IndexOf[T any, P interface {
 	*T
 	Index
@@ -22,7 +31,11 @@ func IndexOf[T any, P interface {
 	if c == nil {
 		c = &cache{}
 	}
-	for _, x := range c.indexes {
+	kept := &c.indexes
+	if still, ok := s.host.(StillHost); ok && s.cache == nil {
+		kept = still.Indexes(s.log)
+	}
+	for _, x := range *kept {
 		if index, ok := x.(P); ok {
 			return index
 		}
@@ -30,9 +43,13 @@ func IndexOf[T any, P interface {
 	index, outer := P(new(T)), c.computing
 	c.computing = nil
 	index.Build(s)
-	c.indexes, c.computing = append(c.indexes, index), outer
+	c.computing = outer
+	*kept = append(*kept, index)
 	return index
 }
+
+// HasMemos reports whether the space keeps memos.
+func (s *Space) HasMemos() bool { return s.cache != nil }
 
 // Use records that the caller depends on the part of an index that is about an element.
 func (s *Space) Use(part op.Element) {

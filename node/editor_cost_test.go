@@ -141,3 +141,16 @@ func TestRefreshViewsSendsChangesFirst(t *testing.T) {
 		}
 	}
 }
+
+// TestSplitReadsNoOtherBlock counts the objects that a split allocates in a document, and in one that is ten times as long.
+func TestSplitReadsNoOtherBlock(t *testing.T) {
+	cost := func(paragraphs int) uint64 {
+		w := newTypist(t, paragraphs*wordsPerParagraph)
+		w.key = w.on(0, paragraphs/2, "split", object{"at": 0})
+		objects, _ := w.allocations()
+		return objects
+	}
+	if short, long := cost(20), cost(200); long > short*5/4 {
+		t.Errorf("a split allocates %d objects in the long document, and %d in the short one", long, short)
+	}
+}

@@ -7,6 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/crdt"
+	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/trash"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -138,5 +141,47 @@ func TestSweepMissesNothing(t *testing.T) {
 				s.add("ann", list)
 			}
 		}
+	}
+}
+
+// editDocument signs the draft that a function makes for the first paragraph of a document.
+func (s *sweptSpace) editDocument(doc op.Element, patch func(first *document.Block, d *op.Draft) []crdt.Patch) {
+	d := op.Draft{Kind: "apply_block_op"}
+	source := func(op.Element) *graph.Graph { return s.node.graphs[s.log()] }
+	line := document.Line{Document: doc, Schema: document.ChangesSchema, Saw: func(_, _ op.ID) bool { return true }}
+	document.NewLayout(source, line).WithTree(source, func(tree *document.Tree, body *crdt.Text) {
+		edits, _ := body.Edit(nil, patch(tree.Leaves[0], &d))
+		d.Add(op.Mutation{Code: op.Text, Element: doc, Prop: document.Body, Edits: edits})
+	})
+	s.add("ann", *d.Detached([32]byte{1}))
+}
+
+// TestSweepKeepsLongDocument compares each sweep with one that reads the document anew, and at the end also their allocations.
+func TestSweepKeepsLongDocument(t *testing.T) {
+	random, s := rand.New(rand.NewPCG(1, 2)), newSweptSpace(t)
+	creation := op.Draft{Kind: "create_document"}
+	document.NewWriter("title", document.NewBlock(document.Doc, document.NewParagraph("words"))).Fill(&creation)
+	doc := s.add("ann", *creation.Detached([32]byte{1}))
+	sweepAnew := func() []op.Draft { return new(trash.Sweeper).Sweep(host{s.node}, s.log()) }
+	listed := 0
+	for round := range 90 {
+		s.editDocument(doc, func(first *document.Block, d *op.Draft) []crdt.Patch {
+			at := first.Runs[0].From
+			if random.IntN(2) == 0 {
+				return []crdt.Patch{{Pos: at, Del: min(first.Length(), random.IntN(3)), Insert: "x"}}
+			}
+			rest := document.CreateBlock(d, document.Paragraph, nil, doc, "")
+			document.Record(d, doc, document.Change{Action: document.Create, To: first.ID})
+			return []crdt.Patch{{Pos: at, Insert: document.Terminator + document.Marker(rest) + "y"}, {Pos: at, Del: 1}}
+		})
+		got, want := s.sweep(), sweepAnew()
+		if !reflect.DeepEqual(got, want) {
+			t.Fatalf("round %d: want the lists %v, got %v", round, want, got)
+		}
+		listed += len(got)
+	}
+	kept, anew := testing.AllocsPerRun(1, func() { s.sweep() }), testing.AllocsPerRun(1, func() { sweepAnew() })
+	if listed == 0 || kept > anew/3 {
+		t.Errorf("after %d lists a sweep allocates %v objects, and one that reads the document anew %v", listed, kept, anew)
 	}
 }

@@ -73,6 +73,18 @@ func (l *Layout) extend(source Source, operations []*op.Operation) (ok bool) {
 	return true
 }
 
+// onlyAddSegments reports whether extend would roll nothing back for some operations, and apply no other change than Create.
+func (l *Layout) onlyAddSegments(operations []*op.Operation) bool {
+	steps := l.later.steps
+	for _, o := range operations {
+		isLate := len(steps) > 0 && compareOps(o, steps[len(steps)-1].Operation) < 0
+		if isLate || slices.ContainsFunc(l.Cache.changesOf(o, l.Document), func(c Change) bool { return c.Action != Create }) {
+			return false
+		}
+	}
+	return true
+}
+
 func every(all []Recorded, holds func(Recorded) bool) bool {
 	return !slices.ContainsFunc(all, func(r Recorded) bool { return !holds(r) })
 }

@@ -11,20 +11,22 @@ import (
 const maxEditedLeaves = 8
 
 // LiveTree keeps the tree of a line while users type. An edit of text or marks makes it read only the leaves that the edit has
-// touched. A change of structure extends the layout, and the other leaves move to a new tree unread. Only if the layout must be made
-// again does it read all, and those that are as before keep their Revision and what was derived from them.
+// touched. A change of structure extends the layout. New leaves at the top level are then inserted into the tree; after any other
+// change the leaves move to a new tree unread. Only if the layout must be made again does it read all, and those that are as before
+// keep their Revision and what was derived from them.
 type LiveTree struct {
 	layout  *Layout         // nil if it is out of date
 	tree    *Tree           // nil before the first Read
 	pending []*op.Operation // that the layout has yet to take in
 
-	// While current is set, the tree is that of the layout, except for what the last four of these fields say.
+	// While current is set, the tree is that of the layout, except for what the last five of these fields say.
 	current   bool
 	formatted bool // the leaves have their marks and their characters' names
 	wanted    bool // a caller has asked for that since all leaves were read
 	edited    []*Block
 	touched   map[*segment]bool // by edits
-	reshaped  bool              // the tree may have other blocks, or another order
+	added     []*segment        // by operations that only create blocks
+	reshaped  bool              // the tree may differ in other blocks, or in their order
 	shifted   bool              // the positions of the leaves are out of date
 
 	released   uint32       // of the body, when the layout was made
@@ -37,15 +39,27 @@ func (t *LiveTree) Layout(source Source, describe func() Line) *Layout {
 	if t.layout != nil && t.layout.released(source) != t.released {
 		t.Invalidate()
 	}
-	if len(t.pending) > 0 && !t.layout.extend(source, t.pending) {
-		t.Invalidate()
+	if len(t.pending) > 0 {
+		t.extendLayout(source)
 	}
-	t.pending = nil
 	if t.layout == nil {
 		t.layout = NewLayout(source, describe())
 		t.released = t.layout.released(source)
 	}
 	return t.layout
+}
+
+// extendLayout applies the pending operations, and notes how the tree must follow.
+func (t *LiveTree) extendLayout(source Source) {
+	t.reshaped = t.reshaped || !t.layout.onlyAddSegments(t.pending)
+	if !t.layout.extend(source, t.pending) {
+		t.Invalidate()
+		return
+	}
+	for i := 0; t.current && i < len(t.pending); i++ {
+		t.added = append(t.added, t.layout.markers[t.pending[i].ID]...)
+	}
+	t.pending = nil
 }
 
 // Invalidate says that the layout is out of date.
@@ -83,7 +97,6 @@ func (t *LiveTree) Follow(source Source, o *op.Operation) {
 			return
 		}
 		t.pending = append(t.pending, o)
-		t.reshaped = true
 	}
 	for i := 0; t.current && i < len(o.Mutations); i++ {
 		m := &o.Mutations[i]
@@ -132,15 +145,22 @@ func (t *LiveTree) touchRanks(body *crdt.Text, first, last uint32) {
 		leaf := t.tree.byID[s.leaf.id]
 		if leaf == nil || s.leaf.isTentative() || leaf.ID == t.layout.Document { // its text may decide what is shown
 			t.reshaped = true
-		} else if !leaf.edited {
-			leaf.edited = true
-			t.edited = append(t.edited, leaf)
+		} else {
+			t.noteEdited(leaf)
 		}
 	}
 }
 
-// Read returns the tree, which is valid until the next call and must not be changed. Unless formatted is set, its leaves may
-// lack their marks and the names of their characters, and have outdated positions.
+func (t *LiveTree) noteEdited(leaf *Block) {
+	if !leaf.edited {
+		leaf.edited = true
+		t.edited = append(t.edited, leaf)
+	}
+}
+
+// Read returns the tree, which is valid until the next call and must not be changed. It is another Tree whenever blocks
+// have come, gone or moved. Unless formatted is set, its leaves may lack their marks and the names of their characters. Their
+// positions in the body may be outdated until Locate is called.
 func (t *LiveTree) Read(source Source, describe func() Line, formatted bool) *Tree {
 	l := t.Layout(source, describe)
 	if formatted && !t.formatted {
@@ -159,19 +179,27 @@ func (t *LiveTree) Read(source Source, describe func() Line, formatted bool) *Tr
 	switch {
 	case !t.current:
 		l.WithText(source, func(body *crdt.Text) { t.readAll(source, body) })
-	case t.reshaped:
+	case t.reshaped || !t.canInsertAdded():
 		l.WithText(source, func(body *crdt.Text) { t.rearrange(source, body) })
-	case len(t.edited) > 0:
+	case len(t.edited)+len(t.added) > 0:
+		t.insertAdded()
 		l.WithText(source, func(body *crdt.Text) { t.readEdited(source, body) })
-	}
-	if formatted && t.shifted {
-		l.WithText(source, t.shift)
 	}
 	t.current = true
 	t.edited = nil
 	t.touched = nil
+	t.added = nil
 	t.reshaped = false
 	return t.tree
+}
+
+// WithCopy is Layout.WithTree for the line. It copies the kept blocks instead of reading the body again.
+func (t *LiveTree) WithCopy(source Source, describe func() Line, use func(*Tree, *crdt.Text)) {
+	tree := t.Read(source, describe, true)
+	t.layout.WithText(source, func(body *crdt.Text) {
+		t.Locate(body)
+		use(tree.clone(), body)
+	})
 }
 
 func (t *LiveTree) readAll(source Source, body *crdt.Text) {
@@ -290,26 +318,39 @@ func (t *LiveTree) revise(b *Block) {
 	b.derived = derived{revision: t.revisions}
 }
 
-// shift brings the positions of all leaves up to date.
-func (t *LiveTree) shift(body *crdt.Text) {
+// Locate brings the positions in the tree of the last Read up to date. body is that of Layout.WithText.
+func (t *LiveTree) Locate(body *crdt.Text) {
+	if !t.shifted {
+		return
+	}
+	var previous *Segment
 	for _, leaf := range t.tree.Leaves {
-		shiftLeaf(body, leaf)
+		for _, x := range leaf.Segments {
+			leaf.shift(x, startOf(body, x, previous)-x.From)
+			previous = x
+		}
 	}
 	t.shifted = false
 }
 
-func shiftLeaf(body *crdt.Text, leaf *Block) {
-	for _, x := range leaf.Segments {
-		from, _ := body.Position(x.cursor)
-		by := int(from) - x.From
-		x.From += by
-		x.To += by
-		x.End += by
-		for i := range leaf.Runs {
-			if leaf.Runs[i].Segment == x {
-				leaf.Runs[i].From += by
-				leaf.Runs[i].To += by
-			}
+// startOf returns where a segment's text begins. It need not ask the body if that follows another segment, which may be nil.
+func startOf(body *crdt.Text, x, located *Segment) int {
+	if located != nil && located.Next == x.ID && x.Visible {
+		return located.To + 1
+	}
+	from, _ := body.Position(x.cursor)
+	return int(from)
+}
+
+// shift moves a segment of a leaf, and its runs.
+func (b *Block) shift(x *Segment, by int) {
+	x.From += by
+	x.To += by
+	x.End += by
+	for i := range b.Runs {
+		if b.Runs[i].Segment == x {
+			b.Runs[i].From += by
+			b.Runs[i].To += by
 		}
 	}
 }

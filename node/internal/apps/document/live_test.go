@@ -83,7 +83,12 @@ func TestLiveTreeEqualsTreeFromScratch(t *testing.T) {
 }
 
 func checkAgainstScratch(t *testing.T, when string, live *LiveTree, source Source, line Line) {
-	got := live.Read(source, func() Line { return line }, true)
+	live.WithCopy(source, func() Line { return line }, func(copied *Tree, _ *crdt.Text) {
+		if !reflect.DeepEqual(copied, live.tree) {
+			t.Fatalf("%s: the copy differs from the tree", when)
+		}
+	})
+	got := live.tree
 	place := func(b *Block) [5]any { return [...]any{b.ID, b.Parent.ID, b.StoredParent, b.Misplaced, b.Tentative} }
 	NewLayout(source, line).WithTree(source, func(want *Tree, body *crdt.Text) {
 		if !bytes.Equal(codec.EncodeNilAsEmpty(got.Root.Container()), codec.EncodeNilAsEmpty(want.Root.Node())) {
@@ -92,7 +97,8 @@ func checkAgainstScratch(t *testing.T, when string, live *LiveTree, source Sourc
 		for k, leaf := range got.Leaves {
 			other := want.Leaves[k]
 			sameText := bytes.Equal(leaf.Characters(), CharactersOf(body, other)) && leaf.Words() == len(strings.Fields(other.Text))
-			if !sameText || !reflect.DeepEqual(leaf.Runs, other.Runs) || place(leaf) != place(other) {
+			samePlace := reflect.DeepEqual(leaf.Runs, other.Runs) && reflect.DeepEqual(leaf.Segments, other.Segments)
+			if !sameText || !samePlace || place(leaf) != place(other) {
 				t.Fatalf("%s: leaf %d is %+v, want %+v", when, k, leaf, other)
 			}
 		}

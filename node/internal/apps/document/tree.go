@@ -2,6 +2,7 @@ package document
 
 import (
 	"crypto/sha256"
+	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -82,6 +83,29 @@ func (t *Tree) attach(parent, b *Block) *Block {
 	parent.Children = append(parent.Children, b)
 	t.byID[b.ID] = b
 	return b
+}
+
+// clone returns a tree with copies of the blocks. These share their attributes, runs and segments with the originals.
+func (t *Tree) clone() *Tree {
+	blocks := make([]Block, 0, len(t.byID)+1)
+	copyOf := func(b *Block) *Block {
+		blocks = append(blocks, *b)
+		c := &blocks[len(blocks)-1]
+		c.Children = slices.Grow([]*Block(nil), len(b.Children))
+		return c
+	}
+	c := &Tree{Root: copyOf(t.Root), Leaves: make([]*Block, len(t.Leaves)), byID: make(map[op.Element]*Block, len(t.byID))}
+	var copyChildren func(from, to *Block)
+	copyChildren = func(from, to *Block) {
+		for _, child := range from.Children {
+			copyChildren(child, c.attach(to, copyOf(child)))
+		}
+	}
+	copyChildren(t.Root, c.Root)
+	for i, leaf := range t.Leaves {
+		c.Leaves[i] = c.byID[leaf.ID]
+	}
+	return c
 }
 
 // Find returns a block that is in the document, or nil. The ids of a placeholder go on naming what has replaced it.

@@ -2,6 +2,7 @@ package editor
 
 import (
 	"bytes"
+	"slices"
 
 	"github.com/fxamacker/cbor/v2"
 
@@ -81,22 +82,31 @@ func (c *blockCards) render(s *kit.Space, t *document.Tree, form cardForm) []cbo
 	return list
 }
 
-// rearranged returns the cards in the order of another tree. A new block has a zero card.
+// rearranged returns the cards in the order of another tree. A new block has a zero card. It overwrites its argument.
 func rearranged(cards []encodedCard, t *document.Tree) []encodedCard {
-	indexes := make(map[op.Element]int, len(cards))
-	for i := range cards {
+	blocks := make([]*document.Block, 0, len(cards)+1)
+	t.Root.Walk(func(b *document.Block) { blocks = append(blocks, b) })
+	from, to := 0, len(cards) // the cards that are out of place
+	for from < to && len(blocks) > 0 && cards[from].block == blocks[0].ID {
+		from++
+		blocks = blocks[1:]
+	}
+	for from < to && len(blocks) > 0 && cards[to-1].block == blocks[len(blocks)-1].ID {
+		to--
+		blocks = blocks[:len(blocks)-1]
+	}
+	indexes := make(map[op.Element]int, to-from)
+	for i := from; i < to; i++ {
 		indexes[cards[i].block] = i
 	}
-	ordered := make([]encodedCard, 0, len(cards)+1)
-	t.Root.Walk(func(b *document.Block) {
-		var card encodedCard
+	ordered := make([]encodedCard, len(blocks))
+	for k, b := range blocks {
 		i, known := indexes[b.ID]
 		if known {
-			card = cards[i]
+			ordered[k] = cards[i]
 		}
-		ordered = append(ordered, card)
-	})
-	return ordered
+	}
+	return slices.Replace(cards, from, to, ordered...)
 }
 
 // startOf returns where a leaf's text starts in the order that a merge follows, counting one character between leaves.

@@ -128,7 +128,8 @@ func applyTo(s *kit.Space, a kit.Args, d *kit.Draft, l line) error {
 func edit(s *kit.Space, a kit.Args, d *kit.Draft, l line, onlyText bool, draft func(*blockEdit) error) (err error) {
 	e := &blockEdit{line: l, space: s, args: a, draft: d}
 	e.records = slices.Contains(laterOps(), a.Text("op")) || mayRecord(s, d.Kind, l.document)
-	layout, id := l.layout(s), op.Element(a.Bytes("block"))
+	shown, describe := l.shown(s)
+	layout, id := shown.Layout(s.Graph, describe), op.Element(a.Bytes("block"))
 	e.history = layout.History
 	run := func(block *document.Block, body *crdt.Text) {
 		e.block = block
@@ -137,7 +138,7 @@ func edit(s *kit.Space, a kit.Args, d *kit.Draft, l line, onlyText bool, draft f
 	}
 	if !onlyText || !layout.WithLeaf(s.Graph, id, run) {
 		err = step.DenyNotFound.Errorf("block is not in the document")
-		layout.WithTree(s.Graph, func(tree *document.Tree, body *crdt.Text) {
+		shown.WithCopy(s.Graph, describe, func(tree *document.Tree, body *crdt.Text) {
 			e.tree = tree
 			block := tree.Find(id)
 			if block != nil {

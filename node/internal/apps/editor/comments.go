@@ -72,7 +72,7 @@ func commentCards(s *kit.Space, x snapshot, comments []op.Element, withEnds bool
 	if len(comments) == 0 {
 		return nil
 	}
-	x.layout.WithText(s.Graph, func(body *crdt.Text) {
+	x.withText(s, func(body *crdt.Text) {
 		for _, e := range comments {
 			c := commentOf(s, e)
 			card := commentCard{Comment: e, Author: c.author, Text: c.text, Resolved: c.resolved}

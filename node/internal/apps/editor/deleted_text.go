@@ -26,27 +26,30 @@ type characterRange struct{ from, to uint32 }
 
 // ReadDeletedText reads a live document.
 func ReadDeletedText(s *kit.Space, doc op.Element) *DeletedText {
-	layout := mainLine(doc).layout(s)
-	x := &DeletedText{space: s, main: layout.Line, proposed: map[op.ID]bool{}, effects: map[op.ID]editEffect{}}
+	main := mainLine(doc).snapshot(s, false)
+	x := &DeletedText{space: s, main: main.layout.Line, proposed: map[op.ID]bool{}, effects: map[op.ID]editEffect{}}
 	for _, id := range slices.Concat(x.main.Hidden, x.main.Overruled) {
 		x.proposed[id] = true
 	}
-	x.shown = x.textOf(layout)
+	main.withText(s, func(body *crdt.Text) { x.shown = textIn(main.Tree, body) })
 	return x
 }
 
-func (x *DeletedText) textOf(l *document.Layout) shownText {
-	shown := shownText{}
+func (x *DeletedText) textOf(l *document.Layout) (shown shownText) {
+	l.WithTree(x.space.Graph, func(t *document.Tree, body *crdt.Text) { shown = textIn(t, body) })
+	return shown
+}
+
+func textIn(t *document.Tree, body *crdt.Text) shownText {
+	shown := make(shownText, len(t.Leaves))
 	add := func(first op.Anchor, n uint32) {
 		shown[first.Op] = append(shown[first.Op], characterRange{first.Offset, first.Offset + n})
 	}
-	l.WithTree(x.space.Graph, func(t *document.Tree, body *crdt.Text) {
-		for _, leaf := range t.Leaves {
-			for _, r := range leaf.Runs {
-				body.Origins(r.From, r.To, add)
-			}
+	for _, leaf := range t.Leaves {
+		for _, r := range leaf.Runs {
+			body.Origins(r.From, r.To, add)
 		}
-	})
+	}
 	return shown
 }
 

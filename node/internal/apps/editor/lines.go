@@ -3,6 +3,7 @@ package editor
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -135,12 +136,21 @@ func (l line) layout(s *kit.Space) *document.Layout {
 type snapshot struct {
 	*document.Tree
 	layout *document.Layout
-	cards  *blockCards
+	shown  *shownLine
 }
 
-// snapshot reads a line. Unless formatted is set, only the types and the texts of its blocks may be used.
+// snapshot reads a line. Unless formatted is set, its blocks may lack their marks and the names of their characters.
+// Their positions in the body may be used only in withText.
 func (l line) snapshot(s *kit.Space, formatted bool) snapshot {
 	x, describe := l.shown(s)
 	tree := x.Read(s.Graph, describe, formatted)
-	return snapshot{tree, x.Layout(s.Graph, describe), &x.cards}
+	return snapshot{tree, x.Layout(s.Graph, describe), x}
+}
+
+// withText calls use with the line's text, and with the positions of the leaves in that up to date.
+func (x snapshot) withText(s *kit.Space, use func(*crdt.Text)) {
+	x.layout.WithText(s.Graph, func(body *crdt.Text) {
+		x.shown.Locate(body)
+		use(body)
+	})
 }

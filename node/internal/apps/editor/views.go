@@ -87,7 +87,7 @@ func viewDocument(s *kit.Space, a kit.Args) kit.Object {
 		"document": doc, "exists": true, "title": s.Text(doc, "title"), "author": s.Creator(doc),
 		"links": s.Links(doc), "hints": s.Hints(doc),
 		"content":     x.Root.Container(),
-		"blocks":      x.cards.render(s, x.Tree, cardFormOf(a)),
+		"blocks":      x.shown.cards.render(s, x.Tree, cardFormOf(a)),
 		"sections":    sectionCards(s, x.Tree),
 		"comments":    commentCards(s, x, attached(commentOn, commentType), a.Bool("characters")),
 		"suggestions": cardsOf(s, "suggestion", attached(proposalFor, suggestionType), suggestionCardOf),

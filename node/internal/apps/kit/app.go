@@ -101,6 +101,17 @@ func newInstance(h module.Host, app string) *instance {
 // it may be called while the graph is being changed.
 func Read(h module.Host, log *journal.Log) *Space { return newInstance(h, "").uncachedSpace(log) }
 
+// Reader keeps the State of the spaces that it returns. The zero value has none.
+type Reader struct{ instance *instance }
+
+// Read is like the function Read. Each call must pass the same host.
+func (r *Reader) Read(h module.Host, log *journal.Log) *Space {
+	if r.instance == nil {
+		r.instance = newInstance(h, "")
+	}
+	return r.instance.uncachedSpace(log)
+}
+
 // ReadCached is Read with the memos of an application, for a module that reads after every change.
 func ReadCached(h module.Host, log *journal.Log, app string) *Space {
 	return newInstance(h, app).cachedSpace(log)

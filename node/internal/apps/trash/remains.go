@@ -52,6 +52,7 @@ type remains struct {
 	runs      *listedRuns
 	examines  func(doc op.Element) bool
 	documents map[op.Element]DeletedText
+	spaceFor  func(doc op.Element) *kit.Space // through which a document is read
 }
 
 // readRemains reads a space. It decides on the text of only those live documents that examines accepts.
@@ -67,7 +68,7 @@ func newRemains(h Host, log *journal.Log, examines func(doc op.Element) bool) *r
 	b, _ := binOf(kit.Read(h, log))
 	return &remains{
 		bin: b, host: h, plain: h.Plaintext(log), outlook: b.Roster().Erasures().Outlook(),
-		examines: examines, documents: map[op.Element]DeletedText{},
+		examines: examines, documents: map[op.Element]DeletedText{}, spaceFor: func(op.Element) *kit.Space { return b.Space },
 	}
 }
 
@@ -171,7 +172,7 @@ func (r *remains) isInvalidated(p payload) bool {
 // document returns the deleted text of a document, or nil if it is not examined.
 func (r *remains) document(doc op.Element) DeletedText {
 	if r.documents[doc] == nil && r.examines(doc) && r.TypeOf(doc) == document.DocumentType {
-		r.documents[doc] = r.host.DeletedText(r.Space, doc)
+		r.documents[doc] = r.host.DeletedText(r.spaceFor(doc), doc)
 	}
 	return r.documents[doc]
 }

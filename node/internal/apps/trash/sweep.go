@@ -1,9 +1,12 @@
 package trash
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -21,6 +24,7 @@ type Sweeper struct {
 	agenda    agenda
 	gone      goneVertices
 	runs      listedRuns
+	readers   map[op.Element]*kit.Reader // of the long documents on the agenda
 }
 
 // premises is what any verdict may depend on. It seldom changes, and then a sweep examines the whole log.
@@ -40,10 +44,24 @@ func (w *Sweeper) read(h Host, log *journal.Log) (*remains, []uint32) {
 	revised, isRebuilt := w.revisions.Take(r.graph)
 	if isRebuilt || current != w.premises || !now.Latest.Extends(w.tip) {
 		w.agenda, w.gone, w.runs = newAgenda(), newGoneVertices(), listedRuns{}
+		w.readers = map[op.Element]*kit.Reader{}
 	}
 	w.premises, w.tip = current, now.Latest
 	r.goneVertices, r.runs = w.gone, &w.runs
+	r.spaceFor = func(doc op.Element) *kit.Space { return w.readerOf(doc).Read(h, log) }
 	return r, w.agenda.take(r, revised)
+}
+
+// longDocument is the number of edits from which a document is worth the memory to keep it from one sweep to the next.
+const longDocument = 32
+
+// readerOf returns the reader for a document on the agenda. That of a long one is kept, so that a sweep reads only its changes.
+func (w *Sweeper) readerOf(doc op.Element) *kit.Reader {
+	reader := cmp.Or(w.readers[doc], new(kit.Reader))
+	if len(w.agenda.edits[doc]) >= longDocument {
+		w.readers[doc] = reader
+	}
+	return reader
 }
 
 // Sweep returns the operations that are due. It repeats those that are still pending.
@@ -86,6 +104,7 @@ func (w *Sweeper) Sweep(h Host, log *journal.Log) []op.Draft {
 		busy[d.Mutations[0].Element] = true
 	}
 	w.agenda.settleDocuments(r, busy)
+	maps.DeleteFunc(w.readers, func(doc op.Element, _ *kit.Reader) bool { return !w.agenda.examines(doc) })
 	return drafts
 }
 

@@ -18,7 +18,13 @@ func All(t *Truth) []sim.Checker { return suite.For(t, all.Catalog()) }
 
 // WithoutLaunchers returns a checker that shows c the hosts of a rollout as if they ran only their nodes. In any
 // run, it keeps c from inspecting a host between a step and its effects.
-func WithoutLaunchers(c sim.Checker, t *Truth) sim.Checker { return rollout.Screen(c, t) }
+func WithoutLaunchers(c sim.Checker, t *Truth) sim.Checker {
+	return rollout.Screen([]sim.Checker{c}, t)[0]
+}
+
+// AllWithoutLaunchers is WithoutLaunchers for several checkers of one run, at the cost of one. The first of the returned
+// checkers observes events for all, so they must be used together.
+func AllWithoutLaunchers(list []sim.Checker, t *Truth) []sim.Checker { return rollout.Screen(list, t) }
 
 // Names returns the names of all checkers that a run may have.
 func Names() (names []string) {

@@ -276,12 +276,17 @@ func (b *builder) simConfig() sim.Config {
 	return c
 }
 
+// screened hides the launchers from the built-in checkers, which come first in a run's list.
 func (b *builder) screened(all []sim.Checker) []sim.Checker {
-	all, names := slices.Clone(all), checkers.Names()
-	for i, checker := range all {
-		if slices.Contains(names, checker.Name()) {
-			all[i] = checkers.WithoutLaunchers(checker, b.truth)
-		}
+	n := builtInCheckers(all)
+	return append(checkers.AllWithoutLaunchers(all[:n], b.truth), all[n:]...)
+}
+
+// builtInCheckers returns how many checkers at the start of a list are built in.
+func builtInCheckers(all []sim.Checker) (n int) {
+	names := checkers.Names()
+	for n < len(all) && slices.Contains(names, all[n].Name()) {
+		n++
 	}
-	return all
+	return n
 }

@@ -119,9 +119,7 @@ func (r *Run) Check(ctx context.Context) (_ *Report, err error) {
 	}
 	truth := r.truth()
 	running := slices.DeleteFunc(checkers.All(truth), func(c sim.Checker) bool { return r.whyNotChecker(c.Name()) != "" })
-	for i, c := range running {
-		running[i] = checkers.WithoutLaunchers(c, truth)
-	}
+	running = checkers.AllWithoutLaunchers(running, truth)
 	r.introduce(running, sim.HostID(len(truth.Hosts)))
 	view, err := r.Play(ctx, Forever, running...)
 	if err != nil {

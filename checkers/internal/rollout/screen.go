@@ -1,6 +1,7 @@
 package rollout
 
 import (
+	"math/bits"
 	"slices"
 	"strings"
 	"time"
@@ -12,60 +13,126 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Screen returns a checker that shows c the hosts as their nodes experience them. It hides the launchers' records, commits,
-// timers, jobs, frames and notes, and the requests that they deny. A host appears to be down if its launcher has
-// started nothing. The rollout checker, which checks all of that, is returned as it is. Screen also tells the ground truth
-// which hosts are retired, and applies model.BetweenSteps.
-func Screen(c sim.Checker, t *truth.Truth) sim.Checker {
-	if _, own := c.(*Checker); own {
-		return c
+// Screen returns, for each of a run's checkers, one that shows it the hosts as their nodes experience them. It hides the
+// launchers' records, commits, timers, jobs, frames and notes, and the requests that they deny. A host appears to be down if its
+// launcher has started nothing. The rollout checker, which checks all of that, sees everything. Screen also tells the ground
+// truth which hosts are retired, and applies model.BetweenSteps.
+//
+// An event is screened once: the first of the returned checkers takes the events of all, and passes them on in the list's order.
+func Screen(list []sim.Checker, t *truth.Truth) (screened []sim.Checker) {
+	s := newScreen(t)
+	for i, c := range list {
+		s.add(c)
+		if _, own := c.(*Checker); !own {
+			c = model.BetweenSteps(s.withNodeView(c))
+		}
+		if i == 0 {
+			screened = append(screened, leader{c, s})
+		} else {
+			screened = append(screened, follower{c})
+		}
 	}
-	hasLauncher := func(h truth.Host) bool { return h.Launched != nil }
-	if t.Rollout.UpgradesCharters || t.Rollout.Minimum != 0 || slices.ContainsFunc(t.Hosts, hasLauncher) {
-		meter, _ := c.(launcherMeter)
-		c = &screen{Checker: c, meter: meter, wants: c.Wants(), truth: truth.Index{Truth: t}, hosts: make([]screened, len(t.Hosts)+1)}
-	}
-	return model.BetweenSteps(c)
+	return screened
 }
+
+// leader is the checker through which a screen gets its events.
+type leader struct {
+	sim.Checker
+	screen *screen
+}
+
+func (l leader) Wants() sim.Kinds     { return l.screen.wants }
+func (l leader) Observe(e *sim.Event) { l.screen.observe(e) }
+
+// follower is a checker that gets its events from a screen.
+type follower struct{ sim.Checker }
+
+func (follower) Wants() sim.Kinds   { return 0 }
+func (follower) Observe(*sim.Event) {}
 
 // launcherMeter is a checker that needs the space that launchers take. MeterLauncher gets the boots and commits of their hosts, unchanged.
 type launcherMeter interface{ MeterLauncher(e *sim.Event) }
 
 type screen struct {
-	sim.Checker
-	meter launcherMeter // nil if the checker is none
-	wants sim.Kinds
-	truth truth.Index
-	hosts []screened // by host
+	truth     truth.Index
+	hosts     []screenedHost // by host; nil if the run has nothing to hide, and retires no host
+	wants     sim.Kinds
+	observers [64][]observer // by the position of a kind's bit
+	meters    []launcherMeter
 }
 
-// screened is the state of a host since its last boot.
-type screened struct {
+// observer is a checker behind a screen.
+type observer struct {
+	checker sim.Checker
+	seesAll bool
+}
+
+func newScreen(t *truth.Truth) *screen {
+	s := &screen{truth: truth.Index{Truth: t}}
+	hasLauncher := func(h truth.Host) bool { return h.Launched != nil }
+	if t.Rollout.UpgradesCharters || t.Rollout.Minimum != 0 || slices.ContainsFunc(t.Hosts, hasLauncher) {
+		s.hosts = make([]screenedHost, len(t.Hosts)+1)
+		s.wants = sim.OnBoot | sim.OnNote | sim.OnRequest | sim.OnPacket | sim.OnSend | sim.OnDrained | sim.OnClose | sim.OnConnDown
+	}
+	return s
+}
+
+func (s *screen) add(c sim.Checker) {
+	_, seesAll := c.(*Checker)
+	wants := c.Wants()
+	s.wants |= wants
+	for bit := range s.observers {
+		if wants&(1<<bit) != 0 {
+			s.observers[bit] = append(s.observers[bit], observer{c, seesAll})
+		}
+	}
+	if meter, isMeter := c.(launcherMeter); isMeter {
+		s.meters = append(s.meters, meter)
+	}
+}
+
+// screenedHost is the state of a host since its last boot.
+type screenedHost struct {
 	blocked, outdated bool
 	frameStep         sim.Key           // the last step that received a launcher's frame
 	denied            uint64            // the last request that was hidden
 	uncredited        map[step.Conn]int // bytes that the node has sent, less its Drained inputs; nil without a launcher
 }
 
-func (s *screen) Wants() sim.Kinds {
-	return s.wants | sim.OnBoot | sim.OnNote | sim.OnRequest | sim.OnPacket | sim.OnSend | sim.OnDrained | sim.OnClose | sim.OnConnDown
+func (s *screen) observe(e *sim.Event) {
+	shown := e
+	if s.hosts != nil {
+		shown = s.filter(e)
+	}
+	for _, o := range s.observers[bits.TrailingZeros64(uint64(e.Kind))] {
+		switch {
+		case o.seesAll:
+			o.checker.Observe(e)
+		case shown != nil:
+			o.checker.Observe(shown)
+		}
+	}
 }
 
-func (s *screen) Observe(e *sim.Event) {
+// filter follows the state of an event's host, and returns the event as its node experiences it, or nil.
+func (s *screen) filter(e *sim.Event) *sim.Event {
 	model.FollowRetirements(s.truth, e)
 	h := &s.hosts[e.Host]
 	if e.Kind == sim.OnBoot {
-		*h = screened{}
+		*h = screenedHost{}
 		if launched := s.truth.Host(e.Host).Launched; launched != nil {
 			h.blocked, h.uncredited = launched(e.Life).File == nil, map[step.Conn]int{}
 		}
 	}
-	if s.meter != nil && h.uncredited != nil && e.Kind&(sim.OnBoot|sim.OnCommit) != 0 {
-		s.meter.MeterLauncher(e)
+	if h.uncredited != nil && e.Kind&(sim.OnBoot|sim.OnCommit) != 0 {
+		for _, meter := range s.meters {
+			meter.MeterLauncher(e)
+		}
 	}
-	if !h.hides(e) && !h.blocked && s.wants&e.Kind != 0 {
-		s.Checker.Observe(withNodeRecords(e))
+	if h.hides(e) || h.blocked {
+		return nil
 	}
+	return withNodeRecords(e)
 }
 
 // withNodeRecords returns an event without the launcher's records.
@@ -85,7 +152,7 @@ func withNodeRecords(e *sim.Event) *sim.Event {
 }
 
 // hides reports whether an event is the launcher's.
-func (h *screened) hides(e *sim.Event) bool {
+func (h *screenedHost) hides(e *sim.Event) bool {
 	switch e.Kind {
 	case sim.OnPacket:
 		if step.IsUpdateFrame(e.Input.(*step.Packet).Bytes) {
@@ -157,13 +224,26 @@ func nodeRecords(all []step.Record) []step.Record {
 	return slices.DeleteFunc(slices.Clone(all), own)
 }
 
-func (s *screen) Sample(at time.Duration, v sim.View) {
-	s.Checker.Sample(at, nodeView{v, s})
+// withNodeView returns a checker whose samples and verdict see the hosts without their launchers.
+func (s *screen) withNodeView(c sim.Checker) sim.Checker {
+	if s.hosts == nil {
+		return c
+	}
+	return nodeViewer{c, s}
 }
 
-func (s *screen) Verdict(end sim.End) sim.Verdict {
-	end.View = nodeView{end.View, s}
-	return s.Checker.Verdict(end)
+type nodeViewer struct {
+	sim.Checker
+	screen *screen
+}
+
+func (c nodeViewer) Sample(at time.Duration, v sim.View) {
+	c.Checker.Sample(at, nodeView{v, c.screen})
+}
+
+func (c nodeViewer) Verdict(end sim.End) sim.Verdict {
+	end.View = nodeView{end.View, c.screen}
+	return c.Checker.Verdict(end)
 }
 
 // nodeView is the state of the hosts without their launchers.

@@ -13,12 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-func screened(t *truth.Truth) (list []sim.Checker) {
-	for _, c := range checkers.All(t) {
-		list = append(list, checkers.WithoutLaunchers(c, t))
-	}
-	return list
-}
+func screened(t *truth.Truth) []sim.Checker { return checkers.AllWithoutLaunchers(checkers.All(t), t) }
 
 // A retired host may stay behind, but its state must follow from the operations that it has.
 func TestStateOfARetiredHost(t *testing.T) {

@@ -33,6 +33,14 @@ type Connections struct {
 	last   eventKey
 	lastID step.Conn
 	change ConnChange // of the last event
+	recent connLookup // every checker looks up the connection of the same packet
+}
+
+// connLookup is a call of Connections.Get with its result. The zero value is valid, since no host has the number 0.
+type connLookup struct {
+	host sim.HostID
+	id   step.Conn
+	conn *Conn
 }
 
 // hostConns lists a host's connections by id. The ids stand apart, so that a lookup for a packet reads little memory.
@@ -62,6 +70,7 @@ func (t *Connections) Record(e *sim.Event) ConnChange {
 	key, id := keyOf(e), connOf(e)
 	if key != t.last || id != t.lastID {
 		t.last, t.lastID = key, id
+		t.recent = connLookup{}
 		t.change = t.hosts[e.Host].apply(e, id)
 		t.Stalls.follow(e, t.change)
 	}
@@ -117,8 +126,15 @@ func (t *Connections) AllOpen(h sim.HostID) []*Conn {
 
 // Get returns a connection or a dial in progress, or nil.
 func (t *Connections) Get(h sim.HostID, id step.Conn) *Conn {
-	if i, exists := slices.BinarySearch(t.hosts[h].ids, id); exists {
-		return t.hosts[h].conns[i]
+	if t.recent.host != h || t.recent.id != id {
+		t.recent = connLookup{h, id, t.hosts[h].find(id)}
+	}
+	return t.recent.conn
+}
+
+func (h *hostConns) find(id step.Conn) *Conn {
+	if i, exists := slices.BinarySearch(h.ids, id); exists {
+		return h.conns[i]
 	}
 	return nil
 }

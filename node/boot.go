@@ -41,7 +41,7 @@ func (n *Node) createJournal() ([]op.SpaceID, []overlay.Contact) {
 
 // createLayers creates the other layers once the journal has scanned the disk, of which in has every record.
 func (n *Node) createLayers(in *step.Boot, spaces []op.SpaceID, contacts []overlay.Contact) {
-	keyIsNew := n.keys.boot(in)
+	keyIsNew := n.keys.boot(in, n.cfg.Store)
 	if n.cfg.Timekeeper != nil {
 		n.keys.signIn(n.cfg.Timekeeper)
 	}

@@ -24,28 +24,30 @@ const keyCommit = uint64('K') << 56
 // keys holds the device key, which is stored on the disk, and the identity key, which is not: the user supplies it at
 // every sign-in. It implements journal.Signer.
 type keys struct {
+	store       *op.Store // derives keys and signs; nil before the boot
 	device      ed25519.PrivateKey
 	identity    ed25519.PrivateKey
 	certificate [64]byte
 }
 
 // boot loads the device key from the disk, or derives a new one from the boot entropy. The caller must save a new key.
-func (k *keys) boot(in *step.Boot) (isNew bool) {
+func (k *keys) boot(in *step.Boot, store *op.Store) (isNew bool) {
+	k.store = store
 	for _, r := range in.Disk {
 		if r.Key == deviceRecord && len(r.Value) == ed25519.SeedSize {
-			k.device = ed25519.NewKeyFromSeed(r.Value)
+			k.device = store.Ed25519().NewKeyFromSeed(r.Value)
 			return false
 		}
 	}
 	seed := sha256.Sum256(append([]byte("lgos-device-key-1"), in.Entropy[:]...))
-	k.device = ed25519.NewKeyFromSeed(seed[:])
+	k.device = store.Ed25519().NewKeyFromSeed(seed[:])
 	return true
 }
 
 // signIn sets the identity key and certifies the device with it.
 func (k *keys) signIn(seed []byte) {
-	k.identity = ed25519.NewKeyFromSeed(seed)
-	k.certificate = op.Certify(k.identity, op.KeyOf(k.device))
+	k.identity = k.store.Ed25519().NewKeyFromSeed(seed)
+	k.certificate = k.store.Certify(k.identity, op.KeyOf(k.device))
 }
 
 func (k *keys) Device() ed25519.PrivateKey { return k.device }

@@ -21,7 +21,7 @@ import (
 func (n *Node) bootTasks(in *step.Boot) {
 	n.tasks.Boot(tasks.Config{
 		Host: tasksHost{n}, Local: n.newGraphWorker(in.Entropy), Journal: n.journal, Overlay: n.overlay, Compute: n.compute, Limits: n.limits,
-		Kernels: n.cfg.Kernels, Self: n.cfg.Self, Profile: n.cfg.Profile, Entropy: in.Entropy, Schema: n.cfg.Kernel.Schema,
+		Kernels: n.cfg.Kernels, Self: n.cfg.Self, Profile: n.cfg.Profile, Entropy: in.Entropy, Schema: n.cfg.Kernel.Schema, Store: n.cfg.Store,
 	})
 }
 

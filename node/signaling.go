@@ -18,6 +18,7 @@ func (n *Node) newSignaledOverlay(cfg overlay.Config) *overlay.Overlay {
 		n.overlay.Learn(space, peers...)
 		n.maintainLinks()
 	})
+	n.signaler.UseEd25519(n.cfg.Store.Ed25519())
 	cfg.Dialer = n.signaler
 	o := overlay.New(cfg)
 	n.signaler.Start(o, n.out)

@@ -11,6 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
 	"github.com/lifegraph-os/lgos-sim/internal/external"
 	"github.com/lifegraph-os/lgos-sim/internal/latencyfile"
+	"github.com/lifegraph-os/lgos-sim/internal/sigcache"
 	"github.com/lifegraph-os/lgos-sim/node/gossip"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -55,6 +56,8 @@ type builder struct {
 	store    *op.Store // shared by the honest hosts, unless each has its own
 	writers  []*workload.Writer
 	script   *script.Run // nil without steps and assertions
+
+	signatures *sigcache.Cache // shared by the nodes and the checkers; may be nil
 
 	programs   []*external.Program // of external nodes; none is started before the run
 	external   *externalRun        // nil without programs, or until the run is equipped

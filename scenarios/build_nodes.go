@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/internal/deviceprofile"
+	"github.com/lifegraph-os/lgos-sim/internal/sigcache"
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -16,7 +17,9 @@ import (
 
 // newProcesses configures the process of every host: a node or a server, wrapped by its Byzantine strategy if it has one.
 func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
+	b.signatures = b.newSignatureCache()
 	b.store = op.NewStore(storeSize)
+	b.store.UseEd25519(b.signatures)
 	if spec.External(&b.scenario) {
 		return b.externalProcesses(seed)
 	}
@@ -29,7 +32,6 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 	window := b.rollbackWindow()
 	lowered := spec.LoweredLimits(b.scenario.Node)
 	page := spec.Page(b.scenario.Node) // also for a compiled build with another default
-	private := b.settings.Set["store"] == "private"
 	for i := range b.layout.hosts {
 		m := &b.layout.hosts[i]
 		cfg := node.Config{
@@ -77,7 +79,7 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 			cfg.Spaces = append(cfg.Spaces, held)
 		}
 		switch {
-		case private:
+		case b.hasPrivateStores():
 			cfg.Store = nil
 		case m.group.Liar != nil:
 			cfg.Store = byzantineStore // their forgeries must not fill the honest hosts' store
@@ -181,4 +183,17 @@ func (b *builder) formerMembers(self, space int) (contacts []step.Addr) {
 		}
 	}
 	return contacts
+}
+
+func (b *builder) hasPrivateStores() bool { return b.settings.Set["store"] == "private" }
+
+// newSignatureCache returns what the run's nodes and checkers share of Ed25519, or nil if that is nothing.
+func (b *builder) newSignatureCache() *sigcache.Cache {
+	switch {
+	case b.hasPrivateStores():
+		return nil
+	case b.settings.VerifyAll:
+		return sigcache.NewVerifying()
+	}
+	return sigcache.New()
 }

@@ -1,7 +1,7 @@
 about: Any 64 bytes are a signature.
 file: node/op/decode.go
 find: |-
-  if !justSigned && !ed25519.Verify(o.Device[:], append([]byte(signPrefix), header...), sig) {
+  if !justSigned && !certs.ed25519.Verify(o.Device[:], append([]byte(signPrefix), header...), sig) {
 replace: |-
   if !justSigned && len(sig) != ed25519.SignatureSize && len(signPrefix) > 0 {
 scenario: forgers

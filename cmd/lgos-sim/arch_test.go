@@ -38,7 +38,7 @@ var checkerLayers = []string{"feature", "traits", "container", "decode", "truth"
 // checkerRows are the rows for checkers/internal. A package there without a row of its own is a checker family.
 func checkerRows() (rows []row) {
 	const dir = "checkers/internal"
-	may := []string{"=sim", "node/step", spec, "=gpu", "internal/replycbor", "internal/clientlog", "internal/delays", "internal/released", "internal/fold"}
+	may := []string{"=sim", "node/step", spec, "=gpu", "internal/replycbor", "internal/clientlog", "internal/delays", "internal/released", "internal/fold", "internal/sigcache"}
 	for _, l := range checkerLayers {
 		rows = append(rows, row{dir + "/" + l, "a shared package knows only those before it, and never the code under test", slices.Clone(may)})
 		may = append(may, dir+"/"+l)
@@ -114,6 +114,7 @@ func table() []row {
 		{"internal/models", "it runs jobs and knows no simulator", []string{"gpu", "internal/modelstore", "internal/textfile", "internal/wav"}},
 		{"internal/bounded", "whatever reads a user's file uses it", nil},
 		{"internal/wav", "it knows a file format alone", nil},
+		{"internal/sigcache", "nodes and checkers share it, so it knows neither", nil},
 		{"internal/fold", "the node, the agents and the checkers compare texts by it", nil},
 		{"cmd/lgos-sim", "the command is thin", []string{"scenarios", "=sim", "results", "gpu", "internal"}},
 		{"node", "it wires its layers and knows no harness", []string{"node"}},
@@ -144,6 +145,7 @@ func table() []row {
 
 // testsMay lists what tests may import beyond their package's row.
 var testsMay = []row{
+	{"internal/sigcache", "it is tested with the same edge cases as the browser's verifier", []string{"internal/ed25519test"}},
 	{"internal/external", "its tests run whole scenarios", []string{"internal", "results", "scenarios"}},
 	{"node/crdt", "one conformance test holds every type to its spec", []string{spec}},
 	{"gpu/device", "the test in Chromium is too slow for every commit", []string{"internal/slow"}},

@@ -36,7 +36,8 @@ func (b *Build) Check(cfg node.Config) error {
 func (p *Process) start() {
 	setup, err := encodeSetup(p.config)
 	p.must(err)
-	p.instance, err = p.build.instantiate(context.WithValue(context.Background(), keyOfKey{}, p.config.Signaling.KeyOf))
+	host := hostFunctions{keyOf: p.config.Signaling.KeyOf, ed25519: p.config.Store.Ed25519()}
+	p.instance, err = p.build.instantiate(context.WithValue(context.Background(), hostKey{}, host))
 	p.must(err)
 	m := p.instance.module
 	p.step, p.inspect = m.ExportedFunction("lgos_step"), m.ExportedFunction("lgos_inspect")

@@ -85,7 +85,7 @@ func split(b []byte) (header, body, sig []byte, _ *Refusal) {
 // verify returns the operation if its signatures are valid.
 func (o *Operation) verify(header, sig []byte, signer *Key, certs *certificates) (*Operation, *Refusal) {
 	justSigned := signer != nil && *signer == o.Device
-	if !justSigned && !ed25519.Verify(o.Device[:], append([]byte(signPrefix), header...), sig) {
+	if !justSigned && !certs.ed25519.Verify(o.Device[:], append([]byte(signPrefix), header...), sig) {
 		return nil, badSignature()
 	}
 	if o.Seq == 1 && !certs.verify(&o.Header) {

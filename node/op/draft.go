@@ -149,13 +149,21 @@ func appendAnchor(b []byte, a Anchor) []byte {
 // Sign fills in the header's body hash and returns the signed, encoded operation. It validates nothing, so that
 // Byzantine nodes can use it too.
 func Sign(h Header, body []byte, device ed25519.PrivateKey) []byte {
+	return signWith(StandardEd25519{}, h, body, device)
+}
+
+func signWith(e Ed25519, h Header, body []byte, device ed25519.PrivateKey) []byte {
 	h.BodyHash = hashOfBody(body)
-	return Seal(AppendHeader(nil, &h), body, device)
+	return sealWith(e, AppendHeader(nil, &h), body, device)
 }
 
 // Seal signs an encoded header and assembles the encoded operation.
 func Seal(header, body []byte, device ed25519.PrivateKey) []byte {
-	return assemble(header, body, ed25519.Sign(device, append([]byte(signPrefix), header...)))
+	return sealWith(StandardEd25519{}, header, body, device)
+}
+
+func sealWith(e Ed25519, header, body []byte, device ed25519.PrivateKey) []byte {
+	return assemble(header, body, e.Sign(device, append([]byte(signPrefix), header...)))
 }
 
 func assemble(header, body, signature []byte) []byte {

@@ -29,7 +29,7 @@ func testGenesis() []byte { return Genesis(testArgs(), testKey(1), testKey(2), 7
 
 // testHeader is the header of a first operation in a chain after the genesis.
 func testHeader() Header {
-	g, _ := decode(testGenesis(), nil, &certificates{})
+	g, _ := decode(testGenesis(), nil, &certificates{ed25519: StandardEd25519{}})
 	device := KeyOf(testKey(3))
 	return Header{Format: 1, Space: g.Space, Device: device, Incarnation: math.MaxUint64, Seq: 1, Deps: []ID{g.ID}, Clock: 2, Schema: 1,
 		WallMS: -5, Identity: KeyOf(testKey(1)), Certificate: Certify(testKey(1), device)}
@@ -598,7 +598,7 @@ func BenchmarkOpenFirst(b *testing.B) {
 	b.ReportAllocs()
 	i := 0
 	for b.Loop() {
-		if _, err := decode(all[i%len(all)], nil, &certificates{}); err != nil {
+		if _, err := decode(all[i%len(all)], nil, &certificates{ed25519: StandardEd25519{}}); err != nil {
 			b.Fatal(err)
 		}
 		i++
@@ -606,7 +606,7 @@ func BenchmarkOpenFirst(b *testing.B) {
 }
 
 func BenchmarkDecodeAlone(b *testing.B) {
-	o, _ := decode(benchmarkOps(1)[0], nil, &certificates{})
+	o, _ := decode(benchmarkOps(1)[0], nil, &certificates{ed25519: StandardEd25519{}})
 	header := AppendHeader(nil, &o.Header)
 	b.ReportAllocs()
 	for b.Loop() {

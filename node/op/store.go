@@ -84,6 +84,7 @@ func (e *cacheEntry) size() int {
 // NewStore returns a store that holds about maxBytes.
 func NewStore(maxBytes int) *Store {
 	s := &Store{seed: maphash.MakeSeed()}
+	s.UseEd25519(StandardEd25519{})
 	s.valid = genCache{young: map[uint64]*cacheEntry{}, bound: maxBytes / 2}
 	s.invalid = genCache{young: map[uint64]*cacheEntry{}, bound: maxBytes / 16}
 	s.packs = genCache{young: map[uint64]*cacheEntry{}, bound: maxBytes / 16}
@@ -94,6 +95,7 @@ func NewStore(maxBytes int) *Store {
 func (s *Store) Beside(maxBytes int) *Store {
 	b := NewStore(maxBytes)
 	b.seed, b.parent = s.seed, s
+	b.UseEd25519(s.Ed25519())
 	return b
 }
 
@@ -127,7 +129,7 @@ func (s *Store) Reopen(b []byte) (*Operation, error) {
 // signature is not verified.
 func (s *Store) Sign(h Header, body []byte, device ed25519.PrivateKey) (*Operation, error) {
 	signer := KeyOf(device)
-	return s.open(Sign(h, body, device), &signer)
+	return s.open(signWith(s.Ed25519(), h, body, device), &signer)
 }
 
 func (s *Store) open(b []byte, signer *Key) (*Operation, error) {
@@ -289,6 +291,8 @@ type certificates struct {
 	mu    sync.Mutex
 	valid map[certificate]struct{}
 	votes votes // of which the certificates of checkpoints consist
+
+	ed25519 Ed25519 // see Store.UseEd25519
 }
 
 type certificate struct {
@@ -307,7 +311,7 @@ func (c *certificates) verify(h *Header) bool {
 	if ok {
 		return true
 	}
-	if !ed25519.Verify(h.Identity[:], certificateMessage(h.Device), h.Certificate[:]) {
+	if !c.ed25519.Verify(h.Identity[:], certificateMessage(h.Device), h.Certificate[:]) {
 		return false
 	}
 	c.mu.Lock()

@@ -28,6 +28,7 @@ type Signaling struct {
 // If none brings an answer, it falls back to its neighbours, which relay the offer if they have a link to the
 // recipient.
 type Signaler struct {
+	ed25519   op.Ed25519
 	servers   []step.Addr
 	address   Address
 	negotiate bool
@@ -83,6 +84,7 @@ const (
 // NewSignaler returns a Signaler that calls learn with the replicas of a space that services introduce.
 func NewSignaler(cfg Signaling, random *rand.Rand, learn func(op.SpaceID, ...step.Addr)) *Signaler {
 	s := &Signaler{servers: cfg.Servers, address: cfg.Address, random: random, learn: learn, callers: callers{}}
+	s.ed25519 = op.StandardEd25519{}
 	s.negotiate, s.answering = cfg.Negotiate, map[sessionID]*pendingAnswers{}
 	for i := range s.nonce {
 		s.nonce[i] = byte(random.Uint32())

@@ -63,6 +63,9 @@ func addressStatement(addr step.Addr, key op.Key) []byte {
 	return append(binary.BigEndian.AppendUint32([]byte("lgos-address-1"), uint32(addr)), key[:]...)
 }
 
+// UseEd25519 replaces op.StandardEd25519 for signed descriptions.
+func (s *Signaler) UseEd25519(e op.Ed25519) { s.ed25519 = e }
+
 // sign fills in a signal's signed description. An answer needs the nonce of its offer. sign reports whether the SDP fits.
 func (s *Signaler) sign(f *wire.Signal, sdp string, offered []byte, out *step.Effects) bool {
 	if sdp = dropCandidates(sdp, maxSDP); len(sdp) > maxSDP {
@@ -82,7 +85,7 @@ func (s *Signaler) sign(f *wire.Signal, sdp string, offered []byte, out *step.Ef
 			body = body[:max(len(body), SDPBytes)]
 		}
 	}
-	f.SDP = append(body, ed25519.Sign(s.address.Key, signedBytes(f, parties, offered, body))...)
+	f.SDP = append(body, s.ed25519.Sign(s.address.Key, signedBytes(f, parties, offered, body))...)
 	out.Cost += op.CostSign
 	return true
 }
@@ -93,7 +96,7 @@ func (s *Signaler) verify(f *wire.Signal, out *step.Effects) (sdp string, ok boo
 	out.Cost += op.CostVerify
 	if d, ok := s.split(f.SDP); ok {
 		sender, parties := s.address.sender(f.Peer, &d, out)
-		if sender != (op.Key{}) && ed25519.Verify(sender[:], signedBytes(f, parties, s.nonce[:], d.body), d.signature) {
+		if sender != (op.Key{}) && s.ed25519.Verify(sender[:], signedBytes(f, parties, s.nonce[:], d.body), d.signature) {
 			return string(d.sdp), true
 		}
 	}

@@ -210,6 +210,7 @@ func (w *SweepOptions) Only(r Recipe, stop func() string) (o *scenarios.Outcome,
 	set.Limits.MaxEvents = SweepEvents
 	set.Limits.MaxMem = w.Limits.MaxMem
 	set.Seat = w.Seat
+	set.VerifyAll = true // a sweep repeats runs this way, and so tests the cache of signatures
 	o, err = Do(s, set)
 	if errors.As(err, new(simulatorPanic)) {
 		return panicOutcome(s, set, err.Error()), !v.asWritten(), nil

@@ -1,7 +1,6 @@
 package compute
 
 import (
-	"crypto/ed25519"
 	"slices"
 	"time"
 
@@ -91,7 +90,7 @@ func (v *privateTasks) onAssign(e *sim.Event, h *taskHost, conn step.Conn, s *mo
 		}
 	}
 	if !honest || v.signatures.Take(signatureDensity) {
-		x.badPass = !ed25519.Verify(x.user[:], slices.Concat([]byte("lgos-task-pass-1"), s.ID[:], m.To), m.Pass)
+		x.badPass = !v.Truth.Signatures.Verify(x.user[:], slices.Concat([]byte("lgos-task-pass-1"), s.ID[:], m.To), m.Pass)
 	}
 	x.revocation = h.revoked[spaceIdentity{s.ID, x.user}]
 	v.beginService(e, h, k, x, m, h.assigned[k] != nil)

@@ -2,7 +2,6 @@ package model
 
 import (
 	"bytes"
-	"crypto/ed25519"
 	"crypto/sha256"
 	"slices"
 	"time"
@@ -191,9 +190,9 @@ func (b *History) OpenOp(raw []byte) *Operation {
 		return refuse(step.RefuseMalformed, "body: "+why)
 	}
 	switch {
-	case !ed25519.Verify(h.Device, append([]byte("lgos-op-1"), parts[0]...), parts[2]):
+	case !b.Truth.Signatures.Verify(h.Device, append([]byte("lgos-op-1"), parts[0]...), parts[2]):
 		return refuse(step.RefuseSignature, "the device did not sign it")
-	case h.Seq == 1 && !ed25519.Verify(h.Identity, append([]byte("lgos-device-1"), h.Device...), h.Certificate):
+	case h.Seq == 1 && !b.Truth.Signatures.Verify(h.Identity, append([]byte("lgos-device-1"), h.Device...), h.Certificate):
 		return refuse(step.RefuseSignature, "the identity did not certify the device")
 	}
 	o.Erasure = b.decodeErasure(o, &inside)

@@ -88,7 +88,7 @@ func (b *History) signIn(e *sim.Event, r *Request) {
 		Seed []byte `cbor:"seed"`
 	}
 	if cbor.Unmarshal(r.Body, &m) == nil && len(m.Seed) == ed25519.SeedSize {
-		b.beginSession(e, decode.ToKey(ed25519.NewKeyFromSeed(m.Seed).Public().(ed25519.PublicKey)), r)
+		b.beginSession(e, decode.ToKey(b.Truth.Signatures.NewKeyFromSeed(m.Seed).Public().(ed25519.PublicKey)), r)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
+	"github.com/lifegraph-os/lgos-sim/internal/sigcache"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -80,6 +81,9 @@ type Truth struct {
 	// Stored yields the content of the table of decoded operations that honest hosts share: their bytes, and everything
 	// that was decoded from them. Nil means that there is no such table.
 	Stored iter.Seq[[]byte]
+
+	// Signatures is the run's cache of Ed25519's results, which nodes use too. If it is nil, every signature is verified anew.
+	Signatures *sigcache.Cache
 
 	indexed     faultIndex
 	retirements retirements

@@ -196,12 +196,12 @@ func (ts *Tasks) claimText(s *space, c claim) []byte {
 
 func (ts *Tasks) sign(key ed25519.PrivateKey, text []byte) []byte {
 	ts.out.Cost += op.CostSign
-	return ed25519.Sign(key, text)
+	return ts.cfg.Store.Ed25519().Sign(key, text)
 }
 
 func (ts *Tasks) verify(key hash, text, signature []byte) bool {
 	ts.out.Cost += op.CostVerify
-	return ed25519.Verify(key[:], text, signature)
+	return ts.cfg.Store.Ed25519().Verify(key[:], text, signature)
 }
 
 // signed reports whether a claim bears its device's signature.

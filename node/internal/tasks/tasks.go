@@ -79,6 +79,7 @@ type Config struct {
 	Entropy [32]byte
 	Schema  uint64          // of the node's release
 	Limits  *limits.Lowered // may be nil
+	Store   *op.Store       // signs and verifies; may be nil
 }
 
 // Tasks is the layer of one node. The zero value is ready for Boot.

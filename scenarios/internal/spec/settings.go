@@ -44,6 +44,9 @@ type Settings struct {
 	NoHashes bool // omit the per-event hashes with which a replay is compared
 	Alone    bool // no other run shares the process, so its CPU time and memory are this run's; otherwise only wall time is reported
 
+	// VerifyAll verifies even the signatures that the run has just made with a genuine key. It takes longer, and changes no result.
+	VerifyAll bool
+
 	// OnlyChecker, if set, leaves out the checkers that this one does not need, or all if none has the name. The digest stays the same,
 	// but a pass then means little.
 	OnlyChecker string

@@ -206,7 +206,7 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 		WebRTC:   b.webRTC,
 		Classify: wire.Class, Classes: classes(), Label: trigger.Label,
 		Record: set.Record, Tape: set.Tape, Until: set.Until, Progress: set.Progress, Stop: set.Stop, Poison: set.Poison,
-		MaxEvents: set.Limits.MaxEvents, Workers: set.Workers, ConcurrentCheckers: set.ConcurrentCheckers,
+		MaxEvents: set.Limits.MaxEvents, Workers: set.Workers, ConcurrentCheckers: set.ConcurrentCheckers, BatchCheckers: b.mayBatchCheckers(),
 	}
 	if b.truth.External {
 		b.config.Classify, b.config.Classes = nil, nil
@@ -236,6 +236,18 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 		reader.UseClientLogs(func() []*clientlog.Log { return b.clientLogs })
 	}
 	return b, nil
+}
+
+// mayBatchCheckers reports whether no code of the run depends on being shown each event at once.
+func (b *builder) mayBatchCheckers() bool {
+	set := &b.settings
+	switch {
+	case set.Poison: // it tests what checkers do with pooled structs, of which a batch has copies
+		return false
+	case set.Observe != nil && !set.ObserveLate:
+		return false
+	}
+	return len(spec.ExtensionsOf(&b.scenario).Checkers) == 0 && !b.hasCustomSeats()
 }
 
 // classes returns the names of the frame classes, for the ledger.

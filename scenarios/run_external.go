@@ -35,7 +35,7 @@ func (b *builder) simulateExternal(c sim.Config) (*sim.World, *sim.Result, error
 		x.log.Line = tracer.Observe
 	}
 	c.Checkers = slices.Concat([]sim.Checker{&x.log}, c.Checkers) // first, so that a tracer gets a step's lines before its effects
-	c.ConcurrentCheckers = false                                  // else steps of one instant could not be told apart
+	c.ConcurrentCheckers, c.BatchCheckers = false, false          // else steps of one instant could not be told apart
 	hung := false
 	defer func() {
 		if !hung { // a stuck step holds its program

@@ -80,8 +80,9 @@ func (p *checkerPipeline) takeBack() {
 	}
 }
 
-// awaitCheckers returns when the checkers of a pipeline have observed every event so far.
+// awaitCheckers returns when the checkers of the sequential engine have observed every event so far.
 func (w *World) awaitCheckers() {
+	w.deliverBatch()
 	p := w.pipeline
 	if p == nil {
 		return

@@ -62,6 +62,11 @@ type Config struct {
 	// Stop or Progress. The parallel engine ignores this, since its checkers always run concurrently.
 	ConcurrentCheckers bool
 
+	// BatchCheckers makes the sequential engine call Observe for many events in a row, on its own goroutine, which is faster than
+	// to alternate between hosts and checkers. The checkers are up to date whenever Probe, Stop or Progress is called, and the
+	// Result is the same. Observe must then share nothing that changes with processes or clients. ConcurrentCheckers takes precedence.
+	BatchCheckers bool
+
 	// HangLimit is the CPU time after which one call to a process or a client fails the run as Hung. A checker or a fault
 	// gets 30 times as long, and compute jobs have no limit. 0 selects DefaultHangLimit, and a negative value turns the
 	// watchdog off. WebAssembly has no watchdog.

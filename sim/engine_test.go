@@ -122,18 +122,18 @@ func TestEnginesAgree(t *testing.T) {
 		}
 		wants := rapid.SampledFrom([]Kinds{^Kinds(0), OnNote | OnCrash}).Draw(t, "wants")
 		keep, luck := rapid.SampledFrom([]int{1000, 0}).Draw(t, "hashes"), rapid.Uint64Range(0, 1).Draw(t, "luck")
-		run := func(workers int, concurrent bool) (*Result, []sight) {
+		run := func(workers int, concurrent, batch bool) (*Result, []sight) {
 			c, seen := restlessConfig(t, s), &observationLog{wants: wants}
 			c.Workers, c.Checkers, c.KeepEvents, c.Perturb = workers, []Checker{seen}, keep, Perturb{luck, time.Second / 2}
-			c.ConcurrentCheckers = concurrent
+			c.ConcurrentCheckers, c.BatchCheckers = concurrent, batch
 			c.Catalog.Fault = func(f Window) (Fault, error) { return &extendedChaos{chaos{f}}, nil }
 			for i, seat := range c.Seats {
 				c.Seats[i].New = func(life uint32) Process { return &eagerProcess{restless: seat.New(life).(*restless)} }
 			}
 			return carryOut(t, c), seen.seen
 		}
-		want, wantSeen := run(0, false)
-		got, seen := run(rapid.IntRange(0, 5).Draw(t, "workers"), true)
+		want, wantSeen := run(0, false, false)
+		got, seen := run(rapid.IntRange(0, 5).Draw(t, "workers"), rapid.Bool().Draw(t, "concurrent"), true)
 		for i := range min(len(seen), len(wantSeen)) {
 			if seen[i] != wantSeen[i] {
 				t.Fatalf("event %d is %+v, want %+v", i, seen[i], wantSeen[i])

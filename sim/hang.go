@@ -81,6 +81,8 @@ func (w *World) hungResult(h hang) *Result {
 		host = at.inspecting
 	case h.method == "Observe" && w.pipeline != nil:
 		host, key = w.pipeline.feed.current.Host, w.pipeline.feed.current.Key
+	case h.method == "Observe" && w.batches != nil:
+		host, key = w.batches.current.Host, w.batches.current.Key
 	case at.stepping != 0:
 		host, key = at.stepping, at.stepKey
 	case h.method == "Observe" && w.shard != nil:

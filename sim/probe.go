@@ -15,6 +15,7 @@ func (w *World) scheduleProbe(at time.Duration) {
 // probe calls Config.Probe, and queues its next call.
 func (w *World) probe() {
 	w.events-- // not counted as an event of the run
+	w.deliverBatch()
 	w.watchdog.beat()
 	next := w.cfg.Probe(w.now, w)
 	w.watchdog.beat()

@@ -57,11 +57,11 @@ func TestWatchdogNamesTheCallThatHangs(t *testing.T) {
 		{"Observe", 2, time.Millisecond, 4 * time.Millisecond},
 		{"Verdict", 0, time.Second, 4 * time.Millisecond},
 	} {
-		for _, engine := range []Config{{}, {ConcurrentCheckers: true}, {Workers: 2}} {
-			t.Run(fmt.Sprint(want.method, engine.Workers, engine.ConcurrentCheckers), func(t *testing.T) {
+		for _, engine := range []Config{{}, {ConcurrentCheckers: true}, {BatchCheckers: true}, {Workers: 2}} {
+			t.Run(fmt.Sprint(want.method, engine.Workers, engine.ConcurrentCheckers, engine.BatchCheckers), func(t *testing.T) {
 				p := trap{want.method, t.Context().Done()}
 				c := secondHostRuns(t, engine.Workers, p, p)
-				c.ConcurrentCheckers = engine.ConcurrentCheckers
+				c.ConcurrentCheckers, c.BatchCheckers = engine.ConcurrentCheckers, engine.BatchCheckers
 				c.Checkers, c.Plan.Samples, c.HangLimit = []Checker{p}, []time.Duration{2 * time.Millisecond}, want.limit
 				r := carryOut(t, c)
 				if got := r.Problem; r.Outcome != Fail || got.Code != Hung || got.Host != want.host || got.Subject != "sim.trap."+want.method {

@@ -26,6 +26,7 @@ type World struct {
 	log   *eventLog // buffers events for the checkers; nil if they are called directly
 
 	pipeline *checkerPipeline // nil without Config.ConcurrentCheckers
+	batches  *checkerFeed     // nil without Config.BatchCheckers
 
 	congestion netsim.Congestion
 	downlinks  bool   // some downlink has a bandwidth limit, or acknowledgements use a limited uplink
@@ -162,6 +163,8 @@ func (w *World) run() *Result {
 		w.shard.engine.run()
 	} else if w.cfg.ConcurrentCheckers {
 		defer w.startPipeline()()
+	} else if w.cfg.BatchCheckers {
+		w.startBatches()
 	}
 	for !w.done {
 		w.runSequential()
@@ -221,6 +224,9 @@ func (w *World) runSequential() {
 		w.dispatch(e)
 		if w.cfg.KeepEvents > 0 && to != 0 && w.events&(w.result.EventHashes.Stride-1) == 0 {
 			w.result.EventHashes.add(w.events, w.cfg.KeepEvents, EventHash{w.cur, HostID(to), w.hosts[to].sum.a})
+		}
+		if w.batches != nil && len(w.log.list) >= directBatchEvents {
+			w.deliverBatch()
 		}
 		if w.events == w.pollAt {
 			w.poll()
@@ -287,6 +293,7 @@ func (w *World) nextPoll() uint64 {
 
 // poll checks the run's limits and reports progress.
 func (w *World) poll() {
+	w.deliverBatch()
 	w.pollAt = w.nextPoll()
 	if w.cfg.MaxEvents > 0 && w.events >= w.cfg.MaxEvents {
 		w.stop(fmt.Sprintf("%d events are the bound", w.cfg.MaxEvents))
@@ -303,6 +310,7 @@ func (w *World) poll() {
 
 func (w *World) progress() {
 	if w.cfg.Progress != nil {
+		w.deliverBatch()
 		w.cfg.Progress(Progress{w.now, w.cfg.Plan.End, w.events, w.deliveries})
 	}
 }

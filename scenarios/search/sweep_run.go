@@ -116,7 +116,7 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 		digest = alone()
 	}
 	seen := newBehaviour(faultKinds(&s))
-	set.Observe = seen
+	set.Observe, set.ObserveLate = seen, true
 	began := clock()
 	o, err := do(s, set)
 	run.Took = clock() - began

@@ -44,6 +44,10 @@ type Settings struct {
 	NoHashes bool // omit the per-event hashes with which a replay is compared
 	Alone    bool // no other run shares the process, so its CPU time and memory are this run's; otherwise only wall time is reported
 
+	// ObserveLate says that Observe reads nothing but its events, and so may see them in batches, which makes the run faster.
+	// See sim.Config.BatchCheckers.
+	ObserveLate bool
+
 	// VerifyAll verifies even the signatures that the run has just made with a genuine key. It takes longer, and changes no result.
 	VerifyAll bool
 

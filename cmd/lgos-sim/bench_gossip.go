@@ -45,6 +45,7 @@ func newBenchGossip() *cobra.Command {
 	flags.Float64SliceVar(&f.Fail, "fail", nil, "fail `FRACTIONS` of the nodes at once; measure recovery")
 	flags.BoolVar(&f.Paper, "paper", false, "with --fail: use the setup of the HyParView paper")
 	flags.IntVar(&f.Repeat, "repeat", 1, "runs of each case, for confidence intervals")
+	flags.BoolVar(&f.AllCheckers, "all-checkers", false, "run all checkers at every seed, not only at each case's first")
 	flags.Uint64Var(&f.Seed, "seed", 1, "seed of the first run of each case")
 	flags.StringVar(&f.Curve, "curve", "", "measure delay against size, or against load up to saturation")
 	flags.BoolVar(&f.all, "all", false, "also show the metrics that only explain others")

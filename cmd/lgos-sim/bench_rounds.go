@@ -218,7 +218,7 @@ func (f *benchRounds) resolveOther(ctx context.Context, dir string, c *results.C
 
 // forwardedFlags returns the flags that select what is measured, as arguments for the child process.
 func forwardedFlags(cmd *cobra.Command) (args []string) {
-	for _, name := range []string{"hosts", "load", "nodes", "loss", "seed", "strategy", "set", "fail", "paper", "degree", "scenario", "curve", "repeat", "kernel", "device", "size", "browser", "check", "target"} {
+	for _, name := range []string{"hosts", "load", "nodes", "loss", "seed", "strategy", "set", "fail", "paper", "degree", "scenario", "curve", "repeat", "all-checkers", "kernel", "device", "size", "browser", "check", "target"} {
 		flag := cmd.Flag(name)
 		if flag == nil || !flag.Changed {
 			continue

@@ -29,6 +29,8 @@ type GossipOptions struct {
 	Progress   func(GossipRow)     // called after each run
 	Stop       func() string
 
+	AllCheckers bool // every run has all checkers, and not only the first of each case; the figures stay the same
+
 	Curve string // SizeCurve, LoadCurve or ""; the table then shows delay against that, by default at 100 nodes
 
 	// Scenario, if not nil, replaces steady-gossip, by default at its own size. Of its workloads and steps, only the first
@@ -64,6 +66,8 @@ type GossipRow struct {
 	CPU     float64          `json:"cpu_s,omitempty"` // over all cores, including setup and building the record
 	Digest  string           `json:"digest"`
 
+	AllCheckers bool `json:"all_checkers"` // otherwise only conservation ran, so that Wall and CPU are lower
+
 	DefaultDegree int `json:"default_degree,omitempty"` // what the strategy has outside this benchmark
 
 	LowerBounds []string `json:"lower_bounds,omitempty"` // the figures that deliveries still open at the end could raise
@@ -76,8 +80,11 @@ const maxWriters = 1000
 // of hosts; it would take ten times as long as the rest and measure nothing more.
 const drainTime = 15 * time.Second
 
-// Gossip measures how operations spread among whole nodes. All checkers run, and a violation is an error. Checks at the
-// end of the liveness phase are skipped.
+// measuringChecker is the checker whose metrics the benchmark reports.
+const measuringChecker = "conservation"
+
+// Gossip measures how operations spread among whole nodes. The first run of each case has all checkers, and the others only
+// conservation, unless AllCheckers is set. A violation is an error. Checks at the end of the liveness phase are skipped.
 func Gossip(o GossipOptions) (t GossipTable, err error) {
 	o, err = o.withScenario()
 	if err != nil {
@@ -285,7 +292,11 @@ func (o *GossipOptions) measure(c GossipCase, seed uint64) (GossipRow, error) {
 		return row, err
 	}
 	observer.whole = o.Scenario != nil
-	set.Observe = observer
+	set.Observe, set.ObserveLate = observer, true
+	row.AllCheckers = o.AllCheckers || seed == o.Seed
+	if !row.AllCheckers {
+		set.OnlyChecker = measuringChecker
+	}
 	out, err := scenarios.Run(s, set)
 	if err != nil {
 		return row, err
@@ -298,7 +309,7 @@ func (o *GossipOptions) measure(c GossipCase, seed uint64) (GossipRow, error) {
 		return row, fmt.Errorf("bench: %s: no operation was broadcast, so there is nothing to measure; set broadcasts above 0", row.Name())
 	}
 	row.Events, row.Wall, row.CPU, row.Digest = r.Events, time.Duration(r.Cost.Wall).Seconds(), (cpuTime() - began).Seconds(), r.Digest
-	v, _ := r.Verdict("conservation")
+	v, _ := r.Verdict(measuringChecker)
 	take := func(names ...string) {
 		row.Figures = append(row.Figures, slices.DeleteFunc(slices.Clone(v.Metrics), func(m results.Metric) bool { return !slices.Contains(names, m.Name) })...)
 	}

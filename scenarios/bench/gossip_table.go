@@ -171,6 +171,11 @@ func (t GossipTable) notes() string {
 	if slices.ContainsFunc(t.Rows, func(r GossipRow) bool { return len(r.LowerBounds) > 0 }) {
 		notes = append(notes, "≥ marks a lower bound: a delivery that was still open at the end counts as made then")
 	}
+	if slices.ContainsFunc(t.Rows, func(r GossipRow) bool { return !r.AllCheckers }) {
+		notes = append(notes, fmt.Sprintf("seed %d had all checkers, and later seeds only %s (--all-checkers runs all)", t.Rows[0].Seed, measuringChecker))
+	} else if len(t.Rows) > 0 {
+		notes = append(notes, "every seed had all checkers")
+	}
 	notes = append(notes, "means over runs ± 95 % confidence (in brackets: the number of runs, if not all report the metric)", covered)
 	return strings.Join(notes, ";\n") + "\n"
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -45,6 +46,33 @@ func ExampleGossip() {
 	// Output:
 	// pull: 1
 	// flood: 4
+}
+
+func TestLaterSeedsNeedOnlyOneCheckerForTheSameFigures(t *testing.T) {
+	options := GossipOptions{Strategies: []string{"plumtree"}, Nodes: []int{12}, Set: map[string][]string{"broadcasts": {"20"}}, Seed: 4, Repeat: 2}
+	fast, err := Gossip(options)
+	if err != nil {
+		t.Fatal(err)
+	}
+	options.AllCheckers = true
+	full, err := Gossip(options)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, got := range fast.Rows {
+		want := full.Rows[i]
+		if got.Digest != want.Digest || !slices.Equal(got.Figures, want.Figures) {
+			t.Errorf("seed %d: want %v, got %v", got.Seed, want.Figures, got.Figures)
+		}
+		if got.AllCheckers != (i == 0) || !want.AllCheckers {
+			t.Errorf("seed %d: all checkers ran: %t by default, and %t when asked for", got.Seed, got.AllCheckers, want.AllCheckers)
+		}
+	}
+	for note, table := range map[string]GossipTable{"seed 4 had all checkers, and later seeds only conservation": fast, "every seed had all checkers": full} {
+		if !strings.Contains(table.String(), note) {
+			t.Errorf("the table does not say %q:\n%s", note, table)
+		}
+	}
 }
 
 // TestSteadyState checks that with many concurrent senders the tree settles, is fast, and costs a fraction of a mesh.

@@ -18,7 +18,7 @@ import (
 // Checker follows each run through the jobs that its host starts and the results that it gets (NODE-2, TASK-5).
 type Checker struct {
 	report.Builder
-	*model.History
+	History *model.History
 	catalog *apps.Catalog
 	props   properties
 
@@ -68,11 +68,11 @@ func New(h *model.History, catalog *apps.Catalog) *Checker {
 func (c *Checker) Name() string { return c.CheckerName }
 
 // Wants implements sim.Checker.
-func (c *Checker) Wants() sim.Kinds { return c.WantedEvents() | sim.OnRun | sim.OnJobDone }
+func (c *Checker) Wants() sim.Kinds { return c.History.WantedEvents() | sim.OnRun | sim.OnJobDone }
 
 // Observe implements sim.Checker.
 func (c *Checker) Observe(e *sim.Event) {
-	if c.Record(e); !c.Truth.Host(e.Host).Honest {
+	if c.History.Record(e); !c.History.Truth.Host(e.Host).Honest {
 		return
 	}
 	switch e.Kind {
@@ -109,7 +109,7 @@ func (c *Checker) onNote(e *sim.Event, n *step.Note) {
 	case n.Kind == step.NoteTask && (n.Text == step.TaskSettled || n.Text == step.TaskFailed):
 		if r := c.byTask[n.Op]; r != nil && r.Host == e.Host && r.Life == e.Life {
 			delete(c.byTask, n.Op)
-			c.onResult(e, r, c.TaskNoteData(r.Space, r.Identity, n.Op, n.Data), n.Text == step.TaskSettled)
+			c.onResult(e, r, c.History.TaskNoteData(r.Space, r.Identity, n.Op, n.Data), n.Text == step.TaskSettled)
 			r.waiting.task = true // until its commit
 		}
 	case n.Kind != step.NoteAgent:
@@ -119,10 +119,10 @@ func (c *Checker) onNote(e *sim.Event, n *step.Note) {
 		c.props.faithfulCalls.Check()
 		c.props.faithfulCalls.Fail(report.On(e, e.Host), "host %d acted for an agent that nobody started", e.Host)
 	case n.Text == step.AgentRequest:
-		c.onRequest(e, c.runOf(e, uint64(n.N)), c.RequestByID[model.RequestID{Host: e.Host, ID: uint64(n.N)}])
+		c.onRequest(e, c.runOf(e, uint64(n.N)), c.History.RequestByID[model.RequestID{Host: e.Host, ID: uint64(n.N)}])
 	case n.Text == step.AgentTask:
 		r, name := c.runOf(e, uint64(n.N)), stepJob
-		input := c.TaskNoteData(r.Space, r.Identity, n.Op, n.Data)
+		input := c.History.TaskNoteData(r.Space, r.Identity, n.Op, n.Data)
 		if r.last != nil && r.last.Action == "infer" && !r.served && c.inference(r).matches(input) {
 			name = c.inference(r).Model
 		}
@@ -132,11 +132,11 @@ func (c *Checker) onNote(e *sim.Event, n *step.Note) {
 }
 
 func (c *Checker) onStart(e *sim.Event, n *step.Note) {
-	request := c.RequestByID[model.RequestID{Host: e.Host, ID: uint64(n.N)}]
+	request := c.History.RequestByID[model.RequestID{Host: e.Host, ID: uint64(n.N)}]
 	if request == nil || request.Kind != "run_agent" || len(n.Data) != 8 || c.byRequest[request.RequestID] != nil {
 		return // whatever the host does for this run is reported
 	}
-	r := &run{Request: request, AgentOptions: c.AgentOptions(request)}
+	r := &run{Request: request, AgentOptions: c.History.AgentOptions(request)}
 	c.runs, c.byRequest[request.RequestID] = append(c.runs, r), r
 	c.byID[model.RequestID{Host: e.Host, ID: binary.BigEndian.Uint64(n.Data)}] = r
 	c.Checked++
@@ -150,7 +150,7 @@ func (*Checker) Sample(time.Duration, sim.View) {}
 
 // Verdict implements sim.Checker.
 func (c *Checker) Verdict(end sim.End) sim.Verdict {
-	c.TakeSnapshot(end.At, end.View, true) // it resolves the rights operations
+	c.History.TakeSnapshot(end.At, end.View, true) // it resolves the rights operations
 	c.checkReadRights()
 	c.checkRunsEnded(end)
 	c.checkSources()

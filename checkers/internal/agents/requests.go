@@ -46,14 +46,14 @@ func (c *Checker) onRequest(e *sim.Event, r *run, q *model.Request) {
 		c.postings = append(c.postings, posting{q, r.answers})
 	}
 	if !proposes {
-		c.reads = append(c.reads, read{q, c.AppliedBy(r.Host, q.Space)})
+		c.reads = append(c.reads, read{q, c.History.AppliedBy(r.Host, q.Space)})
 	}
 }
 
 // sameRequest reports whether a request has the fields of an agent's call, apart from its space.
 func (c *Checker) sameRequest(call, request []byte) bool {
 	var a, b map[string]cbor.RawMessage
-	if c.WideCBOR.Unmarshal(call, &a) != nil || c.WideCBOR.Unmarshal(request, &b) != nil {
+	if c.History.WideCBOR.Unmarshal(call, &a) != nil || c.History.WideCBOR.Unmarshal(request, &b) != nil {
 		return false
 	}
 	delete(a, "space")
@@ -71,7 +71,7 @@ func (c *Checker) onAnswer(r *run, reply *step.Reply) {
 		status = denied
 	}
 	r.waiting, r.answers = awaited{}, append(r.answers, append([]byte{status}, reply.Body...))
-	if q := c.RequestByID[model.RequestID{Host: r.Host, ID: reply.Request}]; q != nil && reply.Status == step.Accepted {
+	if q := c.History.RequestByID[model.RequestID{Host: r.Host, ID: reply.Request}]; q != nil && reply.Status == step.Accepted {
 		r.signed = append(r.signed, q.Op[:])
 	}
 }
@@ -81,12 +81,12 @@ func (c *Checker) onAnswer(r *run, reply *step.Reply) {
 func (c *Checker) checkReadRights() {
 	p := c.props.readRights
 	for _, q := range c.reads {
-		s := c.SpaceByID[q.Space]
+		s := c.History.SpaceByID[q.Space]
 		if q.FirstStatus != step.Shown || s == nil || len(s.RightsOps) == 0 {
 			continue
 		}
 		hasRole := s.HasRole(q.Identity, model.RoleGuest, q.RepliedAt)
-		if hasRole == model.Unknown && (q.Life == 1 || !c.LeftOffDisk[q.Host]) {
+		if hasRole == model.Unknown && (q.Life == 1 || !c.History.LeftOffDisk[q.Host]) {
 			hasRole = q.applied.HasRole(q.Identity, model.RoleGuest)
 		}
 		if hasRole == model.Unknown {

@@ -30,10 +30,10 @@ func (r *run) deadline() time.Duration {
 // onReply checks a reply to a run's client.
 func (c *Checker) onReply(e *sim.Event, r *run, reply *step.Reply) {
 	var x result
-	if c.WideCBOR.Unmarshal(reply.Body, &x) == nil && x.State == "running" && !r.ended {
+	if c.History.WideCBOR.Unmarshal(reply.Body, &x) == nil && x.State == "running" && !r.ended {
 		return
 	}
-	if c.props.ownUser.Check(); c.SignedIn(r.Host) != r.Identity && (len(x.Output) > 0 || x.Log != "") {
+	if c.props.ownUser.Check(); c.History.SignedIn(r.Host) != r.Identity && (len(x.Output) > 0 || x.Log != "") {
 		c.props.ownUser.Fail(on(e, r), "host %d showed the output or log of request %d (run_agent) after another user had signed in",
 			r.Host, r.ID)
 	}
@@ -84,9 +84,9 @@ func (c *Checker) justified(r *run, x *result, at time.Duration) bool {
 		}
 		return size > maxAnswers-1<<16 // the sizes of denials are not known
 	case "session":
-		return c.SignedIn(r.Host) != r.Identity
+		return c.History.SignedIn(r.Host) != r.Identity
 	case "deadline":
-		return at-r.At >= r.deadline()*9/10 || c.Truth.HasClockFaults()
+		return at-r.At >= r.deadline()*9/10 || c.History.Truth.HasClockFaults()
 	case "compute": // a task may be refused at once, for the user's rights, or fail for the disk
 		return r.jobFailed || r.Verify != ""
 	}
@@ -106,7 +106,7 @@ func (c *Checker) checkRunsEnded(end sim.End) {
 			p.Skip("host down")
 		case end.Cut != "":
 			p.Skip("run cut short")
-		case r.waiting.job, (r.waiting.task || r.waiting.reply) && end.At < max(c.Truth.Clock(r.Host, truth.MonotonicClock).Deadline(r.At, r.deadline()), c.Truth.Calm)+slack:
+		case r.waiting.job, (r.waiting.task || r.waiting.reply) && end.At < max(c.History.Truth.Clock(r.Host, truth.MonotonicClock).Deadline(r.At, r.deadline()), c.History.Truth.Calm)+slack:
 			p.Skip("still computing")
 		default:
 			p.Check()

@@ -28,17 +28,17 @@ func (c *Checker) checkSources() {
 	}
 	p, deleted := c.props.namesSources, c.firstDeletions()
 	for _, x := range c.postings {
-		o := c.Ops[x.Op]
+		o := c.History.Ops[x.Op]
 		if o == nil || o.Index < 0 || o.BeforeUpgrade() {
 			continue
 		}
 		p.Check()
 		past := o.Space.PastOf(o)
 		for _, e := range c.quotable(x.answers) {
-			creation := c.Ops[apps.CreatorOf(e[:])]
+			creation := c.History.Ops[apps.CreatorOf(e[:])]
 			at, wasDeleted := deleted[e]
 			// A link names an element that is gone too, and another may have the same text.
-			mayBeGone := wasDeleted && at <= o.At || !past.Has(creation.Index) || creation.IsDerived() || c.IsValid(creation, o.Host, o.At) != model.Yes
+			mayBeGone := wasDeleted && at <= o.At || !past.Has(creation.Index) || creation.IsDerived() || c.History.IsValid(creation, o.Host, o.At) != model.Yes
 			if !o.Cites(e) && !mayBeGone {
 				p.Fail(report.At(o.At, o.Host).Event(x.Event).Ops(o.ID, creation.ID),
 					"host %d signed operation %s (%s) for an agent that it had shown the text of element %.6x, which is not among its sources",
@@ -51,7 +51,7 @@ func (c *Checker) checkSources() {
 // firstDeletions returns when each element was first deleted, or 0 if a Byzantine host did that.
 func (c *Checker) firstDeletions() map[decode.ElementID]time.Duration {
 	first := map[decode.ElementID]time.Duration{}
-	for _, s := range c.Spaces {
+	for _, s := range c.History.Spaces {
 		for _, o := range s.StoredOps() {
 			for _, x := range o.Changes() {
 				at, known := first[x.Element]
@@ -76,7 +76,7 @@ func (c *Checker) quotable(answers [][]byte) (all []decode.ElementID) {
 				isProse := x.Code == model.SetRegister && (x.Name == "text" || x.Name == "title")
 				return isProse && x.Element == e && bytes.Contains(answer, x.Value)
 			}
-			creation := c.Ops[apps.CreatorOf(e[:])]
+			creation := c.History.Ops[apps.CreatorOf(e[:])]
 			if creation != nil && creation.Index >= 0 && creation.Honest && slices.ContainsFunc(creation.Changes(), isShown) {
 				all = append(all, e)
 			}

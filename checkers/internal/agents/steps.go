@@ -58,7 +58,7 @@ func (i inferenceCall) matches(input []byte) bool {
 
 // inference returns what the run's last step asked to infer, or zero.
 func (c *Checker) inference(r *run) (call inferenceCall) {
-	if r.last == nil || r.last.Action != "infer" || c.CBOR.Unmarshal(r.last.Data, &call) != nil {
+	if r.last == nil || r.last.Action != "infer" || c.History.CBOR.Unmarshal(r.last.Data, &call) != nil {
 		return inferenceCall{}
 	}
 	return call
@@ -79,7 +79,7 @@ func (c *Checker) onJob(e *sim.Event, r *run, name string, input []byte, isTask 
 	default:
 		call := c.inference(r)
 		c.props.faithfulCalls.Check()
-		if r.served || call.Model != name || !call.matches(input) || c.Truth.Kernels[name].Kind != step.KindInference {
+		if r.served || call.Model != name || !call.matches(input) || c.History.Truth.Kernels[name].Kind != step.KindInference {
 			c.props.faithfulCalls.Fail(on(e, r),
 				"host %d ran %s for the agent of request %d (run_agent), which asked for no such inference", r.Host, name, r.ID)
 		}
@@ -99,7 +99,7 @@ func (c *Checker) onStep(e *sim.Event, r *run, input []byte) {
 	c.steps++
 	r.last, r.served = nil, false
 	var in stepInput
-	err := c.WideCBOR.Unmarshal(input, &in)
+	err := c.History.WideCBOR.Unmarshal(input, &in)
 	if c.props.onlyAnswers.Check(); err != nil || c.inputMismatch(r, &in) != "" {
 		c.props.onlyAnswers.Fail(on(e, r), "host %d gave a step of request %d (run_agent) %s",
 			r.Host, r.ID, cmp.Or(c.inputMismatch(r, &in), "a malformed input"))
@@ -118,13 +118,13 @@ func (c *Checker) onStep(e *sim.Event, r *run, input []byte) {
 // inputMismatch names what a step's input has that it should not, or returns "".
 func (c *Checker) inputMismatch(r *run, in *stepInput) string {
 	hash, _ := hex.DecodeString(r.Agent)
-	if named, ok := c.Truth.Agents[r.Agent]; ok {
+	if named, ok := c.History.Truth.Agents[r.Agent]; ok {
 		hash = named[:]
 	}
 	var request struct {
 		Args cbor.RawMessage `cbor:"args"`
 	}
-	switch err := c.WideCBOR.Unmarshal(r.Body, &request); {
+	switch err := c.History.WideCBOR.Unmarshal(r.Body, &request); {
 	case !bytes.Equal(in.Agent, hash):
 		return "another module"
 	case err == nil && !bytes.Equal(in.Args, request.Args):
@@ -142,7 +142,7 @@ func (c *Checker) inputMismatch(r *run, in *stepInput) string {
 
 func (c *Checker) isDenial(answer []byte) bool {
 	var d map[string]string
-	return len(answer) > 0 && answer[0] == denied && c.CBOR.Unmarshal(answer[1:], &d) == nil && len(d) == 2 &&
+	return len(answer) > 0 && answer[0] == denied && c.History.CBOR.Unmarshal(answer[1:], &d) == nil && len(d) == 2 &&
 		d["code"] != "" && d["why"] != ""
 }
 
@@ -157,11 +157,11 @@ func (c *Checker) onResult(e *sim.Event, r *run, output []byte, ok bool) {
 		r.answers = append(r.answers, nil)
 	default:
 		o := &outcome{}
-		if r.jobFailed = !ok || c.WideCBOR.Unmarshal(output, o) != nil; r.jobFailed {
+		if r.jobFailed = !ok || c.History.WideCBOR.Unmarshal(output, o) != nil; r.jobFailed {
 			return
 		}
 		if r.last = o; was.task { // Byzantine workers may have made it up, and the host may refuse it
-			r.jobFailed = c.HasByzantine
+			r.jobFailed = c.History.HasByzantine
 			return
 		}
 		granted := cmp.Or(r.Fuel, defaultFuel)

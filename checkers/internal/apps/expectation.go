@@ -34,7 +34,7 @@ const SkipIncomplete = "fields left to the host"
 
 // Write is a request and the operation that was signed for it.
 type Write struct {
-	*model.History
+	History *model.History
 	Request *model.Request
 	Op      *model.Operation
 	Fields  map[string]cbor.RawMessage // of the request

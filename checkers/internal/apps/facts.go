@@ -13,8 +13,8 @@ import (
 
 // Facts is an index of all operations of a run. It is built at the end, when the creator of every element is known.
 type Facts struct {
-	*model.History
-	Shown *Shown
+	History *model.History
+	Shown   *Shown
 
 	Created       map[decode.ElementID]*Creation
 	RelationTypes map[string]bool
@@ -83,11 +83,11 @@ func (f *Facts) indexRetractions(space *model.Space) {
 
 // index records what an operation creates, deletes and edits.
 func (f *Facts) index(o *model.Operation) {
-	space := f.SpaceByID[decode.ToKey(o.Header.Space)]
+	space := f.History.SpaceByID[decode.ToKey(o.Header.Space)]
 	if space == nil || o.RefuseReason == step.RefuseMalformed {
 		return
 	}
-	for _, m := range f.Mutations(o) {
+	for _, m := range f.History.Mutations(o) {
 		target := decode.ReferencedElement(m.Parts[1])
 		if !o.Honest {
 			f.ByzantineEdit[target], f.ByzantineEdit[model.ElementOf(o, m.Index)] = true, true
@@ -95,7 +95,7 @@ func (f *Facts) index(o *model.Operation) {
 		switch m.Code {
 		case model.CreateNode, model.CreateRelation:
 			id, x := model.ElementOf(o, m.Index), &Creation{Op: o, Relation: m.Code == model.CreateRelation}
-			if f.CBOR.Unmarshal(m.Parts[1], &x.Type) == nil && x.Relation && len(m.Parts) == 4 {
+			if f.History.CBOR.Unmarshal(m.Parts[1], &x.Type) == nil && x.Relation && len(m.Parts) == 4 {
 				x.To, f.RelationTypes[x.Type] = decode.ReferencedElement(m.Parts[3]), true
 				from := views.Adjacency{Element: decode.ReferencedElement(m.Parts[2]), Kind: x.Type}
 				f.Outgoing[from] = append(f.Outgoing[from], id)
@@ -118,7 +118,7 @@ func (f *Facts) index(o *model.Operation) {
 			if m.Code == model.EditText {
 				writes = f.TextEdits
 			}
-			if len(m.Parts) > 2 && f.CBOR.Unmarshal(m.Parts[2], &ref.Prop) == nil {
+			if len(m.Parts) > 2 && f.History.CBOR.Unmarshal(m.Parts[2], &ref.Prop) == nil {
 				writes[ref] = append(writes[ref], o)
 			}
 		}
@@ -135,7 +135,7 @@ func (f *Facts) DeletionsFor(r *model.Request, e decode.ElementID) []*model.Oper
 
 // GapFor is truth.GapIn for the host and the boot of a request.
 func (f *Facts) GapFor(r *model.Request, g truth.Gap) *truth.KnownGap {
-	return truth.GapIn(f.Truth.Host(r.Host), r.Life, g)
+	return truth.GapIn(f.History.Truth.Host(r.Host), r.Life, g)
 }
 
 // DeletedOrMoved reports whether anybody deleted or moved, for the host of a request, an element that an operation created.
@@ -151,11 +151,11 @@ func (f *Facts) DeletedOrMoved(r *model.Request, o *model.Operation) bool {
 // OwnEarlierWrite reports whether a request's host had accepted the operation from its client earlier in the same boot.
 // In a sealed space the same user must have written it, since another one on that host may lack its key.
 func (f *Facts) OwnEarlierWrite(o *model.Operation, r *model.Request) bool {
-	if !o.Honest || !AcceptedBefore(f.RequestOf(o), r) {
+	if !o.Honest || !AcceptedBefore(f.History.RequestOf(o), r) {
 		return false
 	}
-	space := f.SpaceByID[r.Space]
-	return f.RequestOf(o).Identity == r.Identity || space == nil || !space.Sealed() && !o.Private()
+	space := f.History.SpaceByID[r.Space]
+	return f.History.RequestOf(o).Identity == r.Identity || space == nil || !space.Sealed() && !o.Private()
 }
 
 // AcceptedBefore reports whether r's host accepted q, which may be nil, before it received r in the same boot.

@@ -32,12 +32,12 @@ func (f *Facts) lacksVertex(r *model.Request, e ID, types []string) string {
 		return fmt.Sprintf("element %.6x is a %s, which is none of %s", e, x.Type, quoted(types))
 	}
 	why, _ := f.elementIsLive(r, e, "")
-	deletion := f.Ops[f.CitedOp]
+	deletion := f.History.Ops[f.CitedOp]
 	if deletion == nil {
 		return why
 	}
 	mayBeUnreadable := deletion.Sealed != nil && deletion.Signer != r.Identity // as in a private room
-	if mayBeUnreadable || f.HasEffect(deletion, r.Host, r.At) != model.Yes {
+	if mayBeUnreadable || f.History.HasEffect(deletion, r.Host, r.At) != model.Yes {
 		f.CitedOp = decode.Key{}
 		return ""
 	}

@@ -43,7 +43,7 @@ type State struct {
 
 // Env is what an oracle shares with the convergence checker.
 type Env struct {
-	*model.History
+	History  *model.History
 	Shown    *Shown
 	Removals *int // the removals that were compared with what their hosts knew, for the checker's metric
 

@@ -43,7 +43,7 @@ func (s *Scene) workIn(container ID, partType string) (parts []ID) {
 
 // MayHoldOthersWork reports whether the host of a request may have had to deny the deletion of an element for TakesOthersWork.
 func (f *Facts) MayHoldOthersWork(r *model.Request, e ID) bool {
-	space, made := f.SpaceByID[r.Space], f.Created[e]
+	space, made := f.History.SpaceByID[r.Space], f.Created[e]
 	if made == nil || made.Type != "Channel" || !feature.OthersWork.InCharter(space.CharterVersion()) {
 		return false
 	}

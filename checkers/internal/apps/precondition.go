@@ -65,7 +65,7 @@ func FreeSubscription(f *Facts, r *model.Request, _ *model.RequestArgs) (why str
 
 // SubscriptionLimit is the precondition of a request that subscribes.
 func SubscriptionLimit(f *Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
-	most := f.Truth.Limit(r.Host, r.Life, truth.Subscriptions)
+	most := f.History.Truth.Limit(r.Host, r.Life, truth.Subscriptions)
 	if countSubscription(f, r, r.Kind) > most {
 		return fmt.Sprintf("the host already has %d such subscriptions", most), false
 	}
@@ -76,7 +76,7 @@ func SubscriptionLimit(f *Facts, r *model.Request, _ *model.RequestArgs) (why st
 func TextSubscriptionLimit(f *Facts, r *model.Request, args *model.RequestArgs) (why string, allowed bool) {
 	why, allowed = SubscriptionLimit(f, r, args)
 	shared := subscriptionsOf(f, r, r.Kind) + subscriptionsOf(f, r, "views") - subscriptionsOf(f, r, "view_chat")
-	return why, allowed && shared <= f.Truth.Limit(r.Host, r.Life, truth.Subscriptions)
+	return why, allowed && shared <= f.History.Truth.Limit(r.Host, r.Life, truth.Subscriptions)
 }
 
 // subscriptionsOf returns how many subscriptions of a kind have been counted in the boot of a request.
@@ -118,14 +118,14 @@ func (f *Facts) elementIsLive(r *model.Request, e decode.ElementID, kind string)
 		return fmt.Sprintf("element %.6x is a %s, not a %s", e, x.Type, kind), false
 	case kind != "" && x.Relation:
 		return fmt.Sprintf("element %.6x is a relation, not a %s", e, kind), false
-	case f.HasEffect(x.Op, r.Host, r.At) != model.Yes:
+	case f.History.HasEffect(x.Op, r.Host, r.At) != model.Yes:
 		return "", false
 	}
 	for _, o := range f.DeletionsFor(r, e) {
 		if f.MayBeRestored(e, o, r) {
 			continue
 		}
-		if !x.Relation && f.OwnEarlierWrite(o, r) && f.IsValid(o, r.Host, r.At) == model.Yes { // a relation may only have been moved
+		if !x.Relation && f.OwnEarlierWrite(o, r) && f.History.IsValid(o, r.Host, r.At) == model.Yes { // a relation may only have been moved
 			f.CitedOp = o.ID
 			return fmt.Sprintf("element %.6x was already deleted by operation %s", e, o), false
 		}
@@ -138,7 +138,7 @@ func (f *Facts) elementIsLive(r *model.Request, e decode.ElementID, kind string)
 // FarFromViewLimit counts a subscription to a view, and reports whether it must be accepted. All views share the limit with
 // some built-in requests, so only a host that is far from it must accept another.
 func FarFromViewLimit(f *Facts, r *model.Request) bool {
-	return countSubscription(f, r, "views")+subscriptionsOf(f, r, "watch_text") <= f.Truth.Limit(r.Host, r.Life, truth.Subscriptions)/2
+	return countSubscription(f, r, "views")+subscriptionsOf(f, r, "watch_text") <= f.History.Truth.Limit(r.Host, r.Life, truth.Subscriptions)/2
 }
 
 // ViewSubscriptionLimit is SubscriptionLimit for a view. It is exact on a host that subscribes to no other kind of view.

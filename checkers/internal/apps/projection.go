@@ -155,7 +155,7 @@ const patchSchema = 5
 func viewPrecondition(f *Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
 	fields := As[Values](r.Body)
 	switch {
-	case fields.Has("patches") && truth.SchemaIn(f.Truth.Host(r.Host), r.Life) < patchSchema:
+	case fields.Has("patches") && truth.SchemaIn(f.History.Truth.Host(r.Host), r.Life) < patchSchema:
 		return "the host's release sends no patches", false
 	case fields.Bool("patches") && !fields.Bool("subscribe"):
 		return "it asks for patches without subscribing", false

@@ -23,17 +23,17 @@ type refusal struct {
 
 // onRefusal records an honest host's refusal by its bytes, since refusing a bad copy says nothing about a good one.
 func (p *Policy) onRefusal(e *sim.Event, n *step.Note) {
-	if !p.Truth.Host(e.Host).Honest {
+	if !p.History.Truth.Host(e.Host).Honest {
 		return
 	}
 	hash := sha256.Sum256(n.Data)
-	if p.Misdirected(n) {
+	if p.History.Misdirected(n) {
 		p.misdirected[hash] = true
 		return
 	}
 	p.refusals++
 	first := p.refused[hash]
-	hasFewerReasons := first != nil && p.Truth.LacksUpgrades(first.host, first.life) && !p.Truth.LacksUpgrades(e.Host, e.Life)
+	hasFewerReasons := first != nil && p.History.Truth.LacksUpgrades(first.host, first.life) && !p.History.Truth.LacksUpgrades(e.Host, e.Life)
 	if first == nil || hasFewerReasons {
 		p.refused[hash] = &refusal{n.Data, e.Host, e.Key.At, n.Text, e.ID(), e.Life}
 	}
@@ -47,21 +47,21 @@ func (p *Policy) checkRefusals() {
 	wellFormed := map[decode.Key]*model.Operation{}
 	refused := decode.SortedKeys(p.refused)
 	for _, hash := range refused {
-		if o := p.OpenOp(p.refused[hash].bytes); o.RefuseReason == "" {
-			wellFormed[hash] = p.Adopt(o)
+		if o := p.History.OpenOp(p.refused[hash].bytes); o.RefuseReason == "" {
+			wellFormed[hash] = p.History.Adopt(o)
 		}
 	}
 	for _, hash := range refused {
 		o, r := wellFormed[hash], p.refused[hash]
-		if o != nil && !p.Resolve(o) {
+		if o != nil && !p.History.Resolve(o) {
 			prop.Skip(skipNoParents)
 			continue
 		}
 		prop.Check()
-		if o != nil && o.RefuseReason == "" && !p.MayRefuse(r.host, r.life, o) {
+		if o != nil && o.RefuseReason == "" && !p.History.MayRefuse(r.host, r.life, o) {
 			prop.Fail(report.At(r.at, r.host).Event(r.event).Ops(o.ID),
 				"host %d refused operation %s (%s), which the rules admit, with the reason %q",
-				r.host, o, p.DescribeOp(o), r.reason)
+				r.host, o, p.History.DescribeOp(o), r.reason)
 		}
 	}
 }
@@ -84,7 +84,7 @@ func (p *Policy) checkAdmitted(at time.Duration, k model.Replica) {
 			prop.Check()
 			prop.Fail(report.At(at, k.Host).Ops(bad.Op.ID),
 				"host %d admitted operation %s (%s), which the rules refuse: %s: %s",
-				k.Host, bad.Op, p.DescribeOp(bad.Op), bad.Reason, bad.Detail)
+				k.Host, bad.Op, p.History.DescribeOp(bad.Op), bad.Reason, bad.Detail)
 		}
 	}
 	if k.Set.Vetted {

@@ -19,7 +19,7 @@ import (
 // releases.
 type Agreement struct {
 	report.Builder
-	*model.History
+	History     *model.History
 	props       agreementProperties
 	refused     map[decode.Key][]releaseRefusal // by operation id, so only for bytes that have one; the first of each release
 	misdirected map[decode.Key]bool             // operations with a refusal that may concern only the frame
@@ -53,16 +53,16 @@ func NewAgreement(h *model.History) *Agreement {
 func (a *Agreement) Name() string { return a.CheckerName }
 
 // Wants implements sim.Checker.
-func (a *Agreement) Wants() sim.Kinds { return a.WantedEvents() }
+func (a *Agreement) Wants() sim.Kinds { return a.History.WantedEvents() }
 
 // Observe implements sim.Checker.
 func (a *Agreement) Observe(e *sim.Event) {
-	a.Record(e)
+	a.History.Record(e)
 	n, ok := e.Effect.(*step.Note)
-	if !ok || n.Kind != step.NoteRefused || n.Op == (decode.Key{}) || !a.Truth.Host(e.Host).Honest {
+	if !ok || n.Kind != step.NoteRefused || n.Op == (decode.Key{}) || !a.History.Truth.Host(e.Host).Honest {
 		return
 	}
-	if a.Misdirected(n) {
+	if a.History.Misdirected(n) {
 		a.misdirected[n.Op] = true
 		return
 	}
@@ -74,12 +74,12 @@ func (a *Agreement) Observe(e *sim.Event) {
 }
 
 func (a *Agreement) releaseOf(h sim.HostID) string {
-	return truth.ReleaseIn(a.Truth.Host(h), a.Lives[h]).Name
+	return truth.ReleaseIn(a.History.Truth.Host(h), a.History.Lives[h]).Name
 }
 
 // Sample implements sim.Checker.
 func (a *Agreement) Sample(at time.Duration, v sim.View) {
-	a.compareInvalidated(a.TakeSnapshot(at, v, false), v)
+	a.compareInvalidated(a.History.TakeSnapshot(at, v, false), v)
 }
 
 // compareInvalidated compares each replica's invalidated operations with those of the first replica with the same set.
@@ -139,7 +139,7 @@ func (a *Agreement) compareAdmitted(last *model.Snapshot) {
 
 // Verdict implements sim.Checker.
 func (a *Agreement) Verdict(end sim.End) sim.Verdict {
-	last := a.TakeSnapshot(end.At, end.View, true)
+	last := a.History.TakeSnapshot(end.At, end.View, true)
 	a.compareInvalidated(last, end.View)
 	a.compareAdmitted(last)
 	a.Metric("pairs of equal sets", float64(a.compared), "")

@@ -50,7 +50,7 @@ func (p *Policy) newAccessLog(s *model.Space, union container.Bitset) *accessLog
 		}
 	}
 	authz := s.AuthorizeSet(union)
-	for _, r := range p.Requests {
+	for _, r := range p.History.Requests {
 		if r.Space != s.ID || r.FirstStatus == step.Denied && r.DenialCode != step.DenyStorage {
 			continue
 		}
@@ -60,7 +60,7 @@ func (p *Policy) newAccessLog(s *model.Space, union container.Bitset) *accessLog
 		case "revoke", "demote", "recall", "narrow":
 			addForNamed(a.withdrawals, r)
 		case "grant", "delegate":
-			o := p.Ops[r.Op]
+			o := p.History.Ops[r.Op]
 			if r.FirstStatus == step.Accepted && o != nil && o.Index >= 0 && union.Has(o.Index) && !authz.Forked(o) {
 				addForNamed(a.grants, r)
 			}
@@ -91,7 +91,7 @@ func (a *accessLog) endOf(r *model.Request, write *model.Operation) time.Duratio
 		if a.timekeepingExcuse(a.space) != "" {
 			return never
 		}
-		end = a.Truth.FromUnixMS(r.Terms.Until) - attestationLead
+		end = a.History.Truth.FromUnixMS(r.Terms.Until) - attestationLead
 	}
 	if r.Terms.Epoch > 0 {
 		if a.falseEpochs {
@@ -195,7 +195,7 @@ func (a *accessLog) allowedThroughout(write *model.Operation, until time.Duratio
 	}
 	links := a.links(write)
 	end := lastsUntil(write.Author, links, func(g *model.Request) bool {
-		return write.RightsPast.Has(a.Ops[g.Op].Rights.Number)
+		return write.RightsPast.Has(a.History.Ops[g.Op].Rights.Number)
 	})
 	for end != never && end <= until {
 		renewed := lastsUntil(write.Author, links, func(g *model.Request) bool { return g.RepliedAt < end })
@@ -216,7 +216,7 @@ func (a *accessLog) coveredBy(checkpoint *model.Checkpoint) *accessLog {
 	}
 	covered := *a
 	covered.grants = map[decode.Key][]*model.Request{}
-	isLater := func(g *model.Request) bool { return !checkpoint.Cut.Has(a.Ops[g.Op].Index) }
+	isLater := func(g *model.Request) bool { return !checkpoint.Cut.Has(a.History.Ops[g.Op].Index) }
 	for _, who := range decode.SortedKeys(a.grants) {
 		covered.grants[who] = slices.DeleteFunc(slices.Clone(a.grants[who]), isLater)
 	}
@@ -232,14 +232,14 @@ func (a *accessLog) allows(write *model.Operation, until time.Duration) bool {
 func (p *Policy) checkAllowedWork(end sim.End, union []container.Bitset) {
 	prop := p.props.allowedWorkKept
 	demoted, renewed := 0, 0
-	for n, s := range p.Spaces {
+	for n, s := range p.History.Spaces {
 		if !s.MayHaveVoidOps() {
 			continue
 		}
 		access, authz := p.newAccessLog(s, union[n]), s.AuthorizeSet(union[n])
 		invalidatedAt := p.reportedVoid(end, s, authz.RightsOps)
-		for _, r := range p.Requests {
-			o := p.Ops[r.Op]
+		for _, r := range p.History.Requests {
+			o := p.History.Ops[r.Op]
 			if r.FirstStatus != step.Accepted || o == nil || o.Space != s || o.Index < 0 || o.Rights != nil {
 				continue
 			}
@@ -285,7 +285,7 @@ func (p *Policy) checkAllowedWork(end sim.End, union []container.Bitset) {
 func (p *Policy) reportedVoid(end sim.End, s *model.Space, rightsOps container.Bitset) map[decode.Key]sim.HostID {
 	hosts := map[decode.Key]sim.HostID{}
 	var previous []byte
-	for _, k := range p.TakeSnapshot(end.At, end.View, true).Replicas {
+	for _, k := range p.History.TakeSnapshot(end.At, end.View, true).Replicas {
 		if k.Space != s || k.Set == nil || !k.Set.Authz.RightsOps.Covers(rightsOps) {
 			continue
 		}

@@ -15,8 +15,8 @@ func deniedForRights(r *model.Request) bool {
 
 // checkDenials runs the checks of denials that need no samples, and so also cover hosts that crashed.
 func (p *Policy) checkDenials() {
-	for _, r := range p.Requests {
-		if p.Truth.Host(r.Host).Honest {
+	for _, r := range p.History.Requests {
+		if p.History.Truth.Host(r.Host).Honest {
 			p.props.validOwnHeaders.Check()
 			if r.DenialCode == step.DenyInternal {
 				p.props.validOwnHeaders.Fail(atReply(r),
@@ -24,7 +24,7 @@ func (p *Policy) checkDenials() {
 					r.Host, r.ID, r.Kind, r.DenialReason)
 			}
 		}
-		if s := p.SpaceByID[r.Space]; deniedForRights(r) && s != nil && len(s.RightsOps) > 0 {
+		if s := p.History.SpaceByID[r.Space]; deniedForRights(r) && s != nil && len(s.RightsOps) > 0 {
 			p.checkFounderDenial(r, s)
 		}
 	}
@@ -49,7 +49,7 @@ func isDecidedByRoles(r *model.Request) bool {
 // whose rights it would change count with the highest role that they had been granted. It counts no case, because
 // requestChecker has counted each of these denials.
 func (p *Policy) checkFounderDenial(r *model.Request, s *model.Space) {
-	identity := cmp.Or(r.Identity, p.ActorAt(r.Host, r.At))
+	identity := cmp.Or(r.Identity, p.History.ActorAt(r.Host, r.At))
 	ownRole := model.RoleOwner
 	for ownRole > 0 && s.HasRole(identity, ownRole, r.RepliedAt) != model.Yes {
 		ownRole--

@@ -31,7 +31,7 @@ func (p *Policy) checkInvalidated(at time.Duration, k model.Replica, v sim.View)
 	if id, found := firstAbsent(want, got); found {
 		p.props.completeInvalidation.Fail(where.Ops(id),
 			"host %d let operation %s (%s) of space %s take effect, although its %d operations invalidate it",
-			k.Host, decode.ShortID(id), p.Ops[id].Kind, space, k.Set.Size())
+			k.Host, decode.ShortID(id), p.History.Ops[id].Kind, space, k.Set.Size())
 	} else if id, found := firstAbsent(got, want); found {
 		p.props.justifiedInvalidation.Fail(where.Ops(id),
 			"host %d invalidated operation %s of space %s, although its %d operations leave it in effect",
@@ -76,7 +76,7 @@ func (p *Policy) checkRoles(at time.Duration, k model.Replica, v sim.View) {
 	}
 	where, space := report.At(at, k.Host).Space(k.Space.ID), decode.ShortID(k.Space.ID)
 	var got, want map[decode.Key]int
-	if p.CBOR.Unmarshal(encoded, &got) == nil && p.CBOR.Unmarshal(expected, &want) == nil {
+	if p.History.CBOR.Unmarshal(encoded, &got) == nil && p.History.CBOR.Unmarshal(expected, &want) == nil {
 		for _, id := range append(decode.SortedKeys(want), decode.SortedKeys(got)...) {
 			if got[id] != want[id] || want[id] == 0 { // an identity without a role must not be listed
 				p.props.roles.Fail(where.Want("%s", model.RoleName(want[id])).Got("%s", model.RoleName(got[id])),

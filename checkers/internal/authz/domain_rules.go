@@ -40,7 +40,7 @@ func (p *Policy) checkDomainRules(at time.Duration, k model.Replica, v sim.View,
 		p.props.skipDomainRules(skipInvalidOps)
 		return
 	}
-	state := k.Set.StateSeenBy(p.SignedIn(k.Host), truth.Release{Schema: k.Schema}, k.Set.VoidIDs())
+	state := k.Set.StateSeenBy(p.History.SignedIn(k.Host), truth.Release{Schema: k.Schema}, k.Set.VoidIDs())
 	if !state.RulesApplied {
 		if *budget < len(k.Set.Ops) {
 			p.props.skipDomainRules("sampling cap")
@@ -70,7 +70,7 @@ func (p *Policy) checkDomainRules(at time.Duration, k model.Replica, v sim.View,
 			if rule.Check(); shows(&b, got[b.Element], want[b.Element]) {
 				rule.Fail(report.At(at, k.Host).Space(k.Space.ID).Ops(o.ID).Known(p.knownBreach(k, o.Operation)),
 					"host %d let operation %s (%s) take effect, although the application forbids %s",
-					k.Host, o.Operation, p.DescribeOp(o.Operation), &b)
+					k.Host, o.Operation, p.History.DescribeOp(o.Operation), &b)
 			}
 		}
 	}
@@ -80,7 +80,7 @@ func (p *Policy) checkDomainRules(at time.Duration, k model.Replica, v sim.View,
 // does not cover what honest hosts write through an application: if today's rules forbid that, they are incompatible.
 func (p *Policy) knownBreach(k model.Replica, o *model.Operation) *truth.KnownGap {
 	generic := o.Kind == "graph.edit" || o.Kind == "text.edit" || o.Kind == "structure.edit"
-	if o.Honest && !generic && !p.HasByzantine && k.Space.AlwaysForbidden(o) {
+	if o.Honest && !generic && !p.History.HasByzantine && k.Space.AlwaysForbidden(o) {
 		return nil
 	}
 	return truth.GapOf(k.Release, truth.NoDomainRules)
@@ -89,7 +89,7 @@ func (p *Policy) knownBreach(k model.Replica, o *model.Operation) *truth.KnownGa
 // decodeState returns the elements of a state, or none if it is malformed.
 func (p *Policy) decodeState(encoded []byte) map[decode.ElementID]*element {
 	var list []*element
-	if p.WideCBOR.Unmarshal(encoded, &list) != nil {
+	if p.History.WideCBOR.Unmarshal(encoded, &list) != nil {
 		return nil
 	}
 	byID := map[decode.ElementID]*element{}

@@ -21,7 +21,7 @@ import (
 // size, so they are only measured.
 type Evidence struct {
 	report.Builder
-	*model.History
+	History    *model.History
 	props      evidenceProperties
 	bootedAt   map[sim.HostID]time.Duration
 	firstBlame map[decode.Key]time.Duration // by device
@@ -43,14 +43,14 @@ func NewEvidence(h *model.History) *Evidence {
 func (c *Evidence) Name() string { return c.CheckerName }
 
 // Wants implements sim.Checker.
-func (c *Evidence) Wants() sim.Kinds { return c.WantedEvents() }
+func (c *Evidence) Wants() sim.Kinds { return c.History.WantedEvents() }
 
 // Observe implements sim.Checker.
 func (c *Evidence) Observe(e *sim.Event) {
-	if c.Record(e); e.Kind == sim.OnBoot {
+	if c.History.Record(e); e.Kind == sim.OnBoot {
 		c.bootedAt[e.Host] = e.Key.At
 	}
-	if device, ok := c.IsAccusation(e); ok && !c.seen[blameKey{e.Host, device}] {
+	if device, ok := c.History.IsAccusation(e); ok && !c.seen[blameKey{e.Host, device}] {
 		container.KeepEarliest(c.firstBlame, device, e.Key.At)
 		c.seen[blameKey{e.Host, device}] = true
 		c.delays = append(c.delays, e.Key.At-c.firstBlame[device])
@@ -59,7 +59,7 @@ func (c *Evidence) Observe(e *sim.Event) {
 
 // Sample implements sim.Checker.
 func (c *Evidence) Sample(at time.Duration, v sim.View) {
-	c.checkSnapshot(c.TakeSnapshot(at, v, false), v)
+	c.checkSnapshot(c.History.TakeSnapshot(at, v, false), v)
 }
 
 // checkSnapshot checks that each replica has acted on the forks in its set.
@@ -102,11 +102,11 @@ func survivesFork(r *model.RightsOp) bool {
 
 // Verdict implements sim.Checker.
 func (c *Evidence) Verdict(end sim.End) sim.Verdict {
-	last := c.TakeSnapshot(end.At, end.View, true)
+	last := c.History.TakeSnapshot(end.At, end.View, true)
 	c.checkSnapshot(last, end.View)
-	union, forks := c.HonestUnion(last), 0
+	union, forks := c.History.HonestUnion(last), 0
 	var forked model.OpVolume
-	for _, s := range c.Spaces {
+	for _, s := range c.History.Spaces {
 		if len(s.ForkedSeqs) == 0 {
 			continue
 		}
@@ -143,16 +143,16 @@ func (c *Evidence) checkProofDelivered(s *model.Space, f model.Fork, last *model
 		}
 	}
 	prop := c.props.proofDelivery
-	inCore := slices.ContainsFunc(s.Forks(c.CoreUnion(last)[s.Number]), func(x model.Fork) bool { return x.Chain == f.Chain })
+	inCore := slices.ContainsFunc(s.Forks(c.History.CoreUnion(last)[s.Number]), func(x model.Fork) bool { return x.Chain == f.Chain })
 	for _, k := range last.Replicas {
 		if k.Space == s && !c.seen[blameKey{k.Host, f.Chain.Device}] {
 			c.countUnproven(k.Host, f.Chain.Device, inCore, end.View)
 		}
-		switch due := c.Truth.Due(provenAt, c.bootedAt[k.Host]); {
+		switch due := c.History.Truth.Due(provenAt, c.bootedAt[k.Host]); {
 		case k.Space != s:
 		case end.Cut != "":
 			prop.Skip("run cut short")
-		case !c.Truth.InCore(k.Host):
+		case !c.History.Truth.InCore(k.Host):
 			prop.Skip(truth.SkipOutsideCore)
 		case !inCore:
 			prop.Skip(truth.SkipNotInCore)
@@ -172,7 +172,7 @@ func (c *Evidence) checkProofDelivered(s *model.Space, f model.Fork, last *model
 // countUnproven counts a running host that never reported the proof against a device, once for all of its forks.
 func (c *Evidence) countUnproven(h sim.HostID, device decode.Key, inCore bool, v sim.View) {
 	c.seen[blameKey{h, device}] = true
-	cause := c.CauseAt(h, delays.Open)
+	cause := c.History.CauseAt(h, delays.Open)
 	switch {
 	case blamedBy(v, h).Has(device):
 		cause = delays.Unobserved

@@ -15,7 +15,7 @@ import (
 // blame a device of an honest identity (I15).
 type Framing struct {
 	report.Builder
-	*model.History
+	History  *model.History
 	props    framingProperties
 	blamed   map[decode.Key]bool // devices
 	seen     map[blameKey]bool
@@ -54,19 +54,19 @@ func NewFraming(h *model.History) *Framing {
 func (f *Framing) Name() string { return f.CheckerName }
 
 // Wants implements sim.Checker.
-func (f *Framing) Wants() sim.Kinds { return f.WantedEvents() }
+func (f *Framing) Wants() sim.Kinds { return f.History.WantedEvents() }
 
 // Observe implements sim.Checker.
 func (f *Framing) Observe(e *sim.Event) {
-	f.Record(e)
+	f.History.Record(e)
 	switch n, _ := e.Effect.(*step.Note); {
 	case e.Kind == sim.OnBoot:
 		delete(f.unseen, e.Host)
 	case n == nil:
-	case n.Kind == step.NoteApplied && !f.LastNotedOp.Verified() && f.Truth.Host(e.Host).Honest:
+	case n.Kind == step.NoteApplied && !f.History.LastNotedOp.Verified() && f.History.Truth.Host(e.Host).Honest:
 		f.unseen[e.Host] = append(f.unseen[e.Host], n.Op)
 	default:
-		if device, ok := f.IsAccusation(e); ok {
+		if device, ok := f.History.IsAccusation(e); ok {
 			f.onBlame(blame{blameKey{e.Host, device}, e.Key.At, e.ID(), n.Op, f.unseen[e.Host]})
 		}
 	}
@@ -87,7 +87,7 @@ func (f *Framing) onBlame(b blame) {
 	}
 	f.blamed[b.device], f.seen[b.blameKey] = true, true
 	f.props.honestNotBlamed.Check()
-	if owner, known := f.DeviceOwner[b.device]; known && f.Identities[owner] {
+	if owner, known := f.History.DeviceOwner[b.device]; known && f.History.Identities[owner] {
 		f.props.honestNotBlamed.Fail(b.violation(), "host %d blamed device %s of the honest identity %s",
 			b.host, decode.ShortID(b.device), decode.ShortID(owner))
 	} else {
@@ -98,9 +98,9 @@ func (f *Framing) onBlame(b blame) {
 // proofMayBeLost reports whether a host may have had a proof that nobody can show any more, because it lost an
 // operation before a sample saw it.
 func (f *Framing) proofMayBeLost(b blame) bool {
-	if named := f.Ops[b.op]; named.Verified() {
+	if named := f.History.Ops[b.op]; named.Verified() {
 		return named.Chain.Device == b.device &&
-			slices.ContainsFunc(b.unseen, func(id decode.Key) bool { return !f.Ops[id].Verified() })
+			slices.ContainsFunc(b.unseen, func(id decode.Key) bool { return !f.History.Ops[id].Verified() })
 	}
 	return slices.Contains(b.unseen, b.op)
 }
@@ -108,10 +108,10 @@ func (f *Framing) proofMayBeLost(b blame) bool {
 // Sample implements sim.Checker.
 func (f *Framing) Sample(at time.Duration, v sim.View) {
 	for h := sim.HostID(1); int(h) <= v.Hosts(); h++ {
-		if f.Truth.Host(h).Honest && v.Up(h) {
+		if f.History.Truth.Host(h).Honest && v.Up(h) {
 			f.Checked++
 			if ids := f.unseen[h]; ids != nil { // filter a copy: earlier blames share the slice
-				f.unseen[h] = slices.DeleteFunc(slices.Clone(ids), func(id decode.Key) bool { return f.Ops[id].Verified() })
+				f.unseen[h] = slices.DeleteFunc(slices.Clone(ids), func(id decode.Key) bool { return f.History.Ops[id].Verified() })
 			}
 			devices := blamedBy(v, h)
 			for i := range devices.Size() {
@@ -124,8 +124,8 @@ func (f *Framing) Sample(at time.Duration, v sim.View) {
 // checkProofs checks each deferred blame against all known operations, and returns how many it had to excuse.
 func (f *Framing) checkProofs() (excused int) {
 	hasForked, positions := map[decode.Key]bool{}, map[model.ChainSeq]bool{}
-	for _, id := range decode.SortedKeys(f.Ops) {
-		if o := f.Ops[id]; o.Verified() {
+	for _, id := range decode.SortedKeys(f.History.Ops) {
+		if o := f.History.Ops[id]; o.Verified() {
 			position := model.ChainSeq{Chain: o.Chain, Seq: o.Header.Seq}
 			hasForked[o.Chain.Device] = hasForked[o.Chain.Device] || positions[position]
 			positions[position] = true
@@ -134,7 +134,7 @@ func (f *Framing) checkProofs() (excused int) {
 	prop := f.props.provenBlame
 	for _, b := range f.unproven {
 		forked, known := hasForked[b.device]
-		if !forked && f.proofMayBeLost(b) && !f.Identities[f.DeviceOwner[b.device]] {
+		if !forked && f.proofMayBeLost(b) && !f.History.Identities[f.History.DeviceOwner[b.device]] {
 			excused++
 			prop.Skip("proof may be lost")
 			continue
@@ -153,7 +153,7 @@ func (f *Framing) checkProofs() (excused int) {
 
 // Verdict implements sim.Checker.
 func (f *Framing) Verdict(end sim.End) sim.Verdict {
-	f.TakeSnapshot(end.At, end.View, true) // learns the operations of Byzantine hosts
+	f.History.TakeSnapshot(end.At, end.View, true) // learns the operations of Byzantine hosts
 	f.Sample(end.At, end.View)
 	excused := f.checkProofs()
 	f.Metric("devices blamed", float64(len(f.blamed)), "")

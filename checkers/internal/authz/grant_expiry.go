@@ -16,7 +16,7 @@ import (
 // the metrics of scoped grants and returns their part of the verdict's sentence.
 func (p *Policy) checkScopedGrants(end time.Duration, union []container.Bitset) string {
 	grants, ended, writes, invalidated := 0, 0, 0, 0
-	for n, s := range p.Spaces {
+	for n, s := range p.History.Spaces {
 		if len(s.ScopedGrants) == 0 {
 			continue
 		}
@@ -58,17 +58,17 @@ func (p *Policy) checkScopedGrants(end time.Duration, union []container.Bitset) 
 
 // checkExpiry checks that a time-limited grant has expired, if attestations of its end have had time to spread.
 func (p *Policy) checkExpiry(grant *model.RightsOp, expired bool, excuse string, end time.Duration) {
-	until, prop := p.Truth.FromUnixMS(grant.Terms.Until), p.props.grantExpiry
+	until, prop := p.History.Truth.FromUnixMS(grant.Terms.Until), p.props.grantExpiry
 	switch {
 	case expired:
 		prop.Check()
 	case excuse != "":
 		prop.Skip(excuse)
-	case !p.Truth.InCore(grant.Op.Host):
+	case !p.History.Truth.InCore(grant.Op.Host):
 		prop.Skip(truth.SkipNotInCore)
 	case p.coreLacksTimekeepers(grant.Op.Space):
 		prop.Skip(truth.SkipNoCoreQuorum)
-	case p.Truth.Due(max(until, grant.Op.At)+p.Truth.Spread(), 0) >= end:
+	case p.History.Truth.Due(max(until, grant.Op.At)+p.History.Truth.Spread(), 0) >= end:
 		prop.Skip("not due by the end")
 	default:
 		prop.Check()
@@ -81,13 +81,13 @@ func (p *Policy) checkExpiry(grant *model.RightsOp, expired bool, excuse string,
 // coreLacksTimekeepers reports whether lasting faults leave a space without an honest majority of its timekeepers.
 func (p *Policy) coreLacksTimekeepers(s *model.Space) bool {
 	outside := map[decode.Key]bool{}
-	for i := range p.Truth.Hosts {
-		if !p.Truth.InCore(sim.HostID(i + 1)) {
-			outside[p.Truth.Hosts[i].Identity] = true
+	for i := range p.History.Truth.Hosts {
+		if !p.History.Truth.InCore(sim.HostID(i + 1)) {
+			outside[p.History.Truth.Hosts[i].Identity] = true
 		}
 	}
 	timekeepers := s.RightsOps[0].Timekeepers
-	left := container.CountFunc(timekeepers, func(id decode.Key) bool { return p.Identities[id] && !outside[id] })
+	left := container.CountFunc(timekeepers, func(id decode.Key) bool { return p.History.Identities[id] && !outside[id] })
 	return 2*left <= len(timekeepers)
 }
 
@@ -98,7 +98,7 @@ func (p *Policy) checkAttestedTime(o *model.Operation, excuse string) {
 		return
 	}
 	p.props.truthfulTime.Check()
-	if attested, latest := p.Truth.FromUnixMS(o.Rights.Tick), o.At+time.Second; attested > latest {
+	if attested, latest := p.History.Truth.FromUnixMS(o.Rights.Tick), o.At+time.Second; attested > latest {
 		p.props.truthfulTime.Fail(report.At(o.At, o.Host).Ops(o.ID).Want("at most %v", latest).Got("%v", attested),
 			"host %d attested a time in the future", o.Host)
 	}
@@ -107,11 +107,11 @@ func (p *Policy) checkAttestedTime(o *model.Operation, excuse string) {
 // timekeepingExcuse returns why the attested time of a space cannot be relied on, or "" if it can.
 func (p *Policy) timekeepingExcuse(s *model.Space) string {
 	timekeepers := s.RightsOps[0].Timekeepers
-	honest := container.CountFunc(timekeepers, func(id decode.Key) bool { return p.Identities[id] })
+	honest := container.CountFunc(timekeepers, func(id decode.Key) bool { return p.History.Identities[id] })
 	switch {
 	case 2*honest <= len(timekeepers):
 		return "no honest timekeeper majority"
-	case p.Truth.HasClockFaults():
+	case p.History.Truth.HasClockFaults():
 		return "clock fault"
 	}
 	return ""

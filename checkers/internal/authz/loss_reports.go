@@ -43,7 +43,7 @@ type lossAudit struct {
 
 func (p *Policy) recordLossView(e *sim.Event) {
 	reply := e.Effect.(*step.Reply)
-	r := p.RequestByID[model.RequestID{Host: e.Host, ID: reply.Request}]
+	r := p.History.RequestByID[model.RequestID{Host: e.Host, ID: reply.Request}]
 	if r != nil && r.Kind == lossView && reply.Status == step.Shown {
 		p.watches[r.RequestID] = bytes.Clone(reply.Body)
 	}
@@ -63,15 +63,15 @@ func askForLosses(v sim.View, h sim.HostID, space decode.Key, fields map[string]
 // checkLossReports asks each host at the end for its user's losses, if the user has any or has asked before.
 func (p *Policy) checkLossReports(end sim.End) {
 	asked := map[sim.HostID]bool{}
-	for _, r := range p.Requests {
+	for _, r := range p.History.Requests {
 		if p.watches[r.RequestID] != nil {
 			asked[r.Host] = true
 			p.checkLossWatch(end, r)
 		}
 	}
 	losers := map[*model.ReferenceState]map[decode.Key]bool{}
-	for _, k := range p.TakeSnapshot(end.At, end.View, true).Replicas {
-		user := p.SignedIn(k.Host)
+	for _, k := range p.History.TakeSnapshot(end.At, end.View, true).Replicas {
+		user := p.History.SignedIn(k.Host)
 		if k.Set == nil || len(k.Set.Invalid) > 0 || user == (decode.Key{}) {
 			continue
 		}
@@ -93,7 +93,7 @@ func (p *Policy) checkLossReports(end sim.End) {
 func (p *Policy) checkLossWatch(end sim.End, r *model.Request) {
 	prop := p.props.lossesWatched
 	var fields map[string]any
-	if p.CBOR.Unmarshal(r.Body, &fields) != nil || fields["subscribe"] != true {
+	if p.History.CBOR.Unmarshal(r.Body, &fields) != nil || fields["subscribe"] != true {
 		return
 	}
 	switch {
@@ -128,7 +128,7 @@ func (a *lossAudit) lost(o *model.Operation) bool {
 	if a.invalidated(o) {
 		return true
 	}
-	gone := func(e decode.ElementID) bool { return a.invalidated(a.Ops[apps.CreatorOf(e[:])]) }
+	gone := func(e decode.ElementID) bool { return a.invalidated(a.History.Ops[apps.CreatorOf(e[:])]) }
 	return slices.ContainsFunc(o.Changes(), func(x model.Change) bool { return gone(x.Element) || gone(x.From) || gone(x.To) })
 }
 
@@ -154,7 +154,7 @@ func (a *lossAudit) reported(v sim.View) map[decode.Key]*reportedLoss {
 			Writes []*reportedLoss `cbor:"writes"`
 		}
 		reply := askForLosses(v, a.Host, a.Space.ID, map[string]any{"offset": offset, "limit": lossesPerPage})
-		_ = a.WideCBOR.Unmarshal(reply, &page) // what it fails to show is missed below
+		_ = a.History.WideCBOR.Unmarshal(reply, &page) // what it fails to show is missed below
 		for _, w := range page.Writes {
 			all[decode.ToKey(w.Op)] = w
 		}
@@ -181,7 +181,7 @@ func (a *lossAudit) check(end sim.End) {
 			continue
 		}
 		delete(shown, o.ID)
-		readable := a.CanRead(a.Set.Members, a.user, o)
+		readable := a.History.CanRead(a.Set.Members, a.user, o)
 		switch {
 		case a.Schema < apps.PromiseSchema:
 			prop.Skip(apps.SkipNotPromised)
@@ -209,7 +209,7 @@ func (a *lossAudit) check(end sim.End) {
 
 // explains reports whether the reason, the cause and the culprit of a loss are true of an operation.
 func (a *lossAudit) explains(loss *reportedLoss, o *model.Operation) bool {
-	authz, cause := a.Set.Authz, a.Ops[decode.ToKey(loss.Cause)]
+	authz, cause := a.Set.Authz, a.History.Ops[decode.ToKey(loss.Cause)]
 	if loss.Cause != nil && (cause == nil || !a.Set.Has(cause.ID) || !bytes.Equal(loss.By, cause.Author[:])) {
 		return false
 	}
@@ -268,10 +268,10 @@ func (a *lossAudit) missingContent(loss *reportedLoss, o *model.Operation) cbor.
 	for _, x := range o.Changes() {
 		content = append(content, x.Value)
 	}
-	for _, m := range a.Mutations(o) {
+	for _, m := range a.History.Mutations(o) {
 		for _, part := range m.Parts {
 			var decoded any
-			_ = a.CBOR.Unmarshal(part, &decoded) // a value that Go cannot hold is among those above
+			_ = a.History.CBOR.Unmarshal(part, &decoded) // a value that Go cannot hold is among those above
 			content = appendTexts(content, decoded)
 		}
 	}

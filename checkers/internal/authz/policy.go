@@ -23,7 +23,7 @@ const roleChecksPerSample = 200
 // write that an application forbids has an effect (SEC-1, SEC-2, APP-SUB; I12, I16, I18 to I21).
 type Policy struct {
 	report.Builder
-	*model.History
+	History  *model.History
 	props    policyProperties
 	requests requestChecker
 	watches  map[model.RequestID][]byte // the last reply to each view_invalidated
@@ -55,17 +55,17 @@ func NewPolicy(h *model.History) *Policy {
 func (p *Policy) Name() string { return p.CheckerName }
 
 // Wants implements sim.Checker.
-func (p *Policy) Wants() sim.Kinds { return p.WantedEvents() }
+func (p *Policy) Wants() sim.Kinds { return p.History.WantedEvents() }
 
 // Observe implements sim.Checker.
 func (p *Policy) Observe(e *sim.Event) {
-	p.Record(e)
+	p.History.Record(e)
 	switch e.Kind {
 	case sim.OnNote:
 		if n := e.Effect.(*step.Note); n.Kind == step.NoteRefused {
 			p.onRefusal(e, n)
-		} else if o := p.LastNotedOp; n.Kind == step.NoteAuthored && o != nil && o.Honest {
-			p.requests.onSigned(o, p.RequestOf(o), p.SpaceByID[decode.ToKey(o.Header.Space)])
+		} else if o := p.History.LastNotedOp; n.Kind == step.NoteAuthored && o != nil && o.Honest {
+			p.requests.onSigned(o, p.History.RequestOf(o), p.History.SpaceByID[decode.ToKey(o.Header.Space)])
 		} else if in := model.AgentRequest(e); in != nil {
 			p.onRequest(e.Host, in)
 		}
@@ -73,26 +73,26 @@ func (p *Policy) Observe(e *sim.Event) {
 		p.onRequest(e.Host, e.Input.(*step.Request))
 	case sim.OnReply:
 		p.recordLossView(e)
-		if reply := e.Effect.(*step.Reply); reply.Status == step.Denied && p.Truth.Host(e.Host).Honest {
+		if reply := e.Effect.(*step.Reply); reply.Status == step.Denied && p.History.Truth.Host(e.Host).Honest {
 			p.denied++
-			if r := p.RequestByID[model.RequestID{Host: e.Host, ID: reply.Request}]; r != nil {
-				p.requests.onDenied(r, p.SpaceByID[r.Space], e.Key.At)
+			if r := p.History.RequestByID[model.RequestID{Host: e.Host, ID: reply.Request}]; r != nil {
+				p.requests.onDenied(r, p.History.SpaceByID[r.Space], e.Key.At)
 			}
 		}
 	case sim.OnBoot, sim.OnCrash:
-		p.requests.onHostDown(e.Host, p.Spaces)
+		p.requests.onHostDown(e.Host, p.History.Spaces)
 	}
 }
 
 func (p *Policy) onRequest(h sim.HostID, in *step.Request) {
-	if r := p.RequestByID[model.RequestID{Host: h, ID: in.ID}]; r != nil {
-		p.requests.onRequest(r, p.SpaceByID[r.Space])
+	if r := p.History.RequestByID[model.RequestID{Host: h, ID: in.ID}]; r != nil {
+		p.requests.onRequest(r, p.History.SpaceByID[r.Space])
 	}
 }
 
 // Sample implements sim.Checker.
 func (p *Policy) Sample(at time.Duration, v sim.View) {
-	p.checkSnapshot(p.TakeSnapshot(at, v, false), v, roleChecksPerSample, ruleChecksPerSample)
+	p.checkSnapshot(p.History.TakeSnapshot(at, v, false), v, roleChecksPerSample, ruleChecksPerSample)
 }
 
 // checkSnapshot checks every replica of a snapshot, and the roles of at most maxRoleChecks of them. It applies
@@ -106,7 +106,7 @@ func (p *Policy) checkSnapshot(s *model.Snapshot, v sim.View, maxRoleChecks, rul
 		p.Checked++
 		p.checkAdmitted(s.At, k)
 		p.checkInvalidated(s.At, k, v)
-		p.requests.onSample(k, p.ActorAt(k.Host, s.At))
+		p.requests.onSample(k, p.History.ActorAt(k.Host, s.At))
 	}
 	for i := range s.Replicas {
 		k := s.Replicas[(i+p.roleOffset)%len(s.Replicas)]
@@ -125,7 +125,7 @@ func (p *Policy) checkSnapshot(s *model.Snapshot, v sim.View, maxRoleChecks, rul
 
 // Verdict implements sim.Checker.
 func (p *Policy) Verdict(end sim.End) sim.Verdict {
-	p.checkSnapshot(p.TakeSnapshot(end.At, end.View, true), end.View, math.MaxInt, math.MaxInt)
+	p.checkSnapshot(p.History.TakeSnapshot(end.At, end.View, true), end.View, math.MaxInt, math.MaxInt)
 	p.countAdmissions()
 	p.requests.skipUnsampled()
 	p.checkDenials()
@@ -141,7 +141,7 @@ func (p *Policy) Verdict(end sim.End) sim.Verdict {
 	p.Metric("denials held to what the host knew", float64(p.requests.denialsChecked), "")
 	p.Metric("acceptances held to what the host knew", float64(p.requests.acceptancesChecked), "")
 	p.Metric("denials of which too little is known", float64(p.requests.denialsSkipped), "")
-	union := p.HonestUnion(p.TakeSnapshot(end.At, end.View, true))
+	union := p.History.HonestUnion(p.History.TakeSnapshot(end.At, end.View, true))
 	p.checkAllowedWork(end, union)
 	p.checkLossReports(end)
 	details := p.measureRevocations(union) + p.checkScopedGrants(end.At, union) + p.measureQuotas(union)

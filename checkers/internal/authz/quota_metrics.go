@@ -13,7 +13,7 @@ import (
 func (p *Policy) measureQuotas(union []container.Bitset) string {
 	var largest, allowance uint64
 	excessWrites, excessBytes := 0, 0
-	for n, s := range p.Spaces {
+	for n, s := range p.History.Spaces {
 		if s.Quota == 0 {
 			continue
 		}

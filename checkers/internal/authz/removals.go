@@ -15,7 +15,7 @@ const maxRevoked = 1024
 
 // checkRemovals checks what honest hosts signed to remove others, and to leave.
 func (p *Policy) checkRemovals() {
-	for _, r := range p.Requests {
+	for _, r := range p.History.Requests {
 		o := r.Signed
 		if r.FirstStatus != step.Accepted || o == nil || o.Index < 0 {
 			continue
@@ -32,7 +32,7 @@ func (p *Policy) checkRemovals() {
 // checkDevicesRevoked checks that no later grant to the users of a revocation can bring back their devices.
 func (p *Policy) checkDevicesRevoked(r *model.Request, o *model.Operation) {
 	named := r.Targets()
-	known := truth.GapIn(p.Truth.Host(r.Host), r.Life, truth.DevicesReturn)
+	known := truth.GapIn(p.History.Truth.Host(r.Host), r.Life, truth.DevicesReturn)
 	p.props.devicesRevoked.Check()
 	for _, device := range o.Space.DevicesKnownTo(o, r.Named) {
 		if !slices.Contains(named, device) && len(named) < maxRevoked {
@@ -46,19 +46,19 @@ func (p *Policy) checkDevicesRevoked(r *model.Request, o *model.Operation) {
 // checkDeparture checks that a departure follows the writes of its user that were durable when it was requested.
 func (p *Policy) checkDeparture(r *model.Request, o *model.Operation) {
 	past := o.Space.PastOf(o)
-	i := slices.IndexFunc(p.Requests, func(w *model.Request) bool {
+	i := slices.IndexFunc(p.History.Requests, func(w *model.Request) bool {
 		wasDurable := w.Space == r.Space && w.DurableAt > 0 && w.DurableAt < r.At
 		isUsers := w.Signed != nil && w.Signed.Index >= 0 && w.Signed.User == o.User
-		return wasDurable && isUsers && !past.Has(w.Signed.Index) && p.PlacementsInForce(w.Host, w.Space) != nil
+		return wasDurable && isUsers && !past.Has(w.Signed.Index) && p.History.PlacementsInForce(w.Host, w.Space) != nil
 	})
 	switch prop := p.props.departureKeepsWork; {
 	case i < 0:
 		prop.Check()
-	case p.beaconsMayHaveForgotten(p.Requests[i], o):
+	case p.beaconsMayHaveForgotten(p.History.Requests[i], o):
 		prop.Skip("a beacon was Byzantine, lost its disk or was replaced by force")
 	default:
-		w := p.Requests[i]
-		known := truth.GapIn(p.Truth.Host(r.Host), r.Life, truth.LeavesUnsynced)
+		w := p.History.Requests[i]
+		known := truth.GapIn(p.History.Truth.Host(r.Host), r.Life, truth.LeavesUnsynced)
 		prop.Check()
 		prop.Fail(atReply(r).Space(r.Space).Ops(o.ID, w.Op).Known(known),
 			"host %d left with operation %s (%s), requested at %v, without its user's operation %s (%s), which was durable at %v",
@@ -68,13 +68,13 @@ func (p *Policy) checkDeparture(r *model.Request, o *model.Operation) {
 
 // beaconsMayHaveForgotten reports whether a quorum need not have named a durable write to the host of a departure.
 func (p *Policy) beaconsMayHaveForgotten(w *model.Request, departure *model.Operation) bool {
-	for i := range p.Truth.Hosts {
-		host := &p.Truth.Hosts[i]
-		if host.Beacon && (!host.Honest || p.MayHaveLostDisk(sim.HostID(i+1), w.At)) {
+	for i := range p.History.Truth.Hosts {
+		host := &p.History.Truth.Hosts[i]
+		if host.Beacon && (!host.Honest || p.History.MayHaveLostDisk(sim.HostID(i+1), w.At)) {
 			return true
 		}
 	}
-	return slices.ContainsFunc(p.Requests, func(r *model.Request) bool {
+	return slices.ContainsFunc(p.History.Requests, func(r *model.Request) bool {
 		return r.Kind == "force_checkpoint" && r.Signed != nil && r.At <= departure.At
 	})
 }

@@ -11,7 +11,7 @@ import (
 func (p *Policy) measureRevocations(union []container.Bitset) (summary string) {
 	invalidated, spared := 0, 0
 	var cycles, removed [model.PowerResolver + 1]int // by resolver
-	for n, s := range p.Spaces {
+	for n, s := range p.History.Spaces {
 		revoked := s.Revoked()
 		if len(revoked) == 0 {
 			continue

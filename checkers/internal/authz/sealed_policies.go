@@ -10,12 +10,12 @@ import (
 // knew of.
 func (p *Policy) checkSealedPolicies() {
 	prop := p.props.sealedPolicies
-	for _, s := range p.Spaces {
+	for _, s := range p.History.Spaces {
 		for _, o := range s.StoredOps() {
 			if !o.Honest || !o.HasPolicyForReaders() {
 				continue
 			}
-			r := p.RequestOf(o)
+			r := p.History.RequestOf(o)
 			if r != nil && r.Version != nil {
 				prop.Skip("edit of an earlier version")
 				continue
@@ -34,5 +34,5 @@ func (p *Policy) subtreeDefect(o *model.Operation) *truth.KnownGap {
 	if o.Changes()[0].Code > model.CreateRelation {
 		return nil
 	}
-	return truth.GapIn(p.Truth.Host(o.Host), o.Life, truth.WritesBeyondSubtree)
+	return truth.GapIn(p.History.Truth.Host(o.Host), o.Life, truth.WritesBeyondSubtree)
 }

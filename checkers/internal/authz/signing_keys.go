@@ -10,8 +10,8 @@ import (
 // Users share devices, but a chain belongs to one identity (SEC-1).
 func (p *Policy) checkAuthors() {
 	prop := p.props.signedInAuthor
-	for _, id := range decode.SortedKeys(p.Ops) {
-		switch o := p.Ops[id]; {
+	for _, id := range decode.SortedKeys(p.History.Ops) {
+		switch o := p.History.Ops[id]; {
 		case !o.Honest:
 		case !o.Resolved || o.RefuseReason == step.RefuseCause:
 			prop.Skip("author unknown")
@@ -21,7 +21,7 @@ func (p *Policy) checkAuthors() {
 			prop.Check()
 			if o.Author != o.Signer {
 				prop.Fail(report.At(o.At, o.Host).Ops(o.ID), "host %d signed operation %s (%s) while %s was signed in",
-					o.Host, o, p.DescribeOp(o), decode.ShortID(o.Signer))
+					o.Host, o, p.History.DescribeOp(o), decode.ShortID(o.Signer))
 			}
 		}
 	}
@@ -31,16 +31,16 @@ func (p *Policy) checkAuthors() {
 // NODE-4). After a change of key, no host is responsible any more for the operations signed with the old one.
 func (p *Policy) checkDeviceKeys() {
 	prop := p.props.stableDeviceKey
-	for _, id := range decode.SortedKeys(p.Ops) {
-		switch o := p.Ops[id]; {
+	for _, id := range decode.SortedKeys(p.History.Ops) {
+		switch o := p.History.Ops[id]; {
 		case !o.Honest:
-		case p.Truth.DiskDamaged(o.Host, 0, o.At):
+		case p.History.Truth.DiskDamaged(o.Host, 0, o.At):
 			prop.Skip("disk damaged")
 		default:
 			prop.Check()
 		}
 	}
-	for _, o := range p.DeviceChanges {
+	for _, o := range p.History.DeviceChanges {
 		prop.Fail(report.At(o.At, o.Host).Ops(o.ID).
 			Want("%s", decode.ShortID(o.Former)).Got("%s", decode.ShortID(o.Chain.Device)),
 			"host %d signed operation %s with another device key than the operations on its disk", o.Host, o.Operation)

@@ -74,14 +74,14 @@ func (s *sender) spend(l *outLink, bytes int) {
 // trackCredit records the events that end or drain connections.
 func (c *Conservation) trackCredit(e *sim.Event) {
 	s := &c.senders[e.Host]
-	for _, l := range model.StatesOf[outLink](c.Conns.Record(e).Ended) {
+	for _, l := range model.StatesOf[outLink](c.History.Conns.Record(e).Ended) {
 		s.spend(l, -l.spent)
 	}
 	switch e.Kind {
 	case sim.OnBoot:
 		*s = sender{}
 	case sim.OnDrained:
-		s.spend(model.StateOf[outLink](c.Conns.Open(e.Host, e.Input.(*step.Drained).Conn)), -step.SendCredit)
+		s.spend(model.StateOf[outLink](c.History.Conns.Open(e.Host, e.Input.(*step.Drained).Conn)), -step.SendCredit)
 	}
 }
 
@@ -129,7 +129,7 @@ func (c *Conservation) checkPriority(e *sim.Event, l *outLink, b *broadcast, siz
 	at, priority := e.Key.At, largePriority
 	if strings.HasPrefix(b.op.Kind, "rights.") {
 		priority = rightsPriority
-	} else if size <= c.Truth.Limit(e.Host, e.Life, truth.SmallOpBytes) {
+	} else if size <= c.History.Truth.Limit(e.Host, e.Life, truth.SmallOpBytes) {
 		priority = smallPriority
 	}
 	c.Checked++

@@ -30,7 +30,7 @@ const (
 // (I10; VM-6, SIM-8). For every strategy it checks that operations respect send credit and priorities.
 type Conservation struct {
 	report.Builder
-	*model.History
+	History *model.History
 	backpressure
 	props      properties
 	overlays   []*overlay // by space
@@ -99,7 +99,7 @@ func NewConservation(history *model.History) *Conservation {
 }
 
 func (c *Conservation) overlayOf(space decode.Key) *overlay {
-	if s := c.SpaceByID[space]; s != nil {
+	if s := c.History.SpaceByID[space]; s != nil {
 		return c.overlays[s.Number]
 	}
 	return nil
@@ -129,11 +129,11 @@ func (c *Conservation) Observe(e *sim.Event) {
 		c.onSend(e, e.Effect.(*step.Send))
 		return
 	}
-	c.Record(e)
+	c.History.Record(e)
 	c.trackCredit(e)
 	switch e.Kind {
 	case sim.OnBoot, sim.OnCrash:
-		for _, id := range c.Truth.Host(e.Host).Spaces {
+		for _, id := range c.History.Truth.Host(e.Host).Spaces {
 			if g := c.overlayOf(id); g != nil {
 				g.onBootOrCrash(e)
 			}
@@ -141,7 +141,7 @@ func (c *Conservation) Observe(e *sim.Event) {
 	case sim.OnNote:
 		switch n := e.Effect.(*step.Note); n.Kind {
 		case step.NoteSaved:
-			c.onSaved(e, c.Ops[n.Op])
+			c.onSaved(e, c.History.Ops[n.Op])
 		case step.NoteApplied:
 			if s := &c.senders[e.Host]; s.blocked > 0 || s.readyAt != nil {
 				c.markReady(e, c.byShortID[[16]byte(n.Op[:])])
@@ -178,8 +178,8 @@ func (c *Conservation) onSaved(e *sim.Event, o *model.Operation) {
 		return
 	}
 	b := &broadcast{op: o, overlay: g, began: at, last: at, event: e.ID(), alive: len(g.views)}
-	b.quiet = max(g.lastActivity+c.Truth.Broadcast.Timeout, g.rebuildUntil) < at
-	if !g.mixed && !c.Truth.Disturbed(at, at) {
+	b.quiet = max(g.lastActivity+c.History.Truth.Broadcast.Timeout, g.rebuildUntil) < at
+	if !g.mixed && !c.History.Truth.Disturbed(at, at) {
 		b.tree = g.shape(e.Host)
 	}
 	if g.latest != nil {
@@ -251,7 +251,7 @@ func (c *Conservation) onPacket(e *sim.Event, frame []byte) {
 	if decode.FrameKind(frame) == decode.PushFrame {
 		f, _ := decode.OpenFrame(frame)
 		_, ops := f.Push()
-		for raw := range c.PushedOps(ops) {
+		for raw := range c.History.PushedOps(ops) {
 			if b := c.find(raw); b != nil {
 				b.others++
 				b.pushedTo.Add(int(e.Host))
@@ -296,7 +296,7 @@ func (c *Conservation) onPacket(e *sim.Event, frame []byte) {
 			g.latest.quiet = g.latest.quiet && class != pruneClass // such a prune is left over from a tree rebuild
 		}
 		if class == surveyClass {
-			g.onRebuild(e.Key.At + rebuildTimeouts*c.Truth.Broadcast.Timeout)
+			g.onRebuild(e.Key.At + rebuildTimeouts*c.History.Truth.Broadcast.Timeout)
 		} else if class == graftClass || class == pruneClass {
 			g.setEager(e, e.Key.Src, class == graftClass)
 		}
@@ -305,8 +305,8 @@ func (c *Conservation) onPacket(e *sim.Event, frame []byte) {
 
 // onSend checks a frame that an honest host sends.
 func (c *Conservation) onSend(e *sim.Event, out *step.Send) {
-	l := model.StateOf[outLink](c.Conns.Open(e.Host, out.Conn))
-	if l == nil || !c.Truth.Host(e.Host).Honest {
+	l := model.StateOf[outLink](c.History.Conns.Open(e.Host, out.Conn))
+	if l == nil || !c.History.Truth.Host(e.Host).Honest {
 		return
 	}
 	class, f := decode.OpenV3Frame(out.Bytes)
@@ -343,7 +343,7 @@ func (c *Conservation) onSend(e *sim.Event, out *step.Send) {
 // checkRequest checks that a Plumtree node gives the tree time to deliver an operation before it requests it. Only the
 // first operation that a step requests must be overdue.
 func (c *Conservation) checkRequest(e *sim.Event, b *broadcast) {
-	first, config := c.noWaitStep != e.Key, &c.Truth.Broadcast
+	first, config := c.noWaitStep != e.Key, &c.History.Truth.Broadcast
 	if c.noWaitStep = e.Key; b == nil {
 		return
 	}

@@ -25,7 +25,7 @@ func (c *Conservation) Verdict(end sim.End) sim.Verdict {
 	exact, pruned := 0, 0
 	for _, b := range c.broadcasts {
 		reason := c.whyUnpredictable(b, end.At)
-		switch p := &c.props; c.Truth.Broadcast.Strategy {
+		switch p := &c.props; c.History.Truth.Broadcast.Strategy {
 		case "flood":
 			if reason != "" {
 				skip(reason, p.floodCost)
@@ -71,18 +71,18 @@ func skip(reason string, properties ...*report.Property) {
 func (c *Conservation) whyUnpredictable(b *broadcast, end time.Duration) string {
 	finished := b.last
 	if b.buffered { // it may stay in a buffer until its causal parents are requested
-		finished += 2 * c.Truth.Broadcast.Timeout
+		finished += 2 * c.History.Truth.Broadcast.Timeout
 	}
 	switch {
 	case b.overlay.mixed:
 		return skipMixed
-	case c.Truth.CountRetired(decode.ToKey(b.op.Header.Space), b.began, finished) > 0:
+	case c.History.Truth.CountRetired(decode.ToKey(b.op.Header.Space), b.began, finished) > 0:
 		return truth.SkipRetired
 	case finished >= end:
 		return skipUnfinished
 	case b.sent != b.payloads || !c.undisturbed(b, finished):
 		return skipDisturbed
-	case c.Truth.Disturbed(finished, finished+c.Truth.Node.StepCPU): // a step's packets leave once its CPU time has passed
+	case c.History.Truth.Disturbed(finished, finished+c.History.Truth.Node.StepCPU): // a step's packets leave once its CPU time has passed
 		return skipDisturbed
 	case !b.tree.spans:
 		return skipNoTree
@@ -96,7 +96,7 @@ func (c *Conservation) whyUnpredictable(b *broadcast, end time.Duration) string 
 
 // undisturbed reports whether the overlay and the network were undisturbed from the start of a broadcast until a time.
 func (c *Conservation) undisturbed(b *broadcast, until time.Duration) bool {
-	return !anyWithin(b.overlay.viewChanges, b.began, until) && !c.Truth.Disturbed(b.began, until)
+	return !anyWithin(b.overlay.viewChanges, b.began, until) && !c.History.Truth.Disturbed(b.began, until)
 }
 
 // violation starts a violation about a whole broadcast.

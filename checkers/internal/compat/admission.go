@@ -99,7 +99,7 @@ func (c *Checker) onApplied(e *sim.Event, h *hostState, n *step.Note) {
 // learnAdmitted adds the bytes of the operations that the history has come to know, as it does at a sample.
 func (c *Checker) learnAdmitted() {
 	c.ops.unlearned = slices.DeleteFunc(c.ops.unlearned, func(o *opRecord) bool {
-		if o.op = c.Ops[o.id]; o.op == nil {
+		if o.op = c.History.Ops[o.id]; o.op == nil {
 			return false
 		}
 		c.ops.bySignature[signatureOf(o.op.Bytes)] = o
@@ -110,7 +110,7 @@ func (c *Checker) learnAdmitted() {
 
 // onRefused records a refusal. One for a refused parent adds nothing to the parent's.
 func (c *Checker) onRefused(e *sim.Event, h *hostState, n *step.Note) {
-	if n.Text == step.RefuseCause || c.Misdirected(n) {
+	if n.Text == step.RefuseCause || c.History.Misdirected(n) {
 		return
 	}
 	r := refusal{release: h.release, host: e.Host, life: e.Life, reason: n.Text, id: n.Op, decoded: n.Op != decode.Key{}}
@@ -123,7 +123,7 @@ func (c *Checker) onRefused(e *sim.Event, h *hostState, n *step.Note) {
 	}
 	c.ops.refused[key] = true
 	var parts [][]byte
-	if !r.decoded && c.CBOR.Unmarshal(n.Data, &parts) == nil && len(parts) == 3 {
+	if !r.decoded && c.History.CBOR.Unmarshal(n.Data, &parts) == nil && len(parts) == 3 {
 		r.id = sha256.Sum256(parts[0])
 	}
 	r.at, r.event, r.bytes = e.Key.At, e.ID(), bytes.Clone(n.Data)
@@ -138,7 +138,7 @@ func (c *Checker) checkRefusals(v sim.View) {
 			return false
 		}
 		if o != nil && (r.decoded || bytes.Equal(r.bytes, o.op.Bytes)) {
-			return c.MayRefuse(r.host, r.life, o.op) || c.checkAdmission(v, r, o)
+			return c.History.MayRefuse(r.host, r.life, o.op) || c.checkAdmission(v, r, o)
 		}
 		if r.sender != nil && !r.decoded {
 			return c.checkAltered(r)

@@ -20,8 +20,8 @@ import (
 // can be asked.
 type Checker struct {
 	report.Builder
-	*model.History
-	props properties
+	History *model.History
+	props   properties
 
 	releases     []*release // in the order of their first boots
 	oldestSchema uint8
@@ -66,8 +66,8 @@ func (c *Checker) Name() string { return c.CheckerName }
 
 // Wants implements sim.Checker.
 func (c *Checker) Wants() sim.Kinds {
-	kinds := c.WantedEvents() | model.ConnEvents | sim.OnPacket
-	if !c.Truth.AllWork(truth.IntactRecords, truth.Forever) {
+	kinds := c.History.WantedEvents() | model.ConnEvents | sim.OnPacket
+	if !c.History.Truth.AllWork(truth.IntactRecords, truth.Forever) {
 		kinds |= sim.OnCommit
 	}
 	return kinds
@@ -78,8 +78,8 @@ func (c *Checker) Observe(e *sim.Event) {
 	if e = c.reassembler.Whole(e); e == nil {
 		return
 	}
-	c.Record(e)
-	if l := model.StateOf[link](c.Conns.Record(e).Opened); l != nil && int(l.Peer) < len(c.hosts) {
+	c.History.Record(e)
+	if l := model.StateOf[link](c.History.Conns.Record(e).Opened); l != nil && int(l.Peer) < len(c.hosts) {
 		l.release = c.hosts[l.Peer].release
 	}
 	if e.Kind == sim.OnBoot {
@@ -98,14 +98,14 @@ func (c *Checker) Observe(e *sim.Event) {
 	case sim.OnPacket:
 		c.onPacket(e, h, e.Input.(*step.Packet))
 	case sim.OnNote:
-		if c.Truth.Host(e.Host).Honest {
+		if c.History.Truth.Host(e.Host).Honest {
 			c.onNote(e, h, e.Effect.(*step.Note))
 		}
 	}
 }
 
 func (c *Checker) onBoot(e *sim.Event) {
-	t, h := c.Truth.Host(e.Host), &c.hosts[e.Host]
+	t, h := c.History.Truth.Host(e.Host), &c.hosts[e.Host]
 	if !t.Honest && !t.Nodeless {
 		return
 	}
@@ -141,7 +141,7 @@ func (c *Checker) onNote(e *sim.Event, h *hostState, n *step.Note) {
 
 // Sample implements sim.Checker.
 func (c *Checker) Sample(at time.Duration, v sim.View) {
-	c.decide(c.TakeSnapshot(at, v, false), v, foldBudget)
+	c.decide(c.History.TakeSnapshot(at, v, false), v, foldBudget)
 }
 
 // decide checks the evidence since the last sample. Causes come before their consequences, since the verdict quotes the
@@ -155,7 +155,7 @@ func (c *Checker) decide(s *model.Snapshot, v sim.View, budget int) {
 
 // Verdict implements sim.Checker.
 func (c *Checker) Verdict(end sim.End) sim.Verdict {
-	s := c.TakeSnapshot(end.At, end.View, true)
+	s := c.History.TakeSnapshot(end.At, end.View, true)
 	c.decide(s, end.View, math.MaxInt)
 	c.props.sameFrameMeaning.SkipN("no node of the release was up", len(c.frames.samples))
 	c.countAdmissions()

@@ -89,8 +89,8 @@ func (p *packet) stream(h *hostState) stream {
 func (c *Checker) onPacket(e *sim.Event, h *hostState, in *step.Packet) {
 	f, p := &c.frames, &c.packet
 	*p = packet{key: e.Key, host: e.Host, conn: in.Conn, bytes: in.Bytes}
-	p.suspect = in.Channel != step.Reliable && !c.Truth.AllWork(truth.IntactPackets, e.Key.At)
-	if l := model.StateOf[link](c.Conns.Open(e.Host, in.Conn)); l != nil {
+	p.suspect = in.Channel != step.Reliable && !c.History.Truth.AllWork(truth.IntactPackets, e.Key.At)
+	if l := model.StateOf[link](c.History.Conns.Open(e.Host, in.Conn)); l != nil {
 		p.link, p.peer = *l, l.Peer
 	}
 	switch {
@@ -119,7 +119,7 @@ func (c *Checker) onHandshake(e *sim.Event, h *hostState) {
 	if p == nil {
 		return
 	}
-	if l := model.StateOf[link](c.Conns.Open(e.Host, p.conn)); l != nil {
+	if l := model.StateOf[link](c.History.Conns.Open(e.Host, p.conn)); l != nil {
 		l.greeted = true
 	}
 	if p.crosses(h) {
@@ -145,8 +145,8 @@ func (c *Checker) onIncompatible(e *sim.Event, h *hostState, n *step.Note) {
 
 // minimumOf returns the release below which a host's launcher has told its node to refuse links, or 0.
 func (c *Checker) minimumOf(h sim.HostID) uint8 {
-	if launched := c.Truth.Host(h).Launched; launched != nil {
-		return launched(c.Lives[h]).Minimum
+	if launched := c.History.Truth.Host(h).Launched; launched != nil {
+		return launched(c.History.Lives[h]).Minimum
 	}
 	return 0
 }
@@ -189,7 +189,7 @@ func (c *Checker) read(v sim.View, h sim.HostID, frame []byte) (r reading, ok bo
 		return r, false
 	}
 	a := v.Inspect(h, step.InspectFrame+" "+hex.EncodeToString(frame))
-	ok = len(a) > 1 && a[0] == step.InspectLayout && c.WideCBOR.Unmarshal(a[1:], &r) == nil
+	ok = len(a) > 1 && a[0] == step.InspectLayout && c.History.WideCBOR.Unmarshal(a[1:], &r) == nil
 	return r, ok
 }
 
@@ -245,7 +245,7 @@ func (c *Checker) compareReadings(v sim.View, x frameCase, sender, receiver sim.
 	if got.Class != meant.Class && c.hasClass(v, sender, x.class[0], got.Class) {
 		f.misread[x.stream] = true
 		p.Fail(x.where, "%s takes %s's %s frames for %s frames", x.to, x.from, meant.Class, got.Class)
-	} else if d := diffFields(c.WideCBOR, meant.Fields, got.Fields); d != nil {
+	} else if d := diffFields(c.History.WideCBOR, meant.Fields, got.Fields); d != nil {
 		f.misread[x.stream] = true
 		p.Fail(x.where.Want("%s", d.want).Got("%s", d.got), "%s misreads the field %s of %s's %s frames", x.to, d.path, x.from, meant.Class)
 	}

@@ -20,7 +20,7 @@ type storedValue struct {
 // onCommit remembers what a host writes, if a fault damages its disk at some time. A damaged value stays damaged when the host
 // copies it to another key.
 func (c *Checker) onCommit(h sim.HostID, commit *step.Commit) {
-	if !c.Truth.DiskDamaged(h, 0, truth.Forever) {
+	if !c.History.Truth.DiskDamaged(h, 0, truth.Forever) {
 		return
 	}
 	for _, r := range commit.Put {
@@ -39,7 +39,7 @@ type bootDisk struct {
 
 // classifyRecords sorts the records of a boot, and remembers the damaged values.
 func (c *Checker) classifyRecords(e *sim.Event, h *hostState) (d bootDisk) {
-	mayBeDamaged := c.Truth.DiskDamaged(e.Host, 0, e.Key.At)
+	mayBeDamaged := c.History.Truth.DiskDamaged(e.Host, 0, e.Key.At)
 	rolledBack := h.release.DiskFormat() < h.format
 	for _, r := range e.Input.(*step.Boot).Disk {
 		switch {

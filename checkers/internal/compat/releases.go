@@ -55,7 +55,7 @@ func (c *Checker) releaseIn(h *truth.Host, life uint32) *release {
 
 // setUp counts an honest node as running its release, or as no longer running it.
 func (c *Checker) setUp(e *sim.Event, h *hostState, up bool) {
-	if h.up == up || !c.Truth.Host(e.Host).Honest {
+	if h.up == up || !c.History.Truth.Host(e.Host).Honest {
 		return
 	}
 	r := h.release

@@ -70,7 +70,7 @@ func (c *Checker) ask(v sim.View, k model.Replica) *answer {
 		}
 		*x.into = bytes.Clone(b)
 	}
-	a.reference = k.Set.StateSeenBy(c.SignedIn(k.Host), k.Release, a.void)
+	a.reference = k.Set.StateSeenBy(c.History.SignedIn(k.Host), k.Release, a.void)
 	return a
 }
 
@@ -132,7 +132,7 @@ func (x *comparison) compareInvalidated() (same bool) {
 		for id := range slices.Chunk(pair[0].void, len(decode.Key{})) {
 			if !slices.ContainsFunc(others, func(other []byte) bool { return bytes.Equal(id, other) }) {
 				p.Fail(x.where().Ops(decode.ToKey(id)), "%s invalidates %s that %s lets take effect, such as %s",
-					pair[0].release, describeKind(x.Ops[decode.ToKey(id)]), pair[1].release, decode.ShortID(decode.ToKey(id)))
+					pair[0].release, describeKind(x.History.Ops[decode.ToKey(id)]), pair[1].release, decode.ShortID(decode.ToKey(id)))
 				return false
 			}
 		}
@@ -154,7 +154,7 @@ func (x *comparison) compareRights() {
 	}
 	p.Check()
 	var a, b map[decode.Key]uint8
-	if x.WideCBOR.Unmarshal(x.a.rights, &a) == nil && x.WideCBOR.Unmarshal(x.b.rights, &b) == nil {
+	if x.History.WideCBOR.Unmarshal(x.a.rights, &a) == nil && x.History.WideCBOR.Unmarshal(x.b.rights, &b) == nil {
 		for _, who := range append(decode.SortedKeys(a), decode.SortedKeys(b)...) {
 			if a[who] != b[who] {
 				p.Fail(x.where(), "from the same %d operations, %s makes identity %s %s and %s makes it %s",
@@ -187,7 +187,7 @@ func (x *comparison) compareStates(budget *int) {
 		p.Check()
 		return
 	}
-	d, err := diffStates(x.WideCBOR, [2][]byte{x.a.state, x.b.state}, [2][]byte{x.a.reference.Want, x.b.reference.Want})
+	d, err := diffStates(x.History.WideCBOR, [2][]byte{x.a.state, x.b.state}, [2][]byte{x.a.reference.Want, x.b.reference.Want})
 	switch {
 	case err != nil:
 		p.Skip("state not decoded")

@@ -31,7 +31,7 @@ type unknownOps struct {
 // classify finds out whether an operation is unknown to any release of the run.
 func (c *Checker) classify(o *opRecord) {
 	var parts [][]byte
-	if c.CBOR.Unmarshal(o.op.Bytes, &parts) == nil && len(parts) == 3 {
+	if c.History.CBOR.Unmarshal(o.op.Bytes, &parts) == nil && len(parts) == 3 {
 		o.unknownFields = c.hasFieldAbove(parts[0], lastHeaderField) || c.hasFieldAbove(parts[1], lastBodyField)
 	}
 	if o.unknownFields || !c.knowsKind(o.op, c.oldestSchema) {
@@ -43,7 +43,7 @@ func (c *Checker) classify(o *opRecord) {
 func (c *Checker) hasFieldAbove(encoded []byte, last uint8) bool {
 	numbered := decode.NumberedFields(encoded)
 	var fields map[uint8]cbor.RawMessage
-	if c.CBOR.Unmarshal(numbered, &fields) != nil {
+	if c.History.CBOR.Unmarshal(numbered, &fields) != nil {
 		return false
 	}
 	for key := last + 1; key < 24; key++ {
@@ -56,7 +56,7 @@ func (c *Checker) hasFieldAbove(encoded []byte, last uint8) bool {
 
 // knowsKind reports whether a schema has an operation's kind. The history names a sealed operation by its content.
 func (c *Checker) knowsKind(o *model.Operation, schema uint8) bool {
-	return c.Vocabulary.Projects(o, schema) && (o.Sealed == nil || schema >= c.Vocabulary.SchemaOf("sealed"))
+	return c.History.Vocabulary.Projects(o, schema) && (o.Sealed == nil || schema >= c.History.Vocabulary.SchemaOf("sealed"))
 }
 
 func (c *Checker) isUnknown(o *opRecord, r *release) bool {
@@ -185,19 +185,19 @@ func (c *Checker) checkUnknownSpread(s *model.Snapshot, end sim.End) {
 		forwarded.SkipN(skipRunCut, len(c.unknown.list))
 		return
 	}
-	union, handled := c.CoreUnion(s), c.handledSorts()
+	union, handled := c.History.CoreUnion(s), c.handledSorts()
 	for _, k := range s.Replicas {
 		h := &c.hosts[k.Host]
-		if !c.Truth.InCore(k.Host) {
+		if !c.History.Truth.InCore(k.Host) {
 			kept.SkipN(truth.SkipOutsideCore, len(c.unknown.list))
 			forwarded.SkipN(truth.SkipOutsideCore, len(c.unknown.list))
 			continue
 		}
-		if k.Set == nil || h.bootedAt > c.Truth.Calm && c.Truth.Due(0, h.bootedAt) > end.At {
+		if k.Set == nil || h.bootedAt > c.History.Truth.Calm && c.History.Truth.Due(0, h.bootedAt) > end.At {
 			continue
 		}
 		for _, o := range c.unknown.list {
-			x := c.Ops[o.id]
+			x := c.History.Ops[o.id]
 			if x.Space != k.Space || x.Index < 0 || !union[k.Space.Number].Has(x.Index) || !c.isDue(x, end) {
 				continue
 			}
@@ -226,9 +226,9 @@ func (c *Checker) checkUnknownSpread(s *model.Snapshot, end sim.End) {
 func (c *Checker) isDue(o *model.Operation, end sim.End) bool {
 	since := o.AdmittedAt
 	if o.Honest {
-		since = o.At + c.Truth.Node.DiskStrict
+		since = o.At + c.History.Truth.Node.DiskStrict
 	}
-	return c.Truth.Due(since, 0) <= end.At
+	return c.History.Truth.Due(since, 0) <= end.At
 }
 
 // unknownSort is the operations that a release does not know for one reason.

@@ -21,14 +21,14 @@ func (c *Checker) checkAcceptance(s *model.Space, authz *model.AuthzResult, o *m
 	at := func(ops ...[32]byte) report.Violation { return report.At(o.At, o.Host).Ops(o.ID).Ops(ops...) }
 	p := &c.props
 	p.validAcceptance.Check()
-	a, ok := model.DecodeArgs[model.AcceptArgs](c.CBOR, o)
-	t := c.Ops[decode.ToKey(a.Task)]
+	a, ok := model.DecodeArgs[model.AcceptArgs](c.History.CBOR, o)
+	t := c.History.Ops[decode.ToKey(a.Task)]
 	past := s.PastOf(o)
 	if !ok || t == nil || t.Space != s || !isTask(t) || t.Index < 0 || !past.Has(t.Index) {
 		fail(p.validAcceptance, at(), "named no task in its causal past")
 		return task, false
 	}
-	ta, ok := model.DecodeArgs[model.TaskArgs](c.CBOR, t)
+	ta, ok := model.DecodeArgs[model.TaskArgs](c.History.CBOR, t)
 	if !ok {
 		fail(p.validAcceptance, at(), "named a task without arguments")
 		return t.ID, false
@@ -40,12 +40,12 @@ func (c *Checker) checkAcceptance(s *model.Space, authz *model.AuthzResult, o *m
 	selected := c.selected(s, authz, past, t, ta.Workers)
 	workers := map[decode.Key]bool{} // by identity, so that two devices of one user count once
 	for _, id := range a.Results {
-		r := c.Ops[decode.ToKey(id)]
+		r := c.History.Ops[decode.ToKey(id)]
 		if r == nil || r.Space != s || r.Index < 0 || !past.Has(r.Index) {
 			fail(p.validAcceptance, at(decode.ToKey(id)), "cited %.6x, which is not in its causal past", id)
 			return t.ID, false
 		}
-		ra, ok := model.DecodeArgs[model.ResultArgs](c.CBOR, r)
+		ra, ok := model.DecodeArgs[model.ResultArgs](c.History.CBOR, r)
 		owner := r.Author // its device may have other users later
 		switch {
 		case !ok || !isResultKind(r, t) || decode.ToKey(ra.Task) != t.ID:
@@ -96,11 +96,11 @@ func (c *Checker) trustsByzantineWorker(task *model.Operation, results [][]byte)
 	var asked struct {
 		Quorum uint64 `cbor:"quorum"`
 	}
-	r := c.RequestOf(task)
-	if r == nil || c.CBOR.Unmarshal(r.Body, &asked) != nil || asked.Quorum != 1 {
+	r := c.History.RequestOf(task)
+	if r == nil || c.History.CBOR.Unmarshal(r.Body, &asked) != nil || asked.Quorum != 1 {
 		return false
 	}
-	return !slices.ContainsFunc(results, func(id []byte) bool { return c.Ops[decode.ToKey(id)].Honest })
+	return !slices.ContainsFunc(results, func(id []byte) bool { return c.History.Ops[decode.ToKey(id)].Honest })
 }
 
 // reference runs a compute kernel's reference implementation, once for equal jobs.
@@ -108,8 +108,8 @@ func (c *Checker) reference(kernel string, input []byte) reference {
 	k := sha256.Sum256(slices.Concat([]byte(kernel), []byte{0}, input))
 	r, ok := c.references[k]
 	if !ok {
-		if c.Truth.Reference != nil {
-			r.out, r.err = c.Truth.Reference(kernel, input)
+		if c.History.Truth.Reference != nil {
+			r.out, r.err = c.History.Truth.Reference(kernel, input)
 		} else if g, found := gpu.Find(kernel); found {
 			r.out, _, r.err = g.Reference(input)
 		} else {

@@ -62,12 +62,14 @@ func (c *Checker) knowsTask(h sim.HostID, t *model.Operation) bool {
 	return !isBlind(t) || c.schemaOf(h) >= commitRevealSchema
 }
 
-func (c *Checker) schemaOf(h sim.HostID) uint8 { return truth.SchemaIn(c.Truth.Host(h), c.Lives[h]) }
+func (c *Checker) schemaOf(h sim.HostID) uint8 {
+	return truth.SchemaIn(c.History.Truth.Host(h), c.History.Lives[h])
+}
 
 // taskNamedBy returns the blind task that a commitment, a close or a reveal names, if that task is in its causal past, or nil.
 func (c *Checker) taskNamedBy(o *model.Operation) *model.Operation {
-	a, ok := model.DecodeArgs[namesTask](c.CBOR, o)
-	t := c.Ops[decode.ToKey(a.Task)]
+	a, ok := model.DecodeArgs[namesTask](c.History.CBOR, o)
+	t := c.History.Ops[decode.ToKey(a.Task)]
 	if !ok || o.Header.Schema != commitRevealSchema || o.Index < 0 || t == nil || t.Space != o.Space || !isBlind(t) || t.Index < 0 ||
 		!o.Space.PastOf(o).Has(t.Index) {
 		return nil
@@ -115,9 +117,9 @@ func (r *round) commitmentOf(device decode.Key) *model.Operation {
 
 // namedCommitments returns the commitments for a task that a close names.
 func (c *Checker) namedCommitments(closing, t *model.Operation) (all []*model.Operation) {
-	a, _ := model.DecodeArgs[closeArgs](c.CBOR, closing)
+	a, _ := model.DecodeArgs[closeArgs](c.History.CBOR, closing)
 	for _, id := range a.Commitments {
-		if o := c.Ops[decode.ToKey(id)]; o != nil && o.Kind == commitmentKind && c.taskNamedBy(o) == t {
+		if o := c.History.Ops[decode.ToKey(id)]; o != nil && o.Kind == commitmentKind && c.taskNamedBy(o) == t {
 			all = append(all, o)
 		}
 	}
@@ -126,8 +128,8 @@ func (c *Checker) namedCommitments(closing, t *model.Operation) (all []*model.Op
 
 // opens reports whether a commitment is SHA-256("lgos-commitment-1" || task || device || salt || output) of a reveal.
 func (c *Checker) opens(reveal, commitment *model.Operation) bool {
-	v, ok := model.DecodeArgs[revealArgs](c.CBOR, reveal)
-	a, _ := model.DecodeArgs[commitmentArgs](c.CBOR, commitment)
+	v, ok := model.DecodeArgs[revealArgs](c.History.CBOR, reveal)
+	a, _ := model.DecodeArgs[commitmentArgs](c.History.CBOR, commitment)
 	digest := sha256.Sum256(slices.Concat([]byte("lgos-commitment-1"), v.Task, reveal.Chain.Device[:], v.Salt, v.Output))
 	return ok && len(v.Salt) == len(digest) && bytes.Equal(a.Digest, digest[:])
 }
@@ -147,7 +149,7 @@ func (c *Checker) checkCommittedInTime(acceptance, t *model.Operation, reveals [
 	past := t.Space.PastOf(acceptance)
 	r := c.roundOf(t, past)
 	for _, id := range reveals {
-		v, p := c.Ops[decode.ToKey(id)], c.props.committedInTime
+		v, p := c.History.Ops[decode.ToKey(id)], c.props.committedInTime
 		at := report.At(acceptance.At, acceptance.Host).Ops(acceptance.ID, v.ID, t.ID)
 		commitment := r.commitmentOf(v.Chain.Device)
 		opensAnother := func(i int) bool { return t.Space.Ops[i].Kind == commitmentKind && c.opens(v, t.Space.Ops[i]) }
@@ -168,7 +170,7 @@ func (c *Checker) checkCommittedInTime(acceptance, t *model.Operation, reveals [
 // checkReveal checks that an honest worker revealed only when a close had named its commitment, that it opened that
 // commitment, and that its salt is its own. salts has the reveals so far.
 func (c *Checker) checkReveal(v *model.Operation, salts map[string]*model.Operation) {
-	a, _ := model.DecodeArgs[revealArgs](c.CBOR, v)
+	a, _ := model.DecodeArgs[revealArgs](c.History.CBOR, v)
 	t, p, at := c.taskNamedBy(v), &c.props, report.At(v.At, v.Host).Ops(v.ID)
 	if t == nil {
 		return // checkSelected has reported it
@@ -203,8 +205,8 @@ func (c *Checker) checkClose(authz *model.AuthzResult, o *model.Operation) {
 		fail("named no task of its device in its causal past")
 		return
 	}
-	a, _ := model.DecodeArgs[closeArgs](c.CBOR, o)
-	ta, _ := model.DecodeArgs[model.TaskArgs](c.CBOR, t)
+	a, _ := model.DecodeArgs[closeArgs](c.History.CBOR, o)
+	ta, _ := model.DecodeArgs[model.TaskArgs](c.History.CBOR, t)
 	named, selected := c.namedCommitments(o, t), c.selected(t.Space, authz, t.Space.PastOf(o), t, ta.Workers)
 	identities := map[decode.Key]bool{}
 	for _, x := range named {
@@ -221,7 +223,7 @@ func (c *Checker) checkClose(authz *model.AuthzResult, o *model.Operation) {
 // checkRoundClosed checks that a requester whose round is open lacks a quorum of commitments.
 func (d *taskLiveness) checkRoundClosed(t *model.Operation, ta *model.TaskArgs, own *model.OpSet, selected map[decode.Key]bool) bool {
 	p := d.props.roundClosed
-	if !d.hadTimeToAskAll(t, own, d.Truth.Node.Tries) {
+	if !d.hadTimeToAskAll(t, own, d.History.Truth.Node.Tries) {
 		p.Skip(skipNotDue)
 		return true
 	}
@@ -232,7 +234,7 @@ func (d *taskLiveness) checkRoundClosed(t *model.Operation, ta *model.TaskArgs, 
 		if !isValidCommitment || !d.due(o) || d.taskNamedBy(o) != t {
 			continue
 		}
-		if a, ok := model.DecodeArgs[commitmentArgs](d.CBOR, o); ok && len(a.Digest) == sha256.Size {
+		if a, ok := model.DecodeArgs[commitmentArgs](d.History.CBOR, o); ok && len(a.Digest) == sha256.Size {
 			identities[o.Author] = true
 		}
 	}
@@ -248,7 +250,7 @@ func (d *taskLiveness) checkSpareCommitments(t *model.Operation) bool {
 	if !r.closed() {
 		return true
 	}
-	ta, _ := model.DecodeArgs[model.TaskArgs](d.CBOR, t)
+	ta, _ := model.DecodeArgs[model.TaskArgs](d.History.CBOR, t)
 	closing := r.closes[0]
 	n := uint64(len(d.namedCommitments(closing, t)))
 	if n < ta.Workers && d.selectionUnknown(t) { // so is who was left to ask

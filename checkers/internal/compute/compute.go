@@ -18,7 +18,7 @@ import (
 // consent (TASK-2, TASK-3; I23, I24).
 type Checker struct {
 	report.Builder
-	*model.History
+	History    *model.History
 	props      properties
 	models     map[sim.HostID][]decode.Key // hashes of the models that each host has
 	references map[decode.Key]reference    // by the hash of kernel and input
@@ -93,7 +93,7 @@ func (c *Checker) Name() string { return c.CheckerName }
 // Wants implements sim.Checker.
 func (c *Checker) Wants() sim.Kinds {
 	kinds := c.History.WantedEvents() | sim.OnRun | sim.OnJobDone | sim.OnLoaded
-	if c.Truth.ProtocolInUse(3) && (!c.Truth.NoPrivateTasks || c.HasByzantine) {
+	if c.History.Truth.ProtocolInUse(3) && (!c.History.Truth.NoPrivateTasks || c.History.HasByzantine) {
 		kinds |= linkEvents
 	}
 	return kinds
@@ -104,14 +104,14 @@ func (c *Checker) Observe(e *sim.Event) {
 	if e = c.frames.Whole(e); e == nil {
 		return
 	}
-	change := c.Conns.Record(e)
+	change := c.History.Conns.Record(e)
 	if e.Kind&linkEvents != 0 {
 		c.private.observeLink(e, change.Ended)
 		return
 	}
-	c.Record(e)
+	c.History.Record(e)
 	c.private.observe(e)
-	if !c.Truth.Host(e.Host).Honest || c.observeSharedSlots(e) {
+	if !c.History.Truth.Host(e.Host).Honest || c.observeSharedSlots(e) {
 		return
 	}
 	c.recordProgress(e)
@@ -124,7 +124,7 @@ func (c *Checker) Observe(e *sim.Event) {
 	case sim.OnReply:
 		c.onConsentReply(e.Host, e.Effect.(*step.Reply))
 	case sim.OnCrash, sim.OnBoot:
-		for _, s := range c.Spaces {
+		for _, s := range c.History.Spaces {
 			if k := (hostSpace{e.Host, s.ID}); c.consents[k] == withdrew {
 				c.consents[k] = allowed
 				if c.hadTimeToPersist(c.lastConsent[k], e.Key.At) {
@@ -151,10 +151,10 @@ func (c *Checker) note(e *sim.Event, n *step.Note) {
 	case step.NoteConsent:
 		c.reportedConsent[e.Host] = n.N == 1
 	case step.NoteBuffered:
-		c.noteWaitingOffer(e, c.Ops[n.Op])
+		c.noteWaitingOffer(e, c.History.Ops[n.Op])
 	case step.NoteApplied:
 		c.waitingOffers = slices.DeleteFunc(c.waitingOffers, func(w waitingOffer) bool { return w.host == e.Host && w.id == n.Op })
-		c.relearnWithdrawal(e.Host, c.Ops[n.Op])
+		c.relearnWithdrawal(e.Host, c.History.Ops[n.Op])
 	case step.NoteTaken:
 		c.taken++
 		c.Checked++
@@ -175,7 +175,7 @@ func (c *Checker) note(e *sim.Event, n *step.Note) {
 		c.recordWork(e, n.Op)
 		c.checkConsent(e, n.Op, "gave a result for")
 	case step.NoteSettled:
-		if t := c.Ops[n.Op]; t != nil && t.Honest && !c.timed[n.Op] {
+		if t := c.History.Ops[n.Op]; t != nil && t.Honest && !c.timed[n.Op] {
 			c.timed[n.Op] = true
 			c.settleTimes = append(c.settleTimes, e.Key.At-t.At)
 			c.AddHostTime("time to settle", e.Host, e.Key.At-t.At)
@@ -191,11 +191,11 @@ func (c *Checker) checkJobLimit(e *sim.Event, task decode.Key) {
 		c.props.jobLimit.Fail(report.On(e, e.Host).Ops(task).Want("at most %d", limit).Got("%d", n),
 			"host %d started task %s and ran more jobs than its %s allows", e.Host, decode.ShortID(task), setBy)
 	}
-	if c.props.jobLimit.Check(); n > c.Truth.Node.Jobs {
-		fail(uint64(c.Truth.Node.Jobs), "configuration")
+	if c.props.jobLimit.Check(); n > c.History.Truth.Node.Jobs {
+		fail(uint64(c.History.Truth.Node.Jobs), "configuration")
 		return
 	}
-	t := c.Ops[task]
+	t := c.History.Ops[task]
 	if t == nil {
 		return
 	}
@@ -212,8 +212,8 @@ func (c *Checker) Sample(time.Duration, sim.View) {}
 
 // Verdict implements sim.Checker.
 func (c *Checker) Verdict(end sim.End) sim.Verdict {
-	s := c.TakeSnapshot(end.At, end.View, true)
-	union := c.HonestUnion(s)
+	s := c.History.TakeSnapshot(end.At, end.View, true)
+	union := c.History.HonestUnion(s)
 	for _, start := range c.unchecked {
 		if !c.checkValidTask(start) {
 			c.props.validTask.Skip("task unknown")
@@ -223,7 +223,7 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	byzantine, wrong := 0, 0
 	settled, selected := map[decode.Key]bool{}, map[decode.Key]map[decode.Key]bool{}
 	answered, salts := map[taskDevice]*model.Operation{}, map[string]*model.Operation{}
-	for n, sp := range c.Spaces {
+	for n, sp := range c.History.Spaces {
 		authz := sp.AuthorizeSet(union[n]).Strictest()
 		c.checkLateWork(sp)
 		for _, o := range sp.Ops {
@@ -232,15 +232,15 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 			}
 			switch o.Kind {
 			case "compute.task", blindTaskKind:
-				if c.Identities[o.Author] {
+				if c.History.Identities[o.Author] {
 					public = append(public, o)
 				}
 			case closeKind:
-				if c.Identities[o.Author] {
+				if c.History.Identities[o.Author] {
 					c.checkClose(authz, o)
 				}
 			case "compute.result", revealKind:
-				if c.Identities[o.Author] {
+				if c.History.Identities[o.Author] {
 					c.Checked++
 					c.checkResult(sp, authz, union[n], o, selected, answered)
 					if o.Kind == revealKind {
@@ -248,7 +248,7 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 					}
 				}
 			case "compute.accept":
-				if !c.Identities[o.Author] {
+				if !c.History.Identities[o.Author] {
 					byzantine++ // a Byzantine requester may accept what it likes
 					continue
 				}

@@ -27,11 +27,11 @@ const (
 
 // onConsentRequest records that a user gives or withdraws consent.
 func (c *Checker) onConsentRequest(h sim.HostID, in *step.Request, life uint32) {
-	r := c.RequestByID[model.RequestID{Host: h, ID: in.ID}]
+	r := c.History.RequestByID[model.RequestID{Host: h, ID: in.ID}]
 	if r == nil || r.Kind != "consent" || r.Life != life || !c.isWellFormedConsent(r) {
 		return
 	}
-	if c.RefusedDiskIn(h, life) { // the host may not write to its disk, and must reply that nothing was changed
+	if c.History.RefusedDiskIn(h, life) { // the host may not write to its disk, and must reply that nothing was changed
 		return
 	}
 	k := hostSpace{h, r.Space}
@@ -53,7 +53,7 @@ func (c *Checker) onConsentRequest(h sim.HostID, in *step.Request, life uint32) 
 // the consent that it has.
 func (c *Checker) isWellFormedConsent(r *model.Request) bool {
 	var fields map[string]any
-	if c.CBOR.Unmarshal(r.Body, &fields) != nil {
+	if c.History.CBOR.Unmarshal(r.Body, &fields) != nil {
 		return false
 	}
 	hasOn := false
@@ -73,7 +73,7 @@ func (c *Checker) isWellFormedConsent(r *model.Request) bool {
 
 // onConsentReply makes a withdrawal permanent once the host has acknowledged it, unless the user has given consent since.
 func (c *Checker) onConsentReply(h sim.HostID, out *step.Reply) {
-	r := c.RequestByID[model.RequestID{Host: h, ID: out.Request}]
+	r := c.History.RequestByID[model.RequestID{Host: h, ID: out.Request}]
 	if r == nil || r.Kind != "consent" || r.On {
 		return
 	}
@@ -91,9 +91,9 @@ func (c *Checker) hadTimeToPersist(r *model.Request, down time.Duration) bool {
 
 // persistedBy returns when a consent request must be on the disk of a host that stays up.
 func (c *Checker) persistedBy(r *model.Request) time.Duration {
-	n := &c.Truth.Node
+	n := &c.History.Truth.Node
 	write := n.Retry + n.StepCPU + 2*n.DiskStrict
-	return c.Truth.Clock(r.Host, truth.Storage).Uninterrupted(r.At, write)
+	return c.History.Truth.Clock(r.Host, truth.Storage).Uninterrupted(r.At, write)
 }
 
 // undoWithdrawal frees a host from a withdrawal that the backup from which it was restored may lack.
@@ -106,7 +106,7 @@ func (c *Checker) undoWithdrawal(k hostSpace, now time.Duration) {
 	if r.FirstStatus == step.Accepted {
 		stored = r.RepliedAt
 	}
-	if c.Truth.RestoreUndid(k.host, r.At, stored, now) {
+	if c.History.Truth.RestoreUndid(k.host, r.At, stored, now) {
 		c.consents[k] = allowed
 	}
 }
@@ -138,8 +138,8 @@ func (c *Checker) missingConsent(h sim.HostID, task decode.Key) string {
 		return "it had itself reported that its user forbids it"
 	}
 	best := never
-	for _, s := range c.Spaces {
-		if t := c.Ops[task]; t != nil && decode.ToKey(t.Header.Space) != s.ID {
+	for _, s := range c.History.Spaces {
+		if t := c.History.Ops[task]; t != nil && decode.ToKey(t.Header.Space) != s.ID {
 			continue
 		}
 		if w := c.consents[hostSpace{h, s.ID}]; best == never || w == allowed {

@@ -50,7 +50,7 @@ func (l *idleTracker) startJob(h sim.HostID, at time.Duration) {
 // ignores workers selected only by an extension, users who ever withdrew consent, and time under a fault of the worker.
 func (d *taskLiveness) checkIdleWorkers(t *model.Operation) bool {
 	p := d.props.noIdleWorker
-	ta, ok := model.DecodeArgs[model.TaskArgs](d.CBOR, t)
+	ta, ok := model.DecodeArgs[model.TaskArgs](d.History.CBOR, t)
 	if !ok {
 		return true
 	}
@@ -116,6 +116,6 @@ func (d *taskLiveness) checkIdleWorkers(t *model.Operation) bool {
 // mayIdle reports whether a worker's own faults excuse it from starting a task in [from, to]. After one, it may have to
 // repeat a commit or a download.
 func (d *taskLiveness) mayIdle(h sim.HostID, from, to time.Duration) bool {
-	clock := d.Truth.Clock(h, truth.Storage|truth.Jobs)
-	return clock.Paused(from, to) && to < clock.Uninterrupted(from, idleThreshold+d.Truth.Node.Retry)
+	clock := d.History.Truth.Clock(h, truth.Storage|truth.Jobs)
+	return clock.Paused(from, to) && to < clock.Uninterrupted(from, idleThreshold+d.History.Truth.Node.Retry)
 }

@@ -28,7 +28,7 @@ func (c *Checker) consentDefect(e *sim.Event) *truth.KnownGap {
 	if !slices.ContainsFunc(c.waitingOffers, func(w waitingOffer) bool { return w.host == e.Host && w.life == e.Life }) {
 		return nil
 	}
-	return truth.GapIn(c.Truth.Host(e.Host), e.Life, truth.ForgetsWithdrawals)
+	return truth.GapIn(c.History.Truth.Host(e.Host), e.Life, truth.ForgetsWithdrawals)
 }
 
 // overdueDefect returns the known defect that explains an attempt of an overdue task, or nil.
@@ -37,17 +37,17 @@ func (v *privateTasks) overdueDefect(a *attempt) *truth.KnownGap {
 	if defect := v.sleepDefect(t, a.at); defect != nil {
 		return defect
 	}
-	if !t.interrupted || a.at > max(v.bootedAt[t.host], v.SessionAt(t.host, a.at).From)+slack {
+	if !t.interrupted || a.at > max(v.bootedAt[t.host], v.History.SessionAt(t.host, a.at).From)+slack {
 		return nil
 	}
-	return truth.GapIn(v.Truth.Host(t.host), a.life, truth.ResumesOverdueTasks)
+	return truth.GapIn(v.History.Truth.Host(t.host), a.life, truth.ResumesOverdueTasks)
 }
 
 // sleepDefect returns the known defect that explains why a task is open after its deadline, or nil.
 func (v *privateTasks) sleepDefect(t *task, now time.Duration) *truth.KnownGap {
-	postponed := v.Truth.Clock(t.host, truth.MonotonicClock).Deadline(t.began, t.deadline()-t.began)
-	if postponed == t.deadline() || now > v.Truth.Clock(t.host, truth.Commits).Deadline(postponed, slack) {
+	postponed := v.History.Truth.Clock(t.host, truth.MonotonicClock).Deadline(t.began, t.deadline()-t.began)
+	if postponed == t.deadline() || now > v.History.Truth.Clock(t.host, truth.Commits).Deadline(postponed, slack) {
 		return nil
 	}
-	return truth.GapIn(v.Truth.Host(t.host), v.hosts[t.host].life, truth.DeadlinesIgnoreSleep)
+	return truth.GapIn(v.History.Truth.Host(t.host), v.hosts[t.host].life, truth.DeadlinesIgnoreSleep)
 }

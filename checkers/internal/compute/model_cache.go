@@ -19,14 +19,14 @@ func (c *Checker) checkModels(e *sim.Event) {
 	case sim.OnBoot:
 		c.models[e.Host] = nil
 		for _, r := range e.Input.(*step.Boot).Disk {
-			if decode.IsCacheKey(r.Key) && len(r.Value) > sha256.Size && !c.Truth.DiskDamaged(e.Host, 0, e.Key.At) {
+			if decode.IsCacheKey(r.Key) && len(r.Value) > sha256.Size && !c.History.Truth.DiskDamaged(e.Host, 0, e.Key.At) {
 				c.models[e.Host] = append(c.models[e.Host], sha256.Sum256(r.Value[:len(r.Value)-sha256.Size]))
 			}
 		}
 	case sim.OnRun:
 		job := e.Effect.(*step.Run)
 		k, builtIn := gpu.Find(job.Kernel)
-		hash, announced := c.Truth.Models[job.Kernel]
+		hash, announced := c.History.Truth.Models[job.Kernel]
 		if job.Kernel == step.Fetch {
 			c.props.modelCached.Check()
 		} else {

@@ -110,7 +110,7 @@ const linkEvents = sim.OnSend | sim.OnPacket | model.ConnEvents&^(sim.OnBoot|sim
 
 func newPrivateTasks(c *Checker) *privateTasks {
 	return &privateTasks{
-		Checker: c, p: c.props.private, hosts: make([]taskHost, len(c.Truth.Hosts)+1),
+		Checker: c, p: c.props.private, hosts: make([]taskHost, len(c.History.Truth.Hosts)+1),
 		tasks: map[decode.Key]*task{}, inputs: map[decode.Key][]byte{}, outputs: map[jobID]reference{},
 		workers: map[decode.Key]*roster{}, firstBlamed: map[verdictKey]time.Duration{}, repeated: map[decode.Key]bool{},
 	}
@@ -159,9 +159,9 @@ func (v *privateTasks) onFrame(e *sim.Event, conn step.Conn, frame []byte) {
 	if !h.up {
 		return
 	}
-	space, outer, ok := decode.OpenTaskFrame(v.CBOR, frame)
-	peer := v.Conns.Peer(e.Host, conn)
-	s := v.SpaceByID[space]
+	space, outer, ok := decode.OpenTaskFrame(v.History.CBOR, frame)
+	peer := v.History.Conns.Peer(e.Host, conn)
+	s := v.History.SpaceByID[space]
 	if !ok || peer == 0 || s == nil {
 		return
 	}
@@ -190,8 +190,8 @@ func (v *privateTasks) observe(e *sim.Event) {
 	if e.Kind == sim.OnBoot || e.Kind == sim.OnCrash {
 		v.onRestart(e, h)
 	}
-	if n, ok := e.Effect.(*step.Note); ok && n.Kind == step.NoteAuthored && v.LastNotedOp != nil {
-		v.onAuthored(e.Host, v.LastNotedOp)
+	if n, ok := e.Effect.(*step.Note); ok && n.Kind == step.NoteAuthored && v.History.LastNotedOp != nil {
+		v.onAuthored(e.Host, v.History.LastNotedOp)
 	}
 	v.timeEvent(e, h)
 	if !h.up {
@@ -201,7 +201,7 @@ func (v *privateTasks) observe(e *sim.Event) {
 	case sim.OnNote:
 		v.onNote(e, h, e.Effect.(*step.Note))
 	case sim.OnRequest:
-		if r := v.RequestByID[model.RequestID{Host: e.Host, ID: e.Input.(*step.Request).ID}]; r != nil && r.At == e.Key.At {
+		if r := v.History.RequestByID[model.RequestID{Host: e.Host, ID: e.Input.(*step.Request).ID}]; r != nil && r.At == e.Key.At {
 			v.onRequest(h, r)
 		}
 	case sim.OnReply:
@@ -219,10 +219,10 @@ func (v *privateTasks) onRestart(e *sim.Event, h *taskHost) {
 		v.interrupt(t)
 	}
 	v.checkNotIdle(e.Host, e.Key.At)
-	t := v.Truth.Host(e.Host)
+	t := v.History.Truth.Host(e.Host)
 	h.thisBoot = thisBoot{}
 	if e.Kind == sim.OnBoot {
-		h.limits = v.Truth.LimitsIn(e.Host, e.Life)
+		h.limits = v.History.Truth.LimitsIn(e.Host, e.Life)
 	}
 	h.up, h.life = e.Kind == sim.OnBoot && t.Honest && truth.SchemaIn(t, e.Life) >= 3, e.Life
 }
@@ -230,7 +230,7 @@ func (v *privateTasks) onRestart(e *sim.Event, h *taskHost) {
 func (v *privateTasks) onRequest(h *taskHost, r *model.Request) {
 	switch r.Kind {
 	case "set_terms":
-		if terms, ok := v.RequestedTerms(r); ok {
+		if terms, ok := v.History.RequestedTerms(r); ok {
 			put(&h.terms, r.Space, append(h.terms[r.Space], &termsRequest{r, terms}))
 		}
 	case "power_status":
@@ -244,7 +244,7 @@ func (v *privateTasks) onRequest(h *taskHost, r *model.Request) {
 }
 
 func (v *privateTasks) onNote(e *sim.Event, h *taskHost, n *step.Note) {
-	o := v.LastNotedOp
+	o := v.History.LastNotedOp
 	if n.Kind == step.NoteApplied && o != nil {
 		for _, s := range h.serving {
 			v.noteReady(e.Host, s, e.Key.At)

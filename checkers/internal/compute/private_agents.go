@@ -15,9 +15,9 @@ const agentCallBits = 0xff
 func (v *privateTasks) onAgentNote(e *sim.Event, h *taskHost, n *step.Note) {
 	switch n.Text {
 	case step.AgentStarted:
-		r := v.RequestByID[model.RequestID{Host: e.Host, ID: uint64(n.N)}]
+		r := v.History.RequestByID[model.RequestID{Host: e.Host, ID: uint64(n.N)}]
 		if r != nil && len(n.Data) == 8 {
-			put(&h.agentRuns, binary.BigEndian.Uint64(n.Data), v.AgentOptions(r).Verify)
+			put(&h.agentRuns, binary.BigEndian.Uint64(n.Data), v.History.AgentOptions(r).Verify)
 		}
 	case step.AgentTask:
 		if t := v.tasks[n.Op]; t != nil {

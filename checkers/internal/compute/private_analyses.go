@@ -37,11 +37,11 @@ func (t *task) readsGraph() bool { return t.isAnalysis() || model.IsGraphKind(t.
 
 // onInquiry records a request for a private task, if that depends on the graph.
 func (v *privateTasks) onInquiry(r *model.Request) {
-	if v.catalog == nil || !slices.Contains(v.Truth.Host(r.Host).Spaces, r.Space) {
+	if v.catalog == nil || !slices.Contains(v.History.Truth.Host(r.Host).Spaces, r.Space) {
 		return
 	}
 	row, _ := v.catalog.Lookup(r.Kind)
-	spec, ok := v.TaskSpecOf(r.Body)
+	spec, ok := v.History.TaskSpecOf(r.Body)
 	spec.Input = nil
 	if ok && (row.Analysis != nil || len(spec.ForTask) == len(apps.ID{})) {
 		x := &inquiry{request: r, analysis: row.Analysis, spec: spec, state: v.capture(r.Host, r.Space)}

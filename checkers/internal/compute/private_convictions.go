@@ -43,11 +43,11 @@ type evidence struct {
 
 func (v *privateTasks) openEvidence(o *model.Operation) (x *evidence, ok bool) {
 	x = &evidence{op: o}
-	return x, v.CBOR.Unmarshal(v.NamedArgs(o), x) == nil
+	return x, v.History.CBOR.Unmarshal(v.History.NamedArgs(o), x) == nil
 }
 
 func (v *privateTasks) accused(x *evidence) spaceIdentity {
-	user := v.userOf(decode.ToKey(x.Claim.Device), v.Ops[decode.ToKey(x.Worker)])
+	user := v.userOf(decode.ToKey(x.Claim.Device), v.History.Ops[decode.ToKey(x.Worker)])
 	return spaceIdentity{decode.ToKey(x.op.Header.Space), user}
 }
 
@@ -60,21 +60,21 @@ func (v *privateTasks) outputsAgree(x *evidence) bool {
 // onEvidenceApplied records the convictions that honest hosts' evidence obliges a host to.
 func (v *privateTasks) onEvidenceApplied(e *sim.Event, h *taskHost, o *model.Operation) {
 	x, ok := v.openEvidence(o)
-	s := v.SpaceByID[decode.ToKey(o.Header.Space)]
+	s := v.History.SpaceByID[decode.ToKey(o.Header.Space)]
 	if !ok || !o.Honest || s == nil || s.MayLoseRights(o.Signer) {
 		return
 	}
-	user := v.ActorAt(e.Host, e.Key.At)
-	if !v.ReadsOnArrival(user, o) || o.Sealed != nil && truth.SchemaIn(v.Truth.Host(e.Host), e.Life) < model.SealedComputeSchema {
+	user := v.History.ActorAt(e.Host, e.Key.At)
+	if !v.History.ReadsOnArrival(user, o) || o.Sealed != nil && truth.SchemaIn(v.History.Truth.Host(e.Host), e.Life) < model.SealedComputeSchema {
 		v.p.evidenceBinds.Skip(skipNoKey)
 		return
 	}
-	own := o.Host == e.Host && o.Signer == user && !v.MayHaveLostDisk(e.Host, o.At)
+	own := o.Host == e.Host && o.Signer == user && !v.History.MayHaveLostDisk(e.Host, o.At)
 	provable := v.kernelInfo(x.Claim.Job.Name).Compare == step.CompareExact || x.Claim.Size != x.Ruling.Size
 	if len(x.Outputs) == 2 {
 		provable = !v.outputsAgree(x)
 	}
-	terms := v.Ops[decode.ToKey(x.Referee)]
+	terms := v.History.Ops[decode.ToKey(x.Referee)]
 	hasHonestReferee := provable && terms != nil && terms.Honest
 	isTrusted := own || hasHonestReferee && s.HasRole(terms.Signer, model.RoleAdmin, e.Key.At) == model.Yes
 	if !isTrusted {
@@ -101,7 +101,7 @@ func (v *privateTasks) onConvicted(e *sim.Event, h *taskHost, who spaceIdentity)
 		c = &conviction{spaceIdentity: who, host: e.Host, life: e.Life, at: e.Key.At}
 		put(&h.convicted, who, c)
 	}
-	if !c.noted && v.SpaceByID[who.space] != nil {
+	if !c.noted && v.History.SpaceByID[who.space] != nil {
 		c.noted, c.event, v.convictions = true, e.ID(), append(v.convictions, c)
 		v.blame(e, who)
 	}
@@ -150,7 +150,7 @@ func (v *privateTasks) checkStanding(t *task, end sim.End) {
 	h, p := &v.hosts[t.host], v.p.resultsRevisited
 	switch {
 	case t.state != taskSettled || len(h.convicted) == 0:
-	case !v.attended(t, end.At-slack) || v.MayHaveLostDisk(t.host, t.at):
+	case !v.attended(t, end.At-slack) || v.History.MayHaveLostDisk(t.host, t.at):
 		p.Skip(skipUnstable)
 	case t.last.life != h.life && !t.promised:
 		p.Skip("result lost in a crash")
@@ -186,7 +186,7 @@ func (v *privateTasks) checkConvicted(a *attempt, r *result, end sim.End) {
 		p.Skip("honest devices may differ")
 	case v.hasByzantineValidator(t.space):
 		p.Skip(skipBadValidator)
-	case v.Lives[t.host] != a.life || !end.View.Up(t.host):
+	case v.History.Lives[t.host] != a.life || !end.View.Up(t.host):
 		p.Skip(skipHostDown)
 	default:
 		p.Check()
@@ -198,8 +198,8 @@ func (v *privateTasks) checkConvicted(a *attempt, r *result, end sim.End) {
 func (v *privateTasks) hasByzantineValidator(s *model.Space) bool {
 	r := v.rosterOf(s)
 	for ; r.scanned < len(s.Ops); r.scanned++ {
-		if o := s.Ops[r.scanned]; o.Kind == model.TermsKind && !v.Identities[o.Author] {
-			terms, _ := v.TermsOf(o)
+		if o := s.Ops[r.scanned]; o.Kind == model.TermsKind && !v.History.Identities[o.Author] {
+			terms, _ := v.History.TermsOf(o)
 			r.badValidator = r.badValidator || terms.Validator && s.HasRole(o.Author, model.RoleAdmin, truth.Forever) != model.No
 		}
 	}
@@ -213,7 +213,7 @@ func (v *privateTasks) checkConvictions(end sim.End) {
 		v.checkEvidence(x)
 		published[v.accused(x)] = true
 	}
-	for _, s := range v.Spaces {
+	for _, s := range v.History.Spaces {
 		for _, o := range s.Ops {
 			if o.Kind == model.EvidenceKind && !o.Honest {
 				x, _ := v.openEvidence(o)
@@ -222,10 +222,10 @@ func (v *privateTasks) checkConvictions(end sim.End) {
 		}
 	}
 	for _, c := range v.convictions {
-		s := v.SpaceByID[c.space]
+		s := v.History.SpaceByID[c.space]
 		at := report.At(c.at, c.host).Event(c.event).Space(c.space)
 		switch p := v.p.noFalseConviction; {
-		case !v.Identities[c.identity]:
+		case !v.History.Identities[c.identity]:
 			p.Check()
 		case v.hasByzantineValidator(s):
 			p.Skip(skipBadValidator)
@@ -238,11 +238,11 @@ func (v *privateTasks) checkConvictions(end sim.End) {
 		switch p := v.p.evidencePublished; {
 		case published[c.spaceIdentity]:
 			p.Check()
-		case v.Lives[c.host] != c.life || !end.View.Up(c.host) || end.Cut != "":
+		case v.History.Lives[c.host] != c.life || !end.View.Up(c.host) || end.Cut != "":
 			p.Skip(skipHostDown)
-		case v.CommitRefusedAt[c.host].At > 0:
+		case v.History.CommitRefusedAt[c.host].At > 0:
 			p.Skip(skipDiskFault)
-		case s.MayLoseRights(v.ActorAt(c.host, c.at)):
+		case s.MayLoseRights(v.History.ActorAt(c.host, c.at)):
 			p.Skip("requester may lack rights")
 		default:
 			p.Check()
@@ -253,14 +253,14 @@ func (v *privateTasks) checkConvictions(end sim.End) {
 
 // everHadValidator reports whether evidence cites the terms of a referee that may have been an admin.
 func (v *privateTasks) everHadValidator(s *model.Space, x *evidence) bool {
-	terms := v.Ops[decode.ToKey(x.Referee)]
+	terms := v.History.Ops[decode.ToKey(x.Referee)]
 	return terms != nil && s.HasRole(terms.Author, model.RoleAdmin, truth.Forever) != model.No
 }
 
 // checkEvidence checks that an honest host's evidence would convince a stranger who trusts its referee.
 func (v *privateTasks) checkEvidence(x *evidence) {
 	o, why := x.op, ""
-	space, terms := decode.ToKey(o.Header.Space), v.Ops[decode.ToKey(x.Worker)]
+	space, terms := decode.ToKey(o.Header.Space), v.History.Ops[decode.ToKey(x.Worker)]
 	switch {
 	case !verifyClaim(space, &x.Claim):
 		why = "the worker did not sign its claim"

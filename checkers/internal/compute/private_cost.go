@@ -45,9 +45,9 @@ func (v *privateTasks) undisturbed(s *settlement) bool {
 				answeredAt = r.at
 			}
 		}
-		return a.peer != 0 && !v.Truth.Host(a.peer).Honest || a.declined != "" || answeredAt >= a.at+s.task.lease() ||
+		return a.peer != 0 && !v.History.Truth.Host(a.peer).Honest || a.declined != "" || answeredAt >= a.at+s.task.lease() ||
 			a.confirmedLate(s.at) ||
-			a.peer != 0 && (v.Truth.Disturbed(a.at, s.at) || a.task.space.Sealed() && a.task.space.MayLoseRights(v.workerOf(a)))
+			a.peer != 0 && (v.History.Truth.Disturbed(a.at, s.at) || a.task.space.Sealed() && a.task.space.MayLoseRights(v.workerOf(a)))
 	})
 }
 
@@ -97,7 +97,7 @@ func (v *privateTasks) checkRefereeSteps(e *sim.Event, a *attempt, steps int) {
 
 // checkChunk checks that a chunk from an honest host does not repeat what arrived more than a window ago.
 func (v *privateTasks) checkChunk(e *sim.Event, h *taskHost, k transferKey, size uint64, m *decode.TaskMessage) {
-	if !v.Truth.Host(k.from).Honest {
+	if !v.History.Truth.Host(k.from).Honest {
 		return
 	}
 	p, arrived, end := v.p.transferResumes, h.transfers[k], m.Offset+uint64(len(m.Data))

@@ -18,7 +18,7 @@ type sendCredit struct {
 
 // spendCredit uses up send credit, or returns it if bytes is negative.
 func (v *privateTasks) spendCredit(e *sim.Event, conn step.Conn, bytes int) {
-	c := model.StateOf[sendCredit](v.Conns.Open(e.Host, conn))
+	c := model.StateOf[sendCredit](v.History.Conns.Open(e.Host, conn))
 	if c == nil {
 		return
 	}
@@ -30,7 +30,7 @@ func (v *privateTasks) spendCredit(e *sim.Event, conn step.Conn, bytes int) {
 
 // hasCreditSince returns since when a host could send on a connection, or truth.Forever if it cannot now.
 func (v *privateTasks) hasCreditSince(host sim.HostID, conn step.Conn) time.Duration {
-	c := model.StateOf[sendCredit](v.Conns.Open(host, conn))
+	c := model.StateOf[sendCredit](v.History.Conns.Open(host, conn))
 	if c == nil || c.spent >= step.SendCredit {
 		return truth.Forever
 	}

@@ -98,7 +98,7 @@ func (v *privateTasks) onInput(e *sim.Event, h *taskHost, s *service, m *decode.
 // checkNotStuck checks an attempt that its requester gives up, or that is open at the end of the run.
 func (v *privateTasks) checkNotStuck(a *attempt, now time.Duration) {
 	p, x, t := v.p.downloadCompletes, &a.traffic, a.task
-	if a.peer == 0 || a.declined != "" || !v.Truth.Host(a.peer).Honest {
+	if a.peer == 0 || a.declined != "" || !v.History.Truth.Host(a.peer).Honest {
 		return
 	}
 	what := "input"
@@ -116,7 +116,7 @@ func (v *privateTasks) checkNotStuck(a *attempt, now time.Duration) {
 	}
 	open := func(host, peer sim.HostID, end linkEnd) bool {
 		h := &v.hosts[host]
-		return h.up && h.life == end.life && v.Conns.Peer(host, end.conn) == peer
+		return h.up && h.life == end.life && v.History.Conns.Peer(host, end.conn) == peer
 	}
 	switch {
 	case !open(t.host, a.peer, x.requester) || !open(a.peer, t.host, x.worker) || x.assignments > maxReconnections:

@@ -46,7 +46,7 @@ func (c *Checker) WithApps(catalog *apps.Catalog) *Checker {
 
 // decodeGraphInput returns a pinned input and the causal past of its version, which is nil if it is not known.
 func (v *privateTasks) decodeGraphInput(s *model.Space, input []byte) (in graphInput, past *model.OpSet) {
-	if v.CBOR.Unmarshal(input, &in) != nil || len(in.Version) == 0 {
+	if v.History.CBOR.Unmarshal(input, &in) != nil || len(in.Version) == 0 {
 		return in, nil
 	}
 	var heads []decode.Key
@@ -100,7 +100,7 @@ func (v *privateTasks) graphResult(g *views.Graph, name string, in *graphInput) 
 			break
 		}
 		if row, _ := v.catalog.Lookup(in.View); row.Render != nil {
-			return map[string]any{"view": row.Render(g, v.CBOR, in.Args)}
+			return map[string]any{"view": row.Render(g, v.History.CBOR, in.Args)}
 		}
 	}
 	return nil
@@ -114,7 +114,7 @@ func (v *privateTasks) checkGraphTask(t *task) {
 	}
 	v.checkPinnedInput(t)
 	for _, a := range t.attempts {
-		if a.peer != 0 && v.Truth.Host(a.peer).Honest && model.IsGraphKind(v.kernelInfo(a.job.name).Kind) {
+		if a.peer != 0 && v.History.Truth.Host(a.peer).Honest && model.IsGraphKind(v.kernelInfo(a.job.name).Kind) {
 			v.checkGraphAnswer(a)
 		}
 	}
@@ -128,9 +128,9 @@ func (v *privateTasks) checkPinnedInput(t *task) {
 		return
 	}
 	var want, got graphInput
-	spec, _ := v.TaskSpecOf(t.request.Body)
+	spec, _ := v.History.TaskSpecOf(t.request.Body)
 	pinned, sent := v.inputs[t.job.input]
-	if !sent || len(spec.Input) > 0 && v.CBOR.Unmarshal(spec.Input, &want) != nil {
+	if !sent || len(spec.Input) > 0 && v.History.CBOR.Unmarshal(spec.Input, &want) != nil {
 		p.Skip("input not seen")
 		return
 	}
@@ -147,8 +147,8 @@ func (v *privateTasks) checkPinnedInput(t *task) {
 		want.Version = slices.Collect(slices.Chunk(applied.Frontier(), len(decode.Key{})))
 	}
 	slices.SortFunc(want.Version, bytes.Compare)
-	want.Version, want.Schema = slices.CompactFunc(want.Version, bytes.Equal), truth.SchemaIn(v.Truth.Host(t.host), life)
-	err := v.CBOR.Unmarshal(pinned, &got)
+	want.Version, want.Schema = slices.CompactFunc(want.Version, bytes.Equal), truth.SchemaIn(v.History.Truth.Host(t.host), life)
+	err := v.History.CBOR.Unmarshal(pinned, &got)
 	want.Epochs = got.Epochs
 	v.checkPinnedEpochs(t, pinned)
 	if p.Check(); err != nil || !bytes.Equal(decode.Encode(got), decode.Encode(want)) {
@@ -179,7 +179,7 @@ func (v *privateTasks) unpinnedOp(t *task, set *model.OpSet, epochs []byte) *mod
 		return nil
 	}
 	for _, o := range set.Ops {
-		if o.Sealed != nil && !o.Private() && !slices.Contains(pinned, o.Sealed.Epoch) && v.CanRead(set.Members, t.user, o) {
+		if o.Sealed != nil && !o.Private() && !slices.Contains(pinned, o.Sealed.Epoch) && v.History.CanRead(set.Members, t.user, o) {
 			return o
 		}
 	}
@@ -221,13 +221,13 @@ func (v *privateTasks) checkGraphAnswer(a *attempt) {
 // mayLackSchema reports whether an attempt's worker may run a release that is older than the schema of the job.
 func (v *privateTasks) mayLackSchema(a *attempt) bool {
 	in, _ := v.decodeGraphInput(a.task.space, v.inputs[a.job.input])
-	return slices.ContainsFunc(truth.ReleasesOf(v.Truth.Host(a.peer)), func(r truth.Release) bool { return r.Schema < in.Schema })
+	return slices.ContainsFunc(truth.ReleasesOf(v.History.Truth.Host(a.peer)), func(r truth.Release) bool { return r.Schema < in.Schema })
 }
 
 // lackedText reports whether a worker that declined a job lacked a payload which the job's version still has.
 func (v *privateTasks) lackedText(a *attempt) bool {
 	_, past := v.decodeGraphInput(a.task.space, v.inputs[a.job.input])
-	inPast := func(id decode.Key) bool { return slices.Contains(past.Ops, v.Ops[id]) }
+	inPast := func(id decode.Key) bool { return slices.Contains(past.Ops, v.History.Ops[id]) }
 	return a.lacks.Exceed(past.Erasures().Erased, inPast)
 }
 

@@ -49,7 +49,7 @@ func (j *job) forOthers() bool { return !j.own && j.fetches == nil }
 
 func (v *privateTasks) onPowerStatus(h *taskHost, r *model.Request) {
 	status := &powerStatus{request: r, before: h.currentPower()}
-	if v.CBOR.Unmarshal(r.Body, status) == nil {
+	if v.History.CBOR.Unmarshal(r.Body, status) == nil {
 		h.power = status
 	}
 }
@@ -70,13 +70,13 @@ func (v *privateTasks) termsInForce(host sim.HostID, space decode.Key) (list []*
 		if !r.heeded() {
 			continue
 		}
-		if user := v.SignedIn(host); user != (decode.Key{}) && user != r.Identity {
+		if user := v.History.SignedIn(host); user != (decode.Key{}) && user != r.Identity {
 			return nil
 		}
 		if list = append(list, &r.terms); r.Life == h.life {
 			return list
 		}
-		if v.MayHaveLostDisk(host, r.At) || v.SpaceByID[space].MayLoseRights(r.Identity) {
+		if v.History.MayHaveLostDisk(host, r.At) || v.History.SpaceByID[space].MayLoseRights(r.Identity) {
 			return nil
 		}
 		if r.FirstStatus == step.Accepted {
@@ -91,7 +91,7 @@ func (v *privateTasks) forbids(t *model.Terms, h *taskHost, kind string, wall ti
 	switch power := h.currentPower(); {
 	case !t.AllowsKind(kind):
 		return fmt.Sprintf("its user allows only %v", t.Kinds)
-	case !t.AllowsTime(wall) && !t.AllowsTime(wall+v.Truth.Node.StepCPU):
+	case !t.AllowsTime(wall) && !t.AllowsTime(wall+v.History.Truth.Node.StepCPU):
 		return fmt.Sprintf("second %d of the day is outside its user's hours %v", wall/time.Second%model.SecondsPerDay, t.Hours)
 	case t.Battery > 0 && power == nil:
 		return "its user has a battery limit and the charge was not known"
@@ -126,7 +126,7 @@ func (v *privateTasks) checkLimits(e *sim.Event, h *taskHost, space decode.Key, 
 func (v *privateTasks) onPublicStart(e *sim.Event, h *taskHost, t *model.Operation) {
 	h.starting = &job{space: decode.ToKey(t.Header.Space), share: 100}
 	if len(h.terms) > 0 {
-		a, _ := model.DecodeArgs[model.TaskArgs](v.CBOR, t)
+		a, _ := model.DecodeArgs[model.TaskArgs](v.History.CBOR, t)
 		h.starting.share = v.checkLimits(e, h, h.starting.space, v.kernelInfo(a.Kernel).Kind)
 	}
 }
@@ -181,8 +181,8 @@ func (v *privateTasks) checkSlots(e *sim.Event, h *taskHost, j *job) {
 		}
 	}
 	if p := v.props.jobLimit; private { // checkJobLimit covers public jobs alone
-		limit := min(v.maxJobs[hostSpace{e.Host, j.space}], uint64(v.Truth.Node.Jobs))
-		if p.Check(); running > v.Truth.Node.Jobs || uint64(inSpace) > max(limit, 1) {
+		limit := min(v.maxJobs[hostSpace{e.Host, j.space}], uint64(v.History.Truth.Node.Jobs))
+		if p.Check(); running > v.History.Truth.Node.Jobs || uint64(inSpace) > max(limit, 1) {
 			p.Fail(report.On(e, e.Host).Want("at most %d", limit).Got("%d", running), "host %d ran more private and public jobs at once than it may", e.Host)
 		}
 	}
@@ -243,7 +243,7 @@ func (v *privateTasks) checkModel(e *sim.Event, run *step.Run) {
 	right := false
 	if k, found := gpu.Find(run.Kernel); found {
 		right = bytes.Equal(k.Model, run.Model)
-	} else if hash, listed := v.Truth.Models[run.Kernel]; listed {
+	} else if hash, listed := v.History.Truth.Models[run.Kernel]; listed {
 		right = v.hashOfModel(run.Model) == hash
 	} else {
 		p.Skip("model not known")

@@ -47,19 +47,19 @@ func (t *task) deadline() time.Duration {
 
 // attended reports whether a task's requester is up on a release that can run it, and its user has been signed in there since a time.
 func (v *privateTasks) attended(t *task, since time.Duration) bool {
-	return v.hosts[t.host].up && v.SignedInSince(t.host, t.user, since) && !v.LostTasksByRollback(t.host, t.space, t.at)
+	return v.hosts[t.host].up && v.History.SignedInSince(t.host, t.user, since) && !v.History.LostTasksByRollback(t.host, t.space, t.at)
 }
 
 // timersUnreliable reports whether a fault may have shifted a task's deadline or delayed its timer, or the
 // commit with which it starts.
 func (v *privateTasks) timersUnreliable(t *task, now time.Duration) bool {
-	startedLate := !v.Truth.Works(t.host, truth.DiskAnswers, t.began-slack, t.began+slack)
-	return startedLate || v.Truth.HasClockFaults() || !v.Truth.Works(t.host, truth.PromptTimers, t.began, now)
+	startedLate := !v.History.Truth.Works(t.host, truth.DiskAnswers, t.began-slack, t.began+slack)
+	return startedLate || v.History.Truth.HasClockFaults() || !v.History.Truth.Works(t.host, truth.PromptTimers, t.began, now)
 }
 
 func (v *privateTasks) onTaskRequest(h *taskHost, r *model.Request) {
 	var body taskReply
-	if v.CBOR.Unmarshal(r.Body, &body) != nil {
+	if v.History.CBOR.Unmarshal(r.Body, &body) != nil {
 		return
 	}
 	t := v.tasks[decode.ToKey(body.Task)]
@@ -80,10 +80,10 @@ func (v *privateTasks) onReply(e *sim.Event, h *taskHost, out *step.Reply) {
 	if t == nil {
 		return
 	}
-	r := v.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
+	r := v.History.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
 	var body taskReply
 	why := ""
-	switch err := v.WideCBOR.Unmarshal(out.Body, &body); {
+	switch err := v.History.WideCBOR.Unmarshal(out.Body, &body); {
 	case err != nil || out.Status == step.Shown && decode.ToKey(body.Task) != t.id:
 		why = "a reply that does not name the task"
 	case out.Status == step.Denied:
@@ -145,12 +145,12 @@ func (v *privateTasks) checkDenial(h *taskHost, t *task, r *model.Request, code 
 }
 
 func (v *privateTasks) mayBeForgotten(h *taskHost, t *task) bool {
-	return v.MayHaveLostDisk(t.host, t.at) || t.state != taskOpen && h.keepsMany() || v.goesWithErasure(t)
+	return v.History.MayHaveLostDisk(t.host, t.at) || t.state != taskOpen && h.keepsMany() || v.goesWithErasure(t)
 }
 
 // goesWithErasure reports whether a requester may have forgotten a task, because it has erased text since.
 func (v *privateTasks) goesWithErasure(t *task) bool {
-	return t.isErasable() && v.MayHaveErasedSince(t.host, t.space, t.at)
+	return t.isErasable() && v.History.MayHaveErasedSince(t.host, t.space, t.at)
 }
 
 // isErasable reports whether a task may quote text of its space, and has ended or was interrupted by a restart.
@@ -162,8 +162,8 @@ func (t *task) isErasable() bool {
 // checkOutcomeKept checks a task that had ended before its requester restarted, and is open again.
 func (v *privateTasks) checkOutcomeKept(e *sim.Event, t *task) {
 	p := v.p.outcomeShown
-	undone := v.Truth.RestoreUndid(t.host, t.endedAt, v.Truth.Clock(t.host, truth.Commits).Deadline(t.endedAt, slack), e.Key.At)
-	if undone || v.Truth.DiskDamaged(t.host, t.at, e.Key.At) || v.CommitRefusedAt[t.host].At >= t.endedAt {
+	undone := v.History.Truth.RestoreUndid(t.host, t.endedAt, v.History.Truth.Clock(t.host, truth.Commits).Deadline(t.endedAt, slack), e.Key.At)
+	if undone || v.History.Truth.DiskDamaged(t.host, t.at, e.Key.At) || v.History.CommitRefusedAt[t.host].At >= t.endedAt {
 		p.Skip(skipDiskFault)
 	} else if p.Check(); t.promised {
 		p.Fail(t.violation(e.Key.At).Event(e.ID()),
@@ -178,7 +178,7 @@ func (v *privateTasks) checkStillWanted(e *sim.Event, t *task, a *attempt) {
 	case t.state == taskFailed:
 		p.Check()
 		p.Fail(t.violation(a.at, a.peer).Event(e.ID()), "host %d gave out work for task %s, which had ended with code %s", t.host, t, t.code)
-	case overdue && v.Truth.HasClockFaults():
+	case overdue && v.History.Truth.HasClockFaults():
 		p.Skip(skipFault)
 	case overdue && t.state == taskOpen:
 		p.Check()
@@ -196,8 +196,8 @@ func (v *privateTasks) checkDeadline(e *sim.Event, t *task) {
 		p.Skip(skipNoSpec)
 		return
 	}
-	due := v.Truth.Clock(t.host, truth.Commits).Deadline(max(t.deadline(), min(v.SessionAt(t.host, now).From, now)), slack)
-	if now > due && v.Truth.HasClockFaults() {
+	due := v.History.Truth.Clock(t.host, truth.Commits).Deadline(max(t.deadline(), min(v.History.SessionAt(t.host, now).From, now)), slack)
+	if now > due && v.History.Truth.HasClockFaults() {
 		p.Skip(skipFault)
 	} else if p.Check(); now > due {
 		p.Fail(t.violation(now).Event(e.ID()).Want("by %v", due).Got("%v", now).Known(v.sleepDefect(t, now)),
@@ -215,16 +215,16 @@ func (v *privateTasks) checkEnd(t *task, end sim.End) {
 	case t.spec == nil:
 		p.Skip(skipNoSpec)
 	case !t.acknowledged:
-	case !v.attended(t, end.At-slack) || v.MayHaveLostDisk(t.host, t.at):
+	case !v.attended(t, end.At-slack) || v.History.MayHaveLostDisk(t.host, t.at):
 		p.Skip(skipUnstable)
 	case v.goesWithErasure(t):
 		p.Skip(skipErased)
 	case t.forgotten:
 		p.Check()
 		p.Fail(t.violation(v.bootedAt[t.host]), "host %d did not resume task %s after its restart", t.host, t)
-	case v.Truth.HasClockFaults():
+	case v.History.Truth.HasClockFaults():
 		p.Skip(skipFault)
-	case v.Truth.Clock(t.host, truth.Timers).Deadline(t.deadline(), slack) > end.At:
+	case v.History.Truth.Clock(t.host, truth.Timers).Deadline(t.deadline(), slack) > end.At:
 		p.Skip(skipNotDue)
 		if !v.timersUnreliable(t, end.At) {
 			v.checkNotStalled(&v.hosts[t.host], t, t.violation(t.activeAt), end.At)
@@ -245,11 +245,11 @@ func (v *privateTasks) checkOutcomeShown(t *task, end sim.End) {
 	switch {
 	case t.shown:
 		p.Check()
-	case r.HostDown || v.SignedIn(t.host) != t.user:
+	case r.HostDown || v.History.SignedIn(t.host) != t.user:
 		p.Skip(skipHostDown)
-	case v.Truth.Clock(t.host, truth.Timers).Deadline(since, 2*v.Truth.Node.DiskStrict+slack) > end.At:
+	case v.History.Truth.Clock(t.host, truth.Timers).Deadline(since, 2*v.History.Truth.Node.DiskStrict+slack) > end.At:
 		p.Skip(skipNotDue)
-	case v.CommitRefusedAt[t.host].At >= since || v.Truth.HasClockFaults():
+	case v.History.CommitRefusedAt[t.host].At >= since || v.History.Truth.HasClockFaults():
 		p.Skip(skipDiskFault)
 	default:
 		p.Check()
@@ -273,12 +273,12 @@ func (v *privateTasks) checkFailure(e *sim.Event, h *taskHost, t *task) {
 		if p.Check(); !t.cancelled {
 			p.Fail(at, "host %d cancelled task %s, which its user had not asked for", t.host, t)
 		}
-	case t.code == step.DenyStorage && v.CommitRefusedAt[t.host].At >= t.at:
+	case t.code == step.DenyStorage && v.History.CommitRefusedAt[t.host].At >= t.at:
 		p.Skip(skipDiskFault)
 	case t.code != step.DenyDeadline && t.code != step.DenyNoQuorum:
 		p.Check()
 		p.Fail(at, "host %d ended task %s with code %q", t.host, t, t.code)
-	case t.code == step.DenyDeadline && now < t.deadline()-2*time.Millisecond && !v.Truth.HasClockFaults():
+	case t.code == step.DenyDeadline && now < t.deadline()-2*time.Millisecond && !v.History.Truth.HasClockFaults():
 		p.Check()
 		p.Fail(at.Want("%v", t.deadline()).Got("%v", now), "host %d gave up task %s before its deadline", t.host, t)
 	case v.timersUnreliable(t, now):
@@ -295,7 +295,7 @@ func (v *privateTasks) checkFailure(e *sim.Event, h *taskHost, t *task) {
 // willing reports whether an honest host has been able and allowed to work on a task, without limits, since a time.
 func (v *privateTasks) willing(host sim.HostID, t *task, since time.Duration) bool {
 	return v.offers(host, t, since) && !v.hosts[host].failed && (!t.space.Sealed() || v.unlocks(host, t, since)) &&
-		t.space.MayWrite(t.user, truth.Forever) == model.Yes && t.space.MayWrite(v.ActorAt(host, truth.Forever), truth.Forever) == model.Yes
+		t.space.MayWrite(t.user, truth.Forever) == model.Yes && t.space.MayWrite(v.History.ActorAt(host, truth.Forever), truth.Forever) == model.Yes
 }
 
 // offers reports whether an honest host has been up, with a device and its user's consent and without limits, since a time.
@@ -309,7 +309,7 @@ func (v *privateTasks) offers(host sim.HostID, t *task, since time.Duration) boo
 	if v.eitherRetired(host, t.host, since) {
 		return false
 	}
-	return unlimited(list[0]) && list[0].AllowsKind(t.info.Kind) && v.Truth.Host(host).Device != ""
+	return unlimited(list[0]) && list[0].AllowsKind(t.info.Kind) && v.History.Truth.Host(host).Device != ""
 }
 
 // checkRetriesUsed checks that a task ran out of retries through attempts that may fail: not those that reached a
@@ -319,7 +319,7 @@ func (v *privateTasks) checkRetriesUsed(t *task, at report.Violation, now time.D
 	for _, a := range t.attempts[t.first:] {
 		w := &v.hosts[a.peer]
 		idle := len(w.jobs) == 0 && w.activeAt < a.at+t.lease()/2 && t.lease() > 4*v.crossing(t.host, a.peer)+2*slack
-		if a.peer == 0 || len(a.results) > 0 || !a.delivered || v.Truth.Disturbed(a.at-v.Truth.Net.DownMax, now) ||
+		if a.peer == 0 || len(a.results) > 0 || !a.delivered || v.History.Truth.Disturbed(a.at-v.History.Truth.Net.DownMax, now) ||
 			!v.willing(a.peer, t, a.at) || model.IsGraphKind(t.info.Kind) ||
 			a.declined == "" && (!idle || len(v.inputs[a.job.input]) > chunkBytes || t.isAnalysis() && v.inputs[a.job.input] == nil) {
 			excused++
@@ -342,7 +342,7 @@ func (v *privateTasks) checkNotStalled(h *taskHost, t *task, at report.Violation
 		if awaited {
 			wait = t.lease() << min(failures, 3)
 		}
-		if awaited || !a.results[0].timely || !v.Truth.Host(a.peer).Honest { // it may have failed, which doubles later leases
+		if awaited || !a.results[0].timely || !v.History.Truth.Host(a.peer).Honest { // it may have failed, which doubles later leases
 			failures++
 		}
 	}

@@ -235,7 +235,7 @@ func (t *task) wrongChance(f float64) float64 {
 // workers may drop out more often than Byzantine ones, so a wrong result after one is not held against the requester.
 func (v *privateTasks) testWrongRate(t *task) {
 	switch p := v.p.wrongRate; {
-	case len(t.settlements) == 0 || !v.HasByzantine:
+	case len(t.settlements) == 0 || !v.History.HasByzantine:
 	case t.spec == nil:
 		p.Skip(skipNoSpec)
 	case !t.settlements[0].round.sampled:
@@ -273,10 +273,10 @@ func (v *privateTasks) checkRates(end sim.End) {
 			v.p.auditCost.Fail(counts(t, "at most"), "requesters checked more results of %s tasks than chance explains", strategy)
 		}
 	}
-	for _, s := range v.Spaces {
+	for _, s := range v.History.Spaces {
 		r := v.rosterOf(s)
 		for i := range r.draws {
-			if t := &r.draws[i]; t.rejected(oddsPerTest * float64(len(r.draws)*len(v.Spaces))) {
+			if t := &r.draws[i]; t.rejected(oddsPerTest * float64(len(r.draws)*len(v.History.Spaces))) {
 				h := v.hostOf(r.identities[i])
 				v.p.fairLottery.Fail(counts(t, "at most", h).Space(s.ID),
 					"identity %s of host %d won more draws than chance explains", decode.ShortID(r.identities[i]), h)
@@ -287,8 +287,8 @@ func (v *privateTasks) checkRates(end sim.End) {
 
 // hostOf returns the first host of an identity, or 0.
 func (v *privateTasks) hostOf(identity decode.Key) sim.HostID {
-	for i := range v.Truth.Hosts {
-		if v.Truth.Hosts[i].Identity == identity {
+	for i := range v.History.Truth.Hosts {
+		if v.History.Truth.Hosts[i].Identity == identity {
 			return sim.HostID(i + 1)
 		}
 	}

@@ -17,7 +17,7 @@ var errNoReference = errors.New("no reference")
 
 // kernelInfo describes a job. One that the ground truth does not list is compared exactly.
 func (v *privateTasks) kernelInfo(name string) step.KernelInfo {
-	if info, ok := v.Truth.Kernels[name]; ok {
+	if info, ok := v.History.Truth.Kernels[name]; ok {
 		return info
 	}
 	return step.KernelInfo{Kind: step.KindKernel, Compare: step.CompareExact}
@@ -48,8 +48,8 @@ func (v *privateTasks) expected(s *model.Space, job jobID) reference {
 }
 
 func (v *privateTasks) referenceStep(name string, input []byte) ([]byte, error) {
-	if v.Truth.Reference != nil {
-		return v.Truth.Reference(name, input)
+	if v.History.Truth.Reference != nil {
+		return v.History.Truth.Reference(name, input)
 	}
 	k, found := gpu.Find(name)
 	if !found {

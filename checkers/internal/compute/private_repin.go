@@ -19,7 +19,7 @@ type repin struct {
 func (v *privateTasks) onRepinned(e *sim.Event, h *taskHost, t *task) {
 	now := e.Key.At
 	v.p.graphVersion.Check()
-	if !v.MayHaveErasedSince(t.host, t.space, t.at) {
+	if !v.History.MayHaveErasedSince(t.host, t.space, t.at) {
 		v.p.graphVersion.Fail(t.violation(now).Event(e.ID()), "host %d moved task %s to another version, although it had erased nothing", t.host, t)
 	}
 	v.rates.endRound(t, false)
@@ -30,5 +30,5 @@ func (v *privateTasks) onRepinned(e *sim.Event, h *taskHost, t *task) {
 		}
 	}
 	t.taskRound = taskRound{began: t.began, activeAt: now, first: len(t.attempts), interrupted: t.interrupted, sampled: t.sampled}
-	t.repin = &repin{at: now, life: e.Life, applied: v.AppliedBy(t.host, t.space.ID)}
+	t.repin = &repin{at: now, life: e.Life, applied: v.History.AppliedBy(t.host, t.space.ID)}
 }

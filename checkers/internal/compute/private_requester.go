@@ -211,15 +211,15 @@ func (v *privateTasks) onTaskNote(e *sim.Event, h *taskHost, n *step.Note) {
 }
 
 func (v *privateTasks) onSubmitted(e *sim.Event, h *taskHost, n *step.Note) {
-	t := &task{id: n.Op, host: e.Host, space: v.SpaceByID[decode.ToKey(n.Data)], user: v.SignedIn(e.Host), at: e.Key.At}
+	t := &task{id: n.Op, host: e.Host, space: v.History.SpaceByID[decode.ToKey(n.Data)], user: v.History.SignedIn(e.Host), at: e.Key.At}
 	if t.space == nil {
 		return
 	}
-	if r := v.RequestByID[model.RequestID{Host: e.Host, ID: uint64(n.N)}]; r != nil && r.Traits.RunsTask {
+	if r := v.History.RequestByID[model.RequestID{Host: e.Host, ID: uint64(n.N)}]; r != nil && r.Traits.RunsTask {
 		t.request, t.watcher = r, r
 		put(&h.watched, r.ID, t)
 		h.attachInquiry(t)
-		if spec, ok := v.TaskSpecOf(r.Body); ok {
+		if spec, ok := v.History.TaskSpecOf(r.Body); ok {
 			if t.isAnalysis() {
 				t.inquiry.analysis.Complete(&spec, apps.As[apps.Values](r.Body))
 			}
@@ -330,7 +330,7 @@ func (v *privateTasks) requesterReceived(e *sim.Event, h *taskHost, peer sim.Hos
 	switch m.Type {
 	case "decline":
 		a.declined = cmp.Or(a.declined, m.Reason, "unknown")
-		a.lacks = v.LacksOf(peer)
+		a.lacks = v.History.LacksOf(peer)
 		v.closeAttempt(h, a, now)
 	case "result":
 		if m.Claim == nil || len(a.results) == maxResults {
@@ -361,7 +361,7 @@ func (v *privateTasks) requesterReceived(e *sim.Event, h *taskHost, peer sim.Hos
 // is the last state that it commits to.
 func (v *privateTasks) wellFormed(a *attempt, m *decode.TaskMessage) bool {
 	c := m.Claim
-	if decode.ToKey(c.Device) != a.device || a.job.steps == 1 || v.Truth.Host(a.peer).Honest {
+	if decode.ToKey(c.Device) != a.device || a.job.steps == 1 || v.History.Truth.Host(a.peer).Honest {
 		return decode.ToKey(c.Device) == a.device
 	}
 	hash, index := decode.ToKey(c.Output), a.job.steps-1
@@ -382,7 +382,7 @@ func (v *privateTasks) onFirstResult(h *taskHost, a *attempt) {
 	if t := a.task; a.role == step.TaskAssigned && t.state == taskOpen {
 		t.results++
 	}
-	if !v.Truth.Host(a.peer).Honest { // honest hosts' steps are counted as they start
+	if !v.History.Truth.Host(a.peer).Honest { // honest hosts' steps are counted as they start
 		v.executions += float64(a.stepWeight() * float64(a.job.steps))
 	}
 }

@@ -58,7 +58,7 @@ func (s *settlement) considers(a *attempt) bool {
 func (v *privateTasks) onSettled(e *sim.Event, h *taskHost, t *task, n *step.Note) {
 	s := &settlement{
 		task: t, at: e.Key.At, event: e.ID(), life: e.Life, job: t.job, checked: int(n.N),
-		output:   bytes.Clone(v.TaskNoteData(t.space.ID, t.user, t.id, n.Data)),
+		output:   bytes.Clone(v.History.TaskNoteData(t.space.ID, t.user, t.id, n.Data)),
 		supports: t.supports, attempts: t.attempts, round: t.taskRound,
 	}
 	if t.last == nil {
@@ -82,7 +82,7 @@ func (v *privateTasks) onSettled(e *sim.Event, h *taskHost, t *task, n *step.Not
 func (v *privateTasks) signed(a *attempt, r *result) bool {
 	if r.valid == 0 {
 		r.valid = -1
-		if jobOf(&r.Job) == a.job && (v.Truth.Host(a.peer).Honest && !v.signatures.Take(signatureDensity) || verifyClaim(a.task.space.ID, &r.Claim)) {
+		if jobOf(&r.Job) == a.job && (v.History.Truth.Host(a.peer).Honest && !v.signatures.Take(signatureDensity) || verifyClaim(a.task.space.ID, &r.Claim)) {
 			r.valid = 1
 		}
 	}
@@ -103,7 +103,7 @@ func (v *privateTasks) workerOf(a *attempt) decode.Key {
 	if a.terms != nil {
 		return a.terms.Signer
 	}
-	return v.ActorAt(a.peer, a.at)
+	return v.History.ActorAt(a.peer, a.at)
 }
 
 // userOf returns the identity that answers for a device's work under some terms, which may be nil. Several users may
@@ -112,7 +112,7 @@ func (v *privateTasks) userOf(device decode.Key, terms *model.Operation) decode.
 	if terms != nil && terms.Honest && terms.Chain.Device == device {
 		return terms.Signer
 	}
-	return v.DeviceOwner[device]
+	return v.History.DeviceOwner[device]
 }
 
 // findResult searches the validly signed results that had arrived before a settlement.
@@ -167,7 +167,7 @@ func (v *privateTasks) checkSettlement(s *settlement) {
 func (v *privateTasks) honestVoucher(s *settlement) (honest sim.HostID, found bool) {
 	t := s.task
 	for _, x := range s.supports {
-		if v.Truth.Host(x.peer).Honest {
+		if v.History.Truth.Host(x.peer).Honest {
 			return x.peer, true
 		}
 	}
@@ -176,7 +176,7 @@ func (v *privateTasks) honestVoucher(s *settlement) (honest sim.HostID, found bo
 		answered := len(a.results) > 0 && a.results[0].at <= s.at
 		switch {
 		case a.peer == 0 || !answered:
-		case !v.Truth.Host(a.peer).Honest:
+		case !v.History.Truth.Host(a.peer).Honest:
 			byzantine[a.peer], trusted = true, trusted || a.role == step.TaskReferred
 		case !a.results[0].timely || !a.results[0].hasData || a.life != s.life:
 		case a.role == step.TaskReferred && t.strategy() != model.VerifyBisection && s.checked != checkedByReferee:
@@ -271,14 +271,14 @@ func (v *privateTasks) checkDispute(s *settlement) {
 
 // refereesItself reports whether a task's requester can compute it when no validator responds.
 func (v *privateTasks) refereesItself(t *task) bool {
-	return model.IsGraphKind(t.info.Kind) || v.Truth.Host(t.host).Device != "" && !v.hosts[t.host].failed
+	return model.IsGraphKind(t.info.Kind) || v.History.Truth.Host(t.host).Device != "" && !v.hosts[t.host].failed
 }
 
 // checkResults compares what Byzantine workers returned with the reference, and checks that those who were found out
 // were convicted. It returns the number of wrong results for the task itself.
 func (v *privateTasks) checkResults(t *task, end sim.End) (wrong int) {
 	for _, a := range t.attempts {
-		if len(a.results) == 0 || a.role == step.TaskReferred || v.Truth.Host(a.peer).Honest {
+		if len(a.results) == 0 || a.role == step.TaskReferred || v.History.Truth.Host(a.peer).Honest {
 			continue
 		}
 		r, want := a.results[0], v.expected(t.space, a.job)

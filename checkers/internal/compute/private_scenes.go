@@ -19,14 +19,14 @@ type moment struct {
 }
 
 func (v *privateTasks) capture(host sim.HostID, space decode.Key) moment {
-	return moment{host: host, life: v.hosts[host].life, user: v.SignedIn(host), applied: v.AppliedBy(host, space)}
+	return moment{host: host, life: v.hosts[host].life, user: v.History.SignedIn(host), applied: v.History.AppliedBy(host, space)}
 }
 
 // sceneBuilder rebuilds the scenes of moments at the end of a run, until it has folded graphFoldBudget operations.
 type sceneBuilder struct {
-	*model.History
-	last   *model.OpSet
-	folded int
+	History *model.History
+	last    *model.OpSet
+	folded  int
 }
 
 // sceneOf returns the scene of a moment, or the reason why it cannot.
@@ -43,10 +43,10 @@ func (b *sceneBuilder) sceneOf(m moment) (_ *apps.Scene, skip string) {
 		b.last = set
 		b.folded += len(set.Ops)
 	}
-	s := apps.SceneOf(b.History, b.last, truth.ReleaseIn(b.Truth.Host(m.host), m.life), m.user)
+	s := apps.SceneOf(b.History, b.last, truth.ReleaseIn(b.History.Truth.Host(m.host), m.life), m.user)
 	if s == nil {
 		return nil, skipNoReference
 	}
-	s.Limits = b.Truth.LimitsIn(m.host, m.life)
+	s.Limits = b.History.Truth.LimitsIn(m.host, m.life)
 	return s, ""
 }

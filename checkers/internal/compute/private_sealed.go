@@ -44,14 +44,14 @@ func (v *privateTasks) unseal(e *sim.Event, s *model.Space, peer sim.HostID, out
 	c := v.channels[id]
 	if c == nil && outer.Type == "assign" {
 		c = &channel{requester: decode.ToKey(outer.User), worker: decode.ToKey(outer.Worker), epochs: outer.Epochs}
-		c.key = v.ChannelKey(s, c.requester, c.worker, c.epochs)
+		c.key = v.History.ChannelKey(s, c.requester, c.worker, c.epochs)
 		put(&v.channels, id, c)
 	}
 	var m *decode.TaskMessage
 	if c != nil {
 		plain, genuine := c.key.Open(outer.Box, outer.Context())
 		m = &decode.TaskMessage{Epochs: c.epochs}
-		if !genuine || v.CBOR.Unmarshal(plain, m) != nil {
+		if !genuine || v.History.CBOR.Unmarshal(plain, m) != nil {
 			m = nil
 		}
 	}
@@ -108,10 +108,10 @@ func (v *privateTasks) checkSealedSends() {
 // unlocks reports whether a host has been able to decrypt a sealed task since a time: its own user is signed in, and
 // has every key from which the task may derive.
 func (v *privateTasks) unlocks(host sim.HostID, t *task, since time.Duration) bool {
-	h, user := &v.hosts[host], v.Truth.Host(host).Identity
-	if !v.SignedInSince(host, user, since) || truth.SchemaIn(v.Truth.Host(host), h.life) < model.SealedComputeSchema {
+	h, user := &v.hosts[host], v.History.Truth.Host(host).Identity
+	if !v.History.SignedInSince(host, user, since) || truth.SchemaIn(v.History.Truth.Host(host), h.life) < model.SealedComputeSchema {
 		return false
 	}
 	fromGraph := t.request == nil || t.readsGraph()
-	return !fromGraph || !slices.ContainsFunc(t.space.Epochs, func(e *model.KeyEpoch) bool { return !v.HoldsFromStart(user, e) })
+	return !fromGraph || !slices.ContainsFunc(t.space.Epochs, func(e *model.KeyEpoch) bool { return !v.History.HoldsFromStart(user, e) })
 }

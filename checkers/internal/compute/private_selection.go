@@ -53,10 +53,10 @@ func (v *privateTasks) rosterOf(s *model.Space) *roster {
 	}
 	r = &roster{space: s, byHost: map[sim.HostID]*candidate{}}
 	seen := map[decode.Key]bool{}
-	for i := range v.Truth.Hosts {
-		if h := &v.Truth.Hosts[i]; !seen[h.Identity] && slices.Contains(h.Spaces, s.ID) {
+	for i := range v.History.Truth.Hosts {
+		if h := &v.History.Truth.Hosts[i]; !seen[h.Identity] && slices.Contains(h.Spaces, s.ID) {
 			seen[h.Identity], r.identities = true, append(r.identities, h.Identity)
-			if !v.Identities[h.Identity] {
+			if !v.History.Identities[h.Identity] {
 				r.byzantine++
 			}
 		}
@@ -67,9 +67,9 @@ func (v *privateTasks) rosterOf(s *model.Space) *roster {
 
 // onAuthored records an operation that a host has signed.
 func (v *privateTasks) onAuthored(h sim.HostID, o *model.Operation) {
-	s := v.SpaceByID[decode.ToKey(o.Header.Space)]
+	s := v.History.SpaceByID[decode.ToKey(o.Header.Space)]
 	if s != nil && !o.Honest && o.Kind == model.TermsKind {
-		if terms, _ := v.TermsOf(o); sim.HostID(terms.Addr) != h {
+		if terms, _ := v.History.TermsOf(o); sim.HostID(terms.Addr) != h {
 			put(&v.rosterOf(s).borrowed, sim.HostID(terms.Addr), true)
 		}
 	}
@@ -78,11 +78,11 @@ func (v *privateTasks) onAuthored(h sim.HostID, o *model.Operation) {
 	}
 	switch o.Kind {
 	case "compute.offer":
-		a, _ := model.DecodeArgs[model.OfferArgs](v.CBOR, o)
+		a, _ := model.DecodeArgs[model.OfferArgs](v.History.CBOR, o)
 		c := v.rosterOf(s).candidate(o)
 		c.offer, c.consents, c.everOn = o, a.Consent, c.everOn || a.Consent
 	case model.TermsKind:
-		terms, _ := v.TermsOf(o)
+		terms, _ := v.History.TermsOf(o)
 		c := v.rosterOf(s).candidate(o)
 		c.termsOps, c.terms = append(c.termsOps, o), append(c.terms, terms)
 	case model.EvidenceKind:
@@ -136,7 +136,7 @@ func (t *task) fits(terms *model.Terms, validator bool) bool {
 func (v *privateTasks) pool(h *taskHost, t *task, since, now time.Duration) (pool []*candidate) {
 	r, taken := v.rosterOf(t.space), map[decode.Key]bool{t.user: true}
 	for _, a := range t.attempts {
-		taken[v.Truth.Host(a.peer).Identity] = true
+		taken[v.History.Truth.Host(a.peer).Identity] = true
 		if a.terms != nil {
 			taken[a.terms.Signer] = true
 		}
@@ -146,12 +146,12 @@ func (v *privateTasks) pool(h *taskHost, t *task, since, now time.Duration) (poo
 		if !c.consents || termsOp == nil {
 			continue
 		}
-		isKnown := v.HasApplied(t.host, c.offer) && v.HasApplied(t.host, termsOp)
-		isOwnDevice := c.offer.Chain.Device == termsOp.Chain.Device && c.identity == v.Truth.Host(c.host).Identity
+		isKnown := v.History.HasApplied(t.host, c.offer) && v.History.HasApplied(t.host, termsOp)
+		isOwnDevice := c.offer.Chain.Device == termsOp.Chain.Device && c.identity == v.History.Truth.Host(c.host).Identity
 		if !isKnown || !isOwnDevice {
 			continue
 		}
-		if taken[c.identity] || t.space.MayLoseRights(c.identity) || !v.Identities[c.identity] {
+		if taken[c.identity] || t.space.MayLoseRights(c.identity) || !v.History.Identities[c.identity] {
 			continue
 		}
 		terms, who := &c.terms[len(c.terms)-1], spaceIdentity{t.space.ID, c.identity}
@@ -170,7 +170,7 @@ func (r *relation) free(since, now time.Duration, maxLoad int) bool {
 }
 
 func (v *privateTasks) relationOf(h *taskHost, a *attempt) *relation {
-	who := spaceIdentity{a.task.space.ID, v.Truth.Host(a.peer).Identity}
+	who := spaceIdentity{a.task.space.ID, v.History.Truth.Host(a.peer).Identity}
 	if h.relations[who] == nil {
 		put(&h.relations, who, &relation{})
 	}
@@ -202,7 +202,7 @@ func (v *privateTasks) checkDraw(e *sim.Event, h *taskHost, a *attempt) {
 	t, identity := a.task, v.workerOf(a)
 	v.testDraw(h, t, identity, a.at)
 	why := v.unfit(t, a.peer, false)
-	if v.Identities[identity] && slices.ContainsFunc(t.attempts[t.first:], func(b *attempt) bool {
+	if v.History.Identities[identity] && slices.ContainsFunc(t.attempts[t.first:], func(b *attempt) bool {
 		return b.role == step.TaskAssigned && b.life == a.life && v.workerOf(b) == identity &&
 			(b.awaited(a.at) || len(b.results) > 0 && b.results[0].timely && b.results[0].hasData && !t.multiStep())
 	}) {
@@ -211,7 +211,7 @@ func (v *privateTasks) checkDraw(e *sim.Event, h *taskHost, a *attempt) {
 	if v.p.eligibleWorker.Check(); why != "" {
 		v.p.eligibleWorker.Fail(t.violation(a.at, a.peer).Event(e.ID()), "host %d gave task %s to host %d, although %s", t.host, t, a.peer, why)
 	}
-	if !v.Truth.Host(a.peer).Honest || v.MayHaveLostDisk(a.peer, 0) { // it may stand for several devices
+	if !v.History.Truth.Host(a.peer).Honest || v.History.MayHaveLostDisk(a.peer, 0) { // it may stand for several devices
 		return
 	}
 	load := 0
@@ -240,7 +240,7 @@ func (v *privateTasks) unfit(t *task, peer sim.HostID, validator bool) string {
 	switch {
 	case peer == t.host:
 		return "that is the requester itself"
-	case !v.Truth.Host(peer).Honest || r.borrowed[peer]:
+	case !v.History.Truth.Host(peer).Honest || r.borrowed[peer]:
 		return ""
 	case c == nil || !c.everOn:
 		return "it had never offered to work"

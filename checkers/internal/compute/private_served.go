@@ -30,12 +30,12 @@ func (a *attempt) confirmedLate(now time.Duration) bool {
 // merelySlow reports whether a worker that confirmed an attempt late, or never, may since have shown that it is alive.
 func (v *privateTasks) merelySlow(a *attempt, now time.Duration) bool {
 	return a.confirmedLate(now) &&
-		(!v.Truth.Host(a.peer).Honest || a.traffic.heardAt != 0 || v.hosts[a.peer].up || v.bootedAt[a.peer] > a.at)
+		(!v.History.Truth.Host(a.peer).Honest || a.traffic.heardAt != 0 || v.hosts[a.peer].up || v.bootedAt[a.peer] > a.at)
 }
 
 // answered reports whether an honest worker's whole output has reached the requester in time.
 func (v *privateTasks) answered(a *attempt) bool {
-	if len(a.results) == 0 || !v.Truth.Host(a.peer).Honest {
+	if len(a.results) == 0 || !v.History.Truth.Host(a.peer).Honest {
 		return false
 	}
 	return a.results[0].timely && (a.results[0].hasData || a.traffic.outputEnd == a.results[0].Size)
@@ -45,7 +45,7 @@ func (v *privateTasks) answered(a *attempt) bool {
 // have served it. Each other worker may cost it time and a retry, but only once.
 func (v *privateTasks) checkServed(h *taskHost, t *task, at report.Violation, now time.Duration) {
 	p := v.p.served
-	since := max(t.began, h.learnedAt, v.SessionAt(t.host, now).From, h.crowdedAt)
+	since := max(t.began, h.learnedAt, v.History.SessionAt(t.host, now).From, h.crowdedAt)
 	if t.repin != nil {
 		since = max(since, t.repin.at)
 	}
@@ -63,7 +63,7 @@ func (v *privateTasks) checkServed(h *taskHost, t *task, at report.Violation, no
 	}
 	able := 0
 	for _, c := range v.pool(h, t, since, now) {
-		if v.willing(c.host, t, since) && v.Truth.UndisturbedSince(t.host, c.host, since, now) == since {
+		if v.willing(c.host, t, since) && v.History.Truth.UndisturbedSince(t.host, c.host, since, now) == since {
 			able++
 		}
 	}
@@ -77,7 +77,7 @@ func (v *privateTasks) checkServed(h *taskHost, t *task, at report.Violation, no
 		p.Skip("more workers failed than the task has retries")
 	default:
 		v.deaths = append(v.deaths, death{
-			property: p, task: t, job: t.job, at: at.Known(truth.GapIn(v.Truth.Host(t.host), h.life, truth.RedrawsFailedWorkers)),
+			property: p, task: t, job: t.job, at: at.Known(truth.GapIn(v.History.Truth.Host(t.host), h.life, truth.RedrawsFailedWorkers)),
 			why: "failed as " + string(t.code) + ", and had never asked honest, willing workers within reach that would have been enough",
 		})
 	}

@@ -80,7 +80,7 @@ func (v *privateTasks) beginService(e *sim.Event, h *taskHost, k assignKey, x *a
 	var in graphInput
 	if model.IsGraphKind(v.kernelInfo(x.job.name).Kind) {
 		s.missing = []decode.Key{{}} // for ever, unless the version is known
-		if v.CBOR.Unmarshal(m.Data, &in) == nil {
+		if v.History.CBOR.Unmarshal(m.Data, &in) == nil {
 			s.missing = nil
 		}
 	}
@@ -93,7 +93,9 @@ func (v *privateTasks) beginService(e *sim.Event, h *taskHost, k assignKey, x *a
 
 // noteReady records when a worker first has a job's whole input and, for a graph job, its version.
 func (v *privateTasks) noteReady(host sim.HostID, s *service, now time.Duration) {
-	s.missing = slices.DeleteFunc(s.missing, func(id decode.Key) bool { return v.Ops[id] != nil && v.HasApplied(host, v.Ops[id]) })
+	s.missing = slices.DeleteFunc(s.missing, func(id decode.Key) bool {
+		return v.History.Ops[id] != nil && v.History.HasApplied(host, v.History.Ops[id])
+	})
 	if s.arrived == s.size && len(s.missing) == 0 {
 		s.readyAt = min(s.readyAt, now)
 		mark(&s.execution.ready, now)
@@ -136,7 +138,7 @@ func (v *privateTasks) checkNotIdle(host sim.HostID, now time.Duration) {
 		}
 		rests := func(r *termsRequest) bool { return r.terms.Share < 100 }
 		switch {
-		case h.running > 0 || from == truth.Forever || until < v.Truth.Clock(host, truth.Timers).Deadline(from, slack):
+		case h.running > 0 || from == truth.Forever || until < v.History.Truth.Clock(host, truth.Timers).Deadline(from, slack):
 			if now >= s.expires {
 				p.Skip("lease ended while the worker was busy or waiting for data")
 			}
@@ -178,7 +180,7 @@ func (v *privateTasks) checkAnswer(e *sim.Event, h *taskHost, s *service, m *dec
 func (v *privateTasks) owes(host sim.HostID, s *service, now time.Duration) bool {
 	h, t := &v.hosts[host], s.task
 	if !v.offers(host, t, now) || v.lastConsent[hostSpace{host, t.space.ID}].Life != h.life ||
-		!truth.ReleaseIn(v.Truth.Host(host), h.life).Fixed || v.MayHaveLostDisk(host, 0) || v.rosterOf(t.space).borrowed[host] {
+		!truth.ReleaseIn(v.History.Truth.Host(host), h.life).Fixed || v.History.MayHaveLostDisk(host, 0) || v.rosterOf(t.space).borrowed[host] {
 		return false
 	}
 	if !v.termsInForce(host, t.space.ID)[0].AllowsKind(v.kernelInfo(s.job.name).Kind) {
@@ -187,12 +189,12 @@ func (v *privateTasks) owes(host sim.HostID, s *service, now time.Duration) bool
 	if !t.space.Sealed() {
 		return true
 	}
-	user := v.Truth.Host(host).Identity
+	user := v.History.Truth.Host(host).Identity
 	lacks := func(e *model.KeyEpoch) bool {
-		return !v.HasKey(user, e, func(o *model.Operation) bool { return v.HasApplied(host, o) })
+		return !v.History.HasKey(user, e, func(o *model.Operation) bool { return v.History.HasApplied(host, o) })
 	}
 	epochs, known := t.space.NamedEpochs(s.epochs)
-	return v.SignedIn(host) == user && known && !slices.ContainsFunc(epochs, lacks)
+	return v.History.SignedIn(host) == user && known && !slices.ContainsFunc(epochs, lacks)
 }
 
 // checkRefusals reports the declines that no loss of rights explains.

@@ -59,14 +59,14 @@ type suspectStart struct {
 }
 
 func (v *privateTasks) workerReceived(e *sim.Event, h *taskHost, conn step.Conn, space decode.Key, m *decode.TaskMessage) {
-	k := assignKey{v.Conns.Peer(e.Host, conn), m.ID}
+	k := assignKey{v.History.Conns.Peer(e.Host, conn), m.ID}
 	x := h.assigned[k]
 	if s := h.serviceOf(k); s != nil && m.Type == "input" {
 		v.onInput(e, h, s, m)
 	}
 	switch {
 	case m.Type == "assign":
-		v.onAssign(e, h, conn, v.SpaceByID[space], m)
+		v.onAssign(e, h, conn, v.History.SpaceByID[space], m)
 	case x == nil:
 	case m.Type == "cancel":
 		x.cancelled = true
@@ -78,19 +78,19 @@ func (v *privateTasks) workerReceived(e *sim.Event, h *taskHost, conn step.Conn,
 }
 
 func (v *privateTasks) onAssign(e *sim.Event, h *taskHost, conn step.Conn, s *model.Space, m *decode.TaskMessage) {
-	k := assignKey{v.Conns.Peer(e.Host, conn), m.ID}
+	k := assignKey{v.History.Conns.Peer(e.Host, conn), m.ID}
 	x := &assigned{conn: conn, space: s, user: decode.ToKey(m.User), job: jobOf(&m.Job), size: m.Job.Size, priority: m.Priority, at: e.Key.At}
-	if truth.SchemaIn(v.Truth.Host(e.Host), e.Life) < model.AnalysisSchema {
+	if truth.SchemaIn(v.History.Truth.Host(e.Host), e.Life) < model.AnalysisSchema {
 		x.priority = min(x.priority, criticalBoost-1)
 	}
-	honest := v.Truth.Host(k.requester).Honest
+	honest := v.History.Truth.Host(k.requester).Honest
 	if honest {
 		if a := v.hosts[k.requester].attempts[m.ID]; a != nil && a.peer == e.Host && a.job == x.job {
 			x.attempt, a.delivered = a, true
 		}
 	}
 	if !honest || v.signatures.Take(signatureDensity) {
-		x.badPass = !v.Truth.Signatures.Verify(x.user[:], slices.Concat([]byte("lgos-task-pass-1"), s.ID[:], m.To), m.Pass)
+		x.badPass = !v.History.Truth.Signatures.Verify(x.user[:], slices.Concat([]byte("lgos-task-pass-1"), s.ID[:], m.To), m.Pass)
 	}
 	x.revocation = h.revoked[spaceIdentity{s.ID, x.user}]
 	v.beginService(e, h, k, x, m, h.assigned[k] != nil)
@@ -229,14 +229,14 @@ func (v *privateTasks) checkNotCancelled(e *sim.Event, x *assigned, requester si
 		p.Fail(report.On(e, e.Host, requester), "host %d started a job that host %d had told it to cancel", e.Host, requester)
 		return
 	}
-	if x.attempt == nil || x.attempt.life != v.Lives[requester] || x.attempt.task.state != taskFailed || x.attempt.role == step.TaskProbed {
+	if x.attempt == nil || x.attempt.life != v.History.Lives[requester] || x.attempt.task.state != taskFailed || x.attempt.role == step.TaskProbed {
 		p.Check()
 		return
 	}
 	switch t := x.attempt.task; {
 	case now <= t.endedAt+v.crossing(requester, e.Host):
 		p.Check()
-	case x.attempt.cancelled || v.Conns.Open(e.Host, x.conn) == nil || v.Truth.Disturbed(x.attempt.at, now):
+	case x.attempt.cancelled || v.History.Conns.Open(e.Host, x.conn) == nil || v.History.Truth.Disturbed(x.attempt.at, now):
 		p.Skip("cancellation on its way")
 	default:
 		p.Check()
@@ -247,15 +247,15 @@ func (v *privateTasks) checkNotCancelled(e *sim.Event, x *assigned, requester si
 
 // crossing bounds the time that a frame takes over an open link.
 func (v *privateTasks) crossing(a, b sim.HostID) time.Duration {
-	if n := &v.Truth.Net; n.Between != nil {
-		return n.Between(a, b) + v.Truth.Node.StepCPU
+	if n := &v.History.Truth.Net; n.Between != nil {
+		return n.Between(a, b) + v.History.Truth.Node.StepCPU
 	}
-	return v.Truth.Net.Latency + v.Truth.Node.StepCPU
+	return v.History.Truth.Net.Latency + v.History.Truth.Node.StepCPU
 }
 
 // onRevocationApplied records whose rights a host knows an honest user to have revoked.
 func (v *privateTasks) onRevocationApplied(h *taskHost, o *model.Operation) {
-	if r := v.RequestOf(o); o.Honest && r != nil {
+	if r := v.History.RequestOf(o); o.Honest && r != nil {
 		for _, identity := range r.Named {
 			put(&h.revoked, spaceIdentity{r.Space, identity}, o)
 		}

@@ -18,7 +18,7 @@ import (
 func (d *taskLiveness) extensions(t *model.Operation, among container.Bitset) (all []*model.Operation) {
 	for _, i := range among.Members() {
 		if o := d.space.Ops[i]; o.Kind == "compute.extend" && o.Chain.Device == t.Chain.Device {
-			if a, ok := model.DecodeArgs[model.ExtendArgs](d.CBOR, o); ok && decode.ToKey(a.Task) == t.ID {
+			if a, ok := model.DecodeArgs[model.ExtendArgs](d.History.CBOR, o); ok && decode.ToKey(a.Task) == t.ID {
 				all = append(all, o)
 			}
 		}
@@ -43,13 +43,13 @@ func (d *taskLiveness) checkAllAsked(t *model.Operation, own *model.OpSet, selec
 // requester booted.
 func (d *taskLiveness) hadTimeToAskAll(t *model.Operation, own *model.OpSet, more int) bool {
 	candidates := d.lottery(d.space, d.authz, own.Members, t, math.MaxInt)
-	allowed := (timeoutsToAskAll(len(candidates)) + time.Duration(more)) * d.Truth.Node.Patience
+	allowed := (timeoutsToAskAll(len(candidates)) + time.Duration(more)) * d.History.Truth.Node.Patience
 	return d.timeoutClock(t).Deadline(max(t.At, d.bootedAt[t.Host]), allowed) <= d.end.At
 }
 
 // timeoutClock returns the clock of a task's timeouts. They are monotonic, and start when the task or an extension is on disk.
 func (d *taskLiveness) timeoutClock(t *model.Operation) truth.Clock {
-	return d.Truth.Clock(t.Host, truth.MonotonicClock|truth.DiskAnswers)
+	return d.History.Truth.Clock(t.Host, truth.MonotonicClock|truth.DiskAnswers)
 }
 
 // neverAsked counts the devices that are not selected, although they have offered without a break since before a task.
@@ -59,7 +59,7 @@ func (d *taskLiveness) neverAsked(t *model.Operation, among container.Bitset, se
 		always := !selected[device]
 		before := false
 		for _, o := range d.offers[device] {
-			a, ok := model.DecodeArgs[model.OfferArgs](d.CBOR, o)
+			a, ok := model.DecodeArgs[model.OfferArgs](d.History.CBOR, o)
 			always = always && ok && a.Consent
 			before = before || past.Has(o.Index)
 		}
@@ -75,7 +75,7 @@ func (d *taskLiveness) neverAsked(t *model.Operation, among container.Bitset, se
 func (d *taskLiveness) checkRetries(t *model.Operation, extensions []*model.Operation) bool {
 	saving := max(0, d.idle.learnedAt[assignment{t.Host, t.ID}]-t.At) // the timeout starts once the task is on disk
 	for _, x := range extensions {
-		a, _ := model.DecodeArgs[model.ExtendArgs](d.CBOR, x)
+		a, _ := model.DecodeArgs[model.ExtendArgs](d.History.CBOR, x)
 		past := d.space.PastOf(x)
 		asked := d.workersAsked(t, past)
 		all := uint64(len(d.lottery(d.space, nil, past, t, math.MaxInt)))
@@ -89,13 +89,13 @@ func (d *taskLiveness) checkRetries(t *model.Operation, extensions []*model.Oper
 					"was extended from %d to the wrong number of workers, of %d that offered", asked, all)
 			}
 		}
-		switch p, timeout := d.props.retryInterval, d.Truth.Node.Patience; {
+		switch p, timeout := d.props.retryInterval, d.History.Truth.Node.Patience; {
 		case !x.Honest:
 		case d.bootedAt[t.Host] >= t.At:
 			p.Skip(skipHostDown)
 		case (x.At-t.At)%timeout <= saving+timeoutSlack:
 			p.Check()
-		case d.Truth.Clock(t.Host, truth.Storage).Paused(t.At, x.At): // that shifts all later timeouts
+		case d.History.Truth.Clock(t.Host, truth.Storage).Paused(t.At, x.At): // that shifts all later timeouts
 			p.Skip(skipFault)
 		default:
 			p.Check()
@@ -109,10 +109,10 @@ func (d *taskLiveness) checkRetries(t *model.Operation, extensions []*model.Oper
 // workersAsked returns how many workers a task has asked, according to a causal past. A requester that restarts without
 // part of its log does not know of the extensions in that part.
 func (d *taskLiveness) workersAsked(t *model.Operation, past container.Bitset) uint64 {
-	ta, _ := model.DecodeArgs[model.TaskArgs](d.CBOR, t)
+	ta, _ := model.DecodeArgs[model.TaskArgs](d.History.CBOR, t)
 	asked := ta.Workers
 	for _, x := range d.extensions(t, past) {
-		a, _ := model.DecodeArgs[model.ExtendArgs](d.CBOR, x)
+		a, _ := model.DecodeArgs[model.ExtendArgs](d.History.CBOR, x)
 		asked = max(asked, a.Workers)
 	}
 	return asked
@@ -130,7 +130,7 @@ func timeoutsToAskAll(candidates int) time.Duration {
 // checkGivingUp checks that a waiting client is told that no worker will answer once its host has asked all and waited
 // for a few more timeouts, and no earlier.
 func (d *taskLiveness) checkGivingUp(t *model.Operation, own *model.OpSet) bool {
-	n, r := &d.Truth.Node, d.RequestOf(t)
+	n, r := &d.History.Truth.Node, d.History.RequestOf(t)
 	if r == nil || r.FirstStatus != step.Accepted {
 		return true
 	}
@@ -159,7 +159,7 @@ func (d *taskLiveness) checkGivingUp(t *model.Operation, own *model.OpSet) bool 
 
 // checkResultShown checks that a waiting client was shown the output that its host accepted.
 func (d *taskLiveness) checkResultShown(t, acceptance *model.Operation) bool {
-	r := d.RequestOf(t)
+	r := d.History.RequestOf(t)
 	own := d.sets[t.Host]
 	switch p := d.props.resultShown; {
 	case r == nil:
@@ -182,12 +182,12 @@ func (d *taskLiveness) checkResultShown(t, acceptance *model.Operation) bool {
 // are three excuses: soon after a boot the user may not have signed in; a fault of the requester may have cost it the
 // first attempt; and if rights changed since the task, the requester may have lacked its own for a while.
 func (d *taskLiveness) checkPromptAcceptance(t, acceptance *model.Operation) bool {
-	a, ok := model.DecodeArgs[model.AcceptArgs](d.CBOR, acceptance)
+	a, ok := model.DecodeArgs[model.AcceptArgs](d.History.CBOR, acceptance)
 	boot, ready := d.bootedAt[t.Host], time.Duration(0)
 	selected := d.selectionTimes(t)
 	for _, id := range a.Results {
 		ready = max(ready, d.arrivedAt[decode.ToKey(id)])
-		if result := d.Ops[decode.ToKey(id)]; result != nil { // a Byzantine worker may answer before it is selected
+		if result := d.History.Ops[decode.ToKey(id)]; result != nil { // a Byzantine worker may answer before it is selected
 			ready = max(ready, selected[result.Chain.Device])
 		}
 	}
@@ -206,24 +206,24 @@ func (d *taskLiveness) checkPromptAcceptance(t, acceptance *model.Operation) boo
 	}
 	since, until := d.space.PastOf(t), d.space.PastOf(acceptance)
 	sinceTask := func(r *model.RightsOp) bool { return until.Has(r.Op.Index) && !since.Has(r.Op.Index) }
-	user := d.ActorAt(t.Host, ready)
+	user := d.History.ActorAt(t.Host, ready)
 	switch p, wait := d.props.promptAcceptance, acceptance.At-ready; {
 	case !ok || !acceptance.Honest:
 	case slices.ContainsFunc(d.space.RightsOps, sinceTask):
 		p.Skip("rights changed")
 	case ready == 0 || unknown:
 		p.Skip("time of the quorum unknown")
-	case ready < boot+d.Truth.Settle() && boot > 0:
+	case ready < boot+d.History.Truth.Settle() && boot > 0:
 		p.Skip(skipHostDown)
-	case wait <= d.Truth.Node.StepCPU:
+	case wait <= d.History.Truth.Node.StepCPU:
 		p.Check()
-	case d.Truth.Clock(t.Host, truth.Storage).Paused(ready, acceptance.At):
+	case d.History.Truth.Clock(t.Host, truth.Storage).Paused(ready, acceptance.At):
 		p.Skip(truth.SkipPaused)
 	case user != acceptance.Signer && !d.mayWrite(user):
 		p.Skip("the user at the requester could not write")
 	default:
 		p.Check()
-		return d.fail(p, taskViolation(t).Ops(acceptance.ID).Want("within %v", d.Truth.Node.StepCPU).Got("%v", wait), t,
+		return d.fail(p, taskViolation(t).Ops(acceptance.ID).Want("within %v", d.History.Truth.Node.StepCPU).Got("%v", wait), t,
 			"had its quorum at %v, but acceptance %s came late", ready, acceptance)
 	}
 	return true
@@ -231,7 +231,7 @@ func (d *taskLiveness) checkPromptAcceptance(t, acceptance *model.Operation) boo
 
 // selectionTimes returns when the requester selected each device for a task, or nil if that is unknown.
 func (d *taskLiveness) selectionTimes(t *model.Operation) map[decode.Key]time.Duration {
-	ta, ok := model.DecodeArgs[model.TaskArgs](d.CBOR, t)
+	ta, ok := model.DecodeArgs[model.TaskArgs](d.History.CBOR, t)
 	own := d.sets[t.Host]
 	if !ok || d.selectionUnknown(t) || own == nil {
 		return nil
@@ -246,7 +246,7 @@ func (d *taskLiveness) selectionTimes(t *model.Operation) map[decode.Key]time.Du
 	}
 	selectBy(t, ta.Workers, t.At)
 	for _, x := range d.extensions(t, own.Members) {
-		a, _ := model.DecodeArgs[model.ExtendArgs](d.CBOR, x)
+		a, _ := model.DecodeArgs[model.ExtendArgs](d.History.CBOR, x)
 		selectBy(x, a.Workers, d.arrivedAt[x.ID])
 	}
 	return selected
@@ -256,7 +256,7 @@ func (d *taskLiveness) selectionTimes(t *model.Operation) map[decode.Key]time.Du
 // device selected by then. It returns 0 if that is unknown: the selection is unknown, or the requester has too few
 // results.
 func (d *taskLiveness) quorumTime(t *model.Operation, output []byte) time.Duration {
-	ta, ok := model.DecodeArgs[model.TaskArgs](d.CBOR, t)
+	ta, ok := model.DecodeArgs[model.TaskArgs](d.History.CBOR, t)
 	own := d.sets[t.Host]
 	selected := d.selectionTimes(t)
 	if !ok || selected == nil {
@@ -266,7 +266,7 @@ func (d *taskLiveness) quorumTime(t *model.Operation, output []byte) time.Durati
 	gave := map[decode.Key][]time.Duration{} // when each identity's results counted
 	for _, i := range own.Members.Members() {
 		o := d.space.Ops[i]
-		a, ok := model.DecodeArgs[model.ResultArgs](d.CBOR, o)
+		a, ok := model.DecodeArgs[model.ResultArgs](d.History.CBOR, o)
 		since, asked := selected[o.Chain.Device]
 		isRequestedResult := isResultKind(o, t) && ok && decode.ToKey(a.Task) == t.ID && asked
 		if !isRequestedResult || !o.IsAlwaysValid() || !d.counts(round, o) {

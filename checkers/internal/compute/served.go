@@ -84,12 +84,12 @@ func (c *Checker) trackServed(e *sim.Event) {
 			put(&s.failures, k, s.failures[k]+1)
 		}
 	case sim.OnNote:
-		c.trackTaskOp(e, e.Effect.(*step.Note), c.LastNotedOp)
+		c.trackTaskOp(e, e.Effect.(*step.Note), c.History.LastNotedOp)
 	case sim.OnReply:
 		out := e.Effect.(*step.Reply)
-		r := c.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
-		if out.Status == step.Denied && r != nil && r.Kind == "submit_task" && c.Ops[r.Op] != nil {
-			c.onDenied(c.Ops[r.Op], e.Key.At)
+		r := c.History.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
+		if out.Status == step.Denied && r != nil && r.Kind == "submit_task" && c.History.Ops[r.Op] != nil {
+			c.onDenied(c.History.Ops[r.Op], e.Key.At)
 		}
 	}
 }
@@ -112,7 +112,7 @@ func (c *Checker) trackTaskOp(e *sim.Event, n *step.Note, o *model.Operation) {
 	if !asks && o.Kind != "compute.result" && o.Kind != revealKind && o.Kind != commitmentKind {
 		return
 	}
-	a, _ := model.DecodeArgs[namesTask](c.CBOR, o)
+	a, _ := model.DecodeArgs[namesTask](c.History.CBOR, o)
 	task := decode.ToKey(a.Task)
 	k := answerKey{assignment{e.Host, task}, o.Kind == commitmentKind}
 	if asks {
@@ -130,7 +130,7 @@ func (c *Checker) onDenied(t *model.Operation, now time.Duration) {
 	}
 	x := &denial{at: now, closed: slices.ContainsFunc(s.asks[t.ID], func(o *model.Operation) bool { return o.Kind == closeKind })}
 	put(&s.denials, t.ID, x)
-	for i := range c.Truth.Hosts {
+	for i := range c.History.Truth.Hosts {
 		host := sim.HostID(i + 1)
 		consent := c.lastConsent[hostSpace{host, decode.ToKey(t.Header.Space)}]
 		if host == t.Host || consent == nil || !consent.On || consent.FirstStatus != step.Accepted {
@@ -151,25 +151,25 @@ func (c *Checker) gaveUp(host sim.HostID, t *model.Operation) *truth.KnownGap {
 	if c.served.failures[assignment{host, t.ID}] == 0 {
 		return nil
 	}
-	return truth.GapIn(c.Truth.Host(host), c.Lives[host], truth.GivesUpTasks)
+	return truth.GapIn(c.History.Truth.Host(host), c.History.Lives[host], truth.GivesUpTasks)
 }
 
 // eitherRetired reports whether a worker or a requester has been retired since a time, so that one may refuse the other's operations.
 func (c *Checker) eitherRetired(worker, requester sim.HostID, since time.Duration) bool {
-	return c.Truth.WasRetired(worker, since, truth.Forever) || c.Truth.WasRetired(requester, since, truth.Forever)
+	return c.History.Truth.WasRetired(worker, since, truth.Forever) || c.History.Truth.WasRetired(requester, since, truth.Forever)
 }
 
 // hadTime reports whether a worker has known all about a task, and has been idle, in order and without limits, for the
 // last two timeouts.
 func (c *Checker) hadTime(host sim.HostID, consent *model.Request, t *model.Operation, now time.Duration) bool {
-	h, since := &c.private.hosts[host], now-2*c.Truth.Node.Patience
+	h, since := &c.private.hosts[host], now-2*c.History.Truth.Node.Patience
 	late := func(o *model.Operation) bool {
 		at, heard := c.served.heardAt[assignment{host, o.ID}]
 		return !heard || at > since || !c.readsTask(host, o, since)
 	}
 	limited := func(r *termsRequest) bool { return !unlimited(&r.terms) || r.terms.Kinds != nil }
 	switch {
-	case !h.up || consent.Life != h.life || !c.SignedInSince(host, consent.Identity, since):
+	case !h.up || consent.Life != h.life || !c.History.SignedInSince(host, consent.Identity, since):
 		return false
 	case c.eitherRetired(host, t.Host, since):
 		return false
@@ -178,8 +178,8 @@ func (c *Checker) hadTime(host sim.HostID, consent *model.Request, t *model.Oper
 	case late(t) || slices.ContainsFunc(c.served.asks[t.ID], late) || !c.knowsTask(host, t):
 		return false
 	}
-	return c.served.failures[assignment{host, t.ID}] < owedTries && !c.MayHaveLostDisk(host, 0) && c.Truth.Host(host).Device != "" &&
-		c.Truth.Works(host, truth.PromptTimers|truth.Jobs|truth.WritableDisk, since, now)
+	return c.served.failures[assignment{host, t.ID}] < owedTries && !c.History.MayHaveLostDisk(host, 0) && c.History.Truth.Host(host).Device != "" &&
+		c.History.Truth.Works(host, truth.PromptTimers|truth.Jobs|truth.WritableDisk, since, now)
 }
 
 // checkServed checks that a task was not denied while a quorum of workers could have served it. An acceptance that
@@ -192,7 +192,7 @@ func (d *taskLiveness) checkServed(t *model.Operation, accepted bool) bool {
 		}
 		return true
 	}
-	ta, _ := model.DecodeArgs[model.TaskArgs](d.CBOR, t)
+	ta, _ := model.DecodeArgs[model.TaskArgs](d.History.CBOR, t)
 	want := d.reference(ta.Kernel, ta.Input)
 	switch {
 	case want.err != nil || len(want.out) > maxOutput:
@@ -207,7 +207,7 @@ func (d *taskLiveness) checkServed(t *model.Operation, accepted bool) bool {
 	var known *truth.KnownGap
 	identities := map[decode.Key]bool{}
 	for _, w := range x.able {
-		offer := d.Ops[w.offer]
+		offer := d.History.Ops[w.offer]
 		precedesTask := offer != nil && offer.Index >= 0 && d.space.PastOf(t).Has(offer.Index)
 		isEligible := precedesTask && t.Space.MayWrite(offer.Author, truth.Forever) == model.Yes
 		if !isEligible || !d.wouldCount(t, x, w, offer, want.out) {
@@ -244,6 +244,6 @@ func (d *taskLiveness) wouldCount(t *model.Operation, x *denial, w ableWorker, o
 	if w.answer == nil || w.answer.Kind == commitmentKind {
 		return true
 	}
-	a, _ := model.DecodeArgs[model.ResultArgs](d.CBOR, w.answer)
+	a, _ := model.DecodeArgs[model.ResultArgs](d.History.CBOR, w.answer)
 	return bytes.Equal(a.Output, want) // devices may round differently
 }

@@ -18,8 +18,8 @@ func (c *Checker) observeSharedSlots(e *sim.Event) (private bool) {
 	case sim.OnJobDone:
 		job = e.Input.(*step.JobDone).ID
 	case sim.OnRequest:
-		if r := c.RequestByID[model.RequestID{Host: e.Host, ID: e.Input.(*step.Request).ID}]; r != nil && r.Kind == "set_terms" {
-			t, _ := c.RequestedTerms(r)
+		if r := c.History.RequestByID[model.RequestID{Host: e.Host, ID: e.Input.(*step.Request).ID}]; r != nil && r.Kind == "set_terms" {
+			t, _ := c.History.RequestedTerms(r)
 			c.shared[e.Host] = c.shared[e.Host] || t.Share < 100 || t.Hours != nil || t.Battery > 0 || t.Kinds != nil
 		}
 	}

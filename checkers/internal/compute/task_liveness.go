@@ -41,7 +41,7 @@ type taskDevice struct{ task, device decode.Key }
 
 func (c *Checker) newTaskLiveness(s *model.Snapshot, n int, members container.Bitset, end sim.End) *taskLiveness {
 	d := &taskLiveness{
-		Checker: c, space: c.Spaces[n], end: end, members: members,
+		Checker: c, space: c.History.Spaces[n], end: end, members: members,
 		sets: map[sim.HostID]*model.OpSet{}, offers: map[decode.Key][]*model.Operation{},
 	}
 	d.authz = d.space.AuthorizeSet(members).Strictest()
@@ -67,17 +67,17 @@ func (d *taskLiveness) selectionUnknown(t *model.Operation) bool {
 // stable reports whether an honest host has been up long enough to have caught up, and has kept its disk since a given
 // time.
 func (d *taskLiveness) stable(h sim.HostID, since time.Duration) bool {
-	return d.Truth.Host(h).Honest && d.end.View.Up(h) && d.Truth.Due(0, d.bootedAt[h]) <= d.end.At &&
-		!d.MayHaveLostDisk(h, since) && d.sets[h] != nil
+	return d.History.Truth.Host(h).Honest && d.end.View.Up(h) && d.History.Truth.Due(0, d.bootedAt[h]) <= d.end.At &&
+		!d.History.MayHaveLostDisk(h, since) && d.sets[h] != nil
 }
 
 // due reports whether every host must have an operation by the end.
 func (d *taskLiveness) due(o *model.Operation) bool {
 	since := o.AdmittedAt
 	if o.Honest {
-		since = o.At + d.Truth.Node.DiskStrict
+		since = o.At + d.History.Truth.Node.DiskStrict
 	}
-	return d.Truth.Due(since, 0) <= d.end.At
+	return d.History.Truth.Due(since, 0) <= d.end.At
 }
 
 // mayWrite reports whether an identity may sign compute operations at the end, by a grant without a policy.
@@ -92,9 +92,9 @@ func (c *Checker) readsTask(h sim.HostID, o *model.Operation, since time.Duratio
 	if o.Sealed == nil {
 		return true
 	}
-	state, user := &c.private.hosts[h], c.Truth.Host(h).Identity
-	return truth.SchemaIn(c.Truth.Host(h), state.life) >= model.SealedComputeSchema &&
-		c.SignedInSince(h, user, since) && c.ReadsOnArrival(user, o)
+	state, user := &c.private.hosts[h], c.History.Truth.Host(h).Identity
+	return truth.SchemaIn(c.History.Truth.Host(h), state.life) >= model.SealedComputeSchema &&
+		c.History.SignedInSince(h, user, since) && c.History.ReadsOnArrival(user, o)
 }
 
 // taskViolation starts a violation that concerns a task, its requester and some workers.
@@ -113,15 +113,15 @@ func (d *taskLiveness) openTaskExcuse(t *model.Operation, ta *model.TaskArgs) st
 	switch {
 	case d.voidOffer:
 		return skipVoidOffer
-	case !d.Truth.InCore(t.Host):
+	case !d.History.Truth.InCore(t.Host):
 		return truth.SkipOutsideCore
 	case !d.stable(t.Host, t.At) || !d.sets[t.Host].Members.Has(t.Index):
 		return skipUnstable
-	case d.SignedIn(t.Host) != t.Author && d.SignedIn(t.Host) != decode.Key{}:
+	case d.History.SignedIn(t.Host) != t.Author && d.History.SignedIn(t.Host) != decode.Key{}:
 		return "another user has signed in at the requester"
 	case !d.knowsTask(t.Host, t):
 		return skipOldNode
-	case !d.readsTask(t.Host, t, d.end.At-d.Truth.Node.Patience):
+	case !d.readsTask(t.Host, t, d.end.At-d.History.Truth.Node.Patience):
 		return skipNoKey
 	case !d.due(t):
 		return skipNotDue
@@ -137,7 +137,7 @@ func (d *taskLiveness) openTaskExcuse(t *model.Operation, ta *model.TaskArgs) st
 // checkOpenTask checks a task that has no acceptance.
 func (d *taskLiveness) checkOpenTask(t *model.Operation) bool {
 	own := d.sets[t.Host]
-	ta, ok := model.DecodeArgs[model.TaskArgs](d.CBOR, t)
+	ta, ok := model.DecodeArgs[model.TaskArgs](d.History.CBOR, t)
 	if !ok {
 		return true
 	}
@@ -176,7 +176,7 @@ func (d *taskLiveness) checkQuorumAccepted(t *model.Operation, ta *model.TaskArg
 		if !isResultKind(o, t) || !selected[o.Chain.Device] || !o.IsAlwaysValid() || !d.space.PastOf(o).Has(t.Index) {
 			continue
 		}
-		if a, ok := model.DecodeArgs[model.ResultArgs](d.CBOR, o); !ok || decode.ToKey(a.Task) != t.ID || !d.counts(round, o) {
+		if a, ok := model.DecodeArgs[model.ResultArgs](d.History.CBOR, o); !ok || decode.ToKey(a.Task) != t.ID || !d.counts(round, o) {
 			continue
 		}
 		if p := first[o.Author]; p == nil || cmp.Or(cmp.Compare(o.Header.Clock, p.Header.Clock), bytes.Compare(o.ID[:], p.ID[:])) < 0 {
@@ -186,7 +186,7 @@ func (d *taskLiveness) checkQuorumAccepted(t *model.Operation, ta *model.TaskArg
 	votes := map[string]uint64{}
 	for _, identity := range decode.SortedKeys(first) {
 		o := first[identity]
-		a, _ := model.DecodeArgs[model.ResultArgs](d.CBOR, o)
+		a, _ := model.DecodeArgs[model.ResultArgs](d.History.CBOR, o)
 		if !d.due(o) {
 			d.props.quorumAccepted.Skip(skipNotDue) // the result may overturn the others
 			return true
@@ -212,18 +212,18 @@ func (d *taskLiveness) checkWorkersResponded(t *model.Operation, asked []*model.
 	excuse := ""
 	for _, device := range decode.SortedKeys(selected) {
 		offers := d.offers[device]
-		if len(offers) == 0 || signed[taskDevice{t.ID, device}] || !d.Truth.Host(offers[0].Host).Honest {
+		if len(offers) == 0 || signed[taskDevice{t.ID, device}] || !d.History.Truth.Host(offers[0].Host).Honest {
 			continue
 		}
 		switch h := offers[0].Host; {
-		case !d.Truth.InCore(h):
+		case !d.History.Truth.InCore(h):
 			excuse = truth.SkipOutsideCore
 		case !d.stable(h, offers[0].At) ||
 			slices.ContainsFunc(asked, func(o *model.Operation) bool { return !d.sets[h].Members.Has(o.Index) }):
 			excuse = skipUnstable
 		case !d.knowsTask(h, t):
 			excuse = skipOldNode
-		case slices.ContainsFunc(asked, func(o *model.Operation) bool { return !d.readsTask(h, o, d.end.At-d.Truth.Node.Patience) }):
+		case slices.ContainsFunc(asked, func(o *model.Operation) bool { return !d.readsTask(h, o, d.end.At-d.History.Truth.Node.Patience) }):
 			excuse = skipNoKey
 		case d.jobFailed[h] || d.shared[h] || d.running[h] > 0 || !d.mayWrite(offers[0].Author) || !d.willing(h):
 			excuse = skipUnable
@@ -255,8 +255,8 @@ func (d *taskLiveness) checkTasks(members container.Bitset) {
 	accepted := map[decode.Key]*model.Operation{}
 	for _, i := range members.Members() {
 		if o := d.space.Ops[i]; o.Kind == "compute.accept" {
-			if a, ok := model.DecodeArgs[model.AcceptArgs](d.CBOR, o); ok {
-				if t := d.Ops[decode.ToKey(a.Task)]; t != nil && t.Chain.Device == o.Chain.Device && accepted[t.ID] == nil {
+			if a, ok := model.DecodeArgs[model.AcceptArgs](d.History.CBOR, o); ok {
+				if t := d.History.Ops[decode.ToKey(a.Task)]; t != nil && t.Chain.Device == o.Chain.Device && accepted[t.ID] == nil {
 					accepted[t.ID] = o
 				}
 			}
@@ -301,7 +301,7 @@ func (d *taskLiveness) checkConsentHonoured() {
 			p.Skip(skipNotDue)
 		case !r.On && d.mayConsentElsewhere(h):
 			p.Skip("its user may consent in another space")
-		case r.On && len(d.Truth.Host(h).Spaces) > 1:
+		case r.On && len(d.History.Truth.Host(h).Spaces) > 1:
 			p.Skip("host has several spaces")
 		case r.On == reported:
 			p.Check()
@@ -309,11 +309,11 @@ func (d *taskLiveness) checkConsentHonoured() {
 			p.Check()
 			p.Fail(report.At(r.RepliedAt, h).Event(r.Event),
 				"host %d still reported that it may compute after its user withdrew consent at %v", h, r.RepliedAt)
-		case r.FirstStatus != step.Accepted || !known && !r.HostDown || !d.mayWrite(d.ActorAt(h, r.At)):
+		case r.FirstStatus != step.Accepted || !known && !r.HostDown || !d.mayWrite(d.History.ActorAt(h, r.At)):
 			p.Skip("no right or no report")
-		case d.voidOffer && d.space.MayLoseRights(d.ActorAt(h, r.At)):
+		case d.voidOffer && d.space.MayLoseRights(d.History.ActorAt(h, r.At)):
 			p.Skip(skipVoidOffer)
-		case !d.Truth.InCore(h):
+		case !d.History.Truth.InCore(h):
 			p.Skip(truth.SkipOutsideCore)
 		case !d.stable(h, 0):
 			p.Skip(skipUnstable)
@@ -327,7 +327,7 @@ func (d *taskLiveness) checkConsentHonoured() {
 
 // mayConsentElsewhere reports whether a host may rightly report consent because of another space.
 func (d *taskLiveness) mayConsentElsewhere(h sim.HostID) bool {
-	return slices.ContainsFunc(d.Spaces, func(s *model.Space) bool {
+	return slices.ContainsFunc(d.History.Spaces, func(s *model.Space) bool {
 		r := d.lastConsent[hostSpace{h, s.ID}]
 		switch {
 		case s == d.space || r == nil:
@@ -343,11 +343,11 @@ func (d *taskLiveness) mayConsentElsewhere(h sim.HostID) bool {
 // fall back to its user's earlier choice if it had no time to write this one, or if the disk may have refused or lost a
 // commit.
 func (d *taskLiveness) survivesRestart(r *model.Request) bool {
-	if !r.On && d.MayHaveLostDisk(r.Host, 0) { // even an earlier loss may bring an older consent back as the later one
+	if !r.On && d.History.MayHaveLostDisk(r.Host, 0) { // even an earlier loss may bring an older consent back as the later one
 		return false
 	}
 	return d.hadTimeToPersist(r, r.HostDownAt-(r.RepliedAt-r.At)) &&
-		d.Truth.Works(r.Host, truth.Power|truth.DiskSpace, 0, d.end.At)
+		d.History.Truth.Works(r.Host, truth.Power|truth.DiskSpace, 0, d.end.At)
 }
 
 // recordProgress records the facts that the final state does not show.
@@ -376,11 +376,11 @@ func (c *Checker) recordProgress(e *sim.Event) {
 // recordResult records which devices signed a result, a commitment or a reveal, on disk or not, and when a requester
 // first applied each of those, each extension and each close. Signing a commitment needs consent, like a result.
 func (c *Checker) recordResult(e *sim.Event, n *step.Note) {
-	o := c.LastNotedOp
+	o := c.History.LastNotedOp
 	if o == nil || !slices.Contains([]string{"compute.result", "compute.extend", commitmentKind, closeKind, revealKind}, o.Kind) {
 		return
 	}
-	a, ok := model.DecodeArgs[namesTask](c.CBOR, o)
+	a, ok := model.DecodeArgs[namesTask](c.History.CBOR, o)
 	if !ok {
 		return
 	}
@@ -393,7 +393,7 @@ func (c *Checker) recordResult(e *sim.Event, n *step.Note) {
 			c.committed[taskDevice{task, o.Chain.Device}] = true
 			c.checkConsent(e, task, "committed to a result for")
 		}
-	} else if t := c.Ops[task]; t != nil && t.Host == e.Host && c.arrivedAt[o.ID] == 0 {
+	} else if t := c.History.Ops[task]; t != nil && t.Host == e.Host && c.arrivedAt[o.ID] == 0 {
 		c.arrivedAt[o.ID] = e.Key.At
 	}
 }

@@ -51,7 +51,7 @@ func (c *Checker) recordTriggers(e *sim.Event) {
 		p.any = true
 	case sim.OnNote:
 		n := e.Effect.(*step.Note)
-		o := c.LastNotedOp
+		o := c.History.LastNotedOp
 		if n.Kind != step.NoteApplied || o == nil {
 			return
 		}
@@ -60,7 +60,7 @@ func (c *Checker) recordTriggers(e *sim.Event) {
 			p.tasks = append(p.tasks, o.ID)
 			container.KeepEarliest(c.idle.learnedAt, assignment{e.Host, o.ID}, e.Key.At)
 		case "compute.extend":
-			if a, ok := model.DecodeArgs[model.ExtendArgs](c.CBOR, o); ok {
+			if a, ok := model.DecodeArgs[model.ExtendArgs](c.History.CBOR, o); ok {
 				task := decode.ToKey(a.Task)
 				p.tasks = append(p.tasks, task)
 				if p.accepted[task] != nil {
@@ -68,8 +68,8 @@ func (c *Checker) recordTriggers(e *sim.Event) {
 				}
 			}
 		case commitmentKind, closeKind: // a worker that has restarted since its commitment computes again
-			a, _ := model.DecodeArgs[namesTask](c.CBOR, o)
-			switch t := c.Ops[decode.ToKey(a.Task)]; {
+			a, _ := model.DecodeArgs[namesTask](c.History.CBOR, o)
+			switch t := c.History.Ops[decode.ToKey(a.Task)]; {
 			case t == nil:
 			case o.Kind == commitmentKind && o.Host == e.Host:
 				p.tasks = append(p.tasks, t.ID)
@@ -78,8 +78,8 @@ func (c *Checker) recordTriggers(e *sim.Event) {
 				container.KeepEarliest(c.idle.acceptedAt, assignment{e.Host, t.ID}, e.Key.At)
 			}
 		case "compute.accept":
-			a, ok := model.DecodeArgs[model.AcceptArgs](c.CBOR, o)
-			if t := c.Ops[decode.ToKey(a.Task)]; ok && t != nil && t.Chain.Device == o.Chain.Device {
+			a, ok := model.DecodeArgs[model.AcceptArgs](c.History.CBOR, o)
+			if t := c.History.Ops[decode.ToKey(a.Task)]; ok && t != nil && t.Chain.Device == o.Chain.Device {
 				p.accepted[t.ID] = o
 				container.KeepEarliest(c.idle.acceptedAt, assignment{e.Host, t.ID}, e.Key.At)
 			}
@@ -102,11 +102,11 @@ type taskStart struct {
 // checkValidTask checks that a task which a host starts is one that a client could have submitted (TASK-1, SEC-3). It
 // reports false if the task is not known yet: the history learns Byzantine operations only from samples.
 func (c *Checker) checkValidTask(s taskStart) (known bool) {
-	p, t := c.props.validTask, c.Ops[s.task]
+	p, t := c.props.validTask, c.History.Ops[s.task]
 	if t == nil {
 		return false
 	}
-	a, _ := model.DecodeArgs[model.TaskArgs](c.CBOR, t)
+	a, _ := model.DecodeArgs[model.TaskArgs](c.History.CBOR, t)
 	if p.Check(); !a.Valid() {
 		p.Fail(report.At(s.at, s.host).Event(s.event).Ops(s.task),
 			"host %d started invalid task %s: kernel %.32q, %d bytes of input, a quorum of %d of %d workers",
@@ -117,7 +117,7 @@ func (c *Checker) checkValidTask(s taskStart) (known bool) {
 
 // checkKnownTask checks that a host whose release lacks commit-reveal does not take such a task for a plain one (VER-4).
 func (c *Checker) checkKnownTask(e *sim.Event, task decode.Key) {
-	if t := c.Ops[task]; t != nil && !c.knowsTask(e.Host, t) {
+	if t := c.History.Ops[task]; t != nil && !c.knowsTask(e.Host, t) {
 		c.props.validTask.Fail(report.On(e, e.Host).Ops(task), "host %d started task %s, although its release does not know %s", e.Host, t, t.Kind)
 	}
 }
@@ -125,7 +125,7 @@ func (c *Checker) checkKnownTask(e *sim.Event, task decode.Key) {
 // checkPromptStart checks that a task starts as soon as it can (TASK-1): in the step in which it arrives, or in which
 // it becomes able to run. A start in any other step means that the host had left it waiting.
 func (c *Checker) checkPromptStart(e *sim.Event, task decode.Key) {
-	if t := c.Ops[task]; t == nil || !t.Honest { // its arrival may not have been recognised
+	if t := c.History.Ops[task]; t == nil || !t.Honest { // its arrival may not have been recognised
 		c.props.promptStart.Skip("task of a Byzantine host")
 		return
 	}
@@ -152,13 +152,13 @@ func (c *Checker) recordWork(e *sim.Event, task decode.Key) {
 		c.props.noWorkAfterAcceptance.Check()
 		return
 	}
-	if !c.ReadsOnArrival(c.SignedIn(e.Host), p.accepted[task]) {
+	if !c.History.ReadsOnArrival(c.History.SignedIn(e.Host), p.accepted[task]) {
 		c.props.noWorkAfterAcceptance.Skip(skipNoKey)
 		return
 	}
 	work := lateWork{at: e.Key.At, event: e.ID(), host: e.Host, task: task, accepted: p.accepted[task]}
 	if p.extended[task] {
-		work.known = truth.GapIn(c.Truth.Host(e.Host), e.Life, truth.RunsSettledTasks)
+		work.known = truth.GapIn(c.History.Truth.Host(e.Host), e.Life, truth.RunsSettledTasks)
 	}
 	c.lateWork = append(c.lateWork, work)
 }
@@ -169,7 +169,7 @@ func (c *Checker) checkLateWork(s *model.Space) {
 	for _, v := range c.lateWork {
 		switch o, p := v.accepted, c.props.noWorkAfterAcceptance; {
 		case o.Space != s:
-		case !c.StaysValid(o, v.host, v.at):
+		case !c.History.StaysValid(o, v.host, v.at):
 			p.Skip("acceptance may be invalidated")
 		default:
 			p.Check()

@@ -91,14 +91,14 @@ func (v *privateTasks) timeEvent(e *sim.Event, h *taskHost) {
 			put(&t.taken, e.Host, j.execution)
 		}
 	case sim.OnNote:
-		if v.Truth.Host(e.Host).Honest {
+		if v.History.Truth.Host(e.Host).Honest {
 			v.timePublicNote(e, e.Effect.(*step.Note))
 		}
 	}
 }
 
 func (v *privateTasks) timePublicNote(e *sim.Event, n *step.Note) {
-	t, o, now := &v.timing, v.LastNotedOp, e.Key.At
+	t, o, now := &v.timing, v.History.LastNotedOp, e.Key.At
 	key := assignment{e.Host, n.Op}
 	switch {
 	case n.Kind == step.NoteTaken && t.public[key] != nil:
@@ -108,7 +108,7 @@ func (v *privateTasks) timePublicNote(e *sim.Event, n *step.Note) {
 		}
 		put(&t.taken, e.Host, x)
 	case n.Kind == step.NoteSettled && t.earliest[n.Op] != nil:
-		t.settled = append(t.settled, timedTask{requester: e.Host, submitted: v.Ops[n.Op].At, settled: now, first: *t.earliest[n.Op]})
+		t.settled = append(t.settled, timedTask{requester: e.Host, submitted: v.History.Ops[n.Op].At, settled: now, first: *t.earliest[n.Op]})
 		delete(t.earliest, n.Op)
 	case n.Kind != step.NoteApplied || o == nil || !o.Honest:
 	case o.Kind == "compute.task" && v.lastConsent[hostSpace{e.Host, decode.ToKey(o.Header.Space)}] != nil && t.public[key] == nil:
@@ -121,13 +121,13 @@ func (v *privateTasks) timePublicNote(e *sim.Event, n *step.Note) {
 
 func (v *privateTasks) timePublicResult(e *sim.Event, result *model.Operation) {
 	t := &v.timing
-	args, ok := model.DecodeArgs[namesTask](v.CBOR, result)
+	args, ok := model.DecodeArgs[namesTask](v.History.CBOR, result)
 	if !ok {
 		return
 	}
 	task := decode.ToKey(args.Task)
 	x := t.public[assignment{result.Host, task}]
-	if x == nil || v.Ops[task].Host != e.Host || t.earliest[task] != nil {
+	if x == nil || v.History.Ops[task].Host != e.Host || t.earliest[task] != nil {
 		return
 	}
 	x.answered, x.returned = result.At, e.Key.At
@@ -180,7 +180,7 @@ func (v *privateTasks) timeSettled(t *task, now time.Duration) {
 // deviceTime returns how long a host's device takes for the jobs of an execution.
 func (v *privateTasks) deviceTime(host sim.HostID, x *execution) (computing, downloading time.Duration) {
 	for _, j := range x.jobs {
-		took := v.Truth.JobTime(host, j.kernel, j.work)
+		took := v.History.Truth.JobTime(host, j.kernel, j.work)
 		if j.kernel == step.Fetch {
 			downloading += took
 		} else {
@@ -193,7 +193,7 @@ func (v *privateTasks) deviceTime(host sim.HostID, x *execution) (computing, dow
 // reportTiming adds the distributions of the four parts, which for each task add up to its time to settle.
 func (v *privateTasks) reportTiming() {
 	tasks := v.timing.settled
-	if len(tasks) == 0 || v.Truth.JobTime == nil {
+	if len(tasks) == 0 || v.History.Truth.JobTime == nil {
 		return
 	}
 	var waiting, transfer, computing, verification []time.Duration
@@ -236,7 +236,7 @@ func (v *privateTasks) reportLocalTimes(tasks []timedTask) {
 			continue
 		}
 		device := t.requester
-		if v.Truth.Host(device).Device == "" {
+		if v.History.Truth.Host(device).Device == "" {
 			device = t.first.worker
 			borrowed++
 		}

@@ -20,16 +20,16 @@ func taskParts() []string {
 func (c *Checker) countUnsettled(public []*model.Operation, accepted map[decode.Key]bool, v sim.View) {
 	counted := map[*model.Request]bool{}
 	for _, o := range public {
-		r := c.RequestOf(o)
+		r := c.History.RequestOf(o)
 		counted[r] = true
 		switch {
 		case c.timed[o.ID]:
 		case r == nil || accepted[o.ID]:
 			c.missTask(r.Work(), delays.Unobserved)
 		case c.deniedAt[r.RequestID] != 0 && r.FirstStatus != step.Denied:
-			c.missTask(r.Work(), c.CauseAt(r.Host, delays.NoQuorum))
-		case v.Up(r.Host) && !c.MayHaveLostDisk(r.Host, r.At): // the task outlives a restart
-			c.missTask(r.Work(), c.CauseAt(r.Host, delays.Open))
+			c.missTask(r.Work(), c.History.CauseAt(r.Host, delays.NoQuorum))
+		case v.Up(r.Host) && !c.History.MayHaveLostDisk(r.Host, r.At): // the task outlives a restart
+			c.missTask(r.Work(), c.History.CauseAt(r.Host, delays.Open))
 		default:
 			c.missTask(r.Work(), delays.HostDown)
 		}
@@ -38,17 +38,17 @@ func (c *Checker) countUnsettled(public []*model.Operation, accepted map[decode.
 		counted[t.request] = true
 		if len(t.settlements) == 0 {
 			work := delays.Work{Host: t.host, Request: t.request.Work().Request}
-			c.missTask(work, c.CauseAt(t.host, t.whyUnsettled()))
+			c.missTask(work, c.History.CauseAt(t.host, t.whyUnsettled()))
 		}
 	}
-	for _, r := range c.Requests {
+	for _, r := range c.History.Requests {
 		submits := r.Kind == "submit_task" || r.Traits.RunsTask
 		switch {
 		case !submits, counted[r], c.timed[r.Op], r.FirstStatus == step.Shown:
 		case r.FirstStatus == step.Accepted && !r.HostDown: // its operation is invalidated
 			c.missTask(r.Work(), delays.Denied)
 		default:
-			c.missTask(r.Work(), c.WhyUnfinished(r))
+			c.missTask(r.Work(), c.History.WhyUnfinished(r))
 		}
 	}
 }

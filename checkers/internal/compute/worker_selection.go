@@ -29,7 +29,7 @@ func (c *Checker) selected(s *model.Space, authz *model.AuthzResult, before cont
 	selectBy(t, workers)
 	for _, i := range before.Members() {
 		if o := s.Ops[i]; o.Kind == "compute.extend" && o.Chain.Device == t.Chain.Device {
-			if a, ok := model.DecodeArgs[model.ExtendArgs](c.CBOR, o); ok && decode.ToKey(a.Task) == t.ID {
+			if a, ok := model.DecodeArgs[model.ExtendArgs](c.History.CBOR, o); ok && decode.ToKey(a.Task) == t.ID {
 				selectBy(o, a.Workers)
 			}
 		}
@@ -47,7 +47,7 @@ func (c *Checker) drawsFromVoidOffer(members container.Bitset, t *model.Operatio
 		case o.Kind == "compute.offer" && !o.IsAlwaysValid():
 			void = append(void, o)
 		case len(void) > 0 && o.Kind == "compute.extend" && o.Chain.Device == t.Chain.Device: // parents come first
-			if a, ok := model.DecodeArgs[model.ExtendArgs](c.CBOR, o); ok && decode.ToKey(a.Task) == t.ID {
+			if a, ok := model.DecodeArgs[model.ExtendArgs](c.History.CBOR, o); ok && decode.ToKey(a.Task) == t.ID {
 				draws = append(draws, o)
 			}
 		}
@@ -66,7 +66,7 @@ func (c *Checker) possibleAuthz(s *model.Space, authz *model.AuthzResult, past, 
 	at *model.Operation) []*model.AuthzResult {
 	all := []*model.AuthzResult{authz, nil, s.AuthorizeSet(past)}
 	known := slices.Clone(past)
-	saved := c.Truth.Clock(at.Host, truth.DiskAnswers).Deadline(at.At, c.Truth.Node.DiskStrict)
+	saved := c.History.Truth.Clock(at.Host, truth.DiskAnswers).Deadline(at.At, c.History.Truth.Node.DiskStrict)
 	for _, r := range s.RightsOps {
 		if i := r.Op.Index; before.Has(i) && !past.Has(i) && r.Op.At <= saved {
 			known.Add(i)
@@ -92,7 +92,7 @@ func (c *Checker) lottery(s *model.Space, by *model.AuthzResult, past container.
 	var devices []decode.Key
 	tickets := map[decode.Key]decode.Key{}
 	for _, d := range decode.SortedKeys(last) {
-		if a, ok := model.DecodeArgs[model.OfferArgs](c.CBOR, last[d]); ok && a.Consent {
+		if a, ok := model.DecodeArgs[model.OfferArgs](c.History.CBOR, last[d]); ok && a.Consent {
 			devices = append(devices, d)
 			tickets[d] = sha256.Sum256(slices.Concat([]byte("lgos-lottery-1"), t.ID[:], d[:]))
 		}
@@ -108,14 +108,14 @@ func (c *Checker) lottery(s *model.Space, by *model.AuthzResult, past container.
 // task: after a crash it finds its answer on its disk, unless it has lost the disk.
 func (c *Checker) checkResult(s *model.Space, authz *model.AuthzResult, members container.Bitset, o *model.Operation,
 	memo map[decode.Key]map[decode.Key]bool, answered map[taskDevice]*model.Operation) {
-	a, _ := model.DecodeArgs[model.ResultArgs](c.CBOR, o)
+	a, _ := model.DecodeArgs[model.ResultArgs](c.History.CBOR, o)
 	k := taskDevice{decode.ToKey(a.Task), o.Chain.Device}
 	before := answered[k]
 	answered[k] = o
 	if !c.checkSelected(s, authz, members, o, memo) {
 		return
 	}
-	if before != nil && c.MayHaveLostDisk(o.Host, min(before.At, o.At)) {
+	if before != nil && c.History.MayHaveLostDisk(o.Host, min(before.At, o.At)) {
 		c.props.singleResult.Skip("disk lost")
 	} else if c.props.singleResult.Check(); before != nil {
 		c.props.singleResult.Fail(report.At(o.At, o.Host).Ops(o.ID, before.ID, k.task),
@@ -129,13 +129,13 @@ func (c *Checker) checkResult(s *model.Space, authz *model.AuthzResult, members 
 func (c *Checker) checkSelected(s *model.Space, authz *model.AuthzResult, members container.Bitset, o *model.Operation,
 	memo map[decode.Key]map[decode.Key]bool) bool {
 	c.props.validResult.Check()
-	a, ok := model.DecodeArgs[model.ResultArgs](c.CBOR, o)
-	t := c.Ops[decode.ToKey(a.Task)]
+	a, ok := model.DecodeArgs[model.ResultArgs](c.History.CBOR, o)
+	t := c.History.Ops[decode.ToKey(a.Task)]
 	if !ok || t == nil || t.Space != s || !isTask(t) || !isResultKind(o, t) || t.Index < 0 || !s.PastOf(o).Has(t.Index) {
 		c.props.validResult.Fail(report.At(o.At, o.Host).Ops(o.ID), "result %s by host %d named no task in its causal past", o, o.Host)
 		return false
 	}
-	ta, ok := model.DecodeArgs[model.TaskArgs](c.CBOR, t)
+	ta, ok := model.DecodeArgs[model.TaskArgs](c.History.CBOR, t)
 	if !ok {
 		c.props.validResult.Fail(report.At(o.At, o.Host).Ops(o.ID), "result %s by host %d named a task without arguments", o, o.Host)
 		return false

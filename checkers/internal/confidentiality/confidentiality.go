@@ -23,7 +23,7 @@ import (
 // It does the same for private and team rooms, in any space.
 type Checker struct {
 	report.Builder
-	*model.History
+	History       *model.History
 	props         properties
 	scanner       *holdings.Scanner[*secret]
 	trackedEpochs map[*model.KeyEpoch]bool // whose keys the scanner has
@@ -54,7 +54,9 @@ func New(h *model.History) *Checker {
 func (c *Checker) Name() string { return c.CheckerName }
 
 // Wants implements sim.Checker.
-func (c *Checker) Wants() sim.Kinds { return c.WantedEvents() | sim.OnSend | sim.OnCommit | sim.OnRun }
+func (c *Checker) Wants() sim.Kinds {
+	return c.History.WantedEvents() | sim.OnSend | sim.OnCommit | sim.OnRun
+}
 
 // Observe implements sim.Checker.
 func (c *Checker) Observe(e *sim.Event) {
@@ -63,10 +65,10 @@ func (c *Checker) Observe(e *sim.Event) {
 	if whole := c.frames.Whole(e); whole != nil {
 		e = whole
 	}
-	if e.Kind&c.WantedEvents() != 0 {
-		c.Record(e)
+	if e.Kind&c.History.WantedEvents() != 0 {
+		c.History.Record(e)
 	}
-	host := c.Truth.Host(e.Host)
+	host := c.History.Truth.Host(e.Host)
 	if !host.Honest {
 		c.noteBetrayals(e)
 		return
@@ -77,7 +79,7 @@ func (c *Checker) Observe(e *sim.Event) {
 			c.trackKey(host.Seed[:], "the identity key of host %d", e.Host)
 			c.trackKey(model.X25519Scalar(host.Seed), "the exchange key of host %d", e.Host)
 		} else if e.Kind == sim.OnRequest {
-			c.trackCanaries(c.RequestByID[model.RequestID{Host: e.Host, ID: e.Input.(*step.Request).ID}])
+			c.trackCanaries(c.History.RequestByID[model.RequestID{Host: e.Host, ID: e.Input.(*step.Request).ID}])
 		}
 	case *step.Send:
 		if len(x.Bytes) > 0 && (len(x.Bytes) != len(c.lastSent) || &x.Bytes[0] != &c.lastSent[0]) {
@@ -89,9 +91,9 @@ func (c *Checker) Observe(e *sim.Event) {
 	case *step.Run:
 		c.checkReply(e, 0, x.Input) // the device of a host may be shown what its user may
 	case *step.Note:
-		c.trackEpochKey(c.LastNotedOp)
+		c.trackEpochKey(c.History.LastNotedOp)
 		if x.Kind == step.NoteAuthored {
-			c.followRooms(c.LastNotedOp)
+			c.followRooms(c.History.LastNotedOp)
 		}
 		if model.AgentRequest(e) == nil { // that note stands for a request, which may be in plaintext
 			c.checkNoLeak(c.props.noLeakInOutput, e, "a note", x.Data, []byte(x.Text))
@@ -107,10 +109,10 @@ func (*Checker) Sample(time.Duration, sim.View) {}
 
 // Verdict implements sim.Checker.
 func (c *Checker) Verdict(end sim.End) sim.Verdict {
-	last := c.TakeSnapshot(end.At, end.View, true)
-	union, epochs := c.HonestUnion(last), 0
-	core := c.CoreUnion(last)
-	for _, s := range c.Spaces {
+	last := c.History.TakeSnapshot(end.At, end.View, true)
+	union, epochs := c.History.HonestUnion(last), 0
+	core := c.History.CoreUnion(last)
+	for _, s := range c.History.Spaces {
 		epochs += len(s.Epochs)
 		c.checkOperations(s)
 		if s.Sealed() {

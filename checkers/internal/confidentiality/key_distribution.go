@@ -51,12 +51,12 @@ func (c *Checker) checkShare(o *model.Operation) {
 				o.Host, decode.ShortID(o.KeyShare.Epoch.Name), decode.ShortID(recipient), o)
 			continue
 		}
-		if _, known := c.Seeds[recipient]; !known {
+		if _, known := c.History.Seeds[recipient]; !known {
 			c.props.validEnvelopes.Skip("recipient's private key unknown")
 			continue
 		}
 		c.props.validEnvelopes.Check()
-		if !c.ShareGivesKey(o, recipient) {
+		if !c.History.ShareGivesKey(o, recipient) {
 			c.props.validEnvelopes.Fail(report.At(o.At, o.Host).Ops(o.ID),
 				"host %d made an envelope for %s in operation %s that does not contain the key of its epoch",
 				o.Host, decode.ShortID(recipient), o)
@@ -69,7 +69,7 @@ func (c *Checker) onShareTo(share *model.Operation, outsider decode.Key) report.
 	v := report.At(share.At, share.Host)
 	for _, o := range share.Pending {
 		if o.Space == share.Space && o.GivesRoleTo(outsider) {
-			return v.Ops(share.ID, o.ID).Known(truth.GapIn(c.Truth.Host(share.Host), share.Life, truth.KeysForVoidGrants))
+			return v.Ops(share.ID, o.ID).Known(truth.GapIn(c.History.Truth.Host(share.Host), share.Life, truth.KeysForVoidGrants))
 		}
 	}
 	return v.Ops(share.ID)
@@ -104,7 +104,7 @@ func (c *Checker) checkSealed(o *model.Operation) {
 		holders := share.KeyShare.To
 		if !share.Honest { // count the recipients that the author knew of, and the Byzantine host if it made the key
 			holders = slices.DeleteFunc(slices.Clone(holders), func(id decode.Key) bool {
-				return !past.Has(share.Index) || role(id) > 0 || !c.ShareGivesKey(share, id)
+				return !past.Has(share.Index) || role(id) > 0 || !c.History.ShareGivesKey(share, id)
 			})
 			if share.KeyShare.Begins && !begunHonestly {
 				holders = append(holders, share.Author)
@@ -132,7 +132,7 @@ const skipEarlierVersion = "edit of an earlier version"
 
 // editsEarlierVersion reports whether an operation's causal past may be less than its host knew.
 func (c *Checker) editsEarlierVersion(o *model.Operation) bool {
-	r := c.RequestOf(o)
+	r := c.History.RequestOf(o)
 	return r != nil && r.Version != nil
 }
 
@@ -173,7 +173,7 @@ func (c *Checker) checkKeyDelivery(s *model.Space, union container.Bitset, last 
 	roleNow := authz.RoleIn(authz.RightsOps)
 	var readers []model.Replica
 	for _, k := range last.Replicas {
-		if k.Space == s && k.Set != nil && roleNow(c.Truth.Host(k.Host).Identity) > 0 {
+		if k.Space == s && k.Set != nil && roleNow(c.History.Truth.Host(k.Host).Identity) > 0 {
 			readers = append(readers, k)
 		}
 	}
@@ -181,8 +181,8 @@ func (c *Checker) checkKeyDelivery(s *model.Space, union container.Bitset, last 
 	for _, epoch := range s.Epochs {
 		available[epoch] = slices.ContainsFunc(readers, func(k model.Replica) bool {
 			forwards := s.RightsOps[0].Secrecy == model.SharedHistory || k.Schema >= model.PrivateSchema
-			forwards = forwards && c.Truth.InCore(k.Host)
-			return forwards && roleNow(c.SignedIn(k.Host)) >= model.RoleMember && c.HasEpochKey(k.Set.Members, c.SignedIn(k.Host), epoch)
+			forwards = forwards && c.History.Truth.InCore(k.Host)
+			return forwards && roleNow(c.History.SignedIn(k.Host)) >= model.RoleMember && c.History.HasEpochKey(k.Set.Members, c.History.SignedIn(k.Host), epoch)
 		})
 	}
 	prop, secrecy := c.props.keyDelivery, s.RightsOps[0].Secrecy
@@ -196,8 +196,8 @@ func (c *Checker) checkKeyDelivery(s *model.Space, union container.Bitset, last 
 		}
 		roleThen, epoch := s.AuthorizeUnder(s.ChainOf(o.CheckpointsPast), o.RightsPast, s.Forks(union)).RoleIn(o.RightsPast), o.Sealed.Epoch
 		for _, k := range readers {
-			reader := c.Truth.Host(k.Host).Identity
-			if !c.Truth.InCore(k.Host) {
+			reader := c.History.Truth.Host(k.Host).Identity
+			if !c.History.Truth.InCore(k.Host) {
 				prop.Skip(truth.SkipOutsideCore)
 				continue
 			}
@@ -206,7 +206,7 @@ func (c *Checker) checkKeyDelivery(s *model.Space, union container.Bitset, last 
 				continue
 			}
 			switch {
-			case c.HasEpochKey(union, reader, epoch):
+			case c.History.HasEpochKey(union, reader, epoch):
 				c.readable++
 				prop.Check()
 			case slices.ContainsFunc(epoch.Shares, func(x *model.Operation) bool {
@@ -215,7 +215,7 @@ func (c *Checker) checkKeyDelivery(s *model.Space, union container.Bitset, last 
 				prop.Skip(skipBadEnvelope)
 			case (secrecy == model.SharedHistory || c.lasting(o)) && !available[epoch]:
 				prop.Skip(skipNoKeyHolder)
-			case !c.Truth.InCore(o.Host) && !available[epoch]:
+			case !c.History.Truth.InCore(o.Host) && !available[epoch]:
 				prop.Skip(truth.SkipNotInCore)
 			case secrecy == model.JoinedHistory && c.mayOmitRemoval(o, reader):
 				prop.Skip(skipEarlierVersion)
@@ -232,9 +232,9 @@ func (c *Checker) checkKeyDelivery(s *model.Space, union container.Bitset, last 
 // delegateDefect returns the known defect that explains why a write was not sealed for a delegate, or nil.
 func (c *Checker) delegateDefect(o *model.Operation, reader decode.Key) *truth.KnownGap {
 	givesRole := func(x *model.Operation) bool { return x.Kind == "rights.grant" || x.Kind == model.DelegateKind }
-	r := c.RequestOf(o)
+	r := c.History.RequestOf(o)
 	if r == nil || !o.Space.HasScopedGrant(reader) || !slices.ContainsFunc(r.Pending, givesRole) {
 		return nil
 	}
-	return truth.GapIn(c.Truth.Host(o.Host), o.Life, truth.OmitsRevivedDelegates)
+	return truth.GapIn(c.History.Truth.Host(o.Host), o.Life, truth.OmitsRevivedDelegates)
 }

@@ -69,7 +69,7 @@ func (c *Checker) trackEpochKey(o *model.Operation) {
 
 // trackCanaries starts searching for the canaries of a request to a sealed space or a closed room.
 func (c *Checker) trackCanaries(r *model.Request) {
-	s := c.SpaceByID[r.Space]
+	s := c.History.SpaceByID[r.Space]
 	if s == nil {
 		return
 	}
@@ -153,7 +153,7 @@ func (c *Checker) checkRecords(e *sim.Event, records []step.Record) {
 func (c *Checker) checkReply(e *sim.Event, request uint64, body []byte) {
 	c.props.noKeysInReplies.Check()
 	c.scanner.Search(body, func(s *secret, form string) {
-		if d := (disclosure{s, c.SignedIn(e.Host), e.Host}); s.request == nil {
+		if d := (disclosure{s, c.History.SignedIn(e.Host), e.Host}); s.request == nil {
 			c.props.noKeysInReplies.Fail(report.On(e, e.Host, s.owner), "host %d put %s into a reply, %s", e.Host, s.name, form)
 		} else if _, known := c.disclosed[d]; !known {
 			c.disclosed[d] = sighting{e.Key.At, e.ID(), request}
@@ -166,7 +166,7 @@ func (c *Checker) checkReply(e *sim.Event, request uint64, body []byte) {
 func (c *Checker) checkDisclosures() {
 	prop := c.props.shownToKeyHolders
 	for _, d := range c.disclosures {
-		o := c.Ops[d.request.Op]
+		o := c.History.Ops[d.request.Op]
 		if d.write != nil {
 			d.write.shownTo = append(d.write.shownTo, d)
 		}
@@ -176,7 +176,7 @@ func (c *Checker) checkDisclosures() {
 			prop.Check()
 		case d.request.Kind == "run_task": // it is no operation; the compute checker follows who was removed when
 			prop.Check()
-			if c.SpaceByID[d.request.Space].HasRole(d.reader, model.RoleMember, c.disclosed[d].at) == model.No {
+			if c.History.SpaceByID[d.request.Space].HasRole(d.reader, model.RoleMember, c.disclosed[d].at) == model.No {
 				prop.Fail(c.shownIn(d),
 					"host %d showed %s to %s, which was never a member", d.host, d.name, decode.ShortID(d.reader))
 			}
@@ -184,7 +184,7 @@ func (c *Checker) checkDisclosures() {
 			prop.Skip("sealed operation unknown")
 		default:
 			prop.Check()
-			if !c.MayRead(d.reader, o) && !c.wasQuotedTo(d, o) && !c.mayReadCopy(d) {
+			if !c.History.MayRead(d.reader, o) && !c.wasQuotedTo(d, o) && !c.mayReadCopy(d) {
 				prop.Fail(c.shownIn(d),
 					"host %d showed %s to %s, which was never given its key", d.host, d.name, decode.ShortID(d.reader))
 			}
@@ -203,8 +203,8 @@ func (c *Checker) mayReadCopy(d disclosure) bool {
 		if r == d.request || r.At >= c.disclosed[d].at {
 			return false
 		}
-		o := c.Ops[r.Op]
-		hasKey := o != nil && o.Sealed != nil && c.MayRead(d.reader, o)
+		o := c.History.Ops[r.Op]
+		hasKey := o != nil && o.Sealed != nil && c.History.MayRead(d.reader, o)
 		return r.Identity == d.reader || hasKey && holds(o.RawBody)
 	})
 }
@@ -214,13 +214,13 @@ func (c *Checker) mayReadCopy(d disclosure) bool {
 // newcomer reads no such quotation either. Neither rule covers what is for the user alone, which its newer devices read too.
 func (c *Checker) wasQuotedTo(d disclosure, source *model.Operation) bool {
 	quoted := false
-	for _, o := range c.SpaceByID[d.request.Space].Ops {
+	for _, o := range c.History.SpaceByID[d.request.Space].Ops {
 		if !o.Honest || !model.OfAgent(o.Request) || o.Sealed == nil {
 			continue
 		}
 		mayPublish := d.write == nil && (o.BeforeUpgrade() || c.lasting(o))
 		mayQuote := mayPublish || o.IsPersonalTo(d.reader, c.disclosed[d].at)
-		if mayQuote && c.MayRead(o.Signer, source) && c.MayRead(d.reader, o) {
+		if mayQuote && c.History.MayRead(o.Signer, source) && c.History.MayRead(d.reader, o) {
 			c.scanner.Search(o.RawBody, func(s *secret, _ string) { quoted = quoted || s == d.secret })
 		}
 	}
@@ -229,10 +229,10 @@ func (c *Checker) wasQuotedTo(d disclosure, source *model.Operation) bool {
 
 // checkSharedStore searches the table of decoded operations, which all honest hosts share whether or not they have a key.
 func (c *Checker) checkSharedStore(at time.Duration) {
-	if c.Truth.Stored == nil {
+	if c.History.Truth.Stored == nil {
 		return
 	}
-	for b := range c.Truth.Stored {
+	for b := range c.History.Truth.Stored {
 		c.scanner.Search(b, func(s *secret, form string) {
 			c.failLeak(c.props.noLeakInMemory, s, s.leakedBy(0, at), "the store that all hosts share held %s, %s", s.name, form)
 		})

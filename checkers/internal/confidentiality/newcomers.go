@@ -22,7 +22,7 @@ func (c *Checker) lasting(o *model.Operation) bool {
 		return traits.Lasting(o.Kind)
 	}
 	return !slices.ContainsFunc(o.Changes(), func(x model.Change) bool {
-		origin := c.Ops[decode.Key(x.Element[:32])]
+		origin := c.History.Ops[decode.Key(x.Element[:32])]
 		return origin == nil || !traits.Lasting(origin.Kind)
 	})
 }
@@ -30,10 +30,10 @@ func (c *Checker) lasting(o *model.Operation) bool {
 // checkNewcomer checks that a member who joined after a lasting operation has its key at the end. available says whether a
 // member who could pass the key on is up.
 func (c *Checker) checkNewcomer(o *model.Operation, k model.Replica, union container.Bitset, last *model.Snapshot, available bool) {
-	prop, reader := c.props.newcomersTakePart, c.Truth.Host(k.Host).Identity
-	known, checked := apps.Promised(c.Truth.Host(o.Host), o.Life, truth.NewcomersLockedOut)
+	prop, reader := c.props.newcomersTakePart, c.History.Truth.Host(k.Host).Identity
+	known, checked := apps.Promised(c.History.Truth.Host(o.Host), o.Life, truth.NewcomersLockedOut)
 	switch {
-	case c.HasEpochKey(union, reader, o.Sealed.Epoch):
+	case c.History.HasEpochKey(union, reader, o.Sealed.Epoch):
 		prop.Check()
 	case !checked:
 		prop.Skip(apps.SkipNotPromised)

@@ -32,8 +32,8 @@ func (c *Checker) checkRooms(last *model.Snapshot, union []container.Bitset, cut
 	if len(c.rooms.writes) == 0 {
 		return
 	}
-	coreUnion := c.CoreUnion(last)
-	for _, space := range c.Spaces {
+	coreUnion := c.History.CoreUnion(last)
+	for _, space := range c.History.Spaces {
 		c.collectChanges(space)
 		s := &spaceAtEnd{space, union[space.Number], space.AuthorizeSet(union[space.Number]), last, cutShort, nil}
 		s.core = new(*s)
@@ -60,7 +60,7 @@ func (c *Checker) whyNotSecret(w *roomWrite) string {
 		return "it refers to what was written in plaintext"
 	case !c.knewOf(w, w.room.created):
 		return "the writer did not know of the room"
-	case !w.isEncryptedForRoom() && !c.StaysValid(w.room.created, w.Host, w.At):
+	case !w.isEncryptedForRoom() && !c.History.StaysValid(w.room.created, w.Host, w.At):
 		return "the room may have been invalidated"
 	}
 	return ""
@@ -72,7 +72,7 @@ func (c *Checker) checkRoomWrite(s *spaceAtEnd, w *roomWrite) {
 		return
 	}
 	encrypted := c.props.roomWritesEncrypted
-	known, promised := apps.Promised(c.Truth.Host(w.Host), w.Life, truth.RoomsInPlaintext)
+	known, promised := apps.Promised(c.History.Truth.Host(w.Host), w.Life, truth.RoomsInPlaintext)
 	skip := c.whyNotSecret(w)
 	if !promised {
 		skip = apps.SkipNotPromised
@@ -144,29 +144,29 @@ func (c *Checker) checkRoomHistory(s *spaceAtEnd, w *roomWrite) {
 	role := s.authz.RoleIn(s.authz.RightsOps)
 	var members []model.Replica
 	for _, k := range s.last.Replicas {
-		user := c.SignedIn(k.Host)
+		user := c.History.SignedIn(k.Host)
 		if k.Space == s.Space && k.Set != nil && role(user) > 0 && c.additionOf(s, w.room, user) != nil {
 			members = append(members, k)
 		}
 	}
 	available := slices.ContainsFunc(members, func(k model.Replica) bool {
-		user := c.SignedIn(k.Host)
-		if !c.Truth.InCore(k.Host) {
+		user := c.History.SignedIn(k.Host)
+		if !c.History.Truth.InCore(k.Host) {
 			return false
 		}
 		return k.Schema >= model.PrivateSchema && role(user) >= model.RoleMember && !s.HasScopedGrant(user) &&
-			(s.Quota == 0 || s.FoundedVersion() > 1) && c.HasEpochKey(k.Set.Members, user, epoch)
+			(s.Quota == 0 || s.FoundedVersion() > 1) && c.History.HasEpochKey(k.Set.Members, user, epoch)
 	})
 	for _, k := range members {
-		user := c.SignedIn(k.Host)
+		user := c.History.SignedIn(k.Host)
 		secretHistory := s.RightsOps[0].Secrecy == model.JoinedHistory && !c.lasting(w.signed)
 		switch {
-		case c.HasEpochKey(s.union, user, epoch):
+		case c.History.HasEpochKey(s.union, user, epoch):
 			p.Check()
 		case secretHistory && (!c.knewOf(w, c.additionOf(s, w.room, user)) || s.MayLoseRights(user) || s.RoleAt(w.signed, s.PastOf(w.signed))(user) == 0):
 		case s.cutShort:
 			p.Skip(apps.SkipRunCut)
-		case !c.Truth.InCore(k.Host):
+		case !c.History.Truth.InCore(k.Host):
 			p.Skip(truth.SkipOutsideCore)
 		case hasBadEnvelope(epoch, user):
 			p.Skip(skipBadEnvelope)

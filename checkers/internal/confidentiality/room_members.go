@@ -86,7 +86,7 @@ func (c *Checker) mayBeInside(s *spaceAtEnd, w *roomWrite, user decode.Key) bool
 	}
 	removedSince := func(addition *model.Operation) bool {
 		return slices.ContainsFunc(r.changes, func(x roomChange) bool {
-			entitled := x.op.Honest && (x.op.User == r.creator() || x.op.User == user) && c.StaysValid(x.op, w.Host, w.At)
+			entitled := x.op.Honest && (x.op.User == r.creator() || x.op.User == user) && c.History.StaysValid(x.op, w.Host, w.At)
 			return !x.add && x.user == user && entitled && x.op.Space.PastOf(x.op).Has(addition.Index) && c.knewOf(w, x.op)
 		})
 	}
@@ -101,7 +101,7 @@ func (c *Checker) knewOf(w *roomWrite, o *model.Operation) bool {
 		return false
 	}
 	past := o.Space.PastOf(w.signed)
-	return past.Has(o.Index) && c.CanRead(past, w.Identity, o)
+	return past.Has(o.Index) && c.History.CanRead(past, w.Identity, o)
 }
 
 // everRemoved reports whether anyone has tried to remove a user.
@@ -131,6 +131,6 @@ func (c *Checker) additionOf(s *spaceAtEnd, r *room, identity decode.Key) *model
 // mayLoseAddition reports whether the user of a write may have been shown as a member by an addition that was invalidated later.
 func (c *Checker) mayLoseAddition(s *spaceAtEnd, w *roomWrite) bool {
 	return slices.ContainsFunc(w.room.changes, func(x roomChange) bool {
-		return x.add && s.ActsFor(w.Identity, x.user, truth.Forever) != model.No && c.IsValid(x.op, model.AnyHost, w.At) != model.Yes
+		return x.add && s.ActsFor(w.Identity, x.user, truth.Forever) != model.No && c.History.IsValid(x.op, model.AnyHost, w.At) != model.Yes
 	})
 }

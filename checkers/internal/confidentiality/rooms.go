@@ -109,10 +109,10 @@ func (c *Checker) roomWriteOf(r *model.Request) *roomWrite {
 
 // followRooms records an operation that an honest host has just signed.
 func (c *Checker) followRooms(o *model.Operation) {
-	if o == nil || c.RequestOf(o) == nil {
+	if o == nil || c.History.RequestOf(o) == nil {
 		return
 	}
-	r := c.RequestOf(o)
+	r := c.History.RequestOf(o)
 	w := c.rooms.byRequest[r.RequestID]
 	if w != nil {
 		w.signed = o
@@ -134,12 +134,12 @@ func (c *Checker) followRooms(o *model.Operation) {
 
 // followRoomReply records that a user was shown to be in a room.
 func (c *Checker) followRoomReply(e *sim.Event, reply *step.Reply) {
-	r := c.RequestByID[model.RequestID{Host: e.Host, ID: reply.Request}]
+	r := c.History.RequestByID[model.RequestID{Host: e.Host, ID: reply.Request}]
 	if r == nil || r.Kind != "view_room" || reply.Status != step.Shown {
 		return
 	}
 	view := apps.As[apps.Values](reply.Body)
-	m := membership{c.rooms.byElement[view.Element("room")], e.Host, e.Life, c.SignedIn(e.Host)}
+	m := membership{c.rooms.byElement[view.Element("room")], e.Host, e.Life, c.History.SignedIn(e.Host)}
 	_, seen := c.rooms.shownMember[m]
 	if m.room != nil && !seen && apps.As[bool](view["member"]) {
 		c.rooms.shownMember[m] = e.Key.At

@@ -73,7 +73,7 @@ func (c *Checker) offerAppCase(kind string, p *report.Property, x appCase) {
 		return
 	}
 	x.wall = x.at + c.wallOffset[x.Host]
-	x.user, x.applied = c.SignedIn(x.Host), c.AppliedBy(x.Host, x.Space)
+	x.user, x.applied = c.History.SignedIn(x.Host), c.History.AppliedBy(x.Host, x.Space)
 	if s.kept = append(s.kept, x); len(s.kept) == maxAppCases {
 		s.halvings++
 		s.halve()
@@ -145,7 +145,7 @@ func (c *Checker) checkAppCase(x *appCase, last **model.OpSet) (skip string) {
 		return "malformed request" // it had to be denied: see checkRequest
 	}
 	row, _ := c.catalog.Lookup(x.Request.Kind)
-	if truth.SchemaIn(c.Truth.Host(x.Request.Host), x.Request.Life) < row.MinSchema {
+	if truth.SchemaIn(c.History.Truth.Host(x.Request.Host), x.Request.Life) < row.MinSchema {
 		return "request of a later release" // likewise
 	}
 	sceneAt := func(applied model.Applied) (*apps.Scene, string) {

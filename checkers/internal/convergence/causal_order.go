@@ -19,7 +19,7 @@ type savedOp struct {
 // checkCausalOrder checks that a host has applied the parents of an operation that it applies (I5).
 func (c *Checker) checkCausalOrder(e *sim.Event, o *model.Operation) {
 	p := c.props.causalOrder
-	if o != nil && !o.Honest || !c.Truth.Host(e.Host).Honest {
+	if o != nil && !o.Honest || !c.History.Truth.Host(e.Host).Honest {
 		return
 	}
 	if o == nil {
@@ -29,7 +29,7 @@ func (c *Checker) checkCausalOrder(e *sim.Event, o *model.Operation) {
 	p.Check()
 	c.count.appliedInOrder++
 	for _, parent := range o.KnownParents {
-		if !c.HasApplied(e.Host, parent) {
+		if !c.History.HasApplied(e.Host, parent) {
 			p.Fail(report.On(e, e.Host).Ops(o.ID, parent.ID),
 				"host %d applied operation %s before its parent %s", e.Host, o, parent)
 		}
@@ -49,9 +49,9 @@ func (c *Checker) checkMonotonicClock(e *sim.Event, o *model.Operation) {
 		return
 	}
 	p, k := c.props.monotonicClock, replicaID{e.Host, decode.ToKey(o.Header.Space)}
-	last, r := c.latestSaved[k], c.RequestOf(o)
-	_, refused := c.CommitRefusedAt[e.Host]
-	_, lost := c.DiskLostAt[e.Host]
+	last, r := c.latestSaved[k], c.History.RequestOf(o)
+	_, refused := c.History.CommitRefusedAt[e.Host]
+	_, lost := c.History.DiskLostAt[e.Host]
 	switch {
 	case last.Operation == nil || o.Header.Clock > last.Header.Clock:
 		p.Check()
@@ -59,13 +59,13 @@ func (c *Checker) checkMonotonicClock(e *sim.Event, o *model.Operation) {
 		c.count.clockAdvanced++
 	case o.Chain != last.Chain && o.At <= last.savedAt:
 		p.Skip("earlier write not yet saved")
-	case o.Life != last.Life && c.MayRefuse(e.Host, e.Life, last.Operation):
+	case o.Life != last.Life && c.History.MayRefuse(e.Host, e.Life, last.Operation):
 		p.Skip(truth.SkipRetired)
 	case o.Chain != last.Chain && r != nil && r.Version != nil:
 		p.Skip("edit of a named version")
 		c.count.clockExcused++
-	case c.Truth.RestoreUndid(e.Host, last.savedAt, last.savedAt, e.Key.At),
-		o.Life != last.Life && (refused || lost || c.LeftOffDisk[e.Host] || c.Truth.DiskDamaged(e.Host, 0, e.Key.At)):
+	case c.History.Truth.RestoreUndid(e.Host, last.savedAt, last.savedAt, e.Key.At),
+		o.Life != last.Life && (refused || lost || c.History.LeftOffDisk[e.Host] || c.History.Truth.DiskDamaged(e.Host, 0, e.Key.At)):
 		p.Skip(skipDiskFault)
 		c.count.clockExcused++
 	default:

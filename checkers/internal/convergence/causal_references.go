@@ -13,14 +13,14 @@ import (
 
 // checkCausalPasts checks the references and the parents of every honest operation, in causal order.
 func (c *Checker) checkCausalPasts() {
-	for _, s := range c.Spaces {
+	for _, s := range c.History.Spaces {
 		for _, o := range s.Ops {
 			if !o.Honest {
 				continue
 			}
 			c.props.causalReferences.Check()
 			if id := c.foreignReference(o); id != nil {
-				c.props.causalReferences.Fail(report.At(o.At, o.Host).Ops(o.ID, *id).Known(c.forkDefect(o, c.Ops[*id])),
+				c.props.causalReferences.Fail(report.At(o.At, o.Host).Ops(o.ID, *id).Known(c.forkDefect(o, c.History.Ops[*id])),
 					"operation %s (%s) of host %d referred to operation %s, outside its causal past or the version that it edits",
 					o, o.Kind, o.Host, decode.ShortID(*id))
 			}
@@ -34,7 +34,7 @@ func (c *Checker) forkDefect(o, target *model.Operation) *truth.KnownGap {
 	if o.Kind != "text.edit" || target == nil || !o.Space.HasFork(target.Chain) {
 		return nil
 	}
-	return truth.GapIn(c.Truth.Host(o.Host), o.Life, truth.VersionsMixForks)
+	return truth.GapIn(c.History.Truth.Host(o.Host), o.Life, truth.VersionsMixForks)
 }
 
 // foreignReference returns an operation that o refers to and must not, or nil.
@@ -47,16 +47,16 @@ func (c *Checker) foreignReference(o *model.Operation) (foreign *decode.Key) {
 		o.Reading = spec.Read(o.ID, o.RawBody)
 	}
 	roots, versioned := o.Parents, false
-	if r := c.RequestOf(o); r != nil && r.Version != nil && o.Kind == "text.edit" {
+	if r := c.History.RequestOf(o); r != nil && r.Version != nil && o.Kind == "text.edit" {
 		roots, versioned = nil, true
 		for _, id := range r.Version {
-			if head := c.Ops[id]; head != nil && head.Space == o.Space && head.Index >= 0 {
+			if head := c.History.Ops[id]; head != nil && head.Space == o.Space && head.Index >= 0 {
 				roots = append(roots, head)
 			}
 		}
 		for _, dep := range o.Header.Deps {
 			id := decode.ToKey(dep)
-			if !slices.Contains(r.Version, id) && !c.Ops[id].IsUpgrade() {
+			if !slices.Contains(r.Version, id) && !c.History.Ops[id].IsUpgrade() {
 				return &id
 			}
 		}
@@ -74,7 +74,7 @@ func (c *Checker) foreignReference(o *model.Operation) (foreign *decode.Key) {
 			return
 		}
 		refers = true
-		x := c.Ops[id]
+		x := c.History.Ops[id]
 		if x == nil || x.Space != o.Space || x.Index < 0 {
 			foreign = &id
 		} else if !slices.Contains(o.Referenced, x) {
@@ -106,7 +106,7 @@ const maxAncestorVisits = 20_000_000
 // that edits a named version, need not follow them all.
 func (c *Checker) checkCompleteParents(o *model.Operation) {
 	p, ops := c.props.completeParents, len(o.Space.Ops)
-	switch r := c.RequestOf(o); {
+	switch r := c.History.RequestOf(o); {
 	case o.OpsKnown == 0:
 		p.Skip(skipUnknownOps)
 	case len(o.Header.Deps) == model.MaxDeps:

@@ -23,13 +23,13 @@ func (c *Checker) checkOperationCount(r *model.Request, body []byte, at time.Dur
 		Operations int `cbor:"operations"`
 		Stable     int `cbor:"stable"`
 	}
-	p, applied := c.props.operationCount, c.AppliedBy(r.Host, r.Space).Known()
+	p, applied := c.props.operationCount, c.History.AppliedBy(r.Host, r.Space).Known()
 	if applied == nil {
 		p.Skip(skipUnknownOps)
 		c.props.causalStability.Skip(skipUnknownOps)
 		return
 	}
-	if p.Check(); c.CBOR.Unmarshal(body, &reply) != nil || reply.Operations != applied.Count() {
+	if p.Check(); c.History.CBOR.Unmarshal(body, &reply) != nil || reply.Operations != applied.Count() {
 		p.Fail(apps.OnRequest(at, r).Want("%d", applied.Count()).Got("%d", reply.Operations),
 			"host %d reported the wrong number of operations for request %d", r.Host, r.ID)
 	}
@@ -41,7 +41,7 @@ func (c *Checker) checkOperationCount(r *model.Request, body []byte, at time.Dur
 func (c *Checker) checkStability() (nonZero int) {
 	p := c.props.causalStability
 	for _, claim := range c.stability {
-		s := c.SpaceByID[claim.Space]
+		s := c.History.SpaceByID[claim.Space]
 		var members container.Bitset
 		for _, o := range s.Ops {
 			if claim.applied.Has(o.Number) {

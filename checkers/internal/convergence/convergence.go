@@ -23,7 +23,7 @@ import (
 // I6, I8, I12, I26). See declareProperties for the list.
 type Checker struct {
 	report.Builder
-	*model.History
+	History *model.History
 	props   properties
 	catalog *apps.Catalog
 	oracles []apps.Oracle // in the order of catalog.Apps
@@ -124,7 +124,7 @@ func (c *Checker) Observe(e *sim.Event) {
 		c.onCommit(e)
 		return
 	}
-	c.Record(e)
+	c.History.Record(e)
 	if e.Now.Wall != 0 {
 		c.wallOffset[e.Host] = e.Now.Wall - e.Key.At
 	}
@@ -136,18 +136,18 @@ func (c *Checker) Observe(e *sim.Event) {
 	case sim.OnNote:
 		switch n := e.Effect.(*step.Note); n.Kind {
 		case step.NotePayloads:
-			c.recordPayloads(e, c.LastNotedOp)
+			c.recordPayloads(e, c.History.LastNotedOp)
 		case step.NoteApplied:
-			o := c.LastNotedOp
+			o := c.History.LastNotedOp
 			c.lastAppliedAt[e.Host] = e.Key.At
 			c.recordRecent(e, o)
 			c.onApplied(e, o)
 			c.recordPossibleRoleChange(e, n.Op, o)
 			c.checkCausalOrder(e, o)
 		case step.NoteSaved:
-			c.checkMonotonicClock(e, c.Ops[n.Op])
+			c.checkMonotonicClock(e, c.History.Ops[n.Op])
 		case step.NoteAuthored:
-			if o := c.Ops[n.Op]; o != nil {
+			if o := c.History.Ops[n.Op]; o != nil {
 				c.onAuthored(e, o)
 			}
 		}
@@ -163,7 +163,7 @@ func (c *Checker) Observe(e *sim.Event) {
 
 // Sample implements sim.Checker.
 func (c *Checker) Sample(at time.Duration, v sim.View) {
-	s := c.TakeSnapshot(at, v, false)
+	s := c.History.TakeSnapshot(at, v, false)
 	c.checkReplicas(s, v, foldBudget)
 	c.checkSampledViews(s, v)
 }
@@ -171,7 +171,7 @@ func (c *Checker) Sample(at time.Duration, v sim.View) {
 // Verdict implements sim.Checker.
 func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	end.View = model.ReadOnce(end.View)
-	s := c.TakeSnapshot(end.At, end.View, true)
+	s := c.History.TakeSnapshot(end.At, end.View, true)
 	c.checkReplicas(s, end.View, math.MaxInt)
 	c.checkCausalPasts()
 	c.checkRemovals()

@@ -21,12 +21,12 @@ func (c *Checker) checkCursors(x *propertyAccess) {
 	}
 	p := c.props.cursorPositions
 	cursors, positions, err := spec.Cursors(x.toSpecs(x.edits), x.Element, x.Prop)
-	if err != nil || c.CBOR.Unmarshal(x.Request.Body, &asked) != nil {
+	if err != nil || c.History.CBOR.Unmarshal(x.Request.Body, &asked) != nil {
 		p.Skip(skipUndecodable)
 		return
 	}
 	p.Check()
-	if c.CBOR.Unmarshal(x.body, &reply) != nil ||
+	if c.History.CBOR.Unmarshal(x.body, &reply) != nil ||
 		len(reply.Cursors) != len(asked.Positions) || len(reply.Positions) != len(asked.Cursors) {
 		p.Fail(apps.OnRequest(x.at, x.Request), "host %d gave a malformed reply to request %d (%s)", x.Host, x.ID, x.Kind)
 		return

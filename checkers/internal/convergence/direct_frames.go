@@ -11,7 +11,7 @@ import (
 // onSend shows the oracles a direct frame that an honest host sends.
 func (c *Checker) onSend(e *sim.Event) {
 	out := e.Effect.(*step.Send)
-	if !decode.IsDirectFrame(out.Bytes) || !c.Truth.Host(e.Host).Honest {
+	if !decode.IsDirectFrame(out.Bytes) || !c.History.Truth.Host(e.Host).Honest {
 		return
 	}
 	for i := range c.oracles {
@@ -24,7 +24,7 @@ func (c *Checker) onSend(e *sim.Event) {
 // captureScene implements apps.Env.CaptureScene.
 func (c *Checker) captureScene(e *sim.Event, space decode.Key) func() (*apps.Scene, string) {
 	replica := &model.Request{RequestID: model.RequestID{Host: e.Host}, Life: e.Life, Space: space}
-	user, applied := c.SignedIn(e.Host), c.AppliedBy(e.Host, space)
+	user, applied := c.History.SignedIn(e.Host), c.History.AppliedBy(e.Host, space)
 	return func() (*apps.Scene, string) {
 		graph, skip := c.graphAt(replica, user, applied, new(*model.OpSet))
 		if skip != "" {

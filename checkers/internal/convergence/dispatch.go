@@ -72,7 +72,7 @@ func (c *Checker) onApplied(e *sim.Event, o *model.Operation) {
 // onAuthored records an operation that a host has just signed.
 func (c *Checker) onAuthored(e *sim.Event, o *model.Operation) {
 	c.checkKindIsKnown(e, o)
-	if r := c.RequestOf(o); r != nil {
+	if r := c.History.RequestOf(o); r != nil {
 		if row, known := c.catalog.Lookup(r.Kind); known && c.oracles[row.App].OnSigned != nil {
 			c.oracles[row.App].OnSigned(e, r, o)
 		}
@@ -95,7 +95,7 @@ func (c *Checker) onAuthored(e *sim.Event, o *model.Operation) {
 
 // onReply hands a reply to the checks for its kind of request.
 func (c *Checker) onReply(e *sim.Event, reply *step.Reply) {
-	r, at := c.RequestByID[model.RequestID{Host: e.Host, ID: reply.Request}], e.Key.At
+	r, at := c.History.RequestByID[model.RequestID{Host: e.Host, ID: reply.Request}], e.Key.At
 	if r == nil {
 		return
 	}
@@ -108,7 +108,7 @@ func (c *Checker) onReply(e *sim.Event, reply *step.Reply) {
 		return
 	}
 	if r.Watched || r.WatchedUntilEnd() {
-		r.OpsKnown = c.CountApplied(r.Host, r.Space)
+		r.OpsKnown = c.History.CountApplied(r.Host, r.Space)
 	}
 	if r.Traits.MayPatch && r.Watched && reply.Status == step.Shown {
 		reply = c.patches.onShown(e, r, reply)
@@ -166,7 +166,7 @@ func (c *Checker) checkRequestIsKnown(e *sim.Event, r *model.Request, reply *ste
 	var named struct {
 		Do string `cbor:"do"`
 	}
-	if !known && c.CBOR.Unmarshal(r.Body, &named) == nil { // r.Kind is also empty if some other field did not decode
+	if !known && c.History.CBOR.Unmarshal(r.Body, &named) == nil { // r.Kind is also empty if some other field did not decode
 		_, known = c.catalog.Lookup(named.Do)
 	}
 	if p.Check(); !known && reply.Status != step.Denied {
@@ -181,7 +181,7 @@ func (c *Checker) checkKindIsKnown(e *sim.Event, o *model.Operation) {
 		return
 	}
 	p := c.props.knownKinds
-	if p.Check(); c.Vocabulary.SchemaOf(o.Kind) == 0 {
+	if p.Check(); c.History.Vocabulary.SchemaOf(o.Kind) == 0 {
 		p.Fail(report.On(e, o.Host).Ops(o.ID),
 			"host %d signed operation %s of kind %q, which no table in checkers/internal/apps describes", o.Host, o, o.Kind)
 	}

@@ -13,7 +13,7 @@ import (
 // checkExport checks that an exported file has exactly the operations of the space that its host has applied (VM-3,
 // VM-7).
 func (c *Checker) checkExport(r *model.Request, body []byte, at time.Duration) {
-	p, applied := c.props.completeExport, c.AppliedBy(r.Host, r.Space).Known()
+	p, applied := c.props.completeExport, c.History.AppliedBy(r.Host, r.Space).Known()
 	var reply struct {
 		Bundle []byte `cbor:"bundle"`
 	}
@@ -21,7 +21,7 @@ func (c *Checker) checkExport(r *model.Request, body []byte, at time.Duration) {
 		p.Skip(skipUnknownOps)
 		return
 	}
-	if c.CBOR.Unmarshal(body, &reply) != nil {
+	if c.History.CBOR.Unmarshal(body, &reply) != nil {
 		p.Skip(skipUndecodable)
 		return
 	}
@@ -34,7 +34,7 @@ func (c *Checker) checkExport(r *model.Request, body []byte, at time.Duration) {
 	}
 	var exported container.Bitset
 	for _, raw := range ops {
-		if o := c.LearnCached(raw); o == nil || !applied.Has(o.Number) {
+		if o := c.History.LearnCached(raw); o == nil || !applied.Has(o.Number) {
 			fault = "has operations that the host has not applied"
 		} else {
 			exported.Add(o.Number)
@@ -51,13 +51,13 @@ func (c *Checker) checkExport(r *model.Request, body []byte, at time.Duration) {
 
 // checkImport checks that a host has applied every valid operation of a file that it imported (VM-3, VM-7).
 func (c *Checker) checkImport(r *model.Request, at time.Duration) {
-	p, applied := c.props.completeImport, c.AppliedBy(r.Host, r.Space).Known()
+	p, applied := c.props.completeImport, c.History.AppliedBy(r.Host, r.Space).Known()
 	var args model.RequestArgs
 	if applied == nil {
 		p.Skip(skipUnknownOps)
 		return
 	}
-	if c.CBOR.Unmarshal(r.Body, &args) != nil {
+	if c.History.CBOR.Unmarshal(r.Body, &args) != nil {
 		p.Skip(skipUndecodable)
 		return
 	}
@@ -65,7 +65,7 @@ func (c *Checker) checkImport(r *model.Request, at time.Duration) {
 	c.count.bundles++
 	ops, _ := model.ParseBundle(args.Bundle)
 	for _, raw := range ops {
-		o := c.LearnCached(raw)
+		o := c.History.LearnCached(raw)
 		if o != nil && !o.Is(raw) {
 			return // a damaged copy of a known operation, on which the rest may depend
 		}

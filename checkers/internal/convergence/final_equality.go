@@ -16,10 +16,10 @@ import (
 // checkEqualSets checks convergence proper: at the end, all honest replicas in the core have the same operations. A host
 // that booted too late to have caught up is excused.
 func (c *Checker) checkEqualSets(s *model.Snapshot, end sim.End) {
-	p, union := c.props.equalFinalSets, c.CoreUnion(s)
+	p, union := c.props.equalFinalSets, c.History.CoreUnion(s)
 	for i := range s.Replicas {
 		k := &s.Replicas[i]
-		if boot := c.bootedAt[k.Host]; boot > c.Truth.Calm && c.Truth.Due(0, boot) > end.At {
+		if boot := c.bootedAt[k.Host]; boot > c.History.Truth.Calm && c.History.Truth.Due(0, boot) > end.At {
 			p.Skip("booted too late")
 			continue
 		}
@@ -30,7 +30,7 @@ func (c *Checker) checkEqualSets(s *model.Snapshot, end sim.End) {
 				"host %d did not report its operations of space %s at the end", k.Host, decode.ShortID(k.Space.ID))
 			continue
 		}
-		if !c.Truth.InCore(k.Host) {
+		if !c.History.Truth.InCore(k.Host) {
 			p.Skip(truth.SkipOutsideCore)
 			continue
 		}
@@ -54,9 +54,9 @@ func (c *Checker) overdueOps(all container.Bitset, set *model.OpSet, end time.Du
 		o := set.Space.Ops[i]
 		since := o.AdmittedAt
 		if o.Honest {
-			since = o.At + c.Truth.Node.DiskStrict
+			since = o.At + c.History.Truth.Node.DiskStrict
 		}
-		if !set.Members.Has(i) && c.Truth.Due(since, 0) <= end {
+		if !set.Members.Has(i) && c.History.Truth.Due(since, 0) <= end {
 			overdue = append(overdue, o)
 		}
 	}
@@ -67,21 +67,21 @@ func (c *Checker) overdueOps(all container.Bitset, set *model.OpSet, end time.Du
 // lost its disk. If no running replica has the operation, its host must have it on disk, and be down, be outside the core
 // or wait for a lost ancestor (see model.Stranded).
 func (c *Checker) checkAcknowledged(s *model.Snapshot, end sim.End) {
-	p, union := c.props.acknowledgedWrites, c.HonestUnion(s)
-	stranded := c.StrandedAt(end.View, c.CoreUnion(s))
-	cannotCatchUp := func(h sim.HostID) bool { return !end.View.Up(h) || !c.Truth.InCore(h) }
-	for _, r := range c.Requests {
+	p, union := c.props.acknowledgedWrites, c.History.HonestUnion(s)
+	stranded := c.History.StrandedAt(end.View, c.History.CoreUnion(s))
+	cannotCatchUp := func(h sim.HostID) bool { return !end.View.Up(h) || !c.History.Truth.InCore(h) }
+	for _, r := range c.History.Requests {
 		if r.Op == (decode.Key{}) {
 			continue
 		}
-		o := c.Ops[r.Op]
-		discarded := c.DiscardedByRollback(o)
+		o := c.History.Ops[r.Op]
+		discarded := c.History.DiscardedByRollback(o)
 		switch {
 		case o != nil && o.Index >= 0 && union[o.Space.Number].Has(o.Index):
 			p.Check()
-		case discarded == nil && c.MayHaveLostWrite(r.Host, r.RepliedAt):
+		case discarded == nil && c.History.MayHaveLostWrite(r.Host, r.RepliedAt):
 			p.Skip(skipDiskFault)
-		case o != nil && cannotCatchUp(r.Host) && c.OnDisk(end.View.Disk(r.Host), o):
+		case o != nil && cannotCatchUp(r.Host) && c.History.OnDisk(end.View.Disk(r.Host), o):
 			p.Check()
 		case o != nil && stranded.Has(o):
 			p.Skip(model.SkipStranded)
@@ -103,7 +103,7 @@ func (c *Checker) checkUnknownKinds(s *model.Snapshot, end sim.End) {
 			continue
 		}
 		for j, o := range k.Set.Ops {
-			if c.Vocabulary.Projects(o, k.Schema) {
+			if c.History.Vocabulary.Projects(o, k.Schema) {
 				continue
 			}
 			if (j+i)%(len(s.Replicas)/8+1) != 0 {
@@ -124,7 +124,7 @@ func (c *Checker) checkUnknownKinds(s *model.Snapshot, end sim.End) {
 // skipFinalChecks counts the cases that are decided only at the end of a complete run, when the run was cut short.
 func (c *Checker) skipFinalChecks(s *model.Snapshot) {
 	c.props.equalFinalSets.SkipN(skipRunCut, len(s.Replicas))
-	for _, r := range c.Requests {
+	for _, r := range c.History.Requests {
 		if r.Op != (decode.Key{}) {
 			c.props.acknowledgedWrites.Skip(skipRunCut)
 		}
@@ -136,12 +136,12 @@ func (c *Checker) skipFinalChecks(s *model.Snapshot) {
 			continue
 		}
 		for _, o := range k.Set.Ops {
-			if !c.Vocabulary.Projects(o, k.Schema) {
+			if !c.History.Vocabulary.Projects(o, k.Schema) {
 				c.props.unknownKindsPreserved.Skip(skipRunCut)
 			}
 		}
-		for i := range c.Truth.Texts {
-			if c.Truth.Texts[i].Space == k.Space.ID {
+		for i := range c.History.Truth.Texts {
+			if c.History.Truth.Texts[i].Space == k.Space.ID {
 				c.props.traceText.Skip(skipRunCut)
 			}
 		}

@@ -31,7 +31,7 @@ func (c *Checker) checkLaggingViews(at time.Duration, k model.Replica, subscript
 		return
 	}
 	for _, applied := range states[1:] {
-		graph, skip := c.graphAt(stale[0], c.SignedIn(k.Host), applied, new(*model.OpSet))
+		graph, skip := c.graphAt(stale[0], c.History.SignedIn(k.Host), applied, new(*model.OpSet))
 		if skip != "" {
 			c.skipSubscriptions(stale, skip)
 			return
@@ -75,10 +75,10 @@ func (c *Checker) shows(r *model.Request, graph *views.Graph) bool {
 // showableStates returns the states that a replica's subscriptions may show, newest first, or the reason why they are not known.
 func (c *Checker) showableStates(at time.Duration, k model.Replica) (states []model.Applied, skip string) {
 	since := at - model.ViewRefreshDelay
-	signIn := c.SessionAt(k.Host, at).SignIn
+	signIn := c.History.SessionAt(k.Host, at).SignIn
 	states = c.recentStates(k, at)
 	switch {
-	case !c.Truth.Works(k.Host, truth.PromptTimers, since, at): // it may still show a state from before recentStates
+	case !c.History.Truth.Works(k.Host, truth.PromptTimers, since, at): // it may still show a state from before recentStates
 		return nil, "tab in the background"
 	case signIn != nil && max(signIn.At, signIn.RepliedAt) > since: // it may still show what the last user could read
 		return nil, "a user has just signed in"

@@ -50,11 +50,11 @@ func newLaterWins() laterWins {
 
 // recordMessages keeps the order of the messages in a reply, if it has any.
 func (c *Checker) recordMessages(e *sim.Event, reply *step.Reply) {
-	r := c.RequestByID[model.RequestID{Host: e.Host, ID: reply.Request}]
+	r := c.History.RequestByID[model.RequestID{Host: e.Host, ID: reply.Request}]
 	if r == nil || reply.Status != step.Shown || c.later.samplers[r.Kind] == nil {
 		return
 	}
-	space := c.SpaceByID[r.Space]
+	space := c.History.SpaceByID[r.Space]
 	if space == nil || !space.OrdersByTime() {
 		return
 	}
@@ -75,10 +75,10 @@ func (c *Checker) recordMessages(e *sim.Event, reply *step.Reply) {
 			Message []byte `cbor:"message"`
 		} `cbor:"messages"`
 	}
-	if c.WideCBOR.Unmarshal(body, &view) != nil || len(view.Messages) < 2 {
+	if c.History.WideCBOR.Unmarshal(body, &view) != nil || len(view.Messages) < 2 {
 		return
 	}
-	list := shownList{request: r, at: e.Key.At, applied: c.AppliedBy(e.Host, r.Space)}
+	list := shownList{request: r, at: e.Key.At, applied: c.History.AppliedBy(e.Host, r.Space)}
 	for _, m := range view.Messages[max(len(view.Messages)-messagesPerList, 0):] {
 		list.messages = append(list.messages, apps.CreatorOf(m.Message))
 	}
@@ -97,7 +97,7 @@ func (w *laterWins) recordState(s *apps.State) {
 }
 
 func (c *Checker) checkLaterWins() {
-	for _, space := range c.Spaces {
+	for _, space := range c.History.Spaces {
 		if !space.OrdersByTime() {
 			continue
 		}
@@ -118,7 +118,7 @@ func (c *Checker) checkLaterShownLast(times *chronology, list shownList) {
 	p, set := c.props.laterWins, list.applied.OpSet()
 	var ops []*model.Operation
 	for _, id := range list.messages {
-		if o := c.Ops[id]; o != nil && o.Space == times.space && o.Index >= 0 {
+		if o := c.History.Ops[id]; o != nil && o.Space == times.space && o.Index >= 0 {
 			ops = append(ops, o)
 		}
 	}
@@ -211,7 +211,7 @@ func (c *Checker) checkLaterValues(times *chronology, s apps.State) {
 		case e == nil || e.Deleted:
 		case x.meta:
 			c.checkLaterValue(times, chain, s, x, e.Meta[x.name])
-		case slices.ContainsFunc(c.Vocabulary.Lenses, func(l model.Lens) bool { return l.Type == e.Type && l.Prop == x.name }):
+		case slices.ContainsFunc(c.History.Vocabulary.Lenses, func(l model.Lens) bool { return l.Type == e.Type && l.Prop == x.name }):
 			c.props.laterWins.Skip("a lens merges the writes")
 		default:
 			c.checkLaterValue(times, chain, s, x, e.Props[x.name]["register"])

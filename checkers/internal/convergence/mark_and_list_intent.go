@@ -18,7 +18,7 @@ func (c *Checker) checkMark(x *propertyAccess) {
 	p := c.props.markIntent
 	var args model.RequestArgs
 	var fields map[string]cbor.RawMessage
-	if c.CBOR.Unmarshal(x.body, &args) != nil || c.CBOR.Unmarshal(x.body, &fields) != nil {
+	if c.History.CBOR.Unmarshal(x.body, &args) != nil || c.History.CBOR.Unmarshal(x.body, &fields) != nil {
 		p.Skip(skipUndecodable)
 		return
 	}
@@ -28,12 +28,12 @@ func (c *Checker) checkMark(x *propertyAccess) {
 	}
 	p.Check()
 	unmarked := slices.DeleteFunc(slices.Clone(x.edits), func(o *model.Operation) bool {
-		return slices.ContainsFunc(c.PropertyChanges(o), func(m model.PropertyChange) bool { return m.Code == model.MarkText })
+		return slices.ContainsFunc(c.History.PropertyChanges(o), func(m model.PropertyChange) bool { return m.Code == model.MarkText })
 	})
 	want := decode.Encode([]any{[]any{args.At, args.At + args.Length, args.Key, fields["value"]}})
 	got := cbor.RawMessage{model.CBORNull}
 	var rich []cbor.RawMessage // the text and its marks
-	if c.WideCBOR.Unmarshal(c.specValue(x, "text", append(unmarked, x.write)), &rich) == nil && len(rich) == 2 {
+	if c.History.WideCBOR.Unmarshal(c.specValue(x, "text", append(unmarked, x.write)), &rich) == nil && len(rich) == 2 {
 		got = rich[1]
 	}
 	if !bytes.Equal(got, want) {
@@ -47,7 +47,7 @@ func (c *Checker) checkMark(x *propertyAccess) {
 func (c *Checker) checkListPosition(x *propertyAccess) {
 	p := c.props.listIntent
 	var args model.RequestArgs
-	if c.CBOR.Unmarshal(x.body, &args) != nil {
+	if c.History.CBOR.Unmarshal(x.body, &args) != nil {
 		p.Skip(skipUndecodable)
 		return
 	}

@@ -28,12 +28,12 @@ func (c *Checker) checkMarkBoundaries(edits []*model.Operation) {
 	}
 	writes, grows := map[spaceText][]*model.Operation{}, map[decode.Key]bool{}
 	marked := map[spaceText]string{} // the kind of an operation that marks the text
-	for _, s := range c.Spaces {
+	for _, s := range c.History.Spaces {
 		if len(edits) == 0 {
 			return
 		}
 		for _, o := range s.StoredOps() {
-			for _, x := range c.PropertyChanges(o) {
+			for _, x := range c.History.PropertyChanges(o) {
 				text := spaceText{s, x.PropertyRef}
 				if x.Code == model.EditText || x.Code == model.MarkText {
 					writes[text] = append(writes[text], o)
@@ -45,7 +45,7 @@ func (c *Checker) checkMarkBoundaries(edits []*model.Operation) {
 				var args struct {
 					Grows bool `cbor:"grows"`
 				}
-				if r := c.RequestOf(o); r != nil && c.CBOR.Unmarshal(r.Body, &args) == nil {
+				if r := c.History.RequestOf(o); r != nil && c.History.CBOR.Unmarshal(r.Body, &args) == nil {
 					grows[o.ID] = args.Grows
 				}
 			}
@@ -53,12 +53,12 @@ func (c *Checker) checkMarkBoundaries(edits []*model.Operation) {
 	}
 	p, work := c.props.markBoundaries, 0
 	for _, o := range edits {
-		changes, r := c.PropertyChanges(o), c.RequestOf(o)
+		changes, r := c.History.PropertyChanges(o), c.History.RequestOf(o)
 		if len(changes) != 1 || r == nil {
 			continue // text-edit-intent counts these
 		}
 		text := spaceText{o.Space, changes[0].PropertyRef}
-		if marked[text] == "" || c.Vocabulary.SchemaOf(marked[text]) > truth.SchemaIn(c.Truth.Host(o.Host), r.Life) {
+		if marked[text] == "" || c.History.Vocabulary.SchemaOf(marked[text]) > truth.SchemaIn(c.History.Truth.Host(o.Host), r.Life) {
 			continue // the text has no marks, or the author's release knows none
 		}
 		if work > maxMarkBoundaryWork {
@@ -76,7 +76,7 @@ func (c *Checker) checkMarkBoundaries(edits []*model.Operation) {
 func (c *Checker) checkTypedMarks(o *model.Operation, text model.PropertyRef, base []spec.Op, grows map[decode.Key]bool) int {
 	p := c.props.markBoundaries
 	var args model.RequestArgs
-	if c.CBOR.Unmarshal(c.RequestOf(o).Body, &args) != nil || len(args.Patches) == 0 || args.Patches[len(args.Patches)-1].In == "" {
+	if c.History.CBOR.Unmarshal(c.History.RequestOf(o).Body, &args) != nil || len(args.Patches) == 0 || args.Patches[len(args.Patches)-1].In == "" {
 		return 0
 	}
 	typed, offset := args.Patches[len(args.Patches)-1].In, 0
@@ -133,7 +133,7 @@ func (c *Checker) checkTypedMarks(o *model.Operation, text model.PropertyRef, ba
 	}
 	name := wrong[0]
 	p.Check()
-	p.Fail(report.At(o.At, o.Host).Ops(o.ID).Known(truth.GapIn(c.Truth.Host(o.Host), o.Life, truth.LinksSwallowText)).
+	p.Fail(report.At(o.At, o.Host).Ops(o.ID).Known(truth.GapIn(c.History.Truth.Host(o.Host), o.Life, truth.LinksSwallowText)).
 		Want("%s", want.describe(name)).Got("%s", got.describe(name)),
 		"host %d signed operation %s (text.edit), whose text %q got the wrong mark %q between neighbours with %s and %s",
 		o.Host, o, excerpt([]rune(typed)), name, before.describe(name), after.describe(name))

@@ -29,7 +29,7 @@ type additionLog struct {
 // replicas agree on what a removal leaves. A removal may leave an addition that was invalidated at the host, or that
 // the host could not decrypt.
 func (c *Checker) checkRemovals() {
-	for _, s := range c.Spaces {
+	for _, s := range c.History.Spaces {
 		log := &additionLog{
 			byTarget:  map[model.RemovalTarget][]addition{},
 			targetOf:  map[decode.ElementID]model.RemovalTarget{},
@@ -42,11 +42,11 @@ func (c *Checker) checkRemovals() {
 			if (!o.Honest || c.ignoresDomainRules(o)) && s.AlwaysForbidden(o) {
 				log.forbidden[o] = true
 			}
-			for _, change := range c.PropertyChanges(o) {
+			for _, change := range c.History.PropertyChanges(o) {
 				target, adds, removes, dots := change.RemovalTarget()
 				if removes {
 					var named [][]byte
-					if c.CBOR.Unmarshal(dots, &named) != nil {
+					if c.History.CBOR.Unmarshal(dots, &named) != nil {
 						continue
 					}
 					var ids []decode.ElementID
@@ -73,7 +73,7 @@ func (c *Checker) checkRemovals() {
 
 // ignoresDomainRules reports whether the honest author of an operation ran a released build without domain rules.
 func (c *Checker) ignoresDomainRules(o *model.Operation) bool {
-	return truth.GapIn(c.Truth.Host(o.Host), o.Life, truth.NoDomainRules) != nil
+	return truth.GapIn(c.History.Truth.Host(o.Host), o.Life, truth.NoDomainRules) != nil
 }
 
 // checkRemoval checks the additions that one removal cancels.
@@ -94,14 +94,14 @@ func (c *Checker) checkRemoval(o *model.Operation, target model.RemovalTarget, c
 	removed := func(x *model.Operation) bool { return applied(x) && observed(x) }
 	skip := ""
 	for _, a := range log.byTarget[target] {
-		if slices.Contains(cancelled, a.id) || !applied(a.op) || !c.Vocabulary.Projects(a.op, truth.SchemaIn(c.Truth.Host(o.Host), o.Life)) {
+		if slices.Contains(cancelled, a.id) || !applied(a.op) || !c.History.Vocabulary.Projects(a.op, truth.SchemaIn(c.History.Truth.Host(o.Host), o.Life)) {
 			continue
 		}
 		switch {
 		case !observed(a.op) || slices.ContainsFunc(log.removedBy[a.id], removed):
-		case c.IsValid(a.op, o.Host, o.At) != model.Yes:
+		case c.History.IsValid(a.op, o.Host, o.At) != model.Yes:
 			skip = skipMaybeVoid
-		case !c.CanRead(past, o.Author, a.op):
+		case !c.History.CanRead(past, o.Author, a.op):
 			skip = apps.SkipNoKey
 		default:
 			p.Check()

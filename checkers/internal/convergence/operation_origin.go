@@ -81,7 +81,7 @@ func (c *Checker) traceOrigin(o *model.Operation) (r *model.Request, invented st
 		return nil, "it depends on an operation that no host may admit"
 	}
 	// A Byzantine node may make up an identity and give it a role.
-	honest, known := c.Identities[o.Author]
+	honest, known := c.History.Identities[o.Author]
 	if !known && o.Space.HasRole(o.Author, model.RoleGuest, truth.Forever) == model.No {
 		return nil, "its author " + decode.ShortID(o.Author) + " is an unknown identity"
 	}
@@ -91,29 +91,29 @@ func (c *Checker) traceOrigin(o *model.Operation) (r *model.Request, invented st
 	if !o.Honest {
 		return nil, "its author is honest and no honest host signed it"
 	}
-	if c.Vocabulary.SchemaOf(o.Kind) > truth.SchemaIn(c.Truth.Host(o.Host), o.Life) {
+	if c.History.Vocabulary.SchemaOf(o.Kind) > truth.SchemaIn(c.History.Truth.Host(o.Host), o.Life) {
 		return nil, fmt.Sprintf("the release of host %d, which signed it, does not know %s", o.Host, o.Kind)
 	}
 	switch o.Kind {
 	case "compute.result", "compute.accept", "compute.extend", "compute.commitment", "compute.close", "compute.reveal", model.EvidenceKind:
 		return nil, "" // signed for a task, not for a request
 	}
-	if c.IsPlacementUpkeep(o) || o.KeyShare != nil || o.Kind == model.TimeKind || o.Kind == apps.StayInCall {
+	if c.History.IsPlacementUpkeep(o) || o.KeyShare != nil || o.Kind == model.TimeKind || o.Kind == apps.StayInCall {
 		return nil, "" // the node's own duties, which other checkers cover
 	}
 	if o.Certificate != nil && o.Certificate.Value.Term == 0 && !o.IsUpgrade() {
 		return nil, "" // a voter's duty, which the finality checker covers
 	}
-	if o.Erasure != nil && c.RequestOf(o) == nil {
+	if o.Erasure != nil && c.History.RequestOf(o) == nil {
 		return nil, "" // a reader's duty; kept and gone check what it lists
 	}
-	if c.RequestOf(o) == nil && rewritesRestoredText(o) {
+	if c.History.RequestOf(o) == nil && rewritesRestoredText(o) {
 		return nil, "" // a restorer's duty
 	}
-	if c.describe(o.Kind).ByService && c.Truth.Host(o.Host).Service && c.RequestOf(o) == nil {
+	if c.describe(o.Kind).ByService && c.History.Truth.Host(o.Host).Service && c.History.RequestOf(o) == nil {
 		return nil, ""
 	}
-	if r = c.RequestOf(o); r == nil && o.Kind == "compute.offer" {
+	if r = c.History.RequestOf(o); r == nil && o.Kind == "compute.offer" {
 		r = c.latestConsent(o) // a host may repeat its offer
 	}
 	if r == nil {
@@ -146,7 +146,7 @@ func rewritesRestoredText(o *model.Operation) bool {
 
 // latestConsent returns the last consent request for an offer's space that its host received before signing it, or nil.
 func (c *Checker) latestConsent(offer *model.Operation) *model.Request {
-	for _, r := range slices.Backward(c.Requests) {
+	for _, r := range slices.Backward(c.History.Requests) {
 		if r.Kind == "consent" && r.Host == offer.Host && r.Space == offer.Space.ID && r.At < offer.At {
 			return r
 		}
@@ -172,5 +172,5 @@ func (c *Checker) checkTimestamp(e *sim.Event, o *model.Operation) {
 // maxLag returns how far a timestamp may be behind the wall clock at an event. If a tab freezes or sleeps in the middle of a step,
 // the effects of that step carry the time at which it resumes.
 func (c *Checker) maxLag(e *sim.Event) time.Duration {
-	return c.Truth.Clock(e.Host, truth.Scheduled).Deadline(e.Key.At, clockError) - e.Key.At
+	return c.History.Truth.Clock(e.Host, truth.Scheduled).Deadline(e.Key.At, clockError) - e.Key.At
 }

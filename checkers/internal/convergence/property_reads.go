@@ -82,12 +82,12 @@ func (c *Checker) accessRule(kind string) *report.Property {
 func (c *Checker) recordPropertyAccess(r *model.Request, body []byte, write *model.Operation, at time.Duration) {
 	p, reads := c.accessRule(r.Kind), &c.reads
 	var args model.RequestArgs
-	if c.CBOR.Unmarshal(r.Body, &args) != nil || len(args.Element) != len(decode.ElementID{}) {
+	if c.History.CBOR.Unmarshal(r.Body, &args) != nil || len(args.Element) != len(decode.ElementID{}) {
 		p.Skip(skipUndecodable)
 		return
 	}
 	for _, o := range reads.uncounted {
-		for _, change := range c.PropertyChanges(o) {
+		for _, change := range c.History.PropertyChanges(o) {
 			reads.editCounts[change.PropertyRef]++
 		}
 	}
@@ -99,7 +99,7 @@ func (c *Checker) recordPropertyAccess(r *model.Request, body []byte, write *mod
 		p.Skip(skipSampled)
 	default:
 		reads.kept = append(reads.kept, propertyAccess{
-			Request: r, PropertyRef: args.Property(), applied: c.AppliedBy(r.Host, r.Space),
+			Request: r, PropertyRef: args.Property(), applied: c.History.AppliedBy(r.Host, r.Space),
 			body: bytes.Clone(body), write: write, at: at,
 		})
 	}
@@ -108,9 +108,9 @@ func (c *Checker) recordPropertyAccess(r *model.Request, body []byte, write *mod
 // editsByProperty returns the operations that change each property, parents first.
 func (c *Checker) editsByProperty() map[model.PropertyRef][]*model.Operation {
 	all := map[model.PropertyRef][]*model.Operation{}
-	for _, s := range c.Spaces {
+	for _, s := range c.History.Spaces {
 		for _, o := range s.Ops {
-			for _, change := range c.PropertyChanges(o) {
+			for _, change := range c.History.PropertyChanges(o) {
 				if edits := all[change.PropertyRef]; len(edits) == 0 || edits[len(edits)-1] != o {
 					all[change.PropertyRef] = append(edits, o)
 				}
@@ -128,12 +128,12 @@ func (c *Checker) selectEdits(x *propertyAccess, edits []*model.Operation) (skip
 		return skipUnknownOps
 	}
 	x.times = set.Times()
-	creator := c.Ops[apps.CreatorOf(x.Element[:])]
+	creator := c.History.Ops[apps.CreatorOf(x.Element[:])]
 	if creator != nil {
 		x.edits = append(x.edits, creator)
 	}
 	for _, o := range edits {
-		if o != creator && o.Space == set.Space && set.Members.Has(o.Index) && c.CanRead(set.Members, x.Identity, o) {
+		if o != creator && o.Space == set.Space && set.Members.Has(o.Index) && c.History.CanRead(set.Members, x.Identity, o) {
 			x.edits = append(x.edits, o)
 		}
 	}
@@ -141,7 +141,7 @@ func (c *Checker) selectEdits(x *propertyAccess, edits []*model.Operation) (skip
 		if !o.Honest {
 			return apps.SkipByzantine // such an edit may be read in more than one way
 		}
-		if c.IsValid(o, x.Host, x.at) == model.Yes {
+		if c.History.IsValid(o, x.Host, x.at) == model.Yes {
 			continue
 		}
 		if x.write != nil || o.Space != set.Space {
@@ -190,13 +190,13 @@ func (c *Checker) checkPropertyAccesses() {
 
 // specValue returns the property's value of one type after some operations, by the specs, or nil if it has none.
 func (c *Checker) specValue(x *propertyAccess, valueType string, edits []*model.Operation) cbor.RawMessage {
-	schema := truth.SchemaIn(c.Truth.Host(x.Host), x.Life)
+	schema := truth.SchemaIn(c.History.Truth.Host(x.Host), x.Life)
 	state, err := spec.State(x.toSpecs(edits), func(kind string) bool {
-		n := c.Vocabulary.SchemaOf(kind)
+		n := c.History.Vocabulary.SchemaOf(kind)
 		return n != 0 && n <= schema
 	})
 	var elements []stateElement[cbor.RawMessage]
-	if err != nil || c.WideCBOR.Unmarshal(state, &elements) != nil {
+	if err != nil || c.History.WideCBOR.Unmarshal(state, &elements) != nil {
 		return nil
 	}
 	for _, e := range elements {
@@ -214,7 +214,7 @@ func (c *Checker) checkPropertyRead(x *propertyAccess) {
 	shape := c.describe(x.Kind).Reads
 	valueType, field, empty := shape.ValueType, shape.Field, shape.Empty
 	var reply map[string]cbor.RawMessage
-	if c.WideCBOR.Unmarshal(x.body, &reply) != nil {
+	if c.History.WideCBOR.Unmarshal(x.body, &reply) != nil {
 		p.Fail(apps.OnRequest(x.at, x.Request), "host %d gave a malformed reply to request %d (%s)", x.Host, x.ID, x.Kind)
 		return
 	}
@@ -225,7 +225,7 @@ func (c *Checker) checkPropertyRead(x *propertyAccess) {
 	if valueType == "text" {
 		text, marks := want, cbor.RawMessage(nil)
 		var rich []cbor.RawMessage
-		if c.WideCBOR.Unmarshal(want, &rich) == nil && len(rich) == 2 {
+		if c.History.WideCBOR.Unmarshal(want, &rich) == nil && len(rich) == 2 {
 			text, marks = rich[0], rich[1]
 		}
 		if want = text; x.Kind == "view_blocks" {
@@ -253,7 +253,7 @@ func (c *Checker) checkPropertyRead(x *propertyAccess) {
 func (c *Checker) specBlocks(text, marks cbor.RawMessage) cbor.RawMessage {
 	var plain string
 	var ranges []spec.Range
-	if c.WideCBOR.Unmarshal(text, &plain) != nil || marks != nil && c.WideCBOR.Unmarshal(marks, &ranges) != nil {
+	if c.History.WideCBOR.Unmarshal(text, &plain) != nil || marks != nil && c.History.WideCBOR.Unmarshal(marks, &ranges) != nil {
 		panic("checkers: the specs' text is unreadable")
 	}
 	return decode.Encode(spec.Blocks(plain, ranges))

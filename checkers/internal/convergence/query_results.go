@@ -33,7 +33,7 @@ func (c *Checker) recordQueryResult(r *model.Request, reply []byte, at time.Dura
 	if s.offered++; s.offered&(1<<s.halvings-1) != 0 {
 		return
 	}
-	s.kept = append(s.kept, queryResult{r, bytes.Clone(reply), c.AppliedBy(r.Host, r.Space), at})
+	s.kept = append(s.kept, queryResult{r, bytes.Clone(reply), c.History.AppliedBy(r.Host, r.Space), at})
 	if len(s.kept) == views.MaxQueryResults {
 		s.halvings++
 		for i := range views.MaxQueryResults / 2 {
@@ -52,11 +52,11 @@ func (c *Checker) checkQueryResults() {
 	var last *model.OpSet // reused while the set stays the same
 	for i := range c.queries.kept {
 		x := &c.queries.kept[i]
-		s := c.SpaceByID[x.Space]
+		s := c.History.SpaceByID[x.Space]
 		var args struct {
 			Query string `cbor:"query"`
 		}
-		if s == nil || c.CBOR.Unmarshal(x.Request.Body, &args) != nil {
+		if s == nil || c.History.CBOR.Unmarshal(x.Request.Body, &args) != nil {
 			p.Skip(skipUndecodable)
 			continue
 		}
@@ -87,7 +87,7 @@ func (c *Checker) checkQueryResults() {
 // graphAt rebuilds the graph that a request's host showed to a user when it had applied some operations, or returns the
 // reason why it cannot. last holds the set of the previous call, which is reused while it stays the same.
 func (c *Checker) graphAt(r *model.Request, user decode.Key, applied model.Applied, last **model.OpSet) (_ *views.Graph, skip string) {
-	s := c.SpaceByID[r.Space]
+	s := c.History.SpaceByID[r.Space]
 	set := applied.OpSet()
 	if set == nil {
 		return nil, skipUnknownOps
@@ -96,7 +96,7 @@ func (c *Checker) graphAt(r *model.Request, user decode.Key, applied model.Appli
 		set.Authz, *last = s.AuthorizeSet(set.Members), set
 	}
 	set = *last
-	state := set.StateSeenBy(user, truth.ReleaseIn(c.Truth.Host(r.Host), r.Life), set.VoidIDs())
+	state := set.StateSeenBy(user, truth.ReleaseIn(c.History.Truth.Host(r.Host), r.Life), set.VoidIDs())
 	graph, err := views.GraphOf(c.History, set, state)
 	if err != nil {
 		return nil, skipNotFolded // Checker.fold reports such sets

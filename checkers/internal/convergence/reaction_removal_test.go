@@ -23,7 +23,10 @@ func TestReactionRemoval(t *testing.T) {
 		"by another host":      {false, func(_ *checktest.Fixture, deny, _ func(sim.HostID)) { deny(4) }},
 		"taken back before":    {false, func(_ *checktest.Fixture, deny, take func(sim.HostID)) { take(3); deny(3) }},
 		"taken back elsewhere": {false, func(_ *checktest.Fixture, deny, take func(sim.HostID)) { take(4); deny(3) }},
-		"by another life":      {false, func(s *checktest.Fixture, deny, _ func(sim.HostID)) { deny(3); last(convergenceOf(s).Requests).Life++ }},
+		"by another life": {false, func(s *checktest.Fixture, deny, _ func(sim.HostID)) {
+			deny(3)
+			last(convergenceOf(s).History.Requests).Life++
+		}},
 		"behind a removal that the disk refuses later": {false, func(s *checktest.Fixture, deny, _ func(sim.HostID)) {
 			refuseRemoval(s, deny, time.Second)
 			deny(3)
@@ -72,7 +75,7 @@ func TestReactionRemoval(t *testing.T) {
 			answer("add_reaction", step.Accepted, map[string]any{"op": w.ID[:]})(3)
 			c.then(s, answer("remove_reaction", step.Denied, map[string]any{"code": step.DenyNoChange, "why": "no"}), answer("remove_reaction", step.Accepted, map[string]any{"op": w.ID[:]}))
 			d := convergenceOf(s)
-			d.TakeSnapshot(s.Now, s, true)
+			d.History.TakeSnapshot(s.Now, s, true)
 			d.oracles[d.describe("remove_reaction").App].Finish(apps.NewFacts(d.History, d.shown), sim.End{At: s.Now})
 			if failed := firstViolation(d).Property == "convergence/reaction-removal"; failed != c.fails {
 				t.Errorf("it fails: %v; %s", failed, d.FirstViolation)
@@ -84,7 +87,7 @@ func TestReactionRemoval(t *testing.T) {
 // refuseRemoval has host 3 deny a removal after a delay, because it could not be saved.
 func refuseRemoval(s *checktest.Fixture, deny func(sim.HostID), delay time.Duration) {
 	deny(3)
-	r := last(convergenceOf(s).Requests)
+	r := last(convergenceOf(s).History.Requests)
 	r.DenialCode, r.RepliedAt = step.DenyStorage, r.RepliedAt+delay
 }
 
@@ -95,7 +98,7 @@ func acceptLink(s *checktest.Fixture, h sim.HostID, status step.Status) {
 		unseenOffer := &optest.Op{ID: decode.Key{1}}
 		s.Sign(h, id, s.Signers[h-1].Write(s.Space, model.AcceptKind, nil, nil, unseenOffer))
 	}
-	last(convergenceOf(s).Requests).FirstStatus = status
+	last(convergenceOf(s).History.Requests).FirstStatus = status
 }
 
 func last[T any](all []T) T { return all[len(all)-1] }

@@ -33,7 +33,7 @@ func (c *Checker) recordRecent(e *sim.Event, o *model.Operation) { c.addRecent(e
 func (c *Checker) recordPayloads(e *sim.Event, o *model.Operation) {
 	last := len(c.recent[e.Host]) - 1
 	if last < 0 || !c.recent[e.Host][last].changesCopy || c.recent[e.Host][last].at != e.Key.At { // views show a step's changes together
-		lacks := c.LacksOf(e.Host)
+		lacks := c.History.LacksOf(e.Host)
 		c.addRecent(e, recentOp{op: o, changesCopy: true, lacked: lacks[:len(lacks)-1]})
 	}
 }
@@ -65,7 +65,7 @@ func isBurst(entries []recentOp) bool {
 // recentStates returns what a replica had applied during the refresh delay before a time, newest first. It returns nil if
 // that is not known, or if there are too many states.
 func (c *Checker) recentStates(k model.Replica, at time.Duration) []model.Applied {
-	states := []model.Applied{c.AppliedBy(k.Host, k.Space.ID)}
+	states := []model.Applied{c.History.AppliedBy(k.Host, k.Space.ID)}
 	for _, x := range slices.Backward(c.recent[k.Host]) {
 		switch {
 		case x.at+model.ViewRefreshDelay <= at:
@@ -99,7 +99,7 @@ func (c *Checker) checkRecentViews(at time.Duration, k model.Replica, subscripti
 		var graph *views.Graph // built when a view first needs it
 		scenes = append(scenes, func() *apps.Scene {
 			if graph == nil {
-				graph, _ = c.graphAt(subscriptions[0], c.SignedIn(k.Host), applied, new(*model.OpSet))
+				graph, _ = c.graphAt(subscriptions[0], c.History.SignedIn(k.Host), applied, new(*model.OpSet))
 			}
 			return c.subscriberScene(at, k.Host, cmp.Or(graph, newest))
 		})

@@ -18,8 +18,8 @@ func TestRecentStates(t *testing.T) {
 	apply := func(number int, at time.Duration) {
 		o := &model.Operation{Number: number, Space: space}
 		c.recordRecent(&sim.Event{Host: 1, Key: sim.Key{At: at}}, o)
-		c.Ops[o.ID] = o
-		c.Record(&sim.Event{Host: 1, Index: o.Number, Kind: sim.OnNote, Effect: &step.Note{Kind: step.NoteApplied, Op: o.ID}})
+		c.History.Ops[o.ID] = o
+		c.History.Record(&sim.Event{Host: 1, Index: o.Number, Kind: sim.OnNote, Effect: &step.Note{Kind: step.NoteApplied, Op: o.ID}})
 	}
 	statesAt := func(at time.Duration) (all [][]int) {
 		for _, s := range c.recentStates(model.Replica{Host: 1, Space: space}, at) {

@@ -83,7 +83,7 @@ func (c *Checker) checkState(at time.Duration, k model.Replica, v sim.View, void
 		p.Skip(skipInvalidOps)
 		return
 	}
-	s := k.Set.StateSeenBy(c.SignedIn(k.Host), k.Release, void)
+	s := k.Set.StateSeenBy(c.History.SignedIn(k.Host), k.Release, void)
 	if s.Want == nil && !c.fold(at, k, s, budget) || s.Want == nil && k.Set.Holders < 2 {
 		p.Skip(skipNotFolded)
 		return
@@ -149,7 +149,7 @@ func (c *Checker) fold(at time.Duration, k model.Replica, s *model.ReferenceStat
 // recordProgress adds a point to each of the verdict's series.
 func (c *Checker) recordProgress(s *model.Snapshot) {
 	complete, missing, n := 0, 0, 0
-	union := c.HonestUnion(s)
+	union := c.History.HonestUnion(s)
 	for i := range s.Replicas {
 		if k := &s.Replicas[i]; k.Set != nil {
 			n++

@@ -31,7 +31,7 @@ type requestValidator struct {
 // checkRequests checks all requests at the end, and then lets the applications' oracles finish.
 func (c *Checker) checkRequests(end sim.End) {
 	v := &requestValidator{Facts: apps.NewFacts(c.History, c.shown), catalog: c.catalog, props: &c.props}
-	for _, r := range c.DecidedRequests() {
+	for _, r := range c.History.DecidedRequests() {
 		v.checkRequest(r, end)
 	}
 	for i := range c.oracles {
@@ -83,7 +83,7 @@ func validateRequest(h *model.History, catalog *apps.Catalog, r *model.Request) 
 // preconditions decides a well-formed request, with the results of an apps.Precondition.
 func (v *requestValidator) preconditions(r *model.Request, args *model.RequestArgs) (why string, allowed bool) {
 	switch row, _ := v.catalog.Lookup(r.Kind); {
-	case truth.SchemaIn(v.Truth.Host(r.Host), r.Life) < max(row.MinSchema, 1):
+	case truth.SchemaIn(v.History.Truth.Host(r.Host), r.Life) < max(row.MinSchema, 1):
 		return "the host's release does not support it", false
 	case r.FinalDeparture && r.DenialCode == step.DenyNoQuorum:
 		return "", false
@@ -99,7 +99,7 @@ func (v *requestValidator) checkRequest(r *model.Request, end sim.End) {
 	why, wellFormed := validateRequest(v.History, v.catalog, r)
 	var args model.RequestArgs
 	row, _ := v.catalog.Lookup(r.Kind)
-	if wellFormed && !row.Projected && v.CBOR.Unmarshal(r.Body, &args) != nil {
+	if wellFormed && !row.Projected && v.History.CBOR.Unmarshal(r.Body, &args) != nil {
 		v.skipValidity(r, skipUndecodable)
 		return
 	}
@@ -149,11 +149,11 @@ func (v *requestValidator) checkNoWriteOnDenial(r *model.Request, signed *model.
 		return true
 	}
 	var known *truth.KnownGap
-	if signed != nil && r.Kind == "create_room" && r.DenialCode == step.DenyRights && v.SpaceByID[r.Space].Quota > 0 {
+	if signed != nil && r.Kind == "create_room" && r.DenialCode == step.DenyRights && v.History.SpaceByID[r.Space].Quota > 0 {
 		known = v.GapFor(r, truth.UntitledRooms)
 	}
 	if signed != nil && r.DenialCode == step.DenyStorage {
-		known = v.DefectWhileResigning(r)
+		known = v.History.DefectWhileResigning(r)
 	}
 	if signed != nil && signed.IsForce() && r.DenialCode == step.DenyStorage {
 		known = v.GapFor(r, truth.RefusesOwnForce)
@@ -169,7 +169,7 @@ func (v *requestValidator) checkNoWriteOnDenial(r *model.Request, signed *model.
 // checkValidRequest checks that a well-formed request that meets its preconditions was not denied.
 func (v *requestValidator) checkValidRequest(r *model.Request, signed *model.Operation) {
 	p := v.props.noSpuriousDenial
-	if r.Identity == (decode.Key{}) || !v.SessionAt(r.Host, r.At).IsConfirmed() {
+	if r.Identity == (decode.Key{}) || !v.History.SessionAt(r.Host, r.At).IsConfirmed() {
 		return
 	}
 	if r.DenialCode == step.DenyRights {

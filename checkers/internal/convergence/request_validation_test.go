@@ -293,7 +293,7 @@ func TestRequestValidation(t *testing.T) {
 			s.Reply(3, s.Ask(3, fields{"do": "sign_in", "seed": s.Signers[2].Identity.Seed()}), step.Shown, nil)
 			c.play(s)
 			d := convergenceOf(s)
-			d.TakeSnapshot(s.Now, s, true)
+			d.History.TakeSnapshot(s.Now, s, true)
 			d.checkRequests(sim.End{At: s.Now, View: s})
 			if v := firstViolation(d); strings.TrimPrefix(v.Property, "convergence/") != c.property || !strings.Contains(v.What, c.detail) {
 				t.Errorf("%q\nwant property %q with %q", d.FirstViolation, c.property, c.detail)

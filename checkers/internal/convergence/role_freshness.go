@@ -60,7 +60,7 @@ func (f *roleFreshness) close(h sim.HostID, at time.Duration) {
 
 // roleWatches returns a host's open watches, after closing those of an earlier user.
 func (c *Checker) roleWatches(e *sim.Event) []*roleWatch {
-	if open := c.roles.open[e.Host]; len(open) > 0 && open[0].user != c.SignedIn(e.Host) {
+	if open := c.roles.open[e.Host]; len(open) > 0 && open[0].user != c.History.SignedIn(e.Host) {
 		c.roles.close(e.Host, e.Key.At)
 	}
 	return c.roles.open[e.Host]
@@ -80,11 +80,11 @@ func (c *Checker) recordShownRole(e *sim.Event, r *model.Request, reply *step.Re
 	if !r.Watched || reply.Status != step.Shown {
 		return
 	}
-	role := apps.As[string](decode.Field(c.WideCBOR, reply.Body, "role"))
+	role := apps.As[string](decode.Field(c.History.WideCBOR, reply.Body, "role"))
 	open := c.roleWatches(e)
 	i := slices.IndexFunc(open, func(w *roleWatch) bool { return w.space == r.Space })
 	if i < 0 {
-		w := &roleWatch{replicaID: replicaID{e.Host, r.Space}, user: c.SignedIn(e.Host), start: c.AppliedBy(e.Host, r.Space)}
+		w := &roleWatch{replicaID: replicaID{e.Host, r.Space}, user: c.History.SignedIn(e.Host), start: c.History.AppliedBy(e.Host, r.Space)}
 		i, c.roles.open[e.Host], c.roles.all = len(open), append(open, w), append(c.roles.all, w)
 	}
 	w, shown := c.roles.open[e.Host][i], timed[string]{e.Key.At, role}
@@ -104,11 +104,13 @@ type roleChange struct {
 func (c *Checker) checkRoleFreshness(end sim.End) {
 	p, steps := c.roles.property, 0
 	for _, w := range c.roles.all {
-		s := c.SpaceByID[w.space]
+		s := c.History.SpaceByID[w.space]
 		if s == nil || !slices.ContainsFunc(s.RightsOps, func(r *model.RightsOp) bool { return !r.Genesis && slices.Contains(r.Named, w.user) }) {
 			continue // the user's role never changed
 		}
-		n := container.CountFunc(w.applied, func(x timed[decode.Key]) bool { return c.Ops[x.value] != nil && c.Ops[x.value].Rights != nil })
+		n := container.CountFunc(w.applied, func(x timed[decode.Key]) bool {
+			return c.History.Ops[x.value] != nil && c.History.Ops[x.value].Rights != nil
+		})
 		if steps+n > maxRoleSteps {
 			p.Skip(skipSampled)
 			continue
@@ -119,7 +121,7 @@ func (c *Checker) checkRoleFreshness(end sim.End) {
 			p.Skip(skip)
 		}
 		for i, x := range changes {
-			switch due := c.RefreshDeadline(w.host, x.at); {
+			switch due := c.History.RefreshDeadline(w.host, x.at); {
 			case due >= end.At || w.closedAt != 0 && due >= w.closedAt:
 				p.Skip(skipNotRefreshed)
 			case i+1 < len(changes) && changes[i+1].at <= due:
@@ -148,7 +150,7 @@ func (c *Checker) roleChanges(w *roleWatch, s *model.Space) (changes []timed[rol
 	}
 	role := roleWith(nil)
 	for _, x := range w.applied {
-		o := c.Ops[x.value]
+		o := c.History.Ops[x.value]
 		if o == nil || !o.Resolved {
 			return nil, skipUnknownOps
 		}

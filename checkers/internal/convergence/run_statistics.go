@@ -24,7 +24,7 @@ func (c *Checker) Authors() int {
 }
 
 func (c *Checker) admittedOps() (all []*model.Operation) {
-	for _, s := range c.Spaces {
+	for _, s := range c.History.Spaces {
 		for _, o := range s.Ops {
 			if o.Admitted {
 				all = append(all, o)

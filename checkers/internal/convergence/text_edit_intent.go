@@ -23,8 +23,8 @@ const maxTextEditWork = 1 << 18
 func (c *Checker) checkTextEdits() {
 	editsByText := map[*model.Space]map[model.PropertyRef][]*model.Operation{}
 	var edits []*model.Operation
-	for _, s := range c.Spaces {
-		editsByText[s] = c.TextEdits(s.Ops)
+	for _, s := range c.History.Spaces {
+		editsByText[s] = c.History.TextEdits(s.Ops)
 		for _, o := range s.Ops {
 			if o.Honest && o.Kind == "text.edit" {
 				edits = append(edits, o)
@@ -38,7 +38,7 @@ func (c *Checker) checkTextEdits() {
 			c.props.textEditIntent.SkipN(skipSampled, len(edits)-i)
 			return
 		}
-		changes := c.PropertyChanges(o)
+		changes := c.History.PropertyChanges(o)
 		if len(changes) != 1 {
 			c.props.textEditIntent.Skip(skipUndecodable)
 			continue
@@ -56,7 +56,7 @@ func (c *Checker) checkTextEdits() {
 // Byzantine edit may be read in more than one way. In a named version, it is not known whether an edit that may be
 // invalidated had effect.
 func (c *Checker) baseEdits(o *model.Operation, edits []*model.Operation) (base []spec.Op, skip string) {
-	r := c.RequestOf(o)
+	r := c.History.RequestOf(o)
 	if r == nil {
 		return nil, skipUnknownOps
 	}
@@ -80,10 +80,10 @@ func (c *Checker) baseEdits(o *model.Operation, edits []*model.Operation) (base 
 		if x.Sealed != nil && o.Space.HasRole(o.Author, model.RoleGuest, o.At) != model.Yes {
 			return nil, "its user may be unable to read earlier edits"
 		}
-		if x.Sealed != nil && r.Version == nil && !c.HasEpochKey(past, o.Author, x.Sealed.Epoch) { // an edit of a named version need not follow its key
+		if x.Sealed != nil && r.Version == nil && !c.History.HasEpochKey(past, o.Author, x.Sealed.Epoch) { // an edit of a named version need not follow its key
 			return nil, "the key of an earlier edit had not arrived"
 		}
-		maybeVoid := c.IsValid(x, o.Host, o.At) != model.Yes
+		maybeVoid := c.History.IsValid(x, o.Host, o.At) != model.Yes
 		if maybeVoid && r.Version != nil {
 			return nil, skipMaybeVoid
 		}
@@ -105,7 +105,7 @@ func (c *Checker) checkTextEdit(o *model.Operation, text model.PropertyRef, base
 	}
 	before, err := spec.Text(base, text.Element, text.Prop)
 	after, errAfter := spec.Text(append(base, o.ToSpec()), text.Element, text.Prop)
-	if cmp.Or(err, errAfter, c.CBOR.Unmarshal(c.RequestOf(o).Body, &args)) != nil || args.Patches == nil {
+	if cmp.Or(err, errAfter, c.History.CBOR.Unmarshal(c.History.RequestOf(o).Body, &args)) != nil || args.Patches == nil {
 		p.Skip(skipUndecodable)
 		return
 	}
@@ -135,7 +135,7 @@ func (c *Checker) checkTextEdit(o *model.Operation, text model.PropertyRef, base
 // disk, which is when it replies.
 func (c *Checker) baseHeads(r *model.Request, o *model.Operation) (heads []*model.Operation, certain bool) {
 	add := func(id decode.Key) {
-		x := c.Ops[id]
+		x := c.History.Ops[id]
 		if certain = certain && x != nil && x.Space == o.Space && x.Index >= 0; certain {
 			heads = append(heads, x)
 		}
@@ -148,10 +148,10 @@ func (c *Checker) baseHeads(r *model.Request, o *model.Operation) (heads []*mode
 		for _, id := range x.Header.Deps { // the heads that the previous operation in the chain does not follow
 			add(decode.ToKey(id))
 		}
-		if x = c.Ops[decode.ToKey(x.Header.Prev)]; x == nil {
+		if x = c.History.Ops[decode.ToKey(x.Header.Prev)]; x == nil {
 			break
 		}
-		if q := c.RequestOf(x); q != nil && q.RepliedAt <= o.At { // an operation for a task has no request
+		if q := c.History.RequestOf(x); q != nil && q.RepliedAt <= o.At { // an operation for a task has no request
 			add(x.ID)
 			return heads, certain && q.FirstStatus == step.Accepted && q.RepliedAt < o.At
 		}

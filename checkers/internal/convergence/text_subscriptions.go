@@ -13,7 +13,7 @@ import (
 func (c *Checker) editsByText(set *model.OpSet) map[model.PropertyRef][]*model.Operation {
 	if set.TextEdits == nil {
 		byIndex := func(a, b *model.Operation) int { return a.Index - b.Index }
-		set.TextEdits = c.TextEdits(slices.SortedFunc(slices.Values(set.Ops), byIndex))
+		set.TextEdits = c.History.TextEdits(slices.SortedFunc(slices.Values(set.Ops), byIndex))
 	}
 	return set.TextEdits
 }
@@ -32,10 +32,10 @@ func (c *Checker) diffTextUpdates(r *model.Request, edits []*model.Operation, st
 			} `cbor:"ops"`
 			Reset bool `cbor:"reset"`
 		}
-		if err := c.WideCBOR.Unmarshal(body, &update); err != nil {
+		if err := c.History.WideCBOR.Unmarshal(body, &update); err != nil {
 			return "an update is malformed", nil
 		}
-		if update.Reset && c.SpaceByID[r.Space].Sealed() { // only there can an edit be decrypted late
+		if update.Reset && c.History.SpaceByID[r.Space].Sealed() { // only there can an edit be decrypted late
 			clear(position)
 		}
 		for _, x := range update.Ops {
@@ -44,7 +44,7 @@ func (c *Checker) diffTextUpdates(r *model.Request, edits []*model.Operation, st
 				return fmt.Sprintf("operation %s was delivered twice", decode.ShortID(id)), [][32]byte{id}
 			}
 			position[id] = len(position)
-			o := c.Ops[id]
+			o := c.History.Ops[id]
 			if o == nil || o.Honest && !slices.Contains(edits, o) {
 				return fmt.Sprintf("operation %s is not an edit of this text", decode.ShortID(id)), [][32]byte{id}
 			}
@@ -76,8 +76,8 @@ func (c *Checker) diffTextUpdates(r *model.Request, edits []*model.Operation, st
 
 // defectOfUpdates returns the known defect that explains a difference with these operations, or nil. Only a wrong order has two.
 func (c *Checker) defectOfUpdates(r *model.Request, ops [][32]byte) *truth.KnownGap {
-	if len(ops) != 2 || !c.SpaceByID[r.Space].Sealed() {
+	if len(ops) != 2 || !c.History.SpaceByID[r.Space].Sealed() {
 		return nil
 	}
-	return truth.GapIn(c.Truth.Host(r.Host), r.Life, truth.ReordersLateEdits)
+	return truth.GapIn(c.History.Truth.Host(r.Host), r.Life, truth.ReordersLateEdits)
 }

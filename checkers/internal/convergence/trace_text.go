@@ -14,8 +14,8 @@ import (
 // If the clients did not finish a trace, the run is inconclusive.
 func (c *Checker) checkTraceTexts(s *model.Snapshot, end sim.End) {
 	p := c.props.traceText
-	for i := range c.Truth.Texts {
-		t := &c.Truth.Texts[i]
+	for i := range c.History.Truth.Texts {
+		t := &c.History.Truth.Texts[i]
 		decoded := map[[32]byte]string{} // by the hash of the state
 		for _, k := range s.Replicas {
 			if k.Set == nil || k.Space.ID != t.Space {
@@ -27,7 +27,7 @@ func (c *Checker) checkTraceTexts(s *model.Snapshot, end sim.End) {
 					edits++
 				}
 			}
-			if edits < t.Edits && !c.Truth.InCore(k.Host) {
+			if edits < t.Edits && !c.History.Truth.InCore(k.Host) {
 				p.Skip(truth.SkipOutsideCore)
 				continue
 			}
@@ -67,7 +67,7 @@ func (c *Checker) checkTraceTexts(s *model.Snapshot, end sim.End) {
 // textInState extracts a trace's text from a canonical state.
 func (c *Checker) textInState(state []byte, t *truth.Text) string {
 	var elements []stateElement[any]
-	if err := c.CBOR.Unmarshal(state, &elements); err != nil {
+	if err := c.History.CBOR.Unmarshal(state, &elements); err != nil {
 		return ""
 	}
 	for _, e := range elements {

@@ -47,14 +47,14 @@ func (c *Checker) checkSampledViews(s *model.Snapshot, v sim.View) {
 			all := subscriptions[replicaID{k.Host, k.Space.ID}]
 			// A sign-in changes what the host may read in a sealed space, and the applications' views in any space. They
 			// follow within the refresh delay.
-			signedIn := min(c.SessionAt(k.Host, s.At).From, s.At)
+			signedIn := min(c.History.SessionAt(k.Host, s.At).From, s.At)
 			settled := func(r *model.Request) bool {
 				if r.At > signedIn { // no view of it is from before
 					return signedIn+model.ViewRefreshDelay <= s.At
 				}
-				return c.RefreshDeadline(k.Host, signedIn) <= s.At
+				return c.History.RefreshDeadline(k.Host, signedIn) <= s.At
 			}
-			quiet := c.RefreshDeadline(k.Host, c.lastAppliedAt[k.Host]) <= s.At
+			quiet := c.History.RefreshDeadline(k.Host, c.lastAppliedAt[k.Host]) <= s.At
 			current := func(r *model.Request) bool {
 				if c.projectionOf(r) != nil { // most operations leave such a view as it is, so it gets no reply
 					return settled(r) && (r.OpsKnown == k.Set.Size() || quiet)
@@ -92,7 +92,7 @@ func (c *Checker) checkSampledViews(s *model.Snapshot, v sim.View) {
 // activeSubscriptions returns the current subscriptions to views and texts.
 func (c *Checker) activeSubscriptions() map[replicaID][]*model.Request {
 	active := map[replicaID][]*model.Request{}
-	for _, r := range c.Requests {
+	for _, r := range c.History.Requests {
 		if k := (replicaID{r.Host, r.Space}); r.LastView != nil && !r.HostDown && !r.Ended() || r.WatchedUntilEnd() {
 			active[k] = append(active[k], r)
 		}
@@ -129,12 +129,12 @@ func (c *Checker) checkViews(at time.Duration, k model.Replica, subscriptions []
 // subscriberScene returns the scene that a host's subscriptions must show at a time. They follow its clock with a delay,
 // and with any delay if that jumps or the tab sleeps.
 func (c *Checker) subscriberScene(at time.Duration, h sim.HostID, graph *views.Graph) *apps.Scene {
-	s := apps.NewScene(c.History, graph, c.SignedIn(h))
+	s := apps.NewScene(c.History, graph, c.History.SignedIn(h))
 	s.Wall, s.WallError = at+c.wallOffset[h], model.ViewRefreshDelay
-	if c.Truth.HasClockFaults() || c.RefreshDeadline(h, at-model.ViewRefreshDelay) > at {
+	if c.History.Truth.HasClockFaults() || c.History.RefreshDeadline(h, at-model.ViewRefreshDelay) > at {
 		s.WallError = math.MaxInt64
-	} else if !truth.ReleaseIn(c.Truth.Host(h), c.Lives[h]).Fixed { // its timers may leave out a sleep
-		s.WallError += at - c.Truth.Clock(h, truth.MonotonicClock).Elapsed(0, at)
+	} else if !truth.ReleaseIn(c.History.Truth.Host(h), c.History.Lives[h]).Fixed { // its timers may leave out a sleep
+		s.WallError += at - c.History.Truth.Clock(h, truth.MonotonicClock).Elapsed(0, at)
 	}
 	return s
 }
@@ -148,7 +148,7 @@ func (c *Checker) referenceGraph(k model.Replica, v sim.View) (graph *views.Grap
 		return nil, skipInvalidOps
 	}
 	void, ok := model.InspectSpace(v, k.Host, step.InspectVoid, k.Space.ID)
-	state := k.Set.StateSeenBy(c.SignedIn(k.Host), k.Release, void)
+	state := k.Set.StateSeenBy(c.History.SignedIn(k.Host), k.Release, void)
 	if !ok {
 		return nil, skipNoAnswer // inspectVoid reports it
 	}

@@ -61,7 +61,7 @@ func (d *Checker) countIfAbandons(e *sim.Event, out *step.Send) {
 		return
 	}
 	c := &d.costs[e.Host]
-	if c.pulledAt != 0 && e.Key.At >= c.pulledAt+d.Truth.Node.CatchUp {
+	if c.pulledAt != 0 && e.Key.At >= c.pulledAt+d.History.Truth.Node.CatchUp {
 		c.abandonPull()
 	}
 	c.pulledAt = e.Key.At
@@ -100,7 +100,7 @@ func (d *Checker) onPush(e *sim.Event, in *step.Packet) {
 	c, owed := &d.costs[e.Host], &d.obligations[e.Host]
 	old, duplicates := 0, 0
 	bytesBefore := c.duplicates.Bytes
-	for raw := range d.PushedOps(ops) {
+	for raw := range d.History.PushedOps(ops) {
 		t := d.index.find(raw)
 		if t == nil {
 			continue
@@ -152,13 +152,13 @@ func (d *Checker) checkCatchUpCost() {
 		if c.responses == 0 {
 			continue
 		}
-		if d.Truth.Node.Answer <= 0 {
+		if d.History.Truth.Node.Answer <= 0 {
 			d.props.catchUpCost.Skip("response size unknown")
 			continue
 		}
 		d.props.catchUpCost.Check()
-		frameBytes := d.Truth.GreatestLimit(truth.CatchUpBytes) // of any supplier
-		limit := c.missed.Bytes + c.requested.Bytes + d.Truth.Node.Dials*frameBytes + c.lateAllowance(frameBytes)
+		frameBytes := d.History.Truth.GreatestLimit(truth.CatchUpBytes) // of any supplier
+		limit := c.missed.Bytes + c.requested.Bytes + d.History.Truth.Node.Dials*frameBytes + c.lateAllowance(frameBytes)
 		if c.duplicates.Bytes > limit {
 			v := report.At(c.lastAt, sim.HostID(h)).Event(c.lastEvent)
 			d.props.catchUpCost.Fail(v.Want("at most %d bytes", limit).Got("%d", c.duplicates.Bytes),

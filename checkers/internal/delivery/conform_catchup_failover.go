@@ -65,8 +65,8 @@ func (t *catchUpTracker) forget(h sim.HostID) {
 // at a time, unless one neighbour has been asked for ten timeouts, and must avoid a silent neighbour. The bounds allow
 // for a clock that is off by a tenth.
 func (d *Checker) checkCatchUpPeer(e *sim.Event, out *step.Send) {
-	c, now, timeout := &d.conns.hosts[e.Host], e.Key.At, d.Truth.Node.CatchUp
-	peer := d.Conns.Peer(e.Host, out.Conn)
+	c, now, timeout := &d.conns.hosts[e.Host], e.Key.At, d.History.Truth.Node.CatchUp
+	peer := d.History.Conns.Peer(e.Host, out.Conn)
 	if peer == 0 || timeout == 0 {
 		return
 	}
@@ -122,9 +122,9 @@ func (d *Checker) checkCatchUpPeer(e *sim.Event, out *step.Send) {
 // hasOtherNeighbour reports whether a host certainly had another neighbour to ask: an honest replica of the space that
 // has completed the handshake and whose connections have not changed for a timeout.
 func (d *Checker) hasOtherNeighbour(c *connSet, space decode.Key, except sim.HostID, at time.Duration) bool {
-	s := d.SpaceByID[space]
+	s := d.History.SpaceByID[space]
 	return s != nil && slices.ContainsFunc(c.ends, func(x *endpoint) bool {
 		isOtherNeighbour := x.Up && x.greeted && x.Peer != except
-		return isOtherNeighbour && d.replicas[s.Number].Has(int(x.Peer)) && x.since+d.Truth.Node.CatchUp < at
+		return isOtherNeighbour && d.replicas[s.Number].Has(int(x.Peer)) && x.since+d.History.Truth.Node.CatchUp < at
 	})
 }

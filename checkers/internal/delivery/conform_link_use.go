@@ -13,8 +13,8 @@ import (
 // node sends its heads on Compared of its links, all in turn. A link is checked only after so many turns that the
 // network cannot have lost them all.
 func (d *Checker) checkLinksUsed(end sim.End) {
-	p, calm := d.props.linksUsed, d.Truth.Calm
-	tries := time.Duration(truth.MaxResends(&d.Truth.Net, 1) + 1)
+	p, calm := d.props.linksUsed, d.History.Truth.Calm
+	tries := time.Duration(truth.MaxResends(&d.History.Truth.Net, 1) + 1)
 	for h := 1; h < len(d.conns.hosts); h++ {
 		to, receiver := sim.HostID(h), &d.conns.hosts[h]
 		for from, since := range receiver.peers(calm) {
@@ -25,7 +25,7 @@ func (d *Checker) checkLinksUsed(end sim.End) {
 				p.Skip(skipHostDown)
 				continue
 			}
-			if !d.Truth.InCore(to) || !d.Truth.InCore(from) {
+			if !d.History.Truth.InCore(to) || !d.History.Truth.InCore(from) {
 				p.Skip(truth.SkipOutsideCore)
 				continue
 			}
@@ -34,7 +34,7 @@ func (d *Checker) checkLinksUsed(end sim.End) {
 				continue // not a link at both ends
 			}
 			links := max(sender.peak, len(sender.ends))
-			cycle := time.Duration(links/max(d.Truth.Node.Compared, 1)+2) * d.Truth.Node.GossipPeriod
+			cycle := time.Duration(links/max(d.History.Truth.Node.Compared, 1)+2) * d.History.Truth.Node.GossipPeriod
 			if end.At < since+tries*cycle {
 				p.Skip(skipNotDue)
 				continue

@@ -28,16 +28,16 @@ func (c *connSet) needsDial(want int) bool {
 // dialsPredictably reports whether the checker can tell when a host dials. It knows which connections the host lacks
 // only if the host replicates a single space.
 func (d *Checker) dialsPredictably(h sim.HostID) bool {
-	t := d.Truth.Host(h)
-	return t.Honest && len(t.Spaces) == 1 && d.Truth.Node.Dials > 0 && !d.conns.hosts[h].hasViews
+	t := d.History.Truth.Host(h)
+	return t.Honest && len(t.Spaces) == 1 && d.History.Truth.Node.Dials > 0 && !d.conns.hosts[h].hasViews
 }
 
 // expectRedial makes a dial due after the current back-off if the end of a connection leaves a host with too few
 // outgoing ones. The host can dial at least the lost peer, unless another connection leads to it.
 func (d *Checker) expectRedial(e *sim.Event, c *connSet, ended *endpoint) {
-	n := &d.Truth.Node
+	n := &d.History.Truth.Node
 	wait := max(n.Relink, min(n.BackoffMax, n.BackoffMin<<min(c.rounds, 16)))
-	c.nextRound = max(c.nextRound, d.Truth.Clock(e.Host, truth.Timers).Deadline(e.Key.At, wait))
+	c.nextRound = max(c.nextRound, d.History.Truth.Clock(e.Host, truth.Timers).Deadline(e.Key.At, wait))
 	switch {
 	case !ended.Dialed || !c.needsDial(n.Dials):
 	case !c.roundsKnown:
@@ -60,8 +60,8 @@ func (d *Checker) checkRedial(h sim.HostID, at time.Duration, excuse string) {
 	if c.dialDue <= 0 {
 		return
 	}
-	grace := d.Truth.Node.BackoffMin
-	if d.HasByzantine {
+	grace := d.History.Truth.Node.BackoffMin
+	if d.History.HasByzantine {
 		grace = truth.TimerSlack
 	}
 	switch late := at > c.dialDue+grace; {
@@ -71,7 +71,7 @@ func (d *Checker) checkRedial(h sim.HostID, at time.Duration, excuse string) {
 		p.Skip(excuse)
 	case !late:
 		p.Check()
-	case at <= d.Truth.Clock(h, truth.Timers).Deadline(c.dialDue, grace):
+	case at <= d.History.Truth.Clock(h, truth.Timers).Deadline(c.dialDue, grace):
 		p.Skip(truth.SkipPaused)
 	default:
 		p.Check()

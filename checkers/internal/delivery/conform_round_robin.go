@@ -23,12 +23,12 @@ type roundRobin struct {
 // send credit, so the count restarts when there is one.
 func (d *Checker) checkRoundRobin(e *sim.Event, out *step.Send, kind byte) {
 	c := &d.conns.hosts[e.Host]
-	peer := d.Conns.Peer(e.Host, out.Conn)
+	peer := d.History.Conns.Peer(e.Host, out.Conn)
 	if e.Key.Src != e.Host || peer == 0 || c.hasViews { // the reconciliation checker covers release 3
 		return
 	}
 	p, what := d.props.headsRoundRobin, "its heads"
-	r, spaces, turnsPerRound := &c.headsTurns, d.Truth.Host(e.Host).Spaces, max(d.Truth.Node.Compared, 1)
+	r, spaces, turnsPerRound := &c.headsTurns, d.History.Truth.Host(e.Host).Spaces, max(d.History.Truth.Node.Compared, 1)
 	if kind == decode.WantFrame {
 		_, space := decode.OpenFrame(out.Bytes)
 		if c.wantTurns == nil {
@@ -58,7 +58,7 @@ func (d *Checker) checkRoundRobin(e *sim.Event, out *step.Send, kind byte) {
 
 // deservesTurn reports whether a connection leads to an honest neighbour in one of the spaces.
 func (d *Checker) deservesTurn(x *endpoint, spaces [][32]byte) bool {
-	peer := d.Truth.Host(x.Peer)
+	peer := d.History.Truth.Host(x.Peer)
 	return x.Up && x.greeted && peer.Honest && replicatesAny(peer, spaces)
 }
 
@@ -93,8 +93,8 @@ func (d *Checker) skipTurns(p *report.Property, c *connSet, r *roundRobin, space
 func (d *Checker) restartRoundRobins(h sim.HostID) {
 	const reason = "connections changed"
 	c := &d.conns.hosts[h]
-	d.skipTurns(d.props.headsRoundRobin, c, &c.headsTurns, d.Truth.Host(h).Spaces, reason)
-	for _, space := range d.Truth.Host(h).Spaces {
+	d.skipTurns(d.props.headsRoundRobin, c, &c.headsTurns, d.History.Truth.Host(h).Spaces, reason)
+	for _, space := range d.History.Truth.Host(h).Spaces {
 		if r := c.wantTurns[space]; r != nil {
 			d.skipTurns(d.props.wantsRoundRobin, c, r, [][32]byte{space}, reason)
 		}

@@ -25,7 +25,7 @@ type stepObligations struct {
 // checker knows which neighbours can be asked only if the author replicates a single space, without beacons.
 func (d *Checker) expectReceiptRequest(e *sim.Event, t *trackedOp, s *model.Space) {
 	c, o := &d.conns.hosts[e.Host], &d.obligations[e.Host]
-	if len(d.Truth.Host(e.Host).Spaces) != 1 || d.Truth.Spaces[s.Number].Acks > 0 {
+	if len(d.History.Truth.Host(e.Host).Spaces) != 1 || d.History.Truth.Spaces[s.Number].Acks > 0 {
 		if c.hasViews {
 			d.props.receiptsRequested.Skip("several spaces, or beacons")
 		}

@@ -49,7 +49,7 @@ func (d *Checker) checkSummaryResponse(e *sim.Event, r *receivedFrame, ops func(
 		tips[chain] = seq
 	}
 	peer, empty := e.Key.Src, true
-	for raw := range d.PushedOps(ops) {
+	for raw := range d.History.PushedOps(ops) {
 		empty = false
 		t := d.index.find(raw)
 		if t == nil {
@@ -94,7 +94,7 @@ func (d *Checker) checkWantResponse(e *sim.Event, r *receivedFrame, ops func(fun
 	for id := range f.IDs {
 		requested[id] = true
 	}
-	for raw := range d.PushedOps(ops) {
+	for raw := range d.History.PushedOps(ops) {
 		t := d.index.find(raw)
 		if t == nil {
 			continue
@@ -154,7 +154,7 @@ func (d *Checker) checkWant(e *sim.Event, out *step.Send) {
 		}
 		cost.requested.Add(t.op)
 		d.props.wantsOnlyMissing.Check()
-		if t.holders.Has(int(e.Host)) && !d.LacksPayloads(e.Host, id) {
+		if t.holders.Has(int(e.Host)) && !d.History.LacksPayloads(e.Host, id) {
 			d.props.wantsOnlyMissing.Fail(report.On(e, e.Host).Ops(t.op.ID),
 				"host %d requested operation %s (%s), which it already has", e.Host, t.op, t.op.Kind)
 		}

@@ -27,7 +27,7 @@ func (d *Checker) expectResponse(e *sim.Event, in *step.Packet, r *receivedFrame
 		}
 		return
 	}
-	room := d.Truth.Limit(e.Host, e.Life, truth.WantedOps)
+	room := d.History.Truth.Limit(e.Host, e.Life, truth.WantedOps)
 	for id := range f.IDs {
 		if room == 0 {
 			duty.Skip("beyond the limit of requested operations")
@@ -60,9 +60,9 @@ func (d *Checker) expectRequest(e *sim.Event, in *step.Packet, r *receivedFrame)
 		p.Skip(skipNoCredit)
 	case !d.endpoint(e, in.Conn).greeted:
 		p.Skip("handshake incomplete")
-	case !d.Truth.AllWork(truth.IntactPackets, e.Key.At):
+	case !d.History.Truth.AllWork(truth.IntactPackets, e.Key.At):
 		p.Skip(skipCorruption)
-	case e.Key.At < d.catchUps.streaks[hostSpace{e.Host, space}].last+2*d.Truth.Node.CatchUp*11/10:
+	case e.Key.At < d.catchUps.streaks[hostSpace{e.Host, space}].last+2*d.History.Truth.Node.CatchUp*11/10:
 		p.Skip("catch-up may be in progress")
 	default:
 		r.pending, r.duty, r.owed = append(r.pending, missing.op.ID), p, e.ID()

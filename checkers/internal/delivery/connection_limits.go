@@ -15,24 +15,24 @@ const handshakeSlack = 5 * time.Second
 // checkClose checks that an honest host keeps an open connection to another honest replica: it may close it only once
 // the handshake has timed out. Corrupted bytes may fail the handshake sooner.
 func (d *Checker) checkClose(e *sim.Event, x *endpoint) {
-	host, peer := d.Truth.Host(e.Host), d.Truth.Host(x.Peer)
+	host, peer := d.History.Truth.Host(e.Host), d.History.Truth.Host(x.Peer)
 	wasEstablished := x.Up && x.Opened != e.Key
 	bothHonest := host.Honest && peer.Honest
 	if !wasEstablished || !bothHonest || !replicatesAny(peer, host.Spaces) {
 		return
 	}
 	p := d.props.keepsConnections
-	if !d.Truth.AllWork(truth.IntactPackets, e.Key.At) {
+	if !d.History.Truth.AllWork(truth.IntactPackets, e.Key.At) {
 		p.Skip(skipCorruption)
 		return
 	}
-	if peer.Launched != nil && !truth.Speaks(host, peer.Launched(d.Lives[x.Peer]).Minimum, e.Life) {
+	if peer.Launched != nil && !truth.Speaks(host, peer.Launched(d.History.Lives[x.Peer]).Minimum, e.Life) {
 		p.Skip("below the peer's minimum version")
 		return
 	}
 	d.conns.honestCloses++
 	p.Check()
-	if open, timeout := e.Key.At-x.Opened.At, d.Truth.Node.Greet; open < timeout {
+	if open, timeout := e.Key.At-x.Opened.At, d.History.Truth.Node.Greet; open < timeout {
 		p.Fail(report.On(e, e.Host, x.Peer).Want("at least %v", timeout).Got("%v", open),
 			"host %d closed its connection to host %d before the handshake timeout", e.Host, x.Peer)
 	}
@@ -57,8 +57,8 @@ func (d *Checker) checkRefusal(e *sim.Event, c *connSet, x *endpoint) {
 			}
 		}
 	}
-	n := &d.Truth.Node
-	free := min(n.Degree/2, d.Truth.Receipts*(len(d.Truth.Host(e.Host).Spaces)-1))
+	n := &d.History.Truth.Node
+	free := min(n.Degree/2, d.History.Truth.Receipts*(len(d.History.Truth.Host(e.Host).Spaces)-1))
 	if len(c.ends) < n.Degree-free && incoming < n.Degree/2 && fromPeer < n.PerPeer {
 		d.props.acceptsConnections.Fail(report.On(e, e.Host, x.Peer),
 			"host %d refused a connection from host %d with %d of %d slots in use, %d of them incoming and %d from that peer",
@@ -69,7 +69,7 @@ func (d *Checker) checkRefusal(e *sim.Event, c *connSet, x *endpoint) {
 // checkConnLimits checks the connections that a host had before the current step against its limits, which keep a peer
 // that dials it from taking the slots of others.
 func (d *Checker) checkConnLimits(h sim.HostID, now sim.Key) {
-	c, n := &d.conns.hosts[h], &d.Truth.Node
+	c, n := &d.conns.hosts[h], &d.History.Truth.Node
 	if !d.honest(h) || n.Degree == 0 || c.hasViews {
 		return
 	}
@@ -92,7 +92,7 @@ func (d *Checker) checkConnLimits(h sim.HostID, now sim.Key) {
 		}
 	}
 	d.props.reservedDialSlots.Check()
-	if reserved := min(n.Dials*len(d.Truth.Host(h).Spaces), n.Degree/2); incoming > n.Degree-reserved {
+	if reserved := min(n.Dials*len(d.History.Truth.Host(h).Spaces), n.Degree/2); incoming > n.Degree-reserved {
 		d.props.reservedDialSlots.Fail(report.At(now.At, h).Want("at most %d", n.Degree-reserved).Got("%d", incoming),
 			"host %d accepted incoming connections into the %d slots reserved for its own dials", h, reserved)
 	}
@@ -105,10 +105,10 @@ func (d *Checker) checkConnLimits(h sim.HostID, now sim.Key) {
 
 // checkHandshakeTimeout checks that an open connection has not been silent from its start for longer than the timeout.
 func (d *Checker) checkHandshakeTimeout(h sim.HostID, x *endpoint, now time.Duration) {
-	switch p, timeout := d.props.handshakeTimeout, d.Truth.Node.Greet; {
+	switch p, timeout := d.props.handshakeTimeout, d.History.Truth.Node.Greet; {
 	case x.received || now <= x.Opened.At+timeout+handshakeSlack:
 		p.Check()
-	case now <= d.Truth.Clock(h, truth.Timers).Deadline(x.Opened.At, timeout+handshakeSlack):
+	case now <= d.History.Truth.Clock(h, truth.Timers).Deadline(x.Opened.At, timeout+handshakeSlack):
 		p.Skip(truth.SkipPaused)
 	default:
 		p.Check()

@@ -56,7 +56,7 @@ type endpoint struct {
 
 // endpoint returns the state of a connection or a dial of an event's host, or nil.
 func (d *Checker) endpoint(e *sim.Event, conn step.Conn) *endpoint {
-	return model.StateOf[endpoint](d.Conns.Get(e.Host, conn))
+	return model.StateOf[endpoint](d.History.Conns.Get(e.Host, conn))
 }
 
 // restartCount restarts the count of packets from a peer, after a change among the connections to it.
@@ -81,7 +81,7 @@ func (d *Checker) onPacket(e *sim.Event, conn step.Conn) {
 	d.conns.hosts[e.Host].lastConn = conn
 	if x := d.endpoint(e, conn); x != nil {
 		x.received = true
-		if e.Key.At >= d.Truth.Calm {
+		if e.Key.At >= d.History.Truth.Calm {
 			x.packets++
 		}
 	}
@@ -100,15 +100,15 @@ func (x *endpoint) hasCredit() bool { return x != nil && x.Up && x.spent < step.
 // onConnEvent records an event that changes a host's connections or its back-off.
 func (d *Checker) onConnEvent(e *sim.Event) {
 	c, at := &d.conns.hosts[e.Host], e.Key.At
-	change := d.Conns.Record(e)
+	change := d.History.Conns.Record(e)
 	d.restartRoundRobins(e.Host)
 	d.checkConnLimits(e.Host, e.Key)
-	neededDial := c.needsDial(d.Truth.Node.Dials)
-	c.ends = model.StatesOf[endpoint](d.Conns.All(e.Host))
+	neededDial := c.needsDial(d.History.Truth.Node.Dials)
+	c.ends = model.StatesOf[endpoint](d.History.Conns.All(e.Host))
 	switch e.Kind {
 	case sim.OnBoot, sim.OnCrash:
 		d.checkRedial(e.Host, at, skipHostDown)
-		*c = connSet{hasViews: truth.Speaks(d.Truth.Host(e.Host), 3, e.Life)}
+		*c = connSet{hasViews: truth.Speaks(d.History.Truth.Host(e.Host), 3, e.Life)}
 		c.roundsKnown = d.dialsPredictably(e.Host)
 		d.catchUps.forget(e.Host)
 		d.excuseObligations(e.Host, skipHostDown) // the crash may have torn the step
@@ -136,11 +136,11 @@ func (d *Checker) onConnEvent(e *sim.Event) {
 		if x := d.endpoint(e, c.lastConn); x != nil {
 			x.greeted = true
 		}
-		if c.rounds = 0; !c.needsDial(d.Truth.Node.Dials) {
+		if c.rounds = 0; !c.needsDial(d.History.Truth.Node.Dials) {
 			c.roundsKnown = d.dialsPredictably(e.Host)
 		}
 	}
-	if at >= d.Truth.Calm {
+	if at >= d.History.Truth.Calm {
 		c.peak = max(c.peak, len(c.ends))
 	}
 }

@@ -15,7 +15,7 @@ import (
 const skipNotDue = "not yet due"
 
 func (d *Checker) onAuthored(n *step.Note) {
-	if o := d.Ops[n.Op]; o != nil && o.Honest && d.tracked[n.Op] == nil {
+	if o := d.History.Ops[n.Op]; o != nil && o.Honest && d.tracked[n.Op] == nil {
 		t := &trackedOp{op: o, saved: -1}
 		d.tracked[n.Op] = t
 		d.order = append(d.order, t)
@@ -29,7 +29,7 @@ func (d *Checker) onSaved(e *sim.Event, n *step.Note) {
 		return
 	}
 	t.saved = e.Key.At
-	if s := d.SpaceByID[decode.ToKey(t.op.Header.Space)]; s != nil {
+	if s := d.History.SpaceByID[decode.ToKey(t.op.Header.Space)]; s != nil {
 		d.extendSeries(e.Key.At)
 		d.due += d.numHonest[s.Number]
 		d.expectReceiptRequest(e, t, s)
@@ -45,7 +45,7 @@ func (d *Checker) onApplied(e *sim.Event, n *step.Note) {
 	if t == nil {
 		return
 	}
-	s := d.SpaceByID[decode.ToKey(t.op.Header.Space)]
+	s := d.History.SpaceByID[decode.ToKey(t.op.Header.Space)]
 	if s == nil || !d.replicas[s.Number].Has(int(e.Host)) {
 		return
 	}
@@ -87,9 +87,9 @@ func (d *Checker) checkTimely(e *sim.Event, t *trackedOp, saved time.Duration) {
 	switch p, at := d.props.timelyDelivery, e.Key.At; {
 	case at <= saved+d.spread || at <= d.deadline(t, saved, e.Host):
 		p.Check()
-	case !d.Truth.InCore(e.Host):
+	case !d.History.Truth.InCore(e.Host):
 		p.Skip(truth.SkipOutsideCore)
-	case !d.Truth.InCore(t.op.Host):
+	case !d.History.Truth.InCore(t.op.Host):
 		p.Skip(truth.SkipNotInCore)
 	default:
 		due := d.deadline(t, saved, e.Host)
@@ -101,7 +101,7 @@ func (d *Checker) checkTimely(e *sim.Event, t *trackedOp, saved time.Duration) {
 
 // deadline returns the time by which an operation that was saved at the given time must have reached a host.
 func (d *Checker) deadline(t *trackedOp, saved time.Duration, h sim.HostID) time.Duration {
-	return d.Truth.Due(saved, max(d.bootedAt[h], d.bootedAt[t.op.Host]))
+	return d.History.Truth.Due(saved, max(d.bootedAt[h], d.bootedAt[t.op.Host]))
 }
 
 // checkMissing checks that no replica lacks an operation that was due by the end. It returns the number of missing
@@ -114,8 +114,8 @@ func (d *Checker) checkMissing(s *model.Snapshot, end sim.End) (notDue int) {
 		}
 	}
 	p, unseen := d.props.eventualDelivery, d.due
-	missingFrom, union := map[*model.OpSet][]*trackedOp{}, d.CoreUnion(s)
-	stranded := d.StrandedAt(end.View, union)
+	missingFrom, union := map[*model.OpSet][]*trackedOp{}, d.History.CoreUnion(s)
+	stranded := d.History.StrandedAt(end.View, union)
 	for i := range s.Replicas {
 		r := &s.Replicas[i]
 		if r.Set == nil {
@@ -130,7 +130,7 @@ func (d *Checker) checkMissing(s *model.Snapshot, end sim.End) (notDue int) {
 		}
 		unseen -= savedIn[r.Space.ID]
 		p.CheckN(max(savedIn[r.Space.ID]-len(missing), 0))
-		if !d.Truth.InCore(r.Host) {
+		if !d.History.Truth.InCore(r.Host) {
 			p.SkipN(truth.SkipOutsideCore, len(missing))
 			continue
 		}
@@ -142,11 +142,11 @@ func (d *Checker) checkMissing(s *model.Snapshot, end sim.End) (notDue int) {
 				continue
 			}
 			nowhere := t.op.Index < 0 || !union[r.Space.Number].Has(t.op.Index)
-			if nowhere && !d.Truth.InCore(t.op.Host) {
+			if nowhere && !d.History.Truth.InCore(t.op.Host) {
 				p.Skip(truth.SkipNotInCore)
 				continue
 			}
-			if nowhere && (d.MayHaveLostWrite(t.op.Host, t.saved) || !end.View.Up(t.op.Host)) {
+			if nowhere && (d.History.MayHaveLostWrite(t.op.Host, t.saved) || !end.View.Up(t.op.Host)) {
 				d.withAuthor[t.op.ID] = true // the durability checker decides whether that is allowed
 				p.Skip("only the author had it")
 				continue
@@ -181,12 +181,12 @@ func (d *Checker) checkReadable(e *sim.Event, refusal *step.Note) {
 	if refusal.Text != step.RefuseMalformed || refusal.Peer == 0 || !d.honest(e.Host) || !d.honest(from) {
 		return
 	}
-	if !d.Truth.AllWork(truth.IntactPackets, e.Key.At) {
+	if !d.History.Truth.AllWork(truth.IntactPackets, e.Key.At) {
 		d.props.readableOperations.Skip(skipCorruption)
 		return
 	}
 	d.props.readableOperations.Check()
-	if o := d.LearnCached(refusal.Data); o.Verified() && d.MayRefuse(e.Host, e.Life, o) {
+	if o := d.History.LearnCached(refusal.Data); o.Verified() && d.History.MayRefuse(e.Host, e.Life, o) {
 		return
 	}
 	d.props.readableOperations.Fail(report.On(e, e.Host, from),

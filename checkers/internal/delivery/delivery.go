@@ -21,8 +21,8 @@ import (
 // protocol, whose violations retries would hide from that deadline.
 type Checker struct {
 	report.Builder
-	*model.History
-	props properties
+	History *model.History
+	props   properties
 
 	tracked    map[decode.Key]*trackedOp
 	order      []*trackedOp // as authored
@@ -119,7 +119,7 @@ func (d *Checker) Observe(e *sim.Event) {
 	switch e.Kind { // most events are packets
 	case sim.OnPacket:
 		in := e.Input.(*step.Packet)
-		d.onFrame(e, in, d.catchUps.onResponse(e, in, d.Truth.Node.CatchUp))
+		d.onFrame(e, in, d.catchUps.onResponse(e, in, d.History.Truth.Node.CatchUp))
 		d.onPacket(e, in.Conn)
 		return
 	case sim.OnSend:
@@ -132,7 +132,7 @@ func (d *Checker) Observe(e *sim.Event) {
 		d.endpoint(e, e.Input.(*step.Drained).Conn).spend(-step.SendCredit)
 		return
 	}
-	d.Record(e)
+	d.History.Record(e)
 	switch e.Kind {
 	case sim.OnDial, sim.OnConnUp, sim.OnConnDown, sim.OnClose:
 		d.onConnEvent(e)
@@ -200,14 +200,14 @@ func (d *Checker) onBoot(e *sim.Event) {
 	d.commitQueues[e.Host] = &commitQueue{}
 }
 
-func (d *Checker) honest(h sim.HostID) bool { return d.Truth.Host(h).Honest }
+func (d *Checker) honest(h sim.HostID) bool { return d.History.Truth.Host(h).Honest }
 
 // Sample implements sim.Checker.
 func (d *Checker) Sample(time.Duration, sim.View) {}
 
 // Verdict implements sim.Checker.
 func (d *Checker) Verdict(end sim.End) sim.Verdict {
-	s := d.TakeSnapshot(end.At, end.View, true)
+	s := d.History.TakeSnapshot(end.At, end.View, true)
 	d.extendSeries(end.At)
 	saved, notDue := 0, 0
 	for _, t := range d.order {
@@ -250,7 +250,7 @@ func (d *Checker) skipFinalChecks() {
 		if c.dialDue > 0 {
 			d.props.redial.Skip(skipCutShort)
 		}
-		for peer, since := range c.peers(d.Truth.Calm) {
+		for peer, since := range c.peers(d.History.Truth.Calm) {
 			if d.mustUseLink(peer, h) && since != truth.Forever {
 				d.props.linksUsed.Skip(skipCutShort)
 			}

@@ -124,7 +124,7 @@ func (d *Checker) checkReplies(end sim.End) (replyTimes []time.Duration) {
 			continue
 		}
 		if r.FirstStatus == 0 {
-			d.Miss("time to first reply", r.Work(), d.WhyUnfinished(r.Request))
+			d.Miss("time to first reply", r.Work(), d.History.WhyUnfinished(r.Request))
 		}
 		switch {
 		case r.FirstStatus != 0:

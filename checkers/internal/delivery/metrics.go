@@ -31,7 +31,7 @@ func (d *Checker) addCountMetrics(saved, notDue int) {
 	d.Metric("deliveries", float64(d.done), "")
 	d.Metric("deliveries not yet due at the end", float64(notDue), "")
 	d.Metric("operations away with their author", float64(len(d.withAuthor)), "")
-	d.Metric("settle time", d.Truth.Settle().Seconds(), "s")
+	d.Metric("settle time", d.History.Truth.Settle().Seconds(), "s")
 	d.Metric("spread time", d.spread.Seconds(), "s")
 	d.Metric("answers to catch-ups and wishes", float64(d.sync.responses), "")
 	d.Metric("answers due at once", float64(d.sync.responsesDue), "")
@@ -50,7 +50,7 @@ func (d *Checker) addCountMetrics(saved, notDue int) {
 // addLatencyMetrics adds the distributions and the series. It returns the number of operations that reached all honest
 // replicas that are up at the end.
 func (d *Checker) addLatencyMetrics(s *model.Snapshot, v sim.View, saved int, replyTimes []time.Duration) (everywhere int) {
-	up := make([]container.Bitset, len(d.Spaces))
+	up := make([]container.Bitset, len(d.History.Spaces))
 	for i := range s.Replicas {
 		up[s.Replicas[i].Space.Number].Add(int(s.Replicas[i].Host))
 	}
@@ -80,7 +80,7 @@ func (d *Checker) rankedLatency(rank int) time.Duration {
 // The last does not count hosts that are down at the end.
 func (d *Checker) spreadTimes(up []container.Bitset) (t50, t99, t100 []time.Duration) {
 	for _, t := range d.order {
-		sp := d.SpaceByID[decode.ToKey(t.op.Header.Space)]
+		sp := d.History.SpaceByID[decode.ToKey(t.op.Header.Space)]
 		if t.saved < 0 || sp == nil {
 			continue
 		}

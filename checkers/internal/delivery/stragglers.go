@@ -66,7 +66,7 @@ type knownPeer struct {
 
 // stragglerLimit returns how long a host may lack an operation that a known, reachable peer has.
 func (d *Checker) stragglerLimit() time.Duration {
-	return d.Truth.Settle() + searchRounds*(d.Truth.Net.DialMax+d.Truth.Node.BackoffMax)
+	return d.History.Truth.Settle() + searchRounds*(d.History.Truth.Net.DialMax+d.History.Truth.Node.BackoffMax)
 }
 
 // trackNeighbour records that a peer entered or left an active view.
@@ -91,9 +91,9 @@ func (d *Checker) retire(h sim.HostID, p *knownPeer, at time.Duration) {
 	if !p.active {
 		return
 	}
-	refused, ever := d.CommitRefusedAt[h]
-	saveTime := d.Truth.Views.Cycle*5/4 + truth.TimerSlack + diskFlush
-	hadTime := at >= d.Truth.Clock(h, truth.Commits).Deadline(p.added, saveTime)
+	refused, ever := d.History.CommitRefusedAt[h]
+	saveTime := d.History.Truth.Views.Cycle*5/4 + truth.TimerSlack + diskFlush
+	hadTime := at >= d.History.Truth.Clock(h, truth.Commits).Deadline(p.added, saveTime)
 	p.lasted = p.lasted || hadTime && (!ever || refused.At < p.added)
 	p.active, p.owed = false, nil
 }
@@ -111,7 +111,9 @@ func trimFormer(peers []knownPeer) []knownPeer {
 
 // inheritsNoPeers reports whether a boot is the first after an upgrade from a build that saved no peers.
 func (d *Checker) inheritsNoPeers(h sim.HostID, life uint32) bool {
-	forgets := func(life uint32) bool { return truth.ReleaseIn(d.Truth.Host(h), life).Has(truth.NoRememberedPeers) }
+	forgets := func(life uint32) bool {
+		return truth.ReleaseIn(d.History.Truth.Host(h), life).Has(truth.NoRememberedPeers)
+	}
 	return life > 1 && forgets(life-1) && !forgets(life)
 }
 
@@ -122,13 +124,13 @@ func (d *Checker) trackLifecycle(e *sim.Event) {
 	if e.Kind == sim.OnBoot {
 		d.stragglers.up.Add(int(h))
 		d.stragglers.progress = scanProgress{}
-		harmed := d.Truth.DiskDamaged(h, d.bootedAt[h], at) || d.Truth.RestoreUndid(h, d.bootedAt[h], at, at)
+		harmed := d.History.Truth.DiskDamaged(h, d.bootedAt[h], at) || d.History.Truth.RestoreUndid(h, d.bootedAt[h], at, at)
 		wiped := len(e.Input.(*step.Boot).Disk) == 0
 		diskLost = wiped || harmed || d.inheritsNoPeers(h, e.Life)
 	} else {
 		d.stragglers.up.Remove(int(h))
 	}
-	for _, space := range d.Truth.Host(h).Spaces {
+	for _, space := range d.History.Truth.Host(h).Spaces {
 		key := hostSpace{h, space}
 		if diskLost {
 			delete(d.stragglers.known, key)
@@ -152,16 +154,16 @@ func (d *Checker) oldOpsLacked(at time.Duration) [][]*trackedOp {
 	p := &d.stragglers.progress
 	p.open = append(p.open, d.order[p.seen:]...)
 	p.seen = len(d.order)
-	running := make([]container.Bitset, len(d.Spaces))
+	running := make([]container.Bitset, len(d.History.Spaces))
 	for i := range running {
 		running[i] = slices.Clone(d.replicas[i])
 		for _, h := range d.replicas[i].MembersNotIn(d.stragglers.up) {
 			running[i].Remove(h)
 		}
 	}
-	old, open := make([][]*trackedOp, len(d.Spaces)), p.open[:0]
+	old, open := make([][]*trackedOp, len(d.History.Spaces)), p.open[:0]
 	for _, t := range p.open {
-		if s := d.SpaceByID[decode.ToKey(t.op.Header.Space)]; s != nil && d.isOld(t, at) {
+		if s := d.History.SpaceByID[decode.ToKey(t.op.Header.Space)]; s != nil && d.isOld(t, at) {
 			p.hasOld.Add(s.Number)
 			if t.holders.Covers(running[s.Number]) {
 				continue
@@ -177,7 +179,7 @@ func (d *Checker) oldOpsLacked(at time.Duration) [][]*trackedOp {
 // scanStragglers checks every honest replica that is up. It runs once per scanInterval, whatever the plan's samples.
 func (d *Checker) scanStragglers(at time.Duration) {
 	old := d.oldOpsLacked(at)
-	for i, s := range d.Spaces {
+	for i, s := range d.History.Spaces {
 		if !d.stragglers.progress.hasOld.Has(i) {
 			continue
 		}
@@ -188,7 +190,7 @@ func (d *Checker) scanStragglers(at time.Duration) {
 				current[word] &= t.holders[word]
 			}
 		}
-		for h := 1; h <= len(d.Truth.Hosts); h++ {
+		for h := 1; h <= len(d.History.Truth.Hosts); h++ {
 			switch {
 			case !d.replicas[i].Has(h) || !d.stragglers.up.Has(h):
 			case current.Has(h):
@@ -245,7 +247,7 @@ func (d *Checker) checkStraggler(key hostSpace, missing []*trackedOp, at time.Du
 		}
 		v := report.At(at, h, p.peer).Ops(p.owed.op.ID).Space(key.space).Missing(p.owedSince + limit)
 		if !p.active && p.added < d.bootedAt[h] {
-			v = v.Known(truth.GapIn(d.Truth.Host(h), d.Lives[h], truth.NoRememberedPeers))
+			v = v.Known(truth.GapIn(d.History.Truth.Host(h), d.History.Lives[h], truth.NoRememberedPeers))
 		}
 		prop.Fail(v.Want("at most %v", limit.Round(time.Second)).Got("%v", (at-p.owedSince).Round(time.Second)),
 			"host %d stayed behind in space %s although its %s, host %d, was reachable and had operation %s; it lacked %d in all",
@@ -260,15 +262,15 @@ func (d *Checker) cannotFetch(h sim.HostID, p *knownPeer, isAhead bool, neighbou
 	switch {
 	case !isAhead || !d.stragglers.up.Has(int(p.peer)):
 		return skipPeersBehind
-	case d.Truth.IsRetired(h), d.Truth.IsRetired(p.peer):
+	case d.History.Truth.IsRetired(h), d.History.Truth.IsRetired(p.peer):
 		return truth.SkipRetired
 	case !d.conns.hosts[p.peer].hasViews:
 		return skipOlderRelease
-	case d.Truth.UndisturbedSince(h, p.peer, since, at) != since:
+	case d.History.Truth.UndisturbedSince(h, p.peer, since, at) != since:
 		return skipPathFault
 	case p.active:
 		return ""
-	case len(d.Truth.Signals.Services) > 0: // NATs and the limits of relays may leave no path
+	case len(d.History.Truth.Signals.Services) > 0: // NATs and the limits of relays may leave no path
 		return skipNeedsSignal
 	case neighbours > 1:
 		return skipHasOthers

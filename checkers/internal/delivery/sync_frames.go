@@ -121,8 +121,8 @@ func (d *Checker) onSend(e *sim.Event, out *step.Send) {
 
 // checkSpaceIsolation checks that a node sends a space's frames only to the space's replicas (SEC-1).
 func (d *Checker) checkSpaceIsolation(e *sim.Event, out *step.Send) {
-	to := d.Conns.Peer(e.Host, out.Conn)
-	peer := d.Truth.Host(to)
+	to := d.History.Conns.Peer(e.Host, out.Conn)
+	peer := d.History.Truth.Host(to)
 	if !peer.Honest {
 		return
 	}

@@ -11,19 +11,19 @@ import (
 // countUndelivered says why the distributions lack each delivery and operation that they do. up has the running replicas
 // of each space.
 func (d *Checker) countUndelivered(s *model.Snapshot, up []container.Bitset, v sim.View) {
-	union := d.CoreUnion(s)
-	stranded := d.StrandedAt(v, union)
+	union := d.History.CoreUnion(s)
+	stranded := d.History.StrandedAt(v, union)
 	for _, t := range d.order {
-		sp := d.SpaceByID[decode.ToKey(t.op.Header.Space)]
+		sp := d.History.SpaceByID[decode.ToKey(t.op.Header.Space)]
 		if t.saved < 0 || sp == nil || t.count == d.numHonest[sp.Number] {
 			continue
 		}
 		cause := delays.Open
 		switch {
 		case t.op.Index >= 0 && union[sp.Number].Has(t.op.Index):
-		case !d.Truth.InCore(t.op.Host):
+		case !d.History.Truth.InCore(t.op.Host):
 			cause = delays.OutsideCore
-		case d.MayHaveLostWrite(t.op.Host, t.saved), !v.Up(t.op.Host), stranded.Has(t.op):
+		case d.History.MayHaveLostWrite(t.op.Host, t.saved), !v.Up(t.op.Host), stranded.Has(t.op):
 			cause = delays.Lost
 		}
 		d.countUnreached(t, d.replicas[sp.Number].Members(), up[sp.Number], cause)
@@ -39,7 +39,7 @@ func (d *Checker) countUnreached(t *trackedOp, replicas []int, up container.Bits
 		if t.reached.Has(i) || h == t.op.Host {
 			continue
 		}
-		cause := d.CauseAt(h, ofOperation)
+		cause := d.History.CauseAt(h, ofOperation)
 		if !up.Has(i) {
 			cause = delays.HostDown
 		}

@@ -19,7 +19,7 @@ type quorateOp struct {
 // countReceipts records the receipts that reach an author which has not restarted since it saved the operation. A
 // receipt stays valid whatever happens to its sender, so receipts count the same whether they arrive together or apart.
 func (d *Checker) countReceipts(e *sim.Event, in *step.Packet) {
-	if !d.Truth.Host(e.Host).Honest || !d.Truth.Host(e.Key.Src).Honest { // a Byzantine host's frame may be one to drop
+	if !d.History.Truth.Host(e.Host).Honest || !d.History.Truth.Host(e.Key.Src).Honest { // a Byzantine host's frame may be one to drop
 		return
 	}
 	f, _ := decode.OpenFrame(in.Bytes)
@@ -29,7 +29,7 @@ func (d *Checker) countReceipts(e *sim.Event, in *step.Packet) {
 			slices.Contains(p.counted, e.Key.Src) || d.atBeacons(p) {
 			continue
 		}
-		if p.counted = append(p.counted, e.Key.Src); len(p.counted) == d.Truth.Receipts {
+		if p.counted = append(p.counted, e.Key.Src); len(p.counted) == d.History.Truth.Receipts {
 			d.quorate[e.Host] = append(d.quorate[e.Host], quorateOp{p, e.Key, e.ID()})
 		}
 	}
@@ -44,7 +44,7 @@ func (d *Checker) checkAcknowledged(h sim.HostID, now sim.Key) {
 		}
 		if d.props.ackOnLastReceipt.Check(); r.tracked.at < 0 {
 			d.props.ackOnLastReceipt.Fail(report.At(r.key.At, h).Event(r.event).Ops(r.tracked.op.ID),
-				"host %d received %d receipts for its operation %s and did not report it as durable", h, d.Truth.Receipts, r.tracked.op)
+				"host %d received %d receipts for its operation %s and did not report it as durable", h, d.History.Truth.Receipts, r.tracked.op)
 		}
 	}
 	d.quorate[h] = d.quorate[h][:0]

@@ -13,18 +13,18 @@ import (
 
 // atBeacons reports whether an operation needs receipts from beacons rather than from neighbours.
 func (d *Checker) atBeacons(p *trackedOp) bool {
-	return d.PlacementsInForce(p.op.Host, decode.ToKey(p.op.Header.Space)) != nil
+	return d.History.PlacementsInForce(p.op.Host, decode.ToKey(p.op.Header.Space)) != nil
 }
 
 // checkBeaconQuorum checks that w beacons of each placement in force hold an operation that its author reports as
 // durable (REP-3). It returns the smallest w.
 func (d *Checker) checkBeaconQuorum(at time.Duration, p *trackedOp) int {
-	if d.HasUndecidedForce(p.op.Host, decode.ToKey(p.op.Header.Space)) {
+	if d.History.HasUndecidedForce(p.op.Host, decode.ToKey(p.op.Header.Space)) {
 		d.props.beaconQuorum.Skip(model.SkipUndecidedForce)
 		return min(1, len(p.holders)-1) // no w is known, so receipt-quorum demands nothing either
 	}
-	least := d.Truth.Receipts
-	for i, x := range d.PlacementsInForce(p.op.Host, decode.ToKey(p.op.Header.Space)) {
+	least := d.History.Truth.Receipts
+	for i, x := range d.History.PlacementsInForce(p.op.Host, decode.ToKey(p.op.Header.Space)) {
 		needed := x.Acks
 		if slices.Contains(x.Beacons, p.op.Host) { // its own copy is one of the quorum
 			needed--
@@ -46,21 +46,21 @@ func (d *Checker) checkBeaconQuorum(at time.Duration, p *trackedOp) int {
 // checkRetirements checks that a retirement causally follows all that was durable before the move began. A host that
 // applies the retirement then has all of it, so the old beacons are no longer needed (REP-2).
 func (d *Checker) checkRetirements(v sim.View) {
-	for _, x := range d.PlacementProposals {
-		if len(x.Retires) == 0 || !d.Resolve(x.Op) || x.Op.Index < 0 {
+	for _, x := range d.History.PlacementProposals {
+		if len(x.Retires) == 0 || !d.History.Resolve(x.Op) || x.Op.Index < 0 {
 			continue
 		}
 		past, began := model.CausalClosure(x.Op), time.Duration(0)
-		for _, p := range d.PlacementProposals {
+		for _, p := range d.History.PlacementProposals {
 			if p.Acks > 0 && p.Op.Space == x.Op.Space && p.Op.Index >= 0 && past.Has(p.Op.Index) {
 				began = p.Op.At
 			}
 		}
 		for _, p := range d.authored {
-			if p.op.Space != x.Op.Space || p.at < 0 || p.at >= began || !truth.Speaks(d.Truth.Host(p.op.Host), 3, p.op.Life) {
+			if p.op.Space != x.Op.Space || p.at < 0 || p.at >= began || !truth.Speaks(d.History.Truth.Host(p.op.Host), 3, p.op.Life) {
 				continue
 			}
-			if !past.Has(p.op.Index) && d.WasMovedByForce(x.Op.Space.ID, x.Op.At) {
+			if !past.Has(p.op.Index) && d.History.WasMovedByForce(x.Op.Space.ID, x.Op.At) {
 				d.props.safeRetirement.Skip(model.SkipMovedByForce)
 				continue
 			}

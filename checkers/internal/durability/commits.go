@@ -48,7 +48,7 @@ func (d *Checker) onBoot(h sim.HostID, in *step.Boot) {
 	k := &commits{}
 	d.hosts[h].caches.keys = cacheKeys(in.Disk)
 	var found container.Bitset
-	for _, o := range d.DiskAtBoot(h).Ops {
+	for _, o := range d.History.DiskAtBoot(h).Ops {
 		p := d.tracked[o.ID]
 		if p == nil {
 			continue
@@ -67,7 +67,7 @@ func (d *Checker) onBoot(h sim.HostID, in *step.Boot) {
 
 // forgetUndoneCopies handles the first boot after a restore. Only what the backup has is still safe on that host.
 func (d *Checker) forgetUndoneCopies(e *sim.Event) {
-	if !d.Truth.RestoreUndid(e.Host, d.bootedAt[e.Host], e.Key.At, e.Key.At) {
+	if !d.History.Truth.RestoreUndid(e.Host, d.bootedAt[e.Host], e.Key.At, e.Key.At) {
 		return
 	}
 	kept := d.scanDisk(e.Input.(*step.Boot).Disk)
@@ -80,7 +80,7 @@ func (d *Checker) forgetUndoneCopies(e *sim.Event) {
 
 // forgetLostCopies handles a boot that the history has recorded. Nothing is safe any more on a disk that it found empty.
 func (d *Checker) forgetLostCopies(e *sim.Event) {
-	if e.Key.At == 0 || d.DiskLostAt[e.Host] != e.Key.At {
+	if e.Key.At == 0 || d.History.DiskLostAt[e.Host] != e.Key.At {
 		return
 	}
 	for _, p := range d.authored {
@@ -91,7 +91,7 @@ func (d *Checker) forgetLostCopies(e *sim.Event) {
 // readable returns how many of the operations on a host's disk at boot its release can read. The migration checker decides
 // whether format 1 should have had more.
 func (d *Checker) readable(h sim.HostID, life uint32) int {
-	ops := d.DiskAtBoot(h).ReadableBy(truth.ReleaseIn(d.Truth.Host(h), life))
+	ops := d.History.DiskAtBoot(h).ReadableBy(truth.ReleaseIn(d.History.Truth.Host(h), life))
 	return container.CountFunc(ops, func(o *model.Operation) bool { return d.tracked[o.ID] != nil })
 }
 
@@ -134,7 +134,7 @@ func (d *Checker) commit(e *sim.Event, c *step.Commit) {
 	if len(c.Put) > 0 && other(c.Put[0].Key) || len(c.Delete) > 0 && other(c.Delete[0]) {
 		d.hosts[e.Host].otherCommitAt = e.Key.At
 	}
-	if t.strict && truth.Speaks(d.Truth.Host(e.Host), 3, e.Life) {
+	if t.strict && truth.Speaks(d.History.Truth.Host(e.Host), 3, e.Life) {
 		d.deferOwed(e, t.ops)
 	}
 	d.checkRetries(e, k, &t)
@@ -151,14 +151,14 @@ func (d *Checker) isCopy(e *sim.Event, k *commits, t *transaction, r *step.Recor
 	if n := len(t.ops); n > 0 && t.ops[n-1] == p {
 		return true
 	}
-	return !t.strict && d.OnDiskSinceBoot(e.Host, p.op) && decode.IsJournalKey(r.Key) &&
-		truth.ReleaseIn(d.Truth.Host(e.Host), e.Life).DiskFormat() > 1 &&
+	return !t.strict && d.History.OnDiskSinceBoot(e.Host, p.op) && decode.IsJournalKey(r.Key) &&
+		truth.ReleaseIn(d.History.Truth.Host(e.Host), e.Life).DiskFormat() > 1 &&
 		!slices.ContainsFunc(k.refused, func(x refusedWrite) bool { return x.tracked == p })
 }
 
 // checkRetries checks that a refused write is retried soon, and strictly again if a peer waits for a receipt.
 func (d *Checker) checkRetries(e *sim.Event, k *commits, t *transaction) {
-	n := &d.Truth.Node
+	n := &d.History.Truth.Node
 	k.refused = slices.DeleteFunc(k.refused, func(r refusedWrite) bool {
 		if !slices.Contains(t.ops, r.tracked) {
 			return false
@@ -169,7 +169,7 @@ func (d *Checker) checkRetries(e *sim.Event, k *commits, t *transaction) {
 		if e.Key.At <= r.at+limit {
 			d.props.writeRetry.Check()
 		} else {
-			excuse := d.props.excuses.paused.If(e.Key.At <= d.Truth.Clock(e.Host, truth.Commits).Deadline(r.at, limit))
+			excuse := d.props.excuses.paused.If(e.Key.At <= d.History.Truth.Clock(e.Host, truth.Commits).Deadline(r.at, limit))
 			d.props.writeRetry.FailUnless(excuse, report.On(e, e.Host).Ops(op.ID).Want("at most %v", limit).Got("%v", e.Key.At-r.at),
 				"host %d was late to retry the write of operation %s, which its disk refused at %v", e.Host, op, r.at)
 		}
@@ -189,7 +189,7 @@ func (d *Checker) checkRetries(e *sim.Event, k *commits, t *transaction) {
 // checkDiskFullDenial checks that a host does not deny a request for a full disk while it could evict an operation of
 // another host that it was never asked to keep (NODE-4, VM-7).
 func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
-	r := d.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
+	r := d.History.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
 	if r == nil || out.Status != step.Denied || !r.CommitRefused {
 		return
 	}
@@ -199,7 +199,7 @@ func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
 	}
 	// A commit that was aborted behind a refused one counts too, unless that one held the device key or the user's
 	// consent, on which it may depend.
-	full, ever := d.DiskFullAt[e.Host]
+	full, ever := d.History.DiskFullAt[e.Host]
 	if soon := e.Key.At - time.Second; full != e.Key && (!ever || full.At < soon || d.hosts[e.Host].otherCommitAt >= soon) {
 		d.props.roomForOwnWrites.Skip("other cause possible")
 		return
@@ -208,14 +208,14 @@ func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
 	excuse := d.props.excuses.laterFormat.If(d.readable(e.Host, e.Life) < d.hosts[e.Host].found.Count())
 	var known *truth.KnownGap
 	if disk := d.disks[e.Host]; disk != nil && disk.retryRefusedIn == full {
-		known = truth.GapIn(d.Truth.Host(e.Host), e.Life, truth.EvictsOnlyOnce)
+		known = truth.GapIn(d.History.Truth.Host(e.Host), e.Life, truth.EvictsOnlyOnce)
 	}
-	if reclaim, hidden := d.Truth.QuotaRule(e.Host, d.DiskFullAt[e.Host].At); reclaim > 0 && excuse == nil {
-		known = truth.GapIn(d.Truth.Host(e.Host), e.Life, truth.NoStorageBudget)
+	if reclaim, hidden := d.History.Truth.QuotaRule(e.Host, d.History.DiskFullAt[e.Host].At); reclaim > 0 && excuse == nil {
+		known = truth.GapIn(d.History.Truth.Host(e.Host), e.Life, truth.NoStorageBudget)
 		d.checkReserve(e, r, reclaim, hidden)
 		excuse = d.props.excuses.unreclaimed.If(d.awaitsReclaim(e.Host, e.Key.At, reclaim))
 	}
-	damaged, k := d.Truth.DiskDamaged(e.Host, 0, e.Key.At), &d.hosts[e.Host]
+	damaged, k := d.History.Truth.DiskDamaged(e.Host, 0, e.Key.At), &d.hosts[e.Host]
 	for _, p := range d.authored {
 		asked := p.askedToKeep.Has(int(e.Host))
 		mayBePinned := p.op.Host == e.Host || asked || d.isEssential(e.Host, p)
@@ -232,13 +232,13 @@ func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
 // checkEviction checks that the operation evicted to make room for a user's write is not one that any host relies on
 // (REP-3, NODE-4).
 func (d *Checker) checkEviction(e *sim.Event, p *trackedOp) {
-	if p == nil || !d.Truth.Host(e.Host).Honest {
+	if p == nil || !d.History.Truth.Host(e.Host).Honest {
 		return
 	}
 	d.evictions++
 	d.checkCachesEvicted(e, "evicted an operation")
 	d.props.safeEviction.Check()
-	reliedOn := func(r receipt) bool { return r.host == e.Host && !d.MayHaveLostWrite(r.host, r.at) }
+	reliedOn := func(r receipt) bool { return r.host == e.Host && !d.History.MayHaveLostWrite(r.host, r.at) }
 	if reliedOn(receipt{host: p.op.Host, at: max(p.op.At, p.saved)}) ||
 		slices.ContainsFunc(p.receipts, reliedOn) || slices.ContainsFunc(p.holders, reliedOn) {
 		d.props.safeEviction.Fail(report.On(e, e.Host).Ops(p.op.ID),
@@ -261,7 +261,7 @@ func (d *Checker) checkEviction(e *sim.Event, p *trackedOp) {
 // opsInRecord yields the tracked operations in a record.
 func (d *Checker) opsInRecord(r *step.Record) iter.Seq[*trackedOp] {
 	return func(yield func(*trackedOp) bool) {
-		for o := range d.OpsInRecord(r) {
+		for o := range d.History.OpsInRecord(r) {
 			if p := d.tracked[o.ID]; p != nil && !yield(p) {
 				return
 			}
@@ -271,7 +271,7 @@ func (d *Checker) opsInRecord(r *step.Record) iter.Seq[*trackedOp] {
 
 // opInValue returns the tracked operation that ends a record's value, or nil.
 func (d *Checker) opInValue(value []byte) *trackedOp {
-	if o := d.OpInValue(value); o != nil {
+	if o := d.History.OpInValue(value); o != nil {
 		return d.tracked[o.ID]
 	}
 	return nil
@@ -298,7 +298,7 @@ func (d *Checker) committed(e *sim.Event, in *step.Committed) {
 		k.retryRefusedIn = e.Key
 	}
 	switch {
-	case in.Err != 0 && !d.Truth.Host(h).Honest: // it owes no retry
+	case in.Err != 0 && !d.History.Truth.Host(h).Honest: // it owes no retry
 	case in.Err != 0:
 		for _, p := range t.ops {
 			if p.op.Host != h || p.saved > 0 || d.hosts[h].found.Has(p.number) { // a crash may precede the note that it is saved

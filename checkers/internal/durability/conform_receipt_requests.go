@@ -39,14 +39,14 @@ func (d *Checker) checkReceiptRequestsFor(author sim.HostID, awaiting []*tracked
 			if !askable || !both || slices.ContainsFunc(p.receipts, func(r receipt) bool { return r.host == peer && r.to == author }) {
 				continue
 			}
-			since := d.Truth.UndisturbedSince(author, peer, max(p.saved, from, handshakeAt, p.asked[peer]), until)
+			since := d.History.Truth.UndisturbedSince(author, peer, max(p.saved, from, handshakeAt, p.asked[peer]), until)
 			var excuse *report.Excuse
 			switch {
 			case until-since <= round:
 				d.askablePeers++
 				d.props.receiptRequests.Check()
 				continue
-			case until <= d.Conns.Stalls.Clock(author, peer, until).Deadline(since, round):
+			case until <= d.History.Conns.Stalls.Clock(author, peer, until).Deadline(since, round):
 				excuse = d.props.excuses.stalled
 			case until <= d.repeatDue(p, peer):
 				excuse = d.props.excuses.queued
@@ -64,9 +64,9 @@ func (d *Checker) checkReceiptRequestsFor(author sim.HostID, awaiting []*tracked
 // repeatDue returns when a repeated request must reach a neighbour whose last one may be queued: with the first retry after
 // the author's pause. It is 0 if the author may not pause.
 func (d *Checker) repeatDue(p *trackedOp, peer sim.HostID) time.Duration {
-	t, author := d.Truth, p.op.Host
+	t, author := d.History.Truth, p.op.Host
 	asked, wasAsked := p.asked[peer]
-	if !wasAsked || !truth.Speaks(t.Host(author), 5, d.Lives[author]) || !truth.Speaks(t.Host(peer), 5, d.Lives[peer]) {
+	if !wasAsked || !truth.Speaks(t.Host(author), 5, d.History.Lives[author]) || !truth.Speaks(t.Host(peer), 5, d.History.Lives[peer]) {
 		return 0
 	}
 	return asked + (queuedRetries+1)*(t.Node.Retry+t.Node.StepCPU) + t.Net.Latency
@@ -76,9 +76,9 @@ func (d *Checker) repeatDue(p *trackedOp, peer sim.HostID) time.Duration {
 // From node release 3 on most of its connections do not lead to neighbours, and it starts the next attempt without
 // waiting for the previous one to end.
 func (d *Checker) askInterval(author sim.HostID) (most int, within time.Duration) {
-	t, peers := d.Truth, &d.peers[author]
+	t, peers := d.History.Truth, &d.peers[author]
 	tries := func(n int) int { return 2 + (n+t.Receipts-1)/max(t.Receipts, 1) }
-	if truth.Speaks(t.Host(author), 3, d.Lives[author]) {
+	if truth.Speaks(t.Host(author), 3, d.History.Lives[author]) {
 		return peers.maxActive, time.Duration(tries(peers.maxActive)-1)*(t.Node.Retry+t.Node.StepCPU) + t.Promise(1)
 	}
 	return peers.maxPeers, t.Promise(tries(peers.maxPeers))

@@ -33,18 +33,18 @@ func TestAuthorKeepsAskingForReceipts(t *testing.T) {
 			p.receipts = []receipt{{host: 3, to: author}}
 		}, 1, true},
 		{"it has more neighbours to ask", func(d *Checker, p *trackedOp, round time.Duration) { d.peers[author].maxPeers = 3 }, 1, false},
-		{"a Byzantine peer", func(d *Checker, p *trackedOp, round time.Duration) { d.Truth.Hosts[peer-1].Honest = false }, 0, false},
-		{"of another space", func(d *Checker, p *trackedOp, round time.Duration) { d.Truth.Hosts[peer-1].Spaces = nil }, 0, false},
+		{"a Byzantine peer", func(d *Checker, p *trackedOp, round time.Duration) { d.History.Truth.Hosts[peer-1].Honest = false }, 0, false},
+		{"of another space", func(d *Checker, p *trackedOp, round time.Duration) { d.History.Truth.Hosts[peer-1].Spaces = nil }, 0, false},
 		{"a peer that has lost the author", func(d *Checker, p *trackedOp, round time.Duration) { d.peers[peer].lose(author, saved) }, 0, false},
 		{"a late handshake", func(d *Checker, p *trackedOp, round time.Duration) { d.peers[peer].since[author] = saved + 2 }, 1, false},
 		{"under a fault", func(d *Checker, p *trackedOp, round time.Duration) {
-			d.Truth.Reach = []truth.Cut{{End: saved + 2 - d.Truth.Net.DownMax, Parts: between(author, peer)}}
+			d.History.Truth.Reach = []truth.Cut{{End: saved + 2 - d.History.Truth.Net.DownMax, Parts: between(author, peer)}}
 		}, 1, false},
 		{"long after a fault", func(d *Checker, p *trackedOp, round time.Duration) {
-			d.Truth.Reach = []truth.Cut{{End: saved + 1 - d.Truth.Net.DownMax, Parts: between(author, peer)}}
+			d.History.Truth.Reach = []truth.Cut{{End: saved + 1 - d.History.Truth.Net.DownMax, Parts: between(author, peer)}}
 		}, 1, true},
 		{"under a fault of others", func(d *Checker, p *trackedOp, round time.Duration) {
-			d.Truth.Reach = []truth.Cut{{End: time.Hour, Parts: between(author, 3)}}
+			d.History.Truth.Reach = []truth.Cut{{End: time.Hour, Parts: between(author, 3)}}
 		}, 1, true},
 		{"durable meanwhile", func(d *Checker, p *trackedOp, round time.Duration) {
 			d.checkDurable(&sim.Event{Host: author}, &step.Note{}, p)
@@ -53,14 +53,14 @@ func TestAuthorKeepsAskingForReceipts(t *testing.T) {
 	} {
 		d := New(all.NewHistory(fixtureTruth(t)))
 		for _, x := range [...][2]sim.HostID{{author, peer}, {peer, author}} {
-			d.Conns.Record(&sim.Event{Kind: sim.OnConnUp, Host: x[0], Input: &step.ConnUp{Conn: step.Conn(x[1]), Peer: sim.AddrOf(x[1])}})
+			d.History.Conns.Record(&sim.Event{Kind: sim.OnConnUp, Host: x[0], Input: &step.ConnUp{Conn: step.Conn(x[1]), Peer: sim.AddrOf(x[1])}})
 			d.peers[x[0]].onHandshake(x[1], saved/2)
 		}
 		op := &model.Operation{Host: author}
-		op.Header.Space = d.Truth.Spaces[0].ID[:]
+		op.Header.Space = d.History.Truth.Spaces[0].ID[:]
 		p := &trackedOp{op: op, saved: saved, at: -1}
 		d.peers[author].awaiting = []*trackedOp{p}
-		round := d.Truth.Promise(truth.DurabilityTries)
+		round := d.History.Truth.Promise(truth.DurabilityTries)
 		if c.play != nil {
 			c.play(d, p, round)
 		}

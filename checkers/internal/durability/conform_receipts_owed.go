@@ -61,7 +61,7 @@ func (d *Checker) onReceiptRequest(e *sim.Event) {
 			k.dropOwed(func(x *owedReceipt) bool { return x.tracked == p && x.conn == in.Conn })
 		}
 		x := owedReceipt{tracked: p, to: e.Key.Src, conn: in.Conn, event: e.ID(), optional: k.found.Has(p.number)}
-		if owedOn(k.owed, in.Conn) >= d.Truth.Limit(e.Host, e.Life, truth.OwedReceipts) {
+		if owedOn(k.owed, in.Conn) >= d.History.Truth.Limit(e.Host, e.Life, truth.OwedReceipts) {
 			d.props.receiptOnCommit.Skip("too many receipts owed")
 			p.noteDeclined(e.Host, e.Key.At)
 			x.optional = true // a host may drop the request, and is asked again
@@ -73,7 +73,7 @@ func (d *Checker) onReceiptRequest(e *sim.Event) {
 		disk := d.disks[e.Host]
 		// A record from before the boot may be damaged, and an evictable copy is written again.
 		strictly := p.safe.Has(int(e.Host)) && e.Life == 1 && (disk == nil || !disk.isWriting(p))
-		grouped := truth.Speaks(d.Truth.Host(e.Host), 3, e.Life) && disk.strictPending() // it shares the next strict commit
+		grouped := truth.Speaks(d.History.Truth.Host(e.Host), 3, e.Life) && disk.strictPending() // it shares the next strict commit
 		if strictly && !grouped || disk.onlyRelaxed(p) {
 			x.due = e.Key
 			k.needStrict = append(k.needStrict, x)
@@ -86,7 +86,7 @@ func (d *Checker) onReceiptRequest(e *sim.Event) {
 // the requests of any sender.
 func (d *Checker) noteRequests(e *sim.Event) (requested []*trackedOp) {
 	in := e.Input.(*step.Packet)
-	if in.Channel != step.Reliable || decode.FrameKind(in.Bytes) != decode.PushFrame || !d.Truth.Host(e.Host).Honest {
+	if in.Channel != step.Reliable || decode.FrameKind(in.Bytes) != decode.PushFrame || !d.History.Truth.Host(e.Host).Honest {
 		return nil
 	}
 	f, _ := decode.OpenFrame(in.Bytes)
@@ -100,7 +100,7 @@ func (d *Checker) noteRequests(e *sim.Event) (requested []*trackedOp) {
 			continue
 		}
 		p.askedToKeep.Add(int(e.Host))
-		if !d.Truth.Host(e.Key.Src).Honest {
+		if !d.History.Truth.Host(e.Key.Src).Honest {
 			continue
 		}
 		if p.op.Host == e.Key.Src {

@@ -60,7 +60,7 @@ func (d *Checker) onContentCommitted(e *sim.Event, in *step.Committed) {
 
 // checkContentReply checks a reply to a write that gives content against what the disks have committed.
 func (d *Checker) checkContentReply(e *sim.Event, out *step.Reply) {
-	r := d.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
+	r := d.History.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
 	if r == nil || r.ContentBytes == 0 {
 		return
 	}
@@ -74,9 +74,9 @@ func (d *Checker) checkContentReply(e *sim.Event, out *step.Reply) {
 		}
 	case step.Durable:
 		switch {
-		case d.HasQuorum(r.Host, r.Space, has):
+		case d.History.HasQuorum(r.Host, r.Space, has):
 			d.props.contentOnDisk.Check()
-		case d.HasUndecidedForce(r.Host, r.Space):
+		case d.History.HasUndecidedForce(r.Host, r.Space):
 			d.props.contentOnDisk.Skip(model.SkipUndecidedForce)
 		default:
 			excuse := d.props.excuses.contentDeleted.If(d.contentDeleted[contentCopy{r.Op, r.Host}])

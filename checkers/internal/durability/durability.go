@@ -23,7 +23,7 @@ import (
 // Byzantine (REP-3; I3). The loss of an operation with more faulty holders is excused.
 type Checker struct {
 	report.Builder
-	*model.History
+	History        *model.History
 	props          properties
 	tracked        map[decode.Key]*trackedOp
 	authored       []*trackedOp        // in the order of signing
@@ -96,7 +96,7 @@ func (d *Checker) Wants() sim.Kinds {
 
 // Observe implements sim.Checker.
 func (d *Checker) Observe(e *sim.Event) {
-	d.Conns.Stalls.Observe(e)
+	d.History.Conns.Stalls.Observe(e)
 	if e.Kind == sim.OnSend || e.Kind == sim.OnDrained {
 		return
 	}
@@ -111,7 +111,7 @@ func (d *Checker) Observe(e *sim.Event) {
 		d.onReceiptRequest(e)
 		return
 	}
-	d.Record(e)
+	d.History.Record(e)
 	d.trackConnections(e)
 	d.trackDiskQueue(e)
 	switch e.Kind {
@@ -157,19 +157,19 @@ func (d *Checker) Observe(e *sim.Event) {
 
 // checkReply reports what the history found wrong with the reply of an honest host.
 func (d *Checker) checkReply(e *sim.Event, out *step.Reply) {
-	if !d.Truth.Host(e.Host).Honest {
+	if !d.History.Truth.Host(e.Host).Honest {
 		return
 	}
-	if d.props.validReplies.Check(); d.ReplyError != "" {
+	if d.props.validReplies.Check(); d.History.ReplyError != "" {
 		d.props.validReplies.Fail(report.On(e, e.Host),
-			"host %d answered request %d with %v, %s", e.Host, out.Request, out.Status, d.ReplyError)
+			"host %d answered request %d with %v, %s", e.Host, out.Request, out.Status, d.History.ReplyError)
 	}
 }
 
 func (d *Checker) onNote(e *sim.Event, n *step.Note) {
 	switch n.Kind {
 	case step.NoteAuthored:
-		if o := d.Ops[n.Op]; o != nil && o.Honest && d.tracked[n.Op] == nil && len(o.Bytes) >= 8 {
+		if o := d.History.Ops[n.Op]; o != nil && o.Honest && d.tracked[n.Op] == nil && len(o.Bytes) >= 8 {
 			p := &trackedOp{op: o, number: len(d.authored), at: -1}
 			d.tracked[n.Op] = p
 			d.authored = append(d.authored, p)
@@ -200,7 +200,7 @@ func (d *Checker) onNote(e *sim.Event, n *step.Note) {
 		}
 	case step.NoteReceipt:
 		p := d.tracked[n.Op]
-		if p == nil || !d.Truth.Host(e.Host).Honest {
+		if p == nil || !d.History.Truth.Host(e.Host).Honest {
 			return
 		}
 		d.Checked++
@@ -238,9 +238,9 @@ func (d *Checker) onNote(e *sim.Event, n *step.Note) {
 // Verdict implements sim.Checker.
 func (d *Checker) Verdict(end sim.End) sim.Verdict {
 	end.View = model.ReadOnce(end.View)
-	d.byzantine = slices.ContainsFunc(d.Truth.Hosts, func(h truth.Host) bool { return !h.Honest && !h.Nodeless })
-	s := d.TakeSnapshot(end.At, end.View, true)
-	union := d.HonestUnion(s)
+	d.byzantine = slices.ContainsFunc(d.History.Truth.Hosts, func(h truth.Host) bool { return !h.Honest && !h.Nodeless })
+	s := d.History.TakeSnapshot(end.At, end.View, true)
+	union := d.History.HonestUnion(s)
 	durable, out := 0, 0
 	disks := map[sim.HostID]container.Bitset{}
 	for _, p := range d.authored {
@@ -266,7 +266,7 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 	issued, done, times := d.checkRequests()
 	for h := range d.peers {
 		d.checkReceiptRequests(sim.HostID(h), end.At)
-		if k := &d.hosts[h]; k.unread && d.Truth.Host(sim.HostID(h)).Honest && end.View.Up(sim.HostID(h)) {
+		if k := &d.hosts[h]; k.unread && d.History.Truth.Host(sim.HostID(h)).Honest && end.View.Up(sim.HostID(h)) {
 			d.props.completeRecovery.Fail(report.At(d.bootedAt[sim.HostID(h)], sim.HostID(h)).
 				Want("%d operations", k.found.Count()).Got("none"),
 				"host %d did not read its disk back at boot", h)
@@ -298,7 +298,7 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 	if end.Cut == "" {
 		d.checkDurableShare(end, done, issued)
 		d.checkLatency(end)
-		stranded := d.StrandedAt(end.View, d.CoreUnion(s))
+		stranded := d.History.StrandedAt(end.View, d.History.CoreUnion(s))
 		d.checkEventuallyDurable(end, stranded) // last, because these violations say least about the cause
 		d.checkDurableReplies(end, stranded)
 	} else {
@@ -329,18 +329,18 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 			summary[len(summary)-1], times[len(times)-1].Round(time.Millisecond))
 	}
 	text := report.Counts(summary...)
-	if why := d.Truth.MinDurableWhy; why != "" {
-		text += fmt.Sprintf("; only %.0f %% must become durable: %s", 100*d.Truth.MinDurable, why)
+	if why := d.History.Truth.MinDurableWhy; why != "" {
+		text += fmt.Sprintf("; only %.0f %% must become durable: %s", 100*d.History.Truth.MinDurable, why)
 	}
 	return d.Build(end, text)
 }
 
 // canBeDurable reports whether a space has enough honest hosts for its operations to become durable.
 func (d *Checker) canBeDurable(space decode.Key) bool {
-	if s := d.SpaceByID[space]; s != nil && d.Truth.Spaces[s.Number].Acks > 0 {
-		return truth.QuorumMet(&d.Truth.Spaces[s.Number].Placement, func(h sim.HostID) bool { return d.Truth.Host(h).Honest })
+	if s := d.History.SpaceByID[space]; s != nil && d.History.Truth.Spaces[s.Number].Acks > 0 {
+		return truth.QuorumMet(&d.History.Truth.Spaces[s.Number].Placement, func(h sim.HostID) bool { return d.History.Truth.Host(h).Honest })
 	}
-	return d.honestReplicas[space]-d.Truth.CountRetired(space, truth.Forever, truth.Forever) > d.Truth.Receipts
+	return d.honestReplicas[space]-d.History.Truth.CountRetired(space, truth.Forever, truth.Forever) > d.History.Truth.Receipts
 }
 
 // checkRequests checks that no request was reported as durable before its operation. It counts the write requests that
@@ -349,12 +349,12 @@ func (d *Checker) canBeDurable(space decode.Key) bool {
 func (d *Checker) checkRequests() (issued, done int, times []time.Duration) {
 	for _, r := range d.History.Requests {
 		if r.AwaitsDurability() {
-			d.Miss("time to durable", r.Work(), d.WhyUnfinished(r))
+			d.Miss("time to durable", r.Work(), d.History.WhyUnfinished(r))
 		}
 		switch {
 		case r.Traits.ReadOnly:
 			continue
-		case r.DurableAt == 0 && d.Truth.WasRetired(r.Host, r.At, cmp.Or(r.HostDownAt, truth.Forever)):
+		case r.DurableAt == 0 && d.History.Truth.WasRetired(r.Host, r.At, cmp.Or(r.HostDownAt, truth.Forever)):
 			continue
 		case r.FirstStatus == step.Denied || r.FirstStatus == step.Shown:
 			continue

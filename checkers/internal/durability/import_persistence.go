@@ -28,7 +28,7 @@ type unflushed struct {
 
 // onRequest records the step in which a host imports a file.
 func (d *Checker) onRequest(e *sim.Event, in *step.Request) {
-	if r := d.RequestByID[model.RequestID{Host: e.Host, ID: in.ID}]; r != nil && r.Kind == "import_space" && d.Truth.Host(e.Host).Honest {
+	if r := d.History.RequestByID[model.RequestID{Host: e.Host, ID: in.ID}]; r != nil && r.Kind == "import_space" && d.History.Truth.Host(e.Host).Honest {
 		k := &d.hosts[e.Host].unflushed
 		k.step = e.Key
 		if len(k.ops) == 0 {
@@ -40,7 +40,7 @@ func (d *Checker) onRequest(e *sim.Event, in *step.Request) {
 // onApplied records an operation that a host applies.
 func (d *Checker) onApplied(e *sim.Event, id decode.Key) {
 	k := &d.hosts[e.Host].unflushed
-	if k.first == nil && e.Key.Src != e.Host && e.Key.Src != 0 && d.Truth.Host(e.Host).Honest {
+	if k.first == nil && e.Key.Src != e.Host && e.Key.Src != 0 && d.History.Truth.Host(e.Host).Honest {
 		if p := d.tracked[id]; p != nil && !d.hosts[e.Host].found.Has(p.number) {
 			k.first, k.since = p, e.Key.At
 		}
@@ -71,13 +71,13 @@ func (d *Checker) onWrite(e *sim.Event, ops []*trackedOp) {
 // nothing would be written under steady traffic. A timer may be delayed by other work or throttled. Writes after a
 // refused commit are left to checkRetries.
 func (d *Checker) checkBatchFlush(e *sim.Event, k *unflushed) {
-	n, now := &d.Truth.Node, e.Key.At
-	refused := d.CommitRefusedAt[e.Host].At
+	n, now := &d.History.Truth.Node, e.Key.At
+	refused := d.History.CommitRefusedAt[e.Host].At
 	switch {
 	case now <= k.since+n.BatchFlush+truth.TimerSlack:
 		d.props.batchFlush.Check()
 	default:
-		wasPaused := now <= d.Truth.Clock(e.Host, truth.Timers).Deadline(k.since, n.BatchFlush+truth.TimerSlack)
+		wasPaused := now <= d.History.Truth.Clock(e.Host, truth.Timers).Deadline(k.since, n.BatchFlush+truth.TimerSlack)
 		wasRefused := refused != 0 && refused+n.Retry >= k.since
 		excuse := cmp.Or(d.props.excuses.paused.If(wasPaused), d.props.excuses.commitRefused.If(wasRefused))
 		d.props.batchFlush.FailUnless(excuse, report.On(e, e.Host).Ops(k.first.op.ID).Want("at most %v", n.BatchFlush).Got("%v", now-k.since),
@@ -89,15 +89,15 @@ func (d *Checker) checkBatchFlush(e *sim.Event, k *unflushed) {
 // checkImportFlush checks how long imported operations stayed only in memory, until the host wrote them or crashed, or
 // the run ended.
 func (d *Checker) checkImportFlush(h sim.HostID, now time.Duration, event string) {
-	k, n := &d.hosts[h].unflushed, &d.Truth.Node
+	k, n := &d.hosts[h].unflushed, &d.History.Truth.Node
 	allowed := n.BatchFlush + n.StepCPU + time.Duration(k.cost)*n.OperationCPU
 	switch {
 	case len(k.ops) == 0:
 	case now <= k.at+allowed:
 		d.props.importFlush.Check()
 	default:
-		wasPaused := now <= d.Truth.Clock(h, truth.Timers).Deadline(k.at, allowed)
-		wasRefused := d.CommitRefusedAt[h].At+n.Retry >= k.at && d.CommitRefusedAt[h].At > 0
+		wasPaused := now <= d.History.Truth.Clock(h, truth.Timers).Deadline(k.at, allowed)
+		wasRefused := d.History.CommitRefusedAt[h].At+n.Retry >= k.at && d.History.CommitRefusedAt[h].At > 0
 		excuse := cmp.Or(d.props.excuses.paused.If(wasPaused), d.props.excuses.commitRefused.If(wasRefused))
 		d.props.importFlush.FailUnless(excuse, report.At(now, h).Event(event).Ops(k.ops[0].op.ID).Want("at most %v", n.BatchFlush).Got("%v", now-k.at),
 			"host %d kept %d operations imported at %v only in memory, the first being %s", h, len(k.ops), k.at, k.ops[0].op)

@@ -41,9 +41,9 @@ const (
 
 func (d *Checker) classOf(r *model.Request) int {
 	switch at := r.RepliedAt; {
-	case d.Truth.Disturbed(at, at+d.Truth.Promise(1)):
+	case d.History.Truth.Disturbed(at, at+d.History.Truth.Promise(1)):
 		return underFault
-	case d.Truth.Disturbed(at-d.Truth.Spread(), at) || at < truth.ConnectTime(d.Truth.Truth):
+	case d.History.Truth.Disturbed(at-d.History.Truth.Spread(), at) || at < truth.ConnectTime(d.History.Truth.Truth):
 		return afterFault
 	}
 	return faultFree
@@ -64,7 +64,7 @@ func timeToDurable(r *model.Request) time.Duration {
 // latencyClasses sorts the accepted requests into classes, for the metrics. It leaves out those near a fault whose author
 // lacked reachable neighbours, and late ones whose host went down or whose run ended before they were due.
 func (d *Checker) latencyClasses(end sim.End) [3]latencyClass {
-	one, more := d.Truth.Promise(1), d.Truth.Promise(truth.DurabilityTries)
+	one, more := d.History.Truth.Promise(1), d.History.Truth.Promise(truth.DurabilityTries)
 	all := [3]latencyClass{
 		faultFree:  {name: "beside faults", label: "without a fault", due: one},
 		underFault: {name: "under a fault", label: "under a fault", due: more},
@@ -91,9 +91,9 @@ func (d *Checker) latencyClasses(end sim.End) [3]latencyClass {
 
 // checkDurableShare checks that the share of write requests that the scenario requires became durable by the end.
 func (d *Checker) checkDurableShare(end sim.End, done, issued int) {
-	want := d.Truth.MinDurable
+	want := d.History.Truth.MinDurable
 	fallsShort := func(n int) bool { return float64(n) < want*float64(issued)-1e-9 }
-	isBlocked := func(p *trackedOp) bool { return d.RequestOf(p.op) != nil && d.isAmongFullDisks(p, end) }
+	isBlocked := func(p *trackedOp) bool { return d.History.RequestOf(p.op) != nil && d.isAmongFullDisks(p, end) }
 	if fallsShort(done) {
 		excuse := d.props.excuses.fullPeers.If(!fallsShort(done + container.CountFunc(d.authored, isBlocked)))
 		d.props.durableShare.FailUnless(excuse, report.At(end.At).Shortfall(0, false).
@@ -130,16 +130,16 @@ func (d *Checker) checkEventuallyDurable(end sim.End, stranded *model.Stranded) 
 
 // rollbackDefect returns the known defect of a later boot of an operation's author that refused it, or nil.
 func (d *Checker) rollbackDefect(o *model.Operation) *truth.KnownGap {
-	isAdmissible := d.Resolve(o) && o.RefuseReason == ""
+	isAdmissible := d.History.Resolve(o) && o.RefuseReason == ""
 	if !isAdmissible || o.BeforeUpgrade() && !o.IsUpgrade() {
 		return nil
 	}
-	return d.GapAfter(o, truth.SkipsRefusedWrites)
+	return d.History.GapAfter(o, truth.SkipsRefusedWrites)
 }
 
 // finalDeadline returns when an operation must be durable whatever faults came before.
 func (d *Checker) finalDeadline(p *trackedOp) time.Duration {
-	return d.Truth.Due(p.saved, d.bootedAt[p.op.Host]) + d.Truth.Promise(truth.DurabilityTries)
+	return d.History.Truth.Due(p.saved, d.bootedAt[p.op.Host]) + d.History.Truth.Promise(truth.DurabilityTries)
 }
 
 // whyNotOwed says why the durability of a saved operation is not covered or not due at the end, or returns "".
@@ -155,17 +155,17 @@ func (d *Checker) whyNotOwed(p *trackedOp, end sim.End) string {
 
 // durabilityExcuse says why a saved operation need not be durable at the end, or returns nil.
 func (d *Checker) durabilityExcuse(p *trackedOp, end sim.End, stranded *model.Stranded) *report.Excuse {
-	isTooFar := func(x *model.PlacementProposal) bool { return d.Truth.TooFarFrom(&x.Placement, p.op.Host) }
+	isTooFar := func(x *model.PlacementProposal) bool { return d.History.Truth.TooFarFrom(&x.Placement, p.op.Host) }
 	switch h, due := p.op.Host, d.finalDeadline(p); {
-	case d.MayHaveLostWrite(h, p.saved):
+	case d.History.MayHaveLostWrite(h, p.saved):
 		return d.props.excuses.diskLost
 	case !d.canBeDurable(decode.ToKey(p.op.Header.Space)):
 		return d.props.excuses.tooFewHosts
-	case !d.Truth.InCore(h):
+	case !d.History.Truth.InCore(h):
 		return d.props.excuses.outsideCore
-	case d.CoreLacksQuorum(h, decode.ToKey(p.op.Header.Space)):
+	case d.History.CoreLacksQuorum(h, decode.ToKey(p.op.Header.Space)):
 		return d.props.excuses.noCoreQuorum
-	case slices.ContainsFunc(d.PlacementsInForce(h, decode.ToKey(p.op.Header.Space)), isTooFar):
+	case slices.ContainsFunc(d.History.PlacementsInForce(h, decode.ToKey(p.op.Header.Space)), isTooFar):
 		return d.props.excuses.farBeacons
 	case d.byzantine && !d.enoughSources(p, due):
 		return d.props.excuses.tooFewPeers

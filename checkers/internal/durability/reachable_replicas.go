@@ -65,12 +65,12 @@ func (p *trackedOp) noteDeclined(h sim.HostID, at time.Duration) {
 
 // trackConnections follows the events that end a host's connections.
 func (d *Checker) trackConnections(e *sim.Event) {
-	n, ended := &d.peers[e.Host], d.Conns.Record(e).Ended
+	n, ended := &d.peers[e.Host], d.History.Conns.Record(e).Ended
 	if len(ended) > 0 || e.Kind == sim.OnCrash {
 		d.checkReceiptRequests(e.Host, e.Key.At)
 	}
 	for _, c := range ended {
-		if c.Up && d.Conns.To(e.Host, c.Peer) == nil {
+		if c.Up && d.History.Conns.To(e.Host, c.Peer) == nil {
 			n.lose(c.Peer, e.Key.At)
 		}
 	}
@@ -99,14 +99,14 @@ func (d *Checker) onViewChange(e *sim.Event, note *step.Note) {
 // node release 3 on it asks only its active view, and no neighbour if the space has beacons.
 func (d *Checker) askable(p *trackedOp, peer sim.HostID) (since time.Duration, is bool) {
 	author, space := p.op.Host, decode.ToKey(p.op.Header.Space)
-	n, h := &d.peers[author], d.Truth.Host(peer)
+	n, h := &d.peers[author], d.History.Truth.Host(peer)
 	if !h.Honest || !slices.Contains(h.Spaces, space) || d.atBeacons(p) {
 		return 0, false
 	}
 	if i := slices.IndexFunc(n.activeView, func(c viewEntry) bool { return c.peer == peer && c.space == space }); i >= 0 {
 		return n.activeView[i].since, true
 	}
-	return n.since[peer], !truth.Speaks(d.Truth.Host(author), 3, d.Lives[author]) || !truth.Speaks(h, 3, d.Lives[peer])
+	return n.since[peer], !truth.Speaks(d.History.Truth.Host(author), 3, d.History.Lives[author]) || !truth.Speaks(h, 3, d.History.Lives[peer])
 }
 
 // onHandshake records a peer's handshake.
@@ -143,11 +143,11 @@ func (d *Checker) receiptSources(p *trackedOp) (all []receiptSource) {
 func (d *Checker) enoughSources(p *trackedOp, due time.Duration) bool {
 	n := 0
 	for _, w := range p.receiptSources {
-		if d.lasts(p, w, due) && d.Truth.Works(w.host, truth.WritableDisk, p.saved, due) {
+		if d.lasts(p, w, due) && d.History.Truth.Works(w.host, truth.WritableDisk, p.saved, due) {
 			n++
 		}
 	}
-	return n >= d.Truth.Receipts
+	return n >= d.History.Truth.Receipts
 }
 
 // isAmongFullDisks reports whether an operation is not durable at the end because of its author's neighbours, the only hosts
@@ -156,8 +156,8 @@ func (d *Checker) isAmongFullDisks(p *trackedOp, end sim.End) bool {
 	if p.at >= 0 || d.atBeacons(p) {
 		return false
 	}
-	staysFull := func(h sim.HostID) bool { return !d.Truth.Works(h, truth.DiskSpace, d.finalDeadline(p), end.At) }
-	return d.peers[p.op.Host].lacksRoomAround(decode.ToKey(p.op.Header.Space), d.Truth.Receipts, staysFull)
+	staysFull := func(h sim.HostID) bool { return !d.History.Truth.Works(h, truth.DiskSpace, d.finalDeadline(p), end.At) }
+	return d.peers[p.op.Host].lacksRoomAround(decode.ToKey(p.op.Header.Space), d.History.Truth.Receipts, staysFull)
 }
 
 // lacksRoomAround reports whether a host has the neighbours for some receipts in a space, but not without those that are full.
@@ -172,6 +172,6 @@ func (n *peerState) lacksRoomAround(space decode.Key, receipts int, isFull func(
 func (d *Checker) lasts(p *trackedOp, w receiptSource, until time.Duration) bool {
 	author := p.op.Host
 	lost := d.peers[author].lostBetween(w.host, p.saved, until) || d.peers[w.host].lostBetween(author, w.handshakeAt, until)
-	retired := d.Truth.WasRetired(author, p.saved, until) || d.Truth.WasRetired(w.host, p.saved, until)
-	return !lost && !retired && !d.Truth.Partitioned(author, w.host, p.saved, until)
+	retired := d.History.Truth.WasRetired(author, p.saved, until) || d.History.Truth.WasRetired(w.host, p.saved, until)
+	return !lost && !retired && !d.History.Truth.Partitioned(author, w.host, p.saved, until)
 }

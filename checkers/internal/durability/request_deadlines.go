@@ -22,7 +22,7 @@ func (d *Checker) checkLatency(end sim.End) {
 		case end.Cut != "":
 			property.Skip(skipCutShort)
 		case d.atBeacons(p): // the availability checker times it
-		case timeToDurable(r) <= d.Truth.Promise(1):
+		case timeToDurable(r) <= d.History.Truth.Promise(1):
 			property.Check()
 		default:
 			d.checkSlowWrite(r, p, end.At)
@@ -60,7 +60,7 @@ func (d *Checker) checkSlowWrite(r *model.Request, p *trackedOp, now time.Durati
 			got = timeToDurable(r).Round(time.Millisecond).String()
 		}
 		allowed = allowed.Round(time.Millisecond)
-		v := report.At(now, r.Host).Event(r.Event).Request(r.ID).Ops(r.Op).Shortfall(allowed, !d.Truth.Disturbed(r.RepliedAt, due))
+		v := report.At(now, r.Host).Event(r.Event).Request(r.ID).Ops(r.Op).Shortfall(allowed, !d.History.Truth.Disturbed(r.RepliedAt, due))
 		property.FailUnless(excuse, v.Want("within %v", allowed).Got("%s", got),
 			"request %d (%s), which host %d accepted at %v, did not become durable in time", r.ID, r.Kind, r.Host, r.RepliedAt)
 	}
@@ -69,8 +69,8 @@ func (d *Checker) checkSlowWrite(r *model.Request, p *trackedOp, now time.Durati
 // firstAttemptDeadline allows one attempt if it had to succeed, whichever neighbours the author asked. Like the other
 // deadlines, it is truth.Forever if it does not apply.
 func (d *Checker) firstAttemptDeadline(r *model.Request, p *trackedOp, now time.Duration) time.Duration {
-	due := r.RepliedAt + d.Truth.Promise(1)
-	if d.byzantine || d.Truth.Disturbed(0, due) || len(p.receiptSources) < d.Truth.Receipts {
+	due := r.RepliedAt + d.History.Truth.Promise(1)
+	if d.byzantine || d.History.Truth.Disturbed(0, due) || len(p.receiptSources) < d.History.Truth.Receipts {
 		return truth.Forever
 	}
 	for _, w := range p.receiptSources {
@@ -84,11 +84,11 @@ func (d *Checker) firstAttemptDeadline(r *model.Request, p *trackedOp, now time.
 // calmDeadline allows two attempts if every request must become durable and no fault is near. A lack of neighbours is then
 // no excuse, because the author had to find them.
 func (d *Checker) calmDeadline(r *model.Request, p *trackedOp, now time.Duration) time.Duration {
-	if d.Truth.MinDurable < 1 || d.classOf(r) != faultFree {
+	if d.History.Truth.MinDurable < 1 || d.classOf(r) != faultFree {
 		return truth.Forever
 	}
-	due := d.receiptClock(p, now, d.Conns.Stalls.Peers(r.Host)...).Deadline(r.RepliedAt, d.Truth.Promise(2))
-	if d.Truth.Disturbed(r.RepliedAt, due) || d.Truth.WasRetired(r.Host, r.RepliedAt, due) {
+	due := d.receiptClock(p, now, d.History.Conns.Stalls.Peers(r.Host)...).Deadline(r.RepliedAt, d.History.Truth.Promise(2))
+	if d.History.Truth.Disturbed(r.RepliedAt, due) || d.History.Truth.WasRetired(r.Host, r.RepliedAt, due) {
 		return truth.Forever
 	}
 	return due
@@ -102,14 +102,14 @@ func (d *Checker) retryDeadline(r *model.Request, p *trackedOp, now time.Duratio
 	for _, w := range p.receiptSources {
 		clock, allowed := d.receiptClock(p, now, w.host), round
 		if clock.Paused(p.saved, r.RepliedAt+round) {
-			allowed += queuedRetries * d.Truth.Node.Retry
+			allowed += queuedRetries * d.History.Truth.Node.Retry
 		}
 		due := clock.Uninterrupted(r.RepliedAt, allowed)
-		if d.lasts(p, w, due) && d.Truth.PathWorks(r.Host, w.host, truth.IntactPackets, p.saved, due) {
+		if d.lasts(p, w, due) && d.History.Truth.PathWorks(r.Host, w.host, truth.IntactPackets, p.saved, due) {
 			answers = append(answers, due)
 		}
 	}
-	needed := max(d.Truth.Receipts, 1)
+	needed := max(d.History.Truth.Receipts, 1)
 	if len(answers) < needed {
 		return truth.Forever
 	}
@@ -122,14 +122,14 @@ func (d *Checker) retryDeadline(r *model.Request, p *trackedOp, now time.Duratio
 func (d *Checker) receiptClock(p *trackedOp, now time.Duration, peers ...sim.HostID) truth.Clock {
 	var pauses []truth.Pause
 	for _, peer := range peers {
-		pauses = append(pauses, d.Conns.Stalls.Between(p.op.Host, peer, now)...)
-		pauses = append(pauses, d.Truth.Pauses(peer, truth.Storage)...)
+		pauses = append(pauses, d.History.Conns.Stalls.Between(p.op.Host, peer, now)...)
+		pauses = append(pauses, d.History.Truth.Pauses(peer, truth.Storage)...)
 		pauses = append(pauses, d.diskQueues[peer].stalls...)
 		if w := p.source(peer); w != nil {
 			pauses = append(pauses, d.sourcePauses(w, now)...)
 		}
 	}
-	return d.Truth.Clock(p.op.Host, truth.Timers).Without(pauses...)
+	return d.History.Truth.Clock(p.op.Host, truth.Timers).Without(pauses...)
 }
 
 // sourcePauses returns when a neighbour that was asked could give no receipt: it had no room for the request, or lacked the
@@ -138,14 +138,14 @@ func (d *Checker) sourcePauses(w *receiptSource, now time.Duration) []truth.Paus
 	if w.askedAt == 0 {
 		return nil
 	}
-	waiting := truth.Pause{Begin: w.askedAt + d.Truth.Node.Repair, End: now}
+	waiting := truth.Pause{Begin: w.askedAt + d.History.Truth.Node.Repair, End: now}
 	if w.appliedAt > 0 {
 		waiting.End = w.appliedAt
 	}
 	if w.declinedAt == 0 {
 		return []truth.Pause{waiting}
 	}
-	return []truth.Pause{waiting, {Begin: w.askedAt, End: w.declinedAt + d.Truth.Node.Retry}}
+	return []truth.Pause{waiting, {Begin: w.askedAt, End: w.declinedAt + d.History.Truth.Node.Retry}}
 }
 
 // diskQueue records when a host's commits took longer than a strict one does, because they waited for others.
@@ -157,7 +157,7 @@ type diskQueue struct {
 func (d *Checker) trackDiskQueue(e *sim.Event) {
 	switch q := &d.diskQueues[e.Host]; {
 	case e.Kind == sim.OnCommit:
-		q.due = append(q.due, e.Key.At+d.Truth.Node.DiskStrict)
+		q.due = append(q.due, e.Key.At+d.History.Truth.Node.DiskStrict)
 	case e.Kind == sim.OnBoot:
 		q.due = nil
 	case e.Kind == sim.OnCommitted && len(q.due) > 0:

@@ -31,7 +31,7 @@ func newOneWrite(groundTruth *truth.Truth) oneWrite {
 	s.op.receiptSources = s.receiptSources(s.op)
 	s.request = &model.Request{RequestID: model.RequestID{Host: 1}, Space: space, FirstStatus: step.Accepted, Op: decode.Key{1}, RepliedAt: time.Second}
 	s.tracked[s.request.Op] = s.op
-	s.Requests = append(s.Requests, s.request)
+	s.History.Requests = append(s.History.Requests, s.request)
 	return s
 }
 
@@ -44,8 +44,8 @@ func TestRequestDeadline(t *testing.T) {
 	afterPause := resumed + round + queuedRetries*time.Second
 	fault := func(kind string, h sim.HostID) func(oneWrite) {
 		return func(s oneWrite) {
-			s.Truth.Faults = []sim.Window{{Kind: kind, Begin: saved, End: resumed}}
-			s.Truth.Reach = []truth.Cut{{Parts: func(a, b sim.HostID) bool { return a == h || b == h }}}
+			s.History.Truth.Faults = []sim.Window{{Kind: kind, Begin: saved, End: resumed}}
+			s.History.Truth.Reach = []truth.Cut{{Parts: func(a, b sim.HostID) bool { return a == h || b == h }}}
 		}
 	}
 	message := func(arrival time.Duration) func(oneWrite) {
@@ -57,7 +57,7 @@ func TestRequestDeadline(t *testing.T) {
 	}
 	cut := func(at time.Duration) func(oneWrite) {
 		return func(s oneWrite) {
-			s.Truth.Cuts = []truth.Cut{{Begin: at, End: resumed, Parts: func(_, b sim.HostID) bool { return b == 3 }}}
+			s.History.Truth.Cuts = []truth.Cut{{Begin: at, End: resumed, Parts: func(_, b sim.HostID) bool { return b == 3 }}}
 		}
 	}
 	crash := func(at time.Duration) func(oneWrite) {
@@ -88,7 +88,7 @@ func TestRequestDeadline(t *testing.T) {
 			s.Observe(&sim.Event{Key: sim.Key{At: first}, Kind: sim.OnConnDown, Host: 1, Input: &step.ConnDown{Conn: 9}})
 		}},
 		"no neighbours in a calm run": {saved + base.Promise(2), func(s oneWrite) {
-			s.Truth.MinDurable = 1
+			s.History.Truth.MinDurable = 1
 			s.op.receiptSources = nil
 		}},
 		"missing ancestors": {afterPause, func(s oneWrite) {
@@ -144,7 +144,7 @@ func TestDurableReplyWaitsForATitle(t *testing.T) {
 		s.request.Sequel = &model.Operation{ID: decode.Key{2}, Host: 1}
 		s.tracked[s.request.Sequel.ID] = &trackedOp{op: s.request.Sequel, saved: time.Second, at: titleDurableAt}
 		s.request.Sequel.Header.Space = s.request.Space[:]
-		s.DiskLostAt[1] = 3 * time.Second
+		s.History.DiskLostAt[1] = 3 * time.Second
 		s.checkDurableReplies(sim.End{At: time.Hour, View: allUp{}}, nil)
 		if _, failed := violation(s.Checker, "durability/durable-share"); failed != (titleDurableAt > 0) {
 			t.Errorf("the title is durable at %v, and failed is %v", titleDurableAt, failed)

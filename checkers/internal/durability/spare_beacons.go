@@ -18,14 +18,14 @@ import (
 // may change.
 func (d *Checker) checkReplacements() {
 	made, concurrent, mistaken := 0, 0, 0
-	for _, x := range d.PlacementProposals {
+	for _, x := range d.History.PlacementProposals {
 		if x.Replaces == nil {
 			continue
 		}
 		d.props.validReplacement.Check()
 		made++
 		d.Checked++
-		r, o := &d.Truth.Spaces[d.SpaceByID[decode.ToKey(x.Op.Header.Space)].Number].Reserve, x.Op
+		r, o := &d.History.Truth.Spaces[d.History.SpaceByID[decode.ToKey(x.Op.Header.Space)].Number].Reserve, x.Op
 		if len(x.Beacons) != len(x.Replaces.Beacons) || x.Acks != x.Replaces.Acks {
 			d.props.validReplacement.Fail(report.At(o.At, o.Host).Ops(o.ID).
 				Want("%d of %v", x.Replaces.Acks, x.Replaces.Beacons).Got("%d of %v", x.Acks, x.Beacons),
@@ -40,14 +40,14 @@ func (d *Checker) checkReplacements() {
 				d.props.validReplacement.Fail(where,
 					"host %d replaced beacon %d with host %d, which is not among the spares %v", o.Host, h, x.Beacons[i], r.Spares)
 			case d.mustHaveAnswered(h, o.Host, silent, o.At, nil):
-				stalled := !d.mustHaveAnswered(h, o.Host, silent, o.At, d.Conns.Stalls.Between(h, o.Host, o.At))
+				stalled := !d.mustHaveAnswered(h, o.Host, silent, o.At, d.History.Conns.Stalls.Between(h, o.Host, o.At))
 				d.props.validReplacement.FailUnless(d.props.excuses.stalled.If(stalled), where,
 					"host %d replaced beacon %d with host %d before %v of silence", o.Host, h, x.Beacons[i], r.After)
-			case d.Truth.Reachable(h, h, silent, o.At):
+			case d.History.Truth.Reachable(h, h, silent, o.At):
 				mistaken++
 			}
 		}
-		if slices.ContainsFunc(d.PlacementProposals, func(y *model.PlacementProposal) bool {
+		if slices.ContainsFunc(d.History.PlacementProposals, func(y *model.PlacementProposal) bool {
 			return y != x && y.Replaces != nil && y.Replaces.Op == x.Replaces.Op
 		}) {
 			concurrent++
@@ -65,11 +65,11 @@ func (d *Checker) checkReplacements() {
 // round, and then for half a round within that interval, enough for a probe and its reply. None of the stalls may fall
 // into that time.
 func (d *Checker) mustHaveAnswered(beacon, owner sim.HostID, from, to time.Duration, stalls []truth.Pause) bool {
-	round := d.Truth.Node.Round
+	round := d.History.Truth.Node.Round
 	for at := from; at == from || at+round/2 <= to; at += round / 8 {
 		begin, end := at-round, at+round/2
 		overlaps := func(p truth.Pause) bool { return max(p.Begin, begin) < min(p.End, end) }
-		if d.Truth.Reachable(beacon, owner, begin, end) && !slices.ContainsFunc(stalls, overlaps) {
+		if d.History.Truth.Reachable(beacon, owner, begin, end) && !slices.ContainsFunc(stalls, overlaps) {
 			return true
 		}
 	}
@@ -79,11 +79,11 @@ func (d *Checker) mustHaveAnswered(beacon, owner sim.HostID, from, to time.Durat
 // Sample implements sim.Checker.
 func (d *Checker) Sample(at time.Duration, v sim.View) {
 	d.sampleBudgets(at, v)
-	for i := range d.Truth.Spaces {
-		for _, h := range d.Truth.Spaces[i].Reserve.Owners {
-			t := d.Truth.Host(h)
-			if t.Honest && d.SignedIn(h) == t.Identity && d.Spaces[i].HasRole(t.Identity, model.RoleOwner, at) == model.Yes {
-				d.checkRepair(&d.Truth.Spaces[i], h, at)
+	for i := range d.History.Truth.Spaces {
+		for _, h := range d.History.Truth.Spaces[i].Reserve.Owners {
+			t := d.History.Truth.Host(h)
+			if t.Honest && d.History.SignedIn(h) == t.Identity && d.History.Spaces[i].HasRole(t.Identity, model.RoleOwner, at) == model.Yes {
+				d.checkRepair(&d.History.Truth.Spaces[i], h, at)
 			}
 		}
 	}
@@ -94,19 +94,19 @@ func (d *Checker) Sample(at time.Duration, v sim.View) {
 // check applies if the owner was signed in throughout, a majority of the beacons was reachable, the others were down,
 // and a spare was reachable for each of those.
 func (d *Checker) checkRepair(s *truth.Space, owner sim.HostID, at time.Duration) {
-	from := at - s.Reserve.After - 2*d.Truth.Node.Round
+	from := at - s.Reserve.After - 2*d.History.Truth.Node.Round
 	then := d.placedAt(s, from)
-	reachable := func(h sim.HostID) bool { return d.Truth.Reachable(h, owner, from, at) }
+	reachable := func(h sim.HostID) bool { return d.History.Truth.Reachable(h, owner, from, at) }
 	dead := func(h sim.HostID) bool { return d.crashedAt[h] > d.bootedAt[h] && d.crashedAt[h] <= from }
 	free := func(h sim.HostID) bool { return reachable(h) && !slices.Contains(then.Beacons, h) }
 	n, lost := len(then.Beacons), container.CountFunc(then.Beacons, dead)
-	changed := slices.ContainsFunc(d.PlacementProposals, func(p *model.PlacementProposal) bool {
+	changed := slices.ContainsFunc(d.History.PlacementProposals, func(p *model.PlacementProposal) bool {
 		return p.Acks > 0 && decode.ToKey(p.Op.Header.Space) == s.ID && p.Op.At > from &&
 			(p.Replaces == nil || p.Op.Host != owner && container.CountFunc(p.Beacons, reachable) < n)
 	})
 	var excuse *report.Excuse
 	switch {
-	case from < d.SessionAt(owner, at).From:
+	case from < d.History.SessionAt(owner, at).From:
 		d.props.beaconRepair.Skip("owner signed in recently")
 		return
 	case changed: // by a client, or by an owner that reaches other beacons
@@ -117,7 +117,7 @@ func (d *Checker) checkRepair(s *truth.Space, owner sim.HostID, at time.Duration
 	case container.CountFunc(s.Reserve.Spares, free) < lost:
 		excuse = d.props.excuses.tooFewSpares
 	}
-	for _, p := range d.PlacementsInForce(owner, s.ID) {
+	for _, p := range d.History.PlacementsInForce(owner, s.ID) {
 		if 2*container.CountFunc(p.Beacons, reachable) <= len(p.Beacons) ||
 			slices.ContainsFunc(p.Beacons, func(h sim.HostID) bool { return !reachable(h) && !dead(h) }) {
 			excuse = cmp.Or(excuse, d.props.excuses.beaconsUnreachable)
@@ -154,14 +154,14 @@ func (d *Checker) checkRepair(s *truth.Space, owner sim.HostID, at time.Duration
 func (d *Checker) unstalledTime(h sim.HostID, peers []sim.HostID, since, now time.Duration) time.Duration {
 	least := now - since
 	for _, peer := range peers {
-		least = min(least, d.Conns.Stalls.Clock(h, peer, now).Elapsed(since, now))
+		least = min(least, d.History.Conns.Stalls.Clock(h, peer, now).Elapsed(since, now))
 	}
 	return least
 }
 
 // placedAt returns the last placement of a space that was proposed by a given time.
 func (d *Checker) placedAt(s *truth.Space, at time.Duration) truth.Placement {
-	for _, p := range slices.Backward(d.PlacementProposals) {
+	for _, p := range slices.Backward(d.History.PlacementProposals) {
 		if p.Acks > 0 && decode.ToKey(p.Op.Header.Space) == s.ID && p.Op.At <= at {
 			return p.Placement
 		}

@@ -81,20 +81,20 @@ func (d *Checker) onEstimate(e *sim.Event, now step.Estimate) {
 	if now.Quota > 0 && now.Usage > now.Quota-now.Quota/4 {
 		fell := q.Quota == 0 || now.Quota < q.Quota
 		inherited := e.Kind == sim.OnBoot && e.Life > 1 && (d.recovering(e.Host, d.crashedAt[e.Host]) ||
-			truth.ReleaseIn(d.Truth.Host(e.Host), e.Life-1).DiskFormat() < truth.ReleaseIn(d.Truth.Host(e.Host), e.Life).DiskFormat())
+			truth.ReleaseIn(d.History.Truth.Host(e.Host), e.Life-1).DiskFormat() < truth.ReleaseIn(d.History.Truth.Host(e.Host), e.Life).DiskFormat())
 		if fell || inherited {
 			q.squeezed, q.squeezedAt = true, e.Key.At
 		}
 	}
 	q.Estimate = now
-	q.pinsEssentials = q.pinsEssentials || now.Quota > 0 && d.KeepsEssentials(e.Host)
+	q.pinsEssentials = q.pinsEssentials || now.Quota > 0 && d.History.KeepsEssentials(e.Host)
 }
 
 // recovering reports whether a host has not yet had the time to free space after its quota fell.
 func (d *Checker) recovering(h sim.HostID, at time.Duration) bool {
 	q := &d.quotas[h]
-	reclaim, _ := d.Truth.QuotaRule(h, at)
-	return q.squeezed && at-d.Truth.Clock(h, truth.Commits).Deadline(q.squeezedAt, reactionTime) <= reclaim
+	reclaim, _ := d.History.Truth.QuotaRule(h, at)
+	return q.squeezed && at-d.History.Truth.Clock(h, truth.Commits).Deadline(q.squeezedAt, reactionTime) <= reclaim
 }
 
 // budgetCommit records a commit, and checks that it does not write back what was evicted under the same quota.
@@ -155,8 +155,8 @@ func (d *Checker) budgetCommitted(e *sim.Event, in *step.Committed) {
 
 // keepsBudget reports whether a host's release promises a budget, and knows the quota that it needs for one.
 func (d *Checker) keepsBudget(h sim.HostID) bool {
-	t := d.Truth.Host(h)
-	return d.quotas[h].Quota > 0 && t.Honest && !t.Beacon && truth.ReleaseIn(t, d.Lives[h]).DiskFormat() >= 2
+	t := d.History.Truth.Host(h)
+	return d.quotas[h].Quota > 0 && t.Honest && !t.Beacon && truth.ReleaseIn(t, d.History.Lives[h]).DiskFormat() >= 2
 }
 
 // recordBytes is the most that an operation takes on a disk: a record, and a copy for a rollback.
@@ -165,7 +165,7 @@ func recordBytes(p *trackedOp) int64 { return 2 * int64(len(p.op.Bytes)+64) }
 // onWithheld excuses a host from writing an operation or giving a receipt for it, if its disk is filling up.
 func (d *Checker) onWithheld(e *sim.Event, n *step.Note) {
 	q, k, p := &d.quotas[e.Host], &d.hosts[e.Host], d.tracked[n.Op]
-	if p == nil || !d.Truth.Host(e.Host).Honest {
+	if p == nil || !d.History.Truth.Host(e.Host).Honest {
 		return
 	}
 	d.withheld++
@@ -237,7 +237,7 @@ func (d *Checker) checkReserve(e *sim.Event, r *model.Request, reclaim time.Dura
 	case hidden || q.Quota == 0:
 		property.Skip("quota not reported")
 		return
-	case d.Truth.Host(e.Host).Beacon:
+	case d.History.Truth.Host(e.Host).Beacon:
 		property.Skip("beacon")
 		return
 	case d.recovering(e.Host, e.Key.At):
@@ -247,7 +247,7 @@ func (d *Checker) checkReserve(e *sim.Event, r *model.Request, reclaim time.Dura
 	case !d.reserveWasFree(e.Host, promised, denied):
 		excuse = d.props.excuses.promised
 	}
-	known := truth.GapIn(d.Truth.Host(e.Host), e.Life, truth.NoStorageBudget)
+	known := truth.GapIn(d.History.Truth.Host(e.Host), e.Life, truth.NoStorageBudget)
 	property.FailUnless(excuse, report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID).Known(known),
 		"host %d denied request %d (%s) for lack of room; its user had written %d bytes, with a quota of %d, in the last %v",
 		e.Host, r.ID, r.Kind, recent, q.Quota, reclaim)
@@ -326,10 +326,10 @@ func (d *Checker) sampleBudgets(at time.Duration, v sim.View) {
 			waiting = k.withheld[0].op.String()
 		}
 		over, spare := k.excess.holds(victim, at), k.spare.holds(waiting, at)
-		clock := d.Truth.Clock(h, truth.Commits)
+		clock := d.History.Truth.Clock(h, truth.Commits)
 		since := min(over, spare)
 		wasPaused := clock.Paused(since, at) && at < clock.Deadline(since, reactionTime)
-		excuse := cmp.Or(d.props.excuses.paused.If(wasPaused), d.props.excuses.diskLost.If(d.MayHaveLostDisk(h, d.bootedAt[h]+1)))
+		excuse := cmp.Or(d.props.excuses.paused.If(wasPaused), d.props.excuses.diskLost.If(d.History.MayHaveLostDisk(h, d.bootedAt[h]+1)))
 		isLate := func(from time.Duration) bool {
 			return at >= clock.Deadline(from, reactionTime) || wasPaused && at >= from+reactionTime
 		}
@@ -365,7 +365,7 @@ func (d *Checker) evictable(h sim.HostID, r *step.Record) bool {
 // knowsPromises reports whether the checker knows every record that a host must keep. It does not follow the receipts
 // that Byzantine hosts request, nor damaged records.
 func (d *Checker) knowsPromises(h sim.HostID) bool {
-	return !d.HasByzantine && !d.Truth.DiskDamaged(h, 0, truth.Forever)
+	return !d.History.HasByzantine && !d.History.Truth.DiskDamaged(h, 0, truth.Forever)
 }
 
 // checkBudgetView checks the figures of the budget in the storage view against the host's latest estimate.
@@ -379,12 +379,12 @@ func (d *Checker) checkBudgetView(e *sim.Event, out *step.Reply) {
 		Used       int64 `cbor:"used"`
 		Reclaiming int64 `cbor:"reclaiming"`
 	}
-	q, r := &d.quotas[e.Host], d.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
+	q, r := &d.quotas[e.Host], d.History.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
 	if r == nil || r.Kind != "view_storage" {
 		return
 	}
 	d.props.budgetView.Check()
-	if d.CBOR.Unmarshal(out.Body, &view) != nil || view.Quota != q.Quota || view.Budget != q.Quota*5/8 || view.Used+view.Reclaiming != q.Usage {
+	if d.History.CBOR.Unmarshal(out.Body, &view) != nil || view.Quota != q.Quota || view.Budget != q.Quota*5/8 || view.Used+view.Reclaiming != q.Usage {
 		d.props.budgetView.Fail(report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID).
 			Want("quota %d, budget %d, usage %d", q.Quota, q.Quota*5/8, q.Usage).
 			Got("%d, %d, %d", view.Quota, view.Budget, view.Used+view.Reclaiming),

@@ -58,7 +58,7 @@ func (d *Checker) checkDurable(e *sim.Event, n *step.Note, p *trackedOp) {
 		}
 		given := slices.IndexFunc(p.receipts, func(r receipt) bool { return r.host == h && r.to == e.Host })
 		switch {
-		case !d.Truth.Host(h).Honest:
+		case !d.History.Truth.Host(h).Honest:
 			d.props.genuineReceipts.Skip("receipt of a Byzantine host")
 			p.holders = append(p.holders, receipt{host: h})
 		case given < 0 && p.safe.Has(int(h)) && d.crashedAt[h] >= p.op.At: // it crashed between sending the receipt and noting it
@@ -80,7 +80,7 @@ func (d *Checker) checkDurable(e *sim.Event, n *step.Note, p *trackedOp) {
 			"host %d reported operation %s as durable with too few receipts", e.Host, p.op)
 	}
 	peers := &d.peers[e.Host]
-	if e.Key.At > p.saved+d.Truth.Promise(2) && slices.Contains(peers.awaiting, p) {
+	if e.Key.At > p.saved+d.History.Truth.Promise(2) && slices.Contains(peers.awaiting, p) {
 		// The peers that it asked first may have answered at last, which would hide that it asked no others.
 		d.checkReceiptRequestsFor(e.Host, []*trackedOp{p}, e.Key.At)
 	}
@@ -91,11 +91,11 @@ func (d *Checker) checkDurable(e *sim.Event, n *step.Note, p *trackedOp) {
 // checkPendingCount checks the number of non-durable operations in the storage view. It is never too low, and is exact
 // until the host first restarts.
 func (d *Checker) checkPendingCount(e *sim.Event, out *step.Reply) {
-	r := d.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
+	r := d.History.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
 	var answer struct {
 		Undurable int `cbor:"undurable"`
 	}
-	if r == nil || r.Kind != "view_storage" || out.Status != step.Shown || d.CBOR.Unmarshal(out.Body, &answer) != nil {
+	if r == nil || r.Kind != "view_storage" || out.Status != step.Shown || d.History.CBOR.Unmarshal(out.Body, &answer) != nil {
 		return
 	}
 	awaiting := 0
@@ -119,8 +119,8 @@ func (d *Checker) excuseForLoss(p *trackedOp, v sim.View) *report.Excuse {
 // faultyHolders counts the holders that are Byzantine or lost their disk after they stored the operation.
 func (d *Checker) faultyHolders(p *trackedOp, v sim.View) (n int) {
 	for _, r := range p.holders {
-		wiped := d.HasStrictCommits[r.host] && len(v.Disk(r.host)) == 0
-		if !d.Truth.Host(r.host).Honest || d.MayHaveLostWrite(r.host, r.at) || wiped {
+		wiped := d.History.HasStrictCommits[r.host] && len(v.Disk(r.host)) == 0
+		if !d.History.Truth.Host(r.host).Honest || d.History.MayHaveLostWrite(r.host, r.at) || wiped {
 			n++
 		}
 	}
@@ -136,7 +136,7 @@ func (d *Checker) checkSurvival(p *trackedOp, excuse *report.Excuse, union []con
 		found = union[p.op.Space.Number].Has(p.op.Index)
 	}
 	for _, r := range p.holders {
-		if !d.Truth.Host(r.host).Honest || d.MayHaveLostWrite(r.host, r.at) || d.HasStrictCommits[r.host] && len(end.View.Disk(r.host)) == 0 {
+		if !d.History.Truth.Host(r.host).Honest || d.History.MayHaveLostWrite(r.host, r.at) || d.History.HasStrictCommits[r.host] && len(end.View.Disk(r.host)) == 0 {
 			continue
 		}
 		if d.opsOnDisk(r.host, disks, end).Has(p.number) {
@@ -173,17 +173,17 @@ func (d *Checker) opsOnDisk(h sim.HostID, disks map[sim.HostID]container.Bitset,
 // checkPersisted checks that what a host holds is on its disk, provided that it had time to write and the disk accepted
 // the write. The next boot depends on that (NODE-1, NODE-4).
 func (d *Checker) checkPersisted(s *model.Snapshot, disks map[sim.HostID]container.Bitset, end sim.End) {
-	n := &d.Truth.Node
+	n := &d.History.Truth.Node
 	held := map[*model.OpSet]container.Bitset{}
 	for _, k := range s.Replicas {
 		var excuse *report.Excuse
-		isDue := max(d.appliedAt[k.Host], d.CommitRefusedAt[k.Host].At)+n.Retry+n.BatchFlush+2*n.DiskStrict <= end.At
+		isDue := max(d.appliedAt[k.Host], d.History.CommitRefusedAt[k.Host].At)+n.Retry+n.BatchFlush+2*n.DiskStrict <= end.At
 		switch {
 		case k.Set == nil:
 			continue
-		case d.MayHaveLostDisk(k.Host, d.appliedAt[k.Host]):
+		case d.History.MayHaveLostDisk(k.Host, d.appliedAt[k.Host]):
 			excuse = d.props.excuses.diskLost
-		case !d.Truth.InCore(k.Host) && !d.Truth.Works(k.Host, truth.DiskSpace, end.At, end.At):
+		case !d.History.Truth.InCore(k.Host) && !d.History.Truth.Works(k.Host, truth.DiskSpace, end.At, end.At):
 			excuse = d.props.excuses.outsideCore
 		case isDue:
 			d.replicasOnDisk++

@@ -17,7 +17,7 @@ func hostOf(v model.Voter) sim.HostID { return sim.HostOf(step.Addr(v.Addr)) }
 
 // byzantineAmong returns how many voters are not honest.
 func (c *Checker) byzantineAmong(v model.Voters) int {
-	return container.CountFunc(v.Members, func(m model.Voter) bool { return !c.Identities[m.Key] })
+	return container.CountFunc(v.Members, func(m model.Voter) bool { return !c.History.Identities[m.Key] })
 }
 
 // canBeSplit reports whether two quorums may have no honest voter in common.

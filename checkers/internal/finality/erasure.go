@@ -27,7 +27,7 @@ func (c *Checker) checkDropped(s *model.Snapshot) {
 			c.props.erasedDropped.Check()
 			if kept >= 0 {
 				c.props.erasedDropped.Fail(report.At(s.At, k.Host).Space(k.Space.ID).Ops(erased.Op),
-					"host %d kept payload %d of operation %s, which one of its checkpoints has erased", k.Host, kept, c.Ops[erased.Op])
+					"host %d kept payload %d of operation %s, which one of its checkpoints has erased", k.Host, kept, c.History.Ops[erased.Op])
 			}
 		}
 	}
@@ -45,20 +45,20 @@ func firstNotIn(indexes, others string) int {
 
 // checkProven checks that at the end each replica has the proof for every payload that it lacks.
 func (c *Checker) checkProven(last *model.Snapshot, end sim.End) {
-	p, core := c.props.erasureProven, c.CoreUnion(last)
+	p, core := c.props.erasureProven, c.History.CoreUnion(last)
 	for _, k := range last.Replicas {
 		if k.Set == nil || len(k.Set.Invalid) > 0 {
 			continue
 		}
 		erased := k.Set.Erasures().Lacks()
 		for _, lack := range k.Set.Lacks {
-			o, unproven := c.Ops[lack.Op], firstNotIn(lack.Payloads, erased.Of(lack.Op))
+			o, unproven := c.History.Ops[lack.Op], firstNotIn(lack.Payloads, erased.Of(lack.Op))
 			switch {
 			case unproven < 0:
 				p.Check()
 			case end.Cut != "":
 				p.Skip(skipCut)
-			case c.Truth.Due(firstHeldAt(o), c.bootedAt[k.Host]) > end.At || firstHeldAt(o)+refetchTime > end.At:
+			case c.History.Truth.Due(firstHeldAt(o), c.bootedAt[k.Host]) > end.At || firstHeldAt(o)+refetchTime > end.At:
 				p.Skip(skipNotDue)
 			default:
 				excuse := c.lackExcuse(k, o, core[k.Space.Number], c.isHeldInCore(last, o, unproven))
@@ -72,13 +72,13 @@ func (c *Checker) checkProven(last *model.Snapshot, end sim.End) {
 // lackExcuse returns why a replica may lack a payload of an operation without the proof of its erasure, or nil.
 func (c *Checker) lackExcuse(k model.Replica, o *model.Operation, core container.Bitset, isHeldInCore bool) *report.Excuse {
 	switch {
-	case !c.Truth.InCore(k.Host):
+	case !c.History.Truth.InCore(k.Host):
 		return c.props.excuses.outsideCore
 	case isHeldInCore:
 		return nil
 	case len(k.Space.ChainIn(core)) < len(k.Space.Checkpoints):
 		return c.props.excuses.checkpointLost
-	case c.HasByzantine && (!o.Honest || !c.Truth.InCore(o.Host) || c.MayHaveLostDisk(o.Host, o.At)):
+	case c.History.HasByzantine && (!o.Honest || !c.History.Truth.InCore(o.Host) || c.History.MayHaveLostDisk(o.Host, o.At)):
 		return c.props.excuses.withheld
 	}
 	return nil
@@ -87,7 +87,7 @@ func (c *Checker) lackExcuse(k model.Replica, o *model.Operation, core container
 // isHeldInCore reports whether a replica in the core has a payload.
 func (c *Checker) isHeldInCore(s *model.Snapshot, o *model.Operation, payload int) bool {
 	return slices.ContainsFunc(s.Replicas, func(k model.Replica) bool {
-		return k.Set != nil && c.Truth.InCore(k.Host) && k.Set.Has(o.ID) && strings.IndexByte(k.Set.Lacks.Of(o.ID), byte(payload)) < 0
+		return k.Set != nil && c.History.Truth.InCore(k.Host) && k.Set.Has(o.ID) && strings.IndexByte(k.Set.Lacks.Of(o.ID), byte(payload)) < 0
 	})
 }
 

@@ -16,8 +16,8 @@ import (
 // Checker is the finality checker.
 type Checker struct {
 	report.Builder
-	*model.History
-	props properties
+	History *model.History
+	props   properties
 
 	voters     map[voterKey]*voter
 	commits    map[commitKey]pendingRecord
@@ -49,11 +49,11 @@ func New(h *model.History) *Checker {
 func (c *Checker) Name() string { return c.CheckerName }
 
 // Wants implements sim.Checker.
-func (c *Checker) Wants() sim.Kinds { return c.WantedEvents() | sim.OnSend | sim.OnCommit }
+func (c *Checker) Wants() sim.Kinds { return c.History.WantedEvents() | sim.OnSend | sim.OnCommit }
 
 // Observe implements sim.Checker.
 func (c *Checker) Observe(e *sim.Event) {
-	host := c.Truth.Host(e.Host)
+	host := c.History.Truth.Host(e.Host)
 	isHonestBeacon := host.Beacon && host.Honest
 	if e.Kind == sim.OnSend || e.Kind == sim.OnCommit {
 		if isHonestBeacon {
@@ -61,7 +61,7 @@ func (c *Checker) Observe(e *sim.Event) {
 		}
 		return
 	}
-	c.Record(e)
+	c.History.Record(e)
 	switch {
 	case e.Kind == sim.OnBoot:
 		c.bootedAt[e.Host] = e.Key.At
@@ -75,14 +75,14 @@ func (c *Checker) Observe(e *sim.Event) {
 
 // Sample implements sim.Checker.
 func (c *Checker) Sample(at time.Duration, v sim.View) {
-	s := c.TakeSnapshot(at, v, false)
+	s := c.History.TakeSnapshot(at, v, false)
 	c.checkVerdicts(s, v)
 	c.checkDropped(s)
 }
 
 // Verdict implements sim.Checker.
 func (c *Checker) Verdict(end sim.End) sim.Verdict {
-	last := c.TakeSnapshot(end.At, end.View, true)
+	last := c.History.TakeSnapshot(end.At, end.View, true)
 	c.checkVerdicts(last, end.View)
 	c.checkDropped(last)
 	c.checkProven(last, end)
@@ -90,7 +90,7 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 		c.checkPrevoted(sent)
 	}
 	checkpoints := 0
-	for _, s := range c.Spaces {
+	for _, s := range c.History.Spaces {
 		if s.HasCheckpoints() {
 			checkpoints += len(s.Checkpoints) - 1
 			c.checkChain(s)
@@ -102,7 +102,7 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	c.checkReplies(last, end)
 	c.checkViews()
 	c.checkCharterViews()
-	c.Checked += checkpoints + len(c.verdicts) + len(c.Spaces)
+	c.Checked += checkpoints + len(c.verdicts) + len(c.History.Spaces)
 	c.Metric("checkpoints", float64(checkpoints), "")
 	return c.Build(end, report.Counts(checkpoints, "checkpoints", len(c.verdicts), "final operations", len(c.replies), "final replies"))
 }

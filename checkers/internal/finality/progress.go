@@ -19,13 +19,13 @@ const votingTime = 20 * time.Second
 
 // checkProgress checks what the voters of a space owe by the end.
 func (c *Checker) checkProgress(s *model.Space, last *model.Snapshot, end sim.End) {
-	core := c.CoreUnion(last)[s.Number]
+	core := c.History.CoreUnion(last)[s.Number]
 	chain := s.ChainIn(core)
 	tip := chain.Last()
 	excuse := c.stallExcuse(s, tip, core, end)
 	booted := time.Duration(0)
 	for _, m := range tip.Voters.Members {
-		if c.Truth.InCore(hostOf(m)) {
+		if c.History.Truth.InCore(hostOf(m)) {
 			booted = max(booted, c.bootedAt[hostOf(m)])
 		}
 	}
@@ -33,7 +33,7 @@ func (c *Checker) checkProgress(s *model.Space, last *model.Snapshot, end sim.En
 		for _, upgrade := range s.Upgrades() {
 			at = max(at, firstHeldAt(upgrade))
 		}
-		return c.Truth.Due(at, booted) <= end.At && at+c.Truth.Spread()+votingTime <= end.At
+		return c.History.Truth.Due(at, booted) <= end.At && at+c.History.Truth.Spread()+votingTime <= end.At
 	}
 	p := c.props.progress
 	for _, i := range core.Members() {
@@ -64,7 +64,7 @@ func (c *Checker) openForceDefect(o *model.Operation, tip *model.Checkpoint) (de
 	}
 	for _, m := range tip.Voters.Members {
 		h := hostOf(m)
-		defect = cmp.Or(defect, truth.GapIn(c.Truth.Host(h), c.Lives[h], truth.LeavesForcesOpen))
+		defect = cmp.Or(defect, truth.GapIn(c.History.Truth.Host(h), c.History.Lives[h], truth.LeavesForcesOpen))
 	}
 	return defect
 }
@@ -81,7 +81,7 @@ func firstHeldAt(o *model.Operation) time.Duration {
 func (c *Checker) stallExcuse(s *model.Space, tip *model.Checkpoint, core container.Bitset, end sim.End) *report.Excuse {
 	canVote := func(m model.Voter) bool {
 		storedAt := c.voter(hostOf(m), s).storedAt
-		return storedAt > 0 && c.CanVote(hostOf(m), s.ID, storedAt, end.View) && !c.forgotTerm(hostOf(m), s, tip)
+		return storedAt > 0 && c.History.CanVote(hostOf(m), s.ID, storedAt, end.View) && !c.forgotTerm(hostOf(m), s, tip)
 	}
 	isProven := func(x *model.Checkpoint) bool {
 		return slices.ContainsFunc(x.Certificates, func(o *model.Operation) bool { return core.Has(o.Index) })
@@ -103,7 +103,7 @@ func (c *Checker) forgotTerm(h sim.HostID, s *model.Space, tip *model.Checkpoint
 	var record struct {
 		Forced decode.Key `cbor:"1,keyasint"`
 	}
-	_, err := c.CBOR.UnmarshalFirst(c.voter(h, s).record, &record)
+	_, err := c.History.CBOR.UnmarshalFirst(c.voter(h, s).record, &record)
 	forced := s.CheckpointByID(record.Forced)
 	return err == nil && c.bootedAt[h] > 0 && forced != nil && forced.Term > tip.CurrentTerm()
 }
@@ -113,9 +113,9 @@ func (c *Checker) checkReturns(s *model.Space, tip *model.Checkpoint, stall *rep
 	p := c.props.voterReturns
 	for _, m := range tip.Voters.Members {
 		h := hostOf(m)
-		lostAt, lost := c.DiskLostAt[h]
+		lostAt, lost := c.History.DiskLostAt[h]
 		switch {
-		case !lost || !c.Truth.Host(h).Honest:
+		case !lost || !c.History.Truth.Host(h).Honest:
 		case c.voter(h, s).storedAt > lostAt:
 			p.Check()
 		case end.Cut != "":
@@ -123,7 +123,7 @@ func (c *Checker) checkReturns(s *model.Space, tip *model.Checkpoint, stall *rep
 		case !isDue:
 			p.Skip(skipNotDue)
 		default:
-			excuse := cmp.Or(stall, c.props.excuses.outsideCore.If(!c.Truth.ServesNow(h, end.View)))
+			excuse := cmp.Or(stall, c.props.excuses.outsideCore.If(!c.History.Truth.ServesNow(h, end.View)))
 			p.FailUnless(excuse, report.At(end.At, h).Space(s.ID).Missing(end.At),
 				"host %d lost its disk at %v, and could not vote again by the end", h, lostAt)
 		}
@@ -132,19 +132,19 @@ func (c *Checker) checkReturns(s *model.Space, tip *model.Checkpoint, stall *rep
 
 // checkVotersFollow checks that the well beacons of a placement that an owner has made are voters, if no other is in force.
 func (c *Checker) checkVotersFollow(s *model.Space, tip *model.Checkpoint, stall *report.Excuse, isDue func(time.Duration) bool, end sim.End) {
-	isWell := func(m model.Voter) bool { return c.Truth.ServesNow(hostOf(m), end.View) }
+	isWell := func(m model.Voter) bool { return c.History.Truth.ServesNow(hostOf(m), end.View) }
 	witness := slices.IndexFunc(tip.Voters.Members, isWell)
 	if witness < 0 {
 		return
 	}
-	placements := c.PlacementsInForce(hostOf(tip.Voters.Members[witness]), s.ID)
+	placements := c.History.PlacementsInForce(hostOf(tip.Voters.Members[witness]), s.ID)
 	if len(placements) != 1 || placements[0].Op.Kind != model.PlaceKind {
 		return
 	}
 	p, placement := c.props.votersFollow, placements[0]
 	var well []sim.HostID
 	for _, h := range placement.Beacons {
-		if c.Truth.ServesNow(h, end.View) && c.Truth.Due(0, c.bootedAt[h]) <= end.At {
+		if c.History.Truth.ServesNow(h, end.View) && c.History.Truth.Due(0, c.bootedAt[h]) <= end.At {
 			well = append(well, h)
 		}
 	}

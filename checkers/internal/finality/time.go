@@ -37,14 +37,14 @@ func (c *Checker) checkTimeOrder(s *model.Space, x *model.Checkpoint) {
 	if x.Term == 0 {
 		byByzantine = c.byzantineAmong(x.Parent.Voters) > 0 && (c.hasTooManyFaulty(x.Parent.Voters) || c.isAhead(x.Parent))
 	}
-	violation := about(s, x).Want("at least %v", c.timeOf(x.Parent)).Got("%v", c.timeOf(x)).Known(c.MakersGap(x, truth.TrustsWrongClocks))
+	violation := about(s, x).Want("at least %v", c.timeOf(x.Parent)).Got("%v", c.timeOf(x)).Known(c.History.MakersGap(x, truth.TrustsWrongClocks))
 	p.FailUnless(c.props.excuses.byzantineProposer.If(byByzantine), violation,
 		"the checkpoint at height %d is dated before its predecessor", x.Height)
 }
 
 // timeOf returns the time that a checkpoint states, since the start of the run.
 func (c *Checker) timeOf(x *model.Checkpoint) time.Duration {
-	return c.Truth.FromUnixMS(uint64(x.TimeMS))
+	return c.History.Truth.FromUnixMS(uint64(x.TimeMS))
 }
 
 func (c *Checker) isAhead(x *model.Checkpoint) bool {
@@ -53,7 +53,7 @@ func (c *Checker) isAhead(x *model.Checkpoint) bool {
 
 // hasTooManyFaulty reports whether more voters are Byzantine or have wrong clocks than may be Byzantine.
 func (c *Checker) hasTooManyFaulty(voters model.Voters) bool {
-	hasWrongClock := func(m model.Voter) bool { return !c.Truth.Works(hostOf(m), truth.Clocks, 0, truth.Forever) }
+	hasWrongClock := func(m model.Voter) bool { return !c.History.Truth.Works(hostOf(m), truth.Clocks, 0, truth.Forever) }
 	tolerated := min(2*voters.Quorum-len(voters.Members)-1, len(voters.Members)-voters.Quorum)
 	return c.byzantineAmong(voters)+container.CountFunc(voters.Members, hasWrongClock) > tolerated
 }
@@ -80,7 +80,7 @@ func (c *Checker) checkTime(s *model.Space, x *model.Checkpoint, keepsTime bool)
 	violation := about(s, x).Want("%v to %v", earliest, latest).Got("%v", at)
 	inDoubt := c.hasTooManyFaulty(voters)
 	if inDoubt {
-		violation = violation.Known(c.MakersGap(x, truth.TrustsWrongClocks))
+		violation = violation.Known(c.History.MakersGap(x, truth.TrustsWrongClocks))
 	}
 	shortensRetention := isLate || at+timeTolerance < lastWrite
 	breaksPromise := keepsTime && shortensRetention
@@ -90,8 +90,8 @@ func (c *Checker) checkTime(s *model.Space, x *model.Checkpoint, keepsTime bool)
 // slowDiskDefect returns the known defect by which some voters certify nothing on this run's disks, or nil.
 func (c *Checker) slowDiskDefect(voters model.Voters) *truth.KnownGap {
 	const slowCommit = 2500 * time.Millisecond // two of them outdate a proposal
-	if c.Truth.Node.DiskStrict <= slowCommit {
+	if c.History.Truth.Node.DiskStrict <= slowCommit {
 		return nil
 	}
-	return c.VotersGap(voters, truth.OutrunsSlowDisks)
+	return c.History.VotersGap(voters, truth.OutrunsSlowDisks)
 }

@@ -39,8 +39,8 @@ type shownCharter struct {
 }
 
 func (c *Checker) recordCharter(e *sim.Event, r *model.Request, body []byte) {
-	view := shownCharter{request: r, applied: c.AppliedBy(e.Host, r.Space)}
-	_ = c.CBOR.Unmarshal(body, &view) // a malformed one shows no version
+	view := shownCharter{request: r, applied: c.History.AppliedBy(e.Host, r.Space)}
+	_ = c.History.CBOR.Unmarshal(body, &view) // a malformed one shows no version
 	c.charters = append(c.charters, view)
 }
 

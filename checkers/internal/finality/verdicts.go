@@ -91,16 +91,16 @@ type shownView struct {
 }
 
 func (c *Checker) onReply(e *sim.Event, out *step.Reply) {
-	r := c.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
+	r := c.History.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
 	switch {
 	case r == nil:
 	case out.Status == step.Final || out.Status == step.Invalidated:
 		reply := finalReply{request: r, where: report.On(e, e.Host).Request(r.ID), at: e.Key.At, invalidated: out.Status == step.Invalidated}
-		_ = c.CBOR.Unmarshal(out.Body, &reply) // a malformed one names no operation
+		_ = c.History.CBOR.Unmarshal(out.Body, &reply) // a malformed one names no operation
 		c.replies = append(c.replies, reply)
 	case out.Status == step.Shown && r.Kind == "view_finality":
 		view := shownView{request: r}
-		_ = c.CBOR.Unmarshal(out.Body, &view) // a malformed one shows no checkpoints
+		_ = c.History.CBOR.Unmarshal(out.Body, &view) // a malformed one shows no checkpoints
 		c.views = append(c.views, view)
 	case out.Status == step.Shown && r.Kind == "view_charter":
 		c.recordCharter(e, r, out.Body)
@@ -123,8 +123,8 @@ func (c *Checker) checkReplies(last *model.Snapshot, end sim.End) {
 		}
 	}
 	asked := 0
-	for _, r := range c.Requests {
-		s, o := c.SpaceByID[r.Space], c.Ops[r.Op]
+	for _, r := range c.History.Requests {
+		s, o := c.History.SpaceByID[r.Space], c.History.Ops[r.Op]
 		if r.WantsFinal && !answered[r] {
 			c.countNotFinal(r, s)
 		}
@@ -141,7 +141,7 @@ func (c *Checker) checkReplies(last *model.Snapshot, end sim.End) {
 			p.Skip("its host has no checkpoint that covers it")
 		default:
 			isEncrypted := o.Sealed != nil || r.Kind == "create_room" // whose title may be
-			excuse := c.props.excuses.otherUser.If(isEncrypted && c.SignedIn(r.Host) != r.Identity)
+			excuse := c.props.excuses.otherUser.If(isEncrypted && c.History.SignedIn(r.Host) != r.Identity)
 			p.FailUnless(excuse, report.At(end.At, r.Host).Request(r.ID).Ops(o.ID).Missing(end.At),
 				"host %d had a checkpoint that covers operation %s, and never told request %d (%s)", r.Host, o, r.ID, r.Kind)
 		}
@@ -157,16 +157,16 @@ func (c *Checker) countNotFinal(r *model.Request, s *model.Space) {
 	if !isWrite || s == nil || !s.HasCheckpoints() {
 		return
 	}
-	o := c.Ops[r.Op]
+	o := c.History.Ops[r.Op]
 	if o == nil || !s.MayBeBeforeUpgrade(o) {
-		c.Miss("time until final", r.Work(), c.WhyUnfinished(r))
+		c.Miss("time until final", r.Work(), c.History.WhyUnfinished(r))
 	}
 }
 
 func (c *Checker) checkReply(reply finalReply) {
-	p, r, o := c.props.truthfulReply, reply.request, c.Ops[reply.Op]
+	p, r, o := c.props.truthfulReply, reply.request, c.History.Ops[reply.Op]
 	p.Check()
-	if o == nil || reply.Op != r.Op || !c.Resolve(o) || o.Index < 0 {
+	if o == nil || reply.Op != r.Op || !c.History.Resolve(o) || o.Index < 0 {
 		p.Fail(reply.where, "host %d gave request %d (%s) a final verdict on an operation that is not its own", r.Host, r.ID, r.Kind)
 		return
 	}
@@ -200,10 +200,10 @@ func (c *Checker) checkReply(reply finalReply) {
 // mayLoseAtReaders reports whether a room or its readers' policy may have refused the operation of a reply, or that which gives
 // a new room its title may be invalidated. The verdicts of the replicas are those of the space's rights alone.
 func (c *Checker) mayLoseAtReaders(reply finalReply, o *model.Operation) bool {
-	if o.HasPolicyForReaders() && c.IsValid(o, model.AnyHost, reply.at) != model.Yes {
+	if o.HasPolicyForReaders() && c.History.IsValid(o, model.AnyHost, reply.at) != model.Yes {
 		return true
 	}
-	return o.MayBeRefusedByRoom(reply.at) || c.IsValid(reply.request.Sequel, model.AnyHost, reply.at) != model.Yes
+	return o.MayBeRefusedByRoom(reply.at) || c.History.IsValid(reply.request.Sequel, model.AnyHost, reply.at) != model.Yes
 }
 
 // isSignedAfter reports whether all certificates of a checkpoint are known to be later than a time.
@@ -215,7 +215,7 @@ func isSignedAfter(x *model.Checkpoint, at time.Duration) bool {
 func (c *Checker) checkViews() {
 	for _, view := range c.views {
 		r := view.request
-		s := c.SpaceByID[r.Space]
+		s := c.History.SpaceByID[r.Space]
 		isShown := func(x *model.Checkpoint) bool {
 			sameVoters := slices.EqualFunc(x.Voters.Members, view.Voters, func(m model.Voter, addr uint32) bool { return m.Addr == addr })
 			existed := x.Height == 0 || !isSignedAfter(x, r.RepliedAt)

@@ -135,7 +135,7 @@ func (c *Checker) onCommit(e *sim.Event, out *step.Commit) {
 		if !isRecord || !out.Strict {
 			continue
 		}
-		for _, s := range c.Spaces {
+		for _, s := range c.History.Spaces {
 			if strings.HasPrefix(hex.EncodeToString(s.ID[:]), name) && !c.awaitsNonce(e.Host, s, r.Value) {
 				v := c.voter(e.Host, s)
 				v.unacknowledged = append(v.unacknowledged, r.Value)
@@ -156,7 +156,7 @@ func (v *voter) noteStored(value []byte) {
 
 // noteRecordsAtBoot finds the records whose commits succeeded, although their host went down before it was told.
 func (c *Checker) noteRecordsAtBoot(h sim.HostID, disk []step.Record) {
-	for _, s := range c.Spaces {
+	for _, s := range c.History.Spaces {
 		v := c.voters[voterKey{h, s}]
 		if v == nil {
 			continue
@@ -172,18 +172,18 @@ func (c *Checker) awaitsNonce(h sim.HostID, s *model.Space, value []byte) bool {
 	var record struct {
 		Nonce []byte `cbor:"3,keyasint"`
 	}
-	_, err := c.CBOR.UnmarshalFirst(value, &record) // a checksum follows
+	_, err := c.History.CBOR.UnmarshalFirst(value, &record) // a checksum follows
 	return err == nil && record.Nonce != nil && s.HasCheckpoints() && c.voter(h, s).storedAt > 0
 }
 
 func (c *Checker) onFrame(e *sim.Event, f decode.DirectFrame) {
-	s := c.SpaceByID[f.Space]
+	s := c.History.SpaceByID[f.Space]
 	if f.Topic != topic || s == nil {
 		return
 	}
 	v := c.voter(e.Host, s)
 	var m message
-	if bytes.Equal(f.Body, v.lastSent) || c.CBOR.Unmarshal(f.Body, &m) != nil || m.Status == nil {
+	if bytes.Equal(f.Body, v.lastSent) || c.History.CBOR.Unmarshal(f.Body, &m) != nil || m.Status == nil {
 		return
 	}
 	v.lastSent = f.Body

@@ -94,7 +94,7 @@ func (c *Checker) checkKept(e *sim.Event, h *host, t touched) {
 	} else if c.props.operationsKept.Check(); !now.held() {
 		violation := report.On(e, h.id).Ops(t.op.ID)
 		if len(t.op.Payloads) > 0 {
-			violation = violation.Known(truth.GapIn(c.Truth.Host(h.id), e.Life, truth.DiscardsPayloads))
+			violation = violation.Known(truth.GapIn(c.History.Truth.Host(h.id), e.Life, truth.DiscardsPayloads))
 		}
 		c.props.operationsKept.Fail(violation, "host %d deleted the last copy of operation %s from its disk", h.id, t.op)
 	}
@@ -124,7 +124,7 @@ func (c *Checker) checkCopies(e *sim.Event, h *host, copied []migrated) {
 	if c.migrated += fresh; fresh == 0 {
 		return
 	}
-	_, maxStepRecords := c.Truth.LimitRange(h.id, truth.MigrationRecords)
+	_, maxStepRecords := c.History.Truth.LimitRange(h.id, truth.MigrationRecords)
 	c.props.boundedSteps.Check()
 	if fresh > maxStepRecords {
 		c.props.boundedSteps.Fail(report.On(e, h.id).Want("at most %d", maxStepRecords).Got("%d", fresh), "host %d migrated too many records in one commit", h.id)
@@ -179,12 +179,12 @@ func (c *Checker) checkLaterFormats(e *sim.Event, h *host, x *step.Commit) {
 func (c *Checker) checkCarriedOver(where report.Violation, h *host, found *disk, now time.Duration) {
 	old := h.disk
 	c.Checked++
-	if !c.Truth.Works(h.id, truth.DiskContents, h.bootedAt, now) {
+	if !c.History.Truth.Works(h.id, truth.DiskContents, h.bootedAt, now) {
 		c.props.operationsKept.SkipN(skipHarmed, len(old.order))
 		return
 	}
-	ranNoNode := !h.up && c.Truth.Host(h.id).Launched != nil // no event shows a power loss while only its launcher runs
-	mayHaveLostPower := h.powerLost || ranNoNode && !c.Truth.Works(h.id, truth.Power, h.crashedAt, now)
+	ranNoNode := !h.up && c.History.Truth.Host(h.id).Launched != nil // no event shows a power loss while only its launcher runs
+	mayHaveLostPower := h.powerLost || ranNoNode && !c.History.Truth.Works(h.id, truth.Power, h.crashedAt, now)
 	kept := func(since int) bool { return !mayHaveLostPower || since <= old.flushed }
 	for _, o := range old.order {
 		was, is := old.ops[o], found.ops[o]

@@ -23,11 +23,11 @@ const (
 // formats itself (disk.go), and follows every commit of the hosts that it watches.
 type Checker struct {
 	report.Builder
-	*model.History
-	props  properties
-	window time.Duration // negative if there is none
-	hosts  []*host       // by host; nil if it is not watched
-	reader reader
+	History *model.History
+	props   properties
+	window  time.Duration // negative if there is none
+	hosts   []*host       // by host; nil if it is not watched
+	reader  reader
 
 	durable   map[*model.Operation]bool // reported so by their authors
 	foldsLeft int                       // operations that may still be folded
@@ -83,17 +83,17 @@ func New(history *model.History) *Checker {
 		hosts: make([]*host, len(history.Truth.Hosts)+1), reader: newReader(history), durable: map[*model.Operation]bool{}, foldsLeft: maxFolded,
 	}
 	c.props = report.Declare(&c.Builder, declareProperties)
-	if !Applies(c.Truth.Truth) {
+	if !Applies(c.History.Truth.Truth) {
 		return c
 	}
 	changing, steady := 0, 0
 	for id := sim.HostID(1); int(id) < len(c.hosts); id++ {
-		t := c.Truth.Host(id)
+		t := c.History.Truth.Host(id)
 		if !t.Honest || !runs(t, 2) {
 			continue
 		}
 		count, most := &steady, maxSteady
-		if runs(t, 1) || !c.Truth.Works(id, truth.KnownFormat, 0, truth.Forever) {
+		if runs(t, 1) || !c.History.Truth.Works(id, truth.KnownFormat, 0, truth.Forever) {
 			count, most = &changing, maxChanging
 		}
 		if *count++; *count > most {
@@ -110,18 +110,18 @@ func (c *Checker) Name() string { return c.CheckerName }
 
 // Wants implements sim.Checker.
 func (c *Checker) Wants() sim.Kinds {
-	if !c.Truth.AllWork(truth.KnownFormat, truth.Forever) {
-		return c.WantedEvents() | sim.OnCommit | sim.OnSend | sim.OnDial
+	if !c.History.Truth.AllWork(truth.KnownFormat, truth.Forever) {
+		return c.History.WantedEvents() | sim.OnCommit | sim.OnSend | sim.OnDial
 	}
-	return c.WantedEvents() | sim.OnCommit
+	return c.History.WantedEvents() | sim.OnCommit
 }
 
 // Observe implements sim.Checker.
 func (c *Checker) Observe(e *sim.Event) {
-	c.Record(e)
+	c.History.Record(e)
 	note, _ := e.Effect.(*step.Note)
 	if note != nil && note.Kind == step.NoteAuthored {
-		c.reader.learn(c.LastNotedOp)
+		c.reader.learn(c.History.LastNotedOp)
 	}
 	h := c.hosts[e.Host]
 	if h == nil {
@@ -155,8 +155,8 @@ func (c *Checker) onNote(e *sim.Event, h *host, n *step.Note) {
 	switch {
 	case n.Kind == step.NoteEvicted:
 		h.evicting, h.gaps = true, h.gaps || h.format == 1
-	case n.Kind == step.NoteDurable && c.Ops[n.Op] != nil:
-		c.durable[c.Ops[n.Op]] = true
+	case n.Kind == step.NoteDurable && c.History.Ops[n.Op] != nil:
+		c.durable[c.History.Ops[n.Op]] = true
 	case n.Kind != step.NoteDisk:
 	case n.Text == step.DiskMigrating:
 		h.migrating = e.Key.At
@@ -178,7 +178,7 @@ func (c *Checker) onCrash(e *sim.Event, h *host) {
 	case h.migrating == 0:
 	case power:
 		c.powerLosses++
-	case !c.Truth.Works(h.id, truth.WholeSteps, at, at) && c.Truth.Works(h.id, truth.Up, at, at):
+	case !c.History.Truth.Works(h.id, truth.WholeSteps, at, at) && c.History.Truth.Works(h.id, truth.Up, at, at):
 		c.tornSteps++
 	default:
 		c.crashes++
@@ -193,7 +193,7 @@ func (c *Checker) onCrash(e *sim.Event, h *host) {
 // onBoot compares the disk that a host finds with the one that it left.
 func (c *Checker) onBoot(e *sim.Event, h *host, in *step.Boot) {
 	found := c.reader.read(in.Disk)
-	harmed := !c.Truth.Works(h.id, truth.DiskContents, h.bootedAt, e.Key.At)
+	harmed := !c.History.Truth.Works(h.id, truth.DiskContents, h.bootedAt, e.Key.At)
 	if h.harmed = h.harmed || harmed; harmed {
 		h.counted, h.gaps = 0, true
 	}
@@ -206,7 +206,7 @@ func (c *Checker) onBoot(e *sim.Event, h *host, in *step.Boot) {
 
 // onStart follows a boot once the host's release is known, which a launcher first has to choose.
 func (c *Checker) onStart(h *host) {
-	t := c.Truth.Host(h.id)
+	t := c.History.Truth.Host(h.id)
 	if h.starting == 0 || t.Launched != nil && t.Launched(h.starting).File == nil {
 		return
 	}

@@ -25,7 +25,7 @@ func (c *Checker) checkStates(at time.Duration, v sim.View, final []*disk) {
 		return
 	}
 	var checked []*host
-	for _, k := range c.TakeSnapshot(at, v, final != nil).Replicas {
+	for _, k := range c.History.TakeSnapshot(at, v, final != nil).Replicas {
 		h := c.hosts[k.Host]
 		if !due(h) || k.Set == nil {
 			continue
@@ -52,7 +52,7 @@ func (c *Checker) checkLoaded(at time.Duration, k model.Replica, h *host, d *dis
 		}
 		c.props.rebuiltState.Check()
 		hasParents := !lacks(o.Header.Prev) && !slices.ContainsFunc(o.Header.Deps, lacks)
-		if !k.Set.Has(o.ID) && hasParents && !c.MayRefuse(h.id, c.Lives[h.id], o) {
+		if !k.Set.Has(o.ID) && hasParents && !c.History.MayRefuse(h.id, c.History.Lives[h.id], o) {
 			c.props.rebuiltState.Fail(report.At(at, h.id).Ops(o.ID).Space(k.Space.ID), "host %d lacked operation %s, which is on its disk", h.id, o)
 			return
 		}
@@ -68,7 +68,7 @@ func (c *Checker) checkState(at time.Duration, k model.Replica, v sim.View) {
 		p.Skip("invalid operations") // the convergence checker reports them
 		return
 	}
-	s := k.Set.StateSeenBy(c.SignedIn(k.Host), k.Release, void)
+	s := k.Set.StateSeenBy(c.History.SignedIn(k.Host), k.Release, void)
 	if s.Want == nil {
 		if c.foldsLeft < len(k.Set.Ops) {
 			p.Skip("not sampled")

@@ -19,7 +19,7 @@ type refusal struct {
 // checkUnreadable checks an event of a host that must not open its disk.
 func (c *Checker) checkUnreadable(e *sim.Event, h *host) {
 	r, did := h.unreadable, ""
-	launcher := c.Truth.Host(h.id).Launched != nil // it keeps its own records, and may still fetch the release that is needed
+	launcher := c.History.Truth.Host(h.id).Launched != nil // it keeps its own records, and may still fetch the release that is needed
 	switch x := e.Effect.(type) {
 	case *step.Note:
 		if r.noted = r.noted || x.Kind == step.NoteDisk && x.Text == step.DiskUnreadable; x.Kind == step.NoteAuthored {
@@ -36,7 +36,7 @@ func (c *Checker) checkUnreadable(e *sim.Event, h *host) {
 		}
 	case *step.Reply:
 		var denial step.Denial
-		if r.served = true; x.Status != step.Denied || c.CBOR.Unmarshal(x.Body, &denial) != nil || denial.Code != step.DenyDiskFormat {
+		if r.served = true; x.Status != step.Denied || c.History.CBOR.Unmarshal(x.Body, &denial) != nil || denial.Code != step.DenyDiskFormat {
 			did = "answered a request otherwise than with the denial " + string(step.DenyDiskFormat)
 		}
 	default:

@@ -28,7 +28,7 @@ func (h *host) running(at time.Duration) time.Duration {
 
 // hindered reports whether a host's timers or commits may have been held up since its boot.
 func (c *Checker) hindered(h *host, at time.Duration) bool {
-	return !c.Truth.Works(h.id, truth.PromptTimers|truth.DiskAnswers, h.bootedAt, at) || c.CommitRefusedAt[h.id].At > h.bootedAt
+	return !c.History.Truth.Works(h.id, truth.PromptTimers|truth.DiskAnswers, h.bootedAt, at) || c.History.CommitRefusedAt[h.id].At > h.bootedAt
 }
 
 // countedTime returns how much of a boot that ends the node must have recorded on its disk.
@@ -59,7 +59,7 @@ func (c *Checker) checkWhole(e *sim.Event, h *host, ops []touched) {
 		return
 	}
 	switch c.props.wholeForRollback.CheckN(len(ops)); {
-	case reader == 2 && c.Truth.Works(h.id, truth.KnownFormat, 0, e.Key.At):
+	case reader == 2 && c.History.Truth.Works(h.id, truth.KnownFormat, 0, e.Key.At):
 		c.props.wholeForRollback.Fail(report.On(e, h.id).Want("%v", c.window).Got("%v", ran), "host %d closed its rollback window early", h.id)
 	case i >= 0:
 		c.props.wholeForRollback.Fail(report.On(e, h.id).Ops(ops[i].op.ID),
@@ -91,16 +91,16 @@ func (c *Checker) checkCompletion(at time.Duration, h *host, d *disk) {
 		return
 	}
 	p := c.props.completion
-	stepRecords, _ := c.Truth.LimitRange(h.id, truth.MigrationRecords)
-	_, stepMS := c.Truth.LimitRange(h.id, truth.MigrationStepMS)
+	stepRecords, _ := c.History.Truth.LimitRange(h.id, truth.MigrationRecords)
+	_, stepMS := c.History.Truth.LimitRange(h.id, truth.MigrationStepMS)
 	stepTime := time.Duration(stepMS) * time.Millisecond
 	steps := time.Duration(len(d.records)/stepRecords + 16) // steps grow again after a full disk
-	needs := steps*(stepTime+c.Truth.Node.DiskStrict) + c.Truth.Node.Retry + truth.TimerSlack
+	needs := steps*(stepTime+c.History.Truth.Node.DiskStrict) + c.History.Truth.Node.Retry + truth.TimerSlack
 	switch {
-	case at-max(h.bootedAt, c.CommitRefusedAt[h.id].At) < needs:
+	case at-max(h.bootedAt, c.History.CommitRefusedAt[h.id].At) < needs:
 		p.Skip("not due")
 		return
-	case c.Truth.Clock(h.id, truth.Storage).Paused(at-needs, at):
+	case c.History.Truth.Clock(h.id, truth.Storage).Paused(at-needs, at):
 		p.Skip(truth.SkipPaused)
 		return
 	}

@@ -23,7 +23,7 @@ type outgoingPull struct {
 // checkPullerFrame checks a frame that a puller sends. What it sends about its operations is bounded by their number,
 // whatever the supplier requests.
 func (r *Checker) checkPullerFrame(e *sim.Event, h *hostState, l *link, class byte, f *decode.Frame) {
-	number, limits := f.Number(0), &r.Truth.Node.Pulls
+	number, limits := f.Number(0), &r.History.Truth.Node.Pulls
 	if class == pullClass {
 		r.onPullStart(e, h, l)
 		f.Number(0) // how much of the supplier's log it requests
@@ -60,7 +60,7 @@ func (r *Checker) checkPullerFrame(e *sim.Event, h *hostState, l *link, class by
 // onPullStart checks that a host waits for a supplier that has never failed it before it starts another pull: both
 // would supply the same operations. Only a first pull is sure to go to such a supplier.
 func (r *Checker) onPullStart(e *sim.Event, h *hostState, l *link) {
-	p, timeout := r.props.singlePull, r.Truth.Node.CatchUp
+	p, timeout := r.props.singlePull, r.History.Truth.Node.CatchUp
 	violated, excused := false, false
 	for _, other := range h.pulledOn {
 		waited := e.Key.At - other.pull.at
@@ -83,7 +83,7 @@ func (r *Checker) onPullStart(e *sim.Event, h *hostState, l *link) {
 	if h.totalsFor(l).own++; l.pull == nil {
 		h.pulledOn = append(h.pulledOn, l)
 	}
-	if !r.Truth.Host(l.peer).Honest {
+	if !r.History.Truth.Host(l.peer).Honest {
 		r.byzantinePulls++
 	}
 }

@@ -31,7 +31,7 @@ const (
 // the set difference.
 type Checker struct {
 	report.Builder
-	*model.History
+	History  *model.History
 	props    properties
 	hosts    []hostState
 	byNumber []*model.Operation          // genesis operations and those of honest authors
@@ -130,7 +130,7 @@ func (h *hostState) totalsFor(l *link) *pullTotals {
 
 // link returns the link of a connection in a space, and creates it if necessary.
 func (r *Checker) link(h sim.HostID, conn step.Conn, space decode.Key) *link {
-	c := model.StateOf[connLinks](r.Conns.Open(h, conn))
+	c := model.StateOf[connLinks](r.History.Conns.Open(h, conn))
 	if c == nil {
 		return &link{space: space}
 	}
@@ -149,7 +149,7 @@ func (r *Checker) Name() string { return r.CheckerName }
 
 // Wants implements sim.Checker.
 func (r *Checker) Wants() sim.Kinds {
-	return r.WantedEvents() | sim.OnLoaded | sim.OnPacket | sim.OnSend | model.ConnEvents
+	return r.History.WantedEvents() | sim.OnLoaded | sim.OnPacket | sim.OnSend | model.ConnEvents
 }
 
 // Observe implements sim.Checker.
@@ -157,20 +157,20 @@ func (r *Checker) Observe(e *sim.Event) {
 	if e = r.frames.Whole(e); e == nil {
 		return
 	}
-	if e.Kind&r.WantedEvents() != 0 {
-		r.Record(e)
+	if e.Kind&r.History.WantedEvents() != 0 {
+		r.History.Record(e)
 	}
-	if n, ok := e.Effect.(*step.Note); ok && n.Kind == step.NoteAuthored && r.Ops[n.Op] != nil && r.Ops[n.Op].Honest {
-		r.index(r.Ops[n.Op])
+	if n, ok := e.Effect.(*step.Note); ok && n.Kind == step.NoteAuthored && r.History.Ops[n.Op] != nil && r.History.Ops[n.Op].Honest {
+		r.index(r.History.Ops[n.Op])
 	}
 	if int(e.Host) >= len(r.hosts) {
 		return
 	}
 	h := &r.hosts[e.Host]
-	for _, c := range r.Conns.Record(e).Ended {
+	for _, c := range r.History.Conns.Record(e).Ended {
 		r.onConnEnded(e, h, model.StateOf[connLinks](c).all)
 	}
-	if t := r.Truth.Host(e.Host); e.Kind == sim.OnBoot && t.Honest && truth.Speaks(t, 3, e.Life) {
+	if t := r.History.Truth.Host(e.Host); e.Kind == sim.OnBoot && t.Honest && truth.Speaks(t, 3, e.Life) {
 		*h = hostState{wantedOn: map[decode.Key]step.Conn{}, totals: map[spacePeer]*pullTotals{}, boot: e.Key}
 	}
 	if h.totals == nil {
@@ -203,7 +203,7 @@ func (r *Checker) onNote(e *sim.Event, h *hostState, n *step.Note) {
 	switch n.Kind {
 	case step.NoteApplied:
 		number := -1
-		if o := r.LastNotedOp; o != nil && o.Number < len(r.byNumber) && r.byNumber[o.Number] != nil {
+		if o := r.History.LastNotedOp; o != nil && o.Number < len(r.byNumber) && r.byNumber[o.Number] != nil {
 			if number = o.Number; e.Key != h.boot {
 				r.heal.onApplied(e, o)
 			}
@@ -211,13 +211,13 @@ func (r *Checker) onNote(e *sim.Event, h *hostState, n *step.Note) {
 		h.admitted = append(h.admitted, int32(number))
 		delete(h.wantedOn, n.Op)
 	case step.NoteRefused:
-		if o := r.LastNotedOp; o != nil && r.MayRefuse(e.Host, e.Life, o) { // it drops the buffered descendants too
+		if o := r.History.LastNotedOp; o != nil && r.History.MayRefuse(e.Host, e.Life, o) { // it drops the buffered descendants too
 			clear(h.wantedOn)
 		}
 	case step.NoteForgotten:
 		clear(h.wantedOn)
 	case step.NoteNeighbour:
-		if conn := step.Conn(max(n.N, -n.N)); r.Conns.Peer(e.Host, conn) != 0 {
+		if conn := step.Conn(max(n.N, -n.N)); r.History.Conns.Peer(e.Host, conn) != 0 {
 			l := r.link(e.Host, conn, n.Op)
 			l.neighbour, l.headsAt = n.N > 0, e.Key.At
 		}
@@ -226,12 +226,12 @@ func (r *Checker) onNote(e *sim.Event, h *hostState, n *step.Note) {
 
 func (r *Checker) onPacket(e *sim.Event, h *hostState, in *step.Packet) {
 	switch class, f := decode.OpenV3Frame(in.Bytes); {
-	case decode.FrameKind(in.Bytes) == decode.WantFrame && r.Conns.Peer(e.Host, in.Conn) != 0:
+	case decode.FrameKind(in.Bytes) == decode.WantFrame && r.History.Conns.Peer(e.Host, in.Conn) != 0:
 		h.syncStep = e.Key
 		f, space := decode.OpenFrame(in.Bytes)
 		for id := range f.IDs {
 			l := r.link(e.Host, in.Conn, space)
-			if o := r.Ops[id]; o != nil && o.Honest {
+			if o := r.History.Ops[id]; o != nil && o.Honest {
 				l.wanted.Add(o.Number)
 			} else {
 				l.wantedOthers++
@@ -241,7 +241,7 @@ func (r *Checker) onPacket(e *sim.Event, h *hostState, in *step.Packet) {
 		h.syncStep = e.Key
 	case class == frontierClass:
 		r.heal.onContact(e)
-	case class < pullClass || class > resumeClass || in.Channel != step.Reliable || r.Conns.Peer(e.Host, in.Conn) == 0:
+	case class < pullClass || class > resumeClass || in.Channel != step.Reliable || r.History.Conns.Peer(e.Host, in.Conn) == 0:
 	case class == rangesClass || class == progressClass:
 		if p := r.link(e.Host, in.Conn, decode.ToKey(f.Take(32))).pull; p != nil {
 			p.waiting = false
@@ -270,7 +270,7 @@ func (r *Checker) onSend(e *sim.Event, h *hostState, out *step.Send) {
 	r.Checked++
 	r.bytes += r.frames.WireBytes(out)
 	r.heal.onSent(e.Key.At, r.frames.WireBytes(out))
-	if peer := r.Truth.Host(l.peer); peer.Honest {
+	if peer := r.History.Truth.Host(l.peer); peer.Honest {
 		r.props.spaceIsolation.Check()
 		if !slices.Contains(peer.Spaces, [32]byte(space)) {
 			r.props.spaceIsolation.Fail(report.On(e, e.Host, l.peer).Space(space),
@@ -293,12 +293,12 @@ func (r *Checker) onSend(e *sim.Event, h *hostState, out *step.Send) {
 // queue up behind a partition are all served when it heals. A want in reaction to the heads of an older release follows
 // that release's protocol.
 func (r *Checker) checkWant(e *sim.Event, h *hostState, conn step.Conn, f *decode.Frame) {
-	peer := r.Conns.Peer(e.Host, conn)
-	if e.Key.Src != e.Host || !r.Truth.Host(peer).Honest {
+	peer := r.History.Conns.Peer(e.Host, conn)
+	if e.Key.Src != e.Host || !r.History.Truth.Host(peer).Honest {
 		return
 	}
 	for id := range f.IDs {
-		if r.LacksPayloads(e.Host, id) {
+		if r.History.LacksPayloads(e.Host, id) {
 			r.props.noRepeatedWants.Skip("the host has the operation, and asks for a payload of it")
 			continue
 		}
@@ -318,7 +318,7 @@ func (r *Checker) Sample(time.Duration, sim.View) {}
 func (r *Checker) Verdict(end sim.End) sim.Verdict {
 	for i := range r.hosts {
 		h := sim.HostID(i)
-		used := slices.DeleteFunc(model.StatesOf[connLinks](r.Conns.All(h)), func(c *connLinks) bool { return c.all == nil })
+		used := slices.DeleteFunc(model.StatesOf[connLinks](r.History.Conns.All(h)), func(c *connLinks) bool { return c.all == nil })
 		for _, c := range used {
 			if end.Cut != "" {
 				r.excusePulls(c.all, skipCutShort)
@@ -348,13 +348,13 @@ func (r *Checker) Verdict(end sim.End) sim.Verdict {
 
 // checkHeadsSent checks that a neighbour was sent the host's heads in the quiescent period at the end of the run.
 func (r *Checker) checkHeadsSent(h sim.HostID, l *link, conns int, end sim.End) {
-	_, idle := r.Truth.LimitRange(h, truth.IdlePeriods)
-	cycle := time.Duration(idle+conns+1) * r.Truth.Node.GossipPeriod * 11 / 10
+	_, idle := r.History.Truth.LimitRange(h, truth.IdlePeriods)
+	cycle := time.Duration(idle+conns+1) * r.History.Truth.Node.GossipPeriod * 11 / 10
 	switch p := r.props.headsRoundRobin; {
 	case !l.neighbour:
 	case end.Cut != "":
 		p.Skip(skipCutShort)
-	case end.At < r.Truth.Calm+cycle:
+	case end.At < r.History.Truth.Calm+cycle:
 		p.Skip(skipNotDue)
 	default:
 		r.turns++

@@ -55,7 +55,7 @@ func (r *Checker) onPullerFrame(e *sim.Event, h *hostState, l *link, class byte,
 		}
 		s.incomingPull = incomingPull{number: number, open: true}
 		upTo, _, salt := f.Number(0), f.Number(0), string(f.Take(8))
-		if !r.Truth.Host(l.peer).Honest {
+		if !r.History.Truth.Host(l.peer).Honest {
 			r.byzantinePulls++
 			return
 		}
@@ -63,7 +63,7 @@ func (r *Checker) onPullerFrame(e *sim.Event, h *hostState, l *link, class byte,
 		if i := slices.IndexFunc(theirs, func(o *link) bool {
 			return o.peer == e.Host && o.space == l.space && o.pull.number == number && o.pull.salt == salt
 		}); i >= 0 {
-			s.pullerLife = r.Lives[l.peer]
+			s.pullerLife = r.History.Lives[l.peer]
 			r.computeDifference(s, l.space, h.admitted, theirs[i].pull.admitted, upTo)
 		} else {
 			r.props.pullsAnswered.Skip("the puller has given up")
@@ -77,7 +77,7 @@ func (r *Checker) onPullerFrame(e *sim.Event, h *hostState, l *link, class byte,
 // computeDifference finds what the puller lacks among the first upTo operations of the supplier's log.
 func (r *Checker) computeDifference(s *supply, space decode.Key, supplier, puller []int32, upTo uint64) {
 	mayBeInSpace := func(n int32) bool {
-		return n < 0 || len(r.Spaces) == 1 || decode.ToKey(r.byNumber[n].Header.Space) == space
+		return n < 0 || len(r.History.Spaces) == 1 || decode.ToKey(r.byNumber[n].Header.Space) == space
 	}
 	var pullerHas container.Bitset
 	for _, n := range puller {
@@ -110,7 +110,7 @@ func (r *Checker) computeDifference(s *supply, space decode.Key, supplier, pulle
 // rateWindows returns the number of catch-up timeouts over which a peer's pulls are spread, by a clock that may be fast
 // by a tenth.
 func (r *Checker) rateWindows(s *supply, now time.Duration) int {
-	return 1 + int((now-s.since)/(r.Truth.Node.CatchUp*9/10))
+	return 1 + int((now-s.since)/(r.History.Truth.Node.CatchUp*9/10))
 }
 
 // checkSuppliedOps checks the operations that answer a pull: an honest puller lacks each of them, and no puller draws
@@ -122,7 +122,7 @@ func (r *Checker) checkSuppliedOps(e *sim.Event, h *hostState, l *link, f *decod
 	if wantsReceipt || !pulled && l.wanted.Count()+l.wantedOthers == 0 {
 		return
 	}
-	for raw := range r.PushedOps(ops) {
+	for raw := range r.History.PushedOps(ops) {
 		o := r.bySuffix[suffix(raw)]
 		if o != nil && l.wanted.Has(o.Number) && !(pulled && s.may.Has(o.Number)) { // answers a want that waited for credit
 			l.wanted.Remove(o.Number)
@@ -173,7 +173,7 @@ func (r *Checker) checkSuppliedOps(e *sim.Event, h *hostState, l *link, f *decod
 // postponeOtherPulls follows a frame of operations for a pull. The pulls of other spaces on its connection share the send
 // credit with it, so the supplier's time for them starts again, unless it has run out.
 func (r *Checker) postponeOtherPulls(e *sim.Event, served *link) {
-	for _, l := range model.StateOf[connLinks](r.Conns.Open(e.Host, e.Effect.(*step.Send).Conn)).all {
+	for _, l := range model.StateOf[connLinks](r.History.Conns.Open(e.Host, e.Effect.(*step.Send).Conn)).all {
 		waits := l != served && l.supply != nil && l.supply.owed != ""
 		if waits && e.Key.At <= r.replyDeadline(e.Host, l, e.Key.At) {
 			l.supply.at = e.Key.At
@@ -184,14 +184,14 @@ func (r *Checker) postponeOtherPulls(e *sim.Event, served *link) {
 // skipUnknown counts a case that needs the set difference of a pull for which it is unknown. Pulls by Byzantine peers
 // are outside such properties.
 func (r *Checker) skipUnknown(p *report.Property, l *link) {
-	if r.Truth.Host(l.peer).Honest {
+	if r.History.Truth.Host(l.peer).Honest {
 		p.Skip(skipUnknownDiff)
 	}
 }
 
 // checkSupplierFrame checks a frame of ranges or of progress that a supplier sends.
 func (r *Checker) checkSupplierFrame(e *sim.Event, h *hostState, l *link, class byte, f *decode.Frame) {
-	s, limits := l.supply, &r.Truth.Node.Pulls
+	s, limits := l.supply, &r.History.Truth.Node.Pulls
 	r.props.solicitedReplies.Check()
 	if s == nil || !s.open || s.number != f.Number(0) {
 		r.props.solicitedReplies.Fail(report.On(e, e.Host, l.peer),
@@ -237,7 +237,7 @@ func (r *Checker) checkSupplierFrame(e *sim.Event, h *hostState, l *link, class 
 		r.props.servesHonestPulls.Check()
 	}
 	r.props.pullRate.Check()
-	limit := r.Truth.Limit(e.Host, e.Life, truth.PullsServed) * r.rateWindows(s, e.Key.At)
+	limit := r.History.Truth.Limit(e.Host, e.Life, truth.PullsServed) * r.rateWindows(s, e.Key.At)
 	if s.served > limit {
 		r.props.pullRate.Fail(report.On(e, e.Host, l.peer).Want("at most %d", limit).Got("%d", s.served),
 			"host %d served too many pulls by host %d within %v", e.Host, l.peer, e.Key.At-s.since)
@@ -248,7 +248,7 @@ func (r *Checker) checkSupplierFrame(e *sim.Event, h *hostState, l *link, class 
 func (r *Checker) checkRefusal(e *sim.Event, l *link) {
 	s, p := l.supply, r.props.servesHonestPulls
 	s.open = false
-	switch limit := r.Truth.Limit(e.Host, e.Life, truth.PullsServed); {
+	switch limit := r.History.Truth.Limit(e.Host, e.Life, truth.PullsServed); {
 	case !s.known:
 		r.skipUnknown(p, l)
 	case s.pulls > limit:
@@ -269,7 +269,7 @@ func (r *Checker) checkDone(e *sim.Event, l *link) {
 		return
 	}
 	for _, n := range s.must.Members() {
-		if r.MayRefuse(l.peer, s.pullerLife, r.byNumber[n]) {
+		if r.History.MayRefuse(l.peer, s.pullerLife, r.byNumber[n]) {
 			s.must.Remove(n)
 		}
 	}
@@ -292,7 +292,7 @@ func (r *Checker) checkDone(e *sim.Event, l *link) {
 
 // replyDeadline returns the time by which a supplier must reply to a puller's last frame, or supply more operations.
 func (r *Checker) replyDeadline(h sim.HostID, l *link, now time.Duration) time.Duration {
-	return r.Truth.UndisturbedSince(h, l.peer, l.supply.at, now) + r.Truth.Spread()
+	return r.History.Truth.UndisturbedSince(h, l.peer, l.supply.at, now) + r.History.Truth.Spread()
 }
 
 // checkReplyInTime checks that a reply or an operation that a supplier owes is not sent after its deadline.

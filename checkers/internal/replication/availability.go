@@ -22,7 +22,7 @@ import (
 // (REP-1, REP-2, REP-4, REP-5).
 type Availability struct {
 	report.Builder
-	*model.History
+	History  *model.History
 	props    availabilityProperties
 	attempts []*attempt
 	awaited  map[model.RequestID]*attempt
@@ -66,17 +66,17 @@ func NewAvailability(b *model.History) *Availability {
 func (a *Availability) Name() string { return a.CheckerName }
 
 // Wants implements sim.Checker.
-func (a *Availability) Wants() sim.Kinds { return a.WantedEvents() }
+func (a *Availability) Wants() sim.Kinds { return a.History.WantedEvents() }
 
 // Observe implements sim.Checker.
 func (a *Availability) Observe(e *sim.Event) {
-	switch a.Record(e); e.Kind {
+	switch a.History.Record(e); e.Kind {
 	case sim.OnRequest:
-		if r := a.RequestByID[model.RequestID{Host: e.Host, ID: e.Input.(*step.Request).ID}]; r != nil && r.IsRemote() {
+		if r := a.History.RequestByID[model.RequestID{Host: e.Host, ID: e.Input.(*step.Request).ID}]; r != nil && r.IsRemote() {
 			a.begin(r)
 		}
 	case sim.OnNote, sim.OnBoot, sim.OnCrash:
-		if a.Truth.Node.Shelf > 0 {
+		if a.History.Truth.Node.Shelf > 0 {
 			a.trackHolders(e)
 		}
 	case sim.OnReply:
@@ -85,9 +85,9 @@ func (a *Availability) Observe(e *sim.Event) {
 }
 
 func (a *Availability) begin(r *model.Request) {
-	x := &attempt{Request: r, mayNeed: a.ActivePlacements(r.Host, r.Space, func(*model.PlacementProposal) bool { return true })}
+	x := &attempt{Request: r, mayNeed: a.History.ActivePlacements(r.Host, r.Space, func(*model.PlacementProposal) bool { return true })}
 	if x.mayNeed != nil {
-		x.mayNeed = slices.Concat(x.mayNeed, a.UndecidedPlacements(r.Host, r.Space))
+		x.mayNeed = slices.Concat(x.mayNeed, a.History.UndecidedPlacements(r.Host, r.Space))
 	}
 	if x.mayNeed != nil || r.Kind == "view_across" {
 		a.attempts, a.awaited[r.RequestID] = append(a.attempts, x), x
@@ -95,9 +95,9 @@ func (a *Availability) begin(r *model.Request) {
 }
 
 func (a *Availability) onReply(e *sim.Event, out *step.Reply) {
-	r := a.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
-	if r != nil && out.Status == step.Accepted && a.Ops[r.Op] != nil {
-		if a.writes = append(a.writes, a.Ops[r.Op]); !r.IsRemote() {
+	r := a.History.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]
+	if r != nil && out.Status == step.Accepted && a.History.Ops[r.Op] != nil {
+		if a.writes = append(a.writes, a.History.Ops[r.Op]); !r.IsRemote() {
 			a.begin(r)
 			return
 		}
@@ -107,24 +107,24 @@ func (a *Availability) onReply(e *sim.Event, out *step.Reply) {
 		return
 	}
 	delete(a.awaited, r.RequestID)
-	if a.HasUndecidedForce(r.Host, r.Space) {
+	if a.History.HasUndecidedForce(r.Host, r.Space) {
 		a.props.quorumRequired.Skip(model.SkipUndecidedForce)
 	} else {
-		x.needed = a.PlacementsInForce(r.Host, r.Space)
+		x.needed = a.History.PlacementsInForce(r.Host, r.Space)
 	}
-	if out.Status != step.Denied && a.WideCBOR.Unmarshal(out.Body, &x.answer) == nil && !x.answer.Unknown && !x.answer.Stale {
+	if out.Status != step.Denied && a.History.WideCBOR.Unmarshal(out.Body, &x.answer) == nil && !x.answer.Unknown && !x.answer.Stale {
 		x.served = e.Key.At
 	}
 }
 
 // Verdict implements sim.Checker.
 func (a *Availability) Verdict(end sim.End) sim.Verdict {
-	s := a.TakeSnapshot(end.At, end.View, true)
+	s := a.History.TakeSnapshot(end.At, end.View, true)
 	writes := byElement(a.History, a.writes)
-	services := make([][3]service, len(a.Spaces))
+	services := make([][3]service, len(a.History.Spaces))
 	for _, x := range a.attempts {
-		due := x.At + a.Truth.Node.Round
-		late := due + a.Truth.Node.Round/8
+		due := x.At + a.History.Truth.Node.Round
+		late := due + a.History.Truth.Node.Round/8
 		if x.ContentBytes > 0 {
 			a.checkContentWrite(x, due, end.At)
 			continue
@@ -136,7 +136,7 @@ func (a *Availability) Verdict(end sim.End) sim.Verdict {
 		}
 		if x.served == 0 && late > end.At {
 			a.skip(x, skipNotDue)
-			a.miss(x, a.WhyUnfinished(x.Request))
+			a.miss(x, a.History.WhyUnfinished(x.Request))
 			continue
 		}
 		a.Checked++
@@ -147,24 +147,24 @@ func (a *Availability) Verdict(end sim.End) sim.Verdict {
 				services[sp.Number][2].add(x, due)
 			}
 		case x.FirstStatus == step.Denied:
-			a.miss(x, a.WhyUnfinished(x.Request))
+			a.miss(x, a.History.WhyUnfinished(x.Request))
 		case x.Kind == "force_checkpoint", x.Kind == "upgrade_space": // it needs the beacons that it names, and no quorum of the present ones
 		case x.FinalDeparture && x.IsRemote(): // a majority is enough; policy checks what it has fetched
 		case x.Kind == "view_quorum":
 			a.checkQuorum(x, due, writes[elementOf(a.History, x.Request)])
-			services[a.SpaceByID[x.Space].Number][0].add(x, due)
+			services[a.History.SpaceByID[x.Space].Number][0].add(x, due)
 		default:
 			a.checkQuorum(x, due, nil)
-			services[a.SpaceByID[x.Space].Number][1].add(x, due)
+			services[a.History.SpaceByID[x.Space].Number][1].add(x, due)
 		}
 	}
 	summary := append(a.addMetrics(services), a.owed, "had to be served", a.cutOff, "cut off from a quorum")
-	if end.Cut == "" && len(a.PlacementProposals) > 0 {
+	if end.Cut == "" && len(a.History.PlacementProposals) > 0 {
 		summary = append(summary, a.checkMigrations(s), "replicas with no move pending")
-	} else if len(a.PlacementProposals) > 0 {
+	} else if len(a.History.PlacementProposals) > 0 {
 		a.props.migrationCompletes.Skip("run cut short")
 	}
-	if a.Truth.Node.Shelf > 0 {
+	if a.History.Truth.Node.Shelf > 0 {
 		summary = append(summary, a.remote.compared,
 			fmt.Sprintf("queries recomputed; no host stores more than %.1f %% of the graph", a.largestShare(s, end.View)))
 		a.checkCachedHeads()
@@ -172,8 +172,8 @@ func (a *Availability) Verdict(end sim.End) sim.Verdict {
 		a.Metric("priority subgraphs up to date", float64(a.remote.freshSubgraphs), "")
 		a.Metric("priority subgraphs stale, with all that was in reach", float64(a.remote.staleSubgraphs), "")
 	}
-	for _, sp := range a.Spaces {
-		if t := &a.Truth.Spaces[sp.Number]; t.Priority.Keepers != nil {
+	for _, sp := range a.History.Spaces {
+		if t := &a.History.Truth.Spaces[sp.Number]; t.Priority.Keepers != nil {
 			summary = append(summary, a.checkPriorityDisks(sp, end), "bodies at the priority beacons of "+t.Name)
 		}
 	}
@@ -216,9 +216,9 @@ func (a *Availability) checkContentWrite(x *attempt, due, end time.Duration) {
 
 // checkWait checks that a request which waits for other hosts got some reply by the deadline.
 func (a *Availability) checkWait(x *attempt, unpaused, end time.Duration) {
-	clock := a.Truth.Clock(x.Host, truth.Timers)
+	clock := a.History.Truth.Clock(x.Host, truth.Timers)
 	if !x.Traits.ReadOnly {
-		clock = a.Truth.Clock(x.Host, truth.Commits)
+		clock = a.History.Truth.Clock(x.Host, truth.Commits)
 	}
 	deadline := clock.Deadline(x.At, unpaused-x.At)
 	interrupted := deadline > end || x.HostDown && x.HostDownAt <= deadline
@@ -231,7 +231,7 @@ func (a *Availability) checkWait(x *attempt, unpaused, end time.Duration) {
 	default:
 		p.Check()
 		p.Fail(x.violation(deadline),
-			"host %d left request %d (%s), made at %v, without a reply for more than %v", x.Host, x.ID, x.Kind, x.At, a.Truth.Node.Round)
+			"host %d left request %d (%s), made at %v, without a reply for more than %v", x.Host, x.ID, x.Kind, x.At, a.History.Truth.Node.Round)
 	}
 }
 
@@ -247,7 +247,7 @@ func (a *Availability) checkQuorum(x *attempt, due time.Duration, concurrent []*
 		if x.Kind == "place_space" { // it only reads from them, and a majority has all that is durable
 			p.Acks = min(p.Acks, len(p.Beacons)/2+1)
 		}
-		if !truth.QuorumMet(&p, func(h sim.HostID) bool { return !a.Truth.Severed(x.Host, h, x.At, until) }) {
+		if !truth.QuorumMet(&p, func(h sim.HostID) bool { return !a.History.Truth.Severed(x.Host, h, x.At, until) }) {
 			a.props.quorumRequired.Check()
 			if a.cutOff++; x.served == until {
 				a.props.quorumRequired.Fail(x.violation(until),
@@ -262,17 +262,17 @@ func (a *Availability) checkQuorum(x *attempt, due time.Duration, concurrent []*
 			roundTrips++
 		}
 	}
-	for _, p := range a.PlacementProposals {
+	for _, p := range a.History.PlacementProposals {
 		if decode.ToKey(p.Op.Header.Space) == x.Space && p.Op.At >= x.At && p.Op.At < due {
 			roundTrips, needs = roundTrips+2, append(needs, p)
 		}
 	}
-	for _, p := range a.PlacementsForcedOn(x.Host, x.Space, x.At, due) {
+	for _, p := range a.History.PlacementsForcedOn(x.Host, x.Space, x.At, due) {
 		roundTrips, needs = roundTrips+2, append(needs, p)
 	}
 	lacksQuorum := func(wait time.Duration) bool {
 		inReach := func(h sim.HostID) bool {
-			return a.Truth.Reachable(h, x.Host, x.At, due) && a.Truth.RoundFits(h, x.Host, roundTrips, wait)
+			return a.History.Truth.Reachable(h, x.Host, x.At, due) && a.History.Truth.RoundFits(h, x.Host, roundTrips, wait)
 		}
 		return !model.QuorumsMet(needs, inReach)
 	}
@@ -286,7 +286,7 @@ func (a *Availability) checkQuorum(x *attempt, due time.Duration, concurrent []*
 		excuse = a.props.excuses.noQuorum
 	case x.served != until && lacksQuorum(a.queueing(x.At, due)):
 		excuse = a.props.excuses.congested
-	case x.served != until && slices.ContainsFunc(needs, a.RecoveryIsBlocked):
+	case x.served != until && slices.ContainsFunc(needs, a.History.RecoveryIsBlocked):
 		excuse = a.props.excuses.recoveryBlocked
 	default:
 		a.owed++
@@ -297,7 +297,7 @@ func (a *Availability) checkQuorum(x *attempt, due time.Duration, concurrent []*
 	}
 	a.props.quorumServes.FailUnless(excuse, x.violation(due).Space(x.Space),
 		"host %d did not serve request %d (%s), made at %v in space %s, by %v although it was not cut off from %d of the beacons %v",
-		x.Host, x.ID, x.Kind, x.At, a.Truth.Spaces[a.SpaceByID[x.Space].Number].Name, due, needs[0].Acks, needs[0].Beacons)
+		x.Host, x.ID, x.Kind, x.At, a.History.Truth.Spaces[a.History.SpaceByID[x.Space].Number].Name, due, needs[0].Acks, needs[0].Beacons)
 }
 
 // queueing returns for how much of an interval a link to a beacon may have been busy with writes. It carries each once, in a
@@ -308,14 +308,14 @@ func (a *Availability) queueing(from, to time.Duration) time.Duration {
 		loads[i] = truth.Load{At: o.At, Bytes: len(o.Bytes)}
 	}
 	slices.SortFunc(loads, func(x, y truth.Load) int { return cmp.Compare(x.At, y.At) })
-	return a.Truth.Queueing(loads, from, to)
+	return a.History.Truth.Queueing(loads, from, to)
 }
 
 // checkMigrations checks that at the end no space still needs its former beacons, and counts the replicas that need
 // only one placement.
 func (a *Availability) checkMigrations(s *model.Snapshot) (hosts int) {
 	for _, k := range s.Replicas {
-		switch all := a.PlacementsInForce(k.Host, k.Space.ID); {
+		switch all := a.History.PlacementsInForce(k.Host, k.Space.ID); {
 		case len(all) == 1:
 			hosts++
 			a.props.migrationCompletes.Check()
@@ -331,13 +331,13 @@ func (a *Availability) checkMigrations(s *model.Snapshot) (hosts int) {
 
 // migrationExcuse returns why a replica may still need several placements, or nil.
 func (a *Availability) migrationExcuse(k model.Replica, all []*model.PlacementProposal) *report.Excuse {
-	honest := func(h sim.HostID) bool { return a.Truth.Host(h).Honest }
+	honest := func(h sim.HostID) bool { return a.History.Truth.Host(h).Honest }
 	switch {
 	case !model.QuorumsMet(all, honest):
 		return a.props.excuses.noHonestQuorum
-	case !a.Truth.InCore(k.Host) || !a.Truth.InCore(all[len(all)-1].Op.Host): // the core may have no owner to finish the move
+	case !a.History.Truth.InCore(k.Host) || !a.History.Truth.InCore(all[len(all)-1].Op.Host): // the core may have no owner to finish the move
 		return a.props.excuses.outsideCore
-	case a.CoreLacksQuorum(k.Host, k.Space.ID):
+	case a.History.CoreLacksQuorum(k.Host, k.Space.ID):
 		return a.props.excuses.noCoreQuorum
 	}
 	return nil
@@ -372,7 +372,7 @@ func (a *Availability) miss(x *attempt, cause delays.Cause) {
 	case "view_across":
 		name = "time of fetches"
 	}
-	a.Miss(name, x.Work(), a.CauseAt(x.Host, cause))
+	a.Miss(name, x.Work(), a.History.CauseAt(x.Host, cause))
 }
 
 // addMetrics records each space's served share as a metric and, if it is below 100 %, as a time series. It returns the
@@ -389,7 +389,7 @@ func (a *Availability) addMetrics(services [][3]service) (summary []any) {
 			for _, x := range s.late {
 				a.miss(x, delays.Deadline)
 			}
-			line := sim.Series{Name: fmt.Sprintf("space %s: %s served", a.Truth.Spaces[i].Name, name), Unit: "%"}
+			line := sim.Series{Name: fmt.Sprintf("space %s: %s served", a.History.Truth.Spaces[i].Name, name), Unit: "%"}
 			a.Metric(line.Name, report.Percent(len(s.took), s.asked), "%")
 			for at, n := range s.seconds {
 				if n[0] > 0 {

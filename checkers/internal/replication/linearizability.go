@@ -26,7 +26,7 @@ import (
 // at any time, or never.
 type Linearizability struct {
 	report.Builder
-	*model.History
+	History  *model.History
 	props    linearizabilityProperties
 	writes   []*model.Operation
 	acked    map[decode.Key]time.Duration
@@ -67,30 +67,30 @@ func NewLinearizability(b *model.History) *Linearizability {
 func (l *Linearizability) Name() string { return l.CheckerName }
 
 // Wants implements sim.Checker.
-func (l *Linearizability) Wants() sim.Kinds { return l.WantedEvents() }
+func (l *Linearizability) Wants() sim.Kinds { return l.History.WantedEvents() }
 
 // Observe implements sim.Checker.
 func (l *Linearizability) Observe(e *sim.Event) {
-	switch l.Record(e); e.Kind {
+	switch l.History.Record(e); e.Kind {
 	case sim.OnNote:
 		switch n := e.Effect.(*step.Note); n.Kind {
 		case step.NoteAuthored:
-			if o := l.Ops[n.Op]; o != nil && o.Honest {
+			if o := l.History.Ops[n.Op]; o != nil && o.Honest {
 				l.writes = append(l.writes, o)
 			}
 		case step.NoteDurable:
-			if truth.Speaks(l.Truth.Host(e.Host), 3, e.Life) {
+			if truth.Speaks(l.History.Truth.Host(e.Host), 3, e.Life) {
 				container.KeepEarliest(l.acked, n.Op, e.Key.At)
 			}
 		}
 	case sim.OnReply:
 		out := e.Effect.(*step.Reply)
-		if r := l.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]; r != nil && r.Kind == "view_quorum" &&
+		if r := l.History.RequestByID[model.RequestID{Host: e.Host, ID: out.Request}]; r != nil && r.Kind == "view_quorum" &&
 			out.Status == step.Shown {
 			l.onRead(r, out.Body)
 		}
 	case sim.OnCrash:
-		if l.Truth.Host(e.Host).Beacon {
+		if l.History.Truth.Host(e.Host).Beacon {
 			l.outages = append(l.outages, outage{e.Host, e.Key.At, truth.Forever})
 		}
 	case sim.OnBoot:
@@ -105,7 +105,7 @@ func (l *Linearizability) Observe(e *sim.Event) {
 func (l *Linearizability) onRead(r *model.Request, body []byte) {
 	l.props.wellFormedReads.Check()
 	var a remoteAnswer
-	if l.WideCBOR.Unmarshal(body, &a) != nil {
+	if l.History.WideCBOR.Unmarshal(body, &a) != nil {
 		l.props.wellFormedReads.Fail(report.At(r.RepliedAt, r.Host).Event(r.Event).Request(r.ID),
 			"host %d answered request %d, a quorum read, with %s", r.Host, r.ID, model.DiagnoseCBOR(body))
 	} else if at := elementOf(l.History, r); !a.Unknown {
@@ -147,7 +147,7 @@ func (l *Linearizability) Sample(time.Duration, sim.View) {}
 
 // Verdict implements sim.Checker.
 func (l *Linearizability) Verdict(end sim.End) sim.Verdict {
-	l.TakeSnapshot(end.At, end.View, true) // also discovers the operations of Byzantine authors
+	l.History.TakeSnapshot(end.At, end.View, true) // also discovers the operations of Byzantine authors
 	writes := byElement(l.History, l.writes)
 	var reads, overlaps, returned, afterCrash int
 	for _, at := range l.elements {
@@ -164,7 +164,7 @@ func (l *Linearizability) Verdict(end sim.End) sim.Verdict {
 			l.Inconclusive = fmt.Sprintf("the history of element %.6x, with %d operations, exceeds the cap of %d operations or %d search steps",
 				at.element, len(history), maxAccesses, maxSteps)
 		case porcupine.Illegal:
-			if reads := l.reads[at]; l.WasMovedByForce(at.space, reads[len(reads)-1].RepliedAt) {
+			if reads := l.reads[at]; l.History.WasMovedByForce(at.space, reads[len(reads)-1].RepliedAt) {
 				l.props.growOnlySet.SkipN(model.SkipMovedByForce, len(history))
 				break
 			}
@@ -195,7 +195,7 @@ func (l *Linearizability) history(writes []*model.Operation, reads []quorumRead)
 	for _, r := range reads {
 		a := &access{host: r.Host, call: r.At, returned: r.RepliedAt, event: r.Event, read: true}
 		for _, id := range r.ops {
-			if o := l.Ops[id]; o == nil || o.Honest {
+			if o := l.History.Ops[id]; o == nil || o.Honest {
 				a.seen.Add(number(id))
 			}
 		}
@@ -213,7 +213,7 @@ func (l *Linearizability) readsAfterBeaconCrash(space decode.Key, history []*acc
 		during := func(a *access) bool {
 			return !a.read && a.call < x.begin && x.begin < a.returned && a.returned != truth.Forever
 		}
-		if !slices.Contains(l.Truth.Host(x.beacon).Spaces, space) || !slices.ContainsFunc(history, during) {
+		if !slices.Contains(l.History.Truth.Host(x.beacon).Spaces, space) || !slices.ContainsFunc(history, during) {
 			continue
 		}
 		for i, a := range history {
@@ -262,11 +262,11 @@ func (l *Linearizability) reportIllegal(at elementKey, history []*access, ids []
 
 // knownDefect returns the defect that explains every read of an element, or nil.
 func (l *Linearizability) knownDefect(at elementKey) (known *truth.KnownGap) {
-	if !l.IsPrivateElement(at.element[:]) {
+	if !l.History.IsPrivateElement(at.element[:]) {
 		return nil
 	}
 	for _, r := range l.reads[at] {
-		known = truth.GapIn(l.Truth.Host(r.Host), r.Life, truth.EmptyPrivateReads)
+		known = truth.GapIn(l.History.Truth.Host(r.Host), r.Life, truth.EmptyPrivateReads)
 		if known == nil {
 			return nil
 		}

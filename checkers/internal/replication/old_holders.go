@@ -15,17 +15,17 @@ import (
 
 // mayVouch returns those of some holders whose answer is enough for the host of a request.
 func (a *Availability) mayVouch(x *attempt, holders []sim.HostID) []sim.HostID {
-	if a.Truth.LacksUpgrades(x.Host, x.Life) {
+	if a.History.Truth.LacksUpgrades(x.Host, x.Life) {
 		return holders
 	}
 	return slices.DeleteFunc(slices.Clone(holders), func(h sim.HostID) bool {
-		return !truth.AlwaysSpeaks(a.Truth.Host(h), feature.Upgrades.Release())
+		return !truth.AlwaysSpeaks(a.History.Truth.Host(h), feature.Upgrades.Release())
 	})
 }
 
 // allServeInTime reports whether every holder is reachable, and the last is asked early enough.
 func (a *Availability) allServeInTime(x *attempt, s *model.Space, near, all []sim.HostID) bool {
-	lastAskedAfter := time.Duration(len(all)-1) * a.Truth.Node.Hedge
+	lastAskedAfter := time.Duration(len(all)-1) * a.History.Truth.Node.Hedge
 	return len(near) == len(all) && a.servesInTime(x, near, all, pages(s), lastAskedAfter)
 }
 
@@ -33,7 +33,7 @@ func (a *Availability) allServeInTime(x *attempt, s *model.Space, near, all []si
 // are others. A Byzantine holder may claim any release.
 func (a *Availability) mustDoubtOldHolders(x *attempt, s *model.Space) bool {
 	holders := a.holders(s.ID)
-	knowsUpgrades := !a.Truth.LacksUpgrades(x.Host, x.Life)
-	hasUpdated := a.Truth.CountRetired(s.ID, x.At, x.RepliedAt) < len(holders)
+	knowsUpgrades := !a.History.Truth.LacksUpgrades(x.Host, x.Life)
+	hasUpdated := a.History.Truth.CountRetired(s.ID, x.At, x.RepliedAt) < len(holders)
 	return knowsUpgrades && hasUpdated && a.countByzantine(holders) == 0
 }

@@ -17,14 +17,14 @@ import (
 // fullBeacons returns the beacons that replicate a whole space, whether or not they are in a placement.
 func (a *Availability) fullBeacons(s *model.Space) []sim.HostID {
 	if a.remote.sources[s.ID] == nil {
-		a.remote.sources[s.ID] = slices.DeleteFunc(slices.Clone(a.holders(s.ID)), func(h sim.HostID) bool { return !a.Truth.Host(h).Beacon })
+		a.remote.sources[s.ID] = slices.DeleteFunc(slices.Clone(a.holders(s.ID)), func(h sim.HostID) bool { return !a.History.Truth.Host(h).Beacon })
 	}
 	return a.remote.sources[s.ID]
 }
 
 // subgraphServers returns the hosts that serve a space's priority subgraph.
 func (a *Availability) subgraphServers(s *model.Space) []sim.HostID {
-	return slices.Concat(a.fullBeacons(s), a.Truth.Spaces[s.Number].Priority.Keepers)
+	return slices.Concat(a.fullBeacons(s), a.History.Truth.Spaces[s.Number].Priority.Keepers)
 }
 
 // mustHaveCaughtUp reports whether a priority beacon must have, at time at, what all replicas had at time had: it could
@@ -32,11 +32,11 @@ func (a *Availability) subgraphServers(s *model.Space) []sim.HostID {
 // period. With long periods, the fetch between the two gets three quarters of a round.
 func (a *Availability) mustHaveCaughtUp(beacon sim.HostID, s *model.Space, had, at time.Duration) bool {
 	due := had + a.catchUpTime()
-	return due < at && a.Truth.Works(beacon, truth.DiskContents|truth.DiskSpace, had, at) && a.reachesSources(beacon, s, had, due)
+	return due < at && a.History.Truth.Works(beacon, truth.DiskContents|truth.DiskSpace, had, at) && a.reachesSources(beacon, s, had, due)
 }
 
 func (a *Availability) catchUpTime() time.Duration {
-	n := &a.Truth.Node
+	n := &a.History.Truth.Node
 	return max(n.Round, 2*n.GossipPeriod+n.Round*3/4)
 }
 
@@ -44,9 +44,9 @@ func (a *Availability) catchUpTime() time.Duration {
 // happened to its own disk: it could catch up once all faults had ended, and no source can have lost the operation.
 func (a *Availability) mustHaveRecovered(beacon sim.HostID, s *model.Space, had, at time.Duration) bool {
 	damaged := func(h sim.HostID) bool {
-		return !a.Truth.Works(h, truth.DiskContents|truth.DiskSpace, 0, at)
+		return !a.History.Truth.Works(h, truth.DiskContents|truth.DiskSpace, 0, at)
 	}
-	reconnected := a.Truth.Calm + a.Truth.Net.DialMax + a.Truth.Node.BackoffMax + time.Second
+	reconnected := a.History.Truth.Calm + a.History.Truth.Net.DialMax + a.History.Truth.Node.BackoffMax + time.Second
 	return !slices.ContainsFunc(a.fullBeacons(s), damaged) && a.mustHaveCaughtUp(beacon, s, max(had, reconnected), at)
 }
 
@@ -54,8 +54,8 @@ func (a *Availability) mustHaveRecovered(beacon sim.HostID, s *model.Space, had,
 // interval, and would get to asking them within half a round.
 func (a *Availability) reachesSources(beacon sim.HostID, s *model.Space, from, to time.Duration) bool {
 	all := a.fullBeacons(s)
-	near := container.CountFunc(all, func(h sim.HostID) bool { return a.Truth.Reachable(h, beacon, from, to) })
-	return near >= min(2, len(all)) && time.Duration(len(all)-near)*a.Truth.Node.Hedge <= a.Truth.Node.Round/2
+	near := container.CountFunc(all, func(h sim.HostID) bool { return a.History.Truth.Reachable(h, beacon, from, to) })
+	return near >= min(2, len(all)) && time.Duration(len(all)-near)*a.History.Truth.Node.Hedge <= a.History.Truth.Node.Round/2
 }
 
 // trustworthy reports whether no Byzantine host can have made an answer's priority subgraph wrong or old. A fresh
@@ -69,8 +69,8 @@ func (a *Availability) trustworthy(x *attempt, s *model.Space) bool {
 // lacks at most the last round, whatever happened to the priority beacons. A stale copy still has what the reachable
 // servers had (REP-1).
 func (a *Availability) checkSubgraph(x *attempt, k *model.OpSet) (owed bool) {
-	s, round := k.Space, a.Truth.Node.Round
-	from, to, priorityBeacons := x.At-round, x.At+round, a.Truth.Spaces[s.Number].Priority.Keepers
+	s, round := k.Space, a.History.Truth.Node.Round
+	from, to, priorityBeacons := x.At-round, x.At+round, a.History.Truth.Spaces[s.Number].Priority.Keepers
 	if x.served > 0 {
 		mayLag := func(had time.Duration) bool { return priorityBeacons != nil && had+round >= x.At }
 		a.remote.freshSubgraphs += a.checkComplete(x, k, a.props.excuses.byzantine.If(!a.trustworthy(x, s)), mayLag)
@@ -85,7 +85,7 @@ func (a *Availability) checkSubgraph(x *attempt, k *model.OpSet) (owed bool) {
 				return !slices.ContainsFunc(near, func(h sim.HostID) bool { return !isPriority(h) || a.mustHaveCaughtUp(h, s, had, x.At) })
 			})
 		}
-		seldom := a.Truth.Node.GossipPeriod > round/4 // a priority beacon that polls so rarely may fall behind between polls
+		seldom := a.History.Truth.Node.GossipPeriod > round/4 // a priority beacon that polls so rarely may fall behind between polls
 		near = slices.DeleteFunc(near, func(h sim.HostID) bool { return isPriority(h) && (seldom || !a.reachesSources(h, s, from, to)) })
 		owed = owed || len(near) >= min(2, len(all)) && a.servesInTime(x, near, asked, pages(s), round/4)
 	}
@@ -96,9 +96,9 @@ func (a *Availability) checkSubgraph(x *attempt, k *model.OpSet) (owed bool) {
 // sourcesConnected reports whether the full beacons that were up during an interval could reach each other, so that one
 // can vouch for another's data.
 func (a *Availability) sourcesConnected(s *model.Space, from, to time.Duration) bool {
-	up := slices.DeleteFunc(slices.Clone(a.fullBeacons(s)), func(h sim.HostID) bool { return !a.Truth.Reachable(h, h, from, to) })
+	up := slices.DeleteFunc(slices.Clone(a.fullBeacons(s)), func(h sim.HostID) bool { return !a.History.Truth.Reachable(h, h, from, to) })
 	return !slices.ContainsFunc(up, func(h sim.HostID) bool {
-		return slices.ContainsFunc(up, func(other sim.HostID) bool { return !a.Truth.Reachable(h, other, from, to) })
+		return slices.ContainsFunc(up, func(other sim.HostID) bool { return !a.History.Truth.Reachable(h, other, from, to) })
 	})
 }
 
@@ -123,9 +123,9 @@ func (a *Availability) priorityOps(s *model.Space) (priority container.Bitset) {
 		if o.Sealed != nil { // beacons cannot read its types
 			continue
 		}
-		for _, m := range a.Mutations(o) {
+		for _, m := range a.History.Mutations(o) {
 			var kind string
-			if a.CBOR.Unmarshal(m.Parts[1], &kind) == nil && slices.Contains(a.Truth.Spaces[s.Number].Priority.Types, kind) {
+			if a.History.CBOR.Unmarshal(m.Parts[1], &kind) == nil && slices.Contains(a.History.Truth.Spaces[s.Number].Priority.Types, kind) {
 				for _, x := range changes[elementKey{s.ID, model.ElementOf(o, m.Index)}] {
 					if x.Sealed == nil {
 						priority.Add(x.Index)
@@ -141,11 +141,11 @@ func (a *Availability) priorityOps(s *model.Space) (priority container.Bitset) {
 // others. It returns the number of bodies found.
 func (a *Availability) checkPriorityDisks(s *model.Space, end sim.End) (bodies int) {
 	priority := a.priorityOps(s)
-	for _, h := range a.Truth.Spaces[s.Number].Priority.Keepers {
+	for _, h := range a.History.Truth.Spaces[s.Number].Priority.Keepers {
 		hasBody, sizes := map[decode.Key]bool{}, map[decode.Key]int{}
 		for _, r := range end.View.Disk(h) {
 			var parts [3][]byte
-			if a.CBOR.Unmarshal(r.Value, &parts) == nil {
+			if a.History.CBOR.Unmarshal(r.Value, &parts) == nil {
 				id := sha256.Sum256(parts[0])
 				hasBody[id], sizes[id] = len(parts[1]) > 0, len(r.Value)
 			}
@@ -154,7 +154,7 @@ func (a *Availability) checkPriorityDisks(s *model.Space, end sim.End) (bodies i
 		for _, o := range s.StoredOps() {
 			has, all = has+sizes[o.ID], all+len(o.Bytes)
 			switch had := a.remote.spread[o.ID].all; {
-			case !o.Honest || !a.Truth.Host(h).Honest:
+			case !o.Honest || !a.History.Truth.Host(h).Honest:
 			case hasBody[o.ID] && !priority.Has(o.Index):
 				a.props.onlyPriorityBodies.Check()
 				a.props.onlyPriorityBodies.Fail(report.At(end.At, h).Ops(o.ID),
@@ -174,8 +174,8 @@ func (a *Availability) checkPriorityDisks(s *model.Space, end sim.End) (bodies i
 					"priority beacon %d never stored operation %s (%s) of its subgraph, which all replicas had at %v", h, o, o.Kind, had)
 			}
 		}
-		if h == a.Truth.Spaces[s.Number].Priority.Keepers[0] {
-			a.Metric("space "+a.Truth.Spaces[s.Number].Name+": bytes at a priority beacon", report.Percent(has, all), "%")
+		if h == a.History.Truth.Spaces[s.Number].Priority.Keepers[0] {
+			a.Metric("space "+a.History.Truth.Spaces[s.Number].Name+": bytes at a priority beacon", report.Percent(has, all), "%")
 		}
 	}
 	return bodies

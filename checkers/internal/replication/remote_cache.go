@@ -24,10 +24,10 @@ type cachedHead struct {
 func (a *Availability) checkCachedHeads() {
 	for _, head := range a.remote.unexplained {
 		var why string
-		switch o := a.Ops[head.id]; {
+		switch o := a.History.Ops[head.id]; {
 		case o == nil:
 			why = "no honest replica has ever had it"
-		case !a.Resolve(o):
+		case !a.History.Resolve(o):
 			why = "no honest replica has ever had all its ancestors"
 		case o.RefuseReason != "":
 			why = o.RefuseDetail
@@ -80,10 +80,10 @@ func (a *Availability) Sample(at time.Duration, v sim.View) {
 	}
 	for _, h := range viewers.Members() {
 		cached := a.checkCache(at, v, sim.HostID(h))
-		if busy.Has(h) && cached.Bytes > a.Truth.Node.Shelf {
+		if busy.Has(h) && cached.Bytes > a.History.Truth.Node.Shelf {
 			a.props.cacheQuota.Skip("view waiting")
-		} else if a.props.cacheQuota.Check(); cached.Bytes > a.Truth.Node.Shelf {
-			a.props.cacheQuota.Fail(report.At(at, sim.HostID(h)).Want("at most %d bytes", a.Truth.Node.Shelf).Got("%d", cached.Bytes),
+		} else if a.props.cacheQuota.Check(); cached.Bytes > a.History.Truth.Node.Shelf {
+			a.props.cacheQuota.Fail(report.At(at, sim.HostID(h)).Want("at most %d bytes", a.History.Truth.Node.Shelf).Got("%d", cached.Bytes),
 				"host %d cached more of remote spaces than its quota allows", h)
 		}
 	}
@@ -100,7 +100,7 @@ func (a *Availability) largestShare(s *model.Snapshot, v sim.View) float64 {
 			has[k.Host] += k.Set.Size()
 		}
 	}
-	for _, sp := range a.Spaces {
+	for _, sp := range a.History.Spaces {
 		all += len(sp.StoredOps())
 	}
 	most := report.Percent(slices.Max(has), all)

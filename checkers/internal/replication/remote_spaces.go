@@ -44,8 +44,8 @@ const remoteQueryDensity = 50
 func (a *Availability) holders(space decode.Key) []sim.HostID {
 	if a.remote.holders == nil {
 		a.remote.holders = map[decode.Key][]sim.HostID{}
-		for i := range a.Truth.Hosts {
-			for _, id := range a.Truth.Hosts[i].Spaces {
+		for i := range a.History.Truth.Hosts {
+			for _, id := range a.History.Truth.Hosts[i].Spaces {
 				a.remote.holders[id] = append(a.remote.holders[id], sim.HostID(i+1))
 			}
 		}
@@ -63,7 +63,7 @@ func (a *Availability) checkViewAcross(x *attempt, due time.Duration) (spaces []
 		Query    string       `cbor:"query"`
 		Priority bool         `cbor:"priority"`
 	}
-	if a.CBOR.Unmarshal(x.Body, &asked) != nil {
+	if a.History.CBOR.Unmarshal(x.Body, &asked) != nil {
 		return nil
 	}
 	q, isQuery := views.ParseQuery(asked.Query)
@@ -77,7 +77,7 @@ func (a *Availability) checkViewAcross(x *attempt, due time.Duration) (spaces []
 	parts, sound := a.setsOfHeads(x.answer.Heads)
 	a.props.admissibleAnswers.Check()
 	inReach, trustworthy := true, true
-	for _, s := range a.Spaces {
+	for _, s := range a.History.Spaces {
 		has := slices.ContainsFunc(parts, func(k *model.OpSet) bool { return k.Space == s })
 		if !sound || has != slices.Contains(asked.Spaces, s.ID) {
 			a.props.admissibleAnswers.Fail(x.violation(x.RepliedAt),
@@ -87,9 +87,9 @@ func (a *Availability) checkViewAcross(x *attempt, due time.Duration) (spaces []
 	}
 	for _, k := range parts {
 		switch {
-		case asked.Priority && a.Truth.Spaces[k.Space.Number].Priority.Types != nil:
+		case asked.Priority && a.History.Truth.Spaces[k.Space.Number].Priority.Types != nil:
 			spaces, inReach, trustworthy = append(spaces, k.Space), a.checkSubgraph(x, k) && inReach, trustworthy && a.trustworthy(x, k.Space)
-		case slices.Contains(a.Truth.Host(x.Host).Spaces, k.Space.ID):
+		case slices.Contains(a.History.Truth.Host(x.Host).Spaces, k.Space.ID):
 			a.checkComplete(x, k, nil, nil)
 		default:
 			spaces, inReach = append(spaces, k.Space), a.checkFullCopy(x, k) && inReach
@@ -121,7 +121,7 @@ func (a *Availability) checkViewAcross(x *attempt, due time.Duration) (spaces []
 func (a *Availability) checkAccepted(x *attempt, isQuery bool, spaces []decode.Key) {
 	p, denied := a.props.queriesAccepted, x.FirstStatus == step.Denied
 	switch {
-	case slices.ContainsFunc(spaces, func(id decode.Key) bool { return a.SpaceByID[id].Sealed() }):
+	case slices.ContainsFunc(spaces, func(id decode.Key) bool { return a.History.SpaceByID[id].Sealed() }):
 		p.Skip("sealed space")
 	case denied && !isQuery && (x.DenialCode == step.DenyInvalid || x.DenialCode == step.DenyNotFound || x.DenialCode == ""):
 		p.Skip("the view may be invalid, or its element absent")
@@ -135,8 +135,8 @@ func (a *Availability) checkAccepted(x *attempt, isQuery bool, spaces []decode.K
 
 // canFetch reports whether a host is able to fetch the given spaces, and has hosts to fetch them from.
 func (a *Availability) canFetch(x *attempt, spaces []decode.Key) bool {
-	t := a.Truth.Host(x.Host)
-	return a.Truth.Node.Shelf > 0 && truth.Speaks(t, 3, x.Life) && slices.Contains(t.Spaces, x.Space) &&
+	t := a.History.Truth.Host(x.Host)
+	return a.History.Truth.Node.Shelf > 0 && truth.Speaks(t, 3, x.Life) && slices.Contains(t.Spaces, x.Space) &&
 		len(spaces) > 0 && !slices.ContainsFunc(spaces, func(id decode.Key) bool { return len(a.holders(id)) == 0 })
 }
 
@@ -147,7 +147,7 @@ func (a *Availability) checkFullCopy(x *attempt, k *model.OpSet) (owed bool) {
 	all := a.holders(k.Space.ID)
 	near, byzantine := a.reachable(x, all), a.countByzantine(all)
 	if x.served > 0 {
-		trustworthy := byzantine == 0 || byzantine == 1 && a.servesInTime(x, near, all, 0, a.Truth.Node.Round/4)
+		trustworthy := byzantine == 0 || byzantine == 1 && a.servesInTime(x, near, all, 0, a.History.Truth.Node.Round/4)
 		a.remote.freshDespiteByzantine += min(a.checkComplete(x, k, a.props.excuses.byzantine.If(!trustworthy), nil), byzantine)
 	} else {
 		a.props.completeAnswers.Skip("marked stale")
@@ -158,19 +158,19 @@ func (a *Availability) checkFullCopy(x *attempt, k *model.OpSet) (owed bool) {
 // reachable returns the servers that a host could reach throughout the round of its request.
 func (a *Availability) reachable(x *attempt, servers []sim.HostID) []sim.HostID {
 	return slices.DeleteFunc(slices.Clone(servers), func(h sim.HostID) bool {
-		return !a.Truth.Reachable(h, x.Host, x.At, x.At+a.Truth.Node.Round)
+		return !a.History.Truth.Reachable(h, x.Host, x.At, x.At+a.History.Truth.Node.Round)
 	})
 }
 
 func (a *Availability) countByzantine(hosts []sim.HostID) int {
-	return container.CountFunc(hosts, func(h sim.HostID) bool { return !a.Truth.Host(h).Honest })
+	return container.CountFunc(hosts, func(h sim.HostID) bool { return !a.History.Truth.Host(h).Honest })
 }
 
 // servesInTime reports whether the reachable servers are asked early enough to send 1+more pages with some time left.
 // Each unreachable server costs one hedging delay.
 func (a *Availability) servesInTime(x *attempt, near, all []sim.HostID, more int, left time.Duration) bool {
-	wait := left + time.Duration(len(all)-len(near))*a.Truth.Node.Hedge
-	return len(near) > 0 && !slices.ContainsFunc(near, func(h sim.HostID) bool { return !a.Truth.RoundFits(h, x.Host, 2+more, wait) })
+	wait := left + time.Duration(len(all)-len(near))*a.History.Truth.Node.Hedge
+	return len(near) > 0 && !slices.ContainsFunc(near, func(h sim.HostID) bool { return !a.History.Truth.RoundFits(h, x.Host, 2+more, wait) })
 }
 
 // pages returns the number of full pages in a space.
@@ -190,13 +190,13 @@ type opSpread struct {
 
 // trackHolders records what the holders of each space are able to serve.
 func (a *Availability) trackHolders(e *sim.Event) {
-	if n, is := e.Effect.(*step.Note); is && n.Kind == step.NoteApplied && a.Ops[n.Op] != nil && a.Ops[n.Op].Honest {
+	if n, is := e.Effect.(*step.Note); is && n.Kind == step.NoteApplied && a.History.Ops[n.Op] != nil && a.History.Ops[n.Op].Honest {
 		s := a.remote.spread[n.Op]
 		s.hosts.Add(int(e.Host))
 		lacks := func(h sim.HostID) bool {
-			return !s.hosts.Has(int(h)) && !a.remote.down.Has(int(h)) && !a.Truth.IsRetired(h) && a.Truth.Host(h).Honest
+			return !s.hosts.Has(int(h)) && !a.remote.down.Has(int(h)) && !a.History.Truth.IsRetired(h) && a.History.Truth.Host(h).Honest
 		}
-		if sp := a.SpaceByID[decode.ToKey(a.Ops[n.Op].Header.Space)]; s.all == 0 && sp != nil &&
+		if sp := a.History.SpaceByID[decode.ToKey(a.History.Ops[n.Op].Header.Space)]; s.all == 0 && sp != nil &&
 			!slices.ContainsFunc(a.holders(sp.ID), lacks) {
 			s.all = e.Key.At
 		}
@@ -207,7 +207,7 @@ func (a *Availability) trackHolders(e *sim.Event) {
 	}
 	if e.Kind == sim.OnBoot && e.Life > 1 {
 		a.remote.down.Remove(int(e.Host))
-		for _, id := range a.Truth.Host(e.Host).Spaces {
+		for _, id := range a.History.Truth.Host(e.Host).Spaces {
 			a.remote.booted[id] = append(a.remote.booted[id], e.Key.At)
 		}
 	}
@@ -243,7 +243,7 @@ func (a *Availability) checkComplete(x *attempt, k *model.OpSet, excuse *report.
 	isMisled := a.mayHideUpgrade(x, k, had)
 	if isWhole := mayLag == nil; isMisled && isWhole && a.mustDoubtOldHolders(x, k.Space) {
 		isMisled = false
-		known = truth.GapIn(a.Truth.Host(x.Host), x.Life, truth.TrustsOldHolders)
+		known = truth.GapIn(a.History.Truth.Host(x.Host), x.Life, truth.TrustsOldHolders)
 	}
 	excuse = cmp.Or(excuse, a.props.excuses.restarted.If(missing.At <= booted), a.props.excuses.retired.If(isMisled))
 	a.props.completeAnswers.FailUnless(excuse, x.violation(x.RepliedAt).Ops(missing.ID).Known(known),
@@ -255,7 +255,7 @@ func (a *Availability) checkComplete(x *attempt, k *model.OpSet, excuse *report.
 // mayHideUpgrade reports whether an answer may come from retired holders alone, and so lack an operation that the others
 // had at some time after an upgrade.
 func (a *Availability) mayHideUpgrade(x *attempt, k *model.OpSet, had time.Duration) bool {
-	if a.Truth.WasRetired(x.Host, x.At, x.RepliedAt) {
+	if a.History.Truth.WasRetired(x.Host, x.At, x.RepliedAt) {
 		return true
 	}
 	holders := a.holders(k.Space.ID)
@@ -264,8 +264,8 @@ func (a *Availability) mayHideUpgrade(x *attempt, k *model.OpSet, had time.Durat
 	if upgrades := k.Space.Upgrades(); !slices.ContainsFunc(upgrades, isEarlier) || slices.ContainsFunc(upgrades, isInAnswer) {
 		return false
 	}
-	retired := a.Truth.CountRetired(k.Space.ID, x.At, x.RepliedAt)
-	return !slices.Contains(holders, x.Host) && mayVouchAlone(retired, a.countByzantine(holders), x.RepliedAt-x.At, a.Truth.Node.Round)
+	retired := a.History.Truth.CountRetired(k.Space.ID, x.At, x.RepliedAt)
+	return !slices.Contains(holders, x.Host) && mayVouchAlone(retired, a.countByzantine(holders), x.RepliedAt-x.At, a.History.Truth.Node.Round)
 }
 
 // mayVouchAlone reports whether retired holders can have ended a fetch without an honest one that is up to date. That takes
@@ -280,7 +280,7 @@ func (a *Availability) checkQuery(x *attempt, q *views.Query, parts []*model.OpS
 	var elements []*views.Element
 	for _, k := range parts {
 		k.Authz = k.Space.AuthorizeSet(k.Members)
-		st := k.StateFor(truth.ReleaseIn(a.Truth.Host(x.Host), x.Life), k.VoidIDs(), k.Space.PrivateEpochs()...)
+		st := k.StateFor(truth.ReleaseIn(a.History.Truth.Host(x.Host), x.Life), k.VoidIDs(), k.Space.PrivateEpochs()...)
 		graph, err := views.GraphOf(a.History, k, st)
 		if err != nil {
 			a.props.correctQueries.Skip("no reference state")
@@ -292,13 +292,13 @@ func (a *Availability) checkQuery(x *attempt, q *views.Query, parts []*model.OpS
 			if slices.Contains(placeholders, apps.CreatorOf(id[:])) {
 				continue
 			}
-			if types := a.Truth.Spaces[k.Space.Number].Priority.Types; !priority || types == nil || slices.Contains(types, f.Kind) {
+			if types := a.History.Truth.Spaces[k.Space.Number].Priority.Types; !priority || types == nil || slices.Contains(types, f.Kind) {
 				elements = append(elements, f)
 			}
 		}
 	}
 	a.remote.compared++
-	want := apps.FitResult(a.props.correctQueries, x.Kind, decode.Encode(views.Union(elements, truth.SchemaIn(a.Truth.Host(x.Host), x.Life)).Evaluate(q)), x.answer.View)
+	want := apps.FitResult(a.props.correctQueries, x.Kind, decode.Encode(views.Union(elements, truth.SchemaIn(a.History.Truth.Host(x.Host), x.Life)).Evaluate(q)), x.answer.View)
 	if bytes.Equal(x.answer.View, want) {
 		a.props.correctQueries.Check()
 	} else {
@@ -312,8 +312,8 @@ func (a *Availability) checkQuery(x *attempt, q *views.Query, parts []*model.OpS
 // unknown or inadmissible.
 func (a *Availability) setsOfHeads(heads []decode.Key) (parts []*model.OpSet, sound bool) {
 	for _, id := range heads {
-		o := a.Ops[id]
-		if o == nil || !a.Resolve(o) || o.RefuseReason != "" {
+		o := a.History.Ops[id]
+		if o == nil || !a.History.Resolve(o) || o.RefuseReason != "" {
 			return nil, false
 		}
 		i := slices.IndexFunc(parts, func(k *model.OpSet) bool { return k.Space == o.Space })

@@ -60,8 +60,8 @@ type agentUser struct {
 }
 
 func agentCanRun(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (string, bool) {
-	o, runs, key := f.AgentOptions(r), apps.StateOf[map[agentUser]int](f), agentUser{r.Host, r.Life}
-	_, named := f.Truth.Agents[o.Agent]
+	o, runs, key := f.History.AgentOptions(r), apps.StateOf[map[agentUser]int](f), agentUser{r.Host, r.Life}
+	_, named := f.History.Truth.Agents[o.Agent]
 	hash, err := hex.DecodeString(o.Agent)
 	switch runs[key]++; {
 	case !named && (err != nil || len(hash) != 32):
@@ -73,5 +73,5 @@ func agentCanRun(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (string,
 	case o.Verify != "" && refusesSealed(f, r):
 		return sealedSpace, false
 	}
-	return "", runs[key] <= f.Truth.Limit(r.Host, r.Life, truth.AgentRuns)
+	return "", runs[key] <= f.History.Truth.Limit(r.Host, r.Life, truth.AgentRuns)
 }

@@ -90,7 +90,7 @@ func askReach(s *apps.Scene, f apps.Values) apps.Question {
 
 func analysisCanRun(a *apps.Analysis) apps.Precondition {
 	return func(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (string, bool) {
-		spec, ok := f.TaskSpecOf(r.Body)
+		spec, ok := f.History.TaskSpecOf(r.Body)
 		if !ok {
 			return "", false
 		}

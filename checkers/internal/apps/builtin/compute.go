@@ -78,7 +78,7 @@ func taskCanRun(f *apps.Facts, r *model.Request, args *model.RequestArgs) (strin
 	}
 	switch {
 	case !args.Blind:
-	case truth.SchemaIn(f.Truth.Host(r.Host), r.Life) < 3:
+	case truth.SchemaIn(f.History.Truth.Host(r.Host), r.Life) < 3:
 		return "the host's release does not support commit-reveal", false
 	case args.Workers < 2*args.Quorum-1 || args.Workers > maxBlindWorkers:
 		return fmt.Sprintf("with commit-reveal a quorum of %d needs %d to %d workers", args.Quorum, 2*args.Quorum-1, maxBlindWorkers), false

@@ -65,7 +65,7 @@ func Finality() apps.App {
 
 // mayUpgrade requires an owner and an old charter. Whether another upgrade had reached the host, it leaves open.
 func mayUpgrade(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
-	space := f.SpaceByID[r.Space]
+	space := f.History.SpaceByID[r.Space]
 	switch {
 	case space.FoundedVersion() >= truth.CharterWithCheckpoints:
 		return "the space was founded with charter version 3", false

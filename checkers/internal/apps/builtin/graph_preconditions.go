@@ -81,12 +81,12 @@ func childIsProper(_ *apps.Facts, _ *model.Request, args *model.RequestArgs, all
 // deleted yet. Moving a relation changes only its target.
 func hasOutgoingRelation(f *apps.Facts, r *model.Request, from decode.ElementID, kind string) bool {
 	mayHaveDeleted := func(o *model.Operation) bool {
-		q := f.RequestOf(o)
+		q := f.History.RequestOf(o)
 		return !o.Honest || q == nil || q.At < r.At && q.Kind != r.Kind
 	}
 	return slices.ContainsFunc(f.Outgoing[views.Adjacency{Element: from, Kind: kind}], func(e decode.ElementID) bool {
 		o := f.Created[e].Op
-		return f.OwnEarlierWrite(o, r) && f.HasEffect(o, r.Host, r.At) == model.Yes && !slices.ContainsFunc(f.DeletionsFor(r, e), mayHaveDeleted)
+		return f.OwnEarlierWrite(o, r) && f.History.HasEffect(o, r.Host, r.At) == model.Yes && !slices.ContainsFunc(f.DeletionsFor(r, e), mayHaveDeleted)
 	})
 }
 
@@ -94,7 +94,7 @@ func hasOutgoingRelation(f *apps.Facts, r *model.Request, from decode.ElementID,
 // known if the client was shown it at that instant, or if nobody else edits it.
 func textEditPrecondition(f *apps.Facts, r *model.Request, args *model.RequestArgs, allowed bool) (string, bool) {
 	for _, head := range args.Version {
-		if id := decode.ToKey(head); f.Ops[id] == nil {
+		if id := decode.ToKey(head); f.History.Ops[id] == nil {
 			f.CitedOp = id
 			return "operation " + decode.ShortID(id) + " of its version does not exist", false
 		}
@@ -122,11 +122,11 @@ func soleWriterOps(f *apps.Facts, writes []*model.Operation, r *model.Request) (
 	}
 	for _, o := range writes {
 		if f.OwnEarlierWrite(o, r) {
-			if f.HasEffect(o, r.Host, r.At) != model.Yes {
+			if f.History.HasEffect(o, r.Host, r.At) != model.Yes {
 				return nil, false
 			}
 			applied = append(applied, o.ToSpec())
-		} else if q := f.RequestOf(o); q == nil || q.Host != r.Host || q.At < r.At {
+		} else if q := f.History.RequestOf(o); q == nil || q.Host != r.Host || q.At < r.At {
 			return nil, false
 		}
 	}

@@ -33,13 +33,13 @@ func withinDomainRules(code uint64, first apps.Precondition) apps.Precondition {
 			return why, false
 		}
 		x, elementType := requestedChange(f, r, code, args)
-		if !f.Vocabulary.HasRules(elementType) {
+		if !f.History.Vocabulary.HasRules(elementType) {
 			return "", allowed
 		}
 		if code == model.EditText && x.Name == "" {
 			return "", false // the host chooses the property
 		}
-		space := f.SpaceByID[r.Space]
+		space := f.History.SpaceByID[r.Space]
 		p := model.Proposal{Author: r.Identity, Kind: kindOf(code), Changes: []model.Change{x}}
 		if breaches := space.BreachesAtBest(p); breaches != nil {
 			if mayBeAllowedAsDevice(space, p, r.At) {
@@ -87,10 +87,10 @@ func requestedChange(f *apps.Facts, r *model.Request, code uint64, args *model.R
 		x.Name = args.Type
 		return x, args.Type
 	case model.MoveRelation:
-		if !f.Vocabulary.HasRules(args.Type) {
+		if !f.History.Vocabulary.HasRules(args.Type) {
 			return x, args.Type
 		}
-		if candidates := relationsFrom(f.SpaceByID[r.Space], x.From, args.Type); len(candidates) == 1 {
+		if candidates := relationsFrom(f.History.SpaceByID[r.Space], x.From, args.Type); len(candidates) == 1 {
 			x.Element = candidates[0]
 		}
 		return x, args.Type
@@ -102,7 +102,7 @@ func requestedChange(f *apps.Facts, r *model.Request, code uint64, args *model.R
 	var fields struct {
 		Value cbor.RawMessage `cbor:"value"`
 	}
-	if f.CBOR.Unmarshal(r.Body, &fields) == nil {
+	if f.History.CBOR.Unmarshal(r.Body, &fields) == nil {
 		x.Value = fields.Value
 	}
 	if made := f.Created[x.Element]; made != nil {

@@ -17,7 +17,7 @@ func acceptLink() apps.Request {
 		MinSchema: model.AcceptSchema,
 		Schema:    apps.Schema{Required: apps.Fields{"user": apps.Identity}, Strict: true, ExactCase: true},
 		Precondition: func(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
-			return needsThirdCharter(f.SpaceByID[r.Space])
+			return needsThirdCharter(f.History.SpaceByID[r.Space])
 		},
 		Writes: func(w *apps.Write) (why, skip string) {
 			signed := w.Op.Rights

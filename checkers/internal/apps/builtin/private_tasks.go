@@ -156,14 +156,14 @@ const sealedSpace = "the host's release runs no tasks in sealed spaces"
 
 // refusesSealed reports whether a request is for a sealed space, at a host whose release cannot encrypt tasks.
 func refusesSealed(f *apps.Facts, r *model.Request) bool {
-	return f.SpaceByID[r.Space].Sealed() && truth.SchemaIn(f.Truth.Host(r.Host), r.Life) < model.SealedComputeSchema
+	return f.History.SpaceByID[r.Space].Sealed() && truth.SchemaIn(f.History.Truth.Host(r.Host), r.Life) < model.SealedComputeSchema
 }
 
 func termsCanBeSet(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (string, bool) {
 	if refusesSealed(f, r) {
 		return sealedSpace, false
 	}
-	terms, ok := f.RequestedTerms(r)
+	terms, ok := f.History.RequestedTerms(r)
 	for _, kind := range terms.Kinds {
 		if !model.IsJobKind(kind) {
 			return fmt.Sprintf("%q is no kind of job", kind), false
@@ -177,17 +177,17 @@ func termsCanBeSet(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (strin
 
 // statesTerms expects an operation to publish the limits of its request and the address of its host.
 func statesTerms(w *apps.Write) (why, skip string) {
-	want, ok := w.RequestedTerms(w.Request)
+	want, ok := w.History.RequestedTerms(w.Request)
 	if !ok {
 		return "", apps.SkipUndecodable
 	}
-	got, ok := w.TermsOf(w.Op)
+	got, ok := w.History.TermsOf(w.Op)
 	if !ok {
 		return "its terms are malformed", ""
 	}
-	want.Addr = cmp.Or(w.Truth.Host(w.Op.Host).Address, uint32(w.Op.Host))
+	want.Addr = cmp.Or(w.History.Truth.Host(w.Op.Host).Address, uint32(w.Op.Host))
 	want.Profile = got.Profile
-	if device := w.Truth.Host(w.Op.Host).Device; device != "" {
+	if device := w.History.Truth.Host(w.Op.Host).Device; device != "" {
 		want.Profile = device
 	}
 	if a, b := decode.Encode(want), decode.Encode(got); !bytes.Equal(a, b) {
@@ -201,7 +201,7 @@ func privateTaskCanRun(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (s
 	if refusesSealed(f, r) {
 		return sealedSpace, false
 	}
-	spec, ok := f.TaskSpecOf(r.Body)
+	spec, ok := f.History.TaskSpecOf(r.Body)
 	if !ok {
 		return "", false
 	}
@@ -210,13 +210,13 @@ func privateTaskCanRun(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (s
 
 // specCanRun is the precondition of a request that submits a private task with these fields.
 func specCanRun(f *apps.Facts, r *model.Request, spec *model.TaskSpec) (why string, allowed bool) {
-	if (spec.ForTask != nil || spec.Today != nil) && truth.SchemaIn(f.Truth.Host(r.Host), r.Life) < model.AnalysisSchema {
+	if (spec.ForTask != nil || spec.Today != nil) && truth.SchemaIn(f.History.Truth.Host(r.Host), r.Life) < model.AnalysisSchema {
 		return "the host's release links no task to Goals", false
 	}
-	if f.Truth.Kernels == nil {
+	if f.History.Truth.Kernels == nil {
 		return "", false
 	}
-	info, known := f.Truth.Kernels[spec.Name]
+	info, known := f.History.Truth.Kernels[spec.Name]
 	if !known {
 		return fmt.Sprintf("the release has no job %q", spec.Name), false
 	}
@@ -229,7 +229,7 @@ func specCanRun(f *apps.Facts, r *model.Request, spec *model.TaskSpec) (why stri
 	case model.IsGraphKind(info.Kind): // its input must make sense to the replica
 	case r.DenialCode == step.DenyNotFound && spec.ForTask != nil: // see compute/task-named-elements
 	case r.DenialCode == step.DenyStorage && r.CommitRefused:
-	case r.DenialCode == step.DenyLimit && submitted[r.Host] > f.Truth.Limit(r.Host, r.Life, truth.OpenTasks):
+	case r.DenialCode == step.DenyLimit && submitted[r.Host] > f.History.Truth.Limit(r.Host, r.Life, truth.OpenTasks):
 	default:
 		return "", true
 	}

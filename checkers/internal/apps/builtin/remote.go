@@ -56,13 +56,13 @@ func Remote() apps.App {
 
 // hasBeacons allows a quorum read if the space has beacons and the host speaks their protocol.
 func hasBeacons(f *apps.Facts, r *model.Request, args *model.RequestArgs) (string, bool) {
-	if r.Kind == "view_quorum" && f.SpaceByID[r.Space].Sealed() {
+	if r.Kind == "view_quorum" && f.History.SpaceByID[r.Space].Sealed() {
 		return "beacons cannot read the elements of a sealed space", false
 	}
-	if f.IsPrivateElement(args.Element) || f.HasPrivateTitle(args.Element) {
+	if f.History.IsPrivateElement(args.Element) || f.History.HasPrivateTitle(args.Element) {
 		return "", false // it may be denied; an answer must still be linearizable
 	}
-	return "", f.Truth.Spaces[f.SpaceByID[r.Space].Number].Acks > 0 && truth.Speaks(f.Truth.Host(r.Host), 3, r.Life)
+	return "", f.History.Truth.Spaces[f.History.SpaceByID[r.Space].Number].Acks > 0 && truth.Speaks(f.History.Truth.Host(r.Host), 3, r.Life)
 }
 
 // undecided leaves a request to the replication checkers, because it does not depend on the host's state.

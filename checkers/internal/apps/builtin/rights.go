@@ -60,7 +60,7 @@ func Rights() apps.App {
 						return "the role of an admin has no terms", false
 					}
 					if r.Role == model.RoleOwner {
-						return appointmentPrecondition(f.SpaceByID[r.Space], r)
+						return appointmentPrecondition(f.History.SpaceByID[r.Space], r)
 					}
 					return "", true
 				},
@@ -81,10 +81,10 @@ func Rights() apps.App {
 				InRelease5: upToMember(model.MaxDelegates, terms),
 				Precondition: func(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
 					if !offersLink(f.History, r) {
-						knowsField := feature.LinkedDevices.InSchema(truth.SchemaIn(f.Truth.Host(r.Host), r.Life))
+						knowsField := feature.LinkedDevices.InSchema(truth.SchemaIn(f.History.Truth.Host(r.Host), r.Life))
 						return "", knowsField || !r.HasDeviceField()
 					}
-					return needsThirdCharter(f.SpaceByID[r.Space])
+					return needsThirdCharter(f.History.SpaceByID[r.Space])
 				},
 				Writes: rightsChange,
 			},
@@ -154,13 +154,13 @@ func lowering(terms apps.Fields, highest int64) apps.Request {
 			Strict:   true, ExactCase: true,
 		},
 		Precondition: func(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
-			if !f.SpaceByID[r.Space].KeepsAllowedWork() {
+			if !f.History.SpaceByID[r.Space].KeepsAllowedWork() {
 				return "the space's charter has version 1", false
 			}
 			if r.Role == model.RoleAdmin {
-				return resignationPrecondition(f.SpaceByID[r.Space], r)
+				return resignationPrecondition(f.History.SpaceByID[r.Space], r)
 			}
-			return "", f.SpaceByID[r.Space].FoundedVersion() > 1 // otherwise its host may lack the upgrade
+			return "", f.History.SpaceByID[r.Space].FoundedVersion() > 1 // otherwise its host may lack the upgrade
 		},
 		Writes: rightsChange,
 	}

@@ -40,7 +40,7 @@ func Storage() apps.App {
 func importPrecondition(f *apps.Facts, r *model.Request, args *model.RequestArgs) (string, bool) {
 	if ops, _ := model.ParseBundle(args.Bundle); len(ops) == 0 {
 		return "the file is not an exported space", false
-	} else if o := f.LearnCached(ops[0]); o == nil || o.ID != f.SpaceByID[r.Space].Genesis {
+	} else if o := f.History.LearnCached(ops[0]); o == nil || o.ID != f.History.SpaceByID[r.Space].Genesis {
 		return "the file is an export of another space", false
 	}
 	return "", true

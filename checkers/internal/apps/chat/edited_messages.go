@@ -152,11 +152,11 @@ func (c *oracle) checkEditReadable(m *editedMessage) {
 	}
 	want := m.heads[0].Value                    // all that is known of a Byzantine author's edit
 	isWhole := m.state.Set.Lacks.Of(o.ID) == "" // the edits in a deleted channel are erased
-	if r := c.RequestOf(o); o.Honest && isWhole && r != nil && r.Kind == "edit_message" {
+	if r := c.History.RequestOf(o); o.Honest && isWhole && r != nil && r.Kind == "edit_message" {
 		var fields struct {
 			Text cbor.RawMessage `cbor:"text"`
 		}
-		if c.CBOR.Unmarshal(r.Body, &fields) != nil {
+		if c.History.CBOR.Unmarshal(r.Body, &fields) != nil {
 			p.Skip(apps.SkipUndecodable)
 			return
 		}

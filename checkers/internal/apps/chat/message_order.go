@@ -32,13 +32,13 @@ func (c *oracle) recordOrder(e *sim.Event, r *model.Request, lists [][]MessageVi
 			order.lists[i] = append(order.lists[i], listedMessage{m.Message, m.Clock})
 		}
 	}
-	space := c.SpaceByID[r.Space]
-	mayBeUpgraded := c.Truth.Rollout.UpgradesCharters // the model may learn that only at the next sample
+	space := c.History.SpaceByID[r.Space]
+	mayBeUpgraded := c.History.Truth.Rollout.UpgradesCharters // the model may learn that only at the next sample
 	if space == nil || !space.OrdersByTime() && !mayBeUpgraded {
 		c.checkOrder(order, nil)
 		return
 	}
-	order.applied = c.AppliedBy(e.Host, r.Space)
+	order.applied = c.History.AppliedBy(e.Host, r.Space)
 	c.orders = append(c.orders, order)
 }
 
@@ -56,7 +56,7 @@ func (c *oracle) checkOrdersByTime() {
 func (c *oracle) checkOrder(order shownOrder, times model.Times) {
 	p := c.props.messageOrder
 	p.Check()
-	timeOf := func(m listedMessage) int64 { return times.Of(c.Ops[apps.CreatorOf(m.id)]) }
+	timeOf := func(m listedMessage) int64 { return times.Of(c.History.Ops[apps.CreatorOf(m.id)]) }
 	for _, list := range order.lists {
 		for i := 1; i < len(list); i++ {
 			a, b := list[i-1], list[i]

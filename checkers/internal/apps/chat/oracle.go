@@ -81,7 +81,7 @@ func (c *oracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply) {
 	if r.Kind != "view_chat" {
 		return
 	}
-	view := viewRequest{r, queryOf(c.CBOR, r.Body)}
+	view := viewRequest{r, queryOf(c.History.CBOR, r.Body)}
 	if r.LastView != nil && view.Latest == 0 {
 		c.recordRefresh(e.Host, view, e.Key.At)
 	}
@@ -99,7 +99,7 @@ func (c *oracle) finish(f *apps.Facts, end sim.End) {
 
 // diffSubscription compares the latest view of a subscribed channel with one rendered from the reference state.
 func (c *oracle) diffSubscription(r *model.Request, g *views.Graph) string {
-	q := queryOf(c.CBOR, r.Body)
+	q := queryOf(c.History.CBOR, r.Body)
 	if why := c.diffChatView(r.LastView, renderChannel(g, q), g.HasByzantineAuthor); why != "" {
 		return fmt.Sprintf("left a stale view of channel %.6x for request %d: %s", q.Channel, r.ID, why)
 	}

@@ -28,7 +28,7 @@ type arguments struct {
 func liveAnd(next func(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (string, bool)) apps.Precondition {
 	return func(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (string, bool) {
 		var args arguments
-		if f.CBOR.Unmarshal(r.Body, &args) != nil {
+		if f.History.CBOR.Unmarshal(r.Body, &args) != nil {
 			return "", false
 		}
 		why, allowed := f.AllLive(r, apps.Ref{ID: args.Channel, Type: "Channel"}, apps.Ref{ID: args.Thread, Type: "Thread"},
@@ -50,7 +50,7 @@ func viewPrecondition(f *apps.Facts, r *model.Request, args *model.RequestArgs) 
 
 // mayEditMessage is mayChangeMessage for an edit, whose mentions need schema 5.
 func mayEditMessage(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (string, bool) {
-	if args.Mentions != nil && truth.SchemaIn(f.Truth.Host(r.Host), r.Life) < apps.PromiseSchema {
+	if args.Mentions != nil && truth.SchemaIn(f.History.Truth.Host(r.Host), r.Life) < apps.PromiseSchema {
 		return "the host's release cannot change mentions", false
 	}
 	return mayChangeMessage(f, r, args, allowed)
@@ -58,7 +58,7 @@ func mayEditMessage(f *apps.Facts, r *model.Request, args *arguments, allowed bo
 
 // mayChangeMessage requires the user to be the message's author or an admin.
 func mayChangeMessage(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (string, bool) {
-	space, o := f.SpaceByID[r.Space], f.Created[decode.ElementID(args.Message)].Op
+	space, o := f.History.SpaceByID[r.Space], f.Created[decode.ElementID(args.Message)].Op
 	hasPrincipal := feature.Principals.InCharter(space.CharterVersion()) && o.Principal != decode.Key{}
 	isPrincipal := hasPrincipal && space.ActsFor(r.Identity, o.Principal, r.At) != model.No
 	if space.MayBeDevice(r.Identity, r.At) && (isPrincipal || space.ActsFor(r.Identity, o.User, r.At) != model.No) {
@@ -82,7 +82,7 @@ func mayChangeMessage(f *apps.Facts, r *model.Request, args *arguments, allowed 
 
 // isOpen requires a channel to take new messages and threads. That of a deleted room does not, in a space with a trash.
 func isOpen(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (string, bool) {
-	if !f.SpaceByID[r.Space].HasTrash() {
+	if !f.History.SpaceByID[r.Space].HasTrash() {
 		return notArchived(f, r, args, allowed)
 	}
 	for _, creation := range f.Incoming[views.Adjacency{Element: decode.ElementID(args.Channel), Kind: "talks_in"}] {
@@ -103,10 +103,10 @@ func ignoresOwnDeletion(f *apps.Facts, r *model.Request, room apps.ID, deletion 
 	switch o := r.Signed; {
 	case o == nil || !o.Private() || o.Sealed.Epoch.Scope != room:
 		return false
-	case f.SpaceByID[r.Space].MayBeBeforeUpgrade(o) || f.GapFor(r, truth.KeepsDeletedRooms) != nil:
+	case f.History.SpaceByID[r.Space].MayBeBeforeUpgrade(o) || f.GapFor(r, truth.KeepsDeletedRooms) != nil:
 		return false
 	}
-	return f.OwnEarlierWrite(deletion, r) && f.HasEffect(deletion, r.Host, r.At) == model.Yes && !f.MayBeRestored(room, deletion, r)
+	return f.OwnEarlierWrite(deletion, r) && f.History.HasEffect(deletion, r.Host, r.At) == model.Yes && !f.MayBeRestored(room, deletion, r)
 }
 
 // notArchived requires a channel to be out of the archive. The host certainly knew better if the channel's only archival so far is
@@ -117,7 +117,7 @@ func notArchived(f *apps.Facts, r *model.Request, args *arguments, allowed bool)
 	if len(archivals) != 1 || r.Signed == nil {
 		return "", allowed && len(archivals) == 0
 	}
-	space, o := f.SpaceByID[r.Space], archivals[0]
+	space, o := f.History.SpaceByID[r.Space], archivals[0]
 	counts := o.Honest && o.Kind == "archive_channel" && o.IsAlwaysValid() && !space.MayLoseRights(o.Author)
 	wasRead := counts && !space.Sealed() && !o.Private() && space.PastOf(r.Signed).Has(o.Index)
 	if !counts || !wasRead && !f.OwnEarlierWrite(o, r) {
@@ -176,10 +176,10 @@ type reactionHistory struct {
 
 // reactionPrecondition decides a request to add or remove a reaction from the same user's earlier requests.
 func reactionPrecondition(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (string, bool) {
-	if f.SpaceByID[r.Space].SharesUser(r.Identity) {
+	if f.History.SpaceByID[r.Space].SharesUser(r.Identity) {
 		return "", false // another key may have reacted in the user's name
 	}
-	if !f.Identities[r.Identity] || f.ByzantineEdit[decode.ElementID(args.Message)] {
+	if !f.History.Identities[r.Identity] || f.ByzantineEdit[decode.ElementID(args.Message)] {
 		return "", false
 	}
 	reactions := apps.StateOf[map[reactionKey]*reactionHistory](f)
@@ -189,12 +189,12 @@ func reactionPrecondition(f *apps.Facts, r *model.Request, args *arguments, allo
 		x = &reactionHistory{host: r.Host, boot: r.Life, spelling: args.Emoji}
 	}
 	x.respelled = x.respelled || args.Emoji != x.spelling
-	if x.respelled && !feature.Folding.InSchema(truth.SchemaIn(f.Truth.Host(r.Host), r.Life)) {
+	if x.respelled && !feature.Folding.InSchema(truth.SchemaIn(f.History.Truth.Host(r.Host), r.Life)) {
 		x.added, x.removed, x.roamed = nil, nil, true
 		return "", false // to that release the spellings are different reactions
 	}
 	x.roamed = x.roamed || x.host != r.Host || x.boot != r.Life
-	certain := !slices.ContainsFunc(x.writes, func(o *model.Operation) bool { return f.IsValid(o, r.Host, r.At) != model.Yes })
+	certain := !slices.ContainsFunc(x.writes, func(o *model.Operation) bool { return f.History.IsValid(o, r.Host, r.At) != model.Yes })
 	if o := r.Signed; o != nil {
 		x.writes = append(x.writes, o)
 	}

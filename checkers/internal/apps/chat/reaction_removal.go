@@ -29,16 +29,16 @@ func (c *oracle) checkReactionRemovals(f *apps.Facts) {
 	p := c.props.reactionRemoval
 	additions := map[hostReaction]*model.Request{}
 	deniedAt := map[hostReaction]time.Duration{} // when the last of the earlier removals was denied
-	for _, r := range c.DecidedRequests() {
+	for _, r := range c.History.DecidedRequests() {
 		if r.Kind == "sign_in" { // this may be a different client
 			maps.DeleteFunc(additions, func(k hostReaction, _ *model.Request) bool { return k.host == r.Host })
 		}
-		s := c.SpaceByID[r.Space]
+		s := c.History.SpaceByID[r.Space]
 		var args struct {
 			Message []byte `cbor:"message"`
 			Emoji   string `cbor:"emoji"`
 		}
-		if r.Kind != "add_reaction" && r.Kind != "remove_reaction" || s == nil || c.CBOR.Unmarshal(r.Body, &args) != nil {
+		if r.Kind != "add_reaction" && r.Kind != "remove_reaction" || s == nil || c.History.CBOR.Unmarshal(r.Body, &args) != nil {
 			continue
 		}
 		key := hostReaction{reaction{r.Space, string(args.Message), args.Emoji}, r.Host}
@@ -61,11 +61,11 @@ func (c *oracle) checkReactionRemovals(f *apps.Facts) {
 			p.Check()
 		case deniedAt[key] > r.At:
 			p.Skip("an earlier removal is unanswered")
-		case s.MayBeDevice(r.Identity, r.RepliedAt) && c.Ops[added.Op] != nil && c.Ops[added.Op].User == r.Identity:
+		case s.MayBeDevice(r.Identity, r.RepliedAt) && c.History.Ops[added.Op] != nil && c.History.Ops[added.Op].User == r.Identity:
 			p.Skip("its key has since become another user's linked device")
-		case s.MayHaveLeftUser(r.Identity, r.RepliedAt) && c.Ops[added.Op] != nil && c.Ops[added.Op].User != r.Identity:
+		case s.MayHaveLeftUser(r.Identity, r.RepliedAt) && c.History.Ops[added.Op] != nil && c.History.Ops[added.Op].User != r.Identity:
 			p.Skip("its device may have been unlinked since")
-		case f.HasEffect(c.Ops[added.Op], r.Host, r.At) != model.Yes:
+		case f.History.HasEffect(c.History.Ops[added.Op], r.Host, r.At) != model.Yes:
 			p.Skip(apps.SkipMaybeVoid)
 		case len(args.Message) == len(decode.ElementID{}) && f.ByzantineEdit[decode.ElementID(args.Message)]:
 			p.Skip(apps.SkipByzantine)

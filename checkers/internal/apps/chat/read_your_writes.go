@@ -28,7 +28,7 @@ func (c *oracle) recordSentMessage(r *model.Request) {
 	var args struct {
 		Channel []byte `cbor:"channel"`
 	}
-	if r.Kind == "send_message" && c.CBOR.Unmarshal(r.Body, &args) == nil && len(args.Channel) == len(decode.ElementID{}) {
+	if r.Kind == "send_message" && c.History.CBOR.Unmarshal(r.Body, &args) == nil && len(args.Channel) == len(decode.ElementID{}) {
 		k := channelSession{r.Host, r.Life, decode.ElementID(args.Channel)}
 		c.sentMessages[k] = append(c.sentMessages[k], r)
 	}
@@ -77,10 +77,10 @@ func (c *oracle) recordMissingWrites(view viewRequest, lists [][]MessageView, at
 func (c *oracle) checkReadYourWrites(f *apps.Facts) {
 	p := c.props.readYourWrites
 	for _, m := range c.missingWrites {
-		switch o := c.Ops[m.message.Op]; {
+		switch o := c.History.Ops[m.message.Op]; {
 		case o == nil:
 			p.Skip(apps.SkipUnknownOps)
-		case f.HasEffect(o, m.view.Host, m.at) != model.Yes:
+		case f.History.HasEffect(o, m.view.Host, m.at) != model.Yes:
 			p.Skip(apps.SkipMaybeVoid)
 		case o.Sealed != nil && m.view.Identity != m.message.Identity: // another user has signed in
 			p.Skip(apps.SkipNoKey)

@@ -51,7 +51,7 @@ func (c *oracle) checkChatView(e *sim.Event, r viewRequest, body []byte) {
 		return
 	}
 	var view ChannelView
-	if err := c.WideCBOR.Unmarshal(body, &view); err != nil {
+	if err := c.History.WideCBOR.Unmarshal(body, &view); err != nil {
 		p.Check()
 		p.Fail(report.On(e, e.Host), "host %d returned a malformed channel view: %v", e.Host, err)
 		return
@@ -72,7 +72,7 @@ func (c *oracle) checkChatView(e *sim.Event, r viewRequest, body []byte) {
 // diffChatView describes the first difference between an encoded channel view and the expected one, or returns "".
 func (c *oracle) diffChatView(body []byte, expected *ChannelView, omitReactions bool) string {
 	var view ChannelView
-	if err := c.WideCBOR.Unmarshal(body, &view); err != nil {
+	if err := c.History.WideCBOR.Unmarshal(body, &view); err != nil {
 		return fmt.Sprintf("it is malformed: %v", err)
 	}
 	got, want := view.Lines(omitReactions), expected.Lines(omitReactions)

@@ -35,15 +35,15 @@ func (c *oracle) expectRefresh(h sim.HostID, o *model.Operation, now time.Durati
 		return
 	}
 	var args arguments
-	if r := c.RequestOf(o); r == nil || r.Kind != "send_message" || c.CBOR.Unmarshal(r.Body, &args) != nil {
+	if r := c.History.RequestOf(o); r == nil || r.Kind != "send_message" || c.History.CBOR.Unmarshal(r.Body, &args) != nil {
 		return
 	}
-	if !c.MayRead(c.SignedIn(h), o) {
+	if !c.History.MayRead(c.History.SignedIn(h), o) {
 		return
 	}
 	for _, r := range subscriptions {
 		if string(args.Channel) == string(r.Channel[:]) {
-			u := pendingRefresh{view: r, message: o, appliedAt: now, applied: c.AppliedBy(h, r.Space)}
+			u := pendingRefresh{view: r, message: o, appliedAt: now, applied: c.History.AppliedBy(h, r.Space)}
 			c.freshness.pending[h] = append(c.freshness.pending[h], u)
 		}
 	}
@@ -64,7 +64,7 @@ func (c *oracle) recordRefresh(h sim.HostID, view viewRequest, now time.Duration
 			p.Skip(apps.SkipNotRefreshed)
 		case inTime:
 			p.Check()
-		case now <= c.RefreshDeadline(h, u.appliedAt):
+		case now <= c.History.RefreshDeadline(h, u.appliedAt):
 			p.Skip(truth.SkipPaused)
 		default:
 			u.endedAt = now
@@ -94,7 +94,7 @@ func (c *oracle) endRefreshes(e *sim.Event, r *model.Request, _ *step.Reply) {
 // message arrived (NODE-3, APP-CHAT). It runs at the end, when all deletions are known.
 func (c *oracle) checkViewFreshness(f *apps.Facts, end sim.End) {
 	p := c.props.viewFreshness
-	for i := range c.Truth.Hosts {
+	for i := range c.History.Truth.Hosts {
 		if h := sim.HostID(i + 1); end.Cut == "" {
 			c.recordRefresh(h, viewRequest{}, end.At)
 		} else {
@@ -103,7 +103,7 @@ func (c *oracle) checkViewFreshness(f *apps.Facts, end sim.End) {
 	}
 	for _, u := range c.freshness.late {
 		switch r := u.view; {
-		case f.HasEffect(u.message, r.Host, c.RefreshDeadline(r.Host, u.appliedAt)) != model.Yes:
+		case f.History.HasEffect(u.message, r.Host, c.History.RefreshDeadline(r.Host, u.appliedAt)) != model.Yes:
 			p.Skip(apps.SkipMaybeVoid)
 		case !c.couldRead(u):
 			p.Skip(apps.SkipNoKey)
@@ -123,6 +123,6 @@ func (c *oracle) checkViewFreshness(f *apps.Facts, end sim.End) {
 // the message.
 func (c *oracle) couldRead(u pendingRefresh) bool {
 	set := cmp.Or(u.applied.OpSet(), &model.OpSet{})
-	unreadable := func(o *model.Operation) bool { return !c.CanRead(set.Members, u.view.Identity, o) }
+	unreadable := func(o *model.Operation) bool { return !c.History.CanRead(set.Members, u.view.Identity, o) }
 	return !unreadable(u.message) && !slices.ContainsFunc(u.message.Referenced, unreadable)
 }

@@ -85,7 +85,7 @@ func (o *caretOracle) finish(*apps.Facts, sim.End) {
 		return
 	}
 	shared, known, interrupted := map[caret]bool{}, map[decode.Key]bool{}, map[decode.Key]bool{}
-	for _, r := range o.Requests {
+	for _, r := range o.History.Requests {
 		known[r.Identity] = true
 		interrupted[r.Identity] = interrupted[r.Identity] || r.HostDown
 		if r.Kind == "share_caret" && r.FirstStatus != step.Denied {
@@ -97,7 +97,7 @@ func (o *caretOracle) finish(*apps.Facts, sim.End) {
 		switch {
 		case shared[x.caret]:
 			o.asShared.Check()
-		case !known[x.user] || !o.Identities[x.user]:
+		case !known[x.user] || !o.History.Identities[x.user]:
 			o.asShared.Skip("the user's requests are not known")
 		case interrupted[x.user]: // a recording may lack the last requests before a crash
 			o.asShared.Skip("host down")

@@ -42,7 +42,7 @@ func (o *oracle) newEnding(f *apps.Facts, end sim.End) *ending {
 // checkStorage checks what must hold of all content at the end.
 func (e *ending) checkStorage() {
 	o, end := e.oracle, e.end
-	for i := range o.Truth.Hosts {
+	for i := range o.History.Truth.Hosts {
 		h := sim.HostID(i + 1)
 		for _, r := range end.View.Disk(h) {
 			key, isCache := strings.CutPrefix(r.Key, "cache/")
@@ -78,13 +78,13 @@ func (e *ending) checkStorage() {
 
 // keeps reports whether a host must take the content that it is offered.
 func (e *ending) keeps(h sim.HostID) bool {
-	t := e.Truth
+	t := e.History.Truth
 	canStore := e.hasStore(h) && t.Works(h, truth.DiskSpace|truth.IntactRecords, 0, e.end.At) && e.total <= quota
 	return t.ServesNow(h, e.end.View) && canStore
 }
 
 func (e *ending) checkBecameDurable(r *model.Request, size int, reported bool) {
-	p, t := e.becomesDurable, e.Truth
+	p, t := e.becomesDurable, e.History.Truth
 	span := t.Liveness() + e.transferTime(size)
 	switch {
 	case reported:
@@ -93,9 +93,9 @@ func (e *ending) checkBecameDurable(r *model.Request, size int, reported bool) {
 		p.Skip("host down")
 	case !t.InCore(r.Host):
 		p.Skip(truth.SkipOutsideCore)
-	case e.CoreLacksQuorum(r.Host, r.Space):
+	case e.History.CoreLacksQuorum(r.Host, r.Space):
 		p.Skip(truth.SkipNoCoreQuorum)
-	case e.end.Cut != "" || e.Truth.CoreClock().Uninterrupted(r.At, span) > e.end.At:
+	case e.end.Cut != "" || e.History.Truth.CoreClock().Uninterrupted(r.At, span) > e.end.At:
 		p.Skip("not due by the end")
 	case !e.hasKeepers(r):
 		p.Skip("too few hosts that keep content")
@@ -111,8 +111,8 @@ func (e *ending) checkBecameDurable(r *model.Request, size int, reported bool) {
 
 // hasKeepers reports whether a request's host is sure to find enough hosts that keep its content.
 func (e *ending) hasKeepers(r *model.Request) bool {
-	t := e.Truth
-	placements := e.PlacementsInForce(r.Host, r.Space)
+	t := e.History.Truth
+	placements := e.History.PlacementsInForce(r.Host, r.Space)
 	if len(placements) > 0 {
 		return model.QuorumsMet(placements, e.keeps)
 	}
@@ -141,7 +141,7 @@ func neighboursSuffice(able, others, slots, receipts int) bool {
 
 // checkCopies checks where durable content is.
 func (e *ending) checkCopies(u *upload) {
-	p, t := e.copies, e.Truth
+	p, t := e.copies, e.History.Truth
 	has := func(h sim.HostID) bool { return e.stored[copyOf{u.op.ID, h}] >= u.size }
 	unrepaired := e.mayLack(u, e.end.At)
 	mayLack := func(h sim.HostID) bool { return !t.Host(h).Honest || unrepaired(h) }
@@ -162,7 +162,7 @@ func (e *ending) checkCopies(u *upload) {
 		return
 	}
 	for _, h := range keepers {
-		placed := slices.ContainsFunc(e.PlacementsInForce(h, u.Space), func(x *model.PlacementProposal) bool { return slices.Contains(x.Beacons, h) })
+		placed := slices.ContainsFunc(e.History.PlacementsInForce(h, u.Space), func(x *model.PlacementProposal) bool { return slices.Contains(x.Beacons, h) })
 		if placed && !t.InCore(h) {
 			p.Skip(truth.SkipOutsideCore)
 		}
@@ -174,7 +174,7 @@ func (e *ending) checkCopies(u *upload) {
 
 // checkReleased checks that deleted content has left the disks of the hosts that can know of the deletion.
 func (e *ending) checkReleased(u *upload) {
-	p, t := e.released, e.Truth
+	p, t := e.released, e.History.Truth
 	var deletion *model.Operation
 	restored := false
 	for _, d := range e.deletionsOf(u) {
@@ -206,7 +206,7 @@ func (e *ending) checkReleased(u *upload) {
 	case start == truth.Forever:
 		p.Skip("the deletion is not final")
 		return
-	case e.end.Cut != "" || t.HasClockFaults() || e.Truth.CoreClock().Uninterrupted(start, span) > e.end.At:
+	case e.end.Cut != "" || t.HasClockFaults() || e.History.Truth.CoreClock().Uninterrupted(start, span) > e.end.At:
 		p.Skip("not due by the end")
 		return
 	}
@@ -235,7 +235,7 @@ func (e *ending) checkReleased(u *upload) {
 // heldIn returns the operations of a space that some honest host has at the end.
 func (e *ending) heldIn(space *model.Space) container.Bitset {
 	if e.held == nil {
-		e.held = e.HonestUnion(e.TakeSnapshot(e.end.At, e.end.View, true))
+		e.held = e.History.HonestUnion(e.History.TakeSnapshot(e.end.At, e.end.View, true))
 	}
 	return e.held[space.Number]
 }
@@ -247,13 +247,13 @@ func (e *ending) isLost(o *model.Operation) bool {
 
 // staysToTell reports whether the user who deleted or restored content is still there to send its notice.
 func (e *ending) staysToTell(u *upload, o *model.Operation) bool {
-	return e.hasStore(o.Host) && e.end.View.Up(o.Host) && e.SignedIn(o.Host) == o.Author && !u.op.Space.MayBeRevoked(o.Author, e.end.At)
+	return e.hasStore(o.Host) && e.end.View.Up(o.Host) && e.History.SignedIn(o.Host) == o.Author && !u.op.Space.MayBeRevoked(o.Author, e.end.At)
 }
 
 // isByHeir reports whether a user could delete a file's room only by having inherited it. A keeper can check that only if it can
 // read the deletion.
 func (e *ending) isByHeir(u *upload, deletion *model.Operation) bool {
-	room := e.Ops[apps.CreatorOf(u.elements[len(u.elements)-1][:])]
+	room := e.History.Ops[apps.CreatorOf(u.elements[len(u.elements)-1][:])]
 	if u.Kind != "offer_file" || room == nil || deletion.User == room.User || deletion.User == u.op.User {
 		return false
 	}
@@ -263,15 +263,15 @@ func (e *ending) isByHeir(u *upload, deletion *model.Operation) bool {
 // defectOfRelease returns the known defect that explains why a host has kept deleted content, or nil.
 func (e *ending) defectOfRelease(h sim.HostID, u *upload, deletion *model.Operation) *truth.KnownGap {
 	var beacons []sim.HostID
-	for _, p := range e.PlacementsInForce(h, u.Space) {
+	for _, p := range e.History.PlacementsInForce(h, u.Space) {
 		beacons = append(beacons, p.Beacons...)
 	}
 	switch {
 	case u.op.Sealed == nil:
 	case e.isByHeir(u, deletion):
-		return e.Truth.GapAmong([]sim.HostID{h, deletion.Host}, e.end.View, truth.KeepsDeletedRooms)
-	case e.Truth.Host(h).Beacon && !slices.Contains(beacons, h):
-		return e.Truth.GapAmong(beacons, e.end.View, truth.SkipsFormerBeacons)
+		return e.History.Truth.GapAmong([]sim.HostID{h, deletion.Host}, e.end.View, truth.KeepsDeletedRooms)
+	case e.History.Truth.Host(h).Beacon && !slices.Contains(beacons, h):
+		return e.History.Truth.GapAmong(beacons, e.end.View, truth.SkipsFormerBeacons)
 	}
 	return nil
 }
@@ -279,7 +279,7 @@ func (e *ending) defectOfRelease(h sim.HostID, u *upload, deletion *model.Operat
 // isTold reports whether a host must learn of the deletion of content even if it cannot read that: the user who deleted it
 // is still there to tell it, and it keeps the content for others.
 func (e *ending) isTold(h sim.HostID, u *upload, deletion *model.Operation) bool {
-	t, by := e.Truth, deletion.Host
+	t, by := e.History.Truth, deletion.Host
 	if !e.staysToTell(u, deletion) || deletion.Sealed != nil && e.isByHeir(u, deletion) {
 		return false
 	}

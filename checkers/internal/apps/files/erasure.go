@@ -12,12 +12,12 @@ import (
 
 // mayGoWithChannel reports whether an attachment may have been erased by a time, because its message's channel or room was deleted.
 func (e *ending) mayGoWithChannel(u *upload, by time.Duration) bool {
-	message := e.Ops[apps.CreatorOf(u.elements[len(u.elements)-1][:])]
-	if u.Kind != "add_attachment" || message == nil || !e.SpaceByID[u.Space].HasCheckpoints() {
+	message := e.History.Ops[apps.CreatorOf(u.elements[len(u.elements)-1][:])]
+	if u.Kind != "add_attachment" || message == nil || !e.History.SpaceByID[u.Space].HasCheckpoints() {
 		return false
 	}
 	mayHaveErased := func(d *model.Operation) bool {
-		return !d.Honest || u.op.MayBeErasedEarly() || e.Truth.HasClockFaults() || d.At+e.SpaceByID[u.Space].Retention() <= by
+		return !d.Honest || u.op.MayBeErasedEarly() || e.History.Truth.HasClockFaults() || d.At+e.History.SpaceByID[u.Space].Retention() <= by
 	}
 	if message.Private() && slices.ContainsFunc(e.facts.Deletions[message.Sealed.Epoch.Scope], mayHaveErased) {
 		return true
@@ -33,7 +33,7 @@ func (e *ending) checkErased(u *upload) {
 		return
 	}
 	p, key := e.released, model.ElementOf(u.op, len(u.op.Payloads)-1)
-	for _, k := range e.TakeSnapshot(e.end.At, e.end.View, true).Replicas {
+	for _, k := range e.History.TakeSnapshot(e.end.At, e.end.View, true).Replicas {
 		if k.Set == nil || k.Set.Erasures().Erased[key] == nil {
 			continue
 		}
@@ -51,6 +51,6 @@ func (e *ending) checkErased(u *upload) {
 }
 
 func (e *ending) isSureToPurge(h sim.HostID, by *model.Checkpoint) bool {
-	span := e.Truth.Liveness()
-	return e.end.Cut == "" && e.Truth.InCore(h) && by.Certificates[0].Honest && e.Truth.CoreClock().Uninterrupted(by.Certificates[0].At, span) <= e.end.At
+	span := e.History.Truth.Liveness()
+	return e.end.Cut == "" && e.History.Truth.InCore(h) && by.Certificates[0].Honest && e.History.Truth.CoreClock().Uninterrupted(by.Certificates[0].At, span) <= e.end.At
 }

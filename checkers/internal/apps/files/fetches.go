@@ -20,19 +20,19 @@ const longestFetch = 30 * time.Second
 
 // transferTime bounds the time that some bytes take between two hosts: at least 64 KiB pass in each round trip, or second.
 func (o *oracle) transferTime(size int) time.Duration {
-	return time.Duration(1+size>>16) * max(2*o.Truth.Net.Latency, time.Second)
+	return time.Duration(1+size>>16) * max(2*o.History.Truth.Net.Latency, time.Second)
 }
 
 // checkIntegrity compares fetched data with what its author's client gave or, for a Byzantine author and for an image, with
 // the hash that names it.
 func (o *oracle) checkIntegrity(x *fetch) {
-	op := o.Ops[apps.CreatorOf(x.element[:])]
+	op := o.History.Ops[apps.CreatorOf(x.element[:])]
 	if op == nil {
 		o.intact.Skip(apps.SkipUnknownOps)
 		return
 	}
 	var same bool
-	given := o.RequestOf(op)
+	given := o.History.RequestOf(op)
 	switch {
 	case x.Kind == "fetch_image":
 		same = bytes.Equal(hashIn(apps.As[apps.Values](x.Body).Text("src")), x.sum[:])
@@ -96,7 +96,7 @@ func (o *oracle) mayFetchAnother(x *fetch, u *upload) bool {
 
 // checkLimit checks a fetch that was denied for a limit against the fetches that its host has begun and not ended.
 func (o *oracle) checkLimit(at time.Duration, r *model.Request) {
-	maxPieces, maxRequests := o.Truth.Limit(r.Host, r.Life, truth.FetchedFiles), o.Truth.Limit(r.Host, r.Life, truth.FetchRequests)
+	maxPieces, maxRequests := o.History.Truth.Limit(r.Host, r.Life, truth.FetchedFiles), o.History.Truth.Limit(r.Host, r.Life, truth.FetchRequests)
 	others, requests := map[apps.ID]bool{}, 0
 	for _, x := range o.fetches {
 		if x.Host == r.Host && x.Life == r.Life && x.endedAt == 0 {
@@ -116,7 +116,7 @@ func (o *oracle) checkUnfinished(x *fetch, u *upload, end sim.End) {
 	switch {
 	case x.HostDown:
 		o.served.Skip("host down")
-	case end.At < max(x.At, o.Truth.Calm)+longestFetch+o.transferTime(u.size):
+	case end.At < max(x.At, o.History.Truth.Calm)+longestFetch+o.transferTime(u.size):
 		o.served.Skip("not due by the end")
 	default:
 		o.served.Check()
@@ -126,11 +126,11 @@ func (o *oracle) checkUnfinished(x *fetch, u *upload, end sim.End) {
 
 // accessMayChange reports whether a user of a space may have lost a role, a room or a device, or signed out, by a time.
 func (o *oracle) accessMayChange(space [32]byte, by time.Duration) bool {
-	if o.HasByzantine || o.SpaceByID[space].MayHaveVoidOps() {
+	if o.History.HasByzantine || o.History.SpaceByID[space].MayHaveVoidOps() {
 		return true
 	}
-	return slices.ContainsFunc(o.Requests, func(r *model.Request) bool {
-		otherUser := r.Kind == "sign_in" && r.Identity != o.Truth.Host(r.Host).Identity
+	return slices.ContainsFunc(o.History.Requests, func(r *model.Request) bool {
+		otherUser := r.Kind == "sign_in" && r.Identity != o.History.Truth.Host(r.Host).Identity
 		return r.At <= by && (otherUser || slices.Contains([]string{"revoke", "remove_room_member", "remove_device"}, r.Kind))
 	})
 }
@@ -138,7 +138,7 @@ func (o *oracle) accessMayChange(space [32]byte, by time.Duration) bool {
 // reachable reports whether a host was honest, up and within reach of a fetch's host for as long as that ran.
 func (o *oracle) reachable(h sim.HostID, x *fetch) bool {
 	const allowed = 8 * time.Second // a fetch asks every holder within 2 s, and fails after 10 s without progress
-	t := o.Truth
+	t := o.History.Truth
 	if h == x.Host {
 		return true
 	}
@@ -151,13 +151,13 @@ func (o *oracle) reachable(h sim.HostID, x *fetch) bool {
 
 // hasStore reports whether every release that a host may run has a content store.
 func (o *oracle) hasStore(h sim.HostID) bool {
-	return truth.AlwaysSpeaks(o.Truth.Host(h), model.ContentSchema)
+	return truth.AlwaysSpeaks(o.History.Truth.Host(h), model.ContentSchema)
 }
 
 // serves reports whether a holder had to serve a fetch.
 func (o *oracle) serves(h holder, u *upload, x *fetch) bool {
 	sameBoot := !h.HostDown || h.HostDownAt > x.endedAt
-	onDisk := o.persistent(h.Request) && o.hasStore(h.Host) && !o.MayHaveLostDisk(h.Host, h.At)
+	onDisk := o.persistent(h.Request) && o.hasStore(h.Host) && !o.History.MayHaveLostDisk(h.Host, h.At)
 	if h.since > x.At || !sameBoot && !onDisk || !o.reachable(h.Host, x) {
 		return false
 	}
@@ -166,13 +166,13 @@ func (o *oracle) serves(h holder, u *upload, x *fetch) bool {
 		return true
 	}
 	// Otherwise both ends must know of each other's devices, and the holder's user must be signed in.
-	known := x.At - o.Truth.Spread()
-	return h.since <= known && !o.Truth.Disturbed(known, x.At) && !o.accessMayChange(x.Space, x.endedAt) &&
-		(byStores || o.SessionAt(h.Host, x.At).Identity == h.Identity && !o.hasRequest(x.Host, "register_device", known, x.At))
+	known := x.At - o.History.Truth.Spread()
+	return h.since <= known && !o.History.Truth.Disturbed(known, x.At) && !o.accessMayChange(x.Space, x.endedAt) &&
+		(byStores || o.History.SessionAt(h.Host, x.At).Identity == h.Identity && !o.hasRequest(x.Host, "register_device", known, x.At))
 }
 
 func (o *oracle) hasRequest(h sim.HostID, kind string, from, to time.Duration) bool {
-	return slices.ContainsFunc(o.Requests, func(r *model.Request) bool { return r.Host == h && r.Kind == kind && from <= r.At && r.At <= to })
+	return slices.ContainsFunc(o.History.Requests, func(r *model.Request) bool { return r.Host == h && r.Kind == kind && from <= r.At && r.At <= to })
 }
 
 // checkKept checks a fetch of durable content. A client is not told which hosts keep it, so any w of them may be the ones.
@@ -187,7 +187,7 @@ func (e *ending) checkKept(where report.Violation, x *fetch, u *upload) {
 	}
 	mayLack := e.mayLack(u, x.At)
 	failed := func(h sim.HostID) bool {
-		return h != u.Host && (!o.Truth.Host(h).Honest || !o.hasStore(h) || mayLack(h) || !o.reachable(h, x))
+		return h != u.Host && (!o.History.Truth.Host(h).Honest || !o.hasStore(h) || mayLack(h) || !o.reachable(h, x))
 	}
 	keepers, w := o.keepersOf(u)
 	if container.CountFunc(keepers, failed) >= w {
@@ -203,17 +203,17 @@ func (e *ending) checkKept(where report.Violation, x *fetch, u *upload) {
 
 // keepersOf returns the hosts from which durable content may have its receipts, and the least number of those.
 func (o *oracle) keepersOf(u *upload) (hosts []sim.HostID, w int) {
-	space := &o.Truth.Spaces[o.SpaceByID[u.Space].Number]
+	space := &o.History.Truth.Spaces[o.History.SpaceByID[u.Space].Number]
 	if space.Acks == 0 {
-		for i := range o.Truth.Hosts {
-			if slices.Contains(o.Truth.Hosts[i].Spaces, [32]byte(u.Space)) {
+		for i := range o.History.Truth.Hosts {
+			if slices.Contains(o.History.Truth.Hosts[i].Spaces, [32]byte(u.Space)) {
 				hosts = append(hosts, sim.HostID(i+1))
 			}
 		}
-		return hosts, o.Truth.Receipts
+		return hosts, o.History.Truth.Receipts
 	}
 	hosts, w = slices.Clone(space.Beacons), space.Acks
-	for _, p := range o.LaterPlacements(u.op.Space) {
+	for _, p := range o.History.LaterPlacements(u.op.Space) {
 		hosts = append(hosts, p.Beacons...)
 		w = min(w, p.Acks)
 	}

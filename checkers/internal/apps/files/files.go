@@ -77,7 +77,7 @@ type holder struct {
 
 // persistent reports whether the host's release had a content store when it took a request.
 func (o *oracle) persistent(r *model.Request) bool {
-	return truth.SchemaIn(o.Truth.Host(r.Host), r.Life) >= model.ContentSchema
+	return truth.SchemaIn(o.History.Truth.Host(r.Host), r.Life) >= model.ContentSchema
 }
 
 // fetch is a request for content that its host has begun to serve.
@@ -146,7 +146,7 @@ func (o *oracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply) {
 }
 
 func (o *oracle) add(at time.Duration, r *model.Request, id decode.Key, size int) *upload {
-	op := o.Ops[id]
+	op := o.History.Ops[id]
 	if op == nil || size == 0 {
 		return nil
 	}

@@ -19,8 +19,8 @@ const (
 func (e *ending) mayLack(u *upload, at time.Duration) func(sim.HostID) bool {
 	whole := e.lastRepair(u, at)
 	return func(h sim.HostID) bool {
-		repaired := whole > u.At && e.keeps(h) && e.Truth.Works(h, truth.DiskContents, whole, truth.Forever)
-		return e.MayHaveLostDisk(h, u.At) && !repaired
+		repaired := whole > u.At && e.keeps(h) && e.History.Truth.Works(h, truth.DiskContents, whole, truth.Forever)
+		return e.History.MayHaveLostDisk(h, u.At) && !repaired
 	}
 }
 
@@ -41,7 +41,9 @@ func (e *ending) lastRepair(u *upload, limit time.Duration) time.Duration {
 		if calm < max(whole, u.durableAt) || calm+span > limit || e.quietFrom(calm, span) > calm {
 			continue
 		}
-		failed := func(h sim.HostID) bool { return !e.keeps(h) || !e.Truth.Works(h, truth.DiskContents, whole, calm) }
+		failed := func(h sim.HostID) bool {
+			return !e.keeps(h) || !e.History.Truth.Works(h, truth.DiskContents, whole, calm)
+		}
 		if container.CountFunc(keepers, failed) > w {
 			break
 		}
@@ -52,7 +54,7 @@ func (e *ending) lastRepair(u *upload, limit time.Duration) time.Duration {
 
 // promisesRepair reports whether the hosts that may keep some content must replace each other's copies.
 func (e *ending) promisesRepair(u *upload, keepers []sim.HostID) bool {
-	t := e.Truth
+	t := e.History.Truth
 	isOld := func(h sim.HostID) bool { return !truth.AlwaysSpeaks(t.Host(h), feature.FileRepair.Release()) }
 	switch {
 	case e.end.Cut != "" || e.isLost(u.op):
@@ -61,7 +63,7 @@ func (e *ending) promisesRepair(u *upload, keepers []sim.HostID) bool {
 		return false
 	case isOld(u.Host) || slices.ContainsFunc(keepers, isOld):
 		return false
-	case len(e.LaterPlacements(u.op.Space)) > 0:
+	case len(e.History.LaterPlacements(u.op.Space)) > 0:
 		return false
 	case e.onBeacons(u): // the author has a link to only one of them
 		return container.CountFunc(keepers, e.keeps) == len(keepers)
@@ -69,11 +71,11 @@ func (e *ending) promisesRepair(u *upload, keepers []sim.HostID) bool {
 	return e.hasKeepers(u.Request)
 }
 
-func (e *ending) onBeacons(u *upload) bool { return e.Truth.Spaces[u.op.Space.Number].Acks > 0 }
+func (e *ending) onBeacons(u *upload) bool { return e.History.Truth.Spaces[u.op.Space.Number].Acks > 0 }
 
 // quietFrom returns the first time, from a given one on, after which no fault delays repairs for a span.
 func (e *ending) quietFrom(at, span time.Duration) time.Duration {
-	for _, w := range e.Truth.Disruptions() {
+	for _, w := range e.History.Truth.Disruptions() {
 		if w.Begin <= at+span && w.End > at {
 			return e.quietFrom(w.End, span)
 		}
@@ -83,7 +85,7 @@ func (e *ending) quietFrom(at, span time.Duration) time.Duration {
 
 // healings returns the times at which faults end, ascending.
 func (e *ending) healings() (all []time.Duration) {
-	for _, w := range e.Truth.Disruptions() {
+	for _, w := range e.History.Truth.Disruptions() {
 		all = append(all, w.End)
 	}
 	slices.Sort(all)
@@ -94,12 +96,12 @@ func (e *ending) healings() (all []time.Duration) {
 // of the time for which they have failed.
 func (e *ending) repairTime(u *upload, whole, calm time.Duration) time.Duration {
 	began := calm
-	for _, w := range e.Truth.Disruptions() {
+	for _, w := range e.History.Truth.Disruptions() {
 		if w.End > whole {
 			began = min(began, max(w.Begin, whole))
 		}
 	}
-	span := e.Truth.Liveness() + e.transferTime(e.total) + (calm-began)/4
+	span := e.History.Truth.Liveness() + e.transferTime(e.total) + (calm-began)/4
 	if !e.onBeacons(u) {
 		span += pollInterval
 	}

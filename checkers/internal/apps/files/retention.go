@@ -71,7 +71,7 @@ func (e *ending) retentionOf(u *upload, deletion *model.Operation) (start, lengt
 	case !space.HasCheckpoints():
 		return start, retention
 	}
-	for _, p := range e.PlacementProposals { // a new beacon counts from when it gets the content
+	for _, p := range e.History.PlacementProposals { // a new beacon counts from when it gets the content
 		if p.Op.Space == space {
 			start = max(start, p.Op.At)
 		}
@@ -98,12 +98,12 @@ func (e *ending) keptUntil(u *upload) time.Duration {
 	if e.mayEndWithoutEffect(u.op) {
 		causes = append(causes, u.op)
 	}
-	if slices.ContainsFunc(causes, e.SpaceByID[u.Space].MayBeBeforeUpgrade) { // the beacons had not promised to keep it
+	if slices.ContainsFunc(causes, e.History.SpaceByID[u.Space].MayBeBeforeUpgrade) { // the beacons had not promised to keep it
 		return 0
 	}
 	until := truth.Forever
 	for _, o := range causes {
-		final := e.RetentionStart(o, certifiedAt(o))
+		final := e.History.RetentionStart(o, certifiedAt(o))
 		if final != truth.Forever {
 			until = min(until, final+o.Space.Retention())
 		}
@@ -113,11 +113,11 @@ func (e *ending) keptUntil(u *upload) time.Duration {
 
 // checkRetained checks that the beacons still have durable content that may be deleted, while its retention lasts.
 func (e *ending) checkRetained(u *upload) {
-	p, t := e.retained, e.Truth
+	p, t := e.retained, e.History.Truth
 	switch {
-	case !e.SpaceByID[u.Space].HasTrash() || u.durableAt == 0 || e.keptUntil(u) <= e.end.At:
+	case !e.History.SpaceByID[u.Space].HasTrash() || u.durableAt == 0 || e.keptUntil(u) <= e.end.At:
 		return
-	case !e.SpaceByID[u.Space].HasCheckpoints():
+	case !e.History.SpaceByID[u.Space].HasCheckpoints():
 		e.checkRetainedByAuthor(u)
 		return
 	case u.op.MayBeErasedEarly():
@@ -132,7 +132,7 @@ func (e *ending) checkRetained(u *upload) {
 	}
 	keepers, w := e.keepersOf(u)
 	copies := container.CountFunc(keepers, func(h sim.HostID) bool {
-		return e.stored[copyOf{u.op.ID, h}] >= u.size || !t.Host(h).Honest || e.MayHaveLostDisk(h, u.At)
+		return e.stored[copyOf{u.op.ID, h}] >= u.size || !t.Host(h).Honest || e.History.MayHaveLostDisk(h, u.At)
 	})
 	p.Check()
 	if copies < w {
@@ -144,12 +144,12 @@ func (e *ending) checkRetained(u *upload) {
 
 // checkRetainedByAuthor checks that deleted content stays on a disk with room, in a trash that nothing leaves.
 func (e *ending) checkRetainedByAuthor(u *upload) {
-	if e.mayEndWithoutEffect(u.op) || !e.keeps(u.Host) || e.MayHaveLostDisk(u.Host, u.At) {
+	if e.mayEndWithoutEffect(u.op) || !e.keeps(u.Host) || e.History.MayHaveLostDisk(u.Host, u.At) {
 		return
 	}
 	e.retained.Check()
 	if e.stored[copyOf{u.op.ID, u.Host}] < u.size {
-		known := e.Truth.GapAmong([]sim.HostID{u.Host}, e.end.View, truth.DropsTrashedFiles)
+		known := e.History.Truth.GapAmong([]sim.HostID{u.Host}, e.end.View, truth.DropsTrashedFiles)
 		e.retained.Fail(report.At(e.end.At, u.Host).Ops(u.op.ID).Known(known),
 			"host %d has dropped the deleted content of its request %d (%s), which can still be restored", u.Host, u.ID, u.Kind)
 	}
@@ -159,14 +159,14 @@ func (e *ending) checkRetainedByAuthor(u *upload) {
 func (e *ending) checkRetainedByEachBeacon(u *upload, keepers []sim.HostID) {
 	has := func(h sim.HostID) bool { return e.stored[copyOf{u.op.ID, h}] >= u.size }
 	hasSource := slices.ContainsFunc(keepers, func(h sim.HostID) bool { return has(h) && e.keeps(h) })
-	isDue := e.end.Cut == "" && e.Truth.Calm+e.Truth.Liveness()+e.transferTime(u.size) <= e.end.At+e.transferTime(0)
+	isDue := e.end.Cut == "" && e.History.Truth.Calm+e.History.Truth.Liveness()+e.transferTime(u.size) <= e.end.At+e.transferTime(0)
 	if !hasSource || !isDue || e.mayEndWithoutEffect(u.op) {
 		return
 	}
 	for _, h := range keepers {
-		isPlaced := slices.ContainsFunc(e.PlacementsInForce(h, u.Space), func(x *model.PlacementProposal) bool { return slices.Contains(x.Beacons, h) })
+		isPlaced := slices.ContainsFunc(e.History.PlacementsInForce(h, u.Space), func(x *model.PlacementProposal) bool { return slices.Contains(x.Beacons, h) })
 		if isPlaced && e.keeps(h) && !has(h) {
-			e.retained.Fail(report.At(e.end.At, h).Ops(u.op.ID).Known(e.Truth.GapAmong(keepers, e.end.View, truth.DropsTrashedFiles)),
+			e.retained.Fail(report.At(e.end.At, h).Ops(u.op.ID).Known(e.History.Truth.GapAmong(keepers, e.end.View, truth.DropsTrashedFiles)),
 				"beacon %d lacks the deleted content of request %d (%s) of host %d, whose retention has not ended", h, u.ID, u.Kind, u.Host)
 		}
 	}
@@ -181,14 +181,14 @@ func (e *ending) isGone(u *upload, from, to time.Duration) bool {
 	keepers, _ := e.keepersOf(u)
 	mayDrop := func(h holder) bool { return e.end.View.Up(h.Host) && !e.keeps(h.Host) } // for room, or because it is cut off
 	switch {
-	case !e.SpaceByID[u.Space].HasCheckpoints() || u.durableAt == 0 || e.mayLackEffect(u.op, from, to):
+	case !e.History.SpaceByID[u.Space].HasCheckpoints() || u.durableAt == 0 || e.mayLackEffect(u.op, from, to):
 		return true
-	case e.HasByzantine || e.Truth.HasClockFaults() || e.end.Cut != "" || u.op.MayBeErasedEarly():
+	case e.History.HasByzantine || e.History.Truth.HasClockFaults() || e.end.Cut != "" || u.op.MayBeErasedEarly():
 		return true
 	case container.CountFunc(keepers, e.keeps) < len(keepers) || slices.ContainsFunc(u.holders, mayDrop):
 		return true
 	}
-	span := e.Truth.Liveness() + e.transferTime(u.size)
+	span := e.History.Truth.Liveness() + e.transferTime(u.size)
 	return slices.ContainsFunc(e.deletionsOf(u), func(d *model.Operation) bool {
 		undone := e.undoneAt(u, d)
 		return d.At <= to && (undone == truth.Forever || e.quietFrom(undone, span)+span > min(from, e.keptUntil(u)))
@@ -198,7 +198,7 @@ func (e *ending) isGone(u *upload, from, to time.Duration) bool {
 // undoneAt returns from when on a deletion is restored or invalidated for good, or Forever.
 func (e *ending) undoneAt(u *upload, d *model.Operation) time.Duration {
 	for _, r := range e.restorationsOf(u, d) {
-		told := u.op.Sealed == nil || e.staysToTell(u, r) && e.Truth.InCore(r.Host)
+		told := u.op.Sealed == nil || e.staysToTell(u, r) && e.History.Truth.InCore(r.Host)
 		if follows(r, d) && r.Admitted && !e.mayEndWithoutEffect(r) && !e.isLost(r) && told {
 			return r.At
 		}
@@ -217,10 +217,10 @@ func (e *ending) undoneAt(u *upload, d *model.Operation) time.Duration {
 // mayLackEffect reports whether some host may treat an operation as invalidated between two times. None may once a
 // certificate that makes it valid has had the time to spread.
 func (e *ending) mayLackEffect(o *model.Operation, from, to time.Duration) bool {
-	if e.HasEffect(o, model.AnyHost, to) == model.Yes {
+	if e.History.HasEffect(o, model.AnyHost, to) == model.Yes {
 		return false
 	}
-	final, span := o.InEffectSince(), e.Truth.Liveness()
+	final, span := o.InEffectSince(), e.History.Truth.Liveness()
 	return final == truth.Forever || e.quietFrom(final, span) > from-span
 }
 

@@ -20,7 +20,7 @@ const (
 
 // beaconOracle checks the digests that hosts sign without a request.
 type beaconOracle struct {
-	*model.History
+	History                    *model.History
 	truthful, needed, liveness *report.Property
 
 	changedAt map[sim.HostID]time.Duration // when a host with services last applied anything but an honest digest
@@ -37,7 +37,7 @@ func newBeaconOracle(env apps.Env, t *report.Table) apps.Oracle {
 }
 
 func (c *beaconOracle) onApplied(h sim.HostID, o *model.Operation, at time.Duration) {
-	if c.Truth.Host(h).Service && (o == nil || !o.Honest || o.Kind != digestKind) {
+	if c.History.Truth.Host(h).Service && (o == nil || !o.Honest || o.Kind != digestKind) {
 		c.changedAt[h] = at
 	}
 }
@@ -46,10 +46,10 @@ func (c *beaconOracle) finish(_ *apps.Facts, end sim.End) {
 	if len(c.changedAt) == 0 {
 		return
 	}
-	for _, space := range c.Spaces {
+	for _, space := range c.History.Spaces {
 		var signed []*model.Operation
 		for _, o := range space.StoredOps() {
-			if o.Kind == digestKind && o.Honest && c.RequestOf(o) == nil {
+			if o.Kind == digestKind && o.Honest && c.History.RequestOf(o) == nil {
 				signed = append(signed, o)
 			}
 		}
@@ -62,8 +62,8 @@ func (c *beaconOracle) finish(_ *apps.Facts, end sim.End) {
 			}
 		}
 	}
-	for _, k := range c.TakeSnapshot(end.At, end.View, true).Replicas {
-		if c.Truth.Host(k.Host).Service && k.Set != nil && k.Schema >= apps.AppSchema {
+	for _, k := range c.History.TakeSnapshot(end.At, end.View, true).Replicas {
+		if c.History.Truth.Host(k.Host).Service && k.Set != nil && k.Schema >= apps.AppSchema {
 			c.checkCoverage(k, end)
 		}
 	}
@@ -80,7 +80,7 @@ func (c *beaconOracle) checkDigest(o *model.Operation) {
 	for _, p := range o.Parents {
 		parents = append(parents, p.ID)
 	}
-	s := apps.SceneOf(c.History, o.Space.SetAt(parents), truth.ReleaseIn(c.Truth.Host(o.Host), o.Life), o.Author)
+	s := apps.SceneOf(c.History, o.Space.SetAt(parents), truth.ReleaseIn(c.History.Truth.Host(o.Host), o.Life), o.Author)
 	if s == nil || len(parents) >= manyParents {
 		c.skipDigest(apps.SkipUnknownOps)
 		return
@@ -124,14 +124,14 @@ func requestedPeriod(s *apps.Scene) (period time.Duration) {
 // checkCoverage checks the final replica of a host with services. The host may need two rounds of 1.5 periods each.
 func (c *beaconOracle) checkCoverage(k model.Replica, end sim.End) {
 	const slack = 2 * time.Second // for timers and commits
-	s := apps.SceneOf(c.History, k.Set, k.Release, c.ActorAt(k.Host, end.At))
+	s := apps.SceneOf(c.History, k.Set, k.Release, c.History.ActorAt(k.Host, end.At))
 	if s == nil || requestedPeriod(s) == 0 {
 		return
 	}
-	switch quiet := end.At - max(c.changedAt[k.Host], c.Truth.Calm); {
+	switch quiet := end.At - max(c.changedAt[k.Host], c.History.Truth.Calm); {
 	case end.Cut != "":
 		c.liveness.Skip(apps.SkipRunCut)
-	case !c.Truth.InCore(k.Host):
+	case !c.History.Truth.InCore(k.Host):
 		c.liveness.Skip(truth.SkipOutsideCore)
 	case s.Role < model.RoleMember || k.Space.MayLoseRights(s.Key):
 		c.liveness.Skip("the beacon may lack the right")

@@ -104,7 +104,7 @@ func (o *oracle) mismatch(x *ingestion, reply apps.Values) (why string, known *t
 		return fmt.Sprintf("their text of %d bytes is not the file's of %d", got.text.Len(), want.text.Len()), nil
 	case !slices.Equal(got.lists, want.lists):
 		if len(got.lists) == 0 {
-			known = truth.GapIn(o.Truth.Host(x.Host), x.Life, truth.DropsListTypes)
+			known = truth.GapIn(o.History.Truth.Host(x.Host), x.Life, truth.DropsListTypes)
 		}
 		return fmt.Sprintf("their lists have the types %.200q, not %.200q", strings.Join(got.lists, ", "), strings.Join(want.lists, ", ")), known
 	}

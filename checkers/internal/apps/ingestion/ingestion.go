@@ -66,12 +66,12 @@ type boot struct {
 }
 
 func withinLimit(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
-	if apps.As[apps.Values](r.Body).Has("durable") && truth.SchemaIn(f.Truth.Host(r.Host), r.Life) < model.ContentSchema {
+	if apps.As[apps.Values](r.Body).Has("durable") && truth.SchemaIn(f.History.Truth.Host(r.Host), r.Life) < model.ContentSchema {
 		return "the host's release cannot wait for durability", false
 	}
 	count := apps.StateOf[map[boot]int](f)
 	count[boot{r.Host, r.Life}]++
-	return "", count[boot{r.Host, r.Life}] <= f.Truth.Limit(r.Host, r.Life, truth.Ingestions)
+	return "", count[boot{r.Host, r.Life}] <= f.History.Truth.Limit(r.Host, r.Life, truth.Ingestions)
 }
 
 // parsed is the output of a job.
@@ -95,7 +95,7 @@ type ingestion struct {
 func (x *ingestion) hasImages() bool { return x.parsed != nil && len(x.parsed.Images) > 0 }
 
 type oracle struct {
-	*model.History
+	History                        *model.History
 	same, faithful, refusals, ends *report.Property
 
 	all       []*ingestion
@@ -177,7 +177,7 @@ func (o *oracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply) {
 	if x.ended || state != "done" && state != "refused" && !(state == "failed" && o.mayFail(x, got.Text("reason"))) {
 		var known *truth.KnownGap
 		if !x.ended && x.isLong && got.Text("reason") == "compute" {
-			known = truth.GapIn(o.Truth.Host(r.Host), r.Life, truth.FailsLongImports)
+			known = truth.GapIn(o.History.Truth.Host(r.Host), r.Life, truth.FailsLongImports)
 		}
 		o.ends.Fail(where.Known(known), "host %d ended request %d (%s) twice, or without a cause: %s %s: %s",
 			r.Host, r.ID, kind, state, got.Text("reason"), got.Text("why"))
@@ -219,20 +219,20 @@ func (o *oracle) mayFail(x *ingestion, reason string) bool {
 	case "compute":
 		return x.jobDone && x.parsed == nil
 	case "session":
-		return o.SignedIn(x.Host) != x.Identity
+		return o.History.SignedIn(x.Host) != x.Identity
 	case string(step.DenyStorage):
-		if o.ShowsExcerpt(x.Host, x.Space) && o.SpaceByID[x.Space].Sealed() {
+		if o.History.ShowsExcerpt(x.Host, x.Space) && o.History.SpaceByID[x.Space].Sealed() {
 			return true // a removal may wait beyond a gap, so that the host cannot know for whom to encrypt
 		}
-		_, refused := o.CommitRefusedAt[x.Host]
-		return refused || o.LeftOffDisk[x.Host] || x.hasImages() && !o.Truth.Works(x.Host, truth.DiskSpace, x.At, truth.Forever)
+		_, refused := o.History.CommitRefusedAt[x.Host]
+		return refused || o.History.LeftOffDisk[x.Host] || x.hasImages() && !o.History.Truth.Works(x.Host, truth.DiskSpace, x.At, truth.Forever)
 	case string(step.DenyNotFound):
 		return x.hasImages() && apps.As[apps.Values](x.Body).Bool("durable") && o.mayBeWithdrawn(x)
 	case string(step.DenyLimit): // of a user's content
 		return x.hasImages()
 	case string(step.DenyRights):
-		s := o.SpaceByID[x.Space]
-		return s.MayWrite(x.Identity, truth.Forever) != model.Yes || s.Sealed() || o.HasByzantine
+		s := o.History.SpaceByID[x.Space]
+		return s.MayWrite(x.Identity, truth.Forever) != model.Yes || s.Sealed() || o.History.HasByzantine
 	}
 	return false
 }
@@ -245,7 +245,7 @@ func (o *oracle) compareHosts(where report.Violation, x *ingestion, state string
 		var body struct { // without its arguments, which have the random key of the images
 			Mutations cbor.RawMessage `cbor:"1,keyasint"`
 		}
-		if o.CBOR.Unmarshal(signed.RawBody, &body) == nil {
+		if o.History.CBOR.Unmarshal(signed.RawBody, &body) == nil {
 			form = append(form, body.Mutations...)
 		}
 	}
@@ -289,9 +289,9 @@ func (o *oracle) mayBeWithdrawn(x *ingestion) bool {
 		return c.Code == model.DeleteElement && apps.CreatorOf(c.Element[:]) == x.Operations[0].ID
 	}
 	withdraws := func(id decode.Key) bool {
-		op := o.Ops[id]
+		op := o.History.Ops[id]
 		return op.RefuseReason == "" && slices.ContainsFunc(op.Changes(), isDeletion)
 	}
-	mayBeVoid := o.HasByzantine || o.HasEffect(x.Operations[0], model.AnyHost, truth.Forever) != model.Yes
-	return mayBeVoid || slices.ContainsFunc(decode.SortedKeys(o.Ops), withdraws)
+	mayBeVoid := o.History.HasByzantine || o.History.HasEffect(x.Operations[0], model.AnyHost, truth.Forever) != model.Yes
+	return mayBeVoid || slices.ContainsFunc(decode.SortedKeys(o.History.Ops), withdraws)
 }

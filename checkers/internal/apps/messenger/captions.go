@@ -169,7 +169,7 @@ func (o *mediaOracle) onCaptionShown(e *sim.Event, p *player, shown apps.Values)
 	}
 	o.captions.lastSeen[pair] = id.seq
 	c := o.captions.byID[id]
-	isSpeaker := c != nil && o.SpaceByID[p.request.Space].ActsFor(c.request.Identity, shown.Identity("user"), e.Key.At) != model.No
+	isSpeaker := c != nil && o.History.SpaceByID[p.request.Space].ActsFor(c.request.Identity, shown.Identity("user"), e.Key.At) != model.No
 	switch {
 	case !o.isHonest(id.stream):
 		o.captionIntact.Skip(apps.SkipByzantine)
@@ -188,7 +188,7 @@ func (o *mediaOracle) onCaptionShown(e *sim.Event, p *player, shown apps.Values)
 // onCommit looks for recent captions and speech in what a host stores.
 func (o *mediaOracle) onCommit(e *sim.Event) {
 	recent := o.captions.recent[e.Host]
-	if len(recent) == 0 || !o.Truth.Host(e.Host).Honest {
+	if len(recent) == 0 || !o.History.Truth.Host(e.Host).Honest {
 		return
 	}
 	o.captionUnstored.Check()
@@ -203,7 +203,7 @@ func (o *mediaOracle) onCommit(e *sim.Event) {
 // checkCaptionsUnstored reports the stored pieces that no user has also written by another request.
 func (o *mediaOracle) checkCaptionsUnstored() {
 	for _, c := range o.captions.stored {
-		written := slices.ContainsFunc(o.Requests, func(r *model.Request) bool { return !r.Traits.ReadOnly && bytes.Contains(r.Body, c.piece) })
+		written := slices.ContainsFunc(o.History.Requests, func(r *model.Request) bool { return !r.Traits.ReadOnly && bytes.Contains(r.Body, c.piece) })
 		if written {
 			o.captionUnstored.Skip("a user has written the same text")
 		} else {
@@ -246,9 +246,9 @@ func (o *mediaOracle) checkCaptionsDelivered(end sim.End) {
 				o.captionDelivered.Skip("one end did not play the call throughout")
 			case receiver.playbacks[c.stream] == nil || receiver.playbacks[c.stream].firstShown > c.at+captionDeadline/3:
 				o.captionDelivered.Skip("the receiver had not heard the sender")
-			case o.Truth.WasRetired(c.request.Host, c.at, due), o.Truth.WasRetired(receiver.request.Host, c.at, due):
+			case o.History.Truth.WasRetired(c.request.Host, c.at, due), o.History.Truth.WasRetired(receiver.request.Host, c.at, due):
 				o.captionDelivered.Skip(truth.SkipRetired)
-			case o.Truth.UndisturbedSince(c.request.Host, receiver.request.Host, c.at, due) > c.at+captionDeadline/3:
+			case o.History.Truth.UndisturbedSince(c.request.Host, receiver.request.Host, c.at, due) > c.at+captionDeadline/3:
 				o.captionDelivered.Skip("a fault was in the way")
 			default:
 				o.captionDelivered.Check()

@@ -126,7 +126,7 @@ func (o *mediaOracle) onApplied(h sim.HostID, op *model.Operation, _ time.Durati
 	if op == nil || !op.Honest || op.Host != h {
 		return
 	}
-	if r := o.RequestOf(op); r != nil && (r.Kind == "offer_file" || r.Kind == "add_attachment") {
+	if r := o.History.RequestOf(op); r != nil && (r.Kind == "offer_file" || r.Kind == "add_attachment") {
 		o.guard(h, dataOf(r), chunkBytes)
 	}
 }

@@ -194,7 +194,7 @@ func (o *mediaOracle) checkEarlyDrops() {
 
 // leavesBy returns when a frame that is in a player's buffer at a time must have left it.
 func (o *mediaOracle) leavesBy(p *player, at time.Duration) time.Duration {
-	return o.Truth.Clock(p.request.Host, truth.Timers).Deadline(at, longestWait)
+	return o.History.Truth.Clock(p.request.Host, truth.Timers).Deadline(at, longestWait)
 }
 
 // checkArrivalsLeftBuffer checks that a player was told of each frame that listen showed on its host meanwhile.

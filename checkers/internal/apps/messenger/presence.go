@@ -87,15 +87,15 @@ func (o *presenceOracle) checkListed(call apps.Values, h sim.HostID, life uint32
 			o.noGhosts.Skip("a Byzantine host joined")
 			continue
 		}
-		ofViewer, viewerChecked := apps.Promised(o.Truth.Host(h), life, truth.GhostsInCalls)
-		known, joinerChecked := apps.Promised(o.Truth.Host(j.Host), j.Life, truth.GhostsInCalls)
+		ofViewer, viewerChecked := apps.Promised(o.History.Truth.Host(h), life, truth.GhostsInCalls)
+		known, joinerChecked := apps.Promised(o.History.Truth.Host(j.Host), j.Life, truth.GhostsInCalls)
 		if known == nil {
 			known = ofViewer
 		}
 		switch {
 		case !viewerChecked || !joinerChecked:
 			o.noGhosts.Skip(apps.SkipNotPromised)
-		case j.isGhost(at) && o.Truth.HasClockFaults():
+		case j.isGhost(at) && o.History.Truth.HasClockFaults():
 			o.noGhosts.Skip("wrong clocks")
 		default:
 			o.noGhosts.Check()
@@ -117,7 +117,7 @@ func (o *presenceOracle) checkOwnJoin(call apps.Values, e *sim.Event, where repo
 		}
 		if slices.ContainsFunc(call.Maps("participants"), func(p apps.Values) bool { return p.Element("stream") == j.stream }) {
 			o.stays.Check()
-		} else if !j.endedBy(o.Requests) {
+		} else if !j.endedBy(o.History.Requests) {
 			o.missing = append(o.missing, missingUser{j, e.Key.At, where, o.CaptureScene(e, j.Space)})
 		}
 		return
@@ -163,8 +163,8 @@ const maxMissing = 4
 // checkMissing checks that a user who was not listed had been removed, or had no place.
 func (o *presenceOracle) checkMissing(m missingUser) {
 	const promptWrites = truth.Everything &^ (truth.Up | truth.Power | truth.Contact)
-	space := o.SpaceByID[m.Space]
-	if !o.Truth.AllWork(promptWrites, truth.Forever) || space.MayLoseRights(m.Identity) {
+	space := o.History.SpaceByID[m.Space]
+	if !o.History.Truth.AllWork(promptWrites, truth.Forever) || space.MayLoseRights(m.Identity) {
 		o.stays.Skip("the host may have been unable to write")
 		return
 	}
@@ -192,7 +192,7 @@ func (o *presenceOracle) checkMissing(m missingUser) {
 // in a deleted room, so the user may be missing from the call after its restoration, until the next renewal.
 func (o *presenceOracle) mayHaveLapsedInTrash(room apps.ID, m missingUser) bool {
 	const leastLeaseLeft = 2 * time.Minute
-	return slices.ContainsFunc(o.Requests, func(r *model.Request) bool {
+	return slices.ContainsFunc(o.History.Requests, func(r *model.Request) bool {
 		isDeletion := r.Kind == "delete_room" || r.Kind == "graph_delete"
 		if !isDeletion || r.Signed == nil || max(r.At, m.At)+leastLeaseLeft > m.shownAt || o.hadTimeToRenew(m, r.At) {
 			return false
@@ -223,7 +223,7 @@ func (o *presenceOracle) checkFinalViews(j *join, end sim.End) {
 	body := apps.EncodeView(apps.Object{"do": "view_call", "space": j.Space[:], "call": j.call[:]})
 	query := fmt.Sprintf("%s %x%x%x", step.InspectViewAs, j.Space[:], j.Identity[:], []byte(body))
 	for h := sim.HostID(1); int(h) <= end.View.Hosts(); h++ {
-		if !o.Truth.Host(h).Honest {
+		if !o.History.Truth.Host(h).Honest {
 			continue
 		}
 		answer := end.View.Inspect(h, query)

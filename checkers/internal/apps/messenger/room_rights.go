@@ -86,7 +86,7 @@ func saysRenameRoom(w *apps.Write) (why, skip string) {
 	isPrivateKind := func(c model.Change) bool {
 		return c.Element == room && c.Name == "kind" && apps.As[string](c.Value) == model.PrivateRoom
 	}
-	creation := w.Ops[apps.CreatorOf(room[:])]
+	creation := w.History.Ops[apps.CreatorOf(room[:])]
 	mustBePrivate := creation != nil && !w.Op.Space.MayBeBeforeUpgrade(w.Op) && slices.ContainsFunc(creation.Changes(), isPrivateKind)
 	if mustBePrivate && !isPrivateIn(w.Op, room) {
 		return "it shows the title of a private room to others than its members", ""

@@ -64,7 +64,7 @@ func takesPart(s *apps.Scene, call, stream apps.ID) bool {
 
 // isHonest reports whether a stream is known to be an honest host's.
 func (o *mediaOracle) isHonest(stream apps.ID) bool {
-	join := o.Ops[apps.CreatorOf(stream[:])]
+	join := o.History.Ops[apps.CreatorOf(stream[:])]
 	return join != nil && join.Honest
 }
 
@@ -83,14 +83,14 @@ func betweenParticipants(from, to apps.ID) func(*apps.Scene) bool {
 
 func (o *mediaOracle) onVoiceFrame(e *sim.Event, channel step.Channel, space decode.Key, from, to apps.ID) {
 	behind := time.Duration(0)
-	if truth.SchemaIn(o.Truth.Host(e.Host), e.Life) >= apps.PromiseSchema {
+	if truth.SchemaIn(o.History.Truth.Host(e.Host), e.Life) >= apps.PromiseSchema {
 		behind = maxCatchUp
 	}
 	pair := [2]apps.ID{from, to}
 	due := o.nextDue[pair]
 	o.nextDue[pair] = max(due, e.Key.At-behind) + minGap
 	o.pacing.Check()
-	if channel != step.Unreliable || e.Key.At < due && !o.Truth.HasClockFaults() {
+	if channel != step.Unreliable || e.Key.At < due && !o.History.Truth.HasClockFaults() {
 		o.pacing.Fail(report.On(e, e.Host), "host %d sent a voice frame on the %v channel, %v before it was due", e.Host, channel, max(due-e.Key.At, 0))
 	}
 	o.expect(o.audience, e, space, "sent voice between streams that do not both take part in a call", betweenParticipants(from, to))

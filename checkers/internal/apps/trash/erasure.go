@@ -31,7 +31,7 @@ func Erasure() apps.App {
 }
 
 func erasurePrecondition(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
-	if !f.SpaceByID[r.Space].HasCheckpoints() {
+	if !f.History.SpaceByID[r.Space].HasCheckpoints() {
 		return "the space has no checkpoints", false
 	}
 	return "", false
@@ -40,7 +40,7 @@ func erasurePrecondition(f *apps.Facts, r *model.Request, _ *model.RequestArgs) 
 func listsOwnText(w *apps.Write) (why, skip string) {
 	list := w.Op.Erasure
 	isOthers := func(id model.PayloadID) bool {
-		target := w.Ops[apps.CreatorOf(id[:])]
+		target := w.History.Ops[apps.CreatorOf(id[:])]
 		return target == nil || target.User != w.Op.User || int(id[32]) >= len(target.Payloads)
 	}
 	switch {

@@ -49,7 +49,7 @@ func newOracle(env apps.Env, t *report.Table) apps.Oracle {
 }
 
 func (o *oracle) onSigned(e *sim.Event, r *model.Request, signed *model.Operation) {
-	space := o.SpaceByID[r.Space] // nil if the node has signed for a request that names no space
+	space := o.History.SpaceByID[r.Space] // nil if the node has signed for a request that names no space
 	if space == nil || space.MayBeBeforeUpgrade(signed) {
 		return
 	}
@@ -58,7 +58,7 @@ func (o *oracle) onSigned(e *sim.Event, r *model.Request, signed *model.Operatio
 		return
 	}
 	o.deletions[r.Host] = append(o.deletions[r.Host], signed)
-	creation := o.Ops[apps.CreatorOf(changes[0].Element[:])]
+	creation := o.History.Ops[apps.CreatorOf(changes[0].Element[:])]
 	switch {
 	case creation == nil || changes[0].Element != model.ElementOf(creation, 0) || !space.CreatesContainer(creation):
 	case len(o.containers) == maxScenes:
@@ -90,7 +90,7 @@ func (o *oracle) finish(f *apps.Facts, _ sim.End) {
 	}
 	for _, x := range o.listings {
 		for _, deletion := range o.deletions[x.Host] {
-			if deletion.Signer == x.Identity && f.RequestOf(deletion).Space == x.Space && f.OwnEarlierWrite(deletion, x.Request) {
+			if deletion.Signer == x.Identity && f.History.RequestOf(deletion).Space == x.Space && f.OwnEarlierWrite(deletion, x.Request) {
 				o.checkListed(f, x, deletion)
 			}
 		}
@@ -113,7 +113,7 @@ func (o *oracle) checkOthersWork(x containerDeletion) {
 
 // checkListed checks that a listing has what its user deleted before on the same host. It goes by requests and true time.
 func (o *oracle) checkListed(f *apps.Facts, x listing, deletion *model.Operation) {
-	e, space := deletion.Changes()[0].Element, o.SpaceByID[x.Space]
+	e, space := deletion.Changes()[0].Element, o.History.SpaceByID[x.Space]
 	made := f.Created[e]
 	if made == nil || !goesToTrash(f, made) || !x.isAdmin && made.Op.User != x.Identity {
 		return
@@ -129,7 +129,7 @@ func (o *oracle) checkListed(f *apps.Facts, x listing, deletion *model.Operation
 	case space.MayBeDevice(x.Identity, x.at):
 		o.listed.Skip("its key has since become another user's linked device")
 	case made.Op.IsDerived() && len(f.Deletions[e]) > 1: // it went with a source, and only that can bring it back
-	case f.HasEffect(deletion, x.Host, x.at) != model.Yes || mayLoseRole:
+	case f.History.HasEffect(deletion, x.Host, x.at) != model.Yes || mayLoseRole:
 		o.listed.Skip(apps.SkipMaybeVoid)
 	case space.HasCheckpoints() && slices.ContainsFunc(f.Deletions[e], mayHaveExpired),
 		slices.ContainsFunc(made.Op.Schedules(), mayHaveExpired): // as a part of something that was deleted earlier
@@ -146,5 +146,5 @@ func (o *oracle) checkListed(f *apps.Facts, x listing, deletion *model.Operation
 // goesToTrash reports whether an element is an application's vertex of a type that can be restored.
 func goesToTrash(f *apps.Facts, made *apps.Creation) bool {
 	ofChat := slices.Contains([]string{"Channel", "Thread", "Message"}, made.Type)
-	return !made.Relation && model.GoesToTrash(made.Type) && (ofChat || f.Vocabulary.SchemaOf(made.Op.Kind) >= apps.AppSchema)
+	return !made.Relation && model.GoesToTrash(made.Type) && (ofChat || f.History.Vocabulary.SchemaOf(made.Op.Kind) >= apps.AppSchema)
 }

@@ -40,21 +40,39 @@ func (s *spaceSync) repair() {
 	if s.missingParents == nil {
 		s.missingParents = map[op.ID]missingParent{}
 	}
-	owed := map[step.Addr][]op.ID{}
-	for _, id := range s.log.Missing() {
-		if w, seen := s.missingParents[id]; !seen {
+	const usualMissing = 256 // room on the stack, since a log that waits is repaired several times a second
+	owed := map[*overlay.Link][]op.ID{}
+	var owing step.Addr    // of the previous id; those of one peer follow each other
+	var link *overlay.Link // to it
+	for _, id := range s.log.AppendMissing(make([]op.ID, 0, usualMissing)) {
+		w, seen := s.missingParents[id]
+		if !seen {
 			s.missingParents[id] = missingParent{since: s.now}
-		} else if s.now >= w.since+syncTimeout || !s.awaited(s.log.ID, id) {
-			peer, _ := s.log.Owing(id)
-			owed[peer] = append(owed[peer], id)
+			continue
+		}
+		if s.now < w.since+syncTimeout && s.awaited(s.log.ID, id) {
+			continue
+		}
+		if peer, _ := s.log.Owing(id); peer != owing {
+			owing, link = peer, s.openLinkTo(peer)
+		}
+		if link != nil && link.Conn != w.askedOn {
+			owed[link] = append(owed[link], id)
 		}
 	}
 	for _, l := range s.g.overlay.Links() {
-		if ids := owed[l.Peer]; ids != nil && l.Open(s.log.ID) {
-			delete(owed, l.Peer)
-			s.requestParents(l, slices.DeleteFunc(ids, func(id op.ID) bool { return s.missingParents[id].askedOn == l.Conn }))
+		s.requestParents(l, owed[l])
+	}
+}
+
+// openLinkTo returns the first link to a peer that is open for the space, or nil.
+func (s *spaceSync) openLinkTo(peer step.Addr) *overlay.Link {
+	for _, l := range s.g.overlay.Links() {
+		if l.Peer == peer && l.Open(s.log.ID) {
+			return l
 		}
 	}
+	return nil
 }
 
 // requestParents requests parents by id, or everything that the neighbour has if the gaps have led further and further back.

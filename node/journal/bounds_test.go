@@ -65,7 +65,7 @@ func TestForgotten(t *testing.T) {
 			t.Errorf("causes of a forgotten operation are asked for")
 		}
 		want := gone[max(0, len(gone)-b.maxWaiting()):]
-		if got := b.missing(); !slices.Equal(got, want) {
+		if got := b.appendMissing(nil); !slices.Equal(got, want) {
 			t.Errorf("asked for %x, want %x", got, want)
 		}
 	}
@@ -80,7 +80,7 @@ func TestMissingOfMany(t *testing.T) {
 		cause := op.ID{1, byte(peer), byte(peer >> 8)}
 		b.add(waits(w, h.l.ID, 1, cause), []op.ID{cause}, peer+1, nil)
 	}
-	if n := len(b.missing()); n != maxMissing || len(b.deep) != 0 {
+	if n := len(b.appendMissing(nil)); n != maxMissing || len(b.deep) != 0 {
 		t.Errorf("%d ids are asked for, want %d; %d are far behind", n, maxMissing, len(b.deep))
 	}
 }
@@ -102,7 +102,7 @@ func TestDeep(t *testing.T) {
 			cause = o.Prev
 		}
 		b.add(o, []op.ID{cause}, 7, nil)
-		b.missing()
+		b.appendMissing(nil)
 		if deep := len(chain)-1-n >= deepGap; (len(b.deep) == 1) != deep {
 			t.Errorf("%d wait: far behind %t", len(chain)-n, !deep)
 		}

@@ -259,8 +259,8 @@ func (b *buffer) resolve(n *missingOp) {
 	delete(b.wanted, n.id)
 }
 
-// missing returns up to maxMissing ids to request, split evenly among the shares, least recently requested first.
-func (b *buffer) missing() (ids []op.ID) {
+// appendMissing appends up to maxMissing ids to request, split evenly among the shares, least recently requested first.
+func (b *buffer) appendMissing(ids []op.ID) []op.ID {
 	left, activeShares := maxMissing, 0
 	b.deep = b.deep[:0]
 	for _, s := range b.shares {

@@ -331,7 +331,10 @@ func (l *Log) Lacking() int { return l.buffer.missingCount() }
 
 // Missing returns up to 256 operations to request: missing parents and evicted operations. Successive calls rotate
 // through them, with an even split among the peers' shares.
-func (l *Log) Missing() []op.ID { return l.buffer.missing() }
+func (l *Log) Missing() []op.ID { return l.AppendMissing(nil) }
+
+// AppendMissing appends the result of Missing to a list.
+func (l *Log) AppendMissing(ids []op.ID) []op.ID { return l.buffer.appendMissing(ids) }
 
 // Deep returns the peers with a deep gap in the last result of Missing: requested parents arrived, and their parents
 // are missing in turn. The caller should compare chains with these peers, since fetching one parent per request takes

@@ -41,8 +41,6 @@ type Conservation struct {
 	// noWaitStep is the last step that requested an operation or lost a neighbour. Its further requests need not wait
 	// for the timeout: nothing more will come from a lost neighbour.
 	noWaitStep sim.Key
-
-	frames decode.Reassembler
 }
 
 // broadcast is the dissemination of one operation of an honest author.
@@ -118,7 +116,7 @@ func (c *Conservation) Sample(time.Duration, sim.View) {}
 
 // Observe implements sim.Checker.
 func (c *Conservation) Observe(e *sim.Event) {
-	if e = c.frames.Whole(e); e == nil {
+	if e = c.History.Conns.Frames.Whole(e); e == nil {
 		return
 	}
 	switch e.Kind {
@@ -334,7 +332,7 @@ func (c *Conservation) onSend(e *sim.Event, out *step.Send) {
 			f.Number(0)
 		}
 	}
-	c.senders[e.Host].spend(l, c.frames.WireBytes(out))
+	c.senders[e.Host].spend(l, c.History.Conns.Frames.WireBytes(out))
 	if l.spent >= step.SendCredit {
 		c.blockDue(e, l)
 	}

@@ -28,8 +28,6 @@ type Checker struct {
 	hosts        []hostState // by host
 	packet       packet      // the last input of a step that was a packet
 
-	reassembler decode.Reassembler
-
 	frames   frameEvidence
 	ops      opEvidence
 	answers  map[*model.OpSet][]*answer // of the sets in the last snapshot
@@ -75,7 +73,7 @@ func (c *Checker) Wants() sim.Kinds {
 
 // Observe implements sim.Checker.
 func (c *Checker) Observe(e *sim.Event) {
-	if e = c.reassembler.Whole(e); e == nil {
+	if e = c.History.Conns.Frames.Whole(e); e == nil {
 		return
 	}
 	c.History.Record(e)

@@ -53,8 +53,6 @@ type Checker struct {
 	open        int                 // tasks without an acceptance that were checked at the end
 	settleTimes []time.Duration     // from task to acceptance
 	timed       map[decode.Key]bool // the public tasks among those
-
-	frames decode.Reassembler
 }
 
 // hostSpace identifies one user's consent in one space.
@@ -101,7 +99,7 @@ func (c *Checker) Wants() sim.Kinds {
 
 // Observe implements sim.Checker.
 func (c *Checker) Observe(e *sim.Event) {
-	if e = c.frames.Whole(e); e == nil {
+	if e = c.History.Conns.Frames.Whole(e); e == nil {
 		return
 	}
 	change := c.History.Conns.Record(e)

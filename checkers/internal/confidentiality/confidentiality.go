@@ -4,7 +4,6 @@ package confidentiality
 import (
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/holdings"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -35,8 +34,7 @@ type Checker struct {
 	canaries, envelopes, sealed int
 	withheld, readable          int // pairs of a sealed operation and a removed identity, or a replica with its key
 
-	rooms  rooms
-	frames decode.Reassembler
+	rooms rooms
 }
 
 // New returns the confidentiality checker.
@@ -62,7 +60,7 @@ func (c *Checker) Wants() sim.Kinds {
 func (c *Checker) Observe(e *sim.Event) {
 	// A secret may span two fragments, and a crash may keep a frame from being completed. So both the parts and the whole
 	// are scanned.
-	if whole := c.frames.Whole(e); whole != nil {
+	if whole := c.History.Conns.Frames.Whole(e); whole != nil {
 		e = whole
 	}
 	if e.Kind&c.History.WantedEvents() != 0 {

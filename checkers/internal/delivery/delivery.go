@@ -48,8 +48,6 @@ type Checker struct {
 	stragglers  stragglerTracker
 	costs       []catchUpCost     // by host
 	obligations []stepObligations // by host
-
-	frames decode.Reassembler
 }
 
 // trackedOp follows one operation of an honest author.
@@ -110,7 +108,7 @@ func (d *Checker) Wants() sim.Kinds {
 
 // Observe implements sim.Checker.
 func (d *Checker) Observe(e *sim.Event) {
-	if e = d.frames.Whole(e); e == nil {
+	if e = d.History.Conns.Frames.Whole(e); e == nil {
 		return
 	}
 	if e.Key.At >= d.stragglers.lastScan+scanInterval {
@@ -124,7 +122,7 @@ func (d *Checker) Observe(e *sim.Event) {
 		return
 	case sim.OnSend:
 		out := e.Effect.(*step.Send)
-		d.endpoint(e, out.Conn).spend(d.frames.WireBytes(out))
+		d.endpoint(e, out.Conn).spend(d.History.Conns.Frames.WireBytes(out))
 		d.onSend(e, out)
 		d.countIfAbandons(e, out)
 		return

@@ -55,8 +55,6 @@ type Checker struct {
 	cacheEvents    map[string]int // by the text of the cache note
 	restored       int            // samples at which a dead beacon had to have been replaced
 
-	frames decode.Reassembler
-
 	byzantine bool // some node is not honest; set for the verdict
 }
 
@@ -100,7 +98,7 @@ func (d *Checker) Observe(e *sim.Event) {
 	if e.Kind == sim.OnSend || e.Kind == sim.OnDrained {
 		return
 	}
-	if e = d.frames.Whole(e); e == nil {
+	if e = d.History.Conns.Frames.Whole(e); e == nil {
 		return
 	}
 	if e.Kind == sim.OnPacket { // most events are packets

@@ -10,7 +10,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/holdings"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -29,7 +28,6 @@ type Checker struct {
 
 	proseFields map[string][]string // by request
 	search      *holdings.Search
-	frames      decode.Reassembler
 
 	// No text can be due before these times, so nothing is searched until then. Without an entry, none can be due at all.
 	spaceWatch map[*model.Space]time.Duration
@@ -99,7 +97,7 @@ func (c *Checker) Observe(e *sim.Event) {
 	if e.Kind&c.history.WantedEvents() != 0 {
 		c.history.Record(e)
 	}
-	if e = c.frames.Whole(e); e == nil || !c.history.Truth.Host(e.Host).Honest {
+	if e = c.history.Conns.Frames.Whole(e); e == nil || !c.history.Truth.Host(e.Host).Honest {
 		return
 	}
 	switch e.Kind {

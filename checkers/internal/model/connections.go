@@ -29,6 +29,7 @@ type Conn struct {
 // Connections holds the connections that exist now, for all checkers of a run.
 type Connections struct {
 	Stalls *Stalls
+	Frames Frames
 	hosts  []hostConns
 	last   eventKey
 	lastID step.Conn

@@ -21,6 +21,8 @@ import (
 // History is what the checkers of a run know together: the operations and what follows from them, the clients'
 // requests, and which hosts lost a disk. Every checker passes it every event, and it records each once. It learns an
 // operation from its author's note or, failing that, from the first honest host that has it.
+//
+// Keep it in a named field. A struct that embeds it compiles a wrapper for each of its many methods.
 type History struct {
 	Vocabulary  Vocabulary
 	Truth       truth.Index

@@ -44,8 +44,6 @@ type Checker struct {
 	byzantinePulls                             int // pulls from or by a Byzantine peer
 	turns                                      int // neighbours that had to be sent heads
 	bytes                                      int // of reconciliation frames
-
-	frames decode.Reassembler
 }
 
 // hostState is the state of an honest host that runs protocol 3. For any other host, totals is nil.
@@ -154,7 +152,7 @@ func (r *Checker) Wants() sim.Kinds {
 
 // Observe implements sim.Checker.
 func (r *Checker) Observe(e *sim.Event) {
-	if e = r.frames.Whole(e); e == nil {
+	if e = r.History.Conns.Frames.Whole(e); e == nil {
 		return
 	}
 	if e.Kind&r.History.WantedEvents() != 0 {
@@ -268,8 +266,8 @@ func (r *Checker) onSend(e *sim.Event, h *hostState, out *step.Send) {
 		return
 	}
 	r.Checked++
-	r.bytes += r.frames.WireBytes(out)
-	r.heal.onSent(e.Key.At, r.frames.WireBytes(out))
+	r.bytes += r.History.Conns.Frames.WireBytes(out)
+	r.heal.onSent(e.Key.At, r.History.Conns.Frames.WireBytes(out))
 	if peer := r.History.Truth.Host(l.peer); peer.Honest {
 		r.props.spaceIsolation.Check()
 		if !slices.Contains(peer.Spaces, [32]byte(space)) {

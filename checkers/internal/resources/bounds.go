@@ -26,7 +26,6 @@ type Bounds struct {
 	hosts []usage // by host
 
 	connections *model.Connections
-	frames      decode.Reassembler
 	negotiators []negotiator // by host
 	large       largeMessages
 
@@ -107,7 +106,7 @@ func (b *Bounds) Observe(e *sim.Event) {
 	if e.Kind == sim.OnSend {
 		b.checkMessageSize(e, e.Effect.(*step.Send))
 	}
-	if e = b.frames.Whole(e); e == nil {
+	if e = b.connections.Frames.Whole(e); e == nil {
 		return
 	}
 	change := b.connections.Record(e)
@@ -278,9 +277,9 @@ func (b *Bounds) onSend(e *sim.Event, h *usage, out *step.Send) {
 		if decode.IsDirectFrame(out.Bytes) {
 			b.checkDirectFrame(e, l, out.Bytes)
 		}
-		l.unsent += b.frames.WireBytes(out)
+		l.unsent += b.connections.Frames.WireBytes(out)
 		if decode.IsTaskFrame(out.Bytes) {
-			l.unsentTasks += b.frames.WireBytes(out)
+			l.unsentTasks += b.connections.Frames.WireBytes(out)
 		}
 		b.props.sendBuffer.Check()
 		if b.bytes = max(b.bytes, l.unsent); l.unsent > step.SendLimit {

@@ -37,7 +37,6 @@ type Checker struct {
 	privateWrites map[string]bool     // the requests whose prose may have a smaller audience than its space
 
 	search *holdings.Search
-	frames decode.Reassembler
 	copies map[holdings.Mark][]*copies
 	shows  map[holdings.Mark][]show
 	shown  map[showKey]bool
@@ -116,7 +115,7 @@ func (c *Checker) Observe(e *sim.Event) {
 	if e.Kind&c.history.WantedEvents() != 0 {
 		c.history.Record(e)
 	}
-	switch e = c.frames.Whole(e); e.Kind {
+	switch e = c.history.Conns.Frames.Whole(e); e.Kind {
 	case sim.OnRequest:
 		c.onRequest(c.history.RequestByID[model.RequestID{Host: e.Host, ID: e.Input.(*step.Request).ID}])
 	case sim.OnReply:

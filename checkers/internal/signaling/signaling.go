@@ -35,8 +35,6 @@ type Checker struct {
 
 	setups                                                []time.Duration
 	offers, served, detoured, rescued, named, due, forged int
-
-	frames decode.Reassembler
 }
 
 // signaler is a host's signaling state since its last boot.
@@ -85,7 +83,7 @@ func (s *Checker) Wants() sim.Kinds {
 
 // Observe implements sim.Checker.
 func (s *Checker) Observe(e *sim.Event) {
-	if e = s.frames.Whole(e); e == nil {
+	if e = s.conns.Frames.Whole(e); e == nil {
 		return
 	}
 	change := s.conns.Record(e)

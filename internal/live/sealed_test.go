@@ -150,9 +150,10 @@ func TestApplicationsWaitForAnAdmin(t *testing.T) {
 	awaitApplication := func(applicant user) setup.Application {
 		go func() { decided <- applicant.apply(t, s, space, link) }()
 		var got setup.Applicants
+		before := operations(s.node) // the server may add one, such as a checkpoint, at any time
 		_, err := native.Post(contextOf(t), s.URL, "/applicants", setup.ApplicantsRequest{Member: ann.member(space)}, &got)
 		check(t, err)
-		if len(got.Applications) != 1 || got.Operations != operations(s.node) {
+		if len(got.Applications) != 1 || got.Operations < before || got.Operations > operations(s.node) {
 			t.Fatalf("the admin got %+v", got)
 		}
 		return got.Applications[0]

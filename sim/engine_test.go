@@ -38,8 +38,21 @@ func (c *observationLog) Observe(e *Event) {
 	if e.Effect != nil {
 		s.body.mixBytes(appendEffect(nil, e.Effect))
 	}
+	if e.MessageHash != messageHashOf(e) {
+		panic("wrong MessageHash at " + FormatEvent(e))
+	}
 	s.Input, s.Effect = nil, nil
 	c.seen = append(c.seen, s)
+}
+
+func messageHashOf(e *Event) uint64 {
+	switch e.Kind {
+	case OnPacket:
+		return hashBytes(e.Input.(*step.Packet).Bytes).a
+	case OnSend:
+		return hashBytes(e.Effect.(*step.Send).Bytes).a
+	}
+	return 0
 }
 
 func (c *observationLog) Sample(at time.Duration, v View) {

@@ -367,6 +367,10 @@ func (w *World) nowAt(h *host) step.Now {
 func (w *World) observe(kind Kinds) {
 	w.ev.Kind = kind
 	w.ev.Slept = w.hosts[w.ev.Host].slept(w.now)
+	w.ev.MessageHash = 0
+	if kind&(OnPacket|OnSend) != 0 {
+		w.ev.MessageHash = w.payloads.list[w.payloads.last].hash.a
+	}
 	if w.log != nil {
 		if w.log.addEvent(&w.ev); w.pipeline != nil && len(w.log.list) == batchEvents {
 			w.log = w.pipeline.submit(w.log)

@@ -42,10 +42,14 @@ type sentMessage struct {
 }
 
 // fingerprint distinguishes the messages in flight on one link. Their bytes would keep the blocks alive that they were sent from.
-type fingerprint struct{ size, checksum uint32 }
+type fingerprint uint64
 
-func fingerprintOf(message []byte) fingerprint {
-	return fingerprint{uint32(len(message)), crc32.Checksum(message, crc32.MakeTable(crc32.Castagnoli))}
+// fingerprintOf returns that of an event's message. Only events that no engine made, such as a real node's, lack a hash.
+func fingerprintOf(e *sim.Event, message []byte) fingerprint {
+	if e.MessageHash != 0 {
+		return fingerprint(e.MessageHash)
+	}
+	return fingerprint(len(message))<<32 | fingerprint(crc32.ChecksumIEEE(message))
 }
 
 func newStalls(t *truth.Truth, conns *Connections) *Stalls {
@@ -66,12 +70,12 @@ func (s *Stalls) Observe(e *sim.Event) {
 	case sim.OnSend:
 		out := e.Effect.(*step.Send)
 		if f := s.flowOn(e.Host, out.Conn); f != nil && out.Channel == step.Reliable {
-			f.inFlight = append(f.inFlight, sentMessage{conn: out.Conn, due: now + s.crossing, content: fingerprintOf(out.Bytes)})
+			f.inFlight = append(f.inFlight, sentMessage{conn: out.Conn, due: now + s.crossing, content: fingerprintOf(e, out.Bytes)})
 		}
 	case sim.OnPacket:
 		in := e.Input.(*step.Packet)
 		if f := s.flowOn(e.Host, in.Conn); f != nil && in.Channel == step.Reliable {
-			f.back.arrive(fingerprintOf(in.Bytes), now)
+			f.back.arrive(fingerprintOf(e, in.Bytes), now)
 		}
 	case sim.OnDrained: // the credit ran out when the bytes that have now left were sent
 		if f := s.flowOn(e.Host, e.Input.(*step.Drained).Conn); f != nil {

@@ -146,7 +146,6 @@ func table() []row {
 // testsMay lists what tests may import beyond their package's row.
 var testsMay = []row{
 	{"internal/sigcache", "it is tested with the same edge cases as the browser's verifier", []string{"internal/ed25519test"}},
-	{"internal/external", "its tests run whole scenarios", []string{"internal", "results", "scenarios"}},
 	{"node/crdt", "one conformance test holds every type to its spec", []string{spec}},
 	{"gpu/device", "the test in Chromium is too slow for every commit", []string{"internal/slow"}},
 	{"internal/models", "some tests are too slow for every commit", []string{"internal/slow"}},
@@ -166,7 +165,7 @@ var testsMay = []row{
 	{"checkers/internal/apps/all", "a test compares the checkers' tables with the node's", []string{"=node", "=node/agent", "node/op", "node/testdata/nodetest", "node/testdata/poll",
 		"node/kernel", "node/wire"}},
 	{"checkers/internal/model", "tests also compare its decoder and its derivation of rights with the node's",
-		[]string{"=checkers", "checkers/internal/checktest", "checkers/internal/optest", "checkers/internal/apps/all", "node/op", "node/journal", "node/rights"}},
+		[]string{"checkers/internal/optest", "checkers/internal/apps/all", "node/op", "node/journal", "node/rights"}},
 }
 
 // pure are the folders whose code must be a function of its inputs; bans hold there, in files that are not tests.
@@ -287,10 +286,10 @@ func TestArchitecture(t *testing.T) {
 	}
 }
 
-// load reads and types packages, tests apart.
+// load parses and type-checks packages, without their tests. The types of their dependencies come from export data.
 func load(t *testing.T, dir string, patterns ...string) []*packages.Package {
 	t.Helper()
-	pkgs, err := packages.Load(&packages.Config{Dir: dir, Mode: packages.NeedName | packages.NeedFiles | packages.NeedSyntax | packages.NeedTypes | packages.NeedTypesInfo | packages.NeedImports | packages.NeedDeps | packages.NeedExportFile}, patterns...)
+	pkgs, err := packages.Load(&packages.Config{Dir: dir, Mode: packages.NeedName | packages.NeedFiles | packages.NeedSyntax | packages.NeedTypes | packages.NeedTypesInfo | packages.NeedImports | packages.NeedExportFile}, patterns...)
 	if err != nil {
 		t.Fatal(err)
 	}

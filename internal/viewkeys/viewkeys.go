@@ -15,6 +15,9 @@ type Log struct {
 	found map[string]bool // by key that was read: whether one of the maps that it was read from had it
 }
 
+// ReadByUsers records the keys that simulated users read. It is nil except in the test that looks for misspelt keys.
+var ReadByUsers *Log
+
 // Read records one read of a key. A nil log records nothing.
 func (l *Log) Read(key string, found bool) {
 	if l == nil {

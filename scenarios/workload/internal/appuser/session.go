@@ -272,14 +272,11 @@ func decodeWhole(x replycbor.Item) (value any) {
 	return value
 }
 
-// keysRead is nil except in the test that looks for misspelt keys.
-var keysRead *viewkeys.Log
-
-// get reads an entry. Nothing else indexes a View, so that keysRead sees every key.
+// get reads an entry. Nothing else indexes a View, so that viewkeys.ReadByUsers sees every key.
 func get[T any](v View, key string) T {
 	entry, found := v[key]
 	if v != nil { // an absent map says nothing about its keys
-		keysRead.Read(key, found)
+		viewkeys.ReadByUsers.Read(key, found)
 	}
 	_, encoded := entry.(replycbor.Item)
 	if encoded {
@@ -302,7 +299,7 @@ func (v View) eachMap(key string) iter.Seq[View] {
 	if !encoded {
 		return slices.Values(v.Maps(key))
 	}
-	keysRead.Read(key, true)
+	viewkeys.ReadByUsers.Read(key, true)
 	return func(yield func(View) bool) {
 		for item := range list.Items() {
 			if item.IsMap() && !yield(Decode(item)) {

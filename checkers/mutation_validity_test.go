@@ -1,4 +1,4 @@
-package model_test
+package checkers_test
 
 import (
 	"bytes"

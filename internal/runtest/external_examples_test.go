@@ -1,4 +1,4 @@
-package external_test
+package runtest
 
 import (
 	"os"

@@ -1,18 +1,20 @@
-package appuser_test
+package runtest
 
 import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/viewkeys"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
-	"github.com/lifegraph-os/lgos-sim/scenarios/workload/internal/appuser"
 )
 
 // TestKeysExist lets three users work in all applications, and fails for a key that a routine reads and no reply had.
 // They run no agents, because compiling those is slow.
 func TestKeysExist(t *testing.T) {
-	keys := appuser.RecordKeys(t)
+	keys := new(viewkeys.Log)
+	viewkeys.ReadByUsers = keys
+	t.Cleanup(func() { viewkeys.ReadByUsers = nil })
 	s, _ := scenarios.Find("links-day")
 	s.Nodes = 3
 	s.Duration = 20 * time.Second

@@ -1,4 +1,4 @@
-package deviceprofile_test
+package runtest
 
 import (
 	"fmt"

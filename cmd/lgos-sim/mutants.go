@@ -91,6 +91,7 @@ of gremlins. A seeded sample of them is tested by the package's unit tests, then
 	fs.IntVarP(&o.Jobs, "jobs", "j", 0, "number of parallel jobs (default: one per core)")
 	fs.BoolVar(&shrink, "shrink", false, "shrink each failing run, and check that it passes unmutated")
 	fs.BoolVar(&o.Baseline, "baseline", true, "first check that the unmutated build passes")
+	fs.BoolVar(&o.BaselineAtKill, "baseline-at-kill", false, "run the baseline only at the seed that kills each mutant")
 	fs.StringVar(&o.Against, "against", "", "compare with the detections in `FILE`; fail if one is missing")
 	fs.StringVar(&o.Keep, "keep", "", "save the detections in `FILE`, if all mutants are killed")
 	fs.StringVar(&file, "json", "", "also write the report to `FILE`")
@@ -116,6 +117,8 @@ func checkMutants(cmd *cobra.Command, args []string, auto bool, o search.Options
 	switch info, err := os.Stat(args[0]); {
 	case o.Jobs < 0:
 		return fmt.Errorf("--jobs %d is negative", o.Jobs)
+	case o.BaselineAtKill && !o.Baseline:
+		return fmt.Errorf("--baseline-at-kill cannot be combined with --baseline=false: remove one of them")
 	case auto && a.Sample < 1:
 		return fmt.Errorf("--sample %d: give at least 1", a.Sample)
 	case auto && (a.Seeds < 1 || a.Seeds > 100):
@@ -133,6 +136,7 @@ func checkMutants(cmd *cobra.Command, args []string, auto bool, o search.Options
 // checkMutantMode refuses the flags that belong to another way of testing.
 func checkMutantMode(cmd *cobra.Command, auto bool) error {
 	runs, _ := cmd.Flags().GetInt("generated")
+	shrink, _ := cmd.Flags().GetBool("shrink")
 	generated := cmd.Flags().Changed("generated")
 	if generated && runs < 1 {
 		return fmt.Errorf("--generated %d: give at least 1", runs)
@@ -142,8 +146,9 @@ func checkMutantMode(cmd *cobra.Command, auto bool) error {
 		flags   []string
 		mistake string
 	}{
-		{auto, []string{"only", "in", "share", "shrink", "baseline", "against", "keep", "generated"}, "cannot be combined with --auto"},
-		{generated, []string{"shrink", "baseline", "against", "keep"}, "cannot be combined with --generated"},
+		{auto, []string{"only", "in", "share", "shrink", "baseline", "baseline-at-kill", "against", "keep", "generated"}, "cannot be combined with --auto"},
+		{generated, []string{"shrink", "baseline", "baseline-at-kill", "against", "keep"}, "cannot be combined with --generated"},
+		{shrink, []string{"baseline-at-kill"}, "cannot be combined with --shrink"},
 		{!auto, []string{"sample", "seeds", "skip-tests", "dry-run", "explained", "history"}, "needs --auto"},
 		{!generated, []string{"generator"}, "needs --generated"},
 		{!auto && !generated, []string{"seed", "score"}, "needs --auto or --generated"},

@@ -53,7 +53,7 @@ type Report struct {
 	Against     []string        `json:"against"`       // differences from the recorded detections
 	Missing     []string        `json:"missing"`       // mutants without a recorded detection
 	Runs        int             `json:"baseline_runs"` // number of runs of the unmutated binary
-	Red         []string        `json:"baseline_red"`  // baseline runs that did not pass; if there are any, no mutant was run
+	Red         []string        `json:"baseline_red"`  // baseline runs that did not pass; if there are any, no mutant is reported
 	Mutants     []Fate          `json:"mutants"`
 	LeftOut     []string        `json:"left_out,omitempty"` // mutants whose scenario is ruled out, with the reason
 	Interrupted bool            `json:"interrupted"`

@@ -31,6 +31,10 @@ type Options struct {
 	Against  string          // detections file to compare with
 	Keep     string          // detections file to write, if all mutants were killed
 	Say      func(string)    // receives one-line progress messages
+
+	// BaselineAtKill runs the baseline after the mutants, and only at the seed that decided each. That proves the same
+	// kills with fewer runs.
+	BaselineAtKill bool
 }
 
 // Mutants builds the command with each mutant in dir, without modifying the source tree, runs the mutant's scenario,
@@ -61,9 +65,9 @@ func Mutants(dir string, opts Options) (Report, error) {
 	if w.switched, err = w.buildSwitched(list, Lean); err != nil && opts.Context.Err() == nil {
 		return r, err
 	}
-	if opts.Baseline {
+	if opts.Baseline && !opts.BaselineAtKill {
 		say("the unmutated binary")
-		if r.Runs, r.Red, err = w.baseline(list, opts.Jobs); err != nil {
+		if r.Runs, r.Red, err = w.baseline(list, permittedRuns(list), opts.Jobs); err != nil {
 			return r, err
 		}
 	}
@@ -74,8 +78,17 @@ func Mutants(dir string, opts Options) (Report, error) {
 			r.Mutants[i] = w.testMutant(&list[i])
 			r.Mutants[i].Cells = cells(&r.Mutants[i], r.Checkers)
 		})
-		r.Detection = detection(r.Mutants)
 	}
+	if opts.Baseline && opts.BaselineAtKill && opts.Context.Err() == nil {
+		say("the unmutated binary")
+		if r.Runs, r.Red, err = w.baseline(list, decidingRuns(list, r.Mutants), opts.Jobs); err != nil {
+			return r, err
+		}
+	}
+	if len(r.Red) > 0 {
+		r.Mutants = nil // a run that fails anyway kills nothing
+	}
+	r.Detection = detection(r.Mutants)
 	r.Interrupted = opts.Context.Err() != nil
 	r.Took = results.Seconds(time.Since(started).Round(time.Millisecond))
 	if opts.Against != "" && !r.Interrupted {
@@ -229,18 +242,35 @@ func (w *mutantBuilder) unmutatedBinary(list []Mutant) (string, error) {
 	return binary, nil
 }
 
-// baseline runs the mutants' scenarios on the unmutated binary. It returns the number of runs and those that failed.
-func (w *mutantBuilder) baseline(list []Mutant, jobs int) (runs int, failed []string, err error) {
+// permittedRuns returns the command line of each mutant at each seed that may kill it.
+func permittedRuns(list []Mutant) (lines [][]string) {
+	for i := range list {
+		for seed := 1; seed <= list[i].seeds(); seed++ {
+			lines = append(lines, list[i].line(seed))
+		}
+	}
+	return lines
+}
+
+// decidingRuns returns the command line of each mutant's last run. A mutant that could not be built has none.
+func decidingRuns(list []Mutant, fates []Fate) (lines [][]string) {
+	for i := range list {
+		if fates[i].Seed > 0 {
+			lines = append(lines, list[i].line(fates[i].Seed))
+		}
+	}
+	return lines
+}
+
+// baseline runs each distinct command line on the unmutated binary. It returns the number of runs and those that failed.
+func (w *mutantBuilder) baseline(list []Mutant, commands [][]string, jobs int) (runs int, failed []string, err error) {
 	binary, err := w.unmutatedBinary(list)
 	if err != nil {
 		return 0, nil, err
 	}
 	lines := map[string][]string{}
-	for i := range list {
-		for seed := 1; seed <= list[i].seeds(); seed++ {
-			args := list[i].line(seed)
-			lines[strings.Join(args, " ")] = args
-		}
+	for _, args := range commands {
+		lines[strings.Join(args, " ")] = args
 	}
 	all := slices.Sorted(maps.Keys(lines))
 	reasons := make([]string, len(all))

@@ -239,6 +239,19 @@ func TestShare(t *testing.T) {
 	}
 }
 
+// TestBaselineRuns checks that the baseline at the kills has each mutant's own last run, and no other.
+func TestBaselineRuns(t *testing.T) {
+	list := []Mutant{{Scenario: "early"}, {Scenario: "late", Nodes: 20, Seeds: 5}, {Scenario: "stale"}}
+	fates := []Fate{{Status: Killed, Seed: 1}, {Status: Killed, Seed: 4}, {Status: Stale}}
+	const want = "[[run early --seed 1] [run late --seed 4 --nodes 20]]"
+	if got := fmt.Sprint(decidingRuns(list, fates)); got != want {
+		t.Errorf("want the runs %s, got %s", want, got)
+	}
+	if got := len(permittedRuns(list)); got != 2*seedBudget+5 {
+		t.Errorf("want %d runs in the full baseline, got %d", 2*seedBudget+5, got)
+	}
+}
+
 func TestReportFitsAndExits(t *testing.T) {
 	killed := Fate{Name: "gossip-first-neighbour-alone-and-more", Scenario: "a/b/some-scenario.yaml", CaughtBy: "delivery", Status: Killed, By: []string{"convergence", "delivery"}, Seed: 1}
 	lived := Fate{Name: "x", Scenario: "calm-day", CaughtBy: "policy", Status: Survived, Seed: 3, Why: strings.Repeat("every checker passed ", 40)}

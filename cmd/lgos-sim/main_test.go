@@ -318,6 +318,52 @@ func TestTwice(t *testing.T) {
 	}
 }
 
+// TestTwiceReusesARun changes a saved record, which twice can notice only if it reads that record.
+func TestTwiceReusesARun(t *testing.T) {
+	folder := t.TempDir()
+	dir := filepath.Join(folder, "calm-day-1")
+	tiny := []string{"calm-day", "--nodes", "8", "--device", "cpu", "--set", "duration=4s", "--set", "operations=12"}
+	must(t, slices.Concat([]string{"run", "--out", dir}, tiny)...)
+	saved, err := results.Load(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan, err := os.ReadFile(filepath.Join(dir, results.PlanName))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		change func(r *results.Record)
+		code   int
+		want   string
+	}{
+		{func(r *results.Record) {}, exitPass, "same digest"},
+		{func(r *results.Record) { r.Events++ }, exitFail, "different results"},
+		{func(r *results.Record) { r.Luck = 2 }, exitUsage, "give the same flags"},
+	} {
+		changed := *saved
+		c.change(&changed)
+		if err := changed.Save(dir, plan); err != nil {
+			t.Fatal(err)
+		}
+		code, out, errs := command(t, slices.Concat([]string{"twice", "--reuse", folder}, tiny)...)
+		if code != c.code || !strings.Contains(strings.Join(strings.Fields(out+errs), " "), c.want) {
+			t.Errorf("want exit code %d and %q, got %d and:\n%s%s", c.code, c.want, code, out, errs)
+		}
+	}
+	if r, err := savedRun(dir, saved.Nodes+1); r != nil || err != nil {
+		t.Errorf("a run of another size is used, or is an error: %v", err)
+	}
+	older := *saved
+	older.Build.Commit = olderCommit
+	if checkSameRun(dir, &older, saved) == nil {
+		t.Error("a run of another build is used")
+	}
+	if code, _, errs := command(t, "twice", "calm-day", "--reuse", filepath.Join(folder, "absent")); code != exitUsage {
+		t.Errorf("a missing folder: want exit code %d, got %d\n%s", exitUsage, code, errs)
+	}
+}
+
 // TestTwiceJudges checks --judge, since two processes can agree on a run that fails.
 func TestTwiceJudges(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "hopeless.yaml")

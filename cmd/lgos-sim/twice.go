@@ -25,7 +25,7 @@ func newTwice() *cobra.Command {
 	var seed uint64
 	var nodes, workers int
 	var set []string
-	var device string
+	var device, reuse string
 	var judge bool
 	var against againstFlags
 	cmd := &cobra.Command{
@@ -33,7 +33,10 @@ func newTwice() *cobra.Command {
 		Short: "Check determinism: run a scenario in two processes and compare",
 		Long: `Run each scenario in two processes, one with the sequential engine and one with the parallel
 engine, and compare their digests, plans, counters and verdicts. Exits 1 if they differ. It also
-prints the outcome of the run, which decides the exit code only with --judge.`,
+prints the outcome of the run, which decides the exit code only with --judge.
+
+With --reuse FOLDER, a record in FOLDER/NAME-SEED with the same number of nodes takes the place of
+the first process. This build must have saved it, with run and without --workers.`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := checkWorkers(scenarios.Settings{Workers: workers}); err != nil {
@@ -41,6 +44,9 @@ prints the outcome of the run, which decides the exit code only with --judge.`,
 			}
 			if _, err := against.pin(); err != nil {
 				return err
+			}
+			if reuse != "" && !isFolder(reuse) {
+				return fmt.Errorf("--reuse %s: there is no such folder; give the --out of an earlier run of several scenarios", reuse)
 			}
 			dir, err := os.MkdirTemp("", "lgos-sim-twice-")
 			if err != nil {
@@ -65,7 +71,18 @@ prints the outcome of the run, which decides the exit code only with --judge.`,
 				var folders [2]string
 				var errs [2]error
 				var both sync.WaitGroup
+				folders[0] = filepath.Join(reuse, job{scenario: s, seed: seed}.folderName())
+				if reuse != "" {
+					records[0], err = savedRun(folders[0], cmp.Or(nodes, s.Nodes))
+					if err != nil {
+						return err
+					}
+				}
+				reused := records[0] != nil
 				for k := range records {
+					if k == 0 && reused {
+						continue
+					}
 					folders[k] = filepath.Join(dir, fmt.Sprintf("%d-%d", i, k))
 					line := append(slices.Clone(flags), "--workers", strconv.Itoa(k*workers))
 					both.Go(func() { records[k], errs[k] = runSubprocess(cmd.Context(), folders[k], 1+k*max(1, workers-1), line) })
@@ -73,6 +90,11 @@ prints the outcome of the run, which decides the exit code only with --judge.`,
 				both.Wait()
 				if err := cmp.Or(errs[:]...); err != nil {
 					return err
+				}
+				if reused {
+					if err := checkSameRun(folders[0], records[0], records[1]); err != nil {
+						return err
+					}
 				}
 				if why := recordDifference(records[0], records[1]); why != "" {
 					p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Fail, 7), s.Name), why+firstDifferingStep(folders))
@@ -98,9 +120,33 @@ prints the outcome of the run, which decides the exit code only with --judge.`,
 	cmd.Flags().IntVar(&workers, "workers", 2, "threads of the second process; 0 uses the sequential engine")
 	cmd.Flags().StringArrayVar(&set, "set", nil, "override a setting, as `KEY=VALUE`")
 	cmd.Flags().StringVar(&device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
+	cmd.Flags().StringVar(&reuse, "reuse", "", "take the sequential runs from `FOLDER`, where it has them")
 	against.add(cmd.Flags())
 	cmd.Flags().BoolVar(&judge, "judge", false, "also exit as run does if the outcome is not the expected one")
 	return cmd
+}
+
+// savedRun returns the record in a folder, or nil if there is none with that number of nodes.
+func savedRun(folder string, nodes int) (*results.Record, error) {
+	if !exists(filepath.Join(folder, results.FileName)) {
+		return nil, nil
+	}
+	r, err := results.Load(folder)
+	if err != nil || r.Nodes != nodes {
+		return nil, err
+	}
+	return r, nil
+}
+
+// checkSameRun refuses a saved record of another build or command line, since comparing it would say nothing about determinism.
+func checkSameRun(folder string, saved, fresh *results.Record) error {
+	switch {
+	case saved.Build != fresh.Build:
+		return fmt.Errorf("--reuse: another build saved %s; run the scenario again, or remove --reuse", folder)
+	case saved.Command() != fresh.Command():
+		return fmt.Errorf("--reuse: %s is the record of %q, not of %q; give the same flags, or remove --reuse", folder, saved.Command(), fresh.Command())
+	}
+	return nil
 }
 
 // describeAgreement describes a run on which both processes agree.

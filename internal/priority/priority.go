@@ -1,5 +1,6 @@
 // Package priority orders scenarios so that the first few cover most properties, for a ci whose budget is short. The
-// table of the built-in scenarios is made from their records by internal/propertycheck, which also checks it.
+// table of the built-in scenarios also has their test sizes. It is made from their records by internal/propertycheck, which
+// also checks it.
 package priority
 
 import (
@@ -21,7 +22,7 @@ var committed string
 // Entry is a scenario with its cost and the properties that have a case in it.
 type Entry struct {
 	Scenario   string
-	Nodes      int
+	Nodes      int           // its test size: make test runs it with this many nodes
 	Cost       time.Duration // wall time of one run with Nodes; only the ratios matter
 	Properties []string
 }
@@ -73,8 +74,18 @@ func BuiltIn() []Entry {
 	return entries
 }
 
+// TestSize returns the number of nodes with which make test runs a scenario, and whether the table lists the scenario.
+func TestSize(table []Entry, scenario string) (nodes int, listed bool) {
+	i := slices.IndexFunc(table, func(e Entry) bool { return e.Scenario == scenario })
+	if i < 0 {
+		return 0, false
+	}
+	return table[i].Nodes, true
+}
+
 const header = `# The order in which lgos-sim ci runs the built-in scenarios. Generated: go run ./internal/propertycheck -update FOLDER
-# A scenario has its nodes and its wall time. The properties that no scenario before it covers follow, indented.
+# A scenario has its test size and its wall time. The properties that no scenario before it covers follow, indented.
+# The test size is the number of nodes with which make test runs the scenario. You may edit it, and -update keeps it.
 `
 
 // Format prints a table.

@@ -3,9 +3,10 @@
 //
 //	go run ./internal/propertycheck [-update] FOLDER
 //
-// It also checks that the scenarios which ci runs first still cover every property; -update makes their table anew.
+// It also checks that each scenario ran at its test size, and that the scenarios which ci runs first still cover every
+// property; -update makes their table anew.
 //
-// It exits with 1 if a property is idle, or an exemption or that table is stale, and with 3 if it cannot read its input.
+// It exits with 1 if one of these checks fails or an exemption is stale, and with 3 if it cannot read its input.
 package main
 
 import (
@@ -13,6 +14,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
@@ -79,7 +81,7 @@ func run(args []string, s suite, stdout, stderr io.Writer) int {
 		fmt.Fprintln(stderr, "propertycheck:", err)
 		return exitUsage
 	}
-	problems := append(seen.idle(s, exemptions), seen.stale(s, exemptions)...)
+	problems := slices.Concat(seen.resized(s), seen.idle(s, exemptions), seen.stale(s, exemptions))
 	if update && len(problems) == 0 {
 		s.table = seen.ordered(s)
 		err = os.WriteFile(s.tableFile, []byte(priority.Format(s.table)), 0o644)

@@ -128,6 +128,9 @@ func TestTable(t *testing.T) {
 	s.table = []priority.Entry{{Scenario: "first", Properties: s.properties}, {Scenario: "second"}, {Scenario: "gone"}}
 	expect(t, []string{folder}, s, exitFail, "demo/b: has a case in second, but in no scenario that ci runs first")
 	expect(t, []string{folder}, s, exitFail, "gone: "+priority.File+" lists it")
+	s.table[0].Nodes = 24
+	expect(t, []string{"-update", folder}, s, exitFail, "first: ran with 0 nodes, but its test size in "+priority.File+" is 24")
+	s.table[0].Nodes = 0
 	s.tableFile = filepath.Join(t.TempDir(), "table")
 	expect(t, []string{"-update", folder}, s, 0, "2 of 2 properties")
 	b, err := os.ReadFile(s.tableFile)

@@ -27,6 +27,20 @@ func (c *coverage) ordered(s suite) []priority.Entry {
 	return priority.Order(entries)
 }
 
+// resized returns a line for each scenario that did not run at its test size, and then the remedy.
+func (c *coverage) resized(s suite) (lines []string) {
+	for _, name := range slices.Sorted(maps.Keys(c.runs)) {
+		size, listed := priority.TestSize(s.table, name)
+		if ran := c.runs[name].Nodes; listed && ran != size {
+			lines = append(lines, fmt.Sprintf("%s: ran with %d nodes, but its test size in %s is %d", name, ran, priority.File, size))
+		}
+	}
+	if len(lines) > 0 {
+		lines = append(lines, "Make the records with make test STAGES=scenarios, or change the test size.")
+	}
+	return lines
+}
+
 // outdated returns a line for each way in which the table no longer fits the records, and then the remedy: the scenarios
 // that it puts first must cover every property that any scenario does.
 func (c *coverage) outdated(s suite) (lines []string) {

@@ -48,7 +48,7 @@ quick: ## for use while editing, about 2 minutes: gofmt, eight scenarios, and th
 test: ## what CI runs, the same on every commit, within 15 minutes (STAGES='lint unit' picks some)
 	@scripts/test.sh short
 
-test-all: ## make test with the slow tests, every digest, every build, every mutant and the race detector
+test-all: ## make test with the slow tests, every digest, every build, every mutant and the race detector (RESUME=1 continues)
 	@scripts/test.sh all
 
 # The commit is stamped here too, for go build leaves it out under -buildvcs=false.
@@ -98,8 +98,9 @@ cross-js cross-wasip1:
 cross-386:
 	GOARCH=386 go build -o /dev/null ./cmd/lgos-sim
 
+# These binaries are discarded, and without optimisation they compile in half the time.
 $(SYSTEMS:%=cross-%):
-	GOOS=$(word 2,$(subst -, ,$@)) GOARCH=$(word 3,$(subst -, ,$@)) CGO_ENABLED=0 go build -o /dev/null ./cmd/lgos-sim
+	GOOS=$(word 2,$(subst -, ,$@)) GOARCH=$(word 3,$(subst -, ,$@)) CGO_ENABLED=0 go build -gcflags='all=-N -l -dwarf=false' -o /dev/null ./cmd/lgos-sim
 
 cross-nocgo:
 	CGO_ENABLED=0 go build ./...
@@ -110,7 +111,7 @@ sweep: build ## run every scenario at 60 nodes on both engines: the digests must
 twice: build ## one scenario in two processes: the same digest (NAME=partition-heal)
 	$(SIM) twice $(or $(NAME),partition-heal) --nodes $(NODES) --seed 7
 
-soak: build ## every scenario at 60 nodes over SEEDS=1..50, DRAWS=200 generated ones, one digest from every build at NODES=1000, property tests at CHECKS=5000, rights on HISTORIES=1000000
+soak: build ## every scenario at 60 nodes over SEEDS=1..50, DRAWS=200 generated ones, one digest from every build at NODES=1000, property tests at CHECKS=5000, rights on HISTORIES=1000000, every mutant
 	go test -v -timeout 2h ./scenarios/determinism -args -nodes $(NODES)
 	scripts/each.sh run 60 --seeds $(SEEDS) --out results/runs/each
 	go test -timeout 2h ./scenarios -run 'TestPortable$$'
@@ -118,6 +119,7 @@ soak: build ## every scenario at 60 nodes over SEEDS=1..50, DRAWS=200 generated 
 	go test -v -timeout 2h ./checkers/internal/model -run 'TestSmallHistories$$' -args -steps 5
 	LGOS_DRAWS=$(DRAWS) go test ./scenarios -run TestDraw -count=1 -timeout 2h
 	go test -count=1 -timeout 2h $$(git grep -l pgregory.net/rapid -- 'node/*_test.go' | xargs -n 1 dirname | sort -u | sed 's|^|./|') -rapid.checks=$(CHECKS)
+	scripts/mutants.sh 0/1
 
 mutants: build ## build every mutant; the checker named in its file must catch it (SHARE=n: every n-th)
 	scripts/mutants.sh 0/$(or $(SHARE),1)

@@ -1,24 +1,36 @@
 #!/usr/bin/env bash
 # Runs an lgos-sim command on every scenario at one size: each.sh run|twice NODES FLAGS.
 # two-writers is designed for few hosts and gets 8; twice replays its generated trace, which is short.
-# With SMALL=1, so does run. It then also uses a scenario's own number of nodes where that is smaller, and fewer for the slowest,
-# and leaves out translated-call.
+# With SMALL=1, so does run. It then gives each scenario its test size from internal/priority/scenarios.txt, and leaves out
+# translated-call. A scenario that the table lacks gets its own number of nodes, up to NODES.
+# With PART=I/N, twice takes every N-th scenario, starting with the I-th; two-writers belongs to part 0.
 # run writes each record, plan and report to OUT/SCENARIO-SEED, and a line per run to OUT/index.txt (--out OUT, default
 # results/runs). The script exits with the worst exit code.
 set -uo pipefail
 cd "$(dirname "$0")/.."
-command=$1 nodes=$2 sim=${SIM:-bin/lgos-sim}
+command=$1 nodes=$2 sim=${SIM:-bin/lgos-sim} part=${PART:-0/1}
 shift 2
+[[ $part =~ ^[0-9]+/[1-9][0-9]*$ ]] || { echo "each.sh: PART is '$part'; write I/N, as in 3/8" >&2; exit 3; }
 
-# The slowest scenarios, with their sizes under SMALL=1. They start first, so that they overlap the others.
-slowest='all-at-once:60 deployed:60 editing-sprint:16 misfits:20 long-history:20 long-offline:24 lenders-leave:30 drafting:24'
+# listed_sizes prints NAME:NODES for each scenario of the table. The slowest come first, so that they overlap the others.
+listed_sizes() {
+  awk '
+    function seconds(time, parts) {
+      if (time ~ /ms$/) return time / 1000
+      return split(time, parts, "m") == 2 ? 60 * parts[1] + parts[2] : time + 0
+    }
+    /^[a-z]/ { print int(seconds($3)), $1 ":" $2 }' internal/priority/scenarios.txt | sort -rn | cut -d ' ' -f 2
+}
 
-# small_sizes NAME... prints NAME:NODES for each scenario.
-small_sizes() {
-  local name
-  echo "$slowest"
+# test_sizes NAME... prints NAME:NODES for each scenario.
+test_sizes() {
+  local listed entry name
+  listed=$(listed_sizes) || return
+  for entry in $listed; do
+    [[ " $* " != *" ${entry%:*} "* ]] || echo "$entry"
+  done
   for name; do
-    [[ " $slowest" == *" $name:"* ]] && continue
+    [[ $'\n'$listed == *$'\n'"$name:"* ]] && continue
     $sim describe "$name" 2>/dev/null | awk -v name="$name" -v most="$nodes" '
       $1 == "nodes:" { print name ":" ($2 < most ? $2 : most); found = 1 } END { exit !found }' ||
       { echo "each.sh: lgos-sim describe $name gives no number of nodes" >&2; return 3; }
@@ -30,14 +42,21 @@ names=$($sim list --names --runnable | grep -vx two-writers) || exit
 worst=0
 if [ "$command" = run ]; then
   [ "${SMALL:-}" ] || exec $sim run two-writers:8 $names --nodes "$nodes" "$@"
-  names=$(small_sizes $names) || exit
+  names=$(test_sizes $names) || exit
+  part=0/1
+else
+  names=$(awk -v i="${part%/*}" -v n="${part#*/}" '(NR - 1) % n == i % n' <<<"$names")
 fi
 $sim "$command" $names --nodes "$nodes" "$@" || worst=$?
+[ $((${part%/*} % ${part#*/})) = 0 ] || exit "$worst"
 
 # Alone, a run would write its record to OUT itself.
-flags=("$@")
+flags=("$@") seed=1
 for i in "${!flags[@]}"; do
-  [ "${flags[i]}" != --out ] || flags[i + 1]+=/two-writers
+  [ "${flags[i]}" != --seed ] || seed=${flags[i + 1]}
+done
+for i in "${!flags[@]}"; do
+  [ "${flags[i]}" != --out ] || flags[i + 1]+=/two-writers-$seed
 done
 $sim "$command" two-writers --nodes 8 "${flags[@]}" --set trace=generated || { code=$?; [ "$code" -gt "$worst" ] && worst=$code; }
 exit "$worst"

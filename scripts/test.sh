@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Runs the stages of `make quick` (test.sh quick), `make test` (test.sh short) or `make test-all` (test.sh all), and prints how long
-# each took. Each runs the same checks on every commit. A stage that fails does not stop the others, unless they need it.
-# docs/contributing/testing.md describes the stages. STAGES='lint docs' runs only these, after setup and build.
+# Runs the stages of `make quick` (test.sh quick), `make test` (test.sh short) or `make test-all` (test.sh all), and prints the time
+# of each and the slowest tests. Each runs the same checks on every commit. A stage that fails does not stop the others,
+# unless they need it. docs/contributing/testing.md describes the stages.
+# STAGES='lint docs' runs only these, after setup and build. With RESUME=1, test.sh all skips what has passed on the same tree.
 set -uo pipefail
 cd "$(dirname "$0")/.."
 
@@ -15,15 +16,63 @@ esac
 for name in ${STAGES:-}; do
   [[ " $stages " == *" $name "* ]] || { echo "test: STAGES names '$name', which is not one of: $stages" >&2; exit 3; }
 done
-short=-short setup_flag= timeout=60m
-[ "$mode" != all ] || short= setup_flag=--all timeout=180m # on 2 slow cores the browser tests alone take 45 minutes
+resume=${RESUME:-0}
+case "$resume $mode" in
+  '0 '* | '1 all') ;;
+  '1 '*) echo "test: only make test-all can resume; remove RESUME" >&2; exit 3 ;;
+  *) echo "test: RESUME is '$resume'; write RESUME=1 or RESUME=0" >&2; exit 3 ;;
+esac
+
+temp=$(mktemp -d) || exit
+trap 'rm -rf "$temp"' EXIT
+trap 'exit 130' INT
+
+# $records gets the runs of the stage scenarios, and $events what go test -json reports.
+mode_flag=-short setup_flag= timeout=60m records=results/runs/test events=$temp
+if [ "$mode" = all ]; then
+  source scripts/resume.sh
+  begin_progress
+  trap 'end_progress; rm -rf "$temp"' EXIT
+  mode_flag=-count=1 # Go's test cache would supply results of other trees
+  setup_flag=--all records=$progress/scenarios events=$progress
+  timeout=180m # on 2 slow cores the browser tests alone take 45 minutes
+fi
 
 # Between them, these reach storage, NAT, beacons, encryption, compute, agents, rollouts and an application.
 sample='crash-storm nat-hell beacon-loss sealed-day lying-workers summaries rolling-upgrade goals-day'
 sample_nodes=24
 
+# The stage release runs these tests of the command, so the stage unit skips them.
+release_tests='^TestRelease(Files|Names|Replay)$'
+
 run_make() { make --no-print-directory "$@"; }
-go_test() { go test -vet=off -timeout $timeout $short ${TEST_FLAGS:-} "$@"; } # the stage lint runs vet
+
+# go_test ARG... runs go test without vet, which the stage lint runs. It keeps the events in a new file of the current stage.
+go_test() {
+  local format=standard-quiet number=1
+  [[ " ${TEST_FLAGS:-} $* " != *' -v '* ]] || format=standard-verbose
+  while [ -e "$events/$current.$number.json" ]; do number=$((number + 1)); done
+  go tool gotestsum --format $format --hide-summary skipped --jsonfile "$events/$current.$number.json" -- \
+    -vet=off -timeout $timeout $mode_flag ${TEST_FLAGS:-} "$@"
+}
+
+# step NAME COMMAND... runs a command of make test-all, unless it has passed in the run that this one resumes.
+step() {
+  local name=$1
+  shift
+  has_passed "$name" && { echo "$name passed earlier"; return; }
+  "$@" && mark_passed "$name"
+}
+
+# in_parts NAME N COMMAND... runs N steps, each with its I/N as the last argument. It fails if one of them does.
+in_parts() {
+  local name=$1 count=$2 i code=0
+  shift 2
+  for ((i = 0; i < count; i++)); do
+    step "$name-$i-of-$count" "$@" "$i/$count" || code=$?
+  done
+  return "$code"
+}
 
 # Each stage is a function.
 stage_setup() { scripts/setup.sh $setup_flag && scripts/external.sh && scripts/tiptap.sh && scripts/readers.sh && install_page; }
@@ -44,52 +93,62 @@ stage_unit() {
     return
   fi
   local packages
-  packages=$(go list ./... | grep -vE '/(scenarios/determinism|internal/doctest|internal/release(/.*)?)$') || return
-  # The slowest packages start first, so that none runs alone at the end. Some wait for real timers, hence one more than cores.
-  go_test -p $(($(getconf _NPROCESSORS_ONLN) + 1)) ./scenarios ./cmd/lgos-sim ./sim/runner ./internal/live/browsertest ./scenarios/search \
-    ./scenarios/search/fleet ./scenarios/view $packages
+  # The slowest packages start first, so that none runs alone at the end.
+  packages=$(go list ./scenarios ./cmd/lgos-sim ./sim/runner ./internal/live/browsertest ./scenarios/search ./scenarios/search/fleet \
+    ./scenarios/view ./... | grep -vE '/(scenarios/determinism|internal/doctest|internal/release(/.*)?)$') || return
+  if [ "$mode" = all ]; then
+    packages=$(grep -vxFf <(echo none; passed_packages) <<<"$packages") || return 0
+  fi
+  # Some tests wait for real timers, hence one more package than cores.
+  go_test -p $(($(getconf _NPROCESSORS_ONLN) + 1)) -skip "$release_tests" $packages
 }
 
 # These run the compiler or the command on the whole tree, which Go's test cache cannot see.
 stage_release() { go_test -count=1 ./internal/release/... && go_test -count=1 -run Release ./cmd/lgos-sim; }
-stage_docs() { go_test -count=1 ./internal/doctest; }
+stage_docs() { go_test -count=1 ./internal/doctest -args -command "$PWD/bin/lgos-sim"; }
 
 stage_modules() {
   go -C internal/jobs/agents run ../build -check && go -C internal/jobs/parsers run ../build -check
 }
 
 stage_scenarios() {
-  local out=results/runs/test
-  rm -rf "$out"
+  rm -rf "$records"
   if [ "$mode" = quick ]; then
-    bin/lgos-sim run $sample --nodes "$sample_nodes" --seed 1 --device cpu --out "$out"
+    bin/lgos-sim run $sample --nodes "$sample_nodes" --seed 1 --device cpu --out "$records"
     return
   fi
-  SMALL=1 scripts/each.sh run 60 --seed 1 --device cpu --out "$out" | grep -v '^pass .* digest ' && go run ./internal/propertycheck "$out"
+  SMALL=1 scripts/each.sh run 60 --seed 1 --device cpu --out "$records" | grep -v '^pass .* digest ' && go run ./internal/propertycheck "$records"
 }
 
 stage_digests() {
+  local flags=(--seed 1 --judge)
+  [ "$(cat "$temp/scenarios.code" 2>/dev/null)" != 0 ] || flags+=(--reuse "$records") # only then are they of this build
   if [ "$mode" = all ]; then
-    scripts/each.sh twice 60 --seed 1 --judge
+    in_parts digests 8 compare_engines
   else
-    bin/lgos-sim twice $sample --nodes "$sample_nodes" --seed 1 --judge
+    bin/lgos-sim twice $sample --nodes "$sample_nodes" "${flags[@]}"
   fi
 }
+compare_engines() { PART=$1 scripts/each.sh twice 60 "${flags[@]}"; }
 
 stage_builds() {
+  local determinism=(go_test -count=1 -v ./scenarios/determinism -args -command "$PWD/bin/lgos-sim")
   if [ "$mode" = all ]; then
-    go_test -count=1 -v ./scenarios/determinism && run_make cross
+    step determinism "${determinism[@]}" && run_make cross
   else
-    go_test -count=1 -v ./scenarios/determinism -args -build native
+    "${determinism[@]}" -build native
   fi
 }
 
 stage_mutants() {
-  if [ "$mode" = all ]; then
-    scripts/mutants.sh 0/1
-  else
+  if [ "$mode" != all ]; then
     scripts/mutants.sh listed
+    return
   fi
+  local code=0
+  in_parts mutants 4 scripts/mutants.sh part || code=$? # each part needs a build
+  step harmless scripts/mutants.sh harmless || code=$?
+  return "$code"
 }
 
 # The beacon, the fleet and the parallel engine: the code that runs on several goroutines.
@@ -98,19 +157,33 @@ stage_race() {
     go_test -race -run 'Concurrent|Engines|Window|Worker' ./sim
 }
 
-temp=$(mktemp -d) || exit
-trap 'rm -rf "$temp"' EXIT
-trap 'exit 130' INT
+# summary_line CODE NAME SECONDS CPU_SECONDS prints a line of the summary.
+summary_line() {
+  local outcome=FAIL
+  [ "$1" != 0 ] || outcome=pass
+  printf '%-4s  %-9s %5d s %6d CPU-s\n' "$outcome" "$2" "$3" "$4"
+}
 
 # stage NAME runs a stage, and leaves its line of the summary and its exit code in $temp.
 stage() {
-  local started=$SECONDS outcome=pass code=0
+  local current=$1 started=$SECONDS code=0 run=("stage_$1") user system TIMEFORMAT='%0U %0S'
   printf '\n== %s\n' "$1"
   echo 1 >"$temp/$1.code" # in case the stage ends its shell
-  "stage_$1" || code=$? outcome=FAIL
-  printf '%-4s  %-9s %4d s\n' "$outcome" "$1" $((SECONDS - started)) >"$temp/$1.line"
+  [[ $mode != all || $1 == setup || $1 == build ]] || run=(step "$1" "stage_$1")
+  { time "${run[@]}" 2>&3 3>&-; } 3>&2 2>"$temp/$1.cpu" || code=$?
+  read -r user system < <(tail -n 1 "$temp/$1.cpu")
+  summary_line "$code" "$1" $((SECONDS - started)) $((user + system)) >"$temp/$1.line"
   echo "$code" >"$temp/$1.code"
   return "$code"
+}
+
+# slowest_tests prints the 20 tests and subtests with the longest wall time. An interrupted run may have left half a line.
+slowest_tests() {
+  local file
+  for file in "$events"/*.json; do
+    [ ! -f "$file" ] || grep '"Elapsed":[0-9.]*}$' "$file"
+  done | go tool gotestsum tool slowest --num 20 | sed 's|^github.com/lifegraph-os/lgos-sim/||' |
+    awk '{ printf "%9s  %s %s\n", $3, $1, $2 }'
 }
 
 # selected_stages NAME... runs those of the stages that STAGES selects.
@@ -126,12 +199,18 @@ if stage setup && stage build; then
   selected_stages unit
 fi
 
-failed=0
+printf '\n== slowest tests (wall time; a cached test shows its earlier time)\n'
+slowest_tests
+
+failed=0 cpu=0
 printf '\n== summary (lint runs beside the stages before unit)\n'
 for name in setup build $stages; do
   [ -f "$temp/$name.code" ] || continue
   cat "$temp/$name.line"
+  read -r _ _ _ _ seconds _ <"$temp/$name.line"
+  cpu=$((cpu + seconds))
   [ "$(<"$temp/$name.code")" = 0 ] || failed=$(<"$temp/$name.code")
 done
-printf '%-4s  %-9s %4d s\n' "$([ "$failed" = 0 ] && echo pass || echo FAIL)" total "$SECONDS"
+summary_line "$failed" total "$SECONDS" "$cpu"
+[[ $mode != all || $failed == 0 ]] || echo 'make test-all RESUME=1 repeats only what has not passed, if no file changes.'
 exit "$failed"

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/internal/priority"
 )
 
 // script runs one of the scripts with the stub commands first in PATH.
@@ -27,37 +29,44 @@ func script(t *testing.T, stubs map[string]string, name string, args ...string) 
 	return string(out), err
 }
 
-// TestEachScript checks that each.sh writes every run under the given folder.
+// TestEachScript checks each scenario's size and part, and that each.sh writes every run under the given folder.
 func TestEachScript(t *testing.T) {
-	b, err := os.ReadFile(filepath.Join("..", "..", "scripts", "each.sh"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	root := t.TempDir() // the script works beside its own folder
-	for file, text := range map[string]string{
-		"scripts/each.sh": string(b),
-		"bin/lgos-sim": "#!/usr/bin/env bash\nif [ $1 = list ]; then printf 'a\\ntwo-writers\\nmisfits\\nbb\\n';\n" +
-			"elif [ $1 = describe ]; then echo nodes: $((${#2} * 40)); else echo \"$@\"; [ $2 != two-writers ]; fi\n",
-	} {
-		file = filepath.Join(root, file)
-		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(file, []byte(text), 0o755); err != nil {
-			t.Fatal(err)
-		}
-	}
+	tree := stubbedTree{t, t.TempDir()}
+	tree.useReal("scripts/each.sh")
+	tree.write("bin/lgos-sim", "#!/usr/bin/env bash\nif [ $1 = list ]; then printf 'a\\ntwo-writers\\nmisfits\\nbb\\nab\\nlong\\n';\n"+
+		"elif [ $1 = describe ]; then echo nodes: $((${#2} * 40)); else echo \"$@\"; [ $2 != two-writers ]; fi\n")
+	tree.write(priority.File, "# a comment\nab 12 900ms\n\tsome/property\nmisfits 20 59.5s\nlong 24 1m2s\ntwo-writers 8 6s\nruled-out 9 1s\n")
 	const short = " --set trace=generated\n"
-	for _, c := range []struct{ small, args, want string }{
-		{"", "run 60 --seeds 1..2 --out o", "run two-writers:8 a misfits bb --nodes 60 --seeds 1..2 --out o\n"},
-		{"", "twice 60 --seed 1", "twice a misfits bb --nodes 60 --seed 1\ntwice two-writers --nodes 8 --seed 1" + short},
-		{"1", "run 60 --out o", " a:40 bb:60 --nodes 60 --out o\nrun two-writers --nodes 8 --out o/two-writers" + short},
+	for _, c := range []struct{ env, args, want string }{
+		{"SMALL=", "run 60 --seeds 1..2 --out o", "run two-writers:8 a misfits bb ab long --nodes 60 --seeds 1..2 --out o\n"},
+		{"SMALL=", "twice 60 --seed 1", "twice a misfits bb ab long --nodes 60 --seed 1\ntwice two-writers --nodes 8 --seed 1" + short},
+		{"PART=0/2", "twice 60", "twice a bb long --nodes 60\ntwice two-writers --nodes 8" + short},
+		{"PART=1/2", "twice 60", "twice misfits ab --nodes 60\n"},
+		{"SMALL=1", "run 60 --out o", "run long:24 misfits:20 ab:12 a:40 bb:60 --nodes 60 --out o\nrun two-writers --nodes 8 --out o/two-writers-1" + short},
 	} {
-		each := exec.Command("bash", append([]string{filepath.Join(root, "scripts", "each.sh")}, strings.Fields(c.args)...)...)
-		each.Env = append(os.Environ(), "SMALL="+c.small)
-		out, err := each.CombinedOutput()
-		if !strings.HasSuffix(string(out), c.want) || (err != nil) != strings.HasSuffix(c.want, short) {
-			t.Errorf("SMALL=%s each.sh %s: %v\n%swant\n%s", c.small, c.args, err, out, c.want)
+		out, code := tree.shell("scripts/each.sh "+c.args, c.env)
+		if out != c.want || (code != 0) != strings.HasSuffix(c.want, short) {
+			t.Errorf("%s each.sh %s: exit %d\n%swant\n%s", c.env, c.args, code, out, c.want)
+		}
+	}
+}
+
+// TestMutantsScript checks that each mutant is in one part, with the others of its scenario.
+func TestMutantsScript(t *testing.T) {
+	tree := newStubbedTree(t)
+	tree.useReal("scripts/mutants.sh")
+	for name, text := range map[string]string{"a": "scenario: x\n", "b": "scenario: y\n", "c": "nodes: 9\nscenario: x\n", "d": "{scenario: y}\n"} {
+		tree.write("checkers/mutants/"+name+".yaml", text)
+	}
+	for args, want := range map[string]string{
+		"part 0/2": "--baseline-at-kill --only a,c,d\n",
+		"part 1/2": "--baseline-at-kill --only b\n",
+		"part 3/4": "has no mutants",
+		"part 1":   "usage:",
+		"0/1":      "detections.json --share 0/1\nlgos-sim mutants checkers/mutants/harmless",
+	} {
+		if out, _ := tree.shell("scripts/mutants.sh " + args); !strings.Contains(out, want) {
+			t.Errorf("mutants.sh %s: want %q, got\n%s", args, want, out)
 		}
 	}
 }

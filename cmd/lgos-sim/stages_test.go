@@ -9,38 +9,73 @@ import (
 	"testing"
 )
 
-// runStages runs scripts/test.sh with stand-ins for every program that it calls. Each prints its command line, and fails if that
-// line contains $BROKEN.
-func runStages(t *testing.T, mode string, env ...string) (string, int) {
-	t.Helper()
-	script, err := os.ReadFile(filepath.Join("..", "..", "scripts", "test.sh"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	const standIn = "#!/usr/bin/env bash\nline=\"${0##*/} $*\"\necho \"$line\"\n[[ $line != *\"${BROKEN:-nothing}\"* ]]\n"
-	root := t.TempDir()
-	files := map[string]string{"scripts/test.sh": string(script)}
+// standIn replaces a program that scripts/test.sh calls. It prints its command line, runs $ACTION if that line contains $AT, and
+// fails if it contains $BROKEN. As go, it lists two packages, and reports that the tests of the first one pass.
+const standIn = `#!/usr/bin/env bash
+line="${0##*/} $*${PART:+ part $PART}"
+case "$line" in
+  'go list '*) printf 'example/first\nexample/second\n' ;;
+  'go tool gotestsum --format '*example/first*)
+    echo '{"Time":"now","Action":"pass","Package":"example/second","Test":"TestOne","Elapsed":1}' >"$8"
+    echo '{"Time":"now","Action":"pass","Package":"example/first","Elapsed":1}' >>"$8"
+    echo "$line" ;;
+  *) echo "$line" ;;
+esac
+[[ $line != *"${AT:-nothing}"* ]] || eval "$ACTION"
+[[ $line != *"${BROKEN:-nothing}"* ]]
+`
+
+// stubbedTree is a folder with some of the real scripts, and stand-ins for the programs that they call.
+type stubbedTree struct {
+	*testing.T
+	root string
+}
+
+func newStubbedTree(t *testing.T) stubbedTree {
+	tree := stubbedTree{t, t.TempDir()}
 	for _, name := range []string{"bin/go", "bin/make", "bin/lgos-sim", "scripts/setup.sh", "scripts/external.sh", "scripts/tiptap.sh", "scripts/readers.sh", "scripts/web.sh", "scripts/each.sh", "scripts/mutants.sh"} {
-		files[name] = standIn
+		tree.write(name, standIn)
 	}
-	for name, text := range files {
-		file := filepath.Join(root, name)
-		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(file, []byte(text), 0o755); err != nil {
-			t.Fatal(err)
-		}
+	tree.useReal("scripts/test.sh")
+	tree.useReal("scripts/resume.sh")
+	return tree
+}
+
+func (s stubbedTree) write(name, text string) {
+	s.Helper()
+	file := filepath.Join(s.root, name)
+	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
+		s.Fatal(err)
 	}
-	cmd := exec.Command("bash", filepath.Join(root, "scripts", "test.sh"), mode)
-	cmd.Env = append([]string{"PATH=" + filepath.Join(root, "bin") + string(os.PathListSeparator) + os.Getenv("PATH")}, env...)
+	if err := os.WriteFile(file, []byte(text), 0o755); err != nil {
+		s.Fatal(err)
+	}
+}
+
+// useReal copies a file from the repository.
+func (s stubbedTree) useReal(name string) {
+	s.Helper()
+	s.write(name, contentOf(s.T, filepath.Join("..", "..", name)))
+}
+
+// shell runs a command line in the tree, with the given environment alone, and returns its output and exit code.
+func (s stubbedTree) shell(line string, env ...string) (string, int) {
+	cmd := exec.Command("bash", "-c", line)
+	cmd.Dir = s.root
+	cmd.Env = append([]string{"PATH=" + filepath.Join(s.root, "bin") + string(os.PathListSeparator) + os.Getenv("PATH")}, env...)
 	out, _ := cmd.CombinedOutput()
 	return string(out), cmd.ProcessState.ExitCode()
 }
 
+// runStages runs scripts/test.sh, with its process id in $SCRIPT.
+func (s stubbedTree) runStages(mode string, env ...string) (string, int) {
+	return s.shell("SCRIPT=$$ exec scripts/test.sh "+mode, env...)
+}
+
 // TestFailingStageFailsTheRun checks that no stage can fail unnoticed, and that the summary names that stage alone.
 func TestFailingStageFailsTheRun(t *testing.T) {
-	failedLine := regexp.MustCompile(`(?m)^FAIL +(\w+) +\d+ s`)
+	tree := newStubbedTree(t)
+	failedLine := regexp.MustCompile(`(?m)^FAIL +(\w+) +\d+ s +\d+ CPU-s$`)
 	for _, c := range []struct{ modes, broken, stage string }{
 		{"quick short all", "external.sh", "setup"},
 		{"quick short all", "web.sh install", "setup"},
@@ -59,14 +94,20 @@ func TestFailingStageFailsTheRun(t *testing.T) {
 		{"short all", "determinism", "builds"},
 		{"all", "cross", "builds"},
 		{"short", "mutants.sh listed", "mutants"},
-		{"all", "mutants.sh 0/1", "mutants"},
+		{"all", "mutants.sh part 0/4", "mutants"},
+		{"all", "mutants.sh harmless", "mutants"},
 		{"all", "-race ./internal/live", "race"},
 		{"all", "-race -run", "race"},
 		{"quick", "./node/...", "unit"},
 		{"short all", "go list", "unit"},
+		{"short all", "example/second", "unit"},
 	} {
 		for _, mode := range strings.Fields(c.modes) {
-			out, code := runStages(t, mode, "BROKEN="+c.broken)
+			env := []string{"BROKEN=" + c.broken}
+			if testing.Short() && c.stage != "docs" { // the other stages make the test several times as slow
+				env = append(env, "STAGES="+selecting(c.stage))
+			}
+			out, code := tree.runStages(mode, env...)
 			failed := failedLine.FindAllStringSubmatch(out, -1)
 			if code == 0 || len(failed) != 2 || failed[0][1] != c.stage || failed[1][1] != "total" {
 				t.Errorf("%s with %q failing: exit %d, want stage %s to fail\n%s", mode, c.broken, code, c.stage, out)
@@ -75,20 +116,46 @@ func TestFailingStageFailsTheRun(t *testing.T) {
 	}
 }
 
+// selecting returns a value of STAGES under which a stage runs. The stages setup and build always do, and cannot be named.
+func selecting(stage string) string {
+	if stage == "setup" || stage == "build" {
+		return "lint"
+	}
+	return stage
+}
+
 // TestStagesAreFixed checks that ROTATION, which release v0.2 read, is accepted and changes nothing.
 func TestStagesAreFixed(t *testing.T) {
-	seconds := regexp.MustCompile(` +\d+ s\n`)
+	tree := newStubbedTree(t)
+	varying := regexp.MustCompile(` +\d+ s +\d+ CPU-s|--jsonfile \S+`)
 	for _, mode := range []string{"quick", "short", "all"} {
-		plain, code := runStages(t, mode)
+		plain, code := tree.runStages(mode)
 		if code != 0 || strings.Contains(plain, "-short") == (mode == "all") {
 			t.Errorf("%s: exit %d\n%s", mode, code, plain)
 		}
-		rotated, code := runStages(t, mode, "ROTATION=13")
-		if code != 0 || seconds.ReplaceAllString(rotated, "\n") != seconds.ReplaceAllString(plain, "\n") {
+		rotated, code := tree.runStages(mode, "ROTATION=13")
+		if code != 0 || varying.ReplaceAllString(rotated, "") != varying.ReplaceAllString(plain, "") {
 			t.Errorf("%s with ROTATION: exit %d\n%swant\n%s", mode, code, rotated, plain)
 		}
 	}
-	if out, code := runStages(t, "short", "STAGES=units"); code != exitUsage {
+	if out, code := tree.runStages("short", "STAGES=units"); code != exitUsage {
 		t.Errorf("an unknown stage: exit %d, want %d\n%s", code, exitUsage, out)
+	}
+}
+
+// TestDigestsReuseOnlyFreshRuns checks that records are reused only if the stage scenarios has just passed.
+func TestDigestsReuseOnlyFreshRuns(t *testing.T) {
+	tree := newStubbedTree(t)
+	for _, c := range []struct {
+		env  []string
+		want bool
+	}{
+		{[]string{"STAGES=scenarios digests"}, true},
+		{[]string{"STAGES=scenarios digests", "BROKEN=each.sh run"}, false},
+		{[]string{"STAGES=digests"}, false},
+	} {
+		if out, _ := tree.runStages("short", c.env...); strings.Contains(out, "--reuse results/runs/test") != c.want {
+			t.Errorf("%q: want --reuse: %t\n%s", c.env, c.want, out)
+		}
 	}
 }

@@ -2,6 +2,7 @@ package doctest
 
 import (
 	"crypto/sha256"
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -11,10 +12,16 @@ import (
 	"testing"
 )
 
+var built = flag.String("command", "", "absolute path of a `FILE` that is lgos-sim, built from this checkout (default: build it)")
+
 // TestCommands runs the console blocks of each page, and checks the commands that are only shown.
 func TestCommands(t *testing.T) {
-	binary := filepath.Join(t.TempDir(), "lgos-sim")
-	mustRun(t, checkout(t), "go", "build", "-ldflags=-s -w", "-o", binary, "./cmd/lgos-sim")
+	binary := filepath.Join(t.TempDir(), "lgos-sim") // outside the checkout, like an installed command
+	if *built != "" {
+		mustRun(t, checkout(t), "cp", *built, binary)
+	} else {
+		mustRun(t, checkout(t), "go", "build", "-ldflags=-s -w", "-o", binary, "./cmd/lgos-sim")
+	}
 	for _, p := range manual(t) {
 		t.Run(p.path, func(t *testing.T) {
 			t.Parallel()

@@ -30,6 +30,8 @@ var otherBuilds = []string{"js", "wasip1", "386", "race", "unoptimised"}
 
 var only = flag.String("build", "", "compare only this `BUILD` with the native one: "+strings.Join(otherBuilds, ", ")+"; or native, for none")
 
+var built = flag.String("command", "", "absolute path of a `FILE` that is the native build of this checkout (default: build it)")
+
 const (
 	name  = "partition-heal"
 	seed  = 7
@@ -45,7 +47,10 @@ func TestOneDigest(t *testing.T) {
 	}
 	w := newBuilder(t)
 	var table table
-	native := w.build("native", nil, "-tags=", "-ldflags=-s -w") // not lean, so it needs no compiling after make build
+	native := *built
+	if native == "" {
+		native = w.build("native", nil, "-tags=", "-ldflags=-s -w") // not lean, so it needs no compiling after make build
+	}
 	run := func(n int, out string, more ...string) []string {
 		return append([]string{"run", name, "--seed", strconv.Itoa(seed), "--nodes", strconv.Itoa(n), "--device", "cpu", "--out", out}, more...)
 	}

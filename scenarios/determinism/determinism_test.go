@@ -3,6 +3,7 @@
 package determinism
 
 import (
+	"cmp"
 	"encoding/hex"
 	"errors"
 	"flag"
@@ -23,7 +24,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
-var nodes = flag.Int("nodes", small, "`N` nodes in the runs that are compared; under -race and in the browser never more than 60")
+var nodes = flag.Int("nodes", 0, "`N` nodes in the runs that are compared (default 60, or 24 under -short); not under -race or in the browser")
 
 // otherBuilds are compared with the native build. Each needs its own compilation, so make test leaves them to make test-all.
 var otherBuilds = []string{"js", "wasip1", "386", "race", "unoptimised"}
@@ -35,16 +36,25 @@ var built = flag.String("command", "", "absolute path of a `FILE` that is the na
 const (
 	name  = "partition-heal"
 	seed  = 7
-	small = 60
 	few   = 12
 	alone = 17 // the host that is replayed alone
 )
+
+// defaultSize returns the number of nodes of a run for which -nodes does not count, or is not given.
+func defaultSize() int {
+	if testing.Short() {
+		return 24
+	}
+	return 60
+}
 
 // TestOneDigest runs one scenario with every build and engine, compares the digests, and prints a table.
 func TestOneDigest(t *testing.T) {
 	if *only != "" && *only != "native" && !slices.Contains(otherBuilds, *only) {
 		t.Fatalf("-build %s: want native or one of %s", *only, strings.Join(otherBuilds, ", "))
 	}
+	small := defaultSize()
+	*nodes = cmp.Or(*nodes, small)
 	w := newBuilder(t)
 	var table table
 	native := *built
@@ -145,7 +155,7 @@ func (w builder) oneHost(table *table, js, dir string) {
 		return
 	}
 	s.text = "digest  " + m[2]
-	table.add(fmt.Sprintf("js/wasm under Node, host %d alone", alone), small, s)
+	table.add(fmt.Sprintf("js/wasm under Node, host %d alone", alone), defaultSize(), s)
 }
 
 // inProcess runs the scenario from Go.
@@ -156,7 +166,7 @@ func (w builder) inProcess(seed uint64) output {
 		w.Fatalf("there is no scenario %s", name)
 	}
 	started := time.Now()
-	o, err := scenarios.Run(s, scenarios.Settings{Seed: seed, Nodes: small})
+	o, err := scenarios.Run(s, scenarios.Settings{Seed: seed, Nodes: defaultSize()})
 	if err != nil {
 		w.Fatal(err)
 	}

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
@@ -198,7 +199,10 @@ func (m *Mutant) caughtByScript() bool {
 }
 
 // Judges returns the names of the checkers.
-func Judges() []string { return checkers.Names() }
+func Judges() []string { return slices.Clone(checkerNames()) }
+
+// checkerNames is computed once, because that constructs every checker, and each mutant's file is validated against it.
+var checkerNames = sync.OnceValue(checkers.Names)
 
 // PropertiesOf lists the ids of a built-in checker's properties.
 func PropertiesOf(checker string) (ids []string) {

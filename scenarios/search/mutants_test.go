@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"unicode/utf8"
 
@@ -18,10 +19,13 @@ import (
 
 const root, folder = "../..", "../../checkers/mutants"
 
+// committedMutants reads the folder once, because that takes seconds. Callers must not change the list.
+var committedMutants = sync.OnceValues(func() ([]Mutant, error) { return Folder(folder) })
+
 // TestMutantsApply holds the folder to its rules without building anything: each mutant fits the source, and at most one in
 // three does nothing but take code away.
 func TestMutantsApply(t *testing.T) {
-	list, err := Folder(folder)
+	list, err := committedMutants()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -63,7 +67,7 @@ func TestMutantsApply(t *testing.T) {
 // TestDrawnMutants holds the list of edits that operators drew to the folder: each is told what became of, those that were
 // planted stand in the folder, and nothing is called drawn that was not. At least 40 of at least 80 planted bugs are drawn.
 func TestDrawnMutants(t *testing.T) {
-	list, err := Folder(folder)
+	list, err := committedMutants()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -104,7 +108,7 @@ func TestDrawnMutants(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	slices.SortFunc(list, func(a, b Mutant) int { return strings.Compare(a.Name, b.Name) })
+	list = slices.SortedFunc(slices.Values(list), func(a, b Mutant) int { return strings.Compare(a.Name, b.Name) })
 	for i, m := range list {
 		if i >= len(kept.Mutants) || kept.Mutants[i].Name != m.Name {
 			t.Fatalf("detections.json does not hold the mutants of the folder: %s is where it differs; run mutants checkers/mutants --keep checkers/mutants/detections.json", m.Name)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -80,7 +81,7 @@ func TestPageEditorsOnNodes(t *testing.T) {
 // TestPageHistories plays generated histories in TipTap editors. On real nodes they must violate no property. On Yjs they
 // must violate some, which shows that the checker works.
 func TestPageHistories(t *testing.T) {
-	for _, system := range []string{"lgos", "yjs"} {
+	for _, system := range slow.Cases(t, 2, []string{"lgos", "yjs"}) {
 		t.Run(system, func(t *testing.T) {
 			serveNodes(t, pageScript(t, "histories.mjs", system, strconv.Itoa(*firstHistory), strconv.Itoa(*histories)))
 		})

@@ -6,12 +6,13 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // TestLuck checks that the network seed changes the fate of packets but not the plan, and that plan and record store it.
 func TestLuck(t *testing.T) {
-	for _, kind := range []string{"regions", "lognormal"} {
+	for _, kind := range slow.Cases(t, 2, []string{"regions", "lognormal"}) {
 		s := builtin("partition-heal")
 		s.Duration, s.Network.Kind = 20*time.Second, kind
 		prepared := func(luck uint64) *builder {

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -26,7 +27,7 @@ func TestPerturb(t *testing.T) {
 	if same := run(&sim.Perturb{From: time.Second}); same.Record.Digest != base.Record.Digest {
 		t.Error("luck 0 perturbs")
 	}
-	for _, from := range []time.Duration{0, 2500 * time.Millisecond, 20 * time.Second} {
+	for _, from := range slow.Cases(t, 3, []time.Duration{2500 * time.Millisecond, 0, 20 * time.Second}) {
 		other, third := run(&sim.Perturb{Luck: 1, From: from}), run(&sim.Perturb{Luck: 2, From: from})
 		for i, c := range base.Result.Checkpoints {
 			same := slices.Equal(c.Hosts, other.Result.Checkpoints[i].Hosts)

@@ -4,6 +4,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -19,6 +20,7 @@ const plansDir = "testdata/plans"
 // one is shrunk and written to testdata/plans. LGOS_DRAWS=200 generates that many, with a new seed each time; by default
 // it generates a few fixed ones.
 func TestDraw(t *testing.T) {
+	slow.Skip(t)
 	checks, seed := "16", "7"
 	if n := os.Getenv("LGOS_DRAWS"); n != "" {
 		checks, seed = n, "0"
@@ -63,8 +65,35 @@ func TestDraw(t *testing.T) {
 // maxPlanEvents limits the regression plans that ci replays, so that they fit the budget of the README's command.
 const maxPlanEvents = 2_500_000
 
+// costliestPlans take two thirds of the time of plansDir, so -short only reads them. Unlike the plans in testdata/slow-plans,
+// ci replays them.
+var costliestPlans = []string{
+	"beacon-crashes-at-first-boot.yaml",
+	"carets-count-as-a-subscription.yaml",
+	"coeditors-with-an-empty-row.yaml",
+	"content-under-an-overtaken-force.yaml",
+	"crash-between-view-and-patch.yaml",
+	"dropped-receipt-request.yaml",
+	"final-write-of-a-former-user.yaml",
+	"ingested-and-erased.yaml",
+	"key-share-that-no-disk-took.yaml",
+	"lost-deletion.yaml",
+	"notice-outlives-damaged-log.yaml",
+	"overtaken-force-restores-placement.yaml",
+	"prevote-behind-a-lock.yaml",
+	"repair-over-a-stalled-link.yaml",
+	"repeated-search.yaml",
+	"rewritten-operation.yaml",
+	"text-watchers-beside-views.yaml",
+}
+
 // TestKeptPlans replays every plan that once failed.
 func TestKeptPlans(t *testing.T) {
+	for _, name := range costliestPlans {
+		if _, err := os.Stat(filepath.Join(plansDir, name)); err != nil {
+			t.Errorf("remove %s from costliestPlans: %v", name, err)
+		}
+	}
 	events := runPlans(t, plansDir)
 	if events > maxPlanEvents {
 		t.Errorf("the plans have %d events, and ci has time for %d: shrink the largest, or move it to testdata/slow-plans", events, maxPlanEvents)
@@ -91,6 +120,9 @@ func runPlans(t *testing.T, folder string) (events uint64) {
 			p, err := ReadPlan(file, b)
 			if err != nil {
 				t.Fatal(err)
+			}
+			if testing.Short() && slices.Contains(costliestPlans, filepath.Base(file)) {
+				t.Skip("-short: make test-all and ci run this plan")
 			}
 			o, err := p.Run(Settings{})
 			if err != nil {

@@ -66,6 +66,7 @@ func ciFile(t *testing.T, name string) string {
 // TestSweepVariesAStory: an assertion fails a varied run only if it is an invariant, with the line of the user's file,
 // also when worker processes do the runs.
 func TestSweepVariesAStory(t *testing.T) {
+	slow.Skip(t)
 	enterFolder(t, map[string]string{
 		"a/story.yaml": story, "b/story.yaml": strings.Replace(story, "equals: 0", "equals: 0, invariant: true", 1),
 	})
@@ -207,13 +208,15 @@ func TestInstalledCI(t *testing.T) {
 	writeScripts(t, dir, map[string]string{"bin/lgos-sim": string(binary), "split.yaml": string(split[1])})
 	env := slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "LGOS_") || strings.HasPrefix(v, "GITHUB_") })
 	env = append(env, "LGOS_SIM_AS_COMMAND=1", "HOME="+dir, "XDG_CACHE_HOME="+dir, "HF_HUB_OFFLINE=1")
+	sources := []string{"examples", "split.yaml", "embeddings"}
 	seeds := "100" // the first 32 runs of a sweep are never mutated
 	if testing.Short() {
 		seeds = "2"
+		sources = sources[1:]
 	}
 	for _, commit := range slow.Cases(t, 5, []string{"6d147ee", "4c0cc62", "0123456", "abcdef0", "fffffff"}) {
-		cmd := exec.CommandContext(t.Context(), filepath.Join(dir, "bin", "lgos-sim"), "ci", "examples", "split.yaml", "embeddings",
-			"--strict", "--commit", commit, "--seeds", seeds)
+		args := slices.Concat([]string{"ci"}, sources, []string{"--strict", "--commit", commit, "--seeds", seeds})
+		cmd := exec.CommandContext(t.Context(), filepath.Join(dir, "bin", "lgos-sim"), args...)
 		cmd.Dir, cmd.Env = dir, env
 		b, err := cmd.CombinedOutput()
 		out := strings.Join(strings.Fields(string(b)), " ")

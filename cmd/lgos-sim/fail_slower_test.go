@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
 // withFasterBuild changes to a folder with the scenario s.yaml, and with earlier/build, which runs it on faster links.
@@ -40,6 +41,7 @@ func TestBenchFailsOnVirtualDelay(t *testing.T) {
 }
 
 func TestCIFailsOnVirtualDelay(t *testing.T) {
+	slow.Skip(t)
 	withFasterBuild(t)
 	code, out, errs := command(t, strings.Fields("ci s.yaml --commit 3c2042c --seeds 1 --repeat 0 --compare earlier/build --fail-slower 25% --out out")...)
 	if code != exitFail || !strings.Contains(out, "fail    0 distinct failures and ") {

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
@@ -47,6 +48,7 @@ func runPrinted(t *testing.T, output string) {
 
 // TestOddPathsInCommands checks that a sweep writes only into its folder, and that printed commands work in a shell.
 func TestOddPathsInCommands(t *testing.T) {
+	slow.Skip(t)
 	root := t.TempDir()
 	dir := filepath.Join(root, oddName)
 	file := copyInto(t, dir, broken(t))

@@ -11,6 +11,7 @@ import (
 	"os"
 	"os/exec"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -170,7 +171,8 @@ func TestOneOutcome(t *testing.T) {
 		{"mostly idle", fmt.Sprintf(lossy, 0.005), 15, results.Invalid, 2},
 	} {
 		t.Run(row.name, func(t *testing.T) {
-			if row.seeds > 1 && testing.Short() {
+			everyCommit := slices.Contains([]string{"passing", "failing", "vacuous", "expected failure"}, row.name)
+			if testing.Short() && !everyCommit {
 				t.Log("-short: make test-all runs this case")
 				return
 			}

@@ -17,6 +17,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/lifegraph-os/lgos-sim/internal/derived"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
 // falseClaim fails with every seed.
@@ -94,7 +95,7 @@ func (w firstWork) Write(b []byte) (int, error) {
 // TestNoResultIsStale looks at what a command would leave if it were killed as its work begins.
 func TestNoResultIsStale(t *testing.T) {
 	t.Setenv("GITHUB_STEP_SUMMARY", "")
-	for _, c := range staleCases() {
+	for _, c := range slow.Cases(t, 3, staleCases()) {
 		t.Run(c.line, func(t *testing.T) {
 			enterFolder(t, map[string]string{"good.yaml": tinyScenario, "bad.yaml": falseClaim})
 			for _, line := range c.earlier {

@@ -5,10 +5,13 @@ package main
 import (
 	"strings"
 	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
 // TestSweepResumesOnlyUnchangedFiles edits a scenario and its data file between sweeps.
 func TestSweepResumesOnlyUnchangedFiles(t *testing.T) {
+	slow.Skip(t)
 	const scenario = tinyScenario + "network: {kind: matrix, file: rtt.txt, unit: ms}\n"
 	enterFolder(t, map[string]string{"s.yaml": scenario})
 	for _, step := range []struct {

@@ -9,10 +9,13 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
 // TestFromAnotherModule runs the tests of testdata/user in a module of their own, which cannot import internal packages.
 func TestFromAnotherModule(t *testing.T) {
+	slow.Skip(t)
 	root, err := filepath.Abs("../..")
 	if err != nil {
 		t.Fatal(err)

@@ -15,7 +15,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-var smallHistorySteps = flag.Int("steps", 4, "the length of the histories that TestSmallHistories enumerates")
+var smallHistorySteps = flag.Int("steps", 4, "the length of the histories that TestSmallHistories enumerates; one less under -short")
 
 // voter is the founding's only voter, who has no role.
 const voter = 6
@@ -230,12 +230,16 @@ func (h *randomHistory) checkFinalVerdicts() (compared int, err error) {
 // and the model must agree with the node. make soak runs longer ones.
 func TestSmallHistories(t *testing.T) {
 	alphabet := smallSteps()
+	length := *smallHistorySteps
+	if testing.Short() {
+		length--
+	}
 	played, compared := 0, 0
 	var extend func(c *founding, steps []smallStep)
 	extend = func(c *founding, steps []smallStep) {
-		isComplete := len(steps) == *smallHistorySteps
+		isComplete := len(steps) == length
 		hasCheckpoint := slices.ContainsFunc(steps, func(s smallStep) bool { return s.action == isCertified })
-		if len(steps) == *smallHistorySteps-1 && !hasCheckpoint {
+		if len(steps) == length-1 && !hasCheckpoint {
 			return // nothing would follow a checkpoint
 		}
 		h := c.play(steps)
@@ -261,7 +265,7 @@ func TestSmallHistories(t *testing.T) {
 	for n := 3; n < 6; n++ { // admins may remove admins
 		extend(newClub(t, n, 0, op.CharterV3), nil)
 	}
-	t.Logf("%d histories of %d steps, %d final verdicts compared", played, *smallHistorySteps, compared)
+	t.Logf("%d histories of %d steps, %d final verdicts compared", played, length, compared)
 	if compared < played {
 		t.Errorf("only %d final verdicts were compared in %d histories", compared, played)
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
@@ -20,6 +21,7 @@ func fakeClock(b *budget) (advance func(time.Duration)) {
 // TestSweepKeepsItsShare lets the scenarios take half of the budget, and then a change of behaviour and the rounds all that
 // they may, and more.
 func TestSweepKeepsItsShare(t *testing.T) {
+	slow.Skip(t)
 	o := options(t, sourceOf(t, "tiny", tiny))
 	o.Own, o.Nodes, o.Jobs, o.Budget, o.Out = false, 0, 1, 10*time.Minute, t.TempDir()
 	r := &runner{Options: o, ctx: t.Context(), time: newBudget(o.Budget), seen: map[failureKey]*Find{}}

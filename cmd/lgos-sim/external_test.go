@@ -14,7 +14,7 @@ import (
 // externalScenario changes to a new folder, and writes nodes/set.yaml there: a scenario of the test node with a fault.
 func externalScenario(t *testing.T, fault string) string {
 	t.Helper()
-	node, err := os.ReadFile(filepath.Join("..", "..", "internal", "external", "testdata", "node.py"))
+	node, err := os.ReadFile(filepath.Join("..", "..", "internal", "runtest", "testdata", "node.py"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,6 +1,7 @@
 package ci
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -38,8 +39,9 @@ func (r *runner) choose() {
 	choices := rank(r.Scenarios, r.Own)
 	surplus := r.Own && r.Shard.Index > len(choices) // it has no scenario, and sweeps over those of the others
 	var models scenarios.ModelCheck
-	for _, c := range choices {
-		if !surplus && !r.Shard.has(c.rank) {
+	shardOf := deal(choices, max(r.Shard.Count, 1), cmp.Or(r.Nodes, SmallNodes))
+	for i, c := range choices {
+		if !surplus && !r.Shard.has(shardOf[i]) {
 			continue
 		}
 		why := models.Missing(c.Scenario)
@@ -56,6 +58,24 @@ func (r *runner) choose() {
 		}
 	}
 	r.sayOmitted(r.report.Omitted)
+}
+
+// deal returns the shard, from 0, of each scenario. The most costly come first, and each goes to the shard with the least
+// work so far. Scenarios whose cost is not known count as equal, and so go round by rank.
+func deal(choices []choice, shards, nodes int) []int {
+	costOf := func(i int) time.Duration {
+		c := &choices[i]
+		return cmp.Or(c.entry.CostAt(min(c.Scenario.Nodes, nodes)), time.Second)
+	}
+	order := byRank(choices)
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(costOf(b), costOf(a)) })
+	work := make([]time.Duration, min(shards, len(choices)))
+	shardOf := make([]int, len(choices))
+	for _, i := range order {
+		shardOf[i] = slices.Index(work, slices.Min(work))
+		work[shardOf[i]] += costOf(i)
+	}
+	return shardOf
 }
 
 func (r *runner) omit(s Source, why string) {

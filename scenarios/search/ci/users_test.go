@@ -58,7 +58,7 @@ func TestShardsSplitTheWork(t *testing.T) {
 		var cost time.Duration
 		for _, c := range r.chosen {
 			times[c.Arg]++
-			cost += c.entry.Cost
+			cost += c.entry.CostAt(min(c.Scenario.Nodes, SmallNodes))
 		}
 		for _, o := range r.report.Omitted {
 			times[o.Scenario]++
@@ -74,7 +74,7 @@ func TestShardsSplitTheWork(t *testing.T) {
 			t.Errorf("%s is in %d shards", name, n)
 		}
 	}
-	if len(times) != len(all)+len(plans) || len(seeds) != 4 || slices.Max(costs) > slices.Min(costs)*3/2 {
+	if len(times) != len(all)+len(plans) || len(seeds) != 4 || slices.Max(costs) > slices.Min(costs)*11/10 {
 		t.Errorf("%d of %d plans and scenarios, %d sweeps, costs %v", len(times), len(all)+len(plans), len(seeds), costs)
 	}
 	for _, text := range []string{"", "1", "3/2", "-1/2", "0/0", "a/b", "1/2/3"} {

@@ -185,7 +185,9 @@ func (b *builder) launchers(m *hostInfo, configAt func(life uint32) node.Config)
 			cfg.Kernel.Min = minimum
 			return d.releaseOf(file, bundled).start(cfg)
 		}
-		return launcher.New(launcher.Config{Root: d.root, Check: d.Check, Bundled: bundled.Artefact.Artefact, BundledFile: bundled.File, Start: start})
+		return launcher.New(launcher.Config{
+			Root: d.root, Check: d.Check, Bundled: bundled.Artefact.Artefact, BundledFile: bundled.File, Start: start, Verify: b.signatures.Verify,
+		})
 	}
 }
 

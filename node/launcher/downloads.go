@@ -54,7 +54,7 @@ func (l *Launcher) offerManifest(file []byte, from step.Addr) version {
 	if l.manifest != nil && bytes.Equal(file, l.manifest.file) {
 		return l.manifest.version()
 	}
-	m, err := open(file, l.cfg.Root)
+	m, err := open(file, l.cfg.Root, l.cfg.Verify)
 	l.out.Cost += m.cost()
 	if err == nil && !m.continues(l.manifest) {
 		err = errors.New("the manifest rests on a retired key")

@@ -34,6 +34,9 @@ type Config struct {
 	// Start returns the node in an artefact, which must refuse links to releases below minimum. For the bundled release it
 	// gets BundledFile, even if that is nil.
 	Start func(artefact []byte, minimum uint8) Node
+
+	// Verify, if it is not nil, replaces ed25519.Verify, so that the launchers of a simulation can share their results.
+	Verify VerifyFunc
 }
 
 // Ids of the launcher's timers, commits and jobs.

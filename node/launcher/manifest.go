@@ -124,22 +124,25 @@ func rotationText(prefix string, index int, from, to []byte) []byte {
 	return slices.Concat([]byte(prefix), []byte{byte(index)}, from, to)
 }
 
+// VerifyFunc must return exactly what ed25519.Verify does.
+type VerifyFunc func(key ed25519.PublicKey, message, signature []byte) bool
+
 // signedBy reports whether a signer and the rotation's own key have signed a text.
-func (r *Rotation) signedBy(signer [32]byte, text []byte) bool {
-	return ed25519.Verify(signer[:], text, r.ByOld[:]) && ed25519.Verify(r.Key[:], text, r.ByNew[:])
+func (r *Rotation) signedBy(signer [32]byte, text []byte, verify VerifyFunc) bool {
+	return verify(signer[:], text, r.ByOld[:]) && verify(r.Key[:], text, r.ByNew[:])
 }
 
 // signingKey verifies rotations, and returns the key to which they lead. The first decides whether all are appointments.
-func signingKey(rotations []Rotation, root [32]byte) (key [32]byte, appointed bool, err error) {
+func signingKey(rotations []Rotation, root [32]byte, verify VerifyFunc) (key [32]byte, appointed bool, err error) {
 	key = root
 	for i, r := range rotations {
-		byRoot := (i == 0 || appointed) && r.signedBy(root, rotationText(appointmentPrefix, i, key[:], r.Key[:]))
+		byRoot := (i == 0 || appointed) && r.signedBy(root, rotationText(appointmentPrefix, i, key[:], r.Key[:]), verify)
 		switch {
 		case byRoot:
 			appointed = true
 		case appointed:
 			return key, false, fmt.Errorf("key rotation %d is not signed by the root key and the new key", i+1)
-		case !r.signedBy(key, rotationText(rotationPrefix, i, key[:], r.Key[:])):
+		case !r.signedBy(key, rotationText(rotationPrefix, i, key[:], r.Key[:]), verify):
 			return key, false, fmt.Errorf("key rotation %d is not signed by both keys", i+1)
 		}
 		key = r.Key
@@ -182,15 +185,18 @@ func Sign(m *Manifest, rotations []Rotation, key ed25519.PrivateKey) []byte {
 
 // Open verifies a manifest's file against the root key, and returns the manifest and its rotations. It ignores the expiry.
 func Open(file []byte, root [32]byte) (Manifest, []Rotation, error) {
-	m, err := open(file, root)
+	m, err := open(file, root, nil)
 	if err != nil {
 		return Manifest{}, nil, err
 	}
 	return m.Manifest, m.rotations, nil
 }
 
-// open verifies a manifest's file against the root key, and decodes it.
-func open(file []byte, root [32]byte) (*signed, error) {
+// open verifies a manifest's file against the root key, and decodes it. verify is as in Config.
+func open(file []byte, root [32]byte, verify VerifyFunc) (*signed, error) {
+	if verify == nil {
+		verify = ed25519.Verify
+	}
 	if len(file) > MaxManifest {
 		return nil, fmt.Errorf("the manifest has %d bytes, over the limit of %d", len(file), MaxManifest)
 	}
@@ -198,11 +204,11 @@ func open(file []byte, root [32]byte) (*signed, error) {
 	if err := decode(file, &e); err != nil || !bytes.Equal(encode(e), file) {
 		return nil, errors.New("the manifest is malformed")
 	}
-	key, appointed, err := signingKey(e.Rotations, root)
+	key, appointed, err := signingKey(e.Rotations, root, verify)
 	if err != nil {
 		return nil, err
 	}
-	if !ed25519.Verify(key[:], manifestText(len(e.Rotations), e.Body), e.Signature[:]) {
+	if !verify(key[:], manifestText(len(e.Rotations), e.Body), e.Signature[:]) {
 		return nil, errors.New("the manifest is not signed by the developer's key")
 	}
 	m := &signed{rotations: e.Rotations, appointed: appointed, file: file}

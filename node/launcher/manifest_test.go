@@ -29,13 +29,13 @@ func offering(sequence uint64) *Manifest {
 
 func TestEveryBitIsSigned(t *testing.T) {
 	file := Sign(offering(1), Rotate(nil, key(0), key(1)), key(1))
-	if _, err := open(file, root()); err != nil {
+	if _, err := open(file, root(), nil); err != nil {
 		t.Fatal(err)
 	}
 	for i := range file {
 		altered := slices.Clone(file)
 		altered[i] ^= 1 << (i % 8)
-		if _, err := open(altered, root()); err == nil {
+		if _, err := open(altered, root(), nil); err == nil {
 			t.Errorf("a manifest with byte %d altered was accepted", i)
 		}
 	}
@@ -58,7 +58,7 @@ func TestInvalidManifests(t *testing.T) {
 	} {
 		m := offering(1)
 		spoil(m)
-		if _, err := open(Sign(m, nil, key(0)), root()); err == nil {
+		if _, err := open(Sign(m, nil, key(0)), root(), nil); err == nil {
 			t.Errorf("%s: accepted", name)
 		}
 	}
@@ -72,7 +72,7 @@ func TestLargestManifestFits(t *testing.T) {
 	for i := range MaxArtefacts - 1 {
 		m.Artefacts = append(m.Artefacts, Artefact{Hash: Hash{1, byte(i)}, Size: MaxArtefact, Release: 255, DiskFormat: 255})
 	}
-	if _, err := open(Sign(m, rotations, key(MaxRotations)), root()); err != nil {
+	if _, err := open(Sign(m, rotations, key(MaxRotations)), root(), nil); err != nil {
 		t.Error(err)
 	}
 }
@@ -83,7 +83,7 @@ func signBody(body []byte) []byte {
 }
 
 func TestUnknownKeysAreIgnored(t *testing.T) {
-	m, err := open(signBody(encode(map[string]any{"sequence": 7, "expires": 1, "mirrors": []string{"later"}})), root())
+	m, err := open(signBody(encode(map[string]any{"sequence": 7, "expires": 1, "mirrors": []string{"later"}})), root(), nil)
 	if err != nil || m.Sequence != 7 {
 		t.Errorf("got %+v, %v", m, err)
 	}
@@ -95,14 +95,14 @@ func FuzzManifest(f *testing.F) {
 	f.Add(genuine)
 	f.Add(encode(offering(1)))
 	f.Fuzz(func(t *testing.T, b []byte) {
-		if _, err := open(b, root()); err == nil && !bytes.Equal(b, genuine) {
+		if _, err := open(b, root(), nil); err == nil && !bytes.Equal(b, genuine) {
 			t.Fatal("a file that nobody signed was accepted")
 		}
-		m, err := open(signBody(b), root())
+		m, err := open(signBody(b), root(), nil)
 		if err != nil {
 			return
 		}
-		if _, err := open(Sign(&m.Manifest, nil, key(0)), root()); err != nil {
+		if _, err := open(Sign(&m.Manifest, nil, key(0)), root(), nil); err != nil {
 			t.Fatalf("an accepted manifest does not survive encoding: %v", err)
 		}
 		h := boot(t, nil)

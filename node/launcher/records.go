@@ -68,7 +68,7 @@ func (l *Launcher) read(disk []step.Record) {
 	for _, r := range disk {
 		switch {
 		case r.Key == step.UpdateManifestKey:
-			l.manifest, _ = open(r.Value, l.cfg.Root)
+			l.manifest, _ = open(r.Value, l.cfg.Root, l.cfg.Verify)
 		case r.Key == step.UpdateDeviceKey && len(r.Value) == deviceBytes:
 			l.device = r.Value
 		case r.Key == step.UpdateCurrentKey && len(r.Value) == len(Hash{}):

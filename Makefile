@@ -45,7 +45,7 @@ build lean web dist quick test test-all mutants: export GOGC ?= 400
 quick: ## for use while editing, about 2 minutes: gofmt, eight scenarios, and the unit tests of the node, checkers and engine
 	@scripts/test.sh quick
 
-test: ## what CI runs, the same on every commit, within 15 minutes (STAGES='lint unit' picks some)
+test: ## what CI runs, the same on every commit, in about 21 minutes on 2 slow cores (STAGES='lint unit' picks some)
 	@scripts/test.sh short
 
 test-all: ## make test with the slow tests, every digest, every build, every mutant and the race detector (RESUME=1 continues)

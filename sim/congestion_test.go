@@ -20,6 +20,7 @@ type bulkSender struct {
 	pause   time.Duration
 	sent    map[step.Conn]int
 	credit  map[step.Conn]int
+	failed  bool // a connection has ended for another reason than a close
 }
 
 func (*bulkSender) Inspect(string) []byte { return nil }
@@ -43,6 +44,9 @@ func (p *bulkSender) Step(_ step.Now, in step.Input, out *step.Effects) {
 	case *step.Timer:
 		c = step.Conn(in.ID)
 		paused = false
+	case *step.ConnDown:
+		p.failed = p.failed || in.Reason != step.Closed
+		return
 	default:
 		return
 	}
@@ -64,6 +68,7 @@ type bulkReceiver struct {
 	sizes  []int
 	times  []time.Duration
 	reason step.DownReason
+	opened bool
 	ended  bool
 }
 
@@ -71,6 +76,8 @@ func (*bulkReceiver) Inspect(string) []byte { return nil }
 
 func (p *bulkReceiver) Step(now step.Now, in step.Input, _ *step.Effects) {
 	switch in := in.(type) {
+	case *step.ConnUp:
+		p.opened = true
 	case *step.Packet:
 		p.sizes = append(p.sizes, len(in.Bytes))
 		p.times = append(p.times, now.Mono)
@@ -131,6 +138,9 @@ func TestStreamDeliversInOrder(t *testing.T) {
 		rule := rapid.SampledFrom([]netsim.Rule{{Cut: true}, {Loss: 0.4}, {Corrupt: 0.3}, {Until: 3 * time.Second}, {Slow: 20}, {Bandwidth: 1e5}}).Draw(t, "rule")
 		begin := time.Duration(rapid.IntRange(50, 1000).Draw(t, "begin")) * time.Millisecond
 		r := carryOut(t, withLinkFault(bulkConfig(bulkNetwork(t, c), a, b), rule, begin, begin+4*time.Second))
+		if r.Broke == "" && !b.opened && a.failed {
+			t.Skip("the handshake timed out, and the dialer was told so")
+		}
 		if r.Broke != "" || !slices.Equal(b.sizes, a.sizes) || !b.ended || b.reason != step.Closed {
 			t.Fatalf("got %v, ended %v with %v. %s", b.sizes, b.ended, b.reason, r.Broke)
 		}

@@ -23,6 +23,9 @@ case "$resume $mode" in
   *) echo "test: RESUME is '$resume'; write RESUME=1 or RESUME=0" >&2; exit 3 ;;
 esac
 
+# Property tests would otherwise take a new seed in each run. make soak leaves them random.
+export RAPID_SEED=${RAPID_SEED:-1}
+
 temp=$(mktemp -d) || exit
 trap 'rm -rf "$temp"' EXIT
 trap 'exit 130' INT

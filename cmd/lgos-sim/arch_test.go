@@ -33,7 +33,7 @@ type row struct {
 var layers = []string{"crdt", "journal", "graph", "rights", "overlay", "gossip", "replica", "kernel", "compute", "agent", "ingest", "app"}
 
 // checkerLayers are the packages of checkers/internal that all checkers share. Each may import those before it.
-var checkerLayers = []string{"feature", "traits", "container", "decode", "truth", "report", "model", "holdings", "views", "apps", "prose"}
+var checkerLayers = []string{"feature", "traits", "container", "decode", "truth", "report", "model", "keepers", "holdings", "views", "apps", "prose"}
 
 // checkerRows are the rows for checkers/internal. A package there without a row of its own is a checker family.
 func checkerRows() (rows []row) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/keepers"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -25,20 +26,21 @@ func (d *Checker) checkLatency(end sim.End) {
 		case timeToDurable(r) <= d.History.Truth.Promise(1):
 			property.Check()
 		default:
-			d.checkSlowWrite(r, p, end.At)
+			d.checkSlowWrite(r, p, end)
 		}
 	}
 }
 
 // checkSlowWrite checks a request that took more than one attempt. If no deadline applies, it is due after a round of retries,
 // and has an excuse.
-func (d *Checker) checkSlowWrite(r *model.Request, p *trackedOp, now time.Duration) {
+func (d *Checker) checkSlowWrite(r *model.Request, p *trackedOp, end sim.End) {
+	now := end.At
 	due := min(d.firstAttemptDeadline(r, p, now), d.calmDeadline(r, p, now), d.retryDeadline(r, p, now))
 	var excuse *report.Excuse
 	switch {
 	case !d.canBeDurable(r.Space):
 		excuse = d.props.excuses.tooFewHosts
-	case r.ContentBytes > 0:
+	case keepers.MayWait(d.History, r, end):
 		excuse = d.props.excuses.content
 	case due == truth.Forever:
 		excuse = d.props.excuses.tooFewPeers
@@ -192,7 +194,7 @@ func (d *Checker) checkDurableReplies(end sim.End, stranded *model.Stranded) {
 			if p.at < 0 {
 				excuse = d.durabilityExcuse(p, end, stranded)
 			}
-			excuse = cmp.Or(excuse, d.props.excuses.content.If(r.ContentBytes > 0))
+			excuse = cmp.Or(excuse, d.props.excuses.content.If(keepers.MayWait(d.History, r, end)))
 			property.FailUnless(excuse, report.At(end.At, r.Host).Event(r.Event).Request(r.ID).Ops(r.Op).Shortfall(0, false),
 				"host %d accepted request %d (%s) at %v, stayed up and never answered it as durable", r.Host, r.ID, r.Kind, r.RepliedAt)
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/keepers"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -126,7 +127,7 @@ func (a *Availability) Verdict(end sim.End) sim.Verdict {
 		due := x.At + a.History.Truth.Node.Round
 		late := due + a.History.Truth.Node.Round/8
 		if x.ContentBytes > 0 {
-			a.checkContentWrite(x, due, end.At)
+			a.checkContentWrite(x, due, end)
 			continue
 		}
 		if x.served == 0 && x.HostDown && x.HostDownAt <= late {
@@ -200,16 +201,17 @@ func (a *Availability) skip(x *attempt, reason string) {
 }
 
 // checkContentWrite checks a write with content. No round bounds its transfer, so it has no part in the metrics.
-func (a *Availability) checkContentWrite(x *attempt, due, end time.Duration) {
+func (a *Availability) checkContentWrite(x *attempt, due time.Duration, end sim.End) {
 	switch {
 	case x.served > 0 && x.served <= due:
 		a.props.quorumServes.Check()
 	case x.HostDown && x.HostDownAt <= due:
 		a.skip(x, skipHostDown)
-	case due > end:
+	case due > end.At:
 		a.skip(x, skipNotDue)
 	default:
-		a.props.quorumServes.FailUnless(a.props.excuses.content, x.violation(due).Space(x.Space),
+		excuse := a.props.excuses.content.If(keepers.MayWait(a.History, x.Request, end))
+		a.props.quorumServes.FailUnless(excuse, x.violation(due).Space(x.Space),
 			"host %d did not serve request %d (%s), made at %v with %d bytes of content, by %v", x.Host, x.ID, x.Kind, x.At, x.ContentBytes, due)
 	}
 }

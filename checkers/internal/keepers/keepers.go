@@ -1,0 +1,90 @@
+// Package keepers says for how long a write may wait for the hosts that keep its content. See docs/lgos/content.md.
+package keepers
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+const (
+	maxOfferDelay = 32 * time.Second // the longest time between two offers of the same content
+	windowBytes   = 64 << 10         // what a keeper fetches in one round trip
+)
+
+// MayWait reports whether a write's content explains all the time for which its client has waited for the reply durable.
+func MayWait(b *model.History, r *model.Request, end sim.End) bool {
+	if r.ContentBytes == 0 {
+		return false
+	}
+	waitedUntil := end.At
+	switch {
+	case r.DurableAt > 0:
+		waitedUntil = r.DurableAt
+	case r.HostDown:
+		waitedUntil = r.HostDownAt
+	}
+	return waitedUntil <= deadline(b, r, end)
+}
+
+// deadline returns by when a write's content must be durable, or truth.Forever if nobody has to keep it.
+func deadline(b *model.History, r *model.Request, end sim.End) time.Duration {
+	t := b.Truth
+	canKeep := func(h sim.HostID) bool {
+		hasStore := truth.AlwaysSpeaks(t.Host(h), feature.ContentStore.Release())
+		return hasStore && t.ServesNow(h, end.View) && t.Works(h, truth.DiskSpace|truth.KnownFormat, end.At-1, truth.Forever)
+	}
+	isOutOfReach := func(p *model.PlacementProposal) bool {
+		return t.TooFarFrom(&p.Placement, r.Host) || b.RecoveryIsBlocked(p)
+	}
+	placements := b.PlacementsInForce(r.Host, r.Space)
+	switch {
+	case !t.InCore(r.Host), mayBeReleased(b, r, end.At):
+		return truth.Forever
+	case !b.HasQuorum(r.Host, r.Space, canKeep), slices.ContainsFunc(placements, isOutOfReach):
+		return truth.Forever
+	}
+	allowed := t.Liveness() + transferTime(b, r)
+	if len(placements) == 0 { // the author asks its neighbours in turn
+		unable := slices.DeleteFunc(t.HostsOf(r.Space), canKeep)
+		allowed += time.Duration(len(unable)) * maxOfferDelay
+	}
+	if t.Disturbed(0, r.RepliedAt+allowed) {
+		allowed += maxOfferDelay
+	}
+	return t.CoreClock().Uninterrupted(r.RepliedAt, allowed)
+}
+
+// transferTime returns how long it may take to fetch a write's content, and all other content that its host was offering.
+func transferTime(b *model.History, r *model.Request) time.Duration {
+	windows := 0
+	for _, other := range b.Requests {
+		isPending := other.DurableAt == 0 || other.DurableAt >= r.At
+		if other.Host == r.Host && other.ContentBytes > 0 && isPending {
+			windows += 1 + other.ContentBytes/windowBytes
+		}
+	}
+	return time.Duration(windows) * b.Truth.Promise(1)
+}
+
+// mayBeReleased reports whether a write may be invalidated, or somebody has deleted what it created or what it put that into.
+// No keeper takes its content then.
+func mayBeReleased(b *model.History, r *model.Request, now time.Duration) bool {
+	o := b.Ops[r.Op]
+	if o == nil || b.HasEffect(o, r.Host, now) != model.Yes {
+		return true
+	}
+	var needed []decode.ElementID
+	for _, c := range o.Changes() {
+		needed = append(needed, c.Element, c.To)
+	}
+	deletesNeeded := func(c model.Change) bool { return c.Code == model.DeleteElement && slices.Contains(needed, c.Element) }
+	return slices.ContainsFunc(b.SpaceByID[r.Space].Ops, func(x *model.Operation) bool {
+		return slices.ContainsFunc(x.Changes(), deletesNeeded)
+	})
+}

@@ -40,7 +40,7 @@ func declareProperties(t *report.Table) properties {
 		singlePull: t.Conformance("one-pull-at-a-time",
 			"A node waits for its first pull from a peer, or for the timeout, before it starts another pull in that space."),
 		servesHonestPulls: t.Conformance("serves-honest-pulls",
-			"A supplier does not refuse the first pulls of an honest peer, up to its rate limit."),
+			"A supplier refuses an honest peer's pull only above its rate limit for one catch-up timeout."),
 		noRepeatedWants: t.Conformance("no-repeated-wants",
 			"A node does not request a missing causal parent twice in a row on the same connection."),
 		headsRoundRobin: t.Conformance("heads-round-robin",

@@ -81,11 +81,10 @@ type spacePeer struct {
 
 // pullTotals counts the pulls between a host and a peer in one space, over all connections.
 type pullTotals struct {
-	own    int           // pulls that the host started
-	since  time.Duration // when the peer started its first
-	pulls  int           // pulls that the peer started
-	served int           // those that were not refused
-	ops    int           // the operations that they drew
+	own      int             // pulls that the host started
+	pulledAt []time.Duration // when the peer started each of its pulls
+	served   int             // those that were not refused
+	ops      int             // the operations that they drew
 }
 
 // New returns the reconciliation checker for a run's history.

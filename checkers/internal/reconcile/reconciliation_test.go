@@ -188,3 +188,32 @@ func TestPullBehindAnotherSpace(t *testing.T) {
 		}
 	}
 }
+
+// TestRefusalCountsOneWindow has a host pull three times from a supplier that serves two pulls in each timeout, and refuses the third.
+func TestRefusalCountsOneWindow(t *testing.T) {
+	for _, c := range []struct {
+		name   string
+		pause  time.Duration // before the third pull
+		asleep bool          // the supplier's clock stands still in the pause
+		fails  bool
+	}{
+		{"the same window", time.Second, false, false},
+		{"a later window", 4 * time.Second, false, true},
+		{"a window that sleep has prolonged", 4 * time.Second, true, false},
+	} {
+		s := newSession(t)
+		s.exactPull()
+		s.exactPull()
+		if c.asleep {
+			s.Truth.Faults = []sim.Window{{Kind: "sleep", Begin: s.Now, End: s.Now + c.pause}}
+			s.Truth.Reach = []truth.Cut{{Parts: func(a, b sim.HostID) bool { return a == 2 || b == 2 }}}
+		}
+		s.Now += c.pause
+		s.pull(2)
+		s.progress(pullRefused)
+		isRefusal := func(v sim.Violation) bool { return v.Property == "reconciliation/serves-honest-pulls" }
+		if v := s.Finish()["reconciliation"]; slices.ContainsFunc(v.Violations, isRefusal) != c.fails {
+			t.Errorf("%s: %v: %s", c.name, v.Outcome, v.Why)
+		}
+	}
+}

@@ -50,9 +50,7 @@ func (r *Checker) onPullerFrame(e *sim.Event, h *hostState, l *link, class byte,
 	s, number := l.supply, f.Number(0)
 	if class == pullClass {
 		r.checkPullAnswered(e.Host, l, e.Key.At)
-		if s.pulls++; s.pulls == 1 {
-			s.since = e.Key.At
-		}
+		s.pulledAt = append(s.pulledAt, e.Key.At)
 		s.incomingPull = incomingPull{number: number, open: true}
 		upTo, _, salt := f.Number(0), f.Number(0), string(f.Take(8))
 		if !r.History.Truth.Host(l.peer).Honest {
@@ -110,7 +108,7 @@ func (r *Checker) computeDifference(s *supply, space decode.Key, supplier, pulle
 // rateWindows returns the number of catch-up timeouts over which a peer's pulls are spread, by a clock that may be fast
 // by a tenth.
 func (r *Checker) rateWindows(s *supply, now time.Duration) int {
-	return 1 + int((now-s.since)/(r.History.Truth.Node.CatchUp*9/10))
+	return 1 + int((now-s.pulledAt[0])/(r.History.Truth.Node.CatchUp*9/10))
 }
 
 // checkSuppliedOps checks the operations that answer a pull: an honest puller lacks each of them, and no puller draws
@@ -166,7 +164,7 @@ func (r *Checker) checkSuppliedOps(e *sim.Event, h *hostState, l *link, f *decod
 	if limit := logLength * r.rateWindows(s, e.Key.At); s.ops > limit {
 		r.props.supplyRate.Fail(report.On(e, e.Host, l.peer).Want("at most %d", limit).Got("%d", s.ops),
 			"host %d, which has %d operations, supplied host %d with too many within %v",
-			e.Host, len(h.admitted), l.peer, e.Key.At-s.since)
+			e.Host, len(h.admitted), l.peer, e.Key.At-s.pulledAt[0])
 	}
 }
 
@@ -240,25 +238,40 @@ func (r *Checker) checkSupplierFrame(e *sim.Event, h *hostState, l *link, class 
 	limit := r.History.Truth.Limit(e.Host, e.Life, truth.PullsServed) * r.rateWindows(s, e.Key.At)
 	if s.served > limit {
 		r.props.pullRate.Fail(report.On(e, e.Host, l.peer).Want("at most %d", limit).Got("%d", s.served),
-			"host %d served too many pulls by host %d within %v", e.Host, l.peer, e.Key.At-s.since)
+			"host %d served too many pulls by host %d within %v", e.Host, l.peer, e.Key.At-s.pulledAt[0])
 	}
 }
 
-// checkRefusal checks that a supplier does not refuse an honest peer that cannot have reached the rate limit.
+// checkRefusal checks that a supplier refuses an honest peer only above the rate limit.
 func (r *Checker) checkRefusal(e *sim.Event, l *link) {
 	s, p := l.supply, r.props.servesHonestPulls
 	s.open = false
-	switch limit := r.History.Truth.Limit(e.Host, e.Life, truth.PullsServed); {
-	case !s.known:
+	if !s.known {
 		r.skipUnknown(p, l)
-	case s.pulls > limit:
-		p.Skip("rate limit may apply")
-	default:
-		p.Check()
-		p.Fail(report.On(e, e.Host, l.peer),
-			"host %d refused a pull by host %d, which is honest and had started %d of the %d allowed",
-			e.Host, l.peer, s.pulls, limit)
+		return
 	}
+	p.Check()
+	limit := r.History.Truth.Limit(e.Host, e.Life, truth.PullsServed)
+	if recent := r.pullsInWindow(e, s); recent <= limit {
+		p.Fail(report.On(e, e.Host, l.peer),
+			"host %d refused a pull by host %d, which is honest and had started %d of the %d allowed in one catch-up timeout",
+			e.Host, l.peer, recent, limit)
+	}
+}
+
+// pullsInWindow returns how many of a peer's pulls can fall into the same catch-up timeout as its last one. The supplier's clock
+// may be slow by a tenth, and stands still while it sleeps.
+func (r *Checker) pullsInWindow(e *sim.Event, s *supply) (count int) {
+	clock := r.History.Truth.Clock(e.Host, truth.MonotonicClock)
+	window := r.History.Truth.Node.CatchUp * 10 / 9
+	last := s.pulledAt[len(s.pulledAt)-1]
+	for _, at := range slices.Backward(s.pulledAt) {
+		if clock.Elapsed(at, last) > window {
+			break
+		}
+		count++
+	}
+	return count
 }
 
 // checkDone checks that nothing is left to send when a supplier reports a pull as done.

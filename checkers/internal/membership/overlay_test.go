@@ -126,3 +126,18 @@ func TestEachPropertyFails(t *testing.T) {
 		}
 	}
 }
+
+// TestOnlyRelevantFaultsExcuseASplit splits the ring while a fault is open.
+func TestOnlyRelevantFaultsExcuseASplit(t *testing.T) {
+	for kind, fails := range map[string]bool{"full-disk": true, "clock-skew": true, "gpu-loss": true, "lossy": false, "frozen-tab": false} {
+		s := newRing(t)
+		s.Truth.Faults = []sim.Window{{Kind: kind, End: time.Hour}}
+		s.Truth.Reach = []truth.Cut{{Parts: func(sim.HostID, sim.HostID) bool { return true }}}
+		s.unlink(5, 6)
+		s.unlink(6, 1)
+		v := s.verdicts()[0]
+		if slices.ContainsFunc(v.Violations, func(v sim.Violation) bool { return v.Property == "overlay/connectivity" }) != fails {
+			t.Errorf("%s: %v: %s", kind, v.Outcome, v.Why)
+		}
+	}
+}

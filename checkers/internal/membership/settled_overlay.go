@@ -15,10 +15,10 @@ import (
 // repairTime is how long after a disturbance the overlay may take to reconnect.
 func (o *Overlay) repairTime() time.Duration { return o.truth.Settle() - o.truth.Spread() }
 
-// hasSettled reports whether the run has been free of faults for the repair time.
+// hasSettled reports whether the overlay has had all that it needs for the repair time.
 func (o *Overlay) hasSettled(at time.Duration) bool {
 	repair := o.repairTime()
-	return at >= repair && !o.truth.Disturbed(at-repair, at)
+	return at >= repair && o.truth.AllWorkDuring(truth.Gossip, at-repair, at)
 }
 
 // topology returns the overlay of a space among the honest hosts that are up and not retired. Two hosts are linked if each has the
@@ -164,7 +164,7 @@ func (o *Overlay) checkStability(at time.Duration, views int) {
 		p.Skip("Byzantine hosts")
 	case since <= 0:
 		p.Skip(skipUnsettled)
-	case o.truth.Disturbed(since, at):
+	case !o.truth.AllWorkDuring(truth.Gossip, since, at):
 		p.Skip(skipFault)
 	default:
 		p.Check()

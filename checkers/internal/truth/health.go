@@ -51,6 +51,12 @@ func (t Index) AllWork(need Need, until time.Duration) bool {
 	return !slices.ContainsFunc(t.faultIndex().firstOfKind, takes)
 }
 
+// AllWorkDuring is Works for all hosts and paths.
+func (t Index) AllWorkDuring(need Need, from, to time.Duration) bool {
+	takes := func(w sim.Window) bool { return w.Begin <= to && w.End >= from && !leaves(w.Kind, need) }
+	return !t.Disturbed(from, to) || !slices.ContainsFunc(t.Faults, takes)
+}
+
 // HasClockFaults reports whether any fault makes a wall clock wrong.
 func (t Index) HasClockFaults() bool { return !t.AllWork(WallClock, Forever) }
 

@@ -46,6 +46,7 @@ const (
 	DiskContents = KeptDisk | CurrentDisk | IntactRecords
 	Clocks       = WallClock | MonotonicClock
 	Jobs         = Device | Downloads
+	Gossip       = Everything &^ (DiskSpace | WallClock | Device) // to keep links and to use them
 )
 
 // leftWorking returns what a kind of fault leaves working for the hosts that it strikes. A user's own kind is not declared. It

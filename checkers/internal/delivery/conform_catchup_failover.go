@@ -7,6 +7,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -16,8 +17,17 @@ import (
 // it has another. Otherwise a peer that advertises operations and stays silent could keep them from the host.
 type catchUpTracker struct {
 	unanswered map[hostSpace][]sentSummary
+	askedAt    map[askedPeer]time.Duration // of the last summary
 	streaks    map[hostSpace]streak
 	repeated   int // summaries to a neighbour that had left the previous one unanswered
+}
+
+func newCatchUpTracker() catchUpTracker {
+	return catchUpTracker{
+		unanswered: map[hostSpace][]sentSummary{},
+		askedAt:    map[askedPeer]time.Duration{},
+		streaks:    map[hostSpace]streak{},
+	}
 }
 
 // streak is a run of summaries to the same neighbour.
@@ -31,6 +41,12 @@ type streak struct {
 type hostSpace struct {
 	host  sim.HostID
 	space decode.Key
+}
+
+// askedPeer is a neighbour to which a replica has sent a summary.
+type askedPeer struct {
+	hostSpace
+	peer sim.HostID
 }
 
 // sentSummary is the last summary that a neighbour has not answered.
@@ -56,6 +72,18 @@ func (t *catchUpTracker) onResponse(e *sim.Event, in *step.Packet, timeout time.
 	return inTime && !slices.ContainsFunc(t.unanswered[k], func(s sentSummary) bool { return e.Key.At < s.at+timeout*11/10 })
 }
 
+// mayPostponeCatchUp reports whether a host need not catch up from a peer now. It may wait for the response to a summary, avoid
+// a neighbour that gave none, and ask each neighbour only once in a timeout. Its clock may be slow by a tenth.
+func (d *Checker) mayPostponeCatchUp(k hostSpace, peer sim.HostID, now time.Duration) bool {
+	clock := d.History.Truth.Clock(k.host, truth.MonotonicClock)
+	timeout := d.History.Truth.Node.CatchUp * 11 / 10
+	if at, wasAsked := d.catchUps.askedAt[askedPeer{k, peer}]; wasAsked && clock.Elapsed(at, now) < timeout {
+		return true
+	}
+	isRecent := func(s sentSummary) bool { return clock.Elapsed(s.at, now) < 2*timeout }
+	return slices.ContainsFunc(d.catchUps.unanswered[k], isRecent)
+}
+
 // forget drops the summaries of a host that has gone down.
 func (t *catchUpTracker) forget(h sim.HostID) {
 	maps.DeleteFunc(t.unanswered, func(k hostSpace, _ []sentSummary) bool { return k.host == h })
@@ -72,6 +100,7 @@ func (d *Checker) checkCatchUpPeer(e *sim.Event, out *step.Send) {
 	}
 	_, space := decode.OpenFrame(out.Bytes)
 	k := hostSpace{e.Host, space}
+	d.catchUps.askedAt[askedPeer{k, peer}] = now
 	s := d.catchUps.streaks[k]
 	longStreak := now >= s.since+9*timeout
 	if longStreak {

@@ -25,7 +25,7 @@ func (d *Checker) checkLinksUsed(end sim.End) {
 				p.Skip(skipHostDown)
 				continue
 			}
-			if !d.History.Truth.InCore(to) || !d.History.Truth.InCore(from) {
+			if d.staysDisturbed(from, to) {
 				p.Skip(truth.SkipOutsideCore)
 				continue
 			}
@@ -47,6 +47,15 @@ func (d *Checker) checkLinksUsed(end sim.End) {
 			}
 		}
 	}
+}
+
+// staysDisturbed reports whether a host is retired, or a lasting fault affects either host or their path.
+func (d *Checker) staysDisturbed(from, to sim.HostID) bool {
+	t := d.History.Truth
+	if t.InCore(from) && t.InCore(to) {
+		return false
+	}
+	return t.IsRetired(from) || t.IsRetired(to) || !t.PathWorks(from, to, truth.Gossip, t.Calm+1, truth.Forever)
 }
 
 // mustUseLink reports whether the property covers the link from one host to another.
@@ -72,7 +81,7 @@ func (c *connSet) peers(earliest time.Duration) func(func(sim.HostID, time.Durat
 func (c *connSet) stableSince(peer sim.HostID, earliest time.Duration) time.Duration {
 	at := truth.Forever
 	for _, x := range c.ends {
-		if x.Peer == peer && x.Up && (!c.hasViews || x.views > 0) {
+		if x.Peer == peer && x.Up && (!c.hasViews || len(x.views) > 0) {
 			at = max(x.since, earliest)
 		}
 	}

@@ -21,13 +21,13 @@ type stepObligations struct {
 	needReceipt *trackedOp // what the host saved in saveStep, until it requests a receipt
 }
 
-// expectReceiptRequest records that the author of an operation must request a receipt in the step that saves it. The
-// checker knows which neighbours can be asked only if the author replicates a single space, without beacons.
+// expectReceiptRequest records that the author of an operation must request a receipt in the step that saves it. In a
+// space on beacons a quorum round takes the place of that request.
 func (d *Checker) expectReceiptRequest(e *sim.Event, t *trackedOp, s *model.Space) {
 	c, o := &d.conns.hosts[e.Host], &d.obligations[e.Host]
-	if len(d.History.Truth.Host(e.Host).Spaces) != 1 || d.History.Truth.Spaces[s.Number].Acks > 0 {
+	if d.History.Truth.Spaces[s.Number].Acks > 0 {
 		if c.hasViews {
-			d.props.receiptsRequested.Skip("several spaces, or beacons")
+			d.props.receiptsRequested.Skip("the space has beacons")
 		}
 		return
 	}
@@ -35,7 +35,7 @@ func (d *Checker) expectReceiptRequest(e *sim.Event, t *trackedOp, s *model.Spac
 		return
 	}
 	d.checkReceiptRequested(e.Host)
-	if slices.ContainsFunc(c.ends, func(x *endpoint) bool { return x.views > 0 && x.hasCredit() }) {
+	if slices.ContainsFunc(c.ends, func(x *endpoint) bool { return slices.Contains(x.views, s.ID) && x.hasCredit() }) {
 		o.saveStep, o.needReceipt = e.Key, t
 	} else if c.hasViews {
 		d.props.receiptsRequested.Skip("no neighbour with send credit")

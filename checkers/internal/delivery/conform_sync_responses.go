@@ -62,7 +62,7 @@ func (d *Checker) expectRequest(e *sim.Event, in *step.Packet, r *receivedFrame)
 		p.Skip("handshake incomplete")
 	case !d.History.Truth.AllWork(truth.IntactPackets, e.Key.At):
 		p.Skip(skipCorruption)
-	case e.Key.At < d.catchUps.streaks[hostSpace{e.Host, space}].last+2*d.History.Truth.Node.CatchUp*11/10:
+	case d.mayPostponeCatchUp(hostSpace{e.Host, space}, e.Key.Src, e.Key.At):
 		p.Skip("catch-up may be in progress")
 	default:
 		r.pending, r.duty, r.owed = append(r.pending, missing.op.ID), p, e.ID()

@@ -1,7 +1,7 @@
 package delivery
 
 import (
-	"cmp"
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
@@ -45,7 +45,7 @@ type connSet struct {
 type endpoint struct {
 	model.ConnState
 	greeted  bool          // the handshake is complete
-	views    int           // the number of active views that it is in
+	views    []decode.Key  // the spaces in whose active views it is
 	received bool          // a packet has arrived on it
 	since    time.Duration // the last change among the connections to this peer
 	packets  int           // received since then, in the liveness phase
@@ -71,7 +71,10 @@ func (c *connSet) restartCount(peer sim.HostID, at time.Duration) {
 // onViewChange records that a connection entered or left an active view.
 func (d *Checker) onViewChange(e *sim.Event, n *step.Note) {
 	if x := d.endpoint(e, step.Conn(max(n.N, -n.N))); x != nil {
-		x.views += cmp.Compare(n.N, 0)
+		x.views = slices.DeleteFunc(x.views, func(space decode.Key) bool { return space == n.Op })
+		if n.N > 0 {
+			x.views = append(x.views, n.Op)
+		}
 		d.conns.hosts[e.Host].restartCount(x.Peer, e.Key.At)
 	}
 }

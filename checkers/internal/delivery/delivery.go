@@ -79,7 +79,7 @@ func New(history *model.History) *Checker {
 		delivered:    sim.Series{Name: "deliveries made of those owed", Unit: "%"},
 		commitQueues: make([]*commitQueue, slots),
 		sync:         syncState{received: make([]receivedFrame, slots), summarized: map[connSpace]bool{}},
-		catchUps:     catchUpTracker{unanswered: map[hostSpace][]sentSummary{}, streaks: map[hostSpace]streak{}},
+		catchUps:     newCatchUpTracker(),
 		conns:        connTracker{hosts: make([]connSet, slots)},
 		stragglers:   stragglerTracker{known: map[hostSpace][]knownPeer{}},
 		costs:        make([]catchUpCost, slots),

@@ -118,3 +118,62 @@ func TestCrashSkipsResponse(t *testing.T) {
 		t.Errorf("checked %d and skipped %v, want 0 and %v", r.Checked, r.Skipped, want)
 	}
 }
+
+func isViolated(s *checktest.Fixture, property string) bool {
+	return slices.ContainsFunc(s.Finish()["delivery"].Violations, func(v sim.Violation) bool { return v.Property == "delivery/"+property })
+}
+
+// TestReceiptsInSeveralSpaces has an author with two spaces ask for no receipt. Only a neighbour in the write's space can be asked.
+func TestReceiptsInSeveralSpaces(t *testing.T) {
+	for _, inSameSpace := range []bool{true, false} {
+		s := newFixture(t)
+		space := [32]byte{7}
+		s.Truth.Hosts[0].Spaces = append(s.Truth.Hosts[0].Spaces, space)
+		if inSameSpace {
+			space = s.Space
+		}
+		linked(s, 1, 2)
+		s.Note(1, step.Note{Kind: step.NoteNeighbour, Op: space, Peer: sim.AddrOf(2), N: 1})
+		s.Message(1, "no receipt requested")
+		if got := isViolated(s, "receipts-requested"); got != inSameSpace {
+			t.Errorf("the neighbour is in the same space: %v; violated: %v", inSameSpace, got)
+		}
+	}
+}
+
+// TestOnlyAnUnansweredSummaryExcusesLonger has a host ignore a neighbour's heads, just over one timeout after it has sent a summary.
+func TestOnlyAnUnansweredSummaryExcusesLonger(t *testing.T) {
+	frames := checktest.FrameWriter{Version: 2}
+	for _, isAnswered := range []bool{true, false} {
+		s := newFixture(t)
+		w := withhold(s)
+		s.Boot(1)
+		connect(s, 1, 2)
+		s.Send(1, 1, frames.Summary(s.Space, s.Signers[0], s.Signers[0].Seq))
+		if isAnswered {
+			s.Packet(1, 2, 1, frames.Push(s.Space, 0))
+		}
+		s.Now += 4 * time.Second
+		s.Packet(1, 2, 1, frames.Heads(s.Space, w))
+		s.Event(1, sim.OnTimer, &step.Timer{ID: 1}, nil)
+		if got := isViolated(s, "requests-advertised"); got != isAnswered {
+			t.Errorf("the summary is answered: %v; violated: %v", isAnswered, got)
+		}
+	}
+}
+
+// TestSilentLinkUnderALastingFault has a host outside the core send nothing. Only a fault that gossip suffers from excuses that.
+func TestSilentLinkUnderALastingFault(t *testing.T) {
+	for kind, fails := range map[string]bool{"full-disk": true, "one-way-cut": false} {
+		s := newFixture(t)
+		window := sim.Window{Kind: kind, End: time.Hour}
+		window.Lasting.Add(2)
+		s.Truth.Faults = []sim.Window{window}
+		s.Truth.Reach = []truth.Cut{{Parts: func(a, b sim.HostID) bool { return a == 2 || b == 2 }}}
+		connect(s, 1, 2)
+		s.Now = time.Minute
+		if got := isViolated(s, "links-used"); got != fails {
+			t.Errorf("%s: violated is %v", kind, got)
+		}
+	}
+}

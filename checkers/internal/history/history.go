@@ -32,6 +32,8 @@ type Checker struct {
 
 	// MayExceedQuota reports whether a quota may have invalidated the write of a request. It is nil for systems without quotas.
 	MayExceedQuota func(host sim.HostID, request uint64) bool
+	// KeepsRights reports whether no change of rights can affect a host in a space. It is nil for systems whose rules are unknown.
+	KeepsRights func(host sim.HostID, space decode.Key) bool
 }
 
 // reply identifies the event of a reply.
@@ -107,6 +109,14 @@ func (c *Checker) mayExceedQuota(w *clientlog.Op) bool {
 	return c.MayExceedQuota != nil && c.MayExceedQuota(w.Host, w.Request)
 }
 
+// mayLoseRights reports whether a change of rights may have affected one of a space's clients.
+func (c *Checker) mayLoseRights(space decode.Key, logs []*clientlog.Log) bool {
+	isAffected := func(log *clientlog.Log) bool {
+		return log.Space == space && (c.KeepsRights == nil || !c.KeepsRights(log.Host, space))
+	}
+	return c.rightsChanged[space] && slices.ContainsFunc(logs, isAffected)
+}
+
 func (c *Checker) checkObject(o *object, logs []*clientlog.Log, end sim.End) {
 	p := &c.props
 	others := []*property{p.convergence, p.noLostWrite, p.readYourWrites, p.monotonicReads, p.linearizability}
@@ -116,7 +126,7 @@ func (c *Checker) checkObject(o *object, logs []*clientlog.Log, end sim.End) {
 	c.checkValues(o)
 	skip := ""
 	switch {
-	case c.rightsChanged[o.Space]:
+	case c.mayLoseRights(o.Space, logs):
 		skip = skipRights
 	case slices.ContainsFunc(o.writes, c.mayExceedQuota):
 		skip = skipQuota

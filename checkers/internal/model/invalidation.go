@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -51,6 +52,18 @@ func (b *History) MayExceedQuota(h sim.HostID, request uint64) bool {
 	}
 	isOver := func(o *Operation) bool { return o.Stored() && o.Space.invalidations().overQuota.Has(o.Index) }
 	return isOver(r.Signed) || slices.ContainsFunc(r.Signed.Referenced, isOver)
+}
+
+// KeepsRights reports whether no change of rights can affect what a host writes and reads in a space: its users may write there
+// throughout, and all its operations are always valid.
+func (b *History) KeepsRights(h sim.HostID, space decode.Key) bool {
+	s := b.SpaceByID[space]
+	if s == nil {
+		return false
+	}
+	mayLackRight := func(x Session) bool { return s.MayWrite(x.Identity, truth.Forever) != Yes }
+	mayBeInvalid := func(o *Operation) bool { return o.Host == h && !o.IsAlwaysValid() }
+	return !slices.ContainsFunc(b.Sessions(h), mayLackRight) && !slices.ContainsFunc(s.StoredOps(), mayBeInvalid)
 }
 
 // IsAlwaysValid reports whether IsValid is Yes for all hosts and times.

@@ -54,6 +54,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 	intents := intent.New(t, charterVersion).WithUpgrades(history.RequestedBeforeUpgrade)
 	intents.ShowsExcerpt = history.ShowsExcerpt
 	clients.MayExceedQuota = history.MayExceedQuota
+	clients.KeepsRights = history.KeepsRights
 	all := []Candidate{
 		{compat.New(history), compat.Applies(t)}, // first, so that a run is blamed on an incompatibility and not on its effects
 		{convergence.New(history, catalog), true},

@@ -422,7 +422,7 @@
 
 - defence: A supplier serves a limited number of one peer's pulls.
   file: node/gossip/reconcile_serve.go
-  mutants: [reconcile-serves-every-pull]
+  mutants: [reconcile-serves-every-pull, pull-quota-never-renewed]
 
 - defence: One peer's pulls draw at most one copy of the log per timeout.
   file: node/gossip/reconcile_serve.go

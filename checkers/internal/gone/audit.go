@@ -13,7 +13,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
-	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -40,11 +39,10 @@ type text struct {
 	tokens   []*prose.Token     // several if an edit repeats it
 	carriers []*model.Operation // theirs, and those that nodes and agents derived from them
 
-	deletion      *prose.Write   // the one that decides due
-	due           time.Duration  // by when the beacons must have erased it
-	excuse        *report.Excuse // why they may not have
-	isMissedByV04 bool           // see truth.MissesErasures
-	goesWithRoom  bool           // see truth.KeepsDeletedRooms
+	deletions [][]deletion   // by token
+	deletion  *prose.Write   // the one that decides due
+	due       time.Duration  // by when the beacons must have erased it
+	excuse    *report.Excuse // why they may not have
 }
 
 // deletion is a request that deletes a token, at one of its places.
@@ -86,17 +84,18 @@ func (a *audit) addHost(id sim.HostID) {
 }
 
 // findInvalidated records the operations that have no effect at a replica: by its rights, or by the rules of rooms and applications.
+// The reference model derives them from the replica's operations, so a node cannot excuse itself.
 func (a *audit) findInvalidated() {
 	for _, k := range a.history.TakeSnapshot(a.end.At, a.end.View, true).Replicas {
-		if k.Space != a.space || !slices.Contains(a.replicas, k.Host) {
+		if k.Space != a.space || k.Set == nil || !slices.Contains(a.replicas, k.Host) {
 			continue
 		}
-		ids, _ := model.InspectSpace(a.end.View, k.Host, step.InspectVoid, a.space.ID)
+		ids := k.Set.VoidIDs()
 		for op := range slices.Chunk(ids, len(decode.Key{})) {
 			a.void[decode.ToKey(op)] = true
 			a.unauthorized[decode.ToKey(op)] = true
 		}
-		if k.Set == nil || len(k.Set.Invalid) > 0 {
+		if len(k.Set.Invalid) > 0 {
 			continue
 		}
 		for _, o := range k.Set.Forbidden(k.Set.StateSeenBy(a.history.SignedIn(k.Host), k.Release, ids)) {
@@ -165,14 +164,13 @@ func (a *audit) texts() (all []*text) {
 
 // decide reports whether users asked to delete a text. If so, it sets its deadline and excuse, or returns why it is not evaluated.
 func (a *audit) decide(t *text) (isDeleted bool, skip string) {
-	var deletions [][]deletion // by token
 	for _, token := range t.tokens {
 		own, isRestored := a.deletionsOf(token, t)
-		deletions = append(deletions, own)
+		t.deletions = append(t.deletions, own)
 		isDeleted = isDeleted || len(own) > 0 || isRestored
 		switch {
 		case len(own) > 0 && (a.invalidatedAt(token) != truth.Forever || a.isOldButPromised(token, own)):
-			t.isMissedByV04 = true
+			// Nothing exempts it.
 		case len(own) > 0:
 			t.excuse = cmp.Or(t.excuse, a.exemption(token), own[0].doubt)
 		case isRestored:
@@ -202,10 +200,10 @@ func (a *audit) decide(t *text) (isDeleted bool, skip string) {
 	if derived != nil && slices.ContainsFunc(t.tokens, func(token *prose.Token) bool { return a.void[token.Op] }) {
 		t.excuse = cmp.Or(t.excuse, a.props.excuses.invalidated) // what was derived from it has effect, and is not deleted
 	}
-	a.setDeadline(t, deletions, derived, a.listedAt)
+	a.setDeadline(t, derived, a.listedAt)
 	if t.due == truth.Forever {
 		t.excuse = cmp.Or(t.excuse, a.props.excuses.noEraser)
-		a.setDeadline(t, deletions, derived, a.listedAtBest)
+		a.setDeadline(t, derived, a.listedAtBest)
 	}
 	switch {
 	case a.end.Cut != "":
@@ -263,7 +261,6 @@ func (a *audit) deletionsOf(token *prose.Token, t *text) (all []deletion, isRest
 		case !isOwn && !a.ledger.IsAlwaysAdmin(user), isOfRoom && a.void[d.Place.Op()]:
 			doubt = a.props.excuses.invalidated
 		}
-		t.goesWithRoom = t.goesWithRoom || isOfRoom
 		all = append(all, deletion{d.Write, d.Place, doubt})
 	}
 	if slices.ContainsFunc(all, func(d deletion) bool { return d.doubt == nil }) {
@@ -272,12 +269,12 @@ func (a *audit) deletionsOf(token *prose.Token, t *text) (all []deletion, isRest
 	return all, isRestored
 }
 
-// setDeadline sets a text's deadline, given the deletions of each of its tokens and the operations that were derived from them.
-func (a *audit) setDeadline(t *text, deletions [][]deletion, derived []*model.Operation, list listing) {
+// setDeadline sets a text's deadline, given the operations that were derived from its tokens.
+func (a *audit) setDeadline(t *text, derived []*model.Operation, list listing) {
 	t.due = 0
 	listedAt := time.Duration(0)
 	for i, token := range t.tokens {
-		listedAt = max(listedAt, a.raiseDeadline(t, token, deletions[i], list))
+		listedAt = max(listedAt, a.raiseDeadline(t, token, t.deletions[i], list))
 	}
 	for _, o := range derived {
 		t.due = max(t.due, a.erasedAt(list(o, max(listedAt, o.At), !o.Private())))
@@ -287,10 +284,7 @@ func (a *audit) setDeadline(t *text, deletions [][]deletion, derived []*model.Op
 // raiseDeadline raises a text's deadline to that of one of its tokens, and returns by when that token must have been listed.
 func (a *audit) raiseDeadline(t *text, token *prose.Token, deletions []deletion, list listing) (listedAt time.Duration) {
 	o, due := a.history.Ops[token.Op], truth.Forever
-	room, inRoom := a.ledger.RoomOf(token)
-	mayHaveLeftRoom := inRoom && room.HasRemovals()
-	keptAt, isStubborn := a.keptUnreadAt(o)
-	t.isMissedByV04 = t.isMissedByV04 || isStubborn
+	keptAt := a.keptUnreadAt(o)
 	if settledAt := a.invalidatedAt(token); settledAt != truth.Forever {
 		t.deletion = deletions[0].Write
 		listedAt = list(o, max(settledAt, keptAt, t.deletion.At), true)
@@ -299,10 +293,9 @@ func (a *audit) raiseDeadline(t *text, token *prose.Token, deletions []deletion,
 	}
 	listedAt = truth.Forever
 	for _, d := range deletions {
-		authorReads := !mayHaveLeftRoom || d.Identity == token.Identity && keptAt == 0
-		listed := list(o, max(d.At, d.DurableAt, token.DurableAt, keptAt), authorReads)
-		if leftAt := a.leftAfter(token, d); listed == truth.Forever && leftAt != truth.Forever && keptAt == 0 {
-			listed, t.isMissedByV04 = a.listedAtBest(o, leftAt, true), true
+		listed := a.listedAfter(token, d, keptAt, list)
+		if listed == truth.Forever && keptAt == 0 {
+			listed = a.listedOnLeavingAt(token, d)
 		}
 		listedAt = min(listedAt, listed)
 		if erased := min(a.erasedAt(listed), a.erasedOnRequestAt(token, d)); erased <= due {
@@ -311,6 +304,25 @@ func (a *audit) raiseDeadline(t *text, token *prose.Token, deletions []deletion,
 	}
 	t.due = max(t.due, due)
 	return listedAt
+}
+
+// listedAfter returns the time by which a node that stays in the space must have asked to erase a token after one of its deletions,
+// or truth.Forever. keptAt is the result of keptUnreadAt.
+func (a *audit) listedAfter(token *prose.Token, d deletion, keptAt time.Duration, list listing) time.Duration {
+	room, inRoom := a.ledger.RoomOf(token)
+	mayHaveLeftRoom := inRoom && room.HasRemovals()
+	authorReads := !mayHaveLeftRoom || d.Identity == token.Identity && keptAt == 0
+	return list(a.history.Ops[token.Op], max(d.At, d.DurableAt, token.DurableAt, keptAt), authorReads)
+}
+
+// listedOnLeavingAt returns the time by which a token must have been listed because its author left the space after deleting it,
+// or truth.Forever.
+func (a *audit) listedOnLeavingAt(token *prose.Token, d deletion) time.Duration {
+	leftAt := a.leftAfter(token, d)
+	if leftAt == truth.Forever {
+		return truth.Forever
+	}
+	return a.listedAtBest(a.history.Ops[token.Op], leftAt, true)
 }
 
 // erasedOnRequestAt returns the time by which the beacons must have erased a deleted token because its author asked for that, or

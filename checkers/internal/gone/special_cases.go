@@ -59,11 +59,20 @@ func (a *audit) leftAfter(token *prose.Token, d deletion) time.Duration {
 }
 
 // keptUnreadAt returns by when the beacons had the last list with which the restorer of a container kept an encrypted operation's
-// text, or 0. One who cannot read everything keeps too much, and the retention then begins anew. But it may only answer a schedule
-// that knew of the deletion and not of the restoration. isStubborn reports whether it has done more.
-func (a *audit) keptUnreadAt(o *model.Operation) (at time.Duration, isStubborn bool) {
+// text, or 0. One who cannot read everything keeps too much, and the retention then begins anew.
+func (a *audit) keptUnreadAt(o *model.Operation) (at time.Duration) {
+	justified, _ := a.keepsOf(o)
+	for _, x := range justified {
+		at = max(at, min(x.InEffectSince(), a.end.At))
+	}
+	return at
+}
+
+// keepsOf returns the valid lists with which honest nodes kept an encrypted operation's text. One is justified only as the first
+// answer to a schedule that knew of a deletion and not of its restoration.
+func (a *audit) keepsOf(o *model.Operation) (justified, unjustified []*model.Operation) {
 	if o == nil || !o.Stored() || !o.Private() && a.space.RightsOps[0].Secrecy != model.JoinedHistory {
-		return 0, false
+		return nil, nil
 	}
 	isOwn := func(id model.PayloadID) bool { return decode.Key(id[:len(o.ID)]) == o.ID }
 	var restorations, keeps []*model.Operation
@@ -86,23 +95,11 @@ func (a *audit) keptUnreadAt(o *model.Operation) (at time.Duration, isStubborn b
 		case a.void[x.ID]:
 			continue
 		case slices.ContainsFunc(o.Schedules(), isNews):
-			at = max(at, min(x.InEffectSince(), a.end.At))
+			justified = append(justified, x)
 		default:
-			isStubborn = true
+			unjustified = append(unjustified, x)
 		}
 		keeps = append(keeps, x)
 	}
-	return at, isStubborn
-}
-
-// knownDefect returns the defect of a released build that explains why a text is still there, or nil.
-func (a *audit) knownDefect(t *text) *truth.KnownGap {
-	ground := a.history.Truth
-	switch {
-	case t.goesWithRoom:
-		return ground.GapAmong(ground.HostsOf(a.space.ID), a.end.View, truth.KeepsDeletedRooms)
-	case t.isMissedByV04:
-		return ground.GapAmong(ground.HostsOf(a.space.ID), a.end.View, truth.MissesErasures)
-	}
-	return nil
+	return justified, unjustified
 }

@@ -13,9 +13,12 @@ func clockDefects() []KnownGap {
 	return []KnownGap{
 		{
 			Gap: TrustsWrongClocks, Build: released.V04, FixedIn: released.V05,
-			What:       "lets one wrong clock date a checkpoint, even before its predecessor, and so empties the trash",
-			Properties: []string{"finality/time-never-goes-back", "finality/truthful-time", "convergence/deleted-in-trash"},
-			Instead:    "It tolerates as many wrong clocks as Byzantine voters.",
+			What: "lets one wrong clock date a checkpoint, even before its predecessor, and so empties the trash",
+			Properties: []string{
+				"finality/time-never-goes-back", "finality/truthful-time", "convergence/deleted-in-trash",
+				"kept/final-text-shown", "kept/durable-text-recoverable",
+			},
+			Instead: "It tolerates as many wrong clocks as Byzantine voters.",
 		},
 		{
 			Gap: OutrunsSlowDisks, Build: released.V04, FixedIn: released.V05,

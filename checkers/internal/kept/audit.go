@@ -54,14 +54,24 @@ func (c *Checker) newAudit(space *model.Space, end sim.End) *audit {
 	}
 	delete(a.signedInAt, decode.Key{})
 	a.readers = a.findReaders()
-	if a.hasByzantine && len(a.replicas) > 0 {
-		finality := reader{a.replicas[0], a.ledger.Owner()}.ask(end.View, space.ID, map[string]any{"do": "view_finality"})
-		a.hasConflict = entry(finality, "conflict").IsTrue()
-	}
 	return a
 }
 
+// showsConflict reports whether a replica shows conflicting checkpoints, and the reference model knows of rival certificates.
+func (a *audit) showsConflict() bool {
+	if len(a.replicas) == 0 {
+		return false
+	}
+	finality := reader{a.replicas[0], a.ledger.Owner()}.ask(a.end.View, a.space.ID, map[string]any{"do": "view_finality"})
+	if !entry(finality, "conflict").IsTrue() {
+		return false
+	}
+	a.history.TakeSnapshot(a.end.At, a.end.View, true) // which finds the last certificates
+	return slices.ContainsFunc(a.space.Checkpoints, func(c *model.Checkpoint) bool { return len(c.Children) > 1 })
+}
+
 func (a *audit) run() {
+	a.hasConflict = a.hasByzantine && a.showsConflict()
 	for _, t := range a.ledger.Tokens {
 		p := a.propertyOf(t)
 		if p == nil {
@@ -281,60 +291,6 @@ func (a *audit) isAtByzantineMercy(t *prose.Token) bool {
 		return false
 	}
 	return a.ledger.HasByzantineAdmin() || t.Kind.AnyWriter || slices.ContainsFunc(t.Places, mayBeTheirs) || a.ledger.MayHaveByzantineHeir(t)
-}
-
-// knownDefect returns the defect of the charter version, or of a release, that explains why a host does not show a token, or nil.
-func (a *audit) knownDefect(t *prose.Token, fate *prose.Fate, h sim.HostID) *truth.KnownGap {
-	isLost := func(w *prose.Write) bool { return w != nil && a.reasonOfLoss(w, h) != "" }
-	room, inRoom := a.ledger.RoomOf(t)
-	var gaps []truth.Gap
-	if isLost(t.Write) {
-		gaps = append(gaps, truth.NothingIsFinal)
-	}
-	if len(fate.Swept) > 0 {
-		gaps = append(gaps, truth.CreatorsDeleteOthersWork)
-	}
-	for _, p := range append(slices.Clip(t.Places), room.Place) {
-		switch {
-		case p.Creation == t.Write || !isLost(p.Creation):
-		case p.Kind.HasPlaceholder, p.Kind.Name == "room":
-			gaps = append(gaps, truth.OrphansAreHidden)
-		default:
-			gaps = append(gaps, truth.FewPlaceholders)
-		}
-	}
-	if inRoom && t.Identity != room.Creator() && (room.HasRemovals() || slices.ContainsFunc(room.Additions(t.Identity), isLost)) {
-		gaps = append(gaps, truth.RoomsHideFormerMembers)
-	}
-	for _, g := range gaps {
-		if known := truth.CharterGap(a.versionOf(t, fate, g), g); known != nil {
-			return known
-		}
-	}
-	wasFinalForOtherUser := t.FinalAt > 0 && a.history.ActorAt(t.Host, t.FinalAt) != t.Request.Identity
-	if wasFinalForOtherUser && isLost(t.Write) {
-		return truth.GapIn(a.history.Truth.Host(t.Host), t.Life, truth.FinalWithoutKey)
-	}
-	return a.defectOfTrash(t, fate, h)
-}
-
-// versionOf returns the charter version that decides whether a token may suffer from a defect. That is the version under which it
-// was written or, if the defect is that of a deletion, deleted.
-func (a *audit) versionOf(t *prose.Token, fate *prose.Fate, g truth.Gap) int {
-	isOld := func(id decode.Key) bool {
-		return a.history.Ops[id] != nil && a.space.MayBeBeforeUpgrade(a.history.Ops[id])
-	}
-	old := isOld(t.Op)
-	switch g {
-	case truth.NothingIsFinal:
-		old = old && !a.isFinal(t.Write)
-	case truth.CreatorsDeleteOthersWork:
-		old = slices.ContainsFunc(fate.Swept, func(r prose.Removal) bool { return isOld(r.Op) })
-	}
-	if old {
-		return a.space.FoundedVersion()
-	}
-	return a.space.CharterVersion()
 }
 
 // promise says what a token's user was told.

@@ -9,6 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/all"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -72,6 +73,13 @@ func (s *stage) show(element []byte, text string) {
 
 func (s *stage) invalidate(element []byte) {
 	s.lost = append(s.lost, fields{"op": element[:len(decode.Key{})], "reason": "revoked"})
+}
+
+// certifyRivals gives a checkpoint two successors, and has the hosts show the conflict.
+func (s *stage) certifyRivals() {
+	space := s.Checkers[0].(*Checker).history.Spaces[0]
+	space.Checkpoints = []*model.Checkpoint{{Children: []*model.Checkpoint{{}, {}}}}
+	s.conflict = true
 }
 
 // message has Mia send a final message to a channel of Tom.
@@ -139,6 +147,8 @@ func (s *stage) Inspect(_ sim.HostID, query string) []byte {
 	switch {
 	case strings.HasPrefix(query, step.InspectOp+" ") && s.gone:
 		return nil
+	case strings.HasPrefix(query, step.InspectOps+" "):
+		return nil
 	case asks("view_invalidated"):
 		view = fields{"role": "member", "count": len(s.lost), "writes": s.lost}
 	case asks("view_trash"):
@@ -190,11 +200,16 @@ func TestOutcomes(t *testing.T) {
 		}},
 		{"final, and checkpoints conflict", pass, func(s *stage) {
 			s.invalidate(s.final(mia, "create_goal", goal()))
+			s.certifyRivals()
+		}},
+		{"final, and a node invents a conflict", fail, func(s *stage) {
+			s.invalidate(s.final(mia, "create_goal", goal()))
 			s.conflict = true
 		}},
 		{"final, and honest checkpoints conflict", fail, func(s *stage) {
 			s.invalidate(s.final(mia, "create_goal", goal()))
-			s.conflict, s.Truth.Hosts[5].Honest = true, true
+			s.certifyRivals()
+			s.Truth.Hosts[5].Honest = true
 		}},
 
 		{"deleted by an admin", skipRemoved, func(s *stage) { s.write(admin, "delete_goal", fields{"goal": s.final(mia, "create_goal", goal())}) }},

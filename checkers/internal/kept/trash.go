@@ -25,7 +25,7 @@ func (a *audit) mayHaveLeftTrash(w *prose.Write) bool {
 	case !a.history.Truth.HasClockFaults():
 		return w.At+a.space.Retention() <= a.end.At
 	}
-	return a.space.MayLeaveTrash(w.At, a.end.At) || !a.space.KeepsTime(a.end.At) || a.space.ClockDefect() != nil
+	return a.space.MayLeaveTrash(w.At, a.end.At) || !a.space.KeepsTime(a.end.At)
 }
 
 // holdsInTrash reports whether a token has reached a deleted channel or document so late that this must still be in the trash.
@@ -94,24 +94,4 @@ func (a *audit) mayChange(w *prose.Write, t *prose.Token, o *model.Operation) bo
 		return false
 	}
 	return t.Kind.AnyWriter || w.User == t.Places[0].Creator() && !a.hasSecretHistory()
-}
-
-// defectOfTrash returns the defect of a released build that explains why a host does not show a token that was in the trash, or nil.
-func (a *audit) defectOfTrash(t *prose.Token, fate *prose.Fate, h sim.HostID) *truth.KnownGap {
-	ground := a.history.Truth
-	if slices.ContainsFunc(fate.Swept, func(r prose.Removal) bool { return a.mayHaveLeftTrash(r.Write) }) {
-		return truth.GapIn(ground.Host(h), a.end.View.Life(h), truth.ExpiresLateWork)
-	}
-	var suspects []sim.HostID
-	for _, x := range fate.Undone {
-		suspects = append(suspects, x.Restoration.Host)
-	}
-	if o := a.history.Ops[t.Op]; o != nil && o.Private() && suspects != nil {
-		for _, schedule := range o.Schedules() {
-			if schedule.Honest {
-				suspects = append(suspects, schedule.Host)
-			}
-		}
-	}
-	return ground.GapAmong(suspects, a.end.View, truth.ErasesRestoredText)
 }

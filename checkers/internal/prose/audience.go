@@ -6,7 +6,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // Audiences says who may read the tokens of a ledger. A removal counts for a token once its writer's node had it, and an
@@ -93,29 +92,38 @@ func (c *Circle) RequestsAbout(who decode.Key) (requests []*model.Request) {
 	return requests
 }
 
-// Of returns who may read a token under the rules of a charter version that has some defects.
-func (a *Audiences) Of(t *Token, defects ...truth.Gap) *Circle {
-	return a.circleOf(t, false, defects)
+// Of returns who may read a token.
+func (a *Audiences) Of(t *Token) *Circle { return a.circleOf(t, false, Relaxations{}) }
+
+// Relaxations are changes to the rules, each of which widens some audiences.
+type Relaxations struct {
+	PublicRoomTitles bool // the whole space may read the title of a private room
+	PublicCoursework bool // likewise answers and their feedback
+	WeakRemovals     bool // a removal from a room spares what its target adds concurrently, and one from the space ends no membership
+	OpenHistory      bool // later members may read what was written under secret history
 }
+
+// Relaxed returns who could read a token under relaxed rules.
+func (a *Audiences) Relaxed(t *Token, r Relaxations) *Circle { return a.circleOf(t, false, r) }
 
 // DespiteDoubt returns who may read a token if its room counts, although that is contested or was unknown to its writer. The
 // doubt remains for what was written before the room.
-func (a *Audiences) DespiteDoubt(t *Token) *Circle { return a.circleOf(t, true, nil) }
+func (a *Audiences) DespiteDoubt(t *Token) *Circle { return a.circleOf(t, true, Relaxations{}) }
 
-func (a *Audiences) circleOf(t *Token, ignoresDoubt bool, defects []truth.Gap) *Circle {
+func (a *Audiences) circleOf(t *Token, ignoresDoubt bool, relaxed Relaxations) *Circle {
 	c := &Circle{writers: a.namesOf(t.Identity), namesOf: a.namesOf, rosters: []*roster{&a.space}, ignoresDoubt: ignoresDoubt}
-	isJoined := a.Joined && isForItsTime(t.Kind) && !slices.Contains(defects, truth.AgentsQuoteToNewcomers)
+	isJoined := a.Joined && isForItsTime(t.Kind) && !relaxed.OpenHistory
 	c.space = a.membersOf(&a.space, t, a.space.removals, isJoined)
 	switch name := t.Kind.Name; {
 	case name == "search":
 		a.limit(c, "user", setOf(c.writers))
 	case t.Kind.Audience == Coursework:
-		if !slices.Contains(defects, truth.AnswersArePublic) {
+		if !relaxed.PublicCoursework {
 			a.limitToCoursework(c, t)
 		}
-	case name == "room" && slices.Contains(defects, truth.RoomTitlesArePublic):
+	case name == "room" && relaxed.PublicRoomTitles:
 	case t.Kind.Audience == RoomMembers:
-		a.limitToRoom(c, t, isJoined, slices.Contains(defects, truth.RemovedMembersReturn))
+		a.limitToRoom(c, t, isJoined, relaxed.WeakRemovals)
 	}
 	switch {
 	case c.scopes != nil && len(a.Byzantine) > 0: // any of them may have delegated to anyone

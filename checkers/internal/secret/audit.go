@@ -275,14 +275,15 @@ func (a *audit) decide(p *report.Property, t *text, leaks []leak) {
 	} else if excuse == nil {
 		excuse = a.props.excuses.byzantine
 	}
-	x := leaks[0]
-	var known *truth.KnownGap
 	if excuse == nil {
-		x = leaks[max(0, slices.IndexFunc(leaks, func(x leak) bool { return a.knownDefect(t, x) == nil }))]
-		known = a.knownDefect(t, x)
+		a.putUnexplainedFirst(t, leaks)
 	}
+	x := leaks[0]
 	where := report.At(a.end.At, x.host, t.Host).Ops(a.evidenceOf(t, x)...).Space(a.space.ID)
-	p.FailUnless(excuse, where.Known(known), "%.60q, the %s of %s by host %d, is for its %s alone, but host %d %s",
+	if excuse == nil {
+		where = where.Known(a.knownDefect(t, x))
+	}
+	p.FailUnless(excuse, where, "%.60q, the %s of %s by host %d, is for its %s alone, but host %d %s",
 		strings.TrimSpace(t.Text), t.Field, t.Write.Kind, t.Host, t.circle.Name, x.host, x.what)
 }
 

@@ -5,8 +5,17 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/holdings"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
+
+// putUnexplainedFirst moves the first leak that no known defect explains to the front, so that a defect hides no other leak.
+func (a *audit) putUnexplainedFirst(t *text, leaks []leak) {
+	i := slices.IndexFunc(leaks, func(x leak) bool { return a.knownDefect(t, x) == nil })
+	if i > 0 {
+		leaks[0], leaks[i] = leaks[i], leaks[0]
+	}
+}
 
 // knownDefect returns a defect of a text's charter version, or of a release, that explains a leak, or nil.
 func (a *audit) knownDefect(t *text, x leak) *truth.KnownGap {
@@ -15,14 +24,22 @@ func (a *audit) knownDefect(t *text, x leak) *truth.KnownGap {
 		if message, _ := t.Within("message"); message.Creation != nil { // its edits stay in its scope
 			version = min(version, a.CharterVersion(message.Creation.Request))
 		}
-		var gaps []truth.Gap
-		for _, g := range defects() {
-			known := truth.CharterGap(version, g)
-			if known == nil || g == truth.AgentsQuoteToNewcomers && !a.isQuoted(x.mark) {
+		var relaxed prose.Relaxations // by all defects so far, since a leak may take several
+		for _, d := range []struct {
+			gap     truth.Gap
+			relaxes *bool
+		}{
+			{truth.RoomTitlesArePublic, &relaxed.PublicRoomTitles},
+			{truth.AnswersArePublic, &relaxed.PublicCoursework},
+			{truth.RemovedMembersReturn, &relaxed.WeakRemovals},
+			{truth.AgentsQuoteToNewcomers, &relaxed.OpenHistory},
+		} {
+			known := truth.CharterGap(version, d.gap)
+			if known == nil || d.gap == truth.AgentsQuoteToNewcomers && !a.isQuoted(x.mark) {
 				continue
 			}
-			gaps = append(gaps, g)
-			circle := a.audiences.Of(t.Token, gaps...)
+			*d.relaxes = true
+			circle := a.audiences.Relaxed(t.Token, relaxed)
 			if slices.ContainsFunc(x.users, circle.Has) || circle.IsPublic() || circle.HasByzantine && !t.circle.HasByzantine {
 				return known
 			}

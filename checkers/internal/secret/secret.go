@@ -21,7 +21,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -196,9 +195,4 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 		}
 	}
 	return c.Build(end, fmt.Sprintf("%d texts stayed with their audiences, %d views of outsiders probed", c.Checked, c.probes))
-}
-
-// defects lists the defects of charter versions that widen an audience.
-func defects() []truth.Gap {
-	return []truth.Gap{truth.RoomTitlesArePublic, truth.AnswersArePublic, truth.RemovedMembersReturn, truth.AgentsQuoteToNewcomers}
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -21,7 +22,7 @@ type editing struct {
 func createdBy(number int) id { return id{byte(number), byte(number >> 8), 32: 1} }
 
 func newEditing() *editing {
-	s := &editing{New(&truth.Truth{Hosts: make([]truth.Host, 2)}, func(decode.Key) int { return 3 }), id{1}}
+	s := &editing{New(model.NewHistory(&truth.Truth{Hosts: make([]truth.Host, 2)}, model.Vocabulary{})), id{1}}
 	s.accept(s.ask(1, apps.Object{"do": "create_document"}))
 	return s
 }

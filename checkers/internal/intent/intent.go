@@ -23,14 +23,9 @@ import (
 // Checker is the checker intent.
 type Checker struct {
 	report.Builder
-	truth *truth.Truth
-	props properties
-
-	charterVersion func(space decode.Key) int
-	beforeUpgrade  BeforeUpgrade // may be nil
-
-	// ShowsExcerpt, if not nil, reports whether a host's views of a space may lack parts of a document, since its disk has gaps.
-	ShowsExcerpt func(h sim.HostID, space decode.Key) bool
+	truth   *truth.Truth
+	history *model.History // for charter versions, excerpts and invalidated operations, never for the meaning of an edit
+	props   properties
 
 	clients   map[sim.HostID]*client
 	documents []*document // in the order of their creation
@@ -69,10 +64,10 @@ func Applies(t *truth.Truth) bool {
 	return t.EditsDocuments && !slices.ContainsFunc(t.Hosts, func(h truth.Host) bool { return h.Liar != "" && !h.Nodeless })
 }
 
-// New returns the checker. charterVersion returns that of a space, from 1.
-func New(t *truth.Truth, charterVersion func(space decode.Key) int) *Checker {
+// New returns the checker.
+func New(h *model.History) *Checker {
 	c := &Checker{
-		Builder: report.Builder{CheckerName: "intent"}, truth: t, charterVersion: charterVersion, clients: map[sim.HostID]*client{},
+		Builder: report.Builder{CheckerName: "intent"}, truth: h.Truth.Truth, history: h, clients: map[sim.HostID]*client{},
 		byID: map[id]*document{}, proposals: map[id]*proposal{}, rightsChanged: map[decode.Key]bool{},
 	}
 	c.props = report.Declare(&c.Builder, declareProperties)
@@ -84,11 +79,14 @@ func (c *Checker) Name() string { return c.CheckerName }
 
 // Wants implements sim.Checker. Of the inputs other than requests, it only notes that one has come.
 func (c *Checker) Wants() sim.Kinds {
-	return sim.OnRequest | sim.OnReply | sim.OnBoot | sim.OnPacket | sim.OnTimer | sim.OnCommitted | sim.OnLoaded | sim.OnJobDone | sim.OnNote
+	return c.history.WantedEvents() | sim.OnPacket | sim.OnTimer | sim.OnLoaded | sim.OnJobDone
 }
 
 // Observe implements sim.Checker.
 func (c *Checker) Observe(e *sim.Event) {
+	if e.Kind&c.history.WantedEvents() != 0 {
+		c.history.Record(e)
+	}
 	switch e.Kind {
 	case sim.OnRequest:
 		c.onRequest(e, e.Input.(*step.Request))
@@ -117,16 +115,14 @@ func (c *Checker) clientOf(h sim.HostID) *client {
 
 // Verdict implements sim.Checker.
 func (c *Checker) Verdict(end sim.End) sim.Verdict {
-	invalidated := map[decode.Key]bool{}
 	for _, h := range slices.Sorted(maps.Keys(c.clients)) {
 		for _, d := range c.documents {
-			space := fmt.Sprintf(" %x", d.space[:])
-			invalidated[d.space] = invalidated[d.space] || len(end.View.Inspect(h, step.InspectVoid+space)) > 1
 			if end.Cut == "" {
 				c.checkFinalView(end, h, d)
 			}
 		}
 	}
+	invalidated := c.spacesWithInvalidations(end)
 	for _, f := range c.findings {
 		if invalidated[f.space] {
 			f.property.Skip(skipRights)
@@ -135,6 +131,18 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 		}
 	}
 	return c.Build(end, fmt.Sprintf("%d views of %d documents compared with their users' requests", c.Checked, len(c.documents)))
+}
+
+// spacesWithInvalidations returns the spaces in which a client's host has an invalidated operation. The reference model derives
+// that from the host's operations, so a node cannot excuse itself.
+func (c *Checker) spacesWithInvalidations(end sim.End) map[decode.Key]bool {
+	spaces := map[decode.Key]bool{}
+	for _, k := range c.history.TakeSnapshot(end.At, end.View, true).Replicas {
+		if c.clients[k.Host] != nil && k.Set != nil && len(k.Set.VoidIDs()) > 0 {
+			spaces[k.Space.ID] = true
+		}
+	}
+	return spaces
 }
 
 // checkFinalView checks what a host's user is shown who opens a document at the end.
@@ -159,7 +167,7 @@ func (c *Checker) checkFinalView(end sim.End, h sim.HostID, d *document) {
 
 // skipsExcerpt reports whether a host's view of a document may come from an excerpt, and counts it.
 func (c *Checker) skipsExcerpt(h sim.HostID, d *document) bool {
-	skips := c.ShowsExcerpt != nil && c.ShowsExcerpt(h, d.space)
+	skips := c.history.ShowsExcerpt(h, d.space)
 	if skips {
 		c.props.typedOnce.Skip(model.SkipExcerpt)
 	}

@@ -3,7 +3,6 @@ package intent
 import (
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -70,34 +69,6 @@ func (e *edit) mayDeleteMoved() bool {
 	return e.unseenChanges && deletesContainer && slices.ContainsFunc(d.edits, func(other *edit) bool {
 		return other.mayCount() && slices.Contains([]string{"indent", "outdent", "move", "reparent"}, other.op)
 	})
-}
-
-// ignoredPendingEdit returns the known defect that explains why one of some characters is misplaced, or nil: a released build
-// made an edit without regard to an unanswered change of blocks, or the reverse, and one of the two concerned that character.
-func (x *inspection) ignoredPendingEdit(characters ...rune) *truth.KnownGap {
-	for _, e := range x.document.edits {
-		for _, earlier := range e.behind {
-			races := !e.denied && !earlier.denied && (e.changesBlocks() || earlier.changesBlocks())
-			concerned := func(character rune) bool { return x.concerns(e, character) || x.concerns(earlier, character) }
-			if !races || !slices.ContainsFunc(characters, concerned) {
-				continue
-			}
-			known := truth.GapIn(&x.truth.Hosts[e.host-1], e.life, truth.IgnoresPendingWrites)
-			if known != nil {
-				return known
-			}
-		}
-	}
-	return nil
-}
-
-// concerns reports whether an edit typed a character, or is about a block that may have held it.
-func (x *inspection) concerns(e *edit, character rune) bool {
-	d := x.document
-	holder := d.character(character).firstIn
-	shown := holder != id{}
-	holds := func(b id) bool { return x.families.of(b) == x.families.of(holder) }
-	return slices.Contains(e.typed, character) || shown && (holds(e.block) || d.mayContain(e.block, holds))
 }
 
 // differing returns what two texts have between their common beginning and their common end.

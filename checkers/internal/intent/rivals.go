@@ -3,46 +3,18 @@ package intent
 import (
 	"fmt"
 	"slices"
-	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
-	"github.com/lifegraph-os/lgos-sim/sim"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 )
 
-// branchDefect returns the defect of the space's charter by which all merged branches count, or nil.
-func (x *inspection) branchDefect() *truth.KnownGap {
-	return truth.CharterGap(x.charterVersion(x.document.space), truth.BranchesNeverConflict)
-}
-
-// BeforeUpgrade returns a space's first charter version, and whether a host served a request of some time under it, although
-// the space was upgraded.
-type BeforeUpgrade func(space decode.Key, h sim.HostID, at time.Duration) (founded int, before bool)
-
-// WithUpgrades tells the checker which merges an upgrade has left without rivals.
-func (c *Checker) WithUpgrades(before BeforeUpgrade) *Checker {
-	c.beforeUpgrade = before
-	return c
-}
-
-// defectOfMerges is branchDefect for the charter version under which one of two proposals was merged.
-func (x *inspection) defectOfMerges(a, b *proposal) *truth.KnownGap {
-	for _, p := range []*proposal{a, b} {
-		for _, merge := range p.acceptances {
-			if x.beforeUpgrade == nil || !p.isBranch {
-				break
-			}
-			if founded, before := x.beforeUpgrade(x.document.space, merge.host, merge.arrival.At); before {
-				return truth.CharterGap(founded, truth.BranchesNeverConflict)
-			}
-		}
-	}
-	return x.branchDefect()
+// charterVersion returns that of the document's space.
+func (x *inspection) charterVersion() int {
+	return x.history.SpaceByID[x.document.space].CharterVersion()
 }
 
 // mayHaveRivals reports whether a proposal, which may be nil, is one of which only the first counts among rivals.
 func (x *inspection) mayHaveRivals(p *proposal) bool {
-	return p != nil && (!p.isBranch || x.branchDefect() == nil)
+	return p != nil && (!p.isBranch || feature.BranchConflicts.InCharter(x.charterVersion()))
 }
 
 // mayBeSuperseded reports whether an edit's proposal may have lost against another for the same blocks.

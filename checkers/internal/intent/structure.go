@@ -6,8 +6,6 @@ import (
 	"slices"
 
 	"github.com/fxamacker/cbor/v2"
-
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // checkSplits checks the splits that two users made between the same two tokens. If nothing else touched the blocks that
@@ -103,23 +101,7 @@ func (x *inspection) checkRepetition(a, b *edit) {
 	}
 	x.props.sameChangeOnce.Check()
 	if slices.ContainsFunc(shown, isMadeBy(a)) && slices.ContainsFunc(shown, isMadeBy(b)) {
-		x.failUnlessKnown(x.props.sameChangeOnce, x.keptRepetition(a, b), []*request{a.request, b.request},
+		x.failWith(x.props.sameChangeOnce, evidence{blamed: []*request{a.request, b.request}, original: a, repetition: b},
 			"shows the result of the same %s by hosts %d and %d twice", a.op, a.host, b.host)
 	}
-}
-
-// keptRepetition returns the known defect that explains why two equal insertions both show, or nil: there is a third, and a
-// released build has changed blocks since.
-func (x *inspection) keptRepetition(a, b *edit) *truth.KnownGap {
-	isThird := func(e *edit) bool { return e != a && e != b && !e.denied && e.hasFieldsOf(a) }
-	if !a.inserts() || !slices.ContainsFunc(x.document.edits, isThird) {
-		return nil
-	}
-	for _, e := range x.document.edits {
-		known := truth.GapIn(&x.truth.Hosts[e.host-1], e.life, truth.RepeatsInsertions)
-		if known != nil && e.number > a.number && !e.denied && e.changesBlocks() {
-			return known
-		}
-	}
-	return nil
 }

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
@@ -34,7 +35,7 @@ func TestSpanningCellExcusesOnlyItsTable(t *testing.T) {
 		}
 		list(c.content, id{})
 		body := decode.Encode(object{"exists": true, "blocks": blocks, "content": c.content})
-		checker := New(&truth.Truth{Hosts: []truth.Host{{Honest: true, Protocol: 5, Schema: 5}}}, nil)
+		checker := New(model.NewHistory(&truth.Truth{Hosts: []truth.Host{{Honest: true, Protocol: 5, Schema: 5}}}, model.Vocabulary{}))
 		x := &inspection{Checker: checker, view: decodeView(newDocument(id{}, decode.Key{}), id{}, body), host: 1, life: 1}
 		x.checkRectangles()
 		if len(x.findings) != c.violations {

@@ -1,12 +1,10 @@
 package intent
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -75,33 +73,34 @@ func (x *inspection) check(asked int) {
 	}
 }
 
-// fail records a violation. It is a known defect if the host that shows it has that, or one that made a blamed request.
+// evidence is what the checker knows about the origin of a violation.
+type evidence struct {
+	blamed               []*request // that may have caused it
+	misplaced            []rune     // the characters that are in the wrong place, if any
+	original, repetition *edit      // the equal changes that both show, if any
+}
+
+// fail records a violation that some requests may have caused.
 func (x *inspection) fail(p *report.Property, blamed []*request, format string, args ...any) {
-	x.failUnlessKnown(p, nil, blamed, format, args...)
+	x.failWith(p, evidence{blamed: blamed}, format, args...)
 }
 
 // failMisplaced is fail for a violation in which some characters are in the wrong place.
 func (x *inspection) failMisplaced(p *report.Property, misplaced []rune, blamed []*request, format string, args ...any) {
-	x.failUnlessKnown(p, x.ignoredPendingEdit(misplaced...), blamed, format, args...)
+	x.failWith(p, evidence{blamed: blamed, misplaced: misplaced}, format, args...)
 }
 
 // maxEvidence is the most blamed requests whose operations a violation names.
 const maxEvidence = 4
 
-// failUnlessKnown is fail with a further known defect that explains the violation, or nil.
-func (x *inspection) failUnlessKnown(p *report.Property, defect *truth.KnownGap, blamed []*request, format string, args ...any) {
+// failWith records a violation with its evidence.
+func (x *inspection) failWith(p *report.Property, e evidence, format string, args ...any) {
 	if x.excusesErasure(p) {
 		p.Skip(skipErased)
 		return
 	}
-	known := cmp.Or(truth.GapIn(&x.truth.Hosts[x.host-1], x.life, truth.EditsLoseIntent), defect)
-	for _, r := range blamed {
-		if known == nil && !r.denied {
-			known = truth.GapIn(&x.truth.Hosts[r.host-1], r.life, truth.EditsLoseIntent)
-		}
-	}
-	where := x.where.Known(known)
-	for _, r := range slices.Backward(blamed[max(0, len(blamed)-maxEvidence):]) {
+	where := x.where.Known(x.knownDefect(e))
+	for _, r := range slices.Backward(e.blamed[max(0, len(e.blamed)-maxEvidence):]) {
 		where = where.Ops(r.operation)
 	}
 	what := fmt.Sprintf("host %d ", x.host) + fmt.Sprintf(format, args...)

@@ -13,7 +13,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/compute"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/confidentiality"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/convergence"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/delivery"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/durability"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/finality"
@@ -50,9 +49,7 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 	}
 	history, index := model.NewHistory(t, catalog.Vocabulary), truth.Index{Truth: t}
 	overlay := membership.NewOverlay(t, history.Conns)
-	charterVersion := func(space decode.Key) int { return history.SpaceByID[space].CharterVersion() }
-	intents := intent.New(t, charterVersion).WithUpgrades(history.RequestedBeforeUpgrade)
-	intents.ShowsExcerpt = history.ShowsExcerpt
+	intents := intent.New(history)
 	clients.MayExceedQuota = history.MayExceedQuota
 	clients.KeepsRights = history.KeepsRights
 	all := []Candidate{

@@ -1,0 +1,86 @@
+package intent
+
+import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+)
+
+// knownDefect returns the defect of a release that explains a violation, or nil. It may be that of the host that shows the view,
+// or of one that made an edit.
+func (x *inspection) knownDefect(e evidence) *truth.KnownGap {
+	known := truth.GapIn(&x.truth.Hosts[x.host-1], x.life, truth.EditsLoseIntent)
+	switch {
+	case known != nil:
+	case len(e.misplaced) > 0:
+		known = x.ignoredPendingEdit(e.misplaced...)
+	case e.repetition != nil:
+		known = x.keptRepetition(e.original, e.repetition)
+	}
+	for _, r := range e.blamed {
+		if known == nil && !r.denied {
+			known = truth.GapIn(&x.truth.Hosts[r.host-1], r.life, truth.EditsLoseIntent)
+		}
+	}
+	return known
+}
+
+// ignoredPendingEdit returns the known defect that explains why one of some characters is misplaced, or nil: a released build
+// made an edit without regard to an unanswered change of blocks, or the reverse, and one of the two concerned that character.
+func (x *inspection) ignoredPendingEdit(characters ...rune) *truth.KnownGap {
+	for _, e := range x.document.edits {
+		for _, earlier := range e.behind {
+			races := !e.denied && !earlier.denied && (e.changesBlocks() || earlier.changesBlocks())
+			concerned := func(character rune) bool { return x.concerns(e, character) || x.concerns(earlier, character) }
+			if !races || !slices.ContainsFunc(characters, concerned) {
+				continue
+			}
+			known := truth.GapIn(&x.truth.Hosts[e.host-1], e.life, truth.IgnoresPendingWrites)
+			if known != nil {
+				return known
+			}
+		}
+	}
+	return nil
+}
+
+// concerns reports whether an edit typed a character, or is about a block that may have held it.
+func (x *inspection) concerns(e *edit, character rune) bool {
+	d := x.document
+	holder := d.character(character).firstIn
+	shown := holder != id{}
+	holds := func(b id) bool { return x.families.of(b) == x.families.of(holder) }
+	return slices.Contains(e.typed, character) || shown && (holds(e.block) || d.mayContain(e.block, holds))
+}
+
+// keptRepetition returns the known defect that explains why two equal insertions both show, or nil: there is a third, and a
+// released build has changed blocks since.
+func (x *inspection) keptRepetition(a, b *edit) *truth.KnownGap {
+	isThird := func(e *edit) bool { return e != a && e != b && !e.denied && e.hasFieldsOf(a) }
+	if !a.inserts() || !slices.ContainsFunc(x.document.edits, isThird) {
+		return nil
+	}
+	for _, e := range x.document.edits {
+		known := truth.GapIn(&x.truth.Hosts[e.host-1], e.life, truth.RepeatsInsertions)
+		if known != nil && e.number > a.number && !e.denied && e.changesBlocks() {
+			return known
+		}
+	}
+	return nil
+}
+
+// defectOfMerges returns the defect by which all merged branches count, if one of two proposals was merged under a charter version
+// that has it, or nil.
+func (x *inspection) defectOfMerges(a, b *proposal) *truth.KnownGap {
+	for _, p := range []*proposal{a, b} {
+		if !p.isBranch {
+			continue
+		}
+		for _, merge := range p.acceptances {
+			if founded, before := x.history.RequestedBeforeUpgrade(x.document.space, merge.host, merge.arrival.At); before {
+				return truth.CharterGap(founded, truth.BranchesNeverConflict)
+			}
+		}
+	}
+	return truth.CharterGap(x.charterVersion(), truth.BranchesNeverConflict)
+}

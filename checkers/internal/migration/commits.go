@@ -92,10 +92,7 @@ func (c *Checker) checkKept(e *sim.Event, h *host, t touched) {
 	} else if !now.held() && h.evicting && !t.before.isPinned() {
 		c.props.operationsKept.Skip(skipEvicted)
 	} else if c.props.operationsKept.Check(); !now.held() {
-		violation := report.On(e, h.id).Ops(t.op.ID)
-		if len(t.op.Payloads) > 0 {
-			violation = violation.Known(truth.GapIn(c.History.Truth.Host(h.id), e.Life, truth.DiscardsPayloads))
-		}
+		violation := report.On(e, h.id).Ops(t.op.ID).Known(c.deletionDefect(h.id, e.Life, t.op))
 		c.props.operationsKept.Fail(violation, "host %d deleted the last copy of operation %s from its disk", h.id, t.op)
 	}
 	if !t.before.isPinned() {

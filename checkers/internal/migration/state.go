@@ -63,12 +63,11 @@ func (c *Checker) checkLoaded(at time.Duration, k model.Replica, h *host, d *dis
 // comparisons; here none is left out.
 func (c *Checker) checkState(at time.Duration, k model.Replica, v sim.View) {
 	p, space := c.props.rebuiltState, k.Space.ID
-	void, ok := model.InspectSpace(v, k.Host, step.InspectVoid, space)
-	if !ok || len(void)%32 != 0 || len(k.Set.Invalid) > 0 {
+	if len(k.Set.Invalid) > 0 {
 		p.Skip("invalid operations") // the convergence checker reports them
 		return
 	}
-	s := k.Set.StateSeenBy(c.History.SignedIn(k.Host), k.Release, void)
+	s := k.Set.StateSeenBy(c.History.SignedIn(k.Host), k.Release, k.Set.VoidIDs())
 	if s.Want == nil {
 		if c.foldsLeft < len(k.Set.Ops) {
 			p.Skip("not sampled")

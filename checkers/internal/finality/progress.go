@@ -9,7 +9,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -47,26 +46,13 @@ func (c *Checker) checkProgress(s *model.Space, last *model.Snapshot, end sim.En
 		case !isDue(firstHeldAt(o)):
 			p.Skip(skipNotDue)
 		default:
-			defect := cmp.Or(c.openForceDefect(o, tip), c.slowDiskDefect(tip.Voters))
-			p.FailUnless(excuse, report.At(end.At).Space(s.ID).Ops(o.ID).Missing(end.At).Known(defect),
+			p.FailUnless(excuse, report.At(end.At).Space(s.ID).Ops(o.ID).Missing(end.At).Known(c.stallDefect(o, tip)),
 				"no checkpoint covered operation %s (%s) of %v, which takes %d of the voters; the last has height %d",
 				o, o.Kind, firstHeldAt(o), tip.Voters.Quorum, tip.Height)
 		}
 	}
 	c.checkReturns(s, tip, excuse, isDue(booted), end)
 	c.checkVotersFollow(s, tip, excuse, func(at time.Duration) bool { return isDue(booted) && isDue(at) }, end)
-}
-
-// openForceDefect returns the known defect of a voter that explains why no checkpoint covers an operation, or nil.
-func (c *Checker) openForceDefect(o *model.Operation, tip *model.Checkpoint) (defect *truth.KnownGap) {
-	if !o.IsForce() {
-		return nil
-	}
-	for _, m := range tip.Voters.Members {
-		h := hostOf(m)
-		defect = cmp.Or(defect, truth.GapIn(c.History.Truth.Host(h), c.History.Lives[h], truth.LeavesForcesOpen))
-	}
-	return defect
 }
 
 // firstHeldAt returns a time by which an honest host had an operation.

@@ -37,7 +37,7 @@ func (c *Checker) checkTimeOrder(s *model.Space, x *model.Checkpoint) {
 	if x.Term == 0 {
 		byByzantine = c.byzantineAmong(x.Parent.Voters) > 0 && (c.hasTooManyFaulty(x.Parent.Voters) || c.isAhead(x.Parent))
 	}
-	violation := about(s, x).Want("at least %v", c.timeOf(x.Parent)).Got("%v", c.timeOf(x)).Known(c.History.MakersGap(x, truth.TrustsWrongClocks))
+	violation := about(s, x).Want("at least %v", c.timeOf(x.Parent)).Got("%v", c.timeOf(x)).Known(c.clockDefect(x))
 	p.FailUnless(c.props.excuses.byzantineProposer.If(byByzantine), violation,
 		"the checkpoint at height %d is dated before its predecessor", x.Height)
 }
@@ -80,18 +80,9 @@ func (c *Checker) checkTime(s *model.Space, x *model.Checkpoint, keepsTime bool)
 	violation := about(s, x).Want("%v to %v", earliest, latest).Got("%v", at)
 	inDoubt := c.hasTooManyFaulty(voters)
 	if inDoubt {
-		violation = violation.Known(c.History.MakersGap(x, truth.TrustsWrongClocks))
+		violation = violation.Known(c.clockDefect(x))
 	}
 	shortensRetention := isLate || at+timeTolerance < lastWrite
 	breaksPromise := keepsTime && shortensRetention
 	p.FailUnless(c.props.excuses.wrongClocks.If(inDoubt && !breaksPromise), violation, "the checkpoint at height %d has a wrong time", x.Height)
-}
-
-// slowDiskDefect returns the known defect by which some voters certify nothing on this run's disks, or nil.
-func (c *Checker) slowDiskDefect(voters model.Voters) *truth.KnownGap {
-	const slowCommit = 2500 * time.Millisecond // two of them outdate a proposal
-	if c.History.Truth.Node.DiskStrict <= slowCommit {
-		return nil
-	}
-	return c.History.VotersGap(voters, truth.OutrunsSlowDisks)
 }

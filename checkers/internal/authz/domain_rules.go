@@ -68,22 +68,12 @@ func (p *Policy) checkDomainRules(at time.Duration, k model.Replica, v sim.View,
 		for _, b := range o.Breaches {
 			rule := p.props.domainRule(b.Code)
 			if rule.Check(); shows(&b, got[b.Element], want[b.Element]) {
-				rule.Fail(report.At(at, k.Host).Space(k.Space.ID).Ops(o.ID).Known(p.knownBreach(k, o.Operation)),
+				rule.Fail(report.At(at, k.Host).Space(k.Space.ID).Ops(o.ID).Known(p.domainRuleDefect(k, o.Operation)),
 					"host %d let operation %s (%s) take effect, although the application forbids %s",
 					k.Host, o.Operation, p.History.DescribeOp(o.Operation), &b)
 			}
 		}
 	}
-}
-
-// knownBreach returns the known defect by which a replica's release lets a forbidden operation take effect, or nil. It
-// does not cover what honest hosts write through an application: if today's rules forbid that, they are incompatible.
-func (p *Policy) knownBreach(k model.Replica, o *model.Operation) *truth.KnownGap {
-	generic := o.Kind == "graph.edit" || o.Kind == "text.edit" || o.Kind == "structure.edit"
-	if o.Honest && !generic && !p.History.HasByzantine && k.Space.AlwaysForbidden(o) {
-		return nil
-	}
-	return truth.GapOf(k.Release, truth.NoDomainRules)
 }
 
 // decodeState returns the elements of a state, or none if it is malformed.

@@ -5,7 +5,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -32,11 +31,10 @@ func (p *Policy) checkRemovals() {
 // checkDevicesRevoked checks that no later grant to the users of a revocation can bring back their devices.
 func (p *Policy) checkDevicesRevoked(r *model.Request, o *model.Operation) {
 	named := r.Targets()
-	known := truth.GapIn(p.History.Truth.Host(r.Host), r.Life, truth.DevicesReturn)
 	p.props.devicesRevoked.Check()
 	for _, device := range o.Space.DevicesKnownTo(o, r.Named) {
 		if !slices.Contains(named, device) && len(named) < maxRevoked {
-			p.props.devicesRevoked.Fail(atReply(r).Space(r.Space).Ops(o.ID).Known(known),
+			p.props.devicesRevoked.Fail(atReply(r).Space(r.Space).Ops(o.ID).Known(p.revocationDefect(r)),
 				"host %d revoked a user with operation %s, but not its linked device %s, which the next grant lets back in",
 				r.Host, o, decode.ShortID(device))
 		}
@@ -58,9 +56,8 @@ func (p *Policy) checkDeparture(r *model.Request, o *model.Operation) {
 		prop.Skip("a beacon was Byzantine, lost its disk or was replaced by force")
 	default:
 		w := p.History.Requests[i]
-		known := truth.GapIn(p.History.Truth.Host(r.Host), r.Life, truth.LeavesUnsynced)
 		prop.Check()
-		prop.Fail(atReply(r).Space(r.Space).Ops(o.ID, w.Op).Known(known),
+		prop.Fail(atReply(r).Space(r.Space).Ops(o.ID, w.Op).Known(p.departureDefect(r)),
 			"host %d left with operation %s (%s), requested at %v, without its user's operation %s (%s), which was durable at %v",
 			r.Host, o, r.Kind, r.At, w.Signed, w.Kind, w.DurableAt)
 	}

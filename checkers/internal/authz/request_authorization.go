@@ -260,7 +260,7 @@ func (c *requestChecker) checkDenial(s *model.Space, x *pendingRequest, identity
 	c.denialsChecked++
 	c.justifiedDenial.Check()
 	if !forbidden {
-		c.justifiedDenial.Fail(atReply(x.Request).Known(c.history.DefectWhileResigning(x.Request)),
+		c.justifiedDenial.Fail(atReply(x.Request).Known(c.denialDefect(x.Request)),
 			"host %d denied request %d (%s) of %s, which all %d sets of rights operations that it may have had allow: %s",
 			x.Host, x.ID, x.Kind, decode.ShortID(identity), sets, x.DenialReason)
 	}

@@ -1,9 +1,7 @@
 package authz
 
 import (
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // checkSealedPolicies checks the encrypted writes of honest hosts, which admission could not, against the policies that they
@@ -27,12 +25,4 @@ func (p *Policy) checkSealedPolicies() {
 			}
 		}
 	}
-}
-
-// subtreeDefect returns the known defect that may explain a write beyond a policy, or nil. It takes one that begins with a creation.
-func (p *Policy) subtreeDefect(o *model.Operation) *truth.KnownGap {
-	if o.Changes()[0].Code > model.CreateRelation {
-		return nil
-	}
-	return truth.GapIn(p.History.Truth.Host(o.Host), o.Life, truth.WritesBeyondSubtree)
 }

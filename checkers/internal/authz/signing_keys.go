@@ -41,6 +41,9 @@ func (p *Policy) checkDeviceKeys() {
 		}
 	}
 	for _, o := range p.History.DeviceChanges {
+		if o.MayHaveLostKey {
+			continue
+		}
 		prop.Fail(report.At(o.At, o.Host).Ops(o.ID).
 			Want("%s", decode.ShortID(o.Former)).Got("%s", decode.ShortID(o.Chain.Device)),
 			"host %d signed operation %s with another device key than the operations on its disk", o.Host, o.Operation)

@@ -222,8 +222,8 @@ func (b *History) onAuthored(e *sim.Event, n *step.Note, honest bool) {
 	if !canResolve || !b.Resolve(o) {
 		b.unresolved = append(b.unresolved, o)
 	}
-	if was, ever := b.device[e.Host]; ever && was != o.Chain.Device && !b.mayHaveLostDevice(e.Host, e.Key.At) {
-		b.DeviceChanges = append(b.DeviceChanges, DeviceChange{o, was})
+	if was, ever := b.device[e.Host]; ever && was != o.Chain.Device {
+		b.DeviceChanges = append(b.DeviceChanges, DeviceChange{o, was, b.mayHaveLostDevice(e.Host, e.Key.At)})
 	}
 }
 

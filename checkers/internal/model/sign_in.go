@@ -108,5 +108,6 @@ func (b *History) signInAtBoot(e *sim.Event) {
 // DeviceChange is an operation that a host signed with another device key than the operations on its disk.
 type DeviceChange struct {
 	*Operation
-	Former decode.Key
+	Former         decode.Key
+	MayHaveLostKey bool // a fault may have taken the former key from the disk
 }

@@ -21,6 +21,10 @@ type refusal struct {
 	life   uint32
 }
 
+func newRefusal(e *sim.Event, n *step.Note) *refusal {
+	return &refusal{n.Data, e.Host, e.Key.At, n.Text, e.ID(), e.Life}
+}
+
 // onRefusal records an honest host's refusal by its bytes, since refusing a bad copy says nothing about a good one.
 func (p *Policy) onRefusal(e *sim.Event, n *step.Note) {
 	if !p.History.Truth.Host(e.Host).Honest {
@@ -28,22 +32,22 @@ func (p *Policy) onRefusal(e *sim.Event, n *step.Note) {
 	}
 	hash := sha256.Sum256(n.Data)
 	if p.History.Misdirected(n) {
-		p.misdirected[hash] = true
+		if p.misdirected[hash] == nil {
+			p.misdirected[hash] = newRefusal(e, n)
+		}
 		return
 	}
 	p.refusals++
 	first := p.refused[hash]
 	hasFewerReasons := first != nil && p.History.Truth.LacksUpgrades(first.host, first.life) && !p.History.Truth.LacksUpgrades(e.Host, e.Life)
 	if first == nil || hasFewerReasons {
-		p.refused[hash] = &refusal{n.Data, e.Host, e.Key.At, n.Text, e.ID(), e.Life}
+		p.refused[hash] = newRefusal(e, n)
 	}
 }
 
 // checkRefusals checks that no host refused an operation that the rules admit, whoever signed it. It runs at the end,
 // when the most causal parents are known.
 func (p *Policy) checkRefusals() {
-	prop := p.props.justifiedRefusal
-	prop.SkipN(skipMisdirected, countAbsent(p.misdirected, p.refused))
 	wellFormed := map[decode.Key]*model.Operation{}
 	refused := decode.SortedKeys(p.refused)
 	for _, hash := range refused {
@@ -52,17 +56,40 @@ func (p *Policy) checkRefusals() {
 		}
 	}
 	for _, hash := range refused {
-		o, r := wellFormed[hash], p.refused[hash]
-		if o != nil && !p.History.Resolve(o) {
-			prop.Skip(skipNoParents)
-			continue
+		p.checkRefusal(p.refused[hash], wellFormed[hash], nil)
+	}
+	for _, hash := range decode.SortedKeys(p.misdirected) {
+		if p.refused[hash] == nil {
+			p.checkMisdirectedRefusal(p.misdirected[hash])
 		}
+	}
+}
+
+// checkMisdirectedRefusal checks a refusal that may concern only the frame. It adds no operation to the history, since no
+// honest host need have taken it for one of its space.
+func (p *Policy) checkMisdirectedRefusal(r *refusal) {
+	opened := p.History.OpenOp(r.bytes)
+	switch known := p.History.Ops[opened.ID]; {
+	case opened.RefuseReason != "":
+		p.checkRefusal(r, nil, nil)
+	case known == nil || !known.Resolved:
+		p.props.justifiedRefusal.Skip(skipNoParents)
+	default:
+		p.checkRefusal(r, known, p.props.excuses.misdirected)
+	}
+}
+
+// checkRefusal checks that the rules refuse an operation too. It is nil if its bytes alone are a reason to.
+func (p *Policy) checkRefusal(r *refusal, o *model.Operation, excuse *report.Excuse) {
+	switch prop := p.props.justifiedRefusal; {
+	case o != nil && !p.History.Resolve(o):
+		prop.Skip(skipNoParents)
+	case o == nil || o.RefuseReason != "" || p.History.MayRefuse(r.host, r.life, o):
 		prop.Check()
-		if o != nil && o.RefuseReason == "" && !p.History.MayRefuse(r.host, r.life, o) {
-			prop.Fail(report.At(r.at, r.host).Event(r.event).Ops(o.ID),
-				"host %d refused operation %s (%s), which the rules admit, with the reason %q",
-				r.host, o, p.History.DescribeOp(o), r.reason)
-		}
+	default:
+		prop.FailUnless(excuse, report.At(r.at, r.host).Event(r.event).Ops(o.ID),
+			"host %d refused operation %s (%s), which the rules admit, with the reason %q",
+			r.host, o, p.History.DescribeOp(o), r.reason)
 	}
 }
 

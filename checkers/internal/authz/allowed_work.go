@@ -33,6 +33,7 @@ type accessLog struct {
 	epochs      []*model.Request                // likewise, in the order of time
 	attacked    map[decode.Key]bool             // a Byzantine host withdrew their rights
 	falseEpochs bool                            // a Byzantine host began an epoch
+	keepsTime   bool                            // most timekeepers are honest and their clocks are right
 }
 
 func (p *Policy) newAccessLog(s *model.Space, union container.Bitset) *accessLog {
@@ -40,6 +41,7 @@ func (p *Policy) newAccessLog(s *model.Space, union container.Bitset) *accessLog
 		Policy: p, space: s, attacked: map[decode.Key]bool{},
 		grants: map[decode.Key][]*model.Request{}, withdrawals: map[decode.Key][]*model.Request{},
 	}
+	a.keepsTime = p.hasTimekeeperMajority(s, func(h sim.HostID) bool { return p.hasRightClock(h, truth.Forever) })
 	for _, r := range s.RightsOps {
 		if r.Op.Honest || !r.Revoke && !r.EndsGrants() {
 			continue
@@ -88,7 +90,7 @@ func (a *accessLog) endOf(r *model.Request, write *model.Operation) time.Duratio
 	}
 	end := truth.Forever
 	if r.Terms.Until > 0 {
-		if a.timekeepingExcuse(a.space) != "" {
+		if !a.keepsTime {
 			return never
 		}
 		end = a.History.Truth.FromUnixMS(r.Terms.Until) - attestationLead
@@ -244,29 +246,17 @@ func (p *Policy) checkAllowedWork(end sim.End, union []container.Bitset) {
 				continue
 			}
 			allowed, changed := access.allowedThroughout(o, end.At)
-			switch {
-			case !allowed:
+			if !allowed {
 				continue
-			case changed && o.CharterVersion() == 1:
-				prop.Skip("not promised by a charter of version 1")
-				continue
-			case changed && !access.coveredBy(authz.Chain.Covering(o)).allows(o, end.At):
-				prop.Skip("its checkpoint does not cover the renewal")
-				continue
-			case authz.Forked(o):
-				prop.Skip(skipFork)
-				continue
-			case authz.OverQuota.Has(o.Index):
-				prop.Skip("over the quota")
+			}
+			if host, lost := invalidatedAt[o.ID]; lost {
+				prop.FailUnless(access.excuseLoss(o, changed, authz, end.At), report.At(end.At, host, r.Host).Space(s.ID).Ops(o.ID).Request(r.ID),
+					"host %d invalidated operation %s (%s), although the accepted requests let %s write it from then to the end",
+					host, o, o.Kind, decode.ShortID(o.Author))
 				continue
 			}
 			prop.Check()
-			host, lost := invalidatedAt[o.ID]
 			switch {
-			case lost:
-				prop.Fail(report.At(end.At, host, r.Host).Space(s.ID).Ops(o.ID).Request(r.ID),
-					"host %d invalidated operation %s (%s), although the accepted requests let %s write it from then to the end",
-					host, o, o.Kind, decode.ShortID(o.Author))
 			case authz.KeptByRenewal(o):
 				renewed++
 			case len(authz.ConcurrentDemotions(o)) > 0:
@@ -278,6 +268,20 @@ func (p *Policy) checkAllowedWork(end sim.End, union []container.Bitset) {
 		p.Metric("writes kept through a demotion", float64(demoted), "")
 		p.Metric("writes kept by a renewal", float64(renewed), "")
 	}
+}
+
+// excuseLoss returns why a write may be invalidated although it was allowed until the end, or nil. Changed is the result of
+// allowedThroughout, and authz is the reference for all honest replicas together.
+func (a *accessLog) excuseLoss(write *model.Operation, changed bool, authz *model.AuthzResult, end time.Duration) *report.Excuse {
+	switch excuses := &a.props.excuses; {
+	case changed && write.CharterVersion() == 1:
+		return excuses.firstCharter
+	case changed && !a.coveredBy(authz.Chain.Covering(write)).allows(write, end):
+		return excuses.lateRenewal
+	case authz.OverQuota.Has(write.Index):
+		return excuses.overQuota
+	}
+	return nil
 }
 
 // reportedVoid returns the operations that some replica of a space lists as invalidated at the end, each with its host.

@@ -186,7 +186,7 @@ func (a *lossAudit) check(end sim.End) {
 		case a.Schema < apps.PromiseSchema:
 			prop.Skip(apps.SkipNotPromised)
 			continue
-		case !readable && !a.invalidated(o):
+		case loss == nil && !readable && !a.invalidated(o): // unread, it had no effect here that it could lose
 			prop.Skip(apps.SkipNoKey)
 			continue
 		}

@@ -29,7 +29,7 @@ type Policy struct {
 	watches  map[model.RequestID][]byte // the last reply to each view_invalidated
 
 	refused     map[decode.Key]*refusal // by the hash of the bytes
-	misdirected map[decode.Key]bool     // likewise: refusals that may concern only the frame
+	misdirected map[decode.Key]*refusal // likewise: refusals that may concern only the frame
 	decided     map[decode.Key]bool     // operations whose admission has been checked
 	vetted      container.Bitset        // those of them that were valid, by number, which saves a lookup for each set
 	undecidable map[decode.Key]bool     // operations that a replica had without their bytes or their parents
@@ -42,7 +42,7 @@ type Policy struct {
 func NewPolicy(h *model.History) *Policy {
 	p := &Policy{
 		Builder: report.Builder{CheckerName: "policy"}, History: h,
-		refused: map[decode.Key]*refusal{}, misdirected: map[decode.Key]bool{},
+		refused: map[decode.Key]*refusal{}, misdirected: map[decode.Key]*refusal{},
 		decided: map[decode.Key]bool{}, undecidable: map[decode.Key]bool{},
 		watches: map[model.RequestID][]byte{},
 	}
@@ -141,10 +141,11 @@ func (p *Policy) Verdict(end sim.End) sim.Verdict {
 	p.Metric("denials held to what the host knew", float64(p.requests.denialsChecked), "")
 	p.Metric("acceptances held to what the host knew", float64(p.requests.acceptancesChecked), "")
 	p.Metric("denials of which too little is known", float64(p.requests.denialsSkipped), "")
-	union := p.History.HonestUnion(p.History.TakeSnapshot(end.At, end.View, true))
+	last := p.History.TakeSnapshot(end.At, end.View, true)
+	union, inCore := p.History.HonestUnion(last), p.History.CoreUnion(last)
 	p.checkAllowedWork(end, union)
 	p.checkLossReports(end)
-	details := p.measureRevocations(union) + p.checkScopedGrants(end.At, union) + p.measureQuotas(union)
+	details := p.measureRevocations(union) + p.checkScopedGrants(end.At, union, inCore) + p.measureQuotas(union)
 	return p.Build(end, report.Counts(p.admitted, "admitted operations checked", p.invalidationLists, "invalidation lists",
 		p.roleTables, "role tables", p.refusals, "refusals")+details)
 }

@@ -2,15 +2,13 @@ package authz
 
 import "github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 
-// Reasons for skipping a case that are used in more than one place.
+// Reasons for which a case cannot be evaluated, and that are used in more than one place.
 const (
 	skipUnreadable  = "replica not readable"
 	skipInvalidOps  = "replica has invalid operations"
 	skipMisdirected = "sent under another space's id"
 	skipNoParents   = "causal parents unknown"
 	skipHostDown    = "host down"
-	skipFork        = "fork"
-	skipTooManySets = "too many rights sets"
 	skipNotSampled  = "replica not sampled"
 )
 
@@ -26,6 +24,8 @@ type policyProperties struct {
 	sealedPolicies                                                                    *report.Property
 	devicesRevoked, departureKeepsWork                                                *report.Property
 	signedInAuthor, stableDeviceKey                                                   *report.Property
+
+	excuses policyExcuses
 }
 
 func declarePolicyProperties(t *report.Table) policyProperties {
@@ -80,6 +80,7 @@ func declarePolicyProperties(t *report.Table) policyProperties {
 			"A node signs operations only in the name of the identity that is signed in."),
 		stableDeviceKey: t.Safety("stable-device-key",
 			"A node keeps signing with one device key for as long as it keeps its disk."),
+		excuses: declarePolicyExcuses(t),
 	}
 }
 

@@ -101,6 +101,14 @@ func violationCases() []violationCase {
 			request := s.Ask(4, map[string]any{"do": "edit_text", "version": [][]byte{first.ID[:]}})
 			s.Publish(4, request, s.Signers[3].Write(s.Space, "text.edit", nil, []any{checktest.Insertion(doc, first)}, first))
 		}},
+		{"a revoked member's edit that is accepted after a sample", "policy/authorized-acceptance", 4, "all 1 sets", func(s *checktest.Fixture) {
+			doc, first := s.Document()
+			s.Say(1, "revoke", "rights.revoke", optest.Revoke(s.Signers[3]))
+			s.Sample()
+			request := s.Ask(4, map[string]any{"do": "edit_text", "version": [][]byte{first.ID[:]}})
+			s.Sample()
+			s.Publish(4, request, s.Signers[3].Write(s.Space, "text.edit", nil, []any{checktest.Insertion(doc, first)}, first))
+		}},
 		{"a member denied between two grants of that role", "policy/justified-denial", 5, "all 2 sets", func(s *checktest.Fixture) {
 			s.Say(2, "grant", "rights.grant", optest.Grant(model.RoleMember, s.Signers[4]))
 			s.Sample()

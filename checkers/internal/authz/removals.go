@@ -44,23 +44,22 @@ func (p *Policy) checkDevicesRevoked(r *model.Request, o *model.Operation) {
 // checkDeparture checks that a departure follows the writes of its user that were durable when it was requested.
 func (p *Policy) checkDeparture(r *model.Request, o *model.Operation) {
 	past := o.Space.PastOf(o)
-	i := slices.IndexFunc(p.History.Requests, func(w *model.Request) bool {
+	var missed *model.Request
+	for _, w := range p.History.Requests {
 		wasDurable := w.Space == r.Space && w.DurableAt > 0 && w.DurableAt < r.At
 		isUsers := w.Signed != nil && w.Signed.Index >= 0 && w.Signed.User == o.User
-		return wasDurable && isUsers && !past.Has(w.Signed.Index) && p.History.PlacementsInForce(w.Host, w.Space) != nil
-	})
-	switch prop := p.props.departureKeepsWork; {
-	case i < 0:
-		prop.Check()
-	case p.beaconsMayHaveForgotten(p.History.Requests[i], o):
-		prop.Skip("a beacon was Byzantine, lost its disk or was replaced by force")
-	default:
-		w := p.History.Requests[i]
-		prop.Check()
-		prop.Fail(atReply(r).Space(r.Space).Ops(o.ID, w.Op).Known(p.departureDefect(r)),
-			"host %d left with operation %s (%s), requested at %v, without its user's operation %s (%s), which was durable at %v",
-			r.Host, o, r.Kind, r.At, w.Signed, w.Kind, w.DurableAt)
+		if wasDurable && isUsers && !past.Has(w.Signed.Index) && p.History.PlacementsInForce(w.Host, w.Space) != nil {
+			missed = w // the last, since the beacons had the least time to forget that
+		}
 	}
+	if missed == nil {
+		p.props.departureKeepsWork.Check()
+		return
+	}
+	excuse := p.props.excuses.forgottenByBeacons.If(p.beaconsMayHaveForgotten(missed, o))
+	p.props.departureKeepsWork.FailUnless(excuse, atReply(r).Space(r.Space).Ops(o.ID, missed.Op).Known(p.departureDefect(r)),
+		"host %d left with operation %s (%s), requested at %v, without its user's operation %s (%s), which was durable at %v",
+		r.Host, o, r.Kind, r.At, missed.Signed, missed.Kind, missed.DurableAt)
 }
 
 // beaconsMayHaveForgotten reports whether a quorum need not have named a durable write to the host of a departure.
@@ -72,6 +71,6 @@ func (p *Policy) beaconsMayHaveForgotten(w *model.Request, departure *model.Oper
 		}
 	}
 	return slices.ContainsFunc(p.History.Requests, func(r *model.Request) bool {
-		return r.Kind == "force_checkpoint" && r.Signed != nil && r.At <= departure.At
+		return r.Kind == "force_checkpoint" && r.Space == w.Space && r.Signed != nil && r.At <= departure.At
 	})
 }

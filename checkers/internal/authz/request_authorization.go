@@ -26,36 +26,39 @@ func (k replicaKey) compare(other replicaKey) int {
 
 // rightsState is the part of a replica that decides on requests, as a sample showed it.
 type rightsState struct {
+	sample    int              // its number among those of the replica since its boot, from 1
 	members   container.Bitset // all operations
 	rightsOps container.Bitset
 	forks     []model.Fork
 	chain     model.Chain
-	heads     int
 	spent     map[decode.Key]uint64 // bytes of quota, by identity
 }
 
-// pendingRequest is a request that waits for the next sample of its replica. What the host had when it decided lies
-// between the sample before and that one.
+func rightsStateOf(set *model.OpSet) rightsState {
+	return rightsState{
+		members: set.Members, rightsOps: set.Authz.RightsOps, forks: set.Space.Forks(set.Members), chain: set.Authz.Chain,
+		spent: set.Authz.QuotaSpent,
+	}
+}
+
+// pendingRequest is a request that waits for the first sample of its replica after its reply. What the host had when it
+// decided lies between the sample before and that one.
 type pendingRequest struct {
 	*model.Request
 	before rightsState
 }
-
-const (
-	maxSets  = 256               // sets of rights operations that are tried for one request
-	maxHeads = model.MaxDeps / 2 // up to this many heads, a new operation is sure to name them all
-)
 
 // requestChecker checks each decision on a request against what the host can have known. Between the samples before
 // and after the decision there must be a causally closed set of rights operations that forbids a request that was
 // denied for lack of rights, or allows one that was accepted. This covers rights that were revoked and granted again.
 type requestChecker struct {
 	justifiedDenial, authorizedAcceptance *report.Property
+	earlierVersion                        *report.Excuse
 
 	history  *model.History
 	last     map[replicaKey]rightsState
 	denied   map[replicaKey][]*pendingRequest
-	received map[replicaKey][]*pendingRequest  // all requests since the last sample, of which some get accepted
+	received map[replicaKey][]*pendingRequest  // all requests that were unanswered at the last sample or came since, of which some get accepted
 	signed   map[replicaKey][]*model.Operation // under a quota: the host's writes that no sample has shown yet
 	epochs   map[replicaKey][]ownChange        // the host's beginnings of epochs, revocations, links and appointments, since its boot
 	searches map[searchKey]searchResult        // of the sample that is being checked
@@ -66,7 +69,8 @@ type requestChecker struct {
 func newRequestChecker(h *model.History, props *policyProperties) requestChecker {
 	return requestChecker{
 		history: h, justifiedDenial: props.justifiedDenial, authorizedAcceptance: props.authorizedAcceptance,
-		last: map[replicaKey]rightsState{}, signed: map[replicaKey][]*model.Operation{}, epochs: map[replicaKey][]ownChange{},
+		earlierVersion: props.excuses.earlierVersion,
+		last:           map[replicaKey]rightsState{}, signed: map[replicaKey][]*model.Operation{}, epochs: map[replicaKey][]ownChange{},
 		denied: map[replicaKey][]*pendingRequest{}, received: map[replicaKey][]*pendingRequest{}, searches: map[searchKey]searchResult{},
 	}
 }
@@ -94,14 +98,9 @@ func (c *requestChecker) onSigned(o *model.Operation, r *model.Request, s *model
 	}
 }
 
-// onDenied records a first reply that denies a request for lack of rights. An edit of an earlier version is skipped,
-// because the rights at that version may forbid it too.
+// onDenied records a first reply that denies a request for lack of rights.
 func (c *requestChecker) onDenied(r *model.Request, s *model.Space, at time.Duration) {
 	if r == nil || s == nil || r.RepliedAt != at || !deniedForRights(r) {
-		return
-	}
-	if r.Version != nil {
-		c.justifiedDenial.Skip("edit of an earlier version")
 		return
 	}
 	key := replicaKey{r.Host, s}
@@ -167,10 +166,8 @@ func (c *requestChecker) onSample(k model.Replica, identity decode.Key) {
 		c.skipPending(key, skipInvalidOps)
 		return
 	}
-	now := rightsState{
-		members: k.Set.Members, rightsOps: k.Set.Authz.RightsOps, forks: k.Space.Forks(k.Set.Members), chain: k.Set.Authz.Chain,
-		heads: len(k.Set.Frontier()) / 32, spent: k.Set.Authz.QuotaSpent,
-	}
+	now := rightsStateOf(k.Set)
+	now.sample = c.last[key].sample + 1
 	clear(c.searches)
 	unseen := c.unseenBytes(key, k.Set)
 	var postponed []*pendingRequest
@@ -182,26 +179,27 @@ func (c *requestChecker) onSample(k model.Replica, identity decode.Key) {
 			c.checkDenial(k.Space, x, user, now, now.spent[user]+unseen+bytesBeforeTitle(x.Request))
 		}
 	}
+	var unanswered []*pendingRequest
 	for _, x := range c.received[key] {
 		if x.accepted() {
 			c.checkAcceptance(k.Space, x, cmp.Or(x.Identity, identity), now)
 		} else if x.FirstStatus == 0 {
-			c.authorizedAcceptance.Skip("not answered by the next sample")
+			unanswered = append(unanswered, x)
 		}
 	}
 	c.denied[key] = postponed
-	delete(c.received, key)
+	c.received[key] = unanswered
 	c.last[key] = now
 }
 
 // bytesBeforeTitle bounds what the creation of a room spends of a quota before a private title. If the title does not fit, the
 // host discards both operations, so no note shows their sizes.
 func bytesBeforeTitle(r *model.Request) uint64 {
-	const withoutDeps, perDep = 1024, 34
+	const withoutDeps, perDep, usualDeps = 1024, 34, model.MaxDeps / 2
 	if r.Kind != "create_room" {
 		return 0
 	}
-	return withoutDeps + perDep*maxHeads
+	return withoutDeps + perDep*usualDeps
 }
 
 // awaitsOwnEpoch reports whether a denied request follows an operation that the host is still committing, and that may justify the
@@ -241,48 +239,50 @@ func (o ownChange) mayForbid(r *model.Request) bool {
 
 // checkDenial checks that some set of rights operations between two samples forbids a denied request.
 func (c *requestChecker) checkDenial(s *model.Space, x *pendingRequest, identity decode.Key, now rightsState, spent uint64) {
-	sets, forbidden := c.search(s, x, identity, now, spent, false)
-	excuse := ""
+	forbidden := c.search(s, x, identity, now, spent, false)
 	switch {
-	case sets > maxSets:
-		excuse = skipTooManySets
-	case forbidden:
-	case !slices.Equal(x.before.forks, now.forks):
-		excuse = skipFork
-	case max(x.before.heads, now.heads) > maxHeads:
-		excuse = "too many heads"
-	}
-	if excuse != "" {
+	case forbidden.found:
+		c.denialsChecked++
+		c.justifiedDenial.Check()
+	case forbidden.incomplete != "":
 		c.denialsSkipped++
-		c.justifiedDenial.Skip(excuse)
-		return
-	}
-	c.denialsChecked++
-	c.justifiedDenial.Check()
-	if !forbidden {
-		c.justifiedDenial.Fail(atReply(x.Request).Known(c.denialDefect(x.Request)),
+		c.justifiedDenial.Skip(forbidden.incomplete)
+	default:
+		c.denialsChecked++
+		excuse := c.earlierVersion.If(versionMayForbid(s, x.Request, identity, now, spent))
+		c.justifiedDenial.FailUnless(excuse, atReply(x.Request).Known(c.denialDefect(x.Request)),
 			"host %d denied request %d (%s) of %s, which all %d sets of rights operations that it may have had allow: %s",
-			x.Host, x.ID, x.Kind, decode.ShortID(identity), sets, x.DenialReason)
+			x.Host, x.ID, x.Kind, decode.ShortID(identity), forbidden.sets, x.DenialReason)
 	}
+}
+
+// versionMayForbid reports whether a request edits an earlier version, and the causal past of that edit may forbid it. That past
+// has the version and the host's own chain, so it lies between the version and the replica.
+func versionMayForbid(s *model.Space, r *model.Request, identity decode.Key, now rightsState, spent uint64) bool {
+	if r.Version == nil {
+		return false
+	}
+	version := s.SetAt(r.Version)
+	if version == nil || len(version.Ops) == 0 {
+		return true
+	}
+	forbidden := searchRightsSets(s, &pendingRequest{r, rightsStateOf(version)}, identity, now, spent, false)
+	return forbidden.found || forbidden.incomplete != ""
 }
 
 // checkAcceptance checks that some set of rights operations between two samples allows an accepted request.
 func (c *requestChecker) checkAcceptance(s *model.Space, x *pendingRequest, identity decode.Key, now rightsState) {
-	if !slices.Equal(x.before.forks, now.forks) {
-		c.authorizedAcceptance.Skip(skipFork)
+	allowed := c.search(s, x, identity, now, x.before.spent[identity], true)
+	if allowed.incomplete != "" {
+		c.authorizedAcceptance.Skip(allowed.incomplete)
 		return
 	}
 	c.acceptancesChecked++
-	sets, allowed := c.search(s, x, identity, now, x.before.spent[identity], true)
-	if sets > maxSets {
-		c.authorizedAcceptance.Skip(skipTooManySets)
-		return
-	}
 	c.authorizedAcceptance.Check()
-	if !allowed {
+	if !allowed.found {
 		c.authorizedAcceptance.Fail(atReply(x.Request),
 			"host %d accepted request %d (%s) of %s, which all %d sets of rights operations that it may have had forbid",
-			x.Host, x.ID, x.Kind, decode.ShortID(identity), sets)
+			x.Host, x.ID, x.Kind, decode.ShortID(identity), allowed.sets)
 	}
 }
 

@@ -8,43 +8,46 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
+// maxSets bounds the sets of rights operations that are tried for one request.
+const maxSets = 256
+
 // searchKey is all that the search for a request depends on, within one sample of a replica, unless the request changes rights.
 type searchKey struct {
 	kind        string
 	identity    decode.Key
-	rightsOps   string            // of the sample before
-	checkpoint  *model.Checkpoint // likewise
+	sample      int // the one before
 	spent       uint64
 	wantAllowed bool
 }
 
 type searchResult struct {
-	sets  int
-	found bool
+	sets       int // how many were tried
+	found      bool
+	incomplete string // if none was found: why the host may have had one that was not tried, or ""
 }
 
 // search is searchRightsSets, but searches once for all of a user's writes of one kind between two samples.
 func (c *requestChecker) search(
 	s *model.Space, x *pendingRequest, identity decode.Key, now rightsState, spent uint64, wantAllowed bool,
-) (sets int, found bool) {
+) searchResult {
 	if x.ChangeIn(s) != nil {
 		return searchRightsSets(s, x, identity, now, spent, wantAllowed)
 	}
-	key := searchKey{x.Kind, identity, string(x.before.rightsOps.AppendKey(nil)), x.before.chain.Last(), spent, wantAllowed}
+	key := searchKey{x.Kind, identity, x.before.sample, spent, wantAllowed}
 	result, known := c.searches[key]
 	if !known {
-		result.sets, result.found = searchRightsSets(s, x, identity, now, spent, wantAllowed)
+		result = searchRightsSets(s, x, identity, now, spent, wantAllowed)
 		c.searches[key] = result
 	}
-	return result.sets, result.found
+	return result
 }
 
 // searchRightsSets searches the causally closed sets between two samples for one that allows the request (wantAllowed)
-// or forbids it, and returns how many it tried. Rights operations are numbered parents first, so each set is visited
-// once. After maxSets it gives up and reports success. Spent is the quota usage that best fits the wanted outcome.
+// or forbids it. Rights operations are numbered parents first, so each set is visited once. Each is tried with the forks of
+// both samples. Spent is the quota usage that best fits the wanted outcome.
 func searchRightsSets(
 	s *model.Space, x *pendingRequest, identity decode.Key, now rightsState, spent uint64, wantAllowed bool,
-) (sets int, found bool) {
+) (result searchResult) {
 	var added []*model.RightsOp
 	for _, n := range now.rightsOps.MembersNotIn(x.before.rightsOps) {
 		added = append(added, s.RightsOps[n])
@@ -53,16 +56,22 @@ func searchRightsSets(
 	chains := s.ChainsBetween(x.before.chain, now.chain)
 	chains = append(chains, s.PassingChains(x.before.members, now.members, now.chain)...)
 	spentBy := map[decode.Key]uint64{identity: spent}
-	fits := func(set container.Bitset) bool {
+	fitsWith := func(set container.Bitset, forks []model.Fork) bool {
 		return slices.ContainsFunc(chains, func(chain model.Chain) bool {
-			state := rightsState{rightsOps: set, forks: now.forks, chain: chain, spent: spentBy}
+			state := rightsState{rightsOps: set, forks: forks, chain: chain, spent: spentBy}
 			return set.Covers(s.RightsOpsUnder(chain)) && allowsRequest(s, x.Request, identity, state, !wantAllowed) == wantAllowed
 		})
 	}
-	var try func(set container.Bitset, rest []*model.RightsOp) bool
+	hasNewForks := !slices.Equal(x.before.forks, now.forks)
+	var try func(set container.Bitset, rest []*model.RightsOp) (isOver bool)
 	try = func(set container.Bitset, rest []*model.RightsOp) bool {
-		sets++
-		if sets > maxSets || fits(set) {
+		if result.sets == maxSets {
+			result.incomplete = "too many rights sets"
+			return true
+		}
+		result.sets++
+		result.found = fitsWith(set, now.forks) || hasNewForks && fitsWith(set, x.before.forks)
+		if result.found {
 			return true
 		}
 		for i, r := range rest {
@@ -72,8 +81,10 @@ func searchRightsSets(
 		}
 		return false
 	}
-	found = try(x.before.rightsOps, added)
-	return sets, found
+	if !try(x.before.rightsOps, added) && hasNewForks {
+		result.incomplete = "forks between two samples unknown"
+	}
+	return result
 }
 
 // allowsRequest reports whether a set of rights operations lets an identity do what a request asks: the operation would

@@ -13,16 +13,14 @@ func (p *Policy) checkSealedPolicies() {
 			if !o.Honest || !o.HasPolicyForReaders() {
 				continue
 			}
-			r := p.History.RequestOf(o)
-			if r != nil && r.Version != nil {
-				prop.Skip("edit of an earlier version")
+			if o.PermittedByItsPast() {
+				prop.Check()
 				continue
 			}
-			prop.Check()
-			if !o.PermittedByItsPast() {
-				prop.Fail(report.At(o.At, o.Host).Space(s.ID).Ops(o.ID).Known(p.subtreeDefect(o)),
-					"host %d signed operation %s (%s), whose plaintext its author's policy does not permit", o.Host, o, o.Kind)
-			}
+			r := p.History.RequestOf(o)
+			excuse := p.props.excuses.earlierVersion.If(r != nil && r.Version != nil)
+			prop.FailUnless(excuse, report.At(o.At, o.Host).Space(s.ID).Ops(o.ID).Known(p.subtreeDefect(o)),
+				"host %d signed operation %s (%s), whose plaintext its author's policy does not permit", o.Host, o, o.Kind)
 		}
 	}
 }

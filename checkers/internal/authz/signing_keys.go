@@ -31,20 +31,15 @@ func (p *Policy) checkAuthors() {
 // NODE-4). After a change of key, no host is responsible any more for the operations signed with the old one.
 func (p *Policy) checkDeviceKeys() {
 	prop := p.props.stableDeviceKey
+	signed := 0
 	for _, id := range decode.SortedKeys(p.History.Ops) {
-		switch o := p.History.Ops[id]; {
-		case !o.Honest:
-		case p.History.Truth.DiskDamaged(o.Host, 0, o.At):
-			prop.Skip("disk damaged")
-		default:
-			prop.Check()
+		if p.History.Ops[id].Honest {
+			signed++
 		}
 	}
+	prop.CheckN(signed - len(p.History.DeviceChanges))
 	for _, o := range p.History.DeviceChanges {
-		if o.MayHaveLostKey {
-			continue
-		}
-		prop.Fail(report.At(o.At, o.Host).Ops(o.ID).
+		prop.FailUnless(p.props.excuses.deviceKeyLost.If(o.MayHaveLostKey), report.At(o.At, o.Host).Ops(o.ID).
 			Want("%s", decode.ShortID(o.Former)).Got("%s", decode.ShortID(o.Chain.Device)),
 			"host %d signed operation %s with another device key than the operations on its disk", o.Host, o.Operation)
 	}

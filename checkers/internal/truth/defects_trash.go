@@ -67,7 +67,7 @@ func trashDefects() []KnownGap {
 		{
 			Gap: KeepsDeletedRooms, Build: released.V04, FixedIn: released.V05,
 			What:       "shows, accepts and keeps messages and files of a deleted room",
-			Properties: []string{"gone/not-shown", "gone/not-stored", "gone/not-sent", "convergence/file-released"},
+			Properties: []string{"gone/not-shown", "gone/not-stored", "gone/not-sent", "convergence/file-released", "convergence/invalid-requests-denied"},
 			Instead:    "They stay encrypted.",
 		},
 		{

@@ -167,7 +167,7 @@ func gapsClosedByV04() []KnownGap {
 		{
 			Gap: RoomsInPlaintext, Build: released.V02, FixedIn: released.V03,
 			What:       "writes into private and team rooms in a form that every member of the space can read",
-			Properties: []string{"confidentiality/room-writes-encrypted"},
+			Properties: []string{"confidentiality/room-writes-encrypted", "confidentiality/room-secrets"},
 			Instead:    "Messenger's own views hide the room from non-members.",
 		},
 		{

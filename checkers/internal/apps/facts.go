@@ -28,9 +28,9 @@ type Facts struct {
 
 	forbiddenDeletions map[decode.ElementID][]*model.Operation // likewise, those that domain rules forbid
 
-	KnownDefect *truth.KnownGap      // of a released build that ignores the current request's failed precondition, if any
-	CitedOp     decode.Key           // the operation on which the current request's precondition was decided, if any
-	state       map[reflect.Type]any // see StateOf
+	attribution
+	CitedOp decode.Key           // the operation on which the current request's precondition was decided, if any
+	state   map[reflect.Type]any // see StateOf
 }
 
 // Creation describes how an element was created.
@@ -127,15 +127,10 @@ func (f *Facts) index(o *model.Operation) {
 
 // DeletionsFor returns the deletions and moves of an element that may take effect at the host of a request.
 func (f *Facts) DeletionsFor(r *model.Request, e decode.ElementID) []*model.Operation {
-	if len(f.forbiddenDeletions[e]) > 0 && f.GapFor(r, truth.NoDomainRules) != nil {
+	if len(f.forbiddenDeletions[e]) > 0 && !model.HasDomainRules(truth.ReleaseIn(f.History.Truth.Host(r.Host), r.Life)) {
 		return slices.Concat(f.Deletions[e], f.forbiddenDeletions[e])
 	}
 	return f.Deletions[e]
-}
-
-// GapFor is truth.GapIn for the host and the boot of a request.
-func (f *Facts) GapFor(r *model.Request, g truth.Gap) *truth.KnownGap {
-	return truth.GapIn(f.History.Truth.Host(r.Host), r.Life, g)
 }
 
 // DeletedOrMoved reports whether anybody deleted or moved, for the host of a request, an element that an operation created.

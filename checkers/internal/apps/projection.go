@@ -16,7 +16,7 @@ import (
 // AppSchema is the schema that introduced the applications that are declared as projections.
 const AppSchema = 4
 
-// PromiseSchema is the schema from which applications keep the invariants that have a Gap.
+// PromiseSchema is the schema from which applications keep the invariants that were AddedLater.
 const PromiseSchema = 5
 
 // Projection describes an application whose decisions and views are functions of the graph and the user. The convergence
@@ -94,8 +94,8 @@ type Invariant struct {
 	Writes []string
 	Broken func(s *Scene, f Values) string
 
-	// Gap, if set, is the defect of the released builds that break the promise. It is then made from PromiseSchema on.
-	Gap truth.Gap
+	// AddedLater says that the promise is made only from PromiseSchema on. See Promised.
+	AddedLater bool
 }
 
 // Object is an expected view, or a part of one. A nil slice stands for an empty list.

@@ -180,18 +180,6 @@ func (o *ProjectionOracle) CheckWrite(r *model.Request, s *Scene, signed *model.
 	}
 }
 
-// deniedForLostWrite returns the known defect of a released build whose denial would have been right if its uncommitted writes
-// had been stored, or nil.
-func (o *ProjectionOracle) deniedForLostWrite(r *model.Request, s Scene) *truth.KnownGap {
-	s.countsLost = true
-	w, f := o.spec.Writes[r.Kind], As[Values](r.Body)
-	forbids := func(x Invariant) bool { return slices.Contains(x.Writes, r.Kind) && x.Broken(&s, f) != "" }
-	if w.denial(&s, f) == "" && !slices.ContainsFunc(o.spec.Invariants, forbids) {
-		return nil
-	}
-	return truth.GapIn(o.history.Truth.Host(r.Host), r.Life, truth.TrustsPendingWrites)
-}
-
 // deniedByApplication reports whether a denial has a code that applications give. Other checkers verify the rest.
 func deniedByApplication(r *model.Request) bool {
 	return slices.Contains([]step.DenialCode{step.DenyInvalid, step.DenyNotFound, step.DenyNoChange, step.DenyAppRule}, r.DenialCode)

@@ -14,29 +14,22 @@ const SkipNotPromised = "not promised before node release 5"
 // StayInCall is the kind of operation with which a node renews its user's presence in a call, without a request.
 const StayInCall = "stay_in_call"
 
-// Promised reports whether a host is checked, in a boot, for a promise that a gap describes. A released build that has the
-// gap is checked too, and known is then its defect. This build, acting as an older release, is not.
-func Promised(h *truth.Host, life uint32, gap truth.Gap) (known *truth.KnownGap, checked bool) {
-	known = truth.GapIn(h, life, gap)
-	return known, gap == "" || known != nil || truth.SchemaIn(h, life) >= PromiseSchema
+// Promised reports whether a host is checked, in a boot, for the promises that PromiseSchema added.
+func Promised(h *truth.Host, life uint32) bool {
+	return truth.SchemaIn(h, life) >= PromiseSchema || precedesPromises(truth.ReleaseIn(h, life))
 }
 
 // checkInvariant checks the i-th invariant for a request. broken says how it is broken, after "host N ", or returns "".
 // missed is as for Blame, or nil if the request is no view.
 func (o *ProjectionOracle) checkInvariant(i int, r *model.Request, where report.Violation, missed func() *model.Operation, broken func() string) {
 	p := o.invariants[i]
-	known, checked := Promised(o.history.Truth.Host(r.Host), r.Life, o.spec.Invariants[i].Gap)
-	if !checked {
+	if o.spec.Invariants[i].AddedLater && !Promised(o.history.Truth.Host(r.Host), r.Life) {
 		p.Skip(SkipNotPromised)
 		return
 	}
 	p.Check()
-	why := broken()
-	if why != "" && missed != nil && known == nil {
-		where = Blame(p, where, missed)
-	}
-	if why != "" {
-		p.Fail(where.Known(known), "host %d %s (request %d, %s)", r.Host, why, r.ID, r.Kind)
+	if why := broken(); why != "" {
+		p.Fail(o.withCause(where, i, r, missed), "host %d %s (request %d, %s)", r.Host, why, r.ID, r.Kind)
 	}
 }
 

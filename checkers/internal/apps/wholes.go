@@ -6,7 +6,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/traits"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // TypeEver returns the type of a live or deleted vertex, or "".
@@ -43,7 +42,7 @@ func (s *Scene) DeletedRoomOf(e ID) (room ID, found bool) {
 		return room, false
 	}
 	room = o.Sealed.Epoch.Scope
-	if s.DeletedType(room) != "Room" || !s.Graph.Set.HasTrash() || s.Release.Has(truth.KeepsDeletedRooms) {
+	if s.DeletedType(room) != "Room" || !s.Graph.Set.HasTrash() || !s.deletesTextWithRoom() {
 		return room, false
 	}
 	channels := distinct(s.AllOut(room, "talks_in"), s.Graph.Target)
@@ -58,7 +57,7 @@ func (s *Scene) IsInDeleted(e ID) bool {
 // ShownState is State as summaries show it, in which a part has gone with its whole.
 func (s *Scene) ShownState(e ID) string {
 	hasGoneAlong := s.Is(e) && feature.Trash.InSchema(s.Schema()) && s.IsInDeleted(e)
-	if hasGoneAlong && !s.Release.Has(truth.ShowsDeletedParts) {
+	if hasGoneAlong && s.showsPartsAsDeleted() {
 		return "deleted"
 	}
 	return s.State(e)

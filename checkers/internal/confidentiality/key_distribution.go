@@ -69,7 +69,7 @@ func (c *Checker) onShareTo(share *model.Operation, outsider decode.Key) report.
 	v := report.At(share.At, share.Host)
 	for _, o := range share.Pending {
 		if o.Space == share.Space && o.GivesRoleTo(outsider) {
-			return v.Ops(share.ID, o.ID).Known(truth.GapIn(c.History.Truth.Host(share.Host), share.Life, truth.KeysForVoidGrants))
+			return v.Ops(share.ID, o.ID).Known(c.pendingGrantDefect(share))
 		}
 	}
 	return v.Ops(share.ID)
@@ -227,14 +227,4 @@ func (c *Checker) checkKeyDelivery(s *model.Space, union container.Bitset, last 
 			}
 		}
 	}
-}
-
-// delegateDefect returns the known defect that explains why a write was not sealed for a delegate, or nil.
-func (c *Checker) delegateDefect(o *model.Operation, reader decode.Key) *truth.KnownGap {
-	givesRole := func(x *model.Operation) bool { return x.Kind == "rights.grant" || x.Kind == model.DelegateKind }
-	r := c.History.RequestOf(o)
-	if r == nil || !o.Space.HasScopedGrant(reader) || !slices.ContainsFunc(r.Pending, givesRole) {
-		return nil
-	}
-	return truth.GapIn(c.History.Truth.Host(o.Host), o.Life, truth.OmitsRevivedDelegates)
 }

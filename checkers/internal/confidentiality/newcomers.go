@@ -9,7 +9,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/traits"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // lasting reports whether later members may read an operation under `sealed: joined`: it is about shared work, or it is a
@@ -31,11 +30,10 @@ func (c *Checker) lasting(o *model.Operation) bool {
 // member who could pass the key on is up.
 func (c *Checker) checkNewcomer(o *model.Operation, k model.Replica, union container.Bitset, last *model.Snapshot, available bool) {
 	prop, reader := c.props.newcomersTakePart, c.History.Truth.Host(k.Host).Identity
-	known, checked := apps.Promised(c.History.Truth.Host(o.Host), o.Life, truth.NewcomersLockedOut)
 	switch {
 	case c.History.HasEpochKey(union, reader, o.Sealed.Epoch):
 		prop.Check()
-	case !checked:
+	case !apps.Promised(c.History.Truth.Host(o.Host), o.Life):
 		prop.Skip(apps.SkipNotPromised)
 	case hasBadEnvelope(o.Sealed.Epoch, reader):
 		prop.Skip(skipBadEnvelope)
@@ -43,7 +41,7 @@ func (c *Checker) checkNewcomer(o *model.Operation, k model.Replica, union conta
 		prop.Skip(skipNoKeyHolder)
 	default:
 		prop.Check()
-		prop.Fail(report.At(last.At, k.Host, o.Host).Ops(o.ID).Known(known),
+		prop.Fail(report.At(last.At, k.Host, o.Host).Ops(o.ID).Known(c.newcomerDefect(o)),
 			"%s at host %d joined after operation %s (%s), and at the end still cannot read it", decode.ShortID(reader), k.Host, o, o.Kind)
 	}
 }

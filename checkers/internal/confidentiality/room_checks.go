@@ -72,21 +72,20 @@ func (c *Checker) checkRoomWrite(s *spaceAtEnd, w *roomWrite) {
 		return
 	}
 	encrypted := c.props.roomWritesEncrypted
-	known, promised := apps.Promised(c.History.Truth.Host(w.Host), w.Life, truth.RoomsInPlaintext)
 	skip := c.whyNotSecret(w)
-	if !promised {
+	if !apps.Promised(c.History.Truth.Host(w.Host), w.Life) {
 		skip = apps.SkipNotPromised
 	}
 	if skip != "" {
 		encrypted.Skip(skip)
 		return
 	}
-	if known == nil && w.hasCanary {
+	if w.hasCanary {
 		c.checkRoomSecret(s, w)
 	}
 	encrypted.Check()
 	if !w.signed.Private() {
-		encrypted.Fail(apps.OnRequest(w.At, w.Request).Ops(w.signed.ID).Known(known),
+		encrypted.Fail(apps.OnRequest(w.At, w.Request).Ops(w.signed.ID).Known(c.plaintextDefect(w)),
 			"host %d signed request %d (%s) as operation %s, which every member of the space can read", w.Host, w.ID, w.Kind, w.signed)
 		return
 	}
@@ -106,11 +105,11 @@ func (c *Checker) checkRoomSecret(s *spaceAtEnd, w *roomWrite) {
 	p.Check()
 	for _, d := range w.shownTo {
 		if c.isOutsider(s, w, d.reader) && !c.mayReadCopy(d) {
-			p.Fail(c.shownIn(d), "host %d showed %s to %s, who is not in its room", d.host, d.name, decode.ShortID(d.reader))
+			p.Fail(c.shownIn(d).Known(c.plaintextDefect(w)), "host %d showed %s to %s, who is not in its room", d.host, d.name, decode.ShortID(d.reader))
 		}
 	}
 	if w.leak != "" {
-		p.Fail(w.leakedAt, "%s", w.leak)
+		p.Fail(w.leakedAt.Known(c.plaintextDefect(w)), "%s", w.leak)
 	}
 }
 

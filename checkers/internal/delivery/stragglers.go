@@ -109,14 +109,6 @@ func trimFormer(peers []knownPeer) []knownPeer {
 	})
 }
 
-// inheritsNoPeers reports whether a boot is the first after an upgrade from a build that saved no peers.
-func (d *Checker) inheritsNoPeers(h sim.HostID, life uint32) bool {
-	forgets := func(life uint32) bool {
-		return truth.ReleaseIn(d.History.Truth.Host(h), life).Has(truth.NoRememberedPeers)
-	}
-	return life > 1 && forgets(life-1) && !forgets(life)
-}
-
 // trackLifecycle records a boot or a crash. A host keeps what it knew of its peers, unless its disk did not.
 func (d *Checker) trackLifecycle(e *sim.Event) {
 	h, at := e.Host, e.Key.At
@@ -246,9 +238,7 @@ func (d *Checker) checkStraggler(key hostSpace, missing []*trackedOp, at time.Du
 			relation = "neighbour"
 		}
 		v := report.At(at, h, p.peer).Ops(p.owed.op.ID).Space(key.space).Missing(p.owedSince + limit)
-		if !p.active && p.added < d.bootedAt[h] {
-			v = v.Known(truth.GapIn(d.History.Truth.Host(h), d.History.Lives[h], truth.NoRememberedPeers))
-		}
+		v = v.Known(d.stragglerDefect(h, p))
 		prop.Fail(v.Want("at most %v", limit.Round(time.Second)).Got("%v", (at-p.owedSince).Round(time.Second)),
 			"host %d stayed behind in space %s although its %s, host %d, was reachable and had operation %s; it lacked %d in all",
 			h, decode.ShortID(key.space), relation, p.peer, p.owed.op, len(missing))

@@ -186,6 +186,12 @@ func (d *Checker) checkRetries(e *sim.Event, k *commits, t *transaction) {
 	})
 }
 
+// fullDiskDenial holds the circumstances in which a host denied a request for a full disk.
+type fullDiskDenial struct {
+	retryWasRefused  bool // the host had evicted, and the disk refused the write again
+	spaceReturnsLate bool // the disk does not free deleted space at once
+}
+
 // checkDiskFullDenial checks that a host does not deny a request for a full disk while it could evict an operation of
 // another host that it was never asked to keep (NODE-4, VM-7).
 func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
@@ -206,12 +212,10 @@ func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
 	}
 	d.checkCachesEvicted(e, "denied a request")
 	excuse := d.props.excuses.laterFormat.If(d.readable(e.Host, e.Life) < d.hosts[e.Host].found.Count())
-	var known *truth.KnownGap
-	if disk := d.disks[e.Host]; disk != nil && disk.retryRefusedIn == full {
-		known = truth.GapIn(d.History.Truth.Host(e.Host), e.Life, truth.EvictsOnlyOnce)
-	}
+	disk := d.disks[e.Host]
+	denial := fullDiskDenial{retryWasRefused: disk != nil && disk.retryRefusedIn == full}
 	if reclaim, hidden := d.History.Truth.QuotaRule(e.Host, d.History.DiskFullAt[e.Host].At); reclaim > 0 && excuse == nil {
-		known = truth.GapIn(d.History.Truth.Host(e.Host), e.Life, truth.NoStorageBudget)
+		denial.spaceReturnsLate = true
 		d.checkReserve(e, r, reclaim, hidden)
 		excuse = d.props.excuses.unreclaimed.If(d.awaitsReclaim(e.Host, e.Key.At, reclaim))
 	}
@@ -221,7 +225,7 @@ func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
 		mayBePinned := p.op.Host == e.Host || asked || d.isEssential(e.Host, p)
 		if old := k.found.Has(p.number); p.safe.Has(int(e.Host)) && !mayBePinned &&
 			(old && !k.buffered.Has(p.number) || !old && !damaged) {
-			d.props.roomForOwnWrites.FailUnless(excuse, report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID).Ops(p.op.ID).Known(known),
+			d.props.roomForOwnWrites.FailUnless(excuse, report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID).Ops(p.op.ID).Known(d.evictionDefect(e, denial)),
 				"host %d denied request %d (%s) because its disk was full, but could have evicted operation %s", e.Host, r.ID, r.Kind, p.op)
 			return
 		}

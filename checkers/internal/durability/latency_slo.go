@@ -128,15 +128,6 @@ func (d *Checker) checkEventuallyDurable(end sim.End, stranded *model.Stranded) 
 	}
 }
 
-// rollbackDefect returns the known defect of a later boot of an operation's author that refused it, or nil.
-func (d *Checker) rollbackDefect(o *model.Operation) *truth.KnownGap {
-	isAdmissible := d.History.Resolve(o) && o.RefuseReason == ""
-	if !isAdmissible || o.BeforeUpgrade() && !o.IsUpgrade() {
-		return nil
-	}
-	return d.History.GapAfter(o, truth.SkipsRefusedWrites)
-}
-
 // finalDeadline returns when an operation must be durable whatever faults came before.
 func (d *Checker) finalDeadline(p *trackedOp) time.Duration {
 	return d.History.Truth.Due(p.saved, d.bootedAt[p.op.Host]) + d.History.Truth.Promise(truth.DurabilityTries)

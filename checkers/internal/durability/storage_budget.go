@@ -247,8 +247,7 @@ func (d *Checker) checkReserve(e *sim.Event, r *model.Request, reclaim time.Dura
 	case !d.reserveWasFree(e.Host, promised, denied):
 		excuse = d.props.excuses.promised
 	}
-	known := truth.GapIn(d.History.Truth.Host(e.Host), e.Life, truth.NoStorageBudget)
-	property.FailUnless(excuse, report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID).Known(known),
+	property.FailUnless(excuse, report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID).Known(d.reserveDefect(e)),
 		"host %d denied request %d (%s) for lack of room; its user had written %d bytes, with a quota of %d, in the last %v",
 		e.Host, r.ID, r.Kind, recent, q.Quota, reclaim)
 }

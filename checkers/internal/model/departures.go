@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // Leaver returns whom a request removes from a room, or its requester if it revokes nobody else. Otherwise it returns zero.
@@ -26,7 +25,7 @@ func (b *History) noteDeparture(r *Request) {
 		return
 	}
 	r.FinalDeparture = b.SpaceByID[r.Space].ActsFor(r.Identity, r.Leaver(), r.At) != No
-	if r.FinalDeparture && truth.GapIn(b.Truth.Host(r.Host), r.Life, truth.LeavesUnsynced) == nil {
+	if r.FinalDeparture && b.fetchesBeforeLeaving(r.Host, r.Life) {
 		r.Traits.Remote = true
 		r.MayWait = true
 	}

@@ -40,25 +40,9 @@ func (b *History) noteLateRollback(e *sim.Event) {
 // noteDiscardedPayloads counts a disk as lost if the release that has just recovered it takes some of its operations for damage.
 func (b *History) noteDiscardedPayloads(e *sim.Event) {
 	hasPayloads := func(o *Operation) bool { return len(o.Payloads) > 0 }
-	if truth.GapIn(b.Truth.Host(e.Host), e.Life, truth.DiscardsPayloads) != nil && slices.ContainsFunc(b.disks.boots[e.Host].Ops, hasPayloads) {
+	if !b.recoversPayloads(e.Host, e.Life) && slices.ContainsFunc(b.disks.boots[e.Host].Ops, hasPayloads) {
 		b.DiskLostAt[e.Host] = b.bootedAt[e.Host]
 	}
-}
-
-// DiscardedByRollback returns the known defect by which a later boot of an operation's host took it for damage, or nil.
-func (b *History) DiscardedByRollback(o *Operation) *truth.KnownGap {
-	if o == nil || !o.Honest || len(o.Payloads) == 0 {
-		return nil
-	}
-	return b.GapAfter(o, truth.DiscardsPayloads)
-}
-
-// GapAfter returns a known defect if an operation's host had it in a boot after the one that signed the operation, or else nil.
-func (b *History) GapAfter(o *Operation, g truth.Gap) (defect *truth.KnownGap) {
-	for life := o.Life + 1; life <= b.Lives[o.Host] && defect == nil; life++ {
-		defect = truth.GapIn(b.Truth.Host(o.Host), life, g)
-	}
-	return defect
 }
 
 // LostTasksByRollback reports whether a host has restarted since a time, and now runs a release without private tasks in a space.

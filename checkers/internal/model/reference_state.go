@@ -44,7 +44,7 @@ func (k *OpSet) StateOf(schema uint8, void []byte, unread ...*KeyEpoch) *Referen
 
 // StateFor is StateOf for the hosts of a release, which may be a released build without domain rules.
 func (k *OpSet) StateFor(r truth.Release, void []byte, unread ...*KeyEpoch) *ReferenceState {
-	schema, noRules := r.Schema, r.Has(truth.NoDomainRules)
+	schema, noRules := r.Schema, !HasDomainRules(r)
 	if schema < PrivateSchema { // these hosts share one state, whatever keys their users were given
 		unread = slices.DeleteFunc(slices.Clone(unread), (*KeyEpoch).Private)
 	}

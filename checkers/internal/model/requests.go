@@ -168,7 +168,7 @@ func (b *History) onReply(e *sim.Event, out *step.Reply) {
 		var body step.Denial
 		if out.Status == step.Denied && b.CBOR.Unmarshal(out.Body, &body) == nil {
 			r.DenialCode, r.DenialReason = body.Code, body.Why
-			if truth.GapIn(b.Truth.Host(e.Host), e.Life, truth.NoDenialCodes) != nil {
+			if !b.sendsDenialCodes(e.Host, e.Life) {
 				r.DenialCode = codeOfFirstRelease(body.Why)
 			}
 		}

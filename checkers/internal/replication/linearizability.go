@@ -251,27 +251,13 @@ func (l *Linearizability) reportIllegal(at elementKey, history []*access, ids []
 		"the history of element %.6x is not linearizable: only %d of its %d operations can be ordered, "+
 			"and no order fits the access of host %d from %v to %v (%v); see %s",
 		at.element, len(longest), len(history), stuck.host, stuck.call, stuck.returned, stuck, visualizationFile)
-	if l.evidence != nil || l.knownDefect(at) != nil {
+	if l.evidence != nil || !l.props.growOnlySet.IsViolated() {
 		return
 	}
 	l.evidence = map[string][]byte{historyFile: append([]byte("call_ns\treturn_ns\thost\toperation\n"), text.Bytes()...)}
 	if steps := math.MaxInt; porcupine.Visualize(growSet(&steps), info, &html) == nil {
 		l.evidence[visualizationFile] = html.Bytes()
 	}
-}
-
-// knownDefect returns the defect that explains every read of an element, or nil.
-func (l *Linearizability) knownDefect(at elementKey) (known *truth.KnownGap) {
-	if !l.History.IsPrivateElement(at.element[:]) {
-		return nil
-	}
-	for _, r := range l.reads[at] {
-		known = truth.GapIn(l.History.Truth.Host(r.Host), r.Life, truth.EmptyPrivateReads)
-		if known == nil {
-			return nil
-		}
-	}
-	return known
 }
 
 // The files that a failure leaves in the run's folder.

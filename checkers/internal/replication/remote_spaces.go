@@ -239,14 +239,11 @@ func (a *Availability) checkComplete(x *attempt, k *model.OpSet, excuse *report.
 		return owed
 	}
 	had := a.remote.spread[missing.ID].all
-	var known *truth.KnownGap
-	isMisled := a.mayHideUpgrade(x, k, had)
-	if isWhole := mayLag == nil; isMisled && isWhole && a.mustDoubtOldHolders(x, k.Space) {
-		isMisled = false
-		known = truth.GapIn(a.History.Truth.Host(x.Host), x.Life, truth.TrustsOldHolders)
-	}
+	isWhole, mayBeFromRetired := mayLag == nil, a.mayHideUpgrade(x, k, had)
+	hadToDoubt := mayBeFromRetired && isWhole && a.mustDoubtOldHolders(x, k.Space)
+	isMisled := mayBeFromRetired && !hadToDoubt
 	excuse = cmp.Or(excuse, a.props.excuses.restarted.If(missing.At <= booted), a.props.excuses.retired.If(isMisled))
-	a.props.completeAnswers.FailUnless(excuse, x.violation(x.RepliedAt).Ops(missing.ID).Known(known),
+	a.props.completeAnswers.FailUnless(excuse, x.violation(x.RepliedAt).Ops(missing.ID).Known(a.incompleteAnswerDefect(x, hadToDoubt)),
 		"host %d answered request %d, made at %v, without operation %s, which all honest replicas had at %v (marked stale: %t)",
 		x.Host, x.ID, x.At, missing, had, x.answer.Stale)
 	return owed

@@ -254,14 +254,6 @@ func (b *Bounds) checkHandshakeTimeout(h sim.HostID, l *pipe, at time.Duration) 
 	}
 }
 
-// bufferDefect returns the known defect that explains an overfull connection, or nil.
-func (b *Bounds) bufferDefect(e *sim.Event, l *pipe) *truth.KnownGap {
-	if l.unsent-l.unsentTasks > step.SendLimit/2 {
-		return nil
-	}
-	return truth.GapIn(b.truth.Host(e.Host), e.Life, truth.TasksIgnoreCredit)
-}
-
 func isWalk(frame []byte) bool {
 	class, _ := decode.OpenV3Frame(frame)
 	return class == forwardJoinClass || class == shuffleClass

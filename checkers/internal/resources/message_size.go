@@ -11,7 +11,7 @@ import (
 // largeMessages counts how honest hosts sent frames above decode.MaxMessage.
 type largeMessages struct {
 	fragments int
-	legacy    int // unfragmented, on links of protocols 1 to 3: a known defect of those releases
+	legacy    int // unfragmented, on links of protocols 1 to 3
 }
 
 // checkMessageSize checks a message as it is handed to the browser, before any reassembly. The limit also covers what a
@@ -28,10 +28,9 @@ func (b *Bounds) checkMessageSize(e *sim.Event, out *step.Send) {
 		return
 	}
 	l := b.pipe(e, out.Conn)
-	known := truth.GapIn(host, e.Life, truth.NoFragmentation) // a released build's own defect is shown under its name
 	if !serves && (!truth.Speaks(host, 4, e.Life) || l != nil && l.protocol > 0 && l.protocol < 4) {
-		if b.large.legacy++; known == nil {
-			b.props.messageSize.Skip("known defect of protocols 1 to 3")
+		if b.large.legacy++; !precedesFragments(host, e.Life) {
+			b.props.messageSize.Skip("protocols 1 to 3 have no fragments")
 			return
 		}
 	}
@@ -40,6 +39,6 @@ func (b *Bounds) checkMessageSize(e *sim.Event, out *step.Send) {
 		hosts = append(hosts, l.Peer)
 	}
 	b.props.messageSize.Check()
-	b.props.messageSize.Fail(report.On(e, hosts...).Known(known).Want("at most %d bytes", decode.MaxMessage).Got("%d", len(out.Bytes)),
+	b.props.messageSize.Fail(report.On(e, hosts...).Known(b.messageSizeDefect(e)).Want("at most %d bytes", decode.MaxMessage).Got("%d", len(out.Bytes)),
 		"host %d sent a larger message than every browser accepts", e.Host)
 }

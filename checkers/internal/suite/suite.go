@@ -3,7 +3,6 @@ package suite
 
 import (
 	"slices"
-	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/agents"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
@@ -86,22 +85,6 @@ func Candidates(t *truth.Truth, catalog *apps.Catalog) []Candidate {
 		explainDivergence(c.Checker, history)
 	}
 	return all
-}
-
-// explainDivergence has a checker count what follows from the other rules of a released build as its known defect. Agreement
-// must return with the last update.
-func explainDivergence(c sim.Checker, h *model.History) {
-	switch c := c.(type) {
-	case *authz.Agreement:
-		c.ExplainBy(h.DivergesAt)
-	case explainable:
-		c.ExplainBy(h.DivergedBy)
-	}
-}
-
-// explainable is a checker with a report.Builder.
-type explainable interface {
-	ExplainBy(func(time.Duration) *truth.KnownGap)
 }
 
 // For returns the checkers that apply to a run.

@@ -9,7 +9,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // mutationCodes returns the code of the one mutation that each direct edit makes.
@@ -45,7 +44,7 @@ func withinDomainRules(code uint64, first apps.Precondition) apps.Precondition {
 			if mayBeAllowedAsDevice(space, p, r.At) {
 				return "", false
 			}
-			f.KnownDefect = f.GapFor(r, truth.NoDomainRules)
+			f.NoteForbiddenEdit(r)
 			return "the application forbids " + breaches[0].String(), false
 		}
 		// The host chooses the additions to cancel and the relation to move.

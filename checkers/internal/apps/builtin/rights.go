@@ -189,11 +189,6 @@ func rightsChange(w *apps.Write) (why, skip string) {
 	return rightsMismatch(w.History, w.Request, w.Op), ""
 }
 
-// offersLink reports whether a request is a delegation to linked devices, as its host's release reads it.
-func offersLink(h *model.History, r *model.Request) bool {
-	return r.OffersLink() && truth.GapIn(h.Truth.Host(r.Host), r.Life, truth.IgnoresDeviceField) == nil
-}
-
 // rightsMismatch says whether a rights operation differs from its request, or returns "".
 func rightsMismatch(h *model.History, r *model.Request, o *model.Operation) string {
 	named := slices.Clone(r.Targets())

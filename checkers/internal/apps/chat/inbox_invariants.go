@@ -7,7 +7,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 func inboxInvariants() []apps.Invariant {
@@ -26,7 +25,7 @@ func inboxInvariants() []apps.Invariant {
 			Statement: "The views by channel, participant and project list the messages that a scan of the whole state finds, in order.",
 		},
 		{
-			Name: "chat-edited-mentions", Views: withMessages, Check: checkEditedMentions, Gap: truth.FalseNotifications,
+			Name: "chat-edited-mentions", Views: withMessages, Check: checkEditedMentions, AddedLater: true,
 			Statement: "A message mentions the users that the last request to edit its mentions named.",
 		},
 	}

@@ -90,6 +90,7 @@ func isOpen(f *apps.Facts, r *model.Request, args *arguments, allowed bool) (str
 		for _, deletion := range f.DeletionsFor(r, room) {
 			if ignoresOwnDeletion(f, r, room, deletion) {
 				f.CitedOp = deletion.ID
+				f.NoteDeletedRoom(r)
 				return "the channel's room is deleted", false
 			}
 			allowed = false
@@ -103,7 +104,7 @@ func ignoresOwnDeletion(f *apps.Facts, r *model.Request, room apps.ID, deletion 
 	switch o := r.Signed; {
 	case o == nil || !o.Private() || o.Sealed.Epoch.Scope != room:
 		return false
-	case f.History.SpaceByID[r.Space].MayBeBeforeUpgrade(o) || f.GapFor(r, truth.KeepsDeletedRooms) != nil:
+	case f.History.SpaceByID[r.Space].MayBeBeforeUpgrade(o):
 		return false
 	}
 	return f.OwnEarlierWrite(deletion, r) && f.History.HasEffect(deletion, r.Host, r.At) == model.Yes && !f.MayBeRestored(room, deletion, r)
@@ -123,7 +124,8 @@ func notArchived(f *apps.Facts, r *model.Request, args *arguments, allowed bool)
 	if !counts || !wasRead && !f.OwnEarlierWrite(o, r) {
 		return "", false
 	}
-	f.CitedOp, f.KnownDefect = o.ID, f.GapFor(r, truth.WritesIntoArchive)
+	f.CitedOp = o.ID
+	f.NoteArchivedChannel(r)
 	return "the channel is archived", false
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 const creatorOrAdmin = model.ItsCreator | model.AdminsAndUp
@@ -24,7 +23,7 @@ func App() apps.App {
 		Name: "links",
 		Invariants: []apps.Invariant{{
 			Name: "hints-stay-replaced", Statement: "A hint that a newer one has replaced is not shown again when that is dismissed.",
-			Views: []string{"view_links"}, Check: showsReplacedHint, Gap: truth.DeletionsSpread,
+			Views: []string{"view_links"}, Check: showsReplacedHint, AddedLater: true,
 		}},
 		Types: map[string]model.VertexRules{
 			"Reference": {Permissions: immutable("label"), Relations: map[string]model.RelationRules{"link_from": fixed, "link_to": fixed}},

@@ -101,11 +101,8 @@ func (e *ending) checkBecameDurable(r *model.Request, size int, reported bool) {
 		p.Skip("too few hosts that keep content")
 	default:
 		p.Check()
-		var known *truth.KnownGap
-		if r.Kind == "ingest_file" && r.Signed != nil && !r.Signed.IsAlwaysValid() {
-			known = truth.GapIn(t.Host(r.Host), r.Life, truth.EndlessImports)
-		}
-		p.Fail(apps.OnRequest(e.end.At, r).Known(known), "host %d never reported request %d (%s) as durable, which was made at %v", r.Host, r.ID, r.Kind, r.At)
+		p.Fail(apps.OnRequest(e.end.At, r).Known(e.defectOfDurability(r)),
+			"host %d never reported request %d (%s) as durable, which was made at %v", r.Host, r.ID, r.Kind, r.At)
 	}
 }
 
@@ -258,22 +255,6 @@ func (e *ending) isByHeir(u *upload, deletion *model.Operation) bool {
 		return false
 	}
 	return u.op.Space.AuthorizeSet(e.heldIn(u.op.Space)).AuthorRole(deletion) < model.RoleAdmin
-}
-
-// defectOfRelease returns the known defect that explains why a host has kept deleted content, or nil.
-func (e *ending) defectOfRelease(h sim.HostID, u *upload, deletion *model.Operation) *truth.KnownGap {
-	var beacons []sim.HostID
-	for _, p := range e.History.PlacementsInForce(h, u.Space) {
-		beacons = append(beacons, p.Beacons...)
-	}
-	switch {
-	case u.op.Sealed == nil:
-	case e.isByHeir(u, deletion):
-		return e.History.Truth.GapAmong([]sim.HostID{h, deletion.Host}, e.end.View, truth.KeepsDeletedRooms)
-	case e.History.Truth.Host(h).Beacon && !slices.Contains(beacons, h):
-		return e.History.Truth.GapAmong(beacons, e.end.View, truth.SkipsFormerBeacons)
-	}
-	return nil
 }
 
 // isTold reports whether a host must learn of the deletion of content even if it cannot read that: the user who deleted it

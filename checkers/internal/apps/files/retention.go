@@ -149,8 +149,7 @@ func (e *ending) checkRetainedByAuthor(u *upload) {
 	}
 	e.retained.Check()
 	if e.stored[copyOf{u.op.ID, u.Host}] < u.size {
-		known := e.History.Truth.GapAmong([]sim.HostID{u.Host}, e.end.View, truth.DropsTrashedFiles)
-		e.retained.Fail(report.At(e.end.At, u.Host).Ops(u.op.ID).Known(known),
+		e.retained.Fail(report.At(e.end.At, u.Host).Ops(u.op.ID).Known(e.defectOfRetention(u.Host)),
 			"host %d has dropped the deleted content of its request %d (%s), which can still be restored", u.Host, u.ID, u.Kind)
 	}
 }
@@ -166,7 +165,7 @@ func (e *ending) checkRetainedByEachBeacon(u *upload, keepers []sim.HostID) {
 	for _, h := range keepers {
 		isPlaced := slices.ContainsFunc(e.History.PlacementsInForce(h, u.Space), func(x *model.PlacementProposal) bool { return slices.Contains(x.Beacons, h) })
 		if isPlaced && e.keeps(h) && !has(h) {
-			e.retained.Fail(report.At(e.end.At, h).Ops(u.op.ID).Known(e.History.Truth.GapAmong(keepers, e.end.View, truth.DropsTrashedFiles)),
+			e.retained.Fail(report.At(e.end.At, h).Ops(u.op.ID).Known(e.defectOfRetention(keepers...)),
 				"beacon %d lacks the deleted content of request %d (%s) of host %d, whose retention has not ended", h, u.ID, u.Kind, u.Host)
 		}
 	}

@@ -9,7 +9,6 @@ import (
 	"gonum.org/v1/gonum/graph/simple"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 func invariants() []apps.Invariant {
@@ -21,7 +20,7 @@ func invariants() []apps.Invariant {
 	}
 	tasksStay := of("goals-tasks-stay", "A goal has the progress that it would have if no milestone had been deleted.",
 		checkTasksStay, "view_goals", "view_progress")
-	tasksStay.Gap = truth.DeletionsSpread
+	tasksStay.AddedLater = true
 	return []apps.Invariant{
 		tasksStay,
 		of("goals-acyclic", "The dependencies in force are acyclic, and each suspended one lies on a cycle.", checkAcyclic, "view_dependencies"),

@@ -21,11 +21,11 @@ func invariants() []apps.Invariant {
 			Statement: "Notifications are other users' events, and are read exactly if the user has marked them.",
 		},
 		{
-			Name: "hub-mentions", Views: []string{"view_hub"}, Check: notifiesOfMentions, Gap: truth.FalseNotifications,
+			Name: "hub-mentions", Views: []string{"view_hub"}, Check: notifiesOfMentions, AddedLater: true,
 			Statement: "The unread mentions among the notifications are those that live messages have now, whatever else has happened since.",
 		},
 		{
-			Name: "hub-edits-condensed", Views: both, Check: editsAreCondensed, Gap: truth.FalseNotifications,
+			Name: "hub-edits-condensed", Views: both, Check: editsAreCondensed, AddedLater: true,
 			Statement: "A list has one item for all that a user has typed in a document, and one for a user's changes of a property.",
 		},
 		{

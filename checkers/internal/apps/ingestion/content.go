@@ -12,7 +12,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // node is a node of ProseMirror JSON.
@@ -77,11 +76,11 @@ func (got *outline) read(h *model.History, o *model.Operation, document decode.E
 }
 
 // mismatch says how the operations and the reply of a finished ingestion differ from the parsed file, or returns "".
-// known is the defect of the host's release that explains it.
-func (o *oracle) mismatch(x *ingestion, reply apps.Values) (why string, known *truth.KnownGap) {
+// hasNoListTypes says that the only difference is that all lists count in digits.
+func (o *oracle) mismatch(x *ingestion, reply apps.Values) (why string, hasNoListTypes bool) {
 	listed := apps.As[[]decode.Key](reply["ops"])
 	if len(listed) == 0 || !slices.EqualFunc(listed, x.Operations, func(id decode.Key, o *model.Operation) bool { return id == o.ID }) {
-		return "its reply does not list exactly those", nil
+		return "its reply does not list exactly those", false
 	}
 	document, leafStart := model.ElementOf(x.Operations[0], 0), regexp.MustCompile(" ?"+markers)
 	var want, got outline
@@ -95,18 +94,16 @@ func (o *oracle) mismatch(x *ingestion, reply apps.Values) (why string, known *t
 	}
 	switch {
 	case reply.Element("document") != document:
-		return "its reply names another document", nil
+		return "its reply names another document", false
 	case got.title != want.title:
-		return fmt.Sprintf("the title is %q, not %q", got.title, want.title), nil
+		return fmt.Sprintf("the title is %q, not %q", got.title, want.title), false
 	case !slices.Equal(got.blocks, want.blocks):
-		return fmt.Sprintf("their %d blocks are not the %d of the file", len(got.blocks), len(want.blocks)), nil
+		return fmt.Sprintf("their %d blocks are not the %d of the file", len(got.blocks), len(want.blocks)), false
 	case got.text.String() != want.text.String():
-		return fmt.Sprintf("their text of %d bytes is not the file's of %d", got.text.Len(), want.text.Len()), nil
+		return fmt.Sprintf("their text of %d bytes is not the file's of %d", got.text.Len(), want.text.Len()), false
 	case !slices.Equal(got.lists, want.lists):
-		if len(got.lists) == 0 {
-			known = truth.GapIn(o.History.Truth.Host(x.Host), x.Life, truth.DropsListTypes)
-		}
-		return fmt.Sprintf("their lists have the types %.200q, not %.200q", strings.Join(got.lists, ", "), strings.Join(want.lists, ", ")), known
+		hasNoListTypes = len(got.lists) == 0
+		return fmt.Sprintf("their lists have the types %.200q, not %.200q", strings.Join(got.lists, ", "), strings.Join(want.lists, ", ")), hasNoListTypes
 	}
-	return "", nil
+	return "", false
 }

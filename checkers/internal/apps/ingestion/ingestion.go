@@ -89,6 +89,7 @@ type ingestion struct {
 	jobStarted, jobDone bool
 	parsed              *parsed // nil if the job failed
 	isLong              bool    // the parsed content has over maxOldContent bytes
+	hasNoListTypes      bool    // the document differs from the file only in that all its lists count in digits
 	ended               bool
 }
 
@@ -101,7 +102,7 @@ type oracle struct {
 	all       []*ingestion
 	byRequest map[model.RequestID]*ingestion
 	byJob     map[model.RequestID]*ingestion
-	outcomes  map[decode.Key]outcome // the first, by the hash of a file, its name and a known defect
+	outcomes  map[decode.Key]outcome // the first, by the hash of a file, its name and hasNoListTypes
 }
 
 // outcome is what a host made of a file.
@@ -175,11 +176,7 @@ func (o *oracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply) {
 	where, state := apps.OnRequest(e.Key.At, r), got.Text("state")
 	o.ends.Check()
 	if x.ended || state != "done" && state != "refused" && !(state == "failed" && o.mayFail(x, got.Text("reason"))) {
-		var known *truth.KnownGap
-		if !x.ended && x.isLong && got.Text("reason") == "compute" {
-			known = truth.GapIn(o.History.Truth.Host(r.Host), r.Life, truth.FailsLongImports)
-		}
-		o.ends.Fail(where.Known(known), "host %d ended request %d (%s) twice, or without a cause: %s %s: %s",
+		o.ends.Fail(where.Known(o.defectOfFailure(x, got.Text("reason"))), "host %d ended request %d (%s) twice, or without a cause: %s %s: %s",
 			r.Host, r.ID, kind, state, got.Text("reason"), got.Text("why"))
 	}
 	if x.ended = true; state != "done" && state != "refused" {
@@ -198,18 +195,16 @@ func (o *oracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply) {
 		o.refusals.Fail(where.Want("%s", want).Got("%s", state), "host %d ended request %d (%s) against its parser's result", r.Host, r.ID, kind)
 		return
 	}
-	var defect truth.Gap
 	if state == "done" {
 		o.faithful.Check()
-		why, known := o.mismatch(x, got)
+		why, hasNoListTypes := o.mismatch(x, got)
+		x.hasNoListTypes = hasNoListTypes
 		if why != "" {
-			o.faithful.Fail(where.Known(known), "host %d finished request %d (%s) in %d operations, but %s", r.Host, r.ID, kind, len(x.Operations), why)
-		}
-		if known != nil {
-			defect = known.Gap
+			o.faithful.Fail(where.Known(o.defectOfContent(x)),
+				"host %d finished request %d (%s) in %d operations, but %s", r.Host, r.ID, kind, len(x.Operations), why)
 		}
 	}
-	o.compareHosts(where, x, state, defect)
+	o.compareHosts(where, x, state)
 }
 
 // mayFail reports whether an ingestion may fail for a reason. Rights are decided later than the request arrives, so
@@ -238,8 +233,9 @@ func (o *oracle) mayFail(x *ingestion, reason string) bool {
 }
 
 // compareHosts compares an outcome with the first one for the same file. Operations refer to earlier ones by id, which it
-// replaces by their number. An outcome that shows a known defect is compared only with others that show it.
-func (o *oracle) compareHosts(where report.Violation, x *ingestion, state string, defect truth.Gap) {
+// replaces by their number. A document that has lost the types of its lists already violates ingest-whole-document, and is compared
+// only with others that have.
+func (o *oracle) compareHosts(where report.Violation, x *ingestion, state string) {
 	form := []byte(state)
 	for _, signed := range x.Operations {
 		var body struct { // without its arguments, which have the random key of the images
@@ -252,7 +248,7 @@ func (o *oracle) compareHosts(where report.Violation, x *ingestion, state string
 	for i, signed := range x.Operations {
 		form = bytes.ReplaceAll(form, signed.ID[:], decode.Encode(i))
 	}
-	key, own := decode.Key(sha256.Sum256(decode.Encode([][]byte{x.name, x.file, []byte(defect)}))), outcome{x.Host, sha256.Sum256(form)}
+	key, own := decode.Key(sha256.Sum256(decode.Encode([]any{x.name, x.file, x.hasNoListTypes}))), outcome{x.Host, sha256.Sum256(form)}
 	first, seen := o.outcomes[key]
 	if !seen {
 		o.outcomes[key] = own

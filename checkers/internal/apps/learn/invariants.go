@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 func invariants() []apps.Invariant {
@@ -20,7 +19,7 @@ func invariants() []apps.Invariant {
 	return []apps.Invariant{
 		{
 			Name: "learn-lessons-stay", Statement: "A module is not deleted while a course shows lessons in it.",
-			Writes: []string{"delete_module"}, Broken: dropsLessons, Gap: truth.DeletionsSpread,
+			Writes: []string{"delete_module"}, Broken: dropsLessons, AddedLater: true,
 		},
 		of("learn-acyclic", "The prerequisites in force are acyclic, and each suspended one lies on a cycle.", checkAcyclic, course, lesson),
 		of("learn-own-progress", "A lesson counts as studied only by an operation that the learner signed.", checkOwnProgress,

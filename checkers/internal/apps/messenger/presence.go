@@ -87,20 +87,15 @@ func (o *presenceOracle) checkListed(call apps.Values, h sim.HostID, life uint32
 			o.noGhosts.Skip("a Byzantine host joined")
 			continue
 		}
-		ofViewer, viewerChecked := apps.Promised(o.History.Truth.Host(h), life, truth.GhostsInCalls)
-		known, joinerChecked := apps.Promised(o.History.Truth.Host(j.Host), j.Life, truth.GhostsInCalls)
-		if known == nil {
-			known = ofViewer
-		}
 		switch {
-		case !viewerChecked || !joinerChecked:
+		case !apps.Promised(o.History.Truth.Host(h), life), !apps.Promised(o.History.Truth.Host(j.Host), j.Life):
 			o.noGhosts.Skip(apps.SkipNotPromised)
 		case j.isGhost(at) && o.History.Truth.HasClockFaults():
 			o.noGhosts.Skip("wrong clocks")
 		default:
 			o.noGhosts.Check()
 			if j.isGhost(at) {
-				o.noGhosts.Fail(where.Known(known), "host %d listed the user of host %d in call %.6x, %v after that host had crashed",
+				o.noGhosts.Fail(where.Known(o.defectOfGhost(j, h, life)), "host %d listed the user of host %d in call %.6x, %v after that host had crashed",
 					h, j.Host, j.call, at-j.crashedAt)
 			}
 		}

@@ -7,7 +7,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 func invariants() []apps.Invariant {
@@ -31,7 +30,7 @@ func invariants() []apps.Invariant {
 		},
 		{
 			Name: "access-offers-stay", Statement: "A role is not deleted while a plan offers it, nor a policy while a role has it.",
-			Writes: []string{"delete_role", "delete_policy"}, Broken: endsOffer, Gap: truth.DeletionsSpread,
+			Writes: []string{"delete_role", "delete_policy"}, Broken: endsOffer, AddedLater: true,
 		},
 		{
 			Name: "invitation-terms", Statement: "A host accepts no use of an invitation that is forged, or that it knows to be withdrawn, expired, spent or without its creator's right.",

@@ -6,7 +6,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/traits"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // isOver reports whether the checkpoints have reached a time, if there is one.
@@ -17,7 +16,7 @@ func isOver(until *int64, chain model.Chain) bool {
 // extendedByLateWork returns until when an item stays whose own retention is over. A container stays for the retention of the last
 // text that was written in it.
 func extendedByLateWork(s *apps.Scene, chain model.Chain, x item) *int64 {
-	if traits.Of(s.DeletedType(x.id)).Deletion != traits.SharedTrash || truth.GapOf(s.Release, truth.ExpiresLateWork) != nil {
+	if traits.Of(s.DeletedType(x.id)).Deletion != traits.SharedTrash || !keepsLateWork(s) {
 		return x.until
 	}
 	last := 0

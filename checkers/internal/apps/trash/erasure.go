@@ -8,7 +8,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/traits"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // Erasure describes the request with which users have their own text erased. The checker gone verifies that it goes.
@@ -61,7 +60,7 @@ func hasLeftEarly(s *apps.Scene, e apps.ID) bool {
 
 // hasTextSinceRestoration reports whether a device that restored an element has then given it a text that is not erased.
 func hasTextSinceRestoration(s *apps.Scene, e apps.ID) bool {
-	if truth.GapOf(s.Release, truth.ErasesRestoredText) != nil {
+	if !keepsRestoredText(s) {
 		return false
 	}
 	erasures, hasRestored := s.Graph.Set.Erasures(), map[decode.Key]bool{}

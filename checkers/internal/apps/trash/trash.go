@@ -10,7 +10,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // App describes it.
@@ -109,9 +108,9 @@ func denyRestoration(s *apps.Scene, f apps.Values) string {
 	switch found := apps.Where(contents(s), func(x item) bool { return x.id == e }); {
 	case len(found) == 0:
 		return "its element is not in the user's trash"
-	case found[0].isModerated && !s.Release.Has(truth.RestoresModerated):
+	case found[0].isModerated && knowsModeration(s):
 		return "an admin has deleted its element"
-	case s.IsInDeleted(e) && !s.Release.Has(truth.RestoresIntoTrash):
+	case s.IsInDeleted(e) && restoresWholesFirst(s):
 		return "its element is a part of something that is deleted"
 	}
 	return ""
@@ -131,7 +130,7 @@ func viewTrash(s *apps.Scene, f apps.Values) apps.Object {
 	page := apps.Leading(s, f, all[min(len(all), int(f.Int("skip"))):])
 	intact := s.IfNoneDeleted(func(e apps.ID) bool { return slices.ContainsFunc(page, func(x item) bool { return x.id == e }) })
 	var texts map[apps.ID]string
-	if len(page) > 0 && !s.Release.Has(truth.RestoresModerated) {
+	if len(page) > 0 && knowsModeration(s) {
 		texts = ownTexts(s)
 	}
 	for _, x := range page {

@@ -1,0 +1,18 @@
+package apps
+
+import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/internal/released"
+)
+
+// precedesPromises reports whether a release is the released build that has the applications without the promises of
+// PromiseSchema. It is checked for those, so that a run shows what its users meet. This build, acting as that release, is not.
+func precedesPromises(r truth.Release) bool {
+	return r.Compiled && truth.ReleaseName(r.Name) == released.V02
+}
+
+// deletesTextWithRoom reports whether the scene's release takes the messages and threads of a room for parts of it.
+func (s *Scene) deletesTextWithRoom() bool { return !s.Release.Has(truth.KeepsDeletedRooms) }
+
+// showsPartsAsDeleted reports whether the summaries of the scene's release show the parts of a deleted element as deleted.
+func (s *Scene) showsPartsAsDeleted() bool { return !s.Release.Has(truth.ShowsDeletedParts) }

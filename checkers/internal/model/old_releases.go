@@ -1,0 +1,24 @@
+package model
+
+import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// HasDomainRules reports whether the hosts of a release enforce the applications' rules on generic graph operations.
+func HasDomainRules(r truth.Release) bool { return !r.Has(truth.NoDomainRules) }
+
+// sendsDenialCodes reports whether a host's denials have a code in a boot.
+func (b *History) sendsDenialCodes(h sim.HostID, life uint32) bool {
+	return truth.GapIn(b.Truth.Host(h), life, truth.NoDenialCodes) == nil
+}
+
+// fetchesBeforeLeaving reports whether a host asks a quorum before it decides a final departure. Otherwise it answers at once.
+func (b *History) fetchesBeforeLeaving(h sim.HostID, life uint32) bool {
+	return truth.GapIn(b.Truth.Host(h), life, truth.LeavesUnsynced) == nil
+}
+
+// recoversPayloads reports whether a boot reads the operations with payloads on its disk. Otherwise it takes them for damage.
+func (b *History) recoversPayloads(h sim.HostID, life uint32) bool {
+	return truth.GapIn(b.Truth.Host(h), life, truth.DiscardsPayloads) == nil
+}

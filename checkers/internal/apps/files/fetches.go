@@ -66,7 +66,7 @@ func (e *ending) checkOutcome(x *fetch) {
 		excuse = "the host may have taken the image from another operation"
 	case !x.done && e.isGone(u, x.At, x.endedAt):
 		excuse = "deleted meanwhile"
-	case strings.Contains(x.why, "withdrawn") && o.accessMayChange(x.Space, x.endedAt):
+	case strings.Contains(x.why, "withdrawn") && o.mayLoseAccess(x.Request, u, x.endedAt):
 		excuse = "the user's access may have ended"
 	}
 	if excuse != "" {
@@ -75,14 +75,15 @@ func (e *ending) checkOutcome(x *fetch) {
 	}
 	where := apps.OnRequest(x.endedAt, x.Request).Ops(u.op.ID).Want("done").Got("failed: %s", x.why)
 	i := slices.IndexFunc(u.holders, func(h holder) bool { return o.serves(h, u, x) })
-	if i >= 0 {
+	switch {
+	case x.done:
 		o.served.Check()
-		if !x.done {
-			o.served.Fail(where, "host %d gave up request %d (%s) after %v, although host %d has held the content since %v and was reachable",
-				x.Host, x.ID, x.Kind, x.endedAt-x.At, u.holders[i].Host, u.holders[i].since)
-		}
-	} else {
+	case i < 0:
 		o.served.Skip("no known holder was reachable")
+	default:
+		o.served.Check()
+		o.served.Fail(where, "host %d gave up request %d (%s) after %v, although host %d has held the content since %v and was reachable",
+			x.Host, x.ID, x.Kind, x.endedAt-x.At, u.holders[i].Host, u.holders[i].since)
 	}
 	e.checkKept(where, x, u)
 }
@@ -124,15 +125,28 @@ func (o *oracle) checkUnfinished(x *fetch, u *upload, end sim.End) {
 	}
 }
 
-// accessMayChange reports whether a user of a space may have lost a role, a room or a device, or signed out, by a time.
-func (o *oracle) accessMayChange(space [32]byte, by time.Duration) bool {
-	if o.History.HasByzantine || o.History.SpaceByID[space].MayHaveVoidOps() {
+// mayLoseAccess reports whether the user who fetched or kept some content may have lost access to it at that host by a time.
+func (o *oracle) mayLoseAccess(r *model.Request, u *upload, by time.Duration) bool {
+	space := o.History.SpaceByID[u.Space]
+	isOtherUser := func(s model.Session) bool { return s.From <= by && s.Identity != r.Identity }
+	switch {
+	case o.History.HasByzantine, slices.ContainsFunc(o.History.Sessions(r.Host), isOtherUser):
 		return true
+	case space.MayBeRevoked(r.Identity, by):
+		return true
+	case u.Kind == "offer_file" || u.op.Private():
+		return o.roomsMayChange(space, by)
 	}
-	return slices.ContainsFunc(o.History.Requests, func(r *model.Request) bool {
-		otherUser := r.Kind == "sign_in" && r.Identity != o.History.Truth.Host(r.Host).Identity
-		return r.At <= by && (otherUser || slices.Contains([]string{"revoke", "remove_room_member", "remove_device"}, r.Kind))
-	})
+	return space.MayHaveVoidOps() && space.MayWrite(r.Identity, by) != model.Yes
+}
+
+// roomsMayChange reports whether a room of a space may have lost a member or a device by a time. Another user's removal counts,
+// since that may invalidate an addition.
+func (o *oracle) roomsMayChange(space *model.Space, by time.Duration) bool {
+	removes := func(r *model.Request) bool {
+		return r.Space == space.ID && r.At <= by && (r.Kind == "remove_room_member" || r.Kind == "remove_device")
+	}
+	return space.MayHaveVoidOps() || slices.ContainsFunc(o.History.Requests, removes)
 }
 
 // reachable reports whether a host was honest, up and within reach of a fetch's host for as long as that ran.
@@ -167,7 +181,8 @@ func (o *oracle) serves(h holder, u *upload, x *fetch) bool {
 	}
 	// Otherwise both ends must know of each other's devices, and the holder's user must be signed in.
 	known := x.At - o.History.Truth.Spread()
-	return h.since <= known && !o.History.Truth.Disturbed(known, x.At) && !o.accessMayChange(x.Space, x.endedAt) &&
+	keepAccess := !o.mayLoseAccess(h.Request, u, x.endedAt) && !o.mayLoseAccess(x.Request, u, x.endedAt)
+	return h.since <= known && !o.History.Truth.Disturbed(known, x.At) && keepAccess &&
 		(byStores || o.History.SessionAt(h.Host, x.At).Identity == h.Identity && !o.hasRequest(x.Host, "register_device", known, x.At))
 }
 
@@ -185,20 +200,36 @@ func (e *ending) checkKept(where report.Violation, x *fetch, u *upload) {
 		o.kept.Skip(apps.SkipNotPromised)
 		return
 	}
-	mayLack := e.mayLack(u, x.At)
-	failed := func(h sim.HostID) bool {
-		return h != u.Host && (!o.History.Truth.Host(h).Honest || !o.hasStore(h) || mayLack(h) || !o.reachable(h, x))
-	}
-	keepers, w := o.keepersOf(u)
-	if container.CountFunc(keepers, failed) >= w {
+	switch {
+	case x.done:
+		o.kept.Check()
+	case e.mayMissAllCopies(x, u):
 		o.kept.Skip("too many hosts out of reach")
-		return
-	}
-	o.kept.Check()
-	if !x.done {
+	default:
+		o.kept.Check()
 		o.kept.Fail(where, "host %d could not serve request %d (%s), although host %d reported the content as durable at %v",
 			x.Host, x.ID, x.Kind, u.Host, u.durableAt)
 	}
+}
+
+// mayMissAllCopies reports whether all the hosts that gave receipts for durable content may have been unable to serve a fetch.
+// An honest host that never has a content store gave none.
+func (e *ending) mayMissAllCopies(x *fetch, u *upload) bool {
+	mayLack := e.mayLack(u, x.At)
+	knowsContent := func(r truth.Release) bool { return storesContent(r.Schema) }
+	mayFail := func(h sim.HostID) bool {
+		switch host := e.History.Truth.Host(h); {
+		case h == u.Host:
+			return false
+		case !host.Honest:
+			return true
+		case !e.hasStore(h):
+			return slices.ContainsFunc(truth.ReleasesOf(host), knowsContent)
+		}
+		return mayLack(h) || !e.reachable(h, x)
+	}
+	keepers, w := e.keepersOf(u)
+	return container.CountFunc(keepers, mayFail) >= w
 }
 
 // keepersOf returns the hosts from which durable content may have its receipts, and the least number of those.

@@ -77,8 +77,10 @@ type holder struct {
 
 // persistent reports whether the host's release had a content store when it took a request.
 func (o *oracle) persistent(r *model.Request) bool {
-	return truth.SchemaIn(o.History.Truth.Host(r.Host), r.Life) >= model.ContentSchema
+	return storesContent(truth.SchemaIn(o.History.Truth.Host(r.Host), r.Life))
 }
+
+func storesContent(schema uint8) bool { return schema >= model.ContentSchema }
 
 // fetch is a request for content that its host has begun to serve.
 type fetch struct {

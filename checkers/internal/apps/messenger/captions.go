@@ -20,7 +20,8 @@ import (
 
 const (
 	maxCaptionBytes = 2000
-	captionDeadline = 15 * time.Second // for a caption to be shown; its sender tries for 20 s
+	captionWait     = 5 * time.Second  // for which a caption must outlast a fault, or a receiver that does not hear its sender yet
+	captionDeadline = 10 * time.Second // from then until it is shown; its sender tries for 20 s in all
 	guardedCaptions = 8                // the latest of each host are looked for in what it stores
 )
 
@@ -221,45 +222,55 @@ func (o *mediaOracle) checkCaptionsDelivered(end sim.End) {
 	var delay time.Duration
 	count := 0
 	for _, c := range o.captions.sent {
-		due := c.at + captionDeadline
-		throughout := func(stream apps.ID) *player {
-			for _, p := range players[stream] {
-				if p.begun <= c.at && (p.ended == 0 || p.ended > due) && !o.crashedDuring(p.request.Host, p.begun, due) {
-					return p
-				}
-			}
-			return nil
-		}
 		for _, to := range c.to {
 			shownAt, shown := c.shown[to]
 			if shown {
 				delay += shownAt - c.request.At
 				count++
 				o.captionDelivered.Check()
-				continue
-			}
-			receiver := throughout(to)
-			switch {
-			case due > end.At:
-				o.captionDelivered.Skip(apps.SkipRunCut)
-			case receiver == nil || throughout(c.stream) == nil:
-				o.captionDelivered.Skip("one end did not play the call throughout")
-			case receiver.playbacks[c.stream] == nil || receiver.playbacks[c.stream].firstShown > c.at+captionDeadline/3:
-				o.captionDelivered.Skip("the receiver had not heard the sender")
-			case o.History.Truth.WasRetired(c.request.Host, c.at, due), o.History.Truth.WasRetired(receiver.request.Host, c.at, due):
-				o.captionDelivered.Skip(truth.SkipRetired)
-			case o.History.Truth.UndisturbedSince(c.request.Host, receiver.request.Host, c.at, due) > c.at+captionDeadline/3:
-				o.captionDelivered.Skip("a fault was in the way")
-			default:
-				o.captionDelivered.Check()
-				o.captionDelivered.Fail(apps.OnRequest(due, c.request).Missing(due), "host %d never showed caption %d that host %d sent at %v",
-					receiver.request.Host, c.seq, c.request.Host, c.at)
+			} else {
+				o.checkUnshownCaption(c, players[c.stream], players[to], end)
 			}
 		}
 	}
 	if count > 0 {
 		o.Metric("captions shown", float64(count), "")
 		o.Metric("caption delay", (delay / time.Duration(count)).Seconds(), "s")
+	}
+}
+
+// checkUnshownCaption checks a caption that one of its receivers was never shown, given the players of both streams.
+func (o *mediaOracle) checkUnshownCaption(c *sentCaption, ofSender, ofReceiver []*player, end sim.End) {
+	p, t, latest := o.captionDelivered, o.History.Truth, c.at+captionWait
+	i := slices.IndexFunc(ofReceiver, func(x *player) bool { return x.begun <= latest && (x.ended == 0 || x.ended > c.at) })
+	if i < 0 {
+		p.Skip("the receiver did not play the call")
+		return
+	}
+	receiver := ofReceiver[i]
+	heard := receiver.playbacks[c.stream]
+	if heard == nil || heard.firstShown > latest {
+		p.Skip("the receiver had not heard the sender")
+		return
+	}
+	from, to := c.request.Host, receiver.request.Host
+	ready := max(heard.firstShown, t.UndisturbedSince(from, to, c.at, latest))
+	due := ready + captionDeadline
+	stays := func(x *player) bool {
+		return x.begun <= ready && (x.ended == 0 || x.ended > due) && !o.crashedDuring(x.request.Host, x.begun, due)
+	}
+	switch {
+	case due > end.At:
+		p.Skip(apps.SkipRunCut)
+	case !stays(receiver) || !slices.ContainsFunc(ofSender, stays):
+		p.Skip("one end did not play the call until the caption was due")
+	case t.WasRetired(from, c.at, due), t.WasRetired(to, c.at, due):
+		p.Skip(truth.SkipRetired)
+	case t.UndisturbedSince(from, to, c.at, due) > ready:
+		p.Skip("a fault was in the way")
+	default:
+		p.Check()
+		p.Fail(apps.OnRequest(due, c.request).Missing(due), "host %d never showed caption %d that host %d sent at %v", to, c.seq, from, c.at)
 	}
 }
 

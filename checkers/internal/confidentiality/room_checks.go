@@ -188,15 +188,15 @@ func (c *Checker) checkMemberMayWrite(s *spaceAtEnd, w *roomWrite) {
 	}
 	p := c.props.roomMembersWrite
 	switch {
-	case w.room.contested || c.additionOf(s, w.room, w.Identity) == nil:
+	case w.DenialCode != step.DenyPrivate:
+		p.Check()
+	case w.room.contested || c.mayBeRemoved(s, w):
 		p.Skip("the user may have been removed")
 	case s.MayLoseRights(w.Identity) || s.MayLoseRights(w.room.creator()) || c.mayLoseAddition(s, w):
 		p.Skip("rights may have changed")
 	default:
 		p.Check()
-		if w.DenialCode == step.DenyPrivate {
-			p.Fail(apps.OnRequest(w.At, w.Request), "host %d denied request %d (%s) of a member of room %.6x: %s",
-				w.Host, w.ID, w.Kind, w.room.id, w.DenialReason)
-		}
+		p.Fail(apps.OnRequest(w.At, w.Request), "host %d denied request %d (%s) of a member of room %.6x: %s",
+			w.Host, w.ID, w.Kind, w.room.id, w.DenialReason)
 	}
 }

@@ -128,6 +128,24 @@ func (c *Checker) additionOf(s *spaceAtEnd, r *room, identity decode.Key) *model
 	return r.changes[i].op
 }
 
+// mayBeRemoved reports whether the user of a denied write may have ceased to be a member of its room by the time of the denial.
+// Another user's removal counts, since that may invalidate the user's addition.
+func (c *Checker) mayBeRemoved(s *spaceAtEnd, w *roomWrite) bool {
+	if c.additionOf(s, w.room, w.Identity) != nil {
+		return false
+	}
+	mayEndMembership := func(x roomChange) bool {
+		switch {
+		case !x.op.Honest:
+			return true
+		case x.op.At > w.RepliedAt:
+			return false
+		}
+		return !x.add || !s.held(x.op) || c.History.IsValid(x.op, model.AnyHost, w.RepliedAt) != model.Yes
+	}
+	return s.MayBeRevoked(s.authz.UserOf(w.Identity), w.RepliedAt) || slices.ContainsFunc(w.room.changes, mayEndMembership)
+}
+
 // mayLoseAddition reports whether the user of a write may have been shown as a member by an addition that was invalidated later.
 func (c *Checker) mayLoseAddition(s *spaceAtEnd, w *roomWrite) bool {
 	return slices.ContainsFunc(w.room.changes, func(x roomChange) bool {

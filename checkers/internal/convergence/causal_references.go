@@ -7,7 +7,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
 )
 
@@ -20,21 +19,13 @@ func (c *Checker) checkCausalPasts() {
 			}
 			c.props.causalReferences.Check()
 			if id := c.foreignReference(o); id != nil {
-				c.props.causalReferences.Fail(report.At(o.At, o.Host).Ops(o.ID, *id).Known(c.forkDefect(o, c.History.Ops[*id])),
+				c.props.causalReferences.Fail(report.At(o.At, o.Host).Ops(o.ID, *id).Known(c.defectOfReference(o, c.History.Ops[*id])),
 					"operation %s (%s) of host %d referred to operation %s, outside its causal past or the version that it edits",
 					o, o.Kind, o.Host, decode.ShortID(*id))
 			}
 			c.checkCompleteParents(o)
 		}
 	}
-}
-
-// forkDefect returns the known defect that explains a foreign reference, whose target may be unknown, or nil.
-func (c *Checker) forkDefect(o, target *model.Operation) *truth.KnownGap {
-	if o.Kind != "text.edit" || target == nil || !o.Space.HasFork(target.Chain) {
-		return nil
-	}
-	return truth.GapIn(c.History.Truth.Host(o.Host), o.Life, truth.VersionsMixForks)
 }
 
 // foreignReference returns an operation that o refers to and must not, or nil.

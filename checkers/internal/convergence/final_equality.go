@@ -75,11 +75,10 @@ func (c *Checker) checkAcknowledged(s *model.Snapshot, end sim.End) {
 			continue
 		}
 		o := c.History.Ops[r.Op]
-		discarded := c.History.DiscardedByRollback(o)
 		switch {
 		case o != nil && o.Index >= 0 && union[o.Space.Number].Has(o.Index):
 			p.Check()
-		case discarded == nil && c.History.MayHaveLostWrite(r.Host, r.RepliedAt):
+		case !c.isUnreadableAfterRollback(o) && c.History.MayHaveLostWrite(r.Host, r.RepliedAt):
 			p.Skip(skipDiskFault)
 		case o != nil && cannotCatchUp(r.Host) && c.History.OnDisk(end.View.Disk(r.Host), o):
 			p.Check()
@@ -87,7 +86,7 @@ func (c *Checker) checkAcknowledged(s *model.Snapshot, end sim.End) {
 			p.Skip(model.SkipStranded)
 		default:
 			p.Check()
-			p.Fail(apps.OnRequest(r.RepliedAt, r).Ops(r.Op).Missing(0).Known(discarded),
+			p.Fail(apps.OnRequest(r.RepliedAt, r).Ops(r.Op).Missing(0).Known(c.defectOfLostWrite(o)),
 				"operation %s, acknowledged by host %d at %v for request %d (%s), is missing at the end",
 				decode.ShortID(r.Op), r.Host, r.RepliedAt, r.ID, r.Kind)
 		}

@@ -133,7 +133,7 @@ func (c *Checker) checkTypedMarks(o *model.Operation, text model.PropertyRef, ba
 	}
 	name := wrong[0]
 	p.Check()
-	p.Fail(report.At(o.At, o.Host).Ops(o.ID).Known(truth.GapIn(c.History.Truth.Host(o.Host), o.Life, truth.LinksSwallowText)).
+	p.Fail(report.At(o.At, o.Host).Ops(o.ID).Known(c.defectOfTypedMark(o)).
 		Want("%s", want.describe(name)).Got("%s", got.describe(name)),
 		"host %d signed operation %s (text.edit), whose text %q got the wrong mark %q between neighbours with %s and %s",
 		o.Host, o, excerpt([]rune(typed)), name, before.describe(name), after.describe(name))

@@ -71,11 +71,6 @@ func (c *Checker) checkRemovals() {
 	}
 }
 
-// ignoresDomainRules reports whether the honest author of an operation ran a released build without domain rules.
-func (c *Checker) ignoresDomainRules(o *model.Operation) bool {
-	return truth.GapIn(c.History.Truth.Host(o.Host), o.Life, truth.NoDomainRules) != nil
-}
-
 // checkRemoval checks the additions that one removal cancels.
 func (c *Checker) checkRemoval(o *model.Operation, target model.RemovalTarget, cancelled []decode.ElementID, log *additionLog) {
 	p := c.props.observedRemove

@@ -104,7 +104,9 @@ func (v *requestValidator) checkRequest(r *model.Request, end sim.End) {
 		return
 	}
 	allowed := true
-	if v.CitedOp, v.KnownDefect = (decode.Key{}), nil; wellFormed {
+	v.CitedOp = decode.Key{}
+	v.forgetAttribution()
+	if wellFormed {
 		why, allowed = v.preconditions(r, &args)
 	}
 	signed := r.Signed
@@ -148,18 +150,8 @@ func (v *requestValidator) checkNoWriteOnDenial(r *model.Request, signed *model.
 		p.Skip(skipDiskFault)
 		return true
 	}
-	var known *truth.KnownGap
-	if signed != nil && r.Kind == "create_room" && r.DenialCode == step.DenyRights && v.History.SpaceByID[r.Space].Quota > 0 {
-		known = v.GapFor(r, truth.UntitledRooms)
-	}
-	if signed != nil && r.DenialCode == step.DenyStorage {
-		known = v.History.DefectWhileResigning(r)
-	}
-	if signed != nil && signed.IsForce() && r.DenialCode == step.DenyStorage {
-		known = v.GapFor(r, truth.RefusesOwnForce)
-	}
 	if p.Check(); signed != nil {
-		p.Fail(apps.OnRequest(r.RepliedAt, r).Ops(signed.ID).Known(known),
+		p.Fail(apps.OnRequest(r.RepliedAt, r).Ops(signed.ID).Known(v.defectOfWriteOnDenial(r)),
 			"host %d denied request %d (%s) after signing operation %s for it, though its disk refused nothing: %s",
 			r.Host, r.ID, r.Kind, signed, r.DenialReason)
 	}
@@ -206,7 +198,8 @@ func (v *requestValidator) checkInvalidRequest(r *model.Request, signed *model.O
 		if signed != nil {
 			violation = violation.Ops(signed.ID)
 		}
-		p.Fail(violation.Ops(v.CitedOp).Known(v.KnownDefect), "host %d %s request %d (%s), which is invalid: %s", r.Host, what, r.ID, r.Kind, why)
+		p.Fail(violation.Ops(v.CitedOp).Known(v.defectOfIgnoredPrecondition()),
+			"host %d %s request %d (%s), which is invalid: %s", r.Host, what, r.ID, r.Kind, why)
 	}
 	denied, immediate, reason := v.props.invalidRequestsDenied, v.props.immediateDenial, v.props.denialReason
 	switch denied.Check(); {

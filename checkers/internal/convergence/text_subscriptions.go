@@ -6,7 +6,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // editsByText returns a set's edits of each text, in causal order.
@@ -72,12 +71,4 @@ func (c *Checker) diffTextUpdates(r *model.Request, edits []*model.Operation, st
 		}
 	}
 	return "", nil
-}
-
-// defectOfUpdates returns the known defect that explains a difference with these operations, or nil. Only a wrong order has two.
-func (c *Checker) defectOfUpdates(r *model.Request, ops [][32]byte) *truth.KnownGap {
-	if len(ops) != 2 || !c.History.SpaceByID[r.Space].Sealed() {
-		return nil
-	}
-	return truth.GapIn(c.History.Truth.Host(r.Host), r.Life, truth.ReordersLateEdits)
 }

@@ -156,7 +156,7 @@ func (c *Checker) referenceGraph(k model.Replica, v sim.View) (graph *views.Grap
 		return nil, skipNotFolded
 	}
 	graph, _ = views.GraphOf(c.History, k.Set, state) // it has been folded
-	graph.IgnoresDeleted = k.Release.Has(truth.NoDeletedView)
+	graph.IgnoresDeleted = ignoresDeletedChannels(k)
 	return graph, ""
 }
 

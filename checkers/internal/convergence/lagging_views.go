@@ -7,16 +7,15 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
-	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // checkLaggingViews checks subscriptions to channels and texts whose host has applied operations since their last reply. Most
 // operations leave them as they are. Only those of the last refresh delay may be missing.
-func (c *Checker) checkLaggingViews(at time.Duration, k model.Replica, subscriptions []*model.Request, v sim.View) {
+func (c *Checker) checkLaggingViews(at time.Duration, k model.Replica, subscriptions []*model.Request) {
 	if len(subscriptions) == 0 {
 		return
 	}
-	newest, skip := c.referenceGraph(k, v)
+	newest, skip := c.referenceGraph(k)
 	if skip != "" {
 		c.skipSubscriptions(subscriptions, skip)
 		return

@@ -87,8 +87,8 @@ func (c *Checker) recentStates(k model.Replica, at time.Duration) []model.Applie
 }
 
 // checkRecentViews checks the subscriptions to projections of a replica whose views need not show its newest operations yet.
-func (c *Checker) checkRecentViews(at time.Duration, k model.Replica, subscriptions []*model.Request, v sim.View) {
-	newest, _ := c.referenceGraph(k, v)
+func (c *Checker) checkRecentViews(at time.Duration, k model.Replica, subscriptions []*model.Request) {
+	newest, _ := c.referenceGraph(k)
 	states := c.recentStates(k, at)
 	if newest == nil || states == nil || len(states[0].Unknown) > 0 {
 		c.skipSubscriptions(subscriptions, skipNotRefreshed)

@@ -39,11 +39,8 @@ func (c *Checker) checkReplicas(s *model.Snapshot, v sim.View, budget int) {
 		c.Checked++
 		c.checkStoredOps(s.At, k)
 		c.checkHeads(s.At, k, v)
-		if void, ok := c.inspectVoid(s.At, k, v); ok {
-			c.checkState(s.At, k, v, void, &budget)
-		} else {
-			c.props.strongConvergence.Skip(skipNoAnswer)
-		}
+		c.checkReportsInvalidated(s.At, k, v)
+		c.checkState(s.At, k, v, &budget)
 	}
 	c.rotation += 97 // a different replica comes first at each sample, so that the budget reaches all in turn
 }
@@ -63,27 +60,25 @@ func (c *Checker) checkHeads(at time.Duration, k model.Replica, v sim.View) {
 	}
 }
 
-// inspectVoid returns the ids of the operations that a replica treats as invalidated. The policy checker decides
-// whether they are the right ones.
-func (c *Checker) inspectVoid(at time.Duration, k model.Replica, v sim.View) ([]byte, bool) {
+// checkReportsInvalidated checks that a replica lists the operations that it treats as invalidated. The policy checker compares
+// the list with the reference model's, which is the one that states and views are rebuilt from.
+func (c *Checker) checkReportsInvalidated(at time.Duration, k model.Replica, v sim.View) {
 	void, ok := model.InspectSpace(v, k.Host, step.InspectVoid, k.Space.ID)
 	if c.props.inspectableReplicas.Check(); !ok || len(void)%32 != 0 {
 		c.props.inspectableReplicas.Fail(report.At(at, k.Host).Space(k.Space.ID),
 			"host %d did not report which operations of space %s are invalidated", k.Host, decode.ShortID(k.Space.ID))
-		return nil, false
 	}
-	return void, true
 }
 
 // checkState compares a replica's state with the specs' fold, and with that of the first replica that had the same set.
 // A set that only one host stores and that was not folded has nothing to be compared with, so its state is not read.
-func (c *Checker) checkState(at time.Duration, k model.Replica, v sim.View, void []byte, budget *int) {
+func (c *Checker) checkState(at time.Duration, k model.Replica, v sim.View, budget *int) {
 	p, space := c.props.strongConvergence, k.Space.ID
 	if len(k.Set.Invalid) > 0 {
 		p.Skip(skipInvalidOps)
 		return
 	}
-	s := k.Set.StateSeenBy(c.History.SignedIn(k.Host), k.Release, void)
+	s := k.Set.StateSeenBy(c.History.SignedIn(k.Host), k.Release, k.Set.VoidIDs())
 	if s.Want == nil && !c.fold(at, k, s, budget) || s.Want == nil && k.Set.Holders < 2 {
 		p.Skip(skipNotFolded)
 		return

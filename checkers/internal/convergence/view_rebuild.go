@@ -26,8 +26,8 @@ func (c *Checker) checkFinalViews(s *model.Snapshot, end sim.End) {
 		due := subscriptions[replicaID{k.Host, k.Space.ID}]
 		if c.lastAppliedAt[k.Host]+model.ViewRefreshDelay > end.At {
 			projected, others := c.splitSubscriptions(due)
-			c.checkRecentViews(s.At, k, projected, end.View)
-			c.checkLaggingViews(s.At, k, others, end.View)
+			c.checkRecentViews(s.At, k, projected)
+			c.checkLaggingViews(s.At, k, others)
 			due = nil
 		}
 		c.checkViews(s.At, k, due, end.View)
@@ -78,7 +78,7 @@ func (c *Checker) checkSampledViews(s *model.Snapshot, v sim.View) {
 			}
 			projected, others := c.splitSubscriptions(lagging)
 			c.skipSubscriptions(projected, skipNotRefreshed)
-			c.checkLaggingViews(s.At, k, others, v)
+			c.checkLaggingViews(s.At, k, others)
 			if c.checkViews(s.At, k, due, v) {
 				left--
 			}
@@ -103,7 +103,7 @@ func (c *Checker) activeSubscriptions() map[replicaID][]*model.Request {
 // checkViews compares a replica's index and the given subscriptions with its reference state (NODE-3, I8, I26). A node
 // maintains both incrementally; here they are rebuilt from scratch. It reports whether the reference state was known.
 func (c *Checker) checkViews(at time.Duration, k model.Replica, subscriptions []*model.Request, v sim.View) bool {
-	graph, skip := c.referenceGraph(k, v)
+	graph, skip := c.referenceGraph(k)
 	if skip != "" {
 		c.skipViews(subscriptions, skip)
 		return false
@@ -140,18 +140,14 @@ func (c *Checker) subscriberScene(at time.Duration, h sim.HostID, graph *views.G
 }
 
 // referenceGraph returns the graph of a replica's reference state, or the reason why there is none.
-func (c *Checker) referenceGraph(k model.Replica, v sim.View) (graph *views.Graph, skip string) {
+func (c *Checker) referenceGraph(k model.Replica) (graph *views.Graph, skip string) {
 	if k.Set == nil {
 		return nil, skipNoAnswer
 	}
 	if len(k.Set.Invalid) > 0 {
 		return nil, skipInvalidOps
 	}
-	void, ok := model.InspectSpace(v, k.Host, step.InspectVoid, k.Space.ID)
-	state := k.Set.StateSeenBy(c.History.SignedIn(k.Host), k.Release, void)
-	if !ok {
-		return nil, skipNoAnswer // inspectVoid reports it
-	}
+	state := k.Set.StateSeenBy(c.History.SignedIn(k.Host), k.Release, k.Set.VoidIDs())
 	if state.Want == nil {
 		return nil, skipNotFolded
 	}

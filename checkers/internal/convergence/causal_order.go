@@ -6,7 +6,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -38,39 +37,48 @@ func (c *Checker) checkCausalOrder(e *sim.Event, o *model.Operation) {
 
 // checkMonotonicClock checks that a host's logical clock never goes back, whatever its wall clock does and however
 // often it restarts, so that no write loses to an earlier write of the same host (I6).
-//
-// A clock is one more than those of the parents, and writes never wait (VM-9). So a new chain is excused if:
-//   - another client signed in and began it before the earlier write was saved;
-//   - the host has gone back to a release that refuses the earlier write;
-//   - it begins with an edit of an older version;
-//   - the host restarted, and its disk may have lost, refused or had no room for the earlier write or one of that write's ancestors.
 func (c *Checker) checkMonotonicClock(e *sim.Event, o *model.Operation) {
 	if o == nil || !o.Honest {
 		return
 	}
 	p, k := c.props.monotonicClock, replicaID{e.Host, decode.ToKey(o.Header.Space)}
-	last, r := c.latestSaved[k], c.History.RequestOf(o)
-	_, refused := c.History.CommitRefusedAt[e.Host]
-	_, lost := c.History.DiskLostAt[e.Host]
-	switch {
-	case last.Operation == nil || o.Header.Clock > last.Header.Clock:
+	last := c.latestSaved[k]
+	if last.Operation == nil || o.Header.Clock > last.Header.Clock {
 		p.Check()
 		c.latestSaved[k] = savedOp{o, e.Key.At}
 		c.count.clockAdvanced++
-	case o.Chain != last.Chain && o.At <= last.savedAt:
-		p.Skip("earlier write not yet saved")
-	case o.Life != last.Life && c.History.MayRefuse(e.Host, e.Life, last.Operation):
-		p.Skip(truth.SkipRetired)
-	case o.Chain != last.Chain && r != nil && r.Version != nil:
-		p.Skip("edit of a named version")
-		c.count.clockExcused++
-	case c.History.Truth.RestoreUndid(e.Host, last.savedAt, last.savedAt, e.Key.At),
-		o.Life != last.Life && (refused || lost || c.History.LeftOffDisk[e.Host] || c.History.Truth.DiskDamaged(e.Host, 0, e.Key.At)):
-		p.Skip(skipDiskFault)
-		c.count.clockExcused++
-	default:
-		p.Check()
-		p.Fail(report.On(e, e.Host).Ops(o.ID, last.ID).Want("more than %d", last.Header.Clock).Got("%d", o.Header.Clock),
-			"host %d gave operation %s a logical clock that is not after that of its earlier operation %s", e.Host, o, last)
+		return
 	}
+	excuse := c.excuseForClock(e, o, last)
+	switch excuse {
+	case c.excuses.namedVersion, c.excuses.lostDisk, c.excuses.fullDisk:
+		c.count.clockExcused++
+	}
+	p.FailUnless(excuse, report.On(e, e.Host).Ops(o.ID, last.ID).Want("more than %d", last.Header.Clock).Got("%d", o.Header.Clock),
+		"host %d gave operation %s a logical clock that is not after that of its earlier operation %s", e.Host, o, last)
+}
+
+// excuseForClock returns why an operation need not follow its host's earlier write. A clock is one more than those of the parents,
+// and writes never wait (VM-9), so a host cannot follow a write that it lacks, or one whose ancestors it lacks.
+func (c *Checker) excuseForClock(e *sim.Event, o *model.Operation, last savedOp) *report.Excuse {
+	h, t := c.History, c.History.Truth
+	isNewChain, hasRestarted := o.Chain != last.Chain, o.Life != last.Life
+	lostAt, wasLost := h.DiskLostAt[e.Host]
+	isLostSince := wasLost && lostAt >= last.savedAt
+	_, wasRefused := h.CommitRefusedAt[e.Host]
+	switch {
+	case isNewChain && o.At <= last.savedAt:
+		return c.excuses.unsavedWrite
+	case hasRestarted && h.MayRefuse(e.Host, e.Life, last.Operation):
+		return c.excuses.rolledBack
+	case isNewChain && c.editsNamedVersion(o):
+		return c.excuses.namedVersion
+	case t.RestoreUndid(e.Host, last.savedAt, last.savedAt, e.Key.At):
+		return c.excuses.lostDisk
+	case !hasRestarted:
+		return nil
+	case isLostSince || t.DiskDamaged(e.Host, 0, e.Key.At):
+		return c.excuses.lostDisk
+	}
+	return c.excuses.fullDisk.If(wasRefused || h.LeftOffDisk[e.Host])
 }

@@ -1,6 +1,7 @@
 package convergence
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
@@ -93,27 +94,32 @@ func (c *Checker) foreignReference(o *model.Operation) (foreign *decode.Key) {
 const maxAncestorVisits = 20_000_000
 
 // checkCompleteParents checks that an operation follows as many operations as its host had applied. If it leaves out a
-// head, it may lose to a write that its client had seen. An operation with the maximum number of dependencies, or one
-// that edits a named version, need not follow them all.
+// head, it may lose to a write that its client had seen.
 func (c *Checker) checkCompleteParents(o *model.Operation) {
 	p, ops := c.props.completeParents, len(o.Space.Ops)
-	switch r := c.History.RequestOf(o); {
+	switch {
 	case o.OpsKnown == 0:
 		p.Skip(skipUnknownOps)
-	case len(o.Header.Deps) == model.MaxDeps:
-		p.Skip(skipParentLimit)
-	case r != nil && r.Version != nil:
-		p.Skip("edit of a named version")
+		return
 	case o.Index%(1+ops*ops/maxAncestorVisits) > 0:
 		p.Skip(skipSampled)
-	default:
-		c.count.parentsChecked++
-		ancestors := c.closure(o.Space, o.Parents).Count()
-		if p.Check(); ancestors < o.OpsKnown {
-			p.Fail(report.At(o.At, o.Host).Ops(o.ID).Want("%d ancestors", o.OpsKnown).Got("%d", ancestors),
-				"operation %s (%s) of host %d did not follow all operations that the host had applied", o, o.Kind, o.Host)
-		}
+		return
 	}
+	ancestors := c.closure(o.Space, o.Parents).Count()
+	if ancestors >= o.OpsKnown {
+		p.Check()
+		c.count.parentsChecked++
+		return
+	}
+	excuse := cmp.Or(c.excuses.parentLimit.If(namesMostParents(o)), c.excuses.namedVersion.If(c.editsNamedVersion(o)))
+	p.FailUnless(excuse, report.At(o.At, o.Host).Ops(o.ID).Want("%d ancestors", o.OpsKnown).Got("%d", ancestors),
+		"operation %s (%s) of host %d did not follow all operations that the host had applied", o, o.Kind, o.Host)
+}
+
+// editsNamedVersion reports whether an operation's request names the version of the text that it edits.
+func (c *Checker) editsNamedVersion(o *model.Operation) bool {
+	r := c.History.RequestOf(o)
+	return r != nil && r.Version != nil
 }
 
 // closure returns the causal closure of some operations of a space. It is valid until the next call.

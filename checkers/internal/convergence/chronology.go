@@ -106,8 +106,9 @@ func (t *chronology) rival(o *model.Operation, chain model.Chain) *rival {
 	return &rival{chronology: t, op: o, chain: chain}
 }
 
-// mustBeat returns why the rival must win against another write, or "". inDoubt says that only a wrong clock excuses its loss.
-func (r *rival) mustBeat(winner *model.Operation) (why string, inDoubt bool) {
+// mustBeat returns why the rival must win against another write, or "". isClockWrong says that a wrong clock may make it lose.
+func (r *rival) mustBeat(winner *model.Operation) (why string, isClockWrong bool) {
+	const isLater = "the former may have been written later"
 	lost := r.op
 	switch {
 	case r.hadSeen(winner):
@@ -117,13 +118,37 @@ func (r *rival) mustBeat(winner *model.Operation) (why string, inDoubt bool) {
 	case lost.BeforeUpgrade(), !lost.Honest, winner.Honest && lost.At < winner.At+laterBy:
 		return "", false
 	case (r.clockOf(lost) - lost.At).Abs() > clockError, !r.votersRight:
-		return "", true
+		return isLater, true
 	}
 	claim := r.latestClaim(winner, r.chain)
 	if lost.At < claim+laterBy {
-		return "", true
+		return isLater, true
 	}
 	return fmt.Sprintf("the former was written at %v with a right clock, and the latter counts as written by %v", lost.At, claim), false
+}
+
+// upset is the loss of a write against one that it had to beat.
+type upset struct {
+	lost, winner *model.Operation
+	why          string
+	isClockWrong bool
+}
+
+// upsetBy returns the rival's loss against a write, or nil if it may lose.
+func (r *rival) upsetBy(winner *model.Operation) *upset {
+	why, isClockWrong := r.mustBeat(winner)
+	if why == "" {
+		return nil
+	}
+	return &upset{r.op, winner, why, isClockWrong}
+}
+
+// graver returns the first of two upsets, unless it is nil or a wrong clock explains only that one.
+func graver(a, b *upset) *upset {
+	if a == nil || b != nil && a.isClockWrong && !b.isClockWrong {
+		return b
+	}
+	return a
 }
 
 func (r *rival) hadSeen(o *model.Operation) bool {

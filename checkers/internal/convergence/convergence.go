@@ -25,6 +25,7 @@ type Checker struct {
 	report.Builder
 	History *model.History
 	props   properties
+	excuses excuses
 	catalog *apps.Catalog
 	oracles []apps.Oracle // in the order of catalog.Apps
 
@@ -100,6 +101,7 @@ func New(h *model.History, catalog *apps.Catalog) *Checker {
 	}
 	c.props = report.Declare(&c.Builder, func(t *report.Table) properties {
 		own := declareProperties(t)
+		c.excuses = declareExcuses(t)
 		c.startOracles(t)
 		return own
 	})
@@ -180,7 +182,7 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	c.checkQueryResults()
 	c.checkLaterWins()
 	c.checkAppSamples()
-	c.patches.finish(end)
+	c.patches.finish(end, &c.excuses)
 	c.checkRoleFreshness(end)
 	c.checkTextEdits()
 	c.checkRequests(end)

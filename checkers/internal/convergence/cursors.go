@@ -25,15 +25,15 @@ func (c *Checker) checkCursors(x *propertyAccess) {
 		p.Skip(skipUndecodable)
 		return
 	}
-	p.Check()
 	if c.History.CBOR.Unmarshal(x.body, &reply) != nil ||
 		len(reply.Cursors) != len(asked.Positions) || len(reply.Positions) != len(asked.Cursors) {
+		p.Check()
 		p.Fail(apps.OnRequest(x.at, x.Request), "host %d gave a malformed reply to request %d (%s)", x.Host, x.ID, x.Kind)
 		return
 	}
 	for i, at := range asked.Positions {
 		if at != nil && reply.Cursors[i] != cursors[min(*at, uint32(len(cursors)-1))] {
-			p.Fail(apps.OnRequest(x.at, x.Request),
+			p.FailUnless(x.excuse, apps.OnRequest(x.at, x.Request),
 				"host %d answered request %d (%s) with the wrong cursor for position %d", x.Host, x.ID, x.Kind, *at)
 			return
 		}
@@ -44,9 +44,10 @@ func (c *Checker) checkCursors(x *propertyAccess) {
 			want = decode.Encode(at)
 		}
 		if got := decode.Encode(reply.Positions[i]); !bytes.Equal(got, want) {
-			p.Fail(apps.WithDifference(apps.OnRequest(x.at, x.Request), want, got),
+			p.FailUnless(x.excuse, apps.WithDifference(apps.OnRequest(x.at, x.Request), want, got),
 				"host %d answered request %d (%s) with the wrong position for a cursor", x.Host, x.ID, x.Kind)
 			return
 		}
 	}
+	p.Check()
 }

@@ -8,19 +8,17 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// checkEqualSets checks convergence proper: at the end, all honest replicas in the core have the same operations. A host
-// that booted too late to have caught up is excused.
+// checkEqualSets checks convergence proper: at the end, all honest replicas have the operations of those in the core.
 func (c *Checker) checkEqualSets(s *model.Snapshot, end sim.End) {
 	p, union := c.props.equalFinalSets, c.History.CoreUnion(s)
 	for i := range s.Replicas {
 		k := &s.Replicas[i]
 		if boot := c.bootedAt[k.Host]; boot > c.History.Truth.Calm && c.History.Truth.Due(0, boot) > end.At {
-			p.Skip("booted too late")
+			p.Skip("not yet due, since its host booted late")
 			continue
 		}
 		if k.Set == nil {
@@ -30,19 +28,17 @@ func (c *Checker) checkEqualSets(s *model.Snapshot, end sim.End) {
 				"host %d did not report its operations of space %s at the end", k.Host, decode.ShortID(k.Space.ID))
 			continue
 		}
-		if !c.History.Truth.InCore(k.Host) {
-			p.Skip(truth.SkipOutsideCore)
-			continue
-		}
 		if k.Set.Missing == nil {
 			k.Set.Missing = c.overdueOps(union[k.Space.Number], k.Set, end.At)
 		}
-		if p.Check(); len(k.Set.Missing) > 0 {
-			o := k.Set.Missing[0]
-			p.Fail(report.At(s.At, k.Host, o.Host).Ops(o.ID).Space(k.Space.ID).Missing(0),
-				"at the end host %d lacks %d of %d operations of space %s, first %s (%s, authored at %v by host %d)",
-				k.Host, len(k.Set.Missing), union[k.Space.Number].Count(), decode.ShortID(k.Space.ID), o, o.Kind, o.At, o.Host)
+		if len(k.Set.Missing) == 0 {
+			p.Check()
+			continue
 		}
+		o, excuse := k.Set.Missing[0], c.excuses.outsideCore.If(!c.History.Truth.InCore(k.Host))
+		p.FailUnless(excuse, report.At(s.At, k.Host, o.Host).Ops(o.ID).Space(k.Space.ID).Missing(0),
+			"at the end host %d lacks %d of %d operations of space %s, first %s (%s, authored at %v by host %d)",
+			k.Host, len(k.Set.Missing), union[k.Space.Number].Count(), decode.ShortID(k.Space.ID), o, o.Kind, o.At, o.Host)
 	}
 }
 
@@ -63,34 +59,37 @@ func (c *Checker) overdueOps(all container.Bitset, set *model.OpSet, end time.Du
 	return overdue
 }
 
-// checkAcknowledged checks that every operation that an honest host acknowledged still exists, unless the host may have
-// lost its disk. If no running replica has the operation, its host must have it on disk, and be down, be outside the core
-// or wait for a lost ancestor (see model.Stranded).
+// checkAcknowledged checks that every operation that an honest host acknowledged still exists. If no running replica has the
+// operation, its host must have it on disk, and be down or outside the core.
 func (c *Checker) checkAcknowledged(s *model.Snapshot, end sim.End) {
 	p, union := c.props.acknowledgedWrites, c.History.HonestUnion(s)
 	stranded := c.History.StrandedAt(end.View, c.History.CoreUnion(s))
-	cannotCatchUp := func(h sim.HostID) bool { return !end.View.Up(h) || !c.History.Truth.InCore(h) }
+	exists := func(o *model.Operation, h sim.HostID) bool {
+		isReplicated := o.Index >= 0 && union[o.Space.Number].Has(o.Index)
+		cannotCatchUp := !end.View.Up(h) || !c.History.Truth.InCore(h)
+		return isReplicated || cannotCatchUp && c.History.OnDisk(end.View.Disk(h), o)
+	}
 	for _, r := range c.History.Requests {
 		if r.Op == (decode.Key{}) {
 			continue
 		}
 		o := c.History.Ops[r.Op]
-		switch {
-		case o != nil && o.Index >= 0 && union[o.Space.Number].Has(o.Index):
+		if o != nil && exists(o, r.Host) {
 			p.Check()
-		case !c.isUnreadableAfterRollback(o) && c.History.MayHaveLostWrite(r.Host, r.RepliedAt):
-			p.Skip(skipDiskFault)
-		case o != nil && cannotCatchUp(r.Host) && c.History.OnDisk(end.View.Disk(r.Host), o):
-			p.Check()
-		case o != nil && stranded.Has(o):
-			p.Skip(model.SkipStranded)
-		default:
-			p.Check()
-			p.Fail(apps.OnRequest(r.RepliedAt, r).Ops(r.Op).Missing(0).Known(c.defectOfLostWrite(o)),
-				"operation %s, acknowledged by host %d at %v for request %d (%s), is missing at the end",
-				decode.ShortID(r.Op), r.Host, r.RepliedAt, r.ID, r.Kind)
+			continue
 		}
+		p.FailUnless(c.excuseForLostWrite(r, o, stranded), apps.OnRequest(r.RepliedAt, r).Ops(r.Op).Missing(0).Known(c.defectOfLostWrite(o)),
+			"operation %s, acknowledged by host %d at %v for request %d (%s), is missing at the end",
+			decode.ShortID(r.Op), r.Host, r.RepliedAt, r.ID, r.Kind)
 	}
+}
+
+// excuseForLostWrite returns why the acknowledged operation of a request, which may be unknown, need not exist any more.
+func (c *Checker) excuseForLostWrite(r *model.Request, o *model.Operation, stranded *model.Stranded) *report.Excuse {
+	if c.History.MayHaveLostWrite(r.Host, r.RepliedAt) && !c.isUnreadableAfterRollback(o) {
+		return c.excuses.lostDisk
+	}
+	return c.excuses.stranded.If(o != nil && stranded.Has(o))
 }
 
 // checkUnknownKinds compares the bytes of each operation at a few of the hosts whose release does not know its kind.

@@ -78,9 +78,9 @@ func (c *Checker) showableStates(at time.Duration, k model.Replica) (states []mo
 	states = c.recentStates(k, at)
 	switch {
 	case !c.History.Truth.Works(k.Host, truth.PromptTimers, since, at): // it may still show a state from before recentStates
-		return nil, "tab in the background"
+		return nil, "refresh not yet due in a background tab"
 	case signIn != nil && max(signIn.At, signIn.RepliedAt) > since: // it may still show what the last user could read
-		return nil, "a user has just signed in"
+		return nil, "refresh not yet due after a sign-in"
 	case states == nil:
 		return nil, skipNotRefreshed
 	case len(states[0].Unknown) > 0:

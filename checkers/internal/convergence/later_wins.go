@@ -2,6 +2,7 @@ package convergence
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 	"time"
 
@@ -22,12 +23,11 @@ const (
 	writesPerContest = 8 // the last ones that were made are tried as rivals of the value shown
 )
 
-const skipWrongClock = "a wrong clock may decide"
-
 // laterWins keeps what users were shown in spaces of charter version 3: a sample of the lists of messages, and the last states,
 // from which views take their values. At the end, a chronology says which write had to win.
 type laterWins struct {
 	samplers map[string]*container.Sampler // by kind of request
+	excerpts container.Sampler             // of the views of any kind that an excerpt served
 	lists    []shownList
 	states   map[*model.Space][]apps.State // of one instant
 }
@@ -58,11 +58,11 @@ func (c *Checker) recordMessages(e *sim.Event, reply *step.Reply) {
 	if space == nil || !space.OrdersByTime() {
 		return
 	}
+	sampler := c.later.samplers[r.Kind]
 	if r.FromExcerpt {
-		c.props.laterWins.Skip(model.SkipExcerpt)
-		return
+		sampler = &c.later.excerpts
 	}
-	if !c.later.samplers[r.Kind].Take(listDensity) {
+	if !sampler.Take(listDensity) {
 		c.props.laterWins.Skip(skipSampled)
 		return
 	}
@@ -126,29 +126,21 @@ func (c *Checker) checkLaterShownLast(times *chronology, list shownList) {
 		p.Skip(skipUnknownOps)
 		return
 	}
-	chain, inDoubt := times.space.ChainIn(set.Members), false
+	chain := times.space.ChainIn(set.Members)
+	var worst *upset
 	for i, above := range ops {
 		rival := times.rival(above, chain)
 		for _, below := range ops[i+1:] {
-			why, doubt := rival.mustBeat(below)
-			inDoubt = inDoubt || doubt
-			if why != "" {
-				p.Check()
-				p.Fail(apps.OnRequest(list.at, list.request).Ops(above.ID, below.ID),
-					"host %d showed message %s before %s, although %s", list.request.Host, above, below, why)
-				return
-			}
+			worst = graver(worst, rival.upsetBy(below))
 		}
 	}
-	countCase(p, inDoubt)
-}
-
-func countCase(p *report.Property, inDoubt bool) {
-	if inDoubt {
-		p.Skip(skipWrongClock)
+	if worst == nil {
+		p.Check()
 		return
 	}
-	p.Check()
+	excuse := cmp.Or(c.excuses.wrongClock.If(worst.isClockWrong), c.excuses.excerpt.If(list.request.FromExcerpt))
+	p.FailUnless(excuse, apps.OnRequest(list.at, list.request).Ops(worst.lost.ID, worst.winner.ID),
+		"host %d showed message %s before %s, although %s", list.request.Host, worst.lost, worst.winner, worst.why)
 }
 
 // contest is the effective writes to a register or to a key of the metadata: the last of each operation, as they were made.
@@ -212,7 +204,7 @@ func (c *Checker) checkLaterValues(times *chronology, s apps.State) {
 		case x.meta:
 			c.checkLaterValue(times, chain, s, x, e.Meta[x.name])
 		case slices.ContainsFunc(c.History.Vocabulary.Lenses, func(l model.Lens) bool { return l.Type == e.Type && l.Prop == x.name }):
-			c.props.laterWins.Skip("a lens merges the writes")
+			c.props.laterWins.Skip("a lens merges the writes, so none wins")
 		default:
 			c.checkLaterValue(times, chain, s, x, e.Props[x.name]["register"])
 		}
@@ -221,32 +213,35 @@ func (c *Checker) checkLaterValues(times *chronology, s apps.State) {
 
 // checkLaterValue checks that no write of another value must beat all the writes of the value shown.
 func (c *Checker) checkLaterValue(times *chronology, chain model.Chain, s apps.State, x *contest, shown []byte) {
-	p, inDoubt := c.props.laterWins, false
+	p := c.props.laterWins
+	var worst *upset
 	for _, lost := range x.writes[max(len(x.writes)-writesPerContest, 0):] {
-		if bytes.Equal(lost.value, shown) {
-			continue
-		}
-		rival := times.rival(lost.op, chain)
-		var why string
-		var winner *model.Operation
-		for _, w := range x.writes {
-			if !bytes.Equal(w.value, shown) {
-				continue
-			}
-			var doubt bool
-			why, doubt = rival.mustBeat(w.op)
-			winner, inDoubt = w.op, inDoubt || doubt
-			if why == "" {
-				break
-			}
-		}
-		if why != "" {
-			p.Check()
-			p.Fail(report.At(s.At, s.Host).Space(s.Space.ID).Ops(lost.op.ID, winner.ID),
-				"host %d did not show the %q that %s gave element %.6x, but that of %s, although %s",
-				s.Host, x.name, lost.op, x.element, winner, why)
-			return
+		if !bytes.Equal(lost.value, shown) {
+			worst = graver(worst, x.upsetOf(times.rival(lost.op, chain), shown))
 		}
 	}
-	countCase(p, inDoubt)
+	if worst == nil {
+		p.Check()
+		return
+	}
+	p.FailUnless(c.excuses.wrongClock.If(worst.isClockWrong), report.At(s.At, s.Host).Space(s.Space.ID).Ops(worst.lost.ID, worst.winner.ID),
+		"host %d did not show the %q that %s gave element %.6x, but that of %s, although %s",
+		s.Host, x.name, worst.lost, x.element, worst.winner, worst.why)
+}
+
+// upsetOf returns a rival's loss against the write that best justifies the value shown, or nil if it may lose against one.
+func (x *contest) upsetOf(r *rival, shown []byte) (mildest *upset) {
+	for _, w := range x.writes {
+		if !bytes.Equal(w.value, shown) {
+			continue
+		}
+		u := r.upsetBy(w.op)
+		if u == nil {
+			return nil
+		}
+		if mildest == nil || !mildest.isClockWrong {
+			mildest = u
+		}
+	}
+	return mildest
 }

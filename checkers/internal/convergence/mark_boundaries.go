@@ -2,6 +2,7 @@ package convergence
 
 import (
 	"bytes"
+	"cmp"
 	"maps"
 	"slices"
 	"unicode/utf8"
@@ -51,7 +52,7 @@ func (c *Checker) checkMarkBoundaries(edits []*model.Operation) {
 			}
 		}
 	}
-	p, work := c.props.markBoundaries, 0
+	p, work, excusableWork := c.props.markBoundaries, 0, 0
 	for _, o := range edits {
 		changes, r := c.History.PropertyChanges(o), c.History.RequestOf(o)
 		if len(changes) != 1 || r == nil {
@@ -63,17 +64,24 @@ func (c *Checker) checkMarkBoundaries(edits []*model.Operation) {
 		}
 		if work > maxMarkBoundaryWork {
 			p.Skip(skipSampled)
-		} else if base, skip := c.baseEdits(o, writes[text]); skip != "" {
+			continue
+		}
+		switch base, skip := c.baseEdits(o, writes[text]); {
+		case skip != "":
 			p.Skip(skip)
-		} else {
-			work += len(base) + c.checkTypedMarks(o, text.PropertyRef, base, grows)
+		case base.excuse == nil:
+			work += len(base.edits) + c.checkTypedMarks(o, text.PropertyRef, base, grows)
+		case excusableWork > maxExcusableWork:
+			p.Skip(skipSampled)
+		default:
+			excusableWork += len(base.edits) + c.checkTypedMarks(o, text.PropertyRef, base, grows)
 		}
 	}
 }
 
 // checkTypedMarks checks the text that an edit's last patch inserts: the neighbours of earlier ones may have changed
 // since. It returns the number of characters folded.
-func (c *Checker) checkTypedMarks(o *model.Operation, text model.PropertyRef, base []spec.Op, grows map[decode.Key]bool) int {
+func (c *Checker) checkTypedMarks(o *model.Operation, text model.PropertyRef, base baseText, grows map[decode.Key]bool) int {
 	p := c.props.markBoundaries
 	var args model.RequestArgs
 	if c.History.CBOR.Unmarshal(c.History.RequestOf(o).Body, &args) != nil || len(args.Patches) == 0 || args.Patches[len(args.Patches)-1].In == "" {
@@ -83,7 +91,7 @@ func (c *Checker) checkTypedMarks(o *model.Operation, text model.PropertyRef, ba
 	for _, patch := range args.Patches[:len(args.Patches)-1] {
 		offset += utf8.RuneCountInString(patch.In)
 	}
-	chars, marks, err := spec.Layout(append(base, o.ToSpec()), text.Element, text.Prop)
+	chars, marks, err := spec.Layout(append(base.edits, o.ToSpec()), text.Element, text.Prop)
 	at, n := slices.Index(chars, spec.Character{Op: o.ID, Offset: uint64(offset)}), utf8.RuneCountInString(typed)
 	unknown := slices.ContainsFunc(marks, func(m spec.Mark) bool { _, ok := grows[m.Op]; return !ok })
 	if err != nil || at < 0 || unknown {
@@ -127,13 +135,8 @@ func (c *Checker) checkTypedMarks(o *model.Operation, text model.PropertyRef, ba
 	for gap := left + 1; gap <= right && !avoidable; gap++ {
 		avoidable = len(winners(marks, func(m *spec.Mark) bool { return m.CoversGap(gap) }).differences(want)) == 0
 	}
-	if !avoidable {
-		p.Skip("no position suits all marks")
-		return len(chars)
-	}
-	name := wrong[0]
-	p.Check()
-	p.Fail(report.At(o.At, o.Host).Ops(o.ID).Known(c.defectOfTypedMark(o)).
+	name, excuse := wrong[0], cmp.Or(base.excuse, c.excuses.conflictingMarks.If(!avoidable))
+	p.FailUnless(excuse, report.At(o.At, o.Host).Ops(o.ID).Known(c.defectOfTypedMark(o)).
 		Want("%s", want.describe(name)).Got("%s", got.describe(name)),
 		"host %d signed operation %s (text.edit), whose text %q got the wrong mark %q between neighbours with %s and %s",
 		o.Host, o, excerpt([]rune(typed)), name, before.describe(name), after.describe(name))

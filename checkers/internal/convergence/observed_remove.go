@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -26,8 +27,7 @@ type additionLog struct {
 
 // checkRemovals checks that removing a value from a set cancels every addition of it that the host knew, and no other
 // (VM-4). The same holds for multi-value registers and for the keys of maps. No other check would notice, because all
-// replicas agree on what a removal leaves. A removal may leave an addition that was invalidated at the host, or that
-// the host could not decrypt.
+// replicas agree on what a removal leaves.
 func (c *Checker) checkRemovals() {
 	for _, s := range c.History.Spaces {
 		log := &additionLog{
@@ -87,27 +87,32 @@ func (c *Checker) checkRemoval(o *model.Operation, target model.RemovalTarget, c
 	observed := func(x *model.Operation) bool { return past.Has(x.Index) }
 	applied := func(x *model.Operation) bool { return !log.forbidden[x] || c.ignoresDomainRules(o) }
 	removed := func(x *model.Operation) bool { return applied(x) && observed(x) }
-	skip := ""
+	var left *addition // the first that nothing excuses, or else the last
+	var excuse *report.Excuse
 	for _, a := range log.byTarget[target] {
 		if slices.Contains(cancelled, a.id) || !applied(a.op) || !c.History.Vocabulary.Projects(a.op, truth.SchemaIn(c.History.Truth.Host(o.Host), o.Life)) {
 			continue
 		}
-		switch {
-		case !observed(a.op) || slices.ContainsFunc(log.removedBy[a.id], removed):
-		case c.History.IsValid(a.op, o.Host, o.At) != model.Yes:
-			skip = skipMaybeVoid
-		case !c.History.CanRead(past, o.Author, a.op):
-			skip = apps.SkipNoKey
-		default:
-			p.Check()
-			p.Fail(report.At(o.At, o.Host).Ops(o.ID, a.op.ID),
-				"operation %s (%s) of host %d did not cancel addition %.6x, which the host had seen", o, o.Kind, o.Host, a.id)
-			return
+		if !observed(a.op) || slices.ContainsFunc(log.removedBy[a.id], removed) {
+			continue
+		}
+		left, excuse = &a, c.excuseForLeaving(o, a.op, past)
+		if excuse == nil {
+			break
 		}
 	}
-	if skip != "" {
-		p.Skip(skip)
-	} else {
+	if left == nil {
 		p.Check()
+		return
 	}
+	p.FailUnless(excuse, report.At(o.At, o.Host).Ops(o.ID, left.op.ID),
+		"operation %s (%s) of host %d did not cancel addition %.6x, which the host had seen", o, o.Kind, o.Host, left.id)
+}
+
+// excuseForLeaving returns why a removal need not cancel an addition in its causal past.
+func (c *Checker) excuseForLeaving(removal, added *model.Operation, past container.Bitset) *report.Excuse {
+	if c.History.IsValid(added, removal.Host, removal.At) != model.Yes {
+		return c.excuses.invalidated
+	}
+	return c.excuses.noKey.If(!c.History.CanRead(past, removal.Author, added))
 }

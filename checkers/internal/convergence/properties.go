@@ -1,7 +1,6 @@
 package convergence
 
 import (
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 )
 
@@ -120,18 +119,3 @@ func declareProperties(t *report.Table) properties {
 			"A node signs no operation for a request that it denies, unless its disk refuses the write."),
 	}
 }
-
-// Reasons for skipping a case that several properties share.
-const (
-	skipSampled      = apps.SkipSampled
-	skipRunCut       = apps.SkipRunCut
-	skipMaybeVoid    = apps.SkipMaybeVoid
-	skipUnknownOps   = apps.SkipUnknownOps
-	skipInvalidOps   = "replica has invalid operations"
-	skipNoAnswer     = "replica did not answer"
-	skipNotFolded    = "state not folded"
-	skipUndecodable  = apps.SkipUndecodable
-	skipParentLimit  = "parent limit reached"
-	skipDiskFault    = "disk fault"
-	skipNotRefreshed = apps.SkipNotRefreshed
-)

@@ -2,6 +2,8 @@ package convergence
 
 import (
 	"bytes"
+	"cmp"
+	"slices"
 	"time"
 
 	"github.com/fxamacker/cbor/v2"
@@ -36,6 +38,7 @@ type propertyAccess struct {
 	body    []byte           // of the reply to a read, or of the request for a write
 	write   *model.Operation // nil for a read
 	at      time.Duration
+	excuse  *report.Excuse // why the specs' value may differ from the host's; see excuseForAccess
 }
 
 // An access is checked by folding the edits of its property. Properties with more than manyEdits are sampled sparsely,
@@ -138,14 +141,11 @@ func (c *Checker) selectEdits(x *propertyAccess, edits []*model.Operation) (skip
 		}
 	}
 	for _, o := range x.edits {
-		if !o.Honest {
-			return apps.SkipByzantine // such an edit may be read in more than one way
+		if o.Space != set.Space || o.Index < 0 {
+			return skipUnknownOps
 		}
 		if c.History.IsValid(o, x.Host, x.at) == model.Yes {
 			continue
-		}
-		if x.write != nil || o.Space != set.Space {
-			return skipMaybeVoid
 		}
 		if set.Authz == nil {
 			set.Authz = set.Space.AuthorizeSet(set.Members)
@@ -155,6 +155,20 @@ func (c *Checker) selectEdits(x *propertyAccess, edits []*model.Operation) (skip
 		}
 	}
 	return ""
+}
+
+// excuseForAccess returns why an access need not agree with the fold of its property's edits. Whether a Byzantine edit has effect
+// also depends on domain rules, and so on other properties. A write may be made while a change of rights is still being saved.
+func (c *Checker) excuseForAccess(x *propertyAccess) *report.Excuse {
+	isByzantine := func(o *model.Operation) bool { return !o.Honest }
+	isInDoubt := func(o *model.Operation) bool { return c.History.IsValid(o, x.Host, x.at) != model.Yes }
+	switch {
+	case slices.ContainsFunc(x.edits, isByzantine):
+		return c.excuses.byzantineEdit
+	case x.write == nil:
+		return nil
+	}
+	return cmp.Or(c.excuses.invalidated.If(slices.ContainsFunc(x.edits, isInDoubt)), c.excuses.parentLimit.If(namesMostParents(x.write)))
 }
 
 // checkPropertyAccesses checks the accesses that were kept.
@@ -169,11 +183,7 @@ func (c *Checker) checkPropertyAccesses() {
 			c.accessRule(x.Kind).Skip(skip)
 			continue
 		}
-		if x.write != nil && len(x.write.Header.Deps) == model.MaxDeps {
-			// The host had more heads than it could name, so the write may be ordered before an edit that it relies on.
-			c.accessRule(x.Kind).Skip(skipParentLimit)
-			continue
-		}
+		x.excuse = c.excuseForAccess(x)
 		c.count.propertyReads++
 		switch {
 		case x.Kind == "view_cursors":
@@ -210,11 +220,11 @@ func (c *Checker) specValue(x *propertyAccess, valueType string, edits []*model.
 // checkPropertyRead compares the reply to a read with the specs' value.
 func (c *Checker) checkPropertyRead(x *propertyAccess) {
 	p := c.props.propertyReads
-	p.Check()
 	shape := c.describe(x.Kind).Reads
 	valueType, field, empty := shape.ValueType, shape.Field, shape.Empty
 	var reply map[string]cbor.RawMessage
 	if c.History.WideCBOR.Unmarshal(x.body, &reply) != nil {
+		p.Check()
 		p.Fail(apps.OnRequest(x.at, x.Request), "host %d gave a malformed reply to request %d (%s)", x.Host, x.ID, x.Kind)
 		return
 	}
@@ -231,30 +241,33 @@ func (c *Checker) checkPropertyRead(x *propertyAccess) {
 		if want = text; x.Kind == "view_blocks" {
 			want = c.specBlocks(text, marks)
 		} else if !bytes.Equal(reply["marks"], marks) {
-			p.Fail(apps.WithDifference(apps.OnRequest(x.at, x.Request), marks, reply["marks"]),
+			p.FailUnless(x.excuse, apps.WithDifference(apps.OnRequest(x.at, x.Request), marks, reply["marks"]),
 				"host %d answered request %d (%s) with marks that differ from its state", x.Host, x.ID, x.Kind)
 			return
 		}
 	}
-	if bytes.Equal(reply[field], []byte{model.CBORNull}) && len(want) == 1 {
-		return // null stands for an empty value
+	areBothEmpty := bytes.Equal(reply[field], []byte{model.CBORNull}) && len(want) == 1 // null stands for an empty value
+	if areBothEmpty || bytes.Equal(reply[field], want) {
+		p.Check()
+		return
 	}
-	if !bytes.Equal(reply[field], want) {
+	where := apps.OnRequest(x.at, x.Request)
+	if x.excuse == nil { // the search folds the edits many times
 		isWrong := func(edits []*model.Operation) bool {
 			return !bytes.Equal(c.specValue(x, valueType, edits), reply[field])
 		}
-		missed := func() *model.Operation { return apps.MissedAmong(x.edits, isWrong) }
-		p.Fail(apps.WithDifference(apps.Blame(p, apps.OnRequest(x.at, x.Request), missed), want, reply[field]),
-			"host %d answered request %d (%s) with a value that differs from its state", x.Host, x.ID, x.Kind)
+		where = apps.Blame(p, where, func() *model.Operation { return apps.MissedAmong(x.edits, isWrong) })
 	}
+	p.FailUnless(x.excuse, apps.WithDifference(where, want, reply[field]),
+		"host %d answered request %d (%s) with a value that differs from its state", x.Host, x.ID, x.Kind)
 }
 
-// specBlocks splits a marked text into blocks, by the specs.
+// specBlocks splits a marked text into blocks, by the specs. It returns nil, which no reply equals, if they are unreadable.
 func (c *Checker) specBlocks(text, marks cbor.RawMessage) cbor.RawMessage {
 	var plain string
 	var ranges []spec.Range
 	if c.History.WideCBOR.Unmarshal(text, &plain) != nil || marks != nil && c.History.WideCBOR.Unmarshal(marks, &ranges) != nil {
-		panic("checkers: the specs' text is unreadable")
+		return nil
 	}
 	return decode.Encode(spec.Blocks(plain, ranges))
 }

@@ -24,13 +24,14 @@ type requestValidator struct {
 	*apps.Facts
 	catalog *apps.Catalog
 	props   *properties
+	excuses *excuses
 
 	invalid, valid int // requests that had to be denied, and that could not be denied
 }
 
 // checkRequests checks all requests at the end, and then lets the applications' oracles finish.
 func (c *Checker) checkRequests(end sim.End) {
-	v := &requestValidator{Facts: apps.NewFacts(c.History, c.shown), catalog: c.catalog, props: &c.props}
+	v := &requestValidator{Facts: apps.NewFacts(c.History, c.shown), catalog: c.catalog, props: &c.props, excuses: &c.excuses}
 	for _, r := range c.History.DecidedRequests() {
 		v.checkRequest(r, end)
 	}
@@ -124,99 +125,101 @@ func (v *requestValidator) checkRequest(r *model.Request, end sim.End) {
 		// cost that grows with the square of the run's length.
 		v.skipValidity(r, "preconditions not known")
 	case why == "":
-		v.checkValidRequest(r, signed)
-	case r.FirstStatus == 0 && r.HostDown:
-		v.props.invalidRequestsDenied.Skip("host down")
-	case r.FirstStatus == 0 && end.Cut != "":
+		v.checkValidRequest(r)
+	case r.FirstStatus == 0 && !r.HostDown && end.Cut != "":
 		v.props.invalidRequestsDenied.Skip(skipRunCut)
 	default:
 		v.checkInvalidRequest(r, signed, why)
 	}
 }
 
-// skipValidity counts a request that is not known to be either valid or invalid. One that was denied cannot have been wrongly
-// accepted.
+// skipValidity counts a request that is not known to be either valid or invalid, under the property that its outcome may violate.
 func (v *requestValidator) skipValidity(r *model.Request, reason string) {
 	if r.FirstStatus != step.Denied || r.Signed != nil {
 		v.props.invalidRequestsDenied.Skip(reason)
 	}
-	v.props.noSpuriousDenial.Skip(reason)
+	if r.FirstStatus == step.Denied {
+		v.props.noSpuriousDenial.Skip(reason)
+	}
 }
 
-// checkNoWriteOnDenial checks that nothing was signed for a denied request, and returns false on a violation.
+// checkNoWriteOnDenial checks that nothing was signed for a denied request, and returns false on a violation without an excuse.
 func (v *requestValidator) checkNoWriteOnDenial(r *model.Request, signed *model.Operation) bool {
 	p := v.props.noWriteOnDenial
-	if signed != nil && r.CommitRefused {
-		p.Skip(skipDiskFault)
+	if signed == nil {
+		p.Check()
 		return true
 	}
-	if p.Check(); signed != nil {
-		p.Fail(apps.OnRequest(r.RepliedAt, r).Ops(signed.ID).Known(v.defectOfWriteOnDenial(r)),
-			"host %d denied request %d (%s) after signing operation %s for it, though its disk refused nothing: %s",
-			r.Host, r.ID, r.Kind, signed, r.DenialReason)
-	}
-	return signed == nil
+	excuse := v.excuses.fullDisk.If(r.CommitRefused)
+	p.FailUnless(excuse, apps.OnRequest(r.RepliedAt, r).Ops(signed.ID).Known(v.defectOfWriteOnDenial(r)),
+		"host %d denied request %d (%s) after signing operation %s for it: %s", r.Host, r.ID, r.Kind, signed, r.DenialReason)
+	return excuse != nil
 }
 
 // checkValidRequest checks that a well-formed request that meets its preconditions was not denied.
-func (v *requestValidator) checkValidRequest(r *model.Request, signed *model.Operation) {
+func (v *requestValidator) checkValidRequest(r *model.Request) {
 	p := v.props.noSpuriousDenial
 	if r.Identity == (decode.Key{}) || !v.History.SessionAt(r.Host, r.At).IsConfirmed() {
 		return
 	}
-	if r.DenialCode == step.DenyRights {
-		p.Skip("denied for lack of rights")
-		return
-	}
-	if r.DenialCode == step.DenyPrivate {
-		p.Skip("denied for a closed room") // the confidentiality checker verifies that
-		return
-	}
-	if r.FromExcerpt && r.FirstStatus == step.Denied {
-		p.Skip(model.SkipExcerpt)
-		return
-	}
-	if r.Abandoned {
-		p.Skip("another user signed in while it waited")
-		return
-	}
-	v.valid++
-	if r.FirstStatus == step.Denied && signed != nil {
-		p.Skip(skipDiskFault)
-	} else if p.Check(); r.FirstStatus == step.Denied {
-		p.Fail(apps.OnRequest(r.RepliedAt, r).Ops(v.CitedOp),
+	switch {
+	case r.FirstStatus != step.Denied:
+		v.valid++
+		p.Check()
+	case r.DenialCode == step.DenyRights:
+		p.Skip("denied for lack of rights, which policy checks")
+	case r.DenialCode == step.DenyPrivate:
+		p.Skip("denied for a closed room, which confidentiality checks")
+	default:
+		p.FailUnless(v.excuseForDenial(r), apps.OnRequest(r.RepliedAt, r).Ops(v.CitedOp),
 			"host %d denied request %d (%s), which is well-formed and meets its preconditions: %s",
 			r.Host, r.ID, r.Kind, r.DenialReason)
 	}
 }
 
+// excuseForDenial returns why a host may deny a valid request.
+func (v *requestValidator) excuseForDenial(r *model.Request) *report.Excuse {
+	switch {
+	case r.FromExcerpt:
+		return v.excuses.excerpt
+	case r.Abandoned:
+		return v.excuses.userChanged
+	}
+	return v.excuses.fullDisk.If(r.Signed != nil && r.CommitRefused)
+}
+
 // checkInvalidRequest checks that a request was denied, at once and with a reason. why says what makes it invalid.
 func (v *requestValidator) checkInvalidRequest(r *model.Request, signed *model.Operation, why string) {
 	v.invalid++
-	fail := func(p *report.Property, what string) {
+	fail := func(p *report.Property, excuse *report.Excuse, what string) {
 		violation := apps.OnRequest(r.At, r)
 		if signed != nil {
 			violation = violation.Ops(signed.ID)
 		}
-		p.Fail(violation.Ops(v.CitedOp).Known(v.defectOfIgnoredPrecondition()),
+		p.FailUnless(excuse, violation.Ops(v.CitedOp).Known(v.defectOfIgnoredPrecondition()),
 			"host %d %s request %d (%s), which is invalid: %s", r.Host, what, r.ID, r.Kind, why)
 	}
 	denied, immediate, reason := v.props.invalidRequestsDenied, v.props.immediateDenial, v.props.denialReason
-	switch denied.Check(); {
+	switch {
 	case signed != nil:
-		fail(denied, fmt.Sprintf("signed operation %s for", signed))
+		fail(denied, nil, fmt.Sprintf("signed operation %s for", signed))
+		return
 	case r.FirstStatus == 0:
-		fail(denied, "never denied")
+		fail(denied, v.excuses.hostDown.If(r.HostDown), "never denied")
+		return
 	case r.FirstStatus != step.Denied:
-		fail(denied, "did not deny")
-	case r.RepliedAt > r.At:
+		fail(denied, nil, "did not deny")
+		return
+	}
+	denied.Check()
+	if r.RepliedAt <= r.At {
 		immediate.Check()
-		reason.Skip("denied late")
-		fail(immediate, fmt.Sprintf("took %v to deny", r.RepliedAt-r.At))
-	default:
-		immediate.Check()
-		if reason.Check(); r.DenialCode == "" || r.DenialReason == "" {
-			fail(reason, "gave no code or no reason for denying")
-		}
+	} else {
+		fail(immediate, nil, fmt.Sprintf("took %v to deny", r.RepliedAt-r.At))
+	}
+	if r.DenialCode != "" && r.DenialReason != "" {
+		reason.Check()
+	} else {
+		fail(reason, nil, "gave no code or no reason for denying")
 	}
 }

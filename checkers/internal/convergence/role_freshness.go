@@ -121,14 +121,12 @@ func (c *Checker) checkRoleFreshness(end sim.End) {
 			p.Skip(skip)
 		}
 		for i, x := range changes {
-			switch due := c.History.RefreshDeadline(w.host, x.at); {
-			case due >= end.At || w.closedAt != 0 && due >= w.closedAt:
+			due := c.History.RefreshDeadline(w.host, x.at)
+			if due >= end.At || w.closedAt != 0 && due >= w.closedAt {
 				p.Skip(skipNotRefreshed)
-			case i+1 < len(changes) && changes[i+1].at <= due:
-				p.Skip("role changed again")
-			default:
-				c.checkRoleShown(w, x, due)
+				continue
 			}
+			c.checkRoleShown(w, x, changes[i+1:], due)
 		}
 	}
 }
@@ -176,27 +174,36 @@ func (c *Checker) roleChanges(w *roleWatch, s *model.Space) (changes []timed[rol
 	return changes, ""
 }
 
-// checkRoleShown checks what the subscriptions that are older than a change state at its deadline.
-func (c *Checker) checkRoleShown(w *roleWatch, x timed[roleChange], due time.Duration) {
+// checkRoleShown checks what the subscriptions that were open at a change state at its deadline. later are the following changes.
+func (c *Checker) checkRoleShown(w *roleWatch, x timed[roleChange], later []timed[roleChange], due time.Duration) {
 	p, want := c.roles.property, apps.RoleName(x.value.role)
 	for _, v := range w.views {
-		if v.roles[0].at >= x.at {
+		if v.roles[0].at >= x.at || v.Ended() && v.EndedAt < x.at {
+			continue
+		}
+		got := v.roleAt(due)
+		if got == want {
+			p.Check()
 			continue
 		}
 		if v.Ended() && v.EndedAt <= due {
-			p.Skip(apps.SkipEnded)
+			p.Skip("the client ended the subscription before the refresh was due")
 			continue
 		}
-		got := ""
-		for _, shown := range v.roles {
-			if shown.at <= due {
-				got = shown.value
-			}
-		}
-		if p.Check(); got != want {
-			p.Fail(apps.OnRequest(due, v.Request).Space(w.space).Ops(x.value.by.ID).Stale().Want("role %s within %v", want, model.ViewRefreshDelay).Got("role %s", got),
-				"host %d applied operation %s at %v, which changed its user's role, and did not refresh %s for request %d",
-				w.host, x.value.by, x.at, v.Kind, v.ID)
+		isShown := func(y timed[roleChange]) bool { return y.at <= due && apps.RoleName(y.value.role) == got }
+		p.FailUnless(c.excuses.roleChangedAgain.If(slices.ContainsFunc(later, isShown)),
+			apps.OnRequest(due, v.Request).Space(w.space).Ops(x.value.by.ID).Stale().Want("role %s within %v", want, model.ViewRefreshDelay).Got("role %s", got),
+			"host %d applied operation %s at %v, which changed its user's role, and did not refresh %s for request %d",
+			w.host, x.value.by, x.at, v.Kind, v.ID)
+	}
+}
+
+// roleAt returns the role in the subscription's latest view at a time.
+func (v *shownRoles) roleAt(at time.Duration) (role string) {
+	for _, shown := range v.roles {
+		if shown.at <= at {
+			role = shown.value
 		}
 	}
+	return role
 }

@@ -27,11 +27,8 @@ func (c *Checker) checkTraceTexts(s *model.Snapshot, end sim.End) {
 					edits++
 				}
 			}
-			if edits < t.Edits && !c.History.Truth.InCore(k.Host) {
-				p.Skip(truth.SkipOutsideCore)
-				continue
-			}
-			if edits < t.Edits {
+			lacksEdits := edits < t.Edits
+			if lacksEdits && c.History.Truth.InCore(k.Host) {
 				p.Skip("trace not finished")
 				if c.Inconclusive == "" {
 					c.Inconclusive = report.Counts(edits, "edits of a text", t.Edits, "recorded") +
@@ -55,11 +52,13 @@ func (c *Checker) checkTraceTexts(s *model.Snapshot, end sim.End) {
 				decoded[hash] = text
 			}
 			c.Checked++
-			if p.Check(); text != t.Want {
-				want, got := []rune(t.Want), []rune(text)
-				p.Fail(report.At(s.At, k.Host).Want("%d characters", len(want)).Got("%d", len(got)),
-					"host %d had a text that differs from the trace's from character %d on", k.Host, commonPrefix(want, got))
+			if text == t.Want {
+				p.Check()
+				continue
 			}
+			want, got := []rune(t.Want), []rune(text)
+			p.FailUnless(c.excuses.outsideCore.If(lacksEdits), report.At(s.At, k.Host).Want("%d characters", len(want)).Got("%d", len(got)),
+				"host %d had a text that differs from the trace's from character %d on", k.Host, commonPrefix(want, got))
 		}
 	}
 }

@@ -59,7 +59,7 @@ func (v *viewPatches) onShown(e *sim.Event, r *model.Request, reply *step.Reply)
 		v.property.Skip("no subscription to the whole view; the sum is compared with a rebuilt view instead")
 	default:
 		p.firstTwin = nil
-		v.compare(apps.OnRequest(e.Key.At, r), p)
+		v.compare(apps.OnRequest(e.Key.At, r), p, nil)
 	}
 	return &step.Reply{Request: reply.Request, Status: reply.Status, Body: r.LastView}
 }
@@ -81,23 +81,22 @@ func (v *viewPatches) begin(r *model.Request) {
 }
 
 // finish finds patches that never came. A twin that has shown nothing new may have been one update behind from the start.
-func (v *viewPatches) finish(end sim.End) {
+func (v *viewPatches) finish(end sim.End, x *excuses) {
 	for _, p := range v.pairs {
 		switch {
 		case p.Ended() || p.twin.Ended():
 			v.property.Skip(apps.SkipEnded)
-		case p.twin.CrashedWhileShowing():
-			v.property.Skip("the host crashed between the view and its patch")
 		case !bytes.Equal(p.firstTwin, p.twin.LastView):
-			v.compare(apps.OnRequest(end.At, p.Request), p)
+			v.compare(apps.OnRequest(end.At, p.Request), p, x.hostDown.If(p.twin.CrashedWhileShowing()))
 		}
 	}
 }
 
-func (v *viewPatches) compare(where report.Violation, p *patchedView) {
-	v.property.Check()
-	if !bytes.Equal(p.LastView, p.twin.LastView) {
-		v.property.Fail(apps.WithDifference(where, p.twin.LastView, p.LastView),
-			"host %d sent patches for request %d (%s) that do not add up to the view of request %d", p.Host, p.ID, p.Kind, p.twin.ID)
+func (v *viewPatches) compare(where report.Violation, p *patchedView, excuse *report.Excuse) {
+	if bytes.Equal(p.LastView, p.twin.LastView) {
+		v.property.Check()
+		return
 	}
+	v.property.FailUnless(excuse, apps.WithDifference(where, p.twin.LastView, p.LastView),
+		"host %d sent patches for request %d (%s) that do not add up to the view of request %d", p.Host, p.ID, p.Kind, p.twin.ID)
 }

@@ -180,12 +180,12 @@ func (v *requestValidator) checkValidRequest(r *model.Request) {
 // excuseForDenial returns why a host may deny a valid request.
 func (v *requestValidator) excuseForDenial(r *model.Request) *report.Excuse {
 	switch {
-	case r.FromExcerpt:
-		return v.excuses.excerpt
+	case r.Signed != nil && r.CommitRefused:
+		return v.excuses.fullDisk
 	case r.Abandoned:
 		return v.excuses.userChanged
 	}
-	return v.excuses.fullDisk.If(r.Signed != nil && r.CommitRefused)
+	return v.excuses.excerpt.If(r.FromExcerpt)
 }
 
 // checkInvalidRequest checks that a request was denied, at once and with a reason. why says what makes it invalid.

@@ -129,6 +129,7 @@ func (c *Checker) checkTextEdit(o *model.Operation, text model.PropertyRef, base
 		return 0
 	}
 	work = len(before) + len(after)
+	c.count.textEdits++
 	want := []rune(before)
 	for _, patch := range args.Patches {
 		if patch.At < 0 || patch.Out < 0 || patch.Out > len(want)-patch.At {
@@ -142,7 +143,6 @@ func (c *Checker) checkTextEdit(o *model.Operation, text model.PropertyRef, base
 	got := []rune(after)
 	if slices.Equal(got, want) {
 		p.Check()
-		c.count.textEdits++
 		return work
 	}
 	at := commonPrefix(got, want)

@@ -58,7 +58,7 @@ func TestTextEditIntent(t *testing.T) {
 			s.Say(2, "revoke", "rights.revoke", optest.Revoke(s.Signers[2]))
 			edit([]any{[]any{9, 0, "two "}}, nil, checktest.Insertion(doc, first), first)()
 		}},
-		"a version with an edit that may be invalidated": {"", 0, func(s *checktest.Fixture, doc []byte, first *optest.Op, edit editing) {
+		"a version with an edit that may be invalidated": {"", 1, func(s *checktest.Fixture, doc []byte, first *optest.Op, edit editing) {
 			void := s.Say(3, "edit_text", "text.edit", nil, checktest.Insertion(doc, first))
 			revokeConcurrently(s, 3, first)
 			edit([]any{[]any{9, 0, "two "}}, [][]byte{void.ID[:]}, checktest.Insertion(doc, first), void)()

@@ -13,7 +13,7 @@ import (
 )
 
 // checkAcceptance checks an honest host's acceptance up to its first violation. It returns the task, if the acceptance
-// names one, and whether the acceptance is correct.
+// names one, and whether the acceptance is correct or excused.
 func (c *Checker) checkAcceptance(s *model.Space, authz *model.AuthzResult, o *model.Operation) (task decode.Key, ok bool) {
 	fail := func(p *report.Property, v report.Violation, format string, args ...any) {
 		p.Fail(v, "acceptance %s by host %d "+format, append([]any{o, o.Host}, args...)...)
@@ -74,20 +74,20 @@ func (c *Checker) checkAcceptance(s *model.Space, authz *model.AuthzResult, o *m
 	if isBlind(t) {
 		c.checkCommittedInTime(o, t, a.Results)
 	}
-	if c.trustsByzantineWorker(t, a.Results) {
-		p.correctResult.Skip("the client asked for a quorum of 1, and the worker was Byzantine")
+	ref := c.reference(ta.Kernel, ta.Input)
+	if ref.err == nil && bytes.Equal(ref.out, a.Output) {
+		p.correctResult.Check()
 		return t.ID, true
 	}
-	p.correctResult.Check()
-	switch ref := c.reference(ta.Kernel, ta.Input); {
-	case ref.err != nil:
-		fail(p.correctResult, at(), "had an output, but kernel %s has none for this input: %v", ta.Kernel, ref.err)
-	case !bytes.Equal(ref.out, a.Output):
-		fail(p.correctResult, at(), "had a wrong output of kernel %s: %s", ta.Kernel, report.Diff(ref.out, a.Output))
-	default:
-		return t.ID, true
+	excuse := c.excuse.byzantineVouchers.If(c.trustsByzantineWorker(t, a.Results))
+	if ref.err != nil {
+		p.correctResult.FailUnless(excuse, at(), "acceptance %s by host %d had an output, but kernel %s has none for this input: %v",
+			o, o.Host, ta.Kernel, ref.err)
+	} else {
+		p.correctResult.FailUnless(excuse, at(), "acceptance %s by host %d had a wrong output of kernel %s: %s",
+			o, o.Host, ta.Kernel, report.Diff(ref.out, a.Output))
 	}
-	return t.ID, false
+	return t.ID, excuse != nil
 }
 
 // trustsByzantineWorker reports whether a task's client waived verification, and no honest worker gave any of the cited results.
@@ -101,6 +101,12 @@ func (c *Checker) trustsByzantineWorker(task *model.Operation, results [][]byte)
 		return false
 	}
 	return !slices.ContainsFunc(results, func(id []byte) bool { return c.History.Ops[decode.ToKey(id)].Honest })
+}
+
+// hasNoOutput reports whether no result can hold the right output of a public task.
+func (c *Checker) hasNoOutput(ta *model.TaskArgs) bool {
+	ref := c.reference(ta.Kernel, ta.Input)
+	return ref.err != nil || len(ref.out) > maxOutput
 }
 
 // reference runs a compute kernel's reference implementation, once for equal jobs.

@@ -238,8 +238,11 @@ func (d *taskLiveness) checkRoundClosed(t *model.Operation, ta *model.TaskArgs, 
 			identities[o.Author] = true
 		}
 	}
-	p.Check()
-	return uint64(len(identities)) < ta.Quorum || d.fail(p, taskViolation(t), t,
+	if uint64(len(identities)) < ta.Quorum {
+		p.Check()
+		return true
+	}
+	return d.failUnless(p, d.requesterExcuse(t), taskViolation(t), t,
 		"was never closed, although %d selected workers committed and its quorum is %d", len(identities), ta.Quorum)
 }
 
@@ -253,15 +256,16 @@ func (d *taskLiveness) checkSpareCommitments(t *model.Operation) bool {
 	ta, _ := model.DecodeArgs[model.TaskArgs](d.History.CBOR, t)
 	closing := r.closes[0]
 	n := uint64(len(d.namedCommitments(closing, t)))
-	if n < ta.Workers && d.selectionUnknown(t) { // so is who was left to ask
-		p.Skip(skipVoidOffer)
+	left := 0
+	if n < ta.Workers {
+		before := d.space.PastOf(closing)
+		left = d.neverAsked(t, before, d.selected(d.space, d.authz, before, t, ta.Workers))
+	}
+	if left == 0 {
+		p.Check()
 		return true
 	}
-	if p.Check(); n >= ta.Workers {
-		return true
-	}
-	before := d.space.PastOf(closing)
-	left := d.neverAsked(t, before, d.selected(d.space, d.authz, before, t, ta.Workers))
-	return left == 0 || d.fail(p, taskViolation(t).Ops(closing.ID).Want("at least %d", ta.Workers).Got("%d", n), t,
+	v := taskViolation(t).Ops(closing.ID).Want("at least %d", ta.Workers).Got("%d", n)
+	return d.failUnless(p, d.excuse.invalidated.If(d.selectionUnknown(t)), v, t,
 		"was closed by %s with too few commitments, while %d devices had not been asked", closing, left)
 }

@@ -20,6 +20,7 @@ type Checker struct {
 	report.Builder
 	History    *model.History
 	props      properties
+	excuse     *excuses
 	models     map[sim.HostID][]decode.Key // hashes of the models that each host has
 	references map[decode.Key]reference    // by the hash of kernel and input
 
@@ -30,21 +31,22 @@ type Checker struct {
 	reportedConsent map[sim.HostID]bool          // what the host last reported since it booted
 	waitingOffers   []waitingOffer
 
-	running   map[sim.HostID]int // jobs for others
-	bootedAt  map[sim.HostID]time.Duration
-	jobFailed map[sim.HostID]bool
-	shown     map[model.RequestID]bool          // requests that were answered with a view
-	deniedAt  map[model.RequestID]time.Duration // requests that were denied, at once or later
-	signed    map[taskDevice]bool               // results and reveals, on disk or not
-	committed map[taskDevice]bool               // commitments, on disk or not
-	arrivedAt map[decode.Key]time.Duration      // when the requester first applied a result, an extension or a close
-	triggers  []startTriggers                   // by host
-	lateWork  []lateWork
-	unchecked []taskStart // starts of tasks that were not known then
-	idle      idleTracker
-	served    servedTracker
-	private   *privateTasks
-	shared    []bool // by host: private jobs or the user's terms may delay its public tasks
+	running    map[sim.HostID]int // jobs for others
+	bootedAt   map[sim.HostID]time.Duration
+	jobFailed  map[sim.HostID]bool
+	shown      map[model.RequestID]bool          // requests that were answered with a view
+	deniedAt   map[model.RequestID]time.Duration // requests that were denied, at once or later
+	signed     map[taskDevice]bool               // results and reveals, on disk or not
+	committed  map[taskDevice]bool               // commitments, on disk or not
+	arrivedAt  map[decode.Key]time.Duration      // when the requester first applied a result, an extension or a close
+	triggers   []startTriggers                   // by host
+	lateWork   []lateWork
+	unchecked  []taskStart // starts of tasks that were not known then
+	idle       idleTracker
+	served     servedTracker
+	private    *privateTasks
+	limited    []bool // by host: its user has set limits
+	ranPrivate []bool // by host: it has run a private job
 
 	// Metrics.
 	taken       int // tasks started
@@ -78,9 +80,11 @@ func New(b *model.History) *Checker {
 		shown: map[model.RequestID]bool{}, deniedAt: map[model.RequestID]time.Duration{},
 		signed: map[taskDevice]bool{}, committed: map[taskDevice]bool{}, arrivedAt: map[decode.Key]time.Duration{},
 		triggers: make([]startTriggers, len(b.Truth.Hosts)+1), idle: newIdleTracker(),
-		shared: make([]bool, len(b.Truth.Hosts)+1), timed: map[decode.Key]bool{},
+		limited: make([]bool, len(b.Truth.Hosts)+1), ranPrivate: make([]bool, len(b.Truth.Hosts)+1),
+		timed: map[decode.Key]bool{},
 	}
 	c.props = report.Declare(&c.Builder, declareProperties)
+	c.excuse = &c.props.excuses
 	c.private = newPrivateTasks(c)
 	return c
 }

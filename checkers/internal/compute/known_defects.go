@@ -51,3 +51,34 @@ func (v *privateTasks) sleepDefect(t *task, now time.Duration) *truth.KnownGap {
 	}
 	return truth.GapIn(v.History.Truth.Host(t.host), v.hosts[t.host].life, truth.DeadlinesIgnoreSleep)
 }
+
+// gaveUpDefect returns the known defect that explains why a host did not try a task again after a failure, or nil.
+func (c *Checker) gaveUpDefect(h sim.HostID, life uint32, hadFailed bool) *truth.KnownGap {
+	if !hadFailed {
+		return nil
+	}
+	return truth.GapIn(c.History.Truth.Host(h), life, truth.GivesUpTasks)
+}
+
+// unservedDefect returns the known defect that explains why some workers did not serve a public task, or nil.
+func (c *Checker) unservedDefect(workers []ableWorker) *truth.KnownGap {
+	for _, w := range slices.Backward(workers) {
+		if defect := c.gaveUpDefect(w.host, w.life, w.hadFailed); defect != nil {
+			return defect
+		}
+	}
+	return nil
+}
+
+// lateWorkDefect returns the known defect that explains work on a settled task, or nil.
+func (c *Checker) lateWorkDefect(w lateWork) *truth.KnownGap {
+	if !w.wasExtended {
+		return nil
+	}
+	return truth.GapIn(c.History.Truth.Host(w.host), w.life, truth.RunsSettledTasks)
+}
+
+// unaskedDefect returns the known defect that explains why a private task failed before all workers were asked, or nil.
+func (v *privateTasks) unaskedDefect(t *task) *truth.KnownGap {
+	return truth.GapIn(v.History.Truth.Host(t.host), v.hosts[t.host].life, truth.RedrawsFailedWorkers)
+}

@@ -120,8 +120,8 @@ func (v *privateTasks) checkInquiries() {
 
 func (v *privateTasks) checkNamedElements(x *inquiry, notFound string) {
 	r, p := x.request, v.p.namedElements
-	if x.task == nil && model.IsGraphKind(v.kernelInfo(x.spec.Name).Kind) {
-		p.Skip("the version may be unknown")
+	if x.task == nil && notFound == "" && model.IsGraphKind(v.kernelInfo(x.spec.Name).Kind) {
+		p.Skip("not observable: the host may lack the version instead")
 		return
 	}
 	p.Check()
@@ -137,7 +137,7 @@ func (v *privateTasks) checkNamedElements(x *inquiry, notFound string) {
 func (v *privateTasks) checkAnalysisInput(t *task, s *apps.Scene, q *apps.Question) {
 	p, input := v.p.analysisInput, v.inputs[t.job.input]
 	if len(input) < 8 {
-		p.Skip("input not seen")
+		p.Skip(skipNoInput)
 		return
 	}
 	p.Check()
@@ -162,13 +162,11 @@ func (v *privateTasks) checkAnalysisInput(t *task, s *apps.Scene, q *apps.Questi
 func (v *privateTasks) checkAnalysisAnswer(a answer, difference func() string) {
 	s, t, p := a.settlement, a.settlement.task, v.p.analysisAnswer
 	why := difference()
-	_, blamed := v.honestVoucher(s)
-	if why != "" && !blamed && (s.wrong || v.expected(t.space, s.job).err != nil) {
-		p.Skip("only Byzantine hosts vouched")
+	if why == "" {
+		p.Check()
 		return
 	}
-	p.Check()
-	if why != "" {
-		p.Fail(s.violation(), "host %d showed a wrong result of request %d (%s): %s", t.host, t.request.ID, t.request.Kind, why)
-	}
+	_, blamed := v.honestVoucher(s)
+	excuse := v.excuse.byzantineVouchers.If(!blamed && (s.wrong || v.expected(t.space, s.job).err != nil))
+	p.FailUnless(excuse, s.violation(), "host %d showed a wrong result of request %d (%s): %s", t.host, t.request.ID, t.request.Kind, why)
 }

@@ -2,6 +2,7 @@ package compute
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 	"time"
 
@@ -66,7 +67,7 @@ func (v *privateTasks) onEvidenceApplied(e *sim.Event, h *taskHost, o *model.Ope
 	}
 	user := v.History.ActorAt(e.Host, e.Key.At)
 	if !v.History.ReadsOnArrival(user, o) || o.Sealed != nil && truth.SchemaIn(v.History.Truth.Host(e.Host), e.Life) < model.SealedComputeSchema {
-		v.p.evidenceBinds.Skip(skipNoKey)
+		v.p.evidenceBinds.Skip("not covered: the user may lack the key of the evidence")
 		return
 	}
 	own := o.Host == e.Host && o.Signer == user && !v.History.MayHaveLostDisk(e.Host, o.At)
@@ -132,35 +133,28 @@ func (v *privateTasks) checkNotConvicted(e *sim.Event, h *taskHost, a *attempt, 
 }
 
 // checkSupportsTrusted checks that a result rests on no identity that was convicted before a given time.
-func (v *privateTasks) checkSupportsTrusted(h *taskHost, s *settlement, before time.Duration) {
+func (v *privateTasks) checkSupportsTrusted(h *taskHost, s *settlement, before time.Duration, excuse *report.Excuse) {
 	t := s.task
-	v.p.resultsRevisited.Check()
 	for _, x := range s.supports {
 		if c := h.convicted[spaceIdentity{t.space.ID, x.identity}]; c != nil && c.at < before {
 			p, at := v.broken(c, v.p.resultsRevisited, t.violation(max(s.at, c.at), x.peer))
-			p.Fail(at, "host %d let the result of task %s stand, which rests on identity %s of host %d, convicted at %v",
+			p.FailUnless(excuse, at, "host %d let the result of task %s stand, which rests on identity %s of host %d, convicted at %v",
 				t.host, t, decode.ShortID(x.identity), x.peer, c.at)
 			return
 		}
 	}
+	v.p.resultsRevisited.Check()
 }
 
 // checkStanding checks at the end that a task's result rests on no convicted worker.
 func (v *privateTasks) checkStanding(t *task, end sim.End) {
-	h, p := &v.hosts[t.host], v.p.resultsRevisited
-	switch {
-	case t.state != taskSettled || len(h.convicted) == 0:
-	case !v.attended(t, end.At-slack) || v.History.MayHaveLostDisk(t.host, t.at):
-		p.Skip(skipUnstable)
-	case t.last.life != h.life && !t.promised:
-		p.Skip("result lost in a crash")
-	case h.keepsMany():
-		p.Skip("task may be forgotten")
-	case v.goesWithErasure(t):
-		p.Skip(skipErased)
-	default:
-		v.checkSupportsTrusted(h, t.last, end.At-slack)
+	h := &v.hosts[t.host]
+	if t.state != taskSettled || len(h.convicted) == 0 {
+		return
 	}
+	lostInCrash := t.last.life != h.life && !t.promised
+	excuse := cmp.Or(v.abandonedExcuse(t, end), v.excuse.hostDown.If(lostInCrash), v.excuse.atLimit.If(h.keepsMany()))
+	v.checkSupportsTrusted(h, t.last, end.At-slack, excuse)
 }
 
 // isOverruled reports whether a referee rightly decided the task with an output that contradicts a result, however narrowly.
@@ -179,19 +173,17 @@ func (a *attempt) isOverruled(r *result) bool {
 func (v *privateTasks) checkConvicted(a *attempt, r *result, end sim.End) {
 	t, p := a.task, v.p.cheaterConvicted
 	_, convicted := v.firstBlamed[verdictKey{t.host, spaceIdentity{t.space.ID, v.author(a, r)}}]
-	switch {
-	case convicted:
+	if convicted {
 		p.Check()
-	case t.info.Unstable || v.kernelInfo(a.job.name).Unstable:
-		p.Skip("honest devices may differ")
-	case v.hasByzantineValidator(t.space):
-		p.Skip(skipBadValidator)
-	case v.History.Lives[t.host] != a.life || !end.View.Up(t.host):
-		p.Skip(skipHostDown)
-	default:
-		p.Check()
-		p.Fail(t.violation(r.at, a.peer), "host %d did not convict host %d, whose result in task %s a referee's answer contradicted", t.host, a.peer, t)
+		return
 	}
+	excuse := cmp.Or(
+		v.excuse.unstableKernel.If(t.info.Unstable || v.kernelInfo(a.job.name).Unstable),
+		v.excuse.byzantineValidator.If(v.hasByzantineValidator(t.space)),
+		v.excuse.hostDown.If(v.History.Lives[t.host] != a.life || !end.View.Up(t.host)),
+	)
+	p.FailUnless(excuse, t.violation(r.at, a.peer),
+		"host %d did not convict host %d, whose result in task %s a referee's answer contradicted", t.host, a.peer, t)
 }
 
 // hasByzantineValidator reports whether a Byzantine user could make rulings that others must believe.
@@ -227,26 +219,23 @@ func (v *privateTasks) checkConvictions(end sim.End) {
 		switch p := v.p.noFalseConviction; {
 		case !v.History.Identities[c.identity]:
 			p.Check()
-		case v.hasByzantineValidator(s):
-			p.Skip(skipBadValidator)
 		default:
-			p.Check()
 			worker := v.hostOf(c.identity)
-			p.Fail(report.At(c.at, c.host, worker).Event(c.event).Space(c.space),
+			p.FailUnless(v.excuse.byzantineValidator.If(v.hasByzantineValidator(s)), report.At(c.at, c.host, worker).Event(c.event).Space(c.space),
 				"host %d convicted honest identity %s of host %d", c.host, decode.ShortID(c.identity), worker)
 		}
 		switch p := v.p.evidencePublished; {
 		case published[c.spaceIdentity]:
 			p.Check()
-		case v.History.Lives[c.host] != c.life || !end.View.Up(c.host) || end.Cut != "":
-			p.Skip(skipHostDown)
-		case v.History.CommitRefusedAt[c.host].At > 0:
-			p.Skip(skipDiskFault)
-		case s.MayLoseRights(v.History.ActorAt(c.host, c.at)):
-			p.Skip("requester may lack rights")
+		case end.Cut != "":
+			p.Skip(skipCutShort)
 		default:
-			p.Check()
-			p.Fail(at, "host %d convicted identity %s, but no operation holds evidence against it", c.host, decode.ShortID(c.identity))
+			excuse := cmp.Or(
+				v.excuse.hostDown.If(v.History.Lives[c.host] != c.life || !end.View.Up(c.host)),
+				v.excuse.diskFault.If(v.History.CommitRefusedAt[c.host].At > 0),
+				v.excuse.rights.If(s.MayLoseRights(v.History.ActorAt(c.host, c.at))),
+			)
+			p.FailUnless(excuse, at, "host %d convicted identity %s, but no operation holds evidence against it", c.host, decode.ShortID(c.identity))
 		}
 	}
 }

@@ -2,8 +2,11 @@ package compute
 
 import (
 	"bytes"
+	"cmp"
+	"crypto/sha256"
 	"math/bits"
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -32,23 +35,59 @@ func (v *privateTasks) undisturbed(s *settlement) bool {
 	}
 	var output []byte
 	return !slices.ContainsFunc(attempts, func(a *attempt) bool {
-		answeredAt := s.at
 		if len(a.results) > 0 && a.role != step.TaskProbed {
-			r := a.results[0]
 			if output == nil {
-				output = r.Output
+				output = a.results[0].Output
 			}
-			if !bytes.Equal(output, r.Output) {
+			if !bytes.Equal(output, a.results[0].Output) {
 				return true
 			}
-			if r.hasData {
-				answeredAt = r.at
-			}
 		}
-		return a.peer != 0 && !v.History.Truth.Host(a.peer).Honest || a.declined != "" || answeredAt >= a.at+s.task.lease() ||
-			a.confirmedLate(s.at) ||
-			a.peer != 0 && (v.History.Truth.Disturbed(a.at, s.at) || a.task.space.Sealed() && a.task.space.MayLoseRights(v.workerOf(a)))
+		return v.mayHaveFailed(a, s.at) || a.peer != 0 && v.History.Truth.Disturbed(a.at, s.at)
 	})
+}
+
+// mayHaveFailed reports whether a requester may have given up an attempt by a time, because of what its worker did or is.
+func (v *privateTasks) mayHaveFailed(a *attempt, now time.Duration) bool {
+	answeredAt, space := now, a.task.space
+	if len(a.results) > 0 && a.role != step.TaskProbed && a.results[0].hasData {
+		answeredAt = a.results[0].at
+	}
+	if a.declined != "" || answeredAt >= a.at+a.task.lease() || a.confirmedLate(now) {
+		return true
+	}
+	return a.peer != 0 && (!v.History.Truth.Host(a.peer).Honest || space.Sealed() && space.MayLoseRights(v.workerOf(a)))
+}
+
+// countSound counts the attempts of a round that gave the requester no reason to ask anybody else.
+func (v *privateTasks) countSound(s *settlement) (sound int) {
+	t, output := s.task, sha256.Sum256(s.output)
+	for _, a := range s.attempts[s.round.first:] {
+		dissents := len(a.results) > 0 && a.role != step.TaskProbed && !bytes.Equal(a.results[0].Output, output[:])
+		isConvicted := v.hosts[t.host].convicted[spaceIdentity{t.space.ID, v.workerOf(a)}] != nil
+		hadBadPath := a.peer != 0 && v.History.Truth.UndisturbedSince(t.host, a.peer, a.at, s.at) != a.at
+		if !dissents && !isConvicted && !hadBadPath && !v.mayHaveFailed(a, s.at) {
+			sound++
+		}
+	}
+	return sound
+}
+
+// executionsExcuse returns why a round may have taken more executions than the most that its strategy needs, or nil. Under
+// a quorum, each attempt that is not sound explains only one more.
+func (v *privateTasks) executionsExcuse(s *settlement, most int) *report.Excuse {
+	switch {
+	case v.undisturbed(s):
+		return nil
+	case s.round.interrupted:
+		return v.excuse.hostDown
+	case s.task.strategy() == model.VerifyQuorum:
+		return v.excuse.failedAttempts.If(v.countSound(s) <= most)
+	}
+	return cmp.Or(
+		v.excuse.failedAttempts.If(v.countSound(s) < len(s.attempts)-s.round.first),
+		v.excuse.failedJob.If(v.hosts[s.task.host].failed),
+	)
 }
 
 // checkExecutions checks how many workers, probes and referees a result took.
@@ -58,19 +97,17 @@ func (v *privateTasks) checkExecutions(s *settlement) {
 		p.Skip(skipNoSpec)
 		return
 	}
-	if !v.undisturbed(s) {
-		p.Skip("a host cheated, failed or was slow")
-		return
-	}
 	most := 2
 	if t.spec.Verify == model.VerifyQuorum {
 		most = t.spec.Needed()
 	} else if t.spec.Verify == model.VerifySpotCheck && t.reopened {
 		most++ // a revised output is refereed, whether or not there was a probe
 	}
-	if p.Check(); len(s.attempts)-s.round.first > most {
-		p.Fail(s.violation().Want("at most %d", most).Got("%d", len(s.attempts)-s.round.first),
-			"host %d started too many executions for %s task %s, although nobody cheated or failed", t.host, t.spec.Verify, t)
+	if n := len(s.attempts) - s.round.first; n <= most {
+		p.Check()
+	} else {
+		p.FailUnless(v.executionsExcuse(s, most), s.violation().Want("at most %d", most).Got("%d", n),
+			"host %d started too many executions for %s task %s, more than cheating or failed workers explain", t.host, t.spec.Verify, t)
 	}
 }
 
@@ -105,12 +142,9 @@ func (v *privateTasks) checkChunk(e *sim.Event, h *taskHost, k transferKey, size
 	switch {
 	case m.Offset+windowBytes >= arrived:
 		p.Check()
-	case h.manyTransfers || v.repeated[k.task.job.input]:
-		p.Skip("displaced by other transfers")
-		arrived = m.Offset
 	default:
-		p.Check()
-		p.Fail(report.On(e, e.Host, k.from).Want("an offset of at least %d", arrived-windowBytes).Got("%d", m.Offset),
+		excuse := cmp.Or(v.excuse.atLimit.If(h.manyTransfers), v.excuse.repeatedInput.If(v.repeated[k.task.job.input]))
+		p.FailUnless(excuse, report.On(e, e.Host, k.from).Want("an offset of at least %d", arrived-windowBytes).Got("%d", m.Offset),
 			"host %d was sent bytes for task %s again that it already had from host %d", e.Host, k.task, k.from)
 		arrived = m.Offset
 	}

@@ -120,16 +120,14 @@ func (v *privateTasks) checkNotStuck(a *attempt, now time.Duration) {
 	}
 	switch {
 	case !open(t.host, a.peer, x.requester) || !open(a.peer, t.host, x.worker) || x.assignments > maxReconnections:
-		p.Skip("link lost")
+		p.Skip("not covered: the link was lost")
 	case x.requester.sent != x.worker.received || x.worker.sent != x.requester.received || now-x.lastAt < slack:
-		p.Skip("transfer under way")
-	case max(v.hasCreditSince(t.host, x.requester.conn), v.hasCreditSince(a.peer, x.worker.conn)) > x.lastAt:
-		p.Skip("chunks waited for send credit")
-	case what == "input" && x.lastAt >= a.inputStuckAfter:
-		p.Skip("a chunk took longer than the lease")
+		p.Skip("not due: the transfer is under way")
 	default:
-		p.Check()
-		p.Fail(t.violation(x.lastAt, a.peer), "the %s of task %s stopped moving between host %d and host %d, although their link stayed open and was empty",
+		lackedCredit := max(v.hasCreditSince(t.host, x.requester.conn), v.hasCreditSince(a.peer, x.worker.conn)) > x.lastAt
+		outlastedLease := what == "input" && x.lastAt >= a.inputStuckAfter
+		p.FailUnless(v.excuse.slowLink.If(lackedCredit || outlastedLease), t.violation(x.lastAt, a.peer),
+			"the %s of task %s stopped moving between host %d and host %d, although their link stayed open and was empty",
 			what, t, t.host, a.peer)
 	}
 }

@@ -2,6 +2,7 @@ package compute
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"slices"
 	"strings"
@@ -131,7 +132,7 @@ func (v *privateTasks) checkPinnedInput(t *task) {
 	spec, _ := v.History.TaskSpecOf(t.request.Body)
 	pinned, sent := v.inputs[t.job.input]
 	if !sent || len(spec.Input) > 0 && v.History.CBOR.Unmarshal(spec.Input, &want) != nil {
-		p.Skip("input not seen")
+		p.Skip(skipNoInput)
 		return
 	}
 	had, life := t.request.Applied, t.request.Life
@@ -206,15 +207,14 @@ func (v *privateTasks) checkGraphAnswer(a *attempt) {
 			p.Fail(t.violation(r.at, a.peer), "honest host %d signed an output of %s for task %s that does not follow from the pinned version: %s",
 				a.peer, a.job.name, t, how)
 		}
-	case v.mayLackSchema(a):
-		p.Skip("the worker's release lacks the job's schema")
-	case v.lackedText(a):
-		p.Skip("the worker has erased text of the version")
-	case v.mayExceedWork(t.space, v.inputs[a.job.input]):
-		p.Skip("job may exceed the limit on work")
 	default:
-		p.Check()
-		p.Fail(t.violation(a.at, a.peer), "honest host %d declined %s of task %s as failed, although the job has an output", a.peer, a.job.name, t)
+		excuse := cmp.Or(
+			v.excuse.oldRelease.If(v.mayLackSchema(a)),
+			v.excuse.erased.If(v.lackedText(a)),
+			v.excuse.atLimit.If(v.mayExceedWork(t.space, v.inputs[a.job.input])),
+		)
+		p.FailUnless(excuse, t.violation(a.at, a.peer),
+			"honest host %d declined %s of task %s as failed, although the job has an output", a.peer, a.job.name, t)
 	}
 }
 

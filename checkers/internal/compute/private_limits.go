@@ -109,7 +109,7 @@ func (v *privateTasks) checkLimits(e *sim.Event, h *taskHost, space decode.Key, 
 	}
 	list := v.termsInForce(e.Host, space)
 	if list == nil {
-		v.p.userLimits.Skip("terms may be lost")
+		v.p.userLimits.Skip("terms in force unknown")
 		return 100
 	}
 	permitted := false

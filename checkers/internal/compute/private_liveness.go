@@ -2,6 +2,8 @@ package compute
 
 import (
 	"bytes"
+	"cmp"
+	"errors"
 	"slices"
 	"time"
 
@@ -15,18 +17,17 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-const skipErased = "the task went with erased text"
-
 // slack is how late a host may act on a timer, or on what it reads from its disk.
 const slack = truth.TimerSlack
 
-// death is a task's failure that nothing but an invalid input can justify.
+// death is a task's failure or stall. Without an excuse, nothing but an invalid input can justify it.
 type death struct {
 	property *report.Property
 	task     *task
 	job      jobID
 	at       report.Violation
 	why      string
+	excuse   *report.Excuse
 }
 
 // taskReply is the body of a reply about a task.
@@ -48,6 +49,38 @@ func (t *task) deadline() time.Duration {
 // attended reports whether a task's requester is up on a release that can run it, and its user has been signed in there since a time.
 func (v *privateTasks) attended(t *task, since time.Duration) bool {
 	return v.hosts[t.host].up && v.History.SignedInSince(t.host, t.user, since) && !v.History.LostTasksByRollback(t.host, t.space, t.at)
+}
+
+// absenceExcuse returns why a task was not attended since a time, or nil if it was.
+func (v *privateTasks) absenceExcuse(t *task, since time.Duration) *report.Excuse {
+	switch {
+	case v.attended(t, since):
+		return nil
+	case !v.hosts[t.host].up:
+		return v.excuse.hostDown
+	case v.History.LostTasksByRollback(t.host, t.space, t.at):
+		return v.excuse.oldRelease
+	}
+	return v.excuse.signedOut
+}
+
+// abandonedExcuse returns why a requester may no longer look after a task at the end of the run, or nil.
+func (v *privateTasks) abandonedExcuse(t *task, end sim.End) *report.Excuse {
+	return cmp.Or(
+		v.absenceExcuse(t, end.At-slack),
+		v.excuse.diskFault.If(v.History.MayHaveLostDisk(t.host, t.at)),
+		v.excuse.erased.If(v.goesWithErasure(t)),
+	)
+}
+
+// clockExcuse returns the excuse for a missed deadline in a run with wrong wall clocks, or nil.
+func (v *privateTasks) clockExcuse() *report.Excuse {
+	return v.excuse.clockFault.If(v.History.Truth.HasClockFaults())
+}
+
+// timerExcuse returns why a task's timers were unreliable, or nil if they were not.
+func (v *privateTasks) timerExcuse(t *task, now time.Duration) *report.Excuse {
+	return cmp.Or(v.clockExcuse(), v.excuse.paused.If(v.timersUnreliable(t, now)))
 }
 
 // timersUnreliable reports whether a fault may have shifted a task's deadline or delayed its timer, or the
@@ -162,13 +195,14 @@ func (t *task) isErasable() bool {
 // checkOutcomeKept checks a task that had ended before its requester restarted, and is open again.
 func (v *privateTasks) checkOutcomeKept(e *sim.Event, t *task) {
 	p := v.p.outcomeShown
-	undone := v.History.Truth.RestoreUndid(t.host, t.endedAt, v.History.Truth.Clock(t.host, truth.Commits).Deadline(t.endedAt, slack), e.Key.At)
-	if undone || v.History.Truth.DiskDamaged(t.host, t.at, e.Key.At) || v.History.CommitRefusedAt[t.host].At >= t.endedAt {
-		p.Skip(skipDiskFault)
-	} else if p.Check(); t.promised {
-		p.Fail(t.violation(e.Key.At).Event(e.ID()),
-			"host %d resumed task %s after a restart, although it had shown its client how the task ended", t.host, t)
+	if !t.promised {
+		p.Check()
+		return
 	}
+	undone := v.History.Truth.RestoreUndid(t.host, t.endedAt, v.History.Truth.Clock(t.host, truth.Commits).Deadline(t.endedAt, slack), e.Key.At)
+	mayBeLost := undone || v.History.Truth.DiskDamaged(t.host, t.at, e.Key.At) || v.History.CommitRefusedAt[t.host].At >= t.endedAt
+	p.FailUnless(v.excuse.diskFault.If(mayBeLost), t.violation(e.Key.At).Event(e.ID()),
+		"host %d resumed task %s after a restart, although it had shown its client how the task ended", t.host, t)
 }
 
 // checkStillWanted checks that a requester gives out no work for a task that has ended or is overdue.
@@ -178,11 +212,8 @@ func (v *privateTasks) checkStillWanted(e *sim.Event, t *task, a *attempt) {
 	case t.state == taskFailed:
 		p.Check()
 		p.Fail(t.violation(a.at, a.peer).Event(e.ID()), "host %d gave out work for task %s, which had ended with code %s", t.host, t, t.code)
-	case overdue && v.History.Truth.HasClockFaults():
-		p.Skip(skipFault)
 	case overdue && t.state == taskOpen:
-		p.Check()
-		p.Fail(t.violation(a.at, a.peer).Event(e.ID()).Known(v.overdueDefect(a)),
+		p.FailUnless(v.clockExcuse(), t.violation(a.at, a.peer).Event(e.ID()).Known(v.overdueDefect(a)),
 			"host %d gave out work for task %s, whose deadline was at %v", t.host, t, t.deadline())
 	default:
 		p.Check()
@@ -197,10 +228,10 @@ func (v *privateTasks) checkDeadline(e *sim.Event, t *task) {
 		return
 	}
 	due := v.History.Truth.Clock(t.host, truth.Commits).Deadline(max(t.deadline(), min(v.History.SessionAt(t.host, now).From, now)), slack)
-	if now > due && v.History.Truth.HasClockFaults() {
-		p.Skip(skipFault)
-	} else if p.Check(); now > due {
-		p.Fail(t.violation(now).Event(e.ID()).Want("by %v", due).Got("%v", now).Known(v.sleepDefect(t, now)),
+	if now <= due {
+		p.Check()
+	} else {
+		p.FailUnless(v.clockExcuse(), t.violation(now).Event(e.ID()).Want("by %v", due).Got("%v", now).Known(v.sleepDefect(t, now)),
 			"host %d ended task %s after its deadline", t.host, t)
 	}
 }
@@ -211,27 +242,17 @@ func (v *privateTasks) checkEnd(t *task, end sim.End) {
 		v.checkOutcomeShown(t, end)
 		return
 	}
-	switch p := v.p.taskEnds; {
+	switch p, excuse := v.p.taskEnds, v.abandonedExcuse(t, end); {
 	case t.spec == nil:
 		p.Skip(skipNoSpec)
 	case !t.acknowledged:
-	case !v.attended(t, end.At-slack) || v.History.MayHaveLostDisk(t.host, t.at):
-		p.Skip(skipUnstable)
-	case v.goesWithErasure(t):
-		p.Skip(skipErased)
 	case t.forgotten:
-		p.Check()
-		p.Fail(t.violation(v.bootedAt[t.host]), "host %d did not resume task %s after its restart", t.host, t)
-	case v.History.Truth.HasClockFaults():
-		p.Skip(skipFault)
+		p.FailUnless(excuse, t.violation(v.bootedAt[t.host]), "host %d did not resume task %s after its restart", t.host, t)
 	case v.History.Truth.Clock(t.host, truth.Timers).Deadline(t.deadline(), slack) > end.At:
 		p.Skip(skipNotDue)
-		if !v.timersUnreliable(t, end.At) {
-			v.checkNotStalled(&v.hosts[t.host], t, t.violation(t.activeAt), end.At)
-		}
+		v.checkNotStalled(&v.hosts[t.host], t, t.violation(t.activeAt), end.At, excuse)
 	default:
-		p.Check()
-		p.Fail(t.violation(t.deadline()).SlowReply().Known(v.sleepDefect(t, end.At)),
+		p.FailUnless(cmp.Or(excuse, v.clockExcuse()), t.violation(t.deadline()).SlowReply().Known(v.sleepDefect(t, end.At)),
 			"host %d never ended task %s, whose deadline was at %v", t.host, t, t.deadline())
 	}
 }
@@ -245,15 +266,17 @@ func (v *privateTasks) checkOutcomeShown(t *task, end sim.End) {
 	switch {
 	case t.shown:
 		p.Check()
-	case r.HostDown || v.History.SignedIn(t.host) != t.user:
-		p.Skip(skipHostDown)
 	case v.History.Truth.Clock(t.host, truth.Timers).Deadline(since, 2*v.History.Truth.Node.DiskStrict+slack) > end.At:
 		p.Skip(skipNotDue)
-	case v.History.CommitRefusedAt[t.host].At >= since || v.History.Truth.HasClockFaults():
-		p.Skip(skipDiskFault)
 	default:
-		p.Check()
-		p.Fail(t.violation(since).Request(r.ID).SlowReply(), "host %d never told its client how task %s ended at %v", t.host, t, t.endedAt)
+		excuse := cmp.Or(
+			v.excuse.hostDown.If(r.HostDown),
+			v.excuse.signedOut.If(v.History.SignedIn(t.host) != t.user),
+			v.excuse.diskFault.If(v.History.CommitRefusedAt[t.host].At >= since),
+			v.clockExcuse(),
+		)
+		p.FailUnless(excuse, t.violation(since).Request(r.ID).SlowReply(),
+			"host %d never told its client how task %s ended at %v", t.host, t, t.endedAt)
 	}
 }
 
@@ -273,20 +296,13 @@ func (v *privateTasks) checkFailure(e *sim.Event, h *taskHost, t *task) {
 		if p.Check(); !t.cancelled {
 			p.Fail(at, "host %d cancelled task %s, which its user had not asked for", t.host, t)
 		}
-	case t.code == step.DenyStorage && v.History.CommitRefusedAt[t.host].At >= t.at:
-		p.Skip(skipDiskFault)
 	case t.code != step.DenyDeadline && t.code != step.DenyNoQuorum:
-		p.Check()
-		p.Fail(at, "host %d ended task %s with code %q", t.host, t, t.code)
-	case t.code == step.DenyDeadline && now < t.deadline()-2*time.Millisecond && !v.History.Truth.HasClockFaults():
-		p.Check()
-		p.Fail(at.Want("%v", t.deadline()).Got("%v", now), "host %d gave up task %s before its deadline", t.host, t)
-	case v.timersUnreliable(t, now):
-		p.Skip(skipFault)
+		wasRefused := t.code == step.DenyStorage && v.History.CommitRefusedAt[t.host].At >= t.at
+		p.FailUnless(v.excuse.diskFault.If(wasRefused), at, "host %d ended task %s with code %q", t.host, t, t.code)
+	case t.code == step.DenyDeadline && now < t.deadline()-2*time.Millisecond:
+		p.FailUnless(v.clockExcuse(), at.Want("%v", t.deadline()).Got("%v", now), "host %d gave up task %s before its deadline", t.host, t)
 	case t.code == step.DenyDeadline:
-		v.checkNotStalled(h, t, at, now)
-	case t.interrupted:
-		p.Skip(skipHostDown)
+		v.checkNotStalled(h, t, at, now, nil)
 	default:
 		v.checkRetriesUsed(t, at, now)
 	}
@@ -330,12 +346,13 @@ func (v *privateTasks) checkRetriesUsed(t *task, at report.Violation, now time.D
 		return
 	}
 	v.deaths = append(v.deaths, death{v.p.justifiedFailure, t, t.job, at.Want("more than %d", t.spec.Retries).Got("%d", excused),
-		"ran out of retries, although too few of its attempts had a reason to fail"})
+		"ran out of retries, although too few of its attempts had a reason to fail",
+		cmp.Or(v.timerExcuse(t, now), v.excuse.hostDown.If(t.interrupted))})
 }
 
 // checkNotStalled checks that a task which is still open, at its deadline or at the end of the run, has not been left
-// waiting while workers were free.
-func (v *privateTasks) checkNotStalled(h *taskHost, t *task, at report.Violation, now time.Duration) {
+// waiting. The excuse, which may be nil, comes before those of stallExcuse.
+func (v *privateTasks) checkNotStalled(h *taskHost, t *task, at report.Violation, now time.Duration, excuse *report.Excuse) {
 	p, wait, failures := v.p.justifiedFailure, time.Duration(0), 0
 	for _, a := range t.attempts[t.first:] {
 		awaited := len(a.results) == 0 || !a.results[0].hasData || t.strategy() == model.VerifyBisection
@@ -347,38 +364,48 @@ func (v *privateTasks) checkNotStalled(h *taskHost, t *task, at report.Violation
 		}
 	}
 	since := t.activeAt + wait + slack
-	if since+slack > now || h.crowded() || h.crowdedAt > now-slack || !v.attended(t, now-2*slack) {
-		p.Skip("work in progress")
+	if since+slack > now { // work is in progress
+		p.Check()
 		return
 	}
+	v.deaths = append(v.deaths, death{
+		property: p, task: t, job: t.job, at: at, excuse: cmp.Or(excuse, v.stallExcuse(h, t, now)),
+		why: "was left without a result, although enough honest, willing workers were free",
+	})
+}
+
+// stallExcuse returns why a requester may leave a task waiting, or nil.
+func (v *privateTasks) stallExcuse(h *taskHost, t *task, now time.Duration) *report.Excuse {
 	validatorBusy := h.loaded > 0 || h.unloadedAt > now-slack
 	needsReferee := t.strategy() == model.VerifyValidator || t.strategy() != model.VerifyQuorum && (validatorBusy || !v.refereesItself(t))
-	if t.results > 0 && needsReferee || slices.ContainsFunc(t.attempts, func(a *attempt) bool { return a.peer == 0 }) {
-		p.Skip(skipNoReferee)
-		return
-	}
+	isOwnReferee := slices.ContainsFunc(t.attempts, func(a *attempt) bool { return a.peer == 0 })
 	needed, free := max(t.spec.Needed(), 2), 0
 	for _, c := range v.pool(h, t, now-slack, now) {
 		if v.willing(c.host, t, now-slack) && h.learnedAt < now-slack {
 			free++
 		}
 	}
-	if free < needed {
-		p.Skip(skipFewWorkers)
-		return
-	}
-	v.deaths = append(v.deaths, death{p, t, t.job, at, "was left without a result, although enough honest, willing workers were free"})
+	return cmp.Or(
+		v.timerExcuse(t, now),
+		v.excuse.atLimit.If(h.crowded() || h.crowdedAt > now-slack),
+		v.absenceExcuse(t, now-2*slack),
+		v.excuse.noReferee.If(t.results > 0 && needsReferee || isOwnReferee),
+		v.excuse.fewWorkers.If(free < needed),
+	)
 }
 
-// checkDeaths reports the suspicious failures of tasks that have an output.
+// checkDeaths reports the failures and stalls of tasks, now that their references can be computed.
 func (v *privateTasks) checkDeaths() {
 	for _, d := range v.deaths {
-		p := d.property
-		if v.expected(d.task.space, d.job).err != nil {
-			p.Skip("task has no valid output")
-			continue
+		excuse := d.excuse
+		if excuse == nil {
+			err := v.expected(d.task.space, d.job).err
+			if errors.Is(err, errNoReference) {
+				d.property.Skip(skipNoReference)
+				continue
+			}
+			excuse = v.excuse.noOutput.If(err != nil)
 		}
-		p.Check()
-		p.Fail(d.at, "task %s of host %d %s", d.task, d.task.host, d.why)
+		d.property.FailUnless(excuse, d.at, "task %s of host %d %s", d.task, d.task.host, d.why)
 	}
 }

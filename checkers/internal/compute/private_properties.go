@@ -104,14 +104,3 @@ func declarePrivateProperties(t *report.Table) privateProperties {
 			"An interrupted transfer of an input or output repeats at most one window of what had arrived."),
 	}
 }
-
-// Reasons for skipping a case that several properties of private tasks share.
-const (
-	skipNoSpec       = "task submitted by the node itself"
-	skipNoReference  = "no reference"
-	skipSampled      = "sampling cap"
-	skipFewWorkers   = "too few workers known to be eligible"
-	skipBadValidator = "Byzantine validator"
-	skipNoReferee    = "no referee"
-	skipDiskFault    = "disk fault"
-)

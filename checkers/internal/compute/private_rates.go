@@ -180,16 +180,20 @@ func (v *privateTasks) sampleDraws(s *model.Space) bool {
 
 // testDraw adds a draw to the test of each identity: none may win with a probability above one in the eligible ones.
 func (v *privateTasks) testDraw(h *taskHost, t *task, winner decode.Key, now time.Duration) {
-	if !t.sampled || t.spec == nil {
+	if t.spec == nil {
+		v.p.fairLottery.Skip(skipNoSpec)
+		return
+	}
+	if !t.sampled {
 		v.p.fairLottery.Skip(skipSampled)
 		return
 	}
 	r, eligible := v.rosterOf(t.space), len(v.pool(h, t, now, now))
 	t.badShare = max(t.badShare, float64(r.byzantine)/float64(max(r.byzantine+eligible, 1)))
 	if eligible < 2 {
-		// Only this draw is excused. The winner may have been the only choice, so its chance has no bound below 1. Counting
+		// Only this draw is left out. The winner may have been the only choice, so its chance has no bound below 1. Counting
 		// identities that are only possibly eligible would blame a fair lottery. checkDraw still checks that the winner is eligible.
-		v.p.fairLottery.Skip(skipFewWorkers)
+		v.p.fairLottery.Skip("no bound: fewer than two workers known to be eligible")
 		return
 	}
 	v.p.fairLottery.Check()
@@ -241,7 +245,7 @@ func (v *privateTasks) testWrongRate(t *task) {
 	case !t.settlements[0].round.sampled:
 		p.Skip(skipSampled)
 	case v.hasByzantineValidator(t.space):
-		p.Skip(skipBadValidator)
+		p.Skip("no bound: Byzantine validator")
 	default:
 		s := t.settlements[0]
 		lost := slices.ContainsFunc(s.attempts, func(a *attempt) bool {

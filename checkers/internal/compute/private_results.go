@@ -2,6 +2,7 @@ package compute
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/ed25519"
 	"errors"
 	"slices"
@@ -72,7 +73,7 @@ func (v *privateTasks) onSettled(e *sim.Event, h *taskHost, t *task, n *step.Not
 		h.kept += legendPerOutputByte * len(s.output)
 	}
 	v.settlements = append(v.settlements, s)
-	v.checkSupportsTrusted(h, s, s.at)
+	v.checkSupportsTrusted(h, s, s.at, nil)
 	v.checkAuditDecision(h, s)
 	v.checkExecutions(s)
 	v.countAccepted(h, s)
@@ -145,20 +146,14 @@ func (v *privateTasks) checkSettlement(s *settlement) {
 		return
 	}
 	honest, blamed := v.honestVoucher(s)
-	if blamed && t.info.Unstable {
-		p.Skip("honest devices may differ")
-		return
-	}
-	if s.wrong = true; !blamed {
-		p.Skip("only Byzantine hosts vouched")
-		return
-	}
-	p.Check()
+	excuse := cmp.Or(v.excuse.byzantineVouchers.If(!blamed), v.excuse.unstableKernel.If(t.info.Unstable))
+	s.wrong = !blamed || !t.info.Unstable
 	if want.err != nil {
-		p.Fail(s.violation(honest), "host %d accepted an output for task %s, but %s has none for its input: %v", t.host, t, s.job.name, want.err)
+		p.FailUnless(excuse, s.violation(honest), "host %d accepted an output for task %s, but %s has none for its input: %v",
+			t.host, t, s.job.name, want.err)
 		return
 	}
-	p.Fail(s.violation(honest), "host %d accepted a wrong output of %s for task %s, which honest host %d had computed: %s",
+	p.FailUnless(excuse, s.violation(honest), "host %d accepted a wrong output of %s for task %s, which honest host %d had computed: %s",
 		t.host, s.job.name, t, honest, report.Diff(want.out, s.output))
 }
 
@@ -258,13 +253,10 @@ func (v *privateTasks) checkDispute(s *settlement) {
 	case dissenter == nil:
 	case s.round.audited:
 		p.Check()
-	case !v.refereesItself(t):
-		p.Skip(skipNoReferee)
-	case t.strategy() == model.VerifyBisection:
-		p.Skip("a worker forfeited")
 	default:
-		p.Check()
-		p.Fail(s.violation(dissenter.peer), "host %d settled task %s without a referee, although host %d had returned another output",
+		mayHaveForfeited := t.strategy() == model.VerifyBisection
+		excuse := cmp.Or(v.excuse.noReferee.If(!v.refereesItself(t)), v.excuse.failedAttempts.If(mayHaveForfeited))
+		p.FailUnless(excuse, s.violation(dissenter.peer), "host %d settled task %s without a referee, although host %d had returned another output",
 			t.host, t, dissenter.peer)
 	}
 }

@@ -95,11 +95,9 @@ func (v *privateTasks) checkSealedSends() {
 			p.Fail(x.at, "host %d gave data of a sealed task to %s, who was never a member", x.sender, decode.ShortID(x.reader))
 		case r == nil:
 			p.Check()
-		case !x.space.Removes(r, x.reader):
-			p.Skip("revocation may not bind")
 		default:
-			p.Check()
-			p.Fail(x.at.Ops(r.ID), "host %d gave data of a sealed task to %s after it had applied revocation %s",
+			p.FailUnless(v.excuse.revocation.If(!x.space.Removes(r, x.reader)), x.at.Ops(r.ID),
+				"host %d gave data of a sealed task to %s after it had applied revocation %s",
 				x.sender, decode.ShortID(x.reader), r)
 		}
 	}

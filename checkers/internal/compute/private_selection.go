@@ -271,10 +271,10 @@ func (v *privateTasks) checkReferee(e *sim.Event, a *attempt) {
 // checkFreshProbe checks that a worker cannot recognise a probe as a job that it has had before.
 func (v *privateTasks) checkFreshProbe(e *sim.Event, h *taskHost, a *attempt) {
 	t, r, p := a.task, v.relationOf(h, a), v.p.freshProbe
-	if v.repeated[a.job.input] || model.IsGraphKind(t.info.Kind) && r.given[a.job] {
-		p.Skip("input of several tasks")
-	} else if p.Check(); r.given[a.job] {
-		p.Fail(t.violation(e.Key.At, a.peer).Event(e.ID()),
+	if !r.given[a.job] {
+		p.Check()
+	} else {
+		p.FailUnless(v.excuse.repeatedInput.If(v.repeated[a.job.input] || model.IsGraphKind(t.info.Kind)), t.violation(e.Key.At, a.peer).Event(e.ID()),
 			"host %d probed host %d, for task %s, with a job that it had given it before", t.host, a.peer, t)
 	}
 	put(&r.given, a.job, true)

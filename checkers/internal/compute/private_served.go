@@ -8,7 +8,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -44,22 +43,28 @@ func (v *privateTasks) answered(a *attempt) bool {
 // checkServed checks a task that fails for its deadline or its retries: it must not have left out workers that could
 // have served it. Each other worker may cost it time and a retry, but only once.
 func (v *privateTasks) checkServed(h *taskHost, t *task, at report.Violation, now time.Duration) {
-	p := v.p.served
+	v.deaths = append(v.deaths, death{
+		property: v.p.served, task: t, job: t.job, at: at.Known(v.unaskedDefect(t)), excuse: v.unservedExcuse(h, t, now),
+		why: "failed as " + string(t.code) + ", and had never asked honest, willing workers within reach that would have been enough",
+	})
+}
+
+// unservedExcuse returns why no requester could have had a task served by now, or nil.
+func (v *privateTasks) unservedExcuse(h *taskHost, t *task, now time.Duration) *report.Excuse {
 	since := max(t.began, h.learnedAt, v.History.SessionAt(t.host, now).From, h.crowdedAt)
 	if t.repin != nil {
 		since = max(since, t.repin.at)
 	}
-	quorum := t.strategy() == model.VerifyQuorum
-	switch {
-	case v.timersUnreliable(t, now):
-		p.Skip(skipFault)
-		return
-	case since >= now || !v.attended(t, since) || h.crowded():
-		p.Skip("requester signed out, crowded or still learning of workers")
-		return
-	case !quorum && (t.results > 0 || !v.refereesItself(t)):
-		p.Skip(skipNoReferee)
-		return
+	needsReferee := t.strategy() != model.VerifyQuorum && (t.results > 0 || !v.refereesItself(t))
+	excuse := cmp.Or(
+		v.timerExcuse(t, now),
+		v.absenceExcuse(t, since),
+		v.excuse.atLimit.If(h.crowded()),
+		v.excuse.noTime.If(since >= now),
+		v.excuse.noReferee.If(needsReferee),
+	)
+	if excuse != nil {
+		return excuse
 	}
 	able := 0
 	for _, c := range v.pool(h, t, since, now) {
@@ -68,19 +73,11 @@ func (v *privateTasks) checkServed(h *taskHost, t *task, at report.Violation, no
 		}
 	}
 	spent, failures, answers := v.excusedCost(h, t, since, now)
-	switch {
-	case able == 0 || able+answers < t.spec.Needed():
-		p.Skip("too few willing workers in reach that it had not asked")
-	case t.code == step.DenyDeadline && since+spent+t.lease()+slack > now:
-		p.Skip("no time to ask each worker once")
-	case t.code == step.DenyNoQuorum && failures > t.spec.Retries:
-		p.Skip("more workers failed than the task has retries")
-	default:
-		v.deaths = append(v.deaths, death{
-			property: p, task: t, job: t.job, at: at.Known(truth.GapIn(v.History.Truth.Host(t.host), h.life, truth.RedrawsFailedWorkers)),
-			why: "failed as " + string(t.code) + ", and had never asked honest, willing workers within reach that would have been enough",
-		})
-	}
+	return cmp.Or(
+		v.excuse.fewWorkers.If(able == 0 || able+answers < t.spec.Needed()),
+		v.excuse.noTime.If(t.code == step.DenyDeadline && since+spent+t.lease()+slack > now),
+		v.excuse.failedAttempts.If(t.code == step.DenyNoQuorum && failures > t.spec.Retries),
+	)
 }
 
 // excusedCost returns the most time and retries that a task's attempts may have taken, one after the other, and how many

@@ -2,6 +2,7 @@ package compute
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"slices"
 	"time"
@@ -47,11 +48,12 @@ type service struct {
 	fetchFailed, fetched, jobFailed bool
 }
 
-// refusal is a decline that only a loss of rights can justify, which is known at the end.
+// refusal is a decline without a cause. A loss of rights excuses it too, which is known at the end.
 type refusal struct {
 	*attempt
 	at     report.Violation
 	reason string
+	excuse *report.Excuse
 }
 
 func (h *taskHost) serviceOf(k assignKey) *service {
@@ -140,14 +142,12 @@ func (v *privateTasks) checkNotIdle(host sim.HostID, now time.Duration) {
 		switch {
 		case h.running > 0 || from == truth.Forever || until < v.History.Truth.Clock(host, truth.Timers).Deadline(from, slack):
 			if now >= s.expires {
-				p.Skip("lease ended while the worker was busy or waiting for data")
+				p.Check() // it was busy, or waiting for data, for the whole lease
 			}
 			return now >= s.expires
-		case slices.ContainsFunc(h.terms[t.space.ID], rests):
-			p.Skip("the user's share may impose a rest")
 		default:
-			p.Check()
-			p.Fail(t.violation(from, host).Want("at once").Got("not in %v", until-from),
+			excuse := v.excuse.unwilling.If(slices.ContainsFunc(h.terms[t.space.ID], rests))
+			p.FailUnless(excuse, t.violation(from, host).Want("at once").Got("not in %v", until-from),
 				"host %d had a whole job of task %s of host %d and nothing else to do, and neither ran it, answered nor declined", host, t, t.host)
 		}
 		return true
@@ -169,44 +169,45 @@ func (v *privateTasks) checkAnswer(e *sim.Event, h *taskHost, s *service, m *dec
 	case m.Reason == "model":
 		v.p.downloadCompletes.Fail(at, "host %d declined task %s of host %d for lack of its model, although no download had failed", e.Host, t, t.host)
 	case m.Reason == "failed" && model.IsGraphKind(v.kernelInfo(s.job.name).Kind): // task-graph-answer has the reference
-	case !v.owes(e.Host, s, e.Key.At):
-		p.Skip(skipUnable)
+	case v.rosterOf(t.space).borrowed[e.Host]:
+		p.Skip("not covered: the job may be for another device that names this address")
 	default:
-		v.refusals = append(v.refusals, refusal{s.attempt, at, m.Reason})
+		v.refusals = append(v.refusals, refusal{s.attempt, at, m.Reason, v.declineExcuse(e.Host, s, e.Key.At)})
 	}
 }
 
-// owes reports whether a host certainly may and can do a job now, apart from rights.
-func (v *privateTasks) owes(host sim.HostID, s *service, now time.Duration) bool {
+// declineExcuse returns why a host may decline a job now, apart from rights, or nil.
+func (v *privateTasks) declineExcuse(host sim.HostID, s *service, now time.Duration) *report.Excuse {
 	h, t := &v.hosts[host], s.task
-	if !v.offers(host, t, now) || v.lastConsent[hostSpace{host, t.space.ID}].Life != h.life ||
-		!truth.ReleaseIn(v.History.Truth.Host(host), h.life).Fixed || v.History.MayHaveLostDisk(host, 0) || v.rosterOf(t.space).borrowed[host] {
-		return false
+	kind := v.kernelInfo(s.job.name).Kind // that of a probe, or of a task that the node submitted, is not the task's
+	if !v.offers(host, t, now) || !v.termsInForce(host, t.space.ID)[0].AllowsKind(kind) {
+		return v.excuse.unwilling
 	}
-	if !v.termsInForce(host, t.space.ID)[0].AllowsKind(v.kernelInfo(s.job.name).Kind) {
-		return false // a probe, or a task that the node submitted
-	}
-	if !t.space.Sealed() {
-		return true
-	}
+	return cmp.Or(
+		v.excuse.hostDown.If(v.lastConsent[hostSpace{host, t.space.ID}].Life != h.life),
+		v.excuse.diskFault.If(v.History.MayHaveLostDisk(host, 0)),
+		v.excuse.noKey.If(t.space.Sealed() && !v.hasKeysOf(host, s)),
+		v.excuse.oldRelease.If(!truth.ReleaseIn(v.History.Truth.Host(host), h.life).Fixed),
+	)
+}
+
+// hasKeysOf reports whether a host's own user is signed in, and certainly has the keys of a sealed job.
+func (v *privateTasks) hasKeysOf(host sim.HostID, s *service) bool {
 	user := v.History.Truth.Host(host).Identity
 	lacks := func(e *model.KeyEpoch) bool {
 		return !v.History.HasKey(user, e, func(o *model.Operation) bool { return v.History.HasApplied(host, o) })
 	}
-	epochs, known := t.space.NamedEpochs(s.epochs)
+	epochs, known := s.task.space.NamedEpochs(s.epochs)
 	return v.History.SignedIn(host) == user && known && !slices.ContainsFunc(epochs, lacks)
 }
 
-// checkRefusals reports the declines that no loss of rights explains.
+// checkRefusals reports the declines without a cause.
 func (v *privateTasks) checkRefusals() {
 	p := v.p.workerServes
 	for _, x := range v.refusals {
 		t := x.task
-		if t.space.MayWrite(t.user, truth.Forever) != model.Yes || t.space.MayWrite(v.workerOf(x.attempt), truth.Forever) != model.Yes {
-			p.Skip(skipRights)
-			continue
-		}
-		p.Check()
-		p.Fail(x.at, "host %d declined task %s of host %d as %q, although it was willing and able", x.peer, t, t.host, x.reason)
+		hadRights := t.space.MayWrite(t.user, truth.Forever) == model.Yes && t.space.MayWrite(v.workerOf(x.attempt), truth.Forever) == model.Yes
+		p.FailUnless(cmp.Or(x.excuse, v.excuse.rights.If(!hadRights)), x.at,
+			"host %d declined task %s of host %d as %q, although it was willing and able", x.peer, t, t.host, x.reason)
 	}
 }

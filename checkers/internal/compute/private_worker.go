@@ -236,11 +236,10 @@ func (v *privateTasks) checkNotCancelled(e *sim.Event, x *assigned, requester si
 	switch t := x.attempt.task; {
 	case now <= t.endedAt+v.crossing(requester, e.Host):
 		p.Check()
-	case x.attempt.cancelled || v.History.Conns.Open(e.Host, x.conn) == nil || v.History.Truth.Disturbed(x.attempt.at, now):
-		p.Skip("cancellation on its way")
 	default:
-		p.Check()
-		p.Fail(t.violation(now, e.Host).Event(e.ID()), "host %d did not tell host %d that task %s had ended at %v, and it started a job for it",
+		mayBeUnderWay := x.attempt.cancelled || v.History.Conns.Open(e.Host, x.conn) == nil || v.History.Truth.Disturbed(x.attempt.at, now)
+		p.FailUnless(v.excuse.cancellation.If(mayBeUnderWay), t.violation(now, e.Host).Event(e.ID()),
+			"host %d did not tell host %d that task %s had ended at %v, and it started a job for it",
 			t.host, e.Host, t, t.endedAt)
 	}
 }
@@ -289,11 +288,8 @@ func (v *privateTasks) checkRequesterRights() {
 			p.Fail(x.at, "host %d ran a job for user %s of host %d, who never had the right to submit tasks", x.worker, decode.ShortID(x.user), x.requester)
 		case r == nil:
 			p.Check()
-		case !x.space.Removes(r, x.user):
-			p.Skip("revocation may not bind")
 		default:
-			p.Check()
-			p.Fail(x.at.Ops(r.ID),
+			p.FailUnless(v.excuse.revocation.If(!x.space.Removes(r, x.user)), x.at.Ops(r.ID),
 				"host %d ran a job for user %s of host %d after it had applied revocation %s", x.worker, decode.ShortID(x.user), x.requester, r)
 		}
 	}

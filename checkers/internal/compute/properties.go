@@ -14,6 +14,7 @@ type properties struct {
 	retryDoubling, retryInterval, giveUpDelay                                          *report.Property
 
 	private privateProperties
+	excuses excuses
 }
 
 func declareProperties(t *report.Table) properties {
@@ -89,19 +90,6 @@ func declareProperties(t *report.Table) properties {
 			"A requester waits for its configured number of timeouts before it gives up a task."),
 
 		private: declarePrivateProperties(t.Topic("private tasks")),
+		excuses: declareExcuses(t),
 	}
 }
-
-// Reasons for skipping a case that several properties share.
-const (
-	skipCutShort  = "run cut short"
-	skipHostDown  = "host down"
-	skipUnstable  = "host down, restarted or disk lost"
-	skipNotDue    = "not due by the end"
-	skipVoidOffer = "offer invalidated"
-	skipFault     = "fault open"
-	skipOldNode   = "release without commit-reveal"
-	skipRights    = "rights may be lacking"
-	skipNoKey     = "user may lack the key"
-	skipUnable    = "worker unable or unwilling"
-)

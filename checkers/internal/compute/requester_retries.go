@@ -2,6 +2,7 @@ package compute
 
 import (
 	"bytes"
+	"cmp"
 	"math"
 	"math/bits"
 	"slices"
@@ -10,6 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -34,9 +36,12 @@ func (d *taskLiveness) checkAllAsked(t *model.Operation, own *model.OpSet, selec
 		return true
 	}
 	left := d.neverAsked(t, own.Members, selected)
-	d.props.allWorkersAsked.Check()
-	return left == 0 ||
-		d.fail(d.props.allWorkersAsked, taskViolation(t), t, "was never assigned to %d devices that had offered before it", left)
+	if left == 0 {
+		d.props.allWorkersAsked.Check()
+		return true
+	}
+	return d.failUnless(d.props.allWorkersAsked, d.requesterExcuse(t), taskViolation(t), t,
+		"was never assigned to %d devices that had offered before it", left)
 }
 
 // hadTimeToAskAll reports whether the timeouts to ask all workers, and some more, have passed since a task and since its
@@ -73,37 +78,40 @@ func (d *taskLiveness) neverAsked(t *model.Operation, among container.Bitset, se
 // checkRetries checks how a requester asked more workers. When its timeout expires it asks twice as many, at most all
 // that offer and at least one more. All tasks of a host share one timer.
 func (d *taskLiveness) checkRetries(t *model.Operation, extensions []*model.Operation) bool {
-	saving := max(0, d.idle.learnedAt[assignment{t.Host, t.ID}]-t.At) // the timeout starts once the task is on disk
 	for _, x := range extensions {
-		a, _ := model.DecodeArgs[model.ExtendArgs](d.History.CBOR, x)
-		past := d.space.PastOf(x)
-		asked := d.workersAsked(t, past)
-		all := uint64(len(d.lottery(d.space, nil, past, t, math.MaxInt)))
-		switch want := max(asked+1, min(2*asked, all)); {
-		case !x.Honest:
-		case d.selectionUnknown(t):
-			d.props.retryDoubling.Skip(skipVoidOffer)
-		default:
-			if d.props.retryDoubling.Check(); a.Workers != want {
-				return d.fail(d.props.retryDoubling, taskViolation(t).Want("%d", want).Got("%d", a.Workers), t,
-					"was extended from %d to the wrong number of workers, of %d that offered", asked, all)
-			}
-		}
-		switch p, timeout := d.props.retryInterval, d.History.Truth.Node.Patience; {
-		case !x.Honest:
-		case d.bootedAt[t.Host] >= t.At:
-			p.Skip(skipHostDown)
-		case (x.At-t.At)%timeout <= saving+timeoutSlack:
-			p.Check()
-		case d.History.Truth.Clock(t.Host, truth.Storage).Paused(t.At, x.At): // that shifts all later timeouts
-			p.Skip(skipFault)
-		default:
-			p.Check()
-			return d.fail(p, taskViolation(t).Want("after a multiple of %v", timeout).Got("after %v", x.At-t.At), t,
-				"was extended between two timeouts")
+		if x.Honest && !(d.checkDoubling(t, x) && d.checkRetryInterval(t, x)) {
+			return false
 		}
 	}
 	return true
+}
+
+func (d *taskLiveness) checkDoubling(t, extension *model.Operation) bool {
+	a, _ := model.DecodeArgs[model.ExtendArgs](d.History.CBOR, extension)
+	p, past := d.props.retryDoubling, d.space.PastOf(extension)
+	asked, all := d.workersAsked(t, past), uint64(len(d.lottery(d.space, nil, past, t, math.MaxInt)))
+	want := max(asked+1, min(2*asked, all))
+	if a.Workers == want {
+		p.Check()
+		return true
+	}
+	return d.failUnless(p, d.excuse.invalidated.If(d.selectionUnknown(t)), taskViolation(t).Want("%d", want).Got("%d", a.Workers), t,
+		"was extended from %d to the wrong number of workers, of %d that offered", asked, all)
+}
+
+func (d *taskLiveness) checkRetryInterval(t, extension *model.Operation) bool {
+	p, timeout, after := d.props.retryInterval, d.History.Truth.Node.Patience, extension.At-t.At
+	saving := max(0, d.idle.learnedAt[assignment{t.Host, t.ID}]-t.At) // the timeout starts once the task is on disk
+	if after%timeout <= saving+timeoutSlack {
+		p.Check()
+		return true
+	}
+	excuse := cmp.Or( // either shifts all later timeouts
+		d.excuse.hostDown.If(d.bootedAt[t.Host] >= t.At),
+		d.excuse.paused.If(d.History.Truth.Clock(t.Host, truth.Storage).Paused(t.At, extension.At)),
+	)
+	return d.failUnless(p, excuse, taskViolation(t).Want("after a multiple of %v", timeout).Got("after %v", after), t,
+		"was extended between two timeouts")
 }
 
 // workersAsked returns how many workers a task has asked, according to a causal past. A requester that restarts without
@@ -134,16 +142,16 @@ func (d *taskLiveness) checkGivingUp(t *model.Operation, own *model.OpSet) bool 
 	if r == nil || r.FirstStatus != step.Accepted {
 		return true
 	}
-	if r.HostDown {
-		d.props.failureReported.Skip(skipHostDown)
-		return true
-	}
+	excuse := cmp.Or(d.requesterExcuse(t), d.excuse.hostDown.If(r.HostDown))
 	tries := time.Duration(n.Tries) * n.Patience
 	if at, denied := d.deniedAt[r.RequestID]; denied {
 		d.props.failureReported.Check()
-		d.props.giveUpDelay.Check()
-		return at >= t.At+tries*9/10 ||
-			d.fail(d.props.giveUpDelay, taskViolation(t).Want("after at least %v", tries).Got("after %v", at-t.At), t, "was given up too early")
+		if at >= t.At+tries*9/10 {
+			d.props.giveUpDelay.Check()
+			return true
+		}
+		return d.failUnless(d.props.giveUpDelay, excuse, taskViolation(t).Want("after at least %v", tries).Got("after %v", at-t.At), t,
+			"was given up too early")
 	}
 	if isBlind(t) {
 		tries *= 2 // once for the commitments and once for the reveals
@@ -153,8 +161,7 @@ func (d *taskLiveness) checkGivingUp(t *model.Operation, own *model.OpSet) bool 
 		d.props.failureReported.Skip(skipNotDue)
 		return true
 	}
-	d.props.failureReported.Check()
-	return d.fail(d.props.failureReported, taskViolation(t), t, "had no worker left to ask, and its client was not told")
+	return d.failUnless(d.props.failureReported, excuse, taskViolation(t), t, "had no worker left to ask, and its client was not told")
 }
 
 // checkResultShown checks that a waiting client was shown the output that its host accepted.
@@ -165,25 +172,22 @@ func (d *taskLiveness) checkResultShown(t, acceptance *model.Operation) bool {
 	case r == nil:
 	case d.shown[r.RequestID]:
 		p.Check()
-	case r.HostDown || own == nil || !own.Members.Has(acceptance.Index):
-		p.Skip(skipUnstable)
 	case !d.due(acceptance):
 		p.Skip(skipNotDue)
-	case !acceptance.IsAlwaysValid():
-		p.Skip("acceptance invalidated")
 	default:
-		p.Check()
-		return d.fail(p, taskViolation(t).Request(r.ID), t, "was settled, but request %d was never shown the output", r.ID)
+		excuse := cmp.Or(
+			d.excuse.hostDown.If(r.HostDown || own == nil || !own.Members.Has(acceptance.Index)),
+			d.excuse.invalidated.If(!acceptance.IsAlwaysValid()),
+		)
+		return d.failUnless(p, excuse, taskViolation(t).Request(r.ID), t, "was settled, but request %d was never shown the output", r.ID)
 	}
 	return true
 }
 
-// checkPromptAcceptance checks that a quorum waited at the requester for at most one step before it was accepted. There
-// are three excuses: soon after a boot the user may not have signed in; a fault of the requester may have cost it the
-// first attempt; and if rights changed since the task, the requester may have lacked its own for a while.
+// checkPromptAcceptance checks that a quorum waited at the requester for at most one step before it was accepted.
 func (d *taskLiveness) checkPromptAcceptance(t, acceptance *model.Operation) bool {
 	a, ok := model.DecodeArgs[model.AcceptArgs](d.History.CBOR, acceptance)
-	boot, ready := d.bootedAt[t.Host], time.Duration(0)
+	ready := time.Duration(0)
 	selected := d.selectionTimes(t)
 	for _, id := range a.Results {
 		ready = max(ready, d.arrivedAt[decode.ToKey(id)])
@@ -204,29 +208,47 @@ func (d *taskLiveness) checkPromptAcceptance(t, acceptance *model.Operation) boo
 	if r := d.roundOf(t, d.space.PastOf(acceptance)); r.closed() {
 		ready = max(ready, d.arrivedAt[r.closes[0].ID]) // a Byzantine worker may reveal before the close
 	}
-	since, until := d.space.PastOf(t), d.space.PastOf(acceptance)
-	sinceTask := func(r *model.RightsOp) bool { return until.Has(r.Op.Index) && !since.Has(r.Op.Index) }
-	user := d.History.ActorAt(t.Host, ready)
 	switch p, wait := d.props.promptAcceptance, acceptance.At-ready; {
 	case !ok || !acceptance.Honest:
-	case slices.ContainsFunc(d.space.RightsOps, sinceTask):
-		p.Skip("rights changed")
 	case ready == 0 || unknown:
 		p.Skip("time of the quorum unknown")
-	case ready < boot+d.History.Truth.Settle() && boot > 0:
-		p.Skip(skipHostDown)
 	case wait <= d.History.Truth.Node.StepCPU:
 		p.Check()
-	case d.History.Truth.Clock(t.Host, truth.Storage).Paused(ready, acceptance.At):
-		p.Skip(truth.SkipPaused)
-	case user != acceptance.Signer && !d.mayWrite(user):
-		p.Skip("the user at the requester could not write")
 	default:
-		p.Check()
-		return d.fail(p, taskViolation(t).Ops(acceptance.ID).Want("within %v", d.History.Truth.Node.StepCPU).Got("%v", wait), t,
-			"had its quorum at %v, but acceptance %s came late", ready, acceptance)
+		v := taskViolation(t).Ops(acceptance.ID).Want("within %v", d.History.Truth.Node.StepCPU).Got("%v", wait)
+		return d.failUnless(p, d.lateAcceptanceExcuse(t, acceptance, ready), v, t, "had its quorum at %v, but acceptance %s came late", ready, acceptance)
 	}
 	return true
+}
+
+// lateAcceptanceExcuse returns why a requester may not have accepted a quorum when it was ready, or nil. Soon after a boot
+// the user may not have signed in, and a fault may have cost it the first attempt.
+func (d *taskLiveness) lateAcceptanceExcuse(t, acceptance *model.Operation, ready time.Duration) *report.Excuse {
+	boot, user := d.bootedAt[t.Host], d.History.ActorAt(t.Host, ready)
+	return cmp.Or(
+		d.excuse.hostDown.If(boot > 0 && ready < boot+d.History.Truth.Settle()),
+		d.excuse.paused.If(d.History.Truth.Clock(t.Host, truth.Storage).Paused(ready, acceptance.At)),
+		d.excuse.rights.If(d.rightsMayHaveDelayed(t, acceptance, user) || user != acceptance.Signer && d.mayLackRight(t.Host, user)),
+	)
+}
+
+// rightsMayHaveDelayed reports whether rights changed between a task and its acceptance, and that may concern the
+// requester's user, a cited worker, the lottery or the key of a sealed space.
+func (d *taskLiveness) rightsMayHaveDelayed(t, acceptance *model.Operation, user decode.Key) bool {
+	since, until := d.space.PastOf(t), d.space.PastOf(acceptance)
+	isBetween := func(r *model.RightsOp) bool { return until.Has(r.Op.Index) && !since.Has(r.Op.Index) }
+	if !slices.ContainsFunc(d.space.RightsOps, isBetween) {
+		return false
+	}
+	involved := []decode.Key{user, t.Author, acceptance.Author}
+	a, _ := model.DecodeArgs[model.AcceptArgs](d.History.CBOR, acceptance)
+	for _, id := range a.Results {
+		if result := d.History.Ops[decode.ToKey(id)]; result != nil {
+			involved = append(involved, result.Author)
+		}
+	}
+	isInDoubt := func(who decode.Key) bool { return d.space.MayWrite(who, truth.Forever) != model.Yes }
+	return d.space.Sealed() || d.selectionUnknown(t) || slices.ContainsFunc(involved, isInDoubt)
 }
 
 // selectionTimes returns when the requester selected each device for a task, or nil if that is unknown.

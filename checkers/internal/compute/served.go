@@ -54,7 +54,9 @@ type ableWorker struct {
 	host   sim.HostID
 	offer  decode.Key
 	answer *model.Operation // nil if there is none
-	known  *truth.KnownGap  // the defect of its release that explains that
+
+	life      uint32 // its boot at the denial
+	hadFailed bool   // a job or a download of the task had failed
 }
 
 func (w ableWorker) String() string {
@@ -138,20 +140,12 @@ func (c *Checker) onDenied(t *model.Operation, now time.Duration) {
 		}
 		k := assignment{host, t.ID}
 		w := ableWorker{host: host, offer: consent.Op, answer: s.answers[answerKey{k, isBlind(t) && !x.closed}]}
-		w.known = c.gaveUp(host, t)
+		w.life, w.hadFailed = c.History.Lives[host], c.served.failures[k] > 0
 		arrived := w.answer != nil && c.arrivedAt[w.answer.ID] > 0
 		if arrived || w.answer == nil && c.hadTime(host, consent, t, now) {
 			x.able = append(x.able, w)
 		}
 	}
-}
-
-// gaveUp returns the known defect that explains why a host did not try a task again after a failure, or nil.
-func (c *Checker) gaveUp(host sim.HostID, t *model.Operation) *truth.KnownGap {
-	if c.served.failures[assignment{host, t.ID}] == 0 {
-		return nil
-	}
-	return truth.GapIn(c.History.Truth.Host(host), c.History.Lives[host], truth.GivesUpTasks)
 }
 
 // eitherRetired reports whether a worker or a requester has been retired since a time, so that one may refuse the other's operations.
@@ -193,24 +187,33 @@ func (d *taskLiveness) checkServed(t *model.Operation, accepted bool) bool {
 		return true
 	}
 	ta, _ := model.DecodeArgs[model.TaskArgs](d.History.CBOR, t)
-	want := d.reference(ta.Kernel, ta.Input)
-	switch {
-	case want.err != nil || len(want.out) > maxOutput:
-		p.Skip("task has no valid output")
-		return true
-	case d.voidOffer || t.Space.MayWrite(t.Author, truth.Forever) != model.Yes:
-		p.Skip(skipRights)
-		return true
+	able := d.ableVoters(t, x, d.reference(ta.Kernel, ta.Input).out)
+	excuse := cmp.Or(
+		d.excuse.noOutput.If(d.hasNoOutput(&ta)),
+		d.excuse.invalidated.If(d.voidOffer),
+		d.excuse.rights.If(t.Space.MayWrite(t.Author, truth.Forever) != model.Yes),
+		d.excuse.fewWorkers.If(uint64(len(able)) < ta.Quorum),
+	)
+	var hosts []sim.HostID
+	evidence := []string{fmt.Sprintf("its quorum is %d", ta.Quorum)}
+	for i, w := range able {
+		hosts = append(hosts, w.host)
+		if uint64(i) < ta.Quorum {
+			evidence = append(evidence, w.String())
+		}
 	}
-	var able []sim.HostID
-	var evidence []string
-	var known *truth.KnownGap
+	return d.failUnless(p, excuse, taskViolation(t, hosts...).Known(d.unservedDefect(able)), t,
+		"was denied at %v, although %s", x.at, strings.Join(evidence, " and "))
+}
+
+// ableVoters returns one worker of each identity that could have given a denied task its right output.
+func (d *taskLiveness) ableVoters(t *model.Operation, x *denial, want []byte) (able []ableWorker) {
 	identities := map[decode.Key]bool{}
 	for _, w := range x.able {
 		offer := d.History.Ops[w.offer]
 		precedesTask := offer != nil && offer.Index >= 0 && d.space.PastOf(t).Has(offer.Index)
 		isEligible := precedesTask && t.Space.MayWrite(offer.Author, truth.Forever) == model.Yes
-		if !isEligible || !d.wouldCount(t, x, w, offer, want.out) {
+		if !isEligible || !d.wouldCount(t, x, w, offer, want) {
 			continue
 		}
 		voter := cmp.Or(w.answer, offer).Author // another user may have signed in since the offer
@@ -218,19 +221,9 @@ func (d *taskLiveness) checkServed(t *model.Operation, accepted bool) bool {
 			continue
 		}
 		identities[voter] = true
-		able = append(able, w.host)
-		evidence = append(evidence, w.String())
-		if w.known != nil {
-			known = w.known
-		}
+		able = append(able, w)
 	}
-	if uint64(len(able)) < ta.Quorum {
-		p.Skip("too few willing workers that had the time")
-		return true
-	}
-	p.Check()
-	return d.fail(p, taskViolation(t, able...).Known(known), t,
-		"was denied at %v, although its quorum is %d and %s", x.at, ta.Quorum, strings.Join(evidence[:ta.Quorum], " and "))
+	return able
 }
 
 // wouldCount reports whether a worker's answer, or the one that it owes, is a vote for the right output.

@@ -17,12 +17,15 @@ func (c *Checker) observeSharedSlots(e *sim.Event) (private bool) {
 		job = e.Effect.(*step.Run).ID
 	case sim.OnJobDone:
 		job = e.Input.(*step.JobDone).ID
+		if decode.IsTaskID(job) {
+			c.recordTriggers(e) // its slot is free
+		}
 	case sim.OnRequest:
 		if r := c.History.RequestByID[model.RequestID{Host: e.Host, ID: e.Input.(*step.Request).ID}]; r != nil && r.Kind == "set_terms" {
 			t, _ := c.History.RequestedTerms(r)
-			c.shared[e.Host] = c.shared[e.Host] || t.Share < 100 || t.Hours != nil || t.Battery > 0 || t.Kinds != nil
+			c.limited[e.Host] = c.limited[e.Host] || t.Share < 100 || t.Hours != nil || t.Battery > 0 || t.Kinds != nil
 		}
 	}
-	c.shared[e.Host] = c.shared[e.Host] || decode.IsTaskID(job)
+	c.ranPrivate[e.Host] = c.ranPrivate[e.Host] || decode.IsTaskID(job)
 	return decode.IsTaskID(job) || model.OfAgent(job) || model.OfModule(job) // jobs for the host's own user take no slot
 }

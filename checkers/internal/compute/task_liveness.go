@@ -21,9 +21,7 @@ const maxOutput = 32 << 10
 
 // taskLiveness checks what became of one space's tasks by the end of the run (TASK-1, TASK-3). A selected, willing
 // worker computes. A requester accepts a quorum, asks more workers until it has one or has asked all, and shows its
-// client the outcome. Hosts that are down, or that booted or lost their disk late, are skipped. So is a space with an
-// invalidated offer, where the checker cannot know which offers a host counted in the lottery. Each method that checks
-// a task reports whether it found no violation.
+// client the outcome. Each method that checks a task reports whether it found no violation other than an excused one.
 type taskLiveness struct {
 	*Checker
 	space     *model.Space
@@ -80,10 +78,13 @@ func (d *taskLiveness) due(o *model.Operation) bool {
 	return d.History.Truth.Due(since, 0) <= d.end.At
 }
 
-// mayWrite reports whether an identity may sign compute operations at the end, by a grant without a policy.
-func (d *taskLiveness) mayWrite(identity decode.Key) bool {
-	spent := d.space.HasQuota(identity) && d.space.AuthorizeSet(d.members).QuotaSpent[identity] >= d.space.Allowance(d.authz.RightsOps)
-	return !spent && d.authz.RoleFor(d.authz.RightsOps, model.GrantUse{Computes: true, Wary: true})(identity) >= model.RoleMember
+// mayLackRight reports whether a host may deny an identity the right to sign compute operations at the end.
+func (d *taskLiveness) mayLackRight(h sim.HostID, who decode.Key) bool {
+	if always := d.space.MayWrite(who, truth.Forever); always != model.Unknown {
+		return always == model.No
+	}
+	spent := d.space.HasQuota(who) && d.space.AuthorizeSet(d.members).QuotaSpent[who] >= d.space.Allowance(d.authz.RightsOps)
+	return spent || d.space.HasScopedGrant(who) || d.History.AppliedBy(h, d.space.ID).HasRole(who, model.RoleMember) != model.Yes
 }
 
 // readsTask reports whether a host has been able to read an operation of a public task since a time, if it had it then.
@@ -102,53 +103,52 @@ func taskViolation(t *model.Operation, workers ...sim.HostID) report.Violation {
 	return report.At(t.At, append([]sim.HostID{t.Host}, workers...)...).Ops(t.ID)
 }
 
-// fail records a violation whose sentence has the task as its subject, and returns false.
-func (d *taskLiveness) fail(p *report.Property, v report.Violation, t *model.Operation, format string, args ...any) bool {
-	p.Fail(v, "task %s of host %d "+format, append([]any{t, t.Host}, args...)...)
-	return false
+// failUnless counts a violation whose sentence has the task as its subject, and reports whether it is excused.
+func (d *taskLiveness) failUnless(p *report.Property, excuse *report.Excuse, v report.Violation, t *model.Operation,
+	format string, args ...any) bool {
+	p.FailUnless(excuse, v, "task %s of host %d "+format, append([]any{t, t.Host}, args...)...)
+	return excuse != nil
 }
 
-// openTaskExcuse says why a task without an acceptance cannot be checked, or returns "".
-func (d *taskLiveness) openTaskExcuse(t *model.Operation, ta *model.TaskArgs) string {
-	switch {
-	case d.voidOffer:
-		return skipVoidOffer
-	case !d.History.Truth.InCore(t.Host):
-		return truth.SkipOutsideCore
-	case !d.stable(t.Host, t.At) || !d.sets[t.Host].Members.Has(t.Index):
-		return skipUnstable
-	case d.History.SignedIn(t.Host) != t.Author && d.History.SignedIn(t.Host) != decode.Key{}:
-		return "another user has signed in at the requester"
-	case !d.knowsTask(t.Host, t):
-		return skipOldNode
-	case !d.readsTask(t.Host, t, d.end.At-d.History.Truth.Node.Patience):
-		return skipNoKey
-	case !d.due(t):
-		return skipNotDue
-	case !d.mayWrite(t.Author):
-		return "requester lost its rights"
+// requesterExcuse returns why a task without an acceptance may have made no progress at its requester, or nil. With an
+// invalidated offer, the checker cannot know which offers a host counted in the lottery.
+func (d *taskLiveness) requesterExcuse(t *model.Operation) *report.Excuse {
+	x, user := d.excuse, d.History.SignedIn(t.Host)
+	return cmp.Or(
+		x.invalidated.If(d.voidOffer),
+		x.outsideCore.If(!d.History.Truth.InCore(t.Host)),
+		x.hostDown.If(!d.stable(t.Host, t.At)),
+		x.signedOut.If(user != t.Author && user != decode.Key{}),
+		x.oldRelease.If(!d.knowsTask(t.Host, t)),
+		x.noKey.If(!d.readsTask(t.Host, t, d.end.At-d.History.Truth.Node.Patience)),
+		x.rights.If(d.mayLackRight(t.Host, t.Author)),
+	)
+}
+
+// skipOpenTask counts a task without an acceptance as not evaluated.
+func (d *taskLiveness) skipOpenTask(reason string) {
+	p := &d.props
+	for _, liveness := range []*report.Property{p.quorumAccepted, p.workerResponds, p.allWorkersAsked, p.failureReported} {
+		liveness.Skip(reason)
 	}
-	if ref := d.reference(ta.Kernel, ta.Input); ref.err != nil || len(ref.out) > maxOutput {
-		return "task has no valid output"
-	}
-	return ""
 }
 
 // checkOpenTask checks a task that has no acceptance.
 func (d *taskLiveness) checkOpenTask(t *model.Operation) bool {
 	own := d.sets[t.Host]
 	ta, ok := model.DecodeArgs[model.TaskArgs](d.History.CBOR, t)
-	if !ok {
+	switch {
+	case !ok:
 		return true
-	}
-	if excuse := d.openTaskExcuse(t, &ta); excuse != "" {
-		p := &d.props
-		for _, liveness := range []*report.Property{p.quorumAccepted, p.workerResponds, p.allWorkersAsked, p.failureReported} {
-			liveness.Skip(excuse)
-		}
+	case own == nil || !own.Members.Has(t.Index):
+		d.skipOpenTask("not observable: the requester is down or has lost the task")
 		return true
+	case !d.due(t):
+		d.skipOpenTask(skipNotDue)
+		return true
+	case d.requesterExcuse(t) == nil && !d.hasNoOutput(&ta):
+		d.open++
 	}
-	d.open++
 	selected := d.selected(d.space, d.authz, own.Members, t, ta.Workers)
 	asked := append([]*model.Operation{t}, d.extensions(t, own.Members)...)
 	r := d.roundOf(t, own.Members)
@@ -192,8 +192,7 @@ func (d *taskLiveness) checkQuorumAccepted(t *model.Operation, ta *model.TaskArg
 			return true
 		}
 		if votes[string(a.Output)]++; votes[string(a.Output)] >= ta.Quorum {
-			d.props.quorumAccepted.Check()
-			return d.fail(d.props.quorumAccepted, taskViolation(t), t,
+			return d.failUnless(d.props.quorumAccepted, d.requesterExcuse(t), taskViolation(t), t,
 				"was never settled, although %d selected workers gave the same output and its quorum is %d", votes[string(a.Output)], ta.Quorum)
 		}
 	}
@@ -209,38 +208,46 @@ func (d *taskLiveness) checkWorkersResponded(t *model.Operation, asked []*model.
 		p.Skip(skipNotDue)
 		return true
 	}
-	excuse := ""
+	var silent *model.Operation // the first offer of a worker that did not respond
+	var excuse *report.Excuse
 	for _, device := range decode.SortedKeys(selected) {
 		offers := d.offers[device]
 		if len(offers) == 0 || signed[taskDevice{t.ID, device}] || !d.History.Truth.Host(offers[0].Host).Honest {
 			continue
 		}
-		switch h := offers[0].Host; {
-		case !d.History.Truth.InCore(h):
-			excuse = truth.SkipOutsideCore
-		case !d.stable(h, offers[0].At) ||
-			slices.ContainsFunc(asked, func(o *model.Operation) bool { return !d.sets[h].Members.Has(o.Index) }):
-			excuse = skipUnstable
-		case !d.knowsTask(h, t):
-			excuse = skipOldNode
-		case slices.ContainsFunc(asked, func(o *model.Operation) bool { return !d.readsTask(h, o, d.end.At-d.History.Truth.Node.Patience) }):
-			excuse = skipNoKey
-		case d.jobFailed[h] || d.shared[h] || d.running[h] > 0 || !d.mayWrite(offers[0].Author) || !d.willing(h):
-			excuse = skipUnable
-		case d.served.failures[assignment{h, t.ID}] >= owedTries:
-			excuse = skipUnable
-		default:
-			p.Check()
-			return d.fail(p, taskViolation(t, h).Known(d.gaveUp(h, t)), t,
-				"got no %s from selected device %s of host %d, which had consent and was idle", what, decode.ShortID(device), h)
+		silent, excuse = offers[0], d.silenceExcuse(t, offers[0], asked)
+		if excuse == nil {
+			break
 		}
 	}
-	if excuse != "" {
-		p.Skip(excuse)
-	} else {
+	if silent == nil {
 		p.Check()
+		return true
 	}
-	return true
+	h := silent.Host
+	v := taskViolation(t, h).Known(d.gaveUpDefect(h, d.History.Lives[h], d.served.failures[assignment{h, t.ID}] > 0))
+	return d.failUnless(p, excuse, v, t,
+		"got no %s from selected device %s of host %d, which had consent and was idle", what, decode.ShortID(silent.Chain.Device), h)
+}
+
+// silenceExcuse returns why the host of an offer may not have responded to the operations that asked it, or nil.
+func (d *taskLiveness) silenceExcuse(t, offer *model.Operation, asked []*model.Operation) *report.Excuse {
+	h, x := offer.Host, d.excuse
+	ta, _ := model.DecodeArgs[model.TaskArgs](d.History.CBOR, t)
+	isMissing := func(o *model.Operation) bool { return !d.sets[h].Members.Has(o.Index) }
+	isUnreadable := func(o *model.Operation) bool { return !d.readsTask(h, o, d.end.At-d.History.Truth.Node.Patience) }
+	return cmp.Or(
+		x.noOutput.If(d.hasNoOutput(&ta)),
+		d.requesterExcuse(t),
+		x.outsideCore.If(!d.History.Truth.InCore(h)),
+		x.hostDown.If(!d.stable(h, offer.At) || slices.ContainsFunc(asked, isMissing)),
+		x.oldRelease.If(!d.knowsTask(h, t)),
+		x.noKey.If(slices.ContainsFunc(asked, isUnreadable)),
+		x.failedJob.If(d.jobFailed[h] || d.served.failures[assignment{h, t.ID}] >= owedTries),
+		x.rights.If(d.mayLackRight(h, offer.Author)),
+		x.unwilling.If(!d.willing(h) || d.limited[h]),
+		x.busy.If(d.ranPrivate[h] || d.running[h] > 0),
+	)
 }
 
 // willing reports whether the user's last request in this space gave consent, and the host accepted and follows it.
@@ -295,34 +302,32 @@ func (d *taskLiveness) checkConsentHonoured() {
 		}
 		reported, known := d.reportedConsent[h]
 		switch {
-		case r.HostDown && !d.survivesRestart(r):
-			p.Skip(skipHostDown)
 		case r.RepliedAt+model.ViewRefreshDelay > d.end.At:
 			p.Skip(skipNotDue)
-		case !r.On && d.mayConsentElsewhere(h):
-			p.Skip("its user may consent in another space")
-		case r.On && len(d.History.Truth.Host(h).Spaces) > 1:
-			p.Skip("host has several spaces")
 		case r.On == reported:
 			p.Check()
-		case !r.On:
-			p.Check()
-			p.Fail(report.At(r.RepliedAt, h).Event(r.Event),
-				"host %d still reported that it may compute after its user withdrew consent at %v", h, r.RepliedAt)
-		case r.FirstStatus != step.Accepted || !known && !r.HostDown || !d.mayWrite(d.History.ActorAt(h, r.At)):
-			p.Skip("no right or no report")
-		case d.voidOffer && d.space.MayLoseRights(d.History.ActorAt(h, r.At)):
-			p.Skip(skipVoidOffer)
-		case !d.History.Truth.InCore(h):
-			p.Skip(truth.SkipOutsideCore)
-		case !d.stable(h, 0):
-			p.Skip(skipUnstable)
-		default:
-			p.Check()
-			p.Fail(report.At(r.RepliedAt, h).Event(r.Event),
+		case !known && !r.HostDown:
+			p.Skip("not observable: the host has reported nothing")
+		case r.On:
+			p.FailUnless(d.consentExcuse(r), report.At(r.RepliedAt, h).Event(r.Event),
 				"host %d still reported that it may not compute after its user gave consent at %v", h, r.RepliedAt)
+		default:
+			excuse := cmp.Or(d.excuse.hostDown.If(r.HostDown && !d.survivesRestart(r)), d.excuse.otherSpace.If(d.mayConsentElsewhere(h)))
+			p.FailUnless(excuse, report.At(r.RepliedAt, h).Event(r.Event),
+				"host %d still reported that it may compute after its user withdrew consent at %v", h, r.RepliedAt)
 		}
 	}
+}
+
+// consentExcuse returns why a host may not follow a request that gave consent, or nil.
+func (d *taskLiveness) consentExcuse(r *model.Request) *report.Excuse {
+	x, user := d.excuse, d.History.ActorAt(r.Host, r.At)
+	return cmp.Or(
+		x.hostDown.If(r.HostDown && !d.survivesRestart(r) || !d.stable(r.Host, 0)),
+		x.rights.If(r.FirstStatus != step.Accepted || d.mayLackRight(r.Host, user)),
+		x.invalidated.If(d.voidOffer && d.space.MayLoseRights(user)),
+		x.outsideCore.If(!d.History.Truth.InCore(r.Host)),
+	)
 }
 
 // mayConsentElsewhere reports whether a host may rightly report consent because of another space.

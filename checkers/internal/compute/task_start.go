@@ -1,6 +1,7 @@
 package compute
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -8,7 +9,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -30,7 +30,10 @@ type lateWork struct {
 	host     sim.HostID
 	task     decode.Key
 	accepted *model.Operation
-	known    *truth.KnownGap // the defect of the host's release that explains it, if any
+
+	life        uint32
+	isReadable  bool // the host's user could read the acceptance
+	wasExtended bool // the host had applied an extension after the acceptance
 }
 
 // recordTriggers records the events that may allow a host to start a task.
@@ -125,21 +128,15 @@ func (c *Checker) checkKnownTask(e *sim.Event, task decode.Key) {
 // checkPromptStart checks that a task starts as soon as it can (TASK-1): in the step in which it arrives, or in which
 // it becomes able to run. A start in any other step means that the host had left it waiting.
 func (c *Checker) checkPromptStart(e *sim.Event, task decode.Key) {
-	if t := c.History.Ops[task]; t == nil || !t.Honest { // its arrival may not have been recognised
-		c.props.promptStart.Skip("task of a Byzantine host")
-		return
-	}
-	if c.shared[e.Host] {
-		c.props.promptStart.Skip("private jobs or the user's terms")
-		return
-	}
-	if c.served.failures[assignment{e.Host, task}] > 0 {
-		c.props.promptStart.Skip("retry after a failure")
-		return
-	}
-	c.props.promptStart.Check()
-	if p := c.triggers[e.Host]; !p.any && !slices.Contains(p.tasks, task) {
-		c.props.promptStart.Fail(report.On(e, e.Host).Ops(task),
+	p, t, triggers := c.props.promptStart, c.History.Ops[task], &c.triggers[e.Host]
+	switch {
+	case triggers.any || slices.Contains(triggers.tasks, task):
+		p.Check()
+	case t == nil || !t.Honest:
+		p.Skip("arrival unknown: task of a Byzantine host")
+	default:
+		excuse := cmp.Or(c.excuse.failedJob.If(c.served.failures[assignment{e.Host, task}] > 0), c.excuse.unwilling.If(c.limited[e.Host]))
+		p.FailUnless(excuse, report.On(e, e.Host).Ops(task),
 			"host %d started task %s late, in a step in which it neither arrived nor became able to run", e.Host, decode.ShortID(task))
 	}
 }
@@ -152,29 +149,22 @@ func (c *Checker) recordWork(e *sim.Event, task decode.Key) {
 		c.props.noWorkAfterAcceptance.Check()
 		return
 	}
-	if !c.History.ReadsOnArrival(c.History.SignedIn(e.Host), p.accepted[task]) {
-		c.props.noWorkAfterAcceptance.Skip(skipNoKey)
-		return
-	}
-	work := lateWork{at: e.Key.At, event: e.ID(), host: e.Host, task: task, accepted: p.accepted[task]}
-	if p.extended[task] {
-		work.known = truth.GapIn(c.History.Truth.Host(e.Host), e.Life, truth.RunsSettledTasks)
-	}
-	c.lateWork = append(c.lateWork, work)
+	c.lateWork = append(c.lateWork, lateWork{
+		at: e.Key.At, event: e.ID(), host: e.Host, task: task, accepted: p.accepted[task], life: e.Life,
+		isReadable: c.History.ReadsOnArrival(c.History.SignedIn(e.Host), p.accepted[task]), wasExtended: p.extended[task],
+	})
 }
 
 // checkLateWork checks that no host worked on a task that it knew to be settled (TASK-1). If its author may lose its
 // rights, only a checkpoint makes an acceptance final.
 func (c *Checker) checkLateWork(s *model.Space) {
 	for _, v := range c.lateWork {
-		switch o, p := v.accepted, c.props.noWorkAfterAcceptance; {
-		case o.Space != s:
-		case !c.History.StaysValid(o, v.host, v.at):
-			p.Skip("acceptance may be invalidated")
-		default:
-			p.Check()
-			p.Fail(report.At(v.at, v.host).Event(v.event).Ops(v.task, o.ID).Known(v.known),
-				"host %d worked on task %s after it had applied acceptance %s", v.host, decode.ShortID(v.task), o)
+		o := v.accepted
+		if o.Space != s {
+			continue
 		}
+		excuse := cmp.Or(c.excuse.noKey.If(!v.isReadable), c.excuse.invalidated.If(!c.History.StaysValid(o, v.host, v.at)))
+		c.props.noWorkAfterAcceptance.FailUnless(excuse, report.At(v.at, v.host).Event(v.event).Ops(v.task, o.ID).Known(c.lateWorkDefect(v)),
+			"host %d worked on task %s after it had applied acceptance %s", v.host, decode.ShortID(v.task), o)
 	}
 }

@@ -115,17 +115,18 @@ func (c *Checker) checkResult(s *model.Space, authz *model.AuthzResult, members 
 	if !c.checkSelected(s, authz, members, o, memo) {
 		return
 	}
-	if before != nil && c.History.MayHaveLostDisk(o.Host, min(before.At, o.At)) {
-		c.props.singleResult.Skip("disk lost")
-	} else if c.props.singleResult.Check(); before != nil {
-		c.props.singleResult.Fail(report.At(o.At, o.Host).Ops(o.ID, before.ID, k.task),
+	if before == nil {
+		c.props.singleResult.Check()
+	} else {
+		excuse := c.excuse.diskFault.If(c.History.MayHaveLostDisk(o.Host, min(before.At, o.At)))
+		c.props.singleResult.FailUnless(excuse, report.At(o.At, o.Host).Ops(o.ID, before.ID, k.task),
 			"result %s by host %d repeated result %s of the same device for task %s", o, o.Host, before, decode.ShortID(k.task))
 	}
 }
 
 // checkSelected checks that a result names a task for which the lottery selected its device, from the offers before the
 // task or before any extension of it. If those offers are invalidated, the lottery may have been held when only some of them
-// were, so the selection is unknown. It reports whether it found no violation.
+// were, which excuses a result. It reports whether it found no other violation.
 func (c *Checker) checkSelected(s *model.Space, authz *model.AuthzResult, members container.Bitset, o *model.Operation,
 	memo map[decode.Key]map[decode.Key]bool) bool {
 	c.props.validResult.Check()
@@ -142,17 +143,15 @@ func (c *Checker) checkSelected(s *model.Space, authz *model.AuthzResult, member
 	}
 	all, known := memo[t.ID]
 	if !known {
-		if !c.drawsFromVoidOffer(members, t) {
-			all = c.selected(s, authz, members, t, ta.Workers)
-		}
+		all = c.selected(s, authz, members, t, ta.Workers)
 		memo[t.ID] = all
 	}
-	if all == nil {
-		c.props.selectedWorkers.Skip(skipVoidOffer)
-	} else if c.props.selectedWorkers.Check(); !all[o.Chain.Device] {
-		c.props.selectedWorkers.Fail(report.At(o.At, o.Host).Ops(o.ID, t.ID),
-			"result %s by host %d came from device %s, which was not selected for task %s", o, o.Host, decode.ShortID(o.Chain.Device), t)
-		return false
+	if all[o.Chain.Device] {
+		c.props.selectedWorkers.Check()
+		return true
 	}
-	return true
+	excuse := c.excuse.invalidated.If(c.drawsFromVoidOffer(members, t))
+	c.props.selectedWorkers.FailUnless(excuse, report.At(o.At, o.Host).Ops(o.ID, t.ID),
+		"result %s by host %d came from device %s, which was not selected for task %s", o, o.Host, decode.ShortID(o.Chain.Device), t)
+	return excuse != nil
 }

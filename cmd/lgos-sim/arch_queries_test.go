@@ -22,7 +22,7 @@ var sharedQueries = []struct {
 }{
 	{"Truth.Works, Truth.Clock or History.HasQuorum", []string{"truth.Faults", "truth.Reach", "truth.Cuts"}},
 	{"model.Connections", []string{"step.ConnUp", "map[step.Conn]"}},
-	{"History.HasEffect", []string{"model.IsVoid", "model.VoidOrBeyondPolicy", "model.Strictest"}},
+	{"History.HasEffect", []string{"model.IsVoid", "model.VoidOrBeyondPolicy", "model.Strictest", "step.InspectVoid"}},
 	{"Space.MayWrite or HasRole", []string{"model.Roles", "model.RoleIn", "model.RoleFor"}},
 	{"History.SessionAt or HasKey", []string{"truth.Identity", "model.ShareGivesKey", `"sign_in"`}},
 	{"Request.Operations or History.RequestOf", []string{"map[model.RequestID]*model.Operation", "map[model.RequestID][]*model.Operation",

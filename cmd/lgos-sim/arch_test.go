@@ -270,6 +270,7 @@ func TestArchitecture(t *testing.T) {
 	}
 	found = withoutAllowed(t, found, versionsRule, olderComparisons)
 	found = withoutAllowed(t, found, queriesRule, rawFactUses)
+	found = withoutReleaseModels(t, found)
 	used := map[exception]bool{}
 	for _, b := range found {
 		i := slices.IndexFunc(exceptions(), func(e exception) bool { return (e.rule == "*" || e.rule == b.rule) && covers(e.path, b.file) })
@@ -392,6 +393,7 @@ func inspect(fset *token.FileSet, files []*ast.File, pkg *types.Package, info *t
 	v := &visitor{info: info, pkg: pkg, fset: fset, name: name, sorted: map[ast.Node]bool{}}
 	for _, f := range files {
 		v.imports(f)
+		v.defects(f)
 		ast.Inspect(f, v.visit)
 	}
 	v.variables(files)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"crypto/ed25519"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
@@ -21,7 +20,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/trigger"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
-	"github.com/lifegraph-os/lgos-sim/sim/runner"
 )
 
 // Parameters of every run, which scenarios cannot change.
@@ -56,6 +54,10 @@ type builder struct {
 	store    *op.Store // shared by the honest hosts, unless each has its own
 	writers  []*workload.Writer
 	script   *script.Run // nil without steps and assertions
+
+	declarations  []declaration      // by script of the plan
+	addedCheckers []string           // those that run only because the clients of an extension may do something
+	undeclared    *undeclaredRequest // the first of the run, or nil
 
 	signatures *sigcache.Cache // shared by the nodes and the checkers; may be nil
 
@@ -178,14 +180,6 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 		}
 		plan = &p
 	}
-	b.truth.EditsDocuments = slices.ContainsFunc(plan.Scripts, editsDocuments)
-	b.truth.NoPrivateTasks = !slices.ContainsFunc(plan.Scripts, mayRunTasks)
-	b.truth.UsesRooms = slices.ContainsFunc(plan.Scripts, usesRooms)
-	b.truth.UsesCourses = slices.ContainsFunc(plan.Scripts, usesCourses)
-	b.truth.AsksForErasure = slices.ContainsFunc(plan.Scripts, asksForErasure)
-	if b.truth.Agents == nil && slices.ContainsFunc(plan.Scripts, startsAgents) { // a shrunk plan has no workloads
-		b.truth.Agents = runner.Agents()
-	}
 	b.addHistoryTruth(plan)
 	err = checkTriggers(plan.Faults)
 	if err != nil {
@@ -199,6 +193,7 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 	if err := b.publish(plan); err != nil {
 		return nil, err
 	}
+	b.addAbilities(plan)
 	b.config = sim.Config{
 		Seed: seed, Net: net, Seats: seats, Plan: *plan, Jobs: jobs, Wall0: wall0, Disk: diskProfile(s.Disk), KeepEvents: maxEventHashes,
 		Catalog:  sim.Catalog{Person: b.newClient, Fault: b.faultOf},

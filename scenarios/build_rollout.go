@@ -213,7 +213,6 @@ func (b *builder) addLauncherTruth(h *checkers.Host, m *hostInfo) {
 
 // publish signs the manifests of a run whose plan is known, and adds them to the ground truth.
 func (b *builder) publish(plan *sim.Plan) error {
-	b.truth.Rollout.UpgradesCharters = slices.ContainsFunc(plan.Scripts, upgradesCharter)
 	d := b.distribution
 	if d == nil {
 		return nil

@@ -5,9 +5,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
-	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // mayHaveCheckpoints returns the spaces that have checkpoints, or would get them from the workload upgrade.
@@ -22,13 +20,4 @@ func (b *builder) mayHaveCheckpoints() map[[32]byte]bool {
 		spaces[space] = spaces[space] || upgrades && newest >= op.CharterV3 // an older node denies the key final
 	}
 	return spaces
-}
-
-// upgradesCharter reports whether a client may upgrade the charter of a space.
-func upgradesCharter(s sim.Script) bool {
-	if s.Kind == script.StepKind {
-		step, _ := script.ParseStep(s) // a malformed one is reported when its client is made
-		return step.Do == "upgrade_space"
-	}
-	return s.Kind == "upgrade"
 }

@@ -76,6 +76,9 @@ func (b *builder) record(res *sim.Result, m meter) results.Record {
 	}
 	r.Warnings = append(append(r.Warnings, b.dataWarnings()...), b.knownPanic(res)...)
 	r.Warnings = append(r.Warnings, b.coreWarnings()...)
+	if b.undeclared != nil && r.Outcome == results.Fail {
+		r.Warnings = append(r.Warnings, b.undeclared.String())
+	}
 	for _, name := range b.data.names {
 		r.Data = append(r.Data, results.File{Name: name, SHA256: b.data.hashes[name]})
 	}
@@ -89,6 +92,9 @@ func (b *builder) record(res *sim.Result, m meter) results.Record {
 // outcome returns the run's outcome. It is the simulator's, except that a run that did not exercise what it claims to test
 // is invalid, and that a waived checker may be vacuous.
 func (b *builder) outcome(res *sim.Result, verdicts []results.Verdict) (o results.Outcome, why string, p results.Problem) {
+	if b.undeclared != nil && res.Outcome != sim.Fail {
+		return results.Invalid, b.undeclared.String(), results.Problem{Code: undeclaredCode, Subject: b.undeclared.request, Host: int(b.undeclared.client.Host)}
+	}
 	if kinds := b.inactiveStrategies(res.Ledger); len(kinds) > 0 && res.Cut == "" && res.Outcome < sim.Invalid {
 		return results.Invalid, inactiveReason(kinds[0]), results.Problem{Code: "idle-byzantine", Subject: kinds[0]}
 	}

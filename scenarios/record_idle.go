@@ -17,6 +17,9 @@ func (b *builder) idleParts(res *sim.Result, verdicts []results.Verdict) (idle [
 	if res.Cut != "" || res.Broke != "" {
 		return nil
 	}
+	if b.undeclared != nil { // other seeds could excuse an idle part, and with it the invalid run
+		return nil
+	}
 	add := func(kind results.IdleKind, name, cause, fix string) {
 		idle = append(idle, results.Idle{Kind: kind, Name: name, Cause: cause, Remedy: fix})
 	}

@@ -177,7 +177,7 @@ func (b *builder) equip(compute *runner.Runner, stop func() string) (refs *refer
 
 // execute runs the simulator.
 func (b *builder) execute() (*sim.World, *sim.Result, error) {
-	w, res, err := b.simulate(b.simConfig())
+	w, res, err := b.simulateWithDeclarations(b.simConfig())
 	if err != nil {
 		return nil, nil, err
 	}

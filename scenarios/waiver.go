@@ -24,7 +24,7 @@ func vacuityWaiver(s *Scenario, v sim.Verdict) string {
 }
 
 // waiverOf is vacuityWaiver, and also waives durability in a run that is too small for it, unless the scenario asks for it.
-// It waives history in a story of external nodes.
+// It waives history in a story of external nodes, and the checkers that only the abilities of an extension's clients call for.
 func (b *builder) waiverOf(v sim.Verdict) string {
 	s := &b.scenario
 	why := vacuityWaiver(s, v)
@@ -34,6 +34,9 @@ func (b *builder) waiverOf(v sim.Verdict) string {
 	}
 	if why == "" && v.Checker == "history" && v.Outcome == sim.Vacuous && b.isExternalStory() {
 		return "the scenario has no workload history"
+	}
+	if why == "" && v.Outcome == sim.Vacuous && slices.Contains(b.addedCheckers, v.Checker) {
+		return "no client did what it checks, though one of an extension may"
 	}
 	return why
 }

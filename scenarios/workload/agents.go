@@ -61,6 +61,8 @@ const hostilePrefix = "hostile/"
 
 func (*Agents) Kind() string { return "agents" }
 
+func (*Agents) abilities(args) Abilities { return RunAgents }
+
 func (a *Agents) optional() (bool, []string) { return a.Optional, a.Groups }
 
 func (*Agents) needs() (string, uint8) { return "agents", 3 }

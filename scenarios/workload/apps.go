@@ -43,6 +43,32 @@ type Apps struct {
 
 func (*Apps) Kind() string { return "apps" }
 
+func (*Apps) abilities(a args) Abilities {
+	routines, _ := routinesOf(strings.Fields(a.text("apps"))) // an unknown one is reported when the client is made
+	may := moveAbilities(a)
+	for _, r := range routines {
+		may |= routineAbilities[r.App]
+	}
+	if a.text("apps") == "ingest" { // it uses the device, but no agent
+		may &^= RunAgents
+	}
+	return may
+}
+
+// routineAbilities has the applications whose routines need an ability.
+var routineAbilities = map[string]Abilities{"editor": EditDocuments, "messenger": CreateRooms, "learn": AnswerAssignments}
+
+// moveAbilities returns what the optional moves of an appsClient need.
+func moveAbilities(a args) (may Abilities) {
+	if a.text("erases") != "" {
+		may |= EraseText
+	}
+	if a.text("agents") == "true" {
+		may |= RunAgents
+	}
+	return may
+}
+
 func (a *Apps) size() *int { return &a.Operations }
 
 func (a *Apps) optional() (bool, []string) { return a.Optional, a.Groups }

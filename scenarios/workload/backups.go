@@ -25,6 +25,8 @@ type Backups struct {
 
 func (*Backups) Kind() string { return "backups" }
 
+func (*Backups) abilities(args) Abilities { return BasicRequests }
+
 func (b *Backups) Deeds() (int, error) {
 	return b.Operations, checkRange("operations", b.Operations, MaxDeeds)
 }

@@ -30,6 +30,8 @@ const maxPadding = 60 << 10
 
 func (*Broadcasts) Kind() string { return "broadcasts" }
 
+func (*Broadcasts) abilities(args) Abilities { return BasicRequests }
+
 // options offers keys only if the broadcasts are the scenario's sole workload.
 func (*Broadcasts) options(all []Spec) []Option {
 	if len(all) != 1 {

@@ -47,6 +47,8 @@ const (
 
 func (*Calls) Kind() string { return "calls" }
 
+func (*Calls) abilities(a args) Abilities { return CreateRooms | moveAbilities(a) }
+
 func (c *Calls) size() *int { return &c.Operations }
 
 func (*Calls) needs() (string, uint8) { return "the jitter buffer and captions", wire.V5 }

@@ -36,6 +36,8 @@ type Chat struct {
 
 func (*Chat) Kind() string { return "chat" }
 
+func (*Chat) abilities(args) Abilities { return BasicRequests }
+
 func (c *Chat) size() *int { return &c.Operations }
 
 // options offers one key for all chat workloads together, which scales them in proportion.

@@ -27,6 +27,8 @@ type Coediting struct {
 
 func (*Coediting) Kind() string { return "coediting" }
 
+func (*Coediting) abilities(a args) Abilities { return EditDocuments | moveAbilities(a) }
+
 func (c *Coediting) size() *int { return &c.Operations }
 
 func (*Coediting) needs() (string, uint8) { return "the applications", wire.V4 }

@@ -32,6 +32,17 @@ type Collisions struct {
 
 func (*Collisions) Kind() string { return "collisions" }
 
+func (*Collisions) abilities(a args) (may Abilities) {
+	release, err := strconv.ParseUint(a.text("release"), 10, 8)
+	if err != nil { // a malformed one is reported when the client is made
+		release = defaultRequestRelease
+	}
+	for _, request := range appuser.RequestNames(strings.Fields(a.text("apps")), uint8(release)) {
+		may |= AbilitiesFor(request)
+	}
+	return may
+}
+
 func (c *Collisions) size() *int { return &c.Operations }
 
 func (c *Collisions) switchesUsers() bool { return len(c.Shared) > 0 }

@@ -38,6 +38,8 @@ type Compute struct {
 
 func (*Compute) Kind() string { return "compute" }
 
+func (*Compute) abilities(args) Abilities { return BasicRequests }
+
 func (c *Compute) needs() (string, uint8) {
 	if c.CommitReveal {
 		return "commit-reveal", 3

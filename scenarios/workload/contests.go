@@ -36,6 +36,8 @@ const (
 
 func (*Contests) Kind() string { return "contests" }
 
+func (*Contests) abilities(args) Abilities { return BasicRequests }
+
 func (*Contests) Deeds() (int, error) { return (contestants + 1) * len(contestedValues()), nil }
 
 // Generate implements needs.Generator.

@@ -22,6 +22,8 @@ type Duels struct {
 
 func (*Duels) Kind() string { return "duels" }
 
+func (*Duels) abilities(args) Abilities { return BasicRequests }
+
 // Deeds returns 0: the number of hosts bounds the operations.
 func (*Duels) Deeds() (int, error) { return 0, nil }
 

@@ -35,6 +35,8 @@ const mergedTextsSeen = "merged texts of messages seen"
 
 func (*Edits) Kind() string { return "edits" }
 
+func (*Edits) abilities(args) Abilities { return BasicRequests }
+
 func (e *Edits) size() *int { return &e.Operations }
 
 func (e *Edits) Deeds() (int, error) {

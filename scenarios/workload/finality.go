@@ -38,6 +38,8 @@ const stallWatch = 2 * time.Second
 
 func (*Finality) Kind() string { return "finality" }
 
+func (*Finality) abilities(args) Abilities { return BasicRequests }
+
 func (f *Finality) Deeds() (int, error) {
 	return f.Operations, cmp.Or(checkRange("authors", f.Authors, maxClients), checkRange("operations", f.Operations, MaxDeeds))
 }

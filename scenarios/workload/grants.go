@@ -40,6 +40,8 @@ const renewalPeriod = 24 * time.Hour
 
 func (*Passes) Kind() string { return "passes" }
 
+func (*Passes) abilities(args) Abilities { return BasicRequests }
+
 // Deeds returns 0: the number of hosts bounds the operations.
 func (*Passes) Deeds() (int, error) { return 0, nil }
 

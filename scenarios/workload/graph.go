@@ -32,6 +32,8 @@ type Graph struct {
 
 func (*Graph) Kind() string { return "graph" }
 
+func (*Graph) abilities(args) Abilities { return BasicRequests }
+
 func (g *Graph) size() *int { return &g.Operations }
 
 func (g *Graph) Deeds() (int, error) {

@@ -40,6 +40,8 @@ const FinalReads = 3 * time.Second
 
 func (*History) Kind() string { return "history" }
 
+func (*History) abilities(args) Abilities { return BasicRequests }
+
 func (w *History) size() *int { return &w.Operations }
 
 func (w *History) Deeds() (int, error) {

@@ -62,6 +62,8 @@ const (
 
 func (*Membership) Kind() string { return "membership" }
 
+func (*Membership) abilities(args) Abilities { return BasicRequests }
+
 // Deeds returns 0: the number of hosts bounds the operations.
 func (*Membership) Deeds() (int, error) { return 0, nil }
 

@@ -29,6 +29,8 @@ const SpacesMoved = "moves of a space begun"
 
 func (*Move) Kind() string { return "move" }
 
+func (*Move) abilities(args) Abilities { return BasicRequests }
+
 func (*Move) Deeds() (int, error) { return 1, nil }
 
 // Claims implements Claimer.

@@ -26,6 +26,8 @@ type Clumsy struct {
 
 func (*Clumsy) Kind() string { return "clumsy" }
 
+func (*Clumsy) abilities(args) Abilities { return BasicRequests }
+
 func (c *Clumsy) size() *int { return &c.Operations }
 
 func (c *Clumsy) Deeds() (int, error) {

@@ -30,6 +30,8 @@ type Outline struct {
 
 func (*Outline) Kind() string { return "outline" }
 
+func (*Outline) abilities(args) Abilities { return BasicRequests }
+
 func (o *Outline) Deeds() (int, error) {
 	return o.Operations, cmp.Or(checkRange("authors", o.Authors, maxClients), checkRange("operations", o.Operations, MaxDeeds))
 }

@@ -24,6 +24,8 @@ type Queries struct {
 
 func (*Queries) Kind() string { return "queries" }
 
+func (*Queries) abilities(args) Abilities { return BasicRequests }
+
 func (q *Queries) Deeds() (int, error) {
 	return q.Operations, cmp.Or(checkRange("authors", q.Authors, maxClients), checkRange("operations", q.Operations, MaxDeeds))
 }

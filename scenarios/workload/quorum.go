@@ -39,6 +39,8 @@ const (
 
 func (*Quorum) Kind() string { return "quorum" }
 
+func (*Quorum) abilities(args) Abilities { return BasicRequests }
+
 func (*Quorum) needsPlaintext() {}
 
 func (q *Quorum) Deeds() (int, error) {

@@ -34,6 +34,10 @@ const (
 
 func (*Races) Kind() string { return "races" }
 
+func (*Races) abilities(args) Abilities { return BasicRequests }
+
+func (*Races) followsOthers() {}
+
 func (w *Races) size() *int { return &w.Operations }
 
 func (w *Races) switchesUsers() bool { return len(w.Devices) > 0 }

@@ -33,6 +33,8 @@ const watchedBeforeSignIn = "channels watched before signing in"
 
 func (*Readers) Kind() string { return "readers" }
 
+func (*Readers) abilities(args) Abilities { return BasicRequests }
+
 func (w *Readers) switchesUsers() bool { return len(w.Visitors) > 0 }
 
 func (w *Readers) size() *int { return &w.Operations }

@@ -31,6 +31,8 @@ const AnsweredAcross = "queries across spaces answered"
 
 func (*Across) Kind() string { return "across" }
 
+func (*Across) abilities(args) Abilities { return BasicRequests }
+
 func (*Across) needsPlaintext() {}
 
 // Claims implements Claimer.

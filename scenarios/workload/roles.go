@@ -34,6 +34,8 @@ type Roles struct {
 
 func (*Roles) Kind() string { return "roles" }
 
+func (*Roles) abilities(args) Abilities { return BasicRequests }
+
 func (w *Roles) size() *int { return &w.Changes }
 
 func (w *Roles) Deeds() (int, error) {

@@ -22,6 +22,8 @@ type Visits struct {
 
 func (*Visits) Kind() string { return "visits" }
 
+func (*Visits) abilities(args) Abilities { return BasicRequests }
+
 func (*Visits) switchesUsers() bool { return true }
 
 func (v *Visits) size() *int { return &v.Operations }

@@ -73,6 +73,8 @@ const (
 
 func (*Tasks) Kind() string { return "tasks" }
 
+func (*Tasks) abilities(args) Abilities { return UsePrivateTasks }
+
 func (t *Tasks) optional() (bool, []string) { return t.Optional, t.Requesters }
 
 func (t *Tasks) needs() (string, uint8) {

@@ -55,6 +55,8 @@ func (t *Trace) Share() float64 {
 
 func (*Trace) Kind() string { return "trace" }
 
+func (*Trace) abilities(args) Abilities { return BasicRequests }
+
 func (*Trace) options(all []Spec) (options []Option) {
 	for i, s := range all {
 		if _, ok := s.(*Trace); !ok {

@@ -38,6 +38,10 @@ const maxTurnoverUsers = 6
 
 func (*Turnover) Kind() string { return "turnover" }
 
+func (*Turnover) abilities(a args) Abilities {
+	return CreateRooms | AnswerAssignments | moveAbilities(a)
+}
+
 func (t *Turnover) size() *int { return &t.Operations }
 
 func (*Turnover) needs() (string, uint8) { return "private rooms", wire.V5 }

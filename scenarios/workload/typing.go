@@ -39,6 +39,8 @@ type Typing struct {
 
 func (*Typing) Kind() string { return "typing" }
 
+func (*Typing) abilities(args) Abilities { return BasicRequests }
+
 func (t *Typing) size() *int { return &t.Edits }
 
 func (t *Typing) Deeds() (int, error) {

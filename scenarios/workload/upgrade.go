@@ -35,6 +35,8 @@ const upgradeRetry = time.Second
 
 func (*Upgrade) Kind() string { return "upgrade" }
 
+func (*Upgrade) abilities(args) Abilities { return UpgradeSpaces | EraseText }
+
 func (u *Upgrade) Deeds() (int, error) {
 	if u.Retention != 0 && (u.Retention < time.Second || u.Retention > op.MaxRetention) {
 		return 0, fmt.Errorf("retention: %v is not between 1s and %v", u.Retention, op.MaxRetention)

@@ -1,7 +1,7 @@
 // Package workload defines what simulated clients do. Each kind has a spec, which holds its YAML fields and generates
 // scripts, and a client, which executes one script. A client sees only its node's replies, never the node's state.
 //
-// To add a kind, write a file with its spec and client, and add one line to kinds. hooks.go lists the optional methods.
+// To add a kind, write a file with its spec, client and abilities, and add one line to kinds. hooks.go lists the optional methods.
 package workload
 
 import (

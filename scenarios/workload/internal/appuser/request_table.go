@@ -88,6 +88,14 @@ func requestsOf(apps []string, release uint8) (own []request) {
 	return own
 }
 
+// RequestNames lists the requests that a Collider of some applications may make.
+func RequestNames(apps []string, release uint8) (names []string) {
+	for _, r := range requestsOf(apps, release) {
+		names = append(names, r.Name)
+	}
+	return names
+}
+
 // hasField reports whether a request has a field of some name.
 func hasField(r request, name string) bool {
 	return slices.ContainsFunc(r.Fields, func(f checkers.FieldInfo) bool { return f.Name == name })

@@ -44,6 +44,7 @@ type task struct {
 	acknowledged bool
 	cancelled    bool // the user has asked for that
 	reopened     bool
+	bisected     bool           // a bisection has begun, in which a worker may forfeit
 	forgotten    bool           // its requester has restarted, and has not resumed it
 	queued       bool           // it is counted in thisBoot.waiting
 	watcher      *model.Request // the request that gets its states
@@ -182,6 +183,7 @@ func (v *privateTasks) onTaskNote(e *sim.Event, h *taskHost, n *step.Note) {
 	case step.TaskAssigned, step.TaskReferred, step.TaskProbed:
 		v.onAttempt(e, h, t, n)
 	case step.TaskRound:
+		t.bisected = true
 		v.checkBisectionRound(e, t, int(n.N))
 	case step.TaskSupported:
 		t.supports = append(t.supports, support{sim.HostOf(n.Peer), decode.ToKey(n.Data)})

@@ -254,8 +254,7 @@ func (v *privateTasks) checkDispute(s *settlement) {
 	case s.round.audited:
 		p.Check()
 	default:
-		mayHaveForfeited := t.strategy() == model.VerifyBisection
-		excuse := cmp.Or(v.excuse.noReferee.If(!v.refereesItself(t)), v.excuse.failedAttempts.If(mayHaveForfeited))
+		excuse := cmp.Or(v.excuse.noReferee.If(!v.refereesItself(t)), v.excuse.failedAttempts.If(t.bisected))
 		p.FailUnless(excuse, s.violation(dissenter.peer), "host %d settled task %s without a referee, although host %d had returned another output",
 			t.host, t, dissenter.peer)
 	}

@@ -3,10 +3,8 @@ lgos-sim-plan: 1
 seed: 1
 nodes: 3
 device: cpu
-set:
-  no-excuse: compute/unstable-kernel
 scenario:
-  name: g
+  name: unstable-kernel
   about: ""
   nodes: 3
   duration: 12s

@@ -20,13 +20,13 @@ var trials = []struct{ checker, story, mutant, property string }{
 	{"secret", "exam", "secret-classmates-read-answers", "secret/not-readable"},
 	{"confidentiality", "room", "rooms-in-plaintext", "confidentiality/room-secrets"},
 	{"intent", "document", "editor-types-twice", "intent/typed-once"},
-	{"gone", "erasure", "erasure-leaves-ciphertext", "gone/not-stored"},
+	{"gone", "erasure", "erasure-spares-whole-writes", "gone/not-stored"},
 }
 
 func run(t *testing.T, story string, newSpec func() workload.Spec) *results.Record {
 	t.Helper()
 	text := `
-duration: 10s
+duration: 12s
 tail: 100s
 placements: [{space: project, on: [servers]}]
 groups:

@@ -44,24 +44,43 @@ type action func(earlier []reply) fields
 
 const canary = "canary:dzbjxrrxjbzdndzbjxrrxjbzdndzbjxr"
 
-func talkInRoom(kind string) []action {
-	return []action{
+// createDocument creates a document of two paragraphs.
+func createDocument(first, second string) action {
+	const paragraph = `{"type":"paragraph","content":[{"type":"text","text":%q}]}`
+	content := fmt.Sprintf(`{"type":"doc","content":[`+paragraph+","+paragraph+"]}", first, second)
+	return func([]reply) fields { return fields{"do": "create_document", "title": "Plan", "content": content} }
+}
+
+func viewDocument(r []reply) fields { return fields{"do": "view_document", "document": r[0].created()} }
+
+// deleteSecondBlock must follow viewDocument.
+func deleteSecondBlock(r []reply) fields {
+	return fields{"do": "apply_block_op", "document": r[0].created(), "block": r[len(r)-1].Blocks[1].Block, "op": "delete"}
+}
+
+var stories = map[string][]action{
+	"room": {
 		func([]reply) fields { return fields{"do": "create_channel", "name": "pay"} },
 		func(r []reply) fields {
-			return fields{"do": "create_room", "title": "Pay", "kind": kind, "channel": r[0].created()}
+			return fields{"do": "create_room", "title": "Pay", "kind": "private", "channel": r[0].created()}
 		},
 		func(r []reply) fields {
 			return fields{"do": "send_message", "channel": r[0].created(), "text": "my password is " + canary}
 		},
-	}
-}
-
-var stories = map[string][]action{
-	"room": talkInRoom("private"),
-	"erasure": append(talkInRoom("team"),
-		func(r []reply) fields { return fields{"do": "delete_message", "message": r[2].created()} },
-		func(r []reply) fields { return fields{"do": "erase_text", "element": r[2].created()} },
-	),
+	},
+	"erasure": {
+		createDocument("this paragraph stays", "my password is #QWERTYUIOP"),
+		viewDocument,
+		func(r []reply) fields { // a write of its own, so that even the mutant finds something to erase
+			content := `{"type":"paragraph","content":[{"type":"text","text":"my PIN is #ASDFGHJKLZ"}]}`
+			return fields{"do": "apply_block_op", "document": r[0].created(), "block": r[1].Blocks[1].Block, "op": "insert", "content": content}
+		},
+		viewDocument,
+		deleteSecondBlock,
+		viewDocument,
+		deleteSecondBlock,
+		func(r []reply) fields { return fields{"do": "erase_text", "element": r[0].created()} },
+	},
 	"exam": {
 		func([]reply) fields { return fields{"do": "create_course", "title": "Sailing"} },
 		func(r []reply) fields {
@@ -78,15 +97,12 @@ var stories = map[string][]action{
 		},
 	},
 	"document": {
-		func([]reply) fields {
-			content := `{"type":"doc","content":[{"type":"paragraph","content":[{"type":"text","text":"abc"}]}]}`
-			return fields{"do": "create_document", "title": "Plan", "content": content}
-		},
-		func(r []reply) fields { return fields{"do": "view_document", "document": r[0].created()} },
+		createDocument("abc", "def"),
+		viewDocument,
 		func(r []reply) fields {
 			return fields{"do": "apply_block_op", "document": r[0].created(), "block": r[1].Blocks[0].Block, "op": "type", "at": 1, "text": "XYZ"}
 		},
-		func(r []reply) fields { return fields{"do": "view_document", "document": r[0].created()} },
+		viewDocument,
 	},
 }
 

@@ -125,7 +125,7 @@ type Record struct {
 // Problem is why a run fails or is invalid apart from its checkers. Runs with the same code and subject have the same
 // problem.
 type Problem struct {
-	Code    string `json:"code"`              // panic, crash, hang, livelock, broken-contract or unconserved fail a run; idle-fault, idle-byzantine or unmet-workload make it invalid; unmixed makes it vacuous
+	Code    string `json:"code"`              // panic, crash, hang, livelock, broken-contract or unconserved fail a run; idle-fault, idle-byzantine, unmet-workload or undeclared-request make it invalid; unmixed makes it vacuous
 	Subject string `json:"subject,omitempty"` // what the code applies to: a source line, a rule, a packet class, fault kinds, a strategy or a workload's purpose
 	Host    int    `json:"host,omitempty"`    // where it happened, if at a host
 	Event   string `json:"event,omitempty"`   // identity of the event in which a process panicked; --until takes it

@@ -4,7 +4,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/all"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/optest"
@@ -59,7 +58,7 @@ func TestMayWait(t *testing.T) {
 	} {
 		var history *model.History
 		build := func(ground *truth.Truth) []sim.Checker {
-			history = all.NewHistory(ground)
+			history = model.NewHistory(ground, model.Vocabulary{})
 			return []sim.Checker{recorder{history}}
 		}
 		s := upload{Fixture: checktest.New(t, build, func(ground *truth.Truth) {

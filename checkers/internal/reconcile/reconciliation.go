@@ -72,6 +72,7 @@ type link struct {
 	supply       *supply          // the peer's pulls
 	wanted       container.Bitset // operations that the peer has requested by id and has not been sent yet
 	wantedOthers int              // how many ids that are no honest operation's the peer has wanted, and not been sent
+	secondCopies container.Bitset // the operations that both a want and a pull asked for, and that were sent once
 }
 
 type spacePeer struct {

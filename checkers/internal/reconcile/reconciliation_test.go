@@ -217,3 +217,24 @@ func TestRefusalCountsOneWindow(t *testing.T) {
 		}
 	}
 }
+
+// TestWantsBesideAPull has a host want an operation twice while it pulls, so that the supplier owes it three copies and no more.
+func TestWantsBesideAPull(t *testing.T) {
+	for copies, fails := range map[int]bool{3: false, 4: true} {
+		s := newSession(t)
+		want := checktest.FrameWriter{Version: 2}.Want(s.Space, s.missing)
+		s.Packet(2, 1, 1, want)
+		s.pull(2)
+		s.supply(s.missing) // the answer to the want has waited for credit
+		s.Packet(2, 1, 1, want)
+		for range copies - 1 {
+			s.Event(2, sim.OnTimer, &step.Timer{ID: 1}, nil)
+			s.supply(s.missing)
+		}
+		s.progress(pullDone)
+		isSurplus := func(v sim.Violation) bool { return v.Property == "reconciliation/minimal-supply" }
+		if v := s.Finish()["reconciliation"]; slices.ContainsFunc(v.Violations, isSurplus) != fails {
+			t.Errorf("%d copies: %v: %s", copies, v.Outcome, v.Why)
+		}
+	}
+}

@@ -117,13 +117,12 @@ func (r *Checker) checkSuppliedOps(e *sim.Event, h *hostState, l *link, f *decod
 	s := l.supply
 	wantsReceipt, ops := f.Push()
 	pulled := s != nil && s.open && h.syncStep != e.Key
-	if wantsReceipt || !pulled && l.wanted.Count()+l.wantedOthers == 0 {
+	if wantsReceipt || !pulled && l.wanted.Count()+l.secondCopies.Count()+l.wantedOthers == 0 {
 		return
 	}
 	for raw := range r.History.PushedOps(ops) {
 		o := r.bySuffix[suffix(raw)]
-		if o != nil && l.wanted.Has(o.Number) && !(pulled && s.may.Has(o.Number)) { // answers a want that waited for credit
-			l.wanted.Remove(o.Number)
+		if o != nil && l.answersWant(o.Number, pulled && s.may.Has(o.Number)) {
 			continue
 		}
 		mayBeWanted := o == nil && l.wantedOthers > 0
@@ -166,6 +165,26 @@ func (r *Checker) checkSuppliedOps(e *sim.Event, h *hostState, l *link, f *decod
 			"host %d, which has %d operations, supplied host %d with too many within %v",
 			e.Host, len(h.admitted), l.peer, e.Key.At-s.pulledAt[0])
 	}
+}
+
+// answersWant reports whether an operation that is sent on the link counts as the answer to a want, which may have waited for credit.
+// If a pull needs it too, the first copy counts for the pull, and one more may follow, whatever is wanted in between.
+func (l *link) answersWant(number int, isPulled bool) bool {
+	isWanted := l.wanted.Has(number)
+	if isWanted {
+		l.wanted.Remove(number)
+	}
+	switch {
+	case isPulled && isWanted:
+		l.secondCopies.Add(number)
+		return false
+	case isPulled:
+		return false
+	case !isWanted && l.secondCopies.Has(number):
+		l.secondCopies.Remove(number)
+		return true
+	}
+	return isWanted
 }
 
 // postponeOtherPulls follows a frame of operations for a pull. The pulls of other spaces on its connection share the send

@@ -1,0 +1,166 @@
+// Package change finds the blocks of the node that an edit has changed, and instruments them with probes.
+package change
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"go/token"
+	"io/fs"
+	"maps"
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/internal/change/probe"
+)
+
+// Sources has the text of Go files, by their paths in the module.
+type Sources map[string][]byte
+
+// Change is the difference between two versions of the node, as far as a run can execute it.
+type Change struct {
+	Blocks []Block // the index is the number of the block's probe
+	Lines  []Line  // sorted by file and number
+
+	files []*file
+}
+
+// Block is a place in the code that gets a probe.
+type Block struct {
+	Function string // the declaration around it, as in "node/crdt.Text.Save"
+
+	file *file
+	site site
+}
+
+// Line is a changed line. It has run if any of its blocks has.
+type Line struct {
+	File   string
+	Number int
+	Blocks []int
+}
+
+// Read returns the sources of the node in a module.
+func Read(module fs.FS) (Sources, error) {
+	sources := Sources{}
+	err := fs.WalkDir(module, nodeFolder, func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() || !isSimulated(name) {
+			return err
+		}
+		sources[name], err = fs.ReadFile(module, name)
+		return err
+	})
+	return sources, err
+}
+
+// Between compares two complete versions of the node. Comments, layout, and moves within a package are no change. A deleted
+// line counts as the block around it, and a changed constant or package variable as its uses.
+func Between(before, after Sources) (*Change, error) {
+	c := &Change{}
+	f := finder{change: c, numbers: map[place]int{}, lines: map[lineKey][]int{}, values: map[valueKey][]lineKey{}}
+	for _, name := range slices.Sorted(maps.Keys(after)) {
+		parsed, err := parse(name, after[name])
+		if err != nil {
+			return nil, err
+		}
+		c.files = append(c.files, parsed)
+	}
+	earlier := earlierDeclarations(before, after)
+	for _, file := range c.files {
+		if slices.Equal(before[file.name], file.text) {
+			continue
+		}
+		for _, d := range file.declarations {
+			f.compare(d, earlier[d.name])
+		}
+	}
+	f.followValues()
+	if len(c.Blocks) > probe.Max {
+		return nil, fmt.Errorf("%d blocks have changed, and at most %d can be probed", len(c.Blocks), probe.Max)
+	}
+	for key, blocks := range f.lines {
+		slices.Sort(blocks)
+		c.Lines = append(c.Lines, Line{key.file, key.number, slices.Compact(blocks)})
+	}
+	slices.SortFunc(c.Lines, func(a, b Line) int { return cmp.Or(cmp.Compare(a.File, b.File), a.Number-b.Number) })
+	return c, nil
+}
+
+// ErrNone means that no statement of the node differs.
+var ErrNone = errors.New("no code of the node has changed")
+
+// earlierDeclarations returns the declarations of the files that were edited or removed. A package can have several of one
+// name, such as init. A file that did not parse has none.
+func earlierDeclarations(before, after Sources) map[string][]*declaration {
+	all := map[string][]*declaration{}
+	for _, name := range slices.Sorted(maps.Keys(before)) {
+		if slices.Equal(before[name], after[name]) {
+			continue
+		}
+		parsed, err := parse(name, before[name])
+		if err != nil {
+			continue
+		}
+		for _, d := range parsed.declarations {
+			all[d.name] = append(all[d.name], d)
+		}
+	}
+	return all
+}
+
+// finder collects the blocks and lines of a Change.
+type finder struct {
+	change  *Change
+	numbers map[place]int // of the blocks
+	lines   map[lineKey][]int
+	values  map[valueKey][]lineKey // the changed constants and variables, each with the lines that changed it
+}
+
+type place struct {
+	file *file
+	site site
+}
+
+type lineKey struct {
+	file   string
+	number int
+}
+
+// compare adds what differs between a declaration and its earlier versions.
+func (f *finder) compare(d *declaration, earlier []*declaration) {
+	for _, e := range d.editsSince(earlier) {
+		line := lineKey{d.file.name, e.line}
+		if !f.addAt(d, e.at, line) {
+			f.addValues(d, line)
+		}
+	}
+}
+
+// addAt makes the code at a position a block of some lines. It reports whether there is code at that position.
+func (f *finder) addAt(d *declaration, at token.Pos, lines ...lineKey) bool {
+	s, ok := d.siteAt(at)
+	if !ok {
+		return false
+	}
+	block := f.block(d, s)
+	for _, line := range lines {
+		f.lines[line] = append(f.lines[line], block)
+	}
+	// Most runs evaluate a changed condition. Those that take its branch are rarer, and as likely to show a bug.
+	if s.branch.IsValid() {
+		branch, _ := d.siteAt(s.branch)
+		f.block(d, branch)
+	}
+	return true
+}
+
+// block returns the number of the block at a site, which it adds if it is new.
+func (f *finder) block(d *declaration, s site) int {
+	key := place{d.file, site{insert: s.insert, conditionEnd: s.conditionEnd}}
+	number, known := f.numbers[key]
+	if !known {
+		number = len(f.change.Blocks)
+		f.numbers[key] = number
+		f.change.Blocks = append(f.change.Blocks, Block{Function: d.name, file: d.file, site: s})
+	}
+	return number
+}

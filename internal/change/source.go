@@ -1,0 +1,115 @@
+package change
+
+import (
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"path"
+	"strings"
+)
+
+const nodeFolder = "node"
+
+// isSimulated reports whether a file is a part of the node that the simulator runs.
+func isSimulated(name string) bool {
+	switch {
+	case !strings.HasSuffix(name, ".go"), strings.HasSuffix(name, "_test.go"):
+		return false
+	case strings.HasPrefix(name, nodeFolder+"/browser/"):
+		return false
+	}
+	for _, ignoredByGo := range []string{"/testdata/", "/.", "/_"} {
+		if strings.Contains(name, ignoredByGo) {
+			return false
+		}
+	}
+	return true
+}
+
+// file is a parsed source file.
+type file struct {
+	name         string
+	text         []byte
+	tree         *ast.File
+	positions    *token.File
+	declarations []*declaration
+}
+
+func (f *file) folder() string { return path.Dir(f.name) }
+
+// declaration is a function, or one specification of constants or variables at package level.
+type declaration struct {
+	name string // as Block.Function
+	file *file
+	node ast.Node
+
+	// implied is what a constant's value depends on apart from its own text: the expression that it repeats, and iota.
+	implied  string
+	repeated []ast.Expr
+}
+
+func parse(name string, text []byte) (*file, error) {
+	set := token.NewFileSet()
+	tree, err := parser.ParseFile(set, name, text, parser.SkipObjectResolution)
+	if err != nil {
+		return nil, err
+	}
+	f := &file{name: name, text: text, tree: tree, positions: set.File(tree.FileStart)}
+	for _, d := range tree.Decls {
+		switch d := d.(type) {
+		case *ast.FuncDecl:
+			f.declare(functionName(d), d)
+		case *ast.GenDecl:
+			f.declareValues(d)
+		}
+	}
+	return f, nil
+}
+
+func (f *file) declare(name string, node ast.Node) *declaration {
+	d := &declaration{name: f.folder() + "." + name, file: f, node: node}
+	f.declarations = append(f.declarations, d)
+	return d
+}
+
+func (f *file) declareValues(group *ast.GenDecl) {
+	var values []ast.Expr
+	for i, spec := range group.Specs {
+		spec, ok := spec.(*ast.ValueSpec)
+		if !ok {
+			return
+		}
+		d := f.declare(spec.Names[0].Name, spec)
+		if group.Tok != token.CONST {
+			continue
+		}
+		if len(spec.Values) > 0 {
+			values = spec.Values
+		} else {
+			d.repeated = values
+		}
+		for _, value := range values {
+			for _, line := range f.linesOf(value) {
+				d.implied += line.tokens
+			}
+		}
+		if strings.Contains(d.implied, " iota ") {
+			d.implied += fmt.Sprint(i)
+		}
+	}
+}
+
+// functionName returns the name of a function, after that of its receiver's type.
+func functionName(d *ast.FuncDecl) string {
+	receiver := ""
+	if d.Recv != nil && len(d.Recv.List) > 0 {
+		ast.Inspect(d.Recv.List[0].Type, func(n ast.Node) bool {
+			if name, ok := n.(*ast.Ident); ok && receiver == "" {
+				receiver = name.Name + "."
+			}
+			return true
+		})
+	}
+	return receiver + d.Name.Name
+}

@@ -64,3 +64,33 @@ func TestLuck(t *testing.T) {
 		}
 	}
 }
+
+// TestLuckAtInAPlan checks that the key survives a run, changes only what follows its time, and is absent unless it is used.
+func TestLuckAtInAPlan(t *testing.T) {
+	s := builtin("calm-day")
+	s.Duration, s.Network.Jitter = 6*time.Second, 0.2
+	plain, err := Run(s, Settings{Seed: 1, Nodes: 8})
+	if err != nil || strings.Contains(string(plain.Plan), "luck-at") {
+		t.Fatalf("a plan has the key unasked (%v)", err)
+	}
+	p, err := ReadPlan("plan", append(slices.Clone(plain.Plan), "luck-at: {from: 3500ms, luck: 7}\n"...))
+	if err != nil {
+		t.Fatal(err)
+	}
+	varied, err := p.Run(Settings{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	was, is := plain.Record, varied.Record
+	if !slices.Equal(was.Checkpoints[:3], is.Checkpoints[:3]) || was.Digest == is.Digest {
+		t.Errorf("want the same first seconds and another digest, got %v and %v", was.Checkpoints[:5], is.Checkpoints[:5])
+	}
+	left, err := varied.PlanFile()
+	if want := (sim.Perturb{From: 3500 * time.Millisecond, Luck: 7}); err != nil || left.LuckAt != want {
+		t.Errorf("the run's plan lacks %+v (%v)", want, err)
+	}
+	_, err = ReadPlan("plan", append(slices.Clone(plain.Plan), "luck-at: {from: 1s}\n"...))
+	if err == nil || !strings.Contains(err.Error(), "plan: luck-at: ") {
+		t.Errorf("without a seed: %v", err)
+	}
+}

@@ -27,6 +27,9 @@ type PlanFile struct {
 	Jobs     []sim.JobResult
 	Bound    uint64 // event limit for a run that has failed by then and may never become quiescent; 0 means none
 
+	// LuckAt, if its Luck is not 0, changes the network seed from a given time on. Settings.LuckAt of a run takes its place.
+	LuckAt sim.Perturb
+
 	code userCode // of the run that left it, see Outcome.PlanFile
 }
 
@@ -35,6 +38,7 @@ type planYAML struct {
 	Version  int               `yaml:"lgos-sim-plan"`
 	Seed     uint64            `yaml:"seed"`
 	Luck     uint64            `yaml:"luck,omitempty"`
+	LuckAt   *luckAtYAML       `yaml:"luck-at,omitempty"`
 	Nodes    int               `yaml:"nodes"`
 	Hosts    netsim.HostSet    `yaml:"hosts,omitempty"` // the hosts that take part; empty means all
 	Bound    uint64            `yaml:"max-events,omitempty"`
@@ -49,6 +53,12 @@ type planYAML struct {
 	Plan     string            `yaml:"plan"`            // the text form of sim.Plan
 	Jobs     []jobYAML         `yaml:"jobs,omitempty"`
 	Files    map[string]string `yaml:"files,omitempty"` // file to content, gzipped and in base64
+}
+
+// luckAtYAML is PlanFile.LuckAt.
+type luckAtYAML struct {
+	From time.Duration `yaml:"from"`
+	Luck uint64        `yaml:"luck"`
 }
 
 // againstYAML is the mixed network of Settings.Against.
@@ -80,6 +90,9 @@ func (p *PlanFile) Bytes() ([]byte, error) {
 	}
 	if y.Builds = spec.PinnedBuilds(&p.Scenario); p.Settings.Against != "" {
 		y.Against = &againstYAML{p.Settings.Against, p.Settings.AgainstShare, p.Settings.AgainstHosts}
+	}
+	if p.LuckAt.Luck != 0 {
+		y.LuckAt = &luckAtYAML{From: p.LuckAt.From, Luck: p.LuckAt.Luck}
 	}
 	y.Needs = spec.NeededExtensions(&p.Scenario, p.Settings.Set, &p.Plan)
 	y.Scenario.Node.Kernel = spec.Release(&p.Scenario, Group{}) // pin it: a later build has a different default
@@ -138,6 +151,12 @@ func ReadPlanWith(file string, b []byte, x Extensions) (*PlanFile, error) {
 	if a := y.Against; a != nil {
 		p.Settings.Against, p.Settings.AgainstShare, p.Settings.AgainstHosts = a.Build, a.Share, a.Hosts
 	}
+	if l := y.LuckAt; l != nil {
+		if l.From < 0 || l.Luck == 0 {
+			return fail("luck-at: from is %v and luck is %d; give a time of 0s or more and a network seed above 0, or remove the key", l.From, l.Luck)
+		}
+		p.LuckAt = sim.Perturb{From: l.From, Luck: l.Luck}
+	}
 	if err := p.Plan.UnmarshalText([]byte(y.Plan)); err != nil {
 		return fail("plan: %w", err)
 	}
@@ -171,6 +190,9 @@ func (p *PlanFile) Run(set Settings) (*Outcome, error) {
 	}
 	if p.Bound > 0 {
 		set.Limits.MaxEvents = min(p.Bound, cmp.Or(set.Limits.MaxEvents, p.Bound))
+	}
+	if set.LuckAt == nil && p.LuckAt.Luck != 0 {
+		set.LuckAt = &p.LuckAt
 	}
 	p.code.complete(&set)
 	return run(p.Scenario, set, p)

@@ -109,6 +109,9 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 		b.countMerges(res.Ledger)
 	}
 	file := PlanFile{Scenario: b.planScenario(), Settings: b.planSettings(), Data: b.data.hashes, Plan: b.config.Plan, Jobs: slices.Concat(res.Jobs, refs.recorded()), Bound: bound}
+	if p != nil {
+		file.LuckAt = p.LuckAt
+	}
 	text, err := file.Bytes()
 	if err != nil {
 		return nil, err

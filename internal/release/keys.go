@@ -121,7 +121,7 @@ func (n Names) addPlanKeys() error {
 	var hosts netsim.HostSet
 	hosts.Add(1)
 	p := scenarios.PlanFile{
-		Scenario: scenarios.All()[0], Bound: 1, Data: map[string]string{"file": "00"}, Jobs: []sim.JobResult{{Err: "failed"}},
+		Scenario: scenarios.All()[0], Bound: 1, LuckAt: sim.Perturb{Luck: 1}, Data: map[string]string{"file": "00"}, Jobs: []sim.JobResult{{Err: "failed"}},
 		Settings: scenarios.Settings{Luck: 1, Hosts: hosts, Set: map[string]string{"loss": "0"}},
 	}
 	b, err := p.Bytes()

@@ -121,7 +121,10 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 		if r.stability, err = x.stability(name); err != nil {
 			return nil, err
 		}
-		if r.Luck, err = x.likelihood(name, s.at); err != nil {
+		if x.plan.LuckAt.Luck == 0 { // a run can change its network seed only once
+			r.Luck, err = x.likelihood(name, s.at)
+		}
+		if err != nil {
 			return nil, err
 		}
 	}

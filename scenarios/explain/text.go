@@ -41,12 +41,14 @@ func (r *Report) Text() string {
 			b.WriteString(results.Row("        ", o))
 		}
 	}
-	if r.Luck != nil {
+	if r.Luck != nil || r.stability.Seeds > 0 {
 		head := "stable  "
 		if r.stability.Fragile() {
 			head = "fragile "
 		}
 		b.WriteString(results.Row(head, r.stability.String()))
+	}
+	if r.Luck != nil {
 		b.WriteString(results.Row("luck    ", r.Luck.String()))
 	}
 	if r.Without != nil {

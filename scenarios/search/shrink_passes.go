@@ -149,6 +149,11 @@ func simplerSetups(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 		}
 		list = append(list, &q)
 	}
+	if p.LuckAt.Luck != 0 {
+		q := *p
+		q.LuckAt = sim.Perturb{}
+		list = append(list, &q)
+	}
 	if len(p.Scenario.Work) == 0 { // the authors of an editing trace are placed according to the network
 		edit(func(s *scenarios.Scenario) { s.Network = scenarios.Network{Kind: "fixed", Latency: plainLatency} })
 	}

@@ -31,6 +31,9 @@ func (s Stability) String() string {
 // the end moves with them: otherwise no liveness property could fail.
 func WithOtherSeed(p scenarios.PlanFile, n int) scenarios.PlanFile {
 	p.Settings.Luck ^= uint64(n) << 32
+	if p.LuckAt.Luck != 0 {
+		p.LuckAt.Luck ^= uint64(n) << 32
+	}
 	if p.Scenario.Network.Jitter >= minJitter {
 		return p
 	}

@@ -178,9 +178,19 @@ func (b *builder) equip(compute *runner.Runner, stop func() string) (refs *refer
 	return refs, err
 }
 
+// seatWatcher is an observer that also wraps the processes. Unlike Settings.Seat, it must leave their behaviour and their
+// optional interfaces as they are, so the checkers make no allowance for it.
+type seatWatcher interface {
+	WatchSeats([]sim.Seat) []sim.Seat
+}
+
 // execute runs the simulator.
 func (b *builder) execute() (*sim.World, *sim.Result, error) {
-	w, res, err := b.simulateWithDeclarations(b.simConfig())
+	c := b.simConfig()
+	if watcher, ok := b.settings.Observe.(seatWatcher); ok {
+		c.Seats = watcher.WatchSeats(c.Seats)
+	}
+	w, res, err := b.simulateWithDeclarations(c)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -1,0 +1,267 @@
+package search
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"sync"
+	"time"
+
+	"golang.org/x/mod/modfile"
+
+	"github.com/lifegraph-os/lgos-sim/internal/change"
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/probed"
+)
+
+// DirectedOptions configures a Director.
+type DirectedOptions struct {
+	Swarm // generates runs; it must have no Bases or Extensions
+
+	// Since is the git revision from which the node in the working folder's module has changed. If it is empty, there is no
+	// change to reach, and the search fills Corpus instead of reading it.
+	Since  string
+	Corpus string // a folder that says which generated runs reach which functions; may be empty
+	Jobs   int    // parallel runs; 0 means one per core
+	Say    func(string)
+}
+
+// Director searches where the node has changed. It builds the working folder's source with a probe in each changed block, learns
+// which runs reach them, and varies those runs.
+type Director struct {
+	o         DirectedOptions
+	change    change.Change
+	functions []string // the names of the function probes, while it fills a corpus
+	execute   func(context.Context, probed.Request) (*probed.Result, error)
+	children  *probed.Pool
+	temp      string
+
+	mu        sync.Mutex // guards the rest, while plans and scenarios run in parallel
+	ran       []bool     // by block
+	given     []*subject // the plans and scenarios that reach the change, in no order
+	sum       DirectedSummary
+	confirmed bool // a run that reaches the change has been repeated in this process
+}
+
+// NewDirector builds the probes. Its error says in one line why there can be no directed search. Close the result.
+func NewDirector(ctx context.Context, o DirectedOptions) (*Director, error) {
+	w, err := newMutantBuilder(ctx)
+	if err != nil {
+		return nil, errors.New("it needs the go command and a clone of lgos-sim as the working folder")
+	}
+	d, err := buildDirector(w, o)
+	if err != nil {
+		return nil, errors.Join(err, os.RemoveAll(w.temp))
+	}
+	return d, nil
+}
+
+func buildDirector(w *mutantBuilder, o DirectedOptions) (*Director, error) {
+	mod, err := os.ReadFile(filepath.Join(w.root, "go.mod"))
+	if err != nil || modfile.ModulePath(mod) != change.Module {
+		return nil, fmt.Errorf("%s is not a clone of lgos-sim", w.root)
+	}
+	c, functions, overlay, err := instrument(w.ctx, w.root, o.Since)
+	if err != nil {
+		return nil, err
+	}
+	d := newDirector(o, c)
+	d.functions, d.temp = functions, w.temp
+	d.children.Binary = filepath.Join(w.temp, "probed.exe") // Windows needs the suffix
+	flags := []string{"-ldflags", "-s -w"}
+	w.cgo = scenarios.Build().Cgo // as this binary, so that the same scenarios can run
+	if !w.cgo {
+		flags = append(flags, "-tags", noGPU)
+	}
+	why, err := w.compile(d.children.Binary, overlay, "build", probed.ChildPackage, flags...)
+	if why != "" {
+		return nil, fmt.Errorf("the node does not compile: %s", firstCompilerError(why))
+	}
+	return d, err
+}
+
+func newDirector(o DirectedOptions, c *change.Change) *Director {
+	if o.Jobs <= 0 {
+		o.Jobs = runtime.GOMAXPROCS(0)
+	}
+	d := &Director{o: o, change: *c, ran: make([]bool, len(c.Blocks)), children: &probed.Pool{}}
+	d.execute = d.children.Run
+	d.sum.Tally = map[results.Outcome]int{}
+	return d
+}
+
+// instrument returns the node with probes in what has changed since a revision or, without one, in all functions.
+func instrument(ctx context.Context, root, since string) (c *change.Change, functions []string, overlay change.Sources, err error) {
+	if since != "" {
+		c, err = change.Since(ctx, root, since)
+		if err != nil {
+			return nil, nil, nil, err
+		}
+		return c, nil, c.Overlay(), nil
+	}
+	node, err := change.Read(os.DirFS(root))
+	if err != nil {
+		return nil, nil, nil, err
+	}
+	overlay, functions, err = change.FunctionOverlay(node)
+	return &change.Change{}, functions, overlay, err
+}
+
+// firstCompilerError returns the first line of the go command's output that is not the name of a package.
+func firstCompilerError(output string) string {
+	for line := range strings.Lines(output) {
+		if !strings.HasPrefix(line, "#") {
+			return strings.TrimSpace(line)
+		}
+	}
+	return output
+}
+
+// Close ends the child processes and removes the probed build.
+func (d *Director) Close() {
+	d.children.Close()
+	os.RemoveAll(d.temp)
+}
+
+func (d *Director) say(format string, args ...any) {
+	if d.o.Say != nil {
+		d.o.Say(fmt.Sprintf(format, args...))
+	}
+}
+
+// probe runs a plan in a child, and notes which blocks have run.
+func (d *Director) probe(ctx context.Context, plan []byte, limits scenarios.Limits) (*probed.Result, error) {
+	ctx, cancel := context.WithTimeout(ctx, time.Hour) // for a hang that the simulator's watchdog cannot see, as during the setup
+	defer cancel()
+	limits.MaxMem /= int64(d.o.Jobs) // the limit is for all runs together
+	r, err := d.execute(ctx, probed.Request{Plan: plan, Limits: limits, Blocks: len(d.ran), Functions: len(d.functions)})
+	if err != nil {
+		return nil, err
+	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.sum.CPU += r.CPU
+	for _, reach := range r.Reached {
+		d.ran[reach.Block] = true
+	}
+	for _, block := range r.Setup {
+		d.ran[block] = true
+	}
+	return r, nil
+}
+
+// RunPlan is like p.Run, of whose settings only Limits and Stop may be set, but the outcome may have only its Record and Plan. If the
+// run passes and reaches the change, Search will vary it. The name is for messages.
+func (d *Director) RunPlan(name string, p *scenarios.PlanFile, set scenarios.Settings) (*scenarios.Outcome, error) {
+	return d.runGiven(&subject{name: name, scenario: name}, p, set, p.Run)
+}
+
+// RunScenario is to scenarios.Run what RunPlan is to PlanFile.Run.
+func (d *Director) RunScenario(s scenarios.Scenario, set scenarios.Settings) (*scenarios.Outcome, error) {
+	plain := func(set scenarios.Settings) (*scenarios.Outcome, error) { return scenarios.Run(s, set) }
+	p, err := scenarios.NewPlan(s, set)
+	if err != nil {
+		return plain(set)
+	}
+	text, err := TextOf(s)
+	if err != nil {
+		return plain(set)
+	}
+	origin := scenarios.Settings{Seed: set.Seed, Nodes: p.Settings.Nodes, Set: set.Set}
+	x := &subject{name: fmt.Sprintf("%s@%d", s.Name, set.Seed), scenario: s.Name}
+	x.written = func() (scenarios.Scenario, scenarios.Settings, error) {
+		s, err := text.Parse()
+		return s, origin, err
+	}
+	return d.runGiven(x, p, set, plain)
+}
+
+// runGiven runs a plan with probes. It leaves to plain, which runs in this process, whatever the child cannot run and every verdict
+// that may become a finding.
+func (d *Director) runGiven(x *subject, p *scenarios.PlanFile, set scenarios.Settings, plain func(scenarios.Settings) (*scenarios.Outcome, error)) (*scenarios.Outcome, error) {
+	text, err := p.Bytes()
+	if err != nil {
+		return plain(set)
+	}
+	ctx, cancel := untilStopped(set.Stop)
+	r, err := d.probe(ctx, text, set.Limits)
+	cancel()
+	if err != nil {
+		return plain(set)
+	}
+	passed := r.Record.Grade().Outcome == results.Pass
+	mustRepeat := !passed && !Idle(r.Record)
+	if passed && len(r.Reached) > 0 {
+		x.learn(r)
+		mustRepeat = d.give(x)
+	}
+	if !mustRepeat {
+		return &scenarios.Outcome{Record: *r.Record, Plan: r.Plan}, nil
+	}
+	o, err := plain(set)
+	if err == nil {
+		d.agrees(x.name, r.Record, &o.Record)
+	}
+	return o, err
+}
+
+// give adds a run to those that Search begins with, and reports whether it is the first.
+func (d *Director) give(x *subject) (first bool) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.given = append(d.given, x)
+	first = !d.confirmed
+	d.confirmed = true
+	return first
+}
+
+// untilStopped returns a context that ends once stop, which may be nil, gives a reason.
+func untilStopped(stop func() string) (context.Context, context.CancelFunc) {
+	const pollInterval = 100 * time.Millisecond
+	ctx, cancel := context.WithCancel(context.Background())
+	go func() {
+		for stop != nil && ctx.Err() == nil {
+			if stop() != "" {
+				cancel()
+			}
+			time.Sleep(pollInterval)
+		}
+	}()
+	return ctx, cancel
+}
+
+// Confirm repeats a failing run in this process, which has no probes. It reports false if the run then differs, which shows that
+// this binary was not built from the working folder, or that the node is not deterministic.
+func (d *Director) Confirm(ctx context.Context, run *DirectedRun) bool {
+	if run.crashed || run.Record.Problem.Hung() || !run.Record.Repeatable() { // it would stop this process too, or end elsewhere
+		return true
+	}
+	p, err := scenarios.ReadPlan(results.PlanName, run.Plan)
+	if err != nil {
+		return d.agrees(run.Name, run.Record, &results.Record{})
+	}
+	rec, err := runCandidate(ctx, p, scenarios.Settings{Limits: scenarios.Limits{MaxEvents: SweepEvents}, NoHashes: true}, nil)
+	if err != nil {
+		return ctx.Err() != nil || d.agrees(run.Name, run.Record, &results.Record{})
+	}
+	return d.agrees(run.Name, run.Record, rec)
+}
+
+// agrees compares a run of the probed build with the same run in this process, and notes the first difference.
+func (d *Director) agrees(name string, probed, plain *results.Record) bool {
+	complete := probed.Repeatable() && plain.Repeatable()
+	if !complete || probed.Digest == plain.Digest && probed.Outcome == plain.Outcome {
+		return true
+	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.sum.Differs == "" {
+		d.sum.Differs = name
+	}
+	return false
+}

@@ -1,0 +1,178 @@
+package search
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/probed"
+)
+
+// DirectedSearch bounds Director.Search. The choice of runs depends only on the director's options, the change, the corpus, the plans
+// and scenarios that it has run, and Ahead.
+type DirectedSearch struct {
+	Runs   int           // 0 means no limit
+	For    time.Duration // start no run after this much wall time; 0 means no limit
+	Ahead  int           // run n is chosen from the results up to run n-Ahead; 0 means 8
+	Limits scenarios.Limits
+
+	Found func(*DirectedRun) (goOn bool) // called for each run that fails, in order
+	Tick  func()                         // called after every run; may be nil
+}
+
+// defaultDirectedAhead is smaller than a sweep's, because the first run that reaches a rare block should be varied soon.
+const defaultDirectedAhead = 8
+
+// DirectedRun is a run of a directed search that has failed.
+type DirectedRun struct {
+	Number   int
+	Name     string // the run that it was made from, and how that was varied
+	Scenario string // the name of that plan or scenario; empty if it was generated
+	Record   *results.Record
+	Plan     []byte
+
+	// A sweep with SweepSeed reproduces the run from Recipe. If that is nil, only the plan does.
+	SweepSeed uint64
+	Recipe    Recipe
+
+	crashed bool
+}
+
+// directedTrial is one run of a directed search.
+type directedTrial struct {
+	number  int
+	subject *subject
+	parent  *subject // nil unless it is a variation
+	target  int      // the block for which the parent was chosen
+	build   func() (*scenarios.PlanFile, error)
+
+	done   chan struct{}
+	result *probed.Result
+	err    error
+}
+
+var (
+	errNotStarted  = errors.New("the search ended before the run began")
+	errUnbuildable = errors.New("the varied scenario has no plan")
+)
+
+// Search makes runs until it reaches a limit or the context ends. An error means that the corpus could not be written.
+func (d *Director) Search(ctx context.Context, o DirectedSearch) error {
+	if o.Ahead <= 0 {
+		o.Ahead = defaultDirectedAhead
+	}
+	if o.Limits.MaxEvents == 0 {
+		o.Limits.MaxEvents = SweepEvents
+	}
+	ctx, stop := context.WithCancel(ctx)
+	began := time.Now()
+	mayStart := func() bool { return ctx.Err() == nil && (o.For == 0 || time.Since(began) < o.For) }
+	queue := make(chan *directedTrial, o.Ahead)
+	var workers sync.WaitGroup
+	for range min(d.o.Jobs, o.Ahead) {
+		workers.Go(func() {
+			for t := range queue {
+				t.err = errNotStarted
+				if mayStart() {
+					t.result, t.err = d.try(ctx, t, o.Limits)
+				}
+				close(t.done)
+			}
+		})
+	}
+	s := d.newSchedule()
+	var pending []*directedTrial
+	for n := 0; ; {
+		for ; len(pending) < o.Ahead && (o.Runs == 0 || n < o.Runs) && mayStart(); n++ {
+			t := s.choose(n)
+			t.number, t.done = n, make(chan struct{})
+			pending = append(pending, t)
+			queue <- t
+		}
+		if len(pending) == 0 || !d.merge(ctx, s, pending[0], o) {
+			break
+		}
+		pending = pending[1:]
+	}
+	stop()
+	close(queue)
+	workers.Wait()
+	d.children.Close()
+	d.sum.Wall += time.Since(began)
+	return d.saveCorpus(s.indexed)
+}
+
+func (d *Director) try(ctx context.Context, t *directedTrial, limits scenarios.Limits) (*probed.Result, error) {
+	p, err := t.build()
+	if err == nil {
+		t.subject.plan, err = p.Bytes()
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", errUnbuildable, err)
+	}
+	return d.probe(ctx, t.subject.plan, limits)
+}
+
+// merge waits for a run and counts it. It reports whether the search goes on.
+func (d *Director) merge(ctx context.Context, s *schedule, t *directedTrial, o DirectedSearch) bool {
+	<-t.done
+	if errors.Is(t.err, errNotStarted) || t.err != nil && ctx.Err() != nil {
+		return true
+	}
+	outcome := t.outcome()
+	if outcome == results.Unknown && t.err != nil && d.sum.Tally[outcome] == 0 {
+		d.say("%s gave no result: %v", t.subject.name, t.err)
+	}
+	d.sum.count(t, outcome)
+	if t.err == nil {
+		s.learn(t, outcome)
+	}
+	if o.Tick != nil {
+		o.Tick()
+	}
+	return outcome != results.Fail || o.Found(t.failure())
+}
+
+// outcome grades a run as a generated one. Another seed need not show the failures that a scenario expects.
+func (t *directedTrial) outcome() results.Outcome {
+	switch {
+	case errors.As(t.err, new(*probed.Crash)):
+		return results.Fail
+	case errors.Is(t.err, errUnbuildable):
+		return results.Invalid
+	case t.err != nil:
+		return results.Unknown
+	}
+	rec := t.result.Record
+	if rec.Outcome != results.Fail {
+		return rec.Outcome
+	}
+	unexpected := func(k Kind) bool { return !slices.Contains(rec.Expect, "fail "+k.Checker) }
+	if slices.ContainsFunc(Failures(rec), unexpected) {
+		return results.Fail
+	}
+	return results.Pass
+}
+
+func (t *directedTrial) failure() *DirectedRun {
+	x := t.subject
+	run := &DirectedRun{Number: t.number, Name: x.name, Scenario: x.scenario, SweepSeed: x.sweepSeed, Recipe: x.recipe, Plan: x.plan}
+	if t.err == nil {
+		run.Record, run.Plan = t.result.Record, t.result.Plan
+		return run
+	}
+	run.Record, run.crashed = PanicRecord(strings.TrimSpace(t.err.Error())), true
+	p, err := scenarios.ReadPlan(results.PlanName, x.plan)
+	if err == nil {
+		rec := run.Record
+		rec.Scenario, rec.About, rec.Build = p.Scenario.Name, p.Scenario.About, scenarios.Build()
+		rec.Seed, rec.Luck, rec.Nodes = p.Settings.Seed, p.Settings.Luck, p.Settings.Nodes
+	}
+	return run
+}

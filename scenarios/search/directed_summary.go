@@ -1,0 +1,118 @@
+package search
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/results"
+)
+
+// DirectedSummary says what a Director has done, and which changed lines its runs have executed.
+type DirectedSummary struct {
+	Runs      int // of its search
+	Tally     map[results.Outcome]int
+	Reaching  int           // runs that reached the change
+	Varied    int           // runs that varied one that did
+	KeptReach int           // variations that reached the block for which they were made
+	Indexed   int           // runs that it added to the corpus
+	Wall, CPU time.Duration // of its search, and of its child processes' runs
+
+	Lines     int // changed lines that a run can execute
+	Unreached []LineRange
+
+	Differs string // the first run that differed between the probed build and this binary, if any did
+}
+
+// LineRange is a sequence of changed lines in a file of the module.
+type LineRange struct {
+	File        string
+	First, Last int
+}
+
+func (r LineRange) String() string {
+	if r.First == r.Last {
+		return fmt.Sprintf("%s:%d", r.File, r.First)
+	}
+	return fmt.Sprintf("%s:%d-%d", r.File, r.First, r.Last)
+}
+
+// Summary returns the summary so far.
+func (d *Director) Summary() DirectedSummary {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	s := d.sum
+	s.Tally = maps.Clone(s.Tally)
+	s.Lines = len(d.change.Lines)
+	for _, line := range d.change.Lines {
+		last := len(s.Unreached) - 1
+		switch {
+		case slices.ContainsFunc(line.Blocks, func(block int) bool { return d.ran[block] }):
+		case last >= 0 && s.Unreached[last].File == line.File && s.Unreached[last].Last == line.Number-1:
+			s.Unreached[last].Last++
+		default:
+			s.Unreached = append(s.Unreached, LineRange{line.File, line.Number, line.Number})
+		}
+	}
+	return s
+}
+
+// count adds a run. Only the goroutine of Search calls it, and no other writes these fields.
+func (s *DirectedSummary) count(t *directedTrial, outcome results.Outcome) {
+	s.Runs++
+	s.Tally[outcome]++
+	if t.parent != nil {
+		s.Varied++
+	}
+	if t.err != nil || len(t.result.Reached) == 0 {
+		return
+	}
+	s.Reaching++
+	_, kept := reachOf(t.result.Reached, t.target)
+	if t.parent != nil && kept {
+		s.KeptReach++
+	}
+}
+
+// LinesRun returns how many of the changed lines some run has executed.
+func (s *DirectedSummary) LinesRun() int {
+	n := s.Lines
+	for _, r := range s.Unreached {
+		n -= r.Last - r.First + 1
+	}
+	return n
+}
+
+// LinesText says how much of the change has run.
+func (s *DirectedSummary) LinesText() string {
+	return fmt.Sprintf("%d of %s of the node ran", s.LinesRun(), plural.Count(s.Lines, "changed line"))
+}
+
+// RunsText summarizes the search in a sentence.
+func (s *DirectedSummary) RunsText() string {
+	if s.Runs == 0 {
+		return "no runs"
+	}
+	text := plural.Count(s.Runs, "run") + ": " + tallyText(s.Tally)
+	if s.Lines == 0 {
+		return fmt.Sprintf("%s; %d added to the corpus", text, s.Indexed)
+	}
+	text += fmt.Sprintf("; %d reached the change", s.Reaching)
+	if s.Varied > 0 {
+		text += fmt.Sprintf("; %d of %s kept their block", s.KeptReach, plural.Count(s.Varied, "variation"))
+	}
+	return text
+}
+
+// UnreachedText lists the first of the lines that no run has executed, and counts the other places.
+func (s *DirectedSummary) UnreachedText(most int) (list []string) {
+	for _, r := range s.Unreached[:min(most, len(s.Unreached))] {
+		list = append(list, r.String())
+	}
+	if more := len(s.Unreached) - most; more > 0 {
+		list = append(list, "and "+plural.Count(more, "more place"))
+	}
+	return list
+}

@@ -1,0 +1,263 @@
+package search
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/internal/change"
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/probed"
+	"github.com/lifegraph-os/lgos-sim/sim"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
+)
+
+// fourBlocks is a change with a line for each block.
+func fourBlocks() *change.Change {
+	c := &change.Change{}
+	for i, function := range []string{"node.common", "node.rare", "node.never", "node.never"} {
+		c.Blocks = append(c.Blocks, change.Block{Function: function})
+		c.Lines = append(c.Lines, change.Line{File: "node/node.go", Number: 10 + i, Blocks: []int{i}})
+	}
+	return c
+}
+
+func reaching(name string, events uint64, blocks ...int) *subject {
+	x := &subject{name: name, events: events}
+	for _, block := range blocks {
+		x.reached = append(x.reached, probed.Reach{Block: block})
+	}
+	return x
+}
+
+func TestScheduleFavoursRareBlocksAndCheapRuns(t *testing.T) {
+	d := newDirector(DirectedOptions{Swarm: Swarm{Seed: 1, Generator: NewestGenerator}}, fourBlocks())
+	d.given = []*subject{reaching("cheap", 5_000, 0, 1), reaching("costly", 500_000, 0, 1)}
+	for range 20 {
+		d.given = append(d.given, reaching("common", 5_000, 0))
+	}
+	s := d.newSchedule()
+	chosen := map[string]int{}
+	for n := range 200 {
+		name := "undirected"
+		if parent := s.choose(n).parent; parent != nil {
+			name = parent.name
+		}
+		chosen[name]++
+	}
+	if chosen["undirected"] < 80 || chosen["cheap"] < 3*chosen["costly"] || chosen["costly"] <= chosen["common"] {
+		t.Errorf("the runs are %v", chosen)
+	}
+}
+
+func smallPlan(t *testing.T) *scenarios.PlanFile {
+	s, err := scenarios.Parse("small.yaml", []byte("nodes: 4\nduration: 4s\nnetwork: {jitter: 0.2}\nwork: [{kind: chat, operations: 8}]\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := scenarios.NewPlan(s, scenarios.Settings{Seed: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return p
+}
+
+// TestVariationsKeepWhatPrecedesTheMoment also checks that they pass, and end their faults before the quiescent period.
+func TestVariationsKeepWhatPrecedesTheMoment(t *testing.T) {
+	parent, err := smallPlan(t).Run(scenarios.Settings{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := Swarm{Seed: 1}
+	kinds := map[string]bool{}
+	for n := 0; len(kinds) < 5; n++ {
+		p := forAnyFault(smallPlan(t))
+		how, err := varyPlan(w.streamFor("test", n), p, []probed.Moment{{Host: 2, At: 2500 * time.Millisecond, Sends: n % 2}})
+		kind := strings.Fields(how)[1]
+		if err != nil || n > 200 {
+			t.Fatalf("variation %d, after %v: %v", n, kinds, err)
+		}
+		if kinds[kind] {
+			continue
+		}
+		kinds[kind] = true
+		o, err := p.Run(scenarios.Settings{})
+		if err != nil {
+			t.Fatalf("%s: %v", how, err)
+		}
+		was, is := parent.Record, o.Record
+		if !slices.Equal(was.Checkpoints[:2], is.Checkpoints[:2]) || was.Digest == is.Digest || is.Outcome != results.Pass {
+			t.Errorf("%s: %s (%s), with the digests %v after %v", how, is.Outcome, is.Why, is.Checkpoints[:4], was.Checkpoints[:4])
+		}
+	}
+}
+
+func TestOnlySeedsVaryWhereAFaultIsNotTolerable(t *testing.T) {
+	w := Swarm{Seed: 1}
+	expecting, lasting := smallPlan(t), smallPlan(t)
+	expecting.Scenario.Expect = []string{"fail compute"}
+	lasting.Plan.Faults = []sim.Window{{}}
+	lasting.Plan.Faults[0].Lasting.Add(2)
+	for n := range 20 {
+		for _, p := range []scenarios.PlanFile{*expecting, *lasting} {
+			faults := len(p.Plan.Faults)
+			how, err := varyPlan(w.streamFor("test", n), &p, []probed.Moment{{Host: 2, At: time.Second}})
+			if err != nil || len(p.Plan.Faults) != faults || p.LuckAt.From <= time.Second {
+				t.Fatalf("it got %s (%v)", how, err)
+			}
+		}
+	}
+}
+
+func TestTolerable(t *testing.T) {
+	with := func(specs ...fault.Spec) *scenarios.Scenario {
+		s := &scenarios.Scenario{}
+		for _, spec := range specs {
+			s.Faults = append(s.Faults, scenarios.Fault{Spec: spec})
+		}
+		return s
+	}
+	original := with(&fault.LostDiskSpec{})
+	for i, c := range []struct {
+		mutated *scenarios.Scenario
+		want    bool
+	}{
+		{with(), true},
+		{with(&fault.LostDiskSpec{}, &fault.PartitionSpec{}), true},
+		{with(&fault.LostDiskSpec{}, &fault.RestoredDiskSpec{}), false},
+		{with(&fault.LostDiskSpec{Groups: []string{"beacons"}}), false},
+		{with(&fault.PartitionSpec{When: fault.When{Lasting: true}}), false},
+	} {
+		if tolerable(original, c.mutated) != c.want {
+			t.Errorf("case %d: want %v", i, c.want)
+		}
+	}
+}
+
+// pretending returns a director whose runs are not made. Every run reaches block 0, and those with an even seed block 1 and its
+// function too.
+func pretending(o DirectedOptions, c *change.Change, outcome func(*scenarios.PlanFile) results.Outcome) *Director {
+	o.Swarm = Swarm{Seed: 1, Generator: 1, Nodes: 8}
+	d := newDirector(o, c)
+	d.execute = func(_ context.Context, q probed.Request) (*probed.Result, error) {
+		p, err := scenarios.ReadPlan("plan", q.Plan)
+		if err != nil {
+			return nil, err
+		}
+		r := &probed.Result{Plan: q.Plan, Record: &results.Record{Outcome: outcome(p), Events: p.Settings.Seed % 1000}}
+		r.Record.Verdicts = []results.Verdict{{Checker: "delivery", Outcome: r.Record.Outcome}}
+		blocks := 2 - int(p.Settings.Seed%2)
+		for block := range min(blocks, q.Blocks) {
+			r.Reached = append(r.Reached, probed.Reach{Block: block, Moments: []probed.Moment{{Host: 1, At: time.Second}}})
+		}
+		if q.Functions > 0 {
+			r.Functions = []byte{1<<blocks - 1}
+		}
+		return r, nil
+	}
+	return d
+}
+
+func TestDirectedSearchDoesNotDependOnJobs(t *testing.T) {
+	var found []string
+	for _, jobs := range []int{1, 3} {
+		d := pretending(DirectedOptions{Since: "HEAD", Jobs: jobs}, fourBlocks(), func(p *scenarios.PlanFile) results.Outcome {
+			if p.LuckAt.Luck != 0 {
+				return results.Fail
+			}
+			return results.Pass
+		})
+		err := d.Search(t.Context(), DirectedSearch{Runs: 100, Ahead: 3, Found: func(run *DirectedRun) bool {
+			found = append(found, fmt.Sprint(run.Number, run.Name, string(run.Plan)))
+			return false
+		}})
+		s := d.Summary()
+		if err != nil || s.Tally[results.Fail] != 1 || s.Varied == 0 || s.Runs == 100 {
+			t.Fatalf("want an end at the first failing variation, got %s (%v)", s.RunsText(), err)
+		}
+		if got := s.LinesText() + fmt.Sprint(s.UnreachedText(5)); got != "2 of 4 changed lines of the node ran[node/node.go:12-13]" {
+			t.Error(got)
+		}
+	}
+	if found[0] != found[1] {
+		t.Errorf("one job finds %.80s, and three %.80s", found[0], found[1])
+	}
+}
+
+func TestCorpusSuggestsRunsThatReachTheChange(t *testing.T) {
+	passes := func(*scenarios.PlanFile) results.Outcome { return results.Pass }
+	corpus := filepath.Join(t.TempDir(), "corpus")
+	nightly := pretending(DirectedOptions{Corpus: corpus}, &change.Change{}, passes)
+	nightly.functions = []string{"node.common", "node.rare"}
+	err := nightly.Search(t.Context(), DirectedSearch{Runs: 8})
+	if err != nil || nightly.Summary().Indexed != 8 {
+		t.Fatalf("%+v (%v)", nightly.Summary(), err)
+	}
+	err = os.WriteFile(filepath.Join(corpus, "reach-damaged.json"), []byte(`{"lgos-sim-corpus": 1, "functions": ["f"], "runs": [{}]}`), 0o644)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var said string
+	c := fourBlocks()
+	c.Blocks = c.Blocks[1:]
+	d := pretending(DirectedOptions{Since: "HEAD", Corpus: corpus, Say: func(what string) { said += what }}, c, passes)
+	s := d.newSchedule()
+	if s.generated != 8 {
+		t.Errorf("new runs begin with recipe %d, which the corpus has", s.generated)
+	}
+	suggested := s.suggested
+	if len(suggested) == 0 || len(suggested) == 8 || !strings.Contains(said, "reach-damaged.json is ignored, and you can delete it: runs[0].reached") {
+		t.Fatalf("%d suggestions, and the notes %q", len(suggested), said)
+	}
+	for i, run := range suggested {
+		_, set, _, err := d.o.make(Recipe{run.Recipe})
+		if err != nil || set.Seed%2 != 0 || run.Events < suggested[max(i-1, 0)].Events {
+			t.Errorf("suggestion %d is %+v with seed %d (%v)", i, run, set.Seed, err)
+		}
+	}
+}
+
+func TestOldIndexesAreRemoved(t *testing.T) {
+	corpus := t.TempDir()
+	for i := range maxIndexes + 1 {
+		file := filepath.Join(corpus, fmt.Sprintf("reach-%d.json", i))
+		err := os.WriteFile(file, nil, 0o644)
+		if err == nil {
+			err = os.Chtimes(file, time.Time{}, time.Now().Add(-time.Duration(i)*time.Hour))
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	err := removeOldIndexes(corpus)
+	left, _ := os.ReadDir(corpus)
+	_, missing := os.Stat(filepath.Join(corpus, fmt.Sprintf("reach-%d.json", maxIndexes)))
+	if err != nil || len(left) != maxIndexes || missing == nil {
+		t.Errorf("left are %v (%v)", left, err)
+	}
+}
+
+func FuzzParseIndex(f *testing.F) {
+	f.Add([]byte(`{"lgos-sim-corpus":1,"generator":4,"seed":1,"functions":["a","b"],"runs":[{"recipe":3,"events":9,"reached":"Ag=="}]}`))
+	f.Add([]byte(`{"lgos-sim-corpus":1,"functions":["a"],"runs":[{"recipe":-1}]}`))
+	f.Fuzz(func(t *testing.T, text []byte) {
+		x, err := parseIndex(text)
+		if err != nil {
+			return
+		}
+		for _, function := range x.Functions {
+			for _, run := range x.reaching(function) {
+				_, err := ParseRecipe(Recipe{run.Recipe}.String())
+				if err != nil {
+					t.Error(err)
+				}
+			}
+		}
+	})
+}

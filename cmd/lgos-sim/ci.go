@@ -33,6 +33,7 @@ type ciFlags struct {
 	plans, known, annotations, compare string
 	shard, base, maxMem, failSlower    string
 	against                            againstFlags
+	undirected                         bool
 }
 
 func newCI() *cobra.Command {
@@ -65,6 +66,11 @@ you name. With --fail-slower, the job fails if one is worse by more than that, w
 With --base, a failure of a generated run is shrunk and tried with that build at several network
 seeds. If it violates the same properties, it is reported as "older", and does not fail the job.
 
+If --base is a git revision and node/ has changed since, a directed search replaces the further
+seeds: ci builds the working folder with probes in the changed code, varies the runs that reach
+them, and lists the changed lines that never ran. With --corpus, it begins with generated runs that
+are known to reach the changed functions. Without --base, ci adds its own runs to that folder.
+
 --known FILE is a YAML list of {scenario, seeds, checker, reason, expiry}. An entry may add a
 property, and then covers only that. Matching failures are excused through the expiry date. An entry
 that no longer fails produces a warning.
@@ -81,7 +87,7 @@ a vacuous or invalid run; 3 usage or setup error.`,
 	fs := cmd.Flags()
 	fs.StringVar(&f.Commit, "commit", "", "`SHA` whose first 7 digits seed all runs (default: this build's commit)")
 	fs.DurationVar(&f.Budget, "budget", 0, "total wall-clock time (default: 10m, or no limit with --seeds)")
-	fs.IntVar(&f.Runs, "seeds", 0, "number of sweep runs, and the most for scenarios with more seeds;\n0 leaves it to the budget")
+	fs.IntVar(&f.Runs, "seeds", 0, "number of sweep runs, and the most directed ones or further seeds;\n0 leaves it to the budget")
 	fs.IntVarP(&f.Jobs, "jobs", "j", 0, "parallel runs; 0 is one per core")
 	fs.IntVar(&f.Nodes, "nodes", 0, "the most nodes of a scenario (default 60, or a file's own),\nand the fewest of a generated run (default: random)")
 	fs.StringVar(&f.shard, "shard", "", "do only part `I/N` of the plans, scenarios and --seeds; I is 1 to N")
@@ -95,6 +101,8 @@ a vacuous or invalid run; 3 usage or setup error.`,
 	fs.StringVar(&f.compare, "compare", "auto", "compare with `OTHER`: an lgos-sim binary, a git revision, none,\nor auto (the previous commit, given a budget\nor --fail-slower)")
 	fs.StringVar(&f.failSlower, "fail-slower", "", "exit 1 if delays or bytes exceed OTHER's by over `PERCENT`, as in 25%")
 	fs.StringVar(&f.base, "base", "", "do not count failures of generated runs that `REV` has too:\na git revision or an lgos-sim binary")
+	fs.BoolVar(&f.undirected, "undirected", false, "do not direct the search at the changes since --base")
+	fs.StringVar(&f.Corpus, "corpus", "", "`FOLDER` that says which runs reach which functions:\nread with --base, otherwise filled")
 	fs.StringVar(&f.annotations, "annotations", "auto", "`FORMAT` of annotations: github, none,\nor auto (github if $GITHUB_ACTIONS is true)")
 	return cmd
 }
@@ -179,7 +187,27 @@ func (f *ciFlags) test(cmd *cobra.Command, p *printer, args []string) (*ci.Repor
 		return nil, err
 	}
 	fmt.Fprintf(p, "ci of commit %s · seed %d%s\n", f.Commit, seed, f.shardText())
+	f.direct()
 	return ci.Run(f.Options)
+}
+
+// direct sets the revision at whose changes the search is directed, or says why it cannot be.
+func (f *ciFlags) direct() {
+	if f.base == "" || f.Own {
+		return
+	}
+	built := scenarios.Build().Commit
+	switch {
+	case f.undirected:
+	case exists(f.base):
+		f.Say("the search is not directed: --base is a binary, not a git revision")
+	case built != "" && !sameNode(f.Context, built):
+		f.Say(fmt.Sprintf("the search is not directed: this binary is of commit %.7s, and HEAD has another node", built))
+	default:
+		f.Since = f.base
+		return
+	}
+	f.Corpus = ""
 }
 
 func (f *ciFlags) readFailSlower() error {
@@ -293,6 +321,12 @@ func (f *ciFlags) options(stderr io.Writer, args []string) (err error) {
 		if len(args) > 0 {
 			printError(stderr, "warning: --base has no effect, since failures of named scenarios always count")
 		}
+	}
+	if f.Corpus != "" && len(args) > 0 {
+		return errors.New("--corpus is about generated runs: remove the flag or the names")
+	}
+	if err := checkCorpus(f.Corpus, f.base != ""); err != nil {
+		return err
 	}
 	if f.Against.SHA256, err = f.against.pin(); err != nil {
 		return err

@@ -100,6 +100,10 @@ func checkExampleCommand(t *testing.T, cmd *cobra.Command, workflow string) {
 	if cmd.Flag("base").Changed && !cmd.Flag("fail-slower").Changed {
 		t.Error("the ci of a pull request lacks --fail-slower")
 	}
+	corpus := cmd.Flag("corpus").Value.String()
+	if len(cmd.Flags().Args()) == 0 && !regexp.MustCompile(`(?s)cache.*(path:|-) `+corpus+`/?\n`).MatchString(workflow) {
+		t.Errorf("ci has no corpus that is cached: %q", corpus)
+	}
 	_, err := os.Stat(filepath.Join("..", "..", cmd.Flag("known").Value.String()))
 	if err == nil && cmd.Flag("shard").Changed {
 		_, err = ci.ParseShard(cmd.Flag("shard").Value.String())

@@ -47,6 +47,11 @@ func isRevision(ctx context.Context, name string) bool {
 	return exec.CommandContext(ctx, "git", "rev-parse", "--verify", "--quiet", "--end-of-options", name+"^{commit}").Run() == nil
 }
 
+// sameNode reports whether git has a commit, and its node is that of HEAD.
+func sameNode(ctx context.Context, commit string) bool {
+	return exec.CommandContext(ctx, "git", "diff-tree", "--quiet", commit, "HEAD", "--", ":/node").Run() == nil
+}
+
 // before returns the revision to compare this build with: its own commit if there are uncommitted changes, or else the
 // parent. If git does not have that revision, it returns why instead.
 func before(ctx context.Context, commit string) (revision, why string) {

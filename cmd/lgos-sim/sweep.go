@@ -45,6 +45,8 @@ type sweepFlags struct {
 	replicas, ahead  int
 	against          againstFlags
 	noExcuse         noExcuseFlag
+	directed         bool
+	since, corpus    string
 }
 
 func newSweep() *cobra.Command {
@@ -67,11 +69,18 @@ Worker processes do the runs, fed by an embedded NATS JetStream server. With --n
 an external server, which lgos-sim worker can join from any number of machines. The runs and their
 results do not depend on the number of workers.
 
+With --directed, the sweep tests your uncommitted edit of node/. It builds the working folder with
+probes in the changed code, varies the generated runs that reach them, stops at the first failure,
+and lists the changed lines that never ran. It exits 2 if none ran. With --corpus alone, it records
+which functions each run reaches, so that --directed --corpus can begin with the right runs.
+Neither keeps a history or uses workers.
+
 Exit codes: 0 no finding; 1 a failure; 2 interrupted, a finding that is not a failure, or a coverage
 goal that a generated sweep of 20,000 runs or more never reached (600 with --generator 1).`,
 		Example: `  lgos-sim sweep --for 10m
   lgos-sim sweep partition-heal crash-storm --seeds 500 --nodes 60 --jobs 2
   lgos-sim sweep --for 1h --fail-fast
+  lgos-sim sweep --directed --for 5m
   lgos-sim sweep --seed 1 --generator 3 --only 17+203
   lgos-sim sweep --for 8h --ahead 256 --nats tls://nats.example:4222 --creds sweep.creds
   lgos-sim sweep --history`,
@@ -87,6 +96,9 @@ goal that a generated sweep of 20,000 runs or more never reached (600 with --gen
 	fs.StringVar(&f.maxMem, "max-mem", "", "stop a run as unknown if its worker's heap exceeds `SIZE`")
 	fs.IntVar(&f.generator, "generator", 0, "`VERSION` of the generator (default: the newest, or 1 with --only)")
 	fs.BoolVar(&f.failFast, "fail-fast", false, "stop at the first run that fails")
+	fs.BoolVar(&f.directed, "directed", false, "search where node/ was edited, until a run fails")
+	fs.StringVar(&f.since, "since", "HEAD", "with --directed: count the edits since `REV`")
+	fs.StringVar(&f.corpus, "corpus", "", "`FOLDER` that says which runs reach which functions:\nread with --directed, otherwise filled")
 	fs.BoolVar(&f.strict, "strict", false, strictUsage)
 	fs.StringArrayVar(&f.set, "set", nil, "override a setting of the scenarios, as `KEY=VALUE`")
 	f.against.add(fs)
@@ -99,13 +111,16 @@ goal that a generated sweep of 20,000 runs or more never reached (600 with --gen
 	fs.StringVar(&f.link.URL, "nats", "", "use the workers of the NATS server at `URL`")
 	natsFlags(fs, &f.link)
 	fs.IntVar(&f.replicas, "replicas", 1, "number of NATS servers that store each message")
-	fs.IntVar(&f.ahead, "ahead", 0, "maximum runs in flight; affects what is generated (default 32)")
+	fs.IntVar(&f.ahead, "ahead", 0, "maximum runs in flight; affects what is generated\n(default 32, or 8 with --directed or --corpus)")
 	fs.BoolVar(&f.history, "history", false, "print this commit's sweeps stored in --out")
 	return withInterruptCode(cmd)
 }
 
 func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 	p := printerOf(cmd)
+	if err := f.checkProbed(cmd, args); err != nil {
+		return err
+	}
 	if f.history {
 		return f.printHistory(p)
 	}
@@ -122,6 +137,9 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 	}
 	if os.Getenv("GOGC") == "" {
 		defer debug.SetGCPercent(debug.SetGCPercent(scenarios.GCPercent))
+	}
+	if f.probes() {
+		return f.runProbed(cmd.Context(), p, &o)
 	}
 	if f.only != "" {
 		return f.runOnly(cmd.Context(), p, &o, args)

@@ -18,12 +18,24 @@ jobs:
           go-version-file: go.mod
       - name: Build
         run: CGO_ENABLED=0 go build -o bin/lgos-sim ./cmd/lgos-sim
+      - name: Restore the corpus, which says which runs reach which functions
+        uses: actions/cache/restore@v5
+        with:
+          path: lgos-sim-corpus
+          key: lgos-sim-corpus-${{ github.run_id }}
+          restore-keys: lgos-sim-corpus-
       - name: Check what the pull request changes
         if: github.event_name == 'pull_request'
-        run: bin/lgos-sim ci --strict --budget 15m --commit "$GITHUB_SHA" --base HEAD~1 --compare HEAD~1 --fail-slower 25% --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
+        run: bin/lgos-sim ci --strict --budget 15m --commit "$GITHUB_SHA" --base HEAD~1 --compare HEAD~1 --fail-slower 25% --corpus lgos-sim-corpus --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
       - name: Search each night, for older bugs too
         if: github.event_name == 'schedule'
-        run: bin/lgos-sim ci --strict --budget 15m --commit "$GITHUB_SHA" --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
+        run: bin/lgos-sim ci --strict --budget 15m --commit "$GITHUB_SHA" --corpus lgos-sim-corpus --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
+      - name: Save the night's corpus
+        if: always() && github.event_name == 'schedule'
+        uses: actions/cache/save@v5
+        with:
+          path: lgos-sim-corpus
+          key: lgos-sim-corpus-${{ github.run_id }}
       - name: Upload the results
         if: always()
         uses: actions/upload-artifact@v6

@@ -23,7 +23,7 @@ type Annotation struct {
 }
 
 // Annotations returns findings as errors, known failures that still fail as notices, and as warnings: older findings, changed
-// behaviour, stale or expired known failures, and unfinished work.
+// behaviour, stale or expired known failures, unfinished work, and changed lines that no run reached.
 func (r *Report) Annotations() (list []Annotation) {
 	for _, f := range r.allFindings() {
 		a := Annotation{Level: "error", Title: fmt.Sprintf("%s fails in %s", f.Kind.Checker, f.Run), File: f.File, Text: fmt.Sprintf("%s\nshrunk %s\n%s\n%s", f.Why, f.ShrinkText(), f.Line, f.Replay)}
@@ -74,7 +74,7 @@ func (r *Report) Annotations() (list []Annotation) {
 	if len(r.Left) > 0 {
 		list = append(list, Annotation{Level: "warning", Title: "unfinished runs", Text: strings.TrimSpace(r.unfinished() + "\n" + r.advice())})
 	}
-	return list
+	return append(list, r.unreachedAnnotations()...)
 }
 
 // allFindings returns the findings, followed by the older ones and the changes of behaviour.

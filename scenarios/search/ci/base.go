@@ -15,9 +15,9 @@ import (
 // files and programs, of which the base's binary says nothing.
 func (r *runner) hasBase() bool { return r.Base != nil && !r.Own }
 
-// blame tries a finding of the sweep on the base. If that fails in the same way, the finding moves to Report.Older.
+// blame tries a finding of the sweep or the directed search on the base. If that fails in the same way, the finding moves to Report.Older.
 func (r *runner) blame(f *Find, whole []byte, rec *results.Record) {
-	if f.Phase != sweepPhase || !r.hasBase() {
+	if f.Phase != sweepPhase && f.Phase != directedPhase || !r.hasBase() {
 		return
 	}
 	left, err := r.notViolatedByBase(f.Shrunk, whole, rec)

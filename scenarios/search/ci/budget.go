@@ -28,6 +28,7 @@ type budget struct {
 	used         time.Duration // on findings
 	findingBegan time.Time     // when the current investigation began; zero if there is none
 	held         time.Duration // the sweep's share, which nothing else may use; 0 once the sweep has begun
+	later        time.Duration // what the directed search must leave to other phases, beside that
 	sweepUntil   time.Time     // the end of that share; zero until the sweep has begun
 }
 
@@ -43,7 +44,7 @@ func (b *budget) searchLeft() time.Duration {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.sweepUntil.IsZero() {
-		return b.unspent() - b.held
+		return b.unspent() - b.held - b.later
 	}
 	return max(b.unspent(), b.sweepUntil.Sub(b.now()))
 }
@@ -61,6 +62,20 @@ func (b *budget) startSweep() {
 	defer b.mu.Unlock()
 	b.sweepUntil = b.now().Add(b.held)
 	b.held = 0
+}
+
+// limitToDirectedShare ends the search time early, until release is called. The directed search gets half of what is left, and a fifth
+// of the budget if that is more, but none of the sweep's share.
+func (b *budget) limitToDirectedShare() (release func()) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	share := max(b.unspent()/2, b.total/5)
+	b.later = max(0, b.unspent()-b.held-share)
+	return func() {
+		b.mu.Lock()
+		defer b.mu.Unlock()
+		b.later = 0
+	}
 }
 
 // unspent returns the remaining search time of all phases. The caller holds the lock.

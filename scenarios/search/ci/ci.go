@@ -1,6 +1,6 @@
 // Package ci tests one commit within a time budget. It replays the regression plans, runs every scenario, and spends
-// the rest on more seeds and a sweep. Each distinct failure is shrunk, explained and reported once, in the formats that
-// CI systems read.
+// the rest on a search that is directed at the changed code, or else on more seeds, and on a sweep. Each distinct failure is
+// shrunk, explained and reported once, in the formats that CI systems read.
 package ci
 
 import (
@@ -32,7 +32,7 @@ type Options struct {
 	Context   context.Context // cancelling it stops with the outcome unknown; may be nil
 	Commit    string          // 7 to 64 hexadecimal digits, of which the first 7 are used
 	Budget    time.Duration   // total wall-clock time; 0 is unlimited
-	Runs      int             // runs of the sweep, and about as many in rounds of scenarios; 0 leaves only the budget
+	Runs      int             // runs of the sweep, and about as many in the directed search or in rounds; 0 leaves only the budget
 	Jobs      int             // parallel runs; 0 is one per core
 	Nodes     int             // the most nodes of a scenario, and those of a generated run; 0 is 60 or a file's own, and a random number
 	Out       string          // output folder
@@ -63,6 +63,11 @@ type Options struct {
 	// Base, if set, returns the build that the commit is based on. A failure of a generated run that this build shows too
 	// is an older finding, and does not count. It is called at the first such failure.
 	Base func(context.Context) (*search.Predecessor, error)
+
+	// Since, if set, is a git revision. A search that is directed at the node's changes since then replaces the rounds. This program
+	// must have been built from the module in the working folder. Corpus, if set, is a folder that this search reads. Without
+	// Since, ci fills it. Neither applies if Own is set.
+	Since, Corpus string
 
 	Phase func(*Report, string) // called at the start of each phase
 	Tell  func(*Find)           // called for each finding, once it is shrunk and explained
@@ -115,8 +120,11 @@ type Report struct {
 
 	Older []*Find // failures that Options.Base shows too; they are not among Finds
 
+	Directed *search.DirectedSummary // nil unless the search was directed or filled a corpus
+
 	untold      []results.Result // of the Untold failures
 	performance performance
+	testSizes   bool // a directed search may make the scenarios smaller than Nodes
 }
 
 // SmallNodes is the default size of scenarios in ci. All built-in ones must pass at this size.
@@ -140,6 +148,9 @@ type runner struct {
 	base    *search.Predecessor
 	baseErr error       // why there is no base
 	hung    atomic.Bool // a run left a goroutine spinning, so no more runs start
+
+	director    *search.Director // nil without probes
+	failedSmall []Trial          // scenarios that failed at their test size; guarded by grading
 }
 
 // ReadPlans reads the plans of a folder, or the built-in regression plans if dir is empty.
@@ -222,6 +233,9 @@ func Run(o Options) (*Report, error) {
 		r.known = append(r.known, Fate{Known: &o.Known[i], Expired: o.Known[i].Expired(o.Today)})
 	}
 	err = r.phases()
+	if r.director != nil {
+		defer r.director.Close()
+	}
 	return r.snapshot(err), err
 }
 
@@ -234,7 +248,7 @@ func (r *runner) phases() (err error) {
 		}
 	}()
 	r.choose()
-	for _, step := range []func() error{r.plans, r.scenarios, r.rounds, r.sweep} {
+	for _, step := range []func() error{r.buildProbes, r.plans, r.scenarios, r.directAndCompare, r.rounds, r.sweep} {
 		err = step()
 		if err != nil {
 			return err
@@ -249,11 +263,21 @@ func (r *runner) snapshot(err error) *Report {
 	p.Known = r.known
 	p.Interrupted = r.ctx.Err() != nil
 	p.Took = time.Since(r.time.began).Round(time.Millisecond)
-	p.CPU = (scenarios.CPUTime() - r.cpu).Round(time.Millisecond)
+	p.CPU = r.cpuSpent().Round(time.Millisecond)
+	r.addDirected(&p)
 	if err != nil {
 		p.Error = err.Error()
 	}
 	return &p
+}
+
+// cpuSpent returns the CPU time so far of this process and of the runs with probes.
+func (r *runner) cpuSpent() time.Duration {
+	spent := scenarios.CPUTime() - r.cpu
+	if r.director != nil {
+		spent += r.director.Summary().CPU
+	}
+	return spent
 }
 
 // checkpoint writes the report that remains if the process is killed or crashes.

@@ -145,7 +145,7 @@ func (r *runner) investigateChange(t *Trial, parted *results.Record, kind search
 	if t.File != "" {
 		phase = "a regression plan"
 	}
-	f := &Find{Kind: kind, Outcome: results.Pass, Phase: phase, Run: t.Name, File: t.File, Why: parted.Why, Line: t.Line, Runs: r.started, Times: 1, CPU: scenarios.CPUTime() - r.cpu, difference: &parted.Verdicts[0]}
+	f := &Find{Kind: kind, Outcome: results.Pass, Phase: phase, Run: t.Name, File: t.File, Why: parted.Why, Line: t.Line, Runs: r.started, Times: 1, CPU: r.cpuSpent(), difference: &parted.Verdicts[0]}
 	f.Name = r.uniqueName(fmt.Sprintf("%s-%s-%d", kind.Checker, t.Scenario, t.Seed))
 	c := &r.report.Compared
 	c.Changes = append(c.Changes, f)

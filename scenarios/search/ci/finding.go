@@ -43,7 +43,7 @@ type Find struct {
 	Run     string // SCENARIO@SEED, or the plan's file
 	File    string // of a regression plan
 	Why     string // the checker's message in the first run
-	Line    string // the command that reproduces the first run
+	Line    string // the command that reproduces the first run; it names a file only if no other can
 	Runs    int    // runs until it was found
 	CPU     time.Duration
 	Times   int    // runs that failed this way
@@ -63,6 +63,7 @@ type Find struct {
 	line       int              // in source
 	key        failureKey
 	older      bool // it is one of Report.Older
+	onlyPlan   bool // its first run can be replayed only from the artifact
 }
 
 // failureKey identifies a distinct failure.
@@ -128,7 +129,7 @@ func (r *runner) addFinding(kinds []search.Kind, f *Find, scenario string, seed 
 		r.seen[key(kinds[0])].Times++
 		return r.seen[key(kinds[0])], nil
 	}
-	f.Kind, f.Times, f.CPU = kinds[i], 1, scenarios.CPUTime()-r.cpu
+	f.Kind, f.Times, f.CPU = kinds[i], 1, r.cpuSpent()
 	for _, k := range kinds {
 		if k != f.Kind {
 			f.Also, f.also = append(f.Also, k), append(f.also, reasonOf(k, rec))
@@ -246,6 +247,12 @@ func (r *runner) shrink(f *Find, whole *scenarios.PlanFile, o search.Shrinking, 
 func (r *runner) save(f *Find, plan *scenarios.PlanFile, whole []byte, rec *results.Record, share time.Duration) error {
 	f.Dir = filepath.Join(r.Out, findsName, f.Name)
 	f.Replay = replayCommand(filepath.Join(f.Dir, results.PlanName))
+	if f.Line == "" {
+		f.Line, f.onlyPlan = f.Replay, true
+	}
+	if f.onlyPlan && f.Shrunk != nil {
+		f.Line = replayCommand(filepath.Join(f.Dir, unshrunkName))
+	}
 	left := whole
 	if f.Shrunk != nil {
 		var err error

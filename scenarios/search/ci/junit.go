@@ -11,7 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// suites returns a JUnit suite for each plan and scenario, and one each for the rounds, the comparison and the sweep.
+// suites returns a JUnit suite for each plan and scenario, and one each for the rounds, the directed search, the comparison and the sweep.
 // A scenario that was left out is a skipped case unless it is required, and an error that ended ci is a case of its own.
 //
 // CI services track a test by its suite, class and name, so none of these depends on the commit. Seeds, replay commands and
@@ -39,6 +39,7 @@ func (r *Report) suites() (all []results.Suite) {
 	if len(r.Rounds) > 0 {
 		all = append(all, r.searchSuite("rounds", roundsPhase, results.Case{Outcome: results.Pass, Why: phaseText(r.Rounds)}))
 	}
+	all = append(all, r.directedSuites()...)
 	if c := &r.Compared; c.With != "" {
 		why := c.String()
 		for _, f := range c.Changes {

@@ -24,6 +24,7 @@ func (r *Report) Text() string {
 	if len(r.Rounds) > 0 {
 		b.WriteString(results.Row("rounds  ", phaseText(r.Rounds)+" (the scenarios with more seeds)"))
 	}
+	b.WriteString(r.directedText())
 	b.WriteString(r.performance.text())
 	if c := &r.Compared; c.With != "" {
 		b.WriteString(results.Row("compare ", c.String()))
@@ -72,6 +73,9 @@ func (r *Report) sizeText() string {
 		return "as written"
 	case written > 0:
 		text = plural.Count(written, "file") + " as written, the others with " + text
+	}
+	if r.testSizes {
+		text = "at its test size or with " + text
 	}
 	if larger > 0 {
 		text += fmt.Sprintf(", except for %d that cannot be that small", larger)

@@ -73,7 +73,7 @@ func (r *runner) plans() error {
 		}
 		runs[i] = Trial{Name: filepath.Base(p.File), Scenario: planName(p.File), Seed: files[i].Settings.Seed, File: p.File, Line: replayCommand(p.File), plan: p.Text}
 	}
-	err := r.runAll(runs, inOrder(len(runs)), func(i int) error { return r.runOne(&runs[i], files[i].Run) })
+	err := r.runAll(runs, inOrder(len(runs)), func(i int) error { return r.runOne(&runs[i], r.planRunner(runs[i].Scenario, files[i])) })
 	r.report.Plans = runs
 	r.noteUnfinished(runs)
 	if err != nil {

@@ -22,17 +22,31 @@ func (r *runner) scenarios() error {
 	r.report.Scenarios = runs
 	r.noteUnfinished(runs)
 	r.report.Needed = r.sufficientBudget()
-	r.time.holdForSweep(3) // the comparison and the rounds share the rest
+	if r.director == nil {
+		r.time.holdForSweep(3) // the comparison and the rounds share the rest
+	} else {
+		r.time.holdForSweep(6) // the directed search generates runs too
+	}
 	// A mistake in one file does not hide the failures of the others.
-	err = errors.Join(err, r.collectFindings(runs, "a scenario"))
-	if err != nil {
-		return err
+	return errors.Join(err, r.collectFindings(runs, "a scenario"))
+}
+
+// directAndCompare runs the directed search and the comparisons. Those that cannot fail the job come last.
+func (r *runner) directAndCompare() error {
+	behaviour := func() error {
+		return r.compareBuilds(slices.Concat(r.report.Plans, r.report.Scenarios), "a scenario")
 	}
-	err = r.comparePerformance()
-	if err != nil {
-		return err
+	steps := []func() error{r.directed, r.comparePerformance, behaviour}
+	if r.FailSlower != nil {
+		steps = []func() error{r.comparePerformance, r.directed, behaviour}
 	}
-	return r.compareBuilds(slices.Concat(r.report.Plans, runs), "a scenario")
+	for _, step := range steps {
+		err := step()
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // withoutOmitted leaves out, from now on, the scenarios that turned out to need a missing model only when they ran.
@@ -58,7 +72,11 @@ const roundsPhase = "a round of scenarios"
 
 // rounds repeats the scenarios with other seeds for half of the remaining search time, because they reach situations
 // that the sweep may not. As in the sweep, only failures count. The last round ends where the time does.
+// A directed search takes their place.
 func (r *runner) rounds() error {
+	if r.directs() {
+		return nil
+	}
 	if r.Own || len(r.chosen) == 0 || r.time.over() || r.Runs > 0 && r.Runs < len(r.chosen) {
 		return nil // the sweep already runs these scenarios, or there is no room for a round
 	}
@@ -110,6 +128,11 @@ func (r *runner) round(n int) ([]Trial, error) {
 		set.Nodes = r.sizeOf(src, set)
 		if n > 0 {
 			runs[i], err = r.runScenario(src, set)
+			return err
+		}
+		small, passed, err := r.runAtTestSize(&r.chosen[i], set)
+		if passed || err != nil {
+			runs[i] = small
 			return err
 		}
 		runs[i], err = r.runUntilTested(src, set, stream)
@@ -218,7 +241,11 @@ func (r *runner) runScenario(src *Source, set scenarios.Settings) (Trial, error)
 	err := r.runOne(&run, func(limits scenarios.Settings) (*scenarios.Outcome, error) {
 		limits.Seed, limits.Nodes, limits.Set = set.Seed, set.Nodes, set.Set
 		r.Against.Apply(&s, &limits)
-		o, err := scenarios.Run(s, limits)
+		execute := scenarios.Run
+		if r.directs() {
+			execute = r.director.RunScenario
+		}
+		o, err := execute(s, limits)
 		if err == nil {
 			o.Record.Strict = r.Strict
 			run.plan = o.Plan

@@ -25,6 +25,7 @@ func (r *Report) Markdown() string {
 	if len(r.Rounds) > 0 {
 		fmt.Fprintf(&b, "| scenarios with more seeds | %s |\n", cell(phaseText(r.Rounds)))
 	}
+	r.writeDirectedRows(&b)
 	sweep := "not started"
 	if r.Swept {
 		sweep = r.SweepText()
@@ -34,6 +35,7 @@ func (r *Report) Markdown() string {
 		fmt.Fprintf(&b, "| behaviour | %s |\n", cell(r.Compared.String()))
 	}
 	r.writeNotPassed(&b)
+	r.writeUnreached(&b)
 	r.performance.markdown(&b)
 	r.writeNotes(&b)
 	for i, f := range r.Finds {
@@ -112,7 +114,11 @@ func (f *Find) markdown(b *strings.Builder, title string) {
 		fmt.Fprintf(b, "- base: %s\n", cell(f.OnBase))
 	}
 	fmt.Fprintf(b, "- shrunk %s\n", cell(f.ShrinkText()))
-	fmt.Fprintf(b, "- replay from the commit alone: %s\n", codeSpan(f.Line))
+	first := "replay from the commit alone"
+	if f.onlyPlan {
+		first = "replay the first run from the artifact"
+	}
+	fmt.Fprintf(b, "- %s: %s\n", first, codeSpan(f.Line))
 	if f.Dir != "" {
 		fmt.Fprintf(b, "- replay from the artifact: %s\n", codeSpan(f.Replay))
 	}

@@ -1,0 +1,139 @@
+//go:build !lean
+
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/lifegraph-os/lgos-sim/internal/derived"
+	"github.com/lifegraph-os/lgos-sim/internal/shell"
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/search"
+)
+
+// unreachedShown is the most places of unreached lines that a directed sweep prints.
+const unreachedShown = 50
+
+// probes reports whether the sweep runs in a build with probes, instead of in workers.
+func (f *sweepFlags) probes() bool { return f.directed || f.corpus != "" }
+
+// checkProbed refuses what only an ordinary sweep can do.
+func (f *sweepFlags) checkProbed(cmd *cobra.Command, args []string) error {
+	switch {
+	case cmd.Flags().Changed("since") && !f.directed:
+		return errors.New("--since needs --directed")
+	case !f.probes():
+		return nil
+	case f.since == "":
+		return errors.New("--since is empty: give a git revision")
+	case len(args) > 0:
+		return errors.New("--directed and --corpus use generated runs: remove the names")
+	}
+	for _, name := range []string{"only", "resume", "history", "nats", "replicas", "fresh", "repeat", "strict"} {
+		if cmd.Flags().Changed(name) {
+			return fmt.Errorf("--%s does not work with --directed or --corpus: remove it", name)
+		}
+	}
+	return checkCorpus(f.corpus, f.directed)
+}
+
+// checkCorpus checks the folder of --corpus, if it is to be filled.
+func checkCorpus(folder string, onlyRead bool) error {
+	if onlyRead {
+		return nil
+	}
+	return outputFolder("corpus", folder, nil, nil)
+}
+
+// runProbed searches where the node was edited until a run fails, or else fills the corpus.
+func (f *sweepFlags) runProbed(ctx context.Context, p *printer, o *search.SweepOptions) error {
+	err := outputFolder("out", f.out, nil, nil)
+	if err != nil {
+		return err
+	}
+	options := search.DirectedOptions{Swarm: o.Swarm, Corpus: f.corpus, Jobs: o.Jobs, Say: func(what string) { p.row("note    ", what) }}
+	flag, aim := "--corpus", "for the corpus "+f.corpus
+	if f.directed {
+		options.Since = f.since
+		flag, aim = "--directed", "directed at the changes since "+f.since
+	}
+	fmt.Fprintf(p, "sweep of generated scenarios, %s · seed %d\n  building probes…\n", aim, f.seed)
+	d, err := search.NewDirector(ctx, options)
+	switch {
+	case ctx.Err() != nil && err != nil:
+		return exitFor(results.Unknown, "interrupted")
+	case err != nil:
+		return fmt.Errorf("%s: %w", flag, err)
+	}
+	defer d.Close()
+	var unsaved error
+	bounds := search.DirectedSearch{Runs: o.Runs, For: o.For, Ahead: o.Ahead, Limits: o.Limits}
+	bounds.Found = func(run *search.DirectedRun) bool {
+		unsaved = f.reportDirected(ctx, p, d, run)
+		return unsaved == nil && !f.directed && !f.failFast
+	}
+	lastProgress := time.Now()
+	bounds.Tick = func() {
+		if time.Since(lastProgress) > 20*time.Second {
+			lastProgress = time.Now()
+			fmt.Fprintf(p, "        %s runs\n", results.Integer(d.Summary().Runs))
+		}
+	}
+	err = d.Search(ctx, bounds)
+	if err != nil || unsaved != nil {
+		return errors.Join(err, unsaved)
+	}
+	return finishProbed(p, d.Summary(), ctx.Err() != nil)
+}
+
+// reportDirected saves and prints a failing run.
+func (f *sweepFlags) reportDirected(ctx context.Context, p *printer, d *search.Director, run *search.DirectedRun) error {
+	fmt.Fprintf(p, "%s run %-5d nodes %d\n", p.mark(results.Fail, 7), run.Number, run.Record.Nodes)
+	kind := search.Failures(run.Record)[0]
+	p.row("        ", results.Attribute(kind.Checker, kind.Why(run.Record)))
+	p.row("        from    ", run.Name)
+	dir := filepath.Join(f.out, fmt.Sprintf("directed-%d-run-%d", f.seed, run.Number))
+	err := derived.RemoveRun(dir, nil)
+	if err == nil {
+		err = run.Record.Save(dir, run.Plan)
+	}
+	if err != nil {
+		return err
+	}
+	fmt.Fprintln(p, "        replay  lgos-sim replay "+shell.Path(filepath.Join(dir, results.PlanName)))
+	if !d.Confirm(ctx, run) {
+		p.row("note    ", "this binary behaves differently from the working folder: run make build before you replay or shrink the plan")
+	}
+	return nil
+}
+
+func finishProbed(p *printer, s search.DirectedSummary, interrupted bool) error {
+	if s.Lines > 0 {
+		p.row("lines   ", s.LinesText())
+	}
+	for _, place := range s.UnreachedText(unreachedShown) {
+		fmt.Fprintln(p, "not run "+place)
+	}
+	outcome, why := results.Pass, ""
+	switch {
+	case s.Tally[results.Fail] > 0:
+		outcome = results.Fail
+	case interrupted:
+		outcome, why = results.Unknown, "interrupted"
+	case s.Tally[results.Unknown] > 0:
+		outcome, why = results.Unknown, "some runs reached a limit or gave no result"
+	case s.Tally[results.Pass] == 0:
+		outcome, why = results.Vacuous, "no run passed"
+	case s.Lines > 0 && s.LinesRun() == 0:
+		outcome, why = results.Vacuous, "no run reached the change: allow more with --for, give a --corpus, or write a scenario"
+	}
+	p.row(p.mark(outcome, 8), s.RunsText())
+	p.row("cost    ", fmt.Sprintf("%s, %s of CPU, without the build", results.Span(results.Seconds(s.Wall)), results.Span(results.Seconds(s.CPU))))
+	return exitFor(outcome, why)
+}

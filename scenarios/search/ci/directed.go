@@ -1,0 +1,166 @@
+package ci
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/search"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// directedPhase is the Phase of findings from the directed search, and from the runs that fill a corpus.
+const directedPhase = "the directed search"
+
+// buildDivisor is the fraction (1/n) of the search time in which the probes must be built.
+const buildDivisor = 3
+
+// buildProbes prepares the directed search, or says why there is none.
+func (r *runner) buildProbes() error {
+	if r.Own || r.Since == "" && r.Corpus == "" {
+		return nil
+	}
+	var share time.Duration
+	if r.Budget > 0 {
+		share = r.time.searchLeft() / buildDivisor
+	}
+	ctx, cancel := within(r.ctx, share)
+	defer cancel()
+	seed := sim.Seed(r.report.sweepSeed()).Stream("ci/directed").Uint64()>>12 + 1
+	swarm := search.Swarm{Seed: seed, Nodes: r.Nodes, Generator: search.NewestGenerator, Against: r.Against}
+	d, err := search.NewDirector(ctx, search.DirectedOptions{Swarm: swarm, Since: r.Since, Corpus: r.Corpus, Jobs: r.Jobs, Say: r.Say})
+	consequence := "the search is not directed: "
+	if r.Since == "" {
+		consequence = "the corpus is not filled: "
+	}
+	switch {
+	case err == nil:
+		r.director = d
+		r.report.testSizes = r.directs() && r.Nodes == 0 && r.Against.Build == ""
+	case r.ctx.Err() != nil:
+	case ctx.Err() != nil:
+		r.say(consequence + "the probes were not built within a third of the search time")
+	default:
+		r.say(consequence + err.Error())
+	}
+	return nil
+}
+
+// directs reports whether there is a change, and a build with probes in it.
+func (r *runner) directs() bool { return r.director != nil && r.Since != "" }
+
+// planRunner returns what runs a regression plan: with probes, if there are any.
+func (r *runner) planRunner(name string, p *scenarios.PlanFile) func(scenarios.Settings) (*scenarios.Outcome, error) {
+	if !r.directs() {
+		return p.Run
+	}
+	return func(set scenarios.Settings) (*scenarios.Outcome, error) { return r.director.RunPlan(name, p, set) }
+}
+
+// runAtTestSize runs a built-in scenario with as few nodes as make test does, which leaves more time for the directed search. It
+// reports whether that run passed, and so can stand for the scenario. Other seeds are not promised to pass at that size.
+func (r *runner) runAtTestSize(c *choice, set scenarios.Settings) (run Trial, passed bool, err error) {
+	small := c.entry.Nodes > 0 && c.entry.Nodes < set.Nodes
+	if !r.report.testSizes || !small || len(c.Scenario.Expect) > 0 {
+		return run, false, nil
+	}
+	set.Nodes = c.entry.Nodes
+	run, err = r.runScenario(&c.Source, set)
+	if run.Outcome == results.Fail && run.Record != nil {
+		r.grading.Lock()
+		defer r.grading.Unlock()
+		r.failedSmall = append(r.failedSmall, run)
+	}
+	return run, run.Outcome == results.Pass, err
+}
+
+// directed varies the runs that reach the change, or fills the corpus. It pauses while a finding is investigated.
+func (r *runner) directed() error {
+	if r.director == nil || r.ctx.Err() != nil || r.hung.Load() {
+		return nil
+	}
+	slices.SortFunc(r.failedSmall, func(a, b Trial) int { return cmp.Compare(a.Name, b.Name) })
+	err := r.collectFindings(r.failedSmall, directedPhase)
+	if err != nil || r.time.over() {
+		return err
+	}
+	defer r.time.limitToDirectedShare()()
+	if r.directs() {
+		r.begin("directed")
+	} else {
+		r.begin("corpus")
+	}
+	ctx, cancel := r.untilSearchTimeEnds()
+	defer cancel()
+	o := search.DirectedSearch{Runs: r.Runs, Limits: r.limits()}
+	o.Limits.MaxWall, o.Limits.MaxWallFailed = r.time.runLimit(), r.time.failedRunLimit()
+	if r.Budget > 0 { // otherwise the runs must not depend on the number of cores
+		o.Ahead = 4 * r.Jobs
+	}
+	o.Found = func(run *search.DirectedRun) bool {
+		err = r.directedFound(run)
+		return err == nil
+	}
+	unsaved := r.director.Search(ctx, o)
+	if unsaved != nil {
+		r.say(unsaved.Error())
+	}
+	r.started += r.director.Summary().Runs
+	return err
+}
+
+// untilSearchTimeEnds returns a context that ends with the search time, which findings can move.
+func (r *runner) untilSearchTimeEnds() (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithCancel(r.ctx)
+	go func() {
+		for ctx.Err() == nil && !r.time.over() {
+			time.Sleep(100 * time.Millisecond)
+		}
+		cancel()
+	}()
+	return ctx, cancel
+}
+
+// directedFound handles a failing run of the directed search. A new kind of failure counts only if this binary repeats it.
+func (r *runner) directedFound(run *search.DirectedRun) error {
+	rec, scenario := run.Record, run.Scenario
+	if scenario == "" {
+		scenario = drawnName
+	}
+	kinds, _ := r.splitKnown(rec, scenario, rec.Seed)
+	if len(kinds) == 0 {
+		r.report.Excused++
+		return nil
+	}
+	isNew := slices.ContainsFunc(kinds, func(k search.Kind) bool { return r.seen[keyOf(k, results.Fail, scenario)] == nil })
+	if isNew && !r.director.Confirm(r.ctx, run) {
+		return nil
+	}
+	if r.countAsOlder(kinds, run.Plan, rec) {
+		return nil
+	}
+	f := &Find{Outcome: results.Fail, Phase: directedPhase, Run: run.Name, Why: rec.Why, Runs: r.started + run.Number + 1}
+	if run.Recipe != nil && r.Line != nil {
+		f.Line = r.Line(run.SweepSeed, run.Recipe)
+	}
+	_, err := r.addFinding(kinds, f, scenario, rec.Seed, run.Plan, rec)
+	return err
+}
+
+// addDirected adds to a report what the director has done so far.
+func (r *runner) addDirected(p *Report) {
+	if r.director == nil {
+		return
+	}
+	s := r.director.Summary()
+	p.Directed = &s
+	if s.Differs != "" {
+		why := fmt.Sprintf("%s: %s differs between this binary and a build of the working folder; "+
+			"rebuild, or give --undirected; if it still differs, the node is not deterministic", directedPhase, s.Differs)
+		p.Left = append(slices.Clip(p.Left), why)
+	}
+}

@@ -112,7 +112,7 @@ func TestDirectedSearch(t *testing.T) {
 	c.run(exitPass, binary, "sweep", "--directed", "--since", "HEAD~1", "--seeds", "2", "-j", "1", "--out", t.TempDir()) // it compiles the probes
 	began := time.Now()
 	got = c.run(exitPass, binary, append(common, "--shard", "200/200", "--budget", budget.String())...)
-	requireMatches(t, got, `^runs    [1-9].* as expected`, `^search  directed, .* [1-9]\d* of \d+ variations? kept`, `^sweep   [1-9]`, unreached)
+	requireMatches(t, got, `^runs    [1-9].* as expected`, `^search  directed, .* [1-9]\d* reached the change`, `^sweep   [1-9]`, unreached)
 	if took := time.Since(began); took > budget || strings.Contains(got, "rounds") {
 		t.Errorf("want no rounds and an end within %v, took %v", budget, took)
 	}

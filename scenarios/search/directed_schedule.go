@@ -56,6 +56,9 @@ const (
 
 	// The shares of new generated runs: while some block has not been reached, and afterwards.
 	exploringShare, undirectedShare = 0.5, 0.25
+
+	// commonShare is that for a block which all new runs reach. They test it too, and differ more than variations do.
+	commonShare = 0.75
 )
 
 // schedule chooses the runs of a directed search.
@@ -63,6 +66,8 @@ type schedule struct {
 	swarm     Swarm
 	subjects  [][]*subject // by block
 	runs      []int        // by block: the runs that have reached it
+	newRuns   int          // the results so far of runs that are no variations
+	byChance  []int        // by block: those of them that have reached it
 	suggested []indexedRun // by the corpus, and not yet made
 	generated int          // the recipe of the next new run
 	indexed   []indexedRun // the runs for the corpus, if the search fills one
@@ -70,6 +75,7 @@ type schedule struct {
 
 func (d *Director) newSchedule() *schedule {
 	s := &schedule{swarm: d.o.Swarm, subjects: make([][]*subject, len(d.ran)), runs: make([]int, len(d.ran))}
+	s.byChance = make([]int, len(d.ran))
 	indexes := d.readCorpus()
 	s.suggested, s.generated = d.suggestions(indexes), firstUnindexed(indexes, d.o.Seed)
 	slices.SortStableFunc(d.given, func(a, b *subject) int { return cmp.Or(cmp.Compare(a.name, b.name), slices.Compare(a.plan, b.plan)) })
@@ -103,6 +109,12 @@ func (s *schedule) learn(t *directedTrial, outcome results.Outcome) {
 	x := t.subject
 	x.learn(t.result)
 	s.count(x)
+	if t.parent == nil {
+		s.newRuns++
+		for _, r := range x.reached {
+			s.byChance[r.Block]++
+		}
+	}
 	if outcome == results.Fail || outcome == results.Unknown {
 		return
 	}
@@ -117,10 +129,6 @@ func (s *schedule) learn(t *directedTrial, outcome results.Outcome) {
 // choose returns run n. It favours the blocks that the fewest runs have reached, and the cheap runs among those.
 func (s *schedule) choose(n int) *directedTrial {
 	dice := s.swarm.streamFor("directed", n)
-	share := undirectedShare
-	if slices.Contains(s.runs, 0) {
-		share = exploringShare
-	}
 	block, found := pickByWeight(dice.Rand, len(s.runs), func(block int) float64 {
 		if len(s.subjects[block]) == 0 {
 			return 0
@@ -128,7 +136,7 @@ func (s *schedule) choose(n int) *directedTrial {
 		runs := float64(s.runs[block])
 		return 1 / (runs * runs)
 	})
-	if !found || dice.Float64() < share {
+	if !found || dice.Float64() < s.freshShare(block) {
 		return s.fresh(dice)
 	}
 	list := s.subjects[block]
@@ -140,6 +148,15 @@ func (s *schedule) choose(n int) *directedTrial {
 	t.parent, t.target = parent, block
 	t.subject.scenario, t.subject.depth = parent.scenario, parent.depth+1
 	return t
+}
+
+// freshShare returns how often a new run takes the place of a variation for a block.
+func (s *schedule) freshShare(block int) float64 {
+	least := undirectedShare
+	if slices.Contains(s.runs, 0) {
+		least = exploringShare
+	}
+	return max(least, commonShare*float64(s.byChance[block])/float64(s.newRuns+1))
 }
 
 // fresh returns a generated run that is no variation. Two in three are the corpus's suggestions, while there are any.

@@ -56,6 +56,20 @@ func TestScheduleFavoursRareBlocksAndCheapRuns(t *testing.T) {
 	}
 }
 
+func TestCommonBlocksGetMoreNewRuns(t *testing.T) {
+	s := newDirector(DirectedOptions{}, &change.Change{Blocks: make([]change.Block, 2)}).newSchedule()
+	for n := range 20 {
+		reached := []probed.Reach{{Block: 0}}
+		if n == 0 {
+			reached = append(reached, probed.Reach{Block: 1})
+		}
+		s.learn(&directedTrial{subject: &subject{}, result: &probed.Result{Record: &results.Record{}, Reached: reached}}, results.Pass)
+	}
+	if s.freshShare(0) < 0.7 || s.freshShare(1) != undirectedShare {
+		t.Errorf("the share of new runs is %v for the common block, and %v for the rare one", s.freshShare(0), s.freshShare(1))
+	}
+}
+
 func smallPlan(t *testing.T) *scenarios.PlanFile {
 	s, err := scenarios.Parse("small.yaml", []byte("nodes: 4\nduration: 4s\nnetwork: {jitter: 0.2}\nwork: [{kind: chat, operations: 8}]\n"))
 	if err != nil {

@@ -6,4 +6,4 @@ scenario: checkers/mutants/scenarios/many-fetches.yaml
 seeds: 1
 caught_by: convergence
 property: convergence/file-becomes-durable
-silent: [policy, agreement, delivery, durability]
+silent: [policy, agreement, delivery]

@@ -4,9 +4,11 @@ package live
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"reflect"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -17,6 +19,19 @@ import (
 )
 
 func operations(n *native.Node) int { return len(n.InspectSpace(step.InspectOps)) / len(op.ID{}) }
+
+// grants counts a node's grants. Its other operations include checkpoints, which come at any time.
+func grants(t *testing.T, n *native.Node) (count int) {
+	store := op.NewStore(1 << 20)
+	for id := range slices.Chunk(n.InspectSpace(step.InspectOps), len(op.ID{})) {
+		o, err := store.Open(n.Inspect(fmt.Sprintf("%s %x", step.InspectOp, id))[1:])
+		check(t, err)
+		if o.Kind == op.RightsGrant {
+			count++
+		}
+	}
+	return count
+}
 
 func expectError(t *testing.T, err error, text string) {
 	t.Helper()
@@ -68,12 +83,12 @@ func TestJoinDoesNotUndoRevocation(t *testing.T) {
 		t.Errorf("a removed user's write ended with %v", err)
 	}
 	for range 2 {
-		before := operations(s.node)
+		before := grants(t, s.node)
 		expectError(t, bob.present(t, s.URL, s.MemberToken), "you were removed")
 		expectError(t, bob.present(t, s.URL, s.AdminToken), "you were removed")
 		check(t, cy.present(t, s.URL, s.AdminToken))
-		if b, c := s.node.Role(bob.identity()), s.node.Role(cy.identity()); b != op.None || c != op.Guest || operations(s.node) != before {
-			t.Errorf("after joining again the roles are %v and %v, want none and guest, and no new operation", b, c)
+		if b, c := s.node.Role(bob.identity()), s.node.Role(cy.identity()); b != op.None || c != op.Guest || grants(t, s.node) != before {
+			t.Errorf("after joining again the roles are %v and %v, want none and guest, and no new grant", b, c)
 		}
 		check(t, s.Close())
 		s = start(t, o)

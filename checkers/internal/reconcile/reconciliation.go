@@ -260,7 +260,13 @@ func (r *Checker) onSend(e *sim.Event, h *hostState, out *step.Send) {
 	default:
 		return
 	}
-	l := r.link(e.Host, out.Conn, space)
+	r.checkSentFrame(e, h, space, class, f)
+}
+
+// checkSentFrame checks a frame of reconciliation. Its copy of the frame is on the heap, which the other frames are spared.
+func (r *Checker) checkSentFrame(e *sim.Event, h *hostState, space decode.Key, class byte, f decode.Frame) {
+	out := e.Effect.(*step.Send)
+	kind, l := decode.FrameKind(out.Bytes), r.link(e.Host, out.Conn, space)
 	if kind == decode.PushFrame {
 		r.checkSuppliedOps(e, h, l, &f)
 		return

@@ -60,8 +60,13 @@ func TestPrivateRooms(t *testing.T) {
 	steps, _, _ := strings.Cut(story, "\nassert:")
 	old := passStory(t, strings.Replace(steps, "role: owner", "role: owner, build: v0.2", 1), scenarios.Settings{})
 	verdict, _ := old.Record.Verdict("confidentiality")
-	if len(verdict.Known) != 1 || verdict.Known[0].First.Property != "confidentiality/room-writes-encrypted" {
-		t.Errorf("known defects of v0.2: %v, want its plaintext writes", verdict.Known)
+	var violated []string
+	for _, k := range verdict.Known {
+		violated = append(violated, k.First.Property)
+	}
+	slices.Sort(violated)
+	if !slices.Equal(violated, []string{"confidentiality/room-secrets", "confidentiality/room-writes-encrypted"}) {
+		t.Errorf("known defects of v0.2: %v, want its plaintext writes, which outsiders read", verdict.Known)
 	}
 }
 

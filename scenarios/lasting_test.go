@@ -46,8 +46,8 @@ func TestLastingFaultsLeaveACoreThatServes(t *testing.T) {
 	if o.World.Life(death.Lasting.Max()) != 1 || death.End != o.Result.End {
 		t.Errorf("the dead beacon came back: %+v", death)
 	}
-	if got := skippedCases(o.Result, "convergence/equal-final-sets", "host outside the core"); got != 3 {
-		t.Errorf("%d replicas were skipped, want the 3 that run outside the core", got)
+	if got := skippedCases(o.Result, "convergence/equal-final-sets", "its host is retired, or under a fault that never ends"); got != 2 {
+		t.Errorf("%d replicas were excused, want the 2 of the 3 outside the core that lack operations", got)
 	}
 	p, err := ReadPlan("plan.yaml", o.Plan)
 	if err != nil {

@@ -12,7 +12,7 @@ func TestAMisspeltExcuseListsTheNearOnes(t *testing.T) {
 		"gone/not-stored": "gone/saved-version, ",
 		"no-quorum":       "availability/no-quorum or finality/no-quorum or gone/no-quorum",
 		"gome/swept":      "(did you mean gone/swept?)",
-		"gone/swept,":     "describe checker NAME lists those of durability, ",
+		"gone/swept,":     "describe checker NAME lists those of convergence, ",
 	} {
 		_, err := Add(nil, value)
 		if err == nil || !strings.Contains(err.Error(), want) {

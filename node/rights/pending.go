@@ -50,10 +50,11 @@ func (r *Rights) PendingForbids(l *journal.Log, author op.Key, pending []*op.Ope
 	return slices.ContainsFunc(pending, revokesAuthor) && r.Roles(l, author, pending)[author] < least
 }
 
+func resigns(o *op.Operation) bool { return o.Kind == op.RightsRevoke && op.Resigns(o.Args) }
+
 // RevivesRevocation reports whether a pending operation is the resignation of an owner who is protected from a revocation.
 // That protection can end with the ownership, and leave the author without any role.
 func (r *Rights) RevivesRevocation(l *journal.Log, author op.Key, pending []*op.Operation) bool {
-	resigns := func(o *op.Operation) bool { return o.Kind == op.RightsRevoke && op.Resigns(o.Args) }
 	if !slices.ContainsFunc(pending, resigns) {
 		return false
 	}

@@ -3,6 +3,7 @@ package rights
 import (
 	"math"
 	"math/bits"
+	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -122,11 +123,18 @@ func (r *Rights) Affords(l *journal.Log, e *journal.Entry, pending []*op.Operati
 	b.catchUp()
 	b.beginTrial()
 	defer b.rollback()
+	s := b.summarize(e)
+	past := b.past(s.parents)
+	if !b.hasQuota(s.author, past) { // an owner, who gets a quota by resigning
+		i := slices.IndexFunc(pending, resigns)
+		if i < 0 {
+			return true
+		}
+		pending = pending[i+1:]
+	}
 	var pendingBytes uint64
 	for _, o := range pending {
 		pendingBytes += b.cost(o, b.stillV1())
 	}
-	s := b.summarize(e)
-	past := b.past(s.parents)
-	return s.free || !b.hasQuota(s.author, past) || b.account(s.author).fits(e.Op, b.allowanceLeft(s.author, past), pendingBytes)
+	return s.free || b.account(s.author).fits(e.Op, b.allowanceLeft(s.author, past), pendingBytes)
 }

@@ -1,6 +1,8 @@
 package convergence
 
 import (
+	"cmp"
+
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -39,6 +41,8 @@ func (v *requestValidator) defectOfWriteOnDenial(r *model.Request) *truth.KnownG
 	switch {
 	case r.DenialCode == step.DenyStorage && r.Signed.IsForce():
 		return v.GapFor(r, truth.RefusesOwnForce)
+	case r.DenialCode == step.DenyStorage && v.History.IsResigningDuring(r) && v.History.SpaceByID[r.Space].Quota > 0:
+		return cmp.Or(v.GapFor(r, truth.ResignsPastQuota), v.History.DefectWhileResigning(r))
 	case r.DenialCode == step.DenyStorage:
 		return v.History.DefectWhileResigning(r)
 	case r.DenialCode == step.DenyRights && r.Kind == "create_room" && v.History.SpaceByID[r.Space].Quota > 0:

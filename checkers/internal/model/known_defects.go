@@ -65,6 +65,14 @@ func (b *History) firstDisputedAct(s *Space) time.Duration {
 
 // DefectWhileResigning returns the known defect that explains a denial during its user's resignation, or nil.
 func (b *History) DefectWhileResigning(denied *Request) *truth.KnownGap {
+	if !b.IsResigningDuring(denied) {
+		return nil
+	}
+	return truth.GapIn(b.Truth.Host(denied.Host), denied.Life, truth.DeniesWhileResigning)
+}
+
+// IsResigningDuring reports whether the resignation of a denied request's user was pending in its tab when that was decided.
+func (b *History) IsResigningDuring(denied *Request) bool {
 	decidedAt := denied.RepliedAt
 	if denied.Signed != nil {
 		decidedAt = denied.Signed.At
@@ -74,10 +82,10 @@ func (b *History) DefectWhileResigning(denied *Request) *truth.KnownGap {
 		isSameTab := r.Host == denied.Host && r.Life == denied.Life
 		isPending := r.At <= decidedAt && (r.FirstStatus == 0 || r.RepliedAt >= decidedAt)
 		if resigns && isSameTab && isPending {
-			return truth.GapIn(b.Truth.Host(r.Host), r.Life, truth.DeniesWhileResigning)
+			return true
 		}
 	}
-	return nil
+	return false
 }
 
 // DiscardedByRollback returns the known defect by which a later boot of an operation's host took it for damage, or nil.

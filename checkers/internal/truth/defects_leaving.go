@@ -10,6 +10,7 @@ const (
 	WritesIntoArchive    Gap = "writes-into-archive"
 	ReordersLateEdits    Gap = "reorders-late-edits"
 	DeniesWhileResigning Gap = "denies-while-resigning"
+	ResignsPastQuota     Gap = "resigns-past-quota"
 	EndlessImports       Gap = "endless-imports"
 )
 
@@ -32,6 +33,12 @@ func defectsOfLeaving() []KnownGap {
 			What:       "denies a resigning owner what admins may do, and signs writes that the resignation forbids",
 			Properties: []string{"policy/justified-denial", "convergence/no-write-on-denial"},
 			Instead:    "Its other denials are justified.",
+		},
+		{
+			Gap: ResignsPastQuota, Build: released.V05, FixedIn: "after " + released.V05,
+			What:       "signs a resigning owner's write that exceeds the quota, and then denies it for lack of storage",
+			Properties: []string{"convergence/no-write-on-denial"},
+			Instead:    "No replica applies the write.",
 		},
 		{
 			Gap: UntitledRooms, Build: released.V04, FixedIn: released.V05,

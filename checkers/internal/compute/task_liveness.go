@@ -84,7 +84,7 @@ func (d *taskLiveness) mayLackRight(h sim.HostID, who decode.Key) bool {
 		return always == model.No
 	}
 	spent := d.space.HasQuota(who) && d.space.AuthorizeSet(d.members).QuotaSpent[who] >= d.space.Allowance(d.authz.RightsOps)
-	return spent || d.space.HasScopedGrant(who) || d.History.AppliedBy(h, d.space.ID).HasRole(who, model.RoleMember) != model.Yes
+	return spent || d.History.AppliedBy(h, d.space.ID).HasRightToCompute(who) != model.Yes
 }
 
 // readsTask reports whether a host has been able to read an operation of a public task since a time, if it had it then.

@@ -24,12 +24,19 @@ func (s *Space) HasRole(who decode.Key, role int, by time.Duration) Answer {
 }
 
 // HasRole answers whether an identity had at least a role at one host and instant. It is Unknown if some operations are.
-func (a Applied) HasRole(who decode.Key, role int) Answer {
+func (a Applied) HasRole(who decode.Key, role int) Answer { return a.hasRoleFor(GrantUse{}, who, role) }
+
+// HasRightToCompute is HasRole for signing compute operations. A scoped grant counts unless it is delegated or has a policy.
+func (a Applied) HasRightToCompute(who decode.Key) Answer {
+	return a.hasRoleFor(GrantUse{Computes: true, Wary: true}, who, RoleMember)
+}
+
+func (a Applied) hasRoleFor(use GrantUse, who decode.Key, role int) Answer {
 	set := a.OpSet()
 	if set == nil {
 		return Unknown
 	}
-	if v := set.Space.AuthorizeSet(set.Members); v.RoleIn(v.RightsOps)(who) < role {
+	if v := set.Space.AuthorizeSet(set.Members); v.RoleFor(v.RightsOps, use)(who) < role {
 		return No
 	}
 	return Yes

@@ -75,8 +75,8 @@ const (
 	AnyGroup   Part = "@any"        // for a fault: a group that is chosen once all are known
 )
 
-// The groups that every run has, and those that come with Beacons, Rollout and Restored. Owners and people run the newest release,
-// and have devices.
+// The groups that every run has, and those that come with Beacons, Rollout and Restored. Owners and people have devices,
+// and run a release that has what their workloads need.
 const (
 	Owners      = "owners"
 	People      = "people"
@@ -208,6 +208,14 @@ func (r *Run) Maybe(what string, n, least, most int) float64 {
 // Time returns a whole number of milliseconds.
 func (r *Run) Time(what string, least, most time.Duration) time.Duration {
 	return time.Duration(r.Int(what, int(least.Milliseconds()), int(most.Milliseconds()))) * time.Millisecond
+}
+
+// TimeOr is Time from version 5 of the generator on. Earlier versions have a fixed time.
+func (r *Run) TimeOr(fixed time.Duration, what string, least, most time.Duration) time.Duration {
+	if r.Version < 5 {
+		return fixed
+	}
+	return r.Time(what, least, most)
 }
 
 // Pick returns one of some values.

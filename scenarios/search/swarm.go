@@ -53,7 +53,8 @@ type stream struct{ generate.Stream }
 // NewestGenerator is the newest version of the generator of scenarios. Version 1 generates chat and edits of the
 // graph on 8 to 60 hosts. Version 2 generates small runs of the whole product. Version 3 adds long runs, racing
 // requests, lowered limits and lasting faults. Version 4 adds what operators do and suffer, hostile numbers and contested values.
-const NewestGenerator = 4
+// Version 5 draws the times, orders, settings and releases that version 4 fixes.
+const NewestGenerator = 5
 
 // Swarm turns recipes into runs. Without Bases it generates random scenarios; otherwise it cycles through Bases, with a
 // new seed each time. The result depends only on its fields and the recipe.

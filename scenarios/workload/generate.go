@@ -72,7 +72,7 @@ func (e *Edits) Generate(r *needs.Run) {
 // Generate implements needs.Generator.
 func (b *Broadcasts) Generate(r *needs.Run) {
 	b.Operations = r.Int("operations", 5, 30)
-	b.Begin = 2 * time.Second
+	b.Begin = r.TimeOr(2*time.Second, "first broadcast", 2*time.Second, r.Duration/2)
 	b.Every = (r.Duration - b.Begin) / time.Duration(b.Operations+r.Int("rush", 1, 100))
 	b.Bytes = needs.Pick(r, "bytes", 0, 2<<10, 24<<10)
 }
@@ -86,6 +86,7 @@ func (b *Backups) Generate(r *needs.Run) {
 	b.Groups = r.Add(needs.Group{Name: needs.Restorers, Role: "member", Count: 1})
 	b.Operations = r.Int("operations", 10, 20)
 	b.Watch = r.OneIn("watch", 2)
+	b.Damage = r.Version >= 5 && r.OneIn("damage", 5)
 }
 
 // Generate implements needs.Generator.
@@ -103,6 +104,7 @@ func (w *Readers) Generate(r *needs.Run) {
 	if r.OneIn("visitors", 2) {
 		w.Visitors = r.Add(needs.Group{Name: "strangers", Count: 1, Parts: []needs.Part{needs.Writers}})
 	}
+	w.Tasks = r.Version >= 5 && r.OneIn("tasks", 4)
 }
 
 // Generate implements needs.Generator.
@@ -131,6 +133,9 @@ func (w *Roles) Generate(r *needs.Run) {
 func (w *Duels) Generate(r *needs.Run) {
 	r.Require(needs.Delegation)
 	w.Among = r.Add(needs.Group{Name: "admins", Role: "admin", Count: r.Int("admins", 2, 3), Parts: []needs.Part{needs.Writers}})
+	if r.Version >= 5 && r.OneIn("deputies", 3) {
+		w.Deputies = r.Add(needs.Group{Name: "deputies", Role: "member", Count: 1, Parts: []needs.Part{needs.Writers}})
+	}
 }
 
 // Generate implements needs.Generator.
@@ -152,6 +157,9 @@ func (w *Passes) Generate(r *needs.Run) {
 	if w.Lend {
 		w.Rotated = r.Maybe("rotated", 2, 30, 100)
 	}
+	if w.Lend && r.Version >= 5 {
+		w.Narrowed = r.Maybe("narrowed", 2, 30, 100)
+	}
 	if r.Has(needs.ExpiringGrants) || r.OneIn("expiring", 2) {
 		w.Epochs = 1
 		if r.Has(needs.Timekeepers) || r.OneIn("timed", 2) {
@@ -171,6 +179,9 @@ func (q *Quorum) Generate(r *needs.Run) {
 	q.Groups = members()
 	q.Operations = r.Int("operations", 30, 100)
 	q.Reads = 0.6
+	if r.Version >= 5 {
+		q.Reads = r.Percent("reads", 30, 80)
+	}
 }
 
 // Generate implements needs.Generator.
@@ -179,6 +190,9 @@ func (w *History) Generate(r *needs.Run) {
 	w.Type = needs.Pick(r, "type", clientlog.Types()...)
 	w.Keys = r.Int("keys", 1, 3)
 	w.Operations = r.Int("operations", 30, 100)
+	if r.Version >= 5 {
+		w.Reads = r.Percent("reads", 20, 80)
+	}
 }
 
 // Generate implements needs.Generator.
@@ -227,6 +241,9 @@ func (c *Compute) Generate(r *needs.Run) {
 		c.Workers = 4
 	}
 	c.CommitReveal = r.Has(needs.CommitReveal) || !slices.Contains(r.Excluded, needs.CommitReveal) && r.OneIn("commit-reveal", 3)
+	if r.Version >= 5 && r.OneIn("late sign-in", 3) {
+		c.Late = r.Time("late", 100*time.Millisecond, 2*time.Second)
+	}
 }
 
 // Generate implements needs.Generator.
@@ -258,6 +275,28 @@ func (t *Tasks) Generate(r *needs.Run) {
 	if t.Burst > 4 { // a backlog shows the order of the tasks
 		t.Tasks += 2 * t.Burst
 		t.Priorities = []int{0, 4, 9}
+	}
+	if r.Version >= 5 {
+		t.generateTerms(r)
+	}
+}
+
+// generateTerms sometimes gives the tasks less time, fewer attempts or another share of audits.
+func (t *Tasks) generateTerms(r *needs.Run) {
+	if t.Lease > 0 {
+		t.Lease = r.Time("lease", 2*time.Second, 6*time.Second)
+	}
+	if r.Has(needs.WillingWorkers) { // a fault or a strategy needs the tasks to be finished and checked
+		return
+	}
+	if r.OneIn("short deadline", 4) {
+		t.Deadline = r.Time("deadline", 3*time.Second, 20*time.Second)
+	}
+	if r.OneIn("few retries", 4) {
+		t.Retries = new(r.Int("retries", 0, 3))
+	}
+	if r.OneIn("audits", 3) {
+		t.Audit = new(r.Percent("audit", 10, 100))
 	}
 }
 
@@ -376,7 +415,7 @@ func (t *Tasks) generateJobs(r *needs.Run) {
 	}
 }
 
-// members returns the groups that run the newest release and begin with the right to write.
+// members returns the groups that begin with the right to write, and whose release has what their workloads need.
 func members() []string { return []string{needs.Owners, needs.People} }
 
 // sharedDevices returns hosts on which several users sign in.

@@ -50,6 +50,7 @@ func (s *DuplicateSpec) Generate(r *needs.Run) {
 func (s *ReorderSpec) Generate(r *needs.Run) {
 	s.When = longPeriod(r)
 	s.Reorder = r.Percent("reordered", 30, 70)
+	s.Hold = r.TimeOr(0, "hold", 20*time.Millisecond, time.Second)
 }
 
 // Generate implements needs.Generator.
@@ -128,6 +129,9 @@ func (s *ClockSkewSpec) Generate(r *needs.Run) {
 func (s *ClockJumpSpec) Generate(r *needs.Run) {
 	s.Most = needs.Pick(r, "jump", time.Second, 5*time.Minute, 24*time.Hour)
 	s.Back = 0.5
+	if r.Version >= 5 {
+		s.Back = r.Percent("backwards", 10, 100)
+	}
 }
 
 // Generate implements needs.Generator.
@@ -187,7 +191,7 @@ func (s *BadHostingSpec) Generate(r *needs.Run) {
 		ServesRetiredKey, ServesHijackedRotation)
 	if s.Serves == ServesRetiredKey || s.Serves == ServesHijackedRotation {
 		r.Require(needs.RotatedKey)
-		s.Begin = 2 * time.Second
+		s.Begin = r.TimeOr(2*time.Second, "begin", 0, s.End-2*time.Second)
 	}
 }
 
@@ -241,6 +245,9 @@ func crashTimes(r *needs.Run, when When, restart Restart) (_ When, times int) {
 	}
 	when = longPeriod(r)
 	when.Trigger = &Trigger{After: needs.Pick(r, "event", "commit", "committed", "send"), Nth: r.Int("nth", 1, 6)}
+	if r.Version >= 5 && r.OneIn("before a packet", 3) {
+		when.Trigger = &Trigger{Before: "send", Nth: r.Int("nth", 1, 12)}
+	}
 	return when, 1
 }
 

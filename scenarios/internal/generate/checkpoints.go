@@ -68,9 +68,10 @@ func (x *draft) addFinality() {
 	}
 	x.try(func(x *draft) {
 		x.RequireOnce(needs.LostDisk)
+		begin := x.TimeOr(3*time.Second, "begin", 3*time.Second, 8*time.Second)
 		x.faults = append(x.faults, &fault.RestoredDiskSpec{
-			Who: fault.Who{Groups: []string{needs.BeaconGroup}}, When: fault.When{Begin: 3 * time.Second, End: 5 * time.Second},
-			Backup: 2 * time.Second, Restart: fault.Restart{Least: 200 * time.Millisecond},
+			Who: fault.Who{Groups: []string{needs.BeaconGroup}}, When: fault.When{Begin: begin, End: begin + 2*time.Second},
+			Backup: x.TimeOr(2*time.Second, "backup", time.Second, begin-time.Second), Restart: fault.Restart{Least: 200 * time.Millisecond},
 		})
 	})
 }

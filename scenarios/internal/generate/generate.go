@@ -60,6 +60,14 @@ func newDraft(d needs.Dice, version int) *draft {
 
 // Scenario generates a scenario. It lasts for 8 to 16 s and has 3 to 8 hosts, unless its kinds need more.
 func Scenario(d needs.Dice, version int) spec.Scenario {
+	s := drawScenario(d, version)
+	if version >= 5 && isExpensive(&s) && d.Int("drawn again", 0, 1) == 1 {
+		return drawScenario(d, version)
+	}
+	return s
+}
+
+func drawScenario(d needs.Dice, version int) spec.Scenario {
 	x := newDraft(d, version)
 	if version >= 3 {
 		x.addStrategyInTurn()
@@ -105,11 +113,13 @@ func Scenario(d needs.Dice, version int) spec.Scenario {
 	}
 	if version >= 4 {
 		x.addContests()
+		x.addLateRestart()
 		x.outlastFaults()
 	}
 	s := x.scenario()
 	s.Searchable = version >= 4
 	if version >= 3 {
+		x.supplyOldRoles(&s)
 		x.supplyRaces(&s)
 		x.supplyInvitations(&s)
 		x.supplyLimits(&s)
@@ -208,8 +218,30 @@ func (x *draft) addFaultAt(kind string, who fault.Who) {
 	setField(f, "Who", who)
 	setField(f, "When", when)
 	setField(f, "Restart", fault.Restart{Least: 50 * time.Millisecond, Most: x.Time("restart", 100*time.Millisecond, time.Second)})
+	if x.Version >= 5 && x.OneIn("slow restart", 4) {
+		setField(f, "Restart", fault.Restart{Least: 50 * time.Millisecond, Most: x.Time("restart", time.Second, min(3*time.Second, when.End-when.Begin))})
+	}
 	x.generate(f)
+	if x.Version >= 5 {
+		x.repeatFault(f, shortest)
+	}
 	x.faults = append(x.faults, f)
+}
+
+// repeatFault sometimes divides a fault of the network into two or three windows, so that it returns while hosts recover.
+func (x *draft) repeatFault(f fault.Spec, shortest time.Duration) {
+	flaps := slices.Contains([]string{"partition", "one-way-cut", "partial-partition", "offline", "lossy", "slow"}, f.Kind())
+	when := periodOf(f)
+	period := when.End - when.Begin
+	if !flaps || period < 2*shortest || !x.OneIn("repeated", 3) {
+		return
+	}
+	count := x.Int("windows", 2, min(3, int(period/shortest)))
+	setField(f, "Spells", fault.Spells{Count: count, Length: x.Time("length", shortest, period/time.Duration(count))})
+}
+
+func periodOf(f fault.Spec) fault.When {
+	return reflect.ValueOf(f).Elem().FieldByName("When").Interface().(fault.When)
 }
 
 // changingGroups returns the groups of the run so far that may install another release or migrate their disks.

@@ -24,7 +24,7 @@ func (x *draft) supplyLimits(s *spec.Scenario) {
 		x.lowerAttackedLimits(&s.Node.Limits)
 	}
 	if s.Node.Limits.TasksKept > 0 && x.OneIn("restart after evictions", 2) { // only a boot shows what they have left on the disk
-		x.restart(s, needs.Owners, s.Duration*3/4, 1)
+		x.restart(s, needs.Owners, x.TimeOr(s.Duration*3/4, "restart", s.Duration/2, s.Duration-time.Second), 1)
 	}
 	if x.affordsOnlookers(s) && x.OneIn("onlookers", onlookersOneIn) {
 		x.supplyOnlookers(s)

@@ -1,6 +1,8 @@
 package generate
 
 import (
+	"time"
+
 	"github.com/lifegraph-os/lgos-sim/internal/needs"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
@@ -13,6 +15,9 @@ func (x *draft) supplyRaces(s *spec.Scenario) {
 		return
 	}
 	w := &workload.Races{Groups: x.groupsOf(needs.Writers), Operations: x.Int("races", 15, 40)}
+	if x.Version >= 5 && x.OneIn("wider gaps", 4) {
+		w.Within = x.Time("gap", 5*time.Millisecond, 200*time.Millisecond)
+	}
 	if x.OneIn("second device", 3) {
 		g := x.group(needs.Group{Name: "devices", Role: "member", Count: 1})
 		s.Groups = append(s.Groups, g)

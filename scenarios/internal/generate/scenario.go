@@ -22,6 +22,9 @@ func (x *draft) scenario() spec.Scenario {
 	s.Sample = x.Duration / 4
 	s.Network = x.network()
 	s.Node = x.node()
+	if x.Version >= 5 {
+		x.tune(&s)
+	}
 	if x.Has(needs.TwoSpaces) || x.Has(needs.Remote) {
 		s.Spaces = append(s.Spaces, secondSpace)
 	}
@@ -95,6 +98,9 @@ func (x *draft) supplyGroups(s *spec.Scenario) {
 	s.Groups = []spec.Group{
 		x.group(needs.Group{Name: needs.Owners, Role: "owner", Count: x.optionalHosts("owners", 1, 2), Parts: []needs.Part{needs.Writers, needs.Requesters}}),
 		x.group(needs.Group{Name: needs.People, Role: "member", Count: people, Parts: []needs.Part{needs.Writers, needs.Workers}}),
+	}
+	if x.Version >= 5 && !x.Has(needs.WillingWorkers) && x.OneIn("workers submit tasks", 3) {
+		x.Groups[1].Parts = append(x.Groups[1].Parts, needs.Requesters)
 	}
 	s.Groups[0].Spaces = nil // owners replicate every space
 	s.Groups[1].Device = needs.Pick(x, "device", "laptop", "phone")

@@ -1,7 +1,6 @@
 package generate
 
 import (
-	"strconv"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/needs"
@@ -128,75 +127,14 @@ func (x *draft) supplyCharters(s *spec.Scenario) {
 
 func (x *draft) supplySignaling(s *spec.Scenario) {
 	s.Network.NAT = netsim.NATShares{FullCone: 0.2, Restricted: 0.2, PortRestricted: 0.3, Symmetric: 0.2, UDPBlocked: 0.1}
+	if x.Version >= 5 {
+		s.Network.NAT = needs.Pick(x, "NATs", s.Network.NAT, s.Network.NAT,
+			netsim.NATShares{FullCone: 0.5, Restricted: 0.5},
+			netsim.NATShares{PortRestricted: 0.4, Symmetric: 0.4, UDPBlocked: 0.2},
+		)
+	}
 	s.Node.Strangers = x.OneIn("strangers", 4)
 	s.Groups = append(s.Groups, spec.Group{Name: "signaling", Count: 1, Signaling: true}, spec.Group{Name: "relays", Count: 1, Relay: &sim.Relay{}})
-}
-
-// supplyOldHosts adds hosts that stay with an old release, or that restart with the newest, or go back from it.
-func (x *draft) supplyOldHosts(s *spec.Scenario) {
-	g := x.group(needs.Group{Name: oldGroup, Role: "member", Count: x.Int("old hosts", 1, 2), Parts: []needs.Part{needs.Writers}})
-	if x.Has(needs.EarlyRelease) {
-		g.Kernel = wire.V2
-		s.Groups = append(s.Groups, g)
-		return
-	}
-	old, newest := x.old.build, strconv.Itoa(int(nodeRelease(x.Version)))
-	if old == "" {
-		old = strconv.Itoa(int(x.old.kernel))
-		g.Kernel = x.old.kernel
-	}
-	g.Build = x.old.build
-	switch x.Int("releases", 0, 4) {
-	case 1, 3:
-		g.Later = []string{newest}
-	case 2:
-		g.Later = []string{newest, old, newest}
-	}
-	s.Groups = append(s.Groups, g)
-	if g.Later != nil {
-		x.restart(s, g.Name, 4*time.Second, len(g.Later))
-	}
-}
-
-// supplyRollout adds hosts with launchers, and a developer who publishes the newest release and may think again.
-func (x *draft) supplyRollout(s *spec.Scenario) {
-	g := x.group(needs.Group{Name: needs.Deployed, Role: "member", Count: 3, Parts: []needs.Part{needs.Writers}})
-	g.Kernel = needs.Pick[uint8](x, "deployed release", wire.V3, wire.V4)
-	newest := strconv.Itoa(int(nodeRelease(x.Version)))
-	s.Groups = append(s.Groups, g)
-	s.Rollout = &spec.Rollout{Groups: []string{g.Name}, Check: time.Second}
-	if x.OneIn("short expiry", 3) {
-		s.Rollout.Expiry = x.Time("expiry", 4*time.Second, 8*time.Second)
-	}
-	publish := func(p spec.Publication) { s.Rollout.Publish = append(s.Rollout.Publish, p) }
-	if x.Has(needs.RotatedKey) || x.OneIn("rotation", 4) {
-		publish(spec.Publication{At: time.Second, RotateKey: true})
-	}
-	percent := needs.Pick(x, "cohort", 50, 100, 100)
-	publish(spec.Publication{At: x.Time("release", 2*time.Second, 3*time.Second), Release: newest, Percent: percent})
-	later := x.Time("second publication", 4*time.Second, x.Duration-2*time.Second)
-	if x.Version >= 3 && x.Has(needs.PeerUpdates) { // after the launchers have turned to their peers
-		later = max(later, x.Duration/2)
-	}
-	switch x.Int("second thoughts", -1, 6) {
-	case 1:
-		publish(spec.Publication{At: later, Halt: true})
-	case 2, 6:
-		publish(spec.Publication{At: later, Rollback: strconv.Itoa(int(g.Kernel))})
-	case 3:
-		publish(spec.Publication{At: later, Withdraw: newest})
-	case 4:
-		publish(spec.Publication{At: later, Minimum: nodeRelease(x.Version), Grace: x.Time("grace", time.Second, 6*time.Second)})
-	case 5:
-		publish(spec.Publication{At: later, Percent: 100})
-	}
-	if x.Has(needs.PeerUpdates) {
-		s.Faults = append(s.Faults, spec.Fault{Spec: &fault.BadHostingSpec{
-			Who: fault.Who{Groups: s.Rollout.Groups}, When: fault.When{End: x.Duration * 3 / 4}, Serves: fault.ServesPoisonedArtefact,
-		}})
-	}
-	x.restart(s, g.Name, 4*time.Second, x.Int("restarts", 1, 3))
-	s.Rollout.OfflineKey = x.OneIn("offline key", 2)
 }
 
 // restart reloads the tabs of a group, between a time and the end.
@@ -209,7 +147,8 @@ func (x *draft) restart(s *spec.Scenario, group string, from time.Duration, time
 
 // supplyRestored wipes the disk of the restorers while they are cut off, so that only a file can bring their space back.
 func (x *draft) supplyRestored(s *spec.Scenario) {
-	group, at := []string{needs.Restorers}, x.Duration*3/5
+	group := []string{needs.Restorers}
+	at := x.TimeOr(x.Duration*3/5, "loss", x.Duration*2/5, x.Duration-5*time.Second)
 	s.Faults = append(s.Faults,
 		spec.Fault{Spec: &fault.OfflineSpec{Who: fault.Who{Groups: group}, When: fault.When{Begin: at, End: x.Duration}}},
 		spec.Fault{Spec: &fault.LostDiskSpec{

@@ -87,7 +87,7 @@ func (x *draft) fitDuration() {
 func (x *draft) outlastFaults() {
 	var disturbed time.Duration
 	for _, f := range x.faults {
-		when := reflect.ValueOf(f).Elem().FieldByName("When").Interface().(fault.When)
+		when := periodOf(f)
 		disturbed += when.End - when.Begin
 	}
 	needsPeers := x.hasJobs() || slices.Contains(x.Work, "move") || x.Has(needs.PeerUpdates)

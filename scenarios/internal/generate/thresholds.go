@@ -19,13 +19,17 @@ func LimitsAfter(version int) []string {
 // supplyThresholds lets some small runs take snapshots and compact. Only a boot reads a snapshot or compacts, and only the
 // next one reads the packs, so the people restart twice.
 func (x *draft) supplyThresholds(s *spec.Scenario) {
-	if !x.OneIn("low thresholds", 6) {
+	oneIn := 6
+	if x.Has(lateRestart) && !x.Has(needs.Sealed) { // a sealed space has no snapshots
+		oneIn = 1
+	}
+	if !x.OneIn("low thresholds", oneIn) {
 		return
 	}
 	s.Node.Limits.SnapshotThreshold = needs.Pick(x, "threshold", 1, 4, 16)
 	s.Node.Limits.CompactionThreshold = needs.Pick(x, "threshold", 2, 4)
 	groupNamed(s, needs.People).Index = !x.OneIn("no index", 3) // a snapshot holds the index and long texts
-	x.restart(s, needs.People, s.Duration*2/3, 2)
+	x.restart(s, needs.People, x.TimeOr(s.Duration*2/3, "restart", s.Duration/3, s.Duration*2/3), 2)
 }
 
 // lowerAttackedLimits lowers the limit at which the run's strategy aims, where exceeding the usual one would cost too much.

@@ -1,14 +1,12 @@
 package generate
 
 import (
-	"reflect"
 	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/needs"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
-	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
 const (
@@ -54,7 +52,7 @@ func affordsGaps(s *spec.Scenario) bool {
 func (x *draft) affordsDay(s *spec.Scenario, at time.Duration) bool {
 	staysBusy := x.strategy != nil || x.Has(needs.Timekeepers) || slices.ContainsFunc(s.Work, mayStayInCall)
 	mayBeOpen := func(f spec.Fault) bool {
-		when := reflect.ValueOf(f.Spec).Elem().FieldByName("When").Interface().(fault.When)
+		when := periodOf(f.Spec)
 		return when.Begin <= at && at < when.End
 	}
 	switch {

@@ -75,6 +75,7 @@ func variantsOf(kind string, version int) (all []variant) {
 var variantCycles = map[int]func() []variant{
 	3: sync.OnceValue(func() []variant { return newVariantCycle(3) }),
 	4: sync.OnceValue(func() []variant { return newVariantCycle(4) }),
+	5: sync.OnceValue(func() []variant { return newVariantCycle(5) }),
 }
 
 // newVariantCycle lists every variant at least once, and every strategy at least twice as often as its weight.

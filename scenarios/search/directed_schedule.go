@@ -23,6 +23,7 @@ type subject struct {
 	recipe    Recipe
 	written   func() (scenarios.Scenario, scenarios.Settings, error) // each call returns an independent value
 
+	traits  []string       // of its scenario, if that was generated
 	reached []probed.Reach // sorted by block
 	events  uint64
 	varied  int // how often it has been chosen
@@ -54,28 +55,25 @@ const (
 	maxSubjects = 64 // of one block
 	maxDepth    = 3  // of a run that is varied further
 
-	// The shares of new generated runs: while some block has not been reached, and afterwards.
-	exploringShare, undirectedShare = 0.5, 0.25
-
-	// commonShare is that for a block which all new runs reach. They test it too, and differ more than variations do.
-	commonShare = 0.75
+	// The shares of new generated runs, for a rare block and for one that all new runs reach. They differ more than variations do.
+	rareShare, commonShare = 0.6, 0.75
 )
 
 // schedule chooses the runs of a directed search.
 type schedule struct {
 	swarm     Swarm
-	subjects  [][]*subject // by block
-	runs      []int        // by block: the runs that have reached it
-	newRuns   int          // the results so far of runs that are no variations
-	byChance  []int        // by block: those of them that have reached it
-	suggested []indexedRun // by the corpus, and not yet made
-	generated int          // the recipe of the next new run
-	indexed   []indexedRun // the runs for the corpus, if the search fills one
+	subjects  [][]*subject  // by block
+	runs      []int         // by block: the runs that have reached it
+	newRuns   traitCounts   // the runs so far that are no variations
+	reaching  []traitCounts // by block: those of them that have reached it
+	suggested []indexedRun  // by the corpus, and not yet made
+	generated int           // the recipe of the next new run
+	indexed   []indexedRun  // the runs for the corpus, if the search fills one
 }
 
 func (d *Director) newSchedule() *schedule {
 	s := &schedule{swarm: d.o.Swarm, subjects: make([][]*subject, len(d.ran)), runs: make([]int, len(d.ran))}
-	s.byChance = make([]int, len(d.ran))
+	s.reaching = make([]traitCounts, len(d.ran))
 	indexes := d.readCorpus()
 	s.suggested, s.generated = d.suggestions(indexes), firstUnindexed(indexes, d.o.Seed)
 	slices.SortStableFunc(d.given, func(a, b *subject) int { return cmp.Or(cmp.Compare(a.name, b.name), slices.Compare(a.plan, b.plan)) })
@@ -110,11 +108,12 @@ func (s *schedule) learn(t *directedTrial, outcome results.Outcome) {
 	x.learn(t.result)
 	s.count(x)
 	if t.parent == nil {
-		s.newRuns++
+		s.newRuns.add(x.traits)
 		for _, r := range x.reached {
-			s.byChance[r.Block]++
+			s.reaching[r.Block].add(x.traits)
 		}
 	}
+	x.traits = nil
 	if outcome == results.Fail || outcome == results.Unknown {
 		return
 	}
@@ -136,8 +135,11 @@ func (s *schedule) choose(n int) *directedTrial {
 		runs := float64(s.runs[block])
 		return 1 / (runs * runs)
 	})
-	if !found || dice.Float64() < s.freshShare(block) {
-		return s.fresh(dice)
+	if !found {
+		return s.fresh(dice, nil)
+	}
+	if dice.Float64() < s.freshShare(block) {
+		return s.fresh(dice, profileOf(s.reaching[block], s.newRuns))
 	}
 	list := s.subjects[block]
 	i, _ := pickByWeight(dice.Rand, len(list), func(i int) float64 { return 1 / list[i].price() })
@@ -152,22 +154,25 @@ func (s *schedule) choose(n int) *directedTrial {
 
 // freshShare returns how often a new run takes the place of a variation for a block.
 func (s *schedule) freshShare(block int) float64 {
-	least := undirectedShare
-	if slices.Contains(s.runs, 0) {
-		least = exploringShare
-	}
-	return max(least, commonShare*float64(s.byChance[block])/float64(s.newRuns+1))
+	return max(rareShare, commonShare*float64(s.reaching[block].runs)/float64(s.newRuns.runs+1))
 }
 
-// fresh returns a generated run that is no variation. Two in three are the corpus's suggestions, while there are any.
-func (s *schedule) fresh(dice stream) *directedTrial {
-	if len(s.suggested) > 0 && dice.IntN(3) > 0 {
+// fresh returns a generated run that is no variation. One in four is undirected. The others are the corpus's suggestions, or resemble
+// the runs that have reached a block.
+func (s *schedule) fresh(dice stream, like profile) *directedTrial {
+	choice := dice.IntN(4)
+	if len(s.suggested) > 0 && (choice >= 2 || choice == 1 && len(like) == 0) {
 		run := s.suggested[0]
 		s.suggested = s.suggested[1:]
 		return s.generate(run.seed, Recipe{run.Recipe})
 	}
+	r := Recipe{s.generated}
 	s.generated++
-	return s.generate(s.swarm.Seed, Recipe{s.generated - 1})
+	explores := choice == 0 || choice == 3 && slices.Contains(s.runs, 0) // a block that no run has reached may need other runs
+	if !explores && len(like) > 0 {
+		r = s.swarm.mostSimilar(r[0], like)
+	}
+	return s.generate(s.swarm.Seed, r)
 }
 
 // generate returns the run that a sweep with a seed makes for a recipe.
@@ -180,6 +185,7 @@ func (s *schedule) generate(seed uint64, r Recipe) *directedTrial {
 		if err != nil {
 			return nil, err
 		}
+		x.traits = traitsOf(&scenario)
 		return scenarios.NewPlan(scenario, set)
 	}}
 }

@@ -65,7 +65,7 @@ func TestCommonBlocksGetMoreNewRuns(t *testing.T) {
 		}
 		s.learn(&directedTrial{subject: &subject{}, result: &probed.Result{Record: &results.Record{}, Reached: reached}}, results.Pass)
 	}
-	if s.freshShare(0) < 0.7 || s.freshShare(1) != undirectedShare {
+	if s.freshShare(0) < 0.7 || s.freshShare(1) != rareShare {
 		t.Errorf("the share of new runs is %v for the common block, and %v for the rare one", s.freshShare(0), s.freshShare(1))
 	}
 }
@@ -274,4 +274,32 @@ func FuzzParseIndex(f *testing.F) {
 			}
 		}
 	})
+}
+
+func TestNewRunsResembleThoseThatReachedTheBlock(t *testing.T) {
+	d := newDirector(DirectedOptions{Swarm: Swarm{Seed: 1, Generator: NewestGenerator}}, &change.Change{Blocks: make([]change.Block, 1)})
+	s := d.newSchedule()
+	var fresh, rollouts int
+	for n := 0; fresh < 100; n++ {
+		trial := s.choose(n)
+		if trial.parent != nil {
+			continue
+		}
+		scenario, _, _, err := d.o.make(trial.subject.recipe)
+		if err != nil {
+			t.Fatal(err)
+		}
+		fresh++
+		trial.subject.traits = traitsOf(&scenario)
+		result := &probed.Result{Record: &results.Record{}}
+		if scenario.Rollout != nil { // about one run in nine
+			result.Reached = []probed.Reach{{Block: 0}}
+			rollouts++
+		}
+		trial.result = result
+		s.learn(trial, results.Pass)
+	}
+	if rollouts < 40 || rollouts > 85 {
+		t.Errorf("%d of %d new runs reach a block of the launcher, want most, and a share that is undirected", rollouts, fresh)
+	}
 }

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -28,6 +29,7 @@ mutant's scenario. The predicted checker must fail, and those listed as silent m
 with "caught_by: nothing" is harmless: all its runs must pass.
 
 With --generated, ignore the mutants' scenarios, and count those that a sweep of generated runs kills.
+With --directed too, also treat each mutant as a commit, and count those that a directed search kills.
 
 With --auto, generate mutants of the given packages (node/op …) instead, with the mutation operators
 of gremlins. A seeded sample of them is tested by the package's unit tests, then by scenarios.`,
@@ -57,6 +59,9 @@ of gremlins. A seeded sample of them is tested by the package's unit tests, then
 			case generated.Runs > 0:
 				generated.Seed = a.Seed
 				generated.Score = a.Score
+				if cmd.Flags().Changed("sample") {
+					generated.Sample = a.Sample
+				}
 				r, err = search.GeneratedMutants(args[0], o, generated)
 			default:
 				r, err = mutantsReport(args[0], o, shrink)
@@ -96,8 +101,11 @@ of gremlins. A seeded sample of them is tested by the package's unit tests, then
 	fs.StringVar(&o.Keep, "keep", "", "save the detections in `FILE`, if all mutants are killed")
 	fs.StringVar(&file, "json", "", "also write the report to `FILE`")
 	fs.IntVar(&generated.Generator, "generator", 0, "with --generated: `VERSION` of the generator (default: the newest)")
+	fs.DurationVar(&generated.CPU, "cpu", 0, "with --generated: the most CPU `TIME` of one search (default: 10m)")
+	fs.BoolVar(&generated.Directed, "directed", false, "with --generated: compare a directed search with the sweep")
+	fs.StringVar(&generated.Corpus, "corpus", "", "with --directed: `FOLDER` that sweep --corpus has filled")
 	fs.BoolVar(&auto, "auto", false, "generate mutants with mutation operators")
-	fs.IntVar(&a.Sample, "sample", 200, "with --auto: test up to `N` edits per package")
+	fs.IntVar(&a.Sample, "sample", 200, "with --auto: test up to `N` edits per package;\nwith --generated, if given: that many mutants")
 	fs.Uint64Var(&a.Seed, "seed", 1, "with --auto or --generated: seed of the sample or the sweep")
 	fs.IntVar(&a.Seeds, "seeds", 2, "with --auto: run every scenario at seeds 1..`N`")
 	fs.Float64Var(&a.Score, "score", 100, "with --auto or --generated: lowest passing score, in `PERCENT`")
@@ -119,7 +127,7 @@ func checkMutants(cmd *cobra.Command, args []string, auto bool, o search.Options
 		return fmt.Errorf("--jobs %d is negative", o.Jobs)
 	case o.BaselineAtKill && !o.Baseline:
 		return fmt.Errorf("--baseline-at-kill cannot be combined with --baseline=false: remove one of them")
-	case auto && a.Sample < 1:
+	case a.Sample < 1:
 		return fmt.Errorf("--sample %d: give at least 1", a.Sample)
 	case auto && (a.Seeds < 1 || a.Seeds > 100):
 		return fmt.Errorf("--seeds %d is not in 1..100", a.Seeds)
@@ -141,6 +149,11 @@ func checkMutantMode(cmd *cobra.Command, auto bool) error {
 	if generated && runs < 1 {
 		return fmt.Errorf("--generated %d: give at least 1", runs)
 	}
+	cpu, _ := cmd.Flags().GetDuration("cpu")
+	if cmd.Flags().Changed("cpu") && (cpu < time.Second || cpu%time.Second != 0) {
+		return fmt.Errorf("--cpu %v: give whole seconds, and at least 1s", cpu)
+	}
+	directed, _ := cmd.Flags().GetBool("directed")
 	for _, rule := range []struct {
 		applies bool
 		flags   []string
@@ -149,9 +162,10 @@ func checkMutantMode(cmd *cobra.Command, auto bool) error {
 		{auto, []string{"only", "in", "share", "shrink", "baseline", "baseline-at-kill", "against", "keep", "generated"}, "cannot be combined with --auto"},
 		{generated, []string{"shrink", "baseline", "baseline-at-kill", "against", "keep"}, "cannot be combined with --generated"},
 		{shrink, []string{"baseline-at-kill"}, "cannot be combined with --shrink"},
-		{!auto, []string{"sample", "seeds", "skip-tests", "dry-run", "explained", "history"}, "needs --auto"},
-		{!generated, []string{"generator"}, "needs --generated"},
-		{!auto && !generated, []string{"seed", "score"}, "needs --auto or --generated"},
+		{!auto, []string{"seeds", "skip-tests", "dry-run", "explained", "history"}, "needs --auto"},
+		{!generated, []string{"generator", "cpu", "directed"}, "needs --generated"},
+		{!directed, []string{"corpus"}, "needs --directed"},
+		{!auto && !generated, []string{"seed", "score", "sample"}, "needs --auto or --generated"},
 	} {
 		i := slices.IndexFunc(rule.flags, cmd.Flags().Changed)
 		if rule.applies && i >= 0 {

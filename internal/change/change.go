@@ -43,7 +43,7 @@ type Line struct {
 func Read(module fs.FS) (Sources, error) {
 	sources := Sources{}
 	err := fs.WalkDir(module, nodeFolder, func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() || !isSimulated(name) {
+		if err != nil || entry.IsDir() || !IsSimulated(name) {
 			return err
 		}
 		sources[name], err = fs.ReadFile(module, name)

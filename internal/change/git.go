@@ -55,7 +55,7 @@ func readRevision(ctx context.Context, root, revision string) (Sources, error) {
 		if errors.Is(err, io.EOF) {
 			return sources, nil
 		}
-		if err == nil && isSimulated(header.Name) {
+		if err == nil && IsSimulated(header.Name) {
 			sources[header.Name], err = io.ReadAll(archive)
 		}
 		if err != nil {

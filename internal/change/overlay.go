@@ -10,7 +10,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/change/probe"
 )
 
-const probeImport = `; import lgosProbe "` + Module + `/internal/change/probe"`
+// ProbeImport follows the package's name in each file that has probes.
+const ProbeImport = `; import lgosProbe "` + Module + `/internal/change/probe"`
 
 // insertion is text that goes before a position.
 type insertion struct {
@@ -63,7 +64,7 @@ func FunctionOverlay(node Sources) (overlay Sources, names []string, err error) 
 func insertAll(insertions map[*file][]insertion) Sources {
 	overlay := Sources{}
 	for f, list := range insertions {
-		list = append(list, insertion{f.tree.Name.End(), probeImport})
+		list = append(list, insertion{f.tree.Name.End(), ProbeImport})
 		slices.SortStableFunc(list, func(a, b insertion) int { return cmp.Compare(a.at, b.at) })
 		var text []byte
 		done := 0

@@ -11,10 +11,10 @@ import (
 
 const nodeFolder = "node"
 
-// isSimulated reports whether a file is a part of the node that the simulator runs.
-func isSimulated(name string) bool {
+// IsSimulated reports whether a file is a part of the node that the simulator runs.
+func IsSimulated(name string) bool {
 	switch {
-	case !strings.HasSuffix(name, ".go"), strings.HasSuffix(name, "_test.go"):
+	case !strings.HasPrefix(name, nodeFolder+"/"), !strings.HasSuffix(name, ".go"), strings.HasSuffix(name, "_test.go"):
 		return false
 	case strings.HasPrefix(name, nodeFolder+"/browser/"):
 		return false

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -109,14 +110,26 @@ func (d *Director) Search(ctx context.Context, o DirectedSearch) error {
 }
 
 func (d *Director) try(ctx context.Context, t *directedTrial, limits scenarios.Limits) (*probed.Result, error) {
-	p, err := t.build()
-	if err == nil {
-		t.subject.plan, err = p.Bytes()
-	}
+	err := d.plan(t)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", errUnbuildable, err)
 	}
 	return d.probe(ctx, t.subject.plan, limits)
+}
+
+// plan gives a trial's subject its plan, and counts the CPU time of that.
+func (d *Director) plan(t *directedTrial) error {
+	runtime.LockOSThread()
+	defer runtime.UnlockOSThread()
+	began := threadTime()
+	p, err := t.build()
+	if err == nil {
+		t.subject.plan, err = p.Bytes()
+	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.sum.CPU += threadTime() - began
+	return err
 }
 
 // merge waits for a run and counts it. It reports whether the search goes on.

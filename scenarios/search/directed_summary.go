@@ -18,7 +18,7 @@ type DirectedSummary struct {
 	Varied    int           // runs that varied one that did
 	KeptReach int           // variations that reached the block for which they were made
 	Indexed   int           // runs that it added to the corpus
-	Wall, CPU time.Duration // of its search, and of its child processes' runs
+	Wall, CPU time.Duration // of its search, and of planning and making its runs
 
 	Lines     int // changed lines that a run can execute
 	Unreached []LineRange

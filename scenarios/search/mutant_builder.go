@@ -171,16 +171,22 @@ func (w *mutantBuilder) run(binary string, args []string) processResult {
 	return r
 }
 
-// process runs a binary within the limits: a shell sets them and execs the binary. Windows has no such limits.
-func (w *mutantBuilder) process(dir, binary string, args ...string) (r processResult) {
-	ctx, cancel := context.WithTimeout(w.ctx, time.Hour) // for a process that blocks without using CPU
-	defer cancel()
+// command returns a binary's command within the limits: a shell sets them and execs the binary. Windows has no such limits.
+func (w *mutantBuilder) command(ctx context.Context, dir, binary string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, binary, args...)
 	if shell, err := exec.LookPath("sh"); err == nil {
 		bound := fmt.Sprintf(`ulimit -t %d 2>/dev/null; ulimit -v %d 2>/dev/null; exec "$0" "$@"`, int(w.cpu.Seconds()), w.memory<<10)
 		cmd = exec.CommandContext(ctx, shell, append([]string{"-c", bound, binary}, args...)...)
 	}
 	cmd.Dir, cmd.Env = dir, append(os.Environ(), w.env...)
+	return cmd
+}
+
+// process runs a binary within the limits.
+func (w *mutantBuilder) process(dir, binary string, args ...string) (r processResult) {
+	ctx, cancel := context.WithTimeout(w.ctx, time.Hour) // for a process that blocks without using CPU
+	defer cancel()
+	cmd := w.command(ctx, dir, binary, args...)
 	var output bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &output, &output
 	r.err = cmd.Run()

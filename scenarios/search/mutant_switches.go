@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/internal/change"
 )
 
 // Building takes most of a mutant's time. So the mutants that change only the bodies of functions share one binary, in
@@ -31,6 +33,7 @@ type functionVariant struct {
 	file   string
 	offset int    // in the original file, just after the body's opening brace
 	call   string // statements that run the mutated body and return
+	probed bool   // the body has probes
 }
 
 func (w *mutantBuilder) switchedBinary() string { return filepath.Join(w.temp, "switched.mutants") }
@@ -51,26 +54,33 @@ func (w *mutantBuilder) buildSwitched(list []Mutant, tags ...string) (names map[
 			variants = append(variants, list[i].variants(w.root)...)
 		}
 	}
+	names, _, err = w.buildVariants(variants, minSwitched, tags...)
+	return names, err
+}
+
+// buildVariants builds the switched binary from the variants that compile, unless those are of too few mutants. It returns their
+// mutants' names, and the overlay.
+func (w *mutantBuilder) buildVariants(variants []functionVariant, least int, tags ...string) (map[string]bool, map[string][]byte, error) {
 	for {
-		names = map[string]bool{}
+		names := map[string]bool{}
 		for _, v := range variants {
 			names[v.mutant] = true
 		}
-		if len(names) < minSwitched {
-			return nil, nil
+		if len(names) < least {
+			return nil, nil, nil
 		}
 		files, err := switchedFiles(w.root, variants)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		why, err := w.build(w.switchedBinary(), "", files, tags...)
 		if why == "" {
-			return names, err
+			return names, files, err
 		}
 		before := len(variants)
 		variants = slices.DeleteFunc(variants, func(v functionVariant) bool { return strings.Contains(why, v.mutant+brokenSuffix) })
 		if len(variants) == before {
-			return nil, nil
+			return nil, nil, nil
 		}
 	}
 }
@@ -109,6 +119,9 @@ func insertVariants(source []byte, name string, variants []functionVariant) ([]b
 	slices.SortStableFunc(variants, func(a, b functionVariant) int { return a.offset - b.offset })
 	done := int(tree.Name.End() - tree.FileStart)
 	out := fmt.Appendf(nil, "%s; %s", source[:done], switchImport)
+	if slices.ContainsFunc(variants, func(v functionVariant) bool { return v.probed }) {
+		out = append(out, change.ProbeImport...)
+	}
 	for _, v := range variants {
 		line := 1 + bytes.Count(source[:v.offset], []byte("\n"))
 		out = fmt.Appendf(out, "%s/*line %s%s%d*/if lgosActive.Name == %q { %s }; /*line %s:%d*/",
@@ -119,8 +132,13 @@ func insertVariants(source []byte, name string, variants []functionVariant) ([]b
 }
 
 // variants returns the functions that the mutant changes, or nil if it changes anything else.
-func (m *Mutant) variants(root string) (all []functionVariant) {
+func (m *Mutant) variants(root string) []functionVariant {
 	sources, _ := m.apply(root)
+	return m.variantsIn(root, sources)
+}
+
+// variantsIn is variants for the given texts of the mutant's files.
+func (m *Mutant) variantsIn(root string, sources map[string][]byte) (all []functionVariant) {
 	for _, name := range slices.Sorted(maps.Keys(sources)) {
 		original, err := os.ReadFile(filepath.Join(root, filepath.FromSlash(name)))
 		if err != nil {

@@ -11,9 +11,11 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/filename"
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // GeneratedOptions configures GeneratedMutants.
@@ -23,6 +25,14 @@ type GeneratedOptions struct {
 	Score float64 // the percentage of the mutants that must be killed
 
 	Generator int // its version; 0 means the newest
+
+	Sample int           // test only so many mutants, which Seed selects; 0 means all
+	CPU    time.Duration // the most for one search; 0 means 10 minutes
+
+	// Directed also treats each mutant as a commit, and makes a directed search for it, which reads Corpus. Only the mutants of the
+	// node that a checker catches and that can share a binary take part, and each has a seed of its own.
+	Directed bool
+	Corpus   string
 }
 
 // GeneratedFate is the result of a sweep with one mutant.
@@ -32,6 +42,9 @@ type GeneratedFate struct {
 	Run    int             `json:"run"` // the number of the run that killed it
 	Why    string          `json:"why"`
 	CPU    results.Seconds `json:"cpu_s"` // of the sweep
+
+	Seed   uint64 `json:"seed"`             // of the sweep
+	Events uint64 `json:"events,omitempty"` // of the run that killed it
 }
 
 // GeneratedReport says which mutants generated runs have killed.
@@ -41,6 +54,9 @@ type GeneratedReport struct {
 	Required    float64         `json:"required_percent"`
 	Mutants     []GeneratedFate `json:"mutants"`
 	Interrupted bool            `json:"interrupted"`
+
+	CPU      results.Seconds `json:"cpu_s,omitempty"`    // the limit of each search
+	Directed []GeneratedFate `json:"directed,omitempty"` // the results of directed search, in the order of Mutants
 }
 
 // GeneratedMutants measures the generator: it ignores each mutant's scenario, and sweeps until a run fails. That run must not
@@ -63,6 +79,10 @@ func GeneratedMutants(dir string, opts Options, g GeneratedOptions) (*GeneratedR
 		return nil, err
 	}
 	defer os.RemoveAll(w.temp)
+	if g.Directed {
+		return w.compareSearches(list, opts, g)
+	}
+	list = sampleMutants(list, g)
 	w.switched, err = w.buildSwitched(list)
 	if err != nil {
 		return nil, err
@@ -74,7 +94,7 @@ func GeneratedMutants(dir string, opts Options, g GeneratedOptions) (*GeneratedR
 	if err != nil {
 		return nil, err
 	}
-	r := &GeneratedReport{Runs: g.Runs, Seed: g.Seed, Required: g.Score, Mutants: make([]GeneratedFate, len(list))}
+	r := g.newReport(len(list))
 	parallel(len(list), opts.Jobs, func(i int) {
 		if opts.Say != nil {
 			opts.Say(list[i].Name)
@@ -85,9 +105,38 @@ func GeneratedMutants(dir string, opts Options, g GeneratedOptions) (*GeneratedR
 	return r, nil
 }
 
+func (g GeneratedOptions) newReport(mutants int) *GeneratedReport {
+	return &GeneratedReport{Runs: g.Runs, Seed: g.Seed, Required: g.Score, CPU: results.Seconds(g.CPU), Mutants: make([]GeneratedFate, mutants)}
+}
+
+// sampleMutants returns g.Sample of the mutants, in their order. Each has its own rank, so a further mutant displaces at most one.
+func sampleMutants(list []Mutant, g GeneratedOptions) []Mutant {
+	if g.Sample == 0 || g.Sample >= len(list) {
+		return list
+	}
+	rank := func(m Mutant) uint64 { return sim.Seed(g.Seed).Stream("mutants/sample/" + m.Name).Uint64() }
+	var ranks []uint64
+	for _, m := range list {
+		ranks = append(ranks, rank(m))
+	}
+	slices.Sort(ranks)
+	return slices.DeleteFunc(list, func(m Mutant) bool { return rank(m) >= ranks[g.Sample] })
+}
+
+// within returns a builder whose processes have one thread for Go code, and the CPU time of one search.
+func (w *mutantBuilder) within(g GeneratedOptions) *mutantBuilder {
+	if g.CPU == 0 {
+		return w
+	}
+	limited := *w
+	limited.cpu = g.CPU
+	limited.env = append(slices.Clip(w.env), "GOMAXPROCS=1")
+	return &limited
+}
+
 // sweepMutant builds a mutant, and sweeps with it.
 func (w *mutantBuilder) sweepMutant(m *Mutant, unmutated string, g GeneratedOptions) GeneratedFate {
-	f := GeneratedFate{Name: m.Name}
+	f := GeneratedFate{Name: m.Name, Seed: g.Seed}
 	binary, mutated := w.switchedBinary(), w.activating(m.Name)
 	if !w.switched[m.Name] {
 		binary, mutated = filepath.Join(w.temp, m.Name), w
@@ -99,7 +148,7 @@ func (w *mutantBuilder) sweepMutant(m *Mutant, unmutated string, g GeneratedOpti
 	}
 	out := filepath.Join(w.temp, m.Name+".sweep")
 	defer os.RemoveAll(out)
-	sweep := mutated.process(w.root, binary, "sweep", "--fail-fast", "--jobs", "1", "--repeat", "0", "--out", out,
+	sweep := mutated.within(g).process(w.root, binary, "sweep", "--fail-fast", "--jobs", "1", "--repeat", "0", "--out", out,
 		"--seed", strconv.FormatUint(g.Seed, 10), "--seeds", strconv.Itoa(g.Runs), "--generator", strconv.Itoa(g.Generator))
 	f.CPU = results.Seconds(sweep.cpu)
 	failed, err := firstSavedFailure(out)
@@ -111,7 +160,7 @@ func (w *mutantBuilder) sweepMutant(m *Mutant, unmutated string, g GeneratedOpti
 	case failed == nil:
 		f.Status, f.Why = Survived, "no run failed"
 	default:
-		f.Status, f.Run, f.Why = Killed, failed.number, failed.why
+		f.Status, f.Run, f.Why, f.Events = Killed, failed.number, failed.why, failed.events
 		if w.fails(unmutated, failed.dir) {
 			f.Status, f.Why = Wrong, "the run fails without the mutant too: "+failed.why
 		}
@@ -134,6 +183,7 @@ func (w *mutantBuilder) fails(binary, dir string) bool {
 type savedFailure struct {
 	number   int
 	dir, why string
+	events   uint64
 }
 
 // firstSavedFailure returns the failed run with the lowest number in a sweep's folder, or nil.
@@ -154,14 +204,14 @@ func firstSavedFailure(out string) (first *savedFailure, err error) {
 		number, _ := strconv.Atoi(dir[strings.LastIndex(dir, "-")+1:])
 		grade := record.Grade()
 		if grade.Outcome == results.Fail && (first == nil || number < first.number) {
-			first = &savedFailure{number, dir, results.Attribute(grade.Name, grade.Why)}
+			first = &savedFailure{number, dir, results.Attribute(grade.Name, grade.Why), record.Events}
 		}
 	}
 	return first, nil
 }
 
-func (r *GeneratedReport) count(s Status) (n int) {
-	for _, f := range r.Mutants {
+func countFates(fates []GeneratedFate, s Status) (n int) {
+	for _, f := range fates {
 		if f.Status == s {
 			n++
 		}
@@ -169,35 +219,60 @@ func (r *GeneratedReport) count(s Status) (n int) {
 	return n
 }
 
+// scored returns the results that decide the score: those of directed search, if there are any.
+func (r *GeneratedReport) scored() []GeneratedFate {
+	if len(r.Directed) > 0 {
+		return r.Directed
+	}
+	return r.Mutants
+}
+
 // Score returns the percentage of the mutants that were killed.
 func (r *GeneratedReport) Score() float64 {
-	return 100 * float64(r.count(Killed)) / float64(max(1, len(r.Mutants)))
+	return 100 * float64(countFates(r.scored(), Killed)) / float64(max(1, len(r.Mutants)))
 }
 
 // ExitCode is 1 if the score is too low or a mutant could not be tested, and 2 if there is no score.
 func (r *GeneratedReport) ExitCode() int {
+	untested := func(f GeneratedFate) bool { return f.Status != Killed && f.Status != Survived }
 	switch {
 	case r.Interrupted || len(r.Mutants) == 0:
 		return 2
-	case r.Score() < r.Required || r.count(Killed)+r.count(Survived) < len(r.Mutants):
+	case r.Score() < r.Required || slices.ContainsFunc(slices.Concat(r.Mutants, r.Directed), untested):
 		return 1
 	}
 	return 0
 }
 
-// Text returns a line for each mutant, and the score.
+// Text returns a line for each mutant and search, and the score.
 func (r *GeneratedReport) Text() string {
 	var b strings.Builder
-	for _, f := range r.Mutants {
+	limit := fmt.Sprintf("%d generated runs of seed %d", r.Runs, r.Seed)
+	if r.CPU > 0 {
+		limit += " and " + results.Span(r.CPU) + " of CPU time"
+	}
+	if len(r.Directed) == 0 {
+		writeFates(&b, r.Mutants)
+	} else {
+		b.WriteString("Undirected sweeps:\n")
+		writeFates(&b, r.Mutants)
+		b.WriteString("\nDirected searches:\n")
+		writeFates(&b, r.Directed)
+		fmt.Fprintf(&b, "\nsurvivors: %d of undirected sweeps, %d of directed searches\n", countFates(r.Mutants, Survived), countFates(r.Directed, Survived))
+	}
+	fmt.Fprintf(&b, "%d of %d mutants (%.0f %%) were killed within %s; %.0f %% are required\n",
+		countFates(r.scored(), Killed), len(r.Mutants), r.Score(), limit, r.Required)
+	return b.String()
+}
+
+func writeFates(b *strings.Builder, fates []GeneratedFate) {
+	for _, f := range fates {
 		why, _, _ := strings.Cut(f.Why, "\n") // a stack trace may follow
 		if f.Status == Killed {
 			why = fmt.Sprintf("run %d: %s", f.Run, why)
 		}
-		fmt.Fprintf(&b, "%-8s %-44s %8s  %.160s\n", f.Status, f.Name, results.Span(f.CPU), why)
+		fmt.Fprintf(b, "%-8s %-44s %8s  %.160s\n", f.Status, f.Name, results.Span(f.CPU), why)
 	}
-	fmt.Fprintf(&b, "%d of %d mutants (%.0f %%) were killed within %d generated runs of seed %d; %.0f %% are required\n",
-		r.count(Killed), len(r.Mutants), r.Score(), r.Runs, r.Seed, r.Required)
-	return b.String()
 }
 
 // JSON returns the report as indented JSON.

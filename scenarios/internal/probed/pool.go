@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"os/exec"
 	"strings"
 	"sync"
@@ -16,7 +15,8 @@ import (
 
 // Pool runs plans in child processes, and starts one whenever all are busy.
 type Pool struct {
-	Binary string
+	Binary  string
+	Command func(binary string) *exec.Cmd // nil starts it with this process's environment
 
 	mu   sync.Mutex
 	idle []*child
@@ -26,6 +26,9 @@ type Pool struct {
 type Crash struct{ Output string }
 
 func (c *Crash) Error() string { return "the run crashed its process: " + c.Output }
+
+// ErrNoResult is the error of a run whose process ended otherwise, as at a limit of the operating system.
+var ErrNoResult = errors.New("the probed build gave no result")
 
 // goFatalCode is the exit code of Go's runtime after a panic or a fatal error.
 const goFatalCode = 2
@@ -96,7 +99,10 @@ func (p *Pool) take() (*child, error) {
 		return c, nil
 	}
 	c := &child{cmd: exec.Command(p.Binary)}
-	c.cmd.Env = append(os.Environ(), "GOMAXPROCS=1")
+	if p.Command != nil {
+		c.cmd = p.Command(p.Binary)
+	}
+	c.cmd.Env = append(c.cmd.Environ(), "GOMAXPROCS=1")
 	c.cmd.Stderr = &c.stderr
 	in, err := c.cmd.StdinPipe()
 	if err != nil {
@@ -137,5 +143,5 @@ func (c *child) lost(cause error) error {
 	if c.cmd.ProcessState.ExitCode() == goFatalCode {
 		return &Crash{c.stderr.crash()}
 	}
-	return fmt.Errorf("the probed build gave no result (%v): %w", c.cmd.ProcessState, cause)
+	return fmt.Errorf("%w (%v): %w", ErrNoResult, c.cmd.ProcessState, cause)
 }

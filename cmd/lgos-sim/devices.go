@@ -52,8 +52,26 @@ func (p *printer) devices(list []device.Info) {
 const onnxVersion = "1.24.3"
 
 var onnxBuilds = map[string]struct{ folder, sha256 string }{
-	"linux/amd64": {"x64", "92ba8e44d31b80a34f5e805076a044122c3be1fffe0d88ed790de7267b0b2682"},
-	"linux/arm64": {"arm64", "33032cb5b91c12edbf028d7c69fa40a31848d66c0095448758af237d5e0b07db"},
+	"linux/amd64":  {"linux/x64", "92ba8e44d31b80a34f5e805076a044122c3be1fffe0d88ed790de7267b0b2682"},
+	"linux/arm64":  {"linux/arm64", "33032cb5b91c12edbf028d7c69fa40a31848d66c0095448758af237d5e0b07db"},
+	"darwin/arm64": {"darwin/arm64", "76831409ce6eded92b4cb343cf422c458a60c1ea1d5f3cfa69692ab7fcc67f0f"},
+}
+
+// onnxCommands returns the commands that install a build of onnxBuilds in the user's cache folder.
+func onnxCommands(goos, folder, sha256 string) string {
+	cache, digest := "${XDG_CACHE_HOME:-$HOME/.cache}", "sha256sum"
+	packed, installed := "libonnxruntime.so.1", "libonnxruntime.so.1"
+	if goos == "darwin" {
+		cache, digest = "$HOME/Library/Caches", "shasum -a 256"
+		packed, installed = "libonnxruntime."+onnxVersion+".dylib", "libonnxruntime.dylib"
+	}
+	return fmt.Sprintf(`  (dir="%s/lgos-sim" && mkdir -p "$dir" && cd "$(mktemp -d)" &&
+    npm pack --ignore-scripts --silent onnxruntime-node@%s &&
+    tar -xzf *.tgz --strip-components=5 package/bin/napi-v6/%s/%s &&
+    %s libonnx* |
+      grep -q %s &&
+    mv libonnx* "$dir/%s" && rm *.tgz && echo "installed in $dir") ||
+    echo "not installed: the download failed or has the wrong checksum"`, cache, onnxVersion, folder, packed, digest, sha256, installed)
 }
 
 // installHint explains how to get an unusable device, with commands that need no checkout.
@@ -66,14 +84,7 @@ func installHint(i device.Info, goos, goarch string) string {
 		return "WebGPU needs a Vulkan driver. Mesa's works without a GPU. On Debian or Ubuntu, as root:\n" +
 			"  apt-get update && apt-get install -y libvulkan1 mesa-vulkan-drivers"
 	case i.Kind == device.ONNX && packaged:
-		return fmt.Sprintf(`To install ONNX Runtime in your cache folder (needs npm):
-  (dir="${XDG_CACHE_HOME:-$HOME/.cache}/lgos-sim" && mkdir -p "$dir" && cd "$(mktemp -d)" &&
-    npm pack --ignore-scripts --silent onnxruntime-node@%s &&
-    tar -xzf *.tgz --strip-components=5 package/bin/napi-v6/linux/%s/libonnxruntime.so.1 &&
-    sha256sum libonnxruntime.so.1 |
-      grep -q %s &&
-    mv libonnxruntime.so.1 "$dir" && rm *.tgz && echo "installed in $dir") ||
-    echo "not installed: the download failed or has the wrong checksum"`, onnxVersion, build.folder, build.sha256)
+		return "To install ONNX Runtime in your cache folder (needs npm):\n" + onnxCommands(goos, build.folder, build.sha256)
 	case i.Kind == device.ONNX:
 		return "To use ONNX Runtime, install version " + onnxVersion + " and set LGOS_ORT to its shared library."
 	}

@@ -151,7 +151,8 @@ bench: build ## run every benchmark, beside the peers
 report: ## say where the last report is, and open it where there is a desktop
 	@[ -e results/runs/latest/report.html ] || { echo 'no report yet: make run'; exit 2; }
 	@echo results/runs/latest/report.html
-	@[ -z "$${DISPLAY:-}$${WAYLAND_DISPLAY:-}" ] || xdg-open results/runs/latest/report.html
+	@if [ "$$(uname -s)" = Darwin ]; then open results/runs/latest/report.html; \
+	elif [ "$${DISPLAY:-}$${WAYLAND_DISPLAY:-}" ]; then xdg-open results/runs/latest/report.html; fi
 
 clean: ## remove what was built, not what setup installed
 	rm -rf bin dist results/runs

@@ -19,6 +19,6 @@ awk '/lgos-sim\/node\// && !/node\/browser/ { all += $2; if ($3 > 0) reached += 
   END { printf "sweep   %6.1f %%  of the %d statements of node/, by generated runs alone\n", 100 * reached / all, all }' "$dir/generated.profile"
 go tool covdata textfmt -i "$dir/counts" -o "$dir/profile"
 go tool cover -func "$dir/profile" | grep /node | awk '$NF == "0.0%" && $2 !~ /^(String|random.*|input|effect|class)$/ { print "never   " $1 " " $2 }' | sed 's|github.com/lifegraph-os/lgos-sim/||'
-go tool covdata percent -i "$dir/counts" | grep /node | grep -v '/step\|/spec' | sed 's|github.com/lifegraph-os/lgos-sim/||' | awk -v floor="$floor" '
+go tool covdata percent -i "$dir/counts" | grep /node | grep -vE '/step|/spec' | sed 's|github.com/lifegraph-os/lgos-sim/||' | awk -v floor="$floor" '
   { share = $3; sub("%", "", share); low = share + 0 < floor; bad += low; printf "%s %6.1f %%  %s\n", low ? "fail   " : "pass   ", share, $1 }
   END { exit bad > 0 }'

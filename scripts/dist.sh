@@ -29,6 +29,7 @@ rm -rf "$temp/$name/scenarios/examples/external/dist" # what make external has b
 
 # Only a native build with cgo can load this machine's library.
 library=third_party/ort/libonnxruntime.so.1
+[ "$(go env GOOS)" != darwin ] || library=third_party/ort/libonnxruntime.dylib
 if [ "${GPU:-}" != off ] && [ "$(go env CGO_ENABLED)" = 1 ] && [ "$target" = "$(go env GOHOSTOS)-$(go env GOHOSTARCH)" ] &&
   scripts/setup.sh --onnx; then
   cp "$library" "$temp/$name/"
@@ -37,10 +38,10 @@ else
   echo "dist: the archive has no ONNX Runtime; lgos-sim devices shows how to install it"
 fi
 
-tar -czf "$temp/$name.tar.gz" -C "$temp" "$name"
+COPYFILE_DISABLE=1 tar -czf "$temp/$name.tar.gz" -C "$temp" "$name" # without the metadata files that macOS would add
 mkdir -p dist
 mv "$temp/$name.tar.gz" dist/
 sum=sha256sum
 command -v $sum >/dev/null || sum="shasum -a 256"
-(cd dist && $sum "$name.tar.gz" >"$name.tar.gz.sha256")
+(cd dist && $sum "$name.tar.gz" >"$name.tar.gz.sha256") || exit
 echo "dist/$name.tar.gz"

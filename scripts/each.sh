@@ -58,5 +58,5 @@ done
 for i in "${!flags[@]}"; do
   [ "${flags[i]}" != --out ] || flags[i + 1]+=/two-writers-$seed
 done
-$sim "$command" two-writers --nodes 8 "${flags[@]}" --set trace=generated || { code=$?; [ "$code" -gt "$worst" ] && worst=$code; }
+$sim "$command" two-writers --nodes 8 ${flags[@]+"${flags[@]}"} --set trace=generated || { code=$?; [ "$code" -gt "$worst" ] && worst=$code; }
 exit "$worst"

@@ -3,8 +3,9 @@
 # by version and checksum. Only its core is used, which has no dependencies.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+source scripts/checksum.sh
 version=0.2020.1241 sum=b90a4fff65aa31f5112279dc6eba564e2976319ffa92be02ff1f1107d7430557 folder=third_party/gun
-[ -f "$folder/gun.js" ] && echo "$sum  $folder.tgz" | sha256sum --check --status && exit
+[ -f "$folder/gun.js" ] && has_checksum "$folder.tgz" $sum && exit
 for tool in node npm; do
   command -v "$tool" >/dev/null || { echo "gun: $tool is not installed; install it, then scripts/gun.sh" >&2; exit 3; }
 done
@@ -17,7 +18,7 @@ if ! (cd "$temp" && $pack >/dev/null && tar -xzf gun-*.tgz) 2>"$temp/log"; then
   tail -n 5 "$temp/log" >&2
   echo "gun: the download failed; run scripts/gun.sh with access to the npm registry" >&2
   exit 3
-elif ! echo "$sum  $(echo "$temp"/gun-*.tgz)" | sha256sum --check --status; then
+elif ! has_checksum "$temp"/gun-*.tgz $sum; then
   echo "gun: the download has the wrong checksum" >&2
   exit 3
 fi

@@ -9,7 +9,7 @@ if ! cmp -s scenarios/bench/peers/package-lock.json "$folder/node_modules/.lock"
   command -v npm >/dev/null || { echo "peers: npm is not installed; install it, then scripts/peers.sh" >&2; exit 3; }
   cp scenarios/bench/peers/package*.json "$folder/"
   echo "peers: npm ci in $folder"
-  (cd "$folder" && npm ci --ignore-scripts --no-audit --no-fund >/dev/null)
+  (cd "$folder" && npm ci --ignore-scripts --no-audit --no-fund >/dev/null) || exit
   cp "$folder/package-lock.json" "$folder/node_modules/.lock"
 fi
 cp scenarios/bench/peers/crdt.mjs "$folder/"

@@ -1,14 +1,15 @@
 #!/usr/bin/env bash
 # Installs the optional dependencies: Mesa's Vulkan driver, Chromium and Python (with apt, only as root: it never uses sudo), and ONNX
 # Runtime and playwright-core (with npm, into third_party/, which git ignores), and the embedding model (from Hugging Face, into
-# the user's cache folder). It is quick when all are installed.
+# the user's cache folder). It is quick when all are installed. macOS needs no driver, and its user installs the browser and Python.
 #   scripts/setup.sh         if something cannot be installed, prints the command that would and exits 3
-#   scripts/setup.sh --all   also Firefox ESR, iproute2, OpenSSL, unzip and espeak-ng, for the slow tests of a real space and of speech
+#   scripts/setup.sh --all   also Firefox ESR, iproute2, OpenSSL, unzip, espeak-ng and qemu-user, for the slow tests; Linux only
 #   scripts/setup.sh --soft  Vulkan and ONNX Runtime only; reports what is missing and continues, so runs fall back to the CPU
 #   scripts/setup.sh --onnx  ONNX Runtime only; exits 3 if it cannot be installed
 #   GPU=off, BROWSER=off     skips the GPU or the browser dependencies, and says so
 set -euo pipefail
 cd "$(dirname "$0")/.."
+source scripts/checksum.sh
 
 soft= onnx_only= all=
 case "${1:-}" in
@@ -18,6 +19,12 @@ case "${1:-}" in
   --onnx) onnx_only=1 ;;
   *) echo "setup: unknown option $1; use --all, --soft or --onnx" >&2; exit 3 ;;
 esac
+
+system=$(uname -s)
+if [ "$system" = Darwin ] && [ "$all" ]; then
+  echo "setup: make test-all needs Linux, for qemu-user and network namespaces; on macOS, run make test" >&2
+  exit 3
+fi
 
 # missing WHAT COMMAND reports what cannot be installed, and exits unless --soft was given. $switch=off would skip it.
 switch=GPU
@@ -59,26 +66,27 @@ setup_vulkan() {
 
 # ONNX Runtime is pinned by version and checksum: other builds may round floats differently. cmd/lgos-sim/devices.go repeats both.
 version=1.24.3
-library=third_party/ort/libonnxruntime.so.1
 setup_onnx() {
-  local arch sum
-  case "$(uname -s)-$(uname -m)" in
-    Linux-x86_64) arch=x64 sum=92ba8e44d31b80a34f5e805076a044122c3be1fffe0d88ed790de7267b0b2682 ;;
-    Linux-aarch64) arch=arm64 sum=33032cb5b91c12edbf028d7c69fa40a31848d66c0095448758af237d5e0b07db ;;
-    *) missing "ONNX Runtime for $(uname -s) on $(uname -m)" "use Linux on x86_64 or aarch64"; return ;;
+  local folder sum packed=libonnxruntime.so.1 library=third_party/ort/libonnxruntime.so.1
+  [ "$system" != Darwin ] || packed=libonnxruntime.$version.dylib library=third_party/ort/libonnxruntime.dylib
+  case "$system-$(uname -m)" in
+    Linux-x86_64) folder=linux/x64 sum=92ba8e44d31b80a34f5e805076a044122c3be1fffe0d88ed790de7267b0b2682 ;;
+    Linux-aarch64) folder=linux/arm64 sum=33032cb5b91c12edbf028d7c69fa40a31848d66c0095448758af237d5e0b07db ;;
+    Darwin-arm64) folder=darwin/arm64 sum=76831409ce6eded92b4cb343cf422c458a60c1ea1d5f3cfa69692ab7fcc67f0f ;;
+    *) missing "ONNX Runtime for $system on $(uname -m)" "use Linux on x86_64 or aarch64, or macOS on arm64"; return ;;
   esac
-  [ -f "$library" ] && echo "$sum  $library" | sha256sum --check --status && return
+  has_checksum "$library" $sum && return
   if ! command -v npm >/dev/null; then
     missing "ONNX Runtime (npm is not installed)" "install npm, then scripts/setup.sh"
     return
   fi
   local pack="npm pack --ignore-scripts onnxruntime-node@$version"
-  local member=package/bin/napi-v6/linux/$arch/libonnxruntime.so.1
+  local member=package/bin/napi-v6/$folder/$packed
   echo "setup: fetching ONNX Runtime $version: $pack"
   if ! (cd "$temp" && $pack >/dev/null && tar -xzf onnxruntime-node-*.tgz "$member") 2>"$temp/log"; then
     tail -n 5 "$temp/log" >&2
     missing "ONNX Runtime" "scripts/setup.sh, with access to the npm registry"
-  elif ! echo "$sum  $temp/$member" | sha256sum --check --status; then
+  elif ! has_checksum "$temp/$member" $sum; then
     missing "ONNX Runtime (the download has the wrong checksum)" "scripts/setup.sh, from the public npm registry"
   else
     mkdir -p "$(dirname "$library")"
@@ -92,12 +100,38 @@ setup_model() {
     missing "embedding model" "scripts/setup.sh, with Go and with access to Hugging Face or to a mirror in HF_ENDPOINT"
 }
 
+# The tests start the command chromium, which a Mac's browsers do not install. scripts/test.sh finds this one. It is a script,
+# because an application that is started through a symbolic link does not find its files.
+wrap_mac_browser() {
+  local folder name program wrapper=third_party/bin/chromium
+  for folder in "${HOME:-}/Applications" /Applications; do
+    for name in Chromium 'Google Chrome'; do
+      program=$folder/$name.app/Contents/MacOS/$name
+      [ -x "$program" ] || continue
+      mkdir -p third_party/bin
+      printf '#!/usr/bin/env bash\nexec %q "$@"\n' "$program" >$wrapper
+      chmod +x $wrapper
+      return
+    done
+  done
+  missing "Chromium or Google Chrome" "brew install --cask google-chrome"
+}
+
+setup_chromium() {
+  command -v chromium >/dev/null && return
+  if [ "$system" = Darwin ]; then
+    wrap_mac_browser
+  else
+    apt_install Chromium "chromium fonts-liberation" Chromium
+  fi
+}
+
 # Chromium and a pinned playwright-core, for the browser tests.
 playwright=1.56.1
 setup_browser() {
   local sum=fa648e5442796d4160c68dcfc3914ed5224f147852264993e6376e29f0228238 folder=third_party/playwright-core
-  command -v chromium >/dev/null || apt_install Chromium "chromium fonts-liberation" Chromium
-  [ -f "$folder/index.js" ] && echo "$sum  $folder.tgz" | sha256sum --check --status && return
+  setup_chromium
+  [ -f "$folder/index.js" ] && has_checksum "$folder.tgz" $sum && return
   if ! command -v npm >/dev/null; then
     missing "playwright-core (npm is not installed)" "install npm, then scripts/setup.sh"
     return
@@ -107,7 +141,7 @@ setup_browser() {
   if ! (cd "$temp" && $pack >/dev/null && tar -xzf playwright-core-*.tgz) 2>"$temp/log"; then
     tail -n 5 "$temp/log" >&2
     missing "playwright-core" "scripts/setup.sh, with access to the npm registry"
-  elif ! echo "$sum  $(echo "$temp"/playwright-core-*.tgz)" | sha256sum --check --status; then
+  elif ! has_checksum "$temp"/playwright-core-*.tgz $sum; then
     missing "playwright-core (the download has the wrong checksum)" "scripts/setup.sh, from the public npm registry"
   else
     mkdir -p third_party
@@ -123,36 +157,55 @@ setup_second_browser() {
   command -v openssl >/dev/null || apt_install OpenSSL openssl OpenSSL
 }
 
+setup_python() {
+  command -v python3 >/dev/null && return
+  if [ "$system" = Darwin ]; then
+    missing Python "xcode-select --install"
+  else
+    apt_install Python python3 "Python, for the example of an external node"
+  fi
+}
+
+# scenarios/determinism runs a build for the other of amd64 and arm64. One package has both emulators.
+setup_emulator() {
+  command -v qemu-aarch64 >/dev/null || apt_install qemu-user qemu-user "qemu-user, to compare digests with arm64"
+}
+
 temp=$(mktemp -d)
 trap 'rm -rf "$temp"' EXIT
 if [ "$onnx_only" ]; then
   setup_onnx
   exit
 fi
-there=()
+found=
 if [ "${GPU:-}" = off ]; then
   echo "setup: GPU=off: no Vulkan driver, no ONNX Runtime and no model are installed, and the tests that need them are switched off"
 else
-  setup_vulkan
+  if [ "$system" = Darwin ]; then # WebGPU uses Metal, which is a part of the system
+    found+="ONNX Runtime $version, "
+  else
+    setup_vulkan
+    found+="a Vulkan driver and ONNX Runtime $version, "
+  fi
   setup_onnx
-  there+=("a Vulkan driver and ONNX Runtime $version")
   if [ ! "$soft" ]; then
     setup_model
-    there+=("the embedding model")
+    found+="the embedding model, "
     [ -z "$all" ] || command -v espeak-ng >/dev/null || apt_install espeak-ng espeak-ng "espeak-ng, which gives Piper its phonemes"
   fi
 fi
 if [ ! "$soft" ]; then
   switch=
-  command -v python3 >/dev/null || apt_install Python python3 "Python, for the example of an external node"
+  setup_python
+  [ -z "$all" ] || setup_emulator
   switch=BROWSER
   if [ "${BROWSER:-}" = off ]; then
     echo "setup: BROWSER=off: no Chromium and no playwright-core are installed, and the test of the viewer's page is switched off"
   else
     setup_browser
-    there+=("Chromium and playwright-core $playwright")
+    found+="Chromium and playwright-core $playwright, "
     [ -z "$all" ] || setup_second_browser
     [ -z "$all" ] || command -v unzip >/dev/null || apt_install unzip unzip "unzip, for the test of exports"
   fi
 fi
-[ "$soft" ] || [ "$lacking" ] || [ ${#there[@]} = 0 ] || { printf -v list '%s, ' "${there[@]}"; echo "setup: found ${list%, }"; }
+[ "$soft" ] || [ "$lacking" ] || [ -z "$found" ] || echo "setup: found ${found%, }"

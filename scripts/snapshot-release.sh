@@ -33,7 +33,7 @@ cp cmd/lgos-sim/release_test.go cmd/lgos-sim/release_snapshot_test.go "$source/c
 cp $scripts/*.mjs "$source/$scripts"
 ln -s "$PWD/third_party" "$source/third_party"
 older=$PWD/internal/release/testdata/v0.3/files # has the space that is upgraded
-(cd "$files" && node "$source/$scripts/store-profile.mjs" && node "$source/$scripts/store-sealed.mjs" "$older")
+(cd "$files" && node "$source/$scripts/store-profile.mjs" && node "$source/$scripts/store-sealed.mjs" "$older") || exit
 go -C "$source" test -count=1 -vet=off -tags snapshot -run '^TestSnapshotRelease$' ./cmd/lgos-sim \
 	-args -snapshot-out "$work/new" -snapshot-binary "$source/bin/lgos-sim"
 

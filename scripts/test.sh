@@ -26,6 +26,9 @@ esac
 # Property tests would otherwise take a new seed in each run. make soak leaves them random.
 export RAPID_SEED=${RAPID_SEED:-1}
 
+# On macOS, the stage setup provides the command chromium here.
+[ "$(uname -s)" != Darwin ] || PATH=$PATH:$PWD/third_party/bin
+
 temp=$(mktemp -d) || exit
 trap 'rm -rf "$temp"' EXIT
 trap 'exit 130' INT

@@ -10,6 +10,6 @@ if ! cmp -s node/testdata/tiptap/package-lock.json "$folder/node_modules/.lock";
   command -v npm >/dev/null || { echo "tiptap: npm is not installed; install it, then scripts/tiptap.sh" >&2; exit 3; }
   cp node/testdata/tiptap/package*.json "$folder/"
   echo "tiptap: npm ci in $folder"
-  (cd "$folder" && npm ci --ignore-scripts --no-audit --no-fund >/dev/null)
+  (cd "$folder" && npm ci --ignore-scripts --no-audit --no-fund >/dev/null) || exit
   cp "$folder/package-lock.json" "$folder/node_modules/.lock"
 fi

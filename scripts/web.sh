@@ -19,7 +19,7 @@ install_packages() {
   cmp -s $source/package-lock.json "$modules/.lock" && return
   modules=$PWD/$source/node_modules
   echo "web: npm ci in $source" >&2
-  (cd $source && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error >/dev/null)
+  (cd $source && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error >/dev/null) || exit
   echo 'module node_modules' >"$modules/go.mod" # some packages hold Go files, which ./... must not match
   cp $source/package-lock.json "$modules/.lock"
 }
@@ -96,8 +96,11 @@ case "${1:-build}" in
     install_packages
     scripts/peers.sh # for the types of yjs
     mkdir -p $stamps
-    mapfile -t files < <(git ls-files --cached --others --exclude-standard '*.ts' '*.tsx' '*.js' '*.mjs' '*.cjs')
-    if_changed check "$(checksum $source scripts/web.sh "${files[@]}")" lint "${files[@]}"
+    set --
+    while IFS= read -r file; do
+      set -- "$@" "$file"
+    done < <(git ls-files --cached --others --exclude-standard '*.ts' '*.tsx' '*.js' '*.mjs' '*.cjs')
+    if_changed check "$(checksum $source scripts/web.sh "$@")" lint "$@"
     ;;
   install) install_packages; echo "$modules" ;;
   *) echo "usage: scripts/web.sh [build|check|install]" >&2; exit 3 ;;

@@ -64,7 +64,7 @@ func TestONNXInstallHint(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, b := range onnxBuilds {
-		if !strings.Contains(string(setup), "arch="+b.folder+" sum="+b.sha256) || !strings.Contains(string(setup), "\nversion="+onnxVersion+"\n") {
+		if !strings.Contains(string(setup), "folder="+b.folder+" sum="+b.sha256) || !strings.Contains(string(setup), "\nversion="+onnxVersion+"\n") {
 			t.Errorf("scripts/setup.sh pins another build than %s %+v", onnxVersion, b)
 		}
 	}
@@ -74,18 +74,23 @@ func TestONNXInstallHint(t *testing.T) {
 	if !strings.Contains(b.String(), "ONNX Runtime") {
 		t.Errorf("devices prints no hint:\n%s", &b)
 	}
-	home := t.TempDir()
-	writeScripts(t, home, map[string]string{"npm": `#!/bin/sh
-dir=package/bin/napi-v6/linux/x64
-mkdir -p $dir && printf library >$dir/libonnxruntime.so.1 && tar -czf stub.tgz package`})
-	_, script, _ := strings.Cut(installHint(missing, "linux", "amd64"), "\n")
-	pinned := onnxBuilds["linux/amd64"].sha256
-	for _, sum := range []string{pinned, hash([]byte("library"))} {
-		cmd := exec.Command("sh", "-c", strings.Replace(script, pinned, sum, 1))
-		cmd.Env = []string{"HOME=" + home, "TMPDIR=" + home, "PATH=" + home + ":" + os.Getenv("PATH")}
-		out, _ := cmd.CombinedOutput()
-		if got, want := exists(filepath.Join(home, ".cache/lgos-sim/libonnxruntime.so.1")), sum != pinned; got != want {
-			t.Errorf("installed: %v; checksum matches: %v\n%s", got, want, out)
+	for _, c := range []struct{ goos, goarch, packed, installed string }{
+		{"linux", "amd64", "linux/x64/libonnxruntime.so.1", ".cache/lgos-sim/libonnxruntime.so.1"},
+		{"darwin", "arm64", "darwin/arm64/libonnxruntime.1.24.3.dylib", "Library/Caches/lgos-sim/libonnxruntime.dylib"},
+	} {
+		home := t.TempDir()
+		writeScripts(t, home, map[string]string{"npm": `#!/bin/sh
+file=package/bin/napi-v6/` + c.packed + `
+mkdir -p ${file%/*} && printf library >$file && tar -czf stub.tgz package`})
+		_, script, _ := strings.Cut(installHint(missing, c.goos, c.goarch), "\n")
+		pinned := onnxBuilds[c.goos+"/"+c.goarch].sha256
+		for _, sum := range []string{pinned, hash([]byte("library"))} {
+			cmd := exec.Command("sh", "-c", strings.Replace(script, pinned, sum, 1))
+			cmd.Env = []string{"HOME=" + home, "TMPDIR=" + home, "PATH=" + home + ":" + os.Getenv("PATH")}
+			out, _ := cmd.CombinedOutput()
+			if got, want := exists(filepath.Join(home, c.installed)), sum != pinned; got != want {
+				t.Errorf("%s: installed: %v; checksum matches: %v\n%s", c.goos, got, want, out)
+			}
 		}
 	}
 }
@@ -111,7 +116,7 @@ func TestDistScript(t *testing.T) {
 			"bin/go":  "#!/bin/sh\ncase $2 in *OS) echo linux ;; *ARCH) echo amd64 ;; CGO*) echo 1 ;; *) echo \"$3\" >\"$5/lgos-sim\" ;; esac",
 		})
 		const name = "lgos-sim-0123456789ab-linux-amd64"
-		cmd := exec.Command("sh", "-c", "scripts/dist.sh && cd dist && sha256sum -c *.sha256 && tar -xvzf *.tar.gz && cat */lgos-sim")
+		cmd := exec.Command("sh", "-c", "scripts/dist.sh && cd dist && shasum -a 256 -c *.sha256 && tar -xvzf *.tar.gz && cat */lgos-sim")
 		cmd.Dir, cmd.Env = root, append(os.Environ(), "GPU="+c.gpu, "PATH="+filepath.Join(root, "bin")+":"+os.Getenv("PATH"))
 		out, err := cmd.CombinedOutput()
 		for text, want := range map[string]bool{

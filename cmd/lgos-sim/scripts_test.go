@@ -99,24 +99,16 @@ func TestMakeStamps(t *testing.T) {
 
 // TestGunScript checks that gun.sh fails unless it gets the pinned package.
 func TestGunScript(t *testing.T) {
-	b, err := os.ReadFile(filepath.Join("..", "..", "scripts", "gun.sh"))
-	if err != nil {
-		t.Fatal(err)
-	}
 	for npm, want := range map[string]string{
 		"echo no route >&2; exit 1":                                       "no route\ngun: the download failed; run scripts/gun.sh with access to the npm registry\n",
 		"mkdir package; touch package/gun.js; tar -czf gun-1.tgz package": "gun: the download has the wrong checksum\n",
 	} {
 		root := t.TempDir() // the script works beside its own folder
-		for file, text := range map[string]string{"scripts/gun.sh": string(b), "bin/npm": "#!/usr/bin/env bash\n" + npm + "\n", "bin/node": "#!/bin/sh\n"} {
-			file = filepath.Join(root, file)
-			if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
-				t.Fatal(err)
-			}
-			if err := os.WriteFile(file, []byte(text), 0o755); err != nil {
-				t.Fatal(err)
-			}
-		}
+		tree := stubbedTree{t, root}
+		tree.useReal("scripts/gun.sh")
+		tree.useReal("scripts/checksum.sh")
+		tree.write("bin/npm", "#!/usr/bin/env bash\n"+npm+"\n")
+		tree.write("bin/node", "#!/bin/sh\n")
 		cmd := exec.Command("bash", filepath.Join(root, "scripts", "gun.sh"))
 		cmd.Env = append(os.Environ(), "PATH="+filepath.Join(root, "bin")+string(os.PathListSeparator)+os.Getenv("PATH"))
 		out, _ := cmd.CombinedOutput()

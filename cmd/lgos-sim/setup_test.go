@@ -12,10 +12,6 @@ import (
 // TestSetup checks that a failed installation prints the exact command and the switch that skips it, that --soft
 // continues and needs no browser, and that a switch skips only what it names, and says so.
 func TestSetup(t *testing.T) {
-	b, err := os.ReadFile(filepath.Join("..", "..", "scripts", "setup.sh"))
-	if err != nil {
-		t.Fatal(err)
-	}
 	for _, c := range []struct {
 		name  string
 		env   []string
@@ -30,6 +26,8 @@ func TestSetup(t *testing.T) {
 		{"no root", []string{"GPU=off"}, map[string]string{"id": "echo 1000"}, nil, 3,
 			[]string{"setup: no Chromium. To install it: apt-get update && apt-get install -y --no-install-recommends chromium", "(as root)", "or do without it: BROWSER=off make test"}, nil},
 		{"apt fails", []string{"GPU=off"}, map[string]string{"id": "echo 0", "apt-get": "echo no route; exit 100"}, nil, 3, []string{"setup: installing Chromium", "no route", "setup: no Chromium"}, nil},
+		{"no emulator", []string{"GPU=off", "BROWSER=off"}, map[string]string{"id": "echo 1000"}, []string{"--all"}, 3,
+			[]string{"setup: no qemu-user. To install it: apt-get update && apt-get install -y --no-install-recommends qemu-user"}, []string{"do without it"}},
 		{"no npm", []string{"GPU=off"}, map[string]string{"chromium": ""}, nil, 3, []string{"setup: no playwright-core (npm is not installed)", "BROWSER=off make test"}, nil},
 		{"another package", []string{"GPU=off"}, map[string]string{"chromium": "", "npm": "mkdir package; touch package/index.js; tar -czf playwright-core-1.tgz package"}, nil, 3,
 			[]string{"setup: no playwright-core (the download has the wrong checksum)"}, nil},
@@ -37,13 +35,13 @@ func TestSetup(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			root := t.TempDir() // the script works beside its own folder, with these commands alone
 			bin := filepath.Join(root, "bin")
-			if err := os.MkdirAll(filepath.Join(root, "scripts"), 0o755); err != nil {
-				t.Fatal(err)
-			}
+			tree := stubbedTree{t, root}
+			tree.useReal("scripts/setup.sh")
+			tree.useReal("scripts/checksum.sh")
 			if err := os.Mkdir(bin, 0o755); err != nil {
 				t.Fatal(err)
 			}
-			for _, tool := range []string{"bash", "cp", "dirname", "find", "grep", "gzip", "mkdir", "mktemp", "mv", "rm", "sha256sum", "tail", "tar", "touch", "uname"} {
+			for _, tool := range []string{"bash", "cp", "dirname", "find", "grep", "gzip", "mkdir", "mktemp", "mv", "rm", "shasum", "tail", "tar", "touch"} {
 				path, err := exec.LookPath(tool)
 				if err != nil {
 					t.Fatal(err)
@@ -52,7 +50,7 @@ func TestSetup(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			stubs := map[string]string{"python3": ""}
+			stubs := map[string]string{"python3": "", "uname": "echo Linux"} // internal/macos tests the other system
 			maps.Copy(stubs, c.stubs)
 			for stub, text := range stubs {
 				if err := os.WriteFile(filepath.Join(bin, stub), []byte("#!"+filepath.Join(bin, "bash")+"\n"+text+"\n"), 0o755); err != nil {
@@ -60,9 +58,6 @@ func TestSetup(t *testing.T) {
 				}
 			}
 			script := filepath.Join(root, "scripts", "setup.sh")
-			if err := os.WriteFile(script, b, 0o755); err != nil {
-				t.Fatal(err)
-			}
 			cmd := exec.Command(filepath.Join(bin, "bash"), append([]string{script}, c.args...)...)
 			cmd.Env = append(c.env, "PATH="+bin, "TMPDIR="+root)
 			out, _ := cmd.CombinedOutput()

@@ -5,17 +5,24 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
 )
 
-// libraryName is the file name of ONNX Runtime's shared library.
-const libraryName = "libonnxruntime.so.1"
+// libraryName returns the file name of ONNX Runtime's shared library on an operating system.
+func libraryName(goos string) string {
+	if goos == "darwin" {
+		return "libonnxruntime.dylib"
+	}
+	return "libonnxruntime.so.1"
+}
 
 // libraryPath finds ONNX Runtime: the file or folder that Options.Library or $LGOS_ORT names, or else the first of
 // libraryFolders that holds it.
 func libraryPath(opts Options) (string, error) {
+	name := libraryName(runtime.GOOS)
 	if named := cmp.Or(opts.Library, os.Getenv("LGOS_ORT")); named != "" {
 		if s, err := os.Stat(named); err == nil && s.IsDir() {
-			named = filepath.Join(named, libraryName)
+			named = filepath.Join(named, name)
 		}
 		if _, err := os.Stat(named); err != nil {
 			return "", fmt.Errorf("the library given by LGOS_ORT or Options.Library is missing: %w", err)
@@ -23,11 +30,11 @@ func libraryPath(opts Options) (string, error) {
 		return filepath.Abs(named)
 	}
 	for _, dir := range libraryFolders() {
-		if path := filepath.Join(dir, libraryName); exists(path) {
+		if path := filepath.Join(dir, name); exists(path) {
 			return path, nil
 		}
 	}
-	return "", fmt.Errorf("%s is not beside the binary, in third_party/ort or in the user's cache folder, and LGOS_ORT is not set", libraryName)
+	return "", fmt.Errorf("%s is not beside the binary, in third_party/ort or in the user's cache folder, and LGOS_ORT is not set", name)
 }
 
 // libraryFolders lists where ONNX Runtime may be: beside the executable, as in a release archive; in third_party/ort of

@@ -3,8 +3,26 @@ package device
 import (
 	"os"
 	"path/filepath"
+	"runtime"
+	"strings"
 	"testing"
 )
+
+// TestLibraryNames checks that each system looks for the file that setup installs there.
+func TestLibraryNames(t *testing.T) {
+	setup, err := os.ReadFile("../../scripts/setup.sh")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for goos, want := range map[string]string{"linux": "libonnxruntime.so.1", "darwin": "libonnxruntime.dylib"} {
+		if got := libraryName(goos); got != want {
+			t.Errorf("%s: got %s, want %s", goos, got, want)
+		}
+		if !strings.Contains(string(setup), "library=third_party/ort/"+want+"\n") {
+			t.Errorf("scripts/setup.sh does not install %s", want)
+		}
+	}
+}
 
 // TestLibrarySearch checks the places that work without a checkout, from the last resort to the first choice.
 func TestLibrarySearch(t *testing.T) {
@@ -26,7 +44,7 @@ func TestLibrarySearch(t *testing.T) {
 	}
 	named := filepath.Join(home, "named")
 	for _, dir := range []string{filepath.Join(cache, "lgos-sim"), filepath.Dir(self), named} {
-		want := filepath.Join(dir, libraryName)
+		want := filepath.Join(dir, libraryName(runtime.GOOS))
 		if err := os.MkdirAll(dir, 0o755); err != nil {
 			t.Fatal(err)
 		}

@@ -59,6 +59,15 @@ func (w builder) build(name string, env []string, flags ...string) string {
 	return out
 }
 
+// native returns the command for this machine.
+func (w builder) native() string {
+	w.Helper()
+	if *built != "" {
+		return *built
+	}
+	return w.build("native", nil, "-tags=", "-ldflags=-s -w") // not lean, so it needs no compiling after make build
+}
+
 // output is what a command printed and how long it took.
 type output struct {
 	text string

@@ -57,10 +57,7 @@ func TestOneDigest(t *testing.T) {
 	*nodes = cmp.Or(*nodes, small)
 	w := newBuilder(t)
 	var table table
-	native := *built
-	if native == "" {
-		native = w.build("native", nil, "-tags=", "-ldflags=-s -w") // not lean, so it needs no compiling after make build
-	}
+	native := w.native()
 	run := func(n int, out string, more ...string) []string {
 		return append([]string{"run", name, "--seed", strconv.Itoa(seed), "--nodes", strconv.Itoa(n), "--device", "cpu", "--out", out}, more...)
 	}

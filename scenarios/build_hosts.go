@@ -130,7 +130,7 @@ func groupSizes(s *Scenario, nodes int) ([]int, error) {
 		case g.Count > 0 || spec.IsEmpty(g):
 			sizes[i] = g.Count
 		case g.Share > 0:
-			sizes[i] = max(1, int(g.Share*float64(nodes)+0.5))
+			sizes[i] = max(1, int(float64(g.Share*float64(nodes))+0.5))
 		default:
 			rest = i
 			continue

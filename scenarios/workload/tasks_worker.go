@@ -100,7 +100,7 @@ func (e *Env) hostsWithDevices(field string, groups []string) ([]Seat, error) {
 
 // termsArgs returns the fields of set_terms that are set, in the request's units.
 func (t *Tasks) termsArgs() (list argList) {
-	percent := func(x float64) int { return int(math.Ceil(x*100 - 1e-9)) }
+	percent := func(x float64) int { return int(math.Ceil(float64(x*100) - 1e-9)) }
 	list.addCount("share", percent(t.Share))
 	list.addCount("battery", percent(t.Battery))
 	if len(t.Hours) == 2 {

@@ -64,7 +64,7 @@ func (w Who) selectHosts(env DrawEnv, r *rand.Rand) (netsim.HostSet, error) {
 	if eligible.Len() == 0 {
 		return eligible, fmt.Errorf("share: every host is exempt from faults")
 	}
-	return sampleHosts(eligible, max(1, int(w.Share*float64(eligible.Len())+0.5)), r), nil
+	return sampleHosts(eligible, max(1, int(float64(w.Share*float64(eligible.Len()))+0.5)), r), nil
 }
 
 // hostsInGroups returns the hosts of w.Groups, and w.Hosts.

@@ -88,7 +88,7 @@ func (s *PartialSpec) Windows(env DrawEnv, r *rand.Rand) ([]sim.Window, error) {
 		if !(s.Other > 0 && s.Other < 1) {
 			return fmt.Errorf("other: %v is not between 0 and 1", s.Other)
 		}
-		n := int(s.Other*float64(c.to.Len()) + 0.5)
+		n := int(float64(s.Other*float64(c.to.Len())) + 0.5)
 		if n == 0 || n == c.to.Len() {
 			return fmt.Errorf("other: %v of %d hosts leaves no second group, or no bridge", s.Other, c.to.Len())
 		}

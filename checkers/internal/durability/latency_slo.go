@@ -92,7 +92,7 @@ func (d *Checker) latencyClasses(end sim.End) [3]latencyClass {
 // checkDurableShare checks that the share of write requests that the scenario requires became durable by the end.
 func (d *Checker) checkDurableShare(end sim.End, done, issued int) {
 	want := d.History.Truth.MinDurable
-	fallsShort := func(n int) bool { return float64(n) < want*float64(issued)-1e-9 }
+	fallsShort := func(n int) bool { return float64(n) < float64(want*float64(issued))-1e-9 }
 	isBlocked := func(p *trackedOp) bool { return d.History.RequestOf(p.op) != nil && d.isAmongFullDisks(p, end) }
 	if fallsShort(done) {
 		excuse := d.props.excuses.fullPeers.If(!fallsShort(done + container.CountFunc(d.authored, isBlocked)))

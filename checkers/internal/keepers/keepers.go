@@ -72,11 +72,11 @@ func transferTime(b *model.History, r *model.Request) time.Duration {
 	return time.Duration(windows) * b.Truth.Promise(1)
 }
 
-// mayBeReleased reports whether a write may be invalidated, or somebody has deleted what it created or what it put that into.
+// mayBeReleased reports whether a write may be invalidated or erased, or somebody has deleted what it created or what it put that into.
 // No keeper takes its content then.
 func mayBeReleased(b *model.History, r *model.Request, now time.Duration) bool {
 	o := b.Ops[r.Op]
-	if o == nil || b.HasEffect(o, r.Host, now) != model.Yes {
+	if o == nil || b.HasEffect(o, r.Host, now) != model.Yes || hasLostKey(b, r, o) {
 		return true
 	}
 	var needed []decode.ElementID
@@ -87,4 +87,17 @@ func mayBeReleased(b *model.History, r *model.Request, now time.Duration) bool {
 	return slices.ContainsFunc(b.SpaceByID[r.Space].Ops, func(x *model.Operation) bool {
 		return slices.ContainsFunc(x.Changes(), deletesNeeded)
 	})
+}
+
+// hasLostKey reports whether the key of a write's content, which is its last payload, is erased or about to be at its host.
+func hasLostKey(b *model.History, r *model.Request, o *model.Operation) bool {
+	if len(o.Payloads) == 0 {
+		return false
+	}
+	applied := b.AppliedBy(r.Host, r.Space).OpSet()
+	if applied == nil {
+		return false
+	}
+	erasures, key := applied.Erasures(), model.ElementOf(o, len(o.Payloads)-1)
+	return erasures.Erased[key] != nil || erasures.Promised[key]
 }

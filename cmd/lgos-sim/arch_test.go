@@ -105,7 +105,7 @@ func table() []row {
 		{"internal/needs", "it is below every kind of workload, fault and strategy", nil},
 		{"internal/replycbor", "internal/live uses it, so it knows only the limits of a reply", []string{"node/step"}},
 		{"internal/diskimage", "internal/live uses it, so it knows only the simulator's disks", []string{"=sim", "node/step"}},
-		{"internal/wasmnode", "it wraps a node of any revision, and knows no harness", []string{"internal/wasmnode", "internal/bounded", "node"}},
+		{"internal/wasmnode", "it wraps a node of any revision, and knows no harness", []string{"internal/wasmnode", "internal/bounded", "internal/gitrepo", "node"}},
 		{"internal/jobs", "real tabs run it, so it knows the contract of agents and no simulator", []string{"internal/jobs", "=node/agent"}},
 		{"internal/jobs/parsers", "real tabs run them, so they know the contract of ingestion and no simulator", []string{"internal/jobs", "node/agent", "node/ingest"}},
 		{"internal/jobs/agents", "real tabs run them, so they know the contract of agents and no simulator", []string{"internal/jobs/agents", "node/agent", "internal/fold"}},

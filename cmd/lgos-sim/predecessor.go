@@ -6,17 +6,17 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 
+	"github.com/lifegraph-os/lgos-sim/internal/gitrepo"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// predecessor finds or builds the earlier build that OTHER names: an lgos-sim binary or a git revision. It builds in
-// dir.
+// predecessor finds or builds the earlier build that OTHER names: an lgos-sim binary, a git revision or a release.
+// It builds in dir.
 func predecessor(ctx context.Context, flag, other, dir string) (*search.Predecessor, error) {
 	if err := checkOther(ctx, flag, other); err != nil {
 		return nil, err
@@ -25,7 +25,11 @@ func predecessor(ctx context.Context, flag, other, dir string) (*search.Predeces
 		binary, err := filepath.Abs(other) // so that a bare name is not looked up in PATH
 		return &search.Predecessor{Binary: binary, Name: other}, err
 	}
-	binary, commit, err := bench.BuildRevision(ctx, other, dir)
+	revision, err := gitrepo.Resolve(ctx, "", other)
+	if err != nil {
+		return nil, fmt.Errorf("%s %s: %w", flag, other, err)
+	}
+	binary, commit, err := bench.BuildRevision(ctx, revision, dir)
 	if err != nil {
 		return nil, fmt.Errorf("%s %s: %w", flag, other, err)
 	}
@@ -34,22 +38,28 @@ func predecessor(ctx context.Context, flag, other, dir string) (*search.Predeces
 
 // checkOther validates OTHER before any long work starts.
 func checkOther(ctx context.Context, flag, other string) error {
-	switch info, err := os.Stat(other); {
-	case err != nil && !isRevision(ctx, other):
-		return fmt.Errorf("%s %s is neither a file nor a revision of this git repository", flag, other)
-	case err == nil && (!info.Mode().IsRegular() || info.Mode()&0o111 == 0):
-		return fmt.Errorf("%s %s is not executable: give an lgos-sim binary or a git revision", flag, other)
+	info, err := os.Stat(other)
+	if err == nil {
+		if !info.Mode().IsRegular() || info.Mode()&0o111 == 0 {
+			return fmt.Errorf("%s %s is not executable: give an lgos-sim binary or a git revision", flag, other)
+		}
+		return nil
+	}
+	_, err = gitrepo.Resolve(ctx, "", other)
+	if err != nil {
+		return fmt.Errorf("%s %s is neither a file nor a revision here: %w", flag, other, err)
 	}
 	return nil
 }
 
 func isRevision(ctx context.Context, name string) bool {
-	return exec.CommandContext(ctx, "git", "rev-parse", "--verify", "--quiet", "--end-of-options", name+"^{commit}").Run() == nil
+	_, err := gitrepo.Resolve(ctx, "", name)
+	return err == nil
 }
 
 // sameNode reports whether git has a commit, and its node is that of HEAD.
 func sameNode(ctx context.Context, commit string) bool {
-	return exec.CommandContext(ctx, "git", "diff-tree", "--quiet", commit, "HEAD", "--", ":/node").Run() == nil
+	return gitrepo.Command(ctx, "", "diff-tree", "--quiet", commit, "HEAD", "--", ":/node").Run() == nil
 }
 
 // before returns the revision to compare this build with: its own commit if there are uncommitted changes, or else the
@@ -71,9 +81,13 @@ func before(ctx context.Context, commit string) (revision, why string) {
 // hasSourceChanges reports whether tracked files differ from a commit, or there are untracked Go files. The build's
 // dirty flag is too broad: any untracked file, such as a saved plan, sets it.
 func hasSourceChanges(ctx context.Context, commit string) bool {
-	changed := exec.CommandContext(ctx, "git", "diff", "--quiet", commit).Run() != nil
-	fresh, err := exec.CommandContext(ctx, "git", "ls-files", "--others", "--exclude-standard", ":/*.go").Output()
-	return changed || err != nil || len(fresh) > 0
+	// git diff would rewrite the index. Without a patch, diff-index would also count files that were only touched.
+	patch, err := gitrepo.Command(ctx, "", "diff-index", "--patch", commit, "--").Output()
+	if err != nil || len(patch) > 0 {
+		return true
+	}
+	fresh, err := gitrepo.Command(ctx, "", "ls-files", "--others", "--exclude-standard", ":/*.go").Output()
+	return err != nil || len(fresh) > 0
 }
 
 // parting finds the first event at which a run diverges from an earlier build.

@@ -8,8 +8,8 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"os/exec"
-	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/internal/gitrepo"
 )
 
 // Since returns the change from a git revision to the files in the module's folder, whether git tracks them or not. It reads
@@ -30,13 +30,13 @@ func Since(ctx context.Context, root, revision string) (*Change, error) {
 	return c, err
 }
 
-// Commit returns the hash of the commit that a revision names.
+// Commit returns the hash of the commit that a revision or a release names.
 func Commit(ctx context.Context, root, revision string) (string, error) {
-	out, err := git(ctx, root, "rev-parse", "--verify", "--quiet", "--end-of-options", revision+"^{commit}")
+	commit, err := gitrepo.Resolve(ctx, root, revision)
 	if err != nil {
-		return "", fmt.Errorf("%s is not a revision of a git repository in %s", revision, root)
+		return "", fmt.Errorf("%s is not a revision of a git repository in %s: %w", revision, root, err)
 	}
-	return strings.TrimSpace(string(out)), nil
+	return commit, nil
 }
 
 // readRevision returns the sources of the node in a revision.
@@ -65,9 +65,9 @@ func readRevision(ctx context.Context, root, revision string) (Sources, error) {
 }
 
 func git(ctx context.Context, root string, args ...string) ([]byte, error) {
-	cmd := exec.CommandContext(ctx, "git", args...)
+	cmd := gitrepo.Command(ctx, root, args...)
 	var stderr bytes.Buffer
-	cmd.Dir, cmd.Stderr = root, &stderr
+	cmd.Stderr = &stderr
 	out, err := cmd.Output()
 	if err != nil {
 		return nil, fmt.Errorf("git %s: %w: %s", args[0], err, bytes.TrimSpace(stderr.Bytes()))

@@ -9,11 +9,13 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"github.com/lifegraph-os/lgos-sim/internal/gitrepo"
 )
 
-// Env returns this process's environment for the go command. It adds the flags with which this program was built, since they
+// Env returns the environment of gitrepo.Env for the go command. It adds the flags with which this program was built, since they
 // are part of the keys of Go's build cache: with other flags, every dependency would be compiled again.
-func Env() []string { return append(os.Environ(), additions()...) }
+func Env() []string { return append(gitrepo.Env(), additions()...) }
 
 // compilerGCPercent makes the compiler collect less garbage, as in the Makefile.
 const compilerGCPercent = "400"

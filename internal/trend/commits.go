@@ -4,10 +4,11 @@ import (
 	"bufio"
 	"cmp"
 	"context"
-	"os/exec"
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/lifegraph-os/lgos-sim/internal/gitrepo"
 )
 
 // column is a place on the horizontal axis: a commit, a commit with uncommitted changes, or a result of an unknown commit.
@@ -67,8 +68,7 @@ func orderByHistory(ctx context.Context, repository string, columns []*column) (
 			commits.WriteString(c.commit + "\n")
 		}
 	}
-	cmd := exec.CommandContext(ctx, "git", "log", "--ignore-missing", "--stdin", "--date-order", "--reverse", "--no-show-signature", "--format=%H %s")
-	cmd.Dir = repository
+	cmd := gitrepo.Command(ctx, repository, "log", "--ignore-missing", "--stdin", "--date-order", "--reverse", "--no-show-signature", "--format=%H %s")
 	cmd.Stdin = strings.NewReader(commits.String())
 	out, err := cmd.Output()
 	if err != nil {

@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/internal/gitrepo"
 )
 
 // adapter holds the sources that make a module of a revision that has none of its own.
@@ -97,7 +99,7 @@ func (s *source) compile(args []string) ([]byte, error) {
 	}
 	cmd := exec.Command("go", slices.Concat(args, []string{"-o", "node.wasm", "./" + guestDir})...)
 	cmd.Dir = folder
-	cmd.Env = append(os.Environ(), "GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GOFLAGS=-mod=readonly", "GOWASM=", "GOEXPERIMENT=", "GOWORK=off")
+	cmd.Env = append(gitrepo.Env(), "GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GOFLAGS=-mod=readonly", "GOWASM=", "GOEXPERIMENT=", "GOWORK=off")
 	switch out, err := cmd.CombinedOutput(); {
 	case errors.Is(err, exec.ErrNotFound):
 		return nil, errors.New("compiling a node needs Go on the PATH; install it, or name a release or a .wasm file")

@@ -1,21 +1,24 @@
 package wasmnode
 
 import (
+	"context"
 	"fmt"
 	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/internal/gitrepo"
 )
 
 // Commit is a commit of the git repository of the current folder.
 type Commit struct{ Hash, Subject string }
 
 // History returns the revision from, and then the commits up to the revision to that change what a node is compiled from,
-// oldest first. Of a merge it follows the first parent, so the merge stands for its branch.
+// oldest first. Of a merge it follows the first parent, so the merge stands for its branch. Either end may be a release.
 func History(from, to string) ([]Commit, error) {
-	first, err := resolveCommit(from)
+	first, err := gitrepo.Resolve(context.Background(), "", from)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", from, err)
 	}
-	last, err := resolveCommit(to)
+	last, err := gitrepo.Resolve(context.Background(), "", to)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", to, err)
 	}
@@ -45,13 +48,4 @@ func History(from, to string) ([]Commit, error) {
 		commits = append(commits, Commit{hash, subject})
 	}
 	return commits, nil
-}
-
-// resolveCommit is resolveRevision, and also takes the name of a release.
-func resolveCommit(name string) (string, error) {
-	released := Released(name)
-	if released != nil {
-		name = released.Commit
-	}
-	return resolveRevision(name)
 }

@@ -3,15 +3,17 @@ package wasmnode
 import (
 	"archive/tar"
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/internal/gitrepo"
 )
 
 const (
@@ -127,8 +129,8 @@ func readCommit(commit string) (*source, error) {
 
 func git(folder string, args ...string) ([]byte, error) {
 	var stderr bytes.Buffer
-	cmd := exec.Command("git", args...)
-	cmd.Dir, cmd.Stderr = folder, &stderr
+	cmd := gitrepo.Command(context.Background(), folder, args...)
+	cmd.Stderr = &stderr
 	out, err := cmd.Output()
 	if line, _, _ := strings.Cut(stderr.String(), "\n"); err != nil && line != "" {
 		err = errors.New(line)

@@ -15,6 +15,10 @@ DATA  = $(or $(LGOS_DATA),../shared/data)
 FAST_FLAGS = -trimpath -gcflags=all=-dwarf=false
 export GOFLAGS := $(filter-out $(FAST_FLAGS),$(shell go env GOFLAGS)) $(FAST_FLAGS)
 
+# In a git hook, these variables would point the tests' own repositories at the user's. git status must not rewrite the index.
+unexport GIT_DIR GIT_COMMON_DIR GIT_WORK_TREE GIT_INDEX_FILE GIT_PREFIX
+export GIT_OPTIONAL_LOCKS := 0
+
 .PHONY: help run live web external compare quick test test-all check check-format check-bench dist cross cross-js cross-wasip1 cross-386 cross-nocgo $(SYSTEMS:%=cross-%) sweep twice soak mutants coverage operators fuzz bench report setup build lean clean
 
 help: ## list the targets
@@ -52,7 +56,7 @@ test-all: ## make test with the slow tests, every digest, every build, every mut
 	@scripts/test.sh all
 
 # The commit is stamped here too, for go build leaves it out under -buildvcs=false.
-STAMP = $(shell c=$$(git rev-parse HEAD 2>/dev/null) && { [ -z "$$(git status --porcelain)" ] || c=$$c-dirty; echo $$c; })
+STAMP = $(shell c=$$(git rev-parse HEAD 2>/dev/null) && { [ -z "$$(GIT_OPTIONAL_LOCKS=0 git status --porcelain)" ] || c=$$c-dirty; echo $$c; })
 
 ifeq ($(DEBUG),1)
 BUILD_FLAGS = -trimpath=false -gcflags='all=-N -l'

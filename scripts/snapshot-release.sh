@@ -5,6 +5,7 @@
 set -euo pipefail
 [[ $# = 2 && $1 =~ ^v[0-9]+(\.[0-9]+)+$ ]] || { echo "usage: $0 NAME COMMIT, with a name such as v0.3" >&2; exit 3; }
 cd "$(dirname "$0")/.."
+unset GIT_DIR GIT_COMMON_DIR GIT_WORK_TREE GIT_INDEX_FILE # in a git hook, the checkout below would otherwise replace the index
 name=$1
 commit=$(git rev-parse --verify --quiet --end-of-options "$2^{commit}") ||
 	{ echo "$0: this clone has no commit $2; in a shallow clone, run git fetch --unshallow" >&2; exit 3; }

@@ -9,13 +9,13 @@ import (
 
 // JUnit's elements, as Jenkins, GitLab and GitHub read them.
 type (
+	// junitSuites has no count of skipped cases, which the schema of Jenkins' xUnit plugin forbids here.
 	junitSuites struct {
 		XMLName  xml.Name     `xml:"testsuites"`
 		Name     string       `xml:"name,attr"`
 		Tests    int          `xml:"tests,attr"`
 		Failures int          `xml:"failures,attr"`
 		Errors   int          `xml:"errors,attr"`
-		Skipped  int          `xml:"skipped,attr,omitempty"`
 		Time     string       `xml:"time,attr"`
 		Suites   []junitSuite `xml:"testsuite"`
 	}
@@ -83,7 +83,7 @@ func SuiteOf(r *Record) Suite {
 		s.Properties = append(s.Properties, Setting{Name: "cut", Value: r.Cut})
 	}
 	for _, g := range r.Grades() {
-		c := Case{Class: "lgos-sim." + r.Scenario, Name: fmt.Sprintf("%s seed %d", g.Name, r.Seed), Outcome: g.Outcome, Why: g.Why, Text: g.Why + "\nreplay: " + r.Command() + "\n"}
+		c := Case{Class: "lgos-sim." + r.Title(), Name: fmt.Sprintf("%s seed %d", g.Name, r.Seed), Outcome: g.Outcome, Why: g.Why, Text: g.Why + "\nreplay: " + r.Command() + "\n"}
 		if g.Excused {
 			c.Outcome, c.Known = Vacuous, g.Why
 		}
@@ -116,7 +116,6 @@ func WriteSuites(w io.Writer, suites []Suite) error {
 		all.Tests += s.Tests
 		all.Failures += s.Failures
 		all.Errors += s.Errors
-		all.Skipped += s.Skipped
 		took += suites[i].Took
 		all.Suites = append(all.Suites, s)
 	}

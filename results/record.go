@@ -82,6 +82,7 @@ type Record struct {
 	Settings []Setting `json:"settings"`       // values from --set, and the defaults that the scenario used
 
 	Source string `json:"source,omitempty"` // the scenario's file, as the command line named it
+	Label  string `json:"label,omitempty"`  // replaces the scenario's name in folders and reports, if another run of the command has the same name and seed
 
 	Outcome  Outcome  `json:"outcome"`            // the worst verdict, or invalid
 	Decided  Outcome  `json:"grade,omitempty"`    // the outcome that the exit code shows, if expect or strict make it another; set when the record is written
@@ -259,8 +260,11 @@ type Cost struct {
 	Workers int     `json:"workers"`              // GOMAXPROCS
 }
 
-// Name returns SCENARIO@SEED, which commands accept as a run.
-func (r *Record) Name() string { return fmt.Sprintf("%s@%d", r.Scenario, r.Seed) }
+// Title returns the run's label, or else its scenario's name.
+func (r *Record) Title() string { return cmp.Or(r.Label, r.Scenario) }
+
+// Name returns TITLE@SEED. Commands accept that as a run, unless the run has a label.
+func (r *Record) Name() string { return fmt.Sprintf("%s@%d", r.Title(), r.Seed) }
 
 // Repeatable reports whether a replay ends at the same event. It does not if a time limit, a memory limit or the user
 // stopped the run.

@@ -103,7 +103,7 @@ func (r *Record) Save(dir string, plan []byte) error {
 // Dir returns the record's directory: out itself for a single run, or a subdirectory if there are several.
 func (r *Record) Dir(out string, several bool) string {
 	if several {
-		return filepath.Join(out, fmt.Sprintf("%s-%d", r.Scenario, r.Seed))
+		return filepath.Join(out, fmt.Sprintf("%s-%d", r.Title(), r.Seed))
 	}
 	return out
 }

@@ -97,10 +97,11 @@ func keys(s *Scenario) []key {
 		s.Sample, setDuration(func(s *Scenario) *time.Duration { return &s.Sample }))
 	add("gossip", "anti-entropy interval: how often nodes compare heads",
 		GossipPeriod(s.Node), setDuration(func(s *Scenario) *time.Duration { return &s.Node.Gossip }))
-	add("fanout", "number of neighbours to which a new operation is pushed", Fanout(s.Node), setFanout)
+	add("fanout", "sets the default number of a node's neighbours; only before protocol 3, also how many of them get a new operation pushed", Fanout(s.Node), setFanout)
 	add("kernel", "node release for groups that do not specify one", Release(s, Group{}), setRelease)
 	add("limits", "keys of node.limits, as in quorum_writes:1,tasks_kept:2; usual: lower none", limitsSetting(s.Node.Limits), setLimits)
 	add("page", "records in a page of the disk at boot, from node release 4 on", Page(s.Node), setPage)
+	add("latency", "one-way latency between all hosts; it makes the network's kind fixed", latencySetting(&s.Network), setLatency)
 	add("loss", "fraction of packets that the network drops", s.Network.Loss, setLoss)
 	add("bandwidth", "on: the network's usual rates; a rate, or UP:DOWN, as in 2Mbit:20Mbit; off: no rates and no congestion control",
 		bandwidthSetting(s), setBandwidth)
@@ -132,7 +133,7 @@ func keys(s *Scenario) []key {
 			BroadcastFigures(s.Node).Timeout, setDuration(func(s *Scenario) *time.Duration { return &s.Node.Broadcast.Timeout }))
 	}
 	if External(s) {
-		general := []string{ChecksKey, "duration", "sample", "fanout", "loss", "bandwidth", "congestion", "transport"}
+		general := []string{ChecksKey, "duration", "sample", "fanout", "latency", "loss", "bandwidth", "congestion", "transport"}
 		all = slices.DeleteFunc(all, func(k key) bool { return !slices.Contains(general, k.Name) })
 	}
 	for _, o := range workload.Options(s.workloads()) {
@@ -190,6 +191,30 @@ func setRelease(s *Scenario, v string) error {
 		return fmt.Errorf("%q is not a node release in 1..%d", v, wire.Newest)
 	}
 	s.Node.Kernel = uint8(n)
+	return nil
+}
+
+func latencySetting(n *Network) string {
+	if n.Kind == "fixed" {
+		return n.Latency.String()
+	}
+	return "as in the network"
+}
+
+func setLatency(s *Scenario, v string) error {
+	d, err := quantity.Duration(v)
+	placed := slices.IndexFunc(s.Groups, func(g Group) bool { return g.Site != "" })
+	switch {
+	case err != nil || d <= 0:
+		return fmt.Errorf("%q is not a positive duration such as 50ms", v)
+	case d >= DialTimeout/2:
+		return fmt.Errorf("%v lets no connection open, since a dial fails after %v; give less than half of that", d, DialTimeout)
+	case placed >= 0:
+		return fmt.Errorf("group %s has a site, and a network with one latency has none; remove the site or the setting", s.Groups[placed].Name)
+	}
+	n := &s.Network
+	n.Kind, n.Latency = "fixed", d
+	n.File, n.Unit, n.Times, n.FileRates = "", "", "", false
 	return nil
 }
 

@@ -117,7 +117,7 @@ type Group struct {
 // Node holds the settings of every node. A zero field means the default.
 type Node struct {
 	Kernel uint8         `yaml:"kernel,omitempty"` // node release of the groups that specify none; 0 means the newest
-	Fanout int           `yaml:"fanout,omitempty"` // number of neighbours to which a new operation is pushed; 0 means 4
+	Fanout int           `yaml:"fanout,omitempty"` // sets the default number of a node's neighbours, which is membership.active. Only before protocol 3 is it also the number to which a new operation is pushed; 0 means 4
 	Gossip time.Duration `yaml:"gossip,omitempty"` // anti-entropy interval: the period of comparing heads; 0 means 1s
 	Gone   int           `yaml:"gone,omitempty"`   // permanently dead contacts at the start of each invitation, or in a second one
 	Left   int           `yaml:"left,omitempty"`   // contacts in the same place that have left the space but share another with the node

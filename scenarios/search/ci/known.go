@@ -18,7 +18,7 @@ import (
 // Known is a failure that is not fixed yet. Runs of the scenario with these seeds may fail the checker, up to and
 // including the expiry date.
 type Known struct {
-	Scenario string // its name, a regression plan's file name without .yaml, or drawn
+	Scenario string // its name, a regression plan's file name without .yaml, or drawn, which a file may also call generated
 	Seeds    Seeds
 	Checker  string
 	Property string // id of the one property of the checker that may be violated; empty is any
@@ -89,12 +89,30 @@ const (
 // ReadKnown reads a file of known failures: a YAML list of {scenario, seeds, checker, reason, expiry}, each
 // with an optional property. Entries may use the given scenario names and checkers. The error lists every mistake
 // with its line. An entry with a list of seeds becomes one Known for each item.
+// It takes any step or assertion for a property; Options.ReadKnown also checks that the scenario has it.
 func ReadKnown(file string, names, checkers []string) ([]Known, error) {
+	return knownScope{names: names, checkers: checkers}.read(file)
+}
+
+// ReadKnown is the function ReadKnown for the scenarios and plans of the options.
+func (o *Options) ReadKnown(file string) ([]Known, error) {
+	return knownScope{names: o.Names(), checkers: Judges(), scripted: o.scriptedProperties}.read(file)
+}
+
+// knownScope is what entries may name.
+type knownScope struct {
+	names, checkers []string
+
+	// scripted returns the properties that a scenario's steps or assertions have, and whether it can know them. It may be nil.
+	scripted func(scenario, checker string) (ids []string, known bool)
+}
+
+func (s knownScope) read(file string) ([]Known, error) {
 	b, err := bounded.ReadFile(file, bounded.Limit{Bytes: maxKnownFile, Of: "a list of known failures"})
 	if err != nil {
 		return nil, err
 	}
-	return parseKnown(file, b, names, checkers)
+	return parseKnown(file, b, s)
 }
 
 // knownEntry is an entry as the file has it.
@@ -107,7 +125,7 @@ type knownEntry struct {
 	Property string   `yaml:"property"`
 }
 
-func parseKnown(file string, b []byte, names, checkers []string) (list []Known, _ error) {
+func parseKnown(file string, b []byte, scope knownScope) (list []Known, _ error) {
 	var entries []knownEntry
 	doc, ok := yamlfile.Decode(file, b, &entries, nil)
 	if !ok {
@@ -115,7 +133,7 @@ func parseKnown(file string, b []byte, names, checkers []string) (list []Known, 
 	}
 	for i, e := range entries[:min(len(entries), maxKnown+1)] {
 		at := fmt.Sprintf("[%d]", i)
-		k, seeds := e.check(names, checkers, func(field, format string, args ...any) { doc.Fail(at+"."+field, format, args...) })
+		k, seeds := e.check(scope, func(field, format string, args ...any) { doc.Fail(at+"."+field, format, args...) })
 		k.File, k.Line = file, doc.Line(at)
 		for _, k.Seeds = range seeds {
 			list = append(list, k)
@@ -131,7 +149,8 @@ func parseKnown(file string, b []byte, names, checkers []string) (list []Known, 
 }
 
 // check validates an entry, and calls fail for each mistake.
-func (e *knownEntry) check(names, checkers []string, fail func(field, format string, args ...any)) (k Known, seeds []Seeds) {
+func (e *knownEntry) check(scope knownScope, fail func(field, format string, args ...any)) (k Known, seeds []Seeds) {
+	names, checkers := scope.names, scope.checkers
 	given := func(field, text string) bool {
 		if strings.TrimSpace(text) == "" {
 			fail(field, "missing; every entry has scenario, seeds, checker, reason, expiry")
@@ -140,14 +159,17 @@ func (e *knownEntry) check(names, checkers []string, fail func(field, format str
 	}
 	k = Known{Scenario: yamlfile.Match(e.Scenario, names), Checker: yamlfile.Match(e.Checker, checkers), Property: e.Property, Reason: strings.Join(strings.Fields(e.Reason), " ")}
 	given("reason", e.Reason)
+	if k.Scenario == "" && strings.EqualFold(e.Scenario, generatedName) {
+		k.Scenario = yamlfile.Match(drawnName, names)
+	}
 	if given("scenario", e.Scenario) && k.Scenario == "" {
 		fail("scenario", "there is no scenario or regression plan %q%s; lgos-sim list shows the scenarios", e.Scenario, suggest.Hint(e.Scenario, names))
 	}
 	if given("checker", e.Checker) && k.Checker == "" {
 		fail("checker", "%s", suggest.Unknown("checker", e.Checker, checkers))
 	}
-	if ids := search.PropertiesOf(k.Checker); k.Checker != "" && k.Property != "" && !slices.Contains(ids, k.Property) {
-		fail("property", "%s", suggest.Unknown("property", k.Property, ids))
+	if mistake := scope.propertyMistake(&k); mistake != "" {
+		fail("property", "%s", mistake)
 	}
 	var err error
 	if text := strings.Join(e.Seeds, ","); given("seeds", text) {
@@ -161,6 +183,30 @@ func (e *knownEntry) check(names, checkers []string, fail func(field, format str
 		}
 	}
 	return k, seeds
+}
+
+// generatedName is how the runs of drawnName are printed.
+const generatedName = "generated"
+
+// propertyMistake says why an entry's property is not one of its checker, or returns "".
+func (s knownScope) propertyMistake(k *Known) string {
+	if k.Checker == "" || k.Property == "" {
+		return ""
+	}
+	isScripted := search.Kind{Checker: k.Checker}.Scripted()
+	ids, known := search.PropertiesOf(k.Checker), !isScripted
+	if isScripted && s.scripted != nil {
+		ids, known = s.scripted(k.Scenario, k.Checker)
+	}
+	switch {
+	case !known && !strings.HasPrefix(k.Property, k.Checker+"/"):
+		return fmt.Sprintf("%q is no property of %s: write %[2]s/NAME, as a failing run prints it", k.Property, k.Checker)
+	case !known || slices.Contains(ids, k.Property):
+		return ""
+	case isScripted && len(ids) == 0:
+		return fmt.Sprintf("%s has no %s", k.Scenario, k.Checker)
+	}
+	return suggest.Unknown("property", k.Property, ids)
 }
 
 // parseDate reads the day of a date in one of the spellings that cannot confuse day and month. It ignores a time of day.

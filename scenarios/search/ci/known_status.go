@@ -16,6 +16,24 @@ type Fate struct {
 	Expired bool
 	Failed  int // covered runs that failed this way
 	Passed  int // covered runs that did not
+
+	claims [2]string // the alphabetically first steps or assertions that failed this way
+}
+
+// addClaim notes that the entry matched the failure of a step or an assertion.
+func (f *Fate) addClaim(property string) {
+	all := []string{property, f.claims[0], f.claims[1]}
+	all = slices.DeleteFunc(all, func(id string) bool { return id == "" })
+	slices.Sort(all)
+	copy(f.claims[:], slices.Compact(all))
+}
+
+// breadth warns of an entry that excuses unrelated failures, or returns "".
+func (f *Fate) breadth() string {
+	if f.claims[1] == "" {
+		return ""
+	}
+	return fmt.Sprintf("; it excuses both %s and %s, and any other: give each its own entry, with a property", f.claims[0], f.claims[1])
 }
 
 // Stale reports whether the entry can be removed: it covered some runs, and none failed this way.
@@ -31,7 +49,7 @@ func (f *Fate) String() string {
 	case f.Expired:
 		return fmt.Sprintf("expired after %s: fix the failure or extend the expiry", day)
 	case f.Failed > 0:
-		return fmt.Sprintf("fails in %d of %s; excused until %s", f.Failed, plural.Count(f.Failed+f.Passed, "run"), day)
+		return fmt.Sprintf("fails in %d of %s; excused until %s", f.Failed, plural.Count(f.Failed+f.Passed, "run"), day) + f.breadth()
 	}
 	return "no run matched this entry"
 }
@@ -62,6 +80,11 @@ func (r *runner) countForKnown(kinds []search.Kind, rec *results.Record, scenari
 		case !k.covers(scenario, seed):
 		case slices.ContainsFunc(kinds, k.matches):
 			r.known[i].Failed++
+			for _, kind := range kinds {
+				if kind.Scripted() && k.matches(kind) {
+					r.known[i].addClaim(kind.Reason)
+				}
+			}
 		case rec.Cut == "":
 			r.known[i].Passed++
 		}

@@ -134,7 +134,7 @@ func FuzzKnown(f *testing.F) {
 	f.Add([]byte("- scenario: canary\n  seeds: 7\n"))
 	f.Add([]byte("- {? [[{: &x *x\n"))
 	f.Fuzz(func(t *testing.T, b []byte) {
-		list, err := parseKnown("known.yaml", b, knownNames, Judges())
+		list, err := parseKnown("known.yaml", b, knownScope{names: knownNames, checkers: Judges()})
 		for _, k := range list {
 			if err == nil && (k.Scenario == "" || k.Checker == "" || k.Reason == "" || k.Expiry.IsZero() || k.Seeds.First > k.Seeds.Last || k.Line < 1) {
 				t.Fatalf("%+v", k)
@@ -147,5 +147,16 @@ func TestCrashMatchesItsNameOfV04(t *testing.T) {
 	older, newer := Known{Checker: search.Ledger}, Known{Checker: search.Crash}
 	if !older.matches(search.Kind{Checker: search.Crash}) || newer.matches(search.Kind{Checker: search.Ledger}) {
 		t.Error("an entry for ledger must cover a crash, and one for crash nothing else")
+	}
+}
+
+func TestKnownTakesGeneratedForDrawn(t *testing.T) {
+	list, err := readKnown(t, "- {scenario: generated, seeds: all, checker: assertions, property: assertions/a, reason: x, expiry: 2026-04-01}\n")
+	if err != nil || len(list) != 1 || !list[0].covers(drawnName, 1) {
+		t.Errorf("%+v, %v", list, err)
+	}
+	_, err = readKnown(t, "- {scenario: generated, seeds: all, checker: assertions, property: a, reason: x, expiry: 2026-04-01}\n")
+	if err == nil || !strings.Contains(err.Error(), "write assertions/NAME") {
+		t.Errorf("a property without its checker: %v", err)
 	}
 }

@@ -58,8 +58,9 @@ func (r *runner) sweep() error {
 	limits := r.limits()
 	limits.MaxWall, limits.MaxWallFailed = r.time.runLimit(), r.time.failedRunLimit()
 	o := search.SweepOptions{
-		Swarm: swarm, Strict: r.Strict, Fresh: swarm.DefaultFresh(), Runs: r.Runs, Jobs: r.Jobs, Out: dir, Repeat: r.Repeat, SaveAll: r.hasBase(),
-		Limits: limits, Say: r.Say,
+		Swarm: swarm, Strict: r.Strict, Fresh: swarm.DefaultFresh(), Runs: r.Runs, Jobs: r.Jobs, Out: dir, Repeat: r.Repeat,
+		SaveAll: r.hasBase() || len(r.known) > 0, // only its record shows what else a run with an excused failure violates
+		Limits:  limits, Say: r.Say,
 		Found: func(s search.SweepRun) {
 			if err := r.sweepFound(s); err != nil && wrong == nil {
 				wrong = err
@@ -138,12 +139,14 @@ func (r *runner) sweepFound(s search.SweepRun) error {
 	kinds := []search.Kind{withOutcome(s.Kind(), s.Outcome)}
 	if s.Dir == "" || s.Checker == "determinism" { // it was not saved because its kind is frequent, or only its repetition differs
 		// An entry may also name a panic or an invalid run by the grade's name, "run".
-		if r.excuse(kinds[0], s.Scenario, s.Seed) != "" || r.excuse(search.Kind{Checker: s.Checker}, s.Scenario, s.Seed) != "" {
-			r.report.Excused++
-			return nil
+		if r.excuse(kinds[0], s.Scenario, s.Seed) == "" && r.excuse(search.Kind{Checker: s.Checker}, s.Scenario, s.Seed) == "" {
+			_, err := r.addFinding(kinds, f, s.Scenario, s.Seed, nil, nil)
+			return err
 		}
-		_, err := r.addFinding(kinds, f, s.Scenario, s.Seed, nil, nil)
-		return err
+	}
+	if s.Dir == "" {
+		r.report.Excused++
+		return nil
 	}
 	rec, err := results.Load(s.Dir)
 	if err != nil {
@@ -152,6 +155,11 @@ func (r *runner) sweepFound(s search.SweepRun) error {
 	plan, err := os.ReadFile(filepath.Join(s.Dir, results.PlanName))
 	if err != nil {
 		return err
+	}
+	onlyDiffers := s.Checker == "determinism" && rec.Grade().Outcome != results.Fail
+	if onlyDiffers {
+		r.report.Excused++
+		return nil
 	}
 	if kinds, _ = r.splitKnown(rec, s.Scenario, s.Seed); len(kinds) == 0 {
 		r.report.Excused++

@@ -28,6 +28,8 @@ type replayFlags struct {
 	set      []string
 	against  againstFlags
 	noExcuse noExcuseFlag
+
+	ignoreRecord bool
 }
 
 func newReplay() *cobra.Command {
@@ -59,6 +61,7 @@ step has its recorded digest, and 1 at the first that does not. --until also tak
 	cmd.Flags().IntVar(&f.workers, "workers", 0, workersUsage)
 	cmd.Flags().IntVar(&f.nodes, "nodes", 0, "number of nodes, if RUN is NAME@SEED")
 	cmd.Flags().StringArrayVar(&f.set, "set", nil, "set `KEY=VALUE` of the scenario, if RUN is NAME@SEED")
+	cmd.Flags().BoolVar(&f.ignoreRecord, "ignore-record", false, "do not compare with the record, but exit as run does; to test a fix")
 	f.against.add(cmd.Flags())
 	f.noExcuse.add(cmd.Flags())
 	return cmd
@@ -97,6 +100,9 @@ func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
 	if err != nil {
 		return err
 	}
+	if f.ignoreRecord {
+		t.record = nil
+	}
 	set, err := f.settings(t)
 	if err != nil {
 		return err
@@ -123,7 +129,11 @@ func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
 	}
 	o.Record.Strict = t.record != nil && t.record.Strict
 	p := printerOf(cmd)
-	p.run(&o.Record, f.noExcuse.after("lgos-sim replay "+shell.Path(arg)))
+	again := "lgos-sim replay " + shell.Path(arg)
+	if f.ignoreRecord {
+		again += " --ignore-record"
+	}
+	p.run(&o.Record, f.noExcuse.after(again))
 	if t.record == nil {
 		return p.conclude(&o.Record, t.plan != nil && t.plan.Generated())
 	}

@@ -37,7 +37,7 @@ func summarizeSeeds(p *printer, jobs []job, finished []jobResult) {
 		if d.record == nil {
 			continue
 		}
-		b := batch{d.record.Scenario, jobs[i].file, d.record.Nodes}
+		b := batch{d.record.Title(), jobs[i].file, d.record.Nodes}
 		if records[b] == nil {
 			order = append(order, b)
 		}

@@ -15,7 +15,7 @@ import (
 
 func newCompare() *cobra.Command {
 	var seeds string
-	var nodes int
+	var nodes, runs int
 	cmd := &cobra.Command{
 		Use:   "compare SCENARIO SYSTEM…",
 		Short: "Run one workload with the same faults on LGOS and on other systems",
@@ -29,6 +29,10 @@ Exits 0 whatever the systems violate, and 2 if a run broke or could not be check
 		Example: `  lgos-sim compare compare.yaml gun.yaml yjs.yaml --allow-exec`,
 		Args:    cobra.MinimumNArgs(2),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			err := expandRuns(cmd, &seeds, 1, runs)
+			if err != nil {
+				return err
+			}
 			list, err := listSeeds(seeds)
 			if err != nil {
 				return fmt.Errorf("--seeds %s: %w", seeds, err)
@@ -57,6 +61,7 @@ Exits 0 whatever the systems violate, and 2 if a run broke or could not be check
 		},
 	}
 	cmd.Flags().StringVar(&seeds, "seeds", "1..5", "the `SEEDS` of each system's runs, such as 1..20")
+	cmd.Flags().IntVar(&runs, "runs", 0, "run each system with the seeds 1 to `N`")
 	cmd.Flags().IntVar(&nodes, "nodes", 0, "number of nodes (default: the scenario's)")
 	return cmd
 }

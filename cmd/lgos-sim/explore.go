@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -43,7 +44,7 @@ RUN is a record, its folder, a plan, or NAME@SEED. Exit codes: 0 no point fails;
 run itself fails or has no points, or a try was undecided or interrupted; 3 usage or setup error.`,
 		Example: `  lgos-sim explore story.yaml@1
   lgos-sim explore story.yaml@1 --host bob --from 5s --to 6s --faults power-loss
-  lgos-sim explore calm-day@1 --nodes 5 --tries 100`,
+  lgos-sim explore calm-day@1 --nodes 5 --max-points 100`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args[0]) },
 	}
@@ -62,6 +63,7 @@ run itself fails or has no points, or a try was undecided or interrupted; 3 usag
 }
 
 func (f *exploreFlags) run(cmd *cobra.Command, arg string) error {
+	f.warnOfIgnored(cmd)
 	t, err := f.replay.findPlan(cmd, arg)
 	if err != nil {
 		return err
@@ -115,9 +117,22 @@ func (f *exploreFlags) run(cmd *cobra.Command, arg string) error {
 	case explored.Complete():
 		p.row("pass    ", "no failure at any of the "+plural(points, "point"))
 	default:
-		p.row("pass    ", fmt.Sprintf("no failure at %d of the %s; --tries left out the others", tried, plural(points, "point")))
+		p.row("pass    ", fmt.Sprintf("no failure at %d of the %s; --%s left out the others", tried, plural(points, "point"), nameAsGiven(cmd, "tries")))
 	}
 	return nil
+}
+
+// warnOfIgnored warns of the flags that apply to no fault of --faults.
+func (f *exploreFlags) warnOfIgnored(cmd *cobra.Command) {
+	isCut := func(kind string) bool { return strings.HasSuffix(kind, "partition") }
+	isCrash := func(kind string) bool { return !isCut(kind) }
+	chosen := len(f.Faults) > 0
+	warnOfIgnored(cmd,
+		noEffect{chosen && !slices.ContainsFunc(f.Faults, isCrash), "down", "because --faults names no crash"},
+		noEffect{chosen && !slices.ContainsFunc(f.Faults, isCut), "cut", "because --faults names no partition"},
+		noEffect{f.Down == 0, "down", "with the value 0, which stands for the default"},
+		noEffect{f.Cut == 0, "cut", "with the value 0, which stands for the default"},
+	)
 }
 
 // exploredName matches the plans that explore writes.

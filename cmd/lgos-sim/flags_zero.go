@@ -21,17 +21,19 @@ func zeroFlagWarnings(cmd *cobra.Command) (warnings []string) {
 	return warnings
 }
 
-// warnOfZeroFlags prints those warnings before any command.
-func warnOfZeroFlags(cmd *cobra.Command, _ []string) {
+// warnOfZeroFlags prints those warnings.
+func warnOfZeroFlags(cmd *cobra.Command) {
 	for _, warning := range zeroFlagWarnings(cmd) {
 		printError(cmd.ErrOrStderr(), "warning: "+warning)
 	}
 }
 
+var errStrictFlags = errors.New("--strict allows no warning, and the flags have one")
+
 // refuseZeroFlags makes them an error under --strict. Each command calls it itself, once its old result files are replaced.
 func refuseZeroFlags(cmd *cobra.Command, strict bool) error {
 	if strict && len(zeroFlagWarnings(cmd)) > 0 {
-		return errors.New("--strict allows no warning, and the flags have one")
+		return errStrictFlags
 	}
 	return nil
 }

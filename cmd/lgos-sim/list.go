@@ -28,9 +28,11 @@ heading or description contains all of them, ignoring case.`,
 		RunE: func(cmd *cobra.Command, words []string) error {
 			p := newPrinter(cmd.OutOrStdout())
 			p.verbose = verbose
+			warnOfIgnored(cmd, noEffect{names, "verbose", "with --names"})
 			if len(words) > 0 {
 				// Only the plural selects a topic: "list fault" searches the scenarios.
 				if t, ok := reference.FindTopic(words[0]); ok && !strings.EqualFold(words[0], t.Singular) {
+					warnOfIgnored(cmd, noEffect{true, "runnable", "on " + t.Plural + ", since it selects scenarios"})
 					return p.listTopic(t, words[1:], names)
 				} else if strings.EqualFold(words[0], "scenarios") {
 					words = words[1:]

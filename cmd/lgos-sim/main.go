@@ -65,6 +65,9 @@ func execute(ctx context.Context, args []string, stdout, stderr io.Writer) (code
 	root.SetOut(stdout)
 	root.SetErr(stderr)
 	err := root.ExecuteContext(ctx)
+	if mistake, ok := errors.AsType[flagError](err); ok {
+		err = errors.Join(err, withdrawVerdicts(root, args, mistake))
+	}
 	var e exit
 	switch {
 	case err == nil:
@@ -111,8 +114,8 @@ func newRoot() *cobra.Command {
 		Use:   "lgos-sim",
 		Short: "Simulate LifeGraph OS networks deterministically, and check their behaviour",
 		Long: `lgos-sim runs thousands of LifeGraph OS (LGOS) nodes in one process, over a deterministic virtual
-network with faults and Byzantine nodes, while checkers verify their behaviour. The same scenario
-and seed give the same digest on any machine.
+network with faults and Byzantine nodes, while checkers verify their behaviour. With the same
+commit, a scenario and a seed give the same digest on any machine.
 
 Where a command takes a RUN, give a record, the folder that holds it, a plan file, or NAME@SEED.
 Exit codes: 0 pass; 1 fail; 2 vacuous, unknown or invalid; 3 usage or setup error.`,
@@ -124,18 +127,7 @@ Exit codes: 0 pass; 1 fail; 2 vacuous, unknown or invalid; 3 usage or setup erro
 		SilenceErrors: true,
 		SilenceUsage:  true,
 	}
-	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
-		bad := regexp.MustCompile(`^invalid argument "(.*)" for "(?:-., )?--(.*)" flag: `).FindStringSubmatch(err.Error())
-		if bad == nil {
-			return err
-		}
-		is := map[string]string{"uint": "a whole number of 0 or more", "uint64": "a whole number of 0 or more", "int": "a whole number", "float64": "a number", "duration": "a time such as 30s", "bool": "true or false"}
-		want, ok := is[strings.TrimSuffix(cmd.Flag(bad[2]).Value.Type(), "Slice")]
-		if !ok {
-			return err
-		}
-		return fmt.Errorf("--%s %s is not %s", bad[2], bad[1], want)
-	})
+	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error { return flagError{explainFlagError(cmd, err)} })
 	root.Flags().Bool("version", false, "print the version, commit and build settings") // cobra's own would take -v
 	root.SetVersionTemplate("{{.Version}}")
 	root.AddCommand(newList(), newDescribe(), withVerbose(newRun()), withVerbose(newReplay()), newTrace(), newQuery(), newShow(),
@@ -144,8 +136,26 @@ Exit codes: 0 pass; 1 fail; 2 vacuous, unknown or invalid; 3 usage or setup erro
 	root.AddCommand(tools()...)
 	groupCommands(root)
 	addAllowExec(root)
+	addSynonyms(root)
 	addCompletions(root)
 	useTypedValues(root)
-	root.PersistentPreRun = warnOfZeroFlags
+	root.PersistentPreRun = func(cmd *cobra.Command, _ []string) {
+		warnOfZeroFlags(cmd)
+		warnOfEmptyFlags(cmd)
+	}
 	return root
+}
+
+// explainFlagError says what a flag takes, in place of the error of a library.
+func explainFlagError(cmd *cobra.Command, err error) error {
+	bad := regexp.MustCompile(`^invalid argument "(.*)" for "(?:-., )?--(.*)" flag: `).FindStringSubmatch(err.Error())
+	if bad == nil {
+		return err
+	}
+	is := map[string]string{"uint": "a whole number of 0 or more", "uint64": "a whole number of 0 or more", "int": "a whole number", "float64": "a number", "duration": "a time such as 30s", "bool": "true or false"}
+	want, ok := is[strings.TrimSuffix(cmd.Flag(bad[2]).Value.Type(), "Slice")]
+	if !ok {
+		return err
+	}
+	return fmt.Errorf("--%s %s is not %s", bad[2], bad[1], want)
 }

@@ -16,7 +16,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/internal/meter"
-	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -30,7 +29,8 @@ type runFlags struct {
 	seed, luck        uint64
 	seeds, out, junit string
 	nodes, jobs       int
-	workers           int
+	workers, runs     int
+	failFast          bool
 	set               []string
 	device            string
 	maxWall           time.Duration
@@ -54,7 +54,8 @@ its size. A folder stands for the .yaml and .yml files in it and in its subfolde
 A single run writes its record, plan and report to --out. Several runs write them to
 --out/NAME-SEED, with a combined report in --out and one line per run in --out/index.txt, which
 keeps the lines of earlier runs. A checker or fault that had nothing to do in fewer than half of a
-scenario's seeds is counted and excused.`,
+scenario's seeds is counted and excused. If two scenarios have the same name and seed, the results
+of the second are called NAME_2.`,
 		Example: `  lgos-sim run partition-heal --nodes 1000 --seed 7
   lgos-sim run --all --seeds 1..50 --nodes 60 --jobs 2 --junit junit.xml
   lgos-sim run partition-heal --against v0.1
@@ -65,6 +66,8 @@ scenario's seeds is counted and excused.`,
 	fs.Uint64Var(&f.seed, "seed", 1, "seed of all random choices")
 	fs.Uint64Var(&f.luck, "luck", 0, "network seed: varies only packet delay and loss (default: from --seed)")
 	fs.StringVar(&f.seeds, "seeds", "", "run every seed of `SEEDS`, such as 1..50, 1-50 or 1,2,3")
+	fs.IntVar(&f.runs, "runs", 0, "run `N` seeds, counting up from --seed")
+	fs.BoolVar(&f.failFast, "fail-fast", false, "start no more runs after one has failed")
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes (default: the scenario's)")
 	fs.StringArrayVar(&f.set, "set", nil, "override a setting, as `KEY=VALUE`; describe lists the keys")
 	fs.IntVarP(&f.jobs, "jobs", "j", 0, "number of parallel runs (default: one per core)")
@@ -91,6 +94,7 @@ type job struct {
 	seed     uint64
 	nodes    int    // 0 means --nodes
 	file     string // the scenario's file; empty for a built-in one
+	label    string // see results.Record.Label
 }
 
 // jobResult is the result of a job.
@@ -165,7 +169,6 @@ func (f *runFlags) listJobs(stderr io.Writer, args []string) ([]job, error) {
 			return nil, fmt.Errorf("--seeds %s: %w", f.seeds, err)
 		}
 	}
-	var jobs []job
 	if f.all {
 		if len(args) > 0 {
 			return nil, fmt.Errorf("--all cannot be combined with %s: give one or the other", args[0])
@@ -182,6 +185,8 @@ func (f *runFlags) listJobs(stderr io.Writer, args []string) ([]job, error) {
 	if err != nil {
 		return nil, err
 	}
+	var kept []string
+	var jobsOf [][]job // by index of kept
 	for _, arg := range args {
 		seeds := seeds
 		name, nodes := splitNodes(arg)
@@ -204,32 +209,18 @@ func (f *runFlags) listJobs(stderr io.Writer, args []string) ([]job, error) {
 		if _, listed := scenarios.Find(name); !listed {
 			j.file = name
 		}
+		var jobs []job
 		for _, j.seed = range seeds {
 			jobs = append(jobs, j)
 		}
+		kept = append(kept, arg)
+		jobsOf = append(jobsOf, jobs)
 	}
-	if len(jobs) == 0 {
+	if len(kept) == 0 {
 		return nil, fmt.Errorf("every scenario of %s is left out", named[0])
 	}
-	return jobs, nil
-}
-
-// maxSeeds limits the seeds of --seeds.
-const maxSeeds = 1_000_000
-
-// listSeeds returns the seeds of --seeds in ascending order, each once.
-func listSeeds(text string) (seeds []uint64, _ error) {
-	ranges, err := quantity.Ranges(text)
-	for _, r := range ranges {
-		if r.Last-r.First >= uint64(maxSeeds-len(seeds)) {
-			return nil, fmt.Errorf("over %d seeds; use sweep for more", maxSeeds)
-		}
-		for i := range r.Last - r.First + 1 {
-			seeds = append(seeds, r.First+i)
-		}
-	}
-	slices.Sort(seeds)
-	return slices.Compact(seeds), err
+	labelJobs(stderr, kept, jobsOf)
+	return slices.Concat(jobsOf...), nil
 }
 
 func (f *runFlags) settings() (scenarios.Settings, error) {
@@ -294,7 +285,7 @@ func interrupted(ctx context.Context) func() string {
 }
 
 // runJobs runs the jobs in parallel and passes the results to say in job order. After an error in a scenario or a
-// setting, or after a hang, it starts no more jobs, but finishes the running ones.
+// setting, after a hang, or after a failure with --fail-fast, it starts no more jobs, but finishes the running ones.
 func (f *runFlags) runJobs(ctx context.Context, jobs []job, set scenarios.Settings, m meter.Meter, save func(job, *scenarios.Outcome) jobResult, say func(jobResult)) []jobResult {
 	workers := f.jobs
 	if workers <= 0 {
@@ -324,7 +315,7 @@ func (f *runFlags) runJobs(ctx context.Context, jobs []job, set scenarios.Settin
 				}
 				mu.Lock()
 				finished[i], ready[i] = d, true
-				stop = stop || d.err != nil || d.hung
+				stop = stop || d.err != nil || d.hung || f.stopsAfter(d)
 				for reported < len(jobs) && ready[reported] {
 					say(finished[reported])
 					reported++
@@ -335,6 +326,11 @@ func (f *runFlags) runJobs(ctx context.Context, jobs []job, set scenarios.Settin
 	}
 	wait.Wait()
 	return finished
+}
+
+// stopsAfter reports whether --fail-fast applies to a result.
+func (f *runFlags) stopsAfter(d jobResult) bool {
+	return f.failFast && d.result().Outcome == results.Fail
 }
 
 func (f *runFlags) runJob(j job, set scenarios.Settings, m meter.Meter, save func(job, *scenarios.Outcome) jobResult) (d jobResult) {

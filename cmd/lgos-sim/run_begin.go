@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -33,17 +34,20 @@ func (f *runFlags) prepare(cmd *cobra.Command, args []string) (*workOrder, error
 	if _, err := f.against.pin(); err != nil {
 		return nil, err
 	}
+	if err := f.chooseSeeds(cmd, args); err != nil {
+		return nil, err
+	}
 	jobs, err := f.listJobs(cmd.ErrOrStderr(), args)
 	if err != nil {
 		return nil, err
 	}
-	if !slices.ContainsFunc(args, func(arg string) bool { return !hasSeed(arg) }) && !f.all {
-		for _, flag := range []string{"seed", "seeds"} {
-			if cmd.Flags().Changed(flag) {
-				return nil, fmt.Errorf("%s already has a seed: remove --%s", args[0], flag)
-			}
-		}
-	}
+	allHaveSizes := !slices.ContainsFunc(jobs, func(j job) bool { return j.nodes == 0 })
+	warnOfIgnored(cmd,
+		noEffect{allHaveSizes, "nodes", "because each scenario is given a size, as NAME:NODES"},
+		noEffect{len(jobs) == 1 && f.jobs > 1, "jobs", "on a single run; --threads splits one over several cores"},
+		noEffect{f.luck == 0, "luck", "with the value 0, which stands for the network seed that --seed gives"},
+		noEffect{f.maxWall < 0, "max-wall", "with a negative time"},
+	)
 	if f.jobs < 0 {
 		return nil, fmt.Errorf("--jobs %d is negative", f.jobs)
 	}
@@ -78,50 +82,58 @@ func (f *runFlags) begin(cmd *cobra.Command, args []string) (*workOrder, error) 
 	// Preparing may compile a node, or fail. Any other file must wait until the inputs are known.
 	replaceAtOnce := holdsJUnit(f.junit)
 	if replaceAtOnce {
-		err := f.markUnfinished(stillRunning)
+		err := markJUnitUnfinished(f.junit, stillRunning)
 		if err != nil {
 			return nil, err
 		}
 	}
 	order, err := f.prepare(cmd, args)
 	if err != nil && replaceAtOnce {
-		return nil, firstError(err, f.markUnfinished(err.Error()))
+		return nil, firstError(err, markJUnitUnfinished(f.junit, err.Error()))
 	}
 	if err != nil {
 		return nil, err
 	}
-	return order, errors.Join(f.markUnfinished(stillRunning), removeEarlierRuns(order.jobs, order.out, order.inputs))
+	return order, errors.Join(markJUnitUnfinished(f.junit, stillRunning), removeEarlierRuns(order.jobs, order.out, order.inputs))
 }
 
-// markUnfinished replaces the JUnit file, if there is one, with a single error.
-func (f *runFlags) markUnfinished(why string) error {
-	if f.junit == "" {
+// markJUnitUnfinished replaces a JUnit file, if one is named, with a single error.
+func markJUnitUnfinished(file, why string) error {
+	if file == "" {
 		return nil
 	}
-	err := writeJUnit(f.junit, nil, results.Case{Class: runClass, Name: "run", Outcome: results.Unknown, Why: "unfinished: " + why})
+	err := writeJUnit(file, nil, results.Case{Class: runClass, Name: "run", Outcome: results.Unknown, Why: "unfinished: " + why})
 	if err != nil {
-		return fmt.Errorf("--junit %s: %w; choose another file", f.junit, cause(err))
+		return fmt.Errorf("--junit %s: %w; choose another file", file, cause(err))
 	}
 	return nil
 }
 
 // holdsJUnit reports whether a file is JUnit, and so cannot be an input.
 func holdsJUnit(file string) bool {
-	info, err := os.Stat(file)
-	if err != nil || !info.Mode().IsRegular() {
-		return false
-	}
-	f, err := os.Open(file)
-	if err != nil {
-		return false
-	}
-	defer f.Close()
-	head, _ := io.ReadAll(io.LimitReader(f, 256))
+	head := headOf(file)
 	return bytes.HasPrefix(head, []byte("<")) && bytes.Contains(head, []byte("<testsuite"))
 }
 
+// headOf returns the beginning of a regular file, and nothing for any other.
+func headOf(file string) []byte {
+	info, err := os.Stat(file)
+	if err != nil || !info.Mode().IsRegular() {
+		return nil
+	}
+	f, err := os.Open(file)
+	if err != nil {
+		return nil
+	}
+	defer f.Close()
+	head, _ := io.ReadAll(io.LimitReader(f, 256))
+	return head
+}
+
 // folderName returns the name of the job's folder among those of other runs.
-func (j job) folderName() string { return fmt.Sprintf("%s-%d", j.scenario.Name, j.seed) }
+func (j job) folderName() string {
+	return fmt.Sprintf("%s-%d", cmp.Or(j.label, j.scenario.Name), j.seed)
+}
 
 // removeEarlierRuns removes the results that the jobs will replace, and what was derived from them. Other runs in out stay.
 func removeEarlierRuns(jobs []job, out string, inputs []string) error {

@@ -44,7 +44,7 @@ func writtenByRun(name string) bool {
 func (f *runFlags) save(j job, o *scenarios.Outcome, out string, several bool) jobResult {
 	record := o.Record // a copy: a pointer into the outcome would keep all of it
 	r := &record
-	r.Source = j.file
+	r.Source, r.Label = j.file, j.label
 	d := jobResult{record: r, dir: r.Dir(out, several), replay: r.Command()}
 	if d.err = r.Save(d.dir, o.Plan); d.err != nil {
 		return d
@@ -91,7 +91,7 @@ func (f *runFlags) finish(p *printer, finished []jobResult, out string, several 
 		}
 	}
 	outcome := results.Decide(all...)
-	missing := missingRuns(finished)
+	missing := f.missingRuns(finished)
 	if f.junit != "" {
 		firstErr = firstError(firstErr, writeJUnit(f.junit, records, missing))
 	}
@@ -120,9 +120,9 @@ func (f *runFlags) finish(p *printer, finished []jobResult, out string, several 
 const runClass = "lgos-sim.run"
 
 // missingRuns returns a JUnit case for the jobs that left no record. Its Why is empty if there are none.
-func missingRuns(finished []jobResult) results.Case {
+func (f *runFlags) missingRuns(finished []jobResult) results.Case {
 	c := results.Case{Class: runClass, Name: "run", Outcome: results.Unknown}
-	skipped, cause := 0, "interrupted"
+	skipped, cause, stopped := 0, "interrupted", false
 	for _, d := range finished {
 		switch {
 		case d.err != nil && d.record == nil:
@@ -130,12 +130,17 @@ func missingRuns(finished []jobResult) results.Case {
 			return c
 		case d.hung:
 			cause = "a run hung and still uses a core"
+		case f.stopsAfter(d):
+			cause, stopped = "--fail-fast", true
 		case d.skipped:
 			skipped++
 		}
 	}
 	if skipped > 0 {
 		c.Why = fmt.Sprintf("%s: %d of %d runs were not started", cause, skipped, len(finished))
+	}
+	if stopped {
+		c.Known = c.Why // skipped on request, which is no error
 	}
 	return c
 }

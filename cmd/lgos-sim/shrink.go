@@ -65,7 +65,7 @@ as it does; 3 usage or setup error.`,
 
 func (f *shrinkFlags) run(cmd *cobra.Command, arg string) error {
 	if f.Tries <= 0 {
-		return fmt.Errorf("--tries %d: give the maximum number of runs, such as 200", f.Tries)
+		return fmt.Errorf("--%s %d: give the maximum number of runs, such as 200", nameAsGiven(cmd, "tries"), f.Tries)
 	}
 	t, err := f.replay.findPlan(cmd, arg)
 	if err != nil {

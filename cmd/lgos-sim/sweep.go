@@ -78,7 +78,7 @@ Neither keeps a history or uses workers.
 Exit codes: 0 no finding; 1 a failure; 2 interrupted, a finding that is not a failure, or a coverage
 goal that a generated sweep of 20,000 runs or more never reached (600 with --generator 1).`,
 		Example: `  lgos-sim sweep --for 10m
-  lgos-sim sweep partition-heal crash-storm --seeds 500 --nodes 60 --jobs 2
+  lgos-sim sweep partition-heal crash-storm --runs 500 --nodes 60 --jobs 2
   lgos-sim sweep --for 1h --fail-fast
   lgos-sim sweep --directed --for 5m
   lgos-sim sweep --seed 1 --generator 3 --only 17+203
@@ -121,6 +121,7 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 	if err := f.checkProbed(cmd, args); err != nil {
 		return err
 	}
+	f.warnOfIgnored(cmd, args)
 	if f.history {
 		return f.printHistory(p)
 	}
@@ -257,6 +258,10 @@ func (f *sweepFlags) addBases(stderr io.Writer, w *search.SweepOptions, args []s
 	if err != nil {
 		return nil, err
 	}
+	err = checkDistinctNames(sources)
+	if err != nil && f.only == "" {
+		printError(stderr, "warning: "+err.Error())
+	}
 	note := func(format string, a ...any) { newPrinter(stderr).row("note    ", fmt.Sprintf(format, a...)) }
 	var models scenarios.ModelCheck
 	var kept []string
@@ -320,6 +325,30 @@ func (f *sweepFlags) replayArgs(args []string, r search.Recipe) []string {
 	return append(line, "--only", r.String())
 }
 
+// sayGenerator prints which generator makes the run of --only. It warns if --out holds sweeps of this seed and another generator
+// made them all, because the recipe then names another run there.
+func (f *sweepFlags) sayGenerator(p *printer, r search.Recipe) {
+	version, reason := f.generator, ""
+	if version == 0 {
+		version, reason = 1, fmt.Sprintf(", the default with --only; that of a sweep is %d", search.NewestGenerator)
+	}
+	p.row("recipe  ", fmt.Sprintf("%s of generator %d%s", r, version, reason))
+	sweeps, _ := search.ReadHistory(f.out) // without a history, there is nothing to compare with
+	other := 0
+	for _, s := range sweeps {
+		switch {
+		case s.Seed != f.seed || s.Generator() == 0:
+		case s.Generator() == version:
+			return
+		default:
+			other = s.Generator()
+		}
+	}
+	if other != 0 {
+		p.row("warning ", fmt.Sprintf("the sweep in %s used generator %d, so its run %s is another one; for that run, add --generator %[2]d", f.out, other, r))
+	}
+}
+
 // runOnly executes, saves and prints the run that --only names.
 func (f *sweepFlags) runOnly(ctx context.Context, p *printer, o *search.SweepOptions, args []string) error {
 	r, err := search.ParseRecipe(f.only)
@@ -329,6 +358,9 @@ func (f *sweepFlags) runOnly(ctx context.Context, p *printer, o *search.SweepOpt
 	s, _, _, err := o.Make(r)
 	if err != nil {
 		return err
+	}
+	if len(args) == 0 {
+		f.sayGenerator(p, r)
 	}
 	dir := filepath.Join(f.out, fmt.Sprintf("%s-%d-only-%s", s.Name, f.seed, r))
 	err = derived.RemoveRun(dir, o.InputFiles)

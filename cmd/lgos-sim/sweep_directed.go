@@ -37,7 +37,7 @@ func (f *sweepFlags) checkProbed(cmd *cobra.Command, args []string) error {
 	}
 	for _, name := range []string{"only", "resume", "history", "nats", "replicas", "fresh", "repeat", "strict"} {
 		if cmd.Flags().Changed(name) {
-			return fmt.Errorf("--%s does not work with --directed or --corpus: remove it", name)
+			return fmt.Errorf("--%s does not work with --directed or --corpus: remove it", nameAsGiven(cmd, name))
 		}
 	}
 	return checkCorpus(f.corpus, f.directed)

@@ -18,7 +18,7 @@ import (
 const excusesName = "excuses.txt"
 
 // printedExcuses is how many of them it prints without -v.
-const printedExcuses = 10
+const printedExcuses = 3
 
 // reportExcuses prints the excuses that hid violations in the most runs, each with a command that fails without it.
 func (f *sweepFlags) reportExcuses(p *printer, s *search.SweepSummary, args []string) error {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -19,7 +20,7 @@ const unreachedName = "unreached.txt"
 const longSweep = 500
 
 // reportReach prints how many requests, properties and pairs of features a sweep has reached, and lists the others in a file.
-// The file also lists the properties that skipped more cases than they checked.
+// The file also lists the coverage goals that generated runs never reached, and the properties that skipped more cases than they checked.
 func (f *sweepFlags) reportReach(p *printer, s *search.SweepSummary) error {
 	var list strings.Builder
 	for _, r := range s.Reach {
@@ -37,6 +38,12 @@ func (f *sweepFlags) reportReach(p *printer, s *search.SweepSummary) error {
 		p.row("reached ", text)
 		for _, name := range r.Never {
 			fmt.Fprintf(&list, "%s\t%s\n", r.What, name)
+		}
+	}
+	if slices.Contains(s.Key.Names, "drawn") {
+		goals, _ := s.Missing()
+		for _, name := range goals {
+			fmt.Fprintf(&list, "coverage goals\t%s\n", name)
 		}
 	}
 	for _, id := range s.Cases.MostlySkipped() {

@@ -35,7 +35,7 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 	seen := len(s.Moments) - len(missing)
 	worst := s.Outcome()
 	for _, m := range s.Moments {
-		if len(args) == 0 {
+		if len(args) == 0 && p.verbose {
 			fmt.Fprintf(p, "  seen  %6d  %s\n", m.Seen, m.Name)
 		}
 	}
@@ -56,7 +56,7 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 		text := fmt.Sprintf("%d of %d coverage goals were reached", seen, len(s.Moments))
 		switch {
 		case len(missing) > 0 && judged:
-			text += "; never: " + strings.Join(missing, ", ")
+			text += "; never: " + p.someGoals(missing)
 		case len(missing) > 0:
 			text += fmt.Sprintf("; all are required from %d runs on", s.EnoughRuns())
 		}
@@ -84,6 +84,17 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 		return exitFor(worst, "interrupted: the sweep cannot be resumed, because "+s.Unresumable)
 	}
 	return exitFor(worst, "interrupted: repeat the command to resume")
+}
+
+// goalsShown is how many coverage goals a line names without -v.
+const goalsShown = 3
+
+// someGoals lists coverage goals, of which there may be hundreds.
+func (p *printer) someGoals(names []string) string {
+	if p.verbose || len(names) <= goalsShown {
+		return strings.Join(names, ", ")
+	}
+	return fmt.Sprintf("%s and %d more, which -v lists", strings.Join(names[:goalsShown], ", "), len(names)-goalsShown)
 }
 
 // overheadText says what the sweep costs on top of its runs.
@@ -144,7 +155,7 @@ func (f *sweepFlags) printHistory(p *printer) error {
 			p.row("  finding ", example)
 		}
 		if len(s.Unseen) > 0 {
-			p.row("  never ", strings.Join(s.Unseen, ", "))
+			p.row("  never ", p.someGoals(s.Unseen))
 		}
 	}
 	fmt.Fprintf(p, "%d sweeps of commit %s, %d of others\n", shown, cmp.Or(commit, "unknown"), len(all)-shown)

@@ -3,13 +3,16 @@
 package main
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
+	"fmt"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/internal/derived"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
 )
 
@@ -38,6 +41,35 @@ func removeOutputs(cmd *cobra.Command, flags ...string) error {
 func ciOutputs(cmd *cobra.Command, args []string) error {
 	replaced := []string{"finds", ci.JUnitName, ci.QualityName, ci.SummaryName}
 	return outputFolder("out", cmd.Flag("out").Value.String(), replaced, append(flagInputs(cmd, "known", "plans"), args...))
+}
+
+// withdrawCIReport replaces the report of an earlier ci in --out with one of the mistake. Its findings stay, since they may be inputs.
+func (l unparsedLine) withdrawCIReport(mistake error) error {
+	out := l.value("out")
+	if !holdsJUnit(filepath.Join(out, ci.JUnitName)) || !bytes.HasPrefix(headOf(filepath.Join(out, ci.SummaryName)), []byte("# lgos-sim")) {
+		return nil
+	}
+	report := ci.Report{Commit: cmp.Or(l.value("commit"), scenarios.Build().Commit), Nodes: ci.SmallNodes, Error: mistake.Error()}
+	report.Seed, _ = ci.Seed(report.Commit) // 0 if the commit is a mistake too
+	shard, err := ci.ParseShard(l.value("shard"))
+	if err == nil {
+		report.Shard = shard
+	}
+	return report.Write(out)
+}
+
+// checkDistinctNames reports two different scenarios with one name. A search knows a scenario only by its name.
+func checkDistinctNames(sources []ci.Source) error {
+	argOf := map[string]string{} // by name
+	for _, s := range sources {
+		other, taken := argOf[s.Scenario.Name]
+		if taken && other != s.Arg && overwritten(other, []string{s.Arg}) == "" {
+			return fmt.Errorf("%s and %s are both named %s, so their failures cannot be told apart; rename one, or set its key name",
+				other, s.Arg, s.Scenario.Name)
+		}
+		argOf[s.Scenario.Name] = s.Arg
+	}
+	return nil
 }
 
 func mutantsOutputs(cmd *cobra.Command, _ []string) error {

@@ -8,6 +8,7 @@ import (
 	"maps"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -33,6 +34,19 @@ func (k SweepKey) String() string {
 		text += " inputs=" + k.Inputs
 	}
 	return text
+}
+
+// Generator returns the version of the generator that made a stored sweep's runs, or 0 if the sweep is of named scenarios.
+func (p Past) Generator() int {
+	names := strings.Fields(p.Draws)
+	if len(names) == 0 || names[0] != "drawn" {
+		return 0
+	}
+	version, err := strconv.Atoi(strings.TrimPrefix(names[len(names)-1], generatorKey))
+	if err != nil {
+		return 1 // the key names only later versions
+	}
+	return version
 }
 
 // unknownBuild is the hash of a binary that cannot be read.

@@ -1,0 +1,59 @@
+package main
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/search"
+)
+
+func TestSweepVerdictFitsOnAScreen(t *testing.T) {
+	const screenLines, goals = 24, 500
+	for _, runs := range []int{1, search.EnoughRuns} { // from the second on, the goals are required
+		s := search.SweepSummary{Key: search.SweepKey{Names: []string{"drawn"}}, Runs: runs, Tally: map[results.Outcome]int{results.Pass: runs}}
+		for i := range goals {
+			s.Moments = append(s.Moments, search.Moment{Name: fmt.Sprint("goal ", i), Seen: i % 2})
+		}
+		for _, verbose := range []bool{false, true} {
+			var out strings.Builder
+			f := sweepFlags{out: t.TempDir()}
+			err := f.finish(&printer{Writer: &out, verbose: verbose}, s, nil)
+			fits := strings.Count(out.String(), "\n") <= screenLines
+			if fits == verbose || (err == nil) != (runs == 1) {
+				t.Errorf("%d runs, verbose %v: %v\n%s", runs, verbose, err, &out)
+			}
+			if n := strings.Count(contentOf(t, filepath.Join(f.out, unreachedName)), "coverage goals\t"); n != goals/2 {
+				t.Errorf("want %d goals in %s, got %d", goals/2, unreachedName, n)
+			}
+		}
+	}
+}
+
+func TestOnlyNamesItsGenerator(t *testing.T) {
+	out := t.TempDir()
+	o := search.SweepOptions{Swarm: search.Swarm{Seed: 1, Generator: 3}, Out: out, For: 1} // it leaves a history, and starts no run
+	_, err := search.Sweep(t.Context(), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		flags sweepFlags
+		want  string
+		warns bool
+	}{
+		{sweepFlags{seed: 1, out: out}, "of generator 1, the default with --only", true},
+		{sweepFlags{seed: 1, out: out, generator: 2}, "for that run, add --generator 3", true},
+		{sweepFlags{seed: 1, out: out, generator: 3}, "recipe 0 of generator 3", false},
+		{sweepFlags{seed: 2, out: out}, "of generator 1", false},
+		{sweepFlags{seed: 1, out: t.TempDir()}, "of generator 1", false},
+	} {
+		var text strings.Builder
+		c.flags.sayGenerator(newPrinter(&text), search.Recipe{0})
+		if got := unwrapped(text.String()); !strings.Contains(got, c.want) || strings.Contains(got, "warning") != c.warns {
+			t.Errorf("want %q, with a warning %v, got: %s", c.want, c.warns, got)
+		}
+	}
+}

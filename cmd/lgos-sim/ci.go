@@ -333,6 +333,7 @@ func (f *ciFlags) options(stderr io.Writer, args []string) (err error) {
 	}
 	f.Against.Build, f.Against.Share = f.against.build, f.against.share
 	f.Scenarios, err = loadSources(stderr, args, f.Strict)
+	err = cmp.Or(err, checkDistinctNames(f.Scenarios))
 	if err != nil {
 		return err
 	}
@@ -356,7 +357,7 @@ func (f *ciFlags) options(stderr io.Writer, args []string) (err error) {
 	}
 	f.Today = time.Now()
 	if f.known != "" {
-		f.Known, err = ci.ReadKnown(f.known, f.Names(), ci.Judges())
+		f.Known, err = f.ReadKnown(f.known)
 	}
 	if f.plans == "" && slices.ContainsFunc(f.Scenarios, ci.Source.IsFile) {
 		f.Plans = nil // only now, since a known failure may name a built-in plan

@@ -38,12 +38,13 @@ of gremlins. A seeded sample of them is tested by the package's unit tests, then
 			"  lgos-sim mutants --auto node/op node/crdt --sample 200 --seed 1 --score 85",
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := checkMutants(cmd, args, auto, o, a); err != nil {
-				return err
-			}
 			if err := removeOutputs(cmd, "json"); err != nil {
 				return err
 			}
+			if err := checkMutants(cmd, args, auto, o, a); err != nil {
+				return err
+			}
+			warnOfIgnored(cmd, noEffect{a.DryRun, "seeds score skip-tests", "with --dry-run, which tests nothing"})
 			o.Context = cmd.Context()
 			if isTerminal(cmd.ErrOrStderr()) {
 				o.Say = func(what string) { fmt.Fprintln(cmd.ErrOrStderr(), "… "+what) }

@@ -38,7 +38,7 @@ type Config struct {
 	Tape       Tape     // receives the inputs of all hosts not in Record; may be nil
 	KeepEvents int      // maximum number of per-event hashes kept for finding the first divergence
 	Poison     bool     // overwrite pooled structs after use, and check that sent bytes are never modified
-	Until      *Key     // stop after the event with this key
+	Until      *Key     // stop after the event with this key or, if a host's key names none, after that instant
 
 	// Perturb, if its Luck is not 0, changes the network seed and the entropy of boots from a given time onward. Every
 	// host's history before that time is bit-identical to the unperturbed run.

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"math"
 	"reflect"
 	"runtime"
 	"strings"
@@ -224,7 +225,7 @@ func TestWorkersAreRefused(t *testing.T) {
 func TestWindowOutlastsAStint(t *testing.T) {
 	events := func(workers int) uint64 {
 		c := spinners(t, workers, 3*shardBatch)
-		c.Until = &Key{At: 1, Src: 3, N: 2 * shardBatch}
+		c.Until = &Key{At: 1, Src: math.MaxUint32}
 		return carryOut(t, c).Events
 	}
 	if got, want := events(2), events(0); got != want {

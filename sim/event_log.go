@@ -47,7 +47,7 @@ func (l *eventLog) addEvent(e *Event) {
 	x := l.add()
 	x.Key, x.Index, x.Kind, x.Host, x.Life, x.Now, x.What = e.Key, e.Index, e.Kind, e.Host, e.Life, e.Now, e.What
 	x.Input, x.Effect, x.Withheld = l.copyInput(e.Input), l.copyEffect(e.Effect), e.Withheld
-	x.Slept, x.MessageHash = e.Slept, e.MessageHash
+	x.Slept, x.Waited, x.MessageHash = e.Slept, e.Waited, e.MessageHash
 }
 
 // copyInput copies a pooled input and its lists. Byte slices given to a process never change, so they are shared.

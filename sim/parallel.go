@@ -59,8 +59,8 @@ func (g *engine) run() {
 	defer g.pool.close()
 	for !w.done {
 		next, until := w.queue.peek(math.MaxInt64).key(), w.cfg.Until // never nil: the plan's end event is still queued
-		if until != nil && until.Compare(next) < 0 {
-			if g.runUntil(*until) {
+		if until != nil && until.latest().Compare(next) < 0 {
+			if g.runUntil(until.latest()) {
 				w.stop(reachedUntil)
 			}
 		} else if g.runUntil(next) {
@@ -89,7 +89,7 @@ func (g *engine) runUntil(key Key) bool {
 		}
 		g.exchange()
 		g.fastRestarts = slices.DeleteFunc(g.fastRestarts, func(h HostID) bool { return !g.w.hosts[h].tearNext })
-		if (len(g.fastRestarts) > 0 || g.w.armed > 0) && g.runOneEvent() {
+		if (len(g.fastRestarts) > 0 || g.w.armed > 0 || g.nearsUntil()) && g.runOneEvent() {
 			if g.triggered {
 				g.triggered = false
 				return false

@@ -5,6 +5,7 @@ import (
 	"path"
 	"runtime"
 	"strings"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -48,7 +49,7 @@ func (w *World) resume(id HostID, h *host) {
 			return
 		}
 	}
-	for len(x.inbox) > 0 && !h.busy {
+	for len(x.inbox) > 0 && !h.busy && !w.hasReachedUntil() {
 		if h.busyUntil > w.now {
 			h.busy = true
 			w.schedule(id, id, h.life, entry{at: int64(h.busyUntil), kind: evStepDone})
@@ -124,6 +125,7 @@ func (w *World) deliver(id HostID, h *host, e *entry) {
 		x := w.takeAttachment(e.ref)
 		w.ledger.Requests++
 		w.in.request = step.Request{ID: x.id, Body: x.body}
+		w.waited = w.now - time.Duration(e.at)
 		in = &w.in.request
 	case evCommitted:
 		w.in.committed = h.extra.committed[0]
@@ -235,6 +237,7 @@ func (w *World) step(id HostID, h *host, in step.Input, key Key, now step.Now, k
 	h.process.Step(now, in, out)
 	w.watchdog.beat()
 	w.stepping = 0
+	w.stopAfterStep(key)
 	h.nextConn = out.NextConn
 	if h.opening {
 		h.continueOpening(out)

@@ -60,7 +60,7 @@ func (sh *shard) run(last Key, events uint64) {
 	sh.receive()
 	for w.events < events && !w.done && sh.next(last) != nil {
 		e := w.queue.pop()
-		to := HostID(e.to)
+		key, to := e.key(), HostID(e.to)
 		w.enter(e)
 		if sh.log.rank.Compare(w.cur) < 0 {
 			sh.log.rank = w.cur
@@ -69,6 +69,9 @@ func (sh *shard) run(last Key, events uint64) {
 			w.prefetchHosts()
 		}
 		w.dispatch(e)
+		if w.cfg.Until != nil {
+			w.stopAfterEntry(key, to)
+		}
 		if w.cfg.KeepEvents > 0 {
 			sh.log.addHash(EventHash{w.cur, to, w.hosts[to].sum.a})
 		}

@@ -200,6 +200,9 @@ type Event struct {
 	// Slept is the time since the host's boot that Now.Mono leaves out. See World.Sleep.
 	Slept time.Duration
 
+	// Waited is, for a request, the time since its client made it, in which the host was busy, frozen or asleep.
+	Waited time.Duration
+
 	// MessageHash is, for a packet or a send, a hash of its bytes that the engine has computed anyway. It is not cryptographic.
 	// It is 0 for other events, and for those that no engine made.
 	MessageHash uint64

@@ -96,7 +96,7 @@ func (w *World) tick(id HostID, h *host, e *entry) {
 	held, life := t.held, h.life
 	t.held = nil
 	for i := range held {
-		if h.up && h.life == life {
+		if h.up && h.life == life && !w.hasReachedUntil() {
 			w.cur = Key{w.now, HostID(held[i].src), held[i].n}
 			w.offer(id, h, &held[i])
 		}

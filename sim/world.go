@@ -50,6 +50,7 @@ type World struct {
 	out         *step.Effects // effects of the current step
 	effectsPool []*step.Effects
 	in          inputs
+	waited      time.Duration // of in.request; see Event.Waited
 	taken       Taken
 	tags        []uint8 // Byzantine action tags of the current step, by effect index
 	scratch     []byte
@@ -210,18 +211,21 @@ func (w *World) runSequential() {
 			w.stop("nothing is left to happen")
 			return
 		}
-		if until != nil && until.Compare(e.key()) < 0 {
+		if until != nil && until.latest().Compare(e.key()) < 0 {
 			over := *e
 			w.queue.push(&over)
 			w.stop(reachedUntil)
 			return
 		}
-		to := e.to
+		key, to := e.key(), e.to
 		w.enter(e)
 		if w.queue.head&(prefetchBatch-1) == 1 && e != &w.queue.heapPopped {
 			w.prefetchHosts()
 		}
 		w.dispatch(e)
+		if until != nil {
+			w.stopAfterEntry(key, HostID(to))
+		}
 		if w.cfg.KeepEvents > 0 && to != 0 && w.events&(w.result.EventHashes.Stride-1) == 0 {
 			w.result.EventHashes.add(w.events, w.cfg.KeepEvents, EventHash{w.cur, HostID(to), w.hosts[to].sum.a})
 		}
@@ -233,8 +237,6 @@ func (w *World) runSequential() {
 		}
 	}
 }
-
-const reachedUntil = "the event asked for was reached"
 
 // enter makes an entry the current event.
 func (w *World) enter(e *entry) {
@@ -367,7 +369,10 @@ func (w *World) nowAt(h *host) step.Now {
 func (w *World) observe(kind Kinds) {
 	w.ev.Kind = kind
 	w.ev.Slept = w.hosts[w.ev.Host].slept(w.now)
-	w.ev.MessageHash = 0
+	w.ev.Waited, w.ev.MessageHash = 0, 0
+	if kind == OnRequest {
+		w.ev.Waited = w.waited
+	}
 	if kind&(OnPacket|OnSend) != 0 {
 		w.ev.MessageHash = w.payloads.list[w.payloads.last].hash.a
 	}

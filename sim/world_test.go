@@ -230,3 +230,40 @@ func TestConfigErrorsNameTheField(t *testing.T) {
 		}
 	}
 }
+
+// inputKeys notes the key of every input.
+type inputKeys struct{ keys []Key }
+
+func (*inputKeys) Name() string               { return "inputs" }
+func (*inputKeys) Wants() Kinds               { return OnPacket | OnTimer | OnRequest | OnCommitted }
+func (k *inputKeys) Observe(e *Event)         { k.keys = append(k.keys, e.Key) }
+func (*inputKeys) Sample(time.Duration, View) {}
+func (*inputKeys) Verdict(End) Verdict        { return Verdict{Checked: 1} }
+
+// The inputs that wait for a busy host are handled at one instant, and not in the order of their keys.
+func TestUntilStopsAfterAnInputThatWaited(t *testing.T) {
+	inputs := func(until *Key, workers int) []Key {
+		seen := &inputKeys{}
+		c := restlessConfig(t, restlessShape{seed: 7, hosts: 4, size: 100, until: until, checkers: []Checker{seen}})
+		c.Workers = workers
+		carryOut(t, c)
+		return seen.keys
+	}
+	all := inputs(nil, 0)
+	tried := 0
+	for i := 1; i+1 < len(all) && tried < 12; i++ {
+		if all[i].At != all[i-1].At && all[i].At != all[i+1].At {
+			continue
+		}
+		tried++
+		for _, workers := range []int{0, 2} {
+			got := inputs(&all[i], workers)
+			if len(got) != i+1 || got[i] != all[i] {
+				t.Errorf("%d workers, until %v: want %d inputs, got %d", workers, all[i], i+1, len(got))
+			}
+		}
+	}
+	if tried == 0 {
+		t.Fatal("no two inputs share an instant")
+	}
+}

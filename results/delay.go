@@ -50,3 +50,7 @@ func (d Delay) Why() string {
 	}
 	return strings.Join(parts, ", ")
 }
+
+// ValueOfBound and an assertion's name make the name of the metric that holds the value with which its bound was compared. Such
+// metrics belong to the verdict on assertions.
+const ValueOfBound = "value of "

@@ -88,6 +88,16 @@ type Violation struct {
 	Steps     []string `json:"steps,omitempty"`       // step or assertion: the names of the steps that it is about, which shrinking keeps
 	Gap       float64  `json:"gap,omitempty"`         // assertion: the observed number minus the expected one, or the unwanted items found minus the wanted ones missing
 	HeldAtEnd bool     `json:"held_at_end,omitempty"` // assertion: it holds on the first host at the end of the run
+
+	Slowest SlowWork `json:"slowest,omitzero"` // upper bound on a delay: the work that took longest, which Hosts, Ops and Request identify
+}
+
+// SlowWork is the time of one operation, request or task in a measure of delay.
+type SlowWork struct {
+	Measure string  `json:"measure"`         // the name of the distribution
+	Begin   Seconds `json:"begin_s"`         // the virtual time from which the delay counts
+	End     Seconds `json:"end_s"`           // when the work finished, or else the end of the run
+	Cause   string  `json:"cause,omitempty"` // why it did not finish; left out if it did
 }
 
 // Symptom is the shape of a violation. It tells a tool where to look for the cause.

@@ -48,7 +48,7 @@ func runDelays(t *testing.T, text string) *results.Record {
 }
 
 // Each story leaves some work unfinished. Every percentile of its run must then have counts, and exceed any upper bound
-// exactly if work failed or is open.
+// exactly if work failed. Open work exceeds only the bounds that it has outlasted.
 func TestEveryPercentileShowsWhatItLeftOut(t *testing.T) {
 	const settle = "time to settle"
 	for name, c := range map[string]struct{ story, measure, want string }{
@@ -100,12 +100,16 @@ func checkDelayCounts(t *testing.T, r *results.Record) {
 func checkUpperBounds(t *testing.T, story string, all []results.Delay) {
 	story += "\nassert:\n"
 	for _, d := range all {
-		story += fmt.Sprintf("  - {metric: %s/%s p100, below: 1h}\n", d.Checker, d.Name)
+		story += fmt.Sprintf("  - {metric: %[1]s/%[2]s p100, below: 1h}\n  - {metric: %[1]s/%[2]s p100, below: 1s}\n", d.Checker, d.Name)
 	}
 	v, _ := runDelays(t, story).Verdict("assertions")
 	for i, d := range all {
-		if violated := v.Properties[i].Violated > 0; violated != (d.Failed+d.Open > 0) {
-			t.Errorf("%s, %s: bound violated: %v", d.Name, d.Counts("finished"), violated)
+		if violated := v.Properties[2*i].Violated > 0; violated != (d.Failed > 0) {
+			t.Errorf("%s, %s: bound of an hour violated: %v", d.Name, d.Counts("finished"), violated)
+		}
+		tight, violated := v.Focus(v.Properties[2*i+1].ID)
+		if late := violated && tight.FirstViolation().Got == "unfinished work"; late != (d.Failed+d.Open > 0) {
+			t.Errorf("%s, %s: bound of a second violated by unfinished work: %v", d.Name, d.Counts("finished"), late)
 		}
 	}
 }

@@ -38,7 +38,7 @@ var checkerLayers = []string{"feature", "traits", "container", "decode", "truth"
 // checkerRows are the rows for checkers/internal. A package there without a row of its own is a checker family.
 func checkerRows() (rows []row) {
 	const dir = "checkers/internal"
-	may := []string{"=sim", "node/step", spec, "=gpu", "internal/replycbor", "internal/clientlog", "internal/delays", "internal/released", "internal/fold", "internal/sigcache"}
+	may := []string{"=sim", "node/step", spec, "=gpu", "internal/replycbor", "internal/clientlog", "internal/delays", "internal/kerneloutput", "internal/released", "internal/fold", "internal/sigcache"}
 	for _, l := range checkerLayers {
 		rows = append(rows, row{dir + "/" + l, "a shared package knows only those before it, and never the code under test", slices.Clone(may)})
 		may = append(may, dir+"/"+l)
@@ -100,6 +100,7 @@ func table() []row {
 			[]string{"internal/live", "internal/bounded", "internal/diskimage", "internal/modelstore", "internal/replycbor", "node", "=sim"}},
 		{"internal/clientlog", "clients write it and a checker reads it", []string{"=sim"}},
 		{"internal/delays", "checkers write it and assertions read it", []string{"=sim"}},
+		{"internal/kerneloutput", "checkers and assertions read outputs through it", nil},
 		{"internal/external", "it wraps any program, and knows no LGOS", []string{"=sim", "node/step", "internal/shell"}},
 		{"internal/explicit", "it is below every kind of workload, fault and strategy", nil},
 		{"internal/needs", "it is below every kind of workload, fault and strategy", nil},

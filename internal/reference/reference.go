@@ -163,8 +163,8 @@ func (all Entries) Named(name string) Entries {
 	return nil
 }
 
-var statistic = regexp.MustCompile(` (p50|p90|p99|p100|count)$`)
+var statistic = regexp.MustCompile(` (p[\d.]+|p\([\d.]+\)|count)$`)
 
 // MetricNames says how to read the names of metrics.
 const MetricNames = "In a name, `*` stands for any text. Where two sources have the same name, write SOURCE/NAME. For a distribution, " +
-	"add `p50`, `p90`, `p99`, `p100` or `count`. A run has only the metrics that apply to it."
+	"add `count` or any percentile, such as `p95` or `p99.9`; a record has `p50`, `p90`, `p99` and `p100`. A run has only the metrics that apply to it."

@@ -26,7 +26,7 @@ type Evidence struct {
 	bootedAt   map[sim.HostID]time.Duration
 	firstBlame map[decode.Key]time.Duration // by device
 	seen       map[blameKey]bool
-	delays     []time.Duration // from the first blame of a device to each host's
+	delays     []delays.Sample // from the first blame of a device to each host's
 }
 
 // NewEvidence returns the evidence checker.
@@ -53,7 +53,7 @@ func (c *Evidence) Observe(e *sim.Event) {
 	if device, ok := c.History.IsAccusation(e); ok && !c.seen[blameKey{e.Host, device}] {
 		container.KeepEarliest(c.firstBlame, device, e.Key.At)
 		c.seen[blameKey{e.Host, device}] = true
-		c.delays = append(c.delays, e.Key.At-c.firstBlame[device])
+		c.delays = append(c.delays, delays.Work{Host: e.Host, Begin: c.firstBlame[device]}.EndingAt(e.Key.At))
 	}
 }
 
@@ -128,7 +128,7 @@ func (c *Evidence) Verdict(end sim.End) sim.Verdict {
 	summary := report.Counts(forks, "forked chains", len(c.delays), "proofs received")
 	if n := len(c.delays); n > 0 { // Percentiles has sorted them
 		summary += fmt.Sprintf(", the slowest after %v, %d operations (%d bytes) after forks",
-			c.delays[n-1].Round(time.Millisecond), forked.Ops, forked.Bytes)
+			c.delays[n-1].Took.Round(time.Millisecond), forked.Ops, forked.Bytes)
 	}
 	return c.Build(end, summary)
 }
@@ -179,5 +179,5 @@ func (c *Evidence) countUnproven(h sim.HostID, device decode.Key, inCore bool, v
 	case !inCore:
 		cause = delays.OutsideCore
 	}
-	c.Miss("time until a proof is held", delays.Work{Host: h}, cause)
+	c.Miss("time until a proof is held", delays.Work{Host: h, Begin: c.firstBlame[device]}, cause)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/internal/delays"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -16,7 +17,7 @@ import (
 // I16).
 type backpressure struct {
 	senders   []sender                       // by host
-	waits     [numPriorities][]time.Duration // of operations that were held back
+	waits     [numPriorities][]delays.Sample // of operations that were held back
 	overtaken int                            // operations sent after a more urgent one that became ready later
 
 	dueStep sim.Key
@@ -138,7 +139,8 @@ func (c *Conservation) checkPriority(e *sim.Event, l *outLink, b *broadcast, siz
 	if !held || since == at {
 		return
 	}
-	l.heldSince[priority], c.waits[priority] = since, append(c.waits[priority], at-since)
+	l.heldSince[priority] = since
+	c.waits[priority] = append(c.waits[priority], delays.Work{Host: e.Host, Op: b.op.ID, Begin: since}.EndingAt(at))
 	c.props.priorityOrder.Check()
 	for lower := priority + 1; lower < numPriorities; lower++ {
 		if l.sentAt[lower] > since {

@@ -85,7 +85,7 @@ func (c *Checker) checkAcceptance(s *model.Space, authz *model.AuthzResult, o *m
 			o, o.Host, ta.Kernel, ref.err)
 	} else {
 		p.correctResult.FailUnless(excuse, at(), "acceptance %s by host %d had a wrong output of kernel %s: %s",
-			o, o.Host, ta.Kernel, report.Diff(ref.out, a.Output))
+			o, o.Host, ta.Kernel, describeWrongOutput(ta.Kernel, ref.out, a.Output, 0))
 	}
 	return t.ID, excuse != nil
 }

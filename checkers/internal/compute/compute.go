@@ -9,6 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/internal/delays"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -53,7 +54,7 @@ type Checker struct {
 	concurrent  int // of those, started while another job ran
 	results     int
 	open        int                 // tasks without an acceptance that were checked at the end
-	settleTimes []time.Duration     // from task to acceptance
+	settleTimes []delays.Sample     // from task to acceptance
 	timed       map[decode.Key]bool // the public tasks among those
 }
 
@@ -179,8 +180,7 @@ func (c *Checker) note(e *sim.Event, n *step.Note) {
 	case step.NoteSettled:
 		if t := c.History.Ops[n.Op]; t != nil && t.Honest && !c.timed[n.Op] {
 			c.timed[n.Op] = true
-			c.settleTimes = append(c.settleTimes, e.Key.At-t.At)
-			c.AddHostTime("time to settle", e.Host, e.Key.At-t.At)
+			c.settleTimes = append(c.settleTimes, c.workOf(t).EndingAt(e.Key.At))
 		}
 	}
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/views"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -202,7 +201,7 @@ func (v *privateTasks) checkGraphAnswer(a *attempt) {
 		if p.Check(); !bytes.Equal(r.Output, hash[:]) {
 			how := "another hash"
 			if r.hasData {
-				how = report.Diff(want.out, r.data)
+				how = describeWrongOutput(a.job.name, want.out, r.data, 0)
 			}
 			p.Fail(t.violation(r.at, a.peer), "honest host %d signed an output of %s for task %s that does not follow from the pinned version: %s",
 				a.peer, a.job.name, t, how)

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"crypto/ed25519"
 	"errors"
+	"fmt"
 	"slices"
 	"time"
 
@@ -64,8 +65,7 @@ func (v *privateTasks) onSettled(e *sim.Event, h *taskHost, t *task, n *step.Not
 	}
 	if t.last == nil {
 		v.timeSettled(t, s.at)
-		v.settleTimes = append(v.settleTimes, s.at-t.at)
-		v.AddHostTime("time to settle", e.Host, s.at-t.at)
+		v.settleTimes = append(v.settleTimes, t.work().EndingAt(s.at))
 	}
 	t.settlements, t.last, t.supports = append(t.settlements, s), s, nil
 	h.kept += len(s.output) + len(v.inputs[t.job.input])
@@ -153,8 +153,12 @@ func (v *privateTasks) checkSettlement(s *settlement) {
 			t.host, t, s.job.name, want.err)
 		return
 	}
-	p.FailUnless(excuse, s.violation(honest), "host %d accepted a wrong output of %s for task %s, which honest host %d had computed: %s",
-		t.host, s.job.name, t, honest, report.Diff(want.out, s.output))
+	source := "for which only Byzantine hosts had vouched"
+	if blamed {
+		source = fmt.Sprintf("which honest host %d had computed", honest)
+	}
+	p.FailUnless(excuse, s.violation(honest), "host %d accepted a wrong output of %s for task %s, %s: %s",
+		t.host, s.job.name, t, source, describeWrongOutput(s.job.name, want.out, s.output, t.comparator().doubled().tolerance))
 }
 
 // honestVoucher returns an honest host whose part in a task should have kept its result from being wrong. There is none

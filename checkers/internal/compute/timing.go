@@ -32,7 +32,7 @@ type deviceJob struct {
 
 // timedTask is a settled task.
 type timedTask struct {
-	requester          sim.HostID
+	work               delays.Work // its host is the requester
 	submitted, settled time.Duration
 	first              execution
 	outputTransfer     time.Duration // of an output that is too large to travel with its result
@@ -108,7 +108,8 @@ func (v *privateTasks) timePublicNote(e *sim.Event, n *step.Note) {
 		}
 		put(&t.taken, e.Host, x)
 	case n.Kind == step.NoteSettled && t.earliest[n.Op] != nil:
-		t.settled = append(t.settled, timedTask{requester: e.Host, submitted: v.History.Ops[n.Op].At, settled: now, first: *t.earliest[n.Op]})
+		task := v.History.Ops[n.Op]
+		t.settled = append(t.settled, timedTask{work: v.workOf(task), submitted: task.At, settled: now, first: *t.earliest[n.Op]})
 		delete(t.earliest, n.Op)
 	case n.Kind != step.NoteApplied || o == nil || !o.Honest:
 	case o.Kind == "compute.task" && v.lastConsent[hostSpace{e.Host, decode.ToKey(o.Header.Space)}] != nil && t.public[key] == nil:
@@ -161,7 +162,7 @@ func (v *privateTasks) timeFrame(e *sim.Event, h *taskHost, peer sim.HostID, m *
 
 // timeSettled records the first settlement of a private task.
 func (v *privateTasks) timeSettled(t *task, now time.Duration) {
-	timed := timedTask{requester: t.host, submitted: t.at, settled: now}
+	timed := timedTask{work: t.work(), submitted: t.at, settled: now}
 	for _, a := range t.attempts {
 		x := a.execution
 		if a.role != step.TaskAssigned || x.answered == 0 || x.returned == 0 {
@@ -196,21 +197,21 @@ func (v *privateTasks) reportTiming() {
 	if len(tasks) == 0 || v.History.Truth.JobTime == nil {
 		return
 	}
-	var waiting, transfer, computing, verification []time.Duration
+	var waiting, transfer, computing, verification []delays.Sample
 	for _, t := range tasks {
 		x := &t.first
-		left := t.settled - t.submitted
-		take := func(d time.Duration) time.Duration {
+		left := t.settled - t.work.Begin
+		take := func(d time.Duration) delays.Sample {
 			d = min(max(d, 0), left)
 			left -= d
-			return d
+			return delays.Sample{Work: t.work, Took: d}
 		}
 		computed, downloaded := v.deviceTime(x.worker, x)
 		input := max(x.ready-x.sent, 0) + downloaded
 		computing = append(computing, take(computed))
 		transfer = append(transfer, take(input+x.returned-x.answered+t.outputTransfer))
 		verification = append(verification, take(t.settled-x.returned-t.outputTransfer))
-		waiting = append(waiting, left)
+		waiting = append(waiting, take(left))
 	}
 	for range len(v.settleTimes) - len(tasks) { // settled without the result of an honest worker
 		for _, name := range taskParts() {
@@ -229,21 +230,21 @@ func (v *privateTasks) reportTiming() {
 func (v *privateTasks) reportLocalTimes(tasks []timedTask) {
 	slices.SortStableFunc(tasks, func(a, b timedTask) int { return cmp.Compare(a.submitted, b.submitted) })
 	busyUntil := map[sim.HostID]time.Duration{}
-	var local []time.Duration
+	var local []delays.Sample
 	faster, borrowed := 0, 0
 	for _, t := range tasks {
 		if len(t.first.jobs) == 0 { // it read the graph, and needed no device
 			continue
 		}
-		device := t.requester
+		device := t.work.Host
 		if v.History.Truth.Host(device).Device == "" {
 			device = t.first.worker
 			borrowed++
 		}
 		took, _ := v.deviceTime(device, &t.first)
-		done := max(t.submitted, busyUntil[t.requester]) + took
-		busyUntil[t.requester] = done
-		local = append(local, done-t.submitted)
+		done := max(t.submitted, busyUntil[t.work.Host]) + took
+		busyUntil[t.work.Host] = done
+		local = append(local, t.work.EndingAt(done))
 		if done < t.settled {
 			faster++
 		}

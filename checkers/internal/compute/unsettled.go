@@ -22,23 +22,23 @@ func (c *Checker) countUnsettled(public []*model.Operation, accepted map[decode.
 	for _, o := range public {
 		r := c.History.RequestOf(o)
 		counted[r] = true
+		work := c.workOf(o)
 		switch {
 		case c.timed[o.ID]:
 		case r == nil || accepted[o.ID]:
-			c.missTask(r.Work(), delays.Unobserved)
+			c.missTask(work, delays.Unobserved)
 		case c.deniedAt[r.RequestID] != 0 && r.FirstStatus != step.Denied:
-			c.missTask(r.Work(), c.History.CauseAt(r.Host, delays.NoQuorum))
+			c.missTask(work, c.History.CauseAt(r.Host, delays.NoQuorum))
 		case v.Up(r.Host) && !c.History.MayHaveLostDisk(r.Host, r.At): // the task outlives a restart
-			c.missTask(r.Work(), c.History.CauseAt(r.Host, delays.Open))
+			c.missTask(work, c.History.CauseAt(r.Host, delays.Open))
 		default:
-			c.missTask(r.Work(), delays.HostDown)
+			c.missTask(work, delays.HostDown)
 		}
 	}
 	for _, t := range c.private.order {
 		counted[t.request] = true
 		if len(t.settlements) == 0 {
-			work := delays.Work{Host: t.host, Request: t.request.Work().Request}
-			c.missTask(work, c.History.CauseAt(t.host, t.whyUnsettled()))
+			c.missTask(t.work(), c.History.CauseAt(t.host, t.whyUnsettled()))
 		}
 	}
 	for _, r := range c.History.Requests {
@@ -52,6 +52,14 @@ func (c *Checker) countUnsettled(public []*model.Operation, accepted map[decode.
 		}
 	}
 }
+
+// workOf identifies a public task in a measure of delay.
+func (c *Checker) workOf(task *model.Operation) delays.Work {
+	return model.TaskWork(task.ID, task.Host, task.At, c.History.RequestOf(task))
+}
+
+// work identifies a private task in a measure of delay.
+func (t *task) work() delays.Work { return model.TaskWork(t.id, t.host, t.at, t.request) }
 
 // missTask counts an unsettled task in all distributions of tasks.
 func (c *Checker) missTask(work delays.Work, cause delays.Cause) {

@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/internal/delays"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -55,6 +56,7 @@ func (d *Checker) onApplied(e *sim.Event, n *step.Note) {
 	}
 	d.checkTimely(e, t, saved)
 	d.countIfMissed(e, t)
+	d.timeRecovery(e, t, saved)
 	t.holders.Add(int(e.Host))
 	if t.reached.Has(int(e.Host)) {
 		return
@@ -77,8 +79,7 @@ func (d *Checker) onApplied(e *sim.Event, n *step.Note) {
 	}
 	if e.Host != t.op.Host {
 		d.props.readableOperations.Check()
-		_ = d.latency.RecordValue(int64((at - saved) / time.Microsecond)) // every duration is in range
-		d.AddHostTime("delivery", e.Host, at-saved)
+		d.measureDelivery(delays.Work{Host: e.Host, Op: t.op.ID, Begin: saved}.EndingAt(at))
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/internal/delays"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -34,8 +35,11 @@ type Checker struct {
 	withAuthor map[decode.Key]bool // operations that no honest replica has, because their author is down or lost its disk
 
 	latency   *hdrhistogram.Histogram // of single deliveries, in microseconds
-	due, done int                     // deliveries that saved operations require, and those that were made
-	tick      time.Duration           // the time of the last point of delivered
+	slowest   delays.Sample           // of those
+	samples   []delays.Sample         // all of those, after KeepDeliveries
+	keepsAll  bool
+	due, done int           // deliveries that saved operations require, and those that were made
+	tick      time.Duration // the time of the last point of delivered
 	delivered sim.Series
 
 	commitQueues []*commitQueue // by host
@@ -46,6 +50,7 @@ type Checker struct {
 	catchUps    catchUpTracker
 	conns       connTracker
 	stragglers  stragglerTracker
+	recovery    *recovery         // nil until its first use
 	costs       []catchUpCost     // by host
 	obligations []stepObligations // by host
 }
@@ -60,6 +65,11 @@ type trackedOp struct {
 	count    int              // of reached
 	t50, t99 time.Duration    // when it had reached 50 % and 99 % of the replicas
 	last     time.Duration    // when it last reached a new replica
+}
+
+// work identifies the operation's way to a host in a measure of delay.
+func (t *trackedOp) work(h sim.HostID) delays.Work {
+	return delays.Work{Host: h, Op: t.op.ID, Begin: t.saved}
 }
 
 // New returns the delivery checker for a run's history.
@@ -97,6 +107,10 @@ func New(history *model.History) *Checker {
 	}
 	return d
 }
+
+// KeepDeliveries makes the checker keep every delivery, and not only a histogram, so that a bound can select some. It must
+// be called before the run.
+func (d *Checker) KeepDeliveries() { d.keepsAll = true }
 
 // Name implements sim.Checker.
 func (d *Checker) Name() string { return d.CheckerName }
@@ -231,6 +245,7 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 	replyTimes := d.checkReplies(end)
 	d.addCountMetrics(saved, notDue)
 	everywhere := d.addLatencyMetrics(s, end.View, saved, replyTimes)
+	d.addRecoveryTimes(end)
 	return d.Build(end, report.Counts(saved, "operations", d.done, "deliveries", everywhere,
 		"operations on every honest replica", len(replyTimes), "requests answered locally", d.sync.responses,
 		"sync responses", d.conns.linksChecked, "links in use", d.conns.dialsDue, "redials"))

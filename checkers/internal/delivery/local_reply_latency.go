@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/internal/delays"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -117,7 +118,7 @@ func (q *commitQueue) markDue(at time.Duration) {
 // The check needs no bound for the disk or the CPU: the disk's time is observed, and an input that waited for the CPU
 // is observed when it is processed. So a reply that waits for another host is late, however near that host is. A
 // watch_text request is exempt, because there may be nothing to show yet.
-func (d *Checker) checkReplies(end sim.End) (replyTimes []time.Duration) {
+func (d *Checker) checkReplies(end sim.End) (replyTimes []delays.Sample) {
 	answered, local := d.props.requestsAnswered, d.props.localReplies
 	for _, r := range d.replies {
 		if r.Kind == "watch_text" || r.IsRemote() {
@@ -131,8 +132,7 @@ func (d *Checker) checkReplies(end sim.End) (replyTimes []time.Duration) {
 			d.Checked++
 			answered.Check()
 			local.Check()
-			replyTimes = append(replyTimes, r.RepliedAt-r.At)
-			d.AddHostTime("time to first reply", r.Host, r.RepliedAt-r.At)
+			replyTimes = append(replyTimes, r.Work().EndingAt(r.RepliedAt))
 			if r.due >= 0 && r.RepliedAt > r.due {
 				v := report.At(r.RepliedAt, r.Host).Event(r.Event).Request(r.ID).SlowReply()
 				local.Fail(v.Want("at most %v", max(r.due-r.At, 0)).Got("%v", r.RepliedAt-r.At),

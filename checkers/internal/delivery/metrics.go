@@ -49,13 +49,13 @@ func (d *Checker) addCountMetrics(saved, notDue int) {
 
 // addLatencyMetrics adds the distributions and the series. It returns the number of operations that reached all honest
 // replicas that are up at the end.
-func (d *Checker) addLatencyMetrics(s *model.Snapshot, v sim.View, saved int, replyTimes []time.Duration) (everywhere int) {
+func (d *Checker) addLatencyMetrics(s *model.Snapshot, v sim.View, saved int, replyTimes []delays.Sample) (everywhere int) {
 	up := make([]container.Bitset, len(d.History.Spaces))
 	for i := range s.Replicas {
 		up[s.Replicas[i].Space.Number].Add(int(s.Replicas[i].Host))
 	}
 	d.countUndelivered(s, up, v)
-	d.AddDelay(delays.Measure{Checker: d.CheckerName, Name: "delivery", Finished: int(d.latency.TotalCount()), Ranked: d.rankedLatency}, 0)
+	d.AddDelay(d.deliveryMeasure(), 0)
 	t50, t99, t100 := d.spreadTimes(up)
 	d.Percentiles("time to 50% of hosts", t50, saved)
 	d.Percentiles("time to 99% of hosts", t99, saved)
@@ -70,6 +70,24 @@ func (d *Checker) addLatencyMetrics(s *model.Snapshot, v sim.View, saved int, re
 	return len(t100)
 }
 
+// measureDelivery records the latency of one delivery.
+func (d *Checker) measureDelivery(s delays.Sample) {
+	_ = d.latency.RecordValue(int64(s.Took / time.Microsecond)) // every duration is in range
+	if s.Took >= d.slowest.Took {
+		d.slowest = s
+	}
+	if d.keepsAll {
+		d.samples = append(d.samples, s)
+	}
+}
+
+// deliveryMeasure returns the latencies of single deliveries.
+func (d *Checker) deliveryMeasure() delays.Measure {
+	m := delays.Of(d.CheckerName, "delivery", d.samples)
+	m.Finished, m.Ranked, m.Slowest = int(d.latency.TotalCount()), d.rankedLatency, d.slowest
+	return m
+}
+
 // rankedLatency returns the latency of the delivery with a rank, to the histogram's precision.
 func (d *Checker) rankedLatency(rank int) time.Duration {
 	percent := 100 * float64(rank) / float64(d.latency.TotalCount())
@@ -78,21 +96,21 @@ func (d *Checker) rankedLatency(rank int) time.Duration {
 
 // spreadTimes returns how long after it was saved each operation had reached 50, 99 and 100 % of the honest replicas.
 // The last does not count hosts that are down at the end.
-func (d *Checker) spreadTimes(up []container.Bitset) (t50, t99, t100 []time.Duration) {
+func (d *Checker) spreadTimes(up []container.Bitset) (t50, t99, t100 []delays.Sample) {
 	for _, t := range d.order {
 		sp := d.History.SpaceByID[decode.ToKey(t.op.Header.Space)]
 		if t.saved < 0 || sp == nil {
 			continue
 		}
-		all := d.numHonest[sp.Number]
+		all, work := d.numHonest[sp.Number], t.work(t.op.Host)
 		if t.count >= (all+1)/2 {
-			t50 = append(t50, t.t50-t.saved)
+			t50 = append(t50, work.EndingAt(t.t50))
 		}
 		if t.count >= (99*all+99)/100 {
-			t99 = append(t99, t.t99-t.saved)
+			t99 = append(t99, work.EndingAt(t.t99))
 		}
 		if t.reached.Covers(up[sp.Number]) {
-			t100 = append(t100, max(t.last-t.saved, 0))
+			t100 = append(t100, work.EndingAt(t.last))
 		}
 	}
 	return t50, t99, t100

@@ -34,6 +34,7 @@ func (d *Checker) countUndelivered(s *model.Snapshot, up []container.Bitset, v s
 // at a replica that has no excuse of its own.
 func (d *Checker) countUnreached(t *trackedOp, replicas []int, up container.Bitset, ofOperation delays.Cause) {
 	owed, excuse := t.count, delays.HostDown
+	var waiting sim.HostID // the host that the misses name
 	for _, i := range replicas {
 		h := sim.HostID(i)
 		if t.reached.Has(i) || h == t.op.Host {
@@ -43,19 +44,24 @@ func (d *Checker) countUnreached(t *trackedOp, replicas []int, up container.Bits
 		if !up.Has(i) {
 			cause = delays.HostDown
 		}
-		d.Miss("delivery", delays.Work{Host: h}, cause)
-		if cause.Late() {
-			owed++
-		} else {
+		if !cause.Late() {
+			d.Miss("delivery", t.work(h), cause)
 			excuse = cause
+			continue
 		}
+		if waiting == 0 || d.keepsAll {
+			waiting = h
+		}
+		d.Miss("delivery", t.work(waiting), cause)
+		d.missRecovery(h, t)
+		owed++
 	}
 	share := func(name string, percent int) {
 		switch {
 		case 100*t.count < percent*owed:
-			d.Miss(name, delays.Work{Host: t.op.Host}, delays.Open)
+			d.Miss(name, t.work(t.op.Host), delays.Open)
 		case 100*t.count < percent*len(replicas):
-			d.Miss(name, delays.Work{Host: t.op.Host}, excuse)
+			d.Miss(name, t.work(t.op.Host), excuse)
 		}
 	}
 	share("time to 50% of hosts", 50)

@@ -14,6 +14,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/internal/delays"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -324,7 +325,7 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 	}
 	if len(times) > 0 {
 		summary[len(summary)-1] = fmt.Sprintf("%s, the slowest after %v",
-			summary[len(summary)-1], times[len(times)-1].Round(time.Millisecond))
+			summary[len(summary)-1], times[len(times)-1].Took.Round(time.Millisecond))
 	}
 	text := report.Counts(summary...)
 	if why := d.History.Truth.MinDurableWhy; why != "" {
@@ -344,7 +345,7 @@ func (d *Checker) canBeDurable(space decode.Key) bool {
 // checkRequests checks that no request was reported as durable before its operation. It counts the write requests that
 // could become durable and those that did, and returns their latencies. A request whose host went down before it
 // replied counts as a write, because its fate is what durability is about.
-func (d *Checker) checkRequests() (issued, done int, times []time.Duration) {
+func (d *Checker) checkRequests() (issued, done int, times []delays.Sample) {
 	for _, r := range d.History.Requests {
 		if r.AwaitsDurability() {
 			d.Miss("time to durable", r.Work(), d.History.WhyUnfinished(r))
@@ -369,8 +370,7 @@ func (d *Checker) checkRequests() (issued, done int, times []time.Duration) {
 		}
 		d.props.durableReply.Check()
 		done++
-		times = append(times, r.DurableAt-r.At)
-		d.AddHostTime("time to durable", r.Host, r.DurableAt-r.At)
+		times = append(times, r.Work().EndingAt(r.DurableAt))
 		if p := d.tracked[r.Op]; p == nil || p.at < 0 || p.at > r.DurableAt {
 			d.props.durableReply.Fail(report.At(r.DurableAt, r.Host).Event(r.Event).Request(r.ID).Ops(r.Op),
 				"host %d reported request %d (%s) as durable before its operation %s was", r.Host, r.ID, r.Kind, decode.ShortID(r.Op))

@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/internal/delays"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -110,10 +111,10 @@ func (c *Checker) onReply(e *sim.Event, out *step.Reply) {
 // checkReplies checks the third replies that were given, and that none is missing.
 func (c *Checker) checkReplies(last *model.Snapshot, end sim.End) {
 	answered := map[*model.Request]bool{}
-	var took []time.Duration
+	var took []delays.Sample
 	for _, reply := range c.replies {
 		answered[reply.request] = true
-		took = append(took, reply.at-reply.request.At)
+		took = append(took, reply.request.Work().EndingAt(reply.at))
 		c.checkReply(reply)
 	}
 	chains := map[voterKey]model.Chain{}

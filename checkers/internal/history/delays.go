@@ -1,7 +1,6 @@
 package history
 
 import (
-	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -12,7 +11,7 @@ import (
 
 // measureDelays adds the metrics: how soon writes are acknowledged, and how soon clients that poll read what others added.
 func (c *Checker) measureDelays(objects []*object, v sim.View) {
-	var acknowledged, visible []time.Duration
+	var acknowledged, visible []delays.Sample
 	var unseen []unseenWrite
 	writes := 0
 	for _, o := range objects {
@@ -21,9 +20,9 @@ func (c *Checker) measureDelays(objects []*object, v sim.View) {
 				writes++
 			}
 			if write.Outcome == clientlog.Answered {
-				acknowledged = append(acknowledged, write.Return-write.Call)
+				acknowledged = append(acknowledged, workOn(write, write.Host).EndingAt(write.Return))
 			} else {
-				c.Miss("write acknowledged", delays.Work{Host: write.Host}, c.whyUnacknowledged(write, v))
+				c.Miss("write acknowledged", workOn(write, write.Host), c.whyUnacknowledged(write, v))
 			}
 		}
 		if o.Type == clientlog.Set || o.Type == clientlog.Text {
@@ -34,15 +33,24 @@ func (c *Checker) measureDelays(objects []*object, v sim.View) {
 	}
 	c.Percentiles("write acknowledged", acknowledged, writes)
 	slowest := time.Duration(0)
-	if len(visible) > 0 {
-		slowest = slices.Max(visible)
+	for _, s := range visible {
+		slowest = max(slowest, s.Took)
 	}
 	for _, u := range unseen {
-		c.Miss("write visible", delays.Work{Host: u.reader.log.Host}, c.whyUnseen(u, slowest, v))
+		c.Miss("write visible", workOn(u.write, u.reader.log.Host), c.whyUnseen(u, slowest, v))
 	}
 	if sightings := len(visible) + len(unseen); sightings > 0 {
 		c.Percentiles("write visible", visible, sightings)
 	}
+}
+
+// workOn identifies a host's wait for a write in a measure of delay.
+func workOn(write *clientlog.Op, h sim.HostID) delays.Work {
+	w := delays.Work{Host: h, Begin: write.Call}
+	if h == write.Host {
+		w.Request = write.Request
+	}
+	return w
 }
 
 func (c *Checker) inCore(h sim.HostID) bool { return truth.Index{Truth: c.truth}.InCore(h) }
@@ -89,7 +97,7 @@ type unseenWrite struct {
 
 // sightings returns the times from acknowledged additions that nobody removed to the first poll that shows them, at each
 // other client that polls, and the additions that no poll showed.
-func (o *object) sightings() (took []time.Duration, unseen []unseenWrite) {
+func (o *object) sightings() (took []delays.Sample, unseen []unseenWrite) {
 	counts := func(write *clientlog.Op, log *clientlog.Log) bool {
 		return write != nil && write.Outcome == clientlog.Answered && write.Host != log.Host && len(o.removes[write.Value]) == 0
 	}
@@ -113,7 +121,7 @@ func (o *object) sightings() (took []time.Duration, unseen []unseenWrite) {
 				}
 				p.polled[value] = !read.Final
 				if !read.Final && counts(o.writeOf(value), p.log) {
-					took = append(took, read.Return-o.writeOf(value).Call)
+					took = append(took, workOn(o.writeOf(value), p.log.Host).EndingAt(read.Return))
 				}
 			}
 		}

@@ -31,7 +31,7 @@ type Checker struct {
 
 	durable   map[*model.Operation]bool // reported so by their authors
 	foldsLeft int                       // operations that may still be folded
-	durations []time.Duration           // of the migrations that finished, from their last beginning
+	durations []delays.Sample           // of the migrations that finished, from their last beginning
 
 	begun, migrated, closed, rollbacks, lateRollbacks, refused int
 	crashes, tornSteps, powerLosses                            int // during a migration
@@ -162,7 +162,8 @@ func (c *Checker) onNote(e *sim.Event, h *host, n *step.Note) {
 		h.migrating = e.Key.At
 		c.begun++
 	case n.Text == step.DiskMigrated && h.migrating > 0:
-		c.durations, h.migrating = append(c.durations, e.Key.At-h.migrating), 0
+		c.durations = append(c.durations, delays.Work{Host: h.id, Begin: h.migrating}.EndingAt(e.Key.At))
+		h.migrating = 0
 	case n.Text == step.DiskWindowClosed:
 		c.closed++
 	}
@@ -235,6 +236,9 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	for _, h := range c.hosts {
 		if h == nil || h.format == 0 {
 			continue
+		}
+		if h.migrating > 0 {
+			c.Miss("migration", delays.Work{Host: h.id, Begin: h.migrating}, delays.Open)
 		}
 		final[h.id] = c.reader.read(end.View.Disk(h.id))
 		c.checkCarriedOver(report.At(end.At, h.id), h, final[h.id], end.At)

@@ -26,7 +26,8 @@ type Request struct {
 	Index         int        // among all requests, from 0
 	Identity      decode.Key // signed in at the host at that time
 	Life          uint32
-	At            time.Duration
+	At            time.Duration // when its host took it
+	Queued        time.Duration // the time before At for which it waited for its host
 	Kind          string
 	Traits        RequestTraits
 	Body          []byte
@@ -65,7 +66,7 @@ type Request struct {
 }
 
 func (b *History) onRequest(e *sim.Event, in *step.Request) {
-	r := &Request{RequestID: RequestID{e.Host, in.ID}, Life: e.Life, At: e.Key.At, Body: in.Body, Event: e.ID()}
+	r := &Request{RequestID: RequestID{e.Host, in.ID}, Life: e.Life, At: e.Key.At, Queued: e.Waited, Body: in.Body, Event: e.ID()}
 	var body struct {
 		Do    string `cbor:"do"`
 		On    bool   `cbor:"on"`

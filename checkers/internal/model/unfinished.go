@@ -1,17 +1,30 @@
 package model
 
 import (
+	"time"
+
 	"github.com/lifegraph-os/lgos-sim/internal/delays"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Work identifies the request in a measure of delay. A nil request is unknown work.
+// Work identifies the request in a measure of delay, which begins when its client made it. A nil request is unknown work.
 func (r *Request) Work() delays.Work {
 	if r == nil {
 		return delays.Work{}
 	}
-	return delays.Work{Host: r.Host, Request: r.ID}
+	return delays.Work{Host: r.Host, Request: r.ID, Op: r.Op, Begin: r.At - r.Queued}
+}
+
+// TaskWork identifies a task that a host began at some time. If a request asked for it, the time for which that waited for the
+// host counts too.
+func TaskWork(id [32]byte, host sim.HostID, at time.Duration, r *Request) delays.Work {
+	w := delays.Work{Host: host, Op: id, Begin: at}
+	if r != nil {
+		w.Request = r.ID
+		w.Begin -= r.Queued
+	}
+	return w
 }
 
 // CauseOfDenial returns what a denial means for a measure of delay. Whether it was rightful is checked elsewhere.

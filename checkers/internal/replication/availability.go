@@ -348,7 +348,7 @@ func (a *Availability) migrationExcuse(k model.Replica, all []*model.PlacementPr
 // service collects the outcomes of one kind of attempt in one space.
 type service struct {
 	asked   int
-	took    []time.Duration // of those served in time
+	took    []delays.Sample // of those served in time
 	late    []*attempt      // the others
 	seconds [][2]int        // for each second: attempts made, and those of them served in time
 }
@@ -358,7 +358,7 @@ func (s *service) add(x *attempt, due time.Duration) {
 	s.seconds = append(s.seconds, make([][2]int, max(0, at+1-len(s.seconds)))...)
 	s.asked++
 	if s.seconds[at][0]++; x.served > 0 && x.served <= due {
-		s.took = append(s.took, x.served-x.At)
+		s.took = append(s.took, x.Work().EndingAt(x.served))
 		s.seconds[at][1]++
 	} else {
 		s.late = append(s.late, x)

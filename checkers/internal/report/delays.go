@@ -19,6 +19,9 @@ func (t *Builder) Miss(name string, work delays.Work, cause delays.Cause) {
 		t.misses = map[string][]delays.Miss{}
 		t.missIndex = map[missKey]int{}
 	}
+	if !cause.Late() {
+		work = delays.Work{} // excused work is only counted
+	}
 	key := missKey{name, work, cause}
 	i, known := t.missIndex[key]
 	if !known {

@@ -4,7 +4,6 @@ package report
 import (
 	"fmt"
 	"math"
-	"slices"
 	"strings"
 	"time"
 
@@ -24,8 +23,7 @@ type Builder struct {
 	Metrics        []sim.Metric
 	Series         []sim.Series
 	distributions  []Measured
-	table          *Table                         // set by Declare
-	hostTimes      map[hostMetric][]time.Duration // nil unless KeepHostTimes was called
+	table          *Table // set by Declare
 
 	delays    []delays.Measure
 	misses    map[string][]delays.Miss // by distribution
@@ -50,28 +48,24 @@ func (t *Builder) Metric(name string, value float64, unit string) {
 	t.Metrics = append(t.Metrics, sim.Metric{Name: name, Value: value, Unit: unit})
 }
 
-// Percentiles adds the 50th, 90th, 99th and 100th percentile of the durations, in seconds. total is how many were
-// expected, and Miss says what became of the rest. It sorts d.
-func (t *Builder) Percentiles(name string, d []time.Duration, total int) {
+// Percentiles adds the 50th, 90th, 99th and 100th percentile of the samples, in seconds. total is how many were
+// expected, and Miss says what became of the rest. It sorts the samples.
+func (t *Builder) Percentiles(name string, samples []delays.Sample, total int) {
 	m := Measured{Name: name, Unit: "s", Total: total}
-	for _, v := range d {
-		m.Values = append(m.Values, v.Seconds())
+	for _, s := range samples {
+		m.Values = append(m.Values, s.Took.Seconds())
 	}
 	t.distributions = append(t.distributions, m)
-	slices.Sort(d)
-	t.AddDelay(delays.OfSorted(t.CheckerName, name, d), total)
-	if len(d) == 0 {
+	finished := delays.Of(t.CheckerName, name, samples)
+	t.AddDelay(finished, total)
+	if len(samples) == 0 {
 		return
 	}
-	for _, p := range [...]int{50, 90, 99, 100} {
-		t.Metric(fmt.Sprintf("%s p%d", name, p), quantile(d, p).Seconds(), "s")
+	for _, p := range [...]float64{50, 90, 99, 100} {
+		took, _ := finished.Percentile(p)
+		t.Metric(fmt.Sprintf("%s p%g", name, p), took.Seconds(), "s")
 	}
-	t.Metric(name+" count", float64(len(d)), "")
-}
-
-// quantile returns the p-th percentile of sorted durations by the nearest-rank method.
-func quantile(sorted []time.Duration, p int) time.Duration {
-	return sorted[max(0, (len(sorted)*p+99)/100-1)]
+	t.Metric(name+" count", float64(len(samples)), "")
 }
 
 // Build returns the verdict: fail if there was a violation, else unknown if the run was cut short, else vacuous if nothing

@@ -27,6 +27,6 @@ func (s *Checker) missSetups(host sim.HostID, conns []*model.Conn, otherwise del
 		case !s.truth.InCore(host) || !s.truth.InCore(c.Peer):
 			cause = delays.OutsideCore
 		}
-		s.Miss("connection set-up", delays.Work{Host: host}, cause)
+		s.Miss("connection set-up", delays.Work{Host: host, Begin: c.DialedAt}, cause)
 	}
 }

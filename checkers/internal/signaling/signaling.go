@@ -33,7 +33,7 @@ type Checker struct {
 	made    map[decode.SessionDescription]time.Duration // when an honest host last sent each
 	upSince map[sim.HostID]time.Duration                // of the hosts that are running
 
-	setups                                                []time.Duration
+	setups                                                []delays.Sample
 	offers, served, detoured, rescued, named, due, forged int
 }
 
@@ -128,7 +128,7 @@ func (s *Checker) Observe(e *sim.Event) {
 			}
 			h.clients[c.Peer] = &registration{conn: c.ID, heard: e.Key.At}
 		} else if s.isSetup(e.Host, c) {
-			s.setups = append(s.setups, e.Key.At-c.DialedAt)
+			s.setups = append(s.setups, delays.Work{Host: e.Host, Begin: c.DialedAt}.EndingAt(e.Key.At))
 		}
 	case sim.OnConnDown:
 		if serves && len(change.Ended) > 0 && e.Input.(*step.ConnDown).Reason == step.Overflow {

@@ -37,6 +37,18 @@ func (t Index) HealedAt(w sim.Window) time.Duration {
 	return w.End
 }
 
+// LastFaultChange returns when the last fault ends or, if it lasts, begins. It reports false for a run without faults.
+func (t Index) LastFaultChange() (last time.Duration, ok bool) {
+	for _, w := range t.Faults {
+		if w.Lasts() {
+			last = max(last, w.Begin)
+		} else {
+			last = max(last, w.End)
+		}
+	}
+	return last, len(t.Faults) > 0
+}
+
 // CoreDisturbed reports whether a fault is an excuse for the core at some time in [from, to].
 func (t Index) CoreDisturbed(from, to time.Duration) bool {
 	_, open := t.faultIndex().unhealed.firstOverlap(from, to)

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/delays"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -27,6 +26,10 @@ type assertion struct {
 	subscription []byte // the request that subscribes to its view, once its names have values
 	wait         wait
 	period       periodState
+
+	scope scope          // of a metric
+	tally *tally         // nil unless a Meter counts its metric
+	value results.Metric // of its metric, once it is decided
 }
 
 func (r *Run) newAssertion(a Assertion, steps []Step, end time.Duration) (*assertion, error) {
@@ -53,6 +56,11 @@ func (r *Run) newAssertion(a Assertion, steps []Step, end time.Duration) (*asser
 	} else if a.Metric == "" {
 		r.selectHosts(x)
 	}
+	var err error
+	x.scope, err = r.scopeOf(&a, end)
+	if err != nil {
+		return nil, err
+	}
 	x.property.Statement = x.statement()
 	return x, nil
 }
@@ -65,6 +73,9 @@ func (a *assertion) subject() string {
 	}
 	if a.Metric != "" && len(a.Groups) > 0 {
 		text += " of " + strings.Join(a.Groups, ", ")
+	}
+	if a.Metric != "" {
+		text += a.scope.period()
 	}
 	if len(a.With) > 0 {
 		with, _ := normalize(a.With, 0)
@@ -173,35 +184,4 @@ func (r *Run) fail(a *assertion, now time.Duration, wrong []mismatch, v sim.View
 	if first.other != nil && !slices.Contains(a.violation.Hosts, int(first.other.ID)) {
 		a.violation.Hosts = append(a.violation.Hosts, int(first.other.ID))
 	}
-}
-
-// decideMetric checks an assertion about a metric.
-func (a *assertion) decideMetric(metrics []results.Metric, measures []delays.Measure, end results.Seconds) {
-	a.decided = true
-	a.violation = a.lateViolation(measures, end)
-	if a.violation != nil {
-		a.property.Checked, a.property.Violated = 1, 1
-		return
-	}
-	m, err := findMetric(metrics, a.Metric)
-	for _, c := range comparisonsOf(&a.Assertion) {
-		var want float64
-		if t, _ := parseThreshold(c.want); err == nil {
-			want, err = t.in(m.Unit)
-		}
-		if err != nil {
-			a.skip("no comparable metric")
-			a.unchecked = fmt.Sprintf("%v was not checked: %v", a, err)
-			return
-		}
-		if !c.holdsFor(m.Value, want) && a.violation == nil {
-			_, gap := c.test(m.Value, want)
-			a.property.Violated = 1
-			a.violation = &results.Violation{
-				What: fmt.Sprintf("%v does not hold: %s", a, a.subject()), Want: a.want(c), Got: results.Amount(m.Value, m.Unit),
-				Gap: gap, At: end, Line: a.Line,
-			}
-		}
-	}
-	a.property.Checked = 1
 }

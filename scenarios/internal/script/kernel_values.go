@@ -7,7 +7,6 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
@@ -19,16 +18,14 @@ type numberType string
 
 const (
 	u32 numberType = "u32"
-	i32 numberType = "i32"
 	i8  numberType = "i8"
 	f32 numberType = "f32"
 )
 
-// kernelForm describes how people write a compute kernel's input, and how its output is read as numbers.
+// kernelForm describes how people write a compute kernel's input.
 type kernelForm struct {
 	keys   []string // of the input; one with a single key may be written as its value
 	encode func(w *inputWriter)
-	output []numberType // repeated until the output ends; nil if it has no numbers to show
 }
 
 func kernelForms() map[string]kernelForm {
@@ -51,29 +48,28 @@ func kernelForms() map[string]kernelForm {
 			w.edges()
 		}
 	}
-	words := []numberType{u32}
 	return map[string]kernelForm{
-		"matmul.f32": {[]string{"a", "b"}, matmul(f32), []numberType{f32}},
-		"matmul.i8":  {[]string{"a", "b"}, matmul(i8), []numberType{i32}},
+		"matmul.f32": {[]string{"a", "b"}, matmul(f32)},
+		"matmul.i8":  {[]string{"a", "b"}, matmul(i8)},
 		"cosine.topk": {[]string{"k", "query", "vectors"}, func(w *inputWriter) {
 			w.sizes(w.shape("vectors"))
 			w.write(u32, "k")
 			w.write(f32, "query", "vectors")
-		}, []numberType{u32, f32}},
+		}},
 		"prefixsum.u32": {[]string{"x"}, func(w *inputWriter) {
 			w.sizes(w.length("x"))
 			w.write(u32, "x")
-		}, words},
+		}},
 		"histogram.u32": {[]string{"bins", "x"}, func(w *inputWriter) {
 			w.write(u32, "bins")
 			w.sizes(w.length("x"))
 			w.write(u32, "x")
-		}, words},
-		"bfs.u32":        {[]string{"nodes", "edges", "source", "depth"}, graph("source", "depth"), words},
-		"components.u32": {[]string{"nodes", "edges"}, graph(), words},
-		"pagerank.u32":   {[]string{"nodes", "edges", "rounds"}, graph("rounds"), words},
-		"pagerank.step":  {[]string{"nodes", "edges", "step", "rank"}, graph("step", "rank"), words},
-		"chat.classify":  {[]string{"messages"}, (*inputWriter).messages, []numberType{i32}},
+		}},
+		"bfs.u32":        {[]string{"nodes", "edges", "source", "depth"}, graph("source", "depth")},
+		"components.u32": {[]string{"nodes", "edges"}, graph()},
+		"pagerank.u32":   {[]string{"nodes", "edges", "rounds"}, graph("rounds")},
+		"pagerank.step":  {[]string{"nodes", "edges", "step", "rank"}, graph("step", "rank")},
+		"chat.classify":  {[]string{"messages"}, (*inputWriter).messages},
 	}
 }
 
@@ -197,22 +193,4 @@ func (w *inputWriter) messages() {
 		texts = append(texts, text)
 	}
 	w.bytes = gpu.EncodeMessages(texts...)
-}
-
-// kernelNumbers returns the numbers in a compute kernel's output, or nil for another job.
-func kernelNumbers(kernel string, output []byte) (numbers []any) {
-	types := kernelForms()[kernel].output
-	for i := 0; len(types) > 0 && 4*i+4 <= len(output); i++ {
-		word := binary.LittleEndian.Uint32(output[4*i:])
-		switch types[i%len(types)] {
-		case f32: // by way of its shortest decimal, so that it equals what a person writes
-			x, _ := strconv.ParseFloat(strconv.FormatFloat(float64(math.Float32frombits(word)), 'g', -1, 32), 64)
-			numbers = append(numbers, x)
-		case i32:
-			numbers = append(numbers, int64(int32(word)))
-		default:
-			numbers = append(numbers, int64(word))
-		}
-	}
-	return numbers
 }

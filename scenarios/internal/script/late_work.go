@@ -2,7 +2,6 @@ package script
 
 import (
 	"bytes"
-	"fmt"
 	"maps"
 	"slices"
 
@@ -35,15 +34,15 @@ func CountWork(m delays.Measure) results.Delay {
 
 // ExcuseExpectedFailures changes the cause of each failure that a step's reply names.
 func (r *Run) ExcuseExpectedFailures(measures []delays.Measure) {
-	byWork := map[delays.Work]*client{}
+	byRequest := map[uint64]*client{}
 	for _, c := range r.clients {
 		if c.request != 0 {
-			byWork[delays.Work{Host: c.Host, Request: c.request}] = c
+			byRequest[c.request] = c
 		}
 	}
 	for _, m := range measures {
 		for i, x := range m.Misses {
-			c := byWork[x.Work]
+			c := byRequest[x.Request]
 			if c != nil && x.Cause.Failed() && r.failsAsExpected(c) {
 				m.Misses[i].Cause = delays.Expected
 			}
@@ -68,47 +67,4 @@ func (r *Run) failsAsExpected(c *client) bool {
 // namesFailure reports whether an expected reply is one by which work fails.
 func namesFailure(expected string) bool {
 	return slices.Contains([]string{failedReply, step.Denied.String(), string(step.DenyDeadline), string(step.DenyNoQuorum)}, expected)
-}
-
-// findPercentile returns the measure of which a metric is a percentile. It returns an empty one for any other metric.
-func findPercentile(measures []delays.Measure, metric string) (delays.Measure, int) {
-	for _, m := range measures {
-		for _, p := range []int{50, 90, 99, 100} {
-			name := fmt.Sprintf("%s p%d", m.Name, p)
-			if metric == name || metric == m.Checker+"/"+name {
-				return m, p
-			}
-		}
-	}
-	return delays.Measure{}, 0
-}
-
-// lateViolation checks the upper bounds on a percentile with failed and open work ranked last, which the metric itself
-// leaves out. It returns nil if they hold, or if there is no such work.
-func (a *assertion) lateViolation(measures []delays.Measure, end results.Seconds) *results.Violation {
-	m, p := findPercentile(measures, a.Metric)
-	if m.Late() == 0 {
-		return nil
-	}
-	m.Misses = slices.DeleteFunc(slices.Clone(m.Misses), func(x delays.Miss) bool { return !x.Cause.Late() })
-	work := CountWork(m)
-	took, finished := m.Percentile(p)
-	for _, c := range comparisonsOf(&a.Assertion) {
-		t, _ := parseThreshold(c.want)
-		want, err := t.in("s")
-		isUpperBound := c.operator == "below" || c.operator == "at_most"
-		holds := finished && c.holdsFor(took.Seconds(), want)
-		if err != nil || !isUpperBound || holds {
-			continue
-		}
-		x := &results.Violation{Want: a.want(c), Got: "unfinished work", Gap: float64(m.Late()), At: end, Line: a.Line}
-		x.What = fmt.Sprintf("%v does not hold: %s, where %s of %s count as too late (%s)",
-			a, a.subject(), results.Integer(m.Late()), results.Integer(work.Asked), work.Why())
-		if finished {
-			x.Got = results.Amount(took.Seconds(), "s")
-			x.Gap = took.Seconds() - want
-		}
-		return x
-	}
-	return nil
 }

@@ -266,7 +266,7 @@ func TestMetricsFollowTheTable(t *testing.T) {
 		c := claim{rapid.SampledFrom([]string{"equals", "below", "above", "at_least", "at_most"}).Draw(t, "key"), someNumber.Draw(t, "want")}
 		value := rapid.SampledFrom([]float64{-1, 0, 0.5, 2, math.Inf(1), math.NaN()}).Draw(t, "value")
 		a := assertion{Assertion: withClaims(Assertion{Metric: "boots"}, []claim{c})}
-		a.decideMetric([]results.Metric{{Name: "run/boots", Value: value}}, nil, 0)
+		a.decideMetric(&measured{metrics: []results.Metric{{Name: "run/boots", Value: value}}})
 		if c.compares(value) != (a.violation == nil) || a.unchecked != "" {
 			t.Fatalf("%v of %v: got %+v", c, value, a.outcome)
 		}

@@ -3,7 +3,6 @@ package script
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -20,22 +19,17 @@ const (
 	trafficSource      = "traffic"
 )
 
-// statistics are the suffixes under which a record has a distribution.
-func statistics() []string { return []string{" p50", " p90", " p99", " p100", " count"} }
-
 // knownMetrics returns the names and patterns of a source's metrics. In a pattern, * stands for any text.
 func knownMetrics(source string) (names []string) {
 	for _, name := range results.Names(source) {
 		if base, ok := strings.CutSuffix(name, " p*"); ok {
-			names = append(names, base+" p50", base+" p90", base+" p99", base+" p100")
+			names = append(names, base, base+" p50", base+" p90", base+" p99", base+" p100")
 		} else {
 			names = append(names, name)
 		}
 	}
 	return names
 }
-
-var percentile = regexp.MustCompile(` p[\d.]+$`)
 
 // checkMetricName rejects a metric that no run produces. Those of the open sources cannot be known in advance.
 func checkMetricName(metric string, open []string) error {
@@ -50,14 +44,9 @@ func checkMetricName(metric string, open []string) error {
 		}
 		sources, name = []string{source}, rest
 	}
-	base, suffix := name, percentile.FindString(name)
-	if suffix != "" && !slices.Contains(statistics(), suffix) {
-		return fmt.Errorf("unknown metric %q; a record has the percentiles p50, p90, p99 and p100", metric)
-	}
-	for _, s := range statistics() {
-		if rest, ok := strings.CutSuffix(name, s); ok {
-			base, suffix = rest, s
-		}
+	base, suffix := name, ""
+	if s, ok := parseStatistic(name); ok {
+		base, suffix = s.distribution, strings.TrimPrefix(name, s.distribution)
 	}
 	var known []string
 	for _, source := range sources {
@@ -170,6 +159,8 @@ func (t threshold) in(unit string) (float64, error) {
 	switch {
 	case t.unit == unit || t.value == 0:
 		return t.value, nil
+	case t.unit == "s" && unit == "ms":
+		return t.value * 1000, nil
 	case t.unit == "%" && (unit == "" || unit == "share"):
 		return t.value / 100, nil
 	case t.unit == "" && unit == "%" && t.value <= 1:
@@ -180,6 +171,8 @@ func (t threshold) in(unit string) (float64, error) {
 		return 0, errors.New("the metric is a time; write the threshold with a unit, as 200ms")
 	case t.unit == "":
 		return t.value, nil
+	case unit == "ms":
+		return 0, errors.New("the metric is a time; write the threshold as 200ms")
 	case unit == "B":
 		return 0, errors.New("the metric is a size; write the threshold as 2MB")
 	}

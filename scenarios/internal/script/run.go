@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/kerneloutput"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -27,7 +28,6 @@ type Run struct {
 	calm           time.Duration           // no subscription begins after it
 	versions       map[replica]hostVersion // as of the current probe
 	vocabulary     *vocabulary
-	meter          *Meter // nil unless an assertion is about a group's metric
 }
 
 // NewRun prepares the steps of a plan, and the assertions. An error starts with the path of what is wrong.
@@ -191,7 +191,7 @@ func (r *Run) latestView(c *client) (any, error) {
 	view, err := decodeValue(r.finalClient(c).latest.body)
 	fields, _ := view.(map[string]any)
 	output, _ := fields["output"].([]byte)
-	numbers := kernelNumbers(kernelOf(c.With), output)
+	numbers := kerneloutput.Numbers(kernelOf(c.With), output)
 	if numbers != nil {
 		fields["numbers"] = numbers
 	}

@@ -44,7 +44,9 @@ type Assertion struct {
 	With   map[string]any `yaml:"with,omitempty"`   // the fields of that request
 	Field  string         `yaml:"field,omitempty"`  // the part of the view or reply to compare, such as messages.text, or a property of the query's elements
 	Step   string         `yaml:"step,omitempty"`   // the name of a step, whose latest reply it reads
-	Metric string         `yaml:"metric,omitempty"` // a metric of the run's record, such as delivery p99
+	Metric string         `yaml:"metric,omitempty"` // a metric of the run's record, such as delivery p99 or time to converge; a distribution takes any percentile
+	From   string         `yaml:"from,omitempty"`   // for a metric: only the work that began at this time or later counts; empty means the start
+	To     string         `yaml:"to,omitempty"`     // for a metric: only the work that began before this time counts; empty means the end
 
 	Equals   any `yaml:"equals,omitempty"`   // the value must equal this
 	Below    any `yaml:"below,omitempty"`    // the value must be less than this

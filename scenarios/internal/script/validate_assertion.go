@@ -36,6 +36,8 @@ func (v *validator) checkAssertion(a *Assertion) {
 		v.fail("", "external nodes have no queries or views; add a step that reads, with as: NAME, and assert step: NAME")
 	case a.View == "" && len(a.With) > 0:
 		v.fail("with", "only a view has fields")
+	case a.Metric == "" && a.From+a.To != "":
+		v.fail("", "from and to are the period of a metric; for a query, a view or a step, write always, never or sometimes: 5s..12s")
 	case a.Metric != "":
 		v.checkMetric(a)
 	default:
@@ -44,14 +46,20 @@ func (v *validator) checkAssertion(a *Assertion) {
 }
 
 func (v *validator) checkMetric(a *Assertion) {
-	if len(a.Groups) > 0 {
-		v.check("metric", checkGroupMetric(a.Metric))
-	} else {
-		v.check("metric", checkMetricName(a.Metric, v.env.MetricSources))
+	err := checkMetricName(a.Metric, v.env.MetricSources)
+	if s, ok := statisticOf(a.Metric); ok && err == nil {
+		err = s.check()
+	}
+	if hasScope(a) && err == nil {
+		err = checkScopedMetric(a)
+	}
+	v.check("metric", err)
+	if _, err := periodOf(a); err != nil {
+		v.errs = append(v.errs, fmt.Errorf("%s.%w", v.path, err))
 	}
 	w, err := windowOf(a, v.steps)
 	if err != nil || w.from != endOfRun || a.Space != "" || a.Field != "" {
-		v.fail("", "a metric is of the whole run: remove its time or period, space and field")
+		v.fail("", "a metric is of the whole run, or of the period that from and to give: remove its other times, space and field")
 	}
 	for _, c := range comparisonsOf(a) {
 		if !c.isOrder() && !c.is("equals") {

@@ -40,18 +40,15 @@ func (r *Run) Verdicts(record *results.Record, measures []delays.Measure, v sim.
 		steps = append(steps, r.stepOutcome(c, record.Virtual, cut != "", v))
 	}
 	clear(r.versions)
-	metrics := metricsOf(record)
 	end := time.Duration(record.Virtual)
+	run := &measured{metricsOf(record), measures, end}
+	var values []results.Metric
 	for _, a := range r.assertions {
 		switch {
 		case cut != "" && !a.decided:
 			a.skip(skipCut)
-		case a.Metric != "" && len(a.Groups) > 0:
-			hosts, _ := r.env.hostSet(a.Groups)
-			group := slices.Collect(hosts.All())
-			a.decideMetric(r.meter.metricsOf(group), r.meter.delaysOf(group, measures), record.Virtual)
 		case a.Metric != "":
-			a.decideMetric(metrics, measures, record.Virtual)
+			a.decideMetric(run)
 		case !a.decided && a.isPeriod():
 			r.pollPeriod(a, end, true, v)
 		case !a.decided && a.wait.held != nil:
@@ -62,12 +59,17 @@ func (r *Run) Verdicts(record *results.Record, measures []delays.Measure, v sim.
 			r.reviewAtEnd(a, v)
 		}
 		assertions = append(assertions, a.outcome)
+		if value, ok := a.measuredValue(); ok {
+			values = append(values, value)
+		}
 	}
 	if len(steps) > 0 {
 		verdicts = append(verdicts, verdict(StepsChecker, steps, cut, "step", "answered as expected"))
 	}
 	if len(assertions) > 0 {
-		verdicts = append(verdicts, verdict(AssertionsChecker, assertions, cut, "assertion", "held"))
+		onAssertions := verdict(AssertionsChecker, assertions, cut, "assertion", "held")
+		onAssertions.Metrics = values
+		verdicts = append(verdicts, onAssertions)
 	}
 	return verdicts
 }

@@ -111,7 +111,7 @@ func (s *Scenario) checkIdleTime() error {
 		return err
 	}
 	isTimed := func(a script.Assertion) bool {
-		return a.At != "" && a.At != "end" || a.After+a.Always+a.Sometimes != "" || a.Eventually != 0
+		return a.At != "" && a.At != "end" || a.After+a.Always+a.Sometimes+a.From+a.To != "" || a.Eventually != 0
 	}
 	namesTime := func(step script.Step) bool { return step.With["until"] != nil }
 	isTrace := func(w Work) bool { return w.Kind() == (&workload.Trace{}).Kind() }

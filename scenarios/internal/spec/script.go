@@ -1,6 +1,7 @@
 package spec
 
 import (
+	"errors"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
@@ -42,7 +43,11 @@ func readScript(s *Scenario, doc *yamlfile.Document) error {
 	for i := range s.Assert {
 		s.Assert[i].Line = doc.Line(itemPath("assert", i))
 	}
-	return script.Validate(ScriptEnv(s), s.Steps, s.Assert)
+	var added []string
+	for _, c := range ExtensionsOf(s).Checkers {
+		added = append(added, c.Name)
+	}
+	return errors.Join(script.Validate(ScriptEnv(s), s.Steps, s.Assert), script.CheckBounds(s.Assert, added))
 }
 
 // withoutLines returns the scenario without the lines of the file that it was read from.

@@ -126,7 +126,7 @@ func CheckBounds(s *Scenario) error {
 		InRange("duration", s.Duration, 1, MaxDuration),
 		InRange("sample", s.Sample, 1, MaxDuration),
 		CheckSamples(s, s.Duration),
-		InRange("network.latency", s.Network.Latency, 0, maxDelay),
+		checkLatency(&s.Network),
 		InRange("network.jitter_time", s.Network.JitterTime, 0, maxDelay),
 		InRange("disk.strict", s.Disk.Strict, 0, maxDelay),
 		s.checkServers(),
@@ -169,6 +169,14 @@ func CheckBounds(s *Scenario) error {
 		}
 	}
 	return errors.Join(errs...)
+}
+
+// checkLatency rejects a latency that the network cannot have.
+func checkLatency(n *Network) error {
+	if n.Kind == "fixed" && n.Latency == 0 {
+		return errors.New("network.latency: a fixed network needs a latency above 0; for a local network, write latency: 100us")
+	}
+	return InRange("network.latency", n.Latency, 0, maxDelay)
 }
 
 // CheckSamples rejects a sample interval that gives too many samples in a run that lasts until end.

@@ -75,7 +75,8 @@ func zeroRules() []zeroRule {
 		{"fault", "count length times at_once loss dup corrupt reorder hold", zeroOff, ""},
 		{"fault/slow", "extra", zeroOff, "factor bandwidth"},
 		{"fault/slow", "factor", zeroUnset, ""},
-		{"fault/clock-skew fault/clock-jump", "most", zeroOff, "least"},
+		{"fault/clock-skew", "most", zeroPlain, ""},
+		{"fault/clock-jump", "most", zeroOff, "least"},
 		{"fault/clock-jump", "least", zeroPlain, ""},
 		{"fault/full-disk", "reclaim", zeroPlain, ""},
 

@@ -15,6 +15,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/tracepeer"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -49,7 +50,7 @@ func (c *comparison) next() string {
 	if line != "" {
 		c.events++
 	}
-	return strings.TrimSuffix(line, "\n")
+	return tracepeer.Strip(strings.TrimSuffix(line, "\n"))
 }
 
 // Observe compares one event.

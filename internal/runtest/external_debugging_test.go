@@ -120,3 +120,18 @@ func TestAStopEndsABlockedStep(t *testing.T) {
 		t.Errorf("%s: %s; want an interrupted run", r.Outcome, r.Why)
 	}
 }
+
+func TestAViolationOfHistoryBecomesAnAssertion(t *testing.T) {
+	p := counter(t, "selfish")
+	shrunk, err := search.Shrink(p, search.Shrinking{Tries: 6, Jobs: 1})
+	check(t, err)
+	wantMatches(t, shrunk.Why, `^history/`)
+	story, err := search.WriteStory(shrunk, search.Shrinking{Tries: 4})
+	check(t, err)
+	text := string(story.TextIn(p.Scenario.DataFolder))
+	wantMatches(t, text, `do: read, .*as: result`, `assert:\n.*step: result`)
+
+	fixed := parse(t, strings.ReplaceAll(text, "selfish", "none"))
+	fixed.DataFolder = p.Scenario.DataFolder
+	check(t, scenarios.Check(fixed, scenarios.Settings{Seed: story.Seed}))
+}

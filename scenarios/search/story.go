@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/explicit"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
@@ -58,6 +59,7 @@ type storyWriter struct {
 
 	filler      scenarios.Step // for external nodes, in place of a sign-in
 	keepsGroups bool           // hosts get no groups of their own, since an external node may read the names
+	asserts     Kind           // a violation of history on external nodes, for which the story has an assertion; or zero
 
 	custom []scenarios.Fault // of extensions. They stay as written, since only their code knows what a window means
 }
@@ -69,14 +71,14 @@ func WriteStory(shrunk *Shrunk, o Shrinking) (*Story, error) {
 		o.Context = context.Background()
 	}
 	isExternal := scenarios.IsExternal(shrunk.Plan.Scenario)
-	if isExternal && shrunk.kind.Checker == "history" {
-		return nil, fmt.Errorf("%w: the checker history does not read the steps of external nodes", ErrNoStory)
-	}
 	o.Tries = cmp.Or(o.Tries, shrinkRuns)
 	w := &storyWriter{o: o, kind: shrunk.kind, trials: shrunk.trials, events: cmp.Or(shrunk.Plan.Bound, max(8*shrunk.Record.Events, 1<<20))}
 	w.custom = extensionFaults(&cmp.Or(shrunk.original, shrunk.Plan).Scenario)
 	if isExternal {
 		w.filler = externalFiller(cmp.Or(shrunk.original, shrunk.Plan))
+	}
+	if isExternal && shrunk.kind.Checker == "history" {
+		w.asserts = shrunk.kind
 	}
 	err := w.beginWith(shrunk.Plan)
 	if isExternal && errors.Is(err, ErrNoStory) {
@@ -91,11 +93,16 @@ func WriteStory(shrunk *Shrunk, o Shrinking) (*Story, error) {
 	if err != nil {
 		return nil, err
 	}
+	if w.asserts != (Kind{}) {
+		w.removeSteps()
+		w.simplifyAsserted()
+	}
 	if !w.kind.Scripted() { // a step or an assertion is easily made to fail by changing what it is about
 		w.removeSteps()
 		w.simplify()
 		w.expectReplies()
 	}
+	w.simplifySample()
 	return w.finish()
 }
 
@@ -114,10 +121,10 @@ func (w *storyWriter) transcribe(p *scenarios.PlanFile) (omitted int, err error)
 	if err != nil {
 		return 0, err
 	}
-	transcript := &script.Transcript{}
+	transcript := &loggedTranscript{}
 	set := w.o.Base
 	set.Observe, set.Limits.MaxEvents = transcript, w.events
-	_, err = runCandidate(w.o.Context, p, set, nil)
+	r, err := runCandidate(w.o.Context, p, set, nil)
 	if err != nil {
 		return 0, err
 	}
@@ -127,9 +134,19 @@ func (w *storyWriter) transcribe(p *scenarios.PlanFile) (omitted int, err error)
 	}
 	s = w.cast.apply(s)
 	s.NodeRange = nil
+	s.Assert = script.Named(s.Assert) // their lines, after which they are named, differ in the story
+	if spec.External(&s) {
+		s.Node.Kernel = 0 // a plan has one, and a file gets a warning for it
+	}
 	s.About, s.Work, s.Faults, s.Expect, s.Published = "", nil, nil, nil, nil
 	s.Waive = slices.DeleteFunc(slices.Clone(s.Waive), func(x scenarios.Waiver) bool { return x.Property == "" })
 	s.Duration = p.Plan.End // clients may go on into the quiescent period
+	if w.asserts != (Kind{}) {
+		err = w.assertHistory(&s, transcript, w.asserts.violation(r))
+		if err != nil {
+			return 0, err
+		}
+	}
 	s.Steps, omitted = transcript.Steps(w.cast.env(&s), &p.Plan)
 	if len(s.Steps) == 0 { // a scenario needs one
 		s.Steps = []scenarios.Step{w.firstSignIn(&s)}
@@ -241,6 +258,9 @@ func (w *storyWriter) runWith(d draft, seed uint64, set scenarios.Settings) (*sc
 // failure returns how a run shows the failure, and whether it does. The property of a step is named after its line, which
 // differs in the story.
 func (w *storyWriter) failure(r *results.Record) (Kind, bool) {
+	if w.asserts != (Kind{}) && len(failedSteps(r)) > 0 { // the assertion presumes that its writes were acknowledged
+		return w.kind, false
+	}
 	for _, k := range Failures(r) {
 		if k == w.kind || k.Checker == script.StepsChecker && w.kind.Checker == k.Checker {
 			return k, true
@@ -307,7 +327,7 @@ func (w *storyWriter) removeSteps() {
 				return -1, false
 			}
 			d := from
-			d.scenario.Steps = script.KeepSteps(steps, func(k int) bool { return slices.Contains(kept, k) })
+			d.scenario.Steps = script.KeepSteps(steps, func(k int) bool { return slices.Contains(kept, k) || w.isPresumed(steps[k]) })
 			d.windows = nil
 			for _, k := range kept {
 				if k >= len(steps) {
@@ -335,7 +355,12 @@ func (w *storyWriter) removeSteps() {
 func (w *storyWriter) finish() (*Story, error) {
 	s := &w.cur.scenario
 	disturbed := len(w.cur.windows) > 0 || slices.ContainsFunc(s.Groups, func(g scenarios.Group) bool { return g.Liar != nil })
-	if s.Durable == noShare && !disturbed {
+	switch {
+	case s.Durable != noShare:
+	case disturbed && !spec.External(s):
+		s.Durable = 0
+		explicit.Add(&s.Zeros, "durable")
+	default:
 		s.Durable, s.DurableWhy = 0, ""
 	}
 	w.o.Context = context.WithoutCancel(w.o.Context) // after Ctrl-C the story so far is still checked

@@ -24,12 +24,22 @@ func (w *storyWriter) simplify() {
 	w.editGroups(func(g *scenarios.Group) { g.Device, g.Index = "", false })
 	w.editGroups(func(g *scenarios.Group) { g.Kernel, g.Then, g.Build, g.Later = 0, 0, "", nil })
 	w.edit(func(s *scenarios.Scenario) { s.Node.Kernel = 0 })
-	w.edit(func(s *scenarios.Scenario) { s.Sample = 0 })
 	w.edit(func(s *scenarios.Scenario) { s.Charters = nil })
 	w.edit(func(s *scenarios.Scenario) { s.Placements = nil })
 	for _, g := range slices.Backward(w.cur.scenario.Groups) {
 		if w.cur.scenario.Nodes-g.Count >= fewestHosts {
 			w.edit(func(s *scenarios.Scenario) { removeGroup(s, g) }) // invalid if a step or a fault names it
+		}
+	}
+}
+
+// simplifySample drops the interval of samples or, if the failure shows only at some times, makes it a round one.
+func (w *storyWriter) simplifySample() {
+	for _, interval := range []time.Duration{0, time.Second, 100 * time.Millisecond} {
+		d := w.cur
+		d.scenario.Sample = interval
+		if w.adopt(d) {
+			return
 		}
 	}
 }

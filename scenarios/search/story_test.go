@@ -171,3 +171,23 @@ func TestFaultsOfAStory(t *testing.T) {
 		}
 	}
 }
+
+func TestAStoryHasNoNumbersOfItsPlan(t *testing.T) {
+	p := planOfText(t, `
+duration: 20s
+groups: [{name: ann, count: 1, role: owner}, {name: bob, count: 2, role: member}]
+steps: [{at: 5s, by: ann, do: create_channel, with: {name: hall}}]
+faults: [{kind: offline, groups: [ann], begin: 4s, end: 9s}]
+assert: [{at: 7s, groups: [bob], query: Channel, equals: 1}]`)
+	shrunk, err := Shrink(p, Shrinking{Tries: 6, Jobs: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	story, err := WriteStory(shrunk, Shrinking{Tries: 4})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if text := string(story.Text); !strings.Contains(text, "\ndurable: 0\n") || strings.Contains(text, "sample") {
+		t.Errorf("want durable: 0 and no sample, got\n%s", text)
+	}
+}

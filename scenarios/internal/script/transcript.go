@@ -17,6 +17,15 @@ type Transcript struct {
 	requests []*client // in the order of arrival; of their steps only Host and At are set
 	byID     map[uint64]*client
 	bootedAt map[sim.HostID]time.Duration
+	required map[uint64]string // see Require
+}
+
+// Require makes the step for a request to an external node expect success, and gives its result a name unless that is empty.
+func (t *Transcript) Require(request uint64, name string) {
+	if t.required == nil {
+		t.required = map[uint64]string{}
+	}
+	t.required[request] = name
 }
 
 func (*Transcript) Name() string                   { return "transcript" }

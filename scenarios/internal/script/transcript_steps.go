@@ -111,7 +111,11 @@ func (t *Transcript) externalSteps(env *Env, plan *sim.Plan) (steps []Step, omit
 			omitted++
 		default:
 			at := (c.At + stepResolution - 1).Truncate(stepResolution)
-			steps = append(steps, Step{At: at, By: names[c.Host], Do: do, With: fields, Reply: []string{AnyReply}})
+			s := Step{At: at, By: names[c.Host], Do: do, With: fields, Reply: []string{AnyReply}}
+			if name, required := t.required[c.request]; required {
+				s.As, s.Reply = name, nil
+			}
+			steps = append(steps, s)
 		}
 	}
 	slices.SortStableFunc(steps, func(a, b Step) int { return cmp.Compare(a.At, b.At) })

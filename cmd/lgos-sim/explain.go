@@ -27,7 +27,8 @@ func newExplain() *cobra.Command {
 		Short: "Explain why a run fails",
 		Long: `explain repeats a failing run with a trace and prints the shortest causal chain from the faults and
 the client request to the violation, with the competing writes, changes of rights or failed attempts
-behind it. Of a shrunk plan it shows every request and fault, so shrink first. If states diverge, it
+behind it. For a failed bound on a delay, it follows the slowest operation, request or task.
+Of a shrunk plan it shows every request and fault, so shrink first. If states diverge, it
 finds the first moment at which they do. Reruns with other network seeds show whether the failure is
 stable, and when it became likely. The same story, with a diagram, is written to OUT/explain.html.
 
@@ -96,7 +97,7 @@ both builds behave the same; 3 usage or setup error.`,
 	fs.StringVar(&opts.Checker, "checker", "", "explain the violation of `CHECKER`, or of a property\n(default: that of a shrunk plan, or the earliest)")
 	fs.IntVar(&opts.Moments, "moments", 8, "points in time at which reruns change the network seed;\n0 turns the reruns off")
 	fs.IntVar(&opts.Tries, "tries", 6, "reruns for each of the --moments")
-	fs.IntVar(&opts.Jobs, "jobs", 0, "parallel runs; 0 is one per core")
+	fs.IntVarP(&opts.Jobs, "jobs", "j", 0, "parallel runs; 0 is one per core")
 	fs.StringVar(&opts.Without, "without", "", "compare with a run without `FAULT`: KIND, or KIND#N for the N-th window")
 	fs.StringVar(&compare, "compare", "", "explain how `OTHER`, an lgos-sim binary or a git revision, differs")
 	fs.StringVar(&out, "out", "", "`FOLDER` for "+pageName+" (default: beside the record or plan,\nor "+runsDir+"/NAME-SEED)")

@@ -18,7 +18,7 @@ func TestExplain(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "run")
 	run(t, dir, "canary")
 	text := must(t, "explain", dir, "--moments", "2", "--tries", "1")
-	for _, want := range []string{"fails   compute/correct-result: acceptance ", "<- the first wrong step", "luck    ", "page    " + filepath.Join(dir, pageName)} {
+	for _, want := range []string{"fails   compute/correct-result: acceptance ", "<- the first wrong step", "onset   ", "page    " + filepath.Join(dir, pageName)} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the story does not say %q:\n%s", want, text)
 		}
@@ -35,7 +35,7 @@ func TestExplain(t *testing.T) {
 	if _, err := search.Plant(t.Context(), filepath.Join("..", "..", "checkers", "mutants", "rights-equals-untouchable.yaml"), before); err != nil {
 		t.Fatal(err)
 	}
-	if text := must(t, "explain", "roles-change@1", "--nodes", "20", "--compare", before, "--out", dir); !strings.Contains(text, "<- the first step that differs") || strings.Contains(text, "luck    ") {
+	if text := must(t, "explain", "roles-change@1", "--nodes", "20", "--compare", before, "--out", dir); !strings.Contains(text, "<- the first step that differs") || strings.Contains(text, "onset   ") {
 		t.Errorf("what an earlier build does otherwise is not told:\n%s", text)
 	}
 	small := []string{"--nodes", "12", "--set", "duration=8s", "--out", dir}

@@ -39,7 +39,7 @@ func (t *trace) onNeighbourNote(h *hostState, host sim.HostID, at time.Duration,
 // was sent, or if the network lost the packets.
 func (w *storyBuilder) explainCatchUp() bool {
 	key, deadline := w.s.watch, w.deadline()
-	if key == 0 || len(w.s.ops) == 0 || w.firstMark(func(m *mark) bool {
+	if key == 0 || len(w.s.ops) == 0 || w.s.privateTask || w.firstMark(func(m *mark) bool {
 		return m.op == 0 && m.what == markSent && m.peer == key && m.carriesOp() && m.at <= deadline
 	}) != nil {
 		return false // it was sent

@@ -99,7 +99,11 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 		}
 	}
 	r := &Report{Record: x.rec, Verdict: *v, hosts: x.hosts, Steps: len(t.steps), comparesBuilds: opts.Parted != nil}
-	s := subjectOf(v)
+	wrongResult, err := x.findWrongResult(v)
+	if err != nil {
+		return nil, err
+	}
+	s := subjectOf(cmp.Or(wrongResult, v))
 	s.resolve(t, x.view)
 	wrong, err := x.findWrongStep(r, s, t)
 	if err != nil {
@@ -116,6 +120,9 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 	}
 	r.Memory = max(r.Memory, t.size())
 	x.buildStory(r, s, t, wrong)
+	if wrongResult != nil {
+		r.conclusions = append(r.conclusions, describeWrongResult(wrongResult))
+	}
 	if opts.Moments > 0 {
 		name := cmp.Or(v.FirstViolation().Property, v.Checker)
 		if r.stability, err = x.stability(name); err != nil {
@@ -162,6 +169,8 @@ func (x *explainer) chooseWatched(s *subject, t *trace, wrong int32) {
 	case s.symptom == results.Shortfall:
 		s.pickSlowWrite(t, x)
 	case len(s.hosts) == 0:
+	case s.slowest != nil:
+		s.watchSlowest(t)
 	case s.isMissing() || s.isLate():
 		s.watch = s.hosts[0]
 	case s.liveness:

@@ -28,8 +28,11 @@ func (w *storyBuilder) addCrashes() {
 	}
 }
 
-// until returns the end of the story. For a slow write that is its deadline.
+// until returns the end of the story. For a slow write that is its deadline, and for the slowest work its end.
 func (w *storyBuilder) until() time.Duration {
+	if w.s.slowest != nil {
+		return time.Duration(w.s.slowest.End)
+	}
 	if w.s.slowWrite != nil {
 		return w.s.slowWrite.deadline
 	}
@@ -49,8 +52,8 @@ func (w *storyBuilder) begin() time.Duration {
 func (w *storyBuilder) faults(r *Report) (out []faultWindow) {
 	begin := w.begin()
 	needed := w.x.shrunkFor != ""
-	wholeRun := isScripted(w.s.checker) && len(w.hosts) == 0 // a threshold on a metric
-	if isScripted(w.s.checker) && len(w.s.steps) == 0 {      // the story has no beginning
+	wholeRun := isScripted(w.s.checker) && len(w.hosts) == 0                  // a threshold on a metric
+	if isScripted(w.s.checker) && len(w.s.steps) == 0 && w.s.slowest == nil { // the story has no beginning
 		begin = 0
 	}
 	for i := range w.x.rec.Faults {

@@ -64,6 +64,11 @@ type storyBuilder struct {
 // reported about it, which hosts crashed on the way, and the first wrong step.
 func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 	w := &storyBuilder{x: x, s: s, t: t, wrong: wrong}
+	if s.slowest != nil {
+		w.addSlowest()
+		w.complete(r)
+		return
+	}
 	if s.slowWrite != nil {
 		w.addSlowWrite()
 		w.complete(r)
@@ -78,7 +83,7 @@ func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 		return
 	}
 	w.focusOnView()
-	if w.wrong >= 0 && len(s.ops) == 0 {
+	if w.wrong >= 0 && (len(s.ops) == 0 || s.privateTask) {
 		w.addCausalChain(w.wrong)
 	}
 	isOmission := s.isMissing() || s.liveness
@@ -88,9 +93,7 @@ func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 		}
 	}
 	w.addRequest()
-	for i := range s.ops {
-		w.addOperation(i)
-	}
+	w.addOperations()
 	if w.view != nil || w.isDenied() {
 		w.addChangeOfUser()
 	}
@@ -109,6 +112,17 @@ func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 		w.addSteps()
 	}
 	w.complete(r)
+}
+
+// addOperations adds the course of the violation's operations, or of its private task.
+func (w *storyBuilder) addOperations() {
+	for i := range w.s.ops {
+		if i == 0 && w.s.privateTask {
+			w.addPrivateTask()
+		} else {
+			w.addOperation(i)
+		}
+	}
 }
 
 // addOtherOperations adds the operations that decide what the host should have done.
@@ -318,8 +332,8 @@ func (w *storyBuilder) finish(r *Report) []Line {
 		last = max(last, w.lines[i].At)
 	}
 	host := w.failingHost()
-	if w.s.slowWrite != nil && w.s.symptom == results.Shortfall {
-		host = 0 // a shortfall belongs to the whole run
+	if w.s.slowest != nil || w.s.slowWrite != nil && w.s.symptom == results.Shortfall {
+		host = 0 // a bound or a shortfall belongs to the whole run
 	} else if len(w.s.hosts) > 0 {
 		host = w.s.hosts[0]
 	}

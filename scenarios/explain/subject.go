@@ -32,9 +32,11 @@ type subject struct {
 	ops              []subjectOp
 	requestHost      sim.HostID // the host to which the request was made
 	request          uint64
-	watch            sim.HostID // the host whose connections and anti-entropy packets are marked
-	steps            []string   // the names of the scripted steps that it is about
-	slowWrite        *slowWrite // the request that did not become durable in time, or an example of those
+	watch            sim.HostID        // the host whose connections and anti-entropy packets are marked
+	steps            []string          // the names of the scripted steps that it is about
+	slowWrite        *slowWrite        // the request that did not become durable in time, or an example of those
+	slowest          *results.SlowWork // the work behind a failed bound on a delay, or nil
+	privateTask      bool              // ops[0] is no operation but a private task, of which only notes exist
 }
 
 // subjectOp is an operation that the story follows.
@@ -111,6 +113,9 @@ func subjectOf(v *results.Verdict) *subject {
 		symptom: x.Symptom, deadline: time.Duration(x.Deadline), within: time.Duration(x.Within), faultFree: x.FaultFree,
 		steps: x.Steps,
 	}
+	if x.Slowest.Measure != "" {
+		s.slowest = &x.Slowest
+	}
 	property, _ := v.Property(x.Property)
 	s.liveness = property.Class == results.Liveness && !isScripted(v.Checker)
 	key := v.Event
@@ -161,6 +166,7 @@ func (s *subject) resolve(t *trace, view sim.View) {
 			}
 		}
 	}
+	s.followTask(t, view)
 	for i := 0; i < len(s.ops); i++ { // also follow the task and the results of a compute acceptance
 		o := s.ops[i]
 		opened, err := op.NewStore(1 << 20).Open(o.bytes)
@@ -175,7 +181,7 @@ func (s *subject) resolve(t *trace, view sim.View) {
 			}
 		}
 	}
-	if len(s.ops) > 0 && s.request == 0 {
+	if len(s.ops) > 0 && s.request == 0 && !s.privateTask {
 		if w, ok := t.authored[s.ops[0].id]; ok && w.request != 0 {
 			s.requestHost, s.request = w.host, w.request
 		}

@@ -49,7 +49,7 @@ func (r *Report) Text() string {
 		b.WriteString(results.Row(head, r.stability.String()))
 	}
 	if r.Luck != nil {
-		b.WriteString(results.Row("luck    ", r.Luck.String()))
+		b.WriteString(results.Row("onset   ", r.Luck.String()))
 	}
 	if r.Without != nil {
 		for i, line := range r.Without.Lines() {

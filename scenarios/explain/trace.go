@@ -31,6 +31,7 @@ type trace struct {
 	applied          []appliedOp
 	payloads         []payloadChange
 	requests         []clientRequest
+	tasks            []submittedTask
 	marks            []mark
 	byzantineActions map[int32][]byzantineAction // by the step that took them
 	byzantineInputs  map[int32]string            // kind of Byzantine action, by the step that received its packet
@@ -48,7 +49,8 @@ type clientRequest struct {
 	id       uint64
 	body     []byte
 	step     int32
-	op       op.ID // that the first reply names
+	waited   time.Duration // for its host, before that step
+	op       op.ID         // that the first reply names
 	accepted time.Duration
 	durable  time.Duration // 0 if it was never reported durable
 	denial   step.DenialCode
@@ -179,7 +181,7 @@ func (t *trace) Observe(e *sim.Event) {
 	if e.Effect == nil {
 		t.onInput(e, h)
 	}
-	if t.subject.liveness && e.Host == t.subject.watch {
+	if (t.subject.liveness || t.subject.slowWrite != nil && t.subject.slowest != nil) && e.Host == t.subject.watch {
 		t.onWatchedEvent(e, h)
 	}
 	switch x := e.Effect.(type) {
@@ -233,7 +235,7 @@ func (t *trace) onInput(e *sim.Event, h *hostState) {
 	case *step.Packet:
 		r.from = t.onPacket(e.Key, e.Host, i, x.Bytes)
 	case *step.Request:
-		t.requests = append(t.requests, clientRequest{host: e.Host, id: x.ID, body: x.Body, step: i})
+		t.requests = append(t.requests, clientRequest{host: e.Host, id: x.ID, body: x.Body, step: i, waited: e.Waited})
 	}
 	h.last = i
 	t.steps = append(t.steps, r)
@@ -314,6 +316,10 @@ func (t *trace) onNote(h *hostState, host sim.HostID, at time.Duration, n *step.
 	case step.NotePayloads:
 		t.payloads = append(t.payloads, payloadChange{appliedOp{h.last, n.Op}, len(n.Data)})
 		t.steps[h.last].changed = true
+	case step.NoteTask:
+		if n.Text == step.TaskSubmitted {
+			t.tasks = append(t.tasks, submittedTask{n.Op, host, uint64(n.N)})
+		}
 	case step.NoteLie:
 		t.byzantineActions[h.last] = append(t.byzantineActions[h.last], byzantineAction{n.Text, int32(n.N)})
 	case step.NoteNeighbour:

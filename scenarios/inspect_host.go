@@ -59,11 +59,7 @@ func LookWithBuilds(out io.Writer, v sim.View, h sim.HostID, builds []string) {
 			fmt.Fprintf(out, "  head   %x\n", heads[:32])
 		}
 		for _, q := range []string{step.InspectRights, step.InspectState} {
-			b := ask(q + " " + id)
-			text, err := cbortext.Diagnose(b)
-			if err != nil {
-				text = hex.EncodeToString(b)
-			}
+			text := strings.Join(elementLines(ask(q+" "+id)), "\n         ")
 			fmt.Fprintf(out, "  %-6s %s\n", q, text)
 		}
 	}
@@ -73,6 +69,16 @@ func LookWithBuilds(out io.Writer, v sim.View, h sim.HostID, builds []string) {
 	if q := ask(step.InspectQueues); len(q) > 0 {
 		fmt.Fprintf(out, "queues\n  %s\n", strings.ReplaceAll(strings.TrimSpace(string(q)), "\n", "\n  "))
 	}
+}
+
+// elementLines formats the CBOR of a replica's state or rights, with a line for each element unless it is short.
+func elementLines(b []byte) []string {
+	const width = 100
+	text, err := cbortext.Diagnose(b)
+	if err != nil {
+		return []string{hex.EncodeToString(b)}
+	}
+	return cbortext.Lines(text, width)
 }
 
 // ReplayHost replays one recorded host in isolation. It returns the resulting digest and, if that differs from the

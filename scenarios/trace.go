@@ -19,6 +19,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/external"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/tracepeer"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -36,6 +37,7 @@ type Tracer struct {
 	op         []byte   // the first bytes of an operation's id
 	signatures [][]byte // signatures of the matching operations, learned from their authors' notes
 	frames     checkers.Reassembler
+	peers      tracepeer.Table
 	lines      int
 	past       bool
 	err        error
@@ -96,17 +98,18 @@ func (t *Tracer) Past() bool { return t.past || t.err != nil }
 
 func (t *Tracer) Name() string { return "trace" }
 
-// Wants returns the event kinds to observe. The filter by operation needs to see more than it prints.
+// Wants returns the event kinds to observe. The filter by operation and the names of peers need more than is printed.
 func (t *Tracer) Wants() sim.Kinds {
 	if t.kinds == 0 || t.op != nil {
 		return 1<<len(eventKinds()) - 1
 	}
-	return t.kinds &^ external.OnLog
+	return t.kinds&^external.OnLog | tracepeer.Kinds
 }
 
 // Observe prints an event that passes every filter.
 func (t *Tracer) Observe(e *sim.Event) {
-	if t.To > 0 && e.Key.At > t.To || t.Key != nil && e.Key.Compare(*t.Key) > 0 {
+	t.peers.Learn(e)
+	if t.To > 0 && e.Key.At > t.To || t.Key != nil && e.Key.At > t.Key.At {
 		t.past = true
 		return
 	}

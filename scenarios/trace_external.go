@@ -12,15 +12,15 @@ import (
 // maxTraced is how many characters of an external node's message a trace shows.
 const maxTraced = 300
 
-// Line formats an event as the tracer prints it.
+// Line formats an event as the tracer prints it: with the peer of its connection, if the tracer has seen that open.
 func (t *Tracer) Line(e *sim.Event) string {
 	if e.Kind == sim.OnPanic && e.What == external.CrashRule {
 		return fmt.Sprintf("%s host %d.%d crashed: %s", e.ID(), e.Host, e.Life, e.What)
 	}
 	if t.External {
-		return sim.FormatEvent(e) + content(e)
+		return sim.FormatEvent(e) + content(e) + t.peers.Suffix(e)
 	}
-	return TraceLine(e)
+	return TraceLine(e) + t.peers.Suffix(e)
 }
 
 // content returns the start of the packet, request or reply in an event, after a space, or else "".

@@ -3,16 +3,19 @@ package main
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/internal/meter"
+	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -43,19 +46,22 @@ With a record, replay exits 0 if the digest and the verdicts are the same, and 1
 then prints the first event that differs and the cause. If the node has changed since the record was
 written, it names the commit that reproduces the record. Without a record, it exits as run does.
 
---until stops after an event and prints the state of its host. --host replays one host alone, from
-the inputs that run --record saved. If none were saved, replay first repeats the run to record them.
+--until stops after an event and prints the state of its host. Given a time, it stops after all
+events of that time, and prints the state of --host, or of host 1. Without --until, --host replays
+one host alone, from the inputs that run --record saved. If none were saved, replay first repeats
+the run to record them.
 
 RUN may also be the recording of a real tab or beacon, a .lgoslife file. replay then exits 0 if every
 step has its recorded digest, and 1 at the first that does not. --until also takes an input's number.`,
 		Example: `  lgos-sim replay results/runs/partition-heal-7
   lgos-sim replay results/runs/partition-heal-7 --host 17
   lgos-sim replay partition-heal@7 --nodes 60 --until 36.000000000s/17/4411
+  lgos-sim replay results/runs/partition-heal-7 --until 36s --host 17
   lgos-sim replay tab-3.lgoslife --until 1200`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args[0]) },
 	}
-	cmd.Flags().StringVar(&f.until, "until", "", "stop after `EVENT` and print its host's state, heads and queues")
+	cmd.Flags().StringVar(&f.until, "until", "", "stop after `EVENT`, or at a time, and print the host's state")
 	cmd.Flags().Var(&f.host, "host", "replay only this `HOST`, a number or a group; with --until, print its state")
 	cmd.Flags().StringVar(&f.device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
 	cmd.Flags().IntVar(&f.workers, "workers", 0, workersUsage)
@@ -113,6 +119,8 @@ func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
 		return err
 	}
 	switch {
+	case f.untilIsTime():
+		return f.runUntilTime(cmd, t, set)
 	case f.until != "":
 		return f.runUntil(cmd, t, set)
 	case f.host.number != 0:
@@ -280,13 +288,7 @@ func (f *replayFlags) runUntil(cmd *cobra.Command, t *target, set scenarios.Sett
 	if err != nil {
 		return err
 	}
-	if t.record != nil {
-		passed := t.record.Checkpoints
-		if i := slices.IndexFunc(passed, func(c results.Checkpoint) bool { return time.Duration(c.At) >= key.At }); i >= 0 {
-			passed = passed[:i]
-		}
-		warnIfDiverged(printerOf(cmd), t, passed, o, "--until", shell.Word(f.until))
-	}
+	f.warnIfDivergedBefore(cmd, t, o, key.At)
 	if tracer.Lines() > 0 {
 		scenarios.LookWithBuilds(cmd.OutOrStdout(), o.World, host, o.Builds(host))
 		return nil
@@ -296,6 +298,60 @@ func (f *replayFlags) runUntil(cmd *cobra.Command, t *target, set scenarios.Sett
 		scenarios.LookWithBuilds(cmd.OutOrStdout(), o.World, host, o.Builds(host))
 	}
 	return exit{exitFail, fmt.Sprintf("--until %s: no event of a host has this key", f.until)}
+}
+
+// untilIsTime reports whether --until has the form of a time, and not of an event or an input's number.
+func (f *replayFlags) untilIsTime() bool {
+	return !strings.Contains(f.until, "/") && strings.ContainsFunc(f.until, unicode.IsLetter)
+}
+
+// untilTime returns the time that --until names.
+func (f *replayFlags) untilTime() (time.Duration, error) {
+	at, err := quantity.Duration(f.until)
+	if err != nil || at < 0 {
+		return 0, fmt.Errorf("--until %s: give a virtual time, such as 5s, or an event, as in 1.234567890s/17/42", f.until)
+	}
+	return at, nil
+}
+
+// runUntilTime stops after the events of a time, and prints the state of one host.
+func (f *replayFlags) runUntilTime(cmd *cobra.Command, t *target, set scenarios.Settings) error {
+	at, err := f.untilTime()
+	if err != nil {
+		return err
+	}
+	set.Until = &sim.Key{At: at, Src: math.MaxUint32, N: math.MaxUint32}
+	o, err := t.run(set)
+	if err != nil {
+		return err
+	}
+	f.warnIfDivergedBefore(cmd, t, o, at)
+	p := printerOf(cmd)
+	ended := o.Record.Cut == "" || o.Record.Broke != ""
+	if ended && time.Duration(o.Record.Virtual) < at {
+		p.row("note    ", fmt.Sprintf("the run ends at %s, so this is the state at that time", results.Span(o.Record.Virtual)))
+	}
+	if cmd.Context().Err() != nil {
+		return exit{exitNotGreen, "interrupted: the replay did not reach " + f.until}
+	}
+	if f.host.number == 0 {
+		p.row("note    ", "this is host 1; --host chooses another")
+	}
+	host := sim.HostID(max(f.host.number, 1))
+	scenarios.LookWithBuilds(cmd.OutOrStdout(), o.World, host, o.Builds(host))
+	return nil
+}
+
+// warnIfDivergedBefore warns if a replay that --until stopped differs from its record before that time.
+func (f *replayFlags) warnIfDivergedBefore(cmd *cobra.Command, t *target, o *scenarios.Outcome, at time.Duration) {
+	if t.record == nil {
+		return
+	}
+	passed := t.record.Checkpoints
+	if i := slices.IndexFunc(passed, func(c results.Checkpoint) bool { return time.Duration(c.At) >= at }); i >= 0 {
+		passed = passed[:i]
+	}
+	warnIfDiverged(printerOf(cmd), t, passed, o, "--until", shell.Word(f.until))
 }
 
 // warnIfDiverged reports whether a replay differs from the given checkpoints of its record. If so, it warns that what is
@@ -318,7 +374,7 @@ func parseEvent(s string) (sim.Key, error) {
 	}
 	k, err := sim.ParseKey(s)
 	if err != nil {
-		return k, fmt.Errorf("--until: %w", err)
+		return k, fmt.Errorf("--until: %w; or give a time, such as 5s", err)
 	}
 	return k, nil
 }

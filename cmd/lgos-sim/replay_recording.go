@@ -72,7 +72,11 @@ func readRecording(cmd *cobra.Command, name string, read func(io.Reader) error) 
 }
 
 // untilInput returns the number of the input that --until names, or 0, and its key if that was given.
-func (f *replayFlags) untilInput() (uint32, *sim.Key, error) {
+func (f *replayFlags) untilInput(name string) (uint32, *sim.Key, error) {
+	if f.untilIsTime() {
+		n, err := f.lastInputInTime(name)
+		return n, nil, err
+	}
 	if n, err := strconv.ParseUint(f.until, 10, 32); f.until == "" || err == nil && n > 0 {
 		return uint32(n), nil, nil
 	}
@@ -83,9 +87,30 @@ func (f *replayFlags) untilInput() (uint32, *sim.Key, error) {
 	return key.N, &key, nil
 }
 
+// lastInputInTime returns the number of a recording's last input up to the time that --until names.
+func (f *replayFlags) lastInputInTime(name string) (last uint32, err error) {
+	at, err := f.untilTime()
+	if err != nil {
+		return 0, err
+	}
+	file, err := os.Open(name)
+	if err != nil {
+		return 0, err
+	}
+	defer file.Close()
+	last, err = recording.LastInputBy(file, at)
+	switch {
+	case err != nil:
+		return 0, fmt.Errorf("%s: %w", name, err)
+	case last == 0:
+		return 0, fmt.Errorf("--until %s: the recording has no input by then", f.until)
+	}
+	return last, nil
+}
+
 // replayRecording replays the recording of a tab or a beacon, and compares the digest after every step.
 func (f *replayFlags) replayRecording(cmd *cobra.Command, name string) error {
-	until, key, err := f.untilInput()
+	until, key, err := f.untilInput(name)
 	if err = cmp.Or(f.checkForRecording(cmd), err); err != nil {
 		return err
 	}

@@ -2,6 +2,8 @@ package main
 
 import (
 	"cmp"
+	"fmt"
+	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/results"
 )
@@ -30,7 +32,7 @@ func passLine(r *results.Record, v results.Verdict, width int) string {
 	return text
 }
 
-// delays prints the counts of every measure of delay.
+// delays prints the counts and the percentiles of every measure of delay, and then the bounds.
 func (p *printer) delays(r *results.Record) {
 	for _, d := range r.Delays {
 		text := d.Name + ": " + d.Counts("finished")
@@ -38,5 +40,37 @@ func (p *printer) delays(r *results.Record) {
 			text += " (" + d.Why() + ")"
 		}
 		p.row("  delay   ", text)
+		if percentiles := percentilesOf(r, d); percentiles != "" {
+			p.row("            ", percentiles)
+		}
+	}
+	p.bounds(r)
+}
+
+// percentilesOf lists the percentiles of the finished work of a measure. Those of tasks have a table of their own.
+func percentilesOf(r *results.Record, d results.Delay) string {
+	if d.Checker == "compute" {
+		return ""
+	}
+	v, _ := r.Verdict(d.Checker)
+	var parts []string
+	for _, m := range v.Metrics {
+		if percent, ok := strings.CutPrefix(m.Name, d.Name+" p"); ok {
+			parts = append(parts, "p"+percent+" "+results.Amount(m.Value, m.Unit))
+		}
+	}
+	return strings.Join(parts, ", ")
+}
+
+// bounds prints the measured value of each bound on a metric that holds. A violation says its own.
+func (p *printer) bounds(r *results.Record) {
+	v, _ := r.Verdict("assertions")
+	for _, m := range v.Metrics {
+		name := strings.TrimPrefix(m.Name, results.ValueOfBound)
+		x, found := v.Property(v.Checker + "/" + name)
+		if found && x.Violated == 0 {
+			statement := strings.TrimSuffix(x.Statement, ".")
+			p.row("  bound   ", fmt.Sprintf("%s: %s, got %s", name, statement, results.Amount(m.Value, m.Unit)))
+		}
 	}
 }

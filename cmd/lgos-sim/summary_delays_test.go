@@ -72,3 +72,25 @@ func TestSetSizeIsTheKeyOfTheFile(t *testing.T) {
 		t.Errorf("with --set size:%s\nwith size in the file:%s", set, written)
 	}
 }
+
+func TestVerboseShowsPercentilesAndBounds(t *testing.T) {
+	dir := t.TempDir()
+	file := filepath.Join(dir, "margin.yaml")
+	text := "duration: 8s\nnodes: 3\nnetwork: {latency: 137ms}\nwork: [{kind: broadcasts, begin: 4s, operations: 10}]\n" +
+		"assert: [{metric: delivery p95, below: 1s}, {metric: delivery p50, below: 1ms}]\nexpect: [fail assertions]"
+	if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	record := filepath.Join(dir, "run")
+	out := must(t, "run", file, "--device", "cpu", "--out", record, "-v")
+	out += must(t, "explain", record, "-j", "1", "--moments", "0")
+	out += must(t, "replay", record, "--until", "7s", "--host", "2")
+	for _, want := range []string{
+		"p50 137 ms, p90 137 ms", "bound   line-5: delivery p95: expected below 1s, got 137 ms", "slowest delivery", "host 2   up",
+		"state  [\n           [h'",
+	} {
+		if !strings.Contains(out, want) {
+			t.Errorf("no %q in\n%s", want, out)
+		}
+	}
+}

@@ -28,6 +28,9 @@ func newTrace() *cobra.Command {
 effect. Pass an event's id to replay --until to see the host's state at that point. What an
 external node writes to standard error has the kind log.
 
+The number after packet, send or close is the host's own number for a connection. The line ends
+with the host at its other end.
+
 Timers, commits, jobs and requests have numeric ids. Add --names to print their names instead.
 
 RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED. It may also be the

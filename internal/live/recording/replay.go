@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/diskimage"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -47,6 +48,22 @@ func Replay(in io.Reader, o Options) (*Result, error) {
 		return nil, fmt.Errorf("header: setup: %w", err)
 	}
 	return replay(r, Wrap(p), o)
+}
+
+// LastInputBy returns the number of the last input that a replay takes up to some time, or 0 if there is none.
+func LastInputBy(in io.Reader, at time.Duration) (last uint32, err error) {
+	past := errors.New("past the time")
+	_, err = Replay(in, Options{Each: func(e *Entry, _ []step.Effect) error {
+		if e.Key.At > at {
+			return past
+		}
+		last = e.Key.N
+		return nil
+	}})
+	if errors.Is(err, past) {
+		return last, nil
+	}
+	return last, err
 }
 
 // NewProcess returns the recorded node before its boot.

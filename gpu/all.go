@@ -7,7 +7,14 @@ func All() []Kernel {
 		cosineTopK(), matMulInt8(), bfs(), components(), pageRankStep(),
 	}
 	for i := range all {
-		all[i].Lower = withBothSources(all[i].Lower)
+		k := &all[i]
+		if k.Variants == nil {
+			k.Variants = []Variant{{Direct, k.Lower}}
+		}
+		for j := range k.Variants {
+			k.Variants[j].Lower = withBothSources(k.Variants[j].Lower)
+		}
+		k.Lower = k.Variants[0].Lower
 	}
 	return all
 }

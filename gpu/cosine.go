@@ -3,6 +3,7 @@ package gpu
 import (
 	"cmp"
 	_ "embed"
+	"encoding/binary"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -131,10 +132,10 @@ func cosineTopK() Kernel {
 			}
 			return encodeWords(out), in.work(), nil
 		},
-		Lower:   lowerCosineTopK,
-		Random:  randomCosineTopK,
-		Compare: Exact(),
-		Close:   closeMatches,
+		Variants: floatVariants(lowerCosineTopK, lowerCosineTiled),
+		Random:   randomCosineTopK,
+		Compare:  Exact(),
+		Close:    closeMatches,
 	}
 }
 
@@ -147,7 +148,7 @@ func lowerCosineTopK(input []byte) (*Program, error) {
 	n, k, octets := uint32(in.N), uint32(in.K), workgroups(uint32(in.Dim), 8)
 	qq := math.Float32bits(dotInLanes(in.Query, in.Query))
 	query, vectors := input[12:12+4*in.Dim], input[12+4*in.Dim:]
-	params := func(run uint32) Buffer { return Buffer{Data: encodeWords([]uint32{n, octets, k, qq, run})} }
+	params := func(run uint32) Buffer { return Buffer{Data: encodeWords([]uint32{n, octets, k, qq, run, 0})} }
 	p := &Program{
 		Source: cosineSource,
 		Buffers: []Buffer{
@@ -162,6 +163,18 @@ func lowerCosineTopK(input []byte) (*Program, error) {
 		p.Passes = append(p.Passes, Pass{"merge", []int{len(p.Buffers) - 1, None, p.Output, 1 - p.Output}, oneEach(n)})
 		p.Output = 1 - p.Output
 	}
+	return p, nil
+}
+
+// lowerCosineTiled is lowerCosineTopK with a workgroup for every 32 vectors.
+func lowerCosineTiled(input []byte) (*Program, error) {
+	p, err := lowerCosineTopK(input)
+	if err != nil {
+		return nil, err
+	}
+	n := binary.LittleEndian.Uint32(input)
+	p.Passes[0].Entry = "score_tiled"
+	p.Passes[0].Groups = [3]uint32{1, workgroups(n, 32), 1}
 	return p, nil
 }
 

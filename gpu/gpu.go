@@ -29,6 +29,8 @@ type Kernel struct {
 	Reference func(input []byte) (output []byte, work uint64, err error)
 	// Lower translates an input into a program for a WebGPU device. It returns the same errors as Work.
 	Lower func(input []byte) (*Program, error)
+	// Variants lists all ways to lower an input. The first is Direct, whose Lower is the one above.
+	Variants []Variant
 	// Random generates a valid input of about size numbers (messages, for chat.classify), within the kernel's limits.
 	Random func(r *rand.Rand, size int) []byte
 
@@ -77,8 +79,9 @@ type Buffer struct {
 	Size int
 }
 
-// Pass runs one entry point. Bind[i] is the index of the buffer bound to @group(0) @binding(i), or None if the entry
-// point does not use that binding.
+// Pass is one dispatch of an entry point. Bind[i] is the index of the buffer bound to @group(0) @binding(i), or None if the
+// entry point does not use that binding. A device should put all of a program's dispatches in one WebGPU compute pass,
+// because Metal limits the number of those.
 type Pass struct {
 	Entry  string
 	Bind   []int

@@ -18,6 +18,9 @@ const (
 //go:embed matmul.wgsl
 var matMulSource string
 
+//go:embed matmul_tiled.wgsl
+var matMulTiledSource string
+
 // MatMulInput is the decoded input of matmul.f32. A is M×K and B is K×N, both row-major.
 type MatMulInput struct {
 	M, K, N int
@@ -101,7 +104,7 @@ func matMul() Kernel {
 			}
 			return encodeWords(c), matMulWork(in), nil
 		},
-		Lower: lowerMatMul,
+		Variants: floatVariants(lowerMatMul, lowerMatMulTiled),
 		Random: func(r *rand.Rand, size int) []byte {
 			m, k, n := randomShape(r, size)
 			return EncodeMatMul(m, k, n, func() float32 { return float32(r.Float64()*4 - 2) })
@@ -117,7 +120,7 @@ const (
 	panelBytes   = 4 * panelColumns * maxSide
 )
 
-// lowerMatMul makes a pass for every two panels. Columns beyond the edge are zero, and their sums are not stored.
+// lowerMatMul makes a dispatch for every two panels. Columns beyond the edge are zero, and their sums are not stored.
 func lowerMatMul(input []byte) (*Program, error) {
 	in, err := DecodeMatMul(input)
 	if err != nil {
@@ -135,9 +138,30 @@ func lowerMatMul(input []byte) (*Program, error) {
 	p := &Program{Source: matMulSource, Buffers: []Buffer{{Size: 4 * in.M * in.N}, {Data: a}}, Size: 4 * in.M * in.N}
 	for col := 0; col < in.N; col += 2 * panelColumns {
 		at := len(p.Buffers)
-		params := encodeWords([]uint32{uint32(in.M), uint32(in.K), uint32(in.N), uint32(col)})
+		params := encodeWords([]uint32{uint32(in.M), uint32(in.K), uint32(in.N), uint32(col), 0})
 		p.Buffers = append(p.Buffers, Buffer{Data: params}, panel(col), panel(col+panelColumns))
 		p.Passes = append(p.Passes, Pass{"main", []int{at, 1, 0, at + 1, at + 2}, [3]uint32{workgroups(uint32(in.M), 64), 1, 1}})
 	}
 	return p, nil
 }
+
+// lowerMatMulTiled pads the rows of both factors to multiples of four, so that the shader can read whole vectors.
+func lowerMatMulTiled(input []byte) (*Program, error) {
+	in, err := DecodeMatMul(input)
+	if err != nil {
+		return nil, err
+	}
+	a, b := input[12:12+4*len(in.A)], input[12+4*len(in.A):]
+	k, n := (in.K+3)&^3, (in.N+3)&^3
+	return &Program{
+		Source: matMulTiledSource,
+		Buffers: []Buffer{
+			{Data: input[:12], Size: 16}, {Data: padRows(a, 4*in.K, 4*k, in.M)}, {Data: padRows(b, 4*in.N, 4*n, in.K)}, {Size: 4 * in.M * in.N},
+		},
+		Passes: []Pass{{"main", []int{0, 1, 2, 3}, productTiles(uint32(in.M), uint32(in.N))}},
+		Output: 3, Size: 4 * in.M * in.N,
+	}, nil
+}
+
+// productTiles returns a dispatch with a workgroup for every 64×64 elements of an m×n product.
+func productTiles(m, n uint32) [3]uint32 { return [3]uint32{workgroups(n, 64), workgroups(m, 64), 1} }

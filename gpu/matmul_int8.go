@@ -53,7 +53,7 @@ func matMulInt8() Kernel {
 			}
 			return encodeWords(c), in.work(), nil
 		},
-		Lower: lowerMatMulInt8,
+		Variants: []Variant{{Direct, lowerMatMulInt8}, {Tiled, lowerMatMulInt8Tiled}},
 		Random: func(r *rand.Rand, size int) []byte {
 			m, k, n := randomShape(r, size)
 			input := encodeWords([]uint32{m, k, n})
@@ -81,4 +81,16 @@ func lowerMatMulInt8(input []byte) (*Program, error) {
 		Passes: []Pass{{"main", []int{0, 1, 2, 3}, [3]uint32{workgroups(uint32(n), 32), workgroups(uint32(m), 32), 1}}},
 		Output: 3, Size: 4 * in.M * in.N,
 	}, nil
+}
+
+// lowerMatMulInt8Tiled is lowerMatMulInt8 with the entry point that uses workgroup memory.
+func lowerMatMulInt8Tiled(input []byte) (*Program, error) {
+	p, err := lowerMatMulInt8(input)
+	if err != nil {
+		return nil, err
+	}
+	h := decodeWords(input[:12])
+	p.Passes[0].Entry = "tiled"
+	p.Passes[0].Groups = productTiles(h[0], h[2])
+	return p, nil
 }

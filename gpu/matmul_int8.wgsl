@@ -47,3 +47,50 @@ fn main(@builtin(global_invocation_id) id: vec3<u32>) {
     put(row + 2u, col, s2);
     put(row + 3u, col, s3);
 }
+
+var<workgroup> tile_a: array<i32, 1088>; // 64 rows of 16 words, 17 apart so that rows start in different banks
+var<workgroup> tile_b: array<i32, 1024>; // 64 rows of 16 words
+
+// tiled computes 64×64 elements of C in a workgroup. For every 64 steps along k, the workgroup copies a tile of A and one
+// of B to its own memory, neighbours reading adjacent words. Beyond the edges the tiles are zero.
+@compute @workgroup_size(16, 16)
+fn tiled(@builtin(workgroup_id) group: vec3<u32>, @builtin(local_invocation_id) local: vec3<u32>) {
+    let depth = (shape.k + 3u) / 4u;
+    let width = (shape.n + 3u) / 4u;
+    let b_word = 16u * group.x + local.x;
+    var s0 = vec4<i32>();
+    var s1 = vec4<i32>();
+    var s2 = vec4<i32>();
+    var s3 = vec4<i32>();
+    for (var k = 0u; k < depth; k += 16u) {
+        for (var line = local.y; line < 64u; line += 16u) {
+            let a_row = 64u * group.y + line;
+            let b_row = 4u * k + line;
+            var of_a = 0;
+            var of_b = 0;
+            if (a_row < shape.m && k + local.x < depth) { of_a = a[a_row * depth + k + local.x]; }
+            if (b_row < shape.k && b_word < width) { of_b = b[b_row * width + b_word]; }
+            tile_a[17u * line + local.x] = of_a;
+            tile_b[16u * line + local.x] = of_b;
+        }
+        workgroupBarrier();
+        for (var q = 0u; q < min(16u, depth - k); q++) {
+            let in_a = 68u * local.y + q;
+            let in_b = 64u * q + local.x;
+            let b0 = widen(tile_b[in_b]);
+            let b1 = widen(tile_b[in_b + 16u]);
+            let b2 = widen(tile_b[in_b + 32u]);
+            let b3 = widen(tile_b[in_b + 48u]);
+            s0 += times(tile_a[in_a], b0, b1, b2, b3);
+            s1 += times(tile_a[in_a + 17u], b0, b1, b2, b3);
+            s2 += times(tile_a[in_a + 34u], b0, b1, b2, b3);
+            s3 += times(tile_a[in_a + 51u], b0, b1, b2, b3);
+        }
+        workgroupBarrier();
+    }
+    let row = 64u * group.y + 4u * local.y;
+    put(row, 4u * b_word, s0);
+    put(row + 1u, 4u * b_word, s1);
+    put(row + 2u, 4u * b_word, s2);
+    put(row + 3u, 4u * b_word, s3);
+}

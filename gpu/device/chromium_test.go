@@ -11,7 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
-// TestChromiumAgreesWithReference runs every kernel's Program on Chromium's WebGPU, whose shader compiler and driver
+// TestChromiumAgreesWithReference runs every variant of every kernel on Chromium's WebGPU, whose shader compiler and driver
 // share no code with those of the worker. A software renderer must give the same bits; hardware may round differently.
 func TestChromiumAgreesWithReference(t *testing.T) {
 	if os.Getenv("BROWSER") == "off" || gpuOff() {
@@ -30,17 +30,19 @@ func TestChromiumAgreesWithReference(t *testing.T) {
 		t.Fatalf("%v\nIf Chromium is missing, run scripts/setup.sh, or do without: BROWSER=off", err)
 	}
 	defer browser.Close()
-	t.Logf("%d programs on %s in %s", len(cases), browser.Adapter, browser.Version)
+	t.Logf("%d inputs on %s in %s", len(cases), browser.Adapter, browser.Version)
 	for _, c := range cases {
 		k := byName(t, c.kernel)
-		program, err := k.Lower(c.input)
-		if err != nil {
-			t.Fatal(err)
-		}
 		want, _, _ := k.Reference(c.input)
-		got, _, err := browser.Run(program)
-		if err != nil || !matches(!browser.Software, k, c.input, got, want) {
-			t.Errorf("%s, %s: the output differs from the Reference's (error: %v)", c.kernel, c.name, err)
+		for _, v := range k.Variants {
+			program, err := v.Lower(c.input)
+			if err != nil {
+				t.Fatal(err)
+			}
+			got, _, err := browser.Run(program, false)
+			if err != nil || !matches(!browser.Software, k, c.input, got, want) {
+				t.Errorf("%s, %s, %s: the output differs from the Reference's (error: %v)", c.kernel, v.Name, c.name, err)
+			}
 		}
 	}
 }

@@ -44,6 +44,8 @@ type Info struct {
 	Usable   bool   `json:"usable"`
 	Software bool   `json:"software,omitempty"` // the WebGPU adapter is a software renderer, which computes on the CPU
 	Inexact  bool   `json:"inexact,omitempty"`  // its floating-point kernels are only close to their references; see Options.Tolerant
+
+	Excluded string `json:"excluded,omitempty"` // the kernels that it may not run after its self-test, separated by commas; the CPU runs them
 }
 
 func (i Info) String() string {
@@ -64,6 +66,9 @@ type Options struct {
 	// Tolerant lets a GPU that rounds differently run the floating-point kernels. Its outputs then depend on the device, so
 	// a simulation never sets it.
 	Tolerant bool
+	// Variant, one of gpu.VariantNames, is the only shader variant that a GPU tries; see gpu.Kernel.NearestVariant. It must
+	// still pass the self-test. If it is empty, the GPU takes the first of gpu.Kernel.VariantsFor that passes.
+	Variant string
 }
 
 // ErrNotBuilt means that this build does not support the requested kind of device.
@@ -74,6 +79,9 @@ var ErrNotBuilt = errors.New("this build has no WebGPU and no ONNX Runtime: they
 //   - "webgpu" is a GPU, plus ONNX Runtime if available. It is an error if there is no GPU.
 //   - "auto" is like "webgpu", but falls back to the CPU and reports that through opts.Say.
 func Open(kind string, opts Options) (Device, error) {
+	if err := CheckVariant(opts.Variant); err != nil {
+		return nil, err
+	}
 	cpu := NewCPU()
 	switch kind {
 	case CPU:

@@ -40,6 +40,8 @@ func self(o Options) Options {
 	return o
 }
 
+func workerOf(d Device) *webgpu { return d.(*GPU).shaders.Adapter.(*webgpu) }
+
 func gpuOff() bool { return os.Getenv("GPU") == "off" }
 
 // needs opens a device that `make setup` installs. If it is missing the test fails, unless GPU=off is set.
@@ -136,14 +138,14 @@ func byName(t testing.TB, name string) gpu.Kernel {
 	return k
 }
 
-// A bad input has the same error on every device, before any device sees it.
+// A bad input has the same error on every device.
 func TestBadInputIsAnInputErrorEverywhere(t *testing.T) {
 	devices := []Device{NewCPU()}
 	if !gpuOff() {
 		devices = append(devices, needs(t, OpenWebGPU, Options{}), needs(t, OpenONNX, Options{}))
 	}
 	for _, k := range gpu.All() {
-		for _, input := range [][]byte{nil, {1}, make([]byte, 64)} {
+		for _, input := range [][]byte{nil, {1}, make([]byte, 64), make([]byte, 2*gpu.MaxInput)} {
 			_, want := k.Work(input)
 			for _, d := range devices {
 				if !d.Has(k.Name) {
@@ -213,7 +215,7 @@ func TestSelfTestCatchesAWrongShader(t *testing.T) {
 // Killing the worker, idle or in the middle of a job, loses no job and changes no bit.
 func TestNoJobIsLostWhenTheWorkerDies(t *testing.T) {
 	d := needs(t, OpenWebGPU, Options{})
-	w := d.(*testedDevice).Device.(*webgpu)
+	w := workerOf(d)
 	k := byName(t, gpu.MatMulInt8)
 	input := k.Random(rand.New(rand.NewPCG(3, 3)), 200000)
 	want, err := NewCPU().Do(k.Name, input)
@@ -340,8 +342,11 @@ func FuzzFrame(f *testing.F) {
 			if err != nil {
 				return
 			}
-			if name, input, err := fr.job(); err == nil && 1+len(name)+len(input) != len(fr.payload) {
+			if job, err := fr.job(); err == nil && 1+int(fr.payload[0])+len(job.Input) != len(fr.payload) {
 				t.Fatal("bytes were lost")
+			}
+			if out, phases, err := fr.result(true); err == nil && !bytes.Equal(appendPhases(bytes.Clone(out), phases), fr.payload) {
+				t.Fatal("the phases changed")
 			}
 			fr.info()
 		}

@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
@@ -20,10 +22,12 @@ type frame struct {
 
 const (
 	frameHello  = 1 // to the worker: requests frameInfo
-	frameJob    = 2 // to the worker: u8 length of the kernel's name, the name, the input
+	frameJob    = 2 // to the worker: u8 length of a name, the name, the input; the name is KERNEL or KERNEL/VARIANT
 	frameInfo   = 3 // from the worker: Info as JSON; a non-zero id means no adapter, with the reason in SelfTest
 	frameDone   = 4 // from the worker: the output
 	frameFailed = 5 // from the worker: the error text
+
+	frameTimedJob = 6 // to the worker: like frameJob; in the reply, the nanoseconds of the three phases follow the output, as u64
 )
 
 // maxPayload fits the largest input with its kernel name, and the largest output.
@@ -72,12 +76,48 @@ func readFrame(r io.Reader) (f frame, err error) {
 	return f, nil
 }
 
-func (f frame) job() (kernel string, input []byte, err error) {
+// encodeJob returns the kind of a job's frame, and what precedes the input in its payload.
+func encodeJob(j Job) (kind byte, head []byte) {
+	kind = frameJob
+	if j.Timed {
+		kind = frameTimedJob
+	}
+	name := j.Kernel
+	if j.Variant != "" && j.Variant != gpu.Direct { // a worker of an earlier release can then still run that one
+		name += "/" + j.Variant
+	}
+	return kind, append([]byte{byte(len(name))}, name...)
+}
+
+func (f frame) job() (Job, error) {
 	if len(f.payload) < 1 || len(f.payload) < 1+int(f.payload[0]) {
-		return "", nil, fmt.Errorf("%w: job has no kernel name", errFrame)
+		return Job{}, fmt.Errorf("%w: job has no kernel name", errFrame)
 	}
 	n := 1 + int(f.payload[0])
-	return string(f.payload[1:n]), f.payload[n:], nil
+	kernel, variant, _ := strings.Cut(string(f.payload[1:n]), "/")
+	return Job{Kernel: kernel, Variant: variant, Input: f.payload[n:], Timed: f.kind == frameTimedJob}, nil
+}
+
+func appendPhases(output []byte, p Phases) []byte {
+	for _, took := range []time.Duration{p.Upload, p.Compute, p.Readback} {
+		output = binary.LittleEndian.AppendUint64(output, uint64(took))
+	}
+	return output
+}
+
+// result decodes a frameDone.
+func (f frame) result(timed bool) (output []byte, p Phases, err error) {
+	if !timed {
+		return f.payload, p, nil
+	}
+	end := len(f.payload) - 3*8
+	if end < 0 {
+		return nil, p, fmt.Errorf("%w: the result of a timed job has no phases", errFrame)
+	}
+	for i, took := range []*time.Duration{&p.Upload, &p.Compute, &p.Readback} {
+		*took = time.Duration(binary.LittleEndian.Uint64(f.payload[end+8*i:]))
+	}
+	return f.payload[:end], p, nil
 }
 
 func (f frame) info() (i Info, err error) {

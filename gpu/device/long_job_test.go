@@ -12,7 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
-// The worker repeats the job's pass more and more often, until one job outlasts the library's own 5 s wait.
+// The worker repeats the job's dispatches more and more often, until one job outlasts the library's own 5 s wait.
 func TestLongJobIsComplete(t *testing.T) {
 	slow.Skip(t) // it keeps the GPU busy for more than 5 s
 	d := needs(t, OpenWebGPU, Options{Tolerant: true, Env: []string{"LGOS_TEST_WORKER=ever-longer"}})

@@ -22,8 +22,9 @@ const endMarker = "done"
 
 // driver holds the calls that run a job on the GPU. Tests replace them to inject faults.
 type driver struct {
-	submit func(*wgpu.CommandBuffer)
-	poll   func(result *wgpu.Buffer, wait bool)
+	beginPass func(*wgpu.CommandEncoder) *wgpu.ComputePassEncoder
+	submit    func(*wgpu.CommandBuffer)
+	poll      func(result *wgpu.Buffer, wait bool)
 }
 
 // readBack waits for the submitted job and returns the first size bytes of result, which endMarker must follow.

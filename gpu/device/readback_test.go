@@ -20,6 +20,12 @@ import (
 func faultyDriver(fault string, real driver) driver {
 	armed := false
 	return driver{
+		beginPass: func(encoder *wgpu.CommandEncoder) *wgpu.ComputePassEncoder {
+			if fault == "logs-passes" {
+				logPass()
+			}
+			return real.beginPass(encoder)
+		},
 		submit: func(c *wgpu.CommandBuffer) {
 			file := os.Getenv("LGOS_TEST_ARMED")
 			text, err := os.ReadFile(file)
@@ -60,7 +66,7 @@ func TestUnreadableResultRestartsTheWorker(t *testing.T) {
 			if got, err := d.Do(k.Name, input); err != nil || !bytes.Equal(got, want) {
 				t.Errorf("after one fault: got %x, error %v", got, err)
 			}
-			if n := d.(*testedDevice).Device.(*webgpu).restarts; n != 1 {
+			if n := workerOf(d).restarts; n != 1 {
 				t.Errorf("%d restarts, want 1", n)
 			}
 			arm("always")

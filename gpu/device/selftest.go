@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"slices"
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
@@ -13,63 +14,131 @@ import (
 
 // selfTestResult says what a device may run.
 type selfTestResult struct {
-	usable  map[string]bool
-	inexact bool // floating-point kernels are usable although their bits differ
-	report  string
+	usable   map[string]bool
+	excluded []string // the device's other kernels
+	inexact  bool     // floating-point kernels are usable although their bits differ
+	report   string
 }
 
 func failedSelfTest(format string, args ...any) selfTestResult {
 	return selfTestResult{report: "fail: " + fmt.Sprintf(format, args...)}
 }
 
-// selfTest runs each of the device's kernels on fixed inputs, and compares the outputs with the Reference. A mismatch in
-// a floating-point kernel disables all of them, since the device's arithmetic differs, unless tolerant is set and every
-// mismatch is only rounding. Any other failure disables the whole device.
+// selfTest runs each of the device's kernels on fixed inputs, and compares the outputs with the Reference. For shaders it
+// also chooses the variants, and a kernel counts with its best. A mismatch in a floating-point kernel disables all of them,
+// since the device's arithmetic differs, unless tolerant is set and every mismatch is only rounding. Any other failure
+// disables the whole device.
 func selfTest(d Device, tolerant bool) selfTestResult {
-	usable := map[string]bool{}
+	r := selfTestResult{usable: map[string]bool{}}
 	rng := rand.New(rand.NewPCG(1, 1))
 	inputs := 0
 	var rounded, wrong string // the first floating-point mismatch that is close to the reference, and the first that is not
-	for _, k := range gpu.All() {
-		if !d.Has(k.Name) {
-			continue
-		}
-		usable[k.Name] = true
-		for _, c := range selfTestCases(k, rng) {
-			want, _, err := k.Reference(c.input)
-			if err != nil {
-				return failedSelfTest("invalid self-test input for %s: %v", k.Name, err)
-			}
-			got, err := d.Do(k.Name, c.input)
-			if err != nil {
-				return failedSelfTest("%s: %v", k.Name, err)
-			}
-			inputs++
-			switch {
-			case k.Compare.Same(got, want):
-			case !k.Floats:
-				return failedSelfTest("%s differs from its reference", k.Name)
-			case k.Close(c.input, got, want):
-				rounded = cmp.Or(rounded, k.Name+" rounds differently from its reference"+c.where)
-			default:
-				wrong = cmp.Or(wrong, k.Name+" differs from its reference"+c.where)
-			}
+	kernels := slices.DeleteFunc(gpu.All(), func(k gpu.Kernel) bool { return !d.Has(k.Name) })
+	for _, k := range kernels {
+		r.usable[k.Name] = true
+		cases := selfTestCases(k, rng)
+		inputs += len(cases)
+		switch t := bestTrial(d, k, cases); {
+		case t.grade == exact:
+		case t.grade == broken || !k.Floats:
+			return failedSelfTest("%s", t.why)
+		case t.grade == roundsDifferently:
+			rounded = cmp.Or(rounded, t.why)
+		default:
+			wrong = cmp.Or(wrong, t.why)
 		}
 	}
 	switch {
-	case len(usable) == 0:
+	case len(kernels) == 0:
 		return failedSelfTest("the device supports no kernels")
 	case wrong == "" && rounded == "":
-		return selfTestResult{usable: usable, report: fmt.Sprintf("pass: %d kernels, %d inputs, bit for bit", len(usable), inputs)}
+		r.report = fmt.Sprintf("pass: %d kernels, %d inputs, bit for bit", len(kernels), inputs)
 	case wrong == "" && tolerant:
-		return selfTestResult{usable: usable, inexact: true, report: "pass, floating point within its tolerance: " + rounded}
+		r.inexact = true
+		r.report = "pass, floating point within its tolerance: " + rounded
+	default:
+		for _, k := range kernels {
+			if k.Floats {
+				delete(r.usable, k.Name)
+				r.excluded = append(r.excluded, k.Name)
+			}
+		}
+		r.report = "integer kernels only: " + cmp.Or(wrong, rounded)
 	}
-	for _, k := range gpu.All() {
-		if k.Floats {
-			delete(usable, k.Name)
+	if s, ok := d.(*shaders); ok {
+		r.report += describeVariants(kernels, r.usable, s.chosen)
+	}
+	return r
+}
+
+// describeVariants continues a report with the variants of the usable kernels that have several.
+func describeVariants(kernels []gpu.Kernel, usable map[string]bool, chosen map[string]string) string {
+	var list []string
+	for _, k := range kernels {
+		if usable[k.Name] && len(k.Variants) > 1 {
+			list = append(list, k.Name+" "+chosen[k.Name])
 		}
 	}
-	return selfTestResult{usable: usable, report: "integer kernels only: " + cmp.Or(wrong, rounded)}
+	return "; variants: " + strings.Join(list, ", ")
+}
+
+// grade orders the outcomes of a trial from best to worst.
+type grade int
+
+const (
+	exact grade = iota
+	roundsDifferently
+	differs
+	broken // the device returned an error
+)
+
+// trial is how a device did on a kernel's cases.
+type trial struct {
+	grade grade
+	why   string // empty if it is exact
+}
+
+// bestTrial tries a kernel on a device. If that has variants, it leaves it set to the first of the best ones.
+func bestTrial(d Device, k gpu.Kernel, cases []selfTestCase) trial {
+	s, ok := d.(*shaders)
+	if !ok {
+		return runTrial(d, k, cases)
+	}
+	var best trial
+	var variant string
+	for i, v := range s.candidates(k) {
+		s.chosen[k.Name] = v.Name
+		t := runTrial(s, k, cases)
+		if i == 0 || t.grade < best.grade {
+			best, variant = t, v.Name
+		}
+		if t.grade == exact {
+			break
+		}
+	}
+	s.chosen[k.Name] = variant
+	return best
+}
+
+// runTrial reports the first of the worst cases.
+func runTrial(d Device, k gpu.Kernel, cases []selfTestCase) (t trial) {
+	for _, c := range cases {
+		want, _, err := k.Reference(c.input)
+		if err != nil {
+			return trial{broken, fmt.Sprintf("invalid self-test input for %s: %v", k.Name, err)}
+		}
+		got, err := d.Do(k.Name, c.input)
+		switch {
+		case err != nil:
+			return trial{broken, fmt.Sprintf("%s: %v", k.Name, err)}
+		case k.Compare.Same(got, want):
+		case !k.Floats || !k.Close(c.input, got, want):
+			return trial{differs, k.Name + " differs from its reference" + c.where}
+		case t.grade == exact:
+			t = trial{roundsDifferently, k.Name + " rounds differently from its reference" + c.where}
+		}
+	}
+	return t
 }
 
 type selfTestCase struct {
@@ -92,7 +161,7 @@ func selfTestCases(k gpu.Kernel, rng *rand.Rand) (cases []selfTestCase) {
 	}
 	switch k.Name {
 	case gpu.MatMul:
-		for _, terms := range []int{1, 2, 9} {
+		for _, terms := range []int{1, 2, 9, 16} { // only a full tile has no padding, whose +0 would hide a -0
 			cases = append(cases, selfTestCase{signedZeros(terms), " on signed zeros"})
 		}
 		for _, s := range [][3]uint32{{3, 1024, 33}, {1024, 3, 2}, {2, 3, 1024}} { // m, k, n
@@ -159,9 +228,13 @@ func (t *testedDevice) Has(kernel string) bool { return t.usable[kernel] }
 
 func (t *testedDevice) Do(kernel string, input []byte) ([]byte, error) {
 	if !t.usable[kernel] {
-		return nil, fmt.Errorf("%s may not run %s (self-test: %s)", t.Device.Info(), kernel, t.report)
+		return nil, t.refusal(kernel)
 	}
 	return t.Device.Do(kernel, input)
+}
+
+func (t *testedDevice) refusal(kernel string) error {
+	return fmt.Errorf("%s may not run %s (self-test: %s)", t.Device.Info(), kernel, t.report)
 }
 
 func (t *testedDevice) Info() Info {
@@ -169,5 +242,6 @@ func (t *testedDevice) Info() Info {
 	i.SelfTest = t.report
 	i.Usable = true
 	i.Inexact = t.inexact
+	i.Excluded = strings.Join(t.excluded, ", ")
 	return i
 }

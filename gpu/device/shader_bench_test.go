@@ -35,7 +35,7 @@ func BenchmarkMatMulShader(b *testing.B) {
 	const side = 1024
 	r := rand.New(rand.NewPCG(1, 1))
 	input := gpu.EncodeMatMul(side, side, side, func() float32 { return r.Float32() - 0.5 })
-	devices := []Device{needs(b, OpenWebGPU, Options{Tolerant: true, Env: []string{"LGOS_TEST_WORKER=released-matmul"}}), needs(b, OpenWebGPU, Options{Tolerant: true})}
+	devices := []Device{needs(b, OpenWebGPU, Options{Tolerant: true, Variant: gpu.Direct, Env: []string{"LGOS_TEST_WORKER=released-matmul"}}), needs(b, OpenWebGPU, Options{Tolerant: true})}
 	want, work, _ := byName(b, gpu.MatMul).Reference(input)
 	var took [2]time.Duration
 	for b.Loop() {

@@ -42,11 +42,17 @@ func shapedInputs(t testing.TB) (list []shapedInput) {
 		return float32(math.Ldexp((1+r.Float64())*float64(1-2*r.IntN(2)), r.IntN(top+20)-20))
 	}
 
-	for _, s := range [][3]uint32{{1, 1024, 1}, {65, 1, 33}, {64, 7, 32}, {3, 1024, 47}, {2, 3, 1024}, {1024, 2, 17}} {
+	for _, s := range [][3]uint32{{1, 1024, 1}, {65, 1, 33}, {64, 7, 32}, {3, 1024, 47}, {2, 3, 1024}, {1024, 2, 17}, {63, 15, 65}, {64, 16, 64}, {129, 65, 127}} {
 		add(fmt.Sprint("shape ", s), gpu.MatMul, gpu.EncodeMatMul(s[0], s[1], s[2], func() float32 { return anyMagnitude(20) }))
 		add(fmt.Sprint("all -128 in shape ", s), gpu.MatMulInt8, append(packWords(s[:]), bytes.Repeat([]byte{0x80}, int(s[1]*(s[0]+s[2])))...))
+		mixed := packWords(s[:])
+		for range s[1] * (s[0] + s[2]) {
+			mixed = append(mixed, byte(r.Uint32()))
+		}
+		add(fmt.Sprint("shape ", s), gpu.MatMulInt8, mixed)
 	}
 	add("signed zeros", gpu.MatMul, signedZeros(2))
+	add("signed zeros in a full tile", gpu.MatMul, signedZeros(16))
 
 	cosine := func(name string, n, dim, k int, draw func() float32) {
 		vectors := make([][]float32, n+1)
@@ -63,6 +69,9 @@ func shapedInputs(t testing.TB) (list []shapedInput) {
 	}
 	for _, dim := range []int{1, 2, 9} {
 		cosine(fmt.Sprint("every score, dimension ", dim), 1024, dim, 1024, func() float32 { return anyMagnitude(10) })
+	}
+	for _, s := range [][2]int{{1, 1}, {31, 33}, {32, 32}, {33, 31}, {65, 72}} {
+		cosine(fmt.Sprint("shape ", s), s[0], s[1], s[0], func() float32 { return anyMagnitude(10) })
 	}
 	cosine("longest vectors", 5, 3072, 5, func() float32 { return anyMagnitude(10) })
 	cosine("ties and zeros", 777, 3, 700, func() float32 { return []float32{0, float32(math.Copysign(0, -1)), 1, -1}[r.IntN(4)] })
@@ -92,6 +101,7 @@ func shapedInputs(t testing.TB) (list []shapedInput) {
 	if !testing.Short() { // the limits
 		add("greatest depth", gpu.BFS, path(sequence(1030, ascending), 0, 1024))
 		add("most nodes", gpu.Components, path(sequence(1<<17, ascending)))
+		add("largest product", gpu.MatMul, gpu.EncodeMatMul(1024, 33, 1024, func() float32 { return anyMagnitude(20) }))
 		cosine("most vectors", 1<<16, 2, 1024, func() float32 { return anyMagnitude(10) })
 	}
 	return list
@@ -116,8 +126,10 @@ func TestCPUAgreesOnShapedInputs(t *testing.T) { agreeOnShapes(t, NewCPU()) }
 // A device written for commit 4c0cc62 has only storage buffers, and runs Source.
 func TestSourceNeedsOnlyStorageBuffers(t *testing.T) {
 	for _, k := range gpu.All() {
-		if p, err := k.Lower(k.Random(rand.New(rand.NewPCG(1, 1)), 40)); err != nil || strings.Contains(p.Source, "<uniform") {
-			t.Errorf("%s: Source declares a uniform (error: %v)", k.Name, err)
+		for _, v := range append(k.Variants, gpu.Variant{Name: "Lower", Lower: k.Lower}) {
+			if p, err := v.Lower(k.Random(rand.New(rand.NewPCG(1, 1)), 40)); err != nil || strings.Contains(p.Source, "<uniform") {
+				t.Errorf("%s, %s: Source declares a uniform (error: %v)", k.Name, v.Name, err)
+			}
 		}
 	}
 	if !testing.Short() { // it compiles every shader again

@@ -20,7 +20,7 @@ const (
 	workerEnvVar = "LGOS_GPU_WORKER" // set in the environment of every worker
 )
 
-// OpenWebGPU starts a worker process, queries its adapter and runs the self-test.
+// OpenWebGPU starts a worker process, queries its adapter and runs the self-test. The device is a *GPU.
 func OpenWebGPU(opts Options) (Device, error) {
 	if !workerBuilt {
 		return nil, ErrNotBuilt
@@ -32,13 +32,14 @@ func OpenWebGPU(opts Options) (Device, error) {
 	if err := w.start(); err != nil {
 		return nil, err
 	}
-	if opts.Tolerant {
-		return SelfTestedTolerantly(w)
+	g, err := NewGPU(w, opts)
+	if err != nil {
+		return nil, err
 	}
-	return withSelfTest(w)
+	return g, nil
 }
 
-// webgpu is a GPU accessed through a worker process, because the library aborts on some errors and drivers can crash.
+// webgpu is an Adapter accessed through a worker process, because the library aborts on some errors and drivers can crash.
 // If the worker dies, it is restarted and the job in flight is retried.
 type webgpu struct {
 	opts Options
@@ -114,26 +115,33 @@ func (w *webgpu) start() error {
 
 func (w *webgpu) Info() Info { return w.info }
 
-// Has returns true for every known kernel. The self-test then excludes those that the adapter gets wrong.
-func (w *webgpu) Has(kernel string) bool {
-	_, ok := gpu.Find(kernel)
-	return ok
+// Run leaves validation to the worker, which lowers the job. Its errors arrive as text, so a job that fails is validated
+// again here, to return an InputError.
+func (w *webgpu) Run(job Job) (output []byte, phases Phases, err error) {
+	err = errFrame // unless the input fits in one
+	if len(job.Input) <= gpu.MaxInput {
+		output, phases, err = w.send(job)
+	}
+	if err == nil {
+		return output, phases, nil
+	}
+	if k, ok := gpu.Find(job.Kernel); ok {
+		if _, invalid := k.Work(job.Input); invalid != nil {
+			err = invalid
+		}
+	}
+	return nil, Phases{}, err
 }
 
-func (w *webgpu) Do(kernel string, input []byte) ([]byte, error) {
-	k, ok := gpu.Find(kernel)
-	if !ok {
-		return nil, unknownKernel(kernel)
-	}
-	if _, err := k.Work(input); err != nil {
-		return nil, err
-	}
+// send gives a job to the worker, and restarts that if it dies.
+func (w *webgpu) send(job Job) ([]byte, Phases, error) {
+	kind, head := encodeJob(job)
 	w.lock.Lock()
 	defer w.lock.Unlock()
 	var last error
 	for range maxTries {
 		if w.closed {
-			return nil, errors.New("the device is closed")
+			return nil, Phases{}, errors.New("the device is closed")
 		}
 		if w.worker == nil {
 			w.restarts++
@@ -143,21 +151,21 @@ func (w *webgpu) Do(kernel string, input []byte) ([]byte, error) {
 		}
 		w.next++
 		w.worker.killInFlight, w.killInFlight = w.killInFlight, false
-		reply, err := w.worker.roundTrip(frameJob, w.next, []byte{byte(len(kernel))}, []byte(kernel), input)
+		reply, err := w.worker.roundTrip(kind, w.next, head, job.Input)
 		switch {
 		case err == nil && reply.id != w.next:
 			err = fmt.Errorf("%w: got a reply to job %d, want job %d", errFrame, reply.id, w.next)
 		case err == nil && reply.kind == frameDone:
-			return reply.payload, nil
+			return reply.result(job.Timed)
 		case err == nil && reply.kind == frameFailed:
-			return nil, fmt.Errorf("%s on %s: %s", kernel, w.info, reply.payload)
+			return nil, Phases{}, fmt.Errorf("%s on %s: %s", job.Kernel, w.info, reply.payload)
 		case err == nil:
 			err = fmt.Errorf("%w: got kind %d, want a job result", errFrame, reply.kind)
 		}
 		last = fmt.Errorf("the GPU worker died: %w%s", err, w.worker.stop())
 		w.worker = nil
 	}
-	return nil, fmt.Errorf("%s: failed after %d attempts: %w", kernel, maxTries, last)
+	return nil, Phases{}, fmt.Errorf("%s: failed after %d attempts: %w", job.Kernel, maxTries, last)
 }
 
 func (w *webgpu) Close() error {

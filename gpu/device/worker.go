@@ -3,7 +3,6 @@
 package device
 
 import (
-	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -23,10 +22,10 @@ const workerBuilt = true
 // ServeWorker is the main loop of a GPU worker. It reads jobs from r and writes replies to w until r ends. Nothing else
 // may write to w. After an error the process must exit.
 func ServeWorker(r io.Reader, w io.Writer) error {
-	return serve(r, w, gpu.All(), func(d driver) driver { return d })
+	return serve(r, w, Job.Lower, func(d driver) driver { return d })
 }
 
-func serve(r io.Reader, w io.Writer, kernels []gpu.Kernel, wrap func(driver) driver) error {
+func serve(r io.Reader, w io.Writer, lower func(Job) (*gpu.Program, error), wrap func(driver) driver) error {
 	// A single thread owns the instance and its device. While a buffer is being mapped, the binding passes Go memory to
 	// C without keeping a reference to it. Garbage is therefore collected only between jobs, after every few large
 	// ones.
@@ -49,16 +48,17 @@ func serve(r io.Reader, w io.Writer, kernels []gpu.Kernel, wrap func(driver) dri
 				return writeFrame(w, frameInfo, 1, text)
 			}
 			a.driver = wrap(driver{
-				submit: func(c *wgpu.CommandBuffer) { a.queue.Submit(c) },
-				poll:   func(_ *wgpu.Buffer, wait bool) { a.device.Poll(wait, nil) },
+				beginPass: func(e *wgpu.CommandEncoder) *wgpu.ComputePassEncoder { return e.BeginComputePass(nil) },
+				submit:    func(c *wgpu.CommandBuffer) { a.queue.Submit(c) },
+				poll:      func(_ *wgpu.Buffer, wait bool) { a.device.Poll(wait, nil) },
 			})
 		}
 		switch f.kind {
 		case frameHello:
 			text, _ := json.Marshal(a.info)
 			err = writeFrame(w, frameInfo, 0, text)
-		case frameJob:
-			out, failed := a.job(f, kernels)
+		case frameJob, frameTimedJob:
+			out, failed := a.job(f, lower)
 			if errors.Is(failed, errReadback) {
 				return failed
 			}
@@ -117,109 +117,21 @@ func newAdapter() (*adapter, error) {
 	}, nil
 }
 
-func (a *adapter) job(f frame, kernels []gpu.Kernel) ([]byte, error) {
-	name, input, err := f.job()
+// job returns the payload of the reply to a job's frame.
+func (a *adapter) job(f frame, lower func(Job) (*gpu.Program, error)) ([]byte, error) {
+	job, err := f.job()
 	if err != nil {
 		return nil, err
 	}
-	for _, k := range kernels {
-		if k.Name == name {
-			p, err := k.Lower(input)
-			if err != nil {
-				return nil, err
-			}
-			return a.run(p)
-		}
-	}
-	return nil, unknownKernel(name)
-}
-
-// run uploads a program's buffers, dispatches its passes in order, and reads back the output.
-func (a *adapter) run(p *gpu.Program) ([]byte, error) {
-	var free []interface{ Release() }
-	defer func() {
-		for _, f := range free {
-			f.Release()
-		}
-	}()
-	buffer := func(size int, usage wgpu.BufferUsage) (*wgpu.Buffer, error) {
-		b, err := a.device.CreateBuffer(&wgpu.BufferDescriptor{Size: uint64(size+3) &^ 3, Usage: usage})
-		if err == nil {
-			free = append(free, b)
-		}
-		return b, err
-	}
-	buffers := make([]*wgpu.Buffer, len(p.Buffers))
-	for i, b := range p.Buffers {
-		made, err := buffer(max(b.Size, len(b.Data), 4), wgpu.BufferUsageStorage|wgpu.BufferUsageUniform|wgpu.BufferUsageCopyDst|wgpu.BufferUsageCopySrc)
-		if err != nil {
-			return nil, err
-		}
-		if len(b.Data) > 0 {
-			if err := a.queue.WriteBuffer(made, 0, b.Data); err != nil {
-				return nil, err
-			}
-		}
-		buffers[i] = made
-	}
-	marker, err := buffer(len(endMarker), wgpu.BufferUsageCopyDst|wgpu.BufferUsageCopySrc)
+	p, err := lower(job)
 	if err != nil {
 		return nil, err
 	}
-	if err := a.queue.WriteBuffer(marker, 0, []byte(endMarker)); err != nil {
-		return nil, err
+	if !job.Timed {
+		return a.run(p)
 	}
-	result, err := buffer(p.Size+len(endMarker), wgpu.BufferUsageMapRead|wgpu.BufferUsageCopyDst)
-	if err != nil {
-		return nil, err
-	}
-
-	encoder, err := a.device.CreateCommandEncoder(nil)
-	if err != nil {
-		return nil, err
-	}
-	free = append(free, encoder)
-	for _, pass := range p.Passes {
-		pipeline, err := a.pipeline(cmp.Or(p.UniformSource, p.Source), pass.Entry)
-		if err != nil {
-			return nil, err
-		}
-		layout := pipeline.GetBindGroupLayout(0)
-		free = append(free, layout)
-		var entries []wgpu.BindGroupEntry
-		for binding, b := range pass.Bind {
-			if b != gpu.None {
-				entries = append(entries, wgpu.BindGroupEntry{Binding: uint32(binding), Buffer: buffers[b], Size: wgpu.WholeSize})
-			}
-		}
-		group, err := a.device.CreateBindGroup(&wgpu.BindGroupDescriptor{Layout: layout, Entries: entries})
-		if err != nil {
-			return nil, err
-		}
-		free = append(free, group)
-		run := encoder.BeginComputePass(nil)
-		run.SetPipeline(pipeline)
-		run.SetBindGroup(0, group, nil)
-		run.DispatchWorkgroups(pass.Groups[0], pass.Groups[1], pass.Groups[2])
-		err = run.End()
-		run.Release()
-		if err != nil {
-			return nil, err
-		}
-	}
-	if err := encoder.CopyBufferToBuffer(buffers[p.Output], 0, result, 0, uint64(p.Size)); err != nil {
-		return nil, err
-	}
-	if err := encoder.CopyBufferToBuffer(marker, 0, result, uint64(p.Size), uint64(len(endMarker))); err != nil {
-		return nil, err
-	}
-	commands, err := encoder.Finish(nil)
-	if err != nil {
-		return nil, err
-	}
-	free = append(free, commands)
-	a.submit(commands)
-	return a.readBack(result, p.Size)
+	out, phases, err := a.runTimed(p)
+	return appendPhases(out, phases), err
 }
 
 // pipeline returns the compiled pipeline for an entry point, caching it.

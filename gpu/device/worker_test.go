@@ -3,83 +3,102 @@
 package device
 
 import (
+	"bytes"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
+	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
 // testWorker runs a GPU worker with one injected bug, or with other shaders.
 func testWorker(fault string) error {
-	kernels := gpu.All()
-	if os.Getenv(regroupingEnvVar) != "" {
-		regroup(kernels)
-	}
-	for i, k := range kernels {
-		plant := func(old, new string) {
-			kernels[i].Lower = func(input []byte) (*gpu.Program, error) {
-				p, err := k.Lower(input)
-				if err == nil {
-					p.UniformSource = strings.Replace(p.UniformSource, old, new, 1)
-				}
-				return p, err
-			}
+	repeats := 1
+	lower := func(job Job) (*gpu.Program, error) {
+		if fault == "released-matmul" && job.Kernel == gpu.MatMul {
+			return lowerReleasedMatMul(job.Input)
+		}
+		p, err := job.Lower()
+		if err != nil {
+			return nil, err
+		}
+		replace := func(pairs ...string) {
+			p.Source = strings.NewReplacer(pairs...).Replace(p.Source)
+			p.UniformSource = strings.NewReplacer(pairs...).Replace(p.UniformSource)
+		}
+		if os.Getenv(regroupingEnvVar) != "" {
+			replace(regrouping...)
 		}
 		switch {
-		case fault == "wrong-floats" && k.Name == gpu.MatMul: // changes the last bit of some products, like a GPU that rounds differently
-			plant("s0 += x * left[4u * k];", "s0 += x * left[4u * k] * 1.0000001;")
-		case fault == "wrong-zeros" && k.Name == gpu.MatMul:
-			plant("s0 += x * left[4u * k];", "s0 = select(s0 + x * left[4u * k], x * left[4u * k], k == 0u);")
-		case fault == "wrong-integers" && k.Name == gpu.Histogram:
-			plant("i < end; i += 256u", "i < end - 1u; i += 256u")
-		case fault == "ever-longer" && k.Name == gpu.MatMul:
-			passes := 1
-			kernels[i].Lower = func(input []byte) (*gpu.Program, error) {
-				p, err := k.Lower(input)
-				if err == nil && len(input) > 1<<20 {
-					p.Passes = slices.Repeat(p.Passes, passes)
-					passes *= 3
-				}
-				return p, err
-			}
+		case fault == "regroups-unguarded" && !strings.Contains(p.Source, "params.zero"):
+			replace(regrouping...)
+		case fault == "wrong-floats" && job.Kernel == gpu.MatMul: // changes the last bit of some products, like a GPU that rounds differently
+			replace("guard(x * y)", "guard(x * y * 1.0000001)")
+		case fault == "wrong-zeros" && job.Kernel == gpu.MatMul:
+			replace("var s0 = guard(vec4<f32>());", "var s0 = bitcast<vec4<f32>>(vec4<u32>(0x80000000u));")
+		case fault == "wrong-integers" && job.Kernel == gpu.Histogram:
+			replace("i < end; i += 256u", "i < end - 1u; i += 256u")
+		case fault == "ever-longer" && len(job.Input) > 1<<20:
+			p.Passes = slices.Repeat(p.Passes, repeats)
+			repeats *= 3
 		case fault == "plain-source":
-			kernels[i].Lower = func(input []byte) (*gpu.Program, error) {
-				p, err := k.Lower(input)
-				if err == nil {
-					p.UniformSource = ""
-				}
-				return p, err
-			}
-		case fault == "released-matmul" && k.Name == gpu.MatMul:
-			kernels[i].Lower = lowerReleasedMatMul
-		case fault == "dies-of-big-jobs" && k.Name == gpu.PrefixSum:
-			kernels[i].Lower = func(input []byte) (*gpu.Program, error) {
-				if len(input) > 100000 {
-					os.Stderr.WriteString("dying of a big job\n")
-					os.Exit(7)
-				}
-				return k.Lower(input)
-			}
+			p.UniformSource = ""
+		case fault == "dies-of-big-jobs" && job.Kernel == gpu.PrefixSum && len(job.Input) > 100000:
+			os.Stderr.WriteString("dying of a big job\n")
+			os.Exit(7)
 		}
+		return p, nil
 	}
-	return serve(os.Stdin, os.Stdout, kernels, func(d driver) driver { return faultyDriver(fault, d) })
+	return serve(os.Stdin, os.Stdout, lower, func(d driver) driver { return faultyDriver(fault, d) })
 }
 
-// regroup changes the order of the sums in the floating-point shaders.
-func regroup(kernels []gpu.Kernel) {
-	order := strings.NewReplacer(
-		"(s.x + s.z) + (s.y + s.w)", "((s.x + s.y) + s.z) + s.w",
-		"for (var k = 0u; k < params.k; k++) {\n        let x = a[start + k];",
-		"for (var k = params.k - 1u; k < params.k; k--) {\n        let x = a[start + k];")
-	for i, k := range kernels {
-		kernels[i].Lower = func(input []byte) (*gpu.Program, error) {
-			p, err := k.Lower(input)
-			if err == nil && k.Floats {
-				p.Source = order.Replace(p.Source)
-				p.UniformSource = order.Replace(p.UniformSource)
-			}
-			return p, err
+// regrouping lists replacements that change the order of the sums in every floating-point shader.
+var regrouping = []string{
+	"guard(s.x + s.z) + guard(s.y + s.w)", "((s.x + s.y) + s.z) + s.w",
+	"for (var k = 0u; k < params.k; k++) {", "for (var k = params.k - 1u; k < params.k; k--) {",
+	"for (var q = 0u; q < 4u; q++) {", "for (var q = 3u; q < 4u; q--) {",
+}
+
+// The stand-in for a compiler regroups every sum that is not guarded.
+func TestWorkerTakesGuardedVariantsWhereSumsAreRegrouped(t *testing.T) {
+	t.Setenv(regroupingEnvVar, "")
+	d := needs(t, OpenWebGPU, Options{Env: []string{"LGOS_TEST_WORKER=regroups-unguarded"}}).(*GPU)
+	for _, kernel := range []string{gpu.MatMul, gpu.CosineTopK} {
+		if d.Info().Software && d.Variant(kernel) != gpu.DirectGuarded || d.Has(kernel) && !strings.HasSuffix(d.Variant(kernel), "guarded") {
+			t.Errorf("%s runs as %q; self-test: %s", kernel, d.Variant(kernel), d.Info().SelfTest)
+		}
+	}
+}
+
+// logPass adds a byte to the file $LGOS_TEST_PASSES.
+func logPass() {
+	file, err := os.OpenFile(os.Getenv("LGOS_TEST_PASSES"), os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
+	if err != nil {
+		panic(err)
+	}
+	defer file.Close()
+	file.WriteString(".")
+}
+
+// On Metal, a pass for each of this search's 1,024 dispatches would block the library.
+func TestAJobIsOnePass(t *testing.T) {
+	log := filepath.Join(t.TempDir(), "passes")
+	a := untested(t, "LGOS_TEST_WORKER=logs-passes", "LGOS_TEST_PASSES="+log)
+	nodes := sequence(1025, func(i uint32) uint32 { return i })
+	job := Job{Kernel: gpu.BFS, Input: packWords([]uint32{1025, 1024, 0, 1024}, nodes[:1024], nodes[1:])}
+	if p, err := job.Lower(); err != nil || len(p.Passes) != 1024 {
+		t.Fatalf("want 1,024 dispatches (error: %v)", err)
+	}
+	for i, timed := range []bool{false, true} {
+		job.Timed = timed
+		got, _, err := a.Run(job)
+		if err != nil || !bytes.Equal(got, packWords(nodes)) {
+			t.Errorf("timed %t: the output differs from the Reference's (error: %v)", timed, err)
+		}
+		if passes, err := os.ReadFile(log); len(passes) != i+1 {
+			t.Errorf("%d jobs took %d passes (error: %v)", i+1, len(passes), err)
 		}
 	}
 }

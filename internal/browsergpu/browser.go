@@ -132,7 +132,7 @@ func flags(folder string) []string {
 		"--headless", "--user-data-dir=" + filepath.Join(folder, "profile"), "--no-first-run", "--disable-dev-shm-usage",
 		"--disable-background-networking", "--disable-component-update", "--disable-sync", "--disable-quic", "--no-proxy-server",
 		"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--password-store=basic", "--use-mock-keychain",
-		"--enable-unsafe-webgpu",
+		"--enable-unsafe-webgpu", "--disable-dawn-features=timestamp_quantization", // otherwise timestamps are multiples of about 0.1 ms
 	}
 	if os.Geteuid() == 0 { // it refuses to start otherwise
 		list = append(list, "--no-sandbox")
@@ -140,18 +140,25 @@ func flags(folder string) []string {
 	return list
 }
 
-// Run returns a program's output, and the time that the page took to upload its buffers, run it and read the result back.
-func (b *Browser) Run(p *gpu.Program) (output []byte, took time.Duration, err error) {
+// Times are what the page measured of a program.
+type Times struct {
+	Whole                     time.Duration // from before the upload until the result has been read
+	Upload, Compute, Readback time.Duration // zero unless the program was timed
+	Timestamps                bool          // Compute is from timestamp queries, and not the wait for the pass
+}
+
+// Run returns a program's output. If timed is set, the page waits between the phases to measure them.
+func (b *Browser) Run(p *gpu.Program, timed bool) (output []byte, took Times, err error) {
 	if b.broken != nil {
-		return nil, 0, b.broken
+		return nil, took, b.broken
 	}
-	message, err := encode(p)
+	message, err := encode(p, timed)
 	if err != nil {
-		return nil, 0, err
+		return nil, took, err
 	}
 	b.server.programs <- message
 	r, err := b.await()
-	return r.output, time.Duration(r.Milliseconds * float64(time.Millisecond)), err
+	return r.output, r.times(), err
 }
 
 // await returns the page's next report.

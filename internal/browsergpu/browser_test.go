@@ -37,6 +37,23 @@ func TestPageIsCurrent(t *testing.T) {
 	}
 }
 
+func TestAProgramIsOnePass(t *testing.T) {
+	if os.Getenv("BROWSER") == "off" {
+		t.Skip("BROWSER=off: esbuild is not installed")
+	}
+	script, err := os.ReadFile("testdata/passes.mjs") // the test cache sees only the files that the test itself reads
+	if err != nil {
+		t.Fatal(err)
+	}
+	cmd := exec.CommandContext(t.Context(), "bash", "-c",
+		`set -o pipefail; "$(../../../scripts/web.sh install)/.bin/esbuild" --bundle --format=esm --platform=node --log-level=warning | node --input-type=module`)
+	cmd.Dir = "testdata"
+	cmd.Stdin = bytes.NewReader(script)
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+}
+
 func TestABrowserThatDoesNotStartIsReportedAndLeavesNothing(t *testing.T) {
 	folder := t.TempDir()
 	broken := filepath.Join(folder, "broken")

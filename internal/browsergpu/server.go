@@ -80,7 +80,7 @@ func (s *server) exchange(w http.ResponseWriter, request *http.Request) {
 }
 
 // encode is the inverse of decode in node/browser/jobs/bench.ts.
-func encode(p *gpu.Program) ([]byte, error) {
+func encode(p *gpu.Program, timed bool) ([]byte, error) {
 	type buffer struct {
 		Length int `json:"length"`
 		Size   int `json:"size"`
@@ -96,7 +96,8 @@ func encode(p *gpu.Program) ([]byte, error) {
 		Passes  []pass   `json:"passes"`
 		Output  int      `json:"output"`
 		Size    int      `json:"size"`
-	}{Source: cmp.Or(p.UniformSource, p.Source), Passes: []pass{}, Output: p.Output, Size: p.Size}
+		Timed   bool     `json:"timed"`
+	}{Source: cmp.Or(p.UniformSource, p.Source), Passes: []pass{}, Output: p.Output, Size: p.Size, Timed: timed}
 	for _, b := range p.Buffers {
 		header.Buffers = append(header.Buffers, buffer{len(b.Data), b.Size})
 	}
@@ -120,9 +121,25 @@ type report struct {
 	Software     bool    `json:"software"`
 	Milliseconds float64 `json:"milliseconds"`
 	Error        string  `json:"error"`
+	Phases       struct {
+		Upload     float64 `json:"upload"`
+		Compute    float64 `json:"compute"`
+		Readback   float64 `json:"readback"`
+		Timestamps bool    `json:"timestamps"`
+	} `json:"phases"`
 
 	agent  string
 	output []byte
+}
+
+func (r report) times() Times {
+	span := func(milliseconds float64) time.Duration {
+		return time.Duration(milliseconds * float64(time.Millisecond))
+	}
+	return Times{
+		Whole: span(r.Milliseconds), Upload: span(r.Phases.Upload), Compute: span(r.Phases.Compute), Readback: span(r.Phases.Readback),
+		Timestamps: r.Phases.Timestamps,
+	}
 }
 
 func parseReport(text string) (r report) {

@@ -102,7 +102,7 @@ func (d *browserDevice) Do(kernel string, input []byte) ([]byte, error) {
 		return nil, err
 	}
 	d.spent += time.Since(began)
-	output, took, err := d.browser.Run(program)
-	d.spent += took
+	output, took, err := d.browser.Run(program, false)
+	d.spent += took.Whole
 	return output, err
 }

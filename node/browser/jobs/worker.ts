@@ -39,7 +39,7 @@ const lgosJobs = {
   agent: downloadAgent,
   isBuiltIn,
   modelFile: (file: ModelFile) => downloadModelFile(file, new URL("..", location.href), progress),
-  openGPU: async () => (adapter = await Adapter.open()).name,
+  openGPU: async () => (adapter = await Adapter.open()),
   runProgram: (program: Program) => adapter.run(program).finally(progress),
   checkModelGPU,
   openSession,

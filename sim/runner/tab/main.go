@@ -28,7 +28,7 @@ func main() {
 	}
 }
 
-// kernelDevice is opened by the first job that needs it, because its self-test compiles every shader.
+// kernelDevice is opened by the first job that needs it, because its self-test compiles a shader for every kernel.
 var kernelDevice = sync.OnceValue(func() device.Device {
 	d, err := openWebGPU()
 	if err != nil {

@@ -5,37 +5,36 @@ package main
 import (
 	"cmp"
 
-	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/worker"
 )
 
 // webGPU is the browser's adapter. The other side is node/browser/jobs/webgpu.ts.
-type webGPU struct{ adapter string }
+type webGPU struct{ info device.Info }
 
 func openWebGPU() (device.Device, error) {
 	adapter, err := worker.Await("openGPU")
 	if err != nil {
 		return nil, err
 	}
-	return device.SelfTestedTolerantly(webGPU{adapter.String()})
+	info := device.Info{Kind: device.WebGPU, Adapter: adapter.Get("name").String(), Software: adapter.Get("software").Truthy()}
+	d, err := device.NewGPU(webGPU{info}, device.Options{Tolerant: true})
+	if err != nil {
+		return nil, err
+	}
+	worker.Call("inform", d.Info().String()+": "+d.Info().SelfTest)
+	return d, nil
 }
 
-func (w webGPU) Info() device.Info { return device.Info{Kind: device.WebGPU, Adapter: w.adapter} }
+func (w webGPU) Info() device.Info { return w.info }
 
 func (webGPU) Close() error { return nil } // the device ends with the worker
 
-func (webGPU) Has(kernel string) bool {
-	_, ok := gpu.Find(kernel)
-	return ok
-}
-
-// Do runs a kernel that Has reports.
-func (webGPU) Do(kernel string, input []byte) ([]byte, error) {
-	k, _ := gpu.Find(kernel)
-	p, err := k.Lower(input)
+// Run measures no phases, since a tab times no job.
+func (webGPU) Run(job device.Job) ([]byte, device.Phases, error) {
+	p, err := job.Lower()
 	if err != nil {
-		return nil, err
+		return nil, device.Phases{}, err
 	}
 	buffers, passes := []any{}, []any{}
 	for _, b := range p.Buffers {
@@ -48,7 +47,7 @@ func (webGPU) Do(kernel string, input []byte) ([]byte, error) {
 		"source": cmp.Or(p.UniformSource, p.Source), "buffers": buffers, "passes": passes, "output": p.Output, "size": p.Size,
 	})
 	if err != nil {
-		return nil, err
+		return nil, device.Phases{}, err
 	}
-	return worker.Bytes(out), nil
+	return worker.Bytes(out), device.Phases{}, nil
 }

@@ -45,6 +45,8 @@ type Point struct {
 	Work   uint64        `yaml:"work"`   // in the kernel's unit; > 0
 	Time   time.Duration `yaml:"time"`   // 0 < Time ≤ MaxTime
 	Device string        `yaml:"device"` // the device that ran it, for people
+
+	Fallback bool `yaml:"fallback"` // the adapter may not run this job, so the time is the CPU's
 }
 
 // IsFile reports whether the device of a group names a profile's file, and not a built-in profile.
@@ -78,6 +80,7 @@ func Parse(file string, b []byte) (*Profile, error) {
 		return nil, err
 	}
 	slices.SortFunc(p.Points, comparePoints)
+	p.markFallbacks()
 	return p, nil
 }
 
@@ -113,13 +116,50 @@ func (p *Profile) validate(doc *yamlfile.Document) {
 func (p *Profile) Bytes() []byte {
 	var b bytes.Buffer
 	b.WriteString("# A device profile, from lgos-sim bench gpu. Name this file as the device of a scenario's group.\n")
+	if warning := p.FallbackWarning(); warning != "" {
+		fmt.Fprintf(&b, "# Warning: %s.\n", warning)
+	}
 	fmt.Fprintf(&b, "lgos-sim-device: %d\nadapter: %q\nmachine: %q\ncommit: %q\n", Version, p.Adapter, p.Machine, p.Commit)
 	fmt.Fprintf(&b, "software: %t\ninexact: %t\ntimes:\n", p.Software, p.Inexact)
 	for _, x := range p.Points {
 		took := strings.Replace(x.Time.String(), "µ", "u", 1)
-		fmt.Fprintf(&b, "  - {kernel: %s, work: %d, time: %s, device: %s}\n", x.Kernel, x.Work, took, x.Device)
+		fmt.Fprintf(&b, "  - {kernel: %s, work: %d, time: %s, device: %s", x.Kernel, x.Work, took, x.Device)
+		if x.Fallback {
+			b.WriteString(", fallback: true")
+		}
+		b.WriteString("}\n")
 	}
 	return b.Bytes()
+}
+
+// FallbackWarning says how many of the times are the CPU's, and of which kernels. It is empty if none is.
+func (p *Profile) FallbackWarning() string {
+	var kernels []string
+	fallbacks := 0
+	for _, x := range p.Points {
+		if !x.Fallback {
+			continue
+		}
+		fallbacks++
+		if !slices.Contains(kernels, x.Kernel) {
+			kernels = append(kernels, x.Kernel)
+		}
+	}
+	if fallbacks == 0 {
+		return ""
+	}
+	return fmt.Sprintf("the CPU gave %d of the %d times, because the adapter may not run those jobs of %s", fallbacks, len(p.Points), strings.Join(kernels, ", "))
+}
+
+// markFallbacks marks the CPU's times among those of another device. Release 0.5 wrote them without the key fallback.
+func (p *Profile) markFallbacks() {
+	if !slices.ContainsFunc(p.Points, func(x Point) bool { return x.Device == "webgpu" || x.Device == "browser" }) {
+		return
+	}
+	for i := range p.Points {
+		x := &p.Points[i]
+		x.Fallback = x.Fallback || x.Device == "cpu"
+	}
 }
 
 // Basis says how a job's time follows from a profile.
@@ -131,11 +171,25 @@ const (
 	Extrapolated              // in proportion to the last point
 )
 
+// around returns the index of the first point that is not below a job, and whether the point before it and that point are
+// of the job's kernel.
+func (p *Profile) around(kernel string, work uint64) (i int, hasLower, hasUpper bool) {
+	i, _ = slices.BinarySearchFunc(p.Points, Point{Kernel: kernel, Work: work}, comparePoints)
+	return i, i > 0 && p.Points[i-1].Kernel == kernel, i < len(p.Points) && p.Points[i].Kernel == kernel
+}
+
+// UsesFallback reports whether a job's time follows from a point that is a fallback.
+func (p *Profile) UsesFallback(kernel string, work uint64) bool {
+	i, hasLower, hasUpper := p.around(kernel, work)
+	if hasUpper && p.Points[i].Work == work {
+		return p.Points[i].Fallback
+	}
+	return hasLower && p.Points[i-1].Fallback || hasUpper && p.Points[i].Fallback
+}
+
 // Time returns how long a job takes. It computes in integers, so that a run is the same on every machine.
 func (p *Profile) Time(kernel string, work uint64) (time.Duration, Basis) {
-	i, _ := slices.BinarySearchFunc(p.Points, Point{Kernel: kernel, Work: work}, comparePoints)
-	hasLower := i > 0 && p.Points[i-1].Kernel == kernel
-	hasUpper := i < len(p.Points) && p.Points[i].Kernel == kernel
+	i, hasLower, hasUpper := p.around(kernel, work)
 	switch {
 	case hasLower && hasUpper:
 		return onLine(p.Points[i-1], p.Points[i], work), Interpolated

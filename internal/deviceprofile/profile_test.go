@@ -45,6 +45,30 @@ func TestTime(t *testing.T) {
 	}
 }
 
+// Release 0.5 wrote the CPU's times without the key fallback.
+func TestFallbacks(t *testing.T) {
+	for _, key := range []string{", fallback: true", ""} {
+		p, err := Parse("p.yaml", []byte(`lgos-sim-device: 1
+times:
+  - {kernel: cosine.topk, work: 10, time: 1ms, device: cpu`+key+`}
+  - {kernel: cosine.topk, work: 20, time: 2ms, device: webgpu}
+  - {kernel: matmul.f32, work: 20, time: 2ms, device: cpu`+key+`}
+`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for work, want := range map[uint64]bool{1: true, 10: true, 15: true, 20: false, 99: false} {
+			if p.UsesFallback("cosine.topk", work) != want || !p.UsesFallback("matmul.f32", work) || p.UsesFallback("bfs.u32", work) {
+				t.Errorf("work %d: want a fallback for cosine.topk: %t, for matmul.f32, and none for bfs.u32", work, want)
+			}
+		}
+		again, err := Parse("again.yaml", p.Bytes())
+		if err != nil || !reflect.DeepEqual(again, p) || !strings.Contains(string(p.Bytes()), "2 of the 3 times") {
+			t.Errorf("written as (error: %v)\n%s", err, p.Bytes())
+		}
+	}
+}
+
 // The file is one that bench gpu wrote. Every later build must read it.
 func TestVersion1RoundTrips(t *testing.T) {
 	text, err := os.ReadFile("testdata/version-1.yaml")

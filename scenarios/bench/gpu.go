@@ -27,6 +27,8 @@ type GPUOptions struct {
 	Browser bool  // also time the device Browser
 	Sizes   []int // numbers in an input, or messages, each lowered to a kernel's limit; none means the customary jobs
 
+	Variant string // the only shader variant to try, as in device.Options; empty means the first that passes the self-test
+
 	Context context.Context // cancelling it ends the benchmark with an error; may be nil
 }
 
@@ -49,6 +51,9 @@ func GPU(o GPUOptions) (GPUTable, error) {
 		if _, ok := gpu.Find(name); !ok {
 			return b.table, fmt.Errorf("bench: there is no kernel %q", name)
 		}
+	}
+	if err := device.CheckVariant(o.Variant); err != nil {
+		return b.table, fmt.Errorf("bench: %w", err)
 	}
 	defer func() {
 		for _, d := range b.devices {
@@ -78,8 +83,9 @@ func GPU(o GPUOptions) (GPUTable, error) {
 		}
 	}
 	if len(b.table.Rows) == 0 {
-		return b.table, fmt.Errorf("bench: %s may run none of these kernels", strings.Join(o.Devices, ", "))
+		return b.table, fmt.Errorf("bench: %s may run none of these kernels%s", strings.Join(o.Devices, ", "), b.table.whyExcluded())
 	}
+	b.table.Crossovers = crossovers(b.table.Rows)
 	return b.table, nil
 }
 
@@ -120,8 +126,17 @@ func (b *gpuBench) run(k gpu.Kernel, job gpuJob) error {
 			row.Equal = bytes.Equal(got, want)
 			row.Close = !row.Equal && info.Inexact && k.Floats && k.Close(job.input, got, want)
 			row.Declined = info.Inexact && k.Floats && !runner.MayRound(k.Name, job.input)
+			if shaders, ok := d.(shaderDevice); ok {
+				row.Variant = shaders.Variant(k.Name)
+				if row.Phases, err = b.timePhases(shaders, own.clock, k.Name, job.input, got); err != nil {
+					return fmt.Errorf("%s: %w", row.Device, err)
+				}
+			}
 			b.add(&b.table.Rows, k, moved, row)
 		}
+	}
+	if err := b.compareWithCPU(b.table.Rows[firstRow:], job.input); err != nil {
+		return err
 	}
 	for _, single := range job.coreLimits() {
 		for _, library := range b.libraries(single) {
@@ -196,7 +211,7 @@ func (b *gpuBench) timePeer(row *GPURow, l library, single bool, input, want []b
 	return true, nil
 }
 
-// add sets a row's rate and appends it. moved is the size of the job's input and output.
+// add sets a row's rates and appends it. moved is the size of the job's input and output.
 func (b *gpuBench) add(rows *[]GPURow, k gpu.Kernel, moved int, r GPURow) {
 	amount := float64(r.Work)
 	switch {
@@ -211,6 +226,15 @@ func (b *gpuBench) add(rows *[]GPURow, k gpu.Kernel, moved int, r GPURow) {
 	}
 	if r.Median > 0 { // a coarse clock may not have advanced
 		r.Rate = amount / r.Median / 1e9
+	}
+	if p := &r.Phases; p.Compute > 0 {
+		adapter := b.table.adapter(r.Device)
+		p.Rate = amount / p.Compute / 1e9
+		p.GBPS = float64(moved) / p.Compute / 1e9
+		p.OfBandwidth = shareOf(p.GBPS, adapter.PeakGBPS)
+		if k.Unit == "multiply-adds" {
+			p.OfArithmetic = shareOf(p.Rate, adapter.PeakGFLOPS)
+		}
 	}
 	*rows = append(*rows, r)
 	if b.Progress != nil {
@@ -241,8 +265,7 @@ func setRatios(rows, peers []GPURow) {
 // given clock, or wall time if that is nil.
 func (r *GPURow) time(least time.Duration, single bool, clock func() time.Duration, job func() error) error {
 	if clock == nil {
-		begun := time.Now()
-		clock = func() time.Duration { return time.Since(begun) }
+		clock = wallClock()
 	}
 	runtime.GC() // so that this row does not pay for the garbage of the one before
 	if single {
@@ -250,23 +273,38 @@ func (r *GPURow) time(least time.Duration, single bool, clock func() time.Durati
 		r.Device, clock = r.Device+oneCore, cpuTime
 	}
 	var took []time.Duration
-	once := func() error {
+	warmUps, err := repeatJob(least, func() (time.Duration, error) {
 		start := clock()
 		err := job()
 		took = append(took, clock()-start)
-		return err
-	}
-	err := once()
-	if took[0] < slowRun {
-		took = nil
-		for start := time.Now(); err == nil && (len(took) < 3 || time.Since(start) < least && len(took) < 1000); {
-			err = once()
-		}
-	}
+		return took[len(took)-1], err
+	})
 	if err != nil {
 		return err
 	}
-	slices.Sort(took)
-	r.Runs, r.Median, r.Least = len(took), took[len(took)/2].Seconds(), took[0].Seconds()
+	took = took[warmUps:]
+	r.Runs, r.Median, r.Least = len(took), medianSeconds(took), slices.Min(took).Seconds()
 	return nil
+}
+
+// repeatJob calls once to warm up, then at least three times and for at least the given time. A slow first call is the only
+// one, and is no warm-up.
+func repeatJob(least time.Duration, once func() (time.Duration, error)) (warmUps int, err error) {
+	first, err := once()
+	if first >= slowRun {
+		return 0, err
+	}
+	for start, runs := time.Now(), 0; err == nil && (runs < 3 || time.Since(start) < least && runs < 1000); runs++ {
+		_, err = once()
+	}
+	return 1, err
+}
+
+func wallClock() func() time.Duration {
+	begun := time.Now()
+	return func() time.Duration { return time.Since(begun) }
+}
+
+func medianSeconds(took []time.Duration) float64 {
+	return slices.Sorted(slices.Values(took))[len(took)/2].Seconds()
 }

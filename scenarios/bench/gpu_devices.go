@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 	"github.com/lifegraph-os/lgos-sim/internal/browsergpu"
 )
@@ -33,10 +32,10 @@ func (b *gpuBench) openDevices() error {
 		if slices.Contains(kinds[:i], kind) {
 			continue
 		}
-		d, err := openDevice(b.Context, kind)
+		d, err := openDevice(b.Context, kind, b.Variant)
 		switch {
 		case err == nil:
-			b.devices = append(b.devices, d)
+			b.addDevice(d)
 		case slices.Contains(required, kind):
 			return fmt.Errorf("device %s: %w", kind, err)
 		default:
@@ -46,63 +45,85 @@ func (b *gpuBench) openDevices() error {
 	return nil
 }
 
-func openDevice(ctx context.Context, kind string) (device.Device, error) {
+func openDevice(ctx context.Context, kind, variant string) (device.Device, error) {
+	options := device.Options{Tolerant: true, Variant: variant}
 	switch kind {
 	case device.CPU:
 		return device.NewCPU(), nil
 	case device.WebGPU:
-		return device.OpenWebGPU(device.Options{Tolerant: true})
+		return device.OpenWebGPU(options)
 	case device.ONNX:
 		return device.OpenONNX(device.Options{})
 	case Browser:
-		return openBrowser(ctx)
+		return openBrowser(ctx, options)
 	}
 	return nil, fmt.Errorf("there is no such device; there are %s", strings.Join(GPUDevices(), ", "))
 }
 
+// shaderDevice is a device that runs shaders: a *device.GPU, perhaps clocked.
+type shaderDevice interface {
+	device.Device
+	Variant(kernel string) string
+	Time(kernel string, input []byte) ([]byte, device.Phases, error)
+	Peaks(atLeast time.Duration) (device.Peaks, error)
+}
+
+// addDevice adds a device to those that are timed. If it runs shaders, it also gets an entry in the table, with its peaks.
+func (b *gpuBench) addDevice(d device.Device) {
+	b.devices = append(b.devices, d)
+	shaders, ok := d.(shaderDevice)
+	if !ok {
+		return
+	}
+	info := d.Info()
+	entry := GPUAdapter{Device: info.Kind, Adapter: info.Adapter, SelfTest: info.SelfTest, Exact: !info.Inexact && info.Excluded == "", Excluded: info.Excluded}
+	peaks, err := shaders.Peaks(b.Least / 10)
+	if err != nil { // the kernels need less memory than the probes, and may still run
+		entry.PeakError = err.Error()
+	}
+	entry.PeakGFLOPS, entry.PeakGBPS = peaks.Arithmetic/1e9, peaks.Bandwidth/1e9
+	b.table.Adapters = append(b.table.Adapters, entry)
+}
+
 // clocked is a device whose jobs are timed by a clock of its own, which runs only while it works.
 type clocked struct {
-	device.Device
+	*device.GPU
 	clock func() time.Duration
 }
 
-// browserDevice counts the time of lowering a job and of running it in the page, but not that of carrying it there.
-type browserDevice struct {
+// browserAdapter counts the time of lowering a job and of running it in the page, but not that of carrying it there.
+type browserAdapter struct {
 	browser *browsergpu.Browser
 	spent   time.Duration
 }
 
-func openBrowser(ctx context.Context) (device.Device, error) {
+func openBrowser(ctx context.Context, options device.Options) (device.Device, error) {
 	browser, err := browsergpu.Open(ctx)
 	if err != nil {
 		return nil, err
 	}
-	d := &browserDevice{browser: browser}
-	tested, err := device.SelfTestedTolerantly(d)
+	a := &browserAdapter{browser: browser}
+	tested, err := device.NewGPU(a, options)
 	if err != nil {
 		return nil, err
 	}
-	return clocked{tested, func() time.Duration { return d.spent }}, nil
+	return clocked{tested, func() time.Duration { return a.spent }}, nil
 }
 
-func (d *browserDevice) Info() device.Info {
-	return device.Info{Kind: Browser, Adapter: d.browser.Adapter + " in " + d.browser.Version, Software: d.browser.Software}
+func (a *browserAdapter) Info() device.Info {
+	return device.Info{Kind: Browser, Adapter: a.browser.Adapter + " in " + a.browser.Version, Software: a.browser.Software}
 }
 
-func (d *browserDevice) Close() error { return d.browser.Close() }
+func (a *browserAdapter) Close() error { return a.browser.Close() }
 
-func (*browserDevice) Has(kernel string) bool { return slices.Contains(gpu.Names(), kernel) }
-
-// Do runs a kernel that Has reports.
-func (d *browserDevice) Do(kernel string, input []byte) ([]byte, error) {
-	k, _ := gpu.Find(kernel)
+func (a *browserAdapter) Run(job device.Job) ([]byte, device.Phases, error) {
 	began := time.Now()
-	program, err := k.Lower(input)
+	program, err := job.Lower()
 	if err != nil {
-		return nil, err
+		return nil, device.Phases{}, err
 	}
-	d.spent += time.Since(began)
-	output, took, err := d.browser.Run(program, false)
-	d.spent += took.Whole
-	return output, err
+	a.spent += time.Since(began)
+	output, took, err := a.browser.Run(program, job.Timed)
+	a.spent += took.Whole
+	return output, device.Phases{Upload: took.Upload, Compute: took.Compute, Readback: took.Readback, Timestamps: took.Timestamps}, err
 }

@@ -17,14 +17,33 @@ func ProfileSizes() []int {
 }
 
 // Profile returns the file of a device profile, for the device of a scenario's group. A job that a node would not give to
-// that kind of device gets the time of the table's CPU.
+// that kind of device gets the time of the table's CPU, and is marked as a fallback.
 func (t GPUTable) Profile(kind string) ([]byte, error) {
+	p, err := t.profile(kind)
+	if err != nil {
+		return nil, err
+	}
+	text := p.Bytes()
+	_, err = deviceprofile.Parse("the profile", text)
+	return text, err
+}
+
+// ProfileWarning says which times of Profile are the CPU's. It is empty if none is, or if there is no profile.
+func (t GPUTable) ProfileWarning(kind string) string {
+	p, err := t.profile(kind)
+	if err != nil {
+		return ""
+	}
+	return p.FallbackWarning()
+}
+
+func (t GPUTable) profile(kind string) (*deviceprofile.Profile, error) {
 	own := slices.IndexFunc(t.Rows, func(r GPURow) bool { return r.Device == kind })
 	if own < 0 {
-		return nil, fmt.Errorf("the device %s ran none of these kernels", kind)
+		return nil, fmt.Errorf("the device %s ran none of these kernels%s", kind, t.whyExcluded())
 	}
 	model, _, _ := describeMachine()
-	p := deviceprofile.Profile{
+	p := &deviceprofile.Profile{
 		Adapter: t.Rows[own].Adapter, Software: t.Rows[own].Software,
 		Machine: model + ", " + plural.Count(t.Cores, "core"), Commit: scenarios.Build().Commit,
 	}
@@ -41,9 +60,7 @@ func (t GPUTable) Profile(kind string) ([]byte, error) {
 		}
 		p.Inexact = p.Inexact || r.Close
 		took := max(time.Duration(r.Median*float64(time.Second)), 1) // a coarse clock may not have advanced
-		p.Points = append(p.Points, deviceprofile.Point{Kernel: r.Kernel, Work: r.Work, Time: took, Device: r.Device})
+		p.Points = append(p.Points, deviceprofile.Point{Kernel: r.Kernel, Work: r.Work, Time: took, Device: r.Device, Fallback: r.Device != kind})
 	}
-	text := p.Bytes()
-	_, err := deviceprofile.Parse("the profile", text)
-	return text, err
+	return p, nil
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
@@ -35,6 +36,11 @@ type GPURow struct {
 	Sized    bool `json:"sized,omitempty"`    // the input is that of --size, and not the customary one of that size
 	Close    bool `json:"close,omitempty"`    // a device's output is not equal, but differs only by rounding
 	Declined bool `json:"declined,omitempty"` // the device rounds differently, so a node would give this job to its CPU
+
+	// Only the devices that run shaders have these.
+	Variant string    `json:"variant,omitempty"` // of the kernel's shader
+	VsCPU   float64   `json:"vs_cpu,omitempty"`  // the median time of the device cpu divided by this row's
+	Phases  GPUPhases `json:"phases,omitzero"`
 }
 
 func (r GPURow) single() bool { return strings.HasSuffix(r.Device, oneCore) }
@@ -48,6 +54,42 @@ type GPUTable struct {
 	Cores   int      `json:"cores,omitempty"`
 	Peers   []GPURow `json:"peers,omitempty"`   // gonum and ONNX Runtime, whose results are equal or close; baselines omit them
 	Missing []string `json:"missing,omitempty"` // the kinds of device that could not be opened
+
+	Adapters   []GPUAdapter   `json:"adapters,omitempty"`
+	Crossovers []GPUCrossover `json:"crossovers,omitempty"`
+}
+
+// GPUAdapter describes a device that runs shaders.
+type GPUAdapter struct {
+	Device   string `json:"device"`
+	Adapter  string `json:"adapter"`
+	SelfTest string `json:"self_test"`
+	Exact    bool   `json:"exact"`              // every kernel passed the self-test bit for bit
+	Excluded string `json:"excluded,omitempty"` // the kernels that failed it even with a tolerance, and have no rows
+
+	PeakGFLOPS float64 `json:"peak_gflops,omitempty"`   // of f32 multiply-adds
+	PeakGBPS   float64 `json:"peak_gb_per_s,omitempty"` // read and written by a copy
+	PeakError  string  `json:"peak_error,omitempty"`    // why a peak is missing
+}
+
+// adapter returns the entry of a device, or the zero value.
+func (t GPUTable) adapter(kind string) GPUAdapter {
+	for _, a := range t.Adapters {
+		if a.Device == kind {
+			return a
+		}
+	}
+	return GPUAdapter{}
+}
+
+// whyExcluded continues an error with the self-tests that excluded kernels.
+func (t GPUTable) whyExcluded() (text string) {
+	for _, a := range t.Adapters {
+		if a.Excluded != "" {
+			text += "; the self-test of " + a.Device + " says: " + a.SelfTest
+		}
+	}
+	return text
 }
 
 // String formats the table in at most 100 columns, with a block for each job.
@@ -83,12 +125,54 @@ func (t GPUTable) String() string {
 				line(p, "close")
 			}
 		}
+		if len(rest) == 0 || rest[0].Kernel != kernel {
+			t.writePhases(&b, kernel)
+		}
 	}
 	b.WriteString("\n")
-	for _, note := range t.notes() {
-		b.WriteString(note + "\n")
+	for _, note := range slices.Concat(t.notes(), t.verdicts()) {
+		writeWrapped(&b, "", note)
 	}
 	return b.String()
+}
+
+// writeWrapped writes a sentence in lines of at most 100 columns, and indents those that continue it.
+func writeWrapped(b *strings.Builder, indent, text string) {
+	line := indent
+	for i, word := range strings.Fields(text) {
+		switch {
+		case i == 0:
+			line += word
+		case utf8.RuneCountInString(line+" "+word) > 100:
+			b.WriteString(line + "\n")
+			line = indent + "  " + word
+		default:
+			line += " " + word
+		}
+	}
+	b.WriteString(line + "\n")
+}
+
+// verdicts says of each adapter what its peaks are, and whether it is exact.
+func (t GPUTable) verdicts() (lines []string) {
+	for _, a := range t.Adapters {
+		if a.PeakError != "" {
+			lines = append(lines, a.Device+": its peaks could not be measured: "+a.PeakError)
+		} else {
+			lines = append(lines, fmt.Sprintf("%s peaks at %s GFLOP/s of f32 arithmetic and %s GB/s of memory bandwidth", a.Device, significant(a.PeakGFLOPS), significant(a.PeakGBPS)))
+		}
+		unequal := slices.IndexFunc(t.Rows, func(r GPURow) bool { return r.Device == a.Device && !r.Equal })
+		switch {
+		case !a.Exact:
+			lines = append(lines, a.Device+" is NOT exact, so a run computes the floating-point kernels on the CPU; self-test: "+a.SelfTest)
+		case unequal >= 0:
+			r := t.Rows[unequal]
+			lines = append(lines, fmt.Sprintf("%s is NOT exact: it passed the self-test, but %s differs from the reference at size %d; do not use it for runs", a.Device, r.Kernel, r.Size))
+		default:
+			lines = append(lines, a.Device+" is exact: the self-test and all of its rows have the reference's bits")
+		}
+	}
+	return lines
 }
 
 // notes names the devices and libraries, and says how to read the table.
@@ -119,6 +203,14 @@ func (t GPUTable) notes() (notes []string) {
 		if r.Device == Browser {
 			add("browser rows are timed in the page; lowering a job is added at its native speed")
 		}
+	}
+	for _, r := range t.Rows {
+		if r.Phases.Timestamps {
+			add(r.Device + ": the compute phase is from timestamp queries")
+		}
+	}
+	if len(t.Adapters) > 0 {
+		add("phases are timed in runs of their own, which wait after each; other is the rest, on the host")
 	}
 	for _, kind := range t.Missing {
 		add(kind + ": not available; lgos-sim devices says why")

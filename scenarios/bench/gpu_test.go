@@ -190,6 +190,13 @@ func TestProfileOfAGPUThatRoundsDifferently(t *testing.T) {
 	if !slices.Equal(got, want) || !p.Inexact {
 		t.Errorf("want an inexact profile with %q:\n%s", want, file)
 	}
+	const warning = "the CPU gave 3 of the 6 times"
+	if !strings.Contains(b.table.ProfileWarning(device.WebGPU), warning) || !strings.Contains(string(file), warning) || strings.Count(string(file), "cpu, fallback: true") != 3 {
+		t.Errorf("the CPU's times are not marked:\n%s", file)
+	}
+	if got := b.table.ProfileWarning(device.CPU); got != "" {
+		t.Errorf("the CPU's own profile has the warning %q", got)
+	}
 	svg, err := b.table.Plot("svg")
 	if err != nil || !strings.Contains(string(svg), gpu.CosineTopK) {
 		t.Errorf("the plot lacks a kernel (error: %v)", err)
@@ -228,9 +235,12 @@ func TestGPUInABrowser(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, r := range table.Rows {
-		if r.Device != Browser || r.Median <= 0 || !r.Equal && !r.Close {
+		if r.Device != Browser || r.Median <= 0 || !r.Equal && !r.Close || min(r.Phases.Upload, r.Phases.Compute, r.Phases.Readback) <= 0 {
 			t.Errorf("%+v", r)
 		}
+	}
+	if a := table.adapter(Browser); a.PeakGFLOPS <= 0 || a.PeakGBPS <= 0 {
+		t.Errorf("%+v", a)
 	}
 	if len(table.Rows) != len(gpu.All()) {
 		t.Errorf("want a row for each kernel:\n%s", table)

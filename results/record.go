@@ -172,6 +172,8 @@ type Device struct {
 	Driver  string `json:"driver,omitempty"`  // the description that the driver reports
 	Test    string `json:"test,omitempty"`    // result of the bit-exactness self-test: exact, integer only, or why it could not run
 	Note    string `json:"note,omitempty"`    // why the device used is not the one requested
+
+	Fallback string `json:"fallback,omitempty"` // which kernels or jobs the CPU took over from the GPU, and why; also one of the warnings
 }
 
 // Metric is one named value.

@@ -49,6 +49,14 @@ func (r *Record) LocalComparison() string {
 // SoftwareRenderer follows the name of a device profile in the warning that it is not of a GPU.
 const SoftwareRenderer = " was measured on a software renderer, and says nothing about a real GPU"
 
+// ProfileFallback ends the warning that some of a device profile's times are not those of its adapter.
+const ProfileFallback = ", which its adapter may not run"
+
+// aboutProfile reports whether a warning says that a device profile's times are not those of a GPU.
+func aboutProfile(warning string) bool {
+	return strings.HasSuffix(warning, SoftwareRenderer) || strings.HasSuffix(warning, ProfileFallback)
+}
+
 // taskTimes plots the time to settle and its parts.
 func (v *runView) taskTimes(times []Distribution) figure {
 	for i := range times {
@@ -61,7 +69,7 @@ func (v *runView) taskTimes(times []Distribution) figure {
 		f.Caption += " In this run, " + local + "."
 	}
 	for _, w := range v.Warnings {
-		if strings.HasSuffix(w, SoftwareRenderer) {
+		if aboutProfile(w) {
 			f.Caption += " The profile " + w + "."
 		}
 	}

@@ -47,6 +47,7 @@ type measuredDevice struct {
 	lock       sync.Mutex // the parallel engine's workers share the device
 	unmeasured map[string]bool
 	larger     map[string]bool
+	fallbacks  map[string]bool // the time was the CPU's, not the adapter's
 }
 
 // readDevices reads the profiles that groups name, as data files, so that the plan holds a copy of each.
@@ -63,7 +64,7 @@ func (b *builder) readDevices() error {
 		if err != nil {
 			return fmt.Errorf("groups[%d].device: cannot read the profile: %w", i, err)
 		}
-		b.measured = append(b.measured, &measuredDevice{file: g.Device, profile: p, unmeasured: map[string]bool{}, larger: map[string]bool{}})
+		b.measured = append(b.measured, &measuredDevice{file: g.Device, profile: p, unmeasured: map[string]bool{}, larger: map[string]bool{}, fallbacks: map[string]bool{}})
 	}
 	return nil
 }
@@ -79,6 +80,9 @@ func (m *measuredDevice) Time(kernel string, work uint64) (time.Duration, bool) 
 	case basis == deviceprofile.Unmeasured && kernel != step.Fetch && work > 0: // neither a download nor a refused job
 		m.unmeasured[kernel] = true
 	}
+	if m.profile.UsesFallback(kernel, work) {
+		m.fallbacks[kernel] = true
+	}
 	return took, basis != deviceprofile.Unmeasured
 }
 
@@ -89,6 +93,9 @@ func (m *measuredDevice) warnings() (list []string) {
 	names := func(set map[string]bool) string { return strings.Join(slices.Sorted(maps.Keys(set)), ", ") }
 	if m.profile.Software {
 		list = append(list, m.file+results.SoftwareRenderer)
+	}
+	if len(m.fallbacks) > 0 {
+		list = append(list, m.file+" has the CPU's times for jobs of "+names(m.fallbacks)+results.ProfileFallback)
 	}
 	if len(m.unmeasured) > 0 {
 		list = append(list, fmt.Sprintf("%s has no times for %s: those jobs took as long as on the device %s", m.file, names(m.unmeasured), unmeasuredDevice))

@@ -9,6 +9,9 @@ import (
 // openDevice opens the compute device of a run. Only auto waits for the first job, since it cannot fail: a user who asks for
 // webgpu must learn before the run that there is none.
 func openDevice(kind string, options device.Options) (device.Device, error) {
+	if err := device.CheckVariant(options.Variant); err != nil {
+		return nil, err
+	}
 	if kind == device.Auto {
 		return &lazyDevice{options: options}, nil
 	}

@@ -8,12 +8,14 @@ import (
 	"hash"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
+	"github.com/lifegraph-os/lgos-sim/sim/runner"
 )
 
 // record converts the simulator's result into a run record.
@@ -252,7 +254,18 @@ func combineDigests(hosts []uint64) string {
 	return hex.EncodeToString(h.Sum(nil)[:16])
 }
 
-func deviceOf(asked string, d device.Device) results.Device {
-	i := d.Info()
-	return results.Device{Asked: asked, Name: i.Kind, Adapter: i.Adapter, Driver: i.Driver, Test: i.SelfTest, Note: i.Note}
+// addDevice records the compute device, and warns of whatever the CPU computed in its place.
+func addDevice(r *results.Record, asked string, i device.Info, stats runner.Stats) {
+	var fallbacks []string
+	if i.Excluded != "" {
+		why, _, _ := strings.Cut(i.SelfTest, ";")
+		fallbacks = append(fallbacks, fmt.Sprintf("the CPU computes %s in place of the GPU (self-test: %s)", i.Excluded, why))
+	}
+	if stats.FellBack > 0 {
+		fallbacks = append(fallbacks, fmt.Sprintf("the CPU computed %d of %d jobs after the device failed on them: %s", stats.FellBack, stats.Computed, stats.Failure))
+	}
+	r.Device = results.Device{Asked: asked, Name: i.Kind, Adapter: i.Adapter, Driver: i.Driver, Test: i.SelfTest, Note: i.Note, Fallback: strings.Join(fallbacks, "; ")}
+	if r.Device.Fallback != "" {
+		r.Warnings = append(r.Warnings, r.Device.Fallback)
+	}
 }

@@ -63,7 +63,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	if kind == "" {
 		kind = "cpu"
 	}
-	dev, err := openDevice(kind, device.Options{Say: set.Say})
+	dev, err := openDevice(kind, device.Options{Say: set.Say, Variant: set.Variant})
 	if err != nil {
 		return nil, fmt.Errorf("--device %s: %w", kind, err)
 	}
@@ -127,7 +127,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	b.addScriptVerdicts(&out.Record, res, w)
 	out.Record.Idle = b.idleParts(res, out.Record.Verdicts)
 	b.addMix(&out.Record)
-	out.Record.Device = deviceOf(kind, dev)
+	addDevice(&out.Record, kind, dev.Info(), compute.Stats())
 	if set.Workers > 0 && res.Broke != "" {
 		out.Record.Warnings = append(out.Record.Warnings, "workers finished the window in which the run broke: its digest is reproducible only with --workers "+fmt.Sprint(set.Workers))
 	}

@@ -18,6 +18,9 @@ type Settings struct {
 	Set    map[string]string // overrides; see Keys
 	Device string            // cpu (default), webgpu or auto
 
+	// Variant is the only shader variant that a GPU tries, see device.Options. Like Device, it changes no result.
+	Variant string
+
 	// Against names a build as Group.Build does, and gives it to some hosts of each honest group that runs the default
 	// release. A file or folder is relative to the current folder. A run in which no host gets it is vacuous.
 	Against      string

@@ -8,20 +8,51 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
+	"github.com/lifegraph-os/lgos-sim/results"
 )
 
 func newDevices() *cobra.Command {
-	return &cobra.Command{
+	var variant variantFlag
+	cmd := &cobra.Command{
 		Use:   "devices",
 		Short: "Test the compute devices, and show how to install missing ones",
 		Long: `Test the devices that can run compute jobs: the CPU, a GPU through WebGPU, and ONNX Runtime. A
 device is usable if it reproduces the reference results bit for bit. Only the CPU is required.`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			newPrinter(cmd.OutOrStdout()).devices(device.List(device.Options{}))
+			newPrinter(cmd.OutOrStdout()).devices(device.List(device.Options{Variant: string(variant)}))
 			return nil
 		},
+	}
+	variant.add(cmd)
+	return cmd
+}
+
+// variantFlag is the flag --variant, which forces a shader variant.
+type variantFlag string
+
+func (v *variantFlag) add(cmd *cobra.Command) {
+	cmd.Flags().Var(v, "variant", "force a shader variant: "+strings.Join(gpu.VariantNames(), ", "))
+	names := cobra.FixedCompletions(gpu.VariantNames(), cobra.ShellCompDirectiveNoFileComp)
+	_ = cmd.RegisterFlagCompletionFunc("variant", names) // it fails only if the flag is missing or has one already
+}
+
+func (v *variantFlag) String() string { return string(*v) }
+
+func (*variantFlag) Type() string { return "NAME" }
+
+func (v *variantFlag) Set(name string) error {
+	*v = variantFlag(name)
+	return device.CheckVariant(name)
+}
+
+// deviceWarning prints what the CPU computed in place of the GPU, unless an earlier run has said the same.
+func (p *printer) deviceWarning(r *results.Record) {
+	if w := r.Device.Fallback; w != "" && !p.warned[w] {
+		p.warned[w] = true
+		p.row("  warning ", w)
 	}
 }
 

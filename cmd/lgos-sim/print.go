@@ -126,6 +126,7 @@ func (p *printer) details(r *results.Record) {
 	p.taskTimes(r)
 	p.published(r)
 	p.scriptWarnings(r)
+	p.deviceWarning(r)
 	others := otherWarnings(r)
 	for i, w := range others {
 		if i == warningsShown && len(others) > i+1 {
@@ -156,9 +157,9 @@ func (p *printer) scriptWarnings(r *results.Record) {
 	}
 }
 
-// otherWarnings returns the warnings that are not about steps or assertions.
+// otherWarnings returns the warnings that are not about steps, assertions or the device.
 func otherWarnings(r *results.Record) []string {
-	return slices.DeleteFunc(slices.Clone(r.Warnings), results.AboutScript)
+	return slices.DeleteFunc(slices.Clone(r.Warnings), func(w string) bool { return results.AboutScript(w) || w == r.Device.Fallback })
 }
 
 // published prints this run's metrics beside those of the paper that the scenario reproduces.
@@ -185,6 +186,9 @@ func cost(r *results.Record, verbose bool) string {
 	}
 	if r.Device.Name != "" {
 		text += ", device " + r.Device.Name
+		if r.Device.Fallback != "" {
+			text += " and cpu"
+		}
 		if verbose && r.Device.Adapter != "" && r.Device.Name != "cpu" {
 			text += " (" + r.Device.Adapter + ")"
 		}
@@ -198,6 +202,7 @@ func (p *printer) line(r *results.Record, replay string) {
 	fmt.Fprintf(p, "%s %-26s %6s nodes  digest %.12s  %8s  %s\n", p.mark(g.Outcome, 7), r.Name(), results.Integer(r.Nodes), r.Digest, results.Span(r.Cost.Wall), short(float64(r.Events))+" events")
 	p.excused(r)
 	p.scriptWarnings(r)
+	p.deviceWarning(r)
 	if len(r.Against.Notes) > 0 {
 		p.against(r)
 	}

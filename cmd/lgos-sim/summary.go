@@ -135,9 +135,10 @@ func (p *printer) summary(r *results.Record) {
 	}
 	p.published(r)
 	p.scriptWarnings(r)
+	p.deviceWarning(r)
 	var others []string
 	for _, w := range otherWarnings(r) {
-		if strings.HasSuffix(w, results.SoftwareRenderer) {
+		if strings.HasSuffix(w, results.SoftwareRenderer) || strings.HasSuffix(w, results.ProfileFallback) {
 			p.row("  warning ", w)
 		} else {
 			others = append(others, w)

@@ -22,20 +22,26 @@ import (
 type gpuFlags struct {
 	bench.GPUOptions
 	profile, plot string
+	variant       variantFlag
+	warn          func(string)
 }
 
 func newBenchGPU() *cobra.Command {
 	var f gpuFlags
-	cmd := benchCommand("gpu", "Time the compute kernels on this machine's devices, and save a device profile", f.check, f.measure)
+	cmd := benchCommand("gpu", "Time the compute kernels on this machine's devices, and save a device profile", f.check, f.measure,
+		benchFormat{"csv", func(t benchTable) ([]byte, error) { return t.(bench.GPUTable).CSV() }})
+	f.warn = func(text string) { newPrinter(cmd.ErrOrStderr()).row("warning ", text) }
 	cmd.Example = "  lgos-sim bench gpu --kernel matmul.f32 --size 512,32768,2097152 --browser --plot gpu.svg\n" +
 		"  lgos-sim bench gpu --device webgpu --save-profile my-gpu.yaml\n" +
 		"  lgos-sim run bisection --set device=my-gpu.yaml"
 	cmd.Long = cmd.Short + ".\nWithout --device it times all that are available, the reference, gonum and ONNX Runtime.\n" +
+		"For WebGPU it also gives the phases, the device's peaks, and the size from which it beats the CPU.\n" +
 		"A profile is that of the first --device, or else of the browser."
 	flags := cmd.Flags()
 	flags.StringSliceVar(&f.Kernels, "kernel", nil, "time only these kernels, as in matmul.f32,bfs.u32")
 	flags.StringSliceVar(&f.Devices, "device", nil, "time only these: "+strings.Join(bench.GPUDevices(), ", "))
 	flags.IntSliceVar(&f.Sizes, "size", nil, "numbers in an input, or messages for chat.classify")
+	f.variant.add(cmd)
 	flags.BoolVar(&f.Browser, "browser", false, "also time the shaders in headless Chromium")
 	flags.StringVar(&f.profile, "save-profile", "", "save the times in `FILE`, for the key device of a scenario")
 	flags.StringVar(&f.plot, "plot", "", "plot time against work to `FILE`, .svg or .png")
@@ -72,6 +78,7 @@ const maxSizes = 64
 func (f *gpuFlags) measure(ctx context.Context, say func(string)) (benchTable, error) {
 	o := f.GPUOptions
 	o.Context = ctx
+	o.Variant = string(f.variant)
 	o.Progress = func(r bench.GPURow) { say(fmt.Sprintf("%s of %d on %s", r.Kernel, r.Size, r.Device)) }
 	if f.profile != "" {
 		if len(o.Devices) == 0 {
@@ -93,6 +100,9 @@ func (f *gpuFlags) measure(ctx context.Context, say func(string)) (benchTable, e
 		}
 		if err != nil {
 			return nil, fmt.Errorf("--save-profile %s: %w", f.profile, err)
+		}
+		if warning := t.ProfileWarning(o.Devices[0]); warning != "" {
+			f.warn(f.profile + ": " + warning)
 		}
 	}
 	return t, writePlot(f.plot, t.Plot)

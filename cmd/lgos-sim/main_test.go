@@ -20,6 +20,10 @@ import (
 // TestMain lets the test binary act as the command, for tests that start subprocesses.
 func TestMain(m *testing.M) {
 	fuzzes := slices.Contains(os.Args, "-test.fuzzworker") // Go starts its fuzz workers in the environment of the test
+	if card := os.Getenv(standInEnvVar); card != "" && slices.Contains(os.Args, "gpu-worker") {
+		serveStandIn(card)
+		return
+	}
 	if os.Getenv("LGOS_SIM_AS_COMMAND") != "" && !fuzzes {
 		main()
 	}
@@ -401,6 +405,7 @@ func TestMistakes(t *testing.T) {
 		{"bench gpu --kernel matmul", "there are matmul.f32, prefixsum.u32"},
 		{"bench nosuch", "there are engine, gossip, crdt, gpu, tasks"},
 		{"bench gpu --device tpu", "there are cpu, webgpu, onnx, browser"}, {"bench gpu --size 0", "--size"},
+		{"bench gpu --variant tile", "there is no shader variant"},
 		{"bench gpu --save-profile g.yaml", "needs the device to describe"}, {"bench gpu --device cpu --save-profile g", "ends in .yaml"},
 		{"bench scale --nodes 100,200", "at least 3 different sizes"}, {"trend", "name the folders"}, {"trend . --last 0", "--last 0"},
 		{"bench tasks --strategy vote", "there are quorum-2, quorum-3"}, {"bench tasks --cheat 0", "--cheat 0: give a fraction"}, {"bench tasks --byzantine 0.99", "leaves 1 of 100 workers honest"}, {"bench engine --hosts 0", "--hosts 0 is not in 17.."}, {"bench engine --hosts 20,x", "--hosts 20,x is not a whole number"},

@@ -235,7 +235,7 @@ func (c *Comparison) String() string {
 	}
 	long = min(long, 33)
 	if len(c.Changes) > c.Count(SameCount) {
-		fmt.Fprintf(&b, "%-*s %9s %9s %5s %12s %6s  %s\n", long, "row", "before", "after", "ratio", "interval", "sees", "verdict")
+		fmt.Fprintf(&b, "%-*s %9s %9s %5s %12s %7s  %s\n", long, "row", "before", "after", "ratio", "interval", "detects", "verdict")
 	}
 	for _, r := range c.Changes {
 		if r.What == SameCount {
@@ -257,14 +257,14 @@ func (c *Comparison) String() string {
 		case r.High > 0:
 			interval, sees = factor(r.Low)+".."+factor(r.High), fmt.Sprintf("%.3g %%", 100*r.Sees)
 		}
-		fmt.Fprintf(&b, "%s%9s %9s %5s %12s %6s  %s\n", head, Amount(r.Before, r.Unit), Amount(r.After, r.Unit), factor(r.Ratio), interval, sees, c.verdictText(r.What))
+		fmt.Fprintf(&b, "%s%9s %9s %5s %12s %7s  %s\n", head, Amount(r.Before, r.Unit), Amount(r.After, r.Unit), factor(r.Ratio), interval, sees, c.verdictText(r.What))
 	}
 	if slices.ContainsFunc(c.Changes, func(r Change) bool { return r.High > 0 }) {
 		how := "Wilcoxon's signed ranks"
 		if !c.Paired {
 			how = "Mann-Whitney"
 		}
-		b.WriteString(Row("ratio   ", fmt.Sprintf("after/before; the intervals hold for all rows together at %v %% confidence (%s, exact); \"sees\" is the smallest difference that 4 of 5 such comparisons would detect", 100*c.Confidence, how)))
+		b.WriteString(Row("ratio   ", fmt.Sprintf("after/before; the intervals hold for all rows together at %v %% confidence (%s, exact); \"detects\" is the minimum detectable difference, at a power of 80 %%", 100*c.Confidence, how)))
 	}
 	var parts []string
 	for _, w := range []What{Slower, Faster, Larger, Smaller, NoDifference, TooFew, OtherCount, Varies, SameCount} {
@@ -309,7 +309,7 @@ func (r Change) countText() string {
 	if before == after && r.Before != r.After {
 		remark = fmt.Sprintf("by %s %%", Figure(100*math.Abs(r.After/r.Before-1)))
 	}
-	return fmt.Sprintf("%9s %9s %5s %19s  %s\n", before, after, ratio, remark, verdict)
+	return fmt.Sprintf("%9s %9s %5s %20s  %s\n", before, after, ratio, remark, verdict)
 }
 
 // factor formats a ratio, with three decimals if it is below 10.

@@ -102,6 +102,7 @@ func useTypedValues(cmd *cobra.Command) {
 			f.DefValue = strings.TrimPrefix(f.DefValue, "[]") // which the help would print
 		case "float64Slice":
 			f.Value = typedList{typedValue{f.Value, canonicalNumber}, f.Value.(pflag.SliceValue)}
+			f.DefValue = strings.TrimPrefix(f.DefValue, "[]")
 		case "duration":
 			if f.Value = (typedValue{f.Value, canonicalDuration}); f.DefValue == "0s" {
 				f.DefValue = "0" // which the help leaves out

@@ -1,0 +1,99 @@
+package gate
+
+import (
+	"errors"
+	"math"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/results"
+)
+
+// scaled returns a sampler of one cost, which varies far more by seed than by build. factor gives the later build's ratio.
+func scaled(better string, factor func(seed int) float64) Sampler {
+	return func(n int) (_, _ []results.Measure, _ error) {
+		was := results.Measure{Name: "delay", Unit: "s", Better: better}
+		is := was
+		for seed := range n {
+			was.Values = append(was.Values, float64(1+seed))
+			is.Values = append(is.Values, float64(1+seed)*factor(seed))
+		}
+		return []results.Measure{was}, []results.Measure{is}, nil
+	}
+}
+
+func cycle(factors ...float64) func(int) float64 {
+	return func(seed int) float64 { return factors[seed%len(factors)] }
+}
+
+func TestVerdicts(t *testing.T) {
+	unlucky := func(seed int) float64 {
+		if seed < 6 {
+			return 2
+		}
+		return 1
+	}
+	for name, c := range map[string]struct {
+		sample  Sampler
+		most    int
+		want    Verdict
+		samples int
+	}{
+		"equal":                     {scaled("lower", cycle(1)), 100, NoDifference, 12},
+		"within the limit":          {scaled("lower", cycle(1.2)), 100, Worse, 12},
+		"beyond the limit":          {scaled("lower", cycle(1.3)), 100, Fail, 12},
+		"faster":                    {scaled("lower", cycle(0.5)), 100, Better, 12},
+		"less finished":             {scaled("higher", cycle(0.5)), 100, Fail, 12},
+		"less finished at times":    {scaled("higher", cycle(0.25, 1.5, 0.5, 1)), 100, Undecided, 48},
+		"slower at two of three":    {scaled("lower", cycle(4, 4, 1)), 100, Fail, 24},
+		"slower at the first seeds": {scaled("lower", unlucky), 100, NoDifference, 24},
+		"near the limit":            {scaled("lower", cycle(0.8, 1.3, 2.1)), 100, Undecided, 48},
+		"no more seeds":             {scaled("lower", cycle(4)), 1, Undecided, 1},
+		"missing at some seeds":     {scaled("lower", cycle(2, 2, 2, Missing)), 100, Fail, 12},
+	} {
+		table, err := Gate{Limit: new(0.25)}.Run("s", 12, c.most, c.sample)
+		if err != nil || len(table.With(c.want)) != 1 || table.Samples != c.samples {
+			t.Errorf("%s: want %q after %d samples, got %d (%v):\n%s", name, c.want, c.samples, table.Samples, err, table)
+		}
+		table, err = Gate{}.Run("s", 12, c.most, c.sample)
+		if err != nil || table.Outcome() != results.Pass || table.Samples > 12 {
+			t.Errorf("%s, without a limit: %d samples (%v):\n%s", name, table.Samples, err, table)
+		}
+	}
+}
+
+// TestEqualBuildsPass uses noise with which a single seed would exceed the limit in three of ten comparisons.
+func TestEqualBuildsPass(t *testing.T) {
+	extended := 0
+	for trial := range uint64(100) {
+		noise := func(seed int) float64 {
+			return math.Exp(0.43 * rand.New(rand.NewPCG(trial, uint64(seed))).NormFloat64())
+		}
+		table, err := Gate{Limit: new(0.25)}.Run("s", 12, 100, scaled("lower", noise))
+		if err != nil || table.Outcome() != results.Pass {
+			t.Errorf("trial %d (%v):\n%s", trial, err, table)
+		}
+		if table.Samples > 12 {
+			extended++
+		}
+	}
+	if extended == 0 {
+		t.Error("no trial needed more samples")
+	}
+}
+
+func TestErrorKeepsTheTable(t *testing.T) {
+	stopped := errors.New("stopped")
+	g := Gate{Limit: new(0.25)}
+	table, err := g.Run("s", 12, 100, func(n int) (_, _ []results.Measure, _ error) {
+		if n > 12 {
+			return nil, nil, stopped
+		}
+		return scaled("lower", cycle(4, 4, 1))(n)
+	})
+	summary := g.Summary([]Table{table}, "old", "seed")
+	if err != stopped || table.Outcome() != results.Unknown || !strings.Contains(summary, "by more than 25 %, and 1 undecided (12 seeds") {
+		t.Errorf("%v: %s\n%s", err, summary, table)
+	}
+}

@@ -57,7 +57,11 @@ type Table struct {
 	Rows  []Row  `json:"rows"`
 }
 
-const ours = "lgos-sim"
+// The Tool of our rows. That of the parallel engine ends in the number of threads.
+const (
+	ours         = "lgos-sim"
+	parallelTool = "--workers "
+)
 
 // target returns the sequential engine's goal, in deliveries per CPU-second.
 func target(workload string, hosts int) float64 {
@@ -108,7 +112,7 @@ const perFlood = 6_000_000
 func (o EngineOptions) row(hosts int, workload string, workers int) (Row, error) {
 	row := Row{Tool: ours, Workload: workload, Hosts: hosts, Target: target(workload, hosts), Reached: 1}
 	if workers > 0 {
-		row.Tool, row.Target = fmt.Sprint("--workers ", workers), 0
+		row.Tool, row.Target = fmt.Sprint(parallelTool, workers), 0
 	}
 	debug.FreeOSMemory() // here and below: earlier garbage must not count towards this row's peak
 	resetPeak()

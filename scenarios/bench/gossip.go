@@ -85,6 +85,7 @@ const measuringChecker = "conservation"
 
 // Gossip measures how operations spread among whole nodes. The first run of each case has all checkers, and the others only
 // conservation, unless AllCheckers is set. A violation is an error. Checks at the end of the liveness phase are skipped.
+// With an error, the table has the cases that were finished before it.
 func Gossip(o GossipOptions) (t GossipTable, err error) {
 	o, err = o.withScenario()
 	if err != nil {
@@ -107,6 +108,7 @@ func Gossip(o GossipOptions) (t GossipTable, err error) {
 		for i := range uint64(max(o.Repeat, 1)) {
 			r, err := o.measure(c, o.Seed+i)
 			if err != nil {
+				t.Rows = t.Rows[:first]
 				return t, err
 			}
 			if t.Rows = append(t.Rows, r); o.Progress != nil {

@@ -12,8 +12,11 @@ const (
 	healingMetric    = "healing time"   // absent if the overlay never healed
 )
 
-// LongerDelays lists the virtual delays that grew by more than share from one build's rows to another's. They are exact
-// for a seed, so they need no test of significance. A delay that outlasted the later run counts too.
+// LongerDelays lists the virtual delays that grew by more than share from one build's rows to another's, at one
+// seed. A delay that outlasted the later run counts too.
+//
+// Deprecated: any change to a node's random choices gives another sample of a delay, so one seed proves no slowdown.
+// Compare Series.Costs by a rank test, as bench --fail-slower does.
 func LongerDelays(before, after []results.Measure, share float64) (names []string) {
 	for _, was := range before {
 		isDelay := was.Kind == results.Counted && was.Unit == "s" && was.Better == "lower"

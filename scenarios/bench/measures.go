@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/results"
 )
@@ -31,10 +32,17 @@ func digest(name, text string) []results.Measure {
 // Allocations are rounded per 1,000 deliveries, because the runtime makes a few of its own.
 func (t *Table) measures() (out []results.Measure) {
 	for _, r := range t.Rows {
-		if r.Tool != ours || r.Deliveries <= 0 {
+		threads, parallel := strings.CutPrefix(r.Tool, parallelTool)
+		if r.Tool != ours && !parallel || r.Deliveries <= 0 {
 			continue
 		}
 		name := fmt.Sprintf("%s/%d/", r.Workload, r.Hosts)
+		if parallel { // its digest is that of the sequential row
+			name += threads + " threads/"
+			out = append(out, noisy(results.Timed, name+"cpu", "ns", r.CPUSeconds*1e9/float64(r.Deliveries))...)
+			out = append(out, noisy(results.Timed, name+"wall", "ns", r.Wall*1e9/float64(r.Deliveries))...)
+			continue
+		}
 		out = append(out, noisy(results.Timed, name+"cpu", "ns", r.CPUSeconds*1e9/float64(r.Deliveries))...)
 		out = append(out, noisy(results.Occupied, name+"peak", "B", float64(r.PeakBytes))...)
 		out = append(out, count(name+"allocations", "in 1,000 deliveries", "lower", math.Round(1000*r.Allocs)))
@@ -43,7 +51,7 @@ func (t *Table) measures() (out []results.Measure) {
 	return out
 }
 
-// measures converts the gossip rows. Only CPU and wall time are noisy: latencies are virtual, so they count as exact.
+// measures converts the gossip rows. Only CPU and wall time are noisy: latencies are virtual, so they are exact for a seed.
 // A name includes the degree unless that is the strategy's default, as it is in every table and baseline that records
 // none. Only rows of equal degree thus have equal names.
 func (t *GossipTable) measures() (out []results.Measure) {
@@ -90,6 +98,9 @@ func (t *CRDTTable) measures() (out []results.Measure) {
 		default:
 			out = append(out, noisy(results.Timed, name, r.Unit, r.Ours)...)
 		}
+	}
+	if t.Checked > 0 {
+		out = append(out, count("traces checked", "", "", float64(t.Checked)))
 	}
 	return out
 }

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"runtime"
 	"slices"
 	"time"
@@ -31,69 +30,38 @@ type Rounds struct {
 	Saved []results.Measure
 }
 
-// Repeat runs the rounds and returns each build's rows. Two builds alternate as A B B A A B B A …, so that drift
-// affects both equally and each goes first equally often. First receives the first round's rows and may abort with an
-// error.
-func (o Rounds) Repeat(ctx context.Context) ([][]results.Measure, error) {
-	dir, err := os.MkdirTemp("", "lgos-sim-bench-")
+// Repeat runs the rounds, all at the same seed, and returns each build's rows. Two builds alternate as in Series.Extend.
+// First receives the first round's rows and may abort with an error.
+func (o Rounds) Repeat(ctx context.Context) (rows [][]results.Measure, err error) {
+	s := Series{Rounds: o}
+	err = s.Extend(ctx, o.N)
 	if err != nil {
 		return nil, err
 	}
-	defer os.RemoveAll(dir)
-	rows := make([][]results.Measure, len(o.Binaries))
-	for round := range o.N {
-		order := make([]int, len(o.Binaries))
-		for i := range order {
-			order[i] = i
-		}
-		if round%2 == 1 {
-			slices.Reverse(order)
-		}
-		for _, i := range order {
-			other := o.Saved
-			if i > 0 {
-				other = rows[0]
-			}
-			build := o
-			build.Args = slices.Concat(o.Args, transportFlags(other, o.Args))
-			got, err := build.once(ctx, o.Binaries[i], filepath.Join(dir, fmt.Sprintf("%d-%d.json", round, i)))
-			if err == nil {
-				rows[i], err = appendRound(rows[i], got, round)
-			}
-			if err != nil {
-				return nil, fmt.Errorf("round %d of %s: %w", round+1, o.Binaries[i], err)
-			}
-			if round == 0 && i == 0 && o.First != nil {
-				if err := o.First(got); err != nil {
-					return nil, err
-				}
-			}
-			if o.Progress != nil {
-				o.Progress(fmt.Sprintf("round %d of %d, %s", round+1, o.N, o.Binaries[i]))
-			}
-		}
+	for i := range o.Binaries {
+		rows = append(rows, s.Rows(i))
 	}
 	return rows, nil
 }
 
-// once measures a build in a separate process.
-func (o Rounds) once(ctx context.Context, binary, file string) ([]results.Measure, error) {
-	c := exec.CommandContext(ctx, binary, append(append([]string{"bench", o.Benchmark}, o.Args...), "--json", file)...)
+// runBenchmark runs a build in a separate process, and returns the table that it wrote to file.
+func runBenchmark(ctx context.Context, binary, benchmark string, args []string, file string) ([]byte, error) {
+	c := exec.CommandContext(ctx, binary, slices.Concat([]string{"bench", benchmark}, args, []string{"--json", file})...)
 	c.Cancel = func() error { return c.Process.Signal(os.Interrupt) }
 	c.WaitDelay = 10 * time.Second
 	var output bytes.Buffer
 	c.Stdout, c.Stderr = &output, &output
-	if err := c.Run(); err != nil {
-		return nil, fmt.Errorf("%w\n%s", err, bytes.TrimSpace(output.Bytes()))
-	}
+	failure := c.Run()
 	b, err := os.ReadFile(file)
-	if errors.Is(err, os.ErrNotExist) {
+	switch {
+	case failure != nil && err == nil && c.ProcessState.ExitCode() == 1: // only a mismatch fails with a table
+		return nil, fmt.Errorf("%w\n%s", ErrMismatch, bytes.TrimSpace(output.Bytes()))
+	case failure != nil:
+		return nil, fmt.Errorf("%w\n%s", failure, bytes.TrimSpace(output.Bytes()))
+	case errors.Is(err, os.ErrNotExist):
 		return nil, fmt.Errorf("it wrote no table: is this lgos-sim? Its output:\n%s", bytes.TrimSpace(output.Bytes()))
 	}
-	if err != nil {
-		return nil, err
-	}
-	return Measures(o.Benchmark, b)
+	return b, err
 }
 
 // appendRound adds a round's values to those of the n earlier rounds.
@@ -127,7 +95,17 @@ func Baseline(benchmark, made string) results.Baseline {
 
 // Measures reads a table that --json wrote. It ignores unknown fields, since the table may come from another build.
 func Measures(benchmark string, b []byte) ([]results.Measure, error) {
-	var table interface{ measures() []results.Measure }
+	table, err := readTable(benchmark, b)
+	if err != nil {
+		return nil, err
+	}
+	return uniqueMeasures(table)
+}
+
+// measuredTable is the table of any benchmark.
+type measuredTable interface{ measures() []results.Measure }
+
+func readTable(benchmark string, b []byte) (table measuredTable, err error) {
 	switch benchmark {
 	case "engine":
 		table = new(Table)
@@ -147,6 +125,10 @@ func Measures(benchmark string, b []byte) ([]results.Measure, error) {
 	if err := json.Unmarshal(b, table); err != nil {
 		return nil, fmt.Errorf("bench: its table: %w", err)
 	}
+	return table, nil
+}
+
+func uniqueMeasures(table measuredTable) ([]results.Measure, error) {
 	rows := table.measures()
 	if len(rows) == 0 {
 		return nil, errors.New("bench: its table has no row")

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/released"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
@@ -116,8 +117,17 @@ func TestBaselineOfThisProcess(t *testing.T) {
 	}
 }
 
+// hookVariable makes TestBuildRevision act as a git hook, which builds into the folder that it names.
+const hookVariable = "LGOS_SIM_TEST_HOOK"
+
 // TestBuildRevision builds two commits of a small repository, and checks each binary and that nothing is left behind.
 func TestBuildRevision(t *testing.T) {
+	if dir := os.Getenv(hookVariable); dir != "" {
+		if _, _, err := BuildRevision(t.Context(), "HEAD~1", dir); err != nil {
+			t.Fatal(err)
+		}
+		return
+	}
 	repo := t.TempDir()
 	t.Chdir(repo)
 	git := func(args ...string) string {
@@ -146,6 +156,7 @@ func TestBuildRevision(t *testing.T) {
 		git("add", ".")
 		git("commit", "-q", "-m", "say")
 	}
+	t.Chdir("cmd") // the whole commit is built, from any folder
 	for revision, want := range map[string]string{"HEAD~2": "old", "main~1": "new"} {
 		binary, commit, err := BuildRevision(t.Context(), revision, t.TempDir())
 		if err != nil {
@@ -155,12 +166,35 @@ func TestBuildRevision(t *testing.T) {
 			t.Errorf("%s is %s and says %s, %v", revision, commit, out, err)
 		}
 	}
+	t.Chdir(repo)
 	for revision, want := range map[string]string{"main": "undefined: broken", "nowhere": "nowhere is neither a file nor a revision", "--all": "--all is neither a file nor a revision", "main:go.mod": "nor a revision"} {
 		if _, _, err := BuildRevision(t.Context(), revision, t.TempDir()); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", revision, err, want)
 		}
 	}
+	if _, _, err := BuildRevision(t.Context(), released.V04, t.TempDir()); err == nil || !strings.Contains(err.Error(), "lacks commit d6ac504") {
+		t.Errorf("a release that the repository lacks: %v", err)
+	}
 	if list := git("worktree", "list"); strings.Count(list, "\n") != 0 {
 		t.Errorf("worktrees stay behind:\n%s", list)
+	}
+
+	// git points a hook at the index that it is about to commit.
+	self, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	hooks, built := t.TempDir(), t.TempDir()
+	hook := fmt.Sprintf("#!/bin/sh\n%s=%q exec %q -test.run '^TestBuildRevision$'\n", hookVariable, built, self)
+	if err := os.WriteFile(filepath.Join(hooks, "pre-commit"), []byte(hook), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	write(`"edited"`)
+	git("-c", "core.hooksPath="+hooks, "commit", "-q", "-a", "-m", "edit")
+	if committed := git("show", "HEAD:cmd/lgos-sim/main.go"); !strings.Contains(committed, "edited") {
+		t.Errorf("after a build in its hook, git committed:\n%s", committed)
+	}
+	if files, _ := os.ReadDir(built); len(files) != 1 {
+		t.Errorf("the hook left %v, want one binary", files)
 	}
 }

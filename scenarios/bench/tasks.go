@@ -139,11 +139,11 @@ func (o *TasksOptions) cases() ([]TasksCase, error) {
 	}
 	var all []TasksCase
 	for _, base := range vary([]TasksCase{{}}, o.Cheat, []float64{1, 0.01}, func(c *TasksCase, rate float64) { c.Cheat = rate }) {
-		workers, tasks, shares, strategies := 100, 2000, []float64{0.1, 0.2, 0.3}, TaskStrategies()
-		if base.Cheat < 0.1 {
-			workers, tasks, shares, strategies = 10, 30_000, []float64{0.2}, []string{"boinc", "adaptive", "spot-check", "validator"}
+		tasks, shares, strategies := 2000, []float64{0.1, 0.2, 0.3}, TaskStrategies()
+		if base.cheatsRarely() {
+			tasks, shares, strategies = 30_000, []float64{0.2}, []string{"boinc", "adaptive", "spot-check", "validator"}
 		}
-		base.Workers, base.Tasks = cmp.Or(o.Workers, workers), cmp.Or(o.Tasks, tasks)
+		base.Workers, base.Tasks = cmp.Or(o.Workers, base.defaultWorkers()), cmp.Or(o.Tasks, tasks)
 		cases := vary([]TasksCase{base}, o.Strategies, strategies, func(c *TasksCase, name string) { c.Strategy = name })
 		all = append(all, vary(cases, o.Byzantine, shares, func(c *TasksCase, f float64) {
 			c.Byzantine = math.Round(f*float64(c.Workers)) / float64(c.Workers)
@@ -155,6 +155,15 @@ func (o *TasksOptions) cases() ([]TasksCase, error) {
 		}
 	}
 	return all, nil
+}
+
+func (c TasksCase) cheatsRarely() bool { return c.Cheat < 0.1 }
+
+func (c TasksCase) defaultWorkers() int {
+	if c.cheatsRarely() {
+		return 10
+	}
+	return 100
 }
 
 func (c TasksCase) cheaters() int { return int(math.Round(c.Byzantine * float64(c.Workers))) }

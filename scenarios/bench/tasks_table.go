@@ -137,8 +137,12 @@ func (t TasksTable) JSON() ([]byte, error) {
 // measures converts the rows. Only the overhead is timed; the rest are counts.
 func (t *TasksTable) measures() (out []results.Measure) {
 	for _, row := range t.Rows {
+		size := fmt.Sprintf("%d tasks", row.Tasks)
+		if row.Workers != row.defaultWorkers() { // baselines up to v0.5 have the default, and do not name it
+			size += fmt.Sprintf("/%d workers", row.Workers)
+		}
 		for _, r := range row.Runs {
-			name := fmt.Sprintf("%s/%.4g byzantine/%.4g cheat/%d tasks/seed %d/", row.Strategy, row.Byzantine, row.Cheat, row.Tasks, r.Seed)
+			name := fmt.Sprintf("%s/%.4g byzantine/%.4g cheat/%s/seed %d/", row.Strategy, row.Byzantine, row.Cheat, size, r.Seed)
 			out = append(out, count(name+"wrong results standing", "", "lower", r.Standing), count(name+"redundancy", "", "lower", r.Redundancy))
 			out = append(out, digest(name+"digest", r.Digest)...)
 		}

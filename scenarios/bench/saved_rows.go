@@ -1,0 +1,76 @@
+package bench
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+)
+
+// The names of the rows that a baseline has beside the benchmark's own.
+const (
+	byRoundSuffix = ", by round"
+	scenarioRow   = "scenario"
+)
+
+// SavedRows is what a baseline holds of a benchmark.
+type SavedRows struct {
+	Rows     []results.Measure // see Series.Rows
+	Costs    []results.Measure // see Series.Costs
+	Scenario string            // the ScenarioHash of --scenario; empty without one, and in baselines up to v0.5
+}
+
+// Flatten returns the rows of the baseline.
+func (s SavedRows) Flatten() []results.Measure {
+	rows := slices.Clone(s.Rows)
+	for _, m := range s.Costs {
+		m.Name += byRoundSuffix
+		rows = append(rows, m)
+	}
+	return append(rows, digest(scenarioRow, s.Scenario)...)
+}
+
+// SplitSaved reverses Flatten. Up to v0.5 all rounds had the same seed, so the costs of such a baseline have one value.
+func SplitSaved(rows []results.Measure) (s SavedRows) {
+	for _, m := range rows {
+		name, isCost := strings.CutSuffix(m.Name, byRoundSuffix)
+		switch {
+		case isCost:
+			m.Name = name
+			s.Costs = append(s.Costs, m)
+		case m.Name == scenarioRow:
+			s.Scenario = m.Text
+		default:
+			s.Rows = append(s.Rows, m)
+		}
+	}
+	if len(s.Costs) == 0 {
+		s.Costs = costsOf(s.Rows)
+	}
+	return s
+}
+
+// ScenarioHash identifies what bench gossip runs of a scenario, with the files that it reads. Comments, descriptions,
+// steps, assertions and other workloads have no part in it.
+func ScenarioHash(s scenarios.Scenario) (string, error) {
+	work, _ := broadcastsOf(&s)
+	s.Work = []scenarios.Work{{Spec: &work}}
+	s.About, s.Steps, s.Assert, s.Expect, s.Published, s.Promises = "", nil, nil, nil, nil, nil
+	plan, err := scenarios.NewPlan(s, scenarios.Settings{Seed: 1, Device: "cpu"})
+	if err != nil {
+		return "", err
+	}
+	s.DataFolder = "" // it differs between checkouts
+	text, err := s.YAML()
+	if err != nil {
+		return "", err
+	}
+	for _, hash := range slices.Sorted(maps.Values(plan.Data)) {
+		text = append(text, hash...)
+	}
+	return fmt.Sprintf("%x", sha256.Sum256(text)), nil
+}

@@ -23,6 +23,8 @@ type budget struct {
 	now   func() time.Time
 	began time.Time
 
+	noFindings bool // nothing will be investigated, so nothing is reserved
+
 	mu           sync.Mutex
 	found        bool
 	used         time.Duration // on findings
@@ -36,7 +38,12 @@ func newBudget(whole time.Duration) *budget {
 	return &budget{total: whole, now: time.Now, began: time.Now()}
 }
 
-func (b *budget) reserve() time.Duration { return time.Duration(reserved * float64(b.total)) }
+func (b *budget) reserve() time.Duration {
+	if b.noFindings {
+		return 0
+	}
+	return time.Duration(reserved * float64(b.total))
+}
 
 // searchLeft returns the remaining search time. Time spent on findings comes out of the reserve instead. Until
 // the sweep begins, its share is not included.

@@ -27,10 +27,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// Options configures Run. All random choices follow from Commit; without a Budget, so does the whole result.
+// Options configures Run. All random choices follow from Seed or else Commit; without a Budget, so does the whole result.
 type Options struct {
 	Context   context.Context // cancelling it stops with the outcome unknown; may be nil
 	Commit    string          // 7 to 64 hexadecimal digits, of which the first 7 are used
+	Seed      uint64          // replaces the seed that Commit gives, unless it is 0
 	Budget    time.Duration   // total wall-clock time; 0 is unlimited
 	Runs      int             // runs of the sweep, and about as many in the directed search or in rounds; 0 leaves only the budget
 	Jobs      int             // parallel runs; 0 is one per core
@@ -59,6 +60,9 @@ type Options struct {
 
 	// FailSlower, if set, is the share by which a delay or a count of bytes may be worse than in the build of Before.
 	FailSlower *float64
+
+	// Performance leaves out the comparison of delays and bytes, or everything else, so that each can be a job of its own.
+	Performance Performance
 
 	// Base, if set, returns the build that the commit is based on. A failure of a generated run that this build shows too
 	// is an older finding, and does not count. It is called at the first such failure.
@@ -125,6 +129,7 @@ type Report struct {
 	untold      []results.Result // of the Untold failures
 	performance performance
 	testSizes   bool // a directed search may make the scenarios smaller than Nodes
+	noSearch    bool // only performance was to be compared
 }
 
 // SmallNodes is the default size of scenarios in ci. All built-in ones must pass at this size.
@@ -206,11 +211,29 @@ func Seed(commit string) (uint64, error) {
 	return binary.BigEndian.Uint64(sum[:])>>12 + 1, nil // small enough for every JSON and SQL reader to keep exactly
 }
 
+// maxSeed is the largest seed that every JSON and SQL reader keeps exactly.
+const maxSeed uint64 = 1 << 53
+
+// RootSeed returns the seed from which all others are derived. It fails if Commit is malformed.
+func (o *Options) RootSeed() (uint64, error) {
+	ofCommit, err := Seed(o.Commit)
+	return cmp.Or(o.Seed, ofCommit), err
+}
+
+// newReport returns the report of a ci that has done nothing yet.
+func (o *Options) newReport() Report {
+	seed, _ := o.RootSeed() // 0 if the commit is the mistake
+	return Report{
+		Commit: o.Commit, Seed: seed, Budget: o.Budget, Nodes: cmp.Or(o.Nodes, SmallNodes), Shard: o.Shard,
+		noSearch: o.Performance == PerformanceOnly,
+	}
+}
+
 // Run executes all phases. An error is a problem with the options or the setup; failing runs are in the report.
 // Once the phases have begun, an error comes with the report so far. Out always holds a report that says that ci has
 // not ended, until the caller writes the final one.
 func Run(o Options) (*Report, error) {
-	seed, err := Seed(o.Commit)
+	_, err := Seed(o.Commit)
 	if err != nil {
 		return nil, err
 	}
@@ -228,7 +251,11 @@ func Run(o Options) (*Report, error) {
 	}
 	r := &runner{Options: o, ctx: o.Context, time: newBudget(o.Budget), cpu: scenarios.CPUTime(), seen: map[failureKey]*Find{}}
 	r.Runs = o.Shard.share(o.Runs)
-	r.report = Report{Commit: o.Commit, Seed: seed, Budget: o.Budget, Nodes: cmp.Or(o.Nodes, SmallNodes), Shard: o.Shard}
+	r.report = o.newReport()
+	r.time.noFindings = r.report.noSearch
+	if r.report.noSearch {
+		o.Known = nil // no run could show that an entry still fails
+	}
 	for i := range o.Known {
 		r.known = append(r.known, Fate{Known: &o.Known[i], Expired: o.Known[i].Expired(o.Today)})
 	}
@@ -247,7 +274,12 @@ func (r *runner) phases() (err error) {
 			err = fmt.Errorf("ci panicked: %v\n%s", x, debug.Stack())
 		}
 	}()
-	r.choose()
+	if r.Own || !r.report.noSearch { // the default benchmarks are not among Scenarios
+		r.choose()
+	}
+	if r.report.noSearch {
+		return r.comparePerformance()
+	}
 	for _, step := range []func() error{r.buildProbes, r.plans, r.scenarios, r.directAndCompare, r.rounds, r.sweep} {
 		err = step()
 		if err != nil {
@@ -293,9 +325,9 @@ func (r *runner) checkpoint() {
 
 // Aborted returns the report of a ci that could not start, and puts it in place of the earlier results in Out.
 func Aborted(o Options, cause error) (*Report, error) {
-	seed, _ := Seed(o.Commit) // 0 if the commit is the mistake
-	r := &Report{Commit: o.Commit, Seed: seed, Budget: o.Budget, Nodes: cmp.Or(o.Nodes, SmallNodes), Shard: o.Shard, Error: cause.Error()}
-	return r, r.replaceEarlier(o.Out)
+	r := o.newReport()
+	r.Error = cause.Error()
+	return &r, r.replaceEarlier(o.Out)
 }
 
 func (o *Options) check() error {
@@ -304,7 +336,13 @@ func (o *Options) check() error {
 		return fmt.Errorf("--budget %v: give 10s or more", o.Budget)
 	case o.Runs < 0:
 		return fmt.Errorf("--seeds %d: give a count of 0 or more", o.Runs)
-	case o.Budget == 0 && o.Runs == 0:
+	case o.Seed > maxSeed:
+		return fmt.Errorf("--seed %d: give a number from 1 to %d", o.Seed, maxSeed)
+	case !slices.Contains([]Performance{"", PerformanceOn, PerformanceOff, PerformanceOnly}, o.Performance):
+		return fmt.Errorf("--performance %s: give on, off or only", o.Performance)
+	case o.Performance == PerformanceOff && o.FailSlower != nil:
+		return fmt.Errorf("--fail-slower needs the comparison that --performance off leaves out: remove one of them")
+	case o.Budget == 0 && o.Runs == 0 && o.Performance != PerformanceOnly:
 		return fmt.Errorf("--budget or --seeds must bound the sweep")
 	case o.Jobs < 0:
 		return fmt.Errorf("--jobs %d is negative", o.Jobs)

@@ -70,7 +70,7 @@ func unfinishedIn(phase string) error {
 }
 
 // Begin replaces the results of an earlier ci in Out with a report that says that this one is unfinished. It needs only Out,
-// Commit and Shard. Run does the same, so Begin is for a caller that takes time to complete the options.
+// Commit, Seed and Shard. Run does the same, so Begin is for a caller that takes time to complete the options.
 func Begin(o Options) error {
 	_, err := Aborted(o, unfinishedIn("setup"))
 	return err

@@ -12,16 +12,26 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // shardsName is the folder in which each shard stores its report for the others to merge.
 const shardsName = ".shards"
 
-// storedName is the name of such a report, from the commit's seed and the shard.
+// storedName is the name of such a report, from Report.identity and the shard.
 const storedName = "%d-shard-%d-of-%d.gob"
 
+// identity is equal for the shards of one ci: it is the commit's seed, mixed with any other seed that was given.
+func (r *Report) identity() uint64 {
+	ofCommit, _ := Seed(r.Commit)
+	if r.Seed == ofCommit {
+		return ofCommit
+	}
+	return sim.Seed(ofCommit).Stream(fmt.Sprint("ci/seed/", r.Seed)).Uint64()
+}
+
 func (r *Report) storedFile(dir string, s Shard) string {
-	return filepath.Join(dir, shardsName, fmt.Sprintf(storedName, r.Seed, s.Index, s.Count))
+	return filepath.Join(dir, shardsName, fmt.Sprintf(storedName, r.identity(), s.Index, s.Count))
 }
 
 // storedShards lists the shards of this ci that have stored a report, and the files of other commits or numbers of shards.
@@ -33,7 +43,7 @@ func (r *Report) storedShards(dir string) (shards []Shard, stale []string) {
 		_, err := fmt.Sscanf(e.Name(), storedName, &seed, &s.Index, &s.Count)
 		switch {
 		case err != nil: // a temporary file
-		case seed == r.Seed && s.Count == r.Shard.Count:
+		case seed == r.identity() && s.Count == r.Shard.Count:
 			shards = append(shards, s)
 		default:
 			stale = append(stale, filepath.Join(dir, shardsName, e.Name()))

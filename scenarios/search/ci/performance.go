@@ -11,16 +11,25 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/gate"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/catalog"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 
 const (
-	performancePhase      = "performance"
-	performanceConfidence = 0.95 // for all rows together
-	performanceSeeds      = 12   // the fewest of a scenario
+	performancePhase = "performance" // also the folder in Out for the built-in scenarios that are compared
+	performanceSeeds = 12            // the fewest of a scenario
+)
+
+// Performance says whether ci compares delays and bytes with an earlier build, and whether it does anything else.
+type Performance string
+
+// The values of Options.Performance. The empty one is PerformanceOn.
+const (
+	PerformanceOn   Performance = "on"
+	PerformanceOff  Performance = "off"
+	PerformanceOnly Performance = "only" // it gets the whole budget, and needs none
 )
 
 // errEarlierBuild marks a scenario that the earlier build cannot measure as this one does. The commit is not to blame.
@@ -29,45 +38,52 @@ var errEarlierBuild = errors.New("the earlier build")
 // benchmark is a scenario whose delays and bytes are compared.
 type benchmark struct {
 	Source
+	builtIn bool // it has no file of the user's
 	nodes   int
 	metrics []string
 }
 
-// benchmarks returns the shard's named scenarios, or else its part of those with budgets.
+// benchmarks returns the shard's named scenarios, or else its part of the default ones.
 func (r *runner) benchmarks() (list []benchmark) {
-	if r.Own {
-		for _, run := range r.report.Scenarios {
-			list = append(list, benchmark{*run.source, run.nodes, performanceMetrics()})
-		}
-		return list
+	add := func(src *Source, nodes int) {
+		list = append(list, benchmark{*src, !src.IsFile(), nodes, performanceMetrics()})
 	}
-	for i, s := range catalog.Budgeted() {
-		b := benchmark{Source: Source{s.Name, s}, nodes: s.Nodes}
-		for _, budget := range s.Assert {
-			b.metrics = append(b.metrics, strings.TrimPrefix(budget.Metric, "traffic/"))
+	switch {
+	case !r.Own:
+		for i, b := range defaultBenchmarks() {
+			if r.Shard.has(i) {
+				list = append(list, b)
+			}
 		}
-		if r.Shard.has(i) {
-			list = append(list, b)
+	case r.Performance == PerformanceOnly:
+		for i := range r.chosen {
+			src := &r.chosen[i].Source
+			add(src, r.sizeOf(src, r.firstSettings(src, "ci/"+src.Scenario.Name)))
+		}
+	default:
+		for _, run := range r.report.Scenarios {
+			add(run.source, run.nodes)
 		}
 	}
 	return list
 }
 
-// comparePerformance measures delays and bytes in this build and the earlier one. As a gate it runs even after a failure,
-// may take all the time that the sweep leaves, and does not pass unless it has compared something.
+// comparePerformance measures delays and bytes in this build and the earlier one. If that is required, it runs even after a
+// failure, may take all the time that the sweep leaves, and does not pass unless it has compared something.
 func (r *runner) comparePerformance() error {
 	p := &r.report.performance
-	p.limit = r.FailSlower
 	list := r.benchmarks()
-	wanted := p.gates() || r.Before != nil && len(r.report.Finds) == 0
-	if !wanted || len(list) == 0 {
+	p.gate = gate.Gate{Limit: r.FailSlower, Tables: len(list)}
+	p.required = r.FailSlower != nil || r.Performance == PerformanceOnly
+	wanted := p.required || r.Before != nil && len(r.report.Finds) == 0
+	if !wanted || len(list) == 0 || r.Performance == PerformanceOff {
 		return nil
 	}
 	var share time.Duration
 	if r.Budget > 0 {
 		share = r.time.searchLeft()
 	}
-	if !p.gates() {
+	if !p.required {
 		share /= 2
 	}
 	ctx, cancel := within(r.ctx, share)
@@ -84,13 +100,8 @@ func (r *runner) comparePerformance() error {
 		return nil
 	}
 	p.with = r.before.Name
-	confidence := 1 - (1-performanceConfidence)/float64(len(list))
-	p.seeds = seedsFor(confidence)
 	for _, b := range list {
-		pairs, err := r.measurePairs(ctx, b, p.seeds)
-		if err == nil {
-			err = p.add(b, pairs, confidence)
-		}
+		err := p.add(b, func(from, to int) ([]pair, error) { return r.measurePairs(ctx, b, from, to) })
 		if err == nil {
 			continue
 		}
@@ -99,23 +110,16 @@ func (r *runner) comparePerformance() error {
 			r.leaveGateUndecided(err.Error())
 		}
 	}
-	if !p.hasInterval() {
-		r.leaveGateUndecided("nothing could be compared")
+	if why := p.whyUndecided(); why != "" {
+		r.leaveGateUndecided(why)
 	}
 	return nil
 }
 
-// seedsFor returns a number of seeds with which a slowdown is significant even if one seed misses it narrowly.
-func seedsFor(confidence float64) int {
-	c := results.Comparison{Confidence: confidence}
-	mostRows := make([]results.Measure, len(performanceMetrics())+len(comparedDelays()))
-	return max(performanceSeeds, c.Least(mostRows)+1)
-}
-
-// leaveGateUndecided keeps ci from passing, if performance is a gate. The first reason stays.
+// leaveGateUndecided keeps ci from passing, if the comparison is required. The first reason stays.
 func (r *runner) leaveGateUndecided(why string) {
 	p := &r.report.performance
-	if p.gates() && p.undecided == "" {
+	if p.required && p.undecided == "" {
 		p.undecided = why
 		r.report.Left = append(r.report.Left, "the comparison of performance: "+why)
 	}
@@ -134,8 +138,8 @@ func (r *runner) whyStopped(ctx context.Context) string {
 	return ""
 }
 
-// measurePairs runs a benchmark in both builds at the same seeds, up to the first error.
-func (r *runner) measurePairs(ctx context.Context, b benchmark, seeds int) ([]pair, error) {
+// measurePairs runs a benchmark in both builds, at its seeds with the indices from..to-1, up to the first error.
+func (r *runner) measurePairs(ctx context.Context, b benchmark, from, to int) ([]pair, error) {
 	dir, err := os.MkdirTemp("", "lgos-performance-")
 	if err != nil {
 		return nil, err
@@ -143,12 +147,11 @@ func (r *runner) measurePairs(ctx context.Context, b benchmark, seeds int) ([]pa
 	defer os.RemoveAll(dir)
 	file := b.Arg
 	set := scenarios.Settings{Nodes: b.nodes, Device: "cpu", Limits: r.limits()}
-	if !b.IsFile() {
+	if b.builtIn {
 		// The earlier build may have another scenario of this name, and may not know an asserted metric.
 		b.Scenario.Assert = nil
 		set.Set = shortTrace(&b.Scenario)
-		file = filepath.Join(dir, "scenario.yaml")
-		err = writeScenario(file, b.Scenario)
+		file, err = r.saveBenchmark(b.Scenario)
 		if err != nil {
 			return nil, err
 		}
@@ -162,10 +165,10 @@ func (r *runner) measurePairs(ctx context.Context, b benchmark, seeds int) ([]pa
 	running, abort := context.WithCancelCause(ctx)
 	defer abort(nil)
 	set.Stop = stopWith(running, cutBudget)
-	pairs := make([]pair, seeds)
-	r.parallel(seeds, func(i int) {
+	pairs := make([]pair, to-from)
+	r.parallel(len(pairs), func(i int) {
 		set := set
-		set.Seed = r.seedOf(fmt.Sprintf("ci/performance/%s/%d", b.Scenario.Name, i))
+		set.Seed = r.seedOf(fmt.Sprintf("ci/performance/%s/%d", b.Scenario.Name, from+i))
 		var err error
 		pairs[i].before, err = r.runEarlier(running, file, set, filepath.Join(dir, fmt.Sprint(i)))
 		if err == nil {
@@ -181,12 +184,22 @@ func (r *runner) measurePairs(ctx context.Context, b benchmark, seeds int) ([]pa
 	return pairs, context.Cause(running)
 }
 
-func writeScenario(file string, s scenarios.Scenario) error {
+// saveBenchmark writes a built-in scenario for the earlier build. It stays in Out, so that a user can run it too.
+func (r *runner) saveBenchmark(s scenarios.Scenario) (file string, err error) {
 	text, err := s.YAML()
 	if err != nil {
-		return err
+		return "", err
 	}
-	return os.WriteFile(file, text, 0o644)
+	dir, err := filepath.Abs(filepath.Join(r.Out, performancePhase))
+	if err != nil {
+		return "", err
+	}
+	err = os.MkdirAll(dir, 0o755)
+	if err != nil {
+		return "", err
+	}
+	file = filepath.Join(dir, s.Name+".yaml")
+	return file, results.WriteFile(file, text)
 }
 
 // runCurrent returns the record of a whole run of this build, whatever its checkers say.

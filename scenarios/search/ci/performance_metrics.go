@@ -1,10 +1,12 @@
 package ci
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/internal/gate"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
@@ -12,7 +14,6 @@ const (
 	bytesSent   = "bytes sent"
 	bytesStored = "bytes stored"
 
-	leastValue      = 1e-6 // stands in for 0, which has no ratio
 	lengthTolerance = 0.01 // by which two runs' virtual lengths may differ, if their traffic is to be compared
 )
 
@@ -26,17 +27,38 @@ func comparedDelays() []string {
 
 func performanceMetrics() (names []string) {
 	for _, delay := range comparedDelays() {
-		names = append(names, delay+" p50", delay+" p90")
+		names = append(names, delay+" p50", delay+" p90", delay+" p99")
 	}
 	return append(names, bytesSent, bytesStored)
 }
 
-// add compares what both builds measure alike in a benchmark. An error says what else should have been compared.
-func (p *performance) add(b benchmark, pairs []pair, confidence float64) (missing error) {
-	if slices.ContainsFunc(pairs, pair.modelsDiffer) {
-		return fmt.Errorf("%w has another model of congestion", errEarlierBuild)
+// add passes a benchmark through the gate. measure returns the pairs of the seeds with the indices from..to-1. An error says
+// what else should have been compared.
+func (p *performance) add(b benchmark, measure func(from, to int) ([]pair, error)) error {
+	var pairs []pair
+	var missing error
+	// One seed above the least makes a slowdown significant even if a seed misses it narrowly.
+	seeds := max(performanceSeeds, p.gate.LeastSamples(len(b.metrics)+len(comparedDelays()))+1)
+	table, err := p.gate.Run(b.Arg, seeds, results.MaxRounds, func(n int) (before, after []results.Measure, err error) {
+		more, err := measure(len(pairs), n)
+		if err != nil {
+			return nil, nil, err
+		}
+		pairs = append(pairs, more...)
+		if slices.ContainsFunc(pairs, pair.modelsDiffer) {
+			return nil, nil, fmt.Errorf("%w has another model of congestion", errEarlierBuild)
+		}
+		before, after, missing = p.costs(b, pairs)
+		return before, after, nil
+	})
+	if len(table.Rows) > 0 {
+		p.tables = append(p.tables, table)
 	}
-	var before, after []results.Measure
+	return cmp.Or(missing, err)
+}
+
+// costs returns what both builds measure alike in a benchmark. An error names a metric that this build has lost.
+func (p *performance) costs(b benchmark, pairs []pair) (before, after []results.Measure, missing error) {
 	for _, name := range b.metrics {
 		s := collect(pairs, name, metricOf)
 		switch {
@@ -61,16 +83,7 @@ func (p *performance) add(b benchmark, pairs []pair, confidence float64) (missin
 			after = append(after, s.after)
 		}
 	}
-	if len(after) == 0 {
-		return missing
-	}
-	c := results.Comparison{Benchmark: b.Arg, Paired: true, Confidence: confidence}
-	err := c.Compare(before, after)
-	if err != nil {
-		return err
-	}
-	p.scenarios = append(p.scenarios, c)
-	return missing
+	return before, after, missing
 }
 
 // samples holds one metric at the seeds at which both builds have it.
@@ -81,8 +94,8 @@ type samples struct {
 
 func collect(pairs []pair, name string, read func(*results.Record, string) (results.Metric, bool)) (s samples) {
 	extend := func(row *results.Measure, m results.Metric) {
-		row.Name, row.Unit, row.Kind = m.Name, m.Unit, results.Timed // it varies with the seed, so it needs a rank test
-		row.Values = append(row.Values, max(m.Value, leastValue))
+		row.Name, row.Unit = m.Name, m.Unit
+		row.Values = append(row.Values, gate.Sample(m.Value))
 	}
 	for _, p := range pairs {
 		was, inBefore := read(p.before, name)

@@ -5,21 +5,19 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/internal/gate"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
 // performance is the result of comparing delays and bytes with an earlier build.
 type performance struct {
-	with      string   // the earlier build's name; empty if there is none
-	limit     *float64 // Options.FailSlower
-	seeds     int      // of each scenario
-	scenarios []results.Comparison
+	with      string // the earlier build's name; empty if there is none
+	gate      gate.Gate
+	required  bool // ci does not pass without a verdict
+	tables    []gate.Table
 	skipped   []string // what was not compared, and why
 	undecided string   // why the gate cannot pass, apart from a regression; also in Report.Left
 }
-
-func (p *performance) gates() bool { return p.limit != nil }
 
 func (p *performance) skip(what, why string) {
 	text := what + ": " + why
@@ -28,24 +26,32 @@ func (p *performance) skip(what, why string) {
 	}
 }
 
-// hasInterval reports whether any metric had enough seeds for a verdict.
-func (p *performance) hasInterval() bool {
-	return slices.ContainsFunc(p.scenarios, func(c results.Comparison) bool { return len(c.Changes) > c.Count(results.TooFew) })
+// whyUndecided returns why the tables allow no pass although they show no regression, or "".
+func (p *performance) whyUndecided() string {
+	var open []string
+	hasInterval := false
+	for _, t := range p.tables {
+		hasInterval = hasInterval || len(t.Rows) > len(t.With(gate.TooFew))
+		if t.Outcome() == results.Unknown {
+			open = append(open, fmt.Sprintf("%s in %s, after %d seeds", t.Names(gate.Undecided), t.Name, t.Samples))
+		}
+	}
+	switch {
+	case len(open) > 0:
+		return "the estimate exceeds the limit, but the interval does not, for " + strings.Join(open, "; ")
+	case !hasInterval:
+		return "nothing could be compared"
+	}
+	return ""
 }
-
-// fails reports whether a metric's whole interval lies beyond the limit.
-func (p *performance) fails(row results.Change) bool { return p.gates() && row.Worse > *p.limit }
 
 // regressions returns an error annotation for each metric that fails the gate.
 func (p *performance) regressions() (list []Annotation) {
-	for _, c := range p.scenarios {
-		for _, row := range c.Changes {
-			if !p.fails(row) {
-				continue
-			}
+	for _, t := range p.tables {
+		for _, row := range t.With(gate.Fail) {
 			text := fmt.Sprintf("it is %s, and was %s in %s (ratio %s)",
-				results.Amount(row.After, row.Unit), results.Amount(row.Before, row.Unit), p.with, intervalText(row))
-			list = append(list, Annotation{Level: "error", Title: row.Name + " is worse in " + c.Benchmark, Text: text})
+				results.Amount(row.After, row.Unit), results.Amount(row.Before, row.Unit), p.with, row.Interval())
+			list = append(list, Annotation{Level: "error", Title: row.Name + " is worse in " + t.Name, Text: text})
 		}
 	}
 	return list
@@ -62,51 +68,7 @@ func (p *performance) outcome() results.Outcome {
 }
 
 // summary gives the result in a sentence.
-func (p *performance) summary() string {
-	rows, worse := 0, 0
-	for _, c := range p.scenarios {
-		rows += len(c.Changes)
-		worse += c.Count(results.Slower)
-	}
-	if rows == 0 {
-		return "no metric was compared with " + p.with
-	}
-	margin := ""
-	if p.gates() {
-		worse = len(p.regressions())
-		margin = " by more than " + results.Amount(*p.limit, "share")
-	}
-	return fmt.Sprintf("%d of %s worse than in %s%s (%d seeds, %v %% confidence)",
-		worse, plural.Count(rows, "metric"), p.with, margin, p.seeds, 100*performanceConfidence)
-}
-
-func intervalText(row results.Change) string {
-	if row.What == results.TooFew {
-		return ""
-	}
-	return fmt.Sprintf("%.2f..%.2f", row.Low, row.High)
-}
-
-func (p *performance) verdict(row results.Change) string {
-	switch {
-	case p.fails(row):
-		return "fail"
-	case row.What == results.Slower:
-		return "worse"
-	case row.What == results.Faster:
-		return "better"
-	case row.What == results.TooFew:
-		return "too few seeds"
-	}
-	return ""
-}
-
-// line formats a metric. The layout has six strings: name, before, after, ratio, interval and verdict.
-func (p *performance) line(layout string, row results.Change) string {
-	before, after := results.Amount(row.Before, row.Unit), results.Amount(row.After, row.Unit)
-	text := fmt.Sprintf(layout, row.Name, before, after, fmt.Sprintf("%.2f", row.Ratio), intervalText(row), p.verdict(row))
-	return strings.TrimRight(text, " ") + "\n"
-}
+func (p *performance) summary() string { return p.gate.Summary(p.tables, p.with, "seed") }
 
 // text formats the comparison for a terminal.
 func (p *performance) text() string {
@@ -115,11 +77,8 @@ func (p *performance) text() string {
 	}
 	var b strings.Builder
 	b.WriteString(results.Row("perf    ", p.summary()))
-	for _, c := range p.scenarios {
-		fmt.Fprintf(&b, "        %-30s %9s %9s %6s %12s\n", c.Benchmark, "before", "after", "ratio", "interval")
-		for _, row := range c.Changes {
-			b.WriteString(p.line("          %-28s %9s %9s %6s %12s  %s", row))
-		}
+	for _, t := range p.tables {
+		b.WriteString(t.String())
 	}
 	for _, text := range p.skipped {
 		b.WriteString(results.Row("        ", "not compared: "+text))
@@ -132,12 +91,12 @@ func (p *performance) markdown(b *strings.Builder) {
 		return
 	}
 	fmt.Fprintf(b, "\n## Performance\n\n%s.\n", cell(p.summary()))
-	if len(p.scenarios) > 0 {
+	if len(p.tables) > 0 {
 		b.WriteString("\n| scenario | metric | before | after | ratio | interval | verdict |\n|---|---|--:|--:|--:|--:|---|\n")
 	}
-	for _, c := range p.scenarios {
-		for _, row := range c.Changes {
-			b.WriteString("| " + cell(c.Benchmark) + p.line(" | %s | %s | %s | %s | %s | %s |", row))
+	for _, t := range p.tables {
+		for _, row := range t.Rows {
+			b.WriteString("| " + cell(t.Name) + row.Line(" | %s | %s | %s | %s | %s | %s |"))
 		}
 	}
 	for _, text := range p.skipped {

@@ -8,27 +8,33 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/gate"
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// pairsWith returns equal records for each seed, after an edit. Their delay varies far more by seed than any edit does.
-func pairsWith(edit func(seed int, p pair)) (pairs []pair) {
+// pairsWith returns a source of equal records for each seed, after an edit. Their delay varies far more by seed than any edit does.
+func pairsWith(edit func(seed int, p pair)) func(from, to int) ([]pair, error) {
 	record := func(seed int) *results.Record {
 		return &results.Record{
-			Virtual:  results.Seconds(time.Minute),
-			Verdicts: []results.Verdict{{Metrics: []results.Metric{{Name: "time to settle p50", Unit: "s", Value: float64(1 + seed)}}}},
-			Metrics:  []results.Metric{{Name: bytesStored, Unit: "B", Value: 1000}},
-			Traffic:  []results.Traffic{{Bytes: 500}, {Bytes: 500}},
-			Delays:   []results.Delay{{Name: "time to settle", Asked: 10, Finished: 10}},
+			Virtual: results.Seconds(time.Minute),
+			Verdicts: []results.Verdict{{Metrics: []results.Metric{
+				{Name: "time to settle p50", Unit: "s", Value: float64(1 + seed)}, {Name: "time to settle p99", Unit: "s", Value: 200},
+			}}},
+			Metrics: []results.Metric{{Name: bytesStored, Unit: "B", Value: 1000}},
+			Traffic: []results.Traffic{{Bytes: 500}, {Bytes: 500}},
+			Delays:  []results.Delay{{Name: "time to settle", Asked: 10, Finished: 10}},
 		}
 	}
-	for seed := range performanceSeeds {
-		p := pair{record(seed), record(seed)}
-		edit(seed, p)
-		pairs = append(pairs, p)
+	return func(from, to int) (pairs []pair, _ error) {
+		for seed := from; seed < to; seed++ {
+			p := pair{record(seed), record(seed)}
+			edit(seed, p)
+			pairs = append(pairs, p)
+		}
+		return pairs, nil
 	}
-	return pairs
 }
 
 func TestPerformanceVerdicts(t *testing.T) {
@@ -38,11 +44,14 @@ func TestPerformanceVerdicts(t *testing.T) {
 	for name, c := range map[string]struct {
 		edit        func(seed int, p pair)
 		fails, says string
+		undecided   bool
 	}{
 		"beyond the limit":   {edit: delayed(1.3), fails: "time to settle p50", says: "1.30..1.30 fail"},
 		"within the limit":   {edit: delayed(1.2), says: "1.20..1.20 worse"},
 		"faster":             {edit: delayed(0.5), says: "better"},
-		"without confidence": {edit: delayed(0.8, 1.5, 2), says: "0 of 3 metrics"},
+		"without confidence": {edit: delayed(0.8, 1.5, 2), undecided: true, says: "time to settle p50 in s, after 52 seeds"},
+		"at two of three":    {edit: delayed(4, 4, 1), fails: "time to settle p50", says: "(26 seeds"},
+		"a longer tail":      {edit: func(_ int, p pair) { p.after.Verdicts[0].Metrics[1].Value *= 2 }, fails: "time to settle p99"},
 		"more traffic":       {edit: func(_ int, p pair) { p.after.Traffic[1].Bytes *= 2 }, fails: bytesSent},
 		"stored from zero":   {edit: func(_ int, p pair) { p.before.Metrics[0].Value = 0 }, fails: bytesStored},
 		"dropped work":       {edit: func(_ int, p pair) { p.after.Delays[0].Finished = 5 }, fails: "time to settle, finished"},
@@ -56,16 +65,29 @@ func TestPerformanceVerdicts(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			r := Report{performance: performance{with: "old", limit: new(0.25)}}
-			err := r.performance.add(benchmark{Source: Source{Arg: "s"}, metrics: performanceMetrics()}, pairsWith(c.edit), performanceConfidence)
-			if err != nil {
-				t.Fatal(err)
+			compare := func(limit *float64) *Report {
+				r := runner{report: Report{performance: performance{with: "old", gate: gate.Gate{Limit: limit}, required: limit != nil}}}
+				p := &r.report.performance
+				err := p.add(benchmark{Source: Source{Arg: "s"}, metrics: performanceMetrics()}, pairsWith(c.edit))
+				if err != nil {
+					t.Fatal(err)
+				}
+				if why := p.whyUndecided(); why != "" {
+					r.leaveGateUndecided(why)
+				}
+				return &r.report
 			}
+			r := compare(new(0.25))
 			var got, want []string
 			for _, a := range r.Annotations() {
-				got = append(got, a.Title)
+				if strings.Contains(a.Title, " is worse in ") {
+					got = append(got, a.Title)
+				}
 			}
 			outcome := results.Pass
+			if c.undecided {
+				outcome = results.Unknown
+			}
 			if c.fails != "" {
 				want, outcome = []string{c.fails + " is worse in s"}, results.Fail
 			}
@@ -75,7 +97,7 @@ func TestPerformanceVerdicts(t *testing.T) {
 			if !strings.Contains(strings.Join(strings.Fields(r.Text()), " "), c.says) {
 				t.Errorf("it does not say %q:\n%s", c.says, r.Text())
 			}
-			r.performance.limit = nil
+			r = compare(nil)
 			if r.Outcome() != results.Pass {
 				t.Errorf("without a limit:\n%s", r.Text())
 			}
@@ -86,7 +108,7 @@ func TestPerformanceVerdicts(t *testing.T) {
 // TestPerformanceBlame checks which build answers for what cannot be compared.
 func TestPerformanceBlame(t *testing.T) {
 	add := func(edit func(int, pair)) error {
-		return new(performance).add(benchmark{metrics: performanceMetrics()}, pairsWith(edit), performanceConfidence)
+		return new(performance).add(benchmark{metrics: performanceMetrics()}, pairsWith(edit))
 	}
 	err := add(func(_ int, p pair) { p.after.Verdicts = nil })
 	if err == nil || errors.Is(err, errEarlierBuild) {
@@ -120,7 +142,7 @@ func TestGateThatComparesNothing(t *testing.T) {
 	}
 }
 
-// TestShardsShareTheBenchmarks checks that each calm scenario is in one shard, and that together they have every metric.
+// TestShardsShareTheBenchmarks checks that each default scenario is in one shard, and that together they have every metric.
 func TestShardsShareTheBenchmarks(t *testing.T) {
 	var names, metrics []string
 	for i := range 4 {
@@ -134,7 +156,50 @@ func TestShardsShareTheBenchmarks(t *testing.T) {
 	if !slices.Equal(slices.Compact(metrics), slices.Sorted(slices.Values(performanceMetrics()))) {
 		t.Errorf("the metrics are %q", metrics)
 	}
-	if !slices.Equal(names, []string{"calm-gossip", "calm-checkpoints", "calm-tasks"}) {
+	if !slices.Equal(names, []string{"calm-gossip", "gate-partition", "calm-checkpoints", "gate-old-workers", "calm-tasks", "gate-late-joiner"}) {
 		t.Errorf("the scenarios are %q", names)
+	}
+}
+
+// TestDefaultBenchmarksHaveTheirMetrics runs each as the earlier build would, from its file. A metric that neither build has
+// would be left out without a word.
+func TestDefaultBenchmarksHaveTheirMetrics(t *testing.T) {
+	r := runner{Options: Options{Out: t.TempDir()}}
+	for _, b := range defaultBenchmarks() {
+		file, err := r.saveBenchmark(b.Scenario)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := scenarios.Load(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		rec, err := r.runCurrent(s, scenarios.Settings{Seed: 1, Device: "cpu"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if rec.Outcome != results.Pass {
+			t.Errorf("%s is %s: %s", b.Arg, rec.Outcome, rec.Why)
+		}
+		for _, name := range b.metrics {
+			if m, _ := metricOf(rec, name); m.Value <= 0 {
+				t.Errorf("%s has no %s", b.Arg, name)
+			}
+		}
+	}
+}
+
+// TestSeedReplacesTheCommit also checks that shards of two commits stay apart although their seeds are equal.
+func TestSeedReplacesTheCommit(t *testing.T) {
+	seeds := func(commit string, seed uint64) (run, shards uint64) {
+		r := runner{report: (&Options{Commit: commit, Seed: seed}).newReport()}
+		return r.seedOf("ci/calm-day"), r.report.identity()
+	}
+	usual, _ := seeds("0123456", 0)
+	night, shards := seeds("0123456", 1)
+	next, _ := seeds("0123456", 2)
+	later, laterShards := seeds("789abcd", 1)
+	if usual == night || night == next || later != night || laterShards == shards {
+		t.Errorf("the seeds are %d, %d, %d and %d, and the shards' %d and %d", usual, night, next, later, shards, laterShards)
 	}
 }

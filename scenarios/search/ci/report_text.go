@@ -19,8 +19,10 @@ func (r *Report) Text() string {
 			}
 		}
 	}
-	b.WriteString(results.Row("plans   ", phaseText(r.Plans)))
-	b.WriteString(results.Row("runs    ", fmt.Sprintf("%s (each scenario once, %s)", phaseText(r.Scenarios), r.sizeText())))
+	if !r.noSearch {
+		b.WriteString(results.Row("plans   ", phaseText(r.Plans)))
+		b.WriteString(results.Row("runs    ", fmt.Sprintf("%s (each scenario once, %s)", phaseText(r.Scenarios), r.sizeText())))
+	}
 	if len(r.Rounds) > 0 {
 		b.WriteString(results.Row("rounds  ", phaseText(r.Rounds)+" (the scenarios with more seeds)"))
 	}
@@ -49,7 +51,10 @@ func (r *Report) Text() string {
 		b.WriteString(results.Row("budget  ", r.advice()))
 	}
 	found := plural.Count(len(r.Finds)+r.Untold, "distinct failure")
-	if n := len(r.performance.regressions()); n > 0 {
+	switch n := len(r.performance.regressions()); {
+	case r.noSearch:
+		found = plural.Count(n, "performance regression")
+	case n > 0:
 		found += " and " + plural.Count(n, "performance regression")
 	}
 	b.WriteString(results.Row(fmt.Sprintf("%-8s", r.Outcome()), fmt.Sprintf("%s in %s (%s of CPU)", found, results.Span(results.Seconds(r.Took)), results.Span(results.Seconds(r.CPU)))))

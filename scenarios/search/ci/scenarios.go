@@ -118,10 +118,7 @@ func (r *runner) round(n int) ([]Trial, error) {
 		if n > 0 {
 			stream += fmt.Sprintf("/%d", n)
 		}
-		set := scenarios.Settings{Seed: r.seedOf(stream)}
-		if !src.IsFile() {
-			set.Set = shortTrace(&src.Scenario)
-		}
+		set := r.firstSettings(src, stream)
 		if n%2 == 1 && scenarios.Portable(src.Arg) {
 			set.Set = map[string]string{"kernel": "2"}
 		}
@@ -143,6 +140,15 @@ func (r *runner) round(n int) ([]Trial, error) {
 		return err
 	})
 	return runs, err
+}
+
+// firstSettings returns the settings of a scenario's run before its size is chosen.
+func (r *runner) firstSettings(src *Source, stream string) scenarios.Settings {
+	set := scenarios.Settings{Seed: r.seedOf(stream)}
+	if !src.IsFile() {
+		set.Set = shortTrace(&src.Scenario)
+	}
+	return set
 }
 
 // runsAsWritten reports whether a scenario keeps its size, however large that is.

@@ -15,24 +15,12 @@ const maxStory = 16 << 10
 func (r *Report) Markdown() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "# %s: %s\n\n", r.Shard.qualify("lgos-sim"), r.Outcome())
-	fmt.Fprintf(&b, "Commit `%s`, seed %d, %s in %s (%s of CPU).\n\n", r.Commit, r.Seed, r.budgetText(), results.Span(results.Seconds(r.Took)), results.Span(results.Seconds(r.CPU)))
+	fmt.Fprintf(&b, "Commit `%s`, seed %d, %s in %s (%s of CPU).\n", r.Commit, r.Seed, r.budgetText(), results.Span(results.Seconds(r.Took)), results.Span(results.Seconds(r.CPU)))
 	if r.Error != "" {
-		fmt.Fprintf(&b, "ci did not finish:\n\n```text\n%s\n```\n\n", strings.ReplaceAll(r.Error, "```", "'''"))
+		fmt.Fprintf(&b, "\nci did not finish:\n\n```text\n%s\n```\n", strings.ReplaceAll(r.Error, "```", "'''"))
 	}
-	b.WriteString("| what | runs |\n|---|---|\n")
-	fmt.Fprintf(&b, "| regression plans | %s |\n", cell(phaseText(r.Plans)))
-	fmt.Fprintf(&b, "| scenarios, %s | %s |\n", r.sizeText(), cell(phaseText(r.Scenarios)))
-	if len(r.Rounds) > 0 {
-		fmt.Fprintf(&b, "| scenarios with more seeds | %s |\n", cell(phaseText(r.Rounds)))
-	}
-	r.writeDirectedRows(&b)
-	sweep := "not started"
-	if r.Swept {
-		sweep = r.SweepText()
-	}
-	fmt.Fprintf(&b, "| sweep | %s |\n", cell(sweep))
-	if r.Compared.With != "" {
-		fmt.Fprintf(&b, "| behaviour | %s |\n", cell(r.Compared.String()))
+	if !r.noSearch {
+		r.writeTotals(&b)
 	}
 	r.writeNotPassed(&b)
 	r.writeUnreached(&b)
@@ -67,6 +55,25 @@ func (r *Report) Markdown() string {
 		b.WriteString("\n</details>\n")
 	}
 	return b.String()
+}
+
+// writeTotals writes a table with a row for each phase of the search.
+func (r *Report) writeTotals(b *strings.Builder) {
+	b.WriteString("\n| what | runs |\n|---|---|\n")
+	fmt.Fprintf(b, "| regression plans | %s |\n", cell(phaseText(r.Plans)))
+	fmt.Fprintf(b, "| scenarios, %s | %s |\n", r.sizeText(), cell(phaseText(r.Scenarios)))
+	if len(r.Rounds) > 0 {
+		fmt.Fprintf(b, "| scenarios with more seeds | %s |\n", cell(phaseText(r.Rounds)))
+	}
+	r.writeDirectedRows(b)
+	sweep := "not started"
+	if r.Swept {
+		sweep = r.SweepText()
+	}
+	fmt.Fprintf(b, "| sweep | %s |\n", cell(sweep))
+	if r.Compared.With != "" {
+		fmt.Fprintf(b, "| behaviour | %s |\n", cell(r.Compared.String()))
+	}
 }
 
 // writeNotPassed lists the plans and scenarios that did not pass, each with the command that reproduces it.

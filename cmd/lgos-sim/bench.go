@@ -26,6 +26,21 @@ type benchTable interface {
 	JSON() ([]byte, error)
 }
 
+// errPartialTable comes with the table of an interrupted benchmark, which is printed and written like a whole one.
+var errPartialTable = errors.New("interrupted: the table has only the cases that were finished")
+
+// keepFinished returns errPartialTable in place of the error of an interrupted benchmark that has finished a case. It
+// plots the table unless there is another error.
+func keepFinished(ctx context.Context, err error, cases int, plot func() error) error {
+	switch {
+	case err == nil:
+		return plot()
+	case ctx.Err() != nil && cases > 0:
+		return errors.Join(errPartialTable, plot())
+	}
+	return err
+}
+
 func newBench() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "bench",
@@ -66,7 +81,8 @@ func newBench() *cobra.Command {
 	engine.Flags().StringVar(&peers, "peers", "", "add other simulators' results, which sim/bench wrote to `FILE`")
 	engine.Flags().IntSliceVar(&hosts, "hosts", nil, "numbers of hosts (default 1000,10000,100000)")
 	engine.Flags().StringSliceVar(&loads, "load", nil, "workloads: jitter, ties, queues, lan (the default), or nodes")
-	engine.Flags().IntSliceVar(&workers, "workers", nil, "also measure the parallel engine with these thread counts, as in 1,2")
+	engine.Flags().IntSliceVar(&workers, "workers", nil, "also measure the parallel engine with these thread counts, as in 1,2\n(also --threads)")
+	acceptAliases(engine, map[string]string{"threads": "workers", "jobs": "workers"})
 	crdt := bench.CRDTOptions{}
 	types := benchCommand("crdt", "Time the text, tree and map CRDTs, optionally against other libraries", func() error { return nil }, func(ctx context.Context, say func(string)) (benchTable, error) {
 		crdt.Stop, crdt.Progress = interrupted(ctx), say
@@ -151,20 +167,23 @@ func benchCommand(name, short string, check func() error, measure func(ctx conte
 				return rounds.run(cmd, name, say)
 			}
 			table, err := measure(cmd.Context(), say)
-			var failed error // the table is complete, but shows a wrong result
-			if errors.Is(err, bench.ErrMismatch) {
-				failed, err = exit{exitFail, err.Error()}, nil
-			}
-			if err != nil {
+			var failed error // the exit after the table is written
+			switch {
+			case errors.Is(err, bench.ErrMismatch):
+				failed = exit{exitFail, err.Error()}
+			case errors.Is(err, errPartialTable):
+				failed = exit{exitNotGreen, err.Error()}
+			case err != nil:
 				return interruptedOr(cmd.Context(), err)
 			}
 			if !slices.Contains(files, stdout) {
 				fmt.Fprint(cmd.OutOrStdout(), table)
 			}
+			var unwritten error
 			for i, f := range formats {
-				err = errors.Join(err, f.write(cmd, table, files[i]))
+				unwritten = errors.Join(unwritten, f.write(cmd, table, files[i]))
 			}
-			return firstError(err, failed)
+			return firstError(unwritten, failed)
 		},
 	}
 	for i, f := range formats {

@@ -44,12 +44,13 @@ func newBenchGossip() *cobra.Command {
 	flags.StringSliceVar(&f.loss, "loss", nil, "packet loss rates; short for --set loss=")
 	flags.Float64SliceVar(&f.Fail, "fail", nil, "fail `FRACTIONS` of the nodes at once; measure recovery")
 	flags.BoolVar(&f.Paper, "paper", false, "with --fail: use the setup of the HyParView paper")
-	flags.IntVar(&f.Repeat, "repeat", 1, "runs of each case, for confidence intervals")
+	flags.IntVar(&f.Repeat, "repeat", 1, "runs of each case, for confidence intervals (also --runs)")
 	flags.BoolVar(&f.AllCheckers, "all-checkers", false, "run all checkers at every seed, not only at each case's first")
 	flags.Uint64Var(&f.Seed, "seed", 1, "seed of the first run of each case")
 	flags.StringVar(&f.Curve, "curve", "", "measure delay against size, or against load up to saturation")
 	flags.BoolVar(&f.all, "all", false, "also show the metrics that only explain others")
 	flags.StringVar(&f.plot, "plot", "", "plot the results to `FILE`, .svg or .png")
+	acceptAliases(cmd, map[string]string{"runs": "repeat"})
 	return cmd
 }
 
@@ -65,6 +66,18 @@ func (f *gossipFlags) loadScenario(cmd *cobra.Command, _ []string) error {
 	printWarnings(cmd.ErrOrStderr(), s)
 	f.Scenario = &s
 	return outputFiles(cmd, flagInputs(cmd, "scenario"), "json", "csv", "plot", "save")
+}
+
+// scenarioHash identifies the content of --scenario. It is empty without that flag.
+func scenarioHash(cmd *cobra.Command) (string, error) {
+	if !cmd.Flags().Changed("scenario") {
+		return "", nil
+	}
+	s, err := findScenario(cmd.Flag("scenario").Value.String())
+	if err != nil {
+		return "", err
+	}
+	return bench.ScenarioHash(s)
 }
 
 func (f *gossipFlags) check() error {
@@ -109,11 +122,8 @@ func (f *gossipFlags) check() error {
 func (f *gossipFlags) measure(ctx context.Context, say func(string)) (benchTable, error) {
 	f.Stop, f.Progress = interrupted(ctx), func(r bench.GossipRow) { say(r.Name()) }
 	t, err := bench.Gossip(f.GossipOptions)
-	if err != nil {
-		return t, err
-	}
 	t.AllMetrics = f.all
-	return t, writePlot(f.plot, t.Plot)
+	return t, keepFinished(ctx, err, len(t.Cases), func() error { return writePlot(f.plot, t.Plot) })
 }
 
 // degreeRemark explains why gossip rows of this build have no counterpart, if the other side has them without a degree.

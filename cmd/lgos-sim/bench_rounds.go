@@ -4,7 +4,6 @@ package main
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/gate"
 	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
@@ -25,19 +25,17 @@ type benchRounds struct {
 	save, compare string
 	rounds        int
 	failSlower    string
-	share         float64 // failSlower, parsed
+	limit         *float64 // failSlower, parsed; nil without it
 }
 
-const (
-	roundsConfidence   = 0.95
-	unpairedConfidence = 0.99 // stricter, because the machine may have changed since the baseline
-)
+// unpairedConfidence is stricter than that of interleaved rounds, because the machine may have changed since the baseline.
+const unpairedConfidence = 0.99
 
 func (f *benchRounds) register(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.save, "save", "", "run several rounds and save them in `FILE` as this machine's baseline")
-	cmd.Flags().StringVar(&f.compare, "compare", "", "compare with `OTHER`: a lgos-sim binary, a git revision, or a baseline")
-	cmd.Flags().IntVar(&f.rounds, "rounds", 10, fmt.Sprintf("rounds per build for --save and --compare, at most %d", results.MaxRounds))
-	cmd.Flags().StringVar(&f.failSlower, "fail-slower", "", "exit 1 if a time or virtual delay grows by over `PERCENT`, as in 10%")
+	cmd.Flags().StringVar(&f.compare, "compare", "", "compare with `OTHER`: a lgos-sim binary, a git revision, a release\nor a baseline")
+	cmd.Flags().IntVar(&f.rounds, "rounds", 10, fmt.Sprintf("rounds per build for --save and --compare, each with new seeds;\nat most %d", results.MaxRounds))
+	cmd.Flags().StringVar(&f.failSlower, "fail-slower", "", "exit 1 if times, delays or bytes grow by over `PERCENT`, as in 10%,\nand 2 if up to four times the rounds leave that open")
 }
 
 // enabled validates the flags and reports whether the benchmark is to be repeated.
@@ -48,7 +46,7 @@ func (f *benchRounds) enabled(cmd *cobra.Command) (bool, error) {
 			return false, fmt.Errorf("--%s is empty: give a file", name)
 		}
 	}
-	for _, name := range []string{"json", "csv", "plot", "peers", "save-profile"} {
+	for _, name := range refusedFlags {
 		if is && cmd.Flags().Changed(name) {
 			return false, fmt.Errorf("--%s cannot be combined with --save or --compare", name)
 		}
@@ -59,14 +57,14 @@ func (f *benchRounds) enabled(cmd *cobra.Command) (bool, error) {
 	case f.rounds < 1 || f.rounds > results.MaxRounds:
 		return false, fmt.Errorf("--rounds %d is not in 1..%d", f.rounds, results.MaxRounds)
 	case f.compare == "" && cmd.Flags().Changed("fail-slower"):
-		return false, errors.New("--fail-slower is for --compare: give a binary or a revision to compare with")
+		return false, errors.New("--fail-slower is for --compare: give a binary, a revision or a baseline to compare with")
 	}
 	if cmd.Flags().Changed("fail-slower") {
 		share, err := parseFailSlower(f.failSlower)
 		if err != nil {
 			return false, err
 		}
-		f.share = share
+		f.limit = &share
 	}
 	return is, nil
 }
@@ -82,24 +80,15 @@ func parseFailSlower(text string) (float64, error) {
 	return share, nil
 }
 
+// benchExecutable returns this build's binary. A test replaces it to see what a round is given.
+var benchExecutable = os.Executable
+
 // run repeats a benchmark, saves it if asked to, and prints the comparison.
 func (f *benchRounds) run(cmd *cobra.Command, benchmark string, say func(string)) error {
-	ctx := cmd.Context()
-	self, err := os.Executable()
+	warnOfDisplayFlags(cmd)
+	scenario, err := scenarioHash(cmd)
 	if err != nil {
 		return err
-	}
-	dir, err := os.MkdirTemp("", "lgos-sim-other-")
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(dir)
-	now := bench.Baseline(benchmark, time.Now().UTC().Format(time.RFC3339))
-	c := results.Comparison{Benchmark: benchmark, After: "this build", Confidence: roundsConfidence}
-	o := bench.Rounds{Benchmark: benchmark, Args: forwardedFlags(cmd), Binaries: []string{self}, N: f.rounds, Progress: say}
-	other, err := f.resolveOther(ctx, dir, &c, &now, say)
-	if err != nil {
-		return interruptedOr(ctx, err)
 	}
 	var baselines *results.Baselines
 	if f.save != "" { // detect an unreadable file before measuring
@@ -107,57 +96,94 @@ func (f *benchRounds) run(cmd *cobra.Command, benchmark string, say func(string)
 			return fmt.Errorf("--save %w", err)
 		}
 	}
-	before := []results.Measure(nil)
-	if other.rows != nil {
-		before = other.rows
-		o.Saved = other.rows
-	} else if f.compare != "" {
-		o.Binaries = []string{other.binary, self}
+	now := bench.Baseline(benchmark, time.Now().UTC().Format(time.RFC3339))
+	c, err := f.measure(cmd, &now, scenario, say)
+	if errors.Is(err, bench.ErrMismatch) {
+		return exit{exitFail, err.Error()}
 	}
-	o.First = func(rows []results.Measure) error {
-		if least := c.Least(rows); f.failSlower != "" && f.rounds < least {
-			return fmt.Errorf("--rounds %d is too few to detect a slowdown among this many rows: give --rounds %d or more, or fewer rows", f.rounds, least)
-		}
-		return nil
-	}
-	rows, err := o.Repeat(ctx)
 	if err != nil {
-		return interruptedOr(ctx, err)
+		return interruptedOr(cmd.Context(), err)
 	}
-	now.Rows = rows[len(rows)-1]
 	p := newPrinter(cmd.OutOrStdout())
 	if f.save != "" {
+		self := len(c.series.Binaries) - 1
+		saved := bench.SavedRows{Rows: c.series.Rows(self), Costs: c.series.Costs(self), Scenario: scenario}
+		now.Rows = saved.Flatten()
 		baselines.Put(now)
 		if err := baselines.Save(f.save); err != nil {
 			return err
 		}
-		p.row("saved   ", fmt.Sprintf("%d rows of %s, %d rounds each, in %s", len(now.Rows), benchmark, f.rounds, f.save))
+		p.row("saved   ", fmt.Sprintf("%d rows of %s, %d rounds each, in %s", len(now.Rows), benchmark, c.series.Len(), f.save))
 	}
 	if f.compare == "" {
 		return nil
 	}
-	if len(rows) == 2 {
-		before = rows[0]
-	}
-	err = c.Compare(before, now.Rows)
-	if remark := cmp.Or(degreeRemark(&c), modelRemark(&c), trafficRemark(&c)); remark != "" {
-		if c.Remarks = append(c.Remarks, remark); err != nil {
-			err = fmt.Errorf("%w; %s", err, remark)
-		}
-	}
+	err = c.compareRows()
 	if err != nil {
 		return err
 	}
-	how := fmt.Sprintf("%d rounds each, interleaved", f.rounds)
-	if !c.Paired {
-		how = fmt.Sprintf("%d rounds", f.rounds)
+	c.print(p, now.Load)
+	if f.limit == nil {
+		return nil
 	}
-	p.row(fmt.Sprintf("%-7s ", benchmark), fmt.Sprintf("%s, against %s: %s, load %.1f", c.After, c.Before, how, now.Load))
-	fmt.Fprint(p, &c)
-	slower := append(c.SlowerThan(f.share), bench.LongerDelays(before, now.Rows, f.share)...)
-	if f.failSlower != "" && len(slower) > 0 {
-		return exit{exitFail, fmt.Sprintf("slower by more than %s: %s", f.failSlower, strings.Join(slower, ", "))}
+	return c.verdict(f.failSlower)
+}
+
+// measure runs the rounds of this build, and those of the other unless it is a baseline. scenario is the hash of --scenario.
+func (f *benchRounds) measure(cmd *cobra.Command, now *results.Baseline, scenario string, say func(string)) (*benchComparison, error) {
+	ctx := cmd.Context()
+	self, err := benchExecutable()
+	if err != nil {
+		return nil, err
 	}
+	dir, err := os.MkdirTemp("", "lgos-sim-other-")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(dir)
+	s := &bench.Series{Rounds: bench.Rounds{Benchmark: now.Benchmark, Args: forwardedFlags(cmd), Binaries: []string{self}, Progress: say}}
+	s.Seed, s.Stride = seedsOf(cmd)
+	c := &benchComparison{series: s, gate: gate.Gate{Limit: f.limit}}
+	c.Comparison = results.Comparison{Benchmark: now.Benchmark, After: "this build", Confidence: gate.Confidence}
+	if f.compare == "" {
+		return c, s.Extend(ctx, f.rounds)
+	}
+	other, err := f.resolveOther(ctx, dir, &c.Comparison, now, say)
+	if err != nil {
+		return nil, err
+	}
+	if other.binary != "" {
+		s.Binaries = []string{other.binary, self}
+		s.First = func(rows []results.Measure) error {
+			if least := c.Least(rows); f.limit != nil && f.rounds < least {
+				return fmt.Errorf("--rounds %d is too few to detect a slowdown among this many rows: give --rounds %d or more, or fewer rows", f.rounds, least)
+			}
+			return nil
+		}
+	} else if err := f.useBaseline(c, bench.SplitSaved(other.rows), scenario); err != nil {
+		return nil, err
+	}
+	err = s.Extend(ctx, f.rounds)
+	if err != nil {
+		return nil, err
+	}
+	return c, c.runGate(ctx)
+}
+
+// useBaseline makes saved rows the other side of a comparison, unless they cannot answer what was asked.
+func (f *benchRounds) useBaseline(c *benchComparison, saved bench.SavedRows, scenario string) error {
+	switch {
+	case f.limit != nil && len(saved.Costs) == 0:
+		return errors.New("--fail-slower needs interleaved rounds for times, and this baseline has no virtual delay or count of bytes: compare with a binary or a revision")
+	case scenario == "":
+	case saved.Scenario == "":
+		c.Remarks = append(c.Remarks, "the baseline has no hash of a scenario, so an edit of the file would pass for a change of the build; save it again")
+	case saved.Scenario != scenario:
+		return fmt.Errorf("--compare %s was measured with another scenario, or before --scenario or its data was edited: "+
+			"save the baseline again, or compare with a binary or a revision", f.compare)
+	}
+	c.baseline = &saved
+	c.series.Saved = saved.Rows
 	return nil
 }
 
@@ -169,9 +195,6 @@ type otherBuild struct {
 
 // resolveOther resolves --compare and configures the comparison to match.
 func (f *benchRounds) resolveOther(ctx context.Context, dir string, c *results.Comparison, now *results.Baseline, say func(string)) (otherBuild, error) {
-	if f.compare == "" {
-		return otherBuild{}, nil
-	}
 	c.Before, c.Paired = f.compare, true
 	info, err := os.Stat(f.compare)
 	if err != nil {
@@ -192,9 +215,6 @@ func (f *benchRounds) resolveOther(ctx context.Context, dir string, c *results.C
 		binary, err := filepath.Abs(f.compare) // so that a bare name is not looked up in PATH
 		return otherBuild{binary: binary}, err
 	}
-	if f.failSlower != "" {
-		return otherBuild{}, errors.New("--fail-slower needs interleaved rounds, and a baseline has none: compare with a binary or a revision")
-	}
 	head := make([]byte, 4)
 	if file, err := os.Open(f.compare); err == nil {
 		_, _ = file.Read(head) // LoadBaselines reports read errors
@@ -214,22 +234,6 @@ func (f *benchRounds) resolveOther(ctx context.Context, dir string, c *results.C
 	c.Against(saved, now)
 	c.Confidence = unpairedConfidence
 	return otherBuild{rows: saved.Rows}, nil
-}
-
-// forwardedFlags returns the flags that select what is measured, as arguments for the child process.
-func forwardedFlags(cmd *cobra.Command) (args []string) {
-	for _, name := range []string{"hosts", "load", "nodes", "loss", "seed", "strategy", "set", "fail", "paper", "degree", "scenario", "curve", "repeat", "all-checkers", "kernel", "device", "size", "browser", "check", "target"} {
-		flag := cmd.Flag(name)
-		if flag == nil || !flag.Changed {
-			continue
-		}
-		value := flag.Value.String()
-		if list, ok := flag.Value.(interface{ GetSlice() []string }); ok {
-			value = strings.Join(list.GetSlice(), ",")
-		}
-		args = append(args, "--"+name+"="+value)
-	}
-	return args
 }
 
 func interruptedOr(ctx context.Context, err error) error {

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
 )
 
 // tiny is a benchmark that takes a fraction of a second.
@@ -38,8 +39,8 @@ func TestBenchCompare(t *testing.T) {
 	}
 	saved := must(t, append(tiny, "--rounds", "1", "--compare", file)...)
 	other := must(t, append(tiny, "--rounds", "1", "--compare", elsewhere)...)
-	rows := len(list.Entries[0].Rows) // two of them timings
-	counts := fmt.Sprintf("%d same count", rows-2)
+	rows := len(list.Entries[0].Rows)
+	counts := fmt.Sprintf("%d same count", len(bench.SplitSaved(list.Entries[0].Rows).Rows)-2) // without two timings
 	for text, wants := range map[string][]string{
 		both:  {fmt.Sprintf("saved   %d rows of gossip, 2 rounds each, in %s", rows, file), "2 rounds each, interleaved", "flood/8 nodes/broadcasts=9/cpu ", "too few rounds", "in all  2 too few rounds, " + counts},
 		saved: {"was measured separately", "in all  2 too few rounds, " + counts},
@@ -69,13 +70,13 @@ func TestBenchFailSlower(t *testing.T) {
 	if err := os.WriteFile(fast, []byte(script), 0o755); err != nil {
 		t.Fatal(err)
 	}
-	code, out, errs := command(t, append(tiny, "--rounds", "6", "--compare", fast, "--fail-slower", "10%")...)
-	for _, want := range []string{"  slower\n", "flood/8 nodes/broadcasts=9/digest ", "different count: ab became "} {
+	code, out, errs := command(t, append(tiny, "--rounds", "7", "--compare", fast, "--fail-slower", "10%")...)
+	for _, want := range []string{"  fail\n", "flood/8 nodes/broadcasts=9/digest ", "different count: ab became "} {
 		if !strings.Contains(out, want) {
 			t.Errorf("it does not say %q:\n%s", want, out)
 		}
 	}
-	if code != exitFail || !strings.Contains(errs, "slower by more than 10%: flood/8 nodes/broadcasts=9/wall") {
+	if code != exitFail || !strings.Contains(errs, "worse by more than 10%: flood/8 nodes/broadcasts=9/wall") {
 		t.Errorf("exit %d: %s", code, errs)
 	}
 	code, out, errs = command(t, append(tiny, "--rounds", "5", "--compare", fast, "--fail-slower", "10%")...)

@@ -28,18 +28,23 @@ func newBenchTasks() *cobra.Command {
 	cmd.Example = "  lgos-sim bench tasks --plot tasks.svg\n" +
 		"  lgos-sim bench tasks --cheat 0.01 --strategy adaptive,boinc --repeat 10\n" +
 		"  lgos-sim bench tasks --overhead 1000"
-	cmd.Long = cmd.Short + ".\nThe strategies are " + strings.Join(bench.TaskStrategies(), ", ") + ".\n" +
-		"A second default applies where workers cheat on under a tenth of their jobs."
+	cmd.Long = cmd.Short + ".\nThe strategies are " + strings.Join(bench.TaskStrategies(), ", ") + ".\n\n" +
+		"A --cheat below 0.1 needs many jobs for each worker. Such cases have other defaults: 10 workers,\n" +
+		"30000 tasks, --byzantine 0.2, and the strategies boinc, adaptive, spot-check and validator."
+	cmd.PreRun = func(cmd *cobra.Command, _ []string) {
+		warnOfIgnored(cmd, noEffect{f.overhead != 0, "repeat", "with --overhead, which runs each load once"})
+	}
 	flags := cmd.Flags()
-	flags.StringSliceVar(&f.Strategies, "strategy", nil, "strategies (default all; the four that sample)")
-	flags.Float64SliceVar(&f.Byzantine, "byzantine", nil, "`FRACTIONS` of the workers that collude (default 0.1,0.2,0.3; 0.2)")
+	flags.StringSliceVar(&f.Strategies, "strategy", nil, "strategies (default all)")
+	flags.Float64SliceVar(&f.Byzantine, "byzantine", nil, "`FRACTIONS` of the workers that collude (default 0.1,0.2,0.3)")
 	flags.Float64SliceVar(&f.Cheat, "cheat", nil, "`FRACTIONS` of their jobs on which they cheat (default 1,0.01)")
-	flags.IntVar(&f.Workers, "workers", 0, "number of workers (default 100; 10)")
-	flags.IntVar(&f.Tasks, "tasks", 0, "tasks in each run (default 2000; 30000)")
-	flags.IntVar(&f.Repeat, "repeat", 2, "runs of each case")
+	flags.IntVar(&f.Workers, "workers", 0, "number of workers (default 100; also --worker-hosts)")
+	flags.IntVar(&f.Tasks, "tasks", 0, "tasks in each run (default 2000)")
+	flags.IntVar(&f.Repeat, "repeat", 2, "runs of each case (also --runs)")
 	flags.Uint64Var(&f.Seed, "seed", 1, "seed of the first run of each case")
 	flags.IntVar(&f.overhead, "overhead", 0, "instead, time `NODES` nodes without tasks and with ten for each")
 	flags.StringVar(&f.plot, "plot", "", "plot the results to `FILE`, .svg or .png")
+	acceptAliases(cmd, map[string]string{"worker-hosts": "workers", "runs": "repeat"})
 	return cmd
 }
 
@@ -67,10 +72,7 @@ func (f *tasksFlags) measure(ctx context.Context, say func(string)) (benchTable,
 		return bench.TasksOverhead(f.overhead, f.TasksOptions)
 	}
 	t, err := bench.Tasks(f.TasksOptions)
-	if err != nil {
-		return nil, err
-	}
-	return t, writePlot(f.plot, t.Plot)
+	return t, keepFinished(ctx, err, len(t.Rows), func() error { return writePlot(f.plot, t.Plot) })
 }
 
 func checkPlotFile(file string) error {

@@ -43,8 +43,8 @@ func newCI() *cobra.Command {
 		Short: "Check a commit within a time budget",
 		Long: `ci replays the regression plans and runs every scenario at a small size. It spends half of the
 remaining budget on the scenarios with more seeds, and half on a sweep. All seeds are derived from
-the commit. If you name scenarios, ci runs only those, and sweeps over them instead of generated
-ones. Each distinct failure is shrunk and explained; 30 % of the budget is reserved for that.
+the commit, or from --seed. If you name scenarios, ci runs only those, and sweeps over them instead
+of generated ones. Each distinct failure is shrunk and explained, in 30 % of the budget.
 
 Each of your files runs once as written, at its own size unless you give --nodes. With a file or
 folder, the only plans replayed are those of --plans.
@@ -60,8 +60,10 @@ printed as annotations, and the summary is appended to $GITHUB_STEP_SUMMARY.
 
 If nothing fails, the runs are compared with those of an earlier build, event for event. A
 difference is reported as "changed", with a small plan that shows it. It does not fail the job.
-Virtual delays and bytes are compared too, over many seeds of three calm scenarios, or of those that
-you name. With --fail-slower, the job fails if one is worse by more than that, with confidence.
+Virtual delays and bytes are compared too, over many seeds of a few small scenarios, or of those
+that you name. With --fail-slower, the job fails if one is worse by more than that, with confidence.
+If only the estimate is, ci adds seeds, and at last exits 2. To make this a job of its own, give it
+--performance only, and give the search --performance off.
 
 With --base, a failure of a generated run is shrunk and tried with that build at several network
 seeds. If it violates the same properties, it is reported as "older", and does not fail the job.
@@ -76,9 +78,10 @@ property, and then covers only that. Matching failures are excused through the e
 that no longer fails produces a warning.
 
 With --seeds and no --budget, the same commit gives the same result on any machine.
-Exit codes: 0 pass; 1 a failure; 2 interrupted, out of budget before all plans and scenarios ran, or
-a vacuous or invalid run; 3 usage or setup error.`,
+Exit codes: 0 pass; 1 a failure; 2 interrupted, out of budget before all plans and scenarios ran, a
+vacuous or invalid run, or an undecided --fail-slower; 3 usage or setup error.`,
 		Example: `  lgos-sim ci --budget 15m --base HEAD~1 --commit $(git rev-parse HEAD)
+  lgos-sim ci --performance only --compare HEAD~1 --fail-slower 25% --commit 3c2042c
   lgos-sim ci --seeds 100 --commit 3c2042c --known known-failures.yaml
   lgos-sim ci scenarios/ --strict --shard 2/4 --budget 5m --commit 3c2042c
   lgos-sim ci partition-heal mine.yaml --budget 2m --commit 3c2042c`,
@@ -86,8 +89,9 @@ a vacuous or invalid run; 3 usage or setup error.`,
 	}
 	fs := cmd.Flags()
 	fs.StringVar(&f.Commit, "commit", "", "`SHA` whose first 7 digits seed all runs (default: this build's commit)")
-	fs.DurationVar(&f.Budget, "budget", 0, "total wall-clock time (default: 10m, or no limit with --seeds)")
-	fs.IntVar(&f.Runs, "seeds", 0, "number of sweep runs, and the most directed ones or further seeds;\n0 leaves it to the budget")
+	fs.Uint64Var(&f.Seed, "seed", 0, "derive all seeds from `N` instead, such as the number of a nightly job")
+	fs.DurationVar(&f.Budget, "budget", 0, "total wall-clock time (default: 10m, or no limit with --seeds\nor --performance only)")
+	fs.IntVar(&f.Runs, "seeds", 0, "number of sweep runs, and the most directed ones or further seeds;\n0 leaves it to the budget (also --runs)")
 	fs.IntVarP(&f.Jobs, "jobs", "j", 0, "parallel runs; 0 is one per core")
 	fs.IntVar(&f.Nodes, "nodes", 0, "the most nodes of a scenario (default 60, or a file's own),\nand the fewest of a generated run (default: random)")
 	fs.StringVar(&f.shard, "shard", "", "do only part `I/N` of the plans, scenarios and --seeds; I is 1 to N")
@@ -97,13 +101,15 @@ a vacuous or invalid run; 3 usage or setup error.`,
 	fs.StringVar(&f.Out, "out", ciDir, "write the results to `FOLDER`")
 	fs.StringVar(&f.plans, "plans", "", "replay the plans in `FOLDER` instead of the built-in regression plans")
 	fs.StringVar(&f.known, "known", "", "`FILE` of known failures")
-	fs.Float64Var(&f.Repeat, "repeat", 0.05, "fraction of sweep runs repeated in a second process")
+	fs.Float64Var(&f.Repeat, "repeat", 0.05, "fraction of sweep runs repeated in a second process\n(also --repeat-share)")
 	fs.StringVar(&f.compare, "compare", "auto", "compare with `OTHER`: an lgos-sim binary, a git revision, none,\nor auto (the previous commit, given a budget\nor --fail-slower)")
 	fs.StringVar(&f.failSlower, "fail-slower", "", "exit 1 if delays or bytes exceed OTHER's by over `PERCENT`, as in 25%")
+	fs.StringVar((*string)(&f.Performance), "performance", string(ci.PerformanceOn), "`MODE` of the comparison of delays and bytes: on, off,\nor only (no plans, scenarios or sweep)")
 	fs.StringVar(&f.base, "base", "", "do not count failures of generated runs that `REV` has too:\na git revision or an lgos-sim binary")
 	fs.BoolVar(&f.undirected, "undirected", false, "do not direct the search at the changes since --base")
 	fs.StringVar(&f.Corpus, "corpus", "", "`FOLDER` that says which runs reach which functions:\nread with --base, otherwise filled")
 	fs.StringVar(&f.annotations, "annotations", "auto", "`FORMAT` of annotations: github, none,\nor auto (github if $GITHUB_ACTIONS is true)")
+	acceptAliases(cmd, map[string]string{"repeat-share": "repeat", "runs": "seeds"})
 	return cmd
 }
 
@@ -144,6 +150,11 @@ func (f *ciFlags) test(cmd *cobra.Command, p *printer, args []string) (*ci.Repor
 	if err := refuseZeroFlags(cmd, f.Strict); err != nil {
 		return nil, err
 	}
+	warnOfIgnored(cmd,
+		noEffect{f.onlyPerformance(), "seeds plans known repeat base undirected corpus against against-share", "with --performance only"},
+		noEffect{f.onlyPerformance() && len(args) == 0, "nodes", "with --performance only, unless you name scenarios"},
+		noEffect{f.Seed == 0, "seed", "because 0 stands for the commit's seed"},
+	)
 	err := f.options(cmd.ErrOrStderr(), args)
 	if err == nil && cmd.Flags().Changed("fail-slower") {
 		err = f.readFailSlower()
@@ -182,7 +193,7 @@ func (f *ciFlags) test(cmd *cobra.Command, p *printer, args []string) (*ci.Repor
 	}
 	f.Tell = func(find *ci.Find) { io.WriteString(p, find.Text()) }
 	f.Say = func(what string) { p.row("note    ", what) }
-	seed, err := ci.Seed(f.Commit)
+	seed, err := f.RootSeed()
 	if err != nil {
 		return nil, err
 	}
@@ -191,9 +202,11 @@ func (f *ciFlags) test(cmd *cobra.Command, p *printer, args []string) (*ci.Repor
 	return ci.Run(f.Options)
 }
 
+func (f *ciFlags) onlyPerformance() bool { return f.Performance == ci.PerformanceOnly }
+
 // direct sets the revision at whose changes the search is directed, or says why it cannot be.
 func (f *ciFlags) direct() {
-	if f.base == "" || f.Own {
+	if f.base == "" || f.Own || f.onlyPerformance() {
 		return
 	}
 	built := scenarios.Build().Commit
@@ -228,7 +241,7 @@ func (f *ciFlags) shardText() string {
 
 // comparing says with what the runs are compared, if with anything. That auto finds nothing is said, and no mistake.
 func (f *ciFlags) comparing(dir string) {
-	autoApplies := f.Budget > 0 || f.FailSlower != nil
+	autoApplies := f.Budget > 0 || f.FailSlower != nil || f.onlyPerformance()
 	if f.compare == "none" || f.compare == "auto" && !autoApplies {
 		return
 	}
@@ -291,7 +304,7 @@ func (f *ciFlags) options(stderr io.Writer, args []string) (err error) {
 			return fmt.Errorf("--commit: this build has no commit of its own: give one, as in --commit $(git rev-parse HEAD)")
 		}
 	}
-	if f.Budget == 0 && f.Runs == 0 {
+	if f.Budget == 0 && f.Runs == 0 && !f.onlyPerformance() {
 		f.Budget = ciBudget
 	}
 	err = ci.Begin(f.Options) // what follows may compile a node
@@ -307,6 +320,9 @@ func (f *ciFlags) options(stderr io.Writer, args []string) (err error) {
 	}
 	if !slices.Contains([]string{"auto", "github", "none"}, f.annotations) {
 		return fmt.Errorf("--annotations %s: give auto, github or none", f.annotations)
+	}
+	if f.compare == "none" && f.onlyPerformance() {
+		return errors.New("--performance only needs an earlier build: give --compare a binary, a revision or auto")
 	}
 	if f.compare != "auto" && f.compare != "none" {
 		if err := checkOther(context.Background(), "--compare", f.compare); err != nil {

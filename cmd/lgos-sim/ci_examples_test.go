@@ -22,7 +22,8 @@ func TestCIExamples(t *testing.T) {
 		t.Error(err)
 	}
 	wanted := map[string][]string{
-		"github-actions.yml": {"ci", "ci --base"}, "gitlab-ci.yml": {"ci", "ci --base"}, "other-repository.yml": {"check", "ci", "ci", "engine", "sweep"},
+		"github-actions.yml": {"ci --base", "ci --fail-slower", "ci --seed"}, "gitlab-ci.yml": {"ci --base", "ci --fail-slower", "ci --seed"},
+		"other-repository.yml": {"check", "ci", "ci --fail-slower", "engine --fail-slower", "sweep --seed"},
 	}
 	files, err := filepath.Glob(filepath.Join(dir, "*.yml"))
 	if err != nil || len(files) != len(wanted) {
@@ -37,11 +38,16 @@ func TestCIExamples(t *testing.T) {
 			if old := regexp.MustCompile(`actions/[\w-]+@v[1-5]\b`).Find(b); old != nil {
 				t.Errorf("%s may name Node.js 20, which GitHub has retired; use version 6 or later", old)
 			}
+			if !strings.Contains(string(b), "GOFLAGS: "+fastFlags(t)) {
+				t.Errorf("it does not build with the Makefile's flags, %s", fastFlags(t))
+			}
 			var called []string
 			for _, cmd := range commandsOf(t, b) {
 				name := cmd.Name()
-				if cmd.Flags().Changed("base") {
-					name += " --base"
+				for _, flag := range []string{"base", "fail-slower", "seed"} {
+					if cmd.Flags().Changed(flag) {
+						name += " --" + flag
+					}
 				}
 				called = append(called, name)
 				checkExampleCommand(t, cmd, string(b))
@@ -52,6 +58,19 @@ func TestCIExamples(t *testing.T) {
 			}
 		})
 	}
+}
+
+// fastFlags returns the flags with which the Makefile lets all builds share compiled packages.
+func fastFlags(t *testing.T) string {
+	makefile, err := os.ReadFile(filepath.Join("..", "..", "Makefile"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	flags := regexp.MustCompile(`(?m)^FAST_FLAGS = (.*)$`).FindSubmatch(makefile)
+	if flags == nil {
+		t.Fatal("the Makefile has no FAST_FLAGS")
+	}
+	return string(flags[1])
 }
 
 // commandsOf returns the calls of lgos-sim in a workflow, with their flags parsed. Every variable has the value 1.
@@ -97,11 +116,12 @@ func checkExampleCommand(t *testing.T, cmd *cobra.Command, workflow string) {
 	if cmd.Name() != "ci" {
 		return
 	}
-	if cmd.Flag("base").Changed && !cmd.Flag("fail-slower").Changed {
-		t.Error("the ci of a pull request lacks --fail-slower")
+	gates, performance := cmd.Flag("fail-slower").Changed, ci.Performance(cmd.Flag("performance").Value.String())
+	if gates != (performance == ci.PerformanceOnly) || cmd.Flag("base").Changed && performance != ci.PerformanceOff {
+		t.Errorf("the gate shares its budget with a search: --performance is %s", performance)
 	}
 	corpus := cmd.Flag("corpus").Value.String()
-	if len(cmd.Flags().Args()) == 0 && !regexp.MustCompile(`(?s)cache.*(path:|-) `+corpus+`/?\n`).MatchString(workflow) {
+	if !gates && len(cmd.Flags().Args()) == 0 && !regexp.MustCompile(`(?s)cache.*(path:|-) `+corpus+`/?\n`).MatchString(workflow) {
 		t.Errorf("ci has no corpus that is cached: %q", corpus)
 	}
 	_, err := os.Stat(filepath.Join("..", "..", cmd.Flag("known").Value.String()))

@@ -93,6 +93,8 @@ func TestCIMistakes(t *testing.T) {
 		"--commit HEAD": "is not a commit", "--budget 1s": "give 10s or more", "--seeds -1": "give a count", "--jobs -1": "is negative", "--nodes 3": "8 or more",
 		"nowhere": `no scenario and no file "nowhere"`, "--plans " + dir + "/none": "has no *.yaml", "--known " + known: known + `:1: scenario: there is no scenario or regression plan "calm-days"`,
 		"--fail-slower 25": "write a percentage", "--fail-slower=": "write a percentage", "--fail-slower 25% --compare none": "needs an earlier build",
+		"--performance fast": "give on, off or only", "--performance off --fail-slower 25%": "remove one of them", "--performance only --compare none": "needs an earlier build",
+		"--seed 18446744073709551615": "give a number from 1 to", "--repeat-share 2": "a fraction from 0 to 1", "--runs -1": "give a count",
 		"--known none.yaml": "none.yaml", "--annotations gitlab": "give auto, github or none", "--repeat 2": "a fraction from 0 to 1", "--compare nowhere": "is neither a file nor a revision", "--compare main.go": "is not executable", "--budget soon": "is not a time such as 30s", "--out " + dir: "name a new or empty folder",
 	} {
 		code, out, errs := command(t, append([]string{"ci", "--commit", "0123456", "--out", filepath.Join(dir, "out")}, strings.Fields(args)...)...)

@@ -2,11 +2,13 @@ package main
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/results"
 )
 
 // withFasterBuild changes to a folder with the scenario s.yaml, and with earlier/build, which runs it on faster links.
@@ -40,6 +42,58 @@ func TestBenchFailsOnVirtualDelay(t *testing.T) {
 	}
 }
 
+// TestBenchGatesAgainstABaseline checks the gate's three outcomes, and that a baseline of an edited scenario is refused.
+func TestBenchGatesAgainstABaseline(t *testing.T) {
+	withFasterBuild(t)
+	const line = "bench gossip --scenario s.yaml --strategy plumtree "
+	must(t, strings.Fields(line+"--rounds 8 --save base.json")...)
+	compare := func(name, flags string, want int, says string) {
+		t.Helper()
+		code, out, errs := command(t, strings.Fields(line+"--fail-slower 25% "+flags)...)
+		if code != want || !strings.Contains(strings.Join(strings.Fields(out+errs), " "), says) {
+			t.Errorf("%s: want exit %d and %q, got %d:\n%s%s", name, want, says, code, out, errs)
+		}
+	}
+	// rewrite saves a baseline with half the bytes, and without the rows that drop selects.
+	rewrite := func(file string, drop func(results.Measure) bool) {
+		list, err := results.LoadBaselines("base.json", false)
+		if err != nil {
+			t.Fatal(err)
+		}
+		list.Entries[0].Rows = slices.DeleteFunc(list.Entries[0].Rows, drop)
+		for _, m := range list.Entries[0].Rows {
+			for i := range m.Values {
+				if strings.Contains(m.Name, "bytes per delivery") {
+					m.Values[i] /= 2
+				}
+			}
+		}
+		if err := list.Save(file); err != nil {
+			t.Fatal(err)
+		}
+	}
+	rewrite("half.json", func(results.Measure) bool { return false })
+	rewrite("v0.5.json", func(m results.Measure) bool { return m.Name == "scenario" || strings.HasSuffix(m.Name, "by round") })
+	compare("twice the bytes", "--rounds 8 --compare half.json", exitFail, "/bytes per delivery")
+	compare("at one seed", "--rounds 1 --compare v0.5.json", exitNotGreen, "save the baseline with more --rounds")
+	text, err := os.ReadFile("s.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, edit := range []struct {
+		text, says string
+		want       int
+	}{
+		{"# a comment\nabout: the same\n" + string(text), "0 of 5 metrics worse", exitPass},
+		{strings.Replace(string(text), "200ms", "20ms", 1), "was measured with another scenario", exitUsage},
+	} {
+		if err := os.WriteFile("s.yaml", []byte(edit.text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		compare(edit.text, "--rounds 2 --compare base.json", edit.want, edit.says)
+	}
+}
+
 func TestCIFailsOnVirtualDelay(t *testing.T) {
 	slow.Skip(t)
 	withFasterBuild(t)
@@ -56,5 +110,21 @@ func TestCIFailsOnVirtualDelay(t *testing.T) {
 		if err != nil || !strings.Contains(string(text), want) {
 			t.Errorf("%s does not say %q (%v):\n%s", file, want, err, text)
 		}
+	}
+}
+
+// TestCIComparesPerformanceApart checks that the gate can be a job of its own, and that the search then leaves it out.
+func TestCIComparesPerformanceApart(t *testing.T) {
+	slow.Skip(t)
+	withFasterBuild(t)
+	const line = "ci s.yaml --commit 3c2042c --seed 7 --seeds 1 --compare earlier/build --out out --performance "
+	code, out, errs := command(t, strings.Fields(line+"only --fail-slower 25%")...)
+	searched := strings.Contains(out, "sweep") || strings.Contains(out, "runs ")
+	if code != exitFail || searched || !strings.Contains(out, "· seed 7\n") || !strings.Contains(errs, "--seeds has no effect") {
+		t.Errorf("exit %d:\n%s%s", code, out, errs)
+	}
+	out = must(t, strings.Fields(line+"off --repeat-share 0")...)
+	if strings.Contains(out, "perf") || !strings.Contains(out, "\ncompare ") {
+		t.Error(out)
 	}
 }

@@ -5,6 +5,9 @@ on:
   pull_request:
   schedule:
     - cron: "17 2 * * *"
+env:
+  CGO_ENABLED: "0"
+  GOFLAGS: -trimpath -gcflags=all=-dwarf=false # as in the Makefile, so that the base's build reuses the compiled packages
 jobs:
   simulate:
     runs-on: ubuntu-latest
@@ -17,7 +20,7 @@ jobs:
         with:
           go-version-file: go.mod
       - name: Build
-        run: CGO_ENABLED=0 go build -o bin/lgos-sim ./cmd/lgos-sim
+        run: go build -o bin/lgos-sim ./cmd/lgos-sim
       - name: Restore the corpus, which says which runs reach which functions
         uses: actions/cache/restore@v5
         with:
@@ -26,10 +29,10 @@ jobs:
           restore-keys: lgos-sim-corpus-
       - name: Check what the pull request changes
         if: github.event_name == 'pull_request'
-        run: bin/lgos-sim ci --strict --budget 15m --commit "$GITHUB_SHA" --base HEAD~1 --compare HEAD~1 --fail-slower 25% --corpus lgos-sim-corpus --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
-      - name: Search each night, for older bugs too
+        run: bin/lgos-sim ci --strict --budget 15m --commit "$GITHUB_SHA" --base HEAD~1 --compare HEAD~1 --performance off --corpus lgos-sim-corpus --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
+      - name: Search each night with new seeds, for older bugs too
         if: github.event_name == 'schedule'
-        run: bin/lgos-sim ci --strict --budget 15m --commit "$GITHUB_SHA" --corpus lgos-sim-corpus --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
+        run: bin/lgos-sim ci --strict --budget 15m --commit "$GITHUB_SHA" --seed "$GITHUB_RUN_NUMBER" --corpus lgos-sim-corpus --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
       - name: Save the night's corpus
         if: always() && github.event_name == 'schedule'
         uses: actions/cache/save@v5
@@ -41,4 +44,25 @@ jobs:
         uses: actions/upload-artifact@v6
         with:
           name: lgos-sim-ci
+          path: lgos-sim-ci
+  performance: # a job of its own, so that it takes no time from the search
+    if: github.event_name == 'pull_request'
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 2
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: go.mod
+      - name: Build
+        run: go build -o bin/lgos-sim ./cmd/lgos-sim
+      - name: Refuse longer delays and more bytes
+        run: bin/lgos-sim ci --strict --budget 15m --commit "$GITHUB_SHA" --performance only --compare HEAD~1 --fail-slower 25% --out lgos-sim-ci
+      - name: Upload the comparison
+        if: always()
+        uses: actions/upload-artifact@v6
+        with:
+          name: lgos-sim-performance
           path: lgos-sim-ci

@@ -4,8 +4,11 @@
   stage: test
   image: golang:1.26
   timeout: 30 minutes
+  variables:
+    CGO_ENABLED: "0"
+    GOFLAGS: -trimpath -gcflags=all=-dwarf=false # as in the Makefile, so that the base's build reuses the compiled packages
   before_script:
-    - CGO_ENABLED=0 go build -buildvcs=false -o bin/lgos-sim ./cmd/lgos-sim
+    - go build -buildvcs=false -o bin/lgos-sim ./cmd/lgos-sim
   cache: # the nightly job records which runs reach which functions, and merge requests read that
     key: lgos-sim-corpus
     unprotect: true
@@ -21,15 +24,31 @@
       junit: lgos-sim-ci/junit.xml
       codequality: lgos-sim-ci/gl-code-quality-report.json
 
+# A pipeline for merged results tests the merge with the target's newest commit. Any other tests the branch as it is, whose
+# base is where it left the target.
+.lgos-sim-base: &base
+  - base="${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}"
+  - git fetch --quiet origin "$base"
+
 lgos-sim:
   extends: .lgos-sim
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
   script:
-    - git fetch --quiet origin "$CI_MERGE_REQUEST_DIFF_BASE_SHA"
-    - bin/lgos-sim ci --strict --budget 15m --commit "$CI_COMMIT_SHA" --base "$CI_MERGE_REQUEST_DIFF_BASE_SHA" --compare "$CI_MERGE_REQUEST_DIFF_BASE_SHA" --fail-slower 25% --corpus lgos-sim-corpus --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
+    - *base
+    - bin/lgos-sim ci --strict --budget 15m --commit "$CI_COMMIT_SHA" --base "$base" --compare "$base" --performance off --corpus lgos-sim-corpus --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
 
-# Start this one from a pipeline schedule. Older bugs fail it too.
+# A job of its own, so that it takes no time from the search.
+lgos-sim-performance:
+  extends: .lgos-sim
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+  cache: []
+  script:
+    - *base
+    - bin/lgos-sim ci --strict --budget 15m --commit "$CI_COMMIT_SHA" --performance only --compare "$base" --fail-slower 25% --out lgos-sim-ci
+
+# Start this one from a pipeline schedule. It has new seeds each night, and older bugs fail it too.
 lgos-sim-nightly:
   extends: .lgos-sim
   rules:
@@ -38,4 +57,4 @@ lgos-sim-nightly:
     policy: pull-push
     when: always
   script:
-    - bin/lgos-sim ci --strict --budget 15m --commit "$CI_COMMIT_SHA" --corpus lgos-sim-corpus --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
+    - bin/lgos-sim ci --strict --budget 15m --commit "$CI_COMMIT_SHA" --seed "$CI_PIPELINE_IID" --corpus lgos-sim-corpus --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci

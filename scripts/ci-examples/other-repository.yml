@@ -7,6 +7,9 @@ on:
   pull_request:
   schedule:
     - cron: "17 2 * * *"
+env:
+  CGO_ENABLED: "0"
+  GOFLAGS: -trimpath -gcflags=all=-dwarf=false # as in lgos-sim's Makefile
 jobs:
   simulate:
     runs-on: ubuntu-latest
@@ -30,7 +33,7 @@ jobs:
         run: |
           git clone --quiet "$LGOS_SIM_URL" "$RUNNER_TEMP/lgos-sim"
           git -C "$RUNNER_TEMP/lgos-sim" checkout --quiet "$(cat lgos-sim.rev)"
-          CGO_ENABLED=0 go -C "$RUNNER_TEMP/lgos-sim" build -o "$RUNNER_TEMP/bin/lgos-sim" ./cmd/lgos-sim
+          go -C "$RUNNER_TEMP/lgos-sim" build -o "$RUNNER_TEMP/bin/lgos-sim" ./cmd/lgos-sim
           echo "$RUNNER_TEMP/bin" >>"$GITHUB_PATH"
       - name: Check the scenarios
         if: github.event_name != 'schedule'
@@ -40,22 +43,38 @@ jobs:
       - name: Sweep, with new seeds each night
         if: github.event_name == 'schedule'
         run: lgos-sim sweep scenarios --strict --for 1h --seed "$GITHUB_RUN_NUMBER$SHARD" --out lgos-sim-results
-      - name: Refuse an update of lgos-sim whose nodes are slower
-        if: github.event_name == 'pull_request' && matrix.shard == 1
-        run: |
-          git fetch --quiet --depth 1 origin "$GITHUB_BASE_REF"
-          before=$(git show FETCH_HEAD:lgos-sim.rev) || exit 0 # the pull request that adds the file
-          [ "$before" != "$(cat lgos-sim.rev)" ] || exit 0
-          git -C "$RUNNER_TEMP/lgos-sim" checkout --quiet "$before"
-          CGO_ENABLED=0 go -C "$RUNNER_TEMP/lgos-sim" build -o "$RUNNER_TEMP/before" ./cmd/lgos-sim
-          lgos-sim ci scenarios --strict --budget 20m --commit "$GITHUB_SHA" --compare "$RUNNER_TEMP/before" --fail-slower 25% --out lgos-sim-update
-          lgos-sim bench engine --load nodes --hosts 100 --rounds 10 --compare "$RUNNER_TEMP/before" --fail-slower 10%
       - name: Upload the results
         if: always()
         uses: actions/upload-artifact@v6
         with:
           name: lgos-sim-results-${{ matrix.shard }}
           path: lgos-sim-results
+  update: # a job of its own, so that it takes no time from the search
+    if: github.event_name == 'pull_request'
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26"
+          check-latest: true
+          cache: false
+      - name: Refuse an update of lgos-sim whose nodes are slower
+        env:
+          LGOS_SIM_URL: ${{ vars.LGOS_SIM_URL }}
+        run: |
+          git fetch --quiet --depth 1 origin "$GITHUB_BASE_REF"
+          before=$(git show FETCH_HEAD:lgos-sim.rev) || exit 0 # the pull request that adds the file
+          [ "$before" != "$(cat lgos-sim.rev)" ] || exit 0
+          git clone --quiet "$LGOS_SIM_URL" "$RUNNER_TEMP/source"
+          git -C "$RUNNER_TEMP/source" checkout --quiet "$before"
+          go -C "$RUNNER_TEMP/source" build -o "$RUNNER_TEMP/before" ./cmd/lgos-sim
+          git -C "$RUNNER_TEMP/source" checkout --quiet "$(cat lgos-sim.rev)"
+          go -C "$RUNNER_TEMP/source" build -o "$RUNNER_TEMP/bin/lgos-sim" ./cmd/lgos-sim
+          PATH="$RUNNER_TEMP/bin:$PATH"
+          lgos-sim ci scenarios --strict --budget 20m --commit "$GITHUB_SHA" --performance only --compare "$RUNNER_TEMP/before" --fail-slower 25% --out lgos-sim-update
+          lgos-sim bench engine --load nodes --hosts 100 --rounds 10 --compare "$RUNNER_TEMP/before" --fail-slower 10%
       - name: Upload the comparison
         if: always()
         uses: actions/upload-artifact@v6

@@ -1,0 +1,143 @@
+//go:build !lean
+
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/internal/gate"
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
+)
+
+// benchComparison compares this build with another. Its results.Comparison has the times, the memory and the counts of the
+// first round. The gate has the costs of all rounds, and with --fail-slower also the times, if they were interleaved.
+type benchComparison struct {
+	results.Comparison
+	series   *bench.Series
+	baseline *bench.SavedRows // nil if the other build is the first of the series
+	gate     gate.Gate
+	costs    gate.Table
+}
+
+// sides returns what the other build and this one have measured.
+func (c *benchComparison) sides() (before, after bench.SavedRows) {
+	of := func(build int) bench.SavedRows {
+		return bench.SavedRows{Rows: c.series.Rows(build), Costs: c.series.Costs(build)}
+	}
+	if c.baseline != nil {
+		return *c.baseline, of(0)
+	}
+	return of(0), of(1)
+}
+
+func (c *benchComparison) gatesTimes() bool { return c.gate.Limit != nil && c.baseline == nil }
+
+// runGate compares the costs, and adds rounds if the gate asks for them. A baseline has no more than it was saved with.
+func (c *benchComparison) runGate(ctx context.Context) (err error) {
+	most := results.MaxRounds
+	if c.baseline != nil {
+		most = 0
+		for _, m := range c.baseline.Costs {
+			most = max(most, len(m.Values))
+		}
+	}
+	c.costs, err = c.gate.Run(c.Benchmark, c.series.Len(), most, func(n int) (_, _ []results.Measure, _ error) {
+		err := c.series.Extend(ctx, n)
+		before, after := c.sides()
+		if c.gatesTimes() {
+			return append(c.series.Times(0), before.Costs...), append(c.series.Times(1), after.Costs...), err
+		}
+		return before.Costs, after.Costs, err
+	})
+	return err
+}
+
+// compareRows fills in the results.Comparison. It fails if the builds have no row in common.
+func (c *benchComparison) compareRows() error {
+	before, after := c.sides()
+	err := c.Compare(before.Rows, after.Rows)
+	remark := cmp.Or(degreeRemark(&c.Comparison), modelRemark(&c.Comparison), trafficRemark(&c.Comparison))
+	if remark == "" {
+		return err
+	}
+	c.Remarks = append(c.Remarks, remark)
+	if err != nil {
+		return fmt.Errorf("%w; %s", err, remark)
+	}
+	return nil
+}
+
+// isInGate reports whether the gate's table says more about a row.
+func (c *benchComparison) isInGate(row results.Change) bool {
+	if row.Kind == results.Timed {
+		return c.gatesTimes()
+	}
+	return row.What == results.OtherCount && bench.IsCost(results.Measure{Name: row.Name, Kind: row.Kind, Unit: row.Unit, Better: row.Better})
+}
+
+// print prints both tables. Without a limit, it leaves out the gate's if no cost has changed.
+func (c *benchComparison) print(p *printer, load float64) {
+	how := plural(c.series.Len(), "round")
+	if c.Paired {
+		how += " each, interleaved"
+	}
+	p.row(fmt.Sprintf("%-7s ", c.Benchmark), fmt.Sprintf("%s, against %s: %s, load %.1f", c.After, c.Before, how, load))
+	differs := slices.ContainsFunc(c.costs.Rows, func(r gate.Row) bool { return r.Ratio != 1 || r.Before != r.After })
+	showsGate := len(c.costs.Rows) > 0 && (differs || c.gate.Limit != nil)
+	if rest := slices.DeleteFunc(slices.Clone(c.Changes), c.isInGate); showsGate && len(rest) > 0 {
+		c.Changes = rest
+	}
+	if c.series.Stride > 0 && c.series.Len() > 1 && c.Count(results.OtherCount) > 0 {
+		c.Remarks = append(c.Remarks, "each round has its own seeds; these counts are those of the first, and may differ by chance")
+	}
+	if c.Benchmark == "gossip" {
+		c.useLabels()
+	}
+	fmt.Fprint(p, &c.Comparison)
+	if showsGate {
+		p.row("perf    ", c.gate.Summary([]gate.Table{c.costs}, c.Before, "round"))
+		fmt.Fprint(p, c.costs)
+	}
+}
+
+// useLabels replaces the keys of gossip metrics by the labels that the benchmark's own table has.
+func (c *benchComparison) useLabels() {
+	for i := range c.Changes {
+		c.Changes[i].Name = bench.MetricLabel(c.Changes[i].Name)
+	}
+	for i := range c.costs.Rows {
+		c.costs.Rows[i].Name = bench.MetricLabel(c.costs.Rows[i].Name)
+	}
+	for _, names := range [][]string{c.OnlyBefore, c.OnlyAfter} {
+		for i := range names {
+			names[i] = bench.MetricLabel(names[i])
+		}
+	}
+}
+
+// verdict returns the exit of --fail-slower, whose value is limit.
+func (c *benchComparison) verdict(limit string) error {
+	before, after := c.sides()
+	lost := bench.LostCosts(before.Costs, after.Costs, after.Rows)
+	switch outcome := c.costs.Outcome(); {
+	case outcome == results.Fail:
+		return exit{exitFail, fmt.Sprintf("worse by more than %s: %s", limit, c.costs.Names(gate.Fail))}
+	case outcome == results.Unknown:
+		advice := "give more --rounds"
+		if c.baseline != nil {
+			advice = "save the baseline with more --rounds, or compare with a revision"
+		}
+		return exit{exitNotGreen, fmt.Sprintf("undecided after %s: the estimate exceeds %s, but the interval does not, for %s; %s",
+			plural(c.costs.Samples, "round"), limit, c.costs.Names(gate.Undecided), advice)}
+	case len(lost) > 0:
+		return exit{exitNotGreen, fmt.Sprintf("undecided: only %s has a value of %s", c.Before, strings.Join(lost, ", "))}
+	case len(c.costs.Rows) == 0:
+		return exit{exitNotGreen, "undecided: the builds have no time, delay or count of bytes in common"}
+	}
+	return nil
+}

@@ -41,6 +41,9 @@ func keepFinished(ctx context.Context, err error, cases int, plot func() error) 
 	return err
 }
 
+// crdtSize is CRDTOptions.Size. Tests lower it.
+var crdtSize int
+
 func newBench() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "bench",
@@ -83,7 +86,7 @@ func newBench() *cobra.Command {
 	engine.Flags().StringSliceVar(&loads, "load", nil, "workloads: jitter, ties, queues, lan (the default), or nodes")
 	engine.Flags().IntSliceVar(&workers, "workers", nil, "also measure the parallel engine with these thread counts, as in 1,2\n(also --threads)")
 	acceptAliases(engine, map[string]string{"threads": "workers", "jobs": "workers"})
-	crdt := bench.CRDTOptions{}
+	crdt := bench.CRDTOptions{Size: crdtSize}
 	types := benchCommand("crdt", "Time the text, tree and map CRDTs, optionally against other libraries", func() error { return nil }, func(ctx context.Context, say func(string)) (benchTable, error) {
 		crdt.Stop, crdt.Progress = interrupted(ctx), say
 		return bench.CRDT(crdt)

@@ -21,6 +21,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
 )
 
+// No flag makes bench crdt small. This also holds in the processes of its rounds, which run no test.
+func init() { crdtSize = 10_000 }
+
 // smallBenchmarks has the flags that make each benchmark cheap.
 var smallBenchmarks = map[string]string{
 	"engine": "--hosts=100 --load=lan",

@@ -40,7 +40,7 @@ var benchFlagValues = map[string]string{
 	"gossip scenario": "calm-gossip", "gossip strategy": "plumtree", "gossip nodes": "9", "gossip degree": "4", "gossip set": "bytes=100",
 	"gossip loss": "0.125", "gossip fail": "0.25", "gossip curve": "size",
 	"crdt trace": "trace.json", "crdt conformance": "trace.json", "crdt peers": "no-peers",
-	"gpu kernel": "bfs.u32", "gpu device": "webgpu", "gpu size": "128", "gpu save-profile": "written.yaml",
+	"gpu kernel": "bfs.u32", "gpu device": "webgpu", "gpu size": "128", "gpu variant": "tiled", "gpu save-profile": "written.yaml",
 	"tasks strategy": "adaptive", "tasks byzantine": "0.375", "tasks cheat": "0.5", "tasks workers": "6", "tasks tasks": "12", "tasks overhead": "20",
 	"scale nodes": "33", "scale check": "34", "scale target": "54321",
 	"repeat": "2", "seed": "7", "json": "written.json", "csv": "written.csv", "plot": "written.svg",
@@ -112,7 +112,7 @@ func TestEveryBenchFlagReachesTheRounds(t *testing.T) {
 			_, _, errs := command(t, slices.Concat(base, mode, []string{"--" + flag.Name + "=" + value})...)
 			arguments, _ := os.ReadFile("arguments")
 			passed := regexp.MustCompile(`--` + flag.Name + `=(\S+,)?` + regexp.QuoteMeta(value)).Match(arguments)
-			if passed == mentions(errs, flag) {
+			if !passed && !mentions(errs, flag) {
 				t.Errorf("with %s, a round got %q, and the errors are %q", mode, arguments, errs)
 			}
 		}

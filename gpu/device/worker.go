@@ -93,6 +93,9 @@ func newAdapter() (*adapter, error) {
 	wgpu.SetLogLevel(wgpu.LogLevelError)
 	instance := wgpu.CreateInstance(nil) // the library would read past the end of a descriptor
 	a, err := instance.RequestAdapter(&wgpu.RequestAdapterOptions{PowerPreference: wgpu.PowerPreferenceHighPerformance})
+	if (err != nil || a == nil) && runtime.GOOS == "darwin" {
+		return nil, errors.New("no adapter: Metal offers no device")
+	}
 	if err != nil || a == nil {
 		return nil, errors.New("no adapter: a Vulkan driver is missing")
 	}

@@ -115,6 +115,7 @@ func (t *GPUTable) measures() (out []results.Measure) {
 			equal = 1
 		}
 		out = append(out, noisy(results.Timed, name+"time", "s", r.Median)...)
+		out = append(out, noisy(results.Timed, name+"compute", "s", r.Phases.Compute)...)
 		out = append(out, count(name+"work", r.Unit, "", float64(r.Work)), count(name+"equal bits", "", "higher", equal))
 	}
 	return out

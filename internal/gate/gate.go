@@ -52,8 +52,8 @@ func (g Gate) comparison(looks int) results.Comparison {
 	return results.Comparison{Paired: true, Confidence: 1 - (1-Confidence)/float64(max(g.Tables, 1)*looks)}
 }
 
-// Run takes the first samples, and doubles them up to twice while the table is undecided, but not beyond most. If the sampler
-// fails, Run returns its error with the table so far.
+// Run takes the first samples, and doubles them up to twice while the table is undecided or has no interval, but not
+// beyond most. If the sampler fails, Run returns its error with the table so far.
 func (g Gate) Run(name string, first, most int, sample Sampler) (Table, error) {
 	t := Table{Name: name}
 	sizes := []int{min(first, most)}
@@ -67,7 +67,8 @@ func (g Gate) Run(name string, first, most int, sample Sampler) (Table, error) {
 		}
 		t.Samples = n
 		t.Rows = g.evaluate(g.comparison(len(sizes)), before, after)
-		if t.Outcome() != results.Unknown {
+		tooFew := len(t.Rows) > 0 && !t.HasInterval()
+		if t.Outcome() != results.Unknown && !tooFew {
 			break
 		}
 	}

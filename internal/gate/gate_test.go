@@ -83,6 +83,13 @@ func TestEqualBuildsPass(t *testing.T) {
 	}
 }
 
+func TestTooFewSamplesAreDoubled(t *testing.T) {
+	table, err := Gate{Limit: new(0.25)}.Run("s", 4, 100, scaled("lower", cycle(1)))
+	if err != nil || table.Samples != 8 || !table.HasInterval() {
+		t.Errorf("%d samples (%v):\n%s", table.Samples, err, table)
+	}
+}
+
 func TestErrorKeepsTheTable(t *testing.T) {
 	stopped := errors.New("stopped")
 	g := Gate{Limit: new(0.25)}

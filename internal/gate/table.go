@@ -41,6 +41,11 @@ func (t Table) With(v Verdict) []Row {
 	return slices.DeleteFunc(slices.Clone(t.Rows), func(r Row) bool { return r.Verdict != v })
 }
 
+// HasInterval reports whether any row had enough samples for an interval.
+func (t Table) HasInterval() bool {
+	return slices.ContainsFunc(t.Rows, func(r Row) bool { return r.What != results.TooFew })
+}
+
 // Outcome returns Fail if a row fails, or else Unknown if one is undecided, or else Pass.
 func (t Table) Outcome() results.Outcome {
 	switch {

@@ -29,9 +29,7 @@ func (p *performance) skip(what, why string) {
 // whyUndecided returns why the tables allow no pass although they show no regression, or "".
 func (p *performance) whyUndecided() string {
 	var open []string
-	hasInterval := false
 	for _, t := range p.tables {
-		hasInterval = hasInterval || len(t.Rows) > len(t.With(gate.TooFew))
 		if t.Outcome() == results.Unknown {
 			open = append(open, fmt.Sprintf("%s in %s, after %d seeds", t.Names(gate.Undecided), t.Name, t.Samples))
 		}
@@ -39,7 +37,7 @@ func (p *performance) whyUndecided() string {
 	switch {
 	case len(open) > 0:
 		return "the estimate exceeds the limit, but the interval does not, for " + strings.Join(open, "; ")
-	case !hasInterval:
+	case !slices.ContainsFunc(p.tables, gate.Table.HasInterval):
 		return "nothing could be compared"
 	}
 	return ""

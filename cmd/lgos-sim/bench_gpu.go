@@ -37,6 +37,10 @@ func newBenchGPU() *cobra.Command {
 	cmd.Long = cmd.Short + ".\nWithout --device it times all that are available, the reference, gonum and ONNX Runtime.\n" +
 		"For WebGPU it also gives the phases, the device's peaks, and the size from which it beats the CPU.\n" +
 		"A profile is that of the first --device, or else of the browser."
+	cmd.PreRun = func(cmd *cobra.Command, _ []string) {
+		runsShaders := len(f.Devices) == 0 || f.Browser || slices.Contains(f.Devices, device.WebGPU) || slices.Contains(f.Devices, bench.Browser)
+		warnOfIgnored(cmd, noEffect{!runsShaders, "variant", "on these devices, which run no shaders"})
+	}
 	flags := cmd.Flags()
 	flags.StringSliceVar(&f.Kernels, "kernel", nil, "time only these kernels, as in matmul.f32,bfs.u32")
 	flags.StringSliceVar(&f.Devices, "device", nil, "time only these: "+strings.Join(bench.GPUDevices(), ", "))

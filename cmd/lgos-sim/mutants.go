@@ -102,7 +102,7 @@ of gremlins. A seeded sample of them is tested by the package's unit tests, then
 	fs.StringVar(&o.Keep, "keep", "", "save the detections in `FILE`, if all mutants are killed")
 	fs.StringVar(&file, "json", "", "also write the report to `FILE`")
 	fs.IntVar(&generated.Generator, "generator", 0, "with --generated: `VERSION` of the generator (default: the newest)")
-	fs.DurationVar(&generated.CPU, "cpu", 0, "with --generated: the most CPU `TIME` of one search (default: 10m)")
+	fs.DurationVar(&generated.CPU, "cpu", 0, "with --generated: the most CPU `TIME` of one search")
 	fs.BoolVar(&generated.Directed, "directed", false, "with --generated: compare a directed search with the sweep")
 	fs.StringVar(&generated.Corpus, "corpus", "", "with --directed: `FOLDER` that sweep --corpus has filled")
 	fs.BoolVar(&auto, "auto", false, "generate mutants with mutation operators")

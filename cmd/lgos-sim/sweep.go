@@ -29,6 +29,8 @@ import (
 const sweepDir = runsDir + "/sweep"
 
 type sweepFlags struct {
+	inProcess bool // for mutants --cpu, whose limit is on one process
+
 	seed             uint64
 	runs             int
 	span             time.Duration
@@ -96,6 +98,8 @@ goal that a generated sweep of 20,000 runs or more never reached (600 with --gen
 	fs.StringVar(&f.maxMem, "max-mem", "", "stop a run as unknown if its worker's heap exceeds `SIZE`")
 	fs.IntVar(&f.generator, "generator", 0, "`VERSION` of the generator (default: the newest, or 1 with --only)")
 	fs.BoolVar(&f.failFast, "fail-fast", false, "stop at the first run that fails")
+	fs.BoolVar(&f.inProcess, "in-process", false, "start no workers")
+	_ = fs.MarkHidden("in-process") // it fails only if the flag is missing
 	fs.BoolVar(&f.directed, "directed", false, "search where node/ was edited, until a run fails")
 	fs.StringVar(&f.since, "since", "HEAD", "with --directed: count the edits since `REV`")
 	fs.StringVar(&f.corpus, "corpus", "", "`FOLDER` that says which runs reach which functions:\nread with --directed, otherwise filled")

@@ -150,8 +150,11 @@ func (f *workerFlags) run(cmd *cobra.Command) error {
 	return nil
 }
 
-// workerPool returns the worker processes for a sweep, or nil if this build has no NATS.
+// workerPool returns the worker processes for a sweep, or nil if the runs execute in this process.
 func (f *sweepFlags) workerPool(say func(string)) (search.Crew, error) {
+	if f.inProcess {
+		return nil, nil
+	}
 	if !fleet.Builds && f.link.URL == "" {
 		say("this build has no NATS: the runs execute in this process")
 		return nil, nil

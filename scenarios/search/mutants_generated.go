@@ -27,7 +27,7 @@ type GeneratedOptions struct {
 	Generator int // its version; 0 means the newest
 
 	Sample int           // test only so many mutants, which Seed selects; 0 means all
-	CPU    time.Duration // the most for one search; 0 means 10 minutes
+	CPU    time.Duration // the most for one search; 0 means 10 minutes for each of its processes
 
 	// Directed also treats each mutant as a commit, and makes a directed search for it, which reads Corpus. Only the mutants of the
 	// node that a checker catches and that can share a binary take part, and each has a seed of its own.
@@ -148,8 +148,14 @@ func (w *mutantBuilder) sweepMutant(m *Mutant, unmutated string, g GeneratedOpti
 	}
 	out := filepath.Join(w.temp, m.Name+".sweep")
 	defer os.RemoveAll(out)
-	sweep := mutated.within(g).process(w.root, binary, "sweep", "--fail-fast", "--jobs", "1", "--repeat", "0", "--out", out,
-		"--seed", strconv.FormatUint(g.Seed, 10), "--seeds", strconv.Itoa(g.Runs), "--generator", strconv.Itoa(g.Generator))
+	args := []string{
+		"sweep", "--fail-fast", "--jobs", "1", "--repeat", "0", "--out", out,
+		"--seed", strconv.FormatUint(g.Seed, 10), "--seeds", strconv.Itoa(g.Runs), "--generator", strconv.Itoa(g.Generator),
+	}
+	if g.CPU > 0 { // a sweep would replace a worker that has reached the limit
+		args = append(args, "--in-process")
+	}
+	sweep := mutated.within(g).process(w.root, binary, args...)
 	f.CPU = results.Seconds(sweep.cpu)
 	failed, err := firstSavedFailure(out)
 	switch {
@@ -157,6 +163,8 @@ func (w *mutantBuilder) sweepMutant(m *Mutant, unmutated string, g GeneratedOpti
 		f.Status, f.Why = Undone, "interrupted"
 	case err != nil:
 		f.Status, f.Why = Undone, err.Error()+": "+sweep.output
+	case failed == nil && strings.Contains(sweep.output, "\ngoroutine "):
+		f.Status, f.Why = Undone, "the sweep crashed: "+sweep.output
 	case failed == nil:
 		f.Status, f.Why = Survived, "no run failed"
 	default:

@@ -141,7 +141,7 @@ func (c *Checker) editsEarlierVersion(o *model.Operation) bool {
 func (c *Checker) mayOmitRemoval(o *model.Operation, reader decode.Key) bool {
 	isOmitted := func(r *model.RightsOp) bool { return r.Op.At <= o.At }
 	return c.editsEarlierVersion(o) && slices.ContainsFunc(o.Space.UsersOf(reader, o.At), func(user decode.Key) bool {
-		return slices.ContainsFunc(o.Space.RevocationsUnseenBy(o, user), isOmitted)
+		return slices.ContainsFunc(o.Space.RemovalsUnseenBy(o, user), isOmitted)
 	})
 }
 

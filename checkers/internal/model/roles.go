@@ -87,6 +87,17 @@ func (s *Space) RevocationsUnseenBy(o *Operation, who decode.Key) []*RightsOp {
 	return slices.DeleteFunc(slices.Clone(s.revokes[who]), func(r *RightsOp) bool { return o.RightsPast.Has(r.Number) })
 }
 
+// RemovalsUnseenBy is RevocationsUnseenBy, with the recalls of the identity's delegations too.
+func (s *Space) RemovalsUnseenBy(o *Operation, who decode.Key) []*RightsOp {
+	removals := s.RevocationsUnseenBy(o, who)
+	for _, r := range s.endings {
+		if r.Kind == RecallKind && slices.Contains(r.Named, who) && !o.RightsPast.Has(r.Number) {
+			removals = append(removals, r)
+		}
+	}
+	return removals
+}
+
 // IsValidIn reports whether a set of operations, such as a causal past, has a rights operation and does not invalidate it.
 func (r *RightsOp) IsValidIn(set container.Bitset) bool {
 	return set.Has(r.Op.Index) && !r.Op.Space.AuthorizeSet(set).IsVoid(r.Op)

@@ -10,13 +10,13 @@ import (
 // askPriorities weighs the scores of the views' priorities with the subjects' ranks in the whole graph. Workers get no score.
 func askPriorities(s *kit.Space, a kit.Args) (analysis.Question, error) {
 	x := indexOf(s)
-	events := x.newestOfAll()
+	events := windowOf(x.newestOfAll())
 	if a.Has("feed") {
 		chosen := feedOf(s, a.Element("feed"))
 		if !chosen.shownTo(s.Me) {
 			return analysis.Question{}, step.DenyNotFound.Errorf("the feed is not shown to you")
 		}
-		events = x.newestRows(chosen.selection)
+		events = windowOf(x.newestRows(chosen.selection))
 	}
 	_, _, ages := periods(s, x.recentDigests(s), events)
 	activity := map[op.Element]uint32{}

@@ -29,8 +29,9 @@ const (
 	maxListedFeeds   = limits.HubFeeds // of the user's own, and of others
 	maxDigestSeconds = 24 * 60 * 60
 	defaultItems     = limits.HubItems
-	maxItems         = 100              // of a page, and of the notifications, whose ids must fit in one register
-	window           = limits.HubWindow // the events over which groups and priorities are computed
+	maxItems         = 100                     // of a page, and of the notifications, whose ids must fit in one register
+	window           = limits.HubWindow        // the events over which groups and priorities are computed
+	selectedRows     = max(window, maxItems+1) // enough for the window, and for the longest page and its field more
 	maxGroups        = limits.HubGroups
 )
 

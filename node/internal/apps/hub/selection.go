@@ -57,9 +57,9 @@ func (x *index) mergeOf(sel selection) merge {
 	return m
 }
 
-// newestRows returns a window of selected events, newest first. The result is valid until the next call.
+// newestRows returns the newest of the selected events, newest first. The result is valid until the next call.
 func (x *index) newestRows(sel selection) []row {
-	x.window = slices.AppendSeq(x.window[:0], x.newest(sel, window))
+	x.window = slices.AppendSeq(x.window[:0], x.newest(sel, selectedRows))
 	return x.window
 }
 
@@ -69,10 +69,13 @@ func (x *index) newestOfAll() []row {
 	if all == nil {
 		return nil
 	}
-	x.window = append(x.window[:0], all.timeline[max(0, len(all.timeline)-window):]...)
+	x.window = append(x.window[:0], all.timeline[max(0, len(all.timeline)-selectedRows):]...)
 	slices.Reverse(x.window)
 	return x.window
 }
+
+// windowOf returns those of some events, newest first, over which groups and priorities are computed.
+func windowOf(events []row) []row { return events[:min(len(events), window)] }
 
 // merge holds lists of events, ascending by their last events. None is empty.
 type merge []rows

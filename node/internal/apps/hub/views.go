@@ -162,8 +162,8 @@ func (p *page) render(s *kit.Space, x *index, events []row, limit int) {
 		return r.event.shown.Get(s, func() cbor.RawMessage { return s.Encode(x.itemOf(s, r.event)) })
 	})
 	var projects, subjects, types, agents ranking
-	digests, pending, ages := periods(s, x.recentDigests(s), events)
-	for i, e := range events {
+	digests, pending, ages := periods(s, x.recentDigests(s), windowOf(events))
+	for i, e := range windowOf(events) {
 		projects.add(e.groups.project, 1)
 		types.add(e.groups.kind, 1)
 		agents.add(e.groups.agent, 1)

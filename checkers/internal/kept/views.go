@@ -37,6 +37,8 @@ type view struct {
 	body     string // of a document: the text of its blocks, without white space
 	found    bool   // it says that its element exists
 	isCutOff bool   // a list may have more items than it can show
+
+	cutsTitles bool // it shows only the beginning of a long text
 }
 
 // label is a text of a card, with an element that the card names. Each text also has a label without an element, and each
@@ -48,7 +50,7 @@ type label struct {
 
 // read returns what a reader is shown for a query.
 func (r reader) read(v sim.View, space decode.Key, q prose.Query) *view {
-	x := &view{texts: map[label]bool{}}
+	x := &view{texts: map[label]bool{}, cutsTitles: q.IsCut}
 	for page := 0; page == 0 || x.isCutOff && q.Skip != ""; page++ {
 		reply := r.ask(v, space, q.Fields(page))
 		longest := x.add(reply)
@@ -101,7 +103,7 @@ func (x *view) shows(t *prose.Token, f *prose.Fate, titleLength int) bool {
 		return x.texts[label{element: t.Element}]
 	}
 	has := func(text string) bool {
-		if t.Kind.IsCut && utf8.RuneCountInString(text) > titleLength {
+		if x.cutsTitles && utf8.RuneCountInString(text) > titleLength {
 			text = string([]rune(text)[:titleLength])
 		}
 		return x.texts[label{t.Element, text}]

@@ -13,8 +13,9 @@ func TestOnlyASummaryMayCutATextAtItsLimit(t *testing.T) {
 		shown string
 		want  bool
 	}{{true, "Bläu", true}, {true, "Blä", false}, {false, "Bläu", false}} {
-		token := &prose.Token{Kind: &prose.Kind{IsCut: c.isCut}, Text: "Bläue"}
+		token := &prose.Token{Kind: &prose.Kind{}, Text: "Bläue"}
 		x := &view{texts: map[label]bool{{token.Element, c.shown}: true}}
+		x.cutsTitles = c.isCut
 		if got := x.shows(token, &prose.Fate{}, titleLength); got != c.want {
 			t.Errorf("%+v: got %t", c, got)
 		}

@@ -16,7 +16,6 @@ type Kind struct {
 	AnyWriter bool // every writer may replace its prose; otherwise only its creator and admins
 	Merged    bool // replacements are merged, so two of them may give a third text
 	Body      bool // it is text in a document, which edits change in part; see documents.go
-	IsCut     bool // views show it only as the title of a summary, which has a limit of length
 
 	HasPlaceholder bool // under charter version 3 it stays for its contents if its creation is invalidated
 
@@ -45,6 +44,7 @@ type View struct {
 	Do      string
 	Of      string // the field that names the element or one of its containers; "" if there is none
 	Learner bool   // the field "learner" names the creator of the submission
+	IsCut   bool   // it shows the text only as the title of a summary, which has a limit of length
 
 	Limit string // the field that bounds its lists; "" if they have no bound
 	Most  int    // the greatest length of a list
@@ -143,7 +143,7 @@ func goalsKinds() []Kind {
 		},
 		{
 			// It outlasts its goal, and then only links to it show it.
-			Name: "milestone", Fields: list("title"), HasPlaceholder: true, Views: append(listing("view_progress", "goal"), View{Do: "view_links", Of: Itself}),
+			Name: "milestone", Fields: list("title"), HasPlaceholder: true, Views: append(listing("view_progress", "goal"), View{Do: "view_links", Of: Itself, IsCut: true}),
 			Creates: list("create_milestone"), Replaces: list("update_milestone"), Removes: list("delete_milestone"),
 		},
 		{
@@ -197,7 +197,7 @@ func spaceKinds() []Kind {
 	access := []View{{Do: "view_access", Limit: "limit", Most: longestAccessList}}
 	return []Kind{
 		{
-			Name: "feed", Fields: list("name"), IsCut: true, Audience: Creator, Views: []View{{Do: "view_feed", Of: "feed"}},
+			Name: "feed", Fields: list("name"), Audience: Creator, Views: []View{{Do: "view_feed", Of: "feed", IsCut: true}},
 			Creates: list("create_feed"), Replaces: list("configure_feed"), Removes: list("delete_feed"),
 		},
 		{Name: "settings", Fields: list("title", "description"), Views: access, OnePer: list("space"), Creates: list("configure_space")},

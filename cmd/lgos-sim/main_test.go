@@ -421,7 +421,7 @@ func TestMistakes(t *testing.T) {
 		{"run calm-day --set pi=3", "no such key; it has"}, {"run calm-day --set store", "write KEY=VALUE"}, {"run calm-day --set loss=2", "is not a fraction"},
 		{"run calm-day --set loss=0 --set loss=0", "given twice"}, {"run calm-day --max-mem lots", "write a size"}, {"run calm-day --device abacus", "cpu, webgpu or auto"},
 		{"run calm-day --nodes 1", "--nodes 1"}, {"run " + bad, "nodez"}, {"replay nowhere", "is not a run"}, {"replay calm-day", "say which seed, as in calm-day@1"}, {"replay " + dir, results.FileName},
-		{"replay calm-day@1 --until noon", "not an event key"}, {"trace calm-day@1 --kind gossip", "known are boot"}, {"trace calm-day@1 --op xyz", "hexadecimal"},
+		{"replay calm-day@1 --until noon", "give a virtual time"}, {"trace calm-day@1 --kind gossip", "known are boot"}, {"trace calm-day@1 --op xyz", "hexadecimal"},
 		{"trace calm-day@1 --from 5s --to 1s", "is before"}, {"describe nowhere", "nowhere"}, {"dance", "unknown command"}, {"bench engine --peers nowhere", "nowhere"},
 	} {
 		args := strings.Fields(c.args)

@@ -73,6 +73,7 @@ func staleCases() []staleCase {
 		{line: "bench gossip --nodes 4 --csv=out/t.csv", files: map[string]string{"out/t.csv": ""}},
 		{line: "bench tasks" + tables, files: withPlot},
 		{line: "bench gpu --device cpu" + tables, files: withPlot},
+		{line: "bench gpu --device cpu --csv=out/t.csv", files: map[string]string{"out/t.csv": ""}},
 	}
 }
 

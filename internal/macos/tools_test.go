@@ -61,7 +61,7 @@ var builtins = map[string]options{
 
 // uncheckedCommands may have any option.
 var uncheckedCommands = slices.Concat(
-	strings.Fields(": [ cd command compgen continue echo exec exit printf pwd return set shift source trap true"), // builtins
+	strings.Fields(": [ cd command compgen continue echo exec exit printf pwd return set shift source trap true unset"), // builtins
 	strings.Fields("git go make node npm"),           // the manual asks for them
 	strings.Fields("apt-get ldconfig open xdg-open"), // each runs only on the system that has it
 )

@@ -184,6 +184,8 @@ func (a *audit) decide(t *text) (isDeleted bool, skip string) {
 		return isDeleted, skip
 	case t.mark == "":
 		return true, skipNoMark
+	case a.isInOtherSpace(t.mark):
+		return true, skipCopied
 	}
 	var derived []*model.Operation
 	for _, o := range t.carriers {
@@ -351,6 +353,11 @@ func (a *audit) isCopy(o *model.Operation, m holdings.Mark) bool {
 	}
 	copiesByItself := r.Kind == "create_task_from" || r.Kind == "record_subscription" // a record keeps the name of its plan
 	return copiesByItself || slices.Contains(a.search.SourcesOf(m), r)
+}
+
+// isInOtherSpace reports whether a user has also written a mark in another space. A disk or a frame may then have it from there.
+func (a *audit) isInOtherSpace(m holdings.Mark) bool {
+	return slices.ContainsFunc(a.search.SourcesOf(m), func(r *model.Request) bool { return r.Space != a.space.ID && r.Signed != nil })
 }
 
 // isDue reports whether a text must be gone from a host at some time in one of its boots.

@@ -39,15 +39,15 @@ test_sizes() {
 
 names=$($sim list --names --runnable | grep -vx two-writers) || exit
 [ -z "${SMALL:-}" ] || names=$(grep -vx translated-call <<<"$names") # its model has 151 MB
-worst=0
+worst=0 size=(--nodes "$nodes")
 if [ "$command" = run ]; then
   [ "${SMALL:-}" ] || exec $sim run two-writers:8 $names --nodes "$nodes" "$@"
   names=$(test_sizes $names) || exit
-  part=0/1
+  part=0/1 size=()
 else
   names=$(awk -v i="${part%/*}" -v n="${part#*/}" '(NR - 1) % n == i % n' <<<"$names")
 fi
-$sim "$command" $names --nodes "$nodes" "$@" || worst=$?
+$sim "$command" $names ${size[@]+"${size[@]}"} "$@" || worst=$?
 [ $((${part%/*} % ${part#*/})) = 0 ] || exit "$worst"
 
 # Alone, a run would write its record to OUT itself.

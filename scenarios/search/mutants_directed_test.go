@@ -82,7 +82,7 @@ func TestMutantsAsCommits(t *testing.T) {
 		"common": {"node/replica/replica.go", "if len(p.from) < r.cfg.Receipts {", "if len(p.from)+1 < r.cfg.Receipts {"},
 		"rare":   {"node/launcher/manifest.go", "return v.rotations > o.rotations ||", "return v.rotations > o.rotations+9 ||"},
 	} {
-		text := fmt.Sprintf("file: %s\nfind: %q\nreplace: %q\nabout: A bug.\nscenario: calm-day\ncaught_by: durability\nsilent: []\n", edit.File, edit.Find, edit.Replace)
+		text := fmt.Sprintf("file: %s\nfind: %q\nreplace: %q\nabout: A bug.\nscenario: calm-day\ncaught_by: durability\nsilent: [policy]\n", edit.File, edit.Find, edit.Replace)
 		err := os.WriteFile(filepath.Join(dir, name+".yaml"), []byte(text), 0o644)
 		if err != nil {
 			t.Fatal(err)

@@ -42,7 +42,7 @@ func TestEachScript(t *testing.T) {
 		{"SMALL=", "twice 60 --seed 1", "twice a misfits bb ab long --nodes 60 --seed 1\ntwice two-writers --nodes 8 --seed 1" + short},
 		{"PART=0/2", "twice 60", "twice a bb long --nodes 60\ntwice two-writers --nodes 8" + short},
 		{"PART=1/2", "twice 60", "twice misfits ab --nodes 60\n"},
-		{"SMALL=1", "run 60 --out o", "run long:24 misfits:20 ab:12 a:40 bb:60 --nodes 60 --out o\nrun two-writers --nodes 8 --out o/two-writers-1" + short},
+		{"SMALL=1", "run 60 --out o", "run long:24 misfits:20 ab:12 a:40 bb:60 --out o\nrun two-writers --nodes 8 --out o/two-writers-1" + short},
 	} {
 		out, code := tree.shell("scripts/each.sh "+c.args, c.env)
 		if out != c.want || (code != 0) != strings.HasSuffix(c.want, short) {

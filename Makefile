@@ -71,7 +71,7 @@ build: ## build bin/lgos-sim
 lean: ## after an edit of the node: build bin/lgos-sim-lean, which runs, replays and explains on the CPU
 	@scripts/build.sh $(SIM)-lean -tags lean,nogpu $(BUILD_FLAGS)
 
-setup: ## install a Vulkan driver, ONNX Runtime, the embedding model, Chromium and playwright-core, or print how
+setup: ## install a Vulkan driver, ONNX Runtime, the embedding model, Chromium, playwright-core and axe-core, or print how
 	@scripts/setup.sh
 
 # The packages with files that only a build for a browser compiles.

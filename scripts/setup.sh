@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the optional dependencies: Mesa's Vulkan driver, Chromium and Python (with apt, only as root: it never uses sudo), and ONNX
-# Runtime and playwright-core (with npm, into third_party/, which git ignores), and the embedding model (from Hugging Face, into
+# Runtime, playwright-core and axe-core (with npm, into third_party/, which git ignores), and the embedding model (from Hugging Face, into
 # the user's cache folder). It is quick when all are installed. macOS needs no driver, and its user installs the browser and Python.
 #   scripts/setup.sh         if something cannot be installed, prints the command that would and exits 3
 #   scripts/setup.sh --all   also Firefox ESR, iproute2, OpenSSL, unzip, espeak-ng and qemu-user, for the slow tests; Linux only
@@ -126,28 +126,38 @@ setup_chromium() {
   fi
 }
 
-# Chromium and a pinned playwright-core, for the browser tests.
-playwright=1.56.1
-setup_browser() {
-  local sum=fa648e5442796d4160c68dcfc3914ed5224f147852264993e6376e29f0228238 folder=third_party/playwright-core
-  setup_chromium
-  [ -f "$folder/index.js" ] && has_checksum "$folder.tgz" $sum && return
+# fetch_package VERSION unpacks a package from npm into $folder, which has its name, if its archive has the checksum $sum.
+fetch_package() {
+  local name=${folder##*/}
+  [ -f "$folder/package.json" ] && has_checksum "$folder.tgz" "$sum" && return
   if ! command -v npm >/dev/null; then
-    missing "playwright-core (npm is not installed)" "install npm, then scripts/setup.sh"
+    missing "$name (npm is not installed)" "install npm, then scripts/setup.sh"
     return
   fi
-  local pack="npm pack --ignore-scripts playwright-core@$playwright"
-  echo "setup: fetching playwright-core $playwright: $pack"
-  if ! (cd "$temp" && $pack >/dev/null && tar -xzf playwright-core-*.tgz) 2>"$temp/log"; then
+  local pack="npm pack --ignore-scripts $name@$1"
+  echo "setup: fetching $name $1: $pack"
+  rm -rf "$temp/package"
+  if ! (cd "$temp" && $pack >/dev/null && tar -xzf "$name"-*.tgz) 2>"$temp/log"; then
     tail -n 5 "$temp/log" >&2
-    missing "playwright-core" "scripts/setup.sh, with access to the npm registry"
-  elif ! has_checksum "$temp"/playwright-core-*.tgz $sum; then
-    missing "playwright-core (the download has the wrong checksum)" "scripts/setup.sh, from the public npm registry"
+    missing "$name" "scripts/setup.sh, with access to the npm registry"
+  elif ! has_checksum "$temp/$name"-*.tgz "$sum"; then
+    missing "$name (the download has the wrong checksum)" "scripts/setup.sh, from the public npm registry"
   else
     mkdir -p third_party
     rm -rf "$folder" "$folder.new"
-    cp -r "$temp/package" "$folder.new" && cp "$temp"/playwright-core-*.tgz "$folder.tgz" && mv "$folder.new" "$folder"
+    cp -r "$temp/package" "$folder.new" && cp "$temp/$name"-*.tgz "$folder.tgz" && mv "$folder.new" "$folder"
   fi
+}
+
+# Chromium, and a pinned playwright-core and axe-core, for the browser tests.
+playwright=1.56.1 axe=4.14.1
+setup_browser() {
+  local sum folder
+  setup_chromium
+  sum=fa648e5442796d4160c68dcfc3914ed5224f147852264993e6376e29f0228238 folder=third_party/playwright-core
+  fetch_package $playwright
+  sum=e6b0ce02b84d892e2e33e403485e7f3d6c29e2be6df65daf44d89ba564139745 folder=third_party/axe-core
+  fetch_package $axe
 }
 
 # Firefox makes no WebRTC connection on loopback, so its tests run in network namespaces.
@@ -200,10 +210,10 @@ if [ ! "$soft" ]; then
   [ -z "$all" ] || setup_emulator
   switch=BROWSER
   if [ "${BROWSER:-}" = off ]; then
-    echo "setup: BROWSER=off: no Chromium and no playwright-core are installed, and the test of the viewer's page is switched off"
+    echo "setup: BROWSER=off: no Chromium, no playwright-core and no axe-core are installed, and the tests of pages are switched off"
   else
     setup_browser
-    found+="Chromium and playwright-core $playwright, "
+    found+="Chromium, playwright-core $playwright and axe-core $axe, "
     [ -z "$all" ] || setup_second_browser
     [ -z "$all" ] || command -v unzip >/dev/null || apt_install unzip unzip "unzip, for the test of exports"
   fi

@@ -78,7 +78,7 @@ func newMac(t *testing.T) mac {
 		m.write("clone/"+name, repositoryFile(t, name))
 	}
 
-	for _, name := range []string{"index.js", "gun.js", "bin/napi-v6/darwin/arm64/libonnxruntime.1.24.3.dylib"} {
+	for _, name := range []string{"package.json", "gun.js", "bin/napi-v6/darwin/arm64/libonnxruntime.1.24.3.dylib"} {
 		m.write("package/"+name, libraryContent)
 	}
 	m.mustRun("cd .. && tar -czf package.tgz package")

@@ -19,8 +19,8 @@ func TestTargets(t *testing.T) {
 	m.mustRun("make test", "eslint <a page.ts>", "lgos-sim run churn:", " unlisted:12 ", "lgos-sim mutants", "go test with Chrome --version")
 	m.write("clone/results/runs/latest/report.html", "")
 	m.mustRun("make report", "open results/runs/latest/report.html")
-	if log := m.read("npm.log"); strings.Count(log, "npm pack") != 3 {
-		t.Errorf("want one download each of ONNX Runtime, playwright-core and GUN, got:\n%s", log)
+	if log := m.read("npm.log"); strings.Count(log, "npm pack") != 4 {
+		t.Errorf("want one download each of ONNX Runtime, playwright-core, axe-core and GUN, got:\n%s", log)
 	}
 }
 

@@ -1,6 +1,7 @@
 package results
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -99,6 +100,16 @@ func SumFaults(faults []Fault, end Seconds) (out []FaultSum) {
 		out = append(out, s)
 	}
 	return out
+}
+
+// faultKinds lists the kinds in order of their first window.
+func faultKinds(faults []Fault) (kinds []string) {
+	for _, f := range slices.SortedStableFunc(slices.Values(faults), func(a, b Fault) int { return cmp.Compare(a.Begin, b.Begin) }) {
+		if !slices.Contains(kinds, f.Kind) {
+			kinds = append(kinds, f.Kind)
+		}
+	}
+	return kinds
 }
 
 // Remark reports the windows that had no effect, or had not begun when the run was stopped.

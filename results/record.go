@@ -1,5 +1,5 @@
 // Package results defines the output of a run: the record, its strict reader, JUnit and the HTML report. It imports
-// nothing else from this module, so a record can be read, graded and rendered without the simulator.
+// nothing of the simulator, so a record can be read, graded and rendered without it.
 package results
 
 import (

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/internal/charts"
 )
 
 // releasePrefix begins the names of the compatibility checker's series that count the honest nodes of one release.
@@ -44,12 +46,12 @@ func (v *runView) versions() figure {
 		return f
 	}
 	for i, s := range t.series {
-		f.Legend = append(f.Legend, newLegend(i, s.Name))
+		f.Legend = append(f.Legend, charts.LineKey(i, s.Name))
 	}
 	if len(v.Faults) > 0 {
-		f.Legend = append(f.Legend, legend{Area: "band", Name: "Any fault active"}, legend{Area: "mark", Name: "Fault window"})
+		f.Legend = append(f.Legend, charts.AreaKey(charts.Band, "Any fault active"), charts.AreaKey(charts.Mark, "Fault window"))
 	}
 	f.Caption = "Honest nodes that are up, by the release that they run: " + v.ReleaseSummary() + "."
-	f.SVG, f.NarrowSVG = t.draw(f.ID, f.Title, wideWidth), t.draw(f.ID+"-narrow", f.Title, narrowWidth)
+	f.SVG, f.NarrowSVG = t.draw(f.ID, f.Title, charts.WideWidth), t.draw(f.ID+"-narrow", f.Title, charts.NarrowWidth)
 	return f
 }

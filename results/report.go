@@ -8,6 +8,8 @@ import (
 	"io"
 	"slices"
 	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/internal/charts"
 )
 
 // ReportName is the file name of the report beside a record.
@@ -23,10 +25,7 @@ const (
 var reportHTML string
 
 // StyleSheet returns the report's CSS, for other pages that should look like it. It has light and dark colours.
-func StyleSheet() template.CSS { return template.CSS(reportCSS) }
-
-//go:embed report.css
-var reportCSS string
+func StyleSheet() template.CSS { return template.CSS(charts.CSS) }
 
 // detailLimit is how many runs a report shows in full. With more runs it lists all, and shows those that went wrong.
 const detailLimit = 12
@@ -52,7 +51,7 @@ func WriteBatchReport(w io.Writer, records []*Record, outcome Outcome) error {
 			}
 			return fmt.Sprint(n)
 		},
-		"span": Span, "bytes": Bytes, "plural": plural, "badge": outcomeBadge,
+		"span": Span, "bytes": Bytes, "plural": plural, "badge": outcomeBadge, "legend": charts.Legend,
 		"explain": explain, "explainMetric": explainMetric, "counters": countCounters,
 		"percentile": func(d Distribution, q float64) string {
 			if len(d.Values) == 0 {

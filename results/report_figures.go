@@ -5,6 +5,8 @@ import (
 	"html/template"
 	"slices"
 	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/internal/charts"
 )
 
 // figure is one chart of the report.
@@ -12,18 +14,10 @@ type figure struct {
 	ID, Title, Caption string
 	SVG                template.HTML
 	NarrowSVG          template.HTML // the same chart for a phone, where scaling SVG down would make its text unreadable
-	Legend             []legend
+	Legend             []charts.Key
 	Distributions      []Distribution
 	Traffic            []Traffic
 	Empty              string // why there is nothing to draw
-}
-
-// legend is one entry of a chart's legend: a line of a hue, or else an area.
-type legend struct {
-	Hue  int // 1 to 5
-	Dash string
-	Area string // the CSS class of the area
-	Name string
 }
 
 // timeline plots the convergence checker's first series, and those with the same unit, over the fault windows.
@@ -32,12 +26,12 @@ func (v *runView) timeline() figure {
 	d, _ := v.Verdict("convergence")
 	t := timeline{faults: v.Faults, end: v.Virtual}
 	for _, s := range d.Series {
-		if len(s.Y) > 0 && (len(t.series) == 0 || s.Unit == t.series[0].Unit) && len(t.series) < len(hues) {
+		if len(s.Y) > 0 && (len(t.series) == 0 || s.Unit == t.series[0].Unit) && len(t.series) < charts.Hues {
 			known := explain("convergence", s.Name)
 			if s.Name = known.Label; known.Meaning != "" {
 				f.Caption = known.Meaning + " Dips are normal while operations are in transit or a fault is active."
 			}
-			f.Legend = append(f.Legend, newLegend(len(t.series), s.Name))
+			f.Legend = append(f.Legend, charts.LineKey(len(t.series), s.Name))
 			t.series = append(t.series, s)
 		}
 	}
@@ -45,7 +39,7 @@ func (v *runView) timeline() figure {
 		return f
 	}
 	if len(v.Faults) > 0 {
-		f.Legend = append(f.Legend, legend{Area: "band", Name: "Any fault active"}, legend{Area: "mark", Name: "Fault window"})
+		f.Legend = append(f.Legend, charts.AreaKey(charts.Band, "Any fault active"), charts.AreaKey(charts.Mark, "Fault window"))
 	}
 	for _, p := range v.Problems {
 		if p.At > 0 {
@@ -53,13 +47,13 @@ func (v *runView) timeline() figure {
 		}
 	}
 	if len(t.violations) > 0 {
-		f.Legend = append(f.Legend, legend{Area: "violation", Name: "Violation"})
+		f.Legend = append(f.Legend, charts.RuleKey(charts.Bad, "Violation"))
 	}
-	width := float64(wideWidth)
+	width := float64(charts.WideWidth)
 	if len(v.Problems) > 0 { // it stands beside them
-		width = halfWidth
+		width = charts.HalfWidth
 	}
-	f.SVG, f.NarrowSVG = t.draw(f.ID, f.Title, width), t.draw(f.ID+"-narrow", f.Title, narrowWidth)
+	f.SVG, f.NarrowSVG = t.draw(f.ID, f.Title, width), t.draw(f.ID+"-narrow", f.Title, charts.NarrowWidth)
 	return f
 }
 
@@ -68,7 +62,7 @@ func (v *runView) latency(id, title, word, caption string) figure {
 	f := figure{ID: v.ID + "-" + id, Title: title, Empty: "Nothing was measured."}
 	var ds []Distribution
 	for _, d := range v.Record.Distributions {
-		if strings.Contains(d.Name, word) && (len(ds) == 0 || d.Unit == ds[0].Unit) && len(ds) < len(hues) {
+		if strings.Contains(d.Name, word) && (len(ds) == 0 || d.Unit == ds[0].Unit) && len(ds) < charts.Hues {
 			ds = append(ds, d)
 		}
 	}
@@ -79,7 +73,7 @@ func (v *runView) latency(id, title, word, caption string) figure {
 	f.Caption = caption
 	f.Distributions = ds
 	for i, d := range ds {
-		f.Legend = append(f.Legend, newLegend(i, explainMetric(d.Name).Label))
+		f.Legend = append(f.Legend, charts.LineKey(i, explainMetric(d.Name).Label))
 	}
 	return f
 }
@@ -121,17 +115,6 @@ func (v *runView) traffic() figure {
 		f.Caption += " Without a payload: " + strings.Join(bare, "; ") + "."
 	}
 	f.Traffic = rows
-	f.Legend = []legend{newLegend(0, "delivered or in flight"), newLegend(1, "lost")}
-	for i := range f.Legend {
-		f.Legend[i].Dash = ""
-	}
+	f.Legend = []charts.Key{charts.AreaKey(charts.Hue(0), "delivered or in flight"), charts.AreaKey(charts.Hue(1), "lost")}
 	return f
-}
-
-func newLegend(i int, name string) legend {
-	var dash []string
-	for _, d := range dashes[i%len(dashes)] {
-		dash = append(dash, fmt.Sprint(float64(d)))
-	}
-	return legend{Hue: 1 + i%len(hues), Dash: strings.Join(dash, " "), Name: name}
 }

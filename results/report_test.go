@@ -161,7 +161,6 @@ func TestFigures(t *testing.T) {
 		{Bytes(999), "999 B"}, {Bytes(1000), "1 kB"}, {Bytes(61_221_309), "61.2 MB"}, {Bytes(999_999), "1 MB"}, {Bytes(1 << 63), "9.22 EB"},
 		{Span(s(1.5)), "1.5 s"}, {Span(s(0.0123)), "12.3 ms"}, {Span(1500), "1.5 µs"}, {Span(7), "7 ns"}, {Span(s(3661)), "1h1m1s"},
 		{Amount(0.5, "share"), "50 %"}, {Amount(612, "ms"), "612 ms"}, {Amount(1212.25, "B"), "1.21 kB"}, {Amount(3, "votes"), "3 votes"},
-		{fmt.Sprint(niceTop(0)), "1"}, {fmt.Sprint(niceTop(812)), "1000"}, {fmt.Sprint(niceTop(1.1)), "1.2"}, {fmt.Sprint(niceTop(100)), "100"},
 	} {
 		if c.got != c.want {
 			t.Errorf("got %s, want %s", c.got, c.want)

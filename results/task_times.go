@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/internal/charts"
 )
 
 // TaskTimes returns the distribution of the time to settle, followed by those of its parts. It is empty if no task settled.
@@ -74,7 +76,7 @@ func (v *runView) taskTimes(times []Distribution) figure {
 		}
 	}
 	for i, d := range times {
-		f.Legend = append(f.Legend, newLegend(i, explainMetric(d.Name).Label))
+		f.Legend = append(f.Legend, charts.LineKey(i, explainMetric(d.Name).Label))
 	}
 	return f
 }

@@ -117,6 +117,9 @@ func check(file string, r *Record) error {
 			return bad(fmt.Sprintf("distributions[%d]", i), "q and values are not two ascending lists of one length", "each share has one value")
 		}
 	}
+	if field, why := r.Requests.check(); field != "" {
+		return bad(field, why, "each time has one value")
+	}
 	for i, e := range r.Expect {
 		if !strings.HasPrefix(e, "fail ") {
 			return bad(fmt.Sprintf("expect[%d]", i), fmt.Sprintf("%q is not an expectation", e), `write "fail CHECKER"`)

@@ -113,6 +113,7 @@ type Record struct {
 	Traffic       []Traffic      `json:"traffic,omitempty"`       // messages and bytes by kind
 	Distributions []Distribution `json:"distributions,omitempty"` // latencies and other distributions, as quantiles
 	Delays        []Delay        `json:"delays,omitempty"`        // for each measure of delay, how much work finished and what became of the rest
+	Requests      Requests       `json:"requests,omitzero"`       // the latencies and failures of clients' requests over time; absent up to v0.5
 	Metrics       []Metric       `json:"metrics,omitempty"`       // scalar metrics
 	Published     []Published    `json:"published,omitempty"`     // published results compared with this run's
 	Checkpoints   []Checkpoint   `json:"checkpoints,omitempty"`   // the digest at every virtual second

@@ -22,6 +22,8 @@ type Verdict struct {
 	Violations []Violation `json:"violations,omitempty"` // the first of each violated property; why, at_s and event describe the first in this list
 	Excused    []Violation `json:"excused,omitempty"`    // the first of each violated property that is waived; these decide nothing
 
+	Later []Violation `json:"later_violations,omitempty"` // up to 20 more of each property in violations, in the order in which they were found
+
 	Known []KnownDefect `json:"known,omitempty"` // violations that known defects of released builds explain; these decide nothing either
 }
 

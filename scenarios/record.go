@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
+	"github.com/lifegraph-os/lgos-sim/internal/requestlog"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -87,7 +88,8 @@ func (b *builder) record(res *sim.Result, m meter) results.Record {
 	r.Metrics = append(r.Metrics, results.Metric{Name: "deliveries", Value: float64(res.Deliveries)})
 	comparePublished(s, &r)
 	r.Distributions = distributions(b.config.Checkers)
-	r.Delays = b.delayCounts()
+	measures := b.measuredDelays()
+	r.Delays, r.Requests = delayCounts(measures), requestlog.Of(measures, b.unissuedRequests())
 	return r
 }
 

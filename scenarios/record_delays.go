@@ -1,6 +1,8 @@
 package scenarios
 
 import (
+	"time"
+
 	"github.com/lifegraph-os/lgos-sim/internal/delays"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
@@ -24,9 +26,19 @@ func (b *builder) measuredDelays() (all []delays.Measure) {
 	return all
 }
 
+// unissuedRequests returns the times at which clients made requests to hosts that were down.
+func (b *builder) unissuedRequests() []time.Duration {
+	for _, c := range b.config.Checkers {
+		if source, ok := c.(interface{ UnissuedRequests() []time.Duration }); ok {
+			return source.UnissuedRequests()
+		}
+	}
+	return nil
+}
+
 // delayCounts counts the work of each measure that had any.
-func (b *builder) delayCounts() (all []results.Delay) {
-	for _, m := range b.measuredDelays() {
+func delayCounts(measures []delays.Measure) (all []results.Delay) {
+	for _, m := range measures {
 		d := script.CountWork(m)
 		if d.Asked > 0 {
 			all = append(all, d)

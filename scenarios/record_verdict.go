@@ -13,7 +13,7 @@ func (b *builder) verdict(v sim.Verdict) results.Verdict {
 	out := results.Verdict{
 		Checker: v.Checker, Outcome: results.Outcome(v.Outcome.String()), Checked: v.Checked, Why: v.Why,
 		Waived: b.waiverOf(v), At: results.Seconds(v.At), Event: v.Event,
-		Violations: violations(v.Violations), Excused: violations(v.Excused),
+		Violations: violations(v.Violations), Excused: violations(v.Excused), Later: violations(b.laterViolations(v.Checker)),
 	}
 	for _, k := range v.Known {
 		first := violations([]sim.Violation{k.First})[0]
@@ -36,6 +36,16 @@ func (b *builder) verdict(v sim.Verdict) results.Verdict {
 		out.Properties = append(out.Properties, casecount.Of(p))
 	}
 	return out
+}
+
+// laterViolations returns the violations that a checker has described after the first of each property.
+func (b *builder) laterViolations(checker string) []sim.Violation {
+	for _, c := range b.config.Checkers {
+		if source, ok := c.(interface{ LaterViolations() []sim.Violation }); ok && c.Name() == checker {
+			return source.LaterViolations()
+		}
+	}
+	return nil
 }
 
 // nameAmongSpaces returns the name of a space, or "" if the run has no other.

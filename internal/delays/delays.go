@@ -61,6 +61,8 @@ type Miss struct {
 	Work
 	Cause Cause
 	Count int
+
+	Requests []Work // those of the Count pieces of work that a client asked for, even if Cause excuses them
 }
 
 // Measure is one measure of delay in a run.

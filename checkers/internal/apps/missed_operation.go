@@ -95,7 +95,7 @@ func (s *Scene) withOnly(ops []*model.Operation) *Scene {
 }
 
 // Blame adds the operation that a wrong view misses to a violation of p. It searches only for the property's first
-// violation, since no other is kept.
+// violation, since no other is explained.
 func Blame(p *report.Property, v report.Violation, missed func() *model.Operation) report.Violation {
 	if p.IsViolated() {
 		return v

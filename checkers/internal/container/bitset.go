@@ -116,3 +116,24 @@ func (s Bitset) AppendKey(b []byte) []byte {
 	}
 	return b
 }
+
+// Intersection returns the numbers that are in both s and o.
+func (s Bitset) Intersection(o Bitset) Bitset {
+	both := make(Bitset, min(len(s), len(o)))
+	for i := range both {
+		both[i] = s[i] & o[i]
+	}
+	for len(both) > 0 && both[len(both)-1] == 0 {
+		both = both[:len(both)-1]
+	}
+	return both
+}
+
+// CountShared returns the size of the intersection of s and o.
+func (s Bitset) CountShared(o Bitset) int {
+	n := 0
+	for i := range min(len(s), len(o)) {
+		n += bits.OnesCount64(s[i] & o[i])
+	}
+	return n
+}

@@ -33,6 +33,8 @@ func (d *Checker) onSaved(e *sim.Event, n *step.Note) {
 	if s := d.History.SpaceByID[decode.ToKey(t.op.Header.Space)]; s != nil {
 		d.extendSeries(e.Key.At)
 		d.due += d.numHonest[s.Number]
+		t.space = s
+		d.backlog.spreading = append(d.backlog.spreading, t)
 		d.expectReceiptRequest(e, t, s)
 	}
 }

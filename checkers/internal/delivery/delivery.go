@@ -41,10 +41,11 @@ type Checker struct {
 	due, done int           // deliveries that saved operations require, and those that were made
 	tick      time.Duration // the time of the last point of delivered
 	delivered sim.Series
+	backlog   backlog
 
 	commitQueues []*commitQueue // by host
 	replies      []*pendingReply
-	unissued     int
+	unissued     []time.Duration // the times of the requests that found their host down
 
 	sync        syncState
 	catchUps    catchUpTracker
@@ -59,6 +60,7 @@ type Checker struct {
 type trackedOp struct {
 	op       *model.Operation
 	saved    time.Duration    // when its author saved it and could send it; -1 before that
+	space    *model.Space     // nil until it is saved, and if the checkers do not know the space
 	reached  container.Bitset // hosts that have ever applied it
 	holders  container.Bitset // hosts that have applied it since their last boot
 	buffered container.Bitset // hosts that buffer it until its causal parents arrive
@@ -112,6 +114,9 @@ func New(history *model.History) *Checker {
 // be called before the run.
 func (d *Checker) KeepDeliveries() { d.keepsAll = true }
 
+// UnissuedRequests returns the times at which clients made requests to hosts that were down.
+func (d *Checker) UnissuedRequests() []time.Duration { return d.unissued }
+
 // Name implements sim.Checker.
 func (d *Checker) Name() string { return d.CheckerName }
 
@@ -124,6 +129,9 @@ func (d *Checker) Wants() sim.Kinds {
 func (d *Checker) Observe(e *sim.Event) {
 	if e = d.History.Conns.Frames.Whole(e); e == nil {
 		return
+	}
+	if e.Key.At >= d.backlog.next {
+		d.extendBacklog(e.Key.At)
 	}
 	if e.Key.At >= d.stragglers.lastScan+scanInterval {
 		d.scanStragglers(e.Key.At)
@@ -170,7 +178,7 @@ func (d *Checker) Observe(e *sim.Event) {
 			q.onCommitted(e.Key, e.Input.(*step.Committed).Err != 0)
 		}
 	case sim.OnUnissued:
-		d.unissued++
+		d.unissued = append(d.unissued, e.Key.At)
 	}
 }
 
@@ -209,6 +217,7 @@ func (d *Checker) onBoot(e *sim.Event) {
 		t.holders.Remove(int(e.Host))
 		t.buffered.Remove(int(e.Host))
 	}
+	d.backlog.rebooted = true
 	d.commitQueues[e.Host] = &commitQueue{}
 }
 
@@ -246,6 +255,7 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 	d.addCountMetrics(saved, notDue)
 	everywhere := d.addLatencyMetrics(s, end.View, saved, replyTimes)
 	d.addRecoveryTimes(end)
+	d.addBacklogSeries(end.At)
 	return d.Build(end, report.Counts(saved, "operations", d.done, "deliveries", everywhere,
 		"operations on every honest replica", len(replyTimes), "requests answered locally", d.sync.responses,
 		"sync responses", d.conns.linksChecked, "links in use", d.conns.dialsDue, "redials"))

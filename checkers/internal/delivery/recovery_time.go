@@ -90,5 +90,6 @@ func (d *Checker) addRecoveryTimes(end sim.End) {
 			samples = append(samples, delays.Sample{Work: work})
 		}
 	}
+	d.Metric("end of the last fault", r.since.Seconds(), "s")
 	d.Percentiles(timeToConverge, samples, replicas)
 }

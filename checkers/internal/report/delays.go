@@ -19,17 +19,21 @@ func (t *Builder) Miss(name string, work delays.Work, cause delays.Cause) {
 		t.misses = map[string][]delays.Miss{}
 		t.missIndex = map[missKey]int{}
 	}
-	if !cause.Late() {
-		work = delays.Work{} // excused work is only counted
-	}
 	key := missKey{name, work, cause}
+	if !cause.Late() {
+		key.work = delays.Work{} // excused work is only counted
+	}
 	i, known := t.missIndex[key]
 	if !known {
 		i = len(t.misses[name])
 		t.missIndex[key] = i
-		t.misses[name] = append(t.misses[name], delays.Miss{Work: work, Cause: cause})
+		t.misses[name] = append(t.misses[name], delays.Miss{Work: key.work, Cause: cause})
 	}
-	t.misses[name][i].Count++
+	miss := &t.misses[name][i]
+	miss.Count++
+	if work.Request != 0 {
+		miss.Requests = append(miss.Requests, work)
+	}
 }
 
 // HasMisses reports whether Miss was called for a distribution.

@@ -22,7 +22,8 @@ type declared struct {
 	builder    *Builder
 	properties []*Property
 	excuses    []*Excuse
-	violated   []*Property // those that are not waived, in the order of their first violations
+	violated   []*Property     // those that are not waived, in the order of their first violations
+	later      []sim.Violation // see LaterViolations
 	known      []sim.KnownDefect
 	pervasive  func(at time.Duration) *truth.KnownGap // see ExplainBy; may be nil
 }
@@ -160,7 +161,7 @@ func (p *Property) OnlyCount(why string) {
 // IsViolated reports whether the property already has its first violation.
 func (p *Property) IsViolated() bool { return p.result.Violated > 0 }
 
-// Fail records a violation; the format says what happened. A property keeps its first violation and counts the rest.
+// Fail records a violation; the format says what happened. A property keeps its first few violations and counts the rest.
 func (p *Property) Fail(v Violation, format string, args ...any) {
 	if v.known != nil && slices.Contains(v.known.Properties, p.result.ID) {
 		p.countKnown(v, format, args)
@@ -183,6 +184,10 @@ func (p *Property) Fail(v Violation, format string, args ...any) {
 	if waived {
 		return
 	}
+	if n := p.result.Violated; n > 1 && n <= 1+maxLater {
+		v.fields.Property, v.fields.What = p.result.ID, fmt.Sprintf(format, args...)
+		t.later = append(t.later, v.fields)
+	}
 	b := t.builder
 	if b.Violations++; b.Violations == 1 {
 		b.at, b.event, b.FirstViolation = p.first.At, p.first.Event, p.first.String()
@@ -190,6 +195,17 @@ func (p *Property) Fail(v Violation, format string, args ...any) {
 			b.FirstViolation += conformanceNote
 		}
 	}
+}
+
+// maxLater is how many violations of a property are described after its first.
+const maxLater = 20
+
+// LaterViolations returns the violations that followed the first of their property, in the order in which they were found.
+func (b *Builder) LaterViolations() []sim.Violation {
+	if b.table == nil {
+		return nil
+	}
+	return b.table.later
 }
 
 // ExplainBy sets a function that returns the known defect which explains every violation at a time, or nil.

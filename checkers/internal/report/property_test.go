@@ -112,3 +112,16 @@ func TestBadDeclarationsPanic(t *testing.T) {
 		}()
 	}
 }
+
+func TestLaterViolationsAreKeptUpToALimit(t *testing.T) {
+	b, p := demo()
+	b.Waive("demo/order", "random order")
+	for i := range maxLater + 5 {
+		p.kept.Fail(At(time.Duration(i), 1), "lost %d", i)
+		p.order.Fail(At(time.Duration(i), 1), "out of turn")
+	}
+	later := b.LaterViolations()
+	if len(later) != maxLater || later[0].What != "lost 1" || later[0].Property != "demo/kept" || later[maxLater-1].At != maxLater {
+		t.Errorf("got %+v", later)
+	}
+}

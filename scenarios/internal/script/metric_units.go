@@ -42,7 +42,7 @@ func unitsOfMetrics() map[string][]string {
 	return map[string][]string{
 		"s": {
 			"settle time", "spread time", "due *", "caption delay", "audio buffered", "voice jitter", "heal to first crossing",
-			"first crossing to convergence",
+			"first crossing to convergence", "end of the last fault",
 		},
 		"ms": {"longest step of a boot", "longest boot"},
 		"B": {

@@ -54,6 +54,18 @@ func describeTraffic(rows []Traffic) string {
 	return strings.Join(out, ". ") + "."
 }
 
+// describeFaults returns the text alternative of the lanes of faults.
+func describeFaults(sums []FaultSum) string {
+	if len(sums) == 0 {
+		return "The time axis of a run without faults."
+	}
+	var out []string
+	for _, s := range sums {
+		out = append(out, fmt.Sprintf("%s: %s between %s and %s.", s.Kind, plural(s.Windows, "window"), Span(s.First), Span(s.Last)))
+	}
+	return strings.Join(out, " ")
+}
+
 // FaultSum is the combined effect of all windows of one fault kind.
 type FaultSum struct {
 	Kind        string
@@ -75,7 +87,7 @@ func SumFaults(faults []Fault, end Seconds) (out []FaultSum) {
 				continue
 			}
 			s.Windows++
-			if slices.ContainsFunc(f.Args, func(a Setting) bool { return a.Name == LastingArg }) {
+			if f.lasts() {
 				s.Lasting++
 			}
 			if s.First < 0 {

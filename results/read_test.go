@@ -143,7 +143,7 @@ func TestSave(t *testing.T) {
 	if got.Plan.SHA256 != fmt.Sprintf("%x", sha256.Sum256([]byte("plan: here\n"))) {
 		t.Errorf("the plan's hash is %s", got.Plan.SHA256)
 	}
-	want := []string{"share of nothing is NaN", "1 points of distinct states"}
+	want := []string{"share of nothing is NaN", "1 points of operations missing per replica"}
 	for _, w := range want {
 		if !strings.Contains(strings.Join(got.Warnings, "\n"), w) {
 			t.Errorf("no warning says %q: %q", w, got.Warnings)

@@ -39,19 +39,19 @@ func (r *Record) ReleaseSummary() string {
 }
 
 // versions plots the honest nodes that are up, by release, over the fault windows.
-func (v *runView) versions() figure {
-	f := figure{ID: v.ID + "-versions", Title: "Versions over time"}
-	t := timeline{series: v.Releases(), faults: v.Faults, end: v.Virtual, counts: true}
-	if len(t.series) == 0 {
-		return f
+func (v *runView) versions() story {
+	s := story{ID: v.ID + "-versions", Title: "Versions over time", axis: v.axis(), width: charts.WideWidth}
+	releases := v.Releases()
+	if len(releases) == 0 {
+		return s
 	}
-	for i, s := range t.series {
-		f.Legend = append(f.Legend, charts.LineKey(i, s.Name))
+	p := charts.Panel{Style: charts.Steps}
+	var legend []charts.Key
+	for i, release := range releases {
+		p.Layers, legend = append(p.Layers, charts.Layer{Points: release.points()}), append(legend, charts.LineKey(i, release.Name))
 	}
-	if len(v.Faults) > 0 {
-		f.Legend = append(f.Legend, charts.AreaKey(charts.Band, "Any fault active"), charts.AreaKey(charts.Mark, "Fault window"))
-	}
-	f.Caption = "Honest nodes that are up, by the release that they run: " + v.ReleaseSummary() + "."
-	f.SVG, f.NarrowSVG = t.draw(f.ID, f.Title, charts.WideWidth), t.draw(f.ID+"-narrow", f.Title, charts.NarrowWidth)
-	return f
+	s.add("hosts", "Honest nodes that are up, by release", describeSeries(releases), legend, s.chart(150, p))
+	s.addFaults(v.Sums)
+	s.Summary = v.ReleaseSummary() + "."
+	return s
 }

@@ -27,8 +27,8 @@ var reportHTML string
 // StyleSheet returns the report's CSS, for other pages that should look like it. It has light and dark colours.
 func StyleSheet() template.CSS { return template.CSS(charts.CSS) }
 
-// detailLimit is how many runs a report shows in full. With more runs it lists all, and shows those that went wrong.
-const detailLimit = 12
+// DetailLimit is how many runs a report shows in full. With more runs it lists all, and shows those that went wrong.
+const DetailLimit = 12
 
 // WriteReport writes one self-contained page about one run or many. It loads no script, font or image.
 func WriteReport(w io.Writer, records []*Record) error {
@@ -84,12 +84,13 @@ func WriteBatchReport(w io.Writer, records []*Record, outcome Outcome) error {
 
 // page is the template's data.
 type page struct {
-	Title   string
-	Grade   Outcome
-	Tally   []tally    // runs by graded outcome
-	Runs    []*runView // worst first
-	Shown   []*runView // in full
-	Several bool
+	Title    string
+	Grade    Outcome
+	Tally    []tally    // runs by graded outcome
+	Runs     []*runView // worst first
+	Shown    []*runView // in full
+	Findings []*finding // of several runs
+	Several  bool
 }
 
 type tally struct {
@@ -97,17 +98,18 @@ type tally struct {
 	N       int
 }
 
-// runView is one run of the page. The fields after Graded are set only if the run is shown in full.
+// runView is one run of the page. The fields from Commands on are set only if the run is shown in full.
 type runView struct {
 	*Record
-	ID     string
-	Graded Grade
+	ID       string
+	Graded   Grade
+	Checkers []checkerRow
+	Problems []problem
+	dir      string // of the record, relative to the report
 
-	Problems  []problem
 	Commands  []command
-	Timeline  figure
-	Versions  figure
-	Checkers  []checkerRow
+	Story     story
+	Versions  story
 	Latencies []figure
 	Others    []Distribution // those that are in no chart
 	Bars      figure
@@ -122,7 +124,8 @@ type fact struct{ Name, Value string }
 func newPage(records []*Record) *page {
 	p := &page{Title: "lgos-sim", Several: len(records) != 1}
 	for i, r := range records {
-		v := &runView{Record: r, ID: fmt.Sprintf("run%d", i+1), Graded: r.Grade()}
+		v := &runView{Record: r, ID: fmt.Sprintf("run%d", i+1), Graded: r.Grade(), Checkers: checkerRows(r), dir: r.Dir(".", p.Several)}
+		v.Problems = problems(r, v.Checkers)
 		p.Runs = append(p.Runs, v)
 	}
 	slices.SortStableFunc(p.Runs, func(a, b *runView) int { return worstFirst(a.Graded.Outcome, b.Graded.Outcome) })
@@ -138,35 +141,38 @@ func newPage(records []*Record) *page {
 		}
 	}
 	for _, v := range p.Runs {
-		if len(p.Shown) < detailLimit && (len(p.Runs) <= detailLimit || v.Graded.Outcome != Pass) {
-			v.fill(v.Dir(".", p.Several))
+		if len(p.Shown) < DetailLimit && (len(p.Runs) <= DetailLimit || v.Graded.Outcome != Pass) {
+			v.fill()
 			p.Shown = append(p.Shown, v)
 		}
 	}
 	if len(records) == 1 {
 		p.Title = records[0].Name() + " · lgos-sim"
+	} else {
+		p.Findings = findings(p.Runs)
 	}
 	return p
 }
 
-// Full reports whether the page shows the run in full.
-func (p *page) Full(v *runView) bool { return slices.Contains(p.Shown, v) }
-
-// fill prepares the run to be shown in full. Its record is in dir, relative to the report.
-func (v *runView) fill(dir string) {
-	r := v.Record
-	v.Checkers = checkerRows(r)
-	v.Problems = problems(r, v.Checkers)
-	v.Commands = commands(dir, v.Problems)
-	for i := range v.Commands {
-		v.Commands[i].Line += r.execFlag()
+// Address returns where the run is shown in full: in this page, or else in the report in its own folder.
+func (p *page) Address(v *runView) string {
+	if slices.Contains(p.Shown, v) {
+		return "#" + v.ID
 	}
-	v.Timeline, v.Versions, v.Bars = v.timeline(), v.versions(), v.traffic()
+	return fileAddress(v.dir, ReportName)
+}
+
+// fill prepares the run to be shown in full.
+func (v *runView) fill() {
+	r := v.Record
+	v.Commands = v.allowExec(commands(v.dir, v.Problems))
+	v.Sums = SumFaults(r.Faults, r.Virtual)
+	v.Story, v.Versions, v.Bars = v.story(), v.versions(), v.traffic()
 	v.Latencies = []figure{
 		v.latency("delivery", "Delivery latency", DeliveryWord,
 			"The share of operations that had reached this many of their honest replicas, by the time since they were saved."),
 		v.latency("durable", "Time until a write is durable", DurableWord,
-			"The share of write requests that were durable, by the time since the request. The curve ends below 100 % if some never were."),
+			"The share of all write requests that were durable, by the time since the request."),
 	}
 	if times := r.TaskTimes(); len(times) > 0 {
 		v.Latencies = append(v.Latencies, v.taskTimes(times))
@@ -175,10 +181,9 @@ func (v *runView) fill(dir string) {
 		if d.Count > 0 && !slices.ContainsFunc(v.Latencies, func(f figure) bool {
 			return slices.ContainsFunc(f.Distributions, func(e Distribution) bool { return e.Name == d.Name })
 		}) {
-			v.Others = append(v.Others, d)
+			v.Others = append(v.Others, r.ofAllAsked(d))
 		}
 	}
-	v.Sums = SumFaults(r.Faults, r.Virtual)
 	actions, counts := splitLedger(r.Ledger)
 	v.Actions, v.Counters = actions, append(countCounters("run", counts), metricCounters("run", r.Metrics)...)
 	v.Facts = facts(r)

@@ -9,52 +9,35 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/charts"
 )
 
-// figure is one chart of the report.
+// figure is one chart of the report, with its table.
 type figure struct {
 	ID, Title, Caption string
 	SVG                template.HTML
-	NarrowSVG          template.HTML // the same chart for a phone, where scaling SVG down would make its text unreadable
 	Legend             []charts.Key
 	Distributions      []Distribution
 	Traffic            []Traffic
 	Empty              string // why there is nothing to draw
 }
 
-// timeline plots the convergence checker's first series, and those with the same unit, over the fault windows.
-func (v *runView) timeline() figure {
-	f := figure{ID: v.ID + "-convergence", Title: "Convergence over time", Empty: "This run has no convergence samples."}
-	d, _ := v.Verdict("convergence")
-	t := timeline{faults: v.Faults, end: v.Virtual}
-	for _, s := range d.Series {
-		if len(s.Y) > 0 && (len(t.series) == 0 || s.Unit == t.series[0].Unit) && len(t.series) < charts.Hues {
-			known := explain("convergence", s.Name)
-			if s.Name = known.Label; known.Meaning != "" {
-				f.Caption = known.Meaning + " Dips are normal while operations are in transit or a fault is active."
-			}
-			f.Legend = append(f.Legend, charts.LineKey(len(t.series), s.Name))
-			t.series = append(t.series, s)
-		}
+// beaconWrites is a part of the writes, with its own total and its own deadline, so it is not plotted beside all writes.
+const beaconWrites = "time of durable writes"
+
+// ofAllAsked returns a distribution whose total is all work that was asked for, as in the table of unfinished work and in the
+// terminal. A checker's own total may leave out some excused work.
+func (r *Record) ofAllAsked(d Distribution) Distribution {
+	if work, ok := r.Delay(d.Name); ok {
+		d.Total = work.Asked
 	}
-	if len(t.series) == 0 {
-		return f
+	return d
+}
+
+// unfinished returns a sentence on the work that a measure has no time for, or "" if all finished.
+func (r *Record) unfinished(name string) string {
+	work, _ := r.Delay(name)
+	if work.Finished == work.Asked || len(work.Causes) == 0 {
+		return ""
 	}
-	if len(v.Faults) > 0 {
-		f.Legend = append(f.Legend, charts.AreaKey(charts.Band, "Any fault active"), charts.AreaKey(charts.Mark, "Fault window"))
-	}
-	for _, p := range v.Problems {
-		if p.At > 0 {
-			t.violations = append(t.violations, p.At)
-		}
-	}
-	if len(t.violations) > 0 {
-		f.Legend = append(f.Legend, charts.RuleKey(charts.Bad, "Violation"))
-	}
-	width := float64(charts.WideWidth)
-	if len(v.Problems) > 0 { // it stands beside them
-		width = charts.HalfWidth
-	}
-	f.SVG, f.NarrowSVG = t.draw(f.ID, f.Title, width), t.draw(f.ID+"-narrow", f.Title, charts.NarrowWidth)
-	return f
+	return " Not finished: " + work.Why() + "."
 }
 
 // latency plots the distributions whose names contain word.
@@ -62,20 +45,34 @@ func (v *runView) latency(id, title, word, caption string) figure {
 	f := figure{ID: v.ID + "-" + id, Title: title, Empty: "Nothing was measured."}
 	var ds []Distribution
 	for _, d := range v.Record.Distributions {
-		if strings.Contains(d.Name, word) && (len(ds) == 0 || d.Unit == ds[0].Unit) && len(ds) < charts.Hues {
-			ds = append(ds, d)
+		fits := len(ds) == 0 || d.Unit == ds[0].Unit && len(ds) < charts.Hues
+		if fits && strings.Contains(d.Name, word) && d.Name != beaconWrites {
+			ds = append(ds, v.ofAllAsked(d))
 		}
 	}
 	if !slices.ContainsFunc(ds, func(d Distribution) bool { return len(d.Values) > 0 }) {
 		return f
 	}
-	f.SVG = cumulative(f.ID, title, ds)
+	f.plotDistributions(ds)
 	f.Caption = caption
-	f.Distributions = ds
-	for i, d := range ds {
-		f.Legend = append(f.Legend, charts.LineKey(i, explainMetric(d.Name).Label))
+	if len(ds) == 1 {
+		f.Caption += v.unfinished(ds[0].Name)
 	}
 	return f
+}
+
+// plotDistributions draws cumulative curves. One ends below 100 % if some of the expected values were never measured.
+func (f *figure) plotDistributions(ds []Distribution) {
+	curves := make([]charts.Curve, len(ds))
+	for i, d := range ds {
+		curves[i].Values = d.Values
+		for _, q := range d.Q {
+			curves[i].Percent = append(curves[i].Percent, 100*q*float64(d.Count)/float64(max(d.Total, 1)))
+		}
+		f.Legend = append(f.Legend, charts.LineKey(i, explainMetric(d.Name).Label))
+	}
+	frame := charts.Frame{ID: f.ID, Title: f.Title, Description: describeDistributions(ds), Width: charts.HalfWidth, Height: charts.Height}
+	f.SVG, f.Distributions = charts.Distributions(frame, ds[0].Unit, curves), ds
 }
 
 // traffic plots the ten largest kinds of message and sums the others. Kinds without a payload go in the caption.
@@ -109,7 +106,12 @@ func (v *runView) traffic() figure {
 		}
 		rows = append(rows[:9], other)
 	}
-	f.SVG = bars(f.ID, f.Title, rows)
+	var bars []charts.Bar
+	for _, r := range rows {
+		lost := min(r.Lost, r.Bytes)
+		bars = append(bars, charts.Bar{Name: r.Kind, Parts: []float64{float64(r.Bytes - lost), float64(lost)}})
+	}
+	f.SVG = charts.Bars(charts.Frame{ID: f.ID, Title: f.Title, Description: describeTraffic(rows), Width: charts.HalfWidth}, "bytes", bars)
 	f.Caption = "Bytes sent over all links, by kind of message."
 	if len(bare) > 0 {
 		f.Caption += " Without a payload: " + strings.Join(bare, "; ") + "."

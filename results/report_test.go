@@ -35,11 +35,11 @@ func TestReportOfOneRun(t *testing.T) {
 			t.Errorf("the report does not say %q", want)
 		}
 	}
-	if n := strings.Count(page, `role="img"`); n != 5 { // the timeline is there in two widths
-		t.Errorf("%d figures, want 5", n)
+	if n := strings.Count(page, `role="img"`); n != 7 { // the backlog and the faults are there in two widths
+		t.Errorf("%d figures, want 7", n)
 	}
-	if titles := strings.Count(page, "<desc id="); titles != 5 {
-		t.Errorf("%d figures are described, want 5", titles)
+	if titles := strings.Count(page, "<desc id="); titles != 7 {
+		t.Errorf("%d figures are described, want 7", titles)
 	}
 	if left := regexp.MustCompile(`#0[0-9A-F]0000`).FindString(page); left != "" {
 		t.Errorf("the colour %s was not replaced by a role", left)
@@ -133,14 +133,18 @@ func TestReportOfManyRuns(t *testing.T) {
 // markup.
 func TestReportIsSelfContained(t *testing.T) {
 	r := failing()
-	r.Why, r.Verdicts[0].Series[0].Name = `<script>alert(1)</script>`, `</desc><script>alert(2)</script>`
-	r.Verdicts[0].Series = r.Verdicts[0].Series[:1]
-	page := report(t, r)
+	const markup = `</desc></text>"><script>alert(1)</script>`
+	r.Why, r.Scenario, r.Source, r.Faults[0].Kind = markup, markup, markup, markup
+	r.Requests.Latencies = []RequestLatencies{{Name: markup, Finished: 1, At: []Seconds{1}, Took: []Seconds{1}}}
+	violation := Violation{Property: markup, What: markup, Line: 1}
+	r.Verdicts[0].Violations, r.Verdicts[0].Later = []Violation{violation}, []Violation{violation}
+	page := report(t, r) + report(t, r, r)
 	if strings.Contains(page, "<script") {
 		t.Error("markup from a record got through")
 	}
 	for _, u := range regexp.MustCompile(`(?i)(src|href)\s*=\s*"[^#"][^"]*"|url\(|@import|https?://[^" ]+`).FindAllString(page, -1) {
-		if u != "http://www.w3.org/2000/svg" {
+		isExplanation := regexp.MustCompile(`^href="(\./[^/]+/)?explain.html"$`).MatchString(u)
+		if u != "http://www.w3.org/2000/svg" && !isExplanation {
 			t.Errorf("the page names %s", u)
 		}
 	}

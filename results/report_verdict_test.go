@@ -37,7 +37,7 @@ func TestReportOpening(t *testing.T) {
 			}
 		}), 1, []string{"There is no verdict", "interrupted; busiest was host 2"}},
 	} {
-		opening, _, _ := strings.Cut(report(t, c.record), "Convergence over time")
+		opening, _, _ := strings.Cut(report(t, c.record), "What happened")
 		for _, want := range c.want {
 			if !strings.Contains(opening, want) {
 				t.Errorf("%s: the report does not open with %q", name, want)

@@ -13,7 +13,7 @@ func s(seconds float64) Seconds { return Seconds(math.Round(seconds * 1e9)) }
 // sample is a record such as partition-heal leaves at 1,000 nodes.
 func sample() *Record {
 	rng := rand.New(rand.NewPCG(7, 7))
-	agree, states := Series{Name: "hosts that agree with the greatest group", Unit: "%"}, Series{Name: "distinct states", Unit: ""}
+	agree, states := Series{Name: "hosts that agree with the greatest group", Unit: "%"}, Series{Name: "operations missing per replica", Unit: ""}
 	for t := 0.0; t <= 90; t++ {
 		y := 99 - rng.Float64()
 		switch {

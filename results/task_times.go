@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-
-	"github.com/lifegraph-os/lgos-sim/internal/charts"
 )
 
 // TaskTimes returns the distribution of the time to settle, followed by those of its parts. It is empty if no task settled.
@@ -61,12 +59,13 @@ func aboutProfile(warning string) bool {
 
 // taskTimes plots the time to settle and its parts.
 func (v *runView) taskTimes(times []Distribution) figure {
+	times[0] = v.ofAllAsked(times[0])
 	for i := range times {
 		times[i].Total = times[0].Total // a task that did not settle has no parts either
 	}
-	f := figure{ID: v.ID + "-tasks", Title: "Time for a task to settle", Distributions: times}
-	f.SVG = cumulative(f.ID, f.Title, times)
-	f.Caption = "The share of tasks by the time that they took, in all and in each part."
+	f := figure{ID: v.ID + "-tasks", Title: "Time for a task to settle"}
+	f.plotDistributions(times)
+	f.Caption = "The share of tasks by the time that they took, in all and in each part." + v.unfinished(times[0].Name)
 	if local := v.LocalComparison(); local != "" {
 		f.Caption += " In this run, " + local + "."
 	}
@@ -74,9 +73,6 @@ func (v *runView) taskTimes(times []Distribution) figure {
 		if aboutProfile(w) {
 			f.Caption += " The profile " + w + "."
 		}
-	}
-	for i, d := range times {
-		f.Legend = append(f.Legend, charts.LineKey(i, explainMetric(d.Name).Label))
 	}
 	return f
 }

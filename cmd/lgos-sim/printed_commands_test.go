@@ -28,7 +28,8 @@ func TestPrintedCommandsRun(t *testing.T) {
 			t.Errorf("%s has no command:\n%s", source, text)
 		}
 		for _, line := range lines {
-			if done[line[1]] || testing.Short() && strings.HasPrefix(line[1], "explain") {
+			takesManyRuns := strings.HasPrefix(line[1], "explain") || strings.HasPrefix(line[1], "shrink .")
+			if done[line[1]] || testing.Short() && takesManyRuns {
 				continue
 			}
 			done[line[1]] = true

@@ -147,7 +147,7 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 	set.Say = func(missing string) { once.Do(func() { p.row("note    ", fallbackNote(missing)) }) }
 	set.Downloading = func(notice string) { p.row("note    ", notice) }
 	set.Transfer = meter.Transfers(m)
-	finished := f.runJobs(cmd.Context(), jobs, set, m, func(j job, o *scenarios.Outcome) jobResult { return f.save(j, o, out, several) }, func(d jobResult) {
+	finished := f.runJobs(cmd.Context(), jobs, set, m, func(j job, o *scenarios.Outcome) jobResult { return f.save(j, o, out, len(jobs)) }, func(d jobResult) {
 		if several && d.record != nil {
 			p.line(d.record, d.replay)
 			if p.verbose {

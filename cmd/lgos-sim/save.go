@@ -41,7 +41,8 @@ func writtenByRun(name string) bool {
 }
 
 // save writes a run's files, and drops the parts of its record that a batch of runs need not keep in memory.
-func (f *runFlags) save(j job, o *scenarios.Outcome, out string, several bool) jobResult {
+func (f *runFlags) save(j job, o *scenarios.Outcome, out string, runs int) jobResult {
+	several := runs > 1
 	record := o.Record // a copy: a pointer into the outcome would keep all of it
 	r := &record
 	r.Source, r.Label = j.file, j.label
@@ -67,11 +68,11 @@ func (f *runFlags) save(j job, o *scenarios.Outcome, out string, several bool) j
 			d.err = firstError(d.err, saveRecording(d.dir, o.Result.Recordings[h]))
 		}
 	}
-	if several && !bad {
+	if runs > results.DetailLimit && !bad { // the batch's report does not show it in full
 		for i := range r.Verdicts {
 			r.Verdicts[i].Series = nil
 		}
-		r.Checkpoints = nil
+		r.Checkpoints, r.Requests = nil, results.Requests{}
 	}
 	return d
 }

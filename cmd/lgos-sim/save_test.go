@@ -5,6 +5,7 @@ import (
 	"testing"
 	"weak"
 
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
@@ -20,7 +21,7 @@ func TestSweepLetsGoOfOutcomes(t *testing.T) {
 		t.Fatal(err)
 	}
 	outcome := weak.Make(o)
-	kept := (&runFlags{}).save(job{}, o, t.TempDir(), true)
+	kept := (&runFlags{}).save(job{}, o, t.TempDir(), results.DetailLimit+1)
 	if kept.err != nil {
 		t.Fatal(kept.err)
 	}

@@ -65,8 +65,15 @@ var (
 
 // SVG renders a plot as a scalable image that uses the page's font and colours.
 func SVG(p *plot.Plot, f Frame) template.HTML {
+	return render(p, f, margins{left: 2, right: 22, bottom: 2, top: 8})
+}
+
+// margins are the pixels around a plot and its axes.
+type margins struct{ left, right, bottom, top float64 }
+
+func render(p *plot.Plot, f Frame, m margins) template.HTML {
 	canvas := vgsvg.New(vg.Length(f.Width), vg.Length(f.Height))
-	area := draw.Crop(draw.New(canvas), 2, -22, 2, -8)
+	area := draw.Crop(draw.New(canvas), vg.Length(m.left), vg.Length(-m.right), vg.Length(m.bottom), vg.Length(-m.top))
 	p.Draw(area)
 	var b bytes.Buffer
 	canvas.WriteTo(&b)
@@ -86,8 +93,11 @@ func SVG(p *plot.Plot, f Frame) template.HTML {
 // the positions in a chart back into values.
 func describeScale(a plot.Axis, position func(float64) vg.Length) string {
 	text, values := "linear", []float64{a.Min, a.Max}
-	if _, ok := a.Scale.(plot.LogScale); ok {
+	switch scale := a.Scale.(type) {
+	case plot.LogScale:
 		text = "log"
+	case compressed:
+		values = []float64{a.Min, scale.from, a.Max}
 	}
 	for _, v := range values {
 		text += fmt.Sprintf(" %g %.3f", v, position(a.Norm(v)))

@@ -32,13 +32,14 @@ const (
 	Bad                     // violations and failures
 	Good                    // what went well
 	Shade                   // a neutral background
+	Tint                    // a light area under a line of Hue(0)
 	firstHue
 )
 
 // Hues is how many series one chart can tell apart.
 const Hues = 5
 
-var variables = [...]string{Ink: "ink", Muted: "quiet", Grid: "grid", Band: "band", Mark: "mark", Bad: "bad", Good: "good", Shade: "code",
+var variables = [...]string{Ink: "ink", Muted: "quiet", Grid: "grid", Band: "band", Mark: "mark", Bad: "bad", Good: "good", Shade: "code", Tint: "tint",
 	firstHue: "hue1", "hue2", "hue3", "hue4", "hue5"}
 
 // Hue returns the colour of a chart's series i, counted from 0.

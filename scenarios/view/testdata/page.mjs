@@ -216,7 +216,7 @@ try {
   await replacePage();
   await page.goto(pathToFileURL(report).href);
   assert.equal(await page.locator('.problem').count(), 3);
-  for (const part of ['h1', '.summary', '.problem >> nth=2', '.commands', '.timeline svg[role=img]:visible']) {
+  for (const part of ['h1', '.summary', '.problem >> nth=2', '.commands', '.timeline svg[role=img]:visible >> nth=0']) {
     const {y, height} = await page.locator(part).boundingBox();
     assert.ok(y + height <= 900, `${part} ends ${y + height} pixels down the page`);
   }
@@ -227,7 +227,7 @@ try {
   for (const width of [360, 800]) {
     await page.setViewportSize({width, height: 900});
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width);
-    assert.equal(await page.getByRole('img', {name: /^Convergence over time/}).count(), 1);
+    assert.equal(await page.getByRole('img', {name: /^Operations missing per replica/}).count(), 1);
   }
   assert.deepEqual(asked, [pathToFileURL(report).href]);
   assert.deepEqual(wrong, []);

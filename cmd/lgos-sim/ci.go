@@ -17,6 +17,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
@@ -54,9 +55,9 @@ assertions with invariant: true count. Scenarios that need a pretrained model ar
 ONNX Runtime is not installed, but ci does not pass without a file that you named. The scenarios
 that cover most properties run first, and if the budget is too short, ci says what would suffice.
 
-OUT receives ` + ci.JUnitName + `, ` + ci.SummaryName + `, GitLab's ` + ci.QualityName + `, and a folder finds/NAME
-for each failure, with its plan, record and explanation. In GitHub Actions, failures are also
-printed as annotations, and the summary is appended to $GITHUB_STEP_SUMMARY.
+OUT receives the page ` + results.ReportName + `, ` + ci.JUnitName + `, ` + ci.SummaryName + `, GitLab's ` + ci.QualityName + `, and
+a folder finds/NAME for each failure, with its plan, record and explanation. In GitHub Actions,
+failures are also printed as annotations, and the summary is appended to $GITHUB_STEP_SUMMARY.
 
 If nothing fails, the runs are compared with those of an earlier build, event for event. A
 difference is reported as "changed", with a small plan that shows it. It does not fail the job.
@@ -135,6 +136,7 @@ func (f *ciFlags) run(cmd *cobra.Command, args []string) error {
 	if began {
 		fmt.Fprint(p, r.Text())
 	}
+	fmt.Fprintln(p, "report  "+filepath.Join(f.Out, results.ReportName))
 	fmt.Fprintln(p, "summary "+filepath.Join(f.Out, ci.SummaryName))
 	switch {
 	case cause != nil:

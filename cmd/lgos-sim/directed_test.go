@@ -13,7 +13,9 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/gobuild"
+	"github.com/lifegraph-os/lgos-sim/internal/pagetest"
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
 )
 
@@ -73,6 +75,15 @@ func requireMatches(t *testing.T, text string, patterns ...string) {
 	}
 }
 
+// checkDirectedPage checks the page of a search in TestDirectedSearch that has found the bug.
+func checkDirectedPage(t *testing.T, dir string) {
+	t.Helper()
+	page := filepath.Join(dir, results.ReportName)
+	pagetest.WantTexts(t, page, "#diff summary", "node/replica/replica.go 2 of 3 lines ran")
+	pagetest.WantTexts(t, page, ".unreached .code", `panic("unreachable")`)
+	wantAll(t, strings.Join(pagetest.Texts(t, page, ".story"), ""), "fails durability/receipt-quorum: ")
+}
+
 // TestDirectedSearch takes an edit with a bug and an unreachable line through sweep --directed, and its commit through ci --base.
 func TestDirectedSearch(t *testing.T) {
 	slow.Skip(t)
@@ -88,7 +99,9 @@ func TestDirectedSearch(t *testing.T) {
 	c.run(exitPass, "go", "build", "-buildvcs=false", "-ldflags", "-s -w", "-o", binary, "./cmd/lgos-sim")
 	const unreached = `^not run node/replica/replica\.go:\d+$`
 
-	got := c.run(exitFail, binary, "sweep", "--directed", "--seeds", "20", "-j", "1", "--out", t.TempDir())
+	swept := t.TempDir()
+	got := c.run(exitFail, binary, "sweep", "--directed", "--seeds", "20", "-j", "1", "--out", swept)
+	checkDirectedPage(t, swept)
 	requireMatches(t, got, `^ +durability/receipt-quorum: `, `^lines   2 of 3 changed lines`, unreached, `^fail .* 1 fail`)
 	plan := regexp.MustCompile(`replay  lgos-sim replay (.*)`).FindStringSubmatch(got)[1]
 	requireMatches(t, c.run(exitPass, binary, "replay", plan), `^same    digest and verdicts as recorded`)
@@ -99,6 +112,7 @@ func TestDirectedSearch(t *testing.T) {
 	got = c.run(exitFail, binary, append(common, "--shard", "1000/1000", "--seeds", "3000")...)
 	requireMatches(t, got, `^fail    durability/receipt-quorum: `, `^found   in the directed search, `, `^base    \w+ does not violate `, `^shrunk  to `,
 		`^search  directed, 3 runs: `, `^sweep   3 runs: `, unreached, `^::notice title=no run reached node/replica/replica\.go.*,file=node/replica/replica\.go,line=\d+::`)
+	checkDirectedPage(t, out)
 	summary, err := os.ReadFile(filepath.Join(out, ci.SummaryName))
 	if err != nil {
 		t.Fatal(err)

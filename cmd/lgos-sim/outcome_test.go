@@ -86,11 +86,14 @@ func (c outcomeCheck) seeds(file string, n int) {
 	c.command(c.code, fmt.Sprintf("ci %s --seeds %d --commit 0000002 --repeat 0 --out out", file, n))
 	c.junit("ci")
 	c.last("summary of ci", ciFile(c.T, ci.SummaryName), `# lgos-sim: (\w+)`)
+	const heading = `<h1[^>]*><span class="badge (\w+)`
+	c.last("page of ci", ciFile(c.T, results.ReportName), heading)
 	c.command(c.code, fmt.Sprintf("sweep %s --seeds %d --jobs 1 --repeat 0", file, n))
+	c.last("page of sweep", contentOf(c.T, sweepDir+"/"+results.ReportName), heading)
 	c.command(c.code, fmt.Sprintf("run %s --seeds 1..%d --device cpu --out out --junit out/junit.xml", file, n))
 	c.junit("run")
 	report := strings.ReplaceAll(ciFile(c.T, results.ReportName), "badge expected", "badge pass")
-	c.last("report", report, `<h1[^>]*><span class="badge (\w+)`)
+	c.last("report", report, heading)
 
 	self, err := os.Executable()
 	if err != nil {

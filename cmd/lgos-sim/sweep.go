@@ -37,6 +37,7 @@ type sweepFlags struct {
 	jobs, nodes      int
 	maxNodes         int
 	generator        int
+	explain          int
 	strict, failFast bool
 	set              []string
 	maxMem           string
@@ -66,6 +67,8 @@ All choices follow from --seed. Replay a finding from its plan, or with sweep --
 Finished runs are stored in --out/` + search.HistoryName + ` (SQLite), so repeating an interrupted command
 resumes it, unless a file has changed or it has external nodes. A run in which a checker or fault
 had nothing to do is only counted, unless that is so in half of the runs of a scenario as written.
+
+At its end, the sweep explains a run of each kind of failure, and writes the page --out/` + results.ReportName + `.
 
 Worker processes do the runs, fed by an embedded NATS JetStream server. With --nats the sweep uses
 an external server, which lgos-sim worker can join from any number of machines. The runs and their
@@ -98,6 +101,7 @@ goal that a generated sweep of 20,000 runs or more never reached (600 with --gen
 	fs.StringVar(&f.maxMem, "max-mem", "", "stop a run as unknown if its worker's heap exceeds `SIZE`")
 	fs.IntVar(&f.generator, "generator", 0, "`VERSION` of the generator (default: the newest, or 1 with --only)")
 	fs.BoolVar(&f.failFast, "fail-fast", false, "stop at the first run that fails")
+	fs.IntVar(&f.explain, "explain", defaultExplained, "explain at most `N` kinds of failure on the page")
 	fs.BoolVar(&f.inProcess, "in-process", false, "start no workers")
 	_ = fs.MarkHidden("in-process") // it fails only if the flag is missing
 	fs.BoolVar(&f.directed, "directed", false, "search where node/ was edited, until a run fails")
@@ -149,7 +153,7 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 	if f.only != "" {
 		return f.runOnly(cmd.Context(), p, &o, args)
 	}
-	if err := outputFolder("out", f.out, []string{search.HistoryName, unreachedName, excusesName}, o.InputFiles); err != nil {
+	if err := outputFolder("out", f.out, []string{search.HistoryName, unreachedName, excusesName, results.ReportName}, o.InputFiles); err != nil {
 		return err
 	}
 	p.Writer = meter.Plain(p.Writer, 0) // it serializes writes: workers report problems concurrently
@@ -158,7 +162,7 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	o.Open = func(k search.SweepKey) error {
-		for _, name := range []string{unreachedName, excusesName} {
+		for _, name := range []string{unreachedName, excusesName, results.ReportName} {
 			err := derived.Remove(filepath.Join(f.out, name), nil)
 			if err != nil {
 				return err
@@ -192,7 +196,9 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	return f.finish(p, s, args)
+	unwritten := f.writePage(cmd.Context(), p, f.page(&s, args), o.Limits)
+	verdict := f.finish(p, s, args)
+	return firstError(unwritten, verdict)
 }
 
 // options also returns the arguments that stand for the scenarios of the sweep.
@@ -233,6 +239,8 @@ func (f *sweepFlags) check(named bool) error {
 		return fmt.Errorf("--seeds %d: give a count", f.runs)
 	case f.jobs < 0:
 		return fmt.Errorf("--jobs %d is negative", f.jobs)
+	case f.explain < 0:
+		return fmt.Errorf("--explain %d: give a count of 0 or more", f.explain)
 	case f.ahead < 0:
 		return fmt.Errorf("--ahead %d is negative", f.ahead)
 	case f.generator < 0 || f.generator > search.NewestGenerator:

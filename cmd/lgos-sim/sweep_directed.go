@@ -13,6 +13,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/derived"
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
+	"github.com/lifegraph-os/lgos-sim/internal/triage"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
@@ -53,7 +54,10 @@ func checkCorpus(folder string, onlyRead bool) error {
 
 // runProbed searches where the node was edited until a run fails, or else fills the corpus.
 func (f *sweepFlags) runProbed(ctx context.Context, p *printer, o *search.SweepOptions) error {
-	err := outputFolder("out", f.out, nil, nil)
+	err := outputFolder("out", f.out, []string{results.ReportName}, o.InputFiles)
+	if err == nil {
+		err = derived.Remove(filepath.Join(f.out, results.ReportName), nil)
+	}
 	if err != nil {
 		return err
 	}
@@ -73,9 +77,12 @@ func (f *sweepFlags) runProbed(ctx context.Context, p *printer, o *search.SweepO
 	}
 	defer d.Close()
 	var unsaved error
+	var findings []triage.Finding
 	bounds := search.DirectedSearch{Runs: o.Runs, For: o.For, Ahead: o.Ahead, Limits: o.Limits}
 	bounds.Found = func(run *search.DirectedRun) bool {
-		unsaved = f.reportDirected(ctx, p, d, run)
+		var finding triage.Finding
+		finding, unsaved = f.reportDirected(ctx, p, d, run)
+		findings = append(findings, finding)
 		return unsaved == nil && !f.directed && !f.failFast
 	}
 	lastProgress := time.Now()
@@ -89,11 +96,15 @@ func (f *sweepFlags) runProbed(ctx context.Context, p *printer, o *search.SweepO
 	if err != nil || unsaved != nil {
 		return errors.Join(err, unsaved)
 	}
-	return finishProbed(p, d.Summary(), ctx.Err() != nil)
+	s := d.Summary()
+	outcome, why := probedOutcome(&s, ctx.Err() != nil)
+	unwritten := f.writePage(ctx, p, f.directedPage(&s, findings, outcome, why), o.Limits)
+	f.printProbed(p, &s, outcome)
+	return firstError(unwritten, exitFor(outcome, why))
 }
 
-// reportDirected saves and prints a failing run.
-func (f *sweepFlags) reportDirected(ctx context.Context, p *printer, d *search.Director, run *search.DirectedRun) error {
+// reportDirected saves and prints a failing run, and describes it for the page.
+func (f *sweepFlags) reportDirected(ctx context.Context, p *printer, d *search.Director, run *search.DirectedRun) (triage.Finding, error) {
 	fmt.Fprintf(p, "%s run %-5d nodes %d\n", p.mark(results.Fail, 7), run.Number, run.Record.Nodes)
 	kind := search.Failures(run.Record)[0]
 	p.row("        ", results.Attribute(kind.Checker, kind.Why(run.Record)))
@@ -104,36 +115,42 @@ func (f *sweepFlags) reportDirected(ctx context.Context, p *printer, d *search.D
 		err = run.Record.Save(dir, run.Plan)
 	}
 	if err != nil {
-		return err
+		return triage.Finding{}, err
 	}
 	fmt.Fprintln(p, "        replay  lgos-sim replay "+shell.Path(filepath.Join(dir, results.PlanName)))
+	finding := f.directedFinding(run, filepath.Base(dir))
 	if !d.Confirm(ctx, run) {
-		p.row("note    ", "this binary behaves differently from the working folder: run make build before you replay or shrink the plan")
+		finding.Unexplained = "this binary behaves differently from the working folder: run make build before you replay or shrink the plan"
+		p.row("note    ", finding.Unexplained)
 	}
-	return nil
+	return finding, nil
 }
 
-func finishProbed(p *printer, s search.DirectedSummary, interrupted bool) error {
+// probedOutcome returns the outcome of a sweep with probes, and the reason if that is neither a pass nor a failure.
+func probedOutcome(s *search.DirectedSummary, interrupted bool) (_ results.Outcome, why string) {
+	switch {
+	case s.Tally[results.Fail] > 0:
+		return results.Fail, ""
+	case interrupted:
+		return results.Unknown, "interrupted"
+	case s.Tally[results.Unknown] > 0:
+		return results.Unknown, "some runs reached a limit or gave no result"
+	case s.Tally[results.Pass] == 0:
+		return results.Vacuous, "no run passed"
+	case s.Lines > 0 && s.LinesRun() == 0:
+		return results.Vacuous, "no run reached the change: allow more with --for, give a --corpus, or write a scenario"
+	}
+	return results.Pass, ""
+}
+
+func (f *sweepFlags) printProbed(p *printer, s *search.DirectedSummary, outcome results.Outcome) {
 	if s.Lines > 0 {
 		p.row("lines   ", s.LinesText())
 	}
 	for _, place := range s.UnreachedText(unreachedShown) {
 		fmt.Fprintln(p, "not run "+place)
 	}
-	outcome, why := results.Pass, ""
-	switch {
-	case s.Tally[results.Fail] > 0:
-		outcome = results.Fail
-	case interrupted:
-		outcome, why = results.Unknown, "interrupted"
-	case s.Tally[results.Unknown] > 0:
-		outcome, why = results.Unknown, "some runs reached a limit or gave no result"
-	case s.Tally[results.Pass] == 0:
-		outcome, why = results.Vacuous, "no run passed"
-	case s.Lines > 0 && s.LinesRun() == 0:
-		outcome, why = results.Vacuous, "no run reached the change: allow more with --for, give a --corpus, or write a scenario"
-	}
 	p.row(p.mark(outcome, 8), s.RunsText())
 	p.row("cost    ", fmt.Sprintf("%s, %s of CPU, without the build", results.Span(results.Seconds(s.Wall)), results.Span(results.Seconds(s.CPU))))
-	return exitFor(outcome, why)
+	f.printPageName(p)
 }

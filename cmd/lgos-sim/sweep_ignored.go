@@ -24,7 +24,7 @@ func (f *sweepFlags) warnOfIgnored(cmd *cobra.Command, args []string) {
 	})
 	warnOfIgnored(cmd,
 		noEffect{f.history, strings.Join(notOfHistory, " "), "with --history, which runs nothing"},
-		noEffect{f.only != "", "seeds for jobs fail-fast fresh repeat resume nats replicas ahead " + credentials, "with --only, which makes one run in this process"},
+		noEffect{f.only != "", "seeds for jobs fail-fast explain fresh repeat resume nats replicas ahead " + credentials, "with --only, which makes one run in this process"},
 		noEffect{f.link.URL == "", credentials, "without --nats"},
 		noEffect{f.probes(), "verbose", "with --directed or --corpus"},
 	)

@@ -77,6 +77,7 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 	if file := filepath.Join(f.out, search.HistoryName); exists(file) {
 		fmt.Fprintln(p, "history "+file)
 	}
+	f.printPageName(p)
 	switch {
 	case !s.Interrupted || worst == results.Fail:
 		return exitFor(worst, "")
@@ -84,6 +85,13 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 		return exitFor(worst, "interrupted: the sweep cannot be resumed, because "+s.Unresumable)
 	}
 	return exitFor(worst, "interrupted: repeat the command to resume")
+}
+
+// printPageName says where the page is, if it was written.
+func (f *sweepFlags) printPageName(p *printer) {
+	if file := filepath.Join(f.out, results.ReportName); exists(file) {
+		fmt.Fprintln(p, "report  "+file)
+	}
 }
 
 // goalsShown is how many coverage goals a line names without -v.

@@ -133,7 +133,7 @@ func TestSweepMistakes(t *testing.T) {
 	for args, want := range map[string]string{
 		"nowhere": `no scenario and no file "nowhere"`, "--only x": "is not a recipe", "--seeds -1": "give a count", "--for -1s": "give a time",
 		"--fresh 2": "fractions in 0..1", "--nodes 3": "8 or more", "--set x": "write KEY=VALUE", "--history": "has no sweep history", "calm-day --resume": "--resume",
-		"calm-day --set pi=3": "no such key", "--seeds 1..5": "is not a whole number", "--nats x": "write nats://HOST:4222", "--ahead -1": "--ahead -1 is negative", "--replicas 9": "1 to 5",
+		"calm-day --set pi=3": "no such key", "--seeds 1..5": "is not a whole number", "--nats x": "write nats://HOST:4222", "--explain -1": "give a count", "--ahead -1": "--ahead -1 is negative", "--replicas 9": "1 to 5",
 	} {
 		code, out, errs := command(t, append(append([]string{"sweep"}, strings.Fields(args)...), "--out", filepath.Join(dir, results.PlanName))...)
 		if code != exitUsage || !strings.Contains(errs, want) {

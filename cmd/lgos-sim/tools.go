@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/internal/derived"
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
 )
@@ -39,7 +40,7 @@ func removeOutputs(cmd *cobra.Command, flags ...string) error {
 }
 
 func ciOutputs(cmd *cobra.Command, args []string) error {
-	replaced := []string{"finds", ci.JUnitName, ci.QualityName, ci.SummaryName}
+	replaced := []string{"finds", ci.JUnitName, ci.QualityName, ci.SummaryName, results.ReportName}
 	return outputFolder("out", cmd.Flag("out").Value.String(), replaced, append(flagInputs(cmd, "known", "plans"), args...))
 }
 

@@ -21,6 +21,8 @@ type Change struct {
 	Blocks []Block // the index is the number of the block's probe
 	Lines  []Line  // sorted by file and number
 
+	Before, After Sources
+
 	files []*file
 }
 
@@ -55,7 +57,7 @@ func Read(module fs.FS) (Sources, error) {
 // Between compares two complete versions of the node. Comments, layout, and moves within a package are no change. A deleted
 // line counts as the block around it, and a changed constant or package variable as its uses.
 func Between(before, after Sources) (*Change, error) {
-	c := &Change{}
+	c := &Change{Before: before, After: after}
 	f := finder{change: c, numbers: map[place]int{}, lines: map[lineKey][]int{}, values: map[valueKey][]lineKey{}}
 	for _, name := range slices.Sorted(maps.Keys(after)) {
 		parsed, err := parse(name, after[name])

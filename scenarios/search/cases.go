@@ -63,8 +63,8 @@ func isSampling(reason string) bool {
 	return false
 }
 
-// casesOf returns the cases of one run.
-func casesOf(rec *results.Record) CaseTally {
+// CasesOf returns the cases of one run.
+func CasesOf(rec *results.Record) CaseTally {
 	tally := CaseTally{}
 	for _, v := range rec.Verdicts {
 		for _, p := range v.Properties {
@@ -87,7 +87,8 @@ func casesOf(rec *results.Record) CaseTally {
 	return tally
 }
 
-func (t *CaseTally) add(other CaseTally) {
+// Add adds the cases of other runs.
+func (t *CaseTally) Add(other CaseTally) {
 	if *t == nil {
 		*t = CaseTally{}
 	}

@@ -18,7 +18,7 @@ func TestMostlySkippedLeavesSamplingAside(t *testing.T) {
 		{property("half", 0, "down", 2), property("most", 1, "down", 1), property("sampled", 1, "sampling cap", 9)},
 		{property("half", 3, "down", 1), property("most", 1, "frozen", 2), property("wholly", 0, "down", 1)},
 	} {
-		tally.add(casesOf(&results.Record{Verdicts: []results.Verdict{{Properties: run}}}))
+		tally.Add(CasesOf(&results.Record{Verdicts: []results.Verdict{{Properties: run}}}))
 	}
 	if got := tally.MostlySkipped(); !slices.Equal(got, []string{"wholly", "most"}) {
 		t.Errorf("mostly skipped: %v, want wholly and most", got)

@@ -92,6 +92,7 @@ func newDirector(o DirectedOptions, c *change.Change) *Director {
 	d := &Director{o: o, change: *c, ran: make([]bool, len(c.Blocks)), children: &probed.Pool{}}
 	d.execute = d.children.Run
 	d.sum.Tally = map[results.Outcome]int{}
+	d.sum.Files = changedFiles(c)
 	return d
 }
 

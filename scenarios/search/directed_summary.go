@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/change"
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
@@ -22,8 +23,28 @@ type DirectedSummary struct {
 
 	Lines     int // changed lines that a run can execute
 	Unreached []LineRange
+	Files     []ChangedFile // those with such lines, by name
 
 	Differs string // the first run that differed between the probed build and this binary, if any did
+}
+
+// ChangedFile is a file of the module in which code has changed.
+type ChangedFile struct {
+	Name          string
+	Before, After string // its text; Before is empty if the file is new
+	Lines         []int  // the changed lines of After that a run can execute
+}
+
+// changedFiles groups the lines of a change by file.
+func changedFiles(c *change.Change) (files []ChangedFile) {
+	for _, line := range c.Lines {
+		if len(files) == 0 || files[len(files)-1].Name != line.File {
+			files = append(files, ChangedFile{Name: line.File, Before: string(c.Before[line.File]), After: string(c.After[line.File])})
+		}
+		last := &files[len(files)-1]
+		last.Lines = append(last.Lines, line.Number)
+	}
+	return files
 }
 
 // LineRange is a sequence of changed lines in a file of the module.

@@ -14,7 +14,7 @@ func TestExcusesAreRankedByRunsWithACheapExample(t *testing.T) {
 	}
 	var tally ExcuseTally
 	add := func(number int, outcome results.Outcome, events uint64, properties ...results.Property) {
-		cases := casesOf(&results.Record{Verdicts: []results.Verdict{{Properties: properties}}})
+		cases := CasesOf(&results.Record{Verdicts: []results.Verdict{{Properties: properties}}})
 		tally.add(&SweepRun{Recipe: Recipe{number}, Outcome: outcome, Events: events, Cases: cases})
 	}
 	waived := excused("c", "needless", 1)

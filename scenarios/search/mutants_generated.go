@@ -149,7 +149,7 @@ func (w *mutantBuilder) sweepMutant(m *Mutant, unmutated string, g GeneratedOpti
 	out := filepath.Join(w.temp, m.Name+".sweep")
 	defer os.RemoveAll(out)
 	args := []string{
-		"sweep", "--fail-fast", "--jobs", "1", "--repeat", "0", "--out", out,
+		"sweep", "--fail-fast", "--jobs", "1", "--repeat", "0", "--explain", "0", "--out", out,
 		"--seed", strconv.FormatUint(g.Seed, 10), "--seeds", strconv.Itoa(g.Runs), "--generator", strconv.Itoa(g.Generator),
 	}
 	if g.CPU > 0 { // a sweep would replace a worker that has reached the limit

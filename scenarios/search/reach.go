@@ -24,6 +24,9 @@ type Reach struct {
 // ReachOfProperties is the What of the properties, which are reached by deciding a case.
 const ReachOfProperties = "properties"
 
+// ReachOfPairs is the What of the pairs of features that a generated run can have.
+const ReachOfPairs = "pairs of features"
+
 // The prefixes of the features that say what a run has reached.
 const requestPrefix, propertyPrefix, pairPrefix = "request: ", "property: ", "pair: "
 
@@ -108,6 +111,6 @@ func (c *corpus) reach() []Reach {
 	return []Reach{
 		of("requests", requestPrefix, requests),
 		of(ReachOfProperties, propertyPrefix, properties),
-		of("pairs of features", pairPrefix, possiblePairs()),
+		of(ReachOfPairs, pairPrefix, possiblePairs()),
 	}
 }

@@ -151,7 +151,7 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 		slices.Sort(run.Names)
 	}
 	run.Features = signs(run.Names)
-	run.Cases = casesOf(rec)
+	run.Cases = CasesOf(rec)
 	run.Data = rec.Data
 	if g.Outcome != results.Pass {
 		run.Checker, run.Why = g.Name, g.Why

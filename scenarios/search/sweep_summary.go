@@ -84,6 +84,7 @@ type SweepSummary struct {
 	Tally       map[results.Outcome]int
 	Sorts       map[string]int      // findings per kind
 	First       map[string]SweepRun // first finding of each kind
+	Shortest    map[string]SweepRun // of each kind, the saved finding with the fewest events
 	Repeated    int
 	Features    int // distinct features seen
 	Corpus      int // recipes that produced new features
@@ -109,7 +110,7 @@ func (s *SweepSummary) add(r *SweepRun) {
 	s.Runs++
 	s.Tally[r.Outcome]++
 	s.Events += r.Events
-	s.Cases.add(r.Cases)
+	s.Cases.Add(r.Cases)
 	s.Excuses.add(r)
 	s.count(r)
 	if r.Repeated {
@@ -131,6 +132,14 @@ func (s *SweepSummary) count(r *SweepRun) {
 	if s.Sorts[r.Sort]++; s.Sorts[r.Sort] == 1 {
 		s.First[r.Sort] = *r
 	}
+	shortest, known := s.Shortest[r.Sort]
+	if r.Dir == "" || known && shortest.Events <= r.Events {
+		return
+	}
+	if s.Shortest == nil {
+		s.Shortest = map[string]SweepRun{}
+	}
+	s.Shortest[r.Sort] = *r
 }
 
 // Finds returns the number of findings.

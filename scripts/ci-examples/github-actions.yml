@@ -1,5 +1,5 @@
 # An example for GitHub Actions: copy it to .github/workflows/. Failures become annotations, the summary appears on the
-# job's page, and the shrunk plans and their explanations are uploaded as an artifact.
+# job's page, and the results are uploaded as an artifact. Open its report.html for the findings, with their explanations.
 name: lgos-sim
 on:
   pull_request:
@@ -39,7 +39,7 @@ jobs:
         with:
           path: lgos-sim-corpus
           key: lgos-sim-corpus-${{ github.run_id }}
-      - name: Upload the results
+      - name: Upload report.html and the shrunk plans
         if: always()
         uses: actions/upload-artifact@v6
         with:

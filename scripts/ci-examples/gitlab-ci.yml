@@ -1,5 +1,5 @@
 # An example for GitLab CI: include it, or copy it to .gitlab-ci.yml. Failures appear in the merge request's test and code
-# quality reports, and the shrunk plans and their explanations are kept as artifacts.
+# quality reports. The artifacts have the shrunk plans, and report.html, which lists the findings with their explanations.
 .lgos-sim:
   stage: test
   image: golang:1.26

@@ -43,7 +43,7 @@ jobs:
       - name: Sweep, with new seeds each night
         if: github.event_name == 'schedule'
         run: lgos-sim sweep scenarios --strict --for 1h --seed "$GITHUB_RUN_NUMBER$SHARD" --out lgos-sim-results
-      - name: Upload the results
+      - name: Upload report.html and the failing plans
         if: always()
         uses: actions/upload-artifact@v6
         with:

@@ -37,7 +37,7 @@ func (r *runner) blame(f *Find, whole []byte, rec *results.Record) {
 }
 
 // countAsOlder adds a failing run to the older finding of its kind, if there is one and the base fails this run too.
-func (r *runner) countAsOlder(kinds []search.Kind, whole []byte, rec *results.Record) bool {
+func (r *runner) countAsOlder(phase string, kinds []search.Kind, whole []byte, rec *results.Record) bool {
 	i := slices.IndexFunc(r.report.Older, func(f *Find) bool { return slices.Contains(kinds, f.Kind) })
 	if i < 0 {
 		return false
@@ -46,7 +46,7 @@ func (r *runner) countAsOlder(kinds []search.Kind, whole []byte, rec *results.Re
 	if err != nil || len(left) > 0 {
 		return false
 	}
-	r.report.Older[i].Times++
+	r.report.Older[i].countRepeat(phase)
 	return true
 }
 

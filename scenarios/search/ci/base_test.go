@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/pagetest"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
@@ -89,6 +90,9 @@ func TestBase(t *testing.T) {
 			if r.report.Outcome() != c.want || !strings.Contains(r.report.Markdown(), c.says) || len(all) != 1 || all[0].Times != 2 {
 				t.Fatalf("want %s and %q, got:\n%s", c.want, c.says, r.report.Markdown())
 			}
+			page := pageOf(t, &r.report)
+			pagetest.WantTexts(t, page, ".finding .badge", map[results.Outcome]string{results.Pass: "older", results.Fail: "✕ fail"}[c.want])
+			pagetest.WantTexts(t, page, ".frequency", "2 runs")
 			if isError := r.report.Annotations()[0].Level == "error"; isError != (c.want == results.Fail) {
 				t.Errorf("the annotations are %+v", r.report.Annotations())
 			}

@@ -21,6 +21,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/internal/filename"
+	"github.com/lifegraph-os/lgos-sim/internal/triage"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
@@ -126,7 +127,9 @@ type Report struct {
 
 	Directed *search.DirectedSummary // nil unless the search was directed or filled a corpus
 
-	untold      []results.Result // of the Untold failures
+	untold      []*Find         // the Untold failures
+	coverage    triage.Coverage // of the plans, scenarios, rounds and sweep
+	failedSmall int             // see runner.failedSmall
 	performance performance
 	testSizes   bool // a directed search may make the scenarios smaller than Nodes
 	noSearch    bool // only performance was to be compared
@@ -145,7 +148,7 @@ type runner struct {
 	phase   string
 	chosen  []choice   // the scenarios to run
 	swept   []Source   // those to sweep over, if Own
-	grading sync.Mutex // guards known while runs are in progress
+	grading sync.Mutex // guards known and the report's coverage while runs are in progress
 	seen    map[failureKey]*Find
 	report  Report
 	known   []Fate
@@ -358,7 +361,7 @@ func (o *Options) check() error {
 
 // Outcome returns the worst outcome of all phases. Interrupted or unfinished work counts as unknown.
 func (r *Report) Outcome() results.Outcome {
-	all := slices.Clone(r.untold)
+	var all []results.Result
 	add := func(o results.Outcome) { all = append(all, results.Result{Outcome: o}) }
 	add(results.Pass) // a shard may have nothing to do
 	for _, run := range slices.Concat(r.Plans, r.Scenarios) {
@@ -366,7 +369,7 @@ func (r *Report) Outcome() results.Outcome {
 			add(run.Outcome)
 		}
 	}
-	for _, f := range r.Finds {
+	for _, f := range slices.Concat(r.Finds, r.untold) {
 		add(f.Outcome)
 	}
 	add(r.performance.outcome())

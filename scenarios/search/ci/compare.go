@@ -85,8 +85,12 @@ func (r *runner) compareBuilds(runs []Trial, phase string) error {
 		}
 		c.Other++
 		all := search.Failures(rec)
-		if len(all) == 0 || slices.Contains(kinds, all[0]) {
-			continue // either the kind was seen, or only the digests differ because their encoding changed
+		if len(all) == 0 { // only the digests differ, because their encoding changed
+			continue
+		}
+		if slices.Contains(kinds, all[0]) {
+			c.countRepeat(all[0])
+			continue
 		}
 		kinds = append(kinds, all[0])
 		if c.Kinds++; len(c.Changes) < maxChanges {
@@ -96,6 +100,15 @@ func (r *runner) compareBuilds(runs []Trial, phase string) error {
 		}
 	}
 	return nil
+}
+
+// countRepeat counts a further run for the change of a kind, if that was investigated. Find.Times counts only failures.
+func (c *Comparison) countRepeat(kind search.Kind) {
+	for _, f := range c.Changes {
+		if f.Kind == kind {
+			f.repeats = append(f.repeats, comparisonPhase)
+		}
+	}
 }
 
 // findEarlierBuild sets r.before, if there is an earlier build. It asks for one only once.
@@ -143,7 +156,7 @@ func (r *runner) investigateChange(t *Trial, parted *results.Record, kind search
 	share, done := r.time.startFinding()
 	defer done()
 	if t.File != "" {
-		phase = "a regression plan"
+		phase = plansPhase
 	}
 	f := &Find{Kind: kind, Outcome: results.Pass, Phase: phase, Run: t.Name, File: t.File, Why: parted.Why, Line: t.Line, Runs: r.started, Times: 1, CPU: r.cpuSpent(), difference: &parted.Verdicts[0]}
 	f.Name = r.uniqueName(fmt.Sprintf("%s-%s-%d", kind.Checker, t.Scenario, t.Seed))

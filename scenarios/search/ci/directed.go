@@ -140,7 +140,7 @@ func (r *runner) directedFound(run *search.DirectedRun) error {
 	if isNew && !r.director.Confirm(r.ctx, run) {
 		return nil
 	}
-	if r.countAsOlder(kinds, run.Plan, rec) {
+	if r.countAsOlder(directedPhase, kinds, run.Plan, rec) {
 		return nil
 	}
 	f := &Find{Outcome: results.Fail, Phase: directedPhase, Run: run.Name, Why: rec.Why, Runs: r.started + run.Number + 1}
@@ -157,7 +157,7 @@ func (r *runner) addDirected(p *Report) {
 		return
 	}
 	s := r.director.Summary()
-	p.Directed = &s
+	p.Directed, p.failedSmall = &s, len(r.failedSmall)
 	if s.Differs != "" {
 		why := fmt.Sprintf("%s: %s differs between this binary and a build of the working folder; "+
 			"rebuild, or give --undirected; if it still differs, the node is not deterministic", directedPhase, s.Differs)

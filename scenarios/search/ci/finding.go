@@ -13,6 +13,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/external"
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/internal/triage"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/explain"
@@ -27,7 +28,7 @@ const (
 	storyName    = "explain.txt"
 )
 
-// maxFinds limits how many distinct failures are shrunk and explained. Further ones are only counted.
+// maxFinds limits how many distinct failures are shrunk and explained. Further ones are only counted, and listed on the page.
 const maxFinds = 8
 
 // reserveSpent is the reason for not shrinking or explaining a finding.
@@ -57,13 +58,15 @@ type Find struct {
 	Dir      string
 	Replay   string // the command that replays the saved plan
 
-	also       []string         // the messages of Also
-	difference *results.Verdict // for a change of behaviour: where the builds first differ
-	source     string           // for a step or an assertion: the scenario's file
-	line       int              // in source
-	key        failureKey
-	older      bool // it is one of Report.Older
-	onlyPlan   bool // its first run can be replayed only from the artifact
+	explanation triage.Explanation // Story, with its diagram
+	repeats     []string           // the Phase of each further run that showed it
+	also        []string           // the messages of Also
+	difference  *results.Verdict   // for a change of behaviour: where the builds first differ
+	source      string             // for a step or an assertion: the scenario's file
+	line        int                // in source
+	key         failureKey
+	older       bool // it is one of Report.Older
+	onlyPlan    bool // its first run can be replayed only from the artifact
 }
 
 // failureKey identifies a distinct failure.
@@ -126,7 +129,7 @@ func (r *runner) addFinding(kinds []search.Kind, f *Find, scenario string, seed 
 	key := func(k search.Kind) failureKey { return keyOf(k, f.Outcome, scenario) }
 	i := slices.IndexFunc(kinds, func(k search.Kind) bool { return r.seen[key(k)] == nil })
 	if i < 0 {
-		r.seen[key(kinds[0])].Times++
+		r.seen[key(kinds[0])].countRepeat(f.Phase)
 		return r.seen[key(kinds[0])], nil
 	}
 	f.Kind, f.Times, f.CPU = kinds[i], 1, r.cpuSpent()
@@ -138,11 +141,6 @@ func (r *runner) addFinding(kinds []search.Kind, f *Find, scenario string, seed 
 			r.seen[key(k)] = f
 		}
 	}
-	if len(r.report.Finds) == maxFinds {
-		r.report.Untold++
-		r.report.untold = append(r.report.untold, results.Result{Outcome: f.Outcome})
-		return f, nil
-	}
 	if rec != nil {
 		if v, ok := verdictOf(f.Kind, rec); ok {
 			f.Why = v.Why
@@ -151,6 +149,13 @@ func (r *runner) addFinding(kinds []search.Kind, f *Find, scenario string, seed 
 	r.locate(f, scenario, rec)
 	f.key = key(f.Kind)
 	f.Expired = r.excusedOnce(f.Kind, scenario, seed)
+	if len(r.report.Finds) == maxFinds {
+		f.Untold = fmt.Sprintf("ci investigates only the first %d distinct failures", maxFinds)
+		f.Unshrunk = f.Untold
+		r.report.Untold++
+		r.report.untold = append(r.report.untold, f)
+		return f, nil
+	}
 	f.Name = r.uniqueName(fmt.Sprintf("%s-%s-%d", f.Kind.Checker, scenario, seed))
 	r.report.Finds = append(r.report.Finds, f)
 	err := r.investigate(f, plan, rec)
@@ -162,6 +167,12 @@ func (r *runner) addFinding(kinds []search.Kind, f *Find, scenario string, seed 
 		r.Tell(f)
 	}
 	return f, err
+}
+
+// countRepeat counts a further run that failed this way.
+func (f *Find) countRepeat(phase string) {
+	f.Times++
+	f.repeats = append(f.repeats, phase)
 }
 
 // verdictOf returns the verdict of a failure's checker, focused on the failure's property.
@@ -326,7 +337,8 @@ func (r *runner) explain(f *Find, plan *scenarios.PlanFile, rec *results.Record,
 		f.Untold = err.Error()
 		return nil
 	}
-	f.Story = story.Text()
+	f.explanation = triage.Explained(story)
+	f.Story = f.explanation.Text
 	page, err := story.Page(f.Run)
 	if err != nil {
 		return err
@@ -389,11 +401,15 @@ func (f *Find) label() string {
 
 // Found says where, when and how often the failure was found.
 func (f *Find) Found() string {
-	text := fmt.Sprintf("in %s, %s, after %s and %s of CPU", f.Phase, f.Run, plural.Count(f.Runs, "run"), results.Span(results.Seconds(f.CPU)))
+	text := f.firstFound()
 	if f.Times > 1 {
 		text += fmt.Sprintf("; %d runs failed this way", f.Times)
 	}
 	return text
+}
+
+func (f *Find) firstFound() string {
+	return fmt.Sprintf("in %s, %s, after %s and %s of CPU", f.Phase, f.Run, plural.Count(f.Runs, "run"), results.Span(results.Seconds(f.CPU)))
 }
 
 // ShrinkText says how far the plan was shrunk.

@@ -14,10 +14,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/bounded"
 	"github.com/lifegraph-os/lgos-sim/internal/derived"
 	"github.com/lifegraph-os/lgos-sim/internal/memlimit"
+	"github.com/lifegraph-os/lgos-sim/internal/triage"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// The files in the output folder, beside the findings.
+// The files in the output folder, beside the findings and the page, which is results.ReportName.
 const (
 	JUnitName   = "junit.xml"
 	SummaryName = "summary.md"
@@ -32,9 +33,10 @@ type rendered struct {
 	Suites  []results.Suite
 	Issues  []issue
 	Summary string
+	Page    triage.Page
 }
 
-// Write writes the JUnit file, the summary and GitLab's report to a folder. They include the results of the commit's other
+// Write writes the JUnit file, the summary, the page and GitLab's report to a folder. They include the results of the commit's other
 // shards in that folder.
 func (r *Report) Write(dir string) error {
 	if r.Shard.whole() {
@@ -44,7 +46,7 @@ func (r *Report) Write(dir string) error {
 }
 
 func (r *Report) render() rendered {
-	return rendered{Outcome: r.Outcome(), Suites: r.suites(), Issues: r.codeQuality(), Summary: r.Markdown()}
+	return rendered{Outcome: r.Outcome(), Suites: r.suites(), Issues: r.codeQuality(), Summary: r.Markdown(), Page: r.page()}
 }
 
 func (f rendered) write(dir string) error {
@@ -61,6 +63,7 @@ func (f rendered) write(dir string) error {
 		results.WriteFile(filepath.Join(dir, SummaryName), []byte(f.Summary)), // first, since it marks the folder as ci's
 		results.WriteFile(filepath.Join(dir, JUnitName), junit.Bytes()),
 		results.WriteFile(filepath.Join(dir, QualityName), append(quality, '\n')),
+		f.Page.Write(dir),
 	)
 }
 

@@ -3,6 +3,7 @@ package ci
 import (
 	"bytes"
 	"encoding/gob"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -11,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/internal/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/triage"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -93,6 +95,9 @@ func (r *Report) loadShard(dir string, s Shard) (f rendered) {
 	if err == nil {
 		err = gob.NewDecoder(bytes.NewReader(b)).Decode(&f)
 	}
+	if err == nil && f.Page.Command == "" {
+		err = errors.New("an older lgos-sim wrote it")
+	}
 	if err != nil {
 		why := fmt.Sprintf("%s is damaged (%v): run shard %v again", r.storedFile(dir, s), err, s)
 		lost := Report{Commit: r.Commit, Seed: r.Seed, Nodes: r.Nodes, Shard: s, Error: why}
@@ -106,7 +111,7 @@ func (r *Report) mergeShards(dir string) (rendered, error) {
 	if !slices.Contains(shards, r.Shard) {
 		return rendered{}, fmt.Errorf("--out %s: a ci of another commit or number of shards uses the folder: give each its own", dir)
 	}
-	all := rendered{Outcome: results.Pass, Issues: []issue{}}
+	all := rendered{Outcome: results.Pass, Issues: []issue{}, Page: r.emptyPage(results.Pass)}
 	var summaries []string
 	for _, s := range shards {
 		part := r.loadShard(dir, s)
@@ -114,7 +119,10 @@ func (r *Report) mergeShards(dir string) (rendered, error) {
 		all.Suites = append(all.Suites, part.Suites...)
 		all.Issues = append(all.Issues, part.Issues...)
 		summaries = append(summaries, part.Summary)
+		all.Page.Add("shard "+s.String(), &part.Page)
 	}
+	all.Page.Outcome = all.Outcome
+	all.Page.Facts = append(all.Page.Facts, triage.Fact{Label: "Shards in this folder", Text: fmt.Sprintf("%d of %d", len(shards), r.Shard.Count)})
 	if len(shards) > 1 {
 		all.Summary = fmt.Sprintf("# lgos-sim, %d of %d shards: %s\n\nCommit `%s`.\n\n", len(shards), r.Shard.Count, all.Outcome, r.Commit)
 	}

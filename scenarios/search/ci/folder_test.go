@@ -7,6 +7,9 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/internal/pagetest"
+	"github.com/lifegraph-os/lgos-sim/results"
 )
 
 func outputText(t *testing.T, dir, name string) string {
@@ -38,6 +41,14 @@ func TestShardsShareAFolder(t *testing.T) {
 		finds, _ := os.ReadDir(filepath.Join(o.Out, findsName))
 		if len(finds) != step.finds {
 			t.Errorf("step %d: want %d findings, got %v", i, step.finds, finds)
+		}
+		page := filepath.Join(o.Out, results.ReportName)
+		shown, heading := pagetest.Texts(t, page, ".story"), pagetest.Texts(t, page, "h1")[0]
+		if len(shown) != step.finds || strings.Contains(heading, "fail") != (step.finds > 0) {
+			t.Errorf("step %d: want %d findings, got %d explanations under %q", i, step.finds, len(shown), heading)
+		}
+		if i == 1 { // the first shard has the scenario, and each has one run in its sweep
+			pagetest.WantTexts(t, page, ".frequency", "2 of 3 runs")
 		}
 		title, _, _ := strings.Cut(outputText(t, o.Out, SummaryName), "\n")
 		for mark, text := range map[string]string{"<failure": outputText(t, o.Out, JUnitName), "critical": outputText(t, o.Out, QualityName), "fail": title} {

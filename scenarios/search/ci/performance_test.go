@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/gate"
+	"github.com/lifegraph-os/lgos-sim/internal/pagetest"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
@@ -97,6 +98,11 @@ func TestPerformanceVerdicts(t *testing.T) {
 			if !strings.Contains(strings.Join(strings.Fields(r.Text()), " "), c.says) {
 				t.Errorf("it does not say %q:\n%s", c.says, r.Text())
 			}
+			var rows []string
+			for _, row := range r.performance.tables[0].Rows {
+				rows = append(rows, strings.Join(strings.Fields(row.Line("%s %s %s %s %s %s")), " "))
+			}
+			pagetest.WantTexts(t, pageOf(t, r), ".costs tbody tr", rows...)
 			r = compare(nil)
 			if r.Outcome() != results.Pass {
 				t.Errorf("without a limit:\n%s", r.Text())

@@ -11,6 +11,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/external"
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
+	"github.com/lifegraph-os/lgos-sim/internal/triage"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
@@ -61,6 +62,12 @@ const (
 // hang during setup, and is longer than the watchdog's limits.
 const hangTimeout = 15 * time.Minute
 
+// The Phase of findings from the regression plans, and from the first run of each scenario.
+const (
+	plansPhase     = "a regression plan"
+	scenariosPhase = "a scenario"
+)
+
 // plans replays the regression plans.
 func (r *runner) plans() error {
 	r.begin("plans")
@@ -79,7 +86,7 @@ func (r *runner) plans() error {
 	if err != nil {
 		return err
 	}
-	return r.collectFindings(runs, "a regression plan")
+	return r.collectFindings(runs, plansPhase)
 }
 
 func (r *runner) begin(phase string) {
@@ -242,6 +249,7 @@ func (r *runner) grade(run *Trial, cut string) {
 	r.grading.Lock()
 	defer r.grading.Unlock()
 	run.Kinds, run.Known = r.splitKnown(run.Record, run.Scenario, run.Seed)
+	r.report.coverage.Add(triage.CoverageOfRun(run.Record, run.Line))
 }
 
 // kindsOf returns why a run did not pass: its unexpected failures, or else its grade.

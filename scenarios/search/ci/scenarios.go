@@ -28,13 +28,13 @@ func (r *runner) scenarios() error {
 		r.time.holdForSweep(6) // the directed search generates runs too
 	}
 	// A mistake in one file does not hide the failures of the others.
-	return errors.Join(err, r.collectFindings(runs, "a scenario"))
+	return errors.Join(err, r.collectFindings(runs, scenariosPhase))
 }
 
 // directAndCompare runs the directed search and the comparisons. Those that cannot fail the job come last.
 func (r *runner) directAndCompare() error {
 	behaviour := func() error {
-		return r.compareBuilds(slices.Concat(r.report.Plans, r.report.Scenarios), "a scenario")
+		return r.compareBuilds(slices.Concat(r.report.Plans, r.report.Scenarios), scenariosPhase)
 	}
 	steps := []func() error{r.directed, r.comparePerformance, behaviour}
 	if r.FailSlower != nil {

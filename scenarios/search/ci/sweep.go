@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/triage"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
@@ -90,6 +91,7 @@ func (r *runner) sweep() error {
 				r.report.Needed = max(r.report.Needed, budgetFor(nil, r.Jobs, r.Budget))
 			}
 			r.countSweepPasses(&e.sum)
+			r.report.coverage.Add(triage.CoverageOfSweep(&e.sum, r.sweepCommand))
 			if wrong != nil {
 				return wrong
 			}
@@ -127,12 +129,18 @@ func (r *runner) swarm() (search.Swarm, error) {
 
 func (r *Report) sweepSeed() uint64 { return r.Shard.seed(r.Seed) }
 
+// sweepCommand returns the command that repeats a run of the sweep, or "" if Options.Line is not set.
+func (r *runner) sweepCommand(recipe search.Recipe) string {
+	if r.Line == nil {
+		return ""
+	}
+	return r.Line(r.report.sweepSeed(), recipe)
+}
+
 // sweepFound handles a run of the sweep that did not pass.
 func (r *runner) sweepFound(s search.SweepRun) error {
 	f := &Find{Outcome: s.Outcome, Phase: sweepPhase, Run: fmt.Sprintf("%s@%d", s.Scenario, s.Seed), Why: s.Why, Runs: r.started + s.Number + 1}
-	if r.Line != nil {
-		f.Line = r.Line(r.report.sweepSeed(), s.Recipe)
-	}
+	f.Line = r.sweepCommand(s.Recipe)
 	if !r.Own {
 		s.Scenario = drawnName
 	}
@@ -165,7 +173,7 @@ func (r *runner) sweepFound(s search.SweepRun) error {
 		r.report.Excused++
 		return nil
 	}
-	if r.countAsOlder(kinds, plan, rec) {
+	if r.countAsOlder(sweepPhase, kinds, plan, rec) {
 		return nil
 	}
 	_, err = r.addFinding(kinds, f, s.Scenario, s.Seed, plan, rec)

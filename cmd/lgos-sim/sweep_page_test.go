@@ -10,12 +10,14 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/pagetest"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
 // TestSweepPage compares the page of a resumed sweep with the records that it saved.
 func TestSweepPage(t *testing.T) {
+	slow.Skip(t)
 	const excuse, property = "convergence/outside-core", "convergence/equal-final-sets"
 	failing := contentOf(t, "../../scenarios/testdata/excuses/"+excuse+".yaml") + "no_excuse: [" + excuse + "]\n"
 	enterFolder(t, map[string]string{"bad.yaml": failing, "good.yaml": tinyScenario})

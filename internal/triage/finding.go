@@ -40,6 +40,7 @@ type Finding struct {
 
 	Explanation Explanation
 	Unexplained string // why there is none
+	Shrunk      bool   // the explanation is of a shrunk plan, and Message of the whole run
 }
 
 // Command is a command line, and what it does.

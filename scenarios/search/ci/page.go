@@ -123,7 +123,7 @@ func finished(runs []Trial) (n int) {
 func (r *Report) pageFinding(f *Find) triage.Finding {
 	shown := triage.Finding{
 		Outcome: f.Outcome, Kind: f.Kind, Also: f.Also, Scenario: f.key.scenario, Message: f.Why, Runs: map[string]int{},
-		Commands: f.commands(), Explanation: f.explanation, Unexplained: f.Untold,
+		Commands: f.commands(), Explanation: f.explanation, Unexplained: f.Untold, Shrunk: f.Shrunk != nil,
 	}
 	switch {
 	case f.older:

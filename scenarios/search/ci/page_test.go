@@ -98,3 +98,12 @@ func TestPageShowsTheChangedLines(t *testing.T) {
 	}}
 	pagetest.WantTexts(t, pageOf(t, r), ".diff tbody tr", "✓ ran 1 + a()", "○ not run 2 + b()")
 }
+
+func TestPageCountsAChangeAmongTheComparedRuns(t *testing.T) {
+	kind := search.Kind{Checker: "behaviour"}
+	change := &Find{Kind: kind, Outcome: results.Pass, Phase: scenariosPhase, Why: "host 3 differs", difference: &results.Verdict{}}
+	r := &Report{Scenarios: make([]Trial, 9), Compared: Comparison{With: "old", Same: 4, Other: 3, Changes: []*Find{change}}}
+	r.Compared.countRepeat(kind)
+	r.Compared.countRepeat(search.Kind{Checker: "behaviour", Reason: "another"})
+	pagetest.WantTexts(t, pageOf(t, r), ".finding summary", "changed behaviour 2 of 7 runs host 3 differs")
+}

@@ -117,7 +117,7 @@ func (x *explainer) findDivergence(r *Report, s *subject, t *trace, wrong int32)
 		return err
 	}
 	if r.Differ = l.found; l.found == nil {
-		r.Differ = &Differ{At: time.Duration(t.steps[wrong].at), A: sim.HostID(t.steps[wrong].host), How: "honest hosts with the same operations agree with each other, but not with the specification"}
+		r.Differ = &Differ{At: time.Duration(t.steps[wrong].at), A: sim.HostID(t.steps[wrong].host), How: "the state differs from the specification; around this step, honest hosts with the same operations agree with each other"}
 	}
 	x.followStep(s, t, wrong)
 	if l.found != nil {

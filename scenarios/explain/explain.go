@@ -54,6 +54,7 @@ type Report struct {
 	byzantine      []sim.HostID // the Byzantine hosts that the story names
 	narrowed       bool
 	missing        bool // the failure is an omission, not a wrong step
+	omission       bool // the property promises that something happens in time
 	comparesBuilds bool // it explains a difference from an earlier build, not a failure
 }
 
@@ -108,6 +109,9 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 	wrong, err := x.findWrongStep(r, s, t)
 	if err != nil {
 		return nil, err
+	}
+	if s.lostWrite {
+		s.at = time.Duration(x.rec.Virtual)
 	}
 	x.chooseWatched(s, t, wrong)
 	if s.known() || s.watch != 0 {

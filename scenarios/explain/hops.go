@@ -37,6 +37,7 @@ func (w *storyBuilder) addPath(i int, h sim.HostID, last time.Duration) {
 		}
 		if first.sent > 0 {
 			how += ", sent at " + clock(first.sent)
+			l.Arrow = &Arrow{From: first.peer, Sent: first.sent, Received: end.at}
 		}
 		l.Text += fmt.Sprintf(" (%s); %s", how, end.outcome)
 		if end.host == w.failingHost() {
@@ -51,7 +52,7 @@ func (w *storyBuilder) hops(i int, h sim.HostID, last time.Duration) (list []hop
 	author := w.t.authored[w.s.ops[i].id].host
 	for h != author && len(list) < maxHops {
 		m := w.firstMark(func(m *mark) bool {
-			return m.what == markReceived && m.op == i && m.host == h && m.at <= last && m.carriesOp()
+			return m.what == markReceived && m.op == i && m.host == h && m.at <= last && m.carriesOp
 		})
 		if m == nil {
 			break
@@ -60,8 +61,8 @@ func (w *storyBuilder) hops(i int, h sim.HostID, last time.Duration) (list []hop
 		w.involve(m.peer)
 		next := hop{mark: m, outcome: w.outcome(i, m), byzantine: w.t.byzantineInputs[m.step]}
 		h, last = m.peer, m.at
-		if from := w.t.steps[m.step].from; from >= 0 {
-			next.sent = time.Duration(w.t.steps[from].at)
+		if p := &w.t.steps[m.step]; p.from >= 0 {
+			next.sent = time.Duration(p.sent)
 			last = next.sent
 		}
 		list = append(list, next)
@@ -103,6 +104,8 @@ func (w *storyBuilder) outcome(i int, came *mark) string {
 			return appliedAtOnce + when
 		case "refused":
 			return "refuses it" + when + " (" + m.text + ")"
+		case "withheld":
+			return "withholds it" + when + ", for lack of room in its storage budget"
 		case "buffered":
 			return "buffers it" + when + " until a dependency arrives"
 		}

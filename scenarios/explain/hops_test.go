@@ -64,7 +64,7 @@ func TestByzantineStory(t *testing.T) {
 		{text, `receives result \w+ from Byzantine host`, 2},
 		{text, `receives result`, 2},
 		{string(page), `>Byzantine</text>`, 2},
-		{string(page), `<path [^>]*fill="var\(--byzantine\)"`, 2},
+		{string(page), `<path [^>]*fill="var\(--hue4\)"`, 2},
 	} {
 		if got := len(regexp.MustCompile(c.pattern).FindAllString(c.in, -1)); got != c.want {
 			t.Errorf("%s occurs %d times, want %d", c.pattern, got, c.want)

@@ -104,6 +104,10 @@ func (l *Likelihood) Share(i int) float64 { return float64(l.Failed[i]) / float6
 func (l *Likelihood) String() string {
 	n := len(l.At)
 	reruns := fmt.Sprintf("%s from each of %d points in time", plural.Count(l.Tries, "other network seed"), n)
+	if l.Rise > 0 && l.Share(l.Rise)-l.Share(l.Rise-1) < 0.5 {
+		return fmt.Sprintf("no point in time decides the failure; the share of failing reruns rises most between %s and %s, from %.0f %% to %.0f %% (%s)",
+			clock(l.At[l.Rise-1]), clock(l.At[l.Rise]), 100*l.Share(l.Rise-1), 100*l.Share(l.Rise), reruns)
+	}
 	if l.Rise > 0 {
 		return fmt.Sprintf("the failure is mostly decided between %s and %s, where the share of failing reruns rises from %.0f %% to %.0f %% (%s)",
 			clock(l.At[l.Rise-1]), clock(l.At[l.Rise]), 100*l.Share(l.Rise-1), 100*l.Share(l.Rise), reruns)

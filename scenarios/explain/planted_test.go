@@ -24,8 +24,8 @@ func TestPlantedBugs(t *testing.T) {
 		name, checker, wrong string
 		seed                 int
 	}{
-		{"gossip-heads-known-no-catch-up", "delivery", `asks host \d+ for other operations \(\d+ times? by \S+s\), but never for this one`, 1},
-		{"reconcile-never-pulls", "delivery", `(receives the heads of host \d+ .* never requests the missing operations|asks host \d+ for other operations .* never for this one)`, 1},
+		{"gossip-heads-known-no-catch-up", "delivery", `asks host \d+ for other operations \(\d+ times? by \S+s\), but not for this one`, 1},
+		{"reconcile-never-pulls", "delivery", `(receives the heads of host \d+ .* does not request the missing operations|asks host \d+ for other operations .* not for this one)`, 1},
 		{"journal-judges-bodies-alone", "policy", `receives operation [0-9a-f]{12} .* from Byzantine host \d+ \(push, .*; applies it \[Byzantine action: `, 1},
 		{"replica-one-receipt-less", "durability", `reports operation [0-9a-f]{12} \(create_channel\) durable`, 1},
 		{"compute-quorum-one-less", "compute", `signs operation [0-9a-f]{12} \(compute.accept\)`, 1},

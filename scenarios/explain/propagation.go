@@ -103,53 +103,65 @@ func (w *storyBuilder) addDelivery(i int, author sim.HostID, targets []sim.HostI
 	if !w.s.isMissing() || key == 0 {
 		return
 	}
-	tries, lost := 0, 0
-	var end, begin time.Duration
+	var sent, arrived []mark
 	for _, m := range w.t.marks {
-		if m.op == i && m.what == markSent && m.peer == key && m.carriesOp() {
-			if tries++; !m.delivered {
-				lost++
-			}
-			if begin == 0 {
-				begin = m.at
-			}
-			end = m.at
+		switch {
+		case m.op != i || !m.carriesOp || m.at > w.s.at:
+		case m.what == markSent && m.peer == key:
+			sent = append(sent, m)
+		case m.what == markReceived && m.host == key:
+			arrived = append(arrived, m)
 		}
 	}
 	holders := map[sim.HostID]bool{}
 	for _, a := range w.t.applied {
-		if a.id == w.s.ops[i].id {
+		if a.id == w.s.ops[i].id && w.t.timeOf(a.step) <= w.s.at {
 			holders[sim.HostID(w.t.steps[a.step].host)] = true
 		}
 	}
+	l := Line{At: w.s.at, Host: key, step: -1}
 	switch {
 	case holders[key] && w.addLossAtRestart(i, key):
-	case key == author && tries == 0: // nobody had to send it
-	case tries == 0:
+		return
+	case key == author && len(sent) == 0: // nobody had to send it
+		return
+	case len(sent) == 0:
 		w.markFirstDrop(i)
-		w.add(Line{At: w.s.at, Host: key, Text: fmt.Sprintf("was never sent %s, although %s applied it", w.opName(i), plural.Count(len(holders), "host")), step: -1})
-	case lost == tries:
-		w.add(Line{At: end, Host: key, Text: fmt.Sprintf("never receives %s: every packet is lost (%d sent from %s on)", w.opName(i), tries, clock(begin)), step: -1})
+		l.Text = fmt.Sprintf("has not been sent %s, although %s applied it", w.opName(i), plural.Count(len(holders), "host"))
+	case len(arrived) == 0:
+		l.Text = fmt.Sprintf("has not received %s: no packet with it has arrived (%d sent from %s on)", w.opName(i), len(sent), clock(sent[0].at))
 	default:
-		w.add(Line{At: end, Host: key, Text: fmt.Sprintf("has been sent %s %s, and %d arrived; %s applied it", w.opName(i), plural.Count(tries, "time"), tries-lost, plural.Count(len(holders), "host")), step: -1, rank: 1})
+		l.rank = 1
+		l.Text = fmt.Sprintf("has been sent %s %s, and %d arrived; %s applied it",
+			w.opName(i), plural.Count(len(sent), "time"), len(arrived), plural.Count(len(holders), "host"))
 	}
+	w.add(l)
+}
+
+// lastApplication reports whether a host had applied an operation by a time. It also returns the host's first restart
+// between the last application and that time, or nil.
+func (w *storyBuilder) lastApplication(i int, h sim.HostID, by time.Duration) (applied bool, restart *mark) {
+	last := int32(-1)
+	for _, a := range w.t.applied {
+		if a.id == w.s.ops[i].id && sim.HostID(w.t.steps[a.step].host) == h && w.t.timeOf(a.step) <= by {
+			last = a.step
+		}
+	}
+	return last >= 0, w.firstMark(func(m *mark) bool { return m.what == markBoot && m.host == h && m.step > last && m.at <= by })
 }
 
 // addLossAtRestart says how a host came to lack an operation that it had applied. It reports whether a restart explains that.
 func (w *storyBuilder) addLossAtRestart(i int, h sim.HostID) bool {
-	var applied int32
-	for _, a := range w.t.applied {
-		if a.id == w.s.ops[i].id && sim.HostID(w.t.steps[a.step].host) == h {
-			applied = max(applied, a.step)
-		}
-	}
-	boot := w.firstMark(func(m *mark) bool { return m.what == markBoot && m.host == h && m.step > applied })
+	_, boot := w.lastApplication(i, h, w.s.at)
 	if boot == nil {
 		return false
 	}
 	text := fmt.Sprintf("restarts without %s, which it had applied", w.opName(i))
 	if w.firstMark(func(m *mark) bool { return m.what == "buffered" && m.op == i && m.host == h && m.step >= boot.step }) != nil {
 		text = fmt.Sprintf("restarts, and never applies %s again: it has the operation, but lacks an ancestor", w.opName(i))
+	}
+	if w.s.lostWrite { // and not the request, which the violation names
+		w.wrong = boot.step
 	}
 	w.add(Line{At: boot.at, Host: h, Text: text, step: boot.step, rank: 1, order: 1})
 	return true
@@ -163,7 +175,9 @@ func (w *storyBuilder) markFirstDrop(i int) {
 			kept[m.host] = true
 		}
 	}
-	if m := w.firstMark(func(m *mark) bool { return m.what == markReceived && m.op == i && m.carriesOp() && !kept[m.host] }); m != nil && w.wrong < 0 {
+	if m := w.firstMark(func(m *mark) bool {
+		return m.what == markReceived && m.op == i && m.carriesOp && !kept[m.host] && m.at <= w.s.at
+	}); m != nil && w.wrong < 0 {
 		w.wrong = m.step
 		w.addPath(i, m.host, m.at)
 	}

@@ -55,6 +55,9 @@ func (w *storyBuilder) addSlowWrite() {
 			have = append(have, list[i].host)
 		}
 	}
+	slices.SortStableFunc(have, func(a, b sim.HostID) int {
+		return cmp.Compare(requestTo(list, a).at[stageReturned], requestTo(list, b).at[stageReturned])
+	})
 	culprit, stage := -1, 0
 	if !w.blameAuthor(author, list, waves, have) {
 		culprit, stage = blame(list, l.deadline)
@@ -94,12 +97,16 @@ func (w *storyBuilder) addSlowWrite() {
 	w.add(Line{At: l.deadline, Host: author, Text: text, step: -1, order: 4})
 }
 
+func requestTo(list []receiptRequest, h sim.HostID) *receiptRequest {
+	return &list[slices.IndexFunc(list, func(f receiptRequest) bool { return f.host == h })]
+}
+
 // receiptRequests tracks each host that was asked for a receipt, in the order of asking. It also returns all request
 // packets that were sent before the operation became durable.
 func (w *storyBuilder) receiptRequests(author sim.HostID) (list []receiptRequest, waves []*mark) {
 	for i := range w.t.marks {
 		m := &w.t.marks[i]
-		if m.what != markSent || m.op != 0 || m.host != author || m.n != 1 || !m.carriesOp() || w.s.slowWrite.durable > 0 && m.at > w.s.slowWrite.durable {
+		if m.what != markSent || m.op != 0 || m.host != author || m.n != 1 || !m.carriesOp || w.s.slowWrite.durable > 0 && m.at > w.s.slowWrite.durable {
 			continue
 		}
 		waves = append(waves, m)
@@ -129,12 +136,12 @@ func (w *storyBuilder) trackReceipt(author sim.HostID, wish *mark) receiptReques
 		m := &w.t.marks[i]
 		switch {
 		case m.what == markCrash && m.host == f.host && m.at >= wish.at && m.at <= w.s.slowWrite.deadline:
-			f.excuse = "goes down at " + clock(m.at)
+			f.excuse = "is asked for a receipt, but goes down at " + clock(m.at)
 		case m.op != 0:
 		case m.host == author && m.what == markReceived && m.peer == f.host && m.class == "receipt":
 			set(stageReturned, m)
 		case m.host != f.host:
-		case m.what == markReceived && m.peer == author && m.n == 1 && m.carriesOp():
+		case m.what == markReceived && m.peer == author && m.n == 1 && m.carriesOp:
 			set(stageReceived, m)
 		case m.what == "applied":
 			set(stageApplied, m)
@@ -151,19 +158,20 @@ func (w *storyBuilder) trackReceipt(author sim.HostID, wish *mark) receiptReques
 		f.excuse = "is asked for a receipt, but is Byzantine"
 	case f.excuse != "":
 	case f.at[stageReceived] == never:
-		f.excuse = "never receives the request for a receipt: the network loses it"
+		f.excuse = "never receives the request for a receipt"
 	case f.at[stageReceived]-f.at[stageRequested] > delayed:
-		f.excuse = "receives the request for a receipt only at " + clock(f.at[stageReceived]) + ": the network delays it"
+		f.excuse = "receives a request for a receipt only now; the first was sent at " + clock(f.at[stageRequested])
 	case f.at[stageReturned] == never && lost != nil:
-		f.excuse = "sends its receipt at " + clock(lost.at) + ", but the network loses it"
+		f.excuse = "sends its receipt at " + clock(lost.at) + ", which never arrives"
 	case f.at[stageReturned] < never && f.at[stageReturned]-f.at[stageSent] > delayed:
-		f.excuse = fmt.Sprintf("sends its receipt at %s, but the network delays it until %s", clock(f.at[stageSent]), clock(f.at[stageReturned]))
+		f.excuse = fmt.Sprintf("sends its receipt at %s, but the author gets one only at %s", clock(f.at[stageSent]), clock(f.at[stageReturned]))
 	}
 	return f
 }
 
 // addReceiptRequests adds the first two rounds of receipt requests, and counts the rest.
 func (w *storyBuilder) addReceiptRequests(author sim.HostID, waves []*mark) {
+	var asked []sim.HostID
 	for n := 0; n < 2 && len(waves) > 0; n++ {
 		var hosts []sim.HostID
 		first := waves[0]
@@ -172,12 +180,13 @@ func (w *storyBuilder) addReceiptRequests(author sim.HostID, waves []*mark) {
 			waves = waves[1:]
 		}
 		text := "asks " + listed(hosts) + " for receipts"
-		if n > 0 {
+		if !slices.ContainsFunc(hosts, func(h sim.HostID) bool { return !slices.Contains(asked, h) }) {
 			text = "asks " + listed(hosts) + " again"
-			if len(waves) > 0 {
-				text += fmt.Sprintf("; sends %s by %s", plural.Count(len(waves), "more request"), clock(waves[len(waves)-1].at))
-			}
 		}
+		if n > 0 && len(waves) > 0 {
+			text += fmt.Sprintf("; sends %s by %s", plural.Count(len(waves), "more request"), clock(waves[len(waves)-1].at))
+		}
+		asked = hosts
 		w.add(Line{At: first.at, Host: author, Text: text, step: first.step, rank: n, order: 2})
 	}
 }
@@ -205,12 +214,13 @@ func (w *storyBuilder) blameAuthor(author sim.HostID, list []receiptRequest, wav
 	case len(waves) == 0:
 		return lacks(saved.at, saved.step, "never asks for a receipt; "+w.describeLinks(author, saved.at), 2)
 	case len(have) >= w.quorum():
-		i := slices.IndexFunc(list, func(f receiptRequest) bool { return f.host == have[w.quorum()-1] })
+		have = have[:w.quorum()]
+		last := requestTo(list, have[len(have)-1])
 		text := fmt.Sprintf("has receipts from %s, but never reports it durable", listed(have))
 		if l.durable > 0 {
 			text = fmt.Sprintf("has receipts from %s, but reports it durable only at %s", listed(have), clock(l.durable))
 		}
-		return lacks(list[i].at[stageReturned], list[i].step[stageReturned], text, 3)
+		return lacks(last.at[stageReturned], last.step[stageReturned], text, 3)
 	}
 	asked, from := waves[0].at, signed.at
 	if saved != nil {
@@ -233,32 +243,6 @@ func (w *storyBuilder) blameAuthor(author sim.HostID, list []receiptRequest, wav
 		return lacks(asked, waves[0].step, "does not retry or ask another host by "+clock(l.deadline), 2)
 	}
 	return false
-}
-
-// describeLinks says to which hosts a host is connected at a time.
-func (w *storyBuilder) describeLinks(h sim.HostID, at time.Duration) string {
-	var open []mark
-	for _, m := range w.t.marks {
-		if m.host != h || m.at > at {
-			continue
-		}
-		switch m.what {
-		case markConnUp:
-			open = append(open, m)
-		case markConnDown:
-			open = slices.DeleteFunc(open, func(up mark) bool { return up.peer == m.peer && up.n == m.n })
-		case markCrash:
-			open = nil
-		}
-	}
-	var peers []sim.HostID
-	for _, m := range open {
-		peers = withHost(peers, m.peer)
-	}
-	if len(peers) == 0 {
-		return "it has no connection at that time"
-	}
-	return "it is connected to " + listed(peers) + " at that time"
 }
 
 // blame picks, among the hosts without an excuse whose receipt missed the deadline, the one that got furthest, and the
@@ -293,16 +277,18 @@ func blame(list []receiptRequest, deadline time.Duration) (culprit, stage int) {
 // stages if it is not to blame.
 func (w *storyBuilder) addReceiptProgress(author sim.HostID, f *receiptRequest, halt int) {
 	w.involve(f.host)
-	l := Line{At: f.at[stageRequested], Host: f.host, From: []sim.HostID{author}, step: f.step[stageRequested], rank: 1, order: 3}
+	l := Line{At: f.at[stageRequested], Host: f.host, step: f.step[stageRequested], rank: 1, order: 3}
+	if f.at[stageReceived] != never {
+		l.At, l.step, l.From = f.at[stageReceived], f.step[stageReceived], []sim.HostID{author}
+	}
 	if f.excuse != "" {
 		l.Text = f.excuse
 		w.add(l)
 		return
 	}
-	l.At, l.step = f.at[stageReceived], f.step[stageReceived]
 	parts := []string{fmt.Sprintf("is asked for a receipt by host %d", author)}
 	if f.at[stageReceived]-f.at[stageRequested] > time.Second || halt == stageReceived {
-		parts[0] += fmt.Sprintf(", %v after the request was sent", (f.at[stageReceived] - f.at[stageRequested]).Round(time.Millisecond))
+		parts[0] += fmt.Sprintf(", %v after the first request was sent", (f.at[stageReceived] - f.at[stageRequested]).Round(time.Millisecond))
 	}
 	if m := w.firstMark(func(m *mark) bool {
 		return m.op == 0 && m.host == f.host && m.what == "buffered" && m.at <= f.at[stageApplied]

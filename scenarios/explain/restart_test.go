@@ -54,7 +54,7 @@ func TestAuthorLosesItsWrite(t *testing.T) {
 		t.Fatal(err)
 	}
 	story := strings.Join(strings.Fields(mask(r.Text())), " ")
-	if strings.Contains(story, "never sent") || !strings.Contains(story, "restarts without operation ID (create_channel), which it had applied") {
+	if strings.Contains(story, "not been sent") || !strings.Contains(story, "restarts without operation ID (create_channel), which it had applied <- the first wrong step") {
 		t.Errorf("the story does not blame the restart:\n%s", r.Text())
 	}
 }

@@ -91,7 +91,7 @@ func (w *storyBuilder) addArrival(h sim.HostID) {
 	}
 	sent := 0
 	for _, m := range w.t.marks {
-		if m.op == 0 && m.what == markSent && m.peer == h && m.carriesOp() {
+		if m.op == 0 && m.what == markSent && m.peer == h && m.carriesOp {
 			sent++
 		}
 	}
@@ -137,7 +137,7 @@ func (w *storyBuilder) addEnds() {
 	}
 	switch {
 	case work.Measure == "time to converge":
-		w.add(Line{At: begin, Text: "has no fault from here on", step: -1, order: -1})
+		w.add(Line{At: begin, Text: "has no new fault from here on", step: -1, order: -1})
 	case len(w.lines) == 0:
 		w.add(Line{At: begin, Host: host, Text: "begins the wait that " + work.Measure + " measures", step: -1, order: -1})
 	}

@@ -17,10 +17,11 @@ type Line struct {
 	At    time.Duration
 	Host  sim.HostID   // 0 is the world
 	From  []sim.HostID // whose packets led to it
+	Arrow *Arrow       // the packet from From, or its path through relays; nil if there is none
 	Text  string
 	Wrong bool // the first wrong step or, with Lacks, the last step before an omission
 	Lacks bool // what should have followed came late or never
-	End   bool // the violation
+	End   bool // the violation; only what happened later follows it
 	step  int32
 	rank  int // lines of higher rank are dropped first from a long story; rank 0 always stays
 	order int // sort order among lines of the same time
@@ -29,6 +30,13 @@ type Line struct {
 	context   bool           // background that is never marked as the wrong step
 	via       []sim.HostID   // the relays between From and Host
 	byzantine string         // the Byzantine action that the host takes, or whose packet it receives
+}
+
+// Arrow is the way of a packet, or of an operation through relays, to the host of a line.
+type Arrow struct {
+	From     sim.HostID
+	Sent     time.Duration // when the sender's step had used its CPU time
+	Received time.Duration // when the receiver began to handle it
 }
 
 // faultWindow is a fault that affected the story.
@@ -162,9 +170,26 @@ func (w *storyBuilder) complete(r *Report) {
 	r.conclusions = w.conclusions
 	r.legend = w.x.hosts.legend(netsim.Hosts(w.hosts...))
 	r.shrinkable = w.x.shrunkFor == "" && len(w.x.plan.Scenario.Work) > 0 && !r.comparesBuilds
+	w.addArrows()
 	r.Story = w.finish(r)
+	r.omission = w.s.liveness || w.s.isMissing() || w.s.isLate()
 	r.faults, r.byzantine = w.faults(r), w.byzantineHosts(r.Story)
 	r.Past, r.missing = w.t.causalPast(w.wrong), w.missing
+}
+
+// addArrows gives each line that names a sender the packet that its step received from there.
+func (w *storyBuilder) addArrows() {
+	for i := range w.lines {
+		l := &w.lines[i]
+		if len(l.From) == 0 || l.Arrow != nil || l.step < 0 {
+			continue
+		}
+		p := &w.t.steps[l.step]
+		isFromSender := p.from >= 0 && sim.HostID(w.t.steps[p.from].host) == l.From[0]
+		if isFromSender && sim.HostID(p.host) == l.Host {
+			l.Arrow = &Arrow{From: l.From[0], Sent: time.Duration(p.sent), Received: time.Duration(p.at)}
+		}
+	}
 }
 
 func (w *storyBuilder) add(l Line) { w.lines = append(w.lines, l) }
@@ -303,15 +328,14 @@ func (w *storyBuilder) markWrongStep() {
 		src := sim.HostID(w.t.steps[p.from].host)
 		w.involve(src)
 		l.From = []sim.HostID{src}
-		l.Text += fmt.Sprintf(" from %s, sent at %s", w.peer(src), clock(time.Duration(w.t.steps[p.from].at)))
+		l.Text += fmt.Sprintf(" from %s, sent at %s", w.peer(src), clock(time.Duration(p.sent)))
 		l.byzantine = w.t.byzantineInputs[w.wrong]
 	}
 	w.add(l)
 }
 
-// finish sorts the lines, drops the least important ones of a long story, and appends the violation.
+// finish sorts the lines, drops the least important ones of a long story, and adds the violation.
 func (w *storyBuilder) finish(r *Report) []Line {
-	last := w.s.at
 	slices.SortStableFunc(w.lines, func(a, b Line) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.order, b.order)) })
 	w.sortSimultaneousRequests()
 	w.lines = slices.CompactFunc(w.lines, func(a, b Line) bool {
@@ -328,8 +352,12 @@ func (w *storyBuilder) finish(r *Report) []Line {
 			}
 		}
 	}
-	for i := range w.lines {
-		last = max(last, w.lines[i].At)
+	at, earlier := w.s.at, 0
+	for i, l := range w.lines {
+		beganInTime := l.At <= w.s.at || l.step >= 0 && w.t.timeOf(l.step) <= w.s.at
+		if beganInTime || l.Wrong {
+			at, earlier = max(at, l.At), i+1
+		}
 	}
 	host := w.failingHost()
 	if w.s.slowest != nil || w.s.slowWrite != nil && w.s.symptom == results.Shortfall {
@@ -341,7 +369,7 @@ func (w *storyBuilder) finish(r *Report) []Line {
 		return w.lines // nothing is violated
 	}
 	why, _, _ := strings.Cut(w.s.why, "\n  |") // without an external node's output
-	return append(w.lines, Line{At: last, Host: host, Text: results.Attribute(w.s.checker, why), End: true, step: -1})
+	return slices.Insert(w.lines, earlier, Line{At: at, Host: host, Text: results.Attribute(w.s.checker, why), End: true, step: -1})
 }
 
 // hostName names a host, or the run as a whole for host 0.

@@ -118,7 +118,7 @@ func TestTwice(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, want := range []string{"<svg", "host 3", "P(fail)", "var(--band)", "Without partition#1"} {
+		for _, want := range []string{"<svg", "host 3", "Failing reruns", "var(--band)", "Without partition#1"} {
 			if !strings.Contains(string(page), want) {
 				t.Errorf("the page does not show %q", want)
 			}
@@ -245,7 +245,7 @@ func TestSteepestRise(t *testing.T) {
 		failed []int
 		want   int
 		says   string
-	}{{[]int{0, 1, 4, 5}, 2, "between 1.000000s and 2.000000s, where the share of failing reruns rises from 20 % to 80 %"}, {[]int{5, 5, 5, 5}, 0, "no point in time decides"}, {[]int{2, 1, 1, 0}, 0, "no point in time decides"}} {
+	}{{[]int{0, 1, 4, 5}, 2, "between 1.000000s and 2.000000s, where the share of failing reruns rises from 20 % to 80 %"}, {[]int{0, 0, 1, 1}, 2, "no point in time decides"}, {[]int{5, 5, 5, 5}, 0, "no point in time decides"}, {[]int{2, 1, 1, 0}, 0, "no point in time decides"}} {
 		l := &Likelihood{At: []time.Duration{0, time.Second, 2 * time.Second, 3 * time.Second}, Failed: c.failed, Tries: 5, Violated: 3 * time.Second}
 		if l.Rise = steepest(c.failed); l.Rise != c.want || !strings.Contains(l.String(), c.says) {
 			t.Errorf("%v: %d, %s", c.failed, l.Rise, l)

@@ -36,6 +36,7 @@ type subject struct {
 	steps            []string          // the names of the scripted steps that it is about
 	slowWrite        *slowWrite        // the request that did not become durable in time, or an example of those
 	slowest          *results.SlowWork // the work behind a failed bound on a delay, or nil
+	lostWrite        bool              // an acknowledged write is missing at the end; the violation has the time of the acknowledgement
 	privateTask      bool              // ops[0] is no operation but a private task, of which only notes exist
 }
 
@@ -82,6 +83,15 @@ func (o *subjectOp) containedIn(b []byte) bool {
 	return n > 0 && bytes.Contains(b, o.bytes[n:])
 }
 
+// carriedBy reports whether a packet that contains or names the operation has the operation itself. A push of a later
+// operation names it too, as a parent. If its bytes are unknown, only the kind of the frame can decide.
+func (o *subjectOp) carriedBy(b []byte) bool {
+	if o.bytes == nil {
+		return wire.Class(b) == wire.ClassPush || wire.Class(b) == wire.ClassGossip
+	}
+	return o.containedIn(b)
+}
+
 // isAntiEntropy reports whether a packet to or from the watched host compares heads or transfers operations of the
 // first operation's space. It is false unless that operation is missing or late.
 func (s *subject) isAntiEntropy(from, to sim.HostID, b []byte) bool {
@@ -99,11 +109,6 @@ func (s *subject) isMissing() bool { return s.symptom == results.Missing }
 // isLate reports whether an operation arrived after its deadline.
 func (s *subject) isLate() bool { return s.symptom == results.Late }
 
-// carriesOp reports whether the marked packet contains the operation itself, and not only its id.
-func (m *mark) carriesOp() bool {
-	return m.class == "push" || m.class == "gossip" || m.class == "unknown"
-}
-
 // subjectOf returns the subject of a verdict's first violation. A checker without properties gives only a time and an
 // event.
 func subjectOf(v *results.Verdict) *subject {
@@ -113,6 +118,7 @@ func subjectOf(v *results.Verdict) *subject {
 		symptom: x.Symptom, deadline: time.Duration(x.Deadline), within: time.Duration(x.Within), faultFree: x.FaultFree,
 		steps: x.Steps,
 	}
+	s.lostWrite = s.isMissing() && x.Request != 0 && x.Deadline == 0
 	if x.Slowest.Measure != "" {
 		s.slowest = &x.Slowest
 	}

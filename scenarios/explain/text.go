@@ -101,8 +101,10 @@ func (r *Report) Before() string {
 	switch {
 	case r.Past == 0 && isScripted(r.Verdict.Checker):
 		return "the run differs from what the scenario expects, which need not mean that a node did wrong"
+	case r.Past == 0 && r.omission:
+		return "no single step is wrong: something that should have happened did not, or too late"
 	case r.Past == 0:
-		return "no single step is wrong: something that should have happened never did"
+		return "no single wrong step was found"
 	case r.missing:
 		return fmt.Sprintf("%d of %d steps causally precede the omission", r.Past, r.Steps)
 	}

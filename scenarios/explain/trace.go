@@ -2,13 +2,12 @@ package explain
 
 import (
 	"bytes"
-	"hash/maphash"
-	"slices"
 	"time"
 	"unsafe"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
+	"github.com/lifegraph-os/lgos-sim/internal/packetmatch"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -24,8 +23,7 @@ type trace struct {
 
 	steps            []stepRecord
 	hosts            []hostState
-	inFlight         map[hostPair][]sentPacket
-	seed             maphash.Seed
+	packets          *packetmatch.Matcher[sentPacket]
 	authored         map[op.ID]authoredOp
 	order            []op.ID // keys of written, in the order of signing
 	applied          []appliedOp
@@ -59,20 +57,21 @@ type clientRequest struct {
 // stepRecord is one input that a host handled.
 type stepRecord struct {
 	at, src int64 // src has the key's sender in its upper half and, unless that is the world, the key's number in the lower
+	sent    int64 // when the step from sent the packet
 	host    uint32
-	before  int32 // the host's previous step, or -1
-	from    int32 // the step that sent the packet; -1 for other inputs, and for packets that the world injected
-	kind    uint8 // bit of sim.Kinds
-	changed bool  // it may have changed the host's operations, roles or blame
+	before  int32  // the host's previous step, or -1
+	from    int32  // the step that sent the packet; -1 for other inputs, and for packets that the world injected
+	content uint16 // a few bits of the packet's hash
+	kind    uint8  // bit of sim.Kinds
+	changed bool   // it may have changed the host's operations, roles or blame
 }
 
 type hostState struct {
-	boot          time.Duration
-	hasMembership bool         // it runs the membership protocol
-	last          int32        // its latest step
-	peers         []sim.HostID // by connection of the current boot
-	commits       []commit     // pending commits that are strict or write one of the subject's operations
-	relaxed       []int        // the subject's operations that a relaxed commit alone covers
+	boot    time.Duration
+	last    int32        // its latest step
+	peers   []sim.HostID // by connection of the current boot
+	commits []commit     // pending commits that are strict or write one of the subject's operations
+	relaxed []int        // the subject's operations that a relaxed commit alone covers
 }
 
 // commit is a pending transaction.
@@ -82,15 +81,12 @@ type commit struct {
 	ops    []int // indexes into the subject's operations
 }
 
-type hostPair struct{ from, to sim.HostID }
-
 // sentPacket is a packet that a host has sent.
 type sentPacket struct {
-	hash uint64
 	at   time.Duration
 	step int32
 	send int32 // its index among the effects of the step
-	mark int   // index of the first mark of its sending, or -1 if it does not concern the subject
+	mark int   // index of the first mark of its sending
 	n    int   // how many marks
 }
 
@@ -120,6 +116,7 @@ type mark struct {
 	class     string
 	text      string
 	n         int64
+	carriesOp bool // for a packet: it contains the operation itself, and not only its id
 	delivered bool // for markSent: the packet arrived
 }
 
@@ -139,7 +136,7 @@ const (
 )
 
 func newTrace(s *subject) *trace {
-	return &trace{subject: s, inFlight: map[hostPair][]sentPacket{}, seed: maphash.MakeSeed(), authored: map[op.ID]authoredOp{},
+	return &trace{subject: s, packets: packetmatch.New[sentPacket](), authored: map[op.ID]authoredOp{},
 		byzantineActions: map[int32][]byzantineAction{}, byzantineInputs: map[int32]string{}}
 }
 
@@ -148,11 +145,7 @@ func (t *trace) Verdict(sim.End) sim.Verdict { return sim.Verdict{Checked: len(t
 func (t *trace) Wants() sim.Kinds {
 	const inputs = sim.OnBoot | sim.OnConnUp | sim.OnConnDown | sim.OnPacket | sim.OnDrained | sim.OnTimer | sim.OnRequest | sim.OnCommitted | sim.OnLoaded | sim.OnJobDone |
 		sim.OnDescribed
-	kinds := inputs | sim.OnDial | sim.OnSend | sim.OnCommit | sim.OnReply | sim.OnNote | sim.OnCrash | sim.OnPanic
-	if t.subject.slowWrite != nil { // its story lists the author's connections
-		kinds |= sim.OnClose
-	}
-	return kinds
+	return inputs | packetmatch.Kinds | sim.OnSend | sim.OnCommit | sim.OnReply | sim.OnNote | sim.OnCrash | sim.OnPanic
 }
 
 // size returns the memory of the trace in bytes.
@@ -168,6 +161,7 @@ func (t *trace) Observe(e *sim.Event) {
 	for int(e.Host) >= len(t.hosts) {
 		t.hosts = append(t.hosts, hostState{last: -1})
 	}
+	t.packets.Track(e)
 	h := &t.hosts[e.Host]
 	at := h.boot + e.SinceBoot() // an effect happens when the host has finished it, not at the time of the step's input
 	switch e.Kind {
@@ -188,11 +182,9 @@ func (t *trace) Observe(e *sim.Event) {
 	case *step.Dial:
 		h.setPeer(x.Conn, sim.HostOf(x.Peer))
 	case *step.Close:
-		if h.hasMembership { // with membership, a host often closes temporary connections itself
-			t.markLink(markConnDown, e, h, x.Conn, h.last)
-		}
+		t.markLink(markConnDown, e, h, x.Conn, h.last)
 	case *step.Send:
-		t.onSend(h, e.Host, at, e.Index, x)
+		t.onSend(h, e, at, x)
 	case *step.Commit:
 		t.onCommit(h, e.Host, at, x)
 	case *step.Reply:
@@ -233,7 +225,7 @@ func (t *trace) onInput(e *sim.Event, h *hostState) {
 	case *step.Committed:
 		t.onCommitted(h, e, x, i)
 	case *step.Packet:
-		r.from = t.onPacket(e.Key, e.Host, i, x.Bytes)
+		t.onPacket(e, &r, i, x.Bytes)
 	case *step.Request:
 		t.requests = append(t.requests, clientRequest{host: e.Host, id: x.ID, body: x.Body, step: i, waited: e.Waited})
 	}
@@ -244,63 +236,46 @@ func (t *trace) onInput(e *sim.Event, h *hostState) {
 	}
 }
 
-// maxTransit is how long a packet may be in flight: a reliable channel retransmits for this long.
-const maxTransit = 35 * time.Second
-
-func (t *trace) onSend(h *hostState, host sim.HostID, at time.Duration, index int, x *step.Send) {
+func (t *trace) onSend(h *hostState, e *sim.Event, at time.Duration, x *step.Send) {
 	if int(x.Conn) >= len(h.peers) {
 		return
 	}
-	k := hostPair{host, h.peers[x.Conn]}
-	f := sentPacket{hash: maphash.Bytes(t.seed, x.Bytes), at: at, step: h.last, send: int32(index), mark: -1}
-	for _, i := range t.subject.opsInPacket(x.Bytes) {
-		if f.mark < 0 {
-			f.mark = len(t.marks)
-		}
-		f.n++
-		t.addMark(mark{what: markSent, at: at, step: h.last, host: host, peer: k.to, op: i, class: wire.KindName(x.Bytes), n: receiptFlag(x.Bytes)})
-	}
-	if t.subject.isAntiEntropy(host, k.to, x.Bytes) {
-		if f.mark < 0 {
-			f.mark = len(t.marks)
-		}
-		f.n++
-		t.addMark(mark{what: markSent, at: at, step: h.last, host: host, peer: k.to, op: -1, class: wire.KindName(x.Bytes)})
-	}
-	list := t.inFlight[k]
-	if len(list) >= 64 && list[0].at < at-maxTransit {
-		list = slices.DeleteFunc(list, func(f sentPacket) bool { return f.at < at-maxTransit })
-	}
-	t.inFlight[k] = append(list, f)
+	first := len(t.marks)
+	t.markPacket(mark{what: markSent, at: at, step: h.last, host: e.Host, peer: h.peers[x.Conn]}, x.Bytes)
+	t.packets.Sent(e, sentPacket{at: at, step: h.last, send: int32(e.Index), mark: first, n: len(t.marks) - first})
 }
 
-// onPacket marks a packet's arrival and returns the latest step that sent these bytes to this host, or -1. A
-// fragmented frame arrives with its last fragment.
-func (t *trace) onPacket(key sim.Key, host sim.HostID, i int32, b []byte) int32 {
-	from, hash := int32(-1), maphash.Bytes(t.seed, b)
-	list := t.inFlight[hostPair{key.Src, host}]
-	for j := len(list) - 1; j >= 0; j-- {
-		if f := &list[j]; f.hash == hash {
-			from = f.step
-			if kind := t.byzantineActionIn(f.step, f.send); kind != "" {
-				t.byzantineInputs[i] = kind
-			}
-			for k := range f.n {
-				t.marks[f.mark+k].delivered = true
-			}
-			break
+// onPacket marks a packet's arrival in step i, and links that step to the sending one. A fragmented frame arrives with its
+// last fragment.
+func (t *trace) onPacket(e *sim.Event, r *stepRecord, i int32, b []byte) {
+	r.content = uint16(e.MessageHash)
+	if sent, found := t.packets.Arrived(e); found {
+		r.from, r.sent = sent.step, int64(sent.at)
+		if kind := t.byzantineActionIn(sent.step, sent.send); kind != "" {
+			t.byzantineInputs[i] = kind
+		}
+		for k := range sent.n {
+			t.marks[sent.mark+k].delivered = true
 		}
 	}
-	if wire.IsFragment(b) {
-		return from
+	if !wire.IsFragment(b) {
+		t.markPacket(mark{what: markReceived, at: e.Key.At, step: i, host: e.Host, peer: e.Key.Src}, b)
 	}
-	for _, o := range t.subject.opsInPacket(b) {
-		t.addMark(mark{what: markReceived, at: key.At, step: i, host: host, peer: key.Src, op: o, class: wire.KindName(b), n: receiptFlag(b)})
+}
+
+// markPacket adds a mark of a sending or an arrival for each of the subject's operations that the packet contains or names,
+// and one if it serves anti-entropy.
+func (t *trace) markPacket(m mark, b []byte) {
+	m.class = wire.KindName(b)
+	for _, i := range t.subject.opsInPacket(b) {
+		about := m
+		about.op, about.n, about.carriesOp = i, receiptFlag(b), t.subject.ops[i].carriedBy(b)
+		t.addMark(about)
 	}
-	if t.subject.isAntiEntropy(host, key.Src, b) {
-		t.addMark(mark{what: markReceived, at: key.At, step: i, host: host, peer: key.Src, op: -1, class: wire.KindName(b)})
+	if t.subject.isAntiEntropy(m.host, m.peer, b) {
+		m.op = -1
+		t.addMark(m)
 	}
-	return from
 }
 
 func (t *trace) onNote(h *hostState, host sim.HostID, at time.Duration, n *step.Note) {

@@ -137,6 +137,8 @@ func firstDivergences(a, b *trace, hosts int) (out []Parting) {
 		}
 		switch {
 		case i == len(u) && i == len(v):
+		case i < len(u) && i < len(v) && a.steps[u[i]].coincides(&b.steps[v[i]]):
+			out = append(out, Parting{sim.HostID(h), a.timeOf(u[i]), "sees " + a.describeStep(u[i]) + " in both runs, with different contents"})
 		case i < len(u) && (i == len(v) || a.steps[u[i]].at <= b.steps[v[i]].at):
 			out = append(out, Parting{sim.HostID(h), time.Duration(a.steps[u[i]].at), "sees " + a.describeStep(u[i]) + " only with the fault"})
 		default:
@@ -147,8 +149,13 @@ func firstDivergences(a, b *trace, hosts int) (out []Parting) {
 	return out
 }
 
-func (p *stepRecord) same(q *stepRecord) bool {
-	return p.at == q.at && p.src == q.src && p.kind == q.kind
+// same reports whether a host cannot tell two inputs apart. It does not see the sender's counter of events, which every
+// lost packet shifts.
+func (p *stepRecord) same(q *stepRecord) bool { return p.coincides(q) && p.content == q.content }
+
+// coincides reports whether two inputs have the same time, kind and sender.
+func (p *stepRecord) coincides(q *stepRecord) bool {
+	return p.at == q.at && p.src>>32 == q.src>>32 && p.kind == q.kind
 }
 
 func (t *trace) describeStep(i int32) string {
@@ -164,7 +171,7 @@ func (t *trace) describeStep(i int32) string {
 func (d *Difference) Lines() (out []string) {
 	out = append(out, fmt.Sprintf("%s (%s removed): %d of %d hosts have a different history", d.Fault, plural.Count(d.Windows, "window"), d.Parted, d.Hosts))
 	for _, p := range d.First {
-		out = append(out, fmt.Sprintf("host %d diverges at %s: it %s", p.Host, clock(p.At), p.What))
+		out = append(out, fmt.Sprintf("host %d diverges at %s: it then %s", p.Host, clock(p.At), p.What))
 	}
 	if len(d.Verdicts) == 0 {
 		out = append(out, "no checker changes its outcome")

@@ -30,6 +30,7 @@ type Tracer struct {
 	From, To time.Duration    // a To of 0 means until the end
 	Key      *sim.Key         // only this step
 	Last     func(*sim.Event) // called for every event that is printed
+	Every    func(*sim.Event) // called first for every event, whatever the filters say
 	External bool             // the nodes are external: show the content of messages instead of their kinds, and the log
 
 	kinds      sim.Kinds
@@ -100,7 +101,7 @@ func (t *Tracer) Name() string { return "trace" }
 
 // Wants returns the event kinds to observe. The filter by operation and the names of peers need more than is printed.
 func (t *Tracer) Wants() sim.Kinds {
-	if t.kinds == 0 || t.op != nil {
+	if t.kinds == 0 || t.op != nil || t.Every != nil {
 		return 1<<len(eventKinds()) - 1
 	}
 	return t.kinds&^external.OnLog | tracepeer.Kinds
@@ -109,6 +110,9 @@ func (t *Tracer) Wants() sim.Kinds {
 // Observe prints an event that passes every filter.
 func (t *Tracer) Observe(e *sim.Event) {
 	t.peers.Learn(e)
+	if t.Every != nil {
+		t.Every(e)
+	}
 	if t.To > 0 && e.Key.At > t.To || t.Key != nil && e.Key.At > t.Key.At {
 		t.past = true
 		return

@@ -4,12 +4,14 @@ import (
 	"bufio"
 	"cmp"
 	"fmt"
+	"io"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/internal/idname"
 	"github.com/lifegraph-os/lgos-sim/internal/realrun"
+	"github.com/lifegraph-os/lgos-sim/internal/traceevent"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -18,7 +20,7 @@ func newTrace() *cobra.Command {
 	var hosts, kinds []string
 	var op string
 	var from, to time.Duration
-	var names bool
+	var output traceOutput
 	f := &replayFlags{}
 	cmd := &cobra.Command{
 		Use:   "trace RUN",
@@ -33,10 +35,14 @@ with the host at its other end.
 
 Timers, commits, jobs and requests have numeric ids. Add --names to print their names instead.
 
+--format perfetto prints the same events as JSON in the Trace Event format, which ui.perfetto.dev
+opens: a track for each host, a slice for each step, and a flow from each send to its arrival.
+
 RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED. It may also be the
 recording of a real tab or beacon, or a folder of them, with the hosts that verify lists.`,
 		Example: `  lgos-sim trace partition-heal@7 --host 17 --from 35s --to 36s --names
-  lgos-sim trace results/runs/partition-heal-7 --op 9f31a2c4 --kind packet,applied`,
+  lgos-sim trace results/runs/partition-heal-7 --op 9f31a2c4 --kind packet,applied
+  lgos-sim trace partition-heal@7 --from 35s --to 40s --format perfetto > trace.json`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if from < 0 || to < 0 {
@@ -46,11 +52,9 @@ recording of a real tab or beacon, or a folder of them, with the hosts that veri
 				return fmt.Errorf("--to %v is before --from %v", to, from)
 			}
 			out := bufio.NewWriterSize(cmd.OutOrStdout(), 1<<16)
-			tracer := &scenarios.Tracer{Out: out, From: from, To: to}
-			var writeErr error
-			if names { // not the default, because builds are compared by their traces, line by line
-				tracer.Out = nil
-				tracer.Last = func(e *sim.Event) { _, writeErr = fmt.Fprintln(out, idname.Line(e, tracer.Line(e))) }
+			tracer := &scenarios.Tracer{From: from, To: to}
+			if err := output.attach(tracer, out); err != nil {
+				return err
 			}
 			if err := tracer.Only(kinds); err != nil {
 				return err
@@ -60,20 +64,20 @@ recording of a real tab or beacon, or a folder of them, with the hosts that veri
 					return err
 				}
 			}
-			play := func() error { return f.traceRun(cmd, args[0], hosts, tracer, func() bool { return writeErr != nil }) }
+			play := func() error { return f.traceRun(cmd, args[0], hosts, tracer, &output) }
 			if namesRecordings(args[0]) {
 				play = func() error { return traceRecordings(cmd, args[0], hosts, tracer) }
 			}
 			if err := play(); err != nil {
 				return err
 			}
-			if err := out.Flush(); err != nil {
+			if err := cmp.Or(output.finish(args[0]), out.Flush()); err != nil {
 				return err
 			}
 			if tracer.Lines() == 0 {
 				fmt.Fprintln(cmd.ErrOrStderr(), "lgos-sim: no event matches the filters")
 			}
-			return tracer.Err()
+			return nil
 		},
 	}
 	fs := cmd.Flags()
@@ -82,7 +86,8 @@ recording of a real tab or beacon, or a folder of them, with the hosts that veri
 	fs.StringVar(&op, "op", "", "only events about the operation whose id starts with `HEX`")
 	fs.DurationVar(&from, "from", 0, "start at this virtual time")
 	fs.DurationVar(&to, "to", 0, "stop at this virtual time")
-	fs.BoolVar(&names, "names", false, "print names for timers, commits, jobs and requests")
+	fs.BoolVar(&output.names, "names", false, "print names for timers, commits, jobs and requests")
+	fs.StringVar(&output.format, "format", "text", "text, or perfetto for JSON in the Trace Event format")
 	fs.StringVar(&f.device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes, if RUN is NAME@SEED")
 	f.against.add(fs)
@@ -90,8 +95,54 @@ recording of a real tab or beacon, or a folder of them, with the hosts that veri
 	return cmd
 }
 
+// traceOutput prints the events that pass a tracer's filters.
+type traceOutput struct {
+	format string
+	names  bool // not the default, because builds are compared by their traces, line by line
+
+	hosts    []scenarios.StageHost // empty for recordings
+	perfetto *traceevent.Writer    // nil for text
+	err      error
+}
+
+func (o *traceOutput) attach(tracer *scenarios.Tracer, out io.Writer) error {
+	line := tracer.Line
+	if o.names {
+		line = func(e *sim.Event) string { return idname.Line(e, tracer.Line(e)) }
+	}
+	switch o.format {
+	case "text":
+		tracer.Last = func(e *sim.Event) { _, o.err = fmt.Fprintln(out, line(e)) }
+	case "perfetto":
+		o.perfetto = traceevent.New(out, o.hostName)
+		tracer.Every = o.perfetto.Observe
+		tracer.Last = func(e *sim.Event) {
+			o.perfetto.Write(e, line(e))
+			o.err = o.perfetto.Err()
+		}
+	default:
+		return fmt.Errorf("--format %s: give text or perfetto", o.format)
+	}
+	return nil
+}
+
+func (o *traceOutput) hostName(h sim.HostID) string {
+	if int(h) > len(o.hosts) || o.hosts[h-1].Group == "" {
+		return fmt.Sprintf("host %d", h)
+	}
+	return fmt.Sprintf("host %d (%s)", h, o.hosts[h-1].Group)
+}
+
+// finish completes the output, and returns any error in writing it.
+func (o *traceOutput) finish(run string) error {
+	if o.perfetto != nil {
+		return o.perfetto.Close(run)
+	}
+	return o.err
+}
+
 // traceRun shows the events of a simulated run to a tracer, until that has seen enough or the output has failed.
-func (f *replayFlags) traceRun(cmd *cobra.Command, arg string, hosts []string, tracer *scenarios.Tracer, failed func() bool) error {
+func (f *replayFlags) traceRun(cmd *cobra.Command, arg string, hosts []string, tracer *scenarios.Tracer, output *traceOutput) error {
 	t, err := findRunnable(cmd, arg)
 	if err != nil {
 		return err
@@ -105,10 +156,17 @@ func (f *replayFlags) traceRun(cmd *cobra.Command, arg string, hosts []string, t
 	if err != nil {
 		return err
 	}
+	if output.perfetto != nil {
+		stage, err := t.stage(set)
+		if err != nil {
+			return err
+		}
+		output.hosts = stage.Hosts
+	}
 	stop := interrupted(cmd.Context())
 	set.Observe = tracer
 	set.Stop = func() string {
-		if tracer.Past() || failed() {
+		if tracer.Past() || output.err != nil {
 			return "the trace is complete"
 		}
 		return stop()

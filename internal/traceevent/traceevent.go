@@ -1,0 +1,202 @@
+// Package traceevent writes the events of a run in the JSON Trace Event format, which Perfetto and Chromium's tracing page
+// open. Each host has a track. A step is a slice that lasts for its CPU time, an effect is a slice without duration at the
+// step's end, and a flow leads from each send to its arrival.
+//
+// Viewers stack slices that begin at the same time, which would make a track dozens of rows high. So the events of one
+// instant at a host are written a nanosecond apart. The line in a slice's arguments has the exact time of its step.
+package traceevent
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/internal/packetmatch"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// Writer streams a trace. Show it every event with Observe, then pass those that the trace should have to Write.
+type Writer struct {
+	out      io.Writer
+	hostName func(sim.HostID) string
+	err      error
+	records  int
+
+	hosts   map[sim.HostID]*hostState
+	packets *packetmatch.Matcher[*flow]
+	flows   int
+	current *flow // of the event that was observed last; nil unless that is a send or its arrival
+}
+
+type hostState struct {
+	boot  time.Duration
+	next  microseconds // the earliest start of its next slice
+	named bool
+	input *record // of the latest step, held until the step's first effect gives its duration
+	step  sim.Key
+}
+
+// flow is a sent packet. Its id is 0 if the trace leaves the send out.
+type flow struct{ id int }
+
+// record is an element of traceEvents.
+type record struct {
+	Name     string        `json:"name"`
+	Category string        `json:"cat,omitempty"`
+	Phase    string        `json:"ph"`
+	At       microseconds  `json:"ts"`
+	Duration *microseconds `json:"dur,omitempty"`
+	Process  int           `json:"pid"`
+	Thread   int           `json:"tid"`
+	Flow     string        `json:"bind_id,omitempty"`
+	FlowOut  bool          `json:"flow_out,omitempty"`
+	FlowIn   bool          `json:"flow_in,omitempty"`
+	Args     arguments     `json:"args"`
+}
+
+type arguments struct {
+	Event     string `json:"event,omitempty"` // the line of the text trace
+	Name      string `json:"name,omitempty"`
+	SortIndex int    `json:"sort_index,omitempty"`
+}
+
+// microseconds is a virtual time, written in the format's unit with all its nanoseconds.
+type microseconds time.Duration
+
+func (t microseconds) MarshalJSON() ([]byte, error) {
+	return fmt.Appendf(nil, "%d.%03d", t/1000, t%1000), nil
+}
+
+// All tracks are threads of one process. Thread 0 is the idle task to Perfetto, and a thread with the process's own number is
+// its main thread, so the simulator's track has that number, which no host reaches.
+const (
+	process     = 1 << 24
+	faultsTrack = process
+)
+
+// New returns a writer. hostName gives the name of a host's track.
+func New(out io.Writer, hostName func(sim.HostID) string) *Writer {
+	return &Writer{out: out, hostName: hostName, hosts: map[sim.HostID]*hostState{}, packets: packetmatch.New[*flow]()}
+}
+
+// Observe follows an event, whether or not it is written.
+func (w *Writer) Observe(e *sim.Event) {
+	h := w.host(e.Host)
+	w.packets.Track(e)
+	w.current = nil
+	switch e.Kind {
+	case sim.OnBoot:
+		h.boot = e.Key.At - e.SinceBoot()
+	case sim.OnSend:
+		w.current = &flow{}
+		w.packets.Sent(e, w.current)
+	case sim.OnPacket:
+		w.current, _ = w.packets.Arrived(e)
+	}
+	if h.input != nil && e.Effect != nil && e.Key == h.step {
+		*h.input.Duration = max(0, microseconds(h.timeOf(e))-h.input.At)
+		w.flush(h)
+	}
+}
+
+func (w *Writer) host(id sim.HostID) *hostState {
+	if w.hosts[id] == nil {
+		w.hosts[id] = &hostState{}
+	}
+	return w.hosts[id]
+}
+
+// timeOf returns the time of an event. An effect happens when its step has used its CPU time.
+func (h *hostState) timeOf(e *sim.Event) time.Duration {
+	if e.Effect == nil {
+		return e.Key.At
+	}
+	return max(e.Key.At, h.boot+e.SinceBoot())
+}
+
+// Write adds the event that was observed last, with its line of the text trace.
+func (w *Writer) Write(e *sim.Event, line string) {
+	h := w.host(e.Host)
+	w.flush(h)
+	r := &record{Phase: "X", At: max(microseconds(h.timeOf(e)), h.next), Duration: new(microseconds), Thread: track(e.Host), Args: arguments{Event: line}}
+	h.next = r.At + 1
+	r.Name, r.Category = describe(e, line)
+	if !h.named {
+		h.named = true
+		w.nameTrack(e.Host)
+	}
+	w.addFlow(r, e.Kind)
+	if r.Category == inputCategory {
+		h.input, h.step = r, e.Key
+		return
+	}
+	w.put(r)
+}
+
+func track(h sim.HostID) int { return cmp.Or(int(h), faultsTrack) }
+
+func (w *Writer) nameTrack(h sim.HostID) {
+	name := "faults"
+	if h != 0 {
+		name = w.hostName(h)
+	}
+	w.put(&record{Name: "thread_name", Phase: "M", Thread: track(h), Args: arguments{Name: name}})
+	w.put(&record{Name: "thread_sort_index", Phase: "M", Thread: track(h), Args: arguments{SortIndex: int(h) + 1}})
+}
+
+// addFlow begins a flow at a send, and ends it at the arrival if the trace has the send.
+func (w *Writer) addFlow(r *record, kind sim.Kinds) {
+	if kind == sim.OnSend {
+		w.flows++
+		w.current.id = w.flows
+	}
+	if w.current == nil || w.current.id == 0 {
+		return
+	}
+	r.Flow = fmt.Sprintf("%#x", w.current.id)
+	r.FlowOut = kind == sim.OnSend
+	r.FlowIn = kind == sim.OnPacket
+}
+
+func (w *Writer) flush(h *hostState) {
+	if h.input != nil {
+		w.put(h.input)
+		h.input = nil
+	}
+}
+
+func (w *Writer) put(r *record) {
+	if w.err != nil {
+		return
+	}
+	separator := ",\n"
+	if w.records == 0 {
+		separator = `{"displayTimeUnit":"ns","traceEvents":[` + "\n"
+	}
+	w.records++
+	r.Process = process
+	text, err := json.Marshal(r)
+	if err == nil {
+		_, err = fmt.Fprintf(w.out, "%s%s", separator, text)
+	}
+	w.err = err
+}
+
+// Err returns the first error in writing.
+func (w *Writer) Err() error { return w.err }
+
+// Close completes the JSON. run names the group of all tracks.
+func (w *Writer) Close(run string) error {
+	for _, id := range slices.Sorted(maps.Keys(w.hosts)) {
+		w.flush(w.hosts[id])
+	}
+	w.put(&record{Name: "process_name", Phase: "M", Thread: faultsTrack, Args: arguments{Name: run}})
+	if w.err == nil {
+		_, w.err = io.WriteString(w.out, "\n]}\n")
+	}
+	return w.err
+}

@@ -146,10 +146,10 @@ bench: build ## run every benchmark, beside the peers
 	scripts/peers.sh
 	$(SIM) bench crdt --node --json results/runs/bench-crdt.json --peers third_party/crdt-peers $(foreach f,$(wildcard $(DATA)/seph-blog1.json.gz $(DATA)/friendsforever.json.gz),--trace $f) $(foreach f,$(wildcard $(DATA)/conformance.json.gz),--conformance $f)
 	go test -run - -bench 'Join|Reopen|Words|Values' ./node ./node/graph
-	$(SIM) bench gossip --json results/runs/bench-gossip.json
+	$(SIM) bench gossip --json results/runs/bench-gossip.json --plot results/runs/bench-gossip.html
 	go test -run - -bench BesideLibp2p -benchtime 3x -timeout 1h ./scenarios/bench
-	$(SIM) bench gpu --json results/runs/bench-gpu.json
-	$(SIM) bench tasks --json results/runs/bench-tasks.json --plot results/runs/bench-tasks.svg
+	$(SIM) bench gpu --json results/runs/bench-gpu.json --plot results/runs/bench-gpu.html
+	$(SIM) bench tasks --json results/runs/bench-tasks.json --plot results/runs/bench-tasks.html
 	$(SIM) bench tasks --overhead $(NODES)
 
 report: ## say where the last report is, and open it where there is a desktop

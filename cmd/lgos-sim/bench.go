@@ -22,21 +22,17 @@ import (
 
 // benchTable is the result of a benchmark.
 type benchTable interface {
-	fmt.Stringer
+	bench.Result
 	JSON() ([]byte, error)
 }
 
 // errPartialTable comes with the table of an interrupted benchmark, which is printed and written like a whole one.
 var errPartialTable = errors.New("interrupted: the table has only the cases that were finished")
 
-// keepFinished returns errPartialTable in place of the error of an interrupted benchmark that has finished a case. It
-// plots the table unless there is another error.
-func keepFinished(ctx context.Context, err error, cases int, plot func() error) error {
-	switch {
-	case err == nil:
-		return plot()
-	case ctx.Err() != nil && cases > 0:
-		return errors.Join(errPartialTable, plot())
+// keepFinished returns errPartialTable in place of the error of an interrupted benchmark that has finished a case.
+func keepFinished(ctx context.Context, err error, cases int) error {
+	if err != nil && ctx.Err() != nil && cases > 0 {
+		return errPartialTable
 	}
 	return err
 }
@@ -135,6 +131,7 @@ func benchCommand(name, short string, check func() error, measure func(ctx conte
 	formats = append(formats, benchFormat{"json", benchTable.JSON})
 	files := make([]string, len(formats))
 	var rounds benchRounds
+	var plot benchPlot
 	cmd := &cobra.Command{
 		Use:   name,
 		Short: short,
@@ -155,7 +152,7 @@ func benchCommand(name, short string, check func() error, measure func(ctx conte
 			}
 			repeated, err := rounds.enabled(cmd)
 			if err == nil {
-				err = check()
+				err = firstError(check(), plot.check())
 			}
 			if err == nil {
 				err = outputFiles(cmd, flagInputs(cmd, "peers", "trace", "conformance"), "json", "csv", "plot", "save", "save-profile")
@@ -166,8 +163,9 @@ func benchCommand(name, short string, check func() error, measure func(ctx conte
 			if err != nil {
 				return err
 			}
+			plot.noteSetup(cmd)
 			if repeated {
-				return rounds.run(cmd, name, say)
+				return rounds.run(cmd, name, &plot, say)
 			}
 			table, err := measure(cmd.Context(), say)
 			var failed error // the exit after the table is written
@@ -176,13 +174,14 @@ func benchCommand(name, short string, check func() error, measure func(ctx conte
 				failed = exit{exitFail, err.Error()}
 			case errors.Is(err, errPartialTable):
 				failed = exit{exitNotGreen, err.Error()}
+				plot.setup.Warning = "The benchmark was interrupted. These are the cases that it had finished."
 			case err != nil:
 				return interruptedOr(cmd.Context(), err)
 			}
 			if !slices.Contains(files, stdout) {
 				fmt.Fprint(cmd.OutOrStdout(), table)
 			}
-			var unwritten error
+			unwritten := plot.write(table)
 			for i, f := range formats {
 				unwritten = errors.Join(unwritten, f.write(cmd, table, files[i]))
 			}
@@ -193,6 +192,7 @@ func benchCommand(name, short string, check func() error, measure func(ctx conte
 		cmd.Flags().StringVar(&files[i], f.flag, "", "also write "+strings.ToUpper(f.flag)+" to `FILE`; without a file, print only that")
 		cmd.Flag(f.flag).NoOptDefVal = stdout
 	}
+	plot.register(cmd)
 	rounds.register(cmd)
 	return cmd
 }

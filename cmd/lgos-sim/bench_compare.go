@@ -26,13 +26,10 @@ type benchComparison struct {
 
 // sides returns what the other build and this one have measured.
 func (c *benchComparison) sides() (before, after bench.SavedRows) {
-	of := func(build int) bench.SavedRows {
-		return bench.SavedRows{Rows: c.series.Rows(build), Costs: c.series.Costs(build)}
-	}
 	if c.baseline != nil {
-		return *c.baseline, of(0)
+		return *c.baseline, c.series.Measured(0)
 	}
-	return of(0), of(1)
+	return c.series.Measured(0), c.series.Measured(1)
 }
 
 func (c *benchComparison) gatesTimes() bool { return c.gate.Limit != nil && c.baseline == nil }
@@ -80,8 +77,19 @@ func (c *benchComparison) isInGate(row results.Change) bool {
 	return row.What == results.OtherCount && bench.IsCost(results.Measure{Name: row.Name, Kind: row.Kind, Unit: row.Unit, Better: row.Better})
 }
 
-// print prints both tables. Without a limit, it leaves out the gate's if no cost has changed.
-func (c *benchComparison) print(p *printer, load float64) {
+// result returns what --plot draws.
+func (c *benchComparison) result(load float64) bench.Comparison {
+	var text strings.Builder
+	c.print(newPrinter(&text), load)
+	r := bench.Comparison{Comparison: c.Comparison, Costs: c.costs, Limit: c.gate.Limit, Series: c.series, Text: text.String()}
+	r.Earlier, r.Later = c.sides()
+	return r
+}
+
+// print prints both tables. Without a limit, it leaves out the gate's if no cost has changed. It edits a copy of the rows.
+func (c benchComparison) print(p *printer, load float64) {
+	c.Changes, c.costs.Rows, c.Remarks = slices.Clone(c.Changes), slices.Clone(c.costs.Rows), slices.Clone(c.Remarks)
+	c.OnlyBefore, c.OnlyAfter = slices.Clone(c.OnlyBefore), slices.Clone(c.OnlyAfter)
 	how := plural(c.series.Len(), "round")
 	if c.Paired {
 		how += " each, interleaved"

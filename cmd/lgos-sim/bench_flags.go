@@ -23,16 +23,20 @@ func acceptAliases(cmd *cobra.Command, released map[string]string) {
 
 // The flags that the process of a round does not get. It gets all others.
 var (
-	roundsFlags  = []string{"save", "compare", "rounds", "fail-slower"}
-	refusedFlags = []string{"json", "csv", "plot", "peers", "save-profile"} // they write or extend the table of one run
-	displayFlags = []string{"all", "target"}                                // they change only what that table shows
+	roundsFlags  = []string{"save", "compare", "rounds", "fail-slower", "plot"}
+	refusedFlags = []string{"json", "csv", "peers", "save-profile"} // they write or extend the table of one run
+	displayFlags = []string{"all", "target"}                        // they change only what that table shows
 )
 
 // forwardedFlags returns the flags that select what is measured, as arguments for the process of a round.
-func forwardedFlags(cmd *cobra.Command) (args []string) {
-	kept := slices.Concat(roundsFlags, refusedFlags, displayFlags)
+func forwardedFlags(cmd *cobra.Command) []string {
+	return flagArguments(cmd, slices.Concat(roundsFlags, refusedFlags, displayFlags))
+}
+
+// flagArguments returns the flags that were given, but for some, each as --NAME=VALUE.
+func flagArguments(cmd *cobra.Command, except []string) (args []string) {
 	cmd.Flags().Visit(func(flag *pflag.Flag) {
-		if slices.Contains(kept, flag.Name) {
+		if slices.Contains(except, flag.Name) {
 			return
 		}
 		value := flag.Value.String()

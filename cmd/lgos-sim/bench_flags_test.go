@@ -112,7 +112,8 @@ func TestEveryBenchFlagReachesTheRounds(t *testing.T) {
 			_, _, errs := command(t, slices.Concat(base, mode, []string{"--" + flag.Name + "=" + value})...)
 			arguments, _ := os.ReadFile("arguments")
 			passed := regexp.MustCompile(`--` + flag.Name + `=(\S+,)?` + regexp.QuoteMeta(value)).Match(arguments)
-			if !passed && !mentions(errs, flag) {
+			plotsComparison := flag.Name == "plot" && len(arguments) > 0 // see TestBenchPlotsAComparison
+			if !passed && !plotsComparison && !mentions(errs, flag) {
 				t.Errorf("with %s, a round got %q, and the errors are %q", mode, arguments, errs)
 			}
 		}
@@ -195,7 +196,7 @@ func TestInterruptedBenchKeepsFinishedCases(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
 	f := gossipFlags{GossipOptions: bench.GossipOptions{Strategies: []string{"flood", "plumtree"}, Nodes: []int{8}, Seed: 1, Repeat: 2}}
-	f.set, f.plot = []string{"broadcasts=9"}, "plot.svg"
+	f.set = []string{"broadcasts=9"}
 	cmd := benchCommand("gossip", "", f.check, func(ctx context.Context, _ func(string)) (benchTable, error) {
 		return f.measure(ctx, func(run string) {
 			if strings.HasPrefix(run, "plumtree") {
@@ -206,7 +207,7 @@ func TestInterruptedBenchKeepsFinishedCases(t *testing.T) {
 	var out strings.Builder
 	cmd.SetOut(&out)
 	cmd.SilenceErrors, cmd.SilenceUsage = true, true
-	cmd.SetArgs([]string{"--json=table.json"})
+	cmd.SetArgs([]string{"--json=table.json", "--plot=plot.svg"})
 	e, _ := errors.AsType[exit](cmd.ExecuteContext(ctx))
 	table, _ := os.ReadFile("table.json")
 	if e.code != exitNotGreen || !exists("plot.svg") {

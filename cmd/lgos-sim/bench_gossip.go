@@ -21,7 +21,6 @@ import (
 type gossipFlags struct {
 	bench.GossipOptions
 	set, loss []string
-	plot      string
 	scenario  string
 	all       bool
 }
@@ -33,7 +32,7 @@ func newBenchGossip() *cobra.Command {
 	cmd.Example = "  lgos-sim bench gossip --strategy plumtree,gossipsub --nodes 100 --degree 8,12,16 --repeat 10\n" +
 		"  lgos-sim bench gossip --scenario my-network.yaml --degree 5,12 --loss 1%,5%\n" +
 		"  lgos-sim bench gossip --strategy flood --nodes 1000 --fail 0.4,0.6 --plot failure.svg\n" +
-		"  lgos-sim bench gossip --curve size --set bandwidth=5Mbit:20Mbit --plot size.svg"
+		"  lgos-sim bench gossip --curve size --set bandwidth=5Mbit:20Mbit --plot size.html"
 	cmd.PreRunE = f.loadScenario
 	flags := cmd.Flags()
 	flags.StringVar(&f.scenario, "scenario", "", "take the network, groups and faults from the scenario `FILE` or name")
@@ -49,7 +48,6 @@ func newBenchGossip() *cobra.Command {
 	flags.Uint64Var(&f.Seed, "seed", 1, "seed of the first run of each case")
 	flags.StringVar(&f.Curve, "curve", "", "measure delay against size, or against load up to saturation")
 	flags.BoolVar(&f.all, "all", false, "also show the metrics that only explain others")
-	flags.StringVar(&f.plot, "plot", "", "plot the results to `FILE`, .svg or .png")
 	acceptAliases(cmd, map[string]string{"runs": "repeat"})
 	return cmd
 }
@@ -116,14 +114,14 @@ func (f *gossipFlags) check() error {
 	if f.Paper && len(f.Fail) == 0 {
 		return fmt.Errorf("--paper: give the fractions of nodes that fail, as in --fail 0.8,0.95")
 	}
-	return cmp.Or(checkPlotFile(f.plot), eachWithin("--nodes", f.Nodes, 3, 100_000), eachWithin("--repeat", []int{f.Repeat}, 1, 1000))
+	return cmp.Or(eachWithin("--nodes", f.Nodes, 3, 100_000), eachWithin("--repeat", []int{f.Repeat}, 1, 1000))
 }
 
 func (f *gossipFlags) measure(ctx context.Context, say func(string)) (benchTable, error) {
 	f.Stop, f.Progress = interrupted(ctx), func(r bench.GossipRow) { say(r.Name()) }
 	t, err := bench.Gossip(f.GossipOptions)
 	t.AllMetrics = f.all
-	return t, keepFinished(ctx, err, len(t.Cases), func() error { return writePlot(f.plot, t.Plot) })
+	return t, keepFinished(ctx, err, len(t.Cases))
 }
 
 // degreeRemark explains why gossip rows of this build have no counterpart, if the other side has them without a degree.

@@ -3,7 +3,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,9 +20,9 @@ import (
 // gpuFlags are the flags of bench gpu.
 type gpuFlags struct {
 	bench.GPUOptions
-	profile, plot string
-	variant       variantFlag
-	warn          func(string)
+	profile string
+	variant variantFlag
+	warn    func(string)
 }
 
 func newBenchGPU() *cobra.Command {
@@ -31,7 +30,7 @@ func newBenchGPU() *cobra.Command {
 	cmd := benchCommand("gpu", "Time the compute kernels on this machine's devices, and save a device profile", f.check, f.measure,
 		benchFormat{"csv", func(t benchTable) ([]byte, error) { return t.(bench.GPUTable).CSV() }})
 	f.warn = func(text string) { newPrinter(cmd.ErrOrStderr()).row("warning ", text) }
-	cmd.Example = "  lgos-sim bench gpu --kernel matmul.f32 --size 512,32768,2097152 --browser --plot gpu.svg\n" +
+	cmd.Example = "  lgos-sim bench gpu --kernel matmul.f32 --size 512,32768,2097152 --browser --plot gpu.html\n" +
 		"  lgos-sim bench gpu --device webgpu --save-profile my-gpu.yaml\n" +
 		"  lgos-sim run bisection --set device=my-gpu.yaml"
 	cmd.Long = cmd.Short + ".\nWithout --device it times all that are available, the reference, gonum and ONNX Runtime.\n" +
@@ -48,7 +47,6 @@ func newBenchGPU() *cobra.Command {
 	f.variant.add(cmd)
 	flags.BoolVar(&f.Browser, "browser", false, "also time the shaders in headless Chromium")
 	flags.StringVar(&f.profile, "save-profile", "", "save the times in `FILE`, for the key device of a scenario")
-	flags.StringVar(&f.plot, "plot", "", "plot time against work to `FILE`, .svg or .png")
 	return cmd
 }
 
@@ -73,7 +71,7 @@ func (f *gpuFlags) check() error {
 	if len(f.Sizes) > maxSizes {
 		return fmt.Errorf("--size: give at most %d sizes", maxSizes)
 	}
-	return cmp.Or(checkPlotFile(f.plot), eachWithin("--size", f.Sizes, 1, bench.MaxGPUSize))
+	return eachWithin("--size", f.Sizes, 1, bench.MaxGPUSize)
 }
 
 // maxSizes keeps a profile of all kernels within deviceprofile.MaxPoints.
@@ -109,5 +107,5 @@ func (f *gpuFlags) measure(ctx context.Context, say func(string)) (benchTable, e
 			f.warn(f.profile + ": " + warning)
 		}
 	}
-	return t, writePlot(f.plot, t.Plot)
+	return t, nil
 }

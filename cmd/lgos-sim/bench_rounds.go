@@ -52,6 +52,8 @@ func (f *benchRounds) enabled(cmd *cobra.Command) (bool, error) {
 		}
 	}
 	switch {
+	case f.save != "" && f.compare == "" && cmd.Flags().Changed("plot"):
+		return false, errors.New("--plot cannot be combined with --save alone: add --compare, or plot saved baselines with trend")
 	case !is && cmd.Flags().Changed("rounds"):
 		return false, errors.New("--rounds is for --save and --compare: give one of them")
 	case f.rounds < 1 || f.rounds > results.MaxRounds:
@@ -84,7 +86,7 @@ func parseFailSlower(text string) (float64, error) {
 var benchExecutable = os.Executable
 
 // run repeats a benchmark, saves it if asked to, and prints the comparison.
-func (f *benchRounds) run(cmd *cobra.Command, benchmark string, say func(string)) error {
+func (f *benchRounds) run(cmd *cobra.Command, benchmark string, plot *benchPlot, say func(string)) error {
 	warnOfDisplayFlags(cmd)
 	scenario, err := scenarioHash(cmd)
 	if err != nil {
@@ -107,7 +109,8 @@ func (f *benchRounds) run(cmd *cobra.Command, benchmark string, say func(string)
 	p := newPrinter(cmd.OutOrStdout())
 	if f.save != "" {
 		self := len(c.series.Binaries) - 1
-		saved := bench.SavedRows{Rows: c.series.Rows(self), Costs: c.series.Costs(self), Scenario: scenario}
+		saved := c.series.Measured(self)
+		saved.Scenario = scenario
 		now.Rows = saved.Flatten()
 		baselines.Put(now)
 		if err := baselines.Save(f.save); err != nil {
@@ -123,8 +126,9 @@ func (f *benchRounds) run(cmd *cobra.Command, benchmark string, say func(string)
 		return err
 	}
 	c.print(p, now.Load)
-	if f.limit == nil {
-		return nil
+	err = plot.write(c.result(now.Load))
+	if err != nil || f.limit == nil {
+		return err
 	}
 	return c.verdict(f.failSlower)
 }

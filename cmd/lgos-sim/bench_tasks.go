@@ -7,7 +7,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -19,13 +18,12 @@ import (
 type tasksFlags struct {
 	bench.TasksOptions
 	overhead int
-	plot     string
 }
 
 func newBenchTasks() *cobra.Command {
 	var f tasksFlags
 	cmd := benchCommand("tasks", "Compare verification strategies: wrong results and redundancy", f.check, f.measure)
-	cmd.Example = "  lgos-sim bench tasks --plot tasks.svg\n" +
+	cmd.Example = "  lgos-sim bench tasks --plot tasks.html\n" +
 		"  lgos-sim bench tasks --cheat 0.01 --strategy adaptive,boinc --repeat 10\n" +
 		"  lgos-sim bench tasks --overhead 1000"
 	cmd.Long = cmd.Short + ".\nThe strategies are " + strings.Join(bench.TaskStrategies(), ", ") + ".\n\n" +
@@ -43,7 +41,6 @@ func newBenchTasks() *cobra.Command {
 	flags.IntVar(&f.Repeat, "repeat", 2, "runs of each case (also --runs)")
 	flags.Uint64Var(&f.Seed, "seed", 1, "seed of the first run of each case")
 	flags.IntVar(&f.overhead, "overhead", 0, "instead, time `NODES` nodes without tasks and with ten for each")
-	flags.StringVar(&f.plot, "plot", "", "plot the results to `FILE`, .svg or .png")
 	acceptAliases(cmd, map[string]string{"worker-hosts": "workers", "runs": "repeat"})
 	return cmd
 }
@@ -59,10 +56,10 @@ func (f *tasksFlags) check() error {
 			return fmt.Errorf("--cheat %v: give a fraction above 0, up to 1", rate)
 		}
 	}
-	if f.overhead != 0 && (f.plot != "" || len(f.Strategies)+len(f.Byzantine)+len(f.Cheat) > 0) {
-		return errors.New("--overhead cannot be combined with --strategy, --byzantine, --cheat or --plot")
+	if f.overhead != 0 && len(f.Strategies)+len(f.Byzantine)+len(f.Cheat) > 0 {
+		return errors.New("--overhead cannot be combined with --strategy, --byzantine or --cheat")
 	}
-	return cmp.Or(checkPlotFile(f.plot), eachWithin("--repeat", []int{f.Repeat}, 1, 1000),
+	return cmp.Or(eachWithin("--repeat", []int{f.Repeat}, 1, 1000),
 		eachWithin("--workers", []int{cmp.Or(f.Workers, 100)}, 3, 900), eachWithin("--tasks", []int{cmp.Or(f.Tasks, 1)}, 1, 100_000),
 		eachWithin("--overhead", []int{cmp.Or(f.overhead, 1000)}, 20, 1000))
 }
@@ -72,24 +69,5 @@ func (f *tasksFlags) measure(ctx context.Context, say func(string)) (benchTable,
 		return bench.TasksOverhead(f.overhead, f.TasksOptions)
 	}
 	t, err := bench.Tasks(f.TasksOptions)
-	return t, keepFinished(ctx, err, len(t.Rows), func() error { return writePlot(f.plot, t.Plot) })
-}
-
-func checkPlotFile(file string) error {
-	if ext := filepath.Ext(file); file != "" && ext != ".svg" && ext != ".png" {
-		return fmt.Errorf("--plot %s: give a file that ends in .svg or .png", file)
-	}
-	return nil
-}
-
-// writePlot draws a plot in the format that a file's name gives. It does nothing without a name.
-func writePlot(file string, draw func(format string) ([]byte, error)) error {
-	if file == "" {
-		return nil
-	}
-	b, err := draw(filepath.Ext(file)[1:])
-	if err != nil {
-		return err
-	}
-	return writeInFolder(file, b)
+	return t, keepFinished(ctx, err, len(t.Rows))
 }

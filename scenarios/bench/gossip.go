@@ -71,6 +71,9 @@ type GossipRow struct {
 	DefaultDegree int `json:"default_degree,omitempty"` // what the strategy has outside this benchmark
 
 	LowerBounds []string `json:"lower_bounds,omitempty"` // the figures that deliveries still open at the end could raise
+
+	// DelayPercentiles has the 1st to the 100th percentile of the delivery delay. It ends before the first that is only a lower bound.
+	DelayPercentiles []float64 `json:"delay_percentiles_s,omitempty"`
 }
 
 // maxWriters caps the users with a role in a large run, because the genesis operation must list them all.
@@ -317,8 +320,8 @@ func (o *GossipOptions) measure(c GossipCase, seed uint64) (GossipRow, error) {
 	}
 	if c.Fail == 0 {
 		take("reliability", "relative message redundancy", "last delivery hop", "copies per node and operation", "broadcasts held to their law")
-		latencies, bounds := observer.latencies(out.World.Net(), out.HonestReplicas(), set.Until.At)
-		row.LowerBounds = bounds
+		latencies, bounds, percentiles := observer.latencies(out.World.Net(), out.HonestReplicas(), set.Until.At)
+		row.LowerBounds, row.DelayPercentiles = bounds, percentiles
 		row.Figures = slices.Concat(row.Figures, latencies, observer.traffic())
 		row.Figures = append(row.Figures, results.Metric{Name: "neighbours per node", Value: observer.degree(s.Duration)})
 		if o.Scenario != nil {

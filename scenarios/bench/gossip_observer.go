@@ -191,7 +191,7 @@ const (
 // same authors over the overlay at that time, without jitter, loss or processing time. A delivery that is outstanding at
 // the end counts as made then, since leaving it out would make an overloaded strategy look fast. Only the operations of
 // the given replicas count, and only their deliveries. bounds names the metrics that outstanding deliveries could still raise.
-func (t *gossipObserver) latencies(net *netsim.Network, replicas map[[32]byte]netsim.HostSet, end time.Duration) (metrics []results.Metric, bounds []string) {
+func (t *gossipObserver) latencies(net *netsim.Network, replicas map[[32]byte]netsim.HostSet, end time.Duration) (metrics []results.Metric, bounds []string, percentiles []float64) {
 	var took, delivered, shortest []float64
 	overlays, changes := map[[32]byte]*simple.WeightedDirectedGraph{}, t.changes
 	for space := range replicas {
@@ -222,13 +222,13 @@ func (t *gossipObserver) latencies(net *netsim.Network, replicas map[[32]byte]ne
 		}
 	}
 	if len(took) == 0 {
-		return nil, nil
+		return nil, nil, nil
 	}
 	slices.Sort(took)
 	slices.Sort(delivered)
 	slices.Sort(shortest)
 	add := func(name, unit string, percent int, relativeTo float64) {
-		i := int((int64(len(took))*int64(percent)+99)/100) - 1
+		i := percentileIndex(len(took), percent)
 		metrics = append(metrics, results.Metric{Name: name, Value: took[i] / relativeTo, Unit: unit})
 		if i >= len(delivered) || delivered[i] > took[i] {
 			bounds = append(bounds, name)
@@ -244,5 +244,5 @@ func (t *gossipObserver) latencies(net *netsim.Network, replicas map[[32]byte]ne
 		results.Metric{Name: deliveredMetric, Value: 100 * float64(len(delivered)) / float64(len(took)), Unit: "%"},
 		results.Metric{Name: owedMetric, Value: float64(len(took))},
 		results.Metric{Name: openMetric, Value: float64(len(took) - len(delivered))},
-	), bounds
+	), bounds, exactPercentiles(took, delivered)
 }

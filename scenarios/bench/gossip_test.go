@@ -175,7 +175,7 @@ func TestGossipTable(t *testing.T) {
 	csv, _ := table.CSV()
 	svg, _ := table.Plot("svg")
 	for text, wants := range map[string][]string{
-		table.String(): {"2.000 ± 2.484", "70.00 (1)", " -\n"}, string(csv): {"flood,9,fanout=6,0,wait,s,3,2,0.577"}, string(svg): {">wait, s<", ">rare<", ">other<", ">fanout=6<"},
+		table.String(): {"2.000 ± 2.484", "70.00 (1)", " -\n"}, string(csv): {"flood,9,fanout=6,0,wait,s,3,2,0.577"}, string(svg): {">Wait<", ">Rare<", ">other<", "fanout=6<", ">70 (1 of 3 runs)<"},
 	} {
 		for _, want := range wants {
 			if !strings.Contains(text, want) {
@@ -215,7 +215,7 @@ func TestNetworkModels(t *testing.T) {
 	}
 	for text, wants := range map[string][]string{
 		table.String(): {"20 Mbit/s up and 50 Mbit/s down, congestion control of Chromium and pion", "unlimited rates, no congestion control"},
-		string(svg):    {">bytes of padding<", ">30000<", "20:50 Mbit webrtc<"},
+		string(svg):    {">bytes of padding<", ">30 kB<", "with bandwidth=on: latencies"},
 		strings.Join(measureNames(t, table), "\n"): {"every=1s/events", "every=1s/network 20:50 Mbit webrtc/events"},
 	} {
 		for _, want := range wants {

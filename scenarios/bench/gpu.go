@@ -284,6 +284,7 @@ func (r *GPURow) time(least time.Duration, single bool, clock func() time.Durati
 	}
 	took = took[warmUps:]
 	r.Runs, r.Median, r.Least = len(took), medianSeconds(took), slices.Min(took).Seconds()
+	r.Spread = spreadOf(took)
 	return nil
 }
 
@@ -303,6 +304,11 @@ func repeatJob(least time.Duration, once func() (time.Duration, error)) (warmUps
 func wallClock() func() time.Duration {
 	begun := time.Now()
 	return func() time.Duration { return time.Since(begun) }
+}
+
+func spreadOf(took []time.Duration) Spread {
+	sorted := slices.Sorted(slices.Values(took))
+	return Spread{sorted[percentileIndex(len(sorted), 10)].Seconds(), sorted[percentileIndex(len(sorted), 90)].Seconds()}
 }
 
 func medianSeconds(took []time.Duration) float64 {

@@ -21,6 +21,11 @@ type GPUPhases struct {
 	Other      float64 `json:"other_s"`              // validating, lowering, encoding, and the pipe to the worker
 	Timestamps bool    `json:"timestamps,omitempty"` // Compute is from timestamp queries, and not the wait for the pass
 
+	UploadSpread   Spread `json:"upload_spread,omitzero"`
+	ComputeSpread  Spread `json:"compute_spread,omitzero"`
+	ReadbackSpread Spread `json:"readback_spread,omitzero"`
+	OtherSpread    Spread `json:"other_spread,omitzero"`
+
 	Rate         float64 `json:"rate,omitempty"`               // of the compute phase, in the row's RateUnit
 	OfArithmetic float64 `json:"of_peak_arithmetic,omitempty"` // Rate as a share of the adapter's peak, for kernels of multiply-adds
 	GBPS         float64 `json:"gb_per_s,omitempty"`           // the input and the output, counted once, over the compute phase
@@ -55,6 +60,8 @@ func (b *gpuBench) timePhases(d shaderDevice, clock func() time.Duration, kernel
 		Runs: len(upload) - warmUps, Timestamps: timestamps,
 		Upload: medianSeconds(upload[warmUps:]), Compute: medianSeconds(compute[warmUps:]),
 		Readback: medianSeconds(readback[warmUps:]), Other: medianSeconds(other[warmUps:]),
+		UploadSpread: spreadOf(upload[warmUps:]), ComputeSpread: spreadOf(compute[warmUps:]),
+		ReadbackSpread: spreadOf(readback[warmUps:]), OtherSpread: spreadOf(other[warmUps:]),
 	}, nil
 }
 

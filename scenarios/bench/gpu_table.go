@@ -24,6 +24,8 @@ type GPURow struct {
 	Least   float64 `json:"least_s"`
 	Equal   bool    `json:"equal"` // the output equals the reference bit for bit
 
+	Spread Spread `json:"spread,omitzero"`
+
 	Shape     string  `json:"shape,omitempty"`     // the input's dimensions, in words
 	Backend   string  `json:"backend,omitempty"`   // such as AVX2 or Vulkan
 	Software  bool    `json:"software,omitempty"`  // the adapter is a software renderer
@@ -41,6 +43,12 @@ type GPURow struct {
 	Variant string    `json:"variant,omitempty"` // of the kernel's shader
 	VsCPU   float64   `json:"vs_cpu,omitempty"`  // the median time of the device cpu divided by this row's
 	Phases  GPUPhases `json:"phases,omitzero"`
+}
+
+// Spread holds two percentiles of the times of a job's runs. With fewer than ten runs, they are the least and the greatest.
+type Spread struct {
+	P10 float64 `json:"p10_s"`
+	P90 float64 `json:"p90_s"`
 }
 
 func (r GPURow) single() bool { return strings.HasSuffix(r.Device, oneCore) }

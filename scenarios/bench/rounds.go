@@ -103,7 +103,10 @@ func Measures(benchmark string, b []byte) ([]results.Measure, error) {
 }
 
 // measuredTable is the table of any benchmark.
-type measuredTable interface{ measures() []results.Measure }
+type measuredTable interface {
+	Result
+	measures() []results.Measure
+}
 
 func readTable(benchmark string, b []byte) (table measuredTable, err error) {
 	switch benchmark {

@@ -22,6 +22,32 @@ type SavedRows struct {
 	Rows     []results.Measure // see Series.Rows
 	Costs    []results.Measure // see Series.Costs
 	Scenario string            // the ScenarioHash of --scenario; empty without one, and in baselines up to v0.5
+
+	// LowerBounds names the costs that open deliveries could have raised in some round. A baseline knows it of the first only.
+	LowerBounds []string
+}
+
+func appendLowerBounds(names []string, rows []results.Measure) []string {
+	for _, m := range rows {
+		if name, isBound := strings.CutSuffix(m.Name, lowerBoundSuffix); isBound {
+			names = appendNew(names, withoutSeed(name))
+		}
+	}
+	return names
+}
+
+func (s SavedRows) isLowerBound(cost string) bool {
+	return slices.ContainsFunc(s.LowerBounds, func(name string) bool { return cost == name || strings.HasPrefix(cost, name+" (") })
+}
+
+// values returns the value in each round of a cost, or else of a row.
+func (s SavedRows) values(name string) []float64 {
+	for _, m := range slices.Concat(s.Costs, s.Rows) {
+		if m.Name == name {
+			return m.Values
+		}
+	}
+	return nil
 }
 
 // Flatten returns the rows of the baseline.
@@ -51,6 +77,7 @@ func SplitSaved(rows []results.Measure) (s SavedRows) {
 	if len(s.Costs) == 0 {
 		s.Costs = costsOf(s.Rows)
 	}
+	s.LowerBounds = appendLowerBounds(nil, s.Rows)
 	return s
 }
 

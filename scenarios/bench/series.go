@@ -24,7 +24,11 @@ type Series struct {
 }
 
 // buildRounds is what the rounds of one build have measured.
-type buildRounds struct{ rows, costs []results.Measure }
+type buildRounds struct {
+	rows, costs []results.Measure
+	first       Result   // the table of the first round
+	bounds      []string // see SavedRows.LowerBounds
+}
 
 // Len returns the number of rounds so far.
 func (s *Series) Len() int { return s.done }
@@ -90,6 +94,10 @@ func (s *Series) measure(ctx context.Context, build int, file string) error {
 		return err
 	}
 	b := &s.builds[build]
+	if s.done == 0 {
+		b.first = t
+	}
+	b.bounds = appendLowerBounds(b.bounds, rows)
 	b.costs = appendSamples(b.costs, costsOf(rows), s.done)
 	if newSeed {
 		appendNoisy(b.rows, rows)
@@ -133,6 +141,11 @@ func (s *Series) Rows(build int) []results.Measure {
 
 // Costs returns a build's virtual delays, bytes and finished work, with a value for each round. It is 0 where a round has none.
 func (s *Series) Costs(build int) []results.Measure { return slices.Clone(s.builds[build].costs) }
+
+// Measured returns a build's rows and costs together.
+func (s *Series) Measured(build int) SavedRows {
+	return SavedRows{Rows: s.Rows(build), Costs: s.Costs(build), LowerBounds: slices.Clone(s.builds[build].bounds)}
+}
 
 // Times returns a build's CPU and wall times in the same form.
 func (s *Series) Times(build int) []results.Measure {

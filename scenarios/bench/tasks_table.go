@@ -98,7 +98,7 @@ func (t TasksTable) String() string {
 		}
 		formula := "-"
 		if r.Formula != nil {
-			if formula = percent(*r.Formula); !strings.HasPrefix(r.Strategy, "quorum") {
+			if formula = percent(*r.Formula); r.formulaIsBound() {
 				formula = "< " + formula
 			}
 		}

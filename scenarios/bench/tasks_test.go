@@ -51,7 +51,7 @@ func TestTasks(t *testing.T) {
 			t.Errorf("a line is over 100 columns: %s", line)
 		}
 	}
-	if svg, err := table.Plot("svg"); err != nil || !bytes.Contains(svg, []byte(">quorum-2<")) {
+	if svg, err := table.Plot("svg"); err != nil || !bytes.Contains(svg, []byte(">quorum-2, ")) {
 		t.Errorf("the plot has no legend: %v", err)
 	}
 }

@@ -23,9 +23,9 @@ func (w *storyBuilder) explainCatchUp() bool {
 	if applied, restart := w.lastApplication(0, key, deadline); applied && restart == nil {
 		return false // what is missing is something about the operation, such as its payload or a reply
 	}
-	partners, relation := w.connections(key), "connected to"
+	partners, relation := w.connections(key), "a connection to it"
 	if neighbours := w.neighbours(key); len(neighbours) > 0 {
-		partners, relation = neighbours, "a neighbour of"
+		partners, relation = neighbours, "it as a neighbour"
 	}
 	best := w.longestHolderLink(partners, deadline)
 	if best == nil {
@@ -35,7 +35,7 @@ func (w *storyBuilder) explainCatchUp() bool {
 	}
 	n := best.peer
 	w.involve(n)
-	text := fmt.Sprintf("got it at %s, and is %s host %d", clock(best.held), relation, key)
+	text := fmt.Sprintf("got the operation at %s; host %d has %s", clock(best.held), key, relation) // the holder may not know of that
 	if best.end < deadline {
 		text += " until " + clock(best.end)
 	}
@@ -68,7 +68,7 @@ func (w *storyBuilder) explainCatchUp() bool {
 	lost := len(all(markSent, n, key, "heads", "frontier")) + len(all(markSent, key, n, "heads", "frontier"))
 	switch {
 	case len(theirs)+len(ours)+len(said) == 0 && lost > 0:
-		w.add(Line{At: best.end, Host: key, Text: fmt.Sprintf("cannot compare heads with host %d: no packet has arrived (%d sent)", n, lost), step: -1})
+		w.add(Line{At: best.end, Host: key, Text: fmt.Sprintf("cannot compare heads with host %d: no packet with heads has arrived (%d sent)", n, lost), step: -1})
 		return false
 	case len(theirs)+len(ours)+len(said) == 0:
 		return halt(nil, n, nil, "and host %d do not compare heads before %s", key, clock(best.end))

@@ -28,6 +28,10 @@ type laneRow struct {
 
 // addRows creates the rows, sorts them by time and places them.
 func (d *diagram) addRows() {
+	for i := range d.faults { // first, so that a fault stands above what it does at once
+		f := &d.faults[i]
+		d.rows = append(d.rows, laneRow{at: f.begin, label: f.kind + " begins: " + f.text, fault: f})
+	}
 	var last time.Duration
 	for i := range d.Story {
 		l := &d.Story[i]
@@ -44,7 +48,6 @@ func (d *diagram) addRows() {
 	}
 	for i := range d.faults {
 		f := &d.faults[i]
-		d.rows = append(d.rows, laneRow{at: f.begin, label: f.kind + " begins: " + f.text, fault: f})
 		if f.end <= last {
 			d.rows = append(d.rows, laneRow{at: f.end, label: f.kind + " ends", fault: f, end: true})
 		}

@@ -87,9 +87,9 @@ func (w *storyBuilder) describeLinks(h sim.HostID, at time.Duration) string {
 	others := slices.DeleteFunc(slices.Clone(connected), func(peer sim.HostID) bool { return slices.Contains(neighbours, peer) })
 	switch {
 	case len(neighbours) > 0 && len(others) > 0:
-		return fmt.Sprintf("at that time it is a neighbour of %s, and also connected to %s", listed(neighbours), listed(others))
+		return fmt.Sprintf("at that time it has %s in its active view, and is also connected to %s", listed(neighbours), listed(others))
 	case len(neighbours) > 0:
-		return "at that time it is a neighbour of " + listed(neighbours)
+		return "at that time it has " + listed(neighbours) + " in its active view"
 	case len(connected) == 0:
 		return "at that time it has no connection"
 	case len(w.neighbours(h)) > 0:

@@ -141,13 +141,13 @@ func TestNeighboursAndConnections(t *testing.T) {
 	}{
 		"connected, but no neighbour": {append(other, on(markConnUp, 2, 2, 1)),
 			`^has had no honest neighbour that holds it; host 2 held it and was connected from 2\.0+s to 10\.0+s, but was no neighbour; ` +
-				`at that time it is a neighbour of host 3, and also connected to host 2$`},
+				`at that time it has host 3 in its active view, and is also connected to host 2$`},
 		"parted before it held it": {append(other, on(markConnUp, 0, 2, 1), on(markConnDown, 1, 2, 1)),
-			`^has had no connection to an honest host that holds it; at that time it is a neighbour of host 3$`},
+			`^has had no connection to an honest host that holds it; at that time it has host 3 in its active view$`},
 		"a neighbour": {[]mark{on(markConnUp, 2, 2, 1), on(markViewAdd, 3, 2, 1), on(markViewRemove, 5, 2, 1)},
-			`^got it at 1\.0+s, and is a neighbour of host 1 until 5\.0+s$`},
+			`^got the operation at 1\.0+s; host 1 has it as a neighbour until 5\.0+s$`},
 		"one of two connections closes": {[]mark{on(markConnUp, 2, 2, 1), on(markConnUp, 3, 2, 2), on(markConnDown, 4, 2, 1), on(markCrash, 6, 0, 0)},
-			`^got it at 1\.0+s, and is connected to host 1 until 6\.0+s$`},
+			`^got the operation at 1\.0+s; host 1 has a connection to it until 6\.0+s$`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := linkedStory(c.marks...)

@@ -56,7 +56,7 @@ func (a Axis) linearRange(values []float64) (low, high float64) {
 		low, high = min(low, v), max(high, v)
 	}
 	if a.Centre == 0 {
-		return 0, charts.NiceTop(max(high, a.Top))
+		return low, charts.NiceTop(max(high, a.Top))
 	}
 	margin := 0.05 * max(high-low, a.Centre)
 	return max(0, low-margin), high + margin

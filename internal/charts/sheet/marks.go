@@ -29,6 +29,13 @@ const (
 // shapeOf returns the mark of a series. Series that share a hue differ in it.
 func shapeOf(series int) shape { return dot + shape(series/charts.Hues%3) }
 
+// lineOf returns the line of a series. Series that share a hue differ in its dashes.
+func lineOf(series int) draw.LineStyle {
+	style := charts.LineStyle(series + series/charts.Hues)
+	style.Color = charts.Hue(series)
+	return style
+}
+
 const dotRadius = 3.4
 
 // corners returns the outline of a shape other than a dot, around its centre, with y upwards.

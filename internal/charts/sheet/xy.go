@@ -69,7 +69,7 @@ func (s Series) paint(pen pen) {
 		line = append(line, pen.at(p.X.Value, p.Y.Value))
 	}
 	if s.Form != MarksOnly && len(line) > 1 {
-		pen.StrokeLines(charts.LineStyle(s.Style), line)
+		pen.StrokeLines(lineOf(s.Style), line)
 	}
 	if s.Form == LineOnly {
 		return
@@ -91,7 +91,7 @@ func (c XY) legend() (keys []key) {
 	for _, s := range c.Series {
 		k := key{name: s.Name, colour: charts.Hue(s.Style)}
 		if s.Form != MarksOnly {
-			k.line = new(charts.LineStyle(s.Style))
+			k.line = new(lineOf(s.Style))
 		}
 		if s.Form != LineOnly {
 			k.shape = shapeOf(s.Style)

@@ -46,6 +46,7 @@ type Report struct {
 	Luck           *Likelihood
 	Without        *Difference
 	stability      shrunk.Stability
+	storyInputs    map[int32]*Input
 	conclusions    []conclusion
 	hosts          roster
 	legend         string // the story's hosts, by group
@@ -124,6 +125,7 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 	}
 	r.Memory = max(r.Memory, t.size())
 	x.buildStory(r, s, t, wrong)
+	r.storyInputs = t.inputsOf(r.Story)
 	if wrongResult != nil {
 		r.conclusions = append(r.conclusions, describeWrongResult(wrongResult))
 	}

@@ -30,8 +30,9 @@ func newView() *cobra.Command {
 		Use:   "view RUN",
 		Short: "Step through a run in a browser",
 		Long: `view replays a run, records the inputs of every host, and serves a page about it until you press
-Ctrl-C. The page shows a timeline, the network at any time, and the state of any host after any of
-its steps. You can step forward and back, and search the events.
+Ctrl-C. If the run fails, the page opens on the steps that explain finds. It shows the messages
+between hosts, the path of each operation, the network at any time, and the state of any host after
+any of its steps. You can step forward and back, compare two hosts, and search the events.
 
 The page loads nothing from other servers. Its address includes the time and the host, so you can
 share it with anyone who views the same run.
@@ -84,7 +85,7 @@ of a real tab or beacon, a .lgoslife file, whose node is then host 1.`,
 	}
 	fs := cmd.Flags()
 	fs.StringVar(&addr, "addr", "127.0.0.1:0", "listen on this `ADDRESS`; port 0 picks a free port")
-	fs.DurationVar(&at, "at", 0, "open the page at this virtual time (default: the first violation)")
+	fs.DurationVar(&at, "at", 0, "open the page at this virtual time (default: the failure's cause)")
 	fs.Var(&f.host, "host", "open the page with this `HOST` selected, a number or a group")
 	fs.StringVar(&f.device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes, if RUN is NAME@SEED")

@@ -23,6 +23,7 @@ export default defineConfig(
     "scenarios/view/testdata/page.mjs",
     "internal/jobs/parsers/testdata/readers/read.mjs",
   ]),
+  globalIgnores(["scenarios/view/page/panels.js"]), // generated
   js.configs.recommended,
   {
     rules: {
@@ -50,6 +51,10 @@ export default defineConfig(
   {
     files: ["scenarios/examples/external/**/*.ts"],
     languageOptions: { parserOptions: { project: "../../scenarios/examples/external/tsconfig.json" } },
+  },
+  {
+    files: ["scenarios/view/src/*.ts"],
+    languageOptions: { parserOptions: { project: "../../scenarios/view/src/tsconfig.json" } },
   },
   {
     // Tests run in Node.js, and pass functions to a page.

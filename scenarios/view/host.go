@@ -30,6 +30,7 @@ type hostResponse struct {
 	Life    uint32         `json:"life"`
 	Down    string         `json:"down,omitempty"` // if it is down: how and when it crashed
 	Event   stepResponse   `json:"event"`
+	Packet  *packet        `json:"packet,omitempty"` // the input, if it is one
 	Effects []effect       `json:"effects"`
 	Panic   string         `json:"panic,omitempty"`
 	Around  []stepResponse `json:"around"` // the steps before and after, and this one
@@ -58,6 +59,9 @@ type stepResponse struct {
 type effect struct {
 	Text    string `json:"text"`
 	Carried bool   `json:"carried"`
+
+	Linked linkedText `json:"linked"`           // Text, with its operations
+	Packet *packet    `json:"packet,omitempty"` // of an executed send
 }
 
 type queue struct {
@@ -199,7 +203,7 @@ func (v *Viewer) host(h sim.HostID, n uint32, at time.Duration) (*hostResponse, 
 	if err != nil {
 		return nil, err
 	}
-	a := &hostResponse{Host: int(h), N: n, Total: k.n, Life: s.player.Life(), Panic: s.panicked, Effects: []effect{}, Queues: []queue{}, Blamed: []string{}, Views: []viewState{}, Peers: []int{}, Spaces: []spaceState{}}
+	a := &hostResponse{Host: int(h), N: n, Total: k.n, Life: s.player.Life(), Panic: s.panicked, Effects: []effect{}, Blamed: []string{}, Views: []viewState{}, Peers: []int{}, Spaces: []spaceState{}}
 	if a.Around, err = v.steps(h, n-min(n, aroundSteps), n+aroundSteps); err != nil {
 		return nil, err
 	}
@@ -207,8 +211,8 @@ func (v *Viewer) host(h sim.HostID, n uint32, at time.Duration) (*hostResponse, 
 	if c := s.frame.crashed; c != nil && c.key.At <= at {
 		a.Down = fmt.Sprintf("%s at %s", c.mode, c.key.At)
 	}
-	for i, f := range s.effects {
-		a.Effects = append(a.Effects, effect{describeEffect(f), s.frame.cut < 0 || i < s.frame.cut})
+	if err := v.describeStep(a, s); err != nil {
+		return nil, err
 	}
 	for _, e := range v.index.at(at).ends[h] {
 		a.Peers = append(a.Peers, int(e.peer))
@@ -230,6 +234,18 @@ func (v *Viewer) host(h sim.HostID, n uint32, at time.Duration) (*hostResponse, 
 		a.Replay += " --allow-exec"
 	}
 	return a, nil
+}
+
+// describeStep adds the effects of a host's last step, and the packets that it received and sent.
+func (v *Viewer) describeStep(a *hostResponse, s *hostReplay) error {
+	r := v.navigate()
+	a.Packet = v.receivedPacket(r, &s.frame)
+	sent := v.sentPackets(r, &s.frame, s.effects)
+	for i, f := range s.effects {
+		text := describeEffect(f)
+		a.Effects = append(a.Effects, effect{text, s.frame.cut < 0 || i < s.frame.cut, v.link(text), sent[i]})
+	}
+	return r.err
 }
 
 // inspect queries the process, and strips the version byte from its answer.

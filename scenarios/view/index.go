@@ -1,6 +1,6 @@
-// Package view serves a browser view of a run: its timeline, the network at any time, and any host after any of its
-// steps. It executes the run once, and keeps an index of events and a tape of each host's inputs. To show a host at a
-// step, it replays that host alone. It checks nothing and does not affect the run.
+// Package view serves a browser view of a run: the cause of its failure, its messages and operations, the network at any
+// time, and any host after any of its steps. It executes the run, and keeps an index of events and a tape of each host's
+// inputs. To show a host at a step, it replays that host alone. It checks nothing and does not affect the run.
 package view
 
 import (
@@ -10,6 +10,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/packetmatch"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -33,6 +34,11 @@ const (
 	kindCommitFailed
 	kindNote
 	kindByzantine = kindNote + kind(step.NoteLie) - 1
+	kindAuthored  = kindNote + kind(step.NoteAuthored) - 1
+	kindApplied   = kindNote + kind(step.NoteApplied) - 1
+	kindRefused   = kindNote + kind(step.NoteRefused) - 1
+	kindBuffered  = kindNote + kind(step.NoteBuffered) - 1
+	kindForgotten = kindNote + kind(step.NoteForgotten) - 1
 )
 
 // kindNames returns the name of each kind, as searches use it.
@@ -79,6 +85,13 @@ type index struct {
 	latest    int64   // time of the last entry
 	pace      []uint32
 	peers     *peerTable // nil unless the index is of a real node's recording
+
+	operations  map[shortID]uint32    // those of ops that are operations, by index from 1; notes also name tasks and spaces
+	encoded     map[uint32]extent     // the bytes of the operations that a note contained
+	downtimes   map[uint32][]downtime // by host
+	packetKinds []string
+	matcher     *packetmatch.Matcher[sendID]
+	dialed      map[hostConn]sim.HostID
 }
 
 const (
@@ -92,7 +105,11 @@ func newIndex() (*index, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &index{tape: t, texts: []string{""}, textOf: map[string]uint32{"": 0}, opOf: map[op.ID]uint32{}}, nil
+	return &index{
+		tape: t, texts: []string{""}, textOf: map[string]uint32{"": 0}, opOf: map[op.ID]uint32{},
+		operations: map[shortID]uint32{}, encoded: map[uint32]extent{}, downtimes: map[uint32][]downtime{},
+		matcher: packetmatch.New[sendID](), dialed: map[hostConn]sim.HostID{},
+	}, nil
 }
 
 // begin prepares for a run with this many hosts.
@@ -108,7 +125,7 @@ func (x *index) Name() string                   { return "view" }
 func (x *index) Sample(time.Duration, sim.View) {}
 func (x *index) Verdict(sim.End) sim.Verdict    { return sim.Verdict{Checked: x.entries()} }
 func (x *index) Wants() sim.Kinds {
-	return sim.OnClose | sim.OnReply | sim.OnNote | sim.OnUnissued | sim.OnPanic | sim.OnFault
+	return sim.OnClose | sim.OnReply | sim.OnNote | sim.OnUnissued | sim.OnPanic | sim.OnFault | sim.OnSend | sim.OnPacket | packetmatch.Kinds
 }
 
 // Err returns any error of the tape's file. After one, the run should be stopped.
@@ -137,6 +154,9 @@ func (x *index) add(e entry) {
 	x.latest = e.at
 	x.chunks[last] = append(x.chunks[last], e)
 	x.now.apply(&e)
+	if e.kind.changesNetwork() {
+		x.trackDowntime(&e)
+	}
 	if e.kind.changesNetwork() && (len(x.changes) == 0 || x.changes[len(x.changes)-1] != e.at) {
 		x.changes = append(x.changes, e.at)
 	}
@@ -232,10 +252,18 @@ func (x *index) Crash(h sim.HostID, k sim.Key, mode sim.CrashMode) {
 	x.add(entry{at: int64(k.At), host: uint32(h), n: x.tape.tracks[h].n, kind: kindCrash, text: x.text(mode.String())})
 }
 
-// Observe indexes the events that are not inputs.
+// Observe indexes the events that are not inputs, and links packets to their sends.
 func (x *index) Observe(ev *sim.Event) {
+	x.matcher.Track(ev)
 	e := entry{at: int64(ev.Key.At), host: uint32(ev.Host), n: x.tape.tracks[ev.Host].n}
 	switch ev.Kind {
+	case sim.OnPacket:
+		x.observePacket(ev)
+		return
+	case sim.OnDial:
+		dial := ev.Effect.(*step.Dial)
+		x.dialed[hostConn{ev.Host, dial.Conn}] = sim.HostOf(dial.Peer)
+		return
 	case sim.OnUnissued:
 		e.kind, e.text = kindUnissued, x.text(requestName(ev.Input.(*step.Request).Body))
 		x.add(e)
@@ -251,6 +279,9 @@ func (x *index) Observe(ev *sim.Event) {
 	}
 	e.at = int64(x.boot[ev.Host] + ev.SinceBoot()) // an effect happens when the host has finished it
 	switch f := ev.Effect.(type) {
+	case *step.Send:
+		x.observeSend(ev, f, time.Duration(e.at))
+		return
 	case *step.Close:
 		e.kind, e.ref = kindClose, uint32(f.Conn)
 		e.peer = x.now.peer(e.host, e.ref)
@@ -258,6 +289,7 @@ func (x *index) Observe(ev *sim.Event) {
 		e.kind, e.text = kindReply, x.text(f.Status.String())
 	case *step.Note:
 		e.kind, e.ref, e.text, e.peer = kindNote+kind(f.Kind)-1, x.op(f.Op), x.text(f.Text), x.hostOf(f.Peer)
+		x.noteOperation(&e, f)
 	default:
 		return
 	}
@@ -266,7 +298,7 @@ func (x *index) Observe(ev *sim.Event) {
 
 // finish ends the recording and returns any error of the tape's file.
 func (x *index) finish() error {
-	x.textOf, x.opOf = nil, nil
+	x.textOf, x.opOf, x.matcher, x.dialed = nil, nil, nil, nil
 	return x.tape.finish()
 }
 

@@ -17,9 +17,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 )
 
-// TestPage drives the page in Chromium with testdata/page.mjs: it steps, searches, follows links, reads the
-// accessibility tree, opens the applications, and checks for external requests and console errors. The same browser then
-// checks the layout of the report.
+// TestPage drives the page in Chromium with testdata/page.mjs: it goes from violations of convergence, policy and compute
+// to their operations' signing, steps, searches, follows links, reads the accessibility tree, opens the applications, and
+// checks for external requests and console errors. The same browser then checks the layout of the report.
 func TestPage(t *testing.T) {
 	if os.Getenv("BROWSER") == "off" {
 		t.Skip("BROWSER=off: the page is not opened in Chromium")
@@ -37,10 +37,11 @@ func TestPage(t *testing.T) {
 			t.Fatalf("%s is missing: run scripts/setup.sh, or do without it: BROWSER=off", tool)
 		}
 	}
+	explained(t, canary(t), "") // so that the page need not wait
 	s := httptest.NewServer(canary(t).Handler())
 	defer s.Close()
 	script := filepath.Join("testdata", "page.mjs")
-	for _, file := range []string{script, filepath.Join("testdata", "apps.mjs"), filepath.Join("testdata", "recording.mjs")} {
+	for _, file := range []string{script, filepath.Join("testdata", "apps.mjs"), filepath.Join("testdata", "cause.mjs"), filepath.Join("testdata", "recording.mjs")} {
 		if _, err := os.Stat(file); err != nil { // so that the test cache notices when a script changes
 			t.Fatal(err)
 		}
@@ -49,7 +50,7 @@ func TestPage(t *testing.T) {
 	defer apps.Close()
 	life := httptest.NewServer(recorded(t, recordingtest.Life(t, "")).Handler())
 	defer life.Close()
-	cmd := exec.Command("node", script, library, s.URL, failingReport(t), apps.URL, life.URL)
+	cmd := exec.Command("node", script, library, s.URL, failingReport(t), apps.URL, life.URL, serve(t, deaf(t)), serve(t, misdirected(t)))
 	var out bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &out
 	if err := cmd.Run(); err != nil {

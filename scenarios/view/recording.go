@@ -63,6 +63,9 @@ func (x *index) recordedStep(e *recording.Entry, effects []step.Effect) error {
 	if up, ok := e.In.(*step.ConnUp); ok {
 		x.peers.byConn[up.Conn] = x.hostOf(up.Peer)
 	}
+	if p, ok := e.In.(*step.Packet); ok {
+		x.notePacketKind(p.Bytes)
+	}
 	for _, f := range effects {
 		x.Observe(&sim.Event{Key: e.Key, Host: recording.Host, Now: e.Now, Effect: f})
 	}

@@ -40,6 +40,9 @@ type runResponse struct {
 	Bulk     []string          `json:"bulk_kinds"` // the kinds whose search needs a host
 	First    *moment           `json:"first,omitempty"`
 
+	PacketKinds []string `json:"packet_kinds"`
+	Explainable bool     `json:"explainable,omitempty"` // /api/explanation has a failure to explain
+
 	Recording bool `json:"recording,omitempty"` // host 1 is a real node, and the other hosts are only its peers
 }
 
@@ -57,6 +60,8 @@ type verdictResponse struct {
 	At       int64  `json:"at"`
 	Event    string `json:"event,omitempty"` // the key of its step
 	Host     int    `json:"host,omitempty"`  // where it went wrong
+
+	Linked linkedText `json:"linked,omitempty"` // Why of a failure, with its operations
 }
 
 type faultResponse struct {
@@ -112,6 +117,9 @@ func (v *Viewer) describe(name string, r *results.Record, plan *scenarios.PlanFi
 	grades := r.Grades()
 	for i, x := range r.Verdicts {
 		a := verdictResponse{Checker: x.Checker, Property: x.FirstViolation().Property, Outcome: string(x.Outcome), Grade: string(grades[i].Outcome), Why: x.Why, At: int64(x.At)}
+		if x.Outcome == results.Fail {
+			a.Linked = v.link(x.Why)
+		}
 		if err := v.locateViolation(&a, x.FirstViolation()); err != nil {
 			return err
 		}
@@ -133,6 +141,9 @@ func (v *Viewer) describeIndex() {
 			v.run.Bulk = append(v.run.Bulk, k)
 		}
 	}
+	v.run.PacketKinds = append([]string{}, v.index.packetKinds...)
+	slices.Sort(v.run.PacketKinds)
+	v.run.Explainable = v.explanations != nil
 	v.listHosts()
 	v.pace()
 }

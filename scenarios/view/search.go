@@ -33,6 +33,8 @@ type found struct {
 	Kind string `json:"kind"`
 	Text string `json:"text"`
 	Op   string `json:"op,omitempty"`
+
+	Linked linkedText `json:"linked"` // Text, with its operations
 }
 
 func (v *Viewer) search(q query) (*searchResponse, error) {
@@ -58,6 +60,7 @@ func (v *Viewer) search(q query) (*searchResponse, error) {
 			break
 		}
 		f := found{At: e.at, Host: int(e.host), Kind: kindNames()[e.kind], Text: x.describe(e)}
+		f.Linked = v.link(f.Text)
 		if e.kind >= kindNote && e.ref > 0 {
 			f.Op = hex.EncodeToString(x.ops[e.ref-1][:])
 		}
@@ -129,7 +132,7 @@ func (v *Viewer) searchTape(q query, bit int) (*searchResponse, error) {
 			if err != nil {
 				return nil, err
 			}
-			out.Found = append(out.Found, found{At: a.At, Host: int(q.host), Key: a.Key, Kind: a.Kind, Text: a.Text})
+			out.Found = append(out.Found, found{At: a.At, Host: int(q.host), Key: a.Key, Kind: a.Kind, Text: a.Text, Linked: v.link(a.Text)})
 		}
 	}
 	return out, nil

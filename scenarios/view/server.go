@@ -18,9 +18,13 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/charts"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
+// page/panels.js is built from the TypeScript in src. It is committed, so that go build needs no other tool.
+//
+//go:generate ../../scripts/web.sh viewer
 //go:embed page
 var page embed.FS
 
@@ -64,6 +68,16 @@ func (v *Viewer) Handler(names ...string) http.Handler {
 	mux.HandleFunc("/api/moment", v.handle([]string{"at", "host", "event", "n", "app", "element", "space"}, v.serveMoment))
 	mux.HandleFunc("/api/search", v.handle([]string{"host", "kind", "op", "text", "from", "after", "limit"}, v.serveSearch))
 	mux.HandleFunc("/api/look", v.handle([]string{"host", "event", "n"}, v.serveLook))
+	mux.HandleFunc("/api/explanation", v.handle([]string{"checker"}, v.serveExplanation))
+	mux.HandleFunc("/api/lanes", v.handle([]string{"hosts", "from", "to", "kind"}, v.serveLanes))
+	mux.HandleFunc("/api/operation", v.handle([]string{"op"}, v.serveOperation))
+	mux.HandleFunc("/api/compare", v.handle([]string{"at", "host", "event", "n", "with"}, v.serveCompare))
+	mux.HandleFunc("/api/", func(w http.ResponseWriter, _ *http.Request) {
+		writeError(w, notFound("there is no such endpoint; there are run, moment, search and look, and explanation, lanes, operation and compare"))
+	})
+	mux.HandleFunc("/shared.css", func(w http.ResponseWriter, r *http.Request) {
+		http.ServeContent(w, r, "shared.css", time.Time{}, strings.NewReader(charts.CSS))
+	})
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		h := w.Header()
 		h.Set("Content-Security-Policy", "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'")
@@ -77,8 +91,6 @@ func (v *Viewer) Handler(names ...string) http.Handler {
 		case r.Method != http.MethodGet:
 			h.Set("Allow", http.MethodGet)
 			writeError(w, httpError{http.StatusMethodNotAllowed, "only GET is answered"})
-		case strings.HasPrefix(r.URL.Path, "/api/") && !slices.Contains([]string{"/api/run", "/api/moment", "/api/search", "/api/look"}, r.URL.Path):
-			writeError(w, httpError{http.StatusNotFound, "there is no such endpoint; there are run, moment, search and look"})
 		default:
 			mux.ServeHTTP(w, r)
 		}
@@ -121,16 +133,12 @@ func (v *Viewer) handle(params []string, ask func(url.Values) (any, error)) http
 			case len(values) > 1:
 				writeError(w, badRequest("%s: it is given %d times", name, len(values)))
 				return
-			case len(values[0]) > 200:
+			case len(values[0]) > 200 && name != "hosts": // a list of hosts has its own limit
 				writeError(w, badRequest("%s: it is longer than 200 bytes", name))
 				return
 			}
 		}
-		v.mu.Lock()
-		before := v.replays.replayed
-		a, err := ask(q)
-		replayed := v.replays.replayed - before
-		v.mu.Unlock()
+		a, replayed, err := v.answer(ask, q)
 		if err != nil {
 			writeError(w, err)
 			return
@@ -149,14 +157,28 @@ func (v *Viewer) handle(params []string, ask func(url.Values) (any, error)) http
 	}
 }
 
+// answer calls an API function under the lock, and counts the inputs that it replays.
+func (v *Viewer) answer(ask func(url.Values) (any, error), q url.Values) (a any, replayed uint64, err error) {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	before := v.replays.replayed
+	a, err = ask(q)
+	return a, v.replays.replayed - before, err
+}
+
 // hostParam parses the host parameter. It returns 0 if there is none.
 func (v *Viewer) hostParam(q url.Values) (sim.HostID, error) {
 	if !q.Has("host") {
 		return 0, nil
 	}
-	n, err := strconv.ParseUint(q.Get("host"), 10, 32)
+	return v.parseHost("host", q.Get("host"))
+}
+
+// parseHost parses a host's number in the parameter with a name.
+func (v *Viewer) parseHost(name, text string) (sim.HostID, error) {
+	n, err := strconv.ParseUint(text, 10, 32)
 	if err != nil || n == 0 || int(n) > len(v.stage.Hosts) {
-		return 0, badRequest("host: %q is not in 1..%d", q.Get("host"), len(v.stage.Hosts))
+		return 0, badRequest("%s: %q is not in 1..%d", name, text, len(v.stage.Hosts))
 	}
 	return sim.HostID(n), nil
 }

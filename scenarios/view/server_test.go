@@ -54,6 +54,18 @@ func TestBadRequests(t *testing.T) {
 		{"/api/search?after=-1", 400, "not in 1.."},
 		{"/api/search?from=x", 400, "is not a time"},
 		{"/api/run?x=1", 400, "no such parameter"},
+		{"/api/explanation?checker=policy", 404, `checker: "policy" did not fail`},
+		{"/api/lanes?from=0s&to=1s", 400, "hosts: \"\" is not in 1..24"},
+		{"/api/lanes?hosts=1,25&from=0s&to=1s", 400, "hosts: \"25\" is not in 1..24"},
+		{"/api/lanes?hosts=1,2&from=2s&to=1s", 400, "to: 1s is before from"},
+		{"/api/lanes?hosts=1,2&from=2s", 400, "to: \"\" is not a time"},
+		{"/api/operation", 400, "hexadecimal"},
+		{"/api/operation?op=axb", 400, "hexadecimal"},
+		{"/api/operation?op=a", 400, "give more digits"},
+		{"/api/operation?op=000000000000", 404, "no host signed"},
+		{"/api/compare?host=3&n=5", 400, "give a host, and with="},
+		{"/api/compare?host=3&n=5&with=25", 400, "with: \"25\" is not in 1..24"},
+		{"/api/compare?host=3&with=4", 400, "at: \"\" is not a time"},
 		{"/api/other", 404, "there are run, moment, search and look"},
 	} {
 		r := httptest.NewRequest(http.MethodGet, "http://localhost:1"+strings.ReplaceAll(c.path, "%zz", "%7a"), nil)

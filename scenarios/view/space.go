@@ -58,23 +58,24 @@ func (v *Viewer) inspect(a *hostResponse, s *hostReplay) {
 	for b := s.inspect(step.InspectBlamed); len(b) >= 32; b = b[32:] {
 		a.Blamed = append(a.Blamed, hex.EncodeToString(b[:32]))
 	}
-	for line := range strings.Lines(string(s.inspect(step.InspectQueues))) {
-		name, text, _ := strings.Cut(strings.TrimSpace(line), " ") // then length and bound
-		a.Queues = append(a.Queues, queue{name, strings.Replace(strings.TrimSuffix(text, " -"), " ", " of ", 1)})
-	}
+	a.Queues = queues(s)
 	for spaces := s.inspect(step.InspectSpaces); len(spaces) >= 32; spaces = spaces[32:] {
 		a.Spaces = append(a.Spaces, v.space(s, op.SpaceID(spaces[:32])))
 	}
 }
 
+func queues(s *hostReplay) []queue {
+	list := []queue{}
+	for line := range strings.Lines(string(s.inspect(step.InspectQueues))) {
+		name, text, _ := strings.Cut(strings.TrimSpace(line), " ") // then length and bound
+		list = append(list, queue{name, strings.Replace(strings.TrimSuffix(text, " -"), " ", " of ", 1)})
+	}
+	return list
+}
+
 func (v *Viewer) space(s *hostReplay, id op.SpaceID) spaceState {
 	name := id.String()
-	out := spaceState{ID: name, Heads: []string{}, Roles: []roleLine{}, Journal: []opLine{}, Elements: []element{}}
-	for _, x := range v.stage.Spaces {
-		if x.ID == id {
-			out.Name = x.Name
-		}
-	}
+	out := spaceState{ID: name, Name: v.spaceName(id), Heads: []string{}, Roles: []roleLine{}, Journal: []opLine{}, Elements: []element{}}
 	void := map[op.ID]bool{}
 	for b := s.inspect(step.InspectVoid + " " + name); len(b) >= 32; b = b[32:] {
 		void[op.ID(b[:32])] = true
@@ -134,7 +135,7 @@ func elements(b []byte) ([]element, int) {
 		var kind string
 		cbor.Unmarshal(x[0], &id)
 		cbor.Unmarshal(x[1], &kind)
-		e := element{ID: hex.EncodeToString(id), Type: cmp.Or(kind, diagnose(x[1])), Deleted: bytes.Equal(x[4], []byte{0xf5}), Props: diagnose(x[5])}
+		e := element{ID: hex.EncodeToString(id), Type: cmp.Or(kind, diagnose(x[1])), Deleted: bytes.Equal(x[4], []byte{cborTrue}), Props: diagnose(x[5])}
 		list = append(list, e)
 	}
 	return list, len(raw)

@@ -11,7 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// tape records the inputs of all hosts in a temporary file. Each host's items are stored in blocks of about blockSize
+// tape records the inputs and sends of all hosts in a temporary file. Each host's items are stored in blocks of about blockSize
 // bytes that can be read independently; only their positions and input kinds stay in memory. A packet that recurs soon,
 // as in gossip, is stored once and referred to by its offset.
 type tape struct {
@@ -38,6 +38,9 @@ type track struct {
 	kinds  uint16    // in the open block
 	first  uint32    // number of its first input
 	at     time.Duration
+
+	arrived   []bool // of each send, by its serial number minus 1
+	firstSend uint32 // serial number of the open block's first send
 }
 
 // block locates a run of items in the file.
@@ -47,6 +50,14 @@ type block struct {
 	first uint32        // number of its first input; the others are consecutive
 	at    time.Duration // time of its first input
 	kinds uint16        // the kinds of its inputs, as bits numbered by kindOf
+
+	firstSend uint32 // serial number of its first send, or else of the next block's
+}
+
+// extent locates bytes in the file.
+type extent struct {
+	off  int64
+	size int
 }
 
 type blob struct {
@@ -66,6 +77,8 @@ const (
 	itemInput             // header, the input's binary form
 	itemCut               // how many effects were executed
 	itemCrash             // key, mode
+	itemSend              // receiver, time since the input, kind, length
+	itemOrigin            // serial number of the send whose packet is the input
 )
 
 // deltaBase holds the values against which the next item's header is delta-encoded.
@@ -120,7 +133,7 @@ func (t *tape) finish() error {
 
 func (t *tape) seal(k *track) {
 	if len(k.open) > 0 {
-		k.blocks = append(k.blocks, block{t.append(k.open), uint32(len(k.open)), k.first, k.at, k.kinds})
+		k.blocks = append(k.blocks, block{t.append(k.open), uint32(len(k.open)), k.first, k.at, k.kinds, k.firstSend})
 		k.open, k.kinds, k.last = k.open[:0], 0, deltaBase{}
 	}
 }
@@ -179,7 +192,7 @@ func (t *tape) Input(h sim.HostID, x *sim.Taken) {
 	t.inputs++
 	kind := kindOf(x.In)
 	if len(k.open) == 0 {
-		k.first, k.at = k.n, x.Key.At
+		k.first, k.at, k.firstSend = k.n, x.Key.At, uint32(len(k.arrived))+1
 	}
 	k.kinds |= 1 << kind
 	packet, isPacket := x.In.(*step.Packet)
@@ -210,6 +223,22 @@ func (t *tape) Input(h sim.HostID, x *sim.Taken) {
 		b = append(binary.AppendUvarint(b, uint64(len(t.scratch))), t.scratch...)
 	}
 	k.open = b
+}
+
+// send records a send of a host's latest step, and returns its serial number.
+func (t *tape) send(h, to sim.HostID, delay time.Duration, kind uint32, size int) uint32 {
+	k := &t.tracks[h]
+	b := binary.AppendVarint(binary.AppendUvarint(append(k.open, itemSend), uint64(to)), int64(delay))
+	k.open = binary.AppendUvarint(binary.AppendUvarint(b, uint64(kind)), uint64(size))
+	k.arrived = append(k.arrived, false)
+	return uint32(len(k.arrived))
+}
+
+// arrive records that a host's latest input is the packet of a send.
+func (t *tape) arrive(h sim.HostID, id sendID) {
+	k := &t.tracks[h]
+	k.open = binary.AppendUvarint(append(k.open, itemOrigin), uint64(id.serial))
+	t.tracks[id.host].arrived[id.serial-1] = true
 }
 
 // Cut records how many effects of the latest step were executed.

@@ -15,6 +15,7 @@ import (
 // frame is a recorded input, with what happened to its host before the next one.
 type frame struct {
 	sim.Taken
+	host    sim.HostID
 	n       uint32
 	cut     int    // how many of its effects were executed; -1 is all
 	whole   bool   // both halves of Before are known
@@ -22,6 +23,18 @@ type frame struct {
 
 	off  int64 // file offset of a packet's bytes, which In lacks until load is called
 	size int
+
+	origin uint32 // for a packet, the serial number of its send at Key.Src; 0 if there is none
+	sends  []send // those that were executed
+}
+
+// send is a packet that a step sent.
+type send struct {
+	serial uint32
+	to     sim.HostID // 0 if the connection is unknown
+	at     time.Duration
+	kind   uint32 // index into the index's texts
+	size   int
 }
 
 type crash struct {
@@ -34,17 +47,21 @@ var errTape = errors.New("the recorded inputs are damaged: the temporary file wa
 // block reads the i-th block of a host. Packets are returned without their bytes; load fetches those.
 func (t *tape) block(h sim.HostID, i int) ([]frame, error) {
 	bl := t.tracks[h].blocks[i]
-	b := make([]byte, bl.size)
-	if _, err := t.file.ReadAt(b, bl.off); err != nil {
-		return nil, fmt.Errorf("reading the recorded inputs: %w", err)
+	b, err := t.read(extent{bl.off, int(bl.size)})
+	if err != nil {
+		return nil, err
 	}
 	var list []frame
 	var last deltaBase
-	in := cursor{b: b}
+	in, serial := cursor{b: b}, bl.firstSend
 	for n := bl.first; len(in.b) > 0 && !in.bad; {
-		switch kind := in.byte(); kind {
+		kind := in.byte()
+		if len(list) == 0 && kind != itemPacket && kind != itemInput { // all other items belong to an input
+			return nil, errTape
+		}
+		switch kind {
 		case itemPacket, itemInput:
-			f := frame{n: n, cut: -1}
+			f := frame{host: h, n: n, cut: -1}
 			n++
 			last.at += time.Duration(in.varint())
 			f.Key = sim.Key{At: last.at, Src: sim.HostID(in.uvarint()), N: uint32(in.uvarint())}
@@ -62,21 +79,20 @@ func (t *tape) block(h sim.HostID, i int) ([]frame, error) {
 				f.off, f.size = int64(in.uvarint()), int(in.uvarint())
 				f.In = p
 			} else {
-				var err error
 				if f.In, _, err = sim.ReadInput(in.take(int(in.uvarint()))); err != nil {
 					return nil, errTape
 				}
 			}
 			list = append(list, f)
+		case itemSend:
+			f := &list[len(list)-1]
+			f.sends = append(f.sends, send{serial, sim.HostID(in.uvarint()), f.Key.At + time.Duration(in.varint()), uint32(in.uvarint()), int(in.uvarint())})
+			serial++
+		case itemOrigin:
+			list[len(list)-1].origin = uint32(in.uvarint())
 		case itemCut:
-			if len(list) == 0 {
-				return nil, errTape
-			}
 			list[len(list)-1].cut = int(in.uvarint())
 		case itemCrash:
-			if len(list) == 0 {
-				return nil, errTape
-			}
 			c := &crash{key: sim.Key{At: time.Duration(in.varint()), Src: sim.HostID(in.uvarint()), N: uint32(in.uvarint())}}
 			c.mode = sim.CrashMode(in.byte())
 			list[len(list)-1].crashed = c
@@ -96,11 +112,17 @@ func (t *tape) load(f *frame) error {
 	if !ok || p.Bytes != nil {
 		return nil
 	}
-	p.Bytes = make([]byte, f.size)
-	if _, err := t.file.ReadAt(p.Bytes, f.off); err != nil {
-		return fmt.Errorf("reading the recorded inputs: %w", err)
+	var err error
+	p.Bytes, err = t.read(extent{f.off, f.size})
+	return err
+}
+
+func (t *tape) read(e extent) ([]byte, error) {
+	b := make([]byte, e.size)
+	if _, err := t.file.ReadAt(b, e.off); err != nil {
+		return nil, fmt.Errorf("reading the recorded inputs: %w", err)
 	}
-	return nil
+	return b, nil
 }
 
 // blockOf returns the block that contains a host's n-th input.

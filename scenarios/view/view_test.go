@@ -156,6 +156,8 @@ func TestEveryHostAlone(t *testing.T) {
 	}
 	t.Logf("%d inputs, %d cut steps, %d crashes, %d lives", v.Inputs(), cuts, crashes, lives)
 	networks(t, v)
+	checkMessages(t, v)
+	checkHolders(t, v)
 }
 
 // networks compares the network state that is restored from snapshots with one rebuilt from all entries, at many times.

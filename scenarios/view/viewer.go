@@ -8,6 +8,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/explain"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -21,6 +22,7 @@ type Viewer struct {
 	hostByIdentity map[[32]byte]int // host by its user's identity
 	end            time.Duration
 	run            runResponse
+	explanations   *explanations // nil if there is no failure to explain
 
 	mu      sync.Mutex // guards the fields below
 	replays replayCache
@@ -83,6 +85,9 @@ func open(name string, run func(scenarios.Settings) (*scenarios.Outcome, error),
 	if v.stage, err = plan.Stage(); err != nil {
 		return nil, err
 	}
+	if explain.HasFailure(&o.Record) {
+		v.explanations = newExplanations(plan, set)
+	}
 	v.newProcess = v.stage.New
 	v.replays.onePerHost = v.stage.External
 	for i := range v.stage.Hosts {
@@ -96,8 +101,13 @@ func newViewer(x *index, digests []sim.HostDigest, end time.Duration) *Viewer {
 	return &Viewer{index: x, digests: digests, end: end, ops: op.NewStore(64 << 20), hostByIdentity: map[[32]byte]int{}}
 }
 
-// Close releases the file of recorded inputs.
-func (v *Viewer) Close() { v.index.close() }
+// Close ends the reruns for an explanation, and releases the file of recorded inputs.
+func (v *Viewer) Close() {
+	if v.explanations != nil {
+		v.explanations.close()
+	}
+	v.index.close()
+}
 
 // Inputs returns how many inputs hosts handled in the run, and Tape the size of their recording in bytes.
 func (v *Viewer) Inputs() uint64 { return v.index.tape.inputs }

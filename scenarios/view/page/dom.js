@@ -2,7 +2,7 @@
 export function el(tag, attrs = {}, ...children) {
   const e = tag.startsWith('svg:') ? document.createElementNS('http://www.w3.org/2000/svg', tag.slice(4)) : document.createElement(tag);
   for (const [k, v] of Object.entries(attrs)) if (v !== undefined && v !== false) e.setAttribute(k, v === true ? '' : v);
-  e.append(...children.flat(3).filter(c => c !== undefined && c !== null && c !== false));
+  e.append(...children.flat(Infinity).filter(c => c !== undefined && c !== null && c !== false));
   return e;
 }
 
@@ -44,9 +44,9 @@ export function hosts(text) {
 // place names the open page of the applications, by app, element and space. It stays open when the moment changes.
 export const place = new Map();
 
-// fragment encodes a moment and the place as a URL fragment.
-export function fragment({at, host, event}) {
-  return '#' + [at !== undefined && `at=${instant(at)}`, host && `host=${host}`, event && `event=${event}`, String(new URLSearchParams(place))].filter(Boolean).join('&');
+// fragment encodes a moment, the panels' parameters and the place as a URL fragment.
+export function fragment({at, host, event}, panels) {
+  return '#' + [at !== undefined && `at=${instant(at)}`, host && `host=${host}`, event && `event=${event}`, panels, String(new URLSearchParams(place))].filter(Boolean).join('&');
 }
 
 // ask calls the viewer's API. An error carries the server's message.

@@ -1,4 +1,5 @@
 import {$, el, table, fold, fragment, seconds, count, plural} from './dom.js';
+import {describeStep, operationLink} from './panels.js';
 
 const short = id => el('code', {title: id}, id.slice(0, 12));
 
@@ -11,8 +12,7 @@ export function drawHost(h, words) {
       h.down && el('li', {class: 'warn'}, `went down: ${h.down}`), h.version && el('li', {}, `protocol ${h.version[0]}, schema ${h.version[1]}`)),
     h.panic ? el('p', {class: 'wrap'}, el('strong', {}, 'It panicked: '), h.panic) : '',
     steps(h),
-    fold('effects', true, el('span', {}, `Effects of this step `, el('small', {}, plural(h.effects.length, 'effect'))),
-      el('ol', {class: 'effects'}, h.effects.map(f => el('li', {}, el('span', {class: !f.carried && 'not'}, f.text), !f.carried && ' (not executed: the host crashed)')))),
+    el('div', {}, describeStep(h)),
     h.spaces.map((s, i) => space(s, i === 0)),
     fold('queues', false, el('span', {}, 'Queues'), table('Queue sizes as the host reports them', [['queue'], ['size and limit', 'wrap']], h.queues.map(q => ({cells: [q.name, q.text]})))),
     fold('views', h.views.length > 0 && h.views.length < 4, el('span', {}, 'Views ', el('small', {}, plural(h.views.length, 'view') + ' shown to its clients')),
@@ -26,8 +26,8 @@ export function drawHost(h, words) {
 
 function steps(h) {
   const rows = h.around.map(s => ({current: s.n === h.n, cells: [count(s.n),
-    el('a', {href: fragment({at: s.at, host: h.host, event: s.key}), class: 'mono'}, seconds(s.at)), s.kind, s.text]}));
-  const t = table(`Steps ${count(h.around[0].n)} to ${count(h.around.at(-1).n)} of ${count(h.total)}; the state below is after step ${count(h.n)}`, [['step', 'n'], ['time'], ['input'], ['details', 'wrap']], rows);
+    el('a', {href: fragment({at: s.at, host: h.host, event: s.key}), class: 'mono'}, seconds(s.at)), s.text]}));
+  const t = table(`Steps ${count(h.around[0].n)} to ${count(h.around.at(-1).n)} of ${count(h.total)}; the state below is after step ${count(h.n)}`, [['step', 'n'], ['time'], ['input', 'wrap']], rows);
   t.classList.add('steps');
   return el('div', {class: 'scroll tall', tabindex: 0, role: 'region', 'aria-label': `Steps of host ${h.host}`}, t);
 }
@@ -37,7 +37,7 @@ function space(s, open) {
     el('h3', {}, 'Journal heads'), el('ul', {class: 'plain mono'}, s.heads.map(x => el('li', {class: 'wrap'}, x))),
     fold('journal ' + s.id, true, el('span', {}, 'Journal ', el('small', {}, s.journal.length < s.ops ? `the latest ${s.journal.length} by clock` : 'all operations')),
       el('div', {class: 'scroll tall', tabindex: 0, role: 'region', 'aria-label': `Journal of space ${s.name}`}, table('Latest first', [['operation'], ['clock', 'n'], ['kind'], ['device'], ['seq', 'n'], ['']],
-        s.journal.map(o => ({cells: [short(o.id), count(o.clock), o.kind, short(o.device), count(o.seq), [o.head && 'head', o.void && 'invalidated'].filter(Boolean).join(', ')]}))))),
+        s.journal.map(o => ({cells: [operationLink(o.id), count(o.clock), o.kind, short(o.device), count(o.seq), [o.head && 'head', o.void && 'invalidated'].filter(Boolean).join(', ')]}))))),
     fold('state ' + s.id, false, el('span', {}, 'State ', el('small', {}, `${plural(s.count, 'element')}, ${count(s.bytes)} bytes` + (s.count > s.elements.length ? `; the first ${s.elements.length}` : ''))),
       el('div', {class: 'scroll tall', tabindex: 0, role: 'region', 'aria-label': `State of space ${s.name}`}, table('Visible elements by id', [['element'], ['type'], ['properties', 'wrap mono']],
         s.elements.map(e => ({cells: [short(e.id), e.type + (e.deleted ? ' (deleted)' : ''), e.props]}))))),
@@ -57,5 +57,5 @@ function rest(h) {
 // noHost fills the host panel when no host is selected, or the selected one has not booted.
 export function noHost(asleep, unrecorded) {
   $('host-h').textContent = asleep ? `Host ${asleep}` : 'No host selected';
-  $('hostbody').replaceChildren(el('p', {class: 'quiet'}, unrecorded ? 'The recording holds only the steps of host 1.' : asleep ? 'It has not booted yet.' : 'Click a host in the network, enter its number above, or follow a search result.'));
+  $('hostbody').replaceChildren(el('p', {class: 'quiet'}, unrecorded ? 'The recording holds only the steps of host 1.' : asleep ? 'It has not booted yet.' : 'Click a lane or a host in the network, enter a number above, or follow a link.'));
 }

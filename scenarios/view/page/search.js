@@ -1,4 +1,5 @@
 import {$, el, table, ask, fragment, seconds, plural} from './dom.js';
+import {linked} from './panels.js';
 
 // setUpSearch fills in the event kinds and handles the search form.
 export function setUpSearch(run) {
@@ -7,7 +8,7 @@ export function setUpSearch(run) {
   const find = async () => {
     try {
       const a = await ask('search', params);
-      rows.push(...a.found.map(f => ({cells: [el('a', {href: fragment({at: f.at, host: f.host, event: f.key}), class: 'mono'}, seconds(f.at)), f.host || 'simulator', f.kind, f.text]})));
+      rows.push(...a.found.map(f => ({cells: [el('a', {href: fragment({at: f.at, host: f.host, event: f.key}), class: 'mono'}, seconds(f.at)), f.host || 'simulator', f.kind, linked(f.linked)]})));
       $('found').textContent = rows.length ? `${plural(rows.length, 'event')}${a.next ? ', and more' : ''}.` : 'No events match.';
       $('results').replaceChildren(...rows.length ? [table('Matching events, earliest first', [['time'], ['host', 'n'], ['kind'], ['details', 'wrap']], rows)] : []);
       $('more').hidden = !a.next;

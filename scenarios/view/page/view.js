@@ -3,8 +3,10 @@ import {Timeline} from './timeline.js';
 import {Network, legend} from './network.js';
 import {drawHost, noHost} from './host.js';
 import {setUpSearch} from './search.js';
+import {Panels, linked} from './panels.js';
 
-let run, timeline, network;
+let run, timeline, network, panels;
+let latest = null; // the latest request
 let shown = null; // the response that is rendered
 let wanted = null; // the latest request, while it is pending
 let flight = null;  // aborts it
@@ -13,13 +15,13 @@ let flight = null;  // aborts it
 async function show(want, push) {
   flight?.abort();
   const mine = flight = new AbortController();
-  wanted = want;
+  latest = wanted = want;
   document.body.classList.add('busy');
   try {
     const m = await ask('moment', {...want, ...Object.fromEntries(place)}, mine.signal);
     shown = m;
     draw(m);
-    const here = fragment({at: m.at, host: m.host?.host ?? m.asleep, event: want.event || want.n ? m.host?.event.key : undefined});
+    const here = fragment({at: m.at, host: m.host?.host ?? m.asleep, event: want.event || want.n ? m.host?.event.key : undefined}, panels.address());
     if (location.hash !== here) history[push ? 'pushState' : 'replaceState'](null, '', here);
     $('error').hidden = true;
   } catch (e) {
@@ -56,9 +58,10 @@ function draw(m) {
   $('log').replaceChildren(...m.network.last.map(l => el('li', {}, el('time', {}, seconds(l.at)), l.host ? el('a', {href: fragment({at: l.at, host: l.host})}, `host ${l.host}`) : '', ` ${l.text}`)));
   if (h) drawHost(h, network.words(h.host)); else noHost(m.asleep, unrecorded(m.asleep));
   const inApps = $('apps').contains(document.activeElement);
-  $('appspanel').hidden = !m.apps;
+  $('noapps').hidden = Boolean(m.apps);
   $('apps').innerHTML = m.apps ?? ''; // the server's html/template has escaped all that users wrote
   if (inApps) $('apps-h').focus({preventScroll: true});
+  panels.show(m);
   document.title = `${seconds(m.at)}${picked ? `, host ${picked}` : ''} · ${title()}`;
 }
 
@@ -108,6 +111,11 @@ const clamp = ns => Math.max(0, Math.min(run.end, Math.round(ns)));
 const jump = (at, push) => show({at: instant(clamp(at)), host: host()}, push);
 const edge = last => shown?.host ? show({host: host(), n: last ? shown.host.total : 1}) : jump(last ? run.end : 0);
 
+function search() {
+  panels.openTab('search');
+  $('s-text').focus();
+}
+
 function keys(e) {
   const field = e.target.closest('input:not([type=range]), select, textarea');
   if (e.ctrlKey || e.metaKey || e.altKey || field) {
@@ -116,25 +124,40 @@ function keys(e) {
   }
   const deeds = {
     ArrowLeft: () => e.shiftKey ? jump(shown.at - 1e9) : step(-1), ArrowRight: () => e.shiftKey ? jump(shown.at + 1e9) : step(1),
-    Home: () => edge(false), End: () => edge(true), '/': () => $('s-text').focus(),
+    Home: () => edge(false), End: () => edge(true), '/': search,
   };
   if (!deeds[e.key] || !shown) return;
   e.preventDefault();
   deeds[e.key]();
 }
 
-// follow shows the moment that the URL names.
+// follow shows what the URL names. A link that names only panels keeps the moment.
 function follow() {
   const p = new URLSearchParams(location.hash.slice(1));
   if (location.hash === '#moment') return;
+  panels.follow(p);
+  if (latest && p.size > 0 && !['at', 'host', 'app'].some(key => p.has(key))) return show(latest);
   for (const key of ['app', 'element', 'space']) if (p.get(key)) place.set(key, p.get(key)); else place.delete(key);
   const want = {at: p.get('at') ?? undefined, host: p.get('host') ?? undefined, event: p.get('event') ?? undefined};
   if (want.event && want.host) delete want.at;
+  else if (!want.at && !want.host && run.explainable) return openAtCause();
   else if (!want.at) {
     const first = run.first ?? {at: 0};
     Object.assign(want, {at: instant(first.at), host: want.host ?? first.host});
   }
   show(want);
+}
+
+// openAtCause shows the time of the violation until the explanation is ready, and then its key step, unless the user has moved on.
+async function openAtCause() {
+  const first = run.first ?? {at: run.end}, waiting = {at: instant(first.at)};
+  show(waiting);
+  const step = await panels.keyStep();
+  if (latest !== waiting) return;
+  if (step) panels.fitCause(step);
+  const {at, host, key} = step ?? first;
+  await show(key ? {host, event: key} : {at: instant(at), host: host || undefined});
+  document.querySelector('.story [aria-current]')?.scrollIntoView({block: 'nearest'});
 }
 
 // outcome labels a verdict, with the scenario's expectations weighed in.
@@ -145,7 +168,7 @@ function outcome(v) {
 
 function verdicts(caption, list) {
   return el('div', {class: 'scroll tall', tabindex: 0, role: 'region', 'aria-label': caption}, table(caption, [['checker'], ['outcome'], ['time'], ['reason', 'wrap']],
-    list.map(v => ({cells: [v.checker, outcome(v), v.at || v.event ? el('a', {href: fragment(v)}, seconds(v.at)) : '', v.why]}))));
+    list.map(v => ({cells: [v.checker, outcome(v), v.at || v.event ? el('a', {href: fragment(v)}, seconds(v.at)) : '', v.linked ? linked(v.linked) : v.why]}))));
 }
 
 function describe() {
@@ -157,9 +180,10 @@ function describe() {
   $('facts').textContent = (run.recording ? `one real node, ${seconds(run.end)}` : `${plural(run.nodes, 'host')}, ${seconds(run.end)} of virtual time`)
     + `, ${count(run.inputs)} inputs recorded, digest ${run.digest.slice(0, 16)}, ${run.build}`;
   $('why').textContent = (expected ? 'This scenario is meant to fail, so the run counts as a pass. Reported by ' : '') + (run.why || run.about);
+  $('why').hidden = Boolean(run.explainable); // the explanation begins with it
+  $('facts').title = $('facts').textContent;
   const failing = run.verdicts.filter(v => v.grade !== 'pass' || v.outcome === 'fail'), others = run.verdicts.filter(v => !failing.includes(v));
   $('verdicts').firstElementChild.append(' ', el('small', {}, `${plural(run.verdicts.length, 'checker')}, ${failing.length ? `${failing.length} did not pass` : 'none failed'}`));
-  $('verdicts').open = failing.length > 0;
   if (failing.length) $('verdicts').append(verdicts('Checkers that did not pass', failing));
   if (others.length) $('verdicts').append(fold('passed', !failing.length, `${plural(others.length, 'checker')} passed`, verdicts('Checkers that passed', others)));
   $('faults').firstElementChild.append(' ', el('small', {}, plural(run.faults.length, 'window')));
@@ -180,6 +204,7 @@ async function start() {
   describe();
   timeline = new Timeline($('timeline'), run, at => jump(at));
   network = new Network($('canvas'), $('tip'), run, h => show({at: instant(shown.at), host: h}, true));
+  panels = new Panels(run);
   legend($('legend'));
   setUpSearch(run);
   $('slider').addEventListener('input', () => jump(timeline.time(+$('slider').value)));

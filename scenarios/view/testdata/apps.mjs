@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 export async function checkApps(page, address) {
   const tab = name => page.locator('.app-tabs').getByRole('link', {name, exact: true});
   await page.goto(address + '/#at=1h&host=1');
+  await page.getByRole('link', {name: 'Applications'}).click();
   for (const name of ['Overview', 'Hub', 'Editor', 'Messenger', 'Goals', 'Learn', 'Subscription', 'Links', 'Chat']) {
     await tab(name).click();
     await page.locator('.app-tabs [aria-current]', {hasText: name}).waitFor();

@@ -1,13 +1,14 @@
 // Opens the viewer's page in Chromium and holds it to what it promises. Arguments: playwright-core's index.js, the address,
-// the file of a failing run's report, and the address of a viewer whose run has applications.
+// the file of a failing run's report, and the addresses of viewers: with applications, of a recording, and failing convergence and policy.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {createRequire} from 'node:module';
 import {pathToFileURL} from 'node:url';
 import {checkApps} from './apps.mjs';
+import {followCompute, followConvergence, followPolicy} from './cause.mjs';
 import {checkRecording} from './recording.mjs';
 
-const [library, address, report, appsAddress, recordingAddress] = process.argv.slice(2);
+const [library, address, report, appsAddress, recordingAddress, convergenceAddress, policyAddress] = process.argv.slice(2);
 const {chromium} = createRequire(import.meta.url)(library);
 const browser = await chromium.launch({executablePath: execFileSync('which', ['chromium'], {encoding: 'utf8'}).trim(), args: ['--no-sandbox', '--disable-dev-shm-usage']});
 
@@ -47,9 +48,14 @@ await page.addInitScript(() => {
 });
 
 try {
-  // It opens at the first violation, at its host, and says so.
+  // It opens at the first wrong step, which is here that of the violation, and says so.
   await page.goto(address);
+  await page.locator('.story [aria-current]').first().waitFor();
   await settled('Loading the run…');
+  const openTab = async name => {
+    await page.locator('#tabs').getByRole('link', {name}).click();
+    await page.waitForFunction(() => location.hash.includes('at=') && !document.body.classList.contains('busy'));
+  };
   const run = await (await page.request.get(address + '/api/run')).json();
   const {at, host} = run.first;
   assert.match(await now(), new RegExp(`, host ${host}, step `));
@@ -57,14 +63,20 @@ try {
   assert.match(await page.locator('#outcome').textContent(), /^failed as expected$/);
   assert.match(await page.locator('#timeline svg').getAttribute('aria-label'), /compute\/correct-result fails at /);
   const start = await fragment();
+  await followCompute(page);
+  await page.goBack();
+  await page.locator('.story .marked[aria-current]').first().waitFor();
   await page.evaluate(() => document.querySelectorAll('#hostbody details').forEach(d => { d.open = true; }));
   const shown = await page.locator('main').innerText();
   assert.match(shown, /Journal heads\n+[0-9a-f]{64}/);
   assert.doesNotMatch(shown, /\[object|undefined|NaN/);
+  await openTab('Verdicts');
   assert.match(await page.locator('#verdicts tbody tr').first().innerText(), /^compute\s+failed as expected/);
   assert.doesNotMatch(await page.locator('.steps').innerText(), /\b\d{19}\b/);
 
   // Every host has its number.
+  await openTab('Network');
+  await page.waitForFunction(() => window.painted.size > 0);
   const painted = await page.evaluate(() => [...window.painted]);
   assert.deepEqual(run.hosts.map((_, i) => String(i + 1)).filter(h => !painted.includes(h)), []);
 
@@ -126,12 +138,13 @@ try {
   await page.waitForSelector('#results table');
   assert.match(await page.locator('#found').textContent(), /^\d+ events?/);
   let was = await now();
-  await page.locator('#results tbody a').last().click();
+  await page.locator('#results tbody th a').last().click();
   await settled(was);
   assert.match(await page.locator('#hostbody .effects').innerText(), /note authored/);
 
   // A verdict's link leads to its instant; a click in the picture to a host.
   was = await now();
+  await openTab('Verdicts');
   await page.locator('#verdicts tbody a').first().click();
   await settled(was);
   assert.match(await fragment(), new RegExp(`^#at=${Math.floor(at / 1e9)}\\.\\d+s&host=${host}`));
@@ -141,6 +154,7 @@ try {
   assert.equal(await page.locator('#host-h').textContent(), 'No host selected');
   await press('ArrowLeft');
   assert.match(await now(), /host \d+ /);
+  await openTab('Network');
   const box = await page.locator('#canvas').boundingBox();
   let chosen = '';
   for (let i = 0; i < 400 && !chosen; i++) { // somewhere there are hosts
@@ -165,8 +179,8 @@ try {
 
   // Names and roles, as a screen reader is told them.
   const tree = await page.locator('body').ariaSnapshot();
-  for (const want of [/- banner:/, /- main:/, /- contentinfo:/, /heading "Timeline" \[level=2\]/, /heading "Network" \[level=2\]/, /heading "Search" \[level=2\]/, /slider "Time"/, /button "Forward ▸"/, /button "◂ Back"/,
-    /textbox "go to time"/, /spinbutton "host"/, /- search/, /img "Network"/, /columnheader "step"/, /table "Hosts by region"/, /table "Steps [\d,]+ to/, /region "Steps of host \d+"/, /list "Legend"/, /- status/]) {
+  for (const want of [/- banner:/, /- main:/, /- contentinfo:/, /heading "Timeline" \[level=2\]/, /heading "Network" \[level=2\]/, /heading "Cause" \[level=2\]/, /slider "Time"/, /button "Forward ▸"/, /button "◂ Back"/,
+    /textbox "go to time"/, /spinbutton "host"/, /navigation "Panels"/, /img "Network"/, /columnheader "step"/, /table "Hosts by region"/, /table "Steps [\d,]+ to/, /region "Steps of host \d+"/, /list "Legend"/, /- status/]) {
     assert.match(tree, want);
   }
   const nameless = await page.evaluate(() => [...document.querySelectorAll('a, button, input, select, summary')].filter(e =>
@@ -184,9 +198,10 @@ try {
     order.push(await page.evaluate(() => document.activeElement.id || document.activeElement.tagName));
     assert.equal(await page.evaluate(() => getComputedStyle(document.activeElement).outlineStyle !== 'none'), true, `${order.at(-1)} does not show that it is focused`);
   }
-  assert.deepEqual(order, ['skip', 'slider', 'first', 'minus', 'back', 'forward', 'plus', 'last', 'at', 'host', 'nohost', 'copy']);
+  assert.deepEqual(order, ['skip', 'first', 'minus', 'back', 'forward', 'plus', 'last', 'at', 'host', 'nohost', 'copy', 'A']);
 
   // Light and dark, from 420 pixels on, nothing is wider than the page.
+  await openTab('Network');
   for (const width of [420, 800, 1600]) {
     for (const colorScheme of ['light', 'dark']) {
       await page.emulateMedia({colorScheme});
@@ -201,6 +216,14 @@ try {
   assert.deepEqual(asked.filter(u => new URL(u).origin !== address), []);
   assert.deepEqual(wrong, []);
   console.log(`${asked.length} requests, all to ${address}`);
+
+  for (const [target, follow] of [[convergenceAddress, followConvergence], [policyAddress, followPolicy]]) {
+    await replacePage();
+    await page.goto(target);
+    await follow(page);
+    assert.deepEqual(asked.filter(u => new URL(u).origin !== target), []);
+    assert.deepEqual(wrong, []);
+  }
 
   await replacePage();
   await checkApps(page, appsAddress);
